@@ -47,7 +47,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	w.begin(r, netsim.Digest([]byte(a.String())))
 	note := w.notes.reserve(w, NoteAction)
 	text := w.do(a, targets)
-	w.notes.fill(note, text)
+	w.notes.fill(note, text, disturbs(a))
 	if disturbs(a) {
 		w.judge.Disturbed()
 	}

@@ -62,6 +62,9 @@ func (w *World) store(s *server, sv *raft.Save) {
 		h = netsim.Fold(netsim.Fold(h, uint64(sv.Snapshot.Index)), netsim.Digest(sv.Snapshot.Data))
 	}
 	w.digest = netsim.Fold(h, uint64(sv.From)<<8^uint64(s.id))
+	if w.opt.Narrate {
+		s.overwritten = s.overwritten.after(&s.disk, sv)
+	}
 	s.disk.store(w.shelf, sv)
 }
 

@@ -87,9 +87,19 @@ func (n *notebook) reserve(w *World, kind NoteKind) int {
 	return n.dropped + len(n.list) - 1
 }
 
-func (n *notebook) fill(number int, text string) {
+func (n *notebook) fill(number int, text string, fault bool) {
 	if i := number - n.dropped; n.on && i >= 0 {
-		n.list[i].Text = text
+		n.list[i].Text, n.list[i].Fault = text, fault
+	}
+}
+
+// next returns the number of the next note.
+func (n *notebook) next() int { return n.dropped + len(n.list) }
+
+// about names the operation in the notes from the given number on.
+func (n *notebook) about(from int, client kv.ClientID, seq uint64, try uint32) {
+	for i := max(from-n.dropped, 0); i < len(n.list); i++ {
+		n.list[i].Client, n.list[i].Seq, n.list[i].Try = client, seq, try
 	}
 }
 
@@ -418,6 +428,7 @@ func (w *World) noteRequest(c *client, snd *kv.ClientSend) {
 	if !w.notes.on {
 		return
 	}
+	defer w.notes.about(w.notes.next(), c.id, snd.Req.Seq, snd.Req.Try)
 	op := opText(snd.Req.Op)
 	if snd.Req.Op.Kind == kv.Register {
 		op = "register a session"
@@ -439,6 +450,7 @@ func (w *World) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	if try("Inspect", func() { c.m.Inspect(&st) }) != "" {
 		return
 	}
+	defer w.notes.about(w.notes.next(), c.id, r.Seq, 0)
 	now := waitsFor(&st, r.Seq)
 	switch {
 	case now == nil:
@@ -498,6 +510,7 @@ func (w *World) notePerformed(s *server, p *kv.Performed) {
 	if !w.notes.on {
 		return
 	}
+	defer w.notes.about(w.notes.next(), p.Client, p.Seq, 0)
 	w.notes.add(w, NoteDuplicate, s.id, 0, "The session table swallows entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
 }
 
@@ -505,6 +518,7 @@ func (w *World) noteDone(c *client, r *kv.Result) {
 	if !w.notes.on {
 		return
 	}
+	defer w.notes.about(w.notes.next(), c.id, r.Seq, 0)
 	if r.Expired {
 		w.notes.add(w, NoteClient, raft.None, 0, "C%d's session has expired: %s may or may not have happened, and C%d does not ask again",
 			c.id, opText(c.lastOp), c.id)

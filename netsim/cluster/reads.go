@@ -73,5 +73,6 @@ func (w *World) served(s *server, r *kv.Reply) {
 	} else {
 		text += ": a majority still follows it"
 	}
+	defer w.notes.about(w.notes.next(), r.Client, r.Seq, 0)
 	w.notes.add(w, NoteClient, s.id, s.status.Term, "%s answers C%d's Get %s", name(s.id), r.Client, text)
 }

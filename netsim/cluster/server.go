@@ -42,6 +42,8 @@ type server struct {
 	// What it sent since then into a crowded network.
 	counted     int
 	countedFrom netsim.Time
+
+	overwritten overwritten
 }
 
 type heldApply struct {

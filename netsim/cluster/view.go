@@ -65,6 +65,9 @@ type ServerView struct {
 	// not durable yet.
 	Durable raft.Index
 	Writing int
+	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
+	// latest one for each index after the snapshot. They are kept with Options.Narrate.
+	Overwritten []raft.Entry
 	// Quorum says that this server can talk, both ways, to a majority by the
 	// configuration that it uses, itself included if it votes. Those that are down or
 	// paused talk to nobody.
@@ -158,6 +161,19 @@ type Note struct {
 	Text   string
 	Server raft.ID // whom it is about, or None
 	Term   raft.Term
+	// Client and Seq name the operation that the note is about; 0 if there is none. Try is the
+	// number of the try in the note of a request, and 0 in all others.
+	Client kv.ClientID
+	Try    uint32
+	Seq    uint64
+	// Fault marks an action on servers, links or disks.
+	Fault bool
+}
+
+// Notable reports whether the note tells of a won election, a commit, a fault, a retry or a
+// violation.
+func (n *Note) Notable() bool {
+	return n.Kind == NoteLeader || n.Kind == NoteCommit || n.Kind == NoteViolation || n.Fault || n.Try > 1
 }
 
 // NoteKind sorts notes, for marks on the timeline and for jumping to the next

@@ -1,0 +1,43 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// overwritten has the entries that a server replaced or removed, by index. Clones share it, so a
+// change makes a new list.
+type overwritten []raft.Entry
+
+// overwrittenKept bounds the list; it keeps the highest indices.
+const overwrittenKept = 1024
+
+// after returns the list after a save on a disk that does not have the save yet.
+func (o overwritten) after(d *disk, sv *raft.Save) overwritten {
+	own := false
+	for i := sv.From; i > 0 && i <= d.last(); i++ {
+		old, k := d.entry(i), int(i-sv.From)
+		if old == nil || k < len(sv.Entries) && sv.Entries[k].Term == old.Term {
+			continue
+		}
+		if !own {
+			o, own = slices.Clone(o), true
+		}
+		if at, found := o.find(i); found {
+			o[at] = *old
+		} else {
+			o = slices.Insert(o, at, *old)
+		}
+	}
+	if sv.Snapshot != nil {
+		at, _ := o.find(sv.Snapshot.Index + 1)
+		o = o[at:]
+	}
+	return o[max(len(o)-overwrittenKept, 0):]
+}
+
+func (o overwritten) find(index raft.Index) (at int, found bool) {
+	return slices.BinarySearchFunc(o, index, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
+}
