@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -115,44 +114,6 @@ func (w *World) healed() uint32 {
 	return w.wholeMajority(false)
 }
 
-// stalled reports whether the cluster stands still at the end of a run, and for how long:
-// though nothing has hindered the servers, and links and disks are as fast or slow as they
-// are, nothing is committed that a client waits for. Unlike the judge it does not ask
-// whether they are fast enough for the timeouts: at the end of a run a cluster that does
-// not serve does not serve. One that has served before may only have become slow, and
-// has the time for a few messages and writes more.
-func (w *World) stalled() (still time.Duration, is bool) {
-	if w.healedAt == never {
-		return 0, false
-	}
-	patience := ProgressBound
-	if w.committedAt > 0 {
-		patience += 4 * (w.sim.MaxLatency() + w.sim.MaxDisk())
-	}
-	from, since := max(w.healedAt, w.committedAt, w.judge.Nearer()), w.sim.Now().Add(-patience)
-	if from > since {
-		return 0, false
-	}
-	for i := range w.clients {
-		if c := &w.clients[i]; len(c.open) > 0 && c.open[0].since <= since {
-			return w.sim.Now().Sub(from), true
-		}
-	}
-	return 0, false
-}
-
-// heldUp reports whether the cluster stands still at the end of a run and nobody judges
-// that, since links between a majority and others work one way only. A leader who is
-// heard and hears nobody may do that to a Raft without check-quorum, and a server that
-// cannot win an election, and asks for it all the same, to one without pre-vote.
-func (w *World) heldUp() bool {
-	since := w.sim.Now().Add(-ProgressBound)
-	if w.healedAt != never || w.committedAt > since || w.wholeMajority(true) == 0 {
-		return false
-	}
-	return slices.ContainsFunc(w.clients, func(c client) bool { return len(c.open) > 0 && c.open[0].since <= since })
-}
-
 // wholeMajority finds a majority that is as healed wants it; what passes between it and
 // others does not matter if loose. A full disk keeps its server from all that matters,
 // though not from sending heartbeats: with one in the majority nothing is due.
@@ -223,30 +184,4 @@ func (w *World) way() time.Duration {
 	permille := time.Duration(net.Reorder / (netsim.Always / 1000))
 	part := min(way, time.Hour) * permille / 1000
 	return way + part + 4*part*permille/1000
-}
-
-// stillness says that the cluster has stood still, and what is too slow for it.
-func (w *World) stillness(still time.Duration) string {
-	text := fmt.Sprintf("nothing was committed for %v though a majority is up and connected and clients wait", still)
-	if w.timely() {
-		return text
-	}
-	text += fmt.Sprintf("; messages take up to %v", w.sim.MaxLatency())
-	if r := w.sim.Network().Reorder; r > 0 {
-		text += fmt.Sprintf(", with a detour for %v of them", r)
-	}
-	text += fmt.Sprintf(", and durable writes up to %v", w.sim.MaxDisk())
-	votes := 2 * (w.way() + w.sim.MaxDisk())
-	least := max(w.cfg.Timing.ElectionMin, roundUp(2*votes))
-	return text + fmt.Sprintf(". An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that (section 5.6); longer ones help: election %v..%v",
-		votes, w.cfg.Timing.ElectionMin, w.cfg.Timing.ElectionMax, least, 2*least)
-}
-
-// roundUp returns the next duration with at most two digits.
-func roundUp(d time.Duration) time.Duration {
-	unit := time.Duration(1)
-	for d > 100*unit {
-		unit *= 10
-	}
-	return (d + unit - 1) / unit * unit
 }

@@ -4,9 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/kv"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -188,42 +186,3 @@ func (s *Session) AdvanceWithin(t netsim.Time, events netsim.EventID) bool {
 
 // Advance runs for d, as AdvanceTo does.
 func (s *Session) Advance(d time.Duration) bool { return s.AdvanceTo(s.Now().Add(d)) }
-
-// Final ends the judgement: every checker, porcupine included. The session may go
-// on afterwards.
-func (s *Session) Final() check.Verdict {
-	// A stall that lasts to the end counts once the judge knows where the end is.
-	s.judge.At(s.Now(), s.Events())
-	s.World.reportStores()
-	v := s.judge.Final()
-	// Where messages and disks fit the timeouts, the judge has seen it already.
-	if v.Judges(check.Progress) && (v.Progress == check.Unknown || v.Progress == check.Yes && !s.World.timely()) {
-		if still, is := s.World.stalled(); is {
-			v.Progress = check.No
-			v.Violations = append(slices.Clip(v.Violations), check.Violation{
-				Property: check.Progress, At: s.Now(), Event: s.Events(), Text: s.World.stillness(still),
-			})
-		}
-	}
-	if v.Progress == check.Yes && s.World.heldUp() {
-		v.Progress = check.Unknown
-	}
-	return v
-}
-
-// reportStores shows the judge what the servers hold.
-func (w *World) reportStores() {
-	for i := range w.servers {
-		s := &w.servers[i]
-		if !s.up {
-			continue
-		}
-		var st kv.ServerStatus
-		if failure := try("Inspect", func() { s.kv.Inspect(&st) }); failure != "" {
-			w.fail(s, "%s", failure)
-			continue
-		}
-		w.judge.Store(s.id, &st)
-	}
-	w.noticeViolations()
-}

@@ -455,7 +455,7 @@ func (j *Judge) Quick() Verdict {
 		Safety:       !j.unsafe,
 		ExactlyOnce:  !j.notOnce,
 		Linearizable: Yes,
-		Progress:     j.progress.answer(),
+		Progress:     j.progressSoFar(),
 		Violations:   j.Violations(),
 		Judged:       j.cfg.Judged,
 	}
@@ -467,9 +467,6 @@ func (j *Judge) Quick() Verdict {
 	}
 	if j.unjudged[place(Linearizability)] {
 		v.Linearizable = Unknown
-	}
-	if j.unjudged[place(Progress)] {
-		v.Progress = Unknown
 	}
 	return v
 }

@@ -2,6 +2,8 @@ package check
 
 import (
 	"math"
+	"slices"
+	"time"
 
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -224,12 +226,77 @@ func (j *Judge) stall(now netsim.Time) Violation {
 	}
 }
 
-func (p *progress) answer() Answer {
+// progressSoFar returns Verdict.Progress for a run that continues.
+func (j *Judge) progressSoFar() Answer {
 	switch {
-	case p.stalled:
+	case j.unjudged[place(Progress)]:
+	case j.progress.stalled:
 		return No
-	case p.moved:
+	case j.progress.moved:
 		return Yes
 	}
 	return Unknown
+}
+
+// overdue adds a violation to a final verdict if a deadline expires with the end of the run.
+func (j *Judge) overdue(v *Verdict) {
+	if j.now >= min(j.progress.by, j.progress.jointBy) && v.Judges(Progress) {
+		v.Progress = No
+		if len(v.Violations) < MaxViolations {
+			v.Violations = append(slices.Clip(v.Violations), j.stall(j.now))
+		}
+	}
+}
+
+// Ending describes the network and the clients at the end of a run.
+type Ending struct {
+	// Majority means that a majority is up and connected. Healed means that, in addition, no
+	// messages are lost and no other server can disturb it, unchanged since HealedAt.
+	Majority, Healed bool
+	HealedAt         netsim.Time
+	// Slow explains why the timing requirement (§5.6) does not hold. It is "" if it holds.
+	Slow string
+	// Delay is the longest time for one message and one durable write.
+	Delay time.Duration
+	// Served is the time of the last commit or read without the log, or 0.
+	Served netsim.Time
+	// Waited is the age of the oldest outstanding operation, or 0.
+	Waited time.Duration
+}
+
+// FinalWith is like Final, but also judges a stall that lasts to the end of the run outside a
+// calm period.
+func (j *Judge) FinalWith(e Ending) Verdict {
+	v := j.Final()
+	switch {
+	case !v.Judges(Progress) || v.Progress == No:
+	case !e.Healed:
+		// One-way links can stall a correct Raft that lacks check-quorum or pre-vote. Such a
+		// stall is neither a violation nor progress.
+		if e.Majority && min(j.now.Sub(e.Served), e.Waited) >= j.cfg.Bound {
+			v.Progress = Unknown
+		}
+	case v.Progress == Unknown || e.Slow != "": // otherwise the deadlines have covered the end
+		j.stalledAtEnd(&v, &e)
+	}
+	return v
+}
+
+// stalledAtEnd adds a violation if a healed cluster does not serve its clients, even if the
+// network is too slow for its timeouts.
+func (j *Judge) stalledAtEnd(v *Verdict, e *Ending) {
+	bound := j.cfg.Bound
+	if e.Served > 0 {
+		bound += 4 * e.Delay // a cluster that served before may only have become slow
+	}
+	idle := j.now.Sub(max(e.HealedAt, e.Served, j.progress.nearer))
+	if min(idle, e.Waited) < bound {
+		return
+	}
+	text := "nothing was committed for " + idle.String() + " though a majority is up and connected and clients wait"
+	if e.Slow != "" {
+		text += "; " + e.Slow
+	}
+	v.Progress = No
+	v.Violations = append(slices.Clip(v.Violations), Violation{Property: Progress, At: j.now, Event: j.event, Text: text})
 }

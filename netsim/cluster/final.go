@@ -1,0 +1,75 @@
+package cluster
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/check"
+)
+
+// Final returns the verdict of all checkers, including porcupine. The session may continue
+// afterwards.
+func (s *Session) Final() check.Verdict {
+	s.judge.At(s.Now(), s.Events()) // a stall may last up to now
+	s.reportStores()
+	return s.judge.FinalWith(s.ending())
+}
+
+// reportStores shows the judge what the servers hold.
+func (w *World) reportStores() {
+	for i := range w.servers {
+		s := &w.servers[i]
+		if !s.up {
+			continue
+		}
+		var st kv.ServerStatus
+		if failure := try("Inspect", func() { s.kv.Inspect(&st) }); failure != "" {
+			w.fail(s, "%s", failure)
+			continue
+		}
+		w.judge.Store(s.id, &st)
+	}
+	w.noticeViolations()
+}
+
+// ending describes the network and the clients for the judge's last check of progress.
+func (w *World) ending() check.Ending {
+	now := w.sim.Now()
+	e := check.Ending{
+		Healed: w.healedAt != never, HealedAt: w.healedAt, Served: w.committedAt,
+		Delay: w.sim.MaxLatency() + w.sim.MaxDisk(),
+	}
+	e.Majority = e.Healed || w.wholeMajority(true) != 0
+	if !w.timely() {
+		e.Slow = w.slowness()
+	}
+	for i := range w.clients {
+		if open := w.clients[i].open; len(open) > 0 {
+			e.Waited = max(e.Waited, now.Sub(open[0].since))
+		}
+	}
+	return e
+}
+
+// slowness explains why the timing requirement does not hold, and suggests election timeouts.
+func (w *World) slowness() string {
+	text := fmt.Sprintf("messages take up to %v", w.sim.MaxLatency())
+	if r := w.sim.Network().Reorder; r > 0 {
+		text += fmt.Sprintf(", with a detour for %v of them", r)
+	}
+	text += fmt.Sprintf(", and durable writes up to %v", w.sim.MaxDisk())
+	votes := 2 * (w.way() + w.sim.MaxDisk())
+	least := max(w.cfg.Timing.ElectionMin, roundUp(2*votes))
+	return text + fmt.Sprintf(". An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that (section 5.6); longer ones help: election %v..%v",
+		votes, w.cfg.Timing.ElectionMin, w.cfg.Timing.ElectionMax, least, 2*least)
+}
+
+// roundUp returns the next duration with at most two digits.
+func roundUp(d time.Duration) time.Duration {
+	unit := time.Duration(1)
+	for d > 100*unit {
+		unit *= 10
+	}
+	return (d + unit - 1) / unit * unit
+}
