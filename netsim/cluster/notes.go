@@ -12,8 +12,16 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
+
+// noteVerbs has the action that adds a user's sentence to the narration.
+var noteVerbs = []verb{harmless(planNote)}
+
+func planNote(_ *World, a script.Note) (effect, error) {
+	return func() string { return script.Visible(a.Text) }, nil
+}
 
 // notesKept bounds the narration.
 const notesKept = 4096

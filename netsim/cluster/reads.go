@@ -6,10 +6,26 @@ import (
 	"time"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
 )
 
 // Reads without the log (section 8; dissertation, 6.4): the service asks its node
 // from which index on it may answer a Get.
+
+// readVerbs are the actions on the method that servers use for Gets.
+var readVerbs = []verb{harmless(planReads)}
+
+func planReads(w *World, a script.Reads) (effect, error) {
+	return func() string {
+		w.setReads(a.By)
+		for i := range w.servers {
+			if s := &w.servers[i]; s.up {
+				w.runServer(s, &kv.SetReads{Reads: a.By})
+			}
+		}
+		return readsText(a.By)
+	}, nil
+}
 
 // setReads sets how Gets are answered, for servers that start from now on too.
 func (w *World) setReads(by kv.Reads) {

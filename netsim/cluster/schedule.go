@@ -72,7 +72,7 @@ func family(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []scri
 		if until >= end {
 			return steps
 		}
-		on, off := fault(cfg, f, draw)
+		on, off := drawFault(cfg, f, draw)
 		for _, a := range on {
 			steps = append(steps, script.Step{At: at, Action: a})
 		}
@@ -83,8 +83,8 @@ func family(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []scri
 	}
 }
 
-// fault draws one fault: what brings it and what takes it away.
-func fault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on, off []script.Action) {
+// drawFault draws one fault: what brings it and what takes it away.
+func drawFault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on, off []script.Action) {
 	servers := cfg.Servers
 	some := func(what uint64, n int) script.Target {
 		var t script.Target

@@ -39,24 +39,6 @@ func linkText(from, to script.Endpoint, oneWay bool) string {
 	return "the link between " + endpointName(from) + " and " + endpointName(to)
 }
 
-func partitionText(groups [][]script.Endpoint) string {
-	parts := make([]string, len(groups))
-	for i, g := range groups {
-		words := make([]string, len(g))
-		for j, e := range g {
-			words[j] = endpointName(e)
-		}
-		parts[i] = listed(words)
-	}
-	switch len(parts) {
-	case 1:
-		return "cut " + parts[0] + " from all the others"
-	case 2:
-		return "cut " + parts[0] + " from " + parts[1]
-	}
-	return fmt.Sprintf("cut the network into %d parts: %s", len(parts), strings.Join(parts, " | "))
-}
-
 // opText is an operation in a sentence: short, even where the value is long.
 func opText(o kv.Op) string {
 	o.Key, o.Value = script.Visible(o.Key), script.Visible(o.Value)
@@ -86,4 +68,26 @@ func isOrAre(first, last raft.Index) string {
 		return "it is"
 	}
 	return "they are"
+}
+
+func aOr(n int, one, more string) string {
+	if n == 1 {
+		return one
+	}
+	return more
+}
+
+// configText says who belongs to a configuration.
+func configText(c *raft.Config) string {
+	text := names(c.Voters) + " vote"
+	if len(c.Voters) == 1 {
+		text += "s"
+	}
+	if len(c.Outgoing) > 0 {
+		text = "it takes a majority of " + names(c.Outgoing) + " and one of " + names(c.Voters)
+	}
+	if n := len(c.Learners); n > 0 {
+		text += ", and " + names(c.Learners) + aOr(n, " learns", " learn")
+	}
+	return text
 }

@@ -2,64 +2,13 @@ package cluster
 
 import (
 	"encoding/binary"
-	"fmt"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
 // domainTear keeps the draws of torn writes apart from all others.
 const domainTear = netsim.DomainUser + 2
-
-// doHardware carries out the actions that concern the disks and clocks of
-// servers.
-func (w *World) doHardware(a script.Action, targets []raft.ID) string {
-	each := func(do func(netsim.NodeID)) {
-		for _, id := range targets {
-			do(serverNode(id))
-		}
-	}
-	switch a := a.(type) {
-	case script.SlowDisk:
-		each(func(n netsim.NodeID) { w.sim.SetDisk(n, a.Write) })
-		return fmt.Sprintf("A durable write on %s takes %v", names(targets), a.Write)
-	case script.Fill:
-		each(func(n netsim.NodeID) { w.sim.SetFull(n, true) })
-		return done("fill the disk of", targets, "Every disk is full already")
-	case script.Free:
-		each(func(n netsim.NodeID) { w.sim.SetFull(n, false) })
-		return done("make room on the disk of", targets, "No disk is full")
-	case script.Clock:
-		each(func(n netsim.NodeID) { w.sim.SetClock(n, a.Drift) })
-		switch {
-		case a.Drift == 0:
-			return "The clocks of " + names(targets) + " run true"
-		case a.Drift < 0:
-			return fmt.Sprintf("The clocks of %s run %v slow", names(targets), netsim.Ratio(-a.Drift))
-		}
-		return fmt.Sprintf("The clocks of %s run %v fast", names(targets), netsim.Ratio(a.Drift))
-	case script.Tear:
-		for _, id := range targets {
-			s := &w.servers[id-1]
-			asked, written := w.tear(s)
-			switch {
-			case asked == 0:
-				w.notes.add(w, NoteOther, id, 0, "The disk of %s was not writing: nothing is torn", name(id))
-			case written == asked:
-				w.notes.add(w, NoteOther, id, 0, "The disk of %s had just ended its write: it holds more than %s was told", name(id), name(id))
-			default:
-				w.notes.add(w, NoteOther, id, 0, "The disk of %s is torn: of %d records %d are whole, and the next is dropped, for its checksum is wrong",
-					name(id), asked, written)
-			}
-		}
-		if len(targets) == 0 {
-			return "Every server is down already"
-		}
-		return "You crash " + names(targets) + " in the midst of a write"
-	}
-	return ""
-}
 
 // tear crashes a server in the midst of a write. It returns how many records were
 // being written and how many of them its disk has.

@@ -1,0 +1,71 @@
+package cluster
+
+import (
+	"fmt"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// diskVerbs are the actions on the disks of servers.
+var diskVerbs = []verb{fault(planDisk), fault(planSlowDisk), fault(planTear), fault(planFill), fault(planFree)}
+
+func planDisk(w *World, a script.Disk) (effect, error) {
+	return func() string {
+		w.sim.ResetDisks()
+		setNetwork(w, func(n *netsim.Network) { n.Disk = a.Write })
+		return "A durable write takes " + a.Write.String()
+	}, nil
+}
+
+func planSlowDisk(w *World, a script.SlowDisk) (effect, error) {
+	ids, err := w.targets(a.Servers, anyServer)
+	return func() string {
+		w.each(ids, func(s *server) { w.sim.SetDisk(s.node, a.Write) })
+		return fmt.Sprintf("A durable write on %s takes %v", names(ids), a.Write)
+	}, err
+}
+
+func planTear(w *World, a script.Tear) (effect, error) {
+	ids, err := w.targets(a.Servers, mustBeUp)
+	return func() string {
+		w.each(ids, func(s *server) {
+			asked, written := w.tear(s)
+			w.noteTear(s.id, asked, written)
+		})
+		if len(ids) == 0 {
+			return "Every server is down already"
+		}
+		return "You crash " + names(ids) + " in the midst of a write"
+	}, err
+}
+
+// noteTear narrates a crash during a write of asked records, of which written are complete.
+func (w *World) noteTear(id raft.ID, asked, written int) {
+	switch {
+	case asked == 0:
+		w.notes.add(w, NoteOther, id, 0, "The disk of %s was not writing: nothing is torn", name(id))
+	case written == asked:
+		w.notes.add(w, NoteOther, id, 0, "The disk of %s had just ended its write: it holds more than %s was told", name(id), name(id))
+	default:
+		w.notes.add(w, NoteOther, id, 0, "The disk of %s is torn: of %d records %d are whole, and the next is dropped, for its checksum is wrong",
+			name(id), asked, written)
+	}
+}
+
+func planFill(w *World, a script.Fill) (effect, error) {
+	ids, err := w.targets(a.Servers, func(s *server) string { return require(!w.sim.Full(s.node), "has a full disk already") })
+	return func() string {
+		w.each(ids, func(s *server) { w.sim.SetFull(s.node, true) })
+		return done("fill the disk of", ids, "Every disk is full already")
+	}, err
+}
+
+func planFree(w *World, a script.Free) (effect, error) {
+	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Full(s.node), "has room on its disk") })
+	return func() string {
+		w.each(ids, func(s *server) { w.sim.SetFull(s.node, false) })
+		return done("make room on the disk of", ids, "No disk is full")
+	}, err
+}

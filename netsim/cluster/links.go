@@ -1,0 +1,144 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// linkVerbs are the actions that cut and restore links.
+var linkVerbs = []verb{
+	fault(planPartition), fault(planIsolate), fault(planBridge), fault(planCut), fault(planMend), fault(planHeal),
+}
+
+func planPartition(w *World, a script.Partition) (effect, error) {
+	return func() string {
+		partition(w, a.Groups)
+		return "You " + partitionText(a.Groups)
+	}, nil
+}
+
+// partition cuts between groups and mends within them. Servers that are in none
+// form one more group; clients that are in none keep their links.
+func partition(w *World, groups [][]script.Endpoint) {
+	group := map[netsim.NodeID]int{}
+	for g, members := range groups {
+		for _, e := range members {
+			group[nodeOf(e)] = g + 1
+		}
+	}
+	for i := range w.servers {
+		a := w.servers[i].node
+		if w.servers[i].away {
+			continue
+		}
+		for j := range w.servers {
+			if b := w.servers[j].node; a != b && !w.servers[j].away {
+				w.sim.Cut(a, b, group[a] != group[b])
+			}
+		}
+		for j := range w.clients {
+			if c := w.clients[j].node; group[c] != 0 {
+				w.sim.Cut(a, c, group[a] != group[c])
+				w.sim.Cut(c, a, group[a] != group[c])
+			}
+		}
+	}
+}
+
+func partitionText(groups [][]script.Endpoint) string {
+	parts := make([]string, len(groups))
+	for i, g := range groups {
+		words := make([]string, len(g))
+		for j, e := range g {
+			words[j] = endpointName(e)
+		}
+		parts[i] = listed(words)
+	}
+	switch len(parts) {
+	case 1:
+		return "cut " + parts[0] + " from all the others"
+	case 2:
+		return "cut " + parts[0] + " from " + parts[1]
+	}
+	return fmt.Sprintf("cut the network into %d parts: %s", len(parts), strings.Join(parts, " | "))
+}
+
+func planIsolate(w *World, a script.Isolate) (effect, error) {
+	ids, err := w.targets(a.Servers, anyServer)
+	if err == nil && len(ids) == len(w.serverIDs()) {
+		return nil, fmt.Errorf("nobody is left to isolate %s from: leave a server out", names(ids))
+	}
+	return func() string {
+		separate(w, ids)
+		return "You isolate " + names(ids)
+	}, err
+}
+
+// separate cuts a group of servers from all others, and leaves other links alone.
+func separate(w *World, ids []raft.ID) {
+	for i := range w.servers {
+		for _, id := range ids {
+			if other := w.servers[i].id; !w.servers[i].away && !slices.Contains(ids, other) {
+				w.sim.Cut(serverNode(id), serverNode(other), true)
+				w.sim.Cut(serverNode(other), serverNode(id), true)
+			}
+		}
+	}
+}
+
+func planBridge(w *World, a script.Bridge) (effect, error) {
+	return func() string {
+		bridge(w, a.Server)
+		return "You leave two halves that are joined by " + name(a.Server) + " only"
+	}, nil
+}
+
+func bridge(w *World, id raft.ID) {
+	others := slices.DeleteFunc(w.serverIDs(), func(o raft.ID) bool { return o == id })
+	half := (len(others) + 1) / 2
+	for i, a := range others {
+		for j, b := range others {
+			if a != b {
+				w.sim.Cut(serverNode(a), serverNode(b), (i < half) != (j < half))
+			}
+		}
+		w.sim.Cut(serverNode(a), serverNode(id), false)
+		w.sim.Cut(serverNode(id), serverNode(a), false)
+	}
+}
+
+func planCut(w *World, a script.Cut) (effect, error) {
+	return func() string {
+		link(w, a.From, a.To, a.OneWay, true)
+		return "You cut " + linkText(a.From, a.To, a.OneWay)
+	}, nil
+}
+
+func planMend(w *World, a script.Mend) (effect, error) {
+	return func() string {
+		link(w, a.From, a.To, a.OneWay, false)
+		return "You mend " + linkText(a.From, a.To, a.OneWay)
+	}, nil
+}
+
+func link(w *World, from, to script.Endpoint, oneWay, cut bool) {
+	w.sim.Cut(nodeOf(from), nodeOf(to), cut)
+	if !oneWay {
+		w.sim.Cut(nodeOf(to), nodeOf(from), cut)
+	}
+}
+
+func planHeal(w *World, _ script.Heal) (effect, error) {
+	return func() string {
+		if len(w.sim.Cuts()) == 0 {
+			return "No link is cut"
+		}
+		w.sim.MendAll()
+		return "You mend every link"
+	}, nil
+}

@@ -1,0 +1,52 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// ruleVerbs are the actions that switch rules off and on.
+var ruleVerbs = []verb{fault(planWithout), fault(planWith)}
+
+func planWithout(w *World, a script.Without) (effect, error) {
+	return func() string {
+		setRules(w, a.Rules, true)
+		return "Rules off: " + strings.Join(a.Rules, ", ")
+	}, nil
+}
+
+func planWith(w *World, a script.With) (effect, error) {
+	return func() string {
+		setRules(w, a.Rules, false)
+		return "Rules on again: " + strings.Join(a.Rules, ", ")
+	}, nil
+}
+
+func setRules(w *World, rules []string, off bool) {
+	for _, r := range rules {
+		i := slices.Index(w.without, r)
+		switch {
+		case off && i < 0:
+			w.without = append(slices.Clip(w.without), r)
+		case !off && i >= 0:
+			w.without = slices.Delete(slices.Clone(w.without), i, i+1)
+		}
+	}
+	now := w.off()
+	w.judge.Patient(w.code.costs(now))
+	for i := range w.servers {
+		if s := &w.servers[i]; s.up {
+			w.runRaft(s, &raft.SetRules{Without: now})
+		}
+		if s := &w.servers[i]; s.up {
+			w.runServer(s, &kv.SetRules{Without: now})
+		}
+	}
+	for i := range w.clients {
+		w.runClient(&w.clients[i], &kv.SetRules{Without: now})
+	}
+}

@@ -1,0 +1,146 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// serverVerbs are the actions on the processes, timers and clocks of servers.
+var serverVerbs = []verb{
+	fault(planCrash), fault(planRestart).withFormerMembers(), fault(planPause), fault(planResume),
+	fault(planTimeout), fault(planTransfer), fault(planClock),
+}
+
+func planCrash(w *World, a script.Crash) (effect, error) {
+	ids, err := w.targets(a.Servers, mustBeUp)
+	return func() string {
+		w.each(ids, w.crash)
+		return done("crash", ids, "Every server is down already")
+	}, err
+}
+
+func mustBeUp(s *server) string { return require(s.up, "is down already: restart it first") }
+
+func planRestart(w *World, a script.Restart) (effect, error) {
+	ids, err := w.targets(a.Servers, func(s *server) string { return require(!s.up, "is up already: crash it first") })
+	return func() string {
+		back := false
+		w.each(ids, func(s *server) {
+			back = back || s.away
+			s.away = false
+			w.start(s)
+		})
+		if back {
+			w.tellClients()
+		}
+		return done("restart", ids, "Every server is up already")
+	}, err
+}
+
+func planPause(w *World, a script.Pause) (effect, error) {
+	ids, err := w.targets(a.Servers, func(s *server) string {
+		return cmp.Or(
+			require(s.up, "is down: a crashed server cannot be paused"),
+			require(!w.sim.Paused(s.node), "is paused already: resume it first"))
+	})
+	return func() string {
+		w.each(ids, func(s *server) { w.sim.Pause(s.node) })
+		return done("pause", ids, "Every server is down or paused already")
+	}, err
+}
+
+func planResume(w *World, a script.Resume) (effect, error) {
+	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Paused(s.node), "is not paused") })
+	return func() string {
+		w.each(ids, func(s *server) {
+			defer w.rescue(s)
+			w.sim.Resume(s.node)
+			if s.told < s.durable {
+				w.tellSaved(s)
+			}
+		})
+		return done("resume", ids, "No server is paused")
+	}, err
+}
+
+func planTimeout(w *World, a script.Timeout) (effect, error) {
+	ids, err := w.targets(a.Servers, func(s *server) string {
+		_, _, running := w.sim.TimerLeft(s.node, int(raft.TimerElection))
+		return require(running && !w.sim.Paused(s.node), "has no election timer that runs: leaders, crashed and paused servers have none")
+	})
+	return func() string {
+		w.each(ids, func(s *server) { w.sim.Expire(s.node, int(raft.TimerElection)) })
+		if len(ids) == 0 {
+			return "No server has an election timer that runs"
+		}
+		return "You let the election " + aOr(len(ids), "timer", "timers") + " of " + names(ids) + " run out"
+	}, err
+}
+
+func planTransfer(w *World, a script.Transfer) (effect, error) {
+	return func() string {
+		leader := w.leader()
+		leader.handsTo, leader.handsOver = a.To, leader.status.Term
+		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
+		return "You ask " + name(leader.id) + " to hand its leadership to " + name(a.To)
+	}, refuseTransfer(w, a.To)
+}
+
+// refuseTransfer finds a reason for which leadership cannot go to a server now. One
+// that is cut off may be named: the leader will give up.
+func refuseTransfer(w *World, to raft.ID) error {
+	leader, heir := w.leader(), &w.servers[to-1]
+	switch {
+	case leader == nil:
+		return fmt.Errorf("there is no leader at %v that could hand over: wait for an election", w.Now())
+	case leader == heir:
+		return fmt.Errorf("%s leads already: name another server", to)
+	case standing(w.config(), to) != Voter:
+		return fmt.Errorf("%s has no vote, so it cannot lead: name a voter", to)
+	case !heir.up:
+		return fmt.Errorf("%s is down: restart it first", to)
+	case w.sim.Paused(heir.node):
+		return fmt.Errorf("%s is paused: resume it first", to)
+	case w.sim.Paused(leader.node):
+		return fmt.Errorf("%s, which leads, is paused: resume it first", leader.id)
+	case leader.status.Transferee != raft.None:
+		return fmt.Errorf("%s is handing over to %s: wait until that has come about or is given up", leader.id, leader.status.Transferee)
+	}
+	return nil
+}
+
+// transferred tells what became of a transfer that was asked for.
+func (w *World) transferred(s *server, a *raft.Answer) {
+	// Its status is that of before this event.
+	heir := s.status.Transferee
+	switch a.Outcome {
+	case raft.Done:
+		w.judge.HandedOver(s.id, s.handsTo, a.Leader, s.handsOver)
+		w.notes.add(w, NoteOther, s.id, s.status.Term, "%s has handed over: %s stands for election with its leave", name(s.id), name(a.Leader))
+	case raft.Aborted:
+		w.notes.add(w, NoteOther, s.id, s.status.Term, "%s gives the transfer to %s up and leads on", name(s.id), name(heir))
+	case raft.Lost:
+		w.notes.add(w, NoteOther, s.id, s.status.Term, "The transfer to %s comes to nothing: %s leads no longer", name(heir), name(s.id))
+	default: // asked in vain: it is no leader, is busy, or the other cannot lead
+		w.notes.add(w, NoteOther, s.id, s.status.Term, "%s hands over to nobody: %s", name(s.id), a.Outcome)
+	}
+}
+
+func planClock(w *World, a script.Clock) (effect, error) {
+	ids, err := w.targets(a.Servers, anyServer)
+	return func() string {
+		w.each(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })
+		clocks := "The clocks of " + names(ids) + " run"
+		switch {
+		case a.Drift == 0:
+			return clocks + " true"
+		case a.Drift < 0:
+			return fmt.Sprintf("%s %v slow", clocks, netsim.Ratio(-a.Drift))
+		}
+		return fmt.Sprintf("%s %v fast", clocks, netsim.Ratio(a.Drift))
+	}, err
+}

@@ -1,0 +1,27 @@
+package cluster
+
+import (
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+)
+
+func TestEveryActionOfTheLanguageHasAVerb(t *testing.T) {
+	used := map[string]bool{}
+	for _, info := range script.Verbs() {
+		for _, line := range info.Examples {
+			a, err := script.ParseAction(line)
+			if err != nil {
+				t.Fatal(err)
+			}
+			v := verbOf(a)
+			if v.plan == nil {
+				t.Fatalf("%q: the table of verbs lacks %T", line, a)
+			}
+			used[v.of.Name()] = true
+		}
+	}
+	if len(used) != len(verbs) {
+		t.Errorf("the table has %d verbs, but the examples use %d: %v", len(verbs), len(used), used)
+	}
+}
