@@ -77,12 +77,10 @@ func (w *World) Act(a script.Action) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	r := w.newRecord()
-	*r = netsim.Record{Kind: KindAction, At: w.sim.Now(), Payload: a}
-	w.begin(r, netsim.Digest([]byte(a.String())))
-	note := w.notes.reserve(w, NoteAction)
+	w.count(w.sim.Now(), KindAction, 0, 0, netsim.Digest([]byte(a.String())))
+	w.obs.acting(a)
 	text := do()
-	w.notes.fill(note, text, v.disturbs)
+	w.obs.acted(text, v.disturbs)
 	if v.disturbs {
 		w.judge.Disturbed()
 	}
@@ -93,7 +91,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	} else {
 		w.dismiss()
 	}
-	w.noticeViolations()
+	w.obs.judged()
 	return text, nil
 }
 

@@ -15,20 +15,19 @@ import (
 
 // client is a client machine and the user behind it.
 type client struct {
-	id      kv.ClientID
-	node    netsim.NodeID
-	m       kv.Client
-	open    []opened                 // operations outstanding, oldest first
-	queue   []kv.Op                  // waiting their turn
-	ops     uint64                   // made by the workload so far
-	values  string                   // of the valuesAtOnce operations before number valued
-	ends    [valuesAtOnce + 1]uint16 // of each of them in values, with a 0 in front
-	valued  uint64
-	done    int
-	last    kv.Result
-	lastOp  kv.Op
-	swallow uint64 // number of the last operation of which a repetition was swallowed
-	failed  string // why the machine was stopped, "" if it was not
+	id     kv.ClientID
+	node   netsim.NodeID
+	m      kv.Client
+	open   []opened                 // operations outstanding, oldest first
+	queue  []kv.Op                  // waiting their turn
+	ops    uint64                   // made by the workload so far
+	values string                   // of the valuesAtOnce operations before number valued
+	ends   [valuesAtOnce + 1]uint16 // of each of them in values, with a 0 in front
+	valued uint64
+	done   int
+	last   kv.Result
+	lastOp kv.Op
+	failed string // why the machine was stopped, "" if it was not
 }
 
 // opened is an operation that a client machine was asked for and has not finished.
@@ -140,7 +139,7 @@ func (w *World) failClient(c *client, format string, args ...any) {
 	})
 	c.failed, c.m, c.queue = text, nil, nil
 	w.sim.Crash(c.node)
-	w.notes.add(w, NoteOther, raft.None, 0, "C%d stops: %s", c.id, text)
+	w.obs.stopped(c.node, text)
 	w.judgeCalm()
 }
 
@@ -284,13 +283,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
 			continue // a client that asks nobody: its own loss
 		}
-		if snd.Req.Try > 1 {
-			w.stats.Retries++
-		}
 		c.requested(snd.Req)
-		if w.notes.on {
-			w.noteRequest(c, snd)
-		}
+		w.obs.requested(c, snd)
 		w.judge.Requested(c.id, snd.To, snd.Req)
 		w.sim.Send(c.node, serverNode(snd.To), snd.Req, digestRequest(snd.Req), w.event)
 	}
@@ -320,36 +314,13 @@ func (w *World) finish(c *client, r *kv.Result) {
 	c.done++
 	c.last = *r
 	c.lastOp = o.op
-	switch {
-	case r.Expired:
-		w.stats.Expired++
-	case o.op.Kind == kv.Get:
-		w.stats.Gets++
-	case o.op.Kind == kv.Put:
-		w.stats.Puts++
-	default:
-		w.stats.Appends++
-	}
 	w.judge.Returned(c.id, r)
-	if w.notes.on {
-		w.noteDone(c, r)
-	}
-	if w.opt.Completions {
-		w.completed = append(w.completed, Completion{Client: c.id, Op: o.op, Result: *r, Invoked: o.since, At: w.sim.Now()})
-	}
+	w.obs.returned(c, &o, r)
 }
 
 // knows reports whether there is a client of that number. A foreign machine may
 // name any, also one that an int of 32 bits does not hold.
 func (w *World) knows(id kv.ClientID) bool { return id >= 1 && uint64(id) <= uint64(len(w.clients)) }
-
-// TakeCompleted returns the operations that finished since the last call, with
-// Options.Completions. The slice is valid until the world goes on.
-func (w *World) TakeCompleted() []Completion {
-	done := w.completed
-	w.completed = w.completed[:0]
-	return done
-}
 
 // Busy reports whether a client has an operation outstanding or waiting.
 func (w *World) Busy(id kv.ClientID) bool {

@@ -115,15 +115,3 @@ func sessionToEnd(w *World, id kv.ClientID) (raft.Index, error) {
 	}
 	return newest, nil
 }
-
-// expiring takes an answer to the proposal that a session ends. What comes of one that
-// is accepted is told where it is applied.
-func (w *World) expiring(s *server, a *raft.Answer) {
-	switch a.Outcome {
-	case raft.Accepted:
-	case raft.Lost:
-		w.notes.add(w, NoteOther, s.id, 0, "The end of a session lost its place in the log of %s: ask again", name(s.id))
-	default:
-		w.notes.add(w, NoteOther, s.id, 0, "%s does not take the end of a session: %s", name(s.id), a.Outcome)
-	}
-}

@@ -62,9 +62,7 @@ func (w *World) store(s *server, sv *raft.Save) {
 		h = netsim.Fold(netsim.Fold(h, uint64(sv.Snapshot.Index)), netsim.Digest(sv.Snapshot.Data))
 	}
 	w.digest = netsim.Fold(h, uint64(sv.From)<<8^uint64(s.id))
-	if w.opt.Narrate {
-		s.overwritten = s.overwritten.after(&s.disk, sv)
-	}
+	w.obs.storing(s, sv)
 	s.disk.store(w.shelf, sv)
 }
 
@@ -93,7 +91,7 @@ func (w *World) install(s *server, snapshot *raft.Snapshot) {
 		return
 	}
 	w.judge.Installed(s.id, snapshot)
-	w.noteInstall(s, snapshot)
+	w.obs.installing(s, snapshot)
 	w.stepServer(s, &kv.Restored{Index: snapshot.Index, State: snapshot.Data})
 	if !s.up {
 		return

@@ -5,7 +5,6 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // diskVerbs are the actions on the disks of servers.
@@ -32,26 +31,13 @@ func planTear(w *World, a script.Tear) (effect, error) {
 	return func() string {
 		w.each(ids, func(s *server) {
 			asked, written := w.tear(s)
-			w.noteTear(s.id, asked, written)
+			w.obs.torn(s.id, asked, written)
 		})
 		if len(ids) == 0 {
 			return "Every server is down already"
 		}
 		return "You crash " + names(ids) + " in the midst of a write"
 	}, err
-}
-
-// noteTear narrates a crash during a write of asked records, of which written are complete.
-func (w *World) noteTear(id raft.ID, asked, written int) {
-	switch {
-	case asked == 0:
-		w.notes.add(w, NoteOther, id, 0, "The disk of %s was not writing: nothing is torn", name(id))
-	case written == asked:
-		w.notes.add(w, NoteOther, id, 0, "The disk of %s had just ended its write: it holds more than %s was told", name(id), name(id))
-	default:
-		w.notes.add(w, NoteOther, id, 0, "The disk of %s is torn: of %d records %d are whole, and the next is dropped, for its checksum is wrong",
-			name(id), asked, written)
-	}
 }
 
 func planFill(w *World, a script.Fill) (effect, error) {

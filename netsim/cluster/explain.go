@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"raftarium/kv"
@@ -10,24 +9,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
-
-// Causes returns the chain of events that led to an event, the first cause first
-// and the event itself last, as far back as the trace reaches. A chain ends at an
-// action, at the start of the run, or where the trace begins (see
-// Options.Trace). At most limit events are returned: the newest ones.
-func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
-	var chain []netsim.Record
-	for id != 0 && len(chain) < limit {
-		r, ok := w.trace.get(id)
-		if !ok {
-			break
-		}
-		chain = append(chain, *r)
-		id = r.Cause
-	}
-	slices.Reverse(chain)
-	return chain
-}
 
 // FindDifferences makes the run of a scenario again, up to an event, and finds where the
 // rules that are off made a difference, of the events for which in says so. It takes as

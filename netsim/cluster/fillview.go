@@ -10,8 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// View fills v with a picture of the world as it is now, reusing v's memory.
-func (w *World) View(v *View) {
+// view fills v with a picture of the world as it is now, reusing v's memory.
+func (o *observer) view(v *View) {
+	w := o.w
 	now := w.sim.Now()
 	net := w.sim.Network()
 	v.Now, v.Seed, v.Events, v.Digest = now, w.cfg.Seed, w.event, w.Digest()
@@ -27,36 +28,36 @@ func (w *World) View(v *View) {
 	for _, c := range w.sim.Cuts() {
 		v.Network.Cuts = append(v.Network.Cuts, CutView{From: endpoint(c.From), To: endpoint(c.To), Since: c.Since})
 	}
-	w.viewMembers(v)
+	o.viewMembers(v)
 	v.Servers = v.Servers[:0]
 	for i := range w.servers {
 		if s := &w.servers[i]; !s.away {
 			v.Servers = grow(v.Servers, len(v.Servers)+1)
 			at := &v.Servers[len(v.Servers)-1]
-			w.viewServer(s, at)
+			o.viewServer(s, at)
 			if w.hidden != "" {
 				at.Raft.Without = slices.Clone(w.without) // the node would name the rule
 			}
 			at.Standing = standing(&v.Config, s.id)
 		}
 	}
-	w.viewQuorum(v)
+	o.viewQuorum(v)
 	// A client that has left is shown until it is done.
 	v.Clients, v.Active = v.Clients[:0], w.active
 	for i := range w.clients {
 		if c := &w.clients[i]; i < w.active || len(c.open) > 0 {
 			v.Clients = grow(v.Clients, len(v.Clients)+1)
-			w.viewClient(c, &v.Clients[len(v.Clients)-1])
+			o.viewClient(c, &v.Clients[len(v.Clients)-1])
 		}
 	}
-	w.flights = w.sim.InFlight(w.flights[:0])
+	o.flights = w.sim.InFlight(o.flights[:0])
 	v.InFlight = v.InFlight[:0]
-	for i := range w.flights {
-		v.InFlight = append(v.InFlight, messageView(&w.flights[i], false))
+	for i := range o.flights {
+		v.InFlight = append(v.InFlight, messageView(&o.flights[i], false))
 	}
 	v.Lost = v.Lost[:0]
-	for i := range w.lost {
-		v.Lost = append(v.Lost, messageView(&w.lost[i], true))
+	for i := range o.lost {
+		v.Lost = append(v.Lost, messageView(&o.lost[i], true))
 	}
 }
 
@@ -68,16 +69,17 @@ func grow[T any](s []T, n int) []T {
 	return append(s[:cap(s)], make([]T, n-cap(s))...)
 }
 
-func (w *World) viewServer(s *server, v *ServerView) {
+func (o *observer) viewServer(s *server, v *ServerView) {
+	w := o.w
 	v.ID, v.Up, v.Paused, v.Failed = s.id, s.up, w.sim.Paused(s.node), s.failed
 	v.Durable, v.Writing = s.disk.last(), len(s.saves)
-	v.Overwritten = s.overwritten
-	v.Election, v.Heartbeat = w.viewTimer(s, raft.TimerElection), w.viewTimer(s, raft.TimerHeartbeat)
-	v.CheckQuorum, v.Transfer = w.viewTimer(s, raft.TimerQuorum), w.viewTimer(s, raft.TimerTransfer)
-	v.Sticky = w.viewTimer(s, raft.TimerStickiness)
+	v.Overwritten = o.overwritten[s.id-1]
+	v.Election, v.Heartbeat = viewTimer(w.sim, s, raft.TimerElection), viewTimer(w.sim, s, raft.TimerHeartbeat)
+	v.CheckQuorum, v.Transfer = viewTimer(w.sim, s, raft.TimerQuorum), viewTimer(w.sim, s, raft.TimerTransfer)
+	v.Sticky = viewTimer(w.sim, s, raft.TimerStickiness)
 	v.Lease = TimerView{}
 	if s.up && s.status.Lease {
-		v.Lease = w.viewTimer(s, s.status.LeaseEnds)
+		v.Lease = viewTimer(w.sim, s, s.status.LeaseEnds)
 	}
 	if s.up {
 		if v.Failed = try("Inspect", func() { s.raft.Inspect(&v.Raft); s.kv.Inspect(&v.KV) }); v.Failed != "" {
@@ -95,10 +97,10 @@ func (w *World) viewServer(s *server, v *ServerView) {
 
 // quorate reports whether a server that reaches a set of servers has a quorum of the
 // configuration that it uses.
-func (w *World) quorate(s *server, set uint32) bool {
+func (o *observer) quorate(s *server, set uint32) bool {
 	c := &s.status.Config
 	if len(c.Voters) == 0 {
-		c = &w.latest
+		c = &o.w.latest
 	}
 	most := func(ids []raft.ID) bool {
 		n := 0
@@ -112,7 +114,8 @@ func (w *World) quorate(s *server, set uint32) bool {
 
 // viewQuorum shows who has a quorum, and which single group can elect and commit: it
 // needs somebody who reaches all of it, and not that each reaches each.
-func (w *World) viewQuorum(v *View) {
+func (o *observer) viewQuorum(v *View) {
+	w := o.w
 	var group uint32
 	most, leader := 0, v.Leader()
 	for i := range v.Servers {
@@ -120,7 +123,7 @@ func (w *World) viewQuorum(v *View) {
 		s := &w.servers[at.ID-1]
 		set := w.reach(s)
 		// A server outside the configuration leads nobody, though it may reach all others.
-		if at.Quorum = s.up && w.quorate(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
+		if at.Quorum = s.up && o.quorate(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
 			continue
 		}
 		n := bits.OnesCount32(set)
@@ -138,7 +141,8 @@ func (w *World) viewQuorum(v *View) {
 }
 
 // viewMembers shows who belongs to the cluster and who is to.
-func (w *World) viewMembers(v *View) {
+func (o *observer) viewMembers(v *View) {
+	w := o.w
 	v.Config, v.Settled, v.Changes = *w.config(), true, v.Changes[:0]
 	if l := w.leader(); l != nil {
 		v.Settled = l.status.ConfigIndex <= l.status.Commit && len(v.Config.Outgoing) == 0
@@ -150,12 +154,12 @@ func (w *World) viewMembers(v *View) {
 	}
 }
 
-func (w *World) viewTimer(s *server, key raft.TimerKey) TimerView {
-	left, total, running := w.sim.TimerLeft(s.node, int(key))
+func viewTimer(sim *netsim.Sim, s *server, key raft.TimerKey) TimerView {
+	left, total, running := sim.TimerLeft(s.node, int(key))
 	return TimerView{Running: running, Left: left, Total: total}
 }
 
-func (w *World) viewClient(c *client, v *ClientView) {
+func (o *observer) viewClient(c *client, v *ClientView) {
 	now := opened{op: c.lastOp}
 	if len(c.open) > 0 {
 		now = c.open[0]
@@ -165,7 +169,7 @@ func (w *World) viewClient(c *client, v *ClientView) {
 		v.Failed = try("Inspect", func() { c.m.Inspect(&v.ClientStatus) })
 	}
 	v.Since, v.Queued, v.Completed = now.since, len(c.queue), c.done
-	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.done > 0 && c.swallow == c.last.Seq
+	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.done > 0 && o.duplicate[c.id-1] == c.last.Seq
 }
 
 // messageView shows a message. One that will be lost looks like any other until

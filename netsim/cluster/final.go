@@ -30,7 +30,7 @@ func (w *World) reportStores() {
 		}
 		w.judge.Store(s.id, &st)
 	}
-	w.noticeViolations()
+	w.obs.judged()
 }
 
 // ending describes the network and the clients for the judge's last check of progress.

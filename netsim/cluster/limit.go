@@ -41,10 +41,10 @@ func (w *World) size() int {
 		entries = max(entries, w.servers[i].disk.log.len())
 	}
 	each := entryBytes
-	if w.notes.on {
+	if w.opt.Narrate {
 		each += shownBytes * len(w.servers)
 	}
-	if n := int(w.stats.Committed); entries < n {
+	if n := int(w.committed); entries < n {
 		commands = commands / n * entries // a snapshot stands for the others
 	}
 	return judge + entries*each + commands*commandCopies + values*2*len(w.servers)
@@ -58,7 +58,7 @@ func (w *World) weigh(last raft.Index) {
 		return
 	}
 	w.spent = true
-	w.notes.add(w, NoteOther, raft.None, 0, "%v", w.Full())
+	w.obs.ended(w.Full())
 }
 
 // Full returns an error if the run has ended because it takes as much memory as
@@ -69,5 +69,5 @@ func (w *World) Full() error {
 		return nil
 	}
 	return fmt.Errorf("the run has ended: with %d committed entries it takes %d MB of memory, its limit. Start a new one; with `snapshot 100000` the log stays short",
-		w.stats.Committed, w.opt.memoryOf()>>20)
+		w.committed, w.opt.memoryOf()>>20)
 }

@@ -83,14 +83,6 @@ func (w *World) tellClients() {
 	}
 }
 
-// noteConfig tells that a leader goes by another configuration from now on: it does
-// once that stands in its log (section 6).
-func (w *World) noteConfig(s *server, before raft.Index) {
-	if st := &s.status; w.notes.on && st.Role == raft.Leader && st.ConfigIndex > before {
-		w.notes.add(w, NoteOther, s.id, st.Term, "%s goes by entry %d from now on: %s", name(s.id), st.ConfigIndex, configText(&st.Config))
-	}
-}
-
 // reconfigured follows a change of who may have a say.
 func (w *World) reconfigured() {
 	w.configs = w.judge.Reconfigured()
@@ -151,7 +143,7 @@ func (w *World) dismiss() {
 			w.sim.Cut(s.node, n, false)
 			w.sim.Cut(n, s.node, false)
 		}
-		w.notes.add(w, NoteOther, s.id, 0, "%s is down and belongs to no configuration: it leaves", name(s.id))
+		w.obs.left(s)
 	}
 	if left {
 		w.tellClients()

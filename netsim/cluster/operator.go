@@ -42,7 +42,8 @@ type request struct {
 	ids    []raft.ID // whom it is about; never written
 	joint  bool
 	force  bool
-	at     netsim.Time // of the action
+	at     netsim.Time    // of the action
+	event  netsim.EventID // of the action
 
 	tries  int         // how often the operator looked after it
 	handle raft.Handle // under which it was asked last, 0 if that was answered in vain
@@ -54,7 +55,28 @@ type request struct {
 	over   bool         // done or refused; what is left of it goes with the next look
 	lost   string       // if it was given up: the reason. It stays for the report.
 	why    raft.Outcome // of the last refusal
-	told   string       // why it waits, as was told last
+	index  raft.Index   // of its entry, if taken
+}
+
+// stage is the state of a request, as the operator reports it to the observer.
+type stage uint8
+
+const (
+	awaitsLeader stage = iota
+	awaitsJoin         // an earlier request must add its servers first
+	blocked            // see World.obstacle
+	appended           // its entry is in the leader's log
+	uncertain          // the leader stepped down before the commit
+	impossible         // it does not fit the current configuration
+	rejected           // the leader considers it invalid
+	timedOut
+	completed
+)
+
+// end reports the last stage of the request and closes it.
+func (r *request) end(w *World, leader *server, last stage) {
+	w.obs.change(r, leader, last)
+	r.over, r.handle, r.taken = true, 0, false
 }
 
 func (r *request) names(id raft.ID) bool { return slices.Contains(r.ids, id) }
@@ -102,7 +124,7 @@ func (w *World) submit(r request) {
 			old.over = len(old.ids) == 0
 		}
 	}
-	r.at = w.Now()
+	r.at, r.event = w.Now(), w.event
 	w.requests = append(w.requests, r)
 	w.pursue()
 }
@@ -131,11 +153,11 @@ func (w *World) advance(r *request) {
 	leader := w.leader()
 	if r.tries > operatorTries {
 		r.lost = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, w.obstacle(leader, r))
-		r.end(w, nil, r.lost)
+		r.end(w, nil, timedOut)
 		return
 	}
 	if leader == nil || w.sim.Paused(leader.node) {
-		r.tell(w, nil, "waits for a leader")
+		w.obs.change(r, nil, awaitsLeader)
 		return
 	}
 	st := &leader.status
@@ -147,20 +169,20 @@ func (w *World) advance(r *request) {
 	next, why := r.apply(now)
 	switch {
 	case why != "" && slices.ContainsFunc(r.ids, func(id raft.ID) bool { return w.pending("add", id) }):
-		r.tell(w, leader, "waits until they have joined")
+		w.obs.change(r, leader, awaitsJoin)
 		return
 	case why != "":
-		r.end(w, leader, "comes to nothing: "+why)
+		r.end(w, leader, impossible)
 		return
 	case slices.Equal(next.Voters, now.Voters) && slices.Equal(next.Learners, now.Learners):
 		if st.ConfigIndex <= st.Commit && len(now.Outgoing) == 0 {
-			r.end(w, leader, "is done: "+configText(now))
+			r.end(w, leader, completed)
 		}
 		return // else it stands in the log, and is not committed
 	}
 	r.want = next
-	if away := w.missing(r); len(away) > 0 {
-		r.tell(w, leader, "has to wait: "+whoWouldVote(away, next.Voters))
+	if len(w.missing(r)) > 0 {
+		w.obs.change(r, leader, blocked)
 		return
 	}
 	w.asked++
@@ -197,13 +219,15 @@ func whoWouldVote(silent, voters []raft.ID) string {
 func (w *World) operated(s *server, a *raft.Answer) {
 	switch {
 	case a.Handle == transferHandle:
-		w.transferred(s, a)
-		return
+		if a.Outcome == raft.Done {
+			w.judge.HandedOver(s.id, s.handsTo, a.Leader, s.handsOver)
+		}
+		w.obs.transferAnswered(s, a)
 	case a.Handle >= expireHandle:
-		w.expiring(s, a)
-		return
+		w.obs.expiryAnswered(s, a)
+	default:
+		w.changed(s, a)
 	}
-	w.changed(s, a)
 }
 
 // changed takes the answer to a change that was asked for.
@@ -215,21 +239,19 @@ func (w *World) changed(s *server, a *raft.Answer) {
 	r := &w.requests[i]
 	switch a.Outcome {
 	case raft.Accepted:
-		r.taken = true
-		r.tell(w, s, fmt.Sprintf("stands in the log of %s as entry %d", name(s.id), a.Index))
+		r.taken, r.index = true, a.Index
+		w.obs.change(r, s, appended)
 	case raft.Done:
 		// What it is made of, the commitment, is told first.
 		r.handle, r.taken, r.done = 0, false, true
 	case raft.Lost:
 		r.handle, r.taken = 0, false
-		r.tell(w, s, "is uncertain, for "+name(s.id)+" leads no longer: it will be asked for again")
+		w.obs.change(r, s, uncertain)
 	case raft.Invalid:
-		r.end(w, s, "is refused by "+name(s.id)+" as impossible")
+		r.end(w, s, rejected)
 	default:
 		r.handle, r.why = 0, a.Outcome
-		if w.notes.on {
-			r.tell(w, s, "has to wait: "+w.obstacle(s, r))
-		}
+		w.obs.change(r, s, blocked)
 	}
 }
 
@@ -238,7 +260,7 @@ func (w *World) finishChanges() {
 	for i := range w.requests {
 		if r := &w.requests[i]; r.done && !r.over {
 			w.judge.ChangeDone(r.leader, r.want.Voters, r.want.Learners)
-			r.end(w, w.leader(), "is done: "+configText(w.config()))
+			r.end(w, w.leader(), completed)
 		}
 	}
 }
@@ -294,23 +316,4 @@ func (w *World) obstacle(s *server, r *request) string {
 		return whoWouldVote(silent, r.want.Voters)
 	}
 	return name(s.id) + " has only just been elected"
-}
-
-// tell narrates what becomes of the request, each thing once in a row.
-func (r *request) tell(w *World, s *server, text string) {
-	if r.told == text || !w.notes.on {
-		return
-	}
-	r.told = text
-	about, term := raft.None, raft.Term(0)
-	if s != nil {
-		about, term = s.id, s.status.Term
-	}
-	w.notes.add(w, NoteOther, about, term, "%s %s %s", r.noun, names(r.ids), text)
-}
-
-// end is tell, and nothing becomes of the request after that.
-func (r *request) end(w *World, s *server, text string) {
-	r.tell(w, s, text)
-	r.over, r.handle, r.taken = true, 0, false
 }

@@ -23,9 +23,7 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 			return false
 		}
 	}
-	if w.notes.on {
-		w.noteSave(s, sv)
-	}
+	w.obs.saving(s, sv)
 	s.lastSave, s.lastBase, s.lastLog = sv.Seq, base, last
 	if sv.From > 0 {
 		s.lastLog = sv.From + raft.Index(len(sv.Entries)) - 1

@@ -42,8 +42,6 @@ type server struct {
 	// What it sent since then into a crowded network.
 	counted     int
 	countedFrom netsim.Time
-
-	overwritten overwritten
 }
 
 type heldApply struct {
@@ -104,7 +102,7 @@ func (w *World) stop(s *server, broken check.Property, text string) {
 	w.proposals, w.compacts, w.asking = w.proposals[:0], w.compacts[:0], w.asking[:0]
 	w.crash(s)
 	s.failed = text
-	w.notes.add(w, NoteOther, s.id, 0, "%s stops: %s", name(s.id), text)
+	w.obs.stopped(s.node, text)
 	w.judgeCalm()
 }
 
@@ -160,7 +158,7 @@ func (w *World) proposeAll(s *server) {
 		if len(w.compacts) > 0 {
 			// An older state says no more than a newer one.
 			c := w.compacts[len(w.compacts)-1]
-			w.noteCompact(s, &c)
+			w.obs.compacting(s, &c)
 			clear(w.compacts)
 			w.compacts = w.compacts[:0]
 			w.stepRaft(s, &c)
@@ -369,7 +367,7 @@ func (w *World) apply(s *server, snapshot *raft.Snapshot, entries []raft.Entry) 
 		return
 	}
 	w.judge.Applied(s.id, entries)
-	if entries[0].Index == 1 && w.stats.Committed > 0 {
+	if entries[0].Index == 1 && w.committed > 0 {
 		entries = w.takeOver(s, entries)
 	}
 	w.perform(s, entries)
@@ -381,8 +379,8 @@ func (w *World) perform(s *server, entries []raft.Entry) {
 	w.checkpoints.applied += uint64(len(entries))
 	w.evApplied.Entries = entries
 	w.stepServer(s, &w.evApplied)
-	if last > w.stats.Committed {
-		w.stats.Committed, w.committedAt = last, w.sim.Now()
+	if last > w.committed {
+		w.committed, w.committedAt = last, w.sim.Now()
 		if last >= w.weighAt {
 			w.weigh(last)
 		}
@@ -440,10 +438,10 @@ func (w *World) squeeze(s *server) bool {
 	if w.sim.Pending() <= brim {
 		return true
 	}
-	w.stats.Lost++
+	w.obs.discarded()
 	if !w.full {
 		w.full = true
-		w.notes.add(w, NoteOther, raft.None, 0, "The network is full: %d messages are on their way, and what comes to more is lost", brim)
+		w.obs.overflowed()
 		w.judgeCalm() // what servers owe to clients is not judged from here on
 	}
 	return false
@@ -463,12 +461,7 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 	for i := range out.Performed {
 		p := &out.Performed[i]
 		w.judge.Performed(s.id, p)
-		if p.Duplicate || p.Expired || p.Ended != 0 {
-			if p.Index > w.stats.Committed && p.Duplicate {
-				w.stats.DuplicatesSuppressed++
-			}
-			w.notePerformed(s, p)
-		}
+		w.obs.performed(s, p)
 	}
 	if len(out.Compacts) > 0 || out.Refused != "" {
 		w.compacted(s, out)
@@ -483,9 +476,10 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 			return
 		}
 		if r.Status == kv.Busy {
-			w.stats.Busy++
+			w.obs.refusedAsBusy()
 		} else if r.By != kv.ReadsByLog {
-			w.served(s, r)
+			w.committedAt = w.sim.Now()
+			w.obs.served(s, r)
 		}
 		w.sim.Send(s.node, clientNode(r.Client), r, digestReply(r), w.event)
 	}
@@ -521,25 +515,13 @@ func (s *server) logged() *raft.Status {
 // inspect asks a node what it has become.
 func (w *World) inspect(s *server) {
 	st := &s.status
-	role, term, commit, asked, config := st.Role, st.Term, st.Commit, len(st.PreVotes) > 0, st.ConfigIndex
-	if w.notes.on {
-		w.votes = append(w.votes[:0], st.Votes...)
-	}
+	role, term := st.Role, st.Term
+	w.obs.inspecting(st)
 	st.NoLog = true // see logged
 	s.raft.Inspect(st)
 	w.judge.Status(s.id, st)
-	if w.notes.on {
-		w.noteAsking(s, asked)
-		w.noteConfig(s, config)
+	if st.Role != role || st.Term != term {
+		w.obs.roleChanged(st, role, term)
 	}
-	if st.Role == role && st.Term == term && st.Commit == commit {
-		return
-	}
-	if st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term) ||
-		st.Role == raft.Leader && role == raft.Follower && st.Term != term {
-		w.stats.Elections++
-	}
-	if w.notes.on {
-		w.noteStatus(s, role, term, commit, w.votes)
-	}
+	w.obs.status(s)
 }

@@ -113,23 +113,6 @@ func refuseTransfer(w *World, to raft.ID) error {
 	return nil
 }
 
-// transferred tells what became of a transfer that was asked for.
-func (w *World) transferred(s *server, a *raft.Answer) {
-	// Its status is that of before this event.
-	heir := s.status.Transferee
-	switch a.Outcome {
-	case raft.Done:
-		w.judge.HandedOver(s.id, s.handsTo, a.Leader, s.handsOver)
-		w.notes.add(w, NoteOther, s.id, s.status.Term, "%s has handed over: %s stands for election with its leave", name(s.id), name(a.Leader))
-	case raft.Aborted:
-		w.notes.add(w, NoteOther, s.id, s.status.Term, "%s gives the transfer to %s up and leads on", name(s.id), name(heir))
-	case raft.Lost:
-		w.notes.add(w, NoteOther, s.id, s.status.Term, "The transfer to %s comes to nothing: %s leads no longer", name(heir), name(s.id))
-	default: // asked in vain: it is no leader, is busy, or the other cannot lead
-		w.notes.add(w, NoteOther, s.id, s.status.Term, "%s hands over to nobody: %s", name(s.id), a.Outcome)
-	}
-}
-
 func planClock(w *World, a script.Clock) (effect, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {

@@ -76,18 +76,3 @@ func aOr(n int, one, more string) string {
 	}
 	return more
 }
-
-// configText says who belongs to a configuration.
-func configText(c *raft.Config) string {
-	text := names(c.Voters) + " vote"
-	if len(c.Voters) == 1 {
-		text += "s"
-	}
-	if len(c.Outgoing) > 0 {
-		text = "it takes a majority of " + names(c.Outgoing) + " and one of " + names(c.Voters)
-	}
-	if n := len(c.Learners); n > 0 {
-		text += ", and " + names(c.Learners) + aOr(n, " learns", " learn")
-	}
-	return text
-}

@@ -56,11 +56,10 @@ type World struct {
 	event  netsim.EventID // number of the last event
 	digest uint64
 	judge  *check.Judge
-	trace  records
+	obs    observer
 	cloned bool // it has clones, which may be kept
-	notes  notebook
-	stats  Stats
-	lost   []netsim.Flight // lost not long ago, oldest first
+
+	committed raft.Index // highest index that any server has applied
 
 	requests []request   // changes of membership that are not done
 	asked    raft.Handle // how often a leader was asked for one
@@ -73,8 +72,6 @@ type World struct {
 	spent       bool        // the run has ended for its memory: see limit.go
 	weighAt     raft.Index  // when that is looked at next
 
-	completed []Completion
-
 	scratch
 }
 
@@ -86,14 +83,11 @@ type scratch struct {
 	cout      kv.ClientEffects
 	buf       []byte
 	happening netsim.Event
-	record    netsim.Record
 	proposals []raft.Proposal
 	proposing []raft.Proposal
 	compacts  []raft.Compact
 	asking    []raft.Read
 	restored  kv.ServerStatus
-	flights   []netsim.Flight
-	votes     []raft.ID
 	said      *raft.AppendEntries // digested last, and its digest
 	saidHash  uint64
 
@@ -110,15 +104,6 @@ type scratch struct {
 	evRings    kv.ClientTimerFired
 }
 
-// Completion is a finished operation of a client.
-type Completion struct {
-	Client  kv.ClientID
-	Op      kv.Op
-	Result  kv.Result
-	Invoked netsim.Time
-	At      netsim.Time
-}
-
 // New makes a world and starts its servers and clients. It returns an error if
 // the configuration is out of its limits or the code is not complete.
 func New(code Code, cfg script.Config, opt Options) (*World, error) {
@@ -131,10 +116,6 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	hidden, err := code.ruleOf(cfg.Bug)
 	if err != nil {
 		return nil, err
-	}
-	limit := opt.Trace
-	if limit == 0 {
-		limit = 1 << 12
 	}
 	w := &World{
 		code: code, rules: code.RuleNames(), cfg: cfg, opt: opt,
@@ -151,15 +132,13 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 			Judged: code.Judged,
 		}),
 		latest: raft.Config{Voters: script.FirstServers(cfg.Servers)},
-		trace:  newRecords(limit),
-		notes:  notebook{on: opt.Narrate},
 	}
+	w.obs = newObserver(w)
 	w.judge.Patient(code.costs(w.off()))
 	w.setReads(cfg.Reads)
 	w.digest = netsim.Mix(cfg.Seed, uint64(cfg.Servers))
-	r := w.newRecord()
-	*r = netsim.Record{Kind: KindStart, At: 0}
-	w.begin(r, 0)
+	w.count(0, KindStart, 0, 0, 0)
+	w.obs.started()
 	for i := range w.servers {
 		id := raft.ID(i + 1)
 		w.servers[i] = server{id: id, node: serverNode(id)}
@@ -188,14 +167,11 @@ func (w *World) Clone() *World {
 	c.shelf = new(shelf) // what is on this one the original writes behind
 	c.checkpoints = checkpoints{applied: w.checkpoints.applied, next: min(w.checkpoints.next, 1)}
 	c.judge = w.judge.Clone()
-	c.trace = w.trace.clone()
-	c.notes = w.notes.clone()
+	c.obs = w.obs.clone(&c)
 	c.without = slices.Clone(w.without)
 	c.parted = slices.Clone(w.parted)
 	c.differ = slices.Clone(w.differ)
-	c.lost = slices.Clone(w.lost)
 	c.requests = slices.Clone(w.requests)
-	c.completed = slices.Clone(w.completed)
 	c.servers = make([]server, len(w.servers))
 	c.clients = make([]client, len(w.clients))
 	failures := make([]string, len(w.servers)+len(w.clients))
@@ -215,15 +191,6 @@ func (w *World) Clone() *World {
 		}
 	}
 	return &c
-}
-
-// KeepLast drops the trace and the narration of all but the given number of last events. Use it
-// on clones that are kept for a return to their time: they hold less memory then. For the
-// events before, clone an earlier one of them and run it up to this time.
-func (w *World) KeepLast(events int) {
-	events = max(events, 0)
-	w.trace.keep(events)
-	w.notes.keep(w.event + 1 - min(w.event, netsim.EventID(events)))
 }
 
 // Now is the virtual time.
@@ -246,18 +213,8 @@ func (w *World) Digest() uint64 {
 // Config is what the run is. Live changes (latency, loss, clients) are not in it.
 func (w *World) Config() script.Config { return w.cfg }
 
-// Stats counts what has happened so far.
-func (w *World) Stats() Stats {
-	s := w.stats
-	s.Events, s.Messages = uint64(w.event), uint64(w.sim.Messages())
-	return s
-}
-
 // Judge is the judge of the run.
 func (w *World) Judge() *check.Judge { return w.judge }
-
-// Trace returns the record of an event, if it is still kept.
-func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.trace.get(id) }
 
 // Step makes the next event happen if it is due by limit, and reports whether
 // there was one.
@@ -306,24 +263,6 @@ func (w *World) AppendState(b []byte) []byte {
 		}
 	}
 	return b
-}
-
-// newRecord is where the record of the next event is written: in its place in the
-// trace, if there is one. All of it is to be written.
-func (w *World) newRecord() *netsim.Record {
-	if w.opt.Trace < 0 {
-		return &w.record
-	}
-	return w.trace.next()
-}
-
-// begin opens an event: it gets its number, and all who keep books are told.
-func (w *World) begin(r *netsim.Record, digest uint64) {
-	w.count(r.At, r.Kind, r.Node, r.Peer, r.Key^digest)
-	r.ID = w.event
-	if w.opt.Observe != nil {
-		w.opt.Observe(r)
-	}
 }
 
 // count is begin for those who keep no records.
@@ -376,16 +315,16 @@ func (w *World) occur() {
 	if ev.Kind == netsim.Delivery && ev.Node <= script.MaxServers && !w.servers[ev.Node-1].up {
 		ev.Lose(netsim.LostDown, w.sim.Now())
 	}
-	if w.opt.Trace < 0 && w.opt.Observe == nil {
-		w.count(w.sim.Now(), ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest) // nobody sees a record
-	} else {
-		w.recordEvent(ev)
+	if w.cloned && w.event%recordsInChunk == 0 && w.opt.Trace >= 0 {
+		w.renewEffects()
 	}
+	w.count(w.sim.Now(), ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest)
+	w.obs.event(ev)
 	if w.opt.VerifyMessages && ev.Kind == netsim.Delivery {
 		w.verify(ev)
 	}
 	w.react(ev)
-	if len(w.requests) > 0 || w.configs != w.judge.Reconfigured() || w.notes.violations < len(w.judge.Violations()) {
+	if len(w.requests) > 0 || w.configs != w.judge.Reconfigured() || w.obs.violations < len(w.judge.Violations()) {
 		w.conclude()
 	}
 }
@@ -398,19 +337,7 @@ func (w *World) conclude() {
 	if w.configs != w.judge.Reconfigured() {
 		w.reconfigured()
 	}
-	w.noticeViolations()
-}
-
-// recordEvent begins an event of the simulation, and writes its record.
-func (w *World) recordEvent(ev *netsim.Event) {
-	if w.cloned && w.event%recordsInChunk == 0 {
-		w.renewEffects()
-	}
-	// Field by field: a literal would be made elsewhere and then copied.
-	r := w.newRecord()
-	r.Cause, r.At, r.Kind, r.Why, r.Node, r.Peer = ev.Cause, w.sim.Now(), ev.Kind, ev.Why(), ev.Node, ev.Peer
-	r.Key, r.Payload, r.Sent, r.Number = ev.Key, ev.Payload, ev.Sent, ev.Number
-	w.begin(r, ev.Digest)
+	w.obs.judged()
 }
 
 // renewEffects makes the next messages share an allocation with few others. Effects put up to a
@@ -426,7 +353,7 @@ func (w *World) react(ev *netsim.Event) {
 	case netsim.Delivery:
 		w.deliver(ev)
 	case netsim.Lost:
-		w.keepLost(ev)
+		w.obs.messageLost(ev)
 	case netsim.Timer:
 		switch {
 		case ev.Node <= script.MaxServers:
@@ -461,9 +388,7 @@ func (w *World) deliver(ev *netsim.Event) {
 		if reply, ok := ev.Payload.(*kv.Reply); ok {
 			c := w.client(ev.Node)
 			w.evReply.From, w.evReply.Reply = from, reply
-			if w.notes.on {
-				w.noteReply(c, from, reply)
-			}
+			w.obs.replied(c, from, reply)
 			w.takeClient(c, &w.evReply)
 		}
 		return
@@ -487,28 +412,9 @@ func (w *World) deliver(ev *netsim.Event) {
 // hear lets a node take a message of another.
 func (w *World) hear(s *server, from raft.ID, m raft.Message) {
 	w.evDeliver.From, w.evDeliver.Msg = from, m
-	if !w.notes.on {
-		w.takeRaft(s, &w.evDeliver)
-		return
-	}
-	w.noteDelivery(s, from, m)
-	next := w.nextFor(s, from)
+	w.obs.delivering(s, from, m)
 	w.takeRaft(s, &w.evDeliver)
-	w.noteRefusal(s, from, m, next)
-}
-
-// lostKept bounds the lost messages that can still be seen.
-const lostKept = 128
-
-func (w *World) keepLost(ev *netsim.Event) {
-	w.stats.Lost++
-	if !w.opt.Narrate {
-		return
-	}
-	if len(w.lost) == lostKept {
-		w.lost = slices.Delete(w.lost, 0, lostKept/2)
-	}
-	w.lost = append(w.lost, ev.Flight())
+	w.obs.delivered(s, from, m)
 }
 
 // serverIDs lists the servers on the stage: all that there were from the start or

@@ -1,0 +1,164 @@
+package cluster
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// noteRequest tells of a try of a client.
+func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
+	defer n.about(n.next(), c.id, snd.Req.Seq, snd.Req.Try)
+	op := opText(snd.Req.Op)
+	if snd.Req.Op.Kind == kv.Register {
+		op = "register a session"
+	}
+	if snd.Req.Try > 1 {
+		n.add(NoteClient, snd.To, 0, "C%d tries again, at %s: %s (number %d, try %d)", c.id, name(snd.To), op, snd.Req.Seq, snd.Req.Try)
+		return
+	}
+	n.add(NoteClient, snd.To, 0, "C%d asks %s: %s (number %d)", c.id, name(snd.To), op, snd.Req.Seq)
+}
+
+// noteReply tells of a refusal that the client waits for. Others are late: it asks
+// somebody else by now, or for something else.
+func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
+	if c.failed != "" {
+		return
+	}
+	var st kv.ClientStatus
+	if try("Inspect", func() { c.m.Inspect(&st) }) != "" {
+		return
+	}
+	defer n.about(n.next(), c.id, r.Seq, 0)
+	now := waitsFor(&st, r.Seq)
+	switch {
+	case now == nil:
+		return
+	case r.Status == kv.OK && now.Op.Kind == kv.Register:
+		n.add(NoteClient, from, 0, "C%d has a session now: entry %d registered it", c.id, r.Index)
+	case r.Status == kv.OK || now.Server != from || now.Resting:
+	case r.Status == kv.Busy:
+		n.add(NoteClient, from, 0, "%s has as much to commit as it takes on and refuses C%d as busy; C%d will try again", name(from), c.id, c.id)
+	case r.Status == kv.NotLeader && r.Leader != raft.None && n.w.servers[from-1].status.Transferee == r.Leader:
+		n.add(NoteClient, from, 0, "%s is handing over to %s and sends C%d there", name(from), name(r.Leader), c.id)
+	case r.Status == kv.NotLeader && r.Leader != raft.None:
+		n.add(NoteClient, from, 0, "%s is not the leader and sends C%d to %s", name(from), c.id, name(r.Leader))
+	case r.Status == kv.NotLeader:
+		n.add(NoteClient, from, 0, "%s is not the leader and knows none; C%d will try again", name(from), c.id)
+	case r.Status == kv.Lost:
+		n.add(NoteClient, from, 0, "%s lost track of C%d's operation; C%d will try again", name(from), c.id, c.id)
+	}
+}
+
+// waitsFor finds what a client waits for under a sequence number, or returns nil. A
+// machine that lists nothing waits for one operation at most.
+func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
+	if st.Registration.Seq == seq && seq != 0 {
+		return &st.Registration
+	}
+	for i := range st.Outstanding {
+		if o := &st.Outstanding[i]; o.Seq == seq {
+			return o
+		}
+	}
+	if len(st.Outstanding) == 0 && st.Busy && st.Seq == seq {
+		return &kv.Outstanding{Op: st.Op, Seq: st.Seq, Try: st.Try, Server: st.Server, Resting: st.Resting}
+	}
+	return nil
+}
+
+// notePerformed tells of a repetition that was swallowed, or of a session that had
+// ended, once: by the server that applies it first.
+func (n *narrator) notePerformed(s *server, p *kv.Performed) {
+	switch {
+	case p.Ended == 0:
+	case p.Kind == kv.Expire:
+		n.add(NoteClient, s.id, 0, "Entry %d ends session %d, of C%d, on every server alike", p.Index, p.Ended, p.EndedOf)
+	default:
+		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d, one too many: session %d, of C%d, was used longest ago and ends", p.Index, p.Client, p.Ended, p.EndedOf)
+	}
+	if p.Expired {
+		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended", p.Index, p.Client, p.Seq)
+	}
+	if !p.Duplicate {
+		return
+	}
+	defer n.about(n.next(), p.Client, p.Seq, 0)
+	n.add(NoteDuplicate, s.id, 0, "The session table swallows entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
+}
+
+func (n *narrator) noteDone(c *client, r *kv.Result) {
+	defer n.about(n.next(), c.id, r.Seq, 0)
+	if r.Expired {
+		n.add(NoteClient, raft.None, 0, "C%d's session has expired: %s may or may not have happened, and C%d does not ask again",
+			c.id, opText(c.lastOp), c.id)
+		return
+	}
+	text := fmt.Sprintf("C%d is done: %s", c.id, opText(c.lastOp))
+	if c.lastOp.Kind == kv.Get {
+		from := max(0, len(r.Value)-24)
+		for from > 0 && from < len(r.Value) && !utf8.RuneStart(r.Value[from]) {
+			from++
+		}
+		v := strings.TrimRight(string(r.Value[from:]), " ")
+		if from > 0 {
+			v = "..." + v
+		}
+		text += " is " + strconv.Quote(v)
+	}
+	if r.Tries > 1 {
+		text += fmt.Sprintf(", after %d tries", r.Tries)
+	}
+	n.add(NoteClient, raft.None, 0, "%s", text)
+}
+
+// noteExpiry takes an answer to the proposal that a session ends. What comes of one that
+// is accepted is told where it is applied.
+func (n *narrator) noteExpiry(s *server, a *raft.Answer) {
+	switch a.Outcome {
+	case raft.Accepted:
+	case raft.Lost:
+		n.add(NoteOther, s.id, 0, "The end of a session lost its place in the log of %s: ask again", name(s.id))
+	default:
+		n.add(NoteOther, s.id, 0, "%s does not take the end of a session: %s", name(s.id), a.Outcome)
+	}
+}
+
+// noteAsksForRead tells that a leader has to make sure that it leads; joins says that
+// it was about to anyway.
+func (n *narrator) noteAsksForRead(s *server, joins bool) {
+	text := "asks a majority whether it still leads"
+	if joins {
+		text = "waits until it knows once more that it leads"
+	}
+	n.add(NoteOther, s.id, s.status.Term, "%s %s, before it answers %s", name(s.id), text, readerText(s))
+}
+
+// readerText is whose Get came last to a server.
+func readerText(s *server) string {
+	var st kv.ServerStatus
+	if try("Inspect", func() { s.kv.Inspect(&st) }) != "" || len(st.Reading) == 0 {
+		return "a Get"
+	}
+	r := &st.Reading[len(st.Reading)-1]
+	return fmt.Sprintf("C%d's Get of %s", r.Client, r.Key)
+}
+
+// noteServed takes note of a Get that a server answers without the log.
+func (n *narrator) noteServed(s *server, r *kv.Reply) {
+	text := fmt.Sprintf("as of entry %d", r.Index)
+	if r.By == kv.ReadsByLease {
+		until := n.w.sim.Now().Add(viewTimer(n.w.sim, s, s.status.LeaseEnds).Left).Duration() / time.Millisecond
+		text += fmt.Sprintf(" under its lease, until %d.%03d s", until/1000, until%1000)
+	} else {
+		text += ": a majority still follows it"
+	}
+	defer n.about(n.next(), r.Client, r.Seq, 0)
+	n.add(NoteClient, s.id, s.status.Term, "%s answers C%d's Get %s", name(s.id), r.Client, text)
+}

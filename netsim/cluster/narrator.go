@@ -1,0 +1,132 @@
+package cluster
+
+import (
+	"fmt"
+	"maps"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// narrator turns the observer's events into sentences. It exists only with Options.Narrate,
+// because a sentence costs more than its event. The files narrate_*.go have the sentences.
+type narrator struct {
+	w *World // read only
+	notebook
+	was    before
+	action int // number of the note of the current action
+	// told has the last sentence about each membership change, by the event of its action.
+	told map[netsim.EventID]string
+}
+
+// before is the state of a server before its current step.
+type before struct {
+	role           raft.Role
+	term           raft.Term
+	commit, config raft.Index
+	preVoting      bool
+	votes          []raft.ID
+	next           raft.Index // a leader's next index for the sender of the current message
+}
+
+// clone returns a narrator with the same notes for another world.
+func (n *narrator) clone(world *World) *narrator {
+	return &narrator{w: world, notebook: n.notebook.clone(), told: maps.Clone(n.told)}
+}
+
+// add writes a sentence about the current event.
+func (n *narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string, args ...any) {
+	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: fmt.Sprintf(format, args...), Server: id, Term: term})
+}
+
+// reserveAction reserves the note of an action, so that it precedes the notes of its effects.
+func (n *narrator) reserveAction() {
+	n.action = n.next()
+	n.add(NoteAction, raft.None, 0, "")
+}
+
+// noteAction fills in the reserved note.
+func (n *narrator) noteAction(text string, fault bool) {
+	if i := n.action - n.dropped; i >= 0 {
+		n.list[i].Text, n.list[i].Fault = text, fault
+	}
+}
+
+// remember keeps a server's status before the world reads the new one.
+func (n *narrator) remember(st *raft.Status) {
+	was := &n.was
+	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
+	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
+}
+
+// noteStatus narrates the differences between a server's status and the remembered one.
+func (n *narrator) noteStatus(s *server) {
+	was := &n.was
+	n.noteAsking(s, was.preVoting)
+	n.noteConfig(s, was.config)
+	n.noteRole(s, was.role, was.term, was.votes)
+	n.noteCommit(s, was.role, was.commit)
+}
+
+// noteDelivery tells of answers that matter.
+func (n *narrator) noteDelivery(s *server, from raft.ID, m raft.Message) {
+	n.was.next = nextFor(s, from)
+	switch m := m.(type) {
+	case *raft.RequestVote:
+		if !m.Transfer {
+			n.noteSticky(s, from)
+		}
+	case *raft.PreVote:
+		n.noteSticky(s, from)
+	case *raft.PreVoteReply:
+		if len(s.status.PreVotes) == 0 || m.Asked != s.status.Term {
+			return
+		}
+		would, why := "would", ""
+		if !m.Granted {
+			would, why = "would not", n.behind(s, from)
+		}
+		n.add(NoteOther, s.id, m.Asked, "%s %s vote for %s in term %d%s", name(from), would, name(s.id), m.Asked+1, why)
+	case *raft.RequestVoteReply:
+		if s.status.Role == raft.Candidate && m.Term == s.status.Term {
+			if m.Granted {
+				n.add(NoteOther, s.id, m.Term, "%s gives %s its vote in term %d", name(from), name(s.id), m.Term)
+			} else {
+				n.add(NoteOther, s.id, m.Term, "%s refuses %s its vote in term %d%s", name(from), name(s.id), m.Term, n.whyNoVote(s, from))
+			}
+		}
+	case *raft.InstallSnapshot:
+		n.noteChunk(s, from, m)
+	case *raft.AppendEntries:
+		if len(m.Entries) == 0 || m.Term >= s.status.Term {
+			return
+		}
+		// The message may be old, and its sender wiser by now.
+		if l := &n.w.servers[from-1]; l.up && l.status.Role == raft.Leader && l.status.Term == m.Term {
+			n.add(NoteOther, s.id, m.Term, "%s hears from %s, which still believes it leads term %d", name(s.id), name(from), m.Term)
+		} else {
+			n.add(NoteOther, s.id, m.Term, "%s, in term %d, gets a late append that %s sent as leader of term %d",
+				name(s.id), s.status.Term, name(from), m.Term)
+		}
+	}
+}
+
+// noteStop narrates that the world stopped a faulty machine.
+func (n *narrator) noteStop(e script.Endpoint, reason string) {
+	n.add(NoteOther, e.Server, 0, "%s stops: %s", endpointName(e), reason)
+}
+
+func (n *narrator) noteOverflow() {
+	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are on their way, and what comes to more is lost", brim)
+}
+
+func (n *narrator) noteEnd(reason error) { n.add(NoteOther, raft.None, 0, "%v", reason) }
+
+func (n *narrator) noteViolations(list []check.Violation) {
+	for i := range list {
+		v := &list[i]
+		n.add(NoteViolation, v.Server, 0, "Violation of %s: %s", v.Property, v.Text)
+	}
+}

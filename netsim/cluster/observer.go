@@ -1,0 +1,345 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// observer keeps the output of a run: trace, counters, narration, and the data for views. The
+// world reports each event to it, as it does to the judge. The observer reads the world and has
+// no effect on the run. Output that the options do not request costs one comparison.
+type observer struct {
+	w          *World
+	narrator   *narrator // nil without Options.Narrate
+	recording  bool      // the trace or Options.Observe needs a record of each event
+	violations int       // number of violations seen so far
+	stats      Stats
+	trace      records
+	completed  []Completion
+
+	// Data for views. lost and overwritten need Options.Narrate.
+	lost        []netsim.Flight                // recently lost messages, oldest first
+	overwritten [script.MaxServers]overwritten // by ID-1
+	duplicate   [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
+
+	// Reused memory.
+	untraced netsim.Record
+	flights  []netsim.Flight
+}
+
+const (
+	defaultTrace = 1 << 12 // see Options.Trace
+	lostKept     = 128     // limit of observer.lost
+)
+
+func newObserver(w *World) observer {
+	o := observer{w: w, recording: w.opt.Trace >= 0 || w.opt.Observe != nil, trace: newRecords(cmp.Or(w.opt.Trace, defaultTrace))}
+	if w.opt.Narrate {
+		o.narrator = &narrator{w: w, told: map[netsim.EventID]string{}}
+	}
+	return o
+}
+
+// clone returns the observer for a clone of the world, which has no Options.Observe.
+func (o *observer) clone(w *World) observer {
+	c := *o
+	c.w, c.recording, c.trace = w, w.opt.Trace >= 0, o.trace.clone()
+	c.completed, c.lost = slices.Clone(o.completed), slices.Clone(o.lost)
+	c.untraced, c.flights = netsim.Record{}, nil
+	if o.narrator != nil {
+		c.narrator = o.narrator.clone(w)
+	}
+	return c
+}
+
+// notes implements World.Notes.
+func (o *observer) notes(from int) ([]Note, int) {
+	if o.narrator == nil {
+		return nil, 0
+	}
+	return o.narrator.since(from), o.narrator.next()
+}
+
+// keepLast implements World.KeepLast.
+func (o *observer) keepLast(events int) {
+	o.trace.keep(events)
+	if o.narrator != nil {
+		o.narrator.keep(o.w.event + 1 - min(o.w.event, netsim.EventID(events)))
+	}
+}
+
+// Events of the run and the network.
+
+// event reports the beginning of an event, before any machine handles it.
+func (o *observer) event(ev *netsim.Event) {
+	if o.recording {
+		o.record(ev)
+	}
+}
+
+func (o *observer) record(ev *netsim.Event) {
+	w, r := o.w, &o.untraced
+	if w.opt.Trace >= 0 {
+		r = o.trace.next()
+	}
+	// Assign each field, because the compiler would build and then copy a literal.
+	r.ID, r.Cause, r.At, r.Kind, r.Why, r.Node, r.Peer = w.event, ev.Cause, w.sim.Now(), ev.Kind, ev.Why(), ev.Node, ev.Peer
+	r.Key, r.Payload, r.Sent, r.Number = ev.Key, ev.Payload, ev.Sent, ev.Number
+	if w.opt.Observe != nil {
+		w.opt.Observe(r)
+	}
+}
+
+// started reports the start of the run.
+func (o *observer) started() { o.event(&netsim.Event{Kind: KindStart}) }
+
+// acting reports an action before its effect.
+func (o *observer) acting(a script.Action) {
+	o.event(&netsim.Event{Kind: KindAction, Payload: a})
+	if o.narrator != nil {
+		o.narrator.reserveAction()
+	}
+}
+
+// acted reports the result of the current action.
+func (o *observer) acted(text string, fault bool) {
+	if o.narrator != nil {
+		o.narrator.noteAction(text, fault)
+	}
+}
+
+// judged reports that the judge has checked the current event.
+func (o *observer) judged() {
+	all := o.w.judge.Violations()
+	if o.narrator != nil {
+		o.narrator.noteViolations(all[o.violations:])
+	}
+	o.violations = len(all)
+}
+
+// messageLost reports a message that was lost in flight.
+func (o *observer) messageLost(ev *netsim.Event) {
+	o.stats.Lost++
+	if o.narrator == nil {
+		return
+	}
+	if len(o.lost) == lostKept {
+		o.lost = slices.Delete(o.lost, 0, lostKept/2)
+	}
+	o.lost = append(o.lost, ev.Flight())
+}
+
+// discarded reports a message that a full network did not accept.
+func (o *observer) discarded() { o.stats.Lost++ }
+
+// overflowed reports that the network is full for the first time.
+func (o *observer) overflowed() {
+	if o.narrator != nil {
+		o.narrator.noteOverflow()
+	}
+}
+
+// stopped reports that the world stopped a faulty server or client.
+func (o *observer) stopped(node netsim.NodeID, reason string) {
+	if o.narrator != nil {
+		o.narrator.noteStop(endpoint(node), reason)
+	}
+}
+
+// ended reports that the run cannot continue.
+func (o *observer) ended(reason error) {
+	if o.narrator != nil {
+		o.narrator.noteEnd(reason)
+	}
+}
+
+// Events of Raft nodes and their disks.
+
+// delivering reports a message before its receiver handles it.
+func (o *observer) delivering(s *server, from raft.ID, m raft.Message) {
+	if o.narrator != nil {
+		o.narrator.noteDelivery(s, from, m)
+	}
+}
+
+// delivered reports the same message afterwards.
+func (o *observer) delivered(s *server, from raft.ID, m raft.Message) {
+	if o.narrator != nil {
+		o.narrator.noteRefusal(s, from, m)
+	}
+}
+
+// inspecting reports a node's old status, before the world overwrites it.
+func (o *observer) inspecting(st *raft.Status) {
+	if o.narrator != nil {
+		o.narrator.remember(st)
+	}
+}
+
+// status reports a node's status after a step.
+func (o *observer) status(s *server) {
+	if o.narrator != nil {
+		o.narrator.noteStatus(s)
+	}
+}
+
+// roleChanged reports a new role or term. role and term are the old ones.
+func (o *observer) roleChanged(st *raft.Status, role raft.Role, term raft.Term) {
+	// A single voter starts and wins its election in one step.
+	if st.Role == raft.Candidate || st.Role == raft.Leader && role == raft.Follower && st.Term != term {
+		o.stats.Elections++
+	}
+}
+
+// saving reports that a node requests a save.
+func (o *observer) saving(s *server, sv *raft.Save) {
+	if o.narrator != nil {
+		o.narrator.noteSave(s, sv)
+	}
+}
+
+// storing reports a save just before it changes the disk.
+func (o *observer) storing(s *server, sv *raft.Save) {
+	if o.narrator != nil {
+		o.keepOverwritten(s, sv)
+	}
+}
+
+func (o *observer) keepOverwritten(s *server, sv *raft.Save) {
+	o.overwritten[s.id-1] = o.overwritten[s.id-1].after(&s.disk, sv)
+}
+
+// torn reports a crash during a write: see World.tear.
+func (o *observer) torn(id raft.ID, asked, written int) {
+	if o.narrator != nil {
+		o.narrator.noteTear(id, asked, written)
+	}
+}
+
+// compacting reports that a service passes a snapshot to its node.
+func (o *observer) compacting(s *server, c *raft.Compact) {
+	if o.narrator != nil {
+		o.narrator.noteCompact(s, c)
+	}
+}
+
+// installing reports that a node passes a snapshot to its service.
+func (o *observer) installing(s *server, snapshot *raft.Snapshot) {
+	if o.narrator != nil {
+		o.narrator.noteInstall(s, snapshot)
+	}
+}
+
+// Events of clients and the service.
+
+// requested reports that a client sends a request.
+func (o *observer) requested(c *client, snd *kv.ClientSend) {
+	if snd.Req.Try > 1 {
+		o.stats.Retries++
+	}
+	if o.narrator != nil {
+		o.narrator.noteRequest(c, snd)
+	}
+}
+
+// readAsked reports that a node has received a read. waiting is the number of its reads before.
+func (o *observer) readAsked(s *server, waiting int) {
+	if o.narrator != nil && s.up && s.status.Reads > waiting {
+		o.narrator.noteAsksForRead(s, waiting > 0)
+	}
+}
+
+// served reports that a server answers a Get without the log.
+func (o *observer) served(s *server, r *kv.Reply) {
+	if o.narrator != nil {
+		o.narrator.noteServed(s, r)
+	}
+}
+
+// refusedAsBusy reports that a leader refuses a request because too much is uncommitted.
+func (o *observer) refusedAsBusy() { o.stats.Busy++ }
+
+// performed reports that a service has applied a command.
+func (o *observer) performed(s *server, p *kv.Performed) {
+	if p.Duplicate || p.Expired || p.Ended != 0 {
+		o.sessionDecided(s, p)
+	}
+}
+
+// sessionDecided handles a duplicate or the end of a session, for the first server that applies it.
+func (o *observer) sessionDecided(s *server, p *kv.Performed) {
+	if p.Index <= o.w.committed {
+		return
+	}
+	if p.Duplicate {
+		o.stats.DuplicatesSuppressed++
+		if o.w.knows(p.Client) {
+			o.duplicate[p.Client-1] = p.Seq
+		}
+	}
+	if o.narrator != nil {
+		o.narrator.notePerformed(s, p)
+	}
+}
+
+// replied reports a reply before its client handles it.
+func (o *observer) replied(c *client, from raft.ID, r *kv.Reply) {
+	if o.narrator != nil {
+		o.narrator.noteReply(c, from, r)
+	}
+}
+
+// returned reports that a client has completed an operation.
+func (o *observer) returned(c *client, call *opened, r *kv.Result) {
+	switch {
+	case r.Expired:
+		o.stats.Expired++
+	case call.op.Kind == kv.Get:
+		o.stats.Gets++
+	case call.op.Kind == kv.Put:
+		o.stats.Puts++
+	default:
+		o.stats.Appends++
+	}
+	if o.w.opt.Completions {
+		o.completed = append(o.completed, Completion{Client: c.id, Op: call.op, Result: *r, Invoked: call.since, At: o.w.sim.Now()})
+	}
+	if o.narrator != nil {
+		o.narrator.noteDone(c, r)
+	}
+}
+
+// Events of the operator.
+
+// change reports the stage of a membership change. leader may be nil.
+func (o *observer) change(r *request, leader *server, at stage) {
+	if o.narrator != nil {
+		o.narrator.noteChange(r, leader, at)
+	}
+}
+
+// left reports that a removed server has left the network.
+func (o *observer) left(s *server) {
+	if o.narrator != nil {
+		o.narrator.noteLeft(s)
+	}
+}
+
+// transferAnswered reports the outcome of a leadership transfer.
+func (o *observer) transferAnswered(s *server, a *raft.Answer) {
+	if o.narrator != nil {
+		o.narrator.noteTransfer(s, a)
+	}
+}
+
+// expiryAnswered reports the outcome of a proposal to end a session.
+func (o *observer) expiryAnswered(s *server, a *raft.Answer) {
+	if o.narrator != nil {
+		o.narrator.noteExpiry(s, a)
+	}
+}

@@ -1,0 +1,68 @@
+package cluster
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+)
+
+// The methods in this file read the observer.
+
+// View fills v with the current state of the world. It reuses the memory of v.
+func (w *World) View(v *View) { w.obs.view(v) }
+
+// Stats returns the counters of the run.
+func (w *World) Stats() Stats {
+	s := w.obs.stats
+	s.Events, s.Messages, s.Committed = uint64(w.event), uint64(w.sim.Messages()), w.committed
+	return s
+}
+
+// Notes returns the narration from the given note on, and the number of the next note. Notes are
+// numbered from 0 over the whole run; only the newest ones are kept. The slice is valid until the
+// next event.
+func (w *World) Notes(from int) ([]Note, int) { return w.obs.notes(from) }
+
+// Trace returns the record of an event, if it is still kept.
+func (w *World) Trace(id netsim.EventID) (*netsim.Record, bool) { return w.obs.trace.get(id) }
+
+// Causes returns the chain of events that led to an event, the first cause first
+// and the event itself last, as far back as the trace reaches. A chain ends at an
+// action, at the start of the run, or where the trace begins (see
+// Options.Trace). At most limit events are returned: the newest ones.
+func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
+	var chain []netsim.Record
+	for id != 0 && len(chain) < limit {
+		r, ok := w.Trace(id)
+		if !ok {
+			break
+		}
+		chain = append(chain, *r)
+		id = r.Cause
+	}
+	slices.Reverse(chain)
+	return chain
+}
+
+// KeepLast drops the trace and the narration of all but the given number of last events. Use it
+// on clones that are kept for a return to their time: they hold less memory then. For the
+// events before, clone an earlier one of them and run it up to this time.
+func (w *World) KeepLast(events int) { w.obs.keepLast(max(events, 0)) }
+
+// Completion is a finished operation of a client.
+type Completion struct {
+	Client  kv.ClientID
+	Op      kv.Op
+	Result  kv.Result
+	Invoked netsim.Time
+	At      netsim.Time
+}
+
+// TakeCompleted returns the operations that finished since the last call, with
+// Options.Completions. The slice is valid until the world goes on.
+func (w *World) TakeCompleted() []Completion {
+	done := w.obs.completed
+	w.obs.completed = w.obs.completed[:0]
+	return done
+}
