@@ -119,7 +119,7 @@ func (c *Context) Button(r draw.Rect, b Button) {
 	}
 	c.buttonLabel(r, b, ink)
 	c.ring(b.ID, r, buttonRadius)
-	c.add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r,
+	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r,
 		Focusable: !b.Disabled, Disabled: b.Disabled, Selected: b.Selected || b.Armed, Key: b.Key})
 }
 

@@ -108,8 +108,8 @@ func (c *Context) Unclip(old draw.Rect) {
 	c.List.Clip(old)
 }
 
-// add adds the visible part of a widget's node to the tree.
-func (c *Context) add(n Node) {
+// Add adds the visible part of a widget's node to the tree.
+func (c *Context) Add(n Node) {
 	if !c.clip.Empty() {
 		n.Rect = n.Rect.Intersect(c.clip)
 	}

@@ -61,7 +61,7 @@ func (c *Context) Slider(r draw.Rect, s Slider) {
 	if c.FocusVisible && c.Focus == s.ID {
 		c.List.Circle(draw.Point{X: x, Y: y}, knobRadius+3, 0, t.Accent, 2)
 	}
-	c.add(Node{ID: s.ID, Role: RoleSlider, Label: s.Label, Value: s.Value, Rect: hit,
+	c.Add(Node{ID: s.ID, Role: RoleSlider, Label: s.Label, Value: s.Value, Rect: hit,
 		Focusable: !s.Disabled, Disabled: s.Disabled, Min: s.Min, Max: s.Max, Now: s.Now})
 }
 
@@ -114,7 +114,7 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 	if s.On {
 		value = "on"
 	}
-	c.add(Node{ID: s.ID, Role: RoleSwitch, Label: s.Label, Value: value, Rect: r,
+	c.Add(Node{ID: s.ID, Role: RoleSwitch, Label: s.Label, Value: value, Rect: r,
 		Focusable: !s.Disabled, Disabled: s.Disabled, Selected: s.On, Key: s.Key})
 }
 
@@ -127,7 +127,7 @@ func (c *Context) Tabs(r draw.Rect, selected string, tabs ...Tab) float32 {
 	t := c.Theme
 	x := r.X
 	list := len(c.Tree.Nodes)
-	c.add(Node{ID: "tabs", Role: RoleTabList, Label: "Views", Rect: r})
+	c.Add(Node{ID: "tabs", Role: RoleTabList, Label: "Views", Rect: r})
 	for _, tab := range tabs {
 		w := c.Width(draw.Sans, SizeBody, tab.Label) + 2*12
 		box := draw.Rect{X: x, Y: r.Y, W: w, H: r.H}
@@ -145,7 +145,7 @@ func (c *Context) Tabs(r draw.Rect, selected string, tabs ...Tab) float32 {
 		if c.Touch && box.H < TouchLeast {
 			box.Y, box.H = box.Y-(TouchLeast-box.H)/2, TouchLeast
 		}
-		c.add(Node{ID: tab.ID, Role: RoleTab, Label: tab.Label, Rect: box, Focusable: true,
+		c.Add(Node{ID: tab.ID, Role: RoleTab, Label: tab.Label, Rect: box, Focusable: true,
 			Selected: tab.ID == selected, Key: tab.Key})
 		x += w + 4
 	}
@@ -204,6 +204,6 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 	if f.Error != "" {
 		value += " (" + f.Error + ")"
 	}
-	c.add(Node{ID: f.ID, Role: RoleTextBox, Label: f.Label, Value: value, Rect: r,
+	c.Add(Node{ID: f.ID, Role: RoleTextBox, Label: f.Label, Value: value, Rect: r,
 		Focusable: !f.Disabled, Disabled: f.Disabled})
 }

@@ -227,3 +227,7 @@ func near(a, b draw.Point) bool {
 	dx, dy := a.X-b.X, a.Y-b.Y
 	return dx*dx+dy*dy <= slop*slop
 }
+
+// Hold makes the press in progress a drag, even before it moves. A finger that rests on a slider
+// then opens no menu.
+func (t *Tracker) Hold() { t.moved = true }

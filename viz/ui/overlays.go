@@ -107,7 +107,7 @@ func (c *Context) Menu(bounds draw.Rect, p draw.Point, m Menu) draw.Rect {
 	}
 	r := popup(bounds, p, w, h)
 	c.float(r, 8)
-	c.add(Node{ID: m.ID, Role: RoleMenu, Label: m.Label, Rect: r})
+	c.Add(Node{ID: m.ID, Role: RoleMenu, Label: m.Label, Rect: r})
 	y := r.Y + menuPad
 	if m.Label != "" {
 		c.Heading(draw.Point{X: r.X + menuPad + menuSide, Y: y + c.Size(12)}, m.Label)
@@ -160,7 +160,7 @@ func (c *Context) menuItem(row draw.Rect, it *MenuItem) {
 	if c.FocusVisible && c.Focus == it.ID {
 		c.List.Box(row, 5, 0, t.Accent, 2)
 	}
-	c.add(Node{ID: it.ID, Role: RoleMenuItem, Label: it.Label, Rect: row, Focusable: !it.Disabled,
+	c.Add(Node{ID: it.ID, Role: RoleMenuItem, Label: it.Label, Rect: row, Focusable: !it.Disabled,
 		Disabled: it.Disabled, Selected: it.Selected, Key: it.Key})
 }
 
@@ -245,7 +245,7 @@ func (c *Context) Toast(bounds draw.Rect, t Toast) draw.Rect {
 	c.List.Rect(draw.Rect{X: r.X + 6, Y: r.Y + 8, W: 3, H: h - 16}, 1.5, col)
 	x, end := r.X+left, r.X+r.W-right
 	y := r.Y + h/2
-	c.add(Node{ID: t.ID, Role: RoleStatus, Label: t.Text, Value: t.More, Rect: r})
+	c.Add(Node{ID: t.ID, Role: RoleStatus, Label: t.Text, Value: t.More, Rect: r})
 	if action > 0 {
 		end = r.X + r.W - min(right, 6) - action
 		bh := c.ControlHeight()
@@ -413,8 +413,8 @@ func (c *Context) DialogAt(bounds draw.Rect, down float32, id, title string, w, 
 	r := draw.Rect{X: bounds.X + (bounds.W-w)/2, Y: bounds.Y + (bounds.H-h)*down, W: w, H: h}
 	c.float(r, 10)
 	// The backdrop is a node, so that a click beside the dialog does not reach the nodes behind it.
-	c.add(Node{ID: id + "/backdrop", Role: RoleImage, Label: "", Rect: bounds})
-	c.add(Node{ID: id, Role: RoleDialog, Label: title, Rect: r})
+	c.Add(Node{ID: id + "/backdrop", Role: RoleImage, Label: "", Rect: bounds})
+	c.Add(Node{ID: id, Role: RoleDialog, Label: title, Rect: r})
 	head := max(c.ControlHeight(), c.Size(32)) + 12
 	c.Text(draw.Point{X: r.X + 18, Y: r.Y + head/2}, title, draw.SansBold, SizeTitle, draw.Left, max(w-36-c.ControlHeight(), 1), t.Text)
 	s := c.ControlHeight()
@@ -443,7 +443,7 @@ func (s *ScrollArea) Height() float32 {
 // Scroll lays out the visible rows of a list. row draws row i in its rectangle. Scroll returns the
 // maximum offset.
 func (c *Context) Scroll(r draw.Rect, s ScrollArea, row func(i int, r draw.Rect)) float32 {
-	c.add(Node{ID: s.ID, Role: RoleGroup, Label: s.Label, Rect: r})
+	c.Add(Node{ID: s.ID, Role: RoleGroup, Label: s.Label, Rect: r})
 	if r.Empty() {
 		return 0
 	}

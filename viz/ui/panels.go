@@ -25,7 +25,7 @@ func (c *Context) Heading(p draw.Point, label string) float32 {
 		c.List.Text(draw.Point{X: x, Y: p.Y}, s, draw.SansBold, size, draw.Left, c.Theme.Dim)
 		x += text.Width(draw.SansBold, size, s) + size*0.09
 	}
-	c.add(Node{Role: RoleHeading, ID: "heading/" + label, Label: label,
+	c.Add(Node{Role: RoleHeading, ID: "heading/" + label, Label: label,
 		Rect: draw.Rect{X: p.X, Y: p.Y - size*0.7, W: x - p.X, H: size * 1.4}})
 	return x - p.X
 }
@@ -39,13 +39,13 @@ func (c *Context) FoldHeading(r draw.Rect, p draw.Point, b Button) {
 	w := c.Heading(p, b.Label)
 	b.Icon.Draw(c.List, draw.Point{X: p.X + w + c.Size(9), Y: p.Y}, c.Size(10), c.Theme.Dim)
 	c.ring(b.ID, r, buttonRadius)
-	c.add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r, Focusable: true, Selected: b.Selected, Fold: true})
+	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r, Focusable: true, Selected: b.Selected, Fold: true})
 }
 
 // Panel fills a panel and adds it to the tree as a group.
 func (c *Context) Panel(r draw.Rect, id, label string) {
 	c.List.Rect(r, 0, c.Theme.Panel)
-	c.add(Node{ID: id, Role: RoleGroup, Label: label, Rect: r})
+	c.Add(Node{ID: id, Role: RoleGroup, Label: label, Rect: r})
 }
 
 // Badge describes a verdict or a state in a pill-shaped frame.
@@ -94,7 +94,7 @@ func (c *Context) Badge(r draw.Rect, b Badge) {
 		role = RoleButton
 		c.ring(b.ID, r, buttonRadius)
 	}
-	c.add(Node{ID: b.ID, Role: role, Label: b.Label, Value: b.Value, Rect: r, Focusable: b.Button, Key: b.Key})
+	c.Add(Node{ID: b.ID, Role: role, Label: b.Label, Value: b.Value, Rect: r, Focusable: b.Button, Key: b.Key})
 }
 
 // Label draws a text and adds its node. The role is RoleStatus if live is set. Label returns the
@@ -113,6 +113,6 @@ func (c *Context) Label(p draw.Point, id, s string, f draw.Font, size float32, a
 	if live {
 		role = RoleStatus
 	}
-	c.add(Node{ID: id, Role: role, Label: s, Rect: r})
+	c.Add(Node{ID: id, Role: role, Label: s, Rect: r})
 	return r
 }

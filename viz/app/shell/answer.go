@@ -110,33 +110,6 @@ func (i checkAnswer) apply(m *model) {
 	a.report, a.explained = r.Words(), r.Solution != nil
 }
 
-// answerIntent returns the intent for a press on a node of the answer dialog. id is the node's ID
-// without "answer/".
-func answerIntent(id string) intent {
-	kind, rest, _ := strings.Cut(id, "/")
-	switch kind {
-	case "open", "banner":
-		return openAnswer{}
-	case "bugs":
-		return findBugs{}
-	case "part":
-		return openPart{answerPart(atoi(rest))}
-	case "property":
-		return pick{partProperty, rest}
-	case "rule":
-		return pick{partRule, rest}
-	case "digit":
-		return typeEvent{rune(rest[0])}
-	case "erase":
-		return typeEvent{}
-	case "check":
-		return checkAnswer{}
-	case "solution":
-		return checkAnswer{giveUp: true}
-	}
-	return nil
-}
-
 // answerKeys reads the digits of the event number from the keyboard.
 func (s *Shell) answerKeys(in *ui.Input) {
 	for _, r := range in.Runes {
@@ -178,12 +151,12 @@ func (s *Shell) answerRows() []answerRow {
 			value = "not answered"
 		}
 		rows = append(rows, answerRow{
-			id: "answer/part/" + strconv.Itoa(int(part)), chosen: a.open == part, part: true,
+			id: s.on("answer/part/"+strconv.Itoa(int(part)), openPart{part}), chosen: a.open == part, part: true,
 			text: name + " (" + plural(points, "point", "points") + "): " + value,
 		})
 	}
 	option := func(kind, name string, chosen bool) {
-		rows = append(rows, answerRow{id: "answer/" + kind + "/" + name, text: name, indent: 2, chosen: chosen})
+		rows = append(rows, answerRow{id: s.on("answer/"+kind+"/"+name, pick{a.open, name}), text: name, indent: 2, chosen: chosen})
 	}
 	head(partProperty, "Property", string(a.given.Property), bug.PointsProperty)
 	if a.open == partProperty {
@@ -210,7 +183,7 @@ func (s *Shell) answerRows() []answerRow {
 		rows = append(rows, answerRow{text: strings.Join(strings.Fields(l.Text), " "), indent: l.Indent / 4})
 	}
 	if a.report != nil && !a.explained {
-		rows = append(rows, answerRow{id: "answer/solution", text: "Give up: explain it"})
+		rows = append(rows, answerRow{id: s.on("answer/solution", checkAnswer{giveUp: true}), text: "Give up: explain it"})
 	}
 	return rows
 }
@@ -249,10 +222,10 @@ func (s *Shell) drawAnswer() {
 		s.drawAnswerRow(r, i, &rows[i])
 	})
 	s.dialogScroll = min(max(s.dialogScroll, 0), most)
-	b := ui.Button{ID: "answer/check", Label: "Check", Kind: ui.Primary, Centered: true, Disabled: s.answer.given == (bug.Answer{})}
+	b := ui.Button{ID: s.on("answer/check", checkAnswer{}), Label: "Check", Kind: ui.Primary, Centered: true, Disabled: s.answer.given == (bug.Answer{})}
 	w := max(c.ButtonWidth(b), 96)
 	c.Button(draw.Rect{X: foot.X + foot.W - w, Y: foot.Y, W: w, H: foot.H}, b)
-	b = ui.Button{ID: "answer/bugs", Label: "All bugs", Kind: ui.Quiet}
+	b = ui.Button{ID: s.on("answer/bugs", findBugs{}), Label: "All bugs", Kind: ui.Quiet}
 	c.Button(draw.Rect{X: foot.X, Y: foot.Y, W: c.ButtonWidth(b), H: foot.H}, b)
 }
 
@@ -279,9 +252,9 @@ func (s *Shell) drawAnswerRow(r draw.Rect, i int, row *answerRow) {
 		c.Paragraph(r, row.text, font, ui.SizeBody, ink)
 		switch {
 		case row.noticed:
-			c.Tree.Add(ui.Node{ID: "noticed/answer", Role: ui.RoleText, Label: row.text, Rect: r})
+			c.Add(ui.Node{ID: "noticed/answer", Role: ui.RoleText, Label: row.text, Rect: r})
 		case row.text != "":
-			c.Tree.Add(ui.Node{ID: "told/" + strconv.Itoa(i), Role: ui.RoleStatus, Label: row.text, Rect: r})
+			c.Add(ui.Node{ID: "told/" + strconv.Itoa(i), Role: ui.RoleStatus, Label: row.text, Rect: r})
 		}
 	default:
 		b := ui.Button{ID: row.id, Label: row.text, Value: row.about, Selected: row.chosen}
@@ -311,9 +284,9 @@ func (s *Shell) drawDigits(r draw.Rect) {
 	w, h := min((r.W+4)/digitsPerRow-4, 64), c.ControlHeight()
 	for i := range 11 {
 		d := string(rune('0' + (i+1)%10))
-		b := ui.Button{ID: "answer/digit/" + d, Label: d, Centered: true}
+		b := ui.Button{ID: s.on("answer/digit/"+d, typeEvent{rune(d[0])}), Label: d, Centered: true}
 		if i == 10 {
-			b = ui.Button{ID: "answer/erase", Label: "\u2190", Value: "take the last digit away", Centered: true}
+			b = ui.Button{ID: s.on("answer/erase", typeEvent{}), Label: "\u2190", Value: "take the last digit away", Centered: true}
 		}
 		c.Button(draw.Rect{X: r.X + float32(i%digitsPerRow)*(w+4), Y: r.Y + float32(i/digitsPerRow)*(h+4), W: w, H: h}, b)
 	}

@@ -63,7 +63,7 @@ func (s *Shell) drawClue(r draw.Rect) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	box := draw.Rect{X: r.X + 10, Y: r.Y + 10, W: r.W - 20, H: r.H - 20}
 	c.List.Box(box, 8, c.Theme.Panel.Mix(c.Theme.Warning, 0.1), c.Theme.Warning, 1.25)
-	c.Tree.Add(ui.Node{ID: "clue", Role: ui.RoleGroup, Label: "What was noticed", Rect: box})
+	c.Add(ui.Node{ID: "clue", Role: ui.RoleGroup, Label: "What was noticed", Rect: box})
 	in := draw.Rect{X: box.X + 14, Y: box.Y + 4, W: box.W - 28, H: box.H - 8}
 	head := cutTop(&in, c.ControlHeight())
 	c.Label(draw.Point{X: head.X, Y: head.Y + head.H/2}, "clue/title", "What was noticed of "+s.view.Bug, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Warning, false)
@@ -74,9 +74,9 @@ func (s *Shell) drawClue(r draw.Rect) {
 	old := c.Clip(in)
 	c.Paragraph(in, text, draw.Sans, size, c.Theme.Text)
 	c.Unclip(old)
-	c.Tree.Add(ui.Node{ID: "clue/text", Role: ui.RoleStatus, Label: text, Rect: in})
+	c.Add(ui.Node{ID: "clue/text", Role: ui.RoleStatus, Label: text, Rect: in})
 	c.Button(draw.Rect{X: box.X + box.W - head.H - 4, Y: head.Y, W: head.H, H: head.H},
-		ui.Button{ID: "clue/close", Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
+		ui.Button{ID: s.on("clue/close", closeClue{}), Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
 }
 
 // noticed returns the report of a bug as one paragraph.
@@ -119,7 +119,7 @@ func (s *Shell) drawBugs() {
 	}
 	in := c.Dialog(a.whole, "dialog", "Find the bug", 680, a.whole.H-40)
 	h := c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
-	c.Tree.Add(ui.Node{ID: "bugs/help", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: h}})
+	c.Add(ui.Node{ID: "bugs/help", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: h}})
 	cutTop(&in, h+8)
 	most := c.Scroll(in, ui.ScrollArea{ID: "bugs", Label: "Seeded bugs", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
 		s.drawBug(r, list[i])
@@ -139,11 +139,11 @@ func (s *Shell) drawBug(r draw.Rect, b *cluster.Bug) {
 	y := r.Y + c.RowHeight()
 	text := noticed(b)
 	h := c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, text, draw.Sans, ui.SizeBody, c.Theme.Text)
-	c.Tree.Add(ui.Node{ID: "noticed/" + b.Name, Role: ui.RoleText, Label: text, Rect: draw.Rect{X: r.X, Y: y, W: r.W, H: h}})
+	c.Add(ui.Node{ID: "noticed/" + b.Name, Role: ui.RoleText, Label: text, Rect: draw.Rect{X: r.X, Y: y, W: r.W, H: h}})
 	y += h + 6
-	button := ui.Button{ID: "bug/" + b.Name, Label: "Look for it", Icon: draw.IconPlay}
+	button := ui.Button{ID: s.on("bug/"+b.Name, openBug{b.Name}), Label: "Look for it", Icon: draw.IconPlay}
 	if here {
-		answer := ui.Button{ID: "answer/open", Label: "Answer", Kind: ui.Primary}
+		answer := ui.Button{ID: s.on("answer/open", openAnswer{}), Label: "Answer", Kind: ui.Primary}
 		w := c.ButtonWidth(answer)
 		c.Button(draw.Rect{X: r.X, Y: y, W: w, H: c.ControlHeight()}, answer)
 		r.X += w + 8

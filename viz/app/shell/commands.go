@@ -1,13 +1,11 @@
 package shell
 
 import (
-	"strconv"
-
 	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // Command is an action that has a key, a button and a menu entry. The table of commands is the only
@@ -23,9 +21,6 @@ type Command struct {
 	repeat bool
 	node   string // the ID of its button's node
 }
-
-// maxFire is the maximum number of Appends per click.
-const maxFire = 20
 
 const (
 	groupTime    = "Time"
@@ -97,7 +92,7 @@ func init() {
 		{"command", "Type an action", "/", groupRun, always(showDialog{dialogCommand}), false, ""},
 		{"undo", "Undo", "Backspace", groupRun, always(undo{}), false, ""},
 
-		{"tab", "Cluster or keys", "V", groupView, func(m *model) intent { return showTab{1 - m.tab} }, false, ""},
+		{"tab", "Cluster or keys", "V", groupView, nextTab, false, ""},
 		{"actions", "Actions of the selection", "Enter", groupView, enter, false, ""},
 		{"newest", "Newest log entries", "End", groupView, always(scrollLogs{End: true}), false, ""},
 		{"earlier", "Earlier log entries", "PageUp", groupView, always(scrollLogs{By: -8}), true, ""},
@@ -119,8 +114,6 @@ func init() {
 	}
 }
 
-const noClients = "There are no clients: add some with the slider."
-
 func always(i intent) func(*model) intent { return func(*model) intent { return i } }
 
 // onServer returns a function that makes an intent for the subject: see subject.
@@ -138,7 +131,7 @@ func only(id raft.ID) script.Target { return script.Target{IDs: []raft.ID{id}} }
 // cutOneWay cuts the selected link in one direction. Without a selected link, it lets the user
 // choose the two ends.
 func cutOneWay(m *model) intent {
-	if t := m.selected; t.Kind == scene.Link && m.tool == noTool {
+	if t := m.selected; t.Kind == scene.Link && m.stage.tool == noTool {
 		return act{Action: script.Cut{From: t.From, To: t.To, OneWay: true}}
 	}
 	return setTool{toolOneWay}
@@ -190,59 +183,9 @@ func splitVote(m *model) intent {
 	return act{Action: script.Timeout{Servers: script.Target{IDs: ids}}}
 }
 
-// operation returns a function that makes the subject client send an operation on the chosen key.
-func operation(kind kv.Kind) func(*model) intent {
-	return func(m *model) intent {
-		c := m.asker()
-		if c == 0 {
-			return Say{noClients}
-		}
-		op := kv.Op{Kind: kind, Key: m.keyName()}
-		if kind != kv.Get {
-			op.Value = strconv.Itoa(m.count + 1)
-		}
-		return operate{script.Do{Client: c, Op: op}}
-	}
-}
-
-// operate performs an operation like act, and advances the counter of written values.
-type operate struct{ do script.Do }
-
-func (i operate) apply(m *model) {
-	if i.do.Op.Kind != kv.Get {
-		m.count++
-	}
-	act{Action: i.do}.apply(m)
-}
-
-func (m *model) keyName() string { return keyNames[m.key] }
-
-// firing returns the number of Appends per click: at most one for each client.
-func (m *model) firing() int { return min(m.fireN, max(m.view.Active, 1)) }
-
-func nextLoad(w script.Workload) script.Workload {
-	switch w {
-	case script.NoWorkload:
-		return script.Appends
-	case script.Appends:
-		return script.Mixed
-	}
-	return script.NoWorkload
-}
-
-// nextReads returns the read mode after the present one, in rotation.
-func (m *model) nextReads() kv.Reads { return (m.view.Reads + 1) % (kv.ReadsByLease + 1) }
-
-func loadIntent(w script.Workload) intent {
-	if w == script.NoWorkload {
-		return act{Action: script.Load{Workload: w}}
-	}
-	return act{Action: script.Load{Workload: w, Keys: len(keyNames)}}
-}
-
 // enter performs the armed tool. Without one, it opens the menu of the selection.
 func enter(m *model) intent {
-	if m.tool != noTool {
+	if m.stage.tool != noTool {
 		return finish{}
 	}
 	return showMenu{menu{Of: m.selected, Centered: true}}
@@ -256,8 +199,6 @@ func afterSeed(seed uint64) uint64 {
 	z = (z ^ z>>27) * 0x94d049bb133111eb
 	return (z ^ z>>31) % 1_000_000
 }
-
-func serverName(id raft.ID) string { return "S" + strconv.Itoa(int(id)) }
 
 // command finds a command by its ID.
 func command(id string) *Command {
@@ -280,6 +221,16 @@ func (s *Shell) offers(c *Command) bool {
 	return true
 }
 
+// byNode finds the command of a button.
+func byNode(id string) *Command {
+	for i := range commands {
+		if commands[i].node == id {
+			return &commands[i]
+		}
+	}
+	return nil
+}
+
 // byKey finds the command of a key.
 func byKey(key string) *Command {
 	for i := range commands {
@@ -290,11 +241,34 @@ func byKey(key string) *Command {
 	return nil
 }
 
-// eventName formats the number of a message for the action language.
-func eventName(id netsim.EventID) string { return strconv.FormatUint(uint64(id), 10) }
-
 // Commands lists all commands, in the order of the list of keys, for the manual.
 func Commands() []Command { return append([]Command(nil), commands...) }
 
 // KeyCap returns the name of the command's key, or "" if it has none.
 func (c *Command) KeyCap() string { return keyCap(c.Key) }
+
+// button returns the button of a command. If label is "", the button has the command's label.
+func (s *Shell) button(id, label string) ui.Button {
+	cmd := command(id)
+	if label == "" {
+		label = cmd.Label
+	}
+	b := ui.Button{ID: cmd.node, Label: label}
+	if !s.areas.narrow {
+		b.Key = keyCap(cmd.Key)
+	}
+	return b
+}
+
+// keyCap returns the text for a key on a button.
+func keyCap(key string) string {
+	switch key {
+	case "ArrowRight":
+		return "\u2192"
+	case "Shift+ArrowRight":
+		return "Shift \u2192"
+	case "Escape":
+		return "Esc"
+	}
+	return key
+}

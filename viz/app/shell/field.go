@@ -24,11 +24,8 @@ type Typing struct {
 
 // modeOf returns the keyboard for the field of a dialog, or "" if the dialog has no field.
 func modeOf(d Dialog) string {
-	switch d {
-	case dialogSeed:
-		return "numeric"
-	case dialogCommand:
-		return "text"
+	if f := dialogKinds[d].form; f != nil {
+		return f.mode
 	}
 	return ""
 }

@@ -61,12 +61,12 @@ func TestALassoIsolatesWhatItEncloses(t *testing.T) {
 	r.did("isolate s2")
 	r.key("H")
 	r.key("G")
-	if r.tool != toolLasso {
+	if r.stage.tool != toolLasso {
 		t.Fatal("G does not take the lasso")
 	}
 	r.drag(false, around(r.position(3), 70)...)
 	r.did("isolate s2", "heal", "isolate s3")
-	if r.tool != noTool {
+	if r.stage.tool != noTool {
 		t.Error("the lasso stays in the hand")
 	}
 }
@@ -239,7 +239,7 @@ func TestASecondFingerCancelsALine(t *testing.T) {
 	r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 2, At: draw.Point{X: m.X - 5, Y: m.Y + 8}}, {ID: 3, At: a}}}})
 	r.tick(2)
 	r.did()
-	if len(r.stroke) != 0 {
+	if len(r.stage.stroke) != 0 {
 		t.Error("the line is still being drawn")
 	}
 }
@@ -351,18 +351,18 @@ func TestTheLogsCanBeDraggedAndFollowTheirEndAgain(t *testing.T) {
 	_ = r.Do("load append 3")
 	r.Pass(20e9)
 	r.tick(1)
-	if !r.logsFollow || r.grid.First == 0 {
-		t.Fatalf("the logs are at %v of %v", r.grid.First, r.grid.Last)
+	if !r.logs.at.Follow || r.logs.grid.First == 0 {
+		t.Fatalf("the logs are at %v of %v", r.logs.grid.First, r.logs.grid.Last)
 	}
-	end := r.grid.First
+	end := r.logs.grid.First
 	c := r.areas.logs.Center()
 	r.drag(false, c, draw.Point{X: c.X + 100, Y: c.Y}, draw.Point{X: c.X + 300, Y: c.Y})
-	if r.logsFollow || r.grid.First >= end {
-		t.Errorf("after a drag the logs are at %v, follow %v", r.grid.First, r.logsFollow)
+	if r.logs.at.Follow || r.logs.grid.First >= end {
+		t.Errorf("after a drag the logs are at %v, follow %v", r.logs.grid.First, r.logs.at.Follow)
 	}
 	r.key("End")
-	if !r.logsFollow || r.grid.First < end {
-		t.Errorf("after End the logs are at %v", r.grid.First)
+	if !r.logs.at.Follow || r.logs.grid.First < end {
+		t.Errorf("after End the logs are at %v", r.logs.grid.First)
 	}
 }
 
@@ -370,8 +370,8 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 	r := open(t, draw.Point{X: 700, Y: 500})
 	r.Apply(SetServers{9})
 	r.tick(1)
-	if r.grid.Rows >= 9 {
-		t.Fatalf("all %d rows have room", r.grid.Rows)
+	if r.logs.grid.Rows >= 9 {
+		t.Fatalf("all %d rows have room", r.logs.grid.Rows)
 	}
 	wheel := func(y float32) {
 		m := mouse(r.areas.logs.Center(), false, false, false)
@@ -380,12 +380,12 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 		r.tick(1)
 	}
 	wheel(1000)
-	if want := 9 - r.grid.Rows; r.logsRow != want {
-		t.Errorf("scrolled down by %d rows, want %d", r.logsRow, want)
+	if want := 9 - r.logs.grid.Rows; r.logs.at.FirstRow != want {
+		t.Errorf("scrolled down by %d rows, want %d", r.logs.at.FirstRow, want)
 	}
 	wheel(-1000)
-	if r.logsRow != 0 {
-		t.Errorf("scrolled up again to %d", r.logsRow)
+	if r.logs.at.FirstRow != 0 {
+		t.Errorf("scrolled up again to %d", r.logs.at.FirstRow)
 	}
 }
 
@@ -394,8 +394,8 @@ func TestTheTourLeavesTheLogsInView(t *testing.T) {
 		r := open(t, size)
 		r.Apply(SetTour{On: true})
 		r.tick(1)
-		if r.grid.Rows != len(r.view.Servers) || r.areas.card.Empty() {
-			t.Errorf("%v: %d logs below a card at %v", size, r.grid.Rows, r.areas.card)
+		if r.logs.grid.Rows != len(r.view.Servers) || r.areas.card.Empty() {
+			t.Errorf("%v: %d logs below a card at %v", size, r.logs.grid.Rows, r.areas.card)
 		}
 	}
 }

@@ -92,7 +92,7 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 	}
 	if len(name) == 1 && name[0] >= '1' && name[0] <= '9' {
 		if id := raft.ID(name[0] - '0'); s.server(id) != nil && !repeat {
-			if s.tool != noTool {
+			if s.stage.tool != noTool {
 				s.Apply(choose{int(id)})
 			} else {
 				s.Apply(Select{scene.ThingServer(id)})
@@ -125,7 +125,7 @@ func (s *Shell) follow() {
 	}
 	if s.dialog == noDialog {
 		if n.Role != ui.RoleGroup && s.areas.panel.Contains(n.Rect.Center()) {
-			s.panelScroll += outside(n.Rect, s.areas.panel, 110)
+			s.sidebar.top += outside(n.Rect, s.areas.panel, 110)
 		}
 		return
 	}
@@ -161,11 +161,7 @@ func (s *Shell) panelKey(k ui.Key) {
 	if n == nil {
 		s.focus = ui.NextFocus(&s.tree, "", ui.FocusNext)
 		n = s.tree.Find(s.focus)
-	} else if n.Role == ui.RoleSlider {
-		if s.slideBy(n, k) {
-			return
-		}
-	} else if s.scrollPanel(k.Name) {
+	} else if p, ok := s.panelAt(n.Rect.Center()).(keyer); ok && p.key(s, n, k) || s.scrollPanel(n, k.Name) {
 		return
 	}
 	defer s.follow()
@@ -191,7 +187,7 @@ func (s *Shell) panelKey(k ui.Key) {
 }
 
 // scrollPanel scrolls the focused panel by a key. It reports whether the key scrolls.
-func (s *Shell) scrollPanel(key string) bool {
+func (s *Shell) scrollPanel(n *ui.Node, key string) bool {
 	rows := 0
 	switch key {
 	case "ArrowUp":
@@ -203,93 +199,10 @@ func (s *Shell) scrollPanel(key string) bool {
 	case "PageDown":
 		rows = 6
 	}
-	switch {
-	case rows == 0:
+	p, ok := s.panelAt(n.Rect.Center()).(scroller)
+	if !ok || rows == 0 || n.Role != ui.RoleGroup && n.Role != ui.RoleTable {
 		return false
-	case s.focus == "narration":
-		s.notesSkip = max(s.notesSkip+rows, 0)
-	case s.focus == "keys":
-		s.keysFirst += rows
-	case s.focus != "inspector":
-		return false
-	case s.areas.narrow:
-		s.panelScroll += 20 * float32(rows)
-	default:
-		s.inspectTop += 20 * float32(rows)
 	}
+	p.scroll(s, draw.Point{Y: scrollRow * float32(rows)})
 	return true
-}
-
-// slideBy moves a slider by a key. It reports whether the key moves sliders.
-func (s *Shell) slideBy(n *ui.Node, k ui.Key) bool {
-	sl := slider(strings.TrimPrefix(n.ID, "slider/"))
-	if sl == nil {
-		return false
-	}
-	v := sl.now(&s.model)
-	switch k.Name {
-	case "ArrowLeft":
-		v = sl.step(v, -1)
-	case "ArrowRight":
-		v = sl.step(v, 1)
-	case "Home":
-		v = sl.stops[0]
-	case "End":
-		v = sl.stops[len(sl.stops)-1]
-	default:
-		return false
-	}
-	if v != sl.now(&s.model) {
-		s.Apply(sl.set(&s.model, v))
-	}
-	return true
-}
-
-// typing handles the keyboard while a text field is open.
-func (s *Shell) typing(in *ui.Input) {
-	text := s.field.Text
-	for _, r := range in.Runes {
-		if unicode.IsPrint(r) && len(text) < maxField {
-			text += string(r)
-		}
-	}
-	for _, k := range in.Keys {
-		s.dirty = true
-		switch k.Name {
-		case "Backspace":
-			_, n := utf8.DecodeLastRuneInString(text)
-			text = text[:len(text)-n]
-		case "Enter":
-			if text != s.field.Text {
-				s.Apply(edit{text})
-			}
-			s.Apply(submit{})
-			return
-		case "Escape":
-			s.focus = ""
-			s.Apply(back{})
-			return
-		case "Tab":
-			s.visible = true
-			s.moveFocus(k.Shift)
-		case "Space":
-			if s.focus != "" && s.focus != fieldID && len(in.Runes) > 0 {
-				text = s.field.Text
-				s.Press(s.focus, false)
-			}
-		}
-	}
-	if text != s.field.Text {
-		s.Apply(edit{text})
-	}
-}
-
-// maxField is the size limit of the text in a field, in bytes.
-const maxField = 400
-
-// fieldID is the node of the open text field.
-const fieldID = "field"
-
-func (s *Shell) dialogHasField() bool {
-	return s.dialog == dialogSeed || s.dialog == dialogCommand
 }

@@ -1,283 +1,8 @@
 package shell
 
 import (
-	"time"
-
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
-)
-
-// areas contains the rectangles of the parts of the window. A part with an empty rectangle is not
-// shown.
-type areas struct {
-	whole, top, strip    draw.Rect
-	panel                draw.Rect // the controls, or the open drawer
-	tabs, stage          draw.Rect
-	inspector, narration draw.Rect
-	card                 draw.Rect // a violation, or the tour
-	transport            draw.Rect // the time controls of a narrow window
-	logs, timeline       draw.Rect
-	bar                  draw.Rect // opens the drawers of a narrow window
-	narrow, dense        bool
-	aside                bool    // a phone in landscape orientation
-	large                bool    // type is large
-	side                 float32 // width of the right panel of a wide window
-}
-
-// Windows narrower than narrowBelow get the layout of a phone. So do windows narrower than
-// uprightBelow that are in portrait orientation or lower than lowBelow. In windows lower than
-// denseBelow, controls are closer together.
-const (
-	narrowBelow  = 820
-	uprightBelow = 1000
-	lowBelow     = 480
-	denseBelow   = 830
-)
-
-// sideWidth returns the width of the right panel of a wide window. With large type the panel is
-// narrower, because the stage needs the space, unless a card with two buttons is open.
-func (s *Shell) sideWidth() float32 {
-	card := s.cardNow()
-	switch {
-	case s.size.X >= 1240:
-		return 316
-	case s.settings.Large && card != tourCard && card != lessonCard:
-		return 220
-	}
-	return 256
-}
-
-// arrange divides a window. card is the height of the open card beside the stage, and low its
-// height across a narrow window; 0 means no card. The card of the tour may become lower.
-func arrange(size draw.Point, side float32, servers int, large, strip, bug, tour bool, card, low float32, drawer Drawer) areas {
-	a := areas{whole: draw.Rect{W: size.X, H: size.Y}, side: side, large: large}
-	a.narrow = narrow(size)
-	a.dense = size.Y < denseBelow
-	if a.narrow {
-		a.arrangeNarrow(servers, strip, bug, low, drawer)
-	} else {
-		a.arrangeWide(servers, strip, tour, card)
-	}
-	return a
-}
-
-// transportLeast is the minimum width of the time controls.
-const transportLeast = 338
-
-// narrow reports whether a window gets the layout of a phone.
-func narrow(size draw.Point) bool {
-	return size.X < narrowBelow || size.X < uprightBelow && (size.X < size.Y || size.Y < lowBelow)
-}
-
-// lies reports whether a window is a phone in landscape orientation.
-func lies(size draw.Point) bool {
-	return size.Y < lowBelow && size.X > size.Y && size.X < uprightBelow
-}
-
-// lowerWidth returns the width of the part below the stage in a narrow window. In landscape
-// orientation that part is beside the stage.
-func lowerWidth(size draw.Point) float32 {
-	if lies(size) {
-		return max(size.X*0.5, transportLeast)
-	}
-	return size.X
-}
-
-// cutTop cuts a strip of height h from the top of r and returns it.
-func cutTop(r *draw.Rect, h float32) draw.Rect {
-	h = min(max(h, 0), r.H)
-	out := draw.Rect{X: r.X, Y: r.Y, W: r.W, H: h}
-	r.Y, r.H = r.Y+h, r.H-h
-	return out
-}
-
-func cutBottom(r *draw.Rect, h float32) draw.Rect {
-	h = min(max(h, 0), r.H)
-	r.H -= h
-	return draw.Rect{X: r.X, Y: r.Y + r.H, W: r.W, H: h}
-}
-
-func cutLeft(r *draw.Rect, w float32) draw.Rect {
-	w = min(max(w, 0), r.W)
-	out := draw.Rect{X: r.X, Y: r.Y, W: w, H: r.H}
-	r.X, r.W = r.X+w, r.W-w
-	return out
-}
-
-func cutRight(r *draw.Rect, w float32) draw.Rect {
-	w = min(max(w, 0), r.W)
-	r.W -= w
-	return draw.Rect{X: r.X + r.W, Y: r.Y, W: w, H: r.H}
-}
-
-// largeLogs returns the maximum height of the logs of n servers with large type. It is at most a
-// third of the room, because large type must enlarge the servers too.
-func largeLogs(n int, room float32) float32 {
-	return min(max(0.28*room, 46+15*float32(n)), room/3)
-}
-
-// logsHeight returns the preferred height of the logs of n servers, with an index line and a
-// legend.
-func logsHeight(n int, room float32) float32 {
-	row := float32(34)
-	if n > 5 {
-		row = 26
-	}
-	return min(46+float32(n)*row, room)
-}
-
-// In a wide window, the right panel extends down beside the logs if it would be lower than
-// sideLeast and the logs keep a width of besideLeast. The inspector and the narration are hidden,
-// or at least partLeast high.
-const (
-	sideLeast   = 480
-	besideLeast = 700
-	partLeast   = 128
-)
-
-func (a *areas) arrangeWide(servers int, strip, tour bool, card float32) {
-	r := a.whole
-	a.top = cutTop(&r, 48)
-	a.panel = cutLeft(&r, 236)
-	if strip { // beside the controls, which do not move
-		a.strip = cutTop(&r, 30)
-	}
-	timeline, tabs := float32(66), float32(44)
-	if a.large {
-		timeline, tabs = 58, 40
-	}
-	// A low window gives the space of the timeline to the stage.
-	if r.H > 420 {
-		a.timeline = cutBottom(&r, timeline)
-	}
-	logs := logsHeight(servers, r.H*0.42)
-	if a.large {
-		logs = min(logs, largeLogs(servers, r.H))
-	}
-	var side draw.Rect
-	if w := a.side; r.H-logs < sideLeast && r.W-w >= besideLeast {
-		// Narration and inspector need the height more than the logs need the width.
-		side = cutRight(&r, w)
-		a.logs = cutBottom(&r, logs)
-	} else {
-		a.logs = cutBottom(&r, logs)
-		side = cutRight(&r, w)
-	}
-	if card > side.H*0.7 && tour {
-		card = side.H * 0.7 // its steps differ in length, and they refer to the narration below
-	}
-	a.card = cutTop(&side, card)
-	switch {
-	case card > 0 && side.H < 2*partLeast:
-		// Only one of the two has room. A tour and a violation refer to the narration.
-	case side.H*0.42 < partLeast:
-		a.inspector = cutTop(&side, side.H-partLeast)
-	default:
-		a.inspector = cutTop(&side, side.H*0.58)
-	}
-	a.narration = side
-	a.tabs = cutTop(&r, tabs)
-	a.stage = r
-}
-
-// bars contains the heights of the bars of a narrow window.
-type bars struct{ top, strip, transport, tabs, bar float32 }
-
-var (
-	upright = bars{top: 52, strip: 36, transport: 56, tabs: 48, bar: 56}
-	onSide  = bars{top: 44, strip: 30, transport: 52, tabs: 44, bar: 48}
-	// Large type magnifies the bars, so fewer points give a finger the same height.
-	uprightLarge = bars{top: 44, strip: 30, transport: 48, tabs: 40, bar: 46}
-)
-
-// answerStrip is the height of a strip with a button for a finger.
-const answerStrip = ui.TouchLeast + 4
-
-func (a *areas) arrangeNarrow(servers int, strip, bug bool, card float32, drawer Drawer) {
-	r, size, high := a.whole, draw.Point{X: a.whole.W, Y: a.whole.H}, &upright
-	a.aside = lies(size)
-	aside := a.aside
-	switch {
-	case aside:
-		high = &onSide
-	case a.large:
-		high = &uprightLarge
-	}
-	a.top = cutTop(&r, high.top)
-	switch {
-	case bug && !aside:
-		a.strip = cutTop(&r, answerStrip)
-	case strip:
-		a.strip = cutTop(&r, high.strip)
-	}
-	a.bar = cutBottom(&r, high.bar)
-	short := !aside && r.H < 420
-	least := 25 + 15*float32(servers) // the minimum height of the logs below a card
-	var lower draw.Rect
-	if aside { // the parts that are otherwise below the stage have no room there
-		lower = cutRight(&r, lowerWidth(size))
-	} else {
-		part := lowerPart(short, card > 0, drawer != noDrawer)
-		if a.large && part == logsPart {
-			part = logsPartLarge
-		}
-		if rest := lowerPart(short, card > 0, false); r.H*rest-high.transport >= drawerLeast {
-			part = rest // the drawer covers the logs, and no server moves
-		}
-		if want := (high.transport + card + least) / r.H; card > 0 && drawer == noDrawer && !short && want > part && want < mostLower {
-			part = want // a small increase shows both card and logs
-		}
-		if over := r.H*part - high.transport - card; card > 0 && drawer == noDrawer && !short && over > 0 && over < least {
-			part = (high.transport + card) / r.H // the stage gets a rest that is too small for the logs
-		}
-		lower = cutBottom(&r, r.H*part)
-	}
-	a.transport = cutTop(&lower, min(high.transport, lower.H))
-	switch {
-	case drawer != noDrawer:
-		a.panel = lower
-	case card > 0 && !short:
-		// The logs stay visible below the card, because the card may refer to them.
-		if lower.H-card < least-0.5 {
-			card = lower.H
-		}
-		a.card = cutTop(&lower, card)
-		a.logs = lower
-	default:
-		if !aside && lower.H > 180 {
-			a.timeline = cutBottom(&lower, 58)
-		}
-		a.logs = lower
-	}
-	a.tabs = cutTop(&r, high.tabs)
-	a.stage = r
-}
-
-// mostLower is the largest part of a portrait window that a card may take from the stage.
-const mostLower = 0.54
-
-// drawerLeast is the minimum height of the drawer in a portrait window whose stage keeps its size.
-const drawerLeast = 240
-
-// lowerPart returns the fraction of a portrait window that is below the stage.
-func lowerPart(short, card, drawer bool) float32 {
-	switch {
-	case short:
-		return 0.4
-	case drawer:
-		return 0.56
-	case card:
-		return 0.48
-	}
-	return logsPart
-}
-
-// logsPart is the fraction of a portrait window below a stage with logs. With large type it is
-// smaller, because the servers must become larger too.
-const (
-	logsPart      = 0.42
-	logsPartLarge = 0.35
 )
 
 // Layout lays out the model for the window size of the last tick. It reports whether the picture
@@ -292,6 +17,8 @@ func (s *Shell) Layout() bool {
 	}
 	s.list.Reset()
 	s.tree.Reset()
+	s.placed = s.placed[:0]
+	clear(s.bound)
 	c, a := &s.ctx, &s.areas
 	c.Theme = s.themeNow()
 	c.Hover, c.Focus, c.Pressed, c.FocusVisible = s.under, s.focus, s.pressed, s.visible
@@ -300,205 +27,53 @@ func (s *Shell) Layout() bool {
 	c.Begin(s.list, &s.tree)
 
 	f := scene.Frame{View: &s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
-		Theme: c.Theme, Selected: s.selected, Hover: s.hover, Labels: s.labels(), Ring: s.ring.turns, Event: s.eventOf(),
-		Fade: s.settings.Speed.lasting(lostShown),
+		Theme: c.Theme, Selected: s.selected, Hover: s.hover,
 	}}
 	c.Touch = narrow(s.size) || s.touch
-	*a = arrange(s.size, s.sideWidth(), len(s.view.Servers), s.settings.Large, s.modified(), s.view.Bug != "", s.cardNow() == tourCard, s.cardHeight(), s.lowCardHeight(), s.drawer)
+	card := s.cardNow()
+	*a = arrange(s.size, s.sideWidth(), len(s.view.Servers), s.settings.Large, s.modified(), s.view.Bug != "", card == tourCard,
+		cards[card].height(s, s.sideWidth()), cards[card].height(s, lowerWidth(s.size)), s.drawer)
 	if a.inspector.Empty() && !a.narrow && s.selected.Kind != scene.Nothing {
 		a.inspector, a.narration = a.narration, draw.Rect{} // the only room goes to the requested part
 	}
-	f.Options.Narrow, f.Options.Hint = a.narrow, s.hint()
+	f.Options.Narrow = a.narrow
 	f.Options.Touch = c.Touch
 	s.list.Rect(a.whole, 0, c.Theme.Background)
-	s.drawStage(&f)
-	s.drawLower(&f)
-	s.drawSides(&f)
+	s.drawView(&f)
+	s.place(&s.logs, &f, a.logs)
+	s.place(&s.timeline, &f, a.timeline)
+	if r := a.panel; a.narrow && s.drawer == drawerInspect {
+		s.place(&s.inspector, &f, cutTop(&r, r.H*0.6))
+		s.place(&s.feed, &f, r)
+	} else {
+		s.place(&s.sidebar, &f, r)
+	}
+	s.place(&s.inspector, &f, a.inspector)
+	s.place(&s.feed, &f, a.narration)
+	s.place(card, &f, a.card)
+	if a.narrow {
+		s.drawTransport(a.transport)
+		s.drawBar(a.bar)
+	}
 	s.drawTop(&f)
 	s.drawLines()
 	c.Ring()
-	s.drawOver()
+	s.drawToast()
+	s.drawTooltip()
+	s.drawMenu()
+	if s.dialog != noDialog {
+		s.place(&s.dialogs, &f, a.whole)
+	}
 	if s.tree.Find(s.focus) == nil {
 		s.focus = ""
 	}
 	return !same(previous, s.list)
 }
 
-// cardHeight returns the height of the open card, or 0 if there is none.
-func (s *Shell) cardHeight() float32 {
-	return s.cardHeightIn(s.sideWidth())
-}
-
-// lowCardHeight returns the height of the open card in a narrow window.
-func (s *Shell) lowCardHeight() float32 {
-	return s.cardHeightIn(lowerWidth(s.size))
-}
-
-func (s *Shell) cardHeightIn(width float32) float32 {
-	switch s.cardNow() {
-	case alarmCard:
-		return s.alarmHeight(width - 20)
-	case lessonCard:
-		return s.lessonHeight(width)
-	case clueCard:
-		return s.clueHeight(width)
-	case tourCard:
-		return s.tourHeight(width)
-	}
-	return 0
-}
-
-// card is a message beside or below the stage that stays until the user closes it.
-type card uint8
-
-// The cards.
-const (
-	noCard card = iota
-	alarmCard
-	lessonCard
-	clueCard
-	tourCard
-)
-
-// cardNow returns the open card with the highest priority.
-func (m *model) cardNow() card {
-	switch {
-	case m.alarm:
-		return alarmCard
-	case m.lesson != nil:
-		return lessonCard
-	case m.clue:
-		return clueCard
-	case m.tour.On():
-		return tourCard
-	}
-	return noCard
-}
-
-// labels reports whether message labels are readable at the present speed.
-func (s *Shell) labels() bool { return !s.playing || s.speed() <= 7 }
-
-// lostShown is the real time for which a lost message stays visible.
-const lostShown = 1200 * time.Millisecond
-
-// lasting converts real time to virtual time at speed s. The result has a lower limit, because
-// single steps take no real time, and an upper limit, because at the highest speeds too many things
-// would be visible at once.
-func (s speed) lasting(real time.Duration) time.Duration {
-	const least, most = 2 * time.Millisecond, 2 * time.Second
-	v := speeds[s]
-	if v[0] == 0 {
-		return most
-	}
-	return min(max(time.Duration(int64(real)*v[0]/v[1]), least), most)
-}
-
-// hint describes the possible actions on the stage.
-func (s *Shell) hint() string {
-	switch s.tool {
-	case toolSlice:
-		if len(s.chosen) > 0 {
-			return "Enter cuts " + names(s.chosen) + " off"
-		}
-		return "drag a line across links, or choose servers and press Enter"
-	case toolLasso:
-		if len(s.chosen) > 0 {
-			return "Enter isolates " + names(s.chosen)
-		}
-		return "draw a line around servers, or choose them and press Enter"
-	case toolOneWay:
-		if len(s.chosen) > 0 {
-			return "now the server that " + names(s.chosen) + " cannot reach any more"
-		}
-		return "choose the server that sends"
-	}
-	if s.areas.narrow {
-		return "drag across links to cut them"
-	}
-	return "drag across links to cut them \u00b7 click a server to inspect \u00b7 right-click for actions"
-}
-
-// drawStage draws the stage and the row of tabs above it.
-func (s *Shell) drawStage(f *scene.Frame) {
-	a, c := &s.areas, &s.ctx
-	s.geom = nil
-	if s.tab == tabKeys {
-		shown, total := f.Keys(a.stage, s.keysFirst)
-		s.keysFirst = min(max(s.keysFirst, 0), max(total-shown, 0))
-	} else {
-		s.geom = f.Stage(a.stage)
-		s.drawChosen()
-		s.drawStroke()
-	}
-	c.Tree.Add(ui.Node{ID: "views", Role: ui.RoleGroup, Label: "Views", Rect: a.tabs})
-	row := draw.Rect{X: a.tabs.X + 14, Y: a.tabs.Y + 10, W: a.tabs.W - 28, H: a.tabs.H - 14}
-	selected := "tab/cluster"
-	if s.tab == tabKeys {
-		selected = "tab/keys"
-	}
-	w := c.Tabs(row, selected, ui.Tab{ID: "tab/cluster", Label: "Cluster", Key: "V"}, ui.Tab{ID: "tab/keys", Label: "Keys", Key: "V"})
-	s.drawViolation(draw.Rect{X: row.X + w + 10, Y: row.Y, W: row.W - w - 10, H: row.H})
-	s.reach("banner/violation", a.tabs)
-}
-
-// drawViolation names the first violation above the stage until the run ends. A toast uses the same
-// place and has priority.
-func (s *Shell) drawViolation(r draw.Rect) {
-	v := s.view.Verdict.Violations
-	if len(v) == 0 || s.alarm || s.toast != nil {
-		return
-	}
-	c := &s.ctx
-	label := string(v[0].Property) + ": " + v[0].Text
-	r.W = min(r.W, c.BadgeWidth(ui.Badge{Label: label, Icon: draw.IconCross}))
-	c.Badge(r, ui.Badge{ID: "banner/violation", Label: label, Icon: draw.IconCross, Color: c.Theme.Danger, Button: true})
-}
-
 // reach extends the touch target of a node to the height of its bar.
 func (s *Shell) reach(id string, bar draw.Rect) {
 	if n := s.tree.Find(id); n != nil && s.ctx.Touch {
 		n.Rect.Y, n.Rect.H = bar.Y, bar.H
-	}
-}
-
-// drawChosen draws a ring around each server that is chosen for the armed tool.
-func (s *Shell) drawChosen() {
-	for _, id := range s.chosen {
-		if p, ok := s.geom.ServerPos(id); ok {
-			s.list.DashedCircle(p, s.geom.Radius+10, 0, s.ctx.Theme.Danger, 2, 5, 4)
-		}
-	}
-}
-
-// drawStroke draws the line of the drag in progress.
-func (s *Shell) drawStroke() {
-	if len(s.stroke) < 2 {
-		return
-	}
-	col := s.ctx.Theme.Danger
-	s.list.Clip(draw.Rect{X: s.areas.stage.X, Y: s.areas.tabs.Y, W: s.areas.stage.W, H: s.areas.tabs.H + s.areas.stage.H})
-	s.list.DashedLine(col, 2.5, 6, 5, s.stroke...)
-	if s.lasso {
-		s.list.DashedLine(col.Fade(0.5), 1.5, 3, 5, s.stroke[len(s.stroke)-1], s.stroke[0])
-	}
-	s.list.Clip(draw.Rect{})
-}
-
-// drawLower draws the logs and the timeline.
-func (s *Shell) drawLower(f *scene.Frame) {
-	a, t := &s.areas, s.ctx.Theme
-	if !a.logs.Empty() {
-		s.list.Rect(a.logs, 0, t.Panel)
-		s.grid = f.Logs(a.logs, scene.LogScroll{Follow: s.logsFollow, First: s.logsFirst, FirstRow: s.logsRow})
-		s.logsFirst = s.grid.First
-		s.logsRow = min(max(s.logsRow, 0), len(s.view.Servers)-s.grid.Rows)
-		if s.logsFirst >= s.grid.MaxFirst() {
-			s.logsFollow = true
-		}
-	}
-	if !a.timeline.Empty() {
-		s.list.Rect(a.timeline, 0, t.Panel)
-		f.Timeline(a.timeline, s.story)
 	}
 }
 

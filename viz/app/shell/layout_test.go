@@ -298,8 +298,8 @@ func TestTheControlsHaveRoom(t *testing.T) {
 				t.Errorf("%v: %s is at %v", size, id, n.Rect)
 			}
 		}
-		if r.panelHeight > r.areas.panel.H {
-			t.Errorf("%v: the controls are %v high and have room for %v", size, r.panelHeight, r.areas.panel.H)
+		if r.sidebar.height > r.areas.panel.H {
+			t.Errorf("%v: the controls are %v high and have room for %v", size, r.sidebar.height, r.areas.panel.H)
 		}
 		// A newly unfolded section scrolls into view, and stays unfolded.
 		r.click("fold/settings")
@@ -400,16 +400,16 @@ func TestLargeTypeMakesServersNoSmaller(t *testing.T) {
 	for _, window := range []draw.Point{wide, {X: 1920, Y: 1080}, {X: 1280, Y: 720}, {X: 1366, Y: 768}, {X: 1024, Y: 768}, {X: 2560, Y: 1440}} {
 		r := open(t, window).lead()
 		r.tick(1)
-		before := r.geom.Radius
+		before := r.stage.geom.Radius
 		r.Apply(setLarge{true})
 		z := float32(r.Zoom(float64(window.X), float64(window.Y)))
 		r.size = draw.Point{X: window.X / z, Y: window.Y / z}
 		r.tick(3)
-		if after := r.geom.Radius * z; after < before*0.96 { // the narrowest window has almost no magnification
+		if after := r.stage.geom.Radius * z; after < before*0.96 { // the narrowest window has almost no magnification
 			t.Errorf("%v: servers have a radius of %v with large type and of %v without", window, after, before)
 		}
-		if r.areas.logs.H > (r.size.Y-r.areas.top.H)/3 || r.grid.Rows < 5 {
-			t.Errorf("%v: the logs are %v high of %v, and show %d rows", window, r.areas.logs.H, r.size.Y, r.grid.Rows)
+		if r.areas.logs.H > (r.size.Y-r.areas.top.H)/3 || r.logs.grid.Rows < 5 {
+			t.Errorf("%v: the logs are %v high of %v, and show %d rows", window, r.areas.logs.H, r.size.Y, r.logs.grid.Rows)
 		}
 		for _, tour := range []bool{false, true} {
 			r.Apply(SetTour{On: tour})
@@ -443,8 +443,8 @@ func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 				}
 			}
 		}
-		if r.grid.Rows != 5 {
-			t.Errorf("%v: %d logs are shown", size, r.grid.Rows)
+		if r.logs.grid.Rows != 5 {
+			t.Errorf("%v: %d logs are shown", size, r.logs.grid.Rows)
 		}
 		if err := r.Do("crash leader"); err != nil {
 			t.Fatal(err)

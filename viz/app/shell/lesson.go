@@ -170,7 +170,7 @@ func (m *model) lessonState() (text string, held bool) {
 
 // lessonSwitch returns the button that switches the rule of the lesson.
 func (s *Shell) lessonSwitch(id string) ui.Button {
-	b := ui.Button{ID: id, Label: "With the rule", Kind: ui.Primary}
+	b := ui.Button{ID: s.on(id, switchLesson{}), Label: "With the rule", Kind: ui.Primary}
 	if !s.lessonOff() {
 		b.Label = "Without the rule"
 	}
@@ -198,7 +198,7 @@ func (s *Shell) drawLesson(r draw.Rect) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	box := draw.Rect{X: r.X + 10, Y: r.Y + 10, W: r.W - 20, H: r.H - 20}
 	c.List.Box(box, 8, c.Theme.Panel.Mix(c.Theme.Accent, 0.1), c.Theme.Accent, 1.25)
-	c.Tree.Add(ui.Node{ID: "lesson", Role: ui.RoleGroup, Label: "Lesson about a rule", Rect: box})
+	c.Add(ui.Node{ID: "lesson", Role: ui.RoleGroup, Label: "Lesson about a rule", Rect: box})
 	in := draw.Rect{X: box.X + 14, Y: box.Y + 10, W: box.W - 28, H: box.H - 20}
 	c.Label(draw.Point{X: in.X, Y: in.Y + 10}, "lesson/title", s.lesson.rule.Name, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Text, true)
 	y := in.Y + 24
@@ -213,10 +213,10 @@ func (s *Shell) drawLesson(r draw.Rect) {
 	}
 	icon.Draw(c.List, draw.Point{X: in.X + 7, Y: y + 10}, 14, col)
 	h := c.Paragraph(draw.Rect{X: in.X + 22, Y: y, W: in.W - 22}, text, draw.Sans, ui.SizeBody, col)
-	c.Tree.Add(ui.Node{ID: "lesson/state", Role: ui.RoleStatus, Label: text, Rect: draw.Rect{X: in.X, Y: y, W: in.W, H: h}})
+	c.Add(ui.Node{ID: "lesson/state", Role: ui.RoleStatus, Label: text, Rect: draw.Rect{X: in.X, Y: y, W: in.W, H: h}})
 	high := c.ControlHeight()
 	y = in.Y + in.H - high
-	end := ui.Button{ID: "lesson/end", Label: "Close", Kind: ui.Quiet}
+	end := ui.Button{ID: s.on("lesson/end", endLesson{}), Label: "Close", Kind: ui.Quiet}
 	w := c.ButtonWidth(end)
 	c.Button(draw.Rect{X: in.X + in.W - w, Y: y, W: w, H: high}, end)
 	b := s.lessonSwitch("lesson/switch")

@@ -1,12 +1,9 @@
 package shell
 
 import (
-	"slices"
-
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/scene"
 )
 
 // nextServer returns the ID of the next server to join, or None if the cluster has its maximum
@@ -56,46 +53,3 @@ func (m *model) memberItems(s *cluster.ServerView) []menuItem {
 	}
 	return nil
 }
-
-// turnRing moves servers along the ring to their new places after a membership change. It reports
-// whether a server moved.
-func (s *Shell) turnRing() bool {
-	n, r := len(s.view.Servers), &s.ring
-	if s.calm() || r.world != s.world || len(r.turns) == 0 {
-		// Distribute the servers evenly, without a transition.
-		r.world = s.world
-		r.turns = r.turns[:0]
-		for i := range s.view.Servers {
-			r.turns = append(r.turns, scene.Turn{ID: s.view.Servers[i].ID, At: share(i, n)})
-		}
-		return false
-	}
-	moved := false
-	r.turns = slices.DeleteFunc(r.turns, func(t scene.Turn) bool { return s.server(t.ID) == nil })
-	for i := range s.view.Servers {
-		id := s.view.Servers[i].ID
-		if i == len(r.turns) || r.turns[i].ID != id { // a new server starts half-way between its neighbours
-			before, after := float32(0), float32(1)
-			if i > 0 {
-				before = r.turns[i-1].At
-			}
-			if i < len(r.turns) {
-				after = r.turns[i].At
-			}
-			r.turns = slices.Insert(r.turns, i, scene.Turn{ID: id, At: (before + after) / 2})
-		}
-		at, to := &r.turns[i].At, share(i, n)
-		switch d := to - *at; {
-		case d == 0:
-			continue
-		case max(d, -d) < 0.0005:
-			*at = to
-		default:
-			*at += d * 0.14
-		}
-		moved = true
-	}
-	return moved
-}
-
-func share(i, n int) float32 { return float32(i) / float32(n) }

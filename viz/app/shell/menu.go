@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strconv"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -9,6 +10,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // menu is the open menu: the actions of a thing.
@@ -186,10 +188,56 @@ func (m *model) cellItems(t scene.Thing) []menuItem {
 	return append(items, m.serverItems(t.Server)...)
 }
 
-// endpointName returns the displayed name of an endpoint: "S1", "C2".
-func endpointName(e script.Endpoint) string {
-	if e.Client != 0 {
-		return "C" + e.Client.String()[1:]
+// showMenu opens the menu of a thing.
+type showMenu struct{ Menu menu }
+
+func (i showMenu) apply(m *model) {
+	menu := i.Menu
+	m.menu = &menu
+	if menu.Of.Kind != scene.Nothing {
+		m.selected = menu.Of
 	}
-	return serverName(e.Server)
+}
+
+// fromMenu is the intent of a menu entry. It also closes the menu.
+type fromMenu struct{ intent }
+
+func (i fromMenu) apply(m *model) {
+	m.menu = nil
+	i.intent.apply(m)
+}
+
+func (s *Shell) drawMenu() {
+	if s.menu == nil {
+		return
+	}
+	c := &s.ctx
+	items := s.items(s.menu.Of)
+	if len(items) == 0 {
+		s.menu = nil
+		return
+	}
+	at := s.menu.At
+	if s.menu.Centered {
+		at = s.areas.stage.Center()
+		if n := s.tree.Find(s.menu.Of.ID()); n != nil {
+			at = draw.Point{X: n.Rect.X + n.Rect.W, Y: n.Rect.Y}
+		}
+	}
+	m := ui.Menu{ID: "menu", Label: s.thingName(s.menu.Of)}
+	for i := range items {
+		key := keyCap(items[i].Key)
+		if c.Touch {
+			key = ""
+		}
+		m.Items = append(m.Items, ui.MenuItem{ID: s.on("menu/"+strconv.Itoa(i), fromMenu{items[i].Intent}), Label: items[i].Label, Key: key})
+	}
+	r := c.Menu(s.areas.whole.Inset(6), at, m)
+	// The action line of the current entry is shown below the menu, so that users learn the action
+	// language.
+	for i := range items {
+		if id := m.Items[i].ID; items[i].Line != "" && (id == s.under || id == s.focus) {
+			c.Tooltip(s.areas.whole, r, items[i].Line, "")
+		}
+	}
 }

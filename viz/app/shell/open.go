@@ -98,14 +98,14 @@ func (s *Shell) drawOpen() {
 	height := float32(len(list)) * (c.ControlHeight() + 4)
 	in := c.Dialog(a.whole, "dialog", "Open a scenario", width, min(helpH+height+90, a.whole.H-40))
 	c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
-	c.Tree.Add(ui.Node{ID: "files/help", Role: ui.RoleText, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
+	c.Add(ui.Node{ID: "files/help", Role: ui.RoleText, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	cutTop(&in, helpH+8)
 	if len(list) == 0 {
 		return
 	}
 	most := c.Scroll(in, ui.ScrollArea{ID: "files", Label: "Scenario files", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
 		r.H -= 4
-		c.Button(r, ui.Button{ID: "file/" + strconv.Itoa(i), Label: list[i]})
+		c.Button(r, ui.Button{ID: s.on("file/"+strconv.Itoa(i), openFile{i}), Label: list[i]})
 	})
 	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 }

@@ -14,32 +14,38 @@ func (s *Shell) handle(in *ui.Input, t *Tick) {
 		s.dirty = true
 	}
 	s.takeChosen()
-	s.pointer(in, t.Shift)
+	s.shift = t.Shift
+	s.pointer(in)
 	s.keys(in)
 }
 
 // pointer handles the mouse or a finger.
-func (s *Shell) pointer(in *ui.Input, shift bool) {
+func (s *Shell) pointer(in *ui.Input) {
 	s.point(in)
 	if in.Pressed {
-		s.press(in, shift)
+		s.press(in)
 	}
-	if in.Cancelled {
+	switch g := s.gesture; {
+	case in.Cancelled:
 		s.drop()
-	} else if in.Dragging {
-		s.dragTo(in, shift)
-	}
-	if in.Menu {
+	case g.holds:
+		g.move(in)
+		s.dirty = true
+	case in.Menu:
 		s.openMenu(in)
-	}
-	if in.Click {
+	case in.Dragging:
+		if s.pressed, s.dirty = "", true; g.move != nil {
+			g.move(in)
+		}
+	case in.Click:
 		s.click(in)
 	}
 	if in.Released {
-		s.pressed, s.drag, s.held, s.dirty = "", noDrag, nil, true
+		s.drop()
 	}
-	if in.Wheel != (draw.Point{}) {
-		s.wheel(in)
+	if p, ok := s.panelAt(in.Pointer).(scroller); ok && in.Wheel != (draw.Point{}) {
+		p.scroll(s, in.Wheel)
+		s.dirty = true
 	}
 }
 
@@ -57,7 +63,7 @@ func (s *Shell) point(in *ui.Input) {
 	}
 	s.ctx.Pointer = in.Pointer
 	// If the pointer moves from one control to the next, the new tooltip appears without a delay.
-	if text, _ := tooltip(id); id != s.under && (text == "" || s.rested < tooltipDelay) {
+	if text, _ := s.tooltip(id); id != s.under && (text == "" || s.rested < tooltipDelay) {
 		s.rested = 0
 	}
 	if id != s.under || over != s.hover {
@@ -65,37 +71,30 @@ func (s *Shell) point(in *ui.Input) {
 	}
 }
 
-// press starts a press on the node under the pointer.
-func (s *Shell) press(in *ui.Input, shift bool) {
-	s.dirty, s.visible = true, false
-	s.drag = noDrag
+// press starts a press on the node under the pointer, and the gesture of its panel.
+func (s *Shell) press(in *ui.Input) {
+	s.drop()
+	s.visible = false
 	n := s.tree.At(in.Start)
-	if n == nil {
-		s.pressed = ""
-	} else {
+	if n != nil {
 		s.pressed = n.ID
-		if n.Role == ui.RoleSlider && !n.Disabled {
-			s.drag = dragSlider
-			s.slideTo(n, in.Pointer.X)
-			return
-		}
 	}
-	control := n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus
-	switch {
-	case s.dialog != noDialog:
-		s.drag, s.dragFrom = dragDialog, s.dialogScroll
-	case s.menu != nil:
-	case s.areas.panel.Contains(in.Start):
-		s.drag, s.dragFrom = dragPanel, s.panelScroll
-	case control:
-	case s.onStage(in.Start) && s.geom != nil:
-		s.drag = dragStroke
-		s.lasso = shift || s.tool == toolLasso
-		s.stroke = append(s.stroke[:0], in.Start)
-	case s.areas.logs.Contains(in.Start):
-		s.drag, s.dragFrom = dragLogs, s.grid.First
+	if s.menu != nil {
+		return
+	}
+	switch p := s.panelAt(in.Start).(type) {
+	case grabber:
+		s.gesture = p.grab(s, in, n)
+	case scroller:
+		s.gesture = s.scrolling(p, in.Start)
+	}
+	if s.gesture.holds {
+		s.tracker.Hold()
 	}
 }
+
+// isControl reports whether a node is a button or another control.
+func isControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
 
 // onStage reports whether a line may be drawn at p: on the stage, or on the free part of the row of
 // tabs above it.
@@ -103,79 +102,18 @@ func (s *Shell) onStage(p draw.Point) bool {
 	return s.areas.stage.Contains(p) || s.areas.tabs.Contains(p)
 }
 
-// drop ends a press without an effect.
+// drop ends a press without a further effect.
 func (s *Shell) drop() {
-	s.stroke, s.drag, s.pressed, s.held, s.dirty = nil, noDrag, "", nil, true
-}
-
-// dragTo continues the drag in progress, and performs its action at the end.
-func (s *Shell) dragTo(in *ui.Input, shift bool) {
-	s.dirty = true
-	switch s.drag {
-	case dragSlider:
-		if n := s.tree.Find(s.pressed); n != nil {
-			s.slideTo(n, in.Pointer.X)
-			if in.Released {
-				s.slideEnd(n)
-			}
-		}
-	case dragStroke:
-		s.lasso = s.lasso || shift
-		if last := s.stroke[len(s.stroke)-1]; distance(last, in.Pointer) >= 3 {
-			s.stroke = append(s.stroke, in.Pointer)
-		}
-		if in.Released {
-			s.endStroke()
-		}
-	case dragLogs:
-		s.logsFollow = false
-		s.logsFirst = s.dragFrom - (in.Pointer.X-in.Start.X)/max(s.grid.Pitch, 1)
-	case dragDialog:
-		s.dialogScroll = s.dragFrom - (in.Pointer.Y - in.Start.Y)
-	case dragPanel:
-		s.panelScroll = s.dragFrom - (in.Pointer.Y - in.Start.Y)
+	if s.gesture.end != nil {
+		s.gesture.end()
 	}
-	if s.drag != dragSlider {
-		s.pressed = ""
-	}
-}
-
-// endStroke performs the action of the line that was drawn on the stage.
-func (s *Shell) endStroke() {
-	line, lasso := s.stroke, s.lasso
-	s.stroke, s.lasso = nil, false
-	if lasso {
-		ids := s.geom.Enclosed(line)
-		s.tool, s.chosen = noTool, nil
-		if a := isolating(ids, len(s.view.Servers)); a != nil {
-			s.Apply(act{Action: a})
-		} else if len(ids) == 0 {
-			s.Apply(Say{"The line encloses no server."})
-		} else {
-			s.Apply(Say{"All servers are inside: there is nobody to isolate them from."})
-		}
-		return
-	}
-	s.tool, s.chosen = noTool, nil
-	if i := slicing(s.geom, line, len(s.view.Servers), len(s.view.Network.Cuts) > 0); i != nil {
-		s.Apply(i)
-	} else {
-		s.Apply(Say{"The line crosses no link between servers."})
-	}
+	s.gesture, s.pressed, s.dirty = gesture{}, "", true
 }
 
 // click handles a press and release in one place.
 func (s *Shell) click(in *ui.Input) {
 	s.dirty = true
-	drag := s.drag
-	s.stroke = nil
 	n := s.tree.At(in.Start)
-	if drag == dragSlider {
-		if n != nil {
-			s.slideEnd(n)
-		}
-		return
-	}
 	switch {
 	case n == nil && s.menu != nil:
 		s.menu = nil
@@ -207,7 +145,7 @@ func (s *Shell) openMenu(in *ui.Input) {
 	t := scene.Thing{}
 	if n := s.tree.At(in.Pointer); n != nil {
 		t = scene.ParseThing(n.ID)
-		if t.Kind == scene.Nothing && n.Role != ui.RoleImage && n.Role != ui.RoleStatus {
+		if t.Kind == scene.Nothing && isControl(n) {
 			return
 		}
 	}
@@ -215,54 +153,4 @@ func (s *Shell) openMenu(in *ui.Input) {
 		return
 	}
 	s.Apply(showMenu{menu{Of: t, At: in.Pointer}})
-}
-
-// wheel scrolls the area under the pointer.
-func (s *Shell) wheel(in *ui.Input) {
-	s.dirty = true
-	by := in.Wheel.Y
-	if by == 0 || in.Wheel.X != 0 {
-		by = in.Wheel.X
-	}
-	switch {
-	case s.dialog != noDialog:
-		s.dialogScroll += in.Wheel.Y
-	case s.areas.panel.Contains(in.Pointer):
-		s.panelScroll += in.Wheel.Y
-	case s.areas.inspector.Contains(in.Pointer):
-		s.inspectTop += in.Wheel.Y
-	case s.areas.narration.Contains(in.Pointer):
-		s.notesSkip = max(s.notesSkip+s.rowsOf(in.Wheel.Y, 24), 0)
-	case s.areas.logs.Contains(in.Pointer) && in.Wheel.X == 0 && s.grid.Rows < len(s.view.Servers):
-		s.logsRow += s.rowsOf(in.Wheel.Y, 24) // if not all servers have room; a horizontal turn scrolls the entries
-	case s.areas.logs.Contains(in.Pointer):
-		s.Apply(scrollLogs{By: s.rowsOf(by, 20)})
-	case s.tab == tabKeys && s.areas.stage.Contains(in.Pointer):
-		s.keysFirst += s.rowsOf(in.Wheel.Y, 24)
-	}
-}
-
-// rowsOf converts a turn of the wheel to whole rows of the given height. It saves the remainder for
-// the next turn, because a touchpad scrolls by less than a row at a time.
-func (s *Shell) rowsOf(by, height float32) int {
-	s.turned += by / height
-	n := int(s.turned)
-	s.turned -= float32(n)
-	return n
-}
-
-func distance(a, b draw.Point) float32 {
-	dx, dy := a.X-b.X, a.Y-b.Y
-	return max(dx, -dx) + max(dy, -dy)
-}
-
-func atoi(t string) int {
-	n := 0
-	for _, r := range t {
-		if r < '0' || r > '9' || n > 1e6 {
-			return -1
-		}
-		n = n*10 + int(r-'0')
-	}
-	return n
 }

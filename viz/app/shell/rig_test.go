@@ -231,7 +231,7 @@ func (r *rig) did(want ...string) {
 
 func (r *rig) position(id int) draw.Point {
 	r.t.Helper()
-	p, ok := r.geom.ServerPos(r.view.Servers[id-1].ID)
+	p, ok := r.stage.geom.ServerPos(r.view.Servers[id-1].ID)
 	if !ok {
 		r.t.Fatalf("s%d is not on stage", id)
 	}

@@ -3,6 +3,7 @@ package shell
 import (
 	"slices"
 
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -76,7 +77,7 @@ func (s *Shell) drawRules() {
 	in := c.Dialog(a.whole, "dialog", "Rules of the algorithm", 680, min(height+140, a.whole.H-40))
 	helpH := c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	if s.view.Bug != "" {
-		c.Tree.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
+		c.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	}
 	cutTop(&in, helpH+8)
 	most := c.Scroll(in, ui.ScrollArea{ID: "rules", Label: "Rules", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
@@ -117,10 +118,11 @@ func (s *Shell) drawRule(r draw.Rect, rule *raft.Rule, about string) {
 	c := &s.ctx
 	on := !slices.Contains(s.view.Without, rule.Name)
 	y := r.Y + c.RowHeight()
-	c.Switch(draw.Rect{X: r.X, Y: r.Y, W: r.W - 4, H: c.RowHeight()}, ui.Switch{ID: "rule/" + rule.Name, Label: rule.Name, On: on})
+	c.Switch(draw.Rect{X: r.X, Y: r.Y, W: r.W - 4, H: c.RowHeight()}, ui.Switch{ID: s.on("rule/"+rule.Name, s.switchRule(rule.Name)), Label: rule.Name, On: on})
 	y += c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, about, draw.Sans, ui.SizeSmall+1, c.Theme.Dim) + 4
 	if _, ok := s.lessonOf(rule.Name); ok {
 		b := watchButton(rule.Name)
+		s.on(b.ID, watchRule{rule.Name})
 		c.Button(draw.Rect{X: r.X, Y: y, W: c.ButtonWidth(b), H: c.ControlHeight()}, b)
 	}
 }
@@ -128,4 +130,17 @@ func (s *Shell) drawRule(r draw.Rect, rule *raft.Rule, about string) {
 // watchButton returns the button that starts the lesson of a rule.
 func watchButton(rule string) ui.Button {
 	return ui.Button{ID: "watch/" + rule, Label: "Watch it break", Icon: draw.IconPlay}
+}
+
+// modified reports whether the run's code has a rule off or a seeded bug.
+func (m *model) modified() bool { return len(m.view.Without) > 0 || m.view.Bug != "" }
+
+// switchRule returns the intent that switches a rule off, or on if it is off.
+func (s *Shell) switchRule(name string) intent {
+	for _, off := range s.view.Without {
+		if off == name {
+			return act{Action: script.With{Rules: []string{name}}}
+		}
+	}
+	return act{Action: script.Without{Rules: []string{name}}}
 }

@@ -94,6 +94,9 @@ func (m *model) saved() *script.Scenario {
 	return sc
 }
 
+// save saves the run as a scenario file.
+type save struct{}
+
 func (save) apply(m *model) {
 	text, err := written(m.saved())
 	if err != nil {
@@ -113,6 +116,9 @@ func (m *model) fileName() string {
 	return "raftarium-" + strconv.FormatUint(m.view.Seed, 10) + ".txt"
 }
 
+// Open opens the run of a scenario file.
+type Open struct{ Name, Text string }
+
 func (i Open) apply(m *model) {
 	sc, err := script.Parse(strings.NewReader(i.Text), i.Name)
 	if err == nil {
@@ -124,9 +130,4 @@ func (i Open) apply(m *model) {
 	}
 	m.restart(sc, i.Name, "Opened "+i.Name+".", "")
 	m.dialog = noDialog
-}
-
-// complain shows an error in a dialog, because it is too long for a toast.
-func (m *model) complain(title, text string) {
-	m.dialog, m.titled, m.text, m.menu, m.dialogScroll = dialogMessage, title, text, nil, 0
 }

@@ -3,6 +3,8 @@ package shell
 import (
 	"encoding/json"
 	"image"
+	"slices"
+	"strings"
 )
 
 // choice is a setting that follows the system unless the user overrides it.
@@ -100,3 +102,48 @@ func (s Settings) WindowSize(monitor, asked image.Point) image.Point {
 	}
 	return size
 }
+
+// folded reports whether a section is folded. The user's last choice applies; without one, it
+// depends on the height of the panel.
+func (s *Settings) folded(id string, short bool) bool {
+	for word := range strings.FieldsSeq(s.Folds) {
+		if word[1:] == id {
+			return word[0] == '-'
+		}
+	}
+	return id == "settings" || id == "network" && short
+}
+
+func (s *Settings) fold(id string, folded bool) {
+	words := slices.DeleteFunc(strings.Fields(s.Folds), func(w string) bool { return w[1:] == id })
+	sign := "+"
+	if folded {
+		sign = "-"
+	}
+	s.Folds = strings.Join(append(words, sign+id), " ")
+}
+
+// foldsOnly removes malformed words from the setting Folds.
+func foldsOnly(folds string) string {
+	return strings.Join(slices.DeleteFunc(strings.Fields(folds), func(w string) bool {
+		return len(w) < 2 || w[0] != '-' && w[0] != '+'
+	}), " ")
+}
+
+// setLarge switches between large type, for a projector, and normal type.
+type setLarge struct{ On bool }
+
+func (i setLarge) apply(m *model) { m.settings.Large = i.On; m.remember() }
+
+// setTheme overrides the colours of the system.
+type setTheme struct{ Choice choice }
+
+func (i setTheme) apply(m *model) { m.settings.Theme = i.Choice; m.remember() }
+
+// setMotion overrides the preference of the system for motion.
+type setMotion struct{ Choice choice }
+
+func (i setMotion) apply(m *model) { m.settings.Motion = i.Choice; m.remember() }
+
+// remember saves the settings for the next start.
+func (m *model) remember() { m.host.Store(settingsKey, m.settings.Encode()) }

@@ -42,23 +42,19 @@ type Shell struct {
 	ctx     ui.Context
 	scratch scene.Scratch
 	areas   areas
-	geom    *scene.Geometry // the geometry of the stage in the last layout; nil if it was not shown
-	grid    scene.LogGrid
-	held    *heldSlider
+	placed  []placed           // the panels of the last layout, in the order of drawing
+	bound   map[string]binding // by the ID of the node
 
-	focus    string    // the node with the keyboard's focus; "" is the stage
-	visible  bool      // the focus ring is shown
-	under    string    // the node under the pointer
-	rested   int       // ticks since the pointer reached it, up to tooltipDelay
-	tip      draw.Rect // the tooltip of the last layout
-	pressed  string    // the node that is held down
-	drag     dragKind
-	dragFrom float32 // the scroll position at the start of the drag
-	turned   float32 // the remainder of the scrolled distance that is less than a row, in rows
-	lastRun  runKey
-	kept     *cluster.Session // the host does not receive this run before an action in it
-	last     lastEvent
-	ring     ring
+	focus   string    // the node with the keyboard's focus; "" is the stage
+	visible bool      // the focus ring is shown
+	under   string    // the node under the pointer
+	rested  int       // ticks since the pointer reached it, up to tooltipDelay
+	tip     draw.Rect // the tooltip of the last layout
+	pressed string    // the node that is held down
+	gesture gesture
+	shift   bool // the Shift key is held
+	lastRun runKey
+	kept    *cluster.Session // the host does not receive this run before an action in it
 }
 
 // runKey identifies the last run that the host received.
@@ -67,23 +63,6 @@ type runKey struct {
 	acts  int
 	at    int64
 }
-
-// ring contains the places of the servers while they move along the ring.
-type ring struct {
-	turns []scene.Turn
-	world *cluster.Session
-}
-
-type dragKind uint8
-
-const (
-	noDrag dragKind = iota
-	dragSlider
-	dragStroke
-	dragLogs
-	dragPanel
-	dragDialog
-)
 
 // Tick is the input of one tick.
 type Tick struct {
@@ -105,7 +84,7 @@ type File struct {
 // New returns a shell with the run of o, playing. If the scenario has an error, the shell shows the
 // initial run and the error.
 func New(o Options) (*Shell, error) {
-	s := &Shell{desktop: o.Desktop, dirty: true}
+	s := &Shell{desktop: o.Desktop, dirty: true, bound: map[string]binding{}}
 	s.code, s.rules, s.host = o.Code, o.Code.Rules(), o.Host
 	s.whose = whose(&o.Code)
 	s.settings = parseSettings(o.Host.Load(settingsKey))
@@ -189,12 +168,12 @@ func (s *Shell) Update(t Tick) bool {
 		s.touch = in.Touch
 	}
 	s.handle(&in, &t)
-	s.slideRest()
+	s.sidebar.slideRest(s)
 	s.restPointer()
 	if s.model.tick() {
 		s.dirty = true
 	}
-	if s.turnRing() {
+	if s.stage.turnRing(s) {
 		s.dirty = true
 	}
 	if s.advanceTour() {

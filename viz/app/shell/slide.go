@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"strings"
-
 	"raftarium/viz/ui"
 )
 
@@ -21,16 +19,12 @@ type heldSlider struct {
 const restTicks = 15
 
 // slideTo moves a slider to the position of the pointer.
-func (s *Shell) slideTo(n *ui.Node, x float32) {
-	sl := slider(strings.TrimPrefix(n.ID, "slider/"))
-	if sl == nil {
-		return
-	}
+func (p *controlsPanel) slideTo(s *Shell, sl *Slider, n *ui.Node, x float32) {
 	v := sl.at(ui.SliderValue(n, x))
 	change := sl.set(&s.model, v)
 	if _, action := change.(act); action || sl.late {
-		if s.held == nil || s.held.id != sl.ID || s.held.value != v {
-			s.held = &heldSlider{id: sl.ID, value: v}
+		if p.held == nil || p.held.id != sl.ID || p.held.value != v {
+			p.held = &heldSlider{id: sl.ID, value: v}
 		}
 		return
 	}
@@ -40,31 +34,72 @@ func (s *Shell) slideTo(n *ui.Node, x float32) {
 }
 
 // slideRest counts the ticks for which a slider is held in one place.
-func (s *Shell) slideRest() {
-	if s.held == nil || !s.playing && s.seek == nil {
+func (p *controlsPanel) slideRest(s *Shell) {
+	if p.held == nil || !s.playing && s.seek == nil {
 		return
 	}
-	if s.held.rest++; s.held.rest == restTicks {
-		s.slide(s.held)
+	if p.held.rest++; p.held.rest == restTicks {
+		p.slide(s, p.held)
 	}
 }
 
 // slide applies the value of a held slider. A late slider applies its value only at the release.
-func (s *Shell) slide(h *heldSlider) {
+func (p *controlsPanel) slide(s *Shell, h *heldSlider) {
 	if sl := slider(h.id); !sl.late && h.value != sl.now(&s.model) {
 		s.Apply(sl.set(&s.model, h.value))
 	}
 }
 
-// slideEnd handles the release of a slider.
-func (s *Shell) slideEnd(n *ui.Node) {
-	sl, h := slider(strings.TrimPrefix(n.ID, "slider/")), s.held
-	s.held = nil
-	switch {
-	case sl == nil || h == nil || h.id != sl.ID:
-	case sl.late:
-		s.Apply(sl.set(&s.model, h.value))
-	default:
-		s.slide(h)
+// key moves a slider by a key. It reports whether the key moves sliders.
+func (p *controlsPanel) key(s *Shell, n *ui.Node, k ui.Key) bool {
+	sl := sliderOf(n)
+	if sl == nil {
+		return false
 	}
+	v := sl.now(&s.model)
+	switch k.Name {
+	case "ArrowLeft":
+		v = sl.step(v, -1)
+	case "ArrowRight":
+		v = sl.step(v, 1)
+	case "Home":
+		v = sl.stops[0]
+	case "End":
+		v = sl.stops[len(sl.stops)-1]
+	default:
+		return false
+	}
+	if v != sl.now(&s.model) {
+		s.Apply(sl.set(&s.model, v))
+	}
+	return true
+}
+
+// grab starts the drag of a slider, or else scrolls the panel.
+func (p *controlsPanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
+	sl := sliderOf(n)
+	if sl == nil || n.Disabled {
+		return s.scrolling(p, in.Start)
+	}
+	track := *n
+	return gesture{holds: true, end: func() { p.held = nil }, move: func(in *ui.Input) {
+		p.slideTo(s, sl, &track, in.Pointer.X)
+		switch {
+		case !in.Released || p.held == nil:
+		case sl.late:
+			s.Apply(sl.set(&s.model, p.held.value))
+		default:
+			p.slide(s, p.held)
+		}
+	}}
+}
+
+// sliderOf returns the slider of a node, or nil.
+func sliderOf(n *ui.Node) *Slider {
+	for i := range sliders {
+		if n != nil && sliders[i].node == n.ID {
+			return &sliders[i]
+		}
+	}
+	return nil
 }

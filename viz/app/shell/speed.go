@@ -71,3 +71,15 @@ func advance(w *cluster.Session, d time.Duration, budget, seen int) {
 		}
 	}
 }
+
+// lasting converts real time to virtual time at speed s. The result has a lower limit, because
+// single steps take no real time, and an upper limit, because at the highest speeds too many things
+// would be visible at once.
+func (s speed) lasting(real time.Duration) time.Duration {
+	const least, most = 2 * time.Millisecond, 2 * time.Second
+	v := speeds[s]
+	if v[0] == 0 {
+		return most
+	}
+	return min(max(time.Duration(int64(real)*v[0]/v[1]), least), most)
+}

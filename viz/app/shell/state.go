@@ -1,17 +1,10 @@
 package shell
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
-	"strconv"
-	"strings"
-	"time"
-	"unicode/utf8"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/viz/ui"
 )
 
 // State is the state of the run in window.raftarium.state() and in the state file.
@@ -126,118 +119,3 @@ func (m *model) State() State {
 }
 
 func seconds(t netsim.Time) float64 { return t.Duration().Seconds() }
-
-// Do performs an action line. It returns an error if the line is invalid or cannot be performed.
-func (s *Shell) Do(line string) error {
-	s.dirty = true
-	err := s.actLine(line, "")
-	if err != nil {
-		s.toast = nil // the caller receives the error, and may be a program
-	}
-	return err
-}
-
-// longestPass is the maximum duration of one call. The page does not respond during the call, so
-// the user cannot stop it.
-const longestPass = 24 * time.Hour
-
-// mostEvents is the maximum number of events of one call. Each event of a busy cluster takes about
-// 800 bytes, so a day could exceed the memory of a page.
-const mostEvents = 1_000_000
-
-// Pass advances virtual time by d in one call. It stops early if a checker reports a violation. It
-// refuses more than a day. If the duration contains too many events, the error reports the time
-// that was reached.
-func (s *Shell) Pass(d time.Duration) error { return s.pass(d, mostEvents) }
-
-func (s *Shell) pass(d time.Duration, events int) error {
-	if d > longestPass {
-		return fmt.Errorf("%v is too much at once: at most %v", d, longestPass)
-	}
-	s.dirty = true
-	if to := s.world.Now().Add(d); !s.passTo(to, events) {
-		return errors.New(tooMuch(to.Duration(), s.world.Now()))
-	}
-	return nil
-}
-
-// tooMuch returns the error text for a run that did not reach a time.
-func tooMuch(to time.Duration, now netsim.Time) string {
-	return fmt.Sprintf("Too much happens on the way to %v for once: it came to %v.", to, now.Duration())
-}
-
-// durations describes the valid arguments of Advance and AdvanceBy.
-var durations = fmt.Sprintf("write it like \"1.5s\", or as a number of nanoseconds from 0 to %d, which is a day", int64(longestPass))
-
-// Advance is Pass with a duration as text, such as "1.5s".
-func (s *Shell) Advance(text string) error {
-	d, err := time.ParseDuration(text)
-	if err != nil || d < 0 {
-		return fmt.Errorf("%s is no duration: %s", quoted(text), durations)
-	}
-	return s.Pass(d)
-}
-
-// AdvanceBy is Pass with a number of nanoseconds. It accepts any number and checks its range.
-func (s *Shell) AdvanceBy(ns float64) error {
-	if !(ns >= 0 && ns <= float64(longestPass)) { // NaN is neither
-		return fmt.Errorf("%v is no duration: %s", ns, durations)
-	}
-	return s.Pass(time.Duration(ns))
-}
-
-// quoted returns a text in quotes for an error message. It shortens a long text.
-func quoted(text string) string {
-	const most = 40
-	if utf8.RuneCountInString(text) > most {
-		text = string([]rune(text)[:most]) + "…"
-	}
-	return strconv.Quote(text)
-}
-
-// Arriving reports whether the run is still on its way to the time of a [GoTo].
-func (s *Shell) Arriving() bool { return s.seek != nil && s.seek.goes }
-
-// Mirror contains the contents of the screen for screen readers.
-type Mirror struct {
-	Status string          `json:"status"`
-	Nodes  []ui.MirrorNode `json:"nodes"`
-	Focus  string          `json:"focus"`
-	// Tab reports whether there is another stop for Tab, backward and forward.
-	Tab [2]bool `json:"tab"`
-}
-
-// Mirror returns the contents of the screen as JSON. scale is the number of device pixels per
-// point.
-func (s *Shell) Mirror(scale float64) string {
-	m := Mirror{Status: s.status(), Focus: s.focus, Nodes: s.tree.Mirror(float32(scale), func(n *ui.Node) string {
-		if kind, id, _ := strings.Cut(n.ID, "/"); kind == "button" && command(id) != nil {
-			return command(id).Key // the name of the command's key, as assistive technology knows it
-		}
-		return n.Key // the shortcut as drawn
-	})}
-	// Tab moves from the stage to the first panel, and from the last panel back to the stage. The
-	// next Tab leaves the canvas.
-	modal := s.menu != nil || s.dialog != noDialog
-	m.Tab = [2]bool{modal || s.focus != "", modal || s.nextStop(false) != ""}
-	b, err := json.Marshal(m)
-	if err != nil {
-		return "" // cannot happen: every field can be encoded
-	}
-	return string(b)
-}
-
-// status returns the sentence for a screen reader to announce: the last action or the last event.
-func (s *Shell) status() string {
-	if s.alarm && len(s.view.Verdict.Violations) > 0 {
-		v := &s.view.Verdict.Violations[0]
-		return "Violated: " + string(v.Property) + ". " + v.Text
-	}
-	if s.toast != nil {
-		return s.toast.Text
-	}
-	if n := len(s.notes); n > 0 {
-		return s.notes[n-1].Text
-	}
-	return ""
-}

@@ -4,18 +4,19 @@ import (
 	"strconv"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
-
-// frame is the scene's frame, with which the parts of the scene are drawn.
-type frame = *scene.Frame
 
 // drawTop draws the bar at the top, and below it the banner for a modified Raft.
 func (s *Shell) drawTop(f frame) {
 	a, c := &s.areas, &s.ctx
 	c.List.Rect(a.top, 0, c.Theme.Panel)
-	c.Tree.Add(ui.Node{ID: "top", Role: ui.RoleGroup, Label: "Time and verdict", Rect: a.top})
+	c.Add(ui.Node{ID: "top", Role: ui.RoleGroup, Label: "Time and verdict", Rect: a.top})
+	s.on("verdict", tellVerdict{})
+	s.on(answerButton.ID, openAnswer{})
+	if s.on("modified", showDialog{dialogRules}); s.view.Bug != "" {
+		s.on("modified", findBugs{})
+	}
 	if a.narrow {
 		s.drawTopNarrow(f)
 	} else {
@@ -203,7 +204,7 @@ func (s *Shell) drawTransport(r draw.Rect) {
 	}
 	c := &s.ctx
 	c.List.Rect(r, 0, c.Theme.Panel)
-	c.Tree.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
+	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
 	rewind, step, play, skip, slower, faster := s.transport()
 	high := min(ui.TouchLeast, r.H-8)
 	b := bar{c: c, y: r.Y + (r.H-high)/2, h: high, gap: 6}

@@ -7,6 +7,8 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
 )
 
 // tour is the guided tour of a first visit. Its step follows from the state of the run,
@@ -246,4 +248,70 @@ func (m *model) minority() []raft.ID {
 		}
 	}
 	return ids
+}
+
+// SetTour starts or ends the guided tour.
+type SetTour struct{ On bool }
+
+func (i SetTour) apply(m *model) {
+	if i.On {
+		m.tour = startTour()
+		m.dialog, m.drawer = noDialog, noDrawer
+		return
+	}
+	m.tour = tour{}
+	m.settings.TourDone = true
+	m.remember()
+}
+
+// tourHeight returns the height of the tour's card in a column of the given width. It is the same
+// for all steps, so that nothing moves.
+func (s *Shell) tourHeight(width float32) float32 {
+	tall := float32(0)
+	for i := range tourSteps {
+		tall = max(tall, s.ctx.ParagraphHeight(width-48, tourSteps[i].Text, draw.Sans, ui.SizeBody))
+	}
+	return 20 + 20 + 24 + tall + 8 + max(s.ctx.ControlHeight(), 40)
+}
+
+// drawTour draws the current step of the tour.
+func (s *Shell) drawTour(r draw.Rect) {
+	c := &s.ctx
+	step := s.tour.current()
+	c.List.Rect(r, 0, c.Theme.Panel)
+	box := draw.Rect{X: r.X + 10, Y: r.Y + 10, W: r.W - 20, H: r.H - 20}
+	c.List.Box(box, 8, c.Theme.Panel.Mix(c.Theme.Accent, 0.1), c.Theme.Accent, 1.25)
+	c.Add(ui.Node{ID: "tour", Role: ui.RoleGroup, Label: "Guided tour", Rect: box})
+	in := draw.Rect{X: box.X + 14, Y: box.Y + 10, W: box.W - 28, H: box.H - 20}
+	title := strconv.Itoa(int(s.tour.step)) + " of " + strconv.Itoa(len(tourSteps)) + " \u00b7 " + step.Title
+	x := in.X
+	if s.tour.Done() {
+		draw.IconCheck.Draw(c.List, draw.Point{X: x + 7, Y: in.Y + 10}, 14, c.Theme.OK)
+		x += 22
+	}
+	c.Label(draw.Point{X: x, Y: in.Y + 10}, "tour/title", title, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Text, true)
+	text := step.Text
+	if c.Touch && step.Touch != "" { // a phone, or the last input was a touch
+		text = step.Touch
+	}
+	size := float32(ui.SizeBody)
+	if in.Y+24+c.ParagraphHeight(in.W, text, draw.Sans, size) > in.Y+in.H-c.ControlHeight() { // on the smallest phones
+		size = ui.SizeSmall
+	}
+	h := c.Paragraph(draw.Rect{X: in.X, Y: in.Y + 24, W: in.W, H: in.H}, text, draw.Sans, size, c.Theme.Text)
+	c.Add(ui.Node{ID: "tour/text", Role: ui.RoleStatus, Label: text, Rect: draw.Rect{X: in.X, Y: in.Y + 24, W: in.W, H: h}})
+	high := c.ControlHeight()
+	y := in.Y + in.H - high
+	skip := ui.Button{ID: s.on("tour/skip", SetTour{}), Label: "Skip", Value: "ends the tour", Kind: ui.Quiet}
+	w := c.ButtonWidth(skip)
+	c.Button(draw.Rect{X: in.X + in.W - w, Y: y, W: w, H: high}, skip)
+	if s.tour.Done() {
+		return
+	}
+	label, key, effect := s.tourPress()
+	b := ui.Button{ID: s.on("tour/do", effect), Label: label, Kind: ui.Primary, Disabled: effect == nil}
+	if !s.areas.narrow {
+		b.Key = key
+	}
+	c.Button(draw.Rect{X: in.X, Y: y, W: min(c.ButtonWidth(b), in.W-w-8), H: high}, b)
 }

@@ -6,8 +6,24 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 )
+
+// inspectorPanel describes the selected thing.
+type inspectorPanel struct {
+	top  float32 // the scroll position
+	last lastEvent
+}
+
+func (p *inspectorPanel) draw(s *Shell, f frame, r draw.Rect) {
+	s.list.Rect(r, 0, s.ctx.Theme.Panel)
+	f.Options.Event = p.eventOf(s)
+	height := f.Inspector(r, p.top)
+	p.top = min(max(p.top, 0), max(height-r.H, 0))
+}
+
+func (p *inspectorPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
 
 // lastEvent caches the newest event of the selected thing and the end of the searched part of the
 // trace, so that a frame searches only new events.
@@ -21,7 +37,7 @@ type lastEvent struct {
 
 // eventOf returns the newest event of the selected thing. It returns the zero value if there is
 // none or if the trace no longer contains it.
-func (s *Shell) eventOf() netsim.Record {
+func (p *inspectorPanel) eventOf(s *Shell) netsim.Record {
 	now := lastEvent{of: s.selected, world: s.world}
 	var mine func(r *netsim.Record) bool
 	switch t := s.selected; t.Kind {
@@ -57,7 +73,7 @@ func (s *Shell) eventOf() netsim.Record {
 	default:
 		return netsim.Record{}
 	}
-	if l := &s.last; l.of == now.of && l.world == now.world && l.term == now.term && l.upTo <= s.view.Events {
+	if l := &p.last; l.of == now.of && l.world == now.world && l.term == now.term && l.upTo <= s.view.Events {
 		now.upTo, now.found = l.upTo, l.found
 	}
 	for id := s.view.Events; id > now.upTo; id-- {
@@ -71,7 +87,7 @@ func (s *Shell) eventOf() netsim.Record {
 		}
 	}
 	now.upTo = s.view.Events
-	s.last = now
+	p.last = now
 	return now.found
 }
 

@@ -9,31 +9,42 @@ import (
 	"raftarium/viz/scene"
 )
 
+// tool selects the effect of a drag on the stage.
+type tool uint8
+
+// The tools. Without a tool, a drag cuts links and a drag with Shift draws a lasso.
+const (
+	noTool tool = iota
+	toolSlice
+	toolLasso
+	toolOneWay // the next two servers are the ends of a one-way cut
+)
+
 // choose adds a server to the choice of the armed tool, or removes it.
 func (m *model) choose(n int) {
 	id := raft.ID(n)
 	if m.server(id) == nil {
 		return
 	}
-	if i := slices.Index(m.chosen, id); i >= 0 {
-		m.chosen = slices.Delete(m.chosen, i, i+1)
+	if i := slices.Index(m.stage.chosen, id); i >= 0 {
+		m.stage.chosen = slices.Delete(m.stage.chosen, i, i+1)
 		return
 	}
-	m.chosen = append(m.chosen, id)
-	if m.tool == toolOneWay && len(m.chosen) == 2 {
+	m.stage.chosen = append(m.stage.chosen, id)
+	if m.stage.tool == toolOneWay && len(m.stage.chosen) == 2 {
 		m.finish()
 	}
 }
 
 // finish applies the armed tool to the chosen servers.
 func (m *model) finish() {
-	tool, chosen := m.tool, m.chosen
+	tool, chosen := m.stage.tool, m.stage.chosen
 	switch {
 	case tool == toolOneWay && len(chosen) == 2:
-		m.tool, m.chosen = noTool, nil
+		m.stage.tool, m.stage.chosen = noTool, nil
 		act{Action: script.Cut{From: script.Endpoint{Server: chosen[0]}, To: script.Endpoint{Server: chosen[1]}, OneWay: true}}.apply(m)
 	case tool == toolSlice || tool == toolLasso:
-		m.tool, m.chosen = noTool, nil
+		m.stage.tool, m.stage.chosen = noTool, nil
 		if a := isolating(chosen, len(m.view.Servers)); a != nil {
 			act{Action: a}.apply(m)
 		}
@@ -116,3 +127,29 @@ func parts(servers int, crossed map[[2]raft.ID]bool) [][]script.Endpoint {
 	}
 	return out
 }
+
+// setTool arms a tool, or disarms it if it is armed.
+type setTool struct{ Tool tool }
+
+func (i setTool) apply(m *model) {
+	m.stage.chosen, m.stage.stroke = nil, nil
+	if m.stage.tool == i.Tool {
+		m.stage.tool = noTool
+		return
+	}
+	m.stage.tool = i.Tool
+	m.tab, m.drawer = tabCluster, noDrawer
+	if i.Tool == toolOneWay && m.selected.Kind == scene.Server {
+		m.stage.chosen = append(m.stage.chosen, m.selected.Server)
+	}
+}
+
+// choose adds a server to the choice of an armed tool, or removes it.
+type choose struct{ Server int }
+
+func (i choose) apply(m *model) { m.choose(i.Server) }
+
+// finish applies an armed tool to the chosen servers.
+type finish struct{}
+
+func (finish) apply(m *model) { m.finish() }

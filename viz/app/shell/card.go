@@ -1,0 +1,44 @@
+package shell
+
+import "raftarium/viz/draw"
+
+// card is a message beside or below the stage that stays until the user closes it.
+type card uint8
+
+// The cards.
+const (
+	noCard card = iota
+	alarmCard
+	lessonCard
+	clueCard
+	tourCard
+)
+
+// cardNow returns the open card with the highest priority.
+func (m *model) cardNow() card {
+	switch {
+	case m.alarm:
+		return alarmCard
+	case m.lesson != nil:
+		return lessonCard
+	case m.clue:
+		return clueCard
+	case m.tour.On():
+		return tourCard
+	}
+	return noCard
+}
+
+// cards is the table of cards. height returns the height of a card in a column of the given width.
+var cards = [...]struct {
+	height func(s *Shell, width float32) float32
+	draw   func(s *Shell, r draw.Rect)
+}{
+	noCard:     {func(*Shell, float32) float32 { return 0 }, nil},
+	alarmCard:  {(*Shell).alarmHeight, (*Shell).drawAlarm},
+	lessonCard: {(*Shell).lessonHeight, (*Shell).drawLesson},
+	clueCard:   {(*Shell).clueHeight, (*Shell).drawClue},
+	tourCard:   {(*Shell).tourHeight, (*Shell).drawTour},
+}
+
+func (c card) draw(s *Shell, _ frame, r draw.Rect) { cards[c].draw(s, r) }

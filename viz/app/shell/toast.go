@@ -1,0 +1,94 @@
+package shell
+
+import (
+	"strings"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// toast is a short message about the last action.
+type toast struct {
+	Text string
+	Line string          // the action line, "" if there is none
+	Bad  bool            // it reports an error
+	Undo []script.Action // the actions that undo the change, empty if there are none
+	swap *run            // the run to go back to, nil if there is none
+	left int             // ticks until it disappears
+	key  string          // toasts of the same slider replace each other and keep the first Undo
+}
+
+// toastTicks is the time for which a toast is shown, in ticks.
+const toastTicks = 6 * TicksPerSecond
+
+// say shows a toast without an undo.
+func (m *model) say(text string, bad bool) {
+	m.toast = &toast{Text: text, Bad: bad, left: toastTicks}
+}
+
+// Say shows a sentence, such as the reason why an action is impossible now.
+type Say struct{ Text string }
+
+func (i Say) apply(m *model) { m.say(i.Text, false) }
+
+// dismiss closes the toast.
+type dismiss struct{}
+
+func (dismiss) apply(m *model) { m.toast = nil }
+
+// tabsWidth is the width of the tabs in their row, with a margin.
+const tabsWidth = 160
+
+func (s *Shell) drawToast() {
+	t := s.toast
+	if t == nil {
+		return
+	}
+	c := &s.ctx
+	out := ui.Toast{ID: s.on("toast", dismiss{}), Text: t.Text, Shown: 1}
+	if t.Bad {
+		out.Color, out.Icon = c.Theme.Warning, draw.IconWarning
+	}
+	if len(t.Undo) > 0 || t.swap != nil {
+		out.Action = ui.Button{ID: s.on("toast/undo", undo{}), Label: "Undo", Kind: ui.Link}
+	}
+	line := t.Line
+	if t.Bad || strings.Contains(t.Text, line) {
+		line = "" // the text contains it already
+	}
+	// A toast beside the tabs covers nothing. A phone has little room there: a long toast gets
+	// small type, and an even longer one covers the tabs for a short time.
+	a := &s.areas
+	area := draw.Rect{X: a.tabs.X + tabsWidth, Y: a.tabs.Y, W: a.tabs.W - tabsWidth, H: a.tabs.H + 16}
+	if a.narrow {
+		area.H = a.tabs.H/2 + toastMiddle
+		if n := s.tree.Find(views[len(views)-1].tab.ID); n != nil {
+			area.X = n.Rect.X + n.Rect.W
+			area.W = a.tabs.X + a.tabs.W - area.X
+		}
+		out.More = line
+		switch {
+		case c.ToastWidth(out) <= area.W-16:
+		case c.ToastFits(area.W, out):
+			out.Compact = true
+		default:
+			area.X, area.W, out.Fill = a.tabs.X, min(a.tabs.W, toastMost), true
+			out.Compact = c.ToastWidth(out) > area.W-16 && c.ToastFits(area.W, out)
+		}
+	} else if long := out; line != "" {
+		if long.Text += "  \u00b7  " + line; c.ToastWidth(long) < area.W-16 {
+			out = long
+		} else {
+			out.More = line
+		}
+	}
+	c.Toast(area, out)
+}
+
+// toastMiddle is the distance from the middle of a toast for fingers to the end of its room: half
+// its height and the margin.
+const toastMiddle = (ui.TouchLeast+6)/2 + 14
+
+// toastMost is the maximum width of a toast that covers the tabs.
+const toastMost = 520
