@@ -23,6 +23,21 @@ type Scenario struct {
 // File is the name of the scenario's file.
 func (s *Scenario) File() string { return s.Name + suffix }
 
+// Heading returns the part of the title before its colon.
+func (s *Scenario) Heading() string {
+	heading, _, _ := strings.Cut(s.Title, ": ")
+	return heading
+}
+
+// Summary returns the part of the title after its colon, as a sentence.
+func (s *Scenario) Summary() string {
+	_, rest, _ := strings.Cut(s.Title, ": ")
+	if rest == "" {
+		return ""
+	}
+	return strings.ToUpper(rest[:1]) + rest[1:] + "."
+}
+
 // All returns the scenarios by name. The slice is the caller's.
 func All() []Scenario {
 	entries, err := fs.ReadDir(files, ".")
