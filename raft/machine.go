@@ -40,30 +40,6 @@ type Implementation struct {
 	Rules []Rule
 }
 
-// RuleKind is the worst consequence of switching a rule off.
-type RuleKind string
-
-// The kinds of rules.
-const (
-	Safety   RuleKind = "safety"   // committed state can be lost or differ between servers
-	Liveness RuleKind = "liveness" // progress can stop
-	Cost     RuleKind = "cost"     // the same work takes more time or messages
-)
-
-// Rule describes one rule of the algorithm that can be switched off, to show the fault
-// that it prevents.
-type Rule struct {
-	Name    string   // argument of --without: lower case, words joined by "-"
-	Kind    RuleKind // worst consequence of switching it off
-	Layer   string   // "raft", "kv server" or "kv client"
-	Defends string   // the property that the rule protects; a run without it may violate a dependent property first
-	Section string   // section of the paper or the dissertation that states it, e.g. "§5.4.1"
-	Summary string   // the rule in one sentence
-	// Needs is the feature that a driver must use for the rule to matter, or empty. A
-	// driver offers only the rules whose feature it uses.
-	Needs Feature
-}
-
 // Feature is an optional service of a machine, beyond the log and elections.
 type Feature string
 

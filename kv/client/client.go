@@ -23,7 +23,7 @@ type machine struct {
 	id      kv.ClientID
 	servers []raft.ID // immutable, because clones share it
 	timing  kv.ClientTiming
-	rules   ruleSet
+	rules   raft.RuleSet
 
 	seq   uint64 // last sequence number used, 0 before the first
 	guess int    // position of the supposed leader in servers
@@ -71,14 +71,14 @@ func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	case *kv.SetServers:
 		c.know(ev.Servers)
 	case *kv.SetRules:
-		c.rules = without(ev.Without)
+		c.rules = table.Without(ev.Without)
 	}
 }
 
 // start resets the machine.
 func (c *machine) start(ev *kv.ClientStart) {
 	*c = machine{
-		id: ev.ID, servers: slices.Clone(ev.Servers), timing: ev.Timing, rules: without(ev.Without),
+		id: ev.ID, servers: slices.Clone(ev.Servers), timing: ev.Timing, rules: table.Without(ev.Without),
 		registers: ev.Sessions,
 	}
 	if ev.Window > 1 {
@@ -210,7 +210,7 @@ func (c *machine) lowest(k *call) uint64 {
 
 // retry sends the next request for an operation, with the same sequence number.
 func (c *machine) retry(k *call, out *kv.ClientEffects) {
-	if !c.rules.on(oneSequenceNumber) {
+	if !c.rules.On(oneSequenceNumber) {
 		c.seq++
 		k.seq = c.seq
 	}
@@ -226,7 +226,7 @@ func (c *machine) wait(k *call, d time.Duration, out *kv.ClientEffects) {
 // moveOn replaces the supposed leader by the next server after a timeout or a refusal. It
 // changes nothing if the client has already switched to another server.
 func (c *machine) moveOn(from raft.ID) {
-	if c.guess < len(c.servers) && c.servers[c.guess] == from && c.rules.on(retryElsewhere) {
+	if c.guess < len(c.servers) && c.servers[c.guess] == from && c.rules.On(retryElsewhere) {
 		c.guess = (c.guess + 1) % len(c.servers)
 	}
 }
@@ -292,7 +292,7 @@ func (c *machine) backoff(k *call) time.Duration {
 // follow makes the server in a hint the supposed leader. It returns false if the hint is
 // useless.
 func (c *machine) follow(leader raft.ID) bool {
-	if leader == raft.None || !c.rules.on(leaderHint) {
+	if leader == raft.None || !c.rules.On(leaderHint) {
 		return false
 	}
 	return c.believe(leader)
@@ -345,7 +345,7 @@ func (c *machine) expired(k *call, from raft.ID, out *kv.ClientEffects) {
 	if k.session == c.session {
 		c.session = 0
 	}
-	if c.rules.on(giveUpExpired) {
+	if c.rules.On(giveUpExpired) {
 		c.done(k, from, kv.Result{Seq: k.seq, Tries: k.try, Expired: true}, out)
 		return
 	}

@@ -306,8 +306,8 @@ func TestWhateverHappensAClientGoesOnAndItsClonesDoTheSame(t *testing.T) {
 					events = append(events, &kv.ClientTimerFired{})
 				case 2:
 					var off []string
-					if i := r.IntN(2 * len(table)); i < len(table) {
-						off = append(off, table[i].Name)
+					if i := r.IntN(2 * len(Rules())); i < len(Rules()) {
+						off = append(off, Rules()[i].Name)
 					}
 					events = append(events, &kv.SetRules{Without: off})
 				default:

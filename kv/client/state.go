@@ -26,7 +26,7 @@ func (c *machine) AppendState(b []byte) []byte {
 	}
 	b = binary.AppendVarint(b, int64(c.timing.Timeout))
 	b = binary.AppendVarint(b, int64(c.timing.Backoff))
-	b = append(b, byte(c.rules), flag(c.registers))
+	b = append(c.rules.AppendState(b), flag(c.registers))
 	b = binary.AppendUvarint(b, c.seq)
 	b = binary.AppendUvarint(b, uint64(c.guess))
 	b = c.first.appendState(b)

@@ -13,7 +13,7 @@ import (
 // checkpoint is the state after the log entry at index applied.
 type checkpoint struct {
 	applied  raft.Index
-	rules    ruleSet
+	rules    raft.RuleSet
 	store    store
 	sessions sessions
 }

@@ -40,9 +40,9 @@ func randomEvent(r *rand.Rand, next *raft.Index) kv.ServerEvent {
 		return &ev
 	}
 	var off []string
-	for i := range table {
+	for _, rule := range Rules() {
 		if r.IntN(8) == 0 {
-			off = append(off, table[i].Name)
+			off = append(off, rule.Name)
 		}
 	}
 	return &kv.SetRules{Without: off}

@@ -23,7 +23,7 @@ func New() kv.Server { return new(machine) }
 // requests that this server received since its start.
 type machine struct {
 	id       raft.ID
-	rules    ruleSet
+	rules    raft.RuleSet
 	mixed    bool // the rules have changed since the start
 	applied  raft.Index
 	log      log
@@ -80,7 +80,7 @@ func (s *machine) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.SetReads:
 		s.setReads(ev.Reads, out)
 	case *kv.SetRules:
-		rules := without(ev.Without)
+		rules := table.Without(ev.Without)
 		s.mixed = s.mixed || rules != s.rules
 		s.rules = rules
 	}
@@ -89,7 +89,7 @@ func (s *machine) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 // start resets the machine.
 func (s *machine) start(ev *kv.ServerStart) {
 	*s = machine{
-		id: ev.ID, rules: without(ev.Without), log: log{limit: max(ev.LogLimit, 0)}, reading: reading{by: ev.Reads},
+		id: ev.ID, rules: table.Without(ev.Without), log: log{limit: max(ev.LogLimit, 0)}, reading: reading{by: ev.Reads},
 		sessions: sessions{limit: max(ev.Sessions, 0)},
 	}
 }
@@ -98,7 +98,7 @@ func (s *machine) start(ev *kv.ServerStart) {
 // proposes the operation unless that is already in progress.
 func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	op := &req.Op
-	if op.Kind == kv.Get && !s.rules.on(readsThroughLog) {
+	if op.Kind == kv.Get && !s.rules.On(readsThroughLog) {
 		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Value: s.store.get([]byte(op.Key))})
 		return
 	}
@@ -134,7 +134,7 @@ func (s *machine) admit(req *kv.Request, out *kv.ServerEffects) bool {
 		s.sessions.use(s.rules, byRequest, req.Session, s.applied)
 		return true
 	}
-	if s.rules.on(registerThroughLog) {
+	if s.rules.On(registerThroughLog) {
 		return true
 	}
 	id := s.applied + 1
@@ -231,7 +231,7 @@ func (s *machine) answered(a *raft.Answer, out *kv.ServerEffects) {
 
 // accepted lets a request wait until the entry at its index is applied.
 func (s *machine) accepted(w waiter, out *kv.ServerEffects) {
-	if !s.rules.on(answerAfterCommit) {
+	if !s.rules.On(answerAfterCommit) {
 		r := kv.Reply{Client: w.client, Seq: w.seq, Index: w.index}
 		if w.kind == kv.Get {
 			r.Value = s.store.get([]byte(w.key))
@@ -291,7 +291,7 @@ func (s *machine) apply(entries []raft.Entry, out *kv.ServerEffects) {
 // decides reports whether the applied entry e is the one that w waits for. c is the
 // command in e, or nil. e is nil if the leadership was lost.
 func (s *machine) decides(w *waiter, e *raft.Entry, c *view) bool {
-	if !s.rules.on(checkAppliedEntry) {
+	if !s.rules.On(checkAppliedEntry) {
 		return true
 	}
 	return c != nil && e.Index == w.index && e.Term == w.term && c.client == w.client && c.seq == w.seq
@@ -362,7 +362,7 @@ func (s *machine) perform(c *view, at raft.Index, res *result) {
 		return // without registered sessions, none can end
 	}
 	v := fresh
-	if s.rules.on(dedupAtApply) {
+	if s.rules.On(dedupAtApply) {
 		v, _ = s.sessions.judge(s.rules, s.sessions.keyOf(c.client, c.session), c.seq)
 	}
 	if v == stale || v == repeated && c.kind != kv.Get {

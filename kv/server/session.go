@@ -75,8 +75,8 @@ func (t *sessions) find(key uint64) (at int, found bool) {
 
 // judge returns the state of an operation. For a repeated one, it also returns the index
 // of the entry that took effect.
-func (t *sessions) judge(rules ruleSet, key, seq uint64) (verdict, raft.Index) {
-	if !rules.on(sessionTable) {
+func (t *sessions) judge(rules raft.RuleSet, key, seq uint64) (verdict, raft.Index) {
+	if !rules.On(sessionTable) {
 		return fresh, 0
 	}
 	at, found := t.find(key)
@@ -101,7 +101,7 @@ func findAnswer(kept []answer, seq uint64) (at int, found bool) {
 
 // record records that the operation at index took effect. It does so even if the rule
 // sessionTable is off, so that the rule can be switched on again.
-func (t *sessions) record(rules ruleSet, c *view, index raft.Index) {
+func (t *sessions) record(rules raft.RuleSet, c *view, index raft.Index) {
 	key := t.keyOf(c.client, c.session)
 	at, found := t.find(key)
 	switch {
@@ -118,7 +118,7 @@ func (t *sessions) record(rules ruleSet, c *view, index raft.Index) {
 }
 
 // keep implements record for a client with several outstanding operations.
-func (s *session) keep(rules ruleSet, c *view, index raft.Index) {
+func (s *session) keep(rules raft.RuleSet, c *view, index raft.Index) {
 	lowest := c.lowest
 	if lowest == 0 {
 		lowest = c.seq
@@ -135,7 +135,7 @@ func (s *session) keep(rules ruleSet, c *view, index raft.Index) {
 		s.kept = slices.Insert(s.kept, at, answer{c.seq, index})
 	}
 	answered, _ := findAnswer(s.kept, s.lowest)
-	if !rules.on(keepAnswers) {
+	if !rules.On(keepAnswers) {
 		answered = len(s.kept)
 	}
 	s.kept = slices.Delete(s.kept, 0, answered)
@@ -173,9 +173,9 @@ func (t *sessions) end(session raft.Index) (ended session) {
 // does not exist. Only log entries count as use. The requests that a server receives, and
 // the time at which it does, differ between servers, which would then end different
 // sessions.
-func (t *sessions) use(rules ruleSet, by usage, session raft.Index, index raft.Index) bool {
+func (t *sessions) use(rules raft.RuleSet, by usage, session raft.Index, index raft.Index) bool {
 	at, found := t.find(uint64(session))
-	if found && (by == byEntry) == rules.on(expireThroughLog) {
+	if found && (by == byEntry) == rules.On(expireThroughLog) {
 		t.list[at].used = index
 		t.seen = t.seen || by == byRequest
 	}

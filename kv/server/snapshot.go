@@ -63,7 +63,7 @@ const (
 // of these. Equal states have equal encodings.
 func (s *machine) appendSnapshot(b []byte) []byte {
 	at, table := len(b), &s.sessions
-	if !s.rules.on(sessionsInSnapshot) {
+	if !s.rules.On(sessionsInSnapshot) {
 		table = new(sessions)
 	}
 	if table.plain() {

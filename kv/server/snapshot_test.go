@@ -168,10 +168,10 @@ func FuzzSnapshot(f *testing.F) {
 	f.Add(m.appendSnapshot(nil), false)
 	m.store.put([]byte("x"), []byte("abc"))
 	m.store.put([]byte("y"), nil)
-	m.sessions.record(0, &view{client: 3, seq: 300}, 400)
+	m.sessions.record(raft.RuleSet{}, &view{client: 3, seq: 300}, 400)
 	f.Add(m.appendSnapshot(nil), false)
 	for _, seq := range []uint64{7, 9, 8, 12} {
-		m.sessions.record(0, &view{client: 4, seq: seq, lowest: 7}, raft.Index(seq))
+		m.sessions.record(raft.RuleSet{}, &view{client: 4, seq: seq, lowest: 7}, raft.Index(seq))
 	}
 	f.Add(m.appendSnapshot(nil), false)
 	m.sessions = sessions{limit: 2}

@@ -23,7 +23,7 @@ func (s *machine) Clone() kv.Server {
 // numbers as varints, lists and strings after their length.
 func (s *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(s.id))
-	b = append(b, byte(s.rules), byte(s.rules>>8))
+	b = s.rules.AppendState(b)
 	b = binary.AppendUvarint(b, uint64(s.applied))
 	b = s.store.appendState(b)
 	b = s.sessions.appendState(binary.AppendUvarint(b, uint64(s.sessions.limit)))

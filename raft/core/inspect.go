@@ -48,7 +48,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.limits.Batch))
 	num(uint64(n.limits.Uncommitted))
 	num(uint64(n.limits.Chunk))
-	num(uint64(n.off))
+	b = n.off.AppendState(b)
 
 	num(uint64(n.term))
 	num(uint64(n.vote))
@@ -201,7 +201,7 @@ func (n *Node) Inspect(st *raft.Status) {
 	if n.role == raft.Leader {
 		n.inspectLeader(st)
 	}
-	if uint64(n.votes|n.preVotes)|uint64(n.off)|uint64(n.incoming.index) != 0 || n.snapshot != nil || n.id == raft.None {
+	if uint64(n.votes|n.preVotes)|uint64(n.incoming.index) != 0 || !n.off.AllOn() || n.snapshot != nil || n.id == raft.None {
 		n.inspectRarer(st)
 	}
 }
@@ -223,9 +223,7 @@ func (n *Node) inspectRarer(st *raft.Status) {
 		st.Have = len(in.data)
 	}
 	n.inspectVotes(st)
-	for off := n.off; off != 0; off &= off - 1 {
-		st.Without = append(st.Without, table[bits.TrailingZeros64(uint64(off))].Name)
-	}
+	st.Without = table.AppendOff(st.Without, n.off)
 }
 
 // inForce returns the configuration in force, or an empty one before the start.

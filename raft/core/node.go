@@ -22,7 +22,7 @@ type Node struct {
 
 	timing raft.Timing
 	limits raft.Limits
-	off    ruleSet // rules that are switched off
+	off    raft.RuleSet // rules that are switched off
 
 	// Persistent state: saved to disk before a message reveals it.
 	term raft.Term
@@ -133,7 +133,7 @@ func (n *Node) rarer(ev raft.Event, out *raft.Effects) {
 			n.abortTransfer(out)
 		}
 	case *raft.SetRules:
-		n.off = rulesNamed(ev.Without)
+		n.off = table.Without(ev.Without)
 	}
 }
 
@@ -149,7 +149,7 @@ func (n *Node) start(ev *raft.Start, out *raft.Effects) {
 	n.id = ev.ID
 	n.configs = []configAt{{config: first}}
 	n.timing, n.limits = ev.Timing, ev.Limits.OrDefault()
-	n.off = rulesNamed(ev.Without)
+	n.off = table.Without(ev.Without)
 	n.term, n.vote = ev.State.Term, ev.State.Vote
 	if ev.Snapshot != nil {
 		n.restore(ev.Snapshot, out)

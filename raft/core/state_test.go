@@ -93,6 +93,8 @@ func TestTheStateBytesTellEachField(t *testing.T) {
 		case reflect.Array: // the appends in flight, and the leases
 			visit(v.Index(0), path+"[0]")
 			return
+		case reflect.String: // the rules that are off
+			v.SetString("?" + v.String()[1:])
 		case reflect.Bool:
 			v.SetBool(!v.Bool())
 		case reflect.Int, reflect.Int64:

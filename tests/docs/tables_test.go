@@ -12,6 +12,7 @@ import (
 	"raftarium/kv/client"
 	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft/core"
 	"raftarium/viz/app/shell"
@@ -100,9 +101,15 @@ func examples(v *script.VerbInfo) string {
 
 func rules(c *cluster.Code) string {
 	var b strings.Builder
-	b.WriteString("| rule | kind | layer | defends | source |\n|---|---|---|---|---|\n")
+	b.WriteString("| rule | meaning | kind | layer | defends | source | lesson | code |\n|---|---|---|---|---|---|---|---|\n")
 	for _, r := range c.Rules() {
-		fmt.Fprintf(&b, "| %s | %s | %s | %s | %s |\n", code(r.Name), r.Kind, r.Layer, cell(r.Defends), cell(r.Section))
+		scenario := ""
+		if _, ok := lesson.For(r.Name); ok {
+			scenario = "[scenario](../netsim/cluster/lesson/" + r.Name + ".txt)"
+		}
+		file, function, _ := strings.Cut(r.Site, ":")
+		fmt.Fprintf(&b, "| %s | %s | %s | %s | %s | %s | %s | [%s](../%s) |\n",
+			code(r.Name), cell(r.Summary), r.Kind, r.Layer, cell(r.Defends), cell(r.Section), scenario, function, file)
 	}
 	return b.String()
 }

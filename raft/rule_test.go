@@ -1,0 +1,149 @@
+package raft_test
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/raft"
+	"raftarium/raft/core"
+)
+
+func TestATableHoldsAnyNumberOfRules(t *testing.T) {
+	var table raft.RuleTable
+	var ids []raft.RuleID
+	name := func(i int) string { return fmt.Sprint("rule-", i) }
+	for i := range 300 {
+		ids = append(ids, table.Add(raft.Rule{Name: name(i)}))
+	}
+	states := map[string]bool{}
+	for _, off := range [][]int{nil, {0}, {63}, {64}, {0, 64}, {256}, {1, 2, 128, 299}} {
+		var names []string
+		for _, i := range off {
+			names = append(names, name(i))
+		}
+		set := table.Without(names)
+		for i, id := range ids {
+			if set.On(id) == slices.Contains(off, i) {
+				t.Errorf("without %v, rule %d is on: %t", off, i, set.On(id))
+			}
+		}
+		if got := table.AppendOff(nil, set); !slices.Equal(got, names) || set.AllOn() != (off == nil) {
+			t.Errorf("without %v, %v are off; all are on: %t", off, got, set.AllOn())
+		}
+		slices.Reverse(names)
+		if table.Without(slices.Concat(names, []string{"of-another-layer"}, names)) != set {
+			t.Errorf("without %v, order, repetitions or unknown names change the set", off)
+		}
+		state := string(set.AppendState(nil))
+		if states[state] {
+			t.Errorf("without %v, the state equals that of another set", off)
+		}
+		states[state] = true
+	}
+}
+
+// layers contains our machines with their tables of rules.
+var layers = []struct {
+	name, dir string
+	rules     func() []raft.Rule
+}{
+	{"raft", "raft/core", core.Rules},
+	{"kv server", "kv/server", server.Rules},
+	{"kv client", "kv/client", client.Rules},
+}
+
+func TestEachRuleIsComplete(t *testing.T) {
+	seen := map[string]bool{}
+	for _, l := range layers {
+		clear(l.rules()) // must not change the table
+		for _, r := range l.rules() {
+			if seen[r.Name] {
+				t.Errorf("two rules have the name %q", r.Name)
+			}
+			seen[r.Name] = true
+			if !slices.Contains([]raft.RuleKind{raft.Safety, raft.Liveness, raft.Cost}, r.Kind) {
+				t.Errorf("%s: unknown kind %q", r.Name, r.Kind)
+			}
+			if r.Layer != l.name || r.Defends == "" || !strings.Contains(r.Section, "§") || !strings.HasSuffix(r.Summary, ".") {
+				t.Errorf("incomplete: %+v", r)
+			}
+			if _, ok := lesson.For(r.Name); !ok && r.Kind != raft.Cost {
+				t.Errorf("%s has no lesson; make one: go run ./tests/lessons %[1]s", r.Name)
+			}
+		}
+	}
+}
+
+func TestEachRuleIsCheckedOnlyAtItsSite(t *testing.T) {
+	upper := regexp.MustCompile("[A-Z]")
+	for _, l := range layers {
+		variables, sites := ruleSource(t, l.dir)
+		rules := l.rules()
+		if len(rules) == 0 || len(rules) != len(variables) {
+			t.Fatalf("%s has %d rules and %d variables for them", l.dir, len(rules), len(variables))
+		}
+		for i, v := range variables {
+			r := rules[i]
+			if want := strings.ToLower(upper.ReplaceAllString(v, "-$0")); r.Name != want {
+				t.Errorf("%s/rules.go: the Name of %s is %q, want %q", l.dir, v, r.Name, want)
+			}
+			if !slices.Equal(sites[v], []string{r.Site}) {
+				t.Errorf("%s/rules.go: the Site of %s is %q, but the code checks it at %q", l.dir, v, r.Site, sites[v])
+			}
+			delete(sites, v)
+		}
+		for v, at := range sites {
+			t.Errorf("%q checks %s, which is not the variable of a rule", at, v)
+		}
+	}
+}
+
+// ruleSource reads a package. It returns the variables of its rules in order, and the
+// sites of the calls of on and On by argument.
+func ruleSource(t *testing.T, dir string) (variables []string, sites map[string][]string) {
+	t.Helper()
+	names, err := filepath.Glob(filepath.Join("..", dir, "*.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sites = map[string][]string{}
+	for _, name := range names {
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		function, variable := "", ""
+		for n := range ast.Preorder(f) {
+			switch n := n.(type) {
+			case *ast.FuncDecl:
+				function = n.Name.Name
+			case *ast.ValueSpec:
+				variable = n.Names[0].Name
+			case *ast.CallExpr:
+				called := types.ExprString(n.Fun)
+				if called == "table.Add" {
+					variables = append(variables, variable)
+				}
+				if strings.HasSuffix(strings.ToLower(called), ".on") && function != "on" {
+					rule := types.ExprString(n.Args[0])
+					sites[rule] = append(sites[rule], dir+"/"+filepath.Base(name)+":"+function)
+				}
+			}
+		}
+	}
+	return variables, sites
+}
