@@ -2,10 +2,14 @@ package catalog
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/tests/exercises/syllabus"
 )
 
 // The READMEs must match the exercises.
@@ -40,5 +44,25 @@ func TestTheReadmesSayWhatTheExercisesAre(t *testing.T) {
 			}
 			seen[e.Name+test.Name] = true
 		}
+	}
+}
+
+func TestFoldersSyllabusAndCatalogAgree(t *testing.T) {
+	folders, err := fs.Glob(os.DirFS(".."), "[0-9]*-*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var listed, examined []string
+	for _, e := range syllabus.All() {
+		if e.Continues != "" && (!slices.Contains(listed, e.Continues) || syllabus.Named(e.Continues).Kind != e.Kind) {
+			t.Errorf("%s continues %s, which is not an earlier exercise of the same kind", e.Name, e.Continues)
+		}
+		listed = append(listed, e.Name)
+	}
+	for _, e := range All() {
+		examined = append(examined, e.Name)
+	}
+	if !slices.Equal(listed, folders) || !slices.Equal(examined, folders) {
+		t.Errorf("the lists differ:\nfolders  %v\nsyllabus %v\ncatalog  %v", folders, listed, examined)
 	}
 }

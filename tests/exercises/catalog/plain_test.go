@@ -11,6 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/plain"
 	"raftarium/tests/exercises/reference/node"
+	"raftarium/tests/exercises/syllabus"
 	"raftarium/tests/slow"
 )
 
@@ -22,7 +23,7 @@ func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
 		o.Seeds = nil // the seeds that students use
 	}
 	for _, e := range All() {
-		if e.Number == 6 || e.Number == 7 || e.Number == 10 {
+		if kind := syllabus.Named(e.Name).Kind; kind == syllabus.Service || kind == syllabus.Bugs {
 			continue // the Raft is given, or there is none
 		}
 		e.Run(code, o, nil, func(res lab.Result) {

@@ -4,8 +4,8 @@ package course
 
 import (
 	"raftarium/netsim/cluster"
-	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // Complete adds the missing components: the Raft below a service, or the service and the client
@@ -30,22 +30,8 @@ func held(e *lab.Exercise, code cluster.Code) cluster.Code {
 	if e.Partly {
 		code.Judged = e.Judged
 	}
-	code.Features = features(e.Number)
+	code.Features = syllabus.Features(e.Number)
 	return code
-}
-
-// features returns the features that the machines of an exercise support.
-func features(number int) []raft.Feature {
-	var known []raft.Feature
-	for _, f := range []struct {
-		from int
-		raft.Feature
-	}{{5, raft.NeedsSnapshots}, {8, raft.NeedsReads}, {9, raft.NeedsMembership}} {
-		if number >= f.from {
-			known = append(known, f.Feature)
-		}
-	}
-	return known
 }
 
 // Options returns the options for a run of an exercise by `go test` in its folder. They correspond

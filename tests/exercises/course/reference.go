@@ -6,17 +6,14 @@ import (
 	"fmt"
 
 	"raftarium/tests/exercises/reference"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // Reference returns the initial files for an exercise: the reference solution of the preceding one.
 func Reference(number int) (map[string][]byte, error) {
-	from := number - 1
-	if number == 8 {
-		from = 5
+	from := syllabus.Numbered(number).Continues
+	if from == "" {
+		return nil, fmt.Errorf("exercise %d begins with the files in its folder", number)
 	}
-	files, err := reference.Files(from, "main")
-	if err != nil {
-		return nil, fmt.Errorf("exercise %d begins with what is in its folder: %w", number, err)
-	}
-	return files, nil
+	return reference.Files(syllabus.Named(from).Number(), "main")
 }

@@ -16,13 +16,8 @@ import (
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
 )
-
-// before contains the preceding exercise of each exercise that continues one.
-var before = map[int]string{
-	2: "01-election", 3: "02-replication", 4: "03-persistence", 5: "04-backup",
-	7: "06-service", 8: "05-snapshots", 9: "08-reads",
-}
 
 // beginOptions contains the flags of `start`.
 type beginOptions struct {
@@ -32,10 +27,9 @@ type beginOptions struct {
 
 func begin(e *lab.Exercise) *cobra.Command {
 	var o beginOptions
-	_, goesOn := before[e.Number]
 	cmd := &cobra.Command{
 		// Other exercises may also start with an existing folder, but the help does not mention it.
-		Hidden: !goesOn,
+		Hidden: syllabus.Numbered(e.Number).Continues == "",
 		Use:    "start",
 		Short:  fmt.Sprintf("Begin exercise %d with your files of the one before", e.Number),
 		Long: `start copies Go files into the folder of the exercise, in place of the skeleton: your
@@ -62,9 +56,9 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	if to == "" {
 		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", e.Name)
 	}
-	prev, ok := before[e.Number]
-	if !ok && o.from == "" {
-		return bare.Misuse(fmt.Errorf("exercise %d begins with what is in its folder: write there", e.Number))
+	entry := syllabus.Numbered(e.Number)
+	if entry.Continues == "" && o.from == "" {
+		return bare.Misuse(fmt.Errorf("exercise %d begins with the files in its folder: write there", e.Number))
 	}
 	old, err := lab.StudentFiles(to)
 	if err != nil {
@@ -80,19 +74,19 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	case "reference":
 		files, err = Reference(e.Number)
 	case "":
-		files, err = folder(filepath.Join(filepath.Dir(to), prev))
+		files, err = folder(filepath.Join(filepath.Dir(to), entry.Continues))
 	default:
 		files, err = folder(o.from)
 	}
 	if err != nil {
 		return err
 	}
+	if entry.Kind == syllabus.Service && files[raftFile] == nil && !declareNode(files) {
+		files[raftFile] = []byte(givenRaft)
+	}
 	for _, name := range old {
-		// Keep the Raft below the service.
-		if e.Number != 7 || filepath.Base(name) != "raft.go" {
-			if err := os.Remove(name); err != nil {
-				return err
-			}
+		if err := os.Remove(name); err != nil {
+			return err
 		}
 	}
 	var names []string
@@ -107,17 +101,10 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	return nil
 }
 
-// given contains the checksums of the skeletons without the sentence that identifies a skeleton.
-// The key is the name of the folder and the file. The second checksum is that of the former text.
-var given = map[string][]uint64{
-	"01-election/node.go":  {0x241d7fa35dffeac0, 0xe97f5b480d5c12ef},
-	"06-service/client.go": {0xb8cc3e969519f5ef, 0x5d2590b093b5e35},
-	"06-service/server.go": {0x77c11c5f6754ce4e, 0x949a4a0a26d880b6},
-}
-
 // isSkeleton reports whether a file is an unchanged skeleton.
 func isSkeleton(name string, text []byte) bool {
-	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(given[inFolder(name)], checksum(text))
+	dir, file, _ := strings.Cut(inFolder(name), "/")
+	return strings.Contains(string(text), "This file is the skeleton.") || slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(text))
 }
 
 // inFolder returns the name of a file with the name of its folder.
@@ -141,7 +128,7 @@ func onlySkeleton(files []string) error {
 		if err != nil {
 			return err
 		}
-		if !isSkeleton(name, text) && filepath.Base(name) != "raft.go" {
+		if !isSkeleton(name, text) && !isGivenRaft(text) {
 			return bare.Misuse(fmt.Errorf("%s is no skeleton any more: --force replaces it", name))
 		}
 	}

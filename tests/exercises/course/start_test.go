@@ -2,6 +2,7 @@ package course
 
 import (
 	"bytes"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -29,6 +30,9 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 			}
 			// Exercise 0 is already complete, and the Raft below a service may stay.
 			want := !strings.Contains(name, "00-hello") && filepath.Base(name) != "raft.go"
+			if filepath.Base(name) == raftFile && (string(text) != givenRaft || !isGivenRaft(text)) {
+				t.Errorf("%s differs from the file that start writes", name)
+			}
 			if isSkeleton(name, text) != want {
 				t.Errorf("that %s is a skeleton should be %t; its checksum is %#x", inFolder(name), want, checksum(text))
 			}
@@ -49,13 +53,7 @@ func TestStartIsOfferedWhereAnExerciseGoesOn(t *testing.T) {
 }
 
 func TestStartGoesOnFromWhatWasWritten(t *testing.T) {
-	root := t.TempDir()
-	for _, name := range []string{"01-election", "02-replication"} {
-		if err := os.CopyFS(filepath.Join(root, name), os.DirFS(filepath.Join("..", name))); err != nil {
-			t.Fatal(err)
-		}
-	}
-	t.Chdir(root)
+	classroom(t, nil, "01-election", "02-replication")
 	e := &lab.Exercise{Number: 2, Name: "02-replication"}
 	var out bytes.Buffer
 	if err := start(e, beginOptions{}, &out); err == nil || !strings.Contains(err.Error(), "is still the skeleton") {
@@ -73,5 +71,68 @@ func TestStartGoesOnFromWhatWasWritten(t *testing.T) {
 	}
 	if err := start(e, beginOptions{}, &out); err == nil || !strings.Contains(err.Error(), "--force") {
 		t.Errorf("what was written is replaced without being asked: %v", err)
+	}
+}
+
+// classroom changes to a folder with copies of exercises, and writes a student's files there.
+func classroom(t *testing.T, files map[string]string, exercises ...string) {
+	t.Helper()
+	root := t.TempDir()
+	for _, name := range exercises {
+		if err := os.CopyFS(filepath.Join(root, name), os.DirFS(filepath.Join("..", name))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Chdir(root)
+	for name, text := range files {
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+const ownRaft = "package main\n\nfunc Node() raft.Implementation { return mine }\n"
+
+func TestStartKeepsAStudentsFileNamedRaft(t *testing.T) {
+	for _, name := range []string{"02-replication", "07-exactly-once"} {
+		t.Run(name, func(t *testing.T) {
+			classroom(t, map[string]string{name + "/raft.go": ownRaft, "raft.go": "package main\n"}, name)
+			e := lab.Listed(name, lab.Exercise{})
+			if err := start(&e, beginOptions{from: "."}, io.Discard); err == nil || !strings.Contains(err.Error(), "--force") {
+				t.Errorf("start does not ask for --force: %v", err)
+			}
+			if text, err := os.ReadFile(name + "/raft.go"); string(text) != ownRaft {
+				t.Errorf("raft.go contains %q, %v", text, err)
+			}
+		})
+	}
+}
+
+func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
+	for _, from := range []string{"reference", "."} {
+		t.Run(from, func(t *testing.T) {
+			const name = "07-exactly-once"
+			classroom(t, map[string]string{"node.go": ownRaft}, name)
+			e := lab.Listed(name, lab.Exercise{})
+			if err := start(&e, beginOptions{from: from}, io.Discard); err != nil {
+				t.Fatal(err)
+			}
+			files, err := folder(name)
+			count := 0
+			for _, text := range files {
+				count += bytes.Count(text, []byte("\nfunc Node()"))
+			}
+			if count != 1 {
+				t.Errorf("the files declare Node %d times, %v", count, err)
+			}
+		})
+	}
+}
+
+func TestStartHasNoReferenceForAnExerciseThatContinuesNone(t *testing.T) {
+	for _, number := range []int{0, 1, 6, 10} {
+		if files, err := Reference(number); err == nil {
+			t.Errorf("exercise %d starts with %d files of another one", number, len(files))
+		}
 	}
 }

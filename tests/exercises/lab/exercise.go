@@ -12,6 +12,7 @@ package lab
 import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // Exercise is an exercise with its tests.
@@ -26,6 +27,13 @@ type Exercise struct {
 	// properties, because the student's code cannot maintain the others yet.
 	Partly bool
 	Tests  []Test
+}
+
+// Listed returns e as the exercise in a folder, with its number and its title from package syllabus.
+func Listed(folder string, e Exercise) Exercise {
+	entry := syllabus.Named(folder)
+	e.Number, e.Name, e.Title = entry.Number(), folder, entry.Title
+	return e
 }
 
 // Test is a requirement for the machines of an exercise.

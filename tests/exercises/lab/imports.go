@@ -10,6 +10,8 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+
+	"raftarium/tests/exercises/syllabus"
 )
 
 // module is the path of the module that contains the exercises.
@@ -67,7 +69,7 @@ func Refused(files []string, exercise string) string {
 // onlyRaft checks that a file uses package course only for the Raft below a service, and not for
 // the parts that the student must write.
 func onlyRaft(f *ast.File, imp *ast.ImportSpec, exercise string) string {
-	if !strings.HasPrefix(exercise, "06-") && !strings.HasPrefix(exercise, "07-") {
+	if syllabus.Named(exercise).Kind != syllabus.Service {
 		return fmt.Sprintf("imports %s, which has what is to be written in %s", coursePackage, exercise)
 	}
 	name := path.Base(coursePackage)

@@ -11,41 +11,33 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"raftarium/tests/exercises/syllabus"
 )
 
 //go:embed node/*.go service/*.go
 var sources embed.FS
 
-// part is a part of the solution that can be omitted.
-type part struct {
-	name string
-	from int // the first exercise that contains it
-}
-
-var (
-	nodeParts    = []part{{"replication", 2}, {"persistence", 3}, {"backup", 4}, {"snapshots", 5}, {"reads", 8}, {"membership", 9}}
-	serviceParts = []part{{"sessions", 7}}
-)
-
 // Files returns the files that solve an exercise, by name. They form one package with the name pkg.
 // It contains the parts up to this exercise and omits the others.
 func Files(number int, pkg string) (map[string][]byte, error) {
 	files := map[string][]byte{}
-	switch number {
-	case 1, 2, 3, 4, 5, 8, 9:
-		return files, add(files, "node", nodeParts, number, pkg)
-	case 6, 7:
-		return files, add(files, "service", serviceParts, number, pkg)
+	switch syllabus.Numbered(number).Kind {
+	case syllabus.Raft:
+		return files, add(files, "node", number, pkg)
+	case syllabus.Service:
+		return files, add(files, "service", number, pkg)
 	}
 	return nil, fmt.Errorf("there is no reference for exercise %d", number)
 }
 
 // add adds the selected files of a folder.
-func add(files map[string][]byte, dir string, parts []part, number int, pkg string) error {
+func add(files map[string][]byte, dir string, number int, pkg string) error {
 	list, err := fs.ReadDir(sources, dir)
 	if err != nil {
 		return err
 	}
+	all := syllabus.All()
 	for _, f := range list {
 		name := strings.TrimSuffix(f.Name(), ".go")
 		if name == "doc" {
@@ -60,7 +52,8 @@ func add(files map[string][]byte, dir string, parts []part, number int, pkg stri
 		if !off {
 			of = strings.TrimPrefix(tag, "!no_")
 		}
-		if i := slices.IndexFunc(parts, func(p part) bool { return p.name == of }); i >= 0 && (number < parts[i].from) != off {
+		i := slices.IndexFunc(all, func(e syllabus.Entry) bool { return e.Part == of })
+		if of != "" && i >= 0 && (number < all[i].Number()) != off {
 			continue
 		}
 		_, rest, _ := bytes.Cut(text, []byte("\n"))

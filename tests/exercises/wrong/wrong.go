@@ -28,6 +28,7 @@ import (
 	"strings"
 
 	"raftarium/tests/exercises/reference"
+	"raftarium/tests/exercises/syllabus"
 )
 
 //go:embed *.txt
@@ -125,7 +126,7 @@ func parse(exercise, text string) (all []Solution, err error) {
 // Files returns the files of the solution, in a package with the given name.
 func (s *Solution) Files(number int, pkg string, hello []byte) (map[string][]byte, error) {
 	files := map[string][]byte{"node.go": []byte(strings.Replace(string(hello), "package main\n", "package "+pkg+"\n", 1))}
-	if number > 0 {
+	if syllabus.Numbered(number).Kind != syllabus.Given {
 		var err error
 		if files, err = reference.Files(number, pkg); err != nil {
 			return nil, err

@@ -17,13 +17,11 @@ import (
 
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
 	"raftarium/tests/slow"
 )
 
 var whole = flag.Bool("all", false, "run all tests of the exercises on the wrong solutions, and log what each loses")
-
-// last is the last programming exercise. The next one is about finding bugs.
-const last = 9
 
 // least is the minimum number of wrong solutions for each exercise.
 const least = 5
@@ -34,7 +32,7 @@ func TestWrongSolutionsLosePointsWhereTheyShould(t *testing.T) {
 	slow.Test(t, "compiles and runs 130 wrong solutions")
 	b := newBuilder(t)
 	for _, e := range catalog.All() {
-		if e.Number > last {
+		if syllabus.Named(e.Name).Kind == syllabus.Bugs {
 			continue
 		}
 		list, err := Of(e.Name)

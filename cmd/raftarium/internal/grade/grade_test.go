@@ -19,6 +19,7 @@ import (
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
+	"raftarium/tests/exercises/syllabus"
 	"raftarium/tests/slow"
 )
 
@@ -35,7 +36,7 @@ func submit(t *testing.T, name string, folders map[string]int, change func(file,
 		if err := os.MkdirAll(filepath.Join(dir, folder), 0o777); err != nil {
 			t.Fatal(err)
 		}
-		if number == 6 || number == 7 {
+		if syllabus.Numbered(number).Kind == syllabus.Service {
 			files["raft.go"] = []byte("package main\n\nimport (\n\t\"" + module + "raft\"\n\t\"" + module + "tests/exercises/course\"\n)\n\nfunc Node() raft.Implementation { return course.Raft() }\n")
 		}
 		for file, text := range files {
@@ -258,17 +259,12 @@ const (
 func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
 	slow.Test(t, "builds and runs 20 programs")
 	own, behind := map[string]int{}, map[string]int{}
-	for _, e := range catalog.All() {
-		if e.Number == 0 || e.Number == bugsNumber {
-			continue // there is nothing to write, or no Raft
+	for _, e := range syllabus.All() {
+		if e.HasReference() {
+			own[e.Name] = e.Number()
 		}
-		own[e.Name] = e.Number
-		switch e.Number {
-		case 1, 6:
-		case 8:
-			behind[e.Name] = 5
-		default:
-			behind[e.Name] = e.Number - 1
+		if e.Continues != "" {
+			behind[e.Name] = syllabus.Named(e.Continues).Number()
 		}
 	}
 	ours := submit(t, "own", own, nil)
@@ -325,11 +321,8 @@ func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
 	}
 }
 
-// bugsNumber is the number of the exercise about seeded bugs, and bugsName is its folder.
-const (
-	bugsNumber = 10
-	bugsName   = "10-find-the-bug"
-)
+// bugsName is the folder of the exercise about seeded bugs.
+const bugsName = "10-find-the-bug"
 
 // answers returns the entries of a file with the right answers about all seeded bugs, and of one
 // without rules.

@@ -16,11 +16,8 @@ import (
 	"raftarium/tests/exercises/10-find-the-bug/judge"
 )
 
-// bugsNumber is the number of the exercise about seeded bugs.
-const bugsNumber = 10
-
-// judgeFile contains the answers of that exercise.
-const judgeFile = "tests/exercises/10-find-the-bug/judge/judge.go"
+// judgeFile contains the answers, in the folder of the exercise about seeded bugs.
+const judgeFile = "judge/judge.go"
 
 // bugs writes the material about the seeded bugs for students. The bugs cannot run in a handout,
 // because it lacks the algorithm. For each bug, the students get the report, the scenario, and the
@@ -38,11 +35,11 @@ func (w *writer) bugs(exercise string) {
 	for i := range code.Bugs {
 		w.bug(path.Join(folder, "bugs", code.Bugs[i].Name), code, &code.Bugs[i])
 	}
-	w.template(judgeFile, handedJudge, struct {
+	w.template(path.Join(folder, judgeFile), handedJudge, struct {
 		Bugs  []cluster.Bug
 		Rules []raft.Rule
 	}{code.Bugs, rules})
-	w.template(path.Join(folder, "exercise_test.go"), answersTest, nil)
+	w.template(path.Join(folder, "exercise_test.go"), answersTest, exercise)
 }
 
 // bug writes the folder of one bug.
@@ -131,7 +128,7 @@ import (
 	"strings"
 	"testing"
 
-	"{{module}}/tests/exercises/10-find-the-bug/judge"
+	"{{module}}/tests/exercises/{{.}}/judge"
 )
 
 // TestExercise checks the form of your answers. Your course grades them.

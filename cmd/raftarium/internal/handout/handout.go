@@ -16,9 +16,8 @@ import (
 	"strings"
 	"text/template"
 
-	"raftarium/tests/exercises/catalog"
-	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // given contains the folders of the checkout that are handed out with their subfolders. "/*" at the
@@ -26,6 +25,7 @@ import (
 var given = []string{
 	"raft/*", "kv/*", "netsim", "viz", "web", "cmd/raftarium/command", "cmd/raftarium/command/bare", "cmd/raftarium/internal/cli",
 	"docs/scenarios", "tests/suite/*", "tests/exercises/*", "tests/exercises/lab", "tests/exercises/plain", "tests/exercises/course/*",
+	"tests/exercises/syllabus",
 }
 
 // rootFiles are the files of the root folder that are handed out.
@@ -33,16 +33,17 @@ var rootFiles = []string{"go.mod", "go.sum", "LICENSE"}
 
 // replaced contains files for which the handout has its own version.
 var replaced = []string{
-	"tests/exercises/course/parts.go", "tests/exercises/course/reference.go", "tests/exercises/README.md", judgeFile,
+	"tests/exercises/course/parts.go", "tests/exercises/course/reference.go", "tests/exercises/README.md",
 }
 
 // numbers parses the numbers of exercises with a reference solution.
 func numbers(words []string) (list []int, err error) {
-	const last = bugsNumber - 1
+	solved := slices.DeleteFunc(syllabus.All(), func(e syllabus.Entry) bool { return !e.HasReference() })
 	for _, word := range words {
 		n, err := strconv.Atoi(strings.TrimSpace(word))
-		if err != nil || n < 1 || n > last {
-			return nil, fmt.Errorf("--with: found %q, but there are references for the exercises 1 to %d: name some, separated by commas", word, last)
+		if err != nil || !syllabus.Numbered(n).HasReference() {
+			return nil, fmt.Errorf("--with: found %q, but there are references for the exercises %d to %d: name some, separated by commas",
+				word, solved[0].Number(), solved[len(solved)-1].Number())
 		}
 		list = append(list, n)
 	}
@@ -50,7 +51,7 @@ func numbers(words []string) (list []int, err error) {
 }
 
 // Write writes the module from the checkout at root to a folder, which must be new or empty. with
-// contains the numbers, from 1 to 9, of the exercises whose reference solution is included.
+// contains the numbers of the exercises whose reference solution is included.
 func Write(root, dir string, with []int) error {
 	if err := empty(dir); err != nil {
 		return err
@@ -58,7 +59,6 @@ func Write(root, dir string, with []int) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return fmt.Errorf("the folder for the handout: %w", err)
 	}
-	exercises := catalog.All()
 	w := writer{root: root, dir: dir}
 	for _, name := range rootFiles {
 		w.copy(name)
@@ -67,13 +67,16 @@ func Write(root, dir string, with []int) error {
 		folder, shallow := strings.CutSuffix(g, "/*")
 		w.tree(folder, shallow)
 	}
-	for i := range exercises {
-		w.tree("tests/exercises/"+exercises[i].Name, false)
-		if exercises[i].Number == bugsNumber {
-			w.bugs(exercises[i].Name)
+	for _, e := range syllabus.All() {
+		w.tree("tests/exercises/"+e.Name, false)
+		if e.Kind == syllabus.Bugs {
+			w.bugs(e.Name)
 			continue
 		}
-		w.template("tests/exercises/"+exercises[i].Name+"/exercise_test.go", exerciseTest, &exercises[i])
+		w.template("tests/exercises/"+e.Name+"/exercise_test.go", exerciseTest, struct {
+			Name    string
+			Service bool
+		}{e.Name, e.Kind == syllabus.Service})
 	}
 	for _, n := range with {
 		files, err := reference.Files(n, "reference")
@@ -81,10 +84,10 @@ func Write(root, dir string, with []int) error {
 			return err
 		}
 		for name, text := range files {
-			w.write(path.Join("tests/exercises/reference", exercises[n].Name, name), text)
+			w.write(path.Join("tests/exercises/reference", syllabus.Numbered(n).Name, name), text)
 		}
 	}
-	w.template("tests/exercises/course/parts.go", partsFile, choose(exercises, with))
+	w.template("tests/exercises/course/parts.go", partsFile, choose(with))
 	w.template("tests/exercises/course/reference.go", referenceFile, nil)
 	readme, err := os.ReadFile(filepath.Join(root, "tests", "exercises", "README.md"))
 	if err != nil {
@@ -150,7 +153,7 @@ func (w *writer) tree(folder string, shallow bool) {
 			}
 			return nil
 		}
-		if d.Type().IsRegular() && !strings.HasSuffix(name, "_test.go") && !slices.Contains(replaced, name) {
+		if d.Type().IsRegular() && !strings.HasSuffix(name, "_test.go") && !slices.Contains(replaced, name) && name != path.Join(folder, judgeFile) {
 			w.copy(name)
 		}
 		return nil
@@ -176,21 +179,16 @@ func (w *writer) template(name string, t *template.Template, data any) {
 // choice selects the reference solutions that replace missing parts of a student's program.
 type choice struct{ Raft, Service string } // folders of exercises, "" for none
 
-func choose(exercises []lab.Exercise, with []int) (c choice) {
-	raft, service := 0, 0
-	for _, n := range with {
-		if n == 6 || n == 7 {
-			service = max(service, n)
-		} else {
-			raft = max(raft, n)
+// choose selects the latest Raft and the latest service among the exercises with these numbers.
+func choose(with []int) (c choice) {
+	for _, e := range syllabus.All() {
+		switch {
+		case !slices.Contains(with, e.Number()):
+		case e.Kind == syllabus.Service:
+			c.Service = e.Name
+		case e.Kind == syllabus.Raft && !e.NoLog:
+			c.Raft = e.Name
 		}
-	}
-	// The Raft of exercise 1 only elects a leader, so a service cannot run on it.
-	if raft >= 2 {
-		c.Raft = exercises[raft].Name
-	}
-	if service > 0 {
-		c.Service = exercises[service].Name
 	}
 	return c
 }

@@ -22,7 +22,7 @@ import (
 // TestExercise runs the tests of the exercise on your code, in this process. ` + "`check`" + `
 // uses a separate process, so that code that hangs or exits fails only one test.
 func TestExercise(t *testing.T) {
-	code := cluster.Code{Raft: Node(){{if or (eq .Number 6) (eq .Number 7)}}, Server: Server(), Client: Client(){{end}}}
+	code := cluster.Code{Raft: Node(){{if .Service}}, Server: Server(), Client: Client(){{end}}}
 	e := exam.Exercise()
 	for _, res := range e.Run(course.Complete(code), course.Options(), nil, nil) {
 		if !res.Passed {
@@ -90,14 +90,15 @@ import (
 	"strings"
 
 	"{{module}}/tests/exercises/lab"
+	"{{module}}/tests/exercises/syllabus"
 )
 
 // Reference returns the initial files for an exercise: the reference solution of the preceding
 // exercise, if the course provides it.
 func Reference(number int) (map[string][]byte, error) {
-	name, ok := before[number]
-	if !ok {
-		return nil, fmt.Errorf("exercise %d begins with what is in its folder", number)
+	name := syllabus.Numbered(number).Continues
+	if name == "" {
+		return nil, fmt.Errorf("exercise %d begins with the files in its folder", number)
 	}
 	dir := filepath.Join(filepath.Dir(lab.Folder(name)), "reference", name)
 	list, err := os.ReadDir(dir)

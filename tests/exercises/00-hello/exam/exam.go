@@ -11,8 +11,8 @@ import (
 
 // Exercise returns exercise 0: a node that is already complete.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 0, Name: "00-hello", Title: "Hello, raftarium", Judged: lab.Everything,
+	return lab.Listed("00-hello", lab.Exercise{
+		Judged: lab.Everything,
 		Tests: []lab.Test{
 			{
 				Name: "leads-alone", Points: 1, Section: "§5.2", Config: one,
@@ -59,7 +59,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(1, one, "append c1 x a", "append c1 x b", "append c1 x c", "append c1 x d", "crash s1", "restart s1"),
 		},
-	}
+	})
 }
 
 // one configures a cluster of one server and one client.

@@ -16,8 +16,8 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 1: leader election.
 func Exercise() lab.Exercise {
-	e := lab.Exercise{
-		Number: 1, Name: "01-election", Title: "Leader election", Judged: lab.Elections, Partly: true,
+	e := lab.Listed("01-election", lab.Exercise{
+		Judged: lab.Elections, Partly: true,
 		Tests: []lab.Test{
 			{
 				Name: "one-leader", Points: 3, Section: "§5.2",
@@ -71,7 +71,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(2, servers(5), "isolate s1", "heal", "isolate s2 s3", "heal"),
 		},
-	}
+	})
 	// There are many reasons for a failed election. The most common one is a vote that is not reset
 	// in a new term.
 	for i := range e.Tests {

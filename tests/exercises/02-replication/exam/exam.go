@@ -16,8 +16,8 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 2: log replication.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 2, Name: "02-replication", Title: "Log replication", Judged: lab.Logs, Partly: true,
+	return lab.Listed("02-replication", lab.Exercise{
+		Judged: lab.Logs, Partly: true,
 		Tests: []lab.Test{
 			{
 				Name: "agreement", Points: 3, Section: "§5.3", Config: size(3, 1),
@@ -86,7 +86,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

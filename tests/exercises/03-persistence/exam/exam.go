@@ -16,8 +16,8 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 3: persistence.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 3, Name: "03-persistence", Title: "Persistence", Judged: lab.Raft,
+	return lab.Listed("03-persistence", lab.Exercise{
+		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
 				Name: "all-crash", Points: 4, Section: "Figure 2", Config: size(3, 1),
@@ -61,7 +61,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "crash leader", "fire 3 x", "restart all"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

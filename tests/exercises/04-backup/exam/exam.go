@@ -16,8 +16,8 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 4: a fast search for the point at which two logs differ.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 4, Name: "04-backup", Title: "Fast backup", Judged: lab.Raft,
+	return lab.Listed("04-backup", lab.Exercise{
+		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
 				Name: "one-long-term", Points: 6, Section: "§5.3", Config: many,
@@ -41,7 +41,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(2, func(c *script.Config) { c.Servers, c.Clients = 3, 6 }, "fire 6 x", "isolate leader", "fire 6 x", "heal"),
 		},
-	}
+	})
 }
 
 // waiters is the number of clients whose entries stay uncommitted.

@@ -18,8 +18,8 @@ const limit = 500
 
 // Exercise returns exercise 5: snapshots.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 5, Name: "05-snapshots", Title: "Snapshots", Judged: lab.Raft,
+	return lab.Listed("05-snapshots", lab.Exercise{
+		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
 				Name: "short-logs", Points: 5, Section: "§7", Config: size(3, 3),
@@ -53,7 +53,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

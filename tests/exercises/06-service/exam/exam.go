@@ -17,8 +17,7 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 6: the key-value service.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 6, Name: "06-service", Title: "The key-value service",
+	return lab.Listed("06-service", lab.Exercise{
 		// No request is repeated in these tests, so that no operation can be applied twice.
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
@@ -56,7 +55,7 @@ func Exercise() lab.Exercise {
 			lab.Course(3, "TestOnePartition", "the course's test of progress in the majority, and none in the minority"),
 			lab.Sound(1, busy, "load mixed 4", "load none"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

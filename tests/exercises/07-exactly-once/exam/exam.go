@@ -17,8 +17,7 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 7: exactly once.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 7, Name: "07-exactly-once", Title: "Exactly once",
+	return lab.Listed("07-exactly-once", lab.Exercise{
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
 			{
@@ -55,7 +54,7 @@ func Exercise() lab.Exercise {
 			lab.Course(3, "TestPersistConcurrentUnreliable", "the course's test with crashes, several clients, unreliable"),
 			lab.Sound(1, size(5, 4), "load append 1", "loss 20%", "crash leader", "restart all"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

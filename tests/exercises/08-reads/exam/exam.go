@@ -18,8 +18,8 @@ const soon = 2 * time.Second
 // Exercise returns exercise 8: linearizable reads without a log entry.
 func Exercise() lab.Exercise {
 	judged := append([]check.Property{check.Linearizability}, lab.Raft...)
-	return lab.Exercise{
-		Number: 8, Name: "08-reads", Title: "Linearizable reads", Judged: judged,
+	return lab.Listed("08-reads", lab.Exercise{
+		Judged: judged,
 		Tests: []lab.Test{
 			{
 				Name: "no-entry", Points: 5, Config: size(3, 1), Section: "§8",
@@ -48,7 +48,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(1, size(5, 4), "load mixed 2", "isolate leader", "heal"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

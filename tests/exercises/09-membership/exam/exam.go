@@ -16,8 +16,8 @@ const soon = 2 * time.Second
 
 // Exercise returns exercise 9: membership changes, one server at a time.
 func Exercise() lab.Exercise {
-	return lab.Exercise{
-		Number: 9, Name: "09-membership", Title: "Membership", Judged: lab.Raft,
+	return lab.Listed("09-membership", lab.Exercise{
+		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
 				Name: "learner", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.1",
@@ -56,7 +56,7 @@ func Exercise() lab.Exercise {
 			},
 			lab.Sound(1, size(3, 2), "add s4", "load append 1", "promote s4", "remove s1"),
 		},
-	}
+	})
 }
 
 func size(servers, clients int) func(*script.Config) {

@@ -23,7 +23,7 @@ type Judge interface {
 
 // Exercise returns exercise 10 with the given answers, by the name of the bug.
 func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
-	e := lab.Exercise{Number: 10, Name: "10-find-the-bug", Title: "Find the bug"}
+	e := lab.Listed("10-find-the-bug", lab.Exercise{})
 	var unknown []string
 	for _, name := range slices.Sorted(maps.Keys(answers)) {
 		if !slices.Contains(judge.Bugs(), name) {
