@@ -19,6 +19,8 @@ type Session struct {
 	ahead   []script.Step // steps of the scenario that are still to come
 	skipped []Skipped
 	random  []script.Step // those that no scenario has, but the schedule of faults
+	taken   int           // number of planned steps that were done or skipped
+	follows bool          // Follow has set the plan
 }
 
 // Skipped is a step of a scenario that could not be done when its time came.
@@ -28,6 +30,8 @@ type Skipped struct {
 	// Random says that it is one of the random faults (see Schedule), which know
 	// nothing of who left and who leads.
 	Random bool
+
+	place int // in the plan
 }
 
 // Open makes the world of a scenario, whose steps will be done in their time.
@@ -40,37 +44,17 @@ func Open(code Code, sc *script.Scenario, opt Options) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A run that was saved has what its schedule did, and what it was still to do:
-	// once is enough.
-	scheduled := slices.DeleteFunc(Schedule(sc.Config), func(st script.Step) bool {
-		return contains(sc.Steps, st)
-	})
-	steps := append(slices.Clone(sc.Steps), scheduled...)
-	slices.SortStableFunc(steps, func(a, b script.Step) int {
-		switch {
-		case a.At < b.At:
-			return -1
-		case a.At > b.At:
-			return 1
-		}
-		return 0
-	})
-	return &Session{World: w, ahead: steps, random: scheduled}, nil
+	steps, random := Plan(sc.Steps, Schedule(sc.Config))
+	return &Session{World: w, ahead: steps, random: random}, nil
 }
 
-// contains reports whether steps have one that does the same at the same time.
-func contains(steps []script.Step, st script.Step) bool {
-	return slices.ContainsFunc(steps, func(one script.Step) bool {
-		return one.At == st.At && one.Action.String() == st.Action.String()
-	})
-}
-
-// Clone returns a session that goes on in the same way, apart from this one.
+// Clone returns an independent session that continues in the same way.
 func (s *Session) Clone() *Session {
-	return &Session{
-		World: s.World.Clone(), journal: slices.Clone(s.journal), ahead: s.ahead, skipped: slices.Clone(s.skipped),
-		random: s.random,
-	}
+	c := *s
+	c.World = s.World.Clone()
+	// These lists only grow. The clone copies one when it first appends to it.
+	c.journal, c.skipped = slices.Clip(s.journal), slices.Clip(s.skipped)
+	return &c
 }
 
 // Do performs an action line now and writes it down. It returns a sentence that
@@ -95,7 +79,7 @@ func (s *Session) Act(a script.Action) (string, error) {
 
 // Scenario is what was done so far, as a scenario that makes this run again:
 // the configuration as it was at the start, and every action at its exact place.
-// Steps that have not happened yet are not in it.
+// Steps that have not happened yet are not in it: see Ahead.
 func (s *Session) Scenario() *script.Scenario {
 	cfg := s.cfg
 	// The faults stand in the journal, as the actions that they were.
@@ -133,6 +117,9 @@ func (s *Session) step(limit netsim.Time) bool {
 	if len(s.ahead) == 0 {
 		return s.World.Step(limit)
 	}
+	if s.follows {
+		return s.follow(limit)
+	}
 	for {
 		if !s.due(limit) {
 			l := limit
@@ -150,14 +137,10 @@ func (s *Session) step(limit netsim.Time) bool {
 				return false
 			}
 		}
-		st := s.ahead[0]
-		s.ahead = s.ahead[1:]
-		s.sim.AdvanceTo(st.At)
-		if _, err := s.Act(st.Action); err != nil {
-			s.skipped = append(s.skipped, Skipped{Step: st, Err: err, Random: contains(s.random, st)})
-			continue
+		s.sim.AdvanceTo(s.ahead[0].At)
+		if s.Perform() {
+			return true
 		}
-		return true
 	}
 }
 

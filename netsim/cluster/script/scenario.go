@@ -56,11 +56,12 @@ func (s Source) read(keep bool) (*Scenario, error) {
 		f.line++
 		if err := f.read(strings.TrimRight(line, "\n")); err != nil {
 			err.File, err.Line = s.Name, f.line
-			if f.errs.add(err); f.errs.More == maxCounted || err.Want == plainOnly {
-				break // with a wrong encoding, other errors would only repeat this one
+			if f.errs.add(err); f.errs.More == maxCounted || err.Want == plainOnly || f.hopeless {
+				break // other errors would only repeat this one
 			}
 		}
 	}
+	f.endFutures()
 	if err := f.errs.or(); err != nil {
 		return nil, err
 	}
@@ -108,6 +109,7 @@ type file struct {
 	stepsAt   int            // where the steps begin, 0 before
 	lastAt    Step           // the last step whose time was good
 	lastEvent Step           // the last step with an event
+	branching
 }
 
 // reading is the result of one line, apart from the lines before it.
@@ -123,6 +125,9 @@ type reading struct {
 // read reads a line: as it is or, if that fails, in its standard form.
 func (f *file) read(line string) *Error {
 	if err := tooLong(line); err != nil {
+		return err
+	}
+	if is, err := f.readBranching(line); is {
 		return err
 	}
 	// To find what was meant takes long, and of a million errors nobody would be told.
@@ -212,6 +217,9 @@ func (f *file) take(r *reading) *Error {
 		return nil
 	}
 	s := r.step
+	if err := f.room(&r.parser, r.first, 1); err != nil {
+		return err
+	}
 	if s.At < f.lastAt.At {
 		return r.fail(r.timeAt, fmt.Sprintf("line %d is at %s already, and times never go back",
 			f.lastAt.Line, durationString(f.lastAt.At.Duration())))
@@ -224,7 +232,7 @@ func (f *file) take(r *reading) *Error {
 		}
 		f.lastEvent = s
 	}
-	if s.Action != nil && f.keep {
+	if s.Action != nil && (f.keep || f.format2) {
 		f.Steps = append(f.Steps, s)
 	}
 	return nil
@@ -270,9 +278,23 @@ func (s *Scenario) Check(known *Known) error {
 	for _, err := range wrong {
 		errs.add(err)
 	}
+	s.checkSteps(s.Steps, known, &errs)
+	if err := s.checkTree(); err != nil {
+		errs.add(err)
+	}
+	for i, f := range s.Futures {
+		if i != s.Current && len(errs.List) == 0 { // futures share steps, and so their errors
+			s.checkSteps(f.Steps, known, &errs)
+		}
+	}
+	return errs.or()
+}
+
+// checkSteps adds the errors in the steps of one future.
+func (s *Scenario) checkSteps(steps []Step, known *Known, errs *Errors) {
 	run := limits{servers: FirstServers(min(s.Config.Servers, MaxServers)), clients: s.Config.Clients, rules: known.rules()}
 	var before Step
-	for _, step := range s.Steps {
+	for _, step := range steps {
 		if step.At < before.At {
 			errs.add(&Error{File: s.Source.Name, Line: step.Line, Found: shown(durationString(step.At.Duration())),
 				Want: "the step before is at " + durationString(before.At.Duration()) + ", and times never go back"})
@@ -289,7 +311,6 @@ func (s *Scenario) Check(known *Known) error {
 			a.resize(&run)
 		}
 	}
-	return errs.or()
 }
 
 // asRead returns a line of a file in the form in which it was read, and a function that
@@ -357,28 +378,49 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	}
 	count := counter{w: w}
 	b := bufio.NewWriter(&count)
+	if len(s.Futures) > 1 {
+		b.WriteString(formatLine + "\n")
+	}
 	for _, h := range headers {
 		if value := s.Config.written(h.Name); value != "" {
 			fmt.Fprintf(b, "%s %s\n", h.Name, value)
 		}
 	}
-	for i, step := range s.Steps {
-		if i == 0 {
-			b.WriteByte('\n')
-		}
-		b.WriteString(step.String())
+	if len(s.Futures) > 1 {
+		s.writeFutures(b)
+	} else if len(s.Steps) > 0 {
 		b.WriteByte('\n')
+		writeSteps(b, s.Steps)
 	}
 	err := b.Flush()
 	return count.n, err
+}
+
+func writeSteps(b *bufio.Writer, steps []Step) {
+	for _, step := range steps {
+		b.WriteString(step.String())
+		b.WriteByte('\n')
+	}
 }
 
 func (s *Scenario) writable() error {
 	if err := s.Config.Check(nil); err != nil {
 		return err
 	}
+	if err := s.checkTree(); err != nil {
+		return err
+	}
+	for _, f := range s.Branches() {
+		if err := writableSteps(f.Steps); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func writableSteps(steps []Step) error {
 	var lastAt, lastEvent Step
-	for i, step := range s.Steps {
+	for i, step := range steps {
 		var why string
 		switch err := check(step.Action, anyRun); {
 		case err != nil:

@@ -120,6 +120,10 @@ type Step struct {
 type Scenario struct {
 	Config Config
 	Steps  []Step
+	// Futures has all branches of a run with more than one, each after its parent. Current is
+	// the index of the branch whose steps are in Steps. Use [Scenario.Branches] to read them.
+	Futures []Future
+	Current int
 	// Set tells which header lines the file had, by their first word, so that
 	// flags can win over the file and the file over defaults.
 	Set map[string]bool

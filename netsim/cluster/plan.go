@@ -1,0 +1,94 @@
+package cluster
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"sort"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+)
+
+// Plan merges the steps of a scenario with a schedule of random faults, in the order in which a
+// session takes them. It omits faults that are among the steps, as in a saved run. random has
+// the other faults, by time.
+func Plan(steps, schedule []script.Step) (plan, random []script.Step) {
+	random = slices.DeleteFunc(slices.Clone(schedule), func(st script.Step) bool { return st.In(steps) })
+	slices.SortStableFunc(random, func(a, b script.Step) int { return cmp.Compare(a.At, b.At) })
+	plan = make([]script.Step, 0, len(steps)+len(random))
+	for _, fault := range random {
+		n := sort.Search(len(steps), func(i int) bool { return steps[i].At > fault.At })
+		plan, steps = append(append(plan, steps[:n]...), fault), steps[n:]
+	}
+	return append(plan, steps...), random
+}
+
+// Follow replaces the steps that are ahead, and sets the number of steps before them in their
+// plan. From then on, the place of a step does not depend on the times up to which the session
+// advances, even if the step has the event number of another run.
+func (s *Session) Follow(taken int, ahead []script.Step) {
+	s.taken, s.ahead, s.follows = taken, ahead, true
+}
+
+// Taken returns the number of steps of the plan that were done or skipped.
+func (s *Session) Taken() int { return s.taken }
+
+// Wait advances the clock to t, but not beyond the next event or the time of the next step.
+func (s *Session) Wait(t netsim.Time) {
+	if len(s.ahead) > 0 {
+		t = min(t, s.ahead[0].At)
+	}
+	s.sim.AdvanceTo(max(t, s.Now()))
+}
+
+// Due reports whether a step would be taken now if it were the next one. Call Wait first.
+func (s *Session) Due(st *script.Step) bool {
+	if st.Event != 0 {
+		if next, ok := s.NextAt(); ok && next <= s.Now() {
+			return s.Events() >= st.Event
+		}
+	}
+	return s.Now() >= st.At
+}
+
+// Perform takes the next step now; there must be one. It returns false if the step is skipped.
+func (s *Session) Perform() bool {
+	st := s.ahead[0]
+	_, err := s.Act(st.Action)
+	if err != nil {
+		s.skipped = append(s.skipped, Skipped{Step: st, Err: err, Random: st.In(s.random), place: s.taken})
+	}
+	s.taken, s.ahead = s.taken+1, s.ahead[1:]
+	return err == nil
+}
+
+// follow implements step after a call of Follow.
+func (s *Session) follow(limit netsim.Time) bool {
+	for len(s.ahead) > 0 && s.Now() <= limit {
+		if s.Wait(limit); !s.Due(&s.ahead[0]) {
+			break
+		}
+		if s.Perform() {
+			return true
+		}
+	}
+	return s.World.Step(limit)
+}
+
+// Performed yields the actions so far, newest first: the index in the plan, and the action at its
+// exact place. All actions of the session must be in its plan.
+func (s *Session) Performed() iter.Seq2[int, script.Step] {
+	return func(yield func(int, script.Step) bool) {
+		place, k := s.taken-1, len(s.skipped)-1
+		for _, st := range slices.Backward(s.journal) {
+			for ; k >= 0 && s.skipped[k].place == place; k-- {
+				place--
+			}
+			if !yield(place, st) {
+				return
+			}
+			place--
+		}
+	}
+}

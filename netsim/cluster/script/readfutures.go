@@ -1,0 +1,182 @@
+package script
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/netsim"
+)
+
+const (
+	formatWords = "needs raftarium format "
+	// formatLine starts a file with futures. It is one quoted word, so that a program that knows
+	// only format 1 repeats all of it in its error.
+	formatLine    = `"` + formatWords + `2"`
+	futureExample = "`future 2 \"S1 stays up\" from 1 at 1.5s until 4s current`"
+)
+
+// branching is the state of reading the futures of a file. The steps of the newest future are in
+// file.Steps.
+type branching struct {
+	format2   bool
+	hopeless  bool // the remaining lines cannot be understood
+	currentAt int  // line of the current future, or 0
+	stepCount int  // of the futures before the newest
+}
+
+// readBranching reads a line if it names the format or starts a future.
+func (f *file) readBranching(line string) (is bool, err *Error) {
+	if strings.HasPrefix(line, "at ") {
+		return false, nil
+	}
+	p := parser{lexer: lexer{line: line}}
+	first := p.next()
+	switch word := first.lower(); {
+	case word == "future":
+		err = f.readFuture(&p, first)
+	case word == "needs" && strings.HasPrefix(line[first.off:], formatWords): // a shell removed the quotes
+		first.text += " " + p.tail()
+		err = f.readFormat(&p, first)
+	case strings.HasPrefix(first.text, formatWords):
+		err = f.readFormat(&p, first)
+	default:
+		return false, nil
+	}
+	f.hopeless = err != nil
+	return true, err
+}
+
+func (f *file) readFormat(p *parser, t token) *Error {
+	switch version := strings.TrimPrefix(t.text, formatWords); {
+	case !digits(version) || version[0] == '0':
+		return p.fail(t, "a format has a number, like "+formatLine)
+	case version != "1" && version != "2":
+		return p.fail(t, "this raftarium reads formats 1 and 2: open the file with a newer version")
+	case f.format2 || f.stepsAt != 0:
+		return p.fail(t, "a file names its format once, in the first line")
+	default:
+		f.format2 = version == "2"
+	}
+	return p.finish()
+}
+
+// readFuture reads: future N ["NAME"] [from N at TIME] [until TIME [event N]] [current].
+func (f *file) readFuture(p *parser, first token) (err *Error) {
+	n := len(f.Futures)
+	switch {
+	case !f.format2:
+		return p.fail(first, "a file with futures starts with the line "+formatLine)
+	case n == MaxFutures:
+		return p.fail(first, tooManyFutures)
+	case n == 0 && f.stepsAt != 0:
+		return p.fail(first, fmt.Sprintf("the line `future 1` belongs above line %d, where the steps begin", f.stepsAt))
+	}
+	if t := p.next(); t.lower() != strconv.Itoa(n+1) {
+		return p.fail(t, fmt.Sprintf("futures are numbered in order: this is `future %d`", n+1))
+	}
+	var future Future
+	if t, ok := p.optional(tokQuoted, ""); ok {
+		if future.Name = t.text; CheckName(t.text) != nil {
+			return p.fail(t, nameRule)
+		}
+	}
+	var from netsim.Time
+	if n > 0 {
+		if future.Parent, from, err = p.origin(n); err != nil {
+			return err
+		}
+	}
+	if err := p.until(&future); err != nil {
+		return err
+	}
+	if t, ok := p.optional(tokWord, "current"); ok {
+		if f.currentAt != 0 {
+			return p.fail(t, fmt.Sprintf("the future in line %d is the current one already", f.currentAt))
+		}
+		f.Current, f.currentAt = n, f.line
+	}
+	if t := p.next(); t.kind != tokEnd || p.err != nil {
+		return p.fail(t, "the line of a future is like `future 1 until 4s` or "+futureExample)
+	}
+	f.beginFuture(future, from)
+	return f.room(p, first, 0)
+}
+
+// optional reads the next token if it has this kind and, for a bare word, this text.
+func (p *parser) optional(kind tokenKind, word string) (token, bool) {
+	before := p.lexer
+	t := p.next()
+	if t.kind != kind || t.lower() != word {
+		p.lexer = before
+		return t, false
+	}
+	return t, true
+}
+
+// origin reads "from N at TIME" after so many futures, and returns the index of the parent.
+func (p *parser) origin(futures int) (parent int, from netsim.Time, err *Error) {
+	if t := p.next(); t.lower() != "from" {
+		return 0, 0, p.fail(t, "`from` and the number of the parent belong here, like "+futureExample)
+	}
+	t := p.next()
+	parent, bad := strconv.Atoi(t.lower())
+	if bad != nil || parent < 1 || parent > futures {
+		return 0, 0, p.fail(t, fmt.Sprintf("a future branches from an earlier one, like `from %d`", futures))
+	}
+	if t := p.next(); t.lower() != "at" {
+		return 0, 0, p.fail(t, "`at` and the time of the branching belong here, like "+futureExample)
+	}
+	d, err := p.duration(p.next())
+	return parent - 1, netsim.Time(d), err
+}
+
+// until reads the end of a future, if the line has one.
+func (p *parser) until(f *Future) *Error {
+	if _, ok := p.optional(tokWord, "until"); !ok {
+		return nil
+	}
+	d, err := p.duration(p.next())
+	f.Until = netsim.Time(d)
+	if _, ok := p.optional(tokWord, "event"); ok && err == nil {
+		f.Events, err = p.eventID()
+	}
+	return err
+}
+
+// beginFuture adds a future with the steps that its parent has before a time.
+func (f *file) beginFuture(future Future, from netsim.Time) {
+	if n := len(f.Futures); n > 0 {
+		f.Futures[n-1].Steps = f.Steps
+		f.stepCount += len(f.Steps)
+		steps := f.Futures[future.Parent].Steps
+		f.Steps = slices.Clone(steps[:StepsBefore(steps, from)])
+	}
+	f.Futures = append(f.Futures, future)
+	f.stepsAt = cmp.Or(f.stepsAt, f.line)
+	f.lastAt, f.lastEvent = Step{At: from, Line: f.line}, Step{}
+	for _, st := range f.Steps {
+		if st.Event != 0 {
+			f.lastEvent = st
+		}
+	}
+}
+
+// room returns an error if a file with futures has no room for so many more steps.
+func (f *file) room(p *parser, at token, more int) *Error {
+	if !f.format2 || f.stepCount+len(f.Steps)+more <= MaxSteps {
+		return nil
+	}
+	f.hopeless = true
+	return &Error{Column: column(p.line, at.off), Want: fmt.Sprintf("the futures of a run have at most %d actions together, and these have more", MaxSteps)}
+}
+
+// endFutures completes the last future and selects the steps of the current one.
+func (f *file) endFutures() {
+	if n := len(f.Futures); n > 0 {
+		f.Futures[n-1].Steps = f.Steps
+		f.Steps = f.Futures[f.Current].Steps
+	}
+}

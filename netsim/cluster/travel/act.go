@@ -1,0 +1,167 @@
+package travel
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+)
+
+// Act performs an action at the playhead and returns a sentence that describes it. In the past
+// it starts a future and makes it current. Later steps of the scenario and random faults stay
+// in that future; later actions of the user do not. A refused action changes nothing.
+func (r *Run) Act(a script.Action) (text string, err error) {
+	r.rest()
+	c, f, now := r.head, r.Current(), r.Now()
+	next := r.revise(c.Taken(), now, a)
+	// A file can have actions of the user after its end. The old future keeps them.
+	branch := r.Past() || count(next.byUser) <= count(f.byUser)
+	if err := r.room(next, branch); err != nil {
+		return "", err
+	}
+	if text, err = c.Act(a); err != nil {
+		return "", err
+	}
+	notes := r.notes
+	r.changed()
+	if branch {
+		next.branchAt(f, now)
+		r.futures, f = append(r.futures, next), next
+	} else {
+		f.steps, f.byUser, f.goal, r.notes = next.steps, next.byUser, Moment{}, notes
+	}
+	c.future, c.plan = f, r.plan(f)
+	c.Follow(c.Taken()+1, c.plan[c.Taken()+1:])
+	r.record(c, f)
+	r.observe(c, f)
+	r.thin()
+	return text, nil
+}
+
+func count(flags []bool) (n int) {
+	for _, set := range flags {
+		if set {
+			n++
+		}
+	}
+	return n
+}
+
+// room returns an error if the run cannot take a future: as a branch, or in place of the
+// current one.
+func (r *Run) room(next *Future, branch bool) error {
+	steps := len(next.steps)
+	for _, f := range r.futures {
+		if branch || f != r.Current() {
+			steps += len(f.steps)
+		}
+	}
+	switch {
+	case r.opt.Recording != Moment{}:
+		return ErrRecording
+	case branch && len(r.futures) >= script.MaxFutures:
+		return fmt.Errorf("a run has at most %d futures: delete one first", script.MaxFutures)
+	case steps > script.MaxSteps:
+		return fmt.Errorf("a run has at most %d actions in all futures together: delete a future or start a new run", script.MaxSteps)
+	}
+	return nil
+}
+
+// origin is the source of a step in a plan.
+type origin uint8
+
+const (
+	fromSchedule origin = iota
+	fromScenario
+	fromUser
+)
+
+// origins returns the origin of each step in the plan of the playhead.
+func (r *Run) origins() []origin {
+	f, k := r.Current(), 0
+	list := make([]origin, len(r.head.plan))
+	for i, st := range r.head.plan {
+		if k < len(f.steps) && f.steps[k].At == st.At { // random faults come last in their instant
+			list[i] = fromScenario
+			if f.byUser[k] {
+				list[i] = fromUser
+			}
+			k++
+		}
+	}
+	return list
+}
+
+// revise returns a future that equals the current one up to a moment, before the step at a place
+// of the plan. It inserts an action there or, if a is nil, omits the step.
+func (r *Run) revise(place int, m Moment, a script.Action) *Future {
+	plan, origins, next := r.head.plan, r.origins(), new(Future)
+	add := func(st script.Step, o origin) {
+		// Random faults of the same instant are written out, to fix their order with the action.
+		if o != fromSchedule || a != nil && st.At == m.At {
+			next.steps, next.byUser = append(next.steps, st), append(next.byUser, o == fromUser)
+		}
+	}
+	for i, st := range plan[:place] {
+		if a != nil { // a step from another run may have reached only one of its time and its event
+			st.At, st.Event = min(st.At, m.At), min(st.Event, m.Events)
+		}
+		add(st, origins[i])
+	}
+	if a != nil {
+		add(script.Step{At: m.At, Event: m.Events, Action: a}, fromUser)
+	} else {
+		place++
+	}
+	ahead := len(next.steps)
+	for i := place; i < len(plan); i++ {
+		if st := plan[i]; origins[i] != fromUser {
+			st.Event = 0 // the number belongs to the old future
+			add(st, origins[i])
+		}
+	}
+	// After "clients 2", a step of C5 would be skipped, and a file with it would not open.
+	for _, i := range slices.Backward((&script.Scenario{Config: r.base.Config, Steps: next.steps}).Misfits()) {
+		if i >= ahead {
+			next.steps, next.byUser = slices.Delete(next.steps, i, i+1), slices.Delete(next.byUser, i, i+1)
+		}
+	}
+	return next
+}
+
+// Undo seeks the instant before the last action up to the playhead, in a future without this
+// action. The future with the action stays. Random faults and the notes of a scenario do not
+// count. Undo returns false if there is no action, or no room for another future.
+func (r *Run) Undo() bool {
+	r.rest()
+	origins := r.origins()
+	for place, st := range r.head.Performed() {
+		if _, note := st.Action.(script.Note); origins[place] == fromUser || !note && !r.head.plan[place].In(r.schedule) {
+			return r.omit(place, Moment{st.Event, st.At})
+		}
+	}
+	return false
+}
+
+// omit enters a future without the step at a place of the plan, which happens at moment m.
+func (r *Run) omit(place int, m Moment) bool {
+	old, next := r.Current(), r.revise(place, m, nil)
+	same := slices.IndexFunc(r.futures, func(f *Future) bool {
+		return len(f.steps) == len(next.steps) && script.SharedSteps(f.steps, next.steps) == len(f.steps)
+	})
+	switch {
+	case same >= 0:
+		next = r.futures[same]
+	case r.room(next, true) != nil:
+		return false
+	default:
+		next.branchAt(old, m)
+		r.futures = append(r.futures, next)
+	}
+	r.enter(next, m)
+	// Several calls in a row leave no empty futures behind.
+	if old.end == old.fork && !old.incomplete() && old.name == "" && r.heir(old) == nil {
+		r.futures = slices.DeleteFunc(r.futures, func(f *Future) bool { return f == old })
+	}
+	return true
+}

@@ -1,0 +1,223 @@
+package travel
+
+import (
+	"runtime/metrics"
+	"slices"
+	"sort"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+)
+
+const (
+	// keepEvery is the number of events between checkpoints, before any is dropped.
+	keepEvery = 4096
+	// A seek leaves a checkpoint every nearEvery events, within nearEvents or nearTime of its
+	// target. The newest nearCount of them stay.
+	nearEvery  = 1024
+	nearEvents = 2 * keepEvery
+	nearTime   = 5 * time.Second
+	nearCount  = 12
+	// restoreEvents is the number of events that take about as long as restoring a checkpoint.
+	restoreEvents = 256
+
+	// checkpointBytes limits the estimated memory of all checkpoints.
+	checkpointBytes = 52 << 20
+	// pinnedBytes estimates the memory that a checkpoint keeps alive beside its own: chunks of
+	// messages and tables that the original has left behind.
+	pinnedBytes = 100 << 10
+	// eventBytes estimates the growth of logs and history with each event.
+	eventBytes = 40
+)
+
+// checkpoint is a clone directly after an event. It never moves, and has no plan, trace or
+// notes. So it serves every future that shares the event.
+type checkpoint struct {
+	*cluster.Session
+	fingerprint uint64 // of the original
+	bytes       int    // estimate
+}
+
+// store has the state of the checkpoints, apart from those that the futures hold.
+type store struct {
+	near   []*checkpoint // around the playhead in the current future, oldest first
+	budget int           // in bytes
+}
+
+// latest returns the last checkpoint of a future for which ok is true, or nil.
+func (r *Run) latest(f *Future, ok func(*cluster.Session) bool) (best *checkpoint) {
+	for p, last := f.computed(), allEvents; p != nil && best == nil; p, last = p.parent, p.fork.Events {
+		list := p.checkpoints
+		if n := sort.Search(len(list), func(i int) bool { return list[i].Events() > last || !ok(list[i].Session) }); n > 0 {
+			best = list[n-1]
+		}
+	}
+	if f == r.Current() {
+		for _, c := range r.near {
+			if (best == nil || c.Events() > best.Events()) && ok(c.Session) {
+				best = c
+			}
+		}
+	}
+	return best
+}
+
+// restore returns a cursor at a checkpoint, or at the start if from is nil or a wrong copy.
+func (r *Run) restore(f *Future, from *checkpoint) *cursor {
+	if from != nil {
+		if s := from.Clone(); fingerprint(s) == from.fingerprint {
+			c := r.newCursor(f, s)
+			c.cloned = true
+			return c
+		}
+		r.wrongClone(from.Events())
+	}
+	s, err := cluster.Open(r.code, &r.base, r.opt.Cluster)
+	if err != nil {
+		panic(err) // Open has succeeded with the same arguments
+	}
+	return r.newCursor(f, s)
+}
+
+// keep takes a checkpoint at a cursor if one is due. A replay has its own copy of all entries
+// since its start. Its checkpoints would keep that copy alive, so they stay only for a while.
+func (r *Run) keep(c *cursor, t *target) {
+	if r.journalOnly() {
+		return
+	}
+	event := c.Events()
+	f := c.future.owner(event)
+	regular := event%keepEvery == 0
+	lasting := regular && (len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].Events() < event)
+	if !lasting {
+		wanted := regular
+		if r.seek != nil {
+			wanted = event+nearEvents > t.Events || t.At.Sub(c.Now()) < nearTime
+		}
+		if c != r.head || !wanted {
+			return
+		}
+		if known := r.latest(c.future, func(s *cluster.Session) bool { return s.Events() <= event }); known != nil && known.Events() == event {
+			return
+		}
+	}
+	before := allocated()
+	cp := &checkpoint{Session: r.timedClone(c.Session)}
+	cp.bytes = int(allocated()-before) + pinnedBytes
+	cp.fingerprint = fingerprint(c.Session)
+	cp.KeepLast(0)
+	cp.Follow(cp.Taken(), nil)
+	switch {
+	case r.journalOnly():
+		return
+	case lasting:
+		f.checkpoints = append(f.checkpoints, cp)
+	default:
+		r.near = append(r.near, cp)
+		for len(r.near) > nearCount || len(r.near) > 1 && weight(r.near) > r.budget/8 {
+			r.near = slices.Delete(r.near, 0, 1)
+		}
+	}
+	r.thin()
+}
+
+// allocated returns the number of bytes that the program has allocated. Only a measurement can
+// tell how much the Clone of a foreign machine copies. It affects the speed of seeks, not events.
+func allocated() uint64 {
+	sample := [1]metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
+	metrics.Read(sample[:])
+	return sample[0].Value.Uint64()
+}
+
+func weight(list []*checkpoint) (bytes int) {
+	for _, c := range list {
+		bytes += c.bytes
+	}
+	return bytes
+}
+
+func distance(a, b netsim.EventID) netsim.EventID { return max(a, b) - min(a, b) }
+
+// thin drops checkpoints until the others fit the budget.
+func (r *Run) thin() {
+	shared := map[*Future]netsim.EventID{} // the last event that each shares with the current future
+	for f, last := r.Current().computed(), allEvents; f != nil; f, last = f.parent, f.fork.Events {
+		shared[f] = last
+	}
+	for {
+		own, foreign, largest := r.weigh(shared)
+		switch {
+		case largest != nil && foreign > r.budget/2:
+			n := len(largest.checkpoints)
+			largest.checkpoints = slices.Delete(largest.checkpoints, n-1, n)
+		case own+foreign <= r.budget || !r.dropOne(shared):
+			return
+		}
+	}
+}
+
+// weigh estimates the memory of the checkpoints themselves, and that of the logs and histories
+// that they keep alive outside the current future. largest has the most of the latter.
+func (r *Run) weigh(shared map[*Future]netsim.EventID) (own, foreign int, largest *Future) {
+	own = weight(r.near)
+	reach := map[*Future]netsim.EventID{} // the last event that checkpoints of descendants contain
+	most := 0
+	for _, f := range slices.Backward(r.futures) {
+		own += weight(f.checkpoints)
+		from, last := max(shared[f], f.fork.Events), reach[f]
+		if n := len(f.checkpoints); n > 0 {
+			newest := f.checkpoints[n-1].Events()
+			last = max(last, newest)
+			if newest > from && int(newest-from) > most {
+				most, largest = int(newest-from), f
+			}
+		}
+		if last > 0 {
+			foreign += int(last-min(from, last)) * eventBytes
+			reach[f.parent] = max(reach[f.parent], f.fork.Events)
+		}
+	}
+	return own, foreign, largest
+}
+
+// dropOne drops the checkpoint that leaves the smallest gap. Gaps count more in the current
+// future, and most at the playhead. It returns false if there is no checkpoint.
+func (r *Run) dropOne(shared map[*Future]netsim.EventID) bool {
+	var from *Future
+	place, least := 0, allEvents
+	for _, f := range r.futures {
+		before, current := f.checkpointAtFork(), shared[f]
+		for i, c := range f.checkpoints {
+			gap := max(f.end.Events, c.Events()) + keepEvery - before
+			if i+1 < len(f.checkpoints) {
+				gap = f.checkpoints[i+1].Events() - before
+			}
+			if before = c.Events(); before <= current {
+				gap *= 4
+				if distance(before, r.head.Events()) < nearEvents {
+					gap *= 1024
+				}
+			}
+			if gap < least {
+				from, place, least = f, i, gap
+			}
+		}
+	}
+	if from != nil {
+		from.checkpoints = slices.Delete(from.checkpoints, place, place+1)
+	}
+	return from != nil
+}
+
+// checkpointAtFork returns the event of the last checkpoint up to the fork of f, or 0.
+func (f *Future) checkpointAtFork() netsim.EventID {
+	for ; f.parent != nil; f = f.parent {
+		for _, c := range slices.Backward(f.parent.checkpoints) {
+			if c.Events() <= f.fork.Events {
+				return c.Events()
+			}
+		}
+	}
+	return 0
+}

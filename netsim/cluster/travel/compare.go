@@ -1,0 +1,163 @@
+package travel
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Comparison describes the differences between two futures.
+type Comparison struct {
+	A       string `json:"a"` // name
+	B       string `json:"b"`
+	Parting Moment `json:"parting"`
+	// First is the first event that differs, or nil if there is none up to the later end.
+	First *Difference `json:"first"`
+	// Differences compares the states at time At.
+	At          netsim.Time  `json:"at_ns"`
+	Differences []Difference `json:"differences"`
+}
+
+// Difference is a fact, such as "leader" or "term of S2", with its value in each future.
+type Difference struct {
+	What string `json:"what"`
+	A    string `json:"a"`
+	B    string `json:"b"`
+}
+
+const none = "none"
+
+// Compare compares two futures at the time of the playhead. A future that ends earlier is
+// continued for the comparison only.
+func (r *Run) Compare(a, b *Future) (Comparison, error) {
+	if !r.has(a) || !r.has(b) {
+		return Comparison{}, errUnknown
+	}
+	r.rest()
+	budget := unlimited
+	r.reachFork(a, &budget)
+	r.reachFork(b, &budget)
+	c := Comparison{A: r.Name(a), B: r.Name(b), Parting: r.Parting(a, b), At: r.Now().At, Differences: []Difference{}}
+	if a == b {
+		return c, nil
+	}
+	c.First = r.firstDifference(a, b, c.Parting)
+	inA, inB := facts(r.stateAt(a, c.At)), facts(r.stateAt(b, c.At))
+	all := maps.Clone(inA)
+	maps.Copy(all, inB)
+	for _, what := range slices.Sorted(maps.Keys(all)) {
+		if inA[what] != inB[what] {
+			c.Differences = append(c.Differences, Difference{what, cmp.Or(inA[what], none), cmp.Or(inB[what], none)})
+		}
+	}
+	return c, nil
+}
+
+// private returns a session of its own at a computed moment of a future.
+func (r *Run) private(f *Future, t target) *cursor {
+	var c *cursor
+	budget := unlimited
+	r.move(&c, f, &t, &budget)
+	return c
+}
+
+// stateAt returns a future after all events up to a time.
+func (r *Run) stateAt(f *Future, t netsim.Time) *cluster.Session {
+	c := r.private(f, target{Moment: Moment{f.end.Events, min(t, f.end.At)}})
+	for !c.AdvanceTo(t) { // it stops at each violation
+	}
+	return c.Session
+}
+
+// firstDifference steps two futures from their parting until they differ. That is the next
+// event, unless the step at the parting is skipped.
+func (r *Run) firstDifference(a, b *Future, parting Moment) *Difference {
+	ca, cb := r.private(a, eventTarget(parting.Events)), r.private(b, eventTarget(parting.Events))
+	for end := max(a.Until(), b.Until()); ca.Now() <= end; {
+		event := ca.Events() + 1
+		moreA, moreB := ca.Step(), cb.Step()
+		if ca.Digest() != cb.Digest() {
+			return &Difference{fmt.Sprintf("event %d", event), ca.describe(event), cb.describe(event)}
+		}
+		if !moreA && !moreB {
+			break
+		}
+	}
+	return nil
+}
+
+// describe returns the time of the cursor's last event and a sentence about it, if the event has
+// this number.
+func (c *cursor) describe(event netsim.EventID) string {
+	if c.Events() != event {
+		return none
+	}
+	text := "an event without narration"
+	if notes := c.notesOf(event); notes != nil {
+		text = notes[0].Text
+	} else if rec, ok := c.Trace(event); ok {
+		switch rec.Kind {
+		case netsim.Delivery:
+			text = nodeName(rec.Node) + " receives a message from " + nodeName(rec.Peer)
+		case netsim.Lost:
+			text = "a message from " + nodeName(rec.Peer) + " to " + nodeName(rec.Node) + " is lost"
+		case netsim.Timer:
+			text = "a timer of " + nodeName(rec.Node) + " expires"
+		case netsim.Written:
+			text = "the disk of " + nodeName(rec.Node) + " completes a write"
+		}
+	}
+	return fmt.Sprintf("%v: %s", c.Now(), text)
+}
+
+func nodeName(n netsim.NodeID) string {
+	switch {
+	case n <= script.MaxServers:
+		return fmt.Sprintf("S%d", n)
+	case n <= script.MaxServers+script.MaxClients:
+		return fmt.Sprintf("C%d", n-script.MaxServers)
+	}
+	return "the operator"
+}
+
+// facts returns the compared facts of a state. The values of keys are those of the running
+// server that has applied the most.
+func facts(s *cluster.Session) map[string]string {
+	var v cluster.View
+	s.View(&v)
+	m := map[string]string{
+		"committed entries":   fmt.Sprint(v.Stats.Committed),
+		"answered operations": fmt.Sprint(v.Stats.Puts + v.Stats.Appends + v.Stats.Gets),
+	}
+	if l := v.Leader(); l != nil {
+		m["leader"] = fmt.Sprintf("S%d", l.ID)
+	}
+	if list := s.Judge().Violations(); len(list) > 0 {
+		m["first violation"] = string(list[0].Property)
+	}
+	newest := new(cluster.ServerView)
+	for i := range v.Servers {
+		sv := &v.Servers[i]
+		of := fmt.Sprintf(" of S%d", sv.ID)
+		m["term"+of], m["state"+of] = fmt.Sprint(sv.Raft.Term), "crashed"
+		if sv.Up {
+			m["commit index"+of], m["state"+of] = fmt.Sprint(sv.Raft.Commit), sv.Raft.Role.String()
+		}
+		if sv.Paused {
+			m["state"+of] += ", paused"
+		}
+		if sv.KV.Applied > newest.KV.Applied {
+			newest = sv
+		}
+	}
+	for _, k := range newest.KV.Keys {
+		m["value of "+script.Visible(k.Key)] = strconv.Quote(string(k.Value))
+	}
+	return m
+}

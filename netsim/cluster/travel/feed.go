@@ -1,0 +1,127 @@
+package travel
+
+import (
+	"slices"
+	"sort"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+)
+
+const (
+	// feedEvents limits the events that one call of Notes computes.
+	feedEvents = 4 * keepEvery
+	// feedKept is the number of events above which the cache of notes is emptied.
+	feedKept = 8192
+	// recordsKept is that number for records. Each keeps a chunk of messages alive.
+	recordsKept = 128
+)
+
+// feed recomputes notes and records of the current future that the playhead does not have.
+type feed struct {
+	reader  *cursor
+	notes   map[netsim.EventID][]cluster.Note
+	records map[netsim.EventID]netsim.Record
+}
+
+// Notes returns the notes of so many narrated events up to the playhead and after it.
+// notes[next:] are ahead. The work of a call is limited, and none is done during a seek: the list
+// is then shorter, without gaps, and later calls complete it.
+func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
+	f, now := r.Current(), r.head.Events()
+	var events []netsim.EventID
+	for e := f.previous(now, markNoted); e != 0 && len(events) < before; e = f.previous(e-1, markNoted) {
+		events = append(events, e)
+	}
+	slices.Reverse(events)
+	for e := f.following(now, markNoted); e != 0 && after > 0; e = f.following(e, markNoted) {
+		events, after = append(events, e), after-1
+	}
+	if r.notes == nil || len(r.notes) > feedKept+len(events) {
+		r.notes = map[netsim.EventID][]cluster.Note{}
+	}
+	budget := feedEvents
+	if r.seek != nil {
+		budget = 0
+	}
+	notes = make([]cluster.Note, 0, len(events))
+	for _, e := range events {
+		list, ok := r.notesOf(e, &budget)
+		switch {
+		case ok:
+			notes = append(notes, list...)
+		case e > now:
+			return notes, next
+		default:
+			notes = notes[:0]
+		}
+		if e <= now {
+			next = len(notes)
+		}
+	}
+	return notes, next
+}
+
+// notesOf returns the notes of an event, or false if the budget does not suffice.
+func (r *Run) notesOf(event netsim.EventID, budget *int) ([]cluster.Note, bool) {
+	if list, ok := r.notes[event]; ok {
+		return list, true
+	}
+	list := r.head.notesOf(event)
+	if list == nil && r.reader != nil && r.usable(r.reader) {
+		list = r.reader.notesOf(event)
+	}
+	if list == nil {
+		if *budget <= 0 || !r.read(event, budget) {
+			return nil, false
+		}
+		list = r.reader.notesOf(event)
+	}
+	r.notes[event] = slices.Clone(list)
+	return list, true
+}
+
+// notesOf returns the notes that a cursor has of an event, or nil.
+func (c *cursor) notesOf(event netsim.EventID) []cluster.Note {
+	all, _ := c.Notes(0)
+	from := sort.Search(len(all), func(i int) bool { return all[i].ID >= event })
+	to := sort.Search(len(all), func(i int) bool { return all[i].ID > event })
+	// A session drops its oldest notes, perhaps in the middle of an event.
+	if from == to || from == 0 && event != c.Events() && c.noted-len(all) > c.firstNote {
+		return nil
+	}
+	return all[from:to]
+}
+
+// read lets the reader compute an event, and reports whether the budget sufficed.
+func (r *Run) read(event netsim.EventID, budget *int) bool {
+	before, t := eventTarget(event-1), eventTarget(event)
+	r.reader = r.approach(r.reader, r.Current(), &before)
+	return r.proceed(&r.reader, &t, budget)
+}
+
+// Record returns the record of any computed event of the current future. It recomputes one that
+// the trace of the playhead does not have.
+func (r *Run) Record(event netsim.EventID) (netsim.Record, bool) {
+	if rec, ok := r.head.Trace(event); ok {
+		return *rec, true
+	}
+	if rec, ok := r.records[event]; ok || event == 0 || event > r.End().Events || r.opt.Cluster.Trace < 0 {
+		return rec, ok
+	}
+	var rec *netsim.Record
+	if r.reader != nil && r.usable(r.reader) {
+		rec, _ = r.reader.Trace(event)
+	}
+	if budget := unlimited; rec == nil && r.read(event, &budget) {
+		rec, _ = r.reader.Trace(event)
+	}
+	if rec == nil {
+		return netsim.Record{}, false
+	}
+	if r.records == nil || len(r.records) == recordsKept {
+		r.records = map[netsim.EventID]netsim.Record{}
+	}
+	r.records[event] = *rec
+	return *rec, true
+}

@@ -1,0 +1,219 @@
+package travel
+
+import (
+	"errors"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Future is a branch of a run. It shares the events up to its fork with its parent.
+type Future struct {
+	parent *Future
+	name   string
+	steps  []script.Step // from the start of the run, without random faults
+	byUser []bool        // for each step: it is an action of the user, not of the scenario
+
+	fork     Moment       // not before the fork of the parent
+	pending  *pendingFork // set while the fork is not computed
+	end      Moment       // newest computed instant
+	goal     Moment       // saved end, until it is computed
+	observed Moment       // of the last call of Options.Observe
+
+	marks       []mark         // of the events after the fork
+	checkpoints []*checkpoint  // after the fork, in order
+	fromClone   netsim.EventID // first event that a clone computed, or 0
+	label       string         // cache of Run.Name
+}
+
+// Parent returns the future from which f branches, or nil for the first one.
+func (f *Future) Parent() *Future { return f.parent }
+
+// Fork returns the last instant that f shares with its parent, or zero for the first future.
+// For a future from a file it is an estimate until the run is computed up to there.
+func (f *Future) Fork() Moment { return f.fork }
+
+// End returns the newest computed instant.
+func (f *Future) End() Moment { return f.computed().end }
+
+// Until returns the time of the newest instant, even if it is not computed yet.
+func (f *Future) Until() netsim.Time { return max(f.End().At, f.fork.At, f.goal.At) }
+
+// incomplete reports whether f has saved instants that are not computed.
+func (f *Future) incomplete() bool {
+	return f.pending != nil || f.goal.At > f.end.At || f.goal.Events != allEvents && f.goal.At == f.end.At && f.end.Before(f.goal)
+}
+
+// computed returns the future that receives the next new event of f: f itself, or an ancestor
+// if the fork is still ahead.
+func (f *Future) computed() *Future {
+	for f.pending != nil {
+		f = f.parent
+	}
+	return f
+}
+
+// owner returns the future that holds an event of f.
+func (f *Future) owner(event netsim.EventID) *Future {
+	for f.parent != nil && (f.pending != nil || event <= f.fork.Events) {
+		f = f.parent
+	}
+	return f
+}
+
+// plan returns the steps of a future with the random faults. The list is read-only.
+func (r *Run) plan(f *Future) []script.Step {
+	if len(r.schedule) == 0 {
+		return f.steps
+	}
+	plan, _ := cluster.Plan(f.steps, r.schedule)
+	return plan
+}
+
+// Futures returns all futures, each after its parent. The slice is the caller's.
+func (r *Run) Futures() []*Future { return slices.Clone(r.futures) }
+
+// Current returns the future of the playhead.
+func (r *Run) Current() *Future { return r.head.future }
+
+var errUnknown = errors.New("this future does not belong to the run")
+
+func (r *Run) has(f *Future) bool { return slices.Contains(r.futures, f) }
+
+// Parting returns the last instant that two futures share. For a future and itself it is the end.
+func (r *Run) Parting(a, b *Future) Moment {
+	if a == b {
+		return a.End()
+	}
+	shared := Moment{allEvents, lastTime}
+	for da, db := a.depth(), b.depth(); a != b; da-- {
+		if da < db {
+			a, b, da, db = b, a, db, da
+		}
+		if a.fork.At < shared.At || a.fork.At == shared.At && a.fork.Before(shared) {
+			shared = a.fork
+		}
+		a = a.parent
+	}
+	return shared
+}
+
+func (f *Future) depth() (n int) {
+	for ; f != nil; f = f.parent {
+		n++
+	}
+	return n
+}
+
+// Switch makes a future current, and seeks the time of the playhead in it, or its end.
+func (r *Run) Switch(f *Future) {
+	if f == r.Current() || !r.has(f) {
+		return
+	}
+	if r.seek != nil && r.seek.atEvent {
+		r.rest()
+	}
+	to := r.Now()
+	if r.seek != nil {
+		to = r.seek.Moment
+	}
+	if !to.Before(r.Parting(f, r.Current())) {
+		to.Events = allEvents
+	}
+	if end := f.newest(); to.At > end.At || to.At == end.At && end.Before(to) {
+		to = end
+	}
+	r.enter(f, to)
+}
+
+// newest returns the bounds of the newest instant, even if it is not computed yet.
+func (f *Future) newest() Moment {
+	switch {
+	case !f.incomplete():
+		return f.end
+	case f.goal.At == f.Until() && f.goal.Events != 0:
+		return f.goal
+	}
+	return Moment{allEvents, f.Until()}
+}
+
+// enter makes a future current and seeks a moment of it.
+func (r *Run) enter(f *Future, to Moment) {
+	r.changed()
+	t := target{Moment: to}
+	r.head = r.restore(f, r.latest(f, t.allows))
+	r.begin(t)
+}
+
+// changed drops the caches that depend on the tree, the steps or the current future.
+func (r *Run) changed() {
+	r.survey, r.feed, r.near = nil, feed{}, nil
+	for _, f := range r.futures {
+		f.label = ""
+	}
+}
+
+// Delete removes a future. Its children stay: the one that shares the most with it takes over
+// its parent, its fork and its other children. If f is current, the playhead switches to that
+// child, or else to the parent.
+func (r *Run) Delete(f *Future) error {
+	switch {
+	case !r.has(f):
+		return errUnknown
+	case len(r.futures) == 1:
+		return errors.New("the only future of a run cannot be deleted")
+	}
+	heir := r.heir(f)
+	if f == r.Current() {
+		if heir != nil {
+			r.Switch(heir)
+		} else {
+			r.Switch(f.parent)
+		}
+	}
+	place := slices.Index(r.futures, f)
+	if heir != nil {
+		r.inherit(heir, f)
+		old := slices.Index(r.futures, heir)
+		r.futures[place], place = heir, old
+	}
+	r.futures = slices.Delete(r.futures, place, place+1)
+	f.marks, f.checkpoints = nil, nil
+	r.changed()
+	return nil
+}
+
+// heir returns the child of f with the latest fork, or nil.
+func (r *Run) heir(f *Future) (heir *Future) {
+	for _, c := range r.futures {
+		if c.parent == f && (heir == nil || c.pending != nil || heir.pending == nil && heir.fork.Before(c.fork)) {
+			heir = c
+		}
+	}
+	return heir
+}
+
+// inherit puts a child into the place of f in the tree.
+func (r *Run) inherit(heir, f *Future) {
+	if f.pending == nil {
+		if heir.pending != nil { // it shares all that is computed
+			heir.goal = heir.newest()
+			heir.branchAt(f, f.end)
+		}
+		shared := heir.fork.Events
+		heir.marks = slices.Concat(f.marks[:min(int(shared-f.fork.Events), len(f.marks))], heir.marks)
+		kept := slices.DeleteFunc(f.checkpoints, func(c *checkpoint) bool { return c.Events() > shared })
+		heir.checkpoints = append(kept, heir.checkpoints...)
+	}
+	heir.parent, heir.fork = f.parent, f.fork
+	for _, c := range r.futures {
+		if c.parent == f {
+			c.parent = heir
+		}
+		if c.pending != nil && (c == heir || c.parent == heir) {
+			r.expectFork(c)
+		}
+	}
+}

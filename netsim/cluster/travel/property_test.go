@@ -1,0 +1,183 @@
+package travel
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+var seeds = flag.Int("seeds", 30, "number of random walks")
+
+var walkScenarios = []string{
+	"for 0",
+	"for 6s\nfaults crash,partition,pause\nloss 3%\nduplicate 2%\nclients 12",
+	"latency 2ms\nsnapshot 2000\nat 0s timeout s1\nat 500ms restart s2\nat 1s crash s2\nat 1s crash s2\nat 1s note x\nat 2s restart s2\nat 3s put c5 x 1",
+	"servers 3\nclients 0\nlatency 5ms\nfor 3s\nfaults crash,disk,clock",
+	// The event numbers are those of another run.
+	"at 1s event 300 crash s1\nat 1.5s event 900 restart s1\nat 2s event 90000 isolate s2\nat 3s event 90001 heal",
+	"for 5s\nfaults partition\nwithout election-restriction majority-to-commit\nsessions 3\nreads index",
+}
+
+var walkActions = []string{
+	"crash s1", "crash leader", "restart all", "restart s1", "pause s2", "pause all", "resume all", "heal", "isolate s3",
+	"timeout s2", "append c1 x a", "fire 3", "loss 0%", "latency 3ms", "clients 2", "clients 6", "add s6", "remove s2", "note hello",
+}
+
+// walk is a random user. It remembers the digests that it has seen in each future.
+type walk struct {
+	*testing.T
+	*rand.Rand
+	run  *Run
+	seen map[*Future]map[netsim.EventID]uint64
+}
+
+func TestEveryFutureEqualsItsUninterruptedRun(t *testing.T) {
+	n := *seeds
+	if testing.Short() {
+		n = len(walkScenarios)
+	}
+	for seed := range n {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			w := walk{T: t, Rand: rand.New(rand.NewPCG(uint64(seed), 1)), seen: map[*Future]map[netsim.EventID]uint64{}}
+			w.open(fmt.Sprintf("seed %d\n%s", seed, walkScenarios[seed%len(walkScenarios)]))
+			for range 120 {
+				w.command()
+				w.see(w.run.Current(), w.run.Session())
+				equal(t, "trouble", w.run.Trouble(), "")
+			}
+			w.run.Survey(unlimited)
+			for i, b := range w.run.Scenario().Branches() {
+				w.verify(w.run.futures[i], b.Steps)
+			}
+		})
+	}
+}
+
+func (w *walk) open(text string) {
+	last := map[*Future]Moment{}
+	w.run = openWith(w, ours(), text, Options{Observe: func(f *Future, s *cluster.Session, notes []cluster.Note) {
+		now := Moment{s.Events(), s.Now()}
+		if !last[f].Before(now) || len(notes) > 0 && notes[0].ID <= last[f].Events {
+			w.Fatalf("observed %v after %v", now, last[f])
+		}
+		last[f] = now
+		w.see(f, s)
+	}})
+	if w.IntN(3) == 0 {
+		w.run.budget = 1 << 20
+	}
+}
+
+func (w *walk) see(f *Future, s *cluster.Session) {
+	if w.seen[f] == nil {
+		w.seen[f] = map[netsim.EventID]uint64{}
+	}
+	if digest, ok := w.seen[f][s.Events()]; ok {
+		equal(w, "digest of a known event", s.Digest(), digest)
+	}
+	w.seen[f][s.Events()] = s.Digest()
+}
+
+func (w *walk) command() {
+	r := w.run
+	some := r.futures[w.IntN(len(r.futures))]
+	switch w.IntN(18) {
+	case 0, 1, 2:
+		r.Advance(r.Now().At+netsim.Time(w.Int64N(int64(3*second))), w.IntN(8000))
+	case 3:
+		r.Step()
+	case 4:
+		r.SeekTime(netsim.Time(w.IntN(12)) * 500 * ms)
+	case 5:
+		r.SeekEvent(netsim.EventID(w.IntN(int(r.End().Events) + 5)))
+	case 6:
+		r.SeekEvent(r.Now().Events - 1)
+	case 7:
+		r.SeekNotable(w.IntN(2) == 0)
+	case 8, 9, 10:
+		r.rest()
+		before, futures := r.Now(), len(r.futures)
+		if _, err := r.Act(action(w, walkActions[w.IntN(len(walkActions))])); err != nil {
+			equal(w, "playhead after a refusal", r.Now(), before)
+			equal(w, "futures after a refusal", len(r.futures), futures)
+		}
+	case 11:
+		r.Undo()
+	case 12:
+		r.Switch(some)
+	case 13:
+		alone := len(r.futures) == 1
+		equal(w, "deletion refused", r.Delete(some) != nil, alone)
+	case 14:
+		w.reopen()
+	case 15:
+		r.Survey(w.IntN(5000))
+		r.Notes(20, 20)
+	case 16:
+		r.SeekMoment(Moment{r.Now().Events + netsim.EventID(w.IntN(3)), r.Now().At + second})
+	case 17:
+		_, err := r.Compare(some, r.Current())
+		must(w, err)
+	}
+	w.run.Work(w.IntN(8000))
+}
+
+func (w *walk) reopen() {
+	old := w.run
+	w.open(written(w, old.Scenario()))
+	equal(w, "futures", len(w.run.futures), len(old.futures))
+	for i, f := range old.futures {
+		w.seen[w.run.futures[i]] = w.seen[f]
+	}
+	if len(old.futures) == 1 { // the file has no end
+		w.run.SeekMoment(old.End())
+		w.run.finish()
+	}
+	if w.IntN(2) == 0 {
+		w.run.SeekMoment(old.Now())
+		w.run.finish()
+		equal(w, "playhead after reopening", w.run.Now(), old.Now())
+	}
+}
+
+// verify compares each event of a future, and some notes and records, with a plain session.
+func (w *walk) verify(f *Future, steps []script.Step) {
+	r := w.run
+	s, err := cluster.Open(ours(), &script.Scenario{Config: r.base.Config, Steps: steps}, cluster.Options{Narrate: true})
+	must(w, err)
+	r.Switch(f)
+	r.SeekEvent(0)
+	r.finish()
+	var all []cluster.Note
+	for end := f.End().Events; ; {
+		digest, seen := w.seen[f][s.Events()]
+		if r.Session().Digest() != s.Digest() || seen && digest != s.Digest() {
+			w.Fatalf("event %d differs in\n%s", s.Events(), written(w, r.Scenario()))
+		}
+		notes, _ := s.Notes(len(all))
+		all = append(all, notes...)
+		if s.Events() == end {
+			break
+		}
+		if !s.Step() || !r.Step() {
+			w.Fatalf("the future stops at event %d of %d", s.Events(), end)
+		}
+	}
+	r.SeekEvent(netsim.EventID(w.IntN(int(s.Events()))))
+	r.finish()
+	notes, next := r.Notes(300, 300)
+	past := len(slices.DeleteFunc(slices.Clone(all), func(n cluster.Note) bool { return n.ID > r.Now().Events }))
+	if next < min(past, 300) || !slices.Equal(notes, all[past-next:][:len(notes)]) {
+		w.Fatalf("wrong notes around %v", r.Now())
+	}
+	got, _ := r.Record(s.Events())
+	want, _ := s.Trace(s.Events())
+	equal(w, "last record", Moment{got.Cause, got.At}, Moment{want.Cause, want.At})
+	equal(w, "trouble", r.Trouble(), "")
+}

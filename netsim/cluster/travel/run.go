@@ -1,0 +1,193 @@
+// Package travel restores any instant of a run and keeps its branches, called futures.
+//
+// A future is a list of steps: [cluster.Open] with this list computes it. All other data is a
+// cache or a check. Checkpoints shorten the way to an instant, and a mark for each event shows
+// whether a replay is exact. Long computations take a budget of events, so that an interface
+// can spread them over its frames.
+package travel
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Moment is the state after a number of events, with the clock at a time before or at the next
+// event. The start of a run is event 1.
+type Moment struct {
+	Events netsim.EventID `json:"events"`
+	At     netsim.Time    `json:"at_ns"`
+}
+
+// Before reports whether m is earlier than another moment of the same future.
+func (m Moment) Before(o Moment) bool {
+	return m.Events < o.Events || m.Events == o.Events && m.At < o.At
+}
+
+// Options configures a run.
+type Options struct {
+	// Cluster configures the sessions. Narrate is always on, and Observe is not used.
+	Cluster cluster.Options
+	// Observe is called while a part of a future is computed for the first time: after each
+	// action, after 250 ms of virtual time or 1024 events, and before the computing call
+	// returns. notes are new since the last call for f, and valid during the call. The parent of
+	// f has been observed up to the fork. Observe must not change the session or the run.
+	Observe func(f *Future, s *cluster.Session, notes []cluster.Note)
+	// Clock returns the real time since any fixed instant. If it is set, the run detects a Clone
+	// that works by replay. It has no effect on the events.
+	Clock func() time.Duration
+	// Recording, if not zero, is the last moment of a recording that the machines play back.
+	// They cannot compute anything else, so the run ends there and refuses actions.
+	Recording Moment
+}
+
+// ErrRecording is the error of an action in a recording.
+var ErrRecording = errors.New("this run is a recording: you can go to any instant, but you cannot change it")
+
+// Run is a tree of futures with a playhead. One goroutine uses it at a time.
+type Run struct {
+	code     cluster.Code
+	base     script.Scenario // without steps
+	opt      Options
+	schedule []script.Step // random faults, by time
+
+	futures []*Future // each after its parent
+	head    *cursor   // the playhead, in the current future
+	seek    *seek     // nil if the playhead rests
+	survey  *cursor   // kept between calls of Survey
+	unseen  []cluster.Note
+
+	store
+	feed
+	health
+}
+
+// Open returns the run of a scenario with all its futures. The playhead is at the start of the
+// current one.
+func Open(code cluster.Code, sc *script.Scenario, o Options) (*Run, error) {
+	branches, steps := sc.Branches(), 0
+	for _, b := range branches {
+		steps += len(b.Steps)
+	}
+	if steps > script.MaxSteps {
+		return nil, fmt.Errorf("this run has %d actions, but the limit is %d in all futures together", steps, script.MaxSteps)
+	}
+	if err := sc.Check(code.Known()); err != nil {
+		return nil, err
+	}
+	o.Cluster.Narrate, o.Cluster.Observe = true, nil
+	r := &Run{code: code, base: script.Scenario{Config: sc.Config, Set: sc.Set}, opt: o}
+	r.budget = checkpointBytes
+	s, err := cluster.Open(code, &r.base, o.Cluster)
+	if err != nil {
+		return nil, err
+	}
+	r.schedule = s.Ahead()
+	for i, b := range branches {
+		f := &Future{name: b.Name, steps: slices.Clone(b.Steps), byUser: make([]bool, len(b.Steps))}
+		for k, st := range b.Steps {
+			f.byUser[k] = len(branches) > 1 && st.Event != 0
+		}
+		if goal := cmp.Or(o.Recording, Moment{b.Events, b.Until}); goal != (Moment{}) {
+			f.goal = Moment{cmp.Or(goal.Events, allEvents), goal.At}
+		}
+		if i > 0 {
+			f.parent = r.futures[b.Parent]
+			r.expectFork(f)
+		}
+		r.futures = append(r.futures, f)
+	}
+	r.head = r.newCursor(r.futures[sc.Current], s)
+	r.head.noted = 0
+	r.record(r.head, r.futures[0])
+	r.observe(r.head, r.futures[0])
+	return r, nil
+}
+
+// Session returns the state at the playhead. It is read-only, and valid until the playhead
+// moves. Its trace and notes may begin shortly before the playhead: see Record and Notes.
+func (r *Run) Session() *cluster.Session { return r.head.Session }
+
+// Now returns the position of the playhead.
+func (r *Run) Now() Moment { return r.head.moment() }
+
+// End returns the newest computed instant of the current future.
+func (r *Run) End() Moment { return r.Current().End() }
+
+// Past reports whether the current future continues after the playhead. An action then starts
+// a new future.
+func (r *Run) Past() bool {
+	f := r.Current()
+	return r.Now().Before(f.End()) || f.incomplete() || len(r.expected(f)) > 0
+}
+
+// Step moves the playhead forward by one event, and reports whether there is one.
+func (r *Run) Step() bool {
+	r.rest()
+	next := r.head.Events() + 1
+	r.SeekEvent(next)
+	r.finish()
+	return r.head.Events() == next
+}
+
+// Advance plays up to a time: first the recorded events, then new ones. It stops early after
+// the given number of events, and after an event with a violation. During a seek it works on
+// the seek instead.
+func (r *Run) Advance(to netsim.Time, events int) (reached bool) {
+	if r.seek != nil {
+		r.Work(events)
+		return false
+	}
+	result := r.drive(r.head, &target{Moment: Moment{allEvents, to}, violation: true}, &events)
+	if result == spoiled {
+		r.SeekEvent(r.head.Events())
+	}
+	return result == arrived
+}
+
+// Extend lets Survey compute the current future up to a time.
+func (r *Run) Extend(to netsim.Time) {
+	if f := r.Current(); to > f.Until() {
+		f.goal = Moment{allEvents, min(to, lastTime)}
+	}
+}
+
+// Survey computes at most so many events of the futures that have not reached their saved end,
+// the current one first. It reports whether all are complete. The playhead stays.
+func (r *Run) Survey(events int) (done bool) {
+	if !r.complete(r.Current(), &events) {
+		return false
+	}
+	for _, f := range r.futures {
+		if !r.complete(f, &events) {
+			return false
+		}
+	}
+	r.survey = nil
+	return true
+}
+
+// complete computes a future up to its fork and its goal. It reports whether the budget sufficed.
+func (r *Run) complete(f *Future, budget *int) bool {
+	if !r.reachFork(f, budget) {
+		return false
+	}
+	if f.goal != (Moment{}) && !r.move(&r.survey, f, &target{Moment: f.goal}, budget) {
+		return false
+	}
+	f.goal = Moment{}
+	return true
+}
+
+// Copy returns a private session that continues as the current future. It starts at the latest
+// checkpoint for which before is true, or else at the start. before must not change its
+// argument, and must stay false once it is false.
+func (r *Run) Copy(before func(*cluster.Session) bool) *cluster.Session {
+	return r.restore(r.Current(), r.latest(r.Current(), before)).Session
+}

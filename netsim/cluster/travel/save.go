@@ -1,0 +1,66 @@
+package travel
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Scenario returns all futures with their ends and all their steps, wherever the playhead is.
+// The configuration is that of the opened scenario. Do not change its length: the random faults
+// and the end of message loss depend on it.
+func (r *Run) Scenario() *script.Scenario {
+	return r.scenario(func(f *Future) []script.Step { return f.steps })
+}
+
+func (r *Run) scenario(steps func(*Future) []script.Step) *script.Scenario {
+	sc := &script.Scenario{Config: r.base.Config, Set: map[string]bool{}, Steps: slices.Clone(steps(r.Current()))}
+	maps.Copy(sc.Set, r.base.Set)
+	if len(r.futures) == 1 {
+		return sc
+	}
+	sc.Current = slices.Index(r.futures, r.Current())
+	for _, f := range r.futures {
+		end := f.newest()
+		if end.Events == allEvents {
+			end.Events = 0
+		}
+		sc.Futures = append(sc.Futures, script.Future{
+			Name: f.name, Parent: max(slices.Index(r.futures, f.parent), 0), Steps: slices.Clone(steps(f)),
+			Until: end.At, Events: end.Events,
+		})
+	}
+	return sc
+}
+
+// Saved is like Scenario, with a length that covers the current future, as the command run needs
+// it. If the length must grow, the random faults become steps, and message loss ends only after
+// all futures. So every recorded event stays the same.
+func (r *Run) Saved() *script.Scenario {
+	length := r.Current().length()
+	if length <= r.base.Config.For {
+		return r.Scenario()
+	}
+	sc := r.scenario(r.plan)
+	if sc.Config.Loss > 0 {
+		for _, f := range r.futures {
+			length = max(length, f.length())
+		}
+		length += max(length/4, cluster.ProgressBound).Truncate(time.Millisecond) + 2*time.Millisecond // see cluster.HealAt
+	}
+	sc.Config.Faults, sc.Config.For, sc.Set["for"] = nil, min(length, script.MaxDuration), true
+	return sc
+}
+
+// length returns the time of the end or the last step, rounded up to a positive number of
+// milliseconds.
+func (f *Future) length() time.Duration {
+	end := max(f.Until(), 1)
+	if n := len(f.steps); n > 0 {
+		end = max(end, f.steps[n-1].At)
+	}
+	return (end.Duration() + time.Millisecond - 1).Truncate(time.Millisecond)
+}

@@ -1,0 +1,97 @@
+package travel
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+)
+
+// notableWithin is the time after the end in which SeekNotable looks for a new notable event.
+const notableWithin = 30 * time.Second
+
+// seek is a move of the playhead in progress.
+type seek struct {
+	target
+	from Moment
+}
+
+// SeekTime starts a move to a time, after all events at this time. Call Work to carry out a seek.
+// A seek replaces the previous one, computes new events if necessary, and passes violations.
+func (r *Run) SeekTime(t netsim.Time) { r.SeekMoment(Moment{allEvents, t}) }
+
+// SeekEvent starts a move to the state directly after event n. 0 and 1 are the start.
+func (r *Run) SeekEvent(n netsim.EventID) { r.begin(eventTarget(n)) }
+
+// SeekMoment starts a move to a moment. If the future has no such moment, the move ends at the
+// last instant that exceeds neither its events nor its time.
+func (r *Run) SeekMoment(m Moment) {
+	r.begin(target{Moment: Moment{min(max(m.Events, 1), allEvents), min(max(m.At, 0), lastTime)}})
+}
+
+// SeekNotable starts a move to the next or previous notable event. Without one, the move ends
+// 30 s after the end or at the start.
+func (r *Run) SeekNotable(forward bool) {
+	r.rest()
+	f, event := r.Current(), r.head.Events()
+	if !forward {
+		if r.head.Now() == r.head.eventAt {
+			event--
+		}
+		r.SeekEvent(f.previous(event, markNotable))
+	} else if next := f.following(event, markNotable); next != 0 {
+		r.SeekEvent(next)
+	} else {
+		r.begin(target{Moment: Moment{allEvents, f.Until().Add(notableWithin)}, notable: f.End().Events + 1})
+	}
+}
+
+func (r *Run) begin(t target) {
+	r.head = r.approach(r.head, r.Current(), &t)
+	r.seek = &seek{t, r.Now()}
+}
+
+// Work computes at most so many events of the seek, and reports whether it is complete. Between
+// calls, the playhead is at a valid instant before the target.
+func (r *Run) Work(events int) (done bool) {
+	if r.seek == nil {
+		return true
+	}
+	if !r.proceed(&r.head, &r.seek.target, &events) {
+		return false
+	}
+	r.seek = nil
+	r.near = slices.DeleteFunc(r.near, func(c *checkpoint) bool {
+		return distance(c.Events(), r.head.Events()) > nearCount*keepEvery
+	})
+	return true
+}
+
+// Seeking returns the progress of the seek, from 0 to 1000. ok is false if there is no seek.
+func (r *Run) Seeking() (permille int, ok bool) {
+	s := r.seek
+	if s == nil {
+		return 0, false
+	}
+	part := func(from, now, to int64) int { return int(min(max(now-from, 0)*1000/max(to-from, 1), 1000)) }
+	now := r.Now()
+	return max(part(int64(s.from.Events), int64(now.Events), int64(s.Events)), part(int64(s.from.At), int64(now.At), int64(s.At))), true
+}
+
+// Cancel ends the seek at the present position of the playhead.
+func (r *Run) Cancel() { r.seek = nil }
+
+func (r *Run) finish() { r.Work(unlimited) }
+
+// rest ends the seek before a command that starts from the playhead. It completes a seek to a
+// computed instant, and cancels any other, which could take very long.
+func (r *Run) rest() {
+	if s, end := r.seek, r.End(); s != nil && (s.Events <= end.Events || s.At <= end.At) {
+		r.finish()
+	}
+	r.Cancel()
+	if !r.usable(r.head) {
+		r.SeekMoment(r.Now())
+		r.finish()
+	}
+}
