@@ -22,9 +22,24 @@ const (
 	IconChevronRight
 	IconPlus
 	IconMinus
-	IconWarning // a triangle with an exclamation mark
-	IconSlice   // a dashed cut through a link
-	IconTheme   // dark or light
+	IconWarning  // a triangle with an exclamation mark
+	IconSlice    // a dashed cut through a link
+	IconTheme    // dark or light
+	IconStart    // to the start of the run
+	IconStepBack // one event back: the mirror image of IconStep
+	IconEnd      // to the newest instant
+	IconLink     // two links of a chain
+	IconPower    // crash or restart
+	IconClock    // a timeout
+	IconHeal     // an arrow in both directions
+	IconDrop     // a path that ends in a cross
+	IconSend     // an arrow to the right
+	IconSendAll  // three arrows to the right
+	IconRead     // an arrow to the left
+	IconSliders  // settings
+	IconSave     // an arrow down to a line
+	IconMore     // three dots
+	IconBranch   // a line that forks
 )
 
 // Draw draws the icon with its middle at c in a square with the given side, in points.
@@ -37,7 +52,7 @@ func (i Icon) Draw(l *List, c Point, size float32, col Color) {
 		pauseIcon(l, c, r, col)
 	case IconStep:
 		stepIcon(l, c, r, col, false)
-	case IconBack:
+	case IconBack, IconStepBack:
 		stepIcon(l, c, r, col, true)
 	case IconRestart:
 		restartIcon(l, c, r, col)
@@ -65,6 +80,10 @@ func (i Icon) Draw(l *List, c Point, size float32, col Color) {
 		sliceIcon(l, c, r, col)
 	case IconTheme:
 		themeIcon(l, c, r, col)
+	case IconStart, IconEnd:
+		endIcon(l, c, r, col, i == IconStart)
+	default:
+		pen{l, c, r, col}.icon(i)
 	}
 }
 
@@ -115,8 +134,18 @@ func pauseIcon(l *List, c Point, r float32, col Color) {
 	l.Rect(Rect{c.X + r*0.75 - w, c.Y - h/2, w, h}, 0, col)
 }
 
-// stepIcon draws a triangle next to a bar: one event forward or back.
+// stepIcon draws a triangle that leaves a bar: one event forward or back.
 func stepIcon(l *List, c Point, r float32, col Color, back bool) {
+	d := r
+	if back {
+		d = -r
+	}
+	bar(l, c.X-d*0.65, c.Y, r*0.85, col)
+	triangle(l, Point{c.X + d*0.25, c.Y}, d*0.7, col)
+}
+
+// endIcon draws a triangle that points to a bar: to the end, or back to the start.
+func endIcon(l *List, c Point, r float32, col Color, back bool) {
 	d := r
 	if back {
 		d = -r

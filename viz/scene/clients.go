@@ -93,7 +93,7 @@ func (f *Frame) clients(g *Geometry) {
 		default:
 			f.chip(c, r)
 		}
-		f.Tree.Add(ui.Node{
+		f.addThing(me, ui.Node{
 			ID: s.texts.begin().str("client/").num(uint64(c.ID)).end(), Role: ui.RoleImage,
 			Label: s.texts.begin().str("Client ").client(c.ID).end(), Value: f.ClientWords(c),
 			Rect: r, Focusable: true, Selected: selected,

@@ -26,7 +26,7 @@ func (f *Frame) eventRow(label string) {
 	case netsim.Timer:
 		switch {
 		case r.Node > script.MaxServers:
-			f.add(label, t.str("out of patience").end())
+			f.add(label, t.str("retry timer").end())
 		default:
 			f.add(label, t.str(raft.TimerKey(r.Key).String()).str(" timer").end())
 		}
@@ -35,6 +35,7 @@ func (f *Frame) eventRow(label string) {
 	default:
 		f.add(label, t.str(cluster.Describe(r)).end())
 	}
+	f.linkRow(r.ID, r.At)
 }
 
 // endpointOf returns the server or the client of a network node. Servers have the numbers of their

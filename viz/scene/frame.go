@@ -41,6 +41,10 @@ type Options struct {
 	Ring []Turn
 	// Hint is a line at the foot of the stage with the possible actions, or "".
 	Hint string
+	// Won is the note of an election that the stage announces, or the zero Note.
+	Won cluster.Note
+	// Causes are the servers, clients, messages and cells that led to a violation. Each has a mark.
+	Causes []Thing
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.
@@ -77,6 +81,8 @@ type Scratch struct {
 	lines    []string
 	rows     []row
 	links    *linkNames
+	things   []thingNode
+	instants []instantNode
 }
 
 func (f *Frame) scratch() *Scratch {

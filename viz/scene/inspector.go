@@ -15,6 +15,9 @@ type row struct {
 	label, value string
 	color        draw.Color // the colour of the value; 0 is the normal text colour
 	tall         float32    // its height
+	margin       float32    // the part of tall above the text, which makes a link large enough to press
+	linked       bool       // the value is a link
+	to           instant    // the target of the link
 }
 
 // Inspector describes the selected thing, or the cluster if nothing is selected. top is the scroll
@@ -44,6 +47,10 @@ func (f *Frame) Inspector(area draw.Rect, top float32) (height float32) {
 		case r.value != "":
 			wrap(r)
 			r.tall = float32(max(len(s.lines), 1))*f.pt(17) + f.pt(3)
+			if r.linked {
+				r.margin = max(f.Options.hit()-r.tall, 0) / 2
+				r.tall += 2 * r.margin
+			}
 		case i > 0:
 			r.tall = f.pt(9) + line + f.pt(2)
 		default:
@@ -74,26 +81,49 @@ func (f *Frame) Inspector(area draw.Rect, top float32) (height float32) {
 			continue
 		}
 		if y > area.Y-line/2 && next <= area.Y+area.H { // only whole lines
-			f.text(draw.Point{X: x, Y: y + line/2}, f.fit(r.label, draw.Sans, sizeNote, labels-f.pt(6)), draw.Sans, sizeNote, draw.Left, th.Dim)
+			f.text(draw.Point{X: x, Y: y + r.margin + line/2}, f.fit(r.label, draw.Sans, sizeNote, labels-f.pt(6)), draw.Sans, sizeNote, draw.Left, th.Dim)
 			c := r.color
-			if c == 0 {
+			switch {
+			case c != 0:
+			case r.linked:
+				c = th.Accent
+			default:
 				c = th.Text
 			}
 			wrap(r)
 			for k, l := range s.lines {
-				f.text(draw.Point{X: x + labels, Y: y + line/2 + float32(k)*f.pt(17)}, l, draw.Sans, sizeNote, draw.Left, c)
+				at := draw.Point{X: x + labels, Y: y + r.margin + line/2 + float32(k)*f.pt(17)}
+				f.text(at, l, draw.Sans, sizeNote, draw.Left, c)
+				if r.linked {
+					f.List.Rect(draw.Rect{X: at.X, Y: at.Y + f.pt(7), W: f.width(l, draw.Sans, sizeNote), H: 1}, 0, c.Fade(0.45))
+				}
 			}
-			f.Tree.Add(ui.Node{
-				ID:   s.texts.begin().str("inspector/").num(uint64(i)).end(),
-				Role: ui.RoleText, Label: r.label, Value: r.value,
-				Rect: draw.Rect{X: x, Y: y, W: area.W - 2*pad, H: r.tall}.Intersect(area),
-			})
+			f.rowNode(i, draw.Rect{X: x, Y: y, W: area.W - 2*pad, H: r.tall}.Intersect(area))
 		}
 		y = next
 	}
 	f.thumb(area, top, height)
 	f.List.Clip(draw.Rect{})
 	return height
+}
+
+// rowNode adds the node of the i-th row, which has a value.
+func (f *Frame) rowNode(i int, rect draw.Rect) {
+	s := f.scratch()
+	r := &s.rows[i]
+	n := ui.Node{ID: s.texts.begin().str("inspector/").num(uint64(i)).end(), Role: ui.RoleText, Label: r.label, Value: r.value, Rect: rect}
+	if r.linked {
+		f.addInstant(r.to, n)
+	} else {
+		f.Tree.Add(n)
+	}
+}
+
+// linkRow makes the last row a link to an instant. event is 0 if only the time is known.
+func (f *Frame) linkRow(event netsim.EventID, at netsim.Time) {
+	rows := f.scratch().rows
+	r := &rows[len(rows)-1]
+	r.linked, r.to = true, instant{event, at}
 }
 
 // thumb draws a scroll bar at the right edge of an area.
@@ -310,6 +340,7 @@ func (f *Frame) peer(s *cluster.ServerView, p *raft.PeerStatus, cuts *cutTable) 
 		f.addIn(name, t.str(" · down").end(), th.Dim)
 	case cut:
 		f.addIn(name, t.str(" · cut for ").lasts(f.View.Now.Sub(at)).end(), th.Danger)
+		f.linkRow(0, at)
 	case p.State == raft.PeerProbe:
 		f.addIn(name, t.str(" · probing, one at a time").end(), th.Warning)
 	case p.InFlight > 0:
@@ -399,11 +430,14 @@ func (f *Frame) describeMessage(m *cluster.MessageView) {
 		}
 	}
 	f.add("sent", t.begin().clock(m.Sent).str(" s, in event ").num(uint64(m.Cause)).end())
+	f.linkRow(m.Cause, m.Sent)
 	if m.Lost {
 		f.addIn("lost", t.begin().clock(m.LostAt).str(" s, ").str(lostWords(m)).end(), th.Danger)
+		f.linkRow(0, m.LostAt)
 		f.eventRow("lost in")
 	} else {
 		f.add("arrives", t.begin().clock(m.Due).str(" s, in ").lasts(m.Due.Sub(v.Now)).end())
+		f.linkRow(0, m.Due)
 	}
 	if m.Copy {
 		f.addIn("copy", "a duplicate made by the network", th.Warning)
@@ -415,13 +449,12 @@ func (f *Frame) describeLink(l Thing) {
 	f.section(t.begin().str("LINK ").endpoint(l.From).str(" – ").endpoint(l.To).end())
 	for _, d := range [2]Direction{{l.From, l.To}, {l.To, l.From}} {
 		label := t.begin().endpoint(d.From).str(" to ").endpoint(d.To).end()
-		value, c := "open", draw.Color(0)
-		for i := range v.Network.Cuts {
-			if cut := &v.Network.Cuts[i]; cut.From == d.From && cut.To == d.To {
-				value, c = t.begin().str("cut for ").lasts(v.Now.Sub(cut.Since)).end(), th.Danger
-			}
+		if cut := cutOf(v, d.From, d.To); cut != nil {
+			f.addIn(label, t.begin().str("cut for ").lasts(v.Now.Sub(cut.Since)).end(), th.Danger)
+			f.linkRow(0, cut.Since)
+		} else {
+			f.add(label, "open")
 		}
-		f.addIn(label, value, c)
 		n := uint64(0)
 		for i := range v.InFlight {
 			if m := &v.InFlight[i]; m.From == d.From && m.To == d.To {

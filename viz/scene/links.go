@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -107,7 +108,7 @@ func (f *Frame) linkEnds(g *Geometry, cuts *cutTable) {
 			case back:
 				value = "cut the other way"
 			}
-			f.Tree.Add(ui.Node{
+			f.addThing(ThingLink(script.Endpoint{Server: from}, script.Endpoint{Server: to}), ui.Node{
 				ID: s.linkID(from, to), Role: ui.RoleImage, Label: s.linkLabel(from, to), Value: value,
 				Rect: around(at, side, g.Area), Selected: f.Options.Selected.isLink(from, to),
 			})
@@ -267,4 +268,14 @@ func (f *Frame) arrow(p, d draw.Point, long, wide float32, c draw.Color) {
 		draw.Point{X: p.X + d.X*long/2, Y: p.Y + d.Y*long/2},
 		draw.Point{X: back.X + n.X, Y: back.Y + n.Y},
 		draw.Point{X: back.X - n.X, Y: back.Y - n.Y})
+}
+
+// cutOf returns the cut of a directed link, or nil if the link is open.
+func cutOf(v *cluster.View, from, to script.Endpoint) *cluster.CutView {
+	for i := range v.Network.Cuts {
+		if c := &v.Network.Cuts[i]; c.From == from && c.To == to {
+			return c
+		}
+	}
+	return nil
 }

@@ -363,7 +363,7 @@ func (f *Frame) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y flo
 		said.value = cellWords(t, what, e.Term, committed, durable)
 	}
 	if r = r.Intersect(l.grid.Cells); !r.Empty() {
-		f.Tree.Add(ui.Node{ID: said.id, Role: ui.RoleImage, Label: said.label, Value: said.value, Rect: r, Focusable: true, Selected: f.Options.Selected == me})
+		f.addThing(me, ui.Node{ID: said.id, Role: ui.RoleImage, Label: said.label, Value: said.value, Rect: r, Focusable: true, Selected: f.Options.Selected == me})
 	}
 }
 

@@ -99,7 +99,7 @@ func (f *Frame) messageNodes(g *Geometry, behind bool) {
 			said.id = t.begin().str("message/").num(uint64(at.m.ID)).end()
 			said.label, said.value = messageName(t, at.m), messageWords(t, at.m)
 		}
-		f.Tree.Add(ui.Node{
+		f.addThing(ThingMessage(at.m.ID), ui.Node{
 			ID: said.id, Role: ui.RoleImage,
 			Label: said.label, Value: said.value, Rect: around(at.p, f.messageHit(g, at), g.Area),
 			Focusable: true, Selected: f.Options.Selected == ThingMessage(at.m.ID),

@@ -42,6 +42,7 @@ func (p *shot) paint() {
 	th := f.theme()
 	p.list.Reset()
 	p.tree.Reset()
+	f.scratch().Begin()
 	area := func(name string, r draw.Rect) draw.Rect {
 		p.areas[name] = r
 		return r

@@ -151,7 +151,7 @@ func TestHitAreas(t *testing.T) {
 			g := arrange(&f.v, p.areas["stage"], p.frame.Options)
 			for _, n := range p.tree.Nodes {
 				least := float32(24)
-				kind := ParseThing(n.ID).Kind
+				kind := p.frame.Scratch.Thing(n.ID).Kind
 				if touch && kind != Message {
 					least = 44
 				}
@@ -165,7 +165,7 @@ func TestHitAreas(t *testing.T) {
 				if g.nearest(at) < g.Radius {
 					continue // it is behind a server
 				}
-				if n := p.tree.At(at); n == nil || ParseThing(n.ID).Kind != Message {
+				if n := p.tree.At(at); n == nil || p.frame.Scratch.Thing(n.ID).Kind != Message {
 					t.Errorf("touch %v: at message %d lies %v", touch, m.ID, n)
 				}
 			}
@@ -174,7 +174,7 @@ func TestHitAreas(t *testing.T) {
 			}
 			for _, s := range f.v.Servers {
 				at, _ := g.ServerPos(s.ID)
-				if n := p.tree.At(at); n == nil || ParseThing(n.ID).Kind != Server || len(f.v.Servers) < 10 && n.ID != ThingServer(s.ID).ID() {
+				if n := p.tree.At(at); n == nil || p.frame.Scratch.Thing(n.ID).Kind != Server || len(f.v.Servers) < 10 && n.ID != ThingServer(s.ID).ID() {
 					t.Errorf("touch %v: at server %v lies %v", touch, s.ID, n)
 				}
 			}

@@ -173,7 +173,7 @@ func (f *Frame) server(g *Geometry, s *cluster.ServerView) {
 		f.List.Circle(c, r+max(r*0.38, 8), th.Danger.Fade(0.08), th.Danger, 2)
 	}
 	side := max(2*(r+ring), f.Options.hit())
-	f.Tree.Add(ui.Node{
+	f.addThing(me, ui.Node{
 		ID: f.scratch().texts.begin().str("server/").num(uint64(s.ID)).end(), Role: ui.RoleImage,
 		Label: f.scratch().texts.begin().str("Server ").server(s.ID).end(), Value: f.ServerWords(s),
 		Rect: around(c, side, g.Area), Focusable: true, Selected: selected,

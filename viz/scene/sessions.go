@@ -26,7 +26,8 @@ func (f *Frame) describeClient(c *cluster.ClientView) {
 			color = th.Warning
 		}
 		f.addIn("try", t.begin().num(uint64(c.Try)).end(), color)
-		f.add("for", t.begin().lasts(v.Now.Sub(c.Since)).end())
+		f.add("began", t.begin().clock(c.Since).str(" s, ").lasts(v.Now.Sub(c.Since)).str(" ago").end())
+		f.linkRow(0, c.Since)
 	}
 	f.sessionRows(c)
 	f.add("queued", t.begin().num(uint64(c.Queued)).end())

@@ -67,7 +67,8 @@ func (t Thing) ID() string {
 	return ""
 }
 
-// ParseThing is the inverse of ID. It returns the zero Thing for any other text.
+// ParseThing is the inverse of ID, for the selection in a link. It returns the zero Thing for any
+// other text. Use [Scratch.Thing] for the nodes of a frame.
 func ParseThing(id string) Thing {
 	kind, rest, _ := strings.Cut(id, "/")
 	first, second, two := strings.Cut(rest, "/")
