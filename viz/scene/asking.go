@@ -91,7 +91,7 @@ func (f *Frame) describeStanding(s *cluster.ServerView) {
 			f.timerRow("until", s.CheckQuorum)
 		}
 	case r.Sticky:
-		f.add("loyal", "ignores requests for votes")
+		f.add("sticky", "ignores vote requests")
 		f.timerRow("until", s.Sticky)
 	}
 }
@@ -99,7 +99,7 @@ func (f *Frame) describeStanding(s *cluster.ServerView) {
 // describeAsking adds the inspector's section about a server's pre-vote.
 func (f *Frame) describeAsking(s *cluster.ServerView) {
 	t := &f.scratch().texts
-	f.section(t.begin().str("COULD IT WIN TERM ").num(uint64(s.Raft.Term + 1)).end())
+	f.section(t.begin().str("PRE-VOTE FOR TERM ").num(uint64(s.Raft.Term + 1)).end())
 	f.add("would vote", f.serverList(s.Raft.PreVotes))
 	f.add("needed", t.begin().num(uint64(s.Raft.Quorum)).str(" of ").num(uint64(f.electors(&s.Raft))).end())
 }
@@ -135,6 +135,6 @@ func (f *Frame) describeAround(m *cluster.MessageView) {
 	case *raft.TimeoutNow:
 		f.add("type", "TimeoutNow")
 		f.add("term", t.begin().num(uint64(q.Term)).end())
-		f.add("asks", t.begin().str("that ").endpoint(m.To).str(" stand for election and take over").end())
+		f.add("asks", t.begin().str("that ").endpoint(m.To).str(" start an election and take over").end())
 	}
 }

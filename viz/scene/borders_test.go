@@ -76,7 +76,7 @@ func TestHowLongAPartitionLastsLiesOnNoMark(t *testing.T) {
 // saidOnBorders returns the rectangles of the labels at boundaries.
 func saidOnBorders(fr *Frame) (out []draw.Rect) {
 	for _, x := range textsOf(fr.List) {
-		if strings.HasPrefix(x.text, "partition") {
+		if strings.HasPrefix(x.text, "cut for") {
 			out = append(out, x.rect)
 		}
 	}

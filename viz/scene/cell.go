@@ -41,7 +41,10 @@ func (f *Frame) describeCell(s *cluster.ServerView, i raft.Index) {
 	} else {
 		f.add("disk", "synced")
 	}
-	f.eventRow("last came")
+	if old := overwritten(s, i); old != nil {
+		f.add("replaced", t.begin().str(f.scratch().cell(old)).str(" of term ").num(uint64(old.Term)).end())
+	}
+	f.eventRow("added in")
 	f.section("THE SAME INDEX ELSEWHERE")
 	for k := range v.Servers {
 		o := &v.Servers[k]

@@ -10,9 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// clientLinks draws a faint line from each client to the server of its request, red if the link is
-// cut. It draws no other cuts of clients, because a partition cuts many links that no client uses.
-// A client that is selected or under the pointer shows all its cuts.
+// clientLinks draws a faint line from each client to the server of its request. A link that is cut
+// both ways is a red line that ends at a bar. It draws no other cuts of clients, because a
+// partition cuts many links that no client uses. A client that is selected or under the pointer
+// shows all its cuts.
 func (f *Frame) clientLinks(g *Geometry) {
 	th, v := f.theme(), f.View
 	for i := range v.Clients {
@@ -21,7 +22,7 @@ func (f *Frame) clientLinks(g *Geometry) {
 			continue
 		}
 		p, q, ok := g.Line(script.Endpoint{Client: c.ID}, script.Endpoint{Server: c.Server})
-		if !ok {
+		if !ok || cutOf(v, script.Endpoint{Client: c.ID}, script.Endpoint{Server: c.Server}) != nil {
 			continue
 		}
 		f.List.DashedLine(th.Dim.Fade(faintDim), 1, 1.5, 4.5, p, q)
@@ -33,6 +34,14 @@ func (f *Frame) clientLinks(g *Geometry) {
 		}
 		p, q, ok := g.Lane(c.From, c.To)
 		if !ok || !f.cutMatters(c.From, c.To) {
+			continue
+		}
+		if cutOf(v, c.To, c.From) != nil {
+			if c.From.Server == raft.None {
+				end := g.clearOf(mix(p, q, 0.5), direction(p, q), g.Radius*1.4) // where requests are lost
+				f.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, end)
+				f.cutMark(end, direction(p, q), max(5*f.unit(g), 4))
+			}
 			continue
 		}
 		f.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, q)
@@ -93,6 +102,7 @@ func (f *Frame) clients(g *Geometry) {
 		default:
 			f.chip(c, r)
 		}
+		f.causeBox(me, r, 6)
 		f.addThing(me, ui.Node{
 			ID: s.texts.begin().str("client/").num(uint64(c.ID)).end(), Role: ui.RoleImage,
 			Label: s.texts.begin().str("Client ").client(c.ID).end(), Value: f.ClientWords(c),
@@ -164,17 +174,17 @@ func (f *Frame) clientState(c *cluster.ClientView) string {
 	case c.Busy && c.Resting && c.Refused:
 		return t.str("busy · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
 	case c.Busy && c.Resting:
-		return t.str("rests · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
+		return t.str("waits · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
 	case c.Busy && c.Try > 1:
 		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
 	case c.Busy:
 		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).end()
 	case c.Completed == 0:
-		return t.str("nothing asked yet").end()
+		return t.str("no requests yet").end()
 	case c.Last.Expired:
 		return t.str("#").num(c.Last.Seq).str(" expired: done or not").end()
 	case c.Swallowed:
-		return t.str("#").num(c.Last.Seq).str(" repeat swallowed").end()
+		return t.str("#").num(c.Last.Seq).str(" duplicate ignored").end()
 	case c.LastOp.Kind == kv.Get:
 		return t.str("#").num(c.Last.Seq).str(" ").str(c.LastOp.Key).str(" = ").str(tailBytes(c.Last.Value, 10)).end()
 	}
@@ -191,7 +201,7 @@ func (f *Frame) clientLine(c *cluster.ClientView, room float32) string {
 	if c.Last.Expired {
 		return t.str(" expired").end()
 	}
-	return t.str(" swallowed").end()
+	return t.str(" applied once").end()
 }
 
 // tailBytes returns the last n bytes of a value, from the start of a word if possible.
@@ -276,7 +286,7 @@ func (f *Frame) chip(c *cluster.ClientView, r draw.Rect) {
 	case c.Last.Expired:
 		line, color = "expired", th.Warning
 	case c.Swallowed:
-		line, color = "repeat swallowed", th.OK
+		line, color = "duplicate ignored", th.OK
 		if f.width(line, draw.Sans, sizeSmall) > right-x {
 			line = "once"
 		}
@@ -303,9 +313,9 @@ func (f *Frame) ClientWords(c *cluster.ClientView) string {
 		case c.Registration.Seq != 0 && c.Try == 0:
 			t.str(", registers a session first")
 		case c.Resting && c.Refused:
-			t.str(", rests because the leader is busy")
+			t.str(", backs off because the leader is busy")
 		case c.Resting:
-			t.str(", rests before it asks again")
+			t.str(", backs off before its next try")
 		default:
 			t.str(", asks ").server(c.Server)
 		}
@@ -319,7 +329,7 @@ func (f *Frame) ClientWords(c *cluster.ClientView) string {
 		t.str(", the session of the last operation had ended: it may or may not have happened")
 	}
 	if c.Swallowed {
-		t.str(", a repetition of the last operation was swallowed")
+		t.str(", a duplicate of the last operation was ignored")
 	}
 	if c.Queued > 0 {
 		t.str(", ").num(uint64(c.Queued)).str(" waiting")

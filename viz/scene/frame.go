@@ -28,6 +28,8 @@ type Options struct {
 	// Selected is the thing in the inspector, which has a ring. Hover is the thing under the
 	// pointer, which is highlighted.
 	Selected, Hover Thing
+	// HoverID is the ID of the node under the pointer. It highlights a button.
+	HoverID string
 	// Event is the last event of the selected thing: the event of a server or client, the loss of a
 	// message, or the event that added a log entry. It is zero if there is none.
 	Event netsim.Record
@@ -61,28 +63,27 @@ type Frame struct {
 // Scratch is memory that successive frames share. The zero Scratch is ready for use. It must not be
 // copied.
 type Scratch struct {
-	texts    texts
-	kept     texts // the texts of sayings, kept separately so that they do not keep other texts in memory
-	sayings  map[uint64]*said
-	fresh    []said // not in use yet
-	geometry Geometry
-	taken    []draw.Rect
-	ways     []way
-	points   []draw.Point
-	more     []draw.Point
-	groups   []int
-	cuts     cutTable
-	borders  []draw.Point
-	bordered []int
-	untold   []borderText
-	labels   []label
-	spots    []spot
-	cells    map[*byte]string
-	lines    []string
-	rows     []row
-	links    *linkNames
-	things   []thingNode
-	instants []instantNode
+	texts      texts
+	kept       texts // the texts of sayings, kept separately so that they do not keep other texts in memory
+	sayings    map[uint64]*said
+	fresh      []said // not in use yet
+	geometry   Geometry
+	taken      []draw.Rect
+	ways       []way
+	points     []draw.Point
+	more       []draw.Point
+	sides      []side
+	cuts       cutTable
+	bands      [][]draw.Point // the middle lines of the bands, cut from bandPoints
+	bandPoints []draw.Point
+	labels     []label
+	spots      []spot
+	cells      map[*byte]string
+	lines      []string
+	rows       []row
+	links      *linkNames
+	things     []thingNode
+	instants   []instantNode
 }
 
 func (f *Frame) scratch() *Scratch {
@@ -236,8 +237,12 @@ func inside(r, area draw.Rect) bool {
 
 // around returns a square with its middle at p. It moves the square into area.
 func around(p draw.Point, side float32, area draw.Rect) draw.Rect {
-	r := draw.Rect{X: p.X - side/2, Y: p.Y - side/2, W: side, H: side}
-	r.X = min(max(r.X, area.X), max(area.X+area.W-side, area.X))
-	r.Y = min(max(r.Y, area.Y), max(area.Y+area.H-side, area.Y))
+	return centred(draw.Rect{W: side, H: side}, p, area)
+}
+
+// centred moves the middle of r to p, and then r into area.
+func centred(r draw.Rect, p draw.Point, area draw.Rect) draw.Rect {
+	r.X = max(min(p.X-r.W/2, area.X+area.W-r.W), area.X)
+	r.Y = max(min(p.Y-r.H/2, area.Y+area.H-r.H), area.Y)
 	return r
 }

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"math"
-	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -24,8 +23,9 @@ type Geometry struct {
 	Foot       float32 // y of the text line at the foot of the stage
 	servers    []serverPlace
 	clients    []clientPlace
-	lane       float32 // distance of a direction's lane from the link, to the right
-	clear      float32 // distance of a server's middle from the ends of its links
+	ring       draw.Rect // the area of the servers
+	lane       float32   // distance of a direction's lane from the link, to the right
+	clear      float32   // distance of a server's middle from the ends of its links
 	clientHead draw.Point
 	overflow   int // number of clients without room
 }
@@ -41,8 +41,10 @@ const (
 )
 
 type serverPlace struct {
-	id raft.ID
-	at draw.Point
+	id   raft.ID
+	at   draw.Point
+	side int          // the number of its side of a partition, from 1; set by Stage
+	band []draw.Point // the band between it and the main side, or nil; set by Stage
 }
 
 type clientPlace struct {
@@ -83,6 +85,7 @@ func (g *Geometry) arrange(v *cluster.View, area draw.Rect, o *Options) {
 			ring.W = max(ring.W-w, 0)
 		}
 	}
+	g.ring = ring
 	g.arrangeServers(v, ring, o)
 }
 
@@ -102,9 +105,17 @@ func (g *Geometry) arrangeServers(v *cluster.View, ring draw.Rect, o *Options) {
 	}
 	// A phone has little height. Its ring is flatter and its servers are closer together, so that
 	// their names are legible.
-	flat, apart, part := float32(1.45), float32(3.2), float32(0.1)
+	flat, apart, part := float32(1.65), float32(3.2), float32(0.1)
 	if o.Narrow {
 		flat, apart, part = 1.8, 2.8, 0.13
+	}
+	// An odd ring has no server at its bottom, so it can be larger.
+	lowest := float32(1)
+	if !o.Narrow && n > 1 {
+		lowest = 0.5
+		for i := range v.Servers {
+			lowest = max(lowest, polar(draw.Point{}, 1, float64(o.turn(v.Servers[i].ID, float32(i)/float32(n)))).Y)
+		}
 	}
 	least := float32(8)
 	if n <= 9 {
@@ -128,8 +139,8 @@ func (g *Geometry) arrangeServers(v *cluster.View, ring draw.Rect, o *Options) {
 		case r < o.pt(roomForTerm):
 			side = r + o.pt(26)
 		}
-		g.RY = max((ring.H-above-below)/2, 1)
-		g.RX = min(max((ring.W-2*side)/2, 1), g.RY*flat)
+		g.RY = max((ring.H-above-below)/(1+lowest), 1)
+		g.RX = min(max((ring.W-2*side)/2, 1), g.RY*flat*(1+lowest)/2)
 		g.Center = draw.Point{X: ring.X + ring.W/2, Y: ring.Y + above + g.RY}
 		if n == 1 {
 			break
@@ -141,14 +152,14 @@ func (g *Geometry) arrangeServers(v *cluster.View, ring draw.Rect, o *Options) {
 		r = max(r, least)
 	}
 	g.Radius = r
-	g.lane = max(min(r*0.16, 6*o.grown(r)), 2)
+	g.lane = max(min(r*0.18, 7*o.grown(r)), 2)
 	g.clear = r + max(r*0.16, 3)
 	if n == 1 {
 		g.RX, g.RY = 0, 0
 		g.Center = draw.Point{X: ring.X + ring.W/2, Y: ring.Y + ring.H/2}
 	}
 	for i := range v.Servers {
-		g.servers = append(g.servers, serverPlace{v.Servers[i].ID, g.onRing(o.turn(v.Servers[i].ID, float32(i)/float32(n)), 1)})
+		g.servers = append(g.servers, serverPlace{id: v.Servers[i].ID, at: g.onRing(o.turn(v.Servers[i].ID, float32(i)/float32(n)), 1)})
 	}
 }
 
@@ -245,16 +256,24 @@ func (g *Geometry) arrangeGrid(v *cluster.View, area draw.Rect, w, h, gap float3
 
 // ServerPos returns the middle of a server.
 func (g *Geometry) ServerPos(id raft.ID) (p draw.Point, ok bool) {
+	if s := g.place(id); s != nil {
+		return s.at, true
+	}
+	return draw.Point{}, false
+}
+
+// place returns the place of a server, or nil.
+func (g *Geometry) place(id raft.ID) *serverPlace {
 	// IDs usually run from 1 without a gap, so the index is usually known.
 	if i := int(id) - 1; i >= 0 && i < len(g.servers) && g.servers[i].id == id {
-		return g.servers[i].at, true
+		return &g.servers[i]
 	}
 	for i := range g.servers {
 		if g.servers[i].id == id {
-			return g.servers[i].at, true
+			return &g.servers[i]
 		}
 	}
-	return draw.Point{}, false
+	return nil
 }
 
 // ClientRect returns the rectangle of a client's card.
@@ -333,6 +352,13 @@ func (g *Geometry) MessagePos(m *cluster.MessageView, now netsim.Time) (p, d dra
 	if m.Due > m.Sent {
 		t = min(max(float32(float64(now-m.Sent)/float64(m.Due-m.Sent)), 0), 1)
 	}
+	// A cut link loses a message after half of its delay. That half of the path ends in the band.
+	if stop, ok := crossing(a, b, g.bandBetween(m.From, m.To)); ok {
+		t = stop*min(2*t, 1) + (1-stop)*max(2*t-1, 0)
+		if m.Lost && m.Why == "cut" { // also if the cut began during the flight
+			t = stop
+		}
+	}
 	return mix(a, b, t), direction(a, b), true
 }
 
@@ -397,80 +423,4 @@ func (g *Geometry) Enclosed(polygon []draw.Point) []raft.ID {
 		}
 	}
 	return out
-}
-
-// within reports whether p is inside a polygon. It counts the edges to the right of p.
-func within(p draw.Point, polygon []draw.Point) bool {
-	in := false
-	for i, a := range polygon {
-		b := polygon[(i+1)%len(polygon)]
-		if (a.Y > p.Y) != (b.Y > p.Y) && p.X < a.X+(p.Y-a.Y)*(b.X-a.X)/(b.Y-a.Y) {
-			in = !in
-		}
-	}
-	return in
-}
-
-// cross reports whether the segments ab and cd cross. An end of ab on cd does not count.
-func cross(a, b, c, d draw.Point) bool {
-	o1, o2 := turns(c, d, a), turns(c, d, b)
-	o3, o4 := turns(a, b, c), turns(a, b, d)
-	return (o1 > 0) != (o2 > 0) && (o3 > 0) != (o4 > 0)
-}
-
-// turns returns a positive number if c is to the right of the line from a to b on the screen.
-func turns(a, b, c draw.Point) float32 {
-	return (b.X-a.X)*(c.Y-a.Y) - (b.Y-a.Y)*(c.X-a.X)
-}
-
-func distance(a, b draw.Point) float32 {
-	x, y := b.X-a.X, b.Y-a.Y
-	return float32(math.Sqrt(float64(x*x + y*y)))
-}
-
-// direction returns the unit vector from a to b. If the points are equal, it points to the right.
-func direction(a, b draw.Point) draw.Point {
-	l := distance(a, b)
-	if l == 0 {
-		return draw.Point{X: 1}
-	}
-	return draw.Point{X: (b.X - a.X) / l, Y: (b.Y - a.Y) / l}
-}
-
-// toward returns the point at the distance by from a in the direction of b.
-func toward(a, b draw.Point, by float32) draw.Point {
-	d := direction(a, b)
-	return draw.Point{X: a.X + d.X*by, Y: a.Y + d.Y*by}
-}
-
-func mix(a, b draw.Point, t float32) draw.Point {
-	return draw.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*t}
-}
-
-// hull appends the convex hull of points to dst, clockwise on the screen. It sorts points.
-func hull(dst, points []draw.Point) []draw.Point {
-	slices.SortFunc(points, func(a, b draw.Point) int {
-		if a.X != b.X {
-			return int(math.Copysign(1, float64(a.X-b.X)))
-		}
-		return int(math.Copysign(1, float64(a.Y-b.Y)))
-	})
-	first := len(dst)
-	half := func(p draw.Point, from int) {
-		for len(dst)-from >= 2 && turns(dst[len(dst)-2], dst[len(dst)-1], p) <= 0 {
-			dst = dst[:len(dst)-1]
-		}
-		dst = append(dst, p)
-	}
-	for _, p := range points {
-		half(p, first)
-	}
-	back := len(dst) - 1
-	for i := len(points) - 2; i >= 0; i-- {
-		half(points[i], back)
-	}
-	if len(dst)-first > 1 {
-		dst = dst[:len(dst)-1] // the last point repeats the first
-	}
-	return dst
 }

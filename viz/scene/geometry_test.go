@@ -178,21 +178,18 @@ func TestPartitionIsDrawnBetweenItsSides(t *testing.T) {
 		s := new(Scratch)
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: s}
 		g := fr.Stage(stageArea)
-		if len(s.bordered) != c.lines {
-			t.Errorf("%v | %v: %d lines, want %d", c.a, c.b, len(s.bordered), c.lines)
+		if len(s.bands) != c.lines {
+			t.Errorf("%v | %v: %d lines, want %d", c.a, c.b, len(s.bands), c.lines)
 		}
 		for _, x := range c.a {
 			for _, y := range c.b {
 				p, _ := g.ServerPos(raft.ID(x))
 				q, _ := g.ServerPos(raft.ID(y))
-				n, start := 0, 0
-				for _, end := range s.bordered {
-					for i := start + 1; i < end; i++ {
-						if cross(p, q, s.borders[i-1], s.borders[i]) {
-							n++
-						}
+				n := 0
+				for _, band := range s.bands {
+					if _, ok := crossing(p, q, band); ok {
+						n++
 					}
-					start = end
 				}
 				if n == 0 {
 					t.Errorf("%v | %v: no line between S%d and S%d", c.a, c.b, x, y)
@@ -208,7 +205,7 @@ func TestPartitionIsDrawnBetweenItsSides(t *testing.T) {
 	f.cut(900*ms, []int{1, 2}, []int{4, 5})
 	s := new(Scratch)
 	(&Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: s}).Stage(stageArea)
-	if len(s.bordered) > 0 {
+	if len(s.bands) > 0 {
 		t.Error("a bridge is drawn as a partition")
 	}
 }
@@ -228,9 +225,9 @@ func TestTheLineAroundOneServerKeepsOffIt(t *testing.T) {
 				f.cut(900*ms, []int{alone}, rest)
 				fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: new(Scratch), Options: stageOptions(area)}
 				g := arrange(&f.v, area, fr.Options)
-				fr.boundary(g, fr.cutTable())
+				fr.arrangeBands(g, fr.cutTable())
 				c, _ := g.ServerPos(raft.ID(alone))
-				b := fr.Scratch.borders
+				b := fr.Scratch.bandPoints
 				if len(b) == 0 {
 					t.Fatalf("%d servers: no line around S%d", n, alone)
 				}

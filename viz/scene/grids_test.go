@@ -123,7 +123,7 @@ func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 	}
 	fr.Options.Narrow = true
 	for _, op := range []string{"x+=3.18", "x+=9.999", "no-op", "C 3+2"} {
-		room := fr.cellPitch(390-2*12-44) - fr.cellGap() - cellPadding
+		room := fr.cellPitch(390-2*12-44) - fr.cellGap() - cellPadding - fr.termWidth("9", sizeLabel)
 		if w := fr.width(op, draw.Sans, cellLeast); w > room {
 			t.Errorf("%q is %v wide, and a phone's cell has room for %v", op, w, room)
 		}

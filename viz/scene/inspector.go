@@ -344,7 +344,7 @@ func (f *Frame) peer(s *cluster.ServerView, p *raft.PeerStatus, cuts *cutTable) 
 	case p.State == raft.PeerProbe:
 		f.addIn(name, t.str(" · probing, one at a time").end(), th.Warning)
 	case p.InFlight > 0:
-		f.add(name, t.str(" · ").num(uint64(p.InFlight)).str(" of ").num(uint64(s.Raft.Window)).str(" on the way").end())
+		f.add(name, t.str(" · ").num(uint64(p.InFlight)).str(" of ").num(uint64(s.Raft.Window)).str(" in flight").end())
 	default:
 		f.add(name, t.end())
 	}
@@ -389,7 +389,7 @@ func (f *Frame) describeMessage(m *cluster.MessageView) {
 		}
 		num("commit", uint64(q.Commit))
 		if v.Reads != kv.ReadsByLog {
-			f.add("round", t.begin().num(q.Round).str(": who answers confirms that ").endpoint(m.From).str(" leads").end())
+			f.add("round", t.begin().num(q.Round).str(": a reply confirms that ").endpoint(m.From).str(" leads").end())
 		}
 	case *raft.AppendEntriesReply:
 		f.add("type", "AppendEntries reply")
@@ -426,7 +426,7 @@ func (f *Frame) describeMessage(m *cluster.MessageView) {
 			f.add("value", tailBytes(q.Value, 60))
 		}
 		if q.Duplicate {
-			f.addIn("repeat", "swallowed: had taken effect before", th.OK)
+			f.addIn("repeat", "a duplicate: not applied again", th.OK)
 		}
 	}
 	f.add("sent", t.begin().clock(m.Sent).str(" s, in event ").num(uint64(m.Cause)).end())
@@ -461,7 +461,7 @@ func (f *Frame) describeLink(l Thing) {
 				n++
 			}
 		}
-		f.add("  on the way", t.begin().num(n).end())
+		f.add("  in flight", t.begin().num(n).end())
 	}
 }
 
@@ -483,10 +483,10 @@ func (f *Frame) describeCluster() {
 	f.add("append", t.begin().num(v.Stats.Appends).end())
 	f.add("get", t.begin().num(v.Stats.Gets).end())
 	if v.Reads != kv.ReadsByLog {
-		f.add("gets go", t.begin().str("without the log, by ").str(v.Reads.String()).end())
+		f.add("reads", t.begin().str("without the log, by ").str(v.Reads.String()).end())
 	}
 	f.add("retries", t.begin().num(v.Stats.Retries).end())
-	f.add("swallowed", t.begin().plural(int(v.Stats.DuplicatesSuppressed), "duplicate", "duplicates").end())
+	f.add("ignored", t.begin().plural(int(v.Stats.DuplicatesSuppressed), "duplicate", "duplicates").end())
 	if v.Stats.Expired > 0 {
 		f.addIn("expired", t.begin().num(v.Stats.Expired).str(" that may or may not have happened").end(), f.theme().Warning)
 	}
@@ -495,7 +495,7 @@ func (f *Frame) describeCluster() {
 	}
 	f.section("NETWORK")
 	f.add("messages", t.begin().num(v.Stats.Messages).str(" · ").num(v.Stats.Lost).str(" lost").end())
-	f.add("on the way", t.begin().num(uint64(len(v.InFlight))).end())
+	f.add("in flight", t.begin().num(uint64(len(v.InFlight))).end())
 	if n := len(v.Network.Cuts); n > 0 {
 		f.addIn("cut", t.begin().plural(n, "direction", "directions").end(), th.Danger)
 	}

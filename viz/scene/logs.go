@@ -1,13 +1,9 @@
 package scene
 
 import (
-	"strings"
-	"unicode/utf8"
-
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
 
@@ -29,11 +25,12 @@ type LogGrid struct {
 	Pitch   float32    // distance from one cell to the next
 	Last    raft.Index // the last index of the longest log
 	Rows    int        // number of visible servers
+	spare   int        // number of further columns after the longest log, for notes
 }
 
 // MaxFirst returns the largest useful value of LogScroll.First.
 func (g *LogGrid) MaxFirst() float32 {
-	return max(float32(g.Last)+1-float32(int(g.Columns)), 0)
+	return max(float32(g.Last)+1-float32(int(g.Columns)-g.spare), 0)
 }
 
 // Logs draws the logs of all servers below each other, aligned by index. Its cost depends on the
@@ -49,6 +46,11 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 	grid := LogGrid{Pitch: f.cellPitch(area.W - 2*pad - names)}
 	for i := range v.Servers {
 		grid.Last = max(grid.Last, v.Servers[i].Raft.Last())
+	}
+	if w := area.W - 2*pad - names; w >= f.pt(notesLeast) {
+		// Short logs have wider cells, as long as they leave room for the notes.
+		grid.spare = 1
+		grid.Pitch = max(grid.Pitch, float32(int(min(w/float32(grid.Last+2), f.pt(124)))))
 	}
 	f.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
 	if n == 0 || area.Empty() {
@@ -110,8 +112,8 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 	for i := l.from; i <= min(l.to, grid.Last+1); i++ { // up to the place of the next entry
 		at := draw.Point{X: l.x(i) + (grid.Pitch-f.cellGap())/2, Y: area.Y + head*0.56}
 		label := t.begin().num(uint64(i)).end()
-		if w := f.width(label, draw.Sans, sizeSmall) / 2; at.X-w >= grid.Cells.X && at.X+w <= grid.Cells.X+grid.Cells.W {
-			f.text(at, label, draw.Sans, sizeSmall, draw.Center, th.Dim)
+		if w := f.width(label, draw.Sans, sizeNote) / 2; at.X-w >= grid.Cells.X && at.X+w <= grid.Cells.X+grid.Cells.W {
+			f.text(at, label, draw.Sans, sizeNote, draw.Center, th.Dim)
 			f.Tree.Add(ui.Node{ID: t.begin().str("index/").str(label).end(), Role: ui.RoleColumnHeader, Label: label, Rect: draw.Rect{X: at.X - w, Y: area.Y, W: 2 * w, H: head}})
 		}
 	}
@@ -121,8 +123,10 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 	}
 	for i := range rows {
 		s, y := l.at(rows, i), grid.Cells.Y+row*float32(i)
-		f.logRowNodes(s, draw.Rect{X: area.X, Y: y, W: area.W, H: row}, names+pad)
+		note := f.noteOf(&l, s)
+		f.logRowNodes(s, note, draw.Rect{X: area.X, Y: y, W: area.W, H: row}, names+pad)
 		f.logRow(&l, s, y)
+		f.rowNote(&l, s, note, y)
 	}
 	f.List.Clip(area)
 	for i := range rows {
@@ -149,22 +153,26 @@ func (f *Frame) logHead(r draw.Rect, grid *LogGrid, names float32) {
 }
 
 // logRowNodes adds a server's row and its heading to the tree.
-func (f *Frame) logRowNodes(s *cluster.ServerView, r draw.Rect, names float32) {
+func (f *Frame) logRowNodes(s *cluster.ServerView, note logNote, r draw.Rect, names float32) {
 	t := &f.scratch().texts
 	name := t.begin().server(s.ID).end()
 	f.Tree.Add(ui.Node{ID: t.begin().str("logs/").num(uint64(s.ID)).end(), Role: ui.RoleRow, Label: name, Rect: r})
 	state := t.begin().str(role(s)).str(", commit index ").num(uint64(s.Raft.Commit)).str(", last index ").num(uint64(s.Raft.Last())).end()
+	if note.text != "" && s.Up {
+		state = t.str(", ").str(note.text).str(note.tail).end()
+	}
 	f.Tree.Add(ui.Node{ID: t.begin().str("log/").num(uint64(s.ID)).end(), Role: ui.RoleRowHeader, Label: name, Value: state, Rect: draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H}})
 }
 
 // cellPitch returns the distance between cells in a row of width w. Cells are wider in a wide
 // window, which has room for more text and is read from a greater distance.
 func (f *Frame) cellPitch(w float32) float32 {
-	least, most := f.pt(58), f.pt(96)
+	least, most := f.pt(72), f.pt(108)
 	if f.Options.Narrow {
-		least, most = f.pt(54), f.pt(72)
+		least, most = f.pt(64), f.pt(80)
+		least = max(least, float32(int(w/max(float32(int(w/least)), 1)))) // whole columns fill the row
 	}
-	return min(max(float32(int(w/14)), least), most) // whole points keep edges sharp
+	return min(max(float32(int(w/9)), least), most) // whole points keep edges sharp
 }
 
 // cellGap returns the width of the gap between two cells. The gap contains the bars of the applied
@@ -234,14 +242,14 @@ func (f *Frame) logName(s *cluster.ServerView, r draw.Rect) {
 	if !s.Up {
 		c = th.Dim
 	}
-	size := min(sizeBody, r.H*0.8/f.pt(1))
+	size := min(14, r.H*0.8/f.pt(1))
 	y := r.Y + r.H/2
 	name := t.begin().server(s.ID).end()
 	f.text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, c)
 	w := f.width(name, draw.SansBold, size)
 	if starred(s) {
 		star := min(f.pt(5.5), r.H*0.4)
-		draw.Star(f.List, draw.Point{X: r.X + w + star + f.pt(4), Y: y}, star, c)
+		draw.Star(f.List, draw.Point{X: r.X + w + star + f.pt(4), Y: y}, star, f.ink(th.Term(s.Raft.Term)))
 		w += 2*star + f.pt(4)
 	}
 	line := t.begin().num(uint64(s.Raft.Commit)).str("/").num(uint64(s.Raft.Last())).end()
@@ -258,8 +266,14 @@ func (f *Frame) logRow(l *logLayout, s *cluster.ServerView, y float32) {
 	for i := max(l.from, s.Raft.FirstIndex()); i <= min(l.to, last); i++ {
 		f.logCell(l, s, i, y)
 	}
+	for i := max(l.from, last+1, s.Raft.Incoming.Index+1); i <= min(l.to, rowEnd(s)); i++ {
+		if old := overwritten(s, i); old != nil {
+			f.struck(l, old, f.cellRect(l, i, y))
+			f.causeBox(ThingCell(s.ID, i), f.cellRect(l, i, y), 4)
+		}
+	}
 	// An incoming snapshot is drawn at the same place and is more informative.
-	if last < l.from && last > 0 && s.Raft.Incoming.Index < l.from && l.high >= f.pt(textLeast) {
+	if rowEnd(s) < l.from && last > 0 && s.Raft.Incoming.Index < l.from && l.high >= f.pt(textLeast) {
 		t := f.scratch().texts.begin().str("‹ ends at ").num(uint64(last))
 		f.text(draw.Point{X: l.grid.Cells.X + f.pt(6), Y: y + l.high/2}, t.end(), draw.Sans, sizeSmall, draw.Left, th.Dim)
 	}
@@ -309,126 +323,6 @@ func (f *Frame) logMark(l *logLayout, i raft.Index, y float32, match bool) {
 	}
 }
 
-func (f *Frame) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y float32) {
-	th, sc := f.theme(), f.scratch()
-	e := s.Raft.Entry(i)
-	r := draw.Rect{X: l.x(i), Y: y, W: l.grid.Pitch - f.cellGap(), H: l.high}
-	color, ink := th.Term(e.Term), th.OnTerm
-	radius := min(4, l.high*0.25)
-	what := sc.cell(e)
-	committed, durable := f.committed(s, i), i <= s.Durable
-	switch {
-	case committed && s.Up:
-		f.List.Rect(r, radius, color)
-	case committed:
-		f.List.Box(r, radius, th.Panel.Mix(color, 0.28), th.Panel.Mix(color, 0.5), 1)
-		ink = th.Text.Mix(th.Panel, 0.25)
-	case s.Up:
-		f.List.DashedBox(inset(r, 0.75), radius, th.Panel.Mix(color, 0.07), f.ink(color), 1.5, 4, 3)
-		ink = th.Text
-	default:
-		f.List.DashedBox(inset(r, 0.75), radius, 0, th.Panel.Mix(color, 0.5), 1.25, 4, 3)
-		ink = th.Dim
-	}
-	if !durable {
-		f.hatch(inset(r, 2), color.Mix(th.Text, 0.2), committed)
-	}
-	if l.high >= f.pt(textLeast) {
-		size := float32(sizeLabel)
-		switch roomy := l.high >= f.pt(24); {
-		case l.high < f.pt(12):
-			size = cellLeast - 1
-		case roomy && l.grid.Pitch >= f.pt(72):
-			size = sizeBody
-		case roomy && l.grid.Pitch >= f.pt(58):
-			size = sizeNote
-		}
-		for size > cellLeast && f.width(what, draw.Sans, size) > r.W-cellPadding {
-			size-- // a small text is better than a shortened one
-		}
-		f.text(r.Center(), f.fitCell(what, draw.Sans, size, r.W-cellPadding), draw.Sans, size, draw.Center, ink)
-	}
-	me := ThingCell(s.ID, i)
-	if f.Options.Selected == me || f.Options.Hover == me {
-		f.List.Box(inset(r, -1), radius+1, 0, th.Text, 2) // the accent colour resembles the colour of a term
-	}
-	said := sc.said(saidOf{server: s.ID, index: i, term: e.Term, committed: committed, durable: durable, text: what})
-	if said.id == "" {
-		t := &sc.kept
-		said.id = t.begin().str("cell/").num(uint64(s.ID)).str("/").num(uint64(i)).end()
-		said.label = t.begin().str("Entry ").num(uint64(i)).str(" of ").server(s.ID).end()
-		if e.Kind == raft.EntryConfig {
-			what = t.configWords(e.Data)
-		}
-		said.value = cellWords(t, what, e.Term, committed, durable)
-	}
-	if r = r.Intersect(l.grid.Cells); !r.Empty() {
-		f.addThing(me, ui.Node{ID: said.id, Role: ui.RoleImage, Label: said.label, Value: said.value, Rect: r, Focusable: true, Selected: f.Options.Selected == me})
-	}
-}
-
-// cellLeast is the smallest font size in a cell of normal height. cellPadding is the margin on both
-// sides. textLeast is the minimum height of a cell with text.
-const (
-	cellLeast   = sizeSmall
-	cellPadding = 5
-	textLeast   = 9.5
-)
-
-// fitCell shortens the text of a cell to the width w. It cuts the start of an operation's value,
-// because successive appended values differ at the end.
-func (f *Frame) fitCell(s string, font draw.Font, size, w float32) string {
-	if f.width(s, font, size) <= w {
-		return s
-	}
-	if op := strings.IndexByte(s, '=') + 1; op > 0 {
-		left := w - f.width(s[:op], font, size) - text.Advance(font, f.pt(size), '…')
-		at := len(s)
-		for at > op {
-			_, n := utf8.DecodeLastRuneInString(s[:at])
-			if f.width(s[at-n:], font, size) > left {
-				break
-			}
-			at -= n
-		}
-		if len(s)-at >= 2 { // a shorter rest is useless
-			return f.scratch().texts.begin().str(s[:op]).str(text.Ellipsis).str(s[at:]).end()
-		}
-	}
-	return f.fitEnds(s, font, size, w)
-}
-
-// hatch marks an entry that is not on disk yet.
-func (f *Frame) hatch(r draw.Rect, c draw.Color, onFill bool) {
-	if onFill {
-		c = f.theme().OnTerm
-	}
-	step := max(f.pt(8), 4)
-	for x := r.X - r.H + step/2; x < r.X+r.W; x += step {
-		a, b := draw.Point{X: x, Y: r.Y + r.H}, draw.Point{X: x + r.H, Y: r.Y}
-		if a.X < r.X {
-			a = draw.Point{X: r.X, Y: r.Y + r.H - (r.X - x)}
-		}
-		if over := b.X - (r.X + r.W); over > 0 {
-			b = draw.Point{X: r.X + r.W, Y: r.Y + over}
-		}
-		f.List.Line(c.Fade(0.3), 1, a, b)
-	}
-}
-
-func cellWords(t *texts, what string, term raft.Term, committed, durable bool) string {
-	t.begin().str(what).str(", term ").num(uint64(term))
-	if committed {
-		t.str(", committed")
-	} else {
-		t.str(", not committed")
-	}
-	if !durable {
-		t.str(", not on disk")
-	}
-	return t.end()
-}
-
 // logLegend draws the explanation of the marks in r, if paint is set. It returns the number of
 // lines that the explanation needs.
 func (f *Frame) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool) (lines int) {
@@ -454,6 +348,10 @@ func (f *Frame) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool) (li
 	})
 	item("not on disk", func(p draw.Point) {
 		f.hatch(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, th.Text, false)
+	})
+	item("overwritten", func(p draw.Point) {
+		f.List.Box(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim.Fade(0.5), 1)
+		f.List.Line(th.Dim, 1, draw.Point{X: p.X - 6*k, Y: p.Y + 2*k}, draw.Point{X: p.X + 6*k, Y: p.Y - 2*k})
 	})
 	item("commit index", func(p draw.Point) { f.List.Rect(draw.Rect{X: p.X - 1, Y: p.Y - 6*k, W: 2.5, H: 12 * k}, 1, th.Text) })
 	item("applied", func(p draw.Point) { f.List.Rect(draw.Rect{X: p.X, Y: p.Y - 5*k, W: 1.25, H: 10 * k}, 0, th.Dim) })

@@ -149,7 +149,7 @@ func TestLabelsKeepOffTheLineOfAPartition(t *testing.T) {
 			for _, a := range textsOf(fr.List) {
 				if strings.HasPrefix(a.text, "append") {
 					placed++
-					if !offLine(a.rect, fr.Scratch.borders[:fr.Scratch.bordered[0]]) {
+					if !offLine(a.rect, fr.Scratch.bands[0]) {
 						t.Errorf("%v, at %d %%: %q at %v lies on the line", size, done, a.text, a.rect)
 					}
 				}

@@ -48,7 +48,7 @@ func (f *Frame) standingLabel(s *cluster.ServerView) string {
 	case s.Standing == cluster.Learner:
 		return "learner"
 	case s.Standing == cluster.Outside:
-		return "no member"
+		return "not a member"
 	case s.Standing == cluster.Leaving:
 		return "C-old only"
 	case f.inJoint() && !contains(f.View.Config.Outgoing, s.ID):
@@ -212,7 +212,7 @@ func configCell(data []byte) string {
 func (t *texts) configWords(data []byte) string {
 	c, err := raft.DecodeConfig(data)
 	if err != nil {
-		return "a configuration that nobody can read"
+		return "an invalid configuration"
 	}
 	return t.begin().str("configuration of ").config(&c, "S").end()
 }
@@ -221,7 +221,7 @@ func (t *texts) configWords(data []byte) string {
 func (f *Frame) describeConfig(data []byte) {
 	c, err := raft.DecodeConfig(data)
 	if err != nil {
-		f.addIn("configuration", "that nobody can read", f.theme().Danger)
+		f.addIn("configuration", "invalid", f.theme().Danger)
 		return
 	}
 	t := &f.scratch().texts
@@ -243,8 +243,8 @@ func (f *Frame) describeMembers(s *cluster.ServerView) {
 		return
 	}
 	if s.Standing != cluster.Voter {
-		f.addIn("standing", map[cluster.Standing]string{
-			cluster.Learner: "learner: no vote yet", cluster.Leaving: "votes in C-old only", cluster.Outside: "no member",
+		f.addIn("membership", map[cluster.Standing]string{
+			cluster.Learner: "learner: no vote yet", cluster.Leaving: "votes in C-old only", cluster.Outside: "not a member",
 		}[s.Standing], f.theme().Warning)
 	}
 	f.add("members", t.begin().config(c, "S").end())

@@ -58,15 +58,19 @@ func (f *Frame) messages(g *Geometry) {
 // wordsMost is the maximum number of visible lost messages at which each has the label "lost".
 const wordsMost = 4
 
+// tracksMost is the maximum number of visible lost messages at which those in a band have a dotted
+// line from their sender.
+const tracksMost = 30
+
 // newest removes overlapping lost messages. Of messages on the same directed link that were lost
 // within a distance of d, it keeps the last one, because a cut link or a crashed server loses many
-// at the same place. It always keeps messages that are selected or under the pointer.
+// at the same place. It always keeps causes, and messages that are selected or under the pointer.
 func (f *Frame) newest(lost []spot, d float32) []spot {
 	kept := lost[:0]
 next:
 	for i := range lost {
 		a := &lost[i]
-		if me := ThingMessage(a.m.ID); f.Options.Selected != me && f.Options.Hover != me {
+		if me := ThingMessage(a.m.ID); f.Options.Selected != me && f.Options.Hover != me && !f.isCause(me) {
 			for k := i + 1; k < len(lost); k++ {
 				if b := &lost[k]; a.m.From == b.m.From && a.m.To == b.m.To && distance(a.p, b.p) < d {
 					continue next
@@ -107,15 +111,38 @@ func (f *Frame) messageNodes(g *Geometry, behind bool) {
 	}
 }
 
-// unit returns the scale of messages. It is 1 on a stage of full size.
-func (f *Frame) unit(g *Geometry) float32 { return max(g.Radius/fullRadius, 0.55*f.pt(1)) }
+// unit returns the scale of messages. It is 1.5 on a stage of full size. A large cluster has many
+// messages, so they may be smaller.
+func (f *Frame) unit(g *Geometry) float32 {
+	if len(g.servers) > 7 {
+		return max(1.25*g.Radius/fullRadius, f.pt(0.6))
+	}
+	return max(1.5*g.Radius/fullRadius, f.pt(0.85))
+}
 
 // messageSize returns the font size of labels at messages.
-func (f *Frame) messageSize(g *Geometry) float32 { return sizeLabel * f.Options.grown(g.Radius) }
+func (f *Frame) messageSize(g *Geometry) float32 {
+	if g.Radius < f.pt(roomForTerm) || f.Options.Narrow {
+		return sizeLabel
+	}
+	return sizeBody * f.Options.grown(g.Radius)
+}
+
+// trail draws a tapering line behind a message, which shows its direction in a still picture.
+func (f *Frame) trail(g *Geometry, at *spot, c draw.Color) {
+	start, _, _ := g.Lane(at.m.From, at.m.To)
+	u := f.unit(g)
+	if long := min(distance(start, at.p), 36*u); long > 6*u {
+		f.arrow(toward(at.p, start, long/2), draw.Point{X: -at.d.X, Y: -at.d.Y}, long, 6*u, c.Fade(0.4))
+	}
+}
 
 func (f *Frame) inFlight(g *Geometry, at *spot) {
 	s, m, p, d := f.scratch(), at.m, at.p, at.d
 	color := f.messageColor(m)
+	if len(f.View.InFlight) <= labelledMost {
+		f.trail(g, at, color)
+	}
 	if m.Copy { // a duplicate has a faint second shape behind it
 		f.glyph(g, m, draw.Point{X: p.X - d.X*5, Y: p.Y - d.Y*5}, d, color.Fade(0.4))
 	}
@@ -125,13 +152,14 @@ func (f *Frame) inFlight(g *Geometry, at *spot) {
 		f.List.DashedCircle(p, 11*f.unit(g)+2, 0, f.theme().Text, 1.75, 3, 3)
 	}
 	u := f.unit(g)
+	f.causeRing(me, p, 12*u)
 	s.take(draw.Rect{X: p.X - 6*u, Y: p.Y - 6*u, W: 12 * u, H: 12 * u})
-	picked := f.Options.Selected == me || f.Options.Hover == me
+	picked := f.Options.Selected == me || f.Options.Hover == me || f.isCause(me)
 	if picked || f.Options.Labels && len(f.View.InFlight) <= labelledMost && at.near >= g.Radius {
 		if text, priority := f.messageLabel(m); text != "" {
-			l := label{p, d, text, f.theme().Dim, priority}
+			l := label{p, d, text, f.theme().Text, priority}
 			if picked {
-				l.color, l.priority = f.theme().Text, 0
+				l.priority = 0
 			}
 			s.labels = append(s.labels, l)
 		}
@@ -144,12 +172,18 @@ func (f *Frame) lost(g *Geometry, at *spot, named bool) {
 	m, p, d := at.m, at.p, at.d
 	left, color := f.lostLeft(m), f.messageColor(m)
 	fade := min(left*1.6, 1) // of the cross and its label
-	f.glyph(g, m, p, d, color.Fade(left*0.45))
 	mark := color
 	if m.Why == "cut" {
 		mark = f.theme().Danger
 	}
-	f.cross(p, 6*f.unit(g), mark.Fade(fade))
+	if g.bandBetween(m.From, m.To) == nil {
+		f.glyph(g, m, p, d, color.Fade(left*0.45))
+	} else if len(f.scratch().spots) <= tracksMost { // no link shows the sender
+		start, _, _ := g.Lane(m.From, m.To)
+		f.List.DashedLine(color.Fade(fade*0.7), 1.5, 2, 6, start, p)
+	}
+	f.cross(p, 5.5*f.unit(g), mark.Fade(fade))
+	f.causeRing(ThingMessage(m.ID), p, 12*f.unit(g))
 	if f.Options.Selected == ThingMessage(m.ID) {
 		f.List.DashedCircle(p, 11*f.unit(g)+2, 0, f.theme().Text, 1.75, 3, 3)
 	}
@@ -165,8 +199,11 @@ func (f *Frame) lost(g *Geometry, at *spot, named bool) {
 }
 
 // lostLeft returns the remaining fraction of the time for which a lost message is shown, from 1 to
-// 0.
+// 0. A cause of a violation does not fade.
 func (f *Frame) lostLeft(m *cluster.MessageView) float32 {
+	if f.isCause(ThingMessage(m.ID)) {
+		return 1
+	}
 	fade := f.Options.Fade
 	if fade <= 0 {
 		fade = 300 * time.Millisecond
@@ -210,13 +247,13 @@ func (f *Frame) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c dr
 		draw.Star(f.List, p, 7*u, c)
 	case *raft.AppendEntries:
 		if len(q.Entries) == 0 {
-			f.arrow(p, d, 8*u, 7*u, c)
+			f.arrow(p, d, 10*u, 9*u, c)
 		} else {
 			f.arrow(p, d, 16*u, 14*u, c)
 		}
 	case *raft.AppendEntriesReply:
-		f.List.Circle(p, 5*u, bg, c, 1.6*u)
-		f.sign(p, 2.5*u, q.Success, c)
+		f.List.Circle(p, 6*u, bg, c, 1.6*u)
+		f.sign(p, 3*u, q.Success, c)
 	case *raft.InstallSnapshot:
 		f.chunk(p, u, q, c)
 	case *raft.InstallSnapshotReply:
@@ -275,12 +312,12 @@ func (f *Frame) messageLabel(m *cluster.MessageView) (text string, priority uint
 		}
 		return "no", 1
 	case *raft.PreVote:
-		return t.begin().str("could I win term ").num(uint64(q.Term + 1)).str("?").end(), 0
+		return t.begin().str("pre-vote? term ").num(uint64(q.Term + 1)).end(), 0
 	case *raft.PreVoteReply:
 		if q.Granted {
-			return "you could", 1
+			return "would vote", 1
 		}
-		return "you could not", 1
+		return "would not vote", 1
 	case *raft.TimeoutNow:
 		return "take over", 0
 	case *raft.AppendEntries:
@@ -314,7 +351,7 @@ func (f *Frame) messageLabel(m *cluster.MessageView) (text string, priority uint
 		case q.Status == kv.Busy:
 			return "busy", 0
 		default:
-			return "place lost", 0
+			return "overwritten", 0
 		}
 	}
 	return "", 0
@@ -323,10 +360,9 @@ func (f *Frame) messageLabel(m *cluster.MessageView) (text string, priority uint
 // placeLabels draws labels beside their messages, in order of priority. A label that would cover
 // something is omitted.
 func (f *Frame) placeLabels(g *Geometry) {
-	s, placed, start := f.scratch(), 0, 0
-	for _, end := range s.bordered { // their labels are already placed
-		s.keep(s.borders[start:end]...)
-		start = end
+	s, placed := f.scratch(), 0
+	for _, band := range s.bands {
+		s.keep(band...)
 	}
 	area := g.Area.Inset(3)
 	for priority := range uint8(4) {
@@ -349,7 +385,7 @@ func (f *Frame) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 	s, u := f.scratch(), f.unit(g)
 	size := f.messageSize(g)
 	w := f.width(l.text, draw.Sans, size)
-	beside, above := 11*u, 8*u+f.pt(8)*f.Options.grown(g.Radius)
+	beside, above := 11*u, 8*u+f.pt(size*0.72)
 	// First try the sides of the path: the right side, which has the message's own lane, and then
 	// the left. Then try above and below.
 	n := draw.Point{X: -l.dir.Y, Y: l.dir.X}
@@ -377,7 +413,7 @@ func (f *Frame) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 // messageHit returns the side of a message's hit area. It is smaller near a server, so that the
 // server's middle stays selectable, but never less than 24 points.
 func (f *Frame) messageHit(g *Geometry, at *spot) float32 {
-	return min(f.Options.hit(), max(2*(at.near*0.7-g.Radius*0.25), 24))
+	return min(max(f.Options.hit(), 18*f.unit(g)), max(2*(at.near*0.7-g.Radius*0.25), 24))
 }
 
 // MessageName returns the type and the endpoints of a message: "Append from S2 to S1".
@@ -449,7 +485,7 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		}
 		t.num(uint64(q.Asked + 1))
 	case *raft.TimeoutNow:
-		t.str("term ").num(uint64(q.Term)).str(", stand for election and take over")
+		t.str("term ").num(uint64(q.Term)).str(", start an election and take over")
 	case *raft.AppendEntries:
 		t.str("term ").num(uint64(q.Term))
 		if len(q.Entries) > 0 {
@@ -483,13 +519,13 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		case q.Status == kv.NotLeader && q.Leader != raft.None:
 			t.str(", not leader, ask ").server(q.Leader)
 		case q.Status == kv.NotLeader:
-			t.str(", not leader, nobody known")
+			t.str(", not leader, leader unknown")
 		case q.Status == kv.Expired:
 			t.str(", its session has expired: it may or may not have happened")
 		case q.Status == kv.Busy:
 			t.str(", the leader is busy")
 		default:
-			t.str(", its place in the log was lost")
+			t.str(", its entry was overwritten")
 		}
 	default:
 		t.str("unknown")
@@ -511,7 +547,7 @@ func lostWords(m *cluster.MessageView) string {
 	case "cut":
 		return "the link is cut"
 	case "dropped":
-		return "dropped by hand"
+		return "dropped by an action"
 	case "down":
 		return "the receiver is down"
 	}

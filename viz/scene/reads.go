@@ -31,7 +31,7 @@ func (f *Frame) readersSection(s *cluster.ServerView) {
 	if len(list) == 0 {
 		return
 	}
-	f.section("GETS THAT WAIT")
+	f.section("PENDING GETS")
 	for i := range min(len(list), listed) {
 		r := &list[i]
 		name := t.begin().client(r.Client).str(" #").num(r.Seq).end()
@@ -52,5 +52,5 @@ func readWords(t *texts, r *kv.Reply) *texts {
 	if r.By == kv.ReadsByLease {
 		return t.str(", under a lease")
 	}
-	return t.str(", a majority was asked")
+	return t.str(", confirmed by a majority")
 }

@@ -34,11 +34,11 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 			}
 		}
 	}
-	wants(ThingServer(2), "lease 82 ms of 135 ms", "2 wait for a majority", "GETS THAT WAIT",
+	wants(ThingServer(2), "lease 82 ms of 135 ms", "2 wait for a majority", "PENDING GETS",
 		"C3 #7 get y, until a majority answers", "C4 #8 get z, until index 20 is applied")
-	wants(ThingMessage(f.v.InFlight[0].ID), "12: who answers confirms that S2 leads")
+	wants(ThingMessage(f.v.InFlight[0].ID), "12: a reply confirms that S2 leads")
 	wants(ThingMessage(f.v.InFlight[1].ID), "as of index 19, under a lease")
-	wants(ThingMessage(f.v.InFlight[2].ID), "as of index 20, a majority was asked")
+	wants(ThingMessage(f.v.InFlight[2].ID), "as of index 20, confirmed by a majority")
 	wants(Thing{}, "without the log, by lease")
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
 	if words := fr.MessageWords(&f.v.InFlight[1]); !strings.Contains(words, ", read as of index 19, under a lease") {

@@ -190,7 +190,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 		"server/4":     "candidate, term 8, 1 of 3 votes, commit 14, last 15, without a quorum",
 		"server/5":     "crashed, term 6, commit 11, last 12",
 		"client/3":     "get x, operation 5, try 3, asks S4",
-		"client/4":     "idle, 4 done, a repetition of the last operation was swallowed",
+		"client/4":     "idle, 4 done, a duplicate of the last operation was ignored",
 		"link/s1/s2":   "open",
 		"link/s1/s4":   "cut",
 		"cell/2/19":    "x+=42, term 7, not committed, not on disk",
@@ -217,7 +217,7 @@ func TestQuorumLine(t *testing.T) {
 	for i := range f.v.Servers {
 		f.v.Servers[i].InQuorum = false
 	}
-	if got := line(); got != "no quorum: nobody can talk to 3 of 5" {
+	if got := line(); got != "no quorum: no server reaches 3 of 5" {
 		t.Errorf("cut to pieces: %q", got)
 	}
 	f.server(1).Up, f.server(2).Up, f.server(3).Paused = false, false, true
@@ -239,14 +239,13 @@ func TestRoleShapes(t *testing.T) {
 		}
 		return n
 	}
-	rings := func(c *draw.Cmd) bool { return c.Op == draw.OpCircle && c.Stroke != 0 && c.Dash == 0 }
-	if n := count(2, rings); n != 2 {
-		t.Errorf("the leader has %d rings, want 2", n)
+	if n := count(2, func(c *draw.Cmd) bool { return c.Op == draw.OpArc }); n != 5 {
+		t.Errorf("the leader's ring has %d segments, want 5", n)
 	}
 	if n := count(2, func(c *draw.Cmd) bool { return c.Op == draw.OpCircle && c.Fill == ui.Dark.Term(7) }); n != 1 {
 		t.Errorf("the leader's disc is filled %d times in its term's colour, want once", n)
 	}
-	arcs := func(c *draw.Cmd) bool { return c.Op == draw.OpArc }
+	arcs := func(c *draw.Cmd) bool { return c.Op == draw.OpArc && c.Stroke == ui.Dark.Term(7) }
 	if n := count(2, arcs); n != 0 {
 		t.Errorf("the leader has %d election timers", n)
 	}
@@ -318,7 +317,7 @@ func TestHowLongAPartitionLastsIsNotWrittenBelowAClient(t *testing.T) {
 		g := fr.Stage(draw.Rect{W: size[0] * 0.62, H: size[1] * 0.6})
 		said := false
 		for _, x := range textsOf(fr.List) {
-			if !strings.HasPrefix(x.text, "partition") {
+			if !strings.HasPrefix(x.text, "cut for") {
 				continue
 			}
 			said = true

@@ -43,28 +43,37 @@ func (f *Frame) roleSize(g *Geometry) float32 {
 	if g.Radius < f.pt(roomForTerm) {
 		return sizeSmall
 	}
-	return 12 * f.Options.grown(g.Radius)
+	if f.Options.Narrow {
+		return sizeNote
+	}
+	return sizeBody * f.Options.grown(g.Radius)
 }
 
 // starRoom returns the width of the star before a leader's label.
 func (f *Frame) starRoom(g *Geometry) float32 { return f.pt(16) * f.Options.grown(g.Radius) }
 
-// roleLabel returns the label of a server and the place of its middle. The label is above or below
-// the server, on the side without links and messages. If there are clients above the ring, the
-// label of the top server is below it, because the messages of the clients pass above it.
-func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (string, draw.Point) {
-	off := g.Radius + max(g.Radius*0.32, 5) + f.pt(10)*f.Options.grown(g.Radius)
-	at := draw.Point{X: p.X, Y: p.Y + off}
-	under := f.Options.Narrow && len(g.clients) > 0 && p.Y < g.Center.Y-0.95*g.RY
-	if p.Y < g.Center.Y+1 && !under && len(g.servers) > 1 {
-		at.Y = p.Y - off
-	}
-	t := f.scratch().texts.begin()
+// rolePlace returns the middle of the label of the server at p. The label is above or below the
+// server, on the side without links and messages. If there are clients above the ring, the label of
+// the top server is below it, because the messages of the clients pass above it.
+func (f *Frame) rolePlace(g *Geometry, p draw.Point) draw.Point {
 	if g.Radius < f.pt(roomForRole) { // outside the ring, where there are no neighbours
 		out := direction(g.Center, p)
-		at = draw.Point{X: p.X + out.X*(g.Radius+f.pt(9)), Y: p.Y + out.Y*(g.Radius+f.pt(9))}
+		return draw.Point{X: p.X + out.X*(g.Radius+f.pt(9)), Y: p.Y + out.Y*(g.Radius+f.pt(9))}
+	}
+	off := g.Radius + max(g.Radius*0.32, 5) + f.pt(10)*f.Options.grown(g.Radius)
+	under := f.Options.Narrow && len(g.clients) > 0 && p.Y < g.Center.Y-0.95*g.RY
+	if p.Y < g.Center.Y+1 && !under && len(g.servers) > 1 {
+		off = -off
+	}
+	return draw.Point{X: p.X, Y: p.Y + off}
+}
+
+// roleLabel returns the label of a server and the place of its middle.
+func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (string, draw.Point) {
+	at, t := f.rolePlace(g, p), f.scratch().texts.begin()
+	if g.Radius < f.pt(roomForRole) {
 		if starred(s) {
-			at.X += out.X * f.pt(8)
+			at.X += direction(g.Center, p).X * f.pt(8)
 		}
 		return t.num(uint64(s.Raft.Term)).end(), at
 	}
@@ -78,6 +87,12 @@ func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (str
 		} else {
 			t.str("term ").num(uint64(s.Raft.Term)).str(" on disk")
 		}
+	case stranded(s) && small:
+		t.num(uint64(s.Raft.Term)).str(" · no quorum")
+	case stranded(s) && f.Options.Narrow:
+		t.str("no quorum")
+	case stranded(s):
+		t.str("leader, no quorum")
 	case f.standingLabel(s) != "":
 		label := f.standingLabel(s)
 		if t.begin().str(label); s.Paused && !small {
@@ -90,7 +105,7 @@ func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (str
 	case s.Paused:
 		t.str("paused ").str(s.Raft.Role.String())
 	case asking(s):
-		t.str("asks around · ").num(uint64(len(s.Raft.PreVotes))).str(" of ").num(uint64(s.Raft.Quorum))
+		t.str("pre-vote · ").num(uint64(len(s.Raft.PreVotes))).str(" of ").num(uint64(s.Raft.Quorum))
 	case handingOver(s) != raft.None:
 		t.str("hands over to ").server(s.Raft.Transferee)
 	case s.Raft.Role == raft.Candidate:
@@ -139,14 +154,11 @@ func (f *Frame) server(g *Geometry, s *cluster.ServerView) {
 	case in != g && s.Raft.Role == raft.Follower && !asking(s):
 		f.withoutVote(g, s, c, r)
 	case s.Raft.Role == raft.Leader:
-		f.List.Circle(c, r+ring*0.55, th.Background, th.Text, max(r*0.048, 1.25))
-		if r < f.pt(roomForRole) { // the name needs the whole disc
-			f.List.Circle(c, r-ring*0.1, color, 0, 0)
-		} else {
-			f.List.Circle(c, r-ring*0.35, th.Background, f.ink(color), max(r*0.06, 1.5))
-			f.List.Circle(c, r-ring*1.25, color, 0, 0)
+		f.segments(s, c, r+ring*0.8, ring*1.1)
+		f.List.Circle(c, r-ring*0.4, color, 0, 0)
+		if r >= f.pt(roomForRole) { // in a smaller disc, the name needs all room
+			f.heartbeat(s, c, r-ring*0.4)
 		}
-		f.heartbeat(g, s, c, f.ink(color))
 		name, dim = th.OnTerm, th.OnTerm
 	case asking(s):
 		f.List.DashedCircle(c, r-ring/2, th.Panel, f.ink(color).Fade(0.4), ring*0.45, r*0.09, r*0.09)
@@ -172,6 +184,7 @@ func (f *Frame) server(g *Geometry, s *cluster.ServerView) {
 	if v := f.View.Verdict.Violations; len(v) > 0 && v[0].Server == s.ID {
 		f.List.Circle(c, r+max(r*0.38, 8), th.Danger.Fade(0.08), th.Danger, 2)
 	}
+	f.causeRing(me, c, r+max(r*0.29, 6))
 	side := max(2*(r+ring), f.Options.hit())
 	f.addThing(me, ui.Node{
 		ID: f.scratch().texts.begin().str("server/").num(uint64(s.ID)).end(), Role: ui.RoleImage,
@@ -198,25 +211,6 @@ func (f *Frame) timer(s *cluster.ServerView, c draw.Point, r, w float32, color d
 	f.List.DashedArc(c, r, 0, left, color, w, dash, gap)
 }
 
-// heartbeat draws ticks around a leader. They disappear one after another until the next heartbeat.
-func (f *Frame) heartbeat(g *Geometry, s *cluster.ServerView, c draw.Point, color draw.Color) {
-	const ticks = 12
-	lit := 0
-	if s.Heartbeat.Running && s.Heartbeat.Total > 0 {
-		lit = int(math.Ceil(float64(s.Heartbeat.Left) / float64(s.Heartbeat.Total) * ticks))
-	}
-	in, out := g.Radius+max(g.Radius*0.13, 3), g.Radius+max(g.Radius*0.24, 5)
-	for i := range ticks {
-		sin, cos := math.Sincos(2 * math.Pi * (float64(i) + 0.5) / ticks)
-		x, y := float32(sin), -float32(cos)
-		col := color
-		if i >= lit || s.Paused {
-			col = f.theme().Line
-		}
-		f.List.Line(col, max(g.Radius*0.06, 1.5), draw.Point{X: c.X + x*in, Y: c.Y + y*in}, draw.Point{X: c.X + x*out, Y: c.Y + y*out})
-	}
-}
-
 // inDisc draws the name and the term, the votes of a candidate and the bars of a paused server.
 func (f *Frame) inDisc(g *Geometry, s *cluster.ServerView, c draw.Point, name, dim draw.Color) {
 	t, r := &f.scratch().texts, g.Radius
@@ -224,11 +218,15 @@ func (f *Frame) inDisc(g *Geometry, s *cluster.ServerView, c draw.Point, name, d
 	nameY, size := c.Y, r*0.62
 	votes := asking(s) || s.Up && !s.Paused && s.Raft.Role == raft.Candidate
 	bars := s.Up && s.Paused
+	crowned := roomy && starred(s) && !bars
 	switch {
 	case roomy && (votes || bars):
 		nameY, size = c.Y-r*0.36, r*0.42
+	case crowned:
+		nameY, size = c.Y-r*0.02, r*0.54
+		draw.Star(f.List, draw.Point{X: c.X, Y: c.Y - r*0.54}, r*0.22, name)
 	case roomy:
-		nameY, size = c.Y-r*0.2, max(r*0.5, f.pt(15))
+		nameY, size = c.Y-r*0.17, max(r*0.54, f.pt(15))
 	case votes || bars:
 		nameY, size = c.Y-r*0.24, r*0.5
 	}
@@ -239,9 +237,11 @@ func (f *Frame) inDisc(g *Geometry, s *cluster.ServerView, c draw.Point, name, d
 	}
 	f.List.Text(draw.Point{X: c.X, Y: nameY}, id, draw.SansBold, size, draw.Center, name)
 	if roomy {
-		y := c.Y + r*0.3
+		y := c.Y + r*0.34
 		if votes || bars {
 			y = c.Y + r*0.08
+		} else if crowned {
+			y = c.Y + r*0.46
 		}
 		line := ""
 		if s.Up {
@@ -249,7 +249,7 @@ func (f *Frame) inDisc(g *Geometry, s *cluster.ServerView, c draw.Point, name, d
 		} else {
 			line = role(s)
 		}
-		f.List.Text(draw.Point{X: c.X, Y: y}, line, draw.Sans, max(r*0.27, f.pt(9)), draw.Center, dim)
+		f.List.Text(draw.Point{X: c.X, Y: y}, line, draw.Sans, max(r*0.3, f.pt(9)), draw.Center, dim)
 	}
 	at := draw.Point{X: c.X, Y: c.Y + r*0.5}
 	if votes {
@@ -284,9 +284,11 @@ func (f *Frame) roleBeside(g *Geometry, s *cluster.ServerView, c draw.Point, dra
 	f.List.Rect(room, 3, th.Background.Fade(0.5))
 	if starred(s) {
 		k := f.Options.grown(g.Radius)
-		draw.Star(f.List, draw.Point{X: at.X - wide/2 + f.pt(5)*k, Y: at.Y}, f.pt(6)*k, th.Text)
+		if color = th.Text; stranded(s) {
+			color = th.Warning
+		}
+		draw.Star(f.List, draw.Point{X: at.X - wide/2 + f.pt(5)*k, Y: at.Y}, f.pt(6)*k, color)
 		at.X += f.starRoom(g) / 2
-		color = th.Text
 	}
 	f.text(at, label, draw.Sans, size, draw.Center, color)
 }
@@ -309,7 +311,7 @@ func (f *Frame) ServerWords(s *cluster.ServerView) string {
 	}
 	t.str(", term ").num(uint64(s.Raft.Term))
 	if asking(s) {
-		t.str(", asks around, ").num(uint64(len(s.Raft.PreVotes))).str(" of ").num(uint64(s.Raft.Quorum)).str(" would vote for it")
+		t.str(", in a pre-vote, ").num(uint64(len(s.Raft.PreVotes))).str(" of ").num(uint64(s.Raft.Quorum)).str(" would vote for it")
 	} else if s.Up && s.Raft.Role == raft.Candidate {
 		t.str(", ").num(uint64(len(s.Raft.Votes))).str(" of ").num(uint64(s.Raft.Quorum)).str(" votes")
 	}

@@ -46,11 +46,11 @@ func (f *Frame) describeClient(c *cluster.ClientView) {
 		f.add("index", t.begin().num(uint64(c.Last.Index)).end())
 	}
 	if c.Last.Expired {
-		f.addIn("expired", "may or may not have happened: its session had ended; not asked for again", th.Warning)
+		f.addIn("expired", "may or may not have happened: its session had ended; no retry", th.Warning)
 	}
 	f.add("tries", t.begin().num(uint64(c.Last.Tries)).end())
 	if c.Swallowed {
-		f.addIn("repeat", "swallowed by the session table: it took effect once", th.OK)
+		f.addIn("repeat", "ignored by the session table: it took effect once", th.OK)
 	}
 }
 
@@ -58,9 +58,9 @@ func (f *Frame) describeClient(c *cluster.ClientView) {
 func (f *Frame) asks(server raft.ID, resting, refused bool, try uint32) string {
 	switch {
 	case resting && refused:
-		return "nobody: rests, its leader is busy"
+		return "nobody: backs off, its leader is busy"
 	case resting:
-		return "nobody: rests after a refusal"
+		return "nobody: backs off after a refusal"
 	case try == 0:
 		return "nobody yet: has no session"
 	}

@@ -20,20 +20,27 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 
 	f.List.Clip(area)
 	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Cluster", Rect: area})
-	f.foot(g)
+	cuts := f.cutTable()
+	f.arrangeBands(g, cuts)
+	f.bands(g)
+	heal := f.placeHeal(g)
+	s.take(heal.age)
+	s.take(heal.button)
+	f.foot(g, heal)
 	f.takeServers(g)
 	for i := range g.clients {
 		s.take(g.clients[i].rect)
 	}
-	f.halo(g)
-	cuts := f.cutTable()
-	f.boundary(g, cuts)
-	f.links(g, cuts)
+	won := f.placeAnnouncement(g)
+	s.take(won.rect)
 	f.clientLinks(g)
-	f.borderTexts(g, false)
+	f.links(g, cuts)
+	f.halo(g)
+	f.glow(g)
 	f.roles(g, false)
+	f.announce(won)
 	f.messages(g) // below the servers that they pass and below their labels
-	f.borderTexts(g, true)
+	f.heal(g, cuts, heal)
 	f.roles(g, true)
 	f.messageNodes(g, true)
 	f.servers(g)
@@ -70,49 +77,50 @@ func role(s *cluster.ServerView) string {
 	return s.Raft.Role.String()
 }
 
-// foot draws the quorum line and the hint.
-func (f *Frame) foot(g *Geometry) {
-	th, s := f.theme(), f.scratch()
+// foot draws the counts of the sides of a partition, or else the quorum line, and the hint.
+func (f *Frame) foot(g *Geometry, heal healPlace) {
+	s := f.scratch()
 	if len(f.View.Servers) == 0 {
 		return
 	}
-	c := th.Dim
-	can := 0
+	pad := f.pt(20)
+	if f.Options.Narrow {
+		pad = 12
+	}
+	row := f.textRect(draw.Point{X: g.Area.X + pad, Y: g.Foot}, max(g.Area.W-2*pad, 0), sizeLabel, draw.Left)
+	if heal.inFoot {
+		row.W = max(heal.age.X-f.pt(10)-row.X, 0)
+	}
+	line, used := f.QuorumLine(), row
+	at, align := row.Center(), draw.Center // of the hint
+	if len(s.sides) < 2 || !f.sideCounts(row) {
+		used = f.quorum(line, row)
+		at.X, align = row.X+row.W, draw.Right
+	}
+	f.Tree.Add(ui.Node{ID: "stage/quorum", Role: ui.RoleStatus, Label: "Quorum", Value: line, Rect: used})
+	hint := f.Options.Hint
+	if r := f.textRect(at, f.width(hint, draw.Sans, sizeLabel), sizeLabel, align); r.X > row.X && s.freeAround(r, f.pt(16)) {
+		f.text(at, hint, draw.Sans, sizeLabel, align, f.theme().Dim)
+		s.take(r)
+	}
+}
+
+// quorum draws the quorum line at the left of row and returns its rectangle.
+func (f *Frame) quorum(line string, row draw.Rect) draw.Rect {
+	th := f.theme()
+	fill, stroke, ink := draw.Color(0), th.Warning, th.Warning
 	for i := range f.View.Servers {
 		if f.View.Servers[i].InQuorum && hasVote(&f.View.Servers[i]) {
-			can++
+			fill, stroke, ink = th.OK.Fade(0.2), th.OK, th.Dim
 		}
 	}
-	if can == 0 {
-		c = th.Warning
-	}
-	line := f.QuorumLine()
-	x := g.Area.X + f.pt(20)
-	if f.Options.Narrow {
-		x = g.Area.X + 12
-	}
-	r := f.pt(4.5)
-	f.List.Circle(draw.Point{X: x + r, Y: g.Foot}, r, th.OK.Fade(0.2), th.OK, 1.5)
-	if can == 0 {
-		f.List.Cmds[len(f.List.Cmds)-1].Fill = 0
-		f.List.Cmds[len(f.List.Cmds)-1].Stroke = th.Warning
-	}
-	x += 2*r + f.pt(7)
-	line = f.fit(line, draw.Sans, sizeLabel, g.Area.X+g.Area.W-12-x)
-	at := draw.Point{X: x, Y: g.Foot}
-	f.text(at, line, draw.Sans, sizeLabel, draw.Left, c)
-	w := f.width(line, draw.Sans, sizeLabel)
-	room := f.textRect(at, w, sizeLabel, draw.Left)
-	f.Tree.Add(ui.Node{ID: "stage/quorum", Role: ui.RoleStatus, Label: "Quorum", Value: line, Rect: room})
-	s.take(room)
-	if hint := f.Options.Hint; hint != "" {
-		at := draw.Point{X: g.Area.X + g.Area.W - f.pt(20), Y: g.Foot}
-		w := f.width(hint, draw.Sans, sizeLabel)
-		if r := f.textRect(at, w, sizeLabel, draw.Right); r.X > room.X+room.W+f.pt(16) {
-			f.text(at, hint, draw.Sans, sizeLabel, draw.Right, th.Dim)
-			s.take(r)
-		}
-	}
+	r, indent, y := f.pt(4.5), f.pt(16), row.Center().Y
+	f.List.Circle(draw.Point{X: row.X + r, Y: y}, r, fill, stroke, 1.5)
+	line = f.fit(line, draw.Sans, sizeLabel, row.W-indent)
+	f.text(draw.Point{X: row.X + indent, Y: y}, line, draw.Sans, sizeLabel, draw.Left, ink)
+	row.W = indent + f.width(line, draw.Sans, sizeLabel)
+	f.scratch().take(row)
+	return row
 }
 
 // QuorumLine lists the servers that can form a quorum now: "quorum: S1 S2 S3 · 3 of 5".
@@ -143,7 +151,7 @@ func (f *Frame) QuorumLine() string {
 	case can == 0 && up < raft.Quorum(n):
 		return t.str("no quorum: ").num(uint64(up)).str(" of ").num(uint64(n)).str(" up, ").num(uint64(raft.Quorum(n))).str(" needed").end()
 	case can == 0:
-		return t.str("no quorum: nobody can talk to ").num(uint64(raft.Quorum(n))).str(" of ").num(uint64(n)).end()
+		return t.str("no quorum: no server reaches ").num(uint64(raft.Quorum(n))).str(" of ").num(uint64(n)).end()
 	case can == n && n > 5:
 		t.str("quorum: all ").num(uint64(n))
 	default:
@@ -169,7 +177,8 @@ const (
 	faintDanger = 0.68
 )
 
-// halo draws a background behind the servers that can form a quorum now.
+// halo draws a background behind the servers that can form a quorum now. It draws none if these
+// are all servers, or if a band already shows the sides.
 func (f *Frame) halo(g *Geometry) {
 	if f.inJoint() {
 		f.jointHalos(g)
@@ -183,7 +192,7 @@ func (f *Frame) halo(g *Geometry) {
 			s.points = append(s.points, p)
 		}
 	}
-	if len(s.points) == 0 {
+	if len(s.points) == 0 || len(s.points) == len(g.servers) || len(s.bands) > 0 {
 		return
 	}
 	s.more = hull(s.more[:0], s.points)

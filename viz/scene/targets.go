@@ -50,6 +50,9 @@ func (s *Scratch) Instant(nodeID string) (event netsim.EventID, at netsim.Time, 
 // addThing adds the node of a thing to the tree.
 func (f *Frame) addThing(t Thing, n ui.Node) {
 	s := f.scratch()
+	if f.isCause(t) {
+		n.Value = s.texts.begin().str(n.Value).str(", a cause of the violation").end()
+	}
 	s.things = append(s.things, thingNode{n.ID, t})
 	f.Tree.Add(n)
 }
