@@ -19,3 +19,13 @@ func BenchmarkScene(b *testing.B) {
 	b.ReportMetric(float64(len(p.list.Cmds)), "cmds")
 	b.ReportMetric(float64(len(p.tree.Nodes)), "nodes")
 }
+
+// BenchmarkPartition measures the layout of a partition on a phone, where the search for a place for
+// the Heal button is longest.
+func BenchmarkPartition(b *testing.B) {
+	p := take(&split(5, []int{1, 3}, []int{2, 4, 5}).v, 390, 844, options(&ui.Dark, Thing{}), new(Scratch))
+	b.ReportAllocs()
+	for b.Loop() {
+		p.paint()
+	}
+}

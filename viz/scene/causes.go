@@ -7,7 +7,9 @@ import (
 )
 
 // isCause reports whether a thing is a cause of a violation.
-func (f *Frame) isCause(t Thing) bool { return slices.Contains(f.Options.Causes, t) }
+func (f *Frame) isCause(t Thing) bool {
+	return len(f.Options.Causes) > 0 && slices.Contains(f.Options.Causes, t)
+}
 
 // causeRing marks a round thing if it is a cause.
 func (f *Frame) causeRing(t Thing, c draw.Point, r float32) {

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -93,6 +94,9 @@ func (f *Frame) cellSize(l *logLayout) float32 {
 }
 
 func (f *Frame) termText(term raft.Term) string {
+	if term < 100 { // strconv has these texts ready
+		return strconv.Itoa(int(term))
+	}
 	return f.scratch().texts.begin().num(uint64(term)).end()
 }
 
@@ -112,10 +116,13 @@ func (f *Frame) cellTexts(r draw.Rect, what, term string, size float32, ink draw
 	if r.W == 0 {
 		return
 	}
-	for size > cellLeast && f.width(what, draw.Sans, size) > r.W-cellPadding {
-		size-- // a small text is better than a shortened one
+	for room := r.W - cellPadding; f.width(what, draw.Sans, size) > room; size-- {
+		if size <= cellLeast { // a small text is better than a shortened one
+			what = f.fitCell(what, draw.Sans, size, room)
+			break
+		}
 	}
-	f.text(r.Center(), f.fitCell(what, draw.Sans, size, r.W-cellPadding), draw.Sans, size, draw.Center, ink)
+	f.text(r.Center(), what, draw.Sans, size, draw.Center, ink)
 }
 
 // cellLeast is the smallest font size in a cell of normal height. cellPadding is the margin on both

@@ -35,7 +35,7 @@ func (f *Frame) noteOf(l *logLayout, s *cluster.ServerView) logNote {
 		return logNote{t.str("differs from ").server(l.leader.ID).end(), t.begin().str(" at entry ").num(uint64(conflict)).end(), true}
 	case s.Raft.Commit == 0 && f.committed(s, 1):
 		return logNote{text: "knows of no commit yet"}
-	case last < f.View.Stats.Committed && readable && s.Standing != cluster.Outside:
+	case last < f.View.Stats.Committed && readable && s.Standing != cluster.Outside && f.committed(s, last):
 		return logNote{text: t.str("lacks ").plural(int(f.View.Stats.Committed-last), "committed entry", "committed entries").end()}
 	}
 	for i := min(l.to, rowEnd(s)); i >= l.from; i-- {

@@ -57,7 +57,7 @@ func TestStandingsAreSaid(t *testing.T) {
 	p := take(&f.v, 1440, 900, options(nil, ThingServer(9)), new(Scratch))
 	for id, want := range map[string]string{
 		"server/1": "C-old only, leader, term 1, commit 3, last 4",
-		"server/3": "no member, follower, term 1, commit 3, last 4",
+		"server/3": "not a member, follower, term 1, commit 3, last 4",
 		"server/7": "C-new only, follower, term 1, commit 3, last 4",
 		"server/9": "learner, follower, term 1, commit 3, last 4",
 		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",

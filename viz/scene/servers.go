@@ -223,10 +223,10 @@ func (f *Frame) inDisc(g *Geometry, s *cluster.ServerView, c draw.Point, name, d
 	case roomy && (votes || bars):
 		nameY, size = c.Y-r*0.36, r*0.42
 	case crowned:
-		nameY, size = c.Y-r*0.02, r*0.54
+		nameY, size = c.Y-r*0.02, max(r*0.52, f.pt(16))
 		draw.Star(f.List, draw.Point{X: c.X, Y: c.Y - r*0.54}, r*0.22, name)
 	case roomy:
-		nameY, size = c.Y-r*0.17, max(r*0.54, f.pt(15))
+		nameY, size = c.Y-r*0.17, max(r*0.52, f.pt(16))
 	case votes || bars:
 		nameY, size = c.Y-r*0.24, r*0.5
 	}

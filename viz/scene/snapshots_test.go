@@ -102,7 +102,7 @@ func TestSnapshotsAreExplained(t *testing.T) {
 func TestASnapshotThatIsComingInIsReadableInOneColumn(t *testing.T) {
 	f := foldedView()
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	fr.Logs(draw.Rect{W: 1400, H: 213}, LogScroll{First: 8})
+	fr.Logs(draw.Rect{W: 1400, H: 213}, LogScroll{First: 7})
 	said := saidIn(fr.List)
 	for _, want := range []string{"40 %", "≤ 8"} {
 		if !strings.Contains(said, want) {
