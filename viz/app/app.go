@@ -25,6 +25,8 @@ type Options struct {
 	Name string
 	// At is the virtual time at which the run opens, paused. 0 opens it at the start, running.
 	At time.Duration
+	// Address is the part of a link after its "#". If it is not "", it replaces Scenario and At.
+	Address string
 	// Dir is the directory for scenario files and pictures on a desktop. "" is the working
 	// directory.
 	Dir string

@@ -3,14 +3,10 @@ package app
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
-	"strings"
 	"syscall/js"
-	"time"
 
 	"github.com/hajimehoshi/ebiten/v2"
 
-	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
 
@@ -27,36 +23,20 @@ const (
 // pageHost connects the shell to the page through window.raftariumHost. Each function of that
 // object may be missing.
 type pageHost struct {
-	host     js.Value
-	restored bool // the address contained the run
-	ready    bool // the page has received "ready"
-	told     string
-	typing   string // the last text field that the page received
-	retell   uint64 // the tick in which the field is sent again
-	ended    bool   // the page has reported the end of all presses
+	host   js.Value
+	ready  bool // the page has received "ready"
+	told   string
+	typing string // the last text field that the page received
+	retell uint64 // the tick in which the field is sent again
+	ended  bool   // the page has reported the end of all presses
 }
 
-func newSurroundings(o *Options) (*pageHost, error) {
+func newSurroundings(o *Options) *pageHost {
 	h := &pageHost{host: js.Global().Get("raftariumHost")}
-	if o.Scenario != nil {
-		return h, nil
+	if o.Scenario == nil && o.Address == "" {
+		o.Address = h.text("hash")
 	}
-	start, err := link.Parse(h.text("hash"))
-	h.restored = start != link.Start{}
-	if start.Scenario != "" {
-		sc, wrong := script.Parse(strings.NewReader(start.Scenario), "the address")
-		if wrong == nil {
-			wrong = sc.Check(o.Code.Known())
-		}
-		if wrong != nil {
-			return h, errors.Join(err, fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", wrong))
-		}
-		o.Scenario = sc
-	} else if err != nil {
-		return h, err // the time may belong to a scenario that cannot be read
-	}
-	o.At = start.At
-	return h, err
+	return h
 }
 
 // window sets the title of the page if the page has none of its own. The canvas already covers the
@@ -98,7 +78,6 @@ func (h *pageHost) Load(key string) string  { return h.text("load", key) }
 func (h *pageHost) Store(key, value string) { h.call("store", key, value) }
 func (h *pageHost) Dark() bool              { return h.truth("dark", true) }
 func (h *pageHost) ReducedMotion() bool     { return h.truth("reducedMotion", false) }
-func (h *pageHost) resumes() bool           { return h.restored }
 
 // Save downloads a file.
 func (h *pageHost) Save(name, text string) (string, error) {
@@ -112,14 +91,23 @@ func (h *pageHost) Save(name, text string) (string, error) {
 // file.
 const longestAddress = 32_000
 
-// SetRun puts the run into the address, so that Back and reload keep it. A run that is too long
+// SetAddress puts the run into the address, so that Back and reload keep it. A run that is too long
 // clears the address: a reload must not show a different run.
-func (h *pageHost) SetRun(scenario string, at time.Duration) {
-	text := link.Start{Scenario: scenario, At: min(at, link.MaxAt)}.Encode()
+func (h *pageHost) SetAddress(s link.Start, visit bool) {
+	text := s.Encode()
 	if len(text) > longestAddress {
-		text = ""
+		text, visit = "", false
 	}
-	h.call("setHash", text)
+	h.call("setHash", text, visit)
+}
+
+func (h *pageHost) Address(s link.Start) string { return h.text("address") + "#" + s.Encode() }
+
+func (h *pageHost) Copy(text string) error {
+	if v, ok := h.call("copy", text); !ok || !v.Truthy() {
+		return errors.New("the browser does not allow it: pause the run, and copy the address of the page")
+	}
+	return nil
 }
 
 // scale returns the number of device pixels per point. A point is a CSS pixel.
@@ -191,6 +179,16 @@ func (h *pageHost) opened(g *game) {
 		}
 		return errorText(g.shell.Advance(text))
 	}))
+	api.Set("seek", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		if len(args) > 0 && typeOf(args[0]) == js.TypeNumber {
+			return errorText(g.shell.SeekEvent(args[0].Float()))
+		}
+		return errorText(g.shell.Seek(written(args)))
+	}))
+	api.Set("futures", js.FuncOf(func(js.Value, []js.Value) any { return g.shell.Futures() }))
+	api.Set("compare", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return g.shell.Compare(written(args), written(args[min(1, len(args)):]))
+	}))
 	api.Set("press", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		id, ok := argument(args)
 		return ok && g.shell.Press(id, false)
@@ -200,6 +198,10 @@ func (h *pageHost) opened(g *game) {
 		return nil
 	}))
 	if h.host.Type() == js.TypeObject {
+		h.host.Set("navigated", js.FuncOf(func(_ js.Value, args []js.Value) any {
+			g.shell.OpenAddress(written(args), false)
+			return nil
+		}))
 		h.host.Set("interrupted", js.FuncOf(func(js.Value, []js.Value) any {
 			h.ended = true
 			return nil

@@ -14,8 +14,10 @@ import (
 	"path/filepath"
 	"strings"
 	"sync/atomic"
-	"time"
 
+	"raftarium/web/link"
+
+	"github.com/atotto/clipboard"
 	"github.com/hajimehoshi/ebiten/v2"
 )
 
@@ -42,12 +44,12 @@ type desktopHost struct {
 	held    bool // the window had the focus at the last check for interrupted presses
 }
 
-func newSurroundings(o *Options) (*desktopHost, error) {
+func newSurroundings(o *Options) *desktopHost {
 	h := &desktopHost{dir: o.Dir, fixed: o.Width > 0, values: map[string]string{}}
 	h.askSystem()
 	config, err := os.UserConfigDir()
 	if err != nil {
-		return h, nil // without a home directory, settings are not saved
+		return h // without a home directory, settings are not saved
 	}
 	h.settings = filepath.Join(config, "raftarium", "settings.json")
 	data, err := os.ReadFile(h.settings)
@@ -58,7 +60,7 @@ func newSurroundings(o *Options) (*desktopHost, error) {
 	if h.values == nil {
 		h.values = map[string]string{}
 	}
-	return h, nil
+	return h
 }
 
 func (g *game) window(o *Options) {
@@ -125,8 +127,13 @@ func (h *desktopHost) write(name string, data []byte) (string, error) {
 	return "", fmt.Errorf("%s already exists, and so do %d more like it: remove some", name, mostFiles-1)
 }
 
-// SetRun does nothing: a window has no address.
-func (h *desktopHost) SetRun(string, time.Duration) {}
+// SetAddress does nothing: a window has no address.
+func (h *desktopHost) SetAddress(link.Start, bool) {}
+
+// Address returns a link that `raftarium "ADDRESS"` and the page of `raftarium web` open.
+func (h *desktopHost) Address(s link.Start) string { return link.DefaultPage + "#" + s.Encode() }
+
+func (h *desktopHost) Copy(text string) error { return clipboard.WriteAll(text) }
 
 // Dark reports whether the system prefers dark colours. It is true if the system does not tell.
 func (h *desktopHost) Dark() bool { return !h.light.Load() }
@@ -145,9 +152,6 @@ func (h *desktopHost) scale() float64 {
 	}
 	return 1
 }
-
-// resumes reports whether a run that opens at a given time continues from there.
-func (h *desktopHost) resumes() bool { return false }
 
 func (h *desktopHost) opened(*game) {}
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"math"
 	"strings"
+	"time"
 
 	"github.com/hajimehoshi/ebiten/v2"
 
@@ -45,40 +46,28 @@ type surroundings interface {
 	picture(g *game, screen *ebiten.Image)
 	// interrupted reports, once, that the system has ended all presses.
 	interrupted() bool
-	// resumes reports whether a run that opens at a given time continues from there.
-	resumes() bool
 }
 
 func newGame(o Options) (*game, error) {
 	g := &game{painter: paint.NewPainter(), zoom: 1, fresh: true, state: stateFile{name: o.State}, done: o.Done}
-	around, err := newSurroundings(&o)
+	around := newSurroundings(&o)
 	g.around = around
-	s, err2 := shell.New(shell.Options{
+	begun := time.Now()
+	s, err := shell.New(shell.Options{
 		Code: o.Code, Scenario: o.Scenario, Name: o.Name, Host: around, Desktop: desktop, Budget: budget,
-		Lesson: lesson.For,
+		Lesson: lesson.For, Clock: func() time.Duration { return time.Since(begun) },
 	})
-	if err2 != nil {
-		return nil, err2
+	if err != nil {
+		return nil, err
 	}
 	g.shell = s
-	if err != nil {
-		s.Complain(complaint(o.Scenario != nil), err.Error())
-		s.KeepRun()
-	}
-	if o.At > 0 {
-		s.Apply(shell.GoTo{At: netsim.Time(o.At), Hold: !around.resumes()})
+	if o.Address != "" {
+		s.OpenAddress(o.Address, true)
+	} else if o.At > 0 {
+		s.Apply(shell.GoTo{At: netsim.Time(o.At), Hold: true})
 	}
 	g.window(&o)
 	return g, nil
-}
-
-// complaint returns the start of the message for an error of the platform. opened reports whether a
-// run opened despite the error.
-func complaint(opened bool) string {
-	if opened {
-		return "The run was opened at its start"
-	}
-	return "The run was not opened"
 }
 
 func (g *game) run() error {

@@ -94,7 +94,7 @@ func TestTheNewestSentenceIsToldInLittleRoom(t *testing.T) {
 	whole := 0
 	for high := float32(60); high < 140; high++ {
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-		shown := fr.Narration(draw.Rect{W: 220, H: high}, []cluster.Note{{Text: "before"}, note}, 0)
+		shown := fr.Narration(draw.Rect{W: 220, H: high}, feedOf([]cluster.Note{{Text: "before"}, note}), 0)
 		said := ""
 		for _, p := range textsOf(fr.List)[1:] {
 			if p.rect.Y+p.rect.H > high || p.rect.X+p.rect.W > 220 {

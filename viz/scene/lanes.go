@@ -20,12 +20,9 @@ type Timeline struct {
 	violations []netsim.Time
 	terms      int
 	highest    raft.Term
-	faults     int
-	faulty     bool           // a fault lasted at the last view
 	acted      netsim.Time    // time of the last action
 	observed   netsim.Time    // time of the last view
 	events     netsim.EventID // number of events up to the last view
-	committed  raft.Index
 }
 
 // lane is the history of one server.
@@ -82,6 +79,12 @@ func (t *Timeline) Until(events netsim.EventID, at netsim.Time) *Timeline {
 	c.actions = slices.Clone(before(t.actions, at, itself))
 	c.violations = slices.Clone(before(t.violations, at, itself))
 	c.acted, c.observed, c.events = min(c.acted, at), min(c.observed, at), min(c.events, events)
+	c.highest = 0
+	for i := range c.lanes {
+		c.highest = max(c.highest, c.lanes[i].last().term)
+		c.lanes[i].won = min(c.lanes[i].won, at)
+	}
+	c.terms = min(c.terms, int(c.highest))
 	return &c
 }
 
@@ -121,6 +124,10 @@ func (t *Timeline) Add(n cluster.Note) {
 		t.actions = append(t.actions, n.At)
 		if len(t.actions) > mostMarks {
 			t.actions = thin(t.actions, n.At, func(at *netsim.Time) netsim.Time { return *at })
+		}
+	case cluster.NoteCommit:
+		if t.commits = append(t.commits, commit{n.At, n.Server}); len(t.commits) > mostMarks {
+			t.commits = thin(t.commits, n.At, func(c *commit) netsim.Time { return c.at })
 		}
 	case cluster.NoteViolation:
 		if len(t.violations) < mostViolations {
@@ -192,11 +199,8 @@ func (t *Timeline) Observe(v *cluster.View) {
 	if t.acted > t.observed {
 		changed = t.acted
 	}
-	faulty := len(v.Network.Cuts) > 0
-	leader := raft.None
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		faulty = faulty || !s.Up || s.Paused
 		l := t.lane(s.ID)
 		state := span{from: v.Now, term: s.Raft.Term, role: laneRoleOf(s)}
 		state.cut = state.role < laneDown && len(v.Network.Cuts) > 0 && !s.InQuorum
@@ -210,20 +214,6 @@ func (t *Timeline) Observe(v *cluster.View) {
 			state.from = max(changed, old.from)
 		}
 		l.add(state)
-		if state.role == laneLeads && (leader == raft.None || s.InQuorum) {
-			leader = s.ID
-		}
-	}
-	if faulty && !t.faulty {
-		t.faults++
-	}
-	t.faulty = faulty
-	if v.Stats.Committed > t.committed {
-		t.committed = v.Stats.Committed
-		t.commits = append(t.commits, commit{v.Now, leader})
-		if len(t.commits) > mostMarks {
-			t.commits = thin(t.commits, v.Now, func(c *commit) netsim.Time { return c.at })
-		}
 	}
 	t.observed, t.events = v.Now, v.Events
 }

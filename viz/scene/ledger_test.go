@@ -90,18 +90,18 @@ func TestTheFeedEndsWithAFullPage(t *testing.T) {
 		notes = append(notes, fakeNotes()...)
 	}
 	area := draw.Rect{W: 316, H: 220}
-	end := fr.NarrationEnd(area, notes)
+	end := fr.NarrationEnd(area, feedOf(notes))
 	if end == 0 || end >= len(notes)-2 {
 		t.Fatalf("%d of %d notes can be skipped", end, len(notes))
 	}
-	want := fr.Narration(area, notes, end)
+	want := fr.Narration(area, feedOf(notes), end)
 	if want < 3 || want != len(notes)-end {
 		t.Errorf("the last page shows %d notes, and %d are left", want, len(notes)-end)
 	}
-	if got := fr.Narration(area, notes, len(notes)+5); got != want {
+	if got := fr.Narration(area, feedOf(notes), len(notes)+5); got != want {
 		t.Errorf("past the end %d notes are shown, want %d", got, want)
 	}
-	if got := fr.NarrationEnd(area, notes[:2]); got != 0 {
+	if got := fr.NarrationEnd(area, feedOf(notes[:2])); got != 0 {
 		t.Errorf("of two notes %d can be skipped", got)
 	}
 }

@@ -3,23 +3,35 @@ package scene
 import (
 	"strings"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
 
+// FeedLine is a line of the narration.
+type FeedLine struct {
+	cluster.Note
+	// Folds is the number of notes that the line stands for, 0 for a single note. Note is then the
+	// newest of them, with their highest Try.
+	Folds int
+	Open  bool // the folded notes follow
+	Inner bool // it belongs to an open line
+	Ahead bool // it is after the playhead
+}
+
 // Narration lists the events of the run, newest first. notes are in order of time. skip is the
 // scroll position: the number of newest notes to omit, at most [Frame.NarrationEnd]. Narration
-// returns the number of visible notes.
-func (f *Frame) Narration(area draw.Rect, notes []cluster.Note, skip int) (shown int) {
+// returns the number of visible notes, whose nodes are the last in the tree.
+func (f *Frame) Narration(area draw.Rect, notes []FeedLine, skip int) (shown int) {
 	s, th := f.scratch(), f.theme()
 	f.List.Clip(area)
-	f.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area, Focusable: len(notes) > 0})
+	f.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area})
 	pad := f.pt(12)
-	x, y := area.X+pad, area.Y+f.pt(8)
-	f.head(draw.Point{X: x, Y: y + f.pt(9)}, "WHAT JUST HAPPENED")
-	y = area.Y + f.pt(narrationHead)
+	x, y := area.X+pad, area.Y+f.NarrationHead()
+	f.head(draw.Point{X: x, Y: (area.Y + y) / 2}, "WHAT JUST HAPPENED")
 	if len(notes) == 0 {
 		f.text(draw.Point{X: x, Y: y + f.pt(9)}, "nothing yet", draw.Sans, sizeBody, draw.Left, th.Dim)
 	}
@@ -47,20 +59,38 @@ func (f *Frame) Narration(area draw.Rect, notes []cluster.Note, skip int) (shown
 		}
 		mid := y + f.pt(3) + line/2
 		c := th.Text
-		if n.Kind == cluster.NoteViolation {
+		switch {
+		case n.Ahead || n.Inner:
+			c = th.Dim
+		case n.Kind == cluster.NoteViolation:
 			c = th.Danger
 		}
-		f.text(draw.Point{X: x, Y: mid}, l.clock, draw.Sans, sizeNote, draw.Left, th.Dim)
-		f.noteMark(n, draw.Point{X: l.left - f.pt(11), Y: mid})
+		row := draw.Rect{X: area.X, Y: y, W: area.W, H: tall}
+		current := !n.Ahead && (i == len(notes)-1 || notes[i+1].Ahead) // the line at the playhead
+		if current {
+			f.List.Rect(row, 0, th.Raised)
+			f.List.Rect(draw.Rect{X: row.X + 1, Y: y, W: 3, H: tall}, 0, th.Text)
+		}
+		f.text(draw.Point{X: x, Y: mid}, l.clock, draw.Sans, sizeNote, draw.Left, th.Accent)
+		switch mark := (draw.Point{X: l.left - f.pt(11), Y: mid}); {
+		case n.Open:
+			draw.IconChevronDown.Draw(f.List, mark, f.pt(12), th.Accent)
+		case n.Folds > 0:
+			draw.IconChevronRight.Draw(f.List, mark, f.pt(12), th.Accent)
+		case n.Inner:
+			f.List.Rect(draw.Rect{X: mark.X - 0.5, Y: y, W: 1, H: tall}, 0, th.Dim)
+		default:
+			f.noteMark(&n.Note, mark)
+		}
 		for k, words := range s.lines {
 			f.text(draw.Point{X: l.left, Y: mid + float32(k)*line}, words, draw.Sans, sizeBody, draw.Left, c)
 		}
 		f.Tree.Add(ui.Node{
-			ID: s.texts.begin().str("note/").num(uint64(i)).end(), Role: ui.RoleText,
-			Label: l.clock, Value: l.words, Rect: draw.Rect{X: x, Y: y, W: area.W - 2*pad, H: tall},
+			ID: s.texts.begin().str("note/").num(uint64(i)).end(), Role: ui.RoleButton, Focusable: true,
+			Label: l.clock, Value: l.words, Rect: row,
+			Fold: n.Folds > 0, Selected: n.Open || current && n.Folds == 0,
 		})
 		y += tall
-		f.List.Line(th.Line, 1, draw.Point{X: x, Y: y}, draw.Point{X: area.X + area.W - pad, Y: y})
 		shown++
 	}
 	f.List.Clip(draw.Rect{})
@@ -79,22 +109,45 @@ type noteLayout struct {
 	left, tall   float32
 }
 
-func (f *Frame) noteLayout(area draw.Rect, n *cluster.Note) noteLayout {
+func (f *Frame) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	s := f.scratch()
-	l := noteLayout{clock: s.texts.begin().clock(n.At).end(), words: n.Text}
-	l.left = area.X + f.pt(12) + max(f.width(l.clock, draw.Sans, sizeNote), f.pt(44)) + f.pt(22)
-	if f.View.Bug != "" { // the answer to a bug contains the number of an event
-		l.words = s.texts.begin().str(l.words).str(" (event ").num(uint64(n.ID)).str(")").end()
+	l := noteLayout{clock: s.texts.begin().clock(n.At).end()}
+	l.left = area.X + f.wordsIndent(l.clock)
+	switch {
+	case n.Folds > 0 && n.Try > 0:
+		l.words = s.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times: operation ").num(n.Seq).end()
+	case n.Folds > 0:
+		l.words = s.texts.begin().str(n.Text).str(" (").num(uint64(n.Folds)).str(" times)").end()
+	case n.Ahead:
+		l.words = s.texts.begin().str("Next: ").str(n.Text).end()
+	default:
+		l.words = f.withEvent(n.Text, n.ID)
 	}
 	s.lines = text.AppendWrap(s.lines[:0], draw.Sans, f.pt(sizeBody), l.words, area.X+area.W-f.pt(12)-l.left)
-	l.tall = float32(max(len(s.lines), 1))*f.pt(noteLine) + f.pt(7)
+	l.tall = max(float32(max(len(s.lines), 1))*f.pt(noteLine)+f.pt(7), f.Options.hit())
 	return l
 }
 
+// wordsIndent returns the room for the time and the mark before the words of a line.
+func (f *Frame) wordsIndent(clock string) float32 {
+	return max(f.width(clock, draw.Sans, sizeNote), f.pt(38)) + f.pt(34)
+}
+
+// withEvent adds the number of the event in a run with a seeded bug, whose answer contains one.
+func (f *Frame) withEvent(words string, id netsim.EventID) string {
+	if f.View.Bug == "" {
+		return words
+	}
+	return f.scratch().texts.begin().str(words).str(" (event ").num(uint64(id)).str(")").end()
+}
+
+// NarrationHead returns the height of the narration's heading.
+func (f *Frame) NarrationHead() float32 { return max(f.pt(narrationHead), f.Options.hit()) }
+
 // NarrationEnd returns the maximum number of newest notes that can be skipped while the others
 // still fill the area.
-func (f *Frame) NarrationEnd(area draw.Rect, notes []cluster.Note) int {
-	room := area.H - f.pt(narrationHead)
+func (f *Frame) NarrationEnd(area draw.Rect, notes []FeedLine) int {
+	room := area.H - f.NarrationHead()
 	for i := range notes {
 		room -= f.noteLayout(area, &notes[i]).tall
 		if room < 0 {

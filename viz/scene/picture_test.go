@@ -77,7 +77,7 @@ func (p *shot) paint() {
 		half := side
 		half.H *= 0.58
 		f.Inspector(area("inspector", half), 0)
-		f.Narration(area("narration", draw.Rect{X: side.X, Y: side.Y + half.H, W: side.W, H: side.H - half.H}), fakeNotes(), 0)
+		f.Narration(area("narration", draw.Rect{X: side.X, Y: side.Y + half.H, W: side.W, H: side.H - half.H}), feedOf(fakeNotes()), 0)
 	}
 	bannerX, bannerW := stage.X+12, stage.W-24
 	if len(f.View.Without) > 0 {
@@ -86,7 +86,7 @@ func (p *shot) paint() {
 	stage.Y, stage.H = stage.Y+banner, stage.H-banner
 	f.Stage(area("stage", stage))
 	f.Logs(area("logs", logs), LogScroll{Follow: true})
-	f.Timeline(area("timeline", strip), &p.strips)
+	f.Timeline(area("timeline", strip), &p.strips, 0)
 }
 
 var standard = []struct {

@@ -369,7 +369,7 @@ func TestNarrationIsNewestFirst(t *testing.T) {
 	fr := &Frame{View: &partitionView().v, List: new(draw.List), Tree: new(ui.Tree)}
 	notes := fakeNotes()
 	area := draw.Rect{W: 316, H: 220}
-	shown := fr.Narration(area, notes, 0)
+	shown := fr.Narration(area, feedOf(notes), 0)
 	if shown < 3 || shown >= len(notes) {
 		t.Fatalf("%d notes shown", shown)
 	}
@@ -377,7 +377,7 @@ func TestNarrationIsNewestFirst(t *testing.T) {
 		t.Errorf("the first is %q at %s", n.Value, n.Label)
 	}
 	fr.Tree.Reset()
-	fr.Narration(area, notes, 2)
+	fr.Narration(area, feedOf(notes), 2)
 	if n := fr.Tree.Nodes[1]; n.Value != notes[len(notes)-3].Text {
 		t.Errorf("two skipped, the first is %q", n.Value)
 	}
@@ -475,8 +475,8 @@ func TestNothingIsTooSmallToDraw(t *testing.T) {
 				fr.Logs(size, LogScroll{Follow: true})
 				fr.Keys(size, 0)
 				fr.Inspector(size, 0)
-				fr.Narration(size, fakeNotes(), 0)
-				fr.Timeline(size, new(Timeline))
+				fr.Narration(size, feedOf(fakeNotes()), 0)
+				fr.Timeline(size, new(Timeline), 0)
 				fr.Pill(size)
 				for i := range fr.List.Cmds {
 					if c := &fr.List.Cmds[i]; c.Center != c.Center || c.Rect != c.Rect || c.Radius != c.Radius {

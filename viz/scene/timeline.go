@@ -9,20 +9,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// timeStrip describes the layout of the timeline.
-type timeStrip struct {
+// TimeStrip describes the layout of the timeline.
+type TimeStrip struct {
 	Strip draw.Rect   // the area of the lanes
 	End   netsim.Time // the time at the right edge; the left edge is 0
 	lane  float32     // the height of a server's lane
 }
 
 // X returns the position of a time.
-func (s *timeStrip) X(at netsim.Time) float32 {
+func (s *TimeStrip) X(at netsim.Time) float32 {
 	return s.Strip.X + s.Strip.W*float32(float64(at)/float64(max(s.End, 1)))
 }
 
 // TimeAt returns the time at x, within the strip.
-func (s *timeStrip) TimeAt(x float32) netsim.Time {
+func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 	if s.Strip.W <= 0 {
 		return 0
 	}
@@ -31,7 +31,7 @@ func (s *timeStrip) TimeAt(x float32) netsim.Time {
 
 // steps are the possible distances between ticks.
 var steps = [...]time.Duration{
-	50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond,
+	100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond,
 	time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 20 * time.Second, 30 * time.Second,
 	time.Minute, 2 * time.Minute, 5 * time.Minute, 10 * time.Minute, 20 * time.Minute, 30 * time.Minute,
 	time.Hour, 2 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour,
@@ -62,24 +62,19 @@ func (o *Options) TimelineHeight(servers int) float32 {
 
 // strip lays out the timeline. Its end is a round time after the end of the run, so that the scale
 // changes rarely.
-func (f *Frame) strip(area draw.Rect, end netsim.Time) timeStrip {
+func (f *Frame) strip(area draw.Rect, end netsim.Time) TimeStrip {
 	pad := f.pt(16)
 	if f.Options.Narrow {
 		pad = 12
 	}
 	round := 2 * time.Second
-	for round <= max(end, f.View.Now).Duration() {
-		// The sequence is 2, 5, 10, 20, 50 and so on.
-		if lead := leading(round); lead == 2 {
-			round = round * 5 / 2
-		} else {
-			round *= 2
-		}
+	for round < max(end, f.View.Now).Duration() {
+		round = rounder(round)
 	}
 	n := float32(max(len(f.View.Servers), 1))
 	above, below := min(f.pt(aboveLanes), area.H*0.4), min(f.pt(belowLanes), area.H*0.15)
 	lane := min(max((area.H-above-below)/n, narrowLane), f.pt(wideLane))
-	s := timeStrip{
+	s := TimeStrip{
 		Strip: draw.Rect{X: area.X + pad, Y: area.Y + above, W: max(area.W-2*pad, 0), H: lane * n},
 		End:   netsim.Time(round), lane: lane,
 	}
@@ -90,19 +85,23 @@ func (f *Frame) strip(area draw.Rect, end netsim.Time) timeStrip {
 	return s
 }
 
-// leading returns the first digit of a duration in nanoseconds.
-func leading(d time.Duration) int {
-	for d >= 10 {
-		d /= 10
+// rounder returns the round length after d: the sequence is 2, 3, 4, 6, 8, 10, 15, 20, 30 and so on.
+func rounder(d time.Duration) time.Duration {
+	for unit := time.Second; ; unit *= 10 {
+		for _, n := range [...]time.Duration{2, 3, 4, 6, 8, 10, 15} {
+			if n*unit > d {
+				return n * unit
+			}
+		}
 	}
-	return int(d)
 }
 
 // Timeline draws a lane for each server. Colour shows the term, a thick line a leader, a gap a crash,
-// and red shading a server that is cut off. The part after the present is faint.
-func (f *Frame) Timeline(area draw.Rect, t *Timeline) timeStrip {
+// and red shading a server that is cut off. The part after the present is faint. The scale reaches
+// at least to end.
+func (f *Frame) Timeline(area draw.Rect, t *Timeline, end netsim.Time) TimeStrip {
 	th, now := f.theme(), f.View.Now
-	s := f.strip(area, t.observed)
+	s := f.strip(area, max(t.observed, end))
 	f.List.Clip(area)
 	flag, label := f.flag(area, &s)
 	f.ticks(area, &s, flag)
@@ -147,19 +146,22 @@ func (f *Frame) Timeline(area draw.Rect, t *Timeline) timeStrip {
 	f.text(draw.Point{X: flag.X + flag.W/2, Y: flag.Y + flag.H/2}, label, draw.Sans, sizeLabel, draw.Center, th.Background)
 	f.List.Clip(draw.Rect{})
 
-	w := f.scratch().texts.begin().clock(now).str(" s, ").plural(t.terms, "term", "terms").str(", ").plural(t.faults, "fault", "faults")
+	w := f.scratch().texts.begin().clock(now).str(" of ").clock(max(t.observed, now)).str(" seconds, ").plural(t.terms, "term", "terms")
 	if n := len(t.violations); n > 0 {
 		w.str(", ").plural(n, "violation", "violations")
 	}
-	f.Tree.Add(ui.Node{ID: "timeline", Role: ui.RoleImage, Label: "Timeline", Value: w.end(), Rect: area})
+	f.Tree.Add(ui.Node{
+		ID: "timeline", Role: ui.RoleSlider, Label: "Time", Value: w.end(), Rect: area, Focusable: true,
+		Max: max(t.observed, now).Duration().Seconds(), Now: now.Duration().Seconds(),
+	})
 	return s
 }
 
 // mid returns the middle of the lane in a row.
-func (s *timeStrip) mid(row int) float32 { return s.Strip.Y + s.lane*(float32(row)+0.5) }
+func (s *TimeStrip) mid(row int) float32 { return s.Strip.Y + s.lane*(float32(row)+0.5) }
 
 // cutOff shades the times at which a server was cut off.
-func (f *Frame) cutOff(s *timeStrip, row int, l *lane, end netsim.Time) {
+func (f *Frame) cutOff(s *TimeStrip, row int, l *lane, end netsim.Time) {
 	for i := 0; i < len(l.spans); i++ {
 		if !l.spans[i].cut {
 			continue
@@ -182,7 +184,7 @@ func (l *lane) end(i int, end netsim.Time) netsim.Time {
 }
 
 // lane draws the roles and terms of a server.
-func (f *Frame) lane(s *timeStrip, mid float32, l *lane, end netsim.Time) {
+func (f *Frame) lane(s *TimeStrip, mid float32, l *lane, end netsim.Time) {
 	th := f.theme()
 	thin, thick := max(s.lane*0.16, 1), max(s.lane*0.62, min(s.lane, 2))
 	for i := range l.spans {
@@ -212,7 +214,7 @@ func (f *Frame) lane(s *timeStrip, mid float32, l *lane, end netsim.Time) {
 
 // commits draws a tick for each advance of the commit index, on the lane of the leader. Ticks keep
 // a distance, so that the lane stays visible.
-func (f *Frame) commits(s *timeStrip, t *Timeline) {
+func (f *Frame) commits(s *TimeStrip, t *Timeline) {
 	last := float32(-1e9)
 	for _, c := range t.commits {
 		x := s.X(c.at)
@@ -229,7 +231,7 @@ func (f *Frame) commits(s *timeStrip, t *Timeline) {
 }
 
 // flag returns the place and the text of the flag with the present time.
-func (f *Frame) flag(area draw.Rect, s *timeStrip) (draw.Rect, string) {
+func (f *Frame) flag(area draw.Rect, s *TimeStrip) (draw.Rect, string) {
 	label := f.scratch().texts.begin().clock(f.View.Now).str(" s").end()
 	w, h := f.width(label, draw.Sans, sizeLabel)+f.pt(10), f.pt(15)
 	x := min(max(s.X(f.View.Now)-w/2, area.X+2), area.X+area.W-w-2)
@@ -238,7 +240,7 @@ func (f *Frame) flag(area draw.Rect, s *timeStrip) (draw.Rect, string) {
 
 // ticks draws the times above the strip, at the smallest step that has room. The flag hides the times
 // behind it.
-func (f *Frame) ticks(area draw.Rect, s *timeStrip, flag draw.Rect) {
+func (f *Frame) ticks(area draw.Rect, s *TimeStrip, flag draw.Rect) {
 	th := f.theme()
 	step := steps[len(steps)-1]
 	for _, d := range steps {
@@ -262,7 +264,7 @@ func (f *Frame) ticks(area draw.Rect, s *timeStrip, flag draw.Rect) {
 		switch {
 		case at == 0:
 			align = draw.Left
-		case at+step > s.End.Duration():
+		case x+f.pt(16) > s.Strip.X+s.Strip.W:
 			align = draw.Right
 		}
 		text := t.end()
@@ -272,4 +274,10 @@ func (f *Frame) ticks(area draw.Rect, s *timeStrip, flag draw.Rect) {
 		}
 		f.List.Rect(draw.Rect{X: x - 0.5, Y: s.Strip.Y - f.pt(3), W: 1, H: f.pt(3)}, 0, th.Line)
 	}
+}
+
+// TimelineLegend explains the timeline in one line.
+func (f *Frame) TimelineLegend(area draw.Rect) {
+	const words = "Drag to go back in time  ·  thick: leader  ·  thin: follower  ·  gap: crashed  ·  red: cut off  ·  tick: commit  ·  red diamond: violation"
+	f.text(draw.Point{X: area.X + f.pt(40), Y: area.Y + area.H/2 - 3}, f.fit(words, draw.Sans, sizeLabel, area.W-f.pt(56)), draw.Sans, sizeLabel, draw.Left, f.theme().Dim)
 }

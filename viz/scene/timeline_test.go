@@ -20,7 +20,7 @@ func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
 		f.v.Now, f.v.Events = at, id+1
 		f.v.Network.Cuts = nil
 		f.server(2).Up = true
-		f.v.Stats.Committed++
+		tl.Add(cluster.Note{ID: id + 1, At: at, Kind: cluster.NoteCommit, Server: 1})
 		tl.Observe(&f.v)
 		tl.Add(cluster.Note{ID: id + 2, At: at, Kind: cluster.NoteAction})
 		tl.Add(cluster.Note{ID: id + 3, At: at + ms, Kind: cluster.NoteLeader, Term: raft.Term(i + 1), Server: 1})
@@ -44,8 +44,8 @@ func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
 			}
 		}
 	}
-	if tl.terms != 5000 || tl.faults != 5000 {
-		t.Errorf("%d terms, %d faults", tl.terms, tl.faults)
+	if tl.terms != 5000 {
+		t.Errorf("%d terms", tl.terms)
 	}
 }
 
@@ -54,8 +54,8 @@ func TestTimeStripIsRoundAndInvertible(t *testing.T) {
 		f := newFake(3, 0, 0)
 		f.v.Now = f.v.Now.Add(now)
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-		s := fr.Timeline(draw.Rect{X: 10, W: 800, H: 66}, new(Timeline))
-		if s.End.Duration() <= now || leading(s.End.Duration()) != 1 && leading(s.End.Duration()) != 2 && leading(s.End.Duration()) != 5 {
+		s := fr.Timeline(draw.Rect{X: 10, W: 800, H: 66}, new(Timeline), 0)
+		if end := s.End.Duration(); end < now || end > max(now*3/2, 2*time.Second) || end%time.Second != 0 {
 			t.Errorf("at %v the strip ends at %v", now, s.End)
 		}
 		if got := s.TimeAt(s.X(f.v.Now)); (got - f.v.Now).Duration().Abs() > s.End.Duration()/1000 {
@@ -121,7 +121,7 @@ func led() (*fake, *Timeline) {
 func thickLine(f *fake, tl *Timeline, now netsim.Time) (from, to netsim.Time) {
 	f.v.Now = now
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	s := fr.Timeline(draw.Rect{W: 8000, H: 80}, tl)
+	s := fr.Timeline(draw.Rect{W: 8000, H: 80}, tl, 0)
 	for i := range fr.List.Cmds {
 		if c := &fr.List.Cmds[i]; c.Op == draw.OpRect && c.Fill == ui.Dark.Term(1) {
 			return (s.TimeAt(c.Rect.X) + ms/2) / ms * ms, (s.TimeAt(c.Rect.X+c.Rect.W) + ms/2) / ms * ms
@@ -165,7 +165,7 @@ func TestOnlyServersThatAreCutOffAreShaded(t *testing.T) {
 	f.v.Now, f.v.Events = 800*ms, 80
 	tl.Observe(&f.v)
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	s := fr.Timeline(draw.Rect{W: 8000, H: 80}, tl)
+	s := fr.Timeline(draw.Rect{W: 8000, H: 80}, tl, 0)
 	var shaded []draw.Rect
 	for i := range fr.List.Cmds {
 		if c := &fr.List.Cmds[i]; c.Op == draw.OpRect && c.Fill == ui.Dark.Danger.Fade(0.3) {
@@ -175,4 +175,13 @@ func TestOnlyServersThatAreCutOffAreShaded(t *testing.T) {
 	if len(shaded) != 1 || shaded[0].Y != s.Strip.Y || (s.TimeAt(shaded[0].X)-600*ms).Duration().Abs() > time.Millisecond {
 		t.Errorf("shaded: %+v", shaded)
 	}
+}
+
+// feedOf returns a line for each note.
+func feedOf(notes []cluster.Note) []FeedLine {
+	lines := make([]FeedLine, len(notes))
+	for i := range notes {
+		lines[i].Note = notes[i]
+	}
+	return lines
 }

@@ -54,6 +54,9 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	case Link:
 		fill, line, ink = 0, 0, t.Accent
 	}
+	if b.Disabled && fill == 0 {
+		return 0, 0, t.Dim
+	}
 	if b.Disabled {
 		return t.Panel, t.Line, t.Dim
 	}

@@ -1,14 +1,11 @@
 // Package link encodes and decodes the part of the page's address after the "#": a scenario, and
-// the time at which it opens. The page, a share link and `raftarium web` use this one format.
+// the moment at which it opens. The page, a share link and `raftarium web` use this one format.
 package link
 
 import (
-	"bytes"
-	"compress/flate"
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"io"
 	"net/url"
 	"strconv"
 	"strings"
@@ -23,72 +20,113 @@ const MaxScenario = 16 << 20
 // computed.
 const MaxAt = 24 * time.Hour
 
+// MaxLink is the length, in characters, from which chats and mail programs cut a link.
+const MaxLink = 2000
+
+// DefaultPage is the address at which `raftarium web` serves the page by default.
+const DefaultPage = "http://127.0.0.1:8777/"
+
 // Start describes the run that a page opens.
 type Start struct {
 	// Scenario is the text of a scenario file, or "".
 	Scenario string
 	// At is the virtual time at which the scenario opens.
 	At time.Duration
+	// Events, if not 0, is the number of events up to At. The run then opens paused at exactly this
+	// moment, unless Play is set.
+	Events uint64
+	Play   bool
+	// Digest has the first eight hexadecimal digits of the run's digest at this moment, or is "".
+	Digest string
+	// Until is the newest instant of the run, if that is after At.
+	Until time.Duration
+	// View names the view, Select the selected node, About the open story, and Name the run.
+	View, Select, About, Name string
 }
 
-// Encode returns the part of an address after the "#": "" for the zero Start.
+// Encode returns the part of an address after the "#": "" for the zero Start. With the values that
+// the program writes, it needs no escapes between double quotes in sh, cmd or PowerShell.
 func (s Start) Encode() string {
 	var parts []string
-	if s.Scenario != "" {
-		var b bytes.Buffer
-		w, err := flate.NewWriter(&b, flate.BestCompression)
-		if err != nil {
-			panic(err) // the level is a valid constant
+	add := func(key, value string, set bool) {
+		if set {
+			parts = append(parts, key+"="+readable.Replace(url.QueryEscape(value)))
 		}
-		_, err = io.WriteString(w, s.Scenario)
-		if err := errors.Join(err, w.Close()); err != nil {
-			panic(err) // a write to a buffer never fails
-		}
-		parts = append(parts, "s="+base64.RawURLEncoding.EncodeToString(b.Bytes()))
 	}
-	if s.At > 0 {
-		parts = append(parts, "at="+s.At.String())
-	}
+	// A link to a moment begins with the digest and ends with the scenario, so that Parse notices
+	// a cut at any place.
+	packed := pack(s.Scenario)
+	add("digest", s.Digest, s.Digest != "")
+	add("s", packed, s.Scenario != "" && s.Digest == "")
+	add("at", duration(s.At), s.At > 0)
+	add("event", strconv.FormatUint(s.Events, 10), s.Events > 0)
+	add("play", "1", s.Play)
+	add("until", duration(s.Until), s.Until > 0)
+	add("view", s.View, s.View != "")
+	add("select", s.Select, s.Select != "")
+	add("about", s.About, s.About != "")
+	add("title", base64.RawURLEncoding.EncodeToString([]byte(s.Name)), s.Name != "")
+	add("s", packed, s.Scenario != "" && s.Digest != "")
 	return strings.Join(parts, "&")
 }
 
+// readable undoes the escapes that an address does not need.
+var readable = strings.NewReplacer("%2F", "/", "%3A", ":")
+
+// duration writes a time in ASCII.
+func duration(d time.Duration) string { return strings.Replace(d.String(), "µ", "u", 1) }
+
 // Parse decodes the part of an address after the "#", with or without the "#". The scenario is
-// base64url of raw deflate, as Encode writes it, or percent-encoded text, which a person can write.
+// packed, as Encode writes it, or percent-encoded text, which a person can write.
 // Parse ignores unknown keys. With an error, it also returns the valid parts.
 func Parse(fragment string) (Start, error) {
 	var s Start
 	var errs []error
+	var damaged error // of the scenario
 	for part := range strings.SplitSeq(strings.TrimPrefix(fragment, "#"), "&") {
 		key, value, _ := strings.Cut(part, "=")
 		var err error
 		switch key {
 		case "s":
-			s.Scenario, err = scenario(value)
+			s.Scenario, damaged = scenario(value)
+			err = damaged
 		case "at":
 			s.At, err = at(value)
+		case "until":
+			s.Until, err = at(value)
+		case "event":
+			if s.Events, err = strconv.ParseUint(value, 10, 53); err != nil {
+				s.Events, err = 0, fmt.Errorf("the event %s in the address is not a number: write it like event=1820", shown(value))
+			}
+		case "play":
+			s.Play = value == "1"
+		case "digest":
+			s.Digest = word(value)
+		case "view":
+			s.View = word(value)
+		case "select":
+			s.Select = word(value)
+		case "about":
+			s.About = word(value)
+		case "title":
+			if name, wrong := base64.RawURLEncoding.DecodeString(value); wrong == nil {
+				s.Name = string(name)
+			}
 		}
 		errs = append(errs, err)
+	}
+	if s.Digest != "" && s.Scenario == "" && damaged == nil {
+		return Start{}, errors.New("the address ends before its scenario: it was cut off. In a shell, put it in double quotes")
 	}
 	return s, errors.Join(errs...)
 }
 
-func scenario(value string) (string, error) {
-	if packed, err := base64.RawURLEncoding.DecodeString(strings.TrimRight(value, "=")); err == nil {
-		text, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), MaxScenario+1))
-		switch {
-		case len(text) > MaxScenario:
-			return "", fmt.Errorf("the scenario in the address is longer than %d MB", MaxScenario>>20)
-		case err == nil:
-			return string(text), nil
-		case !strings.ContainsAny(value, " %"):
-			return "", fmt.Errorf("the scenario in the address is damaged (%w): was the address cut off?", err)
-		}
+// word decodes a short value. One with a wrong escape stays as it is.
+func word(value string) string {
+	if text, err := url.QueryUnescape(value); err == nil {
+		return text
 	}
-	text, err := url.PathUnescape(value)
-	if err != nil {
-		return "", fmt.Errorf("the scenario in the address is damaged: %w", err)
-	}
-	return text, nil
+	return value
 }
 
 func at(value string) (time.Duration, error) {
@@ -98,7 +136,7 @@ func at(value string) (time.Duration, error) {
 	}
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		return 0, fmt.Errorf("the time %s in the address is none: write it like at=1.5s", shown(text))
+		return 0, fmt.Errorf("the time %s in the address is not a time: write it like at=1.5s", shown(text))
 	}
 	if d > MaxAt {
 		return 0, fmt.Errorf("the time %s in the address is too late: a run is opened at %v at most", shown(text), MaxAt)

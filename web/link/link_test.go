@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/base64"
+	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
@@ -89,4 +91,30 @@ func FuzzParse(f *testing.F) {
 			t.Errorf("%+v became %+v, %v", s, again, err)
 		}
 	})
+}
+
+// A link to a moment survives in both packings, needs no escapes in a shell, and shows any cut.
+func TestALinkToAMoment(t *testing.T) {
+	rng := rand.New(rand.NewPCG(1, 2))
+	for _, steps := range []int{0, 3, 100} {
+		s := Start{
+			Scenario: scenario0, At: 833333, Events: 12, Play: true, Digest: "0a1b2c3d", Until: time.Minute,
+			View: "keys", Select: "cell/3/17", About: "entry:4:2", Name: `50% "off" & $more!`,
+		}
+		for range steps {
+			s.Scenario += fmt.Sprintf("at %v event %d crash s1\n", time.Duration(rng.Int64N(60e9)), rng.IntN(20_000))
+		}
+		text := s.Encode()
+		if got, err := Parse(text); err != nil || got != s || strings.Contains(text, "s=.") != (steps == 100) {
+			t.Fatalf("%s became %+v, %v", text, got, err)
+		}
+		if rest := strings.Trim(text, alphabet+"=&.:/"); rest != "" {
+			t.Errorf("a shell may change %q", rest)
+		}
+		for n := len("digest=0"); n < len(text); n++ {
+			if _, err := Parse(text[:n]); err == nil || !strings.Contains(err.Error(), "cut off") {
+				t.Fatalf("%s: %v", text[:n], err)
+			}
+		}
+	}
 }

@@ -36,9 +36,12 @@
 //                      site: "s=" and a scenario (base64url of raw deflate, or
 //                      percent-encoded text), "at=" and a time, joined by "&"; "" for
 //                      neither. Package web/link encodes and decodes it.
-//   setHash(text)      sets the address after the "#" without a new entry in the history.
-//                      Frequent calls are merged. If the user or a script changes that
-//                      part, the page reloads.
+//   setHash(text, visit)  sets the address after the "#". With visit, it is a new entry in
+//                      the history. Other frequent calls are merged.
+//   navigated          set by the program: receives that part after Back, Forward or an
+//                      edit. Without it, the page reloads.
+//   address()          returns the address before its "#".
+//   copy(text)         puts a text on the clipboard; returns false if it cannot.
 //   mirror(json)       sends the contents of the screen for screen readers: see mirror.js.
 //   download(name, text)  saves text as a file.
 //   store(key, value)  stores a text in this browser; returns false if the browser does not
@@ -147,21 +150,52 @@
   // ---- The address
 
   let hash = null; // the pending address after the "#"
+  let resting = false; // browsers refuse more than about 100 changes in 30 s
   host.hash = () => location.hash.slice(1) || build.start || '';
-  host.setHash = (text) => {
-    if (hash === null) setTimeout(writeHash, 400); // browsers refuse more than about 100 changes in 30 s
+  host.address = () => location.href.split('#')[0];
+  host.setHash = (text, visit) => {
+    if (visit) writeHash();
     hash = String(text);
+    if (visit) writeHash('pushState');
+    else if (!resting) writeAndRest();
   };
-  function writeHash() {
+  function writeAndRest() {
+    resting = hash !== null;
+    if (resting) setTimeout(writeAndRest, 400);
+    writeHash();
+  }
+  function writeHash(method = 'replaceState') {
+    if (hash === null) return;
     try {
-      history.replaceState(null, '', hash ? '#' + hash : location.pathname + location.search);
+      history[method](null, '', hash ? '#' + hash : location.pathname + location.search);
     } catch (e) {
       console.warn('raftarium: the address cannot be changed:', e);
     }
     hash = null;
   }
-  addEventListener('pagehide', () => { if (hash !== null) writeHash(); });
-  addEventListener('hashchange', () => location.reload());
+  addEventListener('pagehide', () => writeHash());
+  // popstate comes at once, before the program can write its own address again.
+  addEventListener('popstate', () => {
+    hash = null;
+    if (host.navigated) host.navigated(host.hash());
+  });
+  addEventListener('hashchange', () => { if (!host.navigated) location.reload(); });
+
+  host.copy = (text) => {
+    // The old command also works on a page without https, as in a classroom.
+    let copied = false;
+    const fill = (event) => {
+      event.clipboardData.setData('text/plain', text);
+      event.preventDefault();
+      copied = true;
+    };
+    addEventListener('copy', fill, true);
+    document.execCommand('copy');
+    removeEventListener('copy', fill, true);
+    if (copied || !navigator.clipboard) return copied;
+    navigator.clipboard.writeText(text).catch(() => prompt('The browser did not allow the copy. Copy the link here:', text));
+    return true;
+  };
 
   // ---- Files and settings
 

@@ -20,60 +20,68 @@ func (i act) apply(m *model) { _ = m.act(i.Action, i.Group) } // the toast repor
 type acts struct{ Actions []script.Action }
 
 func (i acts) apply(m *model) {
-	if len(i.Actions) == 0 {
-		return
-	}
-	before := situationOf(&m.view)
 	lines := make([]string, 0, len(i.Actions))
-	text := ""
+	m.toast = nil
 	for _, a := range i.Actions {
-		if m.act(a, "") != nil {
+		if m.act(a, "several") != nil {
 			return
 		}
-		text = m.toast.Text
 		lines = append(lines, a.String())
 	}
-	m.toast.Line = strings.Join(lines, "; ")
 	if len(lines) > 1 {
-		text = "Done: " + lines[0] + ", and " + strconv.Itoa(len(lines)-1) + " more."
+		m.toast.Line = strings.Join(lines, "; ")
+		m.toast.Text = "Done: " + lines[0] + ", and " + strconv.Itoa(len(lines)-1) + " more."
 	}
-	m.toast.Text = text
-	m.toast.Undo = undoing(before, situationOf(&m.view))
 }
 
-// undo reverts the action in the toast.
+// undo goes to the instant before the last action. The action stays in a future of its own. After
+// the start of a new run, undo returns to the run before.
 type undo struct{}
 
 func (undo) apply(m *model) {
-	t := m.toast
-	switch {
-	case t == nil:
-	case t.swap != nil:
+	actions := 1
+	if t := m.toast; t != nil && t.swap != nil {
 		m.replace(*t.swap)
 		m.say("The run from before is back.", false)
-	case len(t.Undo) > 0:
-		acts{t.Undo}.apply(m)
-		if m.toast != nil && !m.toast.Bad {
-			m.toast.Undo = nil // an undo of an undo would be confusing
-		}
+		return
+	} else if t != nil {
+		actions = max(t.Undo, 1)
 	}
+	if m.seek != nil {
+		return
+	}
+	if !m.travel.Undo() {
+		m.say("There is no action to undo.", false)
+		return
+	}
+	for range actions - 1 {
+		m.travel.Undo()
+	}
+	m.acts++
+	m.jump(func() {}, seeking{})
+	m.say("Undone. The action stays in another future.", false)
 }
 
-// act performs an action, reports it in a toast and keeps the actions that undo it. Successive
-// actions with the same key, such as the moves of a slider, are undone together.
+// act performs an action and reports it in a toast. Successive actions with the same key, such as
+// the moves of a slider, are undone together.
 func (m *model) act(a script.Action, key string) error {
-	line := a.String()
-	before := situationOf(&m.view)
-	text, err := m.world.Act(a)
+	if m.seek != nil && !m.seek.goes {
+		m.halt()
+	}
+	future := m.travel.Current()
+	text, err := m.travel.Act(a)
 	m.refresh()
 	if err != nil {
-		m.toast = &toast{Text: err.Error(), Line: line, Bad: true, left: toastTicks}
+		m.toast = &toast{Text: err.Error(), Line: a.String(), Bad: true, left: toastTicks}
 		return err
 	}
 	m.acts++
-	t := &toast{Text: text, Line: line, left: toastTicks, key: key, Undo: undoing(before, situationOf(&m.view))}
-	if key != "" && m.toast != nil && m.toast.key == key && len(m.toast.Undo) > 0 {
-		t.Undo = m.toast.Undo
+	if m.travel.Current() != future {
+		text = "New future: " + text
+	}
+	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1}
+	if key != "" && m.toast != nil && m.toast.key == key {
+		t.Undo += m.toast.Undo
 	}
 	m.toast = t
 	return nil
@@ -93,11 +101,27 @@ func (m *model) actLine(line string) error {
 
 var actionForm = form{
 	title: "Type an action", help: "As in a scenario file: crash leader, partition s1 s2 | s3 s4 s5, latency s1 s2 80ms.", ok: "Do it",
-	mode: "text",
+	mode: "text", hints: usages,
 	submit: func(m *model, text string) string {
 		if text == "" {
 			return ""
 		}
 		return problem(m.actLine(text))
 	},
+}
+
+// usages returns the syntax of the verbs that begin like a typed line.
+func usages(line string) []string {
+	word, _, whole := strings.Cut(strings.ToLower(strings.TrimLeft(line, " ")), " ")
+	var found []string
+	help := ""
+	for _, v := range script.Verbs() {
+		if word != "" && (v.Name == word || !whole && strings.HasPrefix(v.Name, word)) {
+			found, help = append(found, v.Usage), v.Help
+		}
+	}
+	if len(found) == 1 {
+		found = append(found, help)
+	}
+	return found
 }

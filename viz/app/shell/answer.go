@@ -136,15 +136,15 @@ type answerRow struct {
 	noticed  bool // a fact that is known from the start
 }
 
-const answerHelp = "What is violated first, at which event somebody first did what Raft does not do, and the rule that is missing. " +
-	"Answer what you know; what is not right gets a hint."
+const answerHelp = "Name the first violated property, the first event that departs from Raft, and the missing rule. " +
+	"You may leave parts out. A wrong part gets a hint."
 
 // answerRows returns the rows of the answer dialog, in order.
 func (s *Shell) answerRows() []answerRow {
 	a := &s.answer
 	rows := []answerRow{{text: answerHelp}}
 	if text := s.noticed(a.bug); text != "" {
-		rows = append(rows, answerRow{text: "What somebody noticed: " + text, noticed: true})
+		rows = append(rows, answerRow{text: "Bug report: " + text, noticed: true})
 	}
 	head := func(part answerPart, name, value string, points int) {
 		if value == "" {
@@ -218,10 +218,9 @@ func (s *Shell) drawAnswer() {
 	in := c.Dialog(area, "dialog", "What is wrong with "+s.answer.bug+"?", 680, min(total+c.ControlHeight()+100, area.H-40))
 	foot := cutBottom(&in, c.ControlHeight())
 	in.H = max(in.H-10, 0)
-	most := c.Scroll(in, ui.ScrollArea{ID: "answers", Label: "Answer", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
+	s.scrolledList(in, "answers", "Answer", high, func(i int, r draw.Rect) {
 		s.drawAnswerRow(r, i, &rows[i])
 	})
-	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 	b := ui.Button{ID: s.on("answer/check", checkAnswer{}), Label: "Check", Kind: ui.Primary, Centered: true, Disabled: s.answer.given == (bug.Answer{})}
 	w := max(c.ButtonWidth(b), 96)
 	c.Button(draw.Rect{X: foot.X + foot.W - w, Y: foot.Y, W: w, H: foot.H}, b)

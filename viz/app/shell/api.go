@@ -1,11 +1,17 @@
 package shell
 
 import (
+	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
+	"slices"
+	"strconv"
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/travel"
 )
 
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed.
@@ -32,6 +38,9 @@ func (s *Shell) pass(d time.Duration, events int) error {
 		return fmt.Errorf("%v is too much at once: at most %v", d, longestPass)
 	}
 	s.dirty = true
+	if s.seek != nil && !s.seek.goes {
+		s.halt()
+	}
 	if to := s.world.Now().Add(d); !s.passTo(to, events) {
 		return errors.New(tooMuch(to.Duration(), s.world.Now()))
 	}
@@ -63,5 +72,95 @@ func (s *Shell) AdvanceBy(ns float64) error {
 	return s.Pass(time.Duration(ns))
 }
 
-// Arriving reports whether the run is still on its way to the time of a [GoTo].
-func (s *Shell) Arriving() bool { return s.seek != nil && s.seek.goes }
+// Arriving reports whether the playhead is still on its way to the destination of a jump.
+func (s *Shell) Arriving() bool { return s.seek != nil }
+
+// Seek pauses the run and moves the playhead to an instant, such as "2.1s", in one call.
+func (s *Shell) Seek(text string) error {
+	to, err := parseInstant(text)
+	if err != nil {
+		return err
+	}
+	return s.seekNow(to)
+}
+
+// SeekEvent is like Seek, for the state after n events.
+func (s *Shell) SeekEvent(n float64) error {
+	if !(n >= 0 && n <= 1<<53) || n != math.Trunc(n) {
+		return fmt.Errorf("%v is not a number of events: write a whole number such as 1820, or a time such as \"2.1s\"", n)
+	}
+	return s.seekNow(visit{event: netsim.EventID(max(n, 1))})
+}
+
+func (s *Shell) seekNow(to visit) error {
+	s.dirty = true
+	s.jump(func() {
+		to.aim(s.travel)
+		s.travel.Work(mostEvents)
+	}, seeking{})
+	if s.seek != nil || s.view.Events < to.event || s.view.Now < to.at {
+		s.halt()
+		return fmt.Errorf("the instant is too far ahead: the run came to %v, event %d", s.view.Now.Duration(), s.view.Events)
+	}
+	return nil
+}
+
+// futureState is one future in window.raftarium.futures().
+type futureState struct {
+	ID      int         `json:"id"` // from 1
+	Name    string      `json:"name"`
+	Parent  int         `json:"parent"` // 0 for none
+	Current bool        `json:"current"`
+	Fork    momentState `json:"fork"`
+	End     momentState `json:"end"`
+}
+
+type momentState struct {
+	Time   float64        `json:"time"`
+	Events netsim.EventID `json:"events"`
+}
+
+// Futures returns the names, parents and branching points of all futures as JSON.
+func (s *Shell) Futures() string {
+	all := s.travel.Futures()
+	moment := func(m travel.Moment) momentState { return momentState{m.At.Duration().Seconds(), m.Events} }
+	list := make([]futureState, len(all))
+	for i, f := range all {
+		list[i] = futureState{i + 1, s.travel.Name(f), slices.Index(all, f.Parent()) + 1, f == s.travel.Current(), moment(f.Fork()), moment(f.End())}
+	}
+	return jsonText(list, nil)
+}
+
+// Compare returns the differences of two futures at the time of the playhead as JSON. a and b are
+// numbers or names from [Shell.Futures]. An error is an object with the field "error".
+func (s *Shell) Compare(a, b string) string {
+	x, errA := s.future(a)
+	y, errB := s.future(b)
+	if err := cmp.Or(errA, errB); err != nil {
+		return jsonText(nil, err)
+	}
+	return jsonText(s.travel.Compare(x, y))
+}
+
+// future finds a future by its number or its name.
+func (r *run) future(name string) (*travel.Future, error) {
+	all := r.travel.Futures()
+	if n, err := strconv.Atoi(name); err == nil && n >= 1 && n <= len(all) {
+		return all[n-1], nil
+	}
+	if i := slices.IndexFunc(all, func(f *travel.Future) bool { return r.travel.Name(f) == name }); i >= 0 {
+		return all[i], nil
+	}
+	return nil, fmt.Errorf("there is no future %s: use a name from futures(), or a number from 1 to %d", quoted(name), len(all))
+}
+
+func jsonText(v any, problem error) string {
+	if problem != nil {
+		v = map[string]string{"error": problem.Error()}
+	}
+	b, err := json.Marshal(v)
+	if err != nil {
+		return jsonText(nil, err)
+	}
+	return string(b)
+}

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -45,16 +46,34 @@ func (s *Shell) sideWidth() float32 {
 	return 256
 }
 
-// arrange divides a window. card is the height of the open card beside the stage, and low its
-// height across a narrow window; 0 means no card. The card of the tour may become lower.
-func arrange(size draw.Point, side float32, servers int, large, strip, bug, tour bool, card, low float32, drawer Drawer) areas {
-	a := areas{whole: draw.Rect{W: size.X, H: size.Y}, side: side, large: large}
-	a.narrow = narrow(size)
-	a.dense = size.Y < denseBelow
+// needs describes the contents that determine the division of a window.
+type needs struct {
+	servers    int
+	strip, bug bool    // there is a banner; it is that of a seeded bug
+	card       float32 // the height of the open card, 0 if there is none
+	tour       bool    // the card is that of the tour, which may become lower
+	story      bool    // a story is open
+	timeline   float32 // its preferred height
+	drawer     Drawer
+}
+
+// arrange divides the window.
+func (s *Shell) arrange(o *scene.Options) areas {
+	a := areas{whole: draw.Rect{W: s.size.X, H: s.size.Y}, side: s.sideWidth(), large: s.settings.Large, narrow: narrow(s.size), dense: s.size.Y < denseBelow}
+	card := s.cardNow()
+	n := needs{
+		servers: len(s.view.Servers), strip: s.hasBanner(), bug: s.view.Bug != "", tour: card == tourCard,
+		story: s.story.open(), timeline: s.timeline.height(s, o), drawer: s.drawer,
+	}
 	if a.narrow {
-		a.arrangeNarrow(servers, strip, bug, low, drawer)
-	} else {
-		a.arrangeWide(servers, strip, tour, card)
+		n.card = cards[card].height(s, lowerWidth(s.size))
+		a.arrangeNarrow(&n)
+		return a
+	}
+	n.card = cards[card].height(s, a.side)
+	a.arrangeWide(&n)
+	if a.inspector.Empty() && (n.story || s.selected.Kind != scene.Nothing) {
+		a.inspector, a.narration = a.narration, draw.Rect{} // the only room goes to the requested part
 	}
 	return a
 }
@@ -124,36 +143,32 @@ func logsHeight(n int, room float32) float32 {
 	return min(46+float32(n)*row, room)
 }
 
-// In a wide window, the right panel extends down beside the logs if it would be lower than
-// sideLeast and the logs keep a width of besideLeast. The inspector and the narration are hidden,
-// or at least partLeast high.
+// In a wide window, the right panel extends down beside the logs if these keep a width of
+// besideLeast. The inspector and the narration are hidden, or at least partLeast high.
 const (
-	sideLeast   = 480
 	besideLeast = 700
 	partLeast   = 128
 )
 
-func (a *areas) arrangeWide(servers int, strip, tour bool, card float32) {
+func (a *areas) arrangeWide(n *needs) {
+	servers, card := n.servers, n.card
 	r := a.whole
 	a.top = cutTop(&r, 48)
-	a.panel = cutLeft(&r, 236)
-	if strip { // beside the controls, which do not move
+	a.panel = cutLeft(&r, 224)
+	if n.strip { // beside the controls, which do not move
 		a.strip = cutTop(&r, 30)
 	}
-	timeline, tabs := float32(66), float32(44)
-	if a.large {
-		timeline, tabs = 58, 40
+	timeline, tabs := min(n.timeline, r.H*0.18), float32(44)
+	if a.large || r.H < 600 {
+		timeline, tabs = min(timeline, 66), 40
 	}
-	// A low window gives the space of the timeline to the stage.
-	if r.H > 420 {
-		a.timeline = cutBottom(&r, timeline)
-	}
+	a.timeline = cutBottom(&r, timeline)
 	logs := logsHeight(servers, r.H*0.42)
 	if a.large {
 		logs = min(logs, largeLogs(servers, r.H))
 	}
 	var side draw.Rect
-	if w := a.side; r.H-logs < sideLeast && r.W-w >= besideLeast {
+	if w := a.side; r.W-w >= besideLeast {
 		// Narration and inspector need the height more than the logs need the width.
 		side = cutRight(&r, w)
 		a.logs = cutBottom(&r, logs)
@@ -161,7 +176,7 @@ func (a *areas) arrangeWide(servers int, strip, tour bool, card float32) {
 		a.logs = cutBottom(&r, logs)
 		side = cutRight(&r, w)
 	}
-	if card > side.H*0.7 && tour {
+	if card > side.H*0.7 && n.tour {
 		card = side.H * 0.7 // its steps differ in length, and they refer to the narration below
 	}
 	a.card = cutTop(&side, card)
@@ -185,13 +200,14 @@ var (
 	upright = bars{top: 52, strip: 36, transport: 56, tabs: 48, bar: 56}
 	onSide  = bars{top: 44, strip: 30, transport: 52, tabs: 44, bar: 48}
 	// Large type magnifies the bars, so fewer points give a finger the same height.
-	uprightLarge = bars{top: 44, strip: 30, transport: 48, tabs: 40, bar: 46}
+	uprightLarge = bars{top: 44, strip: 30, transport: 48, tabs: 44, bar: 46}
 )
 
 // answerStrip is the height of a strip with a button for a finger.
 const answerStrip = ui.TouchLeast + 4
 
-func (a *areas) arrangeNarrow(servers int, strip, bug bool, card float32, drawer Drawer) {
+func (a *areas) arrangeNarrow(n *needs) {
+	servers, card, drawer := n.servers, n.card, n.drawer
 	r, size, high := a.whole, draw.Point{X: a.whole.W, Y: a.whole.H}, &upright
 	a.aside = lies(size)
 	aside := a.aside
@@ -203,9 +219,9 @@ func (a *areas) arrangeNarrow(servers int, strip, bug bool, card float32, drawer
 	}
 	a.top = cutTop(&r, high.top)
 	switch {
-	case bug && !aside:
+	case n.bug && !aside:
 		a.strip = cutTop(&r, answerStrip)
-	case strip:
+	case n.strip:
 		a.strip = cutTop(&r, high.strip)
 	}
 	a.bar = cutBottom(&r, high.bar)
@@ -242,9 +258,11 @@ func (a *areas) arrangeNarrow(servers int, strip, bug bool, card float32, drawer
 		a.card = cutTop(&lower, card)
 		a.logs = lower
 	default:
-		if !aside && lower.H > 180 {
-			a.timeline = cutBottom(&lower, 58)
+		low := float32(ui.TouchLeast)
+		if a.large {
+			low = 32
 		}
+		a.timeline = cutBottom(&lower, max(min(lower.H-least-30, n.timeline), low))
 		a.logs = lower
 	}
 	a.tabs = cutTop(&r, high.tabs)

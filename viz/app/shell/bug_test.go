@@ -29,7 +29,7 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	}
 	r.Apply(act{Action: script.Timeout{Servers: only(1)}})
 	r.tick(1)
-	if n := r.node("note/0"); !strings.HasSuffix(n.Value, " (event "+eventName(r.notes[0].ID)+")") {
+	if n := r.node("note/0"); !strings.HasSuffix(n.Value, " (event "+eventName(r.past()[0].ID)+")") {
 		t.Errorf("what just happened does not number its events: %q", n.Value)
 	}
 	r.click("button/rules")
@@ -75,8 +75,11 @@ func TestABugIsChosenFromAListThatTellsNoRule(t *testing.T) {
 		if size == phone {
 			r.Apply(showDrawer{drawerMore})
 			r.tick(2)
+			r.click("button/bugs")
+		} else {
+			r.click("more")
+			r.click(r.find("menu/", "Find the bug").ID)
 		}
-		r.click("button/bugs")
 		r.tick(1)
 		if n := r.node("noticed/perch"); n.Label != "Two leaders were seen." {
 			t.Errorf("the list says %q", n.Label)

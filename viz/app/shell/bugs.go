@@ -63,10 +63,10 @@ func (s *Shell) drawClue(r draw.Rect) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	box := draw.Rect{X: r.X + 10, Y: r.Y + 10, W: r.W - 20, H: r.H - 20}
 	c.List.Box(box, 8, c.Theme.Panel.Mix(c.Theme.Warning, 0.1), c.Theme.Warning, 1.25)
-	c.Add(ui.Node{ID: "clue", Role: ui.RoleGroup, Label: "What was noticed", Rect: box})
+	c.Add(ui.Node{ID: "clue", Role: ui.RoleGroup, Label: "Bug report", Rect: box})
 	in := draw.Rect{X: box.X + 14, Y: box.Y + 4, W: box.W - 28, H: box.H - 8}
 	head := cutTop(&in, c.ControlHeight())
-	c.Label(draw.Point{X: head.X, Y: head.Y + head.H/2}, "clue/title", "What was noticed of "+s.view.Bug, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Warning, false)
+	c.Label(draw.Point{X: head.X, Y: head.Y + head.H/2}, "clue/title", "Bug report for "+s.view.Bug, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Warning, false)
 	size := float32(ui.SizeBody)
 	if c.ParagraphHeight(in.W, text, draw.Sans, size) > in.H { // on the smallest phones
 		size = ui.SizeSmall
@@ -84,7 +84,7 @@ func noticed(b *cluster.Bug) string { return strings.Join(strings.Fields(b.Notic
 
 // The texts of the list of bugs. No text of this package may reveal which rule a bug disables.
 const (
-	bugsHelp = "Each is a whole Raft and service with one rule off, and this is what somebody noticed. " +
+	bugsHelp = "Each is a whole Raft and service with one rule off, and has the report of a user. " +
 		"Open one, and find the property that is violated first, the first wrong event, and the missing rule."
 	bugHelp = "This run has the bug that is first in the list. Inspect servers, messages and log entries: " +
 		"each says the number of its last event."
@@ -121,10 +121,9 @@ func (s *Shell) drawBugs() {
 	h := c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	c.Add(ui.Node{ID: "bugs/help", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: h}})
 	cutTop(&in, h+8)
-	most := c.Scroll(in, ui.ScrollArea{ID: "bugs", Label: "Seeded bugs", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
+	s.scrolledList(in, "bugs", "Seeded bugs", high, func(i int, r draw.Rect) {
 		s.drawBug(r, list[i])
 	})
-	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 }
 
 // drawBug draws the report of a bug and its buttons.

@@ -1,10 +1,11 @@
 package shell
 
 import (
+	"cmp"
 	"time"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/scene"
 )
 
@@ -12,24 +13,9 @@ import (
 type clock struct {
 	playing bool
 	seek    *seeking
-	budget  int // events per tick
+	arrival travel.Moment // the destination of the last jump
+	budget  int           // events per tick
 }
-
-// seeking advances time to the next interesting event or to a given time, over several ticks if
-// necessary.
-type seeking struct {
-	noted int         // notes that were examined
-	until netsim.Time // the time at which a search ends, or the destination
-	// goes advances to a given time and ignores interesting events. Time counts as running on the
-	// way, so that a pause stops the run there.
-	goes  bool
-	plays bool           // time continues to run at the destination
-	stop  netsim.EventID // the event at which the search ends
-	ticks int            // ticks since the start
-}
-
-// seekFor is the maximum virtual time of a search for an interesting event.
-const seekFor = 30 * time.Second
 
 // playPause starts or stops time.
 type playPause struct{}
@@ -38,7 +24,9 @@ func (playPause) apply(m *model) {
 	if m.refuse() {
 		return
 	}
-	m.playing, m.seek, m.frozen, m.alarm = !m.playing, nil, 0, false
+	playing := m.playing || m.seek != nil
+	m.halt()
+	m.playing, m.frozen, m.alarm = !playing, 0, false
 }
 
 // stepEvent executes one event.
@@ -48,22 +36,11 @@ func (stepEvent) apply(m *model) {
 	if m.refuse() {
 		return
 	}
-	m.playing, m.seek = false, nil
-	if !m.world.Step() {
+	m.halt()
+	if !m.travel.Step() {
 		m.say("Nothing is left to happen.", false)
 	}
 	m.refresh()
-}
-
-// nextInteresting advances to the next election, new leader, conflict, duplicate or violation.
-type nextInteresting struct{}
-
-func (nextInteresting) apply(m *model) {
-	if m.refuse() {
-		return
-	}
-	m.playing = false
-	m.seek = &seeking{noted: m.noted, until: m.world.Now().Add(seekFor)}
 }
 
 // setSpeed sets the speed of virtual time.
@@ -72,20 +49,6 @@ type setSpeed struct{ Speed speed }
 func (i setSpeed) apply(m *model) {
 	m.settings.Speed = i.Speed.Clamp()
 	m.remember()
-}
-
-// GoTo advances time to At as fast as the ticks allow. Hold pauses the run there.
-type GoTo struct {
-	At   netsim.Time
-	Hold bool
-}
-
-func (i GoTo) apply(m *model) {
-	if m.refuse() {
-		return
-	}
-	m.seek = &seeking{until: i.At, goes: true, plays: m.playing && !i.Hold, stop: m.world.Events() + mostEvents}
-	m.playing = true
 }
 
 // speed returns the speed of virtual time. Time passes more slowly while the pointer is on a
@@ -105,17 +68,19 @@ func (m *model) tick() bool {
 			m.toast, changed = nil, true
 		}
 	}
-	switch {
-	case m.seek != nil && m.seek.goes:
-		m.goOn()
-	case m.seek != nil:
-		m.search()
-	case m.playing:
-		m.pass()
-	default:
+	if m.seek != nil {
+		m.seekOn()
+		return true
+	}
+	if m.heard.pending {
+		m.heard, changed = heard{}, true
+	}
+	changed = m.survey() || changed
+	changed = m.story.work(m) || changed
+	if !m.playing {
 		return changed
 	}
-	m.refresh()
+	m.pass()
 	m.concludeLesson()
 	return true
 }
@@ -128,101 +93,27 @@ func (m *model) pass() {
 			return
 		}
 	}
-	advance(m.world, d, m.budget, m.seen)
+	// The limit counts events and ignores the clock, so that the same input gives the same run on a
+	// slow machine.
+	m.passTo(m.world.Now().Add(cmp.Or(d, longestTick)), m.budget)
 }
 
-// stop reports whether there is a violation that was not shown yet.
-func (m *model) stop() bool { return len(m.world.Judge().Violations()) > m.seen }
+// longestTick is the virtual time of a tick at the highest speed, in a run with few events.
+const longestTick = time.Minute
 
-// search continues the search for the next interesting event.
-func (m *model) search() {
-	for range m.budget {
-		if !m.world.Step() || m.stop() {
-			m.seek = nil
-			return
-		}
-		notes, next := m.world.Notes(m.seek.noted)
-		for i := range notes {
-			if interesting(notes[i].Kind) {
-				m.seek = nil
-				return
-			}
-		}
-		m.seek.noted = next
-		if m.world.Now() >= m.seek.until {
-			m.seek = nil
-			m.say("Nothing of note in "+seekFor.String()+".", false)
-			return
-		}
-	}
-}
-
-// hurry is the factor by which a tick may exceed its limit of events on the way to a given time.
-// Nobody follows the events by eye then.
-const hurry = 4
-
-// longWay is the number of ticks after which a toast reports the progress of a jump.
-const longWay = TicksPerSecond
-
-// goOn continues the way to a given time by one tick.
-func (m *model) goOn() {
-	to := m.seek // refresh clears it if a checker reports a violation
-	to.ticks++
-	switch {
-	case m.passTo(to.until, hurry*m.budget):
-		m.seek, m.playing = nil, m.playing && to.plays
-		if to.ticks > longWay {
-			m.toast = nil // it reported the progress
-		}
-	case to.ticks == longWay:
-		m.say("On the way to "+to.until.Duration().String()+". Space stops it.", false)
-	case m.world.Events() >= to.stop:
-		m.seek, m.playing = nil, false
-		m.say(tooMuch(to.until.Duration(), m.world.Now()), true)
-	}
-}
-
-// interesting reports whether a search stops at a note of this kind.
-func interesting(k cluster.NoteKind) bool {
-	switch k {
-	case cluster.NoteElection, cluster.NoteLeader, cluster.NoteStepDown, cluster.NoteViolation, cluster.NoteConflict, cluster.NoteDuplicate:
-		return true
-	}
-	return false
-}
-
-// glance is the maximum virtual time between two updates of the view during a jump. The world keeps
-// only the newest notes, and the timeline needs all of them.
-const glance = 250 * time.Millisecond
-
-// The view is updated more often if more than manyEvents happen between two updates, and less often
-// below fewEvents. That keeps the limit of events per tick.
-const (
-	fewEvents  = 256
-	manyEvents = 1024
-)
-
-// passTo advances time to at, or until a checker reports a violation. It stops soon after the given
+// passTo advances time to at, or until a checker reports a violation. It stops after the given
 // number of events, and returns false in that case.
 func (m *model) passTo(at netsim.Time, events int) bool {
-	stop := m.world.Events() + netsim.EventID(events)
-	for piece := time.Millisecond; ; {
-		before := m.world.Events()
-		next := min(at, m.world.Now().Add(piece))
-		more := m.world.AdvanceTo(next)
-		m.refresh()
-		if !more || next >= at || m.full() {
-			return true
-		}
-		now := m.world.Events()
-		if now >= stop {
-			return false
-		}
-		switch n := now - before; {
-		case n < fewEvents:
-			piece = min(2*piece, glance)
-		case n > manyEvents:
-			piece = max(piece/2, time.Microsecond)
-		}
-	}
+	seen := m.seen
+	reached := m.travel.Advance(at, events)
+	m.refresh()
+	return reached || m.seen > seen || m.full()
+}
+
+// survey computes a piece of the futures that the timeline does not show yet. It reports whether
+// the timeline changed.
+func (m *model) survey() bool {
+	before := m.lanes.observed
+	m.travel.Survey(m.budget)
+	return m.lanes.observed != before
 }

@@ -51,7 +51,7 @@ func (c *column) heading(sec *section) (open bool) {
 	c.y += c.gap
 	c.uses.headings++
 	at := draw.Point{X: c.x, Y: c.y + headingHeight/2}
-	open = s.areas.narrow || !s.settings.folded(sec.id, s.sidebar.short)
+	open = s.areas.narrow || !s.settings.folded(sec.id)
 	if !s.areas.narrow {
 		icon, value := draw.IconChevronDown, "open"
 		if !open {

@@ -1,9 +1,12 @@
 package shell
 
 import (
+	"cmp"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -24,6 +27,7 @@ type Command struct {
 
 const (
 	groupTime    = "Time"
+	groupFutures = "Futures"
 	groupFaults  = "Faults"
 	groupClients = "Clients"
 	groupRun     = "Run"
@@ -38,12 +42,20 @@ func init() {
 	commands = []Command{
 		{"play", "Play or pause", "Space", groupTime, always(playPause{}), false, ""},
 		{"step", "Step one event", "ArrowRight", groupTime, always(stepEvent{}), true, ""},
-		{"next", "Next interesting event", "Shift+ArrowRight", groupTime, always(nextInteresting{}), false, ""},
+		{"stepback", "Back one event", "ArrowLeft", groupTime, always(stepBack{}), true, ""},
+		{"next", "Next notable event", "Shift+ArrowRight", groupTime, always(toNotable{true}), true, ""},
+		{"previous", "Previous notable event", "Shift+ArrowLeft", groupTime, always(toNotable{}), true, ""},
+		{"start", "Go to the start", "Home", groupTime, always(toStart{}), false, ""},
+		{"newest", "Go to the newest instant", "End", groupTime, always(toEnd{}), false, ""},
+		{"time", "Go to a time", ":", groupTime, always(showDialog{dialogTime}), false, ""},
 		{"slower", "Slower", "[", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed - 1} }, true, ""},
 		{"faster", "Faster", "]", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed + 1} }, true, ""},
-		{"rewind", "Back to the start", "Home", groupTime, always(rewind{}), false, ""},
 
-		{"slice", "Slice the network", "P", groupFaults, always(setTool{toolSlice}), false, ""},
+		{"nextfuture", "Next future", "ArrowDown", groupFutures, otherFuture(1), false, ""},
+		{"previousfuture", "Previous future", "ArrowUp", groupFutures, otherFuture(-1), false, ""},
+		{"futures", "List, rename or delete futures", "*", groupFutures, always(showDialog{dialogFutures}), false, ""},
+
+		{"slice", "Cut the network", "P", groupFaults, always(setTool{toolSlice}), false, ""},
 		{"lasso", "Lasso a group", "G", groupFaults, always(setTool{toolLasso}), false, ""},
 		{"oneway", "Cut one way", "X", groupFaults, cutOneWay, false, ""},
 		{"isolate", "Isolate server", "I", groupFaults, onServer(func(m *model, id raft.ID) intent {
@@ -83,18 +95,20 @@ func init() {
 			return act{Action: script.Reads{By: m.nextReads()}}
 		}, false, ""},
 
+		{"library", "Scenarios", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
+		{"link", "Copy link to this moment", "=", groupRun, always(copyLink{}), false, ""},
+		{"rewind", "Start again without my actions", "Shift+Home", groupRun, always(rewind{}), false, ""},
 		{"rules", "Switch rules off", "M", groupRun, always(showDialog{dialogRules}), false, ""},
 		{"bugs", "Find the bug", "!", groupRun, always(findBugs{}), false, ""},
 		{"seed", "Choose a seed", "E", groupRun, always(showDialog{dialogSeed}), false, ""},
-		{"dice", "Another seed", "N", groupRun, func(m *model) intent { return newSeed{afterSeed(m.view.Seed)} }, false, ""},
+		{"dice", "New seed", "N", groupRun, func(m *model) intent { return newSeed{afterSeed(m.view.Seed)} }, false, ""},
 		{"save", "Save as a scenario", "S", groupRun, always(save{}), false, ""},
-		{"open", "Open a scenario", "<", groupRun, always(chooseFile{}), false, ""},
+		{"open", "Open a file", "<", groupRun, always(chooseFile{}), false, ""},
 		{"command", "Type an action", "/", groupRun, always(showDialog{dialogCommand}), false, ""},
 		{"undo", "Undo", "Backspace", groupRun, always(undo{}), false, ""},
 
 		{"tab", "Cluster or keys", "V", groupView, nextTab, false, ""},
 		{"actions", "Actions of the selection", "Enter", groupView, enter, false, ""},
-		{"newest", "Newest log entries", "End", groupView, always(scrollLogs{End: true}), false, ""},
 		{"earlier", "Earlier log entries", "PageUp", groupView, always(scrollLogs{By: -8}), true, ""},
 		{"later", "Later log entries", "PageDown", groupView, always(scrollLogs{By: 8}), true, ""},
 		{"theme", "Dark or light", ",", groupView, func(m *model) intent { return setTheme{next(m.settings.Theme, system, dark, light)} }, false, ""},
@@ -260,15 +274,18 @@ func (s *Shell) button(id, label string) ui.Button {
 	return b
 }
 
-// keyCap returns the text for a key on a button.
-func keyCap(key string) string {
-	switch key {
-	case "ArrowRight":
-		return "\u2192"
-	case "Shift+ArrowRight":
-		return "Shift \u2192"
-	case "Escape":
-		return "Esc"
-	}
-	return key
+// iconButton returns the button of a command with an icon in place of the label.
+func (s *Shell) iconButton(id string, icon draw.Icon) ui.Button {
+	b := s.button(id, "")
+	b.Icon, b.IconOnly, b.Kind = icon, true, ui.Quiet
+	return b
 }
+
+// keyCaps has the texts of the keys whose names are too long for a button.
+var keyCaps = map[string]string{
+	"ArrowLeft": "←", "ArrowUp": "↑", "ArrowRight": "→", "ArrowDown": "↓",
+	"Shift+ArrowLeft": "Shift ←", "Shift+ArrowRight": "Shift →", "Shift+Home": "Shift Home", "Escape": "Esc",
+}
+
+// keyCap returns the text for a key on a button.
+func keyCap(key string) string { return cmp.Or(keyCaps[key], key) }

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -19,6 +20,11 @@ const (
 	dialogBugs
 	dialogAnswer
 	dialogOpen
+	dialogTime
+	dialogFutures
+	dialogRename
+	dialogFilter
+	dialogLibrary
 )
 
 // dialogKind is an entry of the table of dialogs. A dialog has a form or its own drawing.
@@ -40,6 +46,11 @@ func init() {
 		dialogBugs:    {draw: (*Shell).drawBugs},
 		dialogAnswer:  {draw: (*Shell).drawAnswer},
 		dialogOpen:    {draw: (*Shell).drawOpen},
+		dialogTime:    {form: &timeForm},
+		dialogFutures: {draw: (*Shell).drawFutures},
+		dialogRename:  {form: &renameForm},
+		dialogFilter:  {draw: (*Shell).drawFilter},
+		dialogLibrary: {draw: (*Shell).drawLibrary},
 	}
 }
 
@@ -48,8 +59,10 @@ type dialogs struct {
 	dialog       Dialog
 	dialogScroll float32
 	field        field
-	titled, text string    // of dialogMessage
-	answer       answering // kept while other dialogs are open
+	titled, text string         // of dialogMessage
+	remedy       menuItem       // the button of dialogMessage; without an intent, it closes the dialog
+	renamed      *travel.Future // of dialogRename
+	answer       answering      // kept while other dialogs are open
 	openable     openable
 }
 
@@ -81,6 +94,21 @@ func (i showDialog) apply(m *model) {
 // complain shows an error in a dialog, because it is too long for a toast.
 func (m *model) complain(title, text string) {
 	m.dialog, m.titled, m.text, m.menu, m.dialogScroll = dialogMessage, title, text, nil, 0
+	m.remedy = menuItem{Label: "Close"}
+}
+
+// offer is complain with a button that applies a remedy.
+func (m *model) offer(title, text, label string, remedy intent) {
+	m.complain(title, text)
+	m.remedy = menuItem{Label: label, Intent: closing{remedy}}
+}
+
+// closing closes the dialog and applies an intent.
+type closing struct{ intent }
+
+func (i closing) apply(m *model) {
+	m.dialog = noDialog
+	i.intent.apply(m)
 }
 
 func (s *Shell) drawMessage() {
@@ -94,7 +122,10 @@ func (s *Shell) drawMessage() {
 		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, draw.Mono, ui.SizeSmall+1, c.Theme.Text)
 	})
 	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: s.text, Rect: in})
-	s.dialogButton(foot, "Close")
+	s.dialogButton(foot, s.remedy.Label)
+	if s.remedy.Intent != nil {
+		s.on("dialog/ok", s.remedy.Intent)
+	}
 }
 
 // scrolled draws content in a scrollable area of the dialog.
@@ -110,4 +141,10 @@ func (s *Shell) dialogButton(foot draw.Rect, label string) {
 	b := ui.Button{ID: s.on("dialog/ok", submit{}), Label: label, Kind: ui.Primary, Centered: true}
 	w := max(c.ButtonWidth(b), 96)
 	c.Button(draw.Rect{X: foot.X + foot.W - w, Y: foot.Y, W: w, H: foot.H}, b)
+}
+
+// scrolledList draws rows of the given heights in a scrollable area of the dialog.
+func (s *Shell) scrolledList(r draw.Rect, id, label string, heights []float32, row func(i int, r draw.Rect)) {
+	most := s.ctx.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: s.dialogScroll, Heights: heights}, row)
+	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 }

@@ -6,6 +6,11 @@
 // last layout. It turns the input into intents and applies them. Then it advances virtual time and
 // lays itself out again. The window paints the draw list only if it differs from the last one.
 //
-// Every change of the cluster goes through cluster.Session.Do as a line of the action language. A
-// toast reports the effect, and offers to undo it if the previous state can be restored.
+// The parts are:
+//
+//   - the run: run.go, with clock.go and seek.go for time, act.go for actions, and futures.go
+//   - the panels, each with its state, layout and input: see panel.go
+//   - the dialogs: see dialog.go
+//
+// Every change of the cluster is a script.Action that goes through travel.Run.Act.
 package shell

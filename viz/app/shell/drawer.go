@@ -1,6 +1,9 @@
 package shell
 
 import (
+	"strconv"
+
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -69,4 +72,78 @@ func (s *Shell) drawBar(r draw.Rect) {
 		})
 		c.Text(at.Center(), label, draw.Sans, ui.SizeBody, draw.Center, at.W-4, c.Theme.Text)
 	}
+}
+
+func (s *Shell) faults(col *column) {
+	s.noteSubject(col)
+	slice, lasso, oneway := s.button("slice", "Cut"), s.button("lasso", "Lasso"), s.button("oneway", "One way")
+	slice.Armed, lasso.Armed, oneway.Armed = s.stage.tool == toolSlice, s.stage.tool == toolLasso, s.stage.tool == toolOneWay
+	crash, pause := s.button("crash", "Crash"), s.button("pause", "Pause")
+	if v := s.server(s.subject()); v != nil {
+		if !v.Up {
+			crash.Label, pause.Disabled = "Restart", true
+		} else if v.Paused {
+			pause.Label = "Resume"
+		}
+		crash.Value, pause.Value = serverName(v.ID), serverName(v.ID)
+	} else {
+		crash.Disabled, pause.Disabled = true, true
+	}
+	isolate, bridge := s.button("isolate", "Isolate"), s.button("bridge", "Bridge")
+	isolate.Disabled = len(s.view.Servers) < 2 || s.subject() == raft.None
+	bridge.Disabled = len(s.view.Servers) < 3 || s.subject() == raft.None
+	drop, timeout := s.button("drop", "Drop"), s.button("timeout", "Time out")
+	heal, restart := s.button("heal", "Heal"), s.button("restart", "Restart all")
+	heal.Disabled = len(s.view.Network.Cuts) == 0
+	restart.Disabled = s.allUp()
+	transfer, add := s.button("transfer", "Transfer"), s.button("add", addLabel(&s.model))
+	transfer.Disabled = !s.mayLead(s.subject())
+	col.buttons(slice, lasso, oneway)
+	col.buttons(crash, pause, isolate)
+	col.buttons(bridge, drop, heal)
+	col.buttons(timeout, restart)
+	col.buttons(transfer, add)
+}
+
+func (s *Shell) allUp() bool {
+	for i := range s.view.Servers {
+		if !s.view.Servers[i].Up {
+			return false
+		}
+	}
+	return true
+}
+
+func (s *Shell) network(col *column) {
+	col.sliders("latency", "jitter", "loss", "duplicate", "reorder", "disk")
+}
+
+func (s *Shell) clients(col *column) {
+	none := s.view.Active == 0
+	col.sliders("servers", "clients", "fire")
+	col.buttons(s.fireButton())
+	app, put, get := s.button("append", "Append"), s.button("put", "Put"), s.button("get", "Get")
+	app.Disabled, put.Disabled, get.Disabled = none, none, none
+	col.choices(app, put, get)
+	s.workload(col)
+}
+
+func (s *Shell) more(col *column) {
+	rules := s.button("rules", "Rules")
+	rules.Selected = s.modified()
+	save, load := s.button("save", "Save"), s.button("open", "Open")
+	col.choices(rules, save, load)
+	col.choices(s.button("link", "Copy link"), s.button("futures", "Futures"))
+	col.buttons(s.button("command", "Action"), s.button("dice", "New seed"))
+	if len(s.code.Bugs) > 0 {
+		bugs := s.button("bugs", "")
+		bugs.Selected = s.view.Bug != ""
+		col.buttons(bugs)
+	}
+	col.buttons(s.button("seed", "Seed "+strconv.FormatUint(s.view.Seed, 10)), s.button("tour", "Guided tour"))
+	col.buttons(s.button("undo", ""), s.button("rewind", "Start again"))
+	col.buttons(s.button("theme", "Theme: "+string(s.settings.Theme)), s.button("motion", "Motion: "+string(s.settings.Motion)))
+	large := s.button("large", "Large type")
+	large.Selected = s.settings.Large
+	col.buttons(large)
 }

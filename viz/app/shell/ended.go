@@ -3,7 +3,7 @@ package shell
 import "strings"
 
 // endedHelp names the controls that help after the end of a run.
-const endedHelp = "Save keeps this run as a file, and New seed starts another one. Its log stays short if you set the slider Snapshot, under More settings."
+const endedHelp = "Save keeps this run as a file, and New seed (N) starts another one. Its log stays short if you set the slider Snapshot, under More settings."
 
 // ended is the answer to a control that lets time pass after the end of a run.
 const ended = "The run has ended at its limit of memory. Start a new one."
@@ -17,7 +17,7 @@ func (m *model) checkFull() {
 	if err == nil {
 		return
 	}
-	m.playing, m.seek = false, nil
+	m.playing = false
 	if m.toldFull {
 		return
 	}
@@ -32,7 +32,7 @@ func (m *model) refuse() bool {
 	if !m.full() {
 		return false
 	}
-	m.playing, m.seek = false, nil
+	m.halt()
 	m.say(ended, true)
 	return true
 }

@@ -16,11 +16,7 @@ func small(t *testing.T, size draw.Point) *rig {
 	sc := initial()
 	sc.Config.Workload = "mixed"
 	sc.Config.Latency.Min, sc.Config.Latency.Max = time.Millisecond, time.Millisecond
-	w, err := cluster.Open(r.code, sc, cluster.Options{Narrate: true, Memory: 3 << 20})
-	if err != nil {
-		t.Fatal(err)
-	}
-	r.replace(run{world: w, name: freePlay, base: sc, story: r.story})
+	r.must(r.startWith(sc, freePlay, cluster.Options{Memory: 3 << 20}))
 	return r
 }
 

@@ -57,6 +57,9 @@ func (s *Shell) TextAt(p draw.Point) string {
 	if c, ok := i.(fromDialog); ok {
 		i = c.intent(&s.model)
 	}
+	if _, ok := i.(renameFuture); ok {
+		return renameForm.mode
+	}
 	if d, ok := i.(showDialog); ok {
 		return modeOf(d.Dialog)
 	}

@@ -12,8 +12,9 @@ import (
 // form is a dialog with one text field.
 type form struct {
 	title, help, ok string
-	mode            string              // the keyboard of a phone, as a value of HTML's inputmode
-	initial         func(*model) string // the text at the start; nil is ""
+	mode            string                     // the keyboard of a phone, as a value of HTML's inputmode
+	initial         func(*model) string        // the text at the start; nil is ""
+	hints           func(text string) []string // lines below the field; may be nil
 	// submit acts on the text. It returns the problem with it, or "" to close the dialog.
 	submit func(m *model, text string) (problem string)
 }
@@ -65,6 +66,9 @@ func (s *Shell) drawField(f *form) {
 	if s.field.Error != "" {
 		errH = c.ParagraphHeight(w-36, s.field.Error, draw.Sans, ui.SizeBody) + 8
 	}
+	if f.hints != nil {
+		errH = max(errH, hintsHeight)
+	}
 	rise := float32(0.5)
 	if c.Touch {
 		rise = 0.1 // a phone's keyboard covers the lower part
@@ -82,6 +86,15 @@ func (s *Shell) drawField(f *form) {
 	if s.field.Error != "" {
 		h := c.Paragraph(draw.Rect{X: in.X, Y: y, W: in.W}, s.field.Error, draw.Sans, ui.SizeBody, c.Theme.Danger)
 		c.Add(ui.Node{ID: "dialog/error", Role: ui.RoleStatus, Label: s.field.Error, Rect: draw.Rect{X: in.X, Y: y, W: in.W, H: h}})
+	} else if f.hints != nil {
+		r := draw.Rect{X: in.X, Y: y, W: in.W, H: hintsHeight}
+		text := strings.Join(f.hints(s.field.Text), "\n")
+		old := c.Clip(r)
+		c.Paragraph(r, text, draw.Sans, ui.SizeBody, c.Theme.Dim)
+		c.Unclip(old)
+		if text != "" {
+			c.Add(ui.Node{ID: "dialog/hints", Role: ui.RoleText, Label: text, Rect: r})
+		}
 	}
 	s.dialogButton(cutBottom(&in, c.ControlHeight()), ok)
 }
@@ -132,3 +145,6 @@ func problem(err error) string {
 	}
 	return err.Error()
 }
+
+// hintsHeight is the room for the hints of a form, in points: three lines.
+const hintsHeight = 56

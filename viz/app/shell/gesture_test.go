@@ -28,7 +28,7 @@ func TestALineAcrossLinksPartitionsTheServers(t *testing.T) {
 		t.Errorf("the toast says %+v", r.toast)
 	}
 	r.click("toast/undo")
-	r.did("partition s1 s2 s3 | s4 s5", "heal")
+	r.did()
 }
 
 func TestALineAcrossOneLinkCutsIt(t *testing.T) {
@@ -127,7 +127,7 @@ func TestTheMenuOffersWhatCanBeDoneAndItsLine(t *testing.T) {
 			}
 		}
 	}
-	want := "Crash S2=crash s2 Pause S2=pause s2 Let it time out=timeout s2 Transfer leadership here=transfer s2 Isolate S2=isolate s2 Leave it as the only bridge=bridge s2 Cut one way from S2= Remove S2 from the cluster=remove s2"
+	want := "Crash S2=crash s2 Pause S2=pause s2 Let it time out=timeout s2 Transfer leadership here=transfer s2 Isolate S2=isolate s2 Leave it as the only bridge=bridge s2 Cut one way from S2= Remove S2 from the cluster=remove s2 Other actions…="
 	if got := strings.Join(labels, " "); got != want {
 		t.Errorf("the menu offers\n%s, want\n%s", got, want)
 	}
@@ -260,15 +260,15 @@ func TestSlidersSetTheNetworkAndUndoTheirWholeWay(t *testing.T) {
 		r.Apply(fold{"settings"})
 		r.tick(3)
 		n := *r.node("slider/" + id)
-		before := situationOf(&r.view)
+		before := r.view.Digest
 		r.clickAt(draw.Point{X: n.Rect.X + n.Rect.W - 9, Y: n.Rect.Center().Y})
 		if len(r.lines()) != 1 {
 			t.Errorf("%s: did %q", id, r.lines())
 			continue
 		}
 		r.click("toast/undo")
-		if rest := undoing(before, situationOf(&r.view)); len(rest) != 0 {
-			t.Errorf("%s: Undo leaves %v", id, rest)
+		if r.view.Digest != before {
+			t.Errorf("Undo leaves %v", r.lines())
 		}
 	}
 }
@@ -319,7 +319,7 @@ func TestTheMenuOfAClientEndsItsSession(t *testing.T) {
 }
 
 func TestTheNumberOfServersStartsANewRunOnceItIsLetGo(t *testing.T) {
-	r := open(t, wide).lead()
+	r := open(t, wide).lead().unfold()
 	old := r.world
 	n := *r.node("slider/servers")
 	y := n.Rect.Center().Y

@@ -1,6 +1,6 @@
 package shell
 
-import "time"
+import "raftarium/web/link"
 
 // Host is the platform: a browser's page or a desktop. Every method may do nothing.
 type Host interface {
@@ -10,8 +10,13 @@ type Host interface {
 	Store(key, value string)
 	// Save gives a file to the user and returns its location.
 	Save(name, text string) (where string, err error)
-	// SetRun receives the scenario of the run and the time after each change.
-	SetRun(scenario string, at time.Duration)
+	// SetAddress receives the run and the position after each change. With visit, the position is a
+	// new entry in the browser's history; otherwise it replaces the present entry.
+	SetAddress(s link.Start, visit bool)
+	// Address returns the complete link.
+	Address(s link.Start) string
+	// Copy puts a text on the clipboard.
+	Copy(text string) error
 	// Dark reports whether the system prefers dark colours.
 	Dark() bool
 	// ReducedMotion reports whether the system asks for reduced motion.

@@ -5,9 +5,11 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // inspectorPanel describes the selected thing.
@@ -18,6 +20,12 @@ type inspectorPanel struct {
 
 func (p *inspectorPanel) draw(s *Shell, f frame, r draw.Rect) {
 	s.list.Rect(r, 0, s.ctx.Theme.Panel)
+	if about := s.storyOf(s.selected); about != (story.Subject{}) && r.H > 2.5*s.ctx.ControlHeight() {
+		// The button comes after the panel in the tree.
+		defer s.ctx.Button(cutBottom(&r, s.ctx.ControlHeight()), ui.Button{
+			ID: s.on("inspector/story", showStory{about}), Label: about.Title(), Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true,
+		})
+	}
 	f.Options.Event = p.eventOf(s)
 	height := f.Inspector(r, p.top)
 	p.top = min(max(p.top, 0), max(height-r.H, 0))

@@ -29,8 +29,8 @@ func TestTheTimelineShowsWhatAJumpGoesOver(t *testing.T) {
 		}
 		jump(r)
 		r.tick(1)
-		if r.view.Now != end || r.noted <= 4096 {
-			t.Fatalf("%s ended at %v, over %d notes: the test needs more", name, r.view.Now, r.noted)
+		if _, noted := r.world.Notes(0); r.view.Now != end || noted <= 4096 {
+			t.Fatalf("%s ended at %v, over %d notes: the test needs more", name, r.view.Now, noted)
 		}
 		n := r.tree.Find("timeline")
 		if n == nil || strings.Contains(n.Value, ", 0 terms") {
@@ -93,8 +93,8 @@ func TestAGoToCanBeStopped(t *testing.T) {
 	if now := r.world.Now(); !r.Arriving() || now == 0 || r.host.run != "" {
 		t.Errorf("after 60 ticks it is %v, on the way: %v; the host was told %q", now, r.Arriving(), r.host.run)
 	}
-	if r.toast == nil || !strings.Contains(r.toast.Text, "Space") {
-		t.Errorf("the toast says %+v", r.toast)
+	if r.tree.Find("seek/progress") == nil || r.tree.Find("seek/cancel") == nil {
+		t.Error("a long jump shows no progress or no Cancel button")
 	}
 	r.key("Space")
 	now := r.world.Now()

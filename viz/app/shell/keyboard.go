@@ -78,11 +78,15 @@ func (s *Shell) key(k ui.Key) {
 		s.panelKey(k)
 		return
 	}
-	name := k.Name
-	if k.Shift && strings.HasPrefix(name, "Arrow") {
-		name = "Shift+" + name
+	s.stageKey(keyName(k), k.Repeat)
+}
+
+// keyName returns the name of a key in the table of commands.
+func keyName(k ui.Key) string {
+	if k.Shift && (strings.HasPrefix(k.Name, "Arrow") || k.Name == "Home") {
+		return "Shift+" + k.Name
 	}
-	s.stageKey(name, k.Repeat)
+	return k.Name
 }
 
 // stageKey handles a key while the stage has the focus. It reports whether the key has a meaning.
@@ -124,8 +128,10 @@ func (s *Shell) follow() {
 		return
 	}
 	if s.dialog == noDialog {
-		if n.Role != ui.RoleGroup && s.areas.panel.Contains(n.Rect.Center()) {
-			s.sidebar.top += outside(n.Rect, s.areas.panel, 110)
+		for _, p := range s.placed {
+			if list, ok := p.panel.(scroller); ok && (n.Role == ui.RoleButton || n.Role == ui.RoleSlider) && p.area.Contains(n.Rect.Center()) {
+				list.scroll(s, draw.Point{Y: outside(n.Rect, p.area, 110)})
+			}
 		}
 		return
 	}
@@ -178,7 +184,7 @@ func (s *Shell) panelKey(k ui.Key) {
 		if n == nil || k.Repeat {
 			return
 		}
-		if t := scene.ParseThing(n.ID); t.Kind != scene.Nothing && k.Name == "Enter" {
+		if t := s.scratch.Thing(n.ID); t.Kind != scene.Nothing && k.Name == "Enter" {
 			s.Apply(showMenu{menu{Of: t, Centered: true}})
 			return
 		}

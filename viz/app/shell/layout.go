@@ -19,6 +19,7 @@ func (s *Shell) Layout() bool {
 	s.tree.Reset()
 	s.placed = s.placed[:0]
 	clear(s.bound)
+	s.scratch.Begin()
 	c, a := &s.ctx, &s.areas
 	c.Theme = s.themeNow()
 	c.Hover, c.Focus, c.Pressed, c.FocusVisible = s.under, s.focus, s.pressed, s.visible
@@ -27,30 +28,19 @@ func (s *Shell) Layout() bool {
 	c.Begin(s.list, &s.tree)
 
 	f := scene.Frame{View: &s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
-		Theme: c.Theme, Selected: s.selected, Hover: s.hover,
+		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under,
 	}}
 	c.Touch = narrow(s.size) || s.touch
-	card := s.cardNow()
-	*a = arrange(s.size, s.sideWidth(), len(s.view.Servers), s.settings.Large, s.modified(), s.view.Bug != "", card == tourCard,
-		cards[card].height(s, s.sideWidth()), cards[card].height(s, lowerWidth(s.size)), s.drawer)
-	if a.inspector.Empty() && !a.narrow && s.selected.Kind != scene.Nothing {
-		a.inspector, a.narration = a.narration, draw.Rect{} // the only room goes to the requested part
+	f.Options.Narrow, f.Options.Touch, f.Options.Causes = narrow(s.size), c.Touch, s.story.causes(&s.view)
+	if !f.Options.Narrow {
+		s.drawer = noDrawer
 	}
-	f.Options.Narrow = a.narrow
-	f.Options.Touch = c.Touch
+	*a = s.arrange(&f.Options)
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	s.drawView(&f)
 	s.place(&s.logs, &f, a.logs)
 	s.place(&s.timeline, &f, a.timeline)
-	if r := a.panel; a.narrow && s.drawer == drawerInspect {
-		s.place(&s.inspector, &f, cutTop(&r, r.H*0.6))
-		s.place(&s.feed, &f, r)
-	} else {
-		s.place(&s.sidebar, &f, r)
-	}
-	s.place(&s.inspector, &f, a.inspector)
-	s.place(&s.feed, &f, a.narration)
-	s.place(card, &f, a.card)
+	s.drawSides(&f)
 	if a.narrow {
 		s.drawTransport(a.transport)
 		s.drawBar(a.bar)
@@ -68,6 +58,26 @@ func (s *Shell) Layout() bool {
 		s.focus = ""
 	}
 	return !same(previous, s.list)
+}
+
+// drawSides draws the panels beside the stage of a wide window, or the open drawer.
+func (s *Shell) drawSides(f frame) {
+	a := &s.areas
+	var detail panel = &s.inspector
+	if s.story.open() {
+		detail = &s.story
+	}
+	switch {
+	case !a.narrow || s.drawer != drawerInspect:
+		s.place(&s.sidebar, f, a.panel)
+	case s.story.open() || s.selected.Kind != scene.Nothing:
+		s.place(detail, f, a.panel)
+	default:
+		s.place(&s.feed, f, a.panel)
+	}
+	s.place(detail, f, a.inspector)
+	s.place(&s.feed, f, a.narration)
+	s.place(s.cardNow(), f, a.card)
 }
 
 // reach extends the touch target of a node to the height of its bar.

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/scene"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
@@ -39,6 +40,11 @@ var situations = []staging{
 	{"inspect", drawer(drawerInspect)},
 	{"more", drawer(drawerMore)},
 	{"the tour", func(r *rig) { r.Apply(SetTour{On: true}) }},
+	{"futures, in the past", func(r *rig) { threeFutures(r); r.Apply(stepBack{}) }},
+	{"a story", func(r *rig) { r.Apply(followCell{scene.ThingCell(2, 1)}); r.settle() }},
+	{"the futures", func(r *rig) { threeFutures(r); r.Apply(showDialog{dialogFutures}) }},
+	{"the filter", func(r *rig) { r.Apply(showDialog{dialogFilter}) }},
+	{"the scenarios", func(r *rig) { r.Apply(showDialog{dialogLibrary}) }},
 	{"all keys", func(r *rig) { r.Apply(showDialog{dialogKeys}) }},
 	{"the rules", func(r *rig) { r.Apply(showDialog{dialogRules}) }},
 	{"a field with an error", func(r *rig) {
@@ -150,7 +156,7 @@ func TestLabelsAreWhole(t *testing.T) {
 				}
 				for i := range r.tree.Nodes {
 					n := &r.tree.Nodes[i]
-					if n.Role != ui.RoleButton && n.Role != ui.RoleSlider && n.Role != ui.RoleTab || r.iconOnly(n) || inCapitals(n) || n.Rect.Empty() {
+					if n.Role != ui.RoleButton && n.Role != ui.RoleSlider && n.Role != ui.RoleTab || r.iconOnly(n) || inCapitals(n) || isContent(n.ID) || n.ID == "timeline" || n.Rect.Empty() {
 						continue
 					}
 					if !drawn[n.Label] {
@@ -193,7 +199,7 @@ func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
 			r.tick(2)
 			checkLayout(t, r)
 			edges := []draw.Rect{r.areas.panel} // a control across an edge can be scrolled into view
-			for _, id := range []string{"dialog", "bugs", "rules", "answers"} {
+			for _, id := range []string{"dialog", "bugs", "rules", "answers", "futures", "scenarios"} {
 				if n := r.tree.Find(id); n != nil {
 					edges = append(edges, n.Rect)
 				}
@@ -293,7 +299,7 @@ func TestTheControlsHaveRoom(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 1280, Y: 720}, {X: 1366, Y: 768}, {X: 1920, Y: 1080}, {X: 960, Y: 600}} {
 		r := open(t, size).lead()
 		r.tick(3)
-		for _, id := range []string{"button/slice", "button/crash", "button/heal", "button/add", "slider/servers", "button/fire", "button/reads", "load/mixed", "button/command", "fold/settings"} {
+		for _, id := range []string{"button/slice", "button/crash", "button/heal", "slider/loss", "button/fire", "button/get", "button/link", "button/library", "timeline", "more", "fold/settings"} {
 			if n := r.node(id); n.Rect.Y+n.Rect.H > size.Y || n.Rect.H < 16 {
 				t.Errorf("%v: %s is at %v", size, id, n.Rect)
 			}
@@ -307,7 +313,7 @@ func TestTheControlsHaveRoom(t *testing.T) {
 		if n := r.node("slider/uncommitted"); n.Rect.Y+n.Rect.H > size.Y || n.Rect.H < 16 {
 			t.Errorf("%v: what was unfolded is at %v", size, n.Rect)
 		}
-		if again := parseSettings(r.Settings().Encode()); again.folded("settings", false) {
+		if again := parseSettings(r.Settings().Encode()); again.folded("settings") {
 			t.Error("the next visit finds the section folded again")
 		}
 		r.click("fold/settings")
@@ -568,4 +574,9 @@ func TestADrawerMovesNoServer(t *testing.T) {
 			t.Errorf("drawer %d, %v high, moves S1 from %v to %v", d, r.areas.panel.H, before, after)
 		}
 	}
+}
+
+// isContent reports whether a button is a line of a scrollable text, and no control.
+func isContent(id string) bool {
+	return strings.HasPrefix(id, "note/") || strings.HasPrefix(id, "inspector/")
 }

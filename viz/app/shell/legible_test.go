@@ -65,7 +65,7 @@ func (r *rig) controls() map[string]draw.Rect {
 	for i := range r.tree.Nodes {
 		switch n := &r.tree.Nodes[i]; n.Role {
 		case ui.RoleButton, ui.RoleSlider, ui.RoleSwitch, ui.RoleTab:
-			if !n.Rect.Empty() {
+			if !n.Rect.Empty() && !isContent(n.ID) {
 				out[n.ID] = n.Rect
 			}
 		}

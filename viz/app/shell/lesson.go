@@ -89,9 +89,9 @@ func (m *model) teach(l *ruleLesson, off bool) {
 		sc.Config.Without = slices.DeleteFunc(sc.Config.Without, func(name string) bool { return name == l.rule.Name })
 		text = "The same scenario with " + l.rule.Name + "."
 	}
-	before := m.world
+	before := m.travel
 	m.restart(sc, l.rule.Name, text, "")
-	if m.world == before {
+	if m.travel == before {
 		return // the run could not be opened, and the toast contains the reason
 	}
 	fresh := *l

@@ -91,7 +91,7 @@ func TestALessonBeginsSoonBeforeSomethingBreaks(t *testing.T) {
 
 func TestALessonCanBeClosedAndSeenFromTheStart(t *testing.T) {
 	r := watch(t, "election-restriction")
-	r.key("Home")
+	r.key("Shift+Home")
 	if r.lesson == nil || r.view.Now > r.lesson.from || !r.lessonOff() {
 		t.Errorf("at %v, lesson %+v", r.view.Now, r.lesson)
 	}

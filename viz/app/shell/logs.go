@@ -42,13 +42,10 @@ func (p *logsPanel) grab(_ *Shell, _ *ui.Input, n *ui.Node) gesture {
 	}}
 }
 
-// scrollLogs moves the logs by a number of indices. End makes them follow their end.
-type scrollLogs struct {
-	By  int
-	End bool
-}
+// scrollLogs moves the logs by a number of indices.
+type scrollLogs struct{ By int }
 
 func (i scrollLogs) apply(m *model) {
-	m.logs.at.Follow = i.End
+	m.logs.at.Follow = false
 	m.logs.at.First += float32(i.By) // the layout limits it to the logs
 }

@@ -77,7 +77,7 @@ func TestTheNextServerHasANewNumber(t *testing.T) {
 
 // The slider shows the present number of servers, not the initial one.
 func TestTheServersSliderCountsThoseThatJoined(t *testing.T) {
-	r := open(t, wide).lead()
+	r := open(t, wide).lead().unfold()
 	want := func(n string) {
 		t.Helper()
 		r.tick(1)

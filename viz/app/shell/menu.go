@@ -1,8 +1,10 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -19,6 +21,10 @@ type menu struct {
 	At draw.Point
 	// Centered places the menu beside the thing and ignores At. It is set if a key opened the menu.
 	Centered bool
+	// list returns the entries of a menu that a button opened. Such a menu has a title, and is beside
+	// the node of its button.
+	list          func(*Shell) []menuItem
+	title, button string
 }
 
 // menuItem is an entry of a menu.
@@ -27,6 +33,7 @@ type menuItem struct {
 	Key    string
 	Line   string // its action line, "" if it changes nothing in the cluster
 	Intent intent
+	Chosen bool
 }
 
 // items lists the possible actions on a thing.
@@ -105,7 +112,27 @@ func (m *model) serverItems(id raft.ID) []menuItem {
 	if len(m.view.Servers) > 1 {
 		items = append(items, m.item("oneway", "Cut one way from "+serverName(id)))
 	}
-	return append(items, m.memberItems(s)...)
+	more := showMenu{menu{Of: scene.ThingServer(id), Centered: true, list: (*Shell).otherVerbs}}
+	return append(append(items, m.memberItems(s)...), menuItem{Label: "Other actions…", Intent: more})
+}
+
+// otherVerbs lists the verbs of the action language that need only a server, and that the menu of
+// the server does not have.
+func (s *Shell) otherVerbs() (items []menuItem) {
+	id := s.menu.Of.Server
+	listed := s.serverItems(id)
+	for _, v := range script.Verbs() {
+		a, err := script.ParseAction(v.Name + " " + id.String())
+		if err == nil && strings.Contains(v.Usage, "SERVER") && !slices.ContainsFunc(listed, func(i menuItem) bool { return i.Line == a.String() }) {
+			items = append(items, do(a.String(), "", a))
+		}
+	}
+	return items
+}
+
+// buttonMenu returns the intent that opens a menu beside a button.
+func buttonMenu(button, title string, list func(*Shell) []menuItem) intent {
+	return showMenu{menu{Centered: true, list: list, title: title, button: button}}
 }
 
 // mayLead reports whether a leader can transfer its leadership to a server. The server must be a
@@ -213,6 +240,9 @@ func (s *Shell) drawMenu() {
 	}
 	c := &s.ctx
 	items := s.items(s.menu.Of)
+	if s.menu.list != nil {
+		items = s.menu.list(s)
+	}
 	if len(items) == 0 {
 		s.menu = nil
 		return
@@ -220,17 +250,17 @@ func (s *Shell) drawMenu() {
 	at := s.menu.At
 	if s.menu.Centered {
 		at = s.areas.stage.Center()
-		if n := s.tree.Find(s.menu.Of.ID()); n != nil {
+		if n := s.tree.Find(cmp.Or(s.menu.button, s.menu.Of.ID())); n != nil {
 			at = draw.Point{X: n.Rect.X + n.Rect.W, Y: n.Rect.Y}
 		}
 	}
-	m := ui.Menu{ID: "menu", Label: s.thingName(s.menu.Of)}
+	m := ui.Menu{ID: "menu", Label: cmp.Or(s.menu.title, s.thingName(s.menu.Of))}
 	for i := range items {
 		key := keyCap(items[i].Key)
 		if c.Touch {
 			key = ""
 		}
-		m.Items = append(m.Items, ui.MenuItem{ID: s.on("menu/"+strconv.Itoa(i), fromMenu{items[i].Intent}), Label: items[i].Label, Key: key})
+		m.Items = append(m.Items, ui.MenuItem{ID: s.on("menu/"+strconv.Itoa(i), fromMenu{items[i].Intent}), Label: items[i].Label, Key: key, Selected: items[i].Chosen})
 	}
 	r := c.Menu(s.areas.whole.Inset(6), at, m)
 	// The action line of the current entry is shown below the menu, so that users learn the action

@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"encoding/json"
-
 	"raftarium/viz/ui"
 )
 
@@ -28,24 +26,26 @@ func (s *Shell) Mirror(scale float64) string {
 	// next Tab leaves the canvas.
 	modal := s.menu != nil || s.dialog != noDialog
 	m.Tab = [2]bool{modal || s.focus != "", modal || s.nextStop(false) != ""}
-	b, err := json.Marshal(m)
-	if err != nil {
-		return "" // cannot happen: every field can be encoded
-	}
-	return string(b)
+	return jsonText(m, nil)
 }
 
 // status returns the sentence for a screen reader to announce: the last action or the last event.
 func (s *Shell) status() string {
-	if s.alarm && len(s.view.Verdict.Violations) > 0 {
-		v := &s.view.Verdict.Violations[0]
+	switch {
+	case s.seek != nil || s.timeline.held:
+		return "" // one announcement follows, on arrival
+	case s.alarm:
+		v := s.broken()
 		return "Violated: " + string(v.Property) + ". " + v.Text
-	}
-	if s.toast != nil {
+	case s.toast != nil:
 		return s.toast.Text
 	}
-	if n := len(s.notes); n > 0 {
-		return s.notes[n-1].Text
+	text := ""
+	if s.arrival == s.travel.Now() {
+		text = "At " + clockText(s.view.Now.Duration()) + ", event " + eventName(s.view.Events) + ". "
 	}
-	return ""
+	if notes, next := s.travel.Notes(1, 0); next > 0 {
+		text += notes[next-1].Text
+	}
+	return text
 }

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"time"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/scene"
@@ -13,12 +15,14 @@ type model struct {
 	// lessonOf returns the scenario that shows the purpose of a rule.
 	lessonOf func(rule string) (text string, ok bool)
 	host     Host
+	realTime func() time.Duration // see Options.Clock
 	settings Settings
 
 	run
 	clock
 	selection
 	operations
+	places places
 
 	tab       tab
 	drawer    Drawer
@@ -27,6 +31,7 @@ type model struct {
 	logs      logsPanel
 	timeline  timelinePanel
 	inspector inspectorPanel
+	story     storyPanel
 	feed      feedPanel
 	sidebar   controlsPanel
 
@@ -55,12 +60,16 @@ func (back) apply(m *model) {
 		m.stage.stroke = nil
 	case m.stage.tool != noTool:
 		m.stage.tool, m.stage.chosen = noTool, nil
+	case m.seek != nil:
+		cancelSeek{}.apply(m)
 	case m.alarm:
 		m.alarm = false
 	case m.drawer != noDrawer:
 		m.drawer = noDrawer
 	case m.toast != nil:
 		m.toast = nil
+	case m.story.open():
+		m.story = storyPanel{}
 	case m.selected.Kind != scene.Nothing:
 		m.selected, m.frozen = scene.Thing{}, 0
 	}

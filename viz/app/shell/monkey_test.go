@@ -20,23 +20,20 @@ func TestAMonkeyBreaksNothing(t *testing.T) {
 		for range 400 {
 			monkey(r, rng)
 		}
-		r.playing, r.seek = false, nil
+		r.halt()
 		r.tick(1)
 		checkLayout(t, r)
 		var b writer
-		if _, err := r.world.Scenario().WriteTo(&b); err != nil {
+		if _, err := r.travel.Saved().WriteTo(&b); err != nil {
 			t.Fatalf("seed %d: the run cannot be written down: %v", seed, err)
 		}
-		digest, now, events := r.view.Digest, r.view.Now, r.view.Events
+		digest, events := r.view.Digest, r.view.Events
 		again := open(t, size)
 		again.do(Tick{Files: []File{{Name: "again", Text: string(b)}}})
 		if again.dialog != noDialog {
 			t.Fatalf("seed %d: the run cannot be read back: %s", seed, again.text)
 		}
-		for again.view.Events < events && again.view.Now <= now {
-			again.world.Step()
-			again.refresh()
-		}
+		again.must(again.SeekEvent(float64(events)))
 		if again.view.Digest != digest {
 			t.Errorf("seed %d: the run comes out differently after %d events", seed, events)
 		}

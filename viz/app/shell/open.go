@@ -103,9 +103,8 @@ func (s *Shell) drawOpen() {
 	if len(list) == 0 {
 		return
 	}
-	most := c.Scroll(in, ui.ScrollArea{ID: "files", Label: "Scenario files", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
+	s.scrolledList(in, "files", "Scenario files", high, func(i int, r draw.Rect) {
 		r.H -= 4
 		c.Button(r, ui.Button{ID: s.on("file/"+strconv.Itoa(i), openFile{i}), Label: list[i]})
 	})
-	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 }

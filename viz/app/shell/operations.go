@@ -30,7 +30,7 @@ var keyNames = [...]string{"x", "y", "z"}
 // maxFire is the maximum number of Appends per click.
 const maxFire = 20
 
-const noClients = "There are no clients: add some with the slider."
+const noClients = "There are no clients: add some with the slider Clients."
 
 // operation returns a function that makes the subject client send an operation on the chosen key.
 func operation(kind kv.Kind) func(*model) intent {

@@ -55,7 +55,7 @@ func (s *Shell) point(in *ui.Input) {
 	if in.Over && (!in.Touch || in.Down) {
 		if n := s.tree.At(in.Pointer); n != nil {
 			id = n.ID
-			over = scene.ParseThing(id)
+			over = s.scratch.Thing(id)
 		}
 	}
 	if in.Touch {
@@ -144,7 +144,7 @@ func (s *Shell) openMenu(in *ui.Input) {
 	}
 	t := scene.Thing{}
 	if n := s.tree.At(in.Pointer); n != nil {
-		t = scene.ParseThing(n.ID)
+		t = s.scratch.Thing(n.ID)
 		if t.Kind == scene.Nothing && isControl(n) {
 			return
 		}

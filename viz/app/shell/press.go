@@ -8,11 +8,13 @@ import (
 // Press presses the node with the given ID. It reports whether there is such a node and whether it
 // can be pressed. twice marks a double-click.
 func (s *Shell) Press(id string, twice bool) bool {
-	n := s.tree.Find(id)
-	if n == nil || n.Disabled {
-		return false
+	var i intent
+	switch n := s.tree.Find(id); {
+	case n == nil:
+		i = s.hidden(id)
+	case !n.Disabled:
+		i = s.intentOf(id, twice)
 	}
-	i := s.intentOf(id, twice)
 	if i == nil {
 		return false
 	}
@@ -37,8 +39,11 @@ func (s *Shell) onFor(id string, i intent, c *Command) string {
 
 // intentOf returns the intent for a press on a node, or nil.
 func (s *Shell) intentOf(id string, twice bool) intent {
-	if t := scene.ParseThing(id); t.Kind != scene.Nothing {
+	if t := s.scratch.Thing(id); t.Kind != scene.Nothing {
 		return s.pressThing(t, twice)
+	}
+	if event, at, ok := s.scratch.Instant(id); ok {
+		return visit{event, at}
 	}
 	if c := byNode(id); c != nil {
 		return c.intent(&s.model)
@@ -56,6 +61,8 @@ func (s *Shell) pressThing(t scene.Thing, twice bool) intent {
 		if twice {
 			return crashOrRestart(&s.model, t.Server)
 		}
+	case scene.Cell:
+		return followCell{t}
 	case scene.Message:
 		return freeze{t}
 	case scene.Link:
@@ -65,4 +72,18 @@ func (s *Shell) pressThing(t scene.Thing, twice bool) intent {
 		return act{Action: script.Cut{From: t.From, To: t.To, OneWay: true}}
 	}
 	return Select{t}
+}
+
+// hidden returns the intent of a button that is in a menu or a folded section, or nil. Programs press
+// such buttons by their IDs.
+func (s *Shell) hidden(id string) intent {
+	if c := byNode(id); c != nil && s.offers(c) {
+		return c.intent(&s.model)
+	}
+	for _, w := range workloads {
+		if id == loadNode(w) {
+			return loadIntent(w)
+		}
+	}
+	return nil
 }

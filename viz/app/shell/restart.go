@@ -12,7 +12,7 @@ type rewind struct{}
 
 func (rewind) apply(m *model) {
 	l, clue := m.lesson, m.clue
-	m.restart(m.base, m.name, "Back at the start of the same run.", seedLine(m.base))
+	m.restart(m.base, m.name, "The same run starts again, without your actions.", seedLine(m.base))
 	m.clue = m.clue && clue
 	if l != nil {
 		again := *l
@@ -76,13 +76,16 @@ var headerNone = map[string]string{"snapshot": "none", "sessions": "implicit", "
 // restart starts sc and offers to return to the old run. line is the changed header line, or "" if
 // more than one line changed.
 func (m *model) restart(sc *script.Scenario, name, text, line string) {
+	if m.seek != nil {
+		m.halt()
+	}
 	old := m.run
 	if err := m.start(sc, name); err != nil {
 		m.say(err.Error(), true)
 		return
 	}
 	m.toast = &toast{Text: text, Line: line, left: toastTicks}
-	if m.view.Now != old.world.Now() {
+	if old.travel.End().At > 0 || old.acts > 0 {
 		m.toast.swap = &old
 	}
 }

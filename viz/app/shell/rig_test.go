@@ -15,19 +15,22 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
+	"raftarium/web/link"
 )
 
 var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
 
 // memory is a host that stores values in memory.
 type memory struct {
-	values map[string]string
-	name   string
-	saved  string
-	run    string
-	at     time.Duration
-	light  bool
-	fails  error
+	values  map[string]string
+	name    string
+	saved   string
+	run     string
+	at      time.Duration
+	light   bool
+	fails   error
+	history []link.Start
+	copied  string
 }
 
 func (h *memory) Load(key string) string { return h.values[key] }
@@ -41,9 +44,17 @@ func (h *memory) Save(name, text string) (string, error) {
 	h.name, h.saved = name, text
 	return "/somewhere/" + name, h.fails
 }
-func (h *memory) SetRun(run string, at time.Duration) { h.run, h.at = run, at }
-func (h *memory) Dark() bool                          { return !h.light }
-func (h *memory) ReducedMotion() bool                 { return false }
+func (h *memory) SetAddress(s link.Start, visit bool) {
+	h.run, h.at = s.Scenario, s.At
+	if !visit && len(h.history) > 0 {
+		h.history = h.history[:len(h.history)-1]
+	}
+	h.history = append(h.history, s)
+}
+func (h *memory) Address(s link.Start) string { return "http://127.0.0.1:8777/#" + s.Encode() }
+func (h *memory) Copy(text string) error      { h.copied = text; return h.fails }
+func (h *memory) Dark() bool                  { return !h.light }
+func (h *memory) ReducedMotion() bool         { return false }
 
 var (
 	wide  = draw.Point{X: 1440, Y: 900}
@@ -245,3 +256,45 @@ func fourServers(without ...string) *script.Scenario {
 }
 
 func server2() scene.Thing { return scene.ThingServer(2) }
+
+func (r *rig) must(err error) {
+	r.t.Helper()
+	if err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+// past returns the notes up to the playhead.
+func (r *rig) past() []cluster.Note {
+	past, _ := r.notes()
+	return past
+}
+
+// settle lets ticks pass until jumps and stories are complete.
+func (r *rig) settle() {
+	for r.tick(2); r.Arriving() || r.story.teller != nil || r.heard.pending; {
+		r.tick(1)
+	}
+}
+
+// unfold opens the section with the settings, and folds the others.
+func (r *rig) unfold() *rig {
+	r.settings.Folds, r.dirty = "-faults -run +settings", true
+	r.tick(3)
+	return r
+}
+
+// find returns the first node with a prefix of its ID and a text in its label or value.
+func (r *rig) find(prefix, text string) ui.Node {
+	r.t.Helper()
+	var seen []string
+	for _, n := range r.tree.Nodes {
+		if strings.HasPrefix(n.ID, prefix) {
+			if seen = append(seen, n.Label+" "+n.Value); strings.Contains(seen[len(seen)-1], text) {
+				return n
+			}
+		}
+	}
+	r.t.Fatalf("no node %s has %q: %q", prefix, text, seen)
+	return ui.Node{}
+}

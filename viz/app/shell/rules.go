@@ -80,14 +80,13 @@ func (s *Shell) drawRules() {
 		c.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	}
 	cutTop(&in, helpH+8)
-	most := c.Scroll(in, ui.ScrollArea{ID: "rules", Label: "Rules", Offset: s.dialogScroll, Heights: high}, func(i int, r draw.Rect) {
+	s.scrolledList(in, "rules", "Rules", high, func(i int, r draw.Rect) {
 		if rows[i].rule == nil {
 			s.drawRuleHead(r, &rows[i], i)
 		} else {
 			s.drawRule(r, rows[i].rule, about[i])
 		}
 	})
-	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 }
 
 // ruleHeadGap is the space above a heading that is not the first row.
@@ -143,4 +142,15 @@ func (s *Shell) switchRule(name string) intent {
 		}
 	}
 	return act{Action: script.Without{Rules: []string{name}}}
+}
+
+// hasBanner reports whether the code has a seeded bug, or lacks a rule that its scenario has. A rule
+// that the scenario itself switches off needs no alarm.
+func (r *run) hasBanner() bool {
+	return r.view.Bug != "" || slices.ContainsFunc(r.view.Without, func(rule string) bool {
+		return !slices.Contains(r.base.Config.Without, rule) && !slices.ContainsFunc(r.base.Steps, func(st script.Step) bool {
+			w, ok := st.Action.(script.Without)
+			return ok && slices.Contains(w.Rules, rule)
+		})
+	})
 }

@@ -1,82 +1,103 @@
 package shell
 
 import (
-	"slices"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
 	"raftarium/viz/scene"
 )
 
-// run is a run of the cluster with its state in the interface.
+// run is a run of the cluster with all its futures, and its state in the interface.
 type run struct {
+	travel *travel.Run
+	// world and view show the run at the playhead. Only travel moves the world.
 	world *cluster.Session
 	view  cluster.View
+	lanes *lanes
+	heard heard
 	name  string
 	// base is the scenario that a restart opens: the run without the user's actions.
 	base  *script.Scenario
-	notes []cluster.Note // the newest sentences
-	noted int            // number of notes that were read
-	story *scene.Timeline
-	seen  int // number of violations that were shown
+	seen  int // number of violations up to the playhead
 	fired int // index of the violation that stopped the run last
-	acts  int // number of the user's actions
+	acts  int // number of the user's changes to actions and futures
 	// lesson is the lesson that the run belongs to, or nil.
 	lesson *ruleLesson
 	// clue reports whether the card with the report of the run's bug is open.
 	clue bool
 	// toldFull reports whether the user was told about the end of the run: see checkFull.
 	toldFull bool
+	// trouble is the last problem with the machines that the user was told about.
+	trouble string
 }
-
-// notesKept is the maximum number of sentences in the narration.
-const notesKept = 500
 
 // replace makes r the current run.
 func (m *model) replace(r run) {
-	m.run = r
+	m.run, m.places = r, places{}
 	m.selection, m.seek, m.alarm, m.menu = selection{}, nil, false, nil
-	m.stage, m.inspector, m.feed = stagePanel{}, inspectorPanel{}, feedPanel{}
+	m.stage, m.inspector, m.feed, m.story = stagePanel{}, inspectorPanel{}, feedPanel{}, storyPanel{}
 	m.logs.at.Follow = true
 	m.refresh()
 }
 
 // start opens sc as the current run. On an error the current run stays.
 func (m *model) start(sc *script.Scenario, name string) error {
-	o := cluster.Options{Narrate: true}
+	o := cluster.Options{}
 	if sc.Config.Bug != "" {
 		o.Trace = bugTrace
 	}
-	w, err := cluster.Open(m.code, sc, o)
+	return m.startWith(sc, name, o)
+}
+
+func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) error {
+	l := &lanes{of: map[*travel.Future]*scene.Timeline{}}
+	t, err := travel.Open(m.code, sc, travel.Options{Cluster: o, Observe: l.observe, Clock: m.realTime})
 	if err != nil {
 		return err
 	}
-	m.replace(run{world: w, name: name, base: sc, story: new(scene.Timeline), clue: m.noticed(sc.Config.Bug) != ""})
+	m.replace(run{travel: t, lanes: l, name: name, base: sc, clue: m.noticed(sc.Config.Bug) != ""})
 	return nil
 }
 
-// refresh updates the view from the world. It is called after time has passed or an action was
-// performed.
+// previewFor is the longest part of a scenario that is computed ahead of the playhead.
+const previewFor = 10 * time.Minute
+
+// preview lets the timeline show a scenario with a length as a whole, before it is played.
+func (r *run) preview() {
+	if r.base.Set["for"] {
+		r.travel.Extend(netsim.Time(min(r.base.Config.For, previewFor)))
+	}
+}
+
+// refresh updates the view after the playhead has moved or an action was performed. It stops time
+// at a new violation, unless a jump only passes it.
 func (m *model) refresh() {
+	m.world = m.travel.Session()
 	m.world.View(&m.view)
-	fresh, next := m.world.Notes(m.noted)
-	m.notes, m.noted = append(m.notes, fresh...), next
-	for i := range fresh {
-		m.story.Add(fresh[i])
-	}
-	m.story.Observe(&m.view)
-	if extra := len(m.notes) - notesKept; extra > notesKept/4 {
-		m.notes = slices.Delete(m.notes, 0, extra)
-	}
-	if n := len(m.view.Verdict.Violations); n > m.seen {
-		m.fired, m.seen = m.seen, n
+	n := len(m.view.Verdict.Violations)
+	if n > m.seen && (m.seek == nil || m.seek.goes) {
+		m.fired = m.seen
 		m.playing, m.seek, m.alarm = false, nil, true
 	}
+	m.seen = n
+	if m.lesson != nil && m.view.Now < m.lesson.end {
+		m.lesson.found = nil
+	}
+	m.alarm = m.alarm && m.broken() != nil
+	if t := m.travel.Trouble(); t != m.trouble {
+		if m.trouble = t; t != "" {
+			m.complain("Time travel has a problem with this code", t)
+		}
+	}
 	m.checkFull()
-	m.forget()
+	if m.seek == nil {
+		m.forget()
+	}
 }
 
 func (r *run) server(id raft.ID) *cluster.ServerView {
@@ -115,4 +136,23 @@ func (r *run) leader() raft.ID {
 		return s.ID
 	}
 	return raft.None
+}
+
+// heard caches the notes around the playhead.
+type heard struct {
+	notes       []cluster.Note
+	next        int // notes[next:] are after the playhead
+	future      *travel.Future
+	events, end netsim.EventID
+	pending     bool // some notes are not computed yet
+}
+
+// notes returns the notes up to the playhead and after it, oldest first.
+func (r *run) notes() (past, ahead []cluster.Note) {
+	h, t := &r.heard, r.travel
+	if h.future != t.Current() || h.events != r.view.Events || h.end != t.End().Events {
+		notes, next := t.Notes(notesKept, notesAhead)
+		*h = heard{notes, next, t.Current(), r.view.Events, t.End().Events, t.NotesPending()}
+	}
+	return h.notes[:h.next], h.notes[h.next:]
 }

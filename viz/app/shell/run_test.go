@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -187,8 +186,8 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	if v := r.node("verdict"); !strings.Contains(v.Value, "election safety") {
 		t.Errorf("the verdict says %q", v.Value)
 	}
-	if !strings.Contains(r.node("modified").Value, "majority-to-win") {
-		t.Error("no banner says that Raft is modified")
+	if !strings.Contains(r.node("button/rules").Label, "1 off") || r.tree.Find("modified") != nil {
+		t.Error("a rule that the scenario switches off needs a count and no banner")
 	}
 	r.click("violation")
 	r.Say("Something else.", false)
@@ -248,54 +247,32 @@ func TestASearchThatFindsNothingEnds(t *testing.T) {
 	r := open(t, wide).lead()
 	r.key("Shift+ArrowRight")
 	r.tick(4000)
-	if r.seek != nil || r.view.Now.Duration() < seekFor {
+	if r.seek != nil || r.view.Now.Duration() < 30*time.Second {
 		t.Errorf("still searching at %v", r.view.Now)
 	}
-	if !strings.Contains(r.status(), "Nothing of note") && r.toast != nil {
+	if !strings.Contains(r.status(), "No election") && r.toast != nil {
 		t.Errorf("the status is %q", r.status())
 	}
 }
 
-func TestUndoSetsBackWhatAnActionSet(t *testing.T) {
-	lines := []string{
-		"crash s2", "crash all", "pause s3", "isolate s1", "bridge s3", "cut s1 -> s2", "cut c1 s2", "partition s1 s2 | s3 s4 s5",
-		"latency 1ms..2ms", "loss 5%", "duplicate 5%", "reorder 5%", "disk 5ms", "clients 3", "load append 2",
-		"without one-vote-per-term", "heal", "restart s4", "resume s5",
-		"add s6", "add s6 s7", "remove s2",
-	}
-	for _, l := range lines {
-		r := open(t, wide)
-		for _, given := range []string{"cut s4 s5", "crash s4", "pause s5"} {
-			if given == "pause s5" && l == "crash all" || given == "cut s4 s5" && l != "heal" && !strings.HasPrefix(l, "partition") {
-				continue
-			}
-			if err := r.Do(given); err != nil {
-				t.Fatal(err)
-			}
+func TestUndoGoesToTheInstantBeforeAnAction(t *testing.T) {
+	untouched := open(t, wide).lead()
+	before := untouched.view.Digest
+	untouched.Pass(time.Second)
+	for _, l := range []string{
+		"crash all", "pause s3", "cut c1 s2", "partition s1 s2 | s3 s4 s5", "latency 1ms..2ms", "loss 5%", "clients 3",
+		"load append 2", "without one-vote-per-term", "add s6 s7", "remove s2", "fire 5", "get c1 x", "timeout s1 s2",
+	} {
+		r := open(t, wide).lead()
+		r.must(r.Do(l))
+		r.Pass(500 * time.Millisecond)
+		r.tick(1)
+		r.click("toast/undo")
+		if r.view.Digest != before || r.view.Now != 1e9 || len(r.travel.Futures()) != 2 {
+			t.Errorf("%s: Undo leads to %v, with %d futures", l, r.view.Now, len(r.travel.Futures()))
 		}
-		before := situationOf(&r.view)
-		if err := r.Do(l); err != nil {
-			t.Fatal(err)
-		}
-		if len(r.toast.Undo) == 0 {
-			t.Errorf("%s: nothing is offered to undo it", l)
-			continue
-		}
-		r.Apply(undo{})
-		if rest := undoing(before, situationOf(&r.view)); len(rest) != 0 {
-			t.Errorf("%s: Undo leaves %v", l, rest)
-		}
-	}
-}
-
-func TestWhatCannotBeUndoneOffersNoUndo(t *testing.T) {
-	r := open(t, wide).lead()
-	for _, l := range []string{"fire 5", "get c1 x", "timeout s1 s2", "heal"} {
-		if err := r.Do(l); err != nil {
-			t.Fatal(err)
-		}
-		if r.tick(1); r.Tree().Find("toast/undo") != nil {
-			t.Errorf("%s offers Undo", l)
+		if r.Pass(time.Second); r.view.Digest != untouched.view.Digest {
+			t.Errorf("%s: the run after Undo differs from one without the action", l)
 		}
 	}
 }
@@ -377,12 +354,6 @@ func TestSamePicturesAreTheSame(t *testing.T) {
 	b.Line(1, 1, draw.Point{X: 1}, draw.Point{Y: 2})
 	if same(&a, &b) {
 		t.Error("a moved point goes unnoticed")
-	}
-}
-
-func TestInterestingIsWhatTheIssueNames(t *testing.T) {
-	if interesting(cluster.NoteCommit) || interesting(cluster.NoteClient) || !interesting(cluster.NoteLeader) || !interesting(cluster.NoteViolation) {
-		t.Error("a jump stops at the wrong notes")
 	}
 }
 

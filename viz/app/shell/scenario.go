@@ -61,14 +61,7 @@ func (m *model) configuration() script.Config {
 }
 
 // scenarioText returns the run so far as a scenario file.
-func (m *model) scenarioText() (string, error) { return written(m.scenario()) }
-
-// scenario returns the run so far, with the remaining steps of its scenario.
-func (m *model) scenario() *script.Scenario {
-	sc := m.world.Scenario()
-	sc.Steps = append(sc.Steps, m.world.Ahead()...)
-	return sc
-}
+func (m *model) scenarioText() (string, error) { return written(m.travel.Scenario()) }
 
 func written(sc *script.Scenario) (string, error) {
 	var b strings.Builder
@@ -78,32 +71,23 @@ func written(sc *script.Scenario) (string, error) {
 	return b.String(), nil
 }
 
-// saved returns the run so far with a length that covers all of it. Free play has no length, and
-// the user may have continued after the end of a scenario.
-func (m *model) saved() *script.Scenario {
-	sc := m.scenario()
-	end := m.world.Now()
-	for i := range sc.Steps {
-		end = max(end, sc.Steps[i].At)
-	}
-	whole := (end.Duration() + time.Millisecond - 1).Truncate(time.Millisecond)
-	if length := max(whole, time.Millisecond); length > sc.Config.For {
-		sc.Config.For = length
-		mark(sc, "for")
-	}
-	return sc
-}
-
 // save saves the run as a scenario file.
 type save struct{}
 
 func (save) apply(m *model) {
-	text, err := written(m.saved())
+	text, err := written(m.travel.Saved())
 	if err != nil {
 		m.say("The run cannot be saved: "+err.Error(), true)
 		return
 	}
-	where, err := m.host.Save(m.fileName(), text)
+	saveText{m.fileName(), text}.apply(m)
+}
+
+// saveText gives a file to the user.
+type saveText struct{ name, text string }
+
+func (i saveText) apply(m *model) {
+	where, err := m.host.Save(i.name, i.text)
 	if err != nil {
 		m.say("The run was not saved: "+err.Error(), true)
 		return
@@ -128,6 +112,7 @@ func (i Open) apply(m *model) {
 		m.complain(i.Name+" was not opened", err.Error())
 		return
 	}
-	m.restart(sc, i.Name, "Opened "+i.Name+".", "")
+	m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", "")
+	m.preview()
 	m.dialog = noDialog
 }

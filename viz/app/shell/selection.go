@@ -20,7 +20,7 @@ type Select struct{ Thing scene.Thing }
 
 func (i Select) apply(m *model) {
 	m.selected = i.Thing
-	m.menu = nil
+	m.menu, m.story = nil, storyPanel{}
 	if i.Thing.Kind != scene.Message {
 		m.frozen = 0
 	}
@@ -31,8 +31,8 @@ type freeze struct{ Thing scene.Thing }
 
 func (i freeze) apply(m *model) {
 	m.selected = i.Thing
-	m.playing, m.seek = false, nil
-	m.frozen = i.Thing.Message
+	m.halt()
+	m.frozen, m.story = i.Thing.Message, storyPanel{}
 }
 
 // forget clears references to things that no longer exist.

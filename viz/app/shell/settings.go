@@ -103,15 +103,14 @@ func (s Settings) WindowSize(monitor, asked image.Point) image.Point {
 	return size
 }
 
-// folded reports whether a section is folded. The user's last choice applies; without one, it
-// depends on the height of the panel.
-func (s *Settings) folded(id string, short bool) bool {
+// folded reports whether a section is folded. Only the last one is folded at first.
+func (s *Settings) folded(id string) bool {
 	for word := range strings.FieldsSeq(s.Folds) {
 		if word[1:] == id {
 			return word[0] == '-'
 		}
 	}
-	return id == "settings" || id == "network" && short
+	return id == "settings"
 }
 
 func (s *Settings) fold(id string, folded bool) {

@@ -1,6 +1,9 @@
 package shell
 
 import (
+	"cmp"
+	"time"
+
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
@@ -21,6 +24,9 @@ type Options struct {
 	// Lesson returns the scenario that shows the purpose of a rule, with the rule off in its
 	// header. ok is false if there is none. If Lesson is nil, there are no lessons.
 	Lesson func(rule string) (text string, ok bool)
+	// Clock returns the real time since any fixed instant. It only serves to notice a slow Clone, and
+	// may be nil.
+	Clock func() time.Duration
 	// Desktop enables the functions of a desktop window, such as pictures.
 	Desktop bool
 }
@@ -53,15 +59,6 @@ type Shell struct {
 	pressed string    // the node that is held down
 	gesture gesture
 	shift   bool // the Shift key is held
-	lastRun runKey
-	kept    *cluster.Session // the host does not receive this run before an action in it
-}
-
-// runKey identifies the last run that the host received.
-type runKey struct {
-	world *cluster.Session
-	acts  int
-	at    int64
 }
 
 // Tick is the input of one tick.
@@ -86,6 +83,7 @@ type File struct {
 func New(o Options) (*Shell, error) {
 	s := &Shell{desktop: o.Desktop, dirty: true, bound: map[string]binding{}}
 	s.code, s.rules, s.host = o.Code, o.Code.Rules(), o.Host
+	s.realTime = o.Clock
 	s.whose = whose(&o.Code)
 	s.settings = parseSettings(o.Host.Load(settingsKey))
 	s.lessonOf = o.Lesson
@@ -97,7 +95,7 @@ func New(o Options) (*Shell, error) {
 		s.budget = 4000
 	}
 	s.fireN, s.playing = 5, true
-	name := o.Name
+	name := titleOf(o.Name, o.Scenario)
 	if name == "" {
 		name = freePlay
 	}
@@ -112,9 +110,10 @@ func New(o Options) (*Shell, error) {
 		if err2 := s.start(initial(), freePlay); err2 != nil {
 			return nil, err2
 		}
-		s.complain(name+" was not opened", err.Error())
+		s.complain(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
 		s.KeepRun()
 	}
+	s.preview()
 	if !s.settings.TourDone && o.Scenario == nil {
 		s.tour = startTour()
 	}
@@ -127,7 +126,7 @@ func (s *Shell) Complain(title, text string) { s.complain(title, text); s.dirty 
 
 // KeepRun makes the host keep its stored run until there is an action in the present one. The
 // stored run could not be opened, but the user may still repair it.
-func (s *Shell) KeepRun() { s.kept = s.world }
+func (s *Shell) KeepRun() { s.places.kept = s.travel }
 
 // Apply applies an intent, as a control does.
 func (s *Shell) Apply(i intent) {
@@ -185,31 +184,10 @@ func (s *Shell) Update(t Tick) bool {
 	if theme := s.themeNow(); s.ctx.Theme != theme {
 		s.dirty = true
 	}
-	s.tell()
+	if s.tick%tellEvery == 0 {
+		s.tell()
+	}
 	return s.dirty
-}
-
-// tell sends changes of the run to the host, at most twice a second.
-func (s *Shell) tell() {
-	// During a jump to a given time, the host still has that time, so that a reload continues the
-	// jump.
-	if s.tick%30 != 0 || s.Arriving() || s.kept == s.world && s.acts == 0 {
-		return
-	}
-	s.kept = nil
-	// While time passes, a change of the time alone is sent at most once a second.
-	grain := int64(1)
-	if s.playing {
-		grain = int64(1e9)
-	}
-	key := runKey{s.world, s.acts, int64(s.view.Now) / grain}
-	if key == s.lastRun {
-		return
-	}
-	s.lastRun = key
-	if text, err := s.scenarioText(); err == nil {
-		s.host.SetRun(text, s.view.Now.Duration())
-	}
 }
 
 // themeNow returns the present palette.

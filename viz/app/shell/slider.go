@@ -113,18 +113,11 @@ var sliders = []Slider{
 		set:   func(m *model, v int64) intent { return act{script.Clients{N: int(v)}, "clients"} },
 	},
 	{
-		ID: "fire", Label: "At once", Help: "Appends per click",
+		ID: "fire", Label: "Per click", Help: "Appends per click",
 		stops: upTo(1, 9),
 		now:   func(m *model) int64 { return int64(m.fireN) },
 		text:  number,
 		set:   func(m *model, v int64) intent { return setFire{int(v)} },
-	},
-	{
-		ID: "speed", Label: "Speed", Help: "virtual seconds per second",
-		stops: upTo(int64(slowest), int64(fastest)),
-		now:   func(m *model) int64 { return int64(m.settings.Speed) },
-		text:  func(v int64) string { return speed(v).String() },
-		set:   func(m *model, v int64) intent { return setSpeed{speed(v)} },
 	},
 }
 

@@ -38,7 +38,7 @@ func (h *held) release(part float32) {
 
 // A drag is one action with the last value. The values on the way are no actions.
 func TestADragOfASliderIsOneAction(t *testing.T) {
-	r := open(t, wide).lead()
+	r := open(t, wide).lead().unfold()
 	h := r.hold("slider/loss", 0.1)
 	for _, part := range []float32{0.2, 0.3, 0.4, 0.6, 0.8, 1} {
 		h.to(part, 3)
@@ -67,7 +67,7 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 	h.release(1)
 	r.did("loss 100%")
 	r.click("toast/undo")
-	r.did("loss 100%", "loss 0%")
+	r.did()
 
 	// A click on the track is a drag too. A click at the present value is no action.
 	r = open(t, wide).lead()
@@ -86,7 +86,7 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 
 func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 	for _, id := range []string{"slider/servers", "slider/loss"} {
-		r := open(t, wide).lead()
+		r := open(t, wide).lead().unfold()
 		was, world := r.node(id).Value, r.world
 		h := r.hold(id, 1)
 		r.drop()
@@ -104,7 +104,7 @@ func TestWhatStartsANewRunSaysItsLine(t *testing.T) {
 	for line, do := range map[string]func(r *rig){
 		"servers 3":      func(r *rig) { r.Apply(SetServers{3}) },
 		"seed 7":         func(r *rig) { r.Apply(newSeed{7}) },
-		"seed 42":        func(r *rig) { r.key("Home") },
+		"seed 42":        func(r *rig) { r.key("Shift+Home") },
 		"snapshot 50000": func(r *rig) { r.hold("slider/snapshot", 1).release(1) },
 	} {
 		r := open(t, wide).lead()

@@ -3,9 +3,6 @@ package shell
 import (
 	"strconv"
 	"time"
-
-	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 )
 
 // TicksPerSecond is the rate of Update. Ticks drive time, not the clock.
@@ -48,28 +45,6 @@ func (s speed) Clamp() speed { return min(max(s, slowest), fastest) }
 func (s speed) perTick() time.Duration {
 	v := speeds[s]
 	return time.Duration(int64(time.Second) * v[0] / (TicksPerSecond * v[1]))
-}
-
-// advance advances w by d, or by budget events if d is 0 or contains more events. It counts events
-// and ignores the clock, so that the same input gives the same run on a slow machine. It returns
-// early if a checker reports a violation, or if there are more than seen violations.
-func advance(w *cluster.Session, d time.Duration, budget, seen int) {
-	if d == 0 {
-		for range budget {
-			if !w.Step() || len(w.Judge().Violations()) > seen {
-				return
-			}
-		}
-		return
-	}
-	// Advance in pieces to keep the limit. Each piece ends at its exact time, so that animations
-	// are smooth.
-	const piece = 5 * time.Millisecond
-	for stop := w.Events() + netsim.EventID(budget); d > 0 && w.Events() < stop; d -= piece {
-		if !w.Advance(min(d, piece)) {
-			return
-		}
-	}
 }
 
 // lasting converts real time to virtual time at speed s. The result has a lower limit, because

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
@@ -23,6 +25,8 @@ type stagePanel struct {
 func (p *stagePanel) draw(s *Shell, f frame, r draw.Rect) {
 	f.Options.Ring, f.Options.Hint = p.turns, p.hint(s)
 	f.Options.Labels, f.Options.Fade = s.labels(), s.settings.Speed.lasting(lostShown)
+	f.Options.Won = s.justWon()
+	s.on(scene.HealID, act{Action: script.Heal{}})
 	p.geom = f.Stage(r)
 	p.drawChosen(s)
 	p.drawStroke(s)
@@ -175,3 +179,20 @@ func (p *stagePanel) turnRing(s *Shell) bool {
 }
 
 func share(i, n int) float32 { return float32(i) / float32(n) }
+
+// wonShown is the real time for which the stage marks a won election.
+const wonShown = 3 * time.Second
+
+// justWon returns the note of an election that was won a moment ago, or the zero value.
+func (m *model) justWon() cluster.Note {
+	notes, _ := m.notes()
+	for _, n := range slices.Backward(notes) {
+		if m.view.Now.Sub(n.At) > m.settings.Speed.lasting(wonShown) {
+			break
+		}
+		if s := m.server(n.Server); n.Kind == cluster.NoteLeader && s != nil && s.Up && s.Raft.Role == raft.Leader {
+			return n
+		}
+	}
+	return cluster.Note{}
+}

@@ -1,11 +1,143 @@
 package shell
 
-import "raftarium/viz/draw"
+import (
+	"math"
+	"slices"
+	"strconv"
 
-// timelinePanel shows the whole run.
-type timelinePanel struct{}
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// timelinePanel shows the whole run: a lane for each server, and a strip for each other future. A
+// drag moves the playhead.
+type timelinePanel struct {
+	scale scene.TimeStrip // of the last layout
+	held  bool            // the user drags the playhead
+}
+
+// mostStrips is the maximum number of strips. The dialog lists all futures.
+const mostStrips = 3
+
+// others returns the futures that have a strip: the neighbours of the current one.
+func (r *run) others() []*travel.Future {
+	all := r.travel.Futures()
+	if len(all) == 1 {
+		return nil
+	}
+	at := slices.Index(all, r.travel.Current())
+	from := max(min(at-mostStrips/2-1, len(all)-mostStrips-1), 0)
+	return slices.Concat(all[from:at], all[at+1:min(from+mostStrips+1, len(all))])
+}
+
+// height returns the preferred height. A wide window has a legend until there is a second future.
+func (p *timelinePanel) height(s *Shell, o *scene.Options) float32 {
+	rows := len(s.others())
+	if !o.Narrow && !s.settings.Large {
+		rows = max(rows, 1)
+	}
+	return o.TimelineHeight(len(s.view.Servers)) + float32(rows)*o.FutureHeight()
+}
+
+// leastLanes is the height that the lanes keep beside strips, in points.
+const leastLanes = ui.TouchLeast + 6
 
 func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
-	s.list.Rect(r, 0, s.ctx.Theme.Panel)
-	f.Timeline(r, s.story)
+	c, others, current := &s.ctx, s.others(), s.travel.Current()
+	c.Panel(r, "time", "Timeline")
+	if len(others) > 0 {
+		b := s.iconButton("futures", draw.IconBranch)
+		b.Value = plural(len(s.travel.Futures()), "future", "futures")
+		side, w := cutRight(&r, c.ControlHeight()+6), c.ControlHeight()
+		c.Button(draw.Rect{X: side.X, Y: side.Y + max(side.H-w-6, 0), W: w, H: min(w, side.H)}, b)
+	}
+	row := f.Options.FutureHeight()
+	others = others[:min(len(others), int(max(r.H-leastLanes, 0)/row))]
+	below := cutBottom(&r, row*float32(len(others)))
+	end := current.Until()
+	for _, o := range others {
+		end = max(end, o.Until())
+	}
+	if len(others) == 0 && r.H >= f.Options.TimelineHeight(len(s.view.Servers))+row {
+		f.TimelineLegend(cutBottom(&r, row))
+	}
+	p.scale = f.Timeline(r, s.lanes.timeline(current), end)
+	for _, o := range others {
+		at, name := cutTop(&below, row), s.travel.Name(o)
+		id := s.on("future/"+strconv.Itoa(slices.Index(s.travel.Futures(), o)+1), switchFuture{o})
+		if c.Hover == id {
+			c.List.Rect(at, 0, c.Theme.Raised)
+		}
+		f.Future(at, &p.scale, s.lanes.timeline(o), s.travel.Parting(current, o).At, name)
+		n := ui.Node{ID: id, Role: ui.RoleButton, Label: name, Value: "another future", Rect: at, Focusable: true}
+		if c.Touch { // too low for a finger, which has the button
+			n.Role, n.Focusable = ui.RoleImage, false
+		}
+		c.Add(n)
+	}
+}
+
+// fineStep is the distance above the timeline, in points, that halves the speed of a drag.
+const fineStep = 40
+
+// grab moves the playhead to the pointer, and then with it. Above the timeline, the drag is finer.
+func (p *timelinePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
+	if n == nil || n.Role != ui.RoleSlider {
+		return gesture{}
+	}
+	s.leave()
+	p.held = true
+	scale, top, last, aimed := p.scale, n.Rect.Y, in.Start.X, netsim.Time(-1)
+	at := float64(scale.TimeAt(last))
+	return gesture{
+		holds: true,
+		move: func(in *ui.Input) {
+			gain := math.Exp2(-float64(max(top-in.Pointer.Y, 0)) / fineStep)
+			at += float64(in.Pointer.X-last) * gain * float64(scale.End) / float64(max(scale.Strip.W, 1))
+			last = in.Pointer.X
+			if to := netsim.Time(max(at, 0)); to != aimed {
+				aimed = to
+				s.scrub(to)
+			}
+		},
+		end: func() {
+			if p.held = false; s.seek != nil {
+				s.seek.arrived = s.visited
+			} else {
+				s.visited()
+			}
+		},
+	}
+}
+
+// scrub moves the playhead to a time within the recorded part of the run.
+func (m *model) scrub(to netsim.Time) {
+	switch end := m.travel.End(); {
+	case to <= 0:
+		toStart{}.apply(m)
+	case to >= end.At:
+		toEnd{}.apply(m)
+	default:
+		m.jump(func() { m.travel.SeekTime(to) }, seeking{})
+	}
+}
+
+// key gives the focused slider the keys of time. PageUp and PageDown move by a tenth of the run.
+func (p *timelinePanel) key(s *Shell, n *ui.Node, k ui.Key) bool {
+	switch c := byKey(keyName(k)); {
+	case n.Role != ui.RoleSlider:
+		return false
+	case k.Name == "PageUp":
+		s.scrub(s.view.Now + s.travel.End().At/10)
+	case k.Name == "PageDown":
+		s.scrub(s.view.Now - s.travel.End().At/10)
+	case c != nil && c.Group == groupTime:
+		s.Apply(c.intent(&s.model))
+	default:
+		return false
+	}
+	return true
 }

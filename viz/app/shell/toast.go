@@ -3,7 +3,6 @@ package shell
 import (
 	"strings"
 
-	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -11,12 +10,12 @@ import (
 // toast is a short message about the last action.
 type toast struct {
 	Text string
-	Line string          // the action line, "" if there is none
-	Bad  bool            // it reports an error
-	Undo []script.Action // the actions that undo the change, empty if there are none
-	swap *run            // the run to go back to, nil if there is none
-	left int             // ticks until it disappears
-	key  string          // toasts of the same slider replace each other and keep the first Undo
+	Line string // the action line, "" if there is none
+	Bad  bool   // it reports an error
+	Undo int    // the number of actions that its button undoes
+	swap *run   // the run to go back to, nil if there is none
+	left int    // ticks until it disappears
+	key  string // toasts of the same slider replace each other and are undone together
 }
 
 // toastTicks is the time for which a toast is shown, in ticks.
@@ -42,7 +41,7 @@ const tabsWidth = 160
 
 func (s *Shell) drawToast() {
 	t := s.toast
-	if t == nil {
+	if t == nil || s.longJump() {
 		return
 	}
 	c := &s.ctx
@@ -50,7 +49,7 @@ func (s *Shell) drawToast() {
 	if t.Bad {
 		out.Color, out.Icon = c.Theme.Warning, draw.IconWarning
 	}
-	if len(t.Undo) > 0 || t.swap != nil {
+	if t.Undo > 0 || t.swap != nil {
 		out.Action = ui.Button{ID: s.on("toast/undo", undo{}), Label: "Undo", Kind: ui.Link}
 	}
 	line := t.Line

@@ -39,6 +39,7 @@ func (s *Shell) drawTooltip() {
 		beside = a.panel
 	}
 	cutLeft(&room, a.panel.W)
+	cutBottom(&room, a.timeline.H)
 	keep := []draw.Rect{a.top, a.strip}
 	for _, id := range [...]string{"tab/cluster", "tab/keys", "banner/violation", "toast"} {
 		if n := s.tree.Find(id); n != nil {

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -18,10 +19,10 @@ type tour struct {
 	step tourStage // noStage is off
 	wait int       // ticks for which a completed step still shows its check mark
 
-	world    *cluster.Session // the run that the fields below describe
-	divided  bool             // some servers are cut off from the majority
-	appends  uint64           // Appends that were complete when the network was divided
-	appended bool             // an Append completed while the network was divided
+	run      *travel.Run // the run that the fields below describe
+	divided  bool        // some servers are cut off from the majority
+	appends  uint64      // Appends that were complete when the network was divided
+	appended bool        // an Append completed while the network was divided
 }
 
 // tourStage is a step of the tour.
@@ -84,8 +85,8 @@ func (m *model) advanceTour() bool {
 		return false
 	}
 	before := t.step
-	if t.world != m.world { // another run: its first step is open again
-		*t = tour{step: stagePartition, world: m.world}
+	if t.run != m.travel { // another run: its first step is open again
+		*t = tour{step: stagePartition, run: m.travel}
 	}
 	reached := m.tourReached()
 	switch {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -22,7 +23,7 @@ func atOdds(before string, a *check.Against) string {
 	if a.Event == 0 {
 		return ""
 	}
-	return before + "At odds with what was at " + clockText(a.At.Duration()) + ": " + a.Text
+	return before + "This contradicts the event at " + clockText(a.At.Duration()) + ": " + a.Text
 }
 
 // alarmHeight returns the height of a violation's card at the given width.
@@ -34,11 +35,8 @@ func (s *Shell) alarmHeight(width float32) float32 {
 		note(means) + note(after) + s.alarmFoot() + 60
 }
 
-// alarmFoot returns the height of the button on a violation's card. Only a lesson has this button.
+// alarmFoot returns the height of the buttons on a violation's card.
 func (s *Shell) alarmFoot() float32 {
-	if s.lesson == nil {
-		return 0
-	}
 	return s.ctx.ControlHeight() + 8
 }
 
@@ -76,9 +74,15 @@ func (s *Shell) drawAlarm(r draw.Rect) {
 		y = foot - note(after)
 	}
 	c.Paragraph(draw.Rect{X: in.X, Y: y, W: in.W}, after, draw.Sans, noteSize, dim)
+	row := draw.Rect{X: in.X, Y: box.Y + box.H - 10 - c.ControlHeight(), W: in.W, H: c.ControlHeight()}
+	why := ui.Button{ID: s.on("violation/why", showStory{story.Subject{Violation: s.fired + 1}}), Label: "Show the causes", Kind: ui.Primary}
 	if s.lesson != nil {
 		b := s.lessonSwitch("lesson/switch")
-		c.Button(draw.Rect{X: in.X, Y: box.Y + box.H - 10 - c.ControlHeight(), W: min(c.ButtonWidth(b), in.W), H: c.ControlHeight()}, b)
+		c.Button(cutLeft(&row, c.ButtonWidth(b)), b)
+		why.Label, why.Kind = "Causes", ui.Link
+	}
+	if s.seen > 0 {
+		c.Button(cutLeft(&row, c.ButtonWidth(why)), why)
 	}
 }
 

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"strings"
+
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -41,8 +43,12 @@ func (s *Shell) drawView(f frame) {
 	}
 	row := draw.Rect{X: a.tabs.X + 14, Y: a.tabs.Y + 10, W: a.tabs.W - 28, H: a.tabs.H - 14}
 	cutLeft(&row, c.Tabs(row, tabs[s.tab].ID, tabs[:]...)+10)
-	s.drawViolation(row)
-	s.reach("banner/violation", a.tabs)
+	if off := s.view.Without; a.narrow && len(off) > 0 && a.strip.Empty() && s.toast == nil && !s.longJump() { // a wide window has it in the controls
+		b := ui.Button{ID: s.on("rules/off", showDialog{dialogRules}), Label: rulesOff(off), Value: "without " + strings.Join(off, ", "), Kind: ui.Link}
+		c.Button(cutRight(&row, c.ButtonWidth(b)), b)
+		s.reach(b.ID, a.tabs)
+	}
+	s.drawNotice(row)
 }
 
 // showTab selects the contents of the stage.

@@ -6,6 +6,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -29,7 +30,7 @@ func eventName(id netsim.EventID) string { return strconv.FormatUint(uint64(id),
 // endpointName returns the displayed name of an endpoint: "S1", "C2".
 func endpointName(e script.Endpoint) string {
 	if e.Client != 0 {
-		return "C" + e.Client.String()[1:]
+		return clientName(e.Client)
 	}
 	return serverName(e.Server)
 }
@@ -40,7 +41,7 @@ func (s *Shell) thingName(t scene.Thing) string {
 	case scene.Server:
 		return serverName(t.Server)
 	case scene.Client:
-		return "C" + strconv.Itoa(int(t.Client))
+		return clientName(t.Client)
 	case scene.Message:
 		return "Message " + eventName(t.Message)
 	case scene.Link:
@@ -88,3 +89,5 @@ func quoted(text string) string {
 	}
 	return strconv.Quote(text)
 }
+
+func clientName(id kv.ClientID) string { return "C" + strconv.Itoa(int(id)) }

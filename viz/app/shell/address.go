@@ -1,0 +1,155 @@
+package shell
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/scene"
+	"raftarium/web/link"
+)
+
+// copyLink copies the link to the present moment.
+type copyLink struct{}
+
+func (copyLink) apply(m *model) {
+	l, err := m.here().link, error(nil)
+	l.Play = false
+	if l.Scenario, err = m.scenarioText(); err != nil {
+		m.say("The run cannot be written: "+err.Error(), true)
+		return
+	}
+	address := m.host.Address(l)
+	if len(address) >= link.MaxLink {
+		m.offer("The link is too long", fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
+			"Send the run as a file instead. To reach this moment, click the clock and type #%d.", len(address), link.MaxLink, l.Events),
+			"Save as a file", save{})
+		return
+	}
+	if err := m.host.Copy(address); err != nil {
+		m.offer("The link was not copied", err.Error(), "Save the link as a file", saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"})
+		return
+	}
+	m.say("Copied the link to "+clockText(l.At)+".", false)
+}
+
+// OpenAddress opens the part of an address after the "#". first marks the address with which the
+// program starts. On an error, the shell shows the cause and keeps its run.
+func (s *Shell) OpenAddress(fragment string, first bool) {
+	s.dirty = true
+	l, err := link.Parse(fragment)
+	if err == nil && l == (link.Start{}) {
+		return
+	}
+	if err == nil {
+		if f := s.known(l); f != nil {
+			s.restore(l, f, nil)
+			return
+		}
+	}
+	if !first {
+		s.halt()
+	}
+	old := s.run
+	// At the start there is no run to lose, so a valid scenario opens despite other errors.
+	if l.Scenario != "" && (err == nil || first) {
+		err = errors.Join(err, s.startText(l.Scenario, cmp.Or(printable(l.Name, maxField), freePlay)))
+	}
+	if err != nil {
+		title := "The run was not opened"
+		if s.travel != old.travel {
+			title = "The run was opened at its start"
+		}
+		s.Complain(title, err.Error())
+		s.KeepRun()
+		return
+	}
+	back := func() { s.replace(old) }
+	if first || s.travel == old.travel {
+		back = nil
+	}
+	s.restore(l, s.travel.Current(), back)
+}
+
+// startText opens the scenario of an address.
+func (m *model) startText(text, name string) error {
+	sc, err := script.Parse(strings.NewReader(text), "the address")
+	if err == nil {
+		err = m.start(sc, name)
+	}
+	if err != nil {
+		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)
+	}
+	m.tour, m.toast = tour{}, nil
+	return nil
+}
+
+// restore goes to the moment of a link in a future of the open run. back returns to the run before
+// the link; it is nil if there is none.
+func (m *model) restore(l link.Start, f *travel.Future, back func()) {
+	at := netsim.Time(l.At)
+	if l.Events == 0 && at >= m.view.Now { // an address with only a time plays from there
+		m.playing = true
+		m.preview()
+		m.show(l)
+		if at > 0 {
+			GoTo{At: at}.apply(m)
+		}
+		return
+	}
+	m.jump(func() {
+		m.travel.Switch(f)
+		if l.Events == 0 {
+			m.travel.SeekTime(at)
+		} else {
+			m.travel.SeekMoment(travel.Moment{Events: netsim.EventID(l.Events), At: at})
+		}
+	}, seeking{plays: l.Play, cancelled: back, arrived: func() {
+		if got := m.shortDigest(); l.Digest != "" && l.Digest != got {
+			m.differs(l, got, back)
+			return
+		}
+		m.travel.Extend(netsim.Time(l.Until))
+		m.show(l)
+	}})
+}
+
+// show restores the view, the selection and the story of a link.
+func (m *model) show(l link.Start) {
+	m.tab, m.selected, m.story = tabCluster, scene.ParseThing(l.Select), storyPanel{}
+	for i := range views {
+		if views[i].name == l.View {
+			m.tab = tab(i)
+		}
+	}
+	m.forget()
+	if about, err := story.ParseSubject(l.About); err == nil {
+		showStory{about}.apply(m)
+	}
+}
+
+// differs reports a link whose run is not the one that this program computes.
+func (m *model) differs(l link.Start, got string, back func()) {
+	const title = "The link describes a different run"
+	text := fmt.Sprintf("After event %d, the link has the digest %s, but this program computes %s. "+
+		"The link comes from another version or from other code, or it was edited.", l.Events, l.Digest, got)
+	m.playing = false
+	if back == nil {
+		m.places.kept = m.travel
+		m.complain(title, text+"\n\nThe stage shows the run of this program.")
+		return
+	}
+	computed := m.run
+	back()
+	m.offer(title, text, "Open it anyway", swapRun{&computed})
+}
+
+// swapRun makes another run the open one.
+type swapRun struct{ to *run }
+
+func (i swapRun) apply(m *model) { m.replace(*i.to) }

@@ -1,0 +1,118 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/web/link"
+)
+
+// copied copies the link to the present moment, and returns its fragment.
+func (r *rig) copied() string {
+	r.key("=")
+	_, fragment, _ := strings.Cut(r.host.copied, "#")
+	return fragment
+}
+
+func TestALinkRestoresTheMoment(t *testing.T) {
+	r := eventful(t, wide)
+	threeFutures(r)
+	r.key("ArrowDown")
+	r.key("ArrowLeft")
+	r.key("2")
+	r.key("V")
+	r.click("inspector/story")
+	other := openWith(t, phone, Options{})
+	other.playing = true
+	other.OpenAddress(r.copied(), true)
+	other.settle()
+	if got, want := other.here().link, r.here().link; got != want || other.Futures() != r.Futures() || want.About == "" {
+		t.Errorf("got %+v %s\nwant %+v %s\n%s", got, other.Futures(), want, r.Futures(), other.text)
+	}
+}
+
+func TestABadLinkKeepsTheRun(t *testing.T) {
+	good := eventful(t, wide).copied()
+	foreign, err := link.Parse(good)
+	if err != nil {
+		t.Fatal(err)
+	}
+	foreign.Digest = "00000000"
+	for cause, fragment := range map[string]string{
+		"cut": good[:len(good)*3/4], "another version": foreign.Encode(), "fly": "s=at%201s%20fly",
+	} {
+		r := open(t, wide).lead()
+		before := r.travel
+		r.OpenAddress(fragment, false)
+		if r.settle(); r.travel != before || r.view.Now != 1e9 || !strings.Contains(r.text, cause) {
+			t.Errorf("%s: at %v, the message is %q", cause, r.view.Now, r.text)
+		}
+	}
+}
+
+func TestALongWayToALinkCanBeCancelled(t *testing.T) {
+	r := openWith(t, wide, Options{Budget: 200}).lead()
+	before := r.view.Digest
+	r.OpenAddress(link.Start{Scenario: "servers 3\n", At: time.Hour, Events: 1e7}.Encode(), false)
+	r.tick(longWay)
+	if r.click("seek/cancel"); r.Arriving() || r.view.Digest != before {
+		t.Errorf("at %v with %d servers", r.view.Now, len(r.view.Servers))
+	}
+}
+
+func TestBackKeepsNewerFutures(t *testing.T) {
+	r := eventful(t, wide)
+	end := r.view.Digest
+	r.clickAt(r.onTimeline(time.Second))
+	r.key("ArrowLeft") // keys add no entry
+	r.key("A")
+	r.tick(tellEvery)
+	forked, history := r.view.Digest, slices.Clone(r.host.history)
+	if len(history) != 2 {
+		t.Fatalf("%d entries in the history", len(history))
+	}
+	for i, want := range []uint64{end, forked} {
+		r.OpenAddress(history[i].Encode(), false)
+		if r.settle(); r.view.Digest != want || len(r.travel.Futures()) != 2 {
+			t.Errorf("entry %d leads to %v, with %d futures", i, r.view.Now, len(r.travel.Futures()))
+		}
+	}
+}
+
+func TestAFileReplacesALongLink(t *testing.T) {
+	r := open(t, wide)
+	for i := range uint64(400) {
+		r.must(r.Do(fmt.Sprintf("note %x", netsim.Mix(i, 1))))
+	}
+	if r.copied() != "" {
+		t.Fatalf("a link of %d characters was copied", len(r.host.copied))
+	}
+	if r.click("dialog/ok"); strings.Count(r.host.saved, "note ") != 400 {
+		t.Errorf("saved %q", r.host.saved)
+	}
+}
+
+func TestAHundredActionsFitALink(t *testing.T) {
+	for seed := range uint64(3) {
+		r, rng := open(t, wide).lead(), rand.New(rand.NewPCG(seed, 2))
+		for r.acts < 100 {
+			r.must(r.Pass(time.Duration(rng.Int64N(2e9))))
+			if rng.IntN(20) == 0 {
+				r.scrub(netsim.Time(rng.Int64N(int64(r.view.Now))))
+				r.settle()
+			}
+			r.key(strconv.Itoa(1 + rng.IntN(5)))
+			r.key(string("CCIIBZHHRALUYTD"[rng.IntN(15)]))
+		}
+		if r.copied() == "" || len(r.travel.Futures()) < 3 {
+			t.Errorf("seed %d, %d futures: %s", seed, len(r.travel.Futures()), r.text)
+		}
+		t.Logf("%d futures, %d characters", len(r.travel.Futures()), len(r.host.copied))
+	}
+}

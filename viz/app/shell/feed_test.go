@@ -1,0 +1,58 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/story"
+)
+
+func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
+	r := open(t, wide).lead()
+	r.must(r.Do("crash all"))
+	r.key("L")
+	r.goTo(6e9)
+	tries := r.client(1).Try
+	r.click(r.find("note/", fmt.Sprintf("C1 tried %d times", tries)).ID)
+	if r.view.Now != 6e9 {
+		t.Error("opening a folded line moves the playhead")
+	}
+	r.click(r.find("note/", fmt.Sprintf("try %d", tries-1)).ID)
+	if r.settle(); r.client(1).Try != tries-1 || r.story.about != (story.Subject{Client: 1, Seq: 1}) {
+		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.story.about)
+	}
+	r.click("feed/filter")
+	checkLayout(t, r)
+	r.click("filter/kind/elections")
+	r.click("dialog/ok")
+	if n := r.find("note/", ""); !strings.Contains(n.Value, "term 1") || !n.Selected {
+		t.Errorf("the newest line about elections is %+v", n)
+	}
+}
+
+func TestFiltersCombine(t *testing.T) {
+	n := cluster.Note{Kind: cluster.NoteClient, Text: "S12 sends C2 to S3", Server: 12, Client: 2}
+	for f, want := range map[filter]bool{
+		{}: true, {server: 12}: true, {server: 3, client: 2}: true, {server: 1}: false, {server: 3, client: 1}: false, {kind: 1, client: 2}: false,
+	} {
+		if f.passes(&n) != want {
+			t.Errorf("%v passes the note: %v", f, !want)
+		}
+	}
+}
+
+func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
+	r := open(t, wide)
+	sc, _ := scenarios.Find("partition")
+	r.Apply(openShipped{&sc})
+	r.must(r.Seek("6s"))
+	if s := r.server(1); len(s.Overwritten) == 0 || s.Overwritten[0].Term != 1 || s.Raft.Entry(s.Overwritten[0].Index).Term == 1 {
+		t.Errorf("the old leader replaced %+v", s.Overwritten)
+	}
+	if r.must(r.Seek("1.8s")); len(r.server(1).Overwritten) != 0 {
+		t.Error("entries are overwritten before the network heals")
+	}
+}

@@ -1,0 +1,83 @@
+package shell
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/viz/draw"
+)
+
+// threeFutures adds a future with a crash of S3 and one with a crash of S4. The last is current.
+func threeFutures(r *rig) {
+	for _, step := range [][2]string{{"0.9s", "crash s3"}, {"0.8s", "crash s4"}} {
+		r.must(r.Seek(step[0]))
+		r.must(r.Do(step[1]))
+		r.must(r.Pass(time.Second))
+	}
+	r.Dismiss()
+	r.tick(1)
+}
+
+func TestAnActionInThePastKeepsTheOldFuture(t *testing.T) {
+	r := open(t, wide).lead()
+	old := r.view.Digest
+	r.must(r.Seek("0.5s"))
+	r.key("3")
+	r.key("C")
+	r.goTo(2e9)
+	r.click(r.find("future/", "what if S3 had not crashed").ID)
+	if r.settle(); r.view.Digest != old {
+		t.Errorf("the old future is at %v, with the actions %q", r.view.Now, r.lines())
+	}
+	r.find("future/", "what if S3 had crashed")
+}
+
+func TestFuturesAreRenamedSavedAndDeleted(t *testing.T) {
+	for _, size := range []draw.Point{wide, phone} {
+		r := open(t, size).lead()
+		threeFutures(r)
+		checkLayout(t, r)
+		r.click("button/futures")
+		checkLayout(t, r)
+		r.click("rename/1")
+		r.typeText(`calm "sea"`)
+		r.key("Enter")
+		r.click("delete/2")
+		r.click("dialog/ok")
+		r.key("S")
+		again := open(t, size)
+		again.Apply(Open{"saved.txt", r.host.saved})
+		again.settle()
+		var list []futureState
+		r.must(json.Unmarshal([]byte(again.Futures()), &list))
+		if len(list) != 2 || list[0].Name != `calm "sea"` || list[1].Parent != 1 || list[1].Fork.Time != 0.8 || !list[1].Current {
+			t.Fatalf("%+v from\n%s", list, r.host.saved)
+		}
+		if got := again.Compare(`calm "sea"`, "2"); !strings.Contains(strings.ToLower(got), "s4") {
+			t.Errorf("the comparison is %s", got)
+		}
+		if got := again.Compare("1", "3"); !strings.Contains(got, `"error"`) || !strings.Contains(got, "1 to 2") {
+			t.Errorf("the comparison with no future is %s", got)
+		}
+	}
+}
+
+func TestAHundredFuturesFitTheWindow(t *testing.T) {
+	r := open(t, wide).lead()
+	for range 100 {
+		r.must(r.Pass(20 * time.Millisecond))
+		r.Apply(stepBack{})
+		r.must(r.Do("get c1 x"))
+	}
+	first := r.travel.Current()
+	for range 101 {
+		r.key("ArrowUp")
+		r.settle()
+	}
+	if n := len(r.travel.Futures()); n != 101 || r.travel.Current() != first {
+		t.Errorf("%d futures", n)
+	}
+	checkLayout(t, r)
+}

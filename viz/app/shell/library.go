@@ -1,0 +1,87 @@
+package shell
+
+import (
+	"cmp"
+	"math"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// shipped returns the scenarios of the program, Figure 8 first.
+var shipped = sync.OnceValue(func() []scenarios.Scenario {
+	all := scenarios.All()
+	rank := func(s scenarios.Scenario) int {
+		if strings.HasPrefix(s.Name, "figure8") {
+			return len(s.Name)
+		}
+		return math.MaxInt
+	}
+	slices.SortStableFunc(all, func(a, b scenarios.Scenario) int { return cmp.Compare(rank(a), rank(b)) })
+	return all
+})
+
+// titleOf returns the title of a run from a file: the heading of a shipped scenario, or else the
+// name of the file. A user's own file may have the name of a shipped one, but has other steps.
+func titleOf(file string, sc *script.Scenario) string {
+	if own, ok := scenarios.Find(file); ok && sc != nil {
+		if parsed, err := script.Parse(strings.NewReader(own.Text), file); err == nil && reflect.DeepEqual(parsed.Steps, sc.Steps) {
+			return own.Heading()
+		}
+	}
+	return file
+}
+
+// openShipped opens a scenario of the program, and plays it.
+type openShipped struct{ *scenarios.Scenario }
+
+func (i openShipped) apply(m *model) {
+	Open{Name: i.File(), Text: i.Text}.apply(m)
+	m.playing, m.drawer, m.tour = m.dialog == noDialog, noDrawer, tour{}
+}
+
+// startFreePlay opens the run of a first start.
+type startFreePlay struct{}
+
+func (startFreePlay) apply(m *model) {
+	m.restart(initial(), freePlay, "A new run with five servers.", "")
+	m.playing = true
+}
+
+// drawLibrary lists the scenarios of the program.
+func (s *Shell) drawLibrary() {
+	c, all := &s.ctx, shipped()
+	const pad, size = 10, ui.SizeSmall + 1
+	width := min(640, s.areas.whole.W-16) - 46 - 2*pad
+	high := make([]float32, len(all))
+	total := float32(0)
+	for i := range all {
+		high[i] = 30 + c.ParagraphHeight(width, all[i].Summary(), draw.Sans, size)
+		total += high[i]
+	}
+	in := c.Dialog(s.areas.whole, "dialog", "Scenarios", 640, total+2*c.ControlHeight()+48)
+	foot := cutBottom(&in, c.ControlHeight())
+	cutBottom(&in, 8)
+	s.scrolledList(in, "scenarios", "Scenarios", high, func(i int, r draw.Rect) {
+		sc := &all[i]
+		c.Button(r, ui.Button{
+			ID: s.on("scenario/"+sc.Name, openShipped{sc}), Label: sc.Heading(), Value: sc.Summary(),
+			Kind: ui.Quiet, IconOnly: true, Selected: s.name == sc.Heading(),
+		})
+		c.Text(draw.Point{X: r.X + pad, Y: r.Y + 14}, sc.Heading(), draw.SansBold, ui.SizeBody, draw.Left, width, c.Theme.Text)
+		c.Paragraph(draw.Rect{X: r.X + pad, Y: r.Y + 24, W: width}, sc.Summary(), draw.Sans, size, c.Theme.Dim)
+	})
+	for _, b := range [...]ui.Button{
+		{ID: s.on("library/free", closing{startFreePlay{}}), Label: freePlay},
+		{ID: s.on("library/file", closing{chooseFile{}}), Label: "Open a file"},
+	} {
+		c.Button(cutLeft(&foot, c.ButtonWidth(b)), b)
+		cutLeft(&foot, 8)
+	}
+}

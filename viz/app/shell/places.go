@@ -1,0 +1,104 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/travel"
+	"raftarium/web/link"
+)
+
+// places follows the browser's history. Back and Forward then move within the open run, and keep
+// the actions and futures that an older address does not contain.
+type places struct {
+	list []place
+	at   int         // index of the present entry
+	kept *travel.Run // the host does not receive this run before an action in it
+}
+
+// place is a state of the interface that an address restores.
+type place struct {
+	future *travel.Future
+	acts   int
+	link   link.Start // without the scenario
+}
+
+// mostPlaces is the number of history entries that are kept. Browsers keep 50 to 100.
+const mostPlaces = 200
+
+// tellEvery is the interval between two updates of the address, in ticks.
+const tellEvery = TicksPerSecond / 2
+
+// here returns the present place.
+func (m *model) here() place {
+	l := link.Start{
+		At: min(m.view.Now.Duration(), link.MaxAt), Events: uint64(m.view.Events), Digest: m.shortDigest(),
+		Select: m.selected.ID(), Play: m.playing,
+	}
+	if m.travel.Past() {
+		l.Until = min(m.travel.Current().Until().Duration(), link.MaxAt)
+	}
+	if m.tab != tabCluster {
+		l.View = views[m.tab].name
+	}
+	if m.story.open() {
+		l.About = m.story.about.String()
+	}
+	if m.name != freePlay {
+		l.Name = m.name
+	}
+	return place{m.travel.Current(), m.acts, l}
+}
+
+// shortDigest returns the part of the digest that a link contains.
+func (r *run) shortDigest() string { return fmt.Sprintf("%08x", r.view.Digest>>32) }
+
+// tell updates the address. During a jump the host keeps the old one, so that a reload repeats the
+// jump of a link.
+func (m *model) tell() {
+	if m.seek == nil && !m.timeline.held && (m.places.kept != m.travel || m.acts > 0) {
+		m.record(m.here(), false)
+	}
+}
+
+// leave pauses the run, and records the place to which Back returns.
+func (m *model) leave() {
+	m.halt()
+	m.tell()
+}
+
+// visited adds the present place to the history.
+func (m *model) visited() { m.record(m.here(), true) }
+
+func (m *model) record(here place, visit bool) {
+	p := &m.places
+	switch {
+	case len(p.list) == 0:
+		p.list = []place{here}
+	case p.list[p.at] == here:
+		return
+	case visit:
+		p.list = append(p.list[max(p.at+2-mostPlaces, 0):p.at+1], here)
+		p.at = len(p.list) - 1
+	default:
+		p.list[p.at] = here
+	}
+	p.kept = nil
+	if text, err := m.scenarioText(); err == nil {
+		here.link.Scenario = text
+		m.host.SetAddress(here.link, visit)
+	}
+}
+
+// known returns the future of an address in the history, and makes it the present entry. It
+// returns nil if the open run does not have this place.
+func (m *model) known(l link.Start) *travel.Future {
+	l.Scenario = ""
+	for i, p := range slices.Backward(m.places.list) {
+		if i != m.places.at && p.link == l && slices.Contains(m.travel.Futures(), p.future) {
+			m.places.at = i
+			return p.future
+		}
+	}
+	return nil
+}

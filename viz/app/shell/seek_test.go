@@ -1,0 +1,132 @@
+package shell
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// eventful returns a paused run of 3 s with Appends, a crash of the leader and retries.
+func eventful(t *testing.T, size draw.Point) *rig {
+	r := open(t, size).lead()
+	for _, l := range []string{"append c1 x a", "crash leader", "append c2 x b", "restart all"} {
+		r.must(r.Do(l))
+		r.must(r.Pass(500 * time.Millisecond))
+	}
+	r.Dismiss()
+	r.tick(1)
+	return r
+}
+
+func (r *rig) atNotable() bool {
+	return slices.ContainsFunc(r.past(), func(n cluster.Note) bool { return n.ID == r.view.Events && n.Notable() })
+}
+
+// onTimeline returns the point of a time on the timeline.
+func (r *rig) onTimeline(at time.Duration) draw.Point {
+	return draw.Point{X: r.timeline.scale.X(netsim.Time(at)), Y: r.node("timeline").Rect.Center().Y}
+}
+
+func TestADragOfTheTimelineKeepsTheRun(t *testing.T) {
+	r, straight := eventful(t, wide), eventful(t, wide)
+	r.playing = true
+	r.drag(false, r.onTimeline(2500*time.Millisecond), r.onTimeline(2*time.Second), r.onTimeline(1200*time.Millisecond))
+	if off := r.view.Now.Duration() - 1200*time.Millisecond; r.playing || off.Abs() > 500*time.Millisecond || r.tree.Find("past") == nil {
+		t.Fatalf("at %v, playing %v", r.view.Now, r.playing)
+	}
+	r.clickAt(r.onTimeline(1700 * time.Millisecond))
+	if off := r.view.Now.Duration() - 1700*time.Millisecond; off.Abs() > time.Millisecond || r.allUp() {
+		t.Fatalf("a click on 1.7 s leads to %v", r.view.Now)
+	}
+	r.goTo(4e9)
+	straight.goTo(4e9)
+	if r.view.Digest != straight.view.Digest || r.tree.Find("past") != nil {
+		t.Error("the run does not replay its actions and continue live")
+	}
+}
+
+func TestAFingerAboveTheTimelineDragsFiner(t *testing.T) {
+	moved := func(up float32) time.Duration {
+		r := eventful(t, phone)
+		p := r.onTimeline(time.Second)
+		finger := func(end bool) { r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 1, At: p, End: end}}}}) }
+		for range TicksPerSecond { // a finger that rests opens no menu
+			finger(false)
+		}
+		p.Y -= up
+		finger(false)
+		p.X += 100
+		if finger(false); r.status() != "" {
+			t.Errorf("the drag announces %q", r.status())
+		}
+		if finger(true); !strings.HasPrefix(r.status(), "At "+clockText(r.view.Now.Duration())) {
+			t.Errorf("the arrival announces %q", r.status())
+		}
+		return r.view.Now.Duration() - time.Second
+	}
+	if coarse, fine := moved(0), moved(200); fine <= 0 || fine > coarse/10 {
+		t.Errorf("100 points are %v on the timeline and %v above it", coarse, fine)
+	}
+}
+
+func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
+	r := eventful(t, wide)
+	var stops []netsim.EventID
+	for r.key("Shift+ArrowLeft"); r.view.Events > 1; r.key("Shift+ArrowLeft") {
+		stops = append(stops, r.view.Events)
+	}
+	if len(stops) < 8 {
+		t.Fatalf("only the stops %v", stops)
+	}
+	for _, want := range slices.Backward(stops) {
+		if r.key("Shift+ArrowRight"); r.view.Events != want || !r.atNotable() {
+			t.Fatalf("at event %d, want %d", r.view.Events, want)
+		}
+	}
+}
+
+func TestInstantsAreReadAsPeopleTypeThem(t *testing.T) {
+	for text, want := range map[string]visit{
+		"2.1s": {at: 2.1e9}, "2.1": {at: 2.1e9}, " 2,1 S": {at: 2.1e9}, "1:30.5": {at: 90.5e9}, "0:01.755": {at: 1.755e9},
+		"1:00:00": {at: 3600e9}, "750 ms": {at: 750e6}, "2 min": {at: 120e9}, "0": {}, "#1820": {event: 1820}, "Event 7": {event: 7},
+	} {
+		if got, err := parseInstant(text); err != nil || got != want {
+			t.Errorf("%q is %+v, %v", text, got, err)
+		}
+	}
+	for _, text := range []string{"", "soon", "-1s", "#", "#1.5", "1,500ms", "25h", "1e99"} {
+		if _, err := parseInstant(text); err == nil {
+			t.Errorf("%q is accepted", text)
+		}
+	}
+	r := eventful(t, wide)
+	r.click("clock")
+	r.typeText("1.25")
+	if r.key("Enter"); r.view.Now != 1.25e9 || r.dialog != noDialog {
+		t.Errorf("at %v: %s", r.view.Now, r.field.Error)
+	}
+}
+
+func TestSeekWorksAtFullSpeedAndBehindADialog(t *testing.T) {
+	r := eventful(t, wide)
+	events, digest := r.view.Events, r.view.Digest
+	r.Apply(setSpeed{fastest})
+	r.key("Space")
+	r.key("M")
+	r.must(r.SeekEvent(float64(events)))
+	if r.tick(3); r.view.Digest != digest || r.dialog != dialogRules {
+		t.Errorf("at event %d, want %d", r.view.Events, events)
+	}
+	for _, n := range []float64{-1, 1.5, math.NaN(), math.Inf(1)} {
+		if r.SeekEvent(n) == nil {
+			t.Errorf("%v is accepted", n)
+		}
+	}
+}

@@ -1,0 +1,75 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/story"
+)
+
+func TestALogCellTellsItsStory(t *testing.T) {
+	r := eventful(t, wide)
+	r.click("cell/2/2")
+	r.settle()
+	if s := r.server(2); s.Durable != 2 || s.Raft.Commit != 1 {
+		t.Fatalf("at %v, S2 has %d entries on its disk and the commit index %d", r.view.Now, s.Durable, s.Raft.Commit)
+	}
+	checkLayout(t, r)
+	line := r.find("story/", "ommit")
+	if !strings.Contains(line.Value, "from now") {
+		t.Errorf("a later line reads %q", line.Value)
+	}
+	if r.click(line.ID); r.view.Leader().Raft.Commit != 2 {
+		t.Error("the line does not lead to the commit")
+	}
+	if r.key("ArrowLeft"); r.view.Leader().Raft.Commit != 1 || !r.story.open() {
+		t.Error("the entry was committed before its line")
+	}
+}
+
+func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
+	r := open(t, wide).lead()
+	r.key("L")
+	r.click("client/1")
+	r.click("inspector/story")
+	answered := func() bool {
+		r.tick(2 * retellAfter)
+		return slices.ContainsFunc(r.story.lines, func(l story.Line) bool { return l.Kind == story.Answered })
+	}
+	if answered() {
+		t.Error("the story tells more than has happened")
+	}
+	if r.goTo(2e9); !answered() {
+		t.Error("the story does not grow with the run")
+	}
+	r.must(r.Seek("1.001s"))
+	r.must(r.Do("crash all"))
+	if r.goTo(2e9); answered() {
+		t.Error("the story is that of another future")
+	}
+}
+
+func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
+	r := open(t, wide)
+	r.click("button/library")
+	checkLayout(t, r)
+	r.click(r.find("scenario/", "").ID)
+	if got := r.node("button/library").Label; got != "Figure 8 of the paper" {
+		t.Fatalf("the title is %q", got)
+	}
+	r.must(r.Do("without current-term-commit"))
+	r.goTo(60e9)
+	violation := r.broken().Event
+	r.click("violation/why")
+	r.settle()
+	r.key("ArrowLeft")
+	if l := r.story.lines; len(l) < 3 || l[len(l)-1].Event != violation || r.seen != 0 || len(r.story.causes(&r.view)) == 0 {
+		t.Errorf("the story of event %d is %+v", violation, l)
+	}
+	for _, sc := range shipped() {
+		if r.Apply(openShipped{&sc}); sc.Summary() == "" || r.name != sc.Heading() {
+			t.Errorf("%s opens as %q, with the sentence %q", sc.Name, r.name, sc.Summary())
+		}
+	}
+}

@@ -1,0 +1,145 @@
+package link
+
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"net/url"
+	"slices"
+	"strings"
+)
+
+// A packed scenario is base64url of raw deflate. A long one has a denser form, because deflate
+// spends too many bits on the digits of times and event numbers:
+//
+//	"." DIGITS "." TEXT
+//
+// TEXT is packed as before, but each digit of a number with three or more digits is a 0. DIGITS has
+// the real digits, nine in five characters.
+const (
+	denseFrom   = MaxLink / 2 // characters
+	longNumber  = 3
+	groupDigits = 9
+	groupChars  = 5
+	alphabet    = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+)
+
+var (
+	errDamaged = errors.New("the scenario in the address is damaged: was the address cut off or edited?")
+	errLong    = fmt.Errorf("the scenario in the address is longer than %d MB", MaxScenario>>20)
+)
+
+func pack(scenario string) string {
+	text := []byte(scenario)
+	plain := deflate(text)
+	if len(plain) < denseFrom {
+		return plain
+	}
+	var digits []byte
+	for i := range longDigits(text) {
+		digits, text[i] = append(digits, text[i]-'0'), '0'
+	}
+	dense := []byte{'.'}
+	for group := range slices.Chunk(digits, groupDigits) {
+		n := 0
+		for _, d := range slices.Backward(group) {
+			n = n*10 + int(d)
+		}
+		for range groupChars {
+			dense, n = append(dense, alphabet[n%64]), n/64
+		}
+	}
+	if dense := string(dense) + "." + deflate(text); len(dense) < len(plain) {
+		return dense
+	}
+	return plain
+}
+
+// longDigits yields the positions of the digits of long numbers.
+func longDigits(text []byte) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for from := 0; from < len(text); {
+			to := from
+			for to < len(text) && text[to] >= '0' && text[to] <= '9' {
+				to++
+			}
+			for i := from; i < to && to-from >= longNumber; i++ {
+				if !yield(i) {
+					return
+				}
+			}
+			from = to + 1
+		}
+	}
+}
+
+// scenario decodes a packed or percent-encoded scenario.
+func scenario(value string) (string, error) {
+	if dense, ok := strings.CutPrefix(value, "."); ok {
+		return unpackDense(dense)
+	}
+	if packed := strings.TrimRight(value, "="); strings.Trim(packed, alphabet) == "" {
+		text, err := inflate(packed)
+		return string(text), err
+	}
+	text, err := url.PathUnescape(value)
+	if err != nil {
+		return "", fmt.Errorf("the scenario in the address is damaged: %w", err)
+	}
+	return text, nil
+}
+
+func unpackDense(value string) (string, error) {
+	digits, packed, _ := strings.Cut(value, ".")
+	text, err := inflate(packed)
+	if err != nil {
+		return "", err
+	}
+	n, left := 0, 0
+	for i := range longDigits(text) {
+		if left == 0 {
+			if len(digits) < groupChars || strings.Trim(digits[:groupChars], alphabet) != "" {
+				return "", errDamaged
+			}
+			n = 0
+			for k := groupChars - 1; k >= 0; k-- {
+				n = n*64 + strings.IndexByte(alphabet, digits[k])
+			}
+			digits, left = digits[groupChars:], groupDigits
+		}
+		text[i], n, left = byte('0'+n%10), n/10, left-1
+	}
+	if digits != "" {
+		return "", errDamaged
+	}
+	return string(text), nil
+}
+
+func deflate(text []byte) string {
+	var b bytes.Buffer
+	w, err := flate.NewWriter(&b, flate.BestCompression)
+	if err != nil {
+		panic(err) // the level is a valid constant
+	}
+	_, err = w.Write(text)
+	if err := errors.Join(err, w.Close()); err != nil {
+		panic(err) // a write to a buffer never fails
+	}
+	return base64.RawURLEncoding.EncodeToString(b.Bytes())
+}
+
+func inflate(value string) ([]byte, error) {
+	packed := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(value))
+	text, err := io.ReadAll(io.LimitReader(flate.NewReader(packed), MaxScenario+1))
+	switch {
+	case len(text) > MaxScenario:
+		return nil, errLong
+	case err != nil:
+		return nil, errDamaged
+	}
+	return text, nil
+}
