@@ -34,7 +34,7 @@ func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
 	pass(s, 450)
 	do(t, s, "expire c1")
 	pass(s, 500)
-	tells(t, s, "You have S1 propose that session 2, of C1, ends", "Entry 5 ends session 2, of C1, on every server alike")
+	tells(t, s, "You have S1 propose that session 2, of C1, ends", "Entry 5 ends session 2 of C1")
 	do(t, s, "heal")
 	pass(s, 2000)
 	var v cluster.View

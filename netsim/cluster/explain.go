@@ -112,11 +112,11 @@ func DescribeMessage(payload any) string {
 		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
 		switch {
 		case m.Status == kv.OK && m.Duplicate:
-			text += ", as it was before: a repetition was swallowed"
+			text += ", a duplicate that was not applied again"
 		case m.Status == kv.OK && m.By == kv.ReadsByLease:
 			text += fmt.Sprintf(", read as of entry %d under a lease", m.Index)
 		case m.Status == kv.OK && m.By == kv.ReadsByIndex:
-			text += fmt.Sprintf(", read as of entry %d, for a majority confirmed the leader", m.Index)
+			text += fmt.Sprintf(", read as of entry %d by read index", m.Index)
 		case m.Status == kv.Expired:
 			text += ": it may or may not have happened"
 		case m.Status == kv.Busy:

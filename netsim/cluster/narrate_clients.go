@@ -79,7 +79,7 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	switch {
 	case p.Ended == 0:
 	case p.Kind == kv.Expire:
-		n.add(NoteClient, s.id, 0, "Entry %d ends session %d, of C%d, on every server alike", p.Index, p.Ended, p.EndedOf)
+		n.add(NoteClient, s.id, 0, "Entry %d ends session %d of C%d", p.Index, p.Ended, p.EndedOf)
 	default:
 		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d, one too many: session %d, of C%d, was used longest ago and ends", p.Index, p.Client, p.Ended, p.EndedOf)
 	}
@@ -156,8 +156,11 @@ func (n *narrator) noteServed(s *server, r *kv.Reply) {
 	if r.By == kv.ReadsByLease {
 		until := n.w.sim.Now().Add(viewTimer(n.w.sim, s, s.status.LeaseEnds).Left).Duration() / time.Millisecond
 		text += fmt.Sprintf(" under its lease, until %d.%03d s", until/1000, until%1000)
+	} else if req, ok := n.received(s).(*kv.Request); ok && req.Client == r.Client && req.Seq == r.Seq && n.w.hidden == "" {
+		// The reply leaves in the event of the request. With a seeded bug, this would reveal the solution.
+		text += " without asking another server"
 	} else {
-		text += ": a majority still follows it"
+		text += " by read index"
 	}
 	defer n.about(n.next(), r.Client, r.Seq, 0)
 	n.add(NoteClient, s.id, s.status.Term, "%s answers C%d's Get %s", name(s.id), r.Client, text)

@@ -14,6 +14,8 @@ import (
 func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []raft.ID) {
 	st := &s.status
 	switch {
+	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
+		n.add(NoteOther, s.id, st.Term, "%s sees term %d but does not step down", name(s.id), st.Term)
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
 		n.add(NoteElection, s.id, st.Term, "%s asks for votes in term %d", n.whyStands(s, role, term), st.Term)
 	case st.Role == raft.Leader && role != raft.Leader:
@@ -28,8 +30,8 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 				was = "stands for"
 			}
 			n.add(NoteStepDown, s.id, st.Term, "%s %s term %d no longer: it has seen term %d", name(s.id), was, term, st.Term)
-		case role == raft.Leader && len(st.Config.Voters) > 0 && standing(&st.Config, s.id) == Outside && st.ConfigIndex <= st.Commit:
-			n.add(NoteStepDown, s.id, st.Term, "%s steps down, for it belongs to the cluster no longer", name(s.id))
+		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.id) && st.ConfigIndex <= st.Commit:
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down because it is no longer a voter", name(s.id))
 		case st.Leader == raft.None:
 			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority for %d ms and steps down", name(s.id), s.waited/time.Millisecond)
 		default:
@@ -38,13 +40,25 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 	}
 }
 
+// startsElection reports whether a server can start an election on a message, or on a timer if
+// the message is nil.
+func startsElection(message any) bool {
+	switch m := message.(type) {
+	case nil, *raft.TimeoutNow:
+		return true
+	case *raft.PreVoteReply:
+		return m.Granted
+	}
+	return false
+}
+
 // whyStands says who stands for election and why; role and term are those before.
 func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
 		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
 			return fmt.Sprintf("%s is to take over from %s and", name(s.id), name(raft.ID(ev.Peer)))
 		}
-		return name(s.id) + " hears from a majority that it could win and"
+		return name(s.id) + " wins its pre-vote and"
 	}
 	return n.whyAsks(s, role, term) + " and"
 }
@@ -129,6 +143,9 @@ func (n *narrator) whyNoVote(s *server, from raft.ID) string {
 	v := &n.w.servers[from-1]
 	if !v.up || v.status.Term != s.status.Term {
 		return ""
+	}
+	if slices.Contains(v.status.Without, "one-vote-per-term") {
+		return n.behind(s, from) // an earlier vote is no reason then
 	}
 	if vote := v.status.Vote; vote != raft.None && vote != s.id {
 		if vote == from {

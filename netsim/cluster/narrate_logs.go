@@ -70,7 +70,7 @@ func (n *narrator) noteSave(s *server, sv *raft.Save) {
 	}
 	text := name(s.id) + " removes " + span(sv.From, s.lastLog)
 	if k := len(sv.Entries); k > 0 {
-		text += " from its log and stores " + span(sv.From, sv.Entries[k-1].Index) + " of its leader there"
+		text += " from its log and stores " + span(sv.From, sv.Entries[k-1].Index) + " instead"
 	} else {
 		text += " from its log"
 	}
@@ -140,7 +140,7 @@ func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
 		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which stands for %s", name(s.id), span(1, snapshot.Index))
 		return
 	}
-	n.add(NoteOther, s.id, s.status.Term, "%s has the whole snapshot and takes its state from it: it stands for %s",
+	n.add(NoteOther, s.id, s.status.Term, "%s installs a snapshot of %s",
 		name(s.id), span(1, snapshot.Index))
 }
 

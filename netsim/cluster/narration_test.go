@@ -47,7 +47,7 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 	}
 	// S4 is the first to run out of patience with this seed.
 	hear(500, "S4 has not heard from a leader for 166 ms and asks whether it could win term 1", " would vote for S4 in term 1",
-		"S4 hears from a majority that it could win and asks for votes in term 1",
+		"S4 wins its pre-vote and asks for votes in term 1",
 		"gives S4 its vote in term 1", "S4 wins term 1 with its own vote and those of S", " and S",
 		"S4 commits entry 1: it is stored on ")
 	do(t, s, "append c1 x a")
@@ -58,7 +58,7 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 	hear(2000, "You isolate S4", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",
 		"S4 has not heard from a majority for 300 ms and steps down", "S4 got no majority behind it within 216 ms and asks again whether it could win term 2")
 	do(t, s, "heal")
-	hear(2500, "You mend every link", "S4 removes ", " from its log and stores ", " of its leader there")
+	hear(2500, "You mend every link", "S4 removes ", " from its log and stores ", " instead")
 	do(t, s, "crash s1 s2", "restart s1", "timeout s3")
 	hear(3000, "You crash S1 and S2", "You restart S1", "You let the election timer of S3 run out", "S3 has not heard from a leader for ", " and asks whether it could win term 3")
 	do(t, s, "get c2 y")

@@ -41,6 +41,14 @@ func (n *narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string,
 	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: fmt.Sprintf(format, args...), Server: id, Term: term})
 }
 
+// received returns the message that a server receives in the current event, or nil.
+func (n *narrator) received(s *server) any {
+	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
+		return ev.Payload
+	}
+	return nil
+}
+
 // reserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *narrator) reserveAction() {
 	n.action = n.next()

@@ -36,9 +36,9 @@ func (w *World) setReads(by kv.Reads) {
 func readsText(by kv.Reads) string {
 	switch by {
 	case kv.ReadsByIndex:
-		return "Servers answer Gets without the log: the leader asks a majority whether it still leads"
+		return "Servers answer Gets without the log, by read index"
 	case kv.ReadsByLease:
-		return "Servers answer Gets without the log: under a lease, the leader asks nobody"
+		return "Servers answer Gets without the log, by lease"
 	}
 	return "Servers answer Gets by an entry in the log"
 }

@@ -77,7 +77,7 @@ func TestAReadByIndexIsToldAndShown(t *testing.T) {
 	text, _ := told(s, 0)
 	for _, want := range []string{
 		"S1 asks a majority whether it still leads, before it answers C1's Get of x",
-		"S1 answers C1's Get as of entry 2: a majority still follows it",
+		"S1 answers C1's Get as of entry 2 by read index",
 		`C1 is done: get x is "a"`,
 	} {
 		if !strings.Contains(text, want) {

@@ -76,7 +76,7 @@ func TestASnapshotIsToldAndShownOnItsWay(t *testing.T) {
 		"S1 folds entries 1-", " into a snapshot of ",
 		"S5 is too far behind: S1 sends it a snapshot up to entry ", ", chunk 1 of ",
 		"S5 gets chunk 2 of ", "S5 gets the last chunk of the snapshot",
-		"S5 has the whole snapshot and takes its state from it: it stands for entries 1-",
+		"S5 installs a snapshot of entries 1-",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("nothing is told of %q in\n%s", want, text)

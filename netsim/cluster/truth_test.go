@@ -3,9 +3,11 @@ package cluster_test
 import (
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -95,4 +97,34 @@ func nextFor(v *cluster.View, leader, follower int) raft.Index {
 		}
 	}
 	return 0
+}
+
+func TestAReadWithoutConfirmationIsNarratedAsSuch(t *testing.T) {
+	for _, without := range [][]string{nil, {"confirm-before-read"}} {
+		var events strings.Builder
+		s := open(t, config(func(c *script.Config) {
+			c.Workload, c.Reads, c.Without = script.NoWorkload, kv.ReadsByIndex, without
+		}), cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { events.WriteString(cluster.Describe(r)) }})
+		s.Advance(time.Second)
+		_, from := s.Notes(0)
+		do(t, s, "get c1 x")
+		s.Advance(500 * time.Millisecond)
+		got, confirms := text(s, from), without == nil
+		if strings.Contains(got+events.String(), "majority") != confirms || strings.Contains(got, "without asking another server") == confirms {
+			t.Errorf("without %v:\n%s", without, got)
+		}
+	}
+}
+
+func TestACandidateThatOnlyAdoptsATermStartsNoElection(t *testing.T) {
+	s := open(t, config(func(c *script.Config) {
+		c.Clients, c.Without = 0, []string{"step-down-on-higher-term", "pre-vote", "leader-stickiness"}
+	}), cluster.Options{Narrate: true})
+	for _, line := range []string{"crash s3 s4 s5", "timeout s1 s2", "timeout s2"} {
+		do(t, s, line)
+		s.Advance(30 * time.Millisecond)
+	}
+	if got := text(s, 0); !strings.Contains(got, "S1 sees term 2 but does not step down") || strings.Contains(got, "pre-vote") {
+		t.Error(got)
+	}
 }

@@ -82,7 +82,7 @@ type ServerView struct {
 
 // ChangeView is a change of membership that was asked for.
 type ChangeView struct {
-	Verb    string // "add", "promote" or "remove"
+	Verb    string // of the action, such as "add"
 	Servers []raft.ID
 	Taken   bool // the leader has taken it: it stands in its log
 }
