@@ -11,7 +11,7 @@ import (
 
 // memberVerbs are the actions that change the membership. Each submits a request to the
 // operator: see operator.go.
-var memberVerbs = []verb{fault(planAdd), fault(planPromote), fault(planRemove)}
+var memberVerbs = []verb{fault(planAdd), fault(planPromote), fault(planDemote), fault(planRemove)}
 
 // change describes one kind of membership change.
 type change struct {
@@ -48,7 +48,7 @@ func planAdd(w *World, a script.Add) (effect, error) {
 }
 
 var promoting = change{
-	noun: "Promoting", addsVoters: true,
+	noun: "Promoting", cancels: []string{"demote"}, addsVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		if standing(c, id) == Learner {
 			c.Learners, c.Voters = except(c.Learners, id), append(c.Voters, id)
@@ -59,6 +59,9 @@ var promoting = change{
 
 func planPromote(w *World, a script.Promote) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
+		if w.pending("demote", id) {
+			return ""
+		}
 		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.pending("add", id), "is no learner: add it first"))
 	})
 	return func() string {
@@ -70,8 +73,31 @@ func planPromote(w *World, a script.Promote) (effect, error) {
 	}, err
 }
 
+var demoting = change{
+	noun: "Demoting", cancels: []string{"promote"}, removesVoters: true,
+	edit: func(c *raft.Config, id raft.ID) string {
+		if standing(c, id) == Voter {
+			c.Voters, c.Learners = except(c.Voters, id), append(c.Learners, id)
+		}
+		return require(standing(c, id) == Learner, "is not a member")
+	},
+}
+
+func planDemote(w *World, a script.Demote) (effect, error) {
+	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
+		return require(is == Voter || w.pending("promote", id), "is not a voter: the voters are "+names(w.config().Voters))
+	})
+	if err != nil {
+		return nil, err
+	}
+	return func() string {
+		w.submit(request{change: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
+		return "You ask that " + names(ids) + " become " + aOr(len(ids), "a learner", "learners")
+	}, keepsAVoter(w.config(), ids)
+}
+
 var removing = change{
-	noun: "Removing", cancels: []string{"add", "promote"}, removesVoters: true,
+	noun: "Removing", cancels: []string{"add", "promote", "demote"}, removesVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		c.Voters, c.Learners = except(c.Voters, id), except(c.Learners, id)
 		return ""

@@ -22,6 +22,13 @@ var memberVerbs = []VerbInfo{
 		read:     changing(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
 	},
 	{
+		Name: "demote", Usage: "demote SERVER... | leader [joint] [force]",
+		Help:     "Turn voters into learners. With force, also if too few of the remaining voters reply.",
+		Examples: []string{"demote s2", "demote leader", "demote s2 force"},
+		meant:    []string{"downgrade"},
+		read:     changing(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
+	},
+	{
 		Name: "remove", Usage: "remove SERVER... | leader [joint] [force]",
 		Help:     "Take servers out of the cluster; they run on until they are crashed. With force, also if too few of the remaining voters answer.",
 		Examples: []string{"remove s2", "remove leader", "remove s2 force"},
@@ -92,6 +99,37 @@ func (a Promote) check(limits) *Error {
 func (a Promote) target() Target { return a.Servers }
 
 func (a Promote) aim(at Target) action {
+	a.Servers = at
+	return a
+}
+
+// Demote turns voters into learners: "demote s2", "demote leader". A demoted leader steps down
+// when the change is committed. Force demotes them even if too few of the remaining voters
+// reply: "demote s2 force".
+type Demote struct {
+	Servers Target
+	Joint   bool
+	Force   bool
+}
+
+// Verb returns the first word of the action's line.
+func (Demote) Verb() string { return "demote" }
+
+// String returns the action's line.
+func (a Demote) String() string {
+	return "demote " + a.Servers.String() + joint(a.Joint) + force(a.Force)
+}
+
+func (a Demote) check(limits) *Error {
+	if a.Servers.All {
+		return at("all", 1, "one voter must remain: name the servers to demote, like `demote s1 s2`")
+	}
+	return checkTarget(a.Servers, anyRun)
+}
+
+func (a Demote) target() Target { return a.Servers }
+
+func (a Demote) aim(at Target) action {
 	a.Servers = at
 	return a
 }

@@ -165,6 +165,8 @@ func (g generator) action(verb string) Action {
 		return Partition{g.groups()}
 	case "pause":
 		return Pause{g.target()}
+	case "demote":
+		return Demote{named, joint, g.IntN(2) == 0}
 	case "promote":
 		return Promote{named, joint, g.IntN(2) == 0}
 	case "reads":

@@ -49,6 +49,7 @@ var actions = []struct {
 	{"promote s6 joint force", Promote{Target{IDs: []raft.ID{6}}, true, true}, []string{"promote s6 force joint"}},
 	{"remove s2 force", Remove{Target{IDs: []raft.ID{2}}, false, true}, []string{"Remove S2 FORCE"}},
 	{"promote s6 joint", Promote{Target{IDs: []raft.ID{6}}, true, false}, []string{"promote s6 JOINT"}},
+	{"demote leader joint force", Demote{Target{Leader: true}, true, true}, []string{"demote leader force joint"}},
 	{"promote all", Promote{Target{All: true}, false, false}, nil},
 	{"remove leader s2", Remove{Target{Leader: true, IDs: []raft.ID{2}}, false, false}, []string{"remove s2 leader"}},
 	{"remove leader joint", Remove{Target{Leader: true}, true, false}, nil},
