@@ -142,7 +142,7 @@ func (w *World) each(ids []raft.ID, do func(*server)) {
 	}
 }
 
-// done says what was done to whom, or why to nobody.
+// done returns the sentence for an action on servers, or the sentence nobody if there are none.
 func done(verb string, targets []raft.ID, nobody string) string {
 	if len(targets) == 0 {
 		return nobody

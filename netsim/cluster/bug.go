@@ -7,21 +7,21 @@ import (
 	"raftarium/netsim"
 )
 
-// Bug is a rule that a run goes without and does not name: the journal, the view and
-// all that is told of the run say the name of the bug only.
+// Bug is a seeded bug: a rule that is secretly switched off. The journal, the view and the
+// narration show only the name of the bug.
 type Bug struct {
-	// Name is what `bug NAME` in a scenario asks for. It does not tell the rule.
+	// Name is the NAME in the scenario line `bug NAME`. It does not reveal the rule.
 	Name string
-	// Noticed is what somebody who runs the service saw, in a few sentences.
+	// Noticed is a user's bug report, in a few sentences.
 	Noticed string
-	// Scenario is the text of a scenario with a line `bug NAME` that shows it.
+	// Scenario is the text of a scenario that reproduces the bug.
 	Scenario string
 	// Rule is the rule that is off.
 	Rule string
 }
 
-// ruleOf is the rule that a bug takes off, "" for no bug. That the name is one of
-// Bugs, Config.Check has made sure of.
+// ruleOf returns the rule that a bug switches off, or "" for no bug. Config.Check has validated
+// the name.
 func (c *Code) ruleOf(bug string) (string, error) {
 	b, ok := c.Bug(bug)
 	if !ok {
@@ -33,7 +33,7 @@ func (c *Code) ruleOf(bug string) (string, error) {
 	return b.Rule, nil
 }
 
-// Bug is the bug of a name.
+// Bug returns the bug with the given name.
 func (c *Code) Bug(name string) (*Bug, bool) {
 	for i := range c.Bugs {
 		if c.Bugs[i].Name == name {
@@ -43,8 +43,7 @@ func (c *Code) Bug(name string) (*Bug, bool) {
 	return nil, false
 }
 
-// off are the rules that machines go without: those that everybody may know, and the
-// one that the bug takes off.
+// off returns all rules that are switched off, including that of the seeded bug.
 func (w *World) off() []string {
 	if w.hidden == "" {
 		return w.without
@@ -52,23 +51,22 @@ func (w *World) off() []string {
 	return append(slices.Clip(w.without), w.hidden)
 }
 
-// Departures are the events, in order, at which a machine did what it would not have
-// done in the same state with the rule that the bug takes off. They are found with
-// Options.Twins. The slice is read-only.
+// Departures returns the events, in order, in which the seeded bug changed a machine's
+// behaviour. It needs Options.Twins. The slice is read-only.
 func (w *World) Departures() []netsim.EventID { return w.parted }
 
-// Difference is that a rule which is off would have made one in an event: a machine in
-// the same state that has it would have done something else.
+// Difference is an event in which a machine would have behaved differently with a rule that is
+// switched off.
 type Difference struct {
 	Event netsim.EventID
 	Rule  string
 }
 
-// Differences are the differences, by event, that were found with Options.Compare. The
-// slice is read-only.
+// Differences returns the results of Options.Compare, in order of events. The slice is
+// read-only.
 func (w *World) Differences() []Difference { return w.differ }
 
-// depart notes that a machine parted during this event from its twin with a rule.
+// depart records that a machine differs from its twin for a rule in the current event.
 func (w *World) depart(rule string) {
 	if rule == w.hidden {
 		if n := len(w.parted); n == 0 || w.parted[n-1] != w.event {

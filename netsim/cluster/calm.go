@@ -9,19 +9,19 @@ import (
 	"raftarium/raft"
 )
 
-// connected reports whether two servers are up, not paused, and hear each other.
+// connected reports whether two servers are up, not paused, and linked in both directions.
 func (w *World) connected(a, b *server) bool {
 	return a.up && b.up && !w.sim.Paused(a.node) && !w.sim.Paused(b.node) &&
 		!w.sim.IsCut(a.node, b.node) && !w.sim.IsCut(b.node, a.node)
 }
 
-// apart reports whether two servers hear nothing of each other.
+// apart reports whether the link between two servers is cut in both directions.
 func (w *World) apart(a, b *server) bool {
 	return w.sim.IsCut(a.node, b.node) && w.sim.IsCut(b.node, a.node)
 }
 
-// reach is the servers that a server that is up can talk to, itself included: a bit
-// for each, from s1 on.
+// reach returns the set of servers that are connected to a, including a if it runs. Bit 0 stands
+// for s1.
 func (w *World) reach(a *server) (set uint32) {
 	for i := range w.servers {
 		if b := &w.servers[i]; a == b && a.up && !w.sim.Paused(a.node) || a != b && w.connected(a, b) {
@@ -31,8 +31,8 @@ func (w *World) reach(a *server) (set uint32) {
 	return set
 }
 
-// judgeCalm tells the judge whether progress is due: nothing hinders a majority, and
-// messages, disks and clocks keep the timing requirement.
+// judgeCalm tells the judge whether progress is required: a majority is undisturbed, and
+// messages, disks and clocks meet the timing requirement.
 func (w *World) judgeCalm() {
 	group := w.healed()
 	switch {
@@ -49,7 +49,7 @@ func (w *World) judgeCalm() {
 	w.healedAt = max(w.healedAt, late)
 	timely := w.timely()
 	if timely != w.judge.IsCalm() {
-		w.healedAt = max(w.healedAt, w.sim.Now()) // what stalled looks at is another network
+		w.healedAt = max(w.healedAt, w.sim.Now()) // a stall counts only in an unchanged network
 	}
 	if timely {
 		w.judge.Calm(max(w.sim.Now(), late), group)
@@ -58,14 +58,13 @@ func (w *World) judgeCalm() {
 	}
 }
 
-// late is by when all has arrived that leaders of the latest term said in a network that
-// was slower than it is now: until then whoever hears it keeps to a leader that may be long
-// gone. It is 0 if the others are a majority. What leaders of earlier terms said hinders
-// nobody who keeps the rules.
+// late returns the arrival time of the last delayed message from a leader of the latest term. A
+// message is delayed if the network was slower when it was sent. Until that time, its receiver
+// follows a leader that may have crashed. late returns 0 if a majority awaits no such message.
 func (w *World) late() (at netsim.Time) {
 	var (
 		latest raft.Term
-		free   uint32 // of the servers, who hears nothing of the kind: a bit for each
+		free   uint32 // set of running servers that await no delayed message
 	)
 	for i := range w.servers {
 		s := &w.servers[i]
@@ -87,7 +86,7 @@ func (w *World) late() (at netsim.Time) {
 	return at
 }
 
-// leads reports whether a message is what only a leader says, of that term or a later one.
+// leads reports whether a message comes from a leader of the given term or a later one.
 func leads(payload any, term raft.Term) bool {
 	switch m := payload.(type) {
 	case *raft.AppendEntries:
@@ -98,14 +97,13 @@ func leads(payload any, term raft.Term) bool {
 	return false
 }
 
-// healed is a majority of servers, up and not paused, in which everybody hears everybody
-// and whom every client reaches, while all others that run are cut off from each of them
-// both ways: a bit for each, from s1 on, and 0 if there is none or messages are lost. It
-// is a majority by every configuration that may be in force.
+// healed returns an undisturbed majority as a set, with bit 0 for s1, or 0 if there is none or
+// messages are lost. Its servers are connected to each other and to all clients, and cut off
+// from all other running servers. It is a majority in every configuration that may be in force.
 func (w *World) healed() uint32 {
 	for i := range w.clients {
 		if w.clients[i].failed != "" {
-			return 0 // what it had begun is never answered
+			return 0 // the operations of a stopped client never return
 		}
 	}
 	if w.full || w.sim.Network().Loss != 0 {
@@ -114,9 +112,9 @@ func (w *World) healed() uint32 {
 	return w.wholeMajority(false)
 }
 
-// wholeMajority finds a majority that is as healed wants it; what passes between it and
-// others does not matter if loose. A full disk keeps its server from all that matters,
-// though not from sending heartbeats: with one in the majority nothing is due.
+// wholeMajority finds the majority for healed. With loose, it ignores links to other servers. It
+// returns 0 if a member has a full disk: such a server can send heartbeats, but cannot vote or
+// append.
 func (w *World) wholeMajority(loose bool) (group uint32) {
 	var first *server
 	for i := range w.servers {
@@ -161,10 +159,9 @@ func (w *World) wholeMajority(loose bool) (group uint32) {
 	return group
 }
 
-// timely is the timing requirement (section 5.6), with clocks as they are: a
-// candidate gathers its votes, and a leader is heard from, before election timers
-// run out; those differ by more than it takes to gather votes, or nobody is ahead of
-// the others; and a few elections fit into the bound.
+// timely reports whether the timing requirement holds (§5.6), allowing for clock drift. Votes
+// and heartbeats must arrive within the minimum election timeout. The timeouts must vary by more
+// than the duration of an election, or votes split. Four elections must fit into ProgressBound.
 func (w *World) timely() bool {
 	t, way := w.cfg.Timing, w.way()
 	slowest, fastest := w.sim.Clocks()
@@ -173,13 +170,13 @@ func (w *World) timely() bool {
 	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+way <= least && 4*most <= ProgressBound
 }
 
-// way is how long messages travel that elections have to rely on. The usual detours, of
-// up to four times the latency, count by how likely one is, and most by how likely both
-// ways of a round trip have one: while that is rare, the others are a majority in time.
+// way estimates the one-way latency that matters for elections. Reordering delays a message by
+// up to four times the latency. The estimate weights this delay by its probability, because a
+// majority still replies in time if few messages are delayed.
 func (w *World) way() time.Duration {
 	way, net := w.sim.MaxLatency(), w.sim.Network()
 	if net.Detour != (netsim.Range{}) {
-		return way // MaxLatency has such detours
+		return way // MaxLatency includes an explicit delay
 	}
 	permille := time.Duration(net.Reorder / (netsim.Always / 1000))
 	part := min(way, time.Hour) * permille / 1000

@@ -7,10 +7,9 @@ import (
 	"raftarium/raft"
 )
 
-// resumer is a service that can take over what another server of the same cluster made of
-// the log, in place of applying it again from index 1 on. Checkpoint returns the state as
-// of the last index applied, nil if there is none to take over; Resume reports false if
-// this server has to apply the entries itself. Afterwards it behaves as if it had.
+// resumer is a service that can resume from another server's state, instead of applying the log
+// from index 1. Checkpoint returns the state at the last applied index, or nil. Resume reports
+// false if the service must apply the entries itself. Both ways must give the same behaviour.
 type resumer interface {
 	Checkpoint() any
 	Resume(checkpoint any) bool
@@ -23,11 +22,11 @@ type checkpoint struct {
 	reported check.Reported
 }
 
-// checkpoints are states that servers of a world have come to, by increasing index. Each
-// stands for the log that the judge knows as the one that was applied first.
+// checkpoints holds states of the service, by increasing index. Each results from the entries
+// that were first applied at their indexes.
 type checkpoints struct {
 	list []checkpoint
-	next raft.Index // when the next one is due; 0 before the first restart
+	next raft.Index // index of the next checkpoint; 0 before the first restart
 	// applied counts the entries that services applied one by one.
 	applied uint64
 }
@@ -36,8 +35,8 @@ const (
 	// checkpointEvery is the number of entries from one checkpoint to the next. A
 	// checkpoint costs as much as some hundred entries, and more with many keys.
 	checkpointEvery = 1024
-	// mostCheckpoints is the limit of checkpoints. Beyond, the older ones are thinned out:
-	// servers that restart have mostly missed little.
+	// mostCheckpoints limits the list. Older checkpoints are dropped first, because most servers
+	// restart with a recent log.
 	mostCheckpoints = 32
 )
 
@@ -92,7 +91,7 @@ func (w *World) takeOver(s *server, entries []raft.Entry) []raft.Entry {
 	return entries[list[i-1].at:]
 }
 
-// restarted makes checkpoints begin: a run without restarts needs none.
+// restarted enables checkpoints. A run without restarts needs none.
 func (w *World) restarted() {
 	if w.checkpoints.next == 0 {
 		w.checkpoints.next = 1

@@ -13,16 +13,16 @@ import (
 	"raftarium/raft"
 )
 
-// client is a client machine and the user behind it.
+// client is a client machine with its operations.
 type client struct {
 	id     kv.ClientID
 	node   netsim.NodeID
 	m      kv.Client
 	open   []opened                 // operations outstanding, oldest first
-	queue  []kv.Op                  // waiting their turn
-	ops    uint64                   // made by the workload so far
-	values string                   // of the valuesAtOnce operations before number valued
-	ends   [valuesAtOnce + 1]uint16 // of each of them in values, with a 0 in front
+	queue  []kv.Op                  // operations that have not started
+	ops    uint64                   // number of workload operations so far
+	values string                   // the values of the valuesAtOnce operations before number valued
+	ends   [valuesAtOnce + 1]uint16 // their offsets in values
 	valued uint64
 	done   int
 	last   kv.Result
@@ -30,16 +30,16 @@ type client struct {
 	failed string // why the machine was stopped, "" if it was not
 }
 
-// opened is an operation that a client machine was asked for and has not finished.
+// opened is an outstanding operation.
 type opened struct {
 	op    kv.Op
 	seq   uint64 // of its last request; 0 before the first
 	since netsim.Time
 }
 
-// requested takes down for which operation a request is. Which that is the machine
-// need not say, so it is the one of that number, or the oldest without one that asks
-// for the same, or any that does.
+// requested finds the operation of a request and records its sequence number. The machine does
+// not name the operation. So requested prefers one with the same number, then the oldest equal
+// one without a number, then any equal one.
 func (c *client) requested(r *kv.Request) *opened {
 	var found *opened
 	for i := range c.open {
@@ -57,7 +57,7 @@ func (c *client) requested(r *kv.Request) *opened {
 	return found
 }
 
-// finished takes out the operation that a result is of, and says if there is none.
+// finished removes and returns the outstanding operation with a sequence number.
 func (c *client) finished(seq uint64, window int) (o opened, ok bool) {
 	for i := range c.open {
 		if o = c.open[i]; o.seq == seq || window == 1 {
@@ -68,7 +68,7 @@ func (c *client) finished(seq uint64, window int) (o opened, ok bool) {
 	return o, false
 }
 
-// clone returns a copy, and what the machine did wrong if it cannot be cloned.
+// clone returns a copy of the client. failure describes a panic in the machine's Clone.
 func (c *client) clone() (d client, failure string) {
 	d = *c
 	d.queue = slices.Clone(c.queue)
@@ -98,13 +98,13 @@ func (c *client) appendState(b []byte) []byte {
 	return b
 }
 
-// domainWorkload keeps the workload's draws apart from all others.
+// domainWorkload separates the random numbers of the workload from all others.
 const domainWorkload = netsim.DomainUser
 
 func (w *World) client(n netsim.NodeID) *client { return &w.clients[n-script.MaxServers-1] }
 
-// setClients lets n clients take part. A client that leaves finishes what it has
-// begun and keeps its session: when it comes back, it is the same client.
+// setClients sets the number of active clients. An inactive client completes its outstanding
+// operations and keeps its session.
 func (w *World) setClients(n int) {
 	for len(w.clients) < n {
 		id := kv.ClientID(len(w.clients) + 1)
@@ -127,11 +127,11 @@ func (w *World) startClient(c *client) {
 	})
 }
 
-// window is how many operations a client has outstanding at most.
+// window returns the limit of outstanding operations for each client.
 func (w *World) window() int { return max(w.cfg.Window, 1) }
 
-// failClient stops a client whose machine broke the contract: a finding about the
-// machine, not a crash of the program. What it had begun stays unanswered.
+// failClient stops a client whose machine broke the contract, and reports a violation. Its
+// outstanding operations never return.
 func (w *World) failClient(c *client, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	w.judge.Report(check.Violation{
@@ -149,20 +149,20 @@ func (w *World) rescueClient(c *client) {
 	}
 }
 
-// wakeClients lets idle clients begin what there is to do.
+// wakeClients starts the next operations of all active clients.
 func (w *World) wakeClients() {
 	for i := range w.clients[:w.active] {
 		w.wake(&w.clients[i])
 	}
 }
 
-// invoke has a client begin an operation, at once or when its turn comes.
+// invoke queues an operation for a client, and starts it if the window has room.
 func (w *World) invoke(c *client, op kv.Op) {
 	c.queue = append(c.queue, op)
 	w.wake(c)
 }
 
-// wake is idle for what is done from outside.
+// wake calls idle and recovers from a panic of the machine.
 func (w *World) wake(c *client) {
 	defer w.rescueClient(c)
 	w.idle(c)
@@ -171,8 +171,8 @@ func (w *World) wake(c *client) {
 // idleRounds bounds how many operations a client may finish within one event.
 const idleRounds = 1000
 
-// idle begins the next operations of a client, as many as it may have outstanding.
-// Whoever calls it rescues the client.
+// idle starts operations until the client's window is full. The caller must recover from a panic
+// of the machine.
 func (w *World) idle(c *client) {
 	for round := 0; len(c.open) < w.window() && c.failed == ""; round++ {
 		if round == idleRounds {
@@ -197,8 +197,8 @@ func (w *World) idle(c *client) {
 	}
 }
 
-// nextOp makes the client's next operation, of the workload, in op. Every value that is
-// written is written once only, so that a reader can tell who wrote what it sees.
+// nextOp writes the client's next workload operation to op. All values are unique, so the result
+// of a Get identifies the writes.
 func (w *World) nextOp(c *client, op *kv.Op) {
 	c.ops++
 	u := netsim.Draw(w.cfg.Seed, domainWorkload, uint64(c.id), c.ops, 0)
@@ -216,8 +216,7 @@ func (w *World) nextOp(c *client, op *kv.Op) {
 	}
 }
 
-// valuesAtOnce is for how many operations values are made at a time: they share an
-// allocation.
+// valuesAtOnce is the number of values that share one allocation.
 const valuesAtOnce = 64
 
 // makeValues makes the values of the client's operations from this one on.
@@ -244,14 +243,14 @@ func KeyName(i int) string {
 	return "k" + strconv.Itoa(i)
 }
 
-// runClient is takeClient for what is done from outside.
+// runClient calls takeClient and recovers from a panic of the machine.
 func (w *World) runClient(c *client, ev kv.ClientEvent) {
 	defer w.rescueClient(c)
 	w.takeClient(c, ev)
 }
 
-// takeClient lets a client machine take an event and begin its next operation if
-// that ended one. Whoever calls it rescues the client.
+// takeClient passes an event to a client machine, then starts its next operations. The caller
+// must recover from a panic of the machine.
 func (w *World) takeClient(c *client, ev kv.ClientEvent) {
 	if c.failed == "" {
 		w.stepClient(c, ev)
@@ -281,7 +280,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	for i := range out.Sends {
 		snd := &out.Sends[i]
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
-			continue // a client that asks nobody: its own loss
+			continue // a request without a valid receiver is lost
 		}
 		c.requested(snd.Req)
 		w.obs.requested(c, snd)
@@ -293,7 +292,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	}
 }
 
-// refuseClientTimer stops a client for a timer that cannot be.
+// refuseClientTimer stops a client that requested an invalid timer.
 //
 //go:noinline
 func (w *World) refuseClientTimer(c *client, t *kv.ClientTimer) {
@@ -318,8 +317,8 @@ func (w *World) finish(c *client, r *kv.Result) {
 	w.obs.returned(c, &o, r)
 }
 
-// knows reports whether there is a client of that number. A foreign machine may
-// name any, also one that an int of 32 bits does not hold.
+// knows reports whether a client exists. A foreign machine may name any ID, even one that
+// overflows a 32-bit int.
 func (w *World) knows(id kv.ClientID) bool { return id >= 1 && uint64(id) <= uint64(len(w.clients)) }
 
 // Busy reports whether a client has an operation outstanding or waiting.

@@ -87,8 +87,8 @@ func planExpire(w *World, a script.Expire) (effect, error) {
 	}, err
 }
 
-// sessionToEnd is the newest session of a client that the leader knows of, or why none
-// can be ended now.
+// sessionToEnd returns a client's newest session in the leader's session table, or an error if
+// no session can be ended now.
 func sessionToEnd(w *World, id kv.ClientID) (raft.Index, error) {
 	if w.cfg.Sessions == 0 {
 		return 0, fmt.Errorf("clients do not register in this run, and are known for ever: start it with `sessions registered`")

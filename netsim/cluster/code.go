@@ -10,27 +10,26 @@ import (
 	"raftarium/raft"
 )
 
-// Code is whose code takes part in a run.
+// Code has the implementations that a run uses.
 type Code struct {
 	Raft   raft.Implementation
 	Server kv.ServerImplementation
 	Client kv.ClientImplementation
-	// Features are what all three know beyond the log and elections, where no rule of
-	// theirs says so: a hunt asks for nothing else.
+	// Features lists the supported features beyond elections and replication, in addition to
+	// those that the rules imply. A hunt uses no others.
 	Features []raft.Feature
-	// Bugs are those that a scenario can ask for by name, with `bug NAME`.
+	// Bugs are the seeded bugs that a scenario can select with `bug NAME`.
 	Bugs []Bug
-	// Judged are the properties that a run is held to, beside the contract; nil are all.
-	// It is for machines that are not finished, as in the first exercises of a course:
-	// what they cannot keep yet would stop each run at once.
+	// Judged lists the properties that the judge checks in addition to the contract; nil means
+	// all. Use it for unfinished machines, as in the first exercises of a course.
 	Judged []check.Property
 }
 
-// asked are the features that a World asks of its machines. A rule that needs
-// another makes no difference in it: to switch it off would show nothing.
+// asked lists the features that a World uses. A rule for any other feature has no effect in a
+// World.
 var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits}
 
-// offered goes over the rules that matter in a World.
+// offered yields the rules that can have an effect in a World.
 func (c *Code) offered(yield func(*raft.Rule) bool) {
 	for _, rules := range [...][]raft.Rule{c.Raft.Rules, c.Server.Rules, c.Client.Rules} {
 		for i := range rules {
@@ -41,8 +40,8 @@ func (c *Code) offered(yield func(*raft.Rule) bool) {
 	}
 }
 
-// Rules lists the rule switches of all three that can matter in a World, in the
-// order of their tables. The slice is the caller's.
+// Rules returns the rules of Raft, server and client that can have an effect in a World, in the
+// order of their tables. The caller owns the slice.
 func (c *Code) Rules() []raft.Rule {
 	var all []raft.Rule
 	for r := range c.offered {
@@ -51,8 +50,8 @@ func (c *Code) Rules() []raft.Rule {
 	return all
 }
 
-// costs reports whether something is missing that keeps cost low: one of the rules for
-// that is off, or the Raft has no such rules, so that nothing of the kind can be asked.
+// costs reports whether log repairs may be slow: a rule of kind Cost is off, or the Raft
+// declares none.
 func (c *Code) costs(off []string) bool {
 	if !slices.ContainsFunc(c.Raft.Rules, func(r raft.Rule) bool { return r.Kind == raft.Cost }) {
 		return true
@@ -77,7 +76,7 @@ func (c *Code) RuleNames() []string {
 	return names
 }
 
-// Known are the names that a scenario may use.
+// Known returns the names of rules and bugs that a scenario may use.
 func (c *Code) Known() *script.Known {
 	k := script.Known{Rules: c.RuleNames(), Bugs: make([]string, len(c.Bugs))}
 	for i := range c.Bugs {
@@ -86,32 +85,30 @@ func (c *Code) Known() *script.Known {
 	return &k
 }
 
-// Options says how much of a run is kept and checked. They do not change what
-// happens in it.
+// Options selects the output and the checks of a run. They do not change its events.
 type Options struct {
-	// Narrate keeps the newest sentences about what happens (see Notes).
+	// Narrate enables the narration (see World.Notes).
 	Narrate bool
-	// Trace is how many of the newest events are kept, for causes and for the
-	// visualizer; 0 keeps 4,096, a negative number none.
+	// Trace is the number of recent events to keep. 0 keeps 4,096, a negative number none.
 	Trace int
-	// VerifyMessages hashes every message again when it arrives, to catch a
-	// machine that writes what it has sent.
+	// VerifyMessages hashes each message again on arrival, to detect a machine that modifies a
+	// sent message.
 	VerifyMessages bool
 	// Completions keeps finished operations until TakeCompleted.
 	Completions bool
 	// NoHistory leaves linearizability unjudged and keeps no history of clients.
 	NoHistory bool
-	// Twins steps beside every machine of a code with a bug one that is in the same
-	// state and has the rule, to find out where they part (see Departures).
+	// Twins compares each step with that of a copy of the machine without the seeded bug (see
+	// World.Departures).
 	Twins bool
-	// Compare, if set, is asked of an event whether machines have twins in it, one for
-	// each rule that is off and known to be, which has that one (see Differences). It
-	// must not touch the world.
+	// Compare, if set, selects events. In those, each step is compared with that of a copy of
+	// the machine, for each rule that is openly switched off (see World.Differences). It must
+	// not use the world.
 	Compare func(netsim.EventID) bool
 	// Memory is the limit of the run's memory in bytes, by an estimate (see World.Full). 0 is
 	// the default with Narrate, and none without; a negative number is none.
 	Memory int
-	// Observe, if set, is shown every event. It must not touch the world.
+	// Observe, if set, is called for every event. It must not use the world.
 	Observe func(*netsim.Record)
 }
 

@@ -6,11 +6,10 @@ import (
 	"raftarium/raft"
 )
 
-// The digest of a message stands for its contents: equal messages have equal digests,
-// and others, but for one in 2^64, do not. The few types that are nearly all of the
-// traffic are folded field by field, the others by way of their encoding.
+// The digest of a message is a 64-bit hash of its contents. For speed, the most frequent types
+// are hashed field by field. The others are encoded first.
 
-// What each type's digest begins with.
+// The initial hash value for each type.
 const (
 	foldAppend uint64 = iota + 1
 	foldAppendReply
@@ -31,7 +30,7 @@ func (w *World) digestOf(payload any) uint64 {
 	return 0
 }
 
-// digestMessage is digestOf for what servers say to each other.
+// digestMessage returns the digest of a Raft message.
 func (w *World) digestMessage(m raft.Message) uint64 {
 	switch m := m.(type) {
 	case *raft.AppendEntries:
@@ -45,9 +44,8 @@ func (w *World) digestMessage(m raft.Message) uint64 {
 	return netsim.Digest(w.buf)
 }
 
-// digestToSend is digestMessage for a message that leaves now. The same append often goes
-// to several servers; that it is the same follows from where it stands, as messages are
-// never written again.
+// digestToSend is like digestMessage, but caches the last AppendEntries, which often goes to
+// several servers. Messages are immutable, so equal pointers mean equal contents.
 func (w *World) digestToSend(m raft.Message) uint64 {
 	a, ok := m.(*raft.AppendEntries)
 	if !ok {

@@ -6,14 +6,14 @@ import (
 	"raftarium/raft"
 )
 
-// disk is what a server's disk holds.
+// disk is the durable state of a server.
 type disk struct {
 	state    raft.HardState
 	snapshot *raft.Snapshot // nil if there is none
-	log      diskLog        // behind the snapshot
+	log      diskLog        // entries after the snapshot
 }
 
-// base is up to which index the snapshot stands for the log.
+// base returns the last index of the snapshot, or 0.
 func (d *disk) base() raft.Index {
 	if d.snapshot == nil {
 		return 0
@@ -21,7 +21,7 @@ func (d *disk) base() raft.Index {
 	return d.snapshot.Index
 }
 
-// last is the index of the last entry, or of the snapshot if there is none behind.
+// last returns the index of the last entry, or base if the log is empty.
 func (d *disk) last() raft.Index { return d.base() + raft.Index(d.log.len()) }
 
 // entry is the entry at an index, nil if there is none.
@@ -32,8 +32,7 @@ func (d *disk) entry(i raft.Index) *raft.Entry {
 	return d.log.at(int(i - d.base() - 1))
 }
 
-// store carries out a save: all of it, since it was checked before. The shelf keeps
-// the entries.
+// store carries out a validated save. The shelf provides the memory for the entries.
 func (d *disk) store(sh *shelf, sv *raft.Save) {
 	d.state = sv.State
 	if snap := sv.Snapshot; snap != nil {
@@ -51,8 +50,8 @@ func (d *disk) store(sh *shelf, sv *raft.Save) {
 	d.log.append(sh, sv.Entries)
 }
 
-// store carries out a save and takes it into the digest. What entries hold is there
-// already, by the messages that brought them.
+// store carries out a save and adds it to the digest. It omits the entries' data, which the
+// digests of messages cover.
 func (w *World) store(s *server, sv *raft.Save) {
 	h := netsim.Fold(w.digest, uint64(sv.State.Term)<<8^uint64(sv.State.Vote))
 	if n := len(sv.Entries); n > 0 {
@@ -66,9 +65,8 @@ func (w *World) store(s *server, sv *raft.Save) {
 	s.disk.store(w.shelf, sv)
 }
 
-// chunkOf is how much of a snapshot a message carries where the log is compacted at
-// limit bytes: little enough that what is lost, or comes late, is a part of one. 0 is
-// the consensus node's own choice.
+// chunkOf returns the chunk size for snapshots of a log that is compacted at limit bytes. It is
+// small, so that faults can hit single chunks. 0 selects the node's default.
 func chunkOf(limit int) int {
 	if limit == 0 {
 		return 0
@@ -76,7 +74,7 @@ func chunkOf(limit int) int {
 	return min(max(limit/4, 64), raft.DefaultLimits.Chunk)
 }
 
-// compacted takes down the states that a service hands over for its node.
+// compacted reports a service's snapshots to the judge and queues them for its node.
 func (w *World) compacted(s *server, out *kv.ServerEffects) {
 	for i := range out.Compacts {
 		c := &out.Compacts[i]
@@ -85,7 +83,7 @@ func (w *World) compacted(s *server, out *kv.ServerEffects) {
 	w.compacts = append(w.compacts, out.Compacts...)
 }
 
-// install hands a snapshot to the service: at a start, or because its leader sent it.
+// install passes a snapshot to the service, at a start or after a transfer from the leader.
 func (w *World) install(s *server, snapshot *raft.Snapshot) {
 	if !s.up {
 		return

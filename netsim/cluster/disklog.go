@@ -11,32 +11,30 @@ import (
 // chunkLength is how many entries a chunk of a disk's log holds.
 const chunkLength = 512
 
-// diskLog is a log on disk, in chunks that never move: where a log that only grows is
-// one slice, to move it costs more than all else that is done with it. Disks of one
-// world share what they hold alike, since they hold nearly the same. What was written
-// is never written over.
+// diskLog is the log on a disk. It consists of chunks, because copying a growing slice would
+// dominate its cost. The disks of a world share equal chunks. A written entry never changes.
 type diskLog struct {
 	base   raft.Index // of the snapshot before it
 	n      int
-	chunks []*diskChunk // of this log alone, the chunks are not
+	chunks []*diskChunk // this log owns the slice, but may share the chunks
 }
 
 // diskChunk holds the entries of indexes that follow a multiple of chunkLength, one by one.
 type diskChunk struct {
-	shelf   *shelf // of the world that may write behind n
+	shelf   *shelf // identifies the world that may append to this chunk
 	number  raft.Index
-	from, n int // places that are written: those before from are not
+	from, n int // entries[from:n] are written
 	entries []raft.Entry
 }
 
-// shelf is what the disks of a world have written last, for others to share.
+// shelf holds the newest chunks of a world, so that its disks can share them.
 type shelf struct {
 	chunks [4]*diskChunk
 	first  sharedLog
 }
 
-// forget drops what snapshots stand for up to index i. Who still writes there goes on
-// alone.
+// forget drops the chunks up to index i, after a snapshot. Disks that write there later get
+// their own chunks.
 func (sh *shelf) forget(i raft.Index) {
 	for k, c := range sh.chunks {
 		if c != nil && (c.number+1)*chunkLength <= i {
@@ -45,8 +43,8 @@ func (sh *shelf) forget(i raft.Index) {
 	}
 }
 
-// chunk is one with entries of a number for a log that goes on at place k in it: one
-// that is written up to there at least, or a new one.
+// chunk returns the shared chunk with a number if a log can continue at its position k, and
+// otherwise a new chunk.
 func (sh *shelf) chunk(number raft.Index, k int) *diskChunk {
 	if c := sh.chunks[number%raft.Index(len(sh.chunks))]; c != nil && c.number == number && c.from <= k && k <= c.n {
 		return c
@@ -60,7 +58,7 @@ func (sh *shelf) add(c *diskChunk) *diskChunk {
 	return c
 }
 
-// fork is a chunk of its own for a log that holds c in the places from lo up to k.
+// fork returns a new chunk with a copy of c.entries[lo:k].
 func (sh *shelf) fork(c *diskChunk, lo, k int) *diskChunk {
 	own := sh.add(&diskChunk{number: c.number, from: lo, n: k})
 	copy(own.entries[lo:k], c.entries[lo:k])
@@ -110,13 +108,12 @@ func (l *diskLog) truncate(n int) {
 	}
 }
 
-// place is where the entry with n before it has its chunk.
+// place returns the position in l.chunks of entry n, counted from 0.
 func (l *diskLog) place(n int) int {
 	return int((l.base+raft.Index(n))/chunkLength - l.base/chunkLength)
 }
 
-// from is a log of the entries behind the first n, without the chunks before them: the
-// one in which it begins stays whole.
+// from returns the log without its first n entries. It releases only whole chunks.
 func (l *diskLog) from(n int) diskLog {
 	if n >= l.n {
 		return diskLog{base: l.base + raft.Index(n)}
@@ -127,7 +124,7 @@ func (l *diskLog) from(n int) diskLog {
 // clone returns a log of the same entries, for another world.
 func (l *diskLog) clone() diskLog { return diskLog{l.base, l.n, slices.Clone(l.chunks)} }
 
-// at is the entry with n before it.
+// at returns entry n, counted from 0.
 func (l *diskLog) at(n int) *raft.Entry {
 	return &l.chunks[l.place(n)].entries[(l.base+raft.Index(n))%chunkLength]
 }
@@ -143,8 +140,7 @@ func (l *diskLog) each() iter.Seq[*raft.Entry] {
 	}
 }
 
-// all is all entries in a slice without spare room, nil if there are none. It is not
-// written to.
+// all returns a copy of all entries without spare capacity, or nil if there are none.
 func (l *diskLog) all() []raft.Entry {
 	if l.n == 0 {
 		return nil

@@ -1,13 +1,11 @@
-// Package cluster is the world: it puts servers (a consensus node with the
-// key-value service on top) and clients on a simulated network, carries out their
-// effects, takes actions from people, scenarios and schedules, lets the judge
-// watch, and writes everything down.
+// Package cluster runs servers and clients on a simulated network. A server is a Raft node with
+// the key-value service on top. The package carries out their effects and the actions of users
+// and scenarios. It reports each event to the judge and to the observer.
 //
-// A [World] is a pure function of its configuration, its seed and the actions
-// taken, and can be cloned at any moment. A [Session] is a world together with
-// its journal: what was done, and after how many events, so that the run can be
-// made again, byte for byte.
+// A [World] is a pure function of its configuration, its seed and its actions, and can be cloned
+// between any two events. A [Session] adds the journal: each action with its position among the
+// events. The journal reproduces the run exactly.
 //
-// The package knows the contracts of raft and kv and none of their algorithms:
-// those come in as a [Code], ours by the same door as anybody's.
+// The package depends on the contracts in raft and kv, not on their algorithms. A [Code]
+// supplies the implementations.
 package cluster

@@ -10,9 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// FindDifferences makes the run of a scenario again, up to an event, and finds where the
-// rules that are off made a difference, of the events for which in says so. It takes as
-// long as the run, and for each such event as long as it takes to copy who acts in it.
+// FindDifferences replays a scenario up to an event. Among the events that in selects, it
+// returns those in which a switched-off rule would have changed a machine's behaviour. Each
+// selected event costs a clone of its machine.
 func FindDifferences(code Code, sc *script.Scenario, until netsim.EventID, in func(netsim.EventID) bool) ([]Difference, error) {
 	s, err := Open(code, sc, Options{Trace: -1, NoHistory: true, Compare: in})
 	if err != nil {
@@ -23,7 +23,7 @@ func FindDifferences(code Code, sc *script.Scenario, until netsim.EventID, in fu
 	return s.Differences(), nil
 }
 
-// Describe says in words what a record of the trace is about, without its time.
+// Describe returns a short description of a trace record, without its time.
 func Describe(r *netsim.Record) string {
 	to, from := "", ""
 	if r.Node != 0 {
@@ -57,8 +57,7 @@ func Describe(r *netsim.Record) string {
 	return r.Kind.String()
 }
 
-// DescribeMessage says in words what a message says: a raft.Message, *kv.Request
-// or *kv.Reply.
+// DescribeMessage returns a short description of a raft.Message, *kv.Request or *kv.Reply.
 func DescribeMessage(payload any) string {
 	switch m := payload.(type) {
 	case *raft.RequestVote:
@@ -91,7 +90,7 @@ func DescribeMessage(payload any) string {
 			return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
 		}
 		from := ""
-		if m.ConflictIndex != 0 { // who does not say it has its leader try entry by entry
+		if m.ConflictIndex != 0 { // without this hint, the leader goes back one entry
 			from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
 		}
 		if m.ConflictTerm != 0 {

@@ -10,7 +10,7 @@ import (
 	"raftarium/raft"
 )
 
-// view fills v with a picture of the world as it is now, reusing v's memory.
+// view implements World.View.
 func (o *observer) view(v *View) {
 	w := o.w
 	now := w.sim.Now()
@@ -36,13 +36,13 @@ func (o *observer) view(v *View) {
 			at := &v.Servers[len(v.Servers)-1]
 			o.viewServer(s, at)
 			if w.hidden != "" {
-				at.Raft.Without = slices.Clone(w.without) // the node would name the rule
+				at.Raft.Without = slices.Clone(w.without) // the node's list would reveal the seeded bug
 			}
 			at.Standing = standing(&v.Config, s.id)
 		}
 	}
 	o.viewQuorum(v)
-	// A client that has left is shown until it is done.
+	// Show an inactive client until its operations return.
 	v.Clients, v.Active = v.Clients[:0], w.active
 	for i := range w.clients {
 		if c := &w.clients[i]; i < w.active || len(c.open) > 0 {
@@ -112,8 +112,8 @@ func (o *observer) quorate(s *server, set uint32) bool {
 	return most(c.Voters) && (len(c.Outgoing) == 0 || most(c.Outgoing))
 }
 
-// viewQuorum shows who has a quorum, and which single group can elect and commit: it
-// needs somebody who reaches all of it, and not that each reaches each.
+// viewQuorum sets Quorum and InQuorum of each server. A group can elect and commit if one voter
+// reaches all of its members; they need not reach each other.
 func (o *observer) viewQuorum(v *View) {
 	w := o.w
 	var group uint32
@@ -122,7 +122,7 @@ func (o *observer) viewQuorum(v *View) {
 		at := &v.Servers[i]
 		s := &w.servers[at.ID-1]
 		set := w.reach(s)
-		// A server outside the configuration leads nobody, though it may reach all others.
+		// A server without a vote cannot lead, even if it reaches all others.
 		if at.Quorum = s.up && o.quorate(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
 			continue
 		}
@@ -140,7 +140,7 @@ func (o *observer) viewQuorum(v *View) {
 	}
 }
 
-// viewMembers shows who belongs to the cluster and who is to.
+// viewMembers fills in the configuration and the pending changes.
 func (o *observer) viewMembers(v *View) {
 	w := o.w
 	v.Config, v.Settled, v.Changes = *w.config(), true, v.Changes[:0]
@@ -172,8 +172,7 @@ func (o *observer) viewClient(c *client, v *ClientView) {
 	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.done > 0 && o.duplicate[c.id-1] == c.last.Seq
 }
 
-// messageView shows a message. One that will be lost looks like any other until
-// it is.
+// messageView returns the view of a message. It does not reveal a future loss.
 func messageView(f *netsim.Flight, lost bool) MessageView {
 	m := MessageView{
 		ID: f.Number, From: endpoint(f.From), To: endpoint(f.To), Sent: f.Sent, Due: f.Due,
@@ -185,8 +184,8 @@ func messageView(f *netsim.Flight, lost bool) MessageView {
 	return m
 }
 
-// Leader is the server that leads the highest term, or nil. A leader on the wrong
-// side of a partition, that does not know it yet, has a lower one.
+// Leader returns the leader with the highest term, or nil. During a partition, there may also be
+// leaders of older terms.
 func (v *View) Leader() *ServerView {
 	var best *ServerView
 	for i := range v.Servers {

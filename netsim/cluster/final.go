@@ -16,7 +16,7 @@ func (s *Session) Final() check.Verdict {
 	return s.judge.FinalWith(s.ending())
 }
 
-// reportStores shows the judge what the servers hold.
+// reportStores passes each running server's key-value store to the judge.
 func (w *World) reportStores() {
 	for i := range w.servers {
 		s := &w.servers[i]
@@ -65,7 +65,7 @@ func (w *World) slowness() string {
 		votes, w.cfg.Timing.ElectionMin, w.cfg.Timing.ElectionMax, least, 2*least)
 }
 
-// roundUp returns the next duration with at most two digits.
+// roundUp rounds a duration up to two significant digits.
 func roundUp(d time.Duration) time.Duration {
 	unit := time.Duration(1)
 	for d > 100*unit {

@@ -6,10 +6,9 @@ import (
 	"raftarium/raft"
 )
 
-// A run keeps its log, and all that the judge has to know of it, so that its memory grows
-// as long as it lasts. A run that people watch ends by itself before the memory does: the
-// interface, in which it could be lost, is in the same process. The size is an estimate
-// that depends on the run alone, so that the run ends at the same place on each machine.
+// The memory of a run grows with its log and the judge's records. An interactive run ends before
+// memory runs out, because the interface is in the same process. The size is an estimate that
+// depends only on the run, so the run ends at the same event on every computer.
 
 // memoryOf is the limit of a run's memory, in bytes, 0 if there is none.
 func (o *Options) memoryOf() int {
@@ -25,8 +24,8 @@ func (o *Options) memoryOf() int {
 const (
 	// weighEvery is the number of committed entries between two estimates.
 	weighEvery = 1024
-	// entryBytes is the memory of an entry in the log of a server and on the disks, without
-	// its command; shownBytes that in the log of one server that people see.
+	// entryBytes is the size of an entry in the logs and on the disks, without its command.
+	// shownBytes is its additional size in the view of one server.
 	entryBytes = 112
 	shownBytes = 64
 	// commandCopies is the number of places that hold the bytes of a command.

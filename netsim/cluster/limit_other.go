@@ -2,5 +2,5 @@
 
 package cluster
 
-// defaultMemory is what a window's run may take.
+// defaultMemory is the memory limit of an interactive run, in bytes.
 const defaultMemory = 2<<30 - 1

@@ -22,8 +22,8 @@ func planPartition(w *World, a script.Partition) (effect, error) {
 	}, nil
 }
 
-// partition cuts between groups and mends within them. Servers that are in none
-// form one more group; clients that are in none keep their links.
+// partition cuts the links between groups and restores those within them. Unnamed servers form
+// one more group. Unnamed clients keep their links.
 func partition(w *World, groups [][]script.Endpoint) {
 	group := map[netsim.NodeID]int{}
 	for g, members := range groups {

@@ -8,7 +8,7 @@ import (
 	"raftarium/raft"
 )
 
-// Standing is what a server is to the cluster.
+// Standing is a server's kind of membership in a configuration.
 type Standing uint8
 
 // The standings.
@@ -24,7 +24,7 @@ func (s Standing) String() string {
 	return [...]string{"voter", "learner", "leaving", "outside"}[min(s, Outside)]
 }
 
-// standing is what a server is by a configuration.
+// standing returns a server's standing in a configuration.
 func standing(c *raft.Config, id raft.ID) Standing {
 	switch {
 	case slices.Contains(c.Voters, id):
@@ -37,8 +37,8 @@ func standing(c *raft.Config, id raft.ID) Standing {
 	return Outside
 }
 
-// config is the configuration that the leader uses or, where nobody leads, the last
-// that anybody with the newest log used.
+// config returns the leader's configuration. Without a leader, it returns the last known one of
+// the server with the most up-to-date log.
 func (w *World) config() *raft.Config {
 	if l := w.leader(); l != nil && len(l.status.Config.Voters) > 0 {
 		return &l.status.Config
@@ -46,7 +46,7 @@ func (w *World) config() *raft.Config {
 	return &w.latest
 }
 
-// join brings servers onto the stage and lets them run.
+// join adds servers to the network and starts them.
 func (w *World) join(ids []raft.ID) {
 	for _, id := range ids {
 		for int(id) > len(w.servers) {
@@ -65,7 +65,7 @@ func (w *World) join(ids []raft.ID) {
 	w.tellClients()
 }
 
-// known lists the servers on the stage, and those that have left it.
+// known returns the IDs of all servers, including those that have left.
 func (w *World) known() []raft.ID {
 	var ids []raft.ID
 	for i := range w.servers {
@@ -76,14 +76,14 @@ func (w *World) known() []raft.ID {
 	return ids
 }
 
-// tellClients lets the clients know whom they may ask.
+// tellClients sends the current list of servers to the clients.
 func (w *World) tellClients() {
 	for i := range w.clients {
 		w.runClient(&w.clients[i], &kv.SetServers{Servers: w.serverIDs()})
 	}
 }
 
-// reconfigured follows a change of who may have a say.
+// reconfigured updates the world after the judge has seen a new configuration.
 func (w *World) reconfigured() {
 	w.configs = w.judge.Reconfigured()
 	best := w.leader()
@@ -91,7 +91,7 @@ func (w *World) reconfigured() {
 		best = w.mostUpToDate()
 	}
 	if best != nil && len(best.status.Config.Voters) > 0 {
-		// A node may use the slices of its status again, and clones of the world keep this.
+		// Copy the slices: a node may reuse them, and clones of the world share w.latest.
 		c := &best.status.Config
 		w.latest = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
 	}
@@ -100,8 +100,7 @@ func (w *World) reconfigured() {
 	w.dismiss()
 }
 
-// mostUpToDate is the server that is up whose log is the most up to date, nil if all are
-// down.
+// mostUpToDate returns the running server with the most up-to-date log, or nil.
 func (w *World) mostUpToDate() (best *server) {
 	var most raft.Status
 	for i := range w.servers {
@@ -129,8 +128,8 @@ func lastTerm(st *raft.Status) raft.Term {
 	return st.Snapshot.Term
 }
 
-// dismiss takes servers from the stage that are down, and that no configuration names
-// which is in force or may come to be. They keep their disks.
+// dismiss takes crashed servers off the network if no current or pending configuration contains
+// them. They keep their disks.
 func (w *World) dismiss() {
 	members, left := w.judge.Members(), false
 	for i := range w.servers {

@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// noteRequest tells of a try of a client.
+// noteRequest narrates a client's request or retry.
 func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 	defer n.about(n.next(), c.id, snd.Req.Seq, snd.Req.Try)
 	op := opText(snd.Req.Op)
@@ -25,8 +25,8 @@ func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 	n.add(NoteClient, snd.To, 0, "C%d asks %s: %s (number %d)", c.id, name(snd.To), op, snd.Req.Seq)
 }
 
-// noteReply tells of a refusal that the client waits for. Others are late: it asks
-// somebody else by now, or for something else.
+// noteReply narrates a registration or a refusal. It ignores replies that the client no longer
+// waits for.
 func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	if c.failed != "" {
 		return
@@ -56,8 +56,8 @@ func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	}
 }
 
-// waitsFor finds what a client waits for under a sequence number, or returns nil. A
-// machine that lists nothing waits for one operation at most.
+// waitsFor returns the outstanding operation with a sequence number, or nil. A machine that
+// leaves Outstanding empty has at most one.
 func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 	if st.Registration.Seq == seq && seq != 0 {
 		return &st.Registration
@@ -73,8 +73,7 @@ func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 	return nil
 }
 
-// notePerformed tells of a repetition that was swallowed, or of a session that had
-// ended, once: by the server that applies it first.
+// notePerformed narrates a suppressed duplicate or the end of a session.
 func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	switch {
 	case p.Ended == 0:
@@ -118,8 +117,8 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 	n.add(NoteClient, raft.None, 0, "%s", text)
 }
 
-// noteExpiry takes an answer to the proposal that a session ends. What comes of one that
-// is accepted is told where it is applied.
+// noteExpiry narrates a failed proposal to end a session. notePerformed narrates a successful
+// one.
 func (n *narrator) noteExpiry(s *server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
@@ -130,8 +129,8 @@ func (n *narrator) noteExpiry(s *server, a *raft.Answer) {
 	}
 }
 
-// noteAsksForRead tells that a leader has to make sure that it leads; joins says that
-// it was about to anyway.
+// noteAsksForRead narrates that a leader confirms its leadership for a read. joins means that
+// other reads already wait.
 func (n *narrator) noteAsksForRead(s *server, joins bool) {
 	text := "asks a majority whether it still leads"
 	if joins {
@@ -140,7 +139,7 @@ func (n *narrator) noteAsksForRead(s *server, joins bool) {
 	n.add(NoteOther, s.id, s.status.Term, "%s %s, before it answers %s", name(s.id), text, readerText(s))
 }
 
-// readerText is whose Get came last to a server.
+// readerText names the newest Get that waits at a server.
 func readerText(s *server) string {
 	var st kv.ServerStatus
 	if try("Inspect", func() { s.kv.Inspect(&st) }) != "" || len(st.Reading) == 0 {
@@ -150,7 +149,7 @@ func readerText(s *server) string {
 	return fmt.Sprintf("C%d's Get of %s", r.Client, r.Key)
 }
 
-// noteServed takes note of a Get that a server answers without the log.
+// noteServed narrates a Get that a server answers without the log.
 func (n *narrator) noteServed(s *server, r *kv.Reply) {
 	text := fmt.Sprintf("as of entry %d", r.Index)
 	if r.By == kv.ReadsByLease {

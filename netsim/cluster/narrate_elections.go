@@ -52,7 +52,8 @@ func startsElection(message any) bool {
 	return false
 }
 
-// whyStands says who stands for election and why; role and term are those before.
+// whyStands names a new candidate and the cause of its election. role and term are those before
+// the step.
 func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
 		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
@@ -63,7 +64,7 @@ func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
 	return n.whyAsks(s, role, term) + " and"
 }
 
-// whyAsks says whose patience has run out, and with whom.
+// whyAsks describes a server's election timeout.
 func (n *narrator) whyAsks(s *server, role raft.Role, term raft.Term) string {
 	if role == raft.Candidate {
 		return fmt.Sprintf("%s won no majority in term %d within %d ms", name(s.id), term, s.waited/time.Millisecond)
@@ -71,8 +72,7 @@ func (n *narrator) whyAsks(s *server, role raft.Role, term raft.Term) string {
 	return fmt.Sprintf("%s has not heard from a leader for %d ms", name(s.id), s.waited/time.Millisecond)
 }
 
-// noteAsking tells that a server asks around before it stands for election; again
-// says that it did so before, in vain.
+// noteAsking narrates the start of a pre-vote. again means that the previous one failed.
 func (n *narrator) noteAsking(s *server, again bool) {
 	st, ev := &s.status, &n.w.happening
 	if len(st.PreVotes) == 0 ||
@@ -87,8 +87,7 @@ func (n *narrator) noteAsking(s *server, again bool) {
 	n.add(NoteElection, s.id, st.Term, "%s and asks whether it could win term %d", n.whyAsks(s, st.Role, st.Term), st.Term+1)
 }
 
-// votesText says with whose votes s wins, its own among them, since a majority
-// counts it too.
+// votesText names the votes with which s wins, including its own.
 func (n *narrator) votesText(s *server, before []raft.ID) string {
 	voters := n.votersFor(s, before)
 	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == s.id })
@@ -109,8 +108,7 @@ func (n *narrator) votesText(s *server, before []raft.ID) string {
 	return " with the votes of " + names(others)
 }
 
-// votersFor lists whose votes s has been given: those that it had before this
-// event, and one that this event brings.
+// votersFor returns the servers that voted for s, before this event or in it.
 func (n *narrator) votersFor(s *server, before []raft.ID) []raft.ID {
 	ids := slices.Clone(before)
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
@@ -122,8 +120,7 @@ func (n *narrator) votersFor(s *server, before []raft.ID) []raft.ID {
 	return slices.Compact(ids)
 }
 
-// noteSticky tells of a server that does not even answer somebody who would depose
-// its leader.
+// noteSticky narrates that a server ignores a vote request because of leader stickiness.
 func (n *narrator) noteSticky(s *server, from raft.ID) {
 	st := &s.status
 	switch {
@@ -132,13 +129,13 @@ func (n *narrator) noteSticky(s *server, from raft.ID) {
 		n.add(NoteOther, s.id, st.Term, "%s leads term %d and does not answer %s, which would have its place", name(s.id), st.Term, name(from))
 	case st.Leader != raft.None:
 		n.add(NoteOther, s.id, st.Term, "%s hears from %s, its leader, and does not answer %s", name(s.id), name(st.Leader), name(from))
-	default: // it restarted, or was made to time out
+	default: // after a restart or a forced timeout
 		n.add(NoteOther, s.id, st.Term, "%s may still be bound to a leader and does not answer %s", name(s.id), name(from))
 	}
 }
 
-// whyNoVote says what kept a voter from voting for s in the term of s, where it is
-// still to be seen: a vote for somebody else, or a log that is more up to date.
+// whyNoVote returns the reason for a refused vote, if the voter's state still shows it: an
+// earlier vote, or a more up-to-date log.
 func (n *narrator) whyNoVote(s *server, from raft.ID) string {
 	v := &n.w.servers[from-1]
 	if !v.up || v.status.Term != s.status.Term {
@@ -159,7 +156,8 @@ func (n *narrator) whyNoVote(s *server, from raft.ID) string {
 	return ""
 }
 
-// behind says that the log of s is less up to date than that of another, if it is.
+// behind returns a clause that says that the other server's log is more up to date, or "" if it
+// is not.
 func (n *narrator) behind(s *server, other raft.ID) string {
 	index, term := s.lastOf()
 	itsIndex, itsTerm := n.w.servers[other-1].lastOf()
@@ -169,11 +167,11 @@ func (n *narrator) behind(s *server, other raft.ID) string {
 	return ""
 }
 
-// lastOf is where a log ends: at its last entry or, where there is none, with its
-// snapshot.
+// lastOf returns the last index and term of a server's log, or of its snapshot if the log is
+// empty.
 func (s *server) lastOf() (raft.Index, raft.Term) {
 	if e := s.disk.entry(s.disk.last()); s.shares && len(s.saves) == 0 && e != nil {
-		return e.Index, e.Term // our node saves at once what it appends
+		return e.Index, e.Term // our node saves each entry as it appends it
 	}
 	st := s.logged()
 	if n := len(st.Log); n > 0 {
@@ -182,9 +180,9 @@ func (s *server) lastOf() (raft.Index, raft.Term) {
 	return st.Snapshot.Index, st.Snapshot.Term
 }
 
-// noteTransfer tells what became of a transfer that was asked for.
+// noteTransfer narrates the outcome of a leadership transfer.
 func (n *narrator) noteTransfer(s *server, a *raft.Answer) {
-	// Its status is that of before this event.
+	// The status is still that before this event.
 	heir := s.status.Transferee
 	switch a.Outcome {
 	case raft.Done:
@@ -193,7 +191,7 @@ func (n *narrator) noteTransfer(s *server, a *raft.Answer) {
 		n.add(NoteOther, s.id, s.status.Term, "%s gives the transfer to %s up and leads on", name(s.id), name(heir))
 	case raft.Lost:
 		n.add(NoteOther, s.id, s.status.Term, "The transfer to %s comes to nothing: %s leads no longer", name(heir), name(s.id))
-	default: // asked in vain: it is no leader, is busy, or the other cannot lead
+	default: // s is not the leader or is busy, or the target is not a voter
 		n.add(NoteOther, s.id, s.status.Term, "%s hands over to nobody: %s", name(s.id), a.Outcome)
 	}
 }

@@ -16,8 +16,8 @@ func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
 	}
 }
 
-// stored says where the entries are stored that a server has committed, from one on. It is
-// "" for machines that nobody holds to storing anything.
+// stored returns a clause about the replicas of newly committed entries, or "" if durability is
+// not judged.
 func (n *narrator) stored(s *server, from raft.Index) string {
 	if n.w.code.Judged != nil && !slices.Contains(n.w.code.Judged, check.AckDurable) {
 		return ""
@@ -37,13 +37,12 @@ func (n *narrator) termAt(s *server, i raft.Index) raft.Term {
 	return 0
 }
 
-// storing says on how many of the servers of a configuration the entry of that index and
-// term is stored.
+// storing describes how many voters have an entry on their disks.
 func (n *narrator) storing(c *raft.Config, i raft.Index, term raft.Term) string {
 	on := func(ids []raft.ID) (count int) {
 		for _, id := range ids {
 			if id < 1 || int(id) > len(n.w.servers) {
-				continue // a foreign machine may name anybody
+				continue // a foreign machine may name any ID
 			}
 			d := &n.w.servers[id-1].disk
 			if held := d.entry(i); term != 0 && (held != nil && held.Term == term || d.base() >= i) {
@@ -63,7 +62,7 @@ func (n *narrator) storing(c *raft.Config, i raft.Index, term raft.Term) string 
 	return fmt.Sprintf("%d of %d servers", on(c.Voters), len(c.Voters))
 }
 
-// noteSave tells of entries that a save removes.
+// noteSave narrates a save that removes entries.
 func (n *narrator) noteSave(s *server, sv *raft.Save) {
 	if sv.From == 0 || sv.From > s.lastLog {
 		return
@@ -77,8 +76,7 @@ func (n *narrator) noteSave(s *server, sv *raft.Save) {
 	n.add(NoteConflict, s.id, sv.State.Term, "%s", text)
 }
 
-// nextFor is the next index that s, if it leads, would send to a follower, as far
-// as sentences need it, and 0 otherwise.
+// nextFor returns the next index of s for a follower, or 0 if s is not a leader.
 func nextFor(s *server, follower raft.ID) raft.Index {
 	if s.status.Role == raft.Leader {
 		for i := range s.status.Peers {
@@ -90,8 +88,8 @@ func nextFor(s *server, follower raft.ID) raft.Index {
 	return 0
 }
 
-// noteRefusal tells of a refused append that made a leader go back; next is where
-// it was before. Other refusals are old news to it.
+// noteRefusal narrates a refused append if it lowered the leader's next index. Other refusals
+// are stale.
 func (n *narrator) noteRefusal(s *server, from raft.ID, m raft.Message) {
 	r, ok := m.(*raft.AppendEntriesReply)
 	if !ok || r.Success || n.was.next == 0 {
@@ -128,13 +126,13 @@ func (n *narrator) noteTear(id raft.ID, asked, written int) {
 	}
 }
 
-// noteCompact tells of a log that is folded.
+// noteCompact narrates a log compaction.
 func (n *narrator) noteCompact(s *server, c *raft.Compact) {
 	n.add(NoteOther, s.id, s.status.Term, "%s folds %s into a snapshot of %d bytes",
 		name(s.id), span(s.disk.base()+1, c.Index), len(c.State))
 }
 
-// noteInstall tells of a state that is taken over.
+// noteInstall narrates that a service restores its state from a snapshot.
 func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
 	if snapshot == s.disk.snapshot {
 		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which stands for %s", name(s.id), span(1, snapshot.Index))
@@ -144,7 +142,7 @@ func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
 		name(s.id), span(1, snapshot.Index))
 }
 
-// noteChunk tells of a piece of a snapshot that s gets.
+// noteChunk narrates the arrival of a snapshot chunk.
 func (n *narrator) noteChunk(s *server, from raft.ID, m *raft.InstallSnapshot) {
 	if m.Term < s.status.Term {
 		return
@@ -158,8 +156,8 @@ func (n *narrator) noteChunk(s *server, from raft.ID, m *raft.InstallSnapshot) {
 		name(s.id), chunkText(m), m.LastIndex, name(from))
 }
 
-// chunkText is which piece of a snapshot a message carries. All but the last are of
-// the same size, so that one tells how many there are.
+// chunkText describes a chunk's position in its snapshot. All chunks but the last have the same
+// size.
 func chunkText(m *raft.InstallSnapshot) string {
 	size := uint64(len(m.Data))
 	switch {

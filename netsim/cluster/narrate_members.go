@@ -50,15 +50,14 @@ func (n *narrator) stageText(r *request, leader *server, at stage) string {
 	return "is done: " + configText(n.w.config())
 }
 
-// noteConfig tells that a leader goes by another configuration from now on: it does
-// once that stands in its log (section 6).
+// noteConfig narrates a leader's switch to a new configuration (§6).
 func (n *narrator) noteConfig(s *server, before raft.Index) {
 	if st := &s.status; st.Role == raft.Leader && st.ConfigIndex > before {
 		n.add(NoteOther, s.id, st.Term, "%s goes by entry %d from now on: %s", name(s.id), st.ConfigIndex, configText(&st.Config))
 	}
 }
 
-// configText says who belongs to a configuration.
+// configText lists the members of a configuration.
 func configText(c *raft.Config) string {
 	text := names(c.Voters) + " vote"
 	if len(c.Voters) == 1 {

@@ -78,7 +78,7 @@ func (n *narrator) noteStatus(s *server) {
 	n.noteCommit(s, was.role, was.commit)
 }
 
-// noteDelivery tells of answers that matter.
+// noteDelivery narrates votes, snapshot chunks and stale appends on their arrival.
 func (n *narrator) noteDelivery(s *server, from raft.ID, m raft.Message) {
 	n.was.next = nextFor(s, from)
 	switch m := m.(type) {
@@ -111,7 +111,7 @@ func (n *narrator) noteDelivery(s *server, from raft.ID, m raft.Message) {
 		if len(m.Entries) == 0 || m.Term >= s.status.Term {
 			return
 		}
-		// The message may be old, and its sender wiser by now.
+		// The sender may have stepped down since it sent the message.
 		if l := &n.w.servers[from-1]; l.up && l.status.Role == raft.Leader && l.status.Term == m.Term {
 			n.add(NoteOther, s.id, m.Term, "%s hears from %s, which still believes it leads term %d", name(s.id), name(from), m.Term)
 		} else {

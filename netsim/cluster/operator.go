@@ -12,17 +12,14 @@ import (
 	"raftarium/raft"
 )
 
-// Changes of membership (section 6; dissertation, chapter 4) are asked for from
-// outside, as an operator would: of whoever leads, again if it cannot now or leads no
-// longer, and for some time only.
+// A simulated operator requests membership changes (§6; dissertation, chapter 4) from the
+// current leader. It retries for a limited time if the leader is busy or changes.
 
-// operator is the endpoint whose timer says when the leader is asked again. Nothing is
-// ever sent to it or by it.
+// operator is the node that owns the retry timer. It sends and receives no messages.
 const operator = netsim.NodeID(script.MaxServers + script.MaxClients + 1)
 
 const (
-	// operatorPause is how long the operator waits before it asks again, and
-	// operatorTries how often it does: for 10 s in all.
+	// operatorPause is the time between retries, and operatorTries their limit: 10 s in total.
 	operatorPause = 50 * time.Millisecond
 	operatorTries = 200
 )
@@ -35,25 +32,25 @@ const (
 	transferHandle raft.Handle = 1 << 63       // a leader has at most one transfer
 )
 
-// request is a change of membership that was asked for and is not done.
+// request is a pending membership change.
 type request struct {
 	*change
 	action script.Action
-	ids    []raft.ID // whom it is about; never written
+	ids    []raft.ID // its servers; immutable
 	joint  bool
 	force  bool
 	at     netsim.Time    // of the action
 	event  netsim.EventID // of the action
 
-	tries  int         // how often the operator looked after it
-	handle raft.Handle // under which it was asked last, 0 if that was answered in vain
-	leader raft.ID     // who was asked, as the leader of term
+	tries  int         // attempts so far
+	handle raft.Handle // of the attempt that awaits an answer, or 0
+	leader raft.ID     // receiver of the last attempt, as the leader of term
 	term   raft.Term
-	want   raft.Config  // what was asked for; never written
-	taken  bool         // it stands in the leader's log
-	done   bool         // as the leader answered, and still to be told
-	over   bool         // done or refused; what is left of it goes with the next look
-	lost   string       // if it was given up: the reason. It stays for the report.
+	want   raft.Config  // the requested configuration; immutable
+	taken  bool         // its entry is in the leader's log
+	done   bool         // the leader reported success: see finishChanges
+	over   bool         // closed; pursue deletes it
+	lost   string       // the reason for a timeout; such a request stays, for Unfinished
 	why    raft.Outcome // of the last refusal
 	index  raft.Index   // of its entry, if taken
 }
@@ -129,12 +126,12 @@ func (w *World) submit(r request) {
 	w.pursue()
 }
 
-// pending finds a request of a verb that names a server.
+// pending reports whether an open request with a verb names a server.
 func (w *World) pending(verb string, id raft.ID) bool {
 	return slices.ContainsFunc(w.requests, func(r request) bool { return !r.over && r.action.Verb() == verb && r.names(id) })
 }
 
-// pursue asks the leader for all that waits, and sees to it that this goes on.
+// pursue retries all open requests, and sets the timer for the next retry.
 func (w *World) pursue() {
 	for i := range w.requests {
 		if r := &w.requests[i]; !r.over {
@@ -147,7 +144,7 @@ func (w *World) pursue() {
 	}
 }
 
-// advance looks after a request.
+// advance makes one attempt at a request.
 func (w *World) advance(r *request) {
 	r.tries++
 	leader := w.leader()
@@ -162,7 +159,7 @@ func (w *World) advance(r *request) {
 	}
 	st := &leader.status
 	if r.handle != 0 && r.leader == leader.id && r.term == st.Term {
-		return // it will answer
+		return // the leader's answer is pending
 	}
 	r.handle, r.taken = 0, false
 	now := w.config()
@@ -178,7 +175,7 @@ func (w *World) advance(r *request) {
 		if st.ConfigIndex <= st.Commit && len(now.Outgoing) == 0 {
 			r.end(w, leader, completed)
 		}
-		return // else it stands in the log, and is not committed
+		return // done, or appended and not yet committed
 	}
 	r.want = next
 	if len(w.missing(r)) > 0 {
@@ -192,9 +189,9 @@ func (w *World) advance(r *request) {
 	})
 }
 
-// missing returns the voters that do not run, if a removal would leave the leader without
-// a quorum. The leader notices only after an election timeout that a server is silent; the
-// operator sees at once that it has stopped. Forced changes are not held back.
+// missing returns the crashed and paused voters, if a change that removes voters would leave no
+// quorum. The leader detects a silent server only after an election timeout; the operator sees
+// it at once. missing returns nil for a forced change.
 func (w *World) missing(r *request) (stopped []raft.ID) {
 	if !r.removesVoters || r.force {
 		return nil
@@ -215,7 +212,7 @@ func whoWouldVote(silent, voters []raft.ID) string {
 	return fmt.Sprintf("%s %s not reply, and %s would vote", names(silent), aOr(len(silent), "does", "do"), names(voters))
 }
 
-// operated takes an answer to what was asked for from outside.
+// operated handles a node's answer to the operator.
 func (w *World) operated(s *server, a *raft.Answer) {
 	switch {
 	case a.Handle == transferHandle:
@@ -230,11 +227,11 @@ func (w *World) operated(s *server, a *raft.Answer) {
 	}
 }
 
-// changed takes the answer to a change that was asked for.
+// changed handles a node's answer to a membership change.
 func (w *World) changed(s *server, a *raft.Answer) {
 	i := slices.IndexFunc(w.requests, func(r request) bool { return r.handle == a.Handle })
 	if i < 0 {
-		return // somebody else was asked since, or it was given up
+		return // a later attempt replaced this one, or the request is closed
 	}
 	r := &w.requests[i]
 	switch a.Outcome {
@@ -242,7 +239,7 @@ func (w *World) changed(s *server, a *raft.Answer) {
 		r.taken, r.index = true, a.Index
 		w.obs.change(r, s, appended)
 	case raft.Done:
-		// What it is made of, the commitment, is told first.
+		// finishChanges closes it, so that the narration has the commit first.
 		r.handle, r.taken, r.done = 0, false, true
 	case raft.Lost:
 		r.handle, r.taken = 0, false
@@ -255,7 +252,7 @@ func (w *World) changed(s *server, a *raft.Answer) {
 	}
 }
 
-// finishChanges tells of the changes that are done.
+// finishChanges reports completed changes to the judge and closes them.
 func (w *World) finishChanges() {
 	for i := range w.requests {
 		if r := &w.requests[i]; r.done && !r.over {

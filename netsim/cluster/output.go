@@ -59,8 +59,8 @@ type Completion struct {
 	At      netsim.Time
 }
 
-// TakeCompleted returns the operations that finished since the last call, with
-// Options.Completions. The slice is valid until the world goes on.
+// TakeCompleted returns the operations that completed since the last call. It needs
+// Options.Completions. The slice is valid until the next event.
 func (w *World) TakeCompleted() []Completion {
 	done := w.obs.completed
 	w.obs.completed = w.obs.completed[:0]

@@ -7,8 +7,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Reads without the log (section 8; dissertation, 6.4): the service asks its node
-// from which index on it may answer a Get.
+// For a read without the log (§8; dissertation, 6.4), the service asks its node for the read
+// index. It answers the Get when it has applied that index.
 
 // readVerbs are the actions on the method that servers use for Gets.
 var readVerbs = []verb{harmless(planReads)}
@@ -25,7 +25,7 @@ func planReads(w *World, a script.Reads) (effect, error) {
 	}, nil
 }
 
-// setReads sets how Gets are answered, for servers that start from now on too.
+// setReads sets the read method for servers that start later, and informs the judge.
 func (w *World) setReads(by kv.Reads) {
 	w.reads = by
 	if by != kv.ReadsByLog {

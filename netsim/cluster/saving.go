@@ -6,8 +6,7 @@ import (
 	"raftarium/raft"
 )
 
-// save takes a Save. It reports false if the save is impossible and the server
-// was stopped for it.
+// save starts a durable write. If the save is invalid, it stops the server and returns false.
 func (w *World) save(s *server, sv *raft.Save) bool {
 	base, last := s.lastBase, s.lastLog
 	plain := sv.Seq == s.lastSave+1 && sv.Snapshot == nil && sv.From > base && sv.From <= last+1
@@ -35,9 +34,9 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 	return true
 }
 
-// checkSave checks a save that does not just go on where the log ends or within it,
-// and returns of which index the snapshot is then, and where the log ends before
-// Entries. It reports false if the save is impossible and the server was stopped.
+// checkSave validates a save that is not a plain write of entries. It returns the new snapshot
+// index, and the last log index before sv.Entries are added. If the save is invalid, it stops
+// the server and returns false.
 func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok bool) {
 	switch {
 	case sv.Seq != s.lastSave+1:
@@ -93,8 +92,8 @@ func (w *World) written(s *server, seq raft.SaveSeq) {
 	}
 }
 
-// tellSaved lets go what waited for the disk, and tells the node. Whoever calls it
-// rescues the server.
+// tellSaved releases the effects that waited for the disk, and informs the node. The caller must
+// recover from a panic of the machine.
 func (w *World) tellSaved(s *server) {
 	s.told = s.durable
 	w.release(s)
@@ -104,8 +103,8 @@ func (w *World) tellSaved(s *server) {
 	}
 }
 
-// release lets go what waited for the saves that are durable now. Whatever leaves
-// may stop the server, and then the rest is lost.
+// release carries out the effects whose saves are durable. If one of them stops the server, the
+// rest is lost.
 func (w *World) release(s *server) {
 	if len(s.applies) > 0 {
 		n := 0
@@ -119,7 +118,7 @@ func (w *World) release(s *server) {
 	if len(s.answers) > 0 {
 		w.releaseAnswers(s)
 	}
-	n := 0 // of those that stay
+	n := 0 // number of messages that still wait
 	for i := 0; s.up && i < len(s.sends); i++ {
 		if h := &s.sends[i]; h.After <= s.durable {
 			w.send(s, h.To, h.Msg, h.cause)

@@ -9,20 +9,18 @@ import (
 	"raftarium/raft"
 )
 
-// domainSchedule keeps the schedule's draws apart from all others.
+// domainSchedule separates the random numbers of the schedule from all others.
 const domainSchedule = netsim.DomainUser + 1
 
-// HealAt is when a run with faults or loss is healed: for its last fifth, and at
-// least 2 s.
+// HealAt returns the time at which random faults and loss end. The last fifth of a run, and at
+// least 2 s, has none.
 func HealAt(length time.Duration) time.Duration {
 	return max(length-max(length/5, ProgressBound), 0)
 }
 
-// Schedule draws the random faults that a configuration asks for, and the healing
-// at the end, as ordinary steps: a function of the seed, the number of servers,
-// the length and the families alone. A run with loss, and no faults, is healed
-// just the same. A run without either has an empty schedule, and so has one
-// without an end.
+// Schedule returns the steps for the random faults of a configuration, and for the healing at
+// the end. They depend only on the configuration. A run with loss is healed even without faults.
+// The schedule is empty for a run with neither, or without an end.
 func Schedule(cfg script.Config) []script.Step {
 	if cfg.For <= 0 || len(cfg.Faults) == 0 && cfg.Loss == 0 {
 		return nil
@@ -47,7 +45,7 @@ func Schedule(cfg script.Config) []script.Step {
 	return steps
 }
 
-// mending is what ends the faults of disks and clocks.
+// mending returns the actions that end the faults of disks and clocks.
 func mending(cfg script.Config) (list []script.Action) {
 	all := script.Target{All: true}
 	if slices.Contains(cfg.Faults, script.FaultDisk) {
@@ -59,8 +57,7 @@ func mending(cfg script.Config) (list []script.Action) {
 	return list
 }
 
-// family draws the faults of one family: each comes, lasts, and goes, so that the
-// cluster is never left alone for long nor broken for good.
+// family draws the faults of one family. Faults alternate with short calm periods.
 func family(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []script.Step {
 	var steps []script.Step
 	var at netsim.Time
@@ -83,7 +80,7 @@ func family(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []scri
 	}
 }
 
-// drawFault draws one fault: what brings it and what takes it away.
+// drawFault returns the actions that start and end one random fault.
 func drawFault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on, off []script.Action) {
 	servers := cfg.Servers
 	some := func(what uint64, n int) script.Target {
@@ -102,7 +99,7 @@ func drawFault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on,
 	switch f {
 	case script.FaultCrash:
 		switch netsim.Below(draw(2), 4) {
-		case 0: // the leader, whoever it is
+		case 0: // the current leader
 			return []script.Action{script.Crash{Servers: script.Target{Leader: true}}}, []script.Action{script.Restart{Servers: all}}
 		case 1: // all of them
 			return []script.Action{script.Crash{Servers: all}}, []script.Action{script.Restart{Servers: all}}
@@ -121,7 +118,7 @@ func drawFault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on,
 			t = script.Target{Leader: true}
 		}
 		switch netsim.Below(draw(4), 3) {
-		case 0: // torn in the midst of a write
+		case 0: // a crash during a write
 			return []script.Action{script.Tear{Servers: t}}, []script.Action{script.Restart{Servers: all}}
 		case 1:
 			return []script.Action{script.Fill{Servers: t}}, []script.Action{script.Free{Servers: all}}
@@ -148,7 +145,7 @@ func drawFault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on,
 		if servers >= 3 {
 			return []script.Action{script.Bridge{Server: some(16, 1).IDs[0]}}, heal
 		}
-	case 2: // some ways are cut in one direction only
+	case 2: // some links are cut in one direction only
 		for i := range uint64(1 + netsim.Below(draw(3), uint64(servers))) {
 			pair := some(32+64*i, 2).IDs
 			on = append(on, script.Cut{From: script.Endpoint{Server: pair[0]}, To: script.Endpoint{Server: pair[1]}, OneWay: true})

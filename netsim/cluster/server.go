@@ -17,29 +17,29 @@ type server struct {
 	node   netsim.NodeID
 	up     bool
 	shares bool   // its node started with a log that servers share
-	away   bool   // not on the stage: it has left, or never joined
+	away   bool   // not on the network: it has left, or never joined
 	failed string // why a machine was stopped, "" if none was
 	raft   raft.Machine
 	kv     kv.Server
-	status raft.Status   // what the node said last
-	waited time.Duration // what the timer that ran out last was set for
-	// To whom it was last asked to hand over, and in which term.
+	status raft.Status   // the node's status after its last step
+	waited time.Duration // duration of the timer that expired last
+	// The target and the term of the last requested leadership transfer.
 	handsTo   raft.ID
 	handsOver raft.Term
 
-	disk     disk         // what is durable
-	saves    []raft.Save  // asked for and not durable, oldest first
-	lastSave raft.SaveSeq // asked for
-	lastLog  raft.Index   // of the log once all saves are durable
-	lastBase raft.Index   // of the snapshot, likewise
+	disk     disk         // durable state
+	saves    []raft.Save  // requested and not yet durable, oldest first
+	lastSave raft.SaveSeq // the last requested save
+	lastLog  raft.Index   // last log index, once all saves are durable
+	lastBase raft.Index   // snapshot index, once all saves are durable
 	durable  raft.SaveSeq
-	torn     uint64       // how often a write of it was torn
-	told     raft.SaveSeq // durable, as far as the node knows: less than durable while paused
+	torn     uint64       // number of torn writes
+	told     raft.SaveSeq // the last save reported to the node; lags behind durable during a pause
 	// Effects that wait for a save.
 	applies []heldApply
 	answers []raft.Answer
 	sends   []heldSend
-	// What it sent since then into a crowded network.
+	// The number of messages sent into a crowded network since a time: see squeeze.
 	counted     int
 	countedFrom netsim.Time
 }
@@ -55,7 +55,7 @@ type heldSend struct {
 	cause netsim.EventID
 }
 
-// start gives a server new machines and what its disk holds.
+// start creates a server's machines and starts them from its disk.
 func (w *World) start(s *server) {
 	defer w.rescue(s)
 	s.up, s.shares, s.failed = true, false, ""
@@ -71,14 +71,13 @@ func (w *World) start(s *server) {
 	})
 }
 
-// crash stops a server. All that was not durable is lost, and so is all that
-// waited for it.
+// crash stops a server. Pending saves are lost, with the effects that wait for them.
 func (w *World) crash(s *server) {
 	w.sim.Crash(s.node)
 	s.up = false
 	s.raft, s.kv = nil, nil
 	s.saves, s.applies, s.answers, s.sends = nil, nil, nil, nil
-	// What is left to see of it is its disk.
+	// The status of a crashed server shows its disk.
 	s.status = raft.Status{ID: s.id, Term: s.disk.state.Term, Vote: s.disk.state.Vote, Quorum: s.status.Quorum, NoLog: true}
 	if snap := s.disk.snapshot; snap != nil {
 		s.status.First = snap.Index + 1
@@ -87,8 +86,7 @@ func (w *World) crash(s *server) {
 	w.judge.Crashed(s.id)
 }
 
-// fail stops a server whose machine broke the contract: a finding about the
-// machine, not a crash of the program.
+// fail stops a server whose machine broke the contract, and reports a violation.
 func (w *World) fail(s *server, format string, args ...any) {
 	w.stop(s, check.Contract, fmt.Sprintf(format, args...))
 }
@@ -106,8 +104,8 @@ func (w *World) stop(s *server, broken check.Property, text string) {
 	w.judgeCalm()
 }
 
-// takeRaft lets the consensus node take an event, and the service and the node
-// whatever follows from it at once. Whoever calls it rescues the server.
+// takeRaft passes an event to the node, and handles the resulting steps of service and node. The
+// caller must recover from a panic of the machines.
 func (w *World) takeRaft(s *server, ev raft.Event) {
 	w.stepRaft(s, ev)
 	w.propose(s)
@@ -119,13 +117,13 @@ func (w *World) takeServer(s *server, ev kv.ServerEvent) {
 	w.propose(s)
 }
 
-// runRaft is takeRaft for what is done from outside.
+// runRaft calls takeRaft and recovers from a panic of the machines.
 func (w *World) runRaft(s *server, ev raft.Event) {
 	defer w.rescue(s)
 	w.takeRaft(s, ev)
 }
 
-// runServer is takeServer for what is done from outside.
+// runServer calls takeServer and recovers from a panic of the machines.
 func (w *World) runServer(s *server, ev kv.ServerEvent) {
 	defer w.rescue(s)
 	w.takeServer(s, ev)
@@ -141,8 +139,7 @@ func (w *World) rescue(s *server) {
 // one event.
 const proposeRounds = 1000
 
-// propose hands what the service proposed to the node, what it wants to read, and
-// the state in place of which it may forget its log.
+// propose passes the service's proposals, reads and snapshots to its node.
 func (w *World) propose(s *server) {
 	if len(w.proposals)+len(w.compacts)+len(w.asking) > 0 {
 		w.proposeAll(s)
@@ -156,7 +153,7 @@ func (w *World) proposeAll(s *server) {
 			return
 		}
 		if len(w.compacts) > 0 {
-			// An older state says no more than a newer one.
+			// The newest snapshot replaces all older ones.
 			c := w.compacts[len(w.compacts)-1]
 			w.obs.compacting(s, &c)
 			clear(w.compacts)
@@ -186,8 +183,7 @@ func (w *World) stepRaft(s *server, ev raft.Event) {
 	w.carryOut(s)
 }
 
-// carryOut carries out what a node wants done after a step, and looks at what it has
-// become.
+// carryOut carries out the effects of a node's step, and reads its new status.
 func (w *World) carryOut(s *server) {
 	out := &w.rout
 	if len(out.Saves)+len(out.Timers) > 0 && !w.saveAndTime(s, out) ||
@@ -200,8 +196,8 @@ func (w *World) carryOut(s *server) {
 	}
 }
 
-// The parts of stepRaft are functions of their own, and not inlined, because of how Go
-// compiles for WebAssembly: there each jump costs the more, the larger its function is.
+// The parts of carryOut are not inlined. In Go's WebAssembly output, the cost of a jump grows
+// with the size of its function.
 
 // saveAndTime asks for the saves and sets the timers of a step. It reports false if one
 // of them is impossible and the server was stopped for it.
@@ -244,8 +240,8 @@ func (w *World) sendAll(s *server, out *raft.Effects) bool {
 	return true
 }
 
-// hand gives the service what is committed and answered, at once or when its save is
-// durable. It reports false if the server is down, or stopped for that.
+// hand passes committed entries and answers to the service, or holds them until their save is
+// durable. It returns false if the server has stopped.
 //
 //go:noinline
 func (w *World) hand(s *server, out *raft.Effects) bool {
@@ -275,8 +271,8 @@ func (w *World) has(id raft.ID) bool {
 	return id-1 < raft.ID(len(w.servers)) && w.servers[id-1].id != raft.None
 }
 
-// holdApply keeps an Apply until its save is durable. It reports false if the server
-// is down, stopped for this effect or for one before.
+// holdApply holds an Apply until its save is durable. It returns false if the server has
+// stopped.
 func (w *World) holdApply(s *server, a *raft.Apply) bool {
 	if !w.mayWait(s, a.After) {
 		return false
@@ -306,8 +302,8 @@ func (w *World) refuseSend(s *server, snd *raft.Send) {
 	}
 }
 
-// mayWait checks what an effect waits for. It reports false if the server is
-// down, stopped for that or by an effect before.
+// mayWait stops a server whose effect waits for a save that it never requested. It reports
+// whether the server is up.
 func (w *World) mayWait(s *server, after raft.SaveSeq) bool {
 	if s.up && after > s.lastSave {
 		w.fail(s, "waits for save %d, which it never asked for; the last one is %d", after, s.lastSave)
@@ -315,8 +311,8 @@ func (w *World) mayWait(s *server, after raft.SaveSeq) bool {
 	return s.up
 }
 
-// another makes a list longer by one element, which is to be written all over. To
-// append one would make it elsewhere, and copy it.
+// another extends a list by one element, which the caller must overwrite. This avoids the copy
+// that append makes.
 func another[T any](list []T) []T {
 	if n := len(list); n < cap(list) {
 		return list[:n+1]
@@ -328,13 +324,12 @@ func another[T any](list []T) []T {
 // without is a list without its first n elements.
 func without[T any](list []T, n int) []T {
 	if n == len(list) {
-		return list[:0] // as mostly
+		return list[:0] // the common case
 	}
 	return list[:copy(list, list[n:])]
 }
 
-// minTimer is the shortest timer: what runs out at once could run out for ever,
-// without time passing.
+// minTimer is the shortest timeout. Timers of length 0 could fire forever at one instant.
 const minTimer = time.Microsecond
 
 // setTimer sets or cancels a timer. It reports false if that is impossible and
@@ -358,7 +353,7 @@ func (w *World) refuseTimer(s *server, t *raft.Timer) {
 		t.Key, t.Min, t.Max, minTimer)
 }
 
-// apply hands the service what is committed.
+// apply passes a snapshot and committed entries to the service.
 func (w *World) apply(s *server, snapshot *raft.Snapshot, entries []raft.Entry) {
 	if snapshot != nil {
 		w.install(s, snapshot)
@@ -400,16 +395,15 @@ func (w *World) answer(s *server, a *raft.Answer) {
 	w.stepServer(s, &w.evAnswered)
 }
 
-// Where each message brings forth more than one, a run would come to no end, and take
-// all memory. That much is under way says little of a node: long links, short timeouts and
-// copies make it so.
+// If each message causes several others, a run never ends and exhausts memory. But many messages
+// in flight do not prove a bug: high latency, short timeouts and duplicates also cause them.
 const (
-	// crowd is from how much under way on what nodes send is counted, more than most runs
-	// of 25 servers with long links have.
+	// crowd is the number of pending events above which the messages of each node are counted.
+	// Most runs with 25 servers and high latency stay below it.
 	crowd = 1 << 17
-	// flood is how much a node that floods the network sends within its window.
+	// flood is the limit of one node's messages within a time window: see squeeze.
 	flood = 1 << 16
-	// brim is how much the network holds: what is sent beyond is lost at once.
+	// brim is the capacity of the network. Further messages are lost.
 	brim = 1 << 20
 )
 
@@ -421,9 +415,8 @@ func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID
 	w.sim.Send(s.node, serverNode(to), m, w.digestToSend(m), cause)
 }
 
-// squeeze counts a message that a node sends into a network that is crowded. It reports
-// false if it is not to be sent: the network is full, or the node was stopped, since it
-// sends far more than heartbeats and clients bring about.
+// squeeze counts a message that a node sends into a crowded network, and stops a node that
+// exceeds flood. It returns false if the node was stopped or the network is full.
 //
 //go:noinline
 func (w *World) squeeze(s *server) bool {
@@ -442,7 +435,7 @@ func (w *World) squeeze(s *server) bool {
 	if !w.full {
 		w.full = true
 		w.obs.overflowed()
-		w.judgeCalm() // what servers owe to clients is not judged from here on
+		w.judgeCalm() // progress is no longer required
 	}
 	return false
 }
@@ -491,15 +484,15 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 	}
 }
 
-// look asks a server that is up for all of its status, its log included. If the
-// machine panics at that, its next step will tell.
+// look returns the status of a running server, including its log. It ignores a panic, which the
+// next step reports.
 func (s *server) look() (st raft.Status) {
 	try("Inspect", func() { s.raft.Inspect(&st) })
 	return st
 }
 
-// logged is the last status of a server with its log, which few sentences and views need.
-// To put a log together costs as much as it is long after each restart.
+// logged returns a server's last status with its log. Call it only if the log is needed: after a
+// restart, assembling it takes linear time.
 func (s *server) logged() *raft.Status {
 	switch {
 	case !s.status.NoLog:
@@ -512,7 +505,7 @@ func (s *server) logged() *raft.Status {
 	return &s.status
 }
 
-// inspect asks a node what it has become.
+// inspect reads a node's status and reports it to the judge and the observer.
 func (w *World) inspect(s *server) {
 	st := &s.status
 	role, term := st.Role, st.Term

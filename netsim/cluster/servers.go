@@ -90,8 +90,8 @@ func planTransfer(w *World, a script.Transfer) (effect, error) {
 	}, refuseTransfer(w, a.To)
 }
 
-// refuseTransfer finds a reason for which leadership cannot go to a server now. One
-// that is cut off may be named: the leader will give up.
+// refuseTransfer returns an error if leadership cannot be transferred to a server now. An
+// unreachable target is valid; the leader aborts that transfer.
 func refuseTransfer(w *World, to raft.ID) error {
 	leader, heir := w.leader(), &w.servers[to-1]
 	switch {

@@ -6,21 +6,20 @@ import (
 	"raftarium/raft"
 )
 
-// sharedLog is the beginning of the log that was applied first, in one slice. Servers that
-// start have the same entries on their disks and get this memory. So a restart does not
-// copy the log.
+// sharedLog holds a prefix of the committed log in one slice. Restarting servers with the same
+// entries share this memory, so a restart does not copy the log.
 type sharedLog struct {
 	entries []raft.Entry
-	configs []raft.Entry // those of entries that change the configuration
+	configs []raft.Entry // the configuration entries among them
 	chunks  []*diskChunk // chunks[i] holds the entries from place i*chunkLength on
-	copied  int          // entries written into the slice, with those that moved
+	copied  int          // number of entries copied, including reallocations
 }
 
-// startLog is the log with which a server starts: shared, and rest behind it. Nobody
-// writes to them. configs are the entries of both that change the configuration.
+// startLog is the immutable initial log of a server: shared, followed by rest. configs has the
+// configuration entries of both.
 type startLog struct{ shared, rest, configs []raft.Entry }
 
-// split is a disk's log, which begins at index 1, for a start.
+// split divides a disk's log, which must begin at index 1, into the shared prefix and the rest.
 func (h *sharedLog) split(l *diskLog) startLog {
 	n := h.common(l)
 	log := startLog{shared: h.entries[:n:n], rest: make([]raft.Entry, 0, l.n-n)}
@@ -60,8 +59,7 @@ func (h *sharedLog) common(l *diskLog) int {
 	return end
 }
 
-// learn makes the slice longer by entries of a disk's log. The first n entries of that log
-// are what was applied first.
+// learn extends the shared log with a disk's log, whose first n entries are committed.
 func (h *sharedLog) learn(l *diskLog, log startLog, n int) {
 	old := len(h.entries)
 	if n <= old || len(log.shared) < old {
@@ -82,17 +80,16 @@ func (h *sharedLog) learn(l *diskLog, log startLog, n int) {
 	h.chunks = append(h.chunks[:from], l.chunks[from:(n+chunkLength-1)/chunkLength]...)
 }
 
-// sharer is a consensus node that can start with a log that servers share. It behaves as
-// after the Step of a Start whose Log is that of ev with rest behind it, but may Apply the
-// entries of ev.Log apart from those behind them. configs are the entries of both that
-// change the configuration.
+// sharer is a node that can start with a shared log. StartShared acts like a Step with a Start
+// whose log is ev.Log followed by rest. The node may apply the two parts in separate effects.
+// configs has the configuration entries of both.
 type sharer interface {
 	StartShared(ev *raft.Start, rest, configs []raft.Entry, out *raft.Effects)
 }
 
-// startRaft lets a node take its Start with what is on its disk, and tells the judge.
+// startRaft starts a node from its disk, and informs the judge.
 func (w *World) startRaft(s *server, ev *raft.Start) {
-	// Where logs are compacted they are short.
+	// Compacted logs are short enough to copy.
 	if s.disk.log.len() == 0 || s.disk.snapshot != nil || w.cfg.Snapshot > 0 {
 		ev.Log = s.disk.log.all()
 		w.judge.StartedFrom(s.id, s.disk.state, s.disk.snapshot, ev.Log)
@@ -104,7 +101,7 @@ func (w *World) startRaft(s *server, ev *raft.Start) {
 	w.shelf.first.learn(&s.disk.log, log, known)
 	node, ok := s.raft.(sharer)
 	if !ok || w.compares() {
-		// A copy, for a node that writes to its log, though it must not.
+		// Pass a copy, because a faulty node may modify its log.
 		ev.Log = slices.Concat(log.shared, log.rest)
 		w.runRaft(s, ev)
 		return
@@ -118,8 +115,8 @@ func (w *World) startRaft(s *server, ev *raft.Start) {
 	w.propose(s)
 }
 
-// applyShared applies the log that a node started with and the entries behind it, which the
-// node hands over apart to save a copy, as one. It returns the other Applies.
+// applyShared merges the two Apply effects for a node's shared log and for the entries after it,
+// and carries them out. It returns the remaining effects.
 func (w *World) applyShared(s *server, applies []raft.Apply) []raft.Apply {
 	first, more := &applies[0], &applies[1]
 	if len(first.Entries) == 0 || first.Entries[0].Index != 1 || more.Snapshot != nil || len(more.Entries) == 0 ||

@@ -8,8 +8,7 @@ import (
 	"raftarium/raft"
 )
 
-// clone returns a copy, and what the machines did wrong if they cannot be cloned:
-// the copy has none then.
+// clone returns a copy of the server. failure describes a panic in a machine's Clone.
 func (s *server) clone() (c server, failure string) {
 	c = *s
 	c.raft, c.kv = nil, nil
@@ -32,7 +31,7 @@ func (s *server) clone() (c server, failure string) {
 	})
 }
 
-// try calls a method of a machine and says if it panics.
+// try calls a method of a machine. It returns a description of its panic, or "".
 func try(method string, call func()) (failure string) {
 	defer func() {
 		if r := recover(); r != nil {

@@ -7,11 +7,11 @@ import (
 	"raftarium/raft"
 )
 
-// domainTear keeps the draws of torn writes apart from all others.
+// domainTear separates the random numbers of torn writes from all others.
 const domainTear = netsim.DomainUser + 2
 
-// tear crashes a server in the midst of a write. It returns how many records were
-// being written and how many of them its disk has.
+// tear crashes a server during a write. It returns the number of records in the write, and the
+// number that became durable.
 func (w *World) tear(s *server) (asked, written int) {
 	seq, busy := w.sim.Writing(s.node)
 	for busy && asked < len(s.saves) && uint64(s.saves[asked].Seq) <= seq {
@@ -29,16 +29,15 @@ func (w *World) tear(s *server) (asked, written int) {
 	return asked, written
 }
 
-// wholeRecords writes saves as records, damages what was not yet written when the
-// power went, and reads back how many records are whole. How much was written is
-// drawn, and so is what stands in its place: nothing but zeros, or something old.
+// wholeRecords simulates a power failure. It encodes saves as records, overwrites a random tail
+// with zeros or garbage, and returns the number of intact records.
 func wholeRecords(saves []raft.Save, draw uint64) int {
 	var file []byte
 	for i := range saves {
 		file = appendRecord(file, &saves[i])
 	}
 	end := uint64(len(file))
-	if netsim.Below(netsim.Mix(draw, 1), 4) > 0 { // else all of it was
+	if netsim.Below(netsim.Mix(draw, 1), 4) > 0 { // otherwise the write completed
 		end = netsim.Below(netsim.Mix(draw, 2), end)
 	}
 	for i := end; i < uint64(len(file)); i++ {
@@ -58,8 +57,8 @@ func wholeRecords(saves []raft.Save, draw uint64) int {
 	return n
 }
 
-// recordHead is the length of a record and the checksum of what follows, which is
-// never 0.
+// recordHead is the size of a record's header: the length of the body, and its checksum, which
+// is never 0.
 const recordHead = 4 + 8
 
 // appendRecord appends a save as a record.
@@ -83,8 +82,8 @@ func appendRecord(file []byte, sv *raft.Save) []byte {
 	return file
 }
 
-// readRecord passes over the first record. It reports false if there is none, or
-// none whose checksum is right.
+// readRecord skips the first record. It returns false if the record is incomplete or has a wrong
+// checksum.
 func readRecord(file []byte) (rest []byte, ok bool) {
 	if len(file) < recordHead {
 		return nil, false

@@ -9,13 +9,13 @@ import (
 	"raftarium/raft"
 )
 
-// A twin is a machine in the same state with a rule that is off. It takes the same event;
-// where it does something else, or becomes something else, that rule made the difference.
+// A twin is a copy of a machine in which one switched-off rule is on again. Both handle the same
+// event. If their effects or states differ, that rule made the difference.
 
 // compares reports whether machines may have twins.
 func (w *World) compares() bool { return w.opt.Twins && w.hidden != "" || w.opt.Compare != nil }
 
-// twinned are the rules of which machines have twins in this event.
+// twinned returns the rules that need a twin in the current event.
 func (w *World) twinned() []string {
 	switch {
 	case w.opt.Twins && w.hidden != "":
@@ -26,14 +26,14 @@ func (w *World) twinned() []string {
 	return nil
 }
 
-// but are the rules that a twin goes without, which has that one.
+// but returns the switched-off rules except one.
 func (w *World) but(rule string) []string {
 	return slices.DeleteFunc(slices.Clone(w.off()), func(name string) bool { return name == rule })
 }
 
-// beside makes the twins of a machine for an event, has step take it for the machine itself,
-// and notes from which twins it parted. twin makes one without the rules of but and has it
-// take the event; same has one go on without all that are off, and compares it.
+// beside steps a machine and its twins, and records the differences. twin creates and steps a
+// twin with the rules in but switched off. step steps the machine. same resets a twin's rules to
+// those of the machine and compares the two.
 func beside[M, E any](w *World, twin func(but []string, want *E) M, step func(), same func(t M, want *E) bool) {
 	rules := w.twinned()
 	twins, wants := make([]M, len(rules)), make([]E, len(rules))
@@ -48,7 +48,7 @@ func beside[M, E any](w *World, twin func(but []string, want *E) M, step func(),
 	}
 }
 
-// Who has which rule is what twins differ in: SetRules is for the machine alone.
+// SetRules needs no twins, because their rules differ by design.
 
 // stepTwin steps a node and its twins.
 func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
@@ -73,7 +73,7 @@ func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
 	})
 }
 
-// sameEffects compares what two nodes want done.
+// sameEffects reports whether the effects of two nodes are equal.
 func (w *World) sameEffects(a, b *raft.Effects) bool {
 	return alike(a.Saves, b.Saves) && alike(a.Timers, b.Timers) && alike(a.Applies, b.Applies) &&
 		alike(a.Answers, b.Answers) && slices.EqualFunc(a.Sends, b.Sends, func(x, y raft.Send) bool {
@@ -131,7 +131,7 @@ func (w *World) stepClientTwin(c *client, ev kv.ClientEvent, out *kv.ClientEffec
 	})
 }
 
-// alike compares lists of effects by what they say, whatever memory they are in.
+// alike reports whether two lists of effects are deeply equal.
 func alike[T any](a, b []T) bool {
 	return slices.EqualFunc(a, b, func(x, y T) bool { return reflect.DeepEqual(x, y) })
 }

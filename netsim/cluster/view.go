@@ -10,32 +10,31 @@ import (
 	"raftarium/raft"
 )
 
-// View is a picture of a world at one instant, for people, the visualizer and
-// window.raftarium. It is filled by World.View, which reuses its memory; what it
-// points to is read-only and valid until the world moves on.
+// View is the state of a world at one instant, for the interface and for reports. World.View
+// fills it and reuses its memory. The data that it refers to is read-only and valid until the
+// next event.
 type View struct {
 	Now    netsim.Time
 	Seed   uint64
 	Events netsim.EventID // number of the last event
-	Digest uint64         // of all that has happened
-	// RaftName says whose Raft runs.
+	Digest uint64         // see World.Digest
+	// RaftName is the name of the Raft implementation.
 	RaftName string
 	Servers  []ServerView // by increasing ID
-	Clients  []ClientView // by increasing ID: those that take part, and those that left and finish
-	// Active is how many clients take part: those with the IDs 1 to Active.
+	Clients  []ClientView // by increasing ID: active clients, and others with outstanding operations
+	// Active is the number of active clients. Their IDs are 1 to Active.
 	Active int
-	// InFlight are the messages on their way, by increasing ID.
+	// InFlight has the messages in flight, by increasing ID.
 	InFlight []MessageView
 	// Lost are messages that were lost not long ago, oldest first. They are kept
 	// with Options.Narrate.
 	Lost    []MessageView
 	Network NetworkView
-	// Config is who belongs to the cluster as its leader has it or, where nobody leads,
-	// as somebody with the newest log did last. Settled says that it is committed and
-	// no joint one.
+	// Config is the leader's configuration. Without a leader, it is the last known one of the
+	// server with the most up-to-date log. Settled means that it is committed and not joint.
 	Config  raft.Config
 	Settled bool
-	// Changes are those of the membership that were asked for and are not done.
+	// Changes has the pending membership changes.
 	Changes []ChangeView
 	Load    script.Load
 	Reads   kv.Reads // how servers answer Gets
@@ -53,11 +52,10 @@ type ServerView struct {
 	Standing Standing // by View.Config
 	Up       bool     // not crashed
 	Paused   bool
-	Raft     raft.Status // of a crashed server: what its disk holds
+	Raft     raft.Status // for a crashed server, the state on its disk
 	KV       kv.ServerStatus
-	// Election and the others are timers of its Raft node: a leader's run when it
-	// sends heartbeats, when it asks itself whether a quorum still answers, and when
-	// it gives up handing over; a follower's until when it is bound to its leader.
+	// The timers of the Raft node. Transfer runs until a leader aborts a leadership transfer.
+	// Sticky runs while a follower ignores vote requests.
 	Election, Heartbeat, CheckQuorum, Transfer, Sticky TimerView
 	// Lease runs while a leader holds a lease.
 	Lease TimerView
@@ -68,26 +66,25 @@ type ServerView struct {
 	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
 	// latest one for each index after the snapshot. They are kept with Options.Narrate.
 	Overwritten []raft.Entry
-	// Quorum says that this server can talk, both ways, to a majority by the
-	// configuration that it uses, itself included if it votes. Those that are down or
-	// paused talk to nobody.
+	// Quorum means that this server is connected in both directions to a majority of its
+	// configuration, including itself if it votes. Crashed and paused servers are not connected.
 	Quorum bool
-	// InQuorum says that this server is one of a single group that can elect and
-	// commit: those whom the leader can talk to, or if it reaches no majority or there is
-	// none, who reaches most.
+	// InQuorum marks the servers of one group that can elect and commit. The group consists of
+	// the servers that the leader reaches, if they are a majority. Otherwise it forms around the
+	// voter that reaches the most servers.
 	InQuorum bool
 	// Failed says why a foreign machine was stopped (a panic), "" if it was not.
 	Failed string
 }
 
-// ChangeView is a change of membership that was asked for.
+// ChangeView is a pending membership change.
 type ChangeView struct {
 	Verb    string // of the action, such as "add"
 	Servers []raft.ID
-	Taken   bool // the leader has taken it: it stands in its log
+	Taken   bool // its entry is in the leader's log
 }
 
-// TimerView is a timer that may run.
+// TimerView is the state of a timer.
 type TimerView struct {
 	Running     bool
 	Left, Total time.Duration
@@ -104,19 +101,18 @@ type ClientView struct {
 	Completed int
 	Last      kv.Result
 	LastOp    kv.Op
-	// Swallowed says that the session table swallowed a repetition of the last
-	// operation: it took effect exactly once all the same.
+	// Swallowed means that the session table suppressed a duplicate of the last operation.
 	Swallowed bool
 	// Failed says why a foreign machine was stopped, "" if it was not.
 	Failed string
 }
 
-// MessageView is a message on its way, or one that was lost.
+// MessageView is a message in flight, or a lost one.
 type MessageView struct {
-	ID        netsim.EventID // what "drop" takes
+	ID        netsim.EventID // the argument for the action "drop"
 	From, To  script.Endpoint
-	Sent, Due netsim.Time // Due is when it arrives, or would have
-	// LostAt is, for a lost message, when and so where on its way it was lost.
+	Sent, Due netsim.Time // Due is the planned arrival time
+	// Lost marks a lost message, and LostAt is the time of the loss.
 	Lost   bool
 	LostAt netsim.Time
 	Why    string         // of a lost one: "loss", "cut", "dropped", "down"
@@ -130,7 +126,7 @@ type MessageView struct {
 type NetworkView struct {
 	Latency                  netsim.Range
 	Loss, Duplicate, Reorder netsim.Ratio
-	Detour                   netsim.Range // of those that Reorder hits; empty for the usual one
+	Detour                   netsim.Range // extra delay of reordered messages; zero for the default
 	Disk                     time.Duration
 	// Cuts are the directed links that are cut, servers first, in order.
 	Cuts []CutView
@@ -142,24 +138,24 @@ type CutView struct {
 	Since    netsim.Time
 }
 
-// Stats counts what has happened.
+// Stats has the counters of a run.
 type Stats struct {
 	Events, Messages, Lost, Elections uint64
 	Puts, Appends, Gets               uint64 // completed
 	Retries, DuplicatesSuppressed     uint64
-	// Expired are operations that were given up because their session had ended, Busy
-	// the refusals of leaders that had too much to commit.
+	// Expired counts operations that were abandoned because their session ended. Busy counts
+	// requests that a leader refused because too much was uncommitted.
 	Expired, Busy uint64
 	Committed     raft.Index // highest index applied anywhere
 }
 
 // Note is one sentence of the narration.
 type Note struct {
-	ID     netsim.EventID // the event that it tells of
+	ID     netsim.EventID // the event that it describes
 	At     netsim.Time
 	Kind   NoteKind
 	Text   string
-	Server raft.ID // whom it is about, or None
+	Server raft.ID // its subject, or None
 	Term   raft.Term
 	// Client and Seq name the operation that the note is about; 0 if there is none. Try is the
 	// number of the try in the note of a request, and 0 in all others.
@@ -183,13 +179,13 @@ type NoteKind uint8
 // The kinds of notes.
 const (
 	NoteOther     NoteKind = iota
-	NoteAction             // somebody did something
-	NoteElection           // a server asks for votes, or whether it would get them
+	NoteAction             // an action of a user or a scenario
+	NoteElection           // a server starts an election or a pre-vote
 	NoteLeader             // a server wins a term
-	NoteStepDown           // a leader or candidate gives up
+	NoteStepDown           // a leader or candidate steps down
 	NoteCommit             // an index is committed
 	NoteClient             // an operation starts, is tried again, or is answered
-	NoteDuplicate          // the session table swallowed a repetition
+	NoteDuplicate          // the session table suppressed a duplicate
 	NoteViolation          // a checker fired
 	NoteConflict           // a follower refused an append or cut its log
 )

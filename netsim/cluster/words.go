@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// name is how sentences call a server.
+// name returns a server's name in a sentence: "S1".
 func name(id raft.ID) string { return strings.ToUpper(id.String()) }
 
 // names lists servers as people do: "S1, S2 and S3".
@@ -39,7 +39,7 @@ func linkText(from, to script.Endpoint, oneWay bool) string {
 	return "the link between " + endpointName(from) + " and " + endpointName(to)
 }
 
-// opText is an operation in a sentence: short, even where the value is long.
+// opText formats an operation for a sentence, in at most 40 bytes.
 func opText(o kv.Op) string {
 	o.Key, o.Value = script.Visible(o.Key), script.Visible(o.Value)
 	if o.Kind != kv.Get && o.Value == "" {

@@ -14,8 +14,8 @@ import (
 	"raftarium/raft"
 )
 
-// ProgressBound is how long a connected majority without loss may take to commit
-// something that a client waits for.
+// ProgressBound is the time within which a connected majority without message loss must make
+// progress on outstanding operations.
 const ProgressBound = 2 * time.Second
 
 // never is later than any time of a run.
@@ -23,8 +23,7 @@ const never netsim.Time = math.MaxInt64
 
 // Kinds of events beside those of netsim.
 const (
-	// KindAction is something done from outside; the record's payload is the
-	// script.Action.
+	// KindAction is an action. The record's payload is the script.Action.
 	KindAction netsim.Kind = 32 + iota
 	// KindStart is the start of the run.
 	KindStart
@@ -39,17 +38,17 @@ type World struct {
 	opt   Options
 
 	sim     *netsim.Sim
-	servers []server // by ID-1, with those that are away
-	shelf   *shelf   // what their disks hold alike
+	servers []server // by ID-1, including servers that have left
+	shelf   *shelf   // log chunks that their disks share
 	// checkpoints are states of the service, for servers that restart.
 	checkpoints checkpoints
 	clients     []client // by ID-1
-	active      int      // how many of the clients take part
+	active      int      // number of active clients
 	load        script.Load
 	reads       kv.Reads // how Gets are answered from now on
-	fired       uint64   // Appends fired, to tell them apart
+	fired       uint64   // number of Appends by "fire"; makes their values unique
 	without     []string
-	hidden      string // the rule that the bug takes off, "" for none
+	hidden      string // the rule that the seeded bug switches off, or ""
 	parted      []netsim.EventID
 	differ      []Difference
 
@@ -61,16 +60,16 @@ type World struct {
 
 	committed raft.Index // highest index that any server has applied
 
-	requests []request   // changes of membership that are not done
-	asked    raft.Handle // how often a leader was asked for one
-	latest   raft.Config // as config says where nobody leads
-	configs  int         // of the judge, when they were looked at last
+	requests []request   // pending membership changes
+	asked    raft.Handle // number of the operator's requests to leaders
+	latest   raft.Config // the configuration while there is no leader: see config
+	configs  int         // last seen value of judge.Reconfigured
 
-	healedAt    netsim.Time // since when nothing hinders the servers; never if something does
-	committedAt netsim.Time // when something was committed last, or read without the log
-	full        bool        // so much was on its way once that messages were lost for it
-	spent       bool        // the run has ended for its memory: see limit.go
-	weighAt     raft.Index  // when that is looked at next
+	healedAt    netsim.Time // start of the period with an undisturbed majority, or never
+	committedAt netsim.Time // time of the last commit or read without the log
+	full        bool        // the network has exceeded its capacity
+	spent       bool        // the run has reached its memory limit: see limit.go
+	weighAt     raft.Index  // commit index of the next check of that limit
 
 	scratch
 }
@@ -88,7 +87,7 @@ type scratch struct {
 	compacts  []raft.Compact
 	asking    []raft.Read
 	restored  kv.ServerStatus
-	said      *raft.AppendEntries // digested last, and its digest
+	said      *raft.AppendEntries // cache of digestToSend
 	saidHash  uint64
 
 	evDeliver  raft.Deliver
@@ -151,20 +150,19 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	return w, nil
 }
 
-// Clone returns a world that goes on in the same way and shares nothing with
-// this one that either will write. Options.Observe is not taken over.
+// Clone returns an independent world that continues in the same way. It does not inherit
+// Options.Observe.
 //
-// It is as honest as the machines' own Clones. Where one of them forgets or shares
-// something, the two worlds drift apart: compare digests, and make the run again
-// from its journal instead. A machine whose Clone panics is stopped in the clone,
-// with a violation of the contract; this world does not notice.
+// Clone relies on the Clone methods of the machines. If one omits or shares state, the digests
+// of the two worlds diverge; replay the journal instead. A machine whose Clone panics is stopped
+// in the clone only, with a violation of the contract.
 func (w *World) Clone() *World {
 	w.cloned = true
 	c := *w
 	c.scratch = scratch{}
 	c.opt.Observe = nil
 	c.sim = w.sim.Clone()
-	c.shelf = new(shelf) // what is on this one the original writes behind
+	c.shelf = new(shelf) // only the original may append to the old chunks
 	c.checkpoints = checkpoints{applied: w.checkpoints.applied, next: min(w.checkpoints.next, 1)}
 	c.judge = w.judge.Clone()
 	c.obs = w.obs.clone(&c)
@@ -196,12 +194,11 @@ func (w *World) Clone() *World {
 // Now is the virtual time.
 func (w *World) Now() netsim.Time { return w.sim.Now() }
 
-// Events is the number of the last event, which is how many have happened.
+// Events returns the number of events so far, which is also the ID of the last one.
 func (w *World) Events() netsim.EventID { return w.event }
 
-// Digest hashes all that has happened: the events, what messages and disks came to
-// hold, and what the judge found wrong. Equal configurations, seeds and actions give
-// equal digests, on every platform.
+// Digest returns a hash of the run so far: events, messages, disk writes and violations. Equal
+// configurations, seeds and actions give equal digests on every platform.
 func (w *World) Digest() uint64 {
 	h := w.digest
 	for _, v := range w.judge.Violations() {
@@ -210,7 +207,7 @@ func (w *World) Digest() uint64 {
 	return h
 }
 
-// Config is what the run is. Live changes (latency, loss, clients) are not in it.
+// Config returns the initial configuration of the run. Actions do not change it.
 func (w *World) Config() script.Config { return w.cfg }
 
 // Judge is the judge of the run.
@@ -226,10 +223,10 @@ func (w *World) Step(limit netsim.Time) bool {
 	return true
 }
 
-// NextAt is the earliest time at which something may happen next.
+// NextAt returns the earliest possible time of the next event.
 func (w *World) NextAt() (netsim.Time, bool) { return w.sim.Peek() }
 
-// Choices appends all that may happen next, whatever its time.
+// Choices appends all events that may happen next, regardless of their times.
 func (w *World) Choices(buf []netsim.Choice) []netsim.Choice { return w.sim.Choices(buf) }
 
 // Take makes one of the Choices happen now, without moving time.
@@ -238,9 +235,8 @@ func (w *World) Take(c netsim.Choice) {
 	w.happen()
 }
 
-// AppendState appends the canonical bytes of all that affects what may happen
-// later, without the time and the numbers of events. What was observed so far, by
-// the judge, the trace and the notes, is not in it.
+// AppendState appends a canonical encoding of the state that affects later events. It omits the
+// time, event numbers, and the state of the judge and the observer.
 func (w *World) AppendState(b []byte) []byte {
 	for i := range w.servers {
 		b = w.servers[i].appendState(b)
@@ -252,7 +248,7 @@ func (w *World) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(w.active))
 	b = binary.AppendUvarint(b, w.fired)
 	b = binary.AppendUvarint(b, uint64(w.load.Keys))
-	b = append(append(b, w.load.Workload...), byte(w.reads)) // which is no letter
+	b = append(append(b, w.load.Workload...), byte(w.reads)) // this byte is not a letter, so it ends the name
 	b = w.sim.AppendState(b)
 	if len(w.requests) > 0 || w.asked > 0 {
 		b = binary.AppendUvarint(b, uint64(w.asked))
@@ -265,7 +261,7 @@ func (w *World) AppendState(b []byte) []byte {
 	return b
 }
 
-// count is begin for those who keep no records.
+// count begins an event: it numbers the event, informs the judge and updates the digest.
 func (w *World) count(at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, what uint64) {
 	w.event++
 	w.judge.At(at, w.event)
@@ -280,10 +276,9 @@ func (w *World) happen() {
 	w.occur()
 }
 
-// run makes events happen until none is due by limit, and then reports true, or until
-// there are more than so many violations, the last event happened, or a machine
-// panicked. To be ready for a panic costs something, and here it does so once and not
-// for each event.
+// run carries out events until none is due by limit, and then returns true. It returns false
+// after a new violation, the event last, or a panic of a machine. It is faster than repeated
+// Steps, because it defers only one call.
 func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool {
 	defer w.rescueEvent()
 	for !w.spent && w.sim.Next(limit, &w.happening) {
@@ -295,7 +290,7 @@ func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool
 	return true
 }
 
-// rescueEvent stops the machine at which something happens, if it panicked.
+// rescueEvent recovers from a panic and stops the machine of the current event.
 func (w *World) rescueEvent() {
 	r := recover()
 	if r == nil {
@@ -309,7 +304,7 @@ func (w *World) rescueEvent() {
 	w.conclude()
 }
 
-// occur is happen for those who rescue.
+// occur carries out the current event. The caller must defer rescueEvent.
 func (w *World) occur() {
 	ev := &w.happening
 	if ev.Kind == netsim.Delivery && ev.Node <= script.MaxServers && !w.servers[ev.Node-1].up {
@@ -329,7 +324,7 @@ func (w *World) occur() {
 	}
 }
 
-// conclude does what follows from an event beside what the machines do.
+// conclude handles the membership changes and violations that an event caused.
 func (w *World) conclude() {
 	if len(w.requests) > 0 {
 		w.finishChanges()
@@ -347,7 +342,7 @@ func (w *World) renewEffects() {
 	w.rout, w.kout, w.cout = raft.Effects{}, kv.ServerEffects{}, kv.ClientEffects{}
 }
 
-// react lets the machine at which the event happens take it.
+// react passes an event to its machine.
 func (w *World) react(ev *netsim.Event) {
 	switch ev.Kind {
 	case netsim.Delivery:
@@ -372,7 +367,7 @@ func (w *World) react(ev *netsim.Event) {
 	}
 }
 
-// verify looks whether a message is still what was sent.
+// verify reports a violation if a message was modified after it was sent.
 func (w *World) verify(ev *netsim.Event) {
 	if w.digestOf(ev.Payload) != ev.Digest {
 		w.judge.Report(check.Violation{
@@ -394,8 +389,8 @@ func (w *World) deliver(ev *netsim.Event) {
 		return
 	}
 	s := &w.servers[ev.Node-1]
-	// The first two are most of the messages. To ask whether something is of a type
-	// costs little, to ask whether it has the methods of one costs much.
+	// The first two cases cover most messages. Testing for a concrete type is much faster than
+	// testing for an interface.
 	switch m := ev.Payload.(type) {
 	case *raft.AppendEntries:
 		w.hear(s, from, m)
@@ -409,7 +404,7 @@ func (w *World) deliver(ev *netsim.Event) {
 	}
 }
 
-// hear lets a node take a message of another.
+// hear delivers a Raft message to a node.
 func (w *World) hear(s *server, from raft.ID, m raft.Message) {
 	w.evDeliver.From, w.evDeliver.Msg = from, m
 	w.obs.delivering(s, from, m)
@@ -417,8 +412,7 @@ func (w *World) hear(s *server, from raft.ID, m raft.Message) {
 	w.obs.delivered(s, from, m)
 }
 
-// serverIDs lists the servers on the stage: all that there were from the start or
-// that joined, and have not left.
+// serverIDs returns the IDs of all servers on the network.
 func (w *World) serverIDs() []raft.ID {
 	ids := make([]raft.ID, 0, len(w.servers))
 	for i := range w.servers {

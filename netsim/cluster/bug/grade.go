@@ -13,7 +13,7 @@ import (
 	"raftarium/raft"
 )
 
-// Answer is what somebody thinks is wrong. A part that is zero was left out.
+// Answer is a student's diagnosis of a bug. A zero field is an omitted part.
 type Answer struct {
 	Property check.Property
 	Event    netsim.EventID
@@ -31,8 +31,8 @@ func (a Answer) Standard() Answer {
 	return a
 }
 
-// The points of the parts of an answer. An event that is wrong, or in the chain
-// between the first wrong one and the violation, is worth half.
+// The points for the parts of an answer. A later faulty event earns half the points, and so does
+// a later event in the chain of causes.
 const (
 	PointsProperty = 1
 	PointsEvent    = 2
@@ -40,16 +40,16 @@ const (
 	Points         = PointsProperty + PointsEvent + PointsRule
 )
 
-// Part is what a part of an answer is worth.
+// Part is the grade for one part of an answer.
 type Part struct {
 	Right  bool `json:"right"`
 	Points int  `json:"points"`
 	Of     int  `json:"of"`
-	// Hint helps whoever is not right, without giving the answer away.
+	// Hint explains a wrong answer without revealing the solution.
 	Hint string `json:"hint,omitempty"`
 }
 
-// Marks is what an answer is worth.
+// Marks has the grades for all parts of an answer.
 type Marks struct {
 	Property Part `json:"property"`
 	Event    Part `json:"event"`
@@ -59,7 +59,7 @@ type Marks struct {
 // Points is the sum of the parts.
 func (m *Marks) Points() int { return m.Property.Points + m.Event.Points + m.Rule.Points }
 
-// Why says what is not right, part by part, "" if all is.
+// Why describes the wrong parts of the answer. It returns "" if there are none.
 func (m *Marks) Why() string {
 	var wrong []string
 	for _, p := range []struct {
@@ -77,11 +77,11 @@ func (m *Marks) Why() string {
 	return strings.Join(wrong, "; ")
 }
 
-// Full reports whether all is right.
+// Full reports whether the answer earns all points.
 func (m *Marks) Full() bool { return m.Points() == Points }
 
-// Check says what in an answer cannot be: a property or a rule that there is none of.
-// Parts that were left out are fine.
+// Check returns an error if the answer names an unknown property or rule. Omitted parts are
+// valid.
 func (a *Answer) Check(rules []raft.Rule) error {
 	var names []string
 	for _, r := range rules {
@@ -115,8 +115,8 @@ func checkRule(rule string, names []string) error {
 	return fmt.Errorf("rule: found %q, but no rule has that name; the command `rules` lists them", rule)
 }
 
-// Grade says what an answer is worth, part by part: one that cannot be costs no other.
-// The code is that with which the bug was solved.
+// Grade grades each part of an answer; an invalid part does not affect the others. code must be
+// the code that Solve used.
 func (s *Solution) Grade(code cluster.Code, a Answer) (Marks, error) {
 	m := Marks{Property: Part{Of: PointsProperty}, Event: Part{Of: PointsEvent}, Rule: Part{Of: PointsRule}}
 	s.gradeProperty(&m.Property, a.Property)
@@ -199,7 +199,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 	case len(list) == 0:
 		p.Hint = fmt.Sprintf("without %s this scenario goes another way, and nothing is violated", given)
 	case other.Digest() == s.digest && list[0] == s.Violation:
-		p.right() // nothing in the run tells the two apart
+		p.right() // both rules give the same run
 	case list[0].Property == s.Violation.Property:
 		p.Hint = fmt.Sprintf("without %s the same property breaks, but another way: in event %d", given, list[0].Event)
 	default:

@@ -8,20 +8,19 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// Report is what somebody who answered is told, by the command and by the interface.
-// As JSON it is what `raftarium bug answer --json` prints.
+// Report is the feedback on an answer. `raftarium bug answer --json` prints it as JSON.
 type Report struct {
 	Bug    string `json:"bug"`
 	Points int    `json:"points"`
 	Of     int    `json:"of"`
 	Marks
-	// Solution is there once all is right, or if it was asked for.
+	// Solution is set for a correct answer, or on request.
 	Solution *Explanation `json:"solution,omitempty"`
 
 	answer Answer
 }
 
-// Explanation is a bug, explained.
+// Explanation is the solution of a bug, as a report shows it.
 type Explanation struct {
 	Property  check.Property `json:"property"`
 	Violation string         `json:"violation"`
@@ -35,9 +34,8 @@ type Explanation struct {
 	Holds     bool           `json:"holds_with_the_rule"`
 }
 
-// Mark grades an answer, and explains the bug if all of it is right or explain is true.
-// The answer is to have passed Answer.Check. An error says that the run of the bug cannot
-// be made, or violates nothing.
+// Mark grades an answer that passed Answer.Check. It adds the solution if the answer is correct
+// or explain is true. It returns an error if the bug's scenario is invalid or has no violation.
 func Mark(code cluster.Code, b *cluster.Bug, a Answer, explain bool) (*Report, error) {
 	sol, err := Solve(code, b)
 	if err != nil {
@@ -63,15 +61,15 @@ func Mark(code cluster.Code, b *cluster.Bug, a Answer, explain bool) (*Report, e
 	return r, nil
 }
 
-// Told is a paragraph of a report; Indent is how far it is moved to the right, in
-// characters. An empty text is an empty line.
+// Told is a paragraph of a report, with its indentation in characters. An empty text is an empty
+// line.
 type Told struct {
 	Text   string
 	Indent int
 }
 
-// Words are what a person reads: each part of the answer with its points and a hint, the
-// sum, and the explanation if there is one.
+// Words returns the report as text: each part with its points and hint, the total, and the
+// solution if there is one.
 func (r *Report) Words() []Told {
 	var out []Told
 	say := func(indent int, format string, args ...any) {

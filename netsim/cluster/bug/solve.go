@@ -1,9 +1,8 @@
-// Package bug finds out what is wrong in the run of a seeded bug (cluster.Bug), and
-// grades what somebody thinks that it is: the property that is violated, the first
-// event at which a machine went wrong, and the rule that is missing.
+// Package bug solves seeded bugs (cluster.Bug) and grades answers. A solution names the violated
+// property, the first faulty event, and the missing rule.
 //
-// Nothing here is typed by hand. The first wrong event is found by stepping beside
-// every machine a twin in the same state that has the rule.
+// Solutions are computed. Each machine runs beside a twin that has the same state and follows
+// the rule. An event is faulty if the two behave differently.
 package bug
 
 import (
@@ -19,22 +18,19 @@ import (
 	"raftarium/raft"
 )
 
-// Solution is what is wrong in the run of a bug.
+// Solution is the diagnosis of a seeded bug.
 type Solution struct {
-	// Violation is the first of the run.
+	// Violation is the first violation of the run.
 	Violation check.Violation
-	Rule      raft.Rule // that is missing
-	// First is the first event at which a machine did what it would not have done
-	// with the rule. If the chain of causes of the violation has such an event, it is
-	// the first of those, and Caused is true. Otherwise it is the first of the run: a
-	// stall has no single cause.
+	Rule      raft.Rule // the missing rule
+	// First is the first faulty event in Chain, and then Caused is true. If Chain has none, or
+	// the violation is a stall, First is the first faulty event of the run.
 	First  netsim.Record
 	Caused bool
 	// Chain is the chain of causes of the violation, the first cause first, up to the
 	// event during which it showed.
 	Chain []netsim.Record
-	// Wrong are all events, up to the violation, at which a machine did what it would
-	// not have done with the rule.
+	// Wrong lists all faulty events up to the violation.
 	Wrong []netsim.EventID
 
 	bug    *cluster.Bug
@@ -42,7 +38,7 @@ type Solution struct {
 	trace  *cluster.Session
 }
 
-// traced is how many events of a run are kept: more than the run of a bug has.
+// traced is the length of the trace. It exceeds the number of events in any bug's run.
 const traced = 1 << 20
 
 // Scenario reads the scenario of a bug.
@@ -60,7 +56,7 @@ func Scenario(code cluster.Code, b *cluster.Bug) (*script.Scenario, error) {
 	return sc, nil
 }
 
-// Solve makes the run of a bug and finds out what is wrong in it.
+// Solve runs the scenario of a bug and returns the diagnosis.
 func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	sc, err := Scenario(code, b)
 	if err != nil {
@@ -92,7 +88,7 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	return &s, nil
 }
 
-// toViolation makes a run up to its first violation, or to its end.
+// toViolation runs a session up to its first violation, or to its end.
 func toViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	if !s.AdvanceTo(end) {
 		return s.Judge().Violations()
@@ -113,7 +109,7 @@ func (s *Solution) choose() {
 	s.First = s.event(s.Wrong[0])
 }
 
-// stall says that what is violated is that something happens at all.
+// stall reports whether p is a liveness property.
 func stall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }
 
 // event is the record of an event of the run.
@@ -121,7 +117,7 @@ func (s *Solution) event(id netsim.EventID) netsim.Record {
 	if r, ok := s.trace.Trace(id); ok {
 		return *r
 	}
-	return netsim.Record{ID: id} // cannot be: the trace holds the whole run
+	return netsim.Record{ID: id} // unreachable: the trace holds the whole run
 }
 
 // Holds reports whether the same scenario violates nothing without the bug.
@@ -135,8 +131,7 @@ func (s *Solution) Holds(code cluster.Code) (bool, error) {
 	return err == nil && !r.Failed(), err
 }
 
-// Line is an event as a line of a list: its number, its time, what happened, and which
-// event caused it, if one did.
+// Line describes an event in one line, with its number, time and cause.
 func Line(r *netsim.Record) string {
 	line := fmt.Sprintf("event %d, %v: %s", r.ID, r.At, cluster.Describe(r))
 	if r.Cause != 0 {

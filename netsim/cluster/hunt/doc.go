@@ -1,13 +1,10 @@
-// Package hunt looks for runs that violate something. A seed decides all of a run:
-// the network, the disks, the workload, and a dense schedule of faults of every
-// kind, some of which play together against one rule of the algorithm. At the end
-// comes a phase of liveness: a majority that is drawn is healed, the others are
-// down, frozen or cut off, and it must serve within the bound.
+// Package hunt searches for runs that violate a property. A seed determines the network, the
+// disks, the workload and a dense schedule of faults. Some sequences of faults target one rule
+// of the algorithm. Each run ends with a recovery phase: a random majority is healed and must
+// make progress, while the other servers are down, paused or cut off.
 //
-// A run that fails is made small before it is shown ([Minimize]): fewer faults,
-// servers and clients, less time, a simpler network, as long as the same property
-// is violated first.
+// [Minimize] reduces a failing run to fewer faults, servers and clients, less time and a simpler
+// network. The same property must still be violated first.
 //
-// Everything here is a function of its arguments. Whoever wants many seeds at once
-// runs them side by side.
+// All functions depend only on their arguments, so callers can run seeds in parallel.
 package hunt

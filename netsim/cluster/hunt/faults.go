@@ -10,11 +10,11 @@ import (
 	"raftarium/raft"
 )
 
-// family is a kind of fault: it adds what it does from a time on.
+// family adds the steps of one kind of fault, from a given time on.
 type family func(s *schedule, at time.Duration)
 
-// families are all kinds of faults. A run has some of them: with fewer kinds each
-// comes more often, and what takes many steps of one kind is found too.
+// families lists all kinds of faults. Each run uses a subset, so that bugs that need many faults
+// of one kind also appear.
 var families = []family{
 	(*schedule).elections, (*schedule).crashes, (*schedule).tears, (*schedule).partitions,
 	(*schedule).isolations, (*schedule).oneWays, (*schedule).bridges, (*schedule).pauses,
@@ -23,7 +23,7 @@ var families = []family{
 	once((*schedule).lateReplies), (*schedule).shortReigns, (*schedule).transfers,
 }
 
-// changing is how many runs in a hundred may change the membership in between.
+// changing is the percentage of runs whose faults may include membership changes.
 const changing = 15
 
 // faults draws the faults of a run.
@@ -66,7 +66,7 @@ func (s *schedule) faults() {
 	}
 }
 
-// server draws a server, and server's name as an endpoint.
+// server returns a random server.
 func (s *schedule) server() raft.ID { return raft.ID(1 + s.below(s.cfg.Servers)) }
 
 func endpoint(id raft.ID) script.Endpoint { return script.Endpoint{Server: id} }
@@ -83,8 +83,8 @@ func (s *schedule) target() script.Target {
 	return t
 }
 
-// spell is how long something lasts: mostly about as long as elections do,
-// sometimes much shorter or longer.
+// spell draws the duration of a fault. Half of the results are near the election timeout; the
+// others are much shorter or longer.
 func (s *schedule) spell() time.Duration {
 	e := s.cfg.Timing.ElectionMax
 	return pick(s.dice, s.between(time.Millisecond, e/4), s.between(e/4, 2*e), s.between(e/4, 2*e), s.between(2*e, 8*e))
@@ -164,8 +164,7 @@ func (s *schedule) pauses(at time.Duration) {
 	s.add(at+s.spell(), script.Resume{Servers: all})
 }
 
-// ghosts let all that a server says and hears take long, until it is as before:
-// what was said then is heard in a later term.
+// ghosts slows down a server's links for a while, so that their messages arrive in a later term.
 func (s *schedule) ghosts(at time.Duration) {
 	slow := netsim.Exactly(s.between(s.cfg.Timing.ElectionMin, 10*s.cfg.Timing.ElectionMax))
 	until := at + s.spell()
@@ -176,7 +175,7 @@ func (s *schedule) ghosts(at time.Duration) {
 			s.add(until, script.Latency{From: endpoint(a), To: endpoint(b), Range: s.cfg.Latency})
 		}
 	}
-	if s.once(2) { // meanwhile the others go on without it
+	if s.once(2) { // another server starts that term
 		s.add(until, script.Timeout{Servers: script.Target{IDs: []raft.ID{a%raft.ID(s.cfg.Servers) + 1}}})
 	}
 }
@@ -210,7 +209,7 @@ func (s *schedule) fullDisks(at time.Duration) {
 func (s *schedule) clocks(at time.Duration) {
 	most := 30
 	if s.leases() {
-		most = 4 // two clocks that are that far apart keep within a tenth
+		most = 4 // leases allow clock rates to differ by 10 %
 	}
 	drift := netsim.Drift(1+s.below(most)) * netsim.Drift(netsim.Percent(1))
 	if s.once(2) {
@@ -231,7 +230,7 @@ func (s *schedule) losses(at time.Duration) {
 	s.add(at+s.spell(), script.Loss{})
 }
 
-// transfers have the leader hand over, to whoever it is.
+// transfers requests a leadership transfer to a random server.
 func (s *schedule) transfers(at time.Duration) {
 	if s.cfg.Servers > 1 {
 		s.add(at, script.Transfer{To: s.server()})

@@ -9,15 +9,13 @@ import (
 	"raftarium/raft"
 )
 
-// steadyDrift is how far a clock may be off where Gets are answered by lease: then none
-// runs a tenth faster than another.
+// steadyDrift is the maximum clock drift in runs with leases. No clock then runs 10 % faster
+// than another.
 const steadyDrift = 47 // in thousandths
 
-// lease is what is told where Gets are answered by lease: a leader is cut off together
-// with clients that go on to ask it, while others write wherever somebody is elected.
-// That may be at once, for who should have waited has restarted, or because the leader
-// had just let somebody else stand; or late, because its heartbeats were on their way
-// for long.
+// lease is the story for reads by lease. It cuts off a leader with its readers, while other
+// clients write to a new leader. In some variants, the election comes early, after restarts or a
+// transfer. In others, slow heartbeats make the lease begin late.
 func (s *schedule) lease(at time.Duration) time.Duration {
 	if s.cfg.Servers < 3 {
 		s.crashes(at)
@@ -33,9 +31,9 @@ func (s *schedule) lease(at time.Duration) time.Duration {
 	way := s.cfg.Latency.Max
 	kind := s.below(5)
 	switch kind {
-	case 0: // the rival hears nothing of its leader, and asks in vain
+	case 0: // the rival gets no heartbeats and keeps starting pre-votes
 		s.add(at, script.Cut{From: endpoint(former), To: endpoint(rival)})
-	case 1, 4: // what the leader hears is old
+	case 1, 4: // replies reach the leader late
 		// Still, each round of heartbeats has been answered when the next begins.
 		way = s.between(s.cfg.Timing.Heartbeat/3, s.cfg.Timing.Heartbeat*12/25)
 		for _, id := range ids[1:] {
@@ -67,8 +65,7 @@ func (s *schedule) lease(at time.Duration) time.Duration {
 	return at
 }
 
-// steady sets the clocks of a run whose Gets are answered by lease, and the rest of what
-// the story of lease needs.
+// steady sets up the clients, network, timeouts and clocks for the story lease.
 func (s *schedule) steady() {
 	s.crowded()
 	s.cfg.Latency = netsim.Range{Min: 500 * time.Microsecond, Max: time.Duration(1+s.below(3)) * time.Millisecond}

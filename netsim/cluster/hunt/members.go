@@ -7,10 +7,9 @@ import (
 	"raftarium/raft"
 )
 
-// Changes of membership. Some runs have two servers more than they begin with, which
-// come and go.
+// Membership changes. Some runs add and remove two extra servers.
 
-// newcomers are the servers that a run does not begin with.
+// newcomers returns the two extra servers, or nil if the cluster is too large.
 func (s *schedule) newcomers() []raft.ID {
 	n := raft.ID(s.cfg.Servers)
 	if n+2 > script.MaxServers {
@@ -21,8 +20,8 @@ func (s *schedule) newcomers() []raft.ID {
 
 func only(ids ...raft.ID) script.Target { return script.Target{IDs: ids} }
 
-// changes add, promote and remove servers. What does not fit when its time comes is
-// left out.
+// changes adds, promotes or removes servers. The run skips steps that do not fit its
+// configuration.
 func (s *schedule) changes(at time.Duration) {
 	if s.fixed || s.leases() || s.newcomers() == nil {
 		return
@@ -42,12 +41,12 @@ func (s *schedule) changes(at time.Duration) {
 	}
 }
 
-// members changes the membership while servers are cut off, in one of four ways: two
-// servers begin to vote at once, so that there is a majority of all without one of those
-// before; a leader that is heard by one other server only removes two, one after the
-// other, until the two are a majority; a leader adds one, and crashes when only one
-// other has heard of it; or the same of six, and its successor removes it at once, so
-// that each has a majority of the servers that it knows of.
+// members is the story of a membership change during a partition. It has four variants:
+//   - Two learners are promoted together, so that old and new majorities need not overlap.
+//   - A leader with one follower removes two servers in turn, until the pair is a majority.
+//   - A leader promotes a server and crashes when only one follower has the entry.
+//   - The same with six voters, and the next leader removes the old one at once. Each of the
+//     two then has a majority of its own configuration.
 func (s *schedule) members(at time.Duration) time.Duration {
 	fresh := s.newcomers()
 	if s.fixed || s.cfg.Servers != 5 || fresh == nil {
@@ -70,7 +69,7 @@ func (s *schedule) members(at time.Duration) time.Duration {
 		s.add(at, script.Partition{Groups: named})
 	}
 	at = s.quiet(at)
-	// As it was at the start.
+	// Restore the initial configuration.
 	for _, id := range ids {
 		s.add(at, script.Add{Servers: only(id)})
 	}
@@ -113,7 +112,7 @@ func (s *schedule) members(at time.Duration) time.Duration {
 		at += 4 * way
 		s.add(at, script.Crash{Servers: only(a, g)})
 		s.stand(at, only(b))
-		at += s.between(2*way, 3*way) // b is about to be elected, and e and f are not to hear of it
+		at += s.between(2*way, 3*way) // b is about to win; e and f must not get its entries
 		partition(at, []raft.ID{b, c, d}, []raft.ID{e, f})
 		s.add(at, script.Remove{Servers: only(a)})
 		s.add(at+way, script.Remove{Servers: only(a)})
@@ -130,8 +129,8 @@ func (s *schedule) members(at time.Duration) time.Duration {
 	return at + 50*ms
 }
 
-// settle ends the changes of membership: while all are well, two servers begin to vote,
-// or stop, in one change.
+// settle promotes the extra servers by joint consensus during the recovery, where the change
+// must complete.
 func (s *schedule) settle() {
 	for i, a := range []script.Action{
 		script.Add{Servers: only(s.newcomers()...)}, script.Promote{Servers: only(s.newcomers()...), Joint: true},

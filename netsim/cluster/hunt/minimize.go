@@ -11,29 +11,27 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Effort bounds a search for a smaller run: how many events it may make happen. It
-// is not a time, so that the result does not depend on the machine.
+// Effort limits a minimization, in simulated events. A time limit would make the result depend
+// on the computer.
 type Effort uint64
 
 // DefaultEffort takes some ten seconds.
 const DefaultEffort Effort = 12_000_000
 
-// Minimal is a failing run that was made small.
+// Minimal is the result of a minimization.
 type Minimal struct {
 	Scenario *script.Scenario
-	// First is its first violation, of the property that was asked for.
+	// First is the first violation in Scenario.
 	First check.Violation
-	// Runs is how many runs were tried, Exhausted whether the effort ended before
-	// nothing more could be left out.
+	// Runs is the number of runs tried. Exhausted means that the search ended early.
 	Runs      int
 	Exhausted bool
 }
 
-// Minimize makes a failing run smaller, as long as the property stays the first
-// one that is violated: it leaves out faults, servers, clients and time, and makes
-// the network and the times simpler. What is left is at plain times and can be
-// replayed from a file. tell, if not nil, hears of every smaller run that is found
-// and every few runs in between, and ends the search by returning false.
+// Minimize reduces a failing run while the property remains the first one violated. It removes
+// faults, servers, clients and time, simplifies the network, and rounds times. The result can be
+// replayed from a file. If tell is not nil, Minimize calls it for each smaller run and every few
+// runs in between, and stops when it returns false.
 //
 // An error means that the run as it is given does not violate the property first.
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
@@ -47,12 +45,12 @@ func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, e
 	return m, nil
 }
 
-// Judge makes a run and says whether it still is wrong as it was: when that shows, and
-// how many events it took. What stands in a scenario must not be changed.
+// Judge runs a scenario and reports whether it still fails, with the time of the failure and the
+// number of events. It must not modify the scenario.
 type Judge func(sc *script.Scenario) (at netsim.Time, events uint64, wrong bool)
 
-// MinimizeFor is Minimize for runs that are wrong in another way than that they violate
-// a property: wrong is the judge of that. Of First only At has a meaning.
+// MinimizeFor is like Minimize, but the function wrong decides whether a run fails. In the
+// result's First, only At is set.
 func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort, tell func(Minimal) bool) (Minimal, error) {
 	m, ok := minimize(sc, func(sc *script.Scenario) (check.Violation, uint64, bool) {
 		at, events, ok := wrong(sc)
@@ -64,8 +62,7 @@ func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort, tell func(Mini
 	return m, nil
 }
 
-// minimize makes a run smaller as long as fails says so; it reports whether it failed
-// at all.
+// minimize reduces a run while it fails. It reports whether the original run fails.
 func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation, uint64, bool), effort Effort, tell func(Minimal) bool) (Minimal, bool) {
 	m := minimizer{fails: fails, left: int64(effort), tell: tell}
 	m.best.Scenario = clone(sc)
@@ -89,11 +86,11 @@ func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation
 	return m.best, true
 }
 
-// minimizer is a search under way: best is the smallest run that was found.
+// minimizer is the state of a search. best is the smallest failing run so far.
 type minimizer struct {
-	// fails makes a run up to what is wrong with it, and says how many events it took.
+	// fails runs a scenario up to its failure, and also returns the number of events.
 	fails func(*script.Scenario) (check.Violation, uint64, bool)
-	left  int64 // events
+	left  int64 // remaining effort
 	best  Minimal
 	tell  func(Minimal) bool
 }
@@ -105,8 +102,7 @@ func clone(sc *script.Scenario) *script.Scenario {
 	return c
 }
 
-// size is what shall shrink, in one number: whoever replaces it by a smaller one
-// comes to an end.
+// size measures the best scenario. The search ends when a round leaves it unchanged.
 func (m *minimizer) size() int {
 	cfg := &m.best.Scenario.Config
 	n := 100*len(m.best.Scenario.Steps) + 1000*cfg.Servers + 1000*cfg.Clients + int(cfg.For/(100*time.Millisecond))
@@ -116,8 +112,7 @@ func (m *minimizer) size() int {
 	return n
 }
 
-// try makes a run up to what is wrong with it. If that is what is looked for, the run
-// is the best so far.
+// try runs a scenario, and keeps it as the best one if it fails.
 func (m *minimizer) try(sc *script.Scenario) bool {
 	first, events, ok := m.fails(sc)
 	m.left -= int64(events) + 1000
@@ -131,7 +126,7 @@ func (m *minimizer) try(sc *script.Scenario) bool {
 	return ok
 }
 
-// firstViolation makes a run until something is violated, or to its end.
+// firstViolation runs a scenario up to its first violation, or to its end.
 func firstViolation(code cluster.Code, sc *script.Scenario) (v check.Violation, events uint64, ok bool) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
@@ -159,12 +154,11 @@ func (m *minimizer) change(f func(*script.Scenario)) bool {
 	return m.try(sc)
 }
 
-// reseeds is how many other seeds are tried with a change after which the run's
-// own seed does no longer do.
+// reseeds is the number of other seeds that changeSeed tries.
 const reseeds = 12
 
-// changeSeed is change, but the run may get another seed: what one seed does with
-// five clients, another may do with two.
+// changeSeed is like change, but also tries other seeds, because a smaller scenario often fails
+// only with another seed.
 func (m *minimizer) changeSeed(f func(*script.Scenario)) bool {
 	if m.change(f) {
 		return true
@@ -177,9 +171,8 @@ func (m *minimizer) changeSeed(f func(*script.Scenario)) bool {
 	return false
 }
 
-// tail keeps the last few steps only, and the time that they take, and lets other
-// seeds try what comes of them: of many faults most have led nowhere. What is
-// set at the start, such as the rules that are off, stays as it is.
+// tail tries to keep only the last few steps and to move them earlier, because most early faults
+// do not contribute to the failure. It keeps the steps at time 0, which set up the run.
 func (m *minimizer) tail() {
 	first := 0
 	for _, st := range m.best.Scenario.Steps {
@@ -199,7 +192,7 @@ func (m *minimizer) tail() {
 			if keep == 0 {
 				return
 			}
-			// The first leader has to be elected.
+			// Leave time for the first election.
 			last = sc.Steps[first:]
 			by := max(last[0].At-netsim.Time(2*sc.Config.Timing.ElectionMax), 0)
 			for i := range last {
@@ -228,7 +221,7 @@ func (m *minimizer) shorten() {
 	}
 }
 
-// fewSteps is how many steps make a run in which each is worth other seeds.
+// fewSteps is the number of steps up to which dropSteps also tries other seeds.
 const fewSteps = 50
 
 // dropSteps is delta debugging over the steps: it leaves out ever smaller parts of
@@ -236,7 +229,7 @@ const fewSteps = 50
 func (m *minimizer) dropSteps() {
 	for size := (len(m.best.Scenario.Steps) + 1) / 2; size > 0; {
 		dropped := false
-		// From the end: what comes late matters to fewer things.
+		// Start at the end, because later steps affect fewer events.
 		for end := len(m.best.Scenario.Steps); end > 0 && m.left > 0; {
 			from := max(end-size, 0)
 			try := m.change
@@ -274,15 +267,14 @@ func (m *minimizer) fewerServers() {
 	}
 }
 
-// simplerNetwork sets what is configured to what a run has unless told otherwise,
-// or to nothing.
+// simplerNetwork tries the default or the simplest value for each setting.
 func (m *minimizer) simplerNetwork() {
 	d := script.DefaultConfig()
 	for _, simpler := range []struct {
 		name, value string
 	}{
 		{"loss", "0%"}, {"duplicate", "0%"}, {"reorder", "0%"}, {"latency", "1ms"}, {"latency", d.Value("latency")}, {"disk", d.Value("disk")},
-		// Value says nothing of what is off: here are the words for it.
+		// Config.Value returns "" for these defaults.
 		{"snapshot", "none"}, {"sessions", "implicit"}, {"window", "1"}, {"uncommitted", "default"}, {"reads", "log"},
 		{"keys", "1"}, {"workload", string(script.Appends)}, {"heartbeat", d.Value("heartbeat")}, {"election", d.Value("election")},
 	} {
@@ -291,7 +283,7 @@ func (m *minimizer) simplerNetwork() {
 		if simpler.name == "latency" && now == "1ms" {
 			continue
 		}
-		// What does not go with the rest, such as a heartbeat longer than the timeout, stays.
+		// Skip invalid values, and values that change nothing.
 		if next.Set(simpler.name, simpler.value) != nil || next.Value(simpler.name) == now {
 			continue
 		}
@@ -301,19 +293,19 @@ func (m *minimizer) simplerNetwork() {
 	}
 }
 
-// fewerNames leaves servers and clients out of what steps name.
+// fewerNames removes servers and clients from the arguments of steps.
 func (m *minimizer) fewerNames() {
 	for i := 0; i < len(m.best.Scenario.Steps); i++ {
 		for _, a := range script.Smaller(m.best.Scenario.Steps[i].Action) {
 			if m.change(func(sc *script.Scenario) { sc.Steps[i].Action = a }) {
-				i-- // and again
+				i-- // try this step again
 				break
 			}
 		}
 	}
 }
 
-// sooner takes time out from before steps.
+// sooner shortens the gaps between steps.
 func (m *minimizer) sooner() {
 	for i := 0; i < len(m.best.Scenario.Steps); i++ {
 		steps := m.best.Scenario.Steps

@@ -9,13 +9,13 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// readers ask the former leader, and writers somebody else: so many that most of them
-// wait for no answer from where they asked last.
+// readers is the number of clients that read from the old leader, and writers the number that
+// write. Many writers are needed, so that some are not blocked on the old leader.
 const readers, writers = 2, 18
 
-// oldAnswers is told where Gets are answered by index: a leader asks a majority whether
-// it still leads, and what it hears then are answers to older questions, while others
-// have elected somebody else and write. Its readers are cut off with it.
+// oldAnswers is the story for reads by index. A leader that confirms a read receives delayed
+// replies to earlier heartbeats. Meanwhile the other servers elect a new leader and commit
+// writes. The readers reach only the old leader.
 func (s *schedule) oldAnswers(at time.Duration) time.Duration {
 	if s.cfg.Servers < 3 {
 		s.crashes(at)
@@ -33,17 +33,17 @@ func (s *schedule) oldAnswers(at time.Duration) time.Duration {
 	s.add(at, script.Transfer{To: former})
 	at += 100 * ms
 	for c := range kv.ClientID(readers) {
-		s.get(at, 1+c) // and so they know whom to ask
+		s.get(at, 1+c) // the readers learn the leader's ID
 	}
 	at += 100 * ms
 	var latency time.Duration
-	if s.once(2) { // it has just asked
+	if s.once(2) { // delay the replies to one round of heartbeats
 		latency = s.between(s.cfg.Timing.ElectionMin/2, s.cfg.Timing.ElectionMax)
 		s.get(at, 1)
 		at += s.cfg.Latency.Max + s.between(0, ms)
 		slow(at, latency)
 		at += s.cfg.Latency.Max
-	} else { // step by step, so that it hears of a majority all the time
+	} else { // raise the latency gradually, so that the leader passes its quorum checks
 		step := s.cfg.Timing.ElectionMin / 2
 		for latency = step; latency < 2*s.cfg.Timing.ElectionMax; latency += step {
 			slow(at, latency)
@@ -51,7 +51,7 @@ func (s *schedule) oldAnswers(at time.Duration) time.Duration {
 		}
 		at += s.between(0, latency)
 	}
-	for _, id := range others { // their answers are still under way to it
+	for _, id := range others { // their replies stay in flight
 		s.add(at, script.Cut{From: endpoint(former), To: endpoint(id), OneWay: true})
 		for c := range kv.ClientID(readers) {
 			s.add(at, script.Cut{From: script.Endpoint{Client: 1 + c}, To: endpoint(id)})
@@ -69,7 +69,7 @@ func (s *schedule) oldAnswers(at time.Duration) time.Duration {
 	return at
 }
 
-// reader draws one of those who read.
+// reader returns a random reader.
 func (s *schedule) reader() kv.ClientID { return 1 + kv.ClientID(s.below(readers)) }
 
 // get lets a client read.
@@ -77,22 +77,21 @@ func (s *schedule) get(at time.Duration, c kv.ClientID) {
 	s.add(at, script.Do{Client: c, Op: kv.Op{Kind: kv.Get, Key: "x"}})
 }
 
-// write lets one of those who write put what nobody else puts.
+// write lets a random writer put a unique value.
 func (s *schedule) write(at time.Duration) {
 	writer := 1 + readers + kv.ClientID(s.below(writers))
 	s.add(at, script.Do{Client: writer, Op: kv.Op{Kind: kv.Put, Key: "x", Value: "w" + strconv.Itoa(len(s.steps))}})
 }
 
-// mend mends all links, and makes them as quick as they were: they lose the latencies of
-// their own when the general one changes.
+// mend heals the network and restores its latency. Only a change of the general latency resets
+// the latencies of single links.
 func (s *schedule) mend(at time.Duration) {
 	s.add(at, script.Heal{})
 	s.add(at, script.Latency{Range: netsim.Exactly(s.cfg.Latency.Max)})
 	s.add(at, script.Latency{Range: s.cfg.Latency})
 }
 
-// crowded gives a run the clients that stories of reads need, many of whom wait for no
-// answer from where they asked last, and nothing else to do.
+// crowded adds the readers and writers to a run, and switches the workload off.
 func (s *schedule) crowded() {
 	s.crowd = true
 	s.cfg.Sessions, s.cfg.Window, s.cfg.Uncommitted = 0, 1, 0
@@ -100,8 +99,8 @@ func (s *schedule) crowded() {
 	s.add(0, script.Clients{N: readers + writers})
 }
 
-// doubted says whether a run of stories, whose Gets are answered by index, tells of
-// oldAnswers. It is drawn beside the dice, so that all else of a seed is as it was.
+// doubted reports whether a run of stories uses oldAnswers. Its draw is independent of the dice,
+// so it does not shift the other draws of a seed.
 func (s *schedule) doubted() bool {
 	return s.cfg.Reads == kv.ReadsByIndex && netsim.Draw(s.seed, domain, 0, 1, 0)%2 == 0
 }

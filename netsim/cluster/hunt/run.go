@@ -7,17 +7,16 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Result is what came of a run.
+// Result is the outcome of a run.
 type Result struct {
 	Seed     uint64
 	Verdict  check.Verdict
 	Events   uint64
 	Messages uint64
-	Digest   uint64 // of all that happened
+	Digest   uint64 // see cluster.World.Digest
 }
 
-// Failed says whether something was violated. That linearizability was not decided
-// is no failure.
+// Failed reports whether a property was violated. Undecided linearizability is not a failure.
 func (r *Result) Failed() bool { return !r.Verdict.OK() }
 
 // First is the violation that was seen first; ok is false if there is none.
@@ -28,8 +27,7 @@ func (r *Result) First() (v check.Violation, ok bool) {
 	return r.Verdict.Violations[0], true
 }
 
-// Properties are those that were violated, each once, in the order in which that
-// was seen.
+// Properties returns the violated properties, in order of their first violation.
 func (r *Result) Properties() []check.Property {
 	var list []check.Property
 	seen := map[check.Property]bool{}
@@ -42,8 +40,8 @@ func (r *Result) Properties() []check.Property {
 	return list
 }
 
-// Run makes a run to its end, as `raftarium run` does, and judges it. An error
-// means that there is no such run.
+// Run runs a scenario to its end and judges it, as `raftarium run` does. It returns an error if
+// the scenario or the code is invalid.
 func Run(code cluster.Code, sc *script.Scenario) (Result, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {

@@ -12,26 +12,25 @@ import (
 	"raftarium/raft"
 )
 
-// Options is what all runs of a hunt have in common.
+// Options has the settings that all runs of a hunt share.
 type Options struct {
 	Servers, Clients int           // as in script.Config
 	For              time.Duration // length of each run
 	Without          []string      // rules that are switched off
-	// Spared are rules that some runs go without until the recovery: those of cost,
-	// which nothing else may depend on.
+	// Spared lists rules that some runs switch off until the recovery. They are of kind Cost, so
+	// safety must not depend on them.
 	Spared []string
-	// Features are what the code knows beyond the log and elections. Nothing else is
-	// asked of it, for who does not know a thing cannot get it right.
+	// Features lists the supported features beyond elections and replication. Runs use no
+	// others.
 	Features []raft.Feature
-	// Leaseless says that no lease is asked for: nobody has said that the code holds any,
-	// and where it answers such Gets by index the run would only be tamer for nothing.
+	// Leaseless disables reads by lease. Runs with leases have milder faults, so they are wasted
+	// on code without leases.
 	Leaseless bool
-	// Upright says that no server crashes: the machines keep nothing on a disk, and
-	// would forget what they promised.
+	// Upright disables crashes, for machines without persistence.
 	Upright bool
 }
 
-// Default are the options of a hunt unless told otherwise.
+// Default returns the default options for an implementation.
 func Default(code cluster.Code) Options {
 	d := script.DefaultConfig()
 	o := Options{
@@ -48,7 +47,7 @@ func Default(code cluster.Code) Options {
 			o.Features = append(o.Features, r.Needs)
 		}
 		leases = leases || ofRaft && r.Needs == raft.NeedsReads
-		// No run of it changes the membership, or comes to the limits in bytes.
+		// Rules for membership and for size limits stay on.
 		if r.Kind == raft.Cost && r.Needs != raft.NeedsMembership && r.Needs != raft.NeedsLimits {
 			o.Spared = append(o.Spared, r.Name)
 		}
@@ -57,16 +56,16 @@ func Default(code cluster.Code) Options {
 	return o
 }
 
-// Recovery is how long the phase of liveness at the end of a run takes: a quarter
-// of it, and longer by a second than the bound within which progress is due.
+// Recovery returns the length of a run's recovery phase: a quarter of the run, but at least one
+// second more than cluster.ProgressBound, and at most the whole run.
 func Recovery(length time.Duration) time.Duration {
 	return min(max(length/4, cluster.ProgressBound+time.Second), length)
 }
 
-// domain keeps the draws of a hunt apart from all others.
+// domain separates the random numbers of a hunt from all others.
 const domain = netsim.DomainUser + 3
 
-// dice are the draws of one seed, in order.
+// dice is the sequence of random numbers for one seed.
 type dice struct{ seed, n uint64 }
 
 func (d *dice) below(limit int) int {
@@ -74,7 +73,7 @@ func (d *dice) below(limit int) int {
 	return int(netsim.Below(netsim.Draw(d.seed, domain, d.n, 0, 0), uint64(max(limit, 1))))
 }
 
-// once in n times on average.
+// once returns true with probability 1/n.
 func (d *dice) once(n int) bool { return d.below(n) == 0 }
 
 // between draws a duration, in steps of a microsecond.
@@ -84,10 +83,10 @@ func (d *dice) between(lo, hi time.Duration) time.Duration {
 
 func pick[T any](d *dice, of ...T) T { return of[d.below(len(of))] }
 
-// long is the length from which on runs are spared what would cost too much.
+// long is the length above which runs avoid expensive settings.
 const long = 10 * time.Second
 
-// Scenario is the run of a seed. All its faults are steps, at plain times.
+// Scenario returns the run for a seed. All of its faults are explicit steps.
 func Scenario(o Options, seed uint64) *script.Scenario {
 	d := &dice{seed: seed}
 	cfg := script.DefaultConfig()
@@ -108,14 +107,13 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	}
 	if d.once(2) {
 		cfg.Snapshot = pick(d, script.MinSnapshot, 200, 500, 2000)
-		if cfg.Workload == script.Appends { // a store that grows, and chunks go by the limit
+		if cfg.Workload == script.Appends { // the store keeps growing, and the chunk size follows this limit
 			cfg.Snapshot = pick(d, 8_000, 16_000)
 		}
 	}
 	if o.For > long {
-		// A network as fast as can be makes millions of events, and a store that only
-		// grows, in chunks of a small limit, takes longer to send than a majority may stand
-		// still.
+		// A very fast network causes millions of events. A growing store in small chunks takes
+		// longer to send than the bound for progress allows.
 		cfg.Latency.Min = max(cfg.Latency.Min, 500*time.Microsecond)
 		cfg.Latency.Max = max(cfg.Latency.Max, cfg.Latency.Min)
 		if cfg.Snapshot != 0 {
@@ -158,15 +156,15 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 		}
 	}
 	if d.once(2) {
-		// A step, because a run that is lossy by its configuration is healed by
-		// itself, at a time that depends on its length.
+		// Use a step, because cluster.Schedule would end a configured loss at a time that
+		// depends on the length of the run.
 		s.add(0, script.Loss{Ratio: netsim.Percent(1 + d.below(15))})
 	}
 	if d.once(2) {
 		s.spare(func(string) bool { return s.once(2) })
 	}
-	// Appends overtake one another only where they do not wait. Drawn beside the dice, so
-	// that all else of a seed is as it was without.
+	// Appends overtake each other only if the leader sends them at once. This draw is
+	// independent of the dice, so it does not shift the other draws of a seed.
 	if netsim.Draw(seed, domain, 0, 0, 0)%2 == 0 {
 		s.spare(func(rule string) bool { return rule == gathering })
 	}
@@ -195,31 +193,28 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	return &script.Scenario{Config: s.cfg, Steps: s.steps}
 }
 
-// schedule is the faults of a run in the making.
+// schedule builds the steps of a run.
 type schedule struct {
 	*dice
 	cfg   script.Config
-	end   time.Duration // of the faults: then comes the recovery
+	end   time.Duration // end of the faults, and start of the recovery
 	steps []script.Step
-	// spared are the rules of cost that the run goes without until the recovery, of
-	// those that it may.
+	// spared lists the rules that are off until the recovery, and spareable the candidates.
 	spared, spareable []string
-	crowd             bool // more clients than the run shall end with
-	changing          bool // of the membership
-	fixed             bool // the membership, because the code knows no changes of it
+	crowd             bool // the run has extra clients until the recovery
+	changing          bool // the run changes the membership
+	fixed             bool // the code does not support membership changes
 }
 
-// leases says whether Gets are answered by lease: that rests on clocks that keep a
-// bound, and on voters that stick to their leader.
+// leases reports whether the run reads by lease. Leases need bounded clock drift and leader
+// stickiness.
 func (s *schedule) leases() bool { return s.cfg.Reads == kv.ReadsByLease }
 
-// later are the rules of elections that the paper does not have, in the order of their
-// chapters.
+// later lists the election rules that extend Figure 2 of the paper.
 var later = []string{"leader-stickiness", "check-quorum", "pre-vote"}
 
-// classic lets some runs go without the later rules to the end: they keep elections
-// rare, and so hide what other rules are good for, while nothing, progress included,
-// may depend on them.
+// classic switches the rules in later off for the whole of some runs. They make elections rare,
+// and so hide bugs. Neither safety nor progress may depend on them.
 func (s *schedule) classic() {
 	off := slices.DeleteFunc(slices.Clone(later), func(rule string) bool { return !slices.Contains(s.spareable, rule) })
 	if !s.once(3) || len(off) == 0 || s.leases() {
@@ -231,7 +226,7 @@ func (s *schedule) classic() {
 	s.add(0, script.Without{Rules: off})
 }
 
-// spare lets the run go without some more rules until the recovery.
+// spare switches the selected rules off until the recovery.
 func (s *schedule) spare(which func(rule string) bool) {
 	var more []string
 	for _, rule := range s.spareable {
@@ -245,15 +240,15 @@ func (s *schedule) spare(which func(rule string) bool) {
 	}
 }
 
-// add adds an action. What would come after the faults is left out.
+// add adds an action, unless its time is in the recovery.
 func (s *schedule) add(at time.Duration, a script.Action) {
 	if at < s.end || at == 0 {
 		s.put(at, a)
 	}
 }
 
-// put adds an action, whenever that is. To let an election timer run out is to let a
-// clock run as fast as can be: nobody may do that who reads by lease.
+// put adds an action at any time. With leases, it omits forced timeouts, because they break the
+// bound on clock drift.
 func (s *schedule) put(at time.Duration, a script.Action) {
 	if _, early := a.(script.Timeout); !early || !s.leases() {
 		s.steps = append(s.steps, script.Step{At: netsim.Time(at), Action: a})
@@ -263,16 +258,15 @@ func (s *schedule) put(at time.Duration, a script.Action) {
 var all = script.Target{All: true}
 var leader = script.Target{Leader: true}
 
-// haunting is how long what a leader says is on its way in a haunted run.
+// haunting is the latency of the old leader's messages: see haunt.
 const haunting = 3 * time.Second
 
-// haunt ends the faults early and lets a leader speak whose every word takes 3 s.
-// The others go on without it. When the recovery begins, they will still hear of
-// it for as long as that.
+// haunt ends the faults early, elects a leader, and delays its messages by 3 s. The other
+// servers elect a new leader, and still receive the old messages during the recovery.
 func (s *schedule) haunt() {
 	for _, a := range []script.Action{
 		script.Heal{}, script.Loss{}, script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
-		// Another one than that of the recovery, which links take up only then.
+		// This differs from the recovery's latency, because only a change resets single links.
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 4 * time.Millisecond}},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
 	} {
@@ -289,7 +283,7 @@ func (s *schedule) haunt() {
 	}
 }
 
-// recovery heals a majority that is drawn and keeps the others out of the way.
+// recovery heals a random majority, and crashes, pauses or cuts off the other servers.
 func (s *schedule) recovery(haunted bool) {
 	n := s.cfg.Servers
 	order := make([]raft.ID, n)
@@ -299,7 +293,7 @@ func (s *schedule) recovery(haunted bool) {
 		order[i], order[j] = order[j], order[i]
 	}
 	ending := s.below(12)
-	if s.changing { // who is a majority then is nobody's guess: all are
+	if s.changing { // the configuration is unknown, so heal all servers
 		ending = 0
 	}
 	out := order[:s.below(n-raft.Quorum(n)+1)]
@@ -309,7 +303,7 @@ func (s *schedule) recovery(haunted bool) {
 	slices.Sort(out)
 	actions := []script.Action{
 		script.Heal{}, script.Loss{}, script.Duplicate{}, script.Reorder{},
-		// Progress needs elections that take longer than messages do (section 5.6).
+		// Progress needs election timeouts well above the latency (§5.6).
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 5 * time.Millisecond}},
 		script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
@@ -321,7 +315,7 @@ func (s *schedule) recovery(haunted bool) {
 		actions = append(actions, script.With{Rules: s.spared})
 	}
 	if haunted && n > 1 {
-		// The leader is gone, and only the former one is still heard.
+		// Crash the leader, so that only the old leader's heartbeats arrive.
 		out = nil
 		actions = append(actions, script.Crash{Servers: leader})
 	}
@@ -334,8 +328,8 @@ func (s *schedule) recovery(haunted bool) {
 	}
 	if haunted {
 		if s.changing {
-			// It may be that without this leader there is no majority but with the one that is
-			// haunted, and that one hears for 3 s yet of the leader, and helps nobody else.
+			// Without this leader, a majority may need the server with the slow links. That
+			// server receives delayed heartbeats for 3 s and rejects candidates until then.
 			s.later(500*time.Millisecond, script.Restart{Servers: all})
 		}
 		return
@@ -358,14 +352,14 @@ func (s *schedule) recovery(haunted bool) {
 	}
 }
 
-// inVain lets the leader hand over to a server that is cut off at the same time.
+// inVain starts a leadership transfer and isolates its target, so the leader must abort it.
 func (s *schedule) inVain(to raft.ID) {
 	const at = 500 * time.Millisecond // there is a leader by then
 	s.later(at, script.Transfer{To: to})
 	s.later(at, script.Isolate{Servers: script.Target{IDs: []raft.ID{to}}})
 }
 
-// splitVotes lets all of the majority stand at once.
+// splitVotes lets all servers of the majority time out together.
 func (s *schedule) splitVotes(out []raft.ID) {
 	var in script.Target
 	for id := range raft.ID(s.cfg.Servers) {
@@ -373,7 +367,7 @@ func (s *schedule) splitVotes(out []raft.ID) {
 			in.IDs = append(in.IDs, id+1)
 		}
 	}
-	if s.once(2) { // a leader has no such timer
+	if s.once(2) { // restart them first, because a leader has no election timer
 		s.later(0, script.Crash{Servers: in})
 		s.later(0, script.Restart{Servers: in})
 	}
@@ -385,9 +379,8 @@ func (s *schedule) later(after time.Duration, a script.Action) {
 	s.put(s.end+after, a)
 }
 
-// outvoted leaves a majority of which only one server may be elected, for it alone
-// has what the last leader wrote, and its clock is slow: the others will stand
-// again and again, in vain, and must not keep it from standing.
+// outvoted leaves a majority in which only one server has the newest entries and can win. Its
+// clock is slow. The failing elections of the others must not keep resetting its timer.
 func (s *schedule) outvoted() {
 	n := s.cfg.Servers
 	if n < 3 || s.leases() {
@@ -410,15 +403,15 @@ func (s *schedule) outvoted() {
 	s.later(at, script.Clock{Servers: script.Target{IDs: []raft.ID{b}}, Drift: -netsim.Drift(netsim.Percent(30))})
 }
 
-// rest lets the clients rest, and the leader crash before everybody knows what it
-// committed last: the next one has to find out by itself.
+// rest stops the workload and crashes the leader before its followers learn the last commit
+// index. The next leader must commit those entries without new requests.
 func (s *schedule) rest(out []raft.ID) {
 	at := 2 * s.cfg.Timing.ElectionMax // time enough for an election
 	s.later(at, script.Load{Workload: script.NoWorkload})
 	at += s.between(0, s.cfg.Timing.Heartbeat)
 	s.later(at, script.Crash{Servers: leader})
 	if len(out)+1 > s.cfg.Servers-raft.Quorum(s.cfg.Servers) {
-		// Too few would be left.
+		// No majority would remain.
 		at += time.Millisecond
 		s.later(at, script.Restart{Servers: all})
 		s.later(at, script.Resume{Servers: all})

@@ -9,23 +9,22 @@ import (
 	"raftarium/raft"
 )
 
-// sharing are the rules by which entries wait for others and travel with them. They
-// keep messages few, and with that the chance small that one overtakes another.
+// sharing lists the rules that combine entries into fewer messages. They make reordering
+// unlikely.
 var sharing = []string{"batching", gathering}
 
 const gathering = "gather-small-appends"
 
-// story is a fault that is told step by step, from a time on. It returns its end.
+// story adds a planned sequence of faults, from a given time on. It returns the time of its end.
 type story func(s *schedule, at time.Duration) (end time.Duration)
 
-// once makes a story one fault among others, which may come in between.
+// once turns a story into a family, so that other faults can overlap with it.
 func once(tell story) family {
 	return func(s *schedule, at time.Duration) { tell(s, at) }
 }
 
-// tellStories makes a run of stories of one kind, one after another, and gives it what
-// they need to come as they are told: a network that keeps time, elections as in the
-// paper, and entries that travel one by one.
+// tellStories fills a run with repetitions of one story. Stories need a predictable network,
+// elections as in Figure 2, and one entry in each message.
 func (s *schedule) tellStories() {
 	s.cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Duration(2+s.below(3)) * time.Millisecond}
 	s.cfg.Disk, s.cfg.Duplicate, s.cfg.Reorder, s.cfg.Timing = 200*time.Microsecond, 0, 0, raft.DefaultTiming
@@ -47,10 +46,10 @@ func (s *schedule) tellStories() {
 	}
 }
 
-// way is about how long it takes to be heard, and to write down what was heard.
+// way returns the mean time for one message and one durable write.
 func (s *schedule) way() time.Duration { return (s.cfg.Latency.Min+s.cfg.Latency.Max)/2 + s.cfg.Disk }
 
-// roles draws the order in which servers come into a story.
+// roles returns the servers in random order.
 func (s *schedule) roles() []raft.ID {
 	ids := make([]raft.ID, s.cfg.Servers)
 	for i := range ids {
@@ -61,7 +60,8 @@ func (s *schedule) roles() []raft.ID {
 	return ids
 }
 
-// quiet undoes what hinders a story, and returns when it can begin.
+// quiet heals the network and starts all servers. It returns the time at which a story can
+// begin.
 func (s *schedule) quiet(at time.Duration) time.Duration {
 	s.add(at, script.Heal{})
 	s.add(at, script.Restart{Servers: all})
@@ -69,11 +69,10 @@ func (s *schedule) quiet(at time.Duration) time.Duration {
 	return at + 2*s.way()
 }
 
-// figure8 is what Figure 8 of the paper tells. S1 leads and reaches S2 only; it
-// crashes; S5 is elected by the others and crashes with an entry that nobody else
-// has; S1 comes back, is elected, and begins to spread its old entries; it crashes
-// again before an entry of its new term is where it should be, and S5 comes back.
-// Who is who is drawn.
+// figure8 is the story of Figure 8 in the paper, with random servers. S1 replicates entries to
+// S2 only, and crashes. S5 wins and crashes with an entry that no other server has. S1 restarts,
+// wins and replicates its old entries. It crashes before a majority stores an entry of its new
+// term, and S5 restarts.
 func (s *schedule) figure8(at time.Duration) time.Duration {
 	if s.cfg.Servers < 5 {
 		s.shortReigns(at)
@@ -92,7 +91,7 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	s.add(at, script.Heal{})
 	at += way
 	s.add(at, script.Timeout{Servers: s5})
-	at += s.between(2*way, 3*way) // when it has won, and was not heard yet
+	at += s.between(2*way, 3*way) // S5 has won, but its entries have not arrived
 	s.add(at, script.Isolate{Servers: s5})
 	at += s.cfg.Disk + s.between(0, way)
 	s.add(at, script.Crash{Servers: s5})
@@ -100,10 +99,10 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	s.add(at, script.Restart{Servers: s1})
 	at += s.between(0, way)
 	s.stand(at, s1)
-	// It wins after two ways, finds out after two more what S3 lacks, and hears after
-	// another two that it has the first of it.
+	// S1 needs three round trips: to win, to find the end of S3's log, and to replicate the
+	// first old entry.
 	at += s.between(5*way, 8*way)
-	s.add(at, script.Isolate{Servers: s1}) // with what it has just sent
+	s.add(at, script.Isolate{Servers: s1}) // also drops its messages in flight
 	s.add(at, script.Crash{Servers: s1})
 	s.add(at, script.Restart{Servers: s5})
 	at += s.between(0, way)
@@ -114,16 +113,16 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	return at
 }
 
-// stand lets a server that has missed a term ask for votes in the next one.
+// stand forces two timeouts, so that a server that missed a term starts an election in a new
+// one.
 func (s *schedule) stand(at time.Duration, who script.Target) {
 	s.add(at, script.Timeout{Servers: who})
 	s.add(at+time.Microsecond, script.Timeout{Servers: who})
 }
 
-// lateReplies let a former leader hear, when it leads again, that a server has stored
-// what it has lost since. A leads, and only B hears it; B's answers take long. C is
-// elected by the others, and what it writes takes the place of A's entries. A follows
-// C, is elected again, and only then B's answers arrive.
+// lateReplies delivers acknowledgements of overwritten entries to a re-elected leader. A leads
+// and reaches only B, whose replies are slow. The others elect C, which overwrites A's entries.
+// A follows C and wins again. Only then do B's replies arrive.
 func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	if s.cfg.Servers < 5 || s.cfg.Clients == 0 {
 		s.ghosts(at)
@@ -153,7 +152,7 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	mend(at, b)
 	s.stand(at, c)
 	at += 6*way + write
-	mend(at, a) // it hears of C, and follows
+	mend(at, a) // A becomes a follower of C
 	at += max(10*way, answers-at-s.between(2*way, 12*way))
 	s.stand(at, former)
 	at += 10 * way
@@ -164,8 +163,8 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	return at
 }
 
-// lateVotes let a server stand, while what is sent to it takes long, and then again
-// together with another: what was granted in one term arrives in the next.
+// lateVotes delays the votes for a candidate. It then starts another election against a rival,
+// so that votes arrive in a later term.
 func (s *schedule) lateVotes(at time.Duration) {
 	n := raft.ID(s.cfg.Servers)
 	a := s.server()
@@ -190,8 +189,7 @@ func (s *schedule) lateVotes(at time.Duration) {
 	links(at, s.cfg.Latency)
 }
 
-// shortReigns elect leaders that are cut off, crash and come back before they have
-// done anything.
+// shortReigns isolates, crashes and restarts several leaders soon after their elections.
 func (s *schedule) shortReigns(at time.Duration) {
 	if s.cfg.Servers < 3 {
 		return

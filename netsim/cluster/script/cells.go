@@ -59,7 +59,7 @@ func rejoin(text, sep string) (joined string, lost *Error, ok bool) {
 	}
 }
 
-// misread reports whether a text has a line that is none of the language.
+// misread reports whether a text has an invalid line.
 func misread(text string) bool {
 	f := file{Scenario: Scenario{Config: DefaultConfig()}}
 	for line := range strings.Lines(text) {

@@ -10,9 +10,8 @@ import (
 	"raftarium/netsim"
 )
 
-// Set sets what one header line sets, from the text that follows its first word:
-// Set("latency", "1ms..10ms"). A flag of the same name can hand over its value as
-// it is. On an error, an *[Error], c is as before.
+// Set parses the value of a header line or flag into c: Set("latency", "1ms..10ms"). On an
+// error, which is an *[Error], c is unchanged.
 func (c *Config) Set(name, value string) error {
 	lower := strings.ToLower(name)
 	header := lookup(headers, lower)
@@ -41,9 +40,8 @@ func (c *Config) Set(name, value string) error {
 	return err
 }
 
-// Value is what [Config.Set] reads back: the text of a header line without its
-// first word. It is "" where the line would be left out, and for a name that no
-// header line has.
+// Value returns the value of a header line, in the form that [Config.Set] reads. It returns ""
+// for an unknown name, and for a line that can be omitted.
 func (c *Config) Value(name string) string {
 	switch name {
 	case "servers":
@@ -156,7 +154,7 @@ func (p *parser) config(c *Config) *Error {
 	for _, err := range next.check(nil) {
 		if err.header == p.verb.Name {
 			p.place(err, from)
-			err.header = "" // whoever asked knows what for
+			err.header = "" // the caller knows the name
 			return err
 		}
 	}
@@ -231,7 +229,7 @@ func (p *parser) bug() (string, *Error) {
 	return "", p.needs(t, "the name of a seeded bug, like perch, or `none`")
 }
 
-// limit reads a number of something, or the word that stands for 0.
+// limit reads a number, or the word that stands for 0.
 func (p *parser) limit(zero string, least, most int, of string) (int, *Error) {
 	return p.limitIn(p.next(), zero, least, most, of)
 }
@@ -247,7 +245,7 @@ func (p *parser) limitIn(t token, zero string, least, most int, of string) (int,
 	return int(n), nil
 }
 
-// sessions reads how many sessions there are at most, if clients register.
+// sessions reads the limit of registered sessions.
 func (p *parser) sessions() (int, *Error) {
 	t := p.next()
 	if t.lower() == "registered" {
@@ -264,7 +262,7 @@ func countString(n int) string {
 	return strconv.Itoa(n)
 }
 
-// knownFaults is what the header line faults takes.
+// knownFaults lists the valid values of the header line "faults".
 const knownFaults = "`crash`, `partition`, `pause`, `disk` and `clock`, or `none`"
 
 // faults reads families of faults, or "none", up to the end of the line.

@@ -7,24 +7,22 @@ import (
 	"unicode/utf8"
 )
 
-// Error is one thing that is wrong in a line or with an action: where, what was
-// found, and what would fit.
+// Error is one mistake in a line or an action, with its position, the input found, and the valid
+// input.
 type Error struct {
 	// File and Line are "" and 0 for a line that comes from no file.
 	File string
 	Line int
 	// Column counts characters from 1; 0 where no place is known.
 	Column int
-	// Found is what stands there, in words: a word in quotes or, say, "the end of
-	// the line"; "" where there is nothing to point at.
+	// Found describes the input: a word in quotes, or a phrase such as "the end of the line". It
+	// may be "".
 	Found string
-	// Want is what would fit, or why what was found does not: the rest of the
-	// sentence that starts with "found ..., but".
+	// Want describes the valid input or the problem. It completes the sentence "found ..., but".
 	Want string
 
-	// word and nth find the place of a mistake that was noticed after parsing: the
-	// nth time that word stands in the line, from 1. header is the header line
-	// that it concerns.
+	// word and nth locate a mistake that is detected after parsing: the nth occurrence of word
+	// in the line, from 1. header names the header line, if any.
 	word   string
 	nth    int
 	header string
@@ -62,8 +60,8 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// Header is the word of the header line whose value is wrong, where the error comes
-// from no line of a file: a flag of that name may have set it. It is "" otherwise.
+// Header returns the name of the setting with the wrong value, if the error does not come from a
+// file. A flag may have set that value. Otherwise it returns "".
 func (e *Error) Header() string {
 	if e.File != "" || e.Line != 0 || e.Column != 0 {
 		return ""
@@ -80,8 +78,7 @@ func later(a, b *Error) *Error {
 	return a
 }
 
-// maxErrors is how many errors of a file are told at once: enough to mend it in
-// one go, few enough to read.
+// maxErrors is the number of errors that are shown for a file.
 const maxErrors = 10
 
 // maxCounted is the number of further errors after which a file is read no further.
@@ -139,7 +136,7 @@ func (e *Errors) or() error {
 	return e
 }
 
-// shown is a word as an error shows it: in quotes, and not too long.
+// shown quotes and shortens a word for an error.
 func shown(word string) string {
 	const most = 40
 	if utf8.RuneCountInString(word) > most {
@@ -165,7 +162,7 @@ func oneOf(words []string, last string) string {
 // is close. Of equally close ones it is the first.
 func Nearest(word string, candidates []string) string {
 	best, bestAt := "", max(1, len(word)/3)+1
-	if len(word) > 64 { // nobody mistypes that much
+	if len(word) > 64 { // too long for a typing mistake
 		return ""
 	}
 	for _, c := range candidates {

@@ -36,7 +36,7 @@ func unfenced(text string) string {
 	return b.String()
 }
 
-// statement reports whether a line is one of the language, in any form, and no comment.
+// statement reports whether a line is a header line or a step, in any accepted form.
 func statement(line string) bool {
 	text, _ := asRead(line)
 	r := reading{parser: parser{lexer: lexer{line: strings.TrimRight(text, "\n")}, full: true}}

@@ -96,8 +96,8 @@ var typographic = map[rune]string{
 	'“': `"`, '”': `"`, '„': `"`, '‟': `"`, '«': `"`, '»': `"`, '‘': "'", '’': "'", '‚': "'", '´': "'",
 }
 
-// syntax returns characters as the language has them: without typography, full width and
-// invisible characters. It is for the parts of a line that hold no text of the user.
+// syntax replaces typographic and full-width characters, and removes invisible ones. Do not use
+// it on keys, values or notes.
 func syntax(chars []char) []char {
 	out := make([]char, 0, len(chars))
 	for i := 0; i < len(chars); i++ {

@@ -11,7 +11,7 @@ import (
 type tokenKind uint8
 
 const (
-	tokEnd    tokenKind = iota // the end of the line, or of what can be read of it
+	tokEnd    tokenKind = iota // the end of the line, or an error
 	tokWord                    // a bare word
 	tokQuoted                  // a word in double quotes
 	tokBar                     // |
@@ -21,12 +21,11 @@ const (
 // token is a word of a line.
 type token struct {
 	kind tokenKind
-	text string // of a quoted word, what it says
+	text string // without quotes and escapes
 	off  int    // where it starts, in bytes
 }
 
-// lower is the text of a bare word in lower case, in which verbs, names and rules
-// are compared; "" of everything else.
+// lower returns a bare word in lower case, and "" for other tokens.
 func (t token) lower() string {
 	if t.kind != tokWord {
 		return ""
@@ -42,8 +41,7 @@ func (t token) found() string {
 	return shown(t.text)
 }
 
-// lexer reads the words of a line one after another. After a mistake it yields
-// the end of the line for ever and err says what it was.
+// lexer splits a line into tokens. After a mistake, it sets err and yields only tokEnd.
 type lexer struct {
 	line    string
 	pos     int
@@ -57,7 +55,7 @@ func (l *lexer) fail(off int, found, want string) token {
 	return token{off: off}
 }
 
-// skip passes blanks and a comment.
+// skip skips blanks and a comment.
 func (l *lexer) skip() {
 	for l.pos < len(l.line) {
 		r, n := rune(l.line[l.pos]), 1
@@ -138,7 +136,7 @@ func (l *lexer) quoted() token {
 		}
 		return l.badQuote()
 	}
-	text, _ := strconv.Unquote(raw) // QuotedPrefix vouches for it
+	text, _ := strconv.Unquote(raw) // QuotedPrefix has validated it
 	l.pos += len(raw)
 	if rest := l.line[l.pos:]; rest != "" && rest[0] != '|' && !strings.HasPrefix(rest, "->") {
 		if r, _ := utf8.DecodeRuneInString(rest); !unicode.IsSpace(r) {
@@ -149,7 +147,7 @@ func (l *lexer) quoted() token {
 	return token{kind: tokQuoted, text: text, off: start}
 }
 
-// badQuote finds out what is wrong with the quoted word at pos.
+// badQuote diagnoses the invalid quoted word at pos.
 func (l *lexer) badQuote() token {
 	rest := l.line[l.pos+1:]
 	for rest != "" && rest[0] != '"' {
@@ -164,7 +162,7 @@ func (l *lexer) badQuote() token {
 	return l.fail(l.pos, "a quote that is never closed", `a quoted word ends with a quote, like "two words"`)
 }
 
-// blanks passes blanks, but no comment.
+// blanks skips blanks, but not a comment.
 func (l *lexer) blanks() {
 	rest := l.line[l.pos:]
 	l.pos += len(rest) - len(strings.TrimLeftFunc(rest, unicode.IsSpace))
@@ -218,10 +216,10 @@ func (l *lexer) tail() string {
 	return text
 }
 
-// plainOnly is the error of a byte that no line of text can hold.
+// plainOnly is the error text for an invalid encoding.
 const plainOnly = "only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"
 
-// notText finds what no line of text can hold, and says so; nil if all is well.
+// notText returns an error if a line contains bytes that are not text.
 func notText(line string) *Error {
 	for i, r := range line {
 		switch {
@@ -237,8 +235,8 @@ func notText(line string) *Error {
 	return nil
 }
 
-// locate finds the column of the nth time that a word stands in a line from a byte
-// offset on, alone or in a list with commas; 0 if it does not.
+// locate returns the column of the nth occurrence of a word after a byte offset, or 0. The word
+// may be part of a list with commas.
 func locate(line string, from int, word string, nth int) int {
 	if word == "" {
 		return 0
@@ -262,8 +260,7 @@ func locate(line string, from int, word string, nth int) int {
 	return 0
 }
 
-// splitList takes a word apart at its commas. A comma at an end is taken for the
-// blank that belongs beside it.
+// splitList splits a word at its commas. It ignores a comma at either end.
 func splitList(t token) []token {
 	if t.kind != tokWord || !strings.Contains(t.text, ",") {
 		return []token{t}

@@ -12,8 +12,7 @@ import (
 // maxLine is the longest line that is read, in bytes.
 const maxLine = 64 << 10
 
-// MaxDuration is the longest time that a line may name. It keeps sums of times
-// far from where 64 bits end.
+// MaxDuration is the longest valid time in a line. It keeps sums of times from overflowing.
 const MaxDuration = 1000 * time.Hour
 
 // ParseAction reads one action, such as "crash leader". Verbs and names may be in
@@ -56,7 +55,7 @@ func tolerant[T any](line string, where place, read func(*parser) (T, *Error)) (
 	return v, nil
 }
 
-// newParser refuses what is not one line of text.
+// newParser returns a parser, or an error if the input is not one line of text.
 func newParser(line string) (*parser, *Error) {
 	line = strings.TrimRight(line, "\r\n")
 	if err := notText(line); err != nil {
@@ -82,16 +81,15 @@ func tooLong(line string) *Error {
 // parser reads the words of one line.
 type parser struct {
 	lexer
-	full  bool      // there are errors enough: further ones only count, see file.read
+	full  bool      // further errors are only counted: see file.read
 	start int       // where the action or header line starts
-	verb  *VerbInfo // what is being read, for errors
+	verb  *VerbInfo // the current verb or header, for errors
 
 	timeAt, eventAt token // of a step
 	valueAt         token // the last duration or range
 }
 
-// fail makes an error at a token, unless the line could not be split into words
-// there: then it says that.
+// fail returns an error at a token. An error of the lexer takes precedence.
 func (p *parser) fail(t token, want string) *Error {
 	if t.kind == tokEnd && p.err != nil {
 		return p.err
@@ -99,13 +97,13 @@ func (p *parser) fail(t token, want string) *Error {
 	return &Error{Column: column(p.line, t.off), Found: t.found(), Want: want}
 }
 
-// needs is an error at a token that says what is needed and shows the verb's
-// examples.
+// needs returns an error at a token, with the expected input and the verb's examples.
 func (p *parser) needs(t token, what string) *Error {
 	return p.fail(t, "`"+p.verb.Name+"` takes "+what+", "+p.verb.like())
 }
 
-// place finds out where an error about what was read stands, from a byte offset on.
+// place sets the column of an error that was found after parsing. It searches from a byte
+// offset.
 func (p *parser) place(err *Error, from int) {
 	err.Column = locate(p.line, from, err.word, err.nth)
 	if err.Column == 0 && p.valueAt.kind != tokEnd {
@@ -123,7 +121,7 @@ func (p *parser) finish() *Error {
 	return nil
 }
 
-// prefix reads what stands in front of the action of a step.
+// prefix reads the time and the optional event number of a step.
 func (p *parser) prefix() (s Step, err *Error) {
 	if t := p.next(); t.lower() != "at" {
 		return s, p.fail(t, "a step starts with its time, like `at 1.5s crash s1`")

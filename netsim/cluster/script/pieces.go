@@ -22,7 +22,7 @@ type piece struct {
 	text string // in lower case
 	at   int    // its offset in the typed line
 	end  int
-	gap  bool // a blank stands in front of it
+	gap  bool // a blank precedes it
 }
 
 // is reports whether the piece is one of some symbols or words.

@@ -20,8 +20,8 @@ func (s Step) String() string {
 	return line + s.Action.String()
 }
 
-// durationString writes a duration so that anybody can type it: "us", not "µs",
-// and no units that count nothing.
+// durationString formats a duration in ASCII ("us", not "µs") and omits units whose value is
+// zero.
 func durationString(d time.Duration) string {
 	s := strings.Replace(d.String(), "µ", "u", 1)
 	if strings.HasSuffix(s, "m0s") {
@@ -40,8 +40,7 @@ func rangeString(r netsim.Range) string {
 	return durationString(r.Min) + ".." + durationString(r.Max)
 }
 
-// word is a key or a value as a line holds it: in quotes if it would be read
-// differently, or be taken for something else, without.
+// word formats a key or a value for a line, in quotes if it would be ambiguous without.
 func word(s string) string {
 	if s == "" || quoted(s) || strings.ContainsAny(s, "\"#|\\ ") || strings.Contains(s, "->") || !printable(s) {
 		return strconv.Quote(s)
@@ -55,9 +54,8 @@ func plainText(s string) bool {
 		!strings.Contains(s, " #") && printable(s)
 }
 
-// Visible is a text of a user's in a sentence or in front of an error: in quotes, as an
-// action line has it, where it would not be seen as it is. A line break, or what a
-// terminal takes for a command, would make of it what nobody said.
+// Visible prepares a user's text for a sentence or an error. It quotes a text with invisible
+// characters, because line breaks and terminal escapes could falsify the output.
 func Visible(s string) string {
 	if strings.HasPrefix(s, `"`) || !printable(s) {
 		return strconv.Quote(s)

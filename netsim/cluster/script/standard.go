@@ -7,7 +7,7 @@ import (
 	"unicode"
 )
 
-// place is where a line stands, which decides about its first word.
+// place is the context of a line, which determines its valid first words.
 type place uint8
 
 const (
@@ -39,8 +39,8 @@ func standard(line string, where place) (*form, *Error) {
 	return f, s.line(where)
 }
 
-// undecorated removes what chats, documents and spreadsheets put around a whole line: the
-// sign of a list or a quotation, backquotes, and the quotes of a cell.
+// undecorated removes the markup that chats, documents and spreadsheets put around a line: list
+// and quotation markers, backquotes, and the quotes of a cell.
 func undecorated(chars []char) []char {
 	for {
 		chars = trimmed(chars)
@@ -170,7 +170,7 @@ func (s *standardizer) step(at int) *Error {
 	return s.statement(verbs)
 }
 
-// pass passes some symbols and words.
+// pass skips the given symbols and words.
 func (s *standardizer) pass(texts ...string) {
 	for len(s.list) > 0 && s.list[0].is(texts...) {
 		s.list = s.list[1:]

@@ -24,7 +24,7 @@ func (e Endpoint) String() string {
 	return e.Server.String()
 }
 
-// endpoint reads a server or a client. Errors name the valid arguments with what.
+// endpoint reads a server or a client. The parameter what describes the valid input, for errors.
 func (p *parser) endpoint(t token, what string) (Endpoint, *Error) {
 	name := t.lower()
 	if isName(name) {

@@ -1,10 +1,8 @@
-// Package script is the vocabulary of actions: what the mouse produces, what a
-// scenario file holds, what the command line takes and what a test replays is
-// the same [Action], written and parsed as one line.
+// Package script defines the language of actions and scenarios. The interface, scenario files,
+// the command line and tests all use the same [Action], which has one line as its text.
 //
-// A scenario file starts with what the run is ([Config]) and goes on with action
-// lines and their times. Parsing never panics and every error names line,
-// column, what was found and what would fit ([Error]).
+// A scenario file has header lines ([Config]), followed by actions with their times. Parsing
+// never panics. Each [Error] names the line, the column, the input found and the valid input.
 package script
 
 import (
@@ -15,37 +13,34 @@ import (
 	"raftarium/raft"
 )
 
-// Config is what a run is, apart from the code that takes part in it. The zero
-// value is not useful: start from [DefaultConfig].
+// Config has the settings of a run. The zero value is not valid: start from [DefaultConfig].
 type Config struct {
 	Servers   int    // 1 to 25
 	Clients   int    // 0 to MaxClients
-	Seed      uint64 // of every draw
+	Seed      uint64 // of all random numbers
 	Latency   netsim.Range
 	Loss      netsim.Ratio // of each message
 	Duplicate netsim.Ratio
-	Reorder   netsim.Ratio  // of messages that take a detour and are overtaken
+	Reorder   netsim.Ratio  // share of messages that are delayed, so that others overtake them
 	Disk      time.Duration // of one durable write
-	For       time.Duration // length of the run; 0 is "until told otherwise"
+	For       time.Duration // length of the run; 0 is unlimited
 	Without   []string      // rules that are switched off, in the order given
 	// Bug names a seeded bug: a rule that is off, and that the run does not name
 	// (cluster.Bug). "" is none.
 	Bug      string
 	Workload Workload
 	Keys     int     // of the workload, 1 to 10,000
-	Faults   []Fault // random faults, for a run without a person
+	Faults   []Fault // families of random faults
 	Timing   raft.Timing
-	// Snapshot is at how many bytes of log a server makes a snapshot and compacts
-	// it, 0 for never.
+	// Snapshot is the log size, in bytes, at which a server takes a snapshot; 0 for never.
 	Snapshot int
-	// Sessions is how many sessions servers keep at most (kv.ServerStart.Sessions), 1 to
-	// MaxSessions. 0 is: clients do not register, and are known for ever.
+	// Sessions limits the session table (kv.ServerStart.Sessions), 1 to MaxSessions. With 0,
+	// clients do not register and sessions never expire.
 	Sessions int
 	// Window is how many operations a client has outstanding at most, 1 to MaxWindow.
 	Window int
-	// Uncommitted is how many bytes of commands a leader takes on that are not
-	// committed (raft.Limits); beyond it refuses clients as busy. 0 is as much as the
-	// Raft takes by itself.
+	// Uncommitted limits a leader's uncommitted commands, in bytes (raft.Limits). Above it, the
+	// leader refuses clients as busy. 0 selects the node's default.
 	Uncommitted int
 	Reads       kv.Reads // how servers answer Gets
 }
@@ -62,12 +57,12 @@ const (
 	MaxWindow   = 16
 	// MaxUncommitted bounds Config.Uncommitted.
 	MaxUncommitted = 1 << 30
-	// DefaultSessions is the limit where `sessions registered` leaves it open: twice
-	// as many as most runs have clients, so that only those expire that are not used.
+	// DefaultSessions is the limit for `sessions registered`. It exceeds the usual number of
+	// clients, so only unused sessions expire.
 	DefaultSessions = 16
 )
 
-// DefaultConfig is a run as `raftarium run` makes it unless told otherwise.
+// DefaultConfig returns the default settings of `raftarium run`.
 func DefaultConfig() Config {
 	return Config{
 		Servers: 5, Clients: 5, Seed: 1,
@@ -79,12 +74,12 @@ func DefaultConfig() Config {
 	}
 }
 
-// Workload is what idle clients do by themselves, in a closed loop.
+// Workload selects the operations that idle clients start, in a closed loop.
 type Workload string
 
 // The workloads.
 const (
-	NoWorkload Workload = "none"   // clients wait to be told
+	NoWorkload Workload = "none"   // only actions start operations
 	Appends    Workload = "append" // unique Appends
 	Mixed      Workload = "mixed"  // Put, Append and Get in thirds
 )
@@ -103,20 +98,20 @@ const (
 
 // Step is an action with its place in a run.
 type Step struct {
-	// At is when the action happens: before everything else that happens at this
-	// time, unless Event says otherwise. Steps of a scenario never go back.
+	// At is the time of the action. It precedes all events at that time, unless Event is set.
+	// The steps of a scenario are in order of time.
 	At netsim.Time
 	// Event, if not 0, places the action exactly: once this many events have
 	// happened, though not later than At. Journals written by a run have it, so
 	// that they replay byte for byte.
 	Event netsim.EventID
-	// Action is what happens.
+	// Action is the action to carry out.
 	Action Action
-	// Line is where the step stands in its file, from 1; 0 if it comes from elsewhere.
+	// Line is the step's line number in its file, from 1, or 0 without a file.
 	Line int
 }
 
-// Scenario is a run in writing: what it is and what is done to it.
+// Scenario describes a run by its settings and its steps.
 type Scenario struct {
 	Config Config
 	Steps  []Step

@@ -23,7 +23,7 @@ func FirstServers(n int) []raft.ID {
 	return ids
 }
 
-// at makes an error about the nth time that a word stands in the action's line.
+// at returns an error about the nth occurrence of a word in the action's line.
 func at(word string, nth int, format string, args ...any) *Error {
 	return &Error{Found: shown(word), Want: fmt.Sprintf(format, args...), word: word, nth: nth}
 }
@@ -42,7 +42,7 @@ func checkRatio(r netsim.Ratio) *Error {
 	return nil
 }
 
-// minLatency keeps a run from doing without end at one instant.
+// minLatency prevents endless exchanges of messages at one instant.
 const minLatency = time.Microsecond
 
 func checkLatency(r netsim.Range) *Error {
@@ -72,15 +72,14 @@ func checkDuration(d, least time.Duration) *Error {
 	return nil
 }
 
-// Known are the names that code knows, for those that a scenario uses.
+// Known has the names of rules and bugs that an implementation offers to scenarios.
 type Known struct {
 	Rules []string // of all rules
 	Bugs  []string // of the seeded bugs, if it has some
 }
 
-// Check says what in a configuration is out of its range, or returns nil. Without
-// known, the names of rules and bugs go unchecked. The error is an *[Errors] whose
-// elements name the header line concerned.
+// Check validates a configuration. If known is nil, it does not check the names of rules and
+// bugs. The error is an *[Errors] whose elements name their header lines.
 func (c *Config) Check(known *Known) error {
 	var errs Errors
 	for _, err := range c.check(known) {
@@ -123,12 +122,11 @@ func (c *Config) check(known *Known) []*Error {
 	return errs
 }
 
-// errorList is what is wrong with a configuration.
+// errorList collects the errors of a configuration.
 type errorList []*Error
 
-// add adds an error, if there is one, that concerns a header. It is not inlined, because
-// that would make a large function out of check, which WebAssembly engines would then
-// spend their time on.
+// add adds an error for a header line, unless it is nil. Inlining it would make check large and
+// slow to compile for WebAssembly engines.
 //
 //go:noinline
 func (l *errorList) add(header string, err *Error) {

@@ -30,7 +30,7 @@ func (p *parser) eventID() (netsim.EventID, *Error) {
 	return netsim.EventID(n), nil
 }
 
-// duration reads a duration and says what is wrong with a bad one.
+// duration reads a duration.
 func (p *parser) duration(t token) (time.Duration, *Error) {
 	p.valueAt = t
 	d, err := netsim.ParseDuration(t.lower())
@@ -74,7 +74,7 @@ func (p *parser) interval(t token) (netsim.Range, *Error) {
 	return netsim.Range{Min: a, Max: b}, nil
 }
 
-// ratio reads a percentage and says what is wrong with a bad one.
+// ratio reads a percentage.
 func (p *parser) ratio() (netsim.Ratio, *Error) {
 	t := p.next()
 	r, err := netsim.ParseRatio(t.lower())

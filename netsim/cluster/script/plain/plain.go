@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 )
 
-// sample is how many bytes of a text decide about its encoding.
+// sample is the number of bytes that are examined to detect the encoding.
 const sample = 4096
 
 // encoding is the encoding of a text.
