@@ -23,7 +23,7 @@ var guilty = map[string]struct {
 	spoil    func(raft.Machine) raft.Machine
 }{
 	"a node that panics":                  {check.Contract, "out of ideas", func(m raft.Machine) raft.Machine { return &panics{Machine: m} }},
-	"a node that writes what it has sent": {check.Contract, "was written after it was sent", func(m raft.Machine) raft.Machine { return &scribbles{Machine: m} }},
+	"a node that writes what it has sent": {check.Contract, "was modified after it was sent", func(m raft.Machine) raft.Machine { return &scribbles{Machine: m} }},
 	"a node that skips a save's number":   {check.Contract, "numbers a save", func(m raft.Machine) raft.Machine { return &miscounts{Machine: m} }},
 	"a node whose commit index goes back": {check.CommitMonotonic, "went back", func(m raft.Machine) raft.Machine { return &forgets{Machine: m} }},
 	"a leader that rewrites its log":      {check.LeaderAppendOnly, "changed its own log", func(m raft.Machine) raft.Machine { return &rewrites{Machine: m} }},

@@ -37,12 +37,12 @@ func TestAnActionThatDoesNotFitChangesNothing(t *testing.T) {
 		"pause " + paused:              "is paused already: resume it first",
 		"resume " + leader:             "is not paused",
 		"resume " + down:               "is not paused",
-		"timeout " + leader:            "has no election timer that runs",
-		"timeout " + paused:            "has no election timer that runs",
-		"timeout " + down:              "has no election timer that runs",
-		"isolate s1 s2 s3 s4 s5":       "nobody is left to isolate S1, S2, S3, S4 and S5 from",
+		"timeout " + leader:            "has no running election timer",
+		"timeout " + paused:            "has no running election timer",
+		"timeout " + down:              "has no running election timer",
+		"isolate s1 s2 s3 s4 s5":       "no server is left to isolate S1, S2, S3, S4 and S5 from",
 		"crash " + leader + " " + down: "is down already",
-		"drop 999999":                  "there is no message 999999 on its way",
+		"drop 999999":                  "there is no message 999999 in flight",
 		"crash s6":                     "this run has s1 to s5",
 		"append c3 x 1":                "this run has the clients c1 to c2",
 		"fire 3 x":                     "this run has the clients c1 to c2",
@@ -77,7 +77,7 @@ func TestAllIsWhoeverItCanBeDoneTo(t *testing.T) {
 	for _, c := range [][2]string{
 		{"pause all", "You pause S3, S4 and S5"},
 		{"pause all", "Every server is down or paused already"},
-		{"timeout all", "No server has an election timer that runs"},
+		{"timeout all", "No server has a running election timer"},
 		{"resume all", "You resume S2, S3, S4 and S5"},
 		{"resume all", "No server is paused"},
 		{"restart all", "You restart S1"},
@@ -86,8 +86,8 @@ func TestAllIsWhoeverItCanBeDoneTo(t *testing.T) {
 		{"crash all", "You crash S1, S4 and S5"},
 		{"crash all", "Every server is down already"},
 		{"heal", "No link is cut"},
-		{"cut s1 -> s2", "You cut the way from S1 to S2"},
-		{"heal", "You mend every link"},
+		{"cut s1 -> s2", "You cut the link from S1 to S2"},
+		{"heal", "You heal the network"},
 	} {
 		if text, err := s.Do(c[0]); err != nil || text != c[1] {
 			t.Errorf("%s says %q, %v, want %q", c[0], text, err, c[1])

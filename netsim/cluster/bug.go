@@ -28,7 +28,7 @@ func (c *Code) ruleOf(bug string) (string, error) {
 		return "", nil
 	}
 	if !slices.Contains(c.RuleNames(), b.Rule) {
-		return "", fmt.Errorf("bug: %s lacks the rule that the bug %q takes off", c.Raft.Name, bug)
+		return "", fmt.Errorf("bug: %s lacks the rule that the bug %q switches off", c.Raft.Name, bug)
 	}
 	return b.Rule, nil
 }

@@ -300,14 +300,14 @@ func (w *World) refuseClientTimer(c *client, t *kv.ClientTimer) {
 		w.failClient(c, "asks for its timer %d: they are numbered from 0 to its window, %d", t.Key, w.window())
 		return
 	}
-	w.failClient(c, "asks for a timer within %v..%v: the first must not be negative, nor the second less than it or than %v",
+	w.failClient(c, "asks for a timer within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
 		t.Min, t.Max, minTimer)
 }
 
 func (w *World) finish(c *client, r *kv.Result) {
 	o, ok := c.finished(r.Seq, w.window())
 	if !ok {
-		w.failClient(c, "finishes an operation that nobody asked for")
+		w.failClient(c, "finishes an operation that is not outstanding")
 		return
 	}
 	c.done++

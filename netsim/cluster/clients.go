@@ -58,9 +58,9 @@ func planLoad(w *World, a script.Load) (effect, error) {
 		w.load.Keys = max(w.load.Keys, 1)
 		w.wakeClients()
 		if a.Workload == script.NoWorkload {
-			return "Clients rest"
+			return "Clients start no further operations"
 		}
-		return fmt.Sprintf("Clients keep going: %s operations over %d keys", a.Workload, w.load.Keys)
+		return fmt.Sprintf("Clients run a workload: %s operations over %d keys", a.Workload, w.load.Keys)
 	}, nil
 }
 
@@ -91,7 +91,7 @@ func planExpire(w *World, a script.Expire) (effect, error) {
 // no session can be ended now.
 func sessionToEnd(w *World, id kv.ClientID) (raft.Index, error) {
 	if w.cfg.Sessions == 0 {
-		return 0, fmt.Errorf("clients do not register in this run, and are known for ever: start it with `sessions registered`")
+		return 0, fmt.Errorf("clients do not register in this run, so sessions never expire: start it with `sessions registered`")
 	}
 	leader := w.leader()
 	if leader == nil {

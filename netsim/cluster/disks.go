@@ -36,7 +36,7 @@ func planTear(w *World, a script.Tear) (effect, error) {
 		if len(ids) == 0 {
 			return "Every server is down already"
 		}
-		return "You crash " + names(ids) + " in the midst of a write"
+		return "You crash " + names(ids) + " during a write"
 	}, err
 }
 

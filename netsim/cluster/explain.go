@@ -62,7 +62,7 @@ func DescribeMessage(payload any) string {
 	switch m := payload.(type) {
 	case *raft.RequestVote:
 		if m.Transfer {
-			return fmt.Sprintf("vote for me in term %d? the leader asked me to stand; my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
+			return fmt.Sprintf("vote for me in term %d? this is a leadership transfer; my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
 		}
 		return fmt.Sprintf("vote for me in term %d? my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
 	case *raft.RequestVoteReply:
@@ -78,7 +78,7 @@ func DescribeMessage(payload any) string {
 		}
 		return fmt.Sprintf("you could not have my vote in term %d; my term is %d", m.Asked+1, m.Term)
 	case *raft.TimeoutNow:
-		return fmt.Sprintf("I lead term %d: stand for election now and take over", m.Term)
+		return fmt.Sprintf("I lead term %d: start an election now", m.Term)
 	case *raft.AppendEntries:
 		if n := len(m.Entries); n > 0 {
 			return fmt.Sprintf("append %s after %d (term %d), commit %d, term %d",
@@ -119,7 +119,7 @@ func DescribeMessage(payload any) string {
 		case m.Status == kv.Expired:
 			text += ": it may or may not have happened"
 		case m.Status == kv.Busy:
-			text += ": I have as much to commit as I take on"
+			text += ": I have too many uncommitted entries"
 		case m.Status == kv.NotLeader && m.Leader != raft.None:
 			text += ", ask " + name(m.Leader)
 		}

@@ -56,7 +56,7 @@ func (w *World) ending() check.Ending {
 func (w *World) slowness() string {
 	text := fmt.Sprintf("messages take up to %v", w.sim.MaxLatency())
 	if r := w.sim.Network().Reorder; r > 0 {
-		text += fmt.Sprintf(", with a detour for %v of them", r)
+		text += fmt.Sprintf(", with an extra delay for %v of them", r)
 	}
 	text += fmt.Sprintf(", and durable writes up to %v", w.sim.MaxDisk())
 	votes := 2 * (w.way() + w.sim.MaxDisk())

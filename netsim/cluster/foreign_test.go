@@ -221,7 +221,7 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 		"a negative timer":    {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{Min: -1, Max: 1e9}) }), "within -1ns..1s"},
 		"a timer of no time":  {on(func(out *kv.ClientEffects) { out.Timers = append(out.Timers, kv.ClientTimer{}) }), "within 0s..0s"},
 		"done without asking": {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "finishes operations without end"},
-		"done twice":          {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finishes an operation that nobody asked for"},
+		"done twice":          {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finishes an operation that is not outstanding"},
 	} {
 		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})
 		pass(s, 2000)

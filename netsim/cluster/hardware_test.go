@@ -30,11 +30,11 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		if n < 1 || n > 4 || start.State.Term != raft.Term(n) {
 			t.Fatalf("seed %d: S1 starts with %d entries in term %d", seed, n, start.State.Term)
 		}
-		want := fmt.Sprintf("The disk of S1 is torn: of 3 records %d are whole, and the next is dropped, for its checksum is wrong", n-1)
+		want := fmt.Sprintf("The disk of S1 is torn: of 3 records %d are intact, and the next is dropped because its checksum is wrong", n-1)
 		if n == 4 {
-			want = "The disk of S1 had just ended its write: it holds more than S1 was told"
+			want = "The disk of S1 completed its write, but S1 crashed before the confirmation"
 		}
-		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "You crash S1 in the midst of a write") {
+		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "You crash S1 during a write") {
 			t.Fatalf("seed %d: nothing is told of %q in\n%s", seed, want, text)
 		}
 		// Nobody heard of it, whatever the disk holds.

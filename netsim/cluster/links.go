@@ -71,7 +71,7 @@ func partitionText(groups [][]script.Endpoint) string {
 func planIsolate(w *World, a script.Isolate) (effect, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	if err == nil && len(ids) == len(w.serverIDs()) {
-		return nil, fmt.Errorf("nobody is left to isolate %s from: leave a server out", names(ids))
+		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", names(ids))
 	}
 	return func() string {
 		separate(w, ids)
@@ -94,7 +94,7 @@ func separate(w *World, ids []raft.ID) {
 func planBridge(w *World, a script.Bridge) (effect, error) {
 	return func() string {
 		bridge(w, a.Server)
-		return "You leave two halves that are joined by " + name(a.Server) + " only"
+		return "You split the servers into two halves that are connected through " + name(a.Server) + " only"
 	}, nil
 }
 
@@ -139,6 +139,6 @@ func planHeal(w *World, _ script.Heal) (effect, error) {
 			return "No link is cut"
 		}
 		w.sim.MendAll()
-		return "You mend every link"
+		return "You heal the network"
 	}, nil
 }

@@ -53,7 +53,7 @@ var promoting = change{
 		if standing(c, id) == Learner {
 			c.Learners, c.Voters = except(c.Learners, id), append(c.Voters, id)
 		}
-		return require(standing(c, id) == Voter, "is no learner")
+		return require(standing(c, id) == Voter, "is not a learner")
 	},
 }
 
@@ -62,11 +62,11 @@ func planPromote(w *World, a script.Promote) (effect, error) {
 		if w.pending("demote", id) {
 			return ""
 		}
-		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.pending("add", id), "is no learner: add it first"))
+		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.pending("add", id), "is not a learner: add it first"))
 	})
 	return func() string {
 		if len(ids) == 0 {
-			return "Nobody is a learner"
+			return "There is no learner"
 		}
 		w.submit(request{change: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "You ask that " + names(ids) + " become " + aOr(len(ids), "a voter", "voters")
@@ -106,7 +106,7 @@ var removing = change{
 
 func planRemove(w *World, a script.Remove) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		return require(is != Outside || w.pending("add", id), "belongs to no configuration: there is nothing to remove it from")
+		return require(is != Outside || w.pending("add", id), "is not a member: name a voter or a learner")
 	})
 	if err != nil {
 		return nil, err
@@ -122,7 +122,7 @@ func planRemove(w *World, a script.Remove) (effect, error) {
 func memberTargets(w *World, a script.Action, t script.Target, fits func(raft.ID, Standing) string) ([]raft.ID, error) {
 	return w.targets(t, func(s *server) string {
 		if w.pending(a.Verb(), s.id) {
-			return "is asked for already: wait until that has come about or is given up"
+			return "already has this change in progress: wait until it completes or times out"
 		}
 		return fits(s.id, standing(w.config(), s.id))
 	})
@@ -131,7 +131,7 @@ func memberTargets(w *World, a script.Action, t script.Target, fits func(raft.ID
 // keepsAVoter returns an error if ids contains all voters of a configuration.
 func keepsAVoter(c *raft.Config, ids []raft.ID) error {
 	if len(except(c.Voters, ids...)) == 0 {
-		return fmt.Errorf("nobody would be left to vote without %s: leave a voter out", names(ids))
+		return fmt.Errorf("no voter would remain without %s: keep at least one voter", names(ids))
 	}
 	return nil
 }

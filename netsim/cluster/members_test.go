@@ -68,7 +68,7 @@ func TestDemoteNeedsAVoterAndKeepsOne(t *testing.T) {
 	for line, want := range map[string]string{
 		"demote s3":          "s3 is not a voter: the voters are S1 and S2",
 		"demote s9":          "s9 is not a voter: the voters are S1 and S2",
-		"demote s1 s2 force": "nobody would be left to vote without S1 and S2",
+		"demote s1 s2 force": "no voter would remain without S1 and S2",
 	} {
 		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", line, err, want)

@@ -57,9 +57,9 @@ func TestAServerJoinsLearnsAndIsPromoted(t *testing.T) {
 	pass(s, 900)
 	belongs(t, s, "s1 s2 s3 s4 s5 s6")
 	tells(t, s, "You add S6 to the cluster",
-		"Adding S6 stands in the log of S1 as entry 3",
-		"S1 goes by entry 3 from now on: S1, S2, S3, S4 and S5 vote, and S6 learns",
-		"Adding S6 is done: S1, S2, S3, S4 and S5 vote, and S6 learns", "You ask that S6 become a voter", "Promoting S6 is done: S1, S2, S3, S4, S5 and S6 vote")
+		"Adding S6 is in the log of S1 as entry 3",
+		"S1 uses the configuration of entry 3 from now on: S1, S2, S3, S4 and S5 vote, and S6 is a learner",
+		"Adding S6 is done: S1, S2, S3, S4 and S5 vote, and S6 is a learner", "You ask that S6 become a voter", "Promoting S6 is done: S1, S2, S3, S4, S5 and S6 vote")
 	var v cluster.View
 	s.View(&v)
 	if s6 := &v.Servers[5]; s6.Raft.Commit != v.Servers[0].Raft.Commit || len(s6.KV.Keys) != 1 || len(v.Changes) != 0 || !v.Settled {
@@ -222,11 +222,11 @@ func TestChangesOfMembershipThatCannotBeAreRefused(t *testing.T) {
 	for _, c := range []struct{ before, line, want string }{
 		{"", "add s2", "s2 votes already"},
 		{"add s6|pass", "add s6", "s6 is a learner already: promote it"},
-		{"crash all|add s6", "add s6", "s6 is asked for already: wait until that has come about or is given up"},
+		{"crash all|add s6", "add s6", "s6 already has this change in progress: wait until it completes or times out"},
 		{"", "promote s2", "s2 votes already"},
-		{"", "promote s9", "s9 is no learner: add it first"},
-		{"", "remove s9", "s9 belongs to no configuration: there is nothing to remove it from"},
-		{"", "remove s1 s2 s3 s4 s5", "nobody would be left to vote without S1, S2, S3, S4 and S5: leave a voter out"},
+		{"", "promote s9", "s9 is not a learner: add it first"},
+		{"", "remove s9", "s9 is not a member: name a voter or a learner"},
+		{"", "remove s1 s2 s3 s4 s5", "no voter would remain without S1, S2, S3, S4 and S5: keep at least one voter"},
 		{"crash s2 s3 s4 s5 leader", "remove leader", "there is no leader at 300ms: name a server, or wait for an election"},
 		{"add s6|pass", "transfer s6", "s6 has no vote, so it cannot lead: name a voter"},
 	} {
@@ -242,7 +242,7 @@ func TestChangesOfMembershipThatCannotBeAreRefused(t *testing.T) {
 			t.Errorf("after %q, %s: got %v, want %q", c.before, c.line, err, c.want)
 		}
 	}
-	if text, err := led(t).Do("promote all"); text != "Nobody is a learner" {
+	if text, err := led(t).Do("promote all"); text != "There is no learner" {
 		t.Error(text, err)
 	}
 }

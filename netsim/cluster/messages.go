@@ -13,7 +13,7 @@ var messageVerbs = []verb{fault(planDrop), fault(planLatency), fault(planLoss), 
 
 func planDrop(w *World, a script.Drop) (effect, error) {
 	if !w.sim.InTransit(a.Message) {
-		return nil, fmt.Errorf("there is no message %d on its way", a.Message)
+		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
 	return func() string {
 		w.sim.Drop(a.Message)
@@ -51,7 +51,7 @@ func planDuplicate(w *World, a script.Duplicate) (effect, error) {
 func planReorder(w *World, a script.Reorder) (effect, error) {
 	return func() string {
 		setNetwork(w, func(n *netsim.Network) { n.Reorder, n.Detour = a.Ratio, a.Detour })
-		text := a.Ratio.String() + " of all messages take a detour"
+		text := a.Ratio.String() + " of all messages get an extra delay"
 		if a.Detour != (netsim.Range{}) {
 			text += " of " + a.Detour.String()
 		}

@@ -44,7 +44,7 @@ func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 		n.add(NoteClient, from, 0, "C%d has a session now: entry %d registered it", c.id, r.Index)
 	case r.Status == kv.OK || now.Server != from || now.Resting:
 	case r.Status == kv.Busy:
-		n.add(NoteClient, from, 0, "%s has as much to commit as it takes on and refuses C%d as busy; C%d will try again", name(from), c.id, c.id)
+		n.add(NoteClient, from, 0, "%s has too many uncommitted entries and refuses C%d as busy; C%d will try again", name(from), c.id, c.id)
 	case r.Status == kv.NotLeader && r.Leader != raft.None && n.w.servers[from-1].status.Transferee == r.Leader:
 		n.add(NoteClient, from, 0, "%s is handing over to %s and sends C%d there", name(from), name(r.Leader), c.id)
 	case r.Status == kv.NotLeader && r.Leader != raft.None:
@@ -80,7 +80,7 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	case p.Kind == kv.Expire:
 		n.add(NoteClient, s.id, 0, "Entry %d ends session %d of C%d", p.Index, p.Ended, p.EndedOf)
 	default:
-		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d, one too many: session %d, of C%d, was used longest ago and ends", p.Index, p.Client, p.Ended, p.EndedOf)
+		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", p.Index, p.Client, p.Ended, p.EndedOf)
 	}
 	if p.Expired {
 		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended", p.Index, p.Client, p.Seq)
@@ -89,7 +89,7 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 		return
 	}
 	defer n.about(n.next(), p.Client, p.Seq, 0)
-	n.add(NoteDuplicate, s.id, 0, "The session table swallows entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
+	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
 }
 
 func (n *narrator) noteDone(c *client, r *kv.Result) {
@@ -123,9 +123,9 @@ func (n *narrator) noteExpiry(s *server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
 	case raft.Lost:
-		n.add(NoteOther, s.id, 0, "The end of a session lost its place in the log of %s: ask again", name(s.id))
+		n.add(NoteOther, s.id, 0, "%s cannot commit the entry that ends the session: repeat the action", name(s.id))
 	default:
-		n.add(NoteOther, s.id, 0, "%s does not take the end of a session: %s", name(s.id), a.Outcome)
+		n.add(NoteOther, s.id, 0, "%s refuses to end the session: %s", name(s.id), a.Outcome)
 	}
 }
 
@@ -134,7 +134,7 @@ func (n *narrator) noteExpiry(s *server, a *raft.Answer) {
 func (n *narrator) noteAsksForRead(s *server, joins bool) {
 	text := "asks a majority whether it still leads"
 	if joins {
-		text = "waits until it knows once more that it leads"
+		text = "waits for the next round of heartbeats"
 	}
 	n.add(NoteOther, s.id, s.status.Term, "%s %s, before it answers %s", name(s.id), text, readerText(s))
 }

@@ -25,17 +25,17 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 	case st.Role == raft.Follower && role != raft.Follower:
 		switch {
 		case st.Term != term:
-			was := "leads"
+			was := "leader"
 			if role == raft.Candidate {
-				was = "stands for"
+				was = "candidate"
 			}
-			n.add(NoteStepDown, s.id, st.Term, "%s %s term %d no longer: it has seen term %d", name(s.id), was, term, st.Term)
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down as %s of term %d: it has seen term %d", name(s.id), was, term, st.Term)
 		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.id) && st.ConfigIndex <= st.Commit:
 			n.add(NoteStepDown, s.id, st.Term, "%s steps down because it is no longer a voter", name(s.id))
 		case st.Leader == raft.None:
 			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority for %d ms and steps down", name(s.id), s.waited/time.Millisecond)
 		default:
-			n.add(NoteStepDown, s.id, st.Term, "%s gives way to %s, the leader of term %d", name(s.id), name(st.Leader), st.Term)
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down and follows %s, the leader of term %d", name(s.id), name(st.Leader), st.Term)
 		}
 	}
 }
@@ -57,7 +57,7 @@ func startsElection(message any) bool {
 func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
 		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
-			return fmt.Sprintf("%s is to take over from %s and", name(s.id), name(raft.ID(ev.Peer)))
+			return fmt.Sprintf("%s gets a leadership transfer from %s and", name(s.id), name(raft.ID(ev.Peer)))
 		}
 		return name(s.id) + " wins its pre-vote and"
 	}
@@ -67,7 +67,7 @@ func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
 // whyAsks describes a server's election timeout.
 func (n *narrator) whyAsks(s *server, role raft.Role, term raft.Term) string {
 	if role == raft.Candidate {
-		return fmt.Sprintf("%s won no majority in term %d within %d ms", name(s.id), term, s.waited/time.Millisecond)
+		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", name(s.id), term, s.waited/time.Millisecond)
 	}
 	return fmt.Sprintf("%s has not heard from a leader for %d ms", name(s.id), s.waited/time.Millisecond)
 }
@@ -80,11 +80,11 @@ func (n *narrator) noteAsking(s *server, again bool) {
 		return
 	}
 	if again {
-		n.add(NoteOther, s.id, st.Term, "%s got no majority behind it within %d ms and asks again whether it could win term %d",
+		n.add(NoteOther, s.id, st.Term, "%s did not get a majority within %d ms and starts another pre-vote for term %d",
 			name(s.id), s.waited/time.Millisecond, st.Term+1)
 		return
 	}
-	n.add(NoteElection, s.id, st.Term, "%s and asks whether it could win term %d", n.whyAsks(s, st.Role, st.Term), st.Term+1)
+	n.add(NoteElection, s.id, st.Term, "%s and starts a pre-vote for term %d", n.whyAsks(s, st.Role, st.Term), st.Term+1)
 }
 
 // votesText names the votes with which s wins, including its own.
@@ -126,11 +126,11 @@ func (n *narrator) noteSticky(s *server, from raft.ID) {
 	switch {
 	case !st.Sticky:
 	case st.Role == raft.Leader:
-		n.add(NoteOther, s.id, st.Term, "%s leads term %d and does not answer %s, which would have its place", name(s.id), st.Term, name(from))
+		n.add(NoteOther, s.id, st.Term, "%s leads term %d and ignores the vote request of %s", name(s.id), st.Term, name(from))
 	case st.Leader != raft.None:
-		n.add(NoteOther, s.id, st.Term, "%s hears from %s, its leader, and does not answer %s", name(s.id), name(st.Leader), name(from))
+		n.add(NoteOther, s.id, st.Term, "%s hears from %s, its leader, and ignores the vote request of %s", name(s.id), name(st.Leader), name(from))
 	default: // after a restart or a forced timeout
-		n.add(NoteOther, s.id, st.Term, "%s may still be bound to a leader and does not answer %s", name(s.id), name(from))
+		n.add(NoteOther, s.id, st.Term, "%s may have heard from a leader recently and ignores the vote request of %s", name(s.id), name(from))
 	}
 }
 
@@ -186,12 +186,12 @@ func (n *narrator) noteTransfer(s *server, a *raft.Answer) {
 	heir := s.status.Transferee
 	switch a.Outcome {
 	case raft.Done:
-		n.add(NoteOther, s.id, s.status.Term, "%s has handed over: %s stands for election with its leave", name(s.id), name(a.Leader))
+		n.add(NoteOther, s.id, s.status.Term, "%s has handed over: %s has started an election", name(s.id), name(a.Leader))
 	case raft.Aborted:
-		n.add(NoteOther, s.id, s.status.Term, "%s gives the transfer to %s up and leads on", name(s.id), name(heir))
+		n.add(NoteOther, s.id, s.status.Term, "%s aborts the transfer to %s and stays leader", name(s.id), name(heir))
 	case raft.Lost:
-		n.add(NoteOther, s.id, s.status.Term, "The transfer to %s comes to nothing: %s leads no longer", name(heir), name(s.id))
+		n.add(NoteOther, s.id, s.status.Term, "The transfer to %s fails: %s is no longer the leader", name(heir), name(s.id))
 	default: // s is not the leader or is busy, or the target is not a voter
-		n.add(NoteOther, s.id, s.status.Term, "%s hands over to nobody: %s", name(s.id), a.Outcome)
+		n.add(NoteOther, s.id, s.status.Term, "%s refuses the leadership transfer: %s", name(s.id), a.Outcome)
 	}
 }

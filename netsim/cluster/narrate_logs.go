@@ -108,9 +108,9 @@ func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
 		return fmt.Sprintf("it has no entry %d", m.Index)
 	}
 	if term == m.ConflictTerm {
-		return "it was of an earlier term"
+		return "the request was from an earlier term"
 	}
-	return fmt.Sprintf("its entry %d is of term %d, another than the leader's", m.Index, m.ConflictTerm)
+	return fmt.Sprintf("its entry %d is of term %d, which conflicts with the leader's", m.Index, m.ConflictTerm)
 }
 
 // noteTear narrates a crash during a write of asked records, of which written are complete.
@@ -119,23 +119,23 @@ func (n *narrator) noteTear(id raft.ID, asked, written int) {
 	case asked == 0:
 		n.add(NoteOther, id, 0, "The disk of %s was not writing: nothing is torn", name(id))
 	case written == asked:
-		n.add(NoteOther, id, 0, "The disk of %s had just ended its write: it holds more than %s was told", name(id), name(id))
+		n.add(NoteOther, id, 0, "The disk of %s completed its write, but %s crashed before the confirmation", name(id), name(id))
 	default:
-		n.add(NoteOther, id, 0, "The disk of %s is torn: of %d records %d are whole, and the next is dropped, for its checksum is wrong",
+		n.add(NoteOther, id, 0, "The disk of %s is torn: of %d records %d are intact, and the next is dropped because its checksum is wrong",
 			name(id), asked, written)
 	}
 }
 
 // noteCompact narrates a log compaction.
 func (n *narrator) noteCompact(s *server, c *raft.Compact) {
-	n.add(NoteOther, s.id, s.status.Term, "%s folds %s into a snapshot of %d bytes",
+	n.add(NoteOther, s.id, s.status.Term, "%s compacts %s into a snapshot of %d bytes",
 		name(s.id), span(s.disk.base()+1, c.Index), len(c.State))
 }
 
 // noteInstall narrates that a service restores its state from a snapshot.
 func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
 	if snapshot == s.disk.snapshot {
-		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which stands for %s", name(s.id), span(1, snapshot.Index))
+		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which covers %s", name(s.id), span(1, snapshot.Index))
 		return
 	}
 	n.add(NoteOther, s.id, s.status.Term, "%s installs a snapshot of %s",

@@ -32,16 +32,16 @@ func (n *narrator) stageText(r *request, leader *server, at stage) string {
 	case awaitsLeader:
 		return "waits for a leader"
 	case awaitsJoin:
-		return "waits until they have joined"
+		return "waits until the servers are added"
 	case blocked:
 		return "has to wait: " + n.w.obstacle(leader, r)
 	case appended:
-		return fmt.Sprintf("stands in the log of %s as entry %d", name(leader.id), r.index)
+		return fmt.Sprintf("is in the log of %s as entry %d", name(leader.id), r.index)
 	case uncertain:
-		return "is uncertain, for " + name(leader.id) + " leads no longer: it will be asked for again"
+		return "is uncertain because " + name(leader.id) + " is no longer the leader; the operator will retry"
 	case impossible:
 		_, why := r.apply(n.w.config())
-		return "comes to nothing: " + why
+		return "fails: " + why
 	case rejected:
 		return "is refused by " + name(leader.id) + " as impossible"
 	case timedOut:
@@ -53,7 +53,7 @@ func (n *narrator) stageText(r *request, leader *server, at stage) string {
 // noteConfig narrates a leader's switch to a new configuration (§6).
 func (n *narrator) noteConfig(s *server, before raft.Index) {
 	if st := &s.status; st.Role == raft.Leader && st.ConfigIndex > before {
-		n.add(NoteOther, s.id, st.Term, "%s goes by entry %d from now on: %s", name(s.id), st.ConfigIndex, configText(&st.Config))
+		n.add(NoteOther, s.id, st.Term, "%s uses the configuration of entry %d from now on: %s", name(s.id), st.ConfigIndex, configText(&st.Config))
 	}
 }
 
@@ -64,10 +64,10 @@ func configText(c *raft.Config) string {
 		text += "s"
 	}
 	if len(c.Outgoing) > 0 {
-		text = "it takes a majority of " + names(c.Outgoing) + " and one of " + names(c.Voters)
+		text = "decisions need a majority of " + names(c.Outgoing) + " and one of " + names(c.Voters)
 	}
 	if n := len(c.Learners); n > 0 {
-		text += ", and " + names(c.Learners) + aOr(n, " learns", " learn")
+		text += ", and " + names(c.Learners) + aOr(n, " is a learner", " are learners")
 	}
 	return text
 }

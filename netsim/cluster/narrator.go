@@ -127,7 +127,7 @@ func (n *narrator) noteStop(e script.Endpoint, reason string) {
 }
 
 func (n *narrator) noteOverflow() {
-	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are on their way, and what comes to more is lost", brim)
+	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are in flight, and further ones are lost", brim)
 }
 
 func (n *narrator) noteEnd(reason error) { n.add(NoteOther, raft.None, 0, "%v", reason) }

@@ -109,7 +109,7 @@ func (r *request) apply(now *raft.Config) (next raft.Config, why string) {
 	}
 	slices.Sort(next.Voters)
 	slices.Sort(next.Learners)
-	return next, require(next.Check() == nil, "nobody would be left to vote")
+	return next, require(next.Check() == nil, "no voter would remain")
 }
 
 // submit starts a membership change. It cancels contrary requests for the same servers, unless
@@ -282,7 +282,7 @@ func (w *World) Unfinished() []Skipped {
 // obstacle returns the reason for which a leader does not carry out a change now.
 func (w *World) obstacle(s *server, r *request) string {
 	if now := w.config(); len(r.want.Voters) > 0 && slices.Equal(now.Voters, r.want.Voters) && slices.Equal(now.Learners, r.want.Learners) {
-		return "it stands in the log and is not committed, because too few of " + names(now.Voters) + " reply"
+		return "it is in the log and is not committed, because too few of " + names(now.Voters) + " reply"
 	}
 	if s == nil {
 		return "there is no leader"

@@ -46,7 +46,7 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 		w.fail(s, "saves %d entries without saying from where (Save.From is 0)", len(sv.Entries))
 		return 0, 0, false
 	case sv.Snapshot != nil && sv.Snapshot.Index == 0:
-		w.fail(s, "saves a snapshot of index 0, which stands for nothing")
+		w.fail(s, "saves a snapshot of index 0, but a snapshot covers at least entry 1")
 		return 0, 0, false
 	}
 	base, last = s.lastBase, s.lastLog
@@ -65,7 +65,7 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 		w.fail(s, "saves entries from %d, but its log ends at %d", sv.From, last)
 		return 0, 0, false
 	case sv.From > 0 && sv.From <= base:
-		w.fail(s, "saves entries from %d, but its snapshot stands for all up to %d", sv.From, base)
+		w.fail(s, "saves entries from %d, but its snapshot covers the log up to %d", sv.From, base)
 		return 0, 0, false
 	}
 	return base, last, true

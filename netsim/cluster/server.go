@@ -349,7 +349,7 @@ func (w *World) setTimer(s *server, t *raft.Timer) bool {
 
 //go:noinline
 func (w *World) refuseTimer(s *server, t *raft.Timer) {
-	w.fail(s, "asks for the timer %s within %v..%v: the first must not be negative, nor the second less than it or than %v",
+	w.fail(s, "asks for the timer %s within %v..%v: the minimum must not be negative, and the maximum must be at least the minimum and at least %v",
 		t.Key, t.Min, t.Max, minTimer)
 }
 

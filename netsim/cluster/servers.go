@@ -70,12 +70,12 @@ func planResume(w *World, a script.Resume) (effect, error) {
 func planTimeout(w *World, a script.Timeout) (effect, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string {
 		_, _, running := w.sim.TimerLeft(s.node, int(raft.TimerElection))
-		return require(running && !w.sim.Paused(s.node), "has no election timer that runs: leaders, crashed and paused servers have none")
+		return require(running && !w.sim.Paused(s.node), "has no running election timer: name a follower or candidate that is up and not paused")
 	})
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.Expire(s.node, int(raft.TimerElection)) })
 		if len(ids) == 0 {
-			return "No server has an election timer that runs"
+			return "No server has a running election timer"
 		}
 		return "You let the election " + aOr(len(ids), "timer", "timers") + " of " + names(ids) + " run out"
 	}, err
@@ -86,7 +86,7 @@ func planTransfer(w *World, a script.Transfer) (effect, error) {
 		leader := w.leader()
 		leader.handsTo, leader.handsOver = a.To, leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
-		return "You ask " + name(leader.id) + " to hand its leadership to " + name(a.To)
+		return "You ask " + name(leader.id) + " to transfer leadership to " + name(a.To)
 	}, refuseTransfer(w, a.To)
 }
 
@@ -96,7 +96,7 @@ func refuseTransfer(w *World, to raft.ID) error {
 	leader, heir := w.leader(), &w.servers[to-1]
 	switch {
 	case leader == nil:
-		return fmt.Errorf("there is no leader at %v that could hand over: wait for an election", w.Now())
+		return fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
 	case leader == heir:
 		return fmt.Errorf("%s leads already: name another server", to)
 	case standing(w.config(), to) != Voter:
@@ -108,7 +108,7 @@ func refuseTransfer(w *World, to raft.ID) error {
 	case w.sim.Paused(leader.node):
 		return fmt.Errorf("%s, which leads, is paused: resume it first", leader.id)
 	case leader.status.Transferee != raft.None:
-		return fmt.Errorf("%s is handing over to %s: wait until that has come about or is given up", leader.id, leader.status.Transferee)
+		return fmt.Errorf("%s is handing over to %s: wait until it completes or times out", leader.id, leader.status.Transferee)
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func planClock(w *World, a script.Clock) (effect, error) {
 		clocks := "The clocks of " + names(ids) + " run"
 		switch {
 		case a.Drift == 0:
-			return clocks + " true"
+			return clocks + " at normal speed"
 		case a.Drift < 0:
 			return fmt.Sprintf("%s %v slow", clocks, netsim.Ratio(-a.Drift))
 		}

@@ -73,7 +73,7 @@ func TestASnapshotIsToldAndShownOnItsWay(t *testing.T) {
 	}
 	text, _ := told(s, 0)
 	for _, want := range []string{
-		"S1 folds entries 1-", " into a snapshot of ",
+		"S1 compacts entries 1-", " into a snapshot of ",
 		"S5 is too far behind: S1 sends it a snapshot up to entry ", ", chunk 1 of ",
 		"S5 gets chunk 2 of ", "S5 gets the last chunk of the snapshot",
 		"S5 installs a snapshot of entries 1-",
@@ -103,7 +103,7 @@ func TestAServerComesBackWithItsSnapshot(t *testing.T) {
 		t.Errorf("S2 comes back with %+v", up.KV)
 	}
 	text, _ := told(s, 0)
-	if want := fmt.Sprintf("S2 starts from its snapshot, which stands for entries 1-%d", index); !strings.Contains(text, want) {
+	if want := fmt.Sprintf("S2 starts from its snapshot, which covers entries 1-%d", index); !strings.Contains(text, want) {
 		t.Errorf("nothing is told of %q", want)
 	}
 	s.Advance(time.Second)
@@ -134,7 +134,7 @@ func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 	for want, save := range map[string]raft.Save{
 		"snapshot of index 0":               {Snapshot: &raft.Snapshot{}},
 		"leaves a gap behind it":            {Snapshot: &raft.Snapshot{Index: 1}},
-		"its snapshot stands for all up to": {From: 2},
+		"its snapshot covers the log up to": {From: 2},
 		"but its log ends at":               {From: 900},
 	} {
 		code := ours()
@@ -163,7 +163,7 @@ func TestASnapshotIsToldAfterItsCommitAndIsWhereItsLogEnds(t *testing.T) {
 	do(t, s, "append c1 x "+strings.Repeat("a", 120))
 	pass(s, 450)
 	text, _ := told(s, 0)
-	commit, fold := strings.Index(text, "S1 commits entry 2:"), strings.Index(text, "S1 folds entries 1-2 into")
+	commit, fold := strings.Index(text, "S1 commits entry 2:"), strings.Index(text, "S1 compacts entries 1-2 into")
 	if commit < 0 || fold < commit {
 		t.Errorf("S1 commits entry 2 and then folds it, but told is\n%s", text)
 	}

@@ -50,9 +50,9 @@ func TestALeaderHandsOver(t *testing.T) {
 	do(t, s, "transfer s3")
 	pass(s, 330)
 	leads(t, s, 3, 2)
-	tells(t, s, "You ask S1 to hand its leadership to S3",
-		"S3 is to take over from S1 and asks for votes in term 2",
-		"S1 has handed over: S3 stands for election with its leave")
+	tells(t, s, "You ask S1 to transfer leadership to S3",
+		"S3 gets a leadership transfer from S1 and asks for votes in term 2",
+		"S1 has handed over: S3 has started an election")
 }
 
 func TestATransferToSomebodyWhoCannotBeReachedIsGivenUp(t *testing.T) {
@@ -68,7 +68,7 @@ func TestATransferToSomebodyWhoCannotBeReachedIsGivenUp(t *testing.T) {
 	tells(t, s, "S1 is handing over to S3 and sends C1 there")
 	pass(s, 1500)
 	leads(t, s, 1, 1)
-	tells(t, s, "S1 gives the transfer to S3 up and leads on")
+	tells(t, s, "S1 aborts the transfer to S3 and stays leader")
 	if text, _ := told(s, 0); !strings.Contains(text, "C1 is done: append x a") {
 		t.Error(text)
 	}
@@ -78,12 +78,12 @@ func TestATransferThatCannotBeIsRefused(t *testing.T) {
 	for _, c := range []struct {
 		before, line, want string
 	}{
-		{"crash leader", "transfer s3", "there is no leader at 300ms that could hand over: wait for an election"},
+		{"crash leader", "transfer s3", "there is no leader at 300ms: wait for an election"},
 		{"note", "transfer s1", "s1 leads already: name another server"},
 		{"crash s3", "transfer s3", "s3 is down: restart it first"},
 		{"pause s3", "transfer s3", "s3 is paused: resume it first"},
 		{"pause s1", "transfer s3", "s1, which leads, is paused: resume it first"},
-		{"isolate s2|transfer s2", "transfer s3", "s1 is handing over to s2: wait until that has come about or is given up"},
+		{"isolate s2|transfer s2", "transfer s3", "s1 is handing over to s2: wait until it completes or times out"},
 	} {
 		s := led(t)
 		for before := range strings.SplitSeq(c.before, "|") {
@@ -124,8 +124,8 @@ func TestWhoHearsFromALeaderHelpsNobodyToDeposeIt(t *testing.T) {
 	do(t, s, "timeout s5")
 	pass(s, 320)
 	leads(t, s, 1, 1)
-	tells(t, s, "S2 hears from S1, its leader, and does not answer S5",
-		"S1 leads term 1 and does not answer S5, which would have its place")
+	tells(t, s, "S2 hears from S1, its leader, and ignores the vote request of S5",
+		"S1 leads term 1 and ignores the vote request of S5")
 	s = led(t, "leader-stickiness")
 	do(t, s, "timeout s5")
 	pass(s, 350)
@@ -148,7 +148,7 @@ func TestALeaderWithoutAQuorumStepsDown(t *testing.T) {
 	s = led(t, "check-quorum")
 	do(t, s, "partition s1 s2 | s3 s4 s5")
 	if pass(s, 5000); role(s) != raft.Leader {
-		t.Error("S1 leads no longer")
+		t.Error("S1 is no longer the leader")
 	}
 }
 

@@ -28,7 +28,7 @@ var claims = []struct {
 			now := nextFor(after, n[1], n[0])
 			return now == raft.Index(n[2]) && now < nextFor(before, n[1], n[0])
 		}},
-	{"the leader has another entry there", regexp.MustCompile(`refuses an append of S(\d+): its entry (\d+) is of term (\d+), another than the leader's`),
+	{"the leader has another entry there", regexp.MustCompile(`refuses an append of S(\d+): its entry (\d+) is of term (\d+), which conflicts with the leader's`),
 		func(before, _ *cluster.View, n []int) bool {
 			log := before.Servers[n[0]-1].Raft.Log
 			return n[1] > len(log) || log[n[1]-1].Term != raft.Term(n[2])

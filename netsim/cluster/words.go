@@ -34,7 +34,7 @@ func endpointName(e script.Endpoint) string { return strings.ToUpper(e.String())
 
 func linkText(from, to script.Endpoint, oneWay bool) string {
 	if oneWay {
-		return "the way from " + endpointName(from) + " to " + endpointName(to)
+		return "the link from " + endpointName(from) + " to " + endpointName(to)
 	}
 	return "the link between " + endpointName(from) + " and " + endpointName(to)
 }

@@ -372,7 +372,7 @@ func (w *World) verify(ev *netsim.Event) {
 	if w.digestOf(ev.Payload) != ev.Digest {
 		w.judge.Report(check.Violation{
 			Property: check.Contract, At: w.sim.Now(), Event: w.event, Server: endpoint(ev.Peer).Server,
-			Text: fmt.Sprintf("a message of %s to %s was written after it was sent", endpoint(ev.Peer), endpoint(ev.Node)),
+			Text: fmt.Sprintf("a message of %s to %s was modified after it was sent", endpoint(ev.Peer), endpoint(ev.Node)),
 		})
 	}
 }

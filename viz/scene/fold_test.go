@@ -90,7 +90,7 @@ func TestAValueIsCutBeforeAWord(t *testing.T) {
 // The newest sentence is visible in any room. If necessary, it is shortened after a word.
 func TestTheNewestSentenceIsToldInLittleRoom(t *testing.T) {
 	f := partitionView()
-	note := cluster.Note{Text: "S1 got no majority behind it within 278 ms and asks again whether it could win term 3"}
+	note := cluster.Note{Text: "S1 did not get a majority within 278 ms and starts another pre-vote for term 3"}
 	whole := 0
 	for high := float32(60); high < 140; high++ {
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}

@@ -131,13 +131,13 @@ func (s *Solution) gradeProperty(p *Part, given check.Property) {
 	case s.Violation.Property:
 		p.right()
 	case "":
-		p.Hint = "no property was named: run the scenario, and see what the checkers say first"
+		p.Hint = "no property was named: run the scenario, and look at the first violation"
 	default:
 		if err := checkProperty(given); err != nil {
 			p.Hint = strings.TrimPrefix(err.Error(), "property: ")
 			return
 		}
-		p.Hint = fmt.Sprintf("nothing in this run violated %s before something else was: run the scenario, and see what the checkers say first", given)
+		p.Hint = fmt.Sprintf("%s is not the first property that this run violates: run the scenario, and look at the first violation", given)
 	}
 }
 
@@ -149,23 +149,23 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 	case given == s.First.ID:
 		p.right()
 	case given == 0:
-		p.Hint = "no event was named: follow the causes of the violation back, and ask of each event whether Raft does that"
+		p.Hint = "no event was named: follow the causes of the violation back, and check each event against the rules of Raft"
 	case given > s.Violation.Event:
 		p.Hint = fmt.Sprintf("that is after the violation, which shows in event %d", s.Violation.Event)
 	case late && (wrong || s.Caused && at >= 0):
 		p.Points = p.Of / 2
-		p.Hint = "something had gone wrong before: look earlier"
+		p.Hint = "an earlier event is already wrong: look earlier"
 		if s.Caused {
-			p.Hint = "something had gone wrong before: look earlier in the chain of causes"
+			p.Hint = "an earlier event is already wrong: look earlier in the chain of causes"
 		}
 	case s.Caused && at < 0:
 		p.Hint = "that did not lead to the violation: it is not in its chain of causes"
 	case s.Caused:
-		p.Hint = "there everybody still did what Raft does: look later in the chain of causes"
+		p.Hint = "that event follows the rules of Raft: look later in the chain of causes"
 	case late:
-		p.Hint = "there nobody did anything wrong, but somebody had before"
+		p.Hint = "that event follows the rules of Raft, but an earlier one does not"
 	default:
-		p.Hint = "there everybody still did what Raft does: look later"
+		p.Hint = "that event follows the rules of Raft: look later"
 	}
 }
 
@@ -175,7 +175,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		p.right()
 		return nil
 	case "":
-		p.Hint = "no rule was named: the command `rules` lists them, with what each defends"
+		p.Hint = "no rule was named: the command `rules` lists them, with the properties that they protect"
 		return nil
 	}
 	if err := checkRule(given, code.RuleNames()); err != nil {
@@ -197,11 +197,11 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 	list := toViolation(other, netsim.Time(sc.Config.For))
 	switch {
 	case len(list) == 0:
-		p.Hint = fmt.Sprintf("without %s this scenario goes another way, and nothing is violated", given)
+		p.Hint = fmt.Sprintf("without %s this scenario runs differently, and nothing is violated", given)
 	case other.Digest() == s.digest && list[0] == s.Violation:
 		p.right() // both rules give the same run
 	case list[0].Property == s.Violation.Property:
-		p.Hint = fmt.Sprintf("without %s the same property breaks, but another way: in event %d", given, list[0].Event)
+		p.Hint = fmt.Sprintf("without %s the same property is violated, but differently: in event %d", given, list[0].Event)
 	default:
 		p.Hint = fmt.Sprintf("without %s this scenario violates %s", given, list[0].Property)
 	}

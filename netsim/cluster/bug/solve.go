@@ -82,7 +82,7 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 		}
 	}
 	if len(s.Wrong) == 0 {
-		return nil, fmt.Errorf("in the scenario of the bug %s nobody does what the rule forbids", b.Name)
+		return nil, fmt.Errorf("in the scenario of the bug %s no machine breaks the rule", b.Name)
 	}
 	s.choose()
 	return &s, nil

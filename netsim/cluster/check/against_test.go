@@ -41,7 +41,7 @@ func TestAViolationSaysWhatItIsAtOddsWith(t *testing.T) {
 		"an operation performed twice":                      "S1 was the first to apply the entry at index 2, which holds operation 1",
 		"an operation performed under two sequence numbers": "S1 was the first to apply the entry at index 2, which holds operation 1",
 		"operations performed out of order":                 "S1 was the first to apply the entry at index 3, which holds operation 2",
-		"a stale read":                                      `C1's put "x" "new" had come to its end before that began`,
+		"a stale read":                                      `C1's put "x" "new" had returned before that operation began`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := firstViolation(t, name)

@@ -338,7 +338,7 @@ func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, 
 	}
 	switch {
 	case p.Duplicate && !done.has(number):
-		j.fail(ExactlyOnce, id, "%v passed over operation %d of %v at index %d as a duplicate, but it never performed it", id, p.Seq, p.Client, p.Index)
+		j.fail(ExactlyOnce, id, "%v skipped operation %d of %v at index %d as a duplicate, but it never performed it", id, p.Seq, p.Client, p.Index)
 	case p.Duplicate:
 	case !done.has(number):
 		done.add(number, j.cfg.Window > 1)

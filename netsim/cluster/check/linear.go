@@ -247,7 +247,7 @@ func (j *Judge) culprit(key int, ops []*record) Violation {
 	}
 	v := Violation{Property: Linearizability, At: r.retAt, Event: r.event, Server: raft.None, Text: text}
 	if last := lastBefore(ops, r); last != nil {
-		v.against(Moment{last.retAt, last.event}, "%v's %s had come to its end before that began", last.client, quoted(j.op(last)))
+		v.against(Moment{last.retAt, last.event}, "%v's %s had returned before that operation began", last.client, quoted(j.op(last)))
 	}
 	return v
 }

@@ -217,7 +217,7 @@ func (j *Judge) stall(now netsim.Time) Violation {
 	if j.progress.open == 0 {
 		return Violation{
 			Property: Progress, At: j.progress.by, Event: j.event, Server: raft.None,
-			Text: "for " + j.cfg.Bound.String() + ", while a majority was up and connected, its leader did not commit and apply what stands in its log",
+			Text: "for " + j.cfg.Bound.String() + ", while a majority was up and connected, its leader did not commit and apply the entries in its log",
 		}
 	}
 	return Violation{

@@ -51,7 +51,7 @@ func (j *Judge) savingOther(id raft.ID, s *server, save *raft.Save) {
 	case save.From > raft.Index(s.asked.len())+1:
 		j.fail(Contract, id, "%v asked to save entries from index %d on, but its log ends at index %d", id, save.From, s.asked.len())
 	case save.From != 0 && save.From <= raft.Index(s.asked.base):
-		j.fail(Contract, id, "%v asked to save entries from index %d on, but its snapshot stands for all up to index %d", id, save.From, s.asked.base)
+		j.fail(Contract, id, "%v asked to save entries from index %d on, but its snapshot covers the log up to index %d", id, save.From, s.asked.base)
 	case save.From != 0:
 		p.from, p.entries = int(save.From), len(save.Entries)
 		j.rewrite(id, s, save)

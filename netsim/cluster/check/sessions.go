@@ -76,7 +76,7 @@ func (j *Judge) inSession(id raft.ID, p *kv.Performed) bool {
 	case expired && !p.Expired:
 		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq)
 	case !expired && p.Expired:
-		j.fail(ExactlyOnce, id, "%v passed over the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index)
+		j.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index)
 	}
 	return !expired && !p.Expired
 }

@@ -69,21 +69,21 @@ func (j *Judge) Installed(id raft.ID, snapshot *raft.Snapshot) {
 	}
 	s.applied = i
 	if i > raft.Index(j.committed.n) {
-		j.fail(StateMachineSafety, id, "%v takes over a snapshot of index %d, but no server has applied more than index %d", id, i, j.committed.n)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, but no server has applied more than index %d", id, i, j.committed.n)
 		return
 	}
 	if t := j.termAt(int(i), j.chainOf(int(i))); t != 0 && t != snapshot.Term {
-		j.fail(StateMachineSafety, id, "%v takes over a snapshot of index %d in term %d, but what was applied there is of term %d", id, i, snapshot.Term, t)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d in term %d, but the entry applied there is of term %d", id, i, snapshot.Term, t)
 	}
 	if !j.names(snapshot) {
-		j.fail(StateMachineSafety, id, "%v takes over a snapshot of index %d that names the configuration %v, which is not the one that was committed there", id, i, &snapshot.Config)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d that names the configuration %v, which is not the one that was committed there", id, i, &snapshot.Config)
 	}
 	at, found := j.madeAt(i)
 	switch {
 	case !found:
-		j.fail(StateMachineSafety, id, "%v takes over a snapshot of index %d, which no server made", id, i)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, which no server made", id, i)
 	case j.made[at].hash != hashBytes(snapshot.Data):
-		j.fail(StateMachineSafety, id, "%v takes over a snapshot of index %d whose %d bytes are not the state that was made there", id, i, len(snapshot.Data))
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d whose %d bytes are not the state that was made there", id, i, len(snapshot.Data))
 	}
 }
 

@@ -99,7 +99,7 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 	chain := link(before, hashEntry(e, data))
 	if at <= j.committed.n {
 		if j.committed.get(at-1) != chain {
-			j.againstFirst(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which is not what was applied there first: %v",
+			j.againstFirst(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which differs from the entry that was applied there first: %v",
 				id, e.Term, at, j.appliedFirst(at)))
 		}
 		return true

@@ -57,7 +57,7 @@ func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort, tell func(Mini
 		return check.Violation{At: at}, events, ok
 	}, effort, tell)
 	if !ok {
-		return m, fmt.Errorf("the run of seed %d is not wrong when it is made again", sc.Config.Seed)
+		return m, fmt.Errorf("the run of seed %d does not fail in a replay", sc.Config.Seed)
 	}
 	return m, nil
 }

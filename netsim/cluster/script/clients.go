@@ -45,7 +45,7 @@ var clientVerbs = []VerbInfo{
 	},
 	{
 		Name: "load", Usage: "load append|mixed|none [KEYS]",
-		Help:     "Set what idle clients do by themselves, and over how many keys.",
+		Help:     "Set the workload of idle clients, and its number of keys.",
 		Examples: []string{"load mixed 16", "load append 1", "load none"},
 		meant:    []string{"workload"},
 		read:     (*parser).load,

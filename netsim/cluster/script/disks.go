@@ -13,7 +13,7 @@ var diskVerbs = []VerbInfo{
 	},
 	{
 		Name: "tear", Usage: "tear SERVER... | leader | all",
-		Help:     "Stop servers in the midst of a write, of which the disk holds a part.",
+		Help:     "Stop servers during a write, of which the disk holds a part.",
 		Examples: []string{"tear s1", "tear leader"},
 		meant:    []string{"torn", "rip"},
 		read:     onServers(Tear{}),
@@ -21,7 +21,7 @@ var diskVerbs = []VerbInfo{
 	},
 	{
 		Name: "fill", Usage: "fill SERVER... | leader | all",
-		Help:     "Fill disks: what is to be written waits.",
+		Help:     "Fill disks, so that writes wait.",
 		Examples: []string{"fill s1", "fill leader"},
 		meant:    []string{"full"},
 		read:     onServers(Fill{}),

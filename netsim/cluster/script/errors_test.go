@@ -18,10 +18,10 @@ func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
 		{"  KILL s1", "column 3: found \"KILL\", but no action has that name; did you mean `crash`?"},
 		{"frobnicate", "column 1: found \"frobnicate\", but no action has that name; there are add, append, bridge, clients, clock, crash, cut, demote, disk, drop, duplicate, expire, fill, fire, free, get, heal, isolate, latency, load, loss, mend, note, partition, pause, promote, put, reads, remove, reorder, restart, resume, tear, timeout, transfer, with and without"},
 		{"at 1s crash s1", "column 1: found \"at\", but an action belongs here, without a time of its own, like `crash s1`"},
-		{"servers 5", "column 1: found \"servers\", but that says what a run is and cannot change while it goes on: it belongs above the first `at` line"},
+		{"servers 5", "column 1: found \"servers\", but that setting cannot change during a run: it belongs above the first `at` line"},
 		{"disk s1", "column 8: found the end of the line, but `disk` takes a duration, like `disk 5ms` or `disk s1 20ms`"},
 		{"disk s1 5", "column 9: found \"5\", but a duration needs a unit: `5ms` or `5s`"},
-		{"disk all s1 5ms", "column 10: found \"s1\", but `all` stands alone: it includes everybody"},
+		{"disk all s1 5ms", "column 10: found \"s1\", but `all` stands alone: it includes every server"},
 		{"clock s1", "column 9: found the end of the line, but `clock` takes servers and by how much their clocks run fast or slow, like `clock s1 +10%`, `clock s2 -5%` or `clock all 0%`"},
 		{"clock s1 -95%", "column 10: found \"-95%\", but a drift is from -90% to +900%, with at most four decimals"},
 		{"clock s1 +1% +2%", "column 14: found \"+2%\", but nothing more fits after `clock s1 +1%`"},
@@ -37,10 +37,10 @@ func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
 		{"crash s01", "column 7: found \"s01\", but that is written `s1`"},
 		{"crash 1", "column 7: found \"1\", but names start with a letter: `s1` is a server and `c1` a client"},
 		{"crash s1 s2 s1", "column 13: found \"s1\", but it is named already"},
-		{"crash s1 all", "column 10: found \"all\", but `all` stands alone: it includes everybody"},
+		{"crash s1 all", "column 10: found \"all\", but `all` stands alone: it includes every server"},
 		{"crash leader leader", "column 14: found \"leader\", but the leader is named already"},
 		{"restart leader", "column 9: found \"leader\", but a crashed server does not lead: name it, like `restart s1`, or write `restart all`"},
-		{"isolate all", "column 9: found \"all\", but nobody would be left to be isolated from; `partition s1 | s2 | s3` separates them all"},
+		{"isolate all", "column 9: found \"all\", but at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all"},
 		{"heal all", "column 6: found \"all\", but nothing more fits after `heal`"},
 
 		{"partition", "column 10: found the end of the line, but `partition` takes groups of servers with `|` between them, like `partition s1 s2 | s3 s4 s5` or `partition s1`"},
@@ -62,12 +62,12 @@ func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
 		{"note " + strings.Repeat("x", 10) + " \x00", "column 17: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"},
 		{"crash " + strings.Repeat("ä", 50), "column 7: found \"" + strings.Repeat("ä", 40) + "…\", but `crash` takes servers, like `crash s1`, `crash leader` or `crash all`"},
 		{"add", "column 4: found the end of the line, but `add` takes servers, like `add s6` or `add s6 s7`"},
-		{"add c1 x hello", "column 5: found \"c1\", but `add` has servers join, like `add s6`; a client appends by `append c1 x hello`"},
-		{"add leader", "column 5: found \"leader\", but who is to join has a number: name it, like `add s6`"},
+		{"add c1 x hello", "column 5: found \"c1\", but `add` adds servers, like `add s6`; a client appends by `append c1 x hello`"},
+		{"add leader", "column 5: found \"leader\", but a new server needs an ID: name it, like `add s6`"},
 		{"add s26", "column 5: found \"s26\", but servers are called s1 to s25"},
 		{"demote all", "column 8: found \"all\", but one voter must remain: name the servers to demote, like `demote s1 s2`"},
 		{"promote leader", "column 9: found \"leader\", but a leader votes already: name a learner, like `promote s6`, or write `promote all`"},
-		{"remove all", "column 8: found \"all\", but somebody must remain: name those to remove, like `remove s1 s2`"},
+		{"remove all", "column 8: found \"all\", but one voter must remain: name the servers to remove, like `remove s1 s2`"},
 		{"remove s1 s1", "column 11: found \"s1\", but it is named already"},
 		{"remove s1 slowly", "column 11: found \"slowly\", but `remove` takes servers, and perhaps `joint` or `force`, like `remove s2`, `remove leader` or `remove s2 force`"},
 		{"remove s1 joint now", "column 17: found \"now\", but nothing more fits after `remove s1 joint`"},
@@ -116,7 +116,7 @@ func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
 		{`note "a`, `column 6: found a quote that is never closed, but a quoted word ends with a quote, like "two words"`},
 		{`put c1 x "a"b`, `column 13: found "b" right after a quote, but a blank belongs between two words, and a quote inside a word is written \"`},
 		{`put c1 x a"b`, `column 11: found a quote inside a word, but a word is quoted as a whole, like "two words", and a quote inside it is \"`},
-		{`put c1 x "a\q"`, `column 12: found a backslash with nothing known after it, but inside quotes a backslash is written \\, a quote \" and a new line \n`},
+		{`put c1 x "a\q"`, `column 12: found an unknown escape sequence, but inside quotes a backslash is written \\, a quote \" and a new line \n`},
 		{"put c1 ü \x1b[31m", "column 10: found the invisible character U+001B, but it is written inside quotes, as \"\\x1b\""},
 		{"note a\x1bb", "column 7: found the invisible character U+001B, but it is written inside quotes, as \"\\x1b\""},
 		{"put c1 x a\x00", "column 11: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"},
@@ -200,7 +200,7 @@ latency 5ms
 `, `cut.txt:1:13: found "0", but the number of an event belongs here, like 1234
 cut.txt:3:13: found "8", but line 2 is at event 9 already, and events never go back
 cut.txt:4:7: found "at", but an action belongs here, without a time of its own, like |crash s1|
-cut.txt:5:7: found "servers", but that says what a run is and cannot change while it goes on: it belongs above the first |at| line
+cut.txt:5:7: found "servers", but that setting cannot change during a run: it belongs above the first |at| line
 cut.txt:6:12: found the end of the line, but the number of an event belongs here, like 1234
 cut.txt:7:1: found "xyzzy", but a step starts with its time, like |at 3s crash s1|
 cut.txt:8:1: found "latency", but an action needs its time: write |at 3s latency 5ms|`},

@@ -154,7 +154,7 @@ func (l *lexer) badQuote() token {
 		off := len(l.line) - len(rest)
 		_, _, tail, err := strconv.UnquoteChar(rest, '"')
 		if err != nil {
-			return l.fail(off, "a backslash with nothing known after it",
+			return l.fail(off, "an unknown escape sequence",
 				`inside quotes a backslash is written \\, a quote \" and a new line \n`)
 		}
 		rest = tail

@@ -148,7 +148,7 @@ func (a Isolate) String() string { return "isolate " + a.Servers.String() }
 
 func (a Isolate) check(run limits) *Error {
 	if a.Servers.All {
-		return at("all", 1, "nobody would be left to be isolated from; `partition s1 | s2 | s3` separates them all")
+		return at("all", 1, "at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all")
 	}
 	return checkTarget(a.Servers, run)
 }

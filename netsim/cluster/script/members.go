@@ -16,7 +16,7 @@ var memberVerbs = []VerbInfo{
 	},
 	{
 		Name: "promote", Usage: "promote SERVER... | all [joint] [force]",
-		Help:     "Make learners voters, once they have caught up; all are those that are learners then. With force, also if a learner has not caught up.",
+		Help:     "Make learners voters, once they have caught up; all selects every learner. With force, also if a learner has not caught up.",
 		Examples: []string{"promote s6", "promote s6 joint", "promote s6 force"},
 		meant:    []string{"upgrade", "voter"},
 		read:     changing(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
@@ -52,7 +52,7 @@ func (a Add) String() string { return "add " + a.Servers.String() + joint(a.Join
 
 func (a Add) check(limits) *Error {
 	if a.Servers.Leader || a.Servers.All {
-		return at(a.Servers.String(), 1, "who is to join has a number: name it, like `add s6`")
+		return at(a.Servers.String(), 1, "a new server needs an ID: name it, like `add s6`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
@@ -153,7 +153,7 @@ func (a Remove) String() string {
 
 func (a Remove) check(limits) *Error {
 	if a.Servers.All {
-		return at("all", 1, "somebody must remain: name those to remove, like `remove s1 s2`")
+		return at("all", 1, "one voter must remain: name the servers to remove, like `remove s1 s2`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
@@ -175,7 +175,7 @@ func (p *parser) change(with func(t Target, joint, force bool) action) (action, 
 	target, t, err := p.target()
 	if err != nil {
 		if p.verb.Name == "add" && strings.HasPrefix(t.lower(), "c") && isName(t.lower()) {
-			return nil, p.fail(t, "`add` has servers join, like `add s6`; a client appends by `append "+t.lower()+" x hello`")
+			return nil, p.fail(t, "`add` adds servers, like `add s6`; a client appends by `append "+t.lower()+" x hello`")
 		}
 		return nil, err
 	}

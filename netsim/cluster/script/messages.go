@@ -38,7 +38,7 @@ var messageVerbs = []VerbInfo{
 	},
 	{
 		Name: "reorder", Usage: "reorder PERCENT [RANGE]",
-		Help:     "Set how many messages take a detour and are overtaken, and how long that takes.",
+		Help:     "Set how many messages are delayed and overtaken, and the delay.",
 		Examples: []string{"reorder 1%", "reorder 1% 200ms..2s"},
 		meant:    []string{"reordering"},
 		read:     (*parser).reorder,

@@ -9,7 +9,7 @@ import (
 var noteVerbs = []VerbInfo{
 	{
 		Name: "note", Usage: "note TEXT",
-		Help:     "Say something; nothing happens.",
+		Help:     "Add a sentence to the narration.",
 		Examples: []string{"note S1 cannot reach anybody"},
 		meant:    []string{"comment", "say", "echo", "print"},
 		read:     (*parser).note,

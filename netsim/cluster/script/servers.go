@@ -12,7 +12,7 @@ import (
 var serverVerbs = []VerbInfo{
 	{
 		Name: "crash", Usage: "crash SERVER... | leader | all",
-		Help:     "Stop servers, which lose all that their disks do not hold.",
+		Help:     "Stop servers; they keep only their durable state.",
 		Examples: []string{"crash s1", "crash leader", "crash all"},
 		meant:    []string{"kill", "stop", "down", "fail"},
 		read:     onServers(Crash{}),
@@ -28,7 +28,7 @@ var serverVerbs = []VerbInfo{
 	},
 	{
 		Name: "pause", Usage: "pause SERVER... | leader | all",
-		Help:     "Freeze servers; what arrives waits.",
+		Help:     "Freeze servers; incoming messages wait.",
 		Examples: []string{"pause s1", "pause leader"},
 		meant:    []string{"freeze", "suspend"},
 		read:     onServers(Pause{}),
@@ -172,7 +172,7 @@ func (a Transfer) String() string { return "transfer " + a.To.String() }
 
 func (a Transfer) check(run limits) *Error {
 	if len(run.servers) < 2 {
-		return at(a.To.String(), 1, "there is nobody else to hand over to: this run has 1 server")
+		return at(a.To.String(), 1, "a transfer needs a second server: this run has 1 server")
 	}
 	return checkEndpoint(Endpoint{Server: a.To}, 1, run)
 }

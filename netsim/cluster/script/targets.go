@@ -165,7 +165,7 @@ func (p *parser) target() (target Target, after token, err *Error) {
 			target.IDs = append(target.IDs, e.Server)
 		}
 		if target.All && (target.Leader || target.IDs != nil) {
-			return target, t, p.fail(t, "`all` stands alone: it includes everybody")
+			return target, t, p.fail(t, "`all` stands alone: it includes every server")
 		}
 	}
 }
@@ -173,7 +173,7 @@ func (p *parser) target() (target Target, after token, err *Error) {
 func checkTarget(t Target, run limits) *Error {
 	if t.All {
 		if t.Leader || len(t.IDs) > 0 {
-			return at("all", 1, "`all` stands alone: it includes everybody")
+			return at("all", 1, "`all` stands alone: it includes every server")
 		}
 		return nil
 	}

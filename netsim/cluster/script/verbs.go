@@ -35,7 +35,7 @@ var headers = []VerbInfo{
 		Examples: []string{"servers 5"}, meant: []string{"nodes", "peers", "cluster", "size"}},
 	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
 		Examples: []string{"clients 3"}},
-	{Name: "seed", Usage: "seed N", Help: "The number from which all chance is drawn.",
+	{Name: "seed", Usage: "seed N", Help: "The seed of all random numbers.",
 		Examples: []string{"seed 42"}, meant: []string{"random"}, standard: (*standardizer).number},
 	{Name: "latency", Usage: "latency RANGE", Help: "How long messages travel.",
 		Examples: []string{"latency 1ms..10ms", "latency 5ms"}, meant: []string{"delay", "jitter"}},
@@ -43,7 +43,7 @@ var headers = []VerbInfo{
 		Examples: []string{"loss 5%"}, meant: []string{"unreliable"}},
 	{Name: "duplicate", Usage: "duplicate PERCENT", Help: "How many messages arrive twice.",
 		Examples: []string{"duplicate 1%"}, meant: []string{"dup", "duplication"}},
-	{Name: "reorder", Usage: "reorder PERCENT", Help: "How many messages take a detour and are overtaken.",
+	{Name: "reorder", Usage: "reorder PERCENT", Help: "How many messages are delayed and overtaken.",
 		Examples: []string{"reorder 1%"}, meant: []string{"reordering"}},
 	{Name: "disk", Usage: "disk DURATION", Help: "How long a durable write takes.",
 		Examples: []string{"disk 200us"}, meant: []string{"fsync"}},
@@ -53,13 +53,13 @@ var headers = []VerbInfo{
 		Examples: []string{"without election-restriction"}, meant: []string{"disable"}},
 	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has: one rule is off, and nothing says which.",
 		Examples: []string{"bug perch", "bug none"}, meant: []string{"mistake"}},
-	{Name: "workload", Usage: "workload append|mixed|none", Help: "What idle clients do by themselves.",
+	{Name: "workload", Usage: "workload append|mixed|none", Help: "The operations that idle clients start.",
 		Examples: []string{"workload mixed"}, meant: []string{"load"}},
 	{Name: "keys", Usage: "keys N", Help: "Over how many keys the workload goes, 1 to 10000.",
 		Examples: []string{"keys 16"}, standard: (*standardizer).number},
 	{Name: "faults", Usage: "faults crash,partition,pause,disk,clock", Help: "Which random faults happen; or none.",
 		Examples: []string{"faults crash,partition", "faults none"}, meant: []string{"chaos", "nemesis"}},
-	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "How often an idle leader is heard from.",
+	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "The interval between a leader's heartbeats.",
 		Examples: []string{"heartbeat 50ms"}},
 	{Name: "election", Usage: "election RANGE", Help: "How long a server waits for a leader before it asks for votes.",
 		Examples: []string{"election 150ms..300ms"}},
@@ -69,7 +69,7 @@ var headers = []VerbInfo{
 		Examples: []string{"sessions 3", "sessions registered", "sessions implicit"}, meant: []string{"session", "register"}},
 	{Name: "window", Usage: "window N", Help: "How many operations a client has outstanding at most, 1 to 16.",
 		Examples: []string{"window 4"}, meant: []string{"outstanding", "pipeline"}},
-	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "How many bytes a leader takes on before they are committed; beyond it refuses clients as busy.",
+	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
 		Examples: []string{"uncommitted 200", "uncommitted default"}, meant: []string{"busy", "backpressure"}, standard: (*standardizer).number},
 	{Name: "reads", Usage: "reads log|index|lease", Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
 		Examples: []string{"reads index", "reads lease"}, meant: []string{"readindex", "lease"}},
@@ -148,7 +148,7 @@ func unknownVerb(word string) string {
 		return "an action belongs here, without a time of its own, like `crash s1`"
 	}
 	if lookup(headers, word) != nil {
-		return "that says what a run is and cannot change while it goes on: it belongs above the first `at` line"
+		return "that setting cannot change during a run: it belongs above the first `at` line"
 	}
 	if m := meant(word, verbs); m != "" {
 		return "no action has that name; did you mean `" + m + "`?"

@@ -114,7 +114,7 @@ func TestUnsoundMachinesAreTold(t *testing.T) {
 					s.list = m.Entries
 				}
 			}
-		}}, "was written after it was sent"},
+		}}, "was modified after it was sent"},
 		"a clone that forgets": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, s.steps)
 		}}, "AppendState gives other bytes"},
