@@ -94,7 +94,7 @@ func separate(w *World, ids []raft.ID) {
 func planBridge(w *World, a script.Bridge) (effect, error) {
 	return func() string {
 		bridge(w, a.Server)
-		return "You split the servers into two halves that are connected through " + name(a.Server) + " only"
+		return "You make two halves, connected through " + name(a.Server) + " only"
 	}, nil
 }
 

@@ -106,7 +106,7 @@ func TestTheNewestSentenceIsToldInLittleRoom(t *testing.T) {
 			t.Errorf("at %v nothing is told", high)
 		}
 		cut := strings.Contains(said, text.Ellipsis)
-		if !cut && !strings.Contains(said, "win term 3") {
+		if !cut && !strings.Contains(said, "for term 3") {
 			t.Errorf("at %v is told %q", high, said)
 		}
 		if !cut {
