@@ -10,9 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// FindDifferences makes the run of a scenario again, up to an event, and finds where the
-// rules that are off made a difference, of the events for which in says so. It takes as
-// long as the run, and for each such event as long as it takes to copy who acts in it.
+// FindDifferences replays a scenario up to an event. Among the events that in selects, it
+// returns those in which a switched-off rule would have changed a machine's behaviour. Each
+// selected event costs a clone of its machine.
 func FindDifferences(code Code, sc *script.Scenario, until netsim.EventID, in func(netsim.EventID) bool) ([]Difference, error) {
 	s, err := Open(code, sc, Options{Trace: -1, NoHistory: true, Compare: in})
 	if err != nil {
@@ -23,7 +23,7 @@ func FindDifferences(code Code, sc *script.Scenario, until netsim.EventID, in fu
 	return s.Differences(), nil
 }
 
-// Describe says in words what a record of the trace is about, without its time.
+// Describe returns a short description of a trace record, without its time.
 func Describe(r *netsim.Record) string {
 	to, from := "", ""
 	if r.Node != 0 {
@@ -57,13 +57,12 @@ func Describe(r *netsim.Record) string {
 	return r.Kind.String()
 }
 
-// DescribeMessage says in words what a message says: a raft.Message, *kv.Request
-// or *kv.Reply.
+// DescribeMessage returns a short description of a raft.Message, *kv.Request or *kv.Reply.
 func DescribeMessage(payload any) string {
 	switch m := payload.(type) {
 	case *raft.RequestVote:
 		if m.Transfer {
-			return fmt.Sprintf("vote for me in term %d? the leader asked me to stand; my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
+			return fmt.Sprintf("vote for me in term %d? this is a leadership transfer; my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
 		}
 		return fmt.Sprintf("vote for me in term %d? my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
 	case *raft.RequestVoteReply:
@@ -79,7 +78,7 @@ func DescribeMessage(payload any) string {
 		}
 		return fmt.Sprintf("you could not have my vote in term %d; my term is %d", m.Asked+1, m.Term)
 	case *raft.TimeoutNow:
-		return fmt.Sprintf("I lead term %d: stand for election now and take over", m.Term)
+		return fmt.Sprintf("I lead term %d: start an election now", m.Term)
 	case *raft.AppendEntries:
 		if n := len(m.Entries); n > 0 {
 			return fmt.Sprintf("append %s after %d (term %d), commit %d, term %d",
@@ -91,7 +90,7 @@ func DescribeMessage(payload any) string {
 			return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
 		}
 		from := ""
-		if m.ConflictIndex != 0 { // who does not say it has its leader try entry by entry
+		if m.ConflictIndex != 0 { // without this hint, the leader goes back one entry
 			from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
 		}
 		if m.ConflictTerm != 0 {
@@ -112,15 +111,15 @@ func DescribeMessage(payload any) string {
 		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
 		switch {
 		case m.Status == kv.OK && m.Duplicate:
-			text += ", as it was before: a repetition was swallowed"
+			text += ", a duplicate that was not applied again"
 		case m.Status == kv.OK && m.By == kv.ReadsByLease:
 			text += fmt.Sprintf(", read as of entry %d under a lease", m.Index)
 		case m.Status == kv.OK && m.By == kv.ReadsByIndex:
-			text += fmt.Sprintf(", read as of entry %d, for a majority confirmed the leader", m.Index)
+			text += fmt.Sprintf(", read as of entry %d by read index", m.Index)
 		case m.Status == kv.Expired:
 			text += ": it may or may not have happened"
 		case m.Status == kv.Busy:
-			text += ": I have as much to commit as I take on"
+			text += ": I have too many uncommitted entries"
 		case m.Status == kv.NotLeader && m.Leader != raft.None:
 			text += ", ask " + name(m.Leader)
 		}

@@ -11,7 +11,7 @@ import (
 
 // memberVerbs are the actions that change the membership. Each submits a request to the
 // operator: see operator.go.
-var memberVerbs = []verb{fault(planAdd), fault(planPromote), fault(planRemove)}
+var memberVerbs = []verb{fault(planAdd), fault(planPromote), fault(planDemote), fault(planRemove)}
 
 // change describes one kind of membership change.
 type change struct {
@@ -48,30 +48,56 @@ func planAdd(w *World, a script.Add) (effect, error) {
 }
 
 var promoting = change{
-	noun: "Promoting", addsVoters: true,
+	noun: "Promoting", cancels: []string{"demote"}, addsVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		if standing(c, id) == Learner {
 			c.Learners, c.Voters = except(c.Learners, id), append(c.Voters, id)
 		}
-		return require(standing(c, id) == Voter, "is no learner")
+		return require(standing(c, id) == Voter, "is not a learner")
 	},
 }
 
 func planPromote(w *World, a script.Promote) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.pending("add", id), "is no learner: add it first"))
+		if w.pending("demote", id) {
+			return ""
+		}
+		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.pending("add", id), "is not a learner: add it first"))
 	})
 	return func() string {
 		if len(ids) == 0 {
-			return "Nobody is a learner"
+			return "There is no learner"
 		}
 		w.submit(request{change: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "You ask that " + names(ids) + " become " + aOr(len(ids), "a voter", "voters")
 	}, err
 }
 
+var demoting = change{
+	noun: "Demoting", cancels: []string{"promote"}, removesVoters: true,
+	edit: func(c *raft.Config, id raft.ID) string {
+		if standing(c, id) == Voter {
+			c.Voters, c.Learners = except(c.Voters, id), append(c.Learners, id)
+		}
+		return require(standing(c, id) == Learner, "is not a member")
+	},
+}
+
+func planDemote(w *World, a script.Demote) (effect, error) {
+	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
+		return require(is == Voter || w.pending("promote", id), "is not a voter: the voters are "+names(w.config().Voters))
+	})
+	if err != nil {
+		return nil, err
+	}
+	return func() string {
+		w.submit(request{change: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
+		return "You ask that " + names(ids) + " become " + aOr(len(ids), "a learner", "learners")
+	}, keepsAVoter(w.config(), ids)
+}
+
 var removing = change{
-	noun: "Removing", cancels: []string{"add", "promote"}, removesVoters: true,
+	noun: "Removing", cancels: []string{"add", "promote", "demote"}, removesVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		c.Voters, c.Learners = except(c.Voters, id), except(c.Learners, id)
 		return ""
@@ -80,7 +106,7 @@ var removing = change{
 
 func planRemove(w *World, a script.Remove) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		return require(is != Outside || w.pending("add", id), "belongs to no configuration: there is nothing to remove it from")
+		return require(is != Outside || w.pending("add", id), "is not a member: name a voter or a learner")
 	})
 	if err != nil {
 		return nil, err
@@ -96,7 +122,7 @@ func planRemove(w *World, a script.Remove) (effect, error) {
 func memberTargets(w *World, a script.Action, t script.Target, fits func(raft.ID, Standing) string) ([]raft.ID, error) {
 	return w.targets(t, func(s *server) string {
 		if w.pending(a.Verb(), s.id) {
-			return "is asked for already: wait until that has come about or is given up"
+			return "already has this change in progress: wait until it completes or times out"
 		}
 		return fits(s.id, standing(w.config(), s.id))
 	})
@@ -105,7 +131,7 @@ func memberTargets(w *World, a script.Action, t script.Target, fits func(raft.ID
 // keepsAVoter returns an error if ids contains all voters of a configuration.
 func keepsAVoter(c *raft.Config, ids []raft.ID) error {
 	if len(except(c.Voters, ids...)) == 0 {
-		return fmt.Errorf("nobody would be left to vote without %s: leave a voter out", names(ids))
+		return fmt.Errorf("no voter would remain without %s: keep at least one voter", names(ids))
 	}
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-// noteRequest tells of a try of a client.
+// noteRequest narrates a client's request or retry.
 func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 	defer n.about(n.next(), c.id, snd.Req.Seq, snd.Req.Try)
 	op := opText(snd.Req.Op)
@@ -25,8 +25,8 @@ func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 	n.add(NoteClient, snd.To, 0, "C%d asks %s: %s (number %d)", c.id, name(snd.To), op, snd.Req.Seq)
 }
 
-// noteReply tells of a refusal that the client waits for. Others are late: it asks
-// somebody else by now, or for something else.
+// noteReply narrates a registration or a refusal. It ignores replies that the client no longer
+// waits for.
 func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	if c.failed != "" {
 		return
@@ -44,7 +44,7 @@ func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 		n.add(NoteClient, from, 0, "C%d has a session now: entry %d registered it", c.id, r.Index)
 	case r.Status == kv.OK || now.Server != from || now.Resting:
 	case r.Status == kv.Busy:
-		n.add(NoteClient, from, 0, "%s has as much to commit as it takes on and refuses C%d as busy; C%d will try again", name(from), c.id, c.id)
+		n.add(NoteClient, from, 0, "%s has too many uncommitted entries and refuses C%d as busy; C%d will try again", name(from), c.id, c.id)
 	case r.Status == kv.NotLeader && r.Leader != raft.None && n.w.servers[from-1].status.Transferee == r.Leader:
 		n.add(NoteClient, from, 0, "%s is handing over to %s and sends C%d there", name(from), name(r.Leader), c.id)
 	case r.Status == kv.NotLeader && r.Leader != raft.None:
@@ -56,8 +56,8 @@ func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	}
 }
 
-// waitsFor finds what a client waits for under a sequence number, or returns nil. A
-// machine that lists nothing waits for one operation at most.
+// waitsFor returns the outstanding operation with a sequence number, or nil. A machine that
+// leaves Outstanding empty has at most one.
 func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 	if st.Registration.Seq == seq && seq != 0 {
 		return &st.Registration
@@ -73,15 +73,14 @@ func waitsFor(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 	return nil
 }
 
-// notePerformed tells of a repetition that was swallowed, or of a session that had
-// ended, once: by the server that applies it first.
+// notePerformed narrates a suppressed duplicate or the end of a session.
 func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	switch {
 	case p.Ended == 0:
 	case p.Kind == kv.Expire:
-		n.add(NoteClient, s.id, 0, "Entry %d ends session %d, of C%d, on every server alike", p.Index, p.Ended, p.EndedOf)
+		n.add(NoteClient, s.id, 0, "Entry %d ends session %d of C%d", p.Index, p.Ended, p.EndedOf)
 	default:
-		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d, one too many: session %d, of C%d, was used longest ago and ends", p.Index, p.Client, p.Ended, p.EndedOf)
+		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", p.Index, p.Client, p.Ended, p.EndedOf)
 	}
 	if p.Expired {
 		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended", p.Index, p.Client, p.Seq)
@@ -90,7 +89,7 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 		return
 	}
 	defer n.about(n.next(), p.Client, p.Seq, 0)
-	n.add(NoteDuplicate, s.id, 0, "The session table swallows entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
+	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
 }
 
 func (n *narrator) noteDone(c *client, r *kv.Result) {
@@ -118,29 +117,29 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 	n.add(NoteClient, raft.None, 0, "%s", text)
 }
 
-// noteExpiry takes an answer to the proposal that a session ends. What comes of one that
-// is accepted is told where it is applied.
+// noteExpiry narrates a failed proposal to end a session. notePerformed narrates a successful
+// one.
 func (n *narrator) noteExpiry(s *server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
 	case raft.Lost:
-		n.add(NoteOther, s.id, 0, "The end of a session lost its place in the log of %s: ask again", name(s.id))
+		n.add(NoteOther, s.id, 0, "%s cannot commit the entry that ends the session: repeat the action", name(s.id))
 	default:
-		n.add(NoteOther, s.id, 0, "%s does not take the end of a session: %s", name(s.id), a.Outcome)
+		n.add(NoteOther, s.id, 0, "%s refuses to end the session: %s", name(s.id), a.Outcome)
 	}
 }
 
-// noteAsksForRead tells that a leader has to make sure that it leads; joins says that
-// it was about to anyway.
+// noteAsksForRead narrates that a leader confirms its leadership for a read. joins means that
+// other reads already wait.
 func (n *narrator) noteAsksForRead(s *server, joins bool) {
 	text := "asks a majority whether it still leads"
 	if joins {
-		text = "waits until it knows once more that it leads"
+		text = "waits for the next round of heartbeats"
 	}
 	n.add(NoteOther, s.id, s.status.Term, "%s %s, before it answers %s", name(s.id), text, readerText(s))
 }
 
-// readerText is whose Get came last to a server.
+// readerText names the newest Get that waits at a server.
 func readerText(s *server) string {
 	var st kv.ServerStatus
 	if try("Inspect", func() { s.kv.Inspect(&st) }) != "" || len(st.Reading) == 0 {
@@ -150,14 +149,17 @@ func readerText(s *server) string {
 	return fmt.Sprintf("C%d's Get of %s", r.Client, r.Key)
 }
 
-// noteServed takes note of a Get that a server answers without the log.
+// noteServed narrates a Get that a server answers without the log.
 func (n *narrator) noteServed(s *server, r *kv.Reply) {
 	text := fmt.Sprintf("as of entry %d", r.Index)
 	if r.By == kv.ReadsByLease {
 		until := n.w.sim.Now().Add(viewTimer(n.w.sim, s, s.status.LeaseEnds).Left).Duration() / time.Millisecond
 		text += fmt.Sprintf(" under its lease, until %d.%03d s", until/1000, until%1000)
+	} else if req, ok := n.received(s).(*kv.Request); ok && req.Client == r.Client && req.Seq == r.Seq && n.w.hidden == "" {
+		// The reply leaves in the event of the request. With a seeded bug, this would reveal the solution.
+		text += " without asking another server"
 	} else {
-		text += ": a majority still follows it"
+		text += " by read index"
 	}
 	defer n.about(n.next(), r.Client, r.Seq, 0)
 	n.add(NoteClient, s.id, s.status.Term, "%s answers C%d's Get %s", name(s.id), r.Client, text)

@@ -14,6 +14,8 @@ import (
 func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []raft.ID) {
 	st := &s.status
 	switch {
+	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
+		n.add(NoteOther, s.id, st.Term, "%s sees term %d but does not step down", name(s.id), st.Term)
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
 		n.add(NoteElection, s.id, st.Term, "%s asks for votes in term %d", n.whyStands(s, role, term), st.Term)
 	case st.Role == raft.Leader && role != raft.Leader:
@@ -23,42 +25,54 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 	case st.Role == raft.Follower && role != raft.Follower:
 		switch {
 		case st.Term != term:
-			was := "leads"
+			was := "leader"
 			if role == raft.Candidate {
-				was = "stands for"
+				was = "candidate"
 			}
-			n.add(NoteStepDown, s.id, st.Term, "%s %s term %d no longer: it has seen term %d", name(s.id), was, term, st.Term)
-		case role == raft.Leader && len(st.Config.Voters) > 0 && standing(&st.Config, s.id) == Outside && st.ConfigIndex <= st.Commit:
-			n.add(NoteStepDown, s.id, st.Term, "%s steps down, for it belongs to the cluster no longer", name(s.id))
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down as %s of term %d: it has seen term %d", name(s.id), was, term, st.Term)
+		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.id) && st.ConfigIndex <= st.Commit:
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down because it is no longer a voter", name(s.id))
 		case st.Leader == raft.None:
 			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority for %d ms and steps down", name(s.id), s.waited/time.Millisecond)
 		default:
-			n.add(NoteStepDown, s.id, st.Term, "%s gives way to %s, the leader of term %d", name(s.id), name(st.Leader), st.Term)
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down and follows %s, the leader of term %d", name(s.id), name(st.Leader), st.Term)
 		}
 	}
 }
 
-// whyStands says who stands for election and why; role and term are those before.
+// startsElection reports whether a server can start an election on a message, or on a timer if
+// the message is nil.
+func startsElection(message any) bool {
+	switch m := message.(type) {
+	case nil, *raft.TimeoutNow:
+		return true
+	case *raft.PreVoteReply:
+		return m.Granted
+	}
+	return false
+}
+
+// whyStands names a new candidate and the cause of its election. role and term are those before
+// the step.
 func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
 		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
-			return fmt.Sprintf("%s is to take over from %s and", name(s.id), name(raft.ID(ev.Peer)))
+			return fmt.Sprintf("%s gets a leadership transfer from %s and", name(s.id), name(raft.ID(ev.Peer)))
 		}
-		return name(s.id) + " hears from a majority that it could win and"
+		return name(s.id) + " wins its pre-vote and"
 	}
 	return n.whyAsks(s, role, term) + " and"
 }
 
-// whyAsks says whose patience has run out, and with whom.
+// whyAsks describes a server's election timeout.
 func (n *narrator) whyAsks(s *server, role raft.Role, term raft.Term) string {
 	if role == raft.Candidate {
-		return fmt.Sprintf("%s won no majority in term %d within %d ms", name(s.id), term, s.waited/time.Millisecond)
+		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", name(s.id), term, s.waited/time.Millisecond)
 	}
 	return fmt.Sprintf("%s has not heard from a leader for %d ms", name(s.id), s.waited/time.Millisecond)
 }
 
-// noteAsking tells that a server asks around before it stands for election; again
-// says that it did so before, in vain.
+// noteAsking narrates the start of a pre-vote. again means that the previous one failed.
 func (n *narrator) noteAsking(s *server, again bool) {
 	st, ev := &s.status, &n.w.happening
 	if len(st.PreVotes) == 0 ||
@@ -66,15 +80,14 @@ func (n *narrator) noteAsking(s *server, again bool) {
 		return
 	}
 	if again {
-		n.add(NoteOther, s.id, st.Term, "%s got no majority behind it within %d ms and asks again whether it could win term %d",
+		n.add(NoteOther, s.id, st.Term, "%s did not get a majority within %d ms and starts another pre-vote for term %d",
 			name(s.id), s.waited/time.Millisecond, st.Term+1)
 		return
 	}
-	n.add(NoteElection, s.id, st.Term, "%s and asks whether it could win term %d", n.whyAsks(s, st.Role, st.Term), st.Term+1)
+	n.add(NoteElection, s.id, st.Term, "%s and starts a pre-vote for term %d", n.whyAsks(s, st.Role, st.Term), st.Term+1)
 }
 
-// votesText says with whose votes s wins, its own among them, since a majority
-// counts it too.
+// votesText names the votes with which s wins, including its own.
 func (n *narrator) votesText(s *server, before []raft.ID) string {
 	voters := n.votersFor(s, before)
 	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == s.id })
@@ -95,8 +108,7 @@ func (n *narrator) votesText(s *server, before []raft.ID) string {
 	return " with the votes of " + names(others)
 }
 
-// votersFor lists whose votes s has been given: those that it had before this
-// event, and one that this event brings.
+// votersFor returns the servers that voted for s, before this event or in it.
 func (n *narrator) votersFor(s *server, before []raft.ID) []raft.ID {
 	ids := slices.Clone(before)
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
@@ -108,27 +120,29 @@ func (n *narrator) votersFor(s *server, before []raft.ID) []raft.ID {
 	return slices.Compact(ids)
 }
 
-// noteSticky tells of a server that does not even answer somebody who would depose
-// its leader.
+// noteSticky narrates that a server ignores a vote request because of leader stickiness.
 func (n *narrator) noteSticky(s *server, from raft.ID) {
 	st := &s.status
 	switch {
 	case !st.Sticky:
 	case st.Role == raft.Leader:
-		n.add(NoteOther, s.id, st.Term, "%s leads term %d and does not answer %s, which would have its place", name(s.id), st.Term, name(from))
+		n.add(NoteOther, s.id, st.Term, "%s leads term %d and ignores the vote request of %s", name(s.id), st.Term, name(from))
 	case st.Leader != raft.None:
-		n.add(NoteOther, s.id, st.Term, "%s hears from %s, its leader, and does not answer %s", name(s.id), name(st.Leader), name(from))
-	default: // it restarted, or was made to time out
-		n.add(NoteOther, s.id, st.Term, "%s may still be bound to a leader and does not answer %s", name(s.id), name(from))
+		n.add(NoteOther, s.id, st.Term, "%s hears from %s, its leader, and ignores the vote request of %s", name(s.id), name(st.Leader), name(from))
+	default: // after a restart or a forced timeout
+		n.add(NoteOther, s.id, st.Term, "%s may have heard from a leader recently and ignores the vote request of %s", name(s.id), name(from))
 	}
 }
 
-// whyNoVote says what kept a voter from voting for s in the term of s, where it is
-// still to be seen: a vote for somebody else, or a log that is more up to date.
+// whyNoVote returns the reason for a refused vote, if the voter's state still shows it: an
+// earlier vote, or a more up-to-date log.
 func (n *narrator) whyNoVote(s *server, from raft.ID) string {
 	v := &n.w.servers[from-1]
 	if !v.up || v.status.Term != s.status.Term {
 		return ""
+	}
+	if slices.Contains(v.status.Without, "one-vote-per-term") {
+		return n.behind(s, from) // an earlier vote is no reason then
 	}
 	if vote := v.status.Vote; vote != raft.None && vote != s.id {
 		if vote == from {
@@ -142,7 +156,8 @@ func (n *narrator) whyNoVote(s *server, from raft.ID) string {
 	return ""
 }
 
-// behind says that the log of s is less up to date than that of another, if it is.
+// behind returns a clause that says that the other server's log is more up to date, or "" if it
+// is not.
 func (n *narrator) behind(s *server, other raft.ID) string {
 	index, term := s.lastOf()
 	itsIndex, itsTerm := n.w.servers[other-1].lastOf()
@@ -152,11 +167,11 @@ func (n *narrator) behind(s *server, other raft.ID) string {
 	return ""
 }
 
-// lastOf is where a log ends: at its last entry or, where there is none, with its
-// snapshot.
+// lastOf returns the last index and term of a server's log, or of its snapshot if the log is
+// empty.
 func (s *server) lastOf() (raft.Index, raft.Term) {
 	if e := s.disk.entry(s.disk.last()); s.shares && len(s.saves) == 0 && e != nil {
-		return e.Index, e.Term // our node saves at once what it appends
+		return e.Index, e.Term // our node saves each entry as it appends it
 	}
 	st := s.logged()
 	if n := len(st.Log); n > 0 {
@@ -165,18 +180,18 @@ func (s *server) lastOf() (raft.Index, raft.Term) {
 	return st.Snapshot.Index, st.Snapshot.Term
 }
 
-// noteTransfer tells what became of a transfer that was asked for.
+// noteTransfer narrates the outcome of a leadership transfer.
 func (n *narrator) noteTransfer(s *server, a *raft.Answer) {
-	// Its status is that of before this event.
+	// The status is still that before this event.
 	heir := s.status.Transferee
 	switch a.Outcome {
 	case raft.Done:
-		n.add(NoteOther, s.id, s.status.Term, "%s has handed over: %s stands for election with its leave", name(s.id), name(a.Leader))
+		n.add(NoteOther, s.id, s.status.Term, "%s has handed over: %s has started an election", name(s.id), name(a.Leader))
 	case raft.Aborted:
-		n.add(NoteOther, s.id, s.status.Term, "%s gives the transfer to %s up and leads on", name(s.id), name(heir))
+		n.add(NoteOther, s.id, s.status.Term, "%s aborts the transfer to %s and stays leader", name(s.id), name(heir))
 	case raft.Lost:
-		n.add(NoteOther, s.id, s.status.Term, "The transfer to %s comes to nothing: %s leads no longer", name(heir), name(s.id))
-	default: // asked in vain: it is no leader, is busy, or the other cannot lead
-		n.add(NoteOther, s.id, s.status.Term, "%s hands over to nobody: %s", name(s.id), a.Outcome)
+		n.add(NoteOther, s.id, s.status.Term, "The transfer to %s fails: %s is no longer the leader", name(heir), name(s.id))
+	default: // s is not the leader or is busy, or the target is not a voter
+		n.add(NoteOther, s.id, s.status.Term, "%s refuses the leadership transfer: %s", name(s.id), a.Outcome)
 	}
 }

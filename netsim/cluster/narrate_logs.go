@@ -16,8 +16,8 @@ func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
 	}
 }
 
-// stored says where the entries are stored that a server has committed, from one on. It is
-// "" for machines that nobody holds to storing anything.
+// stored returns a clause about the replicas of newly committed entries, or "" if durability is
+// not judged.
 func (n *narrator) stored(s *server, from raft.Index) string {
 	if n.w.code.Judged != nil && !slices.Contains(n.w.code.Judged, check.AckDurable) {
 		return ""
@@ -37,13 +37,12 @@ func (n *narrator) termAt(s *server, i raft.Index) raft.Term {
 	return 0
 }
 
-// storing says on how many of the servers of a configuration the entry of that index and
-// term is stored.
+// storing describes how many voters have an entry on their disks.
 func (n *narrator) storing(c *raft.Config, i raft.Index, term raft.Term) string {
 	on := func(ids []raft.ID) (count int) {
 		for _, id := range ids {
 			if id < 1 || int(id) > len(n.w.servers) {
-				continue // a foreign machine may name anybody
+				continue // a foreign machine may name any ID
 			}
 			d := &n.w.servers[id-1].disk
 			if held := d.entry(i); term != 0 && (held != nil && held.Term == term || d.base() >= i) {
@@ -63,22 +62,21 @@ func (n *narrator) storing(c *raft.Config, i raft.Index, term raft.Term) string 
 	return fmt.Sprintf("%d of %d servers", on(c.Voters), len(c.Voters))
 }
 
-// noteSave tells of entries that a save removes.
+// noteSave narrates a save that removes entries.
 func (n *narrator) noteSave(s *server, sv *raft.Save) {
 	if sv.From == 0 || sv.From > s.lastLog {
 		return
 	}
 	text := name(s.id) + " removes " + span(sv.From, s.lastLog)
 	if k := len(sv.Entries); k > 0 {
-		text += " from its log and stores " + span(sv.From, sv.Entries[k-1].Index) + " of its leader there"
+		text += " from its log and stores " + span(sv.From, sv.Entries[k-1].Index) + " instead"
 	} else {
 		text += " from its log"
 	}
 	n.add(NoteConflict, s.id, sv.State.Term, "%s", text)
 }
 
-// nextFor is the next index that s, if it leads, would send to a follower, as far
-// as sentences need it, and 0 otherwise.
+// nextFor returns the next index of s for a follower, or 0 if s is not a leader.
 func nextFor(s *server, follower raft.ID) raft.Index {
 	if s.status.Role == raft.Leader {
 		for i := range s.status.Peers {
@@ -90,8 +88,8 @@ func nextFor(s *server, follower raft.ID) raft.Index {
 	return 0
 }
 
-// noteRefusal tells of a refused append that made a leader go back; next is where
-// it was before. Other refusals are old news to it.
+// noteRefusal narrates a refused append if it lowered the leader's next index. Other refusals
+// are stale.
 func (n *narrator) noteRefusal(s *server, from raft.ID, m raft.Message) {
 	r, ok := m.(*raft.AppendEntriesReply)
 	if !ok || r.Success || n.was.next == 0 {
@@ -110,9 +108,9 @@ func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
 		return fmt.Sprintf("it has no entry %d", m.Index)
 	}
 	if term == m.ConflictTerm {
-		return "it was of an earlier term"
+		return "the request was from an earlier term"
 	}
-	return fmt.Sprintf("its entry %d is of term %d, another than the leader's", m.Index, m.ConflictTerm)
+	return fmt.Sprintf("its entry %d is of term %d, which conflicts with the leader's", m.Index, m.ConflictTerm)
 }
 
 // noteTear narrates a crash during a write of asked records, of which written are complete.
@@ -121,30 +119,30 @@ func (n *narrator) noteTear(id raft.ID, asked, written int) {
 	case asked == 0:
 		n.add(NoteOther, id, 0, "The disk of %s was not writing: nothing is torn", name(id))
 	case written == asked:
-		n.add(NoteOther, id, 0, "The disk of %s had just ended its write: it holds more than %s was told", name(id), name(id))
+		n.add(NoteOther, id, 0, "The disk of %s completed its write, but %s crashed before the confirmation", name(id), name(id))
 	default:
-		n.add(NoteOther, id, 0, "The disk of %s is torn: of %d records %d are whole, and the next is dropped, for its checksum is wrong",
+		n.add(NoteOther, id, 0, "The disk of %s is torn: of %d records %d are intact, and the next is dropped because its checksum is wrong",
 			name(id), asked, written)
 	}
 }
 
-// noteCompact tells of a log that is folded.
+// noteCompact narrates a log compaction.
 func (n *narrator) noteCompact(s *server, c *raft.Compact) {
-	n.add(NoteOther, s.id, s.status.Term, "%s folds %s into a snapshot of %d bytes",
+	n.add(NoteOther, s.id, s.status.Term, "%s compacts %s into a snapshot of %d bytes",
 		name(s.id), span(s.disk.base()+1, c.Index), len(c.State))
 }
 
-// noteInstall tells of a state that is taken over.
+// noteInstall narrates that a service restores its state from a snapshot.
 func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
 	if snapshot == s.disk.snapshot {
-		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which stands for %s", name(s.id), span(1, snapshot.Index))
+		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which covers %s", name(s.id), span(1, snapshot.Index))
 		return
 	}
-	n.add(NoteOther, s.id, s.status.Term, "%s has the whole snapshot and takes its state from it: it stands for %s",
+	n.add(NoteOther, s.id, s.status.Term, "%s installs a snapshot of %s",
 		name(s.id), span(1, snapshot.Index))
 }
 
-// noteChunk tells of a piece of a snapshot that s gets.
+// noteChunk narrates the arrival of a snapshot chunk.
 func (n *narrator) noteChunk(s *server, from raft.ID, m *raft.InstallSnapshot) {
 	if m.Term < s.status.Term {
 		return
@@ -158,8 +156,8 @@ func (n *narrator) noteChunk(s *server, from raft.ID, m *raft.InstallSnapshot) {
 		name(s.id), chunkText(m), m.LastIndex, name(from))
 }
 
-// chunkText is which piece of a snapshot a message carries. All but the last are of
-// the same size, so that one tells how many there are.
+// chunkText describes a chunk's position in its snapshot. All chunks but the last have the same
+// size.
 func chunkText(m *raft.InstallSnapshot) string {
 	size := uint64(len(m.Data))
 	switch {

@@ -41,6 +41,14 @@ func (n *narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string,
 	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: fmt.Sprintf(format, args...), Server: id, Term: term})
 }
 
+// received returns the message that a server receives in the current event, or nil.
+func (n *narrator) received(s *server) any {
+	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
+		return ev.Payload
+	}
+	return nil
+}
+
 // reserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *narrator) reserveAction() {
 	n.action = n.next()
@@ -70,7 +78,7 @@ func (n *narrator) noteStatus(s *server) {
 	n.noteCommit(s, was.role, was.commit)
 }
 
-// noteDelivery tells of answers that matter.
+// noteDelivery narrates votes, snapshot chunks and stale appends on their arrival.
 func (n *narrator) noteDelivery(s *server, from raft.ID, m raft.Message) {
 	n.was.next = nextFor(s, from)
 	switch m := m.(type) {
@@ -103,7 +111,7 @@ func (n *narrator) noteDelivery(s *server, from raft.ID, m raft.Message) {
 		if len(m.Entries) == 0 || m.Term >= s.status.Term {
 			return
 		}
-		// The message may be old, and its sender wiser by now.
+		// The sender may have stepped down since it sent the message.
 		if l := &n.w.servers[from-1]; l.up && l.status.Role == raft.Leader && l.status.Term == m.Term {
 			n.add(NoteOther, s.id, m.Term, "%s hears from %s, which still believes it leads term %d", name(s.id), name(from), m.Term)
 		} else {
@@ -119,7 +127,7 @@ func (n *narrator) noteStop(e script.Endpoint, reason string) {
 }
 
 func (n *narrator) noteOverflow() {
-	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are on their way, and what comes to more is lost", brim)
+	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are in flight, and further ones are lost", brim)
 }
 
 func (n *narrator) noteEnd(reason error) { n.add(NoteOther, raft.None, 0, "%v", reason) }

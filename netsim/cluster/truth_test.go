@@ -3,9 +3,11 @@ package cluster_test
 import (
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -26,7 +28,7 @@ var claims = []struct {
 			now := nextFor(after, n[1], n[0])
 			return now == raft.Index(n[2]) && now < nextFor(before, n[1], n[0])
 		}},
-	{"the leader has another entry there", regexp.MustCompile(`refuses an append of S(\d+): its entry (\d+) is of term (\d+), another than the leader's`),
+	{"the leader has another entry there", regexp.MustCompile(`refuses an append of S(\d+): its entry (\d+) is of term (\d+), which conflicts with the leader's`),
 		func(before, _ *cluster.View, n []int) bool {
 			log := before.Servers[n[0]-1].Raft.Log
 			return n[1] > len(log) || log[n[1]-1].Term != raft.Term(n[2])
@@ -95,4 +97,34 @@ func nextFor(v *cluster.View, leader, follower int) raft.Index {
 		}
 	}
 	return 0
+}
+
+func TestAReadWithoutConfirmationIsNarratedAsSuch(t *testing.T) {
+	for _, without := range [][]string{nil, {"confirm-before-read"}} {
+		var events strings.Builder
+		s := open(t, config(func(c *script.Config) {
+			c.Workload, c.Reads, c.Without = script.NoWorkload, kv.ReadsByIndex, without
+		}), cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { events.WriteString(cluster.Describe(r)) }})
+		s.Advance(time.Second)
+		_, from := s.Notes(0)
+		do(t, s, "get c1 x")
+		s.Advance(500 * time.Millisecond)
+		got, confirms := text(s, from), without == nil
+		if strings.Contains(got+events.String(), "majority") != confirms || strings.Contains(got, "without asking another server") == confirms {
+			t.Errorf("without %v:\n%s", without, got)
+		}
+	}
+}
+
+func TestACandidateThatOnlyAdoptsATermStartsNoElection(t *testing.T) {
+	s := open(t, config(func(c *script.Config) {
+		c.Clients, c.Without = 0, []string{"step-down-on-higher-term", "pre-vote", "leader-stickiness"}
+	}), cluster.Options{Narrate: true})
+	for _, line := range []string{"crash s3 s4 s5", "timeout s1 s2", "timeout s2"} {
+		do(t, s, line)
+		s.Advance(30 * time.Millisecond)
+	}
+	if got := text(s, 0); !strings.Contains(got, "S1 sees term 2 but does not step down") || strings.Contains(got, "pre-vote") {
+		t.Error(got)
+	}
 }

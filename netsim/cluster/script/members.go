@@ -16,10 +16,17 @@ var memberVerbs = []VerbInfo{
 	},
 	{
 		Name: "promote", Usage: "promote SERVER... | all [joint] [force]",
-		Help:     "Make learners voters, once they have caught up; all are those that are learners then. With force, also if a learner has not caught up.",
+		Help:     "Make learners voters, once they have caught up; all selects every learner. With force, also if a learner has not caught up.",
 		Examples: []string{"promote s6", "promote s6 joint", "promote s6 force"},
 		meant:    []string{"upgrade", "voter"},
 		read:     changing(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
+	},
+	{
+		Name: "demote", Usage: "demote SERVER... | leader [joint] [force]",
+		Help:     "Turn voters into learners. With force, also if too few of the remaining voters reply.",
+		Examples: []string{"demote s2", "demote leader", "demote s2 force"},
+		meant:    []string{"downgrade"},
+		read:     changing(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
 	},
 	{
 		Name: "remove", Usage: "remove SERVER... | leader [joint] [force]",
@@ -45,7 +52,7 @@ func (a Add) String() string { return "add " + a.Servers.String() + joint(a.Join
 
 func (a Add) check(limits) *Error {
 	if a.Servers.Leader || a.Servers.All {
-		return at(a.Servers.String(), 1, "who is to join has a number: name it, like `add s6`")
+		return at(a.Servers.String(), 1, "a new server needs an ID: name it, like `add s6`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
@@ -96,6 +103,37 @@ func (a Promote) aim(at Target) action {
 	return a
 }
 
+// Demote turns voters into learners: "demote s2", "demote leader". A demoted leader steps down
+// when the change is committed. Force demotes them even if too few of the remaining voters
+// reply: "demote s2 force".
+type Demote struct {
+	Servers Target
+	Joint   bool
+	Force   bool
+}
+
+// Verb returns the first word of the action's line.
+func (Demote) Verb() string { return "demote" }
+
+// String returns the action's line.
+func (a Demote) String() string {
+	return "demote " + a.Servers.String() + joint(a.Joint) + force(a.Force)
+}
+
+func (a Demote) check(limits) *Error {
+	if a.Servers.All {
+		return at("all", 1, "one voter must remain: name the servers to demote, like `demote s1 s2`")
+	}
+	return checkTarget(a.Servers, anyRun)
+}
+
+func (a Demote) target() Target { return a.Servers }
+
+func (a Demote) aim(at Target) action {
+	a.Servers = at
+	return a
+}
+
 // Remove removes servers from the configuration: "remove s2", "remove s1 s2", "remove leader".
 // Removed servers run until they are stopped, and then leave. Force removes them even if too
 // few of the remaining voters reply: "remove s2 force".
@@ -115,7 +153,7 @@ func (a Remove) String() string {
 
 func (a Remove) check(limits) *Error {
 	if a.Servers.All {
-		return at("all", 1, "somebody must remain: name those to remove, like `remove s1 s2`")
+		return at("all", 1, "one voter must remain: name the servers to remove, like `remove s1 s2`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
@@ -137,7 +175,7 @@ func (p *parser) change(with func(t Target, joint, force bool) action) (action, 
 	target, t, err := p.target()
 	if err != nil {
 		if p.verb.Name == "add" && strings.HasPrefix(t.lower(), "c") && isName(t.lower()) {
-			return nil, p.fail(t, "`add` has servers join, like `add s6`; a client appends by `append "+t.lower()+" x hello`")
+			return nil, p.fail(t, "`add` adds servers, like `add s6`; a client appends by `append "+t.lower()+" x hello`")
 		}
 		return nil, err
 	}
