@@ -16,7 +16,6 @@ import (
 
 	"raftarium/netsim/cluster/bug"
 	"raftarium/tests/exercises/10-find-the-bug/judge"
-	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
