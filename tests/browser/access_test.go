@@ -160,11 +160,11 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 	for range 8 {
 		r.ok(r.Key(kb.Tab))
 		stops = append(stops, focus())
-		if stops[len(stops)-1] == "narration" {
+		if strings.HasPrefix(stops[len(stops)-1], "note/") {
 			break
 		}
 	}
-	if !slices.Contains(stops, "inspector") || !slices.Contains(stops, "narration") {
+	if !slices.Contains(stops, "inspector") || !strings.HasPrefix(stops[len(stops)-1], "note/") {
 		t.Fatalf("Tab leads to %q, want the inspector and the feed too", stops)
 	}
 	shift := func(typ input.DispatchKeyEventType) {

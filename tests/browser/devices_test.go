@@ -103,18 +103,18 @@ func (r *rig) value(id string) string {
 }
 
 func releasedOutside(t *testing.T, r *rig) {
-	n := r.node("slider/clients")
+	n := r.node("slider/latency")
 	y := n.Y + n.H/2
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, n.X+n.W/2, y)))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, n.X+n.W/2, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, -40, y, chromedp.ButtonLeft)))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, -40, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
-	left := r.value("slider/clients")
+	left := r.value("slider/latency")
 	if left != "0" {
 		t.Errorf("dragged out of the page to the left, the slider stands at %s", left)
 	}
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, n.X+n.W*0.8, y)))
-	if got := r.value("slider/clients"); got != left {
+	if got := r.value("slider/latency"); got != left {
 		t.Errorf("the slider follows the mouse to %s though no button is held", got)
 	}
 }

@@ -86,6 +86,8 @@ func mouse(t *testing.T, r *rig) {
 	})
 	t.Run("a slider follows the mouse", func(t *testing.T) {
 		r := r.of(t)
+		r.click("fold/settings")
+		defer r.click("fold/settings")
 		n := r.node("slider/clients")
 		// The track is in the middle of the row.
 		r.ok(r.Drag(n.X+n.W*0.5, n.Y+n.H/2, n.X+n.W*0.99, n.Y+n.H/2))
@@ -344,14 +346,8 @@ func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
 	}
 
 	r.ok(r.Reload())
-	after := r.state("the run as it was", func(s State) bool { return s.Time >= before.Time })
-	if after.Seed != 11 || after.Events < before.Events {
-		t.Errorf("after the reload the run is %+v", after)
-	}
-	r.ok(r.Key(" "))
-	after = r.state("time stands still", func(s State) bool { return !s.Playing })
-	if got := replay(t, at.Scenario, after.Events); got != after.Digest {
-		t.Errorf("after the reload the run is another one: %s, want %s", after.Digest, got)
+	if after, err := r.State(); err != nil || after.Playing || after.Digest != before.Digest || after.Time != before.Time {
+		t.Errorf("after the reload the run is %+v, %v", after, err)
 	}
 }
 

@@ -111,6 +111,8 @@ func TestTheWindow(t *testing.T) {
 		}
 	})
 	part("a slider follows the mouse", func(w *window) {
+		w.press("fold/settings")
+		defer w.press("fold/settings")
 		n := w.byID("slider/clients").Rect
 		w.drag(n[0]+n[2]*0.5, n[1]+n[3]/2, n[0]+n[2]*0.99, n[1]+n[3]/2)
 		w.until("nine clients", func(s state) bool { return len(s.Clients) == 9 })

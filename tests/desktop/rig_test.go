@@ -142,9 +142,9 @@ func leads(m machine) bool { return m.Up && m.Role == "leader" }
 
 // node is a node of the interface.
 type node struct {
-	ID, Role, Label string
-	Rect            [4]float64 // x, y, width and height in pixels
-	Disabled        bool
+	ID, Role, Label, Value string
+	Rect                   [4]float64 // x, y, width and height in pixels
+	Disabled               bool
 }
 
 func (n node) center() (x, y float64) { return n.Rect[0] + n.Rect[2]/2, n.Rect[1] + n.Rect[3]/2 }
@@ -330,3 +330,10 @@ func (w *window) leader() (id int) {
 }
 
 func server(id int) string { return fmt.Sprintf("server/%d", id) }
+
+// press clicks a node.
+func (w *window) press(id string) {
+	w.t.Helper()
+	x, y := w.byID(id).center()
+	w.click(x, y, "1", 1)
+}

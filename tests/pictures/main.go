@@ -31,6 +31,7 @@ type shot struct {
 }
 
 var shots = []shot{
+	{name: "futures", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
 	{name: "election", scenario: "election", until: 98 * time.Millisecond, press: "server/2"},
 	{name: "partition", scenario: "partition", until: 1810 * time.Millisecond, press: "server/1"},
 	{name: "joint", scenario: "grow", until: 2070 * time.Millisecond, press: "server/4"},

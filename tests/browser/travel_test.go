@@ -1,0 +1,154 @@
+package browser
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// saying waits for a node with a prefix of its ID and a text in its label, and returns the ID.
+func (r *rig) saying(prefix, text string) (id string) {
+	r.t.Helper()
+	r.until(prefix+" with "+text, func() bool {
+		list, err := r.Nodes()
+		r.ok(err)
+		for _, n := range list {
+			if strings.HasPrefix(n.ID, prefix) && strings.Contains(n.Label, text) && n.H > 10 {
+				id = n.ID
+				return true
+			}
+		}
+		return false
+	})
+	return id
+}
+
+// js evaluates an expression and returns its value as text.
+func (r *rig) js(expression string) string {
+	r.t.Helper()
+	text, err := Eval[string](r.Page, "String("+expression+")")
+	r.ok(err)
+	return text
+}
+
+// at waits until the run is paused in the state of want.
+func (r *rig) at(what string, want State) {
+	r.t.Helper()
+	r.state(what, func(s State) bool { return !s.Playing && s.Digest == want.Digest && s.Time == want.Time })
+}
+
+func (r *rig) paused() State {
+	return r.state("a paused run", func(s State) bool { return !s.Playing })
+}
+
+func (r *rig) futures() (list []struct{ Name string }) {
+	r.ok(json.Unmarshal([]byte(r.js("raftarium.futures()")), &list))
+	return list
+}
+
+func TestTimeTravelByMouseAndKeys(t *testing.T) {
+	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "")
+	r.click("button/library")
+	r.click("scenario/partition")
+	r.saying("button/library", "A partition")
+	r.ok(r.Call("seek", "1.8s"))
+	cut := r.paused()
+
+	r.part("keys and the timeline move the playhead", func(t *testing.T, r *rig) {
+		r.ok(r.Key(kb.ArrowLeft))
+		r.state("one event back", func(s State) bool { return s.Events == cut.Events-1 })
+		r.ok(r.Key(kb.Home))
+		r.state("the start", func(s State) bool { return s.Time == 0 })
+		r.ok(r.Key(kb.End))
+		end := r.state("the end", func(s State) bool { return !s.Playing && s.Time > 3 })
+		n := r.node("timeline")
+		x, y := n.center()
+		r.ok(r.Drag(x, y, n.X+n.W/4, y))
+		r.state("the first half", func(s State) bool { return s.Time > 0 && s.Time < end.Time/2 })
+		if n.Role != "slider" || !strings.Contains(r.value("timeline"), "seconds") {
+			t.Errorf("screen readers get %+v", n)
+		}
+		if got := r.js(fmt.Sprintf("raftarium.seek(%d)", cut.Events)); got != "" || r.paused().Digest != cut.Digest {
+			t.Errorf("seek by events: %q", got)
+		}
+		r.ok(r.Call("seek", "1.8s"))
+	})
+	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
+		r.click("cell/2/3")
+		stored := r.state("the entry arrives", func(s State) bool { return !s.Playing && s.Time < 1 })
+		r.click(r.saying("story/", "from now"))
+		later := r.state("a later line", func(s State) bool { return s.Events > stored.Events })
+		for _, step := range []struct {
+			by   int
+			want State
+		}{{-1, stored}, {1, later}, {-2, cut}} {
+			r.js(fmt.Sprintf("history.go(%d)", step.by))
+			r.at("the visited place", step.want)
+		}
+	})
+	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
+		r.click(r.saying("note/", "C1 tried"))
+		r.click(r.saying("note/", "try 7"))
+		r.state("the retry", func(s State) bool { return s.Time < cut.Time })
+		r.ok(r.Call("seek", "1.8s"))
+	})
+	r.part("Heal in the past starts a future, and a link restores it", func(t *testing.T, r *rig) {
+		r.click("stage/heal")
+		healed := r.state("no cuts", func(s State) bool { return len(s.Cuts) == 0 })
+		r.axe("with a story and two futures")
+		r.js(`addEventListener('copy', (e) => { window.copied = e.clipboardData.getData('text/plain'); })`)
+		r.click("button/link")
+		r.until("a copied link", func() bool { return strings.HasPrefix(r.js("window.copied"), r.base) })
+		r.ok(r.Go(strings.Replace(r.js("window.copied"), "#", "?other#", 1)))
+		r.at("the moment of the link", healed)
+		if got := r.js("raftarium.compare(1, 2)"); len(r.futures()) != 2 || !strings.Contains(got, "heal") {
+			t.Errorf("the futures %v differ in %s", r.futures(), got)
+		}
+		r.click("future/1")
+		r.at("the old future", cut)
+	})
+	r.part("a damaged link keeps the run", func(_ *testing.T, r *rig) {
+		r.js("location.hash = location.hash.slice(0, -40)")
+		r.saying("dialog/text", "cut off")
+		r.at("the same run", cut)
+		r.ok(r.Key(kb.Escape))
+	})
+	r.part("a violation shows its causes", func(_ *testing.T, r *rig) {
+		r.click("button/library")
+		r.click("scenario/election-restriction")
+		r.saying("button/rules", "3 off")
+		r.ok(r.Call("advance", "2s"))
+		r.click("violation/why")
+		r.click(r.saying("story/", "vote"))
+		r.state("an event before the violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
+	})
+}
+
+func TestTimeTravelByTouch(t *testing.T) {
+	r := open(t, phone, start("servers 3\nworkload none\nfor 4s\nat 1s append c1 x a\n"))
+	r.ok(r.Call("seek", "4s"))
+	x, y := r.node("timeline").center()
+	var times []float64
+	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, y))
+	for _, p := range [][2]float64{{x + 30, y}, {x + 90, y}, {x + 90, y - 200}, {x + 30, y - 200}} {
+		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, p[0], p[1]))
+		r.ok(r.Frames(4))
+		times = append(times, r.paused().Time)
+	}
+	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
+	if coarse, fine := times[1]-times[0], times[2]-times[3]; math.Abs(coarse-0.7) > 0.2 || fine <= 0 || fine > coarse/10 {
+		t.Errorf("the finger leads to %v", times)
+	}
+	r.ok(r.Call("do", "crash s3"))
+	r.tap("button/futures")
+	r.tap("switch/1")
+	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
+	r.tap("cell/1/2")
+	r.node("story/close")
+	r.state("the instant of the entry", func(s State) bool { return s.Time < 1.2 })
+}

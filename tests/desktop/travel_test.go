@@ -1,0 +1,68 @@
+package desktop
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// saying waits for a node with a prefix of its ID and a text, and returns the ID.
+func (w *window) saying(prefix, text string) string {
+	w.t.Helper()
+	return w.node(prefix+" with "+text, func(n node) bool {
+		return strings.HasPrefix(n.ID, prefix) && strings.Contains(n.Label+" "+n.Value, text) && n.Rect[3] > 10
+	}).ID
+}
+
+func TestTimeTravelInTheWindow(t *testing.T) {
+	canShow(t)
+	// This xclip writes the clipboard to a file.
+	home := t.TempDir()
+	if err := os.WriteFile(filepath.Join(home, "xclip"), []byte("#!/bin/sh\ncat >clipboard\n"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	w := launchIn(t, home, home, []string{"PATH=" + home + ":" + os.Getenv("PATH")}, build(t, command), "partition.txt", "--at", "1.8s")
+	cut := w.until("the partition", func(s state) bool { return !s.Playing && s.Time == 1.8 })
+	w.saying("button/library", "A partition")
+	w.saying("note/", "C1 tried")
+
+	w.xdotool("key", "Left")
+	w.until("one event back", func(s state) bool { return s.Events == cut.Events-1 })
+	w.key("shift+Left")
+	w.until("a notable event", func(s state) bool { return s.Events < cut.Events-1 })
+	w.key("Home")
+	w.until("the start", func(s state) bool { return s.Time == 0 })
+	x, y := w.byID("timeline").center()
+	w.drag(x-100, y, x, y)
+	w.until("the middle", func(s state) bool { return s.Time > 2 })
+
+	w.press("cell/2/3")
+	stored := w.until("the entry arrives", func(s state) bool { return s.Time < 1 })
+	w.press(w.saying("story/", "from now"))
+	w.until("a later line", func(s state) bool { return s.Events > stored.Events })
+
+	w.press("clock")
+	w.byID("field")
+	w.xdotool("type", "1.8\r")
+	w.until("the typed time", func(s state) bool { return s.Digest == cut.Digest })
+	w.press("stage/heal")
+	healed := w.until("no cuts", func(s state) bool { return len(s.Cuts) == 0 })
+	w.press("button/link")
+	w.saying("toast", "Copied")
+	address, err := os.ReadFile(filepath.Join(home, "clipboard"))
+	w.ok(err)
+
+	w.press("button/library")
+	w.press("scenario/election-restriction")
+	for range 4 {
+		w.key("bracketright")
+	}
+	w.press("violation/why")
+	w.saying("story/", "S5")
+
+	w = launch(t, build(t, command), string(address))
+	w.until("the moment of the link", func(s state) bool { return !s.Playing && s.Digest == healed.Digest })
+	w.key("Up")
+	w.until("the old future", func(s state) bool { return s.Digest == cut.Digest })
+}
