@@ -58,9 +58,9 @@ func planLoad(w *World, a script.Load) (effect, error) {
 		w.load.Keys = max(w.load.Keys, 1)
 		w.wakeClients()
 		if a.Workload == script.NoWorkload {
-			return "Clients start no further operations"
+			return "Workload off"
 		}
-		return fmt.Sprintf("Clients run a workload: %s operations over %d keys", a.Workload, w.load.Keys)
+		return fmt.Sprintf("Workload: %s operations over %d keys", a.Workload, w.load.Keys)
 	}, nil
 }
 
