@@ -4,8 +4,7 @@
 //
 //	go run ./tests/seeds > cmd/raftarium/internal/cli/seeds.txt
 //
-// After a small change, most lines stay valid. This command is faster: it searches only for invalid
-// and missing lines, and updates the table in place:
+// This command corrects the table in place. With -only, it keeps the lines of the other rules:
 //
 //	go run ./tests/seeds -changed
 package main
@@ -36,7 +35,7 @@ func main() {
 	s := search{code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}}
 	flag.Uint64Var(&s.limit, "limit", 400, "how many seeds to try for a rule")
 	flag.StringVar(&s.only, "only", "", "look at these rules only, separated by commas")
-	changed := flag.Bool("changed", false, "look only for the rules whose line in "+table+" does not hold, and write it anew")
+	changed := flag.Bool("changed", false, "correct "+table+" in place")
 	flag.Parse()
 	if err := s.write(*changed); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -71,18 +70,19 @@ type search struct {
 	only  string
 }
 
-// all writes the lines of all rules. It keeps the lines in old that are still valid.
+// all writes the lines of all rules. It takes those of unselected rules from old. For the others it
+// searches from seed 1: even if the seed of an old line still fails, a lower one may fail too.
 func (s *search) all(w io.Writer, old map[string]string) error {
 	const head = "# How many seeds `raftarium hunt --without RULE` needs, and what it names.\n# Made by: go run ./tests/seeds > " + table + "\n"
 	if _, err := io.WriteString(w, head); err != nil {
 		return err
 	}
 	for _, rule := range s.code.Rules() {
-		if rule.Kind == raft.Cost || s.only != "" && !slices.Contains(strings.Split(s.only, ","), rule.Name) {
+		if rule.Kind == raft.Cost {
 			continue
 		}
 		line := old[rule.Name]
-		if line == "" || !s.holds(line) {
+		if s.only == "" || slices.Contains(strings.Split(s.only, ","), rule.Name) {
 			line = s.line(&rule)
 		}
 		if _, err := io.WriteString(w, line); err != nil {
@@ -90,17 +90,6 @@ func (s *search) all(w io.Writer, old map[string]string) error {
 		}
 	}
 	return nil
-}
-
-// holds reports whether the run of a line still has the violation in that line.
-func (s *search) holds(line string) bool {
-	var name string
-	var seed uint64
-	if _, err := fmt.Sscan(line, &name, &seed); err != nil || seed > s.limit {
-		return false
-	}
-	r := s.try(name, seed)
-	return r.Failed() && lineOf(name, &r) == line
 }
 
 // line searches for the seed of a rule and reports the progress.

@@ -1,0 +1,33 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster"
+	"raftarium/raft/core"
+)
+
+func TestALineOfALaterFailureIsCorrected(t *testing.T) {
+	const rule = "persistent-log"
+	s := search{limit: 12, only: rule, code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}}
+	var lines []string
+	for seed := uint64(1); seed <= s.limit && len(lines) < 2; seed++ {
+		if r := s.try(rule, seed); r.Failed() {
+			lines = append(lines, lineOf(rule, &r))
+		}
+	}
+	if len(lines) < 2 {
+		t.Fatalf("%d of %d seeds fail without %s, want two", len(lines), s.limit, rule)
+	}
+	const other = "retry-elsewhere 3 progress\n"
+	var table strings.Builder
+	if err := s.all(&table, map[string]string{rule: lines[1], "retry-elsewhere": other}); err != nil {
+		t.Fatal(err)
+	}
+	if want := lines[0] + other; !strings.HasSuffix(table.String(), want) {
+		t.Errorf("the table is\n%swant at its end\n%s", &table, want)
+	}
+}
