@@ -81,15 +81,25 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	if s.up && s.status.Lease {
 		v.Lease = viewTimer(w.sim, s, s.status.LeaseEnds)
 	}
+	pieces := w.piecesOf(s)
 	if s.up {
+		v.Raft.NoLog = pieces != nil
 		if v.Failed = try("Inspect", func() { s.raft.Inspect(&v.Raft); s.kv.Inspect(&v.KV) }); v.Failed != "" {
 			v.Raft.Reset()
 			v.KV.Reset()
+		} else if pieces != nil {
+			v.Raft.Log = v.log.join(pieces)
 		}
+		v.Raft.NoLog = false
 		return
 	}
 	votes, preVotes, peers := v.Raft.Votes[:0], v.Raft.PreVotes[:0], v.Raft.Peers[:0]
-	v.Raft = *s.logged()
+	if pieces != nil {
+		v.Raft = s.status
+		v.Raft.Log, v.Raft.NoLog = v.log.join(pieces), false
+	} else {
+		v.Raft = *s.logged()
+	}
 	v.Raft.Votes, v.Raft.Peers = append(votes, s.status.Votes...), append(peers, s.status.Peers...)
 	v.Raft.PreVotes = append(preVotes, s.status.PreVotes...)
 	v.KV.Reset()

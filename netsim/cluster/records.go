@@ -90,6 +90,9 @@ func (t *records) keep(n int) {
 		ring[i] = t.ring[i]
 	}
 	t.ring = ring
+	if n == 0 && t.last%recordsInChunk == 0 { // the next record starts a chunk
+		t.current = nil
+	}
 }
 
 // clone returns a list of the same records for another world.

@@ -22,9 +22,10 @@ func (s *server) clone() (c server, failure string) {
 	c.status.Peers = slices.Clone(s.status.Peers)
 	c.status.Without = slices.Clone(s.status.Without)
 	if !s.up {
+		c.status.Log, c.status.NoLog = nil, true // see logged
 		return c, ""
 	}
-	c.status = raft.Status{NoLog: s.status.NoLog}
+	c.status = raft.Status{NoLog: true}
 	return c, try("Clone", func() {
 		c.raft, c.kv = s.raft.Clone(), s.kv.Clone()
 		c.raft.Inspect(&c.status)

@@ -75,6 +75,8 @@ type ServerView struct {
 	InQuorum bool
 	// Failed says why a foreign machine was stopped (a panic), "" if it was not.
 	Failed string
+
+	log joinedLog // memory of Raft.Log, if that is long
 }
 
 // ChangeView is a pending membership change.

@@ -269,3 +269,12 @@ func (n *Node) inspectPeers(st *raft.Status) {
 	}
 	st.Peers = list
 }
+
+// AppendLog appends the entries of Status.Log in pieces, without copying them. The pieces are
+// read-only and never change.
+func (n *Node) AppendLog(pieces [][]raft.Entry) [][]raft.Entry {
+	for p := range n.log.after(n.log.base) {
+		pieces = append(pieces, p)
+	}
+	return pieces
+}

@@ -305,7 +305,7 @@ func bytesOf(entries []raft.Entry) int {
 // clone returns a log with the same entries. It writes new ones to memory of its own.
 func (l *entryLog) clone() entryLog {
 	c := *l
-	c.older, c.joined = slices.Clip(l.older), slices.Clip(l.joined)
+	c.older, c.joined = slices.Clip(l.older), nil // a kept clone must not keep the joined copy alive
 	c.own = false
 	return c
 }

@@ -1,16 +1,23 @@
 package check
 
+import "slices"
+
 const (
 	chunkBits = 7
 	chunkLen  = 1 << chunkBits
 	// aheadMost is the maximum number of chunks in one allocation.
 	aheadMost = 16
+	// recentChunks is the number of last chunks that a clone expects to be written.
+	recentChunks = 3
 )
 
 // table is a list that can be cloned quickly: clones share its chunks until one of them
 // writes to a chunk.
 type table[T any] struct {
-	chunks []tableChunk[T]
+	// old has the first chunks, which are shared. Clones share this list too, and only append to
+	// it. So the cost of a clone does not depend on the length of the table.
+	old    []*[chunkLen]T
+	chunks []tableChunk[T] // after old
 	n      int
 	ahead  [][chunkLen]T // memory for the next chunks; no other table uses it
 	spare  *[chunkLen]T  // a free chunk, used before those in ahead
@@ -21,9 +28,15 @@ type tableChunk[T any] struct {
 	shared bool // another table may read it: copy before writing
 }
 
-func (t *table[T]) get(i int) T { return t.chunks[i>>chunkBits].at[i&(chunkLen-1)] }
+func (t *table[T]) get(i int) T { return *t.ref(i) }
 
-func (t *table[T]) ref(i int) *T { return &t.chunks[i>>chunkBits].at[i&(chunkLen-1)] }
+func (t *table[T]) ref(i int) *T {
+	k := i >> chunkBits
+	if k < len(t.old) {
+		return &t.old[k][i&(chunkLen-1)]
+	}
+	return &t.chunks[k-len(t.old)].at[i&(chunkLen-1)]
+}
 
 func (t *table[T]) set(i int, x T) { *t.own(i) = x }
 
@@ -33,19 +46,20 @@ func (t *table[T]) add(x T) { *t.next() = x }
 // so the caller must set it.
 func (t *table[T]) next() *T {
 	i := t.n
-	if i>>chunkBits == len(t.chunks) || t.chunks[i>>chunkBits].shared {
+	if k := i>>chunkBits - len(t.old); uint(k) >= uint(len(t.chunks)) || t.chunks[k].shared {
 		t.room()
 	}
 	t.n++
-	return &t.chunks[i>>chunkBits].at[i&(chunkLen-1)]
+	return &t.chunks[i>>chunkBits-len(t.old)].at[i&(chunkLen-1)]
 }
 
 // room ensures that the next element has memory that no other table uses.
 func (t *table[T]) room() {
-	if t.n>>chunkBits == len(t.chunks) && t.spare != nil {
+	full := t.n>>chunkBits == len(t.old)+len(t.chunks)
+	if full && t.spare != nil {
 		t.chunks = append(t.chunks, tableChunk[T]{at: t.spare})
 		t.spare = nil
-	} else if t.n>>chunkBits == len(t.chunks) {
+	} else if full {
 		if len(t.ahead) == 0 {
 			t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, aheadMost)))
 		}
@@ -58,11 +72,23 @@ func (t *table[T]) room() {
 // own returns a pointer to an element for writing. It copies the chunk if another table
 // uses it.
 func (t *table[T]) own(i int) *T {
-	c := &t.chunks[i>>chunkBits]
+	if i>>chunkBits < len(t.old) {
+		t.reopen(i >> chunkBits)
+	}
+	c := &t.chunks[i>>chunkBits-len(t.old)]
 	if c.shared {
 		c.copy()
 	}
 	return &c.at[i&(chunkLen-1)]
+}
+
+// reopen moves the old chunks from k on back among those that can be replaced.
+func (t *table[T]) reopen(k int) {
+	chunks := make([]tableChunk[T], 0, len(t.old)-k+len(t.chunks))
+	for _, at := range t.old[k:] {
+		chunks = append(chunks, tableChunk[T]{at, true})
+	}
+	t.old, t.chunks = t.old[:k:k], append(chunks, t.chunks...)
 }
 
 func (c *tableChunk[T]) copy() {
@@ -73,10 +99,10 @@ func (c *tableChunk[T]) copy() {
 // share lets chunk k of a table use the memory of chunk ofK of another one, if both are
 // full and equal. It keeps the freed memory for a later chunk.
 func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
-	if (k+1)*chunkLen > t.n || (ofK+1)*chunkLen > of.n {
+	if (k+1)*chunkLen > t.n || (ofK+1)*chunkLen > of.n || k < len(t.old) || ofK < len(of.old) {
 		return
 	}
-	c, kept := &t.chunks[k], &of.chunks[ofK]
+	c, kept := &t.chunks[k-len(t.old)], &of.chunks[ofK-len(of.old)]
 	if c.shared || c.at == kept.at || *c.at != *kept.at {
 		return
 	}
@@ -90,10 +116,12 @@ func (t *table[T]) cut(n int) { t.n = min(n, t.n) }
 
 // clone returns a copy. It marks all chunks as shared in both tables.
 func (t *table[T]) clone() table[T] {
-	c := table[T]{n: t.n, chunks: make([]tableChunk[T], (t.n+chunkLen-1)>>chunkBits)}
+	used := max((t.n+chunkLen-1)>>chunkBits-len(t.old), 0)
+	for ; used > recentChunks; used-- {
+		t.old, t.chunks = append(t.old, t.chunks[0].at), t.chunks[1:]
+	}
 	for i := range t.chunks {
 		t.chunks[i].shared = true
 	}
-	copy(c.chunks, t.chunks)
-	return c
+	return table[T]{n: t.n, old: slices.Clip(t.old), chunks: slices.Clone(t.chunks[:used])}
 }

@@ -1,6 +1,41 @@
 package check
 
-import "testing"
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	tables, models := make([]table[int], 4), make([][]int, 4)
+	for round := range 1000 {
+		k, from := random.IntN(4), random.IntN(4)
+		switch n := len(models[k]); random.IntN(6) {
+		case 0:
+			tables[k], models[k] = tables[from].clone(), slices.Clone(models[from])
+		case 1:
+			n = random.IntN(n + 1)
+			tables[k].cut(n)
+			models[k] = models[k][:n]
+		case 2:
+			if i := random.IntN(n + 1); i < n {
+				tables[k].set(i, -round)
+				models[k][i] = -round
+			}
+		default:
+			for i := range random.IntN(4 * chunkLen) {
+				tables[k].add(round<<10 + i)
+				models[k] = append(models[k], round<<10+i)
+			}
+		}
+		for i, want := range models[from] {
+			if got := tables[from].get(i); got != want {
+				t.Fatalf("round %d: element %d is %d, want %d", round, i, got, want)
+			}
+		}
+	}
+}
 
 // TestASharedChunkIsCopiedBeforeItIsWritten shares chunks between two tables, and then
 // changes one of them.

@@ -102,6 +102,7 @@ func (r *Run) keep(c *cursor, t *target) {
 			return
 		}
 	}
+	c.copied = true
 	before := allocated()
 	cp := &checkpoint{Session: r.timedClone(c.Session)}
 	cp.bytes = int(allocated()-before) + pinnedBytes

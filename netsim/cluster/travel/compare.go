@@ -102,28 +102,9 @@ func (c *cursor) describe(event netsim.EventID) string {
 	if notes := c.notesOf(event); notes != nil {
 		text = notes[0].Text
 	} else if rec, ok := c.Trace(event); ok {
-		switch rec.Kind {
-		case netsim.Delivery:
-			text = nodeName(rec.Node) + " receives a message from " + nodeName(rec.Peer)
-		case netsim.Lost:
-			text = "a message from " + nodeName(rec.Peer) + " to " + nodeName(rec.Node) + " is lost"
-		case netsim.Timer:
-			text = "a timer of " + nodeName(rec.Node) + " expires"
-		case netsim.Written:
-			text = "the disk of " + nodeName(rec.Node) + " completes a write"
-		}
+		text = cluster.Describe(rec)
 	}
 	return fmt.Sprintf("%v: %s", c.Now(), text)
-}
-
-func nodeName(n netsim.NodeID) string {
-	switch {
-	case n <= script.MaxServers:
-		return fmt.Sprintf("S%d", n)
-	case n <= script.MaxServers+script.MaxClients:
-		return fmt.Sprintf("C%d", n-script.MaxServers)
-	}
-	return "the operator"
 }
 
 // facts returns the compared facts of a state. The values of keys are those of the running

@@ -27,6 +27,7 @@ type cursor struct {
 	noted     int         // number of the first note after that event
 	firstNote int         // number of the first note that it has computed itself
 	cloned    bool        // it started from a checkpoint
+	copied    bool        // it has clones; a wrong one may write to its memory
 	spoiled   bool        // it must not continue
 }
 
@@ -75,7 +76,9 @@ const (
 )
 
 // usable reports whether a cursor may continue.
-func (r *Run) usable(c *cursor) bool { return !c.spoiled && !(c.cloned && r.journalOnly()) }
+func (r *Run) usable(c *cursor) bool {
+	return !c.spoiled && !((c.cloned || c.copied) && r.journalOnly())
+}
 
 // approach returns the cursor with the shortest way to a target: c, which may be nil, or a new one.
 func (r *Run) approach(c *cursor, f *Future, t *target) *cursor {

@@ -10,7 +10,7 @@ import (
 
 const (
 	// feedEvents limits the events that one call of Notes computes.
-	feedEvents = 4 * keepEvery
+	feedEvents = 2048
 	// feedKept is the number of events above which the cache of notes is emptied.
 	feedKept = 8192
 	// recordsKept is that number for records. Each keeps a chunk of messages alive.
@@ -19,48 +19,43 @@ const (
 
 // feed recomputes notes and records of the current future that the playhead does not have.
 type feed struct {
-	reader  *cursor
-	notes   map[netsim.EventID][]cluster.Note
-	records map[netsim.EventID]netsim.Record
+	reader   *cursor
+	cutShort bool
+	notes    map[netsim.EventID][]cluster.Note
+	records  map[netsim.EventID]netsim.Record
 }
 
 // Notes returns the notes of so many narrated events up to the playhead and after it.
-// notes[next:] are ahead. The work of a call is limited, and none is done during a seek: the list
-// is then shorter, without gaps, and later calls complete it.
+// notes[next:] are ahead. The work of a call is limited, and none is done during a seek. The list
+// may therefore have only the notes nearest to the playhead: see NotesPending.
 func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
-	f, now := r.Current(), r.head.Events()
-	var events []netsim.EventID
-	for e := f.previous(now, markNoted); e != 0 && len(events) < before; e = f.previous(e-1, markNoted) {
-		events = append(events, e)
-	}
-	slices.Reverse(events)
-	for e := f.following(now, markNoted); e != 0 && after > 0; e = f.following(e, markNoted) {
-		events, after = append(events, e), after-1
-	}
-	if r.notes == nil || len(r.notes) > feedKept+len(events) {
+	if r.notes == nil || len(r.notes)-feedKept > before+after {
 		r.notes = map[netsim.EventID][]cluster.Note{}
 	}
 	budget := feedEvents
 	if r.seek != nil {
 		budget = 0
 	}
-	notes = make([]cluster.Note, 0, len(events))
-	for _, e := range events {
-		list, ok := r.notesOf(e, &budget)
-		switch {
-		case ok:
-			notes = append(notes, list...)
-		case e > now:
-			return notes, next
-		default:
-			notes = notes[:0]
-		}
-		if e <= now {
-			next = len(notes)
-		}
+	r.cutShort = false
+	var lists [][]cluster.Note
+	add := func(event netsim.EventID) bool {
+		list, ok := r.notesOf(event, &budget)
+		lists, r.cutShort = append(lists, list), r.cutShort || !ok
+		return ok
 	}
-	return notes, next
+	f, now := r.Current(), r.head.Events()
+	for e := f.previous(now, markNoted); e != 0 && before > 0 && add(e); e = f.previous(e-1, markNoted) {
+		before, next = before-1, next+len(lists[len(lists)-1])
+	}
+	slices.Reverse(lists)
+	for e := f.following(now, markNoted); e != 0 && after > 0 && add(e); e = f.following(e, markNoted) {
+		after--
+	}
+	return slices.Concat(lists...), next
 }
+
+// NotesPending reports whether the last call of Notes was cut short. Further calls complete the list.
+func (r *Run) NotesPending() bool { return r.cutShort }
 
 // notesOf returns the notes of an event, or false if the budget does not suffice.
 func (r *Run) notesOf(event netsim.EventID, budget *int) ([]cluster.Note, bool) {

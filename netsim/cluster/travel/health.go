@@ -58,8 +58,9 @@ func (r *Run) wrongClone(event netsim.EventID) {
 // replaces the mark. Only two runs without clones prove that a machine is not deterministic.
 func (r *Run) mismatch(c *cursor, f *Future) bool {
 	event := c.Events()
+	pure := !c.cloned && !c.copied
 	switch {
-	case !c.cloned && (f.fromClone == 0 || event < f.fromClone):
+	case pure && (f.fromClone == 0 || event < f.fromClone):
 		if r.diverged == 0 || event < r.diverged {
 			r.diverged = event
 			r.wrongClone(event) // the checkpoints belong to another run
@@ -67,7 +68,7 @@ func (r *Run) mismatch(c *cursor, f *Future) bool {
 	case !r.journalOnly():
 		r.wrongClone(event)
 	}
-	return !c.cloned
+	return pure
 }
 
 // fingerprint returns a hash that is equal for a session and a correct clone.

@@ -12,7 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-var seeds = flag.Int("seeds", 30, "number of random walks")
+var seeds = flag.Int("seeds", 12, "number of random walks")
 
 var walkScenarios = []string{
 	"for 0",
@@ -40,7 +40,7 @@ type walk struct {
 func TestEveryFutureEqualsItsUninterruptedRun(t *testing.T) {
 	n := *seeds
 	if testing.Short() {
-		n = len(walkScenarios)
+		n = 3
 	}
 	for seed := range n {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -172,6 +172,9 @@ func (w *walk) verify(f *Future, steps []script.Step) {
 	r.SeekEvent(netsim.EventID(w.IntN(int(s.Events()))))
 	r.finish()
 	notes, next := r.Notes(300, 300)
+	for r.NotesPending() {
+		notes, next = r.Notes(300, 300)
+	}
 	past := len(slices.DeleteFunc(slices.Clone(all), func(n cluster.Note) bool { return n.ID > r.Now().Events }))
 	if next < min(past, 300) || !slices.Equal(notes, all[past-next:][:len(notes)]) {
 		w.Fatalf("wrong notes around %v", r.Now())

@@ -1,0 +1,37 @@
+package cluster_test
+
+import (
+	"math/rand/v2"
+	"reflect"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+func TestOneViewShowsTheLogsOfManyClones(t *testing.T) {
+	for _, snapshot := range []int{0, 30_000} {
+		cfg := config(func(c *script.Config) {
+			c.Clients, c.Snapshot, c.Faults = 30, snapshot, []script.Fault{script.FaultCrash, script.FaultPartition}
+		})
+		plain, s := open(t, cfg, cluster.Options{}), open(t, cfg, cluster.Options{})
+		clones, want := make([]*cluster.Session, 30), make([]cluster.View, 30)
+		for i := range clones {
+			clones[i] = s.Clone()
+			for _, each := range []*cluster.Session{plain, s, clones[i]} {
+				each.Advance(300 * time.Millisecond)
+			}
+			plain.View(&want[i])
+		}
+		var v cluster.View
+		for _, i := range rand.New(rand.NewPCG(1, 1)).Perm(len(clones)) {
+			clones[i].View(&v)
+			for k := range v.Servers {
+				if !reflect.DeepEqual(v.Servers[k].Raft.Log, want[i].Servers[k].Raft.Log) {
+					t.Fatalf("snapshot %d: wrong log of S%d at %v", snapshot, k+1, v.Now)
+				}
+			}
+		}
+	}
+}
