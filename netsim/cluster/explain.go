@@ -127,3 +127,6 @@ func DescribeMessage(payload any) string {
 	}
 	return strings.TrimPrefix(fmt.Sprintf("%T", payload), "*")
 }
+
+// Compare replaces Options.Compare for the next events.
+func (w *World) Compare(in func(netsim.EventID) bool) { w.opt.Compare = in }

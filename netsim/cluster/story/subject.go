@@ -1,19 +1,22 @@
-// Package story tells what happened to one log entry, to one operation of a client, or in one
-// election: each step with its time and its event. It repeats the run, which a clone or a scenario
-// makes possible, and observes it from outside. So it works for every Raft, and needs no record of
-// the first run.
+// Package story tells what happened to one log entry, to one operation of a client, in one
+// election, or before one violation: each step with its time and its event. It repeats the run,
+// which a clone or a scenario makes possible, and observes it from outside. So it works for every
+// Raft, and needs no record of the first run.
 package story
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
-// Subject names the thing that a story is about. Exactly one of Index, Client and Elected is set.
+// Subject names the thing that a story is about. Exactly one of Index, Client, Elected and
+// Violation is set.
 type Subject struct {
 	// Index and Term name a log entry. With Term 0, it is the first entry at this index.
 	Index raft.Index
@@ -23,11 +26,58 @@ type Subject struct {
 	Seq    uint64
 	// Elected names the elections of a term.
 	Elected raft.Term
+	// Violation is the number of a violation in its run, from 1.
+	Violation int
+}
+
+// Title returns the heading of the story, such as "Story of entry 4".
+func (s Subject) Title() string {
+	switch {
+	case s.Violation != 0:
+		return fmt.Sprintf("Story of violation %d", s.Violation)
+	case s.Client != 0:
+		return fmt.Sprintf("Story of %s's operation %d", upper(s.Client), s.Seq)
+	case s.Elected != 0:
+		return fmt.Sprintf("Story of term %d", s.Elected)
+	}
+	return fmt.Sprintf("Story of entry %d", s.Index)
+}
+
+// Before reports whether the story is certain to begin after the present of a session. The first
+// cause of a violation may be the start of the run.
+func (s Subject) Before(at *cluster.Session) bool {
+	if s.Violation != 0 {
+		return false
+	}
+	var v cluster.View
+	at.View(&v)
+	return !s.begun(&v)
+}
+
+// begun reports whether the subject may have appeared in the run.
+func (s Subject) begun(v *cluster.View) bool {
+	if s.Client != 0 {
+		for i := range v.Clients {
+			if c := &v.Clients[i]; c.ID == s.Client {
+				return c.Seq >= s.Seq || slices.ContainsFunc(c.Outstanding, func(o kv.Outstanding) bool { return o.Seq >= s.Seq })
+			}
+		}
+		return true
+	}
+	for i := range v.Servers {
+		st := &v.Servers[i].Raft
+		if s.Elected != 0 && st.Term >= s.Elected || s.Index != 0 && (st.Last() >= s.Index || s.Term != 0 && st.Term > s.Term) {
+			return true
+		}
+	}
+	return false
 }
 
 // String returns the text that [ParseSubject] reads, such as "entry:4".
 func (s Subject) String() string {
 	switch {
+	case s.Violation != 0:
+		return fmt.Sprintf("violation:%d", s.Violation)
 	case s.Client != 0:
 		return fmt.Sprintf("operation:%s:%d", s.Client, s.Seq)
 	case s.Elected != 0:
@@ -38,10 +88,10 @@ func (s Subject) String() string {
 	return fmt.Sprintf("entry:%d", s.Index)
 }
 
-const subjects = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, or `term:5` for the elections of term 5"
+const subjects = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, or `violation:1` for the first violation"
 
 // ParseSubject reads a subject: "entry:4", "entry:4:2" (of term 2), "operation:c1:3" (the third
-// operation of C1) or "term:5". Letter case does not matter.
+// operation of C1), "term:5" or "violation:1". Letter case does not matter.
 func ParseSubject(text string) (Subject, error) {
 	parts := strings.Split(strings.ToLower(strings.TrimSpace(text)), ":")
 	number := func(i int) uint64 {
@@ -58,6 +108,8 @@ func ParseSubject(text string) (Subject, error) {
 	switch {
 	case parts[0] == "entry" && (len(parts) == 2 || len(parts) == 3 && number(2) > 0):
 		s = Subject{Index: raft.Index(number(1)), Term: raft.Term(number(2))}
+	case parts[0] == "violation" && len(parts) == 2 && number(1) <= 1<<15:
+		s = Subject{Violation: int(number(1))}
 	case parts[0] == "term" && len(parts) == 2:
 		s = Subject{Elected: raft.Term(number(1))}
 	case (parts[0] == "operation" || parts[0] == "op") && len(parts) == 3:

@@ -39,6 +39,8 @@ const (
 	Committed      // the entry is committed
 	Applied        // a server applied the entry
 	Answered       // the client has its reply
+	Violated       // a checker found a violation
+	Departed       // a disabled rule would have changed this cause of a violation
 )
 
 // stride is the number of events between two copies of the session during the search. The story
@@ -58,6 +60,7 @@ type Teller struct {
 	lines       []Line
 	request     Line // the last request of a client, before the entry is known
 	w           watcher
+	inquiry     *inquiry // in place of w, for a violation
 }
 
 // watcher compares the states before and after an event, and adds lines.
@@ -73,6 +76,9 @@ type watcher interface {
 // New returns a Teller for the events after the present of s, up to the event until. It takes over
 // s, which must keep a trace: pass a clone.
 func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
+	if about.Violation != 0 {
+		return &Teller{s: s, until: until, about: about, inquiry: newInquiry(s)}
+	}
 	t := &Teller{s: s, until: until, about: about, kept: s.Clone()}
 	t.kept.KeepLast(0)
 	if about.Elected != 0 {
@@ -87,10 +93,36 @@ func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
 func (t *Teller) Lines() []Line { return t.lines }
 
 // At returns the number of events up to which the Teller has come.
-func (t *Teller) At() netsim.EventID { return t.s.Events() }
+func (t *Teller) At() netsim.EventID {
+	if q := t.inquiry; q != nil && q.violation.Event > 0 {
+		return q.violation.Event - 1
+	}
+	return t.s.Events()
+}
+
+// step returns the next event, or nil at the end.
+func (t *Teller) step() *netsim.Record {
+	for before := t.s.Events(); before < t.until && t.s.Step(); {
+		if t.s.Events() > before {
+			r, _ := t.s.Trace(t.s.Events())
+			return r
+		}
+	}
+	return nil
+}
+
+// copy returns a copy of the session without its trace.
+func (t *Teller) copy() *cluster.Session {
+	c := t.s.Clone()
+	c.KeepLast(0)
+	return c
+}
 
 // Work continues for a number of events. It reports whether the story is complete.
 func (t *Teller) Work(events int) (done bool) {
+	if t.inquiry != nil {
+		return t.inquiry.work(t, events)
+	}
 	for range events {
 		if t.s.Events() >= t.until || t.w.over() {
 			return true

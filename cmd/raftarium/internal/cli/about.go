@@ -40,7 +40,7 @@ func subject(o runOptions) (story.Subject, error) {
 
 // tellStory repeats a run up to an event and returns the story of a subject.
 func tellStory(ctx context.Context, code cluster.Code, sc *script.Scenario, about story.Subject, until netsim.EventID) ([]storyLine, error) {
-	s, err := cluster.Open(code, sc, cluster.Options{Trace: 64, NoHistory: true, Memory: -1})
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: 64, NoHistory: about.Violation == 0, Memory: -1})
 	if err != nil {
 		return nil, err
 	}

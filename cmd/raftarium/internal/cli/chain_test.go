@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
 )
 
 // beats returns a chain with the heartbeat timers of S1 and S2, each n times in a row, repeated for
@@ -43,8 +44,8 @@ func TestAChainTellsARepetitionInOneLine(t *testing.T) {
 }
 
 func TestALongChainKeepsItsEnd(t *testing.T) {
-	got := chainLines(beats(2, 2*chainLength), nil)
-	if len(got) != chainLength+1 || !strings.Contains(got[0], "left out") || !strings.HasSuffix(got[chainLength], "2 times until 100.000000s (events 100 to 101)") {
+	got := chainLines(beats(2, 2*story.ChainLength), nil)
+	if len(got) != story.ChainLength+1 || !strings.Contains(got[0], "left out") || !strings.HasSuffix(got[story.ChainLength], "2 times until 100.000000s (events 100 to 101)") {
 		t.Errorf("the chain has %d lines:\n%s", len(got), strings.Join(got, "\n"))
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
 )
 
 // huntFailure describes the failing run that a hunt shows.
@@ -141,7 +142,7 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]string, *againstJSON, e
 		return nil, nil, errors.New("the run does not fail again: something in it is not deterministic")
 	}
 	against := newAgainst(&list[0].Against)
-	chain, other := s.Causes(list[0].Event, chainReach), s.Causes(list[0].Against.Event, chainReach)
+	chain, other := s.Causes(list[0].Event, story.ChainReach), s.Causes(list[0].Against.Event, story.ChainReach)
 	m := marksOf(code, sc, chain, other)
 	causes, others := chainLines(chain, m), chainLines(other, m)
 	if against != nil {

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/story"
 )
 
 // report is the final report of `run`. Its JSON is the output of `run --json`.
@@ -154,7 +155,7 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		rep.Verdict.Unjudged = []check.Property{check.Progress}
 	}
 	rep.Verdict.Violations = violationLines(v.Violations)
-	var marks marks
+	var marks story.Marks
 	if !r.interrupted { // this repeats the run, which would take too long after an interrupt
 		marks = marksOf(r.code, r.sc, slices.Collect(maps.Values(r.chains))...)
 	}

@@ -21,6 +21,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
 )
 
 // runOptions contains the options of `raftarium run`.
@@ -370,7 +371,7 @@ func (r *runner) explain() {
 	for _, v := range r.Judge().Violations() {
 		for _, e := range [2]netsim.EventID{v.Event, v.Against.Event} {
 			if _, ok := r.chains[e]; !ok && e != 0 {
-				r.chains[e] = r.Causes(e, chainReach)
+				r.chains[e] = r.Causes(e, story.ChainReach)
 			}
 		}
 	}

@@ -1,0 +1,65 @@
+package story
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+const (
+	// ChainLength is the maximum number of causes in a chain.
+	ChainLength = 25
+	// ChainReach is the number of events to collect for a chain. Repeated events are one cause.
+	ChainReach = 8 * ChainLength
+	// MarkReach is the maximum length of a run, in events, that is searched for the first effect
+	// of a disabled rule. The search copies the acting machine at each event.
+	MarkReach = 20_000
+)
+
+// Marks contains, for each event, the disabled rules that would have changed it.
+type Marks map[netsim.EventID][]string
+
+// Mark returns the marks for the differences in a run: all of them, and the first one of each rule.
+// Rules that an action switches off count only if the configuration names none, because a hunt
+// switches off further rules to make the run smaller.
+func Mark(cfg script.Config, found []cluster.Difference) (all, first Marks) {
+	all, first = Marks{}, Marks{}
+	seen := map[string]bool{}
+	for _, d := range found {
+		if len(cfg.Without) > 0 && !slices.Contains(cfg.Without, d.Rule) {
+			continue
+		}
+		all[d.Event] = append(all[d.Event], d.Rule)
+		if !seen[d.Rule] {
+			seen[d.Rule] = true
+			first[d.Event] = append(first[d.Event], d.Rule)
+		}
+	}
+	return all, first
+}
+
+// Cause is an event in a chain of causes, or several equal events in a row.
+type Cause struct {
+	Records []netsim.Record // at least one
+	Text    string
+	Without []string // disabled rules that would have changed the event
+}
+
+// Chain describes records of which each caused the next. It keeps the newest ChainLength causes,
+// and reports whether earlier ones are missing.
+func Chain(records []netsim.Record, m Marks) (causes []Cause, cut bool) {
+	for i := 0; i < len(records); {
+		text, rules, n := cluster.Describe(&records[i]), m[records[i].ID], 1
+		for i+n < len(records) && cluster.Describe(&records[i+n]) == text && slices.Equal(m[records[i+n].ID], rules) {
+			n++
+		}
+		causes = append(causes, Cause{Records: records[i : i+n], Text: text, Without: rules})
+		i += n
+	}
+	if n := len(causes) - ChainLength; n > 0 {
+		return causes[n:], true
+	}
+	return causes, len(records) > 0 && records[0].Cause != 0
+}

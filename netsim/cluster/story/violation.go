@@ -1,0 +1,206 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+const (
+	// window is the maximum distance, in events, between an event and the first cause of its chain.
+	window = 1 << 15
+	// twinCost is the cost of an event that is compared with a rule on, in ordinary events.
+	twinCost = 16
+)
+
+// inquiry makes the story of a violation in up to three passes over the run. They find the
+// violation, collect its causes, and mark the causes that a disabled rule would have changed.
+type inquiry struct {
+	// pass does the work for one event and returns its cost. It is nil when the story is complete.
+	pass      func(t *Teller) (cost int)
+	copies    []*cluster.Session // the start, and then one for each window
+	violation check.Violation
+	recent    []netsim.Record // a ring, by event number
+	// chain leads to the violation, and other to the event that it contradicts.
+	chain, other []netsim.Record
+	inChains     map[netsim.EventID]bool
+	disabled     bool // a rule is openly off in some part of the run
+}
+
+func newInquiry(s *cluster.Session) *inquiry {
+	q := &inquiry{copies: []*cluster.Session{s.Clone()}, disabled: len(s.Config().Without) > 0}
+	q.pass = q.find
+	return q
+}
+
+func (q *inquiry) work(t *Teller, events int) (done bool) {
+	for events > 0 && q.pass != nil {
+		events -= q.pass(t)
+	}
+	return q.pass == nil
+}
+
+// find runs up to the violation.
+func (q *inquiry) find(t *Teller) int {
+	list := t.s.Judge().Violations()
+	if len(list) < t.about.Violation {
+		if r := t.step(); r != nil {
+			if _, off := r.Payload.(script.Without); off {
+				q.disabled = true
+			}
+			if r.ID%window == 0 {
+				q.copies = append(q.copies, t.copy())
+			}
+			return 1
+		}
+		list = finalViolations(t.s)
+	}
+	if len(list) < t.about.Violation {
+		q.pass, q.copies = nil, nil
+		return 1
+	}
+	q.violation, q.pass = list[t.about.Violation-1], q.collect
+	q.recent = make([]netsim.Record, min(window, q.violation.Event+1))
+	q.rewind(t)
+	return 1
+}
+
+// finalViolations includes the violations that only the last check of a run finds.
+func finalViolations(s *cluster.Session) []check.Violation {
+	s.Wait(netsim.Time(s.Config().For))
+	return s.Final().Violations
+}
+
+// rewind returns to a copy before all causes.
+func (q *inquiry) rewind(t *Teller) {
+	first := min(cmp.Or(q.violation.Against.Event, q.violation.Event), q.violation.Event)
+	i := len(q.copies) - 1
+	for i > 0 && q.copies[i].Events()+window > first {
+		i--
+	}
+	t.s = q.copies[i].Clone()
+}
+
+// collect keeps the recent events, and follows their causes back from the two events of the
+// violation.
+func (q *inquiry) collect(t *Teller) int {
+	now := t.s.Events()
+	if r, ok := t.s.Trace(now); ok {
+		*q.slot(now) = *r
+	}
+	if now == q.violation.Against.Event {
+		q.other = q.causes(now)
+	}
+	if now < q.violation.Event && t.step() != nil {
+		return 1
+	}
+	q.chain = q.causes(q.violation.Event)
+	if !q.disabled {
+		q.finish(t)
+		return 1
+	}
+	q.inChains = map[netsim.EventID]bool{}
+	for _, r := range slices.Concat(q.chain, q.other) {
+		q.inChains[r.ID] = true
+	}
+	q.rewind(t)
+	t.s.Compare(q.compares)
+	q.pass = q.mark
+	return 1
+}
+
+func (q *inquiry) slot(id netsim.EventID) *netsim.Record {
+	return &q.recent[id%netsim.EventID(len(q.recent))]
+}
+
+// causes returns the chain that ends with an event, the first cause first.
+func (q *inquiry) causes(id netsim.EventID) (chain []netsim.Record) {
+	for ; id != 0 && q.slot(id).ID == id && len(chain) < ChainReach; id = q.slot(id).Cause {
+		chain = append(chain, *q.slot(id))
+	}
+	slices.Reverse(chain)
+	return chain
+}
+
+// compares reports whether an event is compared with the disabled rules on.
+func (q *inquiry) compares(id netsim.EventID) bool {
+	return q.violation.Event <= MarkReach || q.inChains[id]
+}
+
+// mark repeats the run with comparisons.
+func (q *inquiry) mark(t *Teller) int {
+	if t.s.Events() >= q.violation.Event || t.step() == nil {
+		q.finish(t)
+	} else if q.compares(t.s.Events()) {
+		return twinCost
+	}
+	return 1
+}
+
+// finish merges the two chains by time, and ends them with the violation.
+func (q *inquiry) finish(t *Teller) {
+	v := &q.violation
+	marks, first := Mark(t.s.Config(), t.s.Differences())
+	causes, cut := Chain(q.chain, marks)
+	for _, c := range causes {
+		q.other = slices.DeleteFunc(q.other, func(r netsim.Record) bool {
+			return slices.ContainsFunc(c.Records, func(told netsim.Record) bool { return told.ID == r.ID })
+		})
+	}
+	others, _ := Chain(q.other, marks)
+	causes = append(causes, others...)
+	// If the missing rule prevents an event, no chain leads through its effect.
+	if v.Event <= MarkReach && !slices.ContainsFunc(causes, func(c Cause) bool { return len(c.Without) > 0 }) {
+		for i := range q.recent {
+			if len(first[q.recent[i].ID]) > 0 {
+				one, _ := Chain(q.recent[i:i+1], first)
+				causes = append(causes, one...)
+			}
+		}
+	}
+	for _, c := range causes {
+		t.lines = append(t.lines, c.line())
+	}
+	if cut {
+		t.lines[0].Detail = strings.TrimSpace(t.lines[0].Detail + " Its earlier causes are left out.")
+	}
+	if a := &v.Against; a.Event != 0 {
+		l := Line{At: a.At, Event: a.Event, Text: a.Text, Detail: "The violation contradicts this.", Times: 1}
+		if i := slices.IndexFunc(t.lines, func(l Line) bool { return l.Event == a.Event }); i >= 0 {
+			l.Server = t.lines[i].Server
+		}
+		t.lines = append(t.lines, l)
+	}
+	slices.SortStableFunc(t.lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
+	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,
+		Text: fmt.Sprintf("violation of %s", v.Property), Detail: v.Text})
+	*q = inquiry{violation: *v}
+}
+
+// line returns the cause as a line of a story.
+func (c *Cause) line() Line {
+	r := &c.Records[0]
+	l := Line{At: r.At, Event: r.ID, Server: actor(r), Text: c.Text, Times: len(c.Records)}
+	if len(c.Without) > 0 {
+		l.Kind = Departed
+		l.Detail = fmt.Sprintf("With %s on, this event would have had another result.", strings.Join(c.Without, " or "))
+	}
+	return l
+}
+
+// actor returns the server that handles an event. For an event of a client, it is the sender.
+func actor(r *netsim.Record) raft.ID {
+	for _, n := range [2]netsim.NodeID{r.Node, r.Peer} {
+		if n > 0 && n <= script.MaxServers {
+			return raft.ID(n)
+		}
+	}
+	return raft.None
+}
