@@ -120,19 +120,19 @@ func releasedOutside(t *testing.T, r *rig) {
 }
 
 func interruptedPress(t *testing.T, r *rig) {
-	x, y := r.node("button/isolate").center()
+	r.ok(r.Call("do", "isolate s1"))
+	x, y := r.node("button/heal").center()
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, x, y)))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	_, err := Eval[bool](r.Page, `dispatchEvent(new Event('blur'))`)
 	r.ok(err)
 	r.ok(r.Frames(settle))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
-	if s, err := r.State(); err != nil || len(s.Cuts) > 0 {
+	if s, err := r.State(); err != nil || len(s.Cuts) == 0 {
 		t.Errorf("the press counted as a click: %v, %v", s.Cuts, err)
 	}
 	r.ok(r.Click(x, y))
-	r.state("the next click counts", func(s State) bool { return len(s.Cuts) > 0 })
-	r.ok(r.Call("do", "heal"))
+	r.state("the next click counts", func(s State) bool { return len(s.Cuts) == 0 })
 }
 
 func controlClick(t *testing.T, r *rig) {

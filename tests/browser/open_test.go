@@ -35,7 +35,7 @@ func TestOpenAsksForAFile(t *testing.T) {
 			t.Fatalf("%s: the browser does not ask for a file", way)
 		}
 		r.state("the chosen run is there", func(s State) bool { return s.Seed == 99 && len(s.Servers) == 3 })
-		r.press("button/dice")
+		r.js(`raftarium.press("button/dice")`) // scripts reach a control that is in a menu
 		r.state("another run is there", func(s State) bool { return s.Seed != 99 })
 	}
 }

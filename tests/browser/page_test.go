@@ -269,7 +269,8 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	// Use the mirror as assistive technology does.
 	r.press("button/fire")
 	r.state("clients ask", func(s State) bool { return s.Clients[0].Busy })
-	r.press("button/isolate")
+	r.press("more")
+	r.press(r.saying("menu/", "Isolate"))
 	r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
 	r.press("button/heal")
 	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })
