@@ -14,13 +14,14 @@ import (
 // world reports each event to it, as it does to the judge. The observer reads the world and has
 // no effect on the run. Output that the options do not request costs one comparison.
 type observer struct {
-	w          *World
-	narrator   *narrator // nil without Options.Narrate
-	recording  bool      // the trace or Options.Observe needs a record of each event
-	violations int       // number of violations seen so far
-	stats      Stats
-	trace      records
-	completed  []Completion
+	w           *World
+	narrator    *narrator // nil without Options.Narrate
+	recording   bool      // the trace or Options.Observe needs a record of each event
+	violations  int       // number of violations seen so far
+	transitions uint64    // changes of a role or a term
+	stats       Stats
+	trace       records
+	completed   []Completion
 
 	// Data for views. lost and overwritten need Options.Narrate.
 	lost        []netsim.Flight                // recently lost messages, oldest first
@@ -190,6 +191,7 @@ func (o *observer) status(s *server) {
 
 // roleChanged reports a new role or term. role and term are the old ones.
 func (o *observer) roleChanged(st *raft.Status, role raft.Role, term raft.Term) {
+	o.transitions++
 	// A single voter starts and wins its election in one step.
 	if st.Role == raft.Candidate || st.Role == raft.Leader && role == raft.Follower && st.Term != term {
 		o.stats.Elections++

@@ -66,3 +66,7 @@ func (w *World) TakeCompleted() []Completion {
 	w.obs.completed = w.obs.completed[:0]
 	return done
 }
+
+// Transitions counts the changes of role and term on all servers. A caller that samples views misses
+// no such change if it takes one whenever this number grows.
+func (w *World) Transitions() uint64 { return w.obs.transitions }

@@ -121,8 +121,9 @@ func (f *Frame) Timeline(area draw.Rect, t *Timeline, end netsim.Time) TimeStrip
 		}
 	}
 	f.commits(&s, t)
+	f.stars(&s, t)
 	if ahead := s.X(now); t.observed > now {
-		f.List.Rect(draw.Rect{X: ahead, Y: s.Strip.Y, W: s.X(t.observed) - ahead + 1, H: s.Strip.H}, 0, th.Panel.Fade(0.55))
+		f.List.Rect(draw.Rect{X: ahead, Y: s.Strip.Y, W: s.X(t.observed) - ahead + 1, H: s.Strip.H}, 0, th.Panel.Fade(0.4))
 	}
 	last := float32(-1e9) // the position of the last mark; marks do not overlap
 	for _, at := range t.actions {
@@ -202,12 +203,27 @@ func (f *Frame) lane(s *TimeStrip, mid float32, l *lane, end netsim.Time) {
 			f.List.Rect(draw.Rect{X: x, Y: mid - thick/4, W: w, H: thick / 2}, 0, c.Fade(0.7))
 		case laneLeads:
 			f.List.Rect(draw.Rect{X: x, Y: mid - thick/2, W: w, H: thick}, 0, th.Term(sp.term))
-			elected := i == 0 || l.spans[i-1].role != laneLeads || l.spans[i-1].term != sp.term
-			if r := thick * 0.45; elected && w > 3*r && r >= f.pt(2.5) {
-				draw.Star(f.List, draw.Point{X: x + 1.5*r, Y: mid}, r, th.OnTerm)
-			}
 		case lanePaused:
 			f.List.DashedLine(th.Down, thin, 2, 3, draw.Point{X: x, Y: mid}, draw.Point{X: x + w, Y: mid})
+		}
+	}
+}
+
+// stars marks each won election. A star covers the ticks of the first commits.
+func (f *Frame) stars(s *TimeStrip, t *Timeline) {
+	th, r := f.theme(), s.lane*0.5
+	for row := range f.View.Servers {
+		id, term := int(f.View.Servers[row].ID), raft.Term(0)
+		if id > len(t.lanes) || r < f.pt(3.5) {
+			continue
+		}
+		l := &t.lanes[id-1]
+		for i, sp := range l.spans {
+			if x := s.X(sp.from); sp.role == laneLeads && sp.term != term && s.X(l.end(i, t.observed))-x >= 2*r {
+				term = sp.term
+				f.List.Rect(draw.Rect{X: x, Y: s.mid(row) - r, W: 2 * r, H: 2 * r}, 2, th.Term(term))
+				draw.Star(f.List, draw.Point{X: x + r, Y: s.mid(row)}, r*0.75, th.OnTerm)
+			}
 		}
 	}
 }
@@ -235,7 +251,7 @@ func (f *Frame) flag(area draw.Rect, s *TimeStrip) (draw.Rect, string) {
 	label := f.scratch().texts.begin().clock(f.View.Now).str(" s").end()
 	w, h := f.width(label, draw.Sans, sizeLabel)+f.pt(10), f.pt(15)
 	x := min(max(s.X(f.View.Now)-w/2, area.X+2), area.X+area.W-w-2)
-	return draw.Rect{X: x, Y: s.Strip.Y - f.pt(5) - h, W: w, H: h}, label
+	return draw.Rect{X: x, Y: max(s.Strip.Y-f.pt(5)-h, area.Y), W: w, H: h}, label
 }
 
 // ticks draws the times above the strip, at the smallest step that has room. The flag hides the times

@@ -73,6 +73,9 @@ func (f *Frame) Pill(area draw.Rect) {
 	if f.width(words, draw.Sans, sizeBody) > room { // the sign and the colour are enough
 		shown = strings.TrimSuffix(words, " violated")
 	}
+	if f.width(shown, draw.Sans, sizeBody) > room && mood != open {
+		shown = [...]string{good: "safe", bad: "violation"}[mood]
+	}
 	f.text(at, f.fit(shown, draw.Sans, sizeBody, room), draw.Sans, sizeBody, draw.Left, c)
 	f.Tree.Add(ui.Node{ID: "verdict", Role: ui.RoleStatus, Label: "Verdict", Value: words, Rect: area})
 }
@@ -109,9 +112,9 @@ func Defence(p check.Property) string {
 // AfterViolation describes the possible next steps after a violation.
 func AfterViolation(touch bool) string {
 	if touch {
-		return "Time is frozen. Inspect the servers, go on, or restart the run. Tap to close."
+		return "Time has stopped. Go back, or continue. Tap to close."
 	}
-	return "Time is frozen. Inspect the servers, go on, or restart the run. Click to close."
+	return "Time has stopped. Go back, or continue. Click to close."
 }
 
 // Modified draws the permanent banner for disabled rules or a seeded bug. Without these it draws

@@ -5,6 +5,7 @@ import (
 	"compress/flate"
 	"encoding/base64"
 	"fmt"
+	"hash/crc32"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -116,5 +117,13 @@ func TestALinkToAMoment(t *testing.T) {
 				t.Fatalf("%s: %v", text[:n], err)
 			}
 		}
+	}
+}
+
+// Dense links depend on each byte of the dictionary.
+func TestTheDenseFormatStays(t *testing.T) {
+	got, err := Parse("s=.1I0AA.w5Z6YGGBHApQ5UZcAA")
+	if err != nil || got.Scenario != "servers 5\nclients 5\nat 1.755s event 312 crash s2\n" || crc32.ChecksumIEEE([]byte(dictionary)) != 0x682a9b18 {
+		t.Errorf("got %q, %v", got.Scenario, err)
 	}
 }

@@ -18,8 +18,8 @@ import (
 //
 //	"." DIGITS "." TEXT
 //
-// TEXT is packed as before, but each digit of a number with three or more digits is a 0. DIGITS has
-// the real digits, nine in five characters.
+// TEXT is packed with the dictionary, and each digit of a number with three or more digits is a 0.
+// DIGITS has the real digits, nine in five characters.
 const (
 	denseFrom   = MaxLink / 2 // characters
 	longNumber  = 3
@@ -28,6 +28,14 @@ const (
 	alphabet    = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 )
 
+// dictionary has frequent text. It is part of the format: a change would damage all dense links.
+const dictionary = "\"needs raftarium format 2\"\nservers 5\nclients 5\nseed 42\nlatency 8ms..16ms\nloss 0%\nduplicate 0%\n" +
+	"reorder 0%\ndisk 000us\nfor 0s\nworkload none\nkeys 3\nfaults none\nheartbeat 50ms\nelection 000ms..000ms\n" +
+	"snapshot none\nsessions implicit\nwindow 1\nuncommitted default\nreads log\n\nfuture 1 until 10.000000000s event 0000\n\n" +
+	"future 2 from 1 at 1.000000000s until  current\nat 1.000000000s event 000 partition s1 s2 | s3 s4 s5\n" +
+	"at  cut s1 -> s2 transfer s bridge s pause s resume s timeout s drop 0000\nat  isolate s put c1 x  get c1 x\n" +
+	"at  append c1 x  fire 5 x\nat  restart all\nat  heal\nat 1m1.000000000s event 00000 crash s"
+
 var (
 	errDamaged = errors.New("the scenario in the address is damaged: was the address cut off or edited?")
 	errLong    = fmt.Errorf("the scenario in the address is longer than %d MB", MaxScenario>>20)
@@ -35,7 +43,7 @@ var (
 
 func pack(scenario string) string {
 	text := []byte(scenario)
-	plain := deflate(text)
+	plain := deflate(text, "")
 	if len(plain) < denseFrom {
 		return plain
 	}
@@ -53,7 +61,7 @@ func pack(scenario string) string {
 			dense, n = append(dense, alphabet[n%64]), n/64
 		}
 	}
-	if dense := string(dense) + "." + deflate(text); len(dense) < len(plain) {
+	if dense := string(dense) + "." + deflate(text, dictionary); len(dense) < len(plain) {
 		return dense
 	}
 	return plain
@@ -83,7 +91,7 @@ func scenario(value string) (string, error) {
 		return unpackDense(dense)
 	}
 	if packed := strings.TrimRight(value, "="); strings.Trim(packed, alphabet) == "" {
-		text, err := inflate(packed)
+		text, err := inflate(packed, "")
 		return string(text), err
 	}
 	text, err := url.PathUnescape(value)
@@ -95,7 +103,7 @@ func scenario(value string) (string, error) {
 
 func unpackDense(value string) (string, error) {
 	digits, packed, _ := strings.Cut(value, ".")
-	text, err := inflate(packed)
+	text, err := inflate(packed, dictionary)
 	if err != nil {
 		return "", err
 	}
@@ -119,9 +127,9 @@ func unpackDense(value string) (string, error) {
 	return string(text), nil
 }
 
-func deflate(text []byte) string {
+func deflate(text []byte, dictionary string) string {
 	var b bytes.Buffer
-	w, err := flate.NewWriter(&b, flate.BestCompression)
+	w, err := flate.NewWriterDict(&b, flate.BestCompression, []byte(dictionary))
 	if err != nil {
 		panic(err) // the level is a valid constant
 	}
@@ -132,9 +140,9 @@ func deflate(text []byte) string {
 	return base64.RawURLEncoding.EncodeToString(b.Bytes())
 }
 
-func inflate(value string) ([]byte, error) {
+func inflate(value, dictionary string) ([]byte, error) {
 	packed := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(value))
-	text, err := io.ReadAll(io.LimitReader(flate.NewReader(packed), MaxScenario+1))
+	text, err := io.ReadAll(io.LimitReader(flate.NewReaderDict(packed, []byte(dictionary)), MaxScenario+1))
 	switch {
 	case len(text) > MaxScenario:
 		return nil, errLong

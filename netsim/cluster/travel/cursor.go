@@ -139,6 +139,7 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 				continue
 			}
 		}
+		transitions := c.Transitions()
 		action := len(ahead) > 0 && c.Due(&ahead[0])
 		switch {
 		case last && (!action || c.Now() == t.At):
@@ -156,7 +157,8 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 		}
 		*budget--
 		m := r.record(c, f)
-		if c.Events() > f.end.Events && (action || c.Events() >= f.end.Events+observeEvents || c.Now().Sub(f.end.At) >= observeTime) {
+		changed := action || c.Transitions() != transitions
+		if c.Events() > f.end.Events && (changed || c.Events() >= f.end.Events+observeEvents || c.Now().Sub(f.end.At) >= observeTime) {
 			r.observe(c, f)
 		}
 		if c.Events()%nearEvery == 0 {

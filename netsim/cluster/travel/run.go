@@ -35,8 +35,9 @@ type Options struct {
 	// Cluster configures the sessions. Narrate is always on, and Observe is not used.
 	Cluster cluster.Options
 	// Observe is called while a part of a future is computed for the first time: after each
-	// action, after 250 ms of virtual time or 1024 events, and before the computing call
-	// returns. notes are new since the last call for f, and valid during the call. The parent of
+	// action and each change of a role or term, after 250 ms of virtual time or 1024 events, and
+	// before the computing call returns.
+	// notes are new since the last call for f, and valid during the call. The parent of
 	// f has been observed up to the fork. Observe must not change the session or the run.
 	Observe func(f *Future, s *cluster.Session, notes []cluster.Note)
 	// Clock returns the real time since any fixed instant. If it is set, the run detects a Clone

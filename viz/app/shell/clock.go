@@ -14,6 +14,7 @@ type clock struct {
 	playing bool
 	seek    *seeking
 	arrival travel.Moment // the destination of the last jump
+	jumped  bool          // a jump began in this tick
 	budget  int           // events per tick
 }
 
@@ -67,6 +68,10 @@ func (m *model) tick() bool {
 		if m.toast.left--; m.toast.left <= 0 {
 			m.toast, changed = nil, true
 		}
+	}
+	if m.jumped { // the jump has used the budget of this tick
+		m.jumped = false
+		return true
 	}
 	if m.seek != nil {
 		m.seekOn()

@@ -199,7 +199,7 @@ func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
 			r.tick(2)
 			checkLayout(t, r)
 			edges := []draw.Rect{r.areas.panel} // a control across an edge can be scrolled into view
-			for _, id := range []string{"dialog", "bugs", "rules", "answers", "futures", "scenarios"} {
+			for _, id := range []string{"dialog", "bugs", "rules", "answers", "futures", "scenarios", "steps"} {
 				if n := r.tree.Find(id); n != nil {
 					edges = append(edges, n.Rect)
 				}

@@ -36,8 +36,9 @@ func (p *logsPanel) grab(_ *Shell, _ *ui.Input, n *ui.Node) gesture {
 	if isControl(n) {
 		return gesture{}
 	}
-	from := p.grid.First
+	from, row := p.grid.First, p.at.FirstRow
 	return gesture{move: func(in *ui.Input) {
+		p.at.FirstRow = row + int((in.Start.Y-in.Pointer.Y)/scrollRow)
 		p.at.Follow, p.at.First = false, from-(in.Pointer.X-in.Start.X)/max(p.grid.Pitch, 1)
 	}}
 }

@@ -272,7 +272,7 @@ func (r *rig) past() []cluster.Note {
 
 // settle lets ticks pass until jumps and stories are complete.
 func (r *rig) settle() {
-	for r.tick(2); r.Arriving() || r.story.teller != nil || r.heard.pending; {
+	for r.tick(3); r.Arriving() || r.story.teller != nil || r.heard.pending; {
 		r.tick(1)
 	}
 }

@@ -148,7 +148,12 @@ type heard struct {
 }
 
 // notes returns the notes up to the playhead and after it, oldest first.
-func (r *run) notes() (past, ahead []cluster.Note) {
+func (m *model) notes() (past, ahead []cluster.Note) {
+	if m.timeline.held { // a frame of a drag has no time to compute older notes
+		past, _ = m.world.Notes(0)
+		return past[max(len(past)-notesKept, 0):], nil
+	}
+	r := &m.run
 	h, t := &r.heard, r.travel
 	if h.future != t.Current() || h.events != r.view.Events || h.end != t.End().Events {
 		notes, next := t.Notes(notesKept, notesAhead)

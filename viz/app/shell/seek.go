@@ -39,6 +39,7 @@ func (m *model) jump(aim func(), how seeking) {
 		m.toast = nil // it belongs to another instant
 	}
 	m.seek, m.alarm, m.frozen, m.feed.skip = &how, false, 0, 0
+	m.jumped = true
 	m.seekOn()
 }
 

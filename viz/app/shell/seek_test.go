@@ -2,6 +2,8 @@ package shell
 
 import (
 	"math"
+	"math/rand/v2"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -9,7 +11,9 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -129,4 +133,48 @@ func TestSeekWorksAtFullSpeedAndBehindADialog(t *testing.T) {
 			t.Errorf("%v is accepted", n)
 		}
 	}
+}
+
+func TestTheTimelineIsTheSameAfterAJumpAndAfterSingleSteps(t *testing.T) {
+	var pictures [2]draw.List
+	for i := range pictures {
+		r := open(t, wide)
+		r.Apply(Open{"a.txt", "workload none\nat 1s isolate leader\nat 2s heal\n"})
+		for i == 0 && r.view.Now < 2.9e9 {
+			r.Apply(stepEvent{})
+		}
+		r.must(r.Seek("3s"))
+		f := scene.Frame{View: &r.view, List: &pictures[i], Tree: new(ui.Tree)}
+		f.Timeline(draw.Rect{W: 800, H: 100}, r.lanes.timeline(r.travel.Current()), 0)
+	}
+	if !same(&pictures[0], &pictures[1]) {
+		t.Error("a jump shifts terms or commits on the timeline")
+	}
+}
+
+// BenchmarkTravelFrames measures whole frames (input, seek, feed and layout) in a run of ten minutes.
+func BenchmarkTravelFrames(b *testing.B) {
+	o := Options{Scenario: &script.Scenario{Config: script.DefaultConfig()}}
+	if runtime.GOARCH == "wasm" {
+		o.Budget = 1200 // as in the page
+	}
+	r, rng := openWith(b, wide, o), rand.New(rand.NewPCG(1, 2))
+	r.must(r.Seek("10m"))
+	r.settle()
+	measure := func(name string, input func() Tick) {
+		b.Run(name, func(b *testing.B) {
+			var frames []time.Duration
+			for b.Loop() {
+				begun := time.Now()
+				r.do(input())
+				frames = append(frames, time.Since(begun))
+			}
+			slices.Sort(frames)
+			b.ReportMetric(frames[len(frames)/2].Seconds()*1000, "median-ms")
+			b.ReportMetric(frames[len(frames)*99/100].Seconds()*1000, "p99-ms")
+		})
+	}
+	measure("step back", func() Tick { return Tick{Devices: ui.Devices{Keys: []ui.Key{{Name: "ArrowLeft"}}}} })
+	r.do(mouse(r.onTimeline(time.Minute), true, true, false))
+	measure("drag", func() Tick { return mouse(r.onTimeline(time.Duration(rng.Int64N(600e9))), true, false, false) })
 }

@@ -70,7 +70,7 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 	r.did()
 
 	// A click on the track is a drag too. A click at the present value is no action.
-	r = open(t, wide).lead()
+	r = open(t, wide).lead().unfold()
 	r.hold("slider/clients", 1).release(1)
 	r.did("clients 9")
 	r.hold("slider/clients", 1).release(1)

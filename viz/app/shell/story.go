@@ -159,6 +159,7 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 		p.top = above - r.H/2
 	}
 	p.shown, p.top = past+1, min(max(p.top, 0), max(total-r.H, 0))
+	c.Add(ui.Node{ID: "steps", Role: ui.RoleGroup, Label: "Steps", Rect: r})
 	c.ScrollContent(r, total, p.top, func(y float32) {
 		f.Playhead(draw.Rect{X: r.X, Y: y + above, W: r.W, H: scene.PlayheadHeight})
 		for i := range p.lines {

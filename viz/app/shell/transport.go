@@ -27,7 +27,7 @@ func (s *Shell) drawTimeButtons(r draw.Rect, w float32) {
 	draw.IconChevronDown.Draw(c.List, draw.Point{X: at.X + at.W - 11, Y: at.Y + at.H/2}, 10, c.Theme.Dim)
 	small(cutLeft(&r, w), "previous", draw.IconStart, false)
 	small(cutLeft(&r, w), "stepback", draw.IconStepBack, false)
-	small(cutRight(&r, w), "next", draw.IconSkip, s.full())
+	small(cutRight(&r, w), "next", draw.IconEnd, s.full())
 	small(cutRight(&r, w), "step", draw.IconStep, s.full())
 	play := ui.Button{ID: command("play").node, Label: "Play", Kind: ui.Primary, Icon: draw.IconPlay, Centered: true, Disabled: s.full()}
 	if s.playing || s.longJump() {
