@@ -16,7 +16,7 @@ const suffix = ".txt"
 // Scenario is a scenario that comes with the program.
 type Scenario struct {
 	Name  string // of its file, without the extension
-	Title string // its first line
+	Title string // the first line of its comment
 	Text  string // the whole file
 }
 
@@ -63,7 +63,7 @@ func Find(name string) (s Scenario, ok bool) {
 		return Scenario{}, false
 	}
 	s.Text = string(text)
-	title, _, _ := strings.Cut(s.Text, "\n")
-	s.Title = strings.TrimPrefix(title, "# ")
+	_, comment, _ := strings.Cut(s.Text, "# ") // a file with futures names its format first
+	s.Title, _, _ = strings.Cut(comment, "\n")
 	return s, true
 }

@@ -90,9 +90,16 @@ func (t *records) keep(n int) {
 		ring[i] = t.ring[i]
 	}
 	t.ring = ring
-	if n == 0 && t.last%recordsInChunk == 0 { // the next record starts a chunk
-		t.current = nil
+}
+
+// emptied returns a list that continues the numbers of t, without its records and its memory.
+func (t *records) emptied() records {
+	c := records{limit: t.limit, last: t.last, from: t.last + 1, foreign: true}
+	if t.last%recordsInChunk != 0 {
+		c.current = new([recordsInChunk]netsim.Record)
+		c.turn(int(t.last % recordsInChunk))
 	}
+	return c
 }
 
 // clone returns a list of the same records for another world.

@@ -55,6 +55,20 @@ func (s *Session) Clone() *Session {
 	return &c
 }
 
+// Checkpoint is like Clone, but the result has no trace and no notes of earlier events. It needs
+// less memory, and s can continue to reuse the memory of its own.
+func (s *Session) Checkpoint() *Session {
+	trace := s.obs.trace
+	s.obs.trace = trace.emptied()
+	defer func() { s.obs.trace = trace }()
+	if n := s.obs.narrator; n != nil {
+		notes := n.notebook
+		n.notebook = notebook{dropped: notes.next()}
+		defer func() { n.notebook = notes }()
+	}
+	return s.Clone()
+}
+
 // Do performs an action line now and writes it down. It returns a sentence that
 // says what was done, or an error that says what would fit; then nothing changed.
 func (s *Session) Do(line string) (string, error) {

@@ -35,6 +35,7 @@ var promises = map[string]func(*run){
 	"election-restriction.txt": electionRestriction,
 	"persistent-vote.txt":      persistentVote,
 	"lost-append.txt":          lostAppend,
+	"figure8-futures.txt":      figure8Futures,
 	"grow.txt":                 grow,
 	"replace.txt":              replace,
 	"remove-leader.txt":        removeLeader,
@@ -81,7 +82,7 @@ func open(t *testing.T, name string, seed uint64, change ...func(*script.Scenari
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lines := strings.Split(string(text), "\n"); !strings.HasPrefix(lines[0], "# ") || strings.Count(string(text), "\n# ") < 5 {
+	if lines := strings.Split(strings.TrimPrefix(string(text), "\"needs raftarium format 2\"\n"), "\n"); !strings.HasPrefix(lines[0], "# ") || strings.Count(string(text), "\n# ") < 5 {
 		t.Errorf("%s does not say what to watch", name)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), name)

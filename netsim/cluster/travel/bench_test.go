@@ -78,9 +78,10 @@ func BenchmarkMoves(b *testing.B) {
 	})
 }
 
-// BenchmarkFullSpeed reports the time of a run relative to a session without time travel.
+// BenchmarkFullSpeed reports the time of a run relative to one without checkpoints, and relative
+// to a plain session, which also has no marks.
 func BenchmarkFullSpeed(b *testing.B) {
-	var plain, travelling time.Duration
+	var plain, journal, travelling time.Duration
 	for b.Loop() {
 		runtime.GC()
 		plain += measure(func() {
@@ -90,9 +91,16 @@ func BenchmarkFullSpeed(b *testing.B) {
 			}
 		})
 		runtime.GC()
+		journal += measure(func() {
+			r := open(b, benchRun)
+			r.fallBack("no checkpoints")
+			play(r, benchLength)
+		})
+		runtime.GC()
 		travelling += measure(func() { play(open(b, benchRun), benchLength) })
 	}
-	b.ReportMetric(travelling.Seconds()/plain.Seconds(), "x-time")
+	b.ReportMetric(travelling.Seconds()/journal.Seconds(), "x-no-checkpoints")
+	b.ReportMetric(travelling.Seconds()/plain.Seconds(), "x-session")
 	b.ReportMetric(travelling.Seconds()/float64(b.N), "s/run")
 	b.ReportMetric(0, "ns/op")
 }

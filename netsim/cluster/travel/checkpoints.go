@@ -107,7 +107,6 @@ func (r *Run) keep(c *cursor, t *target) {
 	cp := &checkpoint{Session: r.timedClone(c.Session)}
 	cp.bytes = int(allocated()-before) + pinnedBytes
 	cp.fingerprint = fingerprint(c.Session)
-	cp.KeepLast(0)
 	cp.Follow(cp.Taken(), nil)
 	switch {
 	case r.journalOnly():

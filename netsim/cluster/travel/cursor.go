@@ -161,6 +161,10 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 		}
 		if c.Events()%nearEvery == 0 {
 			r.keep(c, t)
+			if c.Events() == keepEvery+nearEvery {
+				r.observe(c, f)
+				r.probe(f)
+			}
 		}
 		switch {
 		case !r.usable(c):

@@ -20,6 +20,7 @@ const (
 // feed recomputes notes and records of the current future that the playhead does not have.
 type feed struct {
 	reader   *cursor
+	worked   int // events of the last call of Work, which count towards the next call of Notes
 	cutShort bool
 	notes    map[netsim.EventID][]cluster.Note
 	records  map[netsim.EventID]netsim.Record
@@ -32,11 +33,11 @@ func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
 	if r.notes == nil || len(r.notes)-feedKept > before+after {
 		r.notes = map[netsim.EventID][]cluster.Note{}
 	}
-	budget := feedEvents
+	budget := feedEvents - r.worked
 	if r.seek != nil {
 		budget = 0
 	}
-	r.cutShort = false
+	r.cutShort, r.worked = false, 0
 	var lists [][]cluster.Note
 	add := func(event netsim.EventID) bool {
 		list, ok := r.notesOf(event, &budget)

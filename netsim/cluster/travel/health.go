@@ -24,7 +24,8 @@ const (
 type health struct {
 	badClone string         // the reason why the run has no checkpoints, or ""
 	diverged netsim.EventID // first event that differed between two runs from the start, or 0
-	slow     int            // number of slow clones in a row
+	probed   bool
+	slow     int // number of slow clones in a row
 }
 
 func (h *health) journalOnly() bool { return h.badClone != "" }
@@ -79,13 +80,30 @@ func fingerprint(s *cluster.Session) uint64 {
 	return netsim.Fold(s.Digest(), netsim.Digest(s.AppendState(nil)))
 }
 
+// probe replays some events from the first checkpoint, once. So a wrong Clone shows before a clone
+// computes new events, which have no marks to compare with.
+func (r *Run) probe(f *Future) {
+	if r.probed {
+		return
+	}
+	first := r.latest(f, func(s *cluster.Session) bool { return s.Events() <= keepEvery })
+	if first == nil {
+		return
+	}
+	r.probed = true
+	if c := r.restore(f, first); c.cloned {
+		t, budget := eventTarget(min(first.Events()+nearEvery, f.End().Events)), unlimited
+		r.drive(c, &t, &budget)
+	}
+}
+
 // timedClone clones a session, and falls back to the journal if clones are as slow as a replay.
 func (r *Run) timedClone(s *cluster.Session) *cluster.Session {
 	if r.opt.Clock == nil {
-		return s.Clone()
+		return s.Checkpoint()
 	}
 	start := r.opt.Clock()
-	c := s.Clone()
+	c := s.Checkpoint()
 	if r.opt.Clock()-start <= slowClone+slowPerEvent*time.Duration(s.Events()) {
 		r.slow = 0
 	} else if r.slow++; r.slow == slowClones {

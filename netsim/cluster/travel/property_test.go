@@ -115,7 +115,9 @@ func (w *walk) command() {
 		alone := len(r.futures) == 1
 		equal(w, "deletion refused", r.Delete(some) != nil, alone)
 	case 14:
-		w.reopen()
+		if w.seen != nil {
+			w.reopen()
+		}
 	case 15:
 		r.Survey(w.IntN(5000))
 		r.Notes(20, 20)

@@ -147,13 +147,14 @@ func (r *Run) Advance(to netsim.Time, events int) (reached bool) {
 	result := r.drive(r.head, &target{Moment: Moment{allEvents, to}, violation: true}, &events)
 	if result == spoiled {
 		r.SeekEvent(r.head.Events())
+		r.Work(compareUntil) // the probe finds most defects this early; the playhead then stays
 	}
 	return result == arrived
 }
 
 // Extend lets Survey compute the current future up to a time.
 func (r *Run) Extend(to netsim.Time) {
-	if f := r.Current(); to > f.Until() {
+	if f := r.Current(); to > f.Until() && r.opt.Recording == (Moment{}) {
 		f.goal = Moment{allEvents, min(to, lastTime)}
 	}
 }

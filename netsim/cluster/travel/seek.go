@@ -57,7 +57,10 @@ func (r *Run) Work(events int) (done bool) {
 	if r.seek == nil {
 		return true
 	}
-	if !r.proceed(&r.head, &r.seek.target, &events) {
+	left := events
+	done = r.proceed(&r.head, &r.seek.target, &left)
+	r.worked = events - left
+	if !done {
 		return false
 	}
 	r.seek = nil

@@ -1,0 +1,75 @@
+package script
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+const threeFutures = `
+future 1 until 3s event 900
+at 1s crash s1
+at 2s event 500 crash s2
+
+future 2 "S2 \"stays\" up" from 1 at 2s until 4s current
+at 2.5s heal
+
+future 3 from 2 at 2.5s
+`
+
+func TestFuturesAreWrittenAsTheyAreRead(t *testing.T) {
+	file := formatLine + "\n" + threeFutures
+	for _, text := range []string{
+		file, "\ufeff" + strings.ReplaceAll(file, "\n", "\r\n"), "Try this:\n```\n" + file + "```\n",
+		"needs raftarium format 2\n" + threeFutures, "“needs raftarium format 2”\n" + threeFutures,
+	} {
+		sc, err := Parse(strings.NewReader(text), "f")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(sc.Steps, sc.Futures[2].Steps); got != "[at 1s crash s1 at 2.5s heal] [at 1s crash s1]" {
+			t.Errorf("steps: %s", got)
+		}
+		var b strings.Builder
+		if _, err := sc.WriteTo(&b); err != nil || !strings.HasPrefix(b.String(), formatLine+"\nservers") || !strings.HasSuffix(b.String(), threeFutures) {
+			t.Errorf("%v\n%s", err, &b)
+		}
+	}
+}
+
+func TestMistakesInFutures(t *testing.T) {
+	const first = formatLine + "\nfuture 1\n"
+	var many strings.Builder
+	for i := range MaxFutures {
+		fmt.Fprintf(&many, "future %d from 1 at 2s\n", i+2)
+	}
+	for _, c := range [][2]string{
+		{"\"needs raftarium format 3\"\nnew words", "open the file with a newer version"},
+		{`"needs raftarium format "`, "a format has a number"},
+		{"future 1", "starts with the line " + formatLine},
+		{first + formatLine, "names its format once"},
+		{formatLine + "\nat 1s heal\nfuture 1", "belongs above line 2"},
+		{first + "future 3", `f:3:8: found "3", but futures are numbered in order`},
+		{first + "future 2", "`from` and the number"},
+		{first + "future 2 from 2 at 1s", "an earlier one"},
+		{first + "future 2 from 1", "`at` and the time"},
+		{first + "future 2 from 1 at", "f:3:19: found the end of the line"},
+		{first + "future 2 from 1 at 1s until", "found the end of the line"},
+		{first + "future 2 from 1 at 1s curr", "the line of a future is like"},
+		{first + `future 2 "a\nb" from 1 at 1s`, "one line of at most"},
+		{first + `future 2 "a`, "never closed"},
+		{first + "future 2 from 1 at 1s current\nfuture 3 from 1 at 1s current", "line 3 is the current one"},
+		{first + "future 2 from 1 at 2s\nat 1s heal", "line 3 is at 2s already"},
+		{first + "future 2 from 1 at 2s\nat 2s crash s9", `f:4:13: found "s9"`},
+		{first + many.String(), "at most 256 futures"},
+		{first + strings.Repeat("at 1s heal\n", 1000) + many.String(), "at most 200000 actions"},
+	} {
+		sc, err := Parse(strings.NewReader(c[0]), "f")
+		if err == nil {
+			err = sc.Check(nil)
+		}
+		if err == nil || !strings.Contains(err.Error(), c[1]) || strings.Contains(err.Error(), "\n") {
+			t.Errorf("%.80q: got %v, want one error with %q", c[0], err, c[1])
+		}
+	}
+}

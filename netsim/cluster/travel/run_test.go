@@ -1,0 +1,210 @@
+package travel
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+func lines(r *Run) string {
+	var list []string
+	for _, st := range r.Scenario().Steps {
+		list = append(list, st.Action.String())
+	}
+	return strings.Join(list, ", ")
+}
+
+func TestAnActionInThePastStartsAFuture(t *testing.T) {
+	r := play(open(t, "at 3s heal"), 2*second)
+	act(t, r, "crash s3")
+	old, digest := r.Current(), goTo(r, 4*second)
+	goTo(r, second)
+	equal(t, "saved in the past", lines(r), "crash s3, heal")
+	equal(t, "format 1", strings.HasPrefix(written(t, r.Scenario()), "servers"), true)
+	fork := r.Now()
+	act(t, r, "pause s1 s2")
+	next := r.Current()
+	equal(t, "steps", lines(r), "pause s1 s2, heal")
+	equal(t, "parting", r.Parting(old, next), fork)
+	equal(t, "name", r.Name(old), "what if S1 and S2 had not paused")
+	goTo(r, 5*second)
+	c, err := r.Compare(old, next)
+	must(t, err)
+	equal(t, "first difference", c.First.What, fmt.Sprint("event ", fork.Events+1))
+	if !slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.What == "state of S3" && d.A == "crashed" }) {
+		t.Errorf("differences: %v", c.Differences)
+	}
+	r.Switch(old)
+	r.finish()
+	equal(t, "end of the old future", r.Session().Digest(), digest)
+	equal(t, "name", r.Name(next), "what if S1 and S2 had paused")
+	must(t, r.Rename(next, " slow "))
+	equal(t, "name", r.Name(next), "slow")
+	if r.Rename(old, "slow") == nil || r.Rename(old, "a\nb") == nil {
+		t.Error("a bad name is accepted")
+	}
+	must(t, r.Delete(old))
+	equal(t, "current", r.Current(), next)
+	equal(t, "second deletion", r.Delete(old), errUnknown)
+}
+
+func TestRandomDrawsAreTheSameInANewFuture(t *testing.T) {
+	r := play(open(t, "loss 10%\nduplicate 5%\nfaults crash"), 5*second)
+	want := r.Session().Stats()
+	want.Events++
+	goTo(r, second)
+	act(t, r, "note nothing")
+	equal(t, "statistics", play(r, 5*second).Session().Stats(), want)
+}
+
+func TestUndo(t *testing.T) {
+	r := play(open(t, "faults partition"), second)
+	before := r.Now()
+	act(t, r, "crash s3")
+	act(t, r, "crash s4")
+	play(r, 5*second)
+	equal(t, "three calls", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
+	equal(t, "playhead", r.Now(), before)
+	equal(t, "futures", len(r.futures), 2)
+	equal(t, "name", r.Name(r.futures[0]), "what if S3 had crashed")
+	equal(t, "digest", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
+}
+
+func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
+	r := open(t, "workload none\nat 1s put c1 x 1\nat 2s crash leader")
+	var events []netsim.EventID
+	for r.Now().At < 30*second {
+		events = append(events, r.Now().Events)
+		r.SeekNotable(true)
+		r.finish()
+	}
+	if len(events) < 7 { // the start, two elections, three commits, the crash
+		t.Fatalf("notable events: %v", events)
+	}
+	for _, want := range slices.Backward(events) {
+		r.SeekNotable(false)
+		r.finish()
+		equal(t, "event", r.Now().Events, want)
+	}
+}
+
+func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
+	r := open(t, "for 0")
+	r.SeekEvent(1001)
+	r.Work(250)
+	equal(t, "progress", fmt.Sprint(r.Seeking()), "250 true")
+	r.Cancel()
+	r.finish()
+	r.Extend(2 * second)
+	r.Survey(unlimited)
+	equal(t, "playhead", r.Now().Events, 251)
+	equal(t, "end", r.End().At, 2*second)
+}
+
+func TestACopyContinuesAsTheCurrentFuture(t *testing.T) {
+	r := play(open(t, "at 4s restart s1\nat 5s fire 1"), 4*second)
+	act(t, r, "crash s1")
+	want := goTo(r, 7*second)
+	s := r.Copy(func(s *cluster.Session) bool { return s.Now() < 4*second })
+	equal(t, "start", s.Events(), keepEvery)
+	s.AdvanceTo(7 * second)
+	equal(t, "digest", s.Digest(), want)
+}
+
+func TestFuturesNestUpToTheLimit(t *testing.T) {
+	r := open(t, "clients 1")
+	for i := range netsim.Time(script.MaxFutures - 1) {
+		goTo(r, (i+2)*20*ms)
+		goTo(r, (i+1)*20*ms)
+		act(t, r, "fire 1")
+	}
+	want := goTo(r, 6*second)
+	r = open(t, written(t, r.Scenario()))
+	equal(t, "digest", goTo(r, 6*second), want)
+	equal(t, "uninterrupted", straight(t, r.Scenario(), 6*second), want)
+	equal(t, "levels", r.Current().depth(), script.MaxFutures)
+	goTo(r, second)
+	_, err := r.Act(script.Heal{})
+	equal(t, "error", fmt.Sprint(err), "a run has at most 256 futures: delete one first")
+}
+
+func TestAMillionActionsAreRefused(t *testing.T) {
+	_, err := Open(ours(), &script.Scenario{Steps: make([]script.Step, 1e6)}, Options{})
+	equal(t, "error", fmt.Sprint(err), "this run has 1000000 actions, but the limit is 200000 in all futures together")
+}
+
+func TestASavedRunHasTheSameEvents(t *testing.T) {
+	for _, text := range []string{"for 0", "for 0\nloss 5%\nfaults crash", "for 5s\nloss 5%\nfaults crash", "faults pause", "at 4s put c5 x 1"} {
+		r := play(open(t, text), 3*second) // a run of 5 s is healed now
+		act(t, r, "heal")
+		act(t, r, "clients 2")
+		want := goTo(r, 9*second)
+		goTo(r, second)
+		sc := parse(t, written(t, r.Saved()))
+		equal(t, "length covers the run", netsim.Time(sc.Config.For) >= 9*second, true)
+		equal(t, text, straight(t, sc, 9*second), want)
+	}
+}
+
+func TestARecordingCannotChange(t *testing.T) {
+	end := play(open(t, "for 0"), 4*second).Now()
+	r := openWith(t, ours(), "for 0", Options{Recording: end})
+	equal(t, "end", play(r, 9*second).Now(), end)
+	equal(t, "step after the end", r.Step(), false)
+	equal(t, "digest", goTo(r, second), straight(t, r.Scenario(), second))
+	_, err := r.Act(script.Heal{})
+	equal(t, "error", err, ErrRecording)
+}
+
+func TestPlayStopsAtAViolationEachTime(t *testing.T) {
+	text, err := os.ReadFile("../../../docs/scenarios/figure8-futures.txt")
+	must(t, err)
+	r := open(t, string(text))
+	equal(t, "name", r.Name(r.futures[1]), "what if S3 had not crashed")
+	equal(t, "name", r.Name(r.futures[2]), "what if S1 had crashed")
+	r.Switch(r.futures[3])
+	for range 2 {
+		goTo(r, 0)
+		equal(t, "reached", r.Advance(3*second, unlimited), false)
+		equal(t, "playhead", r.Now().Events, r.Session().Judge().Violations()[0].Event)
+	}
+}
+
+// The files in testdata stand for those that users have saved. Do not change them.
+func TestSavedFilesKeepOpening(t *testing.T) {
+	for name, want := range map[string]string{
+		"format2-free-play.txt": "[314c71eb96383744 a3e55645a06baa67 7edf1a3ca1f25ffe]",
+		"format2-faults.txt":    "[155a95db0de247a3 bb521f2dcd41c27c fb54f4f9451ff2a7]",
+	} {
+		text, err := os.ReadFile("testdata/" + name)
+		must(t, err)
+		r := open(t, string(text))
+		r.Survey(unlimited)
+		equal(t, "saved again", written(t, r.Scenario()), string(text))
+		var digests []uint64
+		for _, f := range r.Futures() {
+			r.Switch(f)
+			digests = append(digests, goTo(r, f.Until()))
+		}
+		equal(t, name, fmt.Sprintf("%x", digests), want)
+	}
+}
+
+func TestCheckpointsKeepTheirBudget(t *testing.T) {
+	r := open(t, benchRun)
+	r.budget = 2 << 20
+	play(r, 90*second)
+	r.SeekEvent(r.Now().Events - 1)
+	equal(t, "the first step back is short", r.Work(keepEvery), true)
+	r.SeekEvent(r.Now().Events - 1)
+	equal(t, "the second is shorter", r.Work(nearEvery), true)
+	if held := release(r); held > r.budget*5/4 {
+		t.Errorf("checkpoints hold %d bytes of %d", held, r.budget)
+	}
+}

@@ -1,0 +1,55 @@
+package scenarios
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+func figure8Futures(r *run) {
+	const ms = time.Millisecond
+	expect := func(what string, got any, want string) {
+		r.t.Helper()
+		if fmt.Sprint(got) != want {
+			r.t.Errorf("%s: got %v, want %s", what, got, want)
+		}
+	}
+	future := func(n int) *run {
+		return open(r.t, r.name, r.seed, func(sc *script.Scenario) { sc.Current, sc.Steps = n-1, sc.Futures[n-1].Steps })
+	}
+	var logs [5][]raft.Term
+	var leaders []string
+	for i, s := range r.to(1755 * ms).Servers {
+		for _, e := range s.Raft.Log {
+			logs[i] = append(logs[i], e.Term)
+		}
+		if s.Raft.Role == raft.Leader {
+			leaders = append(leaders, fmt.Sprintf("S%d:%d", s.ID, s.Raft.Term))
+		}
+	}
+	expect("terms in the logs", logs, "[[1 1 2 2] [1 1 2 2] [1 1 2 2] [1 1 2 3] [1 1 2 3]]")
+	expect("leaders", leaders, "[S1:4 S5:3]")
+	expect("commit index of S1", r.server(1).Raft.Commit, "0")
+	expect("overwritten entries of S3", len(r.server(3).Overwritten), "1")
+	expect("committed while S3 is down", r.to(1920*ms).Stats.Committed, "3")
+
+	var answered []time.Duration
+	for n, term := range []string{"2", "2", "3"} {
+		f, at := future(n+1), 1755*ms
+		for at < 3*time.Second && f.to(at).Clients[0].Busy {
+			at += ms
+		}
+		answered = append(answered, at)
+		expect("violations", f.end().Violations, "[]")
+		expect("term of the committed entry 4", f.Judge().CommittedTerm(4), term)
+	}
+	if answered[1] > answered[0] || r.seed == 0 && answered[1] == answered[0] || answered[2] < 2400*ms {
+		r.t.Errorf("C1 is answered at %v", answered)
+	}
+	if v := future(4).end().Violations; len(v) == 0 || v[0].Property != check.LeaderCompleteness {
+		r.t.Errorf("violations with counted old entries: %v", v)
+	}
+}
