@@ -7,8 +7,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/web/link"
 )
 
 // T contains the methods of *testing.T that this package needs.
@@ -34,26 +36,43 @@ func (t *Test) Judge(to T, code cluster.Code, seed uint64, flags ...string) {
 		passed[i].print(&lines, fmt.Sprintf(", seed %d%s", seed, by))
 	}
 	fmt.Print(lines.String())
-	var failure *Failure
+	var f *Failure
 	switch {
-	case errors.As(err, &failure):
-		replay := strings.Join(append([]string{failure.Replay()}, flags...), " ")
-		to.Errorf("%v\n  replay: %s\n  look:   %s", failure, replay, failure.look(by))
+	case errors.As(err, &f):
+		replay := strings.Join(append([]string{f.Replay()}, flags...), " ")
+		to.Errorf("%v\n  replay: %s\n  look:   %s", f, replay, f.look(code, by != ""))
 	case err != nil:
 		to.Errorf("%s: %v", t.Name, err)
 	}
 }
 
-// look saves the scenario and explains how to open it.
-func (f *Failure) look(by string) string {
+// look saves the scenario, and returns the command and the link that open it: one event before the
+// violation, or at its end if only the test detects the failure. foreign means that the command
+// raftarium lacks the code.
+func (f *Failure) look(code cluster.Code, foreign bool) string {
 	file, err := Store(f.Scenario, fmt.Sprintf("%s-seed%d", f.Test.Name, f.Seed))
-	switch {
-	case err != nil:
-		return fmt.Sprintf("the scenario could not be saved: %v", err)
-	case by != "":
-		return file + ", with a raftarium that has this node inside: raftarium run --explain " + file
+	var text strings.Builder
+	if err == nil {
+		_, err = f.Scenario.WriteTo(&text)
 	}
-	return "go run ./cmd/raftarium run --explain " + file
+	if err != nil {
+		return fmt.Sprintf("the scenario could not be saved: %v", err)
+	}
+	start := link.Start{Scenario: text.String(), At: f.Scenario.Config.For}
+	at := start.At.String()
+	if len(f.Violations) > 0 {
+		if before, n := failure.First(code, f.Scenario, f.Violations[0].Property); n > 0 {
+			start, at = before, failure.At(n)
+		}
+	}
+	program, note := "go run ./cmd/raftarium", ""
+	if foreign {
+		program, note = "PROGRAM", fmt.Sprintf("\n  PROGRAM is a raftarium that has the node %q inside", code.Raft.Name)
+	}
+	if strings.Contains(file, " ") {
+		file = `"` + file + `"`
+	}
+	return fmt.Sprintf("%s %s --at %s\n  %s%s", program, file, at, failure.Offer(program, failure.Link(start)), note)
 }
 
 // Store writes a scenario to a new temporary file and returns its name, which begins with name.

@@ -23,7 +23,7 @@ func Window(p Program) func(context.Context, bare.Opening) error {
 	return func(ctx context.Context, o bare.Opening) error {
 		err := app.Run(app.Options{
 			Code: p.Code, Scenario: o.Scenario, Name: o.Name, At: o.At, State: os.Getenv(stateVariable),
-			Done: ctx.Done(),
+			Address: o.Address, Done: ctx.Done(),
 		})
 		if errors.Is(err, app.ErrNoDisplay) {
 			return bare.Elsewhere(err, cmp.Or(p.Name, "raftarium"), o)

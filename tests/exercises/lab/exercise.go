@@ -85,6 +85,11 @@ type Result struct {
 	// --at.
 	Scenario string `json:"scenario,omitempty"`
 	At       string `json:"at,omitempty"`
+	// Violation is the number of the failure among the violations of Scenario, from 1. It is 0 if
+	// only the test detects the failure.
+	Violation int `json:"violation,omitempty"`
+	// Link opens the failure in the page of the student's program. It is "" if it would be too long.
+	Link string `json:"link,omitempty"`
 	// Small describes the failure in the reduced scenario if its time or its servers differ from
 	// those in Reason. Otherwise it is "".
 	Small string `json:"small,omitempty"`

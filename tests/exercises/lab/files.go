@@ -71,7 +71,7 @@ func Scratch(name, place string) string {
 }
 
 // Keep writes the scenarios of failed tests to a folder, one file each, and sets the command that
-// shows each. show returns the command for a file; Keep adds the time.
+// shows each. show returns the command for a file; Keep adds the moment.
 func Keep(dir string, show func(file string) string, results []Result) error {
 	for i := range results {
 		res := &results[i]
@@ -85,7 +85,7 @@ func Keep(dir string, show func(file string) string, results []Result) error {
 		if err := os.WriteFile(file, []byte(res.Scenario), 0o666); err != nil {
 			return fmt.Errorf("the scenario of a failure: %w", err)
 		}
-		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.At)
+		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.moment())
 	}
 	return nil
 }

@@ -5,9 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
+	"raftarium/netsim/cluster/script"
+	"raftarium/web/link"
 )
 
 // Options configure a run of an exercise.
@@ -69,8 +73,8 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 			if begin != nil {
 				begin(t, seed)
 			}
-			if failure := e.play(t, code, seed, &o, &effort); failure != nil {
-				res = *failure
+			if failed := e.play(t, code, seed, &o, &effort); failed != nil {
+				res = *failed
 				break
 			}
 		}
@@ -102,6 +106,9 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 		reason += next(reason, Forbidden(o.Sources))
 	}
 	res := t.failed(seed, reason)
+	if e.Partly { // the link must count violations as the program of the exercise does
+		code.Judged = e.Judged
+	}
 	sc, at := r.scenario(), r.Now().Duration()
 	if f, ok := errors.AsType[*Finding](err); ok {
 		res.Points, res.Seed = f.Points, 0
@@ -112,6 +119,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 		var text bytes.Buffer
 		if _, err := f.Scenario.WriteTo(&text); err == nil {
 			res.Scenario, res.At = text.String(), f.At
+			res.locate(code, f.Scenario, f)
 		}
 		return &res
 	}
@@ -135,8 +143,24 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	}
 	if _, err := sc.WriteTo(&text); err == nil {
 		res.Scenario, res.At = text.String(), strings.Replace(at.String(), "µ", "u", 1)
+		res.locate(code, sc, err)
 	}
 	return &res
+}
+
+// locate sets the link to the failure: one event before its violation, or else at its time.
+func (res *Result) locate(code cluster.Code, sc *script.Scenario, why error) {
+	var start link.Start
+	if f, ok := errors.AsType[*courseFailure](why); ok && len(f.Violations) > 0 {
+		start, res.Violation = failure.First(code, sc, f.Violations[0].Property)
+	} else if v, ok := errors.AsType[*violation](why); ok {
+		start, res.Violation = failure.First(code, sc, v.Property)
+	}
+	if res.Violation == 0 {
+		at, _ := time.ParseDuration(res.At) // a finding without a time opens at the start
+		start = link.Start{Scenario: res.Scenario, At: at}
+	}
+	res.Link = failure.Link(start)
 }
 
 // guarded runs play and converts a panic to an error, because a student's machine may report

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"raftarium/cmd/raftarium/failure"
 )
 
 // Print writes a result as text for people.
@@ -28,6 +30,9 @@ func Print(w io.Writer, res *Result) {
 	fmt.Fprintln(w, strings.TrimSpace(res.Reason))
 	if res.Replay != "" {
 		fmt.Fprintf(w, "      see it: %s\n", res.Replay)
+		if offer := res.Offer(); offer != "" {
+			fmt.Fprintf(w, "      %s\n", offer)
+		}
 		if told := res.told(); told != "" {
 			fmt.Fprintf(w, "      have it told: %s\n", told)
 		}
@@ -37,11 +42,45 @@ func Print(w io.Writer, res *Result) {
 	}
 }
 
+// moment returns the value of --at that opens the failure.
+func (res *Result) moment() string {
+	if res.Violation > 0 {
+		return failure.At(res.Violation)
+	}
+	return res.At
+}
+
+// replayParts returns the program and the file in Replay. Both are "" if it has another form.
+func (res *Result) replayParts() (program, file string) {
+	shown, ok := strings.CutSuffix(res.Replay, " --at "+res.moment())
+	if !ok {
+		return "", ""
+	}
+	if program, file, ok = cutLast(shown, " '"); ok && strings.HasSuffix(file, "'") {
+		return program, "'" + file // a name in quotes may contain spaces
+	}
+	program, file, _ = cutLast(shown, " ")
+	return program, file
+}
+
+// Program returns the command that starts the student's program, or "" without a Replay.
+func (res *Result) Program() string {
+	program, _ := res.replayParts()
+	return program
+}
+
+// Offer returns the line of a report with the link to the failure, or "" if there is no link.
+func (res *Result) Offer() string {
+	if res.Link == "" || res.Program() == "" {
+		return ""
+	}
+	return failure.Offer(res.Program(), res.Link)
+}
+
 // told returns the command that shows the causes of the failure, "" if there is none.
 func (res *Result) told() string {
-	shown, ok := strings.CutSuffix(res.Replay, " --at "+res.At)
-	program, file, _ := cutLast(shown, " ")
-	if !ok || file == "" {
+	program, file := res.replayParts()
+	if file == "" {
 		return ""
 	}
 	return fmt.Sprintf("%s run %s --explain", program, file)

@@ -230,6 +230,6 @@ func newBugOpen(p Program, s Streams) *cobra.Command {
 			return open(cmd.Context(), p, openOptions{scenario: bugPrefix + args[0], at: at}, s)
 		},
 	}
-	cmd.Flags().StringVar(&at, "at", "", "open at this `time` of the run, like 1.5s")
+	cmd.Flags().StringVar(&at, "at", "", atUsage)
 	return cmd
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -54,6 +55,11 @@ type Opening struct {
 	Name     string           // the file name of the scenario
 	At       time.Duration    // the time at which it opens
 	Argument string           // the argument that named the scenario, "" for none
+	// Address is the part of a link after its "#", or "". It has the scenario and the exact moment.
+	Address string
+
+	violation int  // the number of the violation that --at named, or 0
+	exact     bool // Argument is an address that names the moment
 }
 
 // Shown returns the scenario as an argument for another command, with a leading space. It returns
@@ -67,7 +73,10 @@ func (o *Opening) Shown() string {
 
 // Arguments returns the arguments with which `web` shows the same run, with a leading space.
 func (o *Opening) Arguments() string {
-	if o.At == 0 {
+	if o.violation > 0 {
+		return o.Shown() + " --at " + failure.At(o.violation)
+	}
+	if o.At == 0 || o.exact {
 		return o.Shown()
 	}
 	return o.Shown() + " --at " + o.At.String()

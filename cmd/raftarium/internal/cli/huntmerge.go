@@ -215,6 +215,10 @@ func (m *mergedHunt) words() string {
 		for line := range strings.Lines(f.Scenario) {
 			b.WriteString("    " + line)
 		}
+		if f.Link != "" {
+			program, _, _ := strings.Cut(f.Replay, " hunt ")
+			fmt.Fprintf(&b, "watch what happens: %s \"%s\"\n", program, f.Link)
+		}
 		b.WriteByte('\n')
 	}
 	if n := m.UntriedBelow; n > 0 {

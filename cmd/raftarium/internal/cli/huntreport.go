@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -41,6 +42,8 @@ type huntFailure struct {
 	// Against is the event that the violation contradicts, or nil.
 	Against *againstJSON `json:"against,omitempty"`
 	Open    string       `json:"open"` // the command that shows it in the visualizer
+	// Link opens it in a browser. It is "" if it would be too long.
+	Link string `json:"link,omitempty"`
 
 	first check.Violation
 	name  string // the name of the program
@@ -80,7 +83,10 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 	f.Scenario = text.String()
 	f.File, t.unwritten = keepScenario(t.o.out, r.Seed, text.Bytes())
 	if f.File != "" {
-		f.Open = fmt.Sprintf("%s %s --at %s", t.name, Quote(f.File), strings.Replace(small.First.At.String(), "µ", "u", 1))
+		f.Open = openCommand(t.name, f.File)
+	}
+	if start, n := failure.First(p.Code, small.Scenario, small.First.Property); n > 0 {
+		f.Link = failure.Link(start)
 	}
 	var err error
 	f.Causes, f.Against, err = causesOf(p.Code, small.Scenario)
@@ -92,31 +98,41 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 // out, or else a new temporary file: it never overwrites the scenario of an earlier hunt. It
 // returns "" if no file can be written.
 func keepScenario(out string, seed uint64, text []byte) (string, error) {
-	file := out
-	if file == "" {
-		file = temporaryScenario(seed, text)
+	if out != "" {
+		if err := os.WriteFile(out, text, 0o666); err != nil {
+			return "", fmt.Errorf("--out: %w", err)
+		}
+		return out, nil
 	}
+	file, err := keepTemporary("hunt", seed, text)
+	if err != nil {
+		return "", fmt.Errorf("no place for the scenario (--out names another): %w", err)
+	}
+	return file, nil
+}
+
+// keepTemporary writes a scenario to a temporary file that is named after a command and a seed.
+func keepTemporary(command string, seed uint64, text []byte) (string, error) {
+	base := fmt.Sprintf("%s-%d", command, seed)
+	file := temporaryScenario(base, text)
 	err := os.WriteFile(file, text, 0o666)
 	if err == nil {
 		return file, nil
 	}
-	if out != "" {
-		return "", fmt.Errorf("--out: %w", err)
-	}
-	own, fail := os.CreateTemp("", fmt.Sprintf("hunt-%d-*.raft", seed))
+	own, fail := os.CreateTemp("", base+"-*.raft")
 	if fail != nil {
-		return "", fmt.Errorf("no place for the scenario (--out names another): %w", err)
+		return "", err
 	}
 	_, err = own.Write(text)
 	if err = errors.Join(err, own.Close()); err != nil {
-		return "", fmt.Errorf("no place for the scenario (--out names another): %w", errors.Join(err, os.Remove(own.Name())))
+		return "", errors.Join(err, os.Remove(own.Name()))
 	}
 	return own.Name(), nil
 }
 
 // temporaryScenario returns the name of a temporary file that does not exist or has this text.
-func temporaryScenario(seed uint64, text []byte) string {
-	name := filepath.Join(os.TempDir(), fmt.Sprintf("hunt-%d", seed))
+func temporaryScenario(base string, text []byte) string {
+	name := filepath.Join(os.TempDir(), base)
 	for n := 1; ; n++ {
 		file := name + ".raft"
 		if n > 1 {
@@ -225,6 +241,9 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 		say("watch what happens:   %s", f.Open)
 	} else {
 		say("the small run stands nowhere but here, since it could not be written into a file")
+	}
+	if f.File != "" || f.Link != "" {
+		say("%s", failure.Offer(f.name, f.Link))
 	}
 	say("")
 }

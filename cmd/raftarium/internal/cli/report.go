@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -42,11 +43,16 @@ type report struct {
 	FaultsNotDone uint64 `json:"faults_not_done,omitempty"`
 	// Story contains the steps of the subject of --about.
 	Story []storyLine `json:"story,omitempty"`
+	// Open is the command that opens the run one event before its first violation. Link does the
+	// same in a browser; it is "" if it would be too long.
+	Open string `json:"open,omitempty"`
+	Link string `json:"link,omitempty"`
 
 	virtual, wall time.Duration
 	lost          uint64
 	without       []string
 	replay        string
+	program       string
 	verdict       check.Verdict
 }
 
@@ -303,6 +309,10 @@ func (r *report) print(w io.Writer) error {
 	}
 	say("")
 	say("digest %s", r.Digest)
+	if r.Open != "" {
+		say("watch what happens: %s", r.Open)
+		say("%s", failure.Offer(r.program, r.Link))
+	}
 	if r.status() != StatusOK {
 		say("run it again: %s", r.replay)
 	}

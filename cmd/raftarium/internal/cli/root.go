@@ -32,6 +32,7 @@ flood it with concurrent Appends, and watch every log and commit index meanwhile
 
 Without a command it opens the visualizer in a window, on a scenario if one is
 named. A scenario is a file of action lines; "-" reads it from standard input` + bugNote(&p) + `.
+A link, in double quotes, can stand for a scenario: it opens at its moment.
 
 Every run follows from its configuration, its seed and what is done to it: the
 same three give the same run, on every machine, byte for byte.
@@ -55,7 +56,7 @@ an address in use), 2 misuse; and of a run: 3 a safety or exactly-once violation
 			return suggestCommand(cmd.Root(), open(cmd.Context(), p, o, s), o.scenario)
 		},
 	}
-	root.Flags().StringVar(&o.at, "at", "", "open at this `time` of the run, like 1.5s")
+	root.Flags().StringVar(&o.at, "at", "", atUsage)
 	root.SetGlobalNormalizationFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		return pflag.NormalizedName(strings.ReplaceAll(strings.ToLower(name), "_", "-"))
 	})
@@ -109,22 +110,14 @@ func newVersion(s Streams) *cobra.Command {
 type openOptions struct{ scenario, at string }
 
 func open(ctx context.Context, p Program, o openOptions, s Streams) error {
-	at, err := parseAt(o.at)
-	if err != nil {
-		return err
-	}
-	sc, err := checkedScenario(ctx, o.scenario, p, s)
+	run, err := opening(ctx, p, o, s)
 	if err != nil {
 		return err
 	}
 	if p.Window == nil {
 		return fmt.Errorf("this build has no window: use `%[1]s run`, or `%[1]s web` of a native build", p.name())
 	}
-	opening := Opening{Scenario: sc, At: at, Argument: o.scenario}
-	if sc != nil {
-		opening.Name = sc.Source.Name
-	}
-	return p.Window(ctx, opening)
+	return p.Window(ctx, run)
 }
 
 // parseAt parses --at. "" is the start of the run.

@@ -29,12 +29,13 @@ type runOptions struct {
 	scenario string
 	// settings contains the flags that correspond to header lines, by name. They override the
 	// scenario.
-	settings map[string]*setting
-	json     bool
-	explain  bool
-	about    string
-	trace    string
-	history  string
+	settings  map[string]*setting
+	json      bool
+	explain   bool
+	about     string
+	at, until string
+	trace     string
+	history   string
 	// replay is the command that repeats the run, without flags that only change the output.
 	replay string
 }
@@ -78,6 +79,8 @@ committed though it should have been, 6 if linearizability could not be decided.
   raftarium run --loss 5% --duplicate 1% --reorder 1% --faults crash,partition,pause --seed 42
   raftarium run figure8.txt --explain
   raftarium run figure8.txt --explain --about entry:2
+  raftarium run figure8.txt --at 2.1s --json
+  raftarium run failure.raft --until violation
   raftarium run --reads lease --faults crash,partition,pause
   raftarium run --without current-term-commit --faults crash,partition --json
   raftarium run --for 10s --trace events.jsonl --history clients.html`,
@@ -99,7 +102,9 @@ committed though it should have been, 6 if linearizability could not be decided.
 	}
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of words")
 	f.BoolVar(&o.explain, "explain", false, "tell what happens, and of a violation what led to it")
-	f.StringVar(&o.about, "about", "", "with --explain, tell only of this `subject`: entry:4, operation:c1:3 or term:5")
+	f.StringVar(&o.about, "about", "", "with --explain, tell only of this `subject`: entry:4, operation:c1:3, term:5 or violation:1")
+	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
+	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.StringVar(&o.trace, "trace", "", "write every event to this `file`, one JSON object a line")
 	f.StringVar(&o.history, "history", "", "draw what the clients did and saw into this HTML `file`")
 
@@ -180,7 +185,11 @@ func Quote(s string) string {
 // plan returns the scenario to run. It combines the defaults, the file and the flags, in this
 // order.
 func plan(ctx context.Context, p Program, o runOptions, changed func(string) bool, s Streams) (*script.Scenario, error) {
-	sc, err := readScenario(ctx, o.scenario, p, s)
+	read := readScenario
+	if o.at != "" { // the run needs no end, and another length would move its random faults
+		read = openScenario
+	}
+	sc, err := read(ctx, o.scenario, p, s)
 	if err != nil {
 		return nil, err
 	}
@@ -202,16 +211,19 @@ func plan(ctx context.Context, p Program, o runOptions, changed func(string) boo
 	if err := sc.Check(p.Code.Known()); err != nil {
 		return nil, misuse{flagged(err)}
 	}
+	if o.at != "" {
+		return sc, nil
+	}
+	if !changed("for") {
+		extend(sc)
+	}
 	var last time.Duration
 	if n := len(sc.Steps); n > 0 {
 		last = sc.Steps[n-1].At.Duration()
 	}
-	fixed := changed("for") || sc.Set["for"]
 	switch {
 	case sc.Config.For == 0:
 		return nil, misusef("a run that goes on for ever has no verdict: give it a length, like --for 60s")
-	case !fixed && last >= sc.Config.For:
-		sc.Config.For = last + time.Second
 	case last > sc.Config.For:
 		late := slices.IndexFunc(sc.Steps, func(st script.Step) bool { return st.At.Duration() > sc.Config.For })
 		fmt.Fprintf(s.Err, "note: the run ends after %s; %s\n", sc.Config.For,
@@ -233,11 +245,15 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if err != nil {
 		return err
 	}
+	until, err := parseStop(o)
+	if err != nil {
+		return err
+	}
 	sc, err := plan(ctx, p, o, changed, s)
 	if err != nil {
 		return err
 	}
-	r := runner{o: o, s: s, narration: s.Out, sc: sc, code: p.Code}
+	r := runner{o: o, s: s, narration: s.Out, sc: sc, code: p.Code, stop: until}
 	if o.json {
 		r.narration = s.Err
 	}
@@ -263,28 +279,42 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	spare := spareMemory()
 	defer runtime.KeepAlive(spare)
 	start := time.Now()
-	// A violation before an interrupt still counts.
-	interrupted := r.advance(ctx, netsim.Time(sc.Config.For), spare, memory)
-	r.interrupted = interrupted != nil
-	rep := r.report(r.Final(), time.Since(start))
-	if o.about != "" {
-		if rep.Story, err = tellStory(ctx, p.Code, sc, about, r.Events()); err != nil {
-			return err
-		}
+	end := netsim.Time(sc.Config.For)
+	if until.timed {
+		end = until.at
 	}
-	if o.json {
-		err = printJSON(s.Out, rep)
+	// A violation before an interrupt still counts.
+	interrupted := r.advance(ctx, end, spare, memory)
+	r.interrupted = interrupted != nil
+	var status int
+	if until != (stop{}) {
+		status, err = r.printState()
 	} else {
-		err = cmp.Or(printStory(s.Out, o.about, rep.Story), rep.print(s.Out))
+		rep := r.report(r.Final(), time.Since(start))
+		if o.about != "" {
+			if rep.Story, err = tellStory(ctx, p.Code, sc, about, r.Events()); err != nil {
+				return err
+			}
+		}
+		err = rep.offer(ctx, p, o, sc, changed)
+		status, err = rep.status(), errors.Join(err, r.printReport(rep))
 	}
 	if o.history != "" {
 		err = errors.Join(err, writeHistory(o.history, r.Judge().History()))
 	}
 	err = errors.Join(err, interrupted)
-	if status := rep.status(); status != StatusOK && !(rep.Interrupted && status == StatusLinearUnsure) {
+	if status != StatusOK && !(r.interrupted && status == StatusLinearUnsure) {
 		return errors.Join(verdictError(status), err)
 	}
 	return err
+}
+
+// printReport writes the report as JSON or for people.
+func (r *runner) printReport(rep *report) error {
+	if r.o.json {
+		return printJSON(r.s.Out, rep)
+	}
+	return cmp.Or(printStory(r.s.Out, r.o.about, rep.Story), rep.print(r.s.Out))
 }
 
 // runner is a run in progress.
@@ -299,6 +329,7 @@ type runner struct {
 	chains map[netsim.EventID][]netsim.Record
 	sc     *script.Scenario
 	code   cluster.Code
+	stop   stop
 	// interrupted reports that the run ended early.
 	interrupted bool
 }
@@ -321,7 +352,7 @@ func (r *runner) advance(ctx context.Context, end netsim.Time, heap *spare, memo
 	m := meter{w: r.s.Err, on: r.s.Terminal && !r.o.explain, start: time.Now()}
 	defer m.clear()
 	looked := r.Events()
-	for done := false; !done; {
+	for done := false; !done && !r.stopped(); {
 		if context.Cause(ctx) != nil {
 			m.clear()
 			return fmt.Errorf("interrupted at %s of %s", r.Now(), end)

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
@@ -16,6 +17,9 @@ import (
 
 // bugPrefix is the prefix of a scenario's name that selects the scenario of a seeded bug.
 const bugPrefix = "bug:"
+
+// addressName is the name of a scenario from a link in error messages.
+const addressName = "the address"
 
 // checkedScenario reads and checks a scenario that flags do not change.
 func checkedScenario(ctx context.Context, name string, p Program, s Streams) (*script.Scenario, error) {
@@ -33,15 +37,31 @@ func checkedScenario(ctx context.Context, name string, p Program, s Streams) (*s
 // contains `for 0s`, and gets the default length.
 func readScenario(ctx context.Context, name string, p Program, s Streams) (*script.Scenario, error) {
 	sc, err := openScenario(ctx, name, p, s)
-	if sc != nil && sc.Config.For == 0 {
-		sc.Config.For = script.DefaultConfig().For
-		delete(sc.Set, "for")
+	if sc != nil {
+		limit(sc)
 	}
 	return sc, err
 }
 
+// limit gives a scenario without an end the default length.
+func limit(sc *script.Scenario) {
+	if sc.Config.For == 0 {
+		sc.Config.For = script.DefaultConfig().For
+		delete(sc.Set, "for")
+	}
+}
+
+// extend lets a scenario that states no length end after its last step.
+func extend(sc *script.Scenario) {
+	if n := len(sc.Steps); n > 0 && !sc.Set["for"] && sc.Steps[n-1].At.Duration() >= sc.Config.For {
+		sc.Config.For = sc.Steps[n-1].At.Duration() + time.Second
+	}
+}
+
 // openScenario reads a scenario. name is a file, "-" for standard input, "bug:NAME" for a seeded
-// bug, or a built-in scenario. For "" it returns nil. It does not check the configuration, because
+// bug, a link, or a built-in scenario.
+//
+// For "" it returns nil. It does not check the configuration, because
 // flags may still change it. An error in the file is misuse; a file that exists and cannot be read
 // is not. openScenario stops waiting for input when ctx ends.
 func openScenario(ctx context.Context, name string, p Program, s Streams) (*script.Scenario, error) {
@@ -74,6 +94,12 @@ func waitForScenario(name string, p Program, s Streams) (*script.Scenario, error
 			return nil, err
 		}
 		r = strings.NewReader(b.Scenario)
+	} else if isAddress(name) {
+		start, err := parseAddress(name)
+		if err != nil {
+			return nil, err
+		}
+		r, shown = strings.NewReader(start.Scenario), addressName
 	} else if name == "-" {
 		shown = "standard input"
 	} else {

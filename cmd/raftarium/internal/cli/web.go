@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,9 +18,9 @@ import (
 
 // webOptions contains the options of `raftarium web`.
 type webOptions struct {
-	scenario, at string
-	noOpen       bool
-	addr, out    string
+	openOptions
+	noOpen    bool
+	addr, out string
 }
 
 func addWeb(root *cobra.Command, p Program, s Streams) {
@@ -52,7 +53,7 @@ was loaded.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&o.at, "at", "", "open at this `time` of the run, like 1.5s")
+	f.StringVar(&o.at, "at", "", atUsage)
 	f.BoolVar(&o.noOpen, "no-open", false, "only print the address")
 	f.StringVar(&o.addr, "addr", web.DefaultAddr, "serve at this `address`; port 0 takes any that is free, and 0.0.0.0:8777 serves other machines too")
 	f.StringVar(&o.out, "out", "", "write a static site into this `directory` instead of serving")
@@ -60,27 +61,24 @@ was loaded.`,
 }
 
 func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
-	at, err := parseAt(o.at)
+	run, err := opening(ctx, p, o.openOptions, s)
 	if err != nil {
 		return err
 	}
-	sc, err := checkedScenario(ctx, o.scenario, p, s)
-	if err != nil {
-		return err
-	}
-	start := link.Start{At: at}
+	sc, start := run.Scenario, link.Start{At: run.At}
 	if sc != nil {
 		start.Scenario = sc.Source.Text
 	}
 	if len(start.Scenario) > link.MaxScenario {
 		return misusef("%s is too long for a page, which takes %d MB", sc.Source.Name, link.MaxScenario>>20)
 	}
+	address := cmp.Or(run.Address, start.Encode())
 
 	if o.out != "" {
 		if err := web.CheckOut(o.out); err != nil {
 			return err
 		}
-		site, err := makeSite(ctx, p, start.Encode(), web.Thorough, s)
+		site, err := makeSite(ctx, p, address, web.Thorough, s)
 		if err != nil {
 			return err
 		}
@@ -100,7 +98,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		return err
 	}
 	defer ln.Close()
-	site, err := makeSite(ctx, p, start.Encode(), web.Quick, s)
+	site, err := makeSite(ctx, p, address, web.Quick, s)
 	if err != nil {
 		return err
 	}

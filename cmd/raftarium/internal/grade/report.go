@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"strings"
 
 	"raftarium/tests/exercises/lab"
 )
@@ -69,7 +70,7 @@ func WriteJUnit(w io.Writer, all []Submission) error {
 			c := junitCase{Class: s.Name + "." + t.Exercise, Name: t.Name}
 			if !t.Passed {
 				suite.Failures++
-				c.Failure = &junitFailure{Message: t.Reason, Text: fmt.Sprintf("%d of %d points\nseed %d\n%s\n%s", t.Points, t.Of, t.Seed, t.Replay, t.Scenario)}
+				c.Failure = &junitFailure{Message: t.Reason, Text: fmt.Sprintf("%d of %d points\nseed %d\n%s\n%s", t.Points, t.Of, t.Seed, strings.TrimSpace(t.Replay+"\n"+t.Offer()), t.Scenario)}
 			}
 			suite.Cases = append(suite.Cases, c)
 		}
@@ -111,7 +112,7 @@ code, pre { font: 13px/1.4 ui-monospace, monospace; overflow-wrap: anywhere; whi
 <table>
 <tr><th>Test<th>Points<th>What was wrong
 {{range .Tests}}<tr><td class="{{if .Passed}}pass{{else}}fail{{end}}">{{.Exercise}}<br>{{.Name}}<td class="n">{{.Points}} of {{.Of}}<td>{{if .Passed}}{{.What}}{{else}}{{.Reason}}
-{{if .Seed}}<br>Seed {{.Seed}}.{{end}} {{if .Replay}}<br><code>{{.Replay}}</code>{{end}}{{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}
+{{if .Seed}}<br>Seed {{.Seed}}.{{end}} {{if .Replay}}<br><code>{{.Replay}}</code>{{end}}{{if .Link}}<br><a href="{{.Link}}">Open the failure</a> while <code>{{.Program}} web</code> runs.{{end}}{{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}
 {{end}}</table>
 {{end}}</html>
 `))

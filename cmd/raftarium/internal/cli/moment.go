@@ -1,0 +1,158 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/failure"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+	"raftarium/web/link"
+)
+
+// atUsage is the help of --at for the commands that open the visualizer.
+const atUsage = "open at this `time` of the run, like 1.5s; \"violation\" is one event before the first violation"
+
+// isAddress reports whether an argument is a link, or its part after the "#". The name of an
+// existing file is not.
+func isAddress(arg string) bool {
+	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(`^\s*(https?://|#)|(^|#)(s|at|digest|event)=`).MatchString(arg) {
+		return false
+	}
+	_, err := os.Lstat(arg)
+	return err != nil
+}
+
+// parseAddress reads an argument for which isAddress is true. It does not contact the link's host.
+func parseAddress(arg string) (link.Start, error) {
+	fragment := strings.TrimSpace(arg)
+	if _, after, ok := strings.Cut(fragment, "#"); ok {
+		fragment = after
+	}
+	start, err := link.Parse(fragment)
+	if err != nil {
+		return start, misuse{err}
+	}
+	if start.Scenario == "" {
+		return start, misusef(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
+	}
+	return start, nil
+}
+
+// parseViolation returns the number in "violation:2", 1 for "violation", and 0 for a text that
+// begins otherwise.
+func parseViolation(flag, text string) (int, error) {
+	rest, ok := strings.CutPrefix(strings.ToLower(strings.TrimSpace(text)), "violation")
+	if !ok {
+		return 0, nil
+	}
+	if rest == "" {
+		return 1, nil
+	}
+	about, err := story.ParseSubject(text)
+	if err != nil {
+		return 0, misusef("%s: found %q: write `violation` for the first violation, or `violation:2` for the second", flag, text)
+	}
+	return about.Violation, nil
+}
+
+// opening returns the run and the moment that an argument and --at name.
+func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening, error) {
+	out := Opening{Argument: o.scenario}
+	n, err := parseViolation("--at", o.at)
+	if err == nil && n == 0 {
+		out.At, err = parseAt(o.at)
+	}
+	if err != nil {
+		return out, err
+	}
+	if out.Scenario, err = checkedScenario(ctx, o.scenario, p, s); err != nil {
+		return out, err
+	}
+	if out.Scenario != nil {
+		out.Name = out.Scenario.Source.Name
+	}
+	var start link.Start
+	switch {
+	case n > 0:
+		start, err = beforeViolation(ctx, p, out.Scenario, n)
+		out.violation = n
+	case isAddress(o.scenario):
+		if start, err = parseAddress(o.scenario); o.at != "" {
+			start.At, start.Events, start.Digest = out.At, 0, ""
+		}
+	default:
+		return out, nil
+	}
+	out.At, out.Address = start.At, start.Encode()
+	out.exact = o.at == ""
+	return out, err
+}
+
+// beforeViolation runs a scenario as the command run does, and returns the moment before violation
+// number n.
+func beforeViolation(ctx context.Context, p Program, sc *script.Scenario, n int) (link.Start, error) {
+	if sc == nil {
+		return link.Start{}, misusef("--at violation needs a scenario, like `%s failure.raft --at violation`", p.name())
+	}
+	limit(sc)
+	extend(sc)
+	list, err := failure.Violations(ctx, p.Code, sc, func(list []check.Violation) bool { return len(list) >= n })
+	if err != nil {
+		return link.Start{}, err
+	}
+	if len(list) < n {
+		return link.Start{}, misusef("--at %s: with the code of this program, %s has %s in %s; name a time, like --at %[4]s",
+			failure.At(n), sc.Source.Name, count(uint64(len(list)), "violation"), sc.Config.For)
+	}
+	start, err := failure.Before(ctx, p.Code, sc, n, list[n-1])
+	if sc.Source.Name != addressName {
+		start.Name = filepath.Base(sc.Source.Name)
+	}
+	return start, err
+}
+
+// offer adds the command and the link that open a run before its first violation. If neither the
+// argument nor a link describes the run, it saves the run in a temporary file.
+func (r *report) offer(ctx context.Context, p Program, o runOptions, sc *script.Scenario, changed func(string) bool) error {
+	if len(r.verdict.Violations) == 0 || r.Interrupted {
+		return nil
+	}
+	start, err := failure.Before(ctx, p.Code, sc, 1, r.verdict.Violations[0])
+	if err != nil {
+		return err
+	}
+	r.program, r.Link = p.name(), failure.Link(start)
+	file := o.scenario
+	if !canReopen(file) || slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return changed(h.Name) }) {
+		if r.Link != "" {
+			r.Open = fmt.Sprintf(`%s "%s"`, p.name(), r.Link) // double quotes work in sh, cmd and PowerShell
+			return nil
+		}
+		if file, err = keepTemporary("run", sc.Config.Seed, []byte(start.Scenario)); err != nil {
+			return fmt.Errorf("no place for the scenario of the run: %w", err)
+		}
+	}
+	r.Open = openCommand(p.name(), file)
+	return nil
+}
+
+// canReopen reports whether an argument names a scenario that another command can read again.
+func canReopen(arg string) bool {
+	if arg == "" || arg == "-" || isAddress(arg) {
+		return false
+	}
+	info, err := os.Stat(arg)
+	return err != nil || info.Mode().IsRegular() // a built-in scenario has no file
+}
+
+// openCommand returns the command that opens a scenario before its first violation.
+func openCommand(program, file string) string {
+	return fmt.Sprintf("%s %s --at %s", program, Quote(file), failure.At(1))
+}

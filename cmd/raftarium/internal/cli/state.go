@@ -1,0 +1,106 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/state"
+)
+
+// stop is the place at which `run` prints the state in place of its report.
+type stop struct {
+	timed     bool
+	at        netsim.Time // if timed
+	violation int         // its number, or 0
+}
+
+// parseStop reads --at and --until of `run`. It returns the zero value without them.
+func parseStop(o runOptions) (stop, error) {
+	switch {
+	case o.at == "" && o.until == "":
+		return stop{}, nil
+	case o.at != "" && o.until != "":
+		return stop{}, misusef("--at and --until both name the instant of the state: give one of the two")
+	case o.about != "":
+		return stop{}, misusef("--about tells a story of the whole run: leave out --at and --until")
+	case o.until != "":
+		n, err := parseViolation("--until", o.until)
+		if n == 0 && err == nil {
+			err = misusef("--until: found %q, but it takes `violation` or `violation:2`; for a time, write --at 2.1s", o.until)
+		}
+		return stop{violation: n}, err
+	}
+	if n, _ := parseViolation("--at", o.at); n > 0 {
+		return stop{}, misusef("--at: found %q, but run takes a time, like 2.1s; write --until %[1]s", o.at)
+	}
+	at, err := parseAt(o.at)
+	return stop{timed: true, at: netsim.Time(at)}, err
+}
+
+// stopped reports whether the run has reached the violation of --until.
+func (r *runner) stopped() bool {
+	return r.stop.violation > 0 && len(r.Judge().Violations()) >= r.stop.violation
+}
+
+// printState writes the present state. It returns the exit status for the violations so far.
+func (r *runner) printState() (status int, err error) {
+	var v cluster.View
+	r.View(&v)
+	if !r.stop.timed && !r.stopped() { // some violations appear only in the final verdict
+		if v.Verdict = r.Final(); len(v.Verdict.Violations) < r.stop.violation && !r.interrupted {
+			fmt.Fprintf(r.s.Err, "note: the run has %s; this is the state at its end\n", count(uint64(len(v.Verdict.Violations)), "violation"))
+		}
+	}
+	if status = statusOf(&v.Verdict); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
+		status = StatusOK // no complete search was made
+	}
+	st := state.Of(&v)
+	if r.o.json {
+		return status, printJSON(r.s.Out, st)
+	}
+	_, err = io.WriteString(r.s.Out, stateText(&st, v.Now))
+	return status, err
+}
+
+// stateText formats a state for people.
+func stateText(st *state.State, now netsim.Time) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "state at %s, after %s, seed %d, digest %s\n", now, count(st.Events, "event"), st.Seed, st.Digest)
+	if len(st.Without) > 0 {
+		fmt.Fprintf(&b, "modified Raft: without %s\n", strings.Join(st.Without, ", "))
+	}
+	if st.Bug != "" {
+		fmt.Fprintf(&b, "a Raft with a bug (%s)\n", st.Bug)
+	}
+	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	fmt.Fprint(table, "\nserver\trole\tterm\tlast index\tcommit\tapplied\n")
+	for _, s := range st.Servers {
+		role := words(s.Up, s.Role, "crashed") + words(s.Paused, ", paused", "")
+		fmt.Fprintf(table, "S%d\t%s\t%d\t%d\t%d\t%d\n", s.ID, role, s.Term, s.Last, s.Commit, s.Applied)
+	}
+	if len(st.Clients) > 0 {
+		fmt.Fprint(table, "\nclient\tcompleted\toutstanding\n")
+	}
+	for _, c := range st.Clients {
+		fmt.Fprintf(table, "C%d\t%d\t%s\n", c.ID, c.Completed, words(c.Busy, fmt.Sprintf("%s (number %d, try %d)", c.Op, c.Seq, c.Try), "none"))
+	}
+	_ = table.Flush() // a write to a builder never fails
+	for i, c := range st.Cuts {
+		if i == 0 || c.From != st.Cuts[i-1].From {
+			fmt.Fprintf(&b, "\ncut: %s ->", c.From)
+		}
+		b.WriteString(" " + c.To + words(i == len(st.Cuts)-1, "\n", ""))
+	}
+	b.WriteString(words(len(st.Verdict.Violations) == 0, "\nno violation so far\n", "\n"))
+	for _, v := range st.Verdict.Violations {
+		fmt.Fprintf(&b, "violation of %s at %.6fs: %s\n", v.Property, v.Time, v.Text)
+		if v.Against != nil {
+			fmt.Fprintf(&b, "it contradicts the event at %.6fs: %s\n", v.Against.Time, v.Against.Text)
+		}
+	}
+	return b.String()
+}
