@@ -55,6 +55,16 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.ok(r.Key("\x1b", "v"))
 	r.labelled("group", "Keys")
 	r.axe("the keys")
+	r.ok(r.Key("v", kb.ArrowLeft, "i"))
+	r.click("cell/2/2")
+	r.node("story/0")
+	r.axe("a story and two futures")
+	for _, id := range []string{"button/futures", "button/library", "feed/filter"} {
+		r.click(id)
+		r.labelled("dialog", "")
+		r.axe("the dialog of " + id)
+		r.ok(r.Key(kb.Escape))
+	}
 
 	r = open(t, phone, start(quiet))
 	load(r)
@@ -111,8 +121,9 @@ func accessibilityTree(t *testing.T, r *rig) {
 	for _, want := range []string{
 		"/group Views/tablist Views/tab Cluster",
 		"/group Views/heading Views",
-		"/group Controls/heading Faults/button Faults",
-		"/group Controls/button Isolate",
+		"/group Controls/heading Break it/button Break it",
+		"/group Controls/button Crash S",
+		"/group Timeline/slider Time",
 		"/group Logs/table Log entries/row Indexes/columnheader 1",
 		"/row S1/rowheader S1, ",
 		"/row S1/cell Entry 1 of S1, no-op, term 1, committed",

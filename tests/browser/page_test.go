@@ -277,7 +277,7 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	r.until("the sentence for screen readers says so", func() bool {
 		text, err := Eval[string](r.Page, `document.getElementById('status').textContent`)
 		r.ok(err)
-		return strings.Contains(strings.ToLower(text), "link")
+		return strings.Contains(strings.ToLower(text), "heal")
 	})
 }
 

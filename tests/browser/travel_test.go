@@ -100,7 +100,6 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	r.part("Heal in the past starts a future, and a link restores it", func(t *testing.T, r *rig) {
 		r.click("stage/heal")
 		healed := r.state("no cuts", func(s State) bool { return len(s.Cuts) == 0 })
-		r.axe("with a story and two futures")
 		r.js(`addEventListener('copy', (e) => { window.copied = e.clipboardData.getData('text/plain'); })`)
 		r.click("button/link")
 		r.until("a copied link", func() bool { return strings.HasPrefix(r.js("window.copied"), r.base) })

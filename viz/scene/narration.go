@@ -85,6 +85,9 @@ func (f *Frame) Narration(area draw.Rect, notes []FeedLine, skip int) (shown int
 		for k, words := range s.lines {
 			f.text(draw.Point{X: l.left, Y: mid + float32(k)*line}, words, draw.Sans, sizeBody, draw.Left, c)
 		}
+		if n.Folds > 0 { // screen readers get only the label of a button that folds
+			l.clock, l.words = l.words, l.clock
+		}
 		f.Tree.Add(ui.Node{
 			ID: s.texts.begin().str("note/").num(uint64(i)).end(), Role: ui.RoleButton, Focusable: true,
 			Label: l.clock, Value: l.words, Rect: row,

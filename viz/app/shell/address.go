@@ -137,7 +137,7 @@ func (m *model) show(l link.Start) {
 func (m *model) differs(l link.Start, got string, back func()) {
 	const title = "The link describes a different run"
 	text := fmt.Sprintf("After event %d, the link has the digest %s, but this program computes %s. "+
-		"The link comes from another version or from other code, or it was edited.", l.Events, l.Digest, got)
+		"The link comes from another version or from other code, or it was edited.", l.Events, printable(l.Digest, 16), got)
 	m.playing = false
 	if back == nil {
 		m.places.kept = m.travel

@@ -26,13 +26,13 @@ func (s *Shell) pointer(in *ui.Input) {
 		s.press(in)
 	}
 	switch g := s.gesture; {
+	case in.Menu:
+		s.openMenu(in)
 	case in.Cancelled:
 		s.drop()
 	case g.holds:
 		g.move(in)
 		s.dirty = true
-	case in.Menu:
-		s.openMenu(in)
 	case in.Dragging:
 		if s.pressed, s.dirty = "", true; g.move != nil {
 			g.move(in)
