@@ -67,23 +67,21 @@ func (n *Node) followCommit(leaderCommit, lastNew raft.Index, out *raft.Effects)
 // servers). It also drops the committed proposals from n.open, because they can no longer
 // be overwritten.
 func (n *Node) apply(out *raft.Effects) {
-	if n.applied < n.shared && n.shared < n.commit {
-		n.applyTo(n.shared, out) // one slice across this boundary would need a copy
+	for n.applied < n.commit {
+		upTo := n.commit
+		if n.applied < n.shared {
+			upTo = min(upTo, n.shared) // one slice across this boundary would need a copy
+		}
+		entries := n.log.between(n.applied+1, upTo)
+		out.NewApply().Entries = entries
+		if n.role == raft.Leader {
+			n.uncommitted -= bytesOf(entries)
+		}
+		n.applied = upTo
 	}
-	n.applyTo(n.commit, out)
 	settled, open := 0, n.open.live()
 	for settled < len(open) && open[settled].index <= n.commit {
 		settled++
 	}
 	n.open.drop(settled)
-}
-
-// applyTo hands the entries up to index i to the service.
-func (n *Node) applyTo(i raft.Index, out *raft.Effects) {
-	entries := n.log.between(n.applied+1, i)
-	out.NewApply().Entries = entries
-	if n.role == raft.Leader {
-		n.uncommitted -= bytesOf(entries)
-	}
-	n.applied = i
 }

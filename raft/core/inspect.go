@@ -255,19 +255,23 @@ func (n *Node) inspectVotes(st *raft.Status) {
 }
 
 func (n *Node) inspectPeers(st *raft.Status) {
-	list := slices.Grow(st.Peers, len(n.peers))
-	for i := range n.peers {
-		if i == n.self {
+	peers, servers, self := n.peers, n.servers[:len(n.peers)], n.self
+	list, k := slices.Grow(st.Peers, len(peers))[:len(peers)], 0
+	for i := range peers {
+		if i == self {
 			continue
 		}
-		list = list[:len(list)+1]
-		p, to := &n.peers[i], &list[len(list)-1]
-		to.ID, to.Match, to.Next, to.InFlight = n.servers[i], p.match, p.next, p.flying
+		p, to := &peers[i], &list[k]
+		k++
+		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.flying
 		to.Active, to.State, to.Sent = p.active, p.state, int(p.offset)
-		to.Silent, to.CaughtUp = !p.lately() && !p.fresh, p.caughtUp()
+		to.Silent, to.CaughtUp = false, true
+		if !p.active || !p.level { // rare in a healthy cluster
+			to.Silent, to.CaughtUp = !p.lately() && !p.fresh, p.caughtUp()
+		}
 		inspectSnapshot(&to.Snapshot, p.snapshot)
 	}
-	st.Peers = list
+	st.Peers = list[:k]
 }
 
 // AppendLog appends the entries of Status.Log in pieces, without copying them. The pieces are

@@ -173,7 +173,7 @@ func (n *Node) afterEntries(i raft.Index) raft.SaveSeq {
 // after returns seq if a message must wait for this Save, and 0 if it may leave
 // immediately.
 func (n *Node) after(seq raft.SaveSeq) raft.SaveSeq {
-	if seq <= n.disk.done || !n.on(saveBeforeSend) {
+	if seq <= n.disk.done || !n.off.On(saveBeforeSend) { // with n.on, afterEntries is too large to inline
 		return 0
 	}
 	return seq
