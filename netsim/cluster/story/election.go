@@ -2,93 +2,143 @@ package story
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// election watches the candidates of a term, up to the end of its leadership.
+// election watches the candidates of a term, until no server leads the term or can still win it.
 type election struct {
-	term   raft.Term
-	role   map[raft.ID]raft.Role // in this term, of servers that run
-	votes  map[raft.ID][]string  // for each candidate, the other servers that voted for it
-	leader raft.ID
-	ended  bool
+	term  raft.Term
+	role  [script.MaxServers + 1]raft.Role // by ID, in this term, of servers that run
+	votes [script.MaxServers + 1][]string  // for each candidate, the votes that have reached it
+	won   bool
+	ended bool
 }
 
 func (e *election) over() bool { return e.ended }
 
-// record tells of votes and refusals.
-func (e *election) record(t *Teller, r *netsim.Record) {
-	switch m := r.Payload.(type) {
-	case *raft.RequestVote:
-		if m.Term == e.term && r.Kind == netsim.Lost {
-			t.tell(r, Voted, raft.ID(r.Peer), fmt.Sprintf("%s's vote request to %s is lost", upper(raft.ID(r.Peer)), upper(raft.ID(r.Node))))
-		}
-	case *raft.RequestVoteReply:
-		if m.Term != e.term || r.Kind != netsim.Delivery {
-			return
-		}
-		verb := "refuses its vote to"
-		if m.Granted {
-			verb = "votes for"
-			e.votes[raft.ID(r.Node)] = append(e.votes[raft.ID(r.Node)], upper(raft.ID(r.Peer)))
-		}
-		t.tell(r, Voted, raft.ID(r.Peer), fmt.Sprintf("%s %s %s", upper(raft.ID(r.Peer)), verb, upper(raft.ID(r.Node))))
-	}
-}
-
-// observe tells of candidates, of the winner, and of the end of its leadership.
-func (e *election) observe(t *Teller, v *cluster.View, r *netsim.Record) {
-	if e.role == nil {
-		e.role, e.votes = map[raft.ID]raft.Role{}, map[raft.ID][]string{}
-	}
-	highest := raft.Term(0)
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		highest = max(highest, s.Raft.Term)
+func (e *election) observe(t *Teller, r *netsim.Record) {
+	e.message(t, r)
+	active := false
+	for i := range t.view.Servers {
+		s := &t.view.Servers[i]
 		now := raft.Follower
 		if s.Up && s.Raft.Term == e.term {
 			now = s.Raft.Role
 		}
-		old := e.role[s.ID]
-		e.role[s.ID] = now
-		if r == nil || old == now {
-			continue
+		if old := e.role[s.ID]; old != now {
+			e.role[s.ID] = now
+			e.change(t, r, s, old, now)
 		}
-		switch {
-		case now == raft.Candidate:
-			t.tell(r, Other, s.ID, fmt.Sprintf("%s times out and starts an election in term %d", upper(s.ID), e.term))
-		case now == raft.Leader:
-			e.leader = s.ID
-			l := t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", upper(s.ID), e.term))
-			if votes := listed(e.votes[s.ID]); votes != "" {
-				l.Detail = "It has the votes of " + votes + "."
-			}
-		case old == raft.Leader && !s.Up:
-			e.ended = true
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" crashes")
-		case old == raft.Leader:
-			e.ended = true
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" steps down")
-		case old == raft.Candidate && s.Up:
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" gives up")
+		active = active || now != raft.Follower
+	}
+	if active || e.winnable(&t.view) {
+		return
+	}
+	e.ended = true
+	if !e.won && len(t.lines) > 0 {
+		t.tell(r, Other, actor(r), fmt.Sprintf("Term %d ends without a leader", e.term)).Detail = "Too many servers are in later terms."
+	}
+}
+
+// winnable reports whether a majority has not left the term.
+func (e *election) winnable(v *cluster.View) bool {
+	n := 0
+	for _, id := range v.Config.Voters {
+		if s := server(v, id); s == nil || s.Raft.Term <= e.term {
+			n++
 		}
 	}
-	if e.leader == raft.None && highest > e.term {
-		e.ended = true
-		if r != nil {
-			t.tell(r, Other, raft.None, fmt.Sprintf("Term %d ends without a leader: a server starts term %d", e.term, highest))
+	return n >= raft.Quorum(len(v.Config.Voters))
+}
+
+// message tells of votes, refusals and their loss.
+func (e *election) message(t *Teller, r *netsim.Record) {
+	from, to := raft.ID(r.Peer), raft.ID(r.Node)
+	switch m := r.Payload.(type) {
+	case *raft.RequestVote:
+		switch s := server(&t.view, to); {
+		case m.Term != e.term || s == nil:
+		case r.Kind == netsim.Lost:
+			t.repeat(r, Other, from, fmt.Sprintf("%s's vote request to %s %s", upper(from), upper(to), lost(r)))
+		case s.Raft.Term == e.term && s.Raft.Vote == from:
+			t.once(r, Voted, to, fmt.Sprintf("%s votes for %s", upper(to), upper(from)))
+		default:
+			t.once(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", upper(to), upper(from), refusal(&s.Raft, m)))
+		}
+	case *raft.RequestVoteReply:
+		switch {
+		case m.Term != e.term || !m.Granted:
+		case r.Kind == netsim.Lost:
+			t.repeat(r, Other, from, fmt.Sprintf("%s's vote for %s %s", upper(from), upper(to), lost(r)))
+		case !slices.Contains(e.votes[to], upper(from)):
+			e.votes[to] = append(e.votes[to], upper(from))
 		}
 	}
 }
 
-// listed joins names as in "S1, S2 and S3".
-func listed(names []string) string {
-	if n := len(names); n > 1 {
-		return strings.Join(names[:n-1], ", ") + " and " + names[n-1]
+// refusal returns the reason against a vote that the state of a server shows, or "".
+func refusal(st *raft.Status, m *raft.RequestVote) string {
+	lastTerm := st.Snapshot.Term
+	if last := st.Entry(st.Last()); last != nil {
+		lastTerm = last.Term
 	}
-	return strings.Join(names, "")
+	switch {
+	case st.Term > m.Term:
+		return fmt.Sprintf(": it is in term %d", st.Term)
+	case st.Term == m.Term && st.Vote == st.ID:
+		return ": it voted for itself"
+	case st.Term == m.Term && st.Vote != raft.None:
+		return ": it voted for " + upper(st.Vote)
+	case st.Sticky && !m.Transfer:
+		return ": it assumes that a leader is active"
+	case lastTerm > m.LastTerm || lastTerm == m.LastTerm && st.Last() > m.LastIndex:
+		return ": its own log is more up-to-date"
+	}
+	return ""
+}
+
+// change tells of a server's new role.
+func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
+	name := upper(s.ID)
+	switch {
+	case now == raft.Candidate:
+		t.tell(r, Other, s.ID, fmt.Sprintf("%s %sstarts an election in term %d", name, occasion(r), e.term))
+	case now == raft.Leader:
+		e.won = true
+		l := t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", name, e.term))
+		if votes := e.votes[s.ID]; len(votes) > 0 {
+			l.Detail = "It has the votes of " + listed(append([]string{"itself"}, votes...)) + "."
+		}
+	case !s.Up:
+		t.tell(r, Stopped, s.ID, name+" crashes")
+	case s.Raft.Role == raft.Candidate:
+		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s has not won and tries again in term %d", name, s.Raft.Term))
+	case s.Raft.Term > e.term:
+		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s learns of term %d and steps down", name, s.Raft.Term))
+	case old == raft.Candidate && s.Raft.Leader != raft.None:
+		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s accepts %s as leader", name, upper(s.Raft.Leader)))
+	case r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
+		t.tell(r, Stopped, s.ID, name+" steps down: it has not heard from a majority")
+	default:
+		t.tell(r, Stopped, s.ID, name+" steps down")
+	}
+}
+
+// occasion returns the words for the event in which a server becomes a candidate.
+func occasion(r *netsim.Record) string {
+	switch r.Payload.(type) {
+	case *raft.PreVoteReply:
+		return "wins a pre-vote and "
+	case *raft.TimeoutNow:
+		return "is asked to take over and "
+	}
+	if r.Kind == netsim.Timer || r.Kind == cluster.KindAction {
+		return "times out and "
+	}
+	return ""
 }

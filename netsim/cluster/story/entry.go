@@ -2,7 +2,6 @@ package story
 
 import (
 	"fmt"
-	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -11,267 +10,236 @@ import (
 	"raftarium/raft"
 )
 
-// entry watches a log entry and the operation in it. Each leads to the other: the requests of an
-// operation to the entry that a leader makes of it, and an entry to the replies.
+// entry watches one log entry from its proposal until all members have applied it, or until it is
+// lost and no log has it.
 type entry struct {
-	index  raft.Index
-	term   raft.Term
-	client kv.ClientID // 0 for an entry without an operation
-	seq    uint64
-	op     kv.Op
+	index raft.Index
+	term  raft.Term
+	op    kv.Op
+	// label begins each line if the story has several entries.
+	label string
 
-	known     bool                // the entry was seen in a log
-	held      map[raft.ID]holding // after the last event
-	committed bool
-	displaced bool // another entry is committed at the index
-	applied   int  // number of servers that applied it, as told
-	answered  bool
+	held       [script.MaxServers + 1]holding // by ID, after the previous event
+	duplicates uint64                         // suppressed in the run up to the previous event
+	highest    raft.Index                     // last applied index of the run at the previous event
+	majority   bool                           // a majority has stored it
+	committed  bool
+	lost       bool // it conflicts with a committed entry
+	applied    bool // on a server
+	widely     bool // applied on all servers that ran at one time
+	over       bool
 }
 
 // holding is the part of a server's state that concerns the entry.
-type holding struct{ up, stored bool }
+type holding struct{ logged, stored, applied bool }
 
-func (e *entry) over() bool {
-	if e.displaced {
-		return true
+// propose tells of a new entry in the log of a leader.
+func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
+	t.s.View(&t.view)
+	e := &entry{index: made.Index, term: made.Term, duplicates: t.view.Stats.DuplicatesSuppressed}
+	l := t.tell(r, Proposed, by, fmt.Sprintf("%s proposes entry %d in term %d", upper(by), e.index, e.term))
+	t.fold = len(t.lines)
+	switch c, ok := command(&made); {
+	case ok:
+		e.op = c.Op
+	case made.Kind == raft.EntryConfig:
+		l.explain("It is a new configuration.")
+	case made.Kind != raft.EntryCommand:
+		l.explain("It is the no-op entry of the new leader.")
+	case c.Op.Kind == kv.Expire:
+		l.explain("It ends a session.")
 	}
-	return e.committed && (e.answered || e.client == 0) && e.applied > 1
+	if newest := t.view.Leader(); newest != nil && newest.Raft.Term > e.term {
+		l.explain(fmt.Sprintf("%s does not know that %s leads term %d.", upper(by), upper(newest.ID), newest.Raft.Term))
+	} else if s := server(&t.view, by); s != nil && !s.Quorum {
+		l.explain(upper(by) + " cannot reach a majority.")
+	}
+	return e
 }
 
-// record tells of requests and replies. The view is that before the event.
-func (e *entry) record(t *Teller, r *netsim.Record) {
+// observe compares the servers with their state before the event.
+func (e *entry) observe(t *Teller, r *netsim.Record, several bool) {
+	if several && e.label == "" {
+		e.label = fmt.Sprintf("entry %d of term %d: ", e.index, e.term)
+	}
+	if r.Kind == netsim.Lost && !e.committed && !e.lost {
+		e.lose(t, r)
+	}
+	anywhere := false
+	for i := range t.view.Servers {
+		s := &t.view.Servers[i]
+		e.store(t, r, s)
+		anywhere = anywhere || e.held[s.ID].logged || e.held[s.ID].stored
+	}
+	stats := t.s.Stats()
+	if !e.committed && !e.lost {
+		e.decide(t, r, stats.Committed)
+	}
+	if e.committed {
+		e.apply(t, r)
+	} else {
+		e.over = e.lost && !anywhere
+	}
+	e.duplicates, e.highest = stats.DuplicatesSuppressed, stats.Committed
+}
+
+// lose tells of lost messages that carry or acknowledge the entry.
+func (e *entry) lose(t *Teller, r *netsim.Record) {
+	from, to := raft.ID(r.Peer), raft.ID(r.Node)
 	switch m := r.Payload.(type) {
-	case *kv.Request:
-		if m.Client == e.client && m.Seq == e.seq || e.client == 0 && !e.known && r.Kind == netsim.Delivery {
-			e.request(t, r, m)
-		}
-	case *kv.Reply:
-		if m.Client == e.client && m.Seq == e.seq && !e.answered {
-			e.reply(t, r, m)
-		}
-	}
-}
-
-func (e *entry) request(t *Teller, r *netsim.Record, m *kv.Request) {
-	to, client := raft.ID(r.Node), upper(m.Client)
-	text := fmt.Sprintf("%s asks %s, which does not lead", client, upper(to))
-	switch s := server(&t.view, to); {
-	case r.Kind == netsim.Lost:
-		text = client + "'s request is lost"
-	case s != nil && s.Up && s.Raft.Role == raft.Leader:
-		text = fmt.Sprintf("%s asks %s, leader of term %d", client, upper(to), s.Raft.Term)
-	}
-	if e.client == 0 { // the request belongs to the story if the entry results from it: see find
-		t.request = Line{At: r.At, Event: r.ID, Kind: Asked, Server: to, Text: text, Times: 1}
-		return
-	}
-	t.tell(r, Asked, to, text)
-}
-
-func (e *entry) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
-	client, from := upper(m.Client), raft.ID(r.Peer)
-	switch {
-	case r.Kind == netsim.Lost:
-		t.tell(r, Answered, from, fmt.Sprintf("%s's reply to %s is lost", upper(from), client))
-	case m.Status == kv.OK:
-		e.answered = true
-		if l := t.tell(r, Answered, from, fmt.Sprintf("%s answers %s", upper(from), client)); m.Duplicate {
-			l.Detail = "The operation had already taken effect. The request did not repeat it."
-		}
-	case m.Status == kv.Expired:
-		e.answered = true
-		t.tell(r, Answered, from, client+"'s session has expired")
-	case m.Status == kv.Busy:
-		t.tell(r, Other, from, upper(from)+" refuses the request: it has too many uncommitted commands")
-	}
-}
-
-// observe compares the servers with their state before the event. r is nil for the first state.
-func (e *entry) observe(t *Teller, v *cluster.View, r *netsim.Record) {
-	if e.held == nil {
-		e.held = map[raft.ID]holding{}
-	}
-	e.known = e.known || e.find(t, v, r)
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		old, now := e.held[s.ID], e.holds(s)
-		e.held[s.ID] = now
-		if r != nil && e.known {
-			e.stored(t, v, r, s, old, now)
-		}
-	}
-	if r == nil || !e.known {
-		return
-	}
-	switch term := v.Ledger.CommittedTerm(e.index); {
-	case e.committed:
-		e.apply(t, v, r)
-	case term == e.term:
-		e.committed = true
-		t.tell(r, Committed, raft.ID(r.Node), "committed"+by(r))
-		e.apply(t, v, r)
-	case term != 0:
-		e.displace(t, r, term)
-	}
-}
-
-// apply tells of the first server that applies the entry, and of the last one.
-func (e *entry) apply(t *Teller, v *cluster.View, r *netsim.Record) {
-	n, up := 0, 0
-	var first *cluster.ServerView
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		if s.Up {
-			up++
-		}
-		if s.Up && s.KV.Applied >= e.index {
-			n, first = n+1, s
-		}
-	}
-	switch {
-	case e.applied == 0 && n > 0:
-		e.applied = 1
-		t.tell(r, Applied, first.ID, "applied on "+upper(first.ID)+e.result(first))
-		if up > 1 {
-			return
-		}
-		fallthrough
-	case e.applied == 1 && n == up:
-		e.applied = 2
-		if up > 1 {
-			t.tell(r, Applied, raft.None, fmt.Sprintf("applied on all %d servers that run", up))
-		}
-	}
-}
-
-// displace tells that the entry can never commit. The story of its operation goes on with the entry
-// of a later request.
-func (e *entry) displace(t *Teller, r *netsim.Record, by raft.Term) {
-	t.tell(r, Dropped, raft.None, fmt.Sprintf("lost: the entry of term %d is committed at index %d", by, e.index))
-	if t.about.Client == 0 {
-		e.displaced = true
-		return
-	}
-	e.known, e.index, e.term = false, 0, 0
-	clear(e.held)
-}
-
-// find looks for the entry in the logs. When it appears, it adds the request that led to it.
-func (e *entry) find(t *Teller, v *cluster.View, r *netsim.Record) bool {
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		found := s.Raft.Entry(e.index)
-		if e.index == 0 {
-			found = e.made(s)
-		}
-		if found == nil || e.term != 0 && found.Term != e.term {
-			continue
-		}
-		e.index, e.term = found.Index, found.Term
-		if c, err := kv.DecodeCommand(found.Data); err == nil && found.Kind == raft.EntryCommand {
-			if e.client == 0 && t.request.Event != 0 && r != nil && t.request.Event == r.ID {
-				t.lines = append(t.lines, t.request)
+	case *raft.AppendEntries:
+		for i := range m.Entries {
+			if m.Entries[i].Index == e.index && m.Entries[i].Term == e.term && !e.held[to].logged {
+				t.repeat(r, Other, to, fmt.Sprintf("%sthe copy for %s %s", e.label, upper(to), lost(r)))
 			}
-			e.client, e.seq, e.op = c.Client, c.Seq, c.Op
-		} else if r != nil {
-			kind := "no-op entry of the new leader"
-			if found.Kind == raft.EntryConfig {
-				kind = "new configuration"
-			}
-			t.tell(r, Other, s.ID, fmt.Sprintf("%s appends the %s", upper(s.ID), kind))
 		}
-		return true
-	}
-	return false
-}
-
-// made returns the entry of the operation in a server's log. It looks at the newest entries.
-func (e *entry) made(s *cluster.ServerView) *raft.Entry {
-	for i := s.Raft.Last(); i > 0 && i+64 > s.Raft.Last(); i-- {
-		found := s.Raft.Entry(i)
-		if found == nil {
-			break
-		}
-		if c, err := kv.DecodeCommand(found.Data); err == nil && found.Kind == raft.EntryCommand && c.Client == e.client && c.Seq == e.seq {
-			return found
+	case *raft.AppendEntriesReply:
+		if m.Success && m.Index >= e.index && e.held[from].logged {
+			t.repeat(r, Other, from, fmt.Sprintf("%s%s's acknowledgement %s", e.label, upper(from), lost(r)))
 		}
 	}
-	return nil
 }
 
-// holds returns the state of a server. A snapshot that includes the entry counts as stored.
-func (e *entry) holds(s *cluster.ServerView) holding {
-	found := s.Raft.Entry(e.index)
-	return holding{up: s.Up, stored: found != nil && found.Term == e.term && s.Durable >= e.index ||
-		e.committed && s.Raft.Snapshot.Index >= e.index}
-}
-
-// stored tells of a server that stored, replaced or abandoned the entry.
-func (e *entry) stored(t *Teller, v *cluster.View, r *netsim.Record, s *cluster.ServerView, old, now holding) {
+// store tells of a server that stores, replaces or forgets the entry.
+func (e *entry) store(t *Teller, r *netsim.Record, s *cluster.ServerView) {
+	now := &e.held[s.ID]
+	old, inLog := *now, s.Raft.Entry(e.index)
+	onDisk, compacted := t.s.OnDisk(s.ID, e.index)
+	// A snapshot contains the committed entries.
+	inSnapshot := (compacted || s.Raft.Snapshot.Index >= e.index) && t.view.Ledger.CommittedTerm(e.index) == e.term
+	now.logged = inLog != nil && inLog.Term == e.term || inSnapshot
+	now.stored = onDisk == e.term || compacted && inSnapshot
 	switch {
 	case now.stored && !old.stored:
-		n := 0
-		for i := range v.Servers {
-			if e.holds(&v.Servers[i]).stored {
+		e.count(t, r, s, compacted)
+	case old.stored && !now.stored:
+		text := " removes it"
+		if onDisk != 0 {
+			text = fmt.Sprintf(" replaces it by an entry of term %d", onDisk)
+		}
+		if l := t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+text); e.committed {
+			l.explain("The entry was committed.")
+		}
+	case old.logged && !now.logged && !now.stored:
+		t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+" loses it before its disk has it")
+	}
+}
+
+// count tells of a new copy on a disk, with the number of voters that have one.
+func (e *entry) count(t *Teller, r *netsim.Record, s *cluster.ServerView, compacted bool) {
+	t.s.View(&t.view)
+	v := &t.view
+	copies := func(ids []raft.ID) (n int) {
+		for _, id := range ids {
+			if int(id) < len(e.held) && e.held[id].stored {
 				n++
 			}
 		}
-		l := t.tell(r, Stored, s.ID, fmt.Sprintf("stored on %s (%d of %d)", upper(s.ID), n, len(v.Servers)))
-		if leader := v.Leader(); n == raft.Quorum(len(v.Servers)) && !e.committed && leader != nil && leader.Raft.Term > e.term {
-			l.Detail = fmt.Sprintf("A majority has the entry, but it is not committed: it is of term %d, and %s leads term %d.", e.term, upper(leader.ID), leader.Raft.Term)
-		}
-	case old.stored && !now.stored:
-		text := upper(s.ID) + " removes the entry"
-		if other := s.Raft.Entry(e.index); other != nil {
-			text = fmt.Sprintf("%s replaces it by an entry of term %d", upper(s.ID), other.Term)
-		}
-		t.tell(r, Dropped, s.ID, text)
-	case old.up && !now.up && !e.committed && now.stored:
-		t.tell(r, Stopped, s.ID, upper(s.ID)+" crashes before the commit")
+		return n
+	}
+	voters, old := v.Config.Voters, v.Config.Outgoing
+	share := fmt.Sprintf("%d of %d", copies(voters), len(voters))
+	if s.Standing == cluster.Learner || s.Standing == cluster.Outside {
+		share = "not a voter"
+	} else if len(old) > 0 {
+		share += fmt.Sprintf(" new voters, %d of %d old ones", copies(old), len(old))
+	}
+	l := t.tell(r, Stored, s.ID, fmt.Sprintf("%sstored on %s (%s)", e.label, upper(s.ID), share))
+	if compacted {
+		l.explain("It is part of a snapshot.")
+	}
+	if e.majority || copies(voters) < raft.Quorum(len(voters)) || len(old) > 0 && copies(old) < raft.Quorum(len(old)) {
+		return
+	}
+	e.majority = true
+	if leader := v.Leader(); !e.committed && leader != nil && leader.Raft.Term > e.term {
+		l.explain(fmt.Sprintf("A majority has the entry, but it is not committed: it is of term %d, and %s leads term %d.", e.term, upper(leader.ID), leader.Raft.Term))
 	}
 }
 
-// result returns the value after a write, for the first server that applied it.
-func (e *entry) result(s *cluster.ServerView) string {
-	if e.op.Key == "" || e.op.Kind == kv.Get || s.KV.Applied != e.index {
-		return ""
+// decide tells of the commit, or that the entry is lost. highest is the last applied index.
+func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
+	for i := range t.view.Servers {
+		s := &t.view.Servers[i]
+		if !s.Up || s.Raft.Commit < e.index || !e.held[s.ID].logged {
+			continue
+		}
+		e.committed = true
+		l := t.tell(r, Committed, s.ID, e.label+"committed"+by(r))
+		if last := s.Raft.Entry(s.Raft.Commit); last != nil && last.Term > e.term {
+			l.explain(fmt.Sprintf("%s commits entry %d of term %d, and with it all earlier entries.", upper(s.ID), last.Index, last.Term))
+		}
+		return
+	}
+	// Terms never decrease along a log, so a later term at a lower index also excludes the entry.
+	at := min(e.index, highest)
+	if term := t.view.Ledger.CommittedTerm(at); term > e.term || at == e.index && term != 0 && term != e.term {
+		e.lost = true
+		t.tell(r, Dropped, actor(r), fmt.Sprintf("%slost, because an entry of term %d is committed at index %d", e.label, term, at))
+	}
+}
+
+// by returns the reply or the write that led to a commit.
+func by(r *netsim.Record) string {
+	switch r.Payload.(type) {
+	case *raft.AppendEntriesReply, *raft.InstallSnapshotReply:
+		return fmt.Sprintf(" by %s's reply", upper(raft.ID(r.Peer)))
+	}
+	if r.Kind == netsim.Written {
+		return fmt.Sprintf(" by a write to %s's disk", upper(raft.ID(r.Node)))
+	}
+	return ""
+}
+
+// apply tells of the first server that applies the entry, of the last one that runs, and of those
+// that return later.
+func (e *entry) apply(t *Teller, r *netsim.Record) {
+	var newest *cluster.ServerView
+	running, behind, missing := 0, 0, 0
+	for i := range t.view.Servers {
+		s := &t.view.Servers[i]
+		h := &e.held[s.ID]
+		if !h.applied && h.logged && s.Up && s.Raft.Applied >= e.index {
+			h.applied, newest = true, s
+		}
+		switch {
+		case s.Standing == cluster.Outside:
+		case s.Up && !h.applied:
+			behind++
+		case s.Up:
+			running++
+		}
+		if s.Standing != cluster.Outside && !(h.applied && h.stored) {
+			missing++
+		}
+	}
+	e.over = missing == 0
+	switch {
+	case newest == nil:
+		return
+	case !e.applied:
+		e.result(t, t.tell(r, Applied, newest.ID, e.label+"applied on "+upper(newest.ID)), newest)
+	case e.widely || behind == 0 && running < 2:
+		t.tell(r, Applied, newest.ID, e.label+"applied on "+upper(newest.ID))
+	case behind == 0:
+		t.tell(r, Applied, newest.ID, fmt.Sprintf("%sapplied on all %d servers that run", e.label, running))
+	}
+	e.applied, e.widely = true, e.widely || behind == 0
+}
+
+// result adds the value after a write to the line of the first server that applies it.
+func (e *entry) result(t *Teller, l *Line, s *cluster.ServerView) {
+	t.s.View(&t.view)
+	if e.op.Kind != kv.Put && e.op.Kind != kv.Append || s.KV.Applied != e.index {
+		return
 	}
 	for _, k := range s.KV.Keys {
 		if k.Key == e.op.Key {
-			return fmt.Sprintf(": %s = %q", script.Visible(k.Key), tail(string(k.Value)))
+			l.Text += fmt.Sprintf(": %s = %q", tail(script.Visible(k.Key)), tail(string(k.Value)))
 		}
 	}
-	return ""
-}
-
-// tail shortens a long value to its end, where appends are.
-func tail(value string) string {
-	const most = 24
-	if r := []rune(value); len(r) > most {
-		return "…" + string(r[len(r)-most:])
+	// With several entries in one event, the counter does not tell which ones were duplicates.
+	if n := uint64(e.index - e.highest); n > 0 && t.view.Stats.DuplicatesSuppressed-e.duplicates == n {
+		l.explain("The entry is a duplicate and changes nothing.")
 	}
-	return value
 }
-
-// by returns the server whose reply or disk completed the majority.
-func by(r *netsim.Record) string {
-	switch {
-	case r.Kind == netsim.Delivery && r.Peer != 0 && r.Peer <= script.MaxServers:
-		return fmt.Sprintf(" by %s's reply", upper(raft.ID(r.Peer)))
-	case r.Kind == netsim.Written:
-		return fmt.Sprintf(" when %s's disk has it", upper(raft.ID(r.Node)))
-	}
-	return ""
-}
-
-func server(v *cluster.View, id raft.ID) *cluster.ServerView {
-	for i := range v.Servers {
-		if v.Servers[i].ID == id {
-			return &v.Servers[i]
-		}
-	}
-	return nil
-}
-
-// upper returns the name of a server or a client in sentences, such as "S1".
-func upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }

@@ -54,14 +54,9 @@ at 2.1s   restart s1
 at 2.1s   heal
 `
 
-// tell returns the lines of a story, with its time in milliseconds before each line.
-func tell(t *testing.T, scenario, about string, until netsim.EventID) []string {
+func open(t testing.TB, scenario string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(scenario), "test.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	subject, err := story.ParseSubject(about)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,9 +65,25 @@ func tell(t *testing.T, scenario, about string, until netsim.EventID) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return s
+}
+
+// told returns a Teller that has done its work.
+func told(s *cluster.Session, subject story.Subject, until netsim.EventID) *story.Teller {
 	teller := story.New(s, subject, until)
 	for !teller.Work(100) {
 	}
+	return teller
+}
+
+// tell returns the texts and the details of a story.
+func tell(t *testing.T, scenario, about string, until netsim.EventID) []string {
+	t.Helper()
+	subject, err := story.ParseSubject(about)
+	if err != nil {
+		t.Fatal(err)
+	}
+	teller := told(open(t, scenario), subject, until)
 	var lines []string
 	for _, l := range teller.Lines() {
 		lines = append(lines, l.String())
@@ -85,59 +96,195 @@ func tell(t *testing.T, scenario, about string, until netsim.EventID) []string {
 
 func TestStories(t *testing.T) {
 	const one = "servers 1\nclients 1\nseed 3\nworkload none\nat 1s append c1 x a\n"
+	const three = "servers 3\nclients 1\nlatency 2ms\nelection 10s..20s\nworkload none\nwithout pre-vote leader-stickiness\nat 100ms timeout s1\n"
 	for _, c := range []struct{ name, scenario, about, want string }{
 		{"an entry that a majority stores and a later leader replaces", figure8, "entry:2", `
+C1 starts Append(x, "a")
 C1 asks S1, leader of term 2
+S1 proposes entry 2 in term 2
+  S1 cannot reach a majority.
 stored on S1 (1 of 5)
+the copy for S3 is lost: the link is cut
+the copy for S4 is lost: the link is cut
+the copy for S5 is lost: the link is cut
 stored on S2 (2 of 5)
-S1 crashes before the commit
-C1's request is lost (8 times)
+S1 crashes
+action: partition s1 s2 s3 s4 s5 | c1 c2 c3 c4 c6 | c5
+action: cut s5 -> s2
+action: cut s5 -> s3
+action: cut s5 -> s4
+S5 wins term 3
+action: partition s5 c5 | s1 s2 s3 s4 | c1 c2 c3 c4 c6
+S5 crashes
+action: partition c1 c2 c3 c4 c5 | s1 s2 s3 s4 s5 c6
+S1 restarts
+action: cut s1 s4
+S1 wins term 4
 stored on S3 (3 of 5)
   A majority has the entry, but it is not committed: it is of term 2, and S1 leads term 4.
-S1 crashes before the commit
+action: partition s1 c6 | s2 s3 s4 s5 | c1 c2 c3 c4 c5
+S1 crashes
+action: partition c1 c2 c3 c4 c5 c6 | s1 s2 s3 s4 s5
+S5 restarts
+S5 wins term 5
 S2 replaces it by an entry of term 3
 S3 replaces it by an entry of term 3
+S1 restarts
+the network heals
 S1 replaces it by an entry of term 3
-C1 asks S5, leader of term 5
-lost: the entry of term 3 is committed at index 2`},
+lost, because an entry of term 3 is committed at index 2`},
 		{"an operation whose first entry is lost", figure8, "operation:c6:1", `
+C6 starts Append(x, "c")
 C6 asks S1, leader of term 4
+S1 proposes entry 3 in term 4
+  S1 cannot reach a majority.
 stored on S1 (1 of 5)
-C6's request is lost (5 times)
-S1 crashes before the commit
-S1 removes the entry
-lost: the entry of term 5 is committed at index 3
-C6 asks S2, which does not lead
+the copy for S2 is lost: the link is cut
+the copy for S3 is lost: the link is cut
+the copy for S4 is lost: the link is cut
+the copy for S5 is lost: the link is cut
+C6 times out and tries again (6 times)
+  The last time is at 2.183 s.
+C6's request to S2 is lost: the link is cut
+C6's request to S3 is lost: the link is cut
+S1 crashes
+action: partition c1 c2 c3 c4 c5 c6 | s1 s2 s3 s4 s5
+S5 restarts
+C6's request to S4 is lost: the link is cut
+S5 wins term 5
+C6's request to S5 is lost: the link is cut
+C6's request to S1 is lost: the link is cut
+S1 restarts
+the network heals
+S1 removes it
+lost, because an entry of term 5 is committed at index 3
+S2 refuses and sends C6 to S5
 C6 asks S5, leader of term 5
-stored on S5 (1 of 5)
-stored on S1 (2 of 5)
-stored on S2 (3 of 5)
-stored on S3 (4 of 5)
-stored on S4 (5 of 5)
-committed by S2's reply
-applied on S5: x = "bac"
+S5 proposes entry 4 in term 5
+entry 4 of term 5: stored on S5 (1 of 5)
+entry 4 of term 5: stored on S1 (2 of 5)
+entry 4 of term 5: stored on S2 (3 of 5)
+entry 4 of term 5: stored on S3 (4 of 5)
+entry 4 of term 5: stored on S4 (5 of 5)
+entry 4 of term 5: committed by S2's reply
+entry 4 of term 5: applied on S5: x = "bac"
 S5 answers C6
-applied on all 5 servers that run`},
+  It took 0.985 s and 8 tries.
+entry 4 of term 5: applied on all 5 servers that run`},
 		{"an election", figure8, "term:4", `
 S1 times out and starts an election in term 4
-S1's vote request to S4 is lost
-S1's vote request to S5 is lost
+S1's vote request to S4 is lost: the link is cut
 S2 votes for S1
 S3 votes for S1
+S1's vote request to S5 is lost: the server is down
 S1 wins term 4
-  It has the votes of S2 and S3.
-S1 crashes`},
+  It has the votes of itself, S2 and S3.
+S1 crashes
+S5 times out and starts an election in term 4
+S5's vote request to S1 is lost: the server is down
+S2 does not vote for S5: it voted for S1
+S3 does not vote for S5: it voted for S1
+S4 votes for S5
+S5 has not won and tries again in term 5`},
 		{"an entry without messages", one, "entry:2", `
+C1 starts Append(x, "a")
 C1 asks S1, leader of term 1
+S1 proposes entry 2 in term 1
 stored on S1 (1 of 1)
-committed when S1's disk has it
+committed by a write to S1's disk
 applied on S1: x = "a"
 S1 answers C1`},
 		{"a no-op", one, "entry:1", `
-S1 appends the no-op entry of the new leader
+S1 proposes entry 1 in term 1
+  It is the no-op entry of the new leader.
 stored on S1 (1 of 1)
-committed when S1's disk has it
+committed by a write to S1's disk
 applied on S1`},
+		{"an Append that is applied only at 4 s", three + "at 1s partition s1 s2 s3 | c1\nat 1.1s append c1 x a\nat 3.9s heal\n", "entry:2", `
+C1 starts Append(x, "a")
+C1's request to S1 is lost: the link is cut (6 times)
+  The last time is at 3.621 s.
+C1 times out and tries again (17 times)
+  The last time is at 3.957 s.
+C1's request to S2 is lost: the link is cut (6 times)
+  The last time is at 3.787 s.
+C1's request to S3 is lost: the link is cut (5 times)
+  The last time is at 3.454 s.
+the network heals
+S3 refuses and sends C1 to S1
+C1 asks S1, leader of term 1
+S1 proposes entry 2 in term 1
+stored on S1 (1 of 3)
+stored on S2 (2 of 3)
+stored on S3 (3 of 3)
+committed by S2's reply
+applied on S1: x = "a"
+S1 answers C1
+  It took 2.869 s and 19 tries.
+applied on all 3 servers that run`},
+		{"an entry that never leaves the leader", three + "at 1s disk s1 1s\nat 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s crash s1\nat 2s timeout s2\n", "entry:2:1", `
+C1 starts Append(x, "a")
+C1 asks S1, leader of term 1
+S1 proposes entry 2 in term 1
+  S1 cannot reach a majority.
+the copy for S2 is lost: the link is cut
+the copy for S3 is lost: the link is cut
+S1 crashes
+S1 loses it before its disk has it
+S2 wins term 2
+lost, because an entry of term 2 is committed at index 2`},
+		{"a slow disk that replaces an entry", three + "at 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s timeout s2\nat 1.2s disk s1 1s\nat 1.3s heal\nat 1.5s crash s1\nat 2s restart s1\n", "entry:2:2", `
+S2 proposes entry 2 in term 2
+  It is the no-op entry of the new leader.
+stored on S2 (1 of 3)
+the copy for S1 is lost: the link is cut
+stored on S3 (2 of 3)
+committed by S3's reply
+applied on S2
+applied on all 3 servers that run
+stored on S1 (3 of 3)`},
+		{"a lost answer and a duplicate entry", three + "at 1s append c1 x a\nat 1003ms cut s2 -> s1\nat 1003ms cut s3 -> s1\nat 1010ms crash s1\nat 1.1s disk s3 100ms\nat 1.1s timeout s2\n", "operation:c1:1", `
+C1 starts Append(x, "a")
+C1 asks S1, leader of term 1
+S1 proposes entry 2 in term 1
+stored on S1 (1 of 3)
+action: cut s2 -> s1
+action: cut s3 -> s1
+stored on S2 (2 of 3)
+stored on S3 (3 of 3)
+S2's acknowledgement is lost: the link is cut
+S3's acknowledgement is lost: the link is cut
+S1 crashes
+action: disk s3 100ms
+C1 times out and tries again (2 times)
+  The last time is at 1.354 s.
+S2 refuses and names no leader
+S3 refuses and names no leader
+C1's request to S1 is lost: the server is down
+S2 wins term 2
+committed by S3's reply
+  S2 commits entry 3 of term 2, and with it all earlier entries.
+applied on S2
+C1 asks S2, leader of term 2
+applied on all 2 servers that run
+S2 answers C1
+  It took 0.358 s and 5 tries. The operation had already taken effect. The request did not repeat it.`},
+		{"a read without an entry", three + "at 1s reads index\nat 1s get c1 x\n", "operation:c1:1", `
+C1 starts Get(x)
+C1 asks S1, leader of term 1
+S1 answers C1: x = ""
+  The read is as of entry 1, by read index, and has no entry.`},
+		{"a split vote", three + "at 100ms crash s3\nat 100ms timeout s2\nat 1s timeout s2\n", "term:1", `
+S1 times out and starts an election in term 1
+S2 times out and starts an election in term 1
+S2 does not vote for S1: it voted for itself
+S1's vote request to S3 is lost: the server is down
+S1 does not vote for S2: it voted for itself
+S2's vote request to S3 is lost: the server is down
+S2 has not won and tries again in term 2
+S1 learns of term 2 and steps down
+Term 1 ends without a leader
+  Too many servers are in later terms.`},
 		{"an entry that does not exist", one, "entry:9", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -151,13 +298,13 @@ applied on S1`},
 // A story that begins late in a run is found by copies, and has the same lines.
 func TestTheStoryOfALateEntryIsComplete(t *testing.T) {
 	lines := tell(t, "servers 3\nclients 2\nseed 5\nworkload append\n", "entry:2000", 1<<20)
-	if len(lines) < 6 || !strings.Contains(lines[0], " asks ") || !strings.Contains(strings.Join(lines, "\n"), "committed by ") {
+	if len(lines) < 6 || !strings.Contains(lines[0], " starts ") || !strings.Contains(strings.Join(lines, "\n"), "committed by ") {
 		t.Errorf("%q", lines)
 	}
 }
 
 func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
-	for _, s := range []story.Subject{{Index: 4}, {Index: 4, Term: 2}, {Client: 1, Seq: 3}, {Elected: 5}} {
+	for _, s := range []story.Subject{{Index: 4}, {Index: 4, Term: 2}, {Client: 1, Seq: 3}, {Elected: 5}, {Violation: 2}} {
 		if got, err := story.ParseSubject(s.String()); err != nil || got != s {
 			t.Errorf("%q is read as %+v, %v", s, got, err)
 		}
@@ -165,7 +312,7 @@ func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
 	if got, err := story.ParseSubject(" Entry:4 "); err != nil || got.Index != 4 {
 		t.Errorf("%+v, %v", got, err)
 	}
-	for _, text := range []string{"", "entry", "entry:", "entry:0", "entry:x", "entry:4:0", "entry:4:2:1", "term:-1", "operation:c1", "operation:c1:0", "operation:s1:2", "leader:1"} {
+	for _, text := range []string{"", "entry", "entry:", "entry:0", "entry:x", "entry:4:0", "entry:4:2:1", "term:-1", "operation:c1", "operation:c1:0", "operation:s1:2", "leader:1", "violation:0"} {
 		if got, err := story.ParseSubject(text); err == nil || !strings.Contains(err.Error(), "entry:4") {
 			t.Errorf("%q is read as %+v, %v", text, got, err)
 		}

@@ -6,7 +6,6 @@ package story
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -54,19 +53,30 @@ func (s Subject) Before(at *cluster.Session) bool {
 	return !s.begun(&v)
 }
 
+// margin is the number of entries before an entry from which its story looks for the first tries of
+// its operation.
+const margin = 256
+
+// highestUsed returns the highest sequence number that a client may have used. Each operation takes
+// one number, and one more if it registers a session.
+func highestUsed(c *cluster.ClientView) uint64 {
+	n := uint64(c.Completed + len(c.Outstanding))
+	if c.Window > 1 {
+		return 2 * n
+	}
+	return n
+}
+
 // begun reports whether the subject may have appeared in the run.
 func (s Subject) begun(v *cluster.View) bool {
 	if s.Client != 0 {
-		for i := range v.Clients {
-			if c := &v.Clients[i]; c.ID == s.Client {
-				return c.Seq >= s.Seq || slices.ContainsFunc(c.Outstanding, func(o kv.Outstanding) bool { return o.Seq >= s.Seq })
-			}
-		}
-		return true
+		// With several outstanding operations, a later one may be complete and no longer shown.
+		c := client(v, s.Client)
+		return c == nil || max(c.Seq, c.Last.Seq, c.Registration.Seq) >= s.Seq || highestUsed(c) >= s.Seq
 	}
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
-		if s.Elected != 0 && st.Term >= s.Elected || s.Index != 0 && (st.Last() >= s.Index || s.Term != 0 && st.Term > s.Term) {
+		if s.Elected != 0 && st.Term >= s.Elected || s.Index != 0 && (st.Last()+margin >= s.Index || s.Term != 0 && st.Term > s.Term) {
 			return true
 		}
 	}

@@ -2,6 +2,9 @@ package story
 
 import (
 	"fmt"
+	"math"
+	"slices"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -30,7 +33,7 @@ type Kind uint8
 // The kinds of steps.
 const (
 	Other     Kind = iota
-	Asked          // a client sent a request
+	Asked          // a step in the tries of a client
 	Stored         // a server has the entry on its disk
 	Dropped        // a server replaced the entry, or lost it
 	Stopped        // a server crashed or stepped down
@@ -41,61 +44,69 @@ const (
 	Answered       // the client has its reply
 	Violated       // a checker found a violation
 	Departed       // a disabled rule would have changed this cause of a violation
+	Proposed       // a leader appended the entry to its log
 )
 
-// stride is the number of events between two copies of the session during the search. The story
-// begins at most two strides before the first message about its subject.
-const stride = 2048
+// resumed is the kind of the record that stands for the state in which a watcher begins.
+const resumed netsim.Kind = math.MaxUint8
 
 // Teller makes the story of a subject.
 type Teller struct {
 	s     *cluster.Session
 	until netsim.EventID
 	about Subject
-	found bool
-	// kept and older are copies of the session, to which the Teller returns when it finds the
-	// subject.
-	kept, older *cluster.Session
-	view        cluster.View
-	lines       []Line
-	request     Line // the last request of a client, before the entry is known
-	w           watcher
-	inquiry     *inquiry // in place of w, for a violation
+	view  cluster.View // after the last event, as far as [cluster.World.Refresh] updates it
+	lines []Line
+	fold  int  // the first line that a repetition may join
+	idle  bool // the run has no further event, unless an action causes one
+
+	w       watcher
+	inquiry *inquiry // in place of w, for a violation
 }
 
-// watcher compares the states before and after an event, and adds lines.
+// watcher follows a subject through the events, and adds lines.
 type watcher interface {
-	// record looks at the event itself, such as a message that arrived. The view of t is older.
-	record(t *Teller, r *netsim.Record)
-	// observe looks at the state after an event.
-	observe(t *Teller, v *cluster.View, r *netsim.Record)
-	// over reports whether nothing more can happen.
+	// observe looks at an event and at the state after it.
+	observe(t *Teller, r *netsim.Record)
+	// over reports whether the story is complete.
 	over() bool
 }
 
 // New returns a Teller for the events after the present of s, up to the event until. It takes over
-// s, which must keep a trace: pass a clone.
+// s, which must keep a trace: pass a clone. See also [Subject.Before].
 func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
-	if about.Violation != 0 {
-		return &Teller{s: s, until: until, about: about, inquiry: newInquiry(s)}
-	}
-	t := &Teller{s: s, until: until, about: about, kept: s.Clone()}
-	t.kept.KeepLast(0)
-	if about.Elected != 0 {
-		t.w = &election{term: about.Elected}
-	} else {
-		t.w = &entry{index: about.Index, term: about.Term, client: about.Client, seq: about.Seq}
+	t := &Teller{s: s, until: until, about: about}
+	switch {
+	case about.Violation != 0:
+		t.inquiry = newInquiry(s)
+	case about.Elected != 0:
+		t.watch(s, &election{term: about.Elected})
+	case about.Client != 0:
+		t.watch(s, &replication{op: &operation{client: about.Client, seq: about.Seq}})
+	default:
+		t.watch(s, &search{})
 	}
 	return t
+}
+
+// watch starts a watcher at the present of a session.
+func (t *Teller) watch(s *cluster.Session, w watcher) {
+	t.s, t.w = s, w
+	s.View(&t.view)
+	w.observe(t, &netsim.Record{ID: s.Events(), At: s.Now(), Kind: resumed})
 }
 
 // Lines returns the steps in the order of their events.
 func (t *Teller) Lines() []Line { return t.lines }
 
-// At returns the number of events up to which the Teller has come.
+// At returns the number of events up to which the Teller has come. After the end of Work, it
+// is less than until only if the story is final.
 func (t *Teller) At() netsim.EventID {
 	if q := t.inquiry; q != nil && q.violation.Event > 0 {
 		return q.violation.Event - 1
+	}
+	if t.idle {
+		return t.until
 	}
 	return t.s.Events()
 }
@@ -108,6 +119,7 @@ func (t *Teller) step() *netsim.Record {
 			return r
 		}
 	}
+	t.idle = true
 	return nil
 }
 
@@ -123,82 +135,62 @@ func (t *Teller) Work(events int) (done bool) {
 	if t.inquiry != nil {
 		return t.inquiry.work(t, events)
 	}
-	for range events {
-		if t.s.Events() >= t.until || t.w.over() {
+	for ; events > 0 && !t.w.over(); events-- {
+		r := t.step()
+		if r == nil {
 			return true
 		}
-		if !t.s.Step() {
-			return true
-		}
-		r, ok := t.s.Trace(t.s.Events())
-		if !ok {
-			continue // the step was not carried out
-		}
-		if !t.found {
-			t.search(r)
-			continue
-		}
-		t.w.record(t, r)
-		t.s.View(&t.view)
-		t.w.observe(t, &t.view, r)
+		t.s.Refresh(&t.view, r)
+		t.w.observe(t, r)
 	}
-	return t.s.Events() >= t.until || t.w.over()
+	return t.w.over()
 }
 
-// search looks for the first message about the subject, and returns to a copy before it.
-func (t *Teller) search(r *netsim.Record) {
-	if mentions(t.about, r.Payload) || t.alone() {
-		from := t.older
-		if from == nil {
-			from = t.kept
-		}
-		t.s, t.kept, t.older, t.found = from, nil, nil, true
-		t.s.View(&t.view)
-		t.w.observe(t, &t.view, nil)
-		return
-	}
-	if t.s.Events()%stride == 0 {
-		t.older, t.kept = t.kept, t.s.Clone()
-		t.kept.KeepLast(0)
-	}
-}
-
-// alone reports whether the cluster has one server, which sends no message about its entries.
-func (t *Teller) alone() bool { return t.s.Config().Servers == 1 }
-
-// mentions reports whether a message is about the subject.
-func mentions(s Subject, payload any) bool {
-	switch m := payload.(type) {
-	case *raft.AppendEntries:
-		for i := range m.Entries {
-			if e := &m.Entries[i]; s.Index != 0 && e.Index == s.Index && (s.Term == 0 || e.Term == s.Term) {
-				return true
-			}
-		}
-	case *kv.Request:
-		return s.Client != 0 && m.Client == s.Client && m.Seq == s.Seq
-	case *raft.RequestVote:
-		return s.Elected != 0 && m.Term == s.Elected
-	}
-	return false
-}
-
-// tell adds a line. An equal step with only requests, or with nothing, in between counts as a
-// repetition.
+// tell adds a line.
 func (t *Teller) tell(r *netsim.Record, kind Kind, server raft.ID, text string) *Line {
-	for i := len(t.lines) - 1; i >= 0; i-- {
-		l := &t.lines[i]
-		if l.Text == text {
-			l.Times++
-			return l
-		}
-		if kind != Asked || l.Kind == Asked || l.Kind == Answered {
-			break
-		}
-	}
 	t.lines = append(t.lines, Line{At: r.At, Event: r.ID, Kind: kind, Server: server, Text: text, Times: 1})
 	return &t.lines[len(t.lines)-1]
 }
+
+// once adds a line, unless an equal one was told since the last proposal. Then it returns that one.
+func (t *Teller) once(r *netsim.Record, kind Kind, server raft.ID, text string) (earlier *Line) {
+	if i := slices.IndexFunc(t.lines[t.fold:], func(l Line) bool { return l.Text == text }); i >= 0 {
+		return &t.lines[t.fold+i]
+	}
+	t.tell(r, kind, server, text)
+	return nil
+}
+
+// repeat is like once, but counts the repetitions.
+func (t *Teller) repeat(r *netsim.Record, kind Kind, server raft.ID, text string) {
+	if l := t.once(r, kind, server, text); l != nil {
+		l.Times++
+		l.Detail = "The last time is at " + seconds(r.At) + "."
+	}
+}
+
+func server(v *cluster.View, id raft.ID) *cluster.ServerView {
+	for i := range v.Servers {
+		if v.Servers[i].ID == id {
+			return &v.Servers[i]
+		}
+	}
+	return nil
+}
+
+func client(v *cluster.View, id kv.ClientID) *cluster.ClientView {
+	for i := range v.Clients {
+		if v.Clients[i].ID == id {
+			return &v.Clients[i]
+		}
+	}
+	return nil
+}
+
+func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
+
+// explain adds a sentence to the detail.
+func (l *Line) explain(sentence string) { l.Detail = strings.TrimSpace(l.Detail + " " + sentence) }
 
 // String returns the text of the line, with the number of repetitions.
 func (l *Line) String() string {

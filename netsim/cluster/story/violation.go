@@ -72,9 +72,12 @@ func (q *inquiry) find(t *Teller) int {
 	return 1
 }
 
-// finalViolations includes the violations that only the last check of a run finds.
+// finalViolations includes the violations that only the last check of a run finds. It returns nil
+// unless the session is at the end of its scenario.
 func finalViolations(s *cluster.Session) []check.Violation {
-	s.Wait(netsim.Time(s.Config().For))
+	if end := netsim.Time(s.Config().For); s.Now() > end || !s.AdvanceWithin(end, 1) {
+		return nil
+	}
 	return s.Final().Violations
 }
 
@@ -169,7 +172,7 @@ func (q *inquiry) finish(t *Teller) {
 		t.lines = append(t.lines, c.line())
 	}
 	if cut {
-		t.lines[0].Detail = strings.TrimSpace(t.lines[0].Detail + " Its earlier causes are left out.")
+		t.lines[0].explain("Its earlier causes are left out.")
 	}
 	if a := &v.Against; a.Event != 0 {
 		l := Line{At: a.At, Event: a.Event, Text: a.Text, Detail: "The violation contradicts this.", Times: 1}

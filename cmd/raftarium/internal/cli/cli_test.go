@@ -34,9 +34,9 @@ func command(ctx context.Context, p Program, stdin string, terminal bool, args .
 }
 
 func TestJSONIsExactlyOneObjectWithExactlyTheseFields(t *testing.T) {
-	for _, args := range [][]string{
-		{"run", "--json", "--for", "1s"},
-		{"run", "--json", "--for", "1s", "--without", "majority-to-commit", "--explain"},
+	for more, args := range map[string][]string{
+		"":           {"run", "--json", "--for", "1s"},
+		" open link": {"run", "--json", "--for", "1s", "--without", "majority-to-commit", "--explain"},
 	} {
 		_, stdout, _ := command(t.Context(), program(), "", false, args...)
 		dec := json.NewDecoder(strings.NewReader(stdout))
@@ -58,7 +58,7 @@ func TestJSONIsExactlyOneObjectWithExactlyTheseFields(t *testing.T) {
 				t.Errorf("%d fields, want %d, in %v", len(m), n, m)
 			}
 		}
-		fields(got, "seed servers clients virtual_seconds wall_seconds events messages elections ops committed verdict digest")
+		fields(got, "seed servers clients virtual_seconds wall_seconds events messages elections ops committed verdict digest"+more)
 		fields(got["ops"].(map[string]any), "put append get retries duplicates_suppressed expired busy")
 		fields(got["verdict"].(map[string]any), "safety exactly_once linearizable progress violations")
 		if _, ok := got["verdict"].(map[string]any)["violations"].([]any); !ok {

@@ -1,0 +1,144 @@
+package story
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// operation watches the client's side of an operation: its tries and its answer.
+type operation struct {
+	client   kv.ClientID
+	seq      uint64
+	last     kv.Outstanding // after the previous event
+	since    netsim.Time    // of the invocation; negative if unknown
+	invoked  bool
+	answered bool
+}
+
+// outstanding returns the state of an operation for which a client waits.
+func outstanding(c *cluster.ClientView, seq uint64) (kv.Outstanding, bool) {
+	if c == nil {
+		return kv.Outstanding{}, false
+	}
+	if c.Registration.Seq == seq {
+		return c.Registration, true
+	}
+	for i := range c.Outstanding {
+		if c.Outstanding[i].Seq == seq {
+			return c.Outstanding[i], true
+		}
+	}
+	return kv.Outstanding{Op: c.Op, Seq: c.Seq, Try: c.Try, Server: c.Server, Resting: c.Resting}, c.Busy && c.Seq == seq
+}
+
+// observe tells of the invocation and the answer. If tries is set, it also tells of requests,
+// refusals and timeouts.
+func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
+	if o.answered {
+		return
+	}
+	c := client(&t.view, o.client)
+	now, waits := outstanding(c, o.seq)
+	if waits && !o.invoked {
+		o.invoke(t, r, c, now)
+	}
+	switch m := r.Payload.(type) {
+	case *kv.Request:
+		if m.Client == o.client && m.Seq == o.seq {
+			o.invoked = true // a foreign client may not show its operations
+			if tries {
+				o.request(t, r)
+			}
+		}
+	case *kv.Reply:
+		if m.Client == o.client && m.Seq == o.seq && (tries || m.Status == kv.OK || m.Status == kv.Expired) {
+			o.reply(t, r, m)
+		}
+	}
+	switch {
+	case o.answered || o.last.Try == 0:
+	case !waits:
+		o.answered = true
+		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for an answer with number %d", upper(o.client), o.seq))
+	case tries && r.Kind == netsim.Timer && now.Try > o.last.Try && !o.last.Resting:
+		t.repeat(r, Asked, o.last.Server, upper(o.client)+" times out and tries again")
+	}
+	if waits {
+		o.last = now
+	}
+}
+
+func (o *operation) invoke(t *Teller, r *netsim.Record, c *cluster.ClientView, now kv.Outstanding) {
+	o.invoked, o.since = true, r.At
+	if r.Kind != resumed || r.At == 0 {
+		if l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s starts %s", upper(o.client), call(now.Op))); now.Try == 0 && c.Registration.Seq != 0 {
+			l.Detail = "It must register a session first."
+		}
+		return
+	}
+	l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s waits for %s, in try %d", upper(o.client), call(now.Op), now.Try))
+	l.Detail, o.since = "The story of the operation has the earlier steps.", -1
+	if c.Seq == o.seq {
+		l.Detail, o.since = "It started at "+seconds(c.Since)+". "+l.Detail, c.Since
+	}
+}
+
+// request tells of a request that is lost or reaches a leader. Other servers appear with their
+// refusals.
+func (o *operation) request(t *Teller, r *netsim.Record) {
+	to := raft.ID(r.Node)
+	if r.Kind == netsim.Lost {
+		t.repeat(r, Asked, to, fmt.Sprintf("%s's request to %s %s", upper(o.client), upper(to), lost(r)))
+	} else if s := server(&t.view, to); s != nil && leads(s) {
+		t.repeat(r, Asked, to, fmt.Sprintf("%s asks %s, leader of term %d", upper(o.client), upper(to), s.Raft.Term))
+	}
+}
+
+func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
+	from := raft.ID(r.Peer)
+	c, s := upper(o.client), upper(from)
+	switch {
+	case r.Kind == netsim.Lost && m.Status == kv.OK:
+		t.repeat(r, Dropped, from, fmt.Sprintf("%s's answer to %s %s", s, c, lost(r)))
+	case r.Kind == netsim.Lost:
+		t.repeat(r, Asked, from, fmt.Sprintf("%s's refusal to %s %s", s, c, lost(r)))
+	case m.Status == kv.OK:
+		o.answer(t, r, m)
+	case m.Status == kv.Expired:
+		o.answered = true
+		t.tell(r, Answered, from, c+"'s session has expired").Detail = c + " cannot know whether the operation took effect."
+	case m.Status == kv.Busy:
+		t.repeat(r, Asked, from, s+" refuses: it has too many uncommitted commands")
+	case m.Status == kv.NotLeader && m.Leader != raft.None:
+		t.repeat(r, Asked, from, fmt.Sprintf("%s refuses and sends %s to %s", s, c, upper(m.Leader)))
+	case m.Status == kv.NotLeader:
+		t.repeat(r, Asked, from, s+" refuses and names no leader")
+	default:
+		t.repeat(r, Asked, from, fmt.Sprintf("%s tells %s that the result is unknown", s, c))
+	}
+}
+
+func (o *operation) answer(t *Teller, r *netsim.Record, m *kv.Reply) {
+	o.answered = true
+	from := raft.ID(r.Peer)
+	l := t.tell(r, Answered, from, fmt.Sprintf("%s answers %s", upper(from), upper(o.client)))
+	if o.last.Seq != 0 && o.last.Op.Kind == kv.Get {
+		l.Text += fmt.Sprintf(": %s = %q", tail(script.Visible(o.last.Op.Key)), tail(string(m.Value)))
+	}
+	if o.last.Try > 1 && o.since >= 0 {
+		l.explain(fmt.Sprintf("It took %s and %d tries.", seconds(r.At-o.since), o.last.Try))
+	}
+	switch {
+	case m.Duplicate:
+		l.explain("The operation had already taken effect. The request did not repeat it.")
+	case m.By == kv.ReadsByLease:
+		l.explain(fmt.Sprintf("The read is as of entry %d, under a lease, and has no entry.", m.Index))
+	case m.By == kv.ReadsByIndex:
+		l.explain(fmt.Sprintf("The read is as of entry %d, by read index, and has no entry.", m.Index))
+	}
+}

@@ -1,0 +1,142 @@
+package story_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+)
+
+const stormy = "servers 5\nclients 3\nworkload append\nloss 10%\nduplicate 5%\nfaults crash,partition,pause,disk\nfor 8s\n"
+
+func ofKind(lines []story.Line, kind story.Kind) []story.Line {
+	return slices.DeleteFunc(slices.Clone(lines), func(l story.Line) bool { return l.Kind != kind })
+}
+
+// Full views of a run with random faults are the reference for proposers, commits and winners.
+func TestStoriesAgreeWithTheRun(t *testing.T) {
+	type step struct {
+		event  netsim.EventID
+		server raft.ID
+	}
+	steps := func(lines []story.Line, kind story.Kind) (list []step) {
+		for _, l := range ofKind(lines, kind) {
+			list = append(list, step{l.Event, l.Server})
+		}
+		return list
+	}
+	lost := 0
+	for seed, more := range []string{"", "snapshot 600\n", "window 3\n"} {
+		text := fmt.Sprintf("%s%sseed %d\n", stormy, more, seed+1)
+		begun, committed := map[story.Subject][]step{}, map[story.Subject][]step{}
+		s := open(t, text)
+		var v cluster.View
+		var highest raft.Index
+		for s.Now() < netsim.Time(s.Config().For) && s.Step() {
+			s.View(&v)
+			for i := range v.Servers {
+				st, now := &v.Servers[i].Raft, []step{{v.Events, v.Servers[i].ID}}
+				if about := (story.Subject{Elected: st.Term}); st.Role == raft.Leader && begun[about] == nil {
+					begun[about] = now
+				}
+				if e := st.Entry(st.Last()); e != nil && begun[story.Subject{Index: e.Index, Term: e.Term}] == nil {
+					begun[story.Subject{Index: e.Index, Term: e.Term}] = now
+				}
+				for ; highest < st.Commit; highest++ {
+					committed[story.Subject{Index: highest + 1, Term: v.Ledger.CommittedTerm(highest + 1)}] = now
+				}
+			}
+		}
+		for about, want := range begun {
+			if about.Index%40 != 0 && committed[about] != nil {
+				continue
+			}
+			lines, kind := told(open(t, text), about, s.Events()).Lines(), story.Proposed
+			if about.Elected != 0 {
+				kind = story.Elected
+			} else if committed[about] == nil && about.Index <= highest {
+				lost++
+			}
+			if !slices.Equal(steps(lines, kind), want) || !slices.Equal(steps(lines, story.Committed), committed[about]) {
+				t.Fatalf("seed %d: %s begins in %v and commits in %v: %+v", seed+1, about, want, committed[about], lines)
+			}
+			if i := slices.IndexFunc(lines, func(l story.Line) bool { return l.Kind == story.Committed }); i >= 0 && len(ofKind(lines[:i], story.Stored)) < 3 {
+				t.Errorf("seed %d: %s commits without a majority: %+v", seed+1, about, lines)
+			}
+		}
+	}
+	if lost == 0 {
+		t.Error("no entry was lost")
+	}
+}
+
+func TestAStoryFromALaterCheckpointIsTheSame(t *testing.T) {
+	for _, about := range []story.Subject{{Index: 400}, {Client: 2, Seq: 60}, {Elected: 2}} {
+		const text, until = stormy + "window 3\nseed 3\n", 30_000
+		var latest *cluster.Session
+		for s := open(t, text); s.Events() < until/2 && s.Step(); {
+			if s.Events()%20 == 0 && about.Before(s) {
+				latest = s.Clone()
+			}
+		}
+		got, want := told(latest, about, until).Lines(), told(open(t, text), about, until).Lines()
+		if len(want) == 0 || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s:\n%+v\nwant\n%+v", about, got, want)
+		}
+	}
+}
+
+func TestAFinalStoryDoesNotGrow(t *testing.T) {
+	for _, about := range []story.Subject{{Index: 2}, {Client: 6, Seq: 1}, {Elected: 4}} {
+		whole := told(open(t, figure8), about, 2000)
+		if whole.At() >= 2000 {
+			t.Errorf("%s never ends", about)
+		}
+		for until := netsim.EventID(1); until < whole.At()+20; until += 9 {
+			if part := told(open(t, figure8), about, until); part.At() < until && !reflect.DeepEqual(part.Lines(), whole.Lines()) {
+				t.Errorf("%s counts as final after %d events", about, until)
+			}
+		}
+	}
+	if told(open(t, "servers 1\nclients 0\nat 1s crash s1\n"), story.Subject{Index: 2}, 2000).At() < 2000 {
+		t.Error("the story is final, although a restart would continue it")
+	}
+}
+
+func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
+	for _, rule := range []string{"current-term-commit", "one-vote-per-term", "session-table", "election-restriction"} {
+		text, _ := lesson.For(rule)
+		teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)
+		lines := teller.Lines()
+		marks, last := ofKind(lines, story.Departed), lines[len(lines)-1]
+		if len(marks) == 0 || !strings.Contains(marks[0].Detail, rule) || last.Kind != story.Violated || teller.At() >= last.Event {
+			t.Errorf("%s: %+v", rule, lines)
+		}
+		if early := told(open(t, text), story.Subject{Violation: 1}, last.Event-1); len(early.Lines()) > 0 || early.At() < last.Event-1 {
+			t.Errorf("%s, before the violation: %+v", rule, early.Lines())
+		}
+	}
+}
+
+// BenchmarkWork measures one event of stories that do not end, because a server is down.
+func BenchmarkWork(b *testing.B) {
+	for name, about := range map[string]story.Subject{
+		"search": {Index: 1 << 40}, "entry": {Index: 9}, "term": {Elected: 1}, "violation": {Violation: 1},
+	} {
+		b.Run(name, func(b *testing.B) {
+			teller := story.New(open(b, "servers 5\nclients 5\nat 1ms crash s1\n"), about, 1<<50)
+			for b.Loop() {
+				if teller.Work(1) {
+					b.Fatal("the story has ended")
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,77 @@
+package story
+
+import (
+	"fmt"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// upper returns the name of a server or a client in sentences, such as "S1".
+func upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
+
+// listed joins names as in "S1, S2 and S3".
+func listed(names []string) string {
+	if n := len(names); n > 1 {
+		return strings.Join(names[:n-1], ", ") + " and " + names[n-1]
+	}
+	return strings.Join(names, "")
+}
+
+// tail shortens a long value to its end, where appends are.
+func tail(value string) string {
+	const most = 24
+	if r := []rune(value); len(r) > most {
+		return "…" + string(r[len(r)-most:])
+	}
+	return value
+}
+
+func seconds(t netsim.Time) string { return fmt.Sprintf("%.3f s", t.Duration().Seconds()) }
+
+// call formats an operation as in `Append(x, "a")`.
+func call(op kv.Op) string {
+	key := tail(script.Visible(op.Key))
+	switch op.Kind {
+	case kv.Get:
+		return fmt.Sprintf("Get(%s)", key)
+	case kv.Put:
+		return fmt.Sprintf("Put(%s, %q)", key, tail(op.Value))
+	case kv.Append:
+		return fmt.Sprintf("Append(%s, %q)", key, tail(op.Value))
+	}
+	return "the registration of a session"
+}
+
+// lost returns the predicate for a lost message, with the reason.
+func lost(r *netsim.Record) string {
+	switch r.Why.String() {
+	case "cut":
+		return "is lost: the link is cut"
+	case "down":
+		return "is lost: the server is down"
+	}
+	return "is lost"
+}
+
+// fault describes an action that can delay an operation, or end its delay. It returns "" for other
+// events. Crashes and restarts are told from the states of the servers.
+func fault(r *netsim.Record) string {
+	if r.Kind != cluster.KindAction {
+		return ""
+	}
+	a, ok := r.Payload.(script.Action)
+	if !ok {
+		return ""
+	}
+	switch a.Verb() {
+	case "heal":
+		return "the network heals"
+	case "partition", "isolate", "bridge", "cut", "mend", "pause", "resume", "fill", "free", "disk", "latency", "loss", "transfer":
+		return cluster.Describe(r)
+	}
+	return ""
+}
