@@ -34,7 +34,7 @@ var outputs = []struct{ table, dir, typ string }{
 	{"bug fields", cli, "bugJSON"},
 	{"answer fields", "netsim/cluster/bug", "Report"},
 	{"grade fields", "cmd/raftarium/internal/grade", "Submission"},
-	{"state fields", "viz/app/shell", "State"},
+	{"state fields", "web/state", "State"},
 }
 
 func described(t *testing.T) []description {

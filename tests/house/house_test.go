@@ -98,14 +98,15 @@ var directions = []struct {
 	{"netsim/cluster/script/plain", nil},
 	{"docs/scenarios", nil}, // embeds its files
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
-	// The page, package web and the program share the format of the address.
-	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/...", "web/link"}},
+	// The page, package web and the program share the formats of the address and of the state.
+	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/...", "web/link", "web/state"}},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},
 	{"viz/paint", []string{"viz/draw", "viz/text", "viz/internal/face"}},
 	{"viz/ui", []string{"raft", "viz/draw", "viz/text"}},
 	{"web", []string{"web/..."}},
+	{"web/state", []string{"netsim", "netsim/cluster", "netsim/cluster/check"}},
 	{"cmd", []string{"..."}},
 	{"tests", []string{"..."}},
 }

@@ -243,7 +243,7 @@ committed by S3's reply
 applied on S2
 applied on all 3 servers that run
 stored on S1 (3 of 3)`},
-		{"a lost answer and a duplicate entry", three + "at 1s append c1 x a\nat 1003ms cut s2 -> s1\nat 1003ms cut s3 -> s1\nat 1010ms crash s1\nat 1.1s disk s3 100ms\nat 1.1s timeout s2\n", "operation:c1:1", `
+		{"an entry that a later leader commits", three + "at 1s append c1 x a\nat 1003ms cut s2 -> s1\nat 1003ms cut s3 -> s1\nat 1010ms crash s1\nat 1.1s disk s3 100ms\nat 1.1s timeout s2\n", "operation:c1:1", `
 C1 starts Append(x, "a")
 C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
@@ -315,6 +315,28 @@ func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
 	for _, text := range []string{"", "entry", "entry:", "entry:0", "entry:x", "entry:4:0", "entry:4:2:1", "term:-1", "operation:c1", "operation:c1:0", "operation:s1:2", "leader:1", "violation:0"} {
 		if got, err := story.ParseSubject(text); err == nil || !strings.Contains(err.Error(), "entry:4") {
 			t.Errorf("%q is read as %+v, %v", text, got, err)
+		}
+	}
+}
+
+func TestARetryAtANewLeaderIsToldAsADuplicate(t *testing.T) {
+	const text = `servers 3
+clients 1
+latency 2ms
+election 10s..20s
+workload none
+without pre-vote leader-stickiness
+at 100ms  timeout s1
+at 1s     append c1 x a
+at 1005ms crash s1
+at 1100ms timeout s2
+at 1104ms disk s3 100ms
+`
+	got := strings.Join(tell(t, text, "operation:c1:1", 2000), "\n")
+	for _, want := range []string{"S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed by S3's reply",
+		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate and changes nothing."} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing in\n%s", want, got)
 		}
 	}
 }

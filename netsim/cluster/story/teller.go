@@ -2,7 +2,6 @@ package story
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -48,7 +47,7 @@ const (
 )
 
 // resumed is the kind of the record that stands for the state in which a watcher begins.
-const resumed netsim.Kind = math.MaxUint8
+const resumed = ^netsim.Kind(0)
 
 // Teller makes the story of a subject.
 type Teller struct {

@@ -34,6 +34,9 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 	}
 	lost := 0
 	for seed, more := range []string{"", "snapshot 600\n", "window 3\n"} {
+		if testing.Short() && seed != 1 {
+			continue
+		}
 		text := fmt.Sprintf("%s%sseed %d\n", stormy, more, seed+1)
 		begun, committed := map[story.Subject][]step{}, map[story.Subject][]step{}
 		s := open(t, text)

@@ -3,6 +3,7 @@ package story
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -30,7 +31,10 @@ func tail(value string) string {
 	return value
 }
 
-func seconds(t netsim.Time) string { return fmt.Sprintf("%.3f s", t.Duration().Seconds()) }
+func seconds(t netsim.Time) string {
+	ms := t.Duration().Round(time.Millisecond).Milliseconds()
+	return fmt.Sprintf("%d.%03d s", ms/1000, ms%1000)
+}
 
 // call formats an operation as in `Append(x, "a")`.
 func call(op kv.Op) string {

@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/netsim/cluster/state"
+import "raftarium/web/state"
 
 // State is the state of the run in window.raftarium.state() and in the state file.
 type State = state.State

@@ -12,10 +12,10 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/state"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/web/link"
+	"raftarium/web/state"
 )
 
 // decoded runs a command with --json, and returns its output and its status.
@@ -64,7 +64,10 @@ func travelTo(t *testing.T, start link.Start) *travel.Run {
 }
 
 func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
-	for _, rule := range lesson.Names() {
+	for i, rule := range lesson.Names() {
+		if testing.Short() && i%8 != 0 {
+			continue
+		}
 		t.Run(rule, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			text, _ := lesson.For(rule)

@@ -8,7 +8,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/state"
+	"raftarium/web/state"
 )
 
 // stop is the place at which `run` prints the state in place of its report.

@@ -1,0 +1,34 @@
+package lab
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft/core"
+)
+
+func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
+	e := Exercise{Name: "logs", Judged: Logs, Partly: true, Tests: []Test{{
+		Name: "commits", Points: 1,
+		Config: func(c *script.Config) { c.Servers, c.Without = 5, []string{"majority-to-commit"} },
+		Play:   func(r *Run) error { return r.Wait(time.Second) },
+	}}}
+	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	results, dir := e.Run(code, Options{}, nil, nil), filepath.Join(t.TempDir(), "my runs")
+	if err := Keep(dir, func(file string) string { return "try 'a b' logs '" + file + "'" }, results); err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	Print(&b, &results[0])
+	for _, want := range []string{".raft' --at violation\n", "`try 'a b' logs web` runs: http", "&about=violation:1&", "logs run '" + dir} {
+		if !strings.Contains(b.String(), want) {
+			t.Errorf("%q is missing in\n%s", want, &b)
+		}
+	}
+}

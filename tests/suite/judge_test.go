@@ -1,0 +1,35 @@
+package suite
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster"
+	"raftarium/raft/core"
+)
+
+// errorLog collects the errors of a test.
+type errorLog struct{ strings.Builder }
+
+func (*errorLog) Helper()                             {}
+func (l *errorLog) Errorf(format string, args ...any) { fmt.Fprintf(l, format, args...) }
+
+func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	test, _ := Named("TestBasicAgree")
+	test.Without = []string{"majority-to-commit"}
+	for node, program := range map[string]string{"raftarium": "go run ./cmd/raftarium", "mine": "PROGRAM"} {
+		code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+		code.Raft.Name = node
+		var log errorLog
+		test.Judge(&log, code, 1)
+		for _, want := range []string{"look:   " + program, " --at violation\n", "`" + program + " web` runs: http", "&about=violation:1&"} {
+			if !strings.Contains(log.String(), want) {
+				t.Errorf("%q is missing in\n%s", want, &log)
+			}
+		}
+	}
+}
