@@ -26,7 +26,7 @@ func (r *Run) Act(a script.Action) (text string, err error) {
 	r.changed()
 	if branch {
 		next.branchAt(f, now)
-		r.futures, f = append(r.futures, next), next
+		r.futures, f, c.trail = append(r.futures, next), next, new(c.Events())
 	} else {
 		f.steps, f.byUser, f.goal, r.notes = next.steps, next.byUser, Moment{}, notes
 	}
@@ -34,6 +34,10 @@ func (r *Run) Act(a script.Action) (text string, err error) {
 	c.Follow(c.Taken()+1, c.plan[c.Taken()+1:])
 	r.record(c, f)
 	r.observe(c, f)
+	if branch && c.copied && r.probed {
+		// Otherwise the checkpoints of this session would keep the new future alive: see reach.
+		c.Session, c.cloned = c.Clone(), true
+	}
 	r.thin()
 	return text, nil
 }
@@ -96,9 +100,10 @@ func (r *Run) origins() []origin {
 // of the plan. It inserts an action there or, if a is nil, omits the step.
 func (r *Run) revise(place int, m Moment, a script.Action) *Future {
 	plan, origins, next := r.head.plan, r.origins(), new(Future)
+	exact := a != nil || plan[place].Event != 0
 	add := func(st script.Step, o origin) {
 		// Random faults of the same instant are written out, to fix their order with the action.
-		if o != fromSchedule || a != nil && st.At == m.At {
+		if o != fromSchedule || exact && st.At == m.At {
 			next.steps, next.byUser = append(next.steps, st), append(next.byUser, o == fromUser)
 		}
 	}
@@ -125,6 +130,11 @@ func (r *Run) revise(place int, m Moment, a script.Action) *Future {
 		if i >= ahead {
 			next.steps, next.byUser = slices.Delete(next.steps, i, i+1), slices.Delete(next.byUser, i, i+1)
 		}
+	}
+	// The next step of the same instant takes the place of the omitted one. Without an event, it
+	// would move to the start of the instant, before the fork.
+	if a == nil && ahead < len(next.steps) && next.steps[ahead].At == m.At {
+		next.steps[ahead].Event = plan[place-1].Event
 	}
 	return next
 }

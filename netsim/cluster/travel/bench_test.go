@@ -106,10 +106,15 @@ func BenchmarkFullSpeed(b *testing.B) {
 }
 
 func BenchmarkMemory(b *testing.B) {
-	for _, c := range []struct{ minutes, futures int }{{10, 0}, {60, 0}, {10, 100}, {60, 100}} {
-		b.Run(fmt.Sprintf("%dm-%d-futures", c.minutes, c.futures+1), func(b *testing.B) {
+	for _, c := range []struct{ minutes, futures, levels int }{{10, 0, 0}, {60, 0, 0}, {10, 100, 0}, {60, 100, 0}, {1, 0, 100}} {
+		b.Run(fmt.Sprintf("%dm-%d-siblings-%d-levels", c.minutes, c.futures, c.levels), func(b *testing.B) {
 			for b.Loop() {
 				r := branched(b, netsim.Time(c.minutes)*60*second, c.futures)
+				for range c.levels {
+					goTo(r, r.Now().At-10*second)
+					act(b, r, "fire 1")
+					play(r, r.Now().At+20*second)
+				}
 				n := len(r.near)
 				for _, f := range r.futures {
 					n += len(f.checkpoints)

@@ -28,15 +28,22 @@ const (
 	// messages and tables that the original has left behind.
 	pinnedBytes = 100 << 10
 	// eventBytes estimates the growth of logs and history with each event.
-	eventBytes = 40
+	eventBytes = 48
 )
 
 // checkpoint is a clone directly after an event. It never moves, and has no plan, trace or
 // notes. So it serves every future that shares the event.
 type checkpoint struct {
 	*cluster.Session
-	fingerprint uint64 // of the original
-	bytes       int    // estimate
+	fingerprint uint64          // of the original
+	bytes       int             // estimate
+	trail       *netsim.EventID // the event that the original has reached since
+}
+
+// reach estimates the last event whose entries a checkpoint keeps alive. It shares lists with its
+// original, which continues to fill their spare capacity.
+func (c *checkpoint) reach() netsim.EventID {
+	return min(*c.trail, c.Events()*5/4+16*keepEvery)
 }
 
 // store has the state of the checkpoints, apart from those that the futures hold.
@@ -87,6 +94,7 @@ func (r *Run) keep(c *cursor, t *target) {
 		return
 	}
 	event := c.Events()
+	*c.trail = event
 	f := c.future.owner(event)
 	regular := event%keepEvery == 0
 	lasting := regular && (len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].Events() < event)
@@ -104,7 +112,7 @@ func (r *Run) keep(c *cursor, t *target) {
 	}
 	c.copied = true
 	before := allocated()
-	cp := &checkpoint{Session: r.timedClone(c.Session)}
+	cp := &checkpoint{Session: r.timedClone(c.Session), trail: c.trail}
 	cp.bytes = int(allocated()-before) + pinnedBytes
 	cp.fingerprint = fingerprint(c.Session)
 	cp.Follow(cp.Taken(), nil)
@@ -148,10 +156,10 @@ func (r *Run) thin() {
 	for {
 		own, foreign, largest := r.weigh(shared)
 		switch {
-		case largest != nil && foreign > r.budget/2:
+		case largest != nil && foreign > r.budget/3:
 			n := len(largest.checkpoints)
 			largest.checkpoints = slices.Delete(largest.checkpoints, n-1, n)
-		case own+foreign <= r.budget || !r.dropOne(shared):
+		case own+min(foreign, r.budget*3/4) <= r.budget || !r.dropOne(shared):
 			return
 		}
 	}
@@ -167,10 +175,15 @@ func (r *Run) weigh(shared map[*Future]netsim.EventID) (own, foreign int, larges
 		own += weight(f.checkpoints)
 		from, last := max(shared[f], f.fork.Events), reach[f]
 		if n := len(f.checkpoints); n > 0 {
-			newest := f.checkpoints[n-1].Events()
-			last = max(last, newest)
-			if newest > from && int(newest-from) > most {
-				most, largest = int(newest-from), f
+			newest := f.checkpoints[n-1]
+			last = max(last, min(newest.reach(), f.end.Events))
+			// A clone that continues copies its lists of chunks once: about half a byte per event.
+			copied := int(f.fork.Events / 2)
+			foreign += copied
+			needed := newest.Events() <= shared[f] && (f.parent == nil || shared[f] == allEvents ||
+				distance(newest.Events(), r.head.Events()) < nearCount*keepEvery)
+			if bytes := copied + int(last-min(from, last))*eventBytes; bytes > most && !needed {
+				most, largest = bytes, f
 			}
 		}
 		if last > 0 {

@@ -138,7 +138,7 @@ func (w *walk) reopen() {
 		w.seen[w.run.futures[i]] = w.seen[f]
 	}
 	if len(old.futures) == 1 { // the file has no end
-		w.run.SeekMoment(old.End())
+		w.run.SeekMoment(old.Current().newest())
 		w.run.finish()
 	}
 	if w.IntN(2) == 0 {

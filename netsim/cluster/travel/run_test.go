@@ -76,6 +76,19 @@ func TestUndo(t *testing.T) {
 	equal(t, "digest", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
 }
 
+func TestUndoKeepsTheNextStepOfItsInstantInPlace(t *testing.T) {
+	r := open(t, "for 0")
+	r.SeekEvent(50)
+	r.finish()
+	r = open(t, fmt.Sprintf("at %v event 50 crash s1\nat %[1]v crash s2", r.Now().At))
+	r.SeekEvent(51)
+	r.finish()
+	r.Undo()
+	equal(t, "digest", goTo(r, second), straight(t, r.Scenario(), second))
+	equal(t, "event of the step", r.Scenario().Steps[0].Event, 50)
+	equal(t, "trouble", r.Trouble(), "")
+}
+
 func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
 	r := open(t, "workload none\nat 1s put c1 x 1\nat 2s crash leader")
 	var events []netsim.EventID
