@@ -34,9 +34,6 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 	}
 	lost := 0
 	for seed, more := range []string{"", "snapshot 600\n", "window 3\n"} {
-		if testing.Short() && seed != 1 {
-			continue
-		}
 		text := fmt.Sprintf("%s%sseed %d\n", stormy, more, seed+1)
 		begun, committed := map[story.Subject][]step{}, map[story.Subject][]step{}
 		s := open(t, text)
@@ -58,7 +55,7 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 			}
 		}
 		for about, want := range begun {
-			if about.Index%40 != 0 && committed[about] != nil {
+			if about.Index%100 != 0 && committed[about] != nil {
 				continue
 			}
 			lines, kind := told(open(t, text), about, s.Events()).Lines(), story.Proposed

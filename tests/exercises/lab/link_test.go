@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -15,9 +16,9 @@ import (
 
 func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
 	e := Exercise{Name: "logs", Judged: Logs, Partly: true, Tests: []Test{{
-		Name: "commits", Points: 1,
-		Config: func(c *script.Config) { c.Servers, c.Without = 5, []string{"majority-to-commit"} },
-		Play:   func(r *Run) error { return r.Wait(time.Second) },
+		Name: "one-leader", Points: 1,
+		Config: func(c *script.Config) { c.Without = []string{"majority-to-win", "pre-vote"} },
+		Play:   func(r *Run) error { return cmp.Or(r.Do("timeout s1 s2"), r.Wait(time.Second)) },
 	}}}
 	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
 	results, dir := e.Run(code, Options{}, nil, nil), filepath.Join(t.TempDir(), "my runs")

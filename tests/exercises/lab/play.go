@@ -141,7 +141,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 		fmt.Fprintf(&text, "# The test %s of %s found this run wrong: it must hold that %s.\n", t.Name, e.Name, strings.ReplaceAll(strings.TrimSuffix(t.What, "."), "\n", " "))
 		fmt.Fprintln(&text, "# That is what check expects; run knows nothing of it, and may find that all is well.")
 	}
-	if _, err := sc.WriteTo(&text); err == nil {
+	if _, unwritten := sc.WriteTo(&text); unwritten == nil {
 		res.Scenario, res.At = text.String(), strings.Replace(at.String(), "µ", "u", 1)
 		res.locate(code, sc, err)
 	}
