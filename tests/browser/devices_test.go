@@ -110,7 +110,7 @@ func releasedOutside(t *testing.T, r *rig) {
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, -40, y, chromedp.ButtonLeft)))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, -40, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	left := r.value("slider/latency")
-	if left != "0 ms" {
+	if left != "0.1 ms" {
 		t.Errorf("dragged out of the page to the left, the slider stands at %s", left)
 	}
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, n.X+n.W*0.8, y)))

@@ -32,7 +32,7 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, found := strings.Cut(string(text), "in a module of your own")
+	_, rest, found := strings.Cut(string(text), "in your own module")
 	_, rest, begins := strings.Cut(rest, "```\n")
 	lines, _, ends := strings.Cut(rest, "```")
 	if !found || !begins || !ends || !strings.Contains(lines, "go mod") {

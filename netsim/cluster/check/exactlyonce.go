@@ -333,21 +333,31 @@ func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, 
 	}
 	done := &s.performed[p.Client-1]
 	kind := p.Kind
-	if o := c.numbered(number); o != nil {
+	o := c.numbered(number)
+	if o != nil {
 		kind = o.kind
 	}
 	switch {
 	case p.Duplicate && !done.has(number):
-		j.fail(ExactlyOnce, id, "%v skipped operation %d of %v at index %d as a duplicate, but it never performed it", id, p.Seq, p.Client, p.Index)
+		j.fail(ExactlyOnce, id, "%v skipped operation %d of %v at index %d as a duplicate, but it never performed it%s", id, p.Seq, p.Client, p.Index, j.quote(o))
 	case p.Duplicate:
 	case !done.has(number):
 		done.add(number, j.cfg.Window > 1)
 	case kind == kv.Get:
 	case number == done.max || j.cfg.Window > 1:
-		j.againstCommand(c, number, j.fail(ExactlyOnce, id, "%v performed operation %d of %v (%v) again at index %d", id, p.Seq, p.Client, kind, p.Index))
+		j.againstCommand(c, number, j.fail(ExactlyOnce, id, "%v performed operation %d of %v (%v) again at index %d%s", id, p.Seq, p.Client, kind, p.Index, j.quote(o)))
 	default:
 		j.againstCommand(c, done.max, j.fail(ExactlyOnce, id, "%v performed operation %d of %v (%v) at index %d, after operation %v", id, p.Seq, p.Client, kind, p.Index, seqOf{c, done.max}))
 	}
+}
+
+// quote returns the text of an operation for the end of a sentence, or "" if o is nil. The numbers
+// in the values of a workload are not sequence numbers: a registration takes one of those too.
+func (j *Judge) quote(o *operation) string {
+	if o == nil {
+		return ""
+	}
+	return fmt.Sprintf(": %.60q", j.asked(o))
 }
 
 // againstCommand adds the first application of an operation to a violation, if there was

@@ -134,3 +134,15 @@ func TestALearnerIsNotOfferedToLead(t *testing.T) {
 		t.Error("a voter is not offered to lead")
 	}
 }
+
+// The shell does not name the verb demote: it comes from the table of verbs.
+func TestTheTableOfVerbsFillsTheMenuAndTheHints(t *testing.T) {
+	r := open(t, wide).lead()
+	r.rightClick(r.position(2))
+	r.click(r.find("menu/", "Other actions").ID)
+	r.click(r.find("menu/", "demote").ID)
+	r.did("demote s2")
+	r.key("/")
+	r.typeText("dem")
+	r.find("dialog/hints", "demote SERVER")
+}

@@ -50,7 +50,7 @@ var percents = times(int64(netsim.Percent(1)), 0, 1, 2, 3, 5, 7, 10, 15, 20, 25,
 var sliders = []Slider{
 	{
 		ID: "latency", Label: "Latency", Help: "the delay of a message",
-		stops: times(us, 0, 500, 1000, 2000, 3000, 4000, 5000, 6000, 8000, 10_000, 12_000, 15_000, 20_000, 25_000, 30_000, 40_000, 50_000, 60_000, 80_000, 100_000, 150_000, 200_000),
+		stops: times(us, 100, 500, 1000, 2000, 3000, 4000, 5000, 6000, 8000, 10_000, 12_000, 15_000, 20_000, 25_000, 30_000, 40_000, 50_000, 60_000, 80_000, 100_000, 150_000, 200_000),
 		now:   func(m *model) int64 { l, _ := middle(m.view.Network.Latency); return l },
 		text:  milliseconds,
 		set: func(m *model, v int64) intent {

@@ -139,3 +139,14 @@ func TestSlidersFindTheirStops(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryStopOfEverySliderIsAccepted(t *testing.T) {
+	for i := range sliders {
+		sl, r := &sliders[i], open(t, wide)
+		for _, v := range sl.stops {
+			if r.Apply(sl.set(&r.model, v)); sl.now(&r.model) != v {
+				t.Errorf("%s does not move to %s: %+v", sl.ID, sl.text(v), r.toast)
+			}
+		}
+	}
+}

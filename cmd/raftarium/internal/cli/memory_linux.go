@@ -31,7 +31,7 @@ func systemLimits() []memoryLimit {
 		reserved, err := strconv.ParseUint(string(pages), 10, 64)
 		if err == nil && syscall.Getrlimit(syscall.RLIMIT_AS, &most) == nil && most.Cur < 1<<62 {
 			reserved = reserved*uint64(os.Getpagesize()) + threadStacks
-			limits = append(limits, memoryLimit{most.Cur - min(most.Cur, reserved), "ulimit -v"})
+			limits = append(limits, memoryLimit{most.Cur - min(most.Cur, reserved), "ulimit -v, less the " + megabytes(reserved) + " of addresses that Go reserves,"})
 		}
 	}
 	if info, err := os.ReadFile("/proc/meminfo"); err == nil {
