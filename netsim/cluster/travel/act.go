@@ -26,7 +26,7 @@ func (r *Run) Act(a script.Action) (text string, err error) {
 	r.changed()
 	if branch {
 		next.branchAt(f, now)
-		r.futures, f, c.trail = append(r.futures, next), next, new(c.Events())
+		r.futures, f, c.trail = append(r.futures, next), next, newTrail(c.Events())
 	} else {
 		f.steps, f.byUser, f.goal, r.notes = next.steps, next.byUser, Moment{}, notes
 	}

@@ -18,7 +18,7 @@ const (
 	benchRun    = "for 0"
 	benchLength = 600 * second
 	// frameEvents is the budget of a frame.
-	frameEvents = 3000
+	frameEvents = 2560
 )
 
 // play advances a run in frames.

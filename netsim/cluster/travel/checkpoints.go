@@ -35,15 +35,23 @@ const (
 // notes. So it serves every future that shares the event.
 type checkpoint struct {
 	*cluster.Session
-	fingerprint uint64          // of the original
-	bytes       int             // estimate
-	trail       *netsim.EventID // the event that the original has reached since
+	fingerprint uint64 // of the original
+	bytes       int    // estimate
+	trail       *trail
 }
+
+// trail is the range of events that one cursor has computed. Its checkpoints share memory.
+type trail struct{ from, to netsim.EventID }
+
+func newTrail(event netsim.EventID) *trail { return &trail{event, event} }
+
+// bytes estimates the lists of chunks that a clone copies once, when it continues.
+func (t *trail) bytes() int { return int(t.from * 2 / 3) }
 
 // reach estimates the last event whose entries a checkpoint keeps alive. It shares lists with its
 // original, which continues to fill their spare capacity.
 func (c *checkpoint) reach() netsim.EventID {
-	return min(*c.trail, c.Events()*5/4+16*keepEvery)
+	return min(c.trail.to, c.Events()*5/4+16*keepEvery)
 }
 
 // store has the state of the checkpoints, apart from those that the futures hold.
@@ -94,7 +102,7 @@ func (r *Run) keep(c *cursor, t *target) {
 		return
 	}
 	event := c.Events()
-	*c.trail = event
+	c.trail.to = event
 	f := c.future.owner(event)
 	regular := event%keepEvery == 0
 	lasting := regular && (len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].Events() < event)
@@ -139,8 +147,11 @@ func allocated() uint64 {
 }
 
 func weight(list []*checkpoint) (bytes int) {
-	for _, c := range list {
+	for i, c := range list {
 		bytes += c.bytes
+		if i == 0 || c.trail != list[i-1].trail {
+			bytes += c.trail.bytes()
+		}
 	}
 	return bytes
 }
@@ -177,12 +188,9 @@ func (r *Run) weigh(shared map[*Future]netsim.EventID) (own, foreign int, larges
 		if n := len(f.checkpoints); n > 0 {
 			newest := f.checkpoints[n-1]
 			last = max(last, min(newest.reach(), f.end.Events))
-			// A clone that continues copies its lists of chunks once: about half a byte per event.
-			copied := int(f.fork.Events / 2)
-			foreign += copied
 			needed := newest.Events() <= shared[f] && (f.parent == nil || shared[f] == allEvents ||
 				distance(newest.Events(), r.head.Events()) < nearCount*keepEvery)
-			if bytes := copied + int(last-min(from, last))*eventBytes; bytes > most && !needed {
+			if bytes := int(last-min(from, last)) * eventBytes; bytes > most && !needed {
 				most, largest = bytes, f
 			}
 		}

@@ -23,18 +23,18 @@ type cursor struct {
 	*cluster.Session
 	future    *Future
 	plan      []script.Step
-	eventAt   netsim.Time     // time of the last event
-	noted     int             // number of the first note after that event
-	firstNote int             // number of the first note that it has computed itself
-	trail     *netsim.EventID // about the last event, for its checkpoints
-	cloned    bool            // it started from a checkpoint
-	copied    bool            // it has clones; a wrong one may write to its memory
-	spoiled   bool            // it must not continue
+	eventAt   netsim.Time // time of the last event
+	noted     int         // number of the first note after that event
+	firstNote int         // number of the first note that it has computed itself
+	trail     *trail
+	cloned    bool // it started from a checkpoint
+	copied    bool // it has clones; a wrong one may write to its memory
+	spoiled   bool // it must not continue
 }
 
 // newCursor makes a session follow a future. The session is directly after an event.
 func (r *Run) newCursor(f *Future, s *cluster.Session) *cursor {
-	c := &cursor{Session: s, future: f, eventAt: s.Now(), trail: new(s.Events())}
+	c := &cursor{Session: s, future: f, eventAt: s.Now(), trail: newTrail(s.Events())}
 	if r.head != nil && r.head.future == f {
 		c.plan = r.head.plan
 	} else {
