@@ -340,3 +340,20 @@ at 1104ms disk s3 100ms
 		}
 	}
 }
+
+func TestStoriesOfRareCases(t *testing.T) {
+	const five = "servers 5\nclients 1\nlatency 2ms\nelection 10s..20s\nworkload none\nwithout pre-vote leader-stickiness\n"
+	const led = five + "at 100ms timeout s1\n"
+	for _, c := range []struct{ name, scenario, about, want string }{
+		{"a win after a later term began", five + "at 1ms isolate s5\nat 10ms timeout s5\nat 20ms timeout s5\nat 1s timeout s1\n", "term:1", "S1 wins term 1"},
+		{"a transfer", led + "at 1s transfer s2\n", "term:2", "S2 is asked to take over and starts"},
+		{"duplicated votes", five + "duplicate 100%\nat 1ms crash s4 s5\nat 1ms disk s3 50ms\nat 1s timeout s1\n", "term:1", "the votes of itself, S2 and S3."},
+		{"a learner", led + "at 1s demote s5\nat 2s append c1 x a\n", "operation:c1:1", "stored on S4 (4 of 4)\nstored on S5 (not a voter)"},
+		{"a late overwrite", led + "at 1s partition s1 c1 | s2 s3 s4 s5\nat 1s append c1 x a\nat 1.1s timeout s2\nat 2s heal\n", "entry:2", "committed at index 2\nS1 replaces it by an entry of term 2"},
+		{"Figure 8 without its rule", strings.Replace(figure8, "without ", "without current-term-commit ", 1), "entry:2", "S2 replaces it by an entry of term 3\n  The entry was committed."},
+	} {
+		if got := strings.Join(tell(t, c.scenario, c.about, 3000), "\n"); !strings.Contains(got, c.want) {
+			t.Errorf("%s: %q is missing in\n%s", c.name, c.want, got)
+		}
+	}
+}

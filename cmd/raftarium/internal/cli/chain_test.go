@@ -82,7 +82,7 @@ func TestTheOtherSideOfAViolationIsTold(t *testing.T) {
 	}
 	var b strings.Builder
 	against.tell(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }, causes, nil)
-	if text := b.String(); !strings.HasPrefix(text, fmt.Sprintf("at odds with what was at %v, in event %d: S", against.at, against.Event)) || !strings.Contains(text, " was the first to apply the entry at index 2, of term 1\n") {
+	if text := b.String(); !strings.HasPrefix(text, fmt.Sprintf("this contradicts the event at %v, number %d: S", against.at, against.Event)) || !strings.Contains(text, " was the first to apply the entry at index 2, of term 1\n") {
 		t.Error(text)
 	}
 }

@@ -116,10 +116,10 @@ func (a *againstJSON) tell(say func(format string, args ...any), causes []string
 		return
 	}
 	if before != nil && before.Event == a.Event && before.Text == a.Text {
-		say("at odds with the same, in event %d", a.Event)
+		say("this also contradicts event %d", a.Event)
 		return
 	}
-	say("at odds with what was at %s, in event %d: %s", a.at, a.Event, a.Text)
+	say("this contradicts the event at %s, number %d: %s", a.at, a.Event, a.Text)
 	tellChain(say, a.Causes, causes)
 }
 
@@ -248,7 +248,7 @@ func (r *report) print(w io.Writer) error {
 	}
 	say("%s, %s (%d lost), %s, %s committed",
 		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plural(r.Committed, "entry", "entries"))
-	say("%d put, %d append, %d get; %s, %s swallowed",
+	say("%d put, %d append, %d get; %s, %s suppressed",
 		r.Ops.Put, r.Ops.Append, r.Ops.Get, plural(r.Ops.Retries, "retry", "retries"), count(r.Ops.DuplicatesSuppressed, "duplicate"))
 	if r.Ops.Expired > 0 {
 		say("%s may or may not have happened: their session expired", count(r.Ops.Expired, "operation"))
