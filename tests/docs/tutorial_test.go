@@ -14,7 +14,6 @@ import (
 	"raftarium/raft/core"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
-	"raftarium/web/link"
 )
 
 // silent is a host without storage.
@@ -23,9 +22,6 @@ type silent struct{}
 func (silent) Load(string) string                  { return "" }
 func (silent) Store(string, string)                {}
 func (silent) Save(name, _ string) (string, error) { return name, nil }
-func (silent) SetAddress(link.Start, bool)         {}
-func (silent) Address(link.Start) string           { return "" }
-func (silent) Copy(string) error                   { return nil }
 func (silent) Dark() bool                          { return false }
 func (silent) ReducedMotion() bool                 { return false }
 

@@ -36,6 +36,7 @@ type game struct {
 // surroundings is the platform's part of game, in addition to the shell's host.
 type surroundings interface {
 	shell.Host
+	shell.Linker
 	// scale returns the number of device pixels per point.
 	scale() float64
 	// opened is called once the first frame is on the screen.

@@ -49,8 +49,10 @@ func (f *Frame) Future(area draw.Rect, s *TimeStrip, t *Timeline, from netsim.Ti
 		}
 	}
 	f.futureName(area, mid, left, right, name)
+	last = -1e9
 	for _, at := range t.violations {
-		if at >= from {
+		if at >= from && s.X(at)-last >= f.pt(11) {
+			last = s.X(at)
 			f.diamond(draw.Point{X: s.X(at), Y: mid}, draw.Point{X: 1}, f.pt(6), f.pt(6), th.Danger)
 		}
 	}

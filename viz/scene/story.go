@@ -72,12 +72,14 @@ func (f *Frame) StoryLine(r draw.Rect, l *story.Line) (clock, words string) {
 	s, th, lay := f.scratch(), f.theme(), f.storyLayout(r.W, l)
 	ink, detail, dot := th.Text, th.Warning, th.Dim
 	switch l.Kind {
-	case story.Stored, story.Voted:
+	case story.Proposed, story.Stored, story.Voted:
 		dot = th.Accent
 	case story.Committed, story.Elected, story.Applied, story.Answered:
 		dot, detail = th.OK, th.Dim
 	case story.Dropped, story.Stopped:
 		dot = th.Warning
+	case story.Departed:
+		dot, ink = th.Danger, th.Warning
 	case story.Violated:
 		dot, ink = th.Danger, th.Danger
 	}

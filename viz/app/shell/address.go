@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -18,20 +17,25 @@ import (
 type copyLink struct{}
 
 func (copyLink) apply(m *model) {
+	host, ok := m.host.(Linker)
+	if !ok {
+		save{}.apply(m)
+		return
+	}
 	l, err := m.here().link, error(nil)
 	l.Play = false
 	if l.Scenario, err = m.scenarioText(); err != nil {
 		m.say("The run cannot be written: "+err.Error(), true)
 		return
 	}
-	address := m.host.Address(l)
+	address := host.Address(l)
 	if len(address) >= link.MaxLink {
 		m.offer("The link is too long", fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
 			"Send the run as a file instead. To reach this moment, click the clock and type #%d.", len(address), link.MaxLink, l.Events),
 			"Save as a file", save{})
 		return
 	}
-	if err := m.host.Copy(address); err != nil {
+	if err := host.Copy(address); err != nil {
 		m.offer("The link was not copied", err.Error(), "Save the link as a file", saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"})
 		return
 	}
@@ -58,7 +62,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	old := s.run
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
 	if l.Scenario != "" && (err == nil || first) {
-		err = errors.Join(err, s.startText(l.Scenario, cmp.Or(printable(l.Name, maxField), freePlay)))
+		err = errors.Join(err, s.startText(l.Scenario, printable(l.Name, maxField)))
 	}
 	if err != nil {
 		title := "The run was not opened"
@@ -80,7 +84,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 func (m *model) startText(text, name string) error {
 	sc, err := script.Parse(strings.NewReader(text), "the address")
 	if err == nil {
-		err = m.start(sc, name)
+		err = m.start(sc, titleOf(name, sc))
 	}
 	if err != nil {
 		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)

@@ -10,6 +10,14 @@ type Host interface {
 	Store(key, value string)
 	// Save gives a file to the user and returns its location.
 	Save(name, text string) (where string, err error)
+	// Dark reports whether the system prefers dark colours.
+	Dark() bool
+	// ReducedMotion reports whether the system asks for reduced motion.
+	ReducedMotion() bool
+}
+
+// Linker is a [Host] with links and a clipboard.
+type Linker interface {
 	// SetAddress receives the run and the position after each change. With visit, the position is a
 	// new entry in the browser's history; otherwise it replaces the present entry.
 	SetAddress(s link.Start, visit bool)
@@ -17,8 +25,4 @@ type Host interface {
 	Address(s link.Start) string
 	// Copy puts a text on the clipboard.
 	Copy(text string) error
-	// Dark reports whether the system prefers dark colours.
-	Dark() bool
-	// ReducedMotion reports whether the system asks for reduced motion.
-	ReducedMotion() bool
 }

@@ -3,7 +3,6 @@ package shell
 import (
 	"cmp"
 	"math"
-	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -27,15 +26,20 @@ var shipped = sync.OnceValue(func() []scenarios.Scenario {
 	return all
 })
 
-// titleOf returns the title of a run from a file: the heading of a shipped scenario, or else the
-// name of the file. A user's own file may have the name of a shipped one, but has other steps.
-func titleOf(file string, sc *script.Scenario) string {
-	if own, ok := scenarios.Find(file); ok && sc != nil {
-		if parsed, err := script.Parse(strings.NewReader(own.Text), file); err == nil && reflect.DeepEqual(parsed.Steps, sc.Steps) {
+// titleOf returns the title of a run: the heading of a shipped scenario, or else its name. A user's
+// own file may have the name of a shipped one, but has other steps. A link may have no name.
+func titleOf(name string, sc *script.Scenario) string {
+	named, _ := scenarios.Find(name)
+	for _, own := range shipped() {
+		if sc == nil || len(sc.Steps) == 0 || name != "" && own.Name != named.Name {
+			continue
+		}
+		parsed, err := script.Parse(strings.NewReader(own.Text), name)
+		if err == nil && slices.EqualFunc(parsed.Steps, sc.Steps, func(a, b script.Step) bool { return a.At == b.At && a.Action.String() == b.Action.String() }) {
 			return own.Heading()
 		}
 	}
-	return file
+	return cmp.Or(name, freePlay)
 }
 
 // openShipped opens a scenario of the program, and plays it.

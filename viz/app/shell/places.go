@@ -84,9 +84,10 @@ func (m *model) record(here place, visit bool) {
 		p.list[p.at] = here
 	}
 	p.kept = nil
-	if text, err := m.scenarioText(); err == nil {
+	host, ok := m.host.(Linker)
+	if text, err := m.scenarioText(); ok && err == nil {
 		here.link.Scenario = text
-		m.host.SetAddress(here.link, visit)
+		host.SetAddress(here.link, visit)
 	}
 }
 

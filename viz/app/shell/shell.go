@@ -96,9 +96,6 @@ func New(o Options) (*Shell, error) {
 	}
 	s.fireN, s.playing = 5, true
 	name := titleOf(o.Name, o.Scenario)
-	if name == "" {
-		name = freePlay
-	}
 	sc := o.Scenario
 	if sc == nil {
 		sc = initial()
