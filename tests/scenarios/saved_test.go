@@ -143,6 +143,9 @@ func TestScenariosAreTheSameHoweverTheyAreSaved(t *testing.T) {
 		want := read(name, string(data))
 		for how, save := range saved {
 			got := read(filepath.Base(name)+" with "+how, save(string(data)))
+			if got != nil && len(got.Futures) != len(want.Futures) {
+				t.Errorf("%s with %s has %d futures, want %d", name, how, len(got.Futures), len(want.Futures))
+			}
 			if got != nil && !(reflect.DeepEqual(got.Config, want.Config) && reflect.DeepEqual(got.Steps, want.Steps) && reflect.DeepEqual(got.Set, want.Set)) {
 				t.Errorf("%s with %s is another run:\n%+v\n%+v\nwant\n%+v\n%+v", name, how, got.Config, got.Steps, want.Config, want.Steps)
 			}

@@ -32,12 +32,17 @@ func (f *file) readBranching(line string) (is bool, err *Error) {
 	if strings.HasPrefix(line, "at ") {
 		return false, nil
 	}
+	if lower := strings.ToLower(line); !strings.Contains(lower, "future") && !strings.Contains(lower, "needs") {
+		return false, nil
+	}
+	form := branchingForm(line)
+	line = string(form.text)
 	p := parser{lexer: lexer{line: line}}
 	first := p.next()
 	switch word := first.lower(); {
 	case word == "future":
 		err = f.readFuture(&p, first)
-	case word == "needs" && strings.HasPrefix(line[first.off:], formatWords): // a shell removed the quotes
+	case word == "needs" && strings.HasPrefix(line[first.off:]+" ", formatWords): // without its quotes
 		first.text += " " + p.tail()
 		err = f.readFormat(&p, first)
 	case strings.HasPrefix(first.text, formatWords):
@@ -45,8 +50,45 @@ func (f *file) readBranching(line string) (is bool, err *Error) {
 	default:
 		return false, nil
 	}
-	f.hopeless = err != nil
+	if err != nil {
+		f.hopeless, err.Column = true, form.column(err.Column)
+	}
 	return true, err
+}
+
+// branchingForm returns the standard form of a line about the format or a future: without markup,
+// colons, unusual blanks and blanks before units. A quoted name stays as it is.
+func branchingForm(line string) *form {
+	f := &form{typed: line}
+	chars := undecorated(characters(line))
+	if len(chars) == 0 {
+		return f
+	}
+	line = line[:chars[len(chars)-1].end()]
+	nameEnd := 0
+	for i, c := range chars {
+		if i > 0 && nameEnd == 0 && quoted(line[c.at:]) {
+			l := lexer{line: line, pos: c.at}
+			l.next()
+			nameEnd = l.pos
+		}
+		switch {
+		case c.at < nameEnd || !isGap(c.r) && c.r != ':':
+			f.add(line[c.at:c.end()], c.at)
+		case invisible(c.r):
+		case i == 0 || !isDigit(chars[i-1].r) || !startsWithUnit(line[c.end():]):
+			f.add(" ", c.at)
+		}
+	}
+	return f
+}
+
+// startsWithUnit reports whether the first word of a text is a unit of time.
+func startsWithUnit(text string) bool {
+	if end := strings.IndexFunc(text, isGap); end >= 0 {
+		text = text[:end]
+	}
+	return text != "" && !isDigit(rune(text[0])) && isTime("1"+text)
 }
 
 func (f *file) readFormat(p *parser, t token) *Error {
