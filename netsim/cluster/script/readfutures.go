@@ -121,7 +121,7 @@ func (f *file) readFuture(p *parser, first token) (err *Error) {
 	}
 	var future Future
 	if t, ok := p.optional(tokQuoted, ""); ok {
-		if future.Name = t.text; CheckName(t.text) != nil {
+		if future.Name = strings.ReplaceAll(t.text, "\u00a0", " "); CheckName(future.Name) != nil {
 			return p.fail(t, nameRule)
 		}
 	}
