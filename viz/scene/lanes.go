@@ -76,7 +76,7 @@ func (t *Timeline) Until(events netsim.EventID, at netsim.Time) *Timeline {
 	}
 	itself := func(at *netsim.Time) netsim.Time { return *at }
 	c.commits = slices.Clone(before(t.commits, at, func(c *commit) netsim.Time { return c.at }))
-	c.actions = slices.Clone(before(t.actions, at, itself))
+	c.actions = slices.Clone(before(t.actions, at-1, itself)) // the futures differ in the action at this time
 	c.violations = slices.Clone(before(t.violations, at, itself))
 	c.acted, c.observed, c.events = min(c.acted, at), min(c.observed, at), min(c.events, events)
 	c.highest = 0

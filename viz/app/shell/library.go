@@ -35,7 +35,7 @@ func titleOf(name string, sc *script.Scenario) string {
 			continue
 		}
 		parsed, err := script.Parse(strings.NewReader(own.Text), name)
-		if err == nil && slices.EqualFunc(parsed.Steps, sc.Steps, func(a, b script.Step) bool { return a.At == b.At && a.Action.String() == b.Action.String() }) {
+		if err == nil && script.SharedSteps(parsed.Steps, sc.Steps) == max(len(parsed.Steps), len(sc.Steps)) {
 			return own.Heading()
 		}
 	}

@@ -83,8 +83,9 @@ type File struct {
 func New(o Options) (*Shell, error) {
 	s := &Shell{desktop: o.Desktop, dirty: true, bound: map[string]binding{}}
 	s.code, s.rules, s.host = o.Code, o.Code.Rules(), o.Host
-	s.realTime = o.Clock
-	s.whose = whose(&o.Code)
+	if s.whose = whose(&o.Code); s.whose != "" { // a slow device must not put our own Clone in doubt
+		s.realTime = o.Clock
+	}
 	s.settings = parseSettings(o.Host.Load(settingsKey))
 	s.lessonOf = o.Lesson
 	if s.lessonOf == nil {
