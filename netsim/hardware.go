@@ -22,7 +22,7 @@ const (
 // ParseDrift parses a drift from -90% to +900%, with at most four decimals, such as
 // "+10%", "-0.5%" or "0%".
 func ParseDrift(s string) (Drift, error) {
-	bad := fmt.Errorf("%q is no drift: write it like +10%% or -0.5%%", s)
+	bad := fmt.Errorf("%q is not a clock drift: write it like +10%% or -0.5%%", s)
 	num, ok := strings.CutSuffix(s, "%")
 	if !ok && num != "0" {
 		return 0, bad
@@ -42,7 +42,7 @@ func ParseDrift(s string) (Drift, error) {
 	case err != nil && !errors.Is(err, strconv.ErrRange):
 		return 0, bad
 	case err != nil || sign*int64(n) < int64(MinDrift) || sign*int64(n) > int64(MaxDrift):
-		return 0, fmt.Errorf("%q is out of range: a clock runs by %v to %v off", s, MinDrift, MaxDrift)
+		return 0, fmt.Errorf("%q is out of range: a clock's drift is from %v to %v", s, MinDrift, MaxDrift)
 	}
 	return Drift(sign * int64(n)), nil
 }

@@ -46,18 +46,18 @@ func Percent(n int) Ratio { return Ratio(n) * (Always / 100) }
 func ParseRatio(s string) (Ratio, error) {
 	num, ok := strings.CutSuffix(s, "%")
 	if !ok && num != "0" {
-		return 0, fmt.Errorf("%q is no percentage: write it like 5%% or 0.1%%", s)
+		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
 	}
 	whole, frac, _ := strings.Cut(num, ".")
 	if len(frac) > 4 || whole == "" {
-		return 0, fmt.Errorf("%q is no percentage: write it like 5%% or 0.1%%", s)
+		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
 	}
 	n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", 4-len(frac)), 10, 32)
 	if errors.Is(err, strconv.ErrRange) || err == nil && n > uint64(Always) {
 		return 0, fmt.Errorf("%q is more than 100%%", s)
 	}
 	if err != nil {
-		return 0, fmt.Errorf("%q is no percentage: write it like 5%% or 0.1%%", s)
+		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
 	}
 	return Ratio(n), nil
 }
@@ -82,7 +82,7 @@ func Exactly(d time.Duration) Range { return Range{d, d} }
 func ParseDuration(s string) (time.Duration, error) {
 	d, err := time.ParseDuration(s)
 	if err != nil {
-		return 0, fmt.Errorf("%q is no duration: write it like 10ms or 1.5s", s)
+		return 0, fmt.Errorf("%q is not a duration: write it like 10ms or 1.5s", s)
 	}
 	if d < 0 {
 		return 0, fmt.Errorf("%q is negative: a duration is 0 or more", s)

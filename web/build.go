@@ -133,7 +133,7 @@ func cacheDir(dir string) (string, error) {
 		dir = filepath.Join(base, "raftarium")
 	}
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", fmt.Errorf("no place to build in: %w", err)
+		return "", fmt.Errorf("cannot create a build folder: %w", err)
 	}
 	return dir, nil
 }
@@ -182,7 +182,7 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 	place := filepath.Join(cache, digest([]byte(source), []byte{0}, []byte(o.Package), []byte{0}, []byte(o.Tags)))
 	unlock, err := lockedfile.MutexAt(place + ".lock").Lock()
 	if err != nil {
-		return nil, fmt.Errorf("no place to build in: %w", err)
+		return nil, fmt.Errorf("cannot create a build folder: %w", err)
 	}
 	defer unlock()
 	if _, err := os.Stat(place + ".wasm"); err != nil {
@@ -201,7 +201,7 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 		return nil, fmt.Errorf("reading what was built: %w", err)
 	}
 	if !bytes.HasPrefix(wasm, []byte("\x00asm")) {
-		return nil, fmt.Errorf("%s is no main package: building it gave no WebAssembly", o.Package)
+		return nil, fmt.Errorf("%s is not a main package: building it gave no WebAssembly", o.Package)
 	}
 	return wasm, nil
 }

@@ -27,7 +27,7 @@ func TestBuildShowsWhatTheCompilerSays(t *testing.T) {
 
 func TestBuildRefusesALibrary(t *testing.T) {
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/library", Cache: t.TempDir()})
-	if err == nil || !strings.Contains(err.Error(), "no main package") {
+	if err == nil || !strings.Contains(err.Error(), "not a main package") {
 		t.Errorf("err = %v", err)
 	}
 }

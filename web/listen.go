@@ -24,13 +24,13 @@ func Listen(ctx context.Context, addr string) (net.Listener, error) {
 	}
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil {
-		return nil, &AddrError{addr, "is no address: write host:port, as in " + DefaultAddr}
+		return nil, &AddrError{addr, "is not an address: write host:port, as in " + DefaultAddr}
 	}
 	if host == "" {
 		return nil, &AddrError{addr, fmt.Sprintf("would serve to every network: write 127.0.0.1:%s, or 0.0.0.0:%s if that is what you want", port, port)}
 	}
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil {
-		return nil, &AddrError{addr, fmt.Sprintf("has no port: %q is no number from 0 to 65535", port)}
+		return nil, &AddrError{addr, fmt.Sprintf("has no port: %q is not a number from 0 to 65535", port)}
 	}
 	var lc net.ListenConfig
 	ln, err := lc.Listen(ctx, "tcp", addr)

@@ -138,7 +138,7 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 		b = more
 		s.cells[i], s.order[i] = cell{key: string(key), value: value}, int32(i)
 		if i > 0 && s.cells[i].key <= s.cells[i-1].key {
-			return s, b, fmt.Errorf("snapshot: key %q stands behind %q: keys come in increasing order", key, s.cells[i-1].key)
+			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, s.cells[i-1].key)
 		}
 	}
 	return s, b, nil
@@ -173,7 +173,7 @@ func readSessions(b []byte, full bool) (t sessions, rest []byte, err error) {
 			key: f[0], client: kv.ClientID(f[3]), seq: f[1], index: raft.Index(f[2]), used: raft.Index(f[4]), lowest: f[5],
 		}
 		if i > 0 && s.key <= t.list[i-1].key {
-			return t, b, fmt.Errorf("snapshot: session %d stands behind session %d: they come in increasing order", s.key, t.list[i-1].key)
+			return t, b, fmt.Errorf("snapshot: session %d follows session %d: sessions must be in increasing order", s.key, t.list[i-1].key)
 		}
 		if s.kept, b, err = readAnswers(b, f[6], &s); err != nil {
 			return t, b, err

@@ -34,9 +34,9 @@ var dir = filepath.Join("tests", "bugs", "catalog")
 func main() {
 	m := maker{}
 	flag.Uint64Var(&m.seeds, "seeds", 1500, "how many seeds to try for a bug")
-	flag.IntVar(&m.tries, "tries", 3, "of how many runs to take the best")
-	flag.Uint64Var(&m.effort, "effort", 4_000_000, "how many events the search for a smaller run may make happen")
-	flag.BoolVar(&m.again, "again", false, "make scenarios anew that are good")
+	flag.IntVar(&m.tries, "tries", 3, "how many failing runs to compare")
+	flag.Uint64Var(&m.effort, "effort", 4_000_000, "the limit of the search for a smaller run, in events")
+	flag.BoolVar(&m.again, "again", false, "also regenerate scenarios that still work")
 	flag.Parse()
 	m.code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
 	missing := 0

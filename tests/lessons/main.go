@@ -63,7 +63,7 @@ func main() {
 		fmt.Printf("%-32s %d lines\n", rule.Name, strings.Count(small, "\n"))
 	}
 	if missing > 0 {
-		fmt.Fprintf(os.Stderr, "lessons: %d rules have none\n", missing)
+		fmt.Fprintf(os.Stderr, "lessons: %d rules have no scenario\n", missing)
 		os.Exit(1)
 	}
 }
@@ -80,7 +80,7 @@ func teaches(code cluster.Code, rule raft.Rule, text string) error {
 		return err
 	}
 	if !slices.Contains(off.Properties(), check.Property(rule.Defends)) {
-		return fmt.Errorf("without it, %v is violated and not %s, which it defends", off.Properties(), rule.Defends)
+		return fmt.Errorf("with the rule off, %v is violated instead of %s", off.Properties(), rule.Defends)
 	}
 	sc.Config.Without = nil
 	on, err := hunt.Run(code, sc)
@@ -88,7 +88,7 @@ func teaches(code cluster.Code, rule raft.Rule, text string) error {
 		return err
 	}
 	if on.Failed() {
-		return fmt.Errorf("with it, %v is violated", on.Properties())
+		return fmt.Errorf("with the rule on, %v is violated", on.Properties())
 	}
 	return nil
 }

@@ -96,7 +96,7 @@ func Defence(p check.Property) string {
 	case check.CommitMonotonic:
 		return "A commit index went back. Look at that server's row."
 	case check.AckDurable:
-		return "Something was acknowledged that was not durable where it must be, or did not stay so. Look at what was synced."
+		return "Acknowledged data was not on the required disks, or was lost later. Check which writes were synced."
 	case check.ExactlyOnce:
 		return "An operation took effect twice or out of its order. Look at the keys and the sessions."
 	case check.Linearizability:

@@ -75,7 +75,7 @@ not, 2 for misuse.`, e.Number),
 	f.SortFlags = false
 	f.BoolVar(&o.json, "json", false, "print a JSON array of the results instead of text")
 	f.StringSliceVar(&o.lab.Only, lab.FlagTests, nil, "run only the tests of these `names`")
-	f.UintSliceVar(&o.seeds, lab.FlagSeeds, nil, "run every test on these `seeds`, separated by commas; without, on a few from 1 on")
+	f.UintSliceVar(&o.seeds, lab.FlagSeeds, nil, "run every test on these `seeds`, separated by commas; the default is the first few seeds")
 	f.Lookup(lab.FlagSeeds).DefValue = "" // the help would show "[]"
 	f.StringVar(&o.worker.Report, lab.FlagReport, "", "")
 	f.StringVar(&o.worker.Token, lab.FlagToken, "", "")
@@ -148,7 +148,7 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 		return err
 	}
 	if refused != "" {
-		fmt.Fprintf(diag, "Whoever grades this gives no points for it: %s\n", refused)
+		fmt.Fprintf(diag, "The grader gives no points for this code: %s\n", refused)
 	}
 	if points < of || refused != "" {
 		return bare.Status(1)

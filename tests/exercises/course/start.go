@@ -31,7 +31,7 @@ func begin(e *lab.Exercise) *cobra.Command {
 		// Other exercises may also start with an existing folder, but the help does not mention it.
 		Hidden: syllabus.Numbered(e.Number).Continues == "",
 		Use:    "start",
-		Short:  fmt.Sprintf("Begin exercise %d with your files of the one before", e.Number),
+		Short:  fmt.Sprintf("Begin exercise %d with your files from the previous exercise", e.Number),
 		Long: `start copies Go files into the folder of the exercise, in place of the skeleton: your
 own of the exercise before, or, with --from reference, the reference for it, if your
 course hands that out. --from takes any other folder too.
@@ -46,7 +46,7 @@ Files that are no skeleton any more are kept, unless you say --force.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return start(e, o, cmd.OutOrStdout()) },
 	}
-	cmd.Flags().StringVar(&o.from, "from", "", "the `folder` to begin with, or \"reference\"; without, your own of the exercise before")
+	cmd.Flags().StringVar(&o.from, "from", "", "the `folder` to begin with, or \"reference\"; the default is your previous exercise")
 	cmd.Flags().BoolVar(&o.force, "force", false, "replace files that you have written")
 	return cmd
 }
@@ -129,7 +129,7 @@ func onlySkeleton(files []string) error {
 			return err
 		}
 		if !isSkeleton(name, text) && !isGivenRaft(text) {
-			return bare.Misuse(fmt.Errorf("%s is no skeleton any more: --force replaces it", name))
+			return bare.Misuse(fmt.Errorf("%s is no longer the skeleton: --force replaces it", name))
 		}
 	}
 	return nil

@@ -30,7 +30,7 @@ func window(e *lab.Exercise, _ cluster.Code) func(context.Context, bare.Opening)
 		}
 		temp, err := os.MkdirTemp("", "raftarium-window")
 		if err != nil {
-			return fmt.Errorf("no place to build the window in: %w", err)
+			return fmt.Errorf("cannot create a build folder for the window: %w", err)
 		}
 		defer os.RemoveAll(temp)
 		program := filepath.Join(temp, e.Name)

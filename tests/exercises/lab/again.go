@@ -50,7 +50,7 @@ func (r *Run) olderTerm(client kv.ClientID, spread bool) error {
 	if err := r.DoAll(append(lines, fmt.Sprintf("append %v z%t b.", client, spread))...); err != nil {
 		return err
 	}
-	if err := r.Until(Millis(100), fmt.Sprintf("%v, which leads, should take what its client asks for", old), func() bool {
+	if err := r.Until(Millis(100), fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
 	}); err != nil {
 		return err
@@ -182,7 +182,7 @@ func (r *Run) LeadAgain(late bool) error {
 	}
 	before := r.Server(old).Raft
 	last, commit := before.Last(), before.Commit
-	if err := r.Until(patience, fmt.Sprintf("%v, which leads, should take what its client asks for", old), func() bool {
+	if err := r.Until(patience, fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
 	}); err != nil {
 		return err
@@ -230,7 +230,7 @@ func (r *Run) strand(old, held raft.ID, most []raft.ID, late bool) error {
 	if err := r.DoAll(lines...); err != nil {
 		return err
 	}
-	if err := r.Until(patience, fmt.Sprintf("%v, which leads, should take what its clients ask for", old), func() bool {
+	if err := r.Until(patience, fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
 		return r.Server(old).Raft.Last() >= last+clients-1
 	}); err != nil {
 		return err
@@ -286,7 +286,7 @@ func (r *Run) lead(id raft.ID) error {
 			return err
 		}
 	}
-	if err := r.Until(patience, fmt.Sprintf("%v, which stands and has all that is committed, should lead, and commit all that it has", id), func() bool {
+	if err := r.Until(patience, fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id), func() bool {
 		s := &r.Server(id).Raft
 		return r.followed() == id && s.Commit == s.Last()
 	}); err != nil {

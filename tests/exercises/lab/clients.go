@@ -118,7 +118,7 @@ func (r *Run) Standing() string {
 // Alike waits until all servers have applied the same entries and have the same keys, and until no
 // request is waiting.
 func (r *Run) Alike(within time.Duration) error {
-	return r.wantsAlways(within, "all servers should hold the same", "", r.unlike)
+	return r.wantsAlways(within, "all servers should have the same state", "", r.unlike)
 }
 
 // unlike describes the first difference between two servers, or returns "".

@@ -79,7 +79,7 @@ func Keep(dir string, show func(file string) string, results []Result) error {
 			continue
 		}
 		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return fmt.Errorf("no place for the scenarios of failures: %w", err)
+			return fmt.Errorf("cannot create the folder for the scenarios of failures: %w", err)
 		}
 		file := filepath.Join(dir, fmt.Sprintf("%s-seed%d.raft", res.Name, res.Seed))
 		if err := os.WriteFile(file, []byte(res.Scenario), 0o666); err != nil {

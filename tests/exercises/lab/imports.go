@@ -70,7 +70,7 @@ func Refused(files []string, exercise string) string {
 // the parts that the student must write.
 func onlyRaft(f *ast.File, imp *ast.ImportSpec, exercise string) string {
 	if syllabus.Named(exercise).Kind != syllabus.Service {
-		return fmt.Sprintf("imports %s, which has what is to be written in %s", coursePackage, exercise)
+		return fmt.Sprintf("imports %s, which contains the solution of %s", coursePackage, exercise)
 	}
 	name := path.Base(coursePackage)
 	if imp.Name != nil {

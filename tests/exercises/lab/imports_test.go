@@ -16,7 +16,7 @@ func TestWhatAFileMayImport(t *testing.T) {
 		{"07-exactly-once", `import c "raftarium/tests/exercises/course"; var _ = c.Raft`, ""},
 		{"07-exactly-once", `import c "raftarium/tests/exercises/course"; var server, _ = c.Service()`, "uses c.Service, but"},
 		{"06-service", `import . "raftarium/tests/exercises/course"; var server, _ = Service()`, "uses all of it, but"},
-		{"02-replication", `import "raftarium/tests/exercises/course"`, "has what is to be written in 02-replication"},
+		{"02-replication", `import "raftarium/tests/exercises/course"`, "contains the solution of 02-replication"},
 		{"01-election", `import "os/exec"`, "imports os/exec, but a machine does nothing outside"},
 		{"01-election", `import "net"`, "imports net, but"},
 		{"01-election", `import "runtime/debug"`, "imports runtime/debug, but"},

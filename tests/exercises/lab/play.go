@@ -168,7 +168,7 @@ func (res *Result) locate(code cluster.Code, sc *script.Scenario, why error) {
 func guarded(r *Run, play func(*Run) error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("the test could not go on, because the machines show what cannot be: %v", p)
+			err = fmt.Errorf("the test could not go on, because the machines report an impossible state: %v", p)
 		}
 	}()
 	return play(r)

@@ -50,7 +50,7 @@ func (r *Run) Settle(within time.Duration) error {
 		return err
 	}
 	if err := r.Answered(within); err != nil {
-		return fmt.Errorf("when all was well again, %w", err)
+		return fmt.Errorf("after the faults ended, %w", err)
 	}
 	return nil
 }

@@ -92,7 +92,7 @@ func below(v *check.Violation) string {
 	if v.Property != check.Contract || !strings.Contains(v.Text, "out of range") || !strings.Contains(v.Text, "18446744073709551") {
 		return ""
 	}
-	return ". That is an index below 0, as numbers without a sign show it: has nextIndex fallen to 0, or is one taken from an index that is 0?"
+	return ". That is an index below 0, shown as an unsigned number: has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"
 }
 
 // Counts reports whether the exercise checks a property.

@@ -42,11 +42,11 @@ func unsound(format string, args ...any) error {
 
 // Explanations of the usual causes, for students.
 const (
-	breaksRuns = "A machine must do the same whenever it is told the same. What breaks that: " +
+	breaksRuns = "A machine must produce the same effects for the same events. Common mistakes: " +
 		"ranging over a map (its order changes), reading a clock (time.Now), drawing random numbers, " +
 		"starting goroutines, and package variables that machines share"
-	breaksClones = "A clone must behave the same and share nothing that either will write. What breaks that: " +
-		"a slice or map that is copied by assignment (use slices.Clone and maps.Clone), a slice with room behind it " +
+	breaksClones = "A clone must behave the same and share nothing that either will write. Common mistakes: " +
+		"a slice or map that is copied by assignment (use slices.Clone and maps.Clone), a slice with spare capacity " +
 		"to which both append (use slices.Clip), pointers, package variables, and fields that Clone forgets"
 )
 
@@ -103,7 +103,7 @@ func sound(r *Run, trouble []string) error {
 				clone.AdvanceTo(end)
 			}
 			if !bytes.Equal(before, r.AppendState(nil)) {
-				return unsound("what a clone did changed the machine that it was made of, by %v. %s", r.Now(), breaksClones)
+				return unsound("what a clone did changed its original, by %v. %s", r.Now(), breaksClones)
 			}
 			if clone.Digest() != r.Digest() || !bytes.Equal(clone.AppendState(nil), before) {
 				return cloneDiffers(r)
@@ -113,15 +113,15 @@ func sound(r *Run, trouble []string) error {
 			before := r.AppendState(nil)
 			clone = r.Clone()
 			if !bytes.Equal(clone.AppendState(nil), before) {
-				return unsound("a clone made at %v has not the state of its original: AppendState gives other bytes. %s", r.Now(), breaksClones)
+				return unsound("a clone made at %v differs from its original: AppendState returns different bytes. %s", r.Now(), breaksClones)
 			}
 			if !bytes.Equal(before, r.AppendState(nil)) {
-				return unsound("AppendState gives other bytes each time at %v, though nothing happened in between. %s", r.Now(), breaksRuns)
+				return unsound("AppendState returns different bytes each time at %v, though nothing happened in between. %s", r.Now(), breaksRuns)
 			}
 		}
 	}
 	if st := r.Stats(); st.Elections == 0 {
-		return fmt.Errorf("nothing happened that could differ: in %v nobody stood for election", r.Now())
+		return fmt.Errorf("nothing happened that could differ: in %v no server started an election", r.Now())
 	} else if r.Config().Clients > 0 && st.Puts+st.Appends+st.Gets == 0 {
 		return fmt.Errorf("nothing happened that could differ: in %v no client got an answer", r.Now())
 	}
@@ -137,5 +137,5 @@ func runsDiffer(r *Run, again *cluster.Session) error {
 }
 
 func cloneDiffers(r *Run) error {
-	return unsound("a clone and its original, told the same, had done different things by %v. %s", r.Now(), breaksClones)
+	return unsound("a clone and its original, given the same input, had done different things by %v. %s", r.Now(), breaksClones)
 }

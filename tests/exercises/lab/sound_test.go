@@ -92,7 +92,7 @@ func TestUnsoundMachinesAreTold(t *testing.T) {
 				}
 				break
 			}
-		}}, "told the same twice"},
+		}}, "given the same event twice"},
 		"clock": {spoilt{state: func(_ *spoilt, b []byte) []byte {
 			return fmt.Append(b, time.Now().UnixNano())
 		}}, "AppendState of a node gives other bytes each time"},
@@ -117,13 +117,13 @@ func TestUnsoundMachinesAreTold(t *testing.T) {
 		}}, "was modified after it was sent"},
 		"a clone that forgets": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, s.steps)
-		}}, "AppendState gives other bytes"},
+		}}, "AppendState returns different bytes"},
 		"a clone that shares": {spoilt{clone: func(s, c *spoilt) { c.Machine = s.Machine }}, "clone"},
 		"a forgotten field": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
 			if s.steps%5 == 0 {
 				out.Timers = append(out.Timers, raft.Timer{Key: 50, Min: time.Millisecond, Max: time.Millisecond})
 			}
-		}}, "a clone and its original, told the same"},
+		}}, "a clone and its original, given the same input"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			res := play(t, c.sp)

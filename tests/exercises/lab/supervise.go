@@ -83,7 +83,7 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 	}
 	dir, err := os.MkdirTemp("", "raftarium-report")
 	if err != nil {
-		return nil, fmt.Errorf("no place for the report of the tests: %w", err)
+		return nil, fmt.Errorf("cannot create the report of the tests: %w", err)
 	}
 	defer os.RemoveAll(dir)
 	ctx, cancel := context.WithTimeoutCause(ctx, p.Limits.Time, errTooLong)
@@ -273,10 +273,10 @@ func ending(err error, output string) string {
 		why = "it ended with " + err.Error()
 	}
 	for _, known := range []struct{ text, means string }{
-		{"stack overflow", "a call that calls itself without end used up the stack"},
-		{"stack exceeds", "a call that calls itself without end used up the stack"},
-		{"out of memory", "it took more memory than there is"},
-		{"cannot allocate memory", "it took more memory than there is"},
+		{"stack overflow", "endless recursion used up the stack"},
+		{"stack exceeds", "endless recursion used up the stack"},
+		{"out of memory", "it ran out of memory"},
+		{"cannot allocate memory", "it ran out of memory"},
 		{"all goroutines are asleep", "it blocked for ever: a machine has no channels and no locks"},
 		{"concurrent map", "two goroutines wrote to one map: a machine starts no goroutine"},
 	} {

@@ -175,7 +175,7 @@ func (r *Run) Elected(within time.Duration) (leader raft.ID, err error) {
 		return "that is still not so"
 	}))
 	if r.Stats().Elections == 0 {
-		return leader, Hint(err, "No server ever stood for election: does Start set TimerElection, and does TimerFired start an election?")
+		return leader, Hint(err, "No server ever started an election: does Start set TimerElection, and does TimerFired start an election?")
 	}
 	if err == nil {
 		return leader, nil

@@ -58,7 +58,7 @@ func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 	before := w.m.AppendState(nil)
 	was, stranger := w.m.Clone(), w.m.Clone()
 	if !bytes.Equal(was.AppendState(nil), before) {
-		w.blame("a clone of a %s has not the state of its original: AppendState gives other bytes. %s", w.what, breaksClones)
+		w.blame("a clone of a %s differs from its original: AppendState returns different bytes. %s", w.what, breaksClones)
 	}
 	w.m.Step(ev, out)
 	after := w.m.AppendState(nil)
@@ -71,14 +71,14 @@ func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 		for range 16 {
 			var second Out
 			if again := w.twin(was, ev, &second); unlike(&first, state, &second, again) != "" {
-				w.blame("told the same twice (%T), a %s does not do the same: it differs in %s, or in their order. %s", ev, w.what, field, breaksRuns)
+				w.blame("given the same event twice (%T), a %s does not do the same: it differs in %s, or in their order. %s", ev, w.what, field, breaksRuns)
 			}
 		}
-		w.blame("a clone and its original, told the same (%T), do not do the same: they differ in %s. %s", ev, field, breaksClones)
+		w.blame("a clone and its original, given the same input (%T), do not do the same: they differ in %s. %s", ev, field, breaksClones)
 	}
 	stranger.Step(w.other(ev), &strange)
 	if !bytes.Equal(w.m.AppendState(nil), after) {
-		w.blame("what a clone of a %s did at %T changed the machine that it was made of. %s", w.what, ev, breaksClones)
+		w.blame("what a clone of a %s did at %T changed its original. %s", w.what, ev, breaksClones)
 	}
 	if bytes.Equal(before, after) {
 		var a, b Status

@@ -176,7 +176,7 @@ func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
 		b = b[size+int(n):]
 	}
 	if head <= 0 || len(b)%8 != 0 {
-		out.Refused = "the state ends in the middle of something"
+		out.Refused = "the state ends in the middle of a field"
 		return
 	}
 	s.keys, s.written, s.applied, s.bytes = nil, nil, ev.Index, 0

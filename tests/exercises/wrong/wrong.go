@@ -70,7 +70,7 @@ func parse(exercise, text string) (all []Solution, err error) {
 		}
 		if name, ok := strings.CutPrefix(line, "== "); ok {
 			if !goodName.MatchString(name) {
-				return nil, bad("%q is no name of a solution: small letters, digits, and hyphens between them", name)
+				return nil, bad("%q is not a valid solution name: use lower-case letters, digits, and hyphens between them", name)
 			}
 			all, file, before = append(all, Solution{Exercise: exercise, Name: name}), "", ""
 			continue
@@ -93,7 +93,7 @@ func parse(exercise, text string) (all []Solution, err error) {
 				s.Edits = append(s.Edits, Edit{File: file})
 			}
 			if len(s.Edits) == 0 || s.Edits[len(s.Edits)-1].File != file {
-				return nil, bad("what comes in must take the place of something: lines with a minus first")
+				return nil, bad("added lines must replace other lines: write the lines with a minus first")
 			}
 			e := &s.Edits[len(s.Edits)-1]
 			if line[0] == '-' {

@@ -224,7 +224,7 @@ func TestAnEditThatDoesNotFitIsAnError(t *testing.T) {
 		"no old":   {"== a\nwhy\nin node.go\n+}\n", "lines with a minus first"},
 		"no piece": {"== a\nwhy\nloses t\n", "loses TEST: WHAT"},
 		"no name":  {"why\n", "begins with =="},
-		"odd name": {"== A b\n", "no name of a solution"},
+		"odd name": {"== A b\n", "not a valid solution name"},
 		"chatter":  {"== a\nwhy\nand more\n", "none of in"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -141,7 +141,7 @@ func irregular(folder, exercise string) string {
 		case f.Type()&os.ModeSymlink != 0:
 			return name + " is a link, and links are not followed: hand in the file itself"
 		case !f.Type().IsRegular():
-			return name + " is no regular file"
+			return name + " is not a regular file"
 		default:
 			files++
 			if info, err := f.Info(); err == nil && info.Size() > maxSource {
@@ -183,7 +183,7 @@ func (b *builder) refuse(files []string, exercise string) string {
 		if edited := checkout.Edited(b.root, exercise); len(edited) > 0 {
 			return fmt.Sprintf("the files are the same as in this checkout, in which %s was edited: grade from a clean one", strings.Join(edited, ", "))
 		}
-		return "nothing was done: the skeleton is as it was given"
+		return "nothing was done: the skeleton is unchanged"
 	}
 	return ""
 }

@@ -78,7 +78,7 @@ It ends with status 0 if all submissions have all points, 1 if not, 2 for misuse
 	f.Uint64Var(&o.memory, "memory", o.Limits.Memory>>20, "how many `MB` of memory an exercise may take")
 	f.StringVar(&o.Scenarios, "scenarios", lab.Scratch("raftarium-grade", ""), "write the scenarios of failures into this `folder`")
 	f.BoolVar(&o.json, "json", false, "print a JSON array, an object for each submission, instead of text")
-	f.StringVar(&o.junit, "junit", "", "write the results to this `file`, as JUnit does")
+	f.StringVar(&o.junit, "junit", "", "write the results to this `file`, as JUnit XML")
 	f.StringVar(&o.html, "html", "", "write the results to this `file`, as a page")
 	if err := cmd.RegisterFlagCompletionFunc("exercise", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return exerciseNames(), cobra.ShellCompDirectiveNoFileComp
@@ -106,7 +106,7 @@ func checkDirs(args []string) error {
 			return fmt.Errorf("the submission %q: %w", dir, err)
 		}
 		if !info.IsDir() {
-			return fmt.Errorf("the submission %q is no folder", dir)
+			return fmt.Errorf("the submission %q is not a folder", dir)
 		}
 		if !slices.ContainsFunc(exerciseNames(), func(name string) bool {
 			_, err := os.Lstat(filepath.Join(dir, name)) // a later check reports links in detail
@@ -161,7 +161,7 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	// class.
 	for i, note := range notes {
 		if i == mostNotes {
-			fmt.Fprintf(diag, "note: so it is with %d more\n", len(notes)-i)
+			fmt.Fprintf(diag, "note: the same applies to %d more\n", len(notes)-i)
 			break
 		}
 		fmt.Fprintln(diag, note)
@@ -212,7 +212,7 @@ func (o *commandOptions) checkOutputs() error {
 	}
 	// This is the last check, because it creates the folder.
 	if err := os.MkdirAll(o.Scenarios, 0o777); err != nil {
-		return fmt.Errorf("--scenarios: no place for the scenarios of failures: %w", err)
+		return fmt.Errorf("--scenarios: cannot create the folder for the scenarios of failures: %w", err)
 	}
 	return nil
 }

@@ -113,11 +113,11 @@ func newBuilder(source web.Source, temp string) builder {
 func Run(ctx context.Context, o Options) ([]Submission, error) {
 	source, err := web.FindSource()
 	if err != nil {
-		return nil, fmt.Errorf("grading builds the code of students: %w", err)
+		return nil, fmt.Errorf("grading needs the source of raftarium: %w", err)
 	}
 	temp, err := os.MkdirTemp("", "raftarium-grade")
 	if err != nil {
-		return nil, fmt.Errorf("no place to build in: %w", err)
+		return nil, fmt.Errorf("cannot create a build folder: %w", err)
 	}
 	defer os.RemoveAll(temp)
 	exercises := catalog.All()
@@ -225,7 +225,7 @@ func Names(dirs []string) ([]string, error) {
 				continue
 			}
 			if !filepath.IsLocal(filepath.FromSlash(name)) {
-				return nil, fmt.Errorf("the submission %q has no name: it is no folder in another", dirs[i])
+				return nil, fmt.Errorf("the submission %q has no name: it has no parent folder", dirs[i])
 			}
 			if slices.Contains(names, name) {
 				return nil, fmt.Errorf("the submission %q is given twice", dirs[i])

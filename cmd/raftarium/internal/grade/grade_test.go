@@ -104,7 +104,7 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 		{"exits", "election.go", "import (", "import (\n\t\"log\"", "ended with exit status 1"},
 		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but a machine does nothing outside"},
 		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but a machine does nothing outside"},
-		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which has what is to be written in 01-election"},
+		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which contains the solution of 01-election"},
 		{"eats at once", "node.go", "type node struct {", "var _ = func() (eaten [][]byte) { for { eaten = append(eaten, make([]byte, 1<<20)) } }()\n\ntype node struct {", "more than 200 MB of memory"},
 		{"never begins", "node.go", "type node struct {", "var _ = func() int { for {} }()\n\ntype node struct {", "it did not begin with the tests within"},
 		{"prints", "election.go", "import (", "import (\n\t\"fmt\"", "did not come to an end"},
@@ -239,7 +239,7 @@ func TestFilesThatAreNoneAreRefused(t *testing.T) {
 		}
 	}
 	all := grade(t, Options{Dirs: []string{huge, folder, many}, Exercises: []string{name}})
-	for i, want := range []string{"node.go has 1099511627776 bytes", "more.go is no regular file", "Go files; the most is "} {
+	for i, want := range []string{"node.go has 1099511627776 bytes", "more.go is not a regular file", "Go files; the most is "} {
 		if got := all[i].Tests[0].Reason; !strings.Contains(got, want) {
 			t.Errorf("%s: %q, want %q", all[i].Name, got, want)
 		}

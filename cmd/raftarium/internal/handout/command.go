@@ -54,6 +54,6 @@ Inside a checkout, the files of the exercises are taken as they are there.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringSliceVar(&with, "with", nil, "put the reference for the exercises of these `numbers` in")
+	cmd.Flags().StringSliceVar(&with, "with", nil, "include the reference solutions of the exercises with these `numbers`")
 	return cmd
 }

@@ -24,7 +24,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "answers", Points: 1, Section: "§5.3", Config: one,
-				What: "what a client appends is applied, and the client hears of it",
+				What: "a client's Append is applied, and the client gets a reply",
 				Play: func(r *lab.Run) error {
 					if _, err := r.Elected(lab.Millis(500)); err != nil {
 						return err
@@ -39,7 +39,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "remembers", Points: 1, Section: "Figure 2", Config: one,
-				What: "a server that crashes knows all again when it is back",
+				What: "a server recovers its state after a crash",
 				Play: func(r *lab.Run) error {
 					if err := r.Ask(1, lab.Millis(1000), "put", "x kept"); err != nil {
 						return err
@@ -52,7 +52,7 @@ func Exercise() lab.Exercise {
 						return err
 					}
 					if now := r.Server(1).Raft.Term; now <= term {
-						return r.Wrong("s1 leads term %d after a crash, but it had led term %d before: it should know its term again, and stand in a later one", now, term)
+						return r.Wrong("s1 leads term %d after a crash, but it had led term %d before: it should recover its term, and start an election in a later one", now, term)
 					}
 					return r.Everywhere(lab.Millis(500), "x", "kept", raft.ID(1))
 				},

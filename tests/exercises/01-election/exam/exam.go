@@ -26,37 +26,37 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "stays", Points: 3, Section: "§5.2", Config: servers(5),
-				What: "a leader whose heartbeats arrive leads on, in its term",
+				What: "a leader keeps its role and its term while its heartbeats arrive",
 				Play: stays,
 			},
 			{
 				Name: "quiet", Points: 2, Section: "§5.2", Config: servers(5),
-				What: "a leader speaks once in each heartbeat interval, and nobody speaks more",
+				What: "a leader sends heartbeats once per interval, and an idle cluster sends only those and their replies",
 				Play: quiet,
 			},
 			{
 				Name: "next-leader", Points: 3, Section: "§5.1, §5.2",
-				What: "when the leader is cut off another one follows, in a later term, and the old one gives way when it is back",
+				What: "a leader that is cut off is replaced in a later term, and steps down when it returns",
 				Play: nextLeader,
 			},
 			{
 				Name: "steps-down", Points: 2, Section: "§5.1, §5.2",
-				What: "who is behind learns of the later term from replies, and a leader that steps down so stands again when it hears nobody",
+				What: "a server learns a later term from replies, and a leader that steps down in this way can start an election again",
 				Play: stepsDown,
 			},
 			{
 				Name: "no-majority", Points: 3, Section: "§5.2", Config: servers(5),
-				What: "without a majority nobody is elected, and with one again somebody is",
+				What: "no leader is elected without a majority, and one is elected when a majority returns",
 				Play: noMajority,
 			},
 			{
 				Name: "two-halves", Points: 2, Section: "§5.2", Config: servers(4),
-				What: "of four servers, two are no majority",
+				What: "two of four servers are not a majority",
 				Play: twoHalves,
 			},
 			{
 				Name: "split-votes", Points: 3, Section: "§5.2", Config: servers(5), Seeds: 5,
-				What: "when all stand at once and nobody wins, they stand again",
+				What: "candidates start a new election after a split vote",
 				Play: splitVotes,
 			},
 			{
@@ -95,7 +95,7 @@ func keptVote(r *lab.Run) string {
 		on.View(&v)
 		for i := range v.Servers {
 			if s := &v.Servers[i].Raft; s.Vote != raft.None && ofBefore(s, v.Servers) {
-				return fmt.Sprintf("%v is in term %d with a vote for %v, which has not stood in that term, and so refuses others: is the vote forgotten when the term changes?", v.Servers[i].ID, s.Term, s.Vote)
+				return fmt.Sprintf("%v is in term %d with a vote for %v, which was not a candidate in that term, and so refuses others: is the vote forgotten when the term changes?", v.Servers[i].ID, s.Term, s.Vote)
 			}
 		}
 	}
@@ -176,7 +176,7 @@ func whoStood(r *lab.Run, after raft.Term) raft.ID {
 // stood describes an election in a term after the given one.
 func stood(r *lab.Run, after raft.Term) string {
 	if id := whoStood(r, after); id != raft.None {
-		return fmt.Sprintf("%v has stood for election", id)
+		return fmt.Sprintf("%v has started an election", id)
 	}
 	return "there is another election"
 }
@@ -226,7 +226,7 @@ func nextLeader(r *lab.Run) error {
 		return err
 	}
 	if s := r.Server(first).Raft; s.Term > term {
-		return r.Wrong("%v, which led term %d and is cut off, has stood for election and is in term %d: whoever wins an election cancels its TimerElection", first, term, s.Term)
+		return r.Wrong("%v, which led term %d and is cut off, has started an election and is in term %d: whoever wins an election cancels its TimerElection", first, term, s.Term)
 	}
 	if err := r.Do("heal"); err != nil {
 		return err
@@ -288,7 +288,7 @@ func stepsDown(r *lab.Run) error {
 	if err := r.Do("isolate %v", old); err != nil {
 		return err
 	}
-	if err := r.Until(time.Second, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should stand for election", old, term), func() bool {
+	if err := r.Until(time.Second, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should start an election", old, term), func() bool {
 		return r.Server(old).Raft.Term > heard
 	}); err != nil {
 		return lab.Hint(err, "A leader has no TimerElection that runs. Does it set it when it steps down?")
@@ -395,7 +395,7 @@ func splitVotes(r *lab.Run) error {
 		if err := r.Timeout(r.Others(leader)...); err != nil {
 			return err
 		}
-		if err := r.Until(3*time.Second, "one of those who stood at once should lead in the end", func() bool {
+		if err := r.Until(3*time.Second, "one of the simultaneous candidates should lead in the end", func() bool {
 			l := r.Leader()
 			return l != raft.None && l != leader
 		}); err != nil {

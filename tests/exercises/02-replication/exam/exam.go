@@ -21,7 +21,7 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "agreement", Points: 3, Section: "§5.3", Config: size(3, 1),
-				What: "what a client appends is applied by every server, in order",
+				What: "every server applies a client's Appends, in order",
 				Play: agreement,
 			},
 			{
@@ -36,42 +36,42 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "no-majority", Points: 3, Section: "§5.3", Config: size(3, 1),
-				What: "a leader that reaches nobody commits nothing; once it does, it does",
+				What: "a leader commits nothing while it is cut off, and commits resume after the heal",
 				Play: noMajority,
 			},
 			{
 				Name: "next-leader", Points: 2, Section: "§5.4", Config: size(3, 1),
-				What: "a new leader has all that was committed before it, and commits what is older than its term only with an entry of its own",
+				What: "a new leader has all committed entries, and commits entries of earlier terms only with one of its own term",
 				Play: nextLeader,
 			},
 			{
 				Name: "restriction", Points: 3, Section: "§5.4.1", Config: size(5, 1), Seeds: 5,
-				What: "nobody is elected who lacks what is committed",
+				What: "a server that lacks a committed entry is not elected",
 				Play: restriction,
 			},
 			{
 				Name: "only-one", Points: 2, Section: "§5.2, §5.4.1", Config: size(3, 1),
-				What: "a leader that stepped down, and alone can win, stands again",
+				What: "a former leader starts an election if it is the only server that can win",
 				Play: onlyOne,
 			},
 			{
 				Name: "rejoin", Points: 4, Section: "§5.3", Config: size(5, 2),
-				What: "what an old leader wrote, alone or with one other, gives way to what a majority has, and counts no more",
+				What: "an old leader's uncommitted entries are replaced, and no longer count for a majority",
 				Play: gives,
 			},
 			{
 				Name: "lost", Points: 2, Section: "§5.3", Config: size(3, 2), Ledger: true,
-				What: "a proposal gets its answer at once, and a second one, Lost, if its place is lost",
+				What: "a proposal gets an answer at once, and a second one, Lost, if its entry is replaced",
 				Play: lost,
 			},
 			{
 				Name: "old-tail", Points: 3, Section: "§5.4.1", Config: size(3, 6),
-				What: "a log that is longer, and ends in an older term, neither wins an election nor stays",
+				What: "a longer log that ends in an older term wins no election, and is overwritten",
 				Play: oldTail,
 			},
 			{
 				Name: "far-behind", Points: 2, Section: "§5.3", Config: patient,
-				What: "a follower far behind catches up, though its refusals are late, and several answer the same",
+				What: "a follower that is far behind catches up, although its refusals are late and repeated",
 				Play: farBehind,
 			},
 			{
@@ -81,7 +81,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "rough", Points: 4, Section: "§5.3", Config: rough, Seeds: 4,
-				What: "over a network that loses, doubles and delays, all servers end with the same",
+				What: "all servers reach the same state although messages are lost, duplicated and delayed",
 				Play: roughTimes,
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
@@ -169,7 +169,7 @@ func noMajority(r *lab.Run) error {
 			return fmt.Errorf("%v reaches no other server, but has committed index %d: it takes a majority to commit", leader, now)
 		}
 		if len(r.Busy(1)) == 0 {
-			return errors.New("c1 has its answer, though no majority has what it appended")
+			return errors.New("c1 has its answer, though no majority has its entry")
 		}
 		return nil
 	}); err != nil {
@@ -278,7 +278,7 @@ func onlyOne(r *lab.Run) error {
 		return err
 	}
 	term := r.Server(old).Raft.Term
-	if err := r.Until(soon, fmt.Sprintf("%v, which is cut off, should stand for election", behind), func() bool {
+	if err := r.Until(soon, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
 		return r.Server(behind).Raft.Term > term
 	}); err != nil {
 		return err
@@ -292,7 +292,7 @@ func onlyOne(r *lab.Run) error {
 		return err
 	}
 	if _, err := r.Elected(2 * soon); err != nil {
-		return lab.Hint(err, "%v has all that is committed, %v does not: it must be %v, which stepped down", old, behind, old)
+		return lab.Hint(err, "%v has all committed entries and %v does not, so the new leader must be %v, which stepped down", old, behind, old)
 	}
 	if err := r.Appends(soon, 4, 1); err != nil {
 		return err
@@ -326,7 +326,7 @@ func rejoin(r *lab.Run) error {
 		return err
 	}
 	if got := r.Value(old, "x"); got != "a." {
-		return r.Wrong("%v, which is cut off, has %q at x: it has applied what no majority has", old, got)
+		return r.Wrong("%v, which is cut off, has %q at x: it has applied an entry that no majority has", old, got)
 	}
 	if err := r.Do("heal"); err != nil {
 		return err
@@ -335,7 +335,7 @@ func rejoin(r *lab.Run) error {
 		return fmt.Errorf("after the heal: %w", err)
 	}
 	if err := r.Everywhere(soon, "x", "a.c.b."); err != nil {
-		return fmt.Errorf("after the heal, when the old leader's log should give way, and its client ask again: %w", err)
+		return fmt.Errorf("after the heal, when the old leader's log should be repaired and its client should retry: %w", err)
 	}
 	return nil
 }
@@ -389,7 +389,7 @@ func farBehind(r *lab.Run) error {
 	}
 	// The disconnected server starts elections, so that there is a new leader after its return.
 	term := r.Server(leader).Raft.Term
-	if err := r.Until(soon, fmt.Sprintf("%v, which is cut off, should stand for election", behind), func() bool {
+	if err := r.Until(soon, fmt.Sprintf("%v, which is cut off, should start an election", behind), func() bool {
 		return r.Server(behind).Raft.Term > term
 	}); err != nil {
 		return err
@@ -398,7 +398,7 @@ func farBehind(r *lab.Run) error {
 		return err
 	}
 	if err := r.Everywhere(3*soon, "x", lab.Numbers(n)); err != nil {
-		return fmt.Errorf("while refusals of %v come late, and more than one of the same try: %w", behind, err)
+		return fmt.Errorf("while refusals of %v come late, and several for the same index: %w", behind, err)
 	}
 	return r.Alike(soon)
 }

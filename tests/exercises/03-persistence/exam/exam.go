@@ -21,12 +21,12 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "all-crash", Points: 4, Section: "Figure 2", Config: size(3, 1),
-				What: "what was answered is there after all servers have crashed",
+				What: "acknowledged operations survive a crash of all servers",
 				Play: allCrash,
 			},
 			{
 				Name: "before-the-answer", Points: 5, Section: "§5.6", Config: slow,
-				What: "nothing is said before it is on disk: votes, also for oneself, and acknowledgements",
+				What: "a server saves its vote, also for itself, and its entries before it sends messages that depend on them",
 				Play: beforeTheAnswer,
 			},
 			{
@@ -36,27 +36,27 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "term-heard", Points: 2, Section: "Figure 2", Config: size(3, 1),
-				What: "a term that a server has heard of is known after a crash, also if it did not vote in it",
+				What: "a server remembers its term after a crash, even if it did not vote in that term",
 				Play: termHeard,
 			},
 			{
 				Name: "one-after-another", Points: 3, Section: "§5.5", Config: size(5, 2),
-				What: "servers may crash one after another, and what is committed stays",
+				What: "committed entries survive when servers crash one after another",
 				Play: oneAfterAnother,
 			},
 			{
 				Name: "torn", Points: 3, Config: slow,
-				What: "a crash in the midst of a write loses no more than what nobody was told",
+				What: "a crash during a write loses only unacknowledged data",
 				Play: torn,
 			},
 			{
 				Name: "figure-8", Points: 5, Section: "§5.4.2", Config: size(5, 3), Seeds: 4,
-				What: "leaders that crash, or lead again, with entries of theirs half replicated never lose what is committed",
+				What: "committed entries survive when leaders with partly replicated entries crash or are elected again",
 				Play: figure8,
 			},
 			{
 				Name: "churn", Points: 5, Config: churning, Seeds: 4,
-				What: "crashes and partitions under load, over a bad network, and then all is well again",
+				What: "the cluster recovers from crashes and partitions under load, on an unreliable network",
 				Play: churn,
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "crash leader", "fire 3 x", "restart all"),
@@ -174,7 +174,7 @@ func stoodBefore(err error) error {
 	if m := votedForItself.FindStringSubmatch(err.Error()); m == nil || m[1] != m[2] {
 		return err
 	}
-	return fmt.Errorf("%w. It had stood in that term, and crashed: its RequestVote went out before its own vote was durable", err)
+	return fmt.Errorf("%w. It was a candidate in that term, and crashed: its RequestVote went out before its own vote was durable", err)
 }
 
 // termHeard lets a server start an election that it cannot win, so that the others learn about its
@@ -212,7 +212,7 @@ func termHeard(r *lab.Run) error {
 		return err
 	}
 	if now := r.Server(other).Raft.Term; now < term {
-		return r.Wrong("%v is in term %d after a crash, but had heard of term %d before, and answered in it: currentTerm is to be saved before anything is said in it", other, now, term)
+		return r.Wrong("%v is in term %d after a crash, but had heard of term %d before, and answered in it: currentTerm is to be saved before any message of that term is sent", other, now, term)
 	}
 	if err := r.Do("heal"); err != nil {
 		return err
@@ -290,7 +290,7 @@ func oldTerm(r *lab.Run) error {
 	if err := r.Do("append c1 y b"); err != nil {
 		return err
 	}
-	if err := r.Until(lab.Millis(100), fmt.Sprintf("%v should take what its client asks for", old), func() bool {
+	if err := r.Until(lab.Millis(100), fmt.Sprintf("%v should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
 	}); err != nil {
 		return err

@@ -21,7 +21,7 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "one-long-term", Points: 6, Section: "§5.3", Config: many,
-				What: "a follower with fifty entries that nobody else has gives way in a few messages",
+				What: "a follower's log with fifty conflicting entries is repaired in a few messages",
 				Play: oneLongTerm,
 			},
 			{
@@ -31,12 +31,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "many-terms", Points: 6, Section: "§5.3", Config: many,
-				What: "a server that led again and again, with entries of its own each time, gives way each time in a few messages",
+				What: "a server that repeatedly leads and leaves uncommitted entries has its log repaired in a few messages each time",
 				Play: manyTerms,
 			},
 			{
 				Name: "repeated-refusals", Points: 4, Section: "§5.3", Config: twice, Seeds: 4,
-				What: "refusals that come late or twice take the leader nowhere",
+				What: "late or duplicate refusals do not mislead the leader",
 				Play: churn,
 			},
 			lab.Sound(2, func(c *script.Config) { c.Servers, c.Clients = 3, 6 }, "fire 6 x", "isolate leader", "fire 6 x", "heal"),
@@ -92,7 +92,7 @@ func oneLongTerm(r *lab.Run) error {
 	if err := r.Do("fire %d y", waiters); err != nil {
 		return err
 	}
-	if err := r.Until(soon, fmt.Sprintf("%v should take what its clients ask for", old), func() bool {
+	if err := r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 		return len(r.Server(old).Raft.Log) > waiters
 	}); err != nil {
 		return err
@@ -154,7 +154,7 @@ func evenWithin(r *lab.Run, id raft.ID) error {
 	}
 	// The time starts with the follower's return and includes the wait for a heartbeat.
 	if took := r.Now().Sub(start); took > caughtUp {
-		return r.Wrong("the log of %v has become the leader's only %v after %v could be heard again, more than %v: a round trip takes 10ms, so the leader tried many places one after another", id, took, id, caughtUp)
+		return r.Wrong("the log of %v has become the leader's only %v after %v could be heard again, more than %v: a round trip takes 10ms, so the leader tried many indices one after another", id, took, id, caughtUp)
 	}
 	return nil
 }
@@ -215,7 +215,7 @@ func manyTerms(r *lab.Run) error {
 		if err := r.Do("fire %d y", waiters); err != nil {
 			return err
 		}
-		if err := r.Until(soon, fmt.Sprintf("%v should take what its clients ask for", old), func() bool {
+		if err := r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 			return len(r.Server(old).Raft.Log) >= before+10
 		}); err != nil {
 			return err
@@ -252,7 +252,7 @@ func leads(r *lab.Run, id raft.ID) error {
 			return err
 		}
 	}
-	return r.Wrong("%v does not lead, though it has all that is committed and has stood twenty times", id)
+	return r.Wrong("%v does not lead, though it has all committed entries and has started twenty elections", id)
 }
 
 func churn(r *lab.Run) error {

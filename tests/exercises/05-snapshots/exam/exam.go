@@ -23,17 +23,17 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "short-logs", Points: 5, Section: "§7", Config: size(3, 3),
-				What: "a log whose beginning was compacted is forgotten up to there",
+				What: "a server discards the compacted part of its log",
 				Play: shortLogs,
 			},
 			{
 				Name: "restart", Points: 5, Section: "§7", Config: size(3, 2),
-				What: "a server that crashes begins with its snapshot and goes on with the log behind it",
+				What: "a server restarts from its snapshot and the log after it",
 				Play: restart,
 			},
 			{
 				Name: "install", Points: 6, Section: "Figure 13", Config: size(3, 2),
-				What: "a follower that lacks what the leader has forgotten gets a snapshot",
+				What: "a follower gets a snapshot if it lacks entries that the leader has compacted",
 				Play: install,
 			},
 			{
@@ -43,7 +43,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "old-snapshots", Points: 4, Section: "Figure 13", Config: late, Seeds: 4,
-				What: "snapshots and appends that come late, or twice, take nobody back",
+				What: "late or duplicate snapshots and appends do not return a server to an earlier state",
 				Play: churn("isolate"),
 			},
 			{
@@ -157,7 +157,7 @@ func install(r *lab.Run) error {
 		return err
 	}
 	if err := r.Everywhere(soon, "x", "value-number-59"); err != nil {
-		return fmt.Errorf("after the heal, when %v lacks what the leader has forgotten: %w", out, err)
+		return fmt.Errorf("after the heal, when %v lacks entries that the leader has compacted: %w", out, err)
 	}
 	return r.Alike(soon)
 }

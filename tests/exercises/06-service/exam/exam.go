@@ -28,7 +28,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "many-clients", Points: 4, Config: busy, Section: "§8",
-				What: "clients that do everything at once see one order of all operations",
+				What: "concurrent clients see one order of all operations",
 				Play: func(r *lab.Run) error { return work(r, 2*time.Second) },
 			},
 			{
@@ -43,12 +43,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "another-entry", Points: 4, Config: size(3, 2), Section: "§8",
-				What: "where another leader's entry was applied, the client is not told that its own was",
+				What: "a client gets no success reply for an entry that another leader replaced",
 				Play: anotherEntry,
 			},
 			{
 				Name: "snapshots", Points: 3, Config: compacting, Section: "§7",
-				What: "the state goes into snapshots and comes out of them again",
+				What: "the service saves its state in snapshots and restores it from them",
 				Play: snapshots,
 			},
 			lab.Course(3, "TestBasic", "the course's first test: one client, for three rounds"),

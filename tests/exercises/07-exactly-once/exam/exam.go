@@ -22,27 +22,27 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "lost-answer", Points: 5, Config: size(3, 1), Section: "§8",
-				What: "an operation whose answer was lost is asked for again, and done once",
+				What: "an operation whose reply was lost is retried, and takes effect once",
 				Play: lostAnswer,
 			},
 			{
 				Name: "doubled", Points: 3, Config: doubled, Section: "§8",
-				What: "a request that the network doubles is done once",
+				What: "a request that the network duplicates takes effect once",
 				Play: func(r *lab.Run) error { return work(r, 2*time.Second) },
 			},
 			{
 				Name: "two-leaders", Points: 4, Config: size(5, 3), Section: "§8", Seeds: 4,
-				What: "an operation that two leaders take is done once",
+				What: "an operation that two leaders accept takes effect once",
 				Play: twoLeaders,
 			},
 			{
 				Name: "after-a-crash", Points: 4, Config: size(3, 1), Section: "§8",
-				What: "what was done before a crash is not done again after it",
+				What: "an operation that took effect before a crash is not repeated after it",
 				Play: afterACrash,
 			},
 			{
 				Name: "in-snapshots", Points: 4, Config: compacting, Section: "§7, §8",
-				What: "a server that begins with a snapshot knows what was done before it",
+				What: "a server that starts from a snapshot recognizes retries of earlier operations",
 				Play: inSnapshots,
 			},
 			{

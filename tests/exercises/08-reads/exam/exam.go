@@ -38,12 +38,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "lost", Points: 3, Config: size(3, 1), Section: "§8",
-				What: "who asked a leader that gives way hears of it",
+				What: "a leader that steps down answers its pending reads with Lost",
 				Play: lost,
 			},
 			{
 				Name: "churn", Points: 5, Config: churning, Seeds: 4,
-				What: "what clients see is linearizable, whoever leads and whatever is lost",
+				What: "the clients' history is linearizable despite leader changes and lost messages",
 				Play: churn,
 			},
 			lab.Sound(1, size(5, 4), "load mixed 2", "isolate leader", "heal"),
@@ -191,7 +191,7 @@ func lost(r *lab.Run) error {
 	if err := r.Do("heal"); err != nil {
 		return err
 	}
-	if err := r.Until(soon, fmt.Sprintf("%v, which led before, should give way", old), func() bool {
+	if err := r.Until(soon, fmt.Sprintf("%v, which led before, should step down", old), func() bool {
 		return r.Server(old).Raft.Role != raft.Leader
 	}); err != nil {
 		return err

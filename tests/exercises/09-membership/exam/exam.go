@@ -21,7 +21,7 @@ func Exercise() lab.Exercise {
 		Tests: []lab.Test{
 			{
 				Name: "learner", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.1",
-				What: "a server that joins gets the log, and has no say yet",
+				What: "a new server receives the log, but has no vote yet",
 				Play: learner,
 			},
 			{
@@ -36,17 +36,17 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "remove-leader", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.2",
-				What: "a leader that is removed gives way once that is committed",
+				What: "a removed leader steps down when its removal is committed",
 				Play: removeLeader,
 			},
 			{
 				Name: "one-at-a-time", Points: 4, Config: size(4, 2), Section: "dissertation 4.1", Seeds: 4,
-				What: "a change waits until the one before is committed, and an entry of the leader's term",
+				What: "a change waits until the previous change and an entry of the leader's term are committed",
 				Play: oneAtATime,
 			},
 			{
 				Name: "remembers", Points: 4, Config: compacting, Section: "dissertation 4.1",
-				What: "who belongs to the cluster is known again after a crash, from the log or a snapshot",
+				What: "a server recovers the configuration after a crash, from its log or its snapshot",
 				Play: remembers,
 			},
 			{
@@ -85,7 +85,7 @@ func config(r *lab.Run, voters, learners []raft.ID) error {
 		}
 		switch s := &r.Server(l).Raft; {
 		case !slices.Equal(s.Config.Voters, voters) || !slices.Equal(s.Config.Learners, learners):
-			return fmt.Sprintf("%v leads and goes by %q", l, s.Config.String())
+			return fmt.Sprintf("%v leads with the configuration %q", l, s.Config.String())
 		case s.ConfigIndex > s.Commit:
 			return fmt.Sprintf("%v leads and has it at index %d, but has committed no more than index %d", l, s.ConfigIndex, s.Commit)
 		}
@@ -135,7 +135,7 @@ func learner(r *lab.Run) error {
 			return fmt.Errorf("%v has committed index %d, but it reaches no other voter: a learner does not count", leader, now)
 		}
 		if s := r.Server(4); s.Raft.Role != raft.Follower {
-			return fmt.Errorf("s4 is a %v, but a learner should not stand for election", s.Raft.Role)
+			return fmt.Errorf("s4 is a %v, but a learner should not start an election", s.Raft.Role)
 		}
 		return nil
 	})
@@ -255,7 +255,7 @@ func removedButNeeded(r *lab.Run) error {
 	}
 	if err := r.Ask(1, 2*soon, "append", "x end"); err != nil {
 		return lab.Hint(fmt.Errorf("%v has the entry that removes it, which is not committed, and %s has not: %w", leader, lab.Names(left...), err),
-			"Whose log is the more up to date here? Until that entry is committed, may who it removes stand?")
+			"Whose log is the more up to date here? Until that entry is committed, may the removed server start an election?")
 	}
 	return config(r, left, nil)
 }
@@ -364,7 +364,7 @@ func tooEarly(r *lab.Run) error {
 		return err
 	}
 	if now := r.Server(leader).Raft.Config.Voters; len(now) < len(voters)-1 {
-		return r.Wrong("%v, which reaches nobody, goes by the voters %v where there were %v: it should make one change at a time, and the next when that is committed", leader, now, voters)
+		return r.Wrong("%v, which reaches nobody, has the voters %v where there were %v: it should make one change at a time, and the next when that is committed", leader, now, voters)
 	}
 	return nil
 }
@@ -396,7 +396,7 @@ func remembers(r *lab.Run) error {
 		}
 		for _, id := range want {
 			if c := r.Server(id).Raft.Config; !slices.Equal(c.Voters, want) {
-				return r.Wrong("%v goes by the voters %v after a crash, but had %v before: the latest configuration of log and snapshot is in force", id, c.Voters, want)
+				return r.Wrong("%v has the voters %v after a crash, but had %v before: the latest configuration of log and snapshot is in force", id, c.Voters, want)
 			}
 		}
 	}

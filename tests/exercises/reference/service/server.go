@@ -156,7 +156,7 @@ func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
 			return
 		}
 	}
-	out.Refused = fmt.Sprintf("a state of %d bytes is none that this service wrote: %v", len(ev.State), err)
+	out.Refused = fmt.Sprintf("a state of %d bytes is not in the format of this service: %v", len(ev.State), err)
 }
 
 // Clone returns an independent copy of the server.
