@@ -125,7 +125,7 @@ func TestCutsAreThoseThatWereAskedFor(t *testing.T) {
 			t.Errorf("after healing, %s are cut", got)
 		}
 	}
-	// A partition replaces an earlier one, and leaves the links of other clients.
+	// A partition replaces an earlier one. The links of other clients do not change.
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 2 }), cluster.Options{})
 	do(t, s, "cut c2 s1", "partition s1 | s2 s3", "partition s1 s2 | s3", "mend s3 -> s1")
 	if got := cuts(s); got != "s1s3 s1c2 s2s3 s3s2 c2s1" {
@@ -150,7 +150,7 @@ func TestClientsComeAndGoAndComeBack(t *testing.T) {
 		t.Errorf("with 5 clients, these are served: %v", n)
 	}
 	do(t, s, "append c5 x one", "append c5 x two", "clients 1")
-	pass(s, 2200) // those that leave finish what they have begun
+	pass(s, 2200) // removed clients finish their operations
 	for c := range kv.ClientID(5) {
 		if busy := s.Busy(c + 1); busy != (c == 0) {
 			t.Errorf("client %d is busy: %v", c+1, busy)
@@ -228,8 +228,8 @@ func TestProgressIsAskedOnlyWhenItIsDue(t *testing.T) {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
-	// It is due again 2 s after the last disturbance: with timers that run out all
-	// the time, no election ends although everybody hears everybody.
+	// Progress is required again 2 s after the last fault. Timers that expire constantly let no
+	// election finish, although all links work.
 	s := open(t, config(nil), cluster.Options{})
 	pass(s, 1000)
 	for at := 1000; at < 9000; at += 4 {

@@ -21,7 +21,7 @@ func rough(seed uint64) script.Config {
 	})
 }
 
-// TestClonesGoOnAlikeAtTheSameTime finds what copies share, above all with -race.
+// TestClonesGoOnAlikeAtTheSameTime detects mutable memory that clones share. Run it with -race.
 func TestClonesGoOnAlikeAtTheSameTime(t *testing.T) {
 	for seed := uint64(1); seed <= 4; seed++ {
 		opt := cluster.Options{Narrate: true, VerifyMessages: true, Completions: true}
@@ -98,7 +98,7 @@ func TestWhatIsDoneToACloneDoesNotReachTheOriginal(t *testing.T) {
 func TestAnyChoiceLeadsOnFromAClone(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 1 }), cluster.Options{})
 	pass(s, 400)
-	// The same choices, in another order of looking, lead to the same state.
+	// The same choices lead to the same state, even if one clone is inspected in between.
 	a, b := s.Clone(), s.Clone()
 	for range 200 {
 		ca := a.Choices(nil)

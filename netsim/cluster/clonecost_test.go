@@ -88,10 +88,10 @@ func release(s *cluster.Session, kept []*cluster.Session) int {
 	return before - after
 }
 
-// reachable returns the size of all that is reachable.
+// reachable returns the size of the live heap, in bytes.
 func reachable() int {
 	runtime.GC()
-	runtime.GC() // the first one may leave what finalizers and pools hold
+	runtime.GC() // objects with finalizers or in pools may survive the first collection
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return int(m.HeapAlloc)

@@ -105,8 +105,8 @@ type Options struct {
 	// the machine, for each rule that is openly switched off (see World.Differences). It must
 	// not use the world.
 	Compare func(netsim.EventID) bool
-	// Memory is the limit of the run's memory in bytes, by an estimate (see World.Full). 0 is
-	// the default with Narrate, and none without; a negative number is none.
+	// Memory limits the estimated memory of the run, in bytes (see World.Full). 0 selects the
+	// default limit if Narrate is set, and no limit otherwise. A negative number means no limit.
 	Memory int
 	// Observe, if set, is called for every event. It must not use the world.
 	Observe func(*netsim.Record)

@@ -8,8 +8,8 @@ import (
 	"raftarium/raft/core"
 )
 
-// thrifty is our node, which uses the slices of its status again, as the contract
-// allows: what a status held is overwritten as soon as the node is asked again.
+// thrifty wraps our node and reuses the slices of its status, as the contract allows. Each call
+// overwrites the previous status.
 type thrifty struct {
 	raft.Machine
 	voters []raft.ID
@@ -23,8 +23,8 @@ func (m *thrifty) Inspect(st *raft.Status) {
 	st.Config.Voters = m.voters
 }
 
-// A world remembers who belongs to the cluster where nobody leads, and so do its clones,
-// whatever its nodes do with their slices after that.
+// A world and its clones remember the membership while there is no leader, even if the nodes reuse
+// their slices.
 func TestAWorldKeepsAConfigurationOfItsOwn(t *testing.T) {
 	code := ours()
 	var nodes []*thrifty

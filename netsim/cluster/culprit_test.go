@@ -2,8 +2,7 @@ package cluster
 
 import "testing"
 
-// What is named after a panic is a function of somebody's machine, and nothing that
-// only calls it or is called by it.
+// The report of a panic names a function of the machine, not its caller or a library function.
 func TestAFunctionOfAMachineIsToldFromAllOthers(t *testing.T) {
 	for name, want := range map[string]bool{
 		"main.(*node).Step":                                       true,

@@ -8,9 +8,8 @@ import (
 	"raftarium/raft"
 )
 
-// TestADiskLogIsAListThatNobodyElseChanges plays against plain slices: whatever one of
-// many disks appends and truncates, in its world or in a clone of it, the others keep what
-// they had.
+// TestADiskLogIsAListThatNobodyElseChanges compares disk logs with plain slices. An append or
+// truncation on one disk must not change other disks, in the same world or in a clone.
 func TestADiskLogIsAListThatNobodyElseChanges(t *testing.T) {
 	equal := func(a, b raft.Entry) bool { return a.Term == b.Term && a.Index == b.Index }
 	for seed := range uint64(8) {
@@ -37,7 +36,7 @@ func TestADiskLogIsAListThatNobodyElseChanges(t *testing.T) {
 				l.append(shelves[k], more)
 				*m = slices.Concat(*m, more)
 				clear(more)
-			case 1, 2, 3: // what another has
+			case 1, 2, 3: // entries of another log
 				j := rng.IntN(len(logs))
 				if at := int(l.base-logs[j].base) + len(*m); l.base >= logs[j].base && at < len(models[j]) {
 					more := slices.Clone(models[j][at : at+1+rng.IntN(len(models[j])-at)])

@@ -20,7 +20,7 @@ func slowDisk(c *script.Config) {
 	c.Disk = 5 * time.Millisecond
 }
 
-// seen is what happened to a puppet.
+// seen records the events that a puppet received.
 type seen struct {
 	starts []raft.Start
 	saved  []raft.SaveSeq
@@ -97,7 +97,7 @@ func TestACrashLosesWhatIsNotDurableAndWhatWaitsForIt(t *testing.T) {
 	if st.State.Term != 1 || len(st.Log) != 1 {
 		t.Errorf("it comes back with term %d and %d entries", st.State.Term, len(st.Log))
 	}
-	// A new life numbers its saves from 1 again, and nothing is left of the old.
+	// After a restart, saves are numbered from 1 again, and no earlier save is pending.
 	pass(s, 60)
 	if got := logs[2].got; !slices.Equal(got, []raft.Term{100, 1, 100, 1, 2, 3}) {
 		t.Errorf("in the end S2 has %v", got)
@@ -123,7 +123,7 @@ func TestTheDiskOfAPausedServerWorksOnAndIsHeardOfLater(t *testing.T) {
 	if !slices.Equal(logs[1].saved, []raft.SaveSeq{3}) || !slices.Equal(logs[2].got, []raft.Term{100, 1, 2, 3}) {
 		t.Errorf("resumed, it knows of %v and S2 has %v", logs[1].saved, logs[2].got)
 	}
-	// Crashed instead, it comes back with all that its disk had written.
+	// If it crashes instead, it restarts with all completed writes.
 	do(t, other, "crash s1", "restart s1")
 	if st := logs[1].starts[1]; st.State.Term != 3 || len(st.Log) != 3 {
 		t.Errorf("it comes back with term %d and %d entries", st.State.Term, len(st.Log))

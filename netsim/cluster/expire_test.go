@@ -24,8 +24,8 @@ func registered(t *testing.T) *cluster.Session {
 	return s
 }
 
-// The answer to an Append is lost and its session is ended: its client is told that
-// nobody knows, and does not ask again.
+// The reply to an Append is lost, and the session expires. The client reports an unknown outcome
+// and does not retry.
 func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
 	s := registered(t)
 	do(t, s, "append c1 x a")
@@ -59,8 +59,7 @@ func TestASessionThatIsEndedLeavesTheOperationOpen(t *testing.T) {
 	}
 }
 
-// A copy of a run in which a session is being ended goes on alike, and so does its
-// journal.
+// A clone that is made while a session expires continues identically, and so does a replay.
 func TestTheEndOfASessionIsReplayed(t *testing.T) {
 	s := registered(t)
 	do(t, s, "put c1 x a")

@@ -3,8 +3,8 @@ package cluster
 // Size is the estimate of a run's memory.
 func Size(w *World) int { return w.size() }
 
-// Work counts what restarts cost: the entries that services applied one by one, and those
-// that were copied into the log that servers share.
+// Work returns the cost of restarts: the number of entries that services applied one by one, and
+// the number that were copied into the servers' shared log.
 func Work(w *World) (applied uint64, copied int) {
 	return w.checkpoints.applied, w.shelf.first.copied
 }

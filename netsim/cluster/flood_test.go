@@ -12,10 +12,10 @@ import (
 	"raftarium/raft"
 )
 
-// TestANodeThatFloodsTheNetworkIsStopped: where each message brings forth two, a run
-// would take all memory before it came to its end.
+// TestANodeThatFloodsTheNetworkIsStopped uses a node that replies to each message with two. Without
+// a limit, the run would use up the memory.
 func TestANodeThatFloodsTheNetworkIsStopped(t *testing.T) {
-	// A node may hold back what it sends until a save is durable.
+	// A node may delay its messages until a save is durable.
 	for name, held := range map[string]bool{"at once": false, "behind a save": true} {
 		t.Run(name, func(t *testing.T) { floods(t, held) })
 	}
@@ -58,8 +58,8 @@ func floods(t *testing.T, held bool) {
 	}
 }
 
-// TestALoadOfTheWorldIsNotANodesFault: on links so long, with timeouts so short, and each
-// message doubled, any Raft has as much under way.
+// TestALoadOfTheWorldIsNotANodesFault combines high latency, short timeouts and duplication. Any
+// Raft then has many messages in flight.
 func TestALoadOfTheWorldIsNotANodesFault(t *testing.T) {
 	s := open(t, config(func(cfg *script.Config) {
 		cfg.Servers, cfg.Clients, cfg.For = 25, 3, 250*time.Millisecond
@@ -77,7 +77,7 @@ func TestALoadOfTheWorldIsNotANodesFault(t *testing.T) {
 	}
 }
 
-// TestAFullNetworkLosesMessages: what is under way takes memory, whoever sent it.
+// TestAFullNetworkLosesMessages checks the limit on messages in flight, which bounds their memory.
 func TestAFullNetworkLosesMessages(t *testing.T) {
 	s := openCode(t, puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
 		switch ev.(type) {

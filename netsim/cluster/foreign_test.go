@@ -108,7 +108,7 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 		if !failed {
 			t.Errorf("%s: no server is shown as failed", name)
 		}
-		// Everything goes on: restarts, clones, the verdict.
+		// Restarts, clones and the verdict still work.
 		if _, err := s.Do("restart all"); err != nil {
 			t.Error(err)
 		}
@@ -145,7 +145,7 @@ func TestNoProgressIsAskedOfAClusterWhoseServersWereStopped(t *testing.T) {
 }
 
 func TestNothingOfAStoppedServerReachesItsNextLife(t *testing.T) {
-	// The service panics in the midst of what a save lets go.
+	// The service panics while it applies entries after a completed save.
 	panics := 0
 	code := oddServers(func(ev kv.ServerEvent, _ *kv.ServerEffects) {
 		if a, ok := ev.(*kv.Applied); ok && len(a.Entries) > 0 && a.Entries[0].Index > 5 && panics == 0 {

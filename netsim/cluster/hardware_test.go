@@ -14,8 +14,8 @@ import (
 )
 
 func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
-	// S1 asks for three saves: the first is written alone, the others together. It
-	// is torn in the midst of the second write.
+	// S1 requests four saves. The disk writes the first alone and the others together. A crash
+	// tears the second write.
 	got := map[int]int{}
 	for seed := range uint64(60) {
 		logs := map[raft.ID]*seen{}
@@ -37,11 +37,11 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "You crash S1 during a write") {
 			t.Fatalf("seed %d: nothing is told of %q in\n%s", seed, want, text)
 		}
-		// Nobody heard of it, whatever the disk holds.
+		// No message depends on the torn write, whichever part of it is on disk.
 		pass(s, 30)
 		for _, term := range logs[2].got {
 			if term == 3 || term == 4 {
-				break // from its second life, which writes all of them again
+				break // sent after the restart, which repeats all saves
 			}
 		}
 	}
@@ -108,20 +108,22 @@ func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
 		"clock all +5%":  true,
 		"crash s3":       true,
 	} {
-		// Votes are split and nobody asks again: where progress is due, that is found.
+		// The vote is split and no candidate retries. The judge reports a stall if progress is
+		// required.
 		s := open(t, cfg, cluster.Options{})
 		do(t, s, "without retry-election pre-vote", line, "timeout s1 s2")
 		if line != "crash s3" {
 			do(t, s, "timeout s3")
 		}
 		pass(s, 5000)
-		// In the end it counts in any case, but meanwhile it may be due to disks and clocks.
+		// The final verdict always counts the stall. During the run, disks and clocks may excuse
+		// it.
 		if found := s.Judge().Quick().Progress == check.No; found != due {
 			t.Errorf("after %s a stall is found: %t, want %t", line, found, due)
 		}
 	}
-	// A majority in order, and one server that is cut off from it and from the
-	// clients: progress is due, and comes.
+	// One server is cut off from a healthy majority and the clients. Progress is required, and the
+	// cluster makes it.
 	s := open(t, cfg, cluster.Options{})
 	pass(s, 500)
 	do(t, s, "partition s1 | s2 s3 c1 c2 c3 c4 c5")
@@ -180,7 +182,7 @@ func TestASlowDiskSlowsItsServerAlone(t *testing.T) {
 	}
 }
 
-// Where nothing goes wrong, a vote that is not saved shows in no message.
+// Without a fault, no message reveals an unsaved vote.
 func TestADigestTellsWhatDisksHold(t *testing.T) {
 	runs := map[uint64]string{}
 	for _, off := range []string{"", "persistent-vote", "persistent-term"} {

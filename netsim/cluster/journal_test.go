@@ -13,7 +13,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// replay writes the journal of a run, reads it and makes the run again.
+// replay writes the journal of a run, parses it and repeats the run.
 func replay(t testing.TB, s *cluster.Session) *cluster.Session {
 	t.Helper()
 	var file bytes.Buffer
@@ -49,7 +49,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 		"latency s1 s2 30ms", "without election-restriction", "pause all", "disk 3ms", "resume all", "with election-restriction",
 		"crash all", "restart all", "loss 0%", "latency 1ms..3ms", "note done",
 	}
-	// By hand after as many steps, or as much time, as the seed says.
+	// Perform each action after a random number of steps or a random time.
 	for seed := uint64(1); seed <= 30; seed++ {
 		s := open(t, config(func(c *script.Config) {
 			c.Seed, c.For = seed, 10*time.Second
@@ -72,7 +72,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 				s.AdvanceTo(s.Now() + netsim.Time(u>>8%uint64(400*time.Millisecond)))
 			}
 			if _, err := s.Do(line); err != nil {
-				t.Logf("seed %d: %s: %v", seed, line, err) // a fault was first
+				t.Logf("seed %d: %s: %v", seed, line, err) // a random fault made the action invalid
 			}
 		}
 		pass(s, 9500)
@@ -89,8 +89,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 }
 
 func TestAJournalKnowsTheOrderWithinAnInstant(t *testing.T) {
-	// What reaches a paused server waits; resumed at the same instant, or a moment
-	// later, it happens then.
+	// Events for a paused server wait until it resumes, at the same instant or later.
 	for after := range 40 {
 		s := open(t, config(func(c *script.Config) {
 			if after%2 == 1 {
@@ -119,7 +118,7 @@ func TestARunThatIsHealedFromLossReplays(t *testing.T) {
 	do(t, s, "append c1 x after")
 	pass(s, 10_500)
 	same(t, "the whole", s, replay(t, s))
-	// What was written down before the healing is healed when its time comes.
+	// A journal that was saved before the final heal still heals at the scheduled time.
 	pass(early, 10_500)
 	var v cluster.View
 	if early.View(&v); v.Network.Loss != 0 {
@@ -127,8 +126,8 @@ func TestARunThatIsHealedFromLossReplays(t *testing.T) {
 	}
 }
 
-// A run that is saved before its end has the steps to come written out, while its
-// configuration asks for the same ones.
+// A run that is saved early lists its pending steps, and its configuration schedules the same
+// steps.
 func TestWhatASavedRunWasStillToDoIsDoneOnce(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Loss = netsim.Percent(5) }), cluster.Options{})
 	pass(s, 3000)
@@ -161,8 +160,7 @@ func TestAFinderOfViolationsStopsAndGoesOnWithoutHarm(t *testing.T) {
 }
 
 func TestAStepThatIsOutOfPlaceDoesNotTurnTimeBack(t *testing.T) {
-	// A journal of another run: the events come earlier than their times say, or
-	// later.
+	// In the journal of another run, the event numbers do not match the times.
 	for _, event := range []netsim.EventID{5, 1 << 40} {
 		var last netsim.Time
 		s, err := cluster.Open(ours(), &script.Scenario{Config: config(nil), Steps: []script.Step{

@@ -11,8 +11,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// A run that people watch ends by itself at its limit of memory, the same at each try, and
-// says so: in the narration, and to whoever wants to do something.
+// A narrated run stops at its memory limit, always at the same event. The narration and the errors
+// of later actions state the reason.
 func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
 	var ends []uint64
 	for range 2 {
@@ -46,7 +46,7 @@ func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
 	}
 }
 
-// The estimate is near what the runtime counts, whatever the run is like.
+// The estimate is close to the measured heap size for all kinds of runs.
 func TestTheEstimateOfMemoryIsNearTheTruth(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*script.Config)
@@ -68,7 +68,7 @@ func TestTheEstimateOfMemoryIsNearTheTruth(t *testing.T) {
 			}), c.opt)
 			for !s.AdvanceTo(netTime(150 * time.Second)) {
 			}
-			// The trace, the notes and the network take the same in each run.
+			// The trace, the notes and the network use the same amount of memory in each run.
 			const always = 2 << 20
 			took, size := heap()-before, cluster.Size(s.World)+always
 			if size < took*3/4 || size > 2*took {

@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// TestALookDoesNotSwallowWhatBecameOfANode: a node that keeps a change of membership
-// waiting, and refuses it in the step in which it is deposed, is seen to step down.
+// TestALookDoesNotSwallowWhatBecameOfANode deposes a leader that refuses a pending membership
+// change in the same step. The world must still notice that it steps down.
 func TestALookDoesNotSwallowWhatBecameOfANode(t *testing.T) {
 	code := spoilt(func(id raft.ID, ev raft.Event, out *raft.Effects) {
 		for i := range out.Answers {

@@ -13,14 +13,14 @@ import (
 	"raftarium/raft"
 )
 
-// of is who belongs to the cluster, as the view has it.
+// of returns the membership that the view shows.
 func of(s *cluster.Session) string {
 	var v cluster.View
 	s.View(&v)
 	return v.Config.String()
 }
 
-// onStage lists the servers of the view with their standing.
+// onStage lists the servers of the view with their membership status.
 func onStage(s *cluster.Session) string {
 	var v cluster.View
 	s.View(&v)
@@ -31,7 +31,7 @@ func onStage(s *cluster.Session) string {
 	return strings.Join(words, ", ")
 }
 
-// belongs says who must belong to the cluster, with everything in order.
+// belongs checks that the cluster has the given members.
 func belongs(t *testing.T, s *cluster.Session, want string) {
 	t.Helper()
 	if got := of(s); got != want {
@@ -184,8 +184,8 @@ func TestLaterWishesTakeBackEarlierOnes(t *testing.T) {
 	}
 }
 
-// A wish that has come true is not taken back, nor does it come true once more: its leader
-// may have crashed since, and know of nothing.
+// A later request neither undoes nor repeats a completed membership change, even if the leader that
+// made the change has crashed.
 func TestALaterWishLeavesAloneWhatIsDone(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 0 }), cluster.Options{Narrate: true})
 	pass(s, 1000)
@@ -212,7 +212,7 @@ func TestALaterWishLeavesAloneWhatIsDone(t *testing.T) {
 	belongs(t, s, "s1 s2 s3 s4")
 }
 
-// text is what is told from a note on.
+// text returns the narration, starting at a note.
 func text(s *cluster.Session, from int) string {
 	t, _ := told(s, from)
 	return t
@@ -247,8 +247,7 @@ func TestChangesOfMembershipThatCannotBeAreRefused(t *testing.T) {
 	}
 }
 
-// A run in which the membership changes replays from its journal, goes on alike in a
-// clone, and is the same in writing.
+// A run with membership changes is the same in a replay of its saved journal and in a clone.
 func TestChangesOfMembershipReplay(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{})
 	pass(s, 700)
@@ -289,8 +288,8 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 	}
 }
 
-// A server that is left alone commits in its term without a message to anybody; the
-// leader of the term before, which has been removed, need not have what it commits.
+// The only remaining server commits in its term without sending messages. The removed leader of the
+// previous term need not have these entries.
 func TestALeaderWithoutFollowersFollowsOnARemovedOne(t *testing.T) {
 	cfg := script.DefaultConfig()
 	cfg.Servers, cfg.Clients, cfg.Seed = 2, 0, 1
@@ -309,8 +308,8 @@ func TestALeaderWithoutFollowersFollowsOnARemovedOne(t *testing.T) {
 	}
 }
 
-// The same when the one that is removed led last by what it sent: who is left sends
-// nothing, and only its status says that it leads.
+// The removed server is the last one that sent messages as a leader. The remaining server sends
+// nothing, so only its status shows that it leads.
 func TestNothingIsDueOfALeaderThatWasRemoved(t *testing.T) {
 	cfg := script.DefaultConfig()
 	cfg.Servers, cfg.Clients, cfg.Seed = 2, 0, 6

@@ -14,7 +14,7 @@ import (
 	"raftarium/raft"
 )
 
-// told is the narration from a note on, a line each, and the number of the next.
+// told returns the narration from a note on, one note per line, and the number of the next note.
 func told(s *cluster.Session, from int) (string, int) {
 	notes, next := s.Notes(from)
 	var b strings.Builder
@@ -45,7 +45,7 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 			at += i + len(w)
 		}
 	}
-	// S4 is the first to run out of patience with this seed.
+	// With this seed, S4 times out first.
 	hear(500, "S4 has not heard from a leader for 166 ms and starts a pre-vote for term 1", " would vote for S4 in term 1",
 		"S4 wins its pre-vote and asks for votes in term 1",
 		"gives S4 its vote in term 1", "S4 wins term 1 with its own vote and those of S", " and S",
@@ -144,7 +144,7 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 	}
 }
 
-// Of machines that need store nothing yet, "stored on 0 of 5 servers" would be no news.
+// The narration omits "stored on 0 of 5 servers" for machines that need no persistence yet.
 func TestNobodyIsToldWhatDisksHoldThatDoNotCount(t *testing.T) {
 	for _, judged := range [][]check.Property{nil, {check.ElectionSafety, check.LogMatching}} {
 		code := ours()
@@ -241,7 +241,7 @@ func TestAMessageToAServerThatIsDownIsLost(t *testing.T) {
 func TestALongValueIsShortenedBetweenItsLetters(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Clients, c.Workload = 1, script.NoWorkload }), cluster.Options{Narrate: true})
 	pass(s, 1000)
-	// Letters of two bytes, at even and at odd places.
+	// Two-byte characters, at even and odd offsets.
 	for _, value := range []string{strings.Repeat("ä", 40), "a" + strings.Repeat("ä", 40)} {
 		do(t, s, "put c1 x "+value, "get c1 x")
 		s.Advance(time.Second)

@@ -14,8 +14,7 @@ import (
 	"raftarium/raft/core"
 )
 
-// puppet is a consensus node that does what the test says, on top of another one
-// if it has one.
+// puppet is a Raft node that a test controls. It may wrap another node.
 type puppet struct {
 	raft.Machine
 	id   raft.ID
@@ -56,21 +55,21 @@ func (p *puppet) Inspect(st *raft.Status) {
 	st.ID = p.id
 }
 
-// puppets is code whose nodes do what step says and nothing else.
+// puppets returns code whose nodes only call step.
 func puppets(step func(raft.ID, raft.Event, *raft.Effects)) cluster.Code {
 	code := ours()
 	code.Raft.New = func() raft.Machine { return &puppet{step: step} }
 	return code
 }
 
-// spoilt is our code with something added to what its nodes do.
+// spoilt returns our code with additional behaviour in its nodes.
 func spoilt(step func(raft.ID, raft.Event, *raft.Effects)) cluster.Code {
 	code := ours()
 	code.Raft.New = func() raft.Machine { return &puppet{Machine: core.New(), step: step} }
 	return code
 }
 
-// oddServer and oddClient are ours with something added.
+// oddServer and oddClient wrap our server and client with additional behaviour.
 type oddServer struct {
 	kv.Server
 	step func(kv.ServerEvent, *kv.ServerEffects)
@@ -107,7 +106,7 @@ func oddClients(step func(kv.ClientEvent, *kv.ClientEffects)) cluster.Code {
 	return code
 }
 
-// openCode makes a session of other code than ours.
+// openCode opens a session with the given code.
 func openCode(t testing.TB, code cluster.Code, cfg script.Config, opt cluster.Options) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, &script.Scenario{Config: cfg}, opt)
@@ -138,7 +137,7 @@ func broken(s *cluster.Session, p check.Property) string {
 	return strings.Join(texts, "\n")
 }
 
-// pass lets time pass, whatever checkers say.
+// pass advances the run, and does not stop at violations.
 func pass(s *cluster.Session, until int) {
 	for !s.AdvanceTo(ms(until)) {
 	}

@@ -33,7 +33,7 @@ func TestHoweverGetsAreAnsweredTheRunIsLinearizable(t *testing.T) {
 	}
 }
 
-// Only by the log does a Get leave an entry there.
+// A Get adds a log entry only with `reads log`.
 func TestGetsWithoutTheLogLeaveNoEntries(t *testing.T) {
 	for _, by := range allReads {
 		s, v := run(t, config(func(c *script.Config) { c.Reads = by }))
@@ -48,8 +48,7 @@ func TestGetsWithoutTheLogLeaveNoEntries(t *testing.T) {
 	}
 }
 
-// reading is a cluster in which S1 leads, c1 has written, and time goes by 5 ms a
-// message.
+// reading returns a cluster with leader S1 and a latency of 5 ms, after a write by c1.
 func reading(t *testing.T, by kv.Reads) *cluster.Session {
 	t.Helper()
 	s := open(t, config(func(c *script.Config) {
@@ -114,7 +113,7 @@ func TestAReadByLeaseIsToldAndShown(t *testing.T) {
 	}
 }
 
-// A Get that waits is lost with its server, and asked for again elsewhere.
+// A pending Get is lost with its server, and the client retries at another one.
 func TestAReadIsLostWithItsServerAndAskedForAgain(t *testing.T) {
 	for _, line := range []string{"crash s1", "isolate s1", "pause s1"} {
 		s := reading(t, kv.ReadsByIndex)
@@ -165,7 +164,7 @@ func TestReadsChangeWhileTheRunGoesOnAndStandInTheJournal(t *testing.T) {
 	}
 }
 
-// deaf is a Raft that knows no Read, as a student's may.
+// deaf is a Raft that ignores Read events, as a student's may.
 type deaf struct{ raft.Machine }
 
 func (d deaf) Step(ev raft.Event, out *raft.Effects) {

@@ -14,8 +14,8 @@ import (
 	"raftarium/raft/core"
 )
 
-// plainNode and plainServer have the methods of the contract alone, as a student's have:
-// they copy the log at a start and apply all of it.
+// plainNode and plainServer have only the methods of the contract, like a student's machines. They
+// copy the log at a start and apply all of it.
 type (
 	plainNode   struct{ raft.Machine }
 	plainServer struct{ kv.Server }
@@ -24,7 +24,7 @@ type (
 func (n plainNode) Clone() raft.Machine { return plainNode{n.Machine.Clone()} }
 func (s plainServer) Clone() kv.Server  { return plainServer{s.Server.Clone()} }
 
-// plain is our code behind the contract alone.
+// plain returns our code with only the methods of the contract.
 func plain() cluster.Code {
 	code := ours()
 	code.Raft.New = func() raft.Machine { return plainNode{core.New()} }
@@ -32,8 +32,8 @@ func plain() cluster.Code {
 	return code
 }
 
-// What servers share at a restart changes nothing but the cost: all of the state, the
-// digest and the verdict are those of servers that apply their whole logs again.
+// Sharing data at a restart only saves work. The state, the digest and the verdict equal those of
+// servers that apply their whole logs again.
 func TestARestartThatSharesIsLikeOneThatDoesNot(t *testing.T) {
 	for i, change := range []func(*script.Config){
 		func(*script.Config) {},
@@ -55,8 +55,8 @@ func TestARestartThatSharesIsLikeOneThatDoesNot(t *testing.T) {
 				c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition}
 				change(c)
 			})
-			// A rule that is switched while servers live makes their states differ from what
-			// the log leads to now.
+			// After a rule is switched during a run, applying the log again may give a different
+			// state.
 			steps := []script.Step{
 				{At: netTime(12 * time.Second), Action: script.Without{Rules: []string{"dedup-at-apply"}}},
 				{At: netTime(16 * time.Second), Action: script.With{Rules: []string{"dedup-at-apply"}}},

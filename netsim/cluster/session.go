@@ -8,32 +8,32 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Session is a world with its journal: what it is, what was done to it and after
-// how many events. Steps that a scenario or a schedule brings are done when their
-// time comes; what a person does in between is written down at its exact place.
+// Session is a World with a journal of its actions. It performs the steps of a scenario and of the
+// fault schedule at their times. The journal records each action with its time and event number, so
+// that the run can be replayed exactly.
 type Session struct {
 	*World
 	journal []script.Step
-	ahead   []script.Step // steps of the scenario that are still to come
+	ahead   []script.Step // pending steps
 	skipped []Skipped
-	random  []script.Step // those that no scenario has, but the schedule of faults
+	random  []script.Step // steps from the fault schedule, not from the scenario
 	taken   int           // number of planned steps that were done or skipped
 	follows bool          // Follow has set the plan
 }
 
-// Skipped is a step of a scenario that could not be done when its time came.
+// Skipped is a step of a scenario that could not be performed at its time.
 type Skipped struct {
 	Step script.Step
 	Err  error
-	// Random says that it is one of the random faults (see Schedule), which know
-	// nothing of who left and who leads.
+	// Random reports that the step is a random fault (see Schedule). These faults are planned
+	// without knowledge of the membership or the leader.
 	Random bool
 
-	place int // in the plan
+	place int // position in the plan
 }
 
-// Open makes the world of a scenario, whose steps will be done in their time.
-// With Config.Faults, random faults are added to them (see Schedule).
+// Open checks a scenario and returns a session that will perform its steps. With Config.Faults, it
+// adds random faults to them (see Schedule).
 func Open(code Code, sc *script.Scenario, opt Options) (*Session, error) {
 	if err := sc.Check(code.Known()); err != nil {
 		return nil, err
@@ -69,8 +69,8 @@ func (s *Session) Checkpoint() *Session {
 	return s.Clone()
 }
 
-// Do performs an action line now and writes it down. It returns a sentence that
-// says what was done, or an error that says what would fit; then nothing changed.
+// Do performs an action line now and records it in the journal. It returns a sentence that
+// describes the effect. If it returns an error, the run is unchanged.
 func (s *Session) Do(line string) (string, error) {
 	a, err := script.ParseAction(line)
 	if err != nil {
@@ -89,20 +89,19 @@ func (s *Session) Act(a script.Action) (string, error) {
 	return text, err
 }
 
-// Scenario is what was done so far, as a scenario that makes this run again:
-// the configuration as it was at the start, and every action at its exact place.
-// Steps that have not happened yet are not in it: see Ahead.
+// Scenario returns a scenario that replays the run so far: the initial configuration, and each
+// action with its time and event number. It omits pending steps: see Ahead.
 func (s *Session) Scenario() *script.Scenario {
 	cfg := s.cfg
-	// The faults stand in the journal, as the actions that they were.
+	// The journal already contains the past random faults as actions.
 	cfg.Faults = nil
 	return &script.Scenario{Config: cfg, Steps: slices.Clone(s.journal)}
 }
 
-// Ahead are the steps that are still to come.
+// Ahead returns the pending steps.
 func (s *Session) Ahead() []script.Step { return s.ahead }
 
-// Skipped are the steps that could not be done when their time came.
+// Skipped returns the steps that could not be performed at their times.
 func (s *Session) Skipped() []Skipped { return s.skipped }
 
 // due reports whether the next step of the scenario comes before the next event.
@@ -121,8 +120,7 @@ func (s *Session) due(limit netsim.Time) bool {
 	return !ok || next >= st.At
 }
 
-// Step makes the next thing happen, an event or a step of the scenario, and
-// reports whether there was one.
+// Step performs the next event or the next step of the scenario, and reports whether there was one.
 func (s *Session) Step() bool { return s.step(never) }
 
 func (s *Session) step(limit netsim.Time) bool {
@@ -135,7 +133,7 @@ func (s *Session) step(limit netsim.Time) bool {
 	for {
 		if !s.due(limit) {
 			l := limit
-			// A timer that was moved shows early in NextAt: do not run past the step.
+			// NextAt may return the old time of a postponed timer. Do not run past the step.
 			if len(s.ahead) > 0 && s.ahead[0].At <= limit {
 				l = s.ahead[0].At
 				if s.ahead[0].Event == 0 {
@@ -163,8 +161,8 @@ func (s *Session) AdvanceTo(t netsim.Time) bool { return s.AdvanceWithin(t, endl
 // endless is more events than any run has.
 const endless = ^netsim.EventID(0) >> 1
 
-// AdvanceWithin is AdvanceTo for those who want to look up now and then: it stops early
-// after so many events, too. Much may happen in no time at all.
+// AdvanceWithin is like AdvanceTo, but also stops after the given number of events. This bounds the
+// work of a call, because many events may have the same virtual time.
 func (s *Session) AdvanceWithin(t netsim.Time, events netsim.EventID) bool {
 	before, last := len(s.judge.Violations()), s.event+events
 	for more := true; more; {

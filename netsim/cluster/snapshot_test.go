@@ -13,8 +13,8 @@ import (
 	"raftarium/raft"
 )
 
-// foldedAway is a cluster in which S1 leads and S5 was down while the others folded
-// what it lacks into snapshots; it has just been restarted.
+// foldedAway returns a cluster with leader S1 in which S5 has just restarted. The others have
+// compacted the entries that S5 lacks.
 func foldedAway(t *testing.T) *cluster.Session {
 	t.Helper()
 	s := open(t, config(func(c *script.Config) {
@@ -112,7 +112,7 @@ func TestAServerComesBackWithItsSnapshot(t *testing.T) {
 	}
 }
 
-// badSaves asks for a save that cannot be, once its log is compacted.
+// badSaves requests an invalid save after its log is compacted.
 type badSaves struct {
 	raft.Machine
 	save raft.Save
@@ -152,7 +152,7 @@ func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 	}
 }
 
-// S3 stays behind with a log that is all snapshot, while S1 and S2 commit one entry more.
+// S3 falls behind with a fully compacted log, while S1 and S2 commit one more entry.
 func TestASnapshotIsToldAfterItsCommitAndIsWhereItsLogEnds(t *testing.T) {
 	s := open(t, config(func(c *script.Config) {
 		c.Servers, c.Clients, c.Workload, c.Snapshot = 3, 1, script.NoWorkload, 100
@@ -173,7 +173,7 @@ func TestASnapshotIsToldAfterItsCommitAndIsWhereItsLogEnds(t *testing.T) {
 	do(t, s, "crash s1")
 	do(t, s, "crash s2")
 	do(t, s, "restart s2")
-	pass(s, 905) // it may have promised its loyalty before it crashed
+	pass(s, 905) // a restarted server ignores vote requests for the minimum election timeout
 	do(t, s, "heal")
 	do(t, s, "timeout s3")
 	pass(s, 930)

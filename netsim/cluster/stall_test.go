@@ -37,8 +37,8 @@ func TestNobodyWaitsForProgressThatNobodyAskedFor(t *testing.T) {
 	}
 }
 
-// A cluster that served once, and then stands still for as long as there is left, has no
-// progress: what made it slow is named, be it the links or the disks.
+// A cluster that commits at first and then stalls until the end violates progress. The violation
+// names the cause: slow links or slow disks.
 func TestAStallAfterProgressCounts(t *testing.T) {
 	for slow, cause := range map[string]string{"latency 400ms": "messages take up to 400ms", "disk 3s": "durable writes up to 3s"} {
 		s, v := play(t, "for 20s\nat 1s "+slow+"\nat 1s crash leader\n")
@@ -49,7 +49,7 @@ func TestAStallAfterProgressCounts(t *testing.T) {
 	}
 }
 
-// Whoever serves, be it slowly, or has had no time since the network changed, stands not still.
+// A cluster is not stalled if it commits slowly, or if the network changed shortly before the end.
 func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 	for _, what := range []string{
 		"for 20s\nat 1s latency 90ms\n",
@@ -66,8 +66,8 @@ func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 	}
 }
 
-// Timers that are alike, and detours that most messages take, split votes whatever the
-// Raft: it is not accused of that while the run goes on, and in the end told why.
+// Equal timeouts and frequent reordering split votes in any Raft. The judge reports no violation
+// during the run, and its final verdict names the timing as the cause.
 func TestTimeoutsThatCannotWorkAreNotTheRaftsFault(t *testing.T) {
 	for seed := range 25 {
 		_, v := play(t, fmt.Sprintf("seed %d\nservers 7\nlatency 5ms..30ms\nreorder 100%%\nfor 3s\n", seed+1))
@@ -83,7 +83,7 @@ func TestTimeoutsThatCannotWorkAreNotTheRaftsFault(t *testing.T) {
 	}
 }
 
-// Whoever is told that the timeouts do not work is told which would.
+// A violation that blames the timeouts suggests timeouts that work.
 func TestTheTimeoutsThatHelpDo(t *testing.T) {
 	slow := "disk 500ms\nfor 20s\n"
 	_, v := play(t, slow)
@@ -96,7 +96,7 @@ func TestTheTimeoutsThatHelpDo(t *testing.T) {
 	}
 }
 
-// play makes the run of a scenario.
+// play runs a scenario to its end.
 func play(t *testing.T, scenario string) (*cluster.Session, check.Verdict) {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(scenario), t.Name())
@@ -112,8 +112,7 @@ func play(t *testing.T, scenario string) (*cluster.Session, check.Verdict) {
 	return s, s.Final()
 }
 
-// Where links work one way nothing is due, and a cluster that stands still there to the
-// end is not said to have passed.
+// One-way links excuse a stall. If the stall lasts to the end, the verdict on progress is Unknown.
 func TestAStandstillBehindOneWayLinksIsNotPassed(t *testing.T) {
 	deaf := "servers 5\nclients 2\nseed 5\nlatency 5ms..10ms\nworkload append\nkeys 3\nfor 10s\n%s" +
 		"at 50ms timeout s1\nat 1s cut s2 -> s1\nat 1s cut s3 -> s1\nat 1s cut s4 -> s1\nat 1s cut s5 -> s1\n"
@@ -123,7 +122,7 @@ func TestAStandstillBehindOneWayLinksIsNotPassed(t *testing.T) {
 			t.Errorf("%q: progress is %v after %d committed entries, want %v: %+v", without, v.Progress, s.Stats().Committed, want, v.Violations)
 		}
 	}
-	// No majority: nothing is due, and what was due before was done.
+	// Progress is not required without a majority, and the cluster made progress before the crash.
 	if _, v := play(t, "servers 3\nclients 1\nseed 1\nworkload append\nkeys 1\nfor 6s\nat 2s crash s1 s2\n"); v.Progress != check.Yes {
 		t.Errorf("without a majority progress is %v", v.Progress)
 	}

@@ -61,9 +61,9 @@ func storm(t *testing.T, seed uint64, until int) (steps []script.Step) {
 	return steps
 }
 
-// TestClonesThatRunAtTheSameTimeStayApart lets a world and its clones, and theirs, go on in
-// goroutines of their own. They share entries, chunks and messages, and each is to end
-// where the world does that nobody cloned.
+// TestClonesThatRunAtTheSameTimeStayApart runs a world, its clones and their clones in separate
+// goroutines. They share entries, chunks and messages. Each must end in the same state as a world
+// that was never cloned.
 func TestClonesThatRunAtTheSameTimeStayApart(t *testing.T) {
 	for seed := uint64(1); seed <= 6; seed++ {
 		cfg := config(func(c *script.Config) {

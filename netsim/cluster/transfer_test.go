@@ -24,7 +24,7 @@ func led(t *testing.T, without ...string) *cluster.Session {
 	return s
 }
 
-// leads says who must lead, and which term.
+// leads checks the leader and its term.
 func leads(t *testing.T, s *cluster.Session, id raft.ID, term raft.Term) {
 	t.Helper()
 	var v cluster.View
@@ -97,7 +97,7 @@ func TestATransferThatCannotBeIsRefused(t *testing.T) {
 	}
 }
 
-// What each of the three rules that protect a working leader is good for
+// The next tests show the effects of the three rules that protect a working leader
 // (dissertation, 4.2.3, 6.2 and 9.6).
 
 func TestAServerThatComesBackDeposesNobody(t *testing.T) {

@@ -14,9 +14,8 @@ import (
 	"raftarium/raft"
 )
 
-// claims are sentences that say more than what the message in hand says: of another
-// server, or of what comes of it. Each is held against the servers and clients just
-// before and just after.
+// claims lists sentences of the narration that a message alone cannot prove: they describe another
+// server or a consequence. Each is checked against the state before and after the event.
 var claims = []struct {
 	name string
 	text *regexp.Regexp
@@ -45,8 +44,8 @@ var claims = []struct {
 		}},
 }
 
-// TestTheNarrationClaimsNothingThatIsNotSo: messages come late and twice, and what
-// was so when they were sent need not be so any more.
+// TestTheNarrationClaimsNothingThatIsNotSo delays and duplicates messages, so that their contents
+// may be out of date on arrival.
 func TestTheNarrationClaimsNothingThatIsNotSo(t *testing.T) {
 	seen := make([]int, len(claims))
 	for seed := uint64(1); seed <= 10; seed++ {

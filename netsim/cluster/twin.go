@@ -15,7 +15,7 @@ import (
 // compares reports whether machines may have twins.
 func (w *World) compares() bool { return w.opt.Twins && w.hidden != "" || w.opt.Compare != nil }
 
-// twinned returns the rules that need a twin in the current event.
+// twinned returns the disabled rules whose effect on the current event is tested with a twin.
 func (w *World) twinned() []string {
 	switch {
 	case w.opt.Twins && w.hidden != "":

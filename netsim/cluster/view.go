@@ -117,7 +117,7 @@ type MessageView struct {
 	// Lost marks a lost message, and LostAt is the time of the loss.
 	Lost   bool
 	LostAt netsim.Time
-	Why    string         // of a lost one: "loss", "cut", "dropped", "down"
+	Why    string         // reason for a loss: "loss", "cut", "dropped", "down"
 	Copy   bool           // a duplicate made by the network
 	Cause  netsim.EventID // the event during which it was sent
 	// Payload is a raft.Message, *kv.Request or *kv.Reply.

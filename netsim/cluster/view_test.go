@@ -12,7 +12,7 @@ import (
 	"raftarium/raft"
 )
 
-// shown prints all of a view, whatever memory it is in.
+// shown formats the contents of a view, without memory addresses.
 func shown(v *cluster.View) string {
 	return fmt.Sprintf("%+v", *v)
 }
@@ -32,7 +32,7 @@ func TestAViewThatIsUsedAgainShowsNothingStale(t *testing.T) {
 			var fresh cluster.View
 			s.View(&fresh)
 			s.View(&used)
-			// Empty is empty, whether there is memory for more or not.
+			// A nil slice and an empty slice are equal here.
 			if a, b := shown(&used), shown(&fresh); a != b {
 				t.Fatalf("seed %d at %v:\n%s\nwant\n%s", seed, s.Now(), a, b)
 			}
@@ -92,8 +92,7 @@ func TestAServerThatIsDownShowsItsDisk(t *testing.T) {
 	}
 }
 
-// What is shown as a quorum is one group that can elect and commit, and not all who are
-// in some such group.
+// The view shows one group that can elect and commit as the quorum, not the union of such groups.
 func TestAQuorumIsOneGroup(t *testing.T) {
 	for _, c := range []struct {
 		name, leader, do string

@@ -41,10 +41,10 @@ const (
 	searchesNow   = 32
 	operationsNow = 2_000
 	stepsNow      = 20_000
-	// secondOpinion is the number of operations in the second check of a key that the
-	// witness accepts: those that return first. secondSteps is the number of steps for
-	// each. A history can only be linearizable if its beginning is. So each key gets a
-	// second check at a limited cost.
+	// A key that the witness accepts is also checked by a search, at a limited cost. secondOpinion
+	// is the number of operations in this search: those that return first. A history is
+	// linearizable only if its prefixes are. secondSteps is the number of search steps per
+	// operation.
 	secondOpinion = 250
 	secondSteps   = 100
 )
@@ -173,7 +173,8 @@ func (j *Judge) search(ops []*record, accepted bool, budget *int) porcupine.Chec
 
 func maxSteps(ops []*record) int { return searchBytes / (len(ops)/8 + stepBytes) }
 
-// explain searches with a limited number of steps, and returns the number used.
+// explain searches for a linearization of ops within a limit of steps. It returns the result and
+// the number of steps used.
 func explain(ops []*record, steps int) (res porcupine.CheckResult, used int) {
 	left := steps
 	m := porcupine.Model{

@@ -7,9 +7,8 @@ import (
 	"raftarium/netsim/cluster/hunt"
 )
 
-// In this run S4 and S5 hear for seconds, over links that were slow, what S3 said in the
-// latest term before it crashed: they keep to it, and without them there is no majority.
-// That is no fault of theirs.
+// S3 crashes, but slow links deliver its messages of the latest term to S4 and S5 for seconds. They
+// keep following S3, and the others have no majority. This stall is not a violation.
 func TestALeaderThatIsHeardLateIsWaitedFor(t *testing.T) {
 	o := hunt.Default(ours())
 	o.For = 30 * time.Second

@@ -61,7 +61,7 @@ func TestAFailingRunIsMadeSmallAndReplaysFromItsFile(t *testing.T) {
 			if n := len(m.Scenario.Steps); n > 8 || n >= len(full.Steps) {
 				t.Errorf("%d of %d steps are left", n, len(full.Steps))
 			}
-			// It is the rule that is missed.
+			// The disabled rule causes the failure: the run passes with the rule on.
 			sc.Config.Without = nil
 			if r, err := hunt.Run(ours(), sc); err != nil || r.Failed() {
 				t.Errorf("with the rule: %+v, %v", r.Verdict.Violations, err)
@@ -70,8 +70,8 @@ func TestAFailingRunIsMadeSmallAndReplaysFromItsFile(t *testing.T) {
 	}
 }
 
-// TestWhatNeedsNothingIsLeftWithNothing: where any run will do, all that was configured
-// goes, and no run is tried twice for it.
+// TestWhatNeedsNothingIsLeftWithNothing minimizes with a condition that accepts any run. All
+// optional settings must be removed, and no run may be tried twice.
 func TestWhatNeedsNothingIsLeftWithNothing(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader(strings.Join([]string{
 		"servers 5", "clients 5", "seed 7", "latency 2ms..20ms", "loss 1%", "duplicate 2%", "reorder 3%",

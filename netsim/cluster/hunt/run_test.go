@@ -34,14 +34,14 @@ func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
 			unserved++
 		}
 	}
-	// A hunt that could not judge would be worth nothing.
+	// The checkers must reach a verdict on the runs of a hunt.
 	if unknown > seeds/10 || unserved > 0 {
 		t.Errorf("of %d runs %d were not decided, and in %d nothing was asked of a majority", seeds, unknown, unserved)
 	}
 }
 
-// Without the rules of cost a follower may come into line entry by entry, which takes
-// seconds if thousands are missing. That is slow, and no more.
+// Without the performance rules, a follower may catch up entry by entry. That takes seconds for
+// thousands of entries, but is not a violation.
 func TestNothingButCostDependsOnTheRulesOfCost(t *testing.T) {
 	code := ours()
 	o := hunt.Default(code)
@@ -61,8 +61,8 @@ func TestNothingButCostDependsOnTheRulesOfCost(t *testing.T) {
 	}
 }
 
-// Four servers vote at the end of this run. One of the four crashes as the leader, and one
-// is haunted: it still hears of that leader.
+// This run ends with four voters. The leader crashes, and another voter still receives its delayed
+// messages.
 func TestAHauntedRunWhoseMembershipChangedKeepsAMajority(t *testing.T) {
 	r, err := hunt.Run(ours(), hunt.Scenario(hunt.Default(ours()), 20478))
 	if err != nil {

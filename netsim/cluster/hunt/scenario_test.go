@@ -15,7 +15,7 @@ import (
 	"raftarium/raft"
 )
 
-// text is a scenario as a file.
+// text returns a scenario in the file format.
 func text(t *testing.T, sc *script.Scenario) string {
 	t.Helper()
 	var b bytes.Buffer
@@ -113,8 +113,7 @@ func TestRulesThatAreOffAnywayAreNotSpared(t *testing.T) {
 	}
 }
 
-// Machines that are not held to what they wrote keep nothing, and would forget their
-// votes.
+// If durability is not checked, machines may save nothing. A crash would erase their votes.
 func TestNobodyCrashesWhoIsNotHeldToWhatItWrote(t *testing.T) {
 	code := ours()
 	code.Judged = []check.Property{check.ElectionSafety}

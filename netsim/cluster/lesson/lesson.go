@@ -1,7 +1,6 @@
-// Package lesson holds, for each rule of safety and of liveness, a scenario that
-// breaks what the rule defends while it is switched off, and that passes all
-// checkers with the rule on. They are runs that the hunt found and made small; the
-// command in tests/lessons makes them anew.
+// Package lesson contains a scenario for each rule of safety and liveness. With the rule off, the
+// scenario violates the property that the rule defends. With the rule on, it passes all checkers.
+// The scenarios are minimized runs of the hunt; the command in tests/lessons generates them.
 package lesson
 
 import (
@@ -15,8 +14,8 @@ var files embed.FS
 
 const suffix = ".txt"
 
-// For returns the text of the scenario that shows what a rule is good for, with the
-// rule switched off in its header. ok is false if there is none of that rule.
+// For returns the text of a rule's scenario, whose header switches the rule off. ok is false if the
+// rule has no scenario.
 func For(rule string) (text string, ok bool) {
 	b, err := fs.ReadFile(files, rule+suffix)
 	return string(b), err == nil

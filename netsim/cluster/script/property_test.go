@@ -14,7 +14,7 @@ import (
 	"raftarium/raft"
 )
 
-// generator draws values, every other one from the ends of its range.
+// generator produces random values, often at the limits of their range.
 type generator struct{ *rand.Rand }
 
 func (g generator) number(lo, hi int) int {
@@ -103,7 +103,7 @@ func (g generator) groups() (groups [][]Endpoint) {
 	return groups
 }
 
-// action draws an action of a verb, nil if it knows none.
+// action returns a random action with a verb, or nil for an unknown verb.
 func (g generator) action(verb string) Action {
 	from, to := g.link()
 	named := Target{IDs: g.ids()}
@@ -221,7 +221,7 @@ func TestEveryActionReadsBackAsItPrints(t *testing.T) {
 	}
 }
 
-// config draws a configuration.
+// config returns a random configuration.
 func (g generator) config() Config {
 	election := g.interval(minTimer)
 	c := Config{
@@ -248,7 +248,7 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(2, 2))}
 	for range 1000 {
 		want := g.config()
-		// Each value must be read whatever stood there before.
+		// Each parsed value must replace the previous one.
 		got := g.config()
 		for _, h := range Headers() {
 			value := cmp.Or(want.written(h.Name), "none")

@@ -164,7 +164,7 @@ func (f *file) beginFuture(future Future, from netsim.Time) {
 	}
 }
 
-// room returns an error if a file with futures has no room for so many more steps.
+// room returns an error if the given number of new steps would take a file with futures above MaxSteps.
 func (f *file) room(p *parser, at token, more int) *Error {
 	if !f.format2 || f.stepCount+len(f.Steps)+more <= MaxSteps {
 		return nil

@@ -17,13 +17,13 @@ import (
 // same limit.
 const MaxFile = 16 << 20
 
-// Parse reads a scenario file: header lines, then steps. What the file does not
-// say is as in [DefaultConfig]. name stands in errors. Package plain lists the encodings
-// and line ends that are read, and [ParseAction] the forms of a line.
+// Parse reads a scenario file: header lines, then steps. Omitted settings have the values of
+// [DefaultConfig]. name is the file name for errors. Package plain lists the accepted encodings and
+// line ends, and [ParseAction] the forms of a line.
 //
-// Bad input gives an *[Errors], a reader that fails its own error. Whether the
-// servers and rules that the steps name exist is left to [Scenario.Check], since
-// a flag may still change how many there are.
+// Parse returns an *[Errors] for invalid input, and wraps an error of r. It does not check that the
+// named servers and rules exist, because flags may still change the configuration. [Scenario.Check]
+// does that.
 func Parse(r io.Reader, name string) (*Scenario, error) {
 	data, err := readAll(r)
 	if err != nil {
@@ -38,7 +38,7 @@ func Parse(r io.Reader, name string) (*Scenario, error) {
 		return nil, &Errors{List: []*Error{lost}}
 	}
 	source := Source{Name: name, Text: text}
-	if len(text) > 1<<20 { // the steps of a file with mistakes would take much memory for nothing
+	if len(text) > 1<<20 { // check a large file first, so that an invalid one allocates no steps
 		if _, err := source.read(false); err != nil {
 			return nil, err
 		}
@@ -65,12 +65,12 @@ func (s Source) read(keep bool) (*Scenario, error) {
 	if err := f.errs.or(); err != nil {
 		return nil, err
 	}
-	// Only comments may hold other bytes.
+	// Only comments may contain bytes that are not UTF-8.
 	f.Source.Text = strings.ToValidUTF8(s.Text, "\ufffd")
 	return &f.Scenario, nil
 }
 
-// readAll reads a file, and at most one byte more than the largest one has.
+// readAll reads at most MaxFile+1 bytes, enough to detect a file that is too large.
 func readAll(r io.Reader) ([]byte, error) {
 	r = io.LimitReader(r, MaxFile+1)
 	head, err := io.ReadAll(io.LimitReader(r, 1<<20))
@@ -86,7 +86,7 @@ func readAll(r io.Reader) ([]byte, error) {
 	return data[:n+more], err
 }
 
-// refuse reports a file that is too large, or that says nothing.
+// refuse returns an error for a file that is too large or empty.
 func refuse(data []byte, name string) *Error {
 	if len(data) > MaxFile {
 		return &Error{File: name, Want: fmt.Sprintf("a scenario file has at most %d MB, and this one is longer", MaxFile>>20)}
@@ -102,24 +102,24 @@ func refuse(data []byte, name string) *Error {
 type file struct {
 	Scenario
 	errs      Errors
-	line      int            // the current one
+	line      int            // number of the current line
 	reading   reading        // of the current line, reused to save memory
 	keep      bool           // the steps are kept
-	headerAt  map[string]int // where each header line stands
-	stepsAt   int            // where the steps begin, 0 before
-	lastAt    Step           // the last step whose time was good
-	lastEvent Step           // the last step with an event
+	headerAt  map[string]int // line number of each header line, by name
+	stepsAt   int            // line number of the first step, 0 before it
+	lastAt    Step           // the last step with a valid time
+	lastEvent Step           // the last step with an event number
 	branching
 }
 
-// reading is the result of one line, apart from the lines before it.
+// reading is the result of parsing one line, before it is checked against earlier lines.
 type reading struct {
 	parser
 	first  token
 	name   string // of a header line, "" for a step
 	config Config // after the header line
 	step   Step
-	timed  bool // the step's time is good
+	timed  bool // the step's time is valid
 }
 
 // read reads a line: as it is or, if that fails, in its standard form.
@@ -130,7 +130,7 @@ func (f *file) read(line string) *Error {
 	if is, err := f.readBranching(line); is {
 		return err
 	}
-	// To find what was meant takes long, and of a million errors nobody would be told.
+	// Suggestions are slow to compute, so the parser omits them once the error list is full.
 	r := &f.reading
 	*r = reading{parser: parser{lexer: lexer{line: line}, full: len(f.errs.List) == maxErrors}}
 	err := f.parse(r)
@@ -198,9 +198,9 @@ func (f *file) parse(r *reading) (err *Error) {
 	return err
 }
 
-// take adds a line to the scenario. It also judges the place of a line that is wrong
-// elsewhere, so that one mistake does not hide another; but times that are wrong do not
-// count for later lines.
+// take adds a line to the scenario. It checks the order of lines even if the line has another
+// error, so that one mistake does not hide another. Later lines are not compared with an invalid
+// time.
 func (f *file) take(r *reading) *Error {
 	switch {
 	case r.first.lower() == "at" && f.stepsAt == 0:
@@ -238,8 +238,7 @@ func (f *file) take(r *reading) *Error {
 	return nil
 }
 
-// misplaced says what is wrong with a line among the steps that does not start
-// with "at".
+// misplaced returns the error for a line among the steps that does not start with "at".
 func (f *file) misplaced(word, line string) string {
 	now := durationString(f.lastAt.At.Duration())
 	switch {
@@ -257,17 +256,16 @@ func (f *file) misplaced(word, line string) string {
 	return "a step starts with its time, like `at " + now + " crash s1`"
 }
 
-// isTime says whether a word is a time that lost its "at".
+// isTime reports whether a word is a time, which suggests a missing "at".
 func isTime(word string) bool {
 	_, err := netsim.ParseDuration(word)
 	return err == nil && word != "0"
 }
 
-// Check says which steps do not fit the run, or returns nil: servers, clients and
-// rules that do not exist, values of Config out of their range, times that go
-// back. Without known, the names of rules and bugs go unchecked. Call it once flags
-// have changed Config as they will. The error is an *[Errors], with places where the
-// scenario was parsed.
+// Check validates the scenario. It reports unknown servers, clients and rules, values of Config
+// that are out of range, and decreasing times. Without known, it does not check the names of rules
+// and bugs. Call it after flags have changed Config. The error is an *[Errors], with lines and
+// columns if the scenario was parsed from a file.
 func (s *Scenario) Check(known *Known) error {
 	var errs Errors
 	wrong := s.Config.check(known)
@@ -302,7 +300,7 @@ func (s *Scenario) checkSteps(steps []Step, known *Known, errs *Errors) {
 		before = step
 		run.full = len(errs.List) == maxErrors
 		if err := check(step.Action, run); err != nil {
-			if len(errs.List) < maxErrors { // it costs a walk through the file
+			if len(errs.List) < maxErrors { // finding the position scans the file
 				s.place(err, step)
 			}
 			errs.add(err)
@@ -331,7 +329,7 @@ func asRead(line string) (string, func(int) int) {
 	return line, func(col int) int { return col }
 }
 
-// place finds out where an error about a step stands.
+// place finds the position in the file of an error about a step.
 func (s *Scenario) place(err *Error, step Step) {
 	err.File, err.Line = s.Source.Name, step.Line
 	n := 0
@@ -347,8 +345,8 @@ func (s *Scenario) place(err *Error, step Step) {
 	}
 }
 
-// placeHeader finds out where an error about the configuration stands. A value
-// that does not come from the file, but from a flag, has no place.
+// placeHeader finds the position in the file of an error about the configuration. A value from a
+// flag has no position.
 func (s *Scenario) placeHeader(err *Error) {
 	n := 0
 	for line := range strings.Lines(s.Source.Text) {
@@ -368,10 +366,9 @@ func (s *Scenario) placeHeader(err *Error) {
 	}
 }
 
-// WriteTo writes the scenario as a file that [Parse] reads back to the same Config
-// and Steps, apart from their Line. It says all of Config, so that the file means
-// the same where defaults differ. A scenario that no file could hold, because a
-// value is out of range or a time goes back, is refused before anything is written.
+// WriteTo writes the scenario as a file from which [Parse] reads the same Config and Steps, apart
+// from their Line. It writes all of Config, so that the file does not depend on defaults. If a
+// value is out of range or a time decreases, it returns an error and writes nothing.
 func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	if err := s.writable(); err != nil {
 		return 0, fmt.Errorf("scenario cannot be written: %w", err)

@@ -121,7 +121,7 @@ func TestWordsThatAreHeaderAndActionChangeTheirMeaningAtTheFirstStep(t *testing.
 	}
 }
 
-// sameRun compares what a file says, apart from where it says it.
+// sameRun compares two scenarios and ignores line numbers.
 func sameRun(t *testing.T, got, want *Scenario) {
 	t.Helper()
 	if !reflect.DeepEqual(got.Config, want.Config) {
@@ -421,7 +421,7 @@ func TestHundredThousandLines(t *testing.T) {
 	}
 }
 
-// A small address can hold a million lines, and the page stands still while they are read.
+// A short link can unpack to a million lines, and parsing them blocks the page.
 func TestErrorsThatNobodyIsToldOnlyCount(t *testing.T) {
 	const lines = 1000
 	for name, line := range map[string]string{"a header": "foo\n", "a step": "at 1s heel\n", "below the steps": "heel\n"} {

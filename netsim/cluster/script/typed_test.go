@@ -195,7 +195,7 @@ func TestAnswersCopiedFromAChatAreRead(t *testing.T) {
 	if sc.Config.Servers != 3 || len(sc.Steps) != 1 || sc.Steps[0].Line != 5 {
 		t.Errorf("%d servers, and the steps %+v", sc.Config.Servers, sc.Steps)
 	}
-	// No line of a scenario is lost without a word.
+	// The parser never drops a line silently.
 	if sc := parsed(t, "servers 4\n```\nat 1s crash s1\n```\nat 2s heal\n"); sc.Config.Servers != 4 || len(sc.Steps) != 2 {
 		t.Errorf("%d servers, and the steps %+v", sc.Config.Servers, sc.Steps)
 	}
@@ -213,7 +213,7 @@ func TestTablesOfSpreadsheetsAreRead(t *testing.T) {
 		{"for 2s;;\nat 1s put c1 x paid;;\nat 1s;note a;b\n", "",
 			"typed.txt:2:1: found a value in a table that a spreadsheet saved, but a `;` at its end may be lost: put the value in quotes, like \"paid\""},
 		{"for 2s;;\n\"at 1s put c1 x \"\"paid;\"\"\";;\nat 1s;note a;b\n", "for 2s\nat 1s put c1 x \"paid;\"\nat 1s note a;b\n", ""},
-		// A value keeps its commas where the lines are of the language as they stand.
+		// A value keeps its commas if the lines are valid without conversion.
 		{"at 1s put c1 x a,\nat 1s put c1 x b,\nat 1s put c1 x c,\n", "at 1s put c1 x \"a,\"\nat 1s put c1 x \"b,\"\nat 1s put c1 x \"c,\"\n", ""},
 	} {
 		sc, err := Parse(strings.NewReader(test.text), "typed.txt")

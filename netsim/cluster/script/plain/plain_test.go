@@ -27,7 +27,7 @@ func TestTextIsDecoded(t *testing.T) {
 		"a\x1a":                       "a",
 		"say \x93hi\x94 \x96 it\x92s": "say “hi” – it’s",
 		"200\xb5s 300\xe6s":           "200µs 300µs",
-		// Letters of a code page that nobody names.
+		// Characters of an unknown code page.
 		"caf\xe9 \x93hi\x94": "caf\xe9 \x93hi\x94",
 		"sch\x94n":           "sch\x94n",
 		"\x93\xfa\x96{":      "\x93\xfa\x96{",
