@@ -71,7 +71,7 @@ func (m *maker) make(e catalog.Entry) (string, error) {
 	file := filepath.Join(dir, e.Name+catalog.Suffix)
 	if text, err := os.ReadFile(file); err == nil && !m.again {
 		if s, err := m.shows(e, string(text)); err == nil {
-			return "as it is: " + about(string(text), s), nil
+			return "unchanged: " + about(string(text), s), nil
 		}
 	}
 	text, s, err := m.find(e)
@@ -82,11 +82,11 @@ func (m *maker) make(e catalog.Entry) (string, error) {
 }
 
 func about(text string, s *bug.Solution) string {
-	where := "by itself"
+	where := "outside the chain of causes"
 	if s.Caused {
-		where = "in the chain"
+		where = "in the chain of causes"
 	}
-	return fmt.Sprintf("%d lines, violation in event %d, wrong first in %d (%s, %d in all)",
+	return fmt.Sprintf("%d lines, violation in event %d, first wrong event %d (%s, %d in all)",
 		strings.Count(text, "\n"), s.Violation.Event, s.First.ID, where, len(s.Wrong))
 }
 
@@ -115,7 +115,7 @@ func (m *maker) shows(e catalog.Entry, text string) (*bug.Solution, error) {
 		err = errors.New("it violates something without the bug too")
 	}
 	if lessonText, ok := lesson.For(e.Rule); ok && sameSteps(lessonText, text) {
-		err = errors.Join(err, errors.New("it is the lesson about the rule"))
+		err = errors.Join(err, errors.New("it has the same steps as the rule's lesson"))
 	}
 	return s, err
 }

@@ -44,7 +44,7 @@ func main() {
 		text, err := os.ReadFile(file)
 		if err == nil {
 			if err = teaches(code, rule, string(text)); err == nil {
-				fmt.Printf("%-32s as it is\n", rule.Name)
+				fmt.Printf("%-32s unchanged\n", rule.Name)
 				continue
 			}
 		}

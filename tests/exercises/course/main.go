@@ -42,12 +42,12 @@ func check(e *lab.Exercise, code cluster.Code) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check",
 		Short: fmt.Sprintf("Run the tests of exercise %d, %s", e.Number, e.Title),
-		Long: fmt.Sprintf(`check runs the tests of exercise %d on your machines, in virtual time and in a
-process of its own, and says what each is worth and, of those that fail, what was
-wrong, with which seed, and how to see it on the stage.
+		Long: fmt.Sprintf(`check runs the tests of exercise %d on your code, in virtual time and in a
+separate process. It prints the points of each test. For a failed test, it also prints
+the reason, the seed, and how to see the run on the stage.
 
-It ends with status 0 if you have all points, 1 if not, or if a file imports what it may
-not, 2 for misuse.`, e.Number),
+The exit status is 0 for full points, 1 for lost points or a forbidden import, and 2 for
+invalid arguments.`, e.Number),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return bare.Misuse(fmt.Errorf("found %q, but check takes no arguments; to run one test: --tests NAME", args[0]))

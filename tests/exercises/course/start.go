@@ -32,11 +32,11 @@ func begin(e *lab.Exercise) *cobra.Command {
 		Hidden: syllabus.Numbered(e.Number).Continues == "",
 		Use:    "start",
 		Short:  fmt.Sprintf("Begin exercise %d with your files from the previous exercise", e.Number),
-		Long: `start copies Go files into the folder of the exercise, in place of the skeleton: your
-own of the exercise before, or, with --from reference, the reference for it, if your
-course hands that out. --from takes any other folder too.
+		Long: `start replaces the skeleton with your Go files from the previous exercise. With
+--from reference, it uses the reference solution of that exercise, if your course
+provides it. --from also accepts any other folder.
 
-Files that are no skeleton any more are kept, unless you say --force.`,
+start overwrites your own work only with --force.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return bare.Misuse(fmt.Errorf("found %q, but start takes no arguments", args[0]))

@@ -56,7 +56,7 @@ func buildWindow(ctx context.Context, e *lab.Exercise, program string) error {
 	}
 	build, err := gotool.Command(ctx, dir, sameCgo(), "build", "-buildvcs=false", "-tags=window", "-ldflags=-s -w", "-o", program, ".")
 	if err != nil {
-		return fmt.Errorf("the window is built when it is opened: %w", err)
+		return fmt.Errorf("cannot build the window: %w", err)
 	}
 	// The first build takes a while, so tell the user the reason.
 	slow := time.AfterFunc(2*time.Second, func() { fmt.Fprintln(os.Stderr, "building the window; the first time takes up to a minute") })

@@ -17,10 +17,10 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "handout DIR",
 		Short: "Write the module that students are given",
-		Long: `handout writes a module for students into a new folder: the contract, the world, the
-checkers, the visualizer and the exercises, and none of the algorithm, nor of the
-key-value service, except the reference for the exercises that --with names. It
-builds, its tests run, and so does the visualizer, on what students write.
+		Long: `handout writes a module for students into a new folder. It contains the contract, the
+simulation, the checkers, the visualizer and the exercises. It omits Raft and the
+key-value service, except for the reference solutions that --with selects. Its tests and
+its visualizer run the students' code.
 
 Inside a checkout, the files of the exercises are taken as they are there.`,
 		Example: `  raftarium handout ../raft-course

@@ -14,7 +14,7 @@ import (
 	"raftarium/tests/exercises/reference/service"
 )
 
-var seeds = flag.Int("seeds", 0, "on how many seeds each test of an exercise is played; 0 is as a student's")
+var seeds = flag.Int("seeds", 0, "the number of seeds for each test of an exercise; 0 uses the students' default")
 
 func options() lab.Options {
 	var o lab.Options
