@@ -2,6 +2,7 @@ package cluster_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -23,7 +24,12 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		cfg.Seed = seed
 		s := openCode(t, writer(4, logs), cfg, cluster.Options{Narrate: true})
 		pass(s, 7)
-		do(t, s, "tear s1", "restart s1")
+		do(t, s, "tear s1")
+		// No message depends on the torn write, whichever part of it is on disk.
+		if pass(s, 30); !slices.Equal(logs[2].got, []raft.Term{100, 1}) {
+			t.Fatalf("seed %d: S2 received the terms %v", seed, logs[2].got)
+		}
+		do(t, s, "restart s1")
 		start := logs[1].starts[1]
 		n := len(start.Log)
 		got[n]++
@@ -36,13 +42,6 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		}
 		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "You crash S1 during a write") {
 			t.Fatalf("seed %d: nothing is told of %q in\n%s", seed, want, text)
-		}
-		// No message depends on the torn write, whichever part of it is on disk.
-		pass(s, 30)
-		for _, term := range logs[2].got {
-			if term == 3 || term == 4 {
-				break // sent after the restart, which repeats all saves
-			}
 		}
 	}
 	for n := 1; n <= 4; n++ {

@@ -128,7 +128,7 @@ func (n *narrator) noteSticky(s *server, from raft.ID) {
 	case st.Role == raft.Leader:
 		n.add(NoteOther, s.id, st.Term, "%s leads term %d and ignores the vote request of %s", name(s.id), st.Term, name(from))
 	case st.Leader != raft.None:
-		n.add(NoteOther, s.id, st.Term, "%s hears from %s, its leader, and ignores the vote request of %s", name(s.id), name(st.Leader), name(from))
+		n.add(NoteOther, s.id, st.Term, "%s recently got a message from %s as leader, and ignores the vote request of %s", name(s.id), name(st.Leader), name(from))
 	default: // after a restart or a forced timeout
 		n.add(NoteOther, s.id, st.Term, "%s may have heard from a leader recently and ignores the vote request of %s", name(s.id), name(from))
 	}

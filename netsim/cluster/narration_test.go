@@ -48,7 +48,7 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 	// With this seed, S4 times out first.
 	hear(500, "S4 has not heard from a leader for 166 ms and starts a pre-vote for term 1", " would vote for S4 in term 1",
 		"S4 wins its pre-vote and asks for votes in term 1",
-		"gives S4 its vote in term 1", "S4 wins term 1 with its own vote and those of S", " and S",
+		"S4 receives the vote of S", "S4 wins term 1 with its own vote and those of S", " and S",
 		"S4 commits entry 1: it is stored on ")
 	do(t, s, "append c1 x a")
 	hear(700, "C1 begins: append x a", "C1 asks S1: append x a (number 1)", "S1 is not the leader and sends C1 to S4",
@@ -93,7 +93,7 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
 		do(t, s, "timeout s1 s2")
 		pass(s, 40)
-		tell(t, s, "S4 refuses S2 its vote in term 1: it has voted for S1", "S1 refuses S2 its vote in term 1: it has voted for itself")
+		tell(t, s, "S4 has refused S2 its vote in term 1: it has voted for S1", "S1 has refused S2 its vote in term 1: it has voted for itself")
 	})
 	t.Run("its log is more up to date", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
@@ -103,7 +103,7 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		pass(s, 140)
 		do(t, s, "heal", "timeout s5")
 		pass(s, 160)
-		tell(t, s, "S2 refuses S5 its vote in term 2: its log is more up to date and ends at 2, term 1, not 1, term 1")
+		tell(t, s, "S2 has refused S5 its vote in term 2: its log is more up to date and ends at 2, term 1, not 1, term 1")
 	})
 	t.Run("it would not vote", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})

@@ -100,9 +100,9 @@ func (n *narrator) noteDelivery(s *server, from raft.ID, m raft.Message) {
 	case *raft.RequestVoteReply:
 		if s.status.Role == raft.Candidate && m.Term == s.status.Term {
 			if m.Granted {
-				n.add(NoteOther, s.id, m.Term, "%s gives %s its vote in term %d", name(from), name(s.id), m.Term)
+				n.add(NoteOther, s.id, m.Term, "%s receives the vote of %s in term %d", name(s.id), name(from), m.Term)
 			} else {
-				n.add(NoteOther, s.id, m.Term, "%s refuses %s its vote in term %d%s", name(from), name(s.id), m.Term, n.whyNoVote(s, from))
+				n.add(NoteOther, s.id, m.Term, "%s has refused %s its vote in term %d%s", name(from), name(s.id), m.Term, n.whyNoVote(s, from))
 			}
 		}
 	case *raft.InstallSnapshot:

@@ -231,7 +231,7 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 		"do crash s9":                   "s9",
 		"do explode":                    "no action has that name",
 		"advance 1.5s":                  "",
-		"advance soon":                  "is no duration",
+		"advance soon":                  "is not a duration",
 	} {
 		function, argument, _ := strings.Cut(line, " ")
 		err := r.Call(function, argument)
@@ -252,10 +252,10 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	// Any argument from a script gets an answer, and the program continues.
 	for call, want := range map[string]string{
 		`do(1n)`: "takes an action line", `do()`: "takes an action line", `press(1n)`: "false", `press({})`: "false",
-		`advance(1n)`: `"1" is no duration`, `advance(NaN)`: "NaN is no duration", `advance(-1)`: "-1 is no duration",
-		`advance(null)`: `"null" is no duration`, `advance(Symbol())`: `"Symbol()" is no duration`,
-		`advance(Infinity)`: "86400000000000", `advance('x'.repeat(1e6))`: `x…" is no duration`,
-		`advance({toString() { throw 1 }})`: "is no duration", `advance()`: "is no duration",
+		`advance(1n)`: `"1" is not a duration`, `advance(NaN)`: "NaN is not a duration", `advance(-1)`: "-1 is not a duration",
+		`advance(null)`: `"null" is not a duration`, `advance(Symbol())`: `"Symbol()" is not a duration`,
+		`advance(Infinity)`: "86400000000000", `advance('x'.repeat(1e6))`: `x…" is not a duration`,
+		`advance({toString() { throw 1 }})`: "is not a duration", `advance()`: "is not a duration",
 	} {
 		got, err := Eval[string](r.Page, `String(raftarium.`+call+`)`)
 		if err != nil || !strings.Contains(got, want) || len(got) > 200 {

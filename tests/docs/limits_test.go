@@ -45,7 +45,20 @@ func limits() []limit {
 		limit{"longest latency of a message", "at least 1us", "latency 0s..1us", "latency 0s..999ns"},
 		limit{"heartbeat interval", "at least 100us", "heartbeat 100us", "heartbeat 99us"},
 		limit{"election timeout", "at least 100us", "election 100us..1ms", "election 99us..1ms"},
+		limit{"futures of a run", fmt.Sprint(script.MaxFutures), futures(script.MaxFutures, 0, 1), futures(script.MaxFutures+1, 0, 1)},
+		limit{"actions on the stage or in a file with futures, counted once for each future that has them", fmt.Sprint(script.MaxSteps),
+			futures(200, script.MaxSteps/200, 1), futures(200, script.MaxSteps/200+1, 1)},
+		limit{"name of a future", fmt.Sprintf("%d characters", script.MaxName), futures(2, 0, script.MaxName), futures(2, 0, script.MaxName+1)},
 	)
+}
+
+// futures returns a file with n futures that share some steps. The first has a name of the given length.
+func futures(n, steps, name int) string {
+	text := fmt.Sprintf("\"needs raftarium format 2\"\nfuture 1 %q\n%s", strings.Repeat("x", name), strings.Repeat("at 1s heal\n", steps))
+	for i := 2; i <= n; i++ {
+		text += fmt.Sprintf("future %d from 1 at 2s\n", i)
+	}
+	return text
 }
 
 // limitTable returns the table of limits after it has tried each one.

@@ -22,7 +22,7 @@ func (o *Options) FutureHeight() float32 {
 func (f *Frame) Future(area draw.Rect, s *TimeStrip, t *Timeline, from netsim.Time, name string) {
 	th, mid, thick := f.theme(), area.Y+area.H/2-1, f.pt(8)
 	left, right := s.X(from), s.X(max(t.observed, from))
-	f.List.Rect(draw.Rect{X: left - 0.5, Y: s.Strip.Y + s.Strip.H, W: 1, H: mid - s.Strip.Y - s.Strip.H}, 0, th.Dim)
+	f.List.Rect(draw.Rect{X: left - 0.5, Y: area.Y - 2, W: 1, H: mid - area.Y + 2}, 0, th.Dim)
 	f.List.Rect(draw.Rect{X: left, Y: mid - 0.5, W: max(right-left, 4), H: 1}, 0, th.Dim)
 	type reign struct {
 		from, to netsim.Time
@@ -61,7 +61,7 @@ func (f *Frame) Future(area draw.Rect, s *TimeStrip, t *Timeline, from netsim.Ti
 // futureName writes the name of a strip before it, after it or, without room, over its start.
 func (f *Frame) futureName(area draw.Rect, mid, left, right float32, name string) {
 	th, gap := f.theme(), f.pt(10)
-	name = f.fit(name, draw.Sans, sizeLabel, area.W*0.7)
+	name = f.fitEnds(name, draw.Sans, sizeLabel, area.W*0.6)
 	w, x := f.width(name, draw.Sans, sizeLabel), area.X+gap
 	switch {
 	case left-gap-w >= x:

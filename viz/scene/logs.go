@@ -119,7 +119,7 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 	}
 	if grid.Last == 0 {
 		at := draw.Point{X: grid.Cells.X + f.pt(6), Y: grid.Cells.Y + high/2}
-		f.text(at, f.fit("no entries yet: a new leader begins with a no-op", draw.Sans, sizeLabel, grid.Cells.W-f.pt(12)), draw.Sans, sizeLabel, draw.Left, th.Dim)
+		f.text(at, f.fit("no entries yet", draw.Sans, sizeLabel, grid.Cells.W-f.pt(12)), draw.Sans, sizeLabel, draw.Left, th.Dim)
 	}
 	for i := range rows {
 		s, y := l.at(rows, i), grid.Cells.Y+row*float32(i)

@@ -29,6 +29,16 @@ func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 	return netsim.Time(min(max(float64((x-s.Strip.X)/s.Strip.W), 0), 1) * float64(s.End))
 }
 
+// Snap returns the time of the first violation whose diamond is at x, or else the time at x.
+func (s *TimeStrip) Snap(t *Timeline, x float32) netsim.Time {
+	for _, at := range t.violations {
+		if d := s.X(at) - x; max(d, -d) <= 6 {
+			return at
+		}
+	}
+	return s.TimeAt(x)
+}
+
 // steps are the possible distances between ticks.
 var steps = [...]time.Duration{
 	100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond,
@@ -294,6 +304,7 @@ func (f *Frame) ticks(area draw.Rect, s *TimeStrip, flag draw.Rect) {
 
 // TimelineLegend explains the timeline in one line.
 func (f *Frame) TimelineLegend(area draw.Rect) {
-	const words = "Drag to go back in time  ·  thick: leader  ·  thin: follower  ·  gap: crashed  ·  red: cut off  ·  tick: commit  ·  red diamond: violation"
+	const words = "Drag to go back in time  ·  thick: leader  ·  thin: follower  ·  gap: crashed  ·  dotted: paused  ·  red: cut off  ·  " +
+		"tick: commit  ·  blue diamond: action  ·  red diamond: violation"
 	f.text(draw.Point{X: area.X + f.pt(40), Y: area.Y + area.H/2 - 3}, f.fit(words, draw.Sans, sizeLabel, area.W-f.pt(56)), draw.Sans, sizeLabel, draw.Left, f.theme().Dim)
 }

@@ -78,6 +78,11 @@ func (j *Judge) voteIsDurable(id raft.ID, s *server, to raft.ID, m *raft.Request
 func (j *Judge) onMajority(id raft.ID, at int) {
 	set := j.durableOn(at)
 	if c, ok := j.committable(id, at, set); !ok {
+		if own := &j.servers[id-1].asked; own.len() >= at && !j.holds(own, at) { // the entry itself may be on all disks
+			j.fail(AckDurable, id, "%v applied index %d (term %d), but the committed log up to there is complete on %s, fewer than a majority",
+				id, at, j.appliedFirst(at).term, c.count(set))
+			return
+		}
 		j.fail(AckDurable, id, "%v applied index %d (term %d), which is durable on %s, fewer than a majority",
 			id, at, j.appliedFirst(at).term, c.count(set))
 	}

@@ -137,7 +137,7 @@ lost, because an entry of term 3 is committed at index 2`},
 C6 starts Append(x, "c")
 C6 asks S1, leader of term 4
 S1 proposes entry 3 in term 4
-  S1 cannot reach a majority.
+  S1 cannot reach a majority. Down: S5.
 stored on S1 (1 of 5)
 the copy for S2 is lost: the link is cut
 the copy for S3 is lost: the link is cut

@@ -79,3 +79,22 @@ func fault(r *netsim.Record) string {
 	}
 	return ""
 }
+
+// absent names the servers that are down or paused, in sentences that follow another one.
+func absent(v *cluster.View) (text string) {
+	var down, paused []string
+	for i := range v.Servers {
+		if s := &v.Servers[i]; !s.Up {
+			down = append(down, upper(s.ID))
+		} else if s.Paused {
+			paused = append(paused, upper(s.ID))
+		}
+	}
+	if down != nil {
+		text += " Down: " + listed(down) + "."
+	}
+	if paused != nil {
+		text += " Paused: " + listed(paused) + "."
+	}
+	return text
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/netsim/cluster/script"
 )
@@ -26,8 +27,8 @@ func (r *Run) Rename(f *Future, name string) error {
 }
 
 // Name returns the name that the user gave to a future, or else its first difference from the
-// current one, such as "what if S3 had not crashed". The current one is "this future". Equal
-// names get the number of the future as a suffix.
+// current one, such as "what if S3 had not crashed". The current one is "this future". Futures with
+// the same difference are named after that from their parents, and then get their numbers.
 func (r *Run) Name(f *Future) string {
 	if f.label == "" {
 		r.label()
@@ -37,33 +38,49 @@ func (r *Run) Name(f *Future) string {
 
 // label computes the names of all futures.
 func (r *Run) label() {
-	uses := map[string]int{}
 	for _, f := range r.futures {
 		if f.label = f.name; f.name == "" {
-			f.label = r.difference(f)
+			f.label = r.difference(f, r.Current())
 		}
-		uses[f.label]++
 	}
-	for i, f := range r.futures {
-		if uses[f.label] > 1 {
-			f.label += fmt.Sprintf(" (%d)", i+1)
+	for _, f := range r.ambiguous() {
+		if f.name == "" && f.parent == nil {
+			f.label = "the first future"
+		} else if f.name == "" {
+			f.label = r.difference(f, f.parent)
 		}
+	}
+	for _, f := range r.ambiguous() {
+		f.label += fmt.Sprintf(" (%d)", slices.Index(r.futures, f)+1)
 	}
 }
 
-// difference names the first action that only f or only the current future has.
-func (r *Run) difference(f *Future) string {
-	if f == r.Current() {
+// ambiguous returns the futures that share their label with another one.
+func (r *Run) ambiguous() []*Future {
+	uses := map[string]int{}
+	for _, f := range r.futures {
+		uses[f.label]++
+	}
+	return slices.DeleteFunc(slices.Clone(r.futures), func(f *Future) bool { return uses[f.label] == 1 })
+}
+
+// difference names the first action that only f or only another future has.
+func (r *Run) difference(f, other *Future) string {
+	if f == other {
 		return "this future"
 	}
-	n := script.SharedSteps(f.steps, r.Current().steps)
-	theirs, ours := f.steps[n:], r.Current().steps[n:]
+	n := script.SharedSteps(f.steps, other.steps)
+	theirs, ours := f.steps[n:], other.steps[n:]
 	added, missing := r.firstExtra(theirs, ours), r.firstExtra(ours, theirs)
 	switch {
 	case added != nil && (missing == nil || added.At <= missing.At):
 		return whatIf(added.Action, "had")
 	case missing != nil:
-		return whatIf(missing.Action, "had not")
+		name, line := whatIf(missing.Action, "had not"), missing.Action.String()
+		if slices.ContainsFunc(theirs, func(st script.Step) bool { return st.Action.String() == line }) { // it happens at another time
+			name += " at " + missing.At.Duration().Truncate(time.Millisecond).String()
+		}
+		return name
 	}
 	return "the same actions"
 }
@@ -93,7 +110,8 @@ func whatIf(a script.Action, had string) string {
 var participles = map[string]string{
 	"crash": "crashed", "restart": "restarted", "pause": "paused", "resume": "resumed", "timeout": "timed out",
 	"isolate": "been cut off", "bridge": "been the only bridge", "transfer": "been asked to lead",
-	"add": "been added", "promote": "been promoted", "remove": "been removed", "expire": "lost its session",
+	"add": "been added", "promote": "been promoted", "demote": "been demoted",
+	"remove": "been removed", "expire": "lost its session",
 }
 
 // clause returns the subject and the past participle that describe an action.

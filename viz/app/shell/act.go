@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,6 +42,7 @@ type undo struct{}
 func (undo) apply(m *model) {
 	actions := 1
 	if t := m.toast; t != nil && t.swap != nil {
+		m.halt()
 		m.replace(*t.swap)
 		m.say("The run from before is back.", false)
 		return
@@ -50,6 +52,7 @@ func (undo) apply(m *model) {
 	if m.seek != nil {
 		return
 	}
+	old := m.travel.Current()
 	if !m.travel.Undo() {
 		m.say("There is no action to undo.", false)
 		return
@@ -59,7 +62,11 @@ func (undo) apply(m *model) {
 	}
 	m.acts++
 	m.jump(func() {}, seeking{})
-	m.say("Undone. The action stays in another future.", false)
+	text := "Undone. The action stays in another future"
+	if slices.Contains(m.travel.Futures(), old) {
+		text = "Undone. Kept as a future: " + m.travel.Name(old)
+	}
+	m.say(text, false)
 }
 
 // act performs an action and reports it in a toast. Successive actions with the same key, such as

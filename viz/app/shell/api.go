@@ -59,7 +59,7 @@ var durations = fmt.Sprintf("write it like \"1.5s\", or as a number of nanosecon
 func (s *Shell) Advance(text string) error {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		return fmt.Errorf("%s is no duration: %s", quoted(text), durations)
+		return fmt.Errorf("%s is not a duration: %s", quoted(text), durations)
 	}
 	return s.Pass(d)
 }
@@ -67,7 +67,7 @@ func (s *Shell) Advance(text string) error {
 // AdvanceBy is Pass with a number of nanoseconds. It accepts any number and checks its range.
 func (s *Shell) AdvanceBy(ns float64) error {
 	if !(ns >= 0 && ns <= float64(longestPass)) { // NaN is neither
-		return fmt.Errorf("%v is no duration: %s", ns, durations)
+		return fmt.Errorf("%v is not a duration: %s", ns, durations)
 	}
 	return s.Pass(time.Duration(ns))
 }

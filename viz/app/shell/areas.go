@@ -53,6 +53,7 @@ type needs struct {
 	card       float32 // the height of the open card, 0 if there is none
 	tour       bool    // the card is that of the tour, which may become lower
 	story      bool    // a story is open
+	futures    bool    // the run has several
 	timeline   float32 // its preferred height
 	drawer     Drawer
 }
@@ -63,7 +64,7 @@ func (s *Shell) arrange(o *scene.Options) areas {
 	card := s.cardNow()
 	n := needs{
 		servers: len(s.view.Servers), strip: s.hasBanner(), bug: s.view.Bug != "", tour: card == tourCard,
-		story: s.story.open(), timeline: s.timeline.height(s, o), drawer: s.drawer,
+		story: s.story.open(), futures: len(s.travel.Futures()) > 1, timeline: s.timeline.height(s, o), drawer: s.drawer,
 	}
 	if a.narrow {
 		n.card = cards[card].height(s, lowerWidth(s.size))
@@ -160,7 +161,9 @@ func (a *areas) arrangeWide(n *needs) {
 	}
 	timeline, tabs := min(n.timeline, r.H*0.18), float32(44)
 	if a.large || r.H < 600 {
-		timeline, tabs = min(timeline, 66), 40
+		if tabs = 40; !n.futures {
+			timeline = min(timeline, 66)
+		}
 	}
 	a.timeline = cutBottom(&r, timeline)
 	logs := logsHeight(servers, r.H*0.42)

@@ -117,7 +117,7 @@ func init() {
 		{"tour", "Guided tour", "J", groupView, func(m *model) intent { return SetTour{!m.tour.On()} }, false, ""},
 		{"shot", "Picture of the window", "F12", groupView, always(screenshot{}), false, ""},
 		{"keys", "All keys", "?", groupView, always(showDialog{dialogKeys}), false, ""},
-		{"back", "Back out", "Escape", groupView, always(back{}), false, ""},
+		{"back", "Close or cancel", "Escape", groupView, always(back{}), false, ""},
 	}
 	// The node names are made once, so that a frame allocates none.
 	for i := range commands {

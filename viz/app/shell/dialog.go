@@ -125,6 +125,8 @@ func (s *Shell) drawMessage() {
 	s.dialogButton(foot, s.remedy.Label)
 	if s.remedy.Intent != nil {
 		s.on("dialog/ok", s.remedy.Intent)
+		b := ui.Button{ID: s.on("dialog/cancel", showDialog{}), Label: "Close", Kind: ui.Quiet}
+		c.Button(cutLeft(&foot, c.ButtonWidth(b)), b)
 	}
 }
 

@@ -52,9 +52,12 @@ func (f *folding) fold(notes []cluster.Note, only *filter, opened []foldKey) []s
 	}
 	clear(f.groups)
 	for i := range notes {
-		if key := foldKeyOf(&notes[i]); key != (foldKey{}) && only.passes(&notes[i]) {
+		if key := foldKeyOf(&notes[i]); key != (foldKey{}) {
 			g := f.groups[key]
-			f.groups[key] = group{g.notes + 1, i, max(g.tries, notes[i].Try)}
+			if g.tries = max(g.tries, notes[i].Try); only.passes(&notes[i]) {
+				g.notes, g.last = g.notes+1, i
+			}
+			f.groups[key] = g
 		}
 	}
 	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead)

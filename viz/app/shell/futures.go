@@ -63,7 +63,7 @@ type deleteFuture struct {
 
 func (i deleteFuture) apply(m *model) {
 	if !i.sure {
-		m.offer("Delete this future?", m.travel.Name(i.future)+"\n\nThe other futures stay.", "Delete", deleteFuture{i.future, true})
+		m.offer("Delete this future?", m.travel.Name(i.future)+"\n\nUndo does not bring it back. The other futures stay.", "Delete", deleteFuture{i.future, true})
 		return
 	}
 	var err error

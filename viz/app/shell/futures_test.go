@@ -81,3 +81,39 @@ func TestAHundredFuturesFitTheWindow(t *testing.T) {
 	}
 	checkLayout(t, r)
 }
+
+func TestOpeningScenariosKeepsTheUsersRun(t *testing.T) {
+	r := open(t, wide).lead()
+	threeFutures(r)
+	digest := r.view.Digest
+	for _, id := range []string{"scenario/figure8", "scenario/appends", "earlier/0"} {
+		r.click("button/library")
+		r.click(id)
+	}
+	if r.settle(); r.view.Digest != digest || len(r.travel.Futures()) != 3 || r.playing {
+		t.Errorf("%s is at %v, with %d futures", r.name, r.view.Now, len(r.travel.Futures()))
+	}
+}
+
+func TestTheFutureOfFigure8WithoutItsRule(t *testing.T) {
+	r := open(t, wide)
+	r.click("button/library")
+	r.click("scenario/figure8-futures")
+	r.key("ArrowUp")
+	r.tick(5)
+	r.key("End")
+	for _, name := range []string{"the first future", "what if S3 had not crashed", "what if S1 had crashed"} {
+		r.find("future/", name)
+	}
+	first := r.view.Verdict.Violations[0]
+	if r.click("verdict"); strings.Contains(r.text, "which is durable on 0") {
+		t.Errorf("the verdict denies the copies of a new entry: %s", r.text)
+	}
+	if r.click("dialog/ok"); r.view.Events != first.Event || !r.alarm {
+		t.Errorf("the verdict leads to event %d, want %d", r.view.Events, first.Event)
+	}
+	r.key("Home")
+	if r.clickAt(r.onTimeline(first.At.Duration() - 10*time.Millisecond)); r.view.Now != first.At {
+		t.Errorf("the diamond leads to %v, want %v", r.view.Now, first.At)
+	}
+}

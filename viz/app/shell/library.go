@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -58,15 +59,28 @@ func (startFreePlay) apply(m *model) {
 	m.playing = true
 }
 
-// drawLibrary lists the scenarios of the program.
+// libraryRow is a run in the list of scenarios.
+type libraryRow struct{ id, heading, summary string }
+
+// libraryRows returns the user's earlier runs and the scenarios of the program.
+func (s *Shell) libraryRows() (rows []libraryRow) {
+	for i, run := range s.shelf {
+		rows = append(rows, libraryRow{s.on("earlier/"+strconv.Itoa(i), closing{run}), "Your run: " + cmp.Or(run.Name, freePlay), run.about})
+	}
+	for _, sc := range shipped() {
+		rows = append(rows, libraryRow{s.on("scenario/"+sc.Name, openShipped{&sc}), sc.Heading(), sc.Summary()})
+	}
+	return rows
+}
+
 func (s *Shell) drawLibrary() {
-	c, all := &s.ctx, shipped()
+	c, all := &s.ctx, s.libraryRows()
 	const pad, size = 10, ui.SizeSmall + 1
 	width := min(640, s.areas.whole.W-16) - 46 - 2*pad
 	high := make([]float32, len(all))
 	total := float32(0)
 	for i := range all {
-		high[i] = 30 + c.ParagraphHeight(width, all[i].Summary(), draw.Sans, size)
+		high[i] = 30 + c.ParagraphHeight(width, all[i].summary, draw.Sans, size)
 		total += high[i]
 	}
 	in := c.Dialog(s.areas.whole, "dialog", "Scenarios", 640, total+2*c.ControlHeight()+48)
@@ -75,11 +89,11 @@ func (s *Shell) drawLibrary() {
 	s.scrolledList(in, "scenarios", "Scenarios", high, func(i int, r draw.Rect) {
 		sc := &all[i]
 		c.Button(r, ui.Button{
-			ID: s.on("scenario/"+sc.Name, openShipped{sc}), Label: sc.Heading(), Value: sc.Summary(),
-			Kind: ui.Quiet, IconOnly: true, Selected: s.name == sc.Heading(),
+			ID: sc.id, Label: sc.heading, Value: sc.summary,
+			Kind: ui.Quiet, IconOnly: true, Selected: s.name == sc.heading,
 		})
-		c.Text(draw.Point{X: r.X + pad, Y: r.Y + 14}, sc.Heading(), draw.SansBold, ui.SizeBody, draw.Left, width, c.Theme.Text)
-		c.Paragraph(draw.Rect{X: r.X + pad, Y: r.Y + 24, W: width}, sc.Summary(), draw.Sans, size, c.Theme.Dim)
+		c.Text(draw.Point{X: r.X + pad, Y: r.Y + 14}, sc.heading, draw.SansBold, ui.SizeBody, draw.Left, width, c.Theme.Text)
+		c.Paragraph(draw.Rect{X: r.X + pad, Y: r.Y + 24, W: width}, sc.summary, draw.Sans, size, c.Theme.Dim)
 	})
 	for _, b := range [...]ui.Button{
 		{ID: s.on("library/free", closing{startFreePlay{}}), Label: freePlay},

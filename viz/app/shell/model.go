@@ -23,6 +23,7 @@ type model struct {
 	selection
 	operations
 	places places
+	shelf  []shelved // the newest first
 
 	tab       tab
 	drawer    Drawer

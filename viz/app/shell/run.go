@@ -38,6 +38,7 @@ type run struct {
 
 // replace makes r the current run.
 func (m *model) replace(r run) {
+	m.shelve()
 	m.run, m.places = r, places{}
 	m.selection, m.seek, m.alarm, m.menu = selection{}, nil, false, nil
 	m.stage, m.inspector, m.feed, m.story = stagePanel{}, inspectorPanel{}, feedPanel{}, storyPanel{}

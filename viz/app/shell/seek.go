@@ -27,6 +27,9 @@ type seeking struct {
 // hurry is the factor by which a tick may exceed its limit of events during a jump.
 const hurry = 4
 
+// dragEvents is the limit of events per tick while the user drags the playhead.
+const dragEvents = 2560
+
 // longWay is the number of ticks after which a jump shows its progress.
 const longWay = TicksPerSecond / 6
 
@@ -62,7 +65,9 @@ func (m *model) seekOn() {
 		return
 	}
 	budget := m.budget
-	if to.ticks > longWay {
+	if m.timeline.held {
+		budget = min(budget, dragEvents)
+	} else if to.ticks > longWay {
 		budget *= hurry
 	}
 	done := m.travel.Work(budget)

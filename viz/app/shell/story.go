@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/story"
@@ -18,8 +19,10 @@ import (
 // open, it has the place of the inspector.
 type storyPanel struct {
 	about story.Subject
-	lines []story.Line
-	top   float32 // the scroll position
+	// operation is the operation in the entry of the story, if that is known.
+	operation story.Subject
+	lines     []story.Line
+	top       float32 // the scroll position
 	// shown is the number of lines before the playhead in the last layout, plus 1. The panel
 	// scrolls to the playhead when it changes.
 	shown int
@@ -57,6 +60,10 @@ func (i followCell) apply(m *model) {
 	if about := m.storyOf(i.cell); about != (story.Subject{}) {
 		showStory{about}.apply(m)
 		m.story.goes = i.cell.Server
+		e := m.server(i.cell.Server).Raft.Entry(i.cell.Index)
+		if c, err := kv.DecodeCommand(e.Data); err == nil && e.Kind == raft.EntryCommand && c.Client != 0 && c.Seq != 0 {
+			m.story.operation = story.Subject{Client: c.Client, Seq: c.Seq}
+		}
 	}
 }
 
@@ -86,7 +93,7 @@ func (p *storyPanel) work(m *model) bool {
 	}
 	changed := p.future != m.travel.Current()
 	if changed {
-		*p = storyPanel{about: p.about, goes: p.goes, future: m.travel.Current()}
+		*p = storyPanel{about: p.about, operation: p.operation, goes: p.goes, future: m.travel.Current()}
 	}
 	if p.teller == nil {
 		end := m.travel.End().Events
@@ -139,6 +146,10 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 	head := cutTop(&r, max(c.ControlHeight(), 36))
 	c.Button(cutRight(&head, head.H), ui.Button{ID: s.on("story/close", showStory{}), Label: "Close the story", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
 	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
+	if p.operation != (story.Subject{}) && r.H > 4*c.ControlHeight() {
+		b := ui.Button{ID: s.on("steps/operation", showStory{p.operation}), Label: "All tries of its operation", Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
+		c.Button(cutBottom(&r, c.ControlHeight()), b)
+	}
 	if len(p.lines) == 0 {
 		text := "It has not happened in this future."
 		if p.future == nil || p.teller != nil && p.rest < 0 {
@@ -178,4 +189,17 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 			c.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: clock, Value: words, Rect: at, Focusable: true})
 		}
 	})
+	// The arrows at the edges scroll, and do not press the line behind them.
+	arrow := draw.Rect{X: r.Center().X - 20, Y: r.Y, W: 40, H: 16}
+	if p.top > 1 {
+		c.Add(ui.Node{ID: s.on("steps/up", scrollStory(-r.H/2)), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
+	}
+	if arrow.Y += r.H - arrow.H; p.top < total-r.H-1 {
+		c.Add(ui.Node{ID: s.on("steps/down", scrollStory(r.H/2)), Role: ui.RoleImage, Label: "Later steps", Rect: arrow})
+	}
 }
+
+// scrollStory scrolls the story by a distance in points.
+type scrollStory float32
+
+func (i scrollStory) apply(m *model) { m.story.top += float32(i) }

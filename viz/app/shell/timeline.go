@@ -91,7 +91,7 @@ func (p *timelinePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 	s.leave()
 	p.held = true
 	scale, top, last, aimed := p.scale, n.Rect.Y, in.Start.X, netsim.Time(-1)
-	at := float64(scale.TimeAt(last))
+	at := float64(scale.Snap(s.lanes.timeline(s.travel.Current()), last))
 	return gesture{
 		holds: true,
 		move: func(in *ui.Input) {

@@ -97,7 +97,7 @@ func (m *model) advanceTour() bool {
 		t.wait, t.step = 0, reached
 		if reached == stageEnd {
 			SetTour{}.apply(m)
-			m.say("The tour is complete. ? lists all actions.", false)
+			m.say("The tour is complete. Now drag the timeline, or click a log cell.", false)
 		}
 		return true
 	case reached > t.step:

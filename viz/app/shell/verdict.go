@@ -116,6 +116,9 @@ func (tellVerdict) apply(m *model) {
 		}
 		return "no"
 	}
+	if len(m.view.Without) > 0 {
+		b.WriteString("Rules off: " + strings.Join(m.view.Without, ", ") + "\n\n")
+	}
 	b.WriteString("Safety: " + word(v.Safety) + "\n")
 	if v.Judges(check.ExactlyOnce) {
 		b.WriteString("Exactly once: " + word(v.ExactlyOnce) + "\n")
@@ -133,5 +136,10 @@ func (tellVerdict) apply(m *model) {
 		x := &v.Violations[i]
 		b.WriteString("\n" + clockText(x.At.Duration()) + "  " + string(x.Property) + "\n" + x.Text + atOdds("\n", &x.Against) + "\n" + scene.Defence(x.Property) + "\n")
 	}
-	m.complain("What the checkers say", strings.TrimSpace(b.String()))
+	const title = "Verdict"
+	if text := strings.TrimSpace(b.String()); len(v.Violations) == 0 {
+		m.complain(title, text)
+	} else {
+		m.offer(title, text, "Go to the first violation", visit{event: v.Violations[0].Event})
+	}
 }

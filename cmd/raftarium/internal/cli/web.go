@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"runtime/debug"
 	"strings"
 
@@ -67,7 +68,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 	}
 	sc, start := run.Scenario, link.Start{At: run.At}
 	if sc != nil {
-		start.Scenario = sc.Source.Text
+		start.Scenario, start.Name = sc.Source.Text, filepath.Base(sc.Source.Name)
 	}
 	if len(start.Scenario) > link.MaxScenario {
 		return misusef("%s is too long for a page, which takes %d MB", sc.Source.Name, link.MaxScenario>>20)

@@ -1,0 +1,41 @@
+package shell
+
+import (
+	"slices"
+
+	"raftarium/web/link"
+)
+
+// shelved is a run with actions of the user that another run has replaced. As an intent, it opens
+// this run again.
+type shelved struct {
+	link.Start
+	about string
+}
+
+// mostShelved is the number of runs that the list of scenarios keeps, until the program ends.
+const mostShelved = 5
+
+// shelve keeps the open run if the user has changed it.
+func (m *model) shelve() {
+	if m.acts == 0 {
+		return
+	}
+	s, err := shelved{Start: m.here().link}, error(nil)
+	if s.Scenario, err = m.scenarioText(); err != nil {
+		return
+	}
+	s.Play = false
+	s.about = "At " + clockText(s.At) + ", with " + plural(m.acts, "change", "changes") + " and " + plural(len(m.travel.Futures()), "future", "futures") + "."
+	others := slices.DeleteFunc(m.shelf, func(o shelved) bool { return o.Scenario == s.Scenario })
+	m.shelf = slices.Insert(others[:min(len(others), mostShelved-1)], 0, s)
+}
+
+func (s shelved) apply(m *model) {
+	m.halt()
+	if err := m.startText(s.Scenario, s.Name); err != nil {
+		m.complain("The run was not opened", err.Error())
+		return
+	}
+	m.restore(s.Start, m.travel.Current(), nil)
+}
