@@ -1,5 +1,5 @@
 package cluster
 
-// defaultMemory leaves room for the garbage collector and the interface in the 4 GiB of a
-// WebAssembly program, of which phones give less.
-const defaultMemory = 768 << 20
+// defaultMemory keeps a page at about 1 GB. Checkpoints, replays and the garbage collector take more
+// than the run itself.
+const defaultMemory = 384 << 20

@@ -3,6 +3,7 @@ package app
 import (
 	"encoding/json"
 	"errors"
+	"runtime/debug"
 	"syscall/js"
 
 	"github.com/hajimehoshi/ebiten/v2"
@@ -18,6 +19,9 @@ const (
 	hostScales = true
 	// budget is the maximum number of events per tick.
 	budget = 1200
+	// pageMemory makes the garbage collector work harder near the end of a long run, because
+	// WebAssembly never returns memory.
+	pageMemory = 900 << 20
 )
 
 // pageHost connects the shell to the page through window.raftariumHost. Each function of that
@@ -32,6 +36,7 @@ type pageHost struct {
 }
 
 func newSurroundings(o *Options) *pageHost {
+	debug.SetMemoryLimit(pageMemory)
 	h := &pageHost{host: js.Global().Get("raftariumHost")}
 	if o.Scenario == nil && o.Address == "" {
 		o.Address = h.text("hash")

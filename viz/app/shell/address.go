@@ -134,6 +134,9 @@ func (m *model) show(l link.Start) {
 	m.forget()
 	if about, err := story.ParseSubject(l.About); err == nil {
 		showStory{about}.apply(m)
+		if about.Violation != 0 && m.final.future == nil {
+			m.final.future = m.travel.Current()
+		}
 	}
 }
 

@@ -9,7 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
 
@@ -114,5 +117,21 @@ func TestAHundredActionsFitALink(t *testing.T) {
 			t.Errorf("seed %d, %d futures: %s", seed, len(r.travel.Futures()), r.text)
 		}
 		t.Logf("%d futures, %d characters", len(r.travel.Futures()), len(r.host.copied))
+	}
+}
+
+func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
+	sc, err := script.Parse(strings.NewReader("latency 200ms..400ms\nfor 10s\n"), "slow")
+	if err != nil {
+		t.Fatal(err)
+	}
+	start, _ := failure.First(code, sc, check.Progress)
+	r := open(t, wide)
+	r.OpenAddress(start.Encode(), true)
+	if r.settle(); r.seen != 0 || len(r.story.lines) == 0 {
+		t.Fatalf("before the violation: %v, with the story %v", r.view.Verdict, r.story.lines)
+	}
+	if r.key("ArrowRight"); !r.alarm || r.State().Verdict.Progress != check.No {
+		t.Errorf("one event later: %v", r.view.Verdict)
 	}
 }

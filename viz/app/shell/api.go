@@ -77,6 +77,9 @@ func (s *Shell) Arriving() bool { return s.seek != nil }
 
 // Seek pauses the run and moves the playhead to an instant, such as "2.1s", in one call.
 func (s *Shell) Seek(text string) error {
+	if n, err := strconv.Atoi(text); err == nil && n > 0 {
+		return fmt.Errorf(`%q has two meanings: write seek("%[2]ds") for a time, or seek(%[2]d) for an event`, text, n)
+	}
 	to, err := parseInstant(text)
 	if err != nil {
 		return err
@@ -123,7 +126,7 @@ type momentState struct {
 // Futures returns the names, parents and branching points of all futures as JSON.
 func (s *Shell) Futures() string {
 	all := s.travel.Futures()
-	moment := func(m travel.Moment) momentState { return momentState{m.At.Duration().Seconds(), m.Events} }
+	moment := func(m travel.Moment) momentState { return momentState{float64(m.At) / 1e9, m.Events} }
 	list := make([]futureState, len(all))
 	for i, f := range all {
 		list[i] = futureState{i + 1, s.travel.Name(f), slices.Index(all, f.Parent()) + 1, f == s.travel.Current(), moment(f.Fork()), moment(f.End())}

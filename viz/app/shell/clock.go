@@ -81,6 +81,10 @@ func (m *model) tick() bool {
 		m.heard, changed = heard{}, true
 	}
 	changed = m.survey() || changed
+	if m.judgeEnd() {
+		m.refresh()
+		changed = true
+	}
 	changed = m.story.work(m) || changed
 	if !m.playing {
 		return changed

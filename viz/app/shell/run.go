@@ -19,6 +19,7 @@ type run struct {
 	world *cluster.Session
 	view  cluster.View
 	lanes *lanes
+	final final
 	heard heard
 	name  string
 	// base is the scenario that a restart opens: the run without the user's actions.
@@ -80,6 +81,7 @@ func (r *run) preview() {
 func (m *model) refresh() {
 	m.world = m.travel.Session()
 	m.world.View(&m.view)
+	m.showLate()
 	n := len(m.view.Verdict.Violations)
 	if n > m.seen && (m.seek == nil || m.seek.goes) {
 		m.fired = m.seen
