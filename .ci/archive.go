@@ -106,7 +106,7 @@ func write(archive, folder string, at time.Time) error {
 	return nil
 }
 
-// sum states the checksum of an archive in SHA256SUMS, in the place of a former one.
+// sum adds or replaces the checksum of an archive in SHA256SUMS.
 func sum(archive string) error {
 	text, err := os.ReadFile(archive)
 	if err != nil {

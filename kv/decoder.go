@@ -49,7 +49,7 @@ func (d *decoder) uvarint(field string, bits int) uint64 {
 // error.
 func (d *decoder) byte(field string, most byte, names string) byte {
 	if len(d.buf) == 0 || d.buf[0] > most {
-		d.fail("%s is none of %s", field, names)
+		d.fail("%s is not one of %s", field, names)
 		return 0
 	}
 	v := d.buf[0]

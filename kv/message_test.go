@@ -120,11 +120,11 @@ func TestErrorsOfRequestsAndRepliesNameTheField(t *testing.T) {
 		{"request", "\x01\x01\x01\x01x\x00", "request: try is not a canonical number"},
 		{"request", "\x01\x01\x01\x01x\x00\x80\x80\x80\x80\x10", "request: try does not fit into 32 bits"},
 		{"request", "\x01\x01\x01\x01x\x00\x01\x00", "request: 1 bytes are left over"},
-		{"reply", "\x01\x01\x05", "reply: status is none of ok, not leader"},
+		{"reply", "\x01\x01\x05", "reply: status is not one of ok, not leader"},
 		{"reply", "\x01\x01\x00\xff\xff\x07", "reply: leader does not fit into 16 bits"},
 		{"reply", "\x01\x01\x00\x00\x7fa", "reply: value is cut short"},
-		{"reply", "\x01\x01\x00\x00\x00\x01", "reply: way to read is none of log"},
-		{"reply", "\x01\x01\x00\x00\x00\x01\x06", "reply: way to read is none of log"},
+		{"reply", "\x01\x01\x00\x00\x00\x01", "reply: way to read is not one of log"},
+		{"reply", "\x01\x01\x00\x00\x00\x01\x06", "reply: way to read is not one of log"},
 	} {
 		if got, err := decoders[c.of]([]byte(c.in)); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("%s %q was decoded as %+v, error %v; want %q", c.of, c.in, got, err, c.want)

@@ -180,7 +180,7 @@ func DecodeMessage(b []byte) (Message, error) {
 			Have:      d.uvarint("bytes held"),
 		}
 	default:
-		d.fail("kind", fmt.Sprintf("%d is none that is known", uint8(kind)))
+		d.fail("kind", fmt.Sprintf("%d is not a known kind", uint8(kind)))
 	}
 	d.end()
 	if d.err != nil {

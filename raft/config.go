@@ -43,25 +43,25 @@ func (c *Config) Equal(d *Config) bool {
 // Check returns an error if the configuration is invalid.
 func (c *Config) Check() error {
 	if len(c.Voters) == 0 {
-		return fmt.Errorf("configuration: it has no voters; it needs one at least")
+		return fmt.Errorf("configuration: it has no voters; at least one is required")
 	}
 	for _, list := range [][]ID{c.Voters, c.Outgoing, c.Learners} {
 		for i, id := range list {
 			if id == None {
-				return fmt.Errorf("configuration: server 0 is nobody; servers are numbered from 1")
+				return fmt.Errorf("configuration: server 0 is not valid; servers are numbered from 1")
 			}
 			if i > 0 && id <= list[i-1] {
-				return fmt.Errorf("configuration: %v stands behind %v; servers come in increasing order, each once", id, list[i-1])
+				return fmt.Errorf("configuration: %v is listed after %v; list the servers in increasing order, without duplicates", id, list[i-1])
 			}
 		}
 	}
 	for _, id := range c.Learners {
 		if slices.Contains(c.Voters, id) {
-			return fmt.Errorf("configuration: %v is a voter and a learner; it can be one of them", id)
+			return fmt.Errorf("configuration: %v is a voter and a learner; it cannot be both", id)
 		}
 	}
 	if n := len(c.Members()); n > MaxServers {
-		return fmt.Errorf("configuration: it names %d servers; the most is %d", n, MaxServers)
+		return fmt.Errorf("configuration: it names %d servers; the maximum is %d", n, MaxServers)
 	}
 	return nil
 }

@@ -58,11 +58,11 @@ func TestConfigurationsThatCannotBe(t *testing.T) {
 	}{
 		{raft.Config{Voters: []raft.ID{1, 2}, Outgoing: []raft.ID{1, 3}, Learners: []raft.ID{3, 4}}, ""},
 		{raft.Config{Learners: []raft.ID{1}}, "no voters"},
-		{raft.Config{Voters: []raft.ID{2, 1}}, "s1 stands behind s2"},
-		{raft.Config{Voters: []raft.ID{1}, Outgoing: []raft.ID{3, 3}}, "s3 stands behind s3"},
-		{raft.Config{Voters: []raft.ID{0, 1}}, "server 0 is nobody"},
+		{raft.Config{Voters: []raft.ID{2, 1}}, "s1 is listed after s2"},
+		{raft.Config{Voters: []raft.ID{1}, Outgoing: []raft.ID{3, 3}}, "s3 is listed after s3"},
+		{raft.Config{Voters: []raft.ID{0, 1}}, "server 0 is not valid"},
 		{raft.Config{Voters: []raft.ID{1, 2}, Learners: []raft.ID{2}}, "s2 is a voter and a learner"},
-		{raft.Config{Voters: many}, "26 servers; the most is 25"},
+		{raft.Config{Voters: many}, "26 servers; the maximum is 25"},
 		{raft.Config{Voters: many[:20], Outgoing: many[1:]}, "26 servers"},
 	} {
 		switch err := c.config.Check(); {

@@ -33,7 +33,7 @@ func (d *decoder) truncated(field string) {
 
 // tooLong records that a length exceeds the remaining data. verb is "is" or "are".
 func (d *decoder) tooLong(field, verb string) {
-	d.fail(field, fmt.Sprintf("%s more than the %d bytes behind it can hold", verb, len(d.buf)-d.at))
+	d.fail(field, fmt.Sprintf("%s more than the %d remaining bytes can hold", verb, len(d.buf)-d.at))
 }
 
 // short returns the name of a field without the type that the error already names: "kind"
@@ -83,7 +83,7 @@ func (d *decoder) uvarint(field string) uint64 {
 		d.fail(field, "does not fit into 64 bits")
 		return 0
 	case n > 1 && d.buf[d.at+n-1] == 0:
-		d.fail(field, "is longer than it needs to be")
+		d.fail(field, "is not in its shortest encoding")
 		return 0
 	}
 	d.at += n

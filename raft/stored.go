@@ -32,7 +32,7 @@ func (d *decoder) entry() Entry {
 	e := Entry{Term: Term(d.uvarint("entry's term")), Index: Index(d.uvarint("entry's index"))}
 	e.Kind = EntryKind(d.byte("entry's kind"))
 	if e.Kind > EntryConfig {
-		d.fail("entry's kind", fmt.Sprintf("%d is none that is known", uint8(e.Kind)))
+		d.fail("entry's kind", fmt.Sprintf("%d is not a known kind", uint8(e.Kind)))
 	}
 	e.Data = d.bytes("entry's length")
 	return e

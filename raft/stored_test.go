@@ -137,12 +137,12 @@ func TestEncodingsAreExact(t *testing.T) {
 func TestErrorsOfStoredValuesNameTheFieldAndTheOffset(t *testing.T) {
 	for _, c := range []struct{ of, in, want string }{
 		{"entry", "", "entry: term at byte 0: the data ends early"},
-		{"entry", "\x01\x01\x07\x00", "entry: kind at byte 2: 7 is none"},
-		{"entry", "\x01\x01\x00\x09ab", "entry: length at byte 3: is more than the 2 bytes"},
+		{"entry", "\x01\x01\x07\x00", "entry: kind at byte 2: 7 is not a known kind"},
+		{"entry", "\x01\x01\x00\x09ab", "entry: length at byte 3: is more than the 2 remaining bytes"},
 		{"entry", "\x01\x01\x00\x01ab", "entry: end at byte 5: 1 bytes are left over"},
-		{"snapshot", "\x01\x80\x00", "snapshot: term at byte 1: is longer than it needs to be"},
-		{"snapshot", "\x01\x01\x05\x01", "snapshot: voters at byte 2: are more than the 1 bytes"},
-		{"snapshot", "\x01\x01\x00\x00\x00\xff\x01abc", "snapshot: length at byte 5: is more than the 3 bytes"},
+		{"snapshot", "\x01\x80\x00", "snapshot: term at byte 1: is not in its shortest encoding"},
+		{"snapshot", "\x01\x01\x05\x01", "snapshot: voters at byte 2: are more than the 1 remaining bytes"},
+		{"snapshot", "\x01\x01\x00\x00\x00\xff\x01abc", "snapshot: length at byte 5: is more than the 3 remaining bytes"},
 		{"hard state", "\x01", "hard state: vote at byte 1: the data ends early"},
 		{"hard state", "\x01\xff\xff\x07", "hard state: vote at byte 1: there is no server 131071"},
 		{"configuration", "", "configuration: voters at byte 0: the data ends early"},

@@ -141,7 +141,7 @@ func (s *Site) Write(dir string) (err error) {
 				continue
 			}
 			if err := root.Remove(f.Name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return fmt.Errorf("cannot remove what the former site left: %w", err)
+				return fmt.Errorf("cannot remove the files of the previous site: %w", err)
 			}
 		}
 	}

@@ -200,7 +200,7 @@ func readAnswers(b []byte, n uint64, s *session) (kept []answer, rest []byte, er
 		}
 		a.index = raft.Index(index)
 		if a.seq < s.lowest || a.seq >= s.seq || len(kept) > 0 && a.seq <= kept[len(kept)-1].seq {
-			return nil, b, fmt.Errorf("snapshot: answer %d of session %d stands out of order: they go up from %d to below %d", a.seq, s.key, s.lowest, s.seq)
+			return nil, b, fmt.Errorf("snapshot: answer %d of session %d is out of order: the numbers must increase, and be at least %d and below %d", a.seq, s.key, s.lowest, s.seq)
 		}
 		kept = append(kept, a)
 	}

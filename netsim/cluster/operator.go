@@ -44,7 +44,7 @@ type request struct {
 
 	tries  int         // attempts so far
 	handle raft.Handle // of the attempt that awaits an answer, or 0
-	leader raft.ID     // receiver of the last attempt, as the leader of term
+	leader raft.ID     // the leader of term, which received the last attempt
 	term   raft.Term
 	want   raft.Config  // the requested configuration; immutable
 	taken  bool         // its entry is in the leader's log

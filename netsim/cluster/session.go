@@ -158,7 +158,7 @@ func (s *Session) step(limit netsim.Time) bool {
 // checker fired, and reports whether t was reached.
 func (s *Session) AdvanceTo(t netsim.Time) bool { return s.AdvanceWithin(t, endless) }
 
-// endless is more events than any run has.
+// endless is an event count that no run reaches.
 const endless = ^netsim.EventID(0) >> 1
 
 // AdvanceWithin is like AdvanceTo, but also stops after the given number of events. This bounds the

@@ -47,7 +47,7 @@ func digests() error {
 		for !s.AdvanceTo(netsim.Time(cfg.For)) {
 		}
 		v := s.Final()
-		fmt.Printf("everything at once, without %v: %d events, digest %016x, %d violations, linearizable %s\n",
+		fmt.Printf("all faults, without %v: %d events, digest %016x, %d violations, linearizable %s\n",
 			without, s.Events(), s.Digest(), len(v.Violations), v.Linearizable)
 	}
 	for seed := range uint64(4) {

@@ -66,5 +66,5 @@ func (j *Judge) ChangeDone(id raft.ID, voters, learners []raft.ID) {
 			return
 		}
 	}
-	j.fail(Contract, id, "%v says that a change of membership is done, but the last configuration committed in its log, of entry %d, is another", id, last)
+	j.fail(Contract, id, "%v says that a change of membership is done, but the last configuration committed in its log, of entry %d, differs from the requested one", id, last)
 }

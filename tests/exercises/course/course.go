@@ -39,7 +39,7 @@ func held(e *lab.Exercise, code cluster.Code) cluster.Code {
 func Options() lab.Options {
 	files, err := lab.StudentFiles(".")
 	if err != nil {
-		return lab.Options{} // only a hint would be missing
+		return lab.Options{} // an error here only omits a hint
 	}
 	return lab.Options{Sources: files}
 }

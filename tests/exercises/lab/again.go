@@ -193,7 +193,7 @@ func (r *Run) LeadAgain(late bool) error {
 	}
 	if err := r.Always(length, func() error {
 		if now := &r.Server(old).Raft; now.Commit > commit {
-			return fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. %v had that index in term %d, with what it has lost since: what a leader knows of the others' logs (matchIndex) begins anew in each term, and answers of older terms tell nothing", old, now.Term, now.Commit, most[0], held, term)
+			return fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. %v had that index in term %d, with an entry that it has since lost: a leader resets matchIndex in each term, and answers of older terms tell nothing", old, now.Term, now.Commit, most[0], held, term)
 		}
 		return nil
 	}); err != nil {

@@ -121,9 +121,9 @@ func sound(r *Run, trouble []string) error {
 		}
 	}
 	if st := r.Stats(); st.Elections == 0 {
-		return fmt.Errorf("nothing happened that could differ: in %v no server started an election", r.Now())
+		return fmt.Errorf("the runs cannot be compared: in %v no server started an election", r.Now())
 	} else if r.Config().Clients > 0 && st.Puts+st.Appends+st.Gets == 0 {
-		return fmt.Errorf("nothing happened that could differ: in %v no client got an answer", r.Now())
+		return fmt.Errorf("the runs cannot be compared: in %v no client got an answer", r.Now())
 	}
 	return nil
 }

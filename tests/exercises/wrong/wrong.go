@@ -116,7 +116,7 @@ func parse(exercise, text string) (all []Solution, err error) {
 		case s.Why == "":
 			s.Why = line
 		default:
-			return nil, bad("%q is none of in, -, +, loses, keeps", line)
+			return nil, bad("%q is not one of in, -, +, loses, keeps", line)
 		}
 		before = ""
 	}

@@ -225,7 +225,7 @@ func TestAnEditThatDoesNotFitIsAnError(t *testing.T) {
 		"no piece": {"== a\nwhy\nloses t\n", "loses TEST: WHAT"},
 		"no name":  {"why\n", "begins with =="},
 		"odd name": {"== A b\n", "not a valid solution name"},
-		"chatter":  {"== a\nwhy\nand more\n", "none of in"},
+		"chatter":  {"== a\nwhy\nand more\n", "not one of in"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all, err := parse("01-election", c.text)

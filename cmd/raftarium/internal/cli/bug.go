@@ -17,22 +17,20 @@ func newBug(p Program, s Streams) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "bug",
-		Short: "Find the bug: one rule is off, and you are told what a user noticed",
-		Long: `bug lists the seeded bugs. Each is a whole Raft and service with one rule switched
-off. You are told what a user noticed, and have a scenario with the same thing wrong, the
-smallest that was found: run it, watch it, read its trace. Checkers speak up in it
-before a user would. Nothing says which rule it is.
+		Short: "Find the bug: identify a disabled rule from a user's bug report",
+		Long: `bug lists the seeded bugs. Each is a complete Raft and service with one rule
+switched off. You get a user's bug report and the smallest known scenario with the
+same bug. Run it, watch it and read its trace. The checkers report a violation before
+a user would notice it. The output does not name the rule.
 
-Answer with the property that is violated first, the first event at which somebody
-did what Raft does not do, and the rule that is missing. The names of the bugs are
-those of fish and mean nothing.
+Answer with the first violated property, the first wrong event and the missing rule.
+The bugs are named after fish; the names are not hints.
 
-The first wrong event is the first in the chain of causes of the violation at which
-a server or client acts, or changes, other than the same one would with the rule. A
-stall has no such chain, nor has some other violations: then it is the first of the
-run.
+An event is wrong if a server or client would act or change its state differently
+with the rule on. Name the first such event in the violation's chain of causes.
+Stalls and some other violations have no such chain: then name the first in the run.
 
-Wherever a scenario is asked for, bug:NAME is that of a bug.`,
+Every command that takes a scenario also accepts bug:NAME.`,
 		Example: `  raftarium bug
   raftarium bug show perch
   raftarium run bug:perch --explain
@@ -48,7 +46,7 @@ Wherever a scenario is asked for, bug:NAME is that of a bug.`,
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON array instead of text")
 	list := &cobra.Command{
-		Use: "list", Short: "List the bugs and what was noticed of each", Args: noArgs,
+		Use: "list", Short: "List the bugs and their reports", Args: noArgs,
 		RunE: func(*cobra.Command, []string) error { return listBugs(p, asJSON, s.Out) },
 	}
 	list.Flags().BoolVar(&asJSON, "json", false, "print a JSON array instead of text")
@@ -60,7 +58,7 @@ Wherever a scenario is asked for, bug:NAME is that of a bug.`,
 // intended command.
 func unknownBugCommand(p Program, cmd *cobra.Command, word string) error {
 	if _, ok := p.Code.Bug(word); ok {
-		return misusef("found %q, which is a bug: `%s show %s` tells of it", word, cmd.CommandPath(), word)
+		return misusef("found %q, which is a bug: `%s show %s` prints its report", word, cmd.CommandPath(), word)
 	}
 	return noCommand(cmd, word)
 }
@@ -180,7 +178,7 @@ func newBugShow(p Program, s Streams) *cobra.Command {
 	var asJSON, scenario bool
 	cmd := &cobra.Command{
 		Use:   "show NAME",
-		Short: "Say what was noticed of a bug, and how to run it",
+		Short: "Print a bug report and the commands to reproduce it",
 		Args:  oneBug(p), ValidArgsFunction: completeBug(p),
 		RunE: func(_ *cobra.Command, args []string) error {
 			b, err := findBug(p, args[0])

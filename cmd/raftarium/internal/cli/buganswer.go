@@ -25,13 +25,13 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 	var o answerOptions
 	cmd := &cobra.Command{
 		Use:   "answer NAME",
-		Short: "Answer what is wrong, and be told what of it is right",
-		Long: fmt.Sprintf(`answer takes what you think is wrong: the property that is violated first (%d points),
-the number of the first wrong event (%d, half for one that is wrong too, or lies in the
-chain behind it), and the rule that is missing (%d). What is not right gets a hint.
+		Short: "Check your answer for a bug",
+		Long: fmt.Sprintf(`answer grades your diagnosis: the first violated property (%d points), the number of
+the first wrong event (%d, or half for another wrong event or a later event in the
+chain of causes), and the missing rule (%d). Each incorrect part gets a hint.
 
-Once all is right, or with --solution, it explains the bug, and makes the same run
-with the rule on. It ends with status 0 if all is right, 1 if not, 2 for misuse.`,
+After a correct answer, or with --solution, it explains the bug and repeats the run
+with the rule on. The exit status is 0 if correct, 1 if not, 2 for misuse.`,
 			bug.PointsProperty, bug.PointsEvent, bug.PointsRule),
 		Example: `  raftarium bug answer perch --property "log matching" --event 123 --rule batching
   raftarium bug answer perch --event 120
@@ -51,7 +51,7 @@ with the rule on. It ends with status 0 if all is right, 1 if not, 2 for misuse.
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.StringVar(&o.property, "property", "", "the `property` that is violated first, as the checkers name it")
-	f.Uint64Var(&o.event, "event", 0, "the `number` of the first event at which somebody went wrong")
+	f.Uint64Var(&o.event, "event", 0, "the `number` of the first wrong event")
 	f.StringVar(&o.rule, "rule", "", "the `rule` that is missing; 'raftarium rules' lists them, with the effect of each")
 	f.BoolVar(&o.solution, "solution", false, "explain the bug, whatever the answer")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
@@ -77,7 +77,7 @@ func answer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error {
 	a := bug.Answer{Property: check.Property(o.property), Event: netsim.EventID(o.event), Rule: o.rule}
 	a = a.Standard()
 	if a == (bug.Answer{}) && !o.solution {
-		return misusef("an answer has --property, --event or --rule, best all three; --solution gives up")
+		return misusef("give at least one of --property, --event and --rule, or use --solution to see the answer")
 	}
 	if err := a.Check(p.Code.Rules()); err != nil {
 		return misuse{errors.New("--" + strings.ReplaceAll(err.Error(), "\n", "\n--"))} // one line per flag

@@ -71,7 +71,7 @@ func marked(chains ...[]string) bool {
 }
 
 // whatMarksSay explains the marks to the user.
-const whatMarksSay = "(<- without RULE: in the same state, with that rule, something else would have been done there)"
+const whatMarksSay = "(<- without RULE: with that rule on, this event would have had a different effect)"
 
 // goesWithout reports whether a scenario disables a rule.
 func goesWithout(sc *script.Scenario) bool {
@@ -88,7 +88,7 @@ const markBegins = " <- without "
 func chainLines(records []netsim.Record, m story.Marks) (lines []string) {
 	causes, cut := story.Chain(records, m)
 	if cut {
-		lines = append(lines, "(what came before is left out)")
+		lines = append(lines, "(earlier events are omitted)")
 	}
 	for _, c := range causes {
 		first, last := &c.Records[0], &c.Records[len(c.Records)-1]

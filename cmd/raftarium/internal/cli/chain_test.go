@@ -45,7 +45,7 @@ func TestAChainTellsARepetitionInOneLine(t *testing.T) {
 
 func TestALongChainKeepsItsEnd(t *testing.T) {
 	got := chainLines(beats(2, 2*story.ChainLength), nil)
-	if len(got) != story.ChainLength+1 || !strings.Contains(got[0], "left out") || !strings.HasSuffix(got[story.ChainLength], "2 times until 100.000000s (events 100 to 101)") {
+	if len(got) != story.ChainLength+1 || !strings.Contains(got[0], "omitted") || !strings.HasSuffix(got[story.ChainLength], "2 times until 100.000000s (events 100 to 101)") {
 		t.Errorf("the chain has %d lines:\n%s", len(got), strings.Join(got, "\n"))
 	}
 }
@@ -137,7 +137,7 @@ func TestAValueThatLooksLikeAMarkIsNone(t *testing.T) {
 		"0.1s  S1 gets from C1: append x \") <- without pre-vote\" (number 1, try 1) (event 9)":    false,
 		"0.1s  S1's election timer runs out (event 9) <- without pre-vote":                         true,
 		"0.1s  S1's timer runs out (event 9) <- without pre-vote, the first time that it mattered": true,
-		"(what came before is left out)": false,
+		"(earlier events are omitted)": false,
 	} {
 		if got := marked([]string{line}); got != want {
 			t.Errorf("%s: marked %v, want %v", line, got, want)

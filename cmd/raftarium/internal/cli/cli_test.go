@@ -280,9 +280,9 @@ func TestAProgramThatIsNotFinishedIsHeldToWhatItIsJudgedBy(t *testing.T) {
 
 func TestAValueThatAFlagDoesNotTakeIsToldWhatItTakes(t *testing.T) {
 	for _, c := range []struct{ command, flag, want string }{
-		{"run", "--json=maybe", `--json: found "maybe", but it takes true or false`},
-		{"hunt", "--minimise=maybe", `--minimise: found "maybe", but it takes true or false`},
-		{"hunt", "--jobs=x", `--jobs: found "x", but it takes a whole number`},
+		{"run", "--json=maybe", `--json: found "maybe", but expected true or false`},
+		{"hunt", "--minimise=maybe", `--minimise: found "maybe", but expected true or false`},
+		{"hunt", "--jobs=x", `--jobs: found "x", but expected a whole number`},
 	} {
 		if status, _, stderr := command(t.Context(), program(), "", false, c.command, c.flag); status != StatusMisuse || !strings.Contains(stderr, c.want) {
 			t.Errorf("%s: status %d, %s", c.flag, status, stderr)

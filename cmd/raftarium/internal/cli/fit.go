@@ -24,7 +24,7 @@ func bugNote(p *Program) string {
 	if !p.offers("bug") {
 		return ""
 	}
-	return ", and\n\"bug:NAME\" is that of a seeded bug"
+	return ", and\n\"bug:NAME\" selects a seeded bug"
 }
 
 // fit adapts the help of a command and its subcommands to the program. It inserts the program's

@@ -46,27 +46,27 @@ func newHunt(p Program, s Streams) *cobra.Command {
 	o := huntOptions{settings: map[string]*setting{}}
 	faults := `every kind of fault at
 once: partitions, crashes, pauses, torn writes, slow and full disks, clocks that
-drift, messages that are lost, doubled, overtaken or late. At the end of each run a
-majority that is drawn is healed, and must serve within 2 s.`
+drift, messages that are lost, duplicated, reordered or late. At the end of each run
+a random majority is healed, and must serve within 2 s.`
 	if hunt.Default(p.Code).Upright {
 		faults = `many faults at
-once: partitions, pauses, clocks that drift, messages that are lost, doubled,
-overtaken or late. Nobody crashes, for here nobody is held to what its disk has. At
-the end of each run a majority that is drawn is healed, and must serve within 2 s.`
+once: partitions, pauses, clocks that drift, messages that are lost, duplicated,
+reordered or late. No server crashes, because durability is not checked here. At
+the end of each run a random majority is healed, and must serve within 2 s.`
 	}
 	cmd := &cobra.Command{
 		Use:   "hunt",
-		Short: "Look for seeds whose runs violate something, and make the first one small",
+		Short: "Search random runs for violations, and minimise the first failing run",
 		Long: `hunt makes one run after another, each from a seed, with ` + faults + `
 
-It stops at the lowest seed whose run violates something, makes that run as small
-as it can (fewer faults, servers and clients, less time, a simpler network), writes
-it as a scenario, and tells what led to the violation. Which seed that is does not
+It stops at the lowest seed with a violation, and minimises that run (fewer faults,
+servers and clients, less time, a simpler network). It writes the result as a
+scenario, and explains the causes of the violation. The reported seed does not
 depend on --jobs, nor on the machine.
 
-Several machines share the seeds with --shard i/n, or by what a Kubernetes Indexed
-Job (JOB_COMPLETION_INDEX and JOB_COMPLETIONS) or a CI matrix (CI_NODE_INDEX and
-CI_NODE_TOTAL) sets. hunt --merge puts their JSON lines together.
+Several machines share the seeds with --shard i/n, or through the variables of a
+Kubernetes Indexed Job (JOB_COMPLETION_INDEX and JOB_COMPLETIONS) or a CI matrix
+(CI_NODE_INDEX and CI_NODE_TOTAL). hunt --merge combines their JSON lines.
 
 The command ends with the status that 'raftarium run' gives the first run that
 failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`,
@@ -117,11 +117,11 @@ failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`
 	}
 	f.Lookup("for").Usage = "how long each run lasts"
 	f.StringVar(&o.out, "out", "", "write the small failing run to this `file`, as a scenario")
-	f.BoolVar(&o.minimise, "minimise", true, "make the failing run small")
+	f.BoolVar(&o.minimise, "minimise", true, "minimise the failing run")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "try all seeds, even after one failed")
 	f.StringVar(&o.shard, "shard", "", "try only the i-th of n parts of the seeds: `i/n`")
 	f.BoolVar(&o.json, "json", false, "print JSON lines: an object for each seed, and a summary")
-	f.BoolVar(&o.merge, "merge", false, "put together what shards wrote with --json")
+	f.BoolVar(&o.merge, "merge", false, "combine the --json output of shards")
 	if p.offers("without") {
 		if err := cmd.RegisterFlagCompletionFunc("without", completeList(p.Code.RuleNames())); err != nil {
 			panic(err) // the flag is one of the above
@@ -139,7 +139,7 @@ func mergedAlone(f *pflag.FlagSet) error {
 		}
 	})
 	if len(names) > 0 {
-		return misusef("found %s with --merge, which only puts files together, and takes nothing else but --json", strings.Join(names, " "))
+		return misusef("found %s with --merge, which accepts only files and --json", strings.Join(names, " "))
 	}
 	return nil
 }
@@ -172,13 +172,13 @@ func huntPlan(p Program, o huntOptions, changed func(string) bool) (hunt.Options
 		wrong = append(wrong, errors.New("--seeds: at least 1 seed is needed"))
 	}
 	if o.seeds > 0 && o.from > ^uint64(0)-(o.seeds-1) {
-		wrong = append(wrong, fmt.Errorf("--from: seeds end at %d", ^uint64(0)))
+		wrong = append(wrong, fmt.Errorf("--from: the largest seed is %d", ^uint64(0)))
 	}
 	if err := CheckOut("--out", o.out, "the report"); err != nil {
 		wrong = append(wrong, err)
 	}
 	if o.jobs < 0 {
-		wrong = append(wrong, fmt.Errorf("--jobs: found %d, but it is 1 or more, or 0 for one for each core", o.jobs))
+		wrong = append(wrong, fmt.Errorf("--jobs: found %d, but expected 1 or more, or 0 for one job per core", o.jobs))
 	}
 	part, err := whichShard(o.shard, os.Getenv)
 	if err != nil {

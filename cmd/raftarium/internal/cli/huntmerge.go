@@ -52,7 +52,7 @@ func mergeHunts(ctx context.Context, o huntOptions, s Streams) error {
 	case err != nil:
 		return err
 	case m.missing > 0:
-		return fmt.Errorf("%s missing of %d: a shard's file is not here, or it did not end", plural(m.missing, "seed is", "seeds are"), m.Seeds)
+		return fmt.Errorf("%s missing of %d: a shard's file is missing or incomplete", plural(m.missing, "seed is", "seeds are"), m.Seeds)
 	case m.Status != StatusOK:
 		return verdictError(m.Status)
 	}
@@ -95,10 +95,10 @@ func (m *mergedHunt) read(ctx context.Context, name string, s Streams) error {
 		}
 		switch {
 		case err != nil:
-			return misusef("%s:%d: this is no line of `hunt --json`: %w", name, n, plainly(err))
+			return misusef("%s:%d: this line is not output of `hunt --json`: %w", name, n, plainly(err))
 		case line.Summary:
 			if !slices.Equal(shown.Failed, sum.Failed) || shown.Undecided != sum.Undecided {
-				return fmt.Errorf("%s: by its lines %s, by its summary %s: lines of another hunt are among them, or it was edited",
+				return fmt.Errorf("%s: its lines report that %s, but its summary that %s: the file contains lines of another hunt, or it was edited",
 					name, shown.outcome(), sum.outcome())
 			}
 			if err := m.add(name, &sum); err != nil {
@@ -106,7 +106,7 @@ func (m *mergedHunt) read(ctx context.Context, name string, s Streams) error {
 			}
 			summed, shown = true, huntSummary{}
 		case line.Seed == nil:
-			return misusef("%s:%d: this is no line of `hunt --json`: it names no seed", name, n)
+			return misusef("%s:%d: this line is not output of `hunt --json`: it names no seed", name, n)
 		case m.seen[*line.Seed]:
 			return misusef("%s:%d: seed %d was tried before: are there two files of the same shard?", name, n, *line.Seed)
 		default:
@@ -155,14 +155,14 @@ func (m *mergedHunt) add(name string, sum *huntSummary) error {
 		m.Summary, m.Hunt, m.From, m.Seeds, m.Shard = true, sum.Hunt, sum.From, sum.Seeds, "1/1"
 	}
 	if sum.Hunt != m.Hunt || sum.From != m.From || sum.Seeds != m.Seeds {
-		return misusef("%s is of another hunt: `%s --from %d --seeds %d`, not `%s --from %d --seeds %d`",
+		return misusef("%s belongs to another hunt: `%s --from %d --seeds %d`, not `%s --from %d --seeds %d`",
 			name, sum.Hunt, sum.From, sum.Seeds, m.Hunt, m.From, m.Seeds)
 	}
 	if sum.Seeds == 0 || sum.From > ^uint64(0)-(sum.Seeds-1) {
 		return misusef("%s: no hunt has %d seeds from %d on: it was edited", name, sum.Seeds, sum.From)
 	}
 	if f := sum.Failure; f != nil && !sum.has(f.Seed) {
-		return misusef("%s: its summary is of seeds %d to %d, and names seed %d as the one that failed: it was edited", name, sum.From, sum.From+(sum.Seeds-1), f.Seed)
+		return misusef("%s: its summary covers seeds %d to %d, and names seed %d as the one that failed: it was edited", name, sum.From, sum.From+(sum.Seeds-1), f.Seed)
 	}
 	m.Tried += sum.Tried
 	m.Undecided += sum.Undecided
@@ -188,12 +188,12 @@ func (m *mergedHunt) conclude() error {
 	}
 	for seed := range m.seen {
 		if m.shards > 0 && !m.has(seed) {
-			return fmt.Errorf("the files are of seeds %d to %d, and have a line of seed %d: lines of another hunt are among them, or they were edited", m.From, m.From+(m.Seeds-1), seed)
+			return fmt.Errorf("the files cover seeds %d to %d, but have a line for seed %d: they contain lines of another hunt, or they were edited", m.From, m.From+(m.Seeds-1), seed)
 		}
 	}
 	n := uint64(len(m.seen))
 	if n != m.Tried {
-		return fmt.Errorf("the files have lines of %d seeds, and their summaries speak of %d: something is cut off", n, m.Tried)
+		return fmt.Errorf("the files have lines of %d seeds, but their summaries count %d: a file is truncated", n, m.Tried)
 	}
 	m.missing = m.Seeds - min(n, m.Seeds)
 	if f := m.Failure; f != nil {
@@ -222,7 +222,7 @@ func (m *mergedHunt) words() string {
 		b.WriteByte('\n')
 	}
 	if n := m.UntriedBelow; n > 0 {
-		fmt.Fprintf(&b, "%s not tried, and may fail too: a shard's file is not here, or it did not end\n", plural(n, "lower seed was", "lower seeds were"))
+		fmt.Fprintf(&b, "%s not tried, and may fail too: a shard's file is missing or incomplete\n", plural(n, "lower seed was", "lower seeds were"))
 	}
 	fmt.Fprintf(&b, "%s --from %d --seeds %d\n%s, %d of %s tried", m.Hunt, m.From, m.Seeds, count(uint64(m.shards), "shard"), m.Tried, count(m.Seeds, "seed"))
 	if n := len(m.Failed); n > 0 {

@@ -106,7 +106,7 @@ func keepScenario(out string, seed uint64, text []byte) (string, error) {
 	}
 	file, err := keepTemporary("hunt", seed, text)
 	if err != nil {
-		return "", fmt.Errorf("no place for the scenario (--out names another): %w", err)
+		return "", fmt.Errorf("cannot write the scenario (choose a file with --out): %w", err)
 	}
 	return file, nil
 }
@@ -240,7 +240,7 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 		say("replay the small run: %s run %s --explain", f.name, Quote(f.File))
 		say("watch what happens:   %s", f.Open)
 	} else {
-		say("the small run stands nowhere but here, since it could not be written into a file")
+		say("the small run could not be written to a file: copy it from this output")
 	}
 	if f.File != "" || f.Link != "" {
 		say("%s", failure.Offer(f.name, f.Link))

@@ -173,7 +173,7 @@ func TestFlagsOfOtherProgramsLeadToOurs(t *testing.T) {
 		"hunt --workers 2":   "use `--jobs`",
 		"run --sede 5":       "did you mean --seed?",
 		"run --loss 0.05":    "0.05 of all is `5%`",
-		"hunt --latency 5ms": "draws that for each seed",
+		"hunt --latency 5ms": "chooses that setting randomly for each seed",
 	} {
 		status, _, stderr := command(t.Context(), program(), "", false, strings.Fields(args)...)
 		if status != StatusMisuse || !strings.Contains(stderr, want) {

@@ -45,7 +45,7 @@ func TestAHuntNamesNoFileThatItCouldNotWrite(t *testing.T) {
 	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "none"))
 	t.Setenv("TMP", filepath.Join(t.TempDir(), "none"))
 	status, stdout, stderr := command(t.Context(), program(), "", false, "hunt", "--without", "majority-to-commit", "--minimise=false", "--seeds", "5", "--for", "5s")
-	if status != StatusUnsafe || !strings.Contains(stderr, "no place for the scenario") {
+	if status != StatusUnsafe || !strings.Contains(stderr, "cannot write the scenario") {
 		t.Fatalf("status %d, %s", status, stderr)
 	}
 	if strings.Contains(stdout, "replay the small run") || strings.Contains(stdout, "watch what") {

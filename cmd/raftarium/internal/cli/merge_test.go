@@ -27,7 +27,7 @@ func TestSeveralShardsInOneFileAreMerged(t *testing.T) {
 	if status, stdout, stderr := merge(one + lines); status != StatusFailed || !strings.Contains(stderr, "- has no summary at its end: the shard has not ended") {
 		t.Errorf("with the second cut off: status %d\n%s%s", status, stdout, stderr)
 	}
-	if status, stdout, stderr := merge(strings.Replace(one+other, `"failed":[2]`, `"failed":[]`, 1)); status != StatusFailed || !strings.Contains(stderr, "by its lines [2] failed") {
+	if status, stdout, stderr := merge(strings.Replace(one+other, `"failed":[2]`, `"failed":[]`, 1)); status != StatusFailed || !strings.Contains(stderr, "its lines report that [2] failed") {
 		t.Errorf("with the second edited: status %d\n%s%s", status, stdout, stderr)
 	}
 }

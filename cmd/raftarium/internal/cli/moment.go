@@ -136,7 +136,7 @@ func (r *report) offer(ctx context.Context, p Program, o runOptions, sc *script.
 			return nil
 		}
 		if file, err = keepTemporary("run", sc.Config.Seed, []byte(start.Scenario)); err != nil {
-			return fmt.Errorf("no place for the scenario of the run: %w", err)
+			return fmt.Errorf("cannot write the scenario of the run: %w", err)
 		}
 	}
 	r.Open = openCommand(p.name(), file)

@@ -18,7 +18,7 @@ func checkOutputs(o runOptions, out io.Writer) error {
 		}
 		switch {
 		case isOut(f.name, out):
-			return misusef("%s: %s is where standard output goes, which is for the verdict: name another file", f.flag, f.name)
+			return misusef("%s: %s already receives the verdict on standard output: name another file", f.flag, f.name)
 		case SameFile(f.name, o.scenario):
 			return misusef("%s: %s is the scenario, which it would replace: name another file", f.flag, f.name)
 		}

@@ -42,7 +42,7 @@ func TestATraceIsNotMixedIntoTheFileOfTheVerdict(t *testing.T) {
 	defer out.Close()
 	var stderr strings.Builder
 	status := Main(t.Context(), program(), []string{"run", "--for", "10ms", "--trace", out.Name()}, Streams{In: strings.NewReader(""), Out: out, Err: &stderr})
-	if status != StatusMisuse || !strings.Contains(stderr.String(), "where standard output goes") {
+	if status != StatusMisuse || !strings.Contains(stderr.String(), "already receives the verdict") {
 		t.Errorf("status %d, %s", status, &stderr)
 	}
 	if text, err := io.ReadAll(out); err != nil || len(text) > 0 {

@@ -238,13 +238,13 @@ func (r *report) print(w io.Writer) error {
 		count(uint64(r.Servers), "server"), count(uint64(r.Clients), "client"), r.Seed,
 		r.virtual, r.wall.Round(time.Millisecond), r.virtual.Seconds()/max(r.wall.Seconds(), 1e-9))
 	if r.Interrupted {
-		say("interrupted: what follows is what there was to see until then")
+		say("interrupted: the results cover only the completed part of the run")
 	}
 	if len(r.without) > 0 {
 		say("modified Raft: without %s", strings.Join(r.without, ", "))
 	}
 	if r.Bug != "" {
-		say("a Raft with a bug (%s): one rule is off, and you are to find out which", r.Bug)
+		say("a Raft with a bug (%s): one rule is off, and your task is to identify it", r.Bug)
 	}
 	say("%s, %s (%d lost), %s, %s committed",
 		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plural(r.Committed, "entry", "entries"))
@@ -283,7 +283,7 @@ func (r *report) print(w io.Writer) error {
 	}
 	if v.Judges(check.Progress) {
 		say("  progress      %s", map[check.Answer]string{
-			check.Yes: "yes", check.No: "NO: a connected majority stood still", check.Unknown: "not judged: nothing was asked of a connected majority, or its timeouts do not fit its links and disks, or links to it work one way only",
+			check.Yes: "yes", check.No: "NO: a connected majority stalled", check.Unknown: "not judged: no connected majority had requests to serve, or its timeouts do not suit its network and disk latency, or it has one-way links",
 		}[v.Progress])
 	}
 	for i, x := range r.Verdict.Violations {

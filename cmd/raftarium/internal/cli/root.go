@@ -34,18 +34,18 @@ Without a command it opens the visualizer in a window, on a scenario if one is
 named. A scenario is a file of action lines; "-" reads it from standard input` + bugNote(&p) + `.
 A link, in double quotes, can stand for a scenario: it opens at its moment.
 
-Every run follows from its configuration, its seed and what is done to it: the
-same three give the same run, on every machine, byte for byte.
+A run depends only on its configuration, its seed and its actions: the
+same inputs give the same run, on every machine, byte for byte.
 
-Exit status: 0 all is well, 1 something outside failed (no display, no toolchain,
+Exit status: 0 success, 1 an environment error (no display, no toolchain,
 an address in use), 2 misuse; and of a run: 3 a safety or exactly-once violation,
 4 not linearizable, 5 no progress, 6 linearizability unknown.`,
 		Example: `  raftarium                          open the aquarium in a window
   raftarium figure8.txt --at 1.5s    open a scenario, a second and a half into it
   raftarium web                      the same in a browser
   raftarium run --loss 5% --json     run without a picture, for scripts
-  raftarium hunt                     look for runs that violate something
-  raftarium rules                    what can be switched off, to see what it is good for
+  raftarium hunt                     search random runs for violations
+  raftarium rules                    list the rules that can be switched off
   raftarium bug                      seeded bugs, for you to find`,
 		SilenceErrors:     true,
 		SilenceUsage:      true,
@@ -181,7 +181,7 @@ func noEmptyFlag(cmd *cobra.Command) error {
 		empty := f.Value.String() == "" && f.Value.Type() == "string" || f.Value.String() == "[]" && f.Value.Type() == "stringSlice"
 		if empty && !f.Hidden {
 			what, _ := pflag.UnquoteUsage(f)
-			wrong = append(wrong, fmt.Errorf("--%s: found nothing, but it takes %s: leave the flag out, or give it one", f.Name, what))
+			wrong = append(wrong, fmt.Errorf("--%s: the value is empty: give a value (%s), or omit the flag", f.Name, what))
 		}
 	})
 	if len(wrong) > 0 {
@@ -194,16 +194,16 @@ func noEmptyFlag(cmd *cobra.Command) error {
 func flagError(cmd *cobra.Command, err error) error {
 	// The flag package quotes the error of the number parser, which does not state the valid range.
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok && bad.GetFlag().Value.Type() == "uint64" {
-		return misusef("--%s: found %q, but it takes a whole number from 0 to %d", bad.GetFlag().Name, bad.GetValue(), uint64(math.MaxUint64))
+		return misusef("--%s: found %q, but expected a whole number from 0 to %d", bad.GetFlag().Name, bad.GetValue(), uint64(math.MaxUint64))
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok && bad.GetFlag().Value.Type() == "uintSlice" {
-		return misusef("--%s: found %q, but it takes whole numbers, separated by commas", bad.GetFlag().Name, bad.GetValue())
+		return misusef("--%s: found %q, but expected whole numbers, separated by commas", bad.GetFlag().Name, bad.GetValue())
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok && bad.GetFlag().Value.Type() == "int" {
-		return misusef("--%s: found %q, but it takes a whole number", bad.GetFlag().Name, bad.GetValue())
+		return misusef("--%s: found %q, but expected a whole number", bad.GetFlag().Name, bad.GetValue())
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok && bad.GetFlag().Value.Type() == "bool" {
-		return misusef("--%[1]s: found %[2]q, but it takes true or false, and --%[1]s alone is true", bad.GetFlag().Name, bad.GetValue())
+		return misusef("--%[1]s: found %[2]q, but expected true or false, and --%[1]s alone is true", bad.GetFlag().Name, bad.GetValue())
 	}
 	name, unknown := strings.CutPrefix(err.Error(), "unknown flag: --")
 	if !unknown {

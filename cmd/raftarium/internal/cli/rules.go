@@ -23,12 +23,13 @@ func newRules(p Program, s Streams) *cobra.Command {
 		Use:   "rules",
 		Short: "List the rules that can be switched off, and what each defends",
 		Long: `rules lists every rule of Raft and of the service that can be switched off with
---without, to see what it is good for: its kind (what goes wrong without it, at
-worst), the property that it is there for, and where the paper or the dissertation
-states it, and how many seeds 'raftarium hunt --without RULE' needs to find a run
-that breaks. Where that run shows another property first, which follows, it says
-so. Kinds are safety (committed state can be lost or differ), liveness
-(progress can stop) and cost (the same takes more time or messages).`,
+--without. It shows the rule's kind, the property that it defends, its section in
+the paper or the dissertation, and the number of seeds that
+'raftarium hunt --without RULE' needs to find a violation. If that run violates
+another property first, the list names that property too.
+
+The kind is the worst effect of switching the rule off: safety (committed state can
+be lost or differ), liveness (progress can stop) or cost (more time or messages).`,
 		Example: `  raftarium rules
   raftarium rules --json
   raftarium run --without election-restriction --faults crash,partition`,

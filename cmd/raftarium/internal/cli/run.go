@@ -62,7 +62,7 @@ func newRun(p Program, s Streams) *cobra.Command {
 	o := runOptions{settings: map[string]*setting{}}
 	cmd := &cobra.Command{
 		Use:   "run [SCENARIO]",
-		Short: "Run without a picture and judge what happened",
+		Short: "Run a simulation without the visualizer and check it",
 		Long: `run lets clients work on a cluster for a stretch of virtual time, with checkers
 watching every event, and prints the verdict. Unless told otherwise: 5 servers, 5
 clients that mix Put, Append and Get over 16 keys, 60 s, messages that travel for
@@ -71,8 +71,8 @@ clients that mix Put, Append and Get over 16 keys, 60 s, messages that travel fo
 With --faults or --loss everything is healed for the last fifth of the run, at
 least 2 s, and then a connected majority must commit something new within 2 s.
 
-A scenario file says what a run is and what is done to it. Flags win over what it
-says. The command ends with status 0 if all is well, 3 after a safety or
+A scenario file contains the settings and actions of a run. Flags override its
+settings. The exit status is 0 if all checks pass, 3 after a safety or
 exactly-once violation, 4 if the history is not linearizable, 5 if nothing was
 committed though it should have been, 6 if linearizability could not be decided.`,
 		Example: `  raftarium run
@@ -100,13 +100,13 @@ committed though it should have been, 6 if linearizability could not be decided.
 			o.settings[h.Name] = addSetting(f, h, defaults.Value(h.Name))
 		}
 	}
-	f.BoolVar(&o.json, "json", false, "print one JSON object instead of words")
-	f.BoolVar(&o.explain, "explain", false, "tell what happens, and of a violation what led to it")
-	f.StringVar(&o.about, "about", "", "with --explain, tell only of this `subject`: entry:4, operation:c1:3, term:5 or violation:1")
+	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
+	f.BoolVar(&o.explain, "explain", false, "describe the events and the causes of a violation")
+	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.StringVar(&o.trace, "trace", "", "write every event to this `file`, one JSON object a line")
-	f.StringVar(&o.history, "history", "", "draw what the clients did and saw into this HTML `file`")
+	f.StringVar(&o.history, "history", "", "draw the history of client operations in this HTML `file`")
 
 	completeSettings(cmd, &p)
 	return cmd
@@ -231,7 +231,7 @@ func plan(ctx context.Context, p Program, o runOptions, changed func(string) boo
 	}
 	heal := netsim.Time(cluster.HealAt(sc.Config.For))
 	if len(sc.Config.Faults) > 0 && !slices.ContainsFunc(cluster.Schedule(sc.Config), func(st script.Step) bool { return st.At < heal }) {
-		fmt.Fprintf(s.Err, "note: no random fault comes: for its last %v a run is healed, and there is no time for one before that; --for 10s leaves room\n", cluster.ProgressBound)
+		fmt.Fprintf(s.Err, "note: the run is too short for random faults, because its last %v are reserved for recovery; try --for 10s\n", cluster.ProgressBound)
 	}
 	return sc, nil
 }

@@ -33,7 +33,7 @@ func whichShard(flag string, env func(string) string) (shard, error) {
 		i, n, ok := strings.Cut(flag, "/")
 		s, err := parseShard(i, n, 1)
 		if !ok || err != nil {
-			return s, fmt.Errorf("--shard: found %q, but it is a part of several, from 1/n to n/n, like 2/8", flag)
+			return s, fmt.Errorf("--shard: found %q, but expected a shard from 1/n to n/n, like 2/8", flag)
 		}
 		return s, nil
 	}
@@ -47,7 +47,7 @@ func whichShard(flag string, env func(string) string) (shard, error) {
 		}
 		s, err := parseShard(i, n, v.first)
 		if err != nil {
-			return s, fmt.Errorf("%s is %q and %s is %q, but they should be a number from %d on and how many there are", v.index, i, v.of, n, v.first)
+			return s, fmt.Errorf("%s is %q and %s is %q, but they should be a shard index, counted from %d, and the number of shards", v.index, i, v.of, n, v.first)
 		}
 		s.origin = fmt.Sprintf(", as %s and %s say", v.index, v.of)
 		return s, nil

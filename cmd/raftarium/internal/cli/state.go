@@ -30,7 +30,7 @@ func parseStop(o runOptions) (stop, error) {
 	case o.until != "":
 		n, err := parseViolation("--until", o.until)
 		if n == 0 && err == nil {
-			err = misusef("--until: found %q, but it takes `violation` or `violation:2`; for a time, write --at 2.1s", o.until)
+			err = misusef("--until: found %q, but expected `violation` or `violation:2`; for a time, write --at 2.1s", o.until)
 		}
 		return stop{violation: n}, err
 	}

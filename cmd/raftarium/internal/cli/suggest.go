@@ -86,7 +86,7 @@ func unknownFlag(cmd *cobra.Command, name string) error {
 		return misusef("found --%s, but %s has no such flag; use %s", name, cmd.CommandPath(), meant)
 	}
 	if cmd.Name() == "hunt" && drawnBySeed(name) {
-		return misusef("found --%s, but %s draws that for each seed; `%s run` takes it", name, cmd.CommandPath(), cmd.Root().CommandPath())
+		return misusef("found --%s, but %s chooses that setting randomly for each seed; `%s run` takes it", name, cmd.CommandPath(), cmd.Root().CommandPath())
 	}
 	names := flagNames(cmd)
 	if near := script.Nearest(name, names); near != "" {

@@ -29,7 +29,7 @@ func addWeb(root *cobra.Command, p Program, s Streams) {
 	cmd := &cobra.Command{
 		Use:   "web [SCENARIO]",
 		Short: "Open the aquarium in a browser, or write it as a web site",
-		Long: `web builds this very program as WebAssembly with the local Go toolchain (a release
+		Long: `web builds this program as WebAssembly with the local Go toolchain (a release
 has that built in), serves it on loopback, prints the address and opens a browser.
 
 With --out it writes a static site instead, which any web host can serve at any

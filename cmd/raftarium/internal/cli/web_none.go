@@ -15,7 +15,7 @@ func addWeb(root *cobra.Command, _ Program, _ Streams) {
 	root.AddCommand(&cobra.Command{
 		Use: "web", Short: "Not in this build", Hidden: true, DisableFlagParsing: true,
 		RunE: func(*cobra.Command, []string) error {
-			return errors.New("this build, for Node.js or for tests alone, makes and serves no page: " +
+			return errors.New("this build, for Node.js or for tests only, does not build or serve the page: " +
 				"`raftarium web` of the native program does (go run ./cmd/raftarium web)")
 		},
 	})

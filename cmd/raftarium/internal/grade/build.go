@@ -145,12 +145,12 @@ func irregular(folder, exercise string) string {
 		default:
 			files++
 			if info, err := f.Info(); err == nil && info.Size() > maxSource {
-				return fmt.Sprintf("%s has %d bytes; the most is %d", name, info.Size(), maxSource)
+				return fmt.Sprintf("%s has %d bytes; the maximum is %d", name, info.Size(), maxSource)
 			}
 		}
 	}
 	if files > maxFiles {
-		return fmt.Sprintf("there are %d Go files; the most is %d", files, maxFiles)
+		return fmt.Sprintf("there are %d Go files; the maximum is %d", files, maxFiles)
 	}
 	return ""
 }

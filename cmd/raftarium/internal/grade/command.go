@@ -129,7 +129,7 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 		return bare.Misuse(fmt.Errorf("--memory, --time and --patience must be more than 0"))
 	}
 	if o.Jobs < 0 {
-		return bare.Misuse(fmt.Errorf("--jobs: found %d, but it is 1 or more, or 0 for one for each core", o.Jobs))
+		return bare.Misuse(fmt.Errorf("--jobs: found %d, but expected 1 or more, or 0 for one job per core", o.Jobs))
 	}
 	if o.seedsFrom != "" {
 		var err error

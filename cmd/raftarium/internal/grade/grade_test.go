@@ -239,7 +239,7 @@ func TestFilesThatAreNoneAreRefused(t *testing.T) {
 		}
 	}
 	all := grade(t, Options{Dirs: []string{huge, folder, many}, Exercises: []string{name}})
-	for i, want := range []string{"node.go has 1099511627776 bytes", "more.go is not a regular file", "Go files; the most is "} {
+	for i, want := range []string{"node.go has 1099511627776 bytes", "more.go is not a regular file", "Go files; the maximum is "} {
 		if got := all[i].Tests[0].Reason; !strings.Contains(got, want) {
 			t.Errorf("%s: %q, want %q", all[i].Name, got, want)
 		}
@@ -370,7 +370,7 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 		t.Errorf("the right answers have %d of %d points: %+v", all[0].Points, all[0].Of, all[0].Tests)
 	}
 	for name, want := range map[string]string{
-		"anchovy": `nothing was answered; no bug has the name "anchovi", under which there is an answer`,
+		"anchovy": `nothing was answered; no bug has the name "anchovi", which one of your answers uses`,
 		"barbel":  `the property is not right: found "log matchin", but no property has that name; did you mean "log matching"?`,
 	} {
 		if i := slices.IndexFunc(all[2].Tests, func(r Test) bool { return r.Name == name }); i < 0 || !strings.Contains(all[2].Tests[i].Reason, want) {

@@ -205,7 +205,7 @@ func quiet(r *lab.Run) error {
 		return r.Wrong("the servers have sent %d messages in %v, with nothing to do; a heartbeat to each of %d servers every %v, and its reply, come to %d at most", sent, length, others, r.Config().Timing.Heartbeat, most)
 	}
 	if sent < others*int(length/r.Config().Timing.ElectionMin) {
-		return r.Wrong("the servers have sent only %d messages in %v: a leader should be heard from well within the election timeout of %v", sent, length, r.Config().Timing.ElectionMin)
+		return r.Wrong("the servers have sent only %d messages in %v: a leader should send heartbeats well within the election timeout of %v", sent, length, r.Config().Timing.ElectionMin)
 	}
 	return nil
 }
@@ -301,7 +301,7 @@ func stepsDown(r *lab.Run) error {
 }
 
 // laterTerms explains the rule of §5.1 for terms in requests and replies.
-const laterTerms = "Whoever gets a message of an older term answers it with its own, and whoever hears of a later one, in a reply as in a request, becomes a follower in it (§5.1)"
+const laterTerms = "A server replies to a request of an older term with its own term. A server that sees a later term, in a request or a reply, becomes a follower in that term (§5.1)"
 
 // answersTheOld lets a candidate request a vote from a server whose term is several terms ahead.
 // The candidate can learn about that term only from the reply.
@@ -318,7 +318,7 @@ func answersTheOld(r *lab.Run) error {
 	if err := r.DoAll("partition s1 | s2 s3", "timeout s3"); err != nil {
 		return err
 	}
-	if err := r.Until(lab.Millis(30), fmt.Sprintf("s3, which has asked s2 for its vote, should hear from it that it is in term %d", r.Server(2).Raft.Term), func() bool {
+	if err := r.Until(lab.Millis(30), fmt.Sprintf("s3 has requested a vote from s2, and should learn from the reply that s2 is in term %d", r.Server(2).Raft.Term), func() bool {
 		return r.Server(3).Raft.Term >= r.Server(2).Raft.Term
 	}); err != nil {
 		return lab.Hint(err, laterTerms)

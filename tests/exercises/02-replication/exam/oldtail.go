@@ -74,7 +74,7 @@ func oldTail(r *lab.Run) error {
 			return err
 		}
 		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedBefore(&s.Raft, committed) {
-			return r.Wrong("%v leads term %d with %d entries, but the last of them is of an older term than what is committed: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
+			return r.Wrong("%v leads term %d with %d entries, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
 	if _, err := r.Elected(soon); err != nil {
@@ -129,7 +129,7 @@ func newerWins(r *lab.Run) error {
 	term := r.Server(newer).Raft.Term
 	winner := raft.None
 	why := fmt.Sprintf("the log of %v ends at %s, that of %v at %s: the log that ends in the later term is the newer one; length decides only if the last terms are equal", newer, short, old, long)
-	if err := r.Until(2*soon, fmt.Sprintf("%v should lead, which with %v is a majority, now that %v is cut off", newer, old, next), func() bool {
+	if err := r.Until(2*soon, fmt.Sprintf("%v should become leader: it forms a majority with %v, now that %v is cut off", newer, old, next), func() bool {
 		for _, id := range []raft.ID{old, newer} {
 			if s := &r.Server(id).Raft; s.Role == raft.Leader && s.Term > term {
 				winner = id

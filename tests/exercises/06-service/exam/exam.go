@@ -197,7 +197,7 @@ func anotherEntry(r *lab.Run) error {
 		return err
 	}
 	if err := r.Answered(soon, 1); err != nil {
-		return fmt.Errorf("after the heal, when c1's entry has lost its place to another: %w", err)
+		return fmt.Errorf("after the heal, when c1's entry has been replaced by another: %w", err)
 	}
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
 		return r.Wrong("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)

@@ -115,7 +115,7 @@ func oldLeader(r *lab.Run) error {
 	}
 	if err := r.Always(time.Second, func() error {
 		if len(r.Busy(1)) == 0 {
-			return fmt.Errorf("%v, which reaches no majority, has let c1 read %q at x, which is \"new\" by now: a leader should ask a majority whether they still follow", old, got(r, 1))
+			return fmt.Errorf("%v, which reaches no majority, has let c1 read %q at x, which is \"new\" by now: a leader should confirm its leadership with a majority", old, got(r, 1))
 		}
 		return nil
 	}); err != nil {

@@ -337,7 +337,7 @@ func tooEarly(r *lab.Run) error {
 			return err
 		}
 		if s = &r.Server(leader).Raft; s.Role == raft.Leader && s.ConfigIndex != index {
-			return r.Wrong("%v has committed nothing in its term %d yet, but changes the membership already: it should wait, since what its predecessors changed may not be committed", leader, s.Term)
+			return r.Wrong("%v has committed nothing in its term %d yet, but changes the membership already: it should wait, since a change by an earlier leader may not be committed", leader, s.Term)
 		}
 	}
 	if err := r.Do("heal"); err != nil {

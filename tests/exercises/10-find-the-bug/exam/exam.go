@@ -40,7 +40,7 @@ func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
 					return err
 				}
 				if answers[name] == (bug.Answer{}) && len(unknown) > 0 {
-					why += "; no bug has the name " + strings.Join(unknown, ", nor ") + ", under which there is an answer"
+					why += "; no bug has the name " + strings.Join(unknown, ", nor ") + ", which one of your answers uses"
 				}
 				return &lab.Finding{Points: points, Reason: why, Scenario: sc, At: at}
 			},
