@@ -40,6 +40,7 @@ func otherSeed(rule string, seed uint64, failed bool, first uint64) string {
 // hunt. Without a rule, the seed in the table must be the first that fails. With all rules, the
 // same seeds must pass.
 func TestTheHuntFindsEachRuleMissingWithinItsSeeds(t *testing.T) {
+	slow.Test(t, "hunts for each rule")
 	text, err := os.ReadFile("../" + seedTable)
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/raft/core"
+	"raftarium/tests/slow"
 )
 
 // plainNode and plainServer have only the methods of the contract, like a student's machines. They
@@ -35,6 +36,7 @@ func plain() cluster.Code {
 // Sharing data at a restart only saves work. The state, the digest and the verdict equal those of
 // servers that apply their whole logs again.
 func TestARestartThatSharesIsLikeOneThatDoesNot(t *testing.T) {
+	slow.Test(t, "compares many long runs")
 	for i, change := range []func(*script.Config){
 		func(*script.Config) {},
 		func(c *script.Config) { c.Loss, c.Workload, c.Keys = 0, script.Appends, 2 },

@@ -15,26 +15,41 @@ type piecewise interface {
 // joinedLog is a log in one slice. Clones share most pieces, so a view that moves from one to
 // another copies only the pieces that differ.
 type joinedLog struct {
-	entries       []raft.Entry
-	pieces, spare [][]raft.Entry // the sources of entries, and memory for the next list
+	// entries may be longer than the log, so that a return to a later instant finds its pieces.
+	entries        []raft.Entry
+	sources, spare []source // of entries, by offset, and memory for the next list
+	pieces         [][]raft.Entry
+}
+
+// source is a piece that was copied to an offset of a joinedLog.
+type source struct {
+	at    int
+	piece []raft.Entry
 }
 
 // join returns the entries of a log. They are valid until the next call.
 func (j *joinedLog) join(log piecewise) []raft.Entry {
-	pieces := log.AppendLog(j.spare[:0])
-	n, same := 0, true
-	for i, p := range pieces {
+	j.pieces = log.AppendLog(j.pieces[:0])
+	old, sources, n := j.sources, j.spare[:0], 0
+	for _, p := range j.pieces {
+		if len(p) == 0 {
+			continue
+		}
 		known := 0
-		if same = same && i < len(j.pieces) && len(p) > 0 && len(j.pieces[i]) > 0 && &p[0] == &j.pieces[i][0]; same {
-			known, same = min(len(p), len(j.pieces[i])), len(p) == len(j.pieces[i])
+		if len(old) > 0 && old[0].at == n && &old[0].piece[0] == &p[0] {
+			known = min(len(p), len(old[0].piece))
 		}
-		if known < len(p) {
-			j.entries = append(j.entries[:n+known], p[known:]...)
+		known += copy(j.entries[n+known:], p[known:])
+		j.entries = append(j.entries, p[known:]...)
+		sources, n = append(sources, source{n, p}), n+len(p)
+		for len(old) > 0 && old[0].at < n {
+			old = old[1:]
 		}
-		n += len(p)
 	}
+	sources = append(sources, old...)
 	clear(j.pieces)
-	j.pieces, j.spare = pieces, j.pieces
+	clear(j.sources)
+	j.sources, j.spare = sources, j.sources
 	return j.entries[:n:n]
 }
 

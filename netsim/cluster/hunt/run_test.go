@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 	"raftarium/raft/core"
+	"raftarium/tests/slow"
 )
 
 func ours() cluster.Code {
@@ -17,6 +18,7 @@ func ours() cluster.Code {
 }
 
 func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
+	slow.Test(t, "makes many random runs")
 	unknown, unserved := 0, 0
 	const seeds = 60
 	for seed := range uint64(seeds) {
@@ -43,6 +45,7 @@ func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
 // Without the performance rules, a follower may catch up entry by entry. That takes seconds for
 // thousands of entries, but is not a violation.
 func TestNothingButCostDependsOnTheRulesOfCost(t *testing.T) {
+	slow.Test(t, "hunts without each rule of cost")
 	code := ours()
 	o := hunt.Default(code)
 	for _, r := range code.Rules() {

@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // text returns a scenario in the file format.
@@ -58,6 +59,7 @@ func TestARunOfTheHuntFollowsFromItsSeedAndFitsIntoAFile(t *testing.T) {
 }
 
 func TestEveryRunEndsWithAMajorityInOrder(t *testing.T) {
+	slow.Test(t, "makes many random runs")
 	for _, servers := range []int{1, 2, 3, 4, 5, 9} {
 		o := hunt.Default(ours())
 		o.Servers, o.Clients, o.For = servers, 2, 8*time.Second

@@ -10,9 +10,10 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
-var seeds = flag.Int("seeds", 12, "number of random walks")
+var seeds = flag.Int("seeds", slow.Count(3, 12), "number of random walks")
 
 var walkScenarios = []string{
 	"for 0",

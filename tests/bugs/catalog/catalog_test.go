@@ -16,6 +16,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/raft/core"
+	"raftarium/tests/slow"
 )
 
 func code() cluster.Code {
@@ -214,6 +215,7 @@ func TestWhatLiesBetweenIsWorthHalf(t *testing.T) {
 // The solution depends only on the scenario: a repetition, a clone and the journal give the same
 // result. The search for it does not change the run.
 func TestARunWithABugIsDeterministic(t *testing.T) {
+	slow.Test(t, "plays each bug twice")
 	code := code()
 	for i := range code.Bugs {
 		b := &code.Bugs[i]

@@ -33,6 +33,7 @@ func TestTheReferenceStandsTheHunt(t *testing.T) {
 }
 
 func TestTheReferencePassesTheCourse(t *testing.T) {
+	slow.Test(t, "runs the whole course on the reference")
 	for _, test := range append(suite.Tests(), suite.SnapshotTests()...) {
 		if _, err := test.Run(code(), 1); err != nil {
 			t.Errorf("%s: %v", test.Name, err)

@@ -84,7 +84,7 @@ func TestADayOfTooMuchSaysHowFarItCame(t *testing.T) {
 
 // A window that opens at a later time responds from the start, and the user can stop the jump.
 func TestAGoToCanBeStopped(t *testing.T) {
-	r := openWith(t, wide, Options{Scenario: busy(t)})
+	r := openWith(t, wide, Options{Scenario: busy(t), Budget: 100})
 	r.Apply(GoTo{At: netsim.Time(24 * time.Hour), Hold: true})
 	if r.world.Now() != 0 {
 		t.Fatalf("it is %v before the first tick", r.world.Now())

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -45,6 +46,7 @@ func (r *rig) through() {
 }
 
 func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
+	slow.Test(t, "plays lessons frame by frame")
 	for _, rule := range lesson.Names() {
 		r := watch(t, rule)
 		if !r.lessonOff() {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+
+	"raftarium/tests/slow"
 )
 
 // filling returns a context in which each check of the memory finds 100 MB more in use. The limit
@@ -36,6 +38,7 @@ func TestARunEndsBeforeTheMemoryDoes(t *testing.T) {
 
 // Findings before the end of the memory determine the exit status.
 func TestFindingsCountMoreThanTheEndOfTheMemory(t *testing.T) {
+	slow.Test(t, "makes long runs")
 	status, stdout, stderr := command(filling(t), program(), "", false, "run", "--for", "10h", "--without", "majority-to-commit", "--faults", "crash,partition")
 	if status != StatusUnsafe || !strings.Contains(stdout, "\nviolation of ") || !strings.Contains(stderr, "the test allows 1000 MB") {
 		t.Errorf("status %d\n%s%s", status, stdout, stderr)

@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/tests/slow"
 	"raftarium/web/link"
 	"raftarium/web/state"
 )
@@ -64,6 +65,7 @@ func travelTo(t *testing.T, start link.Start) *travel.Run {
 }
 
 func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
+	slow.Test(t, "plays the lesson of each rule several times")
 	for i, rule := range lesson.Names() {
 		if testing.Short() && i%8 != 0 {
 			continue

@@ -87,6 +87,7 @@ type hostile struct{ name, file, old, by, want string }
 
 // A fault of one submission takes no points from the others.
 func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
+	slow.Test(t, "builds a program and waits for its limits")
 	hurtOnlyThemselves(t, []hostile{
 		{"garbage", "node.go", "package main", "package main\nthis is no Go", "it does not compile: node.go:2:1: syntax error"},
 		{"leaves", "node.go", "import (", "import (\n\t\"os\"", "node.go imports os, but a machine does nothing outside"},

@@ -277,6 +277,7 @@ func TestTheHandoutChecksTheFormOfAnswers(t *testing.T) {
 
 // The handout contains the selected reference solutions and no others.
 func TestOnlyTheReferencesThatAreNamedAreHandedOut(t *testing.T) {
+	slow.Test(t, "writes several handouts")
 	dir := write(t, 1, 2)
 	list, err := os.ReadDir(filepath.Join(dir, "tests/exercises/reference"))
 	if err != nil || len(list) != 2 || list[0].Name() != "01-election" || list[1].Name() != "02-replication" {
