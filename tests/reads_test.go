@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 const domainReads = netsim.DomainUser + 203
@@ -213,6 +214,7 @@ func TestBeyondTheBoundOnClocksAStaleReadIsCaught(t *testing.T) {
 // TestReadsRestOnNoRuleThatOnlyCosts checks that reads stay correct without a rule of cost. Leases
 // depend on leader stickiness, but without that rule there are no leases.
 func TestReadsRestOnNoRuleThatOnlyCosts(t *testing.T) {
+	slow.Test(t, "makes runs without each rule of cost")
 	for _, rule := range rules() {
 		if rule.Kind != raft.Cost {
 			continue

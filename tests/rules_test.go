@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // offence describes how the absence of a rule is detected.
@@ -384,6 +385,7 @@ func TestChaosBreaksNothingWhileAllRulesHold(t *testing.T) {
 // TestWithoutARuleOfCostNothingIsViolated checks that there is no violation without a rule of cost.
 // Such a Raft is still correct.
 func TestWithoutARuleOfCostNothingIsViolated(t *testing.T) {
+	slow.Test(t, "makes runs without each rule of cost")
 	for _, rule := range rules() {
 		if rule.Kind != raft.Cost {
 			continue

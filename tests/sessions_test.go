@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // forgetful returns a chaotic run with fewer sessions than clients. Each client has up to three
@@ -75,6 +76,7 @@ func init() {
 // TestSessionsBreakNothingWhileAllRulesHold checks the same runs with all rules on. There must be
 // no violation, and the run must contain expired sessions, overlapping operations or busy leaders.
 func TestSessionsBreakNothingWhileAllRulesHold(t *testing.T) {
+	slow.Test(t, "makes many random runs")
 	for name, run := range map[string]struct {
 		by   func(uint64) (script.Config, []script.Step)
 		seen func(cluster.Stats) uint64

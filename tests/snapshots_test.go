@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/tests/suite"
 )
 
@@ -152,6 +153,7 @@ func init() {
 // TestSnapshotsBreakNothingWhileAllRulesHold checks the same runs with all rules on. There must be
 // no violation, and snapshots must have been taken and sent.
 func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
+	slow.Test(t, "makes many random runs")
 	for name, by := range map[string]func(uint64) (script.Config, []script.Step){"folding": folding, "late": late, "torn": torn, "farBehind": farBehind} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // A narrated run stops at its memory limit, always at the same event. The narration and the errors
@@ -48,6 +49,7 @@ func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
 
 // The estimate is close to the measured heap size for all kinds of runs.
 func TestTheEstimateOfMemoryIsNearTheTruth(t *testing.T) {
+	slow.Test(t, "makes long runs")
 	for name, c := range map[string]struct {
 		change func(*script.Config)
 		opt    cluster.Options

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // failing is the first run of the hunt that fails without a rule.
@@ -29,6 +30,7 @@ func failing(t *testing.T, rule string, within uint64) hunt.Result {
 }
 
 func TestAFailingRunIsMadeSmallAndReplaysFromItsFile(t *testing.T) {
+	slow.Test(t, "reduces failing runs")
 	for _, rule := range []string{"truncate-on-conflict", "persistent-vote", "retry-elsewhere", "session-table"} {
 		t.Run(rule, func(t *testing.T) {
 			t.Parallel()

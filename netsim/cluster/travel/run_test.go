@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 func lines(r *Run) string {
@@ -131,6 +132,7 @@ func TestACopyContinuesAsTheCurrentFuture(t *testing.T) {
 }
 
 func TestFuturesNestUpToTheLimit(t *testing.T) {
+	slow.Test(t, "makes 256 futures")
 	r := open(t, "clients 1")
 	for i := range netsim.Time(script.MaxFutures - 1) {
 		goTo(r, (i+2)*20*ms)

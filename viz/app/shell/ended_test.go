@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -22,6 +23,7 @@ func small(t *testing.T, size draw.Point) *rig {
 
 // A run that reaches its memory limit stops, and the interface shows the reason and a remedy.
 func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
+	slow.Test(t, "fills the memory of six runs")
 	ways := map[string]func(*rig){
 		"play": func(r *rig) {
 			r.Apply(setSpeed{fastest})

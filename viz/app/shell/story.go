@@ -119,6 +119,10 @@ func (p *storyPanel) work(m *model) bool {
 	return changed
 }
 
+// lastCauses is the number of last lines whose servers are marked. The whole chain passes nearly all
+// servers.
+const lastCauses = 3
+
 // causes returns the things on the stage that led to the violation of the story.
 func (p *storyPanel) causes(v *cluster.View) (things []scene.Thing) {
 	if p.about.Violation == 0 {
@@ -126,6 +130,9 @@ func (p *storyPanel) causes(v *cluster.View) (things []scene.Thing) {
 	}
 	for i := range p.lines {
 		l := &p.lines[i]
+		if l.Kind != story.Departed && i < len(p.lines)-lastCauses {
+			continue
+		}
 		if t := scene.ThingServer(l.Server); l.Server != raft.None && !slices.Contains(things, t) {
 			things = append(things, t)
 		}

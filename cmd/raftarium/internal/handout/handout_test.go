@@ -143,6 +143,7 @@ func TestNothingOfTheAlgorithmIsHandedOut(t *testing.T) {
 // Students receive the report and the trace of each seeded bug, but nothing that reveals the
 // answer.
 func TestTheAnswersAboutTheBugsAreNotHandedOut(t *testing.T) {
+	slow.Test(t, "writes a handout")
 	dir := write(t)
 	code := judge.Code()
 	if len(code.Bugs) < 25 {
@@ -226,6 +227,7 @@ func TestTheAnswersAboutTheBugsAreNotHandedOut(t *testing.T) {
 
 // If the handout imported a package that it lacks, no student could build it.
 func TestTheHandoutHasAllPackagesThatItImports(t *testing.T) {
+	slow.Test(t, "writes handouts")
 	dir := write(t, 2, 7)
 	checked := map[string]bool{}
 	for name := range texts(t, dir) {
