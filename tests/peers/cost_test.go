@@ -21,6 +21,7 @@ var (
 	slack    = flag.Float64("slack", 1.2, "the highest allowed ratio, as a multiple of the recorded one")
 	recorded = flag.String("recorded", "ratios.txt", "the file of recorded ratios")
 	turns    = flag.String("turns", "", "take turns at these comparisons only, and print what they took: for the test's own processes")
+	control  = flag.String("control", "", "this test's program, built from the code that made the records; it shows their values on this machine")
 	record   = flag.Bool("record", false, "write the ratios of this run into that file")
 )
 
@@ -53,30 +54,44 @@ func TestCostBesideEtcd(t *testing.T) {
 	if err != nil && !*record {
 		t.Fatal(err)
 	}
-	all := map[string]*comparison{}
+	all, controls := map[string]*comparison{}, map[string]*comparison{}
+	// The ratios depend on the processor and its other users. If the recorded code itself exceeds its
+	// record here, its present ratio counts.
+	reference := func(name string) float64 {
+		if c := controls[name]; len(c.us) > 0 {
+			return max(was[name], c.best())
+		}
+		return was[name]
+	}
 	var unsure []string
 	for name := range contests {
-		all[name] = &comparison{}
+		all[name], controls[name] = &comparison{}, &comparison{}
 		unsure = append(unsure, name)
 	}
 	slices.Sort(unsure)
 	names := slices.Clone(unsure)
 	for try := 0; try < tries && len(unsure) > 0; try++ {
-		for _, turn := range take(t, unsure) {
+		for _, turn := range take(t, os.Args[0], unsure) {
 			all[turn.name].add(turn)
 		}
+		if *control != "" && toldApart {
+			for _, turn := range take(t, *control, unsure) {
+				controls[turn.name].add(turn)
+			}
+		}
 		unsure = slices.DeleteFunc(unsure, func(name string) bool {
-			return !*record && all[name].ratio() <= most(name) && (!toldApart || all[name].best() <= was[name]**slack)
+			return !*record && all[name].ratio() <= most(name) && (!toldApart || all[name].best() <= reference(name)**slack)
 		})
 	}
 	is := map[string]float64{}
 	var table strings.Builder
-	fmt.Fprintf(&table, "\n%-26s %22s %22s %7s %9s %9s\n", "servers, bytes, shape", "raftarium", "etcd", "ratio", "of bests", "recorded")
+	fmt.Fprintf(&table, "\n%-26s %22s %22s %7s %9s %9s\n", "servers, bytes, shape", "raftarium", "etcd", "ratio", "of bests", "reference")
 	for _, name := range names {
 		c := all[name]
 		is[name] = c.best()
 		us, them := c.us[len(c.us)/2], c.them[len(c.them)/2]
-		old, known := was[name]
+		_, known := was[name]
+		old := reference(name)
 		fmt.Fprintf(&table, "%-26s %s %s %7.2f %9.3f %9.3f\n", name, us, them, c.ratio(), c.best(), old)
 		if c.ratio() > most(name) {
 			t.Errorf("%s: a commit costs %.2f times etcd's processor time, over the limit of %.2f", name, c.ratio(), most(name))
@@ -89,7 +104,7 @@ func TestCostBesideEtcd(t *testing.T) {
 		case !known:
 			t.Errorf("%s: no ratio is recorded: go test -run TestCost -record .", name)
 		case c.best() > old**slack:
-			t.Errorf("%s: a commit costs %.4f times etcd's processor time, where %.4f was recorded", name, c.best(), old)
+			t.Errorf("%s: a commit costs %.4f times etcd's processor time, and the reference is %.4f", name, c.best(), old)
 		}
 	}
 	t.Log(table.String())

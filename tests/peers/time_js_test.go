@@ -13,7 +13,7 @@ const (
 )
 
 // take takes all turns in this process, because there are no others.
-func take(t *testing.T, names []string) []turn {
+func take(t *testing.T, _ string, names []string) []turn {
 	var all []turn
 	for _, name := range names {
 		all = append(all, takeTurns(t, name)...)

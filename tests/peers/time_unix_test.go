@@ -3,7 +3,6 @@
 package peers
 
 import (
-	"os"
 	"os/exec"
 	"strings"
 	"syscall"
@@ -22,10 +21,10 @@ const (
 )
 
 // take runs processes of this test's program that take turns.
-func take(t *testing.T, names []string) []turn {
+func take(t *testing.T, program string, names []string) []turn {
 	var all []turn
 	for range processes {
-		out, err := exec.Command(os.Args[0], "-test.run", "^TestCostBesideEtcd$", "-turns", strings.Join(names, ",")).CombinedOutput()
+		out, err := exec.Command(program, "-test.run", "^TestCostBesideEtcd$", "-turns", strings.Join(names, ",")).CombinedOutput()
 		if err != nil {
 			t.Fatalf("a process that takes turns: %v: %s", err, out)
 		}
