@@ -33,7 +33,7 @@ func (f *Frame) clientLinks(g *Geometry) {
 			continue
 		}
 		p, q, ok := g.Lane(c.From, c.To)
-		if !ok || !f.cutMatters(c.From, c.To) {
+		if !ok || g.slide && cutOf(v, c.To, c.From) != nil || !f.cutMatters(c.From, c.To) {
 			continue
 		}
 		if cutOf(v, c.To, c.From) != nil {

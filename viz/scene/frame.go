@@ -47,6 +47,8 @@ type Options struct {
 	Won cluster.Note
 	// Causes are the servers, clients, messages and cells that led to a violation. Each has a mark.
 	Causes []Thing
+	// Asking omits the remarks on quorums and logs, which would answer an open question.
+	Asking bool
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.
@@ -81,6 +83,8 @@ type Scratch struct {
 	cells      map[*byte]string
 	lines      []string
 	rows       []row
+	clients    []*cluster.ClientView
+	slideView  cluster.View
 	links      *linkNames
 	things     []thingNode
 	instants   []instantNode

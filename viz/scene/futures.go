@@ -10,19 +10,20 @@ import (
 )
 
 // FutureHeight returns the height of the strip of a future.
-func (o *Options) FutureHeight() float32 {
-	if o.Narrow {
-		return o.pt(15)
-	}
-	return o.pt(18)
-}
+func (o *Options) FutureHeight() float32 { return o.pt(18) }
 
 // Future draws another future as one strip on the scale of the timeline, from the time at which it
 // parts from the current one. The strip shows leaders, commits and violations.
 func (f *Frame) Future(area draw.Rect, s *TimeStrip, t *Timeline, from netsim.Time, name string) {
 	th, mid, thick := f.theme(), area.Y+area.H/2-1, f.pt(8)
 	left, right := s.X(from), s.X(max(t.observed, from))
-	f.List.Rect(draw.Rect{X: left - 0.5, Y: area.Y - 2, W: 1, H: mid - area.Y + 2}, 0, th.Dim)
+	top, mark := area.Y-2, f.pt(6)
+	if above := f.futureName(area, mid, left, right, name); above {
+		thick, mark = f.pt(4), f.pt(3.5)
+		mid = area.Y + area.H - f.pt(3)
+		top = mid - thick/2
+	}
+	f.List.Rect(draw.Rect{X: left - 0.5, Y: top, W: 1, H: mid - top}, 0, th.Dim)
 	f.List.Rect(draw.Rect{X: left, Y: mid - 0.5, W: max(right-left, 4), H: 1}, 0, th.Dim)
 	type reign struct {
 		from, to netsim.Time
@@ -48,27 +49,29 @@ func (f *Frame) Future(area draw.Rect, s *TimeStrip, t *Timeline, from netsim.Ti
 			f.List.Rect(draw.Rect{X: x - 0.6, Y: mid - thick*0.6, W: 1.2, H: thick * 1.2}, 0, th.Text)
 		}
 	}
-	f.futureName(area, mid, left, right, name)
 	last = -1e9
 	for _, at := range t.violations {
 		if at >= from && s.X(at)-last >= f.pt(11) {
 			last = s.X(at)
-			f.diamond(draw.Point{X: s.X(at), Y: mid}, draw.Point{X: 1}, f.pt(6), f.pt(6), th.Danger)
+			f.diamond(draw.Point{X: s.X(at), Y: mid}, draw.Point{X: 1}, mark, mark, th.Danger)
 		}
 	}
 }
 
-// futureName writes the name of a strip before it, after it or, without room, over its start.
-func (f *Frame) futureName(area draw.Rect, mid, left, right float32, name string) {
-	th, gap := f.theme(), f.pt(10)
-	name = f.fitEnds(name, draw.Sans, sizeLabel, area.W*0.6)
-	w, x := f.width(name, draw.Sans, sizeLabel), area.X+gap
+// futureName writes the name of a strip before it or after it. Without room there, it writes the
+// name at the top of the area and returns true.
+func (f *Frame) futureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
+	gap := f.pt(10)
+	name = f.fitEnds(name, draw.Sans, sizeLabel, area.W-2*gap)
+	w, at := f.width(name, draw.Sans, sizeLabel), draw.Point{Y: mid}
 	switch {
-	case left-gap-w >= x:
-		x = left - gap - w
+	case left-gap-w >= area.X+gap:
+		at.X = left - gap - w
 	case right+gap+w <= area.X+area.W:
-		x = right + gap
+		at.X = right + gap
+	default:
+		at, above = draw.Point{X: min(left, area.X+area.W-gap-w), Y: area.Y + area.H - f.pt(12.5)}, true
 	}
-	f.List.Rect(draw.Rect{X: x - 3, Y: mid - f.pt(7), W: w + 6, H: f.pt(14)}, 3, th.Panel)
-	f.text(draw.Point{X: x, Y: mid}, name, draw.Sans, sizeLabel, draw.Left, th.Dim)
+	f.text(at, name, draw.Sans, sizeLabel, draw.Left, f.theme().Dim)
+	return above
 }

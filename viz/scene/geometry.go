@@ -27,7 +27,8 @@ type Geometry struct {
 	lane       float32   // distance of a direction's lane from the link, to the right
 	clear      float32   // distance of a server's middle from the ends of its links
 	clientHead draw.Point
-	overflow   int // number of clients without room
+	overflow   int  // number of clients without room
+	slide      bool // the stage is part of a slide
 }
 
 // cardForm is the form of the clients on the stage. It depends on the available room.

@@ -10,8 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// stranded reports whether a server is a running leader that cannot reach a majority.
-func stranded(s *cluster.ServerView) bool { return starred(s) && !s.Paused && !s.Quorum }
+// stranded reports whether a server is marked as a running leader that cannot reach a majority.
+func (f *Frame) stranded(s *cluster.ServerView) bool {
+	return starred(s) && !s.Paused && !s.Quorum && !f.Options.Asking
+}
 
 // hears reports whether s can exchange messages with o. A running server hears itself.
 func hears(s, o *cluster.ServerView, cuts *cutTable) bool {
@@ -37,7 +39,7 @@ func (f *Frame) segments(s *cluster.ServerView, c draw.Point, r, width float32) 
 		}
 	}
 	lit := th.Text
-	if !s.Quorum {
+	if !s.Quorum && !f.Options.Asking {
 		lit = th.Warning
 	}
 	gap := min(width*0.6/(2*math.Pi*r), 0.2/voters)

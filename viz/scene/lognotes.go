@@ -25,6 +25,8 @@ func (f *Frame) noteOf(l *logLayout, s *cluster.ServerView) logNote {
 	readable := f.Options.Labels || !s.InQuorum
 	conflict := firstConflict(s, l.leader)
 	switch {
+	case f.Options.Asking:
+		return logNote{}
 	case s.Failed != "":
 		return logNote{text: role(s)}
 	case !s.Up:

@@ -114,6 +114,9 @@ func (f *Frame) messageNodes(g *Geometry, behind bool) {
 // unit returns the scale of messages. It is 1.5 on a stage of full size. A large cluster has many
 // messages, so they may be smaller.
 func (f *Frame) unit(g *Geometry) float32 {
+	if g.slide {
+		return g.Radius / 28
+	}
 	if len(g.servers) > 7 {
 		return max(1.25*g.Radius/fullRadius, f.pt(0.6))
 	}
@@ -122,6 +125,9 @@ func (f *Frame) unit(g *Geometry) float32 {
 
 // messageSize returns the font size of labels at messages.
 func (f *Frame) messageSize(g *Geometry) float32 {
+	if g.slide {
+		return sizeSlide
+	}
 	if g.Radius < f.pt(roomForTerm) || f.Options.Narrow {
 		return sizeLabel
 	}

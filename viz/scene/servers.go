@@ -87,11 +87,11 @@ func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (str
 		} else {
 			t.str("term ").num(uint64(s.Raft.Term)).str(" on disk")
 		}
-	case stranded(s) && small:
+	case f.stranded(s) && small:
 		t.num(uint64(s.Raft.Term)).str(" · no quorum")
-	case stranded(s) && f.Options.Narrow:
+	case f.stranded(s) && f.Options.Narrow:
 		t.str("no quorum")
-	case stranded(s):
+	case f.stranded(s):
 		t.str("leader, no quorum")
 	case f.standingLabel(s) != "":
 		label := f.standingLabel(s)
@@ -156,7 +156,7 @@ func (f *Frame) server(g *Geometry, s *cluster.ServerView) {
 	case s.Raft.Role == raft.Leader:
 		f.segments(s, c, r+ring*0.8, ring*1.1)
 		f.List.Circle(c, r-ring*0.4, color, 0, 0)
-		if r >= f.pt(roomForRole) { // in a smaller disc, the name needs all room
+		if r >= f.pt(roomForRole) && !g.slide { // in a smaller disc, the name needs all room
 			f.heartbeat(s, c, r-ring*0.4)
 		}
 		name, dim = th.OnTerm, th.OnTerm
@@ -170,7 +170,11 @@ func (f *Frame) server(g *Geometry, s *cluster.ServerView) {
 		f.List.Circle(c, r-ring/2, th.Panel, th.Line, ring)
 		f.timer(s, c, r-ring/2, ring, f.ink(color), 0, 0)
 	}
-	f.inDisc(in, s, c, name, dim)
+	if g.slide {
+		f.inSlideDisc(s, c, r, name)
+	} else {
+		f.inDisc(in, s, c, name, dim)
+	}
 
 	me := ThingServer(s.ID)
 	selected, hover := f.Options.Selected == me, f.Options.Hover == me
@@ -284,7 +288,7 @@ func (f *Frame) roleBeside(g *Geometry, s *cluster.ServerView, c draw.Point, dra
 	f.List.Rect(room, 3, th.Background.Fade(0.5))
 	if starred(s) {
 		k := f.Options.grown(g.Radius)
-		if color = th.Text; stranded(s) {
+		if color = th.Text; f.stranded(s) {
 			color = th.Warning
 		}
 		draw.Star(f.List, draw.Point{X: at.X - wide/2 + f.pt(5)*k, Y: at.Y}, f.pt(6)*k, color)
@@ -319,7 +323,7 @@ func (f *Frame) ServerWords(s *cluster.ServerView) string {
 		t.str(", hands over to ").server(to)
 	}
 	t.str(", commit ").num(uint64(s.Raft.Commit)).str(", last ").num(uint64(s.Raft.Last()))
-	if s.Up && !s.Quorum && hasVote(s) {
+	if s.Up && !s.Quorum && hasVote(s) && !f.Options.Asking {
 		t.str(", without a quorum")
 	}
 	return t.end()

@@ -80,7 +80,7 @@ func role(s *cluster.ServerView) string {
 // foot draws the counts of the sides of a partition, or else the quorum line, and the hint.
 func (f *Frame) foot(g *Geometry, heal healPlace) {
 	s := f.scratch()
-	if len(f.View.Servers) == 0 {
+	if len(f.View.Servers) == 0 || f.Options.Asking {
 		return
 	}
 	pad := f.pt(20)
@@ -180,6 +180,9 @@ const (
 // halo draws a background behind the servers that can form a quorum now. It draws none if these
 // are all servers, or if a band already shows the sides.
 func (f *Frame) halo(g *Geometry) {
+	if f.Options.Asking {
+		return
+	}
 	if f.inJoint() {
 		f.jointHalos(g)
 		return
