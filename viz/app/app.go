@@ -12,6 +12,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	_ "raftarium/viz/text/system" // captions in any script
 )
 
 // Options configure the visualizer.

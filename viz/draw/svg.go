@@ -10,12 +10,10 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-var svgFamilies = [...]string{
-	Sans:     `Go, 'Lucida Grande', 'DejaVu Sans', Verdana, sans-serif`,
-	SansBold: `Go, 'Lucida Grande', 'DejaVu Sans', Verdana, sans-serif`,
-	Mono:     `'Go Mono', 'DejaVu Sans Mono', Menlo, Consolas, monospace`,
-	MonoBold: `'Go Mono', 'DejaVu Sans Mono', Menlo, Consolas, monospace`,
-}
+const (
+	svgSans = ` font-family="Go, 'Lucida Grande', Helvetica, Arial, sans-serif"`
+	svgMono = ` font-family="'Go Mono', 'DejaVu Sans Mono', Menlo, Consolas, monospace"`
+)
 
 // WriteSVG writes the list as an SVG image. width and height are its size in points. Text uses the
 // reader's own fonts, stretched to the width in the embedded fonts so that it stays aligned. A
@@ -29,7 +27,7 @@ func WriteSVG(w io.Writer, l *List, width, height float32, background Color) err
 	s.float(width)
 	s.str(" ")
 	s.float(height)
-	s.str("\">\n")
+	s.str(`"` + svgSans + ">\n")
 	if background&0xff != 0 {
 		s.str(`<rect width="100%" height="100%"`)
 		s.color("fill", background)
@@ -217,7 +215,9 @@ func (s *svg) text(c *Cmd) {
 	s.num("x", c.Center.X)
 	s.num("y", c.Center.Y+c.Size*f.CapHeight/2)
 	s.num("font-size", c.Size)
-	s.str(` font-family="` + svgFamilies[font] + `"`)
+	if font >= Mono {
+		s.str(svgMono)
+	}
 	if font == SansBold || font == MonoBold {
 		s.str(` font-weight="700"`)
 	}
@@ -227,11 +227,19 @@ func (s *svg) text(c *Cmd) {
 	case Right:
 		s.str(` text-anchor="end"`)
 	}
-	s.num("textLength", f.Width(c.Text)*c.Size)
-	s.str(` lengthAdjust="spacingAndGlyphs"`)
+	line := svgEscape.Replace(strings.Map(xmlRune, c.Text))
+	switch {
+	case face.RightToLeft(c.Text):
+		line = "\u202b" + line + "\u202c" // unlike the attribute direction, these controls keep the anchor
+	case !f.Foreign(c.Text) && len(c.Text) > 2:
+		s.num("textLength", f.Width(c.Text)*c.Size)
+		s.str(` lengthAdjust="spacingAndGlyphs"`)
+	}
 	s.color("fill", c.Fill)
-	s.str(` xml:space="preserve">`)
-	s.str(svgEscape.Replace(strings.Map(xmlRune, c.Text)))
+	if strings.Contains(" "+c.Text+" ", "  ") {
+		s.str(` xml:space="preserve"`)
+	}
+	s.str(">" + line)
 	s.str("</text>\n")
 }
 

@@ -40,6 +40,7 @@ type glyphs struct {
 	cap   float32
 	latin [256][shifts]glyph
 	other map[rune]*[shifts]glyph
+	lines map[string][]glyph // in the fonts of the system
 }
 
 // atlas packs a white square and glyphs into one texture, in rows. It draws a glyph at its first
@@ -86,7 +87,7 @@ func (a *atlas) face(f draw.Font, px float32) *glyphs {
 			return g
 		}
 	}
-	g := &glyphs{font: f, face: face.Of(uint8(f)), steps: steps, other: map[rune]*[shifts]glyph{}}
+	g := &glyphs{font: f, face: face.Of(uint8(f)), steps: steps, other: map[rune]*[shifts]glyph{}, lines: map[string][]glyph{}}
 	g.cap = float32(g.face.CapPixels(g.px()))
 	a.faces = append(a.faces, g)
 	a.last = g
@@ -110,29 +111,30 @@ func (a *atlas) glyph(g *glyphs, r rune, shift int) *glyph {
 		e = &row[shift]
 	}
 	if !e.known {
-		a.add(g, r, shift, e)
+		*e = a.store(a.raster.Mask(g.face, g.px(), g.face.Glyph(r), float32(shift)/shifts))
 	}
 	return e
 }
 
-func (a *atlas) add(g *glyphs, r rune, shift int, e *glyph) {
-	mask, left, top := a.raster.Mask(g.face, g.px(), g.face.Glyph(r), float32(shift)/shifts)
+// store copies a mask into the atlas. It returns the zero glyph if the atlas is full.
+func (a *atlas) store(mask *image.Alpha, left, top int) glyph {
 	w, h := mask.Rect.Dx(), mask.Rect.Dy()
 	if w == 0 || h == 0 {
-		e.known = true
-		return
+		return glyph{known: true}
 	}
 	at, ok := a.place(w, h)
 	if !ok {
 		a.full = true
-		return
+		return glyph{}
 	}
 	a.pix = a.pix[:0]
-	for _, v := range mask.Pix {
-		a.pix = append(a.pix, v, v, v, v)
+	for y := range h {
+		for _, v := range mask.Pix[y*mask.Stride:][:w] {
+			a.pix = append(a.pix, v, v, v, v)
+		}
 	}
 	a.tex.upload(image.Rect(at.X, at.Y, at.X+w, at.Y+h), a.pix)
-	*e = glyph{u: float32(at.X), v: float32(at.Y), w: float32(w), h: float32(h), left: float32(left), top: float32(top), known: true}
+	return glyph{u: float32(at.X), v: float32(at.Y), w: float32(w), h: float32(h), left: float32(left), top: float32(top), known: true}
 }
 
 // place returns free room for w x h pixels with a free pixel around it. It returns false if the

@@ -428,6 +428,15 @@ func (b *builder) text(c *draw.Cmd) {
 	g := a.face(c.Font, px)
 	// The baseline is on the pixel grid, half the height of a capital below the middle.
 	base := round(y + g.cap/2)
+	if g.face.Foreign(c.Text) {
+		if tiles := a.line(g, c.Text); tiles != nil {
+			b.reach = everywhere
+			for i := range tiles {
+				b.stamp(&tiles[i], round(x), base, col)
+			}
+			return
+		}
+	}
 	b.reach.x0 = x - px // no letter extends further to the left than its size
 	for _, r := range c.Text {
 		at := math.Floor(float64(x)*shifts+0.5) / shifts

@@ -1,6 +1,6 @@
 // Package text measures, shortens and wraps text in the embedded fonts, without a display. Widths
 // are proportional to the font size and do not depend on the screen, so that the layout is the same
-// at every scale factor.
+// at every scale factor. Lines in other scripts use the fonts of package system, if it is linked.
 package text
 
 import (
@@ -39,6 +39,9 @@ func LineHeight(size float32) float32 { return size * 1.4 }
 func Fit(f draw.Font, size float32, s string, width float32) (n int, used float32) {
 	t := face.Of(uint8(f))
 	for i, r := range s {
+		if t.Lacks(r) {
+			return fitForeign(t, size, s, width)
+		}
 		a := t.Advance(r) * size
 		if used+a > width+slack {
 			return i, used
@@ -82,9 +85,9 @@ func WordEnd(s string, n int) int {
 	return end
 }
 
-// Wrap breaks s into lines of at most the given width. It breaks at line feeds and at spaces, and
-// inside a word only if the word is too long for a line. The lines are substrings of s. An empty s
-// has no lines.
+// Wrap breaks s into lines of at most the given width. It breaks at line feeds, at spaces and
+// between Chinese characters, and inside a word only if the word is too long for a line. The lines
+// are substrings of s. An empty s has no lines.
 func Wrap(f draw.Font, size float32, s string, width float32) []string {
 	return AppendWrap(nil, f, size, s, width)
 }
@@ -111,13 +114,11 @@ func wrapLine(dst []string, f draw.Font, size float32, s string, width float32) 
 		if n == len(s) {
 			return append(dst, strings.TrimRight(s, " "))
 		}
-		if s[n] != ' ' {
-			if sp := strings.LastIndexByte(s[:n], ' '); sp > 0 {
-				n = sp
-			} else if n == 0 {
-				// Not even one rune fits. Take one anyway, so that the loop ends.
-				_, n = utf8.DecodeRuneInString(s)
-			}
+		if end := lastBreak(s, n); end > 0 {
+			n = end
+		} else if n == 0 {
+			// Not even one rune fits. Take one anyway, so that the loop ends.
+			_, n = utf8.DecodeRuneInString(s)
 		}
 		dst = append(dst, strings.TrimRight(s[:n], " "))
 		if s = strings.TrimLeft(s[n:], " "); s == "" {

@@ -33,13 +33,15 @@ type Face struct {
 
 	latin  [latinEnd]float32
 	symbol [symbolEnd - symbolStart]float32
+	absent [symbolEnd - symbolStart]bool // the symbols without a glyph
+	bold   bool
 }
 
 var faces = [Count]func() *Face{
-	sync.OnceValue(func() *Face { return load(goregular.TTF) }),
-	sync.OnceValue(func() *Face { return load(gobold.TTF) }),
-	sync.OnceValue(func() *Face { return load(gomono.TTF) }),
-	sync.OnceValue(func() *Face { return load(gomonobold.TTF) }),
+	sync.OnceValue(func() *Face { return load(goregular.TTF, false) }),
+	sync.OnceValue(func() *Face { return load(gobold.TTF, true) }),
+	sync.OnceValue(func() *Face { return load(gomono.TTF, false) }),
+	sync.OnceValue(func() *Face { return load(gomonobold.TTF, true) }),
 }
 
 // Of returns a font. An invalid number selects the first one.
@@ -52,7 +54,7 @@ func Of(f uint8) *Face {
 
 // load parses an embedded font. The tests parse all of them, so an error here is a broken build and
 // not invalid input.
-func load(ttf []byte) *Face {
+func load(ttf []byte, bold bool) *Face {
 	f, err := parse(ttf)
 	if err != nil {
 		panic(fmt.Sprintf("face: embedded font: %v", err))
@@ -60,6 +62,7 @@ func load(ttf []byte) *Face {
 	em := float32(f.unitsPerEm)
 	m := &Face{
 		font:      f,
+		bold:      bold,
 		Ascent:    float32(f.ascent) / em,
 		Descent:   float32(f.descent) / em,
 		CapHeight: float32(f.capHeight) / em,
@@ -69,6 +72,7 @@ func load(ttf []byte) *Face {
 	}
 	for r := range m.symbol {
 		m.symbol[r] = m.measure(rune(symbolStart + r))
+		m.absent[r] = m.Glyph(rune(symbolStart+r)) == 0
 	}
 	return m
 }
@@ -86,6 +90,10 @@ func (m *Face) Glyph(r rune) Glyph { return m.font.index(r) }
 func (m *Face) Width(s string) float32 {
 	var w float32
 	for _, r := range s {
+		if m.Lacks(r) {
+			w, _ = m.ForeignWidth(s)
+			break
+		}
 		w += m.Advance(r)
 	}
 	return w
@@ -99,6 +107,8 @@ func (m *Face) Advance(r rune) float32 {
 		return m.latin[r]
 	case r >= symbolStart && r < symbolEnd:
 		return m.symbol[r-symbolStart]
+	case Wide(r): // its width in the fonts of the reader of an SVG image
+		return 1
 	}
 	return m.measure(r)
 }

@@ -1,0 +1,113 @@
+package picture
+
+import (
+	"math"
+	"slices"
+
+	"raftarium/viz/draw"
+)
+
+// path is a line through points. It is closed if the last point is the first.
+type path []draw.Point
+
+// outline returns the path of a shape.
+func outline(l *draw.List, c *draw.Cmd) (p path) {
+	switch r := c.Rect; {
+	case c.Op == draw.OpLine || c.Op == draw.OpPolygon:
+		return l.Points(c)
+	case c.Op == draw.OpArc && c.To > c.From:
+		return p.arc(c.Center, c.Radius, c.From, min(c.To, c.From+1))
+	case c.Op == draw.OpCircle && c.Radius > 0:
+		p = p.arc(c.Center, c.Radius, 0, 1)
+		p[len(p)-1] = p[0]
+	case c.Op == draw.OpRect && !r.Empty():
+		radius := min(c.Radius, r.W/2, r.H/2)
+		r = r.Inset(radius)
+		for i, corner := range (path{{X: r.X + r.W, Y: r.Y}, {X: r.X + r.W, Y: r.Y + r.H}, {X: r.X, Y: r.Y + r.H}, {X: r.X, Y: r.Y}}) {
+			p = p.arc(corner, radius, float32(i)/4, float32(i+1)/4)
+		}
+		p = append(p, p[0])
+	}
+	return p
+}
+
+// arc appends a part of a circle. from and to are in turns, clockwise from 12 o'clock.
+func (p path) arc(c draw.Point, radius, from, to float32) path {
+	steps := int((to-from)*min(24+2*max(radius, 0), 200)) + 1
+	for i := range steps + 1 {
+		sin, cos := math.Sincos(2 * math.Pi * float64(from+(to-from)*float32(i)/float32(steps)))
+		p = append(p, draw.Point{X: c.X + radius*float32(sin), Y: c.Y - radius*float32(cos)})
+	}
+	return p
+}
+
+func length(a, b draw.Point) float32 { return float32(math.Hypot(float64(b.X-a.X), float64(b.Y-a.Y))) }
+
+// stroke returns the polygons that cover the stroke of c along a path.
+func stroke(p path, c *draw.Cmd) []path {
+	parts := []path{slices.Clone(p)}
+	if c.Dash > 0 && c.Gap > 0 && len(p) > 1 {
+		parts = p.dashes(max(c.Dash, 0.1), max(c.Gap, 0.1))
+	}
+	for i, part := range parts {
+		part = slices.CompactFunc(part, func(a, b draw.Point) bool { return length(a, b) < 0.001 })
+		parts[i] = part.side(nil, c.Width/2, c.Round)
+		slices.Reverse(part)
+		parts[i] = part.side(parts[i], c.Width/2, c.Round)
+	}
+	return parts
+}
+
+// dashes cuts a path into dashes.
+func (p path) dashes(dash, gap float32) (all []path) {
+	part, on, next := path{p[0]}, true, float64(dash) // next is the distance to the next end of a dash
+	for i := 1; i < len(p); i++ {
+		a, b := p[i-1], p[i]
+		long := float64(length(a, b))
+		for ; next < long; on = !on {
+			t := float32(next / long)
+			at := draw.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*t}
+			if on {
+				all, next = append(all, append(part, at)), next+float64(gap)
+			} else {
+				next += float64(dash)
+			}
+			part = path{at}
+		}
+		part, next = append(part, b), next-long
+	}
+	if on {
+		all = append(all, part)
+	}
+	return all
+}
+
+// side appends the left edge of a stroke, at the distance d from the path, and the cap at its end.
+func (p path) side(dst path, d float32, round bool) path {
+	last := len(p) - 1
+	if last < 1 {
+		return dst
+	}
+	closed := last > 2 && p[0] == p[last]
+	normal := func(i int) draw.Point { // of the segment that starts at i
+		if closed {
+			i = (i + last) % last
+		}
+		i = min(max(i, 0), last-1)
+		long := length(p[i], p[i+1])
+		return draw.Point{X: (p[i+1].Y - p[i].Y) / long, Y: (p[i].X - p[i+1].X) / long}
+	}
+	for i, at := range p {
+		a, b := normal(i-1), normal(i)
+		if k := 1 + a.X*b.X + a.Y*b.Y; k > 0.4 { // a mitre, unless the corner is sharp
+			dst = append(dst, draw.Point{X: at.X + (a.X+b.X)*d/k, Y: at.Y + (a.Y+b.Y)*d/k})
+		} else {
+			dst = append(dst, draw.Point{X: at.X + a.X*d, Y: at.Y + a.Y*d}, draw.Point{X: at.X + b.X*d, Y: at.Y + b.Y*d})
+		}
+	}
+	if n := normal(last); round && !closed {
+		from := float32(math.Atan2(float64(n.X), float64(-n.Y)) / (2 * math.Pi))
+		dst = dst.arc(p[last], d, from, from+0.5)
+	}
+	return dst
+}

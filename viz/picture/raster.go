@@ -1,0 +1,113 @@
+package picture
+
+import (
+	"image"
+	"image/color"
+	imagedraw "image/draw"
+	"math"
+
+	"golang.org/x/image/vector"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/face"
+)
+
+// raster paints draw commands into an image, without a graphics card.
+type raster struct {
+	dst    *image.RGBA
+	scale  float32
+	clip   image.Rectangle
+	shapes vector.Rasterizer
+	glyphs face.Rasterizer
+}
+
+// Image paints the picture with scale pixels per point.
+func (p *Picture) Image(scale float32) *image.RGBA {
+	r := raster{scale: scale}
+	r.clip = r.pixels(draw.Rect{W: p.Width, H: p.Height})
+	r.dst = image.NewRGBA(r.clip)
+	imagedraw.Draw(r.dst, r.clip, uniform(p.Background), image.Point{}, imagedraw.Src)
+	for i := range p.List.Cmds {
+		switch c := &p.List.Cmds[i]; c.Op {
+		case draw.OpClip:
+			if r.clip = r.dst.Rect; !c.Rect.Empty() {
+				r.clip = r.clip.Intersect(r.pixels(c.Rect))
+			}
+		case draw.OpText:
+			r.text(c)
+		default:
+			line := outline(&p.List, c)
+			r.fill(c.Fill, line)
+			if c.Width > 0 {
+				r.fill(c.Stroke, stroke(line, c)...)
+			}
+		}
+	}
+	return r.dst
+}
+
+func uniform(c draw.Color) *image.Uniform {
+	return image.NewUniform(color.NRGBA{R: uint8(c >> 24), G: uint8(c >> 16), B: uint8(c >> 8), A: uint8(c)})
+}
+
+func floor(v float32) int { return int(math.Floor(float64(v))) }
+
+func (r *raster) pixels(a draw.Rect) image.Rectangle {
+	k := r.scale
+	return image.Rect(floor(a.X*k+0.5), floor(a.Y*k+0.5), floor((a.X+a.W)*k+0.5), floor((a.Y+a.H)*k+0.5))
+}
+
+// fill paints the union of polygons.
+func (r *raster) fill(c draw.Color, polygons ...path) {
+	var box image.Rectangle
+	for _, polygon := range polygons {
+		for _, p := range polygon {
+			x, y := floor(p.X*r.scale), floor(p.Y*r.scale)
+			box = box.Union(image.Rect(x, y, x+1, y+1))
+		}
+	}
+	if box = box.Intersect(r.clip); box.Empty() || c&0xff == 0 {
+		return
+	}
+	r.shapes.Reset(box.Dx(), box.Dy())
+	for _, polygon := range polygons {
+		for i, p := range polygon {
+			if x, y := p.X*r.scale-float32(box.Min.X), p.Y*r.scale-float32(box.Min.Y); i == 0 {
+				r.shapes.MoveTo(x, y)
+			} else {
+				r.shapes.LineTo(x, y)
+			}
+		}
+		r.shapes.ClosePath()
+	}
+	r.shapes.Draw(r.dst, box, uniform(c), image.Point{})
+}
+
+func (r *raster) text(c *draw.Cmd) {
+	f, px, ink := face.Of(uint8(c.Font)), c.Size*r.scale, uniform(c.Fill)
+	if px < 1 {
+		return
+	}
+	x, base := c.Center.X*r.scale, floor(c.Center.Y*r.scale+float32(f.CapPixels(px))/2+0.5)
+	switch c.Align {
+	case draw.Center:
+		x -= f.Width(c.Text) * px / 2
+	case draw.Right:
+		x -= f.Width(c.Text) * px
+	}
+	stamp := func(mask *image.Alpha, at image.Point) {
+		box := mask.Rect.Add(at).Intersect(r.clip)
+		imagedraw.DrawMask(r.dst, box, ink, image.Point{}, mask, box.Min.Sub(at), imagedraw.Over)
+	}
+	if f.Foreign(c.Text) {
+		if mask := f.ForeignMask(c.Text, px); mask != nil {
+			stamp(mask, image.Pt(floor(x), base))
+			return
+		}
+	}
+	for _, letter := range c.Text {
+		mask, left, top := r.glyphs.Mask(f, px, f.Glyph(letter), x-float32(floor(x)))
+		stamp(mask, image.Pt(floor(x)+left, base+top))
+		x += f.Advance(letter) * px
+	}
+}

@@ -1,0 +1,87 @@
+package picture
+
+import (
+	"context"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// Subject is the run that a view draws.
+type Subject struct {
+	Code     cluster.Code
+	Scenario *script.Scenario
+	// Run has its playhead at the instant of the picture. A view may move it.
+	Run *travel.Run
+	// Timed reports whether the user named this instant.
+	Timed bool
+	// Caption is the latest note or question up to this instant, or "".
+	Caption string
+	// Asking reports whether the caption is a question.
+	Asking bool
+	Theme  *ui.Theme
+}
+
+// View is a value of `raftarium run --view`.
+type View struct {
+	Name string
+	// Whole makes the end of the run the default instant, in place of the scenario's picture.
+	Whole bool
+	// Draw returns an error if the context ends, or if the run has no such view.
+	Draw func(context.Context, *Subject) (*Picture, error)
+}
+
+// Views returns all views. The first is the default.
+func Views() []View {
+	return []View{
+		{Name: "cluster", Draw: drawCluster},
+	}
+}
+
+// The usual size of a picture, in points.
+const (
+	Width  = 1280
+	Height = 720
+)
+
+func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
+	var v cluster.View
+	s.Run.Session().View(&v)
+	return Slide(&v, scene.Options{Theme: s.Theme, Asking: s.Asking}, s.Caption, Width, Height, scene.SlideText(Width, Height)), nil
+}
+
+// Slide draws the cluster and the logs below a caption, which may be "". The options must have a
+// theme. size is the smallest font size.
+func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32) *Picture {
+	theme := o.Theme
+	o.Labels = true
+	p := &Picture{Width: w, Height: h, Background: theme.Background}
+	r := draw.Rect{W: w, H: h}.Inset(size * 0.8)
+	if caption != "" {
+		top, large := draw.Rect{X: r.X + size/2, Y: r.Y, W: r.W - size, H: h * 0.22}, size*1.8
+		for large > size*1.1 && len(text.Wrap(draw.SansBold, large, caption, top.W)) > 2 {
+			large -= size * 0.2
+		}
+		used := text.Paragraph(&p.List, top, caption, draw.SansBold, large, theme.Text)
+		used = max(used, 2*text.LineHeight(size*1.8)) + size // successive pictures have the same layout
+		r.Y, r.H = r.Y+used, r.H-used
+	}
+	f := scene.Frame{View: v, List: &p.List, Tree: new(ui.Tree), Options: o}
+	f.Slide(r, size)
+	return p
+}
+
+// seekEvents is the number of events between two checks of the context.
+const seekEvents = 10_000
+
+// Finish completes the seek of a run, unless the context ends first.
+func Finish(ctx context.Context, run *travel.Run) error {
+	for ctx.Err() == nil && !run.Work(seekEvents) {
+	}
+	return context.Cause(ctx)
+}

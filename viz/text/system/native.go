@@ -1,0 +1,160 @@
+//go:build !js
+
+package system
+
+import (
+	"bytes"
+	"image"
+	"io"
+	"log"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/go-text/typesetting/bidi"
+	"github.com/go-text/typesetting/di"
+	"github.com/go-text/typesetting/font"
+	"github.com/go-text/typesetting/font/opentype"
+	"github.com/go-text/typesetting/fontscan"
+	"github.com/go-text/typesetting/shaping"
+	"golang.org/x/image/font/gofont/gobold"
+	"golang.org/x/image/font/gofont/goregular"
+	"golang.org/x/image/math/fixed"
+	"golang.org/x/image/vector"
+
+	"raftarium/viz/internal/face"
+)
+
+// fonts sets lines with the embedded fonts and the installed ones.
+type fonts struct {
+	all       *fontscan.FontMap
+	segmenter shaping.Segmenter
+	shaper    shaping.HarfbuzzShaper
+}
+
+// em is the size at which lines are shaped.
+const em fixed.Int26_6 = 256 << 6
+
+// family is the name of the embedded fonts in a FontMap.
+const family = "embedded"
+
+func embedded() *fontscan.FontMap {
+	all := fontscan.NewFontMap(log.New(io.Discard, "", 0))
+	for name, file := range map[string][]byte{"regular": goregular.TTF, "bold": gobold.TTF} {
+		if err := all.AddFont(bytes.NewReader(file), name, family); err != nil {
+			panic(err) // a broken build: the tests parse both fonts
+		}
+	}
+	return all
+}
+
+// open finds the installed fonts. If that fails, Width reports the missing letters.
+func (f *fonts) open() {
+	f.all = embedded()
+	cache, err := os.UserCacheDir()
+	if cache = filepath.Join(cache, "raftarium"); err != nil || os.MkdirAll(cache, 0o755) != nil {
+		if cache, err = os.MkdirTemp("", "raftarium-fonts"); err != nil {
+			return
+		}
+		defer os.RemoveAll(cache)
+	}
+	_ = f.all.UseSystemFonts(cache)
+}
+
+// run is a part of a line with one font, one script and one level of the bidirectional algorithm.
+type run struct {
+	shaping.Output
+	level int
+}
+
+// shape returns the runs of a line from left to right.
+func (f *fonts) shape(line string, bold bool) []run {
+	if f.all == nil {
+		f.open()
+	}
+	query := fontscan.Query{Families: []string{family, fontscan.SansSerif}}
+	if bold {
+		query.Aspect.Weight = font.WeightBold
+	}
+	f.all.SetQuery(query)
+	text := []rune(line)
+	in, base := shaping.Input{Text: text, RunEnd: len(text), Size: em}, bidi.LeftToRight
+	if face.RightToLeft(line) {
+		in.Direction, base = di.DirectionRTL, bidi.RightToLeft
+	}
+	levels, spans := make([]int, len(text)+1), new(bidi.Paragraph).Segment(text, base)
+	for i := range spans.NumRuns() {
+		for span, k := spans.Run(i), 0; span.Start+k < span.End; k++ {
+			levels[span.Start+k] = int(span.Level)
+		}
+	}
+	var runs []run
+	for _, part := range f.segmenter.Split(in, f.all) {
+		runs = append(runs, run{f.shaper.Shape(part), levels[part.RunStart]})
+	}
+	// Rule L2 of Unicode's annex 9: from the highest level down, reverse each sequence at or above it.
+	for level := slices.Max(levels); level > 0; level-- {
+		for i := 0; i < len(runs); i++ {
+			start := i
+			for i < len(runs) && runs[i].level >= level {
+				i++
+			}
+			slices.Reverse(runs[start:i])
+		}
+	}
+	return runs
+}
+
+// Width is ok if the fonts have at least half of the foreign letters, so that a rare symbol does not
+// turn a whole sentence into boxes.
+func (f *fonts) Width(line string, bold bool) (w float32, ok bool) {
+	missing, installed := 0, 0
+	for _, r := range f.shape(line, bold) {
+		w += float32(r.Advance) / float32(em)
+		name, _ := f.all.FontMetadata(r.Face.Font)
+		for _, g := range r.Glyphs {
+			if g.GlyphID == 0 {
+				missing++
+			} else if name != family {
+				installed++
+			}
+		}
+	}
+	return w, missing <= installed
+}
+
+func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
+	z := vector.NewRasterizer(dst.Rect.Dx(), dst.Rect.Dy())
+	x, y, k := float32(-dst.Rect.Min.X), float32(-dst.Rect.Min.Y), px/float32(em)
+	for _, r := range f.shape(line, bold) {
+		for _, g := range r.Glyphs {
+			if outline, ok := r.Face.GlyphData(g.GlyphID).(font.GlyphOutline); ok && x < float32(dst.Rect.Dx()) {
+				trace(z, outline, x+k*float32(g.XOffset), y-k*float32(g.YOffset), px/float32(r.Face.Upem()))
+			}
+			x += k * float32(g.Advance)
+		}
+	}
+	z.Draw(dst, dst.Rect, image.Opaque, image.Point{})
+}
+
+// trace adds an outline with its origin at x and y.
+func trace(z *vector.Rasterizer, outline font.GlyphOutline, x, y, scale float32) {
+	for _, s := range outline.Segments {
+		p := s.Args
+		for i := range p {
+			p[i].X, p[i].Y = x+p[i].X*scale, y-p[i].Y*scale
+		}
+		switch s.Op {
+		case opentype.SegmentOpMoveTo:
+			z.ClosePath()
+			z.MoveTo(p[0].X, p[0].Y)
+		case opentype.SegmentOpLineTo:
+			z.LineTo(p[0].X, p[0].Y)
+		case opentype.SegmentOpQuadTo:
+			z.QuadTo(p[0].X, p[0].Y, p[1].X, p[1].Y)
+		case opentype.SegmentOpCubeTo:
+			z.CubeTo(p[0].X, p[0].Y, p[1].X, p[1].Y, p[2].X, p[2].Y)
+		}
+	}
+	z.ClosePath()
+}
