@@ -24,7 +24,7 @@ type verb struct {
 // effect carries out an action and returns a sentence that describes it.
 type effect func() string
 
-var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs)
+var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, conditionVerbs)
 
 // harmless returns the verb for an action that does not disturb the cluster.
 func harmless[A script.Action](plan func(*World, A) (effect, error)) verb {
@@ -77,6 +77,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	violations := len(w.judge.Violations())
 	w.count(w.sim.Now(), KindAction, 0, 0, netsim.Digest([]byte(a.String())))
 	w.obs.acting(a)
 	text := do()
@@ -92,6 +93,9 @@ func (w *World) Act(a script.Action) (string, error) {
 		w.dismiss()
 	}
 	w.obs.judged()
+	if _, arms := a.(script.When); !arms && !script.Commentary(a) || len(w.judge.Violations()) > violations {
+		w.watch()
+	}
 	return text, nil
 }
 

@@ -19,7 +19,7 @@ type client struct {
 	node   netsim.NodeID
 	m      kv.Client
 	open   []opened                 // operations outstanding, oldest first
-	queue  []kv.Op                  // operations that have not started
+	queue  []opened                 // operations that have not started
 	ops    uint64                   // number of workload operations so far
 	values string                   // the values of the valuesAtOnce operations before number valued
 	ends   [valuesAtOnce + 1]uint16 // their offsets in values
@@ -28,6 +28,8 @@ type client struct {
 	last   kv.Result
 	lastOp kv.Op
 	failed string // why the machine was stopped, "" if it was not
+
+	givingUp bool // see giveUp
 }
 
 // opened is an outstanding operation.
@@ -35,6 +37,11 @@ type opened struct {
 	op    kv.Op
 	seq   uint64 // of its last request; 0 before the first
 	since netsim.Time
+	route
+}
+
+func (o *opened) appendState(b []byte) []byte {
+	return append((&kv.Command{Op: o.op, Seq: o.seq}).AppendTo(b), byte(o.via), byte(o.chosen))
 }
 
 // requested finds the operation of a request and records its sequence number. The machine does
@@ -88,12 +95,12 @@ func (c *client) appendState(b []byte) []byte {
 	b = framed(binary.AppendUvarint(b, 1), c.m)
 	b = binary.AppendUvarint(b, c.ops)
 	b = binary.AppendUvarint(b, uint64(len(c.queue)))
-	for _, op := range c.queue {
-		b = (&kv.Command{Op: op}).AppendTo(b)
+	for i := range c.queue {
+		b = c.queue[i].appendState(b)
 	}
 	b = binary.AppendUvarint(b, uint64(len(c.open)))
 	for i := range c.open {
-		b = (&kv.Command{Op: c.open[i].op, Seq: c.open[i].seq}).AppendTo(b)
+		b = c.open[i].appendState(b)
 	}
 	return b
 }
@@ -157,8 +164,8 @@ func (w *World) wakeClients() {
 }
 
 // invoke queues an operation for a client, and starts it if the window has room.
-func (w *World) invoke(c *client, op kv.Op) {
-	c.queue = append(c.queue, op)
+func (w *World) invoke(c *client, op kv.Op, via raft.ID) {
+	c.queue = append(c.queue, opened{op: op, route: route{via: via}})
 	w.wake(c)
 }
 
@@ -186,7 +193,7 @@ func (w *World) idle(c *client) {
 		c.open = append(c.open, opened{since: w.sim.Now()})
 		o := &c.open[len(c.open)-1]
 		if queued {
-			o.op = c.queue[0]
+			o.op, o.route = c.queue[0].op, c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)
 		} else {
 			w.nextOp(c, &o.op)
@@ -277,18 +284,25 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 			w.sim.SetTimer(c.node, t.Key, netsim.Range{Min: t.Min, Max: t.Max}, w.event)
 		}
 	}
+	withheld := false
 	for i := range out.Sends {
 		snd := &out.Sends[i]
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
 			continue // a request without a valid receiver is lost
 		}
-		c.requested(snd.Req)
+		if o := c.requested(snd.Req); o != nil && o.via != raft.None && !o.redirect(snd) {
+			withheld = true
+			continue
+		}
 		w.obs.requested(c, snd)
 		w.judge.Requested(c.id, snd.To, snd.Req)
 		w.sim.Send(c.node, serverNode(snd.To), snd.Req, digestRequest(snd.Req), w.event)
 	}
 	for i := 0; i < len(out.Done) && c.failed == ""; i++ {
 		w.finish(c, &out.Done[i])
+	}
+	if withheld {
+		w.giveUp(c, nil)
 	}
 }
 
@@ -308,6 +322,10 @@ func (w *World) finish(c *client, r *kv.Result) {
 	o, ok := c.finished(r.Seq, w.window())
 	if !ok {
 		w.failClient(c, "finishes an operation that is not outstanding")
+		return
+	}
+	if o.givenUp {
+		w.judge.Stopped(c.id)
 		return
 	}
 	c.done++

@@ -19,7 +19,7 @@ func planDo(w *World, a script.Do) (effect, error) {
 	}
 	return func() string {
 		busy := len(c.open) >= w.window()
-		w.invoke(c, a.Op)
+		w.invoke(c, a.Op, a.Via)
 		if busy {
 			return fmt.Sprintf("C%d will %s when it is free", a.Client, opText(a.Op))
 		}
@@ -39,7 +39,7 @@ func planFire(w *World, a script.Fire) (effect, error) {
 			if c := &w.clients[i]; c.failed == "" {
 				n++
 				w.fired++
-				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: strconv.FormatUint(w.fired, 10) + " "})
+				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: strconv.FormatUint(w.fired, 10) + " "}, raft.None)
 			}
 		}
 		if n == 1 {

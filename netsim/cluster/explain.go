@@ -37,7 +37,7 @@ func Describe(r *netsim.Record) string {
 		return "the run starts"
 	case KindAction:
 		if a, ok := r.Payload.(script.Action); ok {
-			return "action: " + a.String()
+			return "action: " + script.Concealed(a)
 		}
 	case netsim.Delivery:
 		return fmt.Sprintf("%s gets from %s: %s", to, from, DescribeMessage(r.Payload))

@@ -117,6 +117,22 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 	n.add(NoteClient, raft.None, 0, "%s", text)
 }
 
+// noteGivenUp narrates the end of an operation with "via" that has no result.
+func (n *narrator) noteGivenUp(c *client, o *opened, refusal *kv.Reply) {
+	defer n.about(n.next(), c.id, o.seq, 0)
+	why := "has not replied in time"
+	switch {
+	case refusal == nil:
+	case refusal.Status == kv.NotLeader:
+		why = "replies that it does not lead"
+	case refusal.Status == kv.Busy:
+		why = "is busy"
+	default:
+		why = "lost track of the operation"
+	}
+	n.add(NoteClient, o.via, 0, "%s %s, and C%d does not retry: %s has no result", name(o.via), why, c.id, opText(o.op))
+}
+
 // noteExpiry narrates a failed proposal to end a session. notePerformed narrates a successful
 // one.
 func (n *narrator) noteExpiry(s *server, a *raft.Answer) {

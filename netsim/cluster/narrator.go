@@ -55,6 +55,9 @@ func (n *narrator) reserveAction() {
 	n.add(NoteAction, raft.None, 0, "")
 }
 
+// releaseAction removes the reserved note, which must be the last one.
+func (n *narrator) releaseAction() { n.list, n.action = n.list[:len(n.list)-1], -1 }
+
 // noteAction fills in the reserved note.
 func (n *narrator) noteAction(text string, fault bool) {
 	if i := n.action - n.dropped; i >= 0 {

@@ -9,11 +9,35 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// noteVerbs has the action that adds a user's sentence to the narration.
-var noteVerbs = []verb{harmless(planNote)}
+// noteVerbs are the actions that add a user's sentence to the narration.
+var noteVerbs = []verb{harmless(planNote), harmless(planAsk)}
 
-func planNote(_ *World, a script.Note) (effect, error) {
-	return func() string { return script.Visible(a.Text) }, nil
+// Stop is a note or a question of a run. A lecture pauses there.
+type Stop struct {
+	Event     netsim.EventID // equals World.Events directly after it
+	At        netsim.Time
+	Text      string      // the note or the question, through script.Caption
+	Ask       *script.Ask // nil for a note; read-only
+	Triggered bool        // it is the action of a "when"
+}
+
+// Stops returns the notes and questions so far, with any Options. The slice is read-only.
+func (w *World) Stops() []Stop { return slices.Clip(w.commentary.stops) }
+
+func planNote(w *World, a script.Note) (effect, error) {
+	return func() string { return w.addStop(a.Text, nil) }, nil
+}
+
+func planAsk(w *World, a script.Ask) (effect, error) {
+	return func() string { return w.addStop(a.Question, &a) }, nil
+}
+
+// addStop records the current action as a stop, and returns its caption.
+func (w *World) addStop(text string, ask *script.Ask) string {
+	c := &w.commentary
+	text = script.Caption(text)
+	c.stops = append(c.stops, Stop{Event: w.event, At: w.Now(), Text: text, Ask: ask, Triggered: c.cause != 0})
+	return text
 }
 
 // notesKept bounds the narration.

@@ -101,9 +101,16 @@ func (o *observer) started() { o.event(&netsim.Event{Kind: KindStart}) }
 
 // acting reports an action before its effect.
 func (o *observer) acting(a script.Action) {
-	o.event(&netsim.Event{Kind: KindAction, Payload: a})
+	o.event(&netsim.Event{Kind: KindAction, Cause: o.w.commentary.cause, Payload: a})
 	if o.narrator != nil {
 		o.narrator.reserveAction()
+	}
+}
+
+// silent reports that the current action has no effect and needs no sentence.
+func (o *observer) silent() {
+	if o.narrator != nil {
+		o.narrator.releaseAction()
 	}
 }
 
@@ -293,6 +300,13 @@ func (o *observer) sessionDecided(s *server, p *kv.Performed) {
 func (o *observer) replied(c *client, from raft.ID, r *kv.Reply) {
 	if o.narrator != nil {
 		o.narrator.noteReply(c, from, r)
+	}
+}
+
+// gaveUp reports that a client ends an operation with "via". refusal is nil after a timeout.
+func (o *observer) gaveUp(c *client, call *opened, refusal *kv.Reply) {
+	if o.narrator != nil {
+		o.narrator.noteGivenUp(c, call, refusal)
 	}
 }
 

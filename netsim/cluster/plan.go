@@ -39,7 +39,7 @@ func (s *Session) Wait(t netsim.Time) {
 	if len(s.ahead) > 0 {
 		t = min(t, s.ahead[0].At)
 	}
-	s.sim.AdvanceTo(max(t, s.Now()))
+	s.passTime(max(t, s.Now()))
 }
 
 // Due reports whether a step would be taken now if it were the next one. Call Wait first.
@@ -49,7 +49,7 @@ func (s *Session) Due(st *script.Step) bool {
 			return s.Events() >= st.Event
 		}
 	}
-	return s.Now() >= st.At
+	return s.Now() >= st.At && !s.Triggering()
 }
 
 // Perform takes the next step now; there must be one. It returns false if the step is skipped.

@@ -73,6 +73,7 @@ func (w *World) start(s *server) {
 
 // crash stops a server. Pending saves are lost, with the effects that wait for them.
 func (w *World) crash(s *server) {
+	w.keepStore(s)
 	w.sim.Crash(s.node)
 	s.up = false
 	s.raft, s.kv = nil, nil
@@ -375,7 +376,7 @@ func (w *World) perform(s *server, entries []raft.Entry) {
 	w.evApplied.Entries = entries
 	w.stepServer(s, &w.evApplied)
 	if last > w.committed {
-		w.committed, w.committedAt = last, w.sim.Now()
+		w.committed, w.committedAt, w.newest.server = last, w.sim.Now(), s.id
 		if last >= w.weighAt {
 			w.weigh(last)
 		}

@@ -127,7 +127,7 @@ func (s *Session) step(limit netsim.Time) bool {
 	if len(s.ahead) == 0 {
 		return s.World.Step(limit)
 	}
-	if s.follows {
+	if s.follows || s.Triggering() {
 		return s.follow(limit)
 	}
 	for {
@@ -166,7 +166,7 @@ const endless = ^netsim.EventID(0) >> 1
 func (s *Session) AdvanceWithin(t netsim.Time, events netsim.EventID) bool {
 	before, last := len(s.judge.Violations()), s.event+events
 	for more := true; more; {
-		if len(s.ahead) == 0 {
+		if len(s.ahead) == 0 && !s.commentary.watching() {
 			more = !s.World.run(t, before, last)
 		} else {
 			more = s.step(t)

@@ -71,6 +71,9 @@ type World struct {
 	spent       bool        // the run has reached its memory limit: see limit.go
 	weighAt     raft.Index  // commit index of the next check of that limit
 
+	commentary commentary
+	newest     newestStore
+
 	scratch
 }
 
@@ -89,6 +92,8 @@ type scratch struct {
 	restored  kv.ServerStatus
 	said      *raft.AppendEntries // cache of digestToSend
 	saidHash  uint64
+	storeKeys []kv.KeyValue // cache of committedKeys, as of index storeAt
+	storeAt   raft.Index
 
 	evDeliver  raft.Deliver
 	evTimer    raft.TimerFired
@@ -166,6 +171,7 @@ func (w *World) Clone() *World {
 	c.checkpoints = checkpoints{applied: w.checkpoints.applied, next: min(w.checkpoints.next, 1)}
 	c.judge = w.judge.Clone()
 	c.obs = w.obs.clone(&c)
+	c.commentary = w.commentary.clone()
 	c.without = slices.Clone(w.without)
 	c.parted = slices.Clone(w.parted)
 	c.differ = slices.Clone(w.differ)
@@ -216,23 +222,41 @@ func (w *World) Judge() *check.Judge { return w.judge }
 // Step makes the next event happen if it is due by limit, and reports whether
 // there was one.
 func (w *World) Step(limit netsim.Time) bool {
+	if w.Triggering() {
+		if limit < w.Now() {
+			return false
+		}
+		w.trigger()
+		return true
+	}
 	if w.spent || !w.sim.Next(limit, &w.happening) {
 		return false
 	}
 	w.happen()
+	if len(w.commentary.armed) > 0 {
+		w.watch()
+	}
 	return true
 }
 
 // NextAt returns the earliest possible time of the next event.
-func (w *World) NextAt() (netsim.Time, bool) { return w.sim.Peek() }
+func (w *World) NextAt() (netsim.Time, bool) {
+	if w.Triggering() {
+		return w.Now(), true
+	}
+	return w.sim.Peek()
+}
 
 // Choices appends all events that may happen next, regardless of their times.
 func (w *World) Choices(buf []netsim.Choice) []netsim.Choice { return w.sim.Choices(buf) }
 
-// Take makes one of the Choices happen now, without moving time.
+// Take makes one of the Choices happen now, without moving time. Triggered actions follow at once.
 func (w *World) Take(c netsim.Choice) {
 	w.sim.Take(c, &w.happening)
 	w.happen()
+	for w.watch(); w.Triggering(); {
+		w.trigger()
+	}
 }
 
 // AppendState appends a canonical encoding of the state that affects later events. It omits the
@@ -258,7 +282,7 @@ func (w *World) AppendState(b []byte) []byte {
 			}
 		}
 	}
-	return b
+	return w.commentary.appendState(b)
 }
 
 // count begins an event: it numbers the event, informs the judge and updates the digest.
@@ -278,7 +302,7 @@ func (w *World) happen() {
 
 // run carries out events until none is due by limit, and then returns true. It returns false
 // after a new violation, the event last, or a panic of a machine. It is faster than repeated
-// Steps, because it defers only one call.
+// Steps, because it defers only one call. It does not watch the facts of "when".
 func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool {
 	defer w.rescueEvent()
 	for !w.spent && w.sim.Next(limit, &w.happening) {
@@ -382,6 +406,9 @@ func (w *World) deliver(ev *netsim.Event) {
 	if ev.Node > script.MaxServers {
 		if reply, ok := ev.Payload.(*kv.Reply); ok {
 			c := w.client(ev.Node)
+			if reply.Status != kv.OK && w.refusedVia(c, reply) {
+				return
+			}
 			w.evReply.From, w.evReply.Reply = from, reply
 			w.obs.replied(c, from, reply)
 			w.takeClient(c, &w.evReply)

@@ -42,6 +42,11 @@ type Start struct {
 	Until time.Duration
 	// View names the view, Select the selected node, About the open story, and Name the run.
 	View, Select, About, Name string
+	// Open names a scenario of the library, and Step one of its stops, from 1. Step is 0 for none.
+	Open string
+	Step int
+	// Present selects the presentation mode. Embed shows only the stage, the sentence and Play.
+	Present, Embed bool
 }
 
 // Encode returns the part of an address after the "#": "" for the zero Start. With the values that
@@ -58,6 +63,10 @@ func (s Start) Encode() string {
 	packed := pack(s.Scenario)
 	add("digest", s.Digest, s.Digest != "")
 	add("s", packed, s.Scenario != "" && s.Digest == "")
+	add("open", s.Open, s.Open != "")
+	add("step", strconv.Itoa(s.Step), s.Step > 0)
+	add("present", "1", s.Present)
+	add("embed", "1", s.Embed)
 	add("at", duration(s.At), s.At > 0)
 	add("event", strconv.FormatUint(s.Events, 10), s.Events > 0)
 	add("play", "1", s.Play)
@@ -98,6 +107,16 @@ func Parse(fragment string) (Start, error) {
 			if s.Events, err = strconv.ParseUint(value, 10, 53); err != nil {
 				s.Events, err = 0, fmt.Errorf("the event %s in the address is not a number: write it like event=1820", shown(value))
 			}
+		case "open":
+			s.Open = word(value)
+		case "step":
+			if s.Step, err = strconv.Atoi(value); err != nil || s.Step < 1 {
+				s.Step, err = 0, fmt.Errorf("the step %s in the address is not a number from 1: write it like step=3", shown(value))
+			}
+		case "present":
+			s.Present = value == "1" || part == key
+		case "embed":
+			s.Embed = value == "1" || part == key
 		case "play":
 			s.Play = value == "1"
 		case "digest":
@@ -115,7 +134,7 @@ func Parse(fragment string) (Start, error) {
 		}
 		errs = append(errs, err)
 	}
-	if s.Digest != "" && s.Scenario == "" && damaged == nil {
+	if s.Digest != "" && s.Scenario == "" && s.Open == "" && damaged == nil {
 		return Start{}, errors.New("the address ends before its scenario: it was cut off. In a shell, put it in double quotes")
 	}
 	return s, errors.Join(errs...)

@@ -9,19 +9,20 @@ import (
 	"unicode/utf8"
 
 	"raftarium/kv"
+	"raftarium/raft"
 )
 
 // clientVerbs are the operations of clients and the actions on clients.
 var clientVerbs = []VerbInfo{
 	{
-		Name: "append", Usage: "append CLIENT KEY VALUE",
+		Name: "append", Usage: "append CLIENT KEY VALUE [via SERVER]",
 		Help:     "Have a client append a value to a key's value.",
 		Examples: []string{"append c1 x hello", `append c1 x "two words"`},
 		read:     operation(kv.Append),
 		standard: (*standardizer).update,
 	},
 	{
-		Name: "put", Usage: "put CLIENT KEY VALUE",
+		Name: "put", Usage: "put CLIENT KEY VALUE [via SERVER]",
 		Help:     "Have a client set a key's value.",
 		Examples: []string{"put c1 x 1", `put c1 x ""`},
 		meant:    []string{"set", "write"},
@@ -29,7 +30,7 @@ var clientVerbs = []VerbInfo{
 		standard: (*standardizer).update,
 	},
 	{
-		Name: "get", Usage: "get CLIENT KEY",
+		Name: "get", Usage: "get CLIENT KEY [via SERVER]",
 		Help:     "Have a client read a key's value.",
 		Examples: []string{"get c1 x"},
 		meant:    []string{"read"},
@@ -70,6 +71,9 @@ var clientVerbs = []VerbInfo{
 type Do struct {
 	Client kv.ClientID
 	Op     kv.Op
+	// Via, unless it is None, receives the only request: "append c1 x a via s7". After a timeout
+	// or a refusal the client gives up, and the outcome stays open.
+	Via raft.ID
 }
 
 // Verb returns "append", "put" or "get".
@@ -81,6 +85,9 @@ func (a Do) String() string {
 	if a.Op.Kind != kv.Get {
 		s += " " + word(a.Op.Value)
 	}
+	if a.Via != raft.None {
+		s += " via " + a.Via.String()
+	}
 	return s
 }
 
@@ -91,10 +98,18 @@ func (a Do) check(run limits) *Error {
 	if a.Op.Kind == kv.Get && a.Op.Value != "" {
 		return at(a.Op.Value, 1, "a get has no value")
 	}
-	return checkEndpoint(Endpoint{Client: a.Client}, 1, run)
+	if err := checkEndpoint(Endpoint{Client: a.Client}, 1, run); err != nil || a.Via == raft.None {
+		return err
+	}
+	return checkEndpoint(Endpoint{Server: a.Via}, 1, run)
 }
 
-func (a Do) ends() []Endpoint { return []Endpoint{{Client: a.Client}} }
+func (a Do) ends() []Endpoint {
+	if a.Via != raft.None {
+		return []Endpoint{{Client: a.Client}, {Server: a.Via}}
+	}
+	return []Endpoint{{Client: a.Client}}
+}
 
 // Fire starts Appends of N clients to Key at the same time, with different values: "fire 5 x".
 // "fire 5" uses the key "x".
@@ -155,8 +170,7 @@ func (s *standardizer) fire() *Error {
 	if len(rest) > 0 && strings.ContainsRune(",;", rest[0].r) {
 		rest = rest[1:]
 	}
-	s.texts(rest, 1)
-	return nil
+	return s.texts(rest, 1)
 }
 
 // Load sets the workload of idle clients and its number of keys: "load mixed 16",
@@ -260,8 +274,7 @@ func (s *standardizer) operation(n int) *Error {
 	if len(rest) > 0 && strings.ContainsRune(",;", rest[0].r) {
 		rest = apart(rest[1:], rest[0].r, n)
 	}
-	s.texts(rest, n)
-	return nil
+	return s.texts(rest, n)
 }
 
 // operation returns the function that reads an operation of a kind.
@@ -285,7 +298,11 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 		return nil, p.fail(t, "only clients do operations, "+p.verb.like())
 	}
 	d.Client = e.Client
-	if d.Op.Key, err = p.text(what); err != nil || d.Op.Kind == kv.Get {
+	if d.Op.Key, err = p.text(what); err != nil {
+		return nil, err
+	}
+	if kind == kv.Get {
+		d.Via, err = p.via()
 		return d, err
 	}
 	p.blanks()
@@ -293,12 +310,31 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 	if d.Op.Value, err = p.text(what); err != nil {
 		return nil, err
 	}
+	if d.Via, err = p.via(); err != nil || d.Via != raft.None {
+		return d, err
+	}
 	if t := p.next(); t.kind != tokEnd {
+		if strings.EqualFold(d.Op.Value, "via") && isName(t.lower()) {
+			return nil, p.fail(t, "a key and a value belong before `via`, like `"+p.verb.Name+" c1 x a via s1`")
+		}
 		l := lexer{line: p.line, pos: valueAt}
 		return nil, p.fail(t, "a value that is more than one word is written in quotes: `"+
 			clip(p.line[p.start:valueAt])+" "+clip(strconv.Quote(strings.Trim(l.tail(), "\"'“”„‟«»‘’‚")))+"`")
 	}
 	return d, nil
+}
+
+// via reads "via s7", if the line continues with that word.
+func (p *parser) via() (raft.ID, *Error) {
+	if _, ok := p.optional(tokWord, "via"); !ok {
+		return raft.None, nil
+	}
+	t := p.next()
+	if name := t.lower(); !isName(name) || name[0] != 's' {
+		return raft.None, p.fail(t, "`via` takes one server, like `via s1`")
+	}
+	e, err := p.endpoint(t, "a server")
+	return e.Server, err
 }
 
 // apart replaces each separator between n texts with a blank.

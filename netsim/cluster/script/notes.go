@@ -9,11 +9,19 @@ import (
 var noteVerbs = []VerbInfo{
 	{
 		Name: "note", Usage: "note TEXT",
-		Help:     "Add a sentence to the narration.",
+		Help:     "Add a sentence to the narration; a lecture stops there.",
 		Examples: []string{"note S1 cannot reach anybody"},
 		meant:    []string{"comment", "say", "echo", "print"},
 		read:     (*parser).note,
 		standard: (*standardizer).note,
+	},
+	{
+		Name: "ask", Usage: "ask QUESTION CHOICE REPLY | right CHOICE REPLY ...",
+		Help:     "Ask a question with two to five choices, of which one is right.",
+		Examples: []string{`ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."`},
+		meant:    []string{"question", "quiz"},
+		read:     (*parser).ask,
+		standard: (*standardizer).ask,
 	},
 }
 
@@ -73,4 +81,25 @@ func (p *parser) note() (action, *Error) {
 		return nil, p.needs(token{off: at}, "a text")
 	}
 	return Note{text}, nil
+}
+
+// Commentary reports whether an action only describes a run: a note, a question or an expectation.
+func Commentary(a Action) bool {
+	switch a.(type) {
+	case Note, Ask, Expect:
+		return true
+	}
+	return false
+}
+
+// Concealed returns the line of an action without the parts that give an answer away: the choices
+// of a question, and the fact and action of a [When].
+func Concealed(a Action) string {
+	switch a := a.(type) {
+	case Ask:
+		return "ask " + strconv.Quote(a.Question)
+	case When:
+		return "when ..."
+	}
+	return a.String()
 }

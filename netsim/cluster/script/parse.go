@@ -84,6 +84,7 @@ type parser struct {
 	full  bool      // further errors are only counted: see file.read
 	start int       // where the action or header line starts
 	verb  *VerbInfo // the current verb or header, for errors
+	whens int       // number of "when" so far
 
 	timeAt, eventAt token // of a step
 	valueAt         token // the last duration or range

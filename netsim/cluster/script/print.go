@@ -63,6 +63,16 @@ func Visible(s string) string {
 	return s
 }
 
+// Caption is like [Visible] for the text of a note or a question. It also keeps the blanks,
+// joiners and direction marks that some scripts need.
+func Caption(s string) string {
+	const marks = "\u00ad\u061c\u180e\u200b\u200c\u200d\u200e\u200f\u2060\u2066\u2067\u2068\u2069"
+	if !utf8.ValidString(s) || strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsGraphic(r) && !strings.ContainsRune(marks, r) }) {
+		return strconv.Quote(s)
+	}
+	return s
+}
+
 // printable says whether s consists of visible characters and plain blanks.
 func printable(s string) bool {
 	if !utf8.ValidString(s) {

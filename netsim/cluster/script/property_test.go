@@ -112,11 +112,11 @@ func (g generator) action(verb string) Action {
 	case "add":
 		return Add{named, joint}
 	case "append":
-		return Do{g.client(), kv.Op{Kind: kv.Append, Key: g.text(), Value: g.text()}}
+		return Do{Client: g.client(), Op: kv.Op{Kind: kv.Append, Key: g.text(), Value: g.text()}}
 	case "put":
-		return Do{g.client(), kv.Op{Kind: kv.Put, Key: g.text(), Value: g.text()}}
+		return Do{Client: g.client(), Op: kv.Op{Kind: kv.Put, Key: g.text(), Value: g.text()}}
 	case "get":
-		return Do{g.client(), kv.Op{Kind: kv.Get, Key: g.text()}}
+		return Do{Client: g.client(), Op: kv.Op{Kind: kv.Get, Key: g.text()}}
 	case "bridge":
 		return Bridge{named.IDs[0]}
 	case "clients":

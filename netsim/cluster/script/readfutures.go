@@ -21,7 +21,7 @@ const (
 // branching is the state of reading the futures of a file. The steps of the newest future are in
 // file.Steps.
 type branching struct {
-	format2   bool
+	format2   bool // the file names format 2 or a later one
 	hopeless  bool // the remaining lines cannot be understood
 	currentAt int  // line of the current future, or 0
 	stepCount int  // of the futures before the newest
@@ -42,10 +42,10 @@ func (f *file) readBranching(line string) (is bool, err *Error) {
 	switch word := first.lower(); {
 	case word == "future":
 		err = f.readFuture(&p, first)
-	case word == "needs" && strings.HasPrefix(line[first.off:]+" ", formatWords): // without its quotes
+	case word == "needs" && strings.HasPrefix(strings.ToLower(line[first.off:])+" ", formatWords): // without its quotes
 		first.text += " " + p.tail()
 		err = f.readFormat(&p, first)
-	case strings.HasPrefix(first.text, formatWords):
+	case strings.HasPrefix(strings.ToLower(first.text), formatWords):
 		err = f.readFormat(&p, first)
 	default:
 		return false, nil
@@ -92,15 +92,15 @@ func startsWithUnit(text string) bool {
 }
 
 func (f *file) readFormat(p *parser, t token) *Error {
-	switch version := strings.TrimPrefix(t.text, formatWords); {
+	switch version := strings.TrimPrefix(strings.ToLower(t.text), formatWords); {
 	case !digits(version) || version[0] == '0':
 		return p.fail(t, "a format has a number, like "+formatLine)
-	case version != "1" && version != "2":
-		return p.fail(t, "this raftarium reads formats 1 and 2: open the file with a newer version")
+	case version != "1" && version != "2" && version != "3":
+		return p.fail(t, "this raftarium reads formats 1 to 3: open the file with a newer version")
 	case f.format2 || f.stepsAt != 0:
 		return p.fail(t, "a file names its format once, in the first line")
 	default:
-		f.format2 = version == "2"
+		f.format2 = version != "1"
 	}
 	return p.finish()
 }

@@ -375,8 +375,8 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	}
 	count := counter{w: w}
 	b := bufio.NewWriter(&count)
-	if len(s.Futures) > 1 {
-		b.WriteString(formatLine + "\n")
+	if format := s.Format(); format > 1 {
+		fmt.Fprintf(b, "\"%s%d\"\n", formatWords, format)
 	}
 	for _, h := range headers {
 		if value := s.Config.written(h.Name); value != "" {
@@ -391,6 +391,25 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	}
 	err := b.Flush()
 	return count.n, err
+}
+
+// Format returns the oldest file format that can hold the scenario: 3 with expect, when, ask or
+// via, else 2 with futures, else 1.
+func (s *Scenario) Format() int {
+	all := s.Branches()
+	for _, f := range all {
+		for _, step := range f.Steps {
+			switch a := step.Action.(type) {
+			case Expect, When, Ask:
+				return 3
+			case Do:
+				if a.Via != 0 {
+					return 3
+				}
+			}
+		}
+	}
+	return min(len(all), 2)
 }
 
 func writeSteps(b *bufio.Writer, steps []Step) {

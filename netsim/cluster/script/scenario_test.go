@@ -181,7 +181,7 @@ func TestWrittenScenarioParsesBackEqual(t *testing.T) {
 func TestWrittenScenarioReadsWell(t *testing.T) {
 	sc := &Scenario{Config: DefaultConfig(), Steps: []Step{
 		{At: netsim.Time(1500 * time.Millisecond), Action: Crash{Target{Leader: true}}},
-		{At: netsim.Time(2 * time.Second), Event: 77, Action: Do{1, kv.Op{Kind: kv.Append, Key: "x", Value: "two words"}}},
+		{At: netsim.Time(2 * time.Second), Event: 77, Action: Do{Client: 1, Op: kv.Op{Kind: kv.Append, Key: "x", Value: "two words"}}},
 	}}
 	sc.Config.Without = []string{"persistent-vote"}
 	sc.Config.Faults = []Fault{FaultCrash, FaultPartition}

@@ -120,6 +120,7 @@ type standardizer struct {
 	chars []char  // the line without its decoration
 	list  []piece // the part that is left to read
 	rest  []char  // the text of all arguments
+	whens int     // number of "when" so far
 }
 
 // line reads a time, if there is one, and a verb or header with its arguments.
@@ -312,19 +313,24 @@ func (s *standardizer) name(i int) int {
 
 // texts copies n keys and values, which belong to the user, and all that follows them but a
 // comment after //.
-func (s *standardizer) texts(rest []char, n int) {
+func (s *standardizer) texts(rest []char, n int) *Error {
 	for ; n > 0; n-- {
 		rest = trimmed(rest)
 		if len(rest) == 0 {
-			return
+			return nil
 		}
 		end := s.textEnd(rest)
 		s.oneText(rest[:end])
 		rest = rest[end:]
 	}
-	if rest = trimmed(rest); !hasPrefix(rest, "//") {
+	rest = trimmed(rest)
+	if s.list = pieces(rest); len(s.list) > 1 && s.list[0].text == "via" {
+		return s.words()
+	}
+	if !hasPrefix(rest, "//") {
 		s.copy(rest)
 	}
+	return nil
 }
 
 // textEnd finds the end of a key or value.

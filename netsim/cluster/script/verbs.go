@@ -22,7 +22,12 @@ type VerbInfo struct {
 }
 
 // verbs is the table of all actions, by name. The file of each subject has its part.
-var verbs = byName(serverVerbs, linkVerbs, messageVerbs, diskVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs)
+var verbs []VerbInfo
+
+// The parser of "when" reads the table, so an initializer would be a cycle.
+func init() {
+	verbs = byName(serverVerbs, linkVerbs, messageVerbs, diskVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, conditionVerbs)
+}
 
 func byName(subjects ...[]VerbInfo) []VerbInfo {
 	all := slices.Concat(subjects...)
@@ -83,7 +88,7 @@ func Headers() []VerbInfo { return cloneInfos(headers) }
 
 // Crashes reports whether an action crashes or restarts servers.
 func Crashes(a Action) bool {
-	v := lookup(verbs, a.Verb())
+	v := lookup(verbs, Final(a).Verb())
 	return v != nil && v.crashes
 }
 

@@ -9,13 +9,16 @@ import (
 
 // Act performs an action at the playhead and returns a sentence that describes it. In the past
 // it starts a future and makes it current. Later steps of the scenario and random faults stay
-// in that future; later actions of the user do not. A refused action changes nothing.
+// in that future; later actions of the user do not. Neither do later notes, questions and
+// expectations, which describe another run: if there are any, the action starts a future too.
+// A refused action changes nothing.
 func (r *Run) Act(a script.Action) (text string, err error) {
 	r.rest()
 	c, f, now := r.head, r.Current(), r.Now()
 	next := r.revise(c.Taken(), now, a)
 	// A file can have actions of the user after its end. The old future keeps them.
-	branch := r.Past() || count(next.byUser) <= count(f.byUser)
+	branch := r.Past() || count(next.byUser) <= count(f.byUser) ||
+		slices.ContainsFunc(c.Ahead(), func(st script.Step) bool { return outdates(a, st) })
 	if err := r.room(next, branch); err != nil {
 		return "", err
 	}
@@ -40,6 +43,11 @@ func (r *Run) Act(a script.Action) (text string, err error) {
 	}
 	r.thin()
 	return text, nil
+}
+
+// outdates reports whether an action, or an omission if a is nil, may make a later step untrue.
+func outdates(a script.Action, later script.Step) bool {
+	return script.Commentary(later.Action) && !script.Commentary(script.Final(a))
 }
 
 func count(flags []bool) (n int) {
@@ -120,7 +128,7 @@ func (r *Run) revise(place int, m Moment, a script.Action) *Future {
 	}
 	ahead := len(next.steps)
 	for i := place; i < len(plan); i++ {
-		if st := plan[i]; origins[i] != fromUser {
+		if st := plan[i]; origins[i] != fromUser && !outdates(a, st) {
 			st.Event = 0 // the number belongs to the old future
 			add(st, origins[i])
 		}
@@ -140,13 +148,14 @@ func (r *Run) revise(place int, m Moment, a script.Action) *Future {
 }
 
 // Undo seeks the instant before the last action up to the playhead, in a future without this
-// action. The future with the action stays. Random faults and the notes of a scenario do not
-// count. Undo returns false if there is no action, or no room for another future.
+// action. The future with the action stays. Random faults do not count, nor do note, ask, expect
+// and when in a scenario. Undo returns false if there is no action, or no room for another future.
 func (r *Run) Undo() bool {
 	r.rest()
 	origins := r.origins()
 	for place, st := range r.head.Performed() {
-		if _, note := st.Action.(script.Note); origins[place] == fromUser || !note && !r.head.plan[place].In(r.schedule) {
+		_, when := st.Action.(script.When)
+		if origins[place] == fromUser || !when && !script.Commentary(st.Action) && !r.head.plan[place].In(r.schedule) {
 			return r.omit(place, Moment{st.Event, st.At})
 		}
 	}
@@ -157,7 +166,12 @@ func (r *Run) Undo() bool {
 func (r *Run) omit(place int, m Moment) bool {
 	old, next := r.Current(), r.revise(place, m, nil)
 	same := slices.IndexFunc(r.futures, func(f *Future) bool {
-		return len(f.steps) == len(next.steps) && script.SharedSteps(f.steps, next.steps) == len(f.steps)
+		// A future that still has its later notes is the same run: Undo returns to the lecture.
+		shared := script.SharedSteps(f.steps, next.steps)
+		rest := slices.DeleteFunc(slices.Clone(f.steps[shared:]), func(st script.Step) bool {
+			return st.At >= m.At && st.Event == 0 && script.Commentary(st.Action)
+		})
+		return f != old && shared+len(rest) == len(next.steps) && script.SharedSteps(rest, next.steps[shared:]) == len(rest)
 	})
 	switch {
 	case same >= 0:

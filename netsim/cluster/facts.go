@@ -1,0 +1,214 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Holds reports whether a fact holds now, and describes the actual state, such as "S2 is a
+// follower in term 3". It has no effect on the run.
+func (w *World) Holds(f script.Fact) (ok bool, actual string) {
+	if f.Kind != script.FactViolation {
+		return w.holds(&f), w.actual(&f)
+	}
+	list := w.judge.Violations()
+	if f.Property == string(check.Linearizability) && !violates(list, f.Property) {
+		list = w.judge.Clone().Final().Violations // some cases need a search of the history
+	}
+	return violates(list, f.Property) != f.Not, violationsText(list)
+}
+
+// holds evaluates a fact. It is cheap enough for every event.
+func (w *World) holds(f *script.Fact) bool {
+	var is bool
+	switch f.Kind {
+	case script.FactLeaders:
+		n := 0
+		for i := range w.servers {
+			if w.servers[i].leading() {
+				n++
+			}
+		}
+		is = n == f.N
+	case script.FactLeads:
+		is = w.subject(f).leading()
+	case script.FactLog:
+		is = w.hasLog(w.subject(f), f.Terms)
+	case script.FactCommits:
+		commit := w.subject(f).status.Commit
+		is = commit >= raft.Index(f.N) && (f.N > 0 || commit == 0)
+	case script.FactWaits:
+		is = w.Busy(f.Client)
+	case script.FactValue:
+		is = string(w.committedValue(f.Key)) == f.Value
+	case script.FactViolation:
+		is = violates(w.judge.Violations(), f.Property)
+	}
+	return is != f.Not
+}
+
+// subject returns the server of a fact. A server that never joined is down and has no log.
+func (w *World) subject(f *script.Fact) *server {
+	if f.Server < 1 || uint64(f.Server) > uint64(len(w.servers)) {
+		return &server{id: f.Server, away: true}
+	}
+	return &w.servers[f.Server-1]
+}
+
+func (s *server) leading() bool { return s.up && s.status.Role == raft.Leader }
+
+func violates(list []check.Violation, property string) bool {
+	return slices.ContainsFunc(list, func(v check.Violation) bool { return string(v.Property) == property })
+}
+
+func (w *World) hasLog(s *server, terms []raft.Term) bool {
+	if s.disk.last() > raft.Index(len(terms)+longLog) && (!s.up || s.lastLog > raft.Index(len(terms))) {
+		return false // without joining the pieces of a long log
+	}
+	last, termAt := w.logOf(s)
+	if last != raft.Index(len(terms)) {
+		return false
+	}
+	for i, term := range terms {
+		if termAt(raft.Index(i+1)) != term {
+			return false
+		}
+	}
+	return true
+}
+
+// logOf returns the log of a server: in memory or, if it is down, on disk. A snapshot stands for
+// the committed entries that it covers.
+func (w *World) logOf(s *server) (last raft.Index, termAt func(raft.Index) raft.Term) {
+	last, entry := s.disk.last(), s.disk.entry
+	if st := new(raft.Status); s.up && try("Inspect", func() { s.raft.Inspect(st) }) == "" {
+		last, entry = st.Last(), st.Entry
+	}
+	return last, func(i raft.Index) raft.Term {
+		if e := entry(i); e != nil {
+			return e.Term
+		}
+		return w.judge.CommittedTerm(i)
+	}
+}
+
+// newestStore locates the store that has applied all committed entries. The judge's model cannot
+// replace it: a service that lacks a rule has other values.
+type newestStore struct {
+	server raft.ID       // the first server that applied the last entry; None after its crash
+	keys   []kv.KeyValue // its store at the crash; read-only
+}
+
+// committedKeys returns the store after all committed entries.
+func (w *World) committedKeys() []kv.KeyValue {
+	if w.newest.server == raft.None {
+		return w.newest.keys
+	}
+	if w.storeAt != w.committed {
+		var st kv.ServerStatus
+		if s := &w.servers[w.newest.server-1]; !s.up || try("Inspect", func() { s.kv.Inspect(&st) }) != "" {
+			return w.newest.keys
+		}
+		w.storeAt, w.storeKeys = w.committed, st.Keys
+	}
+	return w.storeKeys
+}
+
+// keepStore keeps the committed values before a server crashes.
+func (w *World) keepStore(s *server) {
+	if w.newest.server == s.id {
+		w.newest = newestStore{keys: w.committedKeys()}
+	}
+}
+
+func (w *World) committedValue(key string) []byte {
+	keys := w.committedKeys()
+	if i, ok := slices.BinarySearchFunc(keys, key, func(k kv.KeyValue, key string) int { return strings.Compare(k.Key, key) }); ok {
+		return keys[i].Value
+	}
+	return nil
+}
+
+// shownOfFact limits the terms of a log and the characters of a value in a description.
+const shownOfFact = 60
+
+// actual describes the part of the state that a fact is about.
+func (w *World) actual(f *script.Fact) string {
+	switch f.Kind {
+	case script.FactLeaders:
+		return w.leadersText()
+	case script.FactLog:
+		return w.logText(w.subject(f))
+	case script.FactWaits:
+		if w.Busy(f.Client) {
+			return fmt.Sprintf("C%d waits for a reply", f.Client)
+		}
+		return fmt.Sprintf("C%d is idle", f.Client)
+	case script.FactValue:
+		value := w.committedValue(f.Key)
+		if len(value) > shownOfFact {
+			return fmt.Sprintf("%s has %d bytes and begins with %.*q", script.Visible(f.Key), len(value), shownOfFact, value)
+		}
+		return fmt.Sprintf("%s is %q", script.Visible(f.Key), value)
+	}
+	switch s := w.subject(f); {
+	case s.away:
+		return name(s.id) + " is not in the cluster"
+	case !s.up:
+		return name(s.id) + " is down"
+	case f.Kind == script.FactCommits:
+		return fmt.Sprintf("%s has commit index %d", name(s.id), s.status.Commit)
+	case s.leading():
+		return fmt.Sprintf("%s leads term %d", name(s.id), s.status.Term)
+	default:
+		return fmt.Sprintf("%s is a %v in term %d", name(s.id), s.status.Role, s.status.Term)
+	}
+}
+
+func (w *World) leadersText() string {
+	var parts []string
+	for i := range w.servers {
+		if s := &w.servers[i]; s.leading() {
+			parts = append(parts, fmt.Sprintf("%s leads term %d", name(s.id), s.status.Term))
+		}
+	}
+	if parts == nil {
+		return "no server leads"
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (w *World) logText(s *server) string {
+	last, termAt := w.logOf(s)
+	if last == 0 {
+		return name(s.id) + " has an empty log"
+	}
+	text := name(s.id) + " has the log"
+	for i := range min(last, shownOfFact) {
+		text += " " + strconv.FormatUint(uint64(termAt(i+1)), 10)
+	}
+	if last > shownOfFact {
+		text += fmt.Sprintf(" ... (%d entries)", last)
+	}
+	return text
+}
+
+func violationsText(list []check.Violation) string {
+	var violated []check.Property
+	for i := range list {
+		if p := list[i].Property; !slices.Contains(violated, p) {
+			violated = append(violated, p)
+		}
+	}
+	if violated == nil {
+		return "no property is violated"
+	}
+	return "the run violates " + check.List(violated)
+}

@@ -1,0 +1,148 @@
+package script
+
+import "fmt"
+
+// conditionVerbs are the actions that depend on a fact.
+var conditionVerbs = []VerbInfo{
+	{
+		Name: "expect", Usage: "expect [not] FACT",
+		Help:     "Check that a fact holds at this instant.",
+		Examples: []string{"expect s2 log 1 1 4", "expect not leaders 2", "expect value x ab"},
+		meant:    []string{"assert", "check", "verify"},
+		read:     (*parser).expect,
+		standard: (*standardizer).expect,
+	},
+	{
+		Name: "when", Usage: "when [not] FACT ACTION",
+		Help:     "Perform an action once, as soon as a fact holds.",
+		Examples: []string{"when s1 leads isolate s1", "when value x ab note Both took effect"},
+		meant:    []string{"if", "once", "whenever"},
+		read:     (*parser).when,
+		standard: (*standardizer).when,
+	},
+}
+
+// Expect checks a fact, without an effect on the cluster: "expect s2 log 1 1 4".
+type Expect struct{ Fact Fact }
+
+// Verb returns the first word of the action's line.
+func (Expect) Verb() string { return "expect" }
+
+// String returns the action's line.
+func (a Expect) String() string { return "expect " + a.Fact.String() }
+
+func (a Expect) check(run limits) *Error { return a.Fact.check(run) }
+
+func (a Expect) ends() []Endpoint {
+	if e, ok := a.Fact.subject(); ok {
+		return []Endpoint{e}
+	}
+	return nil
+}
+
+func (p *parser) expect() (action, *Error) {
+	f, err := p.fact()
+	return Expect{f}, err
+}
+
+func (s *standardizer) expect() *Error {
+	if err := s.fact(); err != nil {
+		return err
+	}
+	return s.words()
+}
+
+// When performs an action once, at the first instant at which a fact holds: "when s5 leads
+// isolate s5". If the action is another When, the facts must hold one after the other.
+type When struct {
+	Fact   Fact
+	Action Action
+}
+
+// maxWhens is the limit of facts in one line.
+const maxWhens = 16
+
+var tooManyWhens = fmt.Sprintf("a line has `when` at most %d times", maxWhens)
+
+// Verb returns the first word of the action's line.
+func (When) Verb() string { return "when" }
+
+// String returns the action's line.
+func (a When) String() string { return fmt.Sprint("when ", a.Fact, " ", a.Action) }
+
+// Final returns the action at the end of a line: a itself, unless it is a [When].
+func Final(a Action) Action {
+	for {
+		when, ok := a.(When)
+		if !ok {
+			return a
+		}
+		a = when.Action
+	}
+}
+
+func (a When) check(run limits) *Error {
+	for range maxWhens {
+		if err := a.Fact.check(run); err != nil {
+			return err
+		}
+		inner, ok := a.Action.(When)
+		if !ok {
+			return check(a.Action, run)
+		}
+		a = inner
+	}
+	return &Error{Want: tooManyWhens}
+}
+
+// resize admits the servers and clients that exist with or without the action.
+func (a When) resize(run *limits) {
+	if inner, ok := a.Action.(resizing); ok {
+		clients := run.clients
+		inner.resize(run)
+		run.clients = max(run.clients, clients)
+	}
+}
+
+func (a When) only(takesPart func(Endpoint) bool) Action {
+	if e, ok := a.Fact.subject(); ok && !takesPart(e) {
+		return nil
+	}
+	if a.Action = Only(a.Action, takesPart); a.Action == nil {
+		return nil
+	}
+	return a
+}
+
+func (a When) smaller() (list []Action) {
+	for _, less := range Smaller(a.Action) {
+		list = append(list, When{a.Fact, less})
+	}
+	return list
+}
+
+// when reads "s5 leads isolate s5".
+func (p *parser) when() (action, *Error) {
+	if p.whens++; p.whens > maxWhens {
+		return nil, &Error{Column: column(p.line, p.start), Want: tooManyWhens}
+	}
+	f, err := p.fact()
+	if err != nil {
+		return nil, err
+	}
+	start := p.start
+	a, err := p.action()
+	p.start = start
+	return When{f, a}, err
+}
+
+func (s *standardizer) when() *Error {
+	if s.whens++; s.whens > maxWhens {
+		return nil // the parser refuses the line here
+	}
+	if err := s.fact(); err != nil {
+		return err
+	}
+	s.pass("then", "->", "=>", ":", ",", ";")
+	return s.statement(verbs)
+}

@@ -1,0 +1,261 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// FactKind is the keyword of a fact.
+type FactKind string
+
+// The kinds of facts, with the fields that each uses.
+const (
+	FactLeaders   FactKind = "leaders"   // exactly N servers lead, in any terms
+	FactLeads     FactKind = "leads"     // Server leads, in any term
+	FactLog       FactKind = "log"       // the entries of Server, from index 1, have exactly these Terms
+	FactCommits   FactKind = "commits"   // the commit index of Server is at least N; for N = 0, it is 0
+	FactWaits     FactKind = "waits"     // Client has an unfinished operation
+	FactValue     FactKind = "value"     // Key has Value after all committed entries
+	FactViolation FactKind = "violation" // Property has been violated
+)
+
+// Fact is a statement about a run at one instant, such as "s5 leads" or "not leaders 2".
+type Fact struct {
+	Kind       FactKind
+	Not        bool
+	Server     raft.ID
+	Client     kv.ClientID
+	N          int
+	Terms      []raft.Term
+	Key, Value string
+	Property   string
+}
+
+// maxIndex is the highest index or term in a fact.
+const maxIndex = 1<<31 - 1
+
+// properties has the names of the judge's properties. The language does not import the judge; a
+// test compares the lists.
+var properties = []string{
+	"election safety", "leader append-only", "log matching", "leader completeness", "state machine safety",
+	"commit never regresses", "acknowledged means durable", "match index is true", "exactly once",
+	"linearizability", "progress", "a change of membership comes to its end", "machine contract",
+}
+
+const factForms = "a fact is like `leaders 1`, `s1 leads`, `s1 log 1 1 2`, `s1 commits 3`, `c1 waits`, `value x ab` or `violation \"log matching\"`"
+
+// String returns the words of the fact in a line.
+func (f Fact) String() string {
+	var words []string
+	if f.Not {
+		words = append(words, "not")
+	}
+	if e, ok := f.subject(); ok {
+		words = append(words, e.String())
+	}
+	words = append(words, string(f.Kind))
+	switch f.Kind {
+	case FactLeaders, FactCommits:
+		words = append(words, strconv.Itoa(f.N))
+	case FactLog:
+		for _, term := range f.Terms {
+			words = append(words, strconv.FormatUint(uint64(term), 10))
+		}
+		if len(f.Terms) == 0 {
+			words = append(words, "empty")
+		}
+	case FactValue:
+		words = append(words, word(f.Key), word(f.Value))
+	case FactViolation:
+		words = append(words, word(f.Property))
+	}
+	return strings.Join(words, " ")
+}
+
+// subject returns the server or client of the fact, if its kind has one.
+func (f Fact) subject() (Endpoint, bool) {
+	switch f.Kind {
+	case FactLeads, FactLog, FactCommits:
+		return Endpoint{Server: f.Server}, true
+	case FactWaits:
+		return Endpoint{Client: f.Client}, true
+	}
+	return Endpoint{}, false
+}
+
+func (f Fact) check(run limits) *Error {
+	switch f.Kind {
+	case FactLeads, FactWaits, FactValue:
+	case FactLeaders:
+		return checkCount("leaders", f.N, 0, MaxServers)
+	case FactCommits:
+		if f.N < 0 || f.N > maxIndex {
+			return at(strconv.Itoa(f.N), 1, "an index is a number from 0 to %d", maxIndex)
+		}
+	case FactLog:
+		for _, term := range f.Terms {
+			if term < 1 || term > maxIndex {
+				return at(fmt.Sprint(term), 1, "the term of an entry is a number from 1 to %d", maxIndex)
+			}
+		}
+	case FactViolation:
+		if !slices.Contains(properties, f.Property) {
+			return at(f.Property, 1, "%s", unknownProperty(f.Property))
+		}
+	default:
+		return &Error{Want: factForms}
+	}
+	if e, ok := f.subject(); ok {
+		return checkEndpoint(e, 1, run)
+	}
+	return nil
+}
+
+func unknownProperty(name string) string {
+	if m := Nearest(name, properties); m != "" {
+		return "no property has that name; did you mean `violation " + word(m) + "`?"
+	}
+	names := make([]string, len(properties))
+	for i, p := range properties {
+		names[i] = word(p)
+	}
+	return "`violation` takes a property: " + oneOf(names, "or")
+}
+
+// fact reads a fact and nothing after it.
+func (p *parser) fact() (f Fact, err *Error) {
+	_, f.Not = p.optional(tokWord, "not")
+	first := p.next()
+	keyword := first
+	var named Endpoint
+	if isName(first.lower()) {
+		if named, err = p.endpoint(first, "a fact"); err != nil {
+			return f, err
+		}
+		f.Server, f.Client, keyword = named.Server, named.Client, p.next()
+	}
+	f.Kind = FactKind(keyword.lower())
+	if e, needed := f.subject(); e != named || needed && named == (Endpoint{}) {
+		return f, p.fail(keyword, factForms)
+	}
+	switch f.Kind {
+	case FactLeads, FactWaits:
+	case FactLeaders:
+		f.N, err = p.factNumber(MaxServers, fmt.Sprintf("`leaders` takes a number from 0 to %d, like `leaders 1`", MaxServers))
+	case FactCommits:
+		f.N, err = p.factNumber(maxIndex, "`commits` takes the index of an entry, like `s1 commits 3`")
+	case FactLog:
+		f.Terms, err = p.terms()
+	case FactValue:
+		const what = "a key and a value after `value`"
+		if f.Key, err = p.text(what); err == nil {
+			f.Value, err = p.text(what)
+		}
+	case FactViolation:
+		f.Property, err = p.property()
+	default:
+		err = p.fail(keyword, factForms)
+	}
+	return f, err
+}
+
+// factNumber reads a number from 0 to most. want is the text of the error.
+func (p *parser) factNumber(most int, want string) (int, *Error) {
+	t := p.next()
+	n, err := strconv.ParseUint(t.lower(), 10, 31)
+	if err != nil || int(n) > most {
+		return 0, p.fail(t, want)
+	}
+	return int(n), nil
+}
+
+// terms reads "1 1 2", "1,1,2" or "empty".
+func (p *parser) terms() (list []raft.Term, err *Error) {
+	if _, ok := p.optional(tokWord, "empty"); ok {
+		return nil, nil
+	}
+	const want = "`log` takes the term of each entry, like `s1 log 1 1 2` or `s1 log empty`"
+	for {
+		before := p.lexer
+		t := p.next()
+		if t.kind != tokWord || !isDigit(rune(t.text[0])) {
+			if list == nil {
+				return nil, p.fail(t, want)
+			}
+			p.lexer = before
+			return list, nil
+		}
+		for _, part := range splitList(t) {
+			n, bad := strconv.ParseUint(part.text, 10, 31)
+			if bad != nil {
+				return nil, p.fail(part, want)
+			}
+			list = append(list, raft.Term(n))
+		}
+	}
+}
+
+// property reads the name of a property: in quotes, with hyphens, or as several words.
+func (p *parser) property() (string, *Error) {
+	spaced := func(s string) string {
+		return strings.Join(strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return r == '-' || r == '_' || isGap(r) }), " ")
+	}
+	t := p.next()
+	for {
+		name, begun := spaced(t.text), false
+		for _, known := range properties {
+			if spaced(known) == name {
+				return known, nil
+			}
+			begun = begun || strings.HasPrefix(spaced(known), name+" ")
+		}
+		more := p.next()
+		if !begun || t.kind != tokWord || more.kind != tokWord || spaced(more.text) == "" {
+			return "", p.fail(t, unknownProperty(name))
+		}
+		t.text += " " + more.text
+	}
+}
+
+// fact rewrites a fact, and leaves the pieces from the next verb on.
+func (s *standardizer) fact() *Error {
+	for len(s.list) > 0 && s.list[0].is("not", "value") {
+		p := s.list[0]
+		s.word(p.text, p.at)
+		if s.list = s.list[1:]; p.text == "not" {
+			continue
+		}
+		rest := s.from(p.end)
+		for range 2 { // the key and the value
+			if rest = trimmed(rest); len(rest) > 0 {
+				end := s.textEnd(rest)
+				s.oneText(rest[:end])
+				rest = rest[end:]
+			}
+		}
+		s.list = pieces(rest)
+		return nil
+	}
+	end := slices.IndexFunc(s.list, func(p piece) bool { return p.is("then", "->", "=>") || lookup(verbs, p.text) != nil })
+	if end < 0 {
+		end = len(s.list)
+	}
+	after := s.list[end:]
+	s.list = s.list[:end]
+	for i := 0; i < end; {
+		var err *Error
+		if p := s.list[i]; p.kind == pieceNumber || p.text == "to" { // "1,2" is two terms, and "to" is in a property's name
+			s.word(p.text, p.at)
+			i++
+		} else if i, err = s.argument(i); err != nil {
+			return s.ambiguous(err)
+		}
+	}
+	s.list = after
+	return nil
+}

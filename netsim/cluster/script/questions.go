@@ -1,0 +1,135 @@
+package script
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+// Limits of the choices of a question.
+const (
+	MinChoices = 2
+	MaxChoices = 5
+)
+
+var choicesRule = fmt.Sprintf("a question has %d to %d choices, with `|` between them", MinChoices, MaxChoices)
+
+const oneRight = "exactly one choice has `right` in front, like `right \"Yes\" \"S5 can win.\"`"
+
+// Ask is a question to the user, without an effect on the cluster:
+//
+//	ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."
+type Ask struct {
+	Question string
+	Choices  []Choice // exactly one is right
+}
+
+// Choice is an answer to a question, with the reply for a user who chooses it.
+type Choice struct {
+	Text, Reply string
+	Right       bool
+}
+
+// Verb returns the first word of the action's line.
+func (Ask) Verb() string { return "ask" }
+
+// String returns the action's line, which reveals the answer.
+func (a Ask) String() string {
+	choices := make([]string, len(a.Choices))
+	for i, c := range a.Choices {
+		if choices[i] = strconv.Quote(c.Text) + " " + strconv.Quote(c.Reply); c.Right {
+			choices[i] = "right " + choices[i]
+		}
+	}
+	return "ask " + strconv.Quote(a.Question) + " " + strings.Join(choices, " | ")
+}
+
+func (a Ask) check(limits) *Error {
+	if len(a.Choices) < MinChoices || len(a.Choices) > MaxChoices {
+		return &Error{Want: choicesRule}
+	}
+	rights, empty := 0, blank(a.Question)
+	for i, c := range a.Choices {
+		if empty = empty || blank(c.Text) || blank(c.Reply); c.Right {
+			rights++
+		}
+		for _, earlier := range a.Choices[:i] {
+			if earlier.Text == c.Text {
+				return at(c.Text, 2, "the question has that choice already")
+			}
+		}
+	}
+	switch {
+	case empty:
+		return &Error{Want: "a question, its choices and their replies each need a text"}
+	case rights == 0:
+		return &Error{Found: "no right choice", Want: oneRight, word: "ask"}
+	case rights > 1:
+		return &Error{Found: "a second right choice", Want: oneRight, word: "right", nth: 2}
+	}
+	return nil
+}
+
+func blank(text string) bool { return strings.TrimFunc(text, isGap) == "" }
+
+// ask reads a question and its choices.
+func (p *parser) ask() (action, *Error) {
+	var a Ask
+	var err *Error
+	if a.Question, err = p.sentence("a question"); err != nil {
+		return nil, err
+	}
+	p.optional(tokBar, "")
+	for {
+		var c Choice
+		_, c.Right = p.optional(tokWord, "right")
+		if c.Text, err = p.sentence("each choice"); err != nil {
+			return nil, err
+		}
+		if c.Reply, err = p.sentence("a reply to each choice"); err != nil {
+			return nil, err
+		}
+		a.Choices = append(a.Choices, c)
+		switch t := p.next(); {
+		case t.kind == tokEnd && len(a.Choices) >= MinChoices:
+			return a, nil
+		case t.kind != tokBar || len(a.Choices) == MaxChoices:
+			return nil, p.fail(t, choicesRule)
+		}
+	}
+}
+
+// sentence reads a text in quotes that is not blank.
+func (p *parser) sentence(what string) (string, *Error) {
+	t := p.next()
+	if t.kind != tokQuoted || blank(t.text) {
+		return "", p.needs(t, what+" as a text in quotes")
+	}
+	return t.text, nil
+}
+
+// ask copies the quoted texts of a question, and rewrites the words and symbols between them.
+func (s *standardizer) ask() *Error {
+	rest := s.rest
+	for texts := 0; len(rest) > 0 && texts <= 2*MaxChoices+1; texts++ {
+		n := 0
+		for n < len(rest) && closing[rest[n].r] == "" {
+			n++
+		}
+		s.list = pieces(rest[:n])
+		if err := s.words(); err != nil {
+			return err
+		}
+		if between := s.string(rest[:n]); n == len(rest) || strings.Contains(between, "#") || strings.Contains(between, "//") {
+			return nil
+		}
+		rest = rest[n:]
+		n = s.textEnd(rest)
+		if raw, err := strconv.QuotedPrefix(s.string(rest)); err == nil { // it may contain typographic quotes
+			n = charsIn(rest, len(raw))
+		}
+		s.copy(rest[:n])
+		rest = rest[n:]
+	}
+	return nil
+}
