@@ -1,11 +1,18 @@
-// Package scenarios holds the scenarios that come with the program. Each begins with a
-// comment: its title, and an explanation of what to watch.
+// Package scenarios holds the lessons and scenarios that come with the program. It also reads the
+// header of any scenario file: the comments before its first setting. Each line is optional.
+//
+//	# Heading: one sentence
+//	# topic: Elections
+//	# picture: 1.6s
+//	# hint: Crash the leader.
 package scenarios
 
 import (
 	"embed"
 	"io/fs"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 //go:embed *.txt
@@ -13,7 +20,7 @@ var files embed.FS
 
 const suffix = ".txt"
 
-// Scenario is a scenario that comes with the program.
+// Scenario is a scenario file with its title.
 type Scenario struct {
 	Name  string // of its file, without the extension
 	Title string // the first line of its comment
@@ -35,7 +42,11 @@ func (s *Scenario) Summary() string {
 	if rest == "" {
 		return ""
 	}
-	return strings.ToUpper(rest[:1]) + rest[1:] + "."
+	if last, _ := utf8.DecodeLastRuneInString(rest); !unicode.Is(unicode.Sentence_Terminal, last) {
+		rest += "."
+	}
+	first, size := utf8.DecodeRuneInString(rest)
+	return string(unicode.ToTitle(first)) + rest[size:]
 }
 
 // All returns the scenarios by name. The slice is the caller's.
@@ -62,8 +73,5 @@ func Find(name string) (s Scenario, ok bool) {
 	if err != nil {
 		return Scenario{}, false
 	}
-	s.Text = string(text)
-	_, comment, _ := strings.Cut(s.Text, "# ") // a file with futures names its format first
-	s.Title, _, _ = strings.Cut(comment, "\n")
-	return s, true
+	return New(s.Name, string(text)), true
 }

@@ -1,0 +1,122 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// order lists the library, one topic a line. It omits figure8 and figure8-futures, which are
+// variants of figure-8.
+const order = `
+	lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10
+	election split-vote election-restriction persistent-vote
+	figure-7 figure-8 four-servers lagging-snapshot
+	partition two-leaders one-way-partition
+	all-crash rolling-restart torn-write
+	lost-answer appends session-expired lost-append
+	stale-read lease-holds lease-broken
+	grow replace remove-leader partitioned-change disruptive
+	heartbeat-deletes heartbeat-commits early-read late-vote`
+
+// Library returns the lessons, and then the other scenarios by topic. The slice is the caller's.
+func Library() (list []Scenario) {
+	for name := range strings.FieldsSeq(order) {
+		if s, ok := Find(name); ok {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// Search returns the scenarios whose name or header has each word of the query. Matches in the
+// name, the title and the topic come first. A number matches only there, and only as a whole.
+func Search(query string, among []Scenario) []Scenario {
+	wanted := words(query)
+	var best, others []Scenario
+	for _, s := range among {
+		have := words(s.Name + " " + s.Title + " " + s.Topic())
+		if hasAll(have, wanted) {
+			best = append(best, s)
+			continue
+		}
+		for key, value := range s.header() {
+			if key == "" {
+				have = append(have, slices.DeleteFunc(words(value), isNumber)...)
+			}
+		}
+		if hasAll(have, wanted) {
+			others = append(others, s)
+		}
+	}
+	return append(best, others...)
+}
+
+func hasAll(have, wanted []string) bool {
+	for _, w := range wanted {
+		if !slices.ContainsFunc(have, func(h string) bool { return h == w || !isNumber(w) && strings.Contains(h, w) }) {
+			return false
+		}
+	}
+	return true
+}
+
+func isNumber(word string) bool { return strings.TrimFunc(word, unicode.IsDigit) == "" }
+
+// words returns the words and numbers of a text in lower case. "Figure8" has two.
+func words(text string) []string {
+	var b strings.Builder
+	digit := false
+	for _, r := range strings.ToLower(text) {
+		if unicode.IsDigit(r) != digit {
+			digit = !digit
+			b.WriteByte(' ')
+		}
+		if unicode.IsPunct(r) {
+			r = ' '
+		}
+		b.WriteRune(r)
+	}
+	return strings.Fields(b.String())
+}
+
+// Nearest returns up to three names that resemble a wrong name, the nearest first. It ignores the
+// folder, the extension, case and punctuation.
+func Nearest(name string, among []Scenario) (names []string) {
+	const most, shortestPart = 3, 3
+	name = strings.ToLower(name[strings.LastIndexAny(name, `/\`)+1:])
+	name = strings.Join(words(strings.TrimSuffix(name, suffix)), "")
+	typed, edits := []rune(name), map[string]int{}
+	for _, s := range among {
+		own := strings.Join(words(s.Name), "")
+		if len(typed) > 2*len(own) {
+			continue
+		}
+		d := distance(typed, []rune(own))
+		if d <= (len(typed)+1)/3 || len(typed) >= shortestPart && strings.Contains(own, name) || strings.Contains(name, own) {
+			names, edits[s.Name] = append(names, s.Name), d
+		}
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(edits[a], edits[b]) })
+	return names[:min(len(names), most)]
+}
+
+// distance returns the Levenshtein distance of two words.
+func distance(a, b []rune) int {
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range a {
+		diagonal := row[0]
+		row[0] = i + 1
+		for j := range b {
+			if a[i] != b[j] {
+				diagonal++
+			}
+			diagonal, row[j+1] = row[j+1], min(diagonal, row[j]+1, row[j+1]+1)
+		}
+	}
+	return row[len(b)]
+}
