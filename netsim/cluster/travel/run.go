@@ -63,6 +63,7 @@ type Run struct {
 	seek    *seek     // nil if the playhead rests
 	survey  *cursor   // kept between calls of Survey
 	unseen  []cluster.Note
+	limit   limit
 
 	store
 	feed
@@ -118,8 +119,8 @@ func (r *Run) Session() *cluster.Session { return r.head.Session }
 // Now returns the position of the playhead.
 func (r *Run) Now() Moment { return r.head.moment() }
 
-// End returns the newest computed instant of the current future.
-func (r *Run) End() Moment { return r.Current().End() }
+// End returns the newest computed instant of the current future, up to its [Run.Limit].
+func (r *Run) End() Moment { return r.within(r.Current().End()) }
 
 // Past reports whether the current future continues after the playhead. An action then starts
 // a new future.
@@ -141,11 +142,16 @@ func (r *Run) Step() bool {
 // the given number of events, and after an event with a violation. During a seek it works on
 // the seek instead.
 func (r *Run) Advance(to netsim.Time, events int) (reached bool) {
+	return r.AdvanceTo(Moment{allEvents, to}, events)
+}
+
+// AdvanceTo is like Advance, and exceeds neither the events nor the time of a moment.
+func (r *Run) AdvanceTo(to Moment, events int) (reached bool) {
 	if r.seek != nil {
 		r.Work(events)
 		return false
 	}
-	result := r.drive(r.head, &target{Moment: Moment{allEvents, to}, violation: true}, &events)
+	result := r.drive(r.head, &target{Moment: r.within(to), violation: true}, &events)
 	if result == spoiled {
 		r.SeekEvent(r.head.Events())
 		r.Work(compareUntil) // the probe finds most defects this early; the playhead then stays

@@ -47,6 +47,7 @@ func (r *Run) SeekNotable(forward bool) {
 }
 
 func (r *Run) begin(t target) {
+	t.Moment = r.within(t.Moment)
 	r.head = r.approach(r.head, r.Current(), &t)
 	r.seek = &seek{t, r.Now()}
 }

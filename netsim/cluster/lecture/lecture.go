@@ -1,0 +1,146 @@
+// Package lecture finds the stops of a scenario: the instants of its notes and questions.
+//
+// It plays the scenario, because the run decides when a "when" triggers and whether an "expect"
+// holds. The stops of the first future come first, then those of each further future after its
+// fork.
+package lecture
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Stop is a note or a question, with its place in a scenario.
+type Stop struct {
+	cluster.Stop
+	// Future is an index in [script.Scenario.Branches].
+	Future int
+	// Task marks the last note of a future in which a "when ... note" waits for the student.
+	Task bool
+	// Failed describes an expectation that fails before the next stop, or is "". The text of the
+	// stop then describes another run.
+	Failed string
+}
+
+// Stops returns the stops of a scenario.
+func Stops(code cluster.Code, sc *script.Scenario) ([]Stop, error) {
+	o := NewOutline(code, sc)
+	for !o.Work(math.MaxInt32) {
+	}
+	return o.Stops, o.Err
+}
+
+// Outline computes the stops of a scenario in pieces, so that an interface keeps its frame rate.
+type Outline struct {
+	Stops []Stop // of the complete futures
+	Err   error  // the scenario cannot be opened
+
+	code     cluster.Code
+	header   script.Scenario
+	branches []script.Future
+	passed   [][]cluster.Stop // of each complete future, including those before its fork
+	session  *cluster.Session // of the next future
+	end      netsim.Time      // of session
+}
+
+// NewOutline returns an outline without stops. Call Work to compute them.
+func NewOutline(code cluster.Code, sc *script.Scenario) *Outline {
+	return &Outline{code: code, header: script.Scenario{Config: sc.Config, Set: sc.Set}, branches: sc.Branches()}
+}
+
+// Done reports whether the outline is complete.
+func (o *Outline) Done() bool { return o.Err != nil || len(o.passed) == len(o.branches) }
+
+// Work computes at most so many events, and reports whether the outline is complete.
+func (o *Outline) Work(events int) (done bool) {
+	for events > 0 && !o.Done() {
+		if o.session == nil {
+			o.begin()
+			continue
+		}
+		before := o.session.Events()
+		reached := o.session.AdvanceWithin(o.end, netsim.EventID(events))
+		events -= int(o.session.Events() - before)
+		if reached || o.session.Full() != nil {
+			o.finish()
+		}
+	}
+	return o.Done()
+}
+
+// begin opens the next future, or skips one that has no stops of its own.
+func (o *Outline) begin() {
+	b, shared := o.branches[len(o.passed)], 0
+	var inherited []cluster.Stop
+	if len(o.passed) > 0 {
+		shared, inherited = script.SharedSteps(b.Steps, o.branches[b.Parent].Steps), o.passed[b.Parent]
+	}
+	// A student's future keeps the "when" of its task, but its praise is no stop of the lecture.
+	own := b.Steps[shared:]
+	byStudent := len(o.passed) > 0 && slices.ContainsFunc(own, func(st script.Step) bool { return st.Event != 0 })
+	if !slices.ContainsFunc(own, func(st script.Step) bool { return stops(st.Action) || !byStudent && stops(script.Final(st.Action)) }) {
+		o.passed = append(o.passed, inherited)
+		return
+	}
+	o.end = 0
+	for _, st := range b.Steps {
+		switch st.Action.(type) {
+		case script.Note, script.Ask, script.Expect:
+			o.end = max(o.end, st.At)
+		case script.When:
+			o.end = max(o.end, st.At, b.Until, netsim.Time(o.header.Config.For))
+		}
+	}
+	sc := o.header
+	sc.Steps = b.Steps
+	o.session, o.Err = cluster.Open(o.code, &sc, cluster.Options{Trace: -1})
+}
+
+// finish adds the stops of the future that has reached its end.
+func (o *Outline) finish() {
+	s, future := o.session, len(o.passed)
+	all, shared := s.Stops(), 0
+	if future > 0 {
+		parent := o.passed[o.branches[future].Parent]
+		for shared < min(len(all), len(parent)) && KeyOf(all[shared]) == KeyOf(parent[shared]) {
+			shared++
+		}
+	}
+	waits := slices.ContainsFunc(s.Waiting(), func(w script.When) bool { return stops(script.Final(w)) })
+	failure, failedAt := firstFailure(s)
+	for i := shared; i < len(all); i++ {
+		stop, last := Stop{Stop: all[i], Future: future}, i == len(all)-1
+		stop.Task = last && waits && stop.Ask == nil && !stop.Triggered
+		// The expectations at the note after a question prove its answer.
+		if last || failedAt < all[i+1].At || failedAt <= stop.At || stop.Ask != nil && failedAt == all[i+1].At {
+			stop.Failed = failure
+		}
+		o.Stops = append(o.Stops, stop)
+	}
+	o.passed, o.session = append(o.passed, all), nil
+}
+
+// firstFailure describes the first expectation that has failed, or returns "".
+func firstFailure(s *cluster.Session) (text string, at netsim.Time) {
+	for _, e := range s.Expectations() {
+		if !e.OK {
+			return fmt.Sprintf("At %v, the scenario expects: %s. In this run: %s.", e.At.Duration(), e.Fact, e.Actual), e.At
+		}
+	}
+	return "", 0
+}
+
+// Key identifies a stop in all futures that share it.
+type Key struct {
+	event netsim.EventID
+	at    netsim.Time
+	text  string
+}
+
+// KeyOf returns the key of a stop.
+func KeyOf(s cluster.Stop) Key { return Key{s.Event, s.At, s.Text} }

@@ -1,0 +1,78 @@
+package lecture_test
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft/core"
+)
+
+var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+
+func parse(t *testing.T, steps string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader("servers 3\nworkload none\nelection 5s..6s\nfor 1s\nat 1ms timeout s1\n"+strings.ReplaceAll(steps, ";", "\n")), "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+const ask = `ask "Q" right "a" "b" | "c" "d"`
+
+func TestStops(t *testing.T) {
+	for _, c := range []struct{ steps, second, want string }{
+		{"at 1s crash s1", "", ""},
+		{"at 1ms when s1 leads note B;at 2ms note A;at 50ms note C", "", "A0 B0 C0 "},
+		{"at 1ms note A;at 1ms when s1 leads note B", "", "A0 B0 "},
+		{"at 1ms note A;at 1ms when s1 leads when s2 leads note B", "", "A0 task "},
+		{"at 1ms note A;at 1ms when s2 leads crash s2", "", "A0 "},
+		{"at 1ms note A;at 50ms note B;at 50ms expect s2 leads", "", "A0 B0 failed "},
+		{"at 1ms note A;at 9ms " + ask + ";at 50ms expect s2 leads;at 50ms note B", "", "A0 Q0 failed B0 failed "},
+		{"at 1ms note A;at 50ms note B", "at 1ms note A;at 9ms crash s1;at 20ms note C", "A0 B0 C1 "},
+		{"at 1ms note A;at 50ms note B", "at 1ms note A;at 9ms crash s1", "A0 B0 "},
+	} {
+		sc := parse(t, c.steps)
+		if c.second != "" {
+			sc.Futures = []script.Future{{Steps: sc.Steps}, {Steps: parse(t, c.second).Steps}}
+		}
+		stops, err := lecture.Stops(code, sc)
+		got := ""
+		for _, s := range stops {
+			if got += fmt.Sprint(s.Text, s.Future, " "); s.Task {
+				got += "task "
+			}
+			if s.Failed != "" {
+				got += "failed "
+			}
+		}
+		if got != c.want || err != nil {
+			t.Errorf("%s: got %q, %v; want %q", c.steps, got, err, c.want)
+		}
+		o := lecture.NewOutline(code, sc)
+		for !o.Work(1) {
+		}
+		if !reflect.DeepEqual(o.Stops, stops) {
+			t.Errorf("%s: event by event, the stops are %+v", c.steps, o.Stops)
+		}
+	}
+}
+
+func TestPictureAt(t *testing.T) {
+	for steps, want := range map[string]string{
+		"at 5ms crash s2": "5ms",
+		"at 2ms note A;at 3ms note B;at 5ms crash s2":    "3ms",
+		"at 2ms note A;at 3ms " + ask + ";at 5ms note B": "3ms",
+	} {
+		if got := lecture.PictureAt(parse(t, steps)).Duration().String(); got != want {
+			t.Errorf("%s: got %s, want %s", steps, got, want)
+		}
+	}
+}

@@ -1,0 +1,23 @@
+package travel
+
+// limit is the last moment of a future that the playhead may reach.
+type limit struct {
+	future *Future
+	Moment
+}
+
+// Limit hides the events of a future after a moment, as a question of a lesson needs it. Later
+// moves of the playhead end there, and so does [Run.End]. A run has one limit; a nil future
+// removes it.
+func (r *Run) Limit(f *Future, m Moment) { r.limit = limit{f, m} }
+
+// Horizon returns the limit of the current future. ok is false if it has none.
+func (r *Run) Horizon() (m Moment, ok bool) { return r.limit.Moment, r.limit.future == r.Current() }
+
+// within returns m, or the limit of the current future if that is earlier.
+func (r *Run) within(m Moment) Moment {
+	if l, ok := r.Horizon(); ok {
+		return Moment{min(m.Events, l.Events), min(m.At, l.At)}
+	}
+	return m
+}
