@@ -8,7 +8,6 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"html/template"
 	"path"
@@ -135,20 +134,23 @@ func assemble(p parts, compress compressor) (*Site, error) {
 	return s, nil
 }
 
-// emptyStart is the attribute of the page that contains the initial run.
-const emptyStart = `data-start=""`
-
 // WithStart returns a copy of s that starts with a scenario if the address of the page contains
 // none. start is a result of [raftarium/web/link.Start.Encode]. The site must not have a start yet.
 func (s *Site) WithStart(start string) (*Site, error) {
 	if start == "" {
 		return s, nil
 	}
-	index := s.Find(indexName)
-	if index == nil || bytes.Count(index.Data, []byte(emptyStart)) != 1 {
-		return nil, errors.New("this site cannot be given something to start with: its page has no place for it")
+	return s.withAttribute("data-start", start, "something to start with")
+}
+
+// withAttribute returns a new build of s in which an empty attribute of the page has a value.
+// what describes the value for the error.
+func (s *Site) withAttribute(name, value, what string) (*Site, error) {
+	index, empty := s.Find(indexName), []byte(name+`=""`)
+	if index == nil || bytes.Count(index.Data, empty) != 1 {
+		return nil, fmt.Errorf("this site cannot be given %s: its page has no place for it", what)
 	}
-	next := &Site{Build: digest([]byte(s.Build), []byte(start)), Files: make([]*File, len(s.Files))}
+	next := &Site{Build: digest([]byte(s.Build), []byte(value)), Files: make([]*File, len(s.Files))}
 	for i, f := range s.Files {
 		if f.Fixed {
 			same := *f // finish changes the copy, while s may be in use by a server
@@ -157,7 +159,7 @@ func (s *Site) WithStart(start string) (*Site, error) {
 		}
 		data := bytes.ReplaceAll(f.Data, []byte(s.Build), []byte(next.Build))
 		if f == index {
-			data = bytes.Replace(data, []byte(emptyStart), []byte(`data-start="`+template.HTMLEscapeString(start)+`"`), 1)
+			data = bytes.Replace(data, empty, []byte(name+`="`+template.HTMLEscapeString(value)+`"`), 1)
 		}
 		next.Files[i] = &File{Name: f.Name, Data: data}
 		if err := next.Files[i].compress(Thorough.compress); err != nil {

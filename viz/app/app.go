@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -27,6 +28,8 @@ type Options struct {
 	At time.Duration
 	// Address is the part of a link after its "#". If it is not "", it replaces Scenario and At.
 	Address string
+	// Library replaces the built-in scenarios if it is not nil.
+	Library []scenarios.Scenario
 	// Dir is the directory for scenario files and pictures on a desktop. "" is the working
 	// directory.
 	Dir string

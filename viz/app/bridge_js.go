@@ -8,6 +8,7 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
+	"raftarium/docs/scenarios"
 	"raftarium/web/link"
 )
 
@@ -40,6 +41,9 @@ func newSurroundings(o *Options) *pageHost {
 	h := &pageHost{host: js.Global().Get("raftariumHost")}
 	if o.Scenario == nil && o.Address == "" {
 		o.Address = h.text("hash")
+	}
+	if o.Library == nil {
+		o.Library = h.course()
 	}
 	return h
 }
@@ -84,6 +88,22 @@ func (h *pageHost) Store(key, value string) { h.call("store", key, value) }
 func (h *pageHost) Dark() bool              { return h.truth("dark", true) }
 func (h *pageHost) ReducedMotion() bool     { return h.truth("reducedMotion", false) }
 
+// Fullscreen enters or leaves the full screen. A browser allows the first only soon after a click
+// or a key.
+func (h *pageHost) Fullscreen(on bool) { h.call("fullscreen", on) }
+
+// course returns the files of `raftarium web FOLDER`, or nil.
+func (h *pageHost) course() (library []scenarios.Scenario) {
+	var files []struct{ Name, Text string }
+	if json.Unmarshal([]byte(h.text("course")), &files) != nil {
+		return nil // a page without a course has no JSON
+	}
+	for _, f := range files {
+		library = append(library, scenarios.New(f.Name, f.Text))
+	}
+	return library
+}
+
 // Save downloads a file.
 func (h *pageHost) Save(name, text string) (string, error) {
 	if _, ok := h.call("download", name, text); !ok {
@@ -101,7 +121,7 @@ const longestAddress = 32_000
 func (h *pageHost) SetAddress(s link.Start, visit bool) {
 	text := s.Encode()
 	if len(text) > longestAddress {
-		text, visit = "", false
+		text, visit = link.Start{Present: s.Present, Embed: s.Embed}.Encode(), false
 	}
 	h.call("setHash", text, visit)
 }

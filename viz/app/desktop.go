@@ -135,6 +135,9 @@ func (h *desktopHost) Address(s link.Start) string { return link.DefaultPage + "
 
 func (h *desktopHost) Copy(text string) error { return clipboard.WriteAll(text) }
 
+// Fullscreen enters or leaves the full screen.
+func (h *desktopHost) Fullscreen(on bool) { ebiten.SetFullscreen(on) }
+
 // Dark reports whether the system prefers dark colours. It is true if the system does not tell.
 func (h *desktopHost) Dark() bool { return !h.light.Load() }
 

@@ -41,7 +41,7 @@ type Input struct {
 
 // Key is a key press. Names are the browser's codes without "Key" and "Digit": "A", "1", "Space",
 // "Enter", "Escape", "Tab", "Backspace", "Delete", "Home", "End", "ArrowLeft", "BracketLeft",
-// "Slash", "F1".
+// "Slash", "Period", "PageUp", "PageDown", "F1".
 type Key struct {
 	Name             string
 	Shift, Ctrl, Alt bool // Ctrl is also the Command key

@@ -41,6 +41,9 @@
 //   navigated          set by the program: receives that part after Back, Forward or an
 //                      edit. Without it, the page reloads.
 //   address()          returns the address before its "#".
+//   course()           returns the files of a custom course as JSON, [{name, text}], or "".
+//   fullscreen(on)     enters or leaves the full screen, if the browser allows it.
+//   presenting()       reports whether the address selects the presentation mode.
 //   copy(text)         puts a text on the clipboard; returns false if it cannot.
 //   mirror(json)       sends the contents of the screen for screen readers: see mirror.js.
 //   download(name, text)  saves text as a file.
@@ -146,6 +149,12 @@
   host.ratio = () => { layout(); return ratio; };
   host.dark = () => darkQuery.matches;
   host.reducedMotion = () => motionQuery.matches;
+  host.fullscreen = (on) => {
+    if (!document.fullscreenEnabled || Boolean(on) === Boolean(document.fullscreenElement)) return;
+    // A browser refuses unless the user has just pressed a key or clicked.
+    (on ? document.documentElement.requestFullscreen() : document.exitFullscreen())
+      .catch((e) => console.info('raftarium: no full screen:', e.message));
+  };
 
   // ---- The address
 
@@ -153,6 +162,7 @@
   let resting = false; // browsers refuse more than about 100 changes in 30 s
   host.hash = () => location.hash.slice(1) || build.start || '';
   host.address = () => location.href.split('#')[0];
+  host.presenting = () => /(^|&)present(=1)?(&|$)/.test(hash === null ? host.hash() : hash);
   host.setHash = (text, visit) => {
     if (visit) writeHash();
     hash = String(text);
@@ -199,6 +209,7 @@
 
   // ---- Files and settings
 
+  host.course = () => build.course || '';
   host.download = (name, text) => {
     const link = document.createElement('a');
     link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));

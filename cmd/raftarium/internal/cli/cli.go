@@ -91,6 +91,7 @@ const (
 	StatusNotLinear    = 4
 	StatusNoProgress   = 5
 	StatusLinearUnsure = 6
+	StatusExpectation  = 7 // an "expect" of the scenario failed
 )
 
 // misuse is a wrong use of the command.

@@ -22,7 +22,7 @@ const atUsage = "open at this `time` of the run, like 1.5s; \"violation\" is one
 // isAddress reports whether an argument is a link, or its part after the "#". The name of an
 // existing file is not.
 func isAddress(arg string) bool {
-	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(`^\s*(https?://|#)|(^|#)(s|at|digest|event)=`).MatchString(arg) {
+	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(`^\s*(https?://|#)|(^|#)(s|at|digest|event|open)=`).MatchString(arg) {
 		return false
 	}
 	_, err := os.Lstat(arg)
@@ -39,7 +39,7 @@ func parseAddress(arg string) (link.Start, error) {
 	if err != nil {
 		return start, misuse{err}
 	}
-	if start.Scenario == "" {
+	if start.Scenario == "" && start.Open == "" {
 		return start, misusef(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
 	}
 	return start, nil
@@ -85,7 +85,7 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 		out.violation = n
 	case isAddress(o.scenario):
 		if start, err = parseAddress(o.scenario); o.at != "" {
-			start.At, start.Events, start.Digest = out.At, 0, ""
+			start.At, start.Events, start.Digest, start.Step = out.At, 0, "", 0
 		}
 	default:
 		return out, nil

@@ -47,6 +47,7 @@ type report struct {
 	// same in a browser; it is "" if it would be too long.
 	Open string `json:"open,omitempty"`
 	Link string `json:"link,omitempty"`
+	outcomes
 
 	virtual, wall time.Duration
 	lost          uint64
@@ -54,6 +55,7 @@ type report struct {
 	replay        string
 	program       string
 	verdict       check.Verdict
+	results       []cluster.Expectation // of the current future
 }
 
 type opsReport struct {
@@ -87,6 +89,8 @@ type violationJSON struct {
 	Event    uint64         `json:"event"`
 	Server   uint16         `json:"server,omitempty"`
 	Text     string         `json:"text"`
+	// Expected reports that the scenario expects the violation, or one that precedes it.
+	Expected bool `json:"expected,omitempty"`
 	// Causes is the chain of causes of the violation, the first cause first (--explain).
 	Causes  []string     `json:"causes,omitempty"`
 	Against *againstJSON `json:"against,omitempty"`
@@ -155,12 +159,15 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		Digest: fmt.Sprintf("%016x", r.Digest()), Interrupted: r.interrupted,
 		Bug:     cfg.Bug,
 		virtual: r.Now().Duration(), wall: wall, lost: st.Lost,
-		without: cfg.Without, replay: r.o.replay, verdict: v,
+		without: cfg.Without, replay: r.o.replay, verdict: v, results: r.Expectations(),
 	}
 	if v.Progress == check.Unknown && v.Judges(check.Progress) {
 		rep.Verdict.Unjudged = []check.Property{check.Progress}
 	}
 	rep.Verdict.Violations = violationLines(v.Violations)
+	for i, covered := range expected(v.Violations, rep.results) {
+		rep.Verdict.Violations[i].Expected = covered
+	}
 	var marks story.Marks
 	if !r.interrupted { // this repeats the run, which would take too long after an interrupt
 		marks = marksOf(r.code, r.sc, slices.Collect(maps.Values(r.chains))...)
@@ -209,7 +216,10 @@ func violationLines(list []check.Violation) []violationJSON {
 }
 
 // status returns the exit status of a run.
-func (r *report) status() int { return statusOf(&r.verdict) }
+func (r *report) status() int {
+	status, _ := unexpected(&r.verdict, r.results)
+	return graver(status, r.worst)
+}
 
 // statusOf returns the exit status for a verdict.
 func statusOf(v *check.Verdict) int {
@@ -294,7 +304,7 @@ func (r *report) print(w io.Writer) error {
 			say("and %d more; the first ones matter (--json has all that were kept)", len(r.Verdict.Violations)-i)
 			break
 		}
-		say("violation of %s at %s, in event %d: %s", x.Property, v.Violations[i].At, x.Event, x.Text)
+		say("%sviolation of %s at %s, in event %d: %s", words(x.Expected, "expected ", ""), x.Property, v.Violations[i].At, x.Event, x.Text)
 		var before violationJSON
 		if i > 0 {
 			before = r.Verdict.Violations[i-1]
@@ -307,6 +317,7 @@ func (r *report) print(w io.Writer) error {
 	}) {
 		say(whatMarksSay)
 	}
+	r.tell(say)
 	say("")
 	say("digest %s", r.Digest)
 	if r.Open != "" {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
@@ -39,7 +41,8 @@ same inputs give the same run, on every machine, byte for byte.
 
 Exit status: 0 success, 1 an environment error (no display, no toolchain,
 an address in use), 2 misuse; and of a run: 3 a safety or exactly-once violation,
-4 not linearizable, 5 no progress, 6 linearizability unknown.`,
+4 not linearizable, 5 no progress, 6 linearizability unknown, 7 a failed
+expectation.`,
 		Example: `  raftarium                          open the aquarium in a window
   raftarium figure8.txt --at 1.5s    open a scenario, a second and a half into it
   raftarium web                      the same in a browser
@@ -164,12 +167,21 @@ func first(args []string) string {
 	return args[0]
 }
 
-// completeScenario lets the shell complete file names.
-func completeScenario(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+// completeScenario lets the shell complete file names. If no file fits, it offers the built-in
+// scenarios.
+func completeScenario(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return nil, cobra.ShellCompDirectiveDefault
+	var names []string
+	if files, _ := filepath.Glob(typed + "*"); typed != "" && len(files) == 0 { // a bad pattern fits no file
+		for _, s := range scenarios.All() {
+			if strings.HasPrefix(s.Name, typed) {
+				names = append(names, s.Name+"\t"+s.Heading())
+			}
+		}
+	}
+	return names, cobra.ShellCompDirectiveDefault
 }
 
 // noEmptyFlag refuses text flags with an empty value, such as "$PART" if the variable is not set.

@@ -74,7 +74,9 @@ least 2 s, and then a connected majority must commit something new within 2 s.
 A scenario file contains the settings and actions of a run. Flags override its
 settings. The exit status is 0 if all checks pass, 3 after a safety or
 exactly-once violation, 4 if the history is not linearizable, 5 if nothing was
-committed though it should have been, 6 if linearizability could not be decided.`,
+committed though it should have been, 6 if linearizability could not be decided,
+7 if an "expect" line fails in any future of the file. A violation that the file
+expects leaves the status at 0. SCENARIO may also be a name from the library.`,
 		Example: `  raftarium run
   raftarium run --loss 5% --duplicate 1% --reorder 1% --faults crash,partition,pause --seed 42
   raftarium run figure8.txt --explain
@@ -291,6 +293,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 		status, err = r.printState()
 	} else {
 		rep := r.report(r.Final(), time.Since(start))
+		interrupted = errors.Join(interrupted, r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))
 		if o.about != "" {
 			if rep.Story, err = tellStory(ctx, p.Code, sc, about, r.Events()); err != nil {
 				return err
@@ -351,7 +354,10 @@ func (r *runner) advance(ctx context.Context, end netsim.Time, heap *spare, memo
 	r.chains = map[netsim.EventID][]netsim.Record{}
 	m := meter{w: r.s.Err, on: r.s.Terminal && !r.o.explain, start: time.Now()}
 	defer m.clear()
-	looked := r.Events()
+	looked, events := r.Events(), netsim.EventID(chunkEvents)
+	if r.o.explain {
+		events /= 20 // the world keeps only a few thousand sentences
+	}
 	for done := false; !done && !r.stopped(); {
 		if context.Cause(ctx) != nil {
 			m.clear()
@@ -365,7 +371,7 @@ func (r *runner) advance(ctx context.Context, end netsim.Time, heap *spare, memo
 			}
 		}
 		next := min(r.Now().Add(chunk), end)
-		reached := r.AdvanceWithin(next, chunkEvents)
+		reached := r.AdvanceWithin(next, events)
 		if !reached {
 			r.explain()
 		}

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"time"
 
@@ -100,6 +101,13 @@ func waitForScenario(name string, p Program, s Streams) (*script.Scenario, error
 			return nil, err
 		}
 		r, shown = strings.NewReader(start.Scenario), addressName
+		if start.Scenario == "" {
+			built, ok := scenarios.Find(start.Open)
+			if !ok {
+				return nil, noScenario(start.Open)
+			}
+			r, shown = strings.NewReader(built.Text), built.File()
+		}
 	} else if name == "-" {
 		shown = "standard input"
 	} else {
@@ -136,27 +144,38 @@ func openNamed(name string) (io.ReadCloser, string, error) {
 	if len(names) > 1 {
 		return nil, name, misusef("found %q, which fits %d files, but a run has one scenario", name, len(names))
 	}
-	f, err := os.Open(names[0])
-	if errors.Is(err, fs.ErrNotExist) {
-		if built, ok := scenarios.Find(name); ok {
-			return io.NopCloser(strings.NewReader(built.Text)), built.File(), nil
-		}
+	if built, ok := builtIn(name); ok {
+		return io.NopCloser(strings.NewReader(built.Text)), built.File(), nil
 	}
+	if isFolder(names[0]) {
+		return nil, name, fmt.Errorf("%q is a directory: name a file in it, or show all its files with the command `web`", names[0])
+	}
+	f, err := os.Open(names[0])
 	return f, names[0], err
+}
+
+// builtIn returns the built-in scenario that an argument names, unless a file has that name.
+func builtIn(name string) (scenarios.Scenario, bool) {
+	if _, err := os.Stat(name); !errors.Is(err, fs.ErrNotExist) && !isFolder(name) {
+		return scenarios.Scenario{}, false
+	}
+	return scenarios.Find(name)
+}
+
+func isFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
 }
 
 // noScenario returns the error for a name that is neither a file nor a built-in scenario.
 func noScenario(name string) error {
-	var names []string
-	for _, s := range scenarios.All() {
-		names = append(names, s.File())
+	near := scenarios.Nearest(name, scenarios.All())
+	for i := range near {
+		near[i] = strconv.Quote(near[i] + words(strings.HasSuffix(name, ".txt"), ".txt", ""))
 	}
-	near := script.Nearest(name, names)
-	if near == "" {
-		near = script.Nearest(name+".txt", names)
-	}
-	if near != "" {
-		return misusef("there is no scenario %q: %w; did you mean %q, which comes with the program?", name, fs.ErrNotExist, near)
+	if len(near) > 0 {
+		return misusef("there is no scenario %q: %w; did you mean %s, which %s with the program?",
+			name, fs.ErrNotExist, strings.Join(near, " or "), words(len(near) == 1, "comes", "come"))
 	}
 	return misusef("there is no scenario %q: %w", name, fs.ErrNotExist)
 }

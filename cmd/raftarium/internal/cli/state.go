@@ -46,7 +46,7 @@ func (r *runner) stopped() bool {
 	return r.stop.violation > 0 && len(r.Judge().Violations()) >= r.stop.violation
 }
 
-// printState writes the present state. It returns the exit status for the violations so far.
+// printState writes the present state. It returns the exit status for the run so far.
 func (r *runner) printState() (status int, err error) {
 	var v cluster.View
 	r.View(&v)
@@ -55,14 +55,22 @@ func (r *runner) printState() (status int, err error) {
 			fmt.Fprintf(r.s.Err, "note: the run has %s; this is the state at its end\n", count(uint64(len(v.Verdict.Violations)), "violation"))
 		}
 	}
-	if status = statusOf(&v.Verdict); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
+	if status, _ = unexpected(&v.Verdict, r.Expectations()); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
 		status = StatusOK // no complete search was made
 	}
+	var o outcomes
+	o.add(r, 0, false)
+	status, o.Whens = graver(status, o.worst), nil // a "when" may still trigger
 	st := state.Of(&v)
 	if r.o.json {
-		return status, printJSON(r.s.Out, st)
+		return status, printJSON(r.s.Out, struct {
+			state.State
+			outcomes
+		}{st, o})
 	}
-	_, err = io.WriteString(r.s.Out, stateText(&st, v.Now))
+	var results strings.Builder
+	o.tell(func(format string, args ...any) { fmt.Fprintf(&results, format+"\n", args...) })
+	_, err = io.WriteString(r.s.Out, stateText(&st, v.Now)+results.String())
 	return status, err
 }
 

@@ -27,7 +27,7 @@ type webOptions struct {
 func addWeb(root *cobra.Command, p Program, s Streams) {
 	o := webOptions{}
 	cmd := &cobra.Command{
-		Use:   "web [SCENARIO]",
+		Use:   "web [SCENARIO | FOLDER]",
 		Short: "Open the aquarium in a browser, or write it as a web site",
 		Long: `web builds this program as WebAssembly with the local Go toolchain (a release
 has that built in), serves it on loopback, prints the address and opens a browser.
@@ -35,11 +35,15 @@ has that built in), serves it on loopback, prints the address and opens a browse
 With --out it writes a static site instead, which any web host can serve at any
 path: plain files, each with its .br and .gz beside it for hosts that use them.
 That needs no toolchain and no server to look at again, and works offline once it
-was loaded.`,
+was loaded.
+
+A FOLDER is a course of your own: the library shows its scenario files, in
+the order of their names, in place of the built-in scenarios.`,
 		Example: `  raftarium web
   raftarium web figure8.txt --at 1.5s
   raftarium web --no-open --addr 127.0.0.1:9000
-  raftarium web --out public`,
+  raftarium web --out public
+  raftarium web my-course --out public`,
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -62,6 +66,17 @@ was loaded.`,
 }
 
 func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
+	var course []web.Scenario
+	if isFolder(o.scenario) {
+		if o.at != "" {
+			return misusef("--at names a time in one scenario, but %q is a folder: leave out --at", o.scenario)
+		}
+		var err error
+		if course, err = readCourse(ctx, o.scenario, p, s); err != nil {
+			return err
+		}
+		o.scenario = ""
+	}
 	run, err := opening(ctx, p, o.openOptions, s)
 	if err != nil {
 		return err
@@ -79,7 +94,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		if err := web.CheckOut(o.out); err != nil {
 			return err
 		}
-		site, err := makeSite(ctx, p, address, web.Thorough, s)
+		site, err := makeSite(ctx, p, address, course, web.Thorough, s)
 		if err != nil {
 			return err
 		}
@@ -99,7 +114,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		return err
 	}
 	defer ln.Close()
-	site, err := makeSite(ctx, p, address, web.Quick, s)
+	site, err := makeSite(ctx, p, address, course, web.Quick, s)
 	if err != nil {
 		return err
 	}
@@ -126,7 +141,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 }
 
 // makeSite returns the built-in page of this program, or builds it.
-func makeSite(ctx context.Context, p Program, start string, effort web.Effort, s Streams) (*web.Site, error) {
+func makeSite(ctx context.Context, p Program, start string, course []web.Scenario, effort web.Effort, s Streams) (*web.Site, error) {
 	o := web.Options{Package: p.Package, Tags: "viz", Effort: effort, Log: s.Err}
 	var site *web.Site
 	var err error
@@ -140,6 +155,9 @@ func makeSite(ctx context.Context, p Program, start string, effort web.Effort, s
 	}
 	if err == nil && site == nil {
 		site, err = web.Build(ctx, o)
+	}
+	if err == nil {
+		site, err = site.WithCourse(course)
 	}
 	if err != nil {
 		return nil, err

@@ -1,0 +1,98 @@
+//go:build !js && !noweb
+
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/web"
+)
+
+// shownFiles is the number of files in a folder whose errors are shown.
+const shownFiles = 5
+
+// readCourse reads and checks the scenario files of a folder, in the order of their names.
+func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web.Scenario, error) {
+	files, err := courseFiles(folder)
+	if err != nil {
+		return nil, err
+	}
+	var course []web.Scenario
+	var wrong []error
+	taken := map[string]string{}
+	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
+		if other, ok := taken[strings.ToLower(name)]; ok {
+			return nil, misusef("%q and %q would have the same address: rename one", other, file)
+		}
+		taken[strings.ToLower(name)] = file
+		sc, err := checkedScenario(ctx, file, p, s)
+		if _, mistake := errors.AsType[misuse](err); mistake {
+			wrong = append(wrong, err)
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		course = append(course, web.Scenario{Name: name, Text: sc.Source.Text})
+	}
+	if more := len(wrong) - shownFiles; more > 0 {
+		wrong = append(wrong[:shownFiles], fmt.Errorf("and errors in %s", count(uint64(more), "more file")))
+	}
+	return course, errors.Join(wrong...)
+}
+
+// courseFiles lists the scenario files of a folder. It omits hidden files, the lock files of
+// editors, a README or licence, and subfolders.
+func courseFiles(folder string) (files []string, err error) {
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return nil, fmt.Errorf("reading the course: %w", err)
+	}
+	var size int64
+	for _, e := range entries {
+		name := strings.ToLower(e.Name())
+		if ext := filepath.Ext(name); ext != ".txt" && ext != ".raft" || name[0] == '.' || name[0] == '~' ||
+			slices.Contains([]string{"readme.txt", "license.txt", "licence.txt"}, name) {
+			continue
+		}
+		file := filepath.Join(folder, e.Name())
+		info, err := os.Stat(file)
+		if err != nil {
+			return nil, fmt.Errorf("reading the course: %w", err)
+		}
+		if !info.Mode().IsRegular() {
+			continue
+		}
+		if size += info.Size(); size > web.MaxCourseSize {
+			return nil, misusef("the files of a course have at most %d MB together, and with %q they have more", web.MaxCourseSize>>20, file)
+		}
+		files = append(files, file)
+	}
+	switch {
+	case len(files) == 0:
+		return nil, misusef("the folder %q has no scenario files: their names end in .txt or .raft, like 01-elections.txt", folder)
+	case len(files) > web.MaxCourseFiles:
+		return nil, misusef("the folder %q has %d scenario files, but a course has at most %d", folder, len(files), web.MaxCourseFiles)
+	}
+	sortByName(files)
+	return files, nil
+}
+
+// sortByName sorts as a file manager does: without case, and lesson-2 before lesson-10.
+func sortByName(files []string) {
+	number := regexp.MustCompile(`\d+`)
+	key := func(file string) string {
+		stem := strings.ToLower(strings.TrimSuffix(file, filepath.Ext(file)))
+		return number.ReplaceAllStringFunc(stem, func(digits string) string { return fmt.Sprintf("%020s", digits) })
+	}
+	slices.SortStableFunc(files, func(a, b string) int { return cmp.Compare(key(a), key(b)) })
+}
