@@ -31,7 +31,7 @@ func Library() (list []Scenario) {
 }
 
 // Search returns the scenarios whose name or header has each word of the query. Matches in the
-// name, the title and the topic come first. A number matches only there, and only as a whole.
+// name, the title and the topic come first. A number must follow the same word as in the query.
 func Search(query string, among []Scenario) []Scenario {
 	wanted := words(query)
 	var best, others []Scenario
@@ -43,7 +43,7 @@ func Search(query string, among []Scenario) []Scenario {
 		}
 		for key, value := range s.header() {
 			if key == "" {
-				have = append(have, slices.DeleteFunc(words(value), isNumber)...)
+				have = append(have, words(value)...)
 			}
 		}
 		if hasAll(have, wanted) {
@@ -54,8 +54,15 @@ func Search(query string, among []Scenario) []Scenario {
 }
 
 func hasAll(have, wanted []string) bool {
-	for _, w := range wanted {
-		if !slices.ContainsFunc(have, func(h string) bool { return h == w || !isNumber(w) && strings.Contains(h, w) }) {
+	text := " " + strings.Join(have, " ") + " "
+	for i, w := range wanted {
+		if isNumber(w) {
+			w = " " + w + " "
+			if i > 0 {
+				w = wanted[i-1] + w
+			}
+		}
+		if !strings.Contains(text, w) {
 			return false
 		}
 	}

@@ -56,13 +56,16 @@ var (
 	amounts = regexp.MustCompile(`(\d)(ms|s|%)`)
 	verbAt  = regexp.MustCompile(`^(at +[0-9.]+m?s +[a-z]+|[a-z]+)`)
 	names   = regexp.MustCompile(`(s\d) (s\d)`)
+	hasText = regexp.MustCompile(` (put|append|get|note|fire) `)
+	decimal = regexp.MustCompile(`^(at +\d+)\.(\d)`)
+	setting = regexp.MustCompile(`^([a-z]+) `)
 	word    = regexp.MustCompile(`"([^"]*)"`)
 )
 
 // unlessText excludes comments, operations and notes from a change.
 func unlessText(change func(string) string) func(string) string {
 	return func(line string) string {
-		if strings.HasPrefix(line, "#") || regexp.MustCompile(` (put|append|get|note|fire) `).MatchString(line) {
+		if strings.HasPrefix(line, "#") || hasText.MatchString(line) {
 			return line
 		}
 		return change(line)
@@ -103,7 +106,7 @@ var saved = map[string]func(string) string{
 		return lines(s, unlessText(func(l string) string { return amounts.ReplaceAllString(l, "$1 $2") }))
 	},
 	"decimal commas": func(s string) string {
-		return lines(s, func(l string) string { return regexp.MustCompile(`^(at +\d+)\.(\d)`).ReplaceAllString(l, "$1,$2") })
+		return lines(s, func(l string) string { return decimal.ReplaceAllString(l, "$1,$2") })
 	},
 	"commas between names": func(s string) string {
 		return lines(s, unlessText(func(l string) string { return names.ReplaceAllString(l, "$1, $2") }))
@@ -112,8 +115,26 @@ var saved = map[string]func(string) string{
 		return lines(s, func(l string) string { return verbAt.ReplaceAllStringFunc(l, strings.ToUpper) })
 	},
 	"colons": func(s string) string {
-		return lines(s, func(l string) string { return regexp.MustCompile(`^([a-z]+) `).ReplaceAllString(l, "$1: ") })
+		return lines(s, func(l string) string { return setting.ReplaceAllString(l, "$1: ") })
 	},
+}
+
+// plainSpaces replaces the no-break spaces in the texts of an action, which the parser keeps.
+func plainSpaces(action script.Action) script.Action {
+	plain := func(s string) string { return strings.ReplaceAll(s, "\u00a0", " ") }
+	switch a := action.(type) {
+	case script.Note:
+		return script.Note{Text: plain(a.Text)}
+	case script.When:
+		return script.When{Fact: a.Fact, Action: plainSpaces(a.Action)}
+	case script.Ask:
+		ask := script.Ask{Question: plain(a.Question)}
+		for _, c := range a.Choices {
+			ask.Choices = append(ask.Choices, script.Choice{Text: plain(c.Text), Reply: plain(c.Reply), Right: c.Right})
+		}
+		return ask
+	}
+	return action
 }
 
 func TestScenariosAreTheSameHoweverTheyAreSaved(t *testing.T) {
@@ -129,9 +150,7 @@ func TestScenariosAreTheSameHoweverTheyAreSaved(t *testing.T) {
 		}
 		for i := range sc.Steps {
 			sc.Steps[i].Line = 0
-			if n, ok := sc.Steps[i].Action.(script.Note); ok {
-				sc.Steps[i].Action = script.Note{Text: strings.ReplaceAll(n.Text, "\u00a0", " ")}
-			}
+			sc.Steps[i].Action = plainSpaces(sc.Steps[i].Action)
 		}
 		return sc
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	shipped "raftarium/docs/scenarios"
 	"raftarium/kv"
 	"raftarium/kv/client"
 	"raftarium/kv/server"
@@ -22,11 +23,15 @@ import (
 
 const dir = "../../docs/scenarios"
 
+var code = cluster.Code{
+	Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation(),
+}
+
 // seeds are tried in addition to the seed in the file, because the statements in a header must
 // follow from the actions and not from luck.
 var seeds = []uint64{0, 1001, 1002, 1003}
 
-// promises contains the checks of the headers' statements, by file.
+// promises contains the checks of the headers' statements that `expect` cannot express, by file.
 var promises = map[string]func(*run){
 	"election.txt":             election,
 	"partition.txt":            partition,
@@ -44,20 +49,13 @@ var promises = map[string]func(*run){
 }
 
 func TestEveryScenarioKeepsItsPromise(t *testing.T) {
-	files, err := filepath.Glob(filepath.Join(dir, "*.txt"))
-	if err != nil || len(files) == 0 {
-		t.Fatalf("no scenarios in %s: %v", dir, err)
-	}
-	if len(files) != len(promises) {
-		t.Errorf("%d scenarios, and %d have promises that are tested", len(files), len(promises))
-	}
-	for _, name := range files {
-		base := filepath.Base(name)
-		promise := promises[base]
-		if promise == nil {
-			t.Errorf("nobody tests what %s promises", base)
-			continue
+	for _, s := range shipped.All() {
+		listed := slices.Contains(shipped.Library(), s)
+		if !listed && promises[s.File()] == nil {
+			t.Errorf("%s is not in the library, and no test checks its header", s.Name)
 		}
+	}
+	for base, promise := range promises {
 		for _, seed := range seeds {
 			t.Run(fmt.Sprintf("%s/seed=%d", base, seed), func(t *testing.T) {
 				promise(open(t, base, seed))
@@ -82,7 +80,7 @@ func open(t *testing.T, name string, seed uint64, change ...func(*script.Scenari
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lines := strings.Split(strings.TrimPrefix(string(text), "\"needs raftarium format 2\"\n"), "\n"); !strings.HasPrefix(lines[0], "# ") || strings.Count(string(text), "\n# ") < 5 {
+	if s := shipped.New(name, string(text)); s.Summary() == "" || strings.Count(string(text), "\n# ") < 5 {
 		t.Errorf("%s does not say what to watch", name)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), name)
@@ -95,9 +93,7 @@ func open(t *testing.T, name string, seed uint64, change ...func(*script.Scenari
 	for _, f := range change {
 		f(sc)
 	}
-	s, err := cluster.Open(cluster.Code{
-		Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation(),
-	}, sc, cluster.Options{Narrate: true})
+	s, err := cluster.Open(code, sc, cluster.Options{Narrate: true})
 	if err != nil {
 		t.Fatal(err)
 	}
