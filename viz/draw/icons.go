@@ -40,6 +40,7 @@ const (
 	IconSave     // an arrow down to a line
 	IconMore     // three dots
 	IconBranch   // a line that forks
+	IconScreen   // a screen on a stand
 )
 
 // Draw draws the icon with its middle at c in a square with the given side, in points.

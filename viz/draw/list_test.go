@@ -35,7 +35,7 @@ func TestRectangles(t *testing.T) {
 }
 
 func TestEveryIconDrawsWithinItsSquare(t *testing.T) {
-	for i := IconPlay; i <= IconBranch; i++ {
+	for i := IconPlay; i <= IconScreen; i++ {
 		var l List
 		i.Draw(&l, Point{100, 100}, 20, RGB(1))
 		if len(l.Cmds) == 0 {

@@ -74,6 +74,10 @@ func (p pen) icon(i Icon) {
 		for _, x := range [3]float32{-0.68, 0, 0.68} {
 			p.dot(x, 0, 0.2)
 		}
+	case IconScreen:
+		p.line(-0.9, -0.75, 0.9, -0.75, 0.9, 0.4, -0.9, 0.4, -0.9, -0.75)
+		p.line(0, 0.4, 0, 0.85)
+		p.line(-0.45, 0.85, 0.45, 0.85)
 	case IconBranch:
 		p.line(-0.9, -0.45, 0.65, -0.45)
 		p.line(-0.55, -0.45, 0.05, 0.5, 0.65, 0.5)

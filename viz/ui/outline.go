@@ -13,7 +13,7 @@ type outline struct {
 }
 
 // panelOrder is the reading order of the parts of the window, by ID. Other parts, such as the cards
-// of the tour or of a violation, have the position of "".
+// of a lesson or of a violation, have the position of "".
 var panelOrder = [...]string{
 	"transport", "top", "", "bar", "panel", "views", "stage", "keys", "inspector", "inspector/story", "story", "narration", "logs", "time",
 }

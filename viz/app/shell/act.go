@@ -49,7 +49,7 @@ func (undo) apply(m *model) {
 	} else if t != nil {
 		actions = max(t.Undo, 1)
 	}
-	if m.seek != nil {
+	if m.seek != nil || m.asking() && m.refuse() {
 		return
 	}
 	old := m.travel.Current()
@@ -75,6 +75,11 @@ func (m *model) act(a script.Action, key string) error {
 	if m.seek != nil && !m.seek.goes {
 		m.halt()
 	}
+	if m.asking() {
+		m.say(chooseFirst, true)
+		return errQuestion
+	}
+	m.keepStops()
 	future := m.travel.Current()
 	text, err := m.travel.Act(a)
 	m.refresh()
@@ -83,7 +88,8 @@ func (m *model) act(a script.Action, key string) error {
 		return err
 	}
 	m.acts++
-	if m.travel.Current() != future {
+	m.talk.bound = noStop
+	if _, task := m.task(); m.travel.Current() != future && !task {
 		text = "New future: " + text
 	}
 	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1}

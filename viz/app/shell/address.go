@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -22,9 +23,8 @@ func (copyLink) apply(m *model) {
 		save{}.apply(m)
 		return
 	}
-	l, err := m.here().link, error(nil)
-	l.Play = false
-	if l.Scenario, err = m.scenarioText(); err != nil {
+	l, err := m.withRun(m.here().link)
+	if l.Play = false; err != nil {
 		m.say("The run cannot be written: "+err.Error(), true)
 		return
 	}
@@ -39,7 +39,7 @@ func (copyLink) apply(m *model) {
 		m.offer("The link was not copied", err.Error(), "Save the link as a file", saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"})
 		return
 	}
-	m.say("Copied the link to "+clockText(l.At)+".", false)
+	m.say("Copied the link to "+clockText(m.view.Now.Duration())+".", false)
 }
 
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
@@ -61,8 +61,8 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	}
 	old := s.run
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
-	if l.Scenario != "" && (err == nil || first) {
-		err = errors.Join(err, s.startText(l.Scenario, printable(l.Name, maxField)))
+	if (l.Scenario != "" || l.Open != "") && (err == nil || first) {
+		err = errors.Join(err, s.startLink(l))
 	}
 	if err != nil {
 		title := "The run was not opened"
@@ -77,11 +77,24 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	if first || s.travel == old.travel {
 		back = nil
 	}
-	s.restore(l, s.travel.Current(), back)
+	f := s.travel.Current()
+	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.talk.stops) {
+		f = s.talk.future(l.Step - 1)
+	}
+	s.restore(l, f, back)
 }
 
-// startText opens the scenario of an address.
-func (m *model) startText(text, name string) error {
+// startLink opens the scenario that an address contains or names.
+func (m *model) startLink(l link.Start) error {
+	text, name, from := l.Scenario, printable(l.Name, maxField), origin{}
+	if l.Open != "" {
+		file, err := m.library.find(l.Open)
+		if err == nil {
+			text, name, from = cmp.Or(text, file.Text), file.Heading(), origin{*file, true, text != ""}
+		} else if text == "" {
+			return err
+		}
+	}
 	sc, err := script.Parse(strings.NewReader(text), "the address")
 	if err == nil {
 		err = m.start(sc, titleOf(name, sc))
@@ -89,7 +102,14 @@ func (m *model) startText(text, name string) error {
 	if err != nil {
 		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)
 	}
-	m.tour, m.toast = tour{}, nil
+	if m.describe(name, text); from.listed {
+		m.origin = from
+		m.preview()
+	}
+	if m.browsing() {
+		m.dialog = noDialog
+	}
+	m.welcome, m.toast = false, nil
 	return nil
 }
 
@@ -97,6 +117,18 @@ func (m *model) startText(text, name string) error {
 // the link; it is nil if there is none.
 func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	at := netsim.Time(l.At)
+	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
+	if l.Events == 0 && at == 0 && (l.Step > 0 || m.guided()) {
+		m.preview()
+		m.enterAt(l.Step)
+		m.show(l)
+		if m.embedded && m.talk.on() && m.talk.bound == noStop && !m.asking() && m.following() != noStop {
+			nextStop{}.apply(m) // the visitor has pressed Play on the poster
+		}
+		return
+	}
+	m.passQuestions(func(stop int) bool { return stop < l.Step-1 })
+	m.passQuestionsTo(f, at, netsim.EventID(l.Events))
 	if l.Events == 0 && at >= m.view.Now { // an address with only a time plays from there
 		m.playing = true
 		m.preview()

@@ -43,6 +43,8 @@ func (s *Shell) pass(d time.Duration, events int) error {
 	}
 	if to := s.world.Now().Add(d); !s.passTo(to, events) {
 		return errors.New(tooMuch(to.Duration(), s.world.Now()))
+	} else if s.asking() && s.view.Now < to {
+		return errQuestion
 	}
 	return nil
 }
@@ -102,7 +104,9 @@ func (s *Shell) seekNow(to visit) error {
 		s.travel.Work(mostEvents)
 	}, seeking{})
 	if s.seek != nil || s.view.Events < to.event || s.view.Now < to.at {
-		s.halt()
+		if s.halt(); s.asking() {
+			return errQuestion
+		}
 		return fmt.Errorf("the instant is too far ahead: the run came to %v, event %d", s.view.Now.Duration(), s.view.Events)
 	}
 	return nil
@@ -141,6 +145,9 @@ func (s *Shell) Compare(a, b string) string {
 	y, errB := s.future(b)
 	if err := cmp.Or(errA, errB); err != nil {
 		return jsonText(nil, err)
+	}
+	if s.secret() {
+		return jsonText(nil, errQuestion)
 	}
 	return jsonText(s.travel.Compare(x, y))
 }

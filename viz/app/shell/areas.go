@@ -13,7 +13,7 @@ type areas struct {
 	panel                draw.Rect // the controls, or the open drawer
 	tabs, stage          draw.Rect
 	inspector, narration draw.Rect
-	card                 draw.Rect // a violation, or the tour
+	card                 draw.Rect // see card
 	transport            draw.Rect // the time controls of a narrow window
 	logs, timeline       draw.Rect
 	bar                  draw.Rect // opens the drawers of a narrow window
@@ -38,9 +38,11 @@ const (
 func (s *Shell) sideWidth() float32 {
 	card := s.cardNow()
 	switch {
+	case card == captionCard && s.guided():
+		return min(max(s.size.X*0.28, 280), 420)
 	case s.size.X >= 1240:
 		return 316
-	case s.settings.Large && card != tourCard && card != lessonCard:
+	case s.settings.Large && card != tourCard && card != captionCard && card != lessonCard:
 		return 220
 	}
 	return 256
@@ -51,7 +53,7 @@ type needs struct {
 	servers    int
 	strip, bug bool    // there is a banner; it is that of a seeded bug
 	card       float32 // the height of the open card, 0 if there is none
-	tour       bool    // the card is that of the tour, which may become lower
+	reading    bool    // the user follows the stops, and needs no controls
 	story      bool    // a story is open
 	futures    bool    // the run has several
 	timeline   float32 // its preferred height
@@ -61,11 +63,16 @@ type needs struct {
 // arrange divides the window.
 func (s *Shell) arrange(o *scene.Options) areas {
 	a := areas{whole: draw.Rect{W: s.size.X, H: s.size.Y}, side: s.sideWidth(), large: s.settings.Large, narrow: narrow(s.size), dense: s.size.Y < denseBelow}
+	if s.presenting || s.browsing() {
+		return a
+	}
 	card := s.cardNow()
 	n := needs{
-		servers: len(s.view.Servers), strip: s.hasBanner(), bug: s.view.Bug != "", tour: card == tourCard,
+		servers: len(s.view.Servers), strip: s.hasBanner(), bug: s.view.Bug != "",
 		story: s.story.open(), futures: len(s.travel.Futures()) > 1, timeline: s.timeline.height(s, o), drawer: s.drawer,
 	}
+	_, task := s.task()
+	n.reading = card == captionCard && !task && !s.strayed() && (s.inLesson() || a.narrow) && s.drawer == noDrawer
 	if a.narrow {
 		n.card = cards[card].height(s, lowerWidth(s.size))
 		a.arrangeNarrow(&n)
@@ -155,7 +162,9 @@ func (a *areas) arrangeWide(n *needs) {
 	servers, card := n.servers, n.card
 	r := a.whole
 	a.top = cutTop(&r, 48)
-	a.panel = cutLeft(&r, 224)
+	if !n.reading {
+		a.panel = cutLeft(&r, 224)
+	}
 	if n.strip { // beside the controls, which do not move
 		a.strip = cutTop(&r, 30)
 	}
@@ -171,7 +180,7 @@ func (a *areas) arrangeWide(n *needs) {
 		logs = min(logs, largeLogs(servers, r.H))
 	}
 	var side draw.Rect
-	if w := a.side; r.W-w >= besideLeast {
+	if w := a.side; r.W-w >= besideLeast || n.reading {
 		// Narration and inspector need the height more than the logs need the width.
 		side = cutRight(&r, w)
 		a.logs = cutBottom(&r, logs)
@@ -179,13 +188,13 @@ func (a *areas) arrangeWide(n *needs) {
 		a.logs = cutBottom(&r, logs)
 		side = cutRight(&r, w)
 	}
-	if card > side.H*0.7 && n.tour {
-		card = side.H * 0.7 // its steps differ in length, and they refer to the narration below
-	}
 	a.card = cutTop(&side, card)
+	if card > 0 && side.H < partLeast/2 {
+		a.card.H += cutTop(&side, side.H).H
+	}
 	switch {
-	case card > 0 && side.H < 2*partLeast:
-		// Only one of the two has room. A tour and a violation refer to the narration.
+	case card > 0 && side.H < 2*partLeast || n.reading:
+		// Only one of the two has room. A lesson and a violation refer to the narration.
 	case side.H*0.42 < partLeast:
 		a.inspector = cutTop(&side, side.H-partLeast)
 	default:
@@ -226,6 +235,10 @@ func (a *areas) arrangeNarrow(n *needs) {
 		a.strip = cutTop(&r, answerStrip)
 	case n.strip:
 		a.strip = cutTop(&r, high.strip)
+	}
+	if n.reading {
+		a.arrangeReading(n, r, high)
+		return
 	}
 	a.bar = cutBottom(&r, high.bar)
 	short := !aside && r.H < 420
@@ -268,6 +281,19 @@ func (a *areas) arrangeNarrow(n *needs) {
 		a.timeline = cutBottom(&lower, max(min(lower.H-least-30, n.timeline), low))
 		a.logs = lower
 	}
+	a.tabs = cutTop(&r, high.tabs)
+	a.stage = r
+}
+
+// arrangeReading divides r, a phone without its top bar, among the stage, the logs and the card of
+// the stops. A question needs all three.
+func (a *areas) arrangeReading(n *needs, r draw.Rect, high *bars) {
+	if a.aside {
+		a.card = cutRight(&r, lowerWidth(draw.Point{X: a.whole.W, Y: a.whole.H}))
+	} else {
+		a.card = cutBottom(&r, min(max(n.card, r.H*0.24), r.H*0.46))
+	}
+	a.logs = cutBottom(&r, min(25+20*float32(n.servers), r.H*0.34))
 	a.tabs = cutTop(&r, high.tabs)
 	a.stage = r
 }

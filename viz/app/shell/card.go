@@ -11,19 +11,22 @@ const (
 	alarmCard
 	lessonCard
 	clueCard
+	captionCard
 	tourCard
 )
 
 // cardNow returns the open card with the highest priority.
-func (m *model) cardNow() card {
+func (s *Shell) cardNow() card {
 	switch {
-	case m.alarm:
+	case s.alarm:
 		return alarmCard
-	case m.lesson != nil:
+	case s.lesson != nil:
 		return lessonCard
-	case m.clue:
+	case s.clue:
 		return clueCard
-	case m.tour.On():
+	case s.guided() || s.talk.on() && !narrow(s.size): // on a phone, the card takes the place of the timeline
+		return captionCard
+	case s.welcome:
 		return tourCard
 	}
 	return noCard
@@ -34,11 +37,12 @@ var cards = [...]struct {
 	height func(s *Shell, width float32) float32
 	draw   func(s *Shell, r draw.Rect)
 }{
-	noCard:     {func(*Shell, float32) float32 { return 0 }, nil},
-	alarmCard:  {(*Shell).alarmHeight, (*Shell).drawAlarm},
-	lessonCard: {(*Shell).lessonHeight, (*Shell).drawLesson},
-	clueCard:   {(*Shell).clueHeight, (*Shell).drawClue},
-	tourCard:   {(*Shell).tourHeight, (*Shell).drawTour},
+	noCard:      {func(*Shell, float32) float32 { return 0 }, nil},
+	alarmCard:   {(*Shell).alarmHeight, (*Shell).drawAlarm},
+	lessonCard:  {(*Shell).lessonHeight, (*Shell).drawLesson},
+	clueCard:    {(*Shell).clueHeight, (*Shell).drawClue},
+	captionCard: {(*Shell).captionHeight, func(s *Shell, r draw.Rect) { s.place(&s.caption, nil, r) }},
+	tourCard:    {(*Shell).welcomeHeight, (*Shell).drawWelcome},
 }
 
 func (c card) draw(s *Shell, _ frame, r draw.Rect) { cards[c].draw(s, r) }

@@ -69,6 +69,9 @@ func (m *model) tick() bool {
 			m.toast, changed = nil, true
 		}
 	}
+	if m.browsing() { // the run waits while it is hidden
+		return m.library.pictures.work(m.code) || changed
+	}
 	if m.jumped { // the jump has used the budget of this tick
 		m.jumped = false
 		return true
@@ -81,12 +84,13 @@ func (m *model) tick() bool {
 		m.heard, changed = heard{}, true
 	}
 	changed = m.survey() || changed
+	changed = m.findStops(m.budget) || changed
 	if m.judgeEnd() {
 		m.refresh()
 		changed = true
 	}
 	changed = m.story.work(m) || changed
-	if !m.playing {
+	if !m.playing || m.blank {
 		return changed
 	}
 	m.pass()
@@ -104,7 +108,9 @@ func (m *model) pass() {
 	}
 	// The limit counts events and ignores the clock, so that the same input gives the same run on a
 	// slow machine.
-	m.passTo(m.world.Now().Add(cmp.Or(d, longestTick)), m.budget)
+	if d = cmp.Or(d, longestTick); !m.passStops(d) {
+		m.passTo(m.world.Now().Add(d), m.budget)
+	}
 }
 
 // longestTick is the virtual time of a tick at the highest speed, in a run with few events.

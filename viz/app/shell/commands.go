@@ -53,7 +53,7 @@ func init() {
 
 		{"nextfuture", "Next future", "ArrowDown", groupFutures, otherFuture(1), false, ""},
 		{"previousfuture", "Previous future", "ArrowUp", groupFutures, otherFuture(-1), false, ""},
-		{"futures", "List, rename or delete futures", "*", groupFutures, always(showDialog{dialogFutures}), false, ""},
+		{"futures", "List, rename or delete futures", "*", groupFutures, listFutures, false, ""},
 
 		{"slice", "Cut the network", "P", groupFaults, always(setTool{toolSlice}), false, ""},
 		{"lasso", "Lasso a group", "G", groupFaults, always(setTool{toolLasso}), false, ""},
@@ -95,8 +95,9 @@ func init() {
 			return act{Action: script.Reads{By: m.nextReads()}}
 		}, false, ""},
 
-		{"library", "Scenarios", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
+		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
 		{"link", "Copy link to this moment", "=", groupRun, always(copyLink{}), false, ""},
+		{"frame", "Copy for a web page", "&", groupRun, always(copyFrame{}), false, ""},
 		{"rewind", "Start again without my actions", "Shift+Home", groupRun, always(rewind{}), false, ""},
 		{"rules", "Switch rules off", "M", groupRun, always(showDialog{dialogRules}), false, ""},
 		{"bugs", "Find the bug", "!", groupRun, always(findBugs{}), false, ""},
@@ -109,12 +110,13 @@ func init() {
 
 		{"tab", "Cluster or keys", "V", groupView, nextTab, false, ""},
 		{"actions", "Actions of the selection", "Enter", groupView, enter, false, ""},
-		{"earlier", "Earlier log entries", "PageUp", groupView, always(scrollLogs{By: -8}), true, ""},
-		{"later", "Later log entries", "PageDown", groupView, always(scrollLogs{By: 8}), true, ""},
+		{"earlier", "Previous stop, or earlier entries", "PageUp", groupView, pageKey(false), true, ""},
+		{"later", "Next stop, or later entries", "PageDown", groupView, pageKey(true), true, ""},
 		{"theme", "Dark or light", ",", groupView, func(m *model) intent { return setTheme{next(m.settings.Theme, system, dark, light)} }, false, ""},
 		{"large", "Large type, for a projector", "W", groupView, func(m *model) intent { return setLarge{!m.settings.Large} }, false, ""},
 		{"motion", "Reduced motion", ".", groupView, func(m *model) intent { return setMotion{next(m.settings.Motion, system, reduced, full)} }, false, ""},
-		{"tour", "Guided tour", "J", groupView, func(m *model) intent { return SetTour{!m.tour.On()} }, false, ""},
+		{"tour", "Continue the course", "J", groupView, continueCourse, false, ""},
+		{"present", "Present", "F2", groupView, func(m *model) intent { return present{!m.presenting} }, false, ""},
 		{"shot", "Picture of the window", "F12", groupView, always(screenshot{}), false, ""},
 		{"keys", "All keys", "?", groupView, always(showDialog{dialogKeys}), false, ""},
 		{"back", "Close or cancel", "Escape", groupView, always(back{}), false, ""},

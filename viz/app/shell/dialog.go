@@ -25,9 +25,10 @@ const (
 	dialogRename
 	dialogFilter
 	dialogLibrary
+	dialogSearch
 )
 
-// dialogKind is an entry of the table of dialogs. A dialog has a form or its own drawing.
+// dialogKind is an entry of the table of dialogs. A dialog has a form, its own drawing, or both.
 type dialogKind struct {
 	draw func(*Shell)
 	form *form
@@ -51,6 +52,7 @@ func init() {
 		dialogRename:  {form: &renameForm},
 		dialogFilter:  {draw: (*Shell).drawFilter},
 		dialogLibrary: {draw: (*Shell).drawLibrary},
+		dialogSearch:  {draw: (*Shell).drawLibrary, form: &searchForm},
 	}
 }
 
@@ -69,7 +71,7 @@ type dialogs struct {
 func (d *dialogs) draw(s *Shell, _ frame, _ draw.Rect) {
 	s.on("dialog/close", showDialog{})
 	s.on("dialog/backdrop", showDialog{})
-	if k := &dialogKinds[d.dialog]; k.form != nil {
+	if k := &dialogKinds[d.dialog]; k.draw == nil {
 		s.drawField(k.form)
 	} else {
 		k.draw(s)

@@ -140,10 +140,10 @@ func (s *Shell) more(col *column) {
 		bugs.Selected = s.view.Bug != ""
 		col.buttons(bugs)
 	}
-	col.buttons(s.button("seed", "Seed "+strconv.FormatUint(s.view.Seed, 10)), s.button("tour", "Guided tour"))
+	col.buttons(s.button("seed", "Seed "+strconv.FormatUint(s.view.Seed, 10)), s.button("tour", "The course"))
 	col.buttons(s.button("undo", ""), s.button("rewind", "Start again"))
 	col.buttons(s.button("theme", "Theme: "+string(s.settings.Theme)), s.button("motion", "Motion: "+string(s.settings.Motion)))
 	large := s.button("large", "Large type")
 	large.Selected = s.settings.Large
-	col.buttons(large)
+	col.buttons(large, s.button("present", ""))
 }

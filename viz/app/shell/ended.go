@@ -29,6 +29,10 @@ func (m *model) checkFull() {
 
 // refuse reports whether the run is full. If it is, refuse stops time and tells the user.
 func (m *model) refuse() bool {
+	if m.asking() {
+		m.say(chooseFirst, false)
+		return true
+	}
 	if !m.full() {
 		return false
 	}

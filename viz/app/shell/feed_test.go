@@ -47,7 +47,7 @@ func TestFiltersCombine(t *testing.T) {
 func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	r := open(t, wide)
 	sc, _ := scenarios.Find("partition")
-	r.Apply(openShipped{&sc})
+	r.Apply(openListed{Scenario: &sc})
 	r.must(r.Seek("6s"))
 	if s := r.server(1); len(s.Overwritten) == 0 || s.Overwritten[0].Term != 1 || s.Raft.Entry(s.Overwritten[0].Index).Term == 1 {
 		t.Errorf("the old leader replaced %+v", s.Overwritten)

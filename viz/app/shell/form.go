@@ -114,6 +114,9 @@ func (s *Shell) typing(in *ui.Input) {
 			_, n := utf8.DecodeLastRuneInString(text)
 			text = text[:len(text)-n]
 		case "Enter":
+			if s.browsing() && s.focus != fieldID && s.Press(s.focus, false) {
+				return
+			}
 			if text != s.field.Text {
 				s.Apply(edit{text})
 			}

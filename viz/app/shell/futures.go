@@ -16,10 +16,16 @@ func (i switchFuture) apply(m *model) {
 	if i.to == m.travel.Current() {
 		return
 	}
+	if m.reveals(i.to) {
+		m.say(futuresHidden, false)
+		return
+	}
 	name := m.travel.Name(i.to)
 	m.leave()
 	m.jump(func() { m.travel.Switch(i.to) }, seeking{arrived: m.visited})
-	m.say("Future: "+name, false)
+	if !m.secret() { // the name may describe a later action
+		m.say("Future: "+name, false)
+	}
 }
 
 // otherFuture returns a function that makes the intent for the next future (by 1) or the previous
@@ -73,6 +79,9 @@ func (i deleteFuture) apply(m *model) {
 		return
 	}
 	delete(m.lanes.of, i.future)
+	if m.talk.firstIn(i.future) != noStop || slices.Index(m.talk.futures, i.future) == 0 {
+		m.talk = talk{open: noStop, bound: noStop}
+	}
 	m.acts++
 	m.say("The future is deleted.", false)
 }
@@ -102,4 +111,12 @@ func (s *Shell) drawFutures() {
 		}
 		c.Text(draw.Point{X: r.X + 11, Y: r.Y + r.H/2}, about, draw.Sans, ui.SizeSmall+1, draw.Left, r.W-11, c.Theme.Dim)
 	})
+}
+
+// listFutures returns the intent that opens the list of futures.
+func listFutures(m *model) intent {
+	if m.secret() {
+		return Say{futuresHidden}
+	}
+	return showDialog{dialogFutures}
 }

@@ -86,7 +86,7 @@ func TestOpeningScenariosKeepsTheUsersRun(t *testing.T) {
 	r := open(t, wide).lead()
 	threeFutures(r)
 	digest := r.view.Digest
-	for _, id := range []string{"scenario/figure8", "scenario/appends", "earlier/0"} {
+	for _, id := range []string{"scenario/figure-8", "course/lesson-2", "earlier/0"} {
 		r.click("button/library")
 		r.click(id)
 	}

@@ -13,6 +13,15 @@ import (
 
 // keys handles the keyboard.
 func (s *Shell) keys(in *ui.Input) {
+	if s.remoteKeys(in) {
+		return
+	}
+	if s.dialog == dialogLibrary && len(in.Runes) > 0 && in.Runes[0] != ' ' { // typing searches
+		s.Apply(showDialog{dialogSearch})
+		if s.focus = ""; in.Runes[0] == '/' {
+			in.Runes = in.Runes[1:]
+		}
+	}
 	if s.dialogHasField() {
 		s.typing(in)
 		return
@@ -65,6 +74,11 @@ func (s *Shell) key(k ui.Key) {
 	case "Tab":
 		s.moveFocus(k.Shift)
 		return
+	case "F5":
+		if s.desktop && !modal { // a browser reloads the page
+			s.Apply(present{true})
+		}
+		return
 	case "Escape":
 		if !modal && s.focus != "" {
 			s.focus = ""
@@ -95,7 +109,9 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 		return false
 	}
 	if len(name) == 1 && name[0] >= '1' && name[0] <= '9' {
-		if id := raft.ID(name[0] - '0'); s.server(id) != nil && !repeat {
+		if id := raft.ID(name[0] - '0'); s.asking() && s.choicesShown() {
+			s.Apply(predict(id - 1))
+		} else if s.server(id) != nil && !repeat {
 			if s.stage.tool != noTool {
 				s.Apply(choose{int(id)})
 			} else {

@@ -76,7 +76,9 @@ func TestEveryKeyDoesWhatTheTableSays(t *testing.T) {
 		{",", nil, func(r *rig) bool { return r.settings.Theme == dark }},
 		{"W", nil, func(r *rig) bool { return r.settings.Large && r.Zoom(1920, 1080) > 1.5 }},
 		{".", nil, func(r *rig) bool { return r.settings.Motion == reduced }},
-		{"J", nil, func(r *rig) bool { return r.tour.On() }},
+		{"J", nil, func(r *rig) bool { return r.inLesson() }},
+		{"&", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "<iframe") }},
+		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
 		{"?", nil, dialog(dialogKeys)},
 		{"Escape", func(r *rig) { r.Dismiss() }, func(r *rig) bool { return r.selected == scene.Thing{} }},
@@ -138,11 +140,6 @@ func TestKeysAreUniqueAndCanBeDrawn(t *testing.T) {
 		}
 		if command(c.ID) != c {
 			t.Errorf("the ID %s is taken", c.ID)
-		}
-	}
-	for _, s := range tourSteps {
-		if m := text.Missing(s.Title + s.Text + s.Touch); len(m) > 0 {
-			t.Errorf("%s: no glyph for %q", s.Title, m)
 		}
 	}
 }

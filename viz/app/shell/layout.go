@@ -28,7 +28,7 @@ func (s *Shell) Layout() bool {
 	c.Begin(s.list, &s.tree)
 
 	f := scene.Frame{View: &s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
-		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under,
+		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under, Asking: s.asking(),
 	}}
 	c.Touch = narrow(s.size) || s.touch
 	f.Options.Narrow, f.Options.Touch, f.Options.Causes = narrow(s.size), c.Touch, s.story.causes(&s.view)
@@ -37,19 +37,14 @@ func (s *Shell) Layout() bool {
 	}
 	*a = s.arrange(&f.Options)
 	s.list.Rect(a.whole, 0, c.Theme.Background)
-	s.drawView(&f)
-	s.place(&s.logs, &f, a.logs)
-	s.place(&s.timeline, &f, a.timeline)
-	s.drawSides(&f)
-	if a.narrow {
-		s.drawTransport(a.transport)
-		s.drawBar(a.bar)
+	switch {
+	case s.browsing():
+	case s.presenting:
+		s.drawPresentation(&f)
+		c.Ring()
+	default:
+		s.drawWindow(&f)
 	}
-	s.drawTop(&f)
-	s.drawLines()
-	c.Ring()
-	s.drawToast()
-	s.drawTooltip()
 	s.drawMenu()
 	if s.dialog != noDialog {
 		s.place(&s.dialogs, &f, a.whole)
@@ -58,6 +53,24 @@ func (s *Shell) Layout() bool {
 		s.focus = ""
 	}
 	return !same(previous, s.list)
+}
+
+// drawWindow draws the stage with all its panels.
+func (s *Shell) drawWindow(f frame) {
+	a, c := &s.areas, &s.ctx
+	s.drawView(f)
+	s.place(&s.logs, f, a.logs)
+	s.place(&s.timeline, f, a.timeline)
+	s.drawSides(f)
+	if a.narrow {
+		s.drawTransport(a.transport)
+		s.drawBar(a.bar)
+	}
+	s.drawTop(f)
+	s.drawLines()
+	c.Ring()
+	s.drawToast()
+	s.drawTooltip()
 }
 
 // drawSides draws the panels beside the stage of a wide window, or the open drawer.

@@ -45,6 +45,10 @@ var situations = []staging{
 	{"the futures", func(r *rig) { threeFutures(r); r.Apply(showDialog{dialogFutures}) }},
 	{"the filter", func(r *rig) { r.Apply(showDialog{dialogFilter}) }},
 	{"the scenarios", func(r *rig) { r.Apply(showDialog{dialogLibrary}) }},
+	{"a search", func(r *rig) { r.Apply(showDialog{dialogSearch}); r.Apply(edit{"vote"}) }},
+	{"a question", func(r *rig) { r.quizAt(quizAsk) }},
+	{"a task", func(r *rig) { r.quizAt(quizTask) }},
+	{"a presented question", func(r *rig) { r.quizAt(quizAsk); r.key("F2"); r.key("PageDown") }},
 	{"all keys", func(r *rig) { r.Apply(showDialog{dialogKeys}) }},
 	{"the rules", func(r *rig) { r.Apply(showDialog{dialogRules}) }},
 	{"a field with an error", func(r *rig) {
@@ -468,13 +472,9 @@ func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 		r.Apply(dismiss{})
 		r.Apply(SetTour{On: true})
 		r.tick(1)
-		for step := range tourSteps {
-			r.tour.step = tourStage(step + 1)
-			r.tick(1)
-			text, button := r.node("tour/text").Rect, r.node("tour/skip").Rect
-			if text.Y+text.H > button.Y {
-				t.Errorf("%v, step %d: the text reaches %v, and the buttons begin at %v", size, step+1, text.Y+text.H, button.Y)
-			}
+		text, button := r.node("tour/text").Rect, r.node("tour/skip").Rect
+		if text.Y+text.H > button.Y {
+			t.Errorf("%v: the text reaches %v, and the buttons begin at %v", size, text.Y+text.H, button.Y)
 		}
 	}
 }

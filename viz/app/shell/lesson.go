@@ -97,6 +97,7 @@ func (m *model) teach(l *ruleLesson, off bool) {
 	fresh := *l
 	fresh.found = nil
 	m.lesson = &fresh
+	leaveStops{}.apply(m)
 	m.dialog, m.menu, m.drawer, m.tab = noDialog, nil, noDrawer, tabCluster
 	m.passTo(fresh.from, mostEvents)
 	m.playing = true

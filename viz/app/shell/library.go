@@ -2,36 +2,90 @@ package shell
 
 import (
 	"cmp"
+	"errors"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/draw"
-	"raftarium/viz/ui"
 )
 
-// shipped returns the scenarios of the program, Figure 8 first.
-var shipped = sync.OnceValue(func() []scenarios.Scenario {
-	all := scenarios.All()
-	rank := func(s scenarios.Scenario) int {
-		if strings.HasPrefix(s.Name, "figure8") {
-			return len(s.Name)
-		}
-		return math.MaxInt
+// library has the scenarios that the user can open by name.
+type library struct {
+	all, lessons []scenarios.Scenario
+	custom       bool // they come from a lecturer's folder
+	pictures     thumbnails
+
+	query  string
+	topics []topic // the scenarios that match query; nil if not computed
+}
+
+// topic is a group of scenarios in the library.
+type topic struct {
+	title string
+	list  []scenarios.Scenario
+}
+
+// newLibrary returns a library of scenarios, or else the built-in one.
+func newLibrary(all []scenarios.Scenario) library {
+	l := library{all: all, custom: len(all) > 0}
+	if !l.custom {
+		l.all = scenarios.Library()
 	}
-	slices.SortStableFunc(all, func(a, b scenarios.Scenario) int { return cmp.Compare(rank(a), rank(b)) })
-	return all
-})
+	for i := range l.all {
+		if l.all[i].Lesson() {
+			l.lessons = append(l.lessons, l.all[i])
+		}
+	}
+	return l
+}
+
+// search returns the scenarios that match a query. Without one, neighbours with the same topic form
+// a group, and the built-in lessons are only in the list of the course.
+func (l *library) search(query string) []topic {
+	if query = strings.TrimSpace(query); l.topics != nil && query == l.query {
+		return l.topics
+	}
+	l.query, l.topics = query, nil
+	if query != "" {
+		found := scenarios.Search(query, l.all)
+		l.topics = []topic{{plural(len(found), "result", "results"), found}}
+		return l.topics
+	}
+	for _, sc := range l.all {
+		if sc.Lesson() && !l.custom {
+			continue
+		}
+		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || l.topics[len(l.topics)-1].title != title {
+			l.topics = append(l.topics, topic{title: title})
+		}
+		last := &l.topics[len(l.topics)-1]
+		last.list = append(last.list, sc)
+	}
+	return l.topics
+}
+
+// find returns the scenario with a name. A lecturer's file has precedence over a built-in one.
+func (l *library) find(name string) (*scenarios.Scenario, error) {
+	if i := slices.IndexFunc(l.all, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, name) }); i >= 0 {
+		return &l.all[i], nil
+	}
+	if own, ok := scenarios.Find(name); ok {
+		return &own, nil
+	}
+	text := "There is no scenario " + quoted(name) + "."
+	if near := scenarios.Nearest(name, l.all); len(near) > 0 {
+		text += " Did you mean " + strings.Join(near, " or ") + "?"
+	}
+	return nil, errors.New(text)
+}
 
 // titleOf returns the title of a run: the heading of a shipped scenario, or else its name. A user's
 // own file may have the name of a shipped one, but has other steps. A link may have no name.
 func titleOf(name string, sc *script.Scenario) string {
 	named, _ := scenarios.Find(name)
-	for _, own := range shipped() {
+	for _, own := range scenarios.All() {
 		if sc == nil || len(sc.Steps) == 0 || name != "" && own.Name != named.Name {
 			continue
 		}
@@ -43,12 +97,45 @@ func titleOf(name string, sc *script.Scenario) string {
 	return cmp.Or(name, freePlay)
 }
 
-// openShipped opens a scenario of the program, and plays it.
-type openShipped struct{ *scenarios.Scenario }
+// openListed opens a scenario of the library at a step, counted from 1. At step 0, a lesson waits
+// at its first stop, and another scenario plays to it.
+type openListed struct {
+	*scenarios.Scenario
+	step int
+}
 
-func (i openShipped) apply(m *model) {
+const (
+	savedStep = -1 // the step of the saved progress
+	lastStep  = math.MaxInt
+)
+
+func (i openListed) apply(m *model) {
+	before := m.travel
 	Open{Name: i.File(), Text: i.Text}.apply(m)
-	m.playing, m.drawer, m.tour = m.dialog == noDialog, noDrawer, tour{}
+	if m.travel == before {
+		return
+	}
+	m.name, m.origin, m.drawer, m.tab = i.Heading(), origin{file: *i.Scenario, listed: true}, noDrawer, tabCluster
+	if old := m.toast.swap; old == nil || old.acts == 0 || m.presenting || i.Lesson() {
+		m.toast = nil
+	}
+	SetTour{}.apply(m)
+	m.enterAt(i.step)
+}
+
+// enterAt starts the open scenario at a step: see openListed.
+func (m *model) enterAt(step int) {
+	m.findStops(mostEvents)
+	switch t := &m.talk; {
+	case !t.on():
+		m.playing = true
+	case step == savedStep:
+		toStop(m.course.Lessons[m.origin.file.Name].resume(t.stops)).apply(m)
+	case step > 0 || m.inLesson():
+		toStop(min(max(step, 1), len(t.stops)) - 1).apply(m)
+	default:
+		m.playTo(0)
+	}
 }
 
 // startFreePlay opens the run of a first start.
@@ -59,47 +146,17 @@ func (startFreePlay) apply(m *model) {
 	m.playing = true
 }
 
-// libraryRow is a run in the list of scenarios.
-type libraryRow struct{ id, heading, summary string }
-
-// libraryRows returns the user's earlier runs and the scenarios of the program.
-func (s *Shell) libraryRows() (rows []libraryRow) {
-	for i, run := range s.shelf {
-		rows = append(rows, libraryRow{s.on("earlier/"+strconv.Itoa(i), closing{run}), "Your run: " + cmp.Or(run.Name, freePlay), run.about})
-	}
-	for _, sc := range shipped() {
-		rows = append(rows, libraryRow{s.on("scenario/"+sc.Name, openShipped{&sc}), sc.Heading(), sc.Summary()})
-	}
-	return rows
+var searchForm = form{
+	mode: "search",
+	submit: func(m *model, text string) string {
+		found := m.library.search(text)[0].list
+		if text == "" || len(found) == 0 {
+			return "Type a word of a title, such as vote."
+		}
+		openListed{Scenario: &found[0]}.apply(m)
+		return ""
+	},
 }
 
-func (s *Shell) drawLibrary() {
-	c, all := &s.ctx, s.libraryRows()
-	const pad, size = 10, ui.SizeSmall + 1
-	width := min(640, s.areas.whole.W-16) - 46 - 2*pad
-	high := make([]float32, len(all))
-	total := float32(0)
-	for i := range all {
-		high[i] = 30 + c.ParagraphHeight(width, all[i].summary, draw.Sans, size)
-		total += high[i]
-	}
-	in := c.Dialog(s.areas.whole, "dialog", "Scenarios", 640, total+2*c.ControlHeight()+48)
-	foot := cutBottom(&in, c.ControlHeight())
-	cutBottom(&in, 8)
-	s.scrolledList(in, "scenarios", "Scenarios", high, func(i int, r draw.Rect) {
-		sc := &all[i]
-		c.Button(r, ui.Button{
-			ID: sc.id, Label: sc.heading, Value: sc.summary,
-			Kind: ui.Quiet, IconOnly: true, Selected: s.name == sc.heading,
-		})
-		c.Text(draw.Point{X: r.X + pad, Y: r.Y + 14}, sc.heading, draw.SansBold, ui.SizeBody, draw.Left, width, c.Theme.Text)
-		c.Paragraph(draw.Rect{X: r.X + pad, Y: r.Y + 24, W: width}, sc.summary, draw.Sans, size, c.Theme.Dim)
-	})
-	for _, b := range [...]ui.Button{
-		{ID: s.on("library/free", closing{startFreePlay{}}), Label: freePlay},
-		{ID: s.on("library/file", closing{chooseFile{}}), Label: "Open a file"},
-	} {
-		c.Button(cutLeft(&foot, c.ButtonWidth(b)), b)
-		cutLeft(&foot, 8)
-	}
-}
+// browsing reports whether the library covers the window.
+func (d *dialogs) browsing() bool { return d.dialog == dialogLibrary || d.dialog == dialogSearch }

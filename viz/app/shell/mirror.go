@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"strings"
+
 	"raftarium/viz/ui"
 )
 
@@ -39,6 +41,12 @@ func (s *Shell) status() string {
 		return "Violated: " + string(v.Property) + ". " + v.Text
 	case s.toast != nil:
 		return s.toast.Text
+	}
+	if s.guided() && !s.playing {
+		praise, _ := s.task()
+		if c := s.captionNow(); s.atStop(c.stop) || praise != "" {
+			return strings.TrimPrefix(c.lead+". ", ". ") + strings.Join(append([]string{c.text}, c.more...), " ")
+		}
 	}
 	text := ""
 	if s.arrival == s.travel.Now() {

@@ -22,8 +22,11 @@ type model struct {
 	clock
 	selection
 	operations
-	places places
-	shelf  []shelved // the newest first
+	presentation
+	library library
+	course  progress
+	places  places
+	shelf   []shelved // the newest first
 
 	tab       tab
 	drawer    Drawer
@@ -34,14 +37,15 @@ type model struct {
 	inspector inspectorPanel
 	story     storyPanel
 	feed      feedPanel
+	caption   captionPanel
 	sidebar   controlsPanel
 
 	dialogs
-	menu  *menu
-	toast *toast
-	tour  tour
-	alarm bool // a checker reported a violation, and its card is open
-	shot  bool // a picture of the window was requested
+	menu    *menu
+	toast   *toast
+	welcome bool // the card of a first visit is open
+	alarm   bool // a checker reported a violation, and its card is open
+	shot    bool // a picture of the window was requested
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce

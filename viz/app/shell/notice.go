@@ -13,7 +13,8 @@ func (s *Shell) drawNotice(r draw.Rect) {
 	case s.longJump():
 		s.drawProgress(r)
 	case s.toast != nil:
-	case s.travel.Past():
+	case s.guided() && !s.strayed() && len(s.view.Verdict.Violations) == 0:
+	case s.travel.Past() && (!s.guided() || s.strayed()):
 		s.drawPast(r)
 	default:
 		s.drawViolation(r)

@@ -47,7 +47,32 @@ func (m *model) here() place {
 	if m.name != freePlay {
 		l.Name = m.name
 	}
+	l.Present, l.Embed = m.presenting && !m.embedded, m.embedded
+	if m.origin.listed {
+		l.Open = m.origin.file.Name
+	}
+	if at, _ := m.stop(); m.guided() {
+		l.Step = at + 1
+		if m.byName() && m.atStop(at) && !m.playing && m.talk.future(at) == m.travel.Current() {
+			// The address of a step stays valid when the run of its scenario changes.
+			l.At, l.Events, l.Digest, l.Until, l.Name = 0, 0, "", 0, ""
+		}
+	}
 	return place{m.travel.Current(), m.acts, l}
+}
+
+// byName reports whether a name of the library describes the run.
+func (r *run) byName() bool { return r.origin.listed && !r.origin.modified && r.acts == 0 }
+
+// withRun adds the run to a link, unless its name and step are enough.
+func (m *model) withRun(l link.Start) (_ link.Start, err error) {
+	switch current := m.travel.Current(); {
+	case m.byName() && l.Step > 0 && m.talk.future(l.Step-1) == current:
+	case m.byName() && l.Step == 0 && m.travel.Futures()[m.base.Current] == current:
+	default:
+		l.Scenario, err = m.scenarioText()
+	}
+	return l, err
 }
 
 // shortDigest returns the part of the digest that a link contains.
@@ -56,7 +81,7 @@ func (r *run) shortDigest() string { return fmt.Sprintf("%08x", r.view.Digest>>3
 // tell updates the address. During a jump the host keeps the old one, so that a reload repeats the
 // jump of a link.
 func (m *model) tell() {
-	if m.seek == nil && !m.timeline.held && (m.places.kept != m.travel || m.acts > 0) {
+	if m.seek == nil && !m.browsing() && !m.timeline.held && (m.places.kept != m.travel || m.acts > 0) {
 		m.record(m.here(), false)
 	}
 }
@@ -85,9 +110,8 @@ func (m *model) record(here place, visit bool) {
 	}
 	p.kept = nil
 	host, ok := m.host.(Linker)
-	if text, err := m.scenarioText(); ok && err == nil {
-		here.link.Scenario = text
-		host.SetAddress(here.link, visit)
+	if l, err := m.withRun(here.link); ok && err == nil {
+		host.SetAddress(l, visit)
 	}
 }
 

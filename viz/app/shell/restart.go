@@ -84,6 +84,10 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 		m.say(err.Error(), true)
 		return
 	}
+	if name == old.name {
+		m.origin = old.origin
+		m.origin.modified = old.origin.modified || sc != old.base
+	}
 	m.toast = &toast{Text: text, Line: line, left: toastTicks}
 	if old.travel.End().At > 0 || old.acts > 0 {
 		m.toast.swap = &old

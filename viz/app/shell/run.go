@@ -16,12 +16,14 @@ import (
 type run struct {
 	travel *travel.Run
 	// world and view show the run at the playhead. Only travel moves the world.
-	world *cluster.Session
-	view  cluster.View
-	lanes *lanes
-	final final
-	heard heard
-	name  string
+	world  *cluster.Session
+	view   cluster.View
+	lanes  *lanes
+	final  final
+	heard  heard
+	name   string
+	origin origin
+	talk   talk
 	// base is the scenario that a restart opens: the run without the user's actions.
 	base  *script.Scenario
 	seen  int // number of violations up to the playhead
@@ -63,6 +65,7 @@ func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) e
 		return err
 	}
 	m.replace(run{travel: t, lanes: l, name: name, base: sc, clue: m.noticed(sc.Config.Bug) != ""})
+	m.beginTalk()
 	return nil
 }
 
@@ -83,11 +86,11 @@ func (m *model) refresh() {
 	m.world.View(&m.view)
 	m.showLate()
 	n := len(m.view.Verdict.Violations)
-	if n > m.seen && (m.seek == nil || m.seek.goes) {
+	if n > m.seen && (m.seek == nil || m.seek.goes) && !m.explainsViolations() {
 		m.fired = m.seen
 		m.playing, m.seek, m.alarm = false, nil, true
 	}
-	m.seen = n
+	m.seen, m.playing = n, m.playing && !m.asking()
 	if m.lesson != nil && m.view.Now < m.lesson.end {
 		m.lesson.found = nil
 	}
@@ -161,6 +164,9 @@ func (m *model) notes() (past, ahead []cluster.Note) {
 	if h.future != t.Current() || h.events != r.view.Events || h.end != t.End().Events {
 		notes, next := t.Notes(notesKept, notesAhead)
 		*h = heard{notes, next, t.Current(), r.view.Events, t.End().Events, t.NotesPending()}
+	}
+	if r.secret() {
+		return h.notes[:h.next], nil
 	}
 	return h.notes[:h.next], h.notes[h.next:]
 }

@@ -23,8 +23,8 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 	if got, want := r.view.Now.Duration(), time.Second/20; got < want-time.Millisecond || got > want+time.Millisecond {
 		t.Errorf("after a second of ticks the virtual time is %v, want %v", got, want)
 	}
-	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 || !r.tour.On() {
-		t.Errorf("%d servers, %d clients, tour %v", len(r.view.Servers), len(r.view.Clients), r.tour.On())
+	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 || !r.welcome {
+		t.Errorf("%d servers, %d clients, tour %v", len(r.view.Servers), len(r.view.Clients), r.welcome)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 )
@@ -112,7 +113,21 @@ func (i Open) apply(m *model) {
 		m.complain(i.Name+" was not opened", err.Error())
 		return
 	}
-	m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", "")
+	before := m.travel
+	if m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", ""); m.travel != before {
+		m.describe(i.Name, i.Text)
+	}
 	m.preview()
 	m.dialog = noDialog
+}
+
+// describe takes the title and the hints of a lesson from the comments of its file.
+func (r *run) describe(name, text string) {
+	r.origin = origin{}
+	if file := scenarios.New(name, text); file.Lesson() || r.talk.asks {
+		r.origin.file = file
+		if file.Summary() != "" {
+			r.name = file.Heading()
+		}
+	}
 }

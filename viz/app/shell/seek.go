@@ -48,7 +48,7 @@ func (m *model) jump(aim func(), how seeking) {
 
 // halt pauses the run and ends a jump where it is.
 func (m *model) halt() {
-	m.playing, m.story.goes = false, raft.None
+	m.playing, m.story.goes, m.talk.bound = false, raft.None, noStop
 	if m.seek != nil {
 		m.travel.Cancel()
 		m.refresh()
@@ -114,6 +114,7 @@ type GoTo struct {
 }
 
 func (i GoTo) apply(m *model) {
+	m.passQuestionsTo(m.travel.Current(), i.At, 0)
 	if m.refuse() {
 		return
 	}
@@ -151,7 +152,7 @@ func (i toNotable) apply(m *model) {
 	}
 	m.jump(func() { m.travel.SeekNotable(i.forward) }, seeking{arrived: func() {
 		notes, _ := m.travel.Notes(1, 0)
-		if i.forward && !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.ID == m.view.Events && n.Notable() }) {
+		if i.forward && !m.asking() && !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.ID == m.view.Events && n.Notable() }) {
 			m.say("No election, commit, fault or retry happened up to here.", false)
 		}
 	}})

@@ -5,6 +5,8 @@ import (
 	"image"
 	"slices"
 	"strings"
+
+	"raftarium/viz/ui"
 )
 
 // choice is a setting that follows the system unless the user overrides it.
@@ -146,3 +148,17 @@ func (i setMotion) apply(m *model) { m.settings.Motion = i.Choice; m.remember() 
 
 // remember saves the settings for the next start.
 func (m *model) remember() { m.host.Store(settingsKey, m.settings.Encode()) }
+
+// themeNow returns the present palette.
+func (m *model) themeNow() *ui.Theme {
+	switch m.settings.Theme {
+	case dark:
+		return &ui.Dark
+	case light:
+		return &ui.Light
+	}
+	if m.host.Dark() {
+		return &ui.Dark
+	}
+	return &ui.Light
+}

@@ -13,7 +13,7 @@ type shelved struct {
 	about string
 }
 
-// mostShelved is the number of runs that the list of scenarios keeps, until the program ends.
+// mostShelved is the number of runs that the library keeps, until the program ends.
 const mostShelved = 5
 
 // shelve keeps the open run if the user has changed it.
@@ -25,7 +25,7 @@ func (m *model) shelve() {
 	if s.Scenario, err = m.scenarioText(); err != nil {
 		return
 	}
-	s.Play = false
+	s.Play, s.Present = false, false
 	s.about = "At " + clockText(s.At) + ", with " + plural(m.acts, "change", "changes") + " and " + plural(len(m.travel.Futures()), "future", "futures") + "."
 	others := slices.DeleteFunc(m.shelf, func(o shelved) bool { return o.Scenario == s.Scenario })
 	m.shelf = slices.Insert(others[:min(len(others), mostShelved-1)], 0, s)
@@ -33,7 +33,7 @@ func (m *model) shelve() {
 
 func (s shelved) apply(m *model) {
 	m.halt()
-	if err := m.startText(s.Scenario, s.Name); err != nil {
+	if err := m.startLink(s.Start); err != nil {
 		m.complain("The run was not opened", err.Error())
 		return
 	}

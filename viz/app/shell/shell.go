@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
@@ -18,6 +19,10 @@ type Options struct {
 	Scenario *script.Scenario
 	// Name is the name of the run. "" is the name of a run that comes from no file.
 	Name string
+	// Text is the file of Scenario, or "". Its comments have the title and the hints of a lesson.
+	Text string
+	// Library replaces the built-in scenarios, unless it is empty.
+	Library []scenarios.Scenario
 	// Budget is the maximum number of events per tick, which keeps the frame rate. 0 is 4,000.
 	Budget int
 	Host   Host
@@ -87,6 +92,7 @@ func New(o Options) (*Shell, error) {
 		s.realTime = o.Clock
 	}
 	s.settings = parseSettings(o.Host.Load(settingsKey))
+	s.library, s.course = newLibrary(o.Library), loadProgress(o.Host)
 	s.lessonOf = o.Lesson
 	if s.lessonOf == nil {
 		s.lessonOf = func(string) (string, bool) { return "", false }
@@ -110,10 +116,14 @@ func New(o Options) (*Shell, error) {
 		}
 		s.complain(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
 		s.KeepRun()
+	} else {
+		s.describe(o.Name, o.Text)
 	}
 	s.preview()
-	if !s.settings.TourDone && o.Scenario == nil {
-		s.tour = startTour()
+	if o.Scenario == nil && s.library.custom {
+		s.dialog = dialogLibrary
+	} else if o.Scenario == nil {
+		s.welcome = !s.settings.TourDone && len(s.library.lessons) > 0
 	}
 	s.list = &s.lists[0]
 	return s, nil
@@ -173,9 +183,6 @@ func (s *Shell) Update(t Tick) bool {
 	if s.stage.turnRing(s) {
 		s.dirty = true
 	}
-	if s.advanceTour() {
-		s.dirty = true
-	}
 	if s.dialogHasField() && s.tick%30 == 0 {
 		s.dirty = true // the caret blinks
 	}
@@ -184,22 +191,9 @@ func (s *Shell) Update(t Tick) bool {
 	}
 	if s.tick%tellEvery == 0 {
 		s.tell()
+		s.saveProgress()
 	}
 	return s.dirty
-}
-
-// themeNow returns the present palette.
-func (s *Shell) themeNow() *ui.Theme {
-	switch s.settings.Theme {
-	case dark:
-		return &ui.Dark
-	case light:
-		return &ui.Light
-	}
-	if s.host.Dark() {
-		return &ui.Dark
-	}
-	return &ui.Light
 }
 
 // Large type magnifies the interface by at most mostZoom. It leaves the layout at least the
@@ -215,7 +209,7 @@ const (
 // Zoom returns the magnification for a window of the given size in points. It is at least 1. The
 // caller must divide the size in [Tick] by it.
 func (s *Shell) Zoom(w, h float64) float64 {
-	if !s.settings.Large {
+	if !s.settings.Large || s.presenting {
 		return 1
 	}
 	fit := min(w/zoomWidth, h/zoomHeight)

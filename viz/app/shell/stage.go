@@ -27,7 +27,11 @@ func (p *stagePanel) draw(s *Shell, f frame, r draw.Rect) {
 	f.Options.Labels, f.Options.Fade = s.labels(), s.settings.Speed.lasting(lostShown)
 	f.Options.Won = s.justWon()
 	s.on(scene.HealID, act{Action: script.Heal{}})
-	p.geom = f.Stage(r)
+	if s.presenting {
+		p.geom = f.Slide(r, scene.SlideText(s.size.X, s.size.Y))
+	} else {
+		p.geom = f.Stage(r)
+	}
 	p.drawChosen(s)
 	p.drawStroke(s)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/story"
 )
 
@@ -55,9 +56,10 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	r.click("button/library")
 	checkLayout(t, r)
 	r.click(r.find("scenario/", "").ID)
-	if got := r.node("button/library").Label; got != "Figure 8 of the paper" {
+	if got := r.node("button/library").Label; !strings.HasPrefix(got, "Figure 8") {
 		t.Fatalf("the title is %q", got)
 	}
+	r.OpenAddress("open=figure8", false)
 	r.must(r.Do("without current-term-commit"))
 	r.goTo(60e9)
 	violation := r.broken().Event
@@ -67,8 +69,8 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	if l := r.story.lines; len(l) < 3 || l[len(l)-1].Event != violation || r.seen != 0 || len(r.story.causes(&r.view)) == 0 {
 		t.Errorf("the story of event %d is %+v", violation, l)
 	}
-	for _, sc := range shipped() {
-		if r.Apply(openShipped{&sc}); sc.Summary() == "" || r.name != sc.Heading() {
+	for _, sc := range scenarios.All() {
+		if r.Apply(openListed{Scenario: &sc}); sc.Summary() == "" || r.name != sc.Heading() {
 			t.Errorf("%s opens as %q, with the sentence %q", sc.Name, r.name, sc.Summary())
 		}
 	}

@@ -25,7 +25,7 @@ const mostStrips = 3
 // others returns the futures that have a strip: the neighbours of the current one.
 func (r *run) others() []*travel.Future {
 	all := r.travel.Futures()
-	if len(all) == 1 {
+	if len(all) == 1 || r.secret() {
 		return nil
 	}
 	at := slices.Index(all, r.travel.Current())
@@ -64,7 +64,12 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 	if len(others) == 0 && r.H >= f.Options.TimelineHeight(len(s.view.Servers))+row {
 		f.TimelineLegend(cutBottom(&r, row))
 	}
-	p.scale = f.Timeline(r, s.lanes.timeline(current), end)
+	if h, ok := s.horizon(); ok {
+		p.scale = f.Timeline(r, s.lanes.timeline(current).Until(h.Events, h.At), end)
+		p.drawConcealed(c, h.At)
+	} else {
+		p.scale = f.Timeline(r, s.lanes.timeline(current), end)
+	}
 	for _, o := range others {
 		at, name := cutTop(&below, row), s.travel.Name(o)
 		id := s.on("future/"+strconv.Itoa(slices.Index(s.travel.Futures(), o)+1), switchFuture{o})
@@ -77,6 +82,16 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 			n.Role, n.Focusable = ui.RoleImage, false
 		}
 		c.Add(n)
+	}
+}
+
+// drawConcealed marks the part of the lanes after a question.
+func (p *timelinePanel) drawConcealed(c *ui.Context, from netsim.Time) {
+	r := p.scale.Strip
+	cutLeft(&r, p.scale.X(from)-r.X+6)
+	if c.Width(draw.Sans, ui.SizeBody, concealed) < r.W {
+		c.List.DashedBox(r, 4, 0, c.Theme.Line, 1, 3, 5)
+		c.Text(r.Center(), concealed, draw.Sans, ui.SizeBody, draw.Center, 0, c.Theme.Dim)
 	}
 }
 

@@ -60,12 +60,12 @@ func (s *Shell) drawTopWide(f frame) {
 	switch {
 	case top.W < 1200:
 		share.IconOnly = true
-	case top.W < 1400:
-		share.Label = "Copy link"
-		fallthrough
 	default:
-		endW = 84
+		share.Label, endW = "Copy link", 84
 	}
+	talk := ui.Button{ID: command("present").node, Label: "Present", Icon: draw.IconScreen, IconOnly: top.W < 1400}
+	c.Button(cutRight(&r, c.ButtonWidth(talk)), talk)
+	cutRight(&r, 6)
 	c.Button(cutRight(&r, c.ButtonWidth(share)), share)
 	cutRight(&r, 8)
 	// The verdict changes its width. The time controls must not move with it.
@@ -73,7 +73,7 @@ func (s *Shell) drawTopWide(f frame) {
 	left := cutLeft(&r, max(min((top.W-need)/2-16, r.W-need-170), titleLeast+8))
 	s.drawTimeButtons(cutLeft(&r, transportWidth), stepWidth)
 	s.drawClock(cutLeft(&r, clockW), 18)
-	if end := cutLeft(&r, endW); endW > 0 && s.travel.Past() {
+	if end := cutLeft(&r, endW); endW > 0 && s.travel.Past() && !s.secret() {
 		c.Label(draw.Point{X: end.X, Y: end.Y + end.H/2 + 1}, "end", "of "+clockText(s.travel.End().At.Duration()), draw.Sans, ui.SizeSmall+1, draw.Left, c.Theme.Dim, false)
 	}
 	f.Pill(cutRight(&r, f.PillWidth()))
@@ -82,13 +82,13 @@ func (s *Shell) drawTopWide(f frame) {
 }
 
 // drawTitle draws the name of the program, the title of the run and its seed, as far as they have
-// room. The title opens the list of scenarios.
+// room. The title opens the library.
 func (s *Shell) drawTitle(r draw.Rect) {
 	c := &s.ctx
-	if s.whose != "" || r.W > 2*titleLeast {
+	if s.whose != "" || r.W > 2.8*titleLeast {
 		cutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, 2*ui.TouchLeast), r.Y+r.H/2)-r.X)
 	}
-	title := ui.Button{ID: command("library").node, Label: s.name, Value: "opens the scenarios", Icon: draw.IconChevronDown, IconAfter: true}
+	title := ui.Button{ID: command("library").node, Label: s.name, Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true}
 	if s.areas.narrow {
 		title.Kind = ui.Quiet
 	}

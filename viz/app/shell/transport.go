@@ -30,6 +30,9 @@ func (s *Shell) drawTimeButtons(r draw.Rect, w float32) {
 	small(cutRight(&r, w), "next", draw.IconEnd, s.full())
 	small(cutRight(&r, w), "step", draw.IconStep, s.full())
 	play := ui.Button{ID: command("play").node, Label: "Play", Kind: ui.Primary, Icon: draw.IconPlay, Centered: true, Disabled: s.full()}
+	if _, task := s.task(); s.guided() && !task && !s.strayed() { // Next is the obvious step
+		play.Kind, play.Disabled = ui.Quiet, play.Disabled || s.asking()
+	}
 	if s.playing || s.longJump() {
 		play.Label, play.Icon = "Pause", draw.IconPause
 	}

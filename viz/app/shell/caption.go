@@ -1,0 +1,118 @@
+package shell
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// caption is the text for the playhead. The card of a lesson and a presentation both show it.
+type caption struct {
+	stop int // noStop before the first
+	// lead is a short line above the text, such as the verdict on a prediction.
+	lead string
+	tone tone
+	text string
+	// more are paragraphs below the text: the reply to a choice, or hints.
+	more    []string
+	choices []script.Choice // of an open question
+	asked   int             // the question that the caption answers, or noStop
+	stale   bool            // the text describes an earlier instant
+}
+
+// tone is the meaning of a caption's lead.
+type tone uint8
+
+const (
+	toneNeutral tone = iota
+	toneRight
+	toneWrong
+)
+
+func (t tone) color(th *ui.Theme) draw.Color {
+	return [...]draw.Color{toneNeutral: th.Accent, toneRight: th.OK, toneWrong: th.Warning}[t]
+}
+
+// captionNow returns the caption of a run with stops.
+func (m *model) captionNow() caption {
+	t := &m.talk
+	at, _ := m.stop()
+	praise, task := m.task()
+	if t.bound != noStop {
+		at, task = t.bound-1, false
+	}
+	c := caption{stop: at, asked: noStop}
+	switch {
+	case task && praise != "":
+		c.lead, c.tone, c.text = "Done", toneRight, praise
+	case task:
+		hints := m.origin.file.Hints()
+		c.lead, c.text, c.more = "Your turn", t.stops[at].Text, hints[:min(t.hints, len(hints))]
+		if m.strayed() && !m.playing {
+			c.lead = "Your turn: press Play to see the effect"
+		}
+	case m.strayed():
+		c.lead, c.text = "What if", "This is another future. The notes of the scenario do not describe it."
+	case at == noStop:
+		c.text = cmp.Or(m.origin.file.Summary(), m.name)
+	case t.stops[at].Failed != "":
+		c.lead, c.tone, c.text = "This run differs from its scenario", toneWrong, t.stops[at].Failed
+		c.more = []string{"The note is hidden, because it may be false with these settings or this code."}
+	default:
+		m.describeStop(&c)
+	}
+	return c
+}
+
+// describeStop fills the caption of a note or a question.
+func (m *model) describeStop(c *caption) {
+	t := &m.talk
+	q := t.question(c.stop)
+	c.text, c.stale = t.stops[c.stop].Text, m.view.Now != t.stops[c.stop].At
+	if c.stale {
+		c.lead = "At " + clockText(t.stops[c.stop].At.Duration())
+	}
+	switch choice, passed := t.answers[c.stop]; {
+	case q == nil && t.question(c.stop-1) != nil:
+		t.reply(c, c.stop-1)
+	case q == nil:
+	case !passed && m.choicesShown():
+		c.lead, c.choices = "Predict", q.Choices
+	case !passed:
+		c.lead = "Predict"
+	case !t.explained(c.stop):
+		t.reply(c, c.stop)
+	case choice != unanswered:
+		c.lead, c.stale = "Watch the run", false
+		c.more = []string{"Your answer: " + script.Caption(q.Choices[choice].Text)}
+	default:
+		c.lead, c.stale = "Watch the run", false
+	}
+}
+
+// reply adds the answer to a question, and the reply to the user's choice.
+func (t *talk) reply(c *caption, asked int) {
+	choices := t.question(asked).Choices
+	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
+	c.asked, c.lead, c.tone = asked, "Answer: "+script.Caption(right.Text), toneRight
+	switch choice, passed := t.answers[asked]; {
+	case !passed || choice == unanswered:
+		c.more = []string{script.Caption(right.Reply)}
+	case choices[choice].Right:
+		c.lead, c.more = "Correct: "+script.Caption(right.Text), []string{script.Caption(right.Reply)}
+	default:
+		c.lead, c.tone = "Not correct: "+script.Caption(choices[choice].Text), toneWrong
+		c.more = []string{script.Caption(choices[choice].Reply), "The correct answer: " + script.Caption(right.Text)}
+	}
+}
+
+// showHint shows one more hint of the task.
+type showHint struct{}
+
+func (showHint) apply(m *model) { m.talk.hints, m.caption.top = m.talk.hints+1, scrollEnd }
+
+// scrollEnd is a scroll position beyond all contents.
+const scrollEnd = 1e6

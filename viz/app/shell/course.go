@@ -1,0 +1,120 @@
+package shell
+
+import (
+	"encoding/json"
+	"hash/crc32"
+	"slices"
+	"strconv"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+)
+
+// progress is the user's way through the lessons. The host stores it as JSON.
+type progress struct {
+	Last    string              `json:"last"` // the name of the last lesson that was open
+	Lessons map[string]bookmark `json:"lessons"`
+}
+
+// bookmark is the user's place in a lesson.
+type bookmark struct {
+	Step  int `json:"step"` // from 1
+	Steps int `json:"steps"`
+	// Text is the checksum of the step's text. It finds the step after the lesson was edited.
+	Text uint32 `json:"text"`
+	Done bool   `json:"done,omitempty"`
+}
+
+// progressKey is the host's key for the progress.
+const progressKey = "course"
+
+// loadProgress returns the stored progress, or none if it is damaged.
+func loadProgress(h Host) progress {
+	var p progress
+	if json.Unmarshal([]byte(h.Load(progressKey)), &p) != nil || p.Lessons == nil {
+		return progress{Lessons: map[string]bookmark{}}
+	}
+	return p
+}
+
+func checksum(text string) uint32 { return crc32.ChecksumIEEE([]byte(text)) }
+
+// saveProgress stores the current stop of a lesson. A lesson is done at its last stop, or with its
+// task if that is the last stop.
+func (m *model) saveProgress() {
+	if !m.inLesson() || !m.origin.listed || m.embedded {
+		return
+	}
+	at, _ := m.stop()
+	if at == noStop {
+		return
+	}
+	praise, task := m.task()
+	name, steps := m.origin.file.Name, len(m.talk.stops)
+	b := bookmark{at + 1, steps, checksum(m.talk.stops[at].Text), m.course.Lessons[name].Done || at+1 == steps && (!task || praise != "")}
+	if m.course.Last == name && m.course.Lessons[name] == b {
+		return
+	}
+	m.course = loadProgress(m.host) // another tab may have written it
+	b.Done = b.Done || m.course.Lessons[name].Done
+	m.course.Last, m.course.Lessons[name] = name, b
+	m.host.Store(progressKey, jsonText(m.course, nil))
+}
+
+// resume returns the stop at which a lesson continues. A lesson that is done, or that no longer has
+// the step, starts again.
+func (b bookmark) resume(stops []lecture.Stop) int {
+	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
+	switch {
+	case b.Done:
+		return 0
+	case b.Step >= 1 && b.Step <= len(stops) && same(stops[b.Step-1]):
+		return b.Step - 1
+	}
+	return max(slices.IndexFunc(stops, same), 0)
+}
+
+// lessonNumber returns the position of a lesson in the course, from 1, or 0.
+func (m *model) lessonNumber(name string) int {
+	return 1 + slices.IndexFunc(m.library.lessons, func(s scenarios.Scenario) bool { return s.Name == name })
+}
+
+// neighbour returns the lesson after the open one (by 1) or before it (by -1), or nil.
+func (m *model) neighbour(by int) *scenarios.Scenario {
+	n := m.lessonNumber(m.origin.file.Name)
+	if n == 0 || n+by < 1 || n+by > len(m.library.lessons) || m.embedded {
+		return nil
+	}
+	return &m.library.lessons[n+by-1]
+}
+
+// dueLesson returns the first unfinished lesson from the last open one on, or nil.
+func (m *model) dueLesson() *scenarios.Scenario {
+	all, from := m.library.lessons, max(m.lessonNumber(m.course.Last)-1, 0)
+	for i := range all {
+		if l := &all[(from+i)%len(all)]; !m.course.Lessons[l.Name].Done {
+			return l
+		}
+	}
+	return nil
+}
+
+// continueCourse returns to the stops that the user has left, or else opens the lesson that is due.
+func continueCourse(m *model) intent {
+	if m.talk.closed || m.inLesson() {
+		at, _ := m.stop()
+		return toStop(max(at, 0))
+	}
+	if l := m.dueLesson(); l != nil {
+		return openListed{l, savedStep}
+	}
+	return showDialog{dialogLibrary}
+}
+
+// talkTitle returns the title of the card of the stops.
+func (m *model) talkTitle() string {
+	if n := m.lessonNumber(m.origin.file.Name); n > 0 {
+		return "Lesson " + strconv.Itoa(n) + " of " + strconv.Itoa(len(m.library.lessons)) + ": " + m.name
+	}
+	return m.name
+}

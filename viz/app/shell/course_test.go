@@ -1,0 +1,149 @@
+package shell
+
+import (
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/viz/draw"
+)
+
+var projector = draw.Point{X: 1280, Y: 720}
+
+func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
+	for _, sc := range scenarios.Library() {
+		t.Run(sc.Name, func(t *testing.T) {
+			r := open(t, wide)
+			r.Apply(setSpeed{fastest})
+			r.OpenAddress("open="+sc.Name, true)
+			for i, stop := range r.talk.stops {
+				r.restsAt(i)
+				r.find("caption/text", stop.Text)
+				if stop.Task {
+					r.solve(i)
+				}
+				if stop.Ask == nil {
+					r.click("stops/next")
+					continue
+				}
+				for k, choice := range stop.Ask.Choices {
+					if k > 0 {
+						r.click("stops/back")
+						r.restsAt(i)
+					}
+					r.click("choice/" + strconv.Itoa(k+1))
+					r.restsAt(i + 1)
+					r.find("caption/more/1", choice.Reply)
+					if lead := r.node("caption/lead").Label; strings.HasPrefix(lead, "Correct") != choice.Right {
+						t.Errorf("%q gets %q", choice.Text, lead)
+					}
+				}
+			}
+			if r.course.Lessons[sc.Name].Done != sc.Lesson() {
+				t.Errorf("the progress is %+v", r.course)
+			}
+		})
+	}
+}
+
+// solve completes a task with each of its solutions.
+func (r *rig) solve(task int) {
+	r.t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", "..", "..", "tests", "scenarios", "testdata", r.origin.file.Name+".solution"))
+	r.must(err)
+	for solution := range strings.SplitSeq(strings.TrimSpace(string(text)), "\n\n") {
+		r.Apply(toStop(task))
+		r.restsAt(task)
+		for line := range strings.Lines(solution) {
+			if strings.HasPrefix(line, "#") {
+				continue
+			}
+			wait, action, _ := strings.Cut(strings.TrimSpace(line), " ")
+			d, err := time.ParseDuration(wait)
+			r.must(err)
+			for to := r.view.Now.Add(d); r.view.Now < to; {
+				r.must(r.Pass(to.Sub(r.view.Now)))
+			}
+			r.must(r.Do(action))
+		}
+		praise, _ := r.task()
+		r.playing = praise == ""
+		r.playOn()
+		r.tick(tellEvery)
+		r.find("caption/lead", "Done")
+	}
+}
+
+func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
+	for _, sc := range scenarios.Library() {
+		r := open(t, projector)
+		r.Apply(present{true})
+		r.Apply(openListed{Scenario: &sc})
+		for i, stop := range r.talk.stops {
+			r.Apply(toStop(i))
+			r.talk.listed = true
+			r.restsAt(i)
+			sentence := ""
+			for _, c := range r.List().Cmds {
+				if c.Op == draw.OpText && c.Size >= 36 {
+					sentence += c.Text + " "
+				}
+				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
+					t.Errorf("%s, step %d: %q has the size %v", sc.Name, i+1, c.Text, c.Size)
+				}
+			}
+			if !strings.HasPrefix(strings.ReplaceAll(sentence, " ", ""), strings.ReplaceAll(stop.Text, " ", "")) {
+				t.Errorf("%s, step %d: the sentence is %q", sc.Name, i+1, sentence)
+			}
+		}
+	}
+}
+
+func TestTheLibraryDrawsAndSearchesItsScenarios(t *testing.T) {
+	r := open(t, wide)
+	r.playing = true
+	r.key(">")
+	at := r.view.Now
+	r.tick(TicksPerSecond / 2)
+	for _, sc := range scenarios.Library() {
+		if v := r.library.pictures.views[sc.Name]; !sc.Lesson() && (v == nil || v.Now == 0) {
+			t.Errorf("%s has no picture after half a second", sc.Name)
+		}
+	}
+	if r.view.Now != at {
+		t.Error("the run plays behind the library")
+	}
+	r.typeText("torn")
+	if r.tree.Find("scenario/figure-8") != nil {
+		t.Error("the search keeps Figure 8")
+	}
+	if r.key("Enter"); r.origin.file.Name != "torn-write" || r.dialog != noDialog {
+		t.Errorf("Enter opens %q", r.origin.file.Name)
+	}
+}
+
+// BenchmarkLibrary reports the frames from the opening of the library to its last picture.
+func BenchmarkLibrary(b *testing.B) {
+	var first, all, longest time.Duration
+	for b.Loop() {
+		r := open(b, wide)
+		r.Apply(showDialog{dialogLibrary})
+		first, all = 0, 0
+		for p := &r.library.pictures; all == 0 || len(p.wanted) > 0 || p.session != nil; {
+			begun := time.Now()
+			r.tick(1)
+			took := time.Since(begun)
+			all, longest = all+max(took, time.Second/TicksPerSecond), max(longest, took)
+			if first == 0 && len(p.views) > 4 {
+				first = all
+			}
+		}
+	}
+	b.ReportMetric(first.Seconds()*1e3, "ms/first-row")
+	b.ReportMetric(all.Seconds()*1e3, "ms/all")
+	b.ReportMetric(longest.Seconds()*1e3, "ms/longest-frame")
+}

@@ -1,0 +1,29 @@
+package shell
+
+import (
+	"raftarium/viz/picture"
+	"raftarium/viz/scene"
+)
+
+// copyFrame copies HTML that shows the present moment in another web page.
+type copyFrame struct{}
+
+func (copyFrame) apply(m *model) {
+	host, ok := m.host.(Linker)
+	if !ok {
+		m.say("This program has no page that a frame could load.", true)
+		return
+	}
+	l, err := m.withRun(m.here().link)
+	if err != nil {
+		m.say("The run cannot be written: "+err.Error(), true)
+		return
+	}
+	l.Embed, l.Play, l.Present, l.View, l.About, l.Select = true, true, false, "", "", ""
+	frame := picture.Frame(&m.view, scene.Options{Theme: m.themeNow(), Asking: m.asking()}, m.name, m.slideCaption().text, host.Address(l))
+	if err := host.Copy(frame); err != nil {
+		m.offer("The frame was not copied", err.Error(), "Save it as a file", saveText{"raftarium-frame.html", frame + "\n"})
+		return
+	}
+	m.say("Copied an iframe. Paste it into the HTML of your page.", false)
+}

@@ -1,0 +1,109 @@
+package shell
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/ui"
+)
+
+// Screen is a [Host] that can fill the whole screen.
+type Screen interface {
+	Fullscreen(on bool)
+}
+
+// presentation is the state of the mode for a lecture hall.
+type presentation struct {
+	presenting bool
+	embedded   bool // the presentation is a part of another page
+	blank      bool // the lecturer has blanked the screen
+}
+
+// present starts or ends the presentation mode. The run and the playhead stay.
+type present struct{ on bool }
+
+func (i present) apply(m *model) {
+	if m.embedded {
+		return
+	}
+	if h, ok := m.host.(Screen); ok {
+		h.Fullscreen(i.on)
+	}
+	starts := i.on && !m.presenting
+	m.presenting, m.blank = i.on, false
+	if starts {
+		m.dialog, m.menu, m.toast, m.selection = noDialog, nil, nil, selection{}
+		if at, _ := m.stop(); m.talk.closed {
+			m.talk.closed = false
+			m.passQuestions(func(i int) bool { return i <= at })
+		}
+	}
+	m.tell() // the page must know at once that F5 is no reload
+}
+
+// remoteKeys handles the keys of a remote control during a presentation, wherever the focus is. It
+// reports whether the tick had one. A remote sends F5 and Escape from one button, so Escape must not
+// end the presentation: the next B would then cut links.
+func (s *Shell) remoteKeys(in *ui.Input) bool {
+	if !s.presenting || s.dialog != noDialog {
+		return false
+	}
+	// Remotes send the keys of an American keyboard, so both the key and the character count.
+	blanks := slices.ContainsFunc(in.Runes, func(r rune) bool { return r == 'b' || r == 'B' || r == '.' })
+	used := blanks
+	for _, k := range in.Keys {
+		if k.Ctrl || !slices.Contains([]string{"B", "Period", "PageDown", "PageUp", "F5", "Escape"}, k.Name) {
+			continue
+		}
+		switch used = true; {
+		case k.Repeat:
+			blanks = false
+		case k.Name == "B" || k.Name == "Period":
+			blanks = true
+		case s.blank:
+			s.blank = false
+		case k.Name == "F5":
+			s.Apply(present{true})
+		case k.Name != "Escape":
+			s.menu = nil
+			s.Apply(pageKey(k.Name == "PageDown")(&s.model))
+		case s.menu != nil || s.stage.tool != noTool:
+			s.Apply(back{})
+		case !s.embedded:
+			s.say("F2 ends the presentation.", false)
+		}
+	}
+	switch {
+	case blanks && !s.embedded:
+		s.blank = !s.blank
+	case s.blank && !used && len(in.Keys) > 0: // no key acts on a cluster that the lecturer cannot see
+		s.blank, used = false, true
+	}
+	s.dirty = s.dirty || used
+	return used
+}
+
+// slideCaption returns the sentence of a presentation. Where no stop describes the run, the
+// narration does.
+func (m *model) slideCaption() caption {
+	c := caption{stop: noStop, asked: noStop, text: m.name}
+	if m.talk.on() {
+		c = m.captionNow()
+		if _, task := m.task(); task || !m.strayed() {
+			return c
+		}
+		c.more = []string{"Page Down returns to the lecture."}
+	}
+	if v := m.broken(); m.alarm {
+		c.lead, c.tone, c.text = "Violated: "+string(v.Property), toneWrong, v.Text
+		return c
+	}
+	past, _ := m.notes()
+	for _, n := range slices.Backward(past) {
+		if n.Notable() && n.Client == 0 || n.Kind == cluster.NoteAction {
+			c.text = n.Text
+			break
+		}
+	}
+	return c
+}

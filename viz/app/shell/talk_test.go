@@ -1,0 +1,265 @@
+package shell
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim"
+	"raftarium/viz/scene"
+	"raftarium/web/link"
+)
+
+const quiz = `"needs raftarium format 3"
+# Quiz: one of three servers is alone
+# topic: Course
+# hint: Restart a server.
+servers 3
+clients 1
+workload none
+election 5s..6s
+for 1s
+at 10ms timeout s1
+at 100ms expect s1 leads
+at 100ms note S1 leads.
+at 150ms crash s2 s3
+at 160ms append c1 x secret
+at 200ms ask "Can S1 commit?" "Yes" "It is alone." | right "No" "It needs two."
+at 250ms pause s1
+at 260ms resume s1
+at 300ms expect c1 waits
+at 300ms note Nothing commits.
+at 400ms note Commit the Append.
+at 400ms when value x secret note Two of three commit.
+`
+
+// The stops of quiz.
+const (
+	quizFirst = iota
+	quizAsk
+	quizAnswer
+	quizTask
+)
+
+const quizAskAt = netsim.Time(200 * time.Millisecond)
+
+func (r *rig) quizAt(stop int) *rig {
+	r.library = newLibrary([]scenarios.Scenario{scenarios.New("quiz", quiz)})
+	r.Apply(openListed{&r.library.all[0], stop + 1})
+	r.settle()
+	return r
+}
+
+// playOn lets the run play until it pauses.
+func (r *rig) playOn() {
+	r.t.Helper()
+	for n := 0; r.playing || r.Arriving(); n++ {
+		if r.Update(Tick{Size: r.size}); n > 10_000 {
+			r.t.Fatalf("the run does not pause: it is at %v", r.view.Now.Duration())
+		}
+	}
+	r.Layout()
+}
+
+func (r *rig) restsAt(want int) {
+	r.t.Helper()
+	r.playOn()
+	if at, _ := r.stop(); at != want || !r.atStop(at) || r.strayed() {
+		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.strayed(), want)
+	}
+}
+
+func TestAPredictionHasItsOwnReply(t *testing.T) {
+	r := open(t, wide).quizAt(quizFirst)
+	r.click("stops/next")
+	r.restsAt(quizAsk)
+	r.click("choice/1")
+	if r.tree.Find("caption/more/2") != nil || !r.playing {
+		t.Error("the verdict comes before the run has shown it")
+	}
+	r.restsAt(quizAnswer)
+	r.find("caption/lead", "Not correct: Yes")
+	r.find("caption/more/", "It is alone.")
+	r.click(r.find("stops/", "Look again").ID)
+	r.restsAt(quizAsk)
+	r.key("2")
+	r.restsAt(quizAnswer)
+	r.find("caption/lead", "Correct: No")
+	r.find("caption/more/", "It needs two.")
+}
+
+func TestNoInputPassesAnOpenQuestion(t *testing.T) {
+	keys := []string{"End", "Home", "Space", "ArrowRight", "ArrowLeft", "Shift+ArrowRight", "PageDown", "PageUp", "ArrowDown", "V", "]"}
+	for seed := range uint64(4) {
+		rng, r := rand.New(rand.NewPCG(seed, 1)), open(t, wide).quizAt(quizAnswer)
+		r.Apply(followCell{scene.ThingCell(1, 2)}) // a story that knows later events
+		r.settle()
+		r.Apply(toStop(quizAsk))
+		for range 40 {
+			switch rng.IntN(8) {
+			case 0:
+				if err := errors.Join(r.Pass(time.Second), r.Seek("900ms")); !errors.Is(err, errQuestion) {
+					t.Fatalf("a script gets %v", err)
+				}
+			case 1:
+				r.click("timeline")
+			default:
+				r.key(keys[rng.IntN(len(keys))])
+			}
+			r.settle()
+			if r.view.Now > quizAskAt || r.node("timeline").Max > 0.2 {
+				t.Fatalf("seed %d: at %v, and the timeline reaches %v", seed, r.view.Now.Duration(), r.node("timeline").Max)
+			}
+			for _, later := range []string{"Nothing commits", "It needs two", "pause S1", "S1 pauses", "pause s1"} {
+				if strings.Contains(r.Mirror(1), later) {
+					t.Fatalf("seed %d: the screen has %q", seed, later)
+				}
+			}
+		}
+	}
+}
+
+func TestAChangedRunHasNoneOfTheTexts(t *testing.T) {
+	r := open(t, wide).quizAt(quizFirst)
+	r.key("C")
+	r.must(r.Pass(time.Second))
+	r.settle()
+	if m := r.Mirror(1); strings.Contains(m, "Can S1 commit") || strings.Contains(m, "Nothing commits") {
+		t.Error("the texts of the scenario describe the student's future")
+	}
+	r.click(r.find("stops/", "Back to the scenario").ID)
+	r.restsAt(quizFirst)
+	r.key("Space")
+	r.restsAt(quizAsk)
+	if err := r.Do("restart s2"); !errors.Is(err, errQuestion) || len(r.travel.Futures()) != 2 {
+		t.Errorf("an action at the question: %v, %d futures", err, len(r.travel.Futures()))
+	}
+}
+
+func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
+	r := open(t, wide)
+	r.Apply(Open{"quiz.txt", strings.Replace(quiz, "crash s2 s3", "crash s2", 1)})
+	r.Apply(toStop(quizAsk))
+	r.restsAt(quizAsk)
+	if r.find("caption/text", "expects: c1 waits"); r.tree.Find("choice/1") != nil {
+		t.Error("the lesson asks a question whose answer is wrong in this run")
+	}
+}
+
+func TestEveryWayCompletesATask(t *testing.T) {
+	for _, line := range []string{"restart s2", "restart all"} {
+		r := open(t, phone).quizAt(quizTask)
+		r.tapOn("stops/hint")
+		r.find("caption/more/", "Restart a server.")
+		r.must(r.Pass(2 * time.Second)) // beyond the end of the scenario
+		if r.tick(tellEvery); r.course.Lessons["quiz"].Done {
+			t.Fatal("waiting completes the task")
+		}
+		r.must(r.Do(line))
+		r.playing = true
+		r.playOn()
+		r.find("caption/text", "Two of three commit.")
+		if !loadProgress(r.host).Lessons["quiz"].Done {
+			t.Errorf("%s: the progress is %s", line, r.host.values[progressKey])
+		}
+		r.tell()
+		again := openWith(t, wide, Options{Library: r.library.all})
+		again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
+		again.playOn()
+		again.find("caption/lead", "Done")
+	}
+}
+
+func TestALessonContinuesInALaterVersion(t *testing.T) {
+	for text, want := range map[string]string{
+		quiz: "Nothing commits.",
+		strings.Replace(quiz, "at 150ms", "at 120ms note New.\nat 150ms", 1): "Nothing commits.",
+		strings.Replace(quiz, "Nothing commits.", "Rewritten.", 1):           "S1 leads.",
+	} {
+		before := open(t, wide).quizAt(quizAnswer)
+		r := openWith(t, wide, Options{Host: before.host, Library: []scenarios.Scenario{scenarios.New("quiz", text)}})
+		r.click(r.find("library/continue", "step 3").ID)
+		r.playOn()
+		r.find("caption/text", want)
+	}
+	for _, stored := range []string{"{", "null", `{"lessons":{"lesson-1":{"step":-4}}}`, `{"last":"gone","lessons":{"lesson-1":{"step":99}}}`} {
+		r := openWith(t, wide, Options{Host: &memory{values: map[string]string{progressKey: stored}}})
+		r.key("J")
+		r.restsAt(0)
+	}
+}
+
+func TestEachStepHasAnAddress(t *testing.T) {
+	for stop := range quizTask + 1 {
+		r := open(t, wide).quizAt(stop)
+		r.key("=")
+		_, fragment, _ := strings.Cut(r.host.copied, "#")
+		if want := (link.Start{Open: "quiz", Step: stop + 1}).Encode(); fragment != want {
+			t.Fatalf("the address is %s, want %s", fragment, want)
+		}
+		other := openWith(t, wide, Options{Library: r.library.all})
+		other.OpenAddress(fragment, true)
+		if other.restsAt(stop); other.asking() != (stop == quizAsk) {
+			t.Errorf("stop %d: asking is %v", stop, other.asking())
+		}
+	}
+	r := open(t, wide)
+	r.OpenAddress("open=partiton", false)
+	r.tick(1)
+	r.find("dialog/text", "Did you mean partition")
+}
+
+func TestTenThousandNotes(t *testing.T) {
+	var text strings.Builder
+	text.WriteString("servers 1\nworkload none\n")
+	for i := range 10_000 {
+		fmt.Fprintf(&text, "at %dms note Number %d.\n", i+1, i+1)
+	}
+	r := open(t, wide)
+	r.Apply(Open{"many.txt", text.String()})
+	r.Apply(toStop(9_998))
+	r.playOn()
+	r.key("PageDown")
+	r.restsAt(9_999)
+	r.find("stops/count", "10000 of 10000")
+}
+
+func TestARemoteControlGivesALecture(t *testing.T) {
+	r := open(t, projector).quizAt(quizFirst)
+	r.key("F5")
+	r.key("Tab") // the focus does not matter
+	r.key("PageDown")
+	r.restsAt(quizAsk)
+	if r.tree.Find("choice/1") != nil {
+		t.Error("the choices come with the question")
+	}
+	r.key("PageDown")
+	r.find("choice/2", "No")
+	r.key("PageDown")
+	r.restsAt(quizAnswer)
+	r.find("caption/lead", "Answer: No")
+
+	lines, settings := r.lines(), r.settings
+	for _, key := range []string{"Escape", "Escape", "B", "F5", ".", ".", "B", "PageDown", "Escape", "B", "C"} {
+		r.key(key)
+	}
+	if r.restsAt(quizAnswer); !slices.Equal(r.lines(), lines) || r.settings != settings || !r.presenting || r.blank {
+		t.Errorf("after the other keys: actions %q, %+v, %+v", r.lines(), r.settings, r.presentation)
+	}
+
+	r.must(r.Do("restart s2"))
+	r.must(r.Pass(time.Second))
+	r.tick(1)
+	r.find("caption/lead", "What if")
+	r.key("PageDown")
+	r.restsAt(quizAnswer)
+	r.key("PageUp")
+	if r.restsAt(quizAsk); !r.asking() || len(r.travel.Futures()) != 2 {
+		t.Errorf("asking %v, %d futures", r.asking(), len(r.travel.Futures()))
+	}
+}
