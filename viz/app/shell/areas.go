@@ -18,6 +18,7 @@ type areas struct {
 	logs, timeline       draw.Rect
 	bar                  draw.Rect // opens the drawers of a narrow window
 	narrow, dense        bool
+	slide                bool    // the stage has the logs too
 	aside                bool    // a phone in landscape orientation
 	large                bool    // type is large
 	side                 float32 // width of the right panel of a wide window
@@ -53,6 +54,7 @@ type needs struct {
 	servers    int
 	strip, bug bool    // there is a banner; it is that of a seeded bug
 	card       float32 // the height of the open card, 0 if there is none
+	guided     bool    // the card of the stops needs the whole height
 	reading    bool    // the user follows the stops, and needs no controls
 	story      bool    // a story is open
 	futures    bool    // the run has several
@@ -72,6 +74,7 @@ func (s *Shell) arrange(o *scene.Options) areas {
 		story: s.story.open(), futures: len(s.travel.Futures()) > 1, timeline: s.timeline.height(s, o), drawer: s.drawer,
 	}
 	_, task := s.task()
+	n.guided = card == captionCard && s.guided()
 	n.reading = card == captionCard && !task && !s.strayed() && (s.inLesson() || a.narrow) && s.drawer == noDrawer
 	if a.narrow {
 		n.card = cards[card].height(s, lowerWidth(s.size))
@@ -180,7 +183,7 @@ func (a *areas) arrangeWide(n *needs) {
 		logs = min(logs, largeLogs(servers, r.H))
 	}
 	var side draw.Rect
-	if w := a.side; r.W-w >= besideLeast || n.reading {
+	if w := a.side; r.W-w >= besideLeast || n.reading || n.guided {
 		// Narration and inspector need the height more than the logs need the width.
 		side = cutRight(&r, w)
 		a.logs = cutBottom(&r, logs)
@@ -285,15 +288,14 @@ func (a *areas) arrangeNarrow(n *needs) {
 	a.stage = r
 }
 
-// arrangeReading divides r, a phone without its top bar, among the stage, the logs and the card of
-// the stops. A question needs all three.
+// arrangeReading divides r, a phone without its top bar, between a slide and the card of the stops.
 func (a *areas) arrangeReading(n *needs, r draw.Rect, high *bars) {
 	if a.aside {
 		a.card = cutRight(&r, lowerWidth(draw.Point{X: a.whole.W, Y: a.whole.H}))
 	} else {
 		a.card = cutBottom(&r, min(max(n.card, r.H*0.24), r.H*0.46))
 	}
-	a.logs = cutBottom(&r, min(25+20*float32(n.servers), r.H*0.34))
+	a.slide = true
 	a.tabs = cutTop(&r, high.tabs)
 	a.stage = r
 }

@@ -16,7 +16,7 @@ type caption struct {
 	lead string
 	tone tone
 	text string
-	// more are paragraphs below the text: the reply to a choice, or hints.
+	// more are further paragraphs: the reply to a choice, or hints.
 	more    []string
 	choices []script.Choice // of an open question
 	asked   int             // the question that the caption answers, or noStop

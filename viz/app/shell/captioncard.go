@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strconv"
 
 	"raftarium/netsim/cluster/script"
@@ -87,9 +88,27 @@ func (s *Shell) captionBody(now *caption, r draw.Rect, paint bool) float32 {
 		r.Y += r.H + k.gap
 	}
 	paragraph("caption/lead", now.lead, draw.SansBold, k.body, now.tone.color(c.Theme))
+	more := func() {
+		for i, text := range now.more {
+			paragraph("caption/more/"+strconv.Itoa(i+1), text, draw.Sans, k.body, c.Theme.Text)
+		}
+	}
+	if now.asked != noStop { // a reply follows its verdict
+		more()
+	}
 	paragraph("caption/text", now.text, draw.SansBold, k.text, now.ink(c.Theme))
-	for i, text := range now.more {
-		paragraph("caption/more/"+strconv.Itoa(i+1), text, draw.Sans, k.body, c.Theme.Text)
+	if now.asked == noStop {
+		more()
+	}
+	w := (r.W+k.gap)/float32(max(len(now.choices), 1)) - k.gap
+	long := func(choice script.Choice) bool {
+		return c.Width(draw.Sans, k.body, choice.Text) > w-choiceMargin*k.body
+	}
+	if now.choices != nil && narrow(s.size) && !slices.ContainsFunc(now.choices, long) { // one row leaves the stage more room
+		for i := 0; paint && i < len(now.choices); i++ {
+			s.drawChoice(draw.Rect{X: r.X + float32(i)*(w+k.gap), Y: r.Y, W: w, H: ui.TouchLeast}, i, now.choices[i], k.body)
+		}
+		return r.Y + ui.TouchLeast - top
 	}
 	for i := range now.choices {
 		if r.H = s.choiceHeight(r.W, now.choices[i], k.body); paint {

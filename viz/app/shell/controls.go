@@ -124,7 +124,10 @@ func (s *Shell) ask(col *column) {
 // fireButton returns the button that sends concurrent Appends.
 func (s *Shell) fireButton() ui.Button {
 	b := s.line("fire", fireLabel(&s.model), draw.IconSendAll)
-	if b.Kind = ui.Primary; s.view.Active == 0 {
+	if !s.guided() { // a scenario has its own next step
+		b.Kind = ui.Primary
+	}
+	if s.view.Active == 0 {
 		b.Value, b.Key, b.Disabled = noClients, "", true
 	}
 	return b

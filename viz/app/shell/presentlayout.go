@@ -31,7 +31,7 @@ func (s *Shell) drawPresentation(f frame) {
 	foot := cutBottom(&r, max(c.ControlHeight(), 32*k))
 	s.drawSentence(&r, &now, k)
 	s.drawSlideChoices(&r, &now, k)
-	a.stage, a.tabs = r, draw.Rect{X: r.X, Y: r.Y}
+	a.stage, a.tabs, a.slide = r, draw.Rect{X: r.X, Y: r.Y}, true
 	s.place(views[s.tab].panel(&s.model), f, r)
 	s.drawSlideFoot(foot, &now, k)
 }

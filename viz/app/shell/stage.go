@@ -29,6 +29,8 @@ func (p *stagePanel) draw(s *Shell, f frame, r draw.Rect) {
 	s.on(scene.HealID, act{Action: script.Heal{}})
 	if s.presenting {
 		p.geom = f.Slide(r, scene.SlideText(s.size.X, s.size.Y))
+	} else if s.areas.slide {
+		p.geom = f.Slide(r.Inset(6), ui.SizeSmall)
 	} else {
 		p.geom = f.Stage(r)
 	}
