@@ -88,8 +88,8 @@ func words(text string) []string {
 	return strings.Fields(b.String())
 }
 
-// Nearest returns up to three names that resemble a wrong name, the nearest first. It ignores the
-// folder, the extension, case and punctuation.
+// Nearest returns up to three names that resemble a wrong name, the nearest first. Of equally near
+// names, the shorter is first. It ignores the folder, the extension, case and punctuation.
 func Nearest(name string, among []Scenario) (names []string) {
 	const most, shortestPart = 3, 3
 	name = strings.ToLower(name[strings.LastIndexAny(name, `/\`)+1:])
@@ -105,7 +105,7 @@ func Nearest(name string, among []Scenario) (names []string) {
 			names, edits[s.Name] = append(names, s.Name), d
 		}
 	}
-	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(edits[a], edits[b]) })
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Or(edits[a]-edits[b], len(a)-len(b)) })
 	return names[:min(len(names), most)]
 }
 
