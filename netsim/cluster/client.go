@@ -30,6 +30,7 @@ type client struct {
 	failed string // why the machine was stopped, "" if it was not
 
 	givingUp bool // see giveUp
+	gaveUp   bool // it has given up an operation
 }
 
 // opened is an outstanding operation.
@@ -325,7 +326,8 @@ func (w *World) finish(c *client, r *kv.Result) {
 		return
 	}
 	if o.givenUp {
-		w.judge.Stopped(c.id)
+		c.gaveUp = true
+		w.judge.Abandoned(c.id, o.sent)
 		return
 	}
 	c.done++

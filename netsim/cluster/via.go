@@ -17,11 +17,14 @@ type route struct {
 	via     raft.ID // the receiver of the request
 	chosen  raft.ID // the receiver that the machine chose last; None before the request
 	givenUp bool
+	sent    uint64 // sequence number of the request; a faulty retry has another
 }
 
 // redirect applies the route to a request, and reports whether the request is sent.
 func (r *route) redirect(snd *kv.ClientSend) bool {
-	r.givenUp = r.chosen != raft.None
+	if r.givenUp = r.chosen != raft.None; !r.givenUp {
+		r.sent = snd.Req.Seq
+	}
 	r.chosen, snd.To = snd.To, r.via
 	return !r.givenUp
 }

@@ -152,7 +152,24 @@
   // Ebitengine handles every key on the canvas. These keys belong to the browser.
   const browserKeys = new Set(['F1', 'F3', 'F5', 'F6', 'F7', 'F10', 'F11', 'F12']);
 
+  // A remote control sends these keys. Its F5 must not reload a presentation; Control and R does.
+  const remoteKeys = new Set(['F5', 'PageUp', 'PageDown', 'Escape', 'KeyB', 'Period']);
+  const isRemote = (event) => remoteKeys.has(event.code) && !event.ctrlKey && !event.metaKey && !event.altKey && host.presenting();
+
+  // They also work while nothing has the focus.
+  for (const type of ['keydown', 'keyup']) {
+    addEventListener(type, (event) => {
+      if (!isRemote(event)) return;
+      if (event.code === 'F5') event.preventDefault();
+      if (event.target !== document.body || !canvas()) return;
+      event.preventDefault();
+      canvas().focus();
+      canvas().dispatchEvent(new KeyboardEvent(type, event));
+    }, true);
+  }
+
   function isBrowsers(event) {
+    if (isRemote(event)) return false;
     if (browserKeys.has(event.key)) return true;
     if (['Control', 'Meta', 'Alt', 'AltGraph', 'Shift'].includes(event.key)) return false;
     // On many keyboards "[" is typed with Alt or AltGr, which is not a shortcut.

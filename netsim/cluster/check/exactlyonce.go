@@ -39,6 +39,10 @@ type client struct {
 	reached table[reached]
 	arrived doneSet // the operations in reached
 	missed  []missed
+	// abandoned has the operations that the client gave up; it only grows. lowest is the sequence
+	// number below which the client waits for no operation, as of the applied commands.
+	abandoned []uint32
+	lowest    uint64
 }
 
 // operation is an invoked operation.
@@ -91,6 +95,7 @@ func (c *client) clone() client {
 	d.taken, d.arrived = c.taken.clone(), c.arrived.clone()
 	d.seqs = c.seqs.clone()
 	d.reached = c.reached.clone()
+	d.abandoned = slices.Clip(c.abandoned)
 	d.missed = append([]missed(nil), c.missed...)
 	return d
 }
@@ -338,7 +343,7 @@ func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, 
 		kind = o.kind
 	}
 	switch {
-	case p.Duplicate && !done.has(number):
+	case p.Duplicate && !done.has(number) && !slices.Contains(c.abandoned, number):
 		j.fail(ExactlyOnce, id, "%v skipped operation %d of %v at index %d as a duplicate, but it never performed it%s", id, p.Seq, p.Client, p.Index, j.quote(o))
 	case p.Duplicate:
 	case !done.has(number):

@@ -18,6 +18,8 @@ type model struct {
 	keys   []keyState
 	// blind is set when the log contains a command with an unknown effect on the store.
 	blind bool
+	// abandons is set once a client has given up an operation: see Abandoned.
+	abandons bool
 	// skewed is set when servers may differ about the effect of a delayed command. Their
 	// stores can then no longer be compared with the model.
 	skewed   bool
@@ -99,7 +101,7 @@ func (m *model) lookUp(name string) int {
 // perform executes an entry at its first application, by server id. data is the hash of
 // the entry's Data.
 func (j *Judge) perform(id raft.ID, e *raft.Entry, data uint64) {
-	if e.Kind != raft.EntryCommand {
+	if e.Kind != raft.EntryCommand || j.model.abandons && j.overtaken(e) {
 		return
 	}
 	j.tick++

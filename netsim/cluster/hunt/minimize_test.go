@@ -113,3 +113,22 @@ func TestWhatNeedsNothingIsLeftWithNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestMinimizeKeepsATriggerAndDropsTheCommentary(t *testing.T) {
+	sc, err := script.Parse(strings.NewReader(`for 1s
+workload none
+at 0s when leaders 1 without majority-to-commit
+at 0s when s5 leads pause s4 s5
+at 0s timeout s1
+at 100ms expect s5 log 1
+at 100ms ask "Safe?" "Yes" "No." | right "No" "Yes."
+at 100ms append c1 x a via s1`), "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, err := hunt.Minimize(ours(), sc, "acknowledged means durable", 200_000, nil)
+	if got := text(t, m.Scenario); err != nil || !strings.Contains(got, "format 3") || !strings.Contains(got, "when leaders 1") ||
+		strings.Contains(got, "s5") || strings.Contains(got, "ask") {
+		t.Errorf("%v:\n%s", err, got)
+	}
+}

@@ -111,12 +111,18 @@ func (g generator) action(verb string) Action {
 	switch verb {
 	case "add":
 		return Add{named, joint}
+	case "ask":
+		return g.ask()
+	case "expect":
+		return Expect{g.fact()}
+	case "when":
+		return When{g.fact(), g.action(verbs[g.IntN(len(verbs))].Name)}
 	case "append":
-		return Do{Client: g.client(), Op: kv.Op{Kind: kv.Append, Key: g.text(), Value: g.text()}}
+		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Append, Key: g.text(), Value: g.text()}}
 	case "put":
-		return Do{Client: g.client(), Op: kv.Op{Kind: kv.Put, Key: g.text(), Value: g.text()}}
+		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Put, Key: g.text(), Value: g.text()}}
 	case "get":
-		return Do{Client: g.client(), Op: kv.Op{Kind: kv.Get, Key: g.text()}}
+		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Get, Key: g.text()}}
 	case "bridge":
 		return Bridge{named.IDs[0]}
 	case "clients":

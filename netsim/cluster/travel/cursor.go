@@ -140,7 +140,7 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 				continue
 			}
 		}
-		transitions := c.Transitions()
+		transitions, triggered := c.Transitions(), c.Triggering()
 		action := len(ahead) > 0 && c.Due(&ahead[0])
 		switch {
 		case last && (!action || c.Now() == t.At):
@@ -158,7 +158,7 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 		}
 		*budget--
 		m := r.record(c, f)
-		changed := action || c.Transitions() != transitions
+		changed := action || triggered || c.Transitions() != transitions
 		if c.Events() > f.end.Events && (changed || c.Events() >= f.end.Events+observeEvents || c.Now().Sub(f.end.At) >= observeTime) {
 			r.observe(c, f)
 		}

@@ -86,10 +86,10 @@ func (r *Run) difference(f, other *Future) string {
 }
 
 // firstExtra returns the first step that others do not have, or nil. It ignores random faults
-// and the notes of a scenario.
+// and the commentary of a scenario.
 func (r *Run) firstExtra(steps, others []script.Step) *script.Step {
 	for i, st := range steps {
-		if _, note := st.Action.(script.Note); (!note || st.Event != 0) && !st.In(others) && !st.In(r.schedule) {
+		if note := script.Commentary(script.Final(st.Action)); (!note || st.Event != 0) && !st.In(others) && !st.In(r.schedule) {
 			return &steps[i]
 		}
 	}
@@ -147,7 +147,7 @@ func clause(a script.Action) (subject, participle string) {
 	case "fire":
 		return "the clients", "appended"
 	}
-	return `"` + a.String() + `"`, "happened"
+	return `"` + script.Concealed(a) + `"`, "happened"
 }
 
 // enumerate turns "a b c" into "a, b and c".

@@ -23,11 +23,13 @@ var walkScenarios = []string{
 	// The event numbers are those of another run.
 	"at 1s event 300 crash s1\nat 1.5s event 900 restart s1\nat 2s event 90000 isolate s2\nat 3s event 90001 heal",
 	"for 5s\nfaults partition\nwithout election-restriction majority-to-commit\nsessions 3\nreads index",
+	lectureScenario,
 }
 
 var walkActions = []string{
 	"crash s1", "crash leader", "restart all", "restart s1", "pause s2", "pause all", "resume all", "heal", "isolate s3",
 	"timeout s2", "append c1 x a", "fire 3", "loss 0%", "latency 3ms", "clients 2", "clients 6", "add s6", "remove s2", "note hello",
+	"when leaders 1 crash leader", "when not leaders 1 when leaders 1 fire 2", "when c1 waits restart s1", "expect s1 leads", "put c2 x b via s2",
 }
 
 // walk is a random user. It remembers the digests that it has seen in each future.

@@ -1,0 +1,57 @@
+package cli
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+)
+
+const lectureHeader = "\"needs raftarium format 3\"\nservers 3\nworkload none\nfor 1s\n"
+
+func TestRunReportsExpectations(t *testing.T) {
+	const (
+		start  = "at 0s timeout s1\n"
+		broken = "at 0.1s without majority-to-commit\nat 0.1s put c1 x 1\n"
+		fork   = "future 1\n" + start + "at 50ms expect leaders 1\nfuture 2 from 1 at 0.1s\n"
+	)
+	for _, c := range []struct {
+		lines, flags string
+		status       int
+		want         string // appears exactly once
+	}{
+		{start + "at 1s expect s1 leads", "", 0, "✓ at 1s expect s1 leads\n"},
+		{start + "at 1s expect s1 leads\nat 1s expect not s1 leads", "", 7, "✗ at 1s expect not s1 leads (line 7): S1 leads term 1"},
+		{start + "at 1s expect s2 log 2", "--json", 7, `"S2 has the log 1"`},
+		{start + "at 2s expect s1 leads", "", 7, "not checked: the run ends at 1s"},
+		{start + "at 0.1s expect s1 leads\nat 1s expect s2 leads", "--at 0.5s", 0, "expect"},
+		{start + "at 0.1s expect s2 leads", "--at 0.5s --json", 7, "S2 is a follower in term 1"},
+		{start + "at 0s when s2 leads heal", "", 0, "never triggered: at 0s when s2 leads heal"},
+		{start + "at 0s when s1 leads restart s1", "", 0, "not done: at 0s when s1 leads restart s1: "},
+		{start + broken + "at 1s expect violation acknowledged-means-durable", "", 0, "✓"},
+		{start + broken + "at 1s expect violation progress", "", 3, "✗"},
+		{fork + "at 1s expect s2 leads", "", 7, "✗ future 2: at 1s expect s2 leads"},
+		{fork + "at 1s expect s1 leads", "", 0, "expect leaders 1"},
+		{fork + broken, "", 3, "future 2: violation of"},
+		{"future 1\n" + start + "future 2 from 1 at 0.1s\n" + broken, "", 0, "digest"},
+	} {
+		status, out, diag := command(t.Context(), program(), lectureHeader+c.lines, false, strings.Fields("run - "+c.flags)...)
+		if status != c.status || strings.Count(out, c.want) != 1 || json.Valid([]byte(out)) != strings.Contains(c.flags, "json") {
+			t.Errorf("%s\nwant status %d and %q, got %d:\n%s%s", c.lines, c.status, c.want, status, out, diag)
+		}
+	}
+}
+
+func TestExplainTellsTenThousandNotesOfOneInstant(t *testing.T) {
+	_, out, _ := command(t.Context(), program(), lectureHeader+strings.Repeat("at 1s note שלום\n", 10_000), false, "run", "-", "--explain")
+	if n := strings.Count(out, "שלום"); n != 10_000 {
+		t.Errorf("%d notes", n)
+	}
+}
+
+func TestRunTakesNamesAndSuggestsThem(t *testing.T) {
+	for arg, want := range map[string]string{"election": "state at", "#open=election": "state at", "electoin": `did you mean "election"`, "#open=electoin": `did you mean "election"`} {
+		if _, out, diag := command(t.Context(), program(), "", false, "run", arg, "--at", "1ms"); !strings.Contains(out+diag, want) {
+			t.Errorf("%s: %s%s", arg, out, diag)
+		}
+	}
+}

@@ -1,0 +1,53 @@
+//go:build !js && !noweb
+
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/web"
+)
+
+func folderWith(t *testing.T, files map[string]string) string {
+	t.Helper()
+	dir := t.TempDir()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestAFolderIsACourseInTheOrderOfItsNames(t *testing.T) {
+	dir := folderWith(t, map[string]string{
+		"a-10.txt": "seed 10", "A-2.RAFT": "\ufeff# Wahl\r\nseed 2", "a.txt": "seed 1", "README.txt": "prose", "._a.txt": "\x00", "slides.pdf": "%",
+	})
+	course, err := readCourse(t.Context(), dir, program(), Streams{})
+	if got := fmt.Sprint(course); err != nil || got != "[{a seed 1} {A-2 # Wahl\nseed 2} {a-10 seed 10}]" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
+func TestMistakesInAFolder(t *testing.T) {
+	many := map[string]string{}
+	for i := range web.MaxCourseFiles + 1 {
+		many[fmt.Sprint(i, ".txt")] = ""
+	}
+	for want, files := range map[string]map[string]string{
+		"has no scenario files":  nil,
+		`b.txt:2:13: found "s9"`: {"a.txt": "wrong", "b.txt": "seed 1\nat 1s crash s9"},
+		"the same address":       {"a.txt": "seed 1", "a.raft": "seed 1"},
+		"at most 2 MB":           {"a.txt": strings.Repeat("#", web.MaxCourseSize+1)},
+		"at most 200":            many,
+	} {
+		status, _, diag := command(t.Context(), program(), "", false, "web", folderWith(t, files), "--out", t.TempDir())
+		if status != StatusMisuse || !strings.Contains(diag, want) {
+			t.Errorf("want %q, got status %d: %s", want, status, diag)
+		}
+	}
+}

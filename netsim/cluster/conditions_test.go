@@ -1,0 +1,187 @@
+package cluster_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
+)
+
+// staged is the header of a run in which only its steps cause elections and operations.
+const staged = "servers 3\nlatency 2ms\nelection 10s..20s\nworkload none\nfor 4s\n"
+
+func openText(t *testing.T, lines string) *cluster.Session {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(lines), "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return open(t, sc.Config, cluster.Options{Narrate: true}, sc.Steps...)
+}
+
+func toEnd(s *cluster.Session) *cluster.Session {
+	for !s.AdvanceTo(netsim.Time(s.Config().For)) {
+	}
+	return s
+}
+
+// meets plays a scenario, whose expectations must all be checked and hold.
+func meets(t *testing.T, lines string) *cluster.Session {
+	t.Helper()
+	s := toEnd(openText(t, lines))
+	for _, e := range s.Expectations() {
+		if !e.OK {
+			t.Errorf("at %v expected %v, but %s", e.At, e.Fact, e.Actual)
+		}
+	}
+	if got, want := len(s.Expectations()), strings.Count(lines, " expect "); got != want {
+		t.Errorf("%d of %d expectations were checked", got, want)
+	}
+	return s
+}
+
+func TestFactsFollowTheRun(t *testing.T) {
+	s := meets(t, staged+`
+at 0s expect leaders 0
+at 0s expect s1 log empty
+at 0s expect value x ""
+at 0s timeout s1
+at 100ms expect leaders 1
+at 100ms expect s1 leads
+at 100ms expect not s2 leads
+at 100ms append c1 x a
+at 100ms expect c1 waits
+at 103ms expect s1 log 1 1
+at 103ms expect not s2 log 1 1
+at 103ms expect not s1 commits 2
+at 103ms expect not value x a
+at 200ms expect not c1 waits
+at 200ms expect s1 commits 1
+at 200ms expect s1 commits 2
+at 200ms expect not s1 commits 0
+at 200ms expect not s1 log 1
+at 200ms expect not s1 log 1 2
+at 200ms crash all
+at 200ms expect leaders 0
+at 200ms expect s3 log 1 1
+at 200ms expect value x a
+at 300ms restart all
+at 300ms expect s1 commits 0
+at 300ms expect value x a
+at 300ms expect not violation "log matching"`)
+	if got := text(s, 0); strings.Contains(got, "xpect") {
+		t.Errorf("the narration tells of expectations that hold:\n%s", got)
+	}
+}
+
+func TestALogIncludesItsSnapshot(t *testing.T) {
+	s := meets(t, staged+"snapshot 100\nat 0s timeout s1\nat 1s fire 5\nat 2s fire 5\nat 3s expect s2 log"+strings.Repeat(" 1", 11))
+	if _, compacted := s.OnDisk(2, 1); !compacted {
+		t.Error("S2 has no snapshot")
+	}
+}
+
+func TestAValueIsThatOfTheServiceEvenIfItIsWrong(t *testing.T) {
+	meets(t, staged+`without session-table
+at 0s timeout s1
+at 1s cut s1 -> c1
+at 1s append c1 x b
+at 1.1s heal
+at 2s expect value x bb
+at 2s expect violation "exactly once"
+at 2s get c2 x
+at 3s expect violation linearizability`)
+}
+
+func TestTheLanguageKnowsEveryProperty(t *testing.T) {
+	for _, p := range check.Properties() {
+		a, err := script.ParseAction(fmt.Sprintf("expect violation %q", p))
+		if err != nil || a.(script.Expect).Fact.Property != string(p) {
+			t.Errorf("%s: got %v, %v", p, a, err)
+		}
+	}
+}
+
+func TestTriggeredActionsAreTheNextEvents(t *testing.T) {
+	const lines = staged + `
+at 0s when s1 leads when leaders 0 note gone
+at 0s when s1 leads crash s1
+at 0s when s1 leads crash s1
+at 0s when s2 leads note secret
+at 0s timeout s1
+at 1s when leaders 0 append c1 x a
+at 1s expect c1 waits
+at 1s ask "Who?" "S1" "secret" | right "Nobody" "secret"`
+	s := openText(t, lines)
+	for !s.Triggering() && s.Step() {
+	}
+	won, at, copied := s.Events(), s.Now(), s.Checkpoint()
+	whole := meets(t, lines)
+	saved := whole.Scenario()
+	for name, run := range map[string]*cluster.Session{"steps": s, "checkpoint": copied, "journal": open(t, saved.Config, cluster.Options{}, saved.Steps...)} {
+		if toEnd(run).Digest() != whole.Digest() || !reflect.DeepEqual(run.Stops(), whole.Stops()) {
+			t.Errorf("%s: the run differs", name)
+		}
+	}
+	for i, tr := range whole.Triggers()[:4] {
+		if tr.At != at || tr.Event != won+netsim.EventID(i+1) || (tr.Err != nil) != (i == 2) {
+			t.Errorf("S1 wins in event %d, and trigger %d is %+v", won, i, tr)
+		}
+	}
+	if stops := whole.Stops(); len(stops) != 2 || stops[0] != (cluster.Stop{Event: won + 4, At: at, Text: "gone", Triggered: true}) || stops[1].Ask == nil || stops[1].Triggered {
+		t.Errorf("stops: %+v", stops)
+	}
+	if got := fmt.Sprint(whole.Waiting()); got != "[when s2 leads note secret]" {
+		t.Errorf("waiting: %s", got)
+	}
+	if got := text(whole, 0); strings.Contains(got, "secret") || !strings.Contains(got, "`crash s1` is skipped") {
+		t.Error(got)
+	}
+}
+
+func TestViaSendsOneRequest(t *testing.T) {
+	s := meets(t, staged+`
+at 0s timeout s2
+at 100ms append c1 x a via s2
+at 120ms expect not c1 waits
+at 200ms append c1 x refused via s3
+at 220ms expect not c1 waits
+at 300ms isolate s2
+at 300ms append c1 x b via s2
+at 400ms expect c1 waits
+at 600ms expect not c1 waits
+at 600ms expect value x a
+at 600ms heal
+at 1s expect value x ab
+at 1s expect s1 log 1 1 1`)
+	if st, v := s.Stats(), s.Final(); st.Retries != 0 || st.Appends != 1 || !v.OK() || strings.Count(text(s, 0), "C1 asks") != 3 {
+		t.Errorf("%+v, %+v\n%s", st, v, text(s, 0))
+	}
+}
+
+// A late request of an abandoned operation may reach the log after later operations.
+func TestViaNeverMakesACorrectClusterLookWrong(t *testing.T) {
+	for seed := range slow.Count(12, 400) {
+		r := rand.New(rand.NewPCG(uint64(seed), 3))
+		s := openText(t, fmt.Sprintf("seed %d\nservers 3\nclients 2\nworkload none\nfor 8s\nfaults crash,partition\nduplicate 10%%\nsnapshot 500\nwindow %d\nsessions %s\nreads %s\nat 0s reorder 25%% 100ms..400ms",
+			seed, 1+seed%2*2, []string{"implicit", "1", "4"}[seed%3], []string{"log", "index"}[seed/6%2]))
+		for i := range 80 {
+			line := []string{"get c%d x", "append c%d x " + fmt.Sprint(i)}[r.IntN(2)] + []string{"", " via s1", " via s2", " via s3"}[r.IntN(4)]
+			do(t, s, fmt.Sprintf(line, 1+r.IntN(2)))
+			s.Advance(time.Duration(r.IntN(120)) * time.Millisecond)
+		}
+		do(t, s, "reorder 0%")
+		s.AdvanceTo(ms(16000))
+		if list := s.Judge().Violations(); len(list) > 0 || s.Judge().Quick().Linearizable != check.Yes || s.Busy(1) || s.Busy(2) {
+			t.Fatalf("seed %d: %+v, busy: %v %v", seed, s.Judge().Quick(), s.Busy(1), s.Busy(2))
+		}
+	}
+}
