@@ -20,7 +20,7 @@ type Subject struct {
 	Run *travel.Run
 	// Timed reports whether the user named this instant.
 	Timed bool
-	// Caption is the latest note or question up to this instant, or "".
+	// Caption is the note or question at this instant, or "".
 	Caption string
 	// Asking reports whether the caption is a question.
 	Asking bool

@@ -159,6 +159,8 @@ func (f *Frame) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
 		return &c.Op, t.str("waits for ").server(c.Server).end(), th.Warning
 	case c.Busy:
 		return &c.Op, "waits", th.Warning
+	case c.Op.Key != "" && c.Seq > c.Last.Seq && (c.Window <= 1 || c.Completed == 0): // "via" forbids a retry
+		return &c.Op, "no result", th.Warning
 	case c.Last.Expired:
 		return &c.LastOp, "expired", th.Warning
 	case c.Completed == 0:

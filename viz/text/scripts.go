@@ -27,7 +27,8 @@ func Drawable(f draw.Font, s string) bool {
 // have the direction of s and start at its side of r. If r has a height, the last line that fits
 // ends in an ellipsis.
 func Paragraph(l *draw.List, r draw.Rect, s string, f draw.Font, size float32, color draw.Color) (height float32) {
-	lines, step := Wrap(f, size, s, r.W), LineHeight(size)
+	var room [16]string
+	lines, step := AppendWrap(room[:0], f, size, s, r.W), LineHeight(size)
 	if n := max(int((r.H+slack)/step), 1); r.H > 0 && n < len(lines) {
 		lines = lines[:n]
 		lines[n-1] = Truncate(f, size, lines[n-1]+Ellipsis, r.W)

@@ -380,15 +380,8 @@ func eachLine(s string, size, width float32, visit func(string)) {
 // Paragraph draws s from the top of r, wrapped to its width, and returns the height of the text. It
 // adds no node.
 func (c *Context) Paragraph(r draw.Rect, s string, f draw.Font, size float32, col draw.Color) float32 {
-	var room [16]string
-	px := c.Size(size)
-	lh := text.LineHeight(px)
-	y := r.Y + lh/2
-	for _, line := range text.AppendWrap(room[:0], f, px, s, r.W) {
-		c.List.Text(draw.Point{X: r.X, Y: y}, line, f, px, draw.Left, col)
-		y += lh
-	}
-	return y - lh/2 - r.Y
+	r.H = 0 // no limit
+	return text.Paragraph(c.List, r, s, f, c.Size(size), col)
 }
 
 // ParagraphHeight returns the height of a text that Paragraph draws.

@@ -20,6 +20,9 @@ import (
 // Opening describes the run that the visualizer opens.
 type Opening = cli.Opening
 
+// Pictures draws the files of `run --picture` and `run --sheet`.
+type Pictures = cli.Pictures
+
 // Program describes a program that is built with this package.
 type Program struct {
 	// Code, Name and Package are as in command.Program.
@@ -28,6 +31,8 @@ type Program struct {
 	// Window opens the visualizer. It returns when the window is closed or the context ends. If it
 	// is nil, there is no window, and a command that needs one returns an error.
 	Window func(context.Context, Opening) error
+	// Pictures is set by package command. Without it, the flags for pictures return an error.
+	Pictures Pictures
 }
 
 // gcPercent lets the heap of a run grow to four times its live size before a garbage collection.
@@ -43,7 +48,7 @@ func Main(p Program, more ...*cobra.Command) {
 	}
 	ctx, stop := interruptible()
 	status := cli.Main(ctx, cli.Program{
-		Code: p.Code, Window: p.Window, Name: p.Name, Package: p.Package, More: more,
+		Code: p.Code, Window: p.Window, Pictures: p.Pictures, Name: p.Name, Package: p.Package, More: more,
 	}, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Terminal: cli.IsTerminal(os.Stderr)})
 	stop()
 	exit(ctx, status)

@@ -38,6 +38,8 @@ type Program struct {
 	// Window opens the desktop visualizer. It returns when the user closes it or the context ends.
 	// It is nil in a build without a window.
 	Window func(context.Context, Opening) error
+	// Pictures is the zero value in a build without graphics.
+	Pictures Pictures
 	// Name is the command that starts the program. "" is "raftarium".
 	Name string
 	// Package is the main package from which the page is built. "" is this program.

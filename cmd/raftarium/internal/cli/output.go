@@ -12,7 +12,8 @@ import (
 // checkOutputs checks the names of the files that a run writes. Each must be writable. It must
 // differ from the scenario, from the other files, and from the file that receives standard output.
 func checkOutputs(o runOptions, out io.Writer) error {
-	for _, f := range [...]struct{ flag, name string }{{"--trace", o.trace}, {"--history", o.history}} {
+	files := [...]struct{ flag, name string }{{"--trace", o.trace}, {"--history", o.history}, {"--picture", o.picture.file}, {"--sheet", o.picture.sheet}}
+	for i, f := range files {
 		if err := CheckOut(f.flag, f.name, "the verdict"); err != nil {
 			return misuse{err}
 		}
@@ -22,9 +23,11 @@ func checkOutputs(o runOptions, out io.Writer) error {
 		case SameFile(f.name, o.scenario):
 			return misusef("%s: %s is the scenario, which it would replace: name another file", f.flag, f.name)
 		}
-	}
-	if SameFile(o.trace, o.history) {
-		return misusef("--history: found %q, but --trace writes that file: name another one", o.history)
+		for _, other := range files[:i] {
+			if SameFile(other.name, f.name) {
+				return misusef("%s: found %q, but %s writes that file: name another one", f.flag, f.name, other.flag)
+			}
+		}
 	}
 	return nil
 }

@@ -36,6 +36,7 @@ type runOptions struct {
 	at, until string
 	trace     string
 	history   string
+	picture   pictureOptions
 	// replay is the command that repeats the run, without flags that only change the output.
 	replay string
 }
@@ -82,6 +83,8 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
   raftarium run figure8.txt --explain
   raftarium run figure8.txt --explain --about entry:2
   raftarium run figure8.txt --at 2.1s --json
+  raftarium run figure-8 --at 1.6s --picture c.svg
+  raftarium run lesson-6 --sheet s.html
   raftarium run failure.raft --until violation
   raftarium run --reads lease --faults crash,partition,pause
   raftarium run --without current-term-commit --faults crash,partition --json
@@ -109,6 +112,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.StringVar(&o.trace, "trace", "", "write every event to this `file`, one JSON object a line")
 	f.StringVar(&o.history, "history", "", "draw the history of client operations in this HTML `file`")
+	o.picture.addFlags(cmd, p.Pictures)
 
 	completeSettings(cmd, &p)
 	return cmd
@@ -240,7 +244,7 @@ func plan(ctx context.Context, p Program, o runOptions, changed func(string) boo
 
 // run makes a run, checks it and writes the report.
 func run(ctx context.Context, p Program, o runOptions, changed func(string) bool, s Streams) (err error) {
-	if err := checkOutputs(o, s.Out); err != nil {
+	if err := cmp.Or(checkOutputs(o, s.Out), o.picture.check(p.Pictures, changed)); err != nil {
 		return err
 	}
 	about, err := subject(o)
@@ -305,7 +309,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if o.history != "" {
 		err = errors.Join(err, writeHistory(o.history, r.Judge().History()))
 	}
-	err = errors.Join(err, interrupted)
+	err = errors.Join(err, r.writePictures(ctx, p.Pictures), interrupted)
 	if status != StatusOK && !(r.interrupted && status == StatusLinearUnsure) {
 		return errors.Join(verdictError(status), err)
 	}

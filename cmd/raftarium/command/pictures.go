@@ -1,0 +1,57 @@
+//go:build !js && !headless
+
+package command
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/picture"
+	"raftarium/viz/picture/sheet"
+	_ "raftarium/viz/text/system" // captions in any script
+	"raftarium/viz/ui"
+)
+
+// pngScale is the number of pixels per point in a PNG file, enough for print.
+const pngScale = 2
+
+func pictures() cli.Pictures {
+	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet}
+	for _, v := range picture.Views() {
+		p.Views = append(p.Views, v.Name)
+	}
+	return p
+}
+
+func writePicture(ctx context.Context, w io.Writer, d cli.Drawing) (warning string, err error) {
+	view := picture.Views()[d.View]
+	subject, err := view.Open(ctx, d.Code, d.Scenario, travel.Moment{Events: d.Events, At: d.At}, d.Timed)
+	if err != nil {
+		return "", err
+	}
+	if d.Dark {
+		subject.Theme = &ui.Dark
+	}
+	p, err := view.Draw(ctx, subject)
+	if err != nil {
+		return "", err
+	}
+	if !d.PNG {
+		return "", p.WriteSVG(w)
+	}
+	if line := p.Undrawable(); line != "" {
+		warning = fmt.Sprintf("no installed font has the letters of %q: install one, or write an SVG file", line)
+	}
+	return warning, p.WritePNG(w, pngScale)
+}
+
+func writeSheet(ctx context.Context, w io.Writer, d cli.Drawing) (warning string, err error) {
+	s, err := sheet.New(ctx, d.Code, d.Scenario)
+	if err != nil {
+		return "", err
+	}
+	return s.Failed, s.WriteHTML(w)
+}

@@ -1,0 +1,111 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Pictures draws the files of --picture and --sheet. The program supplies it, so that the programs
+// of students link no graphics. The zero value draws nothing.
+type Pictures struct {
+	// Views has the values of --view.
+	Views []string
+	// Picture and Sheet write the contents of a file, and return a warning or "".
+	Picture, Sheet func(context.Context, io.Writer, Drawing) (warning string, err error)
+}
+
+// Drawing describes the picture of a run.
+type Drawing struct {
+	Code     cluster.Code
+	Scenario *script.Scenario
+	// Events and At are the instant of --at or --until if Timed is set, or else the end of the run.
+	Events    netsim.EventID
+	At        netsim.Time
+	Timed     bool
+	View      int // an index in Pictures.Views
+	Dark, PNG bool
+}
+
+// pictureOptions contains the flags of `run` for pictures.
+type pictureOptions struct{ file, view, theme, sheet string }
+
+func (o *pictureOptions) addFlags(cmd *cobra.Command, p Pictures) {
+	f, views := cmd.Flags(), ""
+	if len(p.Views) > 0 {
+		views = ": " + strings.Join(p.Views, ", ")
+	}
+	f.StringVar(&o.file, "picture", "", "draw the run in this SVG or PNG `file`, at the instant of --at or --until")
+	f.StringVar(&o.view, "view", "cluster", "with --picture, draw this `view`"+views)
+	f.StringVar(&o.theme, "theme", "light", "with --picture, use this `theme`: light or dark")
+	f.StringVar(&o.sheet, "sheet", "", "write a handout with the notes, questions and answers to this HTML `file`")
+	for flag, values := range map[string][]string{"view": p.Views, "theme": {"light", "dark"}} {
+		if err := cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp)); err != nil {
+			panic(err) // the flags exist
+		}
+	}
+}
+
+func extension(file string) string { return strings.ToLower(filepath.Ext(file)) }
+
+// check finds wrong flags before the run.
+func (o *pictureOptions) check(p Pictures, changed func(string) bool) error {
+	switch {
+	case o.file == "" && (changed("view") || changed("theme")):
+		return misusef("--view and --theme apply to a picture: add its file, like --picture c.svg")
+	case o.file == "" && o.sheet == "":
+		return nil
+	case p.Picture == nil:
+		return errors.New("this build has no graphics: --picture and --sheet need the complete program, `go run ./cmd/raftarium run`")
+	case o.file != "" && extension(o.file) != ".svg" && extension(o.file) != ".png":
+		return misusef("--picture: found %q, but the name must end in .svg or .png, like c.svg", o.file)
+	case o.sheet != "" && extension(o.sheet) != ".html" && extension(o.sheet) != ".htm":
+		return misusef("--sheet: found %q, but the name must end in .html, like s.html; a browser prints it or saves it as PDF", o.sheet)
+	case !slices.Contains(p.Views, o.view):
+		return misusef("--view: found %q, but the views are: %s", o.view, strings.Join(p.Views, ", "))
+	case o.theme != "light" && o.theme != "dark":
+		return misusef("--theme: found %q, but expected light or dark", o.theme)
+	}
+	return nil
+}
+
+// writePictures writes the files of --picture and --sheet. A drawing that fails leaves its file unchanged.
+func (r *runner) writePictures(ctx context.Context, p Pictures) error {
+	o := r.o.picture
+	d := Drawing{
+		Code: r.code, Scenario: r.sc, Events: r.Events(), At: r.Now(), Timed: r.stop != stop{},
+		View: slices.Index(p.Views, o.view), Dark: o.theme == "dark", PNG: extension(o.file) == ".png",
+	}
+	write := func(flag, name string, draw func(context.Context, io.Writer, Drawing) (string, error)) error {
+		if name == "" || r.interrupted {
+			return nil
+		}
+		var b bytes.Buffer
+		warning, err := draw(ctx, &b, d)
+		if err == nil {
+			err = os.WriteFile(name, b.Bytes(), 0o666)
+		} else if ctx.Err() == nil {
+			err = misuse{err}
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", flag, err)
+		}
+		if warning != "" {
+			fmt.Fprintf(r.s.Err, "note: %s: %s\n", name, warning)
+		}
+		return nil
+	}
+	return errors.Join(write("--picture", o.file, p.Picture), write("--sheet", o.sheet, p.Sheet))
+}
