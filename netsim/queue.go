@@ -201,9 +201,9 @@ func leastOf(four *[4]ref) int {
 	return int(a ^ (a^b)&-four[b&3].before(&four[a&3]))
 }
 
-// before returns 1 if a sorts before b, and 0 otherwise.
+// before returns 1 if a sorts before b, and 0 otherwise. Times are never negative.
 func (a *ref) before(b *ref) uint64 {
-	return one(a.at < b.at) | one(a.at == b.at)&one(a.tail < b.tail)
+	return one(uint64(a.at) < uint64(b.at)+one(a.tail < b.tail))
 }
 
 func one(v bool) uint64 {

@@ -225,11 +225,17 @@ func (e *Effects) SendAppendEntries(to ID, after SaveSeq, m AppendEntries) {
 // both Sends share one copy: the followers of a leader often send equal replies.
 func (e *Effects) SendAppendEntriesReply(to ID, after SaveSeq, m AppendEntriesReply) {
 	k := len(e.appendeds.chunk) - 1
-	if k < 0 || e.appendeds.chunk[k] != m {
+	if k < 0 || !e.appendeds.chunk[k].equals(&m) {
 		*e.appendeds.next() = m
 		k = len(e.appendeds.chunk) - 1
 	}
 	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: &e.appendeds.chunk[k]})
+}
+
+// equals is like ==, but the compiler can inline it.
+func (m *AppendEntriesReply) equals(o *AppendEntriesReply) bool {
+	return m.Index == o.Index && m.Round == o.Round && m.Term == o.Term && m.Success == o.Success &&
+		m.ConflictTerm == o.ConflictTerm && m.ConflictIndex == o.ConflictIndex
 }
 
 // Send appends a Send of m, without a copy.

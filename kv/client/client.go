@@ -144,7 +144,7 @@ func (c *machine) invoke(op kv.Op, out *kv.ClientEffects) {
 		c.enroll(out)
 	}
 	c.seq++
-	*k = call{busy: true, op: op, seq: c.seq, asked: k.asked}
+	k.busy, k.op, k.seq, k.try, k.hops, k.rests = true, op, c.seq, 0, 0, 0 // over has reset the flags
 	c.begin(k, out)
 }
 

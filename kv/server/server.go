@@ -361,15 +361,17 @@ func (s *machine) perform(c *view, at raft.Index, res *result) {
 	if c.kind == kv.Expire {
 		return // without registered sessions, none can end
 	}
-	v := fresh
-	if s.rules.On(dedupAtApply) {
-		v, _ = s.sessions.judge(s.rules, s.sessions.keyOf(c.client, c.session), c.seq)
+	if !s.sessions.advance(c, at) {
+		v := fresh
+		if s.rules.On(dedupAtApply) {
+			v, _ = s.sessions.judge(s.rules, s.sessions.keyOf(c.client, c.session), c.seq)
+		}
+		if v == stale || v == repeated && c.kind != kv.Get {
+			res.duplicate, res.stale = true, v == stale
+			return
+		}
+		s.sessions.record(s.rules, c, at)
 	}
-	if v == stale || v == repeated && c.kind != kv.Get {
-		res.duplicate, res.stale = true, v == stale
-		return
-	}
-	s.sessions.record(s.rules, c, at)
 	switch c.kind {
 	case kv.Put:
 		s.store.put(c.key, c.value)

@@ -117,6 +117,18 @@ func (t *sessions) record(rules raft.RuleSet, c *view, index raft.Index) {
 	}
 }
 
+// advance records a new operation of a known client without a window or a registered
+// session. It returns false in all other cases, which need judge and record.
+func (t *sessions) advance(c *view, index raft.Index) bool {
+	if at := uint(c.client - 1); t.limit == 0 && at < uint(len(t.list)) {
+		if s := &t.list[at]; s.key == uint64(c.client) && c.seq > s.seq && c.lowest|s.lowest == 0 {
+			s.seq, s.index = c.seq, index
+			return true
+		}
+	}
+	return false
+}
+
 // keep implements record for a client with several outstanding operations.
 func (s *session) keep(rules raft.RuleSet, c *view, index raft.Index) {
 	lowest := c.lowest

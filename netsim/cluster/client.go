@@ -183,8 +183,9 @@ func (w *World) idle(c *client) {
 		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.active) {
 			return
 		}
-		c.open = append(c.open, opened{since: w.sim.Now()})
+		c.open = another(c.open)
 		o := &c.open[len(c.open)-1]
+		o.op, o.seq, o.since = kv.Op{}, 0, w.sim.Now()
 		if queued {
 			o.op = c.queue[0]
 			c.queue = slices.Delete(c.queue, 0, 1)

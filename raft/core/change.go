@@ -127,13 +127,13 @@ func (n *Node) appendConfig(c *raft.Config, out *raft.Effects) {
 	n.appended(out)
 }
 
+// concluding reports whether a leader has a membership change to conclude.
+func (n *Node) concluding() bool { return n.outgoing != 0 || n.change.open || !n.hasSay(n.self) }
+
 // concludeChange takes the next step of a change once the latest configuration is
 // committed. After a joint configuration, the leader appends the new one. After the new
 // one, it answers the request.
 func (n *Node) concludeChange(out *raft.Effects) {
-	if n.role != raft.Leader || n.outgoing == 0 && !n.change.open && n.hasSay(n.self) {
-		return
-	}
 	latest := &n.configs[len(n.configs)-1]
 	if latest.index > n.commit {
 		return

@@ -6,12 +6,15 @@ import "raftarium/raft"
 // that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term == currentTerm:
 // set commitIndex = N" (Figure 2, rules for leaders).
 func (n *Node) advanceCommit(out *raft.Effects) {
+	if n.commit == n.log.last() {
+		return
+	}
 	own, majority := n.ownMatch(), n.on(majorityToCommit)
 	var above uint32
-	for i := range n.peers {
-		above |= ahead(n.peers[i].match, n.commit) << i
+	for i := len(n.peers) - 1; i >= 0; i-- {
+		above = above<<1 | ahead(n.peers[i].match, n.commit)
 	}
-	if !n.have(above&^(1<<n.self)|ahead(own, n.commit)<<n.self, majority) {
+	if !n.have(above&^only(n.self)|ahead(own, n.commit)*only(n.self), majority) {
 		return
 	}
 	var match [maxPlaces]uint64
@@ -78,6 +81,9 @@ func (n *Node) apply(out *raft.Effects) {
 			n.uncommitted -= bytesOf(entries)
 		}
 		n.applied = upTo
+	}
+	if n.role != raft.Leader {
+		return
 	}
 	settled, open := 0, n.open.live()
 	for settled < len(open) && open[settled].index <= n.commit {

@@ -67,6 +67,10 @@ func (n *Node) restoreConfigs(s *raft.Snapshot) {
 // apply the configuration.
 const noConfig = ^raft.Index(0)
 
+// hasOneConfig reports whether the configuration in force is the only one known. Then
+// refresh has nothing to do.
+func (n *Node) hasOneConfig() bool { return len(n.configs) == 1 && n.configs[0].index == n.using }
+
 // refresh puts the latest configuration in force, if it is not yet.
 func (n *Node) refresh() {
 	k := len(n.configs) - 1
@@ -116,7 +120,7 @@ func (n *Node) places(ids []raft.ID) uint32 {
 }
 
 // hasSay reports whether the server at a place is a voter.
-func (n *Node) hasSay(place int) bool { return (n.voters|n.outgoing)>>place&1 != 0 }
+func (n *Node) hasSay(place int) bool { return (n.voters|n.outgoing)&only(place) != 0 }
 
 // mayStand reports whether this server may start an election. A removed voter may do so
 // until its removal is committed: without its help, that might never happen

@@ -97,8 +97,10 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	default:
 		n.rarer(ev, out)
 	}
-	n.refresh()
-	if n.role == raft.Leader {
+	if !n.hasOneConfig() {
+		n.refresh()
+	}
+	if n.role == raft.Leader && n.concluding() {
 		n.concludeChange(out)
 	}
 	n.save(out)

@@ -58,7 +58,7 @@ func (n *Node) save(out *raft.Effects) {
 func (n *Node) saveWaiting(out *raft.Effects) {
 	if n.disk.waiting {
 		n.disk.dirty = true
-		n.save(out)
+		n.write(out)
 	}
 }
 
@@ -99,20 +99,14 @@ func (n *Node) write(out *raft.Effects) {
 	if state != d.state {
 		d.state, d.stateIn = state, d.last
 	}
-	d.push(w)
+	if live := d.pending.live(); w.quiet && len(live) > 0 && live[len(live)-1].quiet {
+		live[len(live)-1] = w // it replaces a quiet predecessor, because Saves become durable in order
+	} else {
+		d.pending.push(w)
+	}
 	s := out.NewSave()
 	s.Seq, s.State, s.From = d.last, state, from
 	s.Entries, s.Snapshot, s.Quiet = entries, snapshot, w.quiet
-}
-
-// push adds a Save to the pending ones. A quiet Save replaces a quiet predecessor,
-// because Saves become durable in order.
-func (d *disk) push(w write) {
-	if live := d.pending.live(); w.quiet && len(live) > 0 && live[len(live)-1].quiet {
-		live[len(live)-1] = w
-		return
-	}
-	d.pending.push(w)
 }
 
 // stateToSave returns the term and the vote to write (Figure 2, persistent state). If a

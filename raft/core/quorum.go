@@ -13,6 +13,9 @@ import (
 // member.
 const maxPlaces = raft.MaxServers + 1
 
+// only returns the set with one place. The mask spares the shift its range checks.
+func only(place int) uint32 { return 1 << (place & 31) }
+
 // wins reports whether these votes elect a leader (§5.2).
 func (n *Node) wins(votes uint32) bool { return n.have(votes, n.on(majorityToWin)) }
 
@@ -33,7 +36,7 @@ func (n *Node) have(set uint32, majority bool) bool {
 func enough(set, voters uint32, majority bool) bool {
 	in, of := bits.OnesCount32(set&voters), bits.OnesCount32(voters)
 	if majority {
-		return in >= raft.Quorum(of)
+		return 2*in > of
 	}
 	return in >= max(1, of/2) // half of the voters
 }
@@ -46,7 +49,7 @@ func (n *Node) agreed(numbers []uint64, floor uint64, majority bool) uint64 {
 		lowest := ^uint64(0)
 		for i, v := range numbers {
 			if v > floor {
-				above |= 1 << i
+				above |= only(i)
 				if n.hasSay(i) {
 					lowest = min(lowest, v)
 				}

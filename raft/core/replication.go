@@ -26,9 +26,9 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		}
 		index := n.add(raft.EntryCommand, p.Data)
 		n.open.push(proposal{index: index, handle: p.Handle})
-		out.Answers = append(out.Answers, raft.Answer{
-			Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term,
-		})
+		out.Answers = append(out.Answers, raft.Answer{})
+		a := &out.Answers[len(out.Answers)-1] // filling it in place is faster than a copy
+		a.Handle, a.Outcome, a.Index, a.Term = p.Handle, raft.Accepted, index, n.term
 	}
 	switch {
 	case n.log.last() == taken:
@@ -108,7 +108,7 @@ func (n *Node) replicate(to int, out *raft.Effects) {
 		n.saveWaiting(out)
 		n.sendAppend(to, n.log.toSend(p.next, hi), out)
 		p.sent(hi)
-		n.filled |= 1 << to
+		n.filled |= only(to)
 	}
 	if n.filled == n.others() {
 		n.fillSilence(out)
@@ -126,7 +126,7 @@ func (n *Node) fillSilence(out *raft.Effects) {
 }
 
 // others returns the set of all servers but this one.
-func (n *Node) others() uint32 { return (1<<len(n.servers) - 1) &^ (1 << n.self) }
+func (n *Node) others() uint32 { return (only(len(n.servers)) - 1) &^ only(n.self) }
 
 // gathers reports whether the waiting entries for a follower should wait longer, because
 // an append is in flight and they are few. They then share a message, a write and a reply
@@ -137,8 +137,7 @@ func (n *Node) gathers(p *progress) bool {
 	if p.state != raft.PeerReplicate || p.next <= n.log.floor || last-p.next >= crowd-1 {
 		return false
 	}
-	// In most cases all uncommitted entries fit into one append.
-	fits := p.next > n.commit && n.uncommitted <= n.limits.Batch || n.batchEnd(p.next, last) == last
+	fits := n.fitsOneAppend(p.next) || n.batchEnd(p.next, last) == last
 	return fits && n.on(gatherSmallAppends)
 }
 
@@ -146,20 +145,32 @@ func (n *Node) gathers(p *progress) bool {
 // the leader's disk, and share one write when the next append leaves. This delays no
 // commit, because a commit needs a follower, unless this server alone is a majority.
 func (n *Node) allGather() bool {
-	if n.isQuorum(1 << n.self) {
-		return false
-	}
+	var checked raft.Index // followers with the same next index wait for the same entries
 	for i := range n.peers {
-		if p := &n.peers[i]; i != n.self && (p.flying == 0 || !n.gathers(p)) {
+		if i == n.self {
+			continue
+		}
+		p := &n.peers[i]
+		if p.flying == 0 || p.state != raft.PeerReplicate || p.next != checked && !n.gathers(p) {
 			return false
 		}
+		checked = p.next
 	}
-	return true
+	return !n.isQuorum(only(n.self))
+}
+
+// fitsOneAppend reports whether the bytes of all entries from lo on certainly fit into one
+// append. In most cases all uncommitted entries do.
+func (n *Node) fitsOneAppend(lo raft.Index) bool {
+	return lo > n.commit && n.uncommitted <= n.limits.Batch
 }
 
 // batchEnd returns the index of the last entry that fits into one append from lo on.
 func (n *Node) batchEnd(lo, last raft.Index) raft.Index {
 	hi, bytes := min(last, lo+maxBatch-1), 0
+	if n.fitsOneAppend(lo) {
+		return hi
+	}
 	for i := lo; i <= hi; {
 		part := n.log.piece(i).from(i)
 		for k := range part[:min(len(part), int(hi-i+1))] {
@@ -181,8 +192,8 @@ func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
 		prev = 0 // the follower needs a snapshot, so there is no entry to check
 	}
 	if m := n.said; m != nil && m.PrevIndex == prev && m.Commit == n.commit && m.Round == n.reading.round &&
-		m.Term == n.term && sameEntries(m.Entries, entries) && m.PrevTerm == n.log.term(prev) {
-		out.Send(n.servers[to], n.afterState(), m) // the previous message has the same content
+		m.Term == n.term && sameEntries(m.Entries, entries) {
+		out.Send(n.servers[to], n.afterState(), m) // the same content, because a leader's entries never change
 		return
 	}
 	m := out.NewAppendEntries(n.servers[to], n.afterState())

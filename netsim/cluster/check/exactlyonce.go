@@ -33,6 +33,7 @@ type client struct {
 	// length is at most the window. It has no order.
 	ops   []operation
 	seqs  table[sequence] // the operation of each sequence number, in increasing order of seq
+	plain uint64          // the sequence numbers from 1 to plain equal the numbers of their operations
 	taken doneSet         // operations that the model has executed
 	// reached contains the index of the first command of each operation, in increasing
 	// order. It shows which operations the state at an index includes.
@@ -108,6 +109,14 @@ func (c *client) late(number uint32) bool {
 
 // numberOf returns the number of the operation with a sequence number, or 0.
 func (c *client) numberOf(seq uint64) uint32 {
+	if seq-1 < c.plain { // 0 wraps around
+		return uint32(seq)
+	}
+	return c.lookUp(seq)
+}
+
+// lookUp implements numberOf for sequence numbers that differ from the number of their operation.
+func (c *client) lookUp(seq uint64) uint32 {
 	n := c.seqs.n
 	if n == 0 {
 		return 0
@@ -219,6 +228,9 @@ func (j *Judge) Requested(id kv.ClientID, to raft.ID, r *kv.Request) {
 	if len(c.ops) == 1 && r.Client == id && j.isFirst(c, r) {
 		o := &c.ops[0]
 		c.seqs.add(sequence{r.Seq, o.number})
+		if r.Seq == c.plain+1 && r.Seq == uint64(o.number) {
+			c.plain++
+		}
 		j.requested(o, r)
 		return
 	}

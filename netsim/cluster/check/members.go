@@ -172,7 +172,7 @@ func (j *Judge) coverConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
 // none.
 func (j *Judge) configIs(id raft.ID, s *server, st *raft.Status) {
 	n := len(s.configs) - 1
-	if n == 0 || s.configs[0].index == 0 || len(st.Config.Voters) == 0 {
+	if s.configs[0].index == 0 || len(st.Config.Voters) == 0 {
 		return
 	}
 	for n > 0 && raft.Index(s.configs[n].index) > st.Commit {

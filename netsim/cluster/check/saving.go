@@ -1,6 +1,10 @@
 package check
 
-import "raftarium/raft"
+import (
+	"slices"
+
+	"raftarium/raft"
+)
 
 // This file tracks the log of each server, both as requested and as durable.
 
@@ -24,7 +28,9 @@ func (j *Judge) Saving(id raft.ID, save *raft.Save) {
 		// Fast path: the entries follow the end of the log.
 		s.lastSeq, s.term = save.Seq, save.State.Term
 		j.rewrite(id, s, save)
-		s.saves = append(s.saves, pendingSave{seq: save.Seq, state: save.State, from: int(save.From), entries: len(save.Entries)})
+		s.saves = slices.Grow(s.saves, 1)[:len(s.saves)+1]
+		p := &s.saves[len(s.saves)-1] // filling it in place is faster than a copy
+		p.seq, p.state, p.snapshot, p.from, p.entries = save.Seq, save.State, 0, int(save.From), len(save.Entries)
 		return
 	}
 	j.savingOther(id, s, save)

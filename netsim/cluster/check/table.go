@@ -19,12 +19,15 @@ type table[T any] struct {
 	old    []*[chunkLen]T
 	chunks []tableChunk[T] // after old
 	n      int
+	last   []T           // the chunk that next may continue until it is full, or nil
 	ahead  [][chunkLen]T // memory for the next chunks; no other table uses it
-	spare  *[chunkLen]T  // a free chunk, used before those in ahead
+	spare  []T           // a free chunk, used before those in ahead
 }
 
 type tableChunk[T any] struct {
-	at     *[chunkLen]T
+	// at has chunkLen elements. With a pointer to an array, each access would also read the first
+	// element as a nil check. The first elements of all chunks compete for the same cache lines.
+	at     []T
 	shared bool // another table may read it: copy before writing
 }
 
@@ -45,12 +48,12 @@ func (t *table[T]) add(x T) { *t.next() = x }
 // next appends an element and returns a pointer to it. The element may have any content,
 // so the caller must set it.
 func (t *table[T]) next() *T {
-	i := t.n
-	if k := i>>chunkBits - len(t.old); uint(k) >= uint(len(t.chunks)) || t.chunks[k].shared {
+	i := t.n & (chunkLen - 1)
+	if i == 0 || t.last == nil {
 		t.room()
 	}
 	t.n++
-	return &t.chunks[i>>chunkBits-len(t.old)].at[i&(chunkLen-1)]
+	return &t.last[i]
 }
 
 // room ensures that the next element has memory that no other table uses.
@@ -63,10 +66,11 @@ func (t *table[T]) room() {
 		if len(t.ahead) == 0 {
 			t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, aheadMost)))
 		}
-		t.chunks = append(t.chunks, tableChunk[T]{at: &t.ahead[0]})
+		t.chunks = append(t.chunks, tableChunk[T]{at: t.ahead[0][:]})
 		t.ahead = t.ahead[1:]
 	}
 	t.own(t.n)
+	t.last = t.chunks[t.n>>chunkBits-len(t.old)].at
 }
 
 // own returns a pointer to an element for writing. It copies the chunk if another table
@@ -86,14 +90,15 @@ func (t *table[T]) own(i int) *T {
 func (t *table[T]) reopen(k int) {
 	chunks := make([]tableChunk[T], 0, len(t.old)-k+len(t.chunks))
 	for _, at := range t.old[k:] {
-		chunks = append(chunks, tableChunk[T]{at, true})
+		chunks = append(chunks, tableChunk[T]{at[:], true})
 	}
 	t.old, t.chunks = t.old[:k:k], append(chunks, t.chunks...)
 }
 
+func (c *tableChunk[T]) array() *[chunkLen]T { return (*[chunkLen]T)(c.at) }
+
 func (c *tableChunk[T]) copy() {
-	own := *c.at
-	c.at, c.shared = &own, false
+	c.at, c.shared = slices.Clone(c.at), false
 }
 
 // share lets chunk k of a table use the memory of chunk ofK of another one, if both are
@@ -103,7 +108,7 @@ func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
 		return
 	}
 	c, kept := &t.chunks[k-len(t.old)], &of.chunks[ofK-len(of.old)]
-	if c.shared || c.at == kept.at || *c.at != *kept.at {
+	if c.shared || c.array() == kept.array() || *c.array() != *kept.array() {
 		return
 	}
 	t.spare = c.at
@@ -112,16 +117,21 @@ func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
 }
 
 // cut truncates the table to n elements.
-func (t *table[T]) cut(n int) { t.n = min(n, t.n) }
+func (t *table[T]) cut(n int) {
+	if n < t.n {
+		t.n, t.last = n, nil
+	}
+}
 
 // clone returns a copy. It marks all chunks as shared in both tables.
 func (t *table[T]) clone() table[T] {
 	used := max((t.n+chunkLen-1)>>chunkBits-len(t.old), 0)
 	for ; used > recentChunks; used-- {
-		t.old, t.chunks = append(t.old, t.chunks[0].at), t.chunks[1:]
+		t.old, t.chunks = append(t.old, t.chunks[0].array()), t.chunks[1:]
 	}
 	for i := range t.chunks {
 		t.chunks[i].shared = true
 	}
+	t.last = nil
 	return table[T]{n: t.n, old: slices.Clip(t.old), chunks: slices.Clone(t.chunks[:used])}
 }

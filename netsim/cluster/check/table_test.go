@@ -49,7 +49,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	for k := range 3 {
 		share(&b, k, &a, k)
 	}
-	if b.chunks[0].at != a.chunks[0].at || b.chunks[1].at == a.chunks[1].at || b.chunks[2].at != a.chunks[2].at {
+	if b.chunks[0].array() != a.chunks[0].array() || b.chunks[1].array() == a.chunks[1].array() || b.chunks[2].array() != a.chunks[2].array() {
 		t.Error("chunks that are equal are to be one, and others not")
 	}
 	b.cut(10)
