@@ -22,21 +22,22 @@ func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 		n.add(NoteClient, snd.To, 0, "C%d tries again, at %s: %s (number %d, try %d)", c.id, name(snd.To), op, snd.Req.Seq, snd.Req.Try)
 		return
 	}
-	n.add(NoteClient, snd.To, 0, "C%d asks %s: %s (number %d)", c.id, name(snd.To), op, snd.Req.Seq)
+	n.say(NoteClient, snd.To, 0, "C"+digits(c.id)+" asks "+name(snd.To)+": "+op+" (number "+digits(snd.Req.Seq)+")")
 }
 
 // noteReply narrates a registration or a refusal. It ignores replies that the client no longer
 // waits for.
 func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
-	if c.failed != "" {
+	if c.failed != "" || r.Status == kv.OK && n.w.cfg.Sessions == 0 {
 		return
 	}
-	var st kv.ClientStatus
-	if try("Inspect", func() { c.m.Inspect(&st) }) != "" {
+	st := &n.client
+	*st = kv.ClientStatus{Outstanding: st.Outstanding[:0]}
+	if try("Inspect", func() { c.m.Inspect(st) }) != "" {
 		return
 	}
 	defer n.about(n.next(), c.id, r.Seq, 0)
-	now := waitsFor(&st, r.Seq)
+	now := waitsFor(st, r.Seq)
 	switch {
 	case now == nil:
 		return
@@ -99,7 +100,7 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 			c.id, opText(c.lastOp), c.id)
 		return
 	}
-	text := fmt.Sprintf("C%d is done: %s", c.id, opText(c.lastOp))
+	text := "C" + digits(c.id) + " is done: " + opText(c.lastOp)
 	if c.lastOp.Kind == kv.Get {
 		from := max(0, len(r.Value)-24)
 		for from > 0 && from < len(r.Value) && !utf8.RuneStart(r.Value[from]) {
@@ -114,7 +115,7 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 	if r.Tries > 1 {
 		text += fmt.Sprintf(", after %d tries", r.Tries)
 	}
-	n.add(NoteClient, raft.None, 0, "%s", text)
+	n.say(NoteClient, raft.None, 0, text)
 }
 
 // noteGivenUp narrates the end of an operation with "via" that has no result.

@@ -11,8 +11,7 @@ import (
 // noteCommit narrates a leader's commit. role and commit are those before the step.
 func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
 	if st := &s.status; st.Role == raft.Leader && role == raft.Leader && st.Commit > commit {
-		n.add(NoteCommit, s.id, st.Term, "%s commits %s%s",
-			name(s.id), span(commit+1, st.Commit), n.stored(s, commit+1))
+		n.say(NoteCommit, s.id, st.Term, name(s.id)+" commits "+span(commit+1, st.Commit)+n.stored(s, commit+1))
 	}
 }
 
@@ -23,7 +22,7 @@ func (n *narrator) stored(s *server, from raft.Index) string {
 		return ""
 	}
 	i := s.status.Commit
-	return fmt.Sprintf(": %s stored on %s", isOrAre(from, i), n.storing(&s.status.Config, i, n.termAt(s, i)))
+	return ": " + isOrAre(from, i) + " stored on " + n.storing(&s.status.Config, i, n.termAt(s, i))
 }
 
 // termAt is the term of the entry at an index of a server's log, 0 if there is none.
@@ -59,7 +58,7 @@ func (n *narrator) storing(c *raft.Config, i raft.Index, term raft.Term) string 
 		return fmt.Sprintf("%d of %d servers of the old configuration and %d of %d of the new",
 			on(c.Outgoing), len(c.Outgoing), on(c.Voters), len(c.Voters))
 	}
-	return fmt.Sprintf("%d of %d servers", on(c.Voters), len(c.Voters))
+	return digits(on(c.Voters)) + " of " + digits(len(c.Voters)) + " servers"
 }
 
 // noteSave narrates a save that removes entries.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -16,7 +17,8 @@ type narrator struct {
 	w *World // read only
 	notebook
 	was    before
-	action int // number of the note of the current action
+	client kv.ClientStatus // reused by noteReply
+	action int             // number of the note of the current action
 	// told has the last sentence about each membership change, by the event of its action.
 	told map[netsim.EventID]string
 }
@@ -38,7 +40,13 @@ func (n *narrator) clone(world *World) *narrator {
 
 // add writes a sentence about the current event.
 func (n *narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string, args ...any) {
-	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: fmt.Sprintf(format, args...), Server: id, Term: term})
+	n.say(kind, id, term, fmt.Sprintf(format, args...))
+}
+
+// say is add for a complete text. The sentences of each operation and each commit use it, because
+// formatting them would take a seventh of a narrated run.
+func (n *narrator) say(kind NoteKind, id raft.ID, term raft.Term, text string) {
+	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: text, Server: id, Term: term})
 }
 
 // received returns the message that a server receives in the current event, or nil.

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -12,7 +11,17 @@ import (
 )
 
 // name returns a server's name in a sentence: "S1".
-func name(id raft.ID) string { return strings.ToUpper(id.String()) }
+func name(id raft.ID) string {
+	if id == raft.None {
+		return strings.ToUpper(id.String())
+	}
+	return "S" + digits(id)
+}
+
+// digits formats a number that is not negative.
+func digits[N ~int | ~uint8 | ~uint16 | ~uint32 | ~uint64](n N) string {
+	return strconv.FormatUint(uint64(n), 10)
+}
 
 // names lists servers as people do: "S1, S2 and S3".
 func names(ids []raft.ID) string {
@@ -58,9 +67,9 @@ func opText(o kv.Op) string {
 
 func span(first, last raft.Index) string {
 	if first == last {
-		return "entry " + strconv.FormatUint(uint64(first), 10)
+		return "entry " + digits(first)
 	}
-	return fmt.Sprintf("entries %d-%d", first, last)
+	return "entries " + digits(first) + "-" + digits(last)
 }
 
 func isOrAre(first, last raft.Index) string {

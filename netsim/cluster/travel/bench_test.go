@@ -63,9 +63,9 @@ func BenchmarkMoves(b *testing.B) {
 		var lag netsim.Time
 		frames(b, r, 500, func(i int) {
 			to := benchLength * netsim.Time(max(i-250, 250-i)) / 251 // to the start and back
-			r.SeekTime(to)
+			r.DragTo(to, frameEvents)
 			r.Work(frameEvents)
-			lag = max(lag, to-r.Now().At)
+			lag = max(lag, to-r.Now().At, r.Now().At-to)
 		})
 		b.ReportMetric(lag.Duration().Seconds(), "s-off")
 	})

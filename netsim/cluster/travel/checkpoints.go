@@ -19,6 +19,8 @@ const (
 	nearEvents = 2 * keepEvery
 	nearTime   = 5 * time.Second
 	nearCount  = 12
+	// stepEvery is the distance between checkpoints just before a target event, for steps back.
+	stepEvery = 256
 	// restoreEvents is the number of events that take about as long as restoring a checkpoint.
 	restoreEvents = 256
 

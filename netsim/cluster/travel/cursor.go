@@ -162,7 +162,7 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 		if c.Events() > f.end.Events && (changed || c.Events() >= f.end.Events+observeEvents || c.Now().Sub(f.end.At) >= observeTime) {
 			r.observe(c, f)
 		}
-		if c.Events()%nearEvery == 0 {
+		if c.Events()%nearEvery == 0 || c.Events()%stepEvery == 0 && r.seek != nil && t.Events-c.Events() < nearEvery {
 			r.keep(c, t)
 			if c.Events() == keepEvery+nearEvery {
 				r.observe(c, f)

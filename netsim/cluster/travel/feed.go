@@ -10,7 +10,7 @@ import (
 
 const (
 	// feedEvents limits the events that one call of Notes computes.
-	feedEvents = 2048
+	feedEvents = 768
 	// feedKept is the number of events above which the cache of notes is emptied.
 	feedKept = 8192
 	// recordsKept is that number for records. Each keeps a chunk of messages alive.
@@ -22,6 +22,7 @@ type feed struct {
 	reader   *cursor
 	worked   int // events of the last call of Work, which count towards the next call of Notes
 	cutShort bool
+	lists    [][]cluster.Note // reused by Notes
 	notes    map[netsim.EventID][]cluster.Note
 	records  map[netsim.EventID]netsim.Record
 }
@@ -30,6 +31,11 @@ type feed struct {
 // notes[next:] are ahead. The work of a call is limited, and none is done during a seek. The list
 // may therefore have only the notes nearest to the playhead: see NotesPending.
 func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
+	return r.NotesInto(nil, before, after)
+}
+
+// NotesInto is like Notes, but reuses the memory of an earlier result.
+func (r *Run) NotesInto(old []cluster.Note, before, after int) (notes []cluster.Note, next int) {
 	if r.notes == nil || len(r.notes)-feedKept > before+after {
 		r.notes = map[netsim.EventID][]cluster.Note{}
 	}
@@ -38,7 +44,7 @@ func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
 		budget = 0
 	}
 	r.cutShort, r.worked = false, 0
-	var lists [][]cluster.Note
+	lists := r.lists[:0]
 	add := func(event netsim.EventID) bool {
 		list, ok := r.notesOf(event, &budget)
 		lists, r.cutShort = append(lists, list), r.cutShort || !ok
@@ -52,7 +58,13 @@ func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
 	for e := f.following(now, markNoted); e != 0 && after > 0 && add(e); e = f.following(e, markNoted) {
 		after--
 	}
-	return slices.Concat(lists...), next
+	notes = old[:0]
+	for _, list := range lists {
+		notes = append(notes, list...)
+	}
+	clear(lists)
+	r.lists = lists
+	return notes, next
 }
 
 // NotesPending reports whether the last call of Notes was cut short. Further calls complete the list.
@@ -73,7 +85,8 @@ func (r *Run) notesOf(event netsim.EventID, budget *int) ([]cluster.Note, bool) 
 		}
 		list = r.reader.notesOf(event)
 	}
-	r.notes[event] = slices.Clone(list)
+	list = slices.Clone(list) // the reader moves its notes when it continues
+	r.notes[event] = list
 	return list, true
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 )
 
 // notableWithin is the time after the end in which SeekNotable looks for a new notable event.
@@ -14,11 +15,39 @@ const notableWithin = 30 * time.Second
 type seek struct {
 	target
 	from Moment
+	// exact is the real destination if the target only approximates it, and 0 otherwise.
+	exact netsim.Time
+	begun bool // Work was called
 }
 
 // SeekTime starts a move to a time, after all events at this time. Call Work to carry out a seek.
 // A seek replaces the previous one, computes new events if necessary, and passes violations.
 func (r *Run) SeekTime(t netsim.Time) { r.SeekMoment(Moment{allEvents, t}) }
+
+// roughly is the distance from its destination at which a drag may show the run.
+const roughly = netsim.Time(time.Second)
+
+// DragTo is like SeekTime, for a destination that the next frame may replace. If the way takes
+// more than so many events, the first call of Work heads for the cheapest instant within a second
+// of t. Further calls go to t.
+func (r *Run) DragTo(t netsim.Time, events int) {
+	checkpointBy := func(t netsim.Time) netsim.Time {
+		if c := r.latest(r.Current(), func(s *cluster.Session) bool { return s.Now() <= t }); c != nil {
+			return c.Now()
+		}
+		return 0
+	}
+	end, from := r.End(), checkpointBy(t)
+	if now := r.head.Now(); now <= t {
+		from = max(from, now)
+	}
+	if t >= end.At || t-from <= end.At/netsim.Time(end.Events)*netsim.Time(events) {
+		r.SeekTime(t)
+		return
+	}
+	r.SeekTime(max(from, t-roughly, checkpointBy(min(t+roughly, end.At))))
+	r.seek.exact = t
+}
 
 // SeekEvent starts a move to the state directly after event n. 0 and 1 are the start.
 func (r *Run) SeekEvent(n netsim.EventID) { r.begin(eventTarget(n)) }
@@ -49,19 +78,23 @@ func (r *Run) SeekNotable(forward bool) {
 func (r *Run) begin(t target) {
 	t.Moment = r.within(t.Moment)
 	r.head = r.approach(r.head, r.Current(), &t)
-	r.seek = &seek{t, r.Now()}
+	r.seek = &seek{target: t, from: r.Now()}
 }
 
 // Work computes at most so many events of the seek, and reports whether it is complete. Between
-// calls, the playhead is at a valid instant before the target.
+// calls, the playhead is at a valid instant: before the target, except after DragTo.
 func (r *Run) Work(events int) (done bool) {
 	if r.seek == nil {
 		return true
 	}
+	if s := r.seek; s.exact != 0 && (s.begun || events == unlimited) {
+		r.SeekTime(s.exact)
+	}
+	r.seek.begun = true
 	left := events
 	done = r.proceed(&r.head, &r.seek.target, &left)
 	r.worked = events - left
-	if !done {
+	if !done || r.seek.exact != 0 {
 		return false
 	}
 	r.seek = nil

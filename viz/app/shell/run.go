@@ -159,7 +159,7 @@ func (m *model) notes() (past, ahead []cluster.Note) {
 	r := &m.run
 	h, t := &r.heard, r.travel
 	if h.future != t.Current() || h.events != r.view.Events || h.end != t.End().Events {
-		notes, next := t.Notes(notesKept, notesAhead)
+		notes, next := t.NotesInto(h.notes, notesKept, notesAhead)
 		*h = heard{notes, next, t.Current(), r.view.Events, t.End().Events, t.NotesPending()}
 	}
 	return h.notes[:h.next], h.notes[h.next:]

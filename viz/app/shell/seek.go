@@ -27,8 +27,8 @@ type seeking struct {
 // hurry is the factor by which a tick may exceed its limit of events during a jump.
 const hurry = 4
 
-// dragEvents is the limit of events per tick while the user drags the playhead.
-const dragEvents = 2560
+// dragBudget returns the limit of events per tick while the user drags the playhead.
+func (m *model) dragBudget() int { return min(m.budget-m.budget/5, 2560) }
 
 // longWay is the number of ticks after which a jump shows its progress.
 const longWay = TicksPerSecond / 6
@@ -66,7 +66,7 @@ func (m *model) seekOn() {
 	}
 	budget := m.budget
 	if m.timeline.held {
-		budget = min(budget, dragEvents)
+		budget = m.dragBudget()
 	} else if to.ticks > longWay {
 		budget *= hurry
 	}

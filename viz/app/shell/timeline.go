@@ -120,6 +120,8 @@ func (m *model) scrub(to netsim.Time) {
 		toStart{}.apply(m)
 	case to >= end.At:
 		toEnd{}.apply(m)
+	case m.timeline.held:
+		m.jump(func() { m.travel.DragTo(to, m.dragBudget()) }, seeking{})
 	default:
 		m.jump(func() { m.travel.SeekTime(to) }, seeking{})
 	}

@@ -1,0 +1,38 @@
+package travel
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"raftarium/netsim"
+)
+
+func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
+	const events = 1200
+	r, exact := play(open(t, benchRun), 12*second), play(open(t, benchRun), 12*second)
+	random := rand.New(rand.NewPCG(1, 2))
+	for i := range 24 {
+		to := netsim.Time(random.Int64N(int64(10 * second)))
+		r.near = nil
+		r.DragTo(to, events)
+		done := r.Work(events)
+		if at := r.Now().At; max(at-to, to-at) > second || done && at != to {
+			t.Fatalf("the first frame of a drag to %v shows %v; done: %v", to, at, done)
+		}
+		for i%2 == 0 && !r.Work(events) {
+		}
+		r.rest()
+		equal(t, "digest", r.Session().Digest(), goTo(exact, to))
+		equal(t, "time", r.Now().At, to)
+	}
+}
+
+func TestAStepBackComputesFewEvents(t *testing.T) {
+	r := play(open(t, benchRun), 2*second)
+	r.SeekEvent(2*nearEvery - 1)
+	r.finish()
+	for event := r.Now().Events - 1; event >= nearEvery; event -= 100 {
+		r.SeekEvent(event)
+		equal(t, "arrived", r.Work(stepEvery), true)
+	}
+}
