@@ -84,13 +84,13 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", p.Index, p.Client, p.Ended, p.EndedOf)
 	}
 	if p.Expired {
-		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended", p.Index, p.Client, p.Seq)
+		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's request (number %d) has ended", p.Index, p.Client, p.Seq)
 	}
 	if !p.Duplicate {
 		return
 	}
 	defer n.about(n.next(), p.Client, p.Seq, 0)
-	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
+	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: C%d's request (number %d) took effect before", p.Index, p.Client, p.Seq)
 }
 
 func (n *narrator) noteDone(c *client, r *kv.Result) {

@@ -38,9 +38,9 @@ func TestAViolationSaysWhatItIsAtOddsWith(t *testing.T) {
 		"different entries applied":                         "S1 was the first to apply the entry at index 2, of term 1",
 		"a committed entry overwritten":                     "S1 was the first to apply the entry at index 1, of term 1",
 		"a committed entry left on a minority":              "S1 was the first to apply the entry at index 2, of term 1",
-		"an operation performed twice":                      "S1 was the first to apply the entry at index 2, which holds operation 1",
-		"an operation performed under two sequence numbers": "S1 was the first to apply the entry at index 2, which holds operation 1",
-		"operations performed out of order":                 "S1 was the first to apply the entry at index 3, which holds operation 2",
+		"an operation performed twice":                      `S1 was the first to apply the entry at index 2, which holds C1's append "x" "a"`,
+		"an operation performed under two sequence numbers": `S1 was the first to apply the entry at index 2, which holds C1's append "x" "a"`,
+		"operations performed out of order":                 `S1 was the first to apply the entry at index 3, which holds C1's append "x" "b"`,
 		"a stale read":                                      `C1's put "x" "new" had returned before that operation began`,
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"strconv"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -148,20 +147,26 @@ func (c *client) find(seq uint64) (int, bool) {
 	return sort.Find(c.seqs.n, func(k int) int { return cmp.Compare(seq, c.seqs.ref(k).seq) })
 }
 
-// seqOf prints the first sequence number of an operation, which also appears in messages
-// and in the log. The search for it runs only if the text is needed.
-type seqOf struct {
-	client *client
+// mention names an operation in a violation by its client and its content: C2's append "z" "2.7 ".
+// It has no number: registrations take sequence numbers too, so these differ from the count in the
+// values of a workload. The search for the operation runs only if the text is needed.
+type mention struct {
+	judge  *Judge
+	client kv.ClientID
 	number uint32
 }
 
-func (s seqOf) String() string {
-	for k := range s.client.seqs.n {
-		if q := s.client.seqs.ref(k); q.number == s.number {
-			return strconv.FormatUint(q.seq, 10)
+func (m mention) String() string {
+	j, owner := m.judge, fmt.Sprintf("%v's ", named(m.client))
+	if o := j.clients[m.client-1].numbered(m.number); o != nil {
+		return owner + quoted(j.asked(o))
+	}
+	for k := j.history.n - 1; k >= 0; k-- {
+		if r := j.history.ref(k); r.client == m.client && r.number == m.number {
+			return owner + quoted(j.op(r))
 		}
 	}
-	return strconv.FormatUint(uint64(s.number), 10)
+	return owner + "earlier operation"
 }
 
 // name assigns a new sequence number to an operation.
@@ -295,7 +300,7 @@ func (j *Judge) requestedOddly(c *client, id kv.ClientID, to raft.ID, r *kv.Requ
 	switch {
 	case number != 0 && o == nil:
 		if again := j.meant(c, &r.Op); again != nil {
-			j.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of its operation %d again for operation %d", id, r.Seq, number, again.number)
+			j.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s", id, r.Seq, quoted(j.asked(again)))
 		}
 		return
 	case number == 0 && !c.open():
@@ -345,42 +350,34 @@ func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, 
 	}
 	done := &s.performed[p.Client-1]
 	kind := p.Kind
-	o := c.numbered(number)
-	if o != nil {
+	if o := c.numbered(number); o != nil {
 		kind = o.kind
 	}
+	op, latest := mention{j, p.Client, number}, mention{j, p.Client, done.max}
 	switch {
 	case p.Duplicate && !done.has(number):
-		j.fail(ExactlyOnce, id, "%v skipped operation %d of %v at index %d as a duplicate, but it never performed it%s", id, p.Seq, p.Client, p.Index, j.quote(o))
+		j.fail(ExactlyOnce, id, "%v skipped %v at index %d as a duplicate, but it never performed it", id, op, p.Index)
 	case p.Duplicate:
 	case !done.has(number):
 		done.add(number, j.cfg.Window > 1)
 	case kind == kv.Get:
 	case number == done.max || j.cfg.Window > 1:
-		j.againstCommand(c, number, j.fail(ExactlyOnce, id, "%v performed operation %d of %v (%v) again at index %d%s", id, p.Seq, p.Client, kind, p.Index, j.quote(o)))
+		j.againstCommand(op, j.fail(ExactlyOnce, id, "%v performed %v again at index %d", id, op, p.Index))
 	default:
-		j.againstCommand(c, done.max, j.fail(ExactlyOnce, id, "%v performed operation %d of %v (%v) at index %d, after operation %v", id, p.Seq, p.Client, kind, p.Index, seqOf{c, done.max}))
+		j.againstCommand(latest, j.fail(ExactlyOnce, id, "%v performed %v at index %d, after %v", id, op, p.Index, latest))
 	}
-}
-
-// quote returns the text of an operation for the end of a sentence, or "" if o is nil. The numbers
-// in the values of a workload are not sequence numbers: a registration takes one of those too.
-func (j *Judge) quote(o *operation) string {
-	if o == nil {
-		return ""
-	}
-	return fmt.Sprintf(": %.60q", j.asked(o))
 }
 
 // againstCommand adds the first application of an operation to a violation, if there was
 // one.
-func (j *Judge) againstCommand(c *client, number uint32, v *Violation) {
+func (j *Judge) againstCommand(op mention, v *Violation) {
 	if v == nil {
 		return
 	}
+	c := &j.clients[op.client-1]
 	for k := range c.reached.n {
-		if r := c.reached.ref(k); r.number == number {
-			v.against(j.since.get(r.at-1), "%v was the first to apply the entry at index %d, which holds operation %v", j.appliedFirst(r.at).by, r.at, seqOf{c, number})
+		if r := c.reached.ref(k); r.number == op.number {
+			v.against(j.since.get(r.at-1), "%v was the first to apply the entry at index %d, which holds %v", j.appliedFirst(r.at).by, r.at, op)
 		}
 	}
 }

@@ -138,7 +138,7 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 	}
 	if o := c.numbered(number); o != nil && !j.asks(o, &cmd.Op) {
 		j.model.blind = true
-		j.fail(ExactlyOnce, id, "index %d holds %q as operation %d of %v, which asked for %q", e.Index, cmd.Op, cmd.Seq, cmd.Client, j.asked(o))
+		j.fail(ExactlyOnce, id, "index %d holds %q under sequence number %d of %v, which asked for %q", e.Index, cmd.Op, cmd.Seq, cmd.Client, j.asked(o))
 		return
 	}
 	if j.cfg.Sessions > 0 && !j.sessions.use(cmd.Session, e.Index) {

@@ -128,7 +128,7 @@ func TestAnOperationThatIsAskedForInTwoSessionsIsDoneTwice(t *testing.T) {
 	s.applies(put, kv.Performed{})
 	put.Session = s.register(1, 3)
 	s.applies(s.sends(put), kv.Performed{})
-	s.want("performed operation 2 of C1 (append) again") // the text names the sequence number
+	s.want(`performed C1's append "x" "a" again`)
 }
 
 func TestOperationsOfAWindowComeInAnyOrderAndOnce(t *testing.T) {

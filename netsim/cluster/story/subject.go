@@ -35,7 +35,7 @@ func (s Subject) Title() string {
 	case s.Violation != 0:
 		return fmt.Sprintf("Story of violation %d", s.Violation)
 	case s.Client != 0:
-		return fmt.Sprintf("Story of %s's operation %d", upper(s.Client), s.Seq)
+		return fmt.Sprintf("Story of %s's request (number %d)", upper(s.Client), s.Seq)
 	case s.Elected != 0:
 		return fmt.Sprintf("Story of term %d", s.Elected)
 	}
