@@ -65,6 +65,12 @@ func accessibilityRules(t *testing.T, r *rig) {
 		r.axe("the dialog of " + id)
 		r.ok(r.Key(kb.Escape))
 	}
+	r.js(`location.hash = 'open=lesson-4&step=3'`)
+	r.node("choice/1")
+	r.axe("a question")
+	r.click("button/present")
+	r.labelled("group", "Presentation")
+	r.axe("a presentation")
 
 	r = open(t, phone, start(quiet))
 	load(r)

@@ -281,25 +281,6 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	})
 }
 
-func TestTheFirstVisitTakesATour(t *testing.T) {
-	r := open(t, View{Width: 900, Height: 640}, "")
-	r.labelled("group", "Guided tour")
-	r.leader()
-	r.click("tour/do") // this isolates the leader
-	r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
-	r.click("tour/skip")
-	r.until("the tour is gone", func() bool {
-		list, err := r.Nodes()
-		r.ok(err)
-		for _, n := range list {
-			if n.ID == "tour" {
-				return false
-			}
-		}
-		return true
-	})
-}
-
 // ourCode returns the code that the command runs.
 func ourCode() cluster.Code {
 	return cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}

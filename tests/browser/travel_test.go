@@ -53,9 +53,9 @@ func (r *rig) futures() (list []struct{ Name string }) {
 
 func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "")
-	r.click("button/library")
-	r.click("scenario/partition")
+	r.search("partition")
 	r.saying("button/library", "A partition")
+	r.click("stops/leave")
 	r.ok(r.Call("seek", "1.8s"))
 	cut := r.paused()
 
@@ -118,8 +118,8 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		r.ok(r.Key(kb.Escape))
 	})
 	r.part("a violation shows its causes", func(_ *testing.T, r *rig) {
-		r.click("button/library")
-		r.click("scenario/election-restriction")
+		r.search("election-restriction")
+		r.click("stops/leave")
 		r.saying("button/rules", "3 off")
 		r.ok(r.Call("advance", "2s"))
 		r.click("violation/why")

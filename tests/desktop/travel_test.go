@@ -25,6 +25,7 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w := launchIn(t, home, home, []string{"PATH=" + home + ":" + os.Getenv("PATH")}, build(t, command), "partition.txt", "--at", "1.8s")
 	cut := w.until("the partition", func(s state) bool { return !s.Playing && s.Time == 1.8 })
 	w.saying("button/library", "A partition")
+	w.press("stops/leave")
 	w.saying("note/", "C1 tried")
 
 	w.xdotool("key", "Left")
@@ -54,7 +55,12 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.ok(err)
 
 	w.press("button/library")
-	w.press("scenario/election-restriction")
+	w.byID("library/search")
+	w.xdotool("type", "election-restriction\r")
+	w.byID("stops/leave")
+	w.until("the first stop", func(s state) bool { return !s.Playing })
+	w.press("stops/leave")
+	w.key("space")
 	for range 4 {
 		w.key("bracketright")
 	}

@@ -6,6 +6,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/docs/scenarios"
 	"raftarium/tests/browser"
 	"raftarium/web/link"
 )
@@ -28,9 +30,14 @@ type shot struct {
 	until      time.Duration
 	violations int
 	press      string // the node that is clicked before the picture
+	// address replaces scenario and until. It must open a paused run.
+	address string
 }
 
 var shots = []shot{
+	{name: "library", address: "open=lesson-6&step=4", press: "button/library"},
+	{name: "question", address: "open=lesson-6&step=4", press: "tab/cluster"},
+	{name: "present", address: "open=lesson-6&step=4&present=1", press: "button/later"},
 	{name: "futures", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
 	{name: "election", scenario: "election", until: 98 * time.Millisecond, press: "server/2"},
 	{name: "partition", scenario: "partition", until: 1810 * time.Millisecond, press: "server/1"},
@@ -71,10 +78,8 @@ func run(out string, only []string) error {
 		return err
 	}
 	for _, s := range shots {
-		text, err := os.ReadFile(filepath.Join("docs", "scenarios", s.scenario+".txt"))
-		if err != nil {
-			return err
-		}
+		file, _ := scenarios.Find(s.scenario)
+		address := cmp.Or(s.address, link.Start{Scenario: file.Text}.Encode())
 		for _, z := range sizes {
 			for _, theme := range []string{"dark", "light"} {
 				name := s.name + "-" + z.name + "-" + theme
@@ -90,7 +95,7 @@ func run(out string, only []string) error {
 				v.Light = theme == "light"
 				v.Calm = true // without animations, which a picture could interrupt
 				v.Settings = browser.Visited
-				data, err := take(b, base+"#"+link.Start{Scenario: string(text)}.Encode(), v, s)
+				data, err := take(b, base+"#"+address, v, s)
 				if err != nil {
 					return fmt.Errorf("%s: %w", name, err)
 				}
@@ -114,9 +119,29 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 		return nil, err
 	}
 	defer p.Close()
+	if s.address == "" {
+		err = play(p, s)
+	} else {
+		err = p.Frames(20)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, s.press)); err != nil || !pressed {
+		return nil, fmt.Errorf("%s cannot be pressed: %w", s.press, err)
+	}
+	// Highlights of new things fade within a second.
+	if err := p.Frames(20); err != nil {
+		return nil, err
+	}
+	return p.Shot()
+}
+
+// play advances the run to the time of a shot.
+func play(p *browser.Page, s shot) error {
 	// From here on, the run is paused and advances only on request.
 	if _, err := browser.Eval[bool](p, `raftarium.press('button/play')`); err != nil {
-		return nil, err
+		return err
 	}
 	// Advance in small steps, so that the timeline records all events.
 	if _, err := browser.Eval[bool](p, fmt.Sprintf(`(() => {
@@ -129,14 +154,8 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 			raftarium.advance(Math.min(1e7, Math.round((until - s.time) * 1e9)));
 		}
 	})()`, s.until.Seconds(), s.violations)); err != nil {
-		return nil, err
+		return err
 	}
-	if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, s.press)); err != nil || !pressed {
-		return nil, fmt.Errorf("%s cannot be pressed: %w", s.press, err)
-	}
-	// Highlights of new things fade within a second.
-	if err := p.Frames(20); err != nil {
-		return nil, err
-	}
-	return p.Shot()
+	_, err := browser.Eval[bool](p, `raftarium.press('stops/leave')`)
+	return err
 }

@@ -1,0 +1,62 @@
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// step waits until the address names a step. The run then rests at its stop.
+func (r *rig) step(address string) {
+	r.t.Helper()
+	r.until(address, func() bool { return r.js("location.hash") == address })
+}
+
+// search opens the first scenario of the library that matches a text.
+func (r *rig) search(text string) {
+	r.t.Helper()
+	r.click("button/library")
+	r.node("library/search")
+	r.ok(r.Key(text))
+	r.until("the typed text", func() bool { return r.value("field") == text })
+	r.ok(r.Key(kb.Enter))
+}
+
+func TestAFirstVisitLeadsToALesson(t *testing.T) {
+	first := phone
+	first.Settings = ""
+	r := open(t, first, "")
+	r.tap("tour/do")
+	r.step("#open=lesson-1&step=1")
+	r.js(`location.hash = 'open=lesson-4&step=3'`)
+	r.node("choice/1")
+	r.tap("choice/1")
+	r.saying("caption/lead", "Not correct")
+
+	r.ok(r.Go(r.base + "?later"))
+	r.tap("button/library")
+	r.saying("library/continue", "lesson 4 at step 4")
+	r.tap("library/continue")
+	r.step("#open=lesson-4&step=4")
+}
+
+func TestALectureByRemoteControl(t *testing.T) {
+	r := open(t, View{Width: 1280, Height: 720, Scale: small, Settings: Visited}, "open=lesson-4&step=2")
+	r.click("button/present")
+	r.labelled("group", "Presentation")
+	r.js("window.loaded = 'once'")
+	r.ok(r.Key(kb.PageDown))
+	r.saying("caption/lead", "Predict")
+	asked := r.paused()
+	for _, key := range []string{kb.Escape, "b", kb.F5, ".", ".", kb.End, kb.PageDown} {
+		r.ok(r.Key(key))
+		r.ok(r.Frames(3))
+	}
+	r.node("choice/3")
+	r.at("the question", asked)
+	r.ok(r.Key(kb.PageDown))
+	r.saying("caption/lead", "Answer")
+	if r.js("window.loaded") != "once" || len(r.futures()) != 1 {
+		t.Errorf("the keys of the remote control have reloaded the page or started a future: %v", r.futures())
+	}
+}
