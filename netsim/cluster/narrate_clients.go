@@ -40,6 +40,8 @@ func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	switch {
 	case now == nil:
 		return
+	case r.Status == kv.OK && now.Op.Kind == kv.Register && (n.lacks("register-through-log") || n.w.hidden != ""):
+		n.add(NoteClient, from, 0, "C%d has a session now: %s gave it the number %d", c.id, name(from), r.Index)
 	case r.Status == kv.OK && now.Op.Kind == kv.Register:
 		n.add(NoteClient, from, 0, "C%d has a session now: entry %d registered it", c.id, r.Index)
 	case r.Status == kv.OK || now.Server != from || now.Resting:
@@ -79,16 +81,23 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	case p.Ended == 0:
 	case p.Kind == kv.Expire:
 		n.add(NoteClient, s.id, 0, "Entry %d ends session %d of C%d", p.Index, p.Ended, p.EndedOf)
+	case n.lacks("expire-through-log") || n.lacks("register-through-log") || n.w.hidden != "": // servers may differ
+		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d, and %s evicts session %d of C%d", p.Index, p.Client, name(s.id), p.Ended, p.EndedOf)
 	default:
 		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", p.Index, p.Client, p.Ended, p.EndedOf)
 	}
 	if p.Expired {
-		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended", p.Index, p.Client, p.Seq)
+		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended on %s", p.Index, p.Client, p.Seq, name(s.id))
 	}
 	if !p.Duplicate {
 		return
 	}
 	defer n.about(n.next(), p.Client, p.Seq, 0)
+	if n.lacks("one-sequence-number") || n.lacks("answer-after-commit") || n.lacks("check-applied-entry") ||
+		n.w.knows(p.Client) && n.w.clients[p.Client-1].gaveUp { // the client may have moved on without an effect
+		n.add(NoteDuplicate, s.id, 0, "The session table skips entry %d: it has operation %d of C%d or a later one", p.Index, p.Seq, p.Client)
+		return
+	}
 	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
 }
 

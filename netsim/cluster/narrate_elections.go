@@ -21,6 +21,9 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 	case st.Role == raft.Leader && role != raft.Leader:
 		text := fmt.Sprintf("%s wins term %d", name(s.id), st.Term)
 		text += n.votesText(s, votes)
+		if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != st.Term && n.w.hidden == "" {
+			text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", name(raft.ID(n.w.happening.Peer)), m.Term)
+		}
 		n.add(NoteLeader, s.id, st.Term, "%s", text)
 	case st.Role == raft.Follower && role != raft.Follower:
 		switch {
@@ -35,9 +38,21 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 		case st.Leader == raft.None:
 			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority for %d ms and steps down", name(s.id), s.waited/time.Millisecond)
 		default:
-			n.add(NoteStepDown, s.id, st.Term, "%s steps down and follows %s, the leader of term %d", name(s.id), name(st.Leader), st.Term)
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down and follows %s, the leader of term %d", name(s.id), name(st.Leader), leadersTerm(n.received(s), st.Term))
 		}
 	}
+}
+
+// leadersTerm returns the term of a leader's message, which is lower than that of a server that
+// accepts stale appends. For other messages it returns own.
+func leadersTerm(message any, own raft.Term) raft.Term {
+	switch m := message.(type) {
+	case *raft.AppendEntries:
+		return m.Term
+	case *raft.InstallSnapshot:
+		return m.Term
+	}
+	return own
 }
 
 // startsElection reports whether a server can start an election on a message, or on a timer if
@@ -157,11 +172,17 @@ func (n *narrator) whyNoVote(s *server, from raft.ID) string {
 }
 
 // behind returns a clause that says that the other server's log is more up to date, or "" if it
-// is not.
+// is not, or if the servers do not compare logs.
 func (n *narrator) behind(s *server, other raft.ID) string {
 	index, term := s.lastOf()
 	itsIndex, itsTerm := n.w.servers[other-1].lastOf()
-	if itsTerm > term || itsTerm == term && itsIndex > index {
+	switch {
+	case n.lacks("election-restriction"):
+	case n.lacks("compare-last-terms"):
+		if itsIndex > index {
+			return fmt.Sprintf(": its log is longer and ends at %d, not %d", itsIndex, index)
+		}
+	case itsTerm > term || itsTerm == term && itsIndex > index:
 		return fmt.Sprintf(": its log is more up to date and ends at %d, term %d, not %d, term %d", itsIndex, itsTerm, index, term)
 	}
 	return ""

@@ -47,24 +47,27 @@ func (n *narrator) stageText(r *request, leader *server, at stage) string {
 	case timedOut:
 		return r.lost
 	}
-	return "is done: " + configText(n.w.config())
+	return "is done: " + n.configText(n.w.config())
 }
 
 // noteConfig narrates a leader's switch to a new configuration (§6).
 func (n *narrator) noteConfig(s *server, before raft.Index) {
 	if st := &s.status; st.Role == raft.Leader && st.ConfigIndex > before {
-		n.add(NoteOther, s.id, st.Term, "%s uses the configuration of entry %d from now on: %s", name(s.id), st.ConfigIndex, configText(&st.Config))
+		n.add(NoteOther, s.id, st.Term, "%s uses the configuration of entry %d from now on: %s", name(s.id), st.ConfigIndex, n.configText(&st.Config))
 	}
 }
 
 // configText lists the members of a configuration.
-func configText(c *raft.Config) string {
+func (n *narrator) configText(c *raft.Config) string {
 	text := names(c.Voters) + " vote"
 	if len(c.Voters) == 1 {
 		text += "s"
 	}
 	if len(c.Outgoing) > 0 {
 		text = "decisions need a majority of " + names(c.Outgoing) + " and one of " + names(c.Voters)
+		if n.lacks("both-majorities") || n.lacks("majority-to-commit") || n.lacks("majority-to-win") || n.w.hidden != "" {
+			text = "the old voters are " + names(c.Outgoing) + ", and the new ones " + names(c.Voters)
+		}
 	}
 	if n := len(c.Learners); n > 0 {
 		text += ", and " + names(c.Learners) + aOr(n, " is a learner", " are learners")

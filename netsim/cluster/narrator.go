@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"maps"
+	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -40,6 +41,9 @@ func (n *narrator) clone(world *World) *narrator {
 func (n *narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string, args ...any) {
 	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: fmt.Sprintf(format, args...), Server: id, Term: term})
 }
+
+// lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
+func (n *narrator) lacks(rule string) bool { return slices.Contains(n.w.without, rule) }
 
 // received returns the message that a server receives in the current event, or nil.
 func (n *narrator) received(s *server) any {

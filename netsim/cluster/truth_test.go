@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"os"
 	"regexp"
 	"strconv"
 	"strings"
@@ -125,5 +126,23 @@ func TestACandidateThatOnlyAdoptsATermStartsNoElection(t *testing.T) {
 	}
 	if got := text(s, 0); !strings.Contains(got, "S1 sees term 2 but does not step down") || strings.Contains(got, "pre-vote") {
 		t.Error(got)
+	}
+}
+
+func TestTheNarrationGivesNoRuleAsAReasonWhileItIsOff(t *testing.T) {
+	for _, c := range []struct{ rule, untrue, want string }{
+		{"compare-last-terms", "more up to date", "wins term"},
+		{"both-majorities", "decisions need a majority", "the old voters are"},
+		{"register-through-log", "registered it", "gave it the number"},
+		{"expire-through-log", "least recently used", "evicts session"},
+		{"votes-count-for-their-term", "", "it also counts the vote"},
+	} {
+		file, err := os.ReadFile("lesson/" + c.rule + ".txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := text(toEnd(openText(t, string(file))), 0); c.untrue != "" && strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {
+			t.Errorf("without %s, the narration has %q or lacks %q", c.rule, c.untrue, c.want)
+		}
 	}
 }

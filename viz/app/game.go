@@ -37,6 +37,7 @@ type game struct {
 type surroundings interface {
 	shell.Host
 	shell.Linker
+	shell.Screen
 	// scale returns the number of device pixels per point.
 	scale() float64
 	// opened is called once the first frame is on the screen.
@@ -54,8 +55,13 @@ func newGame(o Options) (*game, error) {
 	around := newSurroundings(&o)
 	g.around = around
 	begun := time.Now()
+	var text string
+	if o.Scenario != nil {
+		text = o.Scenario.Source.Text
+	}
 	s, err := shell.New(shell.Options{
 		Code: o.Code, Scenario: o.Scenario, Name: o.Name, Host: around, Desktop: desktop, Budget: budget,
+		Library: o.Library, Text: text,
 		Lesson: lesson.For, Clock: func() time.Duration { return time.Since(begun) },
 	})
 	if err != nil {

@@ -50,7 +50,7 @@ func rejoin(text, sep string) (joined string, lost *Error, ok bool) {
 		b.WriteString(whole + "\n")
 		if sep == ";" && lost == nil && len(row) < cells && !strings.HasSuffix(whole, `"`) {
 			if s, err := ParseStep(whole); err == nil {
-				if do, ok := s.Action.(Do); ok && do.Op.Value != "" {
+				if do, ok := Final(s.Action).(Do); ok && do.Op.Value != "" && do.Via == 0 {
 					lost = &Error{Line: line, Column: 1, Found: "a value in a table that a spreadsheet saved",
 						Want: "a `;` at its end may be lost: put the value in quotes, like " + strconv.Quote(clip(do.Op.Value))}
 				}

@@ -45,13 +45,16 @@ func (e *election) observe(t *Teller, r *netsim.Record) {
 	}
 }
 
-// winnable reports whether a majority has not left the term.
+// winnable reports whether enough voters have not left the term.
 func (e *election) winnable(v *cluster.View) bool {
 	n := 0
 	for _, id := range v.Config.Voters {
 		if s := server(v, id); s == nil || s.Raft.Term <= e.term {
 			n++
 		}
+	}
+	if slices.Contains(v.Without, "majority-to-win") {
+		return n >= max(1, len(v.Config.Voters)/2)
 	}
 	return n >= raft.Quorum(len(v.Config.Voters))
 }
@@ -87,15 +90,22 @@ func refusal(st *raft.Status, m *raft.RequestVote) string {
 	if last := st.Entry(st.Last()); last != nil {
 		lastTerm = last.Term
 	}
+	on := func(rule string) bool { return !slices.Contains(st.Without, rule) }
+	voted := st.Term == m.Term && st.Vote != raft.None && on("one-vote-per-term")
 	switch {
 	case st.Term > m.Term:
 		return fmt.Sprintf(": it is in term %d", st.Term)
-	case st.Term == m.Term && st.Vote == st.ID:
+	case voted && st.Vote == st.ID:
 		return ": it voted for itself"
-	case st.Term == m.Term && st.Vote != raft.None:
+	case voted:
 		return ": it voted for " + upper(st.Vote)
 	case st.Sticky && !m.Transfer:
 		return ": it assumes that a leader is active"
+	case !on("election-restriction"):
+	case !on("compare-last-terms"):
+		if st.Last() > m.LastIndex {
+			return ": its own log is longer"
+		}
 	case lastTerm > m.LastTerm || lastTerm == m.LastTerm && st.Last() > m.LastIndex:
 		return ": its own log is more up-to-date"
 	}
@@ -106,6 +116,9 @@ func refusal(st *raft.Status, m *raft.RequestVote) string {
 func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
 	name := upper(s.ID)
 	switch {
+	case keepsRole(r, s) && (old == raft.Follower || s.Raft.Term > e.term):
+		e.won = e.won || now == raft.Leader
+		t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays %v", name, s.Raft.Term, s.Raft.Role))
 	case now == raft.Candidate:
 		t.tell(r, Other, s.ID, fmt.Sprintf("%s %sstarts an election in term %d", name, occasion(r), e.term))
 	case now == raft.Leader:
@@ -113,6 +126,9 @@ func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, ol
 		l := t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", name, e.term))
 		if votes := e.votes[s.ID]; len(votes) > 0 {
 			l.Detail = "It has the votes of " + listed(append([]string{"itself"}, votes...)) + "."
+		}
+		if m, ok := r.Payload.(*raft.RequestVoteReply); ok && m.Term != e.term && t.view.Bug == "" {
+			l.explain(fmt.Sprintf("It counts the vote that %s gave in term %d.", upper(raft.ID(r.Peer)), m.Term))
 		}
 	case !s.Up:
 		t.tell(r, Stopped, s.ID, name+" crashes")
@@ -127,6 +143,20 @@ func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, ol
 	default:
 		t.tell(r, Stopped, s.ID, name+" steps down")
 	}
+}
+
+// keepsRole reports whether a server that has just changed its term is a leader or a candidate
+// only because it did not step down: the event is a message that starts no election.
+func keepsRole(r *netsim.Record, s *cluster.ServerView) bool {
+	switch m := r.Payload.(type) {
+	case *raft.TimeoutNow:
+		return false
+	case *raft.PreVoteReply:
+		if m.Granted {
+			return false
+		}
+	}
+	return r.Kind == netsim.Delivery && s.Up && s.Raft.Role != raft.Follower
 }
 
 // occasion returns the words for the event in which a server becomes a candidate.

@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -72,7 +73,7 @@ func (e *entry) observe(t *Teller, r *netsim.Record, several bool) {
 		anywhere = anywhere || e.held[s.ID].logged || e.held[s.ID].stored
 	}
 	stats := t.s.Stats()
-	if !e.committed && !e.lost {
+	if !e.committed { // without a rule, even a lost entry may be committed
 		e.decide(t, r, stats.Committed)
 	}
 	if e.committed {
@@ -152,7 +153,8 @@ func (e *entry) count(t *Teller, r *netsim.Record, s *cluster.ServerView, compac
 		return
 	}
 	e.majority = true
-	if leader := v.Leader(); !e.committed && leader != nil && leader.Raft.Term > e.term {
+	if leader := v.Leader(); !e.committed && leader != nil && leader.Raft.Term > e.term &&
+		!slices.Contains(v.Without, "current-term-commit") {
 		l.explain(fmt.Sprintf("A majority has the entry, but it is not committed: it is of term %d, and %s leads term %d.", e.term, upper(leader.ID), leader.Raft.Term))
 	}
 }
@@ -166,9 +168,15 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 		}
 		e.committed = true
 		l := t.tell(r, Committed, s.ID, e.label+"committed"+by(r))
+		if e.lost {
+			l.explain("This contradicts the earlier commit.")
+		}
 		if last := s.Raft.Entry(s.Raft.Commit); last != nil && last.Term > e.term {
 			l.explain(fmt.Sprintf("%s commits entry %d of term %d, and with it all earlier entries.", upper(s.ID), last.Index, last.Term))
 		}
+		return
+	}
+	if e.lost {
 		return
 	}
 	// Terms never decrease along a log, so a later term at a lower index also excludes the entry.

@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -138,6 +139,8 @@ func (o *operation) answer(t *Teller, r *netsim.Record, m *kv.Reply) {
 		l.explain("The operation had already taken effect. The request did not repeat it.")
 	case m.By == kv.ReadsByLease:
 		l.explain(fmt.Sprintf("The read is as of entry %d, under a lease, and has no entry.", m.Index))
+	case m.By == kv.ReadsByIndex && slices.Contains(t.view.Without, "confirm-before-read"):
+		l.explain(fmt.Sprintf("The read is as of entry %d, and has no entry. The rule confirm-before-read is off.", m.Index))
 	case m.By == kv.ReadsByIndex:
 		l.explain(fmt.Sprintf("The read is as of entry %d, by read index, and has no entry.", m.Index))
 	}

@@ -137,6 +137,8 @@ func (p *replication) circumstances(t *Teller, r *netsim.Record) {
 			t.tell(r, Stopped, s.ID, upper(s.ID)+" crashes")
 		case !old.up && now.up:
 			t.tell(r, Other, s.ID, upper(s.ID)+" restarts")
+		case now.leads > old.leads && old.leads != 0:
+			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", upper(s.ID), now.leads))
 		case now.leads > old.leads:
 			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", upper(s.ID), now.leads))
 		case now.leads < old.leads && r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
