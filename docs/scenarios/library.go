@@ -7,17 +7,16 @@ import (
 	"unicode"
 )
 
-// order lists the library, one topic a line. It omits figure8 and figure8-futures, which are
-// variants of figure-8.
+// order lists the library, one topic a line. It omits figure8, a variant of figure-8.
 const order = `
 	lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10
+	figure-8 figure8-futures figure-7 lagging-snapshot
 	election split-vote election-restriction persistent-vote
-	figure-7 figure-8 four-servers lagging-snapshot
-	partition two-leaders one-way-partition
-	all-crash rolling-restart torn-write
+	partition two-leaders one-way-partition partitioned-change
+	four-servers all-crash rolling-restart torn-write
 	lost-answer appends session-expired lost-append
 	stale-read lease-holds lease-broken
-	grow replace remove-leader partitioned-change disruptive
+	grow replace remove-leader disruptive
 	heartbeat-deletes heartbeat-commits early-read late-vote`
 
 // Library returns the lessons, and then the other scenarios by topic. The slice is the caller's.

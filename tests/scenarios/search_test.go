@@ -29,7 +29,7 @@ func TestHeaders(t *testing.T) {
 func TestSearch(t *testing.T) {
 	library := shipped.Library()
 	for query, want := range map[string]string{
-		"Figure8": "figure-8 lesson-6", "lesson 1": "lesson-1", "ETCD": "early-read", "write torn": "torn-write",
+		"Figure8": "figure-8 figure8-futures lesson-6", "lesson 1": "lesson-1", "ETCD": "early-read", "write torn": "torn-write",
 		"asymm": "one-way-partition", "paxos": "", "split vote": "election split-vote lesson-2",
 	} {
 		var got []string
