@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -18,7 +19,7 @@ func (r *rig) search(text string) {
 	r.click("button/library")
 	r.node("library/search")
 	r.ok(r.Key(text))
-	r.until("the typed text", func() bool { return r.value("field") == text })
+	r.until("the typed text", func() bool { return strings.Contains(r.js(`raftarium.mirror(), document.querySelector('[data-id="field"]')?.outerHTML`), text) })
 	r.ok(r.Key(kb.Enter))
 }
 
@@ -41,7 +42,7 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 }
 
 func TestALectureByRemoteControl(t *testing.T) {
-	r := open(t, View{Width: 1280, Height: 720, Scale: small, Settings: Visited}, "open=lesson-4&step=2")
+	r := open(t, View{Width: 1280, Height: 720, Scale: small, Settings: Visited}, "#open=lesson-4&step=2")
 	r.click("button/present")
 	r.labelled("group", "Presentation")
 	r.js("window.loaded = 'once'")

@@ -140,7 +140,7 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 // play advances the run to the time of a shot.
 func play(p *browser.Page, s shot) error {
 	// From here on, the run is paused and advances only on request.
-	if _, err := browser.Eval[bool](p, `raftarium.press('button/play')`); err != nil {
+	if _, err := browser.Eval[bool](p, `raftarium.seek(1) === ''`); err != nil {
 		return err
 	}
 	// Advance in small steps, so that the timeline records all events.

@@ -104,6 +104,8 @@ func (m *model) startLink(l link.Start) error {
 	}
 	if m.describe(name, text); from.listed {
 		m.origin = from
+	}
+	if m.origin.listed {
 		m.preview()
 	}
 	if m.browsing() {

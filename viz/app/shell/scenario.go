@@ -2,6 +2,7 @@ package shell
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -121,13 +122,17 @@ func (i Open) apply(m *model) {
 	m.dialog = noDialog
 }
 
-// describe takes the title and the hints of a lesson from the comments of its file.
-func (r *run) describe(name, text string) {
-	r.origin = origin{}
-	if file := scenarios.New(name, text); file.Lesson() || r.talk.asks {
-		r.origin.file = file
-		if file.Summary() != "" {
-			r.name = file.Heading()
-		}
+// describe recognizes a file of the library by its text. Another lesson gets its title and its
+// hints from its comments.
+func (m *model) describe(name, text string) {
+	m.origin = origin{}
+	if i := slices.IndexFunc(m.library.all, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
+		own, err := script.Parse(strings.NewReader(text), name)
+		m.origin = origin{m.library.all[i], true, err != nil || !reflect.DeepEqual(own.Config, m.base.Config)} // flags may change it
+	} else if file := scenarios.New(name, text); file.Lesson() || m.talk.asks {
+		m.origin.file = file
+	}
+	if m.origin.file.Summary() != "" {
+		m.name = m.origin.file.Heading()
 	}
 }

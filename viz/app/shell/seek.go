@@ -119,7 +119,10 @@ func (i GoTo) apply(m *model) {
 		return
 	}
 	plays := m.playing && !i.Hold
-	m.halt()
+	if m.halt(); i.At < m.view.Now { // a lesson opens at its first stop
+		m.jump(func() { m.travel.SeekTime(i.At) }, seeking{plays: plays})
+		return
+	}
 	m.seek = &seeking{until: i.At, goes: true, plays: plays, stop: m.world.Events() + mostEvents}
 	m.playing = true
 }

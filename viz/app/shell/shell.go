@@ -119,7 +119,9 @@ func New(o Options) (*Shell, error) {
 	} else {
 		s.describe(o.Name, o.Text)
 	}
-	s.preview()
+	if s.preview(); s.guided() {
+		s.enterAt(0)
+	}
 	if o.Scenario == nil && s.library.custom {
 		s.dialog = dialogLibrary
 	} else if o.Scenario == nil {
