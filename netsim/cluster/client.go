@@ -31,6 +31,7 @@ type client struct {
 
 	givingUp bool // see giveUp
 	gaveUp   bool // it has given up an operation
+	doneThen int  // value of done when it last gave up
 }
 
 // opened is an outstanding operation.
@@ -191,8 +192,9 @@ func (w *World) idle(c *client) {
 		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.active) {
 			return
 		}
-		c.open = append(c.open, opened{since: w.sim.Now()})
+		c.open = another(c.open)
 		o := &c.open[len(c.open)-1]
+		o.op, o.seq, o.since = kv.Op{}, 0, w.sim.Now()
 		if queued {
 			o.op, o.route = c.queue[0].op, c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)
@@ -326,7 +328,7 @@ func (w *World) finish(c *client, r *kv.Result) {
 		return
 	}
 	if o.givenUp {
-		c.gaveUp = true
+		c.gaveUp, c.doneThen = true, c.done
 		w.judge.Abandoned(c.id, o.sent)
 		return
 	}

@@ -40,7 +40,7 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		if n == 4 {
 			want = "The disk of S1 completed its write, but S1 crashed before the confirmation"
 		}
-		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "You crash S1 during a write") {
+		if text, _ := told(s, 0); !strings.Contains(text, want) || !strings.Contains(text, "S1 crashes during a write") {
 			t.Fatalf("seed %d: nothing is told of %q in\n%s", seed, want, text)
 		}
 	}

@@ -17,7 +17,7 @@ func planDrop(w *World, a script.Drop) (effect, error) {
 	}
 	return func() string {
 		w.sim.Drop(a.Message)
-		return "You drop message " + strconv.FormatUint(uint64(a.Message), 10)
+		return "Message " + strconv.FormatUint(uint64(a.Message), 10) + " is dropped"
 	}, nil
 }
 
@@ -30,7 +30,7 @@ func planLatency(w *World, a script.Latency) (effect, error) {
 		from, to := nodeOf(a.From), nodeOf(a.To)
 		w.sim.SetLatency(from, to, a.Range)
 		w.sim.SetLatency(to, from, a.Range)
-		return fmt.Sprintf("On %s messages take %v", linkText(a.From, a.To, false), a.Range)
+		return fmt.Sprintf("On the %s messages take %v", linkText(a.From, a.To, false), a.Range)
 	}, nil
 }
 

@@ -22,21 +22,22 @@ func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 		n.add(NoteClient, snd.To, 0, "C%d tries again, at %s: %s (number %d, try %d)", c.id, name(snd.To), op, snd.Req.Seq, snd.Req.Try)
 		return
 	}
-	n.add(NoteClient, snd.To, 0, "C%d asks %s: %s (number %d)", c.id, name(snd.To), op, snd.Req.Seq)
+	n.say(NoteClient, snd.To, 0, "C"+digits(c.id)+" asks "+name(snd.To)+": "+op+" (number "+digits(snd.Req.Seq)+")")
 }
 
 // noteReply narrates a registration or a refusal. It ignores replies that the client no longer
 // waits for.
 func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
-	if c.failed != "" {
+	if c.failed != "" || r.Status == kv.OK && n.w.cfg.Sessions == 0 {
 		return
 	}
-	var st kv.ClientStatus
-	if try("Inspect", func() { c.m.Inspect(&st) }) != "" {
+	st := &n.client
+	*st = kv.ClientStatus{Outstanding: st.Outstanding[:0]}
+	if try("Inspect", func() { c.m.Inspect(st) }) != "" {
 		return
 	}
 	defer n.about(n.next(), c.id, r.Seq, 0)
-	now := waitsFor(&st, r.Seq)
+	now := waitsFor(st, r.Seq)
 	switch {
 	case now == nil:
 		return
@@ -87,7 +88,7 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 		n.add(NoteClient, s.id, 0, "Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", p.Index, p.Client, p.Ended, p.EndedOf)
 	}
 	if p.Expired {
-		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's operation %d has ended on %s", p.Index, p.Client, p.Seq, name(s.id))
+		n.add(NoteClient, s.id, 0, "Entry %d changes nothing: the session of C%d's request (number %d) has ended on %s", p.Index, p.Client, p.Seq, name(s.id))
 	}
 	if !p.Duplicate {
 		return
@@ -95,10 +96,10 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	defer n.about(n.next(), p.Client, p.Seq, 0)
 	if n.lacks("one-sequence-number") || n.lacks("answer-after-commit") || n.lacks("check-applied-entry") ||
 		n.w.knows(p.Client) && n.w.clients[p.Client-1].gaveUp { // the client may have moved on without an effect
-		n.add(NoteDuplicate, s.id, 0, "The session table skips entry %d: it has operation %d of C%d or a later one", p.Index, p.Seq, p.Client)
+		n.add(NoteDuplicate, s.id, 0, "The session table skips entry %d: it has C%d's request (number %d) or a later one", p.Index, p.Client, p.Seq)
 		return
 	}
-	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: operation %d of C%d took effect before", p.Index, p.Seq, p.Client)
+	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: C%d's request (number %d) took effect before", p.Index, p.Client, p.Seq)
 }
 
 func (n *narrator) noteDone(c *client, r *kv.Result) {
@@ -108,7 +109,7 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 			c.id, opText(c.lastOp), c.id)
 		return
 	}
-	text := fmt.Sprintf("C%d is done: %s", c.id, opText(c.lastOp))
+	text := "C" + digits(c.id) + " is done: " + opText(c.lastOp)
 	if c.lastOp.Kind == kv.Get {
 		from := max(0, len(r.Value)-24)
 		for from > 0 && from < len(r.Value) && !utf8.RuneStart(r.Value[from]) {
@@ -123,7 +124,7 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 	if r.Tries > 1 {
 		text += fmt.Sprintf(", after %d tries", r.Tries)
 	}
-	n.add(NoteClient, raft.None, 0, "%s", text)
+	n.say(NoteClient, raft.None, 0, text)
 }
 
 // noteGivenUp narrates the end of an operation with "via" that has no result.

@@ -50,7 +50,7 @@ func TestALeaderHandsOver(t *testing.T) {
 	do(t, s, "transfer s3")
 	pass(s, 330)
 	leads(t, s, 3, 2)
-	tells(t, s, "You ask S1 to transfer leadership to S3",
+	tells(t, s, "S1 is asked to transfer leadership to S3",
 		"S3 gets a leadership transfer from S1 and asks for votes in term 2",
 		"S1 has handed over: S3 has started an election")
 }
