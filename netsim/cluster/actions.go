@@ -147,9 +147,11 @@ func (w *World) each(ids []raft.ID, do func(*server)) {
 }
 
 // done returns the sentence for an action on servers, or the sentence nobody if there are none.
-func done(verb string, targets []raft.ID, nobody string) string {
+// one and many are formats for their names. A sentence does not name the actor, which may be the
+// user, the scenario or a random fault.
+func done(one, many string, targets []raft.ID, nobody string) string {
 	if len(targets) == 0 {
 		return nobody
 	}
-	return "You " + verb + " " + names(targets)
+	return fmt.Sprintf(aOr(len(targets), one, many), names(targets))
 }

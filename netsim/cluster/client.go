@@ -31,6 +31,7 @@ type client struct {
 
 	givingUp bool // see giveUp
 	gaveUp   bool // it has given up an operation
+	doneThen int  // value of done when it last gave up
 }
 
 // opened is an outstanding operation.
@@ -327,7 +328,7 @@ func (w *World) finish(c *client, r *kv.Result) {
 		return
 	}
 	if o.givenUp {
-		c.gaveUp = true
+		c.gaveUp, c.doneThen = true, c.done
 		w.judge.Abandoned(c.id, o.sent)
 		return
 	}

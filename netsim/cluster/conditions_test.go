@@ -162,6 +162,10 @@ at 600ms expect value x a
 at 600ms heal
 at 1s expect value x ab
 at 1s expect s1 log 1 1 1`)
+	var view cluster.View
+	if s.View(&view); !view.Clients[0].GaveUp || view.Clients[1].GaveUp {
+		t.Errorf("clients: %+v", view.Clients[:2])
+	}
 	if st, v := s.Stats(), s.Final(); st.Retries != 0 || st.Appends != 1 || !v.OK() || strings.Count(text(s, 0), "C1 asks") != 3 {
 		t.Errorf("%+v, %+v\n%s", st, v, text(s, 0))
 	}

@@ -18,7 +18,7 @@ var linkVerbs = []verb{
 func planPartition(w *World, a script.Partition) (effect, error) {
 	return func() string {
 		partition(w, a.Groups)
-		return "You " + partitionText(a.Groups)
+		return "A partition " + partitionText(a.Groups)
 	}, nil
 }
 
@@ -61,11 +61,11 @@ func partitionText(groups [][]script.Endpoint) string {
 	}
 	switch len(parts) {
 	case 1:
-		return "cut " + parts[0] + " from all the others"
+		return "cuts " + parts[0] + " from all the others"
 	case 2:
-		return "cut " + parts[0] + " from " + parts[1]
+		return "cuts " + parts[0] + " from " + parts[1]
 	}
-	return fmt.Sprintf("cut the network into %d parts: %s", len(parts), strings.Join(parts, " | "))
+	return fmt.Sprintf("cuts the network into %d parts: %s", len(parts), strings.Join(parts, " | "))
 }
 
 func planIsolate(w *World, a script.Isolate) (effect, error) {
@@ -75,7 +75,7 @@ func planIsolate(w *World, a script.Isolate) (effect, error) {
 	}
 	return func() string {
 		separate(w, ids)
-		return "You isolate " + names(ids)
+		return names(ids) + aOr(len(ids), " is", " are") + " isolated"
 	}, err
 }
 
@@ -94,7 +94,7 @@ func separate(w *World, ids []raft.ID) {
 func planBridge(w *World, a script.Bridge) (effect, error) {
 	return func() string {
 		bridge(w, a.Server)
-		return "You make two halves, connected through " + name(a.Server) + " only"
+		return "The network has two halves, connected through " + name(a.Server) + " only"
 	}, nil
 }
 
@@ -115,14 +115,14 @@ func bridge(w *World, id raft.ID) {
 func planCut(w *World, a script.Cut) (effect, error) {
 	return func() string {
 		link(w, a.From, a.To, a.OneWay, true)
-		return "You cut " + linkText(a.From, a.To, a.OneWay)
+		return "The " + linkText(a.From, a.To, a.OneWay) + " is cut"
 	}, nil
 }
 
 func planMend(w *World, a script.Mend) (effect, error) {
 	return func() string {
 		link(w, a.From, a.To, a.OneWay, false)
-		return "You mend " + linkText(a.From, a.To, a.OneWay)
+		return "The " + linkText(a.From, a.To, a.OneWay) + " is mended"
 	}, nil
 }
 
@@ -139,6 +139,6 @@ func planHeal(w *World, _ script.Heal) (effect, error) {
 			return "No link is cut"
 		}
 		w.sim.MendAll()
-		return "You heal the network"
+		return "The network heals"
 	}, nil
 }

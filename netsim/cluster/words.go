@@ -43,9 +43,9 @@ func endpointName(e script.Endpoint) string { return strings.ToUpper(e.String())
 
 func linkText(from, to script.Endpoint, oneWay bool) string {
 	if oneWay {
-		return "the link from " + endpointName(from) + " to " + endpointName(to)
+		return "link from " + endpointName(from) + " to " + endpointName(to)
 	}
-	return "the link between " + endpointName(from) + " and " + endpointName(to)
+	return "link between " + endpointName(from) + " and " + endpointName(to)
 }
 
 // opText formats an operation for a sentence, in at most 40 bytes.

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"os"
 	"strings"
 	"testing"
 )
@@ -53,5 +54,18 @@ func TestRunTakesNamesAndSuggestsThem(t *testing.T) {
 		if _, out, diag := command(t.Context(), program(), "", false, "run", arg, "--at", "1ms"); !strings.Contains(out+diag, want) {
 			t.Errorf("%s: %s%s", arg, out, diag)
 		}
+	}
+}
+
+func TestTheWindowOpensALessonByItsNameUnlessAFileHasIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("lesson-2", []byte("# Mine\nseed 2"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if o, err := opening(t.Context(), program(), openOptions{scenario: "Lesson-1"}, Streams{}); err != nil || o.Address != "open=lesson-1" {
+		t.Errorf("got %q, %v", o.Address, err)
+	}
+	if o, err := opening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{}); err != nil || o.Address != "" || o.Scenario.Source.Text != "# Mine\nseed 2" {
+		t.Errorf("got %+v, %v", o, err)
 	}
 }
