@@ -18,7 +18,7 @@ func (f *Frame) clientLinks(g *Geometry) {
 	th, v := f.theme(), f.View
 	for i := range v.Clients {
 		c := &v.Clients[i]
-		if !c.Busy || c.Server == raft.None || c.Resting {
+		if !c.Busy || c.Server == raft.None || c.Resting || g.slide {
 			continue
 		}
 		p, q, ok := g.Line(script.Endpoint{Client: c.ID}, script.Endpoint{Server: c.Server})

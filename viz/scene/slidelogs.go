@@ -254,7 +254,11 @@ func (f *Frame) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, who
 		f.hatch(inset(r, 2), th.Text, committed)
 	}
 	what, term := f.scratch().cell(e), f.termText(e.Term)
-	termAt, whatAt, termW := r, r, f.width(term, draw.SansBold, sizeSlide)+f.em(0.6)
+	size := float32(sizeSlide)
+	if r.H >= f.em(2) && r.W >= 1.25*(l.command+f.width(term, draw.SansBold, size))+f.em(1.3) {
+		size *= 1.25
+	}
+	termAt, whatAt, termW := r, r, f.width(term, draw.SansBold, size)+f.em(0.6)
 	switch high := r.H >= f.em(2.3); {
 	case r.W-termW >= l.command+f.em(0.4) || !high && r.W-termW >= f.em(3.4):
 		whatAt.W -= termW
@@ -265,9 +269,9 @@ func (f *Frame) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, who
 	}
 	if termAt != r {
 		f.List.Rect(termAt, radius, shade)
-		f.text(whatAt.Center(), f.fitCell(what, draw.Sans, sizeSlide, whatAt.W-f.em(0.25)), draw.Sans, sizeSlide, draw.Center, ink)
+		f.text(whatAt.Center(), f.fitCell(what, draw.Sans, size, whatAt.W-f.em(0.25)), draw.Sans, size, draw.Center, ink)
 	}
-	f.text(termAt.Center(), term, draw.SansBold, sizeSlide, draw.Center, ink)
+	f.text(termAt.Center(), term, draw.SansBold, size, draw.Center, ink)
 	me := ThingCell(s.ID, i)
 	f.causeBox(me, whole, radius)
 	if f.Options.Selected == me || f.Options.Hover == me {

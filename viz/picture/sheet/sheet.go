@@ -10,6 +10,7 @@ import (
 	"html/template"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"raftarium/docs/scenarios"
@@ -59,6 +60,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 	}
 	s := &Sheet{Title: scenarios.New(filepath.Base(sc.Source.Name), sc.Source.Text).Title}
 	futures, questions := run.Futures(), 0
+	first := slices.IndexFunc(stops, func(s lecture.Stop) bool { return s.Ask != nil })
 	var view cluster.View
 	for i, stop := range stops {
 		run.Switch(futures[stop.Future])
@@ -67,7 +69,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 			return nil, err
 		}
 		run.Session().View(&view)
-		p := Panel{Stop: stop, Picture: draw(&view, stop.Ask != nil)}
+		p := Panel{Stop: stop, Picture: draw(&view, stop.Ask != nil || i < first)}
 		if stop.Ask != nil {
 			questions++
 			p.Number = questions

@@ -1,0 +1,99 @@
+package sheet
+
+import (
+	"context"
+	"errors"
+	"html"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft/core"
+)
+
+var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "test.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+func pages(t *testing.T, text string) (front, back string) {
+	t.Helper()
+	s, err := New(t.Context(), code, parse(t, text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := s.WriteHTML(&b); err != nil {
+		t.Fatal(err)
+	}
+	front, back, _ = strings.Cut(b.String(), `id="answers"`)
+	return front, back
+}
+
+func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
+	for _, lesson := range scenarios.Library()[:10] {
+		front, back := pages(t, lesson.Text)
+		front, back = html.UnescapeString(front), html.UnescapeString(back)
+		stops, err := lecture.Stops(code, parse(t, lesson.Text))
+		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
+			t.Fatalf("%s: %d pictures for %d stops (%v)", lesson.Name, n, len(stops), err)
+		}
+		secrets := []string{"✓"}
+		for i, stop := range stops {
+			if stop.Ask == nil {
+				continue
+			}
+			if !strings.Contains(front, stop.Ask.Question) {
+				t.Errorf("%s: the front lacks %q", lesson.Name, stop.Ask.Question)
+			}
+			secrets = append(secrets, stops[i+1].Text)
+			for _, c := range stop.Ask.Choices {
+				secrets = append(secrets, c.Reply)
+			}
+		}
+		for _, s := range secrets {
+			if strings.Contains(front, s) || !strings.Contains(back, s) {
+				t.Errorf("%s: %q is not on the back alone", lesson.Name, s)
+			}
+		}
+		if strings.Contains(front, ">no quorum<") {
+			t.Errorf("%s: a picture on the front has a remark", lesson.Name)
+		}
+	}
+}
+
+func TestEachStopShowsItsOwnFuture(t *testing.T) {
+	front, _ := pages(t, "\"needs raftarium format 2\"\nworkload none\nfuture 1\nat 20ms note One\nfuture 2 from 1 at 10ms\nat 10ms crash s2\nat 20ms note Two\n")
+	if one, two, _ := strings.Cut(front, ">Two<"); strings.Contains(one, "crashed") || !strings.Contains(two, "S2: crashed") {
+		t.Error("the crash is not in the second picture alone")
+	}
+}
+
+func TestTextsAreEscapedAndFailuresShown(t *testing.T) {
+	front, back := pages(t, "# <u>Title\nworkload none\nat 1ms put c1 x <u>\nat 2ms expect leaders 1\nat 2ms note S1 הוא המנהיג <u>\n")
+	if back != "" || strings.Contains(front, "<u>") || !strings.Contains(front, `dir="rtl">S1 הוא המנהיג &lt;u&gt;`) || !strings.Contains(front, "fails in this run") {
+		t.Error(front, back)
+	}
+}
+
+func TestTooManyStopsAndAnInterrupt(t *testing.T) {
+	if _, err := New(t.Context(), code, parse(t, strings.Repeat("at 1ms note Again\n", 10_000))); err == nil || !strings.Contains(err.Error(), "10000 stops") {
+		t.Errorf("error: %v", err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := New(ctx, code, parse(t, "for 2h\nat 1h note Late\n")); !errors.Is(err, context.Canceled) {
+		t.Errorf("error: %v", err)
+	}
+}

@@ -1,0 +1,52 @@
+//go:build !js
+
+package system
+
+import (
+	"image"
+	"math"
+	"testing"
+
+	"raftarium/viz/internal/face"
+)
+
+// The tests use only the embedded fonts. A missing glyph still has its place in the line.
+func TestLettersAreInVisualOrder(t *testing.T) {
+	f := fonts{all: embedded()}
+	for line, want := range map[string]string{
+		"S1 אב 12 גד.":         ".דג 12 בא S1",
+		"the key is אב 12 גד.": "the key is דג 12 בא.",
+	} {
+		got := ""
+		for _, r := range f.shape(line, false) {
+			for _, g := range r.Glyphs {
+				got += string([]rune(line)[g.TextIndex()])
+			}
+		}
+		if got != want {
+			t.Errorf("%+q is set as %+q, want %+q", line, got, want)
+		}
+	}
+	if _, ok := f.Width("S1 אב", false); ok {
+		t.Error("the embedded fonts have no Hebrew")
+	}
+}
+
+func TestALineStandsOnItsBaselineAndFillsItsWidth(t *testing.T) {
+	f := fonts{all: embedded()}
+	w, ok := f.Width("HEH", true)
+	if want := face.Of(1).Width("HEH"); !ok || math.Abs(float64(w-want)) > 0.01 {
+		t.Fatalf("width %v, %v, want %v", w, ok, want)
+	}
+	mask := image.NewAlpha(image.Rect(-10, -50, 120, 20))
+	f.Draw(mask, "HEH", true, 40)
+	var ink image.Rectangle
+	for i, a := range mask.Pix {
+		if a > 127 {
+			ink = ink.Union(image.Rect(0, 0, 1, 1).Add(mask.Rect.Min).Add(image.Pt(i%mask.Stride, i/mask.Stride)))
+		}
+	}
+	if !ink.In(image.Rect(0, -30, int(w*40), 0)) || ink.Dx() < int(w*40)-8 || ink.Dy() < 28 {
+		t.Errorf("ink in %v, width %v", ink, w*40)
+	}
+}
