@@ -161,6 +161,12 @@ func (f *Frame) card(c *cluster.ClientView, r draw.Rect) {
 // displayed one.
 func besides(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }
 
+// gaveUp reports whether the last operation ended without a result, because "via" forbids a retry.
+// With a window, operations complete in any order, so the last result alone does not tell.
+func gaveUp(c *cluster.ClientView) bool {
+	return !c.Busy && c.Op.Key != "" && c.Seq > c.Last.Seq && (c.Window <= 1 || c.Completed == 0)
+}
+
 // clientState returns the second line of a card.
 func (f *Frame) clientState(c *cluster.ClientView) string {
 	t := f.scratch().texts.begin()
@@ -179,6 +185,8 @@ func (f *Frame) clientState(c *cluster.ClientView) string {
 		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
 	case c.Busy:
 		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).end()
+	case gaveUp(c):
+		return t.shortOp(&c.Op).str(": no result").end()
 	case c.Completed == 0:
 		return t.str("no requests yet").end()
 	case c.Last.Expired:
@@ -237,7 +245,7 @@ func (f *Frame) cardLine(c *cluster.ClientView, r draw.Rect) {
 	switch {
 	case c.Busy:
 		line, color = t.begin().shortOp(&c.Op).end(), th.Text
-	case c.Completed == 0:
+	case c.Completed == 0 && !gaveUp(c):
 		line = "idle"
 	default:
 		line = f.clientLine(c, right-x)
@@ -283,6 +291,8 @@ func (f *Frame) chip(c *cluster.ClientView, r draw.Rect) {
 		line = t.begin().shortOp(&c.Op).end()
 	case c.Busy:
 		line = t.begin().shortOp(&c.Op).end()
+	case gaveUp(c):
+		line = "no result"
 	case c.Last.Expired:
 		line, color = "expired", th.Warning
 	case c.Swallowed:
@@ -308,7 +318,7 @@ func (f *Frame) ClientWords(c *cluster.ClientView) string {
 	t := f.scratch().texts.begin()
 	switch {
 	case c.Busy:
-		t.op(&c.Op).str(", operation ").num(c.Seq).str(", try ").num(uint64(c.Try))
+		t.op(&c.Op).str(", number ").num(c.Seq).str(", try ").num(uint64(c.Try))
 		switch {
 		case c.Registration.Seq != 0 && c.Try == 0:
 			t.str(", registers a session first")
@@ -322,6 +332,8 @@ func (f *Frame) ClientWords(c *cluster.ClientView) string {
 		if n := len(c.Outstanding); n > 1 {
 			t.str(", ").num(uint64(n - 1)).str(" more outstanding")
 		}
+	case gaveUp(c):
+		t.str("idle, no result for ").op(&c.Op)
 	default:
 		t.str("idle, ").num(uint64(c.Completed)).str(" done")
 	}

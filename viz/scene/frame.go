@@ -49,6 +49,8 @@ type Options struct {
 	Causes []Thing
 	// Asking omits the remarks on quorums and logs, which would answer an open question.
 	Asking bool
+	// Whole narrows the cells so that short logs show from index 1, and omits the match and next indices.
+	Whole bool
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.

@@ -18,7 +18,7 @@ func (f *Frame) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y flo
 	e := s.Raft.Entry(i)
 	whole, old := f.cellRect(l, i, y), overwritten(s, i)
 	r := whole
-	if old != nil {
+	if old != nil && whole.W >= f.pt(30) {
 		r = f.shareCell(l, old, whole)
 	}
 	color, ink := th.Term(e.Term), th.OnTerm
@@ -50,7 +50,9 @@ func (f *Frame) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y flo
 		if committed && s.Up {
 			shade = color.Mix(draw.RGB(0xffffff), 0.38)
 		}
-		f.List.Rect(draw.Rect{X: r.X + r.W - w, Y: r.Y, W: w, H: r.H}, radius, shade)
+		if r.W-w >= f.pt(commandLeast) {
+			f.List.Rect(draw.Rect{X: r.X + r.W - w, Y: r.Y, W: w, H: r.H}, radius, shade)
+		}
 		f.cellTexts(r, what, term, size, ink)
 	}
 	me := ThingCell(s.ID, i)
@@ -105,10 +107,13 @@ func (f *Frame) termWidth(term string, size float32) float32 {
 	return float32(int(f.pt(size*0.55*float32(len(term)) + max(2*size-17, 5))))
 }
 
+// commandLeast is the minimum width of the command in a cell.
+const commandLeast = 22
+
 // cellTexts writes the term at the right end of r, and the entry's text into the rest if it has room.
 func (f *Frame) cellTexts(r draw.Rect, what, term string, size float32, ink draw.Color) {
 	w := f.termWidth(term, size)
-	if r.W-w < f.pt(22) {
+	if r.W-w < f.pt(commandLeast) {
 		w = r.W
 	}
 	r.W -= w

@@ -33,6 +33,9 @@ func (g *LogGrid) MaxFirst() float32 {
 	return max(float32(g.Last)+1-float32(int(g.Columns)-g.spare), 0)
 }
 
+// wholeMost is the length of the longest log to which Options.Whole applies.
+const wholeMost = 16
+
 // Logs draws the logs of all servers below each other, aligned by index. Its cost depends on the
 // number of visible cells, not on the length of the logs.
 func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
@@ -51,6 +54,9 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 		// Short logs have wider cells, as long as they leave room for the notes.
 		grid.spare = 1
 		grid.Pitch = max(grid.Pitch, float32(int(min(w/float32(grid.Last+2), f.pt(124)))))
+	}
+	if pitch := float32(int((area.W - 2*pad - names) / float32(grid.Last+1))); f.Options.Whole && grid.Last <= wholeMost {
+		grid.spare, grid.Pitch = 0, min(grid.Pitch, max(pitch, f.pt(16)))
 	}
 	f.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
 	if n == 0 || area.Empty() {
@@ -290,7 +296,7 @@ func (f *Frame) logRow(l *logLayout, s *cluster.ServerView, y float32) {
 	if i := s.Raft.Commit; last > 0 && i+1 >= l.from && i <= l.to {
 		f.List.Rect(draw.Rect{X: l.x(i+1) - 2.25, Y: y - min(f.pt(3), l.row-l.high), W: 2.5, H: l.high + 2*min(f.pt(3), l.row-l.high)}, 1, bar)
 	}
-	if l.leader == nil || l.leader.ID == s.ID {
+	if l.leader == nil || l.leader.ID == s.ID || f.Options.Whole {
 		return
 	}
 	for k := range l.leader.Raft.Peers {
@@ -355,7 +361,7 @@ func (f *Frame) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool) (li
 	})
 	item("commit index", func(p draw.Point) { f.List.Rect(draw.Rect{X: p.X - 1, Y: p.Y - 6*k, W: 2.5, H: 12 * k}, 1, th.Text) })
 	item("applied", func(p draw.Point) { f.List.Rect(draw.Rect{X: p.X, Y: p.Y - 5*k, W: 1.25, H: 10 * k}, 0, th.Dim) })
-	if seer == nil {
+	if seer == nil || f.Options.Whole {
 		return lines
 	}
 	item("match", func(p draw.Point) {

@@ -332,7 +332,7 @@ func (f *Frame) messageLabel(m *cluster.MessageView) (text string, priority uint
 		}
 	case *raft.AppendEntriesReply:
 		if !q.Success {
-			return t.begin().str("conflict at ").num(uint64(q.ConflictIndex)).end(), 0
+			return "refused", 0
 		}
 	case *raft.InstallSnapshot:
 		return chunkLabel(t, q), 0
@@ -505,16 +505,16 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		if q.Success {
 			t.str(", has all up to ").num(uint64(q.Index))
 		} else {
-			t.str(", refuses at ").num(uint64(q.Index)).str(", conflict at ").num(uint64(q.ConflictIndex))
+			t.str(", refuses at ").num(uint64(q.Index)).str(", suggests index ").num(uint64(q.ConflictIndex))
 		}
 	case *raft.InstallSnapshot:
 		chunkWords(t, q)
 	case *raft.InstallSnapshotReply:
 		t.str("term ").num(uint64(q.Term)).str(", has ").num(q.Have).str(" bytes of the snapshot up to ").num(uint64(q.LastIndex))
 	case *kv.Request:
-		t.op(&q.Op).str(", operation ").num(q.Seq).str(", try ").num(uint64(q.Try))
+		t.op(&q.Op).str(", number ").num(q.Seq).str(", try ").num(uint64(q.Try))
 	case *kv.Reply:
-		t.str("operation ").num(q.Seq)
+		t.str("number ").num(q.Seq)
 		switch {
 		case q.Duplicate:
 			t.str(", done before, not repeated")

@@ -118,7 +118,7 @@ func (f *Frame) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	l.left = area.X + f.wordsIndent(l.clock)
 	switch {
 	case n.Folds > 0 && n.Try > 0:
-		l.words = s.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times: operation ").num(n.Seq).end()
+		l.words = s.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times: request number ").num(n.Seq).end()
 	case n.Folds > 0:
 		l.words = s.texts.begin().str(n.Text).str(" (").num(uint64(n.Folds)).str(" times)").end()
 	case n.Ahead:

@@ -189,7 +189,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 		"server/2":     "leader, term 7, commit 17, last 19",
 		"server/4":     "candidate, term 8, 1 of 3 votes, commit 14, last 15, without a quorum",
 		"server/5":     "crashed, term 6, commit 11, last 12",
-		"client/3":     "get x, operation 5, try 3, asks S4",
+		"client/3":     "get x, number 5, try 3, asks S4",
 		"client/4":     "idle, 4 done, a duplicate of the last operation was ignored",
 		"link/s1/s2":   "open",
 		"link/s1/s4":   "cut",

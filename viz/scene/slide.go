@@ -65,11 +65,12 @@ func (f *Frame) outdated(m cluster.MessageView) bool {
 	return m.Why == "down" && to.Up
 }
 
-// divideSlide puts the logs beside the cluster, or below it in an upright area.
+// divideSlide puts the logs beside the cluster, or below it in an upright or narrow area.
 func (f *Frame) divideSlide(area draw.Rect) (stage, logs draw.Rect) {
 	stage, logs = area, area
-	if area.W < area.H*1.2 {
-		logs.H = min(f.em(4+2.4*float32(len(f.View.Servers))), area.H*0.43)
+	if n := float32(len(f.View.Servers)); area.W < area.H*1.2 || area.W < f.em(38) {
+		needed := min(f.em(1.6+1.35*n), area.H*0.6) // the logs matter more than the ring
+		logs.H = max(min(f.em(4+2.4*n), area.H*0.43), needed)
 		logs.Y += area.H - logs.H
 		stage.H = max(area.H-logs.H-f.em(0.4), 0)
 		return stage, logs
@@ -88,7 +89,7 @@ func (f *Frame) slideStage(area draw.Rect, upright bool) *Geometry {
 	*g = Geometry{Area: area, ring: area, servers: g.servers[:0], clients: g.clients[:0], slide: true}
 	s.taken, s.ways, s.labels = s.taken[:0], s.ways[:0], s.labels[:0]
 	f.arrangeSlideClients(g, upright)
-	g.fillRing(f.View, &f.Options, f.em(2.9), f.em(1.3))
+	g.fillRing(f.View, &f.Options, f.em(2.9), min(max(g.ring.H-f.em(10), 0), f.em(1.3)))
 
 	f.List.Clip(inset(area, -f.em(0.5))) // room for the rings around a server
 	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Cluster", Rect: area})
@@ -139,10 +140,14 @@ func (g *Geometry) fillRing(v *cluster.View, o *Options, most, foot float32) {
 	if n > 5 {
 		apart = 2.7
 	}
+	flat := float32(1.5)
+	if ring.W > 2.2*ring.H {
+		flat = 2.6
+	}
 	for g.Radius = most; ; g.Radius *= 0.97 {
 		margin := g.Radius * 1.2
 		g.RX, g.RY = max(ring.W/2-margin, 1), max((ring.H-2*margin)/(1+lowest), 1)
-		g.RX, g.RY = min(g.RX, g.RY*1.5), min(g.RY, g.RX*1.15)
+		g.RX, g.RY = min(g.RX, g.RY*flat), min(g.RY, g.RX*1.15)
 		if n < 2 || g.Radius < 3 || g.chord(n) >= apart*g.Radius {
 			break
 		}

@@ -37,7 +37,7 @@ func TestSlidesAreLegible(t *testing.T) {
 		views[fmt.Sprint(n, " servers")] = emptyView(n, n-3)
 	}
 	for name, v := range views {
-		for r, size := range map[draw.Rect]float32{hall: 20, belowChoices: 20, {W: 620, H: 280}: 12, {W: 366, H: 560}: 14} {
+		for r, size := range map[draw.Rect]float32{hall: 20, belowChoices: 20, {W: 620, H: 280}: 12, {W: 366, H: 560}: 14, {W: 390, H: 430}: 14} {
 			f, g := slideOf(&v.v, r, size)
 			for _, c := range f.List.Cmds {
 				if c.Op == draw.OpText && c.Size < size {
@@ -83,6 +83,33 @@ func TestASlideShowsNineLogsOfTwelveEntries(t *testing.T) {
 				t.Errorf("%v has no %s", r, id)
 			}
 		}
+	}
+}
+
+func TestFigure7FitsASmallPhone(t *testing.T) {
+	v := emptyView(7, 3)
+	var entries []raft.Entry
+	for i := range raft.Index(12) {
+		entries = append(entries, entry(i+1, 1, "x+=a"))
+	}
+	v.log(7, entries, 3)
+	phone := draw.Rect{W: 360, H: 270}
+	slide, _ := slideOf(&v.v, phone, 13)
+	grid := &Frame{View: &v.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Narrow: true, Whole: true}}
+	grid.Logs(phone, LogScroll{Follow: true})
+	for name, f := range map[string]*Frame{"slide": slide, "grid": grid} {
+		if f.Tree.Find("cell/7/1") == nil || f.Tree.Find("cell/7/12") == nil {
+			t.Errorf("the %s lacks an end of the log", name)
+		}
+	}
+}
+
+func TestAnAbandonedOperationHasNoResult(t *testing.T) {
+	v := emptyView(3, 1)
+	c := v.client(1)
+	c.Completed, c.Last.Seq, c.Seq, c.Op = 1, 1, 2, appendOp("x", "b")
+	if card, slide := (&Frame{}).clientState(c), slideTexts(&v.v); card != "x+=b: no result" || !slices.Contains(slide, "no result") {
+		t.Errorf("card %q, slide %q", card, slide)
 	}
 }
 

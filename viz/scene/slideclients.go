@@ -36,7 +36,7 @@ func (f *Frame) arrangeSlideClients(g *Geometry, upright bool) {
 	if upright {
 		n = int((g.Area.W + gap) / (card.W + gap))
 	}
-	if n = min(n, all, slideCards); n <= 0 {
+	if n = min(n, all, slideCards); n <= 0 || upright && g.Area.H < f.em(14) {
 		return
 	}
 	shown := f.latestClients(n)
@@ -159,7 +159,7 @@ func (f *Frame) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
 		return &c.Op, t.str("waits for ").server(c.Server).end(), th.Warning
 	case c.Busy:
 		return &c.Op, "waits", th.Warning
-	case c.Op.Key != "" && c.Seq > c.Last.Seq && (c.Window <= 1 || c.Completed == 0): // "via" forbids a retry
+	case gaveUp(c):
 		return &c.Op, "no result", th.Warning
 	case c.Last.Expired:
 		return &c.LastOp, "expired", th.Warning

@@ -126,6 +126,9 @@ func (f *Frame) extraOf(l *slideGrid, s *cluster.ServerView) string {
 func (f *Frame) slideLogs(area draw.Rect) {
 	v, th, t := f.View, f.theme(), &f.scratch().texts
 	head, foot := f.em(1.5), f.em(1.7)
+	if need := head + f.em(1.3)*float32(len(v.Servers)); need < area.H && need+foot > area.H && len(v.Verdict.Violations) == 0 {
+		foot = 0 // all logs in place of the legend
+	}
 	n := min(len(v.Servers), int((area.H-head-foot)/f.em(1.3)))
 	if n <= 0 || area.W < f.em(10) {
 		return
@@ -168,7 +171,7 @@ func (f *Frame) slideLogs(area draw.Rect) {
 		row.Y += pitch
 	}
 	row.Y, row.H = row.Y+f.em(0.3), foot-f.em(0.3)
-	f.slideFoot(row, len(v.Servers)-n, l.to > 0 && !f.Options.Asking)
+	f.slideFoot(row, len(v.Servers)-n, l.to > 0 && foot > 0 && !f.Options.Asking)
 }
 
 // slideRow draws the name of a server, its snapshot, its entries and its commit index.

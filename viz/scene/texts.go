@@ -194,7 +194,7 @@ func (s *Scratch) cell(e *raft.Entry) string {
 	if e.Kind == raft.EntryConfig {
 		c = configCell(e.Data)
 	} else {
-		c = shorten(e.Data)
+		c = s.kept.shorten(e.Data)
 	}
 	s.cells[&e.Data[0]] = c
 	return c
@@ -203,12 +203,11 @@ func (s *Scratch) cell(e *raft.Entry) string {
 // cellsKept is the maximum number of cached texts. No screen shows as many cells.
 const cellsKept = 4096
 
-func shorten(data []byte) string {
+func (t *texts) shorten(data []byte) string {
 	cmd, err := kv.DecodeCommand(data)
 	if err != nil {
 		return "?" // not a command of this service
 	}
-	var t texts
 	return strings.Clone(t.begin().shortOp(&cmd.Op).end())
 }
 
