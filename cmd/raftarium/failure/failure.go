@@ -43,6 +43,20 @@ func interrupted(s *cluster.Session) error {
 	return fmt.Errorf("interrupted at %s, on the way to the violation", s.Now())
 }
 
+// After runs a scenario up to an event, and returns the session directly after it.
+func After(ctx context.Context, code cluster.Code, sc *script.Scenario, event netsim.EventID) (*cluster.Session, error) {
+	s, err := cluster.Open(code, sc, options)
+	if err != nil {
+		return nil, err
+	}
+	for s.Events() < event && s.Step() {
+		if s.Events()%batch == 0 && ctx.Err() != nil {
+			return nil, interrupted(s)
+		}
+	}
+	return s, nil
+}
+
 // Before returns the moment one event before v, with the story of v open. v is violation number n
 // of the scenario, counted from 1.
 func Before(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, v check.Violation) (link.Start, error) {
@@ -50,14 +64,9 @@ func Before(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, 
 	if _, err := sc.WriteTo(&text); err != nil {
 		return link.Start{}, err
 	}
-	s, err := cluster.Open(code, sc, options)
+	s, err := After(ctx, code, sc, max(v.Event, 1)-1)
 	if err != nil {
 		return link.Start{}, err
-	}
-	for s.Events()+1 < v.Event && s.Step() {
-		if s.Events()%batch == 0 && ctx.Err() != nil {
-			return link.Start{}, interrupted(s)
-		}
 	}
 	start := link.Start{
 		Scenario: text.String(), At: s.Now().Duration(), Events: uint64(s.Events()),

@@ -290,7 +290,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	r.interrupted = interrupted != nil
 	var status int
 	if until != (stop{}) {
-		status, err = r.printState()
+		status, err = r.printState(ctx)
 	} else {
 		rep := r.report(r.Final(), time.Since(start))
 		interrupted = errors.Join(interrupted, r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))

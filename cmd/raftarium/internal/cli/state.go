@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"strings"
 	"text/tabwriter"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/web/state"
@@ -47,13 +49,23 @@ func (r *runner) stopped() bool {
 }
 
 // printState writes the present state. It returns the exit status for the run so far.
-func (r *runner) printState() (status int, err error) {
+func (r *runner) printState(ctx context.Context) (status int, err error) {
 	var v cluster.View
 	r.View(&v)
 	if !r.stop.timed && !r.stopped() { // some violations appear only in the final verdict
-		if v.Verdict = r.Final(); len(v.Verdict.Violations) < r.stop.violation && !r.interrupted {
-			fmt.Fprintf(r.s.Err, "note: the run has %s; this is the state at its end\n", count(uint64(len(v.Verdict.Violations)), "violation"))
+		final := r.Final()
+		switch n := r.stop.violation; {
+		case r.interrupted:
+		case len(final.Violations) < n:
+			fmt.Fprintf(r.s.Err, "note: the run has %s; this is the state at its end\n", count(uint64(len(final.Violations)), "violation"))
+		case final.Violations[n-1].Event < r.Events():
+			s, err := failure.After(ctx, r.code, r.sc, final.Violations[n-1].Event)
+			if err != nil {
+				return statusOf(&final), err
+			}
+			s.View(&v)
 		}
+		v.Verdict = final
 	}
 	if status, _ = unexpected(&v.Verdict, r.Expectations()); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
 		status = StatusOK // no complete search was made
