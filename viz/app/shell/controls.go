@@ -124,7 +124,10 @@ func (s *Shell) ask(col *column) {
 // fireButton returns the button that sends concurrent Appends.
 func (s *Shell) fireButton() ui.Button {
 	b := s.line("fire", fireLabel(&s.model), draw.IconSendAll)
-	if b.Kind = ui.Primary; s.view.Active == 0 {
+	if !s.guided() { // a scenario has its own next step
+		b.Kind = ui.Primary
+	}
+	if s.view.Active == 0 {
 		b.Value, b.Key, b.Disabled = noClients, "", true
 	}
 	return b
@@ -147,7 +150,7 @@ func rulesOff(off []string) string { return strconv.Itoa(len(off)) + " off" }
 func (s *Shell) moreItems() (items []menuItem) {
 	for _, id := range [...]string{
 		"lasso", "oneway", "isolate", "bridge", "pause", "transfer", "add", "restart", "put",
-		"command", "undo", "rewind", "seed", "dice", "bugs", "tour",
+		"command", "undo", "rewind", "seed", "dice", "bugs", "tour", "frame",
 	} {
 		if s.offers(command(id)) {
 			items = append(items, s.item(id, ""))
