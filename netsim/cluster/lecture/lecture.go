@@ -7,7 +7,6 @@ package lecture
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"raftarium/netsim"
@@ -30,7 +29,7 @@ type Stop struct {
 // Stops returns the stops of a scenario.
 func Stops(code cluster.Code, sc *script.Scenario) ([]Stop, error) {
 	o := NewOutline(code, sc)
-	for !o.Work(math.MaxInt32) {
+	for !o.Work(1 << 30) {
 	}
 	return o.Stops, o.Err
 }

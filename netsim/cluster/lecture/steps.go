@@ -1,6 +1,8 @@
 package lecture
 
 import (
+	"time"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 )
@@ -29,7 +31,7 @@ func Has(sc *script.Scenario) (stop, question bool) {
 }
 
 // firstLeader is a time at which a run without steps has a leader.
-const firstLeader netsim.Time = 1e9
+const firstLeader = netsim.Time(time.Second)
 
 // PictureAt returns an instant for the picture of a scenario: that of its first question, or else
 // of its last note, or else of its last step.
