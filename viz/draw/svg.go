@@ -164,16 +164,24 @@ func (s *svg) arc(c *Cmd) {
 	}
 	s.str(`<path d="M`)
 	at(c.From)
-	s.str("A")
-	s.float(c.Radius)
-	s.str(" ")
-	s.float(c.Radius)
-	if span > 0.5 {
-		s.str(" 0 1 1 ")
-	} else {
-		s.str(" 0 0 1 ")
+	from := c.From
+	arcTo := func(to float32) {
+		s.str("A")
+		s.float(c.Radius)
+		s.str(" ")
+		s.float(c.Radius)
+		if to-from > 0.5 {
+			s.str(" 0 1 1 ")
+		} else {
+			s.str(" 0 0 1 ")
+		}
+		at(to)
+		from = to
 	}
-	at(c.To)
+	if span > 0.9 { // ends that nearly meet do not determine the circle
+		arcTo(c.From + span/3)
+	}
+	arcTo(c.To)
 	s.str(`" fill="none"`)
 	s.stroke(c)
 	s.str("/>\n")

@@ -119,3 +119,13 @@ func TestSVGReportsTheWritersError(t *testing.T) {
 		t.Errorf("error %v, want disk full", err)
 	}
 }
+
+// A browser draws nothing for one arc whose rounded ends are equal, as those of a fresh timer are.
+func TestANearlyFullArcHasTwoParts(t *testing.T) {
+	var l List
+	var b strings.Builder
+	l.Arc(Point{50, 50}, 40, 0, 0.99999, RGB(0), 2)
+	if err := WriteSVG(&b, &l, 100, 100, 0); err != nil || !strings.Contains(b.String(), "M50 10A40 40 0 0 1 84.64 70A40 40 0 1 1 50 10") {
+		t.Error(err, b.String())
+	}
+}

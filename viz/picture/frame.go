@@ -19,9 +19,9 @@ const (
 )
 
 // poster is the document in a frame before the click. It has no script and makes no request.
-const poster = `<!doctype html><style>body{margin:0;background:#%06x;font:bold 17px/1.3 sans-serif}` +
+const poster = `<!doctype html><style>body{margin:0;background:#%06x;font:17px/1.3 sans-serif}` +
 	`a{display:flex;flex-direction:column;height:100vh;color:#%06x;text-decoration:none;outline-offset:-3px}` +
-	`p{margin:14px 16px 0;max-height:5.2em;overflow:auto}svg{flex:1;min-height:0;width:100%%}` +
+	`p{font-weight:700;margin:14px 16px 0;max-height:5.2em;overflow:auto}svg{flex:1;min-height:0;width:100%%}` +
 	`b{align-self:center;margin:0 0 12px;padding:11px 28px;border-radius:8px;background:#%06x;color:#%06x}</style>` +
 	`<a href="%s" target="_self"><p dir="%s">%s</p>%s<b>&#9658; Play</b></a>`
 

@@ -68,7 +68,7 @@ func (f *Frame) outdated(m cluster.MessageView) bool {
 // divideSlide puts the logs beside the cluster, or below it in an upright or narrow area.
 func (f *Frame) divideSlide(area draw.Rect) (stage, logs draw.Rect) {
 	stage, logs = area, area
-	if n := float32(len(f.View.Servers)); area.W < area.H*1.2 || area.W < f.em(38) {
+	if n := float32(len(f.View.Servers)); area.W < area.H*1.2 || area.W < f.em(42) {
 		needed := min(f.em(1.6+1.35*n), area.H*0.6) // the logs matter more than the ring
 		logs.H = max(min(f.em(4+2.4*n), area.H*0.43), needed)
 		logs.Y += area.H - logs.H
@@ -78,6 +78,7 @@ func (f *Frame) divideSlide(area draw.Rect) (stage, logs draw.Rect) {
 	if stage.W = area.W * 0.46; len(f.View.Clients) > 0 {
 		stage.W = area.W * 0.53
 	}
+	stage.W = min(stage.W, area.W-f.em(22.2)) // room for the twelve entries of Figure 7
 	logs.X += stage.W + f.em(1)
 	logs.W = max(area.W-stage.W-f.em(1), 0)
 	return stage, logs

@@ -76,7 +76,7 @@ func TestASlideShowsNineLogsOfTwelveEntries(t *testing.T) {
 	for id := 1; id <= 9; id++ {
 		v.log(id, entries, 3)
 	}
-	for r, size := range map[draw.Rect]float32{belowChoices: 20, {W: 620, H: 280}: 12, {W: 366, H: 560}: 14} {
+	for r, size := range map[draw.Rect]float32{belowChoices: 20, {W: 560, H: 280}: 12, {W: 366, H: 560}: 14} {
 		f, _ := slideOf(&v.v, r, size)
 		for _, id := range []string{"cell/1/1", "cell/9/12", "link/s1/s9"} {
 			if f.Tree.Find(id) == nil {

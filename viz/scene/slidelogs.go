@@ -47,7 +47,7 @@ func snapshotBefore(s *cluster.ServerView, i raft.Index) bool {
 }
 
 func (f *Frame) arrangeSlideGrid(area draw.Rect) slideGrid {
-	names, least := f.em(3), f.em(1.65)
+	names, least := f.em(3), f.em(1.5)
 	l := slideGrid{left: area.X + names, key: f.slideKey(), members: f.membersDiffer()}
 	for i := range f.View.Servers {
 		s := &f.View.Servers[i]
@@ -60,7 +60,7 @@ func (f *Frame) arrangeSlideGrid(area draw.Rect) slideGrid {
 	}
 	room := area.W - names
 	l.from, l.to = logRange(f.View, int(room/least))
-	if l.from == 1 && !l.members && float32(l.to)*least*1.15 > room-l.extra { // whole logs matter more
+	if l.from == 1 && !l.members && float32(l.to)*least*1.4 > room-l.extra { // whole logs matter more
 		l.extra = 0
 	}
 	room -= l.extra
