@@ -18,7 +18,9 @@ import (
 // futures returns each future of a file as a scenario. Seed 0 selects the seed in the file.
 func futures(t *testing.T, s shipped.Scenario, seed int) (list []script.Scenario) {
 	t.Helper()
-	sc, err := script.Parse(strings.NewReader(s.Text), s.File())
+	// Scenarios of the first release have their expectations in comments, so that no flag gives them
+	// status 7.
+	sc, err := script.Parse(strings.NewReader(strings.ReplaceAll(s.Text, "\n#? ", "\n")), s.File())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +110,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		} else if i != len(topics)-1 {
 			t.Errorf("%s is apart from its topic", file.Name)
 		}
-		if file.Topic() == "" || file.Summary() == "" || !strings.HasPrefix(file.Text, `"needs raftarium format 3"`) {
+		if file.Topic() == "" || file.Summary() == "" || strings.HasPrefix(file.Text, `"needs raftarium format 3"`) == strings.Contains(file.Text, "\n#? ") {
 			t.Errorf("%s lacks its format, its topic or its summary", file.Name)
 		}
 		stops := map[int]bool{} // by line

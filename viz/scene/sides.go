@@ -13,8 +13,9 @@ import (
 type side struct {
 	ids    [raft.MaxServers]raft.ID
 	size   int
-	sumX   float32 // of the places of its servers
-	quorum bool    // one of its servers reaches a majority
+	sumX   float32      // of the places of its servers
+	quorum bool         // one of its servers reaches a majority
+	newest *raft.Status // of its server with the most up-to-date log
 }
 
 // findSides sets Scratch.sides, from left to right, and the number of each server's side. It returns
@@ -33,6 +34,9 @@ func (f *Frame) findSides(g *Geometry, cuts *cutTable) (main int) {
 		d.size++
 		d.sumX += p.at.X
 		d.quorum = d.quorum || f.View.Servers[i].Quorum
+		if r := &f.View.Servers[i].Raft; d.newest == nil || cmp.Or(cmp.Compare(lastTerm(r), lastTerm(d.newest)), cmp.Compare(r.Last(), d.newest.Last())) > 0 {
+			d.newest = r
+		}
 		rank := d.size
 		if d.quorum {
 			rank += len(g.servers)
@@ -43,6 +47,22 @@ func (f *Frame) findSides(g *Geometry, cuts *cutTable) (main int) {
 	}
 	slices.SortStableFunc(s.sides, func(a, b side) int { return cmp.Compare(int(a.sumX)/a.size, int(b.sumX)/b.size) })
 	return main
+}
+
+func lastTerm(r *raft.Status) raft.Term {
+	if e := r.Entry(r.Last()); e != nil {
+		return e.Term
+	}
+	return r.Snapshot.Term
+}
+
+// votersOf returns the voters by which a side counts. During a membership change, the sides of a
+// partition may know different ones (section 6).
+func (f *Frame) votersOf(d *side) (voters, outgoing []raft.ID) {
+	if d.newest != nil && len(d.newest.Config.Voters) > 0 {
+		return d.newest.Config.Voters, d.newest.Config.Outgoing
+	}
+	return f.View.Config.Voters, f.View.Config.Outgoing
 }
 
 // join puts a server and all servers that are connected to it on a side.
@@ -64,7 +84,7 @@ func (c tally) majority() bool { return c.up >= raft.Quorum(c.all) }
 func (f *Frame) tally(d *side, voters []raft.ID) (c tally) {
 	for i := range f.View.Servers {
 		s := &f.View.Servers[i]
-		if !hasVote(s) || len(voters) > 0 && !contains(voters, s.ID) {
+		if len(voters) == 0 && !hasVote(s) || len(voters) > 0 && !contains(voters, s.ID) {
 			continue
 		}
 		c.all++
@@ -75,6 +95,7 @@ func (f *Frame) tally(d *side, voters []raft.ID) (c tally) {
 			}
 		}
 	}
+	c.all = max(c.all, len(voters)) // a voter may have left the stage
 	return c
 }
 
@@ -90,10 +111,11 @@ func (t *texts) tally(c tally) *texts {
 // can commit.
 func (f *Frame) sideWords(d *side) (long, short string, ok bool) {
 	t := f.scratch().texts.begin().members(d.ids[:d.size], "S").str(": ")
-	c := f.tally(d, f.View.Config.Voters)
+	voters, outgoing := f.votersOf(d)
+	c := f.tally(d, voters)
 	majority, yes, no := c.majority(), ", a majority", ", no majority"
-	if f.inJoint() {
-		old := f.tally(d, f.View.Config.Outgoing)
+	if len(outgoing) > 0 {
+		old := f.tally(d, outgoing)
 		majority, yes, no = majority && old.majority(), ", both majorities", ", no quorum"
 		t.str("C-old ").tally(old).str(", C-new ")
 	}
@@ -153,8 +175,8 @@ func (f *Frame) sideCount(d *side, form sideForm, r draw.Rect, paint bool) float
 	}
 	var dots tally
 	r.W = max(f.width(line, draw.Sans, form.size), f.width(below, draw.Sans, form.size))
-	if form.dots && !f.inJoint() {
-		dots = f.tally(d, f.View.Config.Voters)
+	if voters, outgoing := f.votersOf(d); form.dots && len(outgoing) == 0 {
+		dots = f.tally(d, voters)
 		r.W += f.pt(dotPitch*float32(dots.all) + 6)
 	}
 	if !paint {

@@ -147,3 +147,11 @@ func BenchmarkLibrary(b *testing.B) {
 	b.ReportMetric(all.Seconds()*1e3, "ms/all")
 	b.ReportMetric(longest.Seconds()*1e3, "ms/longest-frame")
 }
+
+func TestASideCountsByItsOwnMembers(t *testing.T) {
+	r := open(t, wide)
+	r.OpenAddress("open=lesson-10&step=4", true)
+	r.playOn()
+	r.find("stage/side/2", "2 of 3, a majority")
+	r.find("stage/side/1", "3 of 5, a majority")
+}

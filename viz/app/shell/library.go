@@ -50,6 +50,9 @@ func (l *library) search(query string) []topic {
 	l.query, l.topics = query, nil
 	if query != "" {
 		found := scenarios.Search(query, l.all)
+		if i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, query) }); i > 0 {
+			found = slices.Concat(found[i:i+1], found[:i], found[i+1:]) // a complete name comes first
+		}
 		l.topics = []topic{{plural(len(found), "result", "results"), found}}
 		return l.topics
 	}

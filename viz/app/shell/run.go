@@ -88,7 +88,7 @@ func (m *model) refresh() {
 	n := len(m.view.Verdict.Violations)
 	if n > m.seen && (m.seek == nil || m.seek.goes) && !m.explainsViolations() {
 		m.fired = m.seen
-		m.playing, m.seek, m.alarm, m.talk.bound = false, nil, true, noStop
+		m.playing, m.seek, m.alarm = false, nil, true
 	}
 	m.seen, m.playing = n, m.playing && !m.asking()
 	if m.lesson != nil && m.view.Now < m.lesson.end {

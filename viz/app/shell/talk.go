@@ -179,5 +179,5 @@ func (r *run) keepStops() {
 // explainsViolations reports whether the stops, and not an alarm, tell of violations.
 func (m *model) explainsViolations() bool {
 	_, task := m.task()
-	return task || m.talk.on() && !m.strayed() && (m.inLesson() || m.presenting)
+	return task || m.talk.on() && !m.strayed() && (m.inLesson() || m.presenting || m.talk.bound != noStop)
 }
