@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -68,11 +69,22 @@ func violates(list []check.Violation, property string) bool {
 	return slices.ContainsFunc(list, func(v check.Violation) bool { return string(v.Property) == property })
 }
 
+// logLength is the last index of a server's log after an event.
+type logLength struct {
+	event  netsim.EventID
+	server raft.ID
+	last   raft.Index
+}
+
 func (w *World) hasLog(s *server, terms []raft.Term) bool {
 	if s.disk.last() > raft.Index(len(terms)+longLog) && (!s.up || s.lastLog > raft.Index(len(terms))) {
 		return false // without joining the pieces of a long log
 	}
+	if m := &w.measured; m.event == w.event && m.server == s.id && m.last != raft.Index(len(terms)) {
+		return false
+	}
 	last, termAt := w.logOf(s)
+	w.measured = logLength{w.event, s.id, last}
 	if last != raft.Index(len(terms)) {
 		return false
 	}

@@ -92,6 +92,7 @@ type scratch struct {
 	restored  kv.ServerStatus
 	said      *raft.AppendEntries // cache of digestToSend
 	saidHash  uint64
+	measured  logLength     // cache of hasLog
 	storeKeys []kv.KeyValue // cache of committedKeys, as of index storeAt
 	storeAt   raft.Index
 
