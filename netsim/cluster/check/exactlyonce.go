@@ -57,6 +57,9 @@ type operation struct {
 	value   string
 	call    uint64
 	callAt  netsim.Time
+	// took and tookAt are the tick and the time of its first application, or 0.
+	took   uint64
+	tookAt netsim.Time
 	// first is the value of a read's key at the invocation. seen contains its value when
 	// commands of this read were applied.
 	first digest

@@ -53,7 +53,8 @@ type keyState struct {
 	part uint64 // of the model's digest
 	// open means that the witness did not accept an operation of this key. Only a search
 	// can decide then.
-	open bool
+	open   bool
+	doubts []doubt
 	// kept is the number of records of this key. After tick full, no more records are
 	// kept: see remembers.
 	kept int
@@ -167,8 +168,12 @@ func (j *Judge) outstanding(e *raft.Entry, data uint64) (*client, *operation) {
 // take executes operation number of a client, unless it was executed before.
 func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text string) {
 	k := &j.model.keys[key]
+	o := c.numbered(number)
+	if o != nil && o.took == 0 {
+		o.took, o.tookAt = j.tick, j.now
+	}
 	if kind == kv.Get {
-		if o := c.numbered(number); o != nil && o.open {
+		if o != nil && o.open {
 			o.saw(k.val.digest())
 		}
 		return

@@ -157,6 +157,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		stale = !ok && j.model.versions != nil
 		if !ok {
 			j.reject(o.key)
+			j.doubted(o, r.Value)
 		}
 	} else if !c.taken.has(o.number) {
 		j.notApplied(id, c, o)
@@ -166,7 +167,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		rec := j.history.next() // its memory is new, because the history only grows
 		rec.client, rec.number, rec.kind, rec.key, rec.value = id, o.number, o.kind, int32(o.key), o.value
 		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.call, j.tick, o.callAt, j.now, j.event
-		rec.out = out
+		rec.out, rec.took, rec.tookAt = out, o.took, o.tookAt
 		if o.kind == kv.Get {
 			rec.preview(r.Value)
 		}
@@ -245,7 +246,7 @@ func (j *Judge) remembers(o *operation, pending bool) bool {
 func pendingRecord(id kv.ClientID, o *operation) record {
 	return record{
 		client: id, number: o.number, kind: o.kind, key: int32(o.key), value: o.value,
-		call: o.call, ret: unending, callAt: o.callAt, retAt: never,
+		call: o.call, ret: unending, callAt: o.callAt, retAt: never, took: o.took, tookAt: o.tookAt,
 	}
 }
 
@@ -271,6 +272,8 @@ type record struct {
 	event         netsim.EventID // event of the return
 	out           digest         // result of a read
 	tail          [24]byte       // end of a read's result
+	took          uint64         // see operation
+	tookAt        netsim.Time
 }
 
 // unending is the ret of an operation without a result.

@@ -10,12 +10,13 @@ import (
 	"strings"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
-// Subject names the thing that a story is about. Exactly one of Index, Client, Elected and
-// Violation is set.
+// Subject names the thing that a story is about. Exactly one of Index, Client, Elected,
+// Violation and Event is set.
 type Subject struct {
 	// Index and Term name a log entry. With Term 0, it is the first entry at this index.
 	Index raft.Index
@@ -27,6 +28,8 @@ type Subject struct {
 	Elected raft.Term
 	// Violation is the number of a violation in its run, from 1.
 	Violation int
+	// Event names an event: the story has its causes and its direct effects.
+	Event netsim.EventID
 }
 
 // Title returns the heading of the story, such as "Story of entry 4".
@@ -34,6 +37,8 @@ func (s Subject) Title() string {
 	switch {
 	case s.Violation != 0:
 		return fmt.Sprintf("Story of violation %d", s.Violation)
+	case s.Event != 0:
+		return fmt.Sprintf("Story of event %d", s.Event)
 	case s.Client != 0:
 		return fmt.Sprintf("Story of %s's operation %d", upper(s.Client), s.Seq)
 	case s.Elected != 0:
@@ -47,6 +52,9 @@ func (s Subject) Title() string {
 func (s Subject) Before(at *cluster.Session) bool {
 	if s.Violation != 0 {
 		return false
+	}
+	if s.Event != 0 {
+		return at.Events()+eventReach <= s.Event
 	}
 	var v cluster.View
 	at.View(&v)
@@ -88,6 +96,8 @@ func (s Subject) String() string {
 	switch {
 	case s.Violation != 0:
 		return fmt.Sprintf("violation:%d", s.Violation)
+	case s.Event != 0:
+		return fmt.Sprintf("event:%d", s.Event)
 	case s.Client != 0:
 		return fmt.Sprintf("operation:%s:%d", s.Client, s.Seq)
 	case s.Elected != 0:
@@ -98,10 +108,10 @@ func (s Subject) String() string {
 	return fmt.Sprintf("entry:%d", s.Index)
 }
 
-const subjects = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, or `violation:1` for the first violation"
+const subjects = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, `event:120` for one event, or `violation:1` for the first violation"
 
 // ParseSubject reads a subject: "entry:4", "entry:4:2" (of term 2), "operation:c1:3" (the third
-// operation of C1), "term:5" or "violation:1". Letter case does not matter.
+// operation of C1), "term:5", "event:120" or "violation:1". Letter case does not matter.
 func ParseSubject(text string) (Subject, error) {
 	parts := strings.Split(strings.ToLower(strings.TrimSpace(text)), ":")
 	number := func(i int) uint64 {
@@ -120,6 +130,8 @@ func ParseSubject(text string) (Subject, error) {
 		s = Subject{Index: raft.Index(number(1)), Term: raft.Term(number(2))}
 	case parts[0] == "violation" && len(parts) == 2 && number(1) <= 1<<15:
 		s = Subject{Violation: int(number(1))}
+	case parts[0] == "event" && len(parts) == 2:
+		s = Subject{Event: netsim.EventID(number(1))}
 	case parts[0] == "term" && len(parts) == 2:
 		s = Subject{Elected: raft.Term(number(1))}
 	case (parts[0] == "operation" || parts[0] == "op") && len(parts) == 3:

@@ -78,6 +78,8 @@ func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
 	switch {
 	case about.Violation != 0:
 		t.inquiry = newInquiry(s)
+	case about.Event != 0:
+		t.watch(s, &incident{event: about.Event})
 	case about.Elected != 0:
 		t.watch(s, &election{term: about.Elected})
 	case about.Client != 0:

@@ -1,0 +1,106 @@
+package chart
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+)
+
+// Relation is the place of an event in the causal order, seen from another event.
+type Relation uint8
+
+// The relations.
+const (
+	Concurrent Relation = iota
+	Past                // it happened before, in Lamport's sense
+	Future              // it happened after
+	Direct              // it is the event, a link in its chain of causes, or a message that it sent
+)
+
+// Cone is the causal past and future of an event, within a Range. One event happened before another
+// if a path leads from it to the other, along the nodes and the delivered messages. A loss ends a
+// path. An action is on a path only through the messages and timers that it starts.
+type Cone struct {
+	Of netsim.EventID
+	// Until has the time of each node's last event in the past, and Since that of its first event in
+	// the future. -1 is none.
+	Until, Since [Nodes + 1]netsim.Time
+
+	first     netsim.EventID
+	relations []Relation
+}
+
+// directCauses is the number of events in the chain of causes that count as Direct.
+const directCauses = 10
+
+// Relation returns the relation of an event to that of the cone.
+func (c *Cone) Relation(id netsim.EventID) Relation {
+	if id < c.first || id-c.first >= netsim.EventID(len(c.relations)) {
+		return Concurrent
+	}
+	return c.relations[id-c.first]
+}
+
+// Find computes the cone of an event, and reuses the memory of c. Of is 0 if the range does not have
+// the event.
+func (c *Cone) Find(r *Range, id netsim.EventID) {
+	first, last := r.Bounds()
+	e, n := r.Event(id), int(last+1-first)
+	if c.Of, c.first, c.relations = 0, first, c.relations[:0]; e == nil {
+		return
+	}
+	c.Of, c.relations = id, slices.Grow(c.relations, n)[:n]
+	clear(c.relations)
+	for i := range c.Until {
+		c.Until[i], c.Since[i] = -1, -1
+	}
+	c.findPast(r)
+	c.findFuture(r, last)
+	for i := 0; e != nil && i < directCauses; i, e = i+1, r.Event(e.Cause) {
+		c.relations[e.ID-first] = Direct
+	}
+}
+
+// local reports whether an event happens at its node.
+func (e *Event) local() bool { return e.Node != 0 && e.Kind != netsim.Lost }
+
+func (c *Cone) findPast(r *Range) {
+	var heard [Nodes + 1]netsim.EventID // the last message of each node in the past
+	c.relations[c.Of-c.first] = Past
+	for id := c.Of; id >= c.first; id-- {
+		e := r.Event(id)
+		if c.Relation(id) != Past && !(e.local() && (c.Until[e.Node] >= 0 || e.sent < heard[e.Node])) {
+			continue
+		}
+		c.relations[id-c.first] = Past
+		if e.local() {
+			c.Until[e.Node] = max(c.Until[e.Node], e.At)
+		}
+		if e.Topic != NoMessage {
+			heard[e.Peer] = max(heard[e.Peer], e.Number)
+		}
+		if e.Cause >= c.first {
+			c.relations[e.Cause-c.first] = Past
+		}
+	}
+}
+
+func (c *Cone) findFuture(r *Range, last netsim.EventID) {
+	var unaware [Nodes + 1]netsim.EventID // the number of messages before each node entered the future
+	origin, next := r.Event(c.Of), r.Event(c.Of+1)
+	for id := c.Of; id <= last; id++ {
+		e := r.Event(id)
+		message := e.Topic != NoMessage
+		switch {
+		case id == c.Of, message && (e.Cause == c.Of || e.Number > origin.sent && e.Number <= next.sent):
+			c.relations[id-c.first] = Direct
+		case e.Cause == c.Of, e.local() && c.Since[e.Node] >= 0, message && c.Since[e.Peer] >= 0 && e.Number > unaware[e.Peer]:
+			c.relations[id-c.first] = Future
+		default:
+			continue
+		}
+		if e.local() && c.Since[e.Node] < 0 {
+			c.Since[e.Node], unaware[e.Node] = e.At, e.sent
+		}
+	}
+}

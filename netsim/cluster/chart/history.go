@@ -1,0 +1,87 @@
+package chart
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/travel"
+)
+
+// Histories follows the operations on one key in a run's current future. The zero value is ready for
+// use.
+type Histories struct {
+	// Keys has the keys of the run, in the order of their first use.
+	Keys []string
+	// Shown is the newest result. It is nil before the first one.
+	Shown *check.KeyHistory
+	// End is the instant that Shown describes.
+	End travel.Moment
+
+	future   *travel.Future
+	key      string
+	replay   *travel.Replay
+	goal     travel.Moment // of the work in progress; zero if there is none
+	next     *check.KeyHistory
+	suspects []string // further keys to try
+}
+
+// stepsPerEvent is the number of steps of a search that take as long as one event.
+const stepsPerEvent = 16
+
+// Load works on the history of a key up to a computed instant, and reports whether Shown is up to
+// date. The key "" selects one that is not linearizable, or else the first.
+func (h *Histories) Load(run *travel.Run, end travel.Moment, key string, budget int) (done bool) {
+	if h.future != run.Current() || key != h.key || end.Events < max(h.End.Events, h.goal.Events) {
+		*h = Histories{future: run.Current(), key: key, replay: h.replay}
+	}
+	if h.Shown != nil && h.End.Events == end.Events {
+		h.End = end
+		return true
+	}
+	if h.goal.Events == 0 {
+		h.goal = end
+	}
+	if h.next == nil {
+		if !reach(run, &h.replay, h.future, h.goal.Events, &budget) {
+			return false
+		}
+		h.begin()
+	}
+	if !h.next.Work(budget * stepsPerEvent) {
+		return false
+	}
+	if h.next.Linearizable == check.Yes && len(h.suspects) > 0 {
+		h.next, h.suspects = h.replay.Judge().KeyHistory(h.suspects[0]), h.suspects[1:]
+		return false
+	}
+	h.Shown, h.End, h.next, h.goal = h.next, h.goal, nil, travel.Moment{}
+	return h.End == end
+}
+
+// begin selects the key and starts its search.
+func (h *Histories) begin() {
+	key := h.key
+	h.Keys, h.suspects = h.replay.Judge().Keys()
+	if all := slices.Concat(h.suspects, h.Keys[:min(len(h.Keys), 1)]); key == "" && len(all) > 0 {
+		key, h.suspects = all[0], all[1:]
+	} else {
+		h.suspects = nil
+	}
+	h.next = h.replay.Judge().KeyHistory(key)
+}
+
+// reach moves a replay to an event of a future, and reports whether the budget sufficed.
+func reach(run *travel.Run, p **travel.Replay, f *travel.Future, event netsim.EventID, budget *int) bool {
+	*p = run.Replay(*p, f, func(s *cluster.Session) bool { return s.Events() <= event })
+	for ; (*p).Events() < event; *budget-- {
+		if *budget <= 0 {
+			return false
+		}
+		if !(*p).Step() {
+			break
+		}
+	}
+	return true
+}

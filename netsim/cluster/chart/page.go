@@ -1,0 +1,266 @@
+package chart
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+)
+
+// Page has consecutive events, and the states that are needed to draw them without other pages.
+type Page struct {
+	// From is the time of the event before the page, and To that of its last event.
+	From, To netsim.Time
+	Events   []Event
+	// States and Splits have the state at From, and then each change.
+	States []State
+	Splits []Split
+	Marks  []Mark
+	// Done has the operations that returned.
+	Done []cluster.Completion
+	// Open has the outstanding operations at To, and Flying the messages in flight.
+	Open   []cluster.Completion
+	Flying []netsim.Flight
+
+	number int
+	broken bool // the replay ended before the run did: a machine is not deterministic
+}
+
+func (p *Page) first() netsim.EventID { return netsim.EventID(p.number)*pageEvents + 1 }
+func (p *Page) last() netsim.EventID  { return p.first() + netsim.EventID(len(p.Events)) - 1 }
+
+// Event is a record of the trace with its narration.
+type Event struct {
+	netsim.Record
+	Note  string // its first sentence in the narration, or ""
+	Topic Topic
+	Term  raft.Term // of a message between servers
+	// sent is the number of messages before the event. It identifies the event in which a message
+	// left: one that waits for the disk leaves later than its Cause.
+	sent netsim.EventID
+}
+
+// Topic is the purpose of a message.
+type Topic uint8
+
+// The topics.
+const (
+	NoMessage   Topic = iota
+	Heartbeat         // an AppendEntries without entries, or its acceptance
+	Replication       // entries, snapshots and refusals
+	Service           // between a client and a server
+	Election
+)
+
+// TopicOf returns the topic and the term of a message. It counts each reply to an AppendEntries as
+// replication.
+func TopicOf(payload any) (Topic, raft.Term) {
+	switch m := payload.(type) {
+	case *raft.AppendEntries:
+		if len(m.Entries) == 0 {
+			return Heartbeat, m.Term
+		}
+		return Replication, m.Term
+	case *raft.AppendEntriesReply:
+		return Replication, m.Term
+	case *kv.Request, *kv.Reply:
+		return Service, 0
+	case *raft.InstallSnapshot:
+		return Replication, m.Term
+	case *raft.InstallSnapshotReply:
+		return Replication, m.Term
+	case raft.Message:
+		return Election, m.MessageTerm()
+	}
+	return NoMessage, 0
+}
+
+// State is the role and term of a server from a time on.
+type State struct {
+	At     netsim.Time
+	Server raft.ID
+	cluster.Glance
+}
+
+// Split is the partition from a time on.
+type Split struct {
+	At    netsim.Time
+	Sides Sides
+}
+
+// Mark is a notable effect of an event.
+type Mark struct {
+	Kind   MarkKind
+	Server raft.ID // None for an action, and for some violations
+	Event  netsim.EventID
+	At     netsim.Time
+	Term   raft.Term  // of the server, or of the stored entry
+	Index  raft.Index // the last stored or committed entry
+}
+
+// MarkKind is the kind of a Mark.
+type MarkKind uint8
+
+// The kinds of marks, by decreasing importance.
+const (
+	Violated MarkKind = iota
+	Won
+	Crashed
+	Restarted
+	TimedOut
+	SteppedDown
+	Acted
+	Committed
+	Stored
+)
+
+// recorder writes the events of a session into pages.
+type recorder struct {
+	s       *cluster.Session
+	page    *Page
+	before  *Page // the page before it, or nil
+	servers [script.MaxServers + 1]cluster.Glance
+	noted   int // number of the next note
+	config  int // last value of Judge.Reconfigured
+}
+
+// start begins with a session at the start of its run or at the end of a page.
+func (r *recorder) start(s *cluster.Session) {
+	*r = recorder{s: s}
+	s.KeepCompletions()
+	_, r.noted = s.Notes(0)
+}
+
+// turn begins a page.
+func (r *recorder) turn() {
+	now := r.s.Now()
+	p := &Page{number: int(r.s.Events() / pageEvents), From: now, To: now, Events: make([]Event, 0, pageEvents)}
+	r.before, r.page = r.page, p
+	if p.number == 0 {
+		p.Events = append(p.Events, Event{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}})
+	}
+	for id := raft.ID(1); id <= script.MaxServers; id++ {
+		if r.servers[id] = r.s.Glance(id); !r.servers[id].Away {
+			p.States = append(p.States, State{now, id, r.servers[id]})
+		}
+	}
+	p.Splits = append(p.Splits, Split{now, SidesOf(r.s.World)})
+}
+
+// record continues up to the event last, the end of a page or the end of the budget. It returns the
+// page.
+func (r *recorder) record(last netsim.EventID, budget *int) *Page {
+	if r.page == nil || len(r.page.Events) == pageEvents {
+		r.turn()
+	}
+	p := r.page
+	for *budget = max(*budget, 1); *budget > 0 && p.last() < last && len(p.Events) < pageEvents && !p.broken; *budget-- {
+		p.broken = !r.step()
+	}
+	*budget--
+	p.Open, p.Flying = r.s.Outstanding(p.Open[:0]), r.s.InFlight(p.Flying[:0])
+	return p
+}
+
+// step records one event, and reports whether there was one.
+func (r *recorder) step() bool {
+	s, p := r.s, r.page
+	sent := netsim.EventID(s.Stats().Messages)
+	if s.Events() == p.last() && !s.Step() {
+		return false
+	}
+	rec, ok := s.Trace(p.last() + 1)
+	if !ok {
+		return false
+	}
+	p.Events, p.To = append(p.Events, Event{Record: *rec, sent: sent}), rec.At
+	e := &p.Events[len(p.Events)-1]
+	r.classify(e)
+	r.narrate(e)
+	p.Done = append(p.Done, s.TakeCompleted()...)
+	switch config := s.Judge().Reconfigured(); {
+	case e.Kind == cluster.KindAction || int(e.Node) >= Nodes || config != r.config:
+		r.config = config
+		for id := raft.ID(1); id <= script.MaxServers; id++ {
+			r.watch(e, id)
+		}
+		if sides := SidesOf(s.World); sides != p.Splits[len(p.Splits)-1].Sides {
+			p.Splits = append(p.Splits, Split{e.At, sides})
+		}
+		if e.Kind == cluster.KindAction && !story.Commentary(rec) {
+			r.mark(e, Acted, raft.None, 0, 0)
+		}
+	case e.Node <= script.MaxServers:
+		r.watch(e, raft.ID(e.Node))
+	}
+	return true
+}
+
+// classify sets the topic and the term of a message.
+func (r *recorder) classify(e *Event) {
+	if e.Kind != netsim.Delivery && e.Kind != netsim.Lost {
+		return
+	}
+	e.Topic, e.Term = TopicOf(e.Payload)
+	if reply, ok := e.Payload.(*raft.AppendEntriesReply); ok && reply.Success {
+		for _, p := range [...]*Page{r.page, r.before} {
+			if p != nil && e.Cause >= p.first() && e.Cause <= p.last() && p.Events[e.Cause-p.first()].Topic == Heartbeat {
+				e.Topic = Heartbeat
+			}
+		}
+	}
+}
+
+// narrate takes the notes of an event.
+func (r *recorder) narrate(e *Event) {
+	var notes []cluster.Note
+	notes, r.noted = r.s.Notes(r.noted)
+	for _, n := range slices.Backward(notes) {
+		e.Note = n.Text
+		switch {
+		case n.Kind == cluster.NoteViolation:
+			r.mark(e, Violated, n.Server, 0, 0)
+		case n.Kind == cluster.NoteElection && e.Kind != netsim.Delivery:
+			r.mark(e, TimedOut, n.Server, n.Term, 0)
+		}
+	}
+}
+
+func (r *recorder) mark(e *Event, kind MarkKind, id raft.ID, term raft.Term, index raft.Index) {
+	r.page.Marks = append(r.page.Marks, Mark{kind, id, e.ID, e.At, term, index})
+}
+
+// watch records the changes of a server in an event.
+func (r *recorder) watch(e *Event, id raft.ID) {
+	old, now := r.servers[id], r.s.Glance(id)
+	if old == now {
+		return
+	}
+	r.servers[id] = now
+	if old.Role != now.Role || old.Term != now.Term || old.Up != now.Up || old.Paused != now.Paused || old.Away != now.Away {
+		r.page.States = append(r.page.States, State{e.At, id, now})
+	}
+	leads := now.Up && now.Role == raft.Leader
+	switch {
+	case old.Away || now.Away:
+		return
+	case old.Up && !now.Up:
+		r.mark(e, Crashed, id, old.Term, 0)
+	case !old.Up && now.Up:
+		r.mark(e, Restarted, id, now.Term, 0)
+	case leads && old.Role != raft.Leader:
+		r.mark(e, Won, id, now.Term, 0)
+	case !leads && old.Up && old.Role == raft.Leader:
+		r.mark(e, SteppedDown, id, old.Term, 0)
+	}
+	if leads && now.Commit > old.Commit {
+		r.mark(e, Committed, id, now.Term, now.Commit)
+	}
+	if now.StoredTerm != 0 && (now.Stored > old.Stored || now.StoredTerm != old.StoredTerm) {
+		r.mark(e, Stored, id, now.StoredTerm, now.Stored)
+	}
+}

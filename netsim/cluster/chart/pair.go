@@ -1,0 +1,187 @@
+package chart
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/story"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/raft"
+)
+
+// Pair shows the current future and another one at the time of the playhead. Its arrays have the
+// older future first, so that the two keep their places when the playhead changes between them. The
+// zero value is ready for use. It must not be copied.
+type Pair struct {
+	Futures [2]*travel.Future
+	Names   [2]string
+	// Current is the index of the current future.
+	Current int
+	// Views are their states. That of the other future is nil until it is computed.
+	Views [2]*cluster.View
+	// First has the first event that differs. It is zero if there is none up to the limit, or if
+	// Searching is set.
+	First     [2]Happening
+	Searching bool
+	// Shared is the number of entries that are committed and equal in both.
+	Shared      raft.Index
+	Differences []Difference
+
+	parting   travel.Moment
+	until     netsim.Time // of the search for the first difference
+	first     [2]Happening
+	scouts    [2]*travel.Replay
+	parted    bool       // the scouts have reached the parting
+	committed raft.Index // at the parting
+	replay    *travel.Replay
+	view      cluster.View
+	shown     travel.Moment // the playhead that Views belong to
+}
+
+// Happening is an event in words.
+type Happening struct {
+	Event  netsim.EventID // 0 if the future has no further event
+	At     netsim.Time
+	Text   string
+	Action bool
+}
+
+// Other returns the future to compare the current one with: wanted if that is possible, else the
+// parent of the current one, else the next. It is nil in a run with one future.
+func Other(run *travel.Run, wanted *travel.Future) *travel.Future {
+	all := run.Futures()
+	switch {
+	case len(all) == 1:
+		return nil
+	case wanted != run.Current() && slices.Contains(all, wanted):
+		return wanted
+	}
+	return cmp.Or(run.Current().Parent(), all[1])
+}
+
+// Load compares the current future, whose state is now, with another. With hide, it reveals nothing
+// after the playhead. It reports whether the budget sufficed. A future that ends earlier is
+// continued for the comparison only.
+func (p *Pair) Load(run *travel.Run, now *cluster.View, other *travel.Future, hide bool, budget int) (done bool) {
+	all, futures, current := run.Futures(), [2]*travel.Future{run.Current(), other}, 0
+	if slices.Index(all, other) < slices.Index(all, run.Current()) {
+		futures, current = [2]*travel.Future{other, run.Current()}, 1
+	}
+	parting, until := run.Parting(futures[0], futures[1]), max(futures[0].Until(), futures[1].Until())
+	if futures != p.Futures || parting != p.parting {
+		*p = Pair{Futures: futures, parting: parting, Searching: true, view: p.view}
+	}
+	if current != p.Current {
+		p.Current, p.Views, p.shown = current, [2]*cluster.View{}, travel.Moment{}
+	}
+	if until > p.until && p.first == [2]Happening{} {
+		p.until, p.Searching = until, true
+	}
+	p.Views[current] = now
+	done = p.follow(run, &budget)
+	if p.Searching {
+		p.Searching = !p.search(run, &budget)
+	}
+	p.Names, p.First = [2]string{run.Name(futures[0]), run.Name(futures[1])}, p.first
+	if hide {
+		p.conceal(run.Now())
+	}
+	if done {
+		p.Shared = shared(p.Views, p.committed)
+		p.Differences = differences(p.Differences[:0], p.Views, p.Shared)
+	}
+	return done && !p.Searching
+}
+
+// conceal removes the events after an instant, and the names, which may tell the outcome.
+func (p *Pair) conceal(now travel.Moment) {
+	p.Names[p.Current], p.Names[1-p.Current] = "this future", "another future"
+	for i, h := range p.First {
+		if h.At > now.At || h.At == now.At && h.Event > now.Events {
+			p.First[i] = Happening{}
+		}
+	}
+}
+
+// follow brings the other future to the time of the playhead.
+func (p *Pair) follow(run *travel.Run, budget *int) (done bool) {
+	now, other := run.Now(), 1-p.Current
+	if now.At < p.parting.At || now.At == p.parting.At && now.Events <= p.parting.Events {
+		p.Views[other], p.shown = p.Views[p.Current], now
+		return true
+	}
+	if now == p.shown {
+		return true
+	}
+	old := p.replay
+	p.replay = run.Replay(old, p.Futures[other], func(s *cluster.Session) bool { return s.Now() <= now.At })
+	if p.replay != old {
+		*budget = max(*budget-restoreCost, 1)
+	}
+	for p.shown = (travel.Moment{}); !done && *budget > 0; {
+		before := p.replay.Events()
+		done = p.replay.AdvanceWithin(now.At, netsim.EventID(*budget))
+		*budget -= max(int(p.replay.Events()-before), 1)
+	}
+	p.replay.View(&p.view)
+	if p.Views[other] = &p.view; done {
+		p.shown = now
+	}
+	return done
+}
+
+// search steps both futures from their parting until an event differs.
+func (p *Pair) search(run *travel.Run, budget *int) (done bool) {
+	for i, f := range p.Futures {
+		event := max(p.parting.Events, 1)
+		if p.parted { // an action may have made the scout useless
+			event = p.scouts[i].Events()
+		}
+		if !reach(run, &p.scouts[i], f, event, budget) {
+			p.parted = false
+			return false
+		}
+	}
+	if !p.parted {
+		p.parted, p.committed = true, p.scouts[0].Stats().Committed
+	}
+	const cost = 4 // of two events with their texts
+	for ; *budget > 0; *budget -= cost {
+		if p.scouts[0].Now() > p.until {
+			return true
+		}
+		a, b := nextHappening(p.scouts[0].Session), nextHappening(p.scouts[1].Session)
+		if a.At != b.At || a.Text != b.Text {
+			p.first, p.scouts = [2]Happening{a, b}, [2]*travel.Replay{}
+			return true
+		}
+		if a.Event == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// nextHappening performs and describes the next event that is no commentary.
+func nextHappening(s *cluster.Session) Happening {
+	for {
+		_, noted := s.Notes(0)
+		if !s.Step() {
+			return Happening{}
+		}
+		r, ok := s.Trace(s.Events())
+		if !ok {
+			return Happening{}
+		}
+		if story.Commentary(r) {
+			continue
+		}
+		h := Happening{r.ID, r.At, cluster.Describe(r), r.Kind == cluster.KindAction}
+		if notes, _ := s.Notes(noted); len(notes) > 0 {
+			h.Text = notes[0].Text
+		}
+		return h
+	}
+}

@@ -1,0 +1,62 @@
+package chart
+
+import (
+	"math/bits"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Nodes is greater than the number of any server or client in the network.
+const Nodes = script.MaxServers + script.MaxClients + 1
+
+// ClientNode returns the number of a client in the network. That of a server is its ID.
+func ClientNode(id kv.ClientID) netsim.NodeID { return script.MaxServers + netsim.NodeID(id) }
+
+// Sides has the side of each node in a partition: the lowest ID of the servers that it is connected
+// to, directly or through other servers. A link that works in one direction connects. The side is 0
+// for a client that reaches several sides or none, and for all nodes if there is no partition.
+type Sides [Nodes]uint8
+
+// Apart reports whether two nodes are on different sides.
+func (s *Sides) Apart(a, b netsim.NodeID) bool { return s[a] != s[b] && s[a] != 0 && s[b] != 0 }
+
+// SidesOf returns the present partition of a world.
+func SidesOf(w *cluster.World) (sides Sides) {
+	if len(w.Cuts()) == 0 {
+		return sides
+	}
+	var all uint32 // sets of servers, with a bit for each ID
+	var out, in [Nodes]uint32
+	for id := raft.ID(1); id <= script.MaxServers; id++ {
+		if !w.Glance(id).Away {
+			all |= 1 << id
+		}
+	}
+	for _, c := range w.Cuts() {
+		out[c.From] |= 1 << c.To
+		in[c.To] |= 1 << c.From
+	}
+	reach := func(n int) uint32 { return all &^ (out[n] & in[n]) }
+	for left := all; left != 0; {
+		first := bits.TrailingZeros32(left)
+		var side uint32
+		for open := uint32(1) << first; open != 0; open &^= side {
+			n := bits.TrailingZeros32(open)
+			side, open = side|1<<n, open|reach(n)
+		}
+		if side == all {
+			break
+		}
+		for n := range sides {
+			if r := reach(n); r != 0 && r&^side == 0 {
+				sides[n] = uint8(first)
+			}
+		}
+		left &^= side
+	}
+	return sides
+}

@@ -1,0 +1,197 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+)
+
+// KeyHistory has the operations on one key with the order that explains their results, or with the
+// reason why there is none. Its fields are valid once Work has returned true.
+type KeyHistory struct {
+	Key string
+	// Calls are in the order of their invocation.
+	Calls []Call
+	// Truncated reports that the judge has kept only the first operations of the key.
+	Truncated bool
+	// Linearizable is Unknown if the search reached its limit.
+	Linearizable Answer
+	// Order is the linearization, as indexes in Calls. It omits operations without a result, unless
+	// they are applied writes or it needs them.
+	Order []int
+	// Proof has the operations that contradict each other, as indexes in Calls. Reason explains it.
+	Proof  []int
+	Reason string
+
+	judge  *Judge
+	key    int
+	read   int // number of the judge's records that were looked at
+	search *ordering
+}
+
+// Call is an operation in a KeyHistory.
+type Call struct {
+	// Rank is its place in the linearization, from 1, or 0. Point is an instant between its invocation
+	// and its return at which it takes effect there: if possible, that of its first application.
+	Rank  int
+	Point netsim.Time
+	r     *record
+}
+
+// Client returns the client of the operation.
+func (c *Call) Client() kv.ClientID { return c.r.client }
+
+// Interval returns the times of the invocation and the return. Without a result, the latter is after
+// the end of any run.
+func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
+
+// Keys returns the keys in the order of their first use, and those of them whose results the order of
+// the log does not explain.
+func (j *Judge) Keys() (all, suspect []string) {
+	for i := range j.model.keys {
+		k := &j.model.keys[i]
+		if all = append(all, k.name); k.open {
+			suspect = append(suspect, k.name)
+		}
+	}
+	return all, suspect
+}
+
+// KeyHistory starts the history of a key. The judge must get no further event until Work has returned
+// true. It needs Config.KeepHistory.
+func (j *Judge) KeyHistory(key string) *KeyHistory {
+	k, used := j.model.names[key]
+	if !used {
+		return &KeyHistory{Key: key, Linearizable: Yes}
+	}
+	state := &j.model.keys[k]
+	return &KeyHistory{Key: key, Truncated: state.full > 0, Calls: make([]Call, 0, state.kept+len(j.clients)), judge: j, key: k}
+}
+
+// Work continues for about so many steps, and reports whether the history is complete.
+func (h *KeyHistory) Work(steps int) (done bool) {
+	for steps > 0 && h.Linearizable == "" {
+		if h.search == nil {
+			steps -= h.collect()
+		} else {
+			steps -= h.advance()
+		}
+	}
+	if h.Linearizable != "" {
+		h.search = nil
+	}
+	return h.Linearizable != ""
+}
+
+// collect takes the next record of the judge, or starts the search. It returns its cost.
+func (h *KeyHistory) collect() int {
+	j := h.judge
+	if h.read < j.history.n {
+		if r := j.history.ref(h.read); int(r.key) == h.key {
+			h.insert(r)
+		}
+		h.read++
+		return 1
+	}
+	for k := range j.clients {
+		for i := range j.clients[k].ops {
+			if o := &j.clients[k].ops[i]; o.open && o.key == h.key && (!h.Truncated || o.call < j.model.keys[h.key].full) {
+				r := pendingRecord(kv.ClientID(k+1), o)
+				h.insert(&r)
+			}
+		}
+	}
+	h.search = newOrdering(h.Calls)
+	return len(h.Calls)
+}
+
+// insert adds a record at its place, which is near the end.
+func (h *KeyHistory) insert(r *record) {
+	if full := h.judge.model.keys[h.key].full; h.Truncated && r.ret > full {
+		cut := *r // its result may depend on operations that were not kept
+		cut.ret, cut.retAt, r = unending, never, &cut
+	}
+	i := len(h.Calls)
+	for i > 0 && h.Calls[i-1].r.call > r.call {
+		i--
+	}
+	h.Calls = slices.Insert(h.Calls, i, Call{r: r})
+}
+
+// advance makes one step of the search, and returns its cost.
+func (h *KeyHistory) advance() int {
+	s := h.search
+	blocked := s.blocked
+	answer, cost := s.step()
+	if s.blocked != blocked && s.proofs < mostProofs {
+		if s.proofs, cost = s.proofs+1, cost+len(h.Calls); h.prove(s.blocked) {
+			answer = No
+		}
+	}
+	switch h.Linearizable = answer; {
+	case answer == Yes:
+		h.place(s.path)
+	case answer == No && h.Proof == nil && !h.prove(s.blocked):
+		h.surround(s.blocked)
+	}
+	return cost
+}
+
+// place sets the order, and chooses points that increase along it.
+func (h *KeyHistory) place(path []move) {
+	h.Order = make([]int, len(path))
+	at := never
+	for k, m := range slices.Backward(path) {
+		c := &h.Calls[m.call]
+		middle := c.r.callAt
+		if !c.r.pending() {
+			middle += (c.r.retAt - c.r.callAt) / 2
+		}
+		at = min(at, cmp.Or(c.r.tookAt, middle), c.r.retAt)
+		h.Order[k], c.Rank, c.Point = m.call, k+1, at
+	}
+	at = 0
+	for _, i := range h.Order {
+		c := &h.Calls[i]
+		at = max(at, c.Point, c.r.callAt)
+		c.Point = at
+	}
+}
+
+// Operation returns the operation of Calls[i].
+func (h *KeyHistory) Operation(i int) Operation {
+	r := h.Calls[i].r
+	return Operation{
+		Client: r.client, Op: kv.Op{Kind: r.kind, Key: h.Key, Value: r.value}, Call: r.callAt, Return: r.retAt, Pending: r.pending(),
+		ResultLen: r.out.n, ResultTail: string(r.tail[:r.tails]),
+	}
+}
+
+// Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
+func (h *KeyHistory) Seq(i int) uint64 {
+	r := h.Calls[i].r
+	seqs := &h.judge.clients[r.client-1].seqs
+	for k := max(int(r.number)-1-h.judge.cfg.Window, 0); k < seqs.n; k++ {
+		if s := seqs.ref(k); s.number == r.number {
+			return s.seq
+		}
+	}
+	return 0
+}
+
+// ValueAfter returns the value of the key after so many operations of Order. Of a long value, it
+// returns the last 24 bytes.
+func (h *KeyHistory) ValueAfter(rank int) (end string) {
+	for _, i := range slices.Backward(h.Order[:rank]) {
+		r := h.Calls[i].r
+		if r.kind == kv.Get {
+			return ending(string(r.tail[:r.tails]) + end)
+		}
+		if end = ending(r.value) + end; r.kind == kv.Put || len(end) >= len(r.tail) {
+			break
+		}
+	}
+	return ending(end)
+}

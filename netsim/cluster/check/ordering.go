@@ -1,0 +1,126 @@
+package check
+
+import "raftarium/kv"
+
+// ordering is a depth-first search for a linearization, after Wing and Gong. Unlike porcupine, it can
+// pause after each step, and it tries the order of the log first. So it needs no step back in a
+// history that the witness accepts. The verdict of a run does not depend on it.
+type ordering struct {
+	calls []Call
+	// next and prev link the calls that are not in path. The index len(calls) is the head.
+	next, prev []int32
+	path       []move
+	val        value
+	set        uint64 // hash of the calls in path
+	tried      int    // the last write that failed after path, or -1
+	dead       map[uint64]bool
+	steps      int
+	// blocked is the latest operation whose return no order has passed, or -1.
+	blocked int
+	proofs  int // attempts to explain blocked
+}
+
+// move is an operation in a partial order, with the value before it.
+type move struct {
+	call   int
+	before value
+}
+
+// The limits of an ordering: the states that it remembers as failed, its steps, and its attempts to
+// end early with a proof.
+const (
+	mostDead   = 1 << 18
+	mostSteps  = 1 << 24
+	mostProofs = 8
+)
+
+func newOrdering(calls []Call) *ordering {
+	n := len(calls)
+	s := &ordering{
+		calls: calls, next: make([]int32, n+1), prev: make([]int32, n+1), path: make([]move, 0, n),
+		dead: map[uint64]bool{}, tried: -1, blocked: -1,
+	}
+	last := n
+	for i := range n + 1 {
+		if i == n || calls[i].r.kind != kv.Get || !calls[i].r.pending() {
+			s.next[last], s.prev[i], last = int32(i), int32(last), i
+		}
+	}
+	return s
+}
+
+// priority orders the writes: those that were applied in this order, then the others.
+func (s *ordering) priority(i int) uint64 {
+	r := s.calls[i].r
+	switch {
+	case r.took != 0:
+		return r.took
+	case r.pending():
+		return 1<<63 + r.call
+	}
+	return 1<<62 + r.call
+}
+
+// step extends the order by an operation, or takes some back. The answer is "" until the search ends.
+func (s *ordering) step() (answer Answer, cost int) {
+	choice, due, cost := s.choose()
+	s.steps += cost
+	state := fold(s.set, s.val.digest().hash)
+	switch {
+	case due < 0 && (choice < 0 || s.calls[choice].r.took == 0):
+		return Yes, cost
+	case len(s.dead) >= mostDead || s.steps >= mostSteps:
+		return Unknown, cost
+	case choice >= 0 && !s.dead[state]:
+		s.push(choice)
+		return "", cost
+	case choice < 0 && (s.blocked < 0 || s.calls[due].r.ret > s.calls[s.blocked].r.ret):
+		s.blocked = due
+	}
+	s.dead[state] = true
+	for len(s.path) > 0 {
+		if s.pop(); s.calls[s.tried].r.kind != kv.Get {
+			return "", cost
+		}
+	}
+	return No, cost
+}
+
+// choose returns the next operation to try, and the remaining one that returns first. -1 is none. A
+// Get with the present value has no alternative, because it changes nothing.
+func (s *ordering) choose() (choice, due, cost int) {
+	choice, due, cost = -1, -1, 2
+	head, limit, now := len(s.calls), uint64(unending), s.val.digest()
+	for i := int(s.next[head]); i != head && s.calls[i].r.call < limit; i, cost = int(s.next[i]), cost+1 {
+		r := s.calls[i].r
+		if r.ret < limit {
+			due, limit = i, r.ret
+		}
+		switch {
+		case r.kind == kv.Get && r.out == now:
+			return i, due, cost
+		case r.kind == kv.Get, s.tried >= 0 && s.priority(i) <= s.priority(s.tried):
+		case choice < 0 || s.priority(i) < s.priority(choice):
+			choice = i
+		}
+	}
+	return choice, due, cost
+}
+
+func (s *ordering) push(i int) {
+	s.path, s.tried, s.set = append(s.path, move{i, s.val}), -1, s.set^seal(fold(rootChain, uint64(i)))
+	s.next[s.prev[i]], s.prev[s.next[i]] = s.next[i], s.prev[i]
+	r := s.calls[i].r
+	if r.kind == kv.Put {
+		s.val = value{}
+	}
+	if r.kind != kv.Get {
+		s.val.writeString(r.value)
+	}
+}
+
+func (s *ordering) pop() {
+	m := s.path[len(s.path)-1]
+	s.path, s.tried, s.set, s.val = s.path[:len(s.path)-1], m.call, s.set^seal(fold(rootChain, uint64(m.call))), m.before
+	s.next[s.prev[m.call]], s.prev[s.next[m.call]] = int32(m.call), int32(m.call)
+}

@@ -1,0 +1,144 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+)
+
+// A proof is a Get and a few other operations that contradict it in every order. It is not enough to
+// find a subset without a linearization: each correct Get is one, without its writes. So each rule
+// here considers all writes of the key.
+
+// doubt is the whole result of a Get that the witness did not accept.
+type doubt struct {
+	call   uint64
+	result string
+}
+
+const (
+	// mostDoubts is the number of such results that a key keeps.
+	mostDoubts = 8
+	// proofReach is the number of operations before a Get that are compared with its result.
+	proofReach = 256
+)
+
+// doubted keeps the result of a Get for a proof.
+func (j *Judge) doubted(o *operation, result []byte) {
+	if k := &j.model.keys[o.key]; j.cfg.KeepHistory && len(k.doubts) < mostDoubts {
+		k.doubts = append(slices.Clip(k.doubts), doubt{o.call, string(result)})
+	}
+}
+
+// prove looks for a proof that no order explains an operation, and reports whether it has set one.
+func (h *KeyHistory) prove(get int) bool {
+	g := h.Calls[get].r
+	result := string(g.tail[:g.tails])
+	for _, d := range h.judge.model.keys[h.key].doubts {
+		if d.call == g.call {
+			result = d.result
+		}
+	}
+	return g.kind == kv.Get && uint64(len(result)) == g.out.n && (h.stale(get, result) || h.garbled(get, result))
+}
+
+// conclude sets the proof. It ignores the index -1.
+func (h *KeyHistory) conclude(calls []int, format string, args ...any) bool {
+	h.Proof, h.Reason = slices.DeleteFunc(calls, func(i int) bool { return i < 0 }), fmt.Sprintf(format, args...)
+	slices.Sort(h.Proof)
+	return true
+}
+
+// name returns words for an operation: `C1's Append of "a"`.
+func (h *KeyHistory) name(i int) string {
+	r := h.Calls[i].r
+	value := r.value
+	if short := ending(value); short != value {
+		value = "…" + strings.ToValidUTF8(short, "")
+	}
+	switch r.kind {
+	case kv.Put:
+		return fmt.Sprintf("C%d's Put of %q", r.client, value)
+	case kv.Append:
+		return fmt.Sprintf("C%d's Append of %q", r.client, value)
+	}
+	return fmt.Sprintf("C%d's Get", r.client)
+}
+
+// stale finds an operation that returned before a Get began, but whose value the result lacks. Only a
+// Put between the two could explain that, and the result would begin with its value.
+func (h *KeyHistory) stale(get int, result string) bool {
+	g, base, baseRet := h.Calls[get].r, -1, uint64(0)
+	for i, c := range h.Calls {
+		if r := c.r; r.kind == kv.Put && r.call < g.ret && r.ret > baseRet && strings.HasPrefix(result, r.value) {
+			base, baseRet = i, r.ret
+		}
+	}
+	read := -1
+	for i := get - 1; i >= max(get-proofReach, 0) && h.Calls[i].r.call > baseRet; i-- {
+		switch r := h.Calls[i].r; {
+		case r.ret > g.call:
+		case r.kind == kv.Put, r.kind == kv.Append && !strings.Contains(result, r.value):
+			return h.conclude([]int{base, i, get}, "%s returned before %s began, so the Get must see it. But the Get %s, and no later Put explains this.",
+				h.name(i), h.name(get), g.result())
+		case r.kind == kv.Get && read < 0 && (r.out.n > g.out.n || valueOf(result[:r.out.n]).digest() != r.out):
+			read = i
+		}
+	}
+	return read >= 0 && h.conclude([]int{base, read, get}, "%s %s. %s began after that and %s. No write can lead from the first value to the second.",
+		h.name(read), h.Calls[read].r.result(), h.name(get), g.result())
+}
+
+// garbled splits the result of a Get into the values of writes. It finds a part that nobody wrote, a
+// repeated write, and writes in an impossible order. It gives up where the split is ambiguous.
+func (h *KeyHistory) garbled(get int, result string) bool {
+	g, writers := h.Calls[get].r, map[string][]int{}
+	var lengths []int
+	for i, c := range h.Calls {
+		if r := c.r; r.kind != kv.Get && r.call < g.ret && r.value != "" {
+			if writers[r.value] = append(writers[r.value], i); !slices.Contains(lengths, len(r.value)) {
+				lengths = append(lengths, len(r.value))
+			}
+		}
+	}
+	used, latest := map[int]bool{}, -1
+	for rest := result; rest != ""; {
+		var found []int
+		for _, n := range lengths {
+			if n <= len(rest) {
+				found = append(found, writers[rest[:n]]...)
+			}
+		}
+		if len(found) != 1 {
+			return len(found) == 0 && h.conclude([]int{get}, "%s %s. The writes that began before its return cannot make this value.", h.name(get), g.result())
+		}
+		w := h.Calls[found[0]].r
+		switch i := found[0]; {
+		case used[i]:
+			return h.conclude([]int{i, get}, "%s %s. This contains %s twice, but an operation takes effect once.", h.name(get), g.result(), h.name(i))
+		case latest >= 0 && w.ret < h.Calls[latest].r.call:
+			return h.conclude([]int{i, latest, get}, "%s returned before %s began. But the result of %s has them in the opposite order.",
+				h.name(i), h.name(latest), h.name(get))
+		case latest < 0 || w.call > h.Calls[latest].r.call:
+			latest = i
+		}
+		used[found[0]], rest = true, rest[len(w.value):]
+	}
+	return false
+}
+
+// surround describes a failed search for which no rule has a proof: the first operation that no order
+// explains, and the nearest ones before its return.
+func (h *KeyHistory) surround(get int) {
+	const neighbours = 6
+	g, calls := h.Calls[get].r, []int{get}
+	for i, c := range slices.Backward(h.Calls) {
+		if i != get && c.r.call < g.ret && len(calls) <= neighbours && (c.r.kind != kv.Get || c.r.ret < g.ret) {
+			calls = append(calls, i)
+		}
+	}
+	h.conclude(calls, "%s %s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.",
+		h.name(get), g.result())
+}
