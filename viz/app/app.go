@@ -10,8 +10,10 @@ import (
 	"fmt"
 	"time"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	_ "raftarium/viz/text/system" // captions in any script
 )
 
 // Options configure the visualizer.
@@ -27,6 +29,8 @@ type Options struct {
 	At time.Duration
 	// Address is the part of a link after its "#". If it is not "", it replaces Scenario and At.
 	Address string
+	// Library replaces the built-in scenarios if it is not nil.
+	Library []scenarios.Scenario
 	// Dir is the directory for scenario files and pictures on a desktop. "" is the working
 	// directory.
 	Dir string
