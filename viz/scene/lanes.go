@@ -16,6 +16,7 @@ import (
 type Timeline struct {
 	lanes      []lane // of the server with ID i+1 at index i
 	commits    []commit
+	traffic    traffic
 	actions    []netsim.Time
 	violations []netsim.Time
 	terms      int
@@ -79,7 +80,7 @@ func (t *Timeline) Until(events netsim.EventID, at netsim.Time) *Timeline {
 	c.actions = slices.Clone(before(t.actions, at-1, itself)) // the futures differ in the action at this time
 	c.violations = slices.Clone(before(t.violations, at, itself))
 	c.acted, c.observed, c.events = min(c.acted, at), min(c.observed, at), min(c.events, events)
-	c.highest = 0
+	c.highest, c.traffic = 0, t.traffic.until(at)
 	for i := range c.lanes {
 		c.highest = max(c.highest, c.lanes[i].last().term)
 		c.lanes[i].won = min(c.lanes[i].won, at)
@@ -215,6 +216,7 @@ func (t *Timeline) Observe(v *cluster.View) {
 		}
 		l.add(state)
 	}
+	t.traffic.observe(v)
 	t.observed, t.events = v.Now, v.Events
 }
 

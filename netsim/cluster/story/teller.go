@@ -24,6 +24,8 @@ type Line struct {
 	// Times is the number of equal steps that the line stands for, at least 1. At and Event belong
 	// to the first one.
 	Times int
+	// Contradicted marks the event that a violation contradicts.
+	Contradicted bool
 }
 
 // Kind is the type of a step.

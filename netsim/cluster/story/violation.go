@@ -175,7 +175,7 @@ func (q *inquiry) finish(t *Teller) {
 		t.lines[0].explain("Its earlier causes are left out.")
 	}
 	if a := &v.Against; a.Event != 0 {
-		l := Line{At: a.At, Event: a.Event, Text: a.Text, Detail: "The violation contradicts this.", Times: 1}
+		l := Line{At: a.At, Event: a.Event, Text: a.Text, Detail: "The violation contradicts this.", Times: 1, Contradicted: true}
 		if i := slices.IndexFunc(t.lines, func(l Line) bool { return l.Event == a.Event }); i >= 0 {
 			l.Server = t.lines[i].Server
 		}

@@ -1,0 +1,412 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sort"
+	"strconv"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/chart"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// History is the input of the histories view. Reuse it for the next frame.
+type History struct {
+	Window Window
+	// Key is the history up to the time End. It is nil while it is computed.
+	Key *check.KeyHistory
+	End netsim.Time
+	// Top is the scroll position, if not all clients have room.
+	Top float32
+	// Hover is the operation under the pointer, and Open that of the open story.
+	Hover, Open story.Subject
+	// Client, if not 0, makes the operations of other clients faint.
+	Client kv.ClientID
+
+	laid    *check.KeyHistory // that calls and owners belong to
+	calls   []callRow
+	owners  []kv.ClientID // of each row
+	visible []int         // the calls in the window
+}
+
+// callRow is the interval and the row of an operation.
+type callRow struct {
+	from, to netsim.Time
+	row      int
+}
+
+// mostTracks is the largest number of rows for one client.
+const mostTracks = 8
+
+// Fitted returns a window with the proof or, without one, with a few operations around a time. width
+// is that of the view, in points at scale 1.
+func (h *History) Fitted(now netsim.Time, width float32) Window {
+	const pointsPerCall = 64
+	calls, chosen := h.Key.Calls, h.Key.Proof
+	if chosen == nil {
+		n := max(int(width/pointsPerCall), 3)
+		at := sort.Search(len(calls), func(i int) bool { from, _ := calls[i].Interval(); return from > now })
+		for i := max(min(at-n*2/3, len(calls)-n), 0); i < len(calls) && len(chosen) < n; i++ {
+			chosen = append(chosen, i)
+		}
+	}
+	first, last := h.End, netsim.Time(0)
+	for _, i := range chosen {
+		from, to := calls[i].Interval()
+		first, last = min(first, from), max(last, min(to, h.End))
+	}
+	return Around(min(first, last), max(first, last))
+}
+
+// lay gives each client as many rows as it has operations at once.
+func (h *History) lay() {
+	if h.laid == h.Key {
+		return
+	}
+	h.laid, h.calls, h.owners = h.Key, h.calls[:0], h.owners[:0]
+	var of [script.MaxClients + 1]tracks
+	var first [script.MaxClients + 1]int
+	for i := range h.Key.Calls {
+		c := &h.Key.Calls[i]
+		from, to := c.Interval()
+		t := &of[c.Client()]
+		h.calls = append(h.calls, callRow{from, to, min(t.add(from, to), mostTracks-1)})
+		*t = (*t)[:min(len(*t), mostTracks)]
+	}
+	for id := range of {
+		first[id] = len(h.owners)
+		h.owners = append(h.owners, slices.Repeat([]kv.ClientID{kv.ClientID(id)}, len(of[id]))...)
+	}
+	for i := range h.calls {
+		h.calls[i].row += first[h.Key.Calls[i].Client()]
+	}
+}
+
+// finding returns the heading of the view.
+func (h *History) finding(th *ui.Theme) (title, detail string, c draw.Color) {
+	k := h.Key
+	switch {
+	case k == nil:
+		return "Searching for an order…", "", th.Dim
+	case len(k.Calls) == 0:
+		return "No operations yet", "Each Put, Append and Get of a key appears here as a bar, from its invocation to its return.", th.Dim
+	}
+	key, count := "Key "+script.Visible(end(k.Key, 24)), fmt.Sprintf("its %d operations", len(k.Calls))
+	if len(k.Calls) == 1 {
+		count = "its operation"
+	}
+	switch {
+	case k.Linearizable == check.No:
+		return key + " is not linearizable", k.Reason, th.Danger
+	case k.Linearizable == check.Unknown:
+		return key + ": the checker gave up", "Too many of " + count + " overlap. The search found neither an order nor a proof that there is none.", th.Warning
+	case k.Truncated:
+		last, _ := k.Calls[len(k.Calls)-1].Interval()
+		return fmt.Sprintf("%s is linearizable up to %.3f s", key, last.Duration().Seconds()),
+			fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls)), th.OK
+	}
+	return key + " is linearizable", "The numbered order explains " + count + ". Each point lies between an invocation and its return.", th.OK
+}
+
+// historyPlot draws one frame of the histories view.
+type historyPlot struct {
+	*Frame
+	*History
+	p                *Plot
+	th               *ui.Theme
+	top, pitch, high float32
+	values           draw.Rect // the row with the value of the key
+	room             float32   // points of the width for each operation, at scale 1
+}
+
+// Below these values of historyPlot.room, the points have no numbers, there are no points, and bars
+// merge.
+const (
+	roomNumbers = 22
+	roomPoints  = 4
+	roomBars    = 1
+)
+
+// Histories draws the operations on a key as bars, with their linearization or with the operations
+// that contradict each other.
+func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
+	h := historyPlot{Frame: f, History: in, p: p, th: f.theme()}
+	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
+	f.List.Clip(area)
+	defer f.List.Clip(draw.Rect{})
+	title, detail, c := in.finding(h.th)
+	f.plotHeading(&area, "history/finding", title, detail, c)
+	if in.Key == nil || len(in.Key.Calls) == 0 {
+		*p = Plot{Targets: p.Targets[:0]}
+		return
+	}
+	in.lay()
+	f.beginPlot(p, area, in.Window, f.pt(50))
+	h.arrange()
+	for row, id := range in.owners {
+		if row == 0 || id != in.owners[row-1] {
+			f.plotName(p, area.X, h.y(row), h.pitch, ThingClient(id), f.scratch().texts.begin().client(id).end(), "", 0)
+		}
+	}
+	f.plotScrollbar(p, in.Top)
+	if !h.values.Empty() {
+		f.text(draw.Point{X: area.X + 12, Y: h.values.Center().Y}, "value", draw.Sans, sizeNote, draw.Left, h.th.Dim)
+		f.List.Clip(h.values)
+		h.valueRow()
+	}
+	f.List.Clip(p.Area)
+	for row := range in.owners {
+		f.List.Rect(draw.Rect{X: p.Area.X, Y: h.y(row) - 0.5, W: p.Area.W, H: 1}, 0, h.th.Line)
+	}
+	f.plotPlayhead(p, false)
+	h.thread()
+	h.bars()
+	h.points()
+	h.list()
+}
+
+func (h *historyPlot) arrange() {
+	h.visible = h.visible[:0]
+	for i := 0; i < len(h.calls) && h.calls[i].from <= h.Window.To; i++ {
+		if h.calls[i].to >= h.Window.From {
+			h.visible = append(h.visible, i)
+		}
+	}
+	a, rows, foot := &h.p.Area, float32(len(h.owners)), float32(0)
+	h.room = a.W / h.pt(float32(max(len(h.visible), 1)))
+	if h.Key.Linearizable == check.Yes && a.H > h.pt(100) {
+		foot = h.pt(40)
+	}
+	h.pitch = min(max((a.H-foot)/rows, h.pt(24)), h.pt(120))
+	if h.high = min(h.pitch*0.6, h.pt(32)); foot > 0 {
+		a.H = min(a.H-foot, h.pitch*rows)
+		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.pt(10)}
+	}
+	h.p.Hidden = max(h.pitch*rows-a.H-0.5, 0)
+	h.Top = min(max(h.Top, 0), h.p.Hidden)
+	h.top = a.Y - h.Top
+}
+
+func (h *historyPlot) y(row int) float32 { return h.top + h.pitch*(float32(row)+0.4) }
+
+func (h *historyPlot) rect(i int) draw.Rect {
+	c := &h.calls[i]
+	x := h.p.edge(c.from)
+	return draw.Rect{X: x, Y: h.y(c.row) - h.high/2, W: h.p.edge(min(c.to, h.End)) - x, H: h.high}
+}
+
+func (h *historyPlot) about(i int) story.Subject {
+	return story.Subject{Client: h.Key.Calls[i].Client(), Seq: max(h.Key.Seq(i), 1)}
+}
+
+// label returns an operation with its result.
+func (h *historyPlot) label(o *check.Operation) string {
+	t := h.scratch().texts.begin()
+	if o.Op.Kind == kv.Get && !o.Pending {
+		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).end()
+	}
+	return t.shortOp(&o.Op).end()
+}
+
+// bars draws the operations, and those of the proof above the others.
+func (h *historyPlot) bars() {
+	if h.room < roomBars {
+		h.mergedBars()
+	}
+	for _, i := range h.visible {
+		if h.room >= roomBars && !slices.Contains(h.Key.Proof, i) {
+			h.bar(i, false)
+		}
+	}
+	h.precedence()
+	for _, i := range h.Key.Proof {
+		if _, shown := slices.BinarySearch(h.visible, i); shown {
+			h.bar(i, true)
+		}
+	}
+}
+
+// mergedBars draws the number of operations that begin in each column of a row.
+func (h *historyPlot) mergedBars() {
+	columns := max(min(int(h.p.Area.W/6), 1500/len(h.owners)), 1)
+	width := h.Window.Length()/netsim.Time(columns) + 1
+	first, counts, most := h.Window.From/width, make([]int, (columns+1)*len(h.owners)), 0
+	for _, i := range h.visible {
+		n := &counts[h.calls[i].row*(columns+1)+int(max(h.calls[i].from/width-first, 0))]
+		*n++
+		most = max(most, *n)
+	}
+	for k, n := range counts {
+		if at, high := (first+netsim.Time(k%(columns+1)))*width, h.high*float32(n)/float32(most); n > 0 {
+			x := h.p.X(at)
+			h.List.Rect(draw.Rect{X: x, Y: h.y(k/(columns+1)) - high/2, W: h.p.X(at+width) - x - 1, H: high}, 0, h.th.Down)
+		}
+	}
+}
+
+func (h *historyPlot) bar(i int, proves bool) {
+	o, th := h.Key.Operation(i), h.th
+	b := opBar{Rect: h.rect(i), about: h.about(i), open: o.Pending, fill: th.Raised.Mix(th.Dim, 0.18), line: th.Dim, ink: th.Text}
+	faint := h.Key.Proof != nil || h.Client != 0 && h.Client != o.Client
+	switch {
+	case proves:
+		b.fill, b.line = th.Background.Mix(th.Danger, 0.2), th.Danger
+	case faint:
+		b.fill, b.line, b.ink = th.Background, th.Line, th.Dim
+	case o.Op.Kind == kv.Get:
+		b.fill = th.Background
+	}
+	if b.about == h.Hover || b.about == h.Open {
+		b.line = th.Text
+	}
+	if b.W < h.pt(leastBar) && h.room < roomNumbers && !proves {
+		h.opBar(h.p, &b)
+		return
+	}
+	b.label = h.label(&o)
+	above := draw.Point{X: b.Intersect(h.p.Area).Center().X, Y: b.Y - h.pt(9)}
+	if h.width(b.label, draw.Sans, sizeNote)+10 > b.Intersect(h.p.Area).W && (proves || !faint && h.room >= roomNumbers && h.pitch >= h.high+h.pt(30)) &&
+		h.plotLabel(h.p, above, b.label, draw.Sans, b.ink) {
+		b.label = ""
+	}
+	h.opBar(h.p, &b)
+}
+
+// precedence joins each operation of the proof with the next, if it returned before that one began.
+func (h *historyPlot) precedence() {
+	for k := 1; k < len(h.Key.Proof); k++ {
+		if a, b := h.calls[h.Key.Proof[k-1]], h.calls[h.Key.Proof[k]]; a.to <= b.from {
+			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
+			h.List.DashedLine(h.th.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
+			if to.X-x > h.pt(110) {
+				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, "begins later →", draw.Sans, h.th.Danger)
+			}
+		}
+	}
+}
+
+// ordered returns the part of the linearization in the window, with one more operation on each side.
+func (h *historyPlot) ordered() []int {
+	if h.room < roomPoints {
+		return nil
+	}
+	order := h.Key.Order
+	count := func(at netsim.Time) int {
+		return sort.Search(len(order), func(k int) bool { return h.Key.Calls[order[k]].Point > at })
+	}
+	return order[max(count(h.Window.From)-1, 0):min(count(h.Window.To)+1, len(order))]
+}
+
+// point returns the place at which an operation takes effect, on the lower edge of its bar.
+func (h *historyPlot) point(i int) draw.Point {
+	return draw.Point{X: h.p.edge(h.Key.Calls[i].Point), Y: h.y(h.calls[i].row) + h.high/2 + h.pt(2)}
+}
+
+// thread draws a line from each point down to the value of the key.
+func (h *historyPlot) thread() {
+	for _, i := range h.ordered() {
+		at := h.point(i)
+		h.List.Rect(draw.Rect{X: at.X - 0.6, Y: at.Y, W: 1.2, H: max(h.p.Area.Y+h.p.Area.H-at.Y, 0)}, 0, h.th.Accent.Fade(min(0.15+h.room/100, 0.6)))
+	}
+}
+
+func (h *historyPlot) points() {
+	for _, i := range h.ordered() {
+		at := h.point(i)
+		switch c := &h.Key.Calls[i]; {
+		case !h.Window.Contains(c.Point):
+		case h.room < roomNumbers || h.pitch < h.pt(30):
+			h.List.Circle(at, h.pt(3), h.th.Accent, 0, 0)
+		default:
+			rank := strconv.Itoa(c.Rank)
+			at.Y += h.pt(3)
+			r := h.textRect(at, h.width(rank, draw.SansBold, sizeNote)+h.pt(9), sizeNote+1, draw.Center)
+			h.List.Rect(r, r.H/2, h.th.Accent)
+			h.text(at, rank, draw.SansBold, sizeNote, draw.Center, h.th.OnAccent)
+			h.p.target(h.about(i), at, at, r.H/2)
+		}
+	}
+}
+
+// valueRow draws the value that the key has between the points of the writes.
+func (h *historyPlot) valueRow() {
+	order, r := h.ordered(), h.values
+	if h.room < roomPoints {
+		h.text(r.Center(), "Zoom in to see the order.", draw.Sans, sizeNote, draw.Center, h.th.Dim)
+		return
+	}
+	from, rank := netsim.Time(0), 0
+	if len(order) > 0 {
+		rank = h.Key.Calls[order[0]].Rank - 1
+	}
+	until := func(to netsim.Time) {
+		x := h.p.edge(from)
+		box := draw.Rect{X: x + 1, Y: r.Y, W: h.p.edge(to) - x - 2, H: r.H}.Intersect(r)
+		if !box.Empty() {
+			h.List.Rect(box, min(4, box.W/2), h.th.Background.Mix(h.th.Accent, 0.18))
+		}
+		if box.W >= h.pt(22) {
+			value := h.fitEnds(chart.Quote([]byte(h.Key.ValueAfter(rank))), draw.Sans, sizeNote, box.W-4)
+			h.text(box.Center(), value, draw.Sans, sizeNote, draw.Center, h.th.Text)
+		}
+	}
+	for _, i := range order {
+		if c := &h.Key.Calls[i]; h.Key.Operation(i).Op.Kind != kv.Get {
+			until(c.Point)
+			from, rank = c.Point, c.Rank
+		}
+	}
+	if h.Key.Truncated {
+		until(h.calls[len(h.calls)-1].from)
+	} else {
+		until(h.End)
+	}
+}
+
+// words describes an operation for its tip and for screen readers.
+func (h *historyPlot) words(i int) (label, value string) {
+	o, t := h.Key.Operation(i), &h.scratch().texts
+	label = h.label(&o)
+	label = t.begin().client(o.Client).str(": ").str(label).end()
+	if t.begin().str("invoked at ").clock(o.Call); o.Pending {
+		t.str(", no result")
+	} else {
+		t.str(", returned at ").clock(o.Return)
+	}
+	if rank := h.Key.Calls[i].Rank; rank > 0 {
+		t.str(", number ").num(uint64(rank)).str(" in the order, then the value is ").str(chart.Quote([]byte(h.Key.ValueAfter(rank))))
+	}
+	if slices.Contains(h.Key.Proof, i) {
+		t.str(", part of the contradiction")
+	}
+	return label, t.end()
+}
+
+// list adds the proof to the tree, or else the first operations of the window in their order. It also
+// explains the operation under the pointer.
+func (h *historyPlot) list() {
+	h.Tree.Add(ui.Node{ID: "history/operations", Role: ui.RoleGroup, Label: "Operations", Rect: h.p.Area})
+	list := h.Key.Proof
+	if list == nil {
+		list = slices.Clone(h.visible[:min(len(h.visible), mostListed)])
+		rank := func(i int) int { return cmp.Or(h.Key.Calls[i].Rank, len(h.calls)+1) }
+		slices.SortStableFunc(list, func(a, b int) int { return rank(a) - rank(b) })
+	}
+	for _, i := range list {
+		label, value := h.words(i)
+		h.listed(h.p, h.about(i), "history/operation/"+strconv.Itoa(i+1), label, value, h.rect(i).Center())
+	}
+	for _, i := range h.visible {
+		if h.room >= roomBars && h.Key.Calls[i].Client() == h.Hover.Client && h.about(i) == h.Hover {
+			label, value := h.words(i)
+			h.plotTip(h.p, draw.Point{X: h.rect(i).Center().X, Y: h.point(i).Y}, label, value)
+		}
+	}
+}

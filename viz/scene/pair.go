@@ -1,0 +1,314 @@
+package scene
+
+import (
+	"strconv"
+	"unicode"
+	"unicode/utf8"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/chart"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// Futures is the input of the view of two futures. Reuse it for the next frame; do not copy it.
+type Futures struct {
+	chart.Pair
+	// Top is the scroll position of the differences. On a phone, the whole view scrolls.
+	Top float32
+
+	scratch Scratch // for one side: its nodes get other IDs before they enter the tree
+	tree    ui.Tree
+}
+
+// pairPlot draws one frame of the view of two futures.
+type pairPlot struct {
+	*Frame
+	in   *Futures
+	p    *Plot
+	th   *ui.Theme
+	clip draw.Rect
+}
+
+// pairLetters names the two sides.
+var pairLetters = [2]string{"A", "B"}
+
+// NoFutures draws the reason why the view of two futures is empty.
+func (f *Frame) NoFutures(area draw.Rect, title, detail string) {
+	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area})
+	f.plotHeading(&area, "pair/none", title, detail, f.theme().Accent)
+}
+
+// Futures draws two futures at one time, the first event that differs, and their differences.
+func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
+	d := pairPlot{f, in, p, f.theme(), area}
+	in.Top = min(max(in.Top, 0), p.Hidden)
+	*p = Plot{Area: draw.Rect{X: area.X, Y: area.Y, W: area.W - 11, H: area.H}, Targets: p.Targets[:0]}
+	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area})
+	sides, table := area, area
+	if area.W >= 700 {
+		table.W = min(f.pt(316), area.W*0.36)
+		sides.W -= table.W
+		table.X += sides.W
+	} else {
+		sides.Y, sides.H = sides.Y-in.Top, f.pt(200+19*float32(len(f.View.Servers)))
+		table.Y += sides.H
+	}
+	sides.W /= 2
+	for i := range in.Views {
+		d.side(i, sides)
+		sides.X += sides.W
+	}
+	table.Y -= in.Top
+	f.List.Clip(area)
+	f.List.Box(draw.Rect{X: table.X, Y: table.Y, W: table.W + 1, H: max(area.Y+area.H-table.Y, 0) + 1}, 0, d.th.Panel, d.th.Line, 1)
+	table.X, table.Y, table.W = table.X+14, table.Y+12, table.W-28
+	d.parting(&table)
+	d.differences(&table)
+	p.Hidden = max(table.Y+in.Top+8-area.Y-area.H, 0)
+	f.plotScrollbar(p, in.Top)
+	f.List.Clip(draw.Rect{})
+}
+
+// node adds an element of one side to the tree. A press enters its future, and opens its story.
+func (d *pairPlot) node(side int, about story.Subject, n ui.Node) {
+	if n.Rect = n.Rect.Intersect(d.clip); !n.Rect.Empty() {
+		n.ID, n.Role, n.Focusable = "pair/"+pairLetters[side]+"/"+n.ID, ui.RoleImage, true
+		d.p.Targets = append(d.p.Targets, Target{About: about, ID: n.ID, Side: side})
+		d.Tree.Add(n)
+	}
+}
+
+// badge draws the letter of a side after a point. That of the current future is filled.
+func (d *pairPlot) badge(side int, at draw.Point) {
+	fill, ink, r := draw.Color(0), d.th.Accent, d.pt(8.5)
+	if side == d.in.Current {
+		fill, ink = d.th.Accent, d.th.OnAccent
+	}
+	at.X += r
+	d.List.Circle(at, r, fill, d.th.Accent, 1.25)
+	d.text(at, pairLetters[side], draw.SansBold, sizeNote, draw.Center, ink)
+}
+
+// side draws the name, the cluster and the logs of one future.
+func (d *pairPlot) side(i int, r draw.Rect) {
+	v, clip := d.in.Views[i], r.Intersect(d.clip)
+	if clip.Empty() {
+		return
+	}
+	d.List.Clip(clip)
+	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.th.Line)
+	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: float32(i), H: r.H}, 0, d.th.Line)
+	first, n := utf8.DecodeRuneInString(d.in.Names[i])
+	name, size, head := string(unicode.ToUpper(first))+d.in.Names[i][n:], float32(15), d.pt(36)+10
+	if r.W < d.pt(330) {
+		size = sizeNote
+	}
+	d.badge(i, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.pt(size*0.66)})
+	d.wrapped(draw.Rect{X: r.X + 12 + d.pt(24), Y: r.Y + 10, W: r.W - 18 - d.pt(24)}, name, draw.SansBold, size, 2, d.th.Text)
+	d.Tree.Add(ui.Node{ID: "pair/" + pairLetters[i], Role: ui.RoleGroup, Label: "Future " + pairLetters[i], Rect: clip})
+	d.node(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: head}})
+	if r.Y, r.H = r.Y+head, r.H-head-6; v == nil || len(v.Servers) == 0 {
+		return
+	}
+	d.in.tree.Reset()
+	d.in.scratch.Begin()
+	view := *v
+	view.Clients = nil // the table has their operations
+	f := Frame{View: &view, List: d.List, Tree: &d.in.tree, Scratch: &d.in.scratch,
+		Options: Options{Theme: d.th, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
+	if d.Options.Type > 1 { // the stage has smaller text than this view
+		f.Options.Type = d.Options.Type * sizeNote / sizeSmall
+	}
+	rows := float32(len(v.Servers))
+	logs := min(max(r.H*0.38, f.pt(16*rows+20)), f.pt(34*rows+20), r.H)
+	if ring := (draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - logs}); !f.smallStage(ring) {
+		logs = r.H
+	}
+	f.foldedLogs(draw.Rect{X: r.X + 10, Y: r.Y + r.H - logs, W: r.W - 18, H: logs}, d.in.Shared, d.longest())
+	for _, n := range d.in.tree.Nodes {
+		if about := storyIn(v, d.in.scratch.Thing(n.ID)); about != (story.Subject{}) {
+			d.node(i, about, n)
+		}
+	}
+}
+
+// storyIn returns the story of a server's term, of a log cell, or of the event that sent a message.
+func storyIn(v *cluster.View, t Thing) story.Subject {
+	switch s := serverOf(v, t.Server); t.Kind {
+	case Server:
+		return story.Subject{Elected: s.Raft.Term}
+	case Cell:
+		if e := s.Raft.Entry(t.Index); e != nil {
+			return story.Subject{Index: t.Index, Term: e.Term}
+		}
+	case Message:
+		for i := range v.InFlight {
+			if v.InFlight[i].ID == t.Message {
+				return story.Subject{Event: v.InFlight[i].Cause}
+			}
+		}
+	}
+	return story.Subject{}
+}
+
+// longest returns the last index in any log of the two futures.
+func (d *pairPlot) longest() (last raft.Index) {
+	for _, v := range d.in.Views {
+		for i := 0; v != nil && i < len(v.Servers); i++ {
+			last = max(last, rowEnd(&v.Servers[i]))
+		}
+	}
+	return last
+}
+
+// smallStage draws the servers, their links and their messages. It reports whether they have room.
+func (f *Frame) smallStage(area draw.Rect) bool {
+	s := f.scratch()
+	g := &s.geometry
+	area.H += f.pt(24) // there is no foot
+	if g.arrange(f.View, area, &f.Options); area.H < f.pt(110) || g.Radius < f.pt(9) {
+		return false
+	}
+	s.taken, s.ways, s.labels = s.taken[:0], s.ways[:0], s.labels[:0]
+	cuts := f.cutTable()
+	f.arrangeBands(g, cuts)
+	f.bands(g)
+	f.links(g, cuts)
+	f.roles(g, false)
+	f.messages(g)
+	f.roles(g, true)
+	f.servers(g)
+	f.messageNodes(g, false)
+	return true
+}
+
+// foldedLogs draws the logs with the first shared entries as one cell. It counts the entries that
+// have no room at the right.
+func (f *Frame) foldedLogs(area draw.Rect, shared, last raft.Index) {
+	th, t, head := f.theme(), &f.scratch().texts, f.pt(20)
+	f.List.Rect(inset(area, -4), 6, th.Background)
+	shared = min(shared, max(last, 1)-1)
+	names, fold, more := f.pt(36), float32(0), float32(0)
+	if shared > 0 {
+		title := "1"
+		if shared > 1 {
+			title = t.begin().str("1–").num(uint64(shared)).end()
+		}
+		fold = max(f.width(title, draw.Sans, sizeSmall), f.pt(14)) + 8
+		f.text(draw.Point{X: area.X + names + fold/2 - 3, Y: area.Y + head/2}, title, draw.Sans, sizeSmall, draw.Center, th.Dim)
+	}
+	room, least := area.W-names-fold, f.pt(62)
+	if f.Options.Narrow || f.Options.Type > 1 {
+		least = f.pt(34)
+	}
+	if float32(last-shared)*least > room {
+		more = f.width(t.begin().str("+").num(uint64(last-shared)).end(), draw.Sans, sizeSmall) + 4
+	}
+	columns := max(min(int((room-more)/least), int(last-shared)), 1)
+	grid := LogGrid{Cells: draw.Rect{X: area.X + names + fold, Y: area.Y + head, W: room - more, H: area.H - head}, First: float32(shared),
+		Pitch: max(min((room-more)/float32(columns), f.pt(124)), 12)}
+	l := logLayout{grid: &grid, row: min(max(grid.Cells.H/float32(len(f.View.Servers)), f.pt(15)), f.pt(34)), from: shared + 1, to: shared + raft.Index(columns)}
+	l.high = max(l.row*0.8, f.pt(13))
+	for i := l.from; i <= l.to; i++ {
+		f.text(draw.Point{X: l.x(i) + grid.Pitch/2 - 3, Y: area.Y + head/2}, t.begin().num(uint64(i)).end(), draw.Sans, sizeLabel, draw.Center, th.Dim)
+	}
+	for i := range f.View.Servers {
+		s, y := &f.View.Servers[i], grid.Cells.Y+l.row*float32(i)
+		f.logName(s, draw.Rect{X: area.X, Y: y, W: names, H: l.high})
+		if box := (draw.Rect{X: area.X + names, Y: y, W: fold - 6, H: l.high}); shared > 0 && f.committed(s, shared) {
+			f.List.Rect(box, 3, th.Line)
+		} else if shared > 0 { // it lacks some of them
+			f.List.DashedBox(box, 3, 0, th.Down, 1, 3, 3)
+		}
+		if rowEnd(s) >= l.from || s.Raft.Last() < shared {
+			f.logRow(&l, s, y)
+		}
+		if s.Raft.Last() > l.to {
+			f.text(draw.Point{X: l.x(l.to+1) + 2, Y: y + l.high/2}, t.begin().str("+").num(uint64(s.Raft.Last()-l.to)).end(), draw.Sans, sizeSmall, draw.Left, th.Dim)
+		}
+	}
+}
+
+// sentence writes a text at the top of r, and moves r below it.
+func (d *pairPlot) sentence(r *draw.Rect, id, s string, font draw.Font, c draw.Color) {
+	r.H = d.wrapped(*r, s, font, sizeBody, 3, c) + 6
+	d.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: s, Rect: r.Intersect(d.clip)})
+	r.Y += r.H
+}
+
+// parting describes the first event that differs.
+func (d *pairPlot) parting(r *draw.Rect) {
+	d.sentence(r, "pair/first", "First event that differs", draw.SansBold, d.th.Text)
+	if d.in.First == [2]chart.Happening{} {
+		words := "There is none so far."
+		if d.in.Searching {
+			words = "Searching…"
+		}
+		d.sentence(r, "pair/same", words, draw.Sans, d.th.Dim)
+	}
+	for i, h := range d.in.First {
+		if h.Event == 0 {
+			continue
+		}
+		words, c := d.scratch().texts.begin().clock(h.At).str(" · ").str(h.Text).end(), d.th.Text
+		if !h.Action && d.in.First[1-i].Action {
+			c = d.th.Dim
+		}
+		d.badge(i, draw.Point{X: r.X, Y: r.Y + d.pt(8)})
+		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, int(4/d.pt(1)), c) + 8
+		d.node(i, story.Subject{Event: h.Event}, ui.Node{ID: "first", Label: "Future " + pairLetters[i], Value: words, Rect: *r})
+		r.Y += r.H
+	}
+	r.Y += 10
+}
+
+// differences draws the table of the facts that differ now.
+func (d *pairPlot) differences(r *draw.Rect) {
+	title := d.scratch().texts.begin().str("Differences at ").clock(d.View.Now).str(" s").end()
+	if d.sentence(r, "pair/now", title, draw.SansBold, d.th.Text); len(d.in.Differences) == 0 {
+		d.sentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.th.Dim)
+		return
+	}
+	names := d.pt(70)
+	cell := func(side int) draw.Rect {
+		return draw.Rect{X: r.X + names + (r.W-names)/2*float32(side), Y: r.Y, W: (r.W-names)/2 - 6, H: r.H}
+	}
+	add := func(id string, role ui.Role, label string, at draw.Rect) {
+		if at = at.Intersect(d.clip); !at.Empty() {
+			d.Tree.Add(ui.Node{ID: id, Role: role, Label: label, Rect: at})
+		}
+	}
+	add("pair/table", ui.RoleTable, title, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: d.clip.H + d.in.Top})
+	r.H = d.pt(22)
+	add("pair/head", ui.RoleRow, "Futures", *r)
+	add("pair/head/fact", ui.RoleColumnHeader, "Fact", draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H})
+	for side, letter := range pairLetters {
+		d.badge(side, draw.Point{X: cell(side).X, Y: r.Y + d.pt(9)})
+		add("pair/head/"+letter, ui.RoleColumnHeader, d.in.Names[side], cell(side))
+	}
+	for i, diff := range d.in.Differences {
+		const pad = 6
+		r.Y += r.H
+		d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.th.Line)
+		r.H = d.wrapped(draw.Rect{X: r.X, Y: r.Y + pad, W: names - 4}, diff.What, draw.Sans, sizeNote, 2, d.th.Dim) + 2*pad
+		for side, v := range diff.Values {
+			at, c := cell(side), d.th.Text
+			if at.Y += pad; v.About.Violation != 0 {
+				c = d.th.Danger
+			} else if v.Term != 0 {
+				c = d.th.Readable(d.th.Term(v.Term), d.th.Panel)
+			}
+			r.H = max(r.H, d.wrapped(at, v.Text, draw.Sans, sizeNote, 4, c)+2*pad)
+		}
+		id := "fact/" + strconv.Itoa(i+1)
+		add("pair/row/"+id, ui.RoleRow, diff.What, *r)
+		add("pair/"+id, ui.RoleRowHeader, diff.What, draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H})
+		for side, v := range diff.Values {
+			d.node(side, v.About, ui.Node{ID: id, Label: diff.What, Value: v.Text, Rect: cell(side)})
+		}
+	}
+	r.Y += r.H
+}
