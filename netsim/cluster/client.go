@@ -30,6 +30,7 @@ type client struct {
 	failed string // why the machine was stopped, "" if it was not
 
 	givingUp bool // see giveUp
+	gaveUp   bool // it has given up an operation
 }
 
 // opened is an outstanding operation.
@@ -190,8 +191,9 @@ func (w *World) idle(c *client) {
 		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.active) {
 			return
 		}
-		c.open = append(c.open, opened{since: w.sim.Now()})
+		c.open = another(c.open)
 		o := &c.open[len(c.open)-1]
+		o.op, o.seq, o.since = kv.Op{}, 0, w.sim.Now()
 		if queued {
 			o.op, o.route = c.queue[0].op, c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)
@@ -325,7 +327,8 @@ func (w *World) finish(c *client, r *kv.Result) {
 		return
 	}
 	if o.givenUp {
-		w.judge.Stopped(c.id)
+		c.gaveUp = true
+		w.judge.Abandoned(c.id, o.sent)
 		return
 	}
 	c.done++
