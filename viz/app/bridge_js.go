@@ -106,7 +106,9 @@ func (h *pageHost) course() (library []scenarios.Scenario) {
 
 // Save downloads a file.
 func (h *pageHost) Save(name, text string) (string, error) {
-	if _, ok := h.call("download", name, text); !ok {
+	data := js.Global().Get("Uint8Array").New(len(text)) // a string would spoil the bytes of a picture
+	js.CopyBytesToJS(data, []byte(text))
+	if _, ok := h.call("download", name, data); !ok {
 		return "", errors.New("this page cannot download files")
 	}
 	return name + ", in the downloads", nil

@@ -40,6 +40,9 @@ type View struct {
 func Views() []View {
 	return []View{
 		{Name: "cluster", Draw: drawCluster},
+		{Name: "space-time", Whole: true, Draw: drawSpaceTime},
+		{Name: "histories", Whole: true, Draw: drawHistories},
+		{Name: "futures", Whole: true, Draw: drawFutures},
 	}
 }
 

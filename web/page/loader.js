@@ -46,7 +46,7 @@
 //   presenting()       reports whether the address selects the presentation mode.
 //   copy(text)         puts a text on the clipboard; returns false if it cannot.
 //   mirror(json)       sends the contents of the screen for screen readers: see mirror.js.
-//   download(name, text)  saves text as a file.
+//   download(name, data)  saves a text or bytes as a file.
 //   store(key, value)  stores a text in this browser; returns false if the browser does not
 //                      allow it. load(key) returns the text, or null.
 //   interrupted        set by the program: see input.js.
@@ -210,9 +210,10 @@
   // ---- Files and settings
 
   host.course = () => build.course || '';
-  host.download = (name, text) => {
+  host.download = (name, data) => {
+    const type = { png: 'image/png', svg: 'image/svg+xml' }[name.split('.').pop()] || 'text/plain';
     const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
+    link.href = URL.createObjectURL(new Blob([data], { type }));
     link.download = name;
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), 10000);

@@ -21,7 +21,7 @@ type Pair struct {
 	Current int
 	// Views are their states. That of the other future is nil until it is computed.
 	Views [2]*cluster.View
-	// First has the first event that differs. It is zero if there is none up to the limit, or if
+	// First has the first event that differs. It is zero if there is none up to their end, or if
 	// Searching is set.
 	First     [2]Happening
 	Searching bool
@@ -31,7 +31,6 @@ type Pair struct {
 
 	parting   travel.Moment
 	until     netsim.Time // of the search for the first difference
-	first     [2]Happening
 	scouts    [2]*travel.Replay
 	parted    bool       // the scouts have reached the parting
 	committed raft.Index // at the parting
@@ -61,10 +60,9 @@ func Other(run *travel.Run, wanted *travel.Future) *travel.Future {
 	return cmp.Or(run.Current().Parent(), all[1])
 }
 
-// Load compares the current future, whose state is now, with another. With hide, it reveals nothing
-// after the playhead. It reports whether the budget sufficed. A future that ends earlier is
-// continued for the comparison only.
-func (p *Pair) Load(run *travel.Run, now *cluster.View, other *travel.Future, hide bool, budget int) (done bool) {
+// Load compares the current future, whose state is now, with another. It reports whether the budget
+// sufficed. A future that ends earlier is continued for the comparison only.
+func (p *Pair) Load(run *travel.Run, now *cluster.View, other *travel.Future, budget int) (done bool) {
 	all, futures, current := run.Futures(), [2]*travel.Future{run.Current(), other}, 0
 	if slices.Index(all, other) < slices.Index(all, run.Current()) {
 		futures, current = [2]*travel.Future{other, run.Current()}, 1
@@ -76,7 +74,7 @@ func (p *Pair) Load(run *travel.Run, now *cluster.View, other *travel.Future, hi
 	if current != p.Current {
 		p.Current, p.Views, p.shown = current, [2]*cluster.View{}, travel.Moment{}
 	}
-	if until > p.until && p.first == [2]Happening{} {
+	if until > p.until && p.First == [2]Happening{} {
 		p.until, p.Searching = until, true
 	}
 	p.Views[current] = now
@@ -84,25 +82,12 @@ func (p *Pair) Load(run *travel.Run, now *cluster.View, other *travel.Future, hi
 	if p.Searching {
 		p.Searching = !p.search(run, &budget)
 	}
-	p.Names, p.First = [2]string{run.Name(futures[0]), run.Name(futures[1])}, p.first
-	if hide {
-		p.conceal(run.Now())
-	}
+	p.Names = [2]string{run.Name(futures[0]), run.Name(futures[1])}
 	if done {
 		p.Shared = shared(p.Views, p.committed)
 		p.Differences = differences(p.Differences[:0], p.Views, p.Shared)
 	}
 	return done && !p.Searching
-}
-
-// conceal removes the events after an instant, and the names, which may tell the outcome.
-func (p *Pair) conceal(now travel.Moment) {
-	p.Names[p.Current], p.Names[1-p.Current] = "this future", "another future"
-	for i, h := range p.First {
-		if h.At > now.At || h.At == now.At && h.Event > now.Events {
-			p.First[i] = Happening{}
-		}
-	}
 }
 
 // follow brings the other future to the time of the playhead.
@@ -154,7 +139,7 @@ func (p *Pair) search(run *travel.Run, budget *int) (done bool) {
 		}
 		a, b := nextHappening(p.scouts[0].Session), nextHappening(p.scouts[1].Session)
 		if a.At != b.At || a.Text != b.Text {
-			p.first, p.scouts = [2]Happening{a, b}, [2]*travel.Replay{}
+			p.First, p.scouts = [2]Happening{a, b}, [2]*travel.Replay{}
 			return true
 		}
 		if a.Event == 0 {

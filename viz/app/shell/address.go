@@ -157,12 +157,8 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 
 // show restores the view, the selection and the story of a link.
 func (m *model) show(l link.Start) {
-	m.tab, m.selected, m.story = tabCluster, scene.ParseThing(l.Select), storyPanel{}
-	for i := range views {
-		if views[i].name == l.View {
-			m.tab = tab(i)
-		}
-	}
+	m.selected, m.story = scene.ParseThing(l.Select), storyPanel{}
+	m.openView(l.View)
 	m.forget()
 	if about, err := story.ParseSubject(l.About); err == nil {
 		showStory{about}.apply(m)

@@ -36,6 +36,7 @@ func (s *Shell) Layout() bool {
 		s.drawer = noDrawer
 	}
 	*a = s.arrange(&f.Options)
+	s.widen(a)
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
@@ -49,6 +50,9 @@ func (s *Shell) Layout() bool {
 	if s.dialog != noDialog {
 		s.place(&s.dialogs, &f, a.whole)
 	}
+	if s.charts.saving != "" {
+		s.savePicture()
+	}
 	if s.tree.Find(s.focus) == nil {
 		s.focus = ""
 	}
@@ -61,6 +65,7 @@ func (s *Shell) drawWindow(f frame) {
 	s.drawView(f)
 	s.place(&s.logs, f, a.logs)
 	s.place(&s.timeline, f, a.timeline)
+	s.markWindow()
 	s.drawSides(f)
 	if a.narrow {
 		s.drawTransport(a.transport)

@@ -32,6 +32,7 @@ type model struct {
 	drawer    Drawer
 	stage     stagePanel
 	values    valuesPanel
+	charts    charts
 	logs      logsPanel
 	timeline  timelinePanel
 	inspector inspectorPanel

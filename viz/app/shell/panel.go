@@ -20,6 +20,11 @@ type scroller interface {
 	scroll(s *Shell, by draw.Point)
 }
 
+// wheeler is a panel that gives the wheel another meaning.
+type wheeler interface {
+	wheel(s *Shell, in *ui.Input)
+}
+
 // grabber is a panel with its own gestures.
 type grabber interface {
 	// grab returns the gesture that a press starts. n is the node under the pointer, or nil.

@@ -38,9 +38,7 @@ func (m *model) here() place {
 	if m.travel.Past() {
 		l.Until = min(m.travel.Current().Until().Duration(), link.MaxAt)
 	}
-	if m.tab != tabCluster {
-		l.View = views[m.tab].name
-	}
+	l.View = m.viewLink()
 	if m.story.open() {
 		l.About = m.story.about.String()
 	}

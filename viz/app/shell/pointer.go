@@ -43,6 +43,10 @@ func (s *Shell) pointer(in *ui.Input) {
 	if in.Released {
 		s.drop()
 	}
+	if p, ok := s.panelAt(in.Pointer).(wheeler); ok && in.Wheel != (draw.Point{}) {
+		p.wheel(s, in)
+		s.dirty = true
+	}
 	if p, ok := s.panelAt(in.Pointer).(scroller); ok && in.Wheel != (draw.Point{}) {
 		p.scroll(s, in.Wheel)
 		s.dirty = true

@@ -45,7 +45,7 @@ func (m *model) replace(r run) {
 	m.run, m.places = r, places{}
 	m.selection, m.seek, m.alarm, m.menu = selection{}, nil, false, nil
 	m.stage, m.inspector, m.feed, m.story = stagePanel{}, inspectorPanel{}, feedPanel{}, storyPanel{}
-	m.logs.at.Follow = true
+	m.logs.at.Follow, m.charts = true, charts{}
 	m.refresh()
 }
 

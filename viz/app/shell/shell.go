@@ -180,6 +180,7 @@ func (s *Shell) Update(t Tick) bool {
 	if s.model.tick() {
 		s.dirty = true
 	}
+	s.tendCharts(t.Fingers)
 	if s.stage.turnRing(s) {
 		s.dirty = true
 	}

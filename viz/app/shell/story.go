@@ -91,7 +91,7 @@ func (p *storyPanel) work(m *model) bool {
 	if !p.open() {
 		return false
 	}
-	changed := p.future != m.travel.Current()
+	changed := p.future != m.travel.Current() || p.until > m.travel.End().Events // a question hides the rest
 	if changed {
 		*p = storyPanel{about: p.about, operation: p.operation, goes: p.goes, future: m.travel.Current()}
 	}
@@ -156,6 +156,13 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 	if p.operation != (story.Subject{}) && r.H > 4*c.ControlHeight() {
 		b := ui.Button{ID: s.on("steps/operation", showStory{p.operation}), Label: "All tries of its operation", Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
 		c.Button(cutBottom(&r, c.ControlHeight()), b)
+	}
+	if p.about.Violation != 0 && r.H > 3*c.ControlHeight() {
+		row := cutBottom(&r, c.ControlHeight())
+		for _, in := range [...]tab{tabSpace, tabHistories} {
+			b := s.causesButton("steps/", p.about.Violation, in)
+			c.Button(cutLeft(&row, c.ButtonWidth(b)), b)
+		}
 	}
 	if len(p.lines) == 0 {
 		text := "It has not happened in this future."

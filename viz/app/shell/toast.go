@@ -36,9 +36,6 @@ type dismiss struct{}
 
 func (dismiss) apply(m *model) { m.toast = nil }
 
-// tabsWidth is the width of the tabs in their row, with a margin.
-const tabsWidth = 160
-
 func (s *Shell) drawToast() {
 	t := s.toast
 	if t == nil || s.longJump() {
@@ -59,13 +56,12 @@ func (s *Shell) drawToast() {
 	// A toast beside the tabs covers nothing. A phone has little room there: a long toast gets
 	// small type, and an even longer one covers the tabs for a short time.
 	a := &s.areas
-	area := draw.Rect{X: a.tabs.X + tabsWidth, Y: a.tabs.Y, W: a.tabs.W - tabsWidth, H: a.tabs.H + 16}
+	area := draw.Rect{X: a.tabs.X, Y: a.tabs.Y, W: a.tabs.W, H: a.tabs.H + 16}
+	if n := s.tree.Find(viewsMenu); n != nil {
+		cutLeft(&area, n.Rect.X+n.Rect.W-area.X)
+	}
 	if a.narrow {
 		area.H = a.tabs.H/2 + toastMiddle
-		if n := s.tree.Find(views[len(views)-1].tab.ID); n != nil {
-			area.X = n.Rect.X + n.Rect.W
-			area.W = a.tabs.X + a.tabs.W - area.X
-		}
 		out.More = line
 		switch {
 		case c.ToastWidth(out) <= area.W-16:

@@ -41,7 +41,7 @@ func (s *Shell) drawTooltip() {
 	cutLeft(&room, a.panel.W)
 	cutBottom(&room, a.timeline.H)
 	keep := []draw.Rect{a.top, a.strip}
-	for _, id := range [...]string{"tab/cluster", "tab/keys", "banner/violation", "toast"} {
+	for _, id := range [...]string{"tabs", viewsMenu, "banner/violation", "toast"} {
 		if n := s.tree.Find(id); n != nil {
 			keep = append(keep, n.Rect)
 		}

@@ -83,7 +83,19 @@ func (s *Shell) drawAlarm(r draw.Rect) {
 	}
 	if s.seen > 0 {
 		c.Button(cutLeft(&row, c.ButtonWidth(why)), why)
+		in := tabSpace
+		if s.broken().Property == check.Linearizability {
+			in = tabHistories
+		}
+		if b := s.causesButton("violation/", s.fired+1, in); c.ButtonWidth(b) <= row.W {
+			c.Button(cutRight(&row, c.ButtonWidth(b)), b)
+		}
 	}
+}
+
+// causesButton returns a button that opens a view on a violation. prefix begins its ID.
+func (s *Shell) causesButton(prefix string, violation int, in tab) ui.Button {
+	return ui.Button{ID: s.on(prefix+views[in].name, showCauses{violation, in}), Label: views[in].label, Value: "shows the causes", Kind: ui.Link}
 }
 
 // hideAlarm closes the card of a violation. The verdict stays.

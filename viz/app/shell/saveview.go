@@ -1,0 +1,63 @@
+package shell
+
+import (
+	"errors"
+	"strings"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/picture"
+	"raftarium/viz/scene"
+)
+
+// saveView requests a picture of the view. Its value is the extension of the file: ".png" or ".svg".
+type saveView string
+
+func (i saveView) apply(m *model) { m.charts.saving, m.menu = string(i), nil }
+
+// savePicture gives the user the requested picture.
+func (s *Shell) savePicture() {
+	const pixelsPerPoint = 2
+	var file strings.Builder
+	var err error
+	p, name := s.viewPicture(), "raftarium-"+views[s.tab].name+s.charts.saving
+	switch {
+	case p == nil:
+		err = errors.New("there are no two futures to show")
+	case s.charts.saving == ".png":
+		err = p.WritePNG(&file, pixelsPerPoint)
+	default:
+		err = p.WriteSVG(&file)
+	}
+	if s.charts.saving = ""; err == nil {
+		name, err = s.host.Save(name, file.String())
+	}
+	if err != nil {
+		s.Say("The picture was not saved: "+err.Error(), true)
+		return
+	}
+	s.Say("Saved as "+name, false)
+}
+
+// viewPicture draws the contents of the view without its controls, in a size that does not depend on
+// the window. It returns nil if the view is empty.
+func (s *Shell) viewPicture() *picture.Picture {
+	c, o := &s.charts, scene.Options{Theme: s.themeNow(), Asking: s.asking()}
+	if s.tab == tabCluster {
+		return picture.Slide(&s.view, o, "", picture.Width, picture.Height, scene.SlideText(picture.Width, picture.Height))
+	}
+	if s.tab == tabFutures && c.pair.in == nil {
+		return nil
+	}
+	return picture.Chart(&s.view, o, func(f *scene.Frame, r draw.Rect, p *scene.Plot) {
+		switch s.tab {
+		case tabSpace:
+			f.SpaceTime(r, &c.space.in, p)
+		case tabHistories:
+			f.Histories(r, &c.histories.in, p)
+		case tabFutures:
+			f.Futures(r, c.pair.in, p)
+		default:
+			f.Keys(r, s.values.first)
+		}
+	})
+}
