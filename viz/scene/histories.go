@@ -42,6 +42,9 @@ type callRow struct {
 	row      int
 }
 
+// tallestRow limits the distance between two rows, at scale 1.
+const tallestRow = 150
+
 // mostTracks is the largest number of rows for one client.
 const mostTracks = 8
 
@@ -148,11 +151,12 @@ func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
 		return
 	}
 	in.lay()
+	area.H = min(area.H, f.pt(tallestRow*float32(len(in.owners))+64))
 	f.beginPlot(p, area, in.Window, f.pt(50))
 	h.arrange()
 	for row, id := range in.owners {
 		if row == 0 || id != in.owners[row-1] {
-			f.plotName(p, area.X, h.y(row), h.pitch, ThingClient(id), f.scratch().texts.begin().client(id).end(), "", 0)
+			f.plotName(p, area.X, h.y(row), h.pitch, ThingClient(id), f.scratch().texts.begin().client(id).end(), "")
 		}
 	}
 	f.plotScrollbar(p, in.Top)
@@ -184,7 +188,7 @@ func (h *historyPlot) arrange() {
 	if h.Key.Linearizable == check.Yes && a.H > h.pt(100) {
 		foot = h.pt(40)
 	}
-	h.pitch = min(max((a.H-foot)/rows, h.pt(24)), h.pt(120))
+	h.pitch = min(max((a.H-foot)/rows, h.pt(24)), h.pt(tallestRow))
 	if h.high = min(h.pitch*0.6, h.pt(32)); foot > 0 {
 		a.H = min(a.H-foot, h.pitch*rows)
 		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.pt(10)}

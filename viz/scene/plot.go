@@ -224,7 +224,7 @@ func (f *Frame) plotHeading(area *draw.Rect, id, title, detail string, c draw.Co
 }
 
 // plotName writes the name of a lane and, with room, a line below it. y is the middle of the lane.
-func (f *Frame) plotName(p *Plot, left, y, pitch float32, t Thing, name, state string, c draw.Color) {
+func (f *Frame) plotName(p *Plot, left, y, pitch float32, t Thing, name, state string) {
 	th, r := f.theme(), draw.Rect{X: left + 6, Y: y - pitch/2, W: p.Area.X - left - 10, H: pitch}
 	if y < p.Area.Y+f.pt(5) || y > p.Area.Y+p.Area.H-f.pt(5) {
 		return
@@ -233,7 +233,7 @@ func (f *Frame) plotName(p *Plot, left, y, pitch float32, t Thing, name, state s
 		f.List.Box(centred(draw.Rect{W: r.W, H: min(pitch, f.pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
 	}
 	if state != "" && pitch >= f.pt(33) && f.width(state, draw.Sans, sizeNote) <= r.W-5 {
-		f.text(draw.Point{X: r.X + 6, Y: y + f.pt(9)}, state, draw.Sans, sizeNote, draw.Left, c)
+		f.text(draw.Point{X: r.X + 6, Y: y + f.pt(9)}, state, draw.Sans, sizeNote, draw.Left, th.Dim)
 		y -= f.pt(7)
 	}
 	f.text(draw.Point{X: r.X + 6, Y: y}, name, draw.SansBold, sizeBody, draw.Left, th.Text)

@@ -98,8 +98,8 @@ func (d *diagram) terms() {
 			t.str("crashed")
 		case s.role == lanePaused:
 			t.str("paused")
-		case s.role == laneFollows && !d.Options.Narrow && s.from <= d.View.Now && d.View.Now <= to:
-			return // the name of the lane has this term
+		case d.exact && (s.role == laneLeads && s.from > d.Window.From || s.role == laneStands && end-x < d.pt(60)):
+			return // the label of the election has the term
 		case end-x >= d.pt(60):
 			t.str("term ")
 			fallthrough

@@ -118,10 +118,11 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	d := diagram{Frame: f, SpaceTime: in, p: p, th: f.theme(), end: min(in.Window.To, in.Events.End.At)}
 	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Space-time", Rect: area})
 	f.List.Clip(area)
+	area.Y, area.H = area.Y+4, area.H-4
 	if n := len(in.Chain); n > 0 {
 		f.plotHeading(&area, "space/violation", "Causes of the "+in.Chain[n-1].Text, in.Chain[n-1].Detail, d.th.Danger)
 	}
-	names := f.pt(66)
+	names := f.pt(72)
 	if f.Options.Narrow {
 		names = f.pt(42)
 	}
@@ -211,16 +212,14 @@ func (d *diagram) names(left float32) {
 		e := endpointOf(n)
 		name := t.begin().endpoint(e).end()
 		if e.Client != 0 {
-			d.plotName(d.p, left, d.y(n), d.pitch*clientRow, ThingClient(e.Client), name, "", 0)
+			d.plotName(d.p, left, d.y(n), d.pitch*clientRow, ThingClient(e.Client), name, "")
 			continue
 		}
-		state, c := "absent", d.th.Dim
-		if s := serverOf(d.View, e.Server); s != nil && s.Up {
-			state, c = t.begin().str("term ").num(uint64(s.Raft.Term)).end(), d.th.Readable(d.th.Term(s.Raft.Term), d.th.Raised)
-		} else if s != nil {
+		state := "absent"
+		if s := serverOf(d.View, e.Server); s != nil {
 			state = role(s)
 		}
-		d.plotName(d.p, left, d.y(n), d.pitch, ThingServer(e.Server), name, state, c)
+		d.plotName(d.p, left, d.y(n), d.pitch, ThingServer(e.Server), name, state)
 	}
 }
 
@@ -250,7 +249,11 @@ func (d *diagram) focus() {
 	at := d.place(e)
 	d.List.Circle(at, d.pt(13), 0, d.th.Text, 2)
 	if d.Hover.Event == e.ID {
-		d.plotTip(d.p, at, d.scratch().texts.begin().clock(e.At).str(" · ").str(cluster.Describe(&e.Record)).end(), e.Note)
+		note := e.Note
+		if m := d.Events.Stored(e.ID); m != nil {
+			note = d.scratch().texts.begin().server(m.Server).str(" stores entry ").num(uint64(m.Index)).str(" of term ").num(uint64(m.Term)).end()
+		}
+		d.plotTip(d.p, at, d.scratch().texts.begin().clock(e.At).str(" · ").str(cluster.Describe(&e.Record)).end(), note)
 	}
 }
 

@@ -146,7 +146,7 @@ func termsOf(v *cluster.View) Value {
 		groups = append(groups, fmt.Sprint(term, " on ", serversWith(v, func(s *cluster.ServerView) bool { return s.Raft.Term == term })))
 		out.About.Elected = term
 	}
-	out.Text = strings.Join(groups, "; ")
+	out.Text = strings.Join(groups, "\n")
 	return out
 }
 

@@ -1,8 +1,6 @@
 package chart
 
 import (
-	"slices"
-
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -36,7 +34,7 @@ func (p *Page) last() netsim.EventID  { return p.first() + netsim.EventID(len(p.
 // Event is a record of the trace with its narration.
 type Event struct {
 	netsim.Record
-	Note  string // its first sentence in the narration, or ""
+	Note  string // its main sentence in the narration, or ""
 	Topic Topic
 	Term  raft.Term // of a message between servers
 	// sent is the number of messages before the event. It identifies the event in which a message
@@ -219,8 +217,10 @@ func (r *recorder) classify(e *Event) {
 func (r *recorder) narrate(e *Event) {
 	var notes []cluster.Note
 	notes, r.noted = r.s.Notes(r.noted)
-	for _, n := range slices.Backward(notes) {
-		e.Note = n.Text
+	for _, n := range notes {
+		if e.Note == "" || n.Notable() {
+			e.Note = n.Text
+		}
 		switch {
 		case n.Kind == cluster.NoteViolation:
 			r.mark(e, Violated, n.Server, 0, 0)

@@ -143,3 +143,13 @@ func (r *Range) Event(id netsim.EventID) *Event {
 	}
 	return &r.Pages[(id-first)/pageEvents].Events[(id-first)%pageEvents]
 }
+
+// Stored returns the mark of the last entry that an event wrote to a disk, or nil.
+func (r *Range) Stored(id netsim.EventID) *Mark {
+	for _, p := range r.Pages {
+		if i := slices.IndexFunc(p.Marks, func(m Mark) bool { return m.Event == id && m.Kind == Stored }); i >= 0 {
+			return &p.Marks[i]
+		}
+	}
+	return nil
+}

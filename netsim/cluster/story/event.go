@@ -36,7 +36,7 @@ type incident struct {
 	done    bool
 }
 
-// narrated is an event with its first sentence in the narration.
+// narrated is an event with its main sentence in the narration.
 type narrated struct {
 	netsim.Record
 	note string
@@ -47,8 +47,11 @@ func (w *incident) over() bool { return w.done }
 func (w *incident) observe(t *Teller, r *netsim.Record) {
 	e := narrated{Record: *r}
 	notes, next := t.s.Notes(w.noted)
-	if w.noted = next; len(notes) > 0 {
-		e.note = notes[0].Text
+	w.noted = next
+	for _, n := range notes {
+		if e.note == "" || n.Notable() {
+			e.note = n.Text
+		}
 	}
 	if r.Kind == resumed && r.ID == 1 {
 		e = narrated{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}}

@@ -103,7 +103,13 @@ func (s *Shell) pointedAt() story.Subject {
 // plotPress opens the story of the element at the pointer. A press beside all elements closes it.
 type plotPress struct{ s *Shell }
 
-func (i plotPress) apply(m *model) { showStory{i.s.pick()}.apply(m) }
+func (i plotPress) apply(m *model) {
+	about := i.s.pick()
+	if entry := m.charts.space.in.Events.Stored(about.Event); entry != nil {
+		about = story.Subject{Index: entry.Index, Term: entry.Term}
+	}
+	showStory{about}.apply(m)
+}
 
 // bindPlot gives the elements of a plot with a time axis their intents.
 func (s *Shell) bindPlot() {

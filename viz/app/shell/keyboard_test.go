@@ -14,6 +14,7 @@ import (
 
 // Each entry is a key of the table with a check of its effect.
 func TestEveryKeyDoesWhatTheTableSays(t *testing.T) {
+	zoomed := func(r *rig) { r.openView("space-time:400ms:600ms") }
 	second := func(r *rig) bool { return r.leader() == 2 }
 	tests := []struct {
 		key   string
@@ -68,6 +69,15 @@ func TestEveryKeyDoesWhatTheTableSays(t *testing.T) {
 		{"<", nil, func(r *rig) bool { return r.toast != nil && strings.Contains(r.toast.Text, "Drop a scenario file") }},
 		{"/", nil, dialog(dialogCommand)},
 		{"Backspace", func(r *rig) { r.key("I") }, func(r *rig) bool { return r.last() == "" && r.view.Events == r.was-1 }},
+		{"#", nil, func(r *rig) bool { return r.tab == tabSpace }},
+		{"$", nil, func(r *rig) bool { return r.tab == tabHistories }},
+		{"%", nil, func(r *rig) bool { return r.tab == tabFutures }},
+		{";", nil, func(r *rig) bool { return r.menu != nil && r.menu.title == "Views" }},
+		{"(", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:300ms:700ms" }},
+		{")", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:550ms" }},
+		{"{", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:350ms:550ms" }},
+		{"}", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:650ms" }},
+		{"0", zoomed, func(r *rig) bool { return r.charts.window.From == 0 && r.charts.window.Contains(r.view.Now) }},
 		{"V", nil, func(r *rig) bool { return r.tab == tabKeys }},
 		{"Enter", nil, func(r *rig) bool { return r.menu != nil && r.menu.Of == server2() }},
 		{"End", func(r *rig) { r.key("Home") }, func(r *rig) bool { return r.view.Now == 1e9 }},

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // pairPanel is the view of two futures.
@@ -25,6 +26,7 @@ func (p *pairPanel) draw(s *Shell, f frame, r draw.Rect) {
 	case s.secret():
 		p.in = nil
 		own.NoFutures(r, "Answer first", futuresHidden)
+		s.drawTools(draw.Rect{X: r.X + 14, Y: r.Y + 76, W: r.W - 28, H: tools.H}, ui.Button{ID: s.on("pair/skip", leaveStops{}), Label: "Skip the questions"})
 		return
 	case len(all) == 1:
 		p.in = nil

@@ -105,6 +105,9 @@ func (p *storyPanel) work(m *model) bool {
 	done := p.teller.Work(m.budget)
 	if lines := p.teller.Lines(); done || len(lines) > len(p.lines) {
 		p.lines, changed = slices.Clone(lines), true
+		if p.about.Event != 0 && !done {
+			p.shown = 0
+		}
 	}
 	stored := func(l story.Line) bool {
 		return l.Kind == story.Stored && l.Server == p.goes && l.Event <= m.view.Events
@@ -174,13 +177,19 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 	}
 	heights := make([]float32, len(p.lines))
 	past, above, total := 0, float32(0), float32(scene.PlayheadHeight)
+	own := float32(-1) // the position of the event that the story is about
 	for i := range p.lines {
+		if p.lines[i].Event == p.about.Event {
+			own = total
+		}
 		heights[i] = f.StoryLineHeight(r.W, &p.lines[i])
 		if total += heights[i]; p.lines[i].Event <= s.view.Events {
 			past, above = i+1, above+heights[i]
 		}
 	}
-	if p.shown != past+1 && (above < p.top+20 || above > p.top+r.H-60) {
+	if p.shown == 0 && own >= 0 {
+		p.top = own - r.H/2
+	} else if p.shown != past+1 && (above < p.top+20 || above > p.top+r.H-60) {
 		p.top = above - r.H/2
 	}
 	p.shown, p.top = past+1, min(max(p.top, 0), max(total-r.H, 0))

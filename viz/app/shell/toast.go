@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"strings"
 
 	"raftarium/viz/draw"
@@ -57,8 +58,8 @@ func (s *Shell) drawToast() {
 	// small type, and an even longer one covers the tabs for a short time.
 	a := &s.areas
 	area := draw.Rect{X: a.tabs.X, Y: a.tabs.Y, W: a.tabs.W, H: a.tabs.H + 16}
-	if n := s.tree.Find(viewsMenu); n != nil {
-		cutLeft(&area, n.Rect.X+n.Rect.W-area.X)
+	if n := cmp.Or(s.tree.Find(viewsMenu), s.tree.Find("tabs")); n != nil {
+		cutLeft(&area, n.Rect.X+n.Rect.W-4-area.X)
 	}
 	if a.narrow {
 		area.H = a.tabs.H/2 + toastMiddle

@@ -52,9 +52,19 @@ func toggleTab(t tab) func(*model) intent {
 	}
 }
 
-// allTabs is the width of a row with all tabs and room for a notice. A narrower one has two tabs; the
-// menu has the others.
-const allTabs = 700
+// allTabsFit reports whether the row has room for all tabs beside its notice. Otherwise it has two, and
+// the menu has the others.
+func (s *Shell) allTabsFit() bool {
+	const tabs, notice, undo = 460, 240, 64 // widths
+	room := s.areas.tabs.W - tabs
+	switch {
+	case s.toast != nil:
+		return room >= s.ctx.ToastWidth(ui.Toast{Text: s.toast.Text})+undo
+	case s.longJump() || s.travel.Past() || len(s.view.Verdict.Violations) > 0:
+		return room >= notice
+	}
+	return room >= 0
+}
 
 // viewsMenu is the button of the menu after the tabs.
 const viewsMenu = "views/more"
@@ -67,17 +77,19 @@ func (s *Shell) drawView(f frame) {
 	s.place(view, f, a.stage)
 
 	c.Add(ui.Node{ID: "views", Role: ui.RoleGroup, Label: "Views", Rect: a.tabs})
-	tabs := make([]ui.Tab, 0, len(views))
+	tabs, all := make([]ui.Tab, 0, len(views)), s.allTabsFit()
 	for i, v := range views {
-		if t, cmd := tab(i), command(v.command); a.tabs.W >= allTabs || t == tabCluster || t == max(s.tab, tabKeys) {
+		if t, cmd := tab(i), command(v.command); all || t == tabCluster || t == max(s.tab, tabKeys) {
 			tabs = append(tabs, ui.Tab{ID: s.onFor("tab/"+v.name, showTab{t}, cmd), Label: v.label, Key: cmd.Key})
 		}
 	}
 	row := draw.Rect{X: a.tabs.X + 14, Y: a.tabs.Y + 10, W: a.tabs.W - 28, H: a.tabs.H - 14}
 	cutLeft(&row, c.Tabs(row, "tab/"+views[s.tab].name, tabs...)-4)
 	more := ui.Button{ID: s.onFor(viewsMenu, listViews(nil), command("views")), Label: command("views").Label, Icon: draw.IconChevronDown, IconOnly: true, Kind: ui.Quiet}
-	c.Button(cutLeft(&row, c.ControlHeight()), more)
-	s.reach(viewsMenu, a.tabs)
+	if !a.narrow || s.toast == nil || all { // a toast on a phone needs its room
+		c.Button(cutLeft(&row, c.ControlHeight()), more)
+		s.reach(viewsMenu, a.tabs)
+	}
 	if off := s.view.Without; (a.narrow || a.panel.Empty()) && len(off) > 0 && a.strip.Empty() && s.toast == nil && !s.longJump() { // else the controls have it
 		b := ui.Button{ID: s.on("rules/off", showDialog{dialogRules}), Label: rulesOff(off), Value: "without " + strings.Join(off, ", "), Kind: ui.Link}
 		c.Button(cutRight(&row, c.ButtonWidth(b)), b)
