@@ -75,19 +75,19 @@ func TestAllIsWhoeverItCanBeDoneTo(t *testing.T) {
 	pass(s, 1000)
 	do(t, s, "crash s1", "pause s2")
 	for _, c := range [][2]string{
-		{"pause all", "You pause S3, S4 and S5"},
+		{"pause all", "S3, S4 and S5 are paused"},
 		{"pause all", "Every server is down or paused already"},
 		{"timeout all", "No server has a running election timer"},
-		{"resume all", "You resume S2, S3, S4 and S5"},
+		{"resume all", "S2, S3, S4 and S5 resume"},
 		{"resume all", "No server is paused"},
-		{"restart all", "You restart S1"},
+		{"restart all", "S1 restarts"},
 		{"restart all", "Every server is up already"},
-		{"crash s2 s3", "You crash S2 and S3"},
-		{"crash all", "You crash S1, S4 and S5"},
+		{"crash s2 s3", "S2 and S3 crash"},
+		{"crash all", "S1, S4 and S5 crash"},
 		{"crash all", "Every server is down already"},
 		{"heal", "No link is cut"},
-		{"cut s1 -> s2", "You cut the link from S1 to S2"},
-		{"heal", "You heal the network"},
+		{"cut s1 -> s2", "The link from S1 to S2 is cut"},
+		{"heal", "The network heals"},
 	} {
 		if text, err := s.Do(c[0]); err != nil || text != c[1] {
 			t.Errorf("%s says %q, %v, want %q", c[0], text, err, c[1])

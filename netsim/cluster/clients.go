@@ -83,7 +83,7 @@ func planExpire(w *World, a script.Expire) (effect, error) {
 		cmd := kv.Command{Client: a.Client, Op: kv.Op{Kind: kv.Expire}, Session: session}
 		w.asked++
 		w.runRaft(leader, &raft.Propose{Proposals: []raft.Proposal{{Handle: expireHandle + w.asked, Data: cmd.AppendTo(nil)}}})
-		return fmt.Sprintf("You have %s propose that session %d, of C%d, ends", name(leader.id), session, a.Client)
+		return fmt.Sprintf("%s is asked to propose that session %d, of C%d, ends", name(leader.id), session, a.Client)
 	}, err
 }
 

@@ -36,7 +36,7 @@ func planTear(w *World, a script.Tear) (effect, error) {
 		if len(ids) == 0 {
 			return "Every server is down already"
 		}
-		return "You crash " + names(ids) + " during a write"
+		return names(ids) + aOr(len(ids), " crashes", " crash") + " during a write"
 	}, err
 }
 
@@ -44,7 +44,7 @@ func planFill(w *World, a script.Fill) (effect, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(!w.sim.Full(s.node), "has a full disk already") })
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, true) })
-		return done("fill the disk of", ids, "Every disk is full already")
+		return done("The disk of %s is full", "The disks of %s are full", ids, "Every disk is full already")
 	}, err
 }
 
@@ -52,6 +52,6 @@ func planFree(w *World, a script.Free) (effect, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Full(s.node), "has room on its disk") })
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, false) })
-		return done("make room on the disk of", ids, "No disk is full")
+		return done("The disk of %s has room again", "The disks of %s have room again", ids, "No disk is full")
 	}, err
 }

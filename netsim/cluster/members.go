@@ -43,7 +43,7 @@ func planAdd(w *World, a script.Add) (effect, error) {
 	return func() string {
 		w.join(ids)
 		w.submit(request{change: &adding, action: a, ids: ids, joint: a.Joint})
-		return "You add " + names(ids) + " to the cluster"
+		return "The operator adds " + names(ids) + " to the cluster"
 	}, err
 }
 
@@ -69,7 +69,7 @@ func planPromote(w *World, a script.Promote) (effect, error) {
 			return "There is no learner"
 		}
 		w.submit(request{change: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
-		return "You ask that " + names(ids) + " become " + aOr(len(ids), "a voter", "voters")
+		return "The operator asks that " + names(ids) + " become " + aOr(len(ids), "a voter", "voters")
 	}, err
 }
 
@@ -92,7 +92,7 @@ func planDemote(w *World, a script.Demote) (effect, error) {
 	}
 	return func() string {
 		w.submit(request{change: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
-		return "You ask that " + names(ids) + " become " + aOr(len(ids), "a learner", "learners")
+		return "The operator asks that " + names(ids) + " become " + aOr(len(ids), "a learner", "learners")
 	}, keepsAVoter(w.config(), ids)
 }
 
@@ -113,7 +113,7 @@ func planRemove(w *World, a script.Remove) (effect, error) {
 	}
 	return func() string {
 		w.submit(request{change: &removing, action: a, ids: ids, joint: a.Joint, force: a.Force})
-		return "You remove " + names(ids) + " from the cluster"
+		return "The operator removes " + names(ids) + " from the cluster"
 	}, keepsAVoter(w.config(), ids)
 }
 

@@ -55,12 +55,12 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 		"C1 tries again, at S4: append x a (number 1, try 2)", "S4 commits entry 2: it is stored on 5 of 5 servers",
 		"C1 is done: append x a, after 2 tries")
 	do(t, s, "isolate leader", "append c1 x lost", "append c2 y b")
-	hear(2000, "You isolate S4", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",
+	hear(2000, "S4 is isolated", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",
 		"S4 has not heard from a majority for 300 ms and steps down", "S4 did not get a majority within 216 ms and starts another pre-vote for term 2")
 	do(t, s, "heal")
-	hear(2500, "You heal the network", "S4 removes ", " from its log and stores ", " instead")
+	hear(2500, "The network heals", "S4 removes ", " from its log and stores ", " instead")
 	do(t, s, "crash s1 s2", "restart s1", "timeout s3")
-	hear(3000, "You crash S1 and S2", "You restart S1", "You let the election timer of S3 run out", "S3 has not heard from a leader for ", " and starts a pre-vote for term 3")
+	hear(3000, "S1 and S2 crash", "S1 restarts", "The election timer of S3 is made to run out", "S3 has not heard from a leader for ", " and starts a pre-vote for term 3")
 	do(t, s, "get c2 y")
 	hear(3500, "C2 is done: get y is \"b\"")
 }
@@ -122,7 +122,7 @@ func TestAPartitionOfManyPartsIsTold(t *testing.T) {
 	do(t, s, "partition s1 s2 | s3 s4 s5 c2 | c1", `put c1 x ""`)
 	pass(s, 10)
 	text, _ := told(s, 0)
-	for _, want := range []string{"You cut the network into 3 parts: S1 and S2 | S3, S4, S5 and C2 | C1\n", `C1 begins: put x ""`} {
+	for _, want := range []string{"A partition cuts the network into 3 parts: S1 and S2 | S3, S4, S5 and C2 | C1\n", `C1 begins: put x ""`} {
 		if !strings.Contains(text, want) {
 			t.Errorf("nothing is told of %q in\n%s", want, text)
 		}

@@ -103,6 +103,9 @@ type ClientView struct {
 	Completed int
 	Last      kv.Result
 	LastOp    kv.Op
+	// GaveUp means that the last operation had "via" and ended without a result. Last and LastOp
+	// describe an earlier one.
+	GaveUp bool
 	// Swallowed means that the session table suppressed a duplicate of the last operation.
 	Swallowed bool
 	// Failed says why a foreign machine was stopped, "" if it was not.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -88,6 +89,10 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 			start.At, start.Events, start.Digest, start.Step = out.At, 0, "", 0
 		}
 	default:
+		// By its name, a lesson has its place in the course and its saved progress.
+		if built, ok := builtIn(o.scenario); ok && slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name }) {
+			out.Address = link.Start{Open: built.Name, At: out.At}.Encode()
+		}
 		return out, nil
 	}
 	out.At, out.Address = start.At, start.Encode()

@@ -1,0 +1,52 @@
+package browser
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/web"
+)
+
+// A lecturer presents a file of a custom course with the keys of a remote control.
+func TestARemoteControlPresentsACustomCourse(t *testing.T) {
+	r := open(t, desk, "")
+	built, err := site()
+	r.ok(err)
+	custom, err := built.WithCourse([]web.Scenario{{Name: "wahl", Text: "# Wahl: ein Satz\nseed 77\nclients 0\nat 1ms note Erstens\nat 2ms note Zweitens\n"}})
+	r.ok(err)
+	ln, err := web.Listen(t.Context(), "127.0.0.1:0")
+	r.ok(err)
+	served := make(chan error)
+	go func() { served <- web.Serve(t.Context(), ln, custom) }()
+	t.Cleanup(func() { r.ok(<-served) })
+	keepsF5 := func() bool {
+		kept, err := Eval[bool](r.Page, `["keydown", "keyup"].map((type) => !document.activeElement.dispatchEvent(
+			new KeyboardEvent(type, {key: "F5", code: "F5", shiftKey: true, bubbles: true, cancelable: true})))[0]`)
+		r.ok(err)
+		return kept
+	}
+	shows := func(text string) {
+		t.Helper()
+		r.until("the page shows "+text, func() bool {
+			nodes, err := r.Nodes()
+			r.ok(err)
+			return slices.ContainsFunc(nodes, func(n Node) bool { return strings.Contains(n.Label, text) })
+		})
+	}
+	if keepsF5() {
+		t.Error("F5 does not reload outside a presentation")
+	}
+	r.ok(r.Go("http://" + ln.Addr().String() + "/#open=wahl&step=1&present=1"))
+	shows("Erstens")
+	r.js(`document.activeElement.blur()`)
+	r.ok(r.Key(kb.PageDown))
+	shows("Zweitens")
+	if !keepsF5() {
+		t.Error("F5 reloads the presentation")
+	}
+	r.ok(r.Key(kb.PageUp))
+	shows("Erstens")
+}
