@@ -24,6 +24,8 @@ type Line struct {
 	// Times is the number of equal steps that the line stands for, at least 1. At and Event belong
 	// to the first one.
 	Times int
+	// Contradicted marks the event that a violation contradicts.
+	Contradicted bool
 }
 
 // Kind is the type of a step.
@@ -78,6 +80,8 @@ func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
 	switch {
 	case about.Violation != 0:
 		t.inquiry = newInquiry(s)
+	case about.Event != 0:
+		t.watch(s, &incident{event: about.Event})
 	case about.Elected != 0:
 		t.watch(s, &election{term: about.Elected})
 	case about.Client != 0:
