@@ -45,7 +45,7 @@ func (m *model) replace(r run) {
 	m.run, m.places = r, places{}
 	m.selection, m.seek, m.alarm, m.menu = selection{}, nil, false, nil
 	m.stage, m.inspector, m.feed, m.story = stagePanel{}, inspectorPanel{}, feedPanel{}, storyPanel{}
-	m.logs.at.Follow = true
+	m.logs.at.Follow, m.charts = true, charts{}
 	m.refresh()
 }
 
@@ -88,7 +88,7 @@ func (m *model) refresh() {
 	n := len(m.view.Verdict.Violations)
 	if n > m.seen && (m.seek == nil || m.seek.goes) && !m.explainsViolations() {
 		m.fired = m.seen
-		m.playing, m.seek, m.alarm, m.talk.bound = false, nil, true, noStop
+		m.playing, m.seek, m.alarm = false, nil, true
 	}
 	m.seen, m.playing = n, m.playing && !m.asking()
 	if m.lesson != nil && m.view.Now < m.lesson.end {

@@ -91,7 +91,7 @@ func (p *storyPanel) work(m *model) bool {
 	if !p.open() {
 		return false
 	}
-	changed := p.future != m.travel.Current()
+	changed := p.future != m.travel.Current() || p.until > m.travel.End().Events // a question hides the rest
 	if changed {
 		*p = storyPanel{about: p.about, operation: p.operation, goes: p.goes, future: m.travel.Current()}
 	}
@@ -105,6 +105,9 @@ func (p *storyPanel) work(m *model) bool {
 	done := p.teller.Work(m.budget)
 	if lines := p.teller.Lines(); done || len(lines) > len(p.lines) {
 		p.lines, changed = slices.Clone(lines), true
+		if p.about.Event != 0 && !done {
+			p.shown = 0
+		}
 	}
 	stored := func(l story.Line) bool {
 		return l.Kind == story.Stored && l.Server == p.goes && l.Event <= m.view.Events
@@ -157,6 +160,13 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 		b := ui.Button{ID: s.on("steps/operation", showStory{p.operation}), Label: "All tries of its operation", Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
 		c.Button(cutBottom(&r, c.ControlHeight()), b)
 	}
+	if p.about.Violation != 0 && r.H > 3*c.ControlHeight() {
+		row := cutBottom(&r, c.ControlHeight())
+		for _, in := range [...]tab{tabSpace, tabHistories} {
+			b := s.causesButton("steps/", p.about.Violation, in)
+			c.Button(cutLeft(&row, c.ButtonWidth(b)), b)
+		}
+	}
 	if len(p.lines) == 0 {
 		text := "It has not happened in this future."
 		if p.future == nil || p.teller != nil && p.rest < 0 {
@@ -167,13 +177,19 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 	}
 	heights := make([]float32, len(p.lines))
 	past, above, total := 0, float32(0), float32(scene.PlayheadHeight)
+	own := float32(-1) // the position of the event that the story is about
 	for i := range p.lines {
+		if p.lines[i].Event == p.about.Event {
+			own = total
+		}
 		heights[i] = f.StoryLineHeight(r.W, &p.lines[i])
 		if total += heights[i]; p.lines[i].Event <= s.view.Events {
 			past, above = i+1, above+heights[i]
 		}
 	}
-	if p.shown != past+1 && (above < p.top+20 || above > p.top+r.H-60) {
+	if p.shown == 0 && own >= 0 {
+		p.top = own - r.H/2
+	} else if p.shown != past+1 && (above < p.top+20 || above > p.top+r.H-60) {
 		p.top = above - r.H/2
 	}
 	p.shown, p.top = past+1, min(max(p.top, 0), max(total-r.H, 0))
