@@ -161,12 +161,6 @@ func (f *Frame) card(c *cluster.ClientView, r draw.Rect) {
 // displayed one.
 func besides(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }
 
-// gaveUp reports whether the last operation ended without a result, because "via" forbids a retry.
-// With a window, operations complete in any order, so the last result alone does not tell.
-func gaveUp(c *cluster.ClientView) bool {
-	return !c.Busy && c.Op.Key != "" && c.Seq > c.Last.Seq && (c.Window <= 1 || c.Completed == 0)
-}
-
 // clientState returns the second line of a card.
 func (f *Frame) clientState(c *cluster.ClientView) string {
 	t := f.scratch().texts.begin()
@@ -185,7 +179,7 @@ func (f *Frame) clientState(c *cluster.ClientView) string {
 		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
 	case c.Busy:
 		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).end()
-	case gaveUp(c):
+	case c.GaveUp:
 		return t.shortOp(&c.Op).str(": no result").end()
 	case c.Completed == 0:
 		return t.str("no requests yet").end()
@@ -245,7 +239,7 @@ func (f *Frame) cardLine(c *cluster.ClientView, r draw.Rect) {
 	switch {
 	case c.Busy:
 		line, color = t.begin().shortOp(&c.Op).end(), th.Text
-	case c.Completed == 0 && !gaveUp(c):
+	case c.Completed == 0 && !c.GaveUp:
 		line = "idle"
 	default:
 		line = f.clientLine(c, right-x)
@@ -291,7 +285,7 @@ func (f *Frame) chip(c *cluster.ClientView, r draw.Rect) {
 		line = t.begin().shortOp(&c.Op).end()
 	case c.Busy:
 		line = t.begin().shortOp(&c.Op).end()
-	case gaveUp(c):
+	case c.GaveUp:
 		line = "no result"
 	case c.Last.Expired:
 		line, color = "expired", th.Warning
@@ -332,7 +326,7 @@ func (f *Frame) ClientWords(c *cluster.ClientView) string {
 		if n := len(c.Outstanding); n > 1 {
 			t.str(", ").num(uint64(n - 1)).str(" more outstanding")
 		}
-	case gaveUp(c):
+	case c.GaveUp:
 		t.str("idle, no result for ").op(&c.Op)
 	default:
 		t.str("idle, ").num(uint64(c.Completed)).str(" done")

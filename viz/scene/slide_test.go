@@ -107,7 +107,7 @@ func TestFigure7FitsASmallPhone(t *testing.T) {
 func TestAnAbandonedOperationHasNoResult(t *testing.T) {
 	v := emptyView(3, 1)
 	c := v.client(1)
-	c.Completed, c.Last.Seq, c.Seq, c.Op = 1, 1, 2, appendOp("x", "b")
+	c.Completed, c.GaveUp, c.Op = 1, true, appendOp("x", "b")
 	if card, slide := (&Frame{}).clientState(c), slideTexts(&v.v); card != "x+=b: no result" || !slices.Contains(slide, "no result") {
 		t.Errorf("card %q, slide %q", card, slide)
 	}

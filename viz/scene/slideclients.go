@@ -159,7 +159,7 @@ func (f *Frame) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
 		return &c.Op, t.str("waits for ").server(c.Server).end(), th.Warning
 	case c.Busy:
 		return &c.Op, "waits", th.Warning
-	case gaveUp(c):
+	case c.GaveUp:
 		return &c.Op, "no result", th.Warning
 	case c.Last.Expired:
 		return &c.LastOp, "expired", th.Warning
