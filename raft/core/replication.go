@@ -211,18 +211,34 @@ func sameEntries(a, b []raft.Entry) bool {
 // election (§5.2). The replies also reveal the loss of an append or of its reply: either
 // the follower lacks the entry before next, or it has all of them. In addition, each
 // round of heartbeats confirms that this server still leads (§8).
-func (n *Node) heartbeat(out *raft.Effects) {
+func (n *Node) heartbeat(out *raft.Effects) { n.sendRound(false, out) }
+
+// heartbeatForReads starts a round before the heartbeat interval has passed.
+func (n *Node) heartbeatForReads(out *raft.Effects) { n.sendRound(true, out) }
+
+// sendRound sends a round of heartbeats. An early round repeats no chunk of a snapshot.
+// During such a transfer it also lets the heartbeat timer run on: otherwise frequent reads
+// would postpone the repetition of a lost chunk forever.
+func (n *Node) sendRound(early bool, out *raft.Effects) {
 	n.beginRound(out)
 	n.filled = 0
 	n.saveWaiting(out)
+	restart := true
 	for i := range n.peers {
-		if i != n.self {
-			n.sendAppend(i, nil, out)
+		if i == n.self {
+			continue
+		}
+		n.sendAppend(i, nil, out)
+		if !early {
 			n.repeatChunk(i, out)
+		} else if n.peers[i].state == raft.PeerSnapshot {
+			restart = false
 		}
 	}
 	n.remindTransferee(out)
-	n.setHeartbeatTimer(out)
+	if restart {
+		n.setHeartbeatTimer(out)
+	}
 	n.confirmRounds(out)
 }
 

@@ -119,8 +119,8 @@ func (n *Node) sendChunk(to int, offset uint64, out *raft.Effects) {
 	})
 }
 
-// repeatChunk resends the first unacknowledged chunk with each heartbeat, because the
-// chunk or its reply may be lost. Without progress for the minimum election timeout, which
+// repeatChunk resends the first unacknowledged chunk in each heartbeat interval, because
+// the chunk or its reply may be lost. Without progress for the minimum election timeout, which
 // is longer than any round trip, all chunks in flight count as lost.
 func (n *Node) repeatChunk(to int, out *raft.Effects) {
 	p := &n.peers[to]

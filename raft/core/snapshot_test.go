@@ -285,6 +285,35 @@ func TestSection7AFollowerThatWaitsForASnapshotConfirmsReads(t *testing.T) {
 	}
 }
 
+func TestReadsNeitherRepeatAChunkNorPostponeItsRepetition(t *testing.T) {
+	b, leader, far := sendingASnapshot(t)
+	b.net = nil // the chunk is lost
+	for range 20 {
+		first := b.read(leader, false)
+		for _, timer := range leader.out.Timers {
+			if timer.Key == raft.TimerHeartbeat {
+				t.Fatal("a read restarts the heartbeat timer")
+			}
+		}
+		second := b.read(leader, false) // it waits for the next round
+		for len(b.net) > 0 {
+			if _, chunk := b.net[0].msg.(*raft.InstallSnapshot); chunk {
+				t.Fatal("a read repeats a chunk")
+			}
+			b.deliver(0, false)
+		}
+		b.served(t, first, 4)
+		b.served(t, second, 4)
+	}
+	for range 20 {
+		b.fire(leader, raft.TimerHeartbeat)
+		b.settle()
+	}
+	if far.applied != 4 {
+		t.Errorf("s3 applied %d", far.applied)
+	}
+}
+
 func TestSection7ALateAppendBehindASnapshotIsAcknowledged(t *testing.T) {
 	b := newBench(3)
 	n := committed(b, 5)
