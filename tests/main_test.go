@@ -3,6 +3,7 @@ package tests
 import (
 	"testing"
 
+	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/tests/suite"
 )
 

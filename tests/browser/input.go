@@ -103,13 +103,13 @@ func (p *Page) Tap(x, y float64) error {
 	return p.Touch(input.DispatchTouchEventTypeTouchEnd)
 }
 
-// Touch puts a finger down or moves it. Without a place it lifts the finger.
+// Touch puts fingers down or moves them, with x and y for each. Without a place it lifts them.
 func (p *Page) Touch(typ input.DispatchTouchEventType, at ...float64) error {
 	ctx, stop := p.soon()
 	defer stop()
 	points := []*input.TouchPoint{}
-	if len(at) == 2 {
-		points = append(points, &input.TouchPoint{X: at[0], Y: at[1], ID: new(0.0), Force: new(1.0), RadiusX: new(1.0), RadiusY: new(1.0)})
+	for i := 0; i+1 < len(at); i += 2 {
+		points = append(points, &input.TouchPoint{X: at[i], Y: at[i+1], ID: new(float64(i / 2)), Force: new(1.0), RadiusX: new(1.0), RadiusY: new(1.0)})
 	}
 	if _, err := chromedp.Call(ctx, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: typ, TouchPoints: points}); err != nil {
 		return err

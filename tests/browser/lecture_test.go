@@ -19,7 +19,9 @@ func (r *rig) search(text string) {
 	r.click("button/library")
 	r.node("library/search")
 	r.ok(r.Key(text))
-	r.until("the typed text", func() bool { return strings.Contains(r.js(`raftarium.mirror(), document.querySelector('[data-id="field"]')?.outerHTML`), text) })
+	r.until("the typed text", func() bool {
+		return strings.Contains(r.js(`raftarium.mirror(), document.querySelector('[data-id="field"]')?.outerHTML`), text)
+	})
 	r.ok(r.Key(kb.Enter))
 }
 

@@ -1,11 +1,13 @@
 package suite
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
@@ -59,10 +61,10 @@ func (f *Failure) look(code cluster.Code, foreign bool) string {
 		return fmt.Sprintf("the scenario could not be saved: %v", err)
 	}
 	start := link.Start{Scenario: text.String(), At: f.Scenario.Config.For}
-	at := start.At.String()
+	at, pictures := start.At.String(), ""
 	if len(f.Violations) > 0 {
 		if before, n := failure.First(code, f.Scenario, f.Violations[0].Property); n > 0 {
-			start, at = before, failure.At(n)
+			start, at, pictures = before, failure.At(n), f.draw(code, file, n, before.Until)
 		}
 	}
 	program, note := "go run ./cmd/raftarium", ""
@@ -72,7 +74,23 @@ func (f *Failure) look(code cluster.Code, foreign bool) string {
 	if strings.Contains(file, " ") {
 		file = `"` + file + `"`
 	}
-	return fmt.Sprintf("%s %s --at %s\n  %s%s", program, file, at, failure.Offer(program, failure.Link(start)), note)
+	return fmt.Sprintf("%s %s --at %s\n  %s%s", program, file, at, failure.Offer(program, failure.Link(start)), note+pictures)
+}
+
+// draw saves the pictures of violation n beside the file of the scenario, and returns a line for each.
+func (f *Failure) draw(code cluster.Code, file string, n int, until time.Duration) (lines string) {
+	var files []string
+	p, err := failure.Draw(context.Background(), code, f.Scenario, n, until)
+	if err == nil {
+		files, err = p.Keep(file)
+	}
+	if err != nil {
+		return "\n  " + err.Error()
+	}
+	for _, name := range files {
+		lines += "\n  picture: " + name
+	}
+	return lines
 }
 
 // Store writes a scenario to a new temporary file and returns its name, which begins with name.

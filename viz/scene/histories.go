@@ -51,7 +51,7 @@ const mostTracks = 8
 // Fitted returns a window with the proof or, without one, with a few operations around a time. width
 // is that of the view, in points at scale 1.
 func (h *History) Fitted(now netsim.Time, width float32) Window {
-	const pointsPerCall = 64
+	const pointsPerCall = 90
 	calls, chosen := h.Key.Calls, h.Key.Proof
 	if chosen == nil {
 		n := max(int(width/pointsPerCall), 3)
@@ -189,7 +189,7 @@ func (h *historyPlot) arrange() {
 		foot = h.pt(40)
 	}
 	h.pitch = min(max((a.H-foot)/rows, h.pt(24)), h.pt(tallestRow))
-	if h.high = min(h.pitch*0.6, h.pt(32)); foot > 0 {
+	if h.high = min(max(h.pitch*0.38, h.pt(17)), h.pt(32)); foot > 0 {
 		a.H = min(a.H-foot, h.pitch*rows)
 		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.pt(10)}
 	}
@@ -198,7 +198,7 @@ func (h *historyPlot) arrange() {
 	h.top = a.Y - h.Top
 }
 
-func (h *historyPlot) y(row int) float32 { return h.top + h.pitch*(float32(row)+0.4) }
+func (h *historyPlot) y(row int) float32 { return h.top + h.pitch*(float32(row)+0.52) }
 
 func (h *historyPlot) rect(i int) draw.Rect {
 	c := &h.calls[i]
@@ -322,6 +322,7 @@ func (h *historyPlot) thread() {
 }
 
 func (h *historyPlot) points() {
+	taken := make([]float32, len(h.owners)) // the right edge of the last number in each row
 	for _, i := range h.ordered() {
 		at := h.point(i)
 		switch c := &h.Key.Calls[i]; {
@@ -332,6 +333,11 @@ func (h *historyPlot) points() {
 			rank := strconv.Itoa(c.Rank)
 			at.Y += h.pt(3)
 			r := h.textRect(at, h.width(rank, draw.SansBold, sizeNote)+h.pt(9), sizeNote+1, draw.Center)
+			if row := h.calls[i].row; r.X < taken[row] {
+				h.List.Circle(h.point(i), h.pt(3), h.th.Accent, h.th.Background, 1)
+				continue
+			}
+			taken[h.calls[i].row] = r.X + r.W
 			h.List.Rect(r, r.H/2, h.th.Accent)
 			h.text(at, rank, draw.SansBold, sizeNote, draw.Center, h.th.OnAccent)
 			h.p.target(h.about(i), at, at, r.H/2)
@@ -357,7 +363,10 @@ func (h *historyPlot) valueRow() {
 			h.List.Rect(box, min(4, box.W/2), h.th.Background.Mix(h.th.Accent, 0.18))
 		}
 		if box.W >= h.pt(22) {
-			value := h.fitEnds(chart.Quote([]byte(h.Key.ValueAfter(rank))), draw.Sans, sizeNote, box.W-4)
+			value := chart.Quote([]byte(h.Key.ValueAfter(rank)))
+			for whole, n := value, len(value)-4; n > 0 && h.width(value, draw.Sans, sizeNote) > box.W-4; n-- {
+				value = end(whole, n)
+			}
 			h.text(box.Center(), value, draw.Sans, sizeNote, draw.Center, h.th.Text)
 		}
 	}

@@ -46,14 +46,14 @@ func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
 	d := pairPlot{f, in, p, f.theme(), area}
 	in.Top = min(max(in.Top, 0), p.Hidden)
 	*p = Plot{Area: draw.Rect{X: area.X, Y: area.Y, W: area.W - 11, H: area.H}, Targets: p.Targets[:0]}
-	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area})
+	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area, Focusable: true})
 	sides, table := area, area
 	if area.W >= 700 {
 		table.W = min(f.pt(316), area.W*0.36)
 		sides.W -= table.W
 		table.X += sides.W
 	} else {
-		sides.Y, sides.H = sides.Y-in.Top, f.pt(200+19*float32(len(f.View.Servers)))
+		sides.Y, sides.H = sides.Y-in.Top, f.pt(190+19*float32(len(f.View.Servers)))
 		table.Y += sides.H
 	}
 	sides.W /= 2
@@ -169,9 +169,11 @@ func (f *Frame) smallStage(area draw.Rect) bool {
 	s := f.scratch()
 	g := &s.geometry
 	area.H += f.pt(24) // there is no foot
-	if g.arrange(f.View, area, &f.Options); area.H < f.pt(110) || g.Radius < f.pt(9) {
+	if g.arrange(f.View, area, &f.Options); area.H < f.pt(110) || g.Radius < f.pt(8) {
 		return false
 	}
+	// The stage leaves room for labels that a small ring does not have.
+	g.Radius = max(g.Radius, min(f.pt(14), 1.8*min(g.RX, g.RY)/float32(len(f.View.Servers))))
 	s.taken, s.ways, s.labels = s.taken[:0], s.ways[:0], s.labels[:0]
 	cuts := f.cutTable()
 	f.arrangeBands(g, cuts)
@@ -239,7 +241,8 @@ func (d *pairPlot) sentence(r *draw.Rect, id, s string, font draw.Font, c draw.C
 	r.Y += r.H
 }
 
-// parting describes the first event that differs.
+// parting describes the first event that differs. If both futures have an action at that instant, it
+// describes both.
 func (d *pairPlot) parting(r *draw.Rect) {
 	d.sentence(r, "pair/first", "First event that differs", draw.SansBold, d.th.Text)
 	if d.in.First == [2]chart.Happening{} {
@@ -250,15 +253,12 @@ func (d *pairPlot) parting(r *draw.Rect) {
 		d.sentence(r, "pair/same", words, draw.Sans, d.th.Dim)
 	}
 	for i, h := range d.in.First {
-		if h.Event == 0 {
+		if o := d.in.First[1-i]; h.Event == 0 || o.Event != 0 && (o.At < h.At || o.At == h.At && o.Action && !h.Action) {
 			continue
 		}
-		words, c := d.scratch().texts.begin().clock(h.At).str(" · ").str(h.Text).end(), d.th.Text
-		if !h.Action && d.in.First[1-i].Action {
-			c = d.th.Dim
-		}
+		words := d.scratch().texts.begin().clock(h.At).str(" · ").str(h.Text).end()
 		d.badge(i, draw.Point{X: r.X, Y: r.Y + d.pt(8)})
-		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, int(4/d.pt(1)), c) + 8
+		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, int(4/d.pt(1)), d.th.Text) + 8
 		d.node(i, story.Subject{Event: h.Event}, ui.Node{ID: "first", Label: "Future " + pairLetters[i], Value: words, Rect: *r})
 		r.Y += r.H
 	}
@@ -304,6 +304,10 @@ func (d *pairPlot) differences(r *draw.Rect) {
 			r.H = max(r.H, d.wrapped(at, v.Text, draw.Sans, sizeNote, 4, c)+2*pad)
 		}
 		id := "fact/" + strconv.Itoa(i+1)
+		if r.Intersect(d.clip).Empty() { // a screen reader needs no scrolling
+			d.Tree.Add(ui.Node{ID: "pair/" + id, Role: ui.RoleText, Label: diff.What, Value: "A: " + diff.Values[0].Text + ", B: " + diff.Values[1].Text,
+				Rect: draw.Rect{X: d.clip.X, Y: d.clip.Y + d.clip.H - 1, W: 1, H: 1}})
+		}
 		add("pair/row/"+id, ui.RoleRow, diff.What, *r)
 		add("pair/"+id, ui.RoleRowHeader, diff.What, draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H})
 		for side, v := range diff.Values {

@@ -89,7 +89,7 @@ func (d *diagram) serverLanes() {
 func (d *diagram) terms() {
 	d.spans(func(n netsim.NodeID, s span, to netsim.Time) {
 		x, end := max(d.p.edge(s.from), d.p.Area.X), d.p.edge(to)
-		if end-x < d.pt(18) || d.pitch < d.pt(34) || s.term == 0 && s.role < lanePaused {
+		if end-x < d.pt(18) || d.pitch < d.pt(34) && s.role != laneLeads || s.term == 0 && s.role < lanePaused {
 			return
 		}
 		t, c := d.scratch().texts.begin(), d.th.Dim
@@ -223,9 +223,9 @@ func (d *diagram) operations() {
 		x := d.p.edge(c.Invoked)
 		b := opBar{Rect: draw.Rect{X: x, Y: d.y(chart.ClientNode(c.Client)) - d.barHeight()/2 + h*float32(track), W: d.p.edge(to) - x, H: h},
 			about: story.Subject{Client: c.Client, Seq: max(c.Result.Seq, 1)}, open: open || c.Result.Expired,
-			fill: d.th.Raised, line: d.th.Down, ink: d.th.Text}
+			fill: d.th.Raised.Fade(0.8), line: d.th.Down, ink: d.th.Text}
 		if d.focused() || c.Invoked > d.View.Now {
-			b.line, b.ink = d.th.Line, d.th.Dim
+			b.fill, b.line, b.ink = d.th.Raised.Fade(0.5), d.th.Line, d.th.Dim
 		}
 		if b.about == d.Hover || b.about == d.Open {
 			b.line = d.th.Text
@@ -274,7 +274,7 @@ const leastBar = 40
 func (f *Frame) opBar(p *Plot, b *opBar) {
 	r, y := b.Rect, b.Center().Y
 	switch r.W = max(r.W-1.5, 1); {
-	case r.W < 14 || r.H < 6:
+	case r.W < 9 || r.H < 6:
 		f.List.Rect(r, 0, b.line.Mix(b.fill, 0.3))
 	case b.open:
 		f.List.DashedBox(r, 4, b.fill, b.line, 1.25, 5, 3)
@@ -288,5 +288,6 @@ func (f *Frame) opBar(p *Plot, b *opBar) {
 	}
 	label := f.fit(b.label, draw.Sans, sizeNote, r.W-8)
 	f.text(draw.Point{X: r.X + 5, Y: y}, label, draw.Sans, sizeNote, draw.Left, b.ink)
+	r.W = f.width(label, draw.Sans, sizeNote) + 8
 	f.scratch().take(r)
 }

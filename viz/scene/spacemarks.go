@@ -146,7 +146,10 @@ func (d *diagram) actionLabel(m *chart.Mark, at draw.Point) {
 // laneLabel writes a text above a point of a lane, or else below it.
 func (d *diagram) laneLabel(at draw.Point, s string, font draw.Font, c draw.Color) {
 	off := d.thick()*0.75 + d.pt(9)
-	if !d.plotLabel(d.p, draw.Point{X: at.X, Y: at.Y - off}, s, font, c) && d.pitch >= 2.5*off {
+	if len(d.Chain) > 0 {
+		off = d.pt(23) // outside the rings
+	}
+	if !d.plotLabel(d.p, draw.Point{X: at.X, Y: at.Y - off}, s, font, c) && (d.pitch >= 2*off || font == draw.SansBold) {
 		d.plotLabel(d.p, draw.Point{X: at.X, Y: at.Y + off}, s, font, c)
 	}
 }
@@ -169,7 +172,7 @@ func (d *diagram) chainMarks() {
 			d.List.Circle(at, d.pt(11), 0, d.th.Danger, 2)
 			d.laneLabel(at, "contradicted later", draw.SansBold, d.th.Danger)
 		case l.Kind == story.Departed:
-			d.List.Circle(at, d.pt(8), 0, d.th.Warning, 2)
+			d.List.Circle(at, d.pt(14), 0, d.th.Warning, 2)
 			d.laneLabel(at, "rule is off", draw.SansBold, d.th.Warning)
 		}
 	}

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -46,7 +47,13 @@ const (
 )
 
 // Nodes returns the number of servers and clients in the run.
-func (t *Timeline) Nodes() int { return len(t.lanes) + t.traffic.clients }
+func (t *Timeline) Nodes() int {
+	n := t.traffic.clients
+	for i := range t.lanes {
+		n += min(len(t.lanes[i].spans), 1)
+	}
+	return n
+}
 
 // Rows orders the lanes by a partition. Clients are on the outer edge of their side.
 func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
@@ -120,7 +127,7 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	f.List.Clip(area)
 	area.Y, area.H = area.Y+4, area.H-4
 	if n := len(in.Chain); n > 0 {
-		f.plotHeading(&area, "space/violation", "Causes of the "+in.Chain[n-1].Text, in.Chain[n-1].Detail, d.th.Danger)
+		f.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), in.Chain[n-1].Detail, d.th.Danger)
 	}
 	names := f.pt(72)
 	if f.Options.Narrow {

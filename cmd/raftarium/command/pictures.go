@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/picture"

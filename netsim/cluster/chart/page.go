@@ -34,7 +34,7 @@ func (p *Page) last() netsim.EventID  { return p.first() + netsim.EventID(len(p.
 // Event is a record of the trace with its narration.
 type Event struct {
 	netsim.Record
-	Note  string // its main sentence in the narration, or ""
+	Note  string // its last sentence in the narration, or ""
 	Topic Topic
 	Term  raft.Term // of a message between servers
 	// sent is the number of messages before the event. It identifies the event in which a message
@@ -218,9 +218,7 @@ func (r *recorder) narrate(e *Event) {
 	var notes []cluster.Note
 	notes, r.noted = r.s.Notes(r.noted)
 	for _, n := range notes {
-		if e.Note == "" || n.Notable() {
-			e.Note = n.Text
-		}
+		e.Note = n.Text
 		switch {
 		case n.Kind == cluster.NoteViolation:
 			r.mark(e, Violated, n.Server, 0, 0)

@@ -36,7 +36,7 @@ type incident struct {
 	done    bool
 }
 
-// narrated is an event with its main sentence in the narration.
+// narrated is an event with its last sentence in the narration.
 type narrated struct {
 	netsim.Record
 	note string
@@ -49,9 +49,7 @@ func (w *incident) observe(t *Teller, r *netsim.Record) {
 	notes, next := t.s.Notes(w.noted)
 	w.noted = next
 	for _, n := range notes {
-		if e.note == "" || n.Notable() {
-			e.note = n.Text
-		}
+		e.note = n.Text
 	}
 	if r.Kind == resumed && r.ID == 1 {
 		e = narrated{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}}

@@ -10,6 +10,7 @@
 package lab
 
 import (
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/syllabus"
@@ -93,6 +94,10 @@ type Result struct {
 	// Small describes the failure in the reduced scenario if its time or its servers differ from
 	// those in Reason. Otherwise it is "".
 	Small string `json:"small,omitempty"`
+	// Pictures shows the violation, in a program with the build tag pictures.
+	Pictures failure.Pictures `json:"pictures,omitzero"`
+	// Drawn names the files of the pictures, one on each line.
+	Drawn string `json:"-"`
 }
 
 // Finding is an error of a test that judges something other than its own run. It may still give

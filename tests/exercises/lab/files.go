@@ -86,6 +86,11 @@ func Keep(dir string, show func(file string) string, results []Result) error {
 			return fmt.Errorf("the scenario of a failure: %w", err)
 		}
 		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.moment())
+		drawn, err := res.Pictures.Keep(file)
+		if err != nil {
+			return err
+		}
+		res.Drawn = strings.Join(drawn, "\n")
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -159,6 +160,8 @@ func (res *Result) locate(code cluster.Code, sc *script.Scenario, why error) {
 	if res.Violation == 0 {
 		at, _ := time.ParseDuration(res.At) // a finding without a time opens at the start
 		start = link.Start{Scenario: res.Scenario, At: at}
+	} else if p, err := failure.Draw(context.Background(), code, sc, res.Violation, start.Until); err == nil {
+		res.Pictures = p
 	}
 	res.Link = failure.Link(start)
 }

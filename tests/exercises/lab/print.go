@@ -36,6 +36,9 @@ func Print(w io.Writer, res *Result) {
 		if told := res.told(); told != "" {
 			fmt.Fprintf(w, "      have it told: %s\n", told)
 		}
+		for file := range strings.Lines(res.Drawn) {
+			fmt.Fprintf(w, "      picture: %s\n", strings.TrimSpace(file))
+		}
 		if res.Small != "" {
 			fmt.Fprintf(w, "      (that run was made small: there, %s)\n", res.Small)
 		}

@@ -37,6 +37,9 @@ type showDrawer struct{ Drawer Drawer }
 
 func (i showDrawer) apply(m *model) {
 	if i.Drawer == noDrawer && m.drawer == noDrawer {
+		if m.tab >= tabSpace { // these views have no logs
+			m.tab = tabCluster
+		}
 		m.alarm, m.clue = false, false // their cards may cover the logs
 	}
 	if m.drawer == i.Drawer {

@@ -24,6 +24,9 @@ func (s *Shell) drawKeys() {
 		}
 	}
 	per := keyRows(rows, columns)
+	if !c.Touch { // closer rows are better than two columns that scroll
+		row = min(max((a.whole.H-110)/float32(per+1), 20), row)
+	}
 	height := float32(per+1) * row
 	in := c.Dialog(a.whole, "dialog", "All actions and their keys", 760, height+90)
 	s.scrolled(in, height, func(top float32) {

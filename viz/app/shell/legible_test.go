@@ -2,6 +2,7 @@ package shell
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -107,6 +108,11 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 				for id, was := range usual {
 					if r.areas.narrow && drawer.Contains(was.Center()) {
 						continue // it can be scrolled into view
+					}
+					if now[id].Empty() && slices.Contains([]string{"tab/space-time", "tab/histories", "tab/futures", viewsMenu}, id) {
+						r.Apply(dismiss{}) // a toast borrows the room of the last tabs
+						r.tick(1)
+						now[id] = r.controls()[id]
 					}
 					if now[id].H < 16 {
 						t.Errorf("%v, drawer %d, modified %v: large type hides %s: %v", c.window, d, without, id, now[id])

@@ -52,6 +52,11 @@ func (s *Shell) drawPast(r draw.Rect) {
 	if c.Width(draw.Sans, size, text)+12 > r.W {
 		text = "An action starts a future."
 	}
+	if c.Width(draw.SansBold, size, title)+12 > r.W {
+		c.Text(draw.Point{X: r.X + r.W, Y: r.Center().Y}, "In the past", draw.Sans, size, draw.Right, max(r.W, 1), c.Theme.Text)
+		c.Add(ui.Node{ID: "past", Role: ui.RoleText, Label: title, Value: text, Rect: r})
+		return
+	}
 	r = cutRight(&r, c.Width(draw.Sans, size, text)+12)
 	c.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: 3, H: r.H}, 1.5, c.Theme.Accent)
 	mid := r.Y + r.H/2

@@ -55,7 +55,7 @@ func toggleTab(t tab) func(*model) intent {
 // allTabsFit reports whether the row has room for all tabs beside its notice. Otherwise it has two, and
 // the menu has the others.
 func (s *Shell) allTabsFit() bool {
-	const tabs, notice, undo = 460, 240, 64 // widths
+	const tabs, notice, undo = 460, 160, 64 // widths
 	room := s.areas.tabs.W - tabs
 	switch {
 	case s.toast != nil:

@@ -44,6 +44,8 @@ type huntFailure struct {
 	Open    string       `json:"open"` // the command that shows it in the visualizer
 	// Link opens it in a browser. It is "" if it would be too long.
 	Link string `json:"link,omitempty"`
+	// Pictures names the SVG files that show the violation.
+	Pictures []string `json:"pictures,omitempty"`
 
 	first check.Violation
 	name  string // the name of the program
@@ -87,6 +89,13 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 	}
 	if start, n := failure.First(p.Code, small.Scenario, small.First.Property); n > 0 {
 		f.Link = failure.Link(start)
+		pictures, err := failure.Draw(ctx, p.Code, small.Scenario, n, start.Until)
+		if err == nil && f.File != "" {
+			f.Pictures, err = pictures.Keep(f.File)
+		}
+		if err != nil && ctx.Err() == nil { // the finding is still valid
+			fmt.Fprintf(t.s.Err, "note: %v\n", err)
+		}
 	}
 	var err error
 	f.Causes, f.Against, err = causesOf(p.Code, small.Scenario)
@@ -244,6 +253,9 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 	}
 	if f.File != "" || f.Link != "" {
 		say("%s", failure.Offer(f.name, f.Link))
+	}
+	for _, file := range f.Pictures {
+		say("picture: %s", file)
 	}
 	say("")
 }

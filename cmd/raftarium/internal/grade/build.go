@@ -60,7 +60,7 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	if headless {
 		// This program only runs tests and is never debugged. Without a server and without the
 		// tables for debuggers it links in a third of the time.
-		args = append(args, "-tags=headless,noweb", "-ldflags=-s -w")
+		args = append(args, "-tags=headless,noweb"+b.tags, "-ldflags=-s -w")
 	} else {
 		args = append(args, "-tags=window")
 	}

@@ -150,6 +150,7 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	o.Noted = func(submission, exercise string, err error) {
 		notes = append(notes, fmt.Sprintf("note: %s, %s: %v", submission, exercise, err))
 	}
+	o.Pictures = o.html != ""
 	all, err := Run(ctx, o.Options)
 	if shown {
 		cli.ClearProgress(diag)

@@ -37,6 +37,8 @@ type Options struct {
 	Limits lab.Limits
 	// Scenarios is the folder for the scenarios of failures.
 	Scenarios string
+	// Pictures adds the pictures of each violation to the results.
+	Pictures bool
 	// Told is called after each exercise. done is the number of finished exercises, and of the
 	// number of all. It may be nil.
 	Told func(submission, exercise string, done, of int)
@@ -97,6 +99,8 @@ type builder struct {
 	program string
 	// patience is the time limit of the go command for one program.
 	patience time.Duration
+	// tags has further build tags of a headless program, each after a comma.
+	tags string
 }
 
 // newBuilder returns a builder that reads a source and writes to a folder.
@@ -243,7 +247,7 @@ func last(path []string, n int) string {
 }
 
 // exercise grades one exercise of a submission. The results contain the faults of the submission.
-// An error together with results is the reason why their scenarios were not saved.
+// An error together with results is the reason why their scenarios or pictures were not saved.
 func (b *builder) exercise(ctx context.Context, o Options, dir, name string, e *lab.Exercise) ([]lab.Result, error) {
 	program, why, err := b.build(ctx, filepath.Join(dir, e.Name), e.Name, true)
 	if err != nil {
@@ -286,7 +290,11 @@ func (b *builder) exercise(ctx context.Context, o Options, dir, name string, e *
 	show := func(file string) string {
 		return fmt.Sprintf("%s try %s %s %s", b.program, cli.Quote(abs), e.Name, cli.Quote(file))
 	}
-	return results, lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
+	if o.Pictures {
+		p := lab.Process{Args: []string{"check"}, Dir: work, Limits: o.Limits}
+		err = b.illustrate(ctx, filepath.Join(dir, e.Name), e, p, lab.Options{Seeds: o.Seeds}, results)
+	}
+	return results, errors.Join(err, lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results))
 }
 
 // buildTime is the time limit of the go command for one program.

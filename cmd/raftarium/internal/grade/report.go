@@ -88,7 +88,7 @@ func WriteJUnit(w io.Writer, all []Submission) error {
 	return err
 }
 
-var page = template.Must(template.New("grades").Parse(`<!DOCTYPE html>
+var page = template.Must(template.New("grades").Funcs(template.FuncMap{"image": imageURL}).Parse(`<!DOCTYPE html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
@@ -100,6 +100,7 @@ table { border-collapse: collapse; width: 100% }
 td, th { text-align: left; vertical-align: top; padding: .3rem .6rem; border-bottom: 1px solid #8884 }
 td.n { text-align: right; white-space: nowrap; font-variant-numeric: tabular-nums }
 code, pre { font: 13px/1.4 ui-monospace, monospace; overflow-wrap: anywhere; white-space: pre-wrap }
+img { display: block; max-width: 100%; margin: .5rem 0 }
 .fail { border-left: 4px solid #c33 }
 .pass { border-left: 4px solid #393 }
 </style>
@@ -112,7 +113,9 @@ code, pre { font: 13px/1.4 ui-monospace, monospace; overflow-wrap: anywhere; whi
 <table>
 <tr><th>Test<th>Points<th>What was wrong
 {{range .Tests}}<tr><td class="{{if .Passed}}pass{{else}}fail{{end}}">{{.Exercise}}<br>{{.Name}}<td class="n">{{.Points}} of {{.Of}}<td>{{if .Passed}}{{.What}}{{else}}{{.Reason}}
-{{if .Seed}}<br>Seed {{.Seed}}.{{end}} {{if .Replay}}<br><code>{{.Replay}}</code>{{end}}{{if .Link}}<br><a href="{{.Link}}">Open the failure</a> while <code>{{.Program}} web</code> runs.{{end}}{{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}
+{{if .Seed}}<br>Seed {{.Seed}}.{{end}} {{if .Replay}}<br><code>{{.Replay}}</code>{{end}}{{if .Link}}<br><a href="{{.Link}}">Open the failure</a> while <code>{{.Program}} web</code> runs.{{end}}
+{{with .Pictures.SpaceTime}}<img alt="The causes of the violation" src="{{image .}}">{{end}}{{with .Pictures.Histories}}<img alt="The operations that contradict each other" src="{{image .}}">{{end}}
+{{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}
 {{end}}</table>
 {{end}}</html>
 `))

@@ -1,0 +1,199 @@
+package chart
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/raft/core"
+)
+
+const second = netsim.Time(time.Second)
+
+var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func open(text string, to netsim.Time, o travel.Options) *travel.Run {
+	return goTo(must(travel.Open(code, must(script.Parse(strings.NewReader(text), "test")), o)), to)
+}
+
+func goTo(r *travel.Run, to netsim.Time) *travel.Run {
+	for r.SeekTime(to); !r.Work(1 << 20); {
+	}
+	return r
+}
+
+func act(r *travel.Run, line string) { must(r.Act(must(script.ParseAction(line)))) }
+
+func load(t *testing.T, tape *Tape, run *travel.Run, end travel.Moment, from, to netsim.Time) Range {
+	t.Helper()
+	for range 1000 {
+		if r := tape.Load(run, end, from, to, 700); r.Complete {
+			return r
+		}
+	}
+	t.Fatalf("the range from %v to %v does not become complete", from, to)
+	return Range{}
+}
+
+// straight returns the records of an uninterrupted run, by number, and the event in which each message
+// left.
+func straight(run *travel.Run) (records []netsim.Record, sender []netsim.EventID) {
+	s := must(cluster.Open(code, run.Scenario(), cluster.Options{}))
+	records, sender = make([]netsim.Record, 1), make([]netsim.EventID, 1)
+	for more := true; more; more = s.Events() < run.End().Events && s.Step() {
+		r, _ := s.Trace(s.Events())
+		for records = append(records, *r); uint64(len(sender)) <= s.Stats().Messages; {
+			sender = append(sender, r.ID)
+		}
+	}
+	return records, sender
+}
+
+func checkRange(t *testing.T, r Range, records []netsim.Record, from, to netsim.Time) {
+	t.Helper()
+	for _, want := range records[1:] {
+		e := r.Event(want.ID)
+		if e == nil && (want.At < from || want.At > to || want.ID > r.End.Events) {
+			continue
+		}
+		if e == nil || e.ID != want.ID || e.At != want.At || e.Cause != want.Cause || e.Node != want.Node || e.ID > r.End.Events {
+			t.Fatalf("from %v to %v: got %+v, want %+v", from, to, e, want)
+		}
+	}
+}
+
+func TestATapeHasTheEventsOfAnyRangeInBoundedMemory(t *testing.T) {
+	run := open("loss 1%\nfor 50s\nat 3s crash leader", 50*second, travel.Options{})
+	records, _ := straight(run)
+	rng, full := rand.New(rand.NewPCG(1, 1)), false
+	var tape Tape
+	for _, i := range rng.Perm(17) {
+		from, to := netsim.Time(i)*3*second, netsim.Time(i+1)*3*second
+		checkRange(t, load(t, &tape, run, run.End(), from, to), records, from, to)
+		if full = full || len(tape.pages) == mostPages; len(tape.pages) > mostPages {
+			t.Fatalf("the tape keeps %d pages", len(tape.pages))
+		}
+	}
+	if !full {
+		t.Errorf("%d events do not fill the tape", len(records))
+	}
+	question := travel.Moment{Events: 5000, At: records[5000].At}
+	checkRange(t, load(t, &tape, run, question, 0, 9*second), records, 0, 9*second)
+}
+
+func TestATapeFollowsActionsAndFutures(t *testing.T) {
+	run, rng := open("clients 2\nfor 0", 0, travel.Options{}), rand.New(rand.NewPCG(2, 1))
+	var tape Tape
+	for i := range 30 {
+		records, _ := straight(run)
+		from := run.Now().At - second/10
+		checkRange(t, load(t, &tape, run, run.End(), from, from+second), records, from, from+second)
+		if goTo(run, run.Now().At+netsim.Time(rng.IntN(5)-1)*second/10); i%2 == 0 {
+			act(run, "fire 1")
+		}
+	}
+}
+
+func TestViewsStayWithinARecording(t *testing.T) {
+	end := open("for 0", 4*second, travel.Options{}).Now()
+	run := open("for 0", 9*second, travel.Options{Recording: end})
+	var tape Tape
+	var h Histories
+	load(t, &tape, run, run.End(), 3*second, 9*second)
+	for !h.Load(run, run.End(), "", 500) {
+	}
+	if tape.replay.Events() != end.Events || h.replay.Events() != end.Events || h.Shown.Linearizable != check.Yes || len(h.Shown.Order) == 0 {
+		t.Errorf("the replays end at %d and %d of %d, with %+v", tape.replay.Events(), h.replay.Events(), end.Events, h.Shown)
+	}
+}
+
+// The reference is a search in the graph of all edges.
+func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
+	run := open("clients 2\nloss 10%\nduplicate 10%\nreorder 20%\ndisk 3ms\nfor 9s\nat 1s isolate leader", 3*second, travel.Options{})
+	records, sender := straight(run)
+	r, edges := load(t, new(Tape), run, run.End(), 0, 3*second), make([][3]netsim.EventID, len(records))
+	var last [Nodes]netsim.EventID
+	for _, e := range records[1:] {
+		if edges[e.ID][0] = e.Cause; e.Kind == netsim.Delivery || e.Kind == netsim.Lost {
+			edges[e.ID][1] = sender[e.Number]
+		}
+		if e.Kind != netsim.Lost && e.Node != 0 {
+			edges[e.ID][2], last[e.Node] = last[e.Node], e.ID
+		}
+	}
+	var c Cone
+	for of := 1; of < len(records); of += 7 {
+		related := make([]bool, len(records))
+		related[of] = true
+		for id := of + 1; id < len(records); id++ {
+			related[id] = slices.ContainsFunc(edges[id][:], func(e netsim.EventID) bool { return related[e] })
+		}
+		for id := of; id > 0; id-- {
+			for _, e := range edges[id] {
+				related[e] = related[e] || related[id]
+			}
+		}
+		c.Find(&r, netsim.EventID(of))
+		for id := 1; id < len(records); id++ {
+			if got := c.Relation(netsim.EventID(id)); (got != Concurrent) != related[id] || got == Past && id > of || got == Future && id < of {
+				t.Fatalf("seen from %+v, %+v has the relation %d", records[of], records[id], got)
+			}
+		}
+	}
+}
+
+func TestSides(t *testing.T) {
+	for line, want := range map[string]string{
+		"partition s1 s4 c2 | s2 s3 s5 c1": "[1 2 2 1 2] [2 1]",
+		"isolate s3":                       "[1 1 3 1 1] [0 0]",
+		"bridge s3":                        "[0 0 0 0 0] [0 0]",
+		"cut s1 -> s2":                     "[0 0 0 0 0] [0 0]",
+	} {
+		s := SidesOf(open("clients 2\nat 0s "+line, 1, travel.Options{}).Session().World)
+		if got := fmt.Sprint(s[1:6], s[ClientNode(1):ClientNode(3)]); got != want {
+			t.Errorf("%s: got %s, want %s", line, got, want)
+		}
+	}
+}
+
+func TestAPairThatDiffersInItsFirstEvent(t *testing.T) {
+	run := open("clients 1\nfor 0", second, travel.Options{})
+	first := run.Scenario()
+	run.SeekEvent(1)
+	act(run, "crash s1 s2 s3")
+	var p Pair
+	var v cluster.View
+	for _, at := range []netsim.Time{2 * second, second / 2, second} {
+		for goTo(run, at).Session().View(&v); !p.Load(run, &v, Other(run, nil), 100); {
+		}
+		s := must(cluster.Open(code, first, cluster.Options{}))
+		if s.AdvanceTo(at); p.Views[0].Digest != s.Digest() || p.Views[0].Now != at {
+			t.Errorf("at %v, the other future has event %d, want %d", at, p.Views[0].Events, s.Events())
+		}
+	}
+	if h := p.First[1]; p.Current != 1 || h.Event != 2 || !strings.Contains(h.Text, "crash") || p.Shared != 0 {
+		t.Errorf("the futures share %d entries and part at %+v", p.Shared, p.First)
+	}
+	for what, want := range map[string]string{"Leader": "none", "Committed": "nothing", "Terms": "0 on all", "Crashed": "S1 S2 S3", "Answered": "0 operations"} {
+		if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.What == what && d.Values[1].Text == want }) {
+			t.Errorf("%s is not %q: %v", what, want, p.Differences)
+		}
+	}
+}

@@ -1,0 +1,5 @@
+//go:build pictures
+
+package course
+
+import _ "raftarium/cmd/raftarium/failure/pictures" // check and hunt draw each violation

@@ -1,0 +1,228 @@
+package shell
+
+import (
+	"fmt"
+	"image/png"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/story"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// charted opens a scenario of the library, or else a text, at a time and presses a key.
+func charted(t testing.TB, size draw.Point, name, at, key string) *rig {
+	t.Helper()
+	r, text := open(t, size), name
+	if file, ok := scenarios.Find(name); ok {
+		text = file.Text
+	}
+	r.Apply(Open{"test", text})
+	r.Apply(leaveStops{})
+	r.must(r.Seek(at))
+	r.toast = nil
+	return r.shows(key)
+}
+
+// shows presses a key and waits until the view is complete.
+func (r *rig) shows(key string) *rig {
+	r.t.Helper()
+	r.key(key)
+	r.settle()
+	for n := 0; r.dirty; n++ {
+		if r.tick(1); n > 500 {
+			r.t.Fatal("the view does not come to rest")
+		}
+	}
+	return r
+}
+
+func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
+	r := charted(t, wide, "figure8-futures", "1.755s", "#")
+	at := r.find("space/event/", "from S1 to S4 (cut): vote for me in term 4").Rect.Center()
+	if above, below := r.node("server/3").Rect.Center(), r.node("server/4").Rect.Center(); at.Y <= above.Y || at.Y >= below.Y {
+		t.Errorf("the request is lost at %v, not between %v and %v", at, above, below)
+	}
+	r.move(at)
+	if cone := &r.charts.space.in.Cone; cone.Of == 0 || cone.Until[1] != 16872e5 || cone.Since[4] >= 0 {
+		t.Errorf("the cone of event %d has the past %v and the future %v", cone.Of, cone.Until[:6], cone.Since[:6])
+	}
+	r.clickAt(at)
+	r.settle()
+	r.find("story/", "This event: lost on the way from S1 to S4")
+	r.find("story/", "wins its pre-vote")
+	stored := r.find("space/event/", "S3 gets from S1: append entry 4").Rect.Center()
+	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.story.about != (story.Subject{Index: 4, Term: 2}) {
+		t.Errorf("the stored entry opens %v", r.story.about)
+	}
+}
+
+func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
+	r := charted(t, wide, "figure8-futures", "1.755s", "#")
+	r.click("server/2")
+	r.Apply(filter{kind: 1})
+	at, before := r.node(plotNode).Rect.Center(), r.charts.plot
+	r.do(Tick{Devices: ui.Devices{Mouse: at, MouseOver: true, Wheel: draw.Point{Y: -wheelOctave}}})
+	if p := &r.charts.plot; (p.Length()-before.Length()/2)/100 != 0 || (p.TimeAt(at.X)-before.TimeAt(at.X))/100 != 0 {
+		t.Errorf("the wheel leads from %v to %v", before.Window, p.Window)
+	}
+	if text := r.Mirror(1); strings.Contains(text, "S1 gets from C1") || !strings.Contains(text, "vote for me") {
+		t.Errorf("the filter for elections leaves %s", text)
+	}
+	window, now := r.charts.window, r.travel.Now()
+	r.Apply(showKey("y"))
+	r.Apply(compareWith{r.travel.Futures()[2]})
+	for _, key := range []string{"$", "%", "#"} {
+		if r.shows(key); r.charts.window != window || r.travel.Now() != now || r.selected != server2() || r.feed.filter.kind != 1 {
+			t.Errorf("%s changes the window, the playhead, the selection or the filter", key)
+		}
+		r.key("=")
+		other := open(t, wide)
+		other.OpenAddress(r.host.copied[strings.Index(r.host.copied, "#"):], true)
+		if other.settle(); other.viewLink() != r.viewLink() || !strings.Contains(r.viewLink(), ":") {
+			t.Errorf("the link to %q opens %q", r.viewLink(), other.viewLink())
+		}
+	}
+	for _, damaged := range []string{"futures:99", "space-time:2s:1s", "space-time:0s:1ns", "space-time:900h:999h", "histories:::none", "histories:-1s:x"} {
+		r.openView(damaged)
+		r.dirty = true
+		checkLayout(t, r.shows("Escape"))
+	}
+}
+
+func TestLanesMoveOnlyWhenThePlayheadRests(t *testing.T) {
+	text := "servers 9\nclients 9\nworkload none\nfor 2s\n"
+	for i := range 10 {
+		text += fmt.Sprintf("at %dms heal\nat %[1]dms isolate s%d\n", 1000+20*i, 2+i%7)
+	}
+	r := charted(t, draw.Point{X: 360, Y: 740}, text, "1.01s", "#")
+	r.Apply(setWindow{From: 9e8, To: 13e8})
+	lowest := func() netsim.NodeID { return r.charts.space.in.Rows.Nodes[17] }
+	for at := netsim.Time(101e7); at <= 119e7; at += 4e6 {
+		r.scrub(at)
+		if r.tick(1); lowest() != 2 {
+			t.Fatalf("S%d moves down at %v", lowest(), at)
+		}
+	}
+	if checkLayout(t, r.shows("Escape")); lowest() != 4 || r.node("server/4").Rect.Y < r.node("server/9").Rect.Y {
+		t.Errorf("S4 is cut off, but the lowest lane is that of S%d", lowest())
+	}
+}
+
+func TestAViolationOpensOnItsCauses(t *testing.T) {
+	r := charted(t, wide, "stale-read", "0s", "Escape")
+	r.goTo(1e9)
+	r.click("violation/histories")
+	r.settle()
+	r.find("history/finding", `Put of "new" returned before C1's Get began`)
+	r.find("history/operation/", `get → "old"`)
+	r.click("steps/space-time")
+	r.settle()
+	r.find("space/violation", "linearizability")
+	if v := r.view.Verdict.Violations[0]; !r.charts.window.Contains(v.At) || !r.charts.window.Contains(v.Against.At) {
+		t.Errorf("the window %v lacks a part of %+v", r.charts.window, v)
+	}
+	if r.click("space/all"); len(r.charts.space.in.Chain) > 0 {
+		t.Error("the other events stay faint")
+	}
+}
+
+func TestFigure8SideBySide(t *testing.T) {
+	r := charted(t, wide, "figure-8", "2s", "%")
+	r.find("pair/B/first", "1.620")
+	r.find("pair/A/fact/", "Entry 2 x=b, term 3, not committed")
+	r.find("pair/B/fact/", `Value of x "a"`)
+	if r.tree.Find("pair/A/cell/1/1") != nil {
+		t.Error("the shared entry is not folded")
+	}
+	r.click("pair/B/cell/2/2")
+	r.settle()
+	r.find("pair/B/name", "(e)")
+	if !slices.ContainsFunc(r.story.lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
+		t.Errorf("the story of entry 2 in (e) is %v", r.story.lines)
+	}
+}
+
+// The views of a run that continues after a question equal those of a run that continues in another way.
+func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
+	const start = "workload none\nfor 3s\nat 990ms put c1 x a\nat 1s ask \"Done?\" right \"Yes\" \"Secret.\" | \"No\" \"Secret.\"\n"
+	var rigs [2]*rig
+	for i, rest := range []string{"at 1.2s get c2 x", "at 1001ms crash all\nat 1.5s clients 9\nat 2s put c9 y b"} {
+		r := open(t, wide)
+		r.Apply(Open{"test", start + rest})
+		for n := 0; !r.asking() && n < 2000; n++ {
+			r.playing = true
+			r.tick(1)
+		}
+		if rigs[i] = r; !r.asking() {
+			t.Fatalf("there is no question: %s", r.text)
+		}
+	}
+	for _, key := range []string{"#", "}", "0", "$", "%"} {
+		a, b := rigs[0].shows(key), rigs[1].shows(key)
+		if !same(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
+			t.Errorf("after %s, the screen depends on later events", key)
+		}
+	}
+}
+
+func TestPresentedViewsHaveLargeText(t *testing.T) {
+	for _, name := range []string{"figure-8", "servers 9\nclients 9\nworkload none\nat 1s fire 9"} {
+		r := charted(t, draw.Point{X: 1280, Y: 720}, name, "2.1s", "ArrowLeft")
+		r.must(r.Do("restart all"))
+		r.key("F2")
+		for _, key := range []string{"#", "$", "%"} {
+			texts := 0
+			for _, c := range r.shows(key).list.Cmds {
+				if c.Op == draw.OpText && r.areas.stage.Contains(c.Center) {
+					if texts++; c.Size < 20 {
+						t.Errorf("%s: %q has %v points", key, c.Text, c.Size)
+					}
+				}
+			}
+			if texts < 10 {
+				t.Errorf("%s has only %d texts", key, texts)
+			}
+		}
+	}
+}
+
+func TestEachViewIsSavedAsAPicture(t *testing.T) {
+	r := charted(t, phone, "figure-8", "1.9s", "Escape")
+	for _, words := range []string{"S5", "x", "wins term 5", "is linearizable", "(e) entry 2"} {
+		r.Apply(setWindow{From: 16e8, To: 2e9})
+		r.key(";")
+		r.clickAt(r.find("menu/", "as SVG").Rect.Center())
+		if r.host.name != "raftarium-"+views[r.tab].name+".svg" || !strings.Contains(r.host.saved, words) {
+			t.Errorf("%s lacks %q", r.host.name, words)
+		}
+		if slow.On() {
+			r.Apply(saveView(".png"))
+			r.tick(1)
+			_, err := png.Decode(strings.NewReader(r.host.saved))
+			r.must(err)
+		}
+		r.shows("V")
+	}
+}
+
+func TestTheDetailFollowsTheZoom(t *testing.T) {
+	slow.Test(t, "computes over 20,000 operations on one key")
+	r := charted(t, wide, "servers 9\nclients 9\nkeys 1\nfor 80s", "40s", "Escape")
+	for _, key := range []string{"#", "$"} {
+		r.shows(key).shows("0")
+		for range 12 {
+			if n := len(r.shows(")").list.Cmds); n > 5000 {
+				t.Errorf("%s has %d shapes", r.viewLink(), n)
+			}
+		}
+	}
+	r.find("history/finding", "keeps only its first 200")
+	r.find("history/operation/", "in the order")
+	r.shows("#").find("space/event/", "append entr")
+}

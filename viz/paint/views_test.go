@@ -1,0 +1,108 @@
+package paint
+
+import (
+	"runtime"
+	"slices"
+	"testing"
+	"time"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft/core"
+	"raftarium/viz/app/shell"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// longRun is the program with ten minutes of the default run, and a second future from the first minute.
+type longRun struct {
+	*shell.Shell
+	builder builder
+	atlas   *atlas
+}
+
+func newLongRun(b *testing.B, keys int) *longRun {
+	o := shell.Options{
+		Code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()},
+		Host: quietHost{}, Scenario: &script.Scenario{Config: script.DefaultConfig()},
+	}
+	if o.Scenario.Config.Keys = keys; runtime.GOARCH == "wasm" {
+		o.Budget = 1200 // as in the page
+	}
+	s, err := shell.New(o)
+	if err != nil {
+		b.Fatal(err)
+	}
+	for _, err := range []error{s.Seek("62s"), s.Seek("60s"), s.Do("fire 1"), s.Seek("10m"), s.Seek("61s")} {
+		if err != nil {
+			b.Fatal(err)
+		}
+	}
+	r := &longRun{Shell: s, atlas: newAtlas(atlasStart, &noTexture{})}
+	r.rest()
+	runtime.GC()
+	return r
+}
+
+// frame returns the processor time for the input, the replay, the layout and the triangles of a frame.
+// busy is false if nothing had to be done.
+func (r *longRun) frame(d ui.Devices) (took time.Duration, busy bool) {
+	begun := processorTime()
+	if busy = r.Update(shell.Tick{Size: screenSize, Devices: d}); busy && r.Layout() {
+		r.builder.build(r.List(), 1, device{0, 0, screenSize.X, screenSize.Y}, r.atlas)
+	}
+	return processorTime() - begun, busy
+}
+
+// rest returns the time until the picture is complete, at no more than 60 frames a second.
+func (r *longRun) rest() (sum time.Duration) {
+	for took, busy := r.frame(ui.Devices{}); busy; took, busy = r.frame(ui.Devices{}) {
+		sum += max(took, time.Second/shell.TicksPerSecond)
+	}
+	return sum
+}
+
+// BenchmarkViews measures the views of a whole run. zoom goes between ten minutes and 20 ms. pan moves by
+// 40 points in each frame, forwards and backwards, at each level of zoom in turn.
+func BenchmarkViews(b *testing.B) {
+	usual := script.DefaultConfig().Keys
+	for _, c := range []struct {
+		name, button string
+		keys         int
+	}{{"space-time", "spacetime", usual}, {"histories", "histories", usual}, {"one-key", "histories", 1}, {"futures", "compare", usual}} {
+		b.Run(c.name, func(b *testing.B) {
+			for b.Loop() {
+				r := newLongRun(b, c.keys)
+				r.Press("button/"+c.button, false)
+				b.ReportMetric(r.rest().Seconds()*1000, "open-ms")
+				if c.button == "compare" {
+					r.Press("button/play", false)
+					r.measure(b, "play", func(int) draw.Point { return draw.Point{} })
+					continue
+				}
+				r.Press("button/whole", false)
+				r.measure(b, "zoom", func(i int) draw.Point { return draw.Point{Y: float32(i/120%2*40 - 20)} })
+				r.measure(b, "pan", func(i int) draw.Point {
+					if i%80 == 0 {
+						return draw.Point{Y: -160}
+					}
+					return draw.Point{X: float32(40 - i/40%2*80)}
+				})
+			}
+			b.ReportMetric(0, "ns/op")
+		})
+	}
+}
+
+func (r *longRun) measure(b *testing.B, name string, wheel func(frame int) draw.Point) {
+	times := make([]time.Duration, 1200)
+	for i := range times {
+		times[i], _ = r.frame(ui.Devices{Mouse: draw.Point{X: 340 + float32(i/240)*12, Y: 500}, MouseOver: true, Wheel: wheel(i)})
+	}
+	slices.Sort(times)
+	b.ReportMetric(times[len(times)/2].Seconds()*1000, name+"-median-ms")
+	b.ReportMetric(times[len(times)*99/100].Seconds()*1000, name+"-p99-ms")
+	b.ReportMetric(times[len(times)-1].Seconds()*1000, name+"-max-ms")
+}
