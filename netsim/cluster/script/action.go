@@ -22,11 +22,13 @@ type action interface {
 	check(run limits) *Error
 }
 
+var ownPackage = reflect.TypeFor[limits]().PkgPath()
+
 // known returns an action of this package. Pointers to actions, and types that embed one,
 // have the same methods, but no run can carry them out.
 func known(a Action) (action, bool) {
 	t := reflect.TypeOf(a)
-	if t == nil || t.PkgPath() != reflect.TypeFor[limits]().PkgPath() {
+	if t == nil || t.PkgPath() != ownPackage {
 		return nil, false
 	}
 	own, ok := a.(action)

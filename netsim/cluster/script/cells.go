@@ -39,6 +39,9 @@ func rejoin(text, sep string) (joined string, lost *Error, ok bool) {
 		if err != nil || len(row) < 2 {
 			return "", nil, false
 		}
+		if line == 1 {
+			b.Grow(len(text) + 1)
+		}
 		for at, _ := r.FieldPos(0); line < at; line++ { // empty lines count, too
 			b.WriteByte('\n')
 		}
@@ -63,8 +66,7 @@ func rejoin(text, sep string) (joined string, lost *Error, ok bool) {
 func misread(text string) bool {
 	f := file{Scenario: Scenario{Config: DefaultConfig()}}
 	for line := range strings.Lines(text) {
-		f.reading = reading{parser: parser{lexer: lexer{line: strings.TrimRight(line, "\n")}, full: true}}
-		if f.parse(&f.reading) != nil {
+		if f.parseLine(strings.TrimRight(line, "\n"), true) != nil {
 			return true
 		}
 	}

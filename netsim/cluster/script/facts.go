@@ -238,7 +238,7 @@ func (s *standardizer) fact() *Error {
 				rest = rest[end:]
 			}
 		}
-		s.list = pieces(rest)
+		s.list = s.appendPieces(nil, rest)
 		return nil
 	}
 	end := slices.IndexFunc(s.list, func(p piece) bool { return p.is("then", "->", "=>") || lookup(verbs, p.text) != nil })

@@ -15,31 +15,41 @@ func unfenced(text string) string {
 	if !strings.Contains(text, "```") && !strings.Contains(text, "~~~") {
 		return text
 	}
+	fences := 0
+	for line := range strings.Lines(text) {
+		if fenced(line) {
+			fences++
+		}
+	}
+	if fences == 0 || fences%2 == 1 {
+		return text
+	}
 	var b strings.Builder
-	inside, fences := false, 0
+	b.Grow(len(text))
+	inside, f := false, file{Scenario: Scenario{Config: DefaultConfig()}}
 	for line := range strings.Lines(text) {
 		switch {
 		case fenced(line):
 			inside = !inside
-			fences++
 		case inside:
 			b.WriteString(line)
 			continue
-		case statement(line):
+		case f.statement(line):
 			return text
 		}
 		b.WriteByte('\n')
-	}
-	if fences == 0 || inside {
-		return text
 	}
 	return b.String()
 }
 
 // statement reports whether a line is a header line or a step, in any accepted form.
-func statement(line string) bool {
-	text, _ := asRead(line)
-	r := reading{parser: parser{lexer: lexer{line: strings.TrimRight(text, "\n")}, full: true}}
-	f := file{Scenario: Scenario{Config: DefaultConfig()}}
-	return f.parse(&r) == nil && r.first.kind != tokEnd
+func (f *file) statement(line string) bool {
+	line = strings.TrimRight(line, "\n")
+	err := f.parseLine(line, true)
+	if err != nil && len(line) <= maxLine {
+		if form, _ := f.form.rewrite(line, inFile); form.changed() {
+			err = f.parseLine(string(form.text), true)
+		}
+	}
+	return err == nil && f.reading.first.kind != tokEnd
 }

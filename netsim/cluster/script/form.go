@@ -1,6 +1,7 @@
 package script
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -57,7 +58,20 @@ func (f *form) column(col int) int {
 
 // changed reports whether the form differs from the typed line in more than blanks.
 func (f *form) changed() bool {
-	return strings.Join(strings.Fields(f.typed), " ") != string(f.text)
+	rest := f.text
+	for word := range strings.FieldsSeq(f.typed) {
+		if len(rest) < len(f.text) {
+			if len(rest) == 0 || rest[0] != ' ' {
+				return true
+			}
+			rest = rest[1:]
+		}
+		if len(rest) < len(word) || string(rest[:len(word)]) != word {
+			return true
+		}
+		rest = rest[len(word):]
+	}
+	return len(rest) > 0
 }
 
 // char is a character of a line, with its offset and its length in bytes.
@@ -68,9 +82,9 @@ type char struct {
 
 func (c char) end() int { return c.at + c.n }
 
-// characters splits a line.
-func characters(line string) []char {
-	chars := make([]char, 0, len(line))
+// appendCharacters splits a line.
+func appendCharacters(chars []char, line string) []char {
+	chars = slices.Grow(chars, len(line))
 	for i := 0; i < len(line); {
 		r, n := utf8.DecodeRuneInString(line[i:])
 		chars = append(chars, char{r, i, n})
@@ -81,7 +95,7 @@ func characters(line string) []char {
 
 // invisible reports whether a character has no width and no meaning between words.
 func invisible(r rune) bool {
-	return unicode.Is(unicode.Cf, r) || r >= 0xfe00 && r <= 0xfe0f
+	return r >= utf8.RuneSelf && unicode.Is(unicode.Cf, r) || r >= 0xfe00 && r <= 0xfe0f
 }
 
 // isGap reports whether a character separates words.
@@ -99,12 +113,19 @@ var typographic = map[rune]string{
 // syntax replaces typographic and full-width characters, and removes invisible ones. Do not use
 // it on keys, values or notes.
 func syntax(chars []char) []char {
+	if !slices.ContainsFunc(chars, func(c char) bool { return c.r >= utf8.RuneSelf || c.r == 0x1b }) {
+		return chars
+	}
 	out := make([]char, 0, len(chars))
 	for i := 0; i < len(chars); i++ {
 		c := chars[i]
 		if c.r == 0x1b && i+1 < len(chars) && chars[i+1].r == '[' { // colours of a terminal
 			for i += 2; i < len(chars) && (chars[i].r < '@' || chars[i].r > '~'); i++ {
 			}
+			continue
+		}
+		if c.r < utf8.RuneSelf {
+			out = append(out, c)
 			continue
 		}
 		if c.r >= '！' && c.r <= '～' {

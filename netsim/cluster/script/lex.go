@@ -20,13 +20,17 @@ const (
 
 // token is a word of a line.
 type token struct {
-	kind tokenKind
-	text string // without quotes and escapes
-	off  int    // where it starts, in bytes
+	kind    tokenKind
+	isLower bool   // it is known to be a bare word in lower case
+	text    string // without quotes and escapes
+	off     int    // where it starts, in bytes
 }
 
 // lower returns a bare word in lower case, and "" for other tokens.
 func (t token) lower() string {
+	if t.isLower {
+		return t.text
+	}
 	if t.kind != tokWord {
 		return ""
 	}
@@ -81,6 +85,28 @@ func (l *lexer) commentAt(off int) bool {
 
 // next reads a word.
 func (l *lexer) next() token {
+	// Most words consist of ASCII letters and digits, between single blanks.
+	line, start := l.line, l.pos
+	if start < len(line) && line[start] == ' ' {
+		start++
+	}
+	end, upper := start, false
+	for ; end < len(line) && line[end] >= '.' && line[end] <= 'z'; end++ {
+		upper = upper || line[end]-'A' <= 'Z'-'A'
+	}
+	switch {
+	case start == len(line):
+		l.pos = start
+		return token{off: start}
+	case end > start && (end == len(line) || line[end] == ' '):
+		l.pos = end
+		return token{kind: tokWord, isLower: !upper, text: line[start:end], off: start}
+	}
+	return l.nextAny()
+}
+
+// nextAny implements next for all tokens.
+func (l *lexer) nextAny() token {
 	l.skip()
 	start := l.pos
 	switch rest := l.line[start:]; {
@@ -221,6 +247,9 @@ const plainOnly = "only text in UTF-8 or UTF-16 can be read: save the file as UT
 
 // notText returns an error if a line contains bytes that are not text.
 func notText(line string) *Error {
+	if utf8.ValidString(line) && strings.IndexByte(line, 0) < 0 {
+		return nil
+	}
 	for i, r := range line {
 		switch {
 		case r == 0:

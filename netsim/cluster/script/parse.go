@@ -81,7 +81,7 @@ func tooLong(line string) *Error {
 // parser reads the words of one line.
 type parser struct {
 	lexer
-	full  bool      // further errors are only counted: see file.read
+	full  bool      // errors need no text: see file.read
 	start int       // where the action or header line starts
 	verb  *VerbInfo // the current verb or header, for errors
 	whens int       // number of "when" so far
@@ -95,11 +95,17 @@ func (p *parser) fail(t token, want string) *Error {
 	if t.kind == tokEnd && p.err != nil {
 		return p.err
 	}
+	if p.full {
+		return new(Error)
+	}
 	return &Error{Column: column(p.line, t.off), Found: t.found(), Want: want}
 }
 
 // needs returns an error at a token, with the expected input and the verb's examples.
 func (p *parser) needs(t token, what string) *Error {
+	if p.full {
+		return p.fail(t, "")
+	}
 	return p.fail(t, "`"+p.verb.Name+"` takes "+what+", "+p.verb.like())
 }
 
@@ -127,6 +133,11 @@ func (p *parser) prefix() (s Step, err *Error) {
 	if t := p.next(); t.lower() != "at" {
 		return s, p.fail(t, "a step starts with its time, like `at 1.5s crash s1`")
 	}
+	return p.timing()
+}
+
+// timing reads the part of the prefix after "at".
+func (p *parser) timing() (s Step, err *Error) {
 	t := p.next()
 	if t.kind == tokEnd {
 		return s, p.fail(t, "a time and an action belong after `at`, like `at 1.5s crash s1`")
@@ -179,7 +190,7 @@ func (p *parser) action() (Action, *Error) {
 		err = p.finish()
 	}
 	if err == nil {
-		if err = check(a, anyRun); err != nil {
+		if err = a.check(anyRun); err != nil {
 			p.place(err, p.start)
 		}
 	}
@@ -190,5 +201,10 @@ func (p *parser) action() (Action, *Error) {
 }
 
 func digits(s string) bool {
-	return s != "" && strings.Trim(s, "0123456789") == ""
+	for i := range len(s) {
+		if !isDigit(rune(s[i])) {
+			return false
+		}
+	}
+	return s != ""
 }

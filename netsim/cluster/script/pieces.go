@@ -28,15 +28,15 @@ type piece struct {
 // is reports whether the piece is one of some symbols or words.
 func (p piece) is(texts ...string) bool {
 	for _, t := range texts {
-		if p.text == t {
+		if len(p.text) == len(t) && p.text[0] == t[0] && p.text == t {
 			return true
 		}
 	}
 	return false
 }
 
-// pieces splits a part of a line up to its comment.
-func pieces(chars []char) (list []piece) {
+// appendPieces splits a part of the typed line up to its comment.
+func (f *form) appendPieces(list []piece, chars []char) []piece {
 	chars = syntax(chars)
 	gap := true
 	for i := 0; i < len(chars); {
@@ -62,11 +62,7 @@ func pieces(chars []char) (list []piece) {
 			}
 		}
 		p := piece{kind: pieceSign, at: chars[start].at, end: chars[i-1].end(), gap: gap}
-		var b strings.Builder
-		for _, c := range chars[start:i] {
-			b.WriteRune(unicode.ToLower(c.r))
-		}
-		p.text = b.String()
+		p.text = lowered(chars[start:i], f.typed[p.at:p.end])
 		switch {
 		case isDigit(chars[i-1].r) && !unicode.IsLetter(chars[start].r):
 			p.kind = pieceNumber
@@ -80,6 +76,18 @@ func pieces(chars []char) (list []piece) {
 		gap = false
 	}
 	return list
+}
+
+// lowered returns characters in lower case. typed is their part of the line.
+func lowered(chars []char, typed string) string {
+	if len(typed) == len(chars) && hasPrefix(chars, typed) {
+		return strings.ToLower(typed)
+	}
+	var b strings.Builder
+	for _, c := range chars {
+		b.WriteRune(unicode.ToLower(c.r))
+	}
+	return b.String()
 }
 
 func isDigit(r rune) bool { return r >= '0' && r <= '9' }
@@ -126,8 +134,7 @@ func wordEnd(chars []char, i int) int {
 // number reads a number with any separators, as the language writes it. It fails where a
 // separator could be a decimal point or one of thousands.
 func (p piece) number() (string, *Error) {
-	seps := strings.Trim(p.text, "0123456789")
-	if seps == "" {
+	if whole, fraction, point := strings.Cut(p.text, "."); digits(whole) && (!point || digits(fraction)) {
 		return p.text, nil
 	}
 	parts := strings.FieldsFunc(p.text, func(r rune) bool { return !isDigit(r) })

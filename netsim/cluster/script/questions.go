@@ -116,7 +116,7 @@ func (s *standardizer) ask() *Error {
 		for n < len(rest) && closing[rest[n].r] == "" {
 			n++
 		}
-		s.list = pieces(rest[:n])
+		s.list = s.appendPieces(nil, rest[:n])
 		if err := s.words(); err != nil {
 			return err
 		}

@@ -29,7 +29,7 @@ type branching struct {
 
 // readBranching reads a line if it names the format or starts a future.
 func (f *file) readBranching(line string) (is bool, err *Error) {
-	if strings.HasPrefix(line, "at ") {
+	if len(line) < len("needs") || strings.EqualFold(line[:3], "at ") {
 		return false, nil
 	}
 	if lower := strings.ToLower(line); !strings.Contains(lower, "future") && !strings.Contains(lower, "needs") {
@@ -60,7 +60,7 @@ func (f *file) readBranching(line string) (is bool, err *Error) {
 // colons, unusual blanks and blanks before units. A quoted name stays as it is.
 func branchingForm(line string) *form {
 	f := &form{typed: line}
-	chars := undecorated(characters(line))
+	chars := undecorated(appendCharacters(nil, line))
 	if len(chars) == 0 {
 		return f
 	}

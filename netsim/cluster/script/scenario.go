@@ -24,7 +24,12 @@ const MaxFile = 16 << 20
 // Parse returns an *[Errors] for invalid input, and wraps an error of r. It does not check that the
 // named servers and rules exist, because flags may still change the configuration. [Scenario.Check]
 // does that.
-func Parse(r io.Reader, name string) (*Scenario, error) {
+func Parse(r io.Reader, name string) (*Scenario, error) { return parseFile(r, name, nil) }
+
+// largeFile is the size, in bytes, above which a file is checked before its steps are stored.
+const largeFile = 1 << 20
+
+func parseFile(r io.Reader, name string, early *earlyCheck) (*Scenario, error) {
 	data, err := readAll(r)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cmp.Or(name, "scenario"), err)
@@ -38,36 +43,49 @@ func Parse(r io.Reader, name string) (*Scenario, error) {
 		return nil, &Errors{List: []*Error{lost}}
 	}
 	source := Source{Name: name, Text: text}
-	if len(text) > 1<<20 { // check a large file first, so that an invalid one allocates no steps
-		if _, err := source.read(false); err != nil {
+	if len(text) > largeFile {
+		if _, err := source.read(false, early); err != nil {
 			return nil, err
 		}
 	}
-	return source.read(true)
+	return source.read(true, nil)
 }
 
-// read reads the lines of a file. Without keep, it only finds errors.
-func (s Source) read(keep bool) (*Scenario, error) {
+// read reads the lines of a file. Without keep, it only finds errors. early may be nil.
+func (s Source) read(keep bool, early *earlyCheck) (*Scenario, error) {
 	f := file{
 		Scenario: Scenario{Config: DefaultConfig(), Set: make(map[string]bool), Source: s},
-		headerAt: make(map[string]int), keep: keep,
+		headerAt: make(map[string]int), keep: keep, early: early,
 	}
-	for line := range strings.Lines(s.Text) {
-		f.line++
-		if err := f.read(strings.TrimRight(line, "\n")); err != nil {
-			err.File, err.Line = s.Name, f.line
-			if f.errs.add(err); f.errs.More == maxCounted || err.Want == plainOnly || f.hopeless {
-				break // other errors would only repeat this one
-			}
-		}
+	if keep {
+		f.readLines(s.Text)
+	} else {
+		f.checkBlocks(s.Text)
 	}
 	f.endFutures()
 	if err := f.errs.or(); err != nil {
 		return nil, err
 	}
+	if early != nil {
+		return nil, early.result(&f)
+	}
 	// Only comments may contain bytes that are not UTF-8.
 	f.Source.Text = strings.ToValidUTF8(s.Text, "\ufffd")
 	return &f.Scenario, nil
+}
+
+// readLines reads the next lines. It returns false if further errors would only repeat the last one.
+func (f *file) readLines(text string) bool {
+	for line := range strings.Lines(text) {
+		f.line++
+		if err := f.read(strings.TrimSuffix(line, "\n")); err != nil {
+			err.File, err.Line = f.Source.Name, f.line
+			if f.errs.add(err); f.errs.More == maxCounted || err.Want == plainOnly || f.hopeless {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // readAll reads at most MaxFile+1 bytes, enough to detect a file that is too large.
@@ -105,6 +123,8 @@ type file struct {
 	line      int            // number of the current line
 	reading   reading        // of the current line, reused to save memory
 	keep      bool           // the steps are kept
+	early     *earlyCheck    // nil if only the syntax is checked
+	form      standardizer   // of the current line, reused like reading
 	headerAt  map[string]int // line number of each header line, by name
 	stepsAt   int            // line number of the first step, 0 before it
 	lastAt    Step           // the last step with a valid time
@@ -124,29 +144,34 @@ type reading struct {
 
 // read reads a line: as it is or, if that fails, in its standard form.
 func (f *file) read(line string) *Error {
+	if line == "" {
+		return nil
+	}
 	if err := tooLong(line); err != nil {
 		return err
 	}
 	if is, err := f.readBranching(line); is {
 		return err
 	}
-	// Suggestions are slow to compute, so the parser omits them once the error list is full.
+	// Texts of errors are slow to compute. They are not needed for a line with a valid standard
+	// form, or once the error list is full.
 	r := &f.reading
-	*r = reading{parser: parser{lexer: lexer{line: line}, full: len(f.errs.List) == maxErrors}}
-	err := f.parse(r)
+	err := f.parseLine(line, true)
+	r.full = len(f.errs.List) == maxErrors
 	// Bytes of an unknown encoding do no harm in a comment.
 	unknown := notText(line)
 	if err == nil && r.comment != 0 && unknown != nil && unknown.Column >= column(line, r.comment-1) {
 		unknown = nil
 	}
 	if err != nil && !r.full {
-		form, ambiguous := standard(line, inFile)
+		form, ambiguous := f.form.rewrite(line, inFile)
 		if ambiguous != nil {
 			return ambiguous
 		}
 		if form.changed() && (unknown == nil || notText(string(form.text)) == nil) {
-			return f.readForm(form, err)
+			return f.readForm(form)
 		}
+		err = f.parseLine(line, false)
 	}
 	if unknown != nil {
 		return unknown
@@ -157,18 +182,27 @@ func (f *file) read(line string) *Error {
 	return err
 }
 
-// readForm reads the standard form of a line in place of the line, whose error was err.
-func (f *file) readForm(form *form, err *Error) *Error {
-	r := reading{parser: parser{lexer: lexer{line: string(form.text)}}}
-	again := f.parse(&r)
-	if early := f.take(&r); early != nil {
+// readForm reads the standard form of a line in place of the line, which is invalid as typed.
+func (f *file) readForm(form *form) *Error {
+	stepsAt, lastAt := f.stepsAt, f.lastAt
+	again := f.parseLine(string(form.text), false)
+	if early := f.take(&f.reading); early != nil {
 		again = early
 	}
 	if again == nil {
 		return nil
 	}
 	again.Column = form.column(again.Column)
-	return later(err, again)
+	before := file{Scenario: f.Scenario, stepsAt: stepsAt, lastAt: lastAt}
+	return later(before.parseLine(form.typed, false), again)
+}
+
+// parseLine parses a line into f.reading. With full, an error has no text.
+func (f *file) parseLine(line string, full bool) *Error {
+	r := &f.reading
+	r.parser, r.name, r.timed = parser{}, "", false
+	r.line, r.full = line, full
+	return f.parse(r)
 }
 
 // parse reads a line without regard to those before it, except that no header line
@@ -177,11 +211,10 @@ func (f *file) parse(r *reading) (err *Error) {
 	if r.first = r.next(); r.first.kind == tokEnd && r.err == nil {
 		return nil
 	}
-	r.pos = r.first.off
 	word := r.first.lower()
 	switch {
 	case word == "at":
-		if r.step, err = r.prefix(); err != nil {
+		if r.step, err = r.timing(); err != nil {
 			return err
 		}
 		r.timed = true
@@ -193,7 +226,7 @@ func (f *file) parse(r *reading) (err *Error) {
 	case f.stepsAt != 0:
 		return r.fail(r.first, f.misplaced(word, r.line))
 	}
-	r.config = f.Config
+	r.pos, r.config = r.first.off, f.Config
 	r.name, err = r.header(&r.config)
 	return err
 }
@@ -203,7 +236,7 @@ func (f *file) parse(r *reading) (err *Error) {
 // time.
 func (f *file) take(r *reading) *Error {
 	switch {
-	case r.first.lower() == "at" && f.stepsAt == 0:
+	case f.stepsAt == 0 && r.first.lower() == "at":
 		f.stepsAt = f.line
 	case r.name != "":
 		if before := f.headerAt[r.name]; before != 0 {
@@ -234,6 +267,8 @@ func (f *file) take(r *reading) *Error {
 	}
 	if s.Action != nil && (f.keep || f.format2) {
 		f.Steps = append(f.Steps, s)
+	} else if s.Action != nil && f.early != nil {
+		f.early.step(f, s)
 	}
 	return nil
 }
@@ -290,7 +325,7 @@ func (s *Scenario) Check(known *Known) error {
 
 // checkSteps adds the errors in the steps of one future.
 func (s *Scenario) checkSteps(steps []Step, known *Known, errs *Errors) {
-	run := limits{servers: FirstServers(min(s.Config.Servers, MaxServers)), clients: s.Config.Clients, rules: known.rules()}
+	run := s.limits(known)
 	var before Step
 	for _, step := range steps {
 		if step.At < before.At {
@@ -298,16 +333,29 @@ func (s *Scenario) checkSteps(steps []Step, known *Known, errs *Errors) {
 				Want: "the step before is at " + durationString(before.At.Duration()) + ", and times never go back"})
 		}
 		before = step
-		run.full = len(errs.List) == maxErrors
-		if err := check(step.Action, run); err != nil {
-			if len(errs.List) < maxErrors { // finding the position scans the file
-				s.place(err, step)
-			}
-			errs.add(err)
+		s.checkStep(step, &run, errs)
+	}
+}
+
+// limits returns the valid arguments of the first step.
+func (s *Scenario) limits(known *Known) limits {
+	return limits{servers: FirstServers(min(s.Config.Servers, MaxServers)), clients: s.Config.Clients, rules: known.rules()}
+}
+
+// checkStep adds the error of a step, and updates run for the next one.
+func (s *Scenario) checkStep(step Step, run *limits, errs *Errors) {
+	if errs.More == maxCounted {
+		return
+	}
+	run.full = len(errs.List) == maxErrors
+	if err := check(step.Action, *run); err != nil {
+		if len(errs.List) < maxErrors { // finding the position scans the file
+			s.place(err, step)
 		}
-		if a, ok := step.Action.(resizing); ok {
-			a.resize(&run)
-		}
+		errs.add(err)
+	}
+	if a, ok := step.Action.(resizing); ok {
+		a.resize(run)
 	}
 }
 

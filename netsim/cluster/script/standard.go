@@ -22,9 +22,17 @@ const (
 // returns the line as it is where it knows no better one. The error names a number that
 // has two meanings.
 func standard(line string, where place) (*form, *Error) {
-	f := &form{typed: line}
-	chars := undecorated(characters(line))
-	list := pieces(chars)
+	return new(standardizer).rewrite(line, where)
+}
+
+// rewrite implements standard. It reuses the memory of its last result.
+func (s *standardizer) rewrite(line string, where place) (*form, *Error) {
+	f := &s.form
+	f.typed, f.text, f.from = line, f.text[:0], f.from[:0]
+	s.allChars = appendCharacters(s.allChars[:0], line)
+	chars := undecorated(s.allChars)
+	s.allPieces = s.appendPieces(s.allPieces[:0], chars)
+	list := s.allPieces
 	if len(list) == 0 || where == inFile && separator(list) {
 		return f, nil
 	}
@@ -35,7 +43,7 @@ func standard(line string, where place) (*form, *Error) {
 		}
 		list = list[1:]
 	}
-	s := standardizer{form: f, chars: chars, list: list}
+	s.chars, s.list, s.rest, s.whens = chars, list, nil, 0
 	return f, s.line(where)
 }
 
@@ -116,11 +124,15 @@ func separator(list []piece) bool {
 
 // standardizer rewrites one line.
 type standardizer struct {
-	*form
+	form
 	chars []char  // the line without its decoration
 	list  []piece // the part that is left to read
 	rest  []char  // the text of all arguments
 	whens int     // number of "when" so far
+
+	// Reused memory.
+	allChars  []char
+	allPieces []piece
 }
 
 // line reads a time, if there is one, and a verb or header with its arguments.
@@ -196,7 +208,8 @@ func (s *standardizer) statement(infos []VerbInfo) *Error {
 		return nil
 	}
 	verb := s.list[0]
-	if verb.kind != pieceWord || lookup(infos, verb.text) == nil {
+	info := lookup(infos, verb.text)
+	if verb.kind != pieceWord || info == nil {
 		s.copy(s.from(verb.at))
 		return nil
 	}
@@ -204,7 +217,7 @@ func (s *standardizer) statement(infos []VerbInfo) *Error {
 	s.list = s.list[1:]
 	s.pass(":", "=", ",", ";")
 	s.rest = s.from(verb.end)
-	if info := lookup(infos, verb.text); info.standard != nil {
+	if info.standard != nil {
 		return info.standard(s)
 	}
 	return s.words()
@@ -245,7 +258,11 @@ var fillers = []string{",", ";", ":", "=", "&", "+", "and", ".", `"`, "'", "<->"
 
 // argument reads the argument that begins with a piece, and returns the index of the next.
 func (s *standardizer) argument(i int) (int, *Error) {
-	p := s.list[i]
+	p := &s.list[i]
+	if p.kind == pieceWord && isName(p.text) {
+		s.word(p.text, p.at)
+		return i + 1, nil
+	}
 	sign := ""
 	if p.is("-", "+") && i+1 < len(s.list) && s.list[i+1].kind == pieceNumber {
 		sign = p.text
@@ -288,6 +305,9 @@ func (s *standardizer) upper(i int, sign string) (b amount, next int, ok bool) {
 	return b, next, ok && err == nil && b.unit != "%"
 }
 
+// shortNames maps words for servers and clients to the letter of their names.
+var shortNames = map[string]string{"server": "s", "servers": "s", "node": "s", "s": "s", "client": "c", "c": "c"}
+
 // name reads a name such as s1, also as "server 1", or any other word.
 func (s *standardizer) name(i int) int {
 	p := s.list[i]
@@ -297,7 +317,7 @@ func (s *standardizer) name(i int) int {
 		digits = s.list[next].text
 		next++
 	}
-	short := map[string]string{"server": "s", "servers": "s", "node": "s", "s": "s", "client": "c", "c": "c"}[letters]
+	short := shortNames[letters]
 	if short != "" && digits != "" {
 		s.word(short+digits, p.at)
 		return next
@@ -324,7 +344,7 @@ func (s *standardizer) texts(rest []char, n int) *Error {
 		rest = rest[end:]
 	}
 	rest = trimmed(rest)
-	if s.list = pieces(rest); len(s.list) > 1 && s.list[0].text == "via" {
+	if s.list = s.appendPieces(nil, rest); len(s.list) > 1 && s.list[0].text == "via" {
 		return s.words()
 	}
 	if !hasPrefix(rest, "//") {
@@ -363,6 +383,9 @@ func charsIn(chars []char, bytes int) int {
 
 // string returns characters as they were typed.
 func (s *standardizer) string(chars []char) string {
+	if n := len(chars); n > 0 && chars[n-1].end()-chars[0].at == n { // adjacent bytes
+		return s.typed[chars[0].at:chars[n-1].end()]
+	}
 	var b strings.Builder
 	for _, c := range chars {
 		b.WriteString(s.typed[c.at:c.end()])

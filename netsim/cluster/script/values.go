@@ -33,11 +33,16 @@ func (p *parser) eventID() (netsim.EventID, *Error) {
 // duration reads a duration.
 func (p *parser) duration(t token) (time.Duration, *Error) {
 	p.valueAt = t
-	d, err := netsim.ParseDuration(t.lower())
+	if p.full && t.text != "0" && digits(t.text) { // frequent, as in "5 ms"
+		return 0, p.fail(t, "")
+	}
+	d, err := time.ParseDuration(t.lower())
 	switch {
-	case err == nil && d <= MaxDuration:
+	case err == nil && d >= 0 && d <= MaxDuration:
 		return d, nil
-	case err == nil:
+	case p.full:
+		return 0, p.fail(t, "")
+	case err == nil && d > 0:
 		return 0, p.fail(t, "the longest time is "+durationString(MaxDuration))
 	case t.kind == tokWord && t.text[0] == '-':
 		return 0, p.fail(t, "a duration is 0 or more")

@@ -113,11 +113,12 @@ func cloneInfos(infos []VerbInfo) []VerbInfo {
 }
 
 func lookup(infos []VerbInfo, name string) *VerbInfo {
-	i := slices.IndexFunc(infos, func(v VerbInfo) bool { return v.Name == name })
-	if i < 0 {
-		return nil
+	for i := range infos {
+		if v := &infos[i]; len(v.Name) == len(name) && v.Name[0] == name[0] && v.Name == name {
+			return v
+		}
 	}
-	return &infos[i]
+	return nil
 }
 
 func names(infos []VerbInfo) []string {

@@ -105,7 +105,7 @@ func (m *model) fileName() string {
 type Open struct{ Name, Text string }
 
 func (i Open) apply(m *model) {
-	sc, err := script.Parse(strings.NewReader(i.Text), i.Name)
+	sc, err := script.ParseFor(strings.NewReader(i.Text), i.Name, m.code.Known(), nil)
 	if err == nil {
 		err = sc.Check(m.code.Known())
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"io"
 	"runtime"
 	"runtime/debug"
 	"weak"
@@ -92,3 +93,27 @@ func widen() {
 //
 //go:noinline
 func grow() { runtime.KeepAlive(make([]byte, room)) }
+
+// frugalReader makes garbage collections frequent once its input is large. Otherwise the garbage
+// of the parser would grow to several times the size of the file.
+type frugalReader struct {
+	io.Reader
+	bytes   int
+	frugal  bool
+	percent int // the value of GOGC before
+}
+
+func (r *frugalReader) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	if r.bytes += n; r.bytes >= 1<<20 && !r.frugal {
+		r.frugal, r.percent = true, debug.SetGCPercent(40)
+	}
+	return n, err
+}
+
+// done restores the frequency of collections.
+func (r *frugalReader) done() {
+	if r.frugal {
+		debug.SetGCPercent(r.percent)
+	}
+}

@@ -188,6 +188,23 @@ func Quote(s string) string {
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
+// override applies the flags that correspond to header lines.
+func (o *runOptions) override(c *script.Config, changed func(string) bool) error {
+	var wrong []error
+	for _, h := range script.Headers() {
+		if !changed(h.Name) {
+			continue
+		}
+		if err := c.Set(h.Name, o.settings[h.Name].text); err != nil {
+			wrong = append(wrong, fmt.Errorf("--%s: %w", h.Name, err))
+		}
+	}
+	if len(wrong) > 0 {
+		return misuse{errors.Join(wrong...)}
+	}
+	return nil
+}
+
 // plan returns the scenario to run. It combines the defaults, the file and the flags, in this
 // order.
 func plan(ctx context.Context, p Program, o runOptions, changed func(string) bool, s Streams) (*script.Scenario, error) {
@@ -195,24 +212,16 @@ func plan(ctx context.Context, p Program, o runOptions, changed func(string) boo
 	if o.at != "" { // the run needs no end, and another length would move its random faults
 		read = openScenario
 	}
-	sc, err := read(ctx, o.scenario, p, s)
+	flags := func(c *script.Config) error { return o.override(c, changed) }
+	sc, err := read(ctx, o.scenario, p, s, flags)
 	if err != nil {
 		return nil, err
 	}
 	if sc == nil {
 		sc = &script.Scenario{Config: script.DefaultConfig()}
 	}
-	var wrong []error
-	for _, h := range script.Headers() {
-		if !changed(h.Name) {
-			continue
-		}
-		if err := sc.Config.Set(h.Name, o.settings[h.Name].text); err != nil {
-			wrong = append(wrong, fmt.Errorf("--%s: %w", h.Name, err))
-		}
-	}
-	if len(wrong) > 0 {
-		return nil, misuse{errors.Join(wrong...)}
+	if err := flags(&sc.Config); err != nil {
+		return nil, err
 	}
 	if err := sc.Check(p.Code.Known()); err != nil {
 		return nil, misuse{flagged(err)}

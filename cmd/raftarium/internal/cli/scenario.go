@@ -24,7 +24,7 @@ const addressName = "the address"
 
 // checkedScenario reads and checks a scenario that flags do not change.
 func checkedScenario(ctx context.Context, name string, p Program, s Streams) (*script.Scenario, error) {
-	sc, err := openScenario(ctx, name, p, s)
+	sc, err := openScenario(ctx, name, p, s, nil)
 	if sc == nil {
 		return nil, err
 	}
@@ -36,8 +36,8 @@ func checkedScenario(ctx context.Context, name string, p Program, s Streams) (*s
 
 // readScenario reads a scenario for a run that must end. A run that was saved from free play
 // contains `for 0s`, and gets the default length.
-func readScenario(ctx context.Context, name string, p Program, s Streams) (*script.Scenario, error) {
-	sc, err := openScenario(ctx, name, p, s)
+func readScenario(ctx context.Context, name string, p Program, s Streams, flags func(*script.Config) error) (*script.Scenario, error) {
+	sc, err := openScenario(ctx, name, p, s, flags)
 	if sc != nil {
 		limit(sc)
 	}
@@ -62,10 +62,10 @@ func extend(sc *script.Scenario) {
 // openScenario reads a scenario. name is a file, "-" for standard input, "bug:NAME" for a seeded
 // bug, a link, or a built-in scenario.
 //
-// For "" it returns nil. It does not check the configuration, because
-// flags may still change it. An error in the file is misuse; a file that exists and cannot be read
+// For "" it returns nil. The caller must apply flags, which may be nil, and check the result: see
+// script.ParseFor. An error in the file is misuse; a file that exists and cannot be read
 // is not. openScenario stops waiting for input when ctx ends.
-func openScenario(ctx context.Context, name string, p Program, s Streams) (*script.Scenario, error) {
+func openScenario(ctx context.Context, name string, p Program, s Streams, flags func(*script.Config) error) (*script.Scenario, error) {
 	if name == "" {
 		return nil, nil
 	}
@@ -75,7 +75,7 @@ func openScenario(ctx context.Context, name string, p Program, s Streams) (*scri
 	}
 	read := make(chan result, 1)
 	go func() {
-		sc, err := waitForScenario(name, p, s)
+		sc, err := waitForScenario(name, p, s, flags)
 		read <- result{sc, err}
 	}()
 	select {
@@ -87,7 +87,7 @@ func openScenario(ctx context.Context, name string, p Program, s Streams) (*scri
 }
 
 // waitForScenario is openScenario without a context.
-func waitForScenario(name string, p Program, s Streams) (*script.Scenario, error) {
+func waitForScenario(name string, p Program, s Streams, flags func(*script.Config) error) (*script.Scenario, error) {
 	r, shown := s.In, name
 	if bug, ok := strings.CutPrefix(name, bugPrefix); ok {
 		b, err := findBug(p, bug)
@@ -124,9 +124,14 @@ func waitForScenario(name string, p Program, s Streams) (*script.Scenario, error
 		defer f.Close()
 		r, shown = f, file
 	}
-	sc, err := script.Parse(r, shown)
+	in := frugalReader{Reader: r}
+	defer in.done()
+	sc, err := script.ParseFor(&in, shown, p.Code.Known(), flags)
+	if _, wrong := errors.AsType[misuse](err); wrong {
+		return nil, err
+	}
 	if _, wrong := errors.AsType[*script.Errors](err); wrong {
-		return nil, misuse{err}
+		return nil, misuse{flagged(err)}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading the scenario: %w", err)

@@ -8,6 +8,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -136,7 +137,7 @@ func (r *Reader) ends(p []byte) int {
 
 // decode decodes some more UTF-16.
 func (r *Reader) decode() {
-	out := r.out[:0]
+	out := slices.Grow(r.out[:0], sample+utf8.UTFMax)
 	for len(out) < sample {
 		u, err := r.unit()
 		if err != nil {
@@ -160,15 +161,15 @@ func (r *Reader) decode() {
 }
 
 func (r *Reader) unit() (uint16, error) {
-	var b [2]byte
+	b, err := r.in.Peek(2)
 	// Half a character at the end comes from a cut file, or from a line feed that a tool
 	// appended in another encoding.
-	if _, err := io.ReadFull(r.in, b[:]); errors.Is(err, io.ErrUnexpectedEOF) {
-		return 0, io.EOF
-	} else if err != nil {
+	if err != nil {
 		return 0, err
 	}
-	return r.join(b[:]), nil
+	u := r.join(b)
+	r.in.Discard(2) // they were peeked
+	return u, nil
 }
 
 func (r *Reader) join(b []byte) uint16 {

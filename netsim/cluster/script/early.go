@@ -1,0 +1,57 @@
+package script
+
+import (
+	"errors"
+	"io"
+)
+
+// ParseFor is like [Parse], for a caller that will change the configuration with adjust and then
+// call [Scenario.Check] with known. adjust may be nil. For a large file, ParseFor already returns
+// the errors of that check, so that an invalid file does not fill the memory with its steps. The
+// configuration of the result is not adjusted.
+func ParseFor(r io.Reader, name string, known *Known, adjust func(*Config) error) (*Scenario, error) {
+	return parseFile(r, name, &earlyCheck{known: known, adjust: adjust})
+}
+
+// earlyCheck does the work of Scenario.Check while the steps are read.
+type earlyCheck struct {
+	known  *Known
+	adjust func(*Config) error
+
+	begun  bool
+	run    limits
+	errs   Errors
+	failed error // of adjust
+}
+
+// begin checks the header, and the steps that the file has stored.
+func (c *earlyCheck) begin(f *file) {
+	c.begun = true
+	sc := f.Scenario
+	if c.adjust != nil {
+		c.failed = c.adjust(&sc.Config)
+	}
+	if errs, ok := errors.AsType[*Errors](sc.Check(c.known)); ok {
+		c.errs = *errs
+	}
+	c.run = sc.limits(c.known)
+}
+
+// step checks a step that the file does not store.
+func (c *earlyCheck) step(f *file, s Step) {
+	if !c.begun {
+		c.begin(f)
+	}
+	f.checkStep(s, &c.run, &c.errs)
+}
+
+// result returns the errors after the last line.
+func (c *earlyCheck) result(f *file) error {
+	if !c.begun {
+		c.begin(f)
+	}
+	if c.failed != nil {
+		return c.failed
+	}
+	return c.errs.or()
+}
