@@ -144,3 +144,23 @@ func TestTheStateAtATimeIsThatOfTheInterface(t *testing.T) {
 		}
 	}
 }
+
+func TestUntilGoesBackToAViolationThatOnlyTheFinalCheckFinds(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	const text = "without check-applied-entry\nfaults partition,crash\nloss 3%\nseed 5\nfor 8s\n"
+	rep, status := decoded[report](t, text, "run", "-")
+	found := 0
+	for i, v := range rep.Verdict.Violations {
+		if !strings.Contains(v.Text, "no order of the operations") {
+			continue
+		}
+		found++
+		st, stopped := decoded[state.State](t, text, "run", "-", "--until", failure.At(i+1))
+		if stopped != status || st.Events != v.Event || st.Verdict.Violations[i].Text != v.Text {
+			t.Errorf("status %d after %d events, want %d at %+v", stopped, st.Events, status, v)
+		}
+	}
+	if found == 0 {
+		t.Fatal("the history is linearizable: choose another seed")
+	}
+}
