@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"maps"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -48,6 +49,9 @@ func (n *narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string,
 func (n *narrator) say(kind NoteKind, id raft.ID, term raft.Term, text string) {
 	n.write(Note{ID: n.w.event, At: n.w.sim.Now(), Kind: kind, Text: text, Server: id, Term: term})
 }
+
+// lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
+func (n *narrator) lacks(rule string) bool { return slices.Contains(n.w.without, rule) }
 
 // received returns the message that a server receives in the current event, or nil.
 func (n *narrator) received(s *server) any {

@@ -19,7 +19,7 @@ func planCrash(w *World, a script.Crash) (effect, error) {
 	ids, err := w.targets(a.Servers, mustBeUp)
 	return func() string {
 		w.each(ids, w.crash)
-		return done("crash", ids, "Every server is down already")
+		return done("%s crashes", "%s crash", ids, "Every server is down already")
 	}, err
 }
 
@@ -37,7 +37,7 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 		if back {
 			w.tellClients()
 		}
-		return done("restart", ids, "Every server is up already")
+		return done("%s restarts", "%s restart", ids, "Every server is up already")
 	}, err
 }
 
@@ -49,7 +49,7 @@ func planPause(w *World, a script.Pause) (effect, error) {
 	})
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.Pause(s.node) })
-		return done("pause", ids, "Every server is down or paused already")
+		return done("%s is paused", "%s are paused", ids, "Every server is down or paused already")
 	}, err
 }
 
@@ -63,7 +63,7 @@ func planResume(w *World, a script.Resume) (effect, error) {
 				w.tellSaved(s)
 			}
 		})
-		return done("resume", ids, "No server is paused")
+		return done("%s resumes", "%s resume", ids, "No server is paused")
 	}, err
 }
 
@@ -77,7 +77,7 @@ func planTimeout(w *World, a script.Timeout) (effect, error) {
 		if len(ids) == 0 {
 			return "No server has a running election timer"
 		}
-		return "You let the election " + aOr(len(ids), "timer", "timers") + " of " + names(ids) + " run out"
+		return "The election " + aOr(len(ids), "timer", "timers") + " of " + names(ids) + aOr(len(ids), " is", " are") + " made to run out"
 	}, err
 }
 
@@ -86,7 +86,7 @@ func planTransfer(w *World, a script.Transfer) (effect, error) {
 		leader := w.leader()
 		leader.handsTo, leader.handsOver = a.To, leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
-		return "You ask " + name(leader.id) + " to transfer leadership to " + name(a.To)
+		return name(leader.id) + " is asked to transfer leadership to " + name(a.To)
 	}, refuseTransfer(w, a.To)
 }
 

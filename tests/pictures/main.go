@@ -39,6 +39,9 @@ var shots = []shot{
 	{name: "question", address: "open=lesson-6&step=4", press: "tab/cluster"},
 	{name: "present", address: "open=lesson-6&step=4&present=1", press: "button/later"},
 	{name: "futures", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
+	{name: "space-time", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
+	{name: "two-futures", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
+	{name: "histories", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
 	{name: "election", scenario: "election", until: 98 * time.Millisecond, press: "server/2"},
 	{name: "partition", scenario: "partition", until: 1810 * time.Millisecond, press: "server/1"},
 	{name: "joint", scenario: "grow", until: 2070 * time.Millisecond, press: "server/4"},
@@ -140,7 +143,7 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 // play advances the run to the time of a shot.
 func play(p *browser.Page, s shot) error {
 	// From here on, the run is paused and advances only on request.
-	if _, err := browser.Eval[bool](p, `raftarium.press('button/play')`); err != nil {
+	if _, err := browser.Eval[bool](p, `raftarium.seek(1) === ''`); err != nil {
 		return err
 	}
 	// Advance in small steps, so that the timeline records all events.

@@ -47,7 +47,7 @@ func snapshotBefore(s *cluster.ServerView, i raft.Index) bool {
 }
 
 func (f *Frame) arrangeSlideGrid(area draw.Rect) slideGrid {
-	names, least := f.em(3), f.em(1.65)
+	names, least := f.em(3), f.em(1.5)
 	l := slideGrid{left: area.X + names, key: f.slideKey(), members: f.membersDiffer()}
 	for i := range f.View.Servers {
 		s := &f.View.Servers[i]
@@ -60,7 +60,7 @@ func (f *Frame) arrangeSlideGrid(area draw.Rect) slideGrid {
 	}
 	room := area.W - names
 	l.from, l.to = logRange(f.View, int(room/least))
-	if l.from == 1 && !l.members && float32(l.to)*least*1.15 > room-l.extra { // whole logs matter more
+	if l.from == 1 && !l.members && float32(l.to)*least*1.4 > room-l.extra { // whole logs matter more
 		l.extra = 0
 	}
 	room -= l.extra
@@ -126,6 +126,9 @@ func (f *Frame) extraOf(l *slideGrid, s *cluster.ServerView) string {
 func (f *Frame) slideLogs(area draw.Rect) {
 	v, th, t := f.View, f.theme(), &f.scratch().texts
 	head, foot := f.em(1.5), f.em(1.7)
+	if need := head + f.em(1.3)*float32(len(v.Servers)); need < area.H && need+foot > area.H && len(v.Verdict.Violations) == 0 {
+		foot = 0 // all logs in place of the legend
+	}
 	n := min(len(v.Servers), int((area.H-head-foot)/f.em(1.3)))
 	if n <= 0 || area.W < f.em(10) {
 		return
@@ -168,7 +171,7 @@ func (f *Frame) slideLogs(area draw.Rect) {
 		row.Y += pitch
 	}
 	row.Y, row.H = row.Y+f.em(0.3), foot-f.em(0.3)
-	f.slideFoot(row, len(v.Servers)-n, l.to > 0 && !f.Options.Asking)
+	f.slideFoot(row, len(v.Servers)-n, l.to > 0 && foot > 0 && !f.Options.Asking)
 }
 
 // slideRow draws the name of a server, its snapshot, its entries and its commit index.
@@ -254,7 +257,11 @@ func (f *Frame) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, who
 		f.hatch(inset(r, 2), th.Text, committed)
 	}
 	what, term := f.scratch().cell(e), f.termText(e.Term)
-	termAt, whatAt, termW := r, r, f.width(term, draw.SansBold, sizeSlide)+f.em(0.6)
+	size := float32(sizeSlide)
+	if r.H >= f.em(2) && r.W >= 1.25*(l.command+f.width(term, draw.SansBold, size))+f.em(1.3) {
+		size *= 1.25
+	}
+	termAt, whatAt, termW := r, r, f.width(term, draw.SansBold, size)+f.em(0.6)
 	switch high := r.H >= f.em(2.3); {
 	case r.W-termW >= l.command+f.em(0.4) || !high && r.W-termW >= f.em(3.4):
 		whatAt.W -= termW
@@ -265,9 +272,9 @@ func (f *Frame) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, who
 	}
 	if termAt != r {
 		f.List.Rect(termAt, radius, shade)
-		f.text(whatAt.Center(), f.fitCell(what, draw.Sans, sizeSlide, whatAt.W-f.em(0.25)), draw.Sans, sizeSlide, draw.Center, ink)
+		f.text(whatAt.Center(), f.fitCell(what, draw.Sans, size, whatAt.W-f.em(0.25)), draw.Sans, size, draw.Center, ink)
 	}
-	f.text(termAt.Center(), term, draw.SansBold, sizeSlide, draw.Center, ink)
+	f.text(termAt.Center(), term, draw.SansBold, size, draw.Center, ink)
 	me := ThingCell(s.ID, i)
 	f.causeBox(me, whole, radius)
 	if f.Options.Selected == me || f.Options.Hover == me {

@@ -28,7 +28,7 @@ func (s *Shell) Layout() bool {
 	c.Begin(s.list, &s.tree)
 
 	f := scene.Frame{View: &s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
-		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under, Asking: s.asking(),
+		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under, Whole: s.guided(), Asking: s.asking(),
 	}}
 	c.Touch = narrow(s.size) || s.touch
 	f.Options.Narrow, f.Options.Touch, f.Options.Causes = narrow(s.size), c.Touch, s.story.causes(&s.view)
@@ -36,6 +36,7 @@ func (s *Shell) Layout() bool {
 		s.drawer = noDrawer
 	}
 	*a = s.arrange(&f.Options)
+	s.widen(a)
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
@@ -49,6 +50,9 @@ func (s *Shell) Layout() bool {
 	if s.dialog != noDialog {
 		s.place(&s.dialogs, &f, a.whole)
 	}
+	if s.charts.saving != "" {
+		s.savePicture()
+	}
 	if s.tree.Find(s.focus) == nil {
 		s.focus = ""
 	}
@@ -61,6 +65,7 @@ func (s *Shell) drawWindow(f frame) {
 	s.drawView(f)
 	s.place(&s.logs, f, a.logs)
 	s.place(&s.timeline, f, a.timeline)
+	s.markWindow()
 	s.drawSides(f)
 	if a.narrow {
 		s.drawTransport(a.transport)

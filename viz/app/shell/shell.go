@@ -119,7 +119,9 @@ func New(o Options) (*Shell, error) {
 	} else {
 		s.describe(o.Name, o.Text)
 	}
-	s.preview()
+	if s.preview(); s.guided() {
+		s.enterAt(0)
+	}
 	if o.Scenario == nil && s.library.custom {
 		s.dialog = dialogLibrary
 	} else if o.Scenario == nil {
@@ -180,6 +182,7 @@ func (s *Shell) Update(t Tick) bool {
 	if s.model.tick() {
 		s.dirty = true
 	}
+	s.tendCharts(t.Fingers)
 	if s.stage.turnRing(s) {
 		s.dirty = true
 	}
