@@ -50,7 +50,19 @@ func TestTheOrderOfAKeyExplainsItsResults(t *testing.T) {
 }
 
 func TestALongKeyIsOrderedAsFarAsItIsKept(t *testing.T) {
-	h := keyHistory(register(rand.New(rand.NewPCG(1, 1)), 9, 1, maxKeyOperations+500, true, false), "key0")
+	p := led()
+	for i := range maxKeyOperations/3 + 10 { // the last kept Get sees a Put that is not kept
+		p.invoke(1, get("x"))
+		for _, v := range []string{"a", fmt.Sprint(i)} {
+			p.invoke(2, put("x", v))
+			p.result(2, "")
+		}
+		if p.result(1, fmt.Sprint(i)); i < 2 {
+			p.invoke(1, app("x", "b"))
+			p.result(1, "")
+		}
+	}
+	h := keyHistory(p.j, "x")
 	if h.Linearizable != Yes || !h.Truncated || len(h.Calls) < maxKeyOperations {
 		t.Fatalf("%s, %d operations, truncated: %t", h.Linearizable, len(h.Calls), h.Truncated)
 	}

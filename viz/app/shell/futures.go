@@ -22,7 +22,7 @@ func (i switchFuture) apply(m *model) {
 	}
 	name := m.travel.Name(i.to)
 	m.leave()
-	m.jump(func() { m.travel.Switch(i.to) }, seeking{arrived: m.visited})
+	m.jump(func() { m.enterFuture(i.to) }, seeking{arrived: m.visited})
 	if !m.secret() { // the name may describe a later action
 		m.say("Future: "+name, false)
 	}

@@ -69,3 +69,12 @@ func (i storyIn) apply(m *model) {
 	switchFuture{i.future}.apply(m)
 	showStory{i.about}.apply(m)
 }
+
+// enterFuture starts the seek to another future. Two futures side by side keep their time, even if the
+// other one has ended earlier.
+func (m *model) enterFuture(f *travel.Future) {
+	now := m.view.Now
+	if m.travel.Switch(f); m.tab == tabFutures && now > f.Until() {
+		m.travel.SeekTime(now)
+	}
+}

@@ -1,0 +1,44 @@
+package desktop
+
+import (
+	"image/png"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"raftarium/tests/slow"
+)
+
+func TestViewsInTheWindow(t *testing.T) {
+	slow.Test(t, "opens one more window")
+	canShow(t)
+	home := t.TempDir()
+	w := launchIn(t, home, home, nil, build(t, command), "figure-8", "--at", "2s")
+	w.until("panel (d)", func(s state) bool { return !s.Playing && s.Time == 2 })
+	w.press("stops/leave")
+	w.press("tab/futures")
+	w.saying("pair/A/fact/", "S5, term 5")
+	w.press("pair/B/cell/2/2")
+	w.saying("story", "Story of entry 2")
+
+	w.xdotool("type", "#")
+	w.press(w.saying("space/event/", "from S5 to S1 (down): vote for me in term 5"))
+	w.saying("story/", "This event: lost")
+	x, y := w.byID("plot").center()
+	for _, gesture := range []func(){func() { w.click(x, y, "4", 1) }, func() { w.drag(x, y, x+100, y) }, func() { w.key("0") }} {
+		before := w.byID("plot").Value
+		gesture()
+		w.node("another range than "+before, func(n node) bool { return n.ID == "plot" && n.Value != before })
+	}
+
+	w.xdotool("type", "$")
+	w.saying("history/operation/", "no result, number 2 in the order")
+	w.press("views/more")
+	w.press(w.saying("menu/", "as PNG"))
+	w.saying("toast", "Saved as")
+	file, err := os.Open(filepath.Join(home, "raftarium-histories.png"))
+	w.ok(err)
+	defer file.Close()
+	_, err = png.Decode(file)
+	w.ok(err)
+}
