@@ -13,7 +13,7 @@ func TestViewsInTheWindow(t *testing.T) {
 	slow.Test(t, "opens one more window")
 	canShow(t)
 	home := t.TempDir()
-	w := launchIn(t, home, home, nil, build(t, command), "figure-8", "--at", "2s")
+	w := launchIn(t, home, home, nil, build(t, command), "figure-8.txt", "--at", "2s")
 	w.until("panel (d)", func(s state) bool { return !s.Playing && s.Time == 2 })
 	w.press("stops/leave")
 	w.press("tab/futures")

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "raftarium/cmd/raftarium/failure/pictures"
 	"raftarium/kv/client"
 	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
@@ -26,7 +27,7 @@ func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 		code.Raft.Name = node
 		var log errorLog
 		test.Judge(&log, code, 1)
-		for _, want := range []string{"look:   " + program, " --at violation\n", "`" + program + " web` runs: http", "&about=violation:1&"} {
+		for _, want := range []string{"look:   " + program, " --at violation\n", "`" + program + " web` runs: http", "&about=violation:1&", "-space-time.svg"} {
 			if !strings.Contains(log.String(), want) {
 				t.Errorf("%q is missing in\n%s", want, &log)
 			}

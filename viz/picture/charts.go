@@ -20,20 +20,22 @@ import (
 // chartType is the scale of the text in a picture of a whole run.
 const chartType = 1.2
 
-// Chart returns the picture that a function draws. It is higher than usual if the contents would
-// scroll. The options must have a theme.
+// Chart returns the picture that a function draws. Its height follows the contents.
+// The options must have a theme.
 func Chart(v *cluster.View, o scene.Options, paint func(*scene.Frame, draw.Rect, *scene.Plot)) *Picture {
 	p := &Picture{Width: Width, Height: Height, Background: o.Theme.Background}
 	o.Type = chartType
-	once := func() float32 {
-		var plot scene.Plot
+	once := func() (plot scene.Plot) {
 		p.List.Reset()
 		paint(&scene.Frame{View: v, List: &p.List, Tree: new(ui.Tree), Options: o}, draw.Rect{W: p.Width, H: p.Height}.Inset(8), &plot)
-		return plot.Hidden
+		return plot
 	}
-	if hidden := once(); hidden > 0 {
-		p.Height += float32(int(hidden) + 2)
+	if plot := once(); plot.Hidden > 0 {
+		p.Height += float32(int(plot.Hidden) + 2)
 		once()
+	} else if !plot.Area.Empty() {
+		const foot = 64 // for the values of a key
+		p.Height = min(p.Height, float32(int(plot.Area.Y+plot.Area.H)+foot))
 	}
 	return p
 }
@@ -109,13 +111,22 @@ func spaceTime(ctx context.Context, s *Subject, violation int) (_ *Picture, err 
 		length := in.Outline.Legible(v, Width/chartType).Length()
 		in.Window = scene.Window{From: max(end.At-length, 0), To: end.At + length/16}
 	}
-	if in.Rows = in.Outline.Rows(chart.SidesOf(s.Run.Session().World)); in.Outline.Replayable(in.Window) {
+	if in.Outline.Replayable(in.Window) {
 		var tape chart.Tape
 		err = until(ctx, func() bool {
 			in.Events = tape.Load(s.Run, end, in.Window.From, in.Window.To, seekEvents)
 			return in.Events.Complete
 		})
 	}
+	sides := chart.SidesOf(s.Run.Session().World)
+	for _, page := range slices.Backward(in.Events.Pages) { // a violation often shows after the partition has healed
+		for _, split := range slices.Backward(page.Splits) {
+			if len(in.Chain) > 0 && sides == (chart.Sides{}) && split.At <= v.Now {
+				sides = split.Sides
+			}
+		}
+	}
+	in.Rows = in.Outline.Rows(sides)
 	return Chart(v, o, func(f *scene.Frame, r draw.Rect, p *scene.Plot) { f.SpaceTime(r, in, p) }), err
 }
 

@@ -63,9 +63,18 @@ func (h *History) Fitted(now netsim.Time, width float32) Window {
 	first, last := h.End, netsim.Time(0)
 	for _, i := range chosen {
 		from, to := calls[i].Interval()
-		first, last = min(first, from), max(last, min(to, h.End))
+		first, last = min(first, from), max(last, min(to, h.known()))
 	}
 	return Around(min(first, last), max(first, last))
+}
+
+// known returns the time up to which the checker has kept the operations.
+func (h *History) known() netsim.Time {
+	if !h.Key.Truncated {
+		return h.End
+	}
+	last, _ := h.Key.Calls[len(h.Key.Calls)-1].Interval()
+	return last
 }
 
 // lay gives each client as many rows as it has operations at once.
@@ -111,8 +120,7 @@ func (h *History) finding(th *ui.Theme) (title, detail string, c draw.Color) {
 	case k.Linearizable == check.Unknown:
 		return key + ": the checker gave up", "Too many of " + count + " overlap. The search found neither an order nor a proof that there is none.", th.Warning
 	case k.Truncated:
-		last, _ := k.Calls[len(k.Calls)-1].Interval()
-		return fmt.Sprintf("%s is linearizable up to %.3f s", key, last.Duration().Seconds()),
+		return fmt.Sprintf("%s is linearizable up to %.3f s", key, h.known().Duration().Seconds()),
 			fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls)), th.OK
 	}
 	return key + " is linearizable", "The numbered order explains " + count + ". Each point lies between an invocation and its return.", th.OK
@@ -203,7 +211,7 @@ func (h *historyPlot) y(row int) float32 { return h.top + h.pitch*(float32(row)+
 func (h *historyPlot) rect(i int) draw.Rect {
 	c := &h.calls[i]
 	x := h.p.edge(c.from)
-	return draw.Rect{X: x, Y: h.y(c.row) - h.high/2, W: h.p.edge(min(c.to, h.End)) - x, H: h.high}
+	return draw.Rect{X: x, Y: h.y(c.row) - h.high/2, W: h.p.edge(min(c.to, h.known())) - x, H: h.high}
 }
 
 func (h *historyPlot) about(i int) story.Subject {
@@ -376,11 +384,7 @@ func (h *historyPlot) valueRow() {
 			from, rank = c.Point, c.Rank
 		}
 	}
-	if h.Key.Truncated {
-		until(h.calls[len(h.calls)-1].from)
-	} else {
-		until(h.End)
-	}
+	until(h.known())
 }
 
 // words describes an operation for its tip and for screen readers.

@@ -173,7 +173,7 @@ func (f *Frame) smallStage(area draw.Rect) bool {
 		return false
 	}
 	// The stage leaves room for labels that a small ring does not have.
-	g.Radius = max(g.Radius, min(f.pt(14), 1.8*min(g.RX, g.RY)/float32(len(f.View.Servers))))
+	g.Radius = max(min(g.Radius, f.pt(36)), min(f.pt(14), 1.8*min(g.RX, g.RY)/float32(len(f.View.Servers))))
 	s.taken, s.ways, s.labels = s.taken[:0], s.ways[:0], s.labels[:0]
 	cuts := f.cutTable()
 	f.arrangeBands(g, cuts)
@@ -181,8 +181,8 @@ func (f *Frame) smallStage(area draw.Rect) bool {
 	f.links(g, cuts)
 	f.roles(g, false)
 	f.messages(g)
-	f.roles(g, true)
 	f.servers(g)
+	f.roles(g, true)
 	f.messageNodes(g, false)
 	return true
 }

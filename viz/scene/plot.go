@@ -58,7 +58,9 @@ type Plot struct {
 	Window
 	Area draw.Rect // the window reaches from its left edge to its right edge
 	// Hidden is the height of the contents that have no room, in points.
-	Hidden  float32
+	Hidden float32
+	// Coarse reports that the window is too long to show each message.
+	Coarse  bool
 	Targets []Target
 }
 

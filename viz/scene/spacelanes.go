@@ -174,10 +174,12 @@ func (d *diagram) volumes() {
 	caption := func(y float32, s string) {
 		d.plotLabel(d.p, draw.Point{X: d.p.Area.X, Y: y}, s, draw.Sans, d.th.Text)
 	}
-	messages := func(s *sample) uint64 { return s.messages }
-	row(d.y(0), d.pt(actionsRow-6), d.th.Down.Fade(0.6), messages, messages)
-	row(d.y(0), d.pt(actionsRow-6), d.th.Danger, func(s *sample) uint64 { return s.lost }, messages)
-	caption(d.y(0), "messages: zoom in to see each")
+	if len(d.Events.Pages) == 0 { // otherwise the actions have this row
+		messages := func(s *sample) uint64 { return s.messages }
+		row(d.y(0), d.pt(actionsRow-6), d.th.Down.Fade(0.6), messages, messages)
+		row(d.y(0), d.pt(actionsRow-6), d.th.Danger, func(s *sample) uint64 { return s.lost }, messages)
+		caption(d.y(0), "messages")
+	}
 	named := false
 	for _, n := range d.Rows.Nodes {
 		if id := int(endpointOf(n).Client); id > 0 {

@@ -167,6 +167,7 @@ func (d *diagram) arrange() {
 			}
 		}
 	}
+	d.p.Coarse = d.crowd > crowdArrows
 	room := a.H - d.pt(actionsRow)
 	d.pitch = min(max(room/max(d.Rows.Height, 1), d.pt(22)), d.pt(110))
 	d.p.Hidden = max(d.pitch*d.Rows.Height-room-0.5, 0)

@@ -159,6 +159,14 @@ func TestAConeIsTheRelationHappenedBefore(t *testing.T) {
 	}
 }
 
+func TestAnOperationWithoutAResultHasItsBar(t *testing.T) {
+	run := open("workload none\nat 1s put c1 x a\nat 2s crash s1\nat 2s put c2 x b via s1", 3*second, travel.Options{})
+	r := load(t, new(Tape), run, run.End(), 0, 3*second)
+	if done := r.Last().Done; len(done) != 2 || done[0].Result.Expired || !done[1].Result.Expired || done[1].Invoked != 2*second {
+		t.Errorf("the operations are %+v", done)
+	}
+}
+
 func TestSides(t *testing.T) {
 	for line, want := range map[string]string{
 		"partition s1 s4 c2 | s2 s3 s5 c1": "[1 2 2 1 2] [2 1]",

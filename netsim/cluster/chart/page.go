@@ -1,6 +1,8 @@
 package chart
 
 import (
+	"slices"
+
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -18,7 +20,7 @@ type Page struct {
 	States []State
 	Splits []Split
 	Marks  []Mark
-	// Done has the operations that returned.
+	// Done has the operations that ended. One without a result counts as expired.
 	Done []cluster.Completion
 	// Open has the outstanding operations at To, and Flying the messages in flight.
 	Open   []cluster.Completion
@@ -122,8 +124,9 @@ type recorder struct {
 	page    *Page
 	before  *Page // the page before it, or nil
 	servers [script.MaxServers + 1]cluster.Glance
-	noted   int // number of the next note
-	config  int // last value of Judge.Reconfigured
+	open    []cluster.Completion // reused memory
+	noted   int                  // number of the next note
+	config  int                  // last value of Judge.Reconfigured
 }
 
 // start begins with a session at the start of its run or at the end of a page.
@@ -146,6 +149,7 @@ func (r *recorder) turn() {
 			p.States = append(p.States, State{now, id, r.servers[id]})
 		}
 	}
+	p.Open = r.s.Outstanding(nil)
 	p.Splits = append(p.Splits, Split{now, SidesOf(r.s.World)})
 }
 
@@ -160,7 +164,7 @@ func (r *recorder) record(last netsim.EventID, budget *int) *Page {
 		p.broken = !r.step()
 	}
 	*budget--
-	p.Open, p.Flying = r.s.Outstanding(p.Open[:0]), r.s.InFlight(p.Flying[:0])
+	p.Flying = r.s.InFlight(p.Flying[:0])
 	return p
 }
 
@@ -179,7 +183,9 @@ func (r *recorder) step() bool {
 	e := &p.Events[len(p.Events)-1]
 	r.classify(e)
 	r.narrate(e)
-	p.Done = append(p.Done, s.TakeCompleted()...)
+	if e.Node == 0 || e.Node > script.MaxServers {
+		r.operations(e)
+	}
 	switch config := s.Judge().Reconfigured(); {
 	case e.Kind == cluster.KindAction || int(e.Node) >= Nodes || config != r.config:
 		r.config = config
@@ -196,6 +202,21 @@ func (r *recorder) step() bool {
 		r.watch(e, raft.ID(e.Node))
 	}
 	return true
+}
+
+// operations records the operations that an event ended. One that its client gave up has no completion.
+func (r *recorder) operations(e *Event) {
+	p, done := r.page, r.s.TakeCompleted()
+	p.Done, p.Open, r.open = append(p.Done, done...), r.s.Outstanding(r.open[:0]), p.Open
+	for _, old := range r.open {
+		same := func(c cluster.Completion) bool {
+			return c.Client == old.Client && c.Invoked == old.Invoked && c.Op == old.Op
+		}
+		if (e.Node == 0 || e.Node == ClientNode(old.Client)) && !slices.ContainsFunc(done, same) && !slices.ContainsFunc(p.Open, same) {
+			old.At, old.Result.Expired = e.At, true
+			p.Done = append(p.Done, old)
+		}
+	}
 }
 
 // classify sets the topic and the term of a message.

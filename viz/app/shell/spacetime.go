@@ -114,6 +114,9 @@ func (p *spacePanel) drawTools(s *Shell, r draw.Rect) {
 		b = ui.Button{ID: s.on("space/all", hideCauses{}), Label: "Show all events", Kind: ui.Link}
 	}
 	if r = s.drawTools(r, b); p.in.Cone.Of == 0 {
+		if s.charts.plot.Coarse {
+			s.drawHint(&r, 0, "zoom in for all messages")
+		}
 		s.drawGestures(r)
 		return
 	}
