@@ -7,9 +7,7 @@ import (
 )
 
 func TestALargeFileHasTheErrorsOfASmallOneBeforeItsStepsAreStored(t *testing.T) {
-	// Each line is in a block of its own, and the file is large.
-	gap := "\n#" + strings.Repeat(" ", blockBytes) + "\n"
-	head := "servers 3\nat 1s heal" + strings.Repeat(gap, largeFile/blockBytes)
+	head := "servers 3\nat 1s heal\n" + strings.Repeat("#"+strings.Repeat(" ", 1<<10)+"\n", largeFile>>10)
 	four := func(c *Config) error { return c.Set("servers", "4") }
 	for steps, valid := range map[string]bool{
 		"at 2s crash s4":                            true,
@@ -22,7 +20,7 @@ func TestALargeFileHasTheErrorsOfASmallOneBeforeItsStepsAreStored(t *testing.T) 
 		"seed 2;future 1":                           false,
 		strings.Repeat("at 2s get c9 x;", 12) + "#": false,
 	} {
-		text, known := head+strings.ReplaceAll(steps, ";", gap), &Known{Rules: []string{"pre-vote"}}
+		text, known := head+strings.ReplaceAll(steps, ";", "\n"), &Known{Rules: []string{"pre-vote"}}
 		whole, want := Source{Name: "f", Text: text}.read(true, nil)
 		if want == nil {
 			whole.Config.Servers = 4

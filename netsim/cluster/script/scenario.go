@@ -57,11 +57,7 @@ func (s Source) read(keep bool, early *earlyCheck) (*Scenario, error) {
 		Scenario: Scenario{Config: DefaultConfig(), Set: make(map[string]bool), Source: s},
 		headerAt: make(map[string]int), keep: keep, early: early,
 	}
-	if keep {
-		f.readLines(s.Text)
-	} else {
-		f.checkBlocks(s.Text)
-	}
+	f.readLines(s.Text)
 	f.endFutures()
 	if err := f.errs.or(); err != nil {
 		return nil, err
@@ -74,18 +70,17 @@ func (s Source) read(keep bool, early *earlyCheck) (*Scenario, error) {
 	return &f.Scenario, nil
 }
 
-// readLines reads the next lines. It returns false if further errors would only repeat the last one.
-func (f *file) readLines(text string) bool {
+// readLines reads the lines until further errors would only repeat the last one.
+func (f *file) readLines(text string) {
 	for line := range strings.Lines(text) {
 		f.line++
 		if err := f.read(strings.TrimSuffix(line, "\n")); err != nil {
 			err.File, err.Line = f.Source.Name, f.line
 			if f.errs.add(err); f.errs.More == maxCounted || err.Want == plainOnly || f.hopeless {
-				return false
+				return
 			}
 		}
 	}
-	return true
 }
 
 // readAll reads at most MaxFile+1 bytes, enough to detect a file that is too large.
