@@ -1,6 +1,10 @@
 package cluster
 
-import "raftarium/raft"
+import (
+	"slices"
+
+	"raftarium/raft"
+)
 
 // longLog is the number of entries from which the view of a cloned world holds its own copy of a
 // log. Otherwise each clone would join the pieces of its logs again, in new memory.
@@ -30,6 +34,11 @@ type source struct {
 // join returns the entries of a log. They are valid until the next call.
 func (j *joinedLog) join(log piecewise) []raft.Entry {
 	j.pieces = log.AppendLog(j.pieces[:0])
+	missing := -len(j.entries)
+	for _, p := range j.pieces {
+		missing += len(p)
+	}
+	j.entries = slices.Grow(j.entries, max(missing, 0)) // piece by piece, a long jump would allocate five times as much
 	old, sources, n := j.sources, j.spare[:0], 0
 	for _, p := range j.pieces {
 		if len(p) == 0 {
