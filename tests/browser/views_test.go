@@ -19,8 +19,7 @@ func (r *rig) changes(what string, gesture func() error) {
 
 func TestViewsByMouseAndKeys(t *testing.T) {
 	slow.Test(t, "opens one more page")
-	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "")
-	r.search("figure-8")
+	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "#open=figure-8")
 	r.click("stops/leave")
 	r.ok(r.Call("seek", "1.3s"))
 	before := r.paused()

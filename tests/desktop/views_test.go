@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"raftarium/docs/scenarios"
 	"raftarium/tests/slow"
 )
 
@@ -13,7 +14,11 @@ func TestViewsInTheWindow(t *testing.T) {
 	slow.Test(t, "opens one more window")
 	canShow(t)
 	home := t.TempDir()
-	w := launchIn(t, home, home, nil, build(t, command), "figure-8.txt", "--at", "2s")
+	figure, _ := scenarios.Find("figure-8")
+	if err := os.WriteFile(filepath.Join(home, "run.raft"), []byte(figure.Text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	w := launchIn(t, home, home, nil, build(t, command), "run.raft", "--at", "2s")
 	w.until("panel (d)", func(s state) bool { return !s.Playing && s.Time == 2 })
 	w.press("stops/leave")
 	w.press("tab/futures")
