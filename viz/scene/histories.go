@@ -153,6 +153,9 @@ func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
 	f.List.Clip(area)
 	defer f.List.Clip(draw.Rect{})
 	title, detail, c := in.finding(h.th)
+	if in.Key != nil && len(in.Key.Calls) == 0 && f.View.Active == 0 {
+		title = "This run has no clients"
+	}
 	f.plotHeading(&area, "history/finding", title, detail, c)
 	if in.Key == nil || len(in.Key.Calls) == 0 {
 		*p = Plot{Targets: p.Targets[:0]}

@@ -90,6 +90,10 @@ func (t *Timeline) Replayable(w Window) bool { return t.eventsIn(w) <= chart.Mos
 func (t *Timeline) Legible(v *cluster.View, width float32) Window {
 	const pointsPerLatency, pointsPerEvent = 26, 3
 	length := max(netsim.Time(float64(v.Network.Latency.Max)*float64(width)/pointsPerLatency), 50*shortestWindow)
+	const fewEvents = 24
+	for length < netsim.Time(time.Second/2) && t.eventsIn(Window{v.Now - length/2, v.Now + length/2}) < fewEvents {
+		length *= 2
+	}
 	for {
 		w := Window{v.Now - length*3/5, v.Now + length*2/5}.Within(t.observed)
 		if length = length * 3 / 4; float32(t.eventsIn(w)) <= width/pointsPerEvent || length < 20*shortestWindow {
