@@ -32,7 +32,7 @@ func TestViewsByMouseAndKeys(t *testing.T) {
 	r.changes("the whole run", func() error { return r.Key("0") })
 	r.ok(r.Key("$"))
 	r.click(r.saying("history/operation/", "C1: x=a"))
-	r.saying("story", "C1's operation 1")
+	r.until("its story", func() bool { return strings.Contains(r.js("location.hash"), "about=operation:c1:1") })
 	r.at("the same instant", before)
 
 	r.js(`URL.createObjectURL = (blob) => { createImageBitmap(blob).then((b) => { window.saved = blob.type + b.width; }); return 'data:,'; }`)

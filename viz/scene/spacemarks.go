@@ -27,6 +27,9 @@ func (d *diagram) marks() {
 	roomy := func(m *chart.Mark) bool {
 		return m.Kind <= chart.Won || d.pt(float32(count[m.Kind]))*64 <= d.p.Area.W || d.emphasis(m.Event) == boldly
 	}
+	for i := 0; i < len(shown) && shown[i].Kind <= chart.Won; i++ { // no entry hides below these
+		d.scratch().take(around(d.markPlace(shown[i]), d.thick(), d.p.Area))
+	}
 	for _, m := range slices.Backward(shown) {
 		d.markShape(m, roomy(m))
 	}

@@ -107,8 +107,33 @@ func (h *KeyHistory) collect() int {
 	return len(h.Calls)
 }
 
+// belated is the first application of a write whose client no longer waited for it.
+type belated struct {
+	client kv.ClientID
+	number uint32
+	tick   uint64
+	at     netsim.Time
+}
+
+// mostBelated is the number of such writes that a key keeps.
+const mostBelated = 256
+
+func (j *Judge) tookLate(k *keyState, c *client, number uint32) {
+	for i := range j.clients {
+		if &j.clients[i] == c && j.cfg.KeepHistory && len(k.belated) < mostBelated {
+			k.belated = append(slices.Clip(k.belated), belated{kv.ClientID(i + 1), number, j.tick, j.now})
+		}
+	}
+}
+
 // insert adds a record at its place, which is near the end.
 func (h *KeyHistory) insert(r *record) {
+	if late := h.judge.model.keys[h.key].belated; r.pending() {
+		if i := slices.IndexFunc(late, func(b belated) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
+			r = new(*r)
+			r.took, r.tookAt = late[i].tick, late[i].at
+		}
+	}
 	if full := h.judge.model.keys[h.key].full; h.Truncated && r.ret > full {
 		cut := *r // its result may depend on operations that were not kept
 		cut.ret, cut.retAt, r = unending, never, &cut

@@ -55,8 +55,10 @@ type keyState struct {
 	part uint64 // of the model's digest
 	// open means that the witness did not accept an operation of this key. Only a search
 	// can decide then.
-	open   bool
-	doubts []doubt
+	open bool
+	// doubts and belated serve only a KeyHistory.
+	doubts  []doubt
+	belated []belated
 	// kept is the number of records of this key. After tick full, no more records are
 	// kept: see remembers.
 	kept int
@@ -187,6 +189,9 @@ func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text strin
 			j.reject(key)
 		}
 		return
+	}
+	if o == nil || !o.open {
+		j.tookLate(k, c, number)
 	}
 	c.taken.add(number, j.cfg.Window > 1)
 	c.late(number)

@@ -146,6 +146,7 @@ func TestFigure8SideBySide(t *testing.T) {
 	if !slices.ContainsFunc(r.story.lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
 		t.Errorf("the story of entry 2 in (e) is %v", r.story.lines)
 	}
+	r.shows("$").find("history/operation/", `no result, number 2 in the order, then the value is "a"`)
 }
 
 // The views of a run that continues after a question equal those of a run that continues in another way.
