@@ -12,12 +12,21 @@ import (
 // in that future; later actions of the user do not. Neither do later notes, questions and
 // expectations, which describe another run: if there are any, the action starts a future too.
 // A refused action changes nothing.
-func (r *Run) Act(a script.Action) (text string, err error) {
+func (r *Run) Act(a script.Action) (text string, err error) { return r.act(a, false) }
+
+// ActAlone is like Act, but the new future has no later step of the scenario. It shows the effect of
+// the action alone.
+func (r *Run) ActAlone(a script.Action) (text string, err error) { return r.act(a, true) }
+
+func (r *Run) act(a script.Action, alone bool) (text string, err error) {
 	r.rest()
 	c, f, now := r.head, r.Current(), r.Now()
 	next := r.revise(c.Taken(), now, a)
+	for n := len(next.steps) - 1; alone && !next.byUser[n]; n-- {
+		next.steps, next.byUser, next.alone = next.steps[:n], next.byUser[:n], true
+	}
 	// A file can have actions of the user after its end. The old future keeps them.
-	branch := r.Past() || count(next.byUser) <= count(f.byUser) ||
+	branch := r.Past() || next.alone || count(next.byUser) <= count(f.byUser) ||
 		slices.ContainsFunc(c.Ahead(), func(st script.Step) bool { return outdates(a, st) })
 	if err := r.room(next, branch); err != nil {
 		return "", err
@@ -174,6 +183,8 @@ func (r *Run) omit(place int, m Moment) bool {
 		return f != old && shared+len(rest) == len(next.steps) && script.SharedSteps(rest, next.steps[shared:]) == len(rest)
 	})
 	switch {
+	case old.alone && old.fork == m && old.parent != nil:
+		next = old.parent
 	case same >= 0:
 		next = r.futures[same]
 	case r.room(next, true) != nil:

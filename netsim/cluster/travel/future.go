@@ -15,6 +15,7 @@ type Future struct {
 	name   string
 	steps  []script.Step // from the start of the run, without random faults
 	byUser []bool        // for each step: it is an action of the user, not of the scenario
+	alone  bool          // ActAlone has started it, without the later steps of its parent
 
 	fork     Moment       // not before the fork of the parent
 	pending  *pendingFork // set while the fork is not computed

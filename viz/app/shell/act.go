@@ -81,7 +81,11 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	m.keepStops()
 	future := m.travel.Current()
-	text, err := m.travel.Act(a)
+	perform := m.travel.Act
+	if m.whatIf(a) {
+		perform = m.travel.ActAlone
+	}
+	text, err := perform(a)
 	m.refresh()
 	if err != nil {
 		m.toast = &toast{Text: err.Error(), Line: a.String(), Bad: true, left: toastTicks}

@@ -136,7 +136,7 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 		m.preview()
 		m.show(l)
 		if at > 0 {
-			GoTo{At: at}.apply(m)
+			GoTo{At: at, Hold: l.Open != "" && !l.Play}.apply(m)
 		}
 		return
 	}

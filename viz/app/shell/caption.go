@@ -3,6 +3,7 @@ package shell
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
@@ -50,21 +51,39 @@ func (m *model) captionNow() caption {
 		c.lead, c.tone, c.text = "Done", toneRight, praise
 	case task:
 		hints := m.origin.file.Hints()
-		c.lead, c.text, c.more = "Your turn", t.stops[at].Text, hints[:min(t.hints, len(hints))]
-		if m.strayed() && !m.playing {
-			c.lead = "Your turn: press Play to see the effect"
-		}
+		c.text, c.more = t.stops[at].Text, hints[:min(t.hints, len(hints))]
+		c.lead, c.tone = m.taskLead(at)
 	case m.strayed():
 		c.lead, c.text = "What if", "This is another future. The notes of the scenario do not describe it."
 	case at == noStop:
 		c.text = cmp.Or(m.origin.file.Summary(), m.name)
 	case t.stops[at].Failed != "":
 		c.lead, c.tone, c.text = "This run differs from its scenario", toneWrong, t.stops[at].Failed
-		c.more = []string{"The note is hidden, because it may be false with these settings or this code."}
+		c.more = []string{"The notes of the scenario may be false with these settings or this code."}
 	default:
 		m.describeStop(&c)
 	}
 	return c
+}
+
+// effectsWithin is the virtual time in which the effects of an action usually end.
+const effectsWithin = 250 * time.Millisecond
+
+// taskLead returns the state of an open task.
+func (m *model) taskLead(task int) (string, tone) {
+	acted := m.talk.stops[task].At
+	for _, st := range m.world.Performed() {
+		acted = max(acted, st.At)
+	}
+	switch {
+	case m.switchedRule(m.talk.stops[task].Event, m.view.Events):
+		return "The task needs its own rules. Try again.", toneWrong
+	case m.view.Now.Sub(acted) >= effectsWithin:
+		return "Not solved yet. Go on, or try again.", toneWrong
+	case m.strayed() && !m.playing:
+		return "Your turn: press Play to see the effect", toneNeutral
+	}
+	return "Your turn", toneNeutral
 }
 
 // describeStop fills the caption of a note or a question.

@@ -142,7 +142,7 @@ func (s *Shell) drawChoice(r draw.Rect, i int, choice script.Choice, size float3
 	c, number, text := &s.ctx, strconv.Itoa(i+1), script.Caption(choice.Text)
 	c.Button(r, ui.Button{ID: s.on("choice/"+number, predict(i)), Label: text, Key: number, IconOnly: true})
 	c.Text(draw.Point{X: r.X + size*choiceIndent/2, Y: r.Center().Y}, number, draw.SansBold, size*1.15, draw.Center, 0, c.Theme.Accent)
-	w := r.W - choiceMargin*size
+	w := min(r.W-choiceMargin*size, c.Width(draw.Sans, size, text)+size/2) // right-to-left text stays beside its number
 	c.Paragraph(draw.Rect{X: r.X + choiceIndent*size, Y: r.Center().Y - c.ParagraphHeight(w, text, draw.Sans, size)/2, W: w}, text, draw.Sans, size, c.Theme.Text)
 }
 
@@ -171,8 +171,9 @@ func (s *Shell) captionButtons(now *caption) []ui.Button {
 		next.Label = "Library"
 		s.on(next.ID, showDialog{dialogLibrary})
 	}
-	if task && s.strayed() {
+	if task && !s.atStop(now.stop) {
 		back.Label = "Try again"
+		s.on(back.ID, toStop(now.stop))
 	}
 	if !task || praise != "" {
 		return []ui.Button{next, back}

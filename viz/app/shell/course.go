@@ -102,8 +102,7 @@ func (m *model) dueLesson() *scenarios.Scenario {
 // continueCourse returns to the stops that the user has left, or else opens the lesson that is due.
 func continueCourse(m *model) intent {
 	if m.talk.closed || m.inLesson() {
-		at, _ := m.stop()
-		return toStop(max(at, 0))
+		return resumeStops{}
 	}
 	if l := m.dueLesson(); l != nil {
 		return openListed{l, savedStep}

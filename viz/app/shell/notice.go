@@ -9,12 +9,13 @@ import (
 
 // drawNotice draws the most urgent notice beside the tabs. A toast uses the same place.
 func (s *Shell) drawNotice(r draw.Rect) {
+	_, task := s.task()
 	switch {
 	case s.longJump():
 		s.drawProgress(r)
 	case s.toast != nil:
 	case s.guided() && !s.strayed() && len(s.view.Verdict.Violations) == 0:
-	case s.travel.Past() && (!s.guided() || s.strayed()):
+	case s.travel.Past() && (!s.guided() || s.strayed() && !task):
 		s.drawPast(r)
 	default:
 		s.drawViolation(r)

@@ -33,10 +33,7 @@ func (i present) apply(m *model) {
 	m.presenting, m.blank = i.on, false
 	if starts {
 		m.dialog, m.menu, m.toast, m.selection = noDialog, nil, nil, selection{}
-		if at, _ := m.stop(); m.talk.closed {
-			m.talk.closed = false
-			m.passQuestions(func(i int) bool { return i <= at })
-		}
+		resumeStops{}.apply(m)
 	}
 	m.tell() // the page must know at once that F5 is no reload
 }
@@ -89,7 +86,13 @@ func (m *model) slideCaption() caption {
 	c := caption{stop: noStop, asked: noStop, text: m.name}
 	if m.talk.on() {
 		c = m.captionNow()
-		if _, task := m.task(); task || !m.strayed() {
+		if _, task := m.task(); task {
+			c.more = c.more[max(len(c.more)-1, 0):] // one hint at a time
+			return c
+		} else if !m.strayed() {
+			if c.stop == 0 && c.lead == "" {
+				c.lead = m.talkTitle()
+			}
 			return c
 		}
 		c.more = []string{"Page Down returns to the lecture."}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -28,6 +29,7 @@ func (s *Shell) drawPresentation(f frame) {
 	k := max(min(a.whole.W/1280, a.whole.H/720), 0.52)
 	r := draw.Rect{X: 28 * k, Y: 14 * k, W: a.whole.W - 56*k, H: a.whole.H - 14*k - 4}
 	now := s.slideCaption()
+	f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
 	foot := cutBottom(&r, max(c.ControlHeight(), 32*k))
 	s.drawSentence(&r, &now, k)
 	s.drawSlideChoices(&r, &now, k)
@@ -96,12 +98,16 @@ func (s *Shell) drawSlideFoot(r draw.Rect, now *caption, k float32) {
 	buttons := []ui.Button{end, s.iconButton("theme", draw.IconTheme), s.iconButton("later", draw.IconStep), play, s.iconButton("earlier", draw.IconStepBack)}
 	if s.embedded {
 		play.IconOnly, play.Kind, play.Key, play.Disabled = false, ui.Primary, "", s.asking()
-		if s.talk.on() && !s.playing && !s.strayed() {
+		_, task := s.task()
+		if s.talk.on() && !s.playing && !s.strayed() && !task {
 			if play.ID = s.on("stops/next", nextStop{}); s.following() == noStop && !s.asking() {
 				play.ID, play.Label, play.Icon = s.on("stops/next", toStop(0)), "Again", draw.IconRestart
 			}
 		}
 		buttons = []ui.Button{play, buttons[len(buttons)-1]}
+		if s.hintDue() {
+			buttons = append(buttons, ui.Button{ID: s.on("stops/hint", showHint{}), Label: "Hint"})
+		}
 	}
 	if !s.embedded && s.areas.narrow {
 		buttons = slices.Delete(buttons, 1, 2)
@@ -119,6 +125,8 @@ func (s *Shell) drawSlideFoot(r draw.Rect, now *caption, k float32) {
 		text = s.toast.Text
 	} else if len(broken) > 0 {
 		text, color = "Violated: "+string(broken[0].Property), c.Theme.Danger
+	} else if praise, task := s.task(); task && praise == "" {
+		text = "Right-click or hold a server for its actions."
 	}
 	if text != "" && r.W > 0 {
 		c.Text(r.Center(), text, draw.Sans, remarkSize*k, draw.Center, r.W, color)

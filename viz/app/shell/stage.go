@@ -25,6 +25,9 @@ type stagePanel struct {
 func (p *stagePanel) draw(s *Shell, f frame, r draw.Rect) {
 	f.Options.Ring, f.Options.Hint = p.turns, p.hint(s)
 	f.Options.Labels, f.Options.Fade = s.labels(), s.settings.Speed.lasting(lostShown)
+	if s.guided() && !s.playing { // at a stop, older losses would hide the subject
+		f.Options.Fade = min(f.Options.Fade, 25*time.Millisecond)
+	}
 	f.Options.Won = s.justWon()
 	s.on(scene.HealID, act{Action: script.Heal{}})
 	if s.presenting {

@@ -110,6 +110,8 @@ func (nextStop) apply(m *model) {
 		t.listed = true
 	case m.asking():
 		predict(unanswered).apply(m)
+	case m.presenting && m.hintDue():
+		showHint{}.apply(m)
 	case next != noStop:
 		m.playTo(next)
 	case m.neighbour(1) != nil:
@@ -142,7 +144,10 @@ func (previousStop) apply(m *model) {
 // pageKey returns the function for PageDown (forward) or PageUp.
 func pageKey(forward bool) func(*model) intent {
 	return func(m *model) intent {
+		praise, task := m.task()
 		switch {
+		case forward && task && praise == "" && !m.presenting && m.talk.bound == noStop: // a second press must not skip it
+			return Say{"This is a task. Solve it, or press Skip."}
 		case m.talk.on() && forward:
 			return nextStop{}
 		case m.talk.on():
@@ -162,4 +167,15 @@ type leaveStops struct{}
 func (leaveStops) apply(m *model) {
 	m.talk.closed, m.talk.bound = true, noStop
 	m.conceal()
+}
+
+// resumeStops opens the card of the stops again. The playhead stays.
+type resumeStops struct{}
+
+func (resumeStops) apply(m *model) {
+	if at, _ := m.stop(); m.talk.closed {
+		m.talk.closed = false
+		m.passQuestions(func(i int) bool { return i < at || i == at && !m.atStop(at) })
+		m.passQuestionsTo(m.travel.Current(), m.view.Now, m.view.Events)
+	}
 }

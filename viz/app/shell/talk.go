@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
@@ -163,7 +164,7 @@ func (r *run) task() (praise string, ok bool) {
 	if at == noStop || !r.talk.stops[at].Task || r.talk.stops[at].Failed != "" {
 		return "", false
 	}
-	if i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered }); i >= 0 {
+	if i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered }); i >= 0 && !r.switchedRule(r.talk.stops[at].Event, later[i].Event) {
 		praise = later[i].Text
 	}
 	return praise, true
@@ -181,3 +182,30 @@ func (m *model) explainsViolations() bool {
 	_, task := m.task()
 	return task || m.talk.on() && !m.strayed() && (m.inLesson() || m.presenting || m.talk.bound != noStop)
 }
+
+// whatIf reports whether an action ends the script of a lecture. Its later faults would look like
+// effects of the action. A switched rule keeps the script, which shows the purpose of the rule.
+func (m *model) whatIf(a script.Action) bool {
+	_, task := m.task()
+	keeps := switchesRule(a) || script.Commentary(script.Final(a))
+	return (m.inLesson() || m.talk.on() && m.presenting) && !task && !keeps && !m.strayed()
+}
+
+// hintDue reports whether an open task has a hint that is not shown yet.
+func (m *model) hintDue() bool {
+	praise, task := m.task()
+	return task && praise == "" && m.talk.hints < len(m.origin.file.Hints())
+}
+
+// switchedRule reports whether the user has switched a rule between two events. The praise of a
+// task may then be false.
+func (r *run) switchedRule(from, to netsim.EventID) bool {
+	for _, st := range r.world.Performed() {
+		if st.Event >= from && st.Event < to && switchesRule(st.Action) {
+			return r.strayed()
+		}
+	}
+	return false
+}
+
+func switchesRule(a script.Action) bool { return a.Verb() == "without" || a.Verb() == "with" }

@@ -263,3 +263,37 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 		t.Errorf("asking %v, %d futures", r.asking(), len(r.travel.Futures()))
 	}
 }
+
+func TestAWhatIfHasNoLaterFaults(t *testing.T) {
+	r := open(t, wide).quizAt(quizFirst)
+	r.must(r.Do("isolate s3"))
+	r.must(r.Pass(time.Second))
+	if lines := r.lines(); lines[len(lines)-1] != "isolate s3" {
+		t.Errorf("the script continues: %q", lines)
+	}
+	r.tell()
+	again := openWith(t, wide, Options{Library: r.library.all})
+	again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
+	if again.playOn(); again.view.Digest != r.view.Digest || !again.strayed() {
+		t.Errorf("after a reload, the run is at %v", again.travel.Now())
+	}
+	r.key("Backspace")
+	r.restsAt(quizFirst)
+}
+
+func TestATaskReportsItsState(t *testing.T) {
+	r := open(t, wide).quizAt(quizTask)
+	r.key("PageDown")
+	r.find("toast", "This is a task")
+	r.must(r.Pass(time.Second))
+	r.tick(1)
+	r.find("caption/lead", "Not solved yet")
+	r.click(r.find("stops/", "Try again").ID)
+	r.restsAt(quizTask)
+
+	r.must(errors.Join(r.Do("without persistent-vote"), r.Do("restart s2"), r.Pass(time.Second)))
+	r.tick(1)
+	r.click("stops/leave")
+	r.key("J")
+	r.find("caption/lead", "needs its own rules")
+}
