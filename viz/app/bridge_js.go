@@ -22,7 +22,7 @@ const (
 	budget = 1200
 	// pageMemory makes the garbage collector work harder near the end of a long run, because
 	// WebAssembly never returns memory.
-	pageMemory = 900 << 20
+	pageMemory = 700 << 20
 )
 
 // pageHost connects the shell to the page through window.raftariumHost. Each function of that
