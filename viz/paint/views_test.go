@@ -35,7 +35,7 @@ func newLongRun(b *testing.B, keys int) *longRun {
 	if err != nil {
 		b.Fatal(err)
 	}
-	for _, err := range []error{s.Seek("62s"), s.Seek("60s"), s.Do("fire 1"), s.Seek("10m"), s.Seek("61s")} {
+	for _, err := range []error{s.Seek("64s"), s.Seek("60s"), s.Do("fire 1"), s.Seek("10m"), s.Seek("62.7s")} {
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -160,8 +160,11 @@ func (r *Run) AdvanceTo(to Moment, events int) (reached bool) {
 }
 
 // Extend lets Survey compute the current future up to a time.
-func (r *Run) Extend(to netsim.Time) {
-	if f := r.Current(); to > f.Until() && r.opt.Recording == (Moment{}) {
+func (r *Run) Extend(to netsim.Time) { r.ExtendFuture(r.Current(), to) }
+
+// ExtendFuture is Extend for any future of the run.
+func (r *Run) ExtendFuture(f *Future, to netsim.Time) {
+	if to > f.Until() && r.opt.Recording == (Moment{}) {
 		f.goal = Moment{allEvents, min(to, lastTime)}
 	}
 }

@@ -42,6 +42,9 @@ func (p *pairPanel) draw(s *Shell, f frame, r draw.Rect) {
 		p.other = left
 	}
 	other := chart.Other(s.travel, p.other)
+	if !s.playing && s.seek == nil && !s.timeline.held { // it gets its strip and its checkpoints
+		s.travel.ExtendFuture(other, s.view.Now)
+	}
 	s.dirty = !p.in.Load(s.travel, &s.view, other, 2*s.chartBudget()) || s.dirty
 	p.in.Top, own.Options.Fade = c.top, s.settings.Speed.lasting(lostShown)
 	own.Futures(inner, p.in, &c.plot)

@@ -45,7 +45,7 @@ func (s *Shell) alarmFoot() float32 {
 func (s *Shell) drawAlarm(r draw.Rect) {
 	c := &s.ctx
 	title, text, means, after := s.alarmText()
-	if s.areas.narrow && s.areas.logs.Empty() { // the text may refer to the logs
+	if s.areas.narrow && s.areas.logs.Empty() && s.tab < tabSpace { // the text may refer to the logs
 		after = "Tap to close and see the logs."
 	}
 	c.List.Rect(r, 0, c.Theme.Panel)
