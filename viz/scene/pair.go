@@ -48,12 +48,13 @@ func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
 	*p = Plot{Area: draw.Rect{X: area.X, Y: area.Y, W: area.W - 11, H: area.H}, Targets: p.Targets[:0]}
 	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area, Focusable: true})
 	sides, table := area, area
-	if area.W >= 700 {
+	if area.W >= 960 || area.W >= 700 && area.H < 520 {
 		table.W = min(f.pt(316), area.W*0.36)
 		sides.W -= table.W
 		table.X += sides.W
 	} else {
 		sides.Y, sides.H = sides.Y-in.Top, f.pt(190+19*float32(len(f.View.Servers)))
+		sides.H = max(sides.H, min(area.H*0.62, area.W*0.55))
 		table.Y += sides.H
 	}
 	sides.W /= 2
