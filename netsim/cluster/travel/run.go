@@ -169,6 +169,16 @@ func (r *Run) ExtendFuture(f *Future, to netsim.Time) {
 	}
 }
 
+// Preview is like Extend, and includes the futures of a file that states no end for them.
+func (r *Run) Preview(to netsim.Time) {
+	for _, f := range r.futures {
+		if f.pending != nil && f.goal == (Moment{}) && to > f.Until() {
+			f.goal = Moment{allEvents, min(to, lastTime)}
+		}
+	}
+	r.Extend(to)
+}
+
 // Survey computes at most so many events of the futures that have not reached their saved end,
 // the current one first. It reports whether all are complete. The playhead stays.
 func (r *Run) Survey(events int) (done bool) {

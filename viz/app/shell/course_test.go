@@ -155,3 +155,12 @@ func TestASideCountsByItsOwnMembers(t *testing.T) {
 	r.find("stage/side/2", "2 of 3, a majority")
 	r.find("stage/side/1", "3 of 5, a majority")
 }
+
+func TestTheTimelineHasBothPanelsOfFigure8(t *testing.T) {
+	r := open(t, wide)
+	r.OpenAddress("open=figure-8", true)
+	r.settle()
+	if all := r.travel.Futures(); all[1].End().At != all[0].End().At {
+		t.Errorf("panel (d) ends at %v, and panel (e) at %v", all[0].End(), all[1].End())
+	}
+}

@@ -75,7 +75,7 @@ const previewFor = 10 * time.Minute
 // preview lets the timeline show a scenario with a length as a whole, before it is played.
 func (r *run) preview() {
 	if r.base.Set["for"] {
-		r.travel.Extend(netsim.Time(min(r.base.Config.For, previewFor)))
+		r.travel.Preview(netsim.Time(min(r.base.Config.For, previewFor)))
 	}
 }
 
