@@ -160,10 +160,23 @@ func (r *Run) AdvanceTo(to Moment, events int) (reached bool) {
 }
 
 // Extend lets Survey compute the current future up to a time.
-func (r *Run) Extend(to netsim.Time) {
-	if f := r.Current(); to > f.Until() && r.opt.Recording == (Moment{}) {
+func (r *Run) Extend(to netsim.Time) { r.ExtendFuture(r.Current(), to) }
+
+// ExtendFuture is Extend for any future of the run.
+func (r *Run) ExtendFuture(f *Future, to netsim.Time) {
+	if to > f.Until() && r.opt.Recording == (Moment{}) {
 		f.goal = Moment{allEvents, min(to, lastTime)}
 	}
+}
+
+// Preview is like Extend, and includes the futures of a file that states no end for them.
+func (r *Run) Preview(to netsim.Time) {
+	for _, f := range r.futures {
+		if f.pending != nil && f.goal == (Moment{}) && to > f.Until() {
+			f.goal = Moment{allEvents, min(to, lastTime)}
+		}
+	}
+	r.Extend(to)
 }
 
 // Survey computes at most so many events of the futures that have not reached their saved end,
