@@ -113,7 +113,7 @@ func (d *diagram) stroke(topic chart.Topic, term raft.Term, how emphasis) (draw.
 		return c, d.pt(2.75)
 	case how == faintly:
 		return c.Fade(0.14 * thin), d.pt(1)
-	case topic == chart.Heartbeat:
+	case topic == chart.Heartbeat || d.p.Coarse:
 		return c.Fade(0.36 * thin), d.pt(1)
 	case topic == chart.Service || d.focused():
 		return c.Fade(0.62 * thin), d.pt(1.1)

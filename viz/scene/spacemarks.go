@@ -25,7 +25,7 @@ func (d *diagram) marks() {
 	slices.SortStableFunc(shown, func(a, b *chart.Mark) int { return int(a.Kind) - int(b.Kind) })
 	count[chart.Stored] /= max(len(d.Outline.lanes), 1)
 	roomy := func(m *chart.Mark) bool {
-		return m.Kind <= chart.Won || d.pt(float32(count[m.Kind]))*64 <= d.p.Area.W || d.emphasis(m.Event) == boldly
+		return m.Kind == chart.Violated || d.pt(float32(count[m.Kind]))*64 <= d.p.Area.W || d.emphasis(m.Event) == boldly
 	}
 	for i := 0; i < len(shown) && shown[i].Kind <= chart.Won; i++ { // no entry hides below these
 		d.scratch().take(around(d.markPlace(shown[i]), d.thick(), d.p.Area))
@@ -81,7 +81,7 @@ func (d *diagram) markShape(m *chart.Mark, roomy bool) {
 		}
 		index := d.scratch().texts.begin().num(uint64(m.Index)).end()
 		box := d.textRect(at, d.width(index, draw.SansBold, sizeNote)+d.pt(9), sizeNote+1, draw.Center)
-		if box.X += box.W / 2; !d.scratch().free(box) { // after the point, where it hides no arrowhead
+		if box.X += box.W / 2; !inside(box, d.p.Area) || !d.scratch().free(box) { // after the point, where it hides no arrowhead
 			return
 		}
 		d.scratch().take(box)
@@ -89,6 +89,9 @@ func (d *diagram) markShape(m *chart.Mark, roomy bool) {
 		at = box.Center()
 		d.text(at, index, draw.SansBold, sizeNote, draw.Center, ink)
 	default:
+		if !roomy && d.p.Coarse {
+			return
+		}
 		d.List.Circle(at, r/2, th.Background, c, 2)
 	}
 	d.p.target(story.Subject{Event: m.Event}, at, at, r*0.7)

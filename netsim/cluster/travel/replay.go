@@ -31,3 +31,6 @@ func (r *Run) Replay(old *Replay, f *Future, before func(*cluster.Session) bool)
 func (p *Replay) follows(f *Future) bool {
 	return p.future == f && len(p.steps) == len(f.steps) && (len(f.steps) == 0 || &p.steps[0] == &f.steps[0])
 }
+
+// Recorded reports whether the run plays back a recording.
+func (r *Run) Recorded() bool { return r.opt.Recording != Moment{} }

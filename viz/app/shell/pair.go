@@ -28,6 +28,9 @@ func (p *pairPanel) draw(s *Shell, f frame, r draw.Rect) {
 		own.NoFutures(r, "Answer first", futuresHidden)
 		s.drawTools(draw.Rect{X: r.X + 14, Y: r.Y + 76, W: r.W - 28, H: tools.H}, ui.Button{ID: s.on("pair/skip", leaveStops{}), Label: "Skip the questions"})
 		return
+	case s.travel.Recorded():
+		own.NoFutures(r, "A recording has one future", "You can go to any instant, but you cannot change it.")
+		return
 	case len(all) == 1:
 		p.in = nil
 		own.NoFutures(r, "This run has one future", "Drag the timeline back and act there, for example crash a server. Both futures then appear here, side by side.")
