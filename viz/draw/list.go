@@ -125,31 +125,43 @@ func (l *List) Reset() { l.Cmds, l.points = l.Cmds[:0], l.points[:0] }
 func (l *List) Points(c *Cmd) []Point { return l.points[c.first : c.first+c.n] }
 
 // Rect fills a rectangle with round corners.
+//
+//go:noinline
 func (l *List) Rect(r Rect, radius float32, fill Color) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpRect, Rect: r, Radius: radius, Fill: fill})
 }
 
 // Box fills and outlines a rectangle with round corners.
+//
+//go:noinline
 func (l *List) Box(r Rect, radius float32, fill, stroke Color, width float32) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpRect, Rect: r, Radius: radius, Fill: fill, Stroke: stroke, Width: width})
 }
 
 // DashedBox is Box with a dashed outline.
+//
+//go:noinline
 func (l *List) DashedBox(r Rect, radius float32, fill, stroke Color, width, dash, gap float32) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpRect, Rect: r, Radius: radius, Fill: fill, Stroke: stroke, Width: width, Dash: dash, Gap: gap})
 }
 
 // Circle fills and outlines a circle.
+//
+//go:noinline
 func (l *List) Circle(c Point, radius float32, fill, stroke Color, width float32) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpCircle, Center: c, Radius: radius, Fill: fill, Stroke: stroke, Width: width})
 }
 
 // DashedCircle is Circle with a dashed outline.
+//
+//go:noinline
 func (l *List) DashedCircle(c Point, radius float32, fill, stroke Color, width, dash, gap float32) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpCircle, Center: c, Radius: radius, Fill: fill, Stroke: stroke, Width: width, Dash: dash, Gap: gap})
 }
 
 // Arc strokes a part of a circle, from and to in turns clockwise from 12 o'clock.
+//
+//go:noinline
 func (l *List) Arc(c Point, radius, from, to float32, stroke Color, width float32) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpArc, Center: c, Radius: radius, From: from, To: to, Stroke: stroke, Width: width})
 }
@@ -160,6 +172,8 @@ func (l *List) Line(stroke Color, width float32, points ...Point) {
 }
 
 // DashedLine strokes a dashed line through the points.
+//
+//go:noinline
 func (l *List) DashedLine(stroke Color, width, dash, gap float32, points ...Point) {
 	first := len(l.points)
 	l.points = append(l.points, points...)
@@ -187,6 +201,8 @@ func (l *List) DashedArc(c Point, radius, from, to float32, stroke Color, width,
 
 // Polygon fills a polygon that is convex, or star-shaped around the mean of its
 // points.
+//
+//go:noinline
 func (l *List) Polygon(fill Color, points ...Point) {
 	first := len(l.points)
 	l.points = append(l.points, points...)
@@ -195,9 +211,13 @@ func (l *List) Polygon(fill Color, points ...Point) {
 
 // Text draws one line of text, anchored at p: horizontally by align, vertically
 // in the middle of its capital letters.
+//
+//go:noinline
 func (l *List) Text(p Point, s string, f Font, size float32, align Align, fill Color) {
 	l.Cmds = append(l.Cmds, Cmd{Op: OpText, Center: p, Text: s, Font: f, Size: size, Align: align, Fill: fill})
 }
 
 // Clip limits all following commands to r, until the next Clip. An empty r ends clipping.
+//
+//go:noinline
 func (l *List) Clip(r Rect) { l.Cmds = append(l.Cmds, Cmd{Op: OpClip, Rect: r}) }

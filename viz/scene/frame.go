@@ -92,6 +92,7 @@ type Scratch struct {
 	instants   []instantNode
 }
 
+//go:noinline
 func (f *Frame) scratch() *Scratch {
 	if f.Scratch == nil {
 		f.Scratch = new(Scratch)
@@ -122,6 +123,8 @@ func luma(c draw.Color) float32 {
 }
 
 // pt scales a length by Options.Type.
+//
+//go:noinline
 func (f *Frame) pt(x float32) float32 { return f.Options.pt(x) }
 
 func (o *Options) pt(x float32) float32 {

@@ -22,6 +22,8 @@ type texts struct {
 const textsChunk = 16 << 10
 
 // begin starts a string. The chain of calls ends with end.
+//
+//go:noinline
 func (t *texts) begin() *texts {
 	if t.sb.Cap()-t.sb.Len() < 512 {
 		t.sb.Reset()
@@ -31,11 +33,13 @@ func (t *texts) begin() *texts {
 	return t
 }
 
+//go:noinline
 func (t *texts) str(s string) *texts {
 	t.sb.WriteString(s)
 	return t
 }
 
+//go:noinline
 func (t *texts) bytes(b []byte) *texts {
 	t.sb.Write(b)
 	return t
@@ -48,6 +52,8 @@ func (t *texts) num(n uint64) *texts {
 }
 
 // end returns the text since begin.
+//
+//go:noinline
 func (t *texts) end() string { return t.sb.String()[t.start:] }
 
 func (t *texts) server(id raft.ID) *texts {

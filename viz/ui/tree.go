@@ -89,6 +89,8 @@ type Tree struct {
 func (t *Tree) Reset() { t.Nodes = t.Nodes[:0] }
 
 // Add appends a node and returns it. The caller may change the node until the next call of Add.
+//
+//go:noinline
 func (t *Tree) Add(n Node) *Node {
 	t.Nodes = append(t.Nodes, n)
 	return &t.Nodes[len(t.Nodes)-1]

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// pageEvents is the number of events in a page. Each checkpoint is at the end of a page.
-	pageEvents = 1024
+	// pageEvents is the number of events in a page. A replay begins at the end of a page.
+	pageEvents = travel.ReplayUnit
 	// MostEvents is the largest number of events in a Range.
 	MostEvents = 24 * pageEvents
 	// mostPages limits the memory of a Tape to about 10 MB.

@@ -5,6 +5,9 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
+// ReplayUnit is a number of events. A new Replay begins at the start, or after a multiple of it.
+const ReplayUnit = nearEvery
+
 // Replay is a private session that follows a future. Its owner moves it. In a recording, it must not
 // pass the end of the future.
 type Replay struct {
@@ -18,7 +21,7 @@ type Replay struct {
 // or a new one. before reports whether a session has not passed the instant, as in Copy. An action in
 // the future makes old useless.
 func (r *Run) Replay(old *Replay, f *Future, before func(*cluster.Session) bool) *Replay {
-	from := r.latest(f, before)
+	from := r.latest(f, func(s *cluster.Session) bool { return s.Events()%ReplayUnit == 0 && before(s) })
 	if old != nil && old.follows(f) && !(old.cloned && r.journalOnly()) && before(old.Session) &&
 		(from == nil || from.Events() <= old.Events()+nearEvery) {
 		return old

@@ -227,3 +227,19 @@ func TestTheDetailFollowsTheZoom(t *testing.T) {
 	r.find("history/operation/", "in the order")
 	r.shows("#").find("space/event/", "append entr")
 }
+
+// A jump to a stop leaves checkpoints within a page of the chart.
+func TestEveryViewComesToRestAtEveryStop(t *testing.T) {
+	partition, _ := scenarios.Find("partition")
+	all := append([]scenarios.Scenario{partition}, scenarios.Library()...)
+	for _, sc := range all[:slow.Count(1, len(all))] {
+		t.Run(sc.Name, func(t *testing.T) {
+			for step, steps := 1, 1; step <= steps; step++ {
+				r := open(t, wide)
+				r.Apply(openListed{&sc, step})
+				steps = len(r.talk.stops)
+				r.shows("#").shows("$").shows("%")
+			}
+		})
+	}
+}
