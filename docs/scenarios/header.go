@@ -16,6 +16,11 @@ const (
 	keyHint    = "hint"
 )
 
+const (
+	lineEnds   = "\r\n"
+	formatLine = "needs raftarium format"
+)
+
 // New returns the scenario of a file in UTF-8. The name may have the extension ".txt". If the file
 // has no title, the name is its title.
 func New(name, text string) Scenario {
@@ -27,11 +32,18 @@ func New(name, text string) Scenario {
 	return s
 }
 
-// Topic returns the scenario's group in the library, or "" if the header names none.
-func (s *Scenario) Topic() string { return s.first(keyTopic) }
+// Topic returns the scenario's group in the library, or "" if the header names none. It returns
+// Course for that word in any case.
+func (s *Scenario) Topic() string {
+	topic := s.first(keyTopic)
+	if strings.EqualFold(topic, Course) {
+		return Course
+	}
+	return topic
+}
 
 // Lesson reports whether the topic is Course.
-func (s *Scenario) Lesson() bool { return strings.EqualFold(s.Topic(), Course) }
+func (s *Scenario) Lesson() bool { return s.Topic() == Course }
 
 // Hints returns the hints for the task, in the order in which a student gets them.
 func (s *Scenario) Hints() (hints []string) {
@@ -62,29 +74,41 @@ func (s *Scenario) first(key string) string {
 	return ""
 }
 
-// header yields the key and the value of each comment before the first setting. Prose has the key
-// "". It skips empty values.
+// header yields the key and the value of each comment that has a key, anywhere in the file. Prose
+// before the first setting has the key "". It skips empty values.
 func (s *Scenario) header() iter.Seq2[string, string] {
 	return func(yield func(string, string) bool) {
-		lineEnd := func(r rune) bool { return r == '\n' || r == '\r' }
-		for line := range strings.FieldsFuncSeq(strings.TrimPrefix(s.Text, "\ufeff"), lineEnd) {
-			line = strings.TrimSpace(line)
-			if line == "" || strings.Contains(line, "needs raftarium format") {
-				continue
-			}
-			if line[0] != '#' {
+		rest, top := strings.TrimPrefix(s.Text, "\ufeff"), true
+		for {
+			before, comment, found := strings.Cut(rest, "#")
+			if !found {
 				return
 			}
-			if key, value := field(strings.TrimLeft(line, "# \t")); value != "" && !yield(key, value) {
+			rest = ""
+			if end := strings.IndexAny(comment, lineEnds); end >= 0 {
+				comment, rest = comment[:end], comment[end:]
+			}
+			before = strings.TrimSpace(before)
+			top = top && (before == "" || !strings.ContainsAny(before, lineEnds) && strings.Contains(before, formatLine))
+			key, value := field(strings.TrimSpace(strings.TrimLeft(comment, "# \t")))
+			if value != "" && (key != "" || top && !strings.Contains(value, formatLine)) && !yield(key, value) {
 				return
 			}
 		}
 	}
 }
 
+// cutColon cuts a text at the first colon, or at an earlier full-width one.
+func cutColon(text, colon string) (before, after string, found bool) {
+	if before, after, found = strings.Cut(text, "："); found && !strings.Contains(before, colon) {
+		return before, strings.TrimSpace(after), true
+	}
+	return strings.Cut(text, colon)
+}
+
 // field splits a comment into its key and its value.
 func field(comment string) (key, value string) {
-	key, value, found := strings.Cut(comment, ":")
+	key, value, found := cutColon(comment, ":")
 	key = strings.ToLower(strings.TrimSpace(key))
 	if found && (key == keyTopic || key == keyPicture || key == keyHint) {
 		return key, strings.TrimSpace(value)

@@ -1,5 +1,6 @@
 // Package scenarios holds the lessons and scenarios that come with the program. It also reads the
-// header of any scenario file: the comments before its first setting. Each line is optional.
+// header of any scenario file: the comments before its first setting. Each line is optional,
+// and one with a key may also stand among the steps.
 //
 //	# Heading: one sentence
 //	# topic: Elections
@@ -32,13 +33,13 @@ func (s *Scenario) File() string { return s.Name + suffix }
 
 // Heading returns the part of the title before its colon.
 func (s *Scenario) Heading() string {
-	heading, _, _ := strings.Cut(s.Title, ": ")
+	heading, _, _ := cutColon(s.Title, ": ")
 	return heading
 }
 
 // Summary returns the part of the title after its colon, as a sentence.
 func (s *Scenario) Summary() string {
-	_, rest, _ := strings.Cut(s.Title, ": ")
+	_, rest, _ := cutColon(s.Title, ": ")
 	if rest == "" {
 		return ""
 	}

@@ -170,3 +170,26 @@ func TestOnlySolutionsCompleteATask(t *testing.T) {
 		}
 	})
 }
+
+func TestALessonWithoutNoOpsSaysSoFirst(t *testing.T) {
+	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
+		sc := futures(t, file, 0)[0]
+		first := play(t, sc).Stops()[0].Text
+		if slices.Contains(sc.Config.Without, "leader-noop") != strings.Contains(first, "skip the no-op") {
+			t.Errorf("without %v, the first note is %q", sc.Config.Without, first)
+		}
+	})
+}
+
+func TestTheClientsOfASetUpLeaveBeforeTheFirstStop(t *testing.T) {
+	for _, name := range []string{"lesson-4", "lesson-5", "figure-7"} {
+		file, _ := shipped.Find(name)
+		s := start(t, futures(t, file, 0)[0])
+		for len(s.Stops()) == 0 && s.Step() {
+		}
+		var v cluster.View
+		if s.View(&v); len(v.Clients) > 0 {
+			t.Errorf("%s shows %d clients", name, len(v.Clients))
+		}
+	}
+}

@@ -152,3 +152,15 @@ func TestTheLibraryPlaysInTwoSeconds(t *testing.T) {
 		t.Errorf("the library takes %v", took)
 	}
 }
+
+// An automatic name states the first difference, which need not be the cause of the outcome.
+func TestFuturesHaveNames(t *testing.T) {
+	for _, file := range shipped.Library() {
+		for line := range strings.Lines(file.Text) {
+			// figure8-futures is the example of automatic names.
+			if strings.HasPrefix(line, "future ") && !strings.Contains(line, `"`) && file.Name != "figure8-futures" {
+				t.Errorf("%s: %s", file.Name, line)
+			}
+		}
+	}
+}

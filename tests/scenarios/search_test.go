@@ -12,10 +12,13 @@ import (
 
 func TestHeaders(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                              "mine|||[]|0s false",
-		"servers 3\n# Late: no title":   "mine|||[]|0s false",
-		"# picture: soon\n# hint:":      "mine|||[]|0s false",
-		"# topic: Wahl\n# Wahl: übrig?": "Wahl|Übrig?|Wahl|[]|0s false",
+		"":                            "mine|||[]|0s false",
+		"servers 3\n# Late: no title": "mine|||[]|0s false",
+		"# 选举：谁赢？\n# Topic：course":    "选举|谁赢？|Course|[]|0s false",
+		"# A: b：c\n# hint： x: y":      "A|B：c.||[x: y]|0s false",
+		"seed 1\n# hint: a\nat 1s heal # Hint: b\n# prose\n# topic: T": "mine||T|[a b]|0s false",
+		"# picture: soon\n# hint:":                                     "mine|||[]|0s false",
+		"# topic: Wahl\n# Wahl: übrig?":                                "Wahl|Übrig?|Wahl|[]|0s false",
 		"\ufeff\"needs raftarium format 3\"\r\n# A: b\r\n#Picture : 1.6 s\r\n# hint: x: y\r\n\r\n# hint: z": "A|B.||[x: y z]|1.6s true",
 	} {
 		s := shipped.New("mine.txt", text)
