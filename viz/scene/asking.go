@@ -26,32 +26,6 @@ func handingOver(s *cluster.ServerView) raft.ID {
 	return s.Raft.Transferee
 }
 
-// stand draws a dot for each vote that the server needs. A filled dot is a vote. A ring is a
-// pre-vote, which is only a promise.
-func (f *Frame) stand(at draw.Point, r float32, s *cluster.ServerView) {
-	need := max(s.Raft.Quorum, 1)
-	color := f.ink(f.theme().Term(s.Raft.Term))
-	dot := max(min(r*0.085, r*1.1/float32(need)/2.6), 1.2)
-	step := dot * 2.9
-	x := at.X - step*float32(need-1)/2
-	have, only := len(s.Raft.Votes), asking(s)
-	if only {
-		have = len(s.Raft.PreVotes)
-	}
-	for i := range need {
-		p := draw.Point{X: x + step*float32(i), Y: at.Y}
-		switch {
-		case i >= have:
-			f.List.Circle(p, dot, 0, color.Fade(0.8), 1)
-		case only:
-			f.List.Circle(p, dot, 0, color, 1)
-			f.List.Circle(p, dot*0.5, color, 0, 0)
-		default:
-			f.List.Circle(p, dot+0.5, color, 0, 0)
-		}
-	}
-}
-
 // dashed draws a hollow diamond with gaps in its sides, for a pre-vote message. There may be
 // hundreds, so it consists of few shapes: a diamond, its inside, and two bars that cover the middle
 // of its sides.
@@ -101,7 +75,7 @@ func (f *Frame) describeAsking(s *cluster.ServerView) {
 	t := &f.scratch().texts
 	f.section(t.begin().str("PRE-VOTE FOR TERM ").num(uint64(s.Raft.Term + 1)).end())
 	f.add("would vote", f.serverList(s.Raft.PreVotes))
-	f.add("needed", t.begin().num(uint64(s.Raft.Quorum)).str(" of ").num(uint64(f.electors(&s.Raft))).end())
+	f.add("needed", f.votesNeeded(&s.Raft))
 }
 
 func (f *Frame) serverList(ids []raft.ID) string {

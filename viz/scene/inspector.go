@@ -266,7 +266,7 @@ func (f *Frame) describeServer(s *cluster.ServerView) {
 	case r.Role == raft.Candidate:
 		f.section("VOTES")
 		f.add("granted", f.serverList(r.Votes))
-		f.add("needed", t.begin().num(uint64(r.Quorum)).str(" of ").num(uint64(f.electors(r))).end())
+		f.add("needed", f.votesNeeded(r))
 	}
 	if len(s.KV.Waiting) > 0 {
 		f.section("WAITING FOR THEIR INDEX")

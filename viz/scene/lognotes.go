@@ -45,6 +45,11 @@ func (f *Frame) noteOf(l *logLayout, s *cluster.ServerView) logNote {
 			return logNote{text: t.str("discarded ").str(f.scratch().cell(old)).end(), tail: t.begin().str(" of term ").num(uint64(old.Term)).end()}
 		}
 	}
+	if starred(s) && !f.loaded() && len(s.KV.Keys) == 1 { // the notes of a scenario refer to this value
+		key := s.KV.Keys[0].Key
+		value, _ := valueAt(s, key)
+		return logNote{text: t.str(key).str(" is ").str(tailBytes(value, 10)).end()}
+	}
 	return logNote{}
 }
 

@@ -40,11 +40,21 @@ func hasVote(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Voter || s.Standing == cluster.Leaving
 }
 
+// promoted reports whether a server is a voter by its own log, but a learner in the cluster's
+// configuration. It acts on its own (section 6).
+func promoted(s *cluster.ServerView) bool {
+	return s.Standing == cluster.Learner && contains(s.Raft.Config.Voters, s.ID)
+}
+
 // standingLabel returns the label for a server's membership, or "" for a normal voter.
 func (f *Frame) standingLabel(s *cluster.ServerView) string {
 	switch {
 	case !s.Up:
 		return ""
+	case promoted(s):
+		if old := s.Raft.Config.Outgoing; len(old) > 0 && !contains(old, s.ID) {
+			return "C-new only"
+		}
 	case s.Standing == cluster.Learner:
 		return "learner"
 	case s.Standing == cluster.Outside:
@@ -242,7 +252,7 @@ func (f *Frame) describeMembers(s *cluster.ServerView) {
 	if len(c.Voters) == 0 {
 		return
 	}
-	if s.Standing != cluster.Voter {
+	if s.Standing != cluster.Voter && !promoted(s) {
 		f.addIn("membership", map[cluster.Standing]string{
 			cluster.Learner: "learner: no vote yet", cluster.Leaving: "votes in C-old only", cluster.Outside: "not a member",
 		}[s.Standing], f.theme().Warning)

@@ -93,6 +93,11 @@ func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (str
 		t.str("no quorum")
 	case f.stranded(s):
 		t.str("leader, no quorum")
+	case standsJointly(s) && !small:
+		if !f.Options.Narrow {
+			t.str(voteKind(s)).str(": ")
+		}
+		t.jointVotes(s)
 	case f.standingLabel(s) != "":
 		label := f.standingLabel(s)
 		if t.begin().str(label); s.Paused && !small {
@@ -137,7 +142,7 @@ func (f *Frame) server(g *Geometry, s *cluster.ServerView) {
 	c, _ := g.ServerPos(s.ID)
 	r, color := g.Radius, th.Term(s.Raft.Term)
 	in := g
-	if !hasVote(s) && s.Raft.Role != raft.Leader {
+	if !hasVote(s) && !promoted(s) && s.Raft.Role != raft.Leader {
 		small := *g
 		small.Radius *= smaller
 		r, in = small.Radius, &small
@@ -314,7 +319,9 @@ func (f *Frame) ServerWords(s *cluster.ServerView) string {
 		t = f.scratch().texts.begin().str(label).str(", ").str(role(s))
 	}
 	t.str(", term ").num(uint64(s.Raft.Term))
-	if asking(s) {
+	if standsJointly(s) {
+		t.str(", ").str(voteKind(s)).str(": ").jointVotes(s)
+	} else if asking(s) {
 		t.str(", in a pre-vote, ").num(uint64(len(s.Raft.PreVotes))).str(" of ").num(uint64(s.Raft.Quorum)).str(" would vote for it")
 	} else if s.Up && s.Raft.Role == raft.Candidate {
 		t.str(", ").num(uint64(len(s.Raft.Votes))).str(" of ").num(uint64(s.Raft.Quorum)).str(" votes")

@@ -41,15 +41,9 @@ func (f *Frame) Slide(area draw.Rect, size float32) *Geometry {
 // slideView returns the view without the details that would mislead an audience.
 func (f *Frame) slideView() *cluster.View {
 	v := &f.scratch().slideView
-	servers, lost := append(v.Servers[:0], f.View.Servers...), append(v.Lost[:0], f.View.Lost...)
+	lost := append(v.Lost[:0], f.View.Lost...)
 	*v = *f.View
-	v.Servers, v.Lost = servers, slices.DeleteFunc(lost, f.outdated)
-	for i := range servers {
-		// A server acts on its own configuration (section 6), even if a leader has an older one.
-		if s := &servers[i]; s.Standing == cluster.Learner && contains(s.Raft.Config.Voters, s.ID) {
-			s.Standing = cluster.Voter
-		}
-	}
+	v.Lost = slices.DeleteFunc(lost, f.outdated)
 	return v
 }
 
@@ -208,18 +202,19 @@ type tag struct {
 // tagOf returns the most important fact about a server that its disc does not show, or "".
 func (f *Frame) tagOf(s *cluster.ServerView) (string, draw.Color) {
 	th, t := f.theme(), f.scratch().texts.begin()
-	chosen := serverOf(f.View, s.Raft.Vote)
 	switch {
 	case !s.Up || s.Paused:
 		return role(s), th.Dim
 	case f.stranded(s):
 		return "no quorum", th.Warning
+	case standsJointly(s):
+		return t.jointVotes(s).end(), th.Text
 	case asking(s):
 		return t.plural(len(s.Raft.PreVotes), "pre-vote", "pre-votes").end(), th.Text
 	case s.Raft.Role == raft.Candidate:
 		return t.plural(len(s.Raft.Votes), "vote", "votes").end(), th.Text
-	case chosen != nil && chosen.Up && chosen.Raft.Role == raft.Candidate && chosen.Raft.Term == s.Raft.Term:
-		return t.str("voted ").server(chosen.ID).end(), th.Dim
+	case f.voteIsNews(s):
+		return t.str("voted ").server(s.Raft.Vote).end(), th.Dim
 	case handingOver(s) != raft.None:
 		return "hands over", th.Text
 	}

@@ -78,7 +78,7 @@ func (f *Frame) thumbnailServer(s *cluster.ServerView, c draw.Point, r float32) 
 	case starred(s):
 		f.List.Circle(c, r*1.05, color, 0, 0)
 		draw.Star(f.List, c, r*0.68, th.OnTerm)
-	case !hasVote(s):
+	case !hasVote(s) && !promoted(s):
 		f.List.Circle(c, r*0.7, th.Background, th.Dim, r*0.13)
 		f.sign(c, r*0.34, s.Standing == cluster.Learner, th.Text)
 	case s.Raft.Role == raft.Candidate || asking(s):
