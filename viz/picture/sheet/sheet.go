@@ -32,9 +32,11 @@ var layout string
 // Sheet is a handout.
 type Sheet struct {
 	Title string
-	// Front has the notes before the first question, and all questions. Back has the answers and
-	// the later notes, which would reveal them.
+	// Front has the notes before the first question, and all questions and tasks. Back has the
+	// answers and the later notes, which would reveal them.
 	Front, Back []Panel
+	// Hints belong to the task, and follow the answers.
+	Hints []string
 	// Failed describes an expectation that fails in this run, or is "".
 	Failed string
 }
@@ -58,7 +60,8 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 	if err != nil {
 		return nil, err
 	}
-	s := &Sheet{Title: scenarios.New(filepath.Base(sc.Source.Name), sc.Source.Text).Title}
+	file := scenarios.New(filepath.Base(sc.Source.Name), sc.Source.Text)
+	s := &Sheet{Title: file.Title}
 	futures, questions := run.Futures(), 0
 	first := slices.IndexFunc(stops, func(s lecture.Stop) bool { return s.Ask != nil })
 	var view cluster.View
@@ -69,7 +72,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 			return nil, err
 		}
 		run.Session().View(&view)
-		p := Panel{Stop: stop, Picture: draw(&view, stop.Ask != nil || i < first)}
+		p := Panel{Stop: stop, Picture: draw(&view, stop.Ask != nil || stop.Task || i < first)}
 		if stop.Ask != nil {
 			questions++
 			p.Number = questions
@@ -78,10 +81,13 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 				p.Setting = stops[i-1].Text
 			}
 		}
-		if questions == 0 || stop.Ask != nil {
+		if stop.Task {
+			s.Hints = file.Hints()
+		}
+		if questions == 0 || stop.Ask != nil || stop.Task {
 			s.Front = append(s.Front, p)
 		}
-		if questions > 0 {
+		if questions > 0 && !stop.Task {
 			s.Back = append(s.Back, p)
 		}
 		if s.Failed == "" {

@@ -49,7 +49,10 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
 			t.Fatalf("%s: %d pictures for %d stops (%v)", lesson.Name, n, len(stops), err)
 		}
-		secrets := []string{"✓"}
+		if !strings.Contains(front, stops[len(stops)-1].Text) || !strings.Contains(front, "dashed cell: not committed") {
+			t.Errorf("%s: the front lacks the task or the legend", lesson.Name)
+		}
+		secrets := append(lesson.Hints(), "✓")
 		for i, stop := range stops {
 			if stop.Ask == nil {
 				continue
