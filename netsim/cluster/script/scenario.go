@@ -123,6 +123,7 @@ type file struct {
 	headerAt  map[string]int // line number of each header line, by name
 	stepsAt   int            // line number of the first step, 0 before it
 	lastAt    Step           // the last step with a valid time
+	wentBack  Step           // the last step whose time was too early
 	lastEvent Step           // the last step with an event number
 	branching
 }
@@ -227,8 +228,8 @@ func (f *file) parse(r *reading) (err *Error) {
 }
 
 // take adds a line to the scenario. It checks the order of lines even if the line has another
-// error, so that one mistake does not hide another. Later lines are not compared with an invalid
-// time.
+// error, so that one mistake does not hide another. It compares a step only with the previous one,
+// so that one mistyped time gives one error.
 func (f *file) take(r *reading) *Error {
 	switch {
 	case f.stepsAt == 0 && r.first.lower() == "at":
@@ -248,17 +249,22 @@ func (f *file) take(r *reading) *Error {
 	if err := f.room(&r.parser, r.first, 1); err != nil {
 		return err
 	}
-	if s.At < f.lastAt.At {
+	before := f.lastAt
+	if f.wentBack.Line > before.Line {
+		before = f.wentBack
+	}
+	if s.At < before.At {
+		f.wentBack = s
 		return r.fail(r.timeAt, fmt.Sprintf("line %d is at %s already, and times never go back",
-			f.lastAt.Line, durationString(f.lastAt.At.Duration())))
+			before.Line, durationString(before.At.Duration())))
 	}
 	f.lastAt = s
 	if s.Event != 0 {
-		if s.Event < f.lastEvent.Event {
+		before = f.lastEvent
+		if f.lastEvent = s; s.Event < before.Event {
 			return r.fail(r.eventAt, fmt.Sprintf("line %d is at event %d already, and events never go back",
-				f.lastEvent.Line, f.lastEvent.Event))
+				before.Line, before.Event))
 		}
-		f.lastEvent = s
 	}
 	if s.Action != nil && (f.keep || f.format2) {
 		f.Steps = append(f.Steps, s)

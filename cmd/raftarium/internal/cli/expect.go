@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -19,8 +20,9 @@ type outcomes struct {
 	// Elsewhere has the worst unexpected violation of each future other than the current one.
 	Elsewhere []elsewhereJSON `json:"other_violations,omitempty"`
 
-	worst int          // exit status
-	seen  map[any]bool // results without their future
+	lesson lessonSummary
+	worst  int          // exit status
+	seen   map[any]bool // results without their future
 }
 
 type expectationJSON struct {
@@ -44,6 +46,7 @@ type whenJSON struct {
 	Error     string   `json:"error,omitempty"` // why the action was refused
 
 	from netsim.Time
+	task bool // it waits for the student
 }
 
 type elsewhereJSON struct {
@@ -59,6 +62,8 @@ func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap
 	if r.sc.Format() < 3 {
 		return nil
 	}
+	file := scenarios.New(r.sc.Source.Name, r.sc.Source.Text)
+	o.lesson.hints = len(file.Hints())
 	all := r.sc.Branches()
 	if len(all) == 1 || r.interrupted {
 		o.add(r, 0, !r.interrupted)
@@ -104,15 +109,16 @@ func (o *outcomes) add(r *runner, future int, ended bool) {
 	for _, e := range r.Expectations() {
 		o.addExpectation(future, lines[e.Event], e)
 	}
+	task := ended && o.addStops(r.Session, future)
 	for _, t := range r.Triggers() {
-		o.addWhen(future, t)
+		o.addWhen(future, t, task && t.Event == 0 && endsInStop(t.When))
 	}
 	missed := func(st script.Step, why string) {
 		switch a := st.Action.(type) {
 		case script.Expect:
 			o.addExpectation(future, st.Line, cluster.Expectation{At: st.At, Fact: a.Fact, Actual: "not checked: " + why})
 		case script.When:
-			o.addWhen(future, cluster.Trigger{When: a, Since: st.At})
+			o.addWhen(future, cluster.Trigger{When: a, Since: st.At}, false)
 		}
 	}
 	for _, sk := range r.Skipped() {
@@ -147,7 +153,7 @@ func (o *outcomes) addExpectation(future, line int, e cluster.Expectation) {
 	}
 }
 
-func (o *outcomes) addWhen(future int, t cluster.Trigger) {
+func (o *outcomes) addWhen(future int, t cluster.Trigger, task bool) {
 	x := whenJSON{From: t.Since.Duration().Seconds(), Fact: t.When.Fact.String(), Action: t.When.Action.String(), Triggered: t.Event != 0, from: t.Since}
 	if t.Err != nil {
 		x.Error = t.Err.Error()
@@ -155,19 +161,21 @@ func (o *outcomes) addWhen(future int, t cluster.Trigger) {
 	if !o.isNew(x, t.Event) {
 		return
 	}
-	if x.Future = future; x.Triggered {
+	if x.Future, x.task = future, task; x.Triggered {
 		x.Seconds = new(t.At.Duration().Seconds())
 	}
 	o.Whens = append(o.Whens, x)
 }
 
-// tell writes each expectation, and each "when" that had no effect.
+// inFuture returns the prefix of a line about a future, or "" in a file without futures.
+func inFuture(future int) string { return words(future == 0, "", fmt.Sprintf("future %d: ", future)) }
+
+// tell writes each expectation, each "when" that had no effect, and the summary of the stops.
 func (o *outcomes) tell(say func(format string, args ...any)) {
-	in := func(future int) string { return words(future == 0, "", fmt.Sprintf("future %d: ", future)) }
 	var lines []string
 	failed := 0
 	for _, e := range o.Expectations {
-		line := fmt.Sprintf("  %s %sat %s expect %s", words(e.OK, "✓", "✗"), in(e.Future), e.at, e.Fact)
+		line := fmt.Sprintf("  %s %sat %s expect %s", words(e.OK, "✓", "✗"), inFuture(e.Future), e.at, e.Fact)
 		if !e.OK {
 			failed++
 			line += words(e.Line == 0, "", fmt.Sprintf(" (line %d)", e.Line)) + ": " + e.Actual
@@ -178,17 +186,17 @@ func (o *outcomes) tell(say func(format string, args ...any)) {
 		lines = append(lines, fmt.Sprintf("%d of %s FAILED", failed, count(uint64(len(o.Expectations)), "expectation")))
 	}
 	for _, w := range o.Whens {
-		line := fmt.Sprintf("%sat %s when %s %s", in(w.Future), w.from, w.Fact, w.Action)
-		if !w.Triggered {
+		line := fmt.Sprintf("%sat %s when %s %s", inFuture(w.Future), w.from, w.Fact, w.Action)
+		if !w.Triggered && !w.task {
 			lines = append(lines, "never triggered: "+line)
 		} else if w.Error != "" {
 			lines = append(lines, "not done: "+line+": "+w.Error)
 		}
 	}
 	for _, x := range o.Elsewhere {
-		lines = append(lines, fmt.Sprintf("%sviolation of %s at %gs: %s", in(x.Future), x.Property, x.Seconds, x.Text))
+		lines = append(lines, fmt.Sprintf("%sviolation of %s at %gs: %s", inFuture(x.Future), x.Property, x.Seconds, x.Text))
 	}
-	for i, line := range lines {
+	for i, line := range append(lines, o.lesson.lines()...) {
 		say("%s%s", words(i == 0, "\n", ""), line)
 	}
 }

@@ -32,6 +32,11 @@ func TestRunReportsExpectations(t *testing.T) {
 		{start + broken + "at 1s expect violation progress", "", 3, "✗"},
 		{fork + "at 1s expect s2 leads", "", 7, "✗ future 2: at 1s expect s2 leads"},
 		{fork + "at 1s expect s1 leads", "", 0, "expect leaders 1"},
+		{start + "at 1s when s2 leads note Good\n# hint: Crash\nat 1s note Elect", "", 0, "\n\nthe task at 1s waits for the student: Elect\n1 stop, 0 questions, 1 task, 1 hint\n"},
+		{start + "at 1s when s2 leads note Good\nat 1s note Elect", "--json", 0, `"triggered"`},
+		{start + "at 1s when s1 leads note Good\nat 1s note Elect", "", 0, "`when s1 leads` at 1s holds at once"},
+		{start + "at 0s when s1 leads note Good\nat 0s note Elect", "", 0, "without the student"},
+		{"future 1\nat 0s note A\nfuture 2 from 1 at 0.1s\nat 1s ask \"B?\" right \"Yes\" \"Good\" | \"No\" \"Bad\"", "", 0, "2 stops, 1 question, 0 tasks, 0 hints"},
 		{fork + broken, "", 3, "future 2: violation of"},
 		{"future 1\n" + start + "future 2 from 1 at 0.1s\n" + broken, "", 0, "digest"},
 	} {

@@ -13,6 +13,9 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/web"
 )
 
@@ -42,12 +45,62 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 		if err != nil {
 			return nil, err
 		}
+		warning, err := failedExpectation(ctx, p.Code, sc)
+		if err != nil {
+			return nil, fmt.Errorf("checking %s: %w", file, err)
+		}
+		if warning != "" {
+			fmt.Fprintf(s.Err, "warning: %s: %s; see `run` for this file\n", file, warning)
+		}
 		course = append(course, web.Scenario{Name: name, Text: sc.Source.Text})
 	}
 	if more := len(wrong) - shownFiles; more > 0 {
 		wrong = append(wrong[:shownFiles], fmt.Errorf("and errors in %s", count(uint64(more), "more file")))
 	}
 	return course, errors.Join(wrong...)
+}
+
+// checkedEvents limits the events that are played for each file, so that the page starts soon.
+const checkedEvents = 500_000
+
+// failedExpectation plays each future up to its last "expect". It describes the first one that
+// fails, or returns "".
+func failedExpectation(ctx context.Context, code cluster.Code, sc *script.Scenario) (string, error) {
+	var played netsim.EventID
+	all := sc.Branches()
+	for i, f := range all {
+		end := netsim.Time(-1)
+		for _, st := range f.Steps {
+			if _, ok := st.Action.(script.Expect); ok {
+				end = max(end, st.At)
+			} else if _, ok := script.Final(st.Action).(script.Expect); ok {
+				end = max(end, st.At, f.Until, netsim.Time(sc.Config.For))
+			}
+		}
+		if end < 0 {
+			continue
+		}
+		s, err := cluster.Open(code, &script.Scenario{Config: sc.Config, Set: sc.Set, Steps: f.Steps}, cluster.Options{Trace: -1})
+		if err != nil {
+			return "", err
+		}
+		for done := false; !done; {
+			if err := context.Cause(ctx); err != nil {
+				return "", err
+			}
+			if played+s.Events() > checkedEvents || s.Full() != nil {
+				return "the run is too long to check its expectations here", nil
+			}
+			done = s.AdvanceWithin(end, chunkEvents)
+			for _, e := range s.Expectations() {
+				if !e.OK {
+					return fmt.Sprintf("%s`at %s expect %s` fails: %s", words(len(all) > 1, inFuture(i+1), ""), e.At, e.Fact, e.Actual), nil
+				}
+			}
+		}
+		played += s.Events()
+	}
+	return "", nil
 }
 
 // courseFiles lists the scenario files of a folder. It omits hidden files, the lock files of

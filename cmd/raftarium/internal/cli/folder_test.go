@@ -51,3 +51,13 @@ func TestMistakesInAFolder(t *testing.T) {
 		}
 	}
 }
+
+func TestAFolderWarnsOfAFailedExpectation(t *testing.T) {
+	const good = lectureHeader + "future 1\nat 0s timeout s1\nat 0.2s expect s1 leads\n"
+	dir := folderWith(t, map[string]string{"a.txt": good, "b.txt": good + "future 2 from 1 at 0.1s\nat 1s expect s2 leads"})
+	var diag strings.Builder
+	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
+	if got := diag.String(); err != nil || len(course) != 2 || strings.Count(got, "\n") != 1 || !strings.Contains(got, "b.txt: future 2: `at 1s expect s2 leads` fails") {
+		t.Errorf("%d files, %v: %s", len(course), err, got)
+	}
+}
