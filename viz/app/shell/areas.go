@@ -196,7 +196,7 @@ func (a *areas) arrangeWide(n *needs) {
 		a.card.H += cutTop(&side, side.H).H
 	}
 	switch {
-	case card > 0 && side.H < 2*partLeast || n.reading:
+	case card > 0 && side.H < 2*partLeast || n.guided:
 		// Only one of the two has room. A lesson and a violation refer to the narration.
 	case side.H*0.42 < partLeast:
 		a.inspector = cutTop(&side, side.H-partLeast)

@@ -21,7 +21,7 @@ func (p *captionPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
 type cardType struct{ pad, text, body, gap float32 }
 
 func (s *Shell) cardType() cardType {
-	if narrow(s.size) || !s.guided() || s.size.Y < 700 {
+	if narrow(s.size) || !s.guided() || s.size.Y < 700 || s.story.open() {
 		return cardType{12, 15, 13, 5}
 	}
 	return cardType{20, 20, 15, 10}
@@ -36,7 +36,7 @@ func (s *Shell) captionHeight(width float32) float32 {
 		return max(body, 66) + s.ctx.ControlHeight() + 2*k.pad
 	}
 	least := float32(80)
-	if s.guided() {
+	if s.guided() && !s.story.open() {
 		least = 13 * k.text
 	}
 	return max(body, least) + 2*s.ctx.ControlHeight() + 2*k.pad + 2*k.gap + dotsHeight
