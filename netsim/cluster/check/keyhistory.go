@@ -25,10 +25,11 @@ type KeyHistory struct {
 	Proof  []int
 	Reason string
 
-	judge  *Judge
-	key    int
-	read   int // number of the judge's records that were looked at
-	search *ordering
+	judge     *Judge
+	key       int
+	read      int // number of the judge's records that were looked at
+	search    *ordering
+	reduction *reduction
 }
 
 // Call is an operation in a KeyHistory.
@@ -73,14 +74,17 @@ func (j *Judge) KeyHistory(key string) *KeyHistory {
 // Work continues for about so many steps, and reports whether the history is complete.
 func (h *KeyHistory) Work(steps int) (done bool) {
 	for steps > 0 && h.Linearizable == "" {
-		if h.search == nil {
+		switch {
+		case h.search == nil:
 			steps -= h.collect()
-		} else {
+		case h.reduction != nil:
+			steps -= h.reduce()
+		default:
 			steps -= h.advance()
 		}
 	}
 	if h.Linearizable != "" {
-		h.search = nil
+		h.search, h.reduction = nil, nil
 	}
 	return h.Linearizable != ""
 }
@@ -159,7 +163,7 @@ func (h *KeyHistory) advance() int {
 	case answer == Yes:
 		h.place(s.path)
 	case answer == No && h.Proof == nil && !h.prove(s.blocked):
-		h.surround(s.blocked)
+		h.Linearizable, h.reduction, cost = "", h.newReduction(s.blocked), cost+len(h.Calls)
 	}
 	return cost
 }

@@ -92,9 +92,10 @@ func guesses(r *rand.Rand) *Judge {
 	return p.j
 }
 
-// A proof must hold without the other Gets, and if each other Append may happen late or never.
+// A proof must hold without the other Gets, and if each other Append may happen late or never. That of a
+// reduction must also hold if each other Put may.
 func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
-	rules := map[string]int{"must see it": 0, "first value": 0, "cannot make": 0, "twice": 0, "opposite": 0, "tried every": 0}
+	rules := map[string]int{"must see it": 0, "first value": 0, "cannot make": 0, "twice": 0, "opposite": 0, "unmarked": 0}
 	for seed := range uint64(800) {
 		j := guesses(rand.New(rand.NewPCG(seed, 2)))
 		h := keyHistory(j, "x")
@@ -109,21 +110,44 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 		for words := range rules {
 			rules[words] += strings.Count(h.Reason, words)
 		}
+		reduced, most := strings.Contains(h.Reason, "unmarked"), 3
+		if reduced {
+			most = 5
+		}
 		var relaxed []*record
 		for i, c := range h.Calls {
 			r := *c.r
-			if !slices.Contains(h.Proof, i) && r.kind != kv.Put {
+			if !slices.Contains(h.Proof, i) && (reduced || r.kind != kv.Put) {
 				r.ret = unending
 			}
 			relaxed = append(relaxed, &r)
 		}
-		if got, _ := explain(relaxed, finalSteps); !strings.Contains(h.Reason, "tried every") && (got != porcupine.Illegal || len(h.Proof) > 3) {
+		if got, _ := explain(relaxed, finalSteps); strings.Contains(h.Reason, "tried every") || got != porcupine.Illegal || len(h.Proof) > most {
 			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
 		}
 	}
 	for words, n := range rules {
 		if n == 0 {
 			t.Errorf("no reason has %q: %v", words, rules)
+		}
+	}
+}
+
+func TestAProofInALongHistoryIsReduced(t *testing.T) {
+	for _, prefix := range []string{"", "a value that is longer than a preview "} {
+		p := led()
+		for i := range 300 {
+			p.invoke(1, put("x", fmt.Sprint(i)))
+			p.result(1, "")
+		}
+		p.invoke(1, put("x", prefix+"a"))
+		p.invoke(2, put("x", prefix+"b"))
+		for _, v := range []string{"a", "a", "b", "b", "a"} { // each Put takes effect only once
+			p.invoke(3, get("x"))
+			p.result(3, prefix+v)
+		}
+		if h := keyHistory(p.j, "x"); h.Linearizable != No || !slices.Equal(h.Proof, []int{303, 305, 306}) {
+			t.Errorf("%s, proof %v: %s", h.Linearizable, h.Proof, h.Reason)
 		}
 	}
 }

@@ -18,6 +18,9 @@ type ordering struct {
 	// blocked is the latest operation whose return no order has passed, or -1.
 	blocked int
 	proofs  int // attempts to explain blocked
+	// starts, if not nil, has all prefixes of the results. A write without a return is tried only if it
+	// leads to one of them: otherwise no Get sees it, and the order holds without it.
+	starts map[digest]bool
 }
 
 // move is an operation in a partial order, with the value before it.
@@ -100,6 +103,7 @@ func (s *ordering) choose() (choice, due, cost int) {
 		case r.kind == kv.Get && r.out == now:
 			return i, due, cost
 		case r.kind == kv.Get, s.tried >= 0 && s.priority(i) <= s.priority(s.tried):
+		case s.starts != nil && r.pending() && !s.starts[s.after(r).digest()]:
 		case choice < 0 || s.priority(i) < s.priority(choice):
 			choice = i
 		}
@@ -110,13 +114,18 @@ func (s *ordering) choose() (choice, due, cost int) {
 func (s *ordering) push(i int) {
 	s.path, s.tried, s.set = append(s.path, move{i, s.val}), -1, s.set^seal(fold(rootChain, uint64(i)))
 	s.next[s.prev[i]], s.prev[s.next[i]] = s.next[i], s.prev[i]
-	r := s.calls[i].r
-	if r.kind == kv.Put {
-		s.val = value{}
+	s.val = s.after(s.calls[i].r)
+}
+
+// after returns the value that an operation would leave.
+func (s *ordering) after(r *record) (v value) {
+	if r.kind != kv.Put {
+		v = s.val
 	}
 	if r.kind != kv.Get {
-		s.val.writeString(r.value)
+		v.writeString(r.value)
 	}
+	return v
 }
 
 func (s *ordering) pop() {

@@ -34,14 +34,20 @@ func (j *Judge) doubted(o *operation, result []byte) {
 
 // prove looks for a proof that no order explains an operation, and reports whether it has set one.
 func (h *KeyHistory) prove(get int) bool {
-	g := h.Calls[get].r
-	result := string(g.tail[:g.tails])
+	result, known := h.wholeResult(get)
+	return known && (h.stale(get, result) || h.garbled(get, result))
+}
+
+// wholeResult returns the result of an operation, if it is a Get and the judge has kept all of it.
+func (h *KeyHistory) wholeResult(i int) (result string, known bool) {
+	g := h.Calls[i].r
+	result = string(g.tail[:g.tails])
 	for _, d := range h.judge.model.keys[h.key].doubts {
 		if d.call == g.call {
 			result = d.result
 		}
 	}
-	return g.kind == kv.Get && uint64(len(result)) == g.out.n && (h.stale(get, result) || h.garbled(get, result))
+	return result, g.kind == kv.Get && uint64(len(result)) == g.out.n
 }
 
 // conclude sets the proof. It ignores the index -1.
@@ -67,6 +73,15 @@ func (h *KeyHistory) name(i int) string {
 	return fmt.Sprintf("C%d's Get", r.client)
 }
 
+// gap returns the times of one operation's return and of another's invocation.
+func (h *KeyHistory) gap(first, second int) string {
+	a, b := h.Calls[first].r.retAt.Duration().Milliseconds(), h.Calls[second].r.callAt.Duration().Milliseconds()
+	if a == b {
+		return fmt.Sprintf("both at %.3f s", float64(a)/1000)
+	}
+	return fmt.Sprintf("at %.3f s and %.3f s", float64(a)/1000, float64(b)/1000)
+}
+
 // stale finds an operation that returned before a Get began, but whose value the result lacks. Only a
 // Put between the two could explain that, and the result would begin with its value.
 func (h *KeyHistory) stale(get int, result string) bool {
@@ -81,14 +96,14 @@ func (h *KeyHistory) stale(get int, result string) bool {
 		switch r := h.Calls[i].r; {
 		case r.ret > g.call:
 		case r.kind == kv.Put, r.kind == kv.Append && !strings.Contains(result, r.value):
-			return h.conclude([]int{base, i, get}, "%s returned before %s began, so the Get must see it. But the Get %s, and no later Put explains this.",
-				h.name(i), h.name(get), g.result())
+			return h.conclude([]int{base, i, get}, "%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
+				h.name(i), h.name(get), h.gap(i, get), g.result())
 		case r.kind == kv.Get && read < 0 && (r.out.n > g.out.n || valueOf(result[:r.out.n]).digest() != r.out):
 			read = i
 		}
 	}
-	return read >= 0 && h.conclude([]int{base, read, get}, "%s %s. %s began after that and %s. No write can lead from the first value to the second.",
-		h.name(read), h.Calls[read].r.result(), h.name(get), g.result())
+	return read >= 0 && h.conclude([]int{base, read, get}, "%s %s. %s began after that (%s) and %s. No write can lead from the first value to the second.",
+		h.name(read), h.Calls[read].r.result(), h.name(get), h.gap(read, get), g.result())
 }
 
 // garbled splits the result of a Get into the values of writes. It finds a part that nobody wrote, a
@@ -119,8 +134,8 @@ func (h *KeyHistory) garbled(get int, result string) bool {
 		case used[i]:
 			return h.conclude([]int{i, get}, "%s %s. This contains %s twice, but an operation takes effect once.", h.name(get), g.result(), h.name(i))
 		case latest >= 0 && w.ret < h.Calls[latest].r.call:
-			return h.conclude([]int{i, latest, get}, "%s returned before %s began. But the result of %s has them in the opposite order.",
-				h.name(i), h.name(latest), h.name(get))
+			return h.conclude([]int{i, latest, get}, "%s returned before %s began (%s). But the result of %s has them in the opposite order.",
+				h.name(i), h.name(latest), h.gap(i, latest), h.name(get))
 		case latest < 0 || w.call > h.Calls[latest].r.call:
 			latest = i
 		}
@@ -129,7 +144,7 @@ func (h *KeyHistory) garbled(get int, result string) bool {
 	return false
 }
 
-// surround describes a failed search for which no rule has a proof: the first operation that no order
+// surround describes a failed search without a small proof: the first operation that no order
 // explains, and the nearest ones before its return.
 func (h *KeyHistory) surround(get int) {
 	const neighbours = 6

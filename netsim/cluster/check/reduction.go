@@ -1,0 +1,107 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+)
+
+// reduction finds a small proof for which there is no rule. It forgets the return of one operation
+// after another, as long as the search still fails. A Get without a return demands nothing, and such a
+// write may take effect late or never. This only adds possible orders, so the rest is a proof.
+type reduction struct {
+	get     int
+	results map[int]string  // of the Gets among the candidates
+	starts  map[digest]bool // the prefixes of these results
+	pool    []int           // the candidates, and the writes that one of these results may contain
+	kept    []int           // the smallest proof so far, or nil
+	needed  int             // the number of its first operations that stay
+	trial   []int           // the operations that have a return in search
+	search  *ordering
+}
+
+// The limits of a reduction: the operations that may be in its proof, and the steps of each search.
+const (
+	mostCandidates = 48
+	trialSteps     = 1 << 17
+)
+
+// newReduction starts with the last operations up to the return of a Get that no order explains.
+func (h *KeyHistory) newReduction(get int) *reduction {
+	d := &reduction{get: get, results: map[int]string{}, starts: map[digest]bool{}}
+	last := h.Calls[get].r.ret
+	var candidates []int
+	for i, c := range slices.Backward(h.Calls) {
+		if c.r.ret > last || len(candidates) >= mostCandidates && i != get {
+			continue
+		}
+		if result, known := h.wholeResult(i); known {
+			d.addResult(i, result)
+		} else if c.r.kind == kv.Get {
+			continue
+		}
+		candidates = append(candidates, i)
+	}
+	slices.Reverse(candidates)
+	for i, c := range h.Calls {
+		seen := func(k int) bool { return k == i || c.r.kind != kv.Get && strings.Contains(d.results[k], c.r.value) }
+		if c.r.call < last && slices.ContainsFunc(candidates, seen) {
+			d.pool = append(d.pool, i)
+		}
+	}
+	d.try(h.Calls, candidates)
+	return d
+}
+
+func (d *reduction) addResult(get int, result string) {
+	var v value
+	d.results[get], d.starts[v.digest()] = result, true
+	for k := range len(result) {
+		v.writeString(result[k : k+1])
+		d.starts[v.digest()] = true
+	}
+}
+
+// try starts a search in which only some operations have a return.
+func (d *reduction) try(all []Call, returned []int) {
+	calls := make([]Call, len(d.pool))
+	for k, i := range d.pool {
+		r := *all[i].r
+		if !slices.Contains(returned, i) {
+			r.ret, r.took = unending, 0
+		}
+		calls[k].r = &r
+	}
+	d.trial, d.search = returned, newOrdering(calls)
+	d.search.starts = d.starts
+}
+
+// reduce makes one step of the reduction, and returns its cost.
+func (h *KeyHistory) reduce() int {
+	d := h.reduction
+	answer, cost := d.search.step()
+	switch {
+	case answer == "" && d.search.steps < trialSteps:
+		return cost
+	case answer == No:
+		d.kept = d.trial
+	default:
+		d.needed++
+	}
+	if d.needed < len(d.kept) {
+		d.try(h.Calls, slices.Concat(d.kept[:d.needed], d.kept[d.needed+1:]))
+		return cost + len(d.pool)
+	}
+	if h.Linearizable = No; d.kept == nil {
+		h.surround(d.get)
+		return cost
+	}
+	const words = "%s %s. No order explains %s, even if each unmarked write may take effect late or never."
+	what := "this together with the other marked operations"
+	if len(d.kept) == 1 {
+		what = "this"
+	}
+	h.conclude(d.kept, words, h.name(d.get), h.Calls[d.get].r.result(), what)
+	return cost
+}
