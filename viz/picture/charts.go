@@ -1,10 +1,12 @@
 package picture
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
@@ -89,6 +91,8 @@ func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 func spaceTime(ctx context.Context, s *Subject, violation int) (_ *Picture, err error) {
 	end := s.Run.Now()
 	in := &scene.SpaceTime{Window: scene.Window{To: max(end.At+end.At/64, 1)}, Events: chart.Range{End: end}}
+	file := scenarios.New(s.Scenario.Source.Name, s.Scenario.Source.Text)
+	in.Title = script.Visible(cmp.Or(file.Heading(), "Space-time"))
 	if in.Outline, err = s.outline(ctx); err != nil {
 		return nil, err
 	}

@@ -101,8 +101,9 @@ func (h *History) lay() {
 	}
 }
 
-// finding returns the heading of the view.
-func (h *History) finding(th *ui.Theme) (title, detail string, c draw.Color) {
+// finding returns the heading of the view. It names its time, because the verdict in the top bar is that
+// of the playhead, now.
+func (h *History) finding(th *ui.Theme, now netsim.Time) (title, detail string, c draw.Color) {
 	k := h.Key
 	switch {
 	case k == nil:
@@ -114,16 +115,33 @@ func (h *History) finding(th *ui.Theme) (title, detail string, c draw.Color) {
 	if len(k.Calls) == 1 {
 		count = "its operation"
 	}
-	switch {
+	var t texts
+	switch t.begin().str(key); {
 	case k.Linearizable == check.No:
-		return key + " is not linearizable", k.Reason, th.Danger
+		if t.str(" is not linearizable from ").clock(h.refuted()).str(" s on"); now < h.refuted() {
+			t.str(", after the playhead")
+		}
+		return t.end(), k.Reason, th.Danger
 	case k.Linearizable == check.Unknown:
 		return key + ": the checker gave up", "Too many of " + count + " overlap. The search found neither an order nor a proof that there is none.", th.Warning
 	case k.Truncated:
-		return fmt.Sprintf("%s is linearizable up to %.3f s", key, h.known().Duration().Seconds()),
-			fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls)), th.OK
+		detail = fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls))
+	case len(k.Order) < len(k.Calls):
+		detail = fmt.Sprintf("The numbered order has %d of %d operations, and explains all results. A dashed bar has no result: it may take effect later or never, even if its client gave up.", len(k.Order), len(k.Calls))
+	default:
+		detail = "The numbered order explains " + count + ". Each point lies between an invocation and its return."
 	}
-	return key + " is linearizable", "The numbered order explains " + count + ". Each point lies between an invocation and its return.", th.OK
+	return t.str(" is linearizable up to ").clock(h.known()).str(" s").end(), detail, th.OK
+}
+
+// refuted returns the time at which the last Get of the proof returned.
+func (h *History) refuted() (at netsim.Time) {
+	for _, i := range h.Key.Proof {
+		if o := h.Key.Operation(i); o.Op.Kind == kv.Get && !o.Pending {
+			at = max(at, o.Return)
+		}
+	}
+	return at
 }
 
 // historyPlot draws one frame of the histories view.
@@ -152,7 +170,7 @@ func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
 	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
 	f.List.Clip(area)
 	defer f.List.Clip(draw.Rect{})
-	title, detail, c := in.finding(h.th)
+	title, detail, c := in.finding(h.th, f.View.Now)
 	if in.Key != nil && len(in.Key.Calls) == 0 && f.View.Active == 0 {
 		title = "This run has no clients"
 	}
@@ -274,7 +292,7 @@ func (h *historyPlot) bar(i int, proves bool) {
 	case proves:
 		b.fill, b.line = th.Background.Mix(th.Danger, 0.2), th.Danger
 	case faint:
-		b.fill, b.line, b.ink = th.Background, th.Line, th.Dim
+		b.fill, b.line, b.ink = th.Raised, th.Down, th.Dim
 	case o.Op.Kind == kv.Get:
 		b.fill = th.Background
 	}
@@ -300,8 +318,9 @@ func (h *historyPlot) precedence() {
 		if a, b := h.calls[h.Key.Proof[k-1]], h.calls[h.Key.Proof[k]]; a.to <= b.from {
 			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
 			h.List.DashedLine(h.th.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
-			if to.X-x > h.pt(110) {
-				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, "begins later →", draw.Sans, h.th.Danger)
+			if b.from > a.to && b.from >= h.Window.From && a.to <= h.Window.To {
+				label := h.scratch().texts.begin().str("begins ").lasts((b.from - a.to).Duration()).str(" later").end()
+				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, label, draw.Sans, h.th.Danger)
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
 		table.X += sides.W
 	} else {
 		sides.Y, sides.H = sides.Y-in.Top, f.pt(190+19*float32(len(f.View.Servers)))
-		sides.H = max(sides.H, min(area.H*0.62, area.W*0.55))
+		sides.H = max(sides.H, min(area.H*0.56, area.W*0.55))
 		table.Y += sides.H
 	}
 	sides.W /= 2
@@ -66,9 +66,16 @@ func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
 	f.List.Clip(area)
 	f.List.Box(draw.Rect{X: table.X, Y: table.Y, W: table.W + 1, H: max(area.Y+area.H-table.Y, 0) + 1}, 0, d.th.Panel, d.th.Line, 1)
 	table.X, table.Y, table.W = table.X+14, table.Y+12, table.W-28
-	d.parting(&table)
+	first := table
+	if table.W >= f.pt(640) { // the two parts have room side by side
+		first.W = table.W * 0.3
+		table.X, table.W = table.X+first.W+24, table.W-first.W-24
+	}
+	if d.parting(&first); first.X == table.X {
+		table.Y = first.Y
+	}
 	d.differences(&table)
-	p.Hidden = max(table.Y+in.Top+8-area.Y-area.H, 0)
+	p.Hidden = max(max(table.Y, first.Y)+in.Top+8-area.Y-area.H, 0)
 	f.plotScrollbar(p, in.Top)
 	f.List.Clip(draw.Rect{})
 }
@@ -242,8 +249,7 @@ func (d *pairPlot) sentence(r *draw.Rect, id, s string, font draw.Font, c draw.C
 	r.Y += r.H
 }
 
-// parting describes the first event that differs. If both futures have an action at that instant, it
-// describes both.
+// parting describes the event with which each future continues after the last common one.
 func (d *pairPlot) parting(r *draw.Rect) {
 	d.sentence(r, "pair/first", "First event that differs", draw.SansBold, d.th.Text)
 	if d.in.First == [2]chart.Happening{} {
@@ -254,7 +260,7 @@ func (d *pairPlot) parting(r *draw.Rect) {
 		d.sentence(r, "pair/same", words, draw.Sans, d.th.Dim)
 	}
 	for i, h := range d.in.First {
-		if o := d.in.First[1-i]; h.Event == 0 || o.Event != 0 && (o.At < h.At || o.At == h.At && o.Action && !h.Action) {
+		if h.Event == 0 {
 			continue
 		}
 		words := d.scratch().texts.begin().clock(h.At).str(" · ").str(h.Text).end()

@@ -196,9 +196,20 @@ func (f *Frame) wrapped(r draw.Rect, s string, font draw.Font, size float32, mos
 	return line * float32(len(sc.lines))
 }
 
-// plotTip explains the element at a point, in a box beside it.
+// plotTip explains the element at a point, in a box beside it. On a phone, the box covers the time axis
+// instead of the lanes, and the details are left to the story.
 func (f *Frame) plotTip(p *Plot, at draw.Point, title, detail string) {
 	th, pad := f.theme(), f.pt(8)
+	if f.Options.Narrow {
+		box := draw.Rect{X: p.Area.X - f.pt(38), Y: p.Area.Y - f.pt(24), W: p.Area.W + f.pt(38) + 10}
+		in := draw.Rect{X: box.X + pad, Y: box.Y + pad/2, W: box.W - 2*pad}
+		box.H = f.wrapped(in, title, draw.SansBold, sizeNote, 2, 0) + pad
+		f.List.Clip(inset(box, -1))
+		f.List.Box(box, 6, th.Panel, th.Down, 1)
+		f.wrapped(in, title, draw.SansBold, sizeNote, 2, th.Text)
+		f.List.Clip(p.Area)
+		return
+	}
 	in := draw.Rect{W: min(max(f.width(title, draw.SansBold, sizeNote), f.width(detail, draw.Sans, sizeNote))+2, f.pt(270), p.Area.W-2*pad-2)}
 	box := draw.Rect{W: in.W + 2*pad, H: f.wrapped(in, title, draw.SansBold, sizeNote, 4, 0) + f.wrapped(in, detail, draw.Sans, sizeNote, 4, 0) + 2*pad}
 	mid := draw.Point{X: at.X + box.W/2 + pad, Y: at.Y + box.H/2 + 2*pad}

@@ -138,7 +138,14 @@ func (d *diagram) arrow(e *chart.Event, how emphasis) {
 	}
 	if d.crowd <= crowdArrows || e.Topic == chart.Election || how == boldly {
 		from, to := d.visible(a, b)
-		d.List.Line(c, width, from, to)
+		if refusal(e.Payload) && d.crowd <= crowdHeads {
+			d.List.DashedLine(c, width, 6, 4, from, to)
+		} else {
+			d.List.Line(c, width, from, to)
+		}
+		if how != faintly && d.crowd <= crowdLabels {
+			d.drawn = append(d.drawn, e)
+		}
 		d.p.target(about, from, to, 0)
 	}
 	switch {

@@ -121,6 +121,7 @@ func (d *diagram) cuts() {
 			d.List.Rect(draw.Rect{X: x, Y: y - h/2, W: max(d.p.edge(min(to, d.Events.End.At))-x, 1), H: h}, 0, d.th.Danger.Fade(0.15))
 		}
 	}
+	d.cutLinks(func(strip draw.Rect, _ uint32) { d.List.Rect(strip, 0, d.th.Danger.Fade(0.15)) })
 	for k := 0; !d.exact && k < len(d.Outline.lanes); k++ {
 		l := &d.Outline.lanes[k]
 		for i, s := range l.spans {
@@ -236,6 +237,8 @@ func (d *diagram) operations() {
 			t := d.scratch().texts.begin().shortOp(&c.Op)
 			if c.Op.Kind == kv.Get && !b.open {
 				t.str(" → ").str(chart.Quote(c.Result.Value))
+			} else if b.open && !open {
+				t.str(" · given up")
 			}
 			b.label = t.end()
 		}

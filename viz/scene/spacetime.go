@@ -31,6 +31,8 @@ type SpaceTime struct {
 	Hover, Open story.Subject
 	// Passes selects the messages that are not faint. nil selects all.
 	Passes func(*chart.Event) bool
+	// Title, if not "", adds a heading and a legend, for a picture that stands alone.
+	Title string
 }
 
 // Rows has the places of the lanes, in units of the distance between two servers.
@@ -111,6 +113,7 @@ type diagram struct {
 	exact      bool        // Events covers the window
 	crowd      float32     // events for each point of the width
 	splits     []chart.Split
+	drawn      []*chart.Event // the messages that may get a label
 }
 
 // Above these values of diagram.crowd, arrows have no heads, and routine messages are left out.
@@ -128,6 +131,12 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	area.Y, area.H = area.Y+4, area.H-4
 	if n := len(in.Chain); n > 0 {
 		f.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), in.Chain[n-1].Detail, d.th.Danger)
+	} else if in.Title != "" {
+		title := f.scratch().texts.begin().str(in.Title).str(" · ").clock(in.Window.From).str(" s to ").clock(max(d.end, in.Window.From)).str(" s").end()
+		f.plotHeading(&area, "space/title", title, "", d.th.Text)
+	}
+	if in.Title != "" {
+		d.legend(&area)
 	}
 	names := f.pt(72)
 	if f.Options.Narrow {
@@ -149,7 +158,9 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	f.plotPlayhead(p, !d.focused())
 	d.operations()
 	d.marks()
+	d.cutLinks(d.cutLabel)
 	d.terms()
+	d.arrowLabels()
 	d.focus()
 	f.List.Clip(draw.Rect{})
 	d.list()
@@ -162,7 +173,7 @@ func (d *diagram) arrange() {
 	d.crowd = d.pt(float32(d.Outline.eventsIn(d.Window))) / min(a.W, 1200)
 	for _, page := range r.Pages {
 		for _, s := range page.Splits {
-			if n := len(d.splits); n == 0 || d.splits[n-1].Sides != s.Sides {
+			if n := len(d.splits); n == 0 || !d.splits[n-1].Same(&s) {
 				d.splits = append(d.splits, s)
 			}
 		}
@@ -213,7 +224,7 @@ func (d *diagram) emphasis(id netsim.EventID) emphasis {
 	return faintly
 }
 
-// names draws the name of each lane, with its state at the playhead.
+// names draws the name of each lane, with its state at the playhead if that is in view.
 func (d *diagram) names(left float32) {
 	t := &d.scratch().texts
 	for _, n := range d.Rows.Nodes {
@@ -224,27 +235,33 @@ func (d *diagram) names(left float32) {
 			continue
 		}
 		state := "absent"
-		if s := serverOf(d.View, e.Server); s != nil {
+		if s := serverOf(d.View, e.Server); !d.Window.Contains(d.View.Now) {
+			state = ""
+		} else if s != nil {
 			state = role(s)
 		}
 		d.plotName(d.p, left, d.y(n), d.pitch, ThingServer(e.Server), name, state)
 	}
 }
 
-// cone shades the part of each lane that is in the causal past or future.
+// ConeShade is the opacity of the shade on the causal past and future, in the colour of text.
+const ConeShade = 0.14
+
+// cone shades the part of each lane that is in the causal past or future. The shade is grey, because
+// each hue belongs to a term.
 func (d *diagram) cone() {
 	if d.Cone.Of == 0 {
 		return
 	}
 	h := min(d.pitch*clientRow*0.9, d.pt(30))
 	for _, n := range d.Rows.Nodes {
-		shade := func(from, to netsim.Time, c draw.Color) {
+		shade := func(from, to netsim.Time) {
 			if x := d.p.edge(from); from >= 0 && to > from {
-				d.List.Rect(draw.Rect{X: x, Y: d.y(n) - h/2, W: d.p.edge(to) - x, H: h}, 5, c.Fade(0.16))
+				d.List.Rect(draw.Rect{X: x, Y: d.y(n) - h/2, W: d.p.edge(to) - x, H: h}, 5, d.th.Text.Fade(ConeShade))
 			}
 		}
-		shade(0, d.Cone.Until[n], d.th.Accent)
-		shade(d.Cone.Since[n], d.Events.End.At, d.th.Warning)
+		shade(0, d.Cone.Until[n])
+		shade(d.Cone.Since[n], d.Events.End.At)
 	}
 }
 

@@ -86,11 +86,26 @@ type State struct {
 	cluster.Glance
 }
 
-// Split is the partition from a time on.
+// Split has the partition and the cut links from a time on.
 type Split struct {
 	At    netsim.Time
 	Sides Sides
+	cuts  [Nodes]uint32 // by sender, with a bit for each receiver
 }
+
+func splitOf(w *cluster.World) Split {
+	s := Split{At: w.Now(), Sides: SidesOf(w)}
+	for _, c := range w.Cuts() {
+		s.cuts[c.From] |= 1 << c.To
+	}
+	return s
+}
+
+// Cut reports whether a link is cut in this direction.
+func (s *Split) Cut(from, to netsim.NodeID) bool { return s.cuts[from]&(1<<to) != 0 }
+
+// Same reports whether two splits differ at most in their time.
+func (s *Split) Same(o *Split) bool { return s.Sides == o.Sides && s.cuts == o.cuts }
 
 // Mark is a notable effect of an event.
 type Mark struct {
@@ -150,7 +165,7 @@ func (r *recorder) turn() {
 		}
 	}
 	p.Open = r.s.Outstanding(nil)
-	p.Splits = append(p.Splits, Split{now, SidesOf(r.s.World)})
+	p.Splits = append(p.Splits, splitOf(r.s.World))
 }
 
 // record continues up to the event last, the end of a page or the end of the budget. It returns the
@@ -192,8 +207,8 @@ func (r *recorder) step() bool {
 		for id := raft.ID(1); id <= script.MaxServers; id++ {
 			r.watch(e, id)
 		}
-		if sides := SidesOf(s.World); sides != p.Splits[len(p.Splits)-1].Sides {
-			p.Splits = append(p.Splits, Split{e.At, sides})
+		if split := splitOf(s.World); !split.Same(&p.Splits[len(p.Splits)-1]) {
+			p.Splits = append(p.Splits, split)
 		}
 		if e.Kind == cluster.KindAction && !story.Commentary(rec) {
 			r.mark(e, Acted, raft.None, 0, 0)

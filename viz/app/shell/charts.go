@@ -258,7 +258,7 @@ func (s *Shell) drawTools(r draw.Rect, own ...ui.Button) draw.Rect {
 func (s *Shell) drawHint(r *draw.Rect, sample draw.Color, text string) {
 	const size = ui.SizeSmall + 1
 	c, y := &s.ctx, r.Center().Y
-	if w := c.Width(draw.Sans, size, text) + 16; w+20 <= r.W {
+	if w := c.Width(draw.Sans, size, text) + 16; w+8 <= r.W {
 		if sample != 0 {
 			c.List.Rect(draw.Rect{X: cutLeft(r, 20).X, Y: y - 6, W: 15, H: 12}, 3, sample)
 		}

@@ -134,6 +134,7 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 
 func TestFigure8SideBySide(t *testing.T) {
 	r := charted(t, wide, "figure-8", "2s", "%")
+	r.find("pair/A/first", "1.6")
 	r.find("pair/B/first", "1.620")
 	r.find("pair/A/fact/", "Entry 2 x=b, term 3, not committed")
 	r.find("pair/B/fact/", `Value of x "a"`)

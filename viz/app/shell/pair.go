@@ -72,8 +72,12 @@ type storyIn struct {
 }
 
 func (i storyIn) apply(m *model) {
+	other := i.future != m.travel.Current()
 	switchFuture{i.future}.apply(m)
 	showStory{i.about}.apply(m)
+	if other && i.about != (story.Subject{}) {
+		Say{"This story is in the other future, which is now the current one."}.apply(m)
+	}
 }
 
 // enterFuture starts the seek to another future. Two futures side by side keep their time, even if the

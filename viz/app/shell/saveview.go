@@ -51,7 +51,9 @@ func (s *Shell) viewPicture() *picture.Picture {
 	return picture.Chart(&s.view, o, func(f *scene.Frame, r draw.Rect, p *scene.Plot) {
 		switch s.tab {
 		case tabSpace:
-			f.SpaceTime(r, &c.space.in, p)
+			in := c.space.in
+			in.Title = views[tabSpace].label
+			f.SpaceTime(r, &in, p)
 		case tabHistories:
 			f.Histories(r, &c.histories.in, p)
 		case tabFutures:

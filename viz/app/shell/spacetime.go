@@ -120,8 +120,11 @@ func (p *spacePanel) drawTools(s *Shell, r draw.Rect) {
 		s.drawGestures(r)
 		return
 	}
-	s.drawHint(&r, s.ctx.Theme.Accent.Fade(0.4), "causal past")
-	s.drawHint(&r, s.ctx.Theme.Warning.Fade(0.4), "causal future")
+	words := "causal past and future"
+	if s.areas.narrow {
+		words = "past, future"
+	}
+	s.drawHint(&r, s.ctx.Theme.Text.Fade(2*scene.ConeShade), words)
 	s.drawHint(&r, 0, "bold: direct causes and effects")
 }
 

@@ -1,0 +1,64 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+)
+
+// written returns the place of a text on the stage.
+func (r *rig) written(words string) draw.Point {
+	r.t.Helper()
+	i := slices.IndexFunc(r.list.Cmds, func(c draw.Cmd) bool {
+		return c.Op == draw.OpText && r.areas.stage.Contains(c.Center) && strings.Contains(c.Text, words)
+	})
+	if i < 0 {
+		r.t.Fatalf("the stage lacks %q", words)
+	}
+	return r.list.Cmds[i].Center
+}
+
+func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
+	r := charted(t, wide, "election", "125ms", "#")
+	r.Apply(setWindow{To: 16e7})
+	for _, words := range []string{"pre-vote? term 1", "would vote", "yes", "cannot reach S2 S4"} {
+		r.shows("Escape").written(words)
+	}
+	if role := r.node("server/2").Value; role != "candidate" {
+		t.Errorf("S2 is %q", role)
+	}
+	r.Apply(setWindow{To: 1e7})
+	if role := r.shows("Escape").node("server/2").Value; role != "" {
+		t.Errorf("S2 is %q, but the playhead is out of view", role)
+	}
+}
+
+func TestATipCoversNoLaneOfAPhone(t *testing.T) {
+	r := charted(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
+	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
+	r.written("future")
+	if at := r.written(" · S"); at.Y > r.charts.plot.Area.Y {
+		t.Errorf("the tip is at %v, in %v", at, r.charts.plot.Area)
+	}
+}
+
+func TestHistoriesStateTheirTimeAndTheOperationsWithoutANumber(t *testing.T) {
+	r := charted(t, wide, "workload none\nfor 2s\nat 1s put c1 x a\nat 1.5s crash all\nat 1.6s put c2 x b", "2s", "$")
+	r.find("history/finding", "is linearizable up to 2.000 s")
+	r.find("history/finding", "has 1 of 2 operations")
+
+	r = charted(t, wide, "stale-read", "1s", "$")
+	r.written("ms later")
+	r.find("history/finding", "began (at 0.")
+	r.must(r.Seek("0s"))
+	r.shows("Escape").find("history/finding", "s on, after the playhead")
+}
+
+func TestTheChainOfABrokenLeaseHasItsEvents(t *testing.T) {
+	r := charted(t, wide, "lease-broken", "6s", "$")
+	r.clickAt(r.find("history/operation/", "get →").Rect.Center())
+	r.shows("#").written("contradicted later")
+	r.find("space/event/", "gets from S1")
+}

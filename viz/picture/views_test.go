@@ -1,0 +1,65 @@
+package picture
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/raft/core"
+	"raftarium/tests/slow"
+)
+
+// drawn returns the SVG of a view of a whole scenario. The time limit ends a view that never finishes.
+func drawn(t *testing.T, v View, sc *script.Scenario) (string, error) {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	run, err := travel.Open(code, sc, travel.Options{})
+	if err != nil {
+		return "", err
+	}
+	run.SeekTime(netsim.Time(sc.Config.For))
+	if err := Finish(ctx, run); err != nil {
+		return "", err
+	}
+	s, err := v.Open(ctx, code, sc, run.Now(), false)
+	if err != nil {
+		return "", err
+	}
+	p, err := v.Draw(ctx, s)
+	if err != nil {
+		return "", err
+	}
+	var svg strings.Builder
+	err = p.WriteSVG(&svg)
+	return svg.String(), err
+}
+
+func TestEveryViewOfEveryScenarioIsDrawn(t *testing.T) {
+	slow.Test(t, "plays each scenario of the library several times")
+	words := map[string]string{"cluster": ">S1<", "space-time": "colour: term", "histories": "<text", "futures": "Differences at"}
+	for _, file := range scenarios.Library() {
+		sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
+		if err != nil || sc.Config.For == 0 {
+			t.Fatalf("%s has no end: %v", file.Name, err)
+		}
+		for _, v := range Views() {
+			switch svg, err := drawn(t, v, sc); {
+			case v.Name == "futures" && len(sc.Futures) == 0:
+				if err == nil || !strings.Contains(err.Error(), "needs two futures") {
+					t.Errorf("%s has one future, but the error is %v", file.Name, err)
+				}
+			case err != nil || !strings.Contains(svg, words[v.Name]):
+				t.Errorf("%s of %s lacks %q: %v", v.Name, file.Name, words[v.Name], err)
+			}
+		}
+	}
+}
