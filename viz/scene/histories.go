@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 	"strconv"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -59,6 +60,9 @@ func (h *History) Fitted(now netsim.Time, width float32) Window {
 		for i := max(min(at-n*2/3, len(calls)-n), 0); i < len(calls) && len(chosen) < n; i++ {
 			chosen = append(chosen, i)
 		}
+		if len(calls) > 2*n {
+			chosen = h.nearest(chosen, now, width)
+		}
 	}
 	first, last := h.End, netsim.Time(0)
 	for _, i := range chosen {
@@ -66,6 +70,30 @@ func (h *History) Fitted(now netsim.Time, width float32) Window {
 		first, last = min(first, from), max(last, min(to, h.known()))
 	}
 	return Around(min(first, last), max(first, last))
+}
+
+// nearest drops the operations farthest from a time, until half of the bars are more than a stroke.
+func (h *History) nearest(chosen []int, now netsim.Time, width float32) []int {
+	const fewest, leastWidth = 4, 20
+	var lengths []netsim.Time
+	for _, i := range chosen {
+		from, to := h.Key.Calls[i].Interval()
+		lengths = append(lengths, min(to, h.known())-from)
+	}
+	slices.Sort(lengths)
+	for len(chosen) > fewest {
+		first, _ := h.Key.Calls[chosen[0]].Interval()
+		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
+		switch {
+		case float32(lengths[len(lengths)/2])*width >= float32(last-first)*leastWidth:
+			return chosen
+		case now-first > last-now:
+			chosen = chosen[1:]
+		default:
+			chosen = chosen[:len(chosen)-1]
+		}
+	}
+	return chosen
 }
 
 // known returns the time up to which the checker has kept the operations.
@@ -319,7 +347,11 @@ func (h *historyPlot) precedence() {
 			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
 			h.List.DashedLine(h.th.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
 			if b.from > a.to && b.from >= h.Window.From && a.to <= h.Window.To {
-				label := h.scratch().texts.begin().str("begins ").lasts((b.from - a.to).Duration()).str(" later").end()
+				gap := (b.from - a.to).Duration()
+				if gap >= 10*time.Millisecond { // it agrees with the times in the reason
+					gap = b.from.Duration().Truncate(time.Millisecond) - a.to.Duration().Truncate(time.Millisecond)
+				}
+				label := h.scratch().texts.begin().str("begins ").lasts(gap).str(" later").end()
 				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, label, draw.Sans, h.th.Danger)
 			}
 		}
@@ -352,7 +384,7 @@ func (h *historyPlot) thread() {
 }
 
 func (h *historyPlot) points() {
-	taken := make([]float32, len(h.owners)) // the right edge of the last number in each row
+	taken := make([][2]float32, len(h.owners)) // the right edge of the last number in the two lines of each row
 	for _, i := range h.ordered() {
 		at := h.point(i)
 		switch c := &h.Key.Calls[i]; {
@@ -363,11 +395,15 @@ func (h *historyPlot) points() {
 			rank := strconv.Itoa(c.Rank)
 			at.Y += h.pt(3)
 			r := h.textRect(at, h.width(rank, draw.SansBold, sizeNote)+h.pt(9), sizeNote+1, draw.Center)
-			if row := h.calls[i].row; r.X < taken[row] {
+			edge := &taken[h.calls[i].row][0]
+			if r.X < *edge && h.pitch >= h.high+h.pt(68) {
+				edge, r.Y, at.Y = &taken[h.calls[i].row][1], r.Y+r.H+1, at.Y+r.H+1
+			}
+			if r.X < *edge {
 				h.List.Circle(h.point(i), h.pt(3), h.th.Accent, h.th.Background, 1)
 				continue
 			}
-			taken[h.calls[i].row] = r.X + r.W
+			*edge = r.X + r.W
 			h.List.Rect(r, r.H/2, h.th.Accent)
 			h.text(at, rank, draw.SansBold, sizeNote, draw.Center, h.th.OnAccent)
 			h.p.target(h.about(i), at, at, r.H/2)

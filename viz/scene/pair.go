@@ -126,8 +126,8 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	view := *v
 	view.Clients = nil // the table has their operations
 	f := Frame{View: &view, List: d.List, Tree: &d.in.tree, Scratch: &d.in.scratch,
-		Options: Options{Theme: d.th, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
-	if d.Options.Type > 1 { // the stage has smaller text than this view
+		Options: Options{Theme: d.th, Type: d.Options.Type, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
+	if d.Options.Type >= HallType { // the stage has smaller text than this view
 		f.Options.Type = d.Options.Type * sizeNote / sizeSmall
 	}
 	rows := float32(len(v.Servers))
@@ -259,13 +259,26 @@ func (d *pairPlot) parting(r *draw.Rect) {
 		}
 		d.sentence(r, "pair/same", words, draw.Sans, d.th.Dim)
 	}
-	for i, h := range d.in.First {
+	// The later event may also happen in the other future, so it is not presented as the difference.
+	later := func(i int) bool {
+		h, o := d.in.First[i], d.in.First[1-i]
+		return o.Event != 0 && (o.At < h.At || o.At == h.At && o.Action && !h.Action)
+	}
+	order := [2]int{0, 1}
+	if later(0) {
+		order = [2]int{1, 0}
+	}
+	for _, i := range order {
+		h, t, c := d.in.First[i], d.scratch().texts.begin(), d.th.Text
 		if h.Event == 0 {
 			continue
 		}
-		words := d.scratch().texts.begin().clock(h.At).str(" · ").str(h.Text).end()
+		if later(i) {
+			t, c = t.str("Not here. Next: "), d.th.Dim
+		}
+		words := t.clock(h.At).str(" · ").str(h.Text).end()
 		d.badge(i, draw.Point{X: r.X, Y: r.Y + d.pt(8)})
-		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, int(4/d.pt(1)), d.th.Text) + 8
+		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, int(4/d.pt(1)), c) + 8
 		d.node(i, story.Subject{Event: h.Event}, ui.Node{ID: "first", Label: "Future " + pairLetters[i], Value: words, Rect: *r})
 		r.Y += r.H
 	}

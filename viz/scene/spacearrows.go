@@ -64,14 +64,17 @@ func (d *diagram) arrows() {
 // wait connects a highlighted event with its cause on the same lane: the time for which a timer ran,
 // or for which a save or a message waited for the disk.
 func (d *diagram) wait(e *chart.Event) {
-	to, cause := d.place(e), d.Events.Event(e.Cause)
+	lane, to, cause := e.Node, d.place(e), d.Events.Event(e.Cause)
 	if e.Topic != chart.NoMessage {
-		to = draw.Point{X: d.p.X(e.Sent), Y: d.y(e.Peer)}
+		lane, to = e.Peer, draw.Point{X: d.p.X(e.Sent), Y: d.y(e.Peer)}
 	} else if !story.Commentary(&e.Record) {
 		d.List.Circle(to, d.pt(4), d.th.Text, d.th.Background, 1.5)
 		d.p.target(story.Subject{Event: e.ID}, to, to, 4)
 	}
 	if cause != nil && d.emphasis(cause.ID) == boldly && cause.At < d.end {
+		if lane > script.MaxServers { // below the label of the operation
+			to.Y += d.barHeight() / 2
+		}
 		d.List.Line(d.th.Text, d.pt(1.5), draw.Point{X: d.p.edge(cause.At), Y: to.Y}, draw.Point{X: min(max(to.X, d.p.edge(cause.At)), d.p.edge(d.end)), Y: to.Y})
 	}
 }

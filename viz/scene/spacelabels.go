@@ -82,6 +82,25 @@ func (d *diagram) cutLinks(visit func(strip draw.Rect, set uint32)) {
 	}
 }
 
+// bandLabels names the wide bands, in the column with the names of the lanes.
+func (d *diagram) bandLabels(left float32) {
+	d.partitions(func(band draw.Rect) {
+		r := draw.Rect{X: left + 12, Y: band.Y, W: d.pt(20), H: band.H}
+		if band.Intersect(d.p.Area).H >= d.pt(16) && d.scratch().free(r) {
+			d.scratch().take(r)
+			d.text(draw.Point{X: r.X, Y: r.Center().Y}, "cut", draw.Sans, sizeNote, draw.Left, d.th.Danger)
+		}
+	})
+}
+
+// stripColors returns the opacity of a strip and the colour of its label. Both yield to a violation.
+func (d *diagram) stripColors() (shade float32, ink draw.Color) {
+	if len(d.Chain) > 0 {
+		return 0.06, d.th.Dim
+	}
+	return 0.15, d.th.Danger
+}
+
 // cutLabel names the receivers in a strip of cutLinks, at the first free place.
 func (d *diagram) cutLabel(strip draw.Rect, set uint32) {
 	t := d.scratch().texts.begin().str("cannot reach")
@@ -90,16 +109,13 @@ func (d *diagram) cutLabel(strip draw.Rect, set uint32) {
 			t.str(" ").endpoint(endpointOf(n))
 		}
 	}
-	d.stripLabel(strip, t.end())
-}
-
-// stripLabel writes a text at the first free place of a red band or strip.
-func (d *diagram) stripLabel(strip draw.Rect, label string) {
-	r := strip
+	r, label := strip, t.end()
+	shade, ink := d.stripColors()
 	for r.W = d.width(label, draw.Sans, sizeNote) + 10; r.X+r.W <= strip.X+strip.W && r.H >= d.pt(12); r.X += 24 {
 		if d.scratch().free(r) {
 			d.scratch().take(r)
-			d.text(r.Center(), label, draw.Sans, sizeNote, draw.Center, d.th.Danger)
+			d.List.Rect(d.textRect(r.Center(), r.W, sizeNote, draw.Center).Intersect(r), 0, d.th.Background.Mix(d.th.Danger, shade))
+			d.text(r.Center(), label, draw.Sans, sizeNote, draw.Center, ink)
 			return
 		}
 	}

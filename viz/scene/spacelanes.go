@@ -121,7 +121,9 @@ func (d *diagram) cuts() {
 			d.List.Rect(draw.Rect{X: x, Y: y - h/2, W: max(d.p.edge(min(to, d.Events.End.At))-x, 1), H: h}, 0, d.th.Danger.Fade(0.15))
 		}
 	}
-	d.cutLinks(func(strip draw.Rect, _ uint32) { d.List.Rect(strip, 0, d.th.Danger.Fade(0.15)) })
+	d.partitions(func(band draw.Rect) { d.List.Rect(band, 0, d.th.Danger.Fade(0.15)) })
+	opacity, _ := d.stripColors()
+	d.cutLinks(func(strip draw.Rect, _ uint32) { d.List.Rect(strip, 0, d.th.Danger.Fade(opacity)) })
 	for k := 0; !d.exact && k < len(d.Outline.lanes); k++ {
 		l := &d.Outline.lanes[k]
 		for i, s := range l.spans {
@@ -130,14 +132,22 @@ func (d *diagram) cuts() {
 			}
 		}
 	}
-	for i := 0; d.exact && i < len(d.splits); i++ {
+}
+
+// partitions calls visit for each band between two sides.
+func (d *diagram) partitions(visit func(band draw.Rect)) {
+	for i := 0; d.exact && i < len(d.splits); {
 		s, to := &d.splits[i], d.end
-		if i+1 < len(d.splits) {
-			to = d.splits[i+1].At
+		for i < len(d.splits) && d.splits[i].Sides == s.Sides {
+			i++
 		}
-		for k := 1; k < len(d.Rows.Nodes); k++ {
+		if i < len(d.splits) {
+			to = min(to, d.splits[i].At)
+		}
+		for k := 1; k < len(d.Rows.Nodes) && to > max(s.At, d.Window.From); k++ {
 			if a, b := d.Rows.Nodes[k-1], d.Rows.Nodes[k]; s.Sides.Apart(a, b) {
-				shade(s.At, to, (d.y(a)+d.y(b))/2, d.bandHeight(a, b))
+				x, h := d.p.edge(s.At), d.bandHeight(a, b)
+				visit(draw.Rect{X: x, Y: (d.y(a) + d.y(b) - h) / 2, W: max(d.p.edge(to)-x, 1), H: h})
 			}
 		}
 	}
@@ -237,8 +247,8 @@ func (d *diagram) operations() {
 			t := d.scratch().texts.begin().shortOp(&c.Op)
 			if c.Op.Kind == kv.Get && !b.open {
 				t.str(" → ").str(chart.Quote(c.Result.Value))
-			} else if b.open && !open {
-				t.str(" · given up")
+			} else if note := " · given up"; b.open && !open && d.width(t.end()+note, draw.Sans, sizeNote)+10 <= b.Intersect(d.p.Area).W {
+				t.str(note)
 			}
 			b.label = t.end()
 		}

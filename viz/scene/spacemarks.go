@@ -17,8 +17,10 @@ func (d *diagram) marks() {
 	for _, page := range d.Events.Pages {
 		for i := range page.Marks {
 			if m := &page.Marks[i]; d.Window.Contains(m.At) && (m.Kind < chart.Committed || d.crowd <= crowdArrows || d.emphasis(m.Event) == boldly) {
+				if n := len(shown); n == 0 || m.Kind != chart.Acted || shown[n-1].Kind != chart.Acted || shown[n-1].At != m.At {
+					count[m.Kind]++ // the actions of one instant share a diamond
+				}
 				shown = append(shown, m)
-				count[m.Kind]++
 			}
 		}
 	}

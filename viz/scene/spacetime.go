@@ -130,7 +130,7 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	f.List.Clip(area)
 	area.Y, area.H = area.Y+4, area.H-4
 	if n := len(in.Chain); n > 0 {
-		f.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), in.Chain[n-1].Detail, d.th.Danger)
+		f.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), d.chainDetail(), d.th.Danger)
 	} else if in.Title != "" {
 		title := f.scratch().texts.begin().str(in.Title).str(" · ").clock(in.Window.From).str(" s to ").clock(max(d.end, in.Window.From)).str(" s").end()
 		f.plotHeading(&area, "space/title", title, "", d.th.Text)
@@ -145,6 +145,7 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	f.beginPlot(p, area, in.Window, names)
 	d.arrange()
 	d.names(area.X)
+	d.bandLabels(area.X)
 	f.plotScrollbar(p, in.Top)
 
 	f.List.Clip(p.Area)
@@ -164,6 +165,17 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	d.focus()
 	f.List.Clip(draw.Rect{})
 	d.list()
+}
+
+// chainDetail describes the violation, and the last effect of a missing rule.
+func (d *diagram) chainDetail() string {
+	t := d.scratch().texts.begin().str(d.Chain[len(d.Chain)-1].Detail)
+	for _, l := range slices.Backward(d.Chain) {
+		if l.Kind == story.Departed {
+			return t.str(".\nAt ").clock(l.At).str(" s, ").str(l.Text).str(". ").str(l.Detail).end()
+		}
+	}
+	return t.end()
 }
 
 // arrange sets the height of the lanes and the level of detail.

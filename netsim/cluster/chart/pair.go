@@ -41,9 +41,10 @@ type Pair struct {
 
 // Happening is an event in words.
 type Happening struct {
-	Event netsim.EventID // 0 if the future has no further event
-	At    netsim.Time
-	Text  string
+	Event  netsim.EventID // 0 if the future has no further event
+	At     netsim.Time
+	Text   string
+	Action bool
 }
 
 // Other returns the future to compare the current one with: wanted if that is possible, else the
@@ -162,7 +163,7 @@ func nextHappening(s *cluster.Session) Happening {
 		if story.Commentary(r) {
 			continue
 		}
-		h := Happening{r.ID, r.At, cluster.Describe(r)}
+		h := Happening{r.ID, r.At, cluster.Describe(r), r.Kind == cluster.KindAction}
 		if notes, _ := s.Notes(noted); len(notes) > 0 {
 			h.Text = notes[0].Text
 		}

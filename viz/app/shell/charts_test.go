@@ -124,6 +124,7 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 	r.click("steps/space-time")
 	r.settle()
 	r.find("space/violation", "linearizability")
+	r.find("space/violation", "would have had another result")
 	if v := r.view.Verdict.Violations[0]; !r.charts.window.Contains(v.At) || !r.charts.window.Contains(v.Against.At) {
 		t.Errorf("the window %v lacks a part of %+v", r.charts.window, v)
 	}
@@ -134,7 +135,7 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 
 func TestFigure8SideBySide(t *testing.T) {
 	r := charted(t, wide, "figure-8", "2s", "%")
-	r.find("pair/A/first", "1.6")
+	r.find("pair/A/first", "Not here. Next: 1.6")
 	r.find("pair/B/first", "1.620")
 	r.find("pair/A/fact/", "Entry 2 x=b, term 3, not committed")
 	r.find("pair/B/fact/", `Value of x "a"`)
