@@ -77,9 +77,9 @@ func (h *KeyHistory) name(i int) string {
 func (h *KeyHistory) gap(first, second int) string {
 	a, b := h.Calls[first].r.retAt.Duration().Milliseconds(), h.Calls[second].r.callAt.Duration().Milliseconds()
 	if a == b {
-		return fmt.Sprintf("both at %.3f s", float64(a)/1000)
+		return fmt.Sprintf("both at %d.%03d s", a/1000, a%1000)
 	}
-	return fmt.Sprintf("at %.3f s and %.3f s", float64(a)/1000, float64(b)/1000)
+	return fmt.Sprintf("at %d.%03d s and %d.%03d s", a/1000, a%1000, b/1000, b%1000)
 }
 
 // stale finds an operation that returned before a Get began, but whose value the result lacks. Only a
