@@ -1,7 +1,6 @@
 package browser
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -19,9 +18,10 @@ func (r *rig) search(text string) {
 	r.click("button/library")
 	r.node("library/search")
 	r.ok(r.Key(text))
-	r.until("the typed text", func() bool {
-		return strings.Contains(r.js(`raftarium.mirror(), document.querySelector('[data-id="field"]')?.outerHTML`), text)
-	})
+	r.ok(r.Frames(3))
+	if got := r.js("document.getElementById('typed').value"); got != text {
+		r.t.Fatalf("the field has %q, want %q", got, text)
+	}
 	r.ok(r.Key(kb.Enter))
 }
 

@@ -57,7 +57,7 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 			m.Role = roleCell
 		}
 		out = append(out, m)
-		if n.Role == RoleGroup && parent < 0 && n.Label != "" {
+		if (n.Role == RoleGroup || n.Role == RoleDialog) && parent < 0 && n.Label != "" {
 			out = append(out, MirrorNode{ID: n.ID + "/heading", Role: RoleHeading, Label: n.Label, Rect: m.Rect, In: n.ID, Level: 2})
 		}
 	}

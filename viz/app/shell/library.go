@@ -60,7 +60,7 @@ func (l *library) search(query string) []topic {
 		if sc.Lesson() && !l.custom {
 			continue
 		}
-		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || l.topics[len(l.topics)-1].title != title {
+		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || !strings.EqualFold(l.topics[len(l.topics)-1].title, title) {
 			l.topics = append(l.topics, topic{title: title})
 		}
 		last := &l.topics[len(l.topics)-1]
