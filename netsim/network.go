@@ -75,7 +75,7 @@ func (s *Sim) Cut(from, to NodeID, cut bool) {
 	}
 	s.cuts = slices.Insert(s.cuts, i, c)
 	for j := range s.queue.slab {
-		if it := &s.queue.slab[j]; it.live && it.kind == Delivery && it.peer == from && it.node == to {
+		if it := &s.queue.slab[j]; it.live && it.kind == Delivery && it.peer == from && it.node == to && !s.playback {
 			s.lose(uint32(j), LostCut)
 		}
 	}

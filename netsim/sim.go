@@ -73,6 +73,7 @@ type Sim struct {
 	slow     []slowLink
 	echoes   echoes
 	messages EventID
+	playback bool // see PlayBack
 }
 
 // node is the state of a node.
@@ -330,7 +331,7 @@ func (s *Sim) skip(i uint32, it *item) bool {
 
 // waits reports whether an item must wait until its node resumes.
 func (s *Sim) waits(it *item) bool {
-	return s.nodes[it.node].paused && it.kind != Lost && it.kind != Written
+	return s.nodes[it.node].paused && it.kind != Lost && it.kind != Written && !s.playback
 }
 
 // void reports whether an item belongs to a crashed process or to an earlier setting of a

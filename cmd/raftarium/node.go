@@ -13,7 +13,7 @@ import (
 )
 
 func main() {
-	command.Main(command.Program{Code: ourCode()}, missing("grade"), missing("try"), missing("handout"))
+	command.Main(command.Program{Code: ourCode()}, missing("lab"), missing("grade"), missing("try"), missing("handout"))
 }
 
 // missing returns a command that only refers to the native program. Without it, its name would be

@@ -23,6 +23,8 @@ type Code struct {
 	// Judged lists the properties that the judge checks in addition to the contract; nil means
 	// all. Use it for unfinished machines, as in the first exercises of a course.
 	Judged []check.Property
+	// Playback is set for a recording.
+	Playback *Playback
 }
 
 // asked lists the features that a World uses. A rule for any other feature has no effect in a

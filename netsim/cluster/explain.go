@@ -50,6 +50,9 @@ func Describe(r *netsim.Record) string {
 		if r.Node > script.MaxServers {
 			return to + "'s request times out"
 		}
+		if raft.TimerKey(r.Key) == TimerPlayback {
+			return to + " acts on a timer or a call"
+		}
 		return fmt.Sprintf("%s's %s timer runs out", to, raft.TimerKey(r.Key))
 	case netsim.Written:
 		return fmt.Sprintf("%s's disk has made save %d durable", to, r.Key)
@@ -89,6 +92,9 @@ func DescribeMessage(payload any) string {
 		if m.Success {
 			return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
 		}
+		if m.Round == Recorded {
+			return fmt.Sprintf("refused the append after %d, my term is %d", m.Index, m.Term)
+		}
 		from := ""
 		if m.ConflictIndex != 0 { // without this hint, the leader goes back one entry
 			from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
@@ -98,9 +104,15 @@ func DescribeMessage(payload any) string {
 		}
 		return fmt.Sprintf("refused: I have no entry %d%s, my term is %d", m.Index, from, m.Term)
 	case *raft.InstallSnapshot:
+		if m.Size == 0 { // a recording has no data
+			return fmt.Sprintf("the snapshot up to %d (term %d), term %d", m.LastIndex, m.LastTerm, m.Term)
+		}
 		return fmt.Sprintf("%s of the snapshot up to %d (term %d), bytes %d-%d of %d, term %d",
 			chunkText(m), m.LastIndex, m.LastTerm, m.Offset, m.Offset+uint64(len(m.Data)), m.Size, m.Term)
 	case *raft.InstallSnapshotReply:
+		if m.Offset == Recorded {
+			return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)
+		}
 		return fmt.Sprintf("I have %d bytes of the snapshot up to %d, my term is %d", m.Have, m.LastIndex, m.Term)
 	case *kv.Request:
 		if m.Op.Kind == kv.Register {

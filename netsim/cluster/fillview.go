@@ -16,7 +16,7 @@ func (o *observer) view(v *View) {
 	now := w.sim.Now()
 	net := w.sim.Network()
 	v.Now, v.Seed, v.Events, v.Digest = now, w.cfg.Seed, w.event, w.Digest()
-	v.RaftName = w.code.Raft.Name
+	v.RaftName, v.Playback = w.code.Raft.Name, w.code.Playback
 	v.Load, v.Reads, v.Without, v.Bug = w.load, w.reads, w.without, w.cfg.Bug
 	v.Stats = w.Stats()
 	v.Verdict = w.judge.Quick()
@@ -73,6 +73,9 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	w := o.w
 	v.ID, v.Up, v.Paused, v.Failed = s.id, s.up, w.sim.Paused(s.node), s.failed
 	v.Durable, v.Writing = s.disk.last(), len(s.saves)
+	if w.code.Playback != nil && s.up { // a recording says nothing about disks
+		v.Durable, v.Writing = s.lastLog, 0
+	}
 	v.Overwritten = o.overwritten[s.id-1]
 	v.Election, v.Heartbeat = viewTimer(w.sim, s, raft.TimerElection), viewTimer(w.sim, s, raft.TimerHeartbeat)
 	v.CheckQuorum, v.Transfer = viewTimer(w.sim, s, raft.TimerQuorum), viewTimer(w.sim, s, raft.TimerTransfer)

@@ -14,6 +14,8 @@ import (
 func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []raft.ID) {
 	st := &s.status
 	switch {
+	case n.w.code.Playback != nil:
+		n.noteRecordedRole(s, role, term)
 	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
 		n.add(NoteOther, s.id, st.Term, "%s sees term %d but does not step down", name(s.id), st.Term)
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):

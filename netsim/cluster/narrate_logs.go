@@ -103,6 +103,9 @@ func (n *narrator) noteRefusal(s *server, from raft.ID, m raft.Message) {
 // refusal says why a follower refused an append. term is that of the leader's entry at the
 // same index, 0 if it has none.
 func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
+	if m.Round == Recorded {
+		return fmt.Sprintf("prevLogIndex was %d", m.Index)
+	}
 	if m.ConflictTerm == 0 {
 		return fmt.Sprintf("it has no entry %d", m.Index)
 	}
@@ -133,6 +136,10 @@ func (n *narrator) noteCompact(s *server, c *raft.Compact) {
 
 // noteInstall narrates that a service restores its state from a snapshot.
 func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
+	if n.w.code.Playback != nil {
+		n.add(NoteOther, s.id, 0, "%s has a snapshot of %s", name(s.id), span(1, snapshot.Index))
+		return
+	}
 	if snapshot == s.disk.snapshot {
 		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which covers %s", name(s.id), span(1, snapshot.Index))
 		return

@@ -150,6 +150,10 @@ func (n *narrator) noteEnd(reason error) { n.add(NoteOther, raft.None, 0, "%v", 
 func (n *narrator) noteViolations(list []check.Violation) {
 	for i := range list {
 		v := &list[i]
+		if n.w.code.Playback != nil {
+			n.add(NoteViolation, v.Server, 0, "Failed (%s): %s", v.Property, v.Text)
+			continue
+		}
 		n.add(NoteViolation, v.Server, 0, "Violation of %s: %s", v.Property, v.Text)
 	}
 }

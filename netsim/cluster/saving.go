@@ -45,7 +45,7 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 	case sv.From == 0 && len(sv.Entries) > 0:
 		w.fail(s, "saves %d entries without saying from where (Save.From is 0)", len(sv.Entries))
 		return 0, 0, false
-	case sv.Snapshot != nil && sv.Snapshot.Index == 0:
+	case sv.Snapshot != nil && sv.Snapshot.Index == 0 && w.code.Playback == nil: // a recorded server can lose its snapshot
 		w.fail(s, "saves a snapshot of index 0, but a snapshot covers at least entry 1")
 		return 0, 0, false
 	}

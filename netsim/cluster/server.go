@@ -178,6 +178,8 @@ func (w *World) stepRaft(s *server, ev raft.Event) {
 	out.Reset()
 	if w.compares() {
 		w.stepTwin(s, ev, out)
+	} else if w.code.Playback != nil {
+		w.stepPlayer(s, ev, out)
 	} else {
 		s.raft.Step(ev, out)
 	}

@@ -20,6 +20,8 @@ type View struct {
 	Digest uint64         // see World.Digest
 	// RaftName is the name of the Raft implementation.
 	RaftName string
+	// Playback is set if the run is a recording.
+	Playback *Playback
 	Servers  []ServerView // by increasing ID
 	Clients  []ClientView // by increasing ID: active clients, and others with outstanding operations
 	// Active is the number of active clients. Their IDs are 1 to Active.

@@ -50,6 +50,7 @@ type World struct {
 	without     []string
 	hidden      string // the rule that the seeded bug switches off, or ""
 	parted      []netsim.EventID
+	evidence    []Note // of a recording; shared with clones
 	differ      []Difference
 
 	event  netsim.EventID // number of the last event
@@ -137,6 +138,10 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 			Judged: code.Judged,
 		}),
 		latest: raft.Config{Voters: script.FirstServers(cfg.Servers)},
+	}
+	if code.Playback != nil {
+		w.sim.PlayBack()
+		w.judge.Defer()
 	}
 	w.obs = newObserver(w)
 	w.judge.Patient(code.costs(w.off()))

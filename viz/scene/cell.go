@@ -19,6 +19,8 @@ func (f *Frame) describeCell(s *cluster.ServerView, i raft.Index) {
 		f.add("command", "no-op, opens a leader's term")
 	case e.Kind == raft.EntryConfig:
 		f.describeConfig(e.Data)
+	case v.Playback != nil:
+		f.add("command", f.scratch().cell(e))
 	case err != nil:
 		f.add("command", t.begin().num(uint64(len(e.Data))).str(" bytes of another service").end())
 	default:
@@ -38,7 +40,7 @@ func (f *Frame) describeCell(s *cluster.ServerView, i raft.Index) {
 	}
 	if i > s.Durable {
 		f.addIn("disk", "not written yet", th.Warning)
-	} else {
+	} else if v.Playback == nil {
 		f.add("disk", "synced")
 	}
 	if old := overwritten(s, i); old != nil {

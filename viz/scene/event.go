@@ -27,10 +27,16 @@ func (f *Frame) eventRow(label string) {
 		switch {
 		case r.Node > script.MaxServers:
 			f.add(label, t.str("retry timer").end())
+		case f.View.Playback != nil:
+			f.add(label, t.str("a timer or a call").end())
 		default:
 			f.add(label, t.str(raft.TimerKey(r.Key).String()).str(" timer").end())
 		}
 	case netsim.Written:
+		if f.View.Playback != nil {
+			f.add(label, t.str("new state").end())
+			break
+		}
 		f.add(label, t.str("save ").num(r.Key).str(" on disk").end())
 	default:
 		f.add(label, t.str(cluster.Describe(r)).end())

@@ -106,6 +106,9 @@ func (f *Frame) heal(g *Geometry, cuts *cutTable, p healPlace) {
 	th := f.theme()
 	age := f.scratch().texts.begin().str("cut for ").lasts(f.View.Now.Sub(f.partitionStart(g, cuts))).end()
 	f.text(p.age.Center(), age, draw.SansBold, f.healSize(), draw.Center, th.Danger.Mix(th.Text, ageInk))
+	if f.View.Playback != nil {
+		return
+	}
 	fill := th.Panel
 	if f.Options.HoverID == HealID {
 		fill = fill.Mix(th.Danger, 0.25)

@@ -231,6 +231,10 @@ func upper(role string) string {
 func (f *Frame) describeServer(s *cluster.ServerView) {
 	t, th, r := &f.scratch().texts, f.theme(), &s.Raft
 	f.section(t.begin().str("SERVER ").server(s.ID).str(" · ").str(upper(role(s))).end())
+	if f.View.Playback != nil {
+		f.describeRecorded(s)
+		return
+	}
 	if s.Failed != "" {
 		f.addIn("stopped", s.Failed, th.Danger)
 	}
@@ -357,6 +361,9 @@ func (f *Frame) describeMessage(m *cluster.MessageView) {
 	t, th, v := &f.scratch().texts, f.theme(), f.View
 	f.section(t.begin().str("MESSAGE ").num(uint64(m.ID)).str(" · ").endpoint(m.From).str(" TO ").endpoint(m.To).end())
 	num := func(label string, n uint64) { f.add(label, t.begin().num(n).end()) }
+	if v.Playback != nil && f.describeRecordedMessage(m) {
+		return
+	}
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
 		f.add("type", "RequestVote")
@@ -477,6 +484,9 @@ func (f *Frame) describeCluster() {
 	f.add("elections", t.begin().num(v.Stats.Elections).end())
 	if v.RaftName != "" {
 		f.add("raft", v.RaftName)
+	}
+	if v.Playback != nil {
+		return
 	}
 	f.section("OPERATIONS DONE")
 	f.add("put", t.begin().num(v.Stats.Puts).end())

@@ -29,6 +29,8 @@ func (f *Frame) noteOf(l *logLayout, s *cluster.ServerView) logNote {
 		return logNote{}
 	case s.Failed != "":
 		return logNote{text: role(s)}
+	case !s.Up && f.View.Playback != nil:
+		return logNote{text: role(s), tail: ": this log was in its memory"}
 	case !s.Up:
 		return logNote{text: role(s), tail: ": this log is on its disk"}
 	case starred(s) && mine != nil && !f.committed(s, last) && readable && !f.inJoint():

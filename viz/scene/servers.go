@@ -84,6 +84,8 @@ func (f *Frame) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (str
 	case !s.Up:
 		if small {
 			t.str("crashed")
+		} else if f.View.Playback != nil {
+			t.str("was in term ").num(uint64(s.Raft.Term))
 		} else {
 			t.str("term ").num(uint64(s.Raft.Term)).str(" on disk")
 		}

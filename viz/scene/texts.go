@@ -7,6 +7,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/text"
@@ -210,6 +211,9 @@ func (s *Scratch) cell(e *raft.Entry) string {
 const cellsKept = 4096
 
 func (t *texts) shorten(data []byte) string {
+	if text, ok := cluster.Label(data); ok {
+		return text
+	}
 	cmd, err := kv.DecodeCommand(data)
 	if err != nil {
 		return "?" // not a command of this service

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftarium/netsim/cluster/check"
@@ -42,14 +43,14 @@ func pill(v *check.Verdict) (words string, mood mood) {
 
 // PillWidth returns the width of the verdict's pill.
 func (f *Frame) PillWidth() float32 {
-	words, _ := pill(&f.View.Verdict)
+	words, _ := f.pill()
 	return f.width(words, draw.Sans, sizeBody) + f.pt(40)
 }
 
 // Pill draws the verdict. It is a status, which a screen reader announces when it changes.
 func (f *Frame) Pill(area draw.Rect) {
 	th := f.theme()
-	words, mood := pill(&f.View.Verdict)
+	words, mood := f.pill()
 	c := th.OK
 	switch mood {
 	case open:
@@ -105,6 +106,9 @@ func Defence(p check.Property) string {
 		return "A connected majority committed nothing new in time, or somebody in it did not keep up."
 	case check.LeaderTruth:
 		return "A leader believes that a follower has what it has not."
+	}
+	if !slices.Contains(check.Properties(), p) { // a rule that only recordings have
+		return "The panel of the recording lists your lines."
 	}
 	return "The machine broke its contract."
 }

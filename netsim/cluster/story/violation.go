@@ -181,9 +181,16 @@ func (q *inquiry) finish(t *Teller) {
 		}
 		t.lines = append(t.lines, l)
 	}
+	for _, e := range t.s.Evidence() {
+		t.lines = append(t.lines, Line{At: e.At, Event: e.ID, Server: e.Server, Text: e.Text, Times: 1})
+	}
+	title := "violation of %s"
+	if !slices.Contains(check.Properties(), v.Property) { // of a recording
+		title = "failed: %s"
+	}
 	slices.SortStableFunc(t.lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
 	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,
-		Text: fmt.Sprintf("violation of %s", v.Property), Detail: v.Text})
+		Text: fmt.Sprintf(title, v.Property), Detail: v.Text})
 	*q = inquiry{violation: *v}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
@@ -94,6 +95,9 @@ func (m *model) startLink(l link.Start) error {
 		} else if text == "" {
 			return err
 		}
+	}
+	if recording.Is(text) {
+		return m.startRecording(text, name)
 	}
 	sc, err := script.Parse(strings.NewReader(text), "the address")
 	if err == nil {

@@ -122,6 +122,9 @@ func (m *model) passTo(at netsim.Time, events int) bool {
 	seen := m.seen
 	reached := m.travel.Advance(at, events)
 	m.refresh()
+	if reached && m.recording != nil && at >= m.recording.End.At {
+		m.playing = false
+	}
 	return reached || m.seen > seen || m.full()
 }
 

@@ -180,8 +180,9 @@ func (p *controlsPanel) drawSections(s *Shell, r draw.Rect) {
 	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
 		col := s.column(r, top+4)
 		start := col.y
-		for i := range sections {
-			sec := &sections[i]
+		shown := s.shownSections()
+		for i := range shown {
+			sec := &shown[i]
 			if s.areas.narrow && s.drawer != sec.drawer {
 				continue
 			}

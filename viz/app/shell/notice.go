@@ -45,6 +45,9 @@ func (s *Shell) drawProgress(r draw.Rect) {
 
 // drawPast tells the user that an action now starts another future.
 func (s *Shell) drawPast(r draw.Rect) {
+	if s.recording != nil {
+		return
+	}
 	const title, size = "You are in the past", ui.SizeSmall + 1
 	c, text := &s.ctx, "What you do here starts a second future."
 	if len(s.travel.Futures()) > 1 {

@@ -108,7 +108,7 @@ func (m *model) record(here place, visit bool) {
 	}
 	p.kept = nil
 	host, ok := m.host.(Linker)
-	if l, err := m.withRun(here.link); ok && err == nil {
+	if l, err := m.withRun(here.link); ok && err == nil && m.recording == nil { // a recording is too long for an address
 		host.SetAddress(l, visit)
 	}
 }

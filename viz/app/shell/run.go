@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
@@ -29,6 +30,8 @@ type run struct {
 	seen  int // number of violations up to the playhead
 	fired int // index of the violation that stopped the run last
 	acts  int // number of the user's changes to actions and futures
+	// recording is the recording that the run plays back, or nil.
+	recording *recording.Recording
 	// lesson is the lesson that the run belongs to, or nil.
 	lesson *ruleLesson
 	// clue reports whether the card with the report of the run's bug is open.
@@ -51,6 +54,9 @@ func (m *model) replace(r run) {
 
 // start opens sc as the current run. On an error the current run stays.
 func (m *model) start(sc *script.Scenario, name string) error {
+	if recording.Is(sc.Source.Text) {
+		return m.restartRecording(sc)
+	}
 	o := cluster.Options{}
 	if sc.Config.Bug != "" {
 		o.Trace = bugTrace

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -63,7 +64,12 @@ func (m *model) configuration() script.Config {
 }
 
 // scenarioText returns the run so far as a scenario file.
-func (m *model) scenarioText() (string, error) { return written(m.travel.Scenario()) }
+func (m *model) scenarioText() (string, error) {
+	if m.recording != nil {
+		return m.base.Source.Text, nil
+	}
+	return written(m.travel.Scenario())
+}
 
 func written(sc *script.Scenario) (string, error) {
 	var b strings.Builder
@@ -77,6 +83,10 @@ func written(sc *script.Scenario) (string, error) {
 type save struct{}
 
 func (save) apply(m *model) {
+	if m.recording != nil {
+		saveText{"raftarium.rec.txt", m.base.Source.Text}.apply(m)
+		return
+	}
 	text, err := written(m.travel.Saved())
 	if err != nil {
 		m.say("The run cannot be saved: "+err.Error(), true)
@@ -106,6 +116,10 @@ func (m *model) fileName() string {
 type Open struct{ Name, Text string }
 
 func (i Open) apply(m *model) {
+	if recording.Is(i.Text) {
+		openRecording(i).apply(m)
+		return
+	}
 	sc, err := script.ParseFor(strings.NewReader(i.Text), i.Name, m.code.Known(), nil)
 	if err == nil {
 		err = sc.Check(m.code.Known())

@@ -83,6 +83,9 @@ func (p *stagePanel) hint(s *Shell) string {
 		}
 		return "choose the server that sends"
 	}
+	if s.recording != nil {
+		return "inferred from your fields"
+	}
 	if s.areas.narrow {
 		return "drag across links to cut them"
 	}

@@ -14,6 +14,9 @@ import (
 // the next steps for the user.
 func (s *Shell) alarmText() (title, text, means, after string) {
 	v := s.broken()
+	if s.recording != nil {
+		return "Failed: " + string(v.Property), v.Text, scene.Defence(v.Property), "The recording ends here. Go back in time from it."
+	}
 	return "Violated: " + string(v.Property), v.Text + atOdds("\n", &v.Against), scene.Defence(v.Property), scene.AfterViolation(s.ctx.Touch)
 }
 
@@ -120,6 +123,10 @@ func (s *Shell) drawViolation(r draw.Rect) {
 type tellVerdict struct{}
 
 func (tellVerdict) apply(m *model) {
+	if m.recording != nil {
+		m.complain("Verdict", recordedVerdict(m.recording))
+		return
+	}
 	v := &m.view.Verdict
 	var b strings.Builder
 	word := func(ok bool) string {

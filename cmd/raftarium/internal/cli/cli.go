@@ -94,6 +94,7 @@ const (
 	StatusNoProgress   = 5
 	StatusLinearUnsure = 6
 	StatusExpectation  = 7 // an "expect" of the scenario failed
+	StatusCourseTest   = 8 // of lab: a test of the course failed, and no check did
 )
 
 // misuse is a wrong use of the command.

@@ -73,6 +73,9 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 	if err != nil {
 		return out, err
 	}
+	if isRecording(o.scenario) {
+		return recordedOpening(out, n)
+	}
 	if out.Scenario, err = checkedScenario(ctx, o.scenario, p, s); err != nil {
 		return out, err
 	}

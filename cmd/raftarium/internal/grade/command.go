@@ -46,6 +46,9 @@ its own, bounded in time and memory, several at once. A submission that does not
 compile, hangs, panics, exits, prints without end or eats memory loses the points of
 the tests concerned, and hurts nobody else.
 
+A submission may also be a tree of the MIT 6.5840 labs, which gets the tests of
+'raftarium lab'. Submissions run with your permissions.
+
 For each test that failed it says what was wrong in a sentence, with which seed, and
 the command that shows it on the stage.
 
@@ -108,11 +111,8 @@ func checkDirs(args []string) error {
 		if !info.IsDir() {
 			return fmt.Errorf("the submission %q is not a folder", dir)
 		}
-		if !slices.ContainsFunc(exerciseNames(), func(name string) bool {
-			_, err := os.Lstat(filepath.Join(dir, name)) // a later check reports links in detail
-			return err == nil
-		}) {
-			return fmt.Errorf("the submission %q has none of the folders %s", dir, strings.Join(exerciseNames(), ", "))
+		if !hasExercises(dir) && !isLab(dir) {
+			return fmt.Errorf("the submission %q has none of the folders %s, and no labrpc of the MIT labs", dir, strings.Join(exerciseNames(), ", "))
 		}
 	}
 	return nil

@@ -134,11 +134,19 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		return nil, err
 	}
 
-	type task struct{ dir, exercise int }
+	type task struct {
+		dir      int
+		name     string
+		exercise *lab.Exercise // nil for a tree of the MIT labs
+	}
 	var tasks []task
 	for d := range o.Dirs {
+		if isLab(o.Dirs[d]) {
+			tasks = append(tasks, task{d, labExercise, nil})
+			continue
+		}
 		for e := range exercises {
-			tasks = append(tasks, task{d, e})
+			tasks = append(tasks, task{d, exercises[e].Name, &exercises[e]})
 		}
 	}
 	results := make([][]lab.Result, len(tasks))
@@ -161,20 +169,27 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 					return
 				}
 				t := tasks[i]
-				e := &exercises[t.exercise]
-				res, err := b.exercise(ctx, o, o.Dirs[t.dir], names[t.dir], e)
+				var res []lab.Result
+				var err error
+				unplayed := labResults
+				if t.exercise == nil {
+					res, err = b.courseLab(ctx, o, o.Dirs[t.dir], names[t.dir])
+				} else {
+					res, err = b.exercise(ctx, o, o.Dirs[t.dir], names[t.dir], t.exercise)
+					unplayed = t.exercise.Unplayed
+				}
 				if res == nil && err != nil {
 					err = fmt.Errorf("it could not be graded: %w", err)
-					res, failures[i] = e.Unplayed(err.Error()), err
+					res, failures[i] = unplayed(err.Error()), err
 				}
 				results[i] = res
 				mu.Lock()
 				done++
 				if err != nil && o.Noted != nil && ctx.Err() == nil {
-					o.Noted(names[t.dir], e.Name, err)
+					o.Noted(names[t.dir], t.name, err)
 				}
 				if o.Told != nil {
-					o.Told(names[t.dir], e.Name, done, len(tasks))
+					o.Told(names[t.dir], t.name, done, len(tasks))
 				}
 				mu.Unlock()
 			}
@@ -197,10 +212,10 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	}
 	for i, t := range tasks {
 		s := &all[t.dir]
-		s.Exercises = append(s.Exercises, summed(exercises[t.exercise].Name, results[i]))
+		s.Exercises = append(s.Exercises, summed(t.name, results[i]))
 		for _, res := range results[i] {
 			s.Points, s.Of = s.Points+res.Points, s.Of+res.Of
-			s.Tests = append(s.Tests, Test{Exercise: exercises[t.exercise].Name, Result: res})
+			s.Tests = append(s.Tests, Test{Exercise: t.name, Result: res})
 		}
 	}
 	return all, nil

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"raftarium/netsim/cluster/recording"
+	"raftarium/web/link"
+)
+
+// isRecording reports whether a name is that of a file with a recording of `raftarium lab`.
+func isRecording(name string) bool {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
+		return false
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	head, _ := io.ReadAll(io.LimitReader(f, 64)) // the reader of scenarios reports an error
+	return recording.Is(string(head))
+}
+
+// recordedOpening completes the opening of a recording. violation is the number that --at names.
+func recordedOpening(o Opening, violation int) (Opening, error) {
+	if info, err := os.Stat(o.Argument); err == nil && info.Size() > link.MaxScenario {
+		return o, misusef("%s is too large: the stage opens recordings of up to %d MB", o.Argument, link.MaxScenario>>20)
+	}
+	text, err := os.ReadFile(o.Argument)
+	if err != nil {
+		return o, err
+	}
+	rec, err := recording.Read(string(text), o.Argument)
+	if err != nil {
+		return o, misuse{fmt.Errorf("%s: %w", o.Argument, err)}
+	}
+	if violation > 1 || violation == 1 && rec.Failure == nil {
+		return o, misusef("--at: %s has no violation %d; name a time, like --at 1s", o.Argument, violation)
+	}
+	if o.violation = violation; violation == 1 || o.At > rec.End.At.Duration() {
+		o.At = rec.End.At.Duration()
+	}
+	o.Address = link.Start{Scenario: string(text), Name: filepath.Base(o.Argument), At: o.At}.Encode()
+	return o, nil
+}

@@ -1,0 +1,95 @@
+package grade
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/failure"
+	courselab "raftarium/cmd/raftarium/internal/lab"
+	"raftarium/cmd/raftarium/internal/lab/build"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/lab"
+)
+
+const (
+	// labExercise is the only exercise of a submission for the MIT labs.
+	labExercise = "lab"
+	labPoints   = 10 // of each test
+)
+
+func hasExercises(dir string) bool {
+	return slices.ContainsFunc(exerciseNames(), func(name string) bool {
+		_, err := os.Lstat(filepath.Join(dir, name)) // a later check reports links in detail
+		return err == nil
+	})
+}
+
+// isLab reports whether a submission is a tree of the MIT labs, which may be broken.
+func isLab(dir string) bool { return !hasExercises(dir) && build.Contains(dir) }
+
+// labResults returns the results of a lab that fails all tests for one reason.
+func labResults(reason string) (results []lab.Result) {
+	for _, t := range courselab.Suite() {
+		results = append(results, lab.Result{Name: t.Name, What: t.What, Section: t.Section, Of: labPoints, Reason: reason})
+	}
+	return results
+}
+
+// courseLab grades a tree of the MIT labs with our own tests, because a student can change the
+// course's. Its results and its error are as those of exercise.
+func (b *builder) courseLab(ctx context.Context, o Options, dir, name string) ([]lab.Result, error) {
+	tree, err := build.Find(dir)
+	if err != nil {
+		return labResults(err.Error()), nil
+	}
+	seeds := o.Seeds
+	for i := uint64(1); o.Seeds == nil && i <= courselab.DefaultSeeds; i++ {
+		seeds = append(seeds, i)
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, b.patience+o.Limits.Time, errors.New("the build and the tests take too long: see --time"))
+	defer cancel()
+	report, err := courselab.Run(ctx, courselab.Options{
+		Tree: tree, Tests: courselab.Names(), Config: script.DefaultConfig(), Seeds: seeds, All: true,
+		Jobs: 1, Time: o.Limits.Patience, Memory: o.Limits.Memory,
+		Out: filepath.Join(o.Scenarios, filepath.FromSlash(name), labExercise), Program: b.program, Dir: dir,
+	})
+	if _, ok := errors.AsType[*build.CompileError](err); ok {
+		return labResults(err.Error()), nil
+	} else if err != nil {
+		return nil, err
+	}
+	results := labResults("")
+	for i, t := range report.Tests {
+		switch r, f := &results[i], t.Failure; {
+		case t.Result == courselab.Passed:
+			r.Passed, r.Points = true, r.Of
+		case f == nil:
+			r.Reason = courselab.SkipReason
+		default:
+			r.Seed, r.Replay, r.At = f.Seed, f.Open, f.At.String()
+			r.Reason = strings.TrimSpace(fmt.Sprintf("%s: %s %s", f.Rule, f.Text, strings.Join(f.Lines, "; ")))
+			if o.Pictures && f.Section != "" && f.Recording != "" {
+				err = errors.Join(err, drawRecording(ctx, r, f.Recording))
+			}
+		}
+	}
+	return results, err
+}
+
+func drawRecording(ctx context.Context, r *lab.Result, file string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	rec, err := recording.Read(string(text), file)
+	if err == nil {
+		r.Pictures, err = failure.Draw(ctx, rec.Code, rec.Scenario, 1, rec.End.At.Duration())
+	}
+	return err
+}

@@ -1,0 +1,33 @@
+package grade
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/slow"
+)
+
+func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
+	slow.Test(t, "builds a lab with its own runtime")
+	t.Setenv("BUG", "unsaved-vote")
+	broken := t.TempDir()
+	if err := os.MkdirAll(filepath.Join(broken, "src", "labrpc"), 0o777); err != nil {
+		t.Fatal(err)
+	}
+	all, err := Run(t.Context(), Options{
+		Dirs: []string{"../../../../tests/labs/testdata/small", broken}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	election, persistence := all[0].Tests[0], all[0].Tests[5]
+	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "without a vote") || !strings.Contains(persistence.Replay, ".rec.txt") {
+		t.Errorf("%+v\n%+v", election, persistence)
+	}
+	if s := all[1]; s.Points != 0 || s.Of != 80 || !strings.Contains(s.Exercises[0].Reason, "function Make") {
+		t.Errorf("%+v", s.Exercises)
+	}
+}

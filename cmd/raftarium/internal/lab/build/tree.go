@@ -1,0 +1,291 @@
+// Package build finds a student's Raft and compiles it into a test program with package probe.
+// All changes are in an overlay of the go command: nothing is written to the student's tree.
+package build
+
+import (
+	"errors"
+	"fmt"
+	"go/ast"
+	gobuild "go/build"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/web/gotool"
+)
+
+var errNoLab = errors.New("found no Raft lab")
+
+// Tree is a student's copy of the labs. Packages are named by their paths below Root, with slashes.
+type Tree struct {
+	Root string // the folder that contains labrpc
+	Raft string // the package with Make
+	// Given is the package that the user named, or Raft.
+	Given string
+
+	prefix   string // import path of Root
+	modFile  string // "" in a GOPATH tree
+	set      *token.FileSet
+	packages map[string][]*file
+}
+
+type file struct {
+	path string
+	text string
+	ast  *ast.File
+	err  error // of the parser
+}
+
+func (f *file) isTest() bool { return strings.HasSuffix(f.path, "_test.go") }
+
+func exists(elem ...string) bool {
+	_, err := os.Stat(filepath.Join(elem...))
+	return err == nil
+}
+
+// folders lists dir and the folders below it, to a depth of 3.
+func folders(dir string) (list []string) {
+	// The function returns no error: a folder that cannot be read has no lab.
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || !d.IsDir() {
+			return nil
+		}
+		if name != "." && (d.Name()[0] == '.' || d.Name() == "vendor" || strings.Count(name, "/") > 2) || len(list) > 5000 {
+			return fs.SkipDir
+		}
+		list = append(list, name)
+		return nil
+	})
+	return list
+}
+
+func findRoot(dir string) (string, error) {
+	for _, up := range []string{".", "..", "../.."} {
+		if exists(dir, up, "labrpc") {
+			return filepath.Join(dir, up), nil
+		}
+	}
+	roots := slices.DeleteFunc(folders(dir), func(name string) bool { return !exists(dir, name, "labrpc") })
+	switch len(roots) {
+	case 0:
+		return "", fmt.Errorf("%w in %s: name the folder of your Raft, like 6.5840/src/raft1, which has the folder labrpc beside it", errNoLab, dir)
+	case 1:
+		return filepath.Join(dir, roots[0]), nil
+	}
+	return "", fmt.Errorf("%s contains %d labs: name one, such as %s", dir, len(roots), strings.Join(roots[:min(len(roots), 5)], ", "))
+}
+
+// Contains reports whether a folder has a lab, or is a part of one. The lab may be broken.
+func Contains(dir string) bool {
+	_, err := findRoot(dir)
+	return !errors.Is(err, errNoLab)
+}
+
+// Find returns the lab in, above or below a folder.
+func Find(dir string) (*Tree, error) {
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+		return nil, fmt.Errorf("%q is not a folder: name the folder of your Raft, like 6.5840/src/raft1", dir)
+	}
+	dir, err := filepath.Abs(dir)
+	if err == nil {
+		dir, err = filepath.EvalSymlinks(dir)
+	}
+	if err != nil {
+		return nil, err
+	}
+	t := &Tree{set: token.NewFileSet(), packages: map[string][]*file{}, prefix: "lab"}
+	if t.Root, err = findRoot(dir); err != nil {
+		return nil, err
+	}
+	if rel, err := filepath.Rel(t.Root, dir); err == nil && filepath.IsLocal(rel) && rel != "." {
+		t.Given = filepath.ToSlash(rel)
+	}
+	if err := t.findRaft(); err != nil {
+		return nil, err
+	}
+	for _, pkg := range []string{t.Raft, t.Given, "labrpc"} {
+		if exists(t.Root, pkg, "go.mod") {
+			return nil, fmt.Errorf("%s has its own go.mod, but your Raft and labrpc must be in one module: keep only the go.mod in %s", pkg, t.Root)
+		}
+	}
+	for up, below := t.Root, ""; up != filepath.Dir(up); up, below = filepath.Dir(up), path.Join(filepath.Base(up), below) {
+		if name := gotool.Name(up); name != "" {
+			t.prefix, t.modFile = path.Join(name, below), filepath.Join(up, "go.mod")
+			break
+		}
+	}
+	return t, nil
+}
+
+func (t *Tree) findRaft() error {
+	candidates := []string{"raft1", "raft"}
+	if t.Given != "" {
+		candidates = append(t.closure(t.Given), candidates...)
+	}
+	for _, pkg := range append(candidates, folders(t.Root)...) {
+		if t.function(pkg, isMake) != nil {
+			if t.Raft = pkg; t.Given == "" {
+				t.Given = pkg
+			}
+			return nil
+		}
+		if err := t.syntax(pkg); err != nil && slices.Contains(candidates, pkg) {
+			return err
+		}
+	}
+	return fmt.Errorf("no package in %s has the function Make(peers, me, persister, applyCh)", t.Root)
+}
+
+func isMake(d *ast.FuncDecl) bool {
+	return d.Recv == nil && d.Name.Name == "Make" && len(d.Type.Params.List) == 4 && d.Type.Results.NumFields() == 1
+}
+
+// files returns the Go files of a package that count on this system.
+func (t *Tree) files(pkg string) []*file {
+	list, ok := t.packages[pkg]
+	if ok {
+		return list
+	}
+	dir := filepath.Join(t.Root, pkg)
+	entries, _ := os.ReadDir(dir) // the go command reports a missing package
+	for _, e := range entries {
+		if info, err := os.Stat(filepath.Join(dir, e.Name())); err != nil || !info.Mode().IsRegular() || !strings.HasSuffix(e.Name(), ".go") {
+			continue
+		}
+		if match, err := gobuild.Default.MatchFile(dir, e.Name()); err == nil && !match {
+			continue
+		}
+		f := &file{path: filepath.Join(dir, e.Name())}
+		text, err := os.ReadFile(f.path)
+		f.text = string(text)
+		if f.ast, f.err = parser.ParseFile(t.set, path.Join(pkg, e.Name()), f.text, 0); err != nil {
+			f.err = err
+		}
+		list = append(list, f)
+	}
+	t.packages[pkg] = list
+	return list
+}
+
+func (t *Tree) syntax(pkg string) error {
+	for _, f := range t.files(pkg) {
+		if f.err != nil && (!f.isTest() || pkg == t.Given) {
+			return &CompileError{f.err.Error()}
+		}
+	}
+	return nil
+}
+
+func (t *Tree) function(pkg string, match func(*ast.FuncDecl) bool) *ast.FuncDecl {
+	for _, f := range t.files(pkg) {
+		for _, d := range f.ast.Decls {
+			if d, ok := d.(*ast.FuncDecl); ok && d.Body != nil && !f.isTest() && match(d) {
+				return d
+			}
+		}
+	}
+	return nil
+}
+
+func (t *Tree) method(name string) *ast.FuncDecl {
+	return t.function(t.Raft, func(d *ast.FuncDecl) bool { return d.Name.Name == name && receiver(d) != "" })
+}
+
+// receiver returns the name of a method's receiver if its type is *Raft, and otherwise "".
+func receiver(d *ast.FuncDecl) string {
+	if d.Recv.NumFields() == 1 && len(d.Recv.List[0].Names) == 1 && d.Recv.List[0].Names[0].Name != "_" {
+		if star, ok := d.Recv.List[0].Type.(*ast.StarExpr); ok && fmt.Sprint(star.X) == "Raft" {
+			return d.Recv.List[0].Names[0].Name
+		}
+	}
+	return ""
+}
+
+// Snapshots reports whether the Raft has a method Snapshot that is not empty.
+func (t *Tree) Snapshots() bool {
+	d := t.method("Snapshot")
+	return d != nil && d.Type.Params.NumFields() == 2 && d.Type.Results == nil && len(d.Body.List) > 0
+}
+
+// processes reports whether the tester starts a process for each server.
+func (t *Tree) processes() bool { return exists(t.Root, "tester1", "daemonclnt.go") }
+
+// Version names the years of the course that have the tree's interface.
+func (t *Tree) Version() string {
+	switch {
+	case t.processes():
+		return "2026"
+	case exists(t.Root, "raftapi"):
+		return "2025"
+	case t.method("Snapshot") != nil:
+		return "2021 to 2024"
+	}
+	return "2020 or earlier"
+}
+
+// local returns the package of the tree that an import in package from names, or "".
+func (t *Tree) local(from string, spec *ast.ImportSpec) string {
+	name, _ := strconv.Unquote(spec.Path.Value)
+	if strings.HasPrefix(name, ".") {
+		return path.Join(from, name)
+	}
+	if rest, ok := strings.CutPrefix(name, t.prefix+"/"); ok {
+		return rest
+	}
+	if t.modFile == "" {
+		name = strings.TrimPrefix(strings.TrimPrefix(name, "6.824/"), "6.5840/")
+		if name != "" && len(t.files(name)) > 0 {
+			return name
+		}
+	}
+	return ""
+}
+
+// closure returns a package and all packages of the tree that its test program imports.
+func (t *Tree) closure(pkg string) []string {
+	list := []string{pkg}
+	for i := 0; i < len(list); i++ {
+		for _, f := range t.files(list[i]) {
+			for _, spec := range f.ast.Imports {
+				if other := t.local(list[i], spec); other != "" && (i == 0 || !f.isTest()) && !slices.Contains(list, other) {
+					list = append(list, other)
+				}
+			}
+		}
+	}
+	return list
+}
+
+func (t *Tree) tests(pkg string) (names []string) {
+	for _, f := range t.files(pkg) {
+		for _, d := range f.ast.Decls {
+			if d, ok := d.(*ast.FuncDecl); ok && f.isTest() && !strings.HasSuffix(f.ast.Name.Name, "_test") && d.Recv == nil &&
+				strings.HasPrefix(d.Name.Name, "Test") && d.Name.Name != "TestMain" && d.Type.Params.NumFields() == 1 {
+				names = append(names, d.Name.Name)
+			}
+		}
+	}
+	return names
+}
+
+// CourseTests returns the matching tests of the given package. If it has none, it returns those
+// of another package that uses the Raft.
+func (t *Tree) CourseTests(pattern *regexp.Regexp) (pkg string, names []string, err error) {
+	for _, pkg := range append([]string{t.Given}, folders(t.Root)...) {
+		names = slices.DeleteFunc(t.tests(pkg), func(name string) bool { return !pattern.MatchString(name) })
+		if len(names) > 0 && slices.Contains(t.closure(pkg), t.Raft) {
+			return pkg, names, nil
+		}
+	}
+	if all := t.tests(t.Given); len(all) > 0 && slices.Contains(t.closure(t.Given), t.Raft) {
+		return "", nil, fmt.Errorf("no test matches %q; %s has %s", pattern, t.Given, strings.Join(all, ", "))
+	}
+	return "", nil, fmt.Errorf("%s has no tests that use your Raft; without --run, raftarium runs its own", t.Given)
+}

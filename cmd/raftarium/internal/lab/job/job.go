@@ -1,0 +1,88 @@
+// Package job is the contract between `raftarium lab` and the test program that it builds. It is
+// compiled into both.
+package job
+
+import (
+	"fmt"
+	"time"
+)
+
+// Files in the working directory of the test program.
+const (
+	File     = "raftarium-job"  // input: a Job, encoded with gob
+	TapeFile = "raftarium-tape" // output
+)
+
+// Job describes one run.
+type Job struct {
+	Test   string
+	Course bool // Test is a test function of the course, and there are no Steps
+	Seed   uint64
+
+	Servers   int
+	Snapshots bool // the service takes snapshots
+	Steps     []Step
+
+	Time   time.Duration // limit of real time
+	Memory uint64        // limit in bytes
+	Tree   Tree
+}
+
+// Op is the operation of a step.
+type Op int
+
+// The operations. Each is valid in any state, so that any subset of a test's steps is a test.
+const (
+	Wait    Op = iota
+	Elect      // a connected majority must elect a leader
+	Agree      // a connected majority must apply a new command
+	Submit     // each leader gets N commands
+	Load       // from now on, each leader gets a command every N ms; 0 ends this
+	Crash      // Servers
+	Restart    // Servers
+	Pause      // Servers
+	Resume     // Servers
+	Split      // cuts the links between Servers and the others
+	Cut        // cuts the links from Servers to those in the bit set N
+	Heal       // restores all links
+	Loss       // N of a million messages are lost
+	Delay      // messages take up to N ms longer
+	Late       // N of a hundred replies arrive up to 2.2 s late
+	AtVote     // the next server that grants a vote crashes and restarts
+	AtAck      // the next server that acknowledges entries crashes and restarts
+)
+
+// Step is one step of a test.
+type Step struct {
+	Op Op
+	// Servers is a bit set. With FromLeader, bit 0 is the leader, bit 1 the next server, and so on.
+	Servers    int
+	FromLeader bool
+	N          int
+	Then       time.Duration // pause after the step
+}
+
+// The rules of findings that are not safety properties.
+const (
+	Progress    = "progress"
+	Deadlock    = "deadlock"
+	EndlessLoop = "endless loop"
+	Panic       = "panic"
+	Exit        = "exit"
+	DataRace    = "data race"
+	Contract    = "lab interface"
+	CourseTest  = "course test"
+	TimeLimit   = "time limit"
+	MemoryLimit = "memory limit"
+	EventLimit  = "event limit"
+	Leak        = "leaked goroutines"
+	Unsupported = "unsupported code"
+)
+
+// Time formats an instant. Like the clock of the stage, it rounds down.
+func Time(at time.Duration) string {
+	return fmt.Sprintf("%.3fs", at.Truncate(time.Millisecond).Seconds())
+}
+
+// Name returns the name of a server on the stage, which counts from 1.
+func Name(server int) string { return fmt.Sprintf("S%d", server+1) }

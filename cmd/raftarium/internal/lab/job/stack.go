@@ -1,0 +1,73 @@
+package job
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Prefix begins the names that the build adds to the student's packages.
+const Prefix = "raftarium_"
+
+// Tree describes the student's source files.
+type Tree struct {
+	Root string // the folder that contains labrpc, with slashes
+}
+
+// Frame is a call in a stack.
+type Frame struct {
+	Function, File string
+	Line           int
+}
+
+// OfCourse reports whether a file, relative to the root, belongs to the course's test framework.
+func OfCourse(file string) bool {
+	top, _, _ := strings.Cut(file, "/")
+	name := path.Base(file)
+	return slices.Contains([]string{"labrpc", "labgob", "tester1", "kvtest1", "porcupine", "models", "models1", "vendor"}, top) ||
+		slices.Contains([]string{"config.go", "test.go", "persister.go", "proxy.go"}, name) ||
+		file == "raft1/server.go" || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, Prefix)
+}
+
+// Site describes the innermost calls in the student's own files, at most depth of them. It
+// returns "" if there are none.
+func (t Tree) Site(stack []Frame, depth int) string {
+	var calls []string
+	for _, f := range stack {
+		n := len(t.Root) + 1
+		if len(calls) == depth || len(f.File) < n || !strings.EqualFold(f.File[:n], t.Root+"/") ||
+			OfCourse(f.File[n:]) || strings.Contains(f.Function, ".gowrap") {
+			continue
+		}
+		_, name, _ := strings.Cut(path.Base(f.Function), ".")
+		if i := strings.LastIndex(name, ")."); i >= 0 {
+			name = name[i+2:]
+		}
+		name, _, _ = strings.Cut(strings.TrimPrefix(name, Prefix), ".func")
+		place := f.File[n:]
+		if f.Line > 1 { // an empty loop has no line
+			place += ":" + strconv.Itoa(f.Line)
+		}
+		calls = append(calls, place+" ("+name+")")
+	}
+	return strings.Join(calls, " from ")
+}
+
+// Stack reads the calls of one goroutine from a dump of the runtime or of the race detector.
+func Stack(dump string) (stack []Frame) {
+	for _, m := range regexp.MustCompile(`(?m)^ *(\S+)\([^()]*\)\r?\n\s+(.+\.go):(\d+)`).FindAllStringSubmatch(dump, 100) {
+		line, _ := strconv.Atoi(m[3])
+		stack = append(stack, Frame{m[1], m[2], line})
+	}
+	return stack
+}
+
+// Evidence returns a line of a finding: a statement, and its source location if that is known.
+func Evidence(statement, site string) string {
+	if site == "" {
+		return statement
+	}
+	return statement + ": " + site
+}

@@ -1,0 +1,81 @@
+package judge
+
+import (
+	"slices"
+	"testing"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// run writes the tape of three servers.
+type run struct {
+	events   []tape.Event
+	messages int
+}
+
+func newRun() *run {
+	r := new(run)
+	for i := range 3 {
+		r.events = append(r.events, tape.Event{Kind: tape.Boot, Server: i, N: 3})
+	}
+	return r
+}
+
+func (r *run) send(from int, m tape.Message) *run {
+	m.Fresh = true
+	r.events = append(r.events, tape.Event{Kind: tape.Send, Server: from, Message: &m}, tape.Event{Kind: tape.Deliver, Server: m.To, N: r.messages})
+	r.messages++
+	return r
+}
+
+func (r *run) vote(rpc tape.RPC, voter, candidate, term int) *run {
+	r.send(candidate, tape.Message{RPC: rpc, To: voter, Request: tape.None, Term: term})
+	return r.send(voter, tape.Message{RPC: rpc, To: candidate, Request: r.messages - 1, Term: term, OK: true})
+}
+
+// replicate sends the entry "a" of term 1 after an index.
+func (r *run) replicate(leader, after int) *run {
+	return r.send(leader, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: 1, Index: after, Terms: []int{1, 1}, Last: "a"})
+}
+
+func (r *run) state(server, role int, command string) *run {
+	r.events = append(r.events, tape.Event{Kind: tape.Change, Server: server, State: &tape.State{Term: 1, Role: role, Entries: []tape.Entry{{Term: 1, Command: command}}}})
+	return r
+}
+
+func TestOnlyConfirmedFactsAccuse(t *testing.T) {
+	const vote = tape.RequestVote
+	led := func(after int) *run { return newRun().state(0, tape.Leader, "a").replicate(0, after) }
+	for name, c := range map[string]struct {
+		run  *run
+		rule string
+	}{
+		"two votes":                  {newRun().vote(vote, 2, 0, 1).vote(vote, 2, 1, 1), OneVote},
+		"a repeated vote":            {newRun().vote(vote, 2, 0, 1).vote(vote, 2, 0, 1), ""},
+		"a late vote for the leader": {newRun().vote(vote, 2, 1, 1).vote(vote, 1, 0, 1).replicate(0, 0).vote(vote, 2, 0, 1), ""},
+		"two pre-votes":              {newRun().vote(tape.Other, 2, 0, 1).vote(tape.Other, 2, 1, 1), ""},
+		"a leader votes again":       {newRun().vote(vote, 2, 0, 1).replicate(0, 0).vote(vote, 0, 1, 1), OneVote},
+		"two leaders":                {led(0).replicate(1, 0), ElectionSafety},
+		"a leader without votes":     {led(0).vote(vote, 2, 1, 2), VoteMajority},
+		"votes in an unknown RPC":    {newRun().vote(tape.Other, 2, 0, 1).replicate(0, 0).vote(vote, 2, 1, 2), ""},
+		"different commands":         {led(0).state(1, tape.Follower, "b"), LogMatching},
+		"the same, in a misread log": {led(5).state(1, tape.Follower, "b"), ""},
+		"a leader truncates":         {led(0).state(0, tape.Leader, ""), AppendOnly},
+	} {
+		got := ""
+		if v := Check(c.run.events, true); v.Failure != nil {
+			got = v.Failure.Finding.Rule
+		}
+		if got != c.rule {
+			t.Errorf("%s: rule %q, want %q", name, got, c.rule)
+		}
+	}
+}
+
+func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
+	r := newRun().state(0, tape.Leader, "a").replicate(0, 5)
+	v := Check(r.events, false)
+	if !slices.Equal(v.Judged, []string{ElectionSafety}) || !slices.Equal(v.Unread, []string{"log"}) || r.events[3].State.Entries != nil {
+		t.Errorf("judged %v, unread %v, state %+v", v.Judged, v.Unread, r.events[3].State)
+	}
+}

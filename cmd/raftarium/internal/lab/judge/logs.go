@@ -1,0 +1,192 @@
+package judge
+
+import (
+	"fmt"
+	"math/bits"
+
+	"raftarium/cmd/raftarium/internal/lab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// stored describes an entry as the first server had it.
+type stored struct {
+	command  string
+	previous int // term of the entry before it, or 0 if that is not known
+	by       *tape.Event
+	holders  uint32 // all servers that have ever had it
+}
+
+type commitment struct {
+	term int
+	by   *tape.Event
+}
+
+func (j *judge) change(e *tape.Event) {
+	s, st := &j.servers[e.Server], e.State
+	was, old := s.state, s.log
+	if st.Keep > 0 && old.Base < 0 { // the kept entries were not confirmed
+		st.Base, st.Keep, st.Entries = tape.Unknown, 0, nil
+	}
+	s.state = st
+	s.log.Follow(st)
+	if was == nil && s.oldState != nil {
+		j.restarted(e)
+	}
+	if p := s.logPromise; p != nil && !holdsLast(&s.log, j.request(p)) {
+		s.logPromise = nil // a later leader has replaced the entry
+	}
+	for i := s.log.Last() - len(st.Entries) + 1; i <= s.log.Last(); i++ {
+		j.store(e, i)
+	}
+	if was != nil && was.Term == st.Term && was.Vote >= 0 && st.Vote == tape.None {
+		s.cleared = e
+	}
+	elected := j.leaders[st.Term]
+	if was != nil && elected != nil && elected.Server == e.Server && was.Term == st.Term &&
+		was.Role == tape.Leader && st.Role == tape.Leader && was.Base >= 0 && st.Base >= was.Base {
+		if kept := st.Base + st.Keep; kept < old.Last() {
+			j.fail(AppendOnly, "§5.3", fmt.Sprintf("%s leads term %d, but it removes or replaces its entry %d.", name(e), st.Term, kept+1),
+				j.fact(e, st.LogSite, "changes its log"))
+		}
+		if st.Commit > was.Commit && was.Commit >= 0 {
+			j.commits(e, was.Commit)
+		}
+	}
+	j.commit = max(j.commit, st.Commit)
+}
+
+// store checks log matching. By induction, it suffices that index and term determine the command
+// and the term of the previous entry.
+func (j *judge) store(e *tape.Event, index int) {
+	log := &j.servers[e.Server].log
+	entry, _ := log.At(index)
+	before, _ := log.At(index - 1)
+	if entry.Term <= 0 {
+		return // an unused slot
+	}
+	first := j.entries[position{index, entry.Term}]
+	if first == nil {
+		first = &stored{command: entry.Command, previous: before.Term, by: e}
+		j.entries[position{index, entry.Term}] = first
+	}
+	first.holders |= 1 << e.Server
+	var difference string
+	switch {
+	case first.command != entry.Command && first.command != "" && entry.Command != "":
+		difference = fmt.Sprintf("with different commands, %s and %s", first.command, entry.Command)
+	case first.previous != before.Term && first.previous > 0 && before.Term > 0:
+		difference = fmt.Sprintf("their entries %d are of different terms, %d and %d", index-1, first.previous, before.Term)
+	default:
+		return
+	}
+	who := name(first.by) + " and " + name(e) + " both store"
+	if first.by.Server == e.Server {
+		who = "The old and the new log of " + name(e) + " both have"
+	}
+	j.fail(LogMatching, "§5.3", fmt.Sprintf("%s an entry %d of term %d, but %s.", who, index, entry.Term, difference),
+		j.fact(first.by, first.by.State.LogSite, "stores entry %d", index), j.fact(e, e.State.LogSite, "stores entry %d", index))
+}
+
+// holders returns the servers that may have an entry of a leader. It errs towards too many.
+func (j *judge) holders(leader *tape.Event, index int) uint32 {
+	entry, _ := j.servers[leader.Server].log.At(index)
+	set := uint32(1) << leader.Server
+	if s := j.entries[position{index, entry.Term}]; s != nil {
+		set |= s.holders
+	}
+	for i := range min(j.size, tape.MaxServers) {
+		if s := &j.servers[i]; j.reached[ballot{i, leader.State.Term}] >= index || s.log.Base < 0 || s.log.Base >= index {
+			set |= 1 << i
+		}
+	}
+	return set
+}
+
+// commits checks a leader that has raised its commit index.
+func (j *judge) commits(e *tape.Event, from int) {
+	st, log := e.State, &j.servers[e.Server].log
+	entry, ok := log.At(st.Commit)
+	if !ok {
+		return
+	}
+	for i := max(from, log.Base) + 1; i <= st.Commit; i++ {
+		if _, known := j.committed[i]; !known {
+			own, _ := log.At(i)
+			j.committed[i] = commitment{own.Term, e}
+		}
+	}
+	if st.Commit <= j.commit {
+		return // it may have learned this from another server
+	}
+	own := st.Commit // the first entry of the leader's term from here on
+	for next, ok := log.At(own); ok && next.Term != st.Term; next, ok = log.At(own) {
+		own++
+	}
+	line := func() string { return j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit) }
+	switch set := j.holders(e, st.Commit); {
+	case !j.majority(set):
+		j.fail(CommitRule, "§5.3", fmt.Sprintf("%s commits entry %d, but it has reached only %d of %d servers (%s).",
+			name(e), st.Commit, bits.OnesCount32(set), j.size, names(set)), line())
+	case bits.OnesCount32(set) == j.size: // §5.4.2 allows this
+	case own > log.Last() || !j.majority(j.holders(e, own)):
+		j.fail(CommitRule, "§5.4.2, Figure 8", fmt.Sprintf(
+			"%s leads term %d and commits entry %d of term %d, but no entry of term %[2]d is on a majority. Counting replicas does not commit an entry of an earlier term.",
+			name(e), st.Term, st.Commit, entry.Term), line())
+	}
+}
+
+// restarted compares the first state after a restart with the promises of the server. It accuses
+// the server only of losing a value that was read from the same field before the crash.
+func (j *judge) restarted(e *tape.Event) {
+	const section = "Figure 2"
+	j.restarts++
+	s, st := &j.servers[e.Server], e.State
+	restart := j.fact(s.boot, "", "restarts from its Persister after a crash")
+	promised := func(p *tape.Event) string {
+		if p.Message.RPC == tape.RequestVote {
+			return j.voteFact(p)
+		}
+		return j.fact(p, p.Site, "acknowledges entry %d to %s in term %d", last(j.request(p)), job.Name(p.Message.To), j.request(p).Term)
+	}
+	if p := s.termPromise; p != nil && st.Term >= 0 && st.Term < j.request(p).Term && s.oldState.Term >= j.request(p).Term {
+		j.fail(Persistence, section, fmt.Sprintf("%s restarts in term %d, but it has already replied in term %d.", name(e), st.Term, j.request(p).Term),
+			promised(p), restart)
+	}
+	if p := j.votes[ballot{e.Server, st.Term}]; p != nil && st.Vote == tape.None && s.oldState.Term == st.Term && s.oldState.Vote == p.Message.To {
+		// This alone is safe if the server votes only when its term rises. See grants.
+		s.forgot = p
+		j.warn("forgotten vote", "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2).", promised(p), restart)
+	}
+	// A later leader may have replaced the entry in the last step before the crash.
+	if p := s.logPromise; p != nil && st.Base >= 0 && holdsLast(&s.oldLog, j.request(p)) && !holdsLast(&s.log, j.request(p)) && !s.unsettled {
+		j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but it has acknowledged this entry to the leader.", name(e), last(j.request(p))),
+			promised(p), restart)
+	}
+}
+
+func (j *judge) apply(e *tape.Event) {
+	s := &j.servers[e.Server]
+	applyFact := func(e *tape.Event) string { return j.fact(e, e.Site, "applies index %d", e.N) }
+	switch first := j.applies[e.N]; {
+	case first == nil:
+		j.applies[e.N] = e
+	case first.Text != e.Text:
+		lines := []string{applyFact(first)}
+		if p := s.mismatch; p != nil {
+			lines = append(lines, j.fact(p, p.Site, "replies with success, but its entry %d does not match prevLogTerm", j.request(p).Index))
+		}
+		if s.state != nil && s.state.Commit >= 0 {
+			lines = append(lines, j.fact(e, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
+		}
+		j.fail(StateMachineSafety, "§5.4.3", fmt.Sprintf("%s applies the command %q at index %d, but %s has applied %q there.",
+			name(e), e.Text, e.N, name(first), first.Text), append(lines, applyFact(e))...)
+	}
+	// A service can ignore an index that it already has, and the testers up to 2021 do.
+	if j.ordered && e.N > s.applied+1 {
+		j.fail(ApplyOrder, "§5.3", fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", name(e), e.N, s.applied), applyFact(e))
+	}
+	if j.ordered && e.N <= s.applied {
+		j.warn("repeated apply", "A server applies an index that its service already has. The course's newer snapshot tests fail for this.", applyFact(e))
+	}
+	s.applied = max(s.applied, e.N)
+}

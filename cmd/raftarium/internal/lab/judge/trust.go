@@ -1,0 +1,127 @@
+package judge
+
+import "raftarium/netsim/cluster/recording/tape"
+
+// evidence counts how often a guess about a field agrees with the messages.
+type evidence struct{ agree, differ int }
+
+func (e *evidence) add(agrees bool) {
+	if agrees {
+		e.agree++
+	} else {
+		e.differ++
+	}
+}
+
+// atLeast adds a value that only grows, and may have grown since the message was made.
+func (e *evidence) atLeast(field, sent int) {
+	if field <= sent {
+		e.add(field == sent)
+	}
+}
+
+func (e evidence) holds() bool { return e.agree > 0 && e.differ == 0 }
+
+// trust has the evidence for each field. The probe finds fields by their names, but a name does
+// not reveal the conventions: an index may count from 0, from 1, or from the snapshot.
+type trust struct {
+	term, vote, role evidence
+	log              [2]evidence // without a snapshot, and with one
+	commit, relative evidence    // commitIndex as it is, and counted from the snapshot
+	next             evidence
+}
+
+func gather(events []tape.Event) (t trust) {
+	var states [tape.MaxServers]*tape.State
+	var logs [tape.MaxServers]tape.Log
+	var sent []*tape.Message
+	for i := range events {
+		switch e := &events[i]; e.Kind {
+		case tape.Boot:
+			states[e.Server] = nil
+		case tape.Change:
+			states[e.Server] = e.State
+			logs[e.Server].Follow(e.State)
+		case tape.Send:
+			m, s := e.Message, states[e.Server]
+			switch sent = append(sent, m); {
+			case s == nil || !m.Fresh || m.RPC == tape.Other:
+			case m.Request == tape.None:
+				t.request(m, s, &logs[e.Server])
+			case m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == s.Term:
+				t.vote.add(s.Vote == m.To)
+			}
+		}
+	}
+	return t
+}
+
+func (t *trust) request(m *tape.Message, s *tape.State, log *tape.Log) {
+	t.term.atLeast(s.Term, m.Term)
+	if m.RPC != tape.AppendEntries || s.Term != m.Term {
+		return
+	}
+	t.role.add(s.Role == tape.Leader)
+	if m.Commit >= 0 {
+		t.commit.atLeast(s.Commit, m.Commit)
+		t.relative.atLeast(s.Commit+max(s.Base, 0), m.Commit)
+	}
+	if m.To < len(s.Next) {
+		t.next.add(s.Next[m.To] == m.Index+1 || s.Next[m.To] == m.Index+m.Count()+1)
+	}
+	if n := m.Count(); n > 0 && s.Base >= 0 && (m.Index+n > s.Base || m.Index < 0) {
+		e, ok := log.At(m.Index + n)
+		t.log[min(s.Base, 1)].add(ok && m.Index >= 0 && e.Term > 0 && e == tape.Entry{Term: m.Terms[len(m.Terms)-2], Command: m.Last})
+	}
+}
+
+// verify sets all fields of the states to Unknown that the messages do not confirm. It returns
+// their names.
+func verify(events []tape.Event) (unread []string) {
+	t := gather(events)
+	var lost [5]bool
+	states := 0
+	for i := range events {
+		s := events[i].State
+		if s == nil {
+			continue
+		}
+		states++
+		if t.term.differ > 0 || s.Term < 0 {
+			s.Term = tape.Unknown
+		}
+		if t.vote.differ > 0 || s.Term < 0 {
+			s.Vote = tape.Unknown
+		}
+		if t.role.differ > t.role.agree || s.Term < 0 {
+			s.Role = tape.Unknown
+		}
+		switch {
+		case s.Commit < 0:
+			s.Commit = tape.Unknown
+		case t.commit.holds() || s.Commit == 0 && t.commit.differ == 0:
+		case t.relative.holds() && s.Base >= 0:
+			if s.Commit += s.Base; s.Base > 0 {
+				s.Next, s.Match = nil, nil
+			}
+		default:
+			s.Commit = tape.Unknown
+		}
+		if t.next.differ > t.next.agree {
+			s.Next, s.Match = nil, nil
+		}
+		empty := s.Base == 0 && s.Keep+len(s.Entries) == 0
+		if s.Base < 0 || !empty && !t.log[0].holds() || s.Base > 0 && !t.log[1].holds() {
+			s.Base, s.Keep, s.Entries = tape.Unknown, 0, nil
+		}
+		for k, v := range [...]int{s.Term, s.Vote, s.Role, s.Commit, s.Base} {
+			lost[k] = lost[k] || v == tape.Unknown
+		}
+	}
+	for k, name := range [...]string{"currentTerm", "votedFor", "role", "commitIndex", "log"} {
+		if lost[k] || states == 0 {
+			unread = append(unread, name)
+		}
+	}
+	return unread
+}

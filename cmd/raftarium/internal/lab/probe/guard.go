@@ -1,0 +1,165 @@
+package probe
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/lab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// guarding reports that the guard holds mu. It runs outside the bubble and has no virtual clock.
+var guarding bool
+
+// ballast delays the runtime's own collections, so that collect comes first. It is never touched.
+var ballast []byte
+
+func metric(name string) uint64 {
+	s := []metrics.Sample{{Name: name}}
+	metrics.Read(s)
+	return s[0].Value.Uint64()
+}
+
+func memory() uint64 {
+	return metric("/memory/classes/heap/objects:bytes") + metric("/memory/classes/heap/stacks:bytes")
+}
+
+const ballastSize, leastGarbage = 32 << 20, 8 << 20
+
+var collectAt uint64 = ballastSize + leastGarbage
+
+func collect() {
+	if memory() > collectAt {
+		runtime.GC()
+		collectAt = 2*max(memory(), ballastSize) - ballastSize + leastGarbage
+	}
+}
+
+// These channels are made outside the bubble, so that virtual time stops during a wait for them.
+var (
+	realWork, realDone = make(chan func()), make(chan struct{})
+	outside            atomic.Bool
+)
+
+func workInRealTime() {
+	for f := range realWork {
+		outside.Store(true)
+		f()
+		outside.Store(false)
+		realDone <- struct{}{}
+	}
+}
+
+// RealTime returns a function that calls f outside the bubble. The course's check of
+// linearizability needs this: its search may end only by its timeout.
+func RealTime[F any](f F) F {
+	v := reflect.ValueOf(f)
+	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) (results []reflect.Value) {
+		realWork <- func() { results = v.Call(args) }
+		<-realDone
+		return results
+	}).Interface().(F)
+}
+
+// guard enforces the limits of real time and memory.
+func guard() {
+	ballast = make([]byte, ballastSize)
+	debug.SetMaxStack(16 << 20)
+	debug.SetGCPercent(400)
+	debug.SetMemoryLimit(int64(task.Memory/2) + int64(len(ballast)))
+	stop := func(rule, text string) {
+		mu.Lock()
+		guarding = true
+		lines := goroutines(true)
+		if rule == job.EndlessLoop && len(lines) == 0 {
+			rule, lines = job.Unsupported, goroutines(false)
+			text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
+		}
+		fail(tape.None, tape.Finding{Rule: rule, Text: text, Lines: lines})
+	}
+	began, moved, last := time.Now(), time.Now(), int64(0)
+	for range time.Tick(50 * time.Millisecond) {
+		if c := clock.Load(); c != last || outside.Load() {
+			last, moved = c, time.Now()
+		}
+		switch patience := max(task.Time/3, time.Second); {
+		case memory() > task.Memory*3/4+ballastSize:
+			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", task.Memory>>20))
+		case time.Since(moved) > patience:
+			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v of real time.", patience.Round(time.Second)))
+		case time.Since(began) > task.Time:
+			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", task.Time))
+		}
+	}
+}
+
+// goroutines lists the places of the goroutines in the student's code: the running ones, or the
+// blocked ones. It omits those that wait for a lock, which heldLocks lists.
+func goroutines(running bool) (lines []string) {
+	dump := make([]byte, 2<<20)
+	count := map[string]int{}
+	for g := range strings.SplitSeq(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
+		head, _, _ := strings.Cut(g, "\n")
+		if strings.Contains(head, "[runn") != running || !running && strings.Contains(g, "RWMutex).acquire(") ||
+			!finished && strings.Contains(g, "life).gate(") {
+			continue
+		}
+		state := "blocked"
+		for _, s := range [][2]string{
+			{"[runn", "running"}, {"life).gate(", "still looping"}, {"Loop).Turn(", "in a loop that never sleeps"},
+			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", "sending on a channel"}, {"[chan receive", "receiving from a channel"},
+			{"[select", "in a select"}, {"[sleep", "sleeping"}, {"[sync.Cond", "in Cond.Wait"}, {"[sync.WaitGroup", "in WaitGroup.Wait"},
+		} {
+			if strings.Contains(g, s[0]) {
+				state = s[1]
+				break
+			}
+		}
+		if site := task.Tree.Site(job.Stack(g), 2); site != "" {
+			count[job.Evidence(state, site)]++
+		}
+	}
+	return counted(count)
+}
+
+func counted(count map[string]int) (lines []string) {
+	for _, text := range slices.Sorted(maps.Keys(count)) {
+		lines = append(lines, fmt.Sprintf("%d × %s", count[text], text))
+	}
+	return lines
+}
+
+// site is the top of a stack.
+type site [3]uintptr
+
+// caller returns the site that called the calling function, skip frames further up.
+func caller(skip int) (s site) {
+	runtime.Callers(skip+3, s[:])
+	return s
+}
+
+var siteNames sync.Map
+
+func (s site) String() string {
+	if name, ok := siteNames.Load(s); ok {
+		return name.(string)
+	}
+	var stack []job.Frame
+	for frames, more := runtime.CallersFrames(slices.Clone(s[:])), true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		stack = append(stack, job.Frame{Function: f.Function, File: f.File, Line: f.Line})
+	}
+	name := task.Tree.Site(stack, 2)
+	siteNames.Store(s, name)
+	return name
+}

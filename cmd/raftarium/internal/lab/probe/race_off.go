@@ -1,0 +1,7 @@
+//go:build !race
+
+package probe
+
+const racing = false
+
+func unordered(f func()) { f() }

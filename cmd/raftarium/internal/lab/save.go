@@ -1,0 +1,148 @@
+package lab
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+)
+
+// outputPerMinute limits the student's output in a recording, in bytes. The last lines stay.
+const outputPerMinute = 400 << 10
+
+// save writes the recording of a run up to its failure. It returns "" if no server has started.
+func (r *runner) save(o *outcome) (string, error) {
+	shown := untilFailure(o)
+	if !slices.ContainsFunc(shown, func(e tape.Event) bool { return e.Kind == tape.Boot }) {
+		return "", nil
+	}
+	var events []tape.Event
+	add := func(kind tape.Kind, texts ...string) {
+		for _, text := range texts {
+			events = append(events, tape.Event{Kind: kind, Server: tape.None, Text: text})
+		}
+	}
+	add(tape.Remark, o.test)
+	add(tape.Seed, o.config.Value("seed"))
+	add(tape.Judged, o.Judged...)
+	add(tape.Unread, o.Unread...)
+	clean := r.scrubber()
+	room, from := outputPerMinute*int(max(shown[len(shown)-1].At/time.Minute, 1)), len(shown)
+	for ; from > 0 && room > 0; from-- {
+		if e := &shown[from-1]; e.Kind == tape.Print {
+			room -= len(e.Text)
+		}
+	}
+	if from > 0 {
+		add(tape.Remark, fmt.Sprintf("Your output before %.1f s is left out, to keep the file small.", shown[from].At.Seconds()))
+	}
+	evidence := map[*tape.Event][]tape.Event{}
+	if o.Failure != nil {
+		for _, line := range o.Failure.Finding.Lines {
+			if e := o.Facts[line]; e != nil {
+				_, text, _ := strings.Cut(line, " ") // without the time
+				evidence[e] = append(evidence[e], tape.Event{Kind: tape.Evidence, At: e.At, Server: e.Server, Text: text})
+			}
+		}
+	}
+	var sent []*tape.Message
+	for i, e := range shown {
+		if e.Kind == tape.Send {
+			e.Message = new(*e.Message)
+			sent = append(sent, e.Message)
+		} else if e.Kind == tape.Deliver {
+			sent[e.N].Latency = 0 // it is redundant, and does not compress
+		}
+		if e.Kind == tape.Print && i >= from {
+			e.Text = clean.text(e.Text)
+		} else if e.Kind >= tape.Print {
+			continue
+		}
+		events = append(append(events, e), evidence[&shown[i]]...)
+	}
+	if f := o.Failure; f != nil {
+		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: property(f.Finding), Finding: clean.finding(f.Finding)})
+	}
+	name := filepath.Join(r.Out, fmt.Sprintf("%s-%d.rec.txt", o.test, o.config.Seed))
+	if err := cmp.Or(os.MkdirAll(r.Out, 0o777), os.WriteFile(name, recording.Encode(events), 0o666)); err != nil {
+		return "", fmt.Errorf("cannot write the recording: %w", err)
+	}
+	return name, nil
+}
+
+// property returns the name of the violated property for the stage, or "" if the run was not judged.
+func property(f *tape.Finding) string {
+	if status(f.Rule) == statusNotJudged {
+		return ""
+	}
+	return f.Rule
+}
+
+// untilFailure returns the events up to the failure, without the shutdown at the end of a test.
+func untilFailure(o *outcome) []tape.Event {
+	end := o.Place
+	for i := end - 1; i >= 0 && o.events[i].At >= o.virtual-2*time.Microsecond; i-- {
+		if k := o.events[i].Kind; k == tape.Crash || k == tape.Links {
+			end = i
+		}
+	}
+	return o.events[:end]
+}
+
+// scrubber removes paths outside the tree, the account name and terminal codes from a text.
+type scrubber struct {
+	known                 *strings.Replacer
+	colors, path, account *regexp.Regexp
+}
+
+func (r *runner) scrubber() scrubber {
+	home, _ := os.UserHomeDir() // without one, there is none to remove
+	return newScrubber(r.Tree.Root, home, cmp.Or(os.Getenv("USER"), os.Getenv("USERNAME"), filepath.Base(home)))
+}
+
+func newScrubber(root, home, account string) scrubber {
+	pairs := []string{root + string(filepath.Separator), "", filepath.ToSlash(root) + "/", ""}
+	if len(home) > 1 { // it may contain spaces, which end other paths
+		pairs = append(pairs, home, "/home/_", filepath.ToSlash(home), "/home/_")
+	}
+	s := scrubber{
+		known: strings.NewReplacer(pairs...), colors: regexp.MustCompile(`\x1b\[[0-9;]*[a-zA-Z]`),
+		path: regexp.MustCompile(`(^|[\s"'=:,(\[{])(?:[A-Za-z]:[\\/]|\\\\|/+[\pL_.])[^\s"')\]}]*`),
+	}
+	if len(account) > 1 {
+		s.account = regexp.MustCompile(`(^|[^\pL\d])` + regexp.QuoteMeta(account) + `($|[^\pL\d])`)
+	}
+	return s
+}
+
+func (s scrubber) withoutPaths(text string) string {
+	text = s.known.Replace(s.colors.ReplaceAllString(text, ""))
+	return script.Visible(s.path.ReplaceAllString(strings.ReplaceAll(text, "\t", " "), "$1<path>"))
+}
+
+func (s scrubber) text(text string) string {
+	if text = s.withoutPaths(text); s.account == nil {
+		return text
+	}
+	return s.account.ReplaceAllString(text, "$1<user>$2")
+}
+
+// finding leaves the account name in the evidence alone: it may also be the name of a package.
+func (s scrubber) finding(f *tape.Finding) *tape.Finding {
+	c := *f
+	c.Text, c.Lines = s.text(f.Text), nil
+	for _, line := range f.Lines {
+		if line != "" {
+			c.Lines = append(c.Lines, s.withoutPaths(line))
+		}
+	}
+	return &c
+}

@@ -1,0 +1,70 @@
+// Package recording reads, writes and plays back the recordings of `raftarium lab`.
+//
+// A recording is a text file, so that it passes through mail, links and the page like a scenario.
+// Its first line is "raftarium recording" and the version of the format. The other lines are
+// base64 of a zlib stream, which contains events in the encoding of package tape.
+package recording
+
+import (
+	"bytes"
+	"compress/zlib"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+const (
+	magic   = "raftarium recording "
+	version = "1"
+	// maxTape is the size limit of the uncompressed events, in bytes.
+	maxTape = 64 << 20
+)
+
+// Is reports whether a text begins like a recording.
+func Is(text string) bool { return strings.HasPrefix(strings.TrimPrefix(text, "\ufeff"), magic) }
+
+// Encode returns the file for a list of events. The first Remark is its title.
+func Encode(events []tape.Event) []byte {
+	var e tape.Encoder
+	var data []byte
+	for i := range events {
+		data = e.Append(data, &events[i])
+	}
+	var packed bytes.Buffer
+	z := zlib.NewWriter(&packed)
+	z.Write(data) // writes to a buffer do not fail
+	z.Close()
+	file := []byte(magic + version + "\n")
+	for line := range slices.Chunk(packed.Bytes(), 57) {
+		file = append(base64.StdEncoding.AppendEncode(file, line), '\n')
+	}
+	return file
+}
+
+// unpack returns the tape in a file.
+func unpack(text string) ([]byte, error) {
+	head, body, _ := strings.Cut(text, "\n")
+	if _, v, _ := strings.Cut(strings.TrimSpace(head), magic); v != version {
+		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads version %s", v, version)
+	}
+	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))
+	if err != nil {
+		return nil, tape.ErrDamaged
+	}
+	z, err := zlib.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, tape.ErrDamaged
+	}
+	data, err := io.ReadAll(io.LimitReader(z, maxTape+1))
+	if err != nil {
+		return nil, tape.ErrDamaged
+	}
+	if len(data) > maxTape {
+		return nil, errTooLarge
+	}
+	return data, nil
+}

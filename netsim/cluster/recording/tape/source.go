@@ -1,0 +1,8 @@
+package tape
+
+import "embed"
+
+// Source has the files that `raftarium lab` compiles into a student's test program.
+//
+//go:embed tape.go codec.go
+var Source embed.FS

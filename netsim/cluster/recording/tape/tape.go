@@ -1,0 +1,156 @@
+// Package tape defines the observed events of a Raft that runs outside the simulation, and their
+// binary encoding. It imports only the standard library, because it is also compiled into the
+// observed program.
+//
+// Servers are numbered from 0, as in the course labs.
+package tape
+
+import "time"
+
+// MaxServers is the size limit of a cluster.
+const MaxServers = 25
+
+// Special values of numeric fields.
+const (
+	None    = -1 // no server
+	Unknown = -2 // the value could not be read
+)
+
+// Kind is the type of an event.
+type Kind uint8
+
+// The kinds of events, with the fields that they use besides At and Server.
+const (
+	Boot     Kind = iota // N is the size of the cluster
+	Crash                // no fields
+	Pause                // N is 1 for a pause and 0 for its end
+	Links                // N has a bit for each server that Server cannot reach
+	Send                 // Message, and its source location as Site. Messages are numbered from 0
+	Deliver              // N is the number of the message
+	Change               // State
+	Apply                // N is the index and Text the command; Site
+	Restore              // the service takes over a snapshot up to index N; Site
+	Print                // Text is a line of output
+	Found                // Finding; Text is the violated property that the stage names, or ""
+	Finished             // the test has ended; N is 1 if it failed
+	Judged               // Text is a property that was checked
+	Remark               // Text describes the recording
+	Unread               // Text is the name of a field of Figure 2 that could not be read
+	Seed                 // Text is the seed of the run
+	Evidence             // Text is a line of the failure about the event before this one
+	kinds
+)
+
+// Event is one observation.
+type Event struct {
+	Kind       Kind
+	At         time.Duration // virtual time, in whole microseconds
+	Server     int           // None if the event belongs to no server
+	N          int
+	Text, Site string
+	Message    *Message
+	State      *State
+	Finding    *Finding
+}
+
+// RPC is the meaning of a message.
+type RPC int
+
+// The RPCs of the paper. Other is an RPC whose fields could not be interpreted.
+const (
+	Other RPC = iota
+	RequestVote
+	AppendEntries
+	InstallSnapshot
+)
+
+// Message is a request or a reply.
+type Message struct {
+	RPC     RPC
+	To      int
+	Request int // for a reply, the number of its request; otherwise None
+	Term    int
+	// Index and IndexTerm are lastLogIndex, prevLogIndex or lastIncludedIndex, and its term.
+	Index, IndexTerm int
+	Commit           int
+	Terms            []int  // of the entries: pairs of a term and a number of entries
+	Last             string // command of the last entry
+	OK               bool   // voteGranted or success
+	// Latency is the planned time in flight in µs, or 0 if the network drops the message at once.
+	// It matters only for a message without a Deliver.
+	Latency int
+	// Fresh means that the sender's last State is from this instant. A state cannot be read
+	// while its lock is held.
+	Fresh bool
+}
+
+// Count returns the number of entries.
+func (m *Message) Count() (n int) {
+	for i := 1; i < len(m.Terms); i += 2 {
+		n += m.Terms[i]
+	}
+	return n
+}
+
+// The roles of a server.
+const (
+	Follower = iota
+	Candidate
+	Leader
+)
+
+// Entry is a log entry. Equal commands have equal texts.
+type Entry struct {
+	Term    int
+	Command string
+}
+
+// State is the state of a server, with its log as a difference from the previous State.
+type State struct {
+	Term, Vote, Role, Commit int
+	// Base is the index before the first entry, or Unknown if the log cannot be read.
+	Base int
+	// Keep is the number of entries after Base that are unchanged. Entries follow them.
+	Keep        int
+	Entries     []Entry
+	Next, Match []int
+	// The source locations of the last assignments.
+	VoteSite, RoleSite, LogSite, CommitSite string
+}
+
+// Log is a log that follows the States of a server.
+type Log struct {
+	Base    int
+	Entries []Entry
+}
+
+// Last returns the last index.
+func (l *Log) Last() int { return l.Base + len(l.Entries) }
+
+// At returns the entry at an index, if the log has one.
+func (l *Log) At(i int) (Entry, bool) {
+	if i <= l.Base || i > l.Last() {
+		return Entry{}, false
+	}
+	return l.Entries[i-l.Base-1], true
+}
+
+// Follow applies a State. Earlier copies of l stay valid.
+func (l *Log) Follow(s *State) {
+	var kept []Entry
+	if from := s.Base - l.Base; s.Keep > 0 && from >= 0 && from+s.Keep <= len(l.Entries) {
+		if kept = l.Entries[from:]; s.Keep < len(kept) {
+			kept = kept[:s.Keep:s.Keep]
+		}
+	}
+	l.Base, l.Entries = s.Base, append(kept, s.Entries...)
+}
+
+// Finding is a failure, or a warning that does not fail a test.
+type Finding struct {
+	Rule    string   `json:"rule"`
+	Section string   `json:"section,omitempty"` // of the Raft paper
+	Text    string   `json:"text"`
+	Lines   []string `json:"lines,omitempty"` // the evidence, with source locations
+	Warning bool     `json:"-"`
+}

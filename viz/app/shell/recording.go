@@ -1,0 +1,112 @@
+package shell
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// startRecording opens the text of a recording as the current run.
+func (m *model) startRecording(text, name string) error {
+	rec, err := recording.Read(text, name)
+	if err != nil {
+		return err
+	}
+	return m.playBack(rec)
+}
+
+func (m *model) playBack(rec *recording.Recording) error {
+	l := &lanes{of: map[*travel.Future]*scene.Timeline{}}
+	t, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Observe: l.observe, Recording: rec.End})
+	if err != nil {
+		return err
+	}
+	m.replace(run{travel: t, lanes: l, name: printable(rec.Title, maxField), base: rec.Scenario, recording: rec})
+	m.beginTalk()
+	m.dialog, m.welcome, m.toast = noDialog, false, nil
+	return nil
+}
+
+// restartRecording starts the open recording again. It refuses a scenario with other settings.
+func (m *model) restartRecording(sc *script.Scenario) error {
+	if m.recording == nil || sc != m.recording.Scenario {
+		return errors.New("a recording has fixed settings: `raftarium lab` records another run")
+	}
+	return m.playBack(m.recording)
+}
+
+// openRecording opens a file that is a recording.
+type openRecording Open
+
+func (i openRecording) apply(m *model) {
+	m.halt()
+	if err := m.startRecording(i.Text, i.Name); err != nil {
+		m.complain(i.Name+" was not opened", err.Error())
+	}
+}
+
+// toRecordingEnd goes to the last instant of a recording, which has its failure.
+type toRecordingEnd struct{}
+
+func (toRecordingEnd) apply(m *model) { GoTo{At: m.recording.End.At, Hold: true}.apply(m) }
+
+// shownSections returns the sections of the controls. A recording has no actions.
+func (s *Shell) shownSections() []section {
+	if s.recording == nil || s.areas.narrow && s.drawer == drawerMore {
+		return sections[:]
+	}
+	about := (*Shell).aboutRecording
+	return []section{{"recording", "Recording", s.drawer, "fold/recording", about, about}}
+}
+
+func (s *Shell) aboutRecording(col *column) {
+	rec, c, count := s.recording, &s.ctx, 0
+	write := func(color draw.Color, text string) {
+		r := draw.Rect{X: col.x, Y: col.y + 4, W: col.w}
+		r.H = c.Paragraph(r, text, draw.Sans, ui.SizeSmall+1, color)
+		c.Add(ui.Node{ID: "recording/text/" + strconv.Itoa(count), Role: ui.RoleText, Label: text, Rect: r})
+		col.y, count = col.y+r.H+10, count+1
+	}
+	if f := rec.Failure; f != nil {
+		col.buttons(ui.Button{ID: s.on("recording/failure", toRecordingEnd{}), Label: "Go to the failure"})
+		title := f.Rule
+		if f.Section != "" {
+			title += " (" + f.Section + ")"
+		}
+		if !s.alarm { // the card has the text
+			title += ": " + f.Text
+		}
+		write(c.Theme.Danger, title)
+		for _, line := range f.Lines[:min(len(f.Lines), 12)] {
+			write(c.Theme.Text, line)
+		}
+	}
+	write(c.Theme.Dim, "Terms, roles and logs are inferred from your fields. They show the memory, not the Persister. S1 is your server 0.")
+	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
+		write(c.Theme.Dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The stage shows only what the messages reveal of them.")
+	}
+	for _, text := range rec.Remarks[:min(len(rec.Remarks), 4)] {
+		write(c.Theme.Dim, text)
+	}
+	write(c.Theme.Dim, "You can go to any instant, but you cannot change the run.")
+}
+
+// recordedVerdict returns the text of the verdict's dialog.
+func recordedVerdict(rec *recording.Recording) string {
+	text := "Nothing was judged."
+	if len(rec.Code.Judged) > 0 {
+		text = "Judged: " + check.List(rec.Code.Judged) + ". Other properties are not judged."
+	}
+	if f := rec.Failure; f != nil {
+		text += "\n\n" + clockText(rec.End.At.Duration()) + "  " + f.Rule + "\n" + f.Text
+	}
+	return text
+}

@@ -1,0 +1,56 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/viz/draw"
+	"raftarium/web/link"
+)
+
+func recordedText() string {
+	leader := &tape.State{Term: 4, Vote: tape.Unknown, Role: tape.Leader, Entries: []tape.Entry{{Term: 4, Command: "101"}}}
+	return string(recording.Encode([]tape.Event{
+		{Kind: tape.Unread, Server: tape.None, Text: "votedFor"},
+		{Kind: tape.Boot, N: 3},
+		{Kind: tape.Change, At: time.Second, State: leader},
+		{Kind: tape.Found, At: 2 * time.Second, Text: "commit rule", Finding: &tape.Finding{Rule: "commit rule", Lines: []string{"raft.go:7"}}},
+	}))
+}
+
+func TestARecordingOpensAndRefusesChanges(t *testing.T) {
+	r := open(t, draw.Point{X: 1280, Y: 800})
+	r.Apply(Open{"a.rec.txt", recordedText()})
+	r.tick(1)
+	r.find("recording/text/", "raft.go:7")
+	r.find("recording/text/", "not judged: votedFor")
+	r.click("recording/failure")
+	r.settle()
+	if !r.alarm || r.leader() != 1 || r.view.Now.Duration() != 2*time.Second {
+		t.Fatalf("alarm %v, leader %v at %v", r.alarm, r.leader(), r.view.Now)
+	}
+	r.find("cell/1/1", "101")
+	run := r.travel
+	if r.Apply(newSeed{9}); r.travel != run || !strings.Contains(r.toast.Text, "recording") {
+		t.Errorf("another seed gives %q", r.toast.Text)
+	}
+	if text, _ := r.scenarioText(); text != recordedText() {
+		t.Errorf("the run is saved as %q", text)
+	}
+	if r.Apply(Open{"b.txt", "servers 4\n"}); r.recording != nil || r.view.Playback != nil {
+		t.Error("a scenario still plays the recording")
+	}
+}
+
+func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
+	r := open(t, draw.Point{X: 390, Y: 844})
+	r.OpenAddress(link.Start{Scenario: recordedText(), At: 2 * time.Second}.Encode(), true)
+	r.settle()
+	r.playing = true
+	if r.tick(5); r.playing || r.view.Now.Duration() != 2*time.Second {
+		t.Errorf("playing %v at %v", r.playing, r.view.Now)
+	}
+}
