@@ -1,0 +1,9 @@
+// Command etcd is raftarium with the Raft of etcd in place of its own. See docs/etcd.md.
+package main
+
+import (
+	"raftarium/cmd/raftarium/command"
+	"raftarium/tests/peers/etcd/node"
+)
+
+func main() { command.Main(command.Program{Name: "go run .", Code: node.Code()}) }

@@ -1,0 +1,80 @@
+package node
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// history holds all events since the last Start. The state of a RawNode is private, so these
+// events stand in for it in Clone and AppendState.
+type history struct {
+	events []raft.Event
+	hashed int // number of events in sum
+	sum    [sha256.Size]byte
+}
+
+// add appends a copy of an event, because the driver reuses the original.
+func (h *history) add(ev raft.Event) {
+	switch e := ev.(type) {
+	case *raft.Start:
+		c := *e
+		c.Servers, c.Without = slices.Clone(e.Servers), nil
+		ev = &c
+	case *raft.Propose:
+		ev = &raft.Propose{Proposals: slices.Clone(e.Proposals)}
+	case *raft.Deliver:
+		ev = new(*e)
+	case *raft.TimerFired:
+		ev = new(*e)
+	case *raft.Saved:
+		ev = new(*e)
+	case *raft.Read:
+		ev = new(*e)
+	case *raft.Compact:
+		ev = new(*e)
+	case *raft.ChangeMembership:
+		ev = new(*e)
+	case *raft.TransferLeadership:
+		ev = new(*e)
+	}
+	h.events = append(h.events, ev)
+}
+
+// Clone replays the history on a new RawNode. Its cost grows with the time since the last Start.
+func (n *node) Clone() raft.Machine {
+	c := new(node)
+	var out raft.Effects
+	for _, ev := range n.past.events {
+		out.Reset()
+		c.Step(ev, &out)
+	}
+	c.past = n.past
+	c.past.events = slices.Clip(c.past.events)
+	return c
+}
+
+// AppendState appends a hash of the history.
+func (n *node) AppendState(b []byte) []byte {
+	h := &n.past
+	var buf []byte
+	for ; h.hashed < len(h.events); h.hashed++ {
+		buf = appendEvent(append(buf[:0], h.sum[:]...), h.events[h.hashed])
+		h.sum = sha256.Sum256(buf)
+	}
+	return append(b, h.sum[:]...)
+}
+
+func appendEvent(b []byte, ev raft.Event) []byte {
+	switch e := ev.(type) {
+	case *raft.Deliver:
+		return e.Msg.AppendTo(append(b, 0, byte(e.From)))
+	case *raft.Start: // fmt would print the address of a nested snapshot
+		return fmt.Append(b, e.ID, e.Servers, e.Timing, e.Limits, e.State, e.Log, e.Snapshot)
+	case *raft.Compact:
+		return fmt.Appendf(b, "%T %d %s", e, e.Index, e.State)
+	}
+	return fmt.Appendf(b, "%T %v", ev, ev)
+}

@@ -1,0 +1,144 @@
+package node
+
+import (
+	"encoding/binary"
+	"slices"
+
+	etcd "go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"raftarium/raft"
+)
+
+// leadership holds the open requests of a leader. A RawNode does not report their failure.
+type leadership struct {
+	first   raft.Index      // of the no-op entry of this term
+	ticks   int             // heartbeats in this term
+	replied map[raft.ID]int // tick of each follower's last reply
+
+	proposals  []proposal // accepted and not applied, in log order
+	reads      []raft.Handle
+	change     *raft.Handle
+	transferee raft.ID
+	transfer   raft.Handle
+}
+
+type proposal struct {
+	handle raft.Handle
+	index  raft.Index
+}
+
+func answer(handle raft.Handle, outcome raft.Outcome, leader raft.ID, out *raft.Effects) {
+	out.Answers = append(out.Answers, raft.Answer{Handle: handle, Outcome: outcome, Leader: leader})
+}
+
+// roleChanged begins or ends a leadership.
+func (n *node) roleChanged(st *etcd.SoftState, out *raft.Effects) {
+	switch l, leader := n.lead, raft.ID(st.Lead); {
+	case l == nil && st.RaftState == etcd.StateLeader:
+		n.lead = &leadership{first: n.store.last(), replied: map[raft.ID]int{}}
+		out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerElection, Cancel: true})
+		n.resetHeartbeat(out)
+	case l != nil && st.RaftState != etcd.StateLeader:
+		n.lead = nil
+		out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})
+		n.resetElection(out)
+		for _, p := range l.proposals {
+			answer(p.handle, raft.Lost, leader, out)
+		}
+		for _, handle := range l.reads {
+			answer(handle, raft.Lost, leader, out)
+		}
+		if l.change != nil {
+			answer(*l.change, raft.Lost, leader, out)
+		}
+		if l.transferee != raft.None {
+			l.endTransfer(raft.Lost, leader, out)
+		}
+	}
+}
+
+// leads reports whether the server leads. If not, it refuses the request.
+func (n *node) leads(handle raft.Handle, out *raft.Effects) bool {
+	if n.lead == nil {
+		answer(handle, raft.NotLeader, raft.ID(n.raw.BasicStatus().Lead), out)
+	}
+	return n.lead != nil
+}
+
+func (n *node) propose(proposals []raft.Proposal, out *raft.Effects) {
+	var entries []*pb.Entry
+	for _, p := range proposals {
+		switch {
+		case !n.leads(p.Handle, out):
+		case n.lead.transferee != raft.None:
+			answer(p.Handle, raft.Busy, n.lead.transferee, out)
+		default:
+			entries = append(entries, toEntry(&raft.Entry{Data: p.Data}))
+			index := n.store.last() + raft.Index(len(entries))
+			n.lead.proposals = append(n.lead.proposals, proposal{p.Handle, index})
+			out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.store.state.Term})
+		}
+	}
+	if len(entries) > 0 {
+		n.step(&pb.Message{Type: pb.MsgProp.Enum(), From: new(uint64(n.id)), Entries: entries})
+	}
+}
+
+// read starts a ReadIndex request, also if the service allows a lease.
+func (n *node) read(handle raft.Handle, out *raft.Effects) {
+	if n.leads(handle, out) {
+		n.lead.reads = append(n.lead.reads, handle)
+		n.raw.ReadIndex(binary.LittleEndian.AppendUint64(nil, uint64(handle)))
+	}
+}
+
+func (n *node) confirmReads(states []etcd.ReadState, out *raft.Effects) {
+	l := n.lead
+	if l == nil {
+		return
+	}
+	for _, st := range states {
+		handle := raft.Handle(binary.LittleEndian.Uint64(st.RequestCtx))
+		if i := slices.Index(l.reads, handle); i >= 0 {
+			l.reads = slices.Delete(l.reads, i, i+1)
+			// A single voter replies with its commit index even before it has committed an entry
+			// of its term. After a restart, that index is too low.
+			out.Answers = append(out.Answers, raft.Answer{Handle: handle, Outcome: raft.Done, Index: max(raft.Index(st.Index), l.first), Leader: n.id})
+		}
+	}
+}
+
+func (n *node) transfer(ev *raft.TransferLeadership, out *raft.Effects) {
+	if !n.leads(ev.Handle, out) {
+		return
+	}
+	var best raft.PeerStatus
+	for _, p := range n.appendPeers(nil) {
+		wanted := p.ID == ev.To || ev.To == raft.None && (best.ID == raft.None || !p.Silent && (best.Silent || p.Match > best.Match))
+		if wanted && n.store.configAt(n.applied).IsVoter(p.ID) {
+			best = p
+		}
+	}
+	switch {
+	case n.lead.transferee != raft.None:
+		answer(ev.Handle, raft.Busy, n.lead.transferee, out)
+	case best.ID == raft.None:
+		answer(ev.Handle, raft.Invalid, n.id, out)
+	default:
+		n.lead.transferee, n.lead.transfer = best.ID, ev.Handle
+		n.raw.TransferLeader(uint64(best.ID))
+	}
+}
+
+// checkTransfer answers a transfer that the RawNode has given up.
+func (n *node) checkTransfer(out *raft.Effects) {
+	if n.lead.transferee != raft.None && n.raw.BasicStatus().LeadTransferee == etcd.None {
+		n.lead.endTransfer(raft.Aborted, n.id, out)
+	}
+}
+
+func (l *leadership) endTransfer(outcome raft.Outcome, leader raft.ID, out *raft.Effects) {
+	answer(l.transfer, outcome, leader, out)
+	l.transferee = raft.None
+}
