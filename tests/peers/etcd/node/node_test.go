@@ -1,0 +1,206 @@
+package node
+
+import (
+	"bytes"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+func open(t testing.TB, code cluster.Code, sc *script.Scenario) *cluster.Session {
+	t.Helper()
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, VerifyMessages: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func advance(s *cluster.Session, to time.Duration) {
+	for !s.AdvanceTo(netsim.Time(to)) {
+	}
+}
+
+// play runs a scenario to its end. All its actions must succeed.
+func play(t *testing.T, code cluster.Code, text string) *cluster.Session {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), t.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, code, sc)
+	advance(s, sc.Config.For)
+	if left := slices.Concat(s.Skipped(), s.Unfinished()); len(left) > 0 {
+		t.Fatalf("actions without effect: %v", left)
+	}
+	return s
+}
+
+// statuses plays a scenario without violations, and returns the last status of each server.
+func statuses(t *testing.T, text string) (all []raft.Status, stats cluster.Stats) {
+	t.Helper()
+	s := play(t, Code(), text)
+	var v cluster.View
+	s.View(&v)
+	for i := range v.Servers {
+		all = append(all, v.Servers[i].Raft)
+	}
+	stats = s.Stats()
+	if verdict := s.Final(); !verdict.OK() {
+		t.Fatal(verdict.Violations)
+	}
+	return all, stats
+}
+
+func TestNewServersReplaceOldOnes(t *testing.T) {
+	all, _ := statuses(t, `servers 3
+		snapshot 2000
+		for 5s
+		at 0s timeout s1
+		at 1s load none
+		at 1.2s add s4 s5
+		at 2s promote s4 s5
+		at 2.5s remove s1 s2
+		at 3.5s crash all
+		at 3.6s restart all`)
+	for _, st := range all[2:] {
+		if st.Config.String() != "s3 s4 s5" || st.Snapshot.Index == 0 || st.Leader == raft.None {
+			t.Errorf("%v has the configuration %v, snapshot %d and leader %v", st.ID, &st.Config, st.Snapshot.Index, st.Leader)
+		}
+	}
+}
+
+func TestRestartKeepsAllButTheLastConfiguration(t *testing.T) {
+	all, _ := statuses(t, `servers 3
+		clients 0
+		for 1.11s
+		at 0s timeout s1
+		at 100ms add s4
+		at 400ms promote s4
+		at 700ms add s5
+		at 1s crash all
+		at 1.1s restart s1`)
+	if got := all[0].Config.String(); got != "s1 s2 s3 s4" {
+		t.Errorf("S1 restarts with the configuration %s", got)
+	}
+}
+
+func TestReadsNeedAMajorityAndNoEntry(t *testing.T) {
+	all, stats := statuses(t, `workload none
+		reads index
+		for 300ms
+		at 0s timeout s1
+		at 100ms get c1 x via s1
+		at 200ms isolate s1
+		at 201ms get c2 x via s1`)
+	if stats.Gets != 1 || all[0].Reads == 0 || all[0].Last() != 1 {
+		t.Errorf("%d reads are done, %d wait, and the log has %d entries; want 1 of each", stats.Gets, all[0].Reads, all[0].Last())
+	}
+}
+
+func TestSingleVoterReadsAfterRestart(t *testing.T) {
+	_, stats := statuses(t, `servers 1
+		workload none
+		reads index
+		latency 1ms
+		disk 20ms
+		for 500ms
+		at 0s timeout s1
+		at 100ms put c1 x a
+		at 200ms crash s1
+		at 210ms restart s1
+		at 220ms timeout s1
+		at 245ms get c2 x`)
+	if stats.Puts != 1 || stats.Gets != 1 {
+		t.Errorf("%d puts and %d gets are done, want 1 of each", stats.Puts, stats.Gets)
+	}
+}
+
+func TestTransfer(t *testing.T) {
+	all, _ := statuses(t, "for 500ms\nat 0s timeout s1\nat 200ms transfer s3")
+	if st := all[2]; st.Role != raft.Leader || st.Term != 2 {
+		t.Errorf("S3 is a %v in term %d, want the leader of term 2", st.Role, st.Term)
+	}
+}
+
+// With every kind of fault, a second run and its clone equal the first run.
+func TestRandomRunsRepeat(t *testing.T) {
+	for seed := uint64(1); seed <= 3; seed++ {
+		sc := hunt.Scenario(hunt.Default(Code()), seed)
+		first, second := open(t, Code(), sc), open(t, Code(), sc)
+		advance(first, sc.Config.For)
+		advance(second, sc.Config.For/2)
+		for _, s := range []*cluster.Session{second.Clone(), second} {
+			advance(s, sc.Config.For)
+			if s.Digest() != first.Digest() || !bytes.Equal(s.AppendState(nil), first.AppendState(nil)) {
+				t.Errorf("seed %d: the runs differ", seed)
+			}
+		}
+		if verdict := first.Final(); !verdict.OK() {
+			t.Errorf("seed %d: %v", seed, verdict.Violations)
+		}
+	}
+}
+
+// finding returns the violations in a scenario of the folder findings.
+func finding(t *testing.T, code cluster.Code, name string) []check.Violation {
+	t.Helper()
+	text, err := os.ReadFile("../findings/" + name + ".raft")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return play(t, code, string(text)).Final().Violations
+}
+
+func TestOldMajorityCommitsAChange(t *testing.T) {
+	if got := finding(t, Code(), "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
+		t.Errorf("got %v, want one commit by 2 of 4 servers", got)
+	}
+}
+
+// earlyVotes sends vote requests as soon as etcd allows it.
+type earlyVotes struct{ raft.Machine }
+
+func (m earlyVotes) Clone() raft.Machine { return earlyVotes{m.Machine.Clone()} }
+
+func (m earlyVotes) Step(ev raft.Event, out *raft.Effects) {
+	m.Machine.Step(ev, out)
+	for i := range out.Sends {
+		if out.Sends[i].Msg.Kind() == raft.KindRequestVote {
+			out.Sends[i].After = 0
+		}
+	}
+}
+
+func TestEarlyVoteRequests(t *testing.T) {
+	code := Code()
+	if got := finding(t, code, "early-vote"); len(got) > 0 {
+		t.Errorf("with requests that wait for the disk: %v", got)
+	}
+	code.Raft.New = func() raft.Machine { return earlyVotes{new(node)} }
+	got := finding(t, code, "early-vote")
+	for _, v := range got {
+		t.Logf("%s: %s", v.Property, v.Text)
+	}
+	if !slices.ContainsFunc(got, func(v check.Violation) bool { return v.Property == check.StateMachineSafety }) {
+		t.Error("early requests do not violate state machine safety")
+	}
+}
+
+// BenchmarkClone copies five servers after a minute with five clients.
+func BenchmarkClone(b *testing.B) {
+	s := open(b, Code(), &script.Scenario{Config: script.DefaultConfig()})
+	advance(s, time.Minute)
+	for b.Loop() {
+		s.Clone()
+	}
+}
