@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 	"strconv"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -59,6 +60,9 @@ func (h *History) Fitted(now netsim.Time, width float32) Window {
 		for i := max(min(at-n*2/3, len(calls)-n), 0); i < len(calls) && len(chosen) < n; i++ {
 			chosen = append(chosen, i)
 		}
+		if len(calls) > 2*n {
+			chosen = h.nearest(chosen, now, width)
+		}
 	}
 	first, last := h.End, netsim.Time(0)
 	for _, i := range chosen {
@@ -66,6 +70,30 @@ func (h *History) Fitted(now netsim.Time, width float32) Window {
 		first, last = min(first, from), max(last, min(to, h.known()))
 	}
 	return Around(min(first, last), max(first, last))
+}
+
+// nearest drops the operations farthest from a time, until half of the bars are more than a stroke.
+func (h *History) nearest(chosen []int, now netsim.Time, width float32) []int {
+	const fewest, leastWidth = 4, 20
+	var lengths []netsim.Time
+	for _, i := range chosen {
+		from, to := h.Key.Calls[i].Interval()
+		lengths = append(lengths, min(to, h.known())-from)
+	}
+	slices.Sort(lengths)
+	for len(chosen) > fewest {
+		first, _ := h.Key.Calls[chosen[0]].Interval()
+		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
+		switch {
+		case float32(lengths[len(lengths)/2])*width >= float32(last-first)*leastWidth:
+			return chosen
+		case now-first > last-now:
+			chosen = chosen[1:]
+		default:
+			chosen = chosen[:len(chosen)-1]
+		}
+	}
+	return chosen
 }
 
 // known returns the time up to which the checker has kept the operations.
@@ -101,8 +129,9 @@ func (h *History) lay() {
 	}
 }
 
-// finding returns the heading of the view.
-func (h *History) finding(th *ui.Theme) (title, detail string, c draw.Color) {
+// finding returns the heading of the view. It names its time, because the verdict in the top bar is that
+// of the playhead, now.
+func (h *History) finding(th *ui.Theme, now netsim.Time) (title, detail string, c draw.Color) {
 	k := h.Key
 	switch {
 	case k == nil:
@@ -114,16 +143,33 @@ func (h *History) finding(th *ui.Theme) (title, detail string, c draw.Color) {
 	if len(k.Calls) == 1 {
 		count = "its operation"
 	}
-	switch {
+	var t texts
+	switch t.begin().str(key); {
 	case k.Linearizable == check.No:
-		return key + " is not linearizable", k.Reason, th.Danger
+		if t.str(" is not linearizable from ").clock(h.refuted()).str(" s on"); now < h.refuted() {
+			t.str(", after the playhead")
+		}
+		return t.end(), k.Reason, th.Danger
 	case k.Linearizable == check.Unknown:
 		return key + ": the checker gave up", "Too many of " + count + " overlap. The search found neither an order nor a proof that there is none.", th.Warning
 	case k.Truncated:
-		return fmt.Sprintf("%s is linearizable up to %.3f s", key, h.known().Duration().Seconds()),
-			fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls)), th.OK
+		detail = fmt.Sprintf("The checker keeps only its first %d operations. Each takes effect at its point.", len(k.Calls))
+	case len(k.Order) < len(k.Calls):
+		detail = fmt.Sprintf("The numbered order has %d of %d operations, and explains all results. A dashed bar has no result: it may take effect later or never, even if its client gave up.", len(k.Order), len(k.Calls))
+	default:
+		detail = "The numbered order explains " + count + ". Each point lies between an invocation and its return."
 	}
-	return key + " is linearizable", "The numbered order explains " + count + ". Each point lies between an invocation and its return.", th.OK
+	return t.str(" is linearizable up to ").clock(h.known()).str(" s").end(), detail, th.OK
+}
+
+// refuted returns the time at which the last Get of the proof returned.
+func (h *History) refuted() (at netsim.Time) {
+	for _, i := range h.Key.Proof {
+		if o := h.Key.Operation(i); o.Op.Kind == kv.Get && !o.Pending {
+			at = max(at, o.Return)
+		}
+	}
+	return at
 }
 
 // historyPlot draws one frame of the histories view.
@@ -152,7 +198,7 @@ func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
 	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
 	f.List.Clip(area)
 	defer f.List.Clip(draw.Rect{})
-	title, detail, c := in.finding(h.th)
+	title, detail, c := in.finding(h.th, f.View.Now)
 	if in.Key != nil && len(in.Key.Calls) == 0 && f.View.Active == 0 {
 		title = "This run has no clients"
 	}
@@ -274,7 +320,7 @@ func (h *historyPlot) bar(i int, proves bool) {
 	case proves:
 		b.fill, b.line = th.Background.Mix(th.Danger, 0.2), th.Danger
 	case faint:
-		b.fill, b.line, b.ink = th.Background, th.Line, th.Dim
+		b.fill, b.line, b.ink = th.Raised, th.Down, th.Dim
 	case o.Op.Kind == kv.Get:
 		b.fill = th.Background
 	}
@@ -300,8 +346,13 @@ func (h *historyPlot) precedence() {
 		if a, b := h.calls[h.Key.Proof[k-1]], h.calls[h.Key.Proof[k]]; a.to <= b.from {
 			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
 			h.List.DashedLine(h.th.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
-			if to.X-x > h.pt(110) {
-				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, "begins later →", draw.Sans, h.th.Danger)
+			if b.from > a.to && b.from >= h.Window.From && a.to <= h.Window.To {
+				gap := (b.from - a.to).Duration()
+				if gap >= 10*time.Millisecond { // it agrees with the times in the reason
+					gap = b.from.Duration().Truncate(time.Millisecond) - a.to.Duration().Truncate(time.Millisecond)
+				}
+				label := h.scratch().texts.begin().str("begins ").lasts(gap).str(" later").end()
+				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, label, draw.Sans, h.th.Danger)
 			}
 		}
 	}
@@ -333,7 +384,7 @@ func (h *historyPlot) thread() {
 }
 
 func (h *historyPlot) points() {
-	taken := make([]float32, len(h.owners)) // the right edge of the last number in each row
+	taken := make([][2]float32, len(h.owners)) // the right edge of the last number in the two lines of each row
 	for _, i := range h.ordered() {
 		at := h.point(i)
 		switch c := &h.Key.Calls[i]; {
@@ -344,11 +395,15 @@ func (h *historyPlot) points() {
 			rank := strconv.Itoa(c.Rank)
 			at.Y += h.pt(3)
 			r := h.textRect(at, h.width(rank, draw.SansBold, sizeNote)+h.pt(9), sizeNote+1, draw.Center)
-			if row := h.calls[i].row; r.X < taken[row] {
+			edge := &taken[h.calls[i].row][0]
+			if r.X < *edge && h.pitch >= h.high+h.pt(68) {
+				edge, r.Y, at.Y = &taken[h.calls[i].row][1], r.Y+r.H+1, at.Y+r.H+1
+			}
+			if r.X < *edge {
 				h.List.Circle(h.point(i), h.pt(3), h.th.Accent, h.th.Background, 1)
 				continue
 			}
-			taken[h.calls[i].row] = r.X + r.W
+			*edge = r.X + r.W
 			h.List.Rect(r, r.H/2, h.th.Accent)
 			h.text(at, rank, draw.SansBold, sizeNote, draw.Center, h.th.OnAccent)
 			h.p.target(h.about(i), at, at, r.H/2)
