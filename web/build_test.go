@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/tests/slow"
 )
 
 func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
@@ -18,6 +20,7 @@ func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
 }
 
 func TestBuildShowsWhatTheCompilerSays(t *testing.T) {
+	slow.Test(t, "compiles the runtime for WebAssembly")
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/broken", Cache: t.TempDir()})
 	var b *BuildError
 	if !errors.As(err, &b) || !strings.Contains(err.Error(), "undefinedName") || !strings.Contains(err.Error(), "./web/testdata/broken") {
@@ -26,6 +29,7 @@ func TestBuildShowsWhatTheCompilerSays(t *testing.T) {
 }
 
 func TestBuildRefusesALibrary(t *testing.T) {
+	slow.Test(t, "compiles the runtime for WebAssembly")
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/library", Cache: t.TempDir()})
 	if err == nil || !strings.Contains(err.Error(), "not a main package") {
 		t.Errorf("err = %v", err)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/tests/slow"
+
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
@@ -22,6 +24,9 @@ func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata",
 		Setup: func(e *testscript.Env) error {
+			if !slow.On() && filepath.Base(e.WorkDir) == "script-hunt" {
+				e.T().Skip("this script hunts many seeds; " + slow.Variable + "=1 runs it, as .ci/run does")
+			}
 			// Without a display, no test can open a window by accident.
 			e.Setenv("DISPLAY", "")
 			e.Setenv("WAYLAND_DISPLAY", "")

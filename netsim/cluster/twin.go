@@ -50,9 +50,9 @@ func beside[M, E any](w *World, twin func(but []string, want *E) M, step func(),
 
 // SetRules needs no twins, because their rules differ by design.
 
-// stepTwin steps a node and its twins.
+// stepTwin steps a node and its twins. A Raft without rules has none: its clones may be slow.
 func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
-	if _, set := ev.(*raft.SetRules); set {
+	if _, set := ev.(*raft.SetRules); set || len(w.code.Raft.Rules) == 0 {
 		s.raft.Step(ev, out)
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // shown formats the contents of a view, without memory addresses.
@@ -18,6 +19,7 @@ func shown(v *cluster.View) string {
 }
 
 func TestAViewThatIsUsedAgainShowsNothingStale(t *testing.T) {
+	slow.Test(t, "compares many views")
 	for seed := uint64(1); seed <= 3; seed++ {
 		s := open(t, rough(seed), cluster.Options{Narrate: true})
 		var used cluster.View

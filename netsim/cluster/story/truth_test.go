@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 const stormy = "servers 5\nclients 3\nworkload append\nloss 10%\nduplicate 5%\nfaults crash,partition,pause,disk\nfor 8s\n"
@@ -22,6 +23,7 @@ func ofKind(lines []story.Line, kind story.Kind) []story.Line {
 
 // Full views of a run with random faults are the reference for proposers, commits and winners.
 func TestStoriesAgreeWithTheRun(t *testing.T) {
+	slow.Test(t, "tells many stories")
 	type step struct {
 		event  netsim.EventID
 		server raft.ID
@@ -78,6 +80,7 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 }
 
 func TestAStoryFromALaterCheckpointIsTheSame(t *testing.T) {
+	slow.Test(t, "tells many stories")
 	for _, about := range []story.Subject{{Index: 400}, {Client: 2, Seq: 60}, {Elected: 2}} {
 		const text, until = stormy + "window 3\nseed 3\n", 30_000
 		var latest *cluster.Session

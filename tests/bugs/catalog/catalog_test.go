@@ -139,6 +139,7 @@ func TestEachBugBreaksItsPropertyAloneAndHoldsWithTheRule(t *testing.T) {
 }
 
 func TestOnlyTheWholeAnswerHasAllPoints(t *testing.T) {
+	slow.Test(t, "runs all seeded bugs")
 	code := code()
 	for i := range code.Bugs {
 		b := &code.Bugs[i]
@@ -190,6 +191,7 @@ func grade(t *testing.T, s *bug.Solution, code cluster.Code, a bug.Answer) bug.M
 
 // An event in the chain after the first wrong event gives half of the points.
 func TestWhatLiesBetweenIsWorthHalf(t *testing.T) {
+	slow.Test(t, "runs all seeded bugs")
 	code, between := code(), 0
 	for i := range code.Bugs {
 		s, err := bug.Solve(code, &code.Bugs[i])

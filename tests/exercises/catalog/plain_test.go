@@ -17,6 +17,7 @@ import (
 
 // A correct Raft must get full points even if the course provides no service.
 func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
+	slow.Test(t, "runs several exercises")
 	code := cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}
 	o := lab.Options{Seeds: []uint64{1}}
 	if slow.On() {

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/slow"
 )
 
 // fragile is a machine that panics at a certain event.
@@ -32,6 +33,7 @@ func (f *fragile) Clone() raft.Machine { return &fragile{f.Machine.Clone(), f.by
 // The hunt must use the feature that an exercise is about; otherwise it could not find faults in
 // it. It must not use features of later exercises.
 func TestTheHuntAsksForWhatAnExerciseIsAbout(t *testing.T) {
+	slow.Test(t, "hunts in several exercises")
 	for _, test := range []struct {
 		by           raft.Event
 		before, from int // the preceding exercise, and the first one that uses the feature

@@ -44,7 +44,7 @@ func (m *model) timed() bool { return m.tab == tabSpace || m.tab == tabHistories
 // chartBudget returns the number of events that the view may replay in this frame.
 func (m *model) chartBudget() int {
 	if moves := m.timed() && m.charts.window != m.charts.plot.Window; moves || m.seek != nil || m.timeline.held || m.playing {
-		return chartEvents
+		return chartEvents / 2
 	}
 	return 2 * chartEvents
 }

@@ -9,12 +9,14 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
 var projector = draw.Point{X: 1280, Y: 720}
 
 func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
+	slow.Test(t, "plays the whole library")
 	for _, sc := range scenarios.Library() {
 		t.Run(sc.Name, func(t *testing.T) {
 			r := open(t, wide)
@@ -108,10 +110,10 @@ func TestTheLibraryDrawsAndSearchesItsScenarios(t *testing.T) {
 	r.playing = true
 	r.key(">")
 	at := r.view.Now
-	r.tick(TicksPerSecond / 2)
+	r.tick(TicksPerSecond)
 	for _, sc := range scenarios.Library() {
 		if v := r.library.pictures.views[sc.Name]; !sc.Lesson() && (v == nil || v.Now == 0) {
-			t.Errorf("%s has no picture after half a second", sc.Name)
+			t.Errorf("%s has no picture after a second", sc.Name)
 		}
 	}
 	if r.view.Now != at {

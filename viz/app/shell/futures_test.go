@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -65,6 +66,7 @@ func TestFuturesAreRenamedSavedAndDeleted(t *testing.T) {
 }
 
 func TestAHundredFuturesFitTheWindow(t *testing.T) {
+	slow.Test(t, "makes a hundred futures")
 	r := open(t, wide).lead()
 	for range 100 {
 		r.must(r.Pass(20 * time.Millisecond))

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
@@ -80,6 +81,7 @@ func violated(r *rig) {
 }
 
 func TestNothingOverlapsOrLeavesTheWindow(t *testing.T) {
+	slow.Test(t, "lays out each situation at each size")
 	for _, size := range sizes {
 		for _, s := range situations {
 			t.Run(fmt.Sprintf("%vx%v %s", size.X, size.Y, s.name), func(t *testing.T) {
@@ -185,6 +187,7 @@ func inCapitals(n *ui.Node) bool { return strings.HasPrefix(n.ID, "fold/") }
 var phones = []draw.Point{phone, {X: 360, Y: 640}, {X: 568, Y: 320}, {X: 844, Y: 390}}
 
 func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
+	slow.Test(t, "lays out each situation")
 	more := append(situations[:len(situations):len(situations)], staging{"a closed violation", func(r *rig) { violated(r); r.Apply(hideAlarm{}) }},
 		staging{"a menu", func(r *rig) { r.Apply(showMenu{menu{Of: server2(), Centered: true}}) }},
 		staging{"a bug", func(r *rig) { r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario}) }},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -13,6 +14,7 @@ import (
 // Random input never causes a panic, no node leaves the window, and the run can be saved and
 // reproduced.
 func TestAMonkeyBreaksNothing(t *testing.T) {
+	slow.Test(t, "gives much random input")
 	for seed := range uint64(6) {
 		size := []draw.Point{wide, phone, {X: 1024, Y: 768}}[seed%3]
 		r := openWith(t, size, Options{Budget: 200})

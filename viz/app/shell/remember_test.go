@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -109,6 +110,7 @@ func TestSettingsOfAnotherVersion(t *testing.T) {
 // The address of the page contains the run after every kind of change, whether the run is paused or
 // not.
 func TestTheAddressFollowsEveryChange(t *testing.T) {
+	slow.Test(t, "tries many changes")
 	changes := map[string]func(*rig){
 		"time passes":     func(r *rig) { _ = r.Pass(1_500_000_000) },
 		"a step of time":  func(r *rig) { r.Apply(stepEvent{}) },

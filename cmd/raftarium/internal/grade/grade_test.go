@@ -176,6 +176,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 // Only files in the submission count. A link could lead to another student's work, or to a file
 // that only the staff can read.
 func TestLinksAreRefused(t *testing.T) {
+	slow.Test(t, "builds a program")
 	const name = "01-election"
 	honest := submit(t, "honest", map[string]int{name: 1}, nil)
 	file, folder, gone := t.TempDir(), t.TempDir(), t.TempDir()

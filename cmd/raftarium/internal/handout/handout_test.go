@@ -110,6 +110,7 @@ func texts(t *testing.T, dir string) map[string]string {
 var secrets = []string{"raft/core", "kv/server", "kv/client", "tests/secondnode", "tests/exercises/reference/node", "tests/exercises/reference/service"}
 
 func TestNothingOfTheAlgorithmIsHandedOut(t *testing.T) {
+	slow.Test(t, "writes and searches handouts")
 	dir := write(t)
 	handed := texts(t, dir)
 	if len(handed) < 100 {
