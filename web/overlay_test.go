@@ -6,10 +6,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/tests/slow"
 )
 
 // A program that was built with replaced files serves a page with the same files.
 func TestThePageIsBuiltFromTheFilesOfTheProgram(t *testing.T) {
+	slow.Test(t, "compiles the runtime for WebAssembly")
 	root, err := FindModule(moduleName)
 	if err != nil {
 		t.Fatal(err)

@@ -111,7 +111,10 @@ func (r *rig) copy(dir, module string) {
 			return err
 		}
 		if d.IsDir() {
-			if rel != "." && (strings.HasPrefix(d.Name(), ".") || strings.HasPrefix(d.Name(), "_")) || rel == filepath.Join("docs", "pictures") || rel == filepath.Join("tests", "peers") {
+			if rel != "." && (strings.HasPrefix(d.Name(), ".") || strings.HasPrefix(d.Name(), "_")) || rel == filepath.Join("docs", "pictures") {
+				return fs.SkipDir
+			}
+			if _, err := os.Stat(filepath.Join(name, "go.mod")); err == nil && rel != "." { // the go command omits other modules
 				return fs.SkipDir
 			}
 			return nil

@@ -2,7 +2,9 @@ package lecture_test
 
 import (
 	"fmt"
+	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -74,5 +76,22 @@ func TestPictureAt(t *testing.T) {
 		if got := lecture.PictureAt(parse(t, steps)).Duration().String(); got != want {
 			t.Errorf("%s: got %s, want %s", steps, got, want)
 		}
+	}
+}
+
+// The file comes from the first release with format 3. Do not change it.
+func TestALessonOfFormat3KeepsItsStops(t *testing.T) {
+	text, err := os.ReadFile("testdata/format3.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	sc, err := script.Parse(strings.NewReader(string(text)), "old")
+	if err != nil {
+		t.Fatal(err)
+	}
+	stops, err := lecture.Stops(code, sc)
+	failed := func(s lecture.Stop) bool { return s.Failed != "" }
+	if err != nil || len(stops) != 10 || stops[3].Ask == nil || !stops[9].Task || slices.ContainsFunc(stops, failed) {
+		t.Errorf("the stops are %+v, %v", stops, err)
 	}
 }

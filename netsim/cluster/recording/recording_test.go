@@ -1,6 +1,7 @@
 package recording
 
 import (
+	"os"
 	"reflect"
 	"strings"
 	"testing"
@@ -116,5 +117,45 @@ func TestBadFilesNameTheirProblem(t *testing.T) {
 		if _, err := Read(text, "bad"); !Is(text) || err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, err, want)
 		}
+	}
+}
+
+// The file comes from the first release with recordings. Do not change it.
+func TestVersion1PlaysToItsFailure(t *testing.T) {
+	text, err := os.ReadFile("testdata/version1.rec.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := Read(string(text), "old")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.AdvanceTo(rec.End.At)
+	if v := s.Judge().Violations(); len(v) != 1 || !strings.Contains(v[0].Text, "S2 leads term 2 and commits entry 1") {
+		t.Errorf("the violations are %+v", v)
+	}
+}
+
+func TestACrashedServerKeepsTheTermOfItsMessages(t *testing.T) {
+	rec, err := Read(string(Encode([]tape.Event{
+		{Kind: tape.Boot, N: 2},
+		{Kind: tape.Send, Message: &tape.Message{RPC: tape.RequestVote, To: 1, Request: tape.None, Term: 3}},
+		{Kind: tape.Crash},
+	})), "crash")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var v cluster.View
+	s.AdvanceTo(rec.End.At)
+	if s.View(&v); v.Servers[0].Up || v.Servers[0].Raft.Term != 3 {
+		t.Errorf("S1 is %+v", v.Servers[0])
 	}
 }

@@ -129,6 +129,8 @@ func (b *builder) send(s *server, m *tape.Message) {
 	f.sent, step.sends = step.at, append(step.sends, f)
 	if s.noTerm && term(m.Term) > step.state.term {
 		b.edit(s).enter(term(m.Term))
+		// The stage shows the disk while the server is down.
+		step.more().saves = append(step.more().saves, raft.Save{State: raft.HardState{Term: term(m.Term)}})
 	}
 	b.infer(s, m)
 }

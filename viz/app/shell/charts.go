@@ -35,8 +35,8 @@ type charts struct {
 const plotNode = "plot"
 
 // chartEvents is the number of events that a view replays in a frame in which it moves. It replays
-// twice as many at rest.
-const chartEvents = 1024
+// four times as many at rest.
+const chartEvents = 512
 
 // timed reports whether the view has a time axis.
 func (m *model) timed() bool { return m.tab == tabSpace || m.tab == tabHistories }
@@ -44,9 +44,9 @@ func (m *model) timed() bool { return m.tab == tabSpace || m.tab == tabHistories
 // chartBudget returns the number of events that the view may replay in this frame.
 func (m *model) chartBudget() int {
 	if moves := m.timed() && m.charts.window != m.charts.plot.Window; moves || m.seek != nil || m.timeline.held || m.playing {
-		return chartEvents / 2
+		return chartEvents
 	}
-	return 2 * chartEvents
+	return 4 * chartEvents
 }
 
 // tendCharts handles the input of a tick that no node receives: a pinch, and the pointer over a plot.

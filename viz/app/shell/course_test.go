@@ -110,10 +110,10 @@ func TestTheLibraryDrawsAndSearchesItsScenarios(t *testing.T) {
 	r.playing = true
 	r.key(">")
 	at := r.view.Now
-	r.tick(TicksPerSecond)
+	r.tick(TicksPerSecond * 5 / 4)
 	for _, sc := range scenarios.Library() {
 		if v := r.library.pictures.views[sc.Name]; !sc.Lesson() && (v == nil || v.Now == 0) {
-			t.Errorf("%s has no picture after a second", sc.Name)
+			t.Errorf("%s has no picture after 1.25 s", sc.Name)
 		}
 	}
 	if r.view.Now != at {

@@ -23,8 +23,8 @@ type thumbnails struct {
 // The limits of the work for pictures, in events. Parsing and opening a scenario counts as
 // thumbnailOpen events.
 const (
-	thumbnailTick = 700
-	thumbnailOpen = 400
+	thumbnailTick = 350
+	thumbnailOpen = 350
 	thumbnailMost = 100_000 // a longer run shows the state after so many
 )
 
