@@ -24,7 +24,7 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 		r.tick(2)
 		for id := range r.controls() {
 			kind, name, _ := strings.Cut(id, "/")
-			if r.tree.Find(id) == nil || kind != "button" && kind != "slider" && kind != "load" && kind != "tab" {
+			if kind != "button" && kind != "slider" && kind != "load" && kind != "tab" {
 				continue
 			}
 			for _, line := range []string{"restart all", "crash s2"} { // their toasts have an Undo
@@ -33,7 +33,9 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 				}
 			}
 			r.tick(1)
-			r.node("toast/undo")
+			if r.node("toast/undo"); r.tree.Find(id) == nil {
+				continue // the toast has moved this tab into the menu
+			}
 			r.rest(id)
 			if r.tip.Empty() {
 				t.Errorf("%v: %s has no tooltip", size, id)
