@@ -146,12 +146,12 @@ func (w *World) each(ids []raft.ID, do func(*server)) {
 	}
 }
 
-// done returns the sentence for an action on servers, or the sentence nobody if there are none.
+// done returns the sentence for an action on servers, or fallback if there are none.
 // one and many are formats for their names. A sentence does not name the actor, which may be the
 // user, the scenario or a random fault.
-func done(one, many string, targets []raft.ID, nobody string) string {
+func done(one, many string, targets []raft.ID, fallback string) string {
 	if len(targets) == 0 {
-		return nobody
+		return fallback
 	}
 	return fmt.Sprintf(aOr(len(targets), one, many), names(targets))
 }

@@ -119,7 +119,7 @@ at 0s when s2 leads note secret
 at 0s timeout s1
 at 1s when leaders 0 append c1 x a
 at 1s expect c1 waits
-at 1s ask "Who?" "S1" "secret" | right "Nobody" "secret"`
+at 1s ask "Who?" "S1" "secret" | right "No server" "secret"`
 	s := openText(t, lines)
 	for !s.Triggering() && s.Step() {
 	}

@@ -106,7 +106,7 @@ func (h *KeyHistory) stale(get int, result string) bool {
 		h.name(read), h.Calls[read].r.result(), h.name(get), h.gap(read, get), g.result())
 }
 
-// garbled splits the result of a Get into the values of writes. It finds a part that nobody wrote, a
+// garbled splits the result of a Get into the values of writes. It finds an unwritten part, a
 // repeated write, and writes in an impossible order. It gives up where the split is ambiguous.
 func (h *KeyHistory) garbled(get int, result string) bool {
 	g, writers := h.Calls[get].r, map[string][]int{}

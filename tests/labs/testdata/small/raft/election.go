@@ -50,7 +50,7 @@ func (r *Raft) Vote(b *Ballot, a *Answer) {
 	defer r.Unlock()
 	known := b.Term == r.Term && bug == "votes-only-in-new-terms"
 	current, mine := r.see(b.Term), r.termAt(r.last())
-	free := r.VotedFor == nobody || r.VotedFor == b.From || bug == "second-vote" && r.role == roleFollower
+	free := r.VotedFor == noVote || r.VotedFor == b.From || bug == "second-vote" && r.role == roleFollower
 	complete := b.LastTerm > mine || b.LastTerm == mine && b.LastIndex >= r.last() || bug == "any-log"
 	if a.Term = r.Term; current && free && complete && !known {
 		r.VotedFor, a.OK = b.From, true // blame: second-vote unsaved-vote any-log

@@ -28,7 +28,7 @@ const (
 	roleLeader
 )
 
-const nobody = -1
+const noVote = -1
 
 type ApplyMsg struct {
 	CommandValid, SnapshotValid               bool
@@ -64,7 +64,7 @@ type Raft struct {
 func Make(ends []*labrpc.ClientEnd, self int, disk *Persister, out chan ApplyMsg) *Raft {
 	r := &Raft{ends: ends, self: self, disk: disk, image: disk.ReadSnapshot(), stop: make(chan struct{})}
 	if gob.NewDecoder(bytes.NewReader(disk.ReadRaftState())).Decode(&r.durable) != nil {
-		r.durable = durable{VotedFor: nobody, Log: []Item{{}}}
+		r.durable = durable{VotedFor: noVote, Log: []Item{{}}}
 	}
 	r.commit = r.Base
 	r.postpone()
@@ -139,7 +139,7 @@ func (r *Raft) postpone() {
 // see adopts a higher term, and reports whether the term is the current one.
 func (r *Raft) see(term int) bool {
 	if term > r.Term {
-		r.Term, r.VotedFor, r.role = term, nobody, roleFollower
+		r.Term, r.VotedFor, r.role = term, noVote, roleFollower
 		r.postpone()
 		r.save()
 	}

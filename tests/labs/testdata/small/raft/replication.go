@@ -60,7 +60,7 @@ func (r *Raft) follow(u Update, a *Answer) bool {
 	current := r.see(u.Term)
 	if a.Term = r.Term; current {
 		if r.role == roleCandidate && bug == "loser-votes-again" {
-			r.VotedFor = nobody
+			r.VotedFor = noVote
 		}
 		r.role = roleFollower
 		r.postpone()
