@@ -63,10 +63,11 @@ func (r *runner) save(o *outcome) (string, error) {
 		}
 		if e.Kind == tape.Print && i >= from {
 			e.Text = clean.text(e.Text)
-		} else if e.Kind >= tape.Print {
-			continue
+			events = append(events, e)
+		} else if e.Kind < tape.Print {
+			events = append(events, e)
 		}
-		events = append(append(events, e), evidence[&shown[i]]...)
+		events = append(events, evidence[&shown[i]]...)
 	}
 	if f := o.Failure; f != nil {
 		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: property(f.Finding), Finding: clean.finding(f.Finding)})

@@ -144,6 +144,14 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 		{"minority", "agreement", judge.CommitRule},
 		{"commit-unchecked", "backup", judge.StateMachineSafety},
 		{"skip-apply", "agreement", judge.ApplyOrder},
+		{"match-from-log", "agreement", judge.CommitRule},
+		{"stale-acknowledgements", "backup", judge.CommitRule},
+		{"stale-leader", "agreement", judge.Acknowledged},
+		{"longer-log", "backup", judge.LeaderCompleteness},
+		{"always-truncate", "agreement", judge.Acknowledged},
+		{"old-snapshot", "snapshots", judge.Acknowledged},
+		{"term-after-unlock", "partitions", judge.ElectionSafety},
+		{"parallel-apply", "agreement", judge.ApplyOrder},
 		{"no-election", "election", job.Progress},
 		{"deadlock", "election", job.Deadlock},
 		{"panic", "election", job.Panic},
@@ -170,7 +178,7 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 	for bug, rule := range map[string]string{
 		"votes-only-in-new-terms": "forgotten vote", "sleep-with-lock": "lock held while waiting",
-		"poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
+		"clears-vote": "cleared vote", "poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
 	} {
 		s, failed := searched(t, small(t, bug, 1, "persistence"))
 		if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != rule {

@@ -39,7 +39,8 @@ func Suite() []Test {
 }
 
 // plan collects the steps of a test. Their number does not depend on the size of the cluster, so
-// that a reduced run can have fewer servers.
+// that a reduced run can have fewer servers. New steps go to the end of a test, because printed
+// replay commands name steps by their numbers.
 type plan struct {
 	servers int
 	random  *rand.Rand
@@ -83,6 +84,20 @@ func (p *plan) calm() *plan {
 	return p.set(job.Loss, 0).set(job.Delay, 0).set(job.Late, 0).do(job.Heal).on(job.Restart, everyone)
 }
 
+// overtake delays the requests of about one heartbeat, so that they arrive after many later ones.
+func (p *plan) overtake() *plan {
+	return p.set(job.Load, 50).set(job.Delay, 1200).wait(100, 160).set(job.Delay, 0).wait(1200, 1200).set(job.Load, 0)
+}
+
+// stalls delays goroutines under load, and cuts off each set of servers for a while.
+func (p *plan) stalls(sets ...int) {
+	p.set(job.Stall, 20).set(job.Load, 50)
+	for _, set := range sets {
+		p.on(job.Split, set).wait(1000, 1600).do(job.Heal).wait(500, 800)
+	}
+	p.set(job.Stall, 0).set(job.Load, 0).wait(700, 700).do(job.Agree)
+}
+
 func election(p *plan) {
 	p.do(job.Elect).wait(500, 1000)
 	p.on(job.Split, leader).do(job.Elect).do(job.Heal).wait(300, 600)
@@ -98,6 +113,7 @@ func agreement(p *plan) {
 	p.on(job.Split, p.minority()<<1).set(job.Submit, 3).do(job.Agree).do(job.Heal).do(job.Agree)
 	p.on(job.Split, p.minority()).set(job.Submit, 3).wait(500, 1500).do(job.Agree).do(job.Heal).do(job.Agree)
 	p.unreliable().set(job.Load, 60).wait(2000, 3000).set(job.Load, 0).calm().do(job.Agree)
+	p.overtake().stalls(0)
 }
 
 func backup(p *plan) {
@@ -107,6 +123,11 @@ func backup(p *plan) {
 		p.set(job.Submit, 5+p.random.IntN(10)).do(job.Agree).do(job.Heal)
 	}
 	p.do(job.Agree)
+	// A minority acknowledges entries that are then replaced. Its replies arrive when their
+	// leader has another term, and other entries at these indices on another minority.
+	p.on(job.Split, p.minority()).set(job.Hold, 300).set(job.Submit, 8).do(job.Agree).do(job.Heal).wait(600, 800)
+	p.do(job.Reelect).wait(200, 300).on(job.Split, leader|p.minority()>>1<<(p.servers/2))
+	p.set(job.Submit, 8).wait(150, 200).do(job.Release).wait(200, 300).do(job.Heal).do(job.Agree)
 }
 
 func partitions(p *plan) {
@@ -115,6 +136,7 @@ func partitions(p *plan) {
 		p.on(job.Split, p.some()).wait(300, 2000).do(job.Heal).wait(0, 400)
 	}
 	p.set(job.Load, 0).calm().do(job.Agree)
+	p.stalls(leader, leader, leader)
 }
 
 func crashes(p *plan) {
@@ -158,6 +180,10 @@ func snapshots(p *plan) {
 		p.on(job.Split, 1<<p.random.IntN(3)).wait(800, 1500).do(job.Heal).wait(100, 600)
 	}
 	p.set(job.Load, 0).calm().do(job.Agree)
+	for range 2 {
+		p.on(job.Crash, p.minority()<<1).set(job.Submit, 12).do(job.Agree).on(job.Restart, everyone).overtake()
+	}
+	p.stalls(p.minority()<<1, p.minority())
 }
 
 // steps returns the steps of one of our tests.

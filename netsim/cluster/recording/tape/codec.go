@@ -173,7 +173,7 @@ func (c *codec) event(e *Event) {
 		e.N = c.messages - c.within(c.messages-e.N, 1, c.messages)
 	case Change:
 		c.state(made(&e.State, &c.spareState))
-	case Apply, Restore:
+	case Apply, Restore, Stall:
 		c.near(&e.N)
 		c.text(&e.Site)
 		c.text(&e.Text)

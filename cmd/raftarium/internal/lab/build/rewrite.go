@@ -7,6 +7,7 @@ import (
 	"go/types"
 	"maps"
 	"path"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -79,7 +80,8 @@ func (t *Tree) rewrite(pkg string, f *file) string {
 	if pkg != "labgob" && pkg != "porcupine" {
 		ast.Inspect(f.ast, r.visit)
 	}
-	if pkg == t.Raft && !f.isTest() {
+	// The course's Persister has a field raftstate, which is not the role.
+	if own := !job.OfCourse(path.Join(pkg, filepath.Base(f.path))); own && pkg == t.Raft {
 		ast.Inspect(f.ast, r.visitRaft)
 	}
 	slices.SortStableFunc(r.edits, func(a, b edit) int { return (a.from + a.to) - (b.from + b.to) })

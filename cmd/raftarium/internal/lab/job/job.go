@@ -50,6 +50,10 @@ const (
 	Late       // N of a hundred replies arrive up to 2.2 s late
 	AtVote     // the next server that grants a vote crashes and restarts
 	AtAck      // the next server that acknowledges entries crashes and restarts
+	Stall      // N of a hundred goroutines are delayed before they lock the Raft or send on applyCh
+	Hold       // the network holds back the replies that the leader would get in the next N ms
+	Reelect    // the leader of the last Hold gets the chance to win another term
+	Release    // the held replies arrive
 )
 
 // Step is one step of a test.

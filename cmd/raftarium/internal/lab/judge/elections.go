@@ -44,13 +44,26 @@ func (j *judge) grants(e *tape.Event, term int) {
 	}
 }
 
+// clears notes that a server has cleared its vote within a term. Only a candidate that has given up
+// can do this safely.
+func (j *judge) clears(e *tape.Event) {
+	j.servers[e.Server].cleared = e
+	if j.votes[ballot{e.Server, e.State.Term}] != nil || e.State.Role == tape.Leader {
+		j.warn("cleared vote", "A server clears votedFor without a new term. A late request of another candidate may then get a second vote (§5.2).", j.clearFact(e))
+	}
+}
+
+func (j *judge) clearFact(e *tape.Event) string {
+	return j.fact(e, e.State.VoteSite, "clears its vote without a new term")
+}
+
 func (j *judge) secondVote(first *tape.Event, firstFact, whom string, term int) {
 	e, lines := j.now, []string{firstFact}
 	if boot := j.servers[e.Server].boot; boot != nil && boot.At > first.At {
 		lines = append(lines, j.fact(boot, "", "restarts"))
 	}
 	if c := j.servers[e.Server].cleared; c != nil && c.State.Term == term {
-		lines = append(lines, j.fact(c, c.State.VoteSite, "clears its vote without a new term"))
+		lines = append(lines, j.clearFact(c))
 	}
 	slices.SortStableFunc(lines, func(a, b string) int { return cmp.Compare(j.facts[a].At, j.facts[b].At) })
 	j.fail(OneVote, "§5.2", fmt.Sprintf("%s votes for %s in term %d, but it has already voted for %s in this term.",

@@ -29,6 +29,7 @@ const (
 	OneVote      = "one vote per term"
 	VoteMajority = "majority of votes"
 	AppendOnly   = string(check.LeaderAppendOnly)
+	Acknowledged = "acknowledged entries"
 	CommitRule   = "commit rule"
 	ApplyOrder   = "apply order"
 )
@@ -70,7 +71,10 @@ type server struct {
 	// nothing, because a reply can have further fields.
 	mismatch *tape.Event
 	// unsettled means that a leader's request has arrived, and its effect was not observed.
-	unsettled bool
+	unsettled    bool
+	newestLeader int         // the highest term of the leaders' requests that have arrived
+	resumed      *tape.Event // the end of the last stall
+	delivered    *tape.Event // the last delivery
 }
 
 type (
@@ -90,6 +94,7 @@ type judge struct {
 	other    bool // the tape has RPCs between servers that are not understood
 	votable  bool // it has vote requests that are
 	restarts int
+	stalled  []*tape.Event // the starts of the stalls that have not ended
 
 	leaders  map[int]*tape.Event    // the first request of each term's leader
 	votes    map[ballot]*tape.Event // by voter
@@ -122,6 +127,7 @@ func Check(events []tape.Event, ours bool) Verdict {
 			v.Warnings = append(v.Warnings, *e.Finding)
 		case v.Failure == nil:
 			if j.step(e); j.failure != nil {
+				j.addCause(j.delay(e))
 				v.Failure, v.Place = &tape.Event{Kind: tape.Found, At: e.At, Server: e.Server, Finding: j.failure}, i+1
 			}
 		}
@@ -154,6 +160,7 @@ func (j *judge) step(e *tape.Event) {
 		j.sent = append(j.sent, e)
 		j.send(e)
 	case tape.Deliver:
+		j.servers[e.Server].delivered = e
 		j.deliver(j.sent[e.N])
 	case tape.Change:
 		j.change(e)
@@ -161,6 +168,8 @@ func (j *judge) step(e *tape.Event) {
 		j.apply(e)
 	case tape.Restore:
 		j.servers[e.Server].applied = e.N
+	case tape.Stall:
+		j.stall(e)
 	case tape.Found:
 		if j.failure = e.Finding; e.Finding.Rule == job.Progress {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
@@ -259,41 +268,7 @@ func (j *judge) deliver(sent *tape.Event) {
 		}
 	case m == request:
 		j.reached[key] = max(j.reached[key], last(m))
-		j.servers[m.To].unsettled = true
+		s := &j.servers[m.To]
+		s.unsettled, s.newestLeader = true, max(s.newestLeader, m.Term)
 	}
-}
-
-// standstill describes the servers of a cluster without progress.
-func (j *judge) standstill() (lines []string) {
-	for i := range min(j.size, tape.MaxServers) {
-		s := &j.servers[i]
-		if r := s.refusal; s.refusals > 3 {
-			lines = append(lines, j.fact(r, r.Site, "has refused %d AppendEntries in a row with prevLogIndex %d", s.refusals, j.request(r).Index))
-		}
-		var parts []string
-		if st := s.state; st != nil {
-			if st.Role >= 0 {
-				parts = append(parts, fmt.Sprintf("%s in term %d", [...]string{"follower", "candidate", "leader"}[st.Role], st.Term))
-			}
-			if st.Base >= 0 {
-				parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
-			}
-			if st.Commit >= 0 {
-				parts = append(parts, fmt.Sprint("commitIndex ", st.Commit))
-			}
-			if st.Next != nil {
-				parts = append(parts, fmt.Sprint("nextIndex ", st.Next))
-			}
-		}
-		lines = append(lines, fmt.Sprintf("last state of %s: %s", job.Name(i), strings.Join(append(parts, fmt.Sprint("applied ", s.applied)), ", ")))
-	}
-	if len(j.sent) == 0 {
-		return append(lines, "no server has sent an RPC")
-	}
-	for _, e := range slices.Backward(j.sent) {
-		if e.Message.Request == tape.None {
-			return append(lines, j.fact(e, e.Site, "sends the last request"))
-		}
-	}
-	return lines
 }

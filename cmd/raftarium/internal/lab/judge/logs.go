@@ -33,13 +33,19 @@ func (j *judge) change(e *tape.Event) {
 		j.restarted(e)
 	}
 	if p := s.logPromise; p != nil && !holdsLast(&s.log, j.request(p)) {
-		s.logPromise = nil // a later leader has replaced the entry
+		// Only a later leader may replace the entry.
+		if m := j.request(p); was != nil && was.Base >= 0 && st.Base >= 0 && st.Term == m.Term && s.newestLeader == m.Term {
+			j.fail(Acknowledged, "§5.3", fmt.Sprintf(
+				"%s removes entry %d, but it has acknowledged this entry to the leader of its current term. The leader still counts this replica.", name(e), last(m)),
+				j.promiseFact(p), j.fact(e, st.LogSite, "changes its log, which then ends at index %d", s.log.Last()))
+		}
+		s.logPromise = nil
 	}
 	for i := s.log.Last() - len(st.Entries) + 1; i <= s.log.Last(); i++ {
 		j.store(e, i)
 	}
 	if was != nil && was.Term == st.Term && was.Vote >= 0 && st.Vote == tape.None {
-		s.cleared = e
+		j.clears(e)
 	}
 	elected := j.leaders[st.Term]
 	if was != nil && elected != nil && elected.Server == e.Server && was.Term == st.Term &&
@@ -142,26 +148,27 @@ func (j *judge) restarted(e *tape.Event) {
 	j.restarts++
 	s, st := &j.servers[e.Server], e.State
 	restart := j.fact(s.boot, "", "restarts from its Persister after a crash")
-	promised := func(p *tape.Event) string {
-		if p.Message.RPC == tape.RequestVote {
-			return j.voteFact(p)
-		}
-		return j.fact(p, p.Site, "acknowledges entry %d to %s in term %d", last(j.request(p)), job.Name(p.Message.To), j.request(p).Term)
-	}
 	if p := s.termPromise; p != nil && st.Term >= 0 && st.Term < j.request(p).Term && s.oldState.Term >= j.request(p).Term {
 		j.fail(Persistence, section, fmt.Sprintf("%s restarts in term %d, but it has already replied in term %d.", name(e), st.Term, j.request(p).Term),
-			promised(p), restart)
+			j.promiseFact(p), restart)
 	}
 	if p := j.votes[ballot{e.Server, st.Term}]; p != nil && st.Vote == tape.None && s.oldState.Term == st.Term && s.oldState.Vote == p.Message.To {
 		// This alone is safe if the server votes only when its term rises. See grants.
 		s.forgot = p
-		j.warn("forgotten vote", "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2).", promised(p), restart)
+		j.warn("forgotten vote", "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2).", j.promiseFact(p), restart)
 	}
 	// A later leader may have replaced the entry in the last step before the crash.
 	if p := s.logPromise; p != nil && st.Base >= 0 && holdsLast(&s.oldLog, j.request(p)) && !holdsLast(&s.log, j.request(p)) && !s.unsettled {
 		j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but it has acknowledged this entry to the leader.", name(e), last(j.request(p))),
-			promised(p), restart)
+			j.promiseFact(p), restart)
 	}
+}
+
+func (j *judge) promiseFact(p *tape.Event) string {
+	if p.Message.RPC == tape.RequestVote {
+		return j.voteFact(p)
+	}
+	return j.fact(p, p.Site, "acknowledges entry %d to %s in term %d", last(j.request(p)), job.Name(p.Message.To), j.request(p).Term)
 }
 
 func (j *judge) apply(e *tape.Event) {

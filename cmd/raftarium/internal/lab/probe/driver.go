@@ -3,8 +3,6 @@ package probe
 import (
 	"fmt"
 	"reflect"
-	"slices"
-	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/lab/job"
@@ -12,11 +10,6 @@ import (
 )
 
 const (
-	// progressBound is the time that a connected majority has for an election or a commit.
-	progressBound = 10 * time.Second
-	// backupTime extends the bound for each entry. The paper's Raft backs up by one entry for
-	// each heartbeat.
-	backupTime   = 250 * time.Millisecond
 	pollEvery    = 50 * time.Millisecond
 	firstCommand = 101
 )
@@ -46,6 +39,7 @@ func drive() {
 		d.perform(s)
 		d.wait(s.Then + 7*time.Microsecond)
 	}
+	stallPercent.Store(0) // a reduced run may lack this step
 	for i := range n {
 		d.crash(i)
 	}
@@ -69,6 +63,14 @@ func (d *driver) perform(s job.Step) {
 		d.load = time.Duration(s.N) * time.Millisecond
 	case job.Loss, job.Delay, job.Late:
 		d.disturb(s)
+	case job.Stall:
+		stallPercent.Store(int32(s.N))
+	case job.Hold:
+		d.holdReplies(time.Duration(s.N) * time.Millisecond)
+	case job.Reelect:
+		d.reelect()
+	case job.Release:
+		d.releaseReplies()
 	case job.AtVote:
 		d.crashAfter(tape.RequestVote)
 	case job.AtAck:
@@ -239,69 +241,4 @@ func (d *driver) submit(among []*node) (accepted bool) {
 		})
 	}
 	return accepted
-}
-
-// majority returns a majority of servers that reach each other reliably, and that no other
-// server can disturb. Raft guarantees progress only then.
-func (d *driver) majority() []*node {
-	if d.net.loss > 0 || d.net.late > 0 || d.net.delay > 0 {
-		return nil
-	}
-	active := slices.DeleteFunc(slices.Clone(d.nodes), func(n *node) bool { return !n.active() })
-	for _, first := range active {
-		group := slices.DeleteFunc(slices.Clone(active), func(n *node) bool { return !d.reaches(first.id, n.id) })
-		closed := 2*len(group) > len(d.nodes)
-		for _, a := range group {
-			for _, b := range active {
-				inside := slices.Contains(group, b)
-				closed = closed && d.reaches(a.id, b.id) == inside && d.reaches(b.id, a.id) == inside
-			}
-		}
-		if closed {
-			return group
-		}
-	}
-	return nil
-}
-
-// expectProgress waits for a leader. With agree, it waits until the whole majority has applied a
-// new command.
-func (d *driver) expectProgress(agree bool) {
-	group := d.majority()
-	if group == nil {
-		return
-	}
-	began, before, bound := now(), lastCommand, progressBound
-	if agree {
-		bound += time.Duration(before+1-firstCommand) * backupTime
-	}
-	lags := func(n *node) bool { defer locked()(); return n.newest <= before }
-	led := false
-	for retry := began; now()-began < bound; time.Sleep(pollEvery) {
-		if led = len(d.leaders(group)) > 0 || led; led && (!agree || !slices.ContainsFunc(group, lags)) {
-			return
-		}
-		if agree && now() >= retry && d.submit(group) {
-			retry = now() + 2*time.Second
-		}
-	}
-	f, problem := tape.Finding{Rule: job.Progress, Section: "§5.2"}, "they have elected no leader"
-	if led {
-		group[max(slices.IndexFunc(group, lags), 0)].enter() // the failure belongs to this server
-		f.Section, problem = "§5.3", "no new command has reached the applyCh of "+
-			names(slices.DeleteFunc(slices.Clone(group), func(n *node) bool { return !lags(n) }))
-	}
-	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", names(group), bound.Round(time.Second), problem)
-	mu.Lock()
-	f.Lines = heldLocks(time.Second)
-	mu.Unlock()
-	abort(f)
-}
-
-func names(nodes []*node) string {
-	var list []string
-	for _, n := range nodes {
-		list = append(list, job.Name(n.id))
-	}
-	return strings.Join(list, ", ")
 }

@@ -91,11 +91,11 @@ func guard() {
 		if c := clock.Load(); c != last || outside.Load() {
 			last, moved = c, time.Now()
 		}
-		switch patience := max(task.Time/3, time.Second); {
+		switch longest := max(task.Time/3, time.Second); {
 		case memory() > task.Memory*3/4+ballastSize:
 			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", task.Memory>>20))
-		case time.Since(moved) > patience:
-			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v of real time.", patience.Round(time.Second)))
+		case time.Since(moved) > longest:
+			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v of real time.", longest.Round(time.Second)))
 		case time.Since(began) > task.Time:
 			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", task.Time))
 		}

@@ -59,6 +59,9 @@ func (m *RWMutex) admit(c claim) {
 
 func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	c := claim{write: write, life: running(), site: at}
+	if m.ofState {
+		c.life.stall(at)
+	}
 	c.life.gate()
 	m.mu.Lock()
 	if ok := len(m.queue) == 0 && m.free(write); ok || !wait {

@@ -30,6 +30,7 @@ type Network struct {
 	late    int           // of a hundred replies
 	delay   time.Duration // greatest additional latency
 	timeout time.Duration // longest wait of a call that reaches no server
+	hold    hold
 
 	calls int
 	bytes int64
@@ -43,23 +44,12 @@ type ClientEnd struct {
 	net     *Network
 	server  any
 	enabled bool
-	random  uint64 // each end has its own sequence
-	owner   *life  // nil for a client
+	dice          // each end has its own sequence
+	owner   *life // nil for a client
 	peer    int
 }
 
 func (e *ClientEnd) address() address { return address{e.net, e.server} }
-
-func (e *ClientEnd) draw(below int) int {
-	e.random++
-	return int(mix(e.random) % uint64(max(below, 1)))
-}
-
-// upTo draws a duration. Its coarse steps keep recordings small.
-func (e *ClientEnd) upTo(d time.Duration) time.Duration {
-	const step = 20 * time.Microsecond
-	return time.Duration(e.draw(int(d/step))) * step
-}
 
 // target returns the server that a message reaches now, or nil.
 func (e *ClientEnd) target() *Server {
@@ -128,7 +118,7 @@ func (c *call) send(at site) {
 	switch way := c.upTo(hop+c.net.delay) + c.pace(); {
 	case c.target() == nil:
 		c.failAfter(c.upTo(c.net.timeout))
-	case c.draw(1e6) < c.net.loss:
+	case c.draw(1e6) < c.net.loss || c.net.hold.mutes(c.owner):
 		c.failAfter(way)
 	default:
 		c.request.Latency = int((hop + way).Microseconds())
@@ -220,9 +210,12 @@ func (c *call) answer(from *life, reply reflect.Value, way time.Duration, at sit
 	if way == 0 {
 		return
 	}
+	held := c.net.hold.catches(c.owner)
 	var arrive func()
 	arrive = func() {
-		if !postponed(c.owner, arrive) {
+		if held && c.net.hold.blocks(c.owner) {
+			after(pollEvery, arrive)
+		} else if !postponed(c.owner, arrive) {
 			recordDelivery(c.owner, number)
 			c.done <- reply
 		}
@@ -278,7 +271,7 @@ func (n *Network) IsLongDelays() bool { defer locked()(); return n.timeout > sho
 func (n *Network) MakeEnd(name any) *ClientEnd {
 	defer locked()()
 	n.made++
-	n.ends[name] = &ClientEnd{net: n, random: mix(mix(task.Seed) + n.made)}
+	n.ends[name] = &ClientEnd{net: n, dice: dice(mix(mix(task.Seed) + n.made))}
 	return n.ends[name]
 }
 

@@ -90,14 +90,6 @@ func unlockMu() { mu.Unlock() }
 
 func now() time.Duration { return Now().Sub(epoch) }
 
-// mix is the output function of SplitMix64.
-func mix(x uint64) uint64 {
-	x += 0x9e3779b97f4a7c15
-	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
-	x = (x ^ x>>27) * 0x94d049bb133111eb
-	return x ^ x>>31
-}
-
 // Main makes the run and ends the process. tests has the course's tests by name.
 func Main(t *testing.T, tests map[string]func(*testing.T)) {
 	synctest.Test(t, func(t *testing.T) {

@@ -112,10 +112,10 @@ func (r *Raft) Snapshot(index int, image []byte) {
 
 func (r *Raft) compact(index, term int, image []byte) {
 	rest := []Item{{Term: term}}
-	if index <= r.last() && r.termAt(index) == term {
+	if index >= r.Base && index <= r.last() && r.termAt(index) == term {
 		rest = append(rest, r.Log[index-r.Base+1:]...)
 	}
-	r.Log, r.Base, r.image = rest, index, image
+	r.Log, r.Base, r.image = rest, index, image // blame: old-snapshot
 	r.save()
 }
 
@@ -139,7 +139,7 @@ func (r *Raft) postpone() {
 // see adopts a higher term, and reports whether the term is the current one.
 func (r *Raft) see(term int) bool {
 	if term > r.Term {
-		r.Term, r.VotedFor, r.role = term, noVote, roleFollower
+		r.Term, r.VotedFor, r.role = term, noVote, roleFollower // blame: term-after-unlock
 		r.postpone()
 		r.save()
 	}
@@ -171,10 +171,18 @@ func (r *Raft) deliver(out chan ApplyMsg) {
 		batch = append(batch, ApplyMsg{CommandValid: true, CommandIndex: r.applied, Command: r.Log[r.applied-r.Base].Value})
 	}
 	r.Unlock()
+	if bug == "parallel-apply" {
+		go send(batch, out)
+	} else {
+		send(batch, out)
+	}
+}
+
+func send(batch []ApplyMsg, out chan ApplyMsg) {
 	if bug == "skip-apply" && len(batch) > 1 {
 		batch = batch[1:]
 	}
 	for _, m := range batch {
-		out <- m // blame: skip-apply commit-unchecked
+		out <- m // blame: skip-apply commit-unchecked parallel-apply
 	}
 }

@@ -27,14 +27,23 @@ func (r *Raft) push(peer int, method string, u Update) {
 	if bug == "race" {
 		r.unprotected++ // blame: race
 	}
+	if bug == "term-after-unlock" {
+		r.Lock() // blame: term-after-unlock
+		u.Term = r.Term
+		r.Unlock()
+	}
 	if !r.ends[peer].Call(method, u, &a) {
 		return
 	}
 	r.Lock()
 	defer r.Unlock()
 	r.see(a.Term)
-	switch end := u.PrevIndex + len(u.Entries); {
-	case u.Term != r.Term:
+	end := u.PrevIndex + len(u.Entries)
+	if bug == "match-from-log" {
+		end = r.last()
+	}
+	switch {
+	case r.role != roleLeader, u.Term != r.Term && bug != "stale-acknowledgements":
 	case a.OK && end > r.match[peer]:
 		r.match[peer], r.next[peer] = end, end+1
 		r.count(end)
@@ -52,15 +61,15 @@ func (r *Raft) count(index int) {
 	}
 	everywhere := copies == len(r.ends) && bug == "commit-if-everywhere"
 	if index > r.commit && (2*copies > len(r.ends) || bug == "minority") && (r.termAt(index) == r.Term || everywhere || bug == "old-term") {
-		r.commit = index // blame: old-term minority
+		r.commit = index // blame: old-term minority match-from-log stale-acknowledgements
 	}
 }
 
 func (r *Raft) follow(u Update, a *Answer) bool {
-	current := r.see(u.Term)
+	current := r.see(u.Term) || bug == "stale-leader"
 	if a.Term = r.Term; current {
-		if r.role == roleCandidate && bug == "loser-votes-again" {
-			r.VotedFor = noVote
+		if r.role == roleCandidate && bug == "loser-votes-again" || bug == "clears-vote" {
+			r.VotedFor = noVote // blame: clears-vote
 		}
 		r.role = roleFollower
 		r.postpone()
@@ -83,6 +92,9 @@ func (r *Raft) Append(u Update, a *Answer) {
 		}
 		return
 	}
+	if bug == "always-truncate" && u.PrevIndex >= r.Base {
+		r.Log = append(r.Log[:u.PrevIndex+1-r.Base], u.Entries...) // blame: always-truncate
+	}
 	for k, item := range u.Entries {
 		if i := u.PrevIndex + 1 + k; i > r.last() || i > r.Base && r.termAt(i) != item.Term && (bug != "no-truncation" || k == len(u.Entries)-1) {
 			r.Log = append(r.Log[:i-r.Base], item) // blame: no-truncation
@@ -100,7 +112,7 @@ func (r *Raft) Append(u Update, a *Answer) {
 func (r *Raft) TakeSnapshot(u Update, a *Answer) {
 	r.Lock()
 	defer r.Unlock()
-	if a.OK = r.follow(u, a); a.OK && u.PrevIndex > r.commit {
+	if a.OK = r.follow(u, a); a.OK && (u.PrevIndex > r.commit || bug == "old-snapshot") {
 		r.commit = u.PrevIndex
 		r.compact(u.PrevIndex, u.PrevTerm, u.Image)
 	}

@@ -1,0 +1,45 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/lab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// standstill describes the servers of a cluster without progress.
+func (j *judge) standstill() (lines []string) {
+	for i := range min(j.size, tape.MaxServers) {
+		s := &j.servers[i]
+		if r := s.refusal; s.refusals > 3 {
+			lines = append(lines, j.fact(r, r.Site, "has refused %d AppendEntries in a row with prevLogIndex %d", s.refusals, j.request(r).Index))
+		}
+		var parts []string
+		if st := s.state; st != nil {
+			if st.Role >= 0 {
+				parts = append(parts, fmt.Sprintf("%s in term %d", [...]string{"follower", "candidate", "leader"}[st.Role], st.Term))
+			}
+			if st.Base >= 0 {
+				parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
+			}
+			if st.Commit >= 0 {
+				parts = append(parts, fmt.Sprint("commitIndex ", st.Commit))
+			}
+			if st.Next != nil {
+				parts = append(parts, fmt.Sprint("nextIndex ", st.Next))
+			}
+		}
+		lines = append(lines, fmt.Sprintf("last state of %s: %s", job.Name(i), strings.Join(append(parts, fmt.Sprint("applied ", s.applied)), ", ")))
+	}
+	if len(j.sent) == 0 {
+		return append(lines, "no server has sent an RPC")
+	}
+	for _, e := range slices.Backward(j.sent) {
+		if e.Message.Request == tape.None {
+			return append(lines, j.fact(e, e.Site, "sends the last request"))
+		}
+	}
+	return lines
+}

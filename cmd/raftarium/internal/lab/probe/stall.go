@@ -1,0 +1,45 @@
+package probe
+
+import (
+	"sync/atomic"
+	"time"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// In virtual time, a goroutine runs until it blocks. A real one can lose the processor anywhere,
+// and the term or the log can change between its Unlock and its next Lock. Stalls create such
+// gaps. They are much longer than real ones, so that a rare failure becomes frequent.
+
+const longestStall = 600 * time.Millisecond
+
+var (
+	stallPercent atomic.Int32
+	stallDice    = dice(mix(^task.Seed)) // guarded by mu
+)
+
+// stall may delay the calling goroutine of l. It never does so within a critical section.
+func (l *life) stall(at site) {
+	percent := int(stallPercent.Load())
+	if percent == 0 || racing || !l.visible() || l.held.Load() > 0 {
+		return
+	}
+	mu.Lock()
+	if stallDice.draw(100) >= percent {
+		mu.Unlock()
+		return
+	}
+	length, over := time.Millisecond+stallDice.upTo(stallDice.upTo(longestStall)), make(chan struct{})
+	record := func(passed time.Duration) {
+		emit(tape.Event{Kind: tape.Stall, Server: l.id, N: int(passed.Microseconds()), Site: at.String()})
+	}
+	record(0)
+	after(length, func() {
+		record(length)
+		flush() // the goroutine may panic
+		close(over)
+	})
+	wake()
+	mu.Unlock()
+	<-over
+}
