@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/cli"
@@ -20,17 +18,39 @@ const (
 	reduceTime = 5 * time.Second
 )
 
-// examine reduces a failing run, repeats it, and writes its recording.
-func (r *runner) examine(ctx context.Context, found *outcome) (f *Failure, err error) {
-	o, f := found, new(Failure)
-	// A run that ends at a limit of the machine takes too long to repeat.
-	repeatable := status(o.rule()) != statusNotJudged && o.rule() != job.EndlessLoop
-	if repeatable && !o.course && o.keep == nil {
-		if o, err = r.reduce(ctx, o); err != nil {
-			return nil, err
-		}
+// repeatable reports false for a run that ends at a limit of the machine, which takes too long.
+func (o *outcome) repeatable() bool {
+	return status(o.rule()) != statusNotJudged && o.rule() != job.EndlessLoop
+}
+
+// examine reduces a failing run of our tests, and describes the result.
+func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) {
+	if !found.repeatable() || found.course || found.keep != nil {
+		return r.describe(ctx, found)
 	}
-	for ; repeatable && f.Replays < replays; f.Replays++ {
+	o, err := r.reduce(ctx, found)
+	if err != nil {
+		return nil, err
+	}
+	f, err := r.describe(ctx, o)
+	if err != nil || o == found {
+		return f, err
+	}
+	f.Reduced = fmt.Sprintf("from %.1fs, %d servers and %d steps to %.1fs, %d servers and %s", found.Failure.At.Seconds(),
+		found.config.Servers, len(steps(found.test, found.config)), f.At.Seconds(), o.config.Servers, plural(len(o.keep), "step"))
+	if f.Seed != found.config.Seed {
+		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)
+	}
+	return f, nil
+}
+
+// describe repeats a failing run, and writes its recording.
+func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err error) {
+	f = &Failure{
+		Finding: *r.scrubber().finding(o.Failure.Finding), Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
+		Replay: r.replayCommand(o.spec, o.rule()),
+	}
+	for ; o.repeatable() && f.Replays < replays; f.Replays++ {
 		again, err := r.run(ctx, o.spec)
 		if err != nil {
 			return nil, err
@@ -38,14 +58,6 @@ func (r *runner) examine(ctx context.Context, found *outcome) (f *Failure, err e
 		if again.rule() == o.rule() {
 			f.Failed++
 		}
-	}
-	f.Finding, f.At, f.Seed, f.Replay = *r.scrubber().finding(o.Failure.Finding), o.Failure.At, o.config.Seed, r.replayCommand(o.spec, o.rule())
-	if o != found {
-		f.Reduced = fmt.Sprintf("from %.1fs, %d servers and %d steps to %.1fs, %d servers and %s", found.Failure.At.Seconds(),
-			found.config.Servers, len(steps(found.test, found.config)), f.At.Seconds(), o.config.Servers, plural(len(o.keep), "step"))
-	}
-	if f.Seed != found.config.Seed {
-		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)
 	}
 	if f.Recording, err = r.save(o); f.Recording != "" {
 		f.Open = fmt.Sprintf("%s %s --at violation", r.Program, cli.Quote(f.Recording))
@@ -94,85 +106,4 @@ func (r *runner) reduce(ctx context.Context, best *outcome) (*outcome, error) {
 		}
 	}
 	return best, err
-}
-
-func (r *runner) replayCommand(s spec, rule string) string {
-	words := []string{r.Program, "lab"}
-	if r.Dir != "" {
-		words = append(words, cli.Quote(r.Dir))
-	}
-	flag := func(name, value string) { words = append(words, "--"+name, cli.Quote(value)) }
-	switch {
-	case s.course:
-		flag("run", s.test)
-	case s.test == randomTest:
-		flag("for", s.config.Value("for"))
-		if s.config.Loss > 0 {
-			flag("loss", s.config.Value("loss"))
-		}
-		if len(s.config.Faults) > 0 {
-			flag("faults", strings.ReplaceAll(s.config.Value("faults"), " ", ","))
-		}
-	default:
-		flag("test", s.test)
-	}
-	if !s.course {
-		flag("servers", s.config.Value("servers"))
-	}
-	flag("seed", s.config.Value("seed"))
-	if s.keep != nil {
-		flag("steps", formatSteps(s.keep))
-	}
-	if status(rule) != statusNotJudged {
-		flag("seeds", strconv.Itoa(replaySeeds))
-	}
-	if rule == job.TimeLimit {
-		flag("time", (4 * r.Time).String())
-	} else if r.Time != defaultTime {
-		flag("time", r.Time.String())
-	}
-	if r.Memory != defaultMemory {
-		flag("memory", fmt.Sprint(r.Memory>>20))
-	}
-	if r.Race {
-		words = append(words, "--race")
-	}
-	return strings.Join(words, " ")
-}
-
-// replaySeeds is the number of seeds in a replay command. Any edit can change the timing of the
-// one run, and the bug must not then look fixed.
-const replaySeeds = 20
-
-// formatSteps writes increasing numbers like 1-3,7.
-func formatSteps(list []int) string {
-	var parts []string
-	for i := 0; i < len(list); i++ {
-		from := i
-		for i+1 < len(list) && list[i+1] == list[i]+1 {
-			i++
-		}
-		if parts = append(parts, strconv.Itoa(list[from])); i > from {
-			parts[len(parts)-1] += "-" + strconv.Itoa(list[i])
-		}
-	}
-	return strings.Join(parts, ",")
-}
-
-func parseSteps(text string, most int) (list []int, err error) {
-	for part := range strings.SplitSeq(text, ",") {
-		first, last, isRange := strings.Cut(part, "-")
-		if !isRange {
-			last = first
-		}
-		from, _ := strconv.Atoi(first) // 0 is invalid too
-		to, _ := strconv.Atoi(last)
-		if from < 1 || to < from || to > most {
-			return nil, fmt.Errorf("--steps: found %q, but this test has the steps 1 to %d: write them like 1-3,7", part, most)
-		}
-		for ; from <= to; from++ {
-			list = append(list, from)
-		}
-	}
-	return list, nil
 }

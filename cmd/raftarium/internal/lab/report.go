@@ -53,6 +53,7 @@ type TestReport struct {
 // Failure describes the first failing run of a test, after its reduction.
 type Failure struct {
 	tape.Finding
+	Test      string        `json:"test"`
 	Seed      uint64        `json:"seed"`
 	At        time.Duration `json:"at_ns"`
 	Reduced   string        `json:"reduced,omitempty"`
@@ -61,6 +62,8 @@ type Failure struct {
 	Replay    string        `json:"replay"`
 	Recording string        `json:"recording,omitempty"`
 	Open      string        `json:"open,omitempty"`
+	// Shorter is a shorter run that fails like this run of a course test.
+	Shorter *Failure `json:"shorter,omitempty"`
 }
 
 const (
@@ -131,7 +134,7 @@ func (r *Report) text() []byte {
 	}
 	for _, t := range r.Tests {
 		if t.Failure != nil {
-			t.writeFailure(b)
+			t.Failure.write(b, strings.ToUpper(t.Result))
 		}
 	}
 	if !r.Repeatable && r.Status != 0 {
@@ -154,9 +157,8 @@ func writeFinding(b *bytes.Buffer, f *tape.Finding, most int) {
 	}
 }
 
-func (t *TestReport) writeFailure(b *bytes.Buffer) {
-	f := t.Failure
-	fmt.Fprintf(b, "\n%s %s, seed %d, at %s: %s", strings.ToUpper(t.Result), t.Name, f.Seed, job.Time(f.At), f.Rule)
+func (f *Failure) write(b *bytes.Buffer, heading string) {
+	fmt.Fprintf(b, "\n%s %s, seed %d, at %s: %s", heading, f.Test, f.Seed, job.Time(f.At), f.Rule)
 	if f.Section != "" {
 		fmt.Fprintf(b, " (%s)", f.Section)
 	}
@@ -175,5 +177,8 @@ func (t *TestReport) writeFailure(b *bytes.Buffer) {
 	fmt.Fprintf(b, "  replay   %s\n", f.Replay)
 	if f.Open != "" {
 		fmt.Fprintf(b, "  open     %s\n", f.Open)
+	}
+	if f.Shorter != nil {
+		f.Shorter.write(b, "A shorter run fails alike:")
 	}
 }

@@ -211,6 +211,11 @@ func (s *search) conclude(ctx context.Context) (err error) {
 		if t.Failure, err = s.examine(ctx, o); err != nil {
 			return err
 		}
+		if o.course && r.Status == 0 {
+			if t.Failure.Shorter, err = s.shorter(ctx, o); err != nil {
+				return err
+			}
+		}
 		if t.Result = Failed; status(o.rule()) == statusNotJudged {
 			t.Result = NotJudged
 		}

@@ -237,20 +237,6 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	}
 }
 
-func TestTheTestsOfAServiceRun(t *testing.T) {
-	r := small(t, "", 1, "TestCount4A")
-	r.CoursePackage = "counter"
-	if s, o := searched(t, r); o != nil || !slices.Contains(s.report.Judged, judge.StateMachineSafety) || slices.Contains(s.report.Judged, judge.Persistence) {
-		t.Errorf("failed %v, judged %v", o != nil, s.report.Judged)
-	}
-	t.Setenv("BUG", "duplicates")
-	_, o := searched(t, r)
-	if status(o.rule()) != 8 || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "the total is") {
-		t.Errorf("%+v", o.Failure.Finding)
-	}
-	expectPlayback(t, r, o)
-}
-
 // edited returns a copy of the small lab in which texts are replaced.
 func edited(t *testing.T, pairs ...string) string {
 	dir := filepath.Join(t.TempDir(), "my labs", "src")

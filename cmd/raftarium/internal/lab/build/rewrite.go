@@ -83,6 +83,8 @@ func (t *Tree) rewrite(pkg string, f *file) string {
 	// The course's Persister has a field raftstate, which is not the role.
 	if own := !job.OfCourse(path.Join(pkg, filepath.Base(f.path))); own && pkg == t.Raft {
 		ast.Inspect(f.ast, r.visitRaft)
+	} else if own {
+		r.markServices()
 	}
 	slices.SortStableFunc(r.edits, func(a, b edit) int { return (a.from + a.to) - (b.from + b.to) })
 	var b strings.Builder
@@ -166,6 +168,22 @@ func (r *rewriter) visitRaft(n ast.Node) bool {
 		r.markWrites(n.Body)
 	}
 	return true
+}
+
+// markServices inserts a hook into each function of another package that calls Make.
+func (r *rewriter) markServices() {
+	for _, d := range r.file.ast.Decls {
+		d, ok := d.(*ast.FuncDecl)
+		if !ok || d.Body == nil {
+			continue
+		}
+		for n := range ast.Preorder(d.Body) {
+			if c, ok := n.(*ast.CallExpr); ok && len(c.Args) == 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
+				r.insert(d.Body.Lbrace+1, "defer "+hook+".StartService()();")
+				break
+			}
+		}
+	}
 }
 
 // isPath reports whether an expression is like a.b.c, so that it can be evaluated twice.

@@ -28,7 +28,7 @@ func OfCourse(file string) bool {
 	name := path.Base(file)
 	return slices.Contains([]string{"labrpc", "labgob", "tester1", "kvtest1", "porcupine", "models", "models1", "vendor"}, top) ||
 		slices.Contains([]string{"config.go", "test.go", "persister.go", "proxy.go"}, name) ||
-		file == "raft1/server.go" || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, Prefix)
+		file == "raft1/server.go" || file == "kvraft1/rsm/server.go" || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, Prefix)
 }
 
 // Site describes the innermost calls in the student's own files, at most depth of them. It

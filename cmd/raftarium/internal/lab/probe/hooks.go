@@ -1,11 +1,9 @@
 package probe
 
 import (
-	"fmt"
 	"io"
 	"math/rand"
 	"reflect"
-	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/lab/job"
@@ -35,7 +33,7 @@ func Register(raft, persister any, constants map[string]any) {
 // Enter assigns the calling goroutine to a Raft during a call of the service, such as Start.
 func Enter(raft any) (leave func()) {
 	found, ok := byRaft.Load(raft)
-	if !ok || running() == found {
+	if !ok || racing && running() == found {
 		return func() {}
 	}
 	l := found.(*life)
@@ -158,81 +156,4 @@ type random struct{ source *rand.Rand }
 func (r random) Read(b []byte) (int, error) {
 	defer locked()()
 	return r.source.Read(b)
-}
-
-// Output replaces the standard output, and that of package log.
-var Output io.Writer = output{}
-
-type output struct{}
-
-// Limits of the recorded output, in bytes.
-const maxOutput, maxLine = 16 << 20, 300
-
-var printed int
-
-func (output) Write(b []byte) (int, error) {
-	l := running()
-	defer locked()()
-	server := tape.None
-	if l.visible() {
-		server = l.id
-	} else if l != nil {
-		return len(b), nil
-	}
-	if printed > maxOutput {
-		warn("too much output", fmt.Sprintf("The output after the first %d MB of a run is dropped.", maxOutput>>20))
-		return len(b), nil
-	}
-	for line := range strings.Lines(string(b[:min(len(b), 64<<10)])) {
-		if line = strings.TrimSpace(line[:min(len(line), maxLine)]); line != "" {
-			printed += max(len(line), 64)
-			emit(tape.Event{Kind: tape.Print, Server: server, Text: strings.Clone(line)})
-		}
-	}
-	return len(b), nil
-}
-
-// Print replaces fmt.Print.
-func Print(a ...any) (int, error) { return fmt.Fprint(Output, a...) }
-
-// Printf replaces fmt.Printf.
-func Printf(format string, a ...any) (int, error) { return fmt.Fprintf(Output, format, a...) }
-
-// Println replaces fmt.Println.
-func Println(a ...any) (int, error) { return fmt.Fprintln(Output, a...) }
-
-// Exit replaces os.Exit.
-func Exit(status int) { exit(fmt.Sprintf("os.Exit(%d)", status)) }
-
-// Fatal replaces log.Fatal.
-func Fatal(a ...any) { exit("log.Fatal: " + fmt.Sprint(a...)) }
-
-// Fatalf replaces log.Fatalf.
-func Fatalf(format string, a ...any) { exit("log.Fatal: " + fmt.Sprintf(format, a...)) }
-
-// Fatalln replaces log.Fatalln.
-func Fatalln(a ...any) { exit("log.Fatal: " + fmt.Sprintln(a...)) }
-
-func exit(how string) {
-	how = strings.TrimSpace(how[:min(len(how), maxLine)])
-	f := tape.Finding{Rule: job.CourseTest, Text: "The tester ends the process with " + how}
-	if at := caller(1).String(); at != "" || !task.Course {
-		f = tape.Finding{Rule: job.Exit, Text: "Your code ends the process with " + how, Lines: []string{at}}
-	}
-	abort(f)
-}
-
-// abort ends the run with a failure, after the scheduler has recorded the current step.
-func abort(f tape.Finding) {
-	server := tape.None
-	if l := running(); l.visible() {
-		server = l.id
-	}
-	mu.Lock()
-	if !started.Load() {
-		fail(server, f)
-	}
-	soon(func() { fail(server, f) })
-	mu.Unlock()
-	select {}
 }

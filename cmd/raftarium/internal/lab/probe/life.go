@@ -47,11 +47,15 @@ var (
 	lives    []*life
 	current  []*life // of the observed cluster, by server; nil while it is down
 	cluster  address // of server 0 of the observed cluster
-	killable bool    // the Raft has a method Kill
+	killable bool    // the tester stops a server with its method Kill
+	services int     // number of calls of StartService that have not ended
 	booting  int
 	relinked bool
 	cuts     [tape.MaxServers]int
 )
+
+// Processes reports that the tester kills a server as a process, with all its goroutines.
+var Processes bool
 
 // byRaft maps the result of Make to its life.
 var byRaft sync.Map
@@ -127,9 +131,12 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	}
 	leave := l.enter()
 	return func(raft any) {
-		leave()
 		defer locked()()
-		_, killable = raft.(interface{ Kill() })
+		if services == 0 {
+			leave()
+		}
+		_, hasKill := raft.(interface{ Kill() })
+		killable = hasKill && !Processes
 		byRaft.Store(raft, l)
 		l.reader = stateReader{raft: reflect.ValueOf(raft), persister: reflect.ValueOf(persister), servers: len(peers)}
 		if !racing {
@@ -137,6 +144,19 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 		}
 		l.touched.Store(true)
 		wake()
+	}
+}
+
+// StartService begins a function of a service that calls Make. From that call to the end of the
+// function, new goroutines belong to the same server as the Raft.
+func StartService() (end func()) {
+	restore := running().enter()
+	defer locked()()
+	services++
+	return func() {
+		restore()
+		defer locked()()
+		services--
 	}
 }
 
@@ -164,7 +184,7 @@ func crashAt(a address) {
 		l.endsAt += grace
 	}
 	l.dead.Store(true)
-	if l.reader.raft.IsValid() {
+	if killable && l.reader.raft.IsValid() { // otherwise, a later call of the Raft must stop its goroutine
 		byRaft.Delete(l.reader.raft.Interface())
 	}
 	l.reader = stateReader{}

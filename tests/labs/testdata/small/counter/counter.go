@@ -2,13 +2,18 @@
 package counter
 
 import (
+	"log"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"course/labrpc"
 	"course/raft"
 )
+
+// Polls grows while any server runs.
+var Polls atomic.Int64
 
 type Counter struct {
 	sync.Mutex
@@ -17,17 +22,24 @@ type Counter struct {
 	counted map[int]bool
 }
 
-func Serve(ends []*labrpc.ClientEnd, self int) *Counter {
+func Serve(ends []*labrpc.ClientEnd, self int, disk *raft.Persister) *Counter {
 	applied := make(chan raft.ApplyMsg)
-	c := &Counter{node: raft.Make(ends, self, raft.MakePersister(), applied), counted: map[int]bool{}}
+	c := &Counter{node: raft.Make(ends, self, disk, applied), counted: map[int]bool{}}
 	go func() {
 		for m := range applied {
 			c.Lock()
 			if id := m.Command.(int); !c.counted[id] || os.Getenv("BUG") == "duplicates" {
 				c.counted[id] = true
 				c.total++
+				log.Printf("counter %d is at %d", self, c.total)
 			}
 			c.Unlock()
+		}
+	}()
+	go func() {
+		for range time.Tick(time.Second) {
+			c.node.GetState()
+			Polls.Add(1)
 		}
 	}()
 	return c

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"course/labrpc"
+	"course/raft"
 )
 
 // TestCount4A stands for a test of the course.
@@ -23,7 +24,7 @@ func TestCount4A(t *testing.T) {
 		return ends
 	}
 	for i := 0; i < servers; i++ {
-		c, s := Serve(dial(i), i), labrpc.MakeServer()
+		c, s := Serve(dial(i), i, raft.MakePersister()), labrpc.MakeServer()
 		defer c.node.Kill()
 		s.AddService(labrpc.MakeService(c))
 		s.AddService(labrpc.MakeService(c.node))
@@ -34,6 +35,7 @@ func TestCount4A(t *testing.T) {
 	client := dial(servers)
 	for id := 1; id <= 40; id++ {
 		total := 0
+		network.LongReordering(id > 20)
 		for try := 0; !client[try%servers].Call("Counter.Add", id, &total) || total == 0; try++ {
 			time.Sleep(time.Second / 100)
 		}

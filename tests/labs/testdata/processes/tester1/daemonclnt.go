@@ -1,0 +1,3 @@
+// This file marks a tester that starts processes. `raftarium lab` replaces it.
+
+package tester

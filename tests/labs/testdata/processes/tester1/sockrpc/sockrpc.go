@@ -1,0 +1,2 @@
+// Package sockrpc marks the place of the sockets, which `raftarium lab` replaces.
+package sockrpc
