@@ -343,7 +343,8 @@ func (h *historyPlot) bar(i int, proves bool) {
 // precedence joins each operation of the proof with the next, if it returned before that one began.
 func (h *historyPlot) precedence() {
 	for k := 1; k < len(h.Key.Proof); k++ {
-		if a, b := h.calls[h.Key.Proof[k-1]], h.calls[h.Key.Proof[k]]; a.to <= b.from {
+		if first, second := h.Key.Proof[k-1], h.Key.Proof[k]; h.Key.Calls[first].Precedes(&h.Key.Calls[second]) {
+			a, b := h.calls[first], h.calls[second]
 			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
 			h.List.DashedLine(h.th.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
 			if b.from > a.to && b.from >= h.Window.From && a.to <= h.Window.To {

@@ -48,6 +48,9 @@ func (c *Call) Client() kv.ClientID { return c.r.client }
 // the end of any run.
 func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
 
+// Precedes reports whether the operation returned before another was invoked, also within one instant.
+func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
+
 // Keys returns the keys in the order of their first use, and those of them whose results the order of
 // the log does not explain.
 func (j *Judge) Keys() (all, suspect []string) {
@@ -178,8 +181,11 @@ func (h *KeyHistory) place(path []move) {
 		if !c.r.pending() {
 			middle += (c.r.retAt - c.r.callAt) / 2
 		}
-		at = min(at, cmp.Or(c.r.tookAt, middle), c.r.retAt)
-		h.Order[k], c.Rank, c.Point = m.call, k+1, at
+		at = min(at, c.r.retAt)
+		h.Order[k], c.Rank, c.Point = m.call, k+1, min(at, cmp.Or(c.r.tookAt, middle))
+		if c.r.kind != kv.Get { // a Get moves behind the write that it has seen, in the next loop
+			at = c.Point
+		}
 	}
 	at = 0
 	for _, i := range h.Order {
@@ -202,7 +208,12 @@ func (h *KeyHistory) Operation(i int) Operation {
 func (h *KeyHistory) Seq(i int) uint64 {
 	r := h.Calls[i].r
 	seqs := &h.judge.clients[r.client-1].seqs
-	for k := max(int(r.number)-1-h.judge.cfg.Window, 0); k < seqs.n; k++ {
+	earlier := max(int(r.number)-1-h.judge.cfg.Window, 0)
+	k := min(earlier, seqs.n)
+	for k > 0 && int(seqs.ref(k-1).number) > earlier { // an operation without a request has no entry
+		k--
+	}
+	for ; k < seqs.n; k++ {
 		if s := seqs.ref(k); s.number == r.number {
 			return s.seq
 		}

@@ -21,9 +21,11 @@ type reduction struct {
 	search  *ordering
 }
 
-// The limits of a reduction: the operations that may be in its proof, and the steps of each search.
+// The limits of a reduction: the operations that may be in its proof, the bytes of their results, and
+// the steps of each search.
 const (
 	mostCandidates = 48
+	longestResult  = 4096
 	trialSteps     = 1 << 17
 )
 
@@ -36,7 +38,7 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 		if c.r.ret > last || len(candidates) >= mostCandidates && i != get {
 			continue
 		}
-		if result, known := h.wholeResult(i); known {
+		if result, known := h.wholeResult(i); known && len(result) <= longestResult {
 			d.addResult(i, result)
 		} else if c.r.kind == kv.Get {
 			continue

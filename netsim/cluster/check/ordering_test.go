@@ -1,0 +1,153 @@
+package check
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+)
+
+// nearMisses returns a short history of a store that sometimes drops or repeats a write, or reads an old
+// value. Values recur, and some operations never return.
+func nearMisses(r *rand.Rand) *Judge {
+	p, versions := led(), []string{""}
+	var clients [4]struct {
+		kv.Op
+		steps  int
+		result string
+	}
+	for range 30 {
+		id := kv.ClientID(1 + r.IntN(3))
+		c := &clients[id]
+		switch c.steps++; {
+		case c.steps%3 == 1:
+			v := []string{"a", "b", "c", "d", "ab", ""}[r.IntN(6)]
+			c.Op = []kv.Op{get("x"), get("x"), put("x", v), app("x", v)}[r.IntN(4)]
+			p.invoke(id, c.Op)
+		case c.steps%3 == 0 && r.IntN(8) == 0:
+			p.j.Abandoned(id, p.client[id])
+		case c.steps%3 == 0:
+			p.result(id, c.result)
+		case c.Kind == kv.Get:
+			c.result = versions[max(len(versions)-1-r.IntN(5)/3, 0)]
+		case c.Kind == kv.Put:
+			versions = append(versions, c.Value)
+		default:
+			versions = append(versions, versions[len(versions)-1]+strings.Repeat(c.Value, (r.IntN(8)+5)/6))
+		}
+	}
+	return p.j
+}
+
+// anyOrder tries every permutation on a string. It shares neither hashes nor pruning with the search.
+func anyOrder(state string, rest []record) bool {
+	for i, r := range rest {
+		next := state + r.value
+		if r.kind == kv.Put {
+			next = r.value
+		}
+		if (r.kind != kv.Get || !r.pending() && string(r.tail[:r.tails]) == state) &&
+			!slices.ContainsFunc(rest, func(o record) bool { return o.ret < r.call }) && anyOrder(next, slices.Concat(rest[:i], rest[i+1:])) {
+			return true
+		}
+	}
+	return !slices.ContainsFunc(rest, func(r record) bool { return !r.pending() })
+}
+
+func TestAnswersAndProofsAgreeWithAllPermutations(t *testing.T) {
+	answers := map[Answer]int{}
+	for seed := range uint64(slow.Count(300, 5000)) {
+		h := keyHistory(nearMisses(rand.New(rand.NewPCG(seed, 3))), "x")
+		// ordered reports whether there is an order if only some operations keep their return.
+		ordered := func(keeps func(int, *record) bool) bool {
+			all := make([]record, len(h.Calls))
+			for i, c := range h.Calls {
+				if all[i] = *c.r; !keeps(i, c.r) {
+					all[i].ret = unending
+				}
+			}
+			return anyOrder("", all)
+		}
+		if answers[h.Linearizable]++; ordered(func(int, *record) bool { return true }) != (h.Linearizable == Yes) {
+			t.Fatalf("seed %d: %s is wrong: %s", seed, h.Linearizable, h.Reason)
+		}
+		if h.Linearizable == Yes {
+			checkOrder(t, h)
+			continue
+		}
+		reduced, since := strings.Contains(h.Reason, "unmarked"), uint64(0)
+		if ordered(func(i int, r *record) bool { return slices.Contains(h.Proof, i) || r.kind == kv.Put && !reduced }) {
+			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
+		}
+		for _, i := range h.Proof {
+			if r := h.Calls[i].r; r.kind == kv.Get {
+				since = max(since, r.ret)
+			}
+		}
+		if !ordered(func(_ int, r *record) bool { return r.ret < since }) || ordered(func(_ int, r *record) bool { return r.ret <= since }) {
+			t.Fatalf("seed %d: the last Get of %v is not the first without an order", seed, h.Proof)
+		}
+	}
+	if answers[Yes] < 50 || answers[No] < 50 || answers[Unknown] > 0 {
+		t.Errorf("the answers are %v", answers)
+	}
+}
+
+func TestASlowGetDoesNotMoveThePointOfAWrite(t *testing.T) {
+	p := led()
+	p.j.ReadsWithoutLog()
+	p.invoke(1, get("x"))
+	data := p.invoke(2, put("x", "a"))
+	p.pass(1e9)
+	p.propose(1, 1, raft.EntryCommand, data)
+	p.replicate(1, 1, 2)
+	p.apply(len(p.logs[1]), 1)
+	p.result(1, "a")
+	h := keyHistory(p.j, "x")
+	checkOrder(t, h)
+	if c := h.Calls[1]; c.Point != c.r.tookAt {
+		t.Errorf("the Put was applied at %v, but has its point at %v", c.r.tookAt, c.Point)
+	}
+}
+
+func TestAnOperationHasItsNumberAfterOthersWithoutARequest(t *testing.T) {
+	p := led()
+	for range 3 {
+		p.j.Invoked(1, get("x"))
+		p.j.Stopped(1)
+	}
+	for range 3 {
+		p.invoke(1, get("x"))
+		p.result(1, "")
+	}
+	h := keyHistory(p.j, "x")
+	for i, want := range []uint64{0, 0, 0, 1, 2, 3} {
+		if got := h.Seq(i); got != want {
+			t.Errorf("operation %d has the sequence number %d, want %d", i, got, want)
+		}
+	}
+}
+
+func TestAReductionSkipsLongResults(t *testing.T) {
+	p, long := led(), strings.Repeat(".", 1<<16)
+	p.invoke(1, put("x", fmt.Sprint(0, long)))
+	p.invoke(2, put("x", fmt.Sprint(1, long)))
+	for i := range 3 {
+		p.invoke(3, get("x"))
+		p.result(3, fmt.Sprint(i%2, long))
+	}
+	h := p.j.KeyHistory("x")
+	for !h.Work(1) {
+		if d := h.reduction; d != nil && len(d.starts) > len(long) {
+			t.Fatalf("one step has stored %d prefixes", len(d.starts))
+		}
+	}
+	if h.Linearizable != No || !slices.Contains(h.Proof, 4) {
+		t.Errorf("%s, proof %v", h.Linearizable, h.Proof)
+	}
+}
