@@ -228,7 +228,7 @@ func (f *Frame) foldedLogs(area draw.Rect, shared, last raft.Index) {
 	for i := range f.View.Servers {
 		s, y := &f.View.Servers[i], grid.Cells.Y+l.row*float32(i)
 		f.logName(s, draw.Rect{X: area.X, Y: y, W: names, H: l.high})
-		if box := (draw.Rect{X: area.X + names, Y: y, W: fold - 6, H: l.high}); shared > 0 && f.committed(s, shared) {
+		if box := (draw.Rect{X: area.X + names, Y: y, W: fold - 6, H: l.high}); shared > 0 && (shared < s.Raft.FirstIndex() || f.committed(s, shared)) {
 			f.List.Rect(box, 3, th.Line)
 		} else if shared > 0 { // it lacks some of them
 			f.List.DashedBox(box, 3, 0, th.Down, 1, 3, 3)
@@ -278,7 +278,7 @@ func (d *pairPlot) parting(r *draw.Rect) {
 		}
 		words := t.clock(h.At).str(" · ").str(h.Text).end()
 		d.badge(i, draw.Point{X: r.X, Y: r.Y + d.pt(8)})
-		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, int(4/d.pt(1)), c) + 8
+		r.H = d.wrapped(draw.Rect{X: r.X + d.pt(24), Y: r.Y, W: r.W - d.pt(24)}, words, draw.Sans, sizeNote, max(int(4/d.pt(1)), 2), c) + 8
 		d.node(i, story.Subject{Event: h.Event}, ui.Node{ID: "first", Label: "Future " + pairLetters[i], Value: words, Rect: *r})
 		r.Y += r.H
 	}
@@ -287,7 +287,11 @@ func (d *pairPlot) parting(r *draw.Rect) {
 
 // differences draws the table of the facts that differ now.
 func (d *pairPlot) differences(r *draw.Rect) {
-	title := d.scratch().texts.begin().str("Differences at ").clock(d.View.Now).str(" s").end()
+	if d.in.Compared.Events == 0 {
+		d.sentence(r, "pair/now", "Comparing…", draw.SansBold, d.th.Dim)
+		return
+	}
+	title := d.scratch().texts.begin().str("Differences at ").clock(d.in.Compared.At).str(" s").end()
 	if d.sentence(r, "pair/now", title, draw.SansBold, d.th.Text); len(d.in.Differences) == 0 {
 		d.sentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.th.Dim)
 		return

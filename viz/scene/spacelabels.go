@@ -52,12 +52,15 @@ func (d *diagram) arrowLabels() {
 	}
 }
 
+// nodeSet is a set of servers and clients.
+type nodeSet [chart.Nodes]bool
+
 // unreached returns the set of lanes that a node cannot reach, although no band is between them. A link
 // to a client that is cut in both directions counts only for the client.
-func (d *diagram) unreached(s *chart.Split, from netsim.NodeID) (set uint32) {
+func (d *diagram) unreached(s *chart.Split, from netsim.NodeID) (set nodeSet) {
 	for _, to := range d.Rows.Nodes {
 		if s.Cut(from, to) && !s.Sides.Apart(from, to) && (to <= script.MaxServers || !s.Cut(to, from)) {
-			set |= 1 << to
+			set[to] = true
 		}
 	}
 	return set
@@ -65,7 +68,7 @@ func (d *diagram) unreached(s *chart.Split, from netsim.NodeID) (set uint32) {
 
 // cutLinks calls visit for each time during which a node cannot reach a set of others on its own side.
 // The rectangle is a strip above its lane.
-func (d *diagram) cutLinks(visit func(strip draw.Rect, set uint32)) {
+func (d *diagram) cutLinks(visit func(strip draw.Rect, set nodeSet)) {
 	for _, n := range d.Rows.Nodes {
 		for i := 0; d.exact && i < len(d.splits); {
 			from, to, set := d.splits[i].At, d.end, d.unreached(&d.splits[i], n)
@@ -75,7 +78,7 @@ func (d *diagram) cutLinks(visit func(strip draw.Rect, set uint32)) {
 			if i < len(d.splits) {
 				to = min(to, d.splits[i].At)
 			}
-			if x, h := d.p.edge(from), min(d.pt(17), d.pitch*0.3); set != 0 && to > max(from, d.Window.From) {
+			if x, h := d.p.edge(from), min(d.pt(17), d.pitch*0.3); set != (nodeSet{}) && to > max(from, d.Window.From) {
 				visit(draw.Rect{X: x, Y: d.y(n) - d.thick()/2 - 2 - h, W: max(d.p.edge(to)-x, 1), H: h}.Intersect(d.p.Area), set)
 			}
 		}
@@ -102,10 +105,10 @@ func (d *diagram) stripColors() (shade float32, ink draw.Color) {
 }
 
 // cutLabel names the receivers in a strip of cutLinks, at the first free place.
-func (d *diagram) cutLabel(strip draw.Rect, set uint32) {
+func (d *diagram) cutLabel(strip draw.Rect, set nodeSet) {
 	t := d.scratch().texts.begin().str("cannot reach")
 	for n := range netsim.NodeID(chart.Nodes) {
-		if set&(1<<n) != 0 {
+		if set[n] {
 			t.str(" ").endpoint(endpointOf(n))
 		}
 	}

@@ -123,7 +123,7 @@ func (d *diagram) cuts() {
 	}
 	d.partitions(func(band draw.Rect) { d.List.Rect(band, 0, d.th.Danger.Fade(0.15)) })
 	opacity, _ := d.stripColors()
-	d.cutLinks(func(strip draw.Rect, _ uint32) { d.List.Rect(strip, 0, d.th.Danger.Fade(opacity)) })
+	d.cutLinks(func(strip draw.Rect, _ nodeSet) { d.List.Rect(strip, 0, d.th.Danger.Fade(opacity)) })
 	for k := 0; !d.exact && k < len(d.Outline.lanes); k++ {
 		l := &d.Outline.lanes[k]
 		for i, s := range l.spans {

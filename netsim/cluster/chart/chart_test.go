@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/kv/client"
 	"raftarium/kv/server"
 	"raftarium/netsim"
@@ -204,4 +205,31 @@ func TestAPairThatDiffersInItsFirstEvent(t *testing.T) {
 			t.Errorf("%s is not %q: %v", what, want, p.Differences)
 		}
 	}
+}
+
+func TestASplitHasTheCutLinksOfEveryClient(t *testing.T) {
+	for _, id := range []kv.ClientID{1, 7, script.MaxClients} {
+		s := splitOf(open(fmt.Sprintf("clients %d\nworkload none\nat 0s cut s1 -> c%[1]d", id), 1, travel.Options{}).Session().World)
+		if n := ClientNode(id); !s.Cut(1, n) || s.Cut(n, 1) || s.Cut(1, n-1) {
+			t.Errorf("the link from S1 to C%d is not the only cut", id)
+		}
+	}
+}
+
+func TestTheFactsOfAFutureWithoutServers(t *testing.T) {
+	run := goTo(open("workload none\nat 1s put c1 x a", 3*second, travel.Options{}), 2*second)
+	act(run, "crash all")
+	act(run, "put c1 x b via s1")
+	var p Pair
+	var v cluster.View
+	expect := func(at netsim.Time, what, want string) {
+		t.Helper()
+		for goTo(run, at).Session().View(&v); !p.Load(run, &v, Other(run, nil), 100); {
+		}
+		if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.What == what && d.Values[1].Text == want }) {
+			t.Errorf("%s is not %q: %v", what, want, p.Differences)
+		}
+	}
+	expect(3*second, "C1", "gave up x=b")
+	expect(3*second, "Value of x", "no server runs")
 }

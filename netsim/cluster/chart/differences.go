@@ -176,6 +176,8 @@ func clientOf(v *cluster.View, i int) Value {
 	switch {
 	case c.Busy:
 		return Value{Text: "waits for " + opText(c.Op), About: story.Subject{Client: c.ID, Seq: max(c.Seq, 1)}}
+	case c.GaveUp:
+		return Value{Text: "gave up " + opText(c.Op), About: story.Subject{Client: c.ID, Seq: max(c.Seq, 1)}}
 	case c.Completed == 0:
 		return Value{Text: "idle"}
 	case c.Last.Expired:
@@ -209,8 +211,13 @@ func valueDifferences(list []Difference, v [2]*cluster.View) []Difference {
 	}
 	keys = slices.DeleteFunc(keys, func(k string) bool { return bytes.Equal(values[k][0], values[k][1]) })
 	for _, k := range keys[:min(len(keys), mostValues)] {
-		a, b := values[k][0], values[k][1]
-		d := Difference{"Value of " + script.Visible(k), [2]Value{{Text: Quote(a)}, {Text: Quote(b)}}}
+		d := Difference{What: "Value of " + script.Visible(k)}
+		for side, value := range values[k] {
+			d.Values[side].Text = "no server runs"
+			if slices.ContainsFunc(v[side].Servers, func(s cluster.ServerView) bool { return s.Up }) {
+				d.Values[side].Text = Quote(value)
+			}
+		}
 		if d.Values[0] == d.Values[1] {
 			d.Values[1].Text += ", with another start"
 		}

@@ -90,19 +90,15 @@ type State struct {
 type Split struct {
 	At    netsim.Time
 	Sides Sides
-	cuts  [Nodes]uint32 // by sender, with a bit for each receiver
+	cuts  cutLinks
 }
 
-func splitOf(w *cluster.World) Split {
-	s := Split{At: w.Now(), Sides: SidesOf(w)}
-	for _, c := range w.Cuts() {
-		s.cuts[c.From] |= 1 << c.To
-	}
-	return s
-}
+func splitOf(w *cluster.World) Split { return Split{w.Now(), SidesOf(w), cutsOf(w)} }
 
 // Cut reports whether a link is cut in this direction.
-func (s *Split) Cut(from, to netsim.NodeID) bool { return s.cuts[from]&(1<<to) != 0 }
+func (s *Split) Cut(from, to netsim.NodeID) bool {
+	return s.cuts.out[from]&(1<<to) != 0 || s.cuts.in[to]&(1<<from) != 0
+}
 
 // Same reports whether two splits differ at most in their time.
 func (s *Split) Same(o *Split) bool { return s.Sides == o.Sides && s.cuts == o.cuts }

@@ -28,6 +28,9 @@ type Pair struct {
 	// Shared is the number of entries that are committed and equal in both.
 	Shared      raft.Index
 	Differences []Difference
+	// Compared is the instant that Shared and Differences describe, or zero before the first comparison.
+	// It differs from the playhead while the other future is computed.
+	Compared travel.Moment
 
 	parting   travel.Moment
 	until     netsim.Time // of the search for the first difference
@@ -84,7 +87,7 @@ func (p *Pair) Load(run *travel.Run, now *cluster.View, other *travel.Future, bu
 	}
 	p.Names = [2]string{run.Name(futures[0]), run.Name(futures[1])}
 	if done {
-		p.Shared = shared(p.Views, p.committed)
+		p.Compared, p.Shared = run.Now(), shared(p.Views, p.committed)
 		p.Differences = differences(p.Differences[:0], p.Views, p.Shared)
 	}
 	return done && !p.Searching

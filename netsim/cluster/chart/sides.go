@@ -24,23 +24,31 @@ type Sides [Nodes]uint8
 // Apart reports whether two nodes are on different sides.
 func (s *Sides) Apart(a, b netsim.NodeID) bool { return s[a] != s[b] && s[a] != 0 && s[b] != 0 }
 
+// cutLinks has two sets of servers for each node, with a bit for each ID: those that it cannot reach, and
+// those that cannot reach it. Every message has a server at one end.
+type cutLinks struct{ out, in [Nodes]uint32 }
+
+func cutsOf(w *cluster.World) (cuts cutLinks) {
+	for _, c := range w.Cuts() {
+		cuts.out[c.From] |= 1 << c.To
+		cuts.in[c.To] |= 1 << c.From
+	}
+	return cuts
+}
+
 // SidesOf returns the present partition of a world.
 func SidesOf(w *cluster.World) (sides Sides) {
 	if len(w.Cuts()) == 0 {
 		return sides
 	}
 	var all uint32 // sets of servers, with a bit for each ID
-	var out, in [Nodes]uint32
 	for id := raft.ID(1); id <= script.MaxServers; id++ {
 		if !w.Glance(id).Away {
 			all |= 1 << id
 		}
 	}
-	for _, c := range w.Cuts() {
-		out[c.From] |= 1 << c.To
-		in[c.To] |= 1 << c.From
-	}
-	reach := func(n int) uint32 { return all &^ (out[n] & in[n]) }
+	cuts := cutsOf(w)
+	reach := func(n int) uint32 { return all &^ (cuts.out[n] & cuts.in[n]) }
 	for left := all; left != 0; {
 		first := bits.TrailingZeros32(left)
 		var side uint32

@@ -62,3 +62,24 @@ func TestTheChainOfABrokenLeaseHasItsEvents(t *testing.T) {
 	r.shows("#").written("contradicted later")
 	r.find("space/event/", "gets from S1")
 }
+
+func TestSpaceTimeNamesACutLinkToAnyClient(t *testing.T) {
+	charted(t, draw.Point{X: 1920, Y: 1080}, "servers 3\nclients 8\nworkload none\nfor 1s\nat 0s cut s1 -> c8", "1s", "#").written("cannot reach C8")
+}
+
+func TestTwoFuturesArePresentedOnALargeScreen(t *testing.T) {
+	charted(t, draw.Point{X: 3840, Y: 2160}, "figure-8", "2s", "F2").shows("%").written("Not here")
+}
+
+func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {
+	r := charted(t, wide, "for 1s", "1s", "Escape")
+	r.must(r.Seek("500ms"))
+	r.must(r.Do("crash all"))
+	r.must(r.Seek("15s"))
+	for r.key("%"); r.dirty; r.tick(1) {
+		if n := r.tree.Find("pair/equal"); n != nil {
+			t.Fatalf("the table says %q", n.Label)
+		}
+	}
+	r.find("pair/now", "Differences at 15.000 s")
+}
