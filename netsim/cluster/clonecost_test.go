@@ -4,12 +4,12 @@ package cluster_test
 
 import (
 	"runtime"
-	"syscall"
 	"testing"
 	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/cpu"
 )
 
 // BenchmarkClones makes a clone every 10 s of a run of ten minutes.
@@ -61,22 +61,12 @@ func BenchmarkClones(b *testing.B) {
 func cloneRun(b *testing.B, each func(*cluster.Session)) (*cluster.Session, time.Duration) {
 	s := open(b, config(func(c *script.Config) { c.For = cloneEvery * cloneCount }), cluster.Options{Narrate: true})
 	runtime.GC()
-	start := processorTime(b)
+	start := cpu.Time()
 	for range cloneCount {
 		s.Advance(cloneEvery)
 		each(s)
 	}
-	return s, processorTime(b) - start
-}
-
-// processorTime returns the processor time of this process, with that of the garbage collector.
-// Other processes change it less than the time of day.
-func processorTime(b *testing.B) time.Duration {
-	var use syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &use); err != nil {
-		b.Fatal(err)
-	}
-	return time.Duration(use.Utime.Nano() + use.Stime.Nano())
+	return s, cpu.Time() - start
 }
 
 // release forgets the clones of s and returns the number of bytes that only they held.

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft/core"
+	"raftarium/tests/cpu"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -49,11 +50,11 @@ func newLongRun(b *testing.B, keys int) *longRun {
 // frame returns the processor time for the input, the replay, the layout and the triangles of a frame.
 // busy is false if nothing had to be done.
 func (r *longRun) frame(d ui.Devices) (took time.Duration, busy bool) {
-	begun := processorTime()
+	begun := cpu.Time()
 	if busy = r.Update(shell.Tick{Size: screenSize, Devices: d}); busy && r.Layout() {
 		r.builder.build(r.List(), 1, device{0, 0, screenSize.X, screenSize.Y}, r.atlas)
 	}
-	return processorTime() - begun, busy
+	return cpu.Time() - begun, busy
 }
 
 // rest returns the time until the picture is complete, at no more than 60 frames a second.

@@ -64,12 +64,8 @@ func (f *Frame) cutMatters(a, b script.Endpoint) bool {
 	if f.Options.Selected == me || f.Options.Hover == me {
 		return true
 	}
-	for i := range f.View.Clients {
-		if c := &f.View.Clients[i]; c.ID == client {
-			return c.Busy && !c.Resting && c.Server == server
-		}
-	}
-	return false
+	c := f.View.Client(client)
+	return c != nil && c.Busy && !c.Resting && c.Server == server
 }
 
 func (f *Frame) clients(g *Geometry) {

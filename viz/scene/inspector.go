@@ -157,24 +157,22 @@ func (f *Frame) describe() {
 	v, sel := f.View, f.Options.Selected
 	switch sel.Kind {
 	case Server:
-		if s := serverOf(v, sel.Server); s != nil {
+		if s := v.Server(sel.Server); s != nil {
 			f.describeServer(s)
 			return
 		}
 	case Client:
-		for i := range v.Clients {
-			if v.Clients[i].ID == sel.Client {
-				f.describeClient(&v.Clients[i])
-				return
-			}
+		if c := v.Client(sel.Client); c != nil {
+			f.describeClient(c)
+			return
 		}
 	case Message:
-		if m := messageOf(v, sel.Message); m != nil {
+		if m := v.Message(sel.Message); m != nil {
 			f.describeMessage(m)
 			return
 		}
 	case Cell:
-		if s := serverOf(v, sel.Server); s != nil && s.Raft.Entry(sel.Index) != nil {
+		if s := v.Server(sel.Server); s != nil && s.Raft.Entry(sel.Index) != nil {
 			f.describeCell(s, sel.Index)
 			return
 		}
@@ -183,33 +181,6 @@ func (f *Frame) describe() {
 		return
 	}
 	f.describeCluster()
-}
-
-func serverOf(v *cluster.View, id raft.ID) *cluster.ServerView {
-	if i := int(id) - 1; i >= 0 && i < len(v.Servers) && v.Servers[i].ID == id {
-		return &v.Servers[i]
-	}
-	for i := range v.Servers {
-		if v.Servers[i].ID == id {
-			return &v.Servers[i]
-		}
-	}
-	return nil
-}
-
-// messageOf returns a message in flight or lost, or nil.
-func messageOf(v *cluster.View, id netsim.EventID) *cluster.MessageView {
-	for i := range v.InFlight {
-		if v.InFlight[i].ID == id {
-			return &v.InFlight[i]
-		}
-	}
-	for i := range v.Lost {
-		if v.Lost[i].ID == id {
-			return &v.Lost[i]
-		}
-	}
-	return nil
 }
 
 func upper(role string) string {
@@ -336,7 +307,7 @@ func (f *Frame) timerRow(name string, timer cluster.TimerView) {
 func (f *Frame) peer(s *cluster.ServerView, p *raft.PeerStatus, cuts *cutTable) {
 	t, th := &f.scratch().texts, f.theme()
 	name := t.begin().server(p.ID).end()
-	o := serverOf(f.View, p.ID)
+	o := f.View.Server(p.ID)
 	at, cut := f.since(cuts, s.ID, p.ID)
 	t.begin().str("match ").num(uint64(p.Match)).str(" · next ").num(uint64(p.Next))
 	switch {
@@ -475,7 +446,7 @@ func (f *Frame) describeLink(l Thing) {
 func (f *Frame) describeCluster() {
 	t, th, v := &f.scratch().texts, f.theme(), f.View
 	f.section("CLUSTER")
-	if l := leaderOf(v); l != nil {
+	if l := v.Leader(); l != nil {
 		f.add("leader", t.begin().server(l.ID).str(", term ").num(uint64(l.Raft.Term)).end())
 	} else {
 		f.addIn("leader", "none", th.Warning)

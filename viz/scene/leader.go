@@ -75,7 +75,7 @@ func (f *Frame) winner() *cluster.ServerView {
 	if won.Server == raft.None {
 		return nil
 	}
-	if s := serverOf(f.View, won.Server); s != nil && starred(s) && s.Raft.Term == won.Term {
+	if s := f.View.Server(won.Server); s != nil && starred(s) && s.Raft.Term == won.Term {
 		return s
 	}
 	return nil

@@ -212,11 +212,11 @@ func (l *logLayout) pin(v *cluster.View, top int) {
 // or else the latest.
 func (f *Frame) seer() *cluster.ServerView {
 	if sel := f.Options.Selected; sel.Kind == Server {
-		if s := serverOf(f.View, sel.Server); s != nil && starred(s) {
+		if s := f.View.Server(sel.Server); s != nil && starred(s) {
 			return s
 		}
 	}
-	return leaderOf(f.View)
+	return f.View.Leader()
 }
 
 // at returns the server of the i-th visible row.

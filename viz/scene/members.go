@@ -95,7 +95,7 @@ func (f *Frame) withoutVote(g *Geometry, s *cluster.ServerView, c draw.Point, r 
 // counted counts the given servers that can reach a quorum, and those that run.
 func (f *Frame) counted(ids []raft.ID) (can, up int) {
 	for _, id := range ids {
-		if s := serverOf(f.View, id); s != nil {
+		if s := f.View.Server(id); s != nil {
 			if s.InQuorum {
 				can++
 			}
@@ -147,7 +147,7 @@ func (f *Frame) outline(g *Geometry, ids []raft.ID, d float32, paint func(...dra
 	s := f.scratch()
 	s.points = s.points[:0]
 	for _, id := range ids {
-		if sv := serverOf(f.View, id); sv != nil && sv.InQuorum {
+		if sv := f.View.Server(id); sv != nil && sv.InQuorum {
 			p, _ := g.ServerPos(id)
 			s.points = append(s.points, p)
 		}

@@ -145,7 +145,7 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 
 // storyIn returns the story of a server's term, of a log cell, or of the event that sent a message.
 func storyIn(v *cluster.View, t Thing) story.Subject {
-	switch s := serverOf(v, t.Server); t.Kind {
+	switch s := v.Server(t.Server); t.Kind {
 	case Server:
 		return story.Subject{Elected: s.Raft.Term}
 	case Cell:
@@ -153,10 +153,8 @@ func storyIn(v *cluster.View, t Thing) story.Subject {
 			return story.Subject{Index: t.Index, Term: e.Term}
 		}
 	case Message:
-		for i := range v.InFlight {
-			if v.InFlight[i].ID == t.Message {
-				return story.Subject{Event: v.InFlight[i].Cause}
-			}
+		if m := v.Message(t.Message); m != nil && !m.Lost {
+			return story.Subject{Event: m.Cause}
 		}
 	}
 	return story.Subject{}

@@ -49,7 +49,7 @@ func (f *Frame) slideView() *cluster.View {
 
 // outdated reports whether the reason for a loss is gone, or is on the card of a client.
 func (f *Frame) outdated(m cluster.MessageView) bool {
-	to := serverOf(f.View, m.To.Server)
+	to := f.View.Server(m.To.Server)
 	switch {
 	case to == nil || f.isCause(ThingMessage(m.ID)):
 		return false

@@ -247,7 +247,7 @@ func (d *diagram) names(left float32) {
 			continue
 		}
 		state := "absent"
-		if s := serverOf(d.View, e.Server); !d.Window.Contains(d.View.Now) {
+		if s := d.View.Server(e.Server); !d.Window.Contains(d.View.Now) {
 			state = ""
 		} else if s != nil {
 			state = role(s)

@@ -51,18 +51,6 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 	return g
 }
 
-// leaderOf returns the running leader with the highest term, or nil.
-func leaderOf(v *cluster.View) *cluster.ServerView {
-	var best *cluster.ServerView
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		if s.Up && s.Raft.Role == raft.Leader && (best == nil || s.Raft.Term > best.Raft.Term) {
-			best = s
-		}
-	}
-	return best
-}
-
 // role returns the role of a server as one word: "leader", "follower", "candidate", "crashed",
 // "paused" or "stopped". A server is stopped if its machine broke its contract.
 func role(s *cluster.ServerView) string {

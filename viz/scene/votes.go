@@ -98,7 +98,7 @@ func (f *Frame) stand(at draw.Point, r float32, s *cluster.ServerView) {
 // voteIsNews reports whether a server has voted for another one in an election that is open or has
 // just ended: the stage announces the winner, or the voter has not heard from it yet.
 func (f *Frame) voteIsNews(s *cluster.ServerView) bool {
-	chosen := serverOf(f.View, s.Raft.Vote)
+	chosen := f.View.Server(s.Raft.Vote)
 	if chosen == nil || chosen == s || !chosen.Up || chosen.Raft.Term != s.Raft.Term {
 		return false
 	}

@@ -49,7 +49,7 @@ func (e *election) observe(t *Teller, r *netsim.Record) {
 func (e *election) winnable(v *cluster.View) bool {
 	n := 0
 	for _, id := range v.Config.Voters {
-		if s := server(v, id); s == nil || s.Raft.Term <= e.term {
+		if s := v.Server(id); s == nil || s.Raft.Term <= e.term {
 			n++
 		}
 	}
@@ -64,7 +64,7 @@ func (e *election) message(t *Teller, r *netsim.Record) {
 	from, to := raft.ID(r.Peer), raft.ID(r.Node)
 	switch m := r.Payload.(type) {
 	case *raft.RequestVote:
-		switch s := server(&t.view, to); {
+		switch s := t.view.Server(to); {
 		case m.Term != e.term || s == nil:
 		case r.Kind == netsim.Lost:
 			t.repeat(r, Other, from, fmt.Sprintf("%s's vote request to %s %s", upper(from), upper(to), lost(r)))

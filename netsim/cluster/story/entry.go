@@ -52,7 +52,7 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	}
 	if newest := t.view.Leader(); newest != nil && newest.Raft.Term > e.term {
 		l.explain(fmt.Sprintf("%s does not know that %s leads term %d.", upper(by), upper(newest.ID), newest.Raft.Term))
-	} else if s := server(&t.view, by); s != nil && !s.Quorum {
+	} else if s := t.view.Server(by); s != nil && !s.Quorum {
 		l.explain(upper(by) + " cannot reach a majority." + absent(&t.view))
 	}
 	return e

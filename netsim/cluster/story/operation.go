@@ -43,7 +43,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 	if o.answered {
 		return
 	}
-	c := client(&t.view, o.client)
+	c := t.view.Client(o.client)
 	now, waits := outstanding(c, o.seq)
 	if waits && !o.invoked {
 		o.invoke(t, r, c, now)
@@ -95,7 +95,7 @@ func (o *operation) request(t *Teller, r *netsim.Record) {
 	to := raft.ID(r.Node)
 	if r.Kind == netsim.Lost {
 		t.repeat(r, Asked, to, fmt.Sprintf("%s's request to %s %s", upper(o.client), upper(to), lost(r)))
-	} else if s := server(&t.view, to); s != nil && leads(s) {
+	} else if s := t.view.Server(to); s != nil && leads(s) {
 		t.repeat(r, Asked, to, fmt.Sprintf("%s asks %s, leader of term %d", upper(o.client), upper(to), s.Raft.Term))
 	}
 }

@@ -79,7 +79,7 @@ func highestUsed(c *cluster.ClientView) uint64 {
 func (s Subject) begun(v *cluster.View) bool {
 	if s.Client != 0 {
 		// With several outstanding operations, a later one may be complete and no longer shown.
-		c := client(v, s.Client)
+		c := v.Client(s.Client)
 		return c == nil || max(c.Seq, c.Last.Seq, c.Registration.Seq) >= s.Seq || highestUsed(c) >= s.Seq
 	}
 	for i := range v.Servers {

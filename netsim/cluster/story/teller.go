@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -170,24 +169,6 @@ func (t *Teller) repeat(r *netsim.Record, kind Kind, server raft.ID, text string
 		l.Times++
 		l.Detail = "The last time is at " + seconds(r.At) + "."
 	}
-}
-
-func server(v *cluster.View, id raft.ID) *cluster.ServerView {
-	for i := range v.Servers {
-		if v.Servers[i].ID == id {
-			return &v.Servers[i]
-		}
-	}
-	return nil
-}
-
-func client(v *cluster.View, id kv.ClientID) *cluster.ClientView {
-	for i := range v.Clients {
-		if v.Clients[i].ID == id {
-			return &v.Clients[i]
-		}
-	}
-	return nil
 }
 
 func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/tests/cpu"
 )
 
 // The benchmarks use the default run: 5 servers, 5 busy clients, narration on. Their times
@@ -48,9 +49,9 @@ func frames(b *testing.B, r *Run, n int, move func(i int)) {
 }
 
 func measure(work func()) time.Duration {
-	start := processorTime()
+	start := cpu.Time()
 	work()
-	return processorTime() - start
+	return cpu.Time() - start
 }
 
 func BenchmarkMoves(b *testing.B) {

@@ -112,35 +112,11 @@ func (m *model) refresh() {
 	}
 }
 
-func (r *run) server(id raft.ID) *cluster.ServerView {
-	for i := range r.view.Servers { // servers that left may leave gaps in the IDs
-		if r.view.Servers[i].ID == id {
-			return &r.view.Servers[i]
-		}
-	}
-	return nil
-}
+func (r *run) server(id raft.ID) *cluster.ServerView { return r.view.Server(id) }
 
-func (r *run) client(id kv.ClientID) *cluster.ClientView {
-	for i := range r.view.Clients { // clients that left may leave gaps in the IDs
-		if r.view.Clients[i].ID == id {
-			return &r.view.Clients[i]
-		}
-	}
-	return nil
-}
+func (r *run) client(id kv.ClientID) *cluster.ClientView { return r.view.Client(id) }
 
-// message returns a message in flight or lost, or nil if it is neither.
-func (r *run) message(id netsim.EventID) *cluster.MessageView {
-	for _, list := range [...][]cluster.MessageView{r.view.InFlight, r.view.Lost} {
-		for i := range list {
-			if list[i].ID == id {
-				return &list[i]
-			}
-		}
-	}
-	return nil
-}
+func (r *run) message(id netsim.EventID) *cluster.MessageView { return r.view.Message(id) }
 
 // leader returns the running leader with the highest term, or None.
 func (r *run) leader() raft.ID {

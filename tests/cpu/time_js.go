@@ -1,12 +1,12 @@
-package travel
+package cpu
 
 import (
 	"syscall/js"
 	"time"
 )
 
-// processorTime returns the processor time of Node.js.
-func processorTime() time.Duration {
+// Time returns the processor time of Node.js.
+func Time() time.Duration {
 	use := js.Global().Get("process").Call("cpuUsage")
 	return time.Duration(use.Get("user").Float()+use.Get("system").Float()) * time.Microsecond
 }

@@ -1,14 +1,14 @@
 //go:build unix
 
-package paint
+package cpu
 
 import (
 	"syscall"
 	"time"
 )
 
-// processorTime returns the processor time of this process, including the garbage collector.
-func processorTime() time.Duration {
+// Time returns the processor time of this process, including the garbage collector.
+func Time() time.Duration {
 	var use syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &use); err != nil {
 		panic(err)
