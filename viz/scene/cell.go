@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"bytes"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -61,6 +63,8 @@ func (f *Frame) describeCell(s *cluster.ServerView, i raft.Index) {
 			f.addIn(name, "not there", th.Dim)
 		case other.Term != e.Term:
 			f.addIn(name, t.begin().str("other: term ").num(uint64(other.Term)).end(), th.Warning)
+		case !bytes.Equal(other.Data, e.Data):
+			f.addIn(name, "same term, other command", th.Danger)
 		case i <= o.Raft.Commit:
 			f.add(name, "the same, committed")
 		default:
