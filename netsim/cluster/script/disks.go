@@ -91,10 +91,7 @@ func (a Tear) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Tear) target() Target { return a.Servers }
 
-func (a Tear) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Tear) aim(at Target) action { return Tear{at} }
 
 // Fill fills the disks of servers: "fill s1". New writes to a full disk wait. A crash does not
 // free space.
@@ -110,10 +107,7 @@ func (a Fill) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Fill) target() Target { return a.Servers }
 
-func (a Fill) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Fill) aim(at Target) action { return Fill{at} }
 
 // Free undoes Fill: "free s1", "free all".
 type Free struct{ Servers Target }
@@ -128,10 +122,7 @@ func (a Free) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Free) target() Target { return a.Servers }
 
-func (a Free) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Free) aim(at Target) action { return Free{at} }
 
 // disk reads "5ms" or "s1 20ms".
 func (p *parser) disk() (action, *Error) {

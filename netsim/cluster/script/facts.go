@@ -200,22 +200,35 @@ func (p *parser) terms() (list []raft.Term, err *Error) {
 	}
 }
 
+// spaced returns a name in lower case, with one blank between its words.
+func spaced(name string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return r == '-' || r == '_' || isGap(r) }), " ")
+}
+
+var spacedProperties = func() (names []string) {
+	for _, name := range properties {
+		names = append(names, spaced(name))
+	}
+	return names
+}()
+
 // property reads the name of a property: in quotes, with hyphens, or as several words.
 func (p *parser) property() (string, *Error) {
-	spaced := func(s string) string {
-		return strings.Join(strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return r == '-' || r == '_' || isGap(r) }), " ")
-	}
 	t := p.next()
 	for {
 		name, begun := spaced(t.text), false
-		for _, known := range properties {
-			if spaced(known) == name {
-				return known, nil
+		for i, known := range spacedProperties {
+			rest, ok := strings.CutPrefix(known, name)
+			if ok && rest == "" {
+				return properties[i], nil
 			}
-			begun = begun || strings.HasPrefix(spaced(known), name+" ")
+			begun = begun || ok && rest[0] == ' '
 		}
 		more := p.next()
 		if !begun || t.kind != tokWord || more.kind != tokWord || spaced(more.text) == "" {
+			if p.full {
+				return "", p.fail(t, "")
+			}
 			return "", p.fail(t, unknownProperty(name))
 		}
 		t.text += " " + more.text

@@ -12,7 +12,8 @@ import (
 type form struct {
 	typed string
 	text  []byte
-	from  []int // the offset in typed of each byte of text
+	from  []int  // the offset in typed of each byte of text
+	plain []char // reused by syntax
 }
 
 // word adds a word with a blank in front, unless it is the first. at is its offset in the
@@ -111,12 +112,12 @@ var typographic = map[rune]string{
 }
 
 // syntax replaces typographic and full-width characters, and removes invisible ones. Do not use
-// it on keys, values or notes.
-func syntax(chars []char) []char {
+// it on keys, values or notes. The result is valid until the next call.
+func (f *form) syntax(chars []char) []char {
 	if !slices.ContainsFunc(chars, func(c char) bool { return c.r >= utf8.RuneSelf || c.r == 0x1b }) {
 		return chars
 	}
-	out := make([]char, 0, len(chars))
+	out := f.plain[:0]
 	for i := 0; i < len(chars); i++ {
 		c := chars[i]
 		if c.r == 0x1b && i+1 < len(chars) && chars[i+1].r == '[' { // colours of a terminal
@@ -141,5 +142,6 @@ func syntax(chars []char) []char {
 			out = append(out, c)
 		}
 	}
+	f.plain = out
 	return out
 }

@@ -155,10 +155,7 @@ func (a Isolate) check(run limits) *Error {
 
 func (a Isolate) target() Target { return a.Servers }
 
-func (a Isolate) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Isolate) aim(at Target) action { return Isolate{at} }
 
 // Bridge divides the other servers, in order, into two halves. Only this server has links to
 // both: "bridge s3".

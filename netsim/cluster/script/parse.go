@@ -122,10 +122,13 @@ func (p *parser) place(err *Error, from int) {
 // finish makes sure that the line ends here.
 func (p *parser) finish() *Error {
 	t := p.next()
-	if t.kind != tokEnd || p.err != nil {
-		return p.fail(t, "nothing more fits after `"+clip(p.line[p.start:t.off])+"`")
+	switch {
+	case t.kind == tokEnd && p.err == nil:
+		return nil
+	case p.full:
+		return p.fail(t, "")
 	}
-	return nil
+	return p.fail(t, "nothing more fits after `"+clip(p.line[p.start:t.off])+"`")
 }
 
 // prefix reads the time and the optional event number of a step.

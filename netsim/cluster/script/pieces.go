@@ -37,7 +37,7 @@ func (p piece) is(texts ...string) bool {
 
 // appendPieces splits a part of the typed line up to its comment.
 func (f *form) appendPieces(list []piece, chars []char) []piece {
-	chars = syntax(chars)
+	chars = f.syntax(chars)
 	gap := true
 	for i := 0; i < len(chars); {
 		start := i

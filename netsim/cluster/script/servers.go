@@ -77,10 +77,7 @@ func (a Crash) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Crash) target() Target { return a.Servers }
 
-func (a Crash) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Crash) aim(at Target) action { return Crash{at} }
 
 // Restart starts crashed servers with the data on their disks: "restart s1", "restart all".
 // "restart leader" is an error: a crashed server does not lead.
@@ -101,10 +98,7 @@ func (a Restart) check(run limits) *Error {
 
 func (a Restart) target() Target { return a.Servers }
 
-func (a Restart) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Restart) aim(at Target) action { return Restart{at} }
 
 // Pause freezes servers. Messages to them wait until Resume: "pause s1".
 type Pause struct{ Servers Target }
@@ -119,10 +113,7 @@ func (a Pause) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Pause) target() Target { return a.Servers }
 
-func (a Pause) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Pause) aim(at Target) action { return Pause{at} }
 
 // Resume undoes Pause: "resume s1", "resume all".
 type Resume struct{ Servers Target }
@@ -137,10 +128,7 @@ func (a Resume) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Resume) target() Target { return a.Servers }
 
-func (a Resume) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Resume) aim(at Target) action { return Resume{at} }
 
 // Timeout makes the election timers of servers expire now, at the same time:
 // "timeout s1 s2".
@@ -156,10 +144,7 @@ func (a Timeout) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Timeout) target() Target { return a.Servers }
 
-func (a Timeout) aim(at Target) action {
-	a.Servers = at
-	return a
-}
+func (Timeout) aim(at Target) action { return Timeout{at} }
 
 // Transfer makes the leader transfer its leadership to another server: "transfer s3".
 type Transfer struct{ To raft.ID }

@@ -30,10 +30,14 @@ func (p *parser) eventID() (netsim.EventID, *Error) {
 	return netsim.EventID(n), nil
 }
 
+// lacksUnit reports whether a word is a bare number whose error needs no text. That is frequent, as
+// in "5 ms" and "5 %".
+func (p *parser) lacksUnit(t token) bool { return p.full && t.text != "0" && digits(t.text) }
+
 // duration reads a duration.
 func (p *parser) duration(t token) (time.Duration, *Error) {
 	p.valueAt = t
-	if p.full && t.text != "0" && digits(t.text) { // frequent, as in "5 ms"
+	if p.lacksUnit(t) {
 		return 0, p.fail(t, "")
 	}
 	d, err := time.ParseDuration(t.lower())
@@ -82,6 +86,9 @@ func (p *parser) interval(t token) (netsim.Range, *Error) {
 // ratio reads a percentage.
 func (p *parser) ratio() (netsim.Ratio, *Error) {
 	t := p.next()
+	if p.lacksUnit(t) {
+		return 0, p.fail(t, "")
+	}
 	r, err := netsim.ParseRatio(t.lower())
 	number := strings.TrimSuffix(t.lower(), "%")
 	switch {

@@ -1,0 +1,111 @@
+package script
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+)
+
+// WriteTo writes the scenario as a file from which [Parse] reads the same Config and Steps, apart
+// from their Line. It writes all of Config, so that the file does not depend on defaults. If a
+// value is out of range or a time decreases, it returns an error and writes nothing.
+func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
+	if err := s.writable(); err != nil {
+		return 0, fmt.Errorf("scenario cannot be written: %w", err)
+	}
+	count := counter{w: w}
+	b := bufio.NewWriter(&count)
+	if format := s.Format(); format > 1 {
+		fmt.Fprintf(b, "\"%s%d\"\n", formatWords, format)
+	}
+	for _, h := range headers {
+		if value := s.Config.written(h.Name); value != "" {
+			fmt.Fprintf(b, "%s %s\n", h.Name, value)
+		}
+	}
+	if len(s.Futures) > 1 {
+		s.writeFutures(b)
+	} else if len(s.Steps) > 0 {
+		b.WriteByte('\n')
+		writeSteps(b, s.Steps)
+	}
+	err := b.Flush()
+	return count.n, err
+}
+
+// Format returns the oldest file format that can hold the scenario: 3 with expect, when, ask or
+// via, else 2 with futures, else 1.
+func (s *Scenario) Format() int {
+	all := s.Branches()
+	for _, f := range all {
+		for _, step := range f.Steps {
+			switch a := step.Action.(type) {
+			case Expect, When, Ask:
+				return 3
+			case Do:
+				if a.Via != 0 {
+					return 3
+				}
+			}
+		}
+	}
+	return min(len(all), 2)
+}
+
+func writeSteps(b *bufio.Writer, steps []Step) {
+	for _, step := range steps {
+		b.WriteString(step.String())
+		b.WriteByte('\n')
+	}
+}
+
+func (s *Scenario) writable() error {
+	if err := s.Config.Check(nil); err != nil {
+		return err
+	}
+	if err := s.checkTree(); err != nil {
+		return err
+	}
+	for _, f := range s.Branches() {
+		if err := writableSteps(f.Steps); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func writableSteps(steps []Step) error {
+	var lastAt, lastEvent Step
+	for i, step := range steps {
+		var why string
+		switch err := check(step.Action, anyRun); {
+		case err != nil:
+			why = err.Error()
+		case step.At < lastAt.At || step.At < 0 || step.At.Duration() > MaxDuration:
+			why = fmt.Sprintf("it is at %s, after a step at %s", durationString(step.At.Duration()), durationString(lastAt.At.Duration()))
+		case step.Event != 0 && step.Event < lastEvent.Event:
+			why = fmt.Sprintf("it is at event %d, after a step at event %d", step.Event, lastEvent.Event)
+		case len(step.String()) > maxLine:
+			why = fmt.Sprintf("its line is longer than %d bytes", maxLine)
+		}
+		if why != "" {
+			return fmt.Errorf("step %d: %s", i+1, why)
+		}
+		lastAt = step
+		if step.Event != 0 {
+			lastEvent = step
+		}
+	}
+	return nil
+}
+
+type counter struct {
+	w io.Writer
+	n int64
+}
+
+func (c *counter) Write(b []byte) (int, error) {
+	n, err := c.w.Write(b)
+	c.n += int64(n)
+	return n, err
+}
