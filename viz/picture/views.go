@@ -84,7 +84,5 @@ const seekEvents = 10_000
 
 // Finish completes the seek of a run, unless the context ends first.
 func Finish(ctx context.Context, run *travel.Run) error {
-	for ctx.Err() == nil && !run.Work(seekEvents) {
-	}
-	return context.Cause(ctx)
+	return until(ctx, func() bool { return run.Work(seekEvents) })
 }

@@ -44,7 +44,9 @@ type Outline struct {
 	branches []script.Future
 	passed   [][]cluster.Stop // of each complete future, including those before its fork
 	session  *cluster.Session // of the next future
-	end      netsim.Time      // of session
+	shared   int              // number of notes and questions in the steps that it shares with its parent
+	// session plays until end, and on to latest while a "when" may still add a stop or an expectation.
+	end, latest netsim.Time
 }
 
 // NewOutline returns an outline without stops. Call Work to compute them.
@@ -65,8 +67,11 @@ func (o *Outline) Work(events int) (done bool) {
 		before := o.session.Events()
 		reached := o.session.AdvanceWithin(o.end, netsim.EventID(events))
 		events -= int(o.session.Events() - before)
-		if reached || o.session.Full() != nil {
+		switch {
+		case o.session.Full() != nil, reached && (o.end >= o.latest || !waits(o.session, script.Commentary)):
 			o.finish()
+		case reached:
+			o.end = min(2*o.end+1, o.latest)
 		}
 	}
 	return o.Done()
@@ -86,13 +91,13 @@ func (o *Outline) begin() {
 		o.passed = append(o.passed, inherited)
 		return
 	}
-	o.end = 0
-	for _, st := range b.Steps {
-		switch st.Action.(type) {
-		case script.Note, script.Ask, script.Expect:
-			o.end = max(o.end, st.At)
-		case script.When:
-			o.end = max(o.end, st.At, b.Until, netsim.Time(o.header.Config.For))
+	o.shared, o.end, o.latest = 0, 0, max(b.Until, netsim.Time(o.header.Config.For))
+	for i, st := range b.Steps {
+		if _, when := st.Action.(script.When); when || script.Commentary(st.Action) {
+			o.end = st.At
+		}
+		if i < shared && stops(st.Action) {
+			o.shared++
 		}
 	}
 	sc := o.header
@@ -105,16 +110,12 @@ func (o *Outline) finish() {
 	s, future := o.session, len(o.passed)
 	all, shared := s.Stops(), 0
 	if future > 0 {
-		parent := o.passed[o.branches[future].Parent]
-		for shared < min(len(all), len(parent)) && KeyOf(all[shared]) == KeyOf(parent[shared]) {
-			shared++
-		}
+		shared = sharedStops(all, o.passed[o.branches[future].Parent], o.shared)
 	}
-	waits := slices.ContainsFunc(s.Waiting(), func(w script.When) bool { return stops(script.Final(w)) })
 	failure, failedAt := firstFailure(s)
 	for i := shared; i < len(all); i++ {
 		stop, last := Stop{Stop: all[i], Future: future}, i == len(all)-1
-		stop.Task = last && waits && stop.Ask == nil && !stop.Triggered
+		stop.Task = last && waits(s, stops) && stop.Ask == nil && !stop.Triggered
 		// The expectations at the note after a question prove its answer.
 		if last || failedAt < all[i+1].At || failedAt <= stop.At || stop.Ask != nil && failedAt == all[i+1].At {
 			stop.Failed = failure
@@ -122,6 +123,25 @@ func (o *Outline) finish() {
 		o.Stops = append(o.Stops, stop)
 	}
 	o.passed, o.session = append(o.passed, all), nil
+}
+
+// sharedStops counts the stops that a future inherits from its parent. Only so many steps with a
+// stop precede the fork; a later one may equal that of the parent by chance.
+func sharedStops(own, parent []cluster.Stop, steps int) int {
+	for i, s := range own {
+		if !s.Triggered {
+			steps--
+		}
+		if steps < 0 || i == len(parent) || KeyOf(s) != KeyOf(parent[i]) {
+			return i
+		}
+	}
+	return len(own)
+}
+
+// waits reports whether an armed "when" ends in an action of a kind.
+func waits(s *cluster.Session, kind func(script.Action) bool) bool {
+	return slices.ContainsFunc(s.Waiting(), func(w script.When) bool { return kind(script.Final(w)) })
 }
 
 // firstFailure describes the first expectation that has failed, or returns "".
@@ -134,7 +154,7 @@ func firstFailure(s *cluster.Session) (text string, at netsim.Time) {
 	return "", 0
 }
 
-// Key identifies a stop in all futures that share it.
+// Key identifies a stop in all futures that share it. Stops after a fork may also have equal keys.
 type Key struct {
 	event netsim.EventID
 	at    netsim.Time

@@ -40,6 +40,7 @@ func TestStops(t *testing.T) {
 		{"at 1ms note A;at 9ms " + ask + ";at 50ms expect s2 leads;at 50ms note B", "", "A0 Q0 failed B0 failed "},
 		{"at 1ms note A;at 50ms note B", "at 1ms note A;at 9ms crash s1;at 20ms note C", "A0 B0 C1 "},
 		{"at 1ms note A;at 50ms note B", "at 1ms note A;at 9ms crash s1", "A0 B0 "},
+		{"at 1ms crash s2;at 1ms note A", "at 1ms crash s3;at 1ms note A", "A0 A1 "},
 	} {
 		sc := parse(t, c.steps)
 		if c.second != "" {
@@ -93,5 +94,15 @@ func TestALessonOfFormat3KeepsItsStops(t *testing.T) {
 	failed := func(s lecture.Stop) bool { return s.Failed != "" }
 	if err != nil || len(stops) != 10 || stops[3].Ask == nil || !stops[9].Task || slices.ContainsFunc(stops, failed) {
 		t.Errorf("the stops are %+v, %v", stops, err)
+	}
+}
+
+func TestTheSearchEndsWhenNoStopCanFollow(t *testing.T) {
+	for _, when := range []string{"when s2 leads crash s2", "when s1 leads note B"} {
+		sc := parse(t, "at 1ms note A;at 1ms "+when)
+		sc.Config.For = script.MaxDuration
+		if o := lecture.NewOutline(code, sc); !o.Work(5000) {
+			t.Errorf("%s: the search continues", when)
+		}
 	}
 }

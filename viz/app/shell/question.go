@@ -98,5 +98,8 @@ func (i predict) apply(m *model) {
 	}
 }
 
-// explained reports whether a note follows a question. Otherwise the reply comes at once.
-func (t *talk) explained(stop int) bool { return stop+1 < len(t.stops) && t.stops[stop+1].Ask == nil }
+// explained reports whether a note other than a task follows a question. Otherwise the reply comes
+// at once.
+func (t *talk) explained(stop int) bool {
+	return stop+1 < len(t.stops) && t.stops[stop+1].Ask == nil && !t.stops[stop+1].Task
+}

@@ -143,7 +143,7 @@ func (m *model) describe(name, text string) {
 	if i := slices.IndexFunc(m.library.all, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
 		m.origin = origin{m.library.all[i], true, err != nil || !reflect.DeepEqual(own.Config, m.base.Config)} // flags may change it
-	} else if file := scenarios.New(name, text); file.Lesson() || m.talk.asks {
+	} else if file := scenarios.New(name, m.base.Source.Text); file.Lesson() || m.talk.asks { // the decoded text
 		m.origin.file = file
 	}
 	if m.origin.file.Summary() != "" {

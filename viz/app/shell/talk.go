@@ -18,10 +18,10 @@ import (
 type talk struct {
 	outline *lecture.Outline // nil if the scenario has no stops
 	stops   []lecture.Stop
-	index   map[lecture.Key]int
-	futures []*travel.Future // of the scenario, by lecture.Stop.Future
-	asks    bool             // the scenario has a question
-	closed  bool             // the user has left the stops
+	index   map[lecture.Key][]int // futures may have equal stops
+	futures []*travel.Future      // of the scenario, by lecture.Stop.Future
+	asks    bool                  // the scenario has a question
+	closed  bool                  // the user has left the stops
 
 	answers map[int]int // the choice for a question, or unanswered, by stop
 	open    int         // the first question that is not in answers, or noStop
@@ -57,7 +57,7 @@ func (m *model) beginTalk() {
 	}
 	t := &m.talk
 	t.outline, t.futures, t.asks = lecture.NewOutline(m.code, m.base), m.travel.Futures(), asks
-	t.index, t.answers = map[lecture.Key]int{}, map[int]int{}
+	t.index, t.answers = map[lecture.Key][]int{}, map[int]int{}
 	if asks { // the timeline must not show an answer in the meantime
 		m.findStops(mostEvents)
 	} else {
@@ -75,7 +75,8 @@ func (m *model) findStops(events int) bool {
 	known := len(t.stops)
 	t.stops = t.outline.Stops
 	for i := known; i < len(t.stops); i++ {
-		t.index[lecture.KeyOf(t.stops[i].Stop)] = i
+		key := lecture.KeyOf(t.stops[i].Stop)
+		t.index[key] = append(t.index[key], i)
 	}
 	m.conceal()
 	return len(t.stops) > known
@@ -123,11 +124,23 @@ func (m *model) inLesson() bool { return m.talk.on() && m.origin.file.Lesson() }
 func (r *run) stop() (at int, later []cluster.Stop) {
 	passed := r.world.Stops()
 	for n, s := range slices.Backward(passed) {
-		if i, ok := r.talk.index[lecture.KeyOf(s)]; ok {
-			return i, passed[n+1:]
+		if equal := r.talk.index[lecture.KeyOf(s)]; equal != nil {
+			return r.talk.nearest(equal, r.travel.Current()), passed[n+1:]
 		}
 	}
 	return noStop, passed
+}
+
+// nearest returns, of equal stops, the one in a future or in its nearest ancestor.
+func (t *talk) nearest(equal []int, f *travel.Future) int {
+	for ; f != nil; f = f.Parent() {
+		for _, stop := range equal {
+			if t.future(stop) == f {
+				return stop
+			}
+		}
+	}
+	return equal[0]
 }
 
 // atStop reports whether the playhead rests at a stop.
@@ -177,7 +190,7 @@ func (r *run) keepStops() {
 	}
 }
 
-// explainsViolations reports whether the stops, and not an alarm, tell of violations.
+// explainsViolations reports whether the stops, and not an alarm, report violations.
 func (m *model) explainsViolations() bool {
 	_, task := m.task()
 	return task || m.talk.on() && !m.strayed() && (m.inLesson() || m.presenting || m.talk.bound != noStop)
@@ -208,4 +221,7 @@ func (r *run) switchedRule(from, to netsim.EventID) bool {
 	return false
 }
 
-func switchesRule(a script.Action) bool { return a.Verb() == "without" || a.Verb() == "with" }
+func switchesRule(a script.Action) bool {
+	verb := script.Final(a).Verb()
+	return verb == "without" || verb == "with"
+}

@@ -297,3 +297,52 @@ func TestATaskReportsItsState(t *testing.T) {
 	r.key("J")
 	r.find("caption/lead", "needs its own rules")
 }
+
+func TestFuturesMayHaveTheSameNote(t *testing.T) {
+	r := open(t, wide)
+	r.Apply(Open{"same.txt", `"needs raftarium format 3"
+workload none
+future 1
+at 1ms note Start.
+at 5ms crash s1
+at 5ms note One is down.
+future 2 from 1 at 2ms
+at 5ms crash s2
+at 5ms note One is down.
+future 3 from 1 at 2ms
+at 5ms crash s3
+at 5ms note One is down.
+`})
+	for stop := range 4 {
+		r.key("PageDown")
+		r.restsAt(stop)
+	}
+}
+
+func TestAQuestionBeforeATaskHasItsReply(t *testing.T) {
+	r := open(t, wide)
+	r.Apply(Open{"quiz.txt", strings.Replace(quiz, "at 300ms note Nothing commits.\n", "", 1)})
+	r.Apply(toStop(quizAsk))
+	r.restsAt(quizAsk)
+	r.key("1")
+	r.playOn()
+	r.find("caption/more/", "It is alone.")
+}
+
+func TestATriggeredSwitchOfARuleCompletesNoTask(t *testing.T) {
+	r := open(t, wide).quizAt(quizTask)
+	r.must(errors.Join(r.Do("when s1 leads without persistent-vote"), r.Do("restart s2"), r.Pass(time.Second)))
+	r.tick(1)
+	r.find("caption/lead", "needs its own rules")
+}
+
+func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(quiz, ""), "\x00") + "\x00"
+	for _, text := range []string{utf16, "Here it is:\n```\n" + quiz + "```\n"} {
+		r := open(t, wide)
+		r.do(Tick{Files: []File{{Name: "mine.txt", Text: text}}})
+		if hints := r.origin.file.Hints(); r.name != "Quiz" || !r.inLesson() || len(hints) != 1 {
+			t.Errorf("%.12q has the title %q and the hints %q", text, r.name, hints)
+		}
+	}
+}

@@ -57,10 +57,9 @@ func (s *Shell) drawTopWide(f frame) {
 	share := s.button("link", "")
 	share.Icon, share.Key = draw.IconLink, ""
 	clockW, endW := s.clockWidth(18), float32(0)
-	switch {
-	case top.W < 1200:
+	if top.W < 1200 {
 		share.IconOnly = true
-	default:
+	} else {
 		share.Label, endW = "Copy link", 84
 	}
 	talk := ui.Button{ID: command("present").node, Label: "Present", Icon: draw.IconScreen, IconOnly: top.W < 1400}
