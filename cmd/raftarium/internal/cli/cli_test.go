@@ -180,16 +180,6 @@ func TestARunIsInterruptedWithinAMomentOfVirtualTime(t *testing.T) {
 	}
 }
 
-func TestTheReplayCommandSurvivesAShell(t *testing.T) {
-	for arg, want := range map[string]string{
-		"plain-1.txt": "plain-1.txt", "5%": "5%", "": "''", "two words": "'two words'", "it's": `'it'\''s'`, "$(rm)": "'$(rm)'",
-	} {
-		if got := Quote(arg); got != want {
-			t.Errorf("Quote(%q) = %s, want %s", arg, got, want)
-		}
-	}
-}
-
 func TestRulesAreListedWithNothingMissing(t *testing.T) {
 	_, stdout, _ := command(t.Context(), program(), "", false, "rules", "--json")
 	var list []map[string]any

@@ -43,7 +43,7 @@ type whenJSON struct {
 	Action    string   `json:"action"`
 	Triggered bool     `json:"triggered"`
 	Seconds   *float64 `json:"at_seconds,omitempty"`
-	Error     string   `json:"error,omitempty"` // why the action was refused
+	Error     string   `json:"error,omitempty"` // the reason for a refused action
 
 	from netsim.Time
 	task bool // it waits for the student

@@ -50,7 +50,7 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 			return nil, fmt.Errorf("checking %s: %w", file, err)
 		}
 		if warning != "" {
-			fmt.Fprintf(s.Err, "warning: %s: %s; see `run` for this file\n", file, warning)
+			fmt.Fprintf(s.Err, "warning: %s: %s; see `run` for this file\n", script.Visible(file), warning)
 		}
 		course = append(course, web.Scenario{Name: name, Text: sc.Source.Text})
 	}

@@ -177,17 +177,6 @@ func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {
 	return strings.Join(words, " ")
 }
 
-// Quote quotes an argument for a shell if necessary.
-func Quote(s string) string {
-	plain := func(r rune) bool {
-		return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("-_./,:%", r)
-	}
-	if s != "" && strings.IndexFunc(s, func(r rune) bool { return !plain(r) }) < 0 {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-}
-
 // override applies the flags that correspond to header lines.
 func (o *runOptions) override(c *script.Config, changed func(string) bool) error {
 	var wrong []error

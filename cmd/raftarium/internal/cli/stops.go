@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// lessonSummary tells an author how the interface will present a file.
+// lessonSummary counts the stops of a file, and has remarks on its tasks for the author.
 type lessonSummary struct {
 	stops, questions, tasks uint64
 	hints                   int

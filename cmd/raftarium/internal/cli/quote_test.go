@@ -1,0 +1,28 @@
+package cli
+
+import "testing"
+
+func TestTheReplayCommandSurvivesAShell(t *testing.T) {
+	for _, c := range []struct{ arg, unix, windows string }{
+		{"plain-1.txt", "plain-1.txt", "plain-1.txt"},
+		{"5%", "5%", "5%"},
+		{"", "''", `""`},
+		{"two words", "'two words'", `"two words"`},
+		{"it's", `'it'\''s'`, `"it's"`},
+		{"$(rm)", "'$(rm)'", "'$(rm)'"},
+		{"it's $5", `'it'\''s $5'`, "'it''s $5'"},
+		{`C:\my labs\`, `'C:\my labs\'`, `"C:\my labs/"`},
+	} {
+		if unix, windows := quoteFor("linux", c.arg), quoteFor("windows", c.arg); unix != c.unix || windows != c.windows {
+			t.Errorf("%q becomes %s and %s, want %s and %s", c.arg, unix, windows, c.unix, c.windows)
+		}
+	}
+}
+
+func TestAWindowsCommandDoesNotBeginWithAQuote(t *testing.T) {
+	for path, want := range map[string]string{`.\r.exe`: `.\r.exe`, `C:\Ann Lee\(1)\r.exe`: `C:\Ann" "Lee"\("1")"\r.exe`} {
+		if got := quoteProgramFor("windows", path); got != want {
+			t.Errorf("%s becomes %s, want %s", path, got, want)
+		}
+	}
+}
