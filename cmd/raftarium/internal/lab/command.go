@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -165,7 +166,7 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 			return fmt.Errorf("--out: %w", err)
 		}
 	}
-	o.Record, o.Program = o.open || o.Out != "", program()
+	o.Record, o.Program = o.open || o.Out != "", program(os.Args[0])
 	o.Out = cmp.Or(o.Out, exercise.Scratch("raftarium-lab", o.Tree.Root))
 	return err
 }
@@ -200,10 +201,15 @@ func (o *flags) checkNumbers(f *pflag.FlagSet) error {
 	return nil
 }
 
-// program returns the command that starts this program again.
-func program() string {
-	if !strings.Contains(filepath.Dir(os.Args[0]), "go-build") {
-		return cli.Quote(os.Args[0])
+// program returns the command that starts the program at a path again.
+func program(path string) string {
+	// PowerShell passes the full path of a program in PATH.
+	name := strings.TrimSuffix(filepath.Base(path), ".exe")
+	if found, err := exec.LookPath(name); err == nil && cli.SameFile(found, path) {
+		path = name
+	}
+	if !strings.Contains(filepath.Dir(path), "go-build") {
+		return cli.QuoteProgram(path)
 	}
 	if _, err := os.Stat("cmd/raftarium"); err == nil {
 		return "go run ./cmd/raftarium"

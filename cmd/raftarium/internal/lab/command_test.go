@@ -52,17 +52,3 @@ func TestStepsSurviveTheirText(t *testing.T) {
 		}
 	})
 }
-
-func TestOutputLosesPathsAndTheAccountName(t *testing.T) {
-	s := newScrubber("/Users/Ann Lee/src", "/Users/Ann Lee", "ann")
-	for text, want := range map[string]string{
-		"at /Users/Ann Lee/src/raft/raft.go:7":    "at raft/raft.go:7",
-		"read /Users/Ann Lee/notes and /etc/x":    "read <path> and <path>",
-		`log=C:\Users\ann\x.txt`:                  "log=<path>",
-		"\x1b[31mann\x1b[0m cannot get 2/3 or /5": "<user> cannot get 2/3 or /5",
-	} {
-		if got := s.text(text); got != want {
-			t.Errorf("%q becomes %q, want %q", text, got, want)
-		}
-	}
-}

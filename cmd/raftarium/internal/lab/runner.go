@@ -117,7 +117,8 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	if err := cmd.Run(); cmd.ProcessState == nil || ctx.Err() != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
-	if cmd.ProcessState.String() == "signal: interrupt" { // Ctrl+C can reach it before this process
+	// Ctrl+C can reach it before this process. The second form is that of Windows.
+	if end := cmd.ProcessState.String(); end == "signal: interrupt" || end == "exit status 0xc000013a" {
 		return nil, errInterrupted
 	}
 	// A process that dies leaves an incomplete tape, or none. Its output then has the reason.

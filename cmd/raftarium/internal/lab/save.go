@@ -5,14 +5,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
-	"raftarium/netsim/cluster/script"
 )
 
 // outputPerMinute limits the student's output in a recording, in bytes. The last lines stay.
@@ -95,54 +93,4 @@ func untilFailure(o *outcome) []tape.Event {
 		}
 	}
 	return o.events[:end]
-}
-
-// scrubber removes paths outside the tree, the account name and terminal codes from a text.
-type scrubber struct {
-	known                 *strings.Replacer
-	colors, path, account *regexp.Regexp
-}
-
-func (r *runner) scrubber() scrubber {
-	home, _ := os.UserHomeDir() // without one, there is none to remove
-	return newScrubber(r.Tree.Root, home, cmp.Or(os.Getenv("USER"), os.Getenv("USERNAME"), filepath.Base(home)))
-}
-
-func newScrubber(root, home, account string) scrubber {
-	pairs := []string{root + string(filepath.Separator), "", filepath.ToSlash(root) + "/", ""}
-	if len(home) > 1 { // it may contain spaces, which end other paths
-		pairs = append(pairs, home, "/home/_", filepath.ToSlash(home), "/home/_")
-	}
-	s := scrubber{
-		known: strings.NewReplacer(pairs...), colors: regexp.MustCompile(`\x1b\[[0-9;]*[a-zA-Z]`),
-		path: regexp.MustCompile(`(^|[\s"'=:,(\[{])(?:[A-Za-z]:[\\/]|\\\\|/+[\pL_.])[^\s"')\]}]*`),
-	}
-	if len(account) > 1 {
-		s.account = regexp.MustCompile(`(^|[^\pL\d])` + regexp.QuoteMeta(account) + `($|[^\pL\d])`)
-	}
-	return s
-}
-
-func (s scrubber) withoutPaths(text string) string {
-	text = s.known.Replace(s.colors.ReplaceAllString(text, ""))
-	return script.Visible(s.path.ReplaceAllString(strings.ReplaceAll(text, "\t", " "), "$1<path>"))
-}
-
-func (s scrubber) text(text string) string {
-	if text = s.withoutPaths(text); s.account == nil {
-		return text
-	}
-	return s.account.ReplaceAllString(text, "$1<user>$2")
-}
-
-// finding leaves the account name in the evidence alone: it may also be the name of a package.
-func (s scrubber) finding(f *tape.Finding) *tape.Finding {
-	c := *f
-	c.Text, c.Lines = s.text(f.Text), nil
-	for _, line := range f.Lines {
-		if line != "" {
-			c.Lines = append(c.Lines, s.withoutPaths(line))
-		}
-	}
-	return &c
 }

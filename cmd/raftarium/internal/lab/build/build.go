@@ -9,16 +9,13 @@ import (
 	"fmt"
 	"go/ast"
 	"go/types"
-	"go/version"
 	"io/fs"
 	"maps"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"time"
 
 	"raftarium/cmd/raftarium/internal/lab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -53,39 +50,18 @@ type Program struct {
 // CompileError has the compiler's messages, with file names relative to the root of the tree.
 type CompileError struct{ Messages string }
 
-// Error returns the messages below a heading.
-func (e *CompileError) Error() string { return "the code does not compile:\n" + e.Messages }
-
-type goEnv struct{ GOROOT, GOMODCACHE, GOVERSION string }
-
-func (t *Tree) goCommand(ctx context.Context, args ...string) (*exec.Cmd, error) {
-	cmd, err := gotool.Command(ctx, t.Root, []string{"GOPROXY=off", "GOWORK=off", "GOFLAGS=-buildvcs=false", "PWD=" + t.Root}, args...)
-	if err == nil {
-		cmd.WaitDelay = time.Second
-	}
-	return cmd, err
-}
-
-func (t *Tree) toolchain(ctx context.Context) (env goEnv, err error) {
-	cmd, err := t.goCommand(ctx, "env", "-json", "GOROOT", "GOMODCACHE", "GOVERSION")
-	if err != nil {
-		return env, err
-	}
-	var messages strings.Builder
-	cmd.Stderr = &messages
-	out, err := cmd.Output()
-	if err = cmp.Or(err, json.Unmarshal(out, &env)); err != nil {
-		return env, fmt.Errorf("virtual time needs Go 1.26 or later (https://go.dev/dl), but `go env` fails: %w\n%s", err, strings.TrimSpace(messages.String()))
-	}
-	if v := regexp.MustCompile(`go1\.\d+`).FindString(env.GOVERSION); version.Compare(v, "go1.26") < 0 {
-		return env, fmt.Errorf("virtual time needs Go 1.26 or later (https://go.dev/dl), but the go command is %s; your go.mod can stay as it is", cmp.Or(v, "older"))
-	}
-	return env, nil
+// Error returns the messages below a heading, without the control characters of quoted code.
+func (e *CompileError) Error() string {
+	return "the code does not compile:\n" + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
 }
 
 // Build compiles the test program. It downloads nothing.
 func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
-	env, err := t.toolchain(ctx)
+	var err error
+	if o.Temp, err = filepath.Abs(o.Temp); err != nil { // the go command runs in another folder
+		return nil, err
+	}
+	tools, err := findToolchain(ctx, t.Root, o.Temp)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +69,7 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	edited := repeatableRuntime(env)
+	edited := tools.repeatableRuntime()
 	maps.Copy(files, edited)
 	overlay, backing, err := writeOverlay(o.Temp, files)
 	if err != nil {
@@ -110,7 +86,7 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 	if mod, _ := os.ReadFile(t.modFile); !regexp.MustCompile(`(?m)^go\s+1\.(2[1-9]|[3-9]\d)`).Match(mod) {
 		args = append(args, "-gcflags="+t.prefix+"/...=-lang=go1.21")
 	}
-	cmd, err := t.goCommand(ctx, append(args, "./"+o.Package)...)
+	cmd, err := tools.command(ctx, t.Root, append(args, "./"+o.Package)...)
 	if err != nil {
 		return nil, err
 	}
@@ -213,13 +189,13 @@ func writeOverlay(dir string, files map[string]string) (name string, backing map
 // explain turns the output of a failed build into an error.
 func (t *Tree) explain(out string, backing map[string]string) error {
 	// The hooks shift the columns, so these are omitted.
-	place := regexp.MustCompile(`^(\s*)(.+?\.go):(\d+)(:\d+)?`)
+	place := regexp.MustCompile(`(^\s*| at )(.+?\.go):(\d+)(:\d+)?`)
 	var lines []string
 	ours, theirs := false, false
 	for line := range strings.Lines(out) {
-		if m := place.FindStringSubmatch(line); m != nil {
+		for _, m := range place.FindAllStringSubmatch(line, -1) {
 			name := filepath.ToSlash(strings.TrimPrefix(cmp.Or(backing[filepath.Base(m[2])], m[2]), t.Root+string(filepath.Separator)))
-			line = m[1] + name + ":" + m[3] + line[len(m[0]):]
+			line = strings.Replace(line, m[0], m[1]+name+":"+m[3], 1)
 			ours, theirs = ours || job.OfCourse(name), theirs || !job.OfCourse(name)
 		}
 		if !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "go: downloading") && len(lines) < 20 {

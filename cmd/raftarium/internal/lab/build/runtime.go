@@ -47,15 +47,14 @@ func bubbleRand(use int) uint64 {
 `
 
 // repeatableRuntime returns the edited files of the runtime. It returns nil for a version of Go
-// that the edits were not tested with, and for a toolchain in the module cache, where the go
-// command allows no overlay.
-func repeatableRuntime(env goEnv) map[string]string {
-	if rel, err := filepath.Rel(env.GOMODCACHE, env.GOROOT); err == nil && filepath.IsLocal(rel) || !strings.HasPrefix(env.GOVERSION, "go1.26") {
+// that the edits were not tested with or do not fit, and where the go command allows no overlay.
+func (c *toolchain) repeatableRuntime() map[string]string {
+	if c.inModuleCache() || c.release() != leastGo {
 		return nil
 	}
 	files := map[string]string{}
 	for _, e := range runtimeEdits {
-		name := filepath.Join(env.GOROOT, "src", "runtime", e.file)
+		name := filepath.Join(c.GOROOT, "src", "runtime", e.file)
 		if files[name] == "" {
 			text, err := os.ReadFile(name)
 			if err != nil {

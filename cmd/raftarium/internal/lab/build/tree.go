@@ -3,6 +3,7 @@
 package build
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"go/ast"
@@ -50,14 +51,21 @@ func exists(elem ...string) bool {
 	return err == nil
 }
 
-// folders lists dir and the folders below it, to a depth of 3.
+func sameFolder(a, b string) bool {
+	x, errA := os.Stat(a)
+	y, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(x, y)
+}
+
+// folders lists dir and the folders below it, to a depth of 3. A zip file from macOS repeats all
+// folders below __MACOSX.
 func folders(dir string) (list []string) {
 	// The function returns no error: a folder that cannot be read has no lab.
 	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || !d.IsDir() {
 			return nil
 		}
-		if name != "." && (d.Name()[0] == '.' || d.Name() == "vendor" || strings.Count(name, "/") > 2) || len(list) > 5000 {
+		if name != "." && (d.Name()[0] == '.' || d.Name() == "vendor" || d.Name() == "__MACOSX" || strings.Count(name, "/") > 2) || len(list) > 5000 {
 			return fs.SkipDir
 		}
 		list = append(list, name)
@@ -94,34 +102,57 @@ func Find(dir string) (*Tree, error) {
 		return nil, fmt.Errorf("%q is not a folder: name the folder of your Raft, like 6.5840/src/raft1", dir)
 	}
 	dir, err := filepath.Abs(dir)
-	if err == nil {
-		dir, err = filepath.EvalSymlinks(dir)
-	}
 	if err != nil {
 		return nil, err
+	}
+	if target, err := filepath.EvalSymlinks(dir); err == nil { // it fails on some Windows drives
+		dir = target
 	}
 	t := &Tree{set: token.NewFileSet(), packages: map[string][]*file{}, prefix: "lab"}
 	if t.Root, err = findRoot(dir); err != nil {
 		return nil, err
 	}
-	if rel, err := filepath.Rel(t.Root, dir); err == nil && filepath.IsLocal(rel) && rel != "." {
-		t.Given = filepath.ToSlash(rel)
-	}
+	t.Given = t.packageIn(dir)
 	if err := t.findRaft(); err != nil {
 		return nil, err
 	}
 	for _, pkg := range []string{t.Raft, t.Given, "labrpc"} {
-		if exists(t.Root, pkg, "go.mod") {
+		if pkg != "." && exists(t.Root, pkg, "go.mod") {
 			return nil, fmt.Errorf("%s has its own go.mod, but your Raft and labrpc must be in one module: keep only the go.mod in %s", pkg, t.Root)
 		}
 	}
-	for up, below := t.Root, ""; up != filepath.Dir(up); up, below = filepath.Dir(up), path.Join(filepath.Base(up), below) {
-		if name := gotool.Name(up); name != "" {
-			t.prefix, t.modFile = path.Join(name, below), filepath.Join(up, "go.mod")
-			break
+	t.findModule()
+	return t, nil
+}
+
+// findModule looks for the go.mod of the tree. One above a folder like "my labs" belongs to other
+// code, because no import path can contain that name.
+func (t *Tree) findModule() {
+	importable := regexp.MustCompile(`^[\w.~+-]+$`)
+	up, below := t.Root, ""
+	for !exists(up, "go.mod") {
+		if up == filepath.Dir(up) || !importable.MatchString(filepath.Base(up)) {
+			return
+		}
+		up, below = filepath.Dir(up), path.Join(filepath.Base(up), below)
+	}
+	// The go command reports a go.mod without a name.
+	t.prefix, t.modFile = path.Join(cmp.Or(gotool.Name(up), t.prefix), below), filepath.Join(up, "go.mod")
+}
+
+// packageIn returns the package in a folder below Root, or "". The name has the spelling of the
+// disk and the imports: on macOS, dir can differ from it in case.
+func (t *Tree) packageIn(dir string) string {
+	rel, err := filepath.Rel(t.Root, dir)
+	if err != nil || !filepath.IsLocal(rel) || rel == "." {
+		return ""
+	}
+	for _, pkg := range folders(t.Root) {
+		if sameFolder(filepath.Join(t.Root, pkg), dir) {
+			return pkg
 		}
 	}
-	return t, nil
+	return filepath.ToSlash(rel)
 }
 
 func (t *Tree) findRaft() error {
@@ -236,8 +267,8 @@ func (t *Tree) local(from string, spec *ast.ImportSpec) string {
 	if strings.HasPrefix(name, ".") {
 		return path.Join(from, name)
 	}
-	if rest, ok := strings.CutPrefix(name, t.prefix+"/"); ok {
-		return rest
+	if rest, ok := strings.CutPrefix(name+"/", t.prefix+"/"); ok {
+		return path.Clean(rest)
 	}
 	if t.modFile == "" {
 		name = strings.TrimPrefix(strings.TrimPrefix(name, "6.824/"), "6.5840/")
