@@ -170,6 +170,9 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 			if c.rule == job.Panic && o.Failure.Server == tape.None {
 				t.Error("the panic names no server")
 			}
+			if copied := slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Site == tape.Copy }); c.bug == "unsaved-vote" && !copied {
+				t.Error("the repeated request is not marked as a duplicate")
+			}
 			expectPlayback(t, r, o)
 		})
 	}

@@ -16,6 +16,9 @@ const (
 	Unknown = -2 // the value could not be read
 )
 
+// Copy is the Site of a Send that the network makes: a duplicate of an earlier message.
+const Copy = "duplicate"
+
 // Kind is the type of an event.
 type Kind uint8
 

@@ -37,7 +37,7 @@ func (j *judge) standstill() (lines []string) {
 		return append(lines, "no server has sent an RPC")
 	}
 	for _, e := range slices.Backward(j.sent) {
-		if e.Message.Request == tape.None {
+		if e.Message.Request == tape.None && e.Site != tape.Copy {
 			return append(lines, j.fact(e, e.Site, "sends the last request"))
 		}
 	}

@@ -167,7 +167,9 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 	d.net.promised = func(c *call, reply reflect.Type) {
 		if c.request.RPC == rpc && (rpc == tape.RequestVote || c.request.Count() > 0) {
 			d.net.promised = nil
-			repeat = func() { c.Call(c.method, c.args.Interface(), reflect.New(reply).Interface()) }
+			repeat = func() {
+				c.call(c.method, c.args.Interface(), reflect.New(reply).Interface(), func() string { return tape.Copy })
+			}
 			after(time.Microsecond, func() { promised <- c.peer })
 		}
 	}
