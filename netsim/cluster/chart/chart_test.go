@@ -233,3 +233,30 @@ func TestTheFactsOfAFutureWithoutServers(t *testing.T) {
 	expect(3*second, "C1", "gave up x=b")
 	expect(3*second, "Value of x", "no server runs")
 }
+
+func TestAnUndecidedKeyDoesNotHideAViolation(t *testing.T) {
+	const stale = `clients 2
+workload none
+reads index
+without confirm-before-read check-quorum
+at 0s timeout s1
+at 100ms put c1 good 1
+at 200ms isolate s1
+at 2s put c2 bad 1
+at 4s get c1 bad`
+	run := open(stale, 5*second, travel.Options{})
+	for key, want := range map[string]check.Answer{"bad": check.No, "good": check.Unknown} {
+		var h Histories
+		finish := func() {
+			for !h.Load(run, run.End(), "", 500) {
+			}
+		}
+		finish()
+		// A real search that gives up takes too long for this test.
+		h.Shown.Linearizable = check.Unknown
+		h.next, h.Shown, h.suspects = h.Shown, nil, []string{key}
+		if finish(); h.Shown.Linearizable != want {
+			t.Errorf("before the key %q: %s, want %s", key, h.Shown.Linearizable, want)
+		}
+	}
+}

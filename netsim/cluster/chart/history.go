@@ -19,19 +19,20 @@ type Histories struct {
 	// End is the instant that Shown describes.
 	End travel.Moment
 
-	future   *travel.Future
-	key      string
-	replay   *travel.Replay
-	goal     travel.Moment // of the work in progress; zero if there is none
-	next     *check.KeyHistory
-	suspects []string // further keys to try
+	future    *travel.Future
+	key       string
+	replay    *travel.Replay
+	goal      travel.Moment // of the work in progress; zero if there is none
+	next      *check.KeyHistory
+	suspects  []string          // further keys to try
+	undecided *check.KeyHistory // the first of these on which the search has given up
 }
 
 // stepsPerEvent is the number of steps of a search that take as long as one event.
 const stepsPerEvent = 16
 
 // Load works on the history of a key up to a computed instant, and reports whether Shown is up to
-// date. The key "" selects one that is not linearizable, or else the first.
+// date. The key "" selects one that is not linearizable, or else an undecided one, or else the first.
 func (h *Histories) Load(run *travel.Run, end travel.Moment, key string, budget int) (done bool) {
 	if h.future != run.Current() || key != h.key || end.Events < max(h.End.Events, h.goal.Events) {
 		*h = Histories{future: run.Current(), key: key, replay: h.replay}
@@ -52,11 +53,17 @@ func (h *Histories) Load(run *travel.Run, end travel.Moment, key string, budget 
 	if !h.next.Work(budget * stepsPerEvent) {
 		return false
 	}
-	if h.next.Linearizable == check.Yes && len(h.suspects) > 0 {
+	if h.next.Linearizable == check.Unknown && h.undecided == nil {
+		h.undecided = h.next
+	}
+	if h.next.Linearizable != check.No && len(h.suspects) > 0 {
 		h.next, h.suspects = h.replay.Judge().KeyHistory(h.suspects[0]), h.suspects[1:]
 		return false
 	}
-	h.Shown, h.End, h.next, h.goal = h.next, h.goal, nil, travel.Moment{}
+	if h.next.Linearizable != check.No && h.undecided != nil {
+		h.next = h.undecided
+	}
+	h.Shown, h.End, h.next, h.undecided, h.goal = h.next, h.goal, nil, nil, travel.Moment{}
 	return h.End == end
 }
 
