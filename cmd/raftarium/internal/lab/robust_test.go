@@ -95,7 +95,8 @@ func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
 	replaceGo(t, fmt.Sprintf(`echo '{"GOVERSION": "go1.22.12", "GOMODCACHE": %q, "GOOS": %q, "GOARCH": %q}'`, cache, env[1], env[2]))
 	dir := writeFiles(t, edited(t, "course/labrpc", "labrpc"), "../../go.mod", "module other", "raft/bom.go", "\ufeffpackage raft\r\n")
 	os.Remove(filepath.Join(dir, "go.mod"))
-	expectOutput(t, []string{dir, "--test", "election", "--seed", "1", "--json"}, 0, `"repeatable": true`)
+	t.Setenv("BUG", "exit")
+	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)", "runs with one seed can differ")
 }
 
 // One build serves both cases, because an edited runtime with the race detector compiles slowly.

@@ -61,7 +61,7 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 	if o.Temp, err = filepath.Abs(o.Temp); err != nil { // the go command runs in another folder
 		return nil, err
 	}
-	tools, err := findToolchain(ctx, t.Root, o.Temp)
+	tools, err := findToolchain(ctx, t.Root)
 	if err != nil {
 		return nil, err
 	}

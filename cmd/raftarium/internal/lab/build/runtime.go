@@ -47,7 +47,8 @@ func bubbleRand(use int) uint64 {
 `
 
 // repeatableRuntime returns the edited files of the runtime. It returns nil for a version of Go
-// that the edits were not tested with or do not fit, and where the go command allows no overlay.
+// that the edits were not tested with or do not fit, and for a toolchain in the module cache, where
+// the go command allows no overlay.
 func (c *toolchain) repeatableRuntime() map[string]string {
 	if c.inModuleCache() || c.release() != leastGo {
 		return nil

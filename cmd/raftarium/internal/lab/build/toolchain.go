@@ -21,17 +21,15 @@ const (
 	needsGo = "virtual time needs Go 1.26 or later (https://go.dev/dl)"
 )
 
-// toolchain describes the Go installation for a build. `go env` sets the exported fields.
+// toolchain describes the Go installation for a build. `go env` sets the fields.
 type toolchain struct {
 	GOROOT, GOMODCACHE, GOVERSION, GOOS, GOARCH, GOEXE string
-
-	downloaded bool // it is in the module cache, and the go command in PATH may be another one
 }
 
 // findToolchain returns the toolchain of the go command in a folder. If that is too old, it looks
 // in the module cache: an old go command has downloaded a new one to install raftarium, but does not
-// use it for the course's go.mod. The result is valid while the folder temp exists.
-func findToolchain(ctx context.Context, dir, temp string) (c toolchain, err error) {
+// use it for the course's go.mod.
+func findToolchain(ctx context.Context, dir string) (c toolchain, err error) {
 	cmd, err := c.command(ctx, dir, "env", "-json", "GOROOT", "GOMODCACHE", "GOVERSION", "GOOS", "GOARCH", "GOEXE")
 	if err != nil {
 		return c, err
@@ -45,11 +43,6 @@ func findToolchain(ctx context.Context, dir, temp string) (c toolchain, err erro
 	if v := c.release(); version.Compare(v, leastGo) < 0 && !c.selectDownloaded() {
 		return c, fmt.Errorf("%s, but the go command is %s; your go.mod can stay as it is", needsGo, cmp.Or(v, "older"))
 	}
-	// The go command accepts no overlay below the path of the module cache, because it does not read
-	// the imports of those files again. The edits of the runtime change no imports.
-	if c.downloaded = c.inModuleCache(); c.downloaded {
-		c.GOROOT = alias(c.GOROOT, filepath.Join(temp, "go"))
-	}
 	return c, nil
 }
 
@@ -61,7 +54,6 @@ func (c *toolchain) inModuleCache() bool {
 }
 
 // selectDownloaded switches to a toolchain in the module cache that is new enough, if there is one.
-// The order of names puts the release of the runtime edits first.
 func (c *toolchain) selectDownloaded() bool {
 	dir := filepath.Join(c.GOMODCACHE, "golang.org")
 	entries, _ := os.ReadDir(dir) // the cache may not exist
@@ -75,18 +67,6 @@ func (c *toolchain) selectDownloaded() bool {
 	return false
 }
 
-// alias returns another path of a folder: its name in upper case if the file system ignores case,
-// or a new link. On Windows, a link needs privileges. If both fail, alias returns dir.
-func alias(dir, link string) string {
-	if upper := strings.ToUpper(dir); sameFolder(dir, upper) {
-		return upper
-	}
-	if os.Symlink(dir, link) == nil {
-		return link
-	}
-	return dir
-}
-
 // command returns a go command that downloads nothing.
 func (c *toolchain) command(ctx context.Context, dir string, args ...string) (*exec.Cmd, error) {
 	cmd, err := gotool.Command(ctx, dir, []string{"GOPROXY=off", "GONOPROXY=none", "GOWORK=off", "GOFLAGS=-buildvcs=false", "PWD=" + dir}, args...)
@@ -94,7 +74,7 @@ func (c *toolchain) command(ctx context.Context, dir string, args ...string) (*e
 		return nil, err
 	}
 	cmd.WaitDelay = time.Second
-	if c.downloaded {
+	if c.inModuleCache() { // the go command in PATH may be an older one
 		cmd.Path = filepath.Join(c.GOROOT, "bin", "go"+c.GOEXE)
 		cmd.Env = append(cmd.Env, "GOROOT="+c.GOROOT, "GOTOOLCHAIN=local")
 	}

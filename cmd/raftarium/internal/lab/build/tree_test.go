@@ -1,0 +1,24 @@
+//go:build unix
+
+package build
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+func TestAPackageHasTheSpellingOfTheDisk(t *testing.T) {
+	tree := Tree{Root: t.TempDir()}
+	if err := os.Mkdir(filepath.Join(tree.Root, "raft"), 0o777); err != nil {
+		t.Fatal(err)
+	}
+	// The link imitates a file system that ignores case.
+	typed := filepath.Join(tree.Root, "Raft")
+	if err := os.Symlink("raft", typed); err != nil && !os.IsExist(err) {
+		t.Fatal(err)
+	}
+	if got := tree.packageIn(typed); got != "raft" {
+		t.Errorf("got %q", got)
+	}
+}
