@@ -109,7 +109,7 @@ func (o *outcomes) add(r *runner, future int, ended bool) {
 	for _, e := range r.Expectations() {
 		o.addExpectation(future, lines[e.Event], e)
 	}
-	task := ended && o.addStops(r.Session, future)
+	task := ended && o.addStops(r.Session, future, lines)
 	for _, t := range r.Triggers() {
 		o.addWhen(future, t, task && t.Event == 0 && endsInStop(t.When))
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
@@ -26,12 +27,14 @@ func endsInStop(w script.When) bool {
 }
 
 // addStops counts the stops of a finished future, and reports whether the last one is a task. It
-// follows [lecture.Stops], but does not play the future again.
-func (o *outcomes) addStops(s *cluster.Session, future int) (task bool) {
+// follows [lecture.Stops], but does not play the future again. lines has the line of each step.
+func (o *outcomes) addStops(s *cluster.Session, future int, lines map[netsim.EventID]int) (task bool) {
 	l, stops := &o.lesson, s.Stops()
 	var note *cluster.Stop // the last plain note, unless an earlier future had it
+	line := 0              // of the latest stop that has one: two futures can have equal stops after their fork
 	for i, stop := range stops {
-		if task = stop.Ask == nil && !stop.Triggered; !o.isNew(lecture.KeyOf(stop), stop.Event) {
+		line = max(line, lines[stop.Event])
+		if task = stop.Ask == nil && !stop.Triggered; !o.isNew([2]any{lecture.KeyOf(stop), line}, stop.Event) {
 			continue
 		}
 		if l.stops++; stop.Ask != nil {
