@@ -272,7 +272,8 @@ func show(cmd *cobra.Command, r *Report) error {
 			}
 		}
 		if viewer == web {
-			fmt.Fprintln(cmd.ErrOrStderr(), "note: no window opens here, so the page is built for a browser. Its address follows; Ctrl+C ends it.")
+			reason, _, _ := strings.Cut(err.Error(), "\n")
+			fmt.Fprintf(cmd.ErrOrStderr(), "note: %s\nThe page is built for a browser instead. Its address follows; Ctrl+C ends it.\n", reason)
 		}
 		viewer.SetContext(cmd.Context())
 		if err = viewer.RunE(viewer, []string{r.Recording}); err == nil || cmd.Context().Err() != nil {

@@ -189,7 +189,7 @@ func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
 	root.SetContext(t.Context())
 	root.SetErr(&log)
 	err := show(root, &Report{Status: cli.StatusUnsafe, Recording: "a.txt"})
-	if got := log.String(); err != nil || !strings.HasPrefix(got, "window [a.txt] violation\nnote: no window") || !strings.HasSuffix(got, "web [a.txt] violation\n") {
+	if got := log.String(); err != nil || !strings.HasPrefix(got, "window [a.txt] violation\nnote: no display") || !strings.HasSuffix(got, "web [a.txt] violation\n") {
 		t.Errorf("%v:\n%s", err, got)
 	}
 }
