@@ -9,6 +9,7 @@ import (
 	"raftarium/cmd/raftarium/internal/lab/job"
 )
 
+// replayCommand returns the command that repeats a run. rule is that of its failure, or "".
 func (r *runner) replayCommand(s spec, rule string) string {
 	words := []string{r.Program, "lab"}
 	if r.Dir != "" {
@@ -36,7 +37,7 @@ func (r *runner) replayCommand(s spec, rule string) string {
 	if s.keep != nil {
 		flag("steps", formatSteps(s.keep))
 	}
-	if status(rule) != statusNotJudged {
+	if rule != "" && status(rule) != statusNotJudged {
 		flag("seeds", strconv.Itoa(replaySeeds))
 	}
 	if rule == job.TimeLimit {

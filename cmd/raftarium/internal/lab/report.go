@@ -15,17 +15,23 @@ import (
 
 // Report is the result of all runs, and the output of --json.
 type Report struct {
-	Package    string         `json:"package"`
-	Interface  string         `json:"interface"`
-	Status     int            `json:"status"`
-	Tests      []TestReport   `json:"tests"`
-	Judged     []string       `json:"judged"`
-	NotJudged  []string       `json:"not_judged"`
-	Unread     []string       `json:"unread"`
-	Warnings   []tape.Finding `json:"warnings"`
-	Repeatable bool           `json:"repeatable"`
-	Recording  string         `json:"recording,omitempty"`
-	Real       time.Duration  `json:"real_ns"`
+	Package    string        `json:"package"`
+	Interface  string        `json:"interface"`
+	Status     int           `json:"status"`
+	Tests      []TestReport  `json:"tests"`
+	Judged     []string      `json:"judged"`
+	NotJudged  []string      `json:"not_judged"`
+	Unread     []string      `json:"unread"`
+	Warnings   []Warning     `json:"warnings"`
+	Repeatable bool          `json:"repeatable"`
+	Recording  string        `json:"recording,omitempty"`
+	Real       time.Duration `json:"real_ns"`
+}
+
+// Warning is a finding that does not fail a test.
+type Warning struct {
+	tape.Finding
+	Open string `json:"open"`
 }
 
 // The results of a test.
@@ -122,7 +128,7 @@ func (r *Report) text() []byte {
 	}
 	if r.Status == 0 {
 		list("no violation found: %s", r.Judged)
-		list("not judged: %s", r.NotJudged)
+		list("not judged: %s (no data in these runs)", r.NotJudged)
 	}
 	list("not judged in some or all runs: checks that need your %s (not readable)", r.Unread)
 	for _, w := range r.Warnings {
@@ -130,7 +136,9 @@ func (r *Report) text() []byte {
 			continue // it is harmless, and would distract from the failure
 		}
 		fmt.Fprintf(b, "\nwarning: %s\n", w.Rule)
-		writeFinding(b, &w, 6)
+		if writeFinding(b, &w.Finding, 6); w.Rule != job.Leak { // the stage shows no goroutines
+			fmt.Fprintf(b, "  open     %s\n", w.Open)
+		}
 	}
 	for _, t := range r.Tests {
 		if t.Failure != nil {
@@ -165,7 +173,7 @@ func (f *Failure) write(b *bytes.Buffer, heading string) {
 	b.WriteByte('\n')
 	writeFinding(b, &f.Finding, 20)
 	if regexp.MustCompile(`\bS\d`).MatchString(fmt.Sprint(f.Text, f.Lines)) {
-		b.WriteString("  S1 is your server 0.\n")
+		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
 	}
 	b.WriteByte('\n')
 	if f.Reduced != "" {

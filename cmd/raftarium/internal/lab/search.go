@@ -12,7 +12,6 @@ import (
 
 	"raftarium/cmd/raftarium/internal/lab/build"
 	"raftarium/cmd/raftarium/internal/lab/judge"
-	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -91,7 +90,7 @@ type search struct {
 func newSearch(r *runner) *search {
 	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
 		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: r.program.Repeatable,
-		Judged: []string{}, Unread: []string{}, Warnings: []tape.Finding{},
+		Judged: []string{}, Unread: []string{}, Warnings: []Warning{},
 	}}
 	for _, name := range r.Tests {
 		t := TestReport{Name: name, Result: NotRun}
@@ -179,8 +178,8 @@ func (s *search) add(test int, o *outcome) bool {
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
 	r.Judged, r.Unread = union(r.Judged, o.Judged), union(r.Unread, o.Unread)
 	for _, w := range o.Warnings {
-		if !slices.ContainsFunc(r.Warnings, func(old tape.Finding) bool { return old.Rule == w.Rule }) {
-			r.Warnings = append(r.Warnings, w)
+		if !slices.ContainsFunc(r.Warnings, func(old Warning) bool { return old.Rule == w.Rule }) {
+			r.Warnings = append(r.Warnings, Warning{w, s.replayCommand(o.spec, "") + " --open"})
 		}
 	}
 	if o.Failure != nil {

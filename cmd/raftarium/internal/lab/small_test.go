@@ -150,7 +150,7 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 		{"longer-log", "backup", judge.LeaderCompleteness},
 		{"always-truncate", "agreement", judge.Acknowledged},
 		{"old-snapshot", "snapshots", judge.Acknowledged},
-		{"term-after-unlock", "partitions", judge.ElectionSafety},
+		{"term-after-unlock", "partitions", judge.LeaderRole},
 		{"parallel-apply", "agreement", judge.ApplyOrder},
 		{"no-election", "election", job.Progress},
 		{"deadlock", "election", job.Deadlock},
@@ -187,7 +187,10 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 		if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != rule {
 			t.Fatalf("%s: failed %v, warnings %v", bug, failed != nil, w)
 		}
-		expectBlame(t, bug, &s.report.Warnings[0])
+		expectBlame(t, bug, &s.report.Warnings[0].Finding)
+		if open := s.report.Warnings[0].Open; open != "raftarium lab --test persistence --servers 5 --seed 1 --open" {
+			t.Errorf("%s: the command is %q", bug, open)
+		}
 	}
 }
 

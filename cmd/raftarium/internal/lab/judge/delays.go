@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -8,15 +9,35 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// stall is the delay of a goroutine.
+type stall struct {
+	start, end *tape.Event
+	state      *tape.State // of its server at the start, or nil
+}
+
 func (j *judge) stall(e *tape.Event) {
+	s := &j.servers[e.Server]
 	if e.N == 0 {
-		j.stalled = append(j.stalled, e)
+		j.stalled = append(j.stalled, stall{start: e, state: s.state})
 		return
 	}
-	j.servers[e.Server].resumed = e
-	j.stalled = slices.DeleteFunc(j.stalled, func(start *tape.Event) bool {
-		return start.Server == e.Server && start.Site == e.Site && start.At == e.At-time.Duration(e.N)*time.Microsecond
-	})
+	if i := slices.IndexFunc(j.stalled, func(o stall) bool {
+		return o.start.Server == e.Server && o.start.Site == e.Site && o.start.At == e.At-time.Duration(e.N)*time.Microsecond
+	}); i >= 0 {
+		s.resumed = j.stalled[i]
+		s.resumed.end, j.stalled = e, slices.Delete(j.stalled, i, i+1)
+	}
+}
+
+func (j *judge) stallFact(s stall) string {
+	state, until := "", ""
+	if s.state != nil && s.state.Role >= 0 {
+		state = fmt.Sprintf("is %s in term %d, and ", roles[s.state.Role], s.state.Term)
+	}
+	if s.end != nil {
+		until = " until " + job.Time(s.end.At)
+	}
+	return j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before this line", state, until)
 }
 
 // delay describes the delay that has led to a failure, if there is one: a goroutine was overtaken
@@ -25,13 +46,13 @@ func (j *judge) delay(failure *tape.Event) string {
 	if failure.Server == tape.None {
 		return ""
 	}
-	for _, e := range j.stalled {
-		if failure.Kind == tape.Apply && e.Server == failure.Server && e.Site == failure.Site {
-			return j.fact(e, e.Site, "has an earlier goroutine, which the test delay before this line")
+	for _, s := range j.stalled {
+		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Site == failure.Site {
+			return j.stallFact(s)
 		}
 	}
-	if e := j.servers[failure.Server].resumed; e != nil && e.At == failure.At {
-		return j.fact(e, e.Site, "runs a goroutine that the test has delayed for %d ms before this line", e.N/1000)
+	if s := j.servers[failure.Server].resumed; s.end != nil && s.end.At == failure.At {
+		return j.stallFact(s)
 	}
 	if e := j.servers[failure.Server].delivered; e != nil && e.At == failure.At {
 		return j.lateMessage(e)
@@ -45,7 +66,7 @@ const lateAfter = 100 * time.Millisecond
 func (j *judge) lateMessage(delivery *tape.Event) string {
 	sent := j.sent[delivery.N]
 	request := j.request(sent)
-	kind := map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}[request.RPC]
+	kind := leaderRPCs[request.RPC]
 	if kind == "" || request.Index < 0 || delivery.At-sent.At < lateAfter {
 		return ""
 	}

@@ -20,6 +20,10 @@ func (j *judge) leadFact(e *tape.Event) string {
 	return j.fact(e, e.Site, "sends a request as leader of term %d", e.Message.Term)
 }
 
+func (j *judge) roleFact(e *tape.Event) string {
+	return j.fact(e, e.State.RoleSite, "becomes %s in term %d", roles[e.State.Role], e.State.Term)
+}
+
 // grants checks a vote. A candidate's vote for itself counts only if it has won: a candidate that
 // has given up can vote again without harm.
 func (j *judge) grants(e *tape.Event, term int) {
@@ -84,16 +88,18 @@ func (j *judge) leads(e *tape.Event) {
 	}
 	current := e.Message.Fresh && s.state != nil && s.state.Term == term
 	if current && s.state.Role == tape.Leader {
-		lines = append(lines, j.fact(e, s.state.RoleSite, "has become leader"))
-	} else if current && s.state.Role >= 0 {
-		lines = []string{j.fact(e, s.state.RoleSite, "is not in the role of leader")}
+		lines = append(lines, j.roleFact(s.role))
 	}
 	lines = append(lines, j.leadFact(e))
+	unelected := j.votable && !j.other && !j.majority(voters)
 	switch {
+	case (first != nil || unelected) && current && s.state.Role >= 0 && s.state.Role != tape.Leader:
+		j.fail(LeaderRole, "§5.1", fmt.Sprintf("%s sends an %s in term %d, but it is a %s and has not won this term.",
+			name(e), leaderRPCs[e.Message.RPC], term, roles[s.state.Role]), j.roleFact(s.role), j.leadFact(e))
 	case first != nil:
 		j.fail(ElectionSafety, "§5.2", fmt.Sprintf("%s and %s both act as leader of term %d.", name(first), name(e), term),
 			append([]string{j.leadFact(first)}, lines...)...)
-	case j.votable && !j.other && !j.majority(voters):
+	case unelected:
 		j.fail(VoteMajority, "§5.2", fmt.Sprintf("%s acts as leader of term %d, but it has at most %d of %d votes in this term (%s).",
 			name(e), term, bits.OnesCount32(voters), j.size, names(voters)), lines...)
 	case current && s.state.Base >= 0:

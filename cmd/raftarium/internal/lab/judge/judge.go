@@ -28,6 +28,7 @@ const (
 const (
 	OneVote      = "one vote per term"
 	VoteMajority = "majority of votes"
+	LeaderRole   = "leader role"
 	AppendOnly   = string(check.LeaderAppendOnly)
 	Acknowledged = "acknowledged entries"
 	CommitRule   = "commit rule"
@@ -73,7 +74,8 @@ type server struct {
 	// unsettled means that a leader's request has arrived, and its effect was not observed.
 	unsettled    bool
 	newestLeader int         // the highest term of the leaders' requests that have arrived
-	resumed      *tape.Event // the end of the last stall
+	resumed      stall       // the last one that has ended
+	role         *tape.Event // the last change of its role
 	delivered    *tape.Event // the last delivery
 }
 
@@ -94,7 +96,7 @@ type judge struct {
 	other    bool // the tape has RPCs between servers that are not understood
 	votable  bool // it has vote requests that are
 	restarts int
-	stalled  []*tape.Event // the starts of the stalls that have not ended
+	stalled  []stall // those that have not ended
 
 	leaders  map[int]*tape.Event    // the first request of each term's leader
 	votes    map[ballot]*tape.Event // by voter
@@ -195,6 +197,11 @@ func (j *judge) fact(e *tape.Event, site, format string, args ...any) string {
 	j.facts[line] = e
 	return line
 }
+
+var (
+	roles      = [...]string{tape.Follower: "follower", tape.Candidate: "candidate", tape.Leader: "leader"}
+	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
+)
 
 func name(e *tape.Event) string { return job.Name(e.Server) }
 

@@ -29,6 +29,9 @@ func (j *judge) change(e *tape.Event) {
 	}
 	s.state = st
 	s.log.Follow(st)
+	if was == nil || was.Role != st.Role {
+		s.role = e
+	}
 	if was == nil && s.oldState != nil {
 		j.restarted(e)
 	}

@@ -19,7 +19,7 @@ func (j *judge) standstill() (lines []string) {
 		var parts []string
 		if st := s.state; st != nil {
 			if st.Role >= 0 {
-				parts = append(parts, fmt.Sprintf("%s in term %d", [...]string{"follower", "candidate", "leader"}[st.Role], st.Term))
+				parts = append(parts, fmt.Sprintf("%s in term %d", roles[st.Role], st.Term))
 			}
 			if st.Base >= 0 {
 				parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
