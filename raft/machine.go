@@ -28,6 +28,18 @@ type Machine interface {
 	Inspect(st *Status)
 }
 
+// ConfigOnApply is a machine that uses a configuration once it has applied the entry, as
+// etcd does. Other machines use it as soon as it is in their log (§6). The checkers count
+// majorities accordingly.
+//
+// A candidate or leader must have applied all configurations in its log except the last,
+// also after a restart.
+type ConfigOnApply interface {
+	Machine
+	// ConfigOnApply only marks the machine. Drivers do not call it.
+	ConfigOnApply()
+}
+
 // Implementation creates the machines of one Raft: that of package raft/core, or a
 // student's.
 type Implementation struct {

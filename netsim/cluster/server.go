@@ -60,6 +60,9 @@ func (w *World) start(s *server) {
 	defer w.rescue(s)
 	s.up, s.shares, s.failed = true, false, ""
 	s.raft, s.kv = w.code.Raft.New(), w.code.Server.New()
+	if _, ok := s.raft.(raft.ConfigOnApply); ok {
+		w.judge.ConfigOnApply()
+	}
 	s.status = raft.Status{}
 	s.lastSave, s.durable, s.told = 0, 0, 0
 	s.lastBase, s.lastLog = s.disk.base(), s.disk.last()

@@ -118,7 +118,7 @@ func (j *Judge) stillHeld(id raft.ID, s *server, term raft.Term, held int) {
 		what = "dropped"
 	}
 	set := j.durableOn(held)
-	switch c, kept := j.keeps(set); {
+	switch c, kept := j.keeps(held, set); {
 	case term >= j.committedBy(miss):
 		j.againstFirst(miss, j.fail(AckDurable, id, "%v %s the committed entry at index %d (applied first: %v) on its disk",
 			id, what, miss, j.appliedFirst(miss)))

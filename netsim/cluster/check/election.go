@@ -46,7 +46,7 @@ func (j *Judge) leads(id raft.ID, s *server, term raft.Term) {
 	r := j.reign(id, term, "sent AppendEntries")
 	if !r.sent || r.leader != id {
 		if r.sent = true; r.leader == id {
-			j.wasElected(id, term)
+			j.wasElected(r)
 		}
 		j.holdsCommitted(id, s, r)
 	}
@@ -54,14 +54,15 @@ func (j *Judge) leads(id raft.ID, s *server, term raft.Term) {
 
 // wasElected checks at a leader's first AppendEntries that a majority sent it their
 // votes. Its own vote counts.
-func (j *Judge) wasElected(id raft.ID, term raft.Term) {
+func (j *Judge) wasElected(r *reign) {
+	id, term := r.leader, r.term
 	set := bit(id)
 	for k := range j.servers {
 		if at, found := find(j.servers[k].votes, term); found && j.servers[k].votes[at].to == id {
 			set |= 1 << k
 		}
 	}
-	if c := j.elects(&j.servers[id-1], term); !c.decides(set) {
+	if c := j.elects(r); !c.decides(set) {
 		j.fail(ElectionSafety, id, "%v sent AppendEntries in term %d, as only its leader may, with the votes of %s, fewer than a majority", id, term, c.count(set))
 	}
 }

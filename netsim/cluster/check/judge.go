@@ -54,6 +54,10 @@ type Judge struct {
 	// members.go.
 	inForce      []electorate
 	reconfigured int
+	// onApply selects the majorities of onapply.go. oldMajority is the highest index that a
+	// leader could commit before it applied the last configuration in its log.
+	onApply     bool
+	oldMajority int
 
 	servers []server
 	clients []client

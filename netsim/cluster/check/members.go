@@ -12,7 +12,7 @@ import (
 // judge reads it there. A server uses the latest configuration in its log, committed or
 // not. So an elected leader needs a majority by the log with which it was a candidate,
 // and a committed entry needs one by a configuration in its leader's log. Learners do not
-// count. Joint consensus needs two majorities.
+// count. Joint consensus needs two majorities. For the rule of etcd, see onapply.go.
 //
 // A change of membership comes to its end: in calm periods, a joint configuration must
 // not stay the last committed one for longer than the bound.
@@ -175,7 +175,11 @@ func (j *Judge) configIs(id raft.ID, s *server, st *raft.Status) {
 	if s.configs[0].index == 0 || len(st.Config.Voters) == 0 {
 		return
 	}
-	for n > 0 && raft.Index(s.configs[n].index) > st.Commit {
+	due := st.Commit
+	if j.onApply {
+		due = s.applied
+	}
+	for n > 0 && raft.Index(s.configs[n].index) > due {
 		n--
 	}
 	// The configuration in force may be later than the last committed one.
@@ -215,11 +219,16 @@ func (j *Judge) names(snapshot *raft.Snapshot) bool {
 	return j.inForce[n].is(&snapshot.Config)
 }
 
-// elects returns the configuration for the election of a server in a term: the latest one
-// of an earlier term in its log.
-func (j *Judge) elects(s *server, term raft.Term) *electorate {
+// elects returns the configuration for the election of a leader: the latest one of an
+// earlier term in its log.
+func (j *Judge) elects(r *reign) *electorate {
+	s := &j.servers[r.leader-1]
 	n := len(s.configs) - 1
-	for n > 0 && s.configs[n].term >= term {
+	for n > 0 && s.configs[n].term >= r.term {
+		n--
+	}
+	// A single voter can apply further entries before its first message.
+	if j.onApply && n > 0 && s.configs[n].index > min(j.saneIndex(s.applied), r.before) {
 		n--
 	}
 	return &s.configs[n]
@@ -231,6 +240,9 @@ func (j *Judge) elects(s *server, term raft.Term) *electorate {
 // to the last one in its log. A configuration that it appended after the entry is in
 // force immediately, and can allow the commit.
 func (j *Judge) committable(id raft.ID, at int, set uint32) (*electorate, bool) {
+	if j.onApply {
+		return j.committableOnApply(at, set)
+	}
 	s := &j.servers[id-1]
 	configs := s.configs
 	if s.leads == 0 || s.leads != s.term {
@@ -263,13 +275,16 @@ func (j *Judge) highestLeader() *server {
 	return nil
 }
 
-// keeps reports whether every elected leader has the entries that a set of disks holds.
-// The set must be a majority by the committed configuration, or by the latest one in the
-// log of the leader of the highest term.
-func (j *Judge) keeps(set uint32) (*electorate, bool) {
+// keeps reports whether every elected leader has the entries up to index at, which a set of
+// disks holds. The set must be a majority by the committed configuration, or by the latest
+// one in the log of the leader of the highest term.
+func (j *Judge) keeps(at int, set uint32) (*electorate, bool) {
 	last := &j.inForce[len(j.inForce)-1]
 	if last.decides(set) {
 		return last, true
+	}
+	if j.onApply {
+		return j.committableOnApply(at, set)
 	}
 	if l := j.highestLeader(); l != nil && l.configs[len(l.configs)-1].decides(set) {
 		return last, true

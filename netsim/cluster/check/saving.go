@@ -102,7 +102,7 @@ func (j *Judge) Saved(id raft.ID, seq raft.SaveSeq) {
 	if s == nil {
 		return
 	}
-	if len(s.saves) == 1 {
+	if len(s.saves) == 1 && !j.onApply {
 		if p := &s.saves[0]; p.seq == seq && p.snapshot == 0 && p.from == s.durable.len()+1 && p.entries == len(s.chains) {
 			// Fast path: a single Save whose entries follow the end of the log.
 			s.state = p.state
@@ -150,6 +150,9 @@ func (j *Judge) savedOther(id raft.ID, s *server, seq raft.SaveSeq) {
 	default:
 		s.saves = s.saves[:copy(s.saves, s.saves[done:])]
 		s.chains = s.chains[:copy(s.chains, chains)]
+	}
+	if j.onApply {
+		j.noteOldMajority()
 	}
 }
 

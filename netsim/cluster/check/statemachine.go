@@ -60,6 +60,9 @@ func (j *Judge) Applied(id raft.ID, entries []raft.Entry) {
 			j.shareCommitted()
 		}
 		j.highestLeaderHas(j.committed.n)
+		if j.onApply {
+			j.changesOnMajority(id, known)
+		}
 		j.onMajority(id, j.committed.n)
 		j.advanced()
 	}

@@ -11,6 +11,9 @@ import (
 // An entry of raftarium holds a whole configuration, and one of etcd the difference from the
 // previous one. The wrapper stores the configuration, and computes the difference to apply it.
 
+// ConfigOnApply implements [raft.ConfigOnApply].
+func (*node) ConfigOnApply() {}
+
 func (n *node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
 	if !n.leads(ev.Handle, out) {
 		return

@@ -162,8 +162,43 @@ func finding(t *testing.T, code cluster.Code, name string) []check.Violation {
 }
 
 func TestOldMajorityCommitsAChange(t *testing.T) {
-	if got := finding(t, Code(), "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
+	code := Code()
+	if got := finding(t, code, "old-majority"); len(got) > 0 {
+		t.Errorf("with the declaration: %v", got)
+	}
+	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
+	if got := finding(t, code, "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
 		t.Errorf("got %v, want one commit by 2 of 4 servers", got)
+	}
+}
+
+// demoting keeps the voters S1 to S3 in force: after each step, it makes S4 a learner again.
+type demoting struct{ *node }
+
+func (m demoting) Step(ev raft.Event, out *raft.Effects) {
+	if m.node.Step(ev, out); m.store.configAt(m.applied).IsVoter(4) {
+		m.raw.ApplyConfChange(difference(new(raft.Config), &raft.Config{Learners: []raft.ID{4}}))
+	}
+}
+
+func TestOutdatedConfigurationIsReported(t *testing.T) {
+	const start = `servers 3
+		workload none
+		for 3s
+		at 0s timeout s1
+		at 100ms add s4
+		at 400ms promote s4
+		`
+	broken := Code()
+	broken.Raft.New = func() raft.Machine { return demoting{new(node)} }
+	for want, end := range map[string]string{
+		"durable on 2 of 4": "at 700ms crash s3 s4\nat 710ms put c1 x a via s1",
+		"votes of 2 of 4":   "at 700ms crash s1 s4",
+	} {
+		statuses(t, start+end)
+		if got := play(t, broken, start+end).Final().Violations; len(got) == 0 || !strings.Contains(got[0].Text, want) {
+			t.Errorf("got %v, want %q", got, want)
+		}
 	}
 }
 
