@@ -189,3 +189,14 @@ func TestViaNeverMakesACorrectClusterLookWrong(t *testing.T) {
 		}
 	}
 }
+
+func TestViaDoesNotCallARefusalATimeout(t *testing.T) {
+	s := meets(t, staged+`sessions 4
+without give-up-expired
+at 0s timeout s1
+at 100ms put c1 x a
+at 200ms expire c1
+at 300ms put c1 x b via s1
+at 350ms expect not c1 waits`)
+	tells(t, s, "S1 has refused the request, and C1 does not retry: put x b has no result")
+}

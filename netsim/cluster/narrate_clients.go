@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/raft"
 )
 
@@ -132,6 +133,8 @@ func (n *narrator) noteGivenUp(c *client, o *opened, refusal *kv.Reply) {
 	defer n.about(n.next(), c.id, o.seq, 0)
 	why := "has not replied in time"
 	switch {
+	case refusal == nil && n.w.happening.Kind == netsim.Delivery: // it would retry in a new session
+		why = "has refused the request"
 	case refusal == nil:
 	case refusal.Status == kv.NotLeader:
 		why = "replies that it does not lead"
