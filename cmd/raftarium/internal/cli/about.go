@@ -63,7 +63,7 @@ func tellStory(ctx context.Context, code cluster.Code, sc *script.Scenario, abou
 
 // printStory writes the story of --about for people.
 func printStory(w io.Writer, about string, lines []storyLine) error {
-	if about == "" {
+	if lines == nil { // no story was requested, or an interrupt prevented it
 		return nil
 	}
 	var b strings.Builder

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
@@ -47,8 +49,9 @@ type huntFailure struct {
 	// Pictures names the SVG files that show the violation.
 	Pictures []string `json:"pictures,omitempty"`
 
-	first check.Violation
-	name  string // the name of the program
+	first       check.Violation
+	name        string // the name of the program
+	interrupted bool   // the link and the causes are missing
 }
 
 // explain makes the scenario of the lowest failing seed smaller, writes it to a file, and finds the
@@ -63,15 +66,8 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 	}
 	small := hunt.Minimal{Scenario: sc, First: first, Runs: 1}
 	if t.o.minimise {
-		t.shown = time.Now()
 		var err error
-		small, err = hunt.Minimize(p.Code, sc, first.Property, hunt.DefaultEffort, func(m hunt.Minimal) bool {
-			t.show(time.Now(), fmt.Sprintf("seed %d violates %s; making it small: %d of %d steps are left after %s",
-				r.Seed, first.Property, len(m.Scenario.Steps), f.Steps, count(uint64(m.Runs), "run")))
-			return ctx.Err() == nil
-		})
-		t.clear()
-		if err != nil {
+		if small, err = t.minimize(ctx, p.Code, small); err != nil {
 			return err
 		}
 	}
@@ -87,20 +83,69 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 	if f.File != "" {
 		f.Open = openCommand(t.name, f.File)
 	}
-	if start, n := failure.First(p.Code, small.Scenario, small.First.Property); n > 0 {
-		f.Link = failure.Link(start)
-		pictures, err := failure.Draw(ctx, p.Code, small.Scenario, n, start.Until)
-		if err == nil && f.File != "" {
-			f.Pictures, err = pictures.Keep(f.File)
-		}
-		if err != nil && ctx.Err() == nil { // the finding is still valid
-			fmt.Fprintf(t.s.Err, "note: %v\n", err)
-		}
-	}
-	var err error
-	f.Causes, f.Against, err = causesOf(p.Code, small.Scenario)
 	t.failure, t.summary.Failure = f, f
+	found, err := await(ctx, func() (diagnosis, error) { return diagnose(ctx, p.Code, small) })
+	if err == errInterrupted {
+		found, err = diagnosis{causes: []string{}, against: newAgainst(&small.First.Against)}, nil
+		f.interrupted = true
+	}
+	f.Link, f.Causes, f.Against = found.link, found.causes, found.against
+	if found.pictureErr == nil && f.File != "" {
+		f.Pictures, found.pictureErr = found.pictures.Keep(f.File)
+	}
+	if ctx.Err() != nil {
+		t.interrupted = cmp.Or(t.interrupted, fmt.Errorf("interrupted during the analysis of seed %d", r.Seed))
+	} else if found.pictureErr != nil { // the finding is still valid
+		fmt.Fprintf(t.s.Err, "note: %v\n", found.pictureErr)
+	}
 	return err
+}
+
+// minimize reduces a failing run and shows its progress. After an interrupt, it returns the smallest
+// run so far.
+func (t *tracker) minimize(ctx context.Context, code cluster.Code, whole hunt.Minimal) (hunt.Minimal, error) {
+	var mu sync.Mutex // guards best and the progress line
+	best, sc, property := whole, whole.Scenario, whole.First.Property
+	t.shown = time.Now()
+	small, err := await(ctx, func() (hunt.Minimal, error) {
+		return hunt.Minimize(code, sc, property, hunt.DefaultEffort, func(m hunt.Minimal) bool {
+			mu.Lock()
+			defer mu.Unlock()
+			if ctx.Err() != nil {
+				return false
+			}
+			best = m
+			t.show(time.Now(), fmt.Sprintf("seed %d violates %s; making it small: %d of %d steps are left after %s",
+				t.lowest.Seed, property, len(m.Scenario.Steps), len(sc.Steps), count(uint64(m.Runs), "run")))
+			return true
+		})
+	})
+	mu.Lock()
+	defer mu.Unlock()
+	t.clear()
+	if err == errInterrupted {
+		best.Exhausted = true
+		return best, nil
+	}
+	return small, err
+}
+
+// diagnosis contains the parts of a huntFailure that need replays of its run.
+type diagnosis struct {
+	link       string
+	causes     []string
+	against    *againstJSON
+	pictures   failure.Pictures
+	pictureErr error
+}
+
+func diagnose(ctx context.Context, code cluster.Code, m hunt.Minimal) (d diagnosis, err error) {
+	if start, n := failure.First(code, m.Scenario, m.First.Property); n > 0 {
+		d.link = failure.Link(start)
+		d.pictures, d.pictureErr = failure.Draw(ctx, code, m.Scenario, n, start.Until)
+	}
+	d.causes, d.against, err = causesOf(code, m.Scenario)
+	return d, err
 }
 
 // keepScenario writes the scenario of a seed to a file and returns the file's name. The file is
@@ -251,7 +296,7 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 	} else {
 		say("the small run could not be written to a file: copy it from this output")
 	}
-	if f.File != "" || f.Link != "" {
+	if f.File != "" && !f.interrupted || f.Link != "" {
 		say("%s", failure.Offer(f.name, f.Link))
 	}
 	for _, file := range f.Pictures {

@@ -102,7 +102,10 @@ func (t *tracker) hunt(ctx context.Context, p Program) error {
 	for range min(uint64(t.o.jobs), t.size()) { // more workers would be idle
 		workers.Go(func() {
 			for i, ok := take(); ok; i, ok = take() {
-				r, err := hunt.Run(p.Code, hunt.Scenario(t.h, t.seed(i)))
+				r, err := await(ctx, func() (hunt.Result, error) { return hunt.Run(p.Code, hunt.Scenario(t.h, t.seed(i))) })
+				if err == errInterrupted {
+					return
+				}
 				if (err != nil || r.Failed()) && !t.o.keepGoing {
 					// Seeds after a failure are not needed, but seeds before it are.
 					mu.Lock()

@@ -9,8 +9,12 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"raftarium/kv"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // cancelling is an output that interrupts the command after a given text.
@@ -81,4 +85,62 @@ func TestAHuntThatCannotBeWrittenEnds(t *testing.T) {
 	if got := count(full{}, "60"); got > 10*one {
 		t.Errorf("%d machines were made after the first run had %d", got, one)
 	}
+}
+
+// Each phase that repeats the run creates machines. The test interrupts the command in one phase
+// after another, and blocks that phase.
+func TestAnInterruptEndsEveryPhase(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	t.Chdir(t.TempDir())
+	const broken = " --servers 3 --clients 1 --without majority-to-commit"
+	for _, c := range []struct {
+		line   string
+		phases int // after the run
+	}{
+		{"run --for 400ms --explain --about entry:1 --picture p.svg", 4},
+		{"hunt --for 4s --seeds 1 --minimise=false", 4},
+		{"hunt --for 4s --seeds 1", 3},
+	}[:slow.Count(1, 3)] {
+		for phase := 1; phase <= c.phases; phase++ {
+			synctest.Test(t, func(t *testing.T) {
+				ctx, cancel := context.WithCancel(t.Context())
+				defer cancel()
+				var runs atomic.Int64
+				begin := func() {
+					if runs.Add(1) == int64(1+phase) {
+						cancel()
+						select {
+						case <-t.Context().Done():
+						case <-time.After(time.Minute):
+							t.Errorf("%s: phase %d ignores the interrupt", c.line, phase)
+						}
+					}
+				}
+				p := program()
+				fresh := p.Code.Client.New
+				p.Code.Client.New = func() kv.Client { return starting{fresh(), begin} }
+				p.Pictures = Pictures{Views: []string{"cluster"}, Picture: func(context.Context, io.Writer, Drawing) (string, error) {
+					begin()
+					return "", nil
+				}}
+				status, stdout, stderr := command(ctx, p, "", false, strings.Fields(c.line+broken)...)
+				if status != StatusUnsafe || !strings.Contains(stdout, "violation of") || !strings.Contains(stderr, "interrupted") {
+					t.Errorf("%s, phase %d: status %d\n%s%s", c.line, phase, status, stdout, stderr)
+				}
+			})
+		}
+	}
+}
+
+// starting is a client that reports the start of a run with a rule off. Its twins have all rules.
+type starting struct {
+	kv.Client
+	report func()
+}
+
+func (c starting) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
+	if start, ok := ev.(*kv.ClientStart); ok && start.ID == 1 && len(start.Without) > 0 {
+		c.report()
+	}
+	c.Client.Step(ev, out)
 }

@@ -132,7 +132,7 @@ func (r *report) offer(ctx context.Context, p Program, o runOptions, sc *script.
 	if len(r.verdict.Violations) == 0 || r.Interrupted {
 		return nil
 	}
-	start, err := failure.Before(ctx, p.Code, sc, 1, r.verdict.Violations[0])
+	start, err := await(ctx, func() (link.Start, error) { return failure.Before(ctx, p.Code, sc, 1, r.verdict.Violations[0]) })
 	if err != nil {
 		return err
 	}

@@ -93,7 +93,7 @@ func (r *runner) writePictures(ctx context.Context, p Pictures) error {
 			return nil
 		}
 		var b bytes.Buffer
-		warning, err := draw(ctx, &b, d)
+		warning, err := await(ctx, func() (string, error) { return draw(ctx, &b, d) })
 		if err == nil {
 			err = os.WriteFile(name, b.Bytes(), 0o666)
 		} else if ctx.Err() == nil {

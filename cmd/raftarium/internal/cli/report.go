@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"maps"
@@ -168,23 +169,32 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 	for i, covered := range expected(v.Violations, rep.results) {
 		rep.Verdict.Violations[i].Expected = covered
 	}
+	rep.leaveOut(slices.Concat(r.Skipped(), r.Unfinished()))
+	return rep
+}
+
+// addCauses adds the chains of causes to the violations of a report. Their marks need replays of the
+// run, so an interrupt leaves them out.
+func (r *runner) addCauses(ctx context.Context, rep *report) (err error) {
 	var marks story.Marks
-	if !r.interrupted { // this repeats the run, which would take too long after an interrupt
-		marks = marksOf(r.code, r.sc, slices.Collect(maps.Values(r.chains))...)
+	if len(r.chains) > 0 && !r.interrupted {
+		chains := slices.Collect(maps.Values(r.chains))
+		marks, err = await(ctx, func() (story.Marks, error) { return marksOf(r.code, r.sc, chains...), nil })
 	}
-	for i, x := range v.Violations {
+	for i, x := range rep.verdict.Violations {
 		line := &rep.Verdict.Violations[i]
 		chain, other := r.chains[x.Event], r.chains[x.Against.Event]
 		line.Causes = chainLines(chain, marks)
 		if line.Against != nil {
 			line.Against.Causes = chainLines(other, marks)
 		}
-		if i == 0 && r.o.explain && !r.interrupted && !marked(line.Causes, chainLines(other, marks)) {
-			line.Causes = append(firstMarks(r.code, r.sc, x.Event), line.Causes...)
+		if i == 0 && r.o.explain && !r.interrupted && err == nil && !marked(line.Causes, chainLines(other, marks)) {
+			var first []string
+			first, err = await(ctx, func() ([]string, error) { return firstMarks(r.code, r.sc, x.Event), nil })
+			line.Causes = append(first, line.Causes...)
 		}
 	}
-	rep.leaveOut(slices.Concat(r.Skipped(), r.Unfinished()))
-	return rep
+	return err
 }
 
 // shownSteps is the maximum number of steps in NotDone.

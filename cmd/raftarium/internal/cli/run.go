@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -306,17 +306,17 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 		status, err = r.printState(ctx)
 	} else {
 		rep := r.report(r.Final(), time.Since(start))
-		interrupted = errors.Join(interrupted, r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))
-		if o.about != "" {
-			if rep.Story, err = tellStory(ctx, p.Code, sc, about, r.Events()); err != nil {
-				return err
-			}
+		interrupted = errors.Join(interrupted, r.addCauses(ctx, rep), r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))
+		if events := r.Events(); o.about != "" {
+			rep.Story, err = await(ctx, func() ([]storyLine, error) { return tellStory(ctx, p.Code, sc, about, events) })
 		}
-		err = rep.offer(ctx, p, o, sc, changed)
+		if err == nil {
+			err = rep.offer(ctx, p, o, sc, changed)
+		}
 		status, err = rep.status(), errors.Join(err, r.printReport(rep))
 	}
 	if o.history != "" {
-		err = errors.Join(err, writeHistory(o.history, r.Judge().History()))
+		err = errors.Join(err, writeHistory(ctx, o.history, r.Judge().History()))
 	}
 	err = errors.Join(err, r.writePictures(ctx, p.Pictures), interrupted)
 	if status != StatusOK && !(r.interrupted && status == StatusLinearUnsure) {
@@ -428,13 +428,19 @@ func (r *runner) explain() {
 }
 
 // writeHistory writes the history of the clients to a file as a diagram.
-func writeHistory(name string, h *check.History) (err error) {
+func writeHistory(ctx context.Context, name string, h *check.History) error {
+	page, err := await(ctx, func() (*bytes.Buffer, error) {
+		b := new(bytes.Buffer)
+		return b, h.WriteHTML(b)
+	})
+	if err != nil {
+		return fmt.Errorf("--history %s: %w", name, err)
+	}
 	f, err := create(name)
 	if err != nil {
 		return fmt.Errorf("--history: %w", err)
 	}
-	b := bufio.NewWriter(f)
-	err = cmp.Or(h.WriteHTML(b), b.Flush()) // Flush repeats the error of a failed write
+	_, err = page.WriteTo(f)
 	if err = errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("--history %s: %w", name, err)
 	}
