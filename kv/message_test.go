@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"math"
 	"reflect"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -13,6 +12,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/raft"
+	"raftarium/tests/heap"
 )
 
 type encoder interface{ AppendTo(b []byte) []byte }
@@ -143,16 +143,8 @@ func TestDecodersBoundTheirMemory(t *testing.T) {
 		for _, damage := range [][]byte{huge, length} {
 			in := append(append(bytes.Clone(b[:at]), damage...), b[at+1:]...)
 			v, err := decoders[of](in)
-			// The runtime's own allocations count too, but they do not repeat.
-			used, most := uint64(math.MaxUint64), uint64(2*len(in)+2048)
-			for try := 0; try < 5 && used > most; try++ {
-				var before, after runtime.MemStats
-				runtime.ReadMemStats(&before)
-				_, _ = decoders[of](in)
-				runtime.ReadMemStats(&after)
-				used = after.TotalAlloc - before.TotalAlloc
-			}
-			if used > most {
+			most := uint64(2*len(in) + 2048)
+			if used := heap.Allocated(most, func() { _, _ = decoders[of](in) }); used > most {
 				t.Fatalf("%s: %d bytes took %d bytes of memory, want %d at most: %+v, error %v", of, len(in), used, most, v, err)
 			}
 		}

@@ -5,13 +5,13 @@ import (
 	"encoding/binary"
 	"math"
 	"reflect"
-	"runtime"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	"raftarium/raft"
+	"raftarium/tests/heap"
 )
 
 // encoder is a value with a canonical encoding.
@@ -164,16 +164,8 @@ func TestDecodersBoundTheirMemory(t *testing.T) {
 		for _, damage := range [][]byte{huge, length} {
 			in := append(append(bytes.Clone(b[:at]), damage...), b[at+1:]...)
 			v, err := decoders[of](in)
-			// The runtime's own allocations count too, but they do not repeat.
-			used, most := uint64(math.MaxUint64), uint64(16*len(in)+2048)
-			for try := 0; try < 5 && used > most; try++ {
-				var before, after runtime.MemStats
-				runtime.ReadMemStats(&before)
-				_, _ = decoders[of](in)
-				runtime.ReadMemStats(&after)
-				used = after.TotalAlloc - before.TotalAlloc
-			}
-			if used > most {
+			most := uint64(16*len(in) + 2048)
+			if used := heap.Allocated(most, func() { _, _ = decoders[of](in) }); used > most {
 				t.Fatalf("%s: %d bytes took %d bytes of memory, want %d at most: %+v, error %v", of, len(in), used, most, v, err)
 			}
 		}
