@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -19,7 +20,7 @@ func (o overwritten) after(d *disk, sv *raft.Save) overwritten {
 	own := false
 	for i := sv.From; i > 0 && i <= d.last(); i++ {
 		old, k := d.entry(i), int(i-sv.From)
-		if old == nil || k < len(sv.Entries) && sv.Entries[k].Term == old.Term {
+		if old == nil || k < len(sv.Entries) && sv.Entries[k].Term == old.Term && bytes.Equal(sv.Entries[k].Data, old.Data) {
 			continue
 		}
 		if !own {
