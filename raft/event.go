@@ -115,7 +115,8 @@ type Compact struct {
 //
 // There is one [Answer], or Accepted and then a second one:
 //
-//   - Accepted: the change is in the log at Index and in force, but not committed yet.
+//   - Accepted: the change is in the log at Index and in force (except in a
+//     [ConfigOnApply]), but not committed yet.
 //   - Done: the new configuration is committed, or there was nothing to change.
 //   - Lost: the leader cannot report whether an accepted change committed.
 //   - Busy: another change or a transfer is in progress, a new voter has not caught up,

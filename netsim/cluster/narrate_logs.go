@@ -21,6 +21,9 @@ func (n *narrator) stored(s *server, from raft.Index) string {
 	if n.w.code.Judged != nil && !slices.Contains(n.w.code.Judged, check.AckDurable) {
 		return ""
 	}
+	if _, late := s.raft.(raft.ConfigOnApply); late && s.status.ConfigIndex > n.was.applied {
+		return " under the previous configuration"
+	}
 	i := s.status.Commit
 	return ": " + isOrAre(from, i) + " stored on " + n.storing(&s.status.Config, i, n.termAt(s, i))
 }

@@ -29,6 +29,7 @@ type before struct {
 	role           raft.Role
 	term           raft.Term
 	commit, config raft.Index
+	applied        raft.Index
 	preVoting      bool
 	votes          []raft.ID
 	next           raft.Index // a leader's next index for the sender of the current message
@@ -80,6 +81,7 @@ func (n *narrator) noteAction(text string, fault bool) {
 // remember keeps a server's status before the world reads the new one.
 func (n *narrator) remember(st *raft.Status) {
 	was := &n.was
+	was.applied = st.Applied
 	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
 	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
 }

@@ -18,7 +18,7 @@ import (
 
 func open(t testing.TB, code cluster.Code, sc *script.Scenario) *cluster.Session {
 	t.Helper()
-	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, VerifyMessages: true})
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Narrate: true, VerifyMessages: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,6 +169,21 @@ func TestOldMajorityCommitsAChange(t *testing.T) {
 	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
 	if got := finding(t, code, "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
 		t.Errorf("got %v, want one commit by 2 of 4 servers", got)
+	}
+}
+
+func TestNarrationFollowsEtcd(t *testing.T) {
+	notes, _ := play(t, Code(), `servers 3
+		clients 0
+		for 1.5s
+		at 0s timeout s1
+		at 100ms add s4
+		at 500ms crash s3 s4
+		at 510ms promote s4 force`).Notes(0)
+	for _, want := range []string{"S1 commits entry 3 under the previous configuration", "S1 has not heard from a majority and steps down"} {
+		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Text == want }) {
+			t.Errorf("the narration lacks %q", want)
+		}
 	}
 }
 
