@@ -254,3 +254,26 @@ func BenchmarkClone(b *testing.B) {
 		s.Clone()
 	}
 }
+
+func TestRejectionNamesItsReason(t *testing.T) {
+	for _, c := range []struct {
+		prev           raft.Index
+		prevTerm       raft.Term
+		hint, hintTerm uint64
+		want           string
+	}{
+		{5, 4, 2, 3, "I have no entry 5 (try from 3)"},
+		{2, 2, 1, 1, "my entry 2 is of term 3 (try from 2)"},
+		{2, 4, 2, 3, "my entry 2 is of term 3 (try from 2)"},
+	} {
+		var n node
+		var out raft.Effects
+		n.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2}, Timing: script.DefaultConfig().Timing,
+			State: raft.HardState{Term: 4}, Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 3, Index: 2}}}, &out)
+		n.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.prevTerm}}, &out)
+		text, m := cluster.DescribeMessage(out.Sends[0].Msg), n.toMessage(1, out.Sends[0].Msg)
+		if !strings.Contains(text, c.want) || m.GetRejectHint() != c.hint || m.GetLogTerm() != c.hintTerm {
+			t.Errorf("%+v: got %q, and for etcd %v", c, text, m)
+		}
+	}
+}

@@ -23,7 +23,15 @@ func (n *node) send(m *pb.Message, after raft.SaveSeq, out *raft.Effects) {
 	case pb.MsgApp:
 		msg = &raft.AppendEntries{Term: term, PrevIndex: index, PrevTerm: logTerm, Commit: commit, Entries: fromEntries(m.GetEntries())}
 	case pb.MsgAppResp:
-		msg = &raft.AppendEntriesReply{Term: term, Success: ok, Index: index, ConflictTerm: logTerm, ConflictIndex: raft.Index(m.GetRejectHint())}
+		r := &raft.AppendEntriesReply{Term: term, Success: ok, Index: index}
+		if !ok {
+			// etcd's hint is the last entry that may match. It travels in Round, because the conflict
+			// fields have another meaning.
+			own, _ := n.store.Term(m.GetIndex()) // 0 if the log is shorter
+			r.ConflictTerm, r.ConflictIndex = raft.Term(own), min(raft.Index(m.GetRejectHint())+1, index)
+			r.Round = m.GetLogTerm()<<32 | m.GetRejectHint()
+		}
+		msg = r
 	case pb.MsgHeartbeat:
 		msg = &raft.AppendEntries{Term: term, Commit: commit, Round: fromContext(m.GetContext())}
 	case pb.MsgHeartbeatResp:
@@ -60,12 +68,12 @@ func (n *node) toMessage(from raft.ID, msg raft.Message) *pb.Message {
 		m.Type, m.Entries = pb.MsgApp.Enum(), toEntries(msg.Entries)
 		m.Index, m.LogTerm = new(uint64(msg.PrevIndex)), new(uint64(msg.PrevTerm))
 	case *raft.AppendEntriesReply:
-		if msg.Round > 0 {
+		if msg.Success && msg.Round > 0 {
 			m.Type, m.Context = pb.MsgHeartbeatResp.Enum(), toContext(msg.Round)
 			break
 		}
 		m.Type, m.Index, m.Reject = pb.MsgAppResp.Enum(), new(uint64(msg.Index)), new(!msg.Success)
-		m.LogTerm, m.RejectHint = new(uint64(msg.ConflictTerm)), new(uint64(msg.ConflictIndex))
+		m.LogTerm, m.RejectHint = new(msg.Round>>32), new(msg.Round&(1<<32-1))
 	case *raft.RequestVote:
 		m.Type, m.Index, m.LogTerm = pb.MsgVote.Enum(), new(uint64(msg.LastIndex)), new(uint64(msg.LastTerm))
 		if msg.Transfer {
