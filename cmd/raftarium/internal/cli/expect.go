@@ -43,7 +43,7 @@ type whenJSON struct {
 	Action    string   `json:"action"`
 	Triggered bool     `json:"triggered"`
 	Seconds   *float64 `json:"at_seconds,omitempty"`
-	Error     string   `json:"error,omitempty"` // why the action was refused
+	Error     string   `json:"error,omitempty"` // the reason for a refused action
 
 	from netsim.Time
 	task bool // it waits for the student
@@ -109,7 +109,7 @@ func (o *outcomes) add(r *runner, future int, ended bool) {
 	for _, e := range r.Expectations() {
 		o.addExpectation(future, lines[e.Event], e)
 	}
-	task := ended && o.addStops(r.Session, future)
+	task := ended && o.addStops(r.Session, future, lines)
 	for _, t := range r.Triggers() {
 		o.addWhen(future, t, task && t.Event == 0 && endsInStop(t.When))
 	}

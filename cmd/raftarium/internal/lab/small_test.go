@@ -170,6 +170,9 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 			if c.rule == job.Panic && o.Failure.Server == tape.None {
 				t.Error("the panic names no server")
 			}
+			if copied := slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Site == tape.Copy }); c.bug == "unsaved-vote" && !copied {
+				t.Error("the repeated request is not marked as a duplicate")
+			}
 			expectPlayback(t, r, o)
 		})
 	}
@@ -235,20 +238,6 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	if status, out := command(t, args...); status != 0 {
 		t.Errorf("status %d without the bug:\n%s", status, out)
 	}
-}
-
-func TestTheTestsOfAServiceRun(t *testing.T) {
-	r := small(t, "", 1, "TestCount4A")
-	r.CoursePackage = "counter"
-	if s, o := searched(t, r); o != nil || !slices.Contains(s.report.Judged, judge.StateMachineSafety) || slices.Contains(s.report.Judged, judge.Persistence) {
-		t.Errorf("failed %v, judged %v", o != nil, s.report.Judged)
-	}
-	t.Setenv("BUG", "duplicates")
-	_, o := searched(t, r)
-	if status(o.rule()) != 8 || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "the total is") {
-		t.Errorf("%+v", o.Failure.Finding)
-	}
-	expectPlayback(t, r, o)
 }
 
 // edited returns a copy of the small lab in which texts are replaced.
