@@ -18,7 +18,7 @@ import (
 
 func open(t testing.TB, code cluster.Code, sc *script.Scenario) *cluster.Session {
 	t.Helper()
-	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, VerifyMessages: true})
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Narrate: true, VerifyMessages: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -162,8 +162,58 @@ func finding(t *testing.T, code cluster.Code, name string) []check.Violation {
 }
 
 func TestOldMajorityCommitsAChange(t *testing.T) {
-	if got := finding(t, Code(), "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
+	code := Code()
+	if got := finding(t, code, "old-majority"); len(got) > 0 {
+		t.Errorf("with the declaration: %v", got)
+	}
+	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
+	if got := finding(t, code, "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
 		t.Errorf("got %v, want one commit by 2 of 4 servers", got)
+	}
+}
+
+func TestNarrationFollowsEtcd(t *testing.T) {
+	notes, _ := play(t, Code(), `servers 3
+		clients 0
+		for 1.5s
+		at 0s timeout s1
+		at 100ms add s4
+		at 500ms crash s3 s4
+		at 510ms promote s4 force`).Notes(0)
+	for _, want := range []string{"S1 commits entry 3 under the previous configuration", "S1 has not heard from a majority and steps down"} {
+		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Text == want }) {
+			t.Errorf("the narration lacks %q", want)
+		}
+	}
+}
+
+// demoting keeps the voters S1 to S3 in force: after each step, it makes S4 a learner again.
+type demoting struct{ *node }
+
+func (m demoting) Step(ev raft.Event, out *raft.Effects) {
+	if m.node.Step(ev, out); m.store.configAt(m.applied).IsVoter(4) {
+		m.raw.ApplyConfChange(difference(new(raft.Config), &raft.Config{Learners: []raft.ID{4}}))
+	}
+}
+
+func TestOutdatedConfigurationIsReported(t *testing.T) {
+	const start = `servers 3
+		workload none
+		for 3s
+		at 0s timeout s1
+		at 100ms add s4
+		at 400ms promote s4
+		`
+	broken := Code()
+	broken.Raft.New = func() raft.Machine { return demoting{new(node)} }
+	for want, end := range map[string]string{
+		"durable on 2 of 4": "at 700ms crash s3 s4\nat 710ms put c1 x a via s1",
+		"votes of 2 of 4":   "at 700ms crash s1 s4",
+	} {
+		statuses(t, start+end)
+		if got := play(t, broken, start+end).Final().Violations; len(got) == 0 || !strings.Contains(got[0].Text, want) {
+			t.Errorf("got %v, want %q", got, want)
+		}
 	}
 }
 
@@ -202,5 +252,28 @@ func BenchmarkClone(b *testing.B) {
 	advance(s, time.Minute)
 	for b.Loop() {
 		s.Clone()
+	}
+}
+
+func TestRejectionNamesItsReason(t *testing.T) {
+	for _, c := range []struct {
+		prev           raft.Index
+		prevTerm       raft.Term
+		hint, hintTerm uint64
+		want           string
+	}{
+		{5, 4, 2, 3, "I have no entry 5 (try from 3)"},
+		{2, 2, 1, 1, "my entry 2 is of term 3 (try from 2)"},
+		{2, 4, 2, 3, "my entry 2 is of term 3 (try from 2)"},
+	} {
+		var n node
+		var out raft.Effects
+		n.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2}, Timing: script.DefaultConfig().Timing,
+			State: raft.HardState{Term: 4}, Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 3, Index: 2}}}, &out)
+		n.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.prevTerm}}, &out)
+		text, m := cluster.DescribeMessage(out.Sends[0].Msg), n.toMessage(1, out.Sends[0].Msg)
+		if !strings.Contains(text, c.want) || m.GetRejectHint() != c.hint || m.GetLogTerm() != c.hintTerm {
+			t.Errorf("%+v: got %q, and for etcd %v", c, text, m)
+		}
 	}
 }
