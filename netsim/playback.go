@@ -5,6 +5,15 @@ import "time"
 // SendRecorded sends a message of a recording, which determines its latency and whether it is
 // lost: lostAfter is 0 if it arrives.
 func (s *Sim) SendRecorded(from, to NodeID, payload any, digest uint64, cause EventID, latency, lostAfter time.Duration) {
+	s.sendRecorded(from, to, payload, digest, cause, latency, lostAfter)
+}
+
+// SendRecordedCopy is like SendRecorded, for a duplicate that the network made.
+func (s *Sim) SendRecordedCopy(from, to NodeID, payload any, digest uint64, cause EventID, latency, lostAfter time.Duration) {
+	s.sendRecorded(from, to, payload, digest, cause, latency, lostAfter).copy = true
+}
+
+func (s *Sim) sendRecorded(from, to NodeID, payload any, digest uint64, cause EventID, latency, lostAfter time.Duration) *item {
 	s.messages++
 	i, it := s.queue.place()
 	it.kind, it.why, it.copy = Delivery, NotLost, false
@@ -18,6 +27,7 @@ func (s *Sim) SendRecorded(from, to NodeID, payload any, digest uint64, cause Ev
 		}
 	}
 	s.queue.enter(i, it)
+	return it
 }
 
 // PlayBack prepares the Sim for a recording. Cuts and pauses are then only displayed, because the

@@ -30,11 +30,12 @@ type Player interface {
 	Remarks() Remarks
 }
 
-// Remarks has the texts of a recorded step.
+// Remarks has the parts of a recorded step that are not effects.
 type Remarks struct {
 	Notes    []string // for the feed
 	Evidence []string // for the failure of this step or a later one
 	Failure  *check.Violation
+	Copies   []int // positions of the Sends that are duplicates of the network, ascending
 }
 
 // Evidence returns the evidence for the failure of a recording so far. The slice is read-only.
@@ -72,12 +73,16 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	}
 	p := s.raft.(Player)
 	p.Step(ev, out)
-	for _, snd := range out.Sends {
+	r := p.Remarks()
+	for i, snd := range out.Sends {
+		send := (*netsim.Sim).SendRecorded
+		if len(r.Copies) > 0 && r.Copies[0] == i {
+			send, r.Copies = (*netsim.Sim).SendRecordedCopy, r.Copies[1:]
+		}
 		latency, lostAfter := p.Flight(snd.Msg)
-		w.sim.SendRecorded(s.node, serverNode(snd.To), snd.Msg, uint64(snd.Msg.MessageTerm()), w.event, latency, lostAfter)
+		send(w.sim, s.node, serverNode(snd.To), snd.Msg, uint64(snd.Msg.MessageTerm()), w.event, latency, lostAfter)
 	}
 	out.Sends = out.Sends[:0]
-	r := p.Remarks()
 	for _, text := range r.Evidence {
 		w.evidence = append(slices.Clip(w.evidence), Note{ID: w.event, At: w.sim.Now(), Server: s.id, Text: text})
 	}

@@ -22,6 +22,8 @@ const (
 	version = "1"
 	// maxTape is the size limit of the uncompressed events, in bytes.
 	maxTape = 64 << 20
+	// usualRatio is a little above the usual compression ratio of a tape.
+	usualRatio = 8
 )
 
 // Is reports whether a text begins like a recording.
@@ -59,12 +61,12 @@ func unpack(text string) ([]byte, error) {
 	if err != nil {
 		return nil, tape.ErrDamaged
 	}
-	data, err := io.ReadAll(io.LimitReader(z, maxTape+1))
-	if err != nil {
+	data := bytes.NewBuffer(make([]byte, 0, min(usualRatio*len(packed), maxTape)))
+	if _, err := data.ReadFrom(io.LimitReader(z, maxTape+1)); err != nil {
 		return nil, tape.ErrDamaged
 	}
-	if len(data) > maxTape {
+	if data.Len() > maxTape {
 		return nil, errTooLarge
 	}
-	return data, nil
+	return data.Bytes(), nil
 }

@@ -3,128 +3,134 @@ package recording
 import (
 	"encoding/binary"
 	"slices"
+	"strconv"
 	"time"
 
 	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// life has the steps of a server from a start to its crash. The first step is the start.
-type life []*step
-
-// step is the reaction of a server to one event. No two steps of a recording have the same time,
-// except for the first starts.
-type step struct {
-	at        netsim.Time
-	delivered bool // a message causes it, and not a timer
-	edited    bool // it does not share its state with the step before
-	state     *state
-	sends     []*flight
-	*extras   // nil in most steps
-}
-
-type extras struct {
-	saves   []raft.Save
-	applies []raft.Apply
-	cluster.Remarks
-}
-
-func (s *step) more() *extras {
-	if s.extras == nil {
-		s.extras = new(extras)
-	}
-	return s.extras
-}
-
-// state is the part of a raft.Status that a recording has.
-type state struct {
-	role            raft.Role
-	vote, leader    raft.ID
-	votes           uint32 // a set, by ID
-	term            raft.Term
-	commit, applied raft.Index
-	snapshot        *raft.Snapshot // never nil
-	log             []raft.Entry
-	next, match     []int
-}
-
-func (s *state) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
-
-type flight struct {
-	from, to     raft.ID
-	message      raft.Message  // nil if the stage cannot show it
-	sent, arrive netsim.Time   // arrive is 0 for a lost message
-	planned      time.Duration // its latency, if it was not dropped at once
-}
-
-// player repeats a life.
+// player repeats the steps of a server from a start to its crash.
 type player struct {
+	*track  // nil before the start
 	id      raft.ID
 	servers int
-	life    life
-	current int
-	saves   raft.SaveSeq
+	current row
+	saved   raft.SaveSeq
+	sent    []sent // in the current step
+	asked   int    // position in sent of the last message that Flight found
+}
+
+type sent struct {
+	message raft.Message
+	*flight
 }
 
 func (p *player) Step(ev raft.Event, out *raft.Effects) {
 	if _, starts := ev.(*raft.Start); !starts {
-		p.current++
+		p.current = p.steps.at(p.current).next
 	}
-	s := p.life[p.current]
-	if s.extras != nil {
-		for _, save := range s.saves {
-			p.saves++
-			save.Seq, save.Quiet = p.saves, true
-			out.Saves = append(out.Saves, save)
+	s, end := p.steps.at(p.current), p.steps.at(p.current+1)
+	for i := s.saves; i < end.saves; i++ {
+		p.saved++
+		save := *p.saves.at(i)
+		save.Seq, save.Quiet = p.saved, true
+		out.Saves = append(out.Saves, save)
+	}
+	for i := s.applies; i < end.applies; i++ {
+		out.Applies = append(out.Applies, *p.applies.at(i))
+	}
+	p.sent, p.asked = p.sent[:0], 0
+	for i := s.flights; i < end.flights; i++ {
+		if f := p.flights.at(i); !f.is(tape.Other) {
+			m := p.message(f)
+			p.sent = append(p.sent, sent{m, f})
+			out.Send(raft.ID(f.to), 0, m)
 		}
-		out.Applies = append(out.Applies, s.applies...)
 	}
-	for _, f := range s.sends {
-		out.Send(f.to, 0, f.message)
-	}
-	if next := p.current + 1; next < len(p.life) && !p.life[next].delivered {
-		d := p.life[next].at.Sub(s.at)
+	if next := p.steps.at(s.next); s.next != 0 && !next.delivered {
+		d := next.at.Sub(s.at)
 		out.Timers = append(out.Timers, raft.Timer{Key: cluster.TimerPlayback, Min: d, Max: d})
 	}
 }
 
+func (p *player) message(f *flight) raft.Message {
+	switch i := raft.Index(f.index); {
+	case f.is(tape.AppendEntries) && f.reply:
+		return &raft.AppendEntriesReply{Term: f.term, Success: f.ok, Index: i, Round: cluster.Recorded}
+	case f.is(tape.AppendEntries):
+		return &raft.AppendEntries{Term: f.term, PrevIndex: i, PrevTerm: f.indexTerm, Commit: raft.Index(f.commit), Entries: *p.batches.at(f.batch)}
+	case f.is(tape.RequestVote) && f.reply:
+		return &raft.RequestVoteReply{Term: f.term, Granted: f.ok}
+	case f.is(tape.RequestVote):
+		return &raft.RequestVote{Term: f.term, LastIndex: i, LastTerm: f.indexTerm}
+	case f.reply:
+		return &raft.InstallSnapshotReply{Term: f.term, LastIndex: i, Offset: cluster.Recorded}
+	default:
+		return &raft.InstallSnapshot{Term: f.term, LastIndex: i, LastTerm: f.indexTerm}
+	}
+}
+
 func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
-	sends := p.life[p.current].sends
-	if f := sends[slices.IndexFunc(sends, func(f *flight) bool { return f.message == m })]; f.arrive > 0 {
-		return f.arrive.Sub(f.sent), 0
-	} else if f.planned > 0 {
-		return f.planned, f.planned
+	// The world asks in the order of sending, so the search is short even in a flood of messages.
+	for n := len(p.sent); n > 0 && p.sent[p.asked].message != m; n-- {
+		p.asked = (p.asked + 1) % len(p.sent)
+	}
+	switch f := p.sent[p.asked]; {
+	case f.arrives:
+		return f.latency, 0
+	case f.latency > 0:
+		return f.latency, f.latency
 	}
 	return time.Millisecond, time.Millisecond / 2
 }
 
-func (p *player) Remarks() cluster.Remarks {
-	if s := p.life[p.current]; s.extras != nil {
-		return s.Remarks
+func (p *player) Remarks() (all cluster.Remarks) {
+	for i, end := p.steps.at(p.current).remarks, p.steps.at(p.current+1).remarks; i < end; i++ {
+		switch r := p.remarks.at(i); {
+		case r.kind == tape.Found:
+			all.Failure = r.failure
+		case r.kind == tape.Evidence:
+			all.Evidence = append(all.Evidence, script.Visible(r.text))
+		case r.server == raft.None:
+			all.Notes = append(all.Notes, "The test prints: "+script.Visible(r.text))
+		default:
+			all.Notes = append(all.Notes, "S"+strconv.Itoa(int(r.server))+" prints: "+script.Visible(r.text))
+		}
 	}
-	return cluster.Remarks{}
+	for i := range p.sent {
+		if p.sent[i].copy {
+			all.Copies = append(all.Copies, i)
+		}
+	}
+	return all
 }
 
-func (p *player) Clone() raft.Machine { return new(*p) }
+func (p *player) Clone() raft.Machine {
+	c := *p
+	c.sent = slices.Clone(p.sent)
+	return &c
+}
 
 func (p *player) AppendState(b []byte) []byte {
-	if p.life == nil {
+	if p.track == nil {
 		return b
 	}
-	return binary.AppendVarint(b, int64(p.life[p.current].at))
+	return binary.AppendVarint(b, int64(p.steps.at(p.current).at))
 }
 
 func (p *player) Inspect(st *raft.Status) {
-	if st.Reset(); p.life == nil {
+	if st.Reset(); p.track == nil {
 		return
 	}
-	s := p.life[p.current].state
+	s := p.states.at(p.steps.at(p.current).state)
 	st.ID, st.Role, st.Term, st.Vote, st.Leader = p.id, s.role, s.term, s.vote, s.leader
 	st.Commit, st.Applied, st.Log, st.First = s.commit, s.applied, s.log, s.snapshot.Index+1
 	st.Snapshot = raft.SnapshotStatus{Index: s.snapshot.Index, Term: s.snapshot.Term}
-	st.Quorum, st.LastSave, st.DurableSave = raft.Quorum(p.servers), p.saves, p.saves
+	st.Quorum, st.LastSave, st.DurableSave = raft.Quorum(p.servers), p.saved, p.saved
 	for i := range p.servers {
 		id := raft.ID(i + 1)
 		if s.role == raft.Candidate && (id == p.id || s.votes>>id&1 == 1) {

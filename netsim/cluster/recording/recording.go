@@ -30,31 +30,54 @@ type Recording struct {
 	Failure *tape.Finding
 }
 
+// Limits of a file. A few bytes of tape can repeat a long text, or cause a copy of a long log.
+const (
+	// maxWork limits the entries that the reader copies, invents or compares. A text counts as one
+	// entry for each textPerEntry bytes.
+	maxWork      = 8 << 20
+	textPerEntry = 32
+	// maxAnnotations limits the events that describe the run and its failure.
+	maxAnnotations = 4096
+)
+
 var errTooLarge = errors.New("it is too large")
 
 // Read reads the text of a file for which Is reports true.
 func Read(text, name string) (*Recording, error) {
+	var rec *Recording
 	data, err := unpack(text)
-	b := &builder{Recording: new(Recording), judged: []check.Property{}, room: maxEntries, terms: map[raft.Index]raft.Term{}}
 	if err == nil {
-		err = tape.Scan(data, b.add)
-	}
-	if err == nil && b.servers == nil {
-		err = tape.ErrDamaged
+		rec, err = build(data, script.Source{Name: name, Text: text})
 	}
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the recording: %w; `raftarium lab` writes a new one", err)
 	}
+	return rec, nil
+}
+
+// build reads a tape.
+func build(data []byte, source script.Source) (*Recording, error) {
+	b := &builder{
+		Recording: new(Recording), track: &track{starts: map[start]row{}},
+		judged: []check.Property{}, room: maxWork, terms: map[raft.Index]raft.Term{}, labels: map[string][]byte{},
+	}
+	b.batches.add()
+	if err := tape.Scan(data, b.add); err != nil {
+		return nil, err
+	}
+	if b.servers == nil {
+		return nil, tape.ErrDamaged
+	}
 	b.relink()
-	b.finish(script.Source{Name: name, Text: text})
+	b.finish(source)
 	return b.Recording, nil
 }
 
 // builder turns events into the steps of players and the actions of a scenario.
 type builder struct {
 	*Recording
+	*track
 	servers []server
-	flights []*flight
 	actions []script.Step
 	judged  []check.Property
 	unread  []string
@@ -62,21 +85,24 @@ type builder struct {
 
 	at   time.Duration // of the current event on the tape
 	now  netsim.Time   // of the last step or action
-	open *step         // the step to which further events of this instant belong
+	open raft.ID       // the server of the newest step, if further events of this instant belong to that step
 	// relinked means that the links have changed since the last action on them.
-	relinked bool
-	stale    bool                     // a server has restarted, and its links on the stage may be out of date
-	room     int                      // number of entries that may still be allocated
-	terms    map[raft.Index]raft.Term // of compacted entries
+	relinked    bool
+	stale       bool // a server has restarted, and its links on the stage may be out of date
+	room        int  // the rest of maxWork
+	annotations int
+	applied     raft.Index               // the highest of all servers so far
+	terms       map[raft.Index]raft.Term // of compacted entries
+	labels      map[string][]byte        // data of entries, by command
 }
 
 type server struct {
 	id          raft.ID
-	lives       []life
 	down        bool
 	last        *step
-	cuts, shown int  // sets of unreachable servers: on the tape, and on the stage
-	noTerm      bool // the term comes from messages
+	state       *state // of the last step
+	cuts, shown int    // sets of unreachable servers: on the tape, and on the stage
+	noTerm      bool   // the term comes from messages
 	noRole      bool
 	noCommit    bool
 }
@@ -87,7 +113,8 @@ func (b *builder) finish(source script.Source) {
 	cfg.Seed, cfg.Latency = b.seed, netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
 	b.Scenario = &script.Scenario{Config: cfg, Steps: b.actions, Set: map[string]bool{}, Source: source}
 	b.End = travel.Moment{Events: 1 << 40, At: b.now}
-	servers := b.servers
+	b.addStep(b.now)
+	track, servers := b.track, len(b.servers)
 	const name = "recording"
 	b.Code = cluster.Code{
 		Raft:   raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
@@ -95,15 +122,14 @@ func (b *builder) finish(source script.Source) {
 		Client: kv.ClientImplementation{Name: name, New: func() kv.Client { return nil }}, // there are no clients
 		Judged: b.judged,
 		Playback: &cluster.Playback{Unread: b.unread, Start: func(id raft.ID, at netsim.Time) cluster.Player {
-			lives := servers[id-1].lives
-			return &player{id: id, servers: len(servers), life: lives[slices.IndexFunc(lives, func(l life) bool { return l[0].at == at })]}
+			return &player{track: track, id: id, servers: servers, current: track.starts[start{id, at}]}
 		}},
 	}
 }
 
 // tick returns the time of a new step or action. Distinct times fix their order in the world.
 func (b *builder) tick() netsim.Time {
-	b.now, b.open = max(b.now.Add(time.Microsecond), netsim.Time(b.at)), nil
+	b.now, b.open = max(b.now.Add(time.Microsecond), netsim.Time(b.at)), raft.None
 	return b.now
 }
 
@@ -113,49 +139,72 @@ func (b *builder) act(a script.Action) {
 
 // step returns the step of a server to which the current event belongs.
 func (b *builder) step(s *server) *step {
-	if b.open != s.last {
-		s.last = &step{at: b.tick(), state: s.last.state}
-		s.lives[len(s.lives)-1] = append(s.lives[len(s.lives)-1], s.last)
-		b.open = s.last
+	if b.open != s.id {
+		old := s.last
+		old.next = b.steps.rows
+		s.last = b.addStep(b.tick())
+		s.last.state, b.open = old.state, s.id
 	}
 	return s.last
 }
 
 // edit returns the state of a server, for changes in the current step.
 func (b *builder) edit(s *server) *state {
-	st := b.step(s)
-	if !st.edited {
-		st.state, st.edited = new(*st.state), true
+	if !b.step(s).edited {
+		b.setState(s, s.state)
 	}
-	return st.state
+	return s.state
+}
+
+// setState gives the last step of a server its own copy of a state.
+func (b *builder) setState(s *server, st *state) {
+	s.last.state, s.last.edited = b.states.rows, true
+	s.state = b.states.add()
+	*s.state = *st
+}
+
+// start adds the first step of a server after a start or restart.
+func (b *builder) start(s *server, st *state) {
+	b.starts[start{s.id, b.now}] = b.steps.rows
+	s.last = b.addStep(b.now)
+	b.setState(s, st)
 }
 
 func (b *builder) add(e *tape.Event) error {
 	if b.stale && e.At != b.at {
 		b.stale, b.relinked = false, true
 	}
-	if e.Kind != tape.Links || e.At != b.at {
+	if b.relinked && (e.Kind != tape.Links || e.At != b.at) {
 		b.relink()
 	}
 	if e.At != b.at {
-		b.at, b.open = e.At, nil
+		b.at, b.open = e.At, raft.None
 	}
 	if e.Kind == tape.Boot && b.servers == nil && e.N >= 1 && e.N <= tape.MaxServers {
-		for i := range e.N {
-			first := &step{state: &state{snapshot: new(raft.Snapshot)}}
-			b.servers = append(b.servers, server{id: raft.ID(i + 1), lives: []life{{first}}, last: first, noTerm: true, noRole: true})
-		}
+		b.bootAll(e.N)
 	}
-	if e.Server >= len(b.servers) || e.Server >= 0 && e.Kind != tape.Boot && e.Kind < tape.Print && b.servers[e.Server].down {
+	switch {
+	case e.Server >= len(b.servers):
 		return tape.ErrDamaged
+	case e.Kind >= tape.Print:
+		b.annotate(e)
+	case e.Kind != tape.Boot && b.servers[e.Server].down && (e.Kind != tape.Send || e.Site != tape.Copy):
+		return tape.ErrDamaged
+	case e.Kind == tape.Send:
+		b.send(&b.servers[e.Server], e.Message, e.Site == tape.Copy)
+	case e.Kind == tape.Deliver:
+		b.deliver(&b.servers[e.Server], b.flights.at(row(e.N)))
+	default:
+		b.addRare(e)
 	}
-	if b.room < 0 {
+	if b.room < 0 || b.annotations > maxAnnotations || len(b.actions) > script.MaxSteps {
 		return errTooLarge
 	}
-	if e.Kind >= tape.Print {
-		b.annotate(e)
-		return nil
-	}
+	return nil
+}
+
+// addRare handles the events of a server other than messages.
+func (b *builder) addRare(e *tape.Event) {
 	switch s := &b.servers[e.Server]; e.Kind {
 	case tape.Boot:
 		b.boot(s)
@@ -170,38 +219,49 @@ func (b *builder) add(e *tape.Event) error {
 		}
 	case tape.Links:
 		s.cuts, b.relinked = e.N&(1<<len(b.servers)-1)&^(1<<e.Server), true
-	case tape.Send:
-		b.send(s, e.Message)
-	case tape.Deliver:
-		b.deliver(s, b.flights[e.N])
 	case tape.Change:
 		b.change(s, e.State)
 	case tape.Apply:
 		b.apply(s, e)
 	}
-	return nil
 }
 
 func (s *server) target() script.Target { return script.Target{IDs: []raft.ID{s.id}} }
+
+func (b *builder) bootAll(servers int) {
+	b.servers = make([]server, servers)
+	for i := range b.servers {
+		b.servers[i] = server{id: raft.ID(i + 1), noTerm: true, noRole: true}
+		b.start(&b.servers[i], &state{snapshot: new(raft.Snapshot)})
+	}
+}
 
 func (b *builder) boot(s *server) {
 	if !s.down {
 		return // the world starts all servers at once
 	}
 	b.act(script.Restart{Servers: s.target()})
-	old := s.last.state
-	s.last = &step{at: b.now, state: &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log}}
-	s.lives, s.down, b.open = append(s.lives, life{s.last}), false, s.last
-	b.stale = true
+	old := s.state
+	b.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
+	s.down, b.open, b.stale = false, s.id, true
 }
 
-// annotate handles the events that may belong to no server. Any running server then shows them.
-func (b *builder) annotate(e *tape.Event) {
-	text, by := script.Visible(e.Text), e.Server
-	if by == tape.None || b.servers[by].down {
-		by = slices.IndexFunc(b.servers, func(s server) bool { return !s.down })
+// visible escapes a text, and counts the work. Above the limit, it returns "".
+func (b *builder) visible(text string) string {
+	if b.room -= 1 + len(text)/textPerEntry; b.room < 0 {
+		return ""
 	}
-	switch {
+	return script.Visible(text)
+}
+
+// annotate handles the events that may belong to no server.
+func (b *builder) annotate(e *tape.Event) {
+	if e.Kind == tape.Print {
+		b.remark(e, nil)
+		return
+	}
+	b.annotations++
+	switch text := b.visible(e.Text); {
 	case e.Kind == tape.Judged:
 		b.judged = append(b.judged, check.Property(text))
 	case e.Kind == tape.Seed:
@@ -214,86 +274,27 @@ func (b *builder) annotate(e *tape.Event) {
 		b.Remarks = append(b.Remarks, text)
 	case e.Kind == tape.Found:
 		f := e.Finding
-		f.Rule, f.Section, f.Text = script.Visible(f.Rule), script.Visible(f.Section), script.Visible(f.Text)
+		f.Rule, f.Section, f.Text = b.visible(f.Rule), b.visible(f.Section), b.visible(f.Text)
 		for i := range f.Lines {
-			f.Lines[i] = script.Visible(f.Lines[i])
+			f.Lines[i] = b.visible(f.Lines[i])
 		}
-		if b.Failure = f; by >= 0 && text != "" {
-			b.step(&b.servers[by]).more().Failure = &check.Violation{
-				Property: check.Property(text), Server: raft.ID(e.Server + 1), Text: strings.TrimSuffix(f.Text, "."),
-			}
+		if b.Failure = f; text != "" {
+			b.remark(e, &check.Violation{Property: check.Property(text), Server: raft.ID(e.Server + 1), Text: strings.TrimSuffix(f.Text, ".")})
 		}
-	case e.Kind == tape.Evidence && by >= 0:
-		x := b.step(&b.servers[by]).more()
-		x.Evidence = append(x.Evidence, text)
-	case e.Kind == tape.Print && by >= 0:
-		who := "The test"
-		if e.Server != tape.None {
-			who = fmt.Sprintf("S%d", e.Server+1)
-		}
-		x := b.step(&b.servers[by]).more()
-		x.Notes = append(x.Notes, who+" prints: "+text)
+	case e.Kind == tape.Evidence:
+		b.remark(e, nil)
 	}
 }
 
-// relink adds the actions for the changed links. If the links between running servers form
-// groups, that is one action.
-func (b *builder) relink() {
-	if !b.relinked {
-		return
+// remark adds an event to a step of its server, or else of any running server.
+func (b *builder) remark(e *tape.Event, failure *check.Violation) {
+	by := e.Server
+	if by == tape.None || b.servers[by].down {
+		by = slices.IndexFunc(b.servers, func(s server) bool { return !s.down })
 	}
-	b.relinked = false
-	all, up := 1<<len(b.servers)-1, 0
-	for i := range b.servers {
-		if !b.servers[i].down {
-			up |= 1 << i
-		}
-	}
-	var sets []int
-	taken, grouped := 0, true
-	for i := range b.servers {
-		reach := all &^ b.servers[i].cuts
-		if up>>i&1 == 1 && !slices.ContainsFunc(sets, func(set int) bool { return set&up == reach&up }) {
-			grouped = grouped && reach&taken&up == 0
-			sets, taken = append(sets, reach&^taken), taken|reach
-		}
-	}
-	if !grouped {
-		b.relinkEach()
-		return
-	}
-	if taken != all {
-		sets = append(sets, all&^taken)
-	}
-	groups, changed := make([][]script.Endpoint, len(sets)), false
-	for g, set := range sets {
-		for i := range b.servers {
-			if s := &b.servers[i]; set>>i&1 == 1 {
-				groups[g] = append(groups[g], script.Endpoint{Server: s.id})
-				changed, s.shown = changed || s.shown != all&^set, all&^set
-			}
-		}
-	}
-	if changed && len(groups) == 1 {
-		b.act(script.Heal{})
-	} else if changed {
-		b.act(script.Partition{Groups: groups})
-	}
-}
-
-func (b *builder) relinkEach() {
-	for i := range b.servers {
-		s := &b.servers[i]
-		for k := range b.servers {
-			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: raft.ID(k + 1)}
-			switch {
-			case (s.cuts^s.shown)>>k&1 == 0:
-			case s.cuts>>k&1 == 1:
-				b.act(script.Cut{From: from, To: to, OneWay: true})
-			default:
-				b.act(script.Mend{From: from, To: to, OneWay: true})
-			}
-		}
-		s.shown = s.cuts
+	if by >= 0 {
+		b.step(&b.servers[by])
+		*b.remarks.add() = remark{e.Kind, raft.ID(e.Server + 1), e.Text, failure}
+		b.room -= len(e.Text) / textPerEntry
 	}
 }

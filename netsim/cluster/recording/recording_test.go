@@ -3,6 +3,7 @@ package recording
 import (
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,8 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 )
 
 // anyRun draws the events of three servers that follow no rule of Raft.
@@ -109,7 +112,14 @@ func TestDamagedEventsAreRefusedOrInRange(t *testing.T) {
 
 func TestBadFilesNameTheirProblem(t *testing.T) {
 	good := string(Encode([]tape.Event{{Kind: tape.Boot, N: 3}}))
+	repeated := func(e tape.Event, times int) string {
+		return string(Encode(append([]tape.Event{{Kind: tape.Boot, N: 3}}, slices.Repeat([]tape.Event{e}, times)...)))
+	}
+	prints := repeated(tape.Event{Kind: tape.Print, Text: strings.Repeat("x", 1<<16)}, 5000)
+	evidence := repeated(tape.Event{Kind: tape.Evidence}, maxAnnotations+1)
 	for text, want := range map[string]string{
+		prints:                               "too large",
+		evidence:                             "too large",
 		strings.Replace(good, " 1", " 2", 1): `version "2"`,
 		good[:len(good)-9]:                   "damaged",
 		string(Encode(nil)):                  "damaged",
@@ -140,12 +150,10 @@ func TestVersion1PlaysToItsFailure(t *testing.T) {
 	}
 }
 
-func TestACrashedServerKeepsTheTermOfItsMessages(t *testing.T) {
-	rec, err := Read(string(Encode([]tape.Event{
-		{Kind: tape.Boot, N: 2},
-		{Kind: tape.Send, Message: &tape.Message{RPC: tape.RequestVote, To: 1, Request: tape.None, Term: 3}},
-		{Kind: tape.Crash},
-	})), "crash")
+// played returns the view at the end of a recording of two servers.
+func played(t *testing.T, events ...tape.Event) *cluster.View {
+	t.Helper()
+	rec, err := Read(string(Encode(append([]tape.Event{{Kind: tape.Boot, N: 2}}, events...))), "test")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,7 +163,78 @@ func TestACrashedServerKeepsTheTermOfItsMessages(t *testing.T) {
 	}
 	var v cluster.View
 	s.AdvanceTo(rec.End.At)
-	if s.View(&v); v.Servers[0].Up || v.Servers[0].Raft.Term != 3 {
-		t.Errorf("S1 is %+v", v.Servers[0])
+	s.View(&v)
+	return &v
+}
+
+func voteRequest(term int, site string) tape.Event {
+	return tape.Event{Kind: tape.Send, Site: site, Message: &tape.Message{RPC: tape.RequestVote, To: 1, Request: tape.None, Term: term}}
+}
+
+func TestACrashedServerKeepsTheTermOfItsMessages(t *testing.T) {
+	if s := played(t, voteRequest(3, ""), tape.Event{Kind: tape.Crash}).Servers[0]; s.Up || s.Raft.Term != 3 {
+		t.Errorf("S1 is %+v", s)
 	}
+}
+
+func TestADuplicateIsMarkedAndLeavesItsSenderAlone(t *testing.T) {
+	v := played(t, voteRequest(1, ""), voteRequest(3, tape.Copy), tape.Event{Kind: tape.Crash}, voteRequest(1, tape.Copy))
+	if m := v.InFlight; len(m) != 2 || m[0].Copy || !m[1].Copy || v.Servers[0].Raft.Term != 1 {
+		t.Errorf("S1 is in term %d, and the messages are %+v", v.Servers[0].Raft.Term, m)
+	}
+}
+
+func TestACompactionMayPrecedeItsApplies(t *testing.T) {
+	v := played(t,
+		tape.Event{Kind: tape.Change, State: &tape.State{Term: 1, Entries: []tape.Entry{{Term: 1, Command: "a"}, {Term: 1, Command: "b"}, {Term: 1, Command: "a"}}}},
+		tape.Event{Kind: tape.Change, At: time.Second, State: &tape.State{Term: 1, Base: 1, Keep: 2, Commit: 2}},
+		tape.Event{Kind: tape.Apply, At: time.Second, N: 1, Text: "a"},
+		tape.Event{Kind: tape.Apply, At: time.Second, N: 2, Text: "b"},
+	)
+	if st := v.Servers[0].Raft; st.Commit != 2 || st.Applied != 2 || v.Ledger.CommittedTerm(2) != 1 {
+		t.Errorf("commit %d, applied %d, committed term %d; want 2, 2, 1", st.Commit, st.Applied, v.Ledger.CommittedTerm(2))
+	}
+}
+
+func TestMessagesNeedNoAllocationsOfTheirOwn(t *testing.T) {
+	const messages = 5000
+	events := []tape.Event{{Kind: tape.Boot, N: 2}}
+	for i := range messages {
+		events = append(events, voteRequest(1, ""), tape.Event{Kind: tape.Deliver, Server: 1, N: i})
+	}
+	text := string(Encode(events))
+	if n := testing.AllocsPerRun(1, func() {
+		if _, err := Read(text, "long"); err != nil {
+			t.Error(err)
+		}
+	}); n > messages/10 {
+		t.Errorf("%v allocations", n)
+	}
+}
+
+// FuzzTape plays every tape that Read accepts.
+func FuzzTape(f *testing.F) {
+	for seed := range 10 {
+		data, _ := unpack(string(Encode(rapid.Custom(anyRun).Example(seed))))
+		f.Add(data)
+	}
+	f.Fuzz(func(t *testing.T, data []byte) {
+		rec, err := build(data, script.Source{})
+		if err != nil {
+			return
+		}
+		r, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.SeekMoment(rec.End)
+		var v cluster.View
+		done := r.Work(len(data) * tape.MaxServers)
+		r.Session().View(&v)
+		for _, s := range v.Servers {
+			if !done || s.Failed != "" || s.Durable != s.Raft.Last() {
+				t.Fatalf("done: %v; %v has %d of %d entries on disk; %s", done, s.ID, s.Durable, s.Raft.Last(), s.Failed)
+			}
+		}
+	})
 }

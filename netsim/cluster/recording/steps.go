@@ -1,6 +1,7 @@
 package recording
 
 import (
+	"bytes"
 	"slices"
 	"time"
 
@@ -9,9 +10,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
-
-// maxEntries limits the entries that a file can make the reader copy or invent.
-const maxEntries = 8 << 20
 
 func index(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
 func term(n int) raft.Term   { return raft.Term(max(n, 0)) }
@@ -24,7 +22,7 @@ func (st *state) enter(t raft.Term) {
 }
 
 func (b *builder) change(s *server, to *tape.State) {
-	old := *s.last.state
+	oldTerm, oldVote := s.state.term, s.state.vote
 	st := b.edit(s)
 	s.noTerm, s.noRole, s.noCommit = to.Term < 0, to.Role < 0, to.Commit < 0
 	if !s.noTerm {
@@ -41,18 +39,23 @@ func (b *builder) change(s *server, to *tape.State) {
 	if st.vote = raft.None; to.Vote >= 0 && to.Vote < len(b.servers) {
 		st.vote = raft.ID(to.Vote + 1)
 	}
+	// The tape can have a compaction before the applies of the same instant. The first snapshot of
+	// an entry comes from the server's own service, so this server has applied the entry.
+	if base := index(to.Base); base > max(b.applied, st.done()) && base <= st.last() {
+		b.applyUpTo(st, base)
+	}
 	save := b.changeLog(st, to)
 	if !s.noCommit {
 		st.commit = index(to.Commit)
 	}
 	st.commit, st.applied, st.next, st.match = min(st.commit, st.last()), min(st.applied, st.last()), to.Next, to.Match
-	if save.Snapshot != nil || save.From != 0 || st.term != old.term || st.vote != old.vote {
+	if save.Snapshot != nil || save.From != 0 || st.term != oldTerm || st.vote != oldVote {
 		save.State = raft.HardState{Term: st.term, Vote: st.vote}
-		s.last.more().saves = append(s.last.more().saves, save)
+		*b.saves.add() = save
 	}
 	if st.applied < st.snapshot.Index {
-		st.applied = st.snapshot.Index
-		s.last.more().applies = append(s.last.more().applies, raft.Apply{Snapshot: st.snapshot})
+		st.applied, b.applied = st.snapshot.Index, max(b.applied, st.snapshot.Index)
+		b.applies.add().Snapshot = st.snapshot
 	}
 }
 
@@ -73,18 +76,14 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	}
 	// After a restart, the tape repeats the whole log.
 	keep, added := min(to.Keep, len(kept)), to.Entries
-	for len(added) > 0 && keep < len(kept) && kept[keep].Term == term(added[0].Term) && labelled(&kept[keep], added[0].Command) {
+	for len(added) > 0 && keep < len(kept) && kept[keep].Term == term(added[0].Term) && bytes.Equal(kept[keep].Data, b.label(added[0].Command)) {
 		keep, added = keep+1, added[1:]
 	}
 	if st.log = kept; keep < len(kept) {
 		st.log, b.room = slices.Clip(kept[:keep]), b.room-keep
 	}
 	for _, e := range added {
-		st.log = append(st.log, raft.Entry{Term: term(e.Term), Index: st.last() + 1, Data: cluster.LabelData(script.Visible(e.Command))})
-		b.room -= 1 + len(e.Command)/32
-		if b.room < 0 {
-			break
-		}
+		st.log = append(st.log, raft.Entry{Term: term(e.Term), Index: st.last() + 1, Data: b.label(e.Command)})
 	}
 	if keep < len(kept) || len(added) > 0 || base < old.snapshot.Index {
 		save.From, save.Entries = base+raft.Index(keep)+1, slices.Clip(st.log[keep:])
@@ -92,56 +91,89 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	return save
 }
 
-func labelled(e *raft.Entry, command string) bool {
-	text, _ := cluster.Label(e.Data)
-	return text == command || text == script.Visible(command)
+// label returns the data of an entry with a command. All logs share it.
+func (b *builder) label(command string) []byte {
+	if b.room -= 1 + len(command)/textPerEntry; b.room < 0 {
+		return nil
+	}
+	data, known := b.labels[command]
+	if !known {
+		data = cluster.LabelData(script.Visible(command))
+		b.labels[command] = data
+	}
+	return data
 }
 
 // apply finds an applied command in the log. Its index there is higher if the Raft hides no-ops
 // from the service.
 func (b *builder) apply(s *server, e *tape.Event) {
 	const mostNoOps = 1000
-	old := s.last.state
-	base := old.snapshot.Index
-	done := max(old.applied, base)
-	for i := max(index(e.N), done+1); i <= min(old.last(), done+mostNoOps); i++ {
-		if labelled(&old.log[i-base-1], e.Text) {
+	old, data := s.state, b.label(e.Text)
+	first, last := max(index(e.N), old.done()+1), min(old.last(), old.done()+mostNoOps)
+	if first > index(e.N) && !s.noCommit {
+		last = min(last, old.commit) // a repeated apply must not commit a later entry with an equal command
+	}
+	for i := first; i <= last; i++ {
+		if bytes.Equal(old.log[i-old.snapshot.Index-1].Data, data) {
 			st := b.edit(s)
+			b.applyUpTo(st, i)
 			st.applied, st.commit = i, max(st.commit, i)
-			s.last.more().applies = append(s.last.more().applies, raft.Apply{Entries: slices.Clip(st.log[done-base : i-base])})
 			return
+		}
+		if (i-first)%16 == 15 { // a comparison costs less than a copy
+			b.room -= 1 + len(data)/1024
 		}
 	}
 }
 
-func (b *builder) send(s *server, m *tape.Message) {
-	f := &flight{from: s.id, to: raft.ID(m.To + 1), planned: time.Duration(m.Latency) * time.Microsecond}
-	b.flights = append(b.flights, f)
-	if m.RPC == tape.Other || f.to == s.id || m.To >= len(b.servers) {
+// applyUpTo adds the effect that applies the next entries of a log.
+func (b *builder) applyUpTo(st *state, last raft.Index) {
+	base := st.snapshot.Index
+	b.applies.add().Entries, b.applied = slices.Clip(st.log[st.done()-base:last-base]), max(b.applied, last)
+}
+
+func (b *builder) send(s *server, m *tape.Message, duplicate bool) {
+	var request *flight
+	if m.Request != tape.None {
+		request = b.flights.at(row(m.Request))
+	}
+	if m.RPC == tape.Other || s.down || raft.ID(m.To+1) == s.id || m.To >= len(b.servers) || request != nil && (request.reply || request.is(tape.Other)) {
+		b.flights.add() // it keeps the numbers of later messages
 		return
 	}
-	if m.Request == tape.None {
-		f.message = b.request(s.last.state, m)
-	} else if f.message = reply(b.flights[m.Request].message, m); f.message == nil {
-		return
+	b.step(s)
+	f := b.flights.add()
+	f.from, f.to, f.term = uint8(s.id), uint8(m.To+1), term(m.Term)
+	f.step, f.latency = b.steps.rows-1, time.Duration(m.Latency)*time.Microsecond
+	if request == nil {
+		f.rpc, f.index, f.indexTerm, f.commit = uint8(m.RPC), uint32(index(m.Index)), term(m.IndexTerm), uint32(index(m.Commit))
+		if m.RPC == tape.AppendEntries && len(m.Terms) > 0 {
+			f.batch = b.batches.rows
+			*b.batches.add() = b.entries(s.state, m)
+		}
+	} else {
+		f.rpc, f.index, f.reply, f.ok = request.rpc, request.index, true, m.OK
+		if m.OK {
+			f.index += uint32(len(*b.batches.at(request.batch)))
+		}
 	}
-	step := b.step(s)
-	f.sent, step.sends = step.at, append(step.sends, f)
-	if s.noTerm && term(m.Term) > step.state.term {
-		b.edit(s).enter(term(m.Term))
-		// The stage shows the disk while the server is down.
-		step.more().saves = append(step.more().saves, raft.Save{State: raft.HardState{Term: term(m.Term)}})
+	if f.copy = duplicate; duplicate {
+		return // it says nothing about the present state of its sender
+	}
+	if s.noTerm && f.term > s.state.term {
+		b.edit(s).enter(f.term)
+		b.saves.add().State.Term = f.term // the stage shows the disk while the server is down
 	}
 	b.infer(s, m)
 }
 
 // infer takes the leader from a message, and the role if the struct does not have it.
 func (b *builder) infer(s *server, m *tape.Message) {
-	st := s.last.state
+	st := s.state
 	role, leader := st.role, st.leader
 	switch {
 	case m.Request != tape.None:
-		if m.RPC != tape.RequestVote && b.flights[m.Request].message.MessageTerm() == st.term && (s.noRole || role != raft.Leader) {
+		if m.RPC != tape.RequestVote && b.flights.at(row(m.Request)).term == st.term && (s.noRole || role != raft.Leader) {
 			role, leader = raft.Follower, raft.ID(m.To+1)
 		}
 	case term(m.Term) != st.term || !s.noRole:
@@ -158,52 +190,32 @@ func (b *builder) infer(s *server, m *tape.Message) {
 	}
 }
 
-func (b *builder) request(st *state, m *tape.Message) raft.Message {
-	switch m.RPC {
-	case tape.RequestVote:
-		return &raft.RequestVote{Term: term(m.Term), LastIndex: index(m.Index), LastTerm: term(m.IndexTerm)}
-	case tape.InstallSnapshot:
-		return &raft.InstallSnapshot{Term: term(m.Term), LastIndex: index(m.Index), LastTerm: term(m.IndexTerm)}
-	}
-	a := &raft.AppendEntries{Term: term(m.Term), PrevIndex: index(m.Index), PrevTerm: term(m.IndexTerm), Commit: index(m.Commit)}
+// entries returns the entries of an AppendEntries, from the log of its sender if that has them.
+func (b *builder) entries(st *state, m *tape.Message) (list []raft.Entry) {
 	n, from := m.Count(), m.Index-int(st.snapshot.Index)
-	if n > 0 && from >= 0 && from <= len(st.log)-n && st.log[from+n-1].Term == term(m.Terms[len(m.Terms)-2]) {
-		a.Entries = slices.Clip(st.log[from : from+n])
-		return a
+	if from >= 0 && from <= len(st.log)-n && st.log[from+n-1].Term == term(m.Terms[len(m.Terms)-2]) {
+		return slices.Clip(st.log[from : from+n])
 	}
 	// The tape has only the terms of these entries.
-	b.room -= n
-	for i := 0; i < len(m.Terms) && b.room >= 0; i += 2 {
+	if b.room -= n; b.room < 0 {
+		return nil
+	}
+	list = make([]raft.Entry, 0, n)
+	for i := 0; i < len(m.Terms); i += 2 {
 		for range m.Terms[i+1] {
-			a.Entries = append(a.Entries, raft.Entry{Term: term(m.Terms[i]), Index: a.PrevIndex + raft.Index(len(a.Entries)) + 1})
+			list = append(list, raft.Entry{Term: term(m.Terms[i]), Index: index(m.Index) + raft.Index(len(list)) + 1})
 		}
 	}
-	return a
-}
-
-func reply(request raft.Message, m *tape.Message) raft.Message {
-	switch q := request.(type) {
-	case *raft.RequestVote:
-		return &raft.RequestVoteReply{Term: term(m.Term), Granted: m.OK}
-	case *raft.InstallSnapshot:
-		return &raft.InstallSnapshotReply{Term: term(m.Term), LastIndex: q.LastIndex, Offset: cluster.Recorded}
-	case *raft.AppendEntries:
-		r := &raft.AppendEntriesReply{Term: term(m.Term), Success: m.OK, Index: q.PrevIndex, Round: cluster.Recorded}
-		if m.OK {
-			r.Index += raft.Index(len(q.Entries))
-		}
-		return r
-	}
-	return nil
+	return list
 }
 
 func (b *builder) deliver(s *server, f *flight) {
-	if b.open = nil; f.message == nil || f.to != s.id || f.arrive != 0 {
+	if b.open = raft.None; raft.ID(f.to) != s.id || f.arrives {
 		return
 	}
-	step := b.step(s)
-	step.delivered, f.arrive = true, step.at
-	if r, ok := f.message.(*raft.RequestVoteReply); ok && r.Granted && r.Term == step.state.term {
+	b.step(s).delivered = true
+	f.arrives, f.latency = true, b.now.Sub(b.steps.at(f.step).at)
+	if f.is(tape.RequestVote) && f.ok && f.term == s.state.term {
 		b.edit(s).votes |= 1 << f.from
 	}
 }

@@ -12,6 +12,8 @@ const (
 	maxTime   = 24 * time.Hour
 )
 
+const maxInt = int(^uint(0) >> 1)
+
 // ErrDamaged is the error of bytes that no Encoder wrote, or that end within an event.
 var ErrDamaged = errors.New("its data is damaged or incomplete")
 
@@ -49,7 +51,7 @@ func Decode(b []byte) (events []Event, err error) {
 func Scan(b []byte, visit func(*Event) error) error {
 	c := codec{b: b, reads: true, texts: []string{""}}
 	var e Event
-	for n := 0; len(c.b) > 0; n++ {
+	for n := 0; c.left() > 0; n++ {
 		e = Event{}
 		if c.event(&e); c.bad || n == MaxEvents {
 			return ErrDamaged
@@ -65,6 +67,7 @@ func Scan(b []byte, visit func(*Event) error) error {
 // varints. A text is written once, and later by its number.
 type codec struct {
 	b            []byte
+	read         int // number of bytes
 	reads, bad   bool
 	numbers      map[string]int
 	texts        []string
@@ -75,33 +78,44 @@ type codec struct {
 	spareState   State
 }
 
+func (c *codec) left() int { return len(c.b) - c.read }
+
 func (c *codec) wide(v int64) int64 {
 	if !c.reads {
 		c.b = binary.AppendVarint(c.b, v)
 		return v
 	}
-	v, n := binary.Varint(c.b)
+	v, n := binary.Varint(c.b[c.read:])
 	if n <= 0 {
 		c.bad = true
 		return 0
 	}
-	c.b = c.b[n:]
+	c.read += n
 	return v
 }
 
-func (c *codec) number(v *int) { *v = int(c.wide(int64(*v))) }
-
 // within codes a number that must be from low to high.
 func (c *codec) within(v, low, high int) int {
-	if c.number(&v); c.reads && (v < low || v > high) {
+	if !c.reads {
+		return int(c.wide(int64(v)))
+	}
+	// Most numbers have one byte, and calls are slow in WebAssembly.
+	if i := c.read; uint(i) < uint(len(c.b)) && c.b[i] < 0x80 {
+		v, c.read = int(c.b[i]>>1)^-int(c.b[i]&1), i+1
+	} else {
+		v = int(c.wide(0))
+	}
+	if v < low || v > high {
 		c.bad = true
 		return low
 	}
 	return v
 }
 
+func (c *codec) number(v *int) { *v = c.within(*v, -maxInt-1, maxInt) }
+
 func (c *codec) near(v *int) {
-	c.index += int(c.wide(int64(*v - c.index)))
+	c.index += c.within(*v-c.index, -maxInt-1, maxInt)
 	*v = c.index
 }
 
@@ -125,19 +139,19 @@ func (c *codec) text(s *string) {
 		c.b = append(c.b, *s...)
 		return
 	}
-	switch n := c.within(0, -len(c.b), len(c.texts)-1); {
-	case c.bad || -n > len(c.b):
+	switch n := c.within(0, -c.left(), len(c.texts)-1); {
+	case c.bad || -n > c.left():
 		c.bad = true
 	case n >= 0:
 		*s = c.texts[n]
 	default:
-		*s, c.b = string(c.b[:-n]), c.b[-n:]
+		*s, c.read = string(c.b[c.read:c.read-n]), c.read-n
 		c.texts = append(c.texts, *s)
 	}
 }
 
 func list[T any](c *codec, l *[]T, each func(*codec, *T)) {
-	if n := c.within(len(*l), 0, min(len(c.b), MaxEvents)); c.reads && n > 0 {
+	if n := c.within(len(*l), 0, min(c.left(), MaxEvents)); c.reads && n > 0 {
 		*l = make([]T, n)
 	}
 	for i := range *l {

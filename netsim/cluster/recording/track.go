@@ -1,0 +1,116 @@
+package recording
+
+import (
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/raft"
+)
+
+// track has the steps of all servers and their effects, in the order of time. Players only read it.
+//
+// Ten minutes have about 100,000 steps and as many flights. In the page, an object for each would
+// take a second to allocate. So they are rows without pointers, and players make messages and
+// sentences on demand.
+type track struct {
+	steps   table[step] // the last row only ends the effects of the step before it
+	states  table[state]
+	flights table[flight] // by the numbers of messages on the tape
+	batches table[[]raft.Entry]
+	saves   table[raft.Save]
+	applies table[raft.Apply]
+	remarks table[remark]
+	starts  map[start]row // of steps
+}
+
+// start identifies a start or restart of a server.
+type start struct {
+	id raft.ID
+	at netsim.Time
+}
+
+// step is the reaction of a server to one event. No two steps of a recording have the same time,
+// except for the first starts.
+type step struct {
+	at    netsim.Time
+	state row
+	next  row // the next step of this server; 0 before a crash and at the end
+	// The effects begin at these rows, and end where those of the step in the next row begin.
+	flights, saves, applies, remarks row
+
+	delivered bool // a message causes it, and not a timer
+	edited    bool // it does not share its state with the step before
+}
+
+// state is the part of a raft.Status that a recording has.
+type state struct {
+	role            raft.Role
+	vote, leader    raft.ID
+	votes           uint32 // a set, by ID
+	term            raft.Term
+	commit, applied raft.Index
+	snapshot        *raft.Snapshot // never nil
+	log             []raft.Entry
+	next, match     []int
+}
+
+func (s *state) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
+
+// done returns the last index that is applied or compacted.
+func (s *state) done() raft.Index { return max(s.applied, s.snapshot.Index) }
+
+// flight is a message with its fate.
+type flight struct {
+	term, indexTerm raft.Term
+	// latency is the planned one if the message does not arrive, and 0 if it is dropped at once.
+	latency       time.Duration
+	index, commit uint32
+	batch         row   // its entries; row 0 is empty
+	step          row   // of the sender
+	rpc           uint8 // a tape.RPC; Other if the stage cannot show the message
+	from, to      uint8 // each a raft.ID
+	reply, ok     bool
+	arrives       bool
+	copy          bool // see tape.Copy
+}
+
+func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
+
+// remark is a Print, an Evidence or a Found.
+type remark struct {
+	kind    tape.Kind
+	server  raft.ID // None for the test
+	text    string  // not yet escaped
+	failure *check.Violation
+}
+
+// row is a position in a table.
+type row = uint32
+
+const chunkRows = 512
+
+// table is a list that grows without moving its rows.
+type table[T any] struct {
+	chunks []*[chunkRows]T
+	rows   row
+}
+
+func (t *table[T]) at(i row) *T { return &t.chunks[i/chunkRows][i%chunkRows] }
+
+// add appends a zero row.
+func (t *table[T]) add() *T {
+	if t.rows%chunkRows == 0 {
+		t.chunks = append(t.chunks, new([chunkRows]T))
+	}
+	t.rows++
+	return t.at(t.rows - 1)
+}
+
+// addStep appends a step. It owns the effects that are added before the next step.
+func (t *track) addStep(at netsim.Time) *step {
+	s := t.steps.add()
+	s.at, s.flights, s.saves, s.applies, s.remarks = at, t.flights.rows, t.saves.rows, t.applies.rows, t.remarks.rows
+	return s
+}
