@@ -1,6 +1,7 @@
 package story
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 
@@ -16,6 +17,7 @@ import (
 type entry struct {
 	index raft.Index
 	term  raft.Term
+	data  []byte
 	op    kv.Op
 	// label begins each line if the story has several entries.
 	label string
@@ -32,14 +34,23 @@ type entry struct {
 }
 
 // holding is the part of a server's state that concerns the entry.
-type holding struct{ logged, stored, applied bool }
+type holding struct {
+	logged, stored, applied bool
+	// differs means that the server has another command with the same index and term.
+	differs bool
+}
 
 // propose tells of a new entry in the log of a leader.
 func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	t.s.View(&t.view)
-	e := &entry{index: made.Index, term: made.Term, duplicates: t.view.Stats.DuplicatesSuppressed}
+	e := &entry{index: made.Index, term: made.Term, data: made.Data, duplicates: t.view.Stats.DuplicatesSuppressed}
 	l := t.tell(r, Proposed, by, fmt.Sprintf("%s proposes entry %d in term %d", upper(by), e.index, e.term))
 	t.fold = len(t.lines)
+	if t.view.Playback != nil && !slices.ContainsFunc(t.view.Servers, func(s cluster.ServerView) bool { return s.ID == by && leads(&s) }) {
+		// A wrong follower can put an entry at an index where no leader has it.
+		l.Text = fmt.Sprintf("entry %d of term %d first appears on %s", e.index, e.term, upper(by))
+		return e
+	}
 	switch c, ok := command(&made); {
 	case ok:
 		e.op = c.Op
@@ -81,6 +92,9 @@ func (e *entry) observe(t *Teller, r *netsim.Record, several bool) {
 	} else {
 		e.over = e.lost && !anywhere
 	}
+	if e.over && t.view.Playback != nil { // wrong code can replace even an entry that all have applied
+		e.over = !slices.ContainsFunc(t.view.Servers, func(s cluster.ServerView) bool { return e.committed && s.Raft.Snapshot.Index < e.index })
+	}
 	e.duplicates, e.highest = stats.DuplicatesSuppressed, stats.Committed
 }
 
@@ -90,7 +104,7 @@ func (e *entry) lose(t *Teller, r *netsim.Record) {
 	switch m := r.Payload.(type) {
 	case *raft.AppendEntries:
 		for i := range m.Entries {
-			if m.Entries[i].Index == e.index && m.Entries[i].Term == e.term && !e.held[to].logged {
+			if m.Entries[i].Index == e.index && m.Entries[i].Term == e.term && !e.held[to].logged && !e.held[from].differs {
 				t.repeat(r, Other, to, fmt.Sprintf("%sthe copy for %s %s", e.label, upper(to), lost(r)))
 			}
 		}
@@ -106,11 +120,21 @@ func (e *entry) store(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 	now := &e.held[s.ID]
 	old, inLog := *now, s.Raft.Entry(e.index)
 	onDisk, compacted := t.s.OnDisk(s.ID, e.index)
-	// A snapshot contains the committed entries.
-	inSnapshot := (compacted || s.Raft.Snapshot.Index >= e.index) && t.view.Ledger.CommittedTerm(e.index) == e.term
-	now.logged = inLog != nil && inLog.Term == e.term || inSnapshot
-	now.stored = onDisk == e.term || compacted && inSnapshot
+	// A snapshot contains the committed entries. The ledger lacks those of which a recording has no apply.
+	known := t.view.Ledger.CommittedTerm(e.index)
+	inSnapshot := (compacted || s.Raft.Snapshot.Index >= e.index) && (e.committed || !e.lost) &&
+		(known == e.term || known == 0 && (e.committed || old.logged))
+	sameTerm := inLog != nil && inLog.Term == e.term
+	if sameTerm {
+		now.differs = !bytes.Equal(inLog.Data, e.data)
+	} else if onDisk != e.term && !inSnapshot {
+		now.differs = false
+	}
+	now.logged = !now.differs && (sameTerm || inSnapshot)
+	now.stored = !now.differs && (onDisk == e.term || compacted && inSnapshot)
 	switch {
+	case now.differs && !old.differs:
+		e.differ(t, r, s, old.logged)
 	case now.stored && !old.stored:
 		e.count(t, r, s, compacted)
 	case old.stored && !now.stored:
@@ -123,6 +147,22 @@ func (e *entry) store(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 		}
 	case old.logged && !now.logged && !now.stored:
 		t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+" loses it before its disk has it")
+	}
+}
+
+// differ tells of a server with another command at the entry's index and term.
+func (e *entry) differ(t *Teller, r *netsim.Record, s *cluster.ServerView, replaces bool) {
+	text := " has another entry with the same index and term"
+	if replaces {
+		text = " replaces it by another entry of the same term"
+	}
+	l := t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+text)
+	if other, ok := cluster.Label(s.Raft.Entry(e.index).Data); ok {
+		own, _ := cluster.Label(e.data)
+		l.explain(fmt.Sprintf("Its command is %s, not %s.", other, own))
+	}
+	if l.explain("In Raft, index and term determine the command (§5.3)."); replaces && e.committed {
+		l.explain("The entry was committed.")
 	}
 }
 
@@ -178,6 +218,14 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 	}
 	if e.lost {
 		return
+	}
+	for i := range t.view.Servers {
+		s := &t.view.Servers[i]
+		if other := s.Raft.Entry(e.index); e.held[s.ID].differs && s.Up && s.Raft.Commit >= e.index && other != nil && other.Term == e.term {
+			e.lost = true
+			t.tell(r, Dropped, s.ID, fmt.Sprintf("%slost, because %s commits the other entry of term %d", e.label, upper(s.ID), e.term))
+			return
+		}
 	}
 	// Terms never decrease along a log, so a later term at a lower index also excludes the entry.
 	at := min(e.index, highest)

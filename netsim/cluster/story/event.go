@@ -23,7 +23,8 @@ func Commentary(r *netsim.Record) bool {
 		return false
 	}
 	a, ok := r.Payload.(script.Action)
-	return ok && slices.Contains([]string{"note", "ask", "expect", "when"}, a.Verb())
+	_, when := a.(script.When)
+	return ok && (when || script.Commentary(a))
 }
 
 // incident follows one event: its chain of causes, and the messages and saves that it causes.

@@ -186,7 +186,7 @@ func (q *inquiry) finish(t *Teller) {
 	}
 	title := "violation of %s"
 	if !slices.Contains(check.Properties(), v.Property) { // of a recording
-		title = "failed: %s"
+		title = "failure: %s"
 	}
 	slices.SortStableFunc(t.lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
 	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,

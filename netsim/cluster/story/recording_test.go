@@ -1,0 +1,57 @@
+package story_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/story"
+)
+
+func TestTheStoryOfAnEntryTellsCommandsOfOneTermApart(t *testing.T) {
+	has := func(server int, command string) tape.Event {
+		s := &tape.State{Term: 1, Entries: []tape.Entry{{Term: 1, Command: command}}}
+		if server == 0 {
+			s.Role = tape.Leader
+		}
+		return tape.Event{Kind: tape.Change, Server: server, State: s}
+	}
+	applies := func(server int, command string) tape.Event {
+		return tape.Event{Kind: tape.Apply, Server: server, N: 1, Text: command}
+	}
+	for _, c := range []struct {
+		events       []tape.Event
+		want, untrue string
+	}{
+		{[]tape.Event{has(0, "a"), has(1, "a"), has(1, "b")}, "S2 replaces it by another entry of the same term. Its command is b, not a.", "committed"},
+		{[]tape.Event{has(0, "a"), has(1, "b")}, "S2 has another entry with the same index and term", "stored on S2"},
+		{[]tape.Event{has(0, "a"), has(1, "b"), applies(1, "b")}, "lost, because S2 commits the other entry", "applied"},
+		{[]tape.Event{has(0, "a"), has(1, "b"), has(1, "a")}, "stored on S2 (2 of 2)", "replaces"},
+		{[]tape.Event{has(0, "a"), has(1, "a"), applies(0, "a"), applies(1, "a"), has(1, "b")}, "The entry was committed.", "lost"},
+		{[]tape.Event{has(1, "a")}, "first appears on S2", "proposes"},
+		{[]tape.Event{has(0, "a"), {Kind: tape.Change, State: &tape.State{Term: 1, Base: 1, Commit: 1}}}, "committed", "removes"},
+	} {
+		events := append([]tape.Event{{Kind: tape.Boot, N: 2}}, c.events...)
+		for i := range events {
+			events[i].At = time.Duration(i) * time.Second
+		}
+		rec, err := recording.Read(string(recording.Encode(events)), "test")
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		for _, l := range told(s, story.Subject{Index: 1}, 100).Lines() {
+			got += l.Text + ". " + l.Detail + "\n"
+		}
+		if !strings.Contains(got, c.want) || strings.Contains(got, c.untrue) {
+			t.Errorf("the story lacks %q or has %q:\n%s", c.want, c.untrue, got)
+		}
+	}
+}
