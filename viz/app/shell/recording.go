@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 	"strings"
@@ -29,7 +30,7 @@ func (m *model) playBack(rec *recording.Recording) error {
 	if err != nil {
 		return err
 	}
-	m.replace(run{travel: t, lanes: l, name: printable(rec.Title, maxField), base: rec.Scenario, recording: rec})
+	m.replace(run{travel: t, lanes: l, name: printable(cmp.Or(rec.Title, "Recording"), maxField), base: rec.Scenario, recording: rec})
 	m.beginTalk()
 	m.dialog, m.welcome, m.toast = noDialog, false, nil
 	return nil
@@ -56,7 +57,11 @@ func (i openRecording) apply(m *model) {
 // toRecordingEnd goes to the last instant of a recording, which has its failure.
 type toRecordingEnd struct{}
 
-func (toRecordingEnd) apply(m *model) { GoTo{At: m.recording.End.At, Hold: true}.apply(m) }
+func (toRecordingEnd) apply(m *model) {
+	// A seek uses the checkpoints, and playing the last instant raises the alarm.
+	end := m.recording.End.At
+	m.jump(func() { m.travel.SeekTime(end - 1) }, seeking{arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})
+}
 
 // shownSections returns the sections of the controls. A recording has no actions.
 func (s *Shell) shownSections() []section {
@@ -91,7 +96,7 @@ func (s *Shell) aboutRecording(col *column) {
 	}
 	write(c.Theme.Dim, "Terms, roles and logs are inferred from your fields. They show the memory, not the Persister. S1 is your server 0.")
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
-		write(c.Theme.Dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The stage shows only what the messages reveal of them.")
+		write(c.Theme.Dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The stage shows only their values in messages.")
 	}
 	for _, text := range rec.Remarks[:min(len(rec.Remarks), 4)] {
 		write(c.Theme.Dim, text)

@@ -54,3 +54,22 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 		t.Errorf("playing %v at %v", r.playing, r.view.Now)
 	}
 }
+
+func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
+	events := []tape.Event{{Kind: tape.Boot, N: 3}}
+	for i := range time.Duration(4100) {
+		events = append(events, tape.Event{Kind: tape.Print, At: i * time.Millisecond})
+	}
+	events = append(events, tape.Event{Kind: tape.Found, At: 5 * time.Second, Text: "panic", Finding: &tape.Finding{Rule: "panic"}})
+	r := open(t, draw.Point{X: 1280, Y: 800})
+	r.Apply(Open{"a.rec.txt", string(recording.Encode(events))})
+	r.travel.Survey(2 * len(events))
+	r.budget = 20
+	for range 2 { // from the start, and from the failure
+		r.alarm = false
+		r.Apply(toRecordingEnd{})
+		if r.tick(3); !r.alarm {
+			t.Fatalf("no alarm at %v", r.view.Now)
+		}
+	}
+}
