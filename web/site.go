@@ -140,7 +140,7 @@ func (s *Site) WithStart(start string) (*Site, error) {
 	if start == "" {
 		return s, nil
 	}
-	return s.withAttribute("data-start", start, "something to start with")
+	return s.withAttribute("data-start", start, "an initial run")
 }
 
 // withAttribute returns a new build of s in which an empty attribute of the page has a value.

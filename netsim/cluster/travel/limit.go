@@ -6,7 +6,7 @@ type limit struct {
 	Moment
 }
 
-// Limit hides the events of a future after a moment, as a question of a lesson needs it. Later
+// Limit hides the events of a future after a moment, for the open question of a lesson. Later
 // moves of the playhead end there, and so does [Run.End]. A run has one limit; a nil future
 // removes it.
 func (r *Run) Limit(f *Future, m Moment) { r.limit = limit{f, m} }
