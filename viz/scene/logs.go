@@ -352,9 +352,11 @@ func (f *Frame) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool) (li
 	item("not yet", func(p draw.Point) {
 		f.List.DashedBox(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim, 1.25, 3, 2)
 	})
-	item("not on disk", func(p draw.Point) {
-		f.hatch(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, th.Text, false)
-	})
+	if f.View.Playback == nil { // a recording does not show the disks
+		item("not on disk", func(p draw.Point) {
+			f.hatch(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, th.Text, false)
+		})
+	}
 	item("overwritten", func(p draw.Point) {
 		f.List.Box(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim.Fade(0.5), 1)
 		f.List.Line(th.Dim, 1, draw.Point{X: p.X - 6*k, Y: p.Y + 2*k}, draw.Point{X: p.X + 6*k, Y: p.Y - 2*k})

@@ -42,8 +42,8 @@ func labResults(reason string) (results []lab.Result) {
 }
 
 // courseLab grades a tree of the MIT labs with our own tests, because a student can change the
-// course's. Its results and its error are as those of exercise.
-func (b *builder) courseLab(ctx context.Context, o Options, dir, name string) ([]lab.Result, error) {
+// course's. Its results and its error are as those of exercise. It appends to warnings.
+func (b *builder) courseLab(ctx context.Context, o Options, dir, name string, warnings *[]string) ([]lab.Result, error) {
 	tree, err := build.Find(dir)
 	if err != nil {
 		return labResults(err.Error()), nil
@@ -63,6 +63,9 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name string) ([
 		return labResults(err.Error()), nil
 	} else if err != nil {
 		return nil, err
+	}
+	for _, w := range report.Warnings {
+		*warnings = append(*warnings, script.Visible(w.Rule+": "+w.Text))
 	}
 	results := labResults("")
 	for i, t := range report.Tests {

@@ -27,6 +27,11 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	if !election.Passed || persistence.Points != 0 || !strings.Contains(persistence.Reason, "without a vote") || !strings.Contains(persistence.Replay, ".rec.txt") {
 		t.Errorf("%+v\n%+v", election, persistence)
 	}
+	var text, page strings.Builder
+	WriteText(&text, all)
+	if err := WriteHTML(&page, all); err != nil || !strings.Contains(text.String(), "warning: forgotten vote") || !strings.Contains(page.String(), "Warning: forgotten vote") {
+		t.Errorf("a report lacks the warning (%v):\n%s", err, &text)
+	}
 	if s := all[1]; s.Points != 0 || s.Of != 80 || !strings.Contains(s.Exercises[0].Reason, "function Make") {
 		t.Errorf("%+v", s.Exercises)
 	}

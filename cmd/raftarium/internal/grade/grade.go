@@ -59,6 +59,8 @@ type Submission struct {
 	// Exercises contains the points of each exercise, in the order of Tests.
 	Exercises []Exercise `json:"exercises"`
 	Tests     []Test     `json:"tests"`
+	// Warnings are findings about a lab that cost no points.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // Exercise is the result of one exercise.
@@ -151,6 +153,7 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	}
 	results := make([][]lab.Result, len(tasks))
 	failures := make([]error, len(tasks))
+	warnings := make([][]string, len(o.Dirs))
 	jobs := o.Jobs
 	if jobs <= 0 {
 		jobs = runtime.GOMAXPROCS(0)
@@ -173,7 +176,7 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 				var err error
 				unplayed := labResults
 				if t.exercise == nil {
-					res, err = b.courseLab(ctx, o, o.Dirs[t.dir], names[t.dir])
+					res, err = b.courseLab(ctx, o, o.Dirs[t.dir], names[t.dir], &warnings[t.dir])
 				} else {
 					res, err = b.exercise(ctx, o, o.Dirs[t.dir], names[t.dir], t.exercise)
 					unplayed = t.exercise.Unplayed
@@ -208,7 +211,7 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	}
 	all := make([]Submission, len(o.Dirs))
 	for d := range all {
-		all[d] = Submission{Name: names[d], Exercises: []Exercise{}, Tests: []Test{}}
+		all[d] = Submission{Name: names[d], Exercises: []Exercise{}, Tests: []Test{}, Warnings: warnings[d]}
 	}
 	for i, t := range tasks {
 		s := &all[t.dir]

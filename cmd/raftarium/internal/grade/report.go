@@ -28,6 +28,9 @@ func WriteText(w io.Writer, all []Submission) {
 				}
 			}
 		}
+		for _, warning := range s.Warnings {
+			fmt.Fprintf(w, "  warning: %s\n", warning)
+		}
 		fmt.Fprintln(w)
 	}
 	if len(all) > 1 {
@@ -117,7 +120,8 @@ img { display: block; max-width: 100%; margin: .5rem 0 }
 {{with .Pictures.SpaceTime}}<img alt="The causes of the violation" src="{{image .}}">{{end}}{{with .Pictures.Histories}}<img alt="The operations that contradict each other" src="{{image .}}">{{end}}
 {{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}
 {{end}}</table>
-{{end}}</html>
+{{range .Warnings}}<p>Warning: {{.}}
+{{end}}{{end}}</html>
 `))
 
 // WriteHTML writes the results as a self-contained page.

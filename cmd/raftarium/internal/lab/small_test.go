@@ -97,7 +97,7 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding) != ""; got != want || len(s.Skipped()) > 0 {
 		t.Errorf("the playback has the violations %v and skips %v", s.Judge().Violations(), s.Skipped())
 	}
-	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
+	if o.Failure != nil && o.rule() != job.Progress && o.rule() != job.LogSize && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
 		t.Error("the playback has no evidence")
 	}
 	last := map[int]*tape.State{}
@@ -132,6 +132,10 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 }
 
 func TestBugsAreFoundWithTheirLines(t *testing.T) {
+	causes := map[string]string{
+		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",
+		"term-after-unlock": "is leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
+	}
 	for _, c := range []struct{ bug, test, rule string }{
 		{"second-vote", "election", judge.OneVote},
 		{"unsaved-vote", "persistence", judge.Persistence},
@@ -152,6 +156,10 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 		{"old-snapshot", "snapshots", judge.Acknowledged},
 		{"term-after-unlock", "partitions", judge.LeaderRole},
 		{"parallel-apply", "agreement", judge.ApplyOrder},
+		{"unsaved-start", "persistence", judge.Persistence},
+		{"relative-index", "snapshots", job.Contract},
+		{"no-compaction", "snapshots", job.LogSize},
+		{"erased-snapshot", "snapshots", judge.StateMachineSafety},
 		{"no-election", "election", job.Progress},
 		{"deadlock", "election", job.Deadlock},
 		{"panic", "election", job.Panic},
@@ -167,6 +175,9 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 				t.Fatalf("want the rule %q", c.rule)
 			}
 			expectBlame(t, c.bug, o.Failure.Finding)
+			if lines := fmt.Sprint(o.Failure.Finding.Lines); !strings.Contains(lines, causes[c.bug]) {
+				t.Errorf("the finding does not say %q: %s", causes[c.bug], lines)
+			}
 			if c.rule == job.Panic && o.Failure.Server == tape.None {
 				t.Error("the panic names no server")
 			}
@@ -191,6 +202,13 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 		if open := s.report.Warnings[0].Open; open != "raftarium lab --test persistence --servers 5 --seed 1 --open" {
 			t.Errorf("%s: the command is %q", bug, open)
 		}
+	}
+}
+
+func TestAnUnstableLeaderIsAWarning(t *testing.T) {
+	s, failed := searched(t, small(t, "no-timer-reset", 1, "election"))
+	if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != "unstable leader" {
+		t.Errorf("failed %v, warnings %v", failed != nil, w)
 	}
 }
 

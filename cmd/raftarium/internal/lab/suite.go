@@ -106,6 +106,7 @@ func election(p *plan) {
 		p.on(job.Split, leader).wait(1500, 3000).do(job.Heal)
 	}
 	p.calm().do(job.Elect)
+	p.wait(2500, 2500).set(job.Stay, 4000) // the late replies arrive first
 }
 
 func agreement(p *plan) {
@@ -153,6 +154,9 @@ func persistence(p *plan) {
 		p.do(job.AtVote).do(job.Agree).do(job.AtAck).do(job.Agree).on(job.Crash, leader).on(job.Restart, everyone)
 	}
 	p.do(job.Agree)
+	// Of the second majority, only the old leader has the last entry.
+	p.on(job.Split, p.minority()<<1).do(job.Agree).on(job.Crash, everyone).do(job.Heal)
+	p.on(job.Restart, leader|p.minority()<<1).do(job.Agree)
 }
 
 // figure8 lets leaders crash with entries that only some servers have. The next leader replicates
@@ -184,6 +188,10 @@ func snapshots(p *plan) {
 		p.on(job.Crash, p.minority()<<1).set(job.Submit, 12).do(job.Agree).on(job.Restart, everyone).overtake()
 	}
 	p.stalls(p.minority()<<1, p.minority())
+	p.do(job.Trimmed)
+	for range 3 { // a server saves its state between two restarts, without a new snapshot
+		p.on(job.Crash, everyone).on(job.Restart, everyone).do(job.Agree)
+	}
 }
 
 // steps returns the steps of one of our tests.

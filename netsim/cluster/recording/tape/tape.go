@@ -41,7 +41,7 @@ const (
 	Unread               // Text is the name of a field of Figure 2 that could not be read
 	Seed                 // Text is the seed of the run
 	Evidence             // Text is a line of the failure about the event before this one
-	Stall                // a goroutine is delayed at Site: N is 0 at the start, and the delay in µs at the end. Not in recordings
+	Stall                // a goroutine waits before the operation Text at Site; N is 0, then the delay in µs. Not in recordings
 	kinds
 )
 

@@ -54,6 +54,8 @@ const (
 	Hold       // the network holds back the replies that the leader would get in the next N ms
 	Reelect    // the leader of the last Hold gets the chance to win another term
 	Release    // the held replies arrive
+	Stay       // the leader should keep its term for N ms
+	Trimmed    // servers that are up to date must have small logs
 )
 
 // Step is one step of a test.
@@ -75,6 +77,7 @@ const (
 	Exit        = "exit"
 	DataRace    = "data race"
 	Contract    = "lab interface"
+	LogSize     = "log size"
 	CourseTest  = "course test"
 	TimeLimit   = "time limit"
 	MemoryLimit = "memory limit"
@@ -82,6 +85,9 @@ const (
 	Leak        = "leaked goroutines"
 	Unsupported = "unsupported code"
 )
+
+// Send is the text of a stall before a send on applyCh.
+const Send = "send on applyCh"
 
 // Time formats an instant. Like the clock of the stage, it rounds down.
 func Time(at time.Duration) string {

@@ -64,6 +64,9 @@ type server struct {
 	// The last messages that made a promise.
 	termPromise, logPromise *tape.Event
 	applied                 int
+	restored                bool        // its service has got a snapshot since its start
+	counted                 *tape.Event // its last commit that needed its own replica, and that it has applied
+	counting                *tape.Event // the same, before the apply
 	forgot                  *tape.Event // a vote that the server lacks since its restart
 	cleared                 *tape.Event // the last state in which it has cleared a vote within a term
 	refusal                 *tape.Event // its last reply to an AppendEntries, if that was a refusal
@@ -96,6 +99,7 @@ type judge struct {
 	other    bool // the tape has RPCs between servers that are not understood
 	votable  bool // it has vote requests that are
 	restarts int
+	loss     string  // the fact of the last restart that has lost entries
 	stalled  []stall // those that have not ended
 
 	leaders  map[int]*tape.Event    // the first request of each term's leader
@@ -130,6 +134,7 @@ func Check(events []tape.Event, ours bool) Verdict {
 		case v.Failure == nil:
 			if j.step(e); j.failure != nil {
 				j.addCause(j.delay(e))
+				j.addCause(j.restartCause(e))
 				v.Failure, v.Place = &tape.Event{Kind: tape.Found, At: e.At, Server: e.Server, Finding: j.failure}, i+1
 			}
 		}
@@ -156,7 +161,7 @@ func (j *judge) step(e *tape.Event) {
 	switch j.now = e; e.Kind {
 	case tape.Boot:
 		s := &j.servers[e.Server]
-		s.oldState, s.oldLog = s.state, s.log
+		s.oldState, s.oldLog, s.restored = s.state, s.log, false
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
 	case tape.Send:
 		j.sent = append(j.sent, e)
@@ -169,7 +174,7 @@ func (j *judge) step(e *tape.Event) {
 	case tape.Apply:
 		j.apply(e)
 	case tape.Restore:
-		j.servers[e.Server].applied = e.N
+		j.servers[e.Server].applied, j.servers[e.Server].restored = e.N, true
 	case tape.Stall:
 		j.stall(e)
 	case tape.Found:

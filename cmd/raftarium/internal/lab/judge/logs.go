@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/bits"
 
-	"raftarium/cmd/raftarium/internal/lab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -132,7 +131,11 @@ func (j *judge) commits(e *tape.Event, from int) {
 		own++
 	}
 	line := func() string { return j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit) }
-	switch set := j.holders(e, st.Commit); {
+	set := j.holders(e, st.Commit)
+	if !j.majority(set &^ (1 << e.Server)) {
+		j.servers[e.Server].counting = e
+	}
+	switch {
 	case !j.majority(set):
 		j.fail(CommitRule, "§5.3", fmt.Sprintf("%s commits entry %d, but it has reached only %d of %d servers (%s).",
 			name(e), st.Commit, bits.OnesCount32(set), j.size, names(set)), line())
@@ -142,36 +145,6 @@ func (j *judge) commits(e *tape.Event, from int) {
 			"%s leads term %d and commits entry %d of term %d, but no entry of term %[2]d is on a majority. Counting replicas does not commit an entry of an earlier term.",
 			name(e), st.Term, st.Commit, entry.Term), line())
 	}
-}
-
-// restarted compares the first state after a restart with the promises of the server. It accuses
-// the server only of losing a value that was read from the same field before the crash.
-func (j *judge) restarted(e *tape.Event) {
-	const section = "Figure 2"
-	j.restarts++
-	s, st := &j.servers[e.Server], e.State
-	restart := j.fact(s.boot, "", "restarts from its Persister after a crash")
-	if p := s.termPromise; p != nil && st.Term >= 0 && st.Term < j.request(p).Term && s.oldState.Term >= j.request(p).Term {
-		j.fail(Persistence, section, fmt.Sprintf("%s restarts in term %d, but it has already replied in term %d.", name(e), st.Term, j.request(p).Term),
-			j.promiseFact(p), restart)
-	}
-	if p := j.votes[ballot{e.Server, st.Term}]; p != nil && st.Vote == tape.None && s.oldState.Term == st.Term && s.oldState.Vote == p.Message.To {
-		// This alone is safe if the server votes only when its term rises. See grants.
-		s.forgot = p
-		j.warn("forgotten vote", "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2).", j.promiseFact(p), restart)
-	}
-	// A later leader may have replaced the entry in the last step before the crash.
-	if p := s.logPromise; p != nil && st.Base >= 0 && holdsLast(&s.oldLog, j.request(p)) && !holdsLast(&s.log, j.request(p)) && !s.unsettled {
-		j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but it has acknowledged this entry to the leader.", name(e), last(j.request(p))),
-			j.promiseFact(p), restart)
-	}
-}
-
-func (j *judge) promiseFact(p *tape.Event) string {
-	if p.Message.RPC == tape.RequestVote {
-		return j.voteFact(p)
-	}
-	return j.fact(p, p.Site, "acknowledges entry %d to %s in term %d", last(j.request(p)), job.Name(p.Message.To), j.request(p).Term)
 }
 
 func (j *judge) apply(e *tape.Event) {
@@ -199,4 +172,7 @@ func (j *judge) apply(e *tape.Event) {
 		j.warn("repeated apply", "A server applies an index that its service already has. The course's newer snapshot tests fail for this.", applyFact(e))
 	}
 	s.applied = max(s.applied, e.N)
+	if c := s.counting; c != nil && e.N >= c.State.Commit {
+		s.counted = c
+	}
 }

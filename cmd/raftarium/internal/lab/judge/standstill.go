@@ -36,10 +36,16 @@ func (j *judge) standstill() (lines []string) {
 	if len(j.sent) == 0 {
 		return append(lines, "no server has sent an RPC")
 	}
+	// The messages of a server that is cut off say nothing about the majority.
 	for _, e := range slices.Backward(j.sent) {
-		if e.Message.Request == tape.None && e.Site != tape.Copy {
-			return append(lines, j.fact(e, e.Site, "sends the last request"))
+		if m := e.Message; m.Request != tape.None {
+			request := j.sent[m.Request]
+			lines = append(lines, j.fact(request, request.Site, "sends the last request that gets a reply"))
+			if m.RPC == tape.RequestVote && !m.OK {
+				lines = append(lines, j.fact(e, e.Site, "refuses its vote to %s in term %d", name(request), request.Message.Term))
+			}
+			return lines
 		}
 	}
-	return lines
+	return append(lines, "no request has got a reply")
 }

@@ -16,6 +16,11 @@ const (
 
 var lastCommand = firstCommand - 1 // guarded by mu; only the driver writes it
 
+// receipt is the result of a successful Start.
+type receipt struct{ server, index int }
+
+var receipts = map[int]receipt{} // by command; guarded by mu
+
 // driver performs the steps of one of our tests.
 type driver struct {
 	net      *Network
@@ -71,6 +76,10 @@ func (d *driver) perform(s job.Step) {
 		d.reelect()
 	case job.Release:
 		d.releaseReplies()
+	case job.Stay:
+		d.expectStableLeader(time.Duration(s.N) * time.Millisecond)
+	case job.Trimmed:
+		d.expectSmallLogs()
 	case job.AtVote:
 		d.crashAfter(tape.RequestVote)
 	case job.AtAck:
@@ -238,8 +247,10 @@ func (d *driver) submit(among []*node) (accepted bool) {
 		lastCommand++
 		mu.Unlock()
 		returns(n.id, "Start", func() {
-			_, _, ok := n.raft.Start(lastCommand)
-			accepted = accepted || ok
+			if index, _, ok := n.raft.Start(lastCommand); ok {
+				defer locked()()
+				accepted, receipts[lastCommand] = true, receipt{n.id, index}
+			}
 		})
 	}
 	return accepted

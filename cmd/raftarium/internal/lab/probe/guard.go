@@ -75,9 +75,9 @@ func guard() {
 	stop := func(rule, text string) {
 		mu.Lock()
 		guarding = true
-		lines := goroutines(true)
+		lines := goroutines(true, tape.None)
 		if rule == job.EndlessLoop && len(lines) == 0 {
-			rule, lines = job.Unsupported, goroutines(false)
+			rule, lines = job.Unsupported, goroutines(false, tape.None)
 			text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
 		}
 		fail(tape.None, tape.Finding{Rule: rule, Text: text, Lines: lines})

@@ -55,7 +55,9 @@ func Writes(f job.Field) {
 		at := caller(0)
 		defer locked()()
 		l.wrote[f] = at
-		l.reader.rewritten = l.reader.rewritten || f == job.Log
+		if f == job.Log && !l.reader.rewritten {
+			l.reader.rewritten, l.firstLogWrite = true, at
+		}
 		l.touched.Store(true)
 		wake()
 	}
@@ -70,7 +72,7 @@ func Offer[T any](ch chan<- T) func(T) T {
 	}
 	at := caller(0)
 	return func(v T) T {
-		l.stall(at)
+		l.stall(at, job.Send)
 		m := readApply(reflect.ValueOf(v))
 		defer locked()()
 		if l.applySite = at; task.Course && m.isCommand {

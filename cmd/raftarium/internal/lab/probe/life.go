@@ -30,11 +30,12 @@ type life struct {
 	held    atomic.Int32 // number of locks
 	touched atomic.Bool  // its state may have changed
 
-	entered   int           // number of the service's calls in progress
-	returned  time.Duration // when the last of them returned, or the first began
-	fresh     bool          // the tape has its current state
-	wrote     [job.Tracked]site
-	applySite site
+	entered       int           // number of the service's calls in progress
+	returned      time.Duration // when the last of them returned, or the first began
+	fresh         bool          // the tape has its current state
+	wrote         [job.Tracked]site
+	firstLogWrite site // since the last observation: one line often truncates, and another appends
+	applySite     site
 }
 
 type address struct {
@@ -216,6 +217,9 @@ func (l *life) observe() {
 	if s, changed := l.reader.read(); changed {
 		s.VoteSite = l.wrote[job.Vote].String()
 		s.RoleSite, s.LogSite, s.CommitSite = l.wrote[job.Role].String(), l.wrote[job.Log].String(), l.wrote[job.Commit].String()
+		if first := l.firstLogWrite.String(); first != s.LogSite && first != "" {
+			s.LogSite = first + ", then " + s.LogSite
+		}
 		emit(tape.Event{Kind: tape.Change, Server: l.id, State: &s})
 	}
 }

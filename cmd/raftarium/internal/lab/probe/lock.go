@@ -60,7 +60,7 @@ func (m *RWMutex) admit(c claim) {
 func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	c := claim{write: write, life: running(), site: at}
 	if m.ofState {
-		c.life.stall(at)
+		c.life.stall(at, "Lock")
 	}
 	c.life.gate()
 	m.mu.Lock()

@@ -155,8 +155,15 @@ func (n *node) execute(m applyMsg) {
 	if next && err == nil && command <= lastCommand { // others are the Raft's own no-ops
 		n.newest = max(n.newest, command)
 	}
-	newest := n.newest
+	newest, at := n.newest, n.applySite
+	r, known := receipts[command]
+	delete(receipts, command) // the judge compares the other servers with this one
 	mu.Unlock()
+	if known && r.index != m.index {
+		n.enter()
+		abort(tape.Finding{Rule: job.Contract, Lines: []string{job.Evidence("sent on applyCh", at.String())}, Text: fmt.Sprintf(
+			"%s applies the command %d at index %d, but Start on %s has returned index %d for it.", job.Name(n.id), command, m.index, job.Name(r.server), r.index)})
+	}
 	if r, ok := n.raft.(snapshotter); ok && next && task.Snapshots && m.index%snapshotEvery == 0 {
 		r.Snapshot(m.index, encodeSnapshot(m.index, newest))
 	}

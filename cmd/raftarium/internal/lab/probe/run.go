@@ -127,7 +127,7 @@ func finish(failed bool) {
 		mu.Unlock()
 		time.Sleep(grace + 2*time.Second)
 		mu.Lock()
-		if lines := goroutines(false); len(lines) > 0 && !slices.ContainsFunc(lives, func(l *life) bool { return !l.dead.Load() }) {
+		if lines := goroutines(false, tape.None); len(lines) > 0 && !slices.ContainsFunc(lives, func(l *life) bool { return !l.dead.Load() }) {
 			warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", grace), lines...)
 		}
 	}
@@ -260,7 +260,7 @@ const courseLimit = 10 * time.Minute
 func deadlock(server int, call string) {
 	fail(server, tape.Finding{
 		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server), stuckAfter),
-		Lines: append(heldLocks(time.Second), goroutines(false)...),
+		Lines: append(heldLocks(time.Second), goroutines(false, server)...),
 	})
 }
 
@@ -276,6 +276,6 @@ func patrol() {
 		}
 	}
 	if now() > courseLimit {
-		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter), goroutines(false)...)})
+		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter), goroutines(false, tape.None)...)})
 	}
 }

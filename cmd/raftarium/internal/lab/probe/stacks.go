@@ -9,17 +9,22 @@ import (
 	"sync"
 
 	"raftarium/cmd/raftarium/internal/lab/job"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // goroutines lists the places of the goroutines in the student's code: the running ones, or the
-// blocked ones. It omits those that wait for a lock, which heldLocks lists.
-func goroutines(running bool) (lines []string) {
+// blocked ones. It omits those that wait for a lock, which heldLocks lists. Unless server is None,
+// it also omits those of other servers.
+func goroutines(running bool, server int) (lines []string) {
 	dump := make([]byte, 2<<20)
 	count := map[string]int{}
 	for g := range strings.SplitSeq(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
 		head, _, _ := strings.Cut(g, "\n")
 		if strings.Contains(head, "[runn") != running || !running && strings.Contains(g, "RWMutex).acquire(") ||
 			!finished && strings.Contains(g, "life).gate(") {
+			continue
+		}
+		if server != tape.None && strings.Contains(head, `"server"`) && !strings.Contains(head, `"`+job.Name(server)+`"`) {
 			continue
 		}
 		state := "blocked"

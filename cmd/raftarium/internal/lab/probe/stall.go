@@ -19,7 +19,7 @@ var (
 )
 
 // stall may delay the calling goroutine of l. It never does so within a critical section.
-func (l *life) stall(at site) {
+func (l *life) stall(at site, before string) {
 	percent := int(stallPercent.Load())
 	if percent == 0 || racing || !l.visible() || l.held.Load() > 0 {
 		return
@@ -31,7 +31,7 @@ func (l *life) stall(at site) {
 	}
 	length, over := time.Millisecond+stallDice.upTo(stallDice.upTo(longestStall)), make(chan struct{})
 	record := func(passed time.Duration) {
-		emit(tape.Event{Kind: tape.Stall, Server: l.id, N: int(passed.Microseconds()), Site: at.String()})
+		emit(tape.Event{Kind: tape.Stall, Server: l.id, N: int(passed.Microseconds()), Site: at.String(), Text: before})
 	}
 	record(0)
 	after(length, func() {

@@ -37,7 +37,7 @@ func (j *judge) stallFact(s stall) string {
 	if s.end != nil {
 		until = " until " + job.Time(s.end.At)
 	}
-	return j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before this line", state, until)
+	return j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text)
 }
 
 // delay describes the delay that has led to a failure, if there is one: a goroutine was overtaken
@@ -47,7 +47,7 @@ func (j *judge) delay(failure *tape.Event) string {
 		return ""
 	}
 	for _, s := range j.stalled {
-		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Site == failure.Site {
+		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Text == job.Send {
 			return j.stallFact(s)
 		}
 	}
@@ -67,6 +67,9 @@ func (j *judge) lateMessage(delivery *tape.Event) string {
 	sent := j.sent[delivery.N]
 	request := j.request(sent)
 	kind := leaderRPCs[request.RPC]
+	if st := j.servers[delivery.Server].state; kind != "" && request == sent.Message && st != nil && request.Term < st.Term {
+		return j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", st.Term, kind, request.Term, name(sent))
+	}
 	if kind == "" || request.Index < 0 || delivery.At-sent.At < lateAfter {
 		return ""
 	}
@@ -75,6 +78,18 @@ func (j *judge) lateMessage(delivery *tape.Event) string {
 	}
 	return j.fact(delivery, "", "gets a late %s of term %d up to index %d, which %s has sent at %s",
 		kind, request.Term, last(request), name(sent), job.Time(sent.At))
+}
+
+// restartCause describes a restart that may have led to a failure, if there is one.
+func (j *judge) restartCause(failure *tape.Event) string {
+	rule := j.failure.Rule
+	if failure.Server == tape.None || !slices.Contains([]string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}, rule) {
+		return ""
+	}
+	if s := &j.servers[failure.Server]; j.ordered && s.oldLog.Base > 0 && !s.restored && (rule == ApplyOrder || failure.Kind == tape.Found) {
+		return j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", s.oldLog.Base)
+	}
+	return j.loss
 }
 
 // addCause inserts a line, unless it is empty, into the failure, before the facts of the same or a later time.

@@ -54,17 +54,20 @@ func (d *driver) expectProgress(agree bool) {
 		bound += time.Duration(before+1-firstCommand) * backupTime
 	}
 	lags := func(n *node) bool { defer locked()(); return n.newest <= before }
-	led := false
+	var led time.Duration // the last time at which the group had a leader
 	for retry := began; now()-began < bound; time.Sleep(pollEvery) {
-		if led = len(d.leaders(group)) > 0 || led; led && (!agree || !slices.ContainsFunc(group, lags)) {
+		if len(d.leaders(group)) > 0 {
+			led = now()
+		}
+		if led > 0 && (!agree || !slices.ContainsFunc(group, lags)) {
 			return
 		}
 		if agree && now() >= retry && d.submit(group) {
 			retry = now() + 2*time.Second
 		}
 	}
-	f, problem := tape.Finding{Rule: job.Progress, Section: "§5.2"}, "they have elected no leader"
-	if led {
+	f, problem := tape.Finding{Rule: job.Progress, Section: "§5.2"}, "they have no leader"
+	if led > began+time.Second { // before that, it may be a leader of an earlier term
 		group[max(slices.IndexFunc(group, lags), 0)].enter() // the failure belongs to this server
 		f.Section, problem = "§5.3", "no new command has reached the applyCh of "+
 			names(slices.DeleteFunc(slices.Clone(group), func(n *node) bool { return !lags(n) }))
@@ -74,6 +77,45 @@ func (d *driver) expectProgress(agree bool) {
 	f.Lines = heldLocks(time.Second)
 	mu.Unlock()
 	abort(f)
+}
+
+// expectStableLeader warns of repeated elections without a fault. The course only warns of them too.
+func (d *driver) expectStableLeader(length time.Duration) {
+	group := d.majority()
+	if len(group) < len(d.nodes) {
+		return
+	}
+	d.expectProgress(false)
+	before, _ := d.nodes[d.leader].state()
+	time.Sleep(length)
+	if term, _ := d.nodes[d.leader].state(); term > before+1 {
+		defer locked()()
+		warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
+			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, term, job.Time(now()-length), job.Time(now())))
+	}
+}
+
+// largestState is the limit of the course's snapshot tests, in bytes. Their commands are larger than ours.
+const largestState = 2000
+
+// expectSmallLogs checks the servers whose services have taken snapshots of all but the last commands.
+func (d *driver) expectSmallLogs() {
+	for i, n := range d.nodes {
+		disk, ok := d.disks[i].Interface().(interface{ ReadRaftState() []byte })
+		mu.Lock()
+		upToDate := n.active() && n.newest == lastCommand
+		mu.Unlock()
+		if !ok || !upToDate || len(disk.ReadRaftState()) <= largestState {
+			continue
+		}
+		time.Sleep(2 * time.Second) // another goroutine may trim the log
+		if size := len(disk.ReadRaftState()); size > largestState {
+			n.enter()
+			abort(tape.Finding{Rule: job.LogSize, Section: "§7", Text: fmt.Sprintf(
+				"The saved state of %s has %d bytes, although its service calls Snapshot every %d entries. The course allows %d bytes.",
+				job.Name(i), size, snapshotEvery, largestState)})
+		}
+	}
 }
 
 func names(nodes []*node) string {
