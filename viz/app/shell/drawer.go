@@ -54,18 +54,25 @@ func (s *Shell) drawBar(r draw.Rect) {
 	c := &s.ctx
 	c.List.Rect(r, 0, c.Theme.Panel)
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Drawers", Rect: r})
+	shown, count := drawers, len(drawers)
+	if s.recording != nil { // its panel replaces those of the actions
+		shown[drawerFaults].label, shown[drawerNetwork].label, shown[drawerClients].label, count = "Recording", "", "", count-2
+	}
 	spare := r.W - 8 // shared equally, so that no label is cut
-	for d := range drawers {
-		spare -= c.Width(draw.Sans, ui.SizeBody, drawers[d].label)
+	for d := range shown {
+		spare -= c.Width(draw.Sans, ui.SizeBody, shown[d].label)
 	}
 	x := r.X + 4
-	for d := range drawers {
+	for d := range shown {
+		if shown[d].label == "" {
+			continue
+		}
 		high := min(ui.TouchLeast, r.H-2)
-		w := c.Width(draw.Sans, ui.SizeBody, drawers[d].label) + spare/float32(len(drawers))
+		w := c.Width(draw.Sans, ui.SizeBody, shown[d].label) + spare/float32(count)
 		at := draw.Rect{X: x + 1, Y: r.Y + (r.H-high)/2, W: w - 2, H: high}
 		x += w
 		// The label is drawn here because six buttons leave no room for padding on a phone.
-		label, value := drawers[d].label, ""
+		label, value := shown[d].label, ""
 		if Drawer(d) == drawerInspect && s.selected.Kind == scene.Server { // a tap on the stage selects it
 			label, value = s.thingName(s.selected), label
 		}

@@ -86,7 +86,7 @@ func (s *Shell) aboutRecording(col *column) {
 		if f.Section != "" {
 			title += " (" + f.Section + ")"
 		}
-		if !s.alarm { // the card has the text
+		if !s.alarm || s.areas.narrow { // otherwise the card beside it has the text
 			title += ": " + f.Text
 		}
 		write(c.Theme.Danger, title)

@@ -55,6 +55,18 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 	}
 }
 
+func TestAPhoneHasOneDrawerForARecording(t *testing.T) {
+	r := open(t, draw.Point{X: 390, Y: 844})
+	r.Apply(Open{"a.rec.txt", recordedText()})
+	r.tick(1)
+	r.find("drawer/faults", "Recording")
+	r.click("drawer/faults")
+	r.find("recording/text/", "raft.go:7")
+	if r.Tree().Find("drawer/network") != nil || r.Tree().Find("drawer/clients") != nil {
+		t.Error("the bar offers drawers for actions")
+	}
+}
+
 func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
 	events := []tape.Event{{Kind: tape.Boot, N: 3}}
 	for i := range time.Duration(4100) {
