@@ -131,6 +131,26 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 	}
 }
 
+func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
+	r := small(t, "", 1)
+	for _, c := range []struct {
+		test, steps string
+		servers     int
+		seed        uint64
+	}{
+		{"figure8", "", 9, 29},        // only one server of a bare majority can win
+		{"election", "1-30", 4, 4114}, // an old leader has just been reconnected
+	} {
+		s := spec{test: c.test, config: r.Config}
+		if s.config.Servers, s.config.Seed = c.servers, c.seed; c.steps != "" {
+			s.keep = must(parseSteps(c.steps, len(steps(s.test, s.config))))
+		}
+		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
+			t.Errorf("%+v: failure %q, warnings %v", c, o.rule(), o.Warnings)
+		}
+	}
+}
+
 func TestBugsAreFoundWithTheirLines(t *testing.T) {
 	causes := map[string]string{
 		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",

@@ -105,8 +105,7 @@ func election(p *plan) {
 	for range 5 {
 		p.on(job.Split, leader).wait(1500, 3000).do(job.Heal)
 	}
-	p.calm().do(job.Elect)
-	p.wait(2500, 2500).set(job.Stay, 4000) // the late replies arrive first
+	p.calm().do(job.Elect).set(job.Stay, 4000)
 }
 
 func agreement(p *plan) {

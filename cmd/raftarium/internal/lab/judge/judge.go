@@ -58,6 +58,7 @@ type server struct {
 	state *tape.State // nil until the first state after a start
 	log   tape.Log
 	boot  *tape.Event
+	down  bool
 	// The last state before a crash.
 	oldState *tape.State
 	oldLog   tape.Log
@@ -161,8 +162,11 @@ func (j *judge) step(e *tape.Event) {
 	switch j.now = e; e.Kind {
 	case tape.Boot:
 		s := &j.servers[e.Server]
-		s.oldState, s.oldLog, s.restored = s.state, s.log, false
+		s.oldState, s.oldLog, s.restored, s.down = s.state, s.log, false, false
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
+	case tape.Crash:
+		j.servers[e.Server].down = true
+		j.stalled = slices.DeleteFunc(j.stalled, func(s stall) bool { return s.start.Server == e.Server })
 	case tape.Send:
 		j.sent = append(j.sent, e)
 		j.send(e)

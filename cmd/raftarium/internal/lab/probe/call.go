@@ -28,7 +28,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 
 // call is Call with the source location of the request.
 func (e *ClientEnd) call(method string, args, reply any, at func() string) bool {
-	running().gate()
+	running().gate(true)
 	copied, size := clone(reflect.ValueOf(args))
 	c := &call{ClientEnd: e, method: method, args: copied, number: tape.None, done: make(chan reflect.Value, 1)}
 	mu.Lock()
@@ -41,7 +41,7 @@ func (e *ClientEnd) call(method string, args, reply any, at func() string) bool 
 	soon(func() { c.send(at()) })
 	mu.Unlock()
 	result := <-c.done
-	running().gate()
+	running().gate(true)
 	if result.IsValid() {
 		transfer(result, reflect.ValueOf(reply))
 	}

@@ -30,6 +30,7 @@ type driver struct {
 	load     time.Duration
 	nextLoad time.Duration
 	leader   int // the last known one
+	term     int // the highest in the last call of leaders
 }
 
 func drive() {
@@ -220,12 +221,13 @@ func (n *node) state() (term int, leads bool) {
 // leaders returns the nodes that claim to lead.
 func (d *driver) leaders(among []*node) (list []*node) {
 	highest := tape.None
+	d.term = 0
 	for _, n := range among {
 		if !n.active() {
 			continue
 		}
 		term, leads := n.state()
-		if !leads {
+		if d.term = max(d.term, term); !leads {
 			continue
 		}
 		if term == highest {

@@ -21,7 +21,7 @@ func Fatalf(format string, a ...any) { exit("log.Fatal: " + fmt.Sprintf(format, 
 func Fatalln(a ...any) { exit("log.Fatal: " + fmt.Sprintln(a...)) }
 
 func exit(how string) {
-	running().gate()
+	running().gate(true)
 	how = strings.TrimSpace(how[:min(len(how), maxLine)])
 	f := tape.Finding{Rule: job.CourseTest, Text: "The tester ends the process with " + how}
 	if at := caller(1).String(); at != "" || !task.Course {

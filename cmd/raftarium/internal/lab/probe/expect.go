@@ -16,6 +16,11 @@ const (
 	// backupTime extends the bound for each entry. The paper's Raft backs up by one entry for
 	// each heartbeat.
 	backupTime = 250 * time.Millisecond
+	// electionTime limits the extension of the bound for each server of a group that lacks some servers.
+	// Perhaps only one of them can win, and many Rafts let each new term of the others restart its timer.
+	electionTime = 20 * time.Second
+	// settleTime is longer than the delay of a late reply.
+	settleTime = 2500 * time.Millisecond
 )
 
 // majority returns a majority of servers that reach each other reliably, and that no other
@@ -55,9 +60,12 @@ func (d *driver) expectProgress(agree bool) {
 	}
 	lags := func(n *node) bool { defer locked()(); return n.newest <= before }
 	var led time.Duration // the last time at which the group had a leader
-	for retry := began; now()-began < bound; time.Sleep(pollEvery) {
+	end, term := began+bound, 0
+	for retry := began; now() < end; time.Sleep(pollEvery) {
 		if len(d.leaders(group)) > 0 {
 			led = now()
+		} else if d.term > term && len(group) < len(d.nodes) {
+			term, end = d.term, min(now(), began+time.Duration(len(group))*electionTime)+bound
 		}
 		if led > 0 && (!agree || !slices.ContainsFunc(group, lags)) {
 			return
@@ -72,7 +80,7 @@ func (d *driver) expectProgress(agree bool) {
 		f.Section, problem = "§5.3", "no new command has reached the applyCh of "+
 			names(slices.DeleteFunc(slices.Clone(group), func(n *node) bool { return !lags(n) }))
 	}
-	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", names(group), bound.Round(time.Second), problem)
+	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", names(group), (end - began).Round(time.Second), problem)
 	mu.Lock()
 	f.Lines = heldLocks(time.Second)
 	mu.Unlock()
@@ -85,13 +93,14 @@ func (d *driver) expectStableLeader(length time.Duration) {
 	if len(group) < len(d.nodes) {
 		return
 	}
+	time.Sleep(settleTime)
 	d.expectProgress(false)
-	before, _ := d.nodes[d.leader].state()
+	before := d.term
 	time.Sleep(length)
-	if term, _ := d.nodes[d.leader].state(); term > before+1 {
+	if d.leaders(group); d.term > before+1 {
 		defer locked()()
 		warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
-			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, term, job.Time(now()-length), job.Time(now())))
+			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, d.term, job.Time(now()-length), job.Time(now())))
 	}
 }
 

@@ -134,7 +134,7 @@ func Now() time.Time {
 // relies on time.Since(start) > d afterwards.
 func Sleep(d time.Duration) {
 	time.Sleep(max(d, 50*time.Microsecond) + time.Microsecond)
-	running().gate()
+	running().gate(false)
 }
 
 // AfterFunc replaces time.AfterFunc, whose goroutine would belong to no server.
@@ -142,7 +142,7 @@ func AfterFunc(d time.Duration, f func()) *time.Timer {
 	l := running()
 	return time.AfterFunc(d, func() {
 		l.enter()
-		l.gate()
+		l.gate(false)
 		f()
 	})
 }

@@ -24,11 +24,12 @@ type life struct {
 	applyCh  unsafe.Pointer
 	reader   stateReader
 
-	dead    atomic.Bool
-	endsAt  time.Duration // its goroutines stop here; set before dead
-	paused  atomic.Pointer[chan struct{}]
-	held    atomic.Int32 // number of locks
-	touched atomic.Bool  // its state may have changed
+	dead     atomic.Bool
+	endsAt   time.Duration // its goroutines stop here; set before dead
+	lockless bool          // no lock of its Raft is known; set before dead
+	paused   atomic.Pointer[chan struct{}]
+	held     atomic.Int32 // number of locks
+	touched  atomic.Bool  // its state may have changed
 
 	entered       int           // number of the service's calls in progress
 	returned      time.Duration // when the last of them returned, or the first began
@@ -84,15 +85,16 @@ func (l *life) enter() (leave func()) {
 const grace = 10 * time.Second
 
 // gate blocks the goroutines of a paused server, and stops those of a crashed one. It lets them
-// release their locks first, which other servers may share.
-func (l *life) gate() {
+// release their locks first, which other servers may share. ofRaft means that the goroutine
+// uses the Raft's lock or its network. Without this sign it may serve all servers, like a logger.
+func (l *life) gate(ofRaft bool) {
 	if l == nil || l.held.Load() > 0 {
 		return
 	}
 	if resume := l.paused.Load(); resume != nil {
 		<-*resume
 	}
-	if l.dead.Load() && now() >= l.endsAt {
+	if l.dead.Load() && now() >= l.endsAt && (ofRaft || l.lockless) {
 		select {}
 	}
 }
@@ -184,6 +186,7 @@ func crashAt(a address) {
 	if l.endsAt = now(); killable {
 		l.endsAt += grace
 	}
+	l.lockless = len(l.reader.locks) == 0
 	l.dead.Store(true)
 	if killable && l.reader.raft.IsValid() { // otherwise, a later call of the Raft must stop its goroutine
 		byRaft.Delete(l.reader.raft.Interface())

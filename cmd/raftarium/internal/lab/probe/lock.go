@@ -62,7 +62,7 @@ func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	if m.ofState {
 		c.life.stall(at, "Lock")
 	}
-	c.life.gate()
+	c.life.gate(m.ofState)
 	m.mu.Lock()
 	if ok := len(m.queue) == 0 && m.free(write); ok || !wait {
 		if ok {

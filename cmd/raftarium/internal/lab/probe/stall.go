@@ -33,13 +33,12 @@ func (l *life) stall(at site, before string) {
 	record := func(passed time.Duration) {
 		emit(tape.Event{Kind: tape.Stall, Server: l.id, N: int(passed.Microseconds()), Site: at.String(), Text: before})
 	}
-	record(0)
+	soon(func() { record(0) }) // after the state of this step
 	after(length, func() {
 		record(length)
 		flush() // the goroutine may panic
 		close(over)
 	})
-	wake()
 	mu.Unlock()
 	<-over
 }
