@@ -46,7 +46,7 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	e := &entry{index: made.Index, term: made.Term, data: made.Data, duplicates: t.view.Stats.DuplicatesSuppressed}
 	l := t.tell(r, Proposed, by, fmt.Sprintf("%s proposes entry %d in term %d", upper(by), e.index, e.term))
 	t.fold = len(t.lines)
-	if t.view.Playback != nil && !slices.ContainsFunc(t.view.Servers, func(s cluster.ServerView) bool { return s.ID == by && leads(&s) }) {
+	if s := t.view.Server(by); t.view.Playback != nil && (s == nil || !leads(s)) {
 		// A wrong follower can put an entry at an index where no leader has it.
 		l.Text = fmt.Sprintf("entry %d of term %d first appears on %s", e.index, e.term, upper(by))
 		return e

@@ -97,7 +97,7 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding) != ""; got != want || len(s.Skipped()) > 0 {
 		t.Errorf("the playback has the violations %v and skips %v", s.Judge().Violations(), s.Skipped())
 	}
-	if o.Failure != nil && o.rule() != job.Progress && o.rule() != job.LogSize && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
+	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
 		t.Error("the playback has no evidence")
 	}
 	last := map[int]*tape.State{}
@@ -134,17 +134,15 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
 	r := small(t, "", 1)
 	for _, c := range []struct {
-		test, steps string
-		servers     int
-		seed        uint64
+		test    string
+		servers int
+		seed    uint64
 	}{
-		{"figure8", "", 9, 29},        // only one server of a bare majority can win
-		{"election", "1-30", 4, 4114}, // an old leader has just been reconnected
+		{"figure8", 9, 29},    // only one server of a bare majority can win
+		{"election", 4, 4114}, // an old leader has just been reconnected
 	} {
 		s := spec{test: c.test, config: r.Config}
-		if s.config.Servers, s.config.Seed = c.servers, c.seed; c.steps != "" {
-			s.keep = must(parseSteps(c.steps, len(steps(s.test, s.config))))
-		}
+		s.config.Servers, s.config.Seed = c.servers, c.seed
 		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
 			t.Errorf("%+v: failure %q, warnings %v", c, o.rule(), o.Warnings)
 		}

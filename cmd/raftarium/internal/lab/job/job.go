@@ -86,8 +86,8 @@ const (
 	Unsupported = "unsupported code"
 )
 
-// Send is the text of a stall before a send on applyCh.
-const Send = "send on applyCh"
+// ApplySend is the text of a stall before a send on applyCh.
+const ApplySend = "send on applyCh"
 
 // Time formats an instant. Like the clock of the stage, it rounds down.
 func Time(at time.Duration) string {

@@ -47,7 +47,7 @@ func (j *judge) delay(failure *tape.Event) string {
 		return ""
 	}
 	for _, s := range j.stalled {
-		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Text == job.Send {
+		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Text == job.ApplySend {
 			return j.stallFact(s)
 		}
 	}

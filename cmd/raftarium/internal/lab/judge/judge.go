@@ -66,8 +66,8 @@ type server struct {
 	termPromise, logPromise *tape.Event
 	applied                 int
 	restored                bool        // its service has got a snapshot since its start
-	counted                 *tape.Event // its last commit that needed its own replica, and that it has applied
-	counting                *tape.Event // the same, before the apply
+	appliedCommit           *tape.Event // its last commit that needed its own replica, and that it has applied
+	ownCommit               *tape.Event // the same, before the apply
 	forgot                  *tape.Event // a vote that the server lacks since its restart
 	cleared                 *tape.Event // the last state in which it has cleared a vote within a term
 	refusal                 *tape.Event // its last reply to an AppendEntries, if that was a refusal
@@ -76,11 +76,11 @@ type server struct {
 	// nothing, because a reply can have further fields.
 	mismatch *tape.Event
 	// unsettled means that a leader's request has arrived, and its effect was not observed.
-	unsettled    bool
-	newestLeader int         // the highest term of the leaders' requests that have arrived
-	resumed      stall       // the last one that has ended
-	role         *tape.Event // the last change of its role
-	delivered    *tape.Event // the last delivery
+	unsettled  bool
+	leaderTerm int         // the highest term of the leaders' requests that have arrived
+	resumed    stall       // the last one that has ended
+	role       *tape.Event // the last change of its role
+	delivered  *tape.Event // the last delivery
 }
 
 type (
@@ -184,6 +184,9 @@ func (j *judge) step(e *tape.Event) {
 	case tape.Found:
 		if j.failure = e.Finding; e.Finding.Rule == job.Progress {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
+		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
+			log := &j.servers[e.Server].log
+			j.addCause(j.fact(e, "", "has the entries %d to %d in its log", log.Base+1, log.Last()))
 		}
 	}
 }
@@ -285,6 +288,6 @@ func (j *judge) deliver(sent *tape.Event) {
 	case m == request:
 		j.reached[key] = max(j.reached[key], last(m))
 		s := &j.servers[m.To]
-		s.unsettled, s.newestLeader = true, max(s.newestLeader, m.Term)
+		s.unsettled, s.leaderTerm = true, max(s.leaderTerm, m.Term)
 	}
 }

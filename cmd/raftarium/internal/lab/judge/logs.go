@@ -36,7 +36,7 @@ func (j *judge) change(e *tape.Event) {
 	}
 	if p := s.logPromise; p != nil && !holdsLast(&s.log, j.request(p)) {
 		// Only a later leader may replace the entry.
-		if m := j.request(p); was != nil && was.Base >= 0 && st.Base >= 0 && st.Term == m.Term && s.newestLeader == m.Term {
+		if m := j.request(p); was != nil && was.Base >= 0 && st.Base >= 0 && st.Term == m.Term && s.leaderTerm == m.Term {
 			j.fail(Acknowledged, "§5.3", fmt.Sprintf(
 				"%s removes entry %d, but it has acknowledged this entry to the leader of its current term. The leader still counts this replica.", name(e), last(m)),
 				j.promiseFact(p), j.fact(e, st.LogSite, "changes its log, which then ends at index %d", s.log.Last()))
@@ -133,7 +133,7 @@ func (j *judge) commits(e *tape.Event, from int) {
 	line := func() string { return j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit) }
 	set := j.holders(e, st.Commit)
 	if !j.majority(set &^ (1 << e.Server)) {
-		j.servers[e.Server].counting = e
+		j.servers[e.Server].ownCommit = e
 	}
 	switch {
 	case !j.majority(set):
@@ -172,7 +172,7 @@ func (j *judge) apply(e *tape.Event) {
 		j.warn("repeated apply", "A server applies an index that its service already has. The course's newer snapshot tests fail for this.", applyFact(e))
 	}
 	s.applied = max(s.applied, e.N)
-	if c := s.counting; c != nil && e.N >= c.State.Commit {
-		s.counted = c
+	if c := s.ownCommit; c != nil && e.N >= c.State.Commit {
+		s.appliedCommit = c
 	}
 }

@@ -23,11 +23,11 @@ var messages int // on the tape
 
 // Call sends a request and waits for its reply. It returns false if none arrives.
 func (e *ClientEnd) Call(method string, args, reply any) bool {
-	return e.call(method, args, reply, caller(0).String)
+	return e.call(method, args, reply, caller(0), false)
 }
 
-// call is Call with the source location of the request.
-func (e *ClientEnd) call(method string, args, reply any, at func() string) bool {
+// call is Call with the source location of the request. A duplicate comes from the network, and has none.
+func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool) bool {
 	running().gate(true)
 	copied, size := clone(reflect.ValueOf(args))
 	c := &call{ClientEnd: e, method: method, args: copied, number: tape.None, done: make(chan reflect.Value, 1)}
@@ -38,7 +38,7 @@ func (e *ClientEnd) call(method string, args, reply any, at func() string) bool 
 		c.request = readRequest(method, copied, reflect.TypeOf(reply))
 		e.owner.touched.Store(true)
 	}
-	soon(func() { c.send(at()) })
+	soon(func() { c.send(at, duplicate) })
 	mu.Unlock()
 	result := <-c.done
 	running().gate(true)
@@ -67,7 +67,7 @@ func (c *call) failAfter(d time.Duration) {
 	after(hop+d, func() { c.done <- reflect.Value{} })
 }
 
-func (c *call) send(at string) {
+func (c *call) send(at site, duplicate bool) {
 	switch way := c.upTo(hop+c.net.delay) + c.pace(); {
 	case c.target() == nil:
 		c.failAfter(c.upTo(c.net.timeout))
@@ -78,7 +78,11 @@ func (c *call) send(at string) {
 		after(hop+way, c.deliver)
 	}
 	if c.owner.visible() {
-		c.number = recordSend(c.owner, c.peer, &c.request, at)
+		source := tape.Copy
+		if !duplicate {
+			source = at.String()
+		}
+		c.number = recordSend(c.owner, c.peer, &c.request, source)
 	}
 }
 

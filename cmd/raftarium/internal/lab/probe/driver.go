@@ -16,10 +16,10 @@ const (
 
 var lastCommand = firstCommand - 1 // guarded by mu; only the driver writes it
 
-// receipt is the result of a successful Start.
-type receipt struct{ server, index int }
+// startResult is the result of a successful Start.
+type startResult struct{ server, index int }
 
-var receipts = map[int]receipt{} // by command; guarded by mu
+var startResults = map[int]startResult{} // by command; guarded by mu
 
 // driver performs the steps of one of our tests.
 type driver struct {
@@ -177,9 +177,7 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 	d.net.promised = func(c *call, reply reflect.Type) {
 		if c.request.RPC == rpc && (rpc == tape.RequestVote || c.request.Count() > 0) {
 			d.net.promised = nil
-			repeat = func() {
-				c.call(c.method, c.args.Interface(), reflect.New(reply).Interface(), func() string { return tape.Copy })
-			}
+			repeat = func() { c.call(c.method, c.args.Interface(), reflect.New(reply).Interface(), site{}, true) }
 			after(time.Microsecond, func() { promised <- c.peer })
 		}
 	}
@@ -251,7 +249,7 @@ func (d *driver) submit(among []*node) (accepted bool) {
 		returns(n.id, "Start", func() {
 			if index, _, ok := n.raft.Start(lastCommand); ok {
 				defer locked()()
-				accepted, receipts[lastCommand] = true, receipt{n.id, index}
+				accepted, startResults[lastCommand] = true, startResult{n.id, index}
 			}
 		})
 	}

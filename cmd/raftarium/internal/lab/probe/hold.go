@@ -12,7 +12,7 @@ const (
 	reelectionTime = 5 * time.Second
 )
 
-// hold keeps replies from a leader until it leads a later term. Random delays almost never do
+// hold delays the replies to a leader until it leads a later term. Random delays almost never do
 // this. It is guarded by mu, and only the driver writes it.
 type hold struct {
 	leader       *life

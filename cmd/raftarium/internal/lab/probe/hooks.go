@@ -72,7 +72,7 @@ func Offer[T any](ch chan<- T) func(T) T {
 	}
 	at := caller(0)
 	return func(v T) T {
-		l.stall(at, job.Send)
+		l.stall(at, job.ApplySend)
 		m := readApply(reflect.ValueOf(v))
 		defer locked()()
 		if l.applySite = at; task.Course && m.isCommand {

@@ -41,7 +41,7 @@ type ClientEnd struct {
 	net     *Network
 	server  any
 	enabled bool
-	dice          // each end has its own sequence
+	rng           // each end has its own sequence
 	owner   *life // nil for a client
 	peer    int
 }
@@ -104,7 +104,7 @@ func (n *Network) IsLongDelays() bool { defer locked()(); return n.timeout > sho
 func (n *Network) MakeEnd(name any) *ClientEnd {
 	defer locked()()
 	n.made++
-	n.ends[name] = &ClientEnd{net: n, dice: dice(mix(mix(task.Seed) + n.made))}
+	n.ends[name] = &ClientEnd{net: n, rng: rng(mix(mix(task.Seed) + n.made))}
 	return n.ends[name]
 }
 

@@ -156,8 +156,8 @@ func (n *node) execute(m applyMsg) {
 		n.newest = max(n.newest, command)
 	}
 	newest, at := n.newest, n.applySite
-	r, known := receipts[command]
-	delete(receipts, command) // the judge compares the other servers with this one
+	r, known := startResults[command]
+	delete(startResults, command) // the judge compares the other servers with this one
 	mu.Unlock()
 	if known && r.index != m.index {
 		n.enter()

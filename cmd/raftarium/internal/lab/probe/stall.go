@@ -15,7 +15,7 @@ const longestStall = 600 * time.Millisecond
 
 var (
 	stallPercent atomic.Int32
-	stallDice    = dice(mix(^task.Seed)) // guarded by mu
+	stallRNG     = rng(mix(^task.Seed)) // guarded by mu
 )
 
 // stall may delay the calling goroutine of l. It never does so within a critical section.
@@ -25,11 +25,11 @@ func (l *life) stall(at site, before string) {
 		return
 	}
 	mu.Lock()
-	if stallDice.draw(100) >= percent {
+	if stallRNG.draw(100) >= percent {
 		mu.Unlock()
 		return
 	}
-	length, over := time.Millisecond+stallDice.upTo(stallDice.upTo(longestStall)), make(chan struct{})
+	length, over := time.Millisecond+stallRNG.upTo(stallRNG.upTo(longestStall)), make(chan struct{})
 	record := func(passed time.Duration) {
 		emit(tape.Event{Kind: tape.Stall, Server: l.id, N: int(passed.Microseconds()), Site: at.String(), Text: before})
 	}

@@ -2,16 +2,16 @@ package probe
 
 import "time"
 
-// dice is a sequence of random numbers.
-type dice uint64
+// rng is a sequence of random numbers.
+type rng uint64
 
-func (r *dice) draw(below int) int {
+func (r *rng) draw(below int) int {
 	*r++
 	return int(mix(uint64(*r)) % uint64(max(below, 1)))
 }
 
 // upTo draws a duration. Its coarse steps keep recordings small.
-func (r *dice) upTo(d time.Duration) time.Duration {
+func (r *rng) upTo(d time.Duration) time.Duration {
 	const step = 20 * time.Microsecond
 	return time.Duration(r.draw(int(d/step))) * step
 }
