@@ -11,11 +11,11 @@ import (
 	"raftarium/cmd/raftarium/command"
 	"raftarium/cmd/raftarium/internal/grade"
 	"raftarium/cmd/raftarium/internal/handout"
-	"raftarium/cmd/raftarium/internal/lab"
+	"raftarium/cmd/raftarium/internal/mitlab"
 	"raftarium/web"
 )
 
 func main() {
 	web.Carry(raftarium.Source)
-	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, lab.Command(), grade.Command(), grade.TryCommand(), handout.Command())
+	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command())
 }

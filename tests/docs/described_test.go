@@ -34,7 +34,7 @@ var outputs = []struct{ table, dir, typ string }{
 	{"bug fields", cli, "bugJSON"},
 	{"answer fields", "netsim/cluster/bug", "Report"},
 	{"grade fields", "cmd/raftarium/internal/grade", "Submission"},
-	{"lab fields", "cmd/raftarium/internal/lab", "Report"},
+	{"lab fields", "cmd/raftarium/internal/mitlab", "Report"},
 	{"state fields", "web/state", "State"},
 }
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/failure"
-	courselab "raftarium/cmd/raftarium/internal/lab"
-	"raftarium/cmd/raftarium/internal/lab/build"
+	"raftarium/cmd/raftarium/internal/mitlab"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/lab"
@@ -35,7 +35,7 @@ func isLab(dir string) bool { return !hasExercises(dir) && build.Contains(dir) }
 
 // labResults returns the results of a lab that fails all tests for one reason.
 func labResults(reason string) (results []lab.Result) {
-	for _, t := range courselab.Suite() {
+	for _, t := range mitlab.Suite() {
 		results = append(results, lab.Result{Name: t.Name, What: t.What, Section: t.Section, Of: labPoints, Reason: reason})
 	}
 	return results
@@ -49,13 +49,13 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name string, wa
 		return labResults(err.Error()), nil
 	}
 	seeds := o.Seeds
-	for i := uint64(1); o.Seeds == nil && i <= courselab.DefaultSeeds; i++ {
+	for i := uint64(1); o.Seeds == nil && i <= mitlab.DefaultSeeds; i++ {
 		seeds = append(seeds, i)
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, b.patience+o.Limits.Time, errors.New("the build and the tests take too long: see --time"))
 	defer cancel()
-	report, err := courselab.Run(ctx, courselab.Options{
-		Tree: tree, Tests: courselab.Names(), Config: script.DefaultConfig(), Seeds: seeds, All: true,
+	report, err := mitlab.Run(ctx, mitlab.Options{
+		Tree: tree, Tests: mitlab.Names(), Config: script.DefaultConfig(), Seeds: seeds, All: true,
 		Jobs: 1, Time: o.Limits.Patience, Memory: o.Limits.Memory,
 		Out: filepath.Join(o.Scenarios, filepath.FromSlash(name), labExercise), Program: b.program, Dir: dir,
 	})
@@ -70,10 +70,10 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name string, wa
 	results := labResults("")
 	for i, t := range report.Tests {
 		switch r, f := &results[i], t.Failure; {
-		case t.Result == courselab.Passed:
+		case t.Result == mitlab.Passed:
 			r.Passed, r.Points = true, r.Of
 		case f == nil:
-			r.Reason = courselab.SkipReason
+			r.Reason = mitlab.SkipReason
 		default:
 			r.Seed, r.Replay, r.At = f.Seed, f.Open, f.At.String()
 			r.Reason = strings.TrimSpace(fmt.Sprintf("%s: %s %s", f.Rule, f.Text, strings.Join(f.Lines, "; ")))

@@ -1,0 +1,265 @@
+package build
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// hook is the name under which rewritten files import the probe.
+const hook = job.Prefix + "probe"
+
+// The types and functions that the probe replaces, under the same names.
+var (
+	replacedTypes = []string{"sync.Mutex", "sync.RWMutex", "sync.Once"}
+	replacedFuncs = []string{
+		"time.Now", "time.Sleep", "time.AfterFunc", "runtime.GOMAXPROCS", "os.Exit",
+		"fmt.Print", "fmt.Printf", "fmt.Println", "log.Fatal", "log.Fatalf", "log.Fatalln",
+	}
+	// writers take an io.Writer first.
+	writers = []string{"fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln", "log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
+)
+
+// rewriter inserts the hooks into one file. It edits the text and adds no line before the end, so
+// that all line numbers stay those of the student.
+type rewriter struct {
+	tree    *Tree
+	pkg     string
+	file    *file
+	imports map[string]string // paths by local name
+	edits   []edit
+	tail    map[string]bool // declarations to add
+}
+
+type edit struct {
+	from, to int
+	text     string
+}
+
+func (r *rewriter) offset(p token.Pos) int { return r.tree.set.File(p).Offset(p) }
+func (r *rewriter) source(n ast.Node) string {
+	return r.file.text[r.offset(n.Pos()):r.offset(n.End())]
+}
+
+func (r *rewriter) insert(at token.Pos, text string) {
+	r.edits = append(r.edits, edit{r.offset(at), r.offset(at), text})
+}
+
+func (r *rewriter) replace(n ast.Node, text string) {
+	r.edits = append(r.edits, edit{r.offset(n.Pos()), r.offset(n.End()), text})
+}
+
+// rewrite returns the text of a file with its hooks.
+func (t *Tree) rewrite(pkg string, f *file) string {
+	r := &rewriter{tree: t, pkg: pkg, file: f, imports: map[string]string{}, tail: map[string]bool{"var _ " + hook + ".Loop": true}}
+	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", hook, t.prefix+"/labrpc"))
+	for _, spec := range f.ast.Imports {
+		full, _ := strconv.Unquote(spec.Path.Value)
+		name := path.Base(full)
+		if spec.Name != nil {
+			name = spec.Name.Name
+		}
+		r.imports[name] = full
+		if local := t.local(pkg, spec); local != "" {
+			r.replace(spec.Path, strconv.Quote(path.Join(t.prefix, local)))
+		}
+		if full == "crypto/rand" && name != "_" && name != "." {
+			r.tail[fmt.Sprintf("func init() { %s.Reader = %s.Random }", name, hook)] = true
+		}
+	}
+	// These packages only compute, and they do it often.
+	if pkg != "labgob" && pkg != "porcupine" {
+		ast.Inspect(f.ast, r.visit)
+	}
+	// The course's Persister has a field raftstate, which is not the role.
+	if own := !job.OfCourse(path.Join(pkg, filepath.Base(f.path))); own && pkg == t.Raft {
+		ast.Inspect(f.ast, r.visitRaft)
+	} else if own {
+		r.markServices()
+	}
+	slices.SortStableFunc(r.edits, func(a, b edit) int { return (a.from + a.to) - (b.from + b.to) })
+	var b strings.Builder
+	at := 0
+	for _, e := range r.edits {
+		b.WriteString(f.text[at:e.from] + e.text)
+		at = e.to
+	}
+	fmt.Fprintf(&b, "%s\n//line %shooks.go:1\n%s\n", f.text[at:], job.Prefix, strings.Join(slices.Sorted(maps.Keys(r.tail)), "\n"))
+	return b.String()
+}
+
+// qualified returns a name like "time.Now" if an expression is a member of an imported package.
+func (r *rewriter) qualified(e ast.Expr) string {
+	if s, ok := e.(*ast.SelectorExpr); ok {
+		if x, ok := s.X.(*ast.Ident); ok && x.Obj == nil && r.imports[x.Name] != "" {
+			return r.imports[x.Name] + "." + s.Sel.Name
+		}
+	}
+	return ""
+}
+
+func (r *rewriter) visit(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.SelectorExpr:
+		// The declarations keep the imports in use.
+		if name := r.qualified(n); slices.Contains(replacedTypes, name) {
+			r.replace(n.X, hook)
+			r.tail["var _ "+r.source(n)] = true
+		} else if slices.Contains(replacedFuncs, name) {
+			r.replace(n.X, hook)
+			r.tail["var _ = "+r.source(n)] = true
+		}
+	case *ast.CallExpr:
+		if strings.Contains(r.qualified(n.Fun), "porcupine.Check") {
+			r.insert(n.Fun.Pos(), hook+".RealTime(")
+			r.insert(n.Fun.End(), ")")
+		}
+		if len(n.Args) > 0 && slices.Contains(writers, r.qualified(n.Fun)) {
+			if to := r.qualified(n.Args[0]); to == "os.Stdout" || to == "os.Stderr" {
+				r.replace(n.Args[0], hook+".Output")
+				r.tail["var _ = "+r.source(n.Args[0])] = true
+			}
+		}
+	case *ast.ForStmt:
+		if head := r.file.text[r.offset(n.For):r.offset(n.Body.Lbrace)]; n.Init == nil && n.Post == nil && !strings.Contains(head, ";") {
+			r.insert(n.For+token.Pos(len("for")), fmt.Sprintf(" %sloop := (%s.Loop{});", job.Prefix, hook))
+			r.insert(n.Body.Lbrace, "; "+job.Prefix+"loop.Turn() ")
+		}
+	case *ast.FuncDecl:
+		if n.Recv == nil && n.Name.Name == "TestMain" { // it would run in real time
+			r.insert(n.Name.Pos(), job.Prefix)
+		}
+	}
+	return true
+}
+
+// visitRaft inserts the hooks that only the package of the Raft gets.
+func (r *rewriter) visitRaft(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.FuncDecl:
+		if isMake(n) {
+			r.wrapMake(n)
+		} else if name := receiver(n); name != "" && n.Body != nil &&
+			slices.Contains([]string{"Start", "GetState", "Snapshot", "CondInstallSnapshot"}, n.Name.Name) {
+			if n.Name.Name == "Start" {
+				r.insert(n.Body.Lbrace+1, "defer "+hook+".Pace();")
+			}
+			r.insert(n.Body.Lbrace+1, fmt.Sprintf("defer %s.Enter(%s)();", hook, name))
+		}
+	case *ast.SendStmt:
+		if isPath(n.Chan) {
+			r.insert(n.Value.Pos(), fmt.Sprintf("%s.Offer(%s)(", hook, types.ExprString(n.Chan)))
+			r.insert(n.Value.End(), ")")
+		}
+	case *ast.BlockStmt:
+		r.markWrites(n.List)
+	case *ast.CaseClause:
+		r.markWrites(n.Body)
+	case *ast.CommClause:
+		r.markWrites(n.Body)
+	}
+	return true
+}
+
+// markServices inserts a hook into each function of another package that calls Make.
+func (r *rewriter) markServices() {
+	for _, d := range r.file.ast.Decls {
+		d, ok := d.(*ast.FuncDecl)
+		if !ok || d.Body == nil {
+			continue
+		}
+		for n := range ast.Preorder(d.Body) {
+			if c, ok := n.(*ast.CallExpr); ok && len(c.Args) == 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
+				r.insert(d.Body.Lbrace+1, "defer "+hook+".StartService()();")
+				break
+			}
+		}
+	}
+}
+
+// isPath reports whether an expression is like a.b.c, so that it can be evaluated twice.
+func isPath(e ast.Expr) bool {
+	if s, ok := e.(*ast.SelectorExpr); ok {
+		return isPath(s.X)
+	}
+	_, ok := e.(*ast.Ident)
+	return ok
+}
+
+func (r *rewriter) markWrites(list []ast.Stmt) {
+	for _, s := range list {
+		var targets []ast.Expr
+		switch s := s.(type) {
+		case *ast.AssignStmt:
+			targets = s.Lhs
+		case *ast.IncDecStmt:
+			targets = []ast.Expr{s.X}
+		}
+		for f := range job.Tracked {
+			if slices.ContainsFunc(targets, func(e ast.Expr) bool { return writes(e, f) }) {
+				r.insert(s.Pos(), fmt.Sprintf("%s.Writes(%d);", hook, f))
+			}
+		}
+	}
+}
+
+// writes reports whether an assignment to an expression changes a field. Of a message, only the
+// result counts.
+func writes(e ast.Expr, f job.Field) bool {
+	switch e := e.(type) {
+	case *ast.IndexExpr:
+		return writes(e.X, f)
+	case *ast.SelectorExpr:
+		owner := strings.ToLower(types.ExprString(e.X))
+		message := slices.ContainsFunc([]string{"arg", "req", "reply", "resp"}, func(s string) bool { return strings.Contains(owner, s) })
+		return f.Matches(e.Sel.Name) && (f == job.OK || !message) || f == job.Log && writes(e.X, f)
+	}
+	return false
+}
+
+// wrapMake renames Make and adds a Make that tells the probe about each new server. So the probe
+// sees the servers of any tester and any service.
+func (r *rewriter) wrapMake(d *ast.FuncDecl) {
+	r.insert(d.Name.Pos(), job.Prefix)
+	param := func(i int) string { return r.source(d.Type.Params.List[i].Type) }
+	persister := "MakePersister"
+	if pkg, _, ok := strings.Cut(strings.TrimPrefix(param(2), "*"), "."); ok {
+		persister = pkg + "." + persister
+	}
+	r.tail[fmt.Sprintf(`func Make(a %s, b %s, c %s, d %s) %s {
+	made := %[6]s.Boot(a, b, c, d)
+	result := %[7]sMake(a, b, c, d)
+	made(result)
+	return result
+}
+func init() { %[6]s.Register(Make, %[8]s, map[string]interface{}{%[9]s}) }`,
+		param(0), param(1), param(2), param(3), r.source(d.Type.Results.List[0].Type), hook, job.Prefix, persister, r.tree.roles())] = true
+}
+
+// roles returns the constants for roles as the elements of a map literal.
+func (t *Tree) roles() string {
+	var b strings.Builder
+	for _, f := range t.files(t.Raft) {
+		for _, d := range f.ast.Decls {
+			if d, ok := d.(*ast.GenDecl); ok && d.Tok == token.CONST && !f.isTest() {
+				for _, spec := range d.Specs {
+					for _, name := range spec.(*ast.ValueSpec).Names {
+						if _, ok := job.RoleOf(name.Name); ok {
+							fmt.Fprintf(&b, "%q: %[1]s,", name.Name)
+						}
+					}
+				}
+			}
+		}
+	}
+	return b.String()
+}

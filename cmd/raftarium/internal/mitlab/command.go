@@ -1,0 +1,284 @@
+package mitlab
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/netsim/cluster/script"
+	exercise "raftarium/tests/exercises/lab"
+)
+
+// flags contains the options of `raftarium lab`.
+type flags struct {
+	Options
+	run, steps string
+	seeds      int
+	memory     uint64 // in MB
+	json, open bool
+}
+
+// Limits of the flags.
+const (
+	maxSeeds = 1_000_000
+	maxFor   = time.Hour
+)
+
+// Command returns the command `raftarium lab`.
+func Command() *cobra.Command {
+	var o flags
+	cmd := &cobra.Command{
+		Use:   "lab [DIR]",
+		Short: "Test your Raft for the MIT 6.5840 labs in virtual time, and replay its failures",
+		Long: `lab runs your unmodified Raft for MIT 6.5840 (6.824) in virtual time, and checks it
+after every step. For a failure, it prints the broken rule, your own lines, and a
+command that opens the run on the stage. It writes nothing into your folders.
+
+It runs raftarium's tests, the course's tests with --run, or one run with random
+faults with --for, --loss or --faults.
+
+Exit status: 0 passed, 1 not judged (a limit, no toolchain), 2 misuse or code that
+does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang,
+8 a test of the course failed and the checks found nothing.`,
+		Example: `  raftarium lab                        in the folder of your Raft
+  raftarium lab --run 3B --seeds 100   the course's tests, a hundred times each
+  raftarium lab --for 60s --loss 5% --faults crash,partition --open`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return fmt.Errorf("found %q, but lab takes one folder; `raftarium grade` takes several", args[1])
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.Dir = cmp.Or(args...)
+			if err := o.check(cmd.Flags()); err != nil {
+				return misuse(cmd, err)
+			}
+			return o.execute(cmd)
+		},
+	}
+	f := cmd.Flags()
+	f.SortFlags = false
+	f.StringSliceVar(&o.Tests, "test", nil, "run only our tests of these `names`: "+strings.Join(Names(), ", "))
+	f.StringVar(&o.run, "run", "", "run the course's tests that match this `pattern`, like 3B")
+	f.String("seed", "1", "the first `seed`")
+	f.IntVar(&o.seeds, "seeds", 0, "run each test with this `number` of seeds; 3 for our tests without --seed, otherwise 1")
+	f.String("servers", "5", "the `number` of servers in our tests, 3 to 25")
+	f.String("for", "60s", "the virtual `time` of a run with random faults")
+	f.String("loss", "0%", "the `share` of messages that such a run loses")
+	f.String("faults", "", "its `families` of faults: crash, partition, pause")
+	f.StringVar(&o.steps, "steps", "", "first run only these `steps` of one test, as in a printed replay command")
+	f.BoolVar(&o.Race, "race", false, "detect data races; your structs are then not read")
+	f.BoolVar(&o.All, "all", false, "continue with the other tests after a failure")
+	f.BoolVar(&o.open, "open", false, "show the failing run on the stage, or the first run if none fails")
+	f.StringVar(&o.Out, "out", "", "write the recording of that run into this `folder`, not into a temporary one")
+	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
+	f.IntVar(&o.Jobs, "jobs", 0, "the `number` of runs at once; 0 is one for each core")
+	f.DurationVar(&o.Time, "time", defaultTime, "the limit of one run in real time")
+	f.Uint64Var(&o.memory, "memory", defaultMemory>>20, "the limit of all runs together, in `MB`")
+	return cmd
+}
+
+// Names returns the names of the tests in Suite.
+func Names() (names []string) {
+	for _, t := range Suite() {
+		names = append(names, t.Name)
+	}
+	return names
+}
+
+// misuse omits the reference to the help for code that does not compile.
+func misuse(cmd *cobra.Command, err error) error {
+	if _, ok := errors.AsType[*build.CompileError](err); ok {
+		fmt.Fprintln(cmd.ErrOrStderr(), "raftarium:", err)
+		return cli.Status(cli.StatusMisuse)
+	}
+	return cli.Misuse(err)
+}
+
+// check completes the Options from the flags.
+func (o *flags) check(f *pflag.FlagSet) (err error) {
+	if err := o.checkNumbers(f); err != nil {
+		return err
+	}
+	random := slices.ContainsFunc([]string{"for", "loss", "faults"}, f.Changed)
+	for _, name := range []string{"test", "servers", "for", "loss", "faults", "steps"} {
+		if o.run != "" && f.Changed(name) {
+			return fmt.Errorf("--%s does not apply to the course's tests: give either it or --run", name)
+		}
+	}
+	for _, name := range o.Tests {
+		if random {
+			return errors.New("--for, --loss and --faults describe a run of their own: give either them or --test")
+		}
+		if !slices.Contains(Names(), name) {
+			return fmt.Errorf("--test: found %q, but our tests are %s; --run selects tests of the course", name, strings.Join(Names(), ", "))
+		}
+	}
+	if o.Tree, err = build.Find(cmp.Or(o.Dir, ".")); err != nil {
+		return err
+	}
+	switch {
+	case o.run != "":
+		pattern, err := regexp.Compile(o.run)
+		if err == nil {
+			o.CoursePackage, o.Tests, err = o.Tree.CourseTests(pattern)
+		}
+		if err != nil {
+			return fmt.Errorf("--run: %w", err)
+		}
+		if slices.Contains(o.Tests, o.run) {
+			o.Tests = []string{o.run}
+		}
+	case random:
+		o.Tests = []string{randomTest}
+	default:
+		if o.Tests = union(nil, o.Tests); o.Tests == nil {
+			o.Tests = Names()
+		}
+		if !f.Changed("seed") {
+			o.seeds = cmp.Or(o.seeds, DefaultSeeds)
+		}
+	}
+	for i := range max(o.seeds, 1) {
+		o.Seeds = append(o.Seeds, o.Config.Seed+uint64(i))
+	}
+	if o.steps != "" && len(o.Tests) != 1 {
+		return errors.New("--steps needs one test, like --test election --steps 1-3")
+	} else if o.steps != "" {
+		o.Steps, err = parseSteps(o.steps, len(steps(o.Tests[0], o.Config)))
+	}
+	if o.Out != "" && err == nil {
+		if err := os.MkdirAll(o.Out, 0o777); err != nil {
+			return fmt.Errorf("--out: %w", err)
+		}
+	}
+	o.Record, o.Program = o.open || o.Out != "", program(os.Args[0])
+	o.Out = cmp.Or(o.Out, exercise.Scratch("raftarium-lab", o.Tree.Root))
+	return err
+}
+
+func (o *flags) checkNumbers(f *pflag.FlagSet) error {
+	o.Config, o.Memory = script.DefaultConfig(), o.memory<<20
+	for _, name := range []string{"seed", "servers", "for", "loss", "faults"} {
+		if value := f.Lookup(name).Value.String(); value != "" {
+			if err := o.Config.Set(name, value); err != nil {
+				return fmt.Errorf("--%s: %w", name, err)
+			}
+		}
+	}
+	switch c := &o.Config; {
+	case c.Servers < leastServers || c.Servers > script.MaxServers:
+		return fmt.Errorf("--servers: found %d, but a lab runs with %d to %d", c.Servers, leastServers, script.MaxServers)
+	case c.For <= 0 || c.For > maxFor:
+		return fmt.Errorf("--for: found %v, but expected a time up to 1h, like 60s", c.For)
+	case slices.Contains(c.Faults, script.FaultDisk) || slices.Contains(c.Faults, script.FaultClock):
+		return errors.New("--faults: a lab has no simulated disks or clocks: choose among crash, partition and pause")
+	case f.Changed("seeds") && (o.seeds < 1 || o.seeds > maxSeeds):
+		return fmt.Errorf("--seeds: found %d, but expected 1 to %d", o.seeds, maxSeeds)
+	case o.Jobs < 0:
+		return fmt.Errorf("--jobs: found %d, but expected 1 or more, or 0 for one job per core", o.Jobs)
+	case o.Time < time.Second:
+		return fmt.Errorf("--time: found %v, but expected at least 1s", o.Time)
+	case o.memory < leastMemory>>20 || o.memory > 1<<20:
+		return fmt.Errorf("--memory: found %d, but expected %d to %d MB", o.memory, leastMemory>>20, 1<<20)
+	case o.json && o.open:
+		return errors.New("--json is for scripts and --open for people: give one of the two")
+	}
+	return nil
+}
+
+// program returns the command that starts the program at a path again.
+func program(path string) string {
+	// PowerShell passes the full path of a program in PATH.
+	name := strings.TrimSuffix(filepath.Base(path), ".exe")
+	if found, err := exec.LookPath(name); err == nil && cli.SameFile(found, path) {
+		path = name
+	}
+	if !strings.Contains(filepath.Dir(path), "go-build") {
+		return cli.QuoteProgram(path)
+	}
+	if _, err := os.Stat("cmd/raftarium"); err == nil {
+		return "go run ./cmd/raftarium"
+	}
+	return "raftarium"
+}
+
+func (o *flags) execute(cmd *cobra.Command) error {
+	diag := cmd.ErrOrStderr()
+	if o.CoursePackage != "" && o.CoursePackage != o.Tree.Given {
+		fmt.Fprintf(diag, "note: no test of %s matches %q; running those of %s\n", o.Tree.Given, o.run, o.CoursePackage)
+	}
+	if cli.IsTerminal(diag) {
+		o.Progress = func(done, of int) {
+			line := fmt.Sprintf("%d of %d runs", done, of)
+			if done == 0 {
+				line = "building and starting; the first build takes longer"
+			}
+			cli.ShowProgress(diag, line)
+		}
+	}
+	report, err := Run(cmd.Context(), o.Options)
+	if o.Progress != nil {
+		cli.ClearProgress(diag)
+	}
+	if _, ok := errors.AsType[*build.CompileError](err); ok {
+		return misuse(cmd, err)
+	} else if cmd.Context().Err() != nil {
+		return errInterrupted
+	} else if err != nil {
+		return err
+	}
+	if o.json {
+		e := json.NewEncoder(cmd.OutOrStdout())
+		e.SetIndent("", "  ")
+		err = e.Encode(report)
+	} else {
+		_, err = cmd.OutOrStdout().Write(report.text())
+	}
+	if err == nil && o.open && report.Recording != "" {
+		err = show(cmd, report)
+	}
+	if report.Status != 0 {
+		return errors.Join(cli.Status(report.Status), err)
+	}
+	return err
+}
+
+// show opens the recording in the window, or in the browser if there is no window.
+func show(cmd *cobra.Command, r *Report) error {
+	root := cmd.Root()
+	web, _, err := root.Find([]string{"web"})
+	if err != nil {
+		return err
+	}
+	for _, viewer := range []*cobra.Command{root, web} {
+		if r.Status != 0 {
+			if err := viewer.Flags().Set("at", "violation"); err != nil {
+				return err
+			}
+		}
+		if viewer == web {
+			reason, _, _ := strings.Cut(err.Error(), "\n")
+			fmt.Fprintf(cmd.ErrOrStderr(), "note: %s\nThe page is built for a browser instead. Its address follows; Ctrl+C ends it.\n", reason)
+		}
+		viewer.SetContext(cmd.Context())
+		if err = viewer.RunE(viewer, []string{r.Recording}); err == nil || cmd.Context().Err() != nil {
+			return nil
+		}
+	}
+	return err
+}

@@ -1,0 +1,54 @@
+package mitlab
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+	"pgregory.net/rapid"
+
+	"raftarium/cmd/raftarium/internal/cli"
+)
+
+func command(t *testing.T, args ...string) (status int, output string) {
+	var out strings.Builder
+	status = cli.Main(t.Context(), cli.Program{More: []*cobra.Command{Command()}}, append([]string{"lab"}, args...), cli.Streams{Out: &out, Err: &out})
+	return status, out.String()
+}
+
+func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
+	modules := edited(t)
+	os.WriteFile(filepath.Join(modules, "raft", "go.mod"), []byte("module raft\n"), 0o666)
+	for want, args := range map[string][]string{
+		"found no Raft lab":        {t.TempDir()},
+		"is not a folder":          {smallLab + "/go.mod"},
+		"has its own go.mod":       {modules},
+		"raft/election.go:":        {edited(t, "r.votes++", "r.votes+++")},
+		"has the function Make":    {edited(t, "func Make(", "func New(")},
+		"counter has TestCount4A":  {smallLab + "/counter", "--run", "9Z"},
+		"--run selects tests":      {smallLab, "--test", "3B"},
+		"either it or --run":       {smallLab, "--run", "4A", "--loss", "5%"},
+		"crash, partition and":     {smallLab, "--faults", "disk"},
+		"runs with 3 to 25":        {smallLab, "--servers", "1"},
+		"--seeds: found 0":         {smallLab, "--seeds", "0"},
+		"--steps needs one test":   {smallLab, "--steps", "1"},
+		"this test has the steps ": {smallLab, "--test", "backup", "--steps", "1-999"},
+	} {
+		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
+			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
+		}
+	}
+}
+
+func TestStepsSurviveTheirText(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		list := rapid.SliceOfNDistinct(rapid.IntRange(1, 40), 1, 30, rapid.ID).Draw(t, "steps")
+		slices.Sort(list)
+		if got, err := parseSteps(formatSteps(list), 40); err != nil || !slices.Equal(got, list) {
+			t.Fatalf("%s gives %v, %v", formatSteps(list), got, err)
+		}
+	})
+}

@@ -1,0 +1,81 @@
+package mitlab
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/tests/slow"
+)
+
+func TestTheTestsOfAServiceRun(t *testing.T) {
+	r := small(t, "", 1, "TestCount4A")
+	r.CoursePackage = "counter"
+	if s, o := searched(t, r); o != nil || !slices.Contains(s.report.Judged, judge.StateMachineSafety) || slices.Contains(s.report.Judged, judge.Persistence) {
+		t.Errorf("failed %v, judged %v", o != nil, s.report.Judged)
+	}
+	t.Setenv("BUG", "duplicates")
+	_, o := searched(t, r)
+	if status(o.rule()) != 8 || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "the total is") {
+		t.Errorf("%+v", o.Failure.Finding)
+	}
+	_, notes := expectPlayback(t, r, o)
+	if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Text == "S3 prints: counter 2 is at 1" }) {
+		t.Error("the feed does not show the service's output by server")
+	}
+}
+
+func TestTheServiceOfAKilledProcessStops(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := edited(t)
+	if err := os.CopyFS(dir, os.DirFS(smallLab+"/../processes")); err != nil {
+		t.Fatal(err)
+	}
+	status, out := command(t, dir, "--run", "4B")
+	if status != 0 || !strings.Contains(out, "interface of 2026") || strings.Contains(out, "warning") {
+		t.Errorf("status %d:\n%s", status, out)
+	}
+}
+
+func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
+	for bug, want := range map[string]string{"match-from-log": "--steps", "duplicates": "--run TestCount4A"} {
+		r := small(t, bug, 10, "TestCount4A")
+		r.CoursePackage, r.Seeds = "counter", r.Seeds[1:] // the first seed fails at once
+		s, o := searched(t, r)
+		if err := s.conclude(t.Context()); err != nil || o == nil {
+			t.Fatalf("%s: error %v, failure %v", bug, err, o)
+		}
+		long := s.report.Tests[0].Failure
+		if f := long.Shorter; f == nil || f.At >= long.At || f.Rule != long.Rule || f.Failed != replays || !strings.Contains(f.Replay, want) ||
+			!strings.Contains(string(s.report.text()), f.Open) {
+			t.Errorf("%s:\n%s", bug, s.report.text())
+		}
+	}
+}
+
+func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
+	finding := func(rule, section string, lines ...string) *tape.Finding {
+		return &tape.Finding{Rule: rule, Section: section, Lines: lines}
+	}
+	stack, vote := finding(job.Panic, "", "a.go:1", "from b.go:2"), finding(judge.OneVote, "§5.2", "a.go:1", "b.go:2 from c.go:3", "restarts")
+	for i, c := range []struct {
+		a, b *tape.Finding
+		want bool
+	}{
+		{stack, finding(job.Panic, "", "a.go:1", "from c.go:3"), true},
+		{stack, finding(job.Panic, "", "a.go:10", "from b.go:2"), false},
+		{stack, vote, false},
+		{vote, finding(judge.OneVote, "§5.2", "b.go:2"), true},
+		{vote, finding(judge.OneVote, "§5.2", "a.go:1 from c.go:3"), false},
+	} {
+		if got := alike(c.a, c.b); got != c.want {
+			t.Errorf("case %d: alike is %v", i, got)
+		}
+	}
+}

@@ -1,0 +1,106 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// stall is the delay of a goroutine.
+type stall struct {
+	start, end *tape.Event
+	state      *tape.State // of its server at the start, or nil
+}
+
+func (j *judge) stall(e *tape.Event) {
+	s := &j.servers[e.Server]
+	if e.N == 0 {
+		j.stalled = append(j.stalled, stall{start: e, state: s.state})
+		return
+	}
+	if i := slices.IndexFunc(j.stalled, func(o stall) bool {
+		return o.start.Server == e.Server && o.start.Site == e.Site && o.start.At == e.At-time.Duration(e.N)*time.Microsecond
+	}); i >= 0 {
+		s.resumed = j.stalled[i]
+		s.resumed.end, j.stalled = e, slices.Delete(j.stalled, i, i+1)
+	}
+}
+
+func (j *judge) stallFact(s stall) string {
+	state, until := "", ""
+	if s.state != nil && s.state.Role >= 0 {
+		state = fmt.Sprintf("is %s in term %d, and ", roles[s.state.Role], s.state.Term)
+	}
+	if s.end != nil {
+		until = " until " + job.Time(s.end.At)
+	}
+	return j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text)
+}
+
+// delay describes the delay that has led to a failure, if there is one: a goroutine was overtaken
+// on its way to applyCh or has just continued, or a late message has just arrived.
+func (j *judge) delay(failure *tape.Event) string {
+	if failure.Server == tape.None {
+		return ""
+	}
+	for _, s := range j.stalled {
+		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Text == job.ApplySend {
+			return j.stallFact(s)
+		}
+	}
+	if s := j.servers[failure.Server].resumed; s.end != nil && s.end.At == failure.At {
+		return j.stallFact(s)
+	}
+	if e := j.servers[failure.Server].delivered; e != nil && e.At == failure.At {
+		return j.lateMessage(e)
+	}
+	return ""
+}
+
+// lateAfter is the usual interval between heartbeats.
+const lateAfter = 100 * time.Millisecond
+
+func (j *judge) lateMessage(delivery *tape.Event) string {
+	sent := j.sent[delivery.N]
+	request := j.request(sent)
+	kind := leaderRPCs[request.RPC]
+	if st := j.servers[delivery.Server].state; kind != "" && request == sent.Message && st != nil && request.Term < st.Term {
+		return j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", st.Term, kind, request.Term, name(sent))
+	}
+	if kind == "" || request.Index < 0 || delivery.At-sent.At < lateAfter {
+		return ""
+	}
+	if request != sent.Message {
+		kind = "reply to an " + kind
+	}
+	return j.fact(delivery, "", "gets a late %s of term %d up to index %d, which %s has sent at %s",
+		kind, request.Term, last(request), name(sent), job.Time(sent.At))
+}
+
+// restartCause describes a restart that may have led to a failure, if there is one.
+func (j *judge) restartCause(failure *tape.Event) string {
+	rule := j.failure.Rule
+	if failure.Server == tape.None || !slices.Contains([]string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}, rule) {
+		return ""
+	}
+	if s := &j.servers[failure.Server]; j.ordered && s.oldLog.Base > 0 && !s.restored && (rule == ApplyOrder || failure.Kind == tape.Found) {
+		return j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", s.oldLog.Base)
+	}
+	return j.loss
+}
+
+// addCause inserts a line, unless it is empty, into the failure, before the facts of the same or a later time.
+func (j *judge) addCause(line string) {
+	if line == "" {
+		return
+	}
+	f := j.failure
+	i := slices.IndexFunc(f.Lines, func(old string) bool { return j.facts[old] != nil && j.facts[old].At >= j.facts[line].At })
+	if i < 0 {
+		i = len(f.Lines)
+	}
+	f.Lines = slices.Insert(f.Lines, i, line)
+}

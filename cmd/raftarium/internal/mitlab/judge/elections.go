@@ -1,0 +1,129 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"slices"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+func (j *judge) majority(set uint32) bool { return 2*bits.OnesCount32(set) > j.size }
+
+func (j *judge) voteFact(e *tape.Event) string {
+	return j.fact(e, e.Site, "votes for %s in term %d", job.Name(e.Message.To), j.request(e).Term)
+}
+
+func (j *judge) leadFact(e *tape.Event) string {
+	return j.fact(e, e.Site, "sends a request as leader of term %d", e.Message.Term)
+}
+
+func (j *judge) roleFact(e *tape.Event) string {
+	return j.fact(e, e.State.RoleSite, "becomes %s in term %d", roles[e.State.Role], e.State.Term)
+}
+
+// grants checks a vote. A candidate's vote for itself counts only if it has won: a candidate that
+// has given up can vote again without harm.
+func (j *judge) grants(e *tape.Event, term int) {
+	s, key := &j.servers[e.Server], ballot{e.Server, term}
+	if e.Message.To == e.Server || e.Message.Term > term || e.Message.Fresh && s.state != nil && s.state.Term >= 0 && s.state.Term < term {
+		return // such a reply does not count as a vote in this term
+	}
+	s.termPromise = e
+	first, won := j.votes[key], j.leaders[term]
+	switch {
+	case won != nil && won.Server == e.Server:
+		j.secondVote(won, j.leadFact(won), "itself", term)
+	case first == nil:
+		j.votes[key] = e
+	case first == s.forgot && first.Message.To == e.Message.To:
+		j.fail(Persistence, "Figure 2", fmt.Sprintf("%s restarts in term %d without a vote, but it has voted for %s in this term. votedFor was not saved or not restored, so it is free to vote for a second candidate.",
+			name(e), term, job.Name(first.Message.To)), j.voteFact(first), j.fact(s.boot, "", "restarts from its Persister after a crash, with an empty votedFor"),
+			j.fact(e, e.Site, "gets a duplicate of the request from the network, and treats it as its first in this term"))
+	case won != nil && won.Server == e.Message.To: // some Rafts set votedFor to the leader, which is safe
+	case first.Message.To != e.Message.To:
+		j.secondVote(first, j.voteFact(first), job.Name(first.Message.To), term)
+	}
+}
+
+// clears notes that a server has cleared its vote within a term. Only a candidate that has given up
+// can do this safely.
+func (j *judge) clears(e *tape.Event) {
+	j.servers[e.Server].cleared = e
+	if j.votes[ballot{e.Server, e.State.Term}] != nil || e.State.Role == tape.Leader {
+		j.warn("cleared vote", "A server clears votedFor without a new term. A late request of another candidate may then get a second vote (§5.2).", j.clearFact(e))
+	}
+}
+
+func (j *judge) clearFact(e *tape.Event) string {
+	return j.fact(e, e.State.VoteSite, "clears its vote without a new term")
+}
+
+func (j *judge) secondVote(first *tape.Event, firstFact, whom string, term int) {
+	e, lines := j.now, []string{firstFact}
+	if boot := j.servers[e.Server].boot; boot != nil && boot.At > first.At {
+		lines = append(lines, j.fact(boot, "", "restarts"))
+	}
+	if c := j.servers[e.Server].cleared; c != nil && c.State.Term == term {
+		lines = append(lines, j.clearFact(c))
+	}
+	slices.SortStableFunc(lines, func(a, b string) int { return cmp.Compare(j.facts[a].At, j.facts[b].At) })
+	j.fail(OneVote, "§5.2", fmt.Sprintf("%s votes for %s in term %d, but it has already voted for %s in this term.",
+		name(e), job.Name(e.Message.To), term, whom), append(lines, j.voteFact(e))...)
+}
+
+// leads checks a request that only a leader may send.
+func (j *judge) leads(e *tape.Event) {
+	term, s := e.Message.Term, &j.servers[e.Server]
+	first := j.leaders[term]
+	if first != nil && first.Server == e.Server {
+		return
+	}
+	var lines []string
+	voters := j.received[ballot{e.Server, term}] | 1<<e.Server
+	if v := j.lastVote[e.Server]; v != nil && j.request(v).Term != term {
+		lines = append(lines, j.voteFact(v), "that is the last vote that "+name(e)+" has received")
+	}
+	current := e.Message.Fresh && s.state != nil && s.state.Term == term
+	if current && s.state.Role == tape.Leader {
+		lines = append(lines, j.roleFact(s.role))
+	}
+	lines = append(lines, j.leadFact(e))
+	unelected := j.votable && !j.other && !j.majority(voters)
+	switch {
+	case (first != nil || unelected) && current && s.state.Role >= 0 && s.state.Role != tape.Leader:
+		j.fail(LeaderRole, "§5.1", fmt.Sprintf("%s sends an %s in term %d, but it is a %s and has not won this term.",
+			name(e), leaderRPCs[e.Message.RPC], term, roles[s.state.Role]), j.roleFact(s.role), j.leadFact(e))
+	case first != nil:
+		j.fail(ElectionSafety, "§5.2", fmt.Sprintf("%s and %s both act as leader of term %d.", name(first), name(e), term),
+			append([]string{j.leadFact(first)}, lines...)...)
+	case unelected:
+		j.fail(VoteMajority, "§5.2", fmt.Sprintf("%s acts as leader of term %d, but it has at most %d of %d votes in this term (%s).",
+			name(e), term, bits.OnesCount32(voters), j.size, names(voters)), lines...)
+	case current && s.state.Base >= 0:
+		j.complete(e, voters)
+	}
+	j.leaders[term] = e
+}
+
+// complete checks that a new leader has all entries that earlier leaders have committed.
+func (j *judge) complete(e *tape.Event, voters uint32) {
+	log, term := &j.servers[e.Server].log, e.Message.Term
+	for i := log.Base + 1; i <= min(j.commit, log.Last()+1); i++ {
+		c, known := j.committed[i]
+		if own, _ := log.At(i); !known || c.by.State.Term >= term || own.Term == c.term {
+			continue
+		}
+		lines := []string{j.fact(c.by, c.by.State.CommitSite, "commits entry %d", i)}
+		for k := range tape.MaxServers {
+			if v := j.votes[ballot{k, term}]; v != nil && voters>>k&1 == 1 {
+				lines = append(lines, j.voteFact(v))
+			}
+		}
+		j.fail(LeaderCompleteness, "§5.4.1", fmt.Sprintf("%s leads term %d, but its log lacks the committed entry %d of term %d.", name(e), term, i, c.term),
+			append(lines, j.leadFact(e))...)
+		return
+	}
+}

@@ -1,0 +1,293 @@
+// Package judge checks the tape of a student's Raft.
+//
+// The simulation's own judge relies on the contract of raft.Machine: explicit saves, and exact
+// states. A tape has neither. So this judge reports only contradictions between observed facts,
+// and skips each check whose data it cannot confirm.
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// The properties.
+const (
+	ElectionSafety     = string(check.ElectionSafety)
+	LogMatching        = string(check.LogMatching)
+	LeaderCompleteness = string(check.LeaderCompleteness)
+	StateMachineSafety = string(check.StateMachineSafety)
+	Persistence        = "persistence"
+)
+
+// The rules that protect a property. They break before the property does, and nearer to the bug.
+const (
+	OneVote      = "one vote per term"
+	VoteMajority = "majority of votes"
+	LeaderRole   = "leader role"
+	AppendOnly   = string(check.LeaderAppendOnly)
+	Acknowledged = "acknowledged entries"
+	CommitRule   = "commit rule"
+	ApplyOrder   = "apply order"
+)
+
+// Properties returns the properties that a Verdict can list as judged.
+func Properties() []string {
+	return []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, Persistence, job.Progress}
+}
+
+// Verdict is the result of a tape.
+type Verdict struct {
+	// Failure is the first violation or other failure, as an event of kind Found, or nil.
+	// Place is the number of events before it.
+	Failure  *tape.Event
+	Place    int
+	Warnings []tape.Finding
+	// Facts has the event that a line of the failure describes.
+	Facts map[string]*tape.Event
+	// Judged has the properties that were checked in the whole run, and for which it had data.
+	Judged []string
+	Unread []string // fields of the Raft
+}
+
+type server struct {
+	state *tape.State // nil until the first state after a start
+	log   tape.Log
+	boot  *tape.Event
+	down  bool
+	// The last state before a crash.
+	oldState *tape.State
+	oldLog   tape.Log
+	// The last messages that made a promise.
+	termPromise, logPromise *tape.Event
+	applied                 int
+	restored                bool        // its service has got a snapshot since its start
+	appliedCommit           *tape.Event // its last commit that needed its own replica, and that it has applied
+	ownCommit               *tape.Event // the same, before the apply
+	forgot                  *tape.Event // a vote that the server lacks since its restart
+	cleared                 *tape.Event // the last state in which it has cleared a vote within a term
+	refusal                 *tape.Event // its last reply to an AppendEntries, if that was a refusal
+	refusals                int         // in a row, with the same prevLogIndex
+	// mismatch is the last success for a request that did not match the log. Alone it proves
+	// nothing, because a reply can have further fields.
+	mismatch *tape.Event
+	// unsettled means that a leader's request has arrived, and its effect was not observed.
+	unsettled  bool
+	leaderTerm int         // the highest term of the leaders' requests that have arrived
+	resumed    stall       // the last one that has ended
+	role       *tape.Event // the last change of its role
+	delivered  *tape.Event // the last delivery
+}
+
+type (
+	ballot   struct{ server, term int }
+	position struct{ index, term int }
+)
+
+type judge struct {
+	ordered  bool // the tape has all applies, in the order of their arrival
+	size     int
+	servers  [tape.MaxServers]server
+	sent     []*tape.Event
+	now      *tape.Event
+	failure  *tape.Finding
+	warnings []tape.Finding
+	facts    map[string]*tape.Event
+	other    bool // the tape has RPCs between servers that are not understood
+	votable  bool // it has vote requests that are
+	restarts int
+	loss     string  // the fact of the last restart that has lost entries
+	stalled  []stall // those that have not ended
+
+	leaders  map[int]*tape.Event    // the first request of each term's leader
+	votes    map[ballot]*tape.Event // by voter
+	received map[ballot]uint32      // the set of voters, by candidate
+	lastVote [tape.MaxServers]*tape.Event
+
+	entries   map[position]*stored
+	reached   map[ballot]int // highest index of the requests that a server got in a term
+	committed map[int]commitment
+	commit    int // highest commit index of any server
+	applies   map[int]*tape.Event
+}
+
+// Check judges the events of a run. It removes unconfirmed values from their states. ours reports
+// that our own driver made the run.
+func Check(events []tape.Event, ours bool) Verdict {
+	v := Verdict{Unread: verify(events), Place: len(events), Facts: map[string]*tape.Event{}}
+	j := &judge{
+		ordered: ours, facts: v.Facts, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
+		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
+	}
+	for i := range events {
+		if m := events[i].Message; m != nil {
+			j.other, j.votable = j.other || m.RPC == tape.Other, j.votable || m.RPC == tape.RequestVote
+		}
+	}
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == tape.Found && e.Finding.Warning:
+			v.Warnings = append(v.Warnings, *e.Finding)
+		case v.Failure == nil:
+			if j.step(e); j.failure != nil {
+				j.addCause(j.delay(e))
+				j.addCause(j.restartCause(e))
+				v.Failure, v.Place = &tape.Event{Kind: tape.Found, At: e.At, Server: e.Server, Finding: j.failure}, i+1
+			}
+		}
+	}
+	if v.Failure == nil {
+		v.Warnings = append(v.Warnings, j.warnings...)
+	}
+	read := func(names ...string) bool {
+		return !slices.ContainsFunc(names, func(name string) bool { return slices.Contains(v.Unread, name) })
+	}
+	judged := map[string]bool{
+		ElectionSafety:     len(j.leaders) > 0,
+		LogMatching:        read("log") && len(j.entries) > 0,
+		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0,
+		StateMachineSafety: len(j.applies) > 0,
+		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && len(j.leaders) > 0,
+		job.Progress:       ours,
+	}
+	v.Judged = slices.DeleteFunc(Properties(), func(p string) bool { return !judged[p] })
+	return v
+}
+
+func (j *judge) step(e *tape.Event) {
+	switch j.now = e; e.Kind {
+	case tape.Boot:
+		s := &j.servers[e.Server]
+		s.oldState, s.oldLog, s.restored, s.down = s.state, s.log, false, false
+		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
+	case tape.Crash:
+		j.servers[e.Server].down = true
+		j.stalled = slices.DeleteFunc(j.stalled, func(s stall) bool { return s.start.Server == e.Server })
+	case tape.Send:
+		j.sent = append(j.sent, e)
+		j.send(e)
+	case tape.Deliver:
+		j.servers[e.Server].delivered = e
+		j.deliver(j.sent[e.N])
+	case tape.Change:
+		j.change(e)
+	case tape.Apply:
+		j.apply(e)
+	case tape.Restore:
+		j.servers[e.Server].applied, j.servers[e.Server].restored = e.N, true
+	case tape.Stall:
+		j.stall(e)
+	case tape.Found:
+		if j.failure = e.Finding; e.Finding.Rule == job.Progress {
+			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
+		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
+			log := &j.servers[e.Server].log
+			j.addCause(j.fact(e, "", "has the entries %d to %d in its log", log.Base+1, log.Last()))
+		}
+	}
+}
+
+func (j *judge) fail(rule, section, text string, lines ...string) {
+	if j.failure == nil {
+		j.failure = &tape.Finding{Rule: rule, Section: section, Text: text, Lines: lines}
+	}
+}
+
+func (j *judge) warn(rule, text string, lines ...string) {
+	if !slices.ContainsFunc(j.warnings, func(f tape.Finding) bool { return f.Rule == rule }) {
+		j.warnings = append(j.warnings, tape.Finding{Rule: rule, Text: text, Lines: lines, Warning: true})
+	}
+}
+
+// fact returns a line of evidence about the server of an event.
+func (j *judge) fact(e *tape.Event, site, format string, args ...any) string {
+	line := job.Evidence(job.Time(e.At)+" "+name(e)+" "+fmt.Sprintf(format, args...), site)
+	j.facts[line] = e
+	return line
+}
+
+var (
+	roles      = [...]string{tape.Follower: "follower", tape.Candidate: "candidate", tape.Leader: "leader"}
+	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
+)
+
+func name(e *tape.Event) string { return job.Name(e.Server) }
+
+func names(set uint32) string {
+	var list []string
+	for i := range tape.MaxServers {
+		if set>>i&1 == 1 {
+			list = append(list, job.Name(i))
+		}
+	}
+	return strings.Join(list, ", ")
+}
+
+// request returns the request that a message is, or that it answers.
+func (j *judge) request(e *tape.Event) *tape.Message {
+	if e.Message.Request == tape.None {
+		return e.Message
+	}
+	return j.sent[e.Message.Request].Message
+}
+
+func (j *judge) send(e *tape.Event) {
+	m, s := e.Message, &j.servers[e.Server]
+	s.unsettled = s.unsettled && !m.Fresh
+	if m.RPC == tape.AppendEntries && m.Request != tape.None {
+		if m.OK || s.refusal != nil && j.request(s.refusal).Index != j.request(e).Index {
+			s.refusal, s.refusals = nil, 0
+		}
+		if !m.OK {
+			s.refusal, s.refusals = e, s.refusals+1
+		}
+	}
+	switch request := j.request(e); {
+	case m.RPC == tape.Other:
+	case m == request && m.RPC != tape.RequestVote:
+		j.leads(e)
+	case !m.OK:
+	case m.RPC == tape.RequestVote:
+		j.grants(e, request.Term)
+	case m.RPC == tape.AppendEntries && m.Fresh && conflicts(&s.log, request):
+		s.mismatch = e
+	case m.RPC == tape.AppendEntries && request.Count() > 0 && holdsLast(&s.log, request):
+		if s.termPromise = e; s.logPromise == nil || !holdsLast(&s.log, j.request(s.logPromise)) || last(request) > last(j.request(s.logPromise)) {
+			s.logPromise = e
+		}
+	}
+}
+
+func last(m *tape.Message) int { return m.Index + m.Count() }
+
+func conflicts(log *tape.Log, m *tape.Message) bool {
+	e, ok := log.At(m.Index)
+	return ok && m.IndexTerm > 0 && e.Term != m.IndexTerm
+}
+
+// holdsLast reports whether a log has the last entry of a request with entries.
+func holdsLast(log *tape.Log, m *tape.Message) bool {
+	e, ok := log.At(last(m))
+	return ok && e.Term == m.Terms[len(m.Terms)-2] || last(m) <= log.Base
+}
+
+func (j *judge) deliver(sent *tape.Event) {
+	m, request := sent.Message, j.request(sent)
+	switch key := (ballot{m.To, request.Term}); {
+	case m.RPC == tape.RequestVote && m.OK:
+		j.received[key] |= 1 << sent.Server
+		j.lastVote[m.To] = sent
+	case m == request && m.RPC == tape.RequestVote:
+		if s := &j.servers[m.To]; s.state == nil || s.state.Vote != tape.None {
+			s.forgot = nil
+		}
+	case m == request:
+		j.reached[key] = max(j.reached[key], last(m))
+		s := &j.servers[m.To]
+		s.unsettled, s.leaderTerm = true, max(s.leaderTerm, m.Term)
+	}
+}

@@ -1,0 +1,60 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// standstill describes the running servers of a cluster without progress.
+func (j *judge) standstill() []string {
+	lines := j.lastExchange()
+	for i := range min(j.size, tape.MaxServers) {
+		s := &j.servers[i]
+		if s.down {
+			continue
+		}
+		if r := s.refusal; s.refusals > 3 {
+			lines = append(lines, j.fact(r, r.Site, "has refused %d AppendEntries in a row with prevLogIndex %d", s.refusals, j.request(r).Index))
+		}
+		var parts []string
+		if st := s.state; st != nil {
+			if st.Role >= 0 {
+				parts = append(parts, fmt.Sprintf("%s in term %d", roles[st.Role], st.Term))
+			}
+			if st.Base >= 0 {
+				parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
+			}
+			if st.Commit >= 0 {
+				parts = append(parts, fmt.Sprint("commitIndex ", st.Commit))
+			}
+			if st.Next != nil {
+				parts = append(parts, fmt.Sprint("nextIndex ", st.Next))
+			}
+		}
+		lines = append(lines, fmt.Sprintf("last state of %s: %s", job.Name(i), strings.Join(append(parts, fmt.Sprint("applied ", s.applied)), ", ")))
+	}
+	return lines
+}
+
+// lastExchange describes the last request with a reply that the network has not dropped.
+func (j *judge) lastExchange() (lines []string) {
+	if len(j.sent) == 0 {
+		return append(lines, "no server has sent an RPC")
+	}
+	// The messages of a server that is cut off say nothing about the majority.
+	for _, e := range slices.Backward(j.sent) {
+		if m := e.Message; m.Request != tape.None && m.Latency > 0 {
+			request := j.sent[m.Request]
+			lines = append(lines, j.fact(request, request.Site, "sends the last request that gets a reply"))
+			if m.RPC == tape.RequestVote && !m.OK {
+				lines = append(lines, j.fact(e, e.Site, "refuses its vote to %s in term %d", name(request), request.Message.Term))
+			}
+			return lines
+		}
+	}
+	return append(lines, "no request has got a reply")
+}

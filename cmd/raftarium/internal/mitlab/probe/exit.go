@@ -1,0 +1,46 @@
+package probe
+
+import (
+	"fmt"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// Exit replaces os.Exit.
+func Exit(status int) { exit(fmt.Sprintf("os.Exit(%d)", status)) }
+
+// Fatal replaces log.Fatal.
+func Fatal(a ...any) { exit("log.Fatal: " + fmt.Sprint(a...)) }
+
+// Fatalf replaces log.Fatalf.
+func Fatalf(format string, a ...any) { exit("log.Fatal: " + fmt.Sprintf(format, a...)) }
+
+// Fatalln replaces log.Fatalln.
+func Fatalln(a ...any) { exit("log.Fatal: " + fmt.Sprintln(a...)) }
+
+func exit(how string) {
+	running().gate(true)
+	how = strings.TrimSpace(how[:min(len(how), maxLine)])
+	f := tape.Finding{Rule: job.CourseTest, Text: "The tester ends the process with " + how}
+	if at := caller(1).String(); at != "" || !task.Course {
+		f = tape.Finding{Rule: job.Exit, Text: "Your code ends the process with " + how, Lines: []string{at}}
+	}
+	abort(f)
+}
+
+// abort ends the run with a failure, after the scheduler has recorded the current step.
+func abort(f tape.Finding) {
+	server := tape.None
+	if l := running(); l.visible() {
+		server = l.id
+	}
+	mu.Lock()
+	if !started.Load() {
+		fail(server, f)
+	}
+	soon(func() { fail(server, f) })
+	mu.Unlock()
+	select {}
+}

@@ -1,0 +1,256 @@
+package probe
+
+import (
+	"fmt"
+	"hash/fnv"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// layout has the path to each field of a struct, or nil if no name or several names match.
+type layout [job.Fields][]int
+
+var layouts = map[reflect.Type]*layout{} // guarded by mu
+
+func pointee(t reflect.Type) reflect.Type {
+	for t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return t
+}
+
+// deref follows pointers and interfaces. It returns the zero Value for nil.
+func deref(v reflect.Value) reflect.Value {
+	for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
+		v = v.Elem()
+	}
+	return v
+}
+
+func layoutOf(t reflect.Type) *layout {
+	l := layouts[t]
+	if l == nil {
+		l = new(layout)
+		layouts[t] = l
+		for f := range job.Fields {
+			for depth := 0; depth < 3 && t.Kind() == reflect.Struct; depth++ {
+				found := search(t, f, depth)
+				if len(found) == 1 {
+					l[f] = found[0]
+				}
+				if len(found) > 0 {
+					break
+				}
+			}
+		}
+	}
+	return l
+}
+
+// search returns the paths to the matching fields at one depth of nested structs.
+func search(t reflect.Type, f job.Field, depth int) (paths [][]int) {
+	for sf := range t.Fields() {
+		inner := pointee(sf.Type)
+		if depth == 0 && f.Matches(sf.Name) && fits(f, inner) {
+			paths = append(paths, sf.Index)
+		}
+		if depth > 0 && inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() && inner != t {
+			for _, rest := range search(inner, f, depth-1) {
+				paths = append(paths, slices.Concat(sf.Index, rest))
+			}
+		}
+	}
+	return paths
+}
+
+func fits(f job.Field, t reflect.Type) bool {
+	integer := number(reflect.Zero(t)) == 0
+	switch f {
+	case job.Log:
+		return t.Kind() == reflect.Slice && layoutOf(pointee(t.Elem()))[job.EntryTerm] != nil
+	case job.Next, job.Match:
+		return t.Kind() == reflect.Slice && number(reflect.Zero(t.Elem())) == 0
+	case job.OK, job.PreVote:
+		return t.Kind() == reflect.Bool
+	case job.Role:
+		return integer || t.Kind() == reflect.String
+	case job.Command:
+		return t.Kind() == reflect.Interface
+	}
+	return integer
+}
+
+// get returns a field of a struct with this layout, or the zero Value.
+func (l *layout) get(v reflect.Value, f job.Field) reflect.Value {
+	if l[f] == nil {
+		return reflect.Value{}
+	}
+	for _, i := range l[f] {
+		if v = deref(v); !v.IsValid() {
+			return v
+		}
+		v = v.Field(i)
+	}
+	return deref(v)
+}
+
+func (l *layout) number(v reflect.Value, f job.Field) int { return number(l.get(v, f)) }
+
+// number returns an integer, with None for all negative ones. It returns Unknown for other types.
+func number(v reflect.Value) int {
+	switch {
+	case v.CanInt():
+		return max(int(v.Int()), tape.None)
+	case v.CanUint():
+		return max(int(v.Uint()), tape.None)
+	case v.Kind() == reflect.Struct && v.Type().PkgPath() == "sync/atomic" && v.Type().Name() != "Bool":
+		return number(v.FieldByName("v"))
+	}
+	return tape.Unknown
+}
+
+// commandText returns a short text for a command, which is the same before and after an RPC.
+func commandText(v reflect.Value) string {
+	const longest = 32
+	if v = deref(v); v.CanInt() {
+		return strconv.FormatInt(v.Int(), 10)
+	}
+	text := describe(v, 0)
+	if len(text) <= longest {
+		return text
+	}
+	h := fnv.New32a()
+	h.Write([]byte(text))
+	return fmt.Sprintf("%s…%08x", strings.ToValidUTF8(text[:longest-10], ""), h.Sum32())
+}
+
+// describe returns "" for all values that gob omits.
+func describe(v reflect.Value, depth int) string {
+	if v = deref(v); !v.IsValid() || depth > 12 {
+		return ""
+	}
+	var parts []string
+	switch v.Kind() {
+	case reflect.Chan, reflect.Func:
+	case reflect.String:
+		return v.String()
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if v.Type().Field(i).IsExported() {
+				parts = append(parts, describe(v.Field(i), depth+1))
+			}
+		}
+	case reflect.Slice, reflect.Array:
+		for i := range v.Len() {
+			parts = append(parts, describe(v.Index(i), depth+1))
+		}
+	case reflect.Map:
+		for key, value := range v.Seq2() {
+			parts = append(parts, describe(key, depth+1)+":"+describe(value, depth+1))
+		}
+		slices.Sort(parts)
+	default:
+		return scalar(v)
+	}
+	return strings.TrimRight(strings.Join(parts, ","), ",")
+}
+
+// scalar does not pass v to package fmt, which would call the student's String methods.
+func scalar(v reflect.Value) string {
+	switch {
+	case v.IsZero():
+		return ""
+	case v.CanInt():
+		return strconv.FormatInt(v.Int(), 10)
+	case v.CanUint():
+		return strconv.FormatUint(v.Uint(), 10)
+	case v.CanFloat():
+		return fmt.Sprint(v.Float())
+	case v.Kind() == reflect.Bool:
+		return "true"
+	}
+	return v.Kind().String()
+}
+
+// readRequest interprets the arguments of an RPC between peers.
+func readRequest(method string, args reflect.Value, reply reflect.Type) tape.Message {
+	l := layoutOf(pointee(args.Type()))
+	m := tape.Message{
+		Request: tape.None, Term: l.number(args, job.MessageTerm), Commit: l.number(args, job.MessageCommit),
+		Index: l.number(args, job.MessageIndex), IndexTerm: l.number(args, job.MessageIndexTerm),
+	}
+	_, name, _ := strings.Cut(strings.ToLower(method), ".")
+	pre := l.get(args, job.PreVote)
+	decides := reply != nil && layoutOf(pointee(reply))[job.OK] != nil
+	switch {
+	case m.Term < 0 || strings.Contains(name, "pre") || pre.IsValid() && pre.Bool():
+	case strings.Contains(name, "reply") || strings.Contains(name, "resp"):
+	case strings.Contains(name, "snap") && m.Index >= 0:
+		m.RPC = tape.InstallSnapshot
+	case strings.Contains(name, "vote") && decides && plainVote(pointee(args.Type()), pre.IsValid()):
+		m.RPC = tape.RequestVote
+	case (strings.Contains(name, "append") || strings.Contains(name, "heartbeat")) && decides:
+		m.RPC = tape.AppendEntries
+		readEntries(&m, l.get(args, job.Log))
+	}
+	return m
+}
+
+// plainVote reports whether a vote request has at most the four fields of Figure 2, and a flag
+// for pre-votes. Another field could mark a vote that does not bind the voter.
+func plainVote(t reflect.Type, flagged bool) bool { return flagged || t.NumField() <= 4 }
+
+func readEntries(m *tape.Message, entries reflect.Value) {
+	if !entries.IsValid() || entries.Len() == 0 {
+		return
+	}
+	l := layoutOf(pointee(entries.Type().Elem()))
+	for i := range entries.Len() {
+		term := l.number(entries.Index(i), job.EntryTerm)
+		if n := len(m.Terms); n == 0 || m.Terms[n-2] != term {
+			m.Terms = append(m.Terms, term, 0)
+		}
+		m.Terms[len(m.Terms)-1]++
+	}
+	m.Last = l.entry(entries.Index(entries.Len() - 1)).Command
+}
+
+func (l *layout) entry(v reflect.Value) tape.Entry {
+	if l[job.Command] == nil {
+		return tape.Entry{Term: l.number(v, job.EntryTerm), Command: "?"}
+	}
+	return tape.Entry{Term: l.number(v, job.EntryTerm), Command: commandText(l.get(v, job.Command))}
+}
+
+func readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
+	l := layoutOf(pointee(reply.Type()))
+	ok := l.get(reply, job.OK)
+	return tape.Message{RPC: rpc, Request: request, Term: l.number(reply, job.MessageTerm), OK: ok.IsValid() && ok.Bool()}
+}
+
+// applyMsg is an ApplyMsg of any version of the course.
+type applyMsg struct {
+	isCommand, isSnapshot bool
+	index, term           int
+	command               string
+	snapshot              []byte
+}
+
+func readApply(v reflect.Value) applyMsg {
+	field := deref(v).FieldByName
+	is := func(name string) bool { f := field(name); return f.Kind() == reflect.Bool && f.Bool() }
+	switch {
+	case is("SnapshotValid") && field("Snapshot").Kind() == reflect.Slice:
+		return applyMsg{isSnapshot: true, index: number(field("SnapshotIndex")), term: number(field("SnapshotTerm")), snapshot: field("Snapshot").Bytes()}
+	case is("CommandValid"):
+		return applyMsg{isCommand: true, index: number(field("CommandIndex")), command: commandText(field("Command"))}
+	case !field("CommandValid").IsValid() && !is("UseSnapshot"): // before 2018
+		return applyMsg{isCommand: true, index: number(field("Index")), command: commandText(field("Command"))}
+	}
+	return applyMsg{}
+}

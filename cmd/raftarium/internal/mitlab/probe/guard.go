@@ -1,0 +1,99 @@
+package probe
+
+import (
+	"fmt"
+	"reflect"
+	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
+	"sync/atomic"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// guarding reports that the guard holds mu. It runs outside the bubble and has no virtual clock.
+var guarding bool
+
+// ballast delays the runtime's own collections, so that collect comes first. It is never touched.
+var ballast []byte
+
+func metric(name string) uint64 {
+	s := []metrics.Sample{{Name: name}}
+	metrics.Read(s)
+	return s[0].Value.Uint64()
+}
+
+func memory() uint64 {
+	return metric("/memory/classes/heap/objects:bytes") + metric("/memory/classes/heap/stacks:bytes")
+}
+
+const ballastSize, leastGarbage = 32 << 20, 8 << 20
+
+var collectAt uint64 = ballastSize + leastGarbage
+
+func collect() {
+	if memory() > collectAt {
+		runtime.GC()
+		collectAt = 2*max(memory(), ballastSize) - ballastSize + leastGarbage
+	}
+}
+
+// These channels are made outside the bubble, so that virtual time stops during a wait for them.
+var (
+	realWork, realDone = make(chan func()), make(chan struct{})
+	outside            atomic.Bool
+)
+
+func workInRealTime() {
+	for f := range realWork {
+		outside.Store(true)
+		f()
+		outside.Store(false)
+		realDone <- struct{}{}
+	}
+}
+
+// RealTime returns a function that calls f outside the bubble. The course's check of
+// linearizability needs this: its search may end only by its timeout.
+func RealTime[F any](f F) F {
+	v := reflect.ValueOf(f)
+	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) (results []reflect.Value) {
+		realWork <- func() { results = v.Call(args) }
+		<-realDone
+		return results
+	}).Interface().(F)
+}
+
+// guard enforces the limits of real time and memory.
+func guard() {
+	ballast = make([]byte, ballastSize)
+	debug.SetMaxStack(16 << 20)
+	debug.SetGCPercent(400)
+	debug.SetMemoryLimit(int64(task.Memory/2) + int64(len(ballast)))
+	stop := func(rule, text string) {
+		mu.Lock()
+		guarding = true
+		lines := goroutines(true, tape.None)
+		if rule == job.EndlessLoop && len(lines) == 0 {
+			rule, lines = job.Unsupported, goroutines(false, tape.None)
+			text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
+		}
+		fail(tape.None, tape.Finding{Rule: rule, Text: text, Lines: lines})
+	}
+	began, moved, last := time.Now(), time.Now(), int64(0)
+	for range time.Tick(50 * time.Millisecond) {
+		if c := clock.Load(); c != last || outside.Load() {
+			last, moved = c, time.Now()
+		}
+		switch longest := max(task.Time/3, time.Second); {
+		case memory() > task.Memory*3/4+ballastSize:
+			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", task.Memory>>20))
+		case time.Since(moved) > longest:
+			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v of real time.", longest.Round(time.Second)))
+		case time.Since(began) > task.Time:
+			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", task.Time))
+		}
+	}
+}

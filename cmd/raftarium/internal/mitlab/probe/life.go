@@ -1,0 +1,253 @@
+package probe
+
+import (
+	"reflect"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+	"unsafe"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// life is a server from a call of Make to its crash.
+type life struct {
+	// The runtime reads a goroutine's label as such a list, and prints it with a panic.
+	labels [][2]string
+
+	id       int
+	address  address
+	observed bool // it belongs to the first cluster of the test
+	peers    []*ClientEnd
+	applyCh  unsafe.Pointer
+	reader   stateReader
+
+	dead     atomic.Bool
+	endsAt   time.Duration // its goroutines stop here; set before dead
+	lockless bool          // no lock of its Raft is known; set before dead
+	paused   atomic.Pointer[chan struct{}]
+	held     atomic.Int32 // number of locks
+	touched  atomic.Bool  // its state may have changed
+
+	entered       int           // number of the service's calls in progress
+	returned      time.Duration // when the last of them returned, or the first began
+	fresh         bool          // the tape has its current state
+	wrote         [job.Tracked]site
+	firstLogWrite site // since the last observation: one line often truncates, and another appends
+	applySite     site
+}
+
+type address struct {
+	net  *Network
+	name any
+}
+
+// These variables are guarded by mu.
+var (
+	lives    []*life
+	current  []*life // of the observed cluster, by server; nil while it is down
+	cluster  address // of server 0 of the observed cluster
+	killable bool    // the tester stops a server with its method Kill
+	services int     // number of calls of StartService that have not ended
+	booting  int
+	relinked bool
+	cuts     [tape.MaxServers]int
+)
+
+// Processes reports that the tester kills a server as a process, with all its goroutines.
+var Processes bool
+
+// byRaft maps the result of Make to its life.
+var byRaft sync.Map
+
+// A goroutine inherits its profiler label from the goroutine that starts it. So the label
+// identifies the server of each goroutine. The runtime keeps these two names for outside use.
+
+//go:linkname setLabel runtime/pprof.runtime_setProfLabel
+func setLabel(unsafe.Pointer)
+
+//go:linkname label runtime/pprof.runtime_getProfLabel
+func label() unsafe.Pointer
+
+// running returns the life of the calling goroutine, or nil.
+func running() *life { return (*life)(label()) }
+
+// enter assigns the calling goroutine to l, which may be nil.
+func (l *life) enter() (leave func()) {
+	before := label()
+	setLabel(unsafe.Pointer(l))
+	return func() { setLabel(before) }
+}
+
+// grace is the time that goroutines have to notice Kill.
+const grace = 10 * time.Second
+
+// gate blocks the goroutines of a paused server, and stops those of a crashed one. It lets them
+// release their locks first, which other servers may share. ofRaft means that the goroutine
+// uses the Raft's lock or its network. Without this sign it may serve all servers, like a logger.
+func (l *life) gate(ofRaft bool) {
+	if l == nil || l.held.Load() > 0 {
+		return
+	}
+	if resume := l.paused.Load(); resume != nil {
+		<-*resume
+	}
+	if l.dead.Load() && now() >= l.endsAt && (ofRaft || l.lockless) {
+		select {}
+	}
+}
+
+// visible reports whether the actions of l belong on the tape.
+func (l *life) visible() bool { return l != nil && l.observed && !l.dead.Load() }
+
+// Boot is called before the student's Make, and the result after it.
+func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft any)) {
+	if me < 0 || me >= len(peers) || peers[me] == nil || peers[0] == nil || peers[0].net == nil {
+		return func(any) {} // a student's own test without a network
+	}
+	mu.Lock()
+	l := &life{id: me, address: peers[me].address(), peers: peers, applyCh: reflect.ValueOf(applyCh).UnsafePointer()}
+	l.labels = [][2]string{{"server", job.Name(me)}}
+	crashAt(l.address)
+	booting++
+	mu.Unlock()
+	// Servers that start at the same instant would get equal seeds from the clock.
+	time.Sleep(1013 * time.Microsecond)
+
+	defer locked()()
+	booting--
+	if current == nil && len(peers) <= tape.MaxServers {
+		cluster, current = peers[0].address(), make([]*life, len(peers))
+	}
+	lives = append(lives, l)
+	for i, end := range peers {
+		end.owner, end.peer = l, i
+	}
+	if l.observed = peers[0].address() == cluster && len(peers) == len(current); l.observed {
+		current[me], relinked = l, true
+		emit(tape.Event{Kind: tape.Boot, Server: me, N: len(peers)})
+		flush()
+	} else {
+		warn("several clusters", "The test starts several Raft clusters. Only the first is checked and recorded.")
+	}
+	leave := l.enter()
+	return func(raft any) {
+		defer locked()()
+		if services == 0 {
+			leave()
+		}
+		_, hasKill := raft.(interface{ Kill() })
+		killable = hasKill && !Processes
+		byRaft.Store(raft, l)
+		l.reader = stateReader{raft: reflect.ValueOf(raft), persister: reflect.ValueOf(persister), servers: len(peers)}
+		if !racing {
+			l.reader.locks = stateLocks(reflect.ValueOf(raft))
+		}
+		l.touched.Store(true)
+		wake()
+	}
+}
+
+// StartService begins a function of a service that calls Make. From that call to the end of the
+// function, new goroutines belong to the same server as the Raft.
+func StartService() (end func()) {
+	restore := running().enter()
+	defer locked()()
+	services++
+	return func() {
+		restore()
+		defer locked()()
+		services--
+	}
+}
+
+// lifeAt returns the running server at an address, or nil. The caller holds mu.
+func lifeAt(a address) *life {
+	for i := len(lives) - 1; i >= 0; i-- {
+		if l := lives[i]; l.address == a && !l.dead.Load() {
+			return l
+		}
+	}
+	return nil
+}
+
+// crashAt ends the life at an address, if there is one. The caller holds mu.
+func crashAt(a address) {
+	l := lifeAt(a)
+	if l == nil {
+		return
+	}
+	if l.observed {
+		emit(tape.Event{Kind: tape.Crash, Server: l.id})
+		current[l.id] = nil
+	}
+	if l.endsAt = now(); killable {
+		l.endsAt += grace
+	}
+	l.lockless = len(l.reader.locks) == 0
+	l.dead.Store(true)
+	if killable && l.reader.raft.IsValid() { // otherwise, a later call of the Raft must stop its goroutine
+		byRaft.Delete(l.reader.raft.Interface())
+	}
+	l.reader = stateReader{}
+	l.resume()
+}
+
+func (l *life) resume() bool {
+	resume := l.paused.Swap(nil)
+	if resume != nil {
+		close(*resume)
+	}
+	return resume != nil
+}
+
+// updating reports whether a blocked goroutine may have left the state half changed.
+func (l *life) updating() bool {
+	if len(l.reader.locks) == 0 {
+		return l.held.Load() > 0
+	}
+	return slices.ContainsFunc(l.reader.locks, func(m *RWMutex) bool { return !m.free(false) })
+}
+
+// observe records the state of l if it has changed. All other goroutines are blocked.
+func (l *life) observe() {
+	l.fresh = !racing && l.reader.raft.IsValid() && !l.updating()
+	if !l.fresh || !l.touched.Swap(false) {
+		return
+	}
+	if s, changed := l.reader.read(); changed {
+		s.VoteSite = l.wrote[job.Vote].String()
+		s.RoleSite, s.LogSite, s.CommitSite = l.wrote[job.Role].String(), l.wrote[job.Log].String(), l.wrote[job.Commit].String()
+		if first := l.firstLogWrite.String(); first != s.LogSite && first != "" {
+			s.LogSite = first + ", then " + s.LogSite
+		}
+		emit(tape.Event{Kind: tape.Change, Server: l.id, State: &s})
+	}
+}
+
+// recordLinks records the changed links between running servers.
+func recordLinks() {
+	if !relinked || booting > 0 {
+		return
+	}
+	relinked = false
+	for i, l := range current {
+		if l == nil {
+			continue
+		}
+		set := cuts[i]
+		for k, end := range l.peers {
+			if end.enabled {
+				set &^= 1 << k
+			} else if k != i && current[k] != nil {
+				set |= 1 << k
+			}
+		}
+		if set != cuts[i] {
+			cuts[i] = set
+			emit(tape.Event{Kind: tape.Links, Server: i, N: set})
+		}
+	}
+}

@@ -1,0 +1,232 @@
+package probe
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// stuckAfter is the time after which an unfinished call is a deadlock. It is longer
+// than six failed RPCs in a row, which take up to 7 s each in the course's tests.
+const stuckAfter = 45 * time.Second
+
+// RWMutex replaces sync.RWMutex. A goroutine that waits for a real mutex stops virtual time. One
+// that waits for this one does not.
+type RWMutex struct {
+	mu      sync.Mutex
+	holders []claim
+	queue   []claim
+	listed  bool
+	ofState bool // see stateLocks
+}
+
+type claim struct {
+	write bool
+	life  *life
+	site  site
+	since time.Duration
+	ready chan struct{}
+}
+
+// longHold describes the longest time for which a line held a lock.
+type longHold struct {
+	time    time.Duration
+	waiters []string
+}
+
+// locks has the data for reports. Its mutex is taken last.
+var locks struct {
+	sync.Mutex
+	contended []*RWMutex
+	long      map[string]longHold
+}
+
+func (m *RWMutex) free(write bool) bool {
+	return len(m.holders) == 0 || !write && !m.holders[0].write
+}
+
+func (m *RWMutex) admit(c claim) {
+	c.since = now()
+	m.holders = append(m.holders, c)
+	if c.life != nil && !racing {
+		c.life.held.Add(1)
+	}
+}
+
+func (m *RWMutex) acquire(write, wait bool, at site) bool {
+	c := claim{write: write, life: running(), site: at}
+	if m.ofState {
+		c.life.stall(at, "Lock")
+	}
+	c.life.gate(m.ofState)
+	m.mu.Lock()
+	if ok := len(m.queue) == 0 && m.free(write); ok || !wait {
+		if ok {
+			m.admit(c)
+		}
+		m.mu.Unlock()
+		return ok
+	}
+	c.ready = make(chan struct{})
+	m.queue = append(m.queue, c)
+	if !m.listed {
+		m.listed = true
+		locks.Lock()
+		locks.contended = append(locks.contended, m)
+		locks.Unlock()
+	}
+	m.mu.Unlock()
+	<-c.ready
+	return true
+}
+
+func (m *RWMutex) release(write bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if len(m.holders) == 0 || m.holders[0].write != write {
+		panic("sync: unlock of a mutex that is not locked")
+	}
+	// Readers are anonymous. The newest one of this server is the likeliest to leave.
+	i := len(m.holders) - 1
+	for i > 0 && m.holders[i].life != running() {
+		i--
+	}
+	c := m.holders[i]
+	m.holders = slices.Delete(m.holders, i, i+1)
+	if c.life != nil && !racing {
+		c.life.held.Add(-1)
+		c.life.touched.Store(true)
+	}
+	if d := now() - c.since; d > 0 && (m.ofState || len(m.queue) > 0) && c.life != nil && !c.life.dead.Load() {
+		m.noteLong(c.site.String(), d)
+	}
+	for len(m.queue) > 0 && m.free(m.queue[0].write) {
+		m.admit(m.queue[0])
+		close(m.queue[0].ready)
+		m.queue = m.queue[1:]
+	}
+}
+
+// longFrom is the shortest hold that causes a warning.
+const longFrom = 5 * time.Millisecond
+
+func (m *RWMutex) noteLong(at string, d time.Duration) {
+	locks.Lock()
+	defer locks.Unlock()
+	if at != "" && d >= longFrom && d > locks.long[at].time {
+		if locks.long == nil {
+			locks.long = map[string]longHold{}
+		}
+		locks.long[at] = longHold{d, m.waiters()}
+	}
+}
+
+func (m *RWMutex) waiters() []string {
+	count := map[string]int{}
+	for _, c := range m.queue {
+		count[job.Evidence("waiting for it", c.site.String())]++
+	}
+	return counted(count)
+}
+
+// heldLocks describes the locks of running servers that have had one holder for some time and
+// have waiters. Of those that the same line took, it describes one.
+func heldLocks(least time.Duration) (lines []string) {
+	locks.Lock()
+	all := locks.contended
+	locks.Unlock()
+	seen := map[site]bool{}
+	for _, m := range all {
+		m.mu.Lock()
+		needed := slices.ContainsFunc(m.queue, func(c claim) bool { return c.life != nil && !c.life.dead.Load() })
+		for _, c := range m.holders {
+			if !needed || now()-c.since < least || seen[c.site] || c.site.String() == "" {
+				continue
+			}
+			seen[c.site] = true
+			who := "a goroutine"
+			if c.life != nil {
+				who = job.Name(c.life.id)
+			}
+			lines = append(lines, fmt.Sprintf("%s has held a lock since %s: %v", who, job.Time(c.since), c.site))
+			lines = append(lines, m.waiters()...)
+		}
+		m.mu.Unlock()
+	}
+	return lines
+}
+
+func warnOfLocks() {
+	locks.Lock()
+	defer locks.Unlock()
+	var lines []string
+	for _, at := range slices.Sorted(maps.Keys(locks.long)) {
+		h := locks.long[at]
+		lines = append(append(lines, fmt.Sprintf("held for up to %v: %s", h.time.Round(time.Millisecond), at)), h.waiters...)
+	}
+	if len(lines) > 0 {
+		warn("lock held while waiting", "A goroutine holds a lock during an RPC, a sleep or a channel operation.", lines...)
+	}
+}
+
+// Lock is as in package sync.
+func (m *RWMutex) Lock() { m.acquire(true, true, caller(0)) }
+
+// TryLock is as in package sync.
+func (m *RWMutex) TryLock() bool { return m.acquire(true, false, caller(0)) }
+
+// Unlock is as in package sync.
+func (m *RWMutex) Unlock() { m.release(true) }
+
+// RLock is as in package sync.
+func (m *RWMutex) RLock() { m.acquire(false, true, caller(0)) }
+
+// TryRLock is as in package sync.
+func (m *RWMutex) TryRLock() bool { return m.acquire(false, false, caller(0)) }
+
+// RUnlock is as in package sync.
+func (m *RWMutex) RUnlock() { m.release(false) }
+
+// RLocker is as in package sync.
+func (m *RWMutex) RLocker() sync.Locker { return reader{m} }
+
+type reader struct{ m *RWMutex }
+
+func (r reader) Lock()   { r.m.acquire(false, true, caller(0)) }
+func (r reader) Unlock() { r.m.release(false) }
+
+// Mutex replaces sync.Mutex.
+type Mutex struct{ rw RWMutex }
+
+// Lock is as in package sync.
+func (m *Mutex) Lock() { m.rw.acquire(true, true, caller(0)) }
+
+// TryLock is as in package sync.
+func (m *Mutex) TryLock() bool { return m.rw.acquire(true, false, caller(0)) }
+
+// Unlock is as in package sync.
+func (m *Mutex) Unlock() { m.rw.release(true) }
+
+// Once replaces sync.Once, which contains a real mutex.
+type Once struct {
+	turn sync.Mutex
+	done chan struct{}
+}
+
+// Do is as in package sync.
+func (o *Once) Do(f func()) {
+	o.turn.Lock()
+	if done := o.done; done != nil {
+		o.turn.Unlock()
+		<-done
+		return
+	}
+	o.done = make(chan struct{})
+	o.turn.Unlock()
+	defer close(o.done)
+	f()
+}

@@ -1,0 +1,281 @@
+// Package probe runs inside a student's test program, in the place of the course's package
+// labrpc. It has the network, locks that work in virtual time, the hooks that package build
+// inserts, and the driver of our own tests. It writes its observations to a tape; package judge
+// checks them.
+//
+// A process makes one run, in a bubble of testing/synctest. So the state is in package variables,
+// and goroutines that never end do not affect the next run. raftarium itself does not link this
+// package.
+package probe
+
+import (
+	"encoding/gob"
+	"fmt"
+	"log"
+	"math/rand"
+	"os"
+	"slices"
+	"sort"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// task is read before the student's packages are initialized.
+var task, tapeFile = open()
+
+// epoch is the start of the run. It depends on the seed, because programs seed their random
+// numbers with the time.
+var epoch = time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(mix(task.Seed)%(1<<29)) * time.Second)
+
+var (
+	started atomic.Bool  // the bubble has reached the epoch
+	clock   atomic.Int64 // virtual time of the last step, for the guard
+)
+
+// mu guards the variables below, all networks and all lives. No goroutine blocks while it holds mu.
+var (
+	mu       sync.Mutex
+	timers   []timer // by time, and then in the order of their creation
+	due      []func()
+	kick     chan struct{}
+	encoder  tape.Encoder
+	unsaved  []byte
+	events   int
+	finished bool
+)
+
+type timer struct {
+	at time.Duration
+	do func()
+}
+
+func open() (j job.Job, out *os.File) {
+	in, err := os.Open(job.File)
+	if err != nil {
+		return j, nil // a unit test of this package
+	}
+	defer in.Close()
+	if err = gob.NewDecoder(in).Decode(&j); err == nil {
+		out, err = os.Create(job.TapeFile)
+	}
+	if err != nil {
+		log.Fatal(err)
+	}
+	return j, out
+}
+
+func init() {
+	if tapeFile != nil {
+		//lint:ignore SA1019 the student's code uses the global source
+		rand.Seed(int64(task.Seed))
+		log.SetFlags(0)
+		log.SetOutput(Output)
+		go guard()
+		go workInRealTime()
+	}
+}
+
+func locked() (unlock func()) {
+	mu.Lock()
+	return unlockMu
+}
+
+func unlockMu() { mu.Unlock() }
+
+func now() time.Duration { return Now().Sub(epoch) }
+
+// Main makes the run and ends the process. tests has the course's tests by name.
+func Main(t *testing.T, tests map[string]func(*testing.T)) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(time.Until(epoch))
+		kick = make(chan struct{}, 1)
+		started.Store(true)
+		after(time.Second, patrol)
+		go schedule()
+		defer func() {
+			if r := recover(); r != nil {
+				panic(r)
+			}
+			finish(t.Failed())
+		}()
+		if task.Course {
+			tests[task.Test](t)
+		} else {
+			drive()
+		}
+	})
+}
+
+// finish ends a run whose test has returned.
+func finish(failed bool) {
+	time.Sleep(time.Microsecond) // the scheduler records the last step
+	mu.Lock()
+	end := tape.Event{Kind: tape.Finished, Server: tape.None}
+	if failed {
+		end.N = 1
+	}
+	emit(end)
+	flush()
+	finished = true
+	if !failed && killable {
+		mu.Unlock()
+		time.Sleep(grace + 2*time.Second)
+		mu.Lock()
+		if lines := goroutines(false, tape.None); len(lines) > 0 && !slices.ContainsFunc(lives, func(l *life) bool { return !l.dead.Load() }) {
+			warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", grace), lines...)
+		}
+	}
+	quit()
+}
+
+// fail reports a failure and ends the process. The caller holds mu.
+func fail(server int, f tape.Finding) {
+	emit(tape.Event{Kind: tape.Found, Server: server, Finding: &f})
+	quit()
+}
+
+var warned = map[string]bool{}
+
+// warn reports a warning once. The caller holds mu.
+func warn(rule, text string, lines ...string) {
+	if key := fmt.Sprint(rule, lines); !warned[key] {
+		warned[key] = true
+		emit(tape.Event{Kind: tape.Found, Server: tape.None, Finding: &tape.Finding{Rule: rule, Text: text, Lines: lines, Warning: true}})
+	}
+}
+
+func quit() {
+	warnOfLocks()
+	flush()
+	os.Exit(0)
+}
+
+// emit adds an event to the tape. The caller holds mu.
+func emit(e tape.Event) {
+	if finished && e.Kind != tape.Found {
+		return
+	}
+	if e.At = time.Duration(clock.Load()); !guarding {
+		e.At = now()
+	}
+	unsaved = encoder.Append(unsaved, &e)
+	if events++; events == tape.MaxEvents/2 {
+		fail(tape.None, tape.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
+	}
+}
+
+func flush() {
+	if len(unsaved) == 0 {
+		return
+	}
+	if _, err := tapeFile.Write(unsaved); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	unsaved = unsaved[:0]
+}
+
+// after lets the scheduler call do, with mu held. The caller holds mu.
+func after(d time.Duration, do func()) {
+	at := now() + d
+	timers = slices.Insert(timers, sort.Search(len(timers), func(i int) bool { return timers[i].at > at }), timer{at, do})
+}
+
+// soon lets the scheduler call do at this instant, after it has recorded the servers' states.
+// The caller holds mu.
+func soon(do func()) {
+	due = append(due, do)
+	wake()
+}
+
+func wake() {
+	select {
+	case kick <- struct{}{}:
+	default:
+	}
+}
+
+// settle records the effects of the last step.
+func settle() {
+	recordLinks()
+	for _, l := range current {
+		if l != nil {
+			l.observe()
+		}
+	}
+	for i := 0; i < len(due); i++ {
+		due[i]()
+	}
+	clear(due)
+	due = due[:0]
+}
+
+// schedule delivers one message at a time, and waits until all goroutines have blocked again. Only
+// then does it read states, write the tape and collect garbage: at any other time, these would
+// change the order of goroutines.
+func schedule() {
+	alarm := time.NewTimer(time.Hour)
+	for step := 0; ; step++ {
+		unordered(synctest.Wait)
+		if step%16 == 0 {
+			collect()
+		}
+		mu.Lock()
+		clock.Store(int64(now()))
+		settle()
+		select {
+		case <-kick:
+		default:
+		}
+		next := timers[0] // patrol is always pending
+		if next.at <= now() {
+			timers = timers[1:]
+			next.do()
+			mu.Unlock()
+			continue
+		}
+		if next.at-now() > 2*hop {
+			flush() // a timer of the student may fire next, and panic
+		}
+		mu.Unlock()
+		alarm.Reset(next.at - now())
+		select {
+		case <-kick:
+		case <-alarm.C:
+		}
+	}
+}
+
+// courseLimit is the limit of a course test in virtual time, as go test has it in real time.
+const courseLimit = 10 * time.Minute
+
+// deadlock reports a call that has not returned. A lock that is held for long proves nothing: it
+// may only serialize the retries to one peer. The caller holds mu.
+func deadlock(server int, call string) {
+	fail(server, tape.Finding{
+		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server), stuckAfter),
+		Lines: append(heldLocks(time.Second), goroutines(false, server)...),
+	})
+}
+
+// patrol looks for a hanging test of the course, once in a virtual second.
+func patrol() {
+	after(time.Second, patrol)
+	if finished || !task.Course {
+		return
+	}
+	for _, l := range current {
+		if l != nil && l.entered > 0 && now()-l.returned > stuckAfter {
+			deadlock(l.id, "A call of GetState, Start or Snapshot")
+		}
+	}
+	if now() > courseLimit {
+		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter), goroutines(false, tape.None)...)})
+	}
+}

@@ -1,0 +1,192 @@
+package mitlab
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// Report is the result of all runs, and the output of --json.
+type Report struct {
+	Package    string        `json:"package"`
+	Interface  string        `json:"interface"`
+	Status     int           `json:"status"`
+	Tests      []TestReport  `json:"tests"`
+	Judged     []string      `json:"judged"`
+	NotJudged  []string      `json:"not_judged"`
+	Unread     []string      `json:"unread"`
+	Warnings   []Warning     `json:"warnings"`
+	Repeatable bool          `json:"repeatable"`
+	Recording  string        `json:"recording,omitempty"`
+	Real       time.Duration `json:"real_ns"`
+}
+
+// Warning is a finding that does not fail a test.
+type Warning struct {
+	tape.Finding
+	Open string `json:"open"`
+}
+
+// The results of a test.
+const (
+	Passed    = "passed"
+	Failed    = "failed"
+	NotJudged = "not judged" // a run has reached a limit, or uses something unsupported
+	Skipped   = "skipped"
+	NotRun    = "not run" // an earlier test has failed
+)
+
+// SkipReason explains the result Skipped.
+const SkipReason = "the method Snapshot is missing or empty"
+
+// TestReport is the result of one test on all seeds.
+type TestReport struct {
+	Name      string        `json:"name"`
+	Result    string        `json:"result"`
+	Runs      int           `json:"runs"`
+	Virtual   time.Duration `json:"virtual_ns"`
+	Processor time.Duration `json:"processor_ns"`
+	Failure   *Failure      `json:"failure,omitempty"`
+}
+
+// Failure describes the first failing run of a test, after its reduction.
+type Failure struct {
+	tape.Finding
+	Test      string        `json:"test"`
+	Seed      uint64        `json:"seed"`
+	At        time.Duration `json:"at_ns"`
+	Reduced   string        `json:"reduced,omitempty"`
+	Replays   int           `json:"replays"`
+	Failed    int           `json:"replays_failed"`
+	Replay    string        `json:"replay"`
+	Recording string        `json:"recording,omitempty"`
+	Open      string        `json:"open,omitempty"`
+	// Shorter is a shorter run that fails like this run of a course test.
+	Shorter *Failure `json:"shorter,omitempty"`
+}
+
+const (
+	statusNotJudged  = cli.StatusFailed
+	statusCourseTest = cli.StatusCourseTest
+)
+
+// status returns the exit status for the rule of a failure.
+func status(rule string) int {
+	switch rule {
+	case job.Progress, job.Deadlock, job.EndlessLoop:
+		return cli.StatusNoProgress
+	case job.CourseTest:
+		return statusCourseTest
+	case job.TimeLimit, job.MemoryLimit, job.EventLimit, job.Unsupported:
+		return statusNotJudged
+	}
+	return cli.StatusUnsafe
+}
+
+func plural(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}
+
+// text returns the report for a terminal. Failures come last, where the student looks first.
+func (r *Report) text() []byte {
+	b := new(bytes.Buffer)
+	fmt.Fprintf(b, "%s, lab interface of %s\n", r.Package, r.Interface)
+	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	var virtual time.Duration
+	left := 0
+	for _, t := range r.Tests {
+		switch virtual += t.Virtual; {
+		case t.Result == NotRun:
+			left++
+		case t.Result == Skipped:
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, SkipReason)
+		case t.Failure != nil:
+			fmt.Fprintf(table, "  %s\t%s\tin run %d\n", t.Name, strings.ToUpper(t.Result), t.Runs)
+		default:
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, plural(t.Runs, "run"))
+		}
+	}
+	table.Flush()
+	if left > 0 {
+		fmt.Fprintf(b, "  %s not run; --all continues after a failure\n", plural(left, "test"))
+	}
+	fmt.Fprintf(b, "%v of virtual time in %.1fs\n", virtual.Round(time.Second), r.Real.Seconds())
+	list := func(format string, names []string) {
+		if len(names) > 0 {
+			fmt.Fprintf(b, format+"\n", strings.Join(names, ", "))
+		}
+	}
+	if r.Status == 0 {
+		list("no violation found: %s", r.Judged)
+		list("not judged: %s (no data in these runs)", r.NotJudged)
+	}
+	list("not judged in some or all runs: checks that need your %s (not readable)", r.Unread)
+	for _, w := range r.Warnings {
+		if w.Rule == job.Leak && r.Status != 0 {
+			continue // it is harmless, and would distract from the failure
+		}
+		fmt.Fprintf(b, "\nwarning: %s\n", w.Rule)
+		if writeFinding(b, &w.Finding, 6); w.Rule != job.Leak { // the stage shows no goroutines
+			fmt.Fprintf(b, "  open     %s\n", w.Open)
+		}
+	}
+	for _, t := range r.Tests {
+		if t.Failure != nil {
+			t.Failure.write(b, strings.ToUpper(t.Result))
+		}
+	}
+	if !r.Repeatable && r.Status != 0 {
+		b.WriteString("\nnote: with this Go toolchain, runs with one seed can differ. They are equal with an installed Go 1.26.\n")
+	}
+	if r.Status == 0 && r.Recording != "" {
+		fmt.Fprintf(b, "\nrecording: %s\n", r.Recording)
+	}
+	return b.Bytes()
+}
+
+func writeFinding(b *bytes.Buffer, f *tape.Finding, most int) {
+	fmt.Fprintf(b, "  %s\n", f.Text)
+	for i, line := range f.Lines {
+		if i == most {
+			fmt.Fprintf(b, "    and %d more, which --json lists\n", len(f.Lines)-i)
+			break
+		}
+		fmt.Fprintf(b, "    %s\n", line)
+	}
+}
+
+func (f *Failure) write(b *bytes.Buffer, heading string) {
+	fmt.Fprintf(b, "\n%s %s, seed %d, at %s: %s", heading, f.Test, f.Seed, job.Time(f.At), f.Rule)
+	if f.Section != "" {
+		fmt.Fprintf(b, " (%s)", f.Section)
+	}
+	b.WriteByte('\n')
+	writeFinding(b, &f.Finding, 20)
+	if regexp.MustCompile(`\bS\d`).MatchString(fmt.Sprint(f.Text, f.Lines)) {
+		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
+	}
+	b.WriteByte('\n')
+	if f.Reduced != "" {
+		fmt.Fprintf(b, "  reduced  %s\n", f.Reduced)
+	}
+	if f.Replays > 0 {
+		fmt.Fprintf(b, "  fails    in %d of %d replays\n", f.Failed, f.Replays)
+	}
+	fmt.Fprintf(b, "  replay   %s\n", f.Replay)
+	if f.Open != "" {
+		fmt.Fprintf(b, "  open     %s\n", f.Open)
+	}
+	if f.Shorter != nil {
+		f.Shorter.write(b, "A shorter run fails alike:")
+	}
+}

@@ -1,0 +1,205 @@
+//go:build unix
+
+package mitlab
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
+)
+
+// writeFiles writes executable files below a folder, which it returns. pairs has names and texts.
+func writeFiles(t *testing.T, dir string, pairs ...string) string {
+	t.Helper()
+	for pair := range slices.Chunk(pairs, 2) {
+		name := filepath.Join(dir, pair[0])
+		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, []byte(pair[1]), 0o777)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// replaceGo puts a shell script into PATH as the go command.
+func replaceGo(t *testing.T, text string) {
+	t.Setenv("PATH", writeFiles(t, t.TempDir(), "go", "#!/bin/sh\n"+text)+":"+os.Getenv("PATH"))
+}
+
+func expectOutput(t *testing.T, args []string, want int, texts ...string) {
+	t.Helper()
+	status, out := command(t, args...)
+	if status != want || slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(out, s) }) {
+		t.Errorf("status %d, want %d and %q in:\n%s", status, want, texts, out)
+	}
+}
+
+// expectCleanup checks that a test leaves no temporary files. As on macOS, their folder is a link.
+func expectCleanup(t *testing.T) {
+	dir, link := t.TempDir(), filepath.Join(t.TempDir(), "tëmp files")
+	if err := os.Symlink(dir, link); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("TMPDIR", link)
+	t.Cleanup(func() {
+		if left := must(os.ReadDir(dir)); len(left) > 0 {
+			t.Errorf("temporary files remain: %v", left)
+		}
+	})
+}
+
+func TestUnusualTreesAreFound(t *testing.T) {
+	const raft = "package raft\nfunc Make(a A, b B, c C, d D) R { return nil }"
+	for want, files := range map[string][]string{
+		".":    {"go.mod", "module raft", "raft.go", raft, "labrpc/a.go", ""},
+		"raft": {"src/raft/raft.go", raft, "src/raft/._raft.go", "\x00", "src/labrpc/a.go", "", "__MACOSX/src/labrpc/._a.go", ""},
+	} {
+		if tree, err := build.Find(writeFiles(t, t.TempDir(), files...)); err != nil || tree.Raft != want {
+			t.Errorf("want %q, got %+v, %v", want, tree, err)
+		}
+	}
+	expectOutput(t, []string{writeFiles(t, t.TempDir(), "a/labrpc/a.go", "", "b/labrpc/a.go", "")}, cli.StatusMisuse, "contains 2 labs: name one, such as a, b")
+}
+
+func TestAnOldOrMissingGoIsReported(t *testing.T) {
+	expectCleanup(t)
+	replaceGo(t, `echo '{"GOVERSION": "go1.22.12"}'`)
+	expectOutput(t, []string{smallLab}, cli.StatusFailed, "needs Go 1.26", "the go command is go1.22")
+	t.Setenv("PATH", "")
+	expectOutput(t, []string{smallLab}, cli.StatusFailed, "is not installed")
+}
+
+func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	expectCleanup(t)
+	env := strings.Split(string(must(exec.Command("go", "env", "GOROOT", "GOOS", "GOARCH").Output())), "\n")
+	name := func(v string) string { return fmt.Sprintf("golang.org/toolchain@v0.0.1-%s.%s-%s", v, env[1], env[2]) }
+	cache := writeFiles(t, t.TempDir(), name("go1.25.0")+"/bin/go", "", name("go1.26.0")+"/incomplete", "")
+	if err := os.Symlink(env[0], filepath.Join(cache, name("go1.26.1"))); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("GOMODCACHE", cache)
+	t.Setenv("GO111MODULE", "off")
+	replaceGo(t, fmt.Sprintf(`echo '{"GOVERSION": "go1.22.12", "GOMODCACHE": %q, "GOOS": %q, "GOARCH": %q}'`, cache, env[1], env[2]))
+	dir := writeFiles(t, edited(t, "course/labrpc", "labrpc"), "../../go.mod", "module other", "raft/bom.go", "\ufeffpackage raft\r\n")
+	os.Remove(filepath.Join(dir, "go.mod"))
+	t.Setenv("BUG", "exit")
+	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)", "runs with one seed can differ")
+}
+
+// One build serves both cases, because an edited runtime with the race detector compiles slowly.
+func TestAnUnknownGoFindsADataRaceAndWarnsOfItsSeeds(t *testing.T) {
+	slow.Test(t, "builds a lab with the race detector")
+	replaceGo(t, `[ $1 = env ] && echo '{"GOVERSION": "go1.99.0"}' || exec `+cli.Quote(must(exec.LookPath("go")))+` "$@"`)
+	dir := writeFiles(t, edited(t, "r.commit = r.Base\n", "r.commit = r.Base; go bump(); go bump()\n"), "raft/bump.go", "package raft\nvar bumps int\nfunc bump() { bumps++ }")
+	expectOutput(t, []string{dir, "--race", "--test", "election", "--steps", "1", "--out", t.TempDir()}, cli.StatusUnsafe,
+		"data race", "raft/bump.go:3 (bump)", "runs with one seed can differ")
+}
+
+func TestAFailedBuildNamesItsCause(t *testing.T) {
+	slow.Test(t, "compiles labs")
+	expectCleanup(t)
+	dir := edited(t) // one folder, so that the probe compiles once
+	for _, c := range []struct {
+		file, text string
+		status     int
+		want       string
+	}{
+		{"raft/x.go", "package raft\nfunc (r *Raft) Kill() {}", 2, "raft/x.go:2: method Raft.Kill already declared at raft/raft.go:"},
+		{"raft/x.go", "package raft\nvar _ int = `\x1b[2J`", 2, "cannot use `\ufffd[2J`"},
+		{"raft/config.go", "package raft\nvar _ = mine", 2, "If you changed labrpc, config.go"},
+		{"go.mod", "\ufeffmodule course", 1, "go.mod:1"},
+	} {
+		expectOutput(t, []string{writeFiles(t, dir, c.file, c.text)}, c.status, c.want)
+		os.Remove(filepath.Join(dir, c.file))
+	}
+	writeFiles(t, dir, "go.mod", "module course\ngo 1.22\nrequire example.com/x v1.0.0", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
+	expectOutput(t, []string{dir}, 1, "raftarium downloads nothing")
+	expectOutput(t, []string{writeFiles(t, dir, "vendor/modules.txt", "")}, 1, "vendor does not match go.mod")
+	t.Setenv("CC", "no-such-compiler")
+	expectOutput(t, []string{smallLab, "--race"}, 1, "--race needs a C compiler")
+}
+
+func TestATimerFromInitIsNotJudged(t *testing.T) {
+	slow.Test(t, "builds a lab and waits for its limit")
+	dir := edited(t, "<-time.After(d)", "<-beat", "const noVote", "var beat = time.Tick(time.Hour); const noVote")
+	expectOutput(t, []string{dir, "--test", "election", "--seed", "1", "--time", "3s", "--out", t.TempDir()}, 1, "timer in a package variable", "raft/raft.go:")
+}
+
+func TestAnInterruptLeavesNoFiles(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	expectCleanup(t)
+	for _, after := range []int{0, 1} {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		_, err := Run(ctx, Options{
+			Tree: must(build.Find(smallLab)), Tests: Names(), Config: script.DefaultConfig(), Seeds: []uint64{1, 2, 3}, Time: defaultTime, Memory: defaultMemory,
+			Progress: func(done, _ int) {
+				if done == after {
+					cancel()
+				}
+			},
+		})
+		if !errors.Is(err, context.Canceled) {
+			t.Errorf("after %d runs: %v", after, err)
+		}
+	}
+}
+
+func TestRunAnnouncesTheTestsOfAnotherPackage(t *testing.T) {
+	t.Setenv("PATH", "") // the note precedes the build
+	expectOutput(t, []string{smallLab, "--run", "4A"}, cli.StatusFailed, `no test of raft matches "4A"; running those of counter`)
+}
+
+func TestOnlyTheEndOfALongOutputIsKept(t *testing.T) {
+	var out tail
+	for range 500 {
+		out.Write(make([]byte, 32<<10))
+	}
+	if fmt.Fprint(&out, "end"); cap(out) > 4<<20 || !strings.HasSuffix(string(out), "end") {
+		t.Errorf("%d bytes, ending in %q", cap(out), out[len(out)-3:])
+	}
+}
+
+func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
+	var log strings.Builder
+	viewer := func(name string, result error) *cobra.Command {
+		cmd := &cobra.Command{Use: name}
+		at := cmd.Flags().String("at", "", "")
+		cmd.RunE = func(_ *cobra.Command, args []string) error {
+			fmt.Fprintln(&log, name, args, *at)
+			return result
+		}
+		return cmd
+	}
+	root := viewer("window", errors.New("no display"))
+	root.AddCommand(viewer("web", nil))
+	root.SetContext(t.Context())
+	root.SetErr(&log)
+	err := show(root, &Report{Status: cli.StatusUnsafe, Recording: "a.txt"})
+	if got := log.String(); err != nil || !strings.HasPrefix(got, "window [a.txt] violation\nnote: no display") || !strings.HasSuffix(got, "web [a.txt] violation\n") {
+		t.Errorf("%v:\n%s", err, got)
+	}
+}
+
+func TestPrintedCommandsUseTheNameOfAProgramInPATH(t *testing.T) {
+	dir := writeFiles(t, t.TempDir(), "raftarium", "", "my copy/raftarium", "")
+	t.Setenv("PATH", dir)
+	for path, want := range map[string]string{dir + "/raftarium": "raftarium", dir + "/my copy/raftarium": "'" + dir + "/my copy/raftarium'"} {
+		if got := program(path); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

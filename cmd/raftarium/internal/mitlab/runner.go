@@ -1,0 +1,236 @@
+// Package mitlab runs a student's unmodified Raft for the MIT 6.5840 labs in virtual time. Package
+// build compiles it with package probe, each run is a process that writes a tape, and package
+// judge checks the tape. This package has the tests, the search over seeds, and the reports.
+package mitlab
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"embed"
+	"encoding/gob"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+)
+
+//go:embed probe/*.go job/*.go
+var probeSource embed.FS
+
+var errInterrupted = errors.New("interrupted: there is no verdict")
+
+// spec identifies a run.
+type spec struct {
+	test   string
+	course bool
+	config script.Config
+	keep   []int // the numbers of the steps to perform, from 1; nil for all
+}
+
+// outcome is the result of a run.
+type outcome struct {
+	spec
+	judge.Verdict
+	events  []tape.Event
+	virtual time.Duration
+	cpu     time.Duration
+}
+
+// rule returns the rule of the failure, or "".
+func (o *outcome) rule() string {
+	if o.Failure == nil {
+		return ""
+	}
+	return o.Failure.Finding.Rule
+}
+
+// runner starts runs of one program, from several goroutines.
+type runner struct {
+	Options
+	program *build.Program
+	temp    string
+	alone   sync.RWMutex // a run that needs all memory locks it
+}
+
+func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
+
+// run makes a run with its share of the memory. If that is too little, it repeats the run alone.
+func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
+	r.alone.RLock()
+	o, err := r.start(ctx, s, r.Memory/uint64(r.Jobs))
+	r.alone.RUnlock()
+	if err != nil || o.rule() != job.MemoryLimit || r.Jobs == 1 {
+		return o, err
+	}
+	r.alone.Lock()
+	defer r.alone.Unlock()
+	return r.start(ctx, s, r.Memory)
+}
+
+func (r *runner) job(s spec, memory uint64) job.Job {
+	j := job.Job{
+		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Snapshots: s.test == snapshotTest,
+		Time: r.Time, Memory: memory, Tree: r.files(),
+	}
+	if !s.course {
+		for i, step := range steps(s.test, s.config) {
+			if s.keep == nil || slices.Contains(s.keep, i+1) {
+				j.Steps = append(j.Steps, step)
+			}
+		}
+	}
+	return j
+}
+
+func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, error) {
+	dir, err := os.MkdirTemp(r.temp, "run")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	var input bytes.Buffer
+	if err := cmp.Or(gob.NewEncoder(&input).Encode(r.job(s, memory)), os.WriteFile(filepath.Join(dir, job.File), input.Bytes(), 0o600)); err != nil {
+		return nil, err
+	}
+	// The program enforces the limit itself, and can then name the running line.
+	limited, cancel := context.WithTimeout(ctx, r.Time+3*time.Second)
+	defer cancel()
+	cmd := exec.CommandContext(limited, r.program.Path, "-test.run=^"+build.EntryPoint+"$", "-test.v")
+	var output tail
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = dir, &output, &output, time.Second
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GODEBUG=asynctimerchan=0,randseednop=0,tracebacklabels=1", "GOTRACEBACK=single",
+		"GORACE=halt_on_error=1 atexit_sleep_ms=0", "TMPDIR="+dir, "TMP="+dir, "VIS_ENABLE=never")
+	if err := cmd.Run(); cmd.ProcessState == nil || ctx.Err() != nil {
+		return nil, cmp.Or(context.Cause(ctx), err)
+	}
+	// Ctrl+C can reach it before this process. The second form is that of Windows.
+	if end := cmd.ProcessState.String(); end == "signal: interrupt" || end == "exit status 0xc000013a" {
+		return nil, errInterrupted
+	}
+	// A process that dies leaves an incomplete tape, or none. Its output then has the reason.
+	data, _ := os.ReadFile(filepath.Join(dir, job.TapeFile))
+	o := &outcome{spec: s, cpu: cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()}
+	o.events, _ = tape.Decode(data)
+	end := slices.IndexFunc(o.events, func(e tape.Event) bool {
+		return e.Kind == tape.Finished || e.Kind == tape.Found && !e.Finding.Warning
+	})
+	if end >= 0 {
+		// The program then only waits for leaked goroutines. A clerk that gives up there is no failure.
+		o.events = append(o.events[:end+1], slices.DeleteFunc(o.events[end+1:], func(e tape.Event) bool { return e.Finding == nil || !e.Finding.Warning })...)
+		o.virtual = o.events[end].At
+	} else if n := len(o.events); n > 0 {
+		o.virtual = o.events[n-1].At
+	}
+	var f *tape.Finding
+	switch {
+	case end < 0 && limited.Err() != nil:
+		f = &tape.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", r.Time)}
+	case end < 0:
+		f = r.death(string(output), cmd.ProcessState.String())
+	case o.events[end].Kind == tape.Found && o.events[end].Finding.Rule == job.EndlessLoop && o.cpu < r.Time/30:
+		*o.events[end].Finding = tape.Finding{Rule: job.TimeLimit, Text: "The run has got almost no processor time. The machine is busy, or it was asleep."}
+	case o.events[end].N != 0:
+		f = courseFailure(string(output), o.events)
+	}
+	if f != nil {
+		server := tape.None
+		if m := regexp.MustCompile(`(?m)^goroutine .*running.*"server": ?"S(\d+)"`).FindSubmatch(output); m != nil && f.Rule == job.Panic {
+			n, _ := strconv.Atoi(string(m[1]))
+			if f.Text = job.Name(n-1) + " panics: " + f.Text; slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Server == n-1 }) {
+				server = n - 1
+			}
+		}
+		o.events = append(o.events, tape.Event{Kind: tape.Found, At: o.virtual, Server: server, Finding: f})
+	}
+	o.Verdict = judge.Check(o.events, !s.course)
+	return o, nil
+}
+
+// tail keeps the end of an output.
+type tail []byte
+
+func (t *tail) Write(b []byte) (int, error) {
+	const kept = 1 << 20
+	if *t = append(*t, b...); len(*t) > 2*kept {
+		*t = slices.Delete(*t, 0, len(*t)-kept)
+	}
+	return len(b), nil
+}
+
+// death explains why a process has ended before its run.
+func (r *runner) death(output, status string) *tape.Finding {
+	if _, report, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
+		f := &tape.Finding{Rule: job.Unsupported, Text: "The race detector reports a race outside your code."}
+		accesses := strings.Split(report, "\n\n")
+		for _, access := range accesses[:min(2, len(accesses))] {
+			kind, _, _ := strings.Cut(access, " at ")
+			site := r.files().Site(job.Stack(access), 2)
+			if f.Lines = append(f.Lines, job.Evidence(strings.ToLower(kind), cmp.Or(site, "in the tester"))); site != "" {
+				f.Rule, f.Text = job.DataRace, "Two goroutines use the same variable without synchronization, and one of them writes it."
+			}
+		}
+		return f
+	}
+	m := regexp.MustCompile(`(?m)^(?:panic|fatal error): (.{1,300})`).FindStringSubmatchIndex(output)
+	if m == nil {
+		return &tape.Finding{Rule: job.Unsupported, Text: "The test program has ended early (" + status + ").", Lines: lastLines(output, 3)}
+	}
+	message, _, _ := strings.Cut(output[m[2]:m[3]], " [recovered")
+	_, stack, _ := strings.Cut(output[m[1]:], "\ngoroutine ")
+	stack, _, _ = strings.Cut(stack, "\n\n")
+	f := &tape.Finding{Rule: job.Panic, Text: message}
+	site := r.files().Site(job.Stack(stack), 4)
+	if site != "" {
+		f.Lines = strings.Split(strings.ReplaceAll(site, ") from ", ")\nfrom "), "\n")
+	}
+	switch {
+	case strings.Contains(message, "out of memory") || strings.Contains(message, "cannot allocate"):
+		f.Rule = job.MemoryLimit
+	case strings.Contains(message, "synctest") || strings.Contains(message, "bubble"):
+		f.Rule, f.Text = job.Unsupported, "Virtual time does not support subtests, or goroutines that start in init ("+message+")."
+	case site == "":
+		f.Rule, f.Text = job.Unsupported, "The tester panics outside your code: "+message
+		for _, frame := range job.Stack(stack) {
+			if name, ok := strings.CutPrefix(frame.File, r.files().Root+"/"); ok && len(f.Lines) < 4 {
+				f.Lines = append(f.Lines, fmt.Sprintf("%s:%d", name, frame.Line))
+			}
+		}
+	}
+	return f
+}
+
+func lastLines(text string, n int) []string {
+	lines := strings.Split(strings.TrimSpace(text[max(len(text)-1000, 0):]), "\n")
+	return lines[max(len(lines)-n, 0):]
+}
+
+// courseFailure returns the message of a failed test of the course.
+func courseFailure(output string, events []tape.Event) *tape.Finding {
+	f := &tape.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation."}
+	for _, m := range regexp.MustCompile(`(?m)^    (\S+\.go:\d+: .{1,300})`).FindAllStringSubmatch(output, 5) {
+		f.Lines = append(f.Lines, m[1])
+	}
+	// The newer testers print their message and its stack.
+	if i := slices.IndexFunc(events, func(e tape.Event) bool { return e.Server == tape.None && strings.HasPrefix(e.Text, "Fatal:") }); i >= 0 {
+		for _, e := range events[i:min(i+5, len(events))] {
+			if e.Kind == tape.Print && e.Text != "Fatal:" && !strings.Contains(e.Text, job.Prefix) {
+				f.Lines = append(f.Lines, e.Text)
+			}
+		}
+	}
+	return f
+}

@@ -1,0 +1,97 @@
+package mitlab
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// outputPerMinute limits the student's output in a recording, in bytes. The last lines stay.
+const outputPerMinute = 400 << 10
+
+// save writes the recording of a run up to its failure. It returns "" if no server has started.
+func (r *runner) save(o *outcome) (string, error) {
+	shown := untilFailure(o)
+	if !slices.ContainsFunc(shown, func(e tape.Event) bool { return e.Kind == tape.Boot }) {
+		return "", nil
+	}
+	var events []tape.Event
+	add := func(kind tape.Kind, texts ...string) {
+		for _, text := range texts {
+			events = append(events, tape.Event{Kind: kind, Server: tape.None, Text: text})
+		}
+	}
+	add(tape.Remark, o.test)
+	add(tape.Seed, o.config.Value("seed"))
+	add(tape.Judged, o.Judged...)
+	add(tape.Unread, o.Unread...)
+	clean := r.scrubber()
+	room, from := outputPerMinute*int(max(shown[len(shown)-1].At/time.Minute, 1)), len(shown)
+	for ; from > 0 && room > 0; from-- {
+		if e := &shown[from-1]; e.Kind == tape.Print {
+			room -= len(e.Text)
+		}
+	}
+	if from > 0 {
+		add(tape.Remark, fmt.Sprintf("Your output before %.1f s is left out, to keep the file small.", shown[from].At.Seconds()))
+	}
+	evidence := map[*tape.Event][]tape.Event{}
+	if o.Failure != nil {
+		for _, line := range o.Failure.Finding.Lines {
+			if e := o.Facts[line]; e != nil {
+				_, text, _ := strings.Cut(line, " ") // without the time
+				evidence[e] = append(evidence[e], tape.Event{Kind: tape.Evidence, At: e.At, Server: e.Server, Text: text})
+			}
+		}
+	}
+	var sent []*tape.Message
+	for i, e := range shown {
+		if e.Kind == tape.Send {
+			e.Message = new(*e.Message)
+			sent = append(sent, e.Message)
+		} else if e.Kind == tape.Deliver {
+			sent[e.N].Latency = 0 // it is redundant, and does not compress
+		}
+		if e.Kind == tape.Print && i >= from {
+			e.Text = clean.text(e.Text)
+			events = append(events, e)
+		} else if e.Kind < tape.Print {
+			events = append(events, e)
+		}
+		events = append(events, evidence[&shown[i]]...)
+	}
+	if f := o.Failure; f != nil {
+		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: property(f.Finding), Finding: clean.finding(f.Finding)})
+	}
+	name := filepath.Join(r.Out, fmt.Sprintf("%s-%d.rec.txt", o.test, o.config.Seed))
+	if err := cmp.Or(os.MkdirAll(r.Out, 0o777), os.WriteFile(name, recording.Encode(events), 0o666)); err != nil {
+		return "", fmt.Errorf("cannot write the recording: %w", err)
+	}
+	return name, nil
+}
+
+// property returns the name of the violated property for the stage, or "" if the run was not judged.
+func property(f *tape.Finding) string {
+	if status(f.Rule) == statusNotJudged {
+		return ""
+	}
+	return f.Rule
+}
+
+// untilFailure returns the events up to the failure, without the shutdown at the end of a test.
+func untilFailure(o *outcome) []tape.Event {
+	end := o.Place
+	for i := end - 1; i >= 0 && o.events[i].At >= o.virtual-2*time.Microsecond; i-- {
+		if k := o.events[i].Kind; k == tape.Crash || k == tape.Links {
+			end = i
+		}
+	}
+	return o.events[:end]
+}

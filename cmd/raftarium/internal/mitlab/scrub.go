@@ -1,0 +1,80 @@
+package mitlab
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+)
+
+// scrubber removes paths outside the tree, account names and terminal codes from a text.
+type scrubber struct {
+	colors, root, path *regexp.Regexp
+	accounts           []*regexp.Regexp
+}
+
+func (r *runner) scrubber() scrubber {
+	home, _ := os.UserHomeDir() // without one, there is none to remove
+	return newScrubber(r.Tree.Root, home, filepath.Base(home), os.Getenv("USER"), os.Getenv("USERNAME"))
+}
+
+// newScrubber returns a scrubber that ignores the case of names, as Windows and macOS do.
+func newScrubber(root, home string, accounts ...string) scrubber {
+	const separator = `[\\/]+` // %q doubles a backslash
+	literal := func(s string) string { return regexp.QuoteMeta(strings.ToValidUTF8(s, "\uFFFD")) }
+	folders := func(path, between string) string {
+		return `(?i:` + strings.Join(regexp.MustCompile(`/+`).Split(literal(strings.ReplaceAll(path, `\`, "/")), -1), between) + `)`
+	}
+	// A space, quote or bracket ends a path, except in the name of a known folder.
+	known := separator + folders(strings.Trim(root+"/"+home, `\/`), "|")
+	start := `(^|[\s"'\x60=:;,<>|@(\[{])(?:(?:[A-Za-z]:)?` + known + `|[A-Za-z]:[\\/]|\\\\|/+[\pL_.])`
+	if len(home) > 1 {
+		start += "|" + folders(home, separator)
+	}
+	s := scrubber{
+		colors: regexp.MustCompile(`\x1b\[[0-9;]*[a-zA-Z]`),
+		root:   regexp.MustCompile(folders(root, separator) + separator),
+		path:   regexp.MustCompile(`(?:` + start + `)(?:` + known + `|[^\s"')\]}])*`),
+	}
+	s.path.Longest()
+	for _, name := range union(nil, accounts) {
+		if len(name) > 1 {
+			s.accounts = append(s.accounts, regexp.MustCompile(`(?i)(^|[^\pL\d])`+literal(name)+`($|[^\pL\d])`))
+		}
+	}
+	return s
+}
+
+func (s scrubber) withoutPaths(text string) string {
+	text = strings.ReplaceAll(s.colors.ReplaceAllString(text, ""), "\t", " ")
+	if strings.ContainsAny(text, `\/`) {
+		text = s.path.ReplaceAllString(s.root.ReplaceAllString(text, ""), "$1<path>")
+	}
+	return script.Visible(text)
+}
+
+func (s scrubber) text(text string) string {
+	// A zero byte marks a name, because an account may be called "user". Visible leaves no others.
+	text = s.withoutPaths(text)
+	for _, account := range s.accounts {
+		for account.MatchString(text) { // two matches can share a separator
+			text = account.ReplaceAllString(text, "$1\x00$2")
+		}
+	}
+	return strings.ReplaceAll(text, "\x00", "<user>")
+}
+
+// finding leaves the account name in the evidence alone: it may also be the name of a package.
+func (s scrubber) finding(f *tape.Finding) *tape.Finding {
+	c := *f
+	c.Text, c.Lines = s.text(f.Text), nil
+	for _, line := range f.Lines {
+		if line != "" {
+			c.Lines = append(c.Lines, s.withoutPaths(line))
+		}
+	}
+	return &c
+}

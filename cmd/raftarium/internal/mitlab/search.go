@@ -1,0 +1,230 @@
+package mitlab
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"runtime"
+	"slices"
+	"sync"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/script"
+)
+
+// Options selects the runs.
+type Options struct {
+	Tree *build.Tree
+	// Tests are names from Suite, or those of the course's tests in CoursePackage.
+	Tests         []string
+	CoursePackage string
+	Config        script.Config // Servers; for the random test also For, Loss and Faults
+	Seeds         []uint64
+	Steps         []int // a reduced run of the first seed, which comes before all others
+	Race          bool
+
+	Jobs   int           // 0 is one for each core
+	Time   time.Duration // limit of one run
+	Memory uint64        // limit of all runs together, in bytes
+	// All continues after a failure with the other tests.
+	All bool
+	// Record also records a run without a failure: the first.
+	Record bool
+	Out    string // folder for recordings
+
+	// Program starts raftarium, and Dir names the lab, in printed commands. Dir may be "".
+	Program, Dir string
+	// Progress, if set, gets the number of finished runs. Before the build, it gets 0.
+	Progress func(done, of int)
+}
+
+// The default limits and number of seeds.
+const (
+	defaultTime   = 30 * time.Second
+	defaultMemory = 2 << 30
+	DefaultSeeds  = 3
+)
+
+// leastMemory is the smallest share of a run that runs beside others.
+const leastMemory = 128 << 20
+
+// Run builds the student's code and makes the runs.
+func Run(ctx context.Context, o Options) (*Report, error) {
+	temp, err := os.MkdirTemp("", "raftarium-build")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(temp)
+	o.Jobs = max(min(cmp.Or(o.Jobs, runtime.GOMAXPROCS(0)), int(o.Memory/leastMemory), len(o.Tests)*len(o.Seeds)), 1)
+	if o.Progress == nil {
+		o.Progress = func(int, int) {}
+	}
+	o.Progress(0, 0)
+	r := &runner{Options: o, temp: temp}
+	r.program, err = o.Tree.Build(ctx, build.Options{Package: cmp.Or(o.CoursePackage, o.Tree.Raft), Race: o.Race, Probe: probeSource, Temp: temp})
+	if err != nil {
+		return nil, err
+	}
+	s := newSearch(r)
+	began := time.Now()
+	if err := s.all(ctx); err != nil {
+		return nil, err
+	}
+	s.report.Real = time.Since(began)
+	return s.report, s.conclude(ctx)
+}
+
+// search makes the runs in parallel, but takes their results in order: all tests with the first
+// seed, then all with the second. So the report does not depend on the number of cores.
+type search struct {
+	*runner
+	report *Report
+	first  *outcome
+	mu     sync.Mutex
+	failed []*outcome // by test
+}
+
+func newSearch(r *runner) *search {
+	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
+		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: r.program.Repeatable,
+		Judged: []string{}, Unread: []string{}, Warnings: []Warning{},
+	}}
+	for _, name := range r.Tests {
+		t := TestReport{Name: name, Result: NotRun}
+		if name == snapshotTest && !r.Tree.Snapshots() {
+			t.Result = Skipped
+		}
+		s.report.Tests = append(s.report.Tests, t)
+	}
+	return s
+}
+
+func (s *search) spec(test int, seed uint64) spec {
+	sp := spec{test: s.Tests[test], course: s.CoursePackage != "", config: s.Config}
+	sp.config.Seed = seed
+	return sp
+}
+
+func (s *search) wanted(test int) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.failed[test] == nil && s.report.Tests[test].Result != Skipped
+}
+
+func (s *search) all(parent context.Context) error {
+	if s.Steps != nil && s.wanted(0) {
+		sp := s.spec(0, s.Seeds[0])
+		sp.keep = s.Steps
+		o, err := s.run(parent, sp)
+		if err != nil || !s.add(0, o) {
+			return err
+		}
+	}
+	ctx, cancel := context.WithCancel(parent)
+	var workers sync.WaitGroup
+	defer workers.Wait()
+	defer cancel()
+	total := len(s.Tests) * len(s.Seeds)
+	queue, slots := make(chan func() (*outcome, error), 16*s.Jobs), make(chan struct{}, s.Jobs)
+	workers.Go(func() {
+		defer close(queue)
+		for i := 0; i < total && ctx.Err() == nil; i++ {
+			slots <- struct{}{}
+			result := sync.OnceValues(func() (*outcome, error) {
+				defer func() { <-slots }()
+				return s.numbered(ctx, i)
+			})
+			workers.Go(func() { _, _ = result() }) // the loop below takes the values
+			select {
+			case queue <- result:
+			case <-ctx.Done():
+			}
+		}
+	})
+	done := 0
+	for result := range queue {
+		o, err := result()
+		if test := done % len(s.Tests); err != nil || o != nil && s.wanted(test) && !s.add(test, o) {
+			return err
+		}
+		done++
+		s.Progress(done, total)
+	}
+	return context.Cause(parent)
+}
+
+// numbered makes run number i. It returns nil if the run is not needed.
+func (s *search) numbered(ctx context.Context, i int) (*outcome, error) {
+	if !s.wanted(i % len(s.Tests)) {
+		return nil, nil
+	}
+	o, err := s.run(ctx, s.spec(i%len(s.Tests), s.Seeds[i/len(s.Tests)]))
+	if err == nil && o.Failure == nil && (i >= len(s.Tests) || !s.Record) {
+		o.events = nil
+	}
+	return o, err
+}
+
+// add counts a run, and reports whether the search continues.
+func (s *search) add(test int, o *outcome) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r, t := s.report, &s.report.Tests[test]
+	s.first = cmp.Or(s.first, o)
+	t.Runs++
+	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
+	r.Judged, r.Unread = union(r.Judged, o.Judged), union(r.Unread, o.Unread)
+	for _, w := range o.Warnings {
+		if !slices.ContainsFunc(r.Warnings, func(old Warning) bool { return old.Rule == w.Rule }) {
+			r.Warnings = append(r.Warnings, Warning{w, s.replayCommand(o.spec, "") + " --open"})
+		}
+	}
+	if o.Failure != nil {
+		s.failed[test] = o
+	}
+	return o.Failure == nil || s.All
+}
+
+func union(list, more []string) []string {
+	for _, s := range more {
+		if !slices.Contains(list, s) {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// conclude reduces, repeats and records the failures.
+func (s *search) conclude(ctx context.Context) (err error) {
+	r := s.report
+	r.NotJudged = slices.DeleteFunc(judge.Properties(), func(p string) bool { return slices.Contains(r.Judged, p) })
+	r.Judged = slices.DeleteFunc(judge.Properties(), func(p string) bool { return slices.Contains(r.NotJudged, p) })
+	for i, o := range s.failed {
+		if o == nil {
+			continue
+		}
+		t := &r.Tests[i]
+		if t.Failure, err = s.examine(ctx, o); err != nil {
+			return err
+		}
+		if o.course && r.Status == 0 {
+			if t.Failure.Shorter, err = s.shorter(ctx, o); err != nil {
+				return err
+			}
+		}
+		if t.Result = Failed; status(o.rule()) == statusNotJudged {
+			t.Result = NotJudged
+		}
+		r.Status, r.Recording = cmp.Or(r.Status, status(o.rule())), cmp.Or(r.Recording, t.Failure.Recording)
+	}
+	switch {
+	case s.first == nil:
+		return errors.New("no test has run: " + SkipReason)
+	case s.Record && r.Status == 0:
+		r.Recording, err = s.save(s.first)
+	}
+	return err
+}

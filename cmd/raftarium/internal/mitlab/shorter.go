@@ -1,0 +1,85 @@
+package mitlab
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// A test of the course is a program, and has no steps to remove: without one of its faults, its own
+// assertions would fail. So its failure is sought again, in our tests and with other seeds.
+
+// shortEnough is the length of a run that needs no reduction.
+const shortEnough = 2 * time.Second
+
+// shorter returns a clearly shorter run that fails like a run of a course test, or nil.
+func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) {
+	if !found.repeatable() || found.Failure.At <= shortEnough {
+		return nil, nil
+	}
+	var ours, theirs []spec
+	for i := range uint64(replaySeeds) {
+		s := found.spec
+		s.config.Seed += i + 1
+		theirs = append(theirs, s)
+		for _, name := range Names() {
+			if i < DefaultSeeds && found.rule() != job.CourseTest && (name != snapshotTest || r.Tree.Snapshots()) {
+				ours = append(ours, spec{test: name, config: s.config})
+			}
+		}
+	}
+	for _, candidates := range [][]spec{ours, theirs} {
+		o, err := r.earliest(ctx, found, candidates)
+		if o != nil && !o.course {
+			o, err = r.reduce(ctx, o)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if o != nil && alike(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
+			return r.describe(ctx, o)
+		}
+	}
+	return nil, nil
+}
+
+// earliest returns the candidate that is the first in virtual time to fail like found, or nil.
+func (r *runner) earliest(ctx context.Context, found *outcome, candidates []spec) (best *outcome, err error) {
+	var spent time.Duration
+	for _, s := range candidates {
+		if spent > reduceTime/2 || best != nil && best.Failure.At <= shortEnough {
+			break
+		}
+		o, err := r.run(ctx, s)
+		if err != nil {
+			return nil, err
+		}
+		spent += o.cpu
+		if o.Failure != nil && alike(found.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
+			best = o
+		}
+	}
+	return best, nil
+}
+
+var sourceLine = regexp.MustCompile(`\S+\.go:\d+`)
+
+// alike reports whether b has the rule of a, and names its decisive source line. That is the first
+// line of a stack, and the last fact about a rule of the paper.
+func alike(a, b *tape.Finding) bool {
+	evidence := a.Lines
+	if a.Section != "" {
+		evidence = slices.Clone(evidence)
+		slices.Reverse(evidence)
+	}
+	line := sourceLine.FindString(strings.Join(evidence, "\n"))
+	if line == "" {
+		return a.Rule == b.Rule && (a.Section != "" || a.Text == b.Text)
+	}
+	return a.Rule == b.Rule && slices.Contains(sourceLine.FindAllString(strings.Join(b.Lines, "\n"), -1), line)
+}

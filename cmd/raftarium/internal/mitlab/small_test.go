@@ -1,0 +1,310 @@
+package mitlab
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
+)
+
+// smallLab is outside cmd, so that neither the program nor a handout contains its Raft.
+const smallLab = "../../../../tests/labs/testdata/small"
+
+var scratch string
+
+func TestMain(m *testing.M) {
+	var err error
+	if scratch, err = os.MkdirTemp("", "raftarium-lab-test"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(scratch)
+	m.Run()
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+var smallProgram = sync.OnceValue(func() *build.Program {
+	return must(must(build.Find(smallLab)).Build(context.Background(), build.Options{Package: "counter", Probe: probeSource, Temp: scratch}))
+})
+
+// small returns a runner for the small Raft with a bug.
+func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
+	slow.Test(t, "builds a lab with its own runtime")
+	t.Setenv("BUG", bug)
+	r := &runner{program: smallProgram(), temp: scratch, Options: Options{
+		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: 2, Time: defaultTime, Memory: defaultMemory,
+		Out: t.TempDir(), Program: "raftarium", Progress: func(int, int) {},
+	}}
+	for i := range seeds {
+		r.Seeds = append(r.Seeds, uint64(i+1))
+	}
+	return r
+}
+
+func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
+	s = newSearch(r)
+	if err := s.all(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if i := slices.IndexFunc(s.failed, func(o *outcome) bool { return o != nil }); i >= 0 {
+		failed = s.failed[i]
+	}
+	return s, failed
+}
+
+// expectBlame checks that a finding names the marked line of a bug, if it has one.
+func expectBlame(t *testing.T, bug string, f *tape.Finding) {
+	t.Helper()
+	for _, file := range must(filepath.Glob(smallLab + "/raft/*.go")) {
+		for i, line := range strings.Split(string(must(os.ReadFile(file))), "\n") {
+			_, bugs, _ := strings.Cut(line, "// blame: ")
+			site := fmt.Sprintf("raft/%s:%d ", filepath.Base(file), i+1)
+			if slices.Contains(strings.Fields(bugs), bug) && !strings.Contains(fmt.Sprint(f.Lines), site) {
+				t.Errorf("the finding does not name %s: %q", site, f.Lines)
+			}
+		}
+	}
+}
+
+// expectPlayback plays the recording of a run, and compares its end with the tape.
+func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []cluster.Note) {
+	t.Helper()
+	text := must(os.ReadFile(must(r.save(o))))
+	rec := must(recording.Read(string(text), "test"))
+	s := must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
+	for !s.AdvanceTo(rec.End.At) {
+	}
+	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding) != ""; got != want || len(s.Skipped()) > 0 {
+		t.Errorf("the playback has the violations %v and skips %v", s.Judge().Violations(), s.Skipped())
+	}
+	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
+		t.Error("the playback has no evidence")
+	}
+	last := map[int]*tape.State{}
+	for _, e := range untilFailure(o) {
+		if e.Kind == tape.Change {
+			last[e.Server] = e.State
+		}
+	}
+	var v cluster.View
+	s.View(&v)
+	for i, want := range last {
+		got := &v.Servers[i]
+		if got.Failed != "" || int(got.Raft.Term) != want.Term || int(got.Raft.Last()) != max(want.Base, 0)+want.Keep+len(want.Entries) {
+			t.Errorf("server %d ends in term %d at index %d (%s), but the tape has %+v", i, got.Raft.Term, got.Raft.Last(), got.Failed, want)
+		}
+	}
+	notes, _ = s.Notes(0)
+	return len(text), notes
+}
+
+func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
+	for _, variant := range []string{"", "no-op", "slow-backup", "commit-if-everywhere", "loser-votes-again"} {
+		r := small(t, variant, 1, Names()...)
+		s, failed := searched(t, r)
+		if failed != nil {
+			t.Fatalf("%q is accused in %s: %+v", variant, failed.test, failed.Failure.Finding)
+		}
+		if got := s.report; len(got.Judged) != len(judge.Properties()) || len(got.Unread)+len(got.Warnings) > 0 {
+			t.Errorf("%q: judged %v, unread %v, warnings %v", variant, got.Judged, got.Unread, got.Warnings)
+		}
+	}
+}
+
+func TestUnluckyRunsAccuseNoCorrectRaft(t *testing.T) {
+	r := small(t, "", 1)
+	for _, c := range []struct {
+		test    string
+		servers int
+		seed    uint64
+	}{
+		{"figure8", 9, 29},    // only one server of a bare majority can win
+		{"election", 4, 4114}, // an old leader has just been reconnected
+	} {
+		s := spec{test: c.test, config: r.Config}
+		s.config.Servers, s.config.Seed = c.servers, c.seed
+		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
+			t.Errorf("%+v: failure %q, warnings %v", c, o.rule(), o.Warnings)
+		}
+	}
+}
+
+func TestBugsAreFoundWithTheirLines(t *testing.T) {
+	causes := map[string]string{
+		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",
+		"term-after-unlock": "is leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
+	}
+	for _, c := range []struct{ bug, test, rule string }{
+		{"second-vote", "election", judge.OneVote},
+		{"unsaved-vote", "persistence", judge.Persistence},
+		{"unsaved-log", "persistence", judge.Persistence},
+		{"old-term", "figure8", judge.CommitRule},
+		{"no-previous-check", "backup", judge.StateMachineSafety},
+		{"no-truncation", "backup", judge.LogMatching},
+		{"stale-replies", "election", judge.VoteMajority},
+		{"any-log", "partitions", judge.LeaderCompleteness},
+		{"minority", "agreement", judge.CommitRule},
+		{"commit-unchecked", "backup", judge.StateMachineSafety},
+		{"skip-apply", "agreement", judge.ApplyOrder},
+		{"match-from-log", "agreement", judge.CommitRule},
+		{"stale-acknowledgements", "backup", judge.CommitRule},
+		{"stale-leader", "agreement", judge.Acknowledged},
+		{"longer-log", "backup", judge.LeaderCompleteness},
+		{"always-truncate", "agreement", judge.Acknowledged},
+		{"old-snapshot", "snapshots", judge.Acknowledged},
+		{"term-after-unlock", "partitions", judge.LeaderRole},
+		{"parallel-apply", "agreement", judge.ApplyOrder},
+		{"unsaved-start", "persistence", judge.Persistence},
+		{"relative-index", "snapshots", job.Contract},
+		{"no-compaction", "snapshots", job.LogSize},
+		{"erased-snapshot", "snapshots", judge.StateMachineSafety},
+		{"no-election", "election", job.Progress},
+		{"deadlock", "election", job.Deadlock},
+		{"panic", "election", job.Panic},
+		{"exit", "election", job.Exit},
+	} {
+		t.Run(c.bug, func(t *testing.T) {
+			r := small(t, c.bug, DefaultSeeds, c.test)
+			_, o := searched(t, r)
+			if o == nil {
+				t.Fatal("the default seeds do not find it")
+			}
+			if t.Logf("seeds needed: %d. %s: %s", o.config.Seed, o.rule(), o.Failure.Finding.Text); o.rule() != c.rule {
+				t.Fatalf("want the rule %q", c.rule)
+			}
+			expectBlame(t, c.bug, o.Failure.Finding)
+			if lines := fmt.Sprint(o.Failure.Finding.Lines); !strings.Contains(lines, causes[c.bug]) {
+				t.Errorf("the finding does not say %q: %s", causes[c.bug], lines)
+			}
+			if c.rule == job.Panic && o.Failure.Server == tape.None {
+				t.Error("the panic names no server")
+			}
+			if copied := slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Site == tape.Copy }); c.bug == "unsaved-vote" && !copied {
+				t.Error("the repeated request is not marked as a duplicate")
+			}
+			expectPlayback(t, r, o)
+		})
+	}
+}
+
+func TestBadHabitsAreOnlyWarnings(t *testing.T) {
+	for bug, rule := range map[string]string{
+		"votes-only-in-new-terms": "forgotten vote", "sleep-with-lock": "lock held while waiting",
+		"clears-vote": "cleared vote", "poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
+	} {
+		s, failed := searched(t, small(t, bug, 1, "persistence"))
+		if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != rule {
+			t.Fatalf("%s: failed %v, warnings %v", bug, failed != nil, w)
+		}
+		expectBlame(t, bug, &s.report.Warnings[0].Finding)
+		if open := s.report.Warnings[0].Open; open != "raftarium lab --test persistence --servers 5 --seed 1 --open" {
+			t.Errorf("%s: the command is %q", bug, open)
+		}
+	}
+}
+
+func TestAnUnstableLeaderIsAWarning(t *testing.T) {
+	s, failed := searched(t, small(t, "no-timer-reset", 1, "election"))
+	if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != "unstable leader" {
+		t.Errorf("failed %v, warnings %v", failed != nil, w)
+	}
+}
+
+func TestLimitsStopARunAndNameItsLine(t *testing.T) {
+	for bug, rule := range map[string]string{"endless": job.EndlessLoop, "memory": job.MemoryLimit} {
+		r := small(t, bug, 1, "election")
+		if r.Jobs, r.Memory = 1, leastMemory; bug == "endless" {
+			r.Time = 6 * time.Second
+		}
+		if _, o := searched(t, r); o.rule() != rule || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "raft/trouble.go") {
+			t.Errorf("%s: %+v", bug, o.Failure.Finding)
+		}
+	}
+}
+
+func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
+	r := small(t, "", 1, randomTest, snapshotTest)
+	r.Config.For, r.Config.Loss = time.Minute, 50_000
+	r.Config.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
+	for i := range r.Tests {
+		sp := newSearch(r).spec(i, 7)
+		a, b := must(r.run(t.Context(), sp)), must(r.run(t.Context(), sp))
+		if a.Failure != nil || r.program.Repeatable && !reflect.DeepEqual(a.events, b.events) {
+			t.Errorf("%s: failure %q, or two different runs", sp.test, a.rule())
+		}
+		size, notes := expectPlayback(t, r, a)
+		printed := slices.ContainsFunc(notes, func(n cluster.Note) bool {
+			return strings.HasPrefix(n.Text, fmt.Sprintf("S%d prints: server %d has won", n.Server, n.Server-1))
+		})
+		if size > 300_000 || !printed {
+			t.Errorf("%s: %d bytes; output in the feed: %v", sp.test, size, printed)
+		}
+	}
+}
+
+func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
+	r := small(t, "unsaved-log", 1, "persistence")
+	_, o := searched(t, r)
+	f := must(r.examine(t.Context(), o))
+	if f.At > o.Failure.At || f.Failed != replays || !strings.Contains(f.Replay, "--servers 3") {
+		t.Errorf("the failure is not reduced, or not reliable: %+v", f)
+	}
+	args := append(strings.Fields(f.Replay)[2:], smallLab, "--out", t.TempDir())
+	if status, out := command(t, args...); status != 3 || !strings.Contains(out, f.Text) {
+		t.Errorf("status %d:\n%s", status, out)
+	}
+	t.Setenv("BUG", "")
+	if status, out := command(t, args...); status != 0 {
+		t.Errorf("status %d without the bug:\n%s", status, out)
+	}
+}
+
+// edited returns a copy of the small lab in which texts are replaced.
+func edited(t *testing.T, pairs ...string) string {
+	dir := filepath.Join(t.TempDir(), "my labs", "src")
+	if err := os.CopyFS(dir, os.DirFS(smallLab)); err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range must(filepath.Glob(dir + "/raft/*.go")) {
+		if err := os.WriteFile(file, []byte(strings.NewReplacer(pairs...).Replace(string(must(os.ReadFile(file))))), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := edited(t, "course/labrpc", "../labrpc", "Log", "Diary", "\n", "\r\n")
+	os.Remove(filepath.Join(dir, "go.mod"))
+	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
+	before := files()
+	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")
+	if status != 0 || !strings.Contains(out, "not judged: log matching, leader completeness, persistence") || !slices.Equal(before, files()) {
+		t.Errorf("status %d, files %v:\n%s", status, files(), out)
+	}
+	dir = edited(t, "r.votes++", "r.vtoes++")
+	if status, out = command(t, dir); status != 2 || !strings.Contains(out, "\nraft/election.go:33: r.vtoes undefined") {
+		t.Errorf("status %d:\n%s", status, out)
+	}
+}
