@@ -176,7 +176,7 @@ func TestAStepThatIsOutOfPlaceDoesNotTurnTimeBack(t *testing.T) {
 		}
 		pass(s, 1500)
 		j := s.Scenario().Steps
-		if len(j) != 1 || event == 5 && j[0].At >= ms(700) || event != 5 && j[0].At != ms(700) {
+		if len(j) != 1 || j[0].At != ms(700) {
 			t.Errorf("event %d: %+v", event, j)
 		}
 		same(t, "the corrected journal", s, replay(t, s))

@@ -25,11 +25,8 @@ func Plan(steps, schedule []script.Step) (plan, random []script.Step) {
 }
 
 // Follow replaces the steps that are ahead, and sets the number of steps before them in their
-// plan. From then on, the place of a step does not depend on the times up to which the session
-// advances, even if the step has the event number of another run.
-func (s *Session) Follow(taken int, ahead []script.Step) {
-	s.taken, s.ahead, s.follows = taken, ahead, true
-}
+// plan.
+func (s *Session) Follow(taken int, ahead []script.Step) { s.taken, s.ahead = taken, ahead }
 
 // Taken returns the number of steps of the plan that were done or skipped.
 func (s *Session) Taken() int { return s.taken }
@@ -43,13 +40,17 @@ func (s *Session) Wait(t netsim.Time) {
 }
 
 // Due reports whether a step would be taken now if it were the next one. Call Wait first.
+// The event number of a step may be that of another run, so it counts only within the step's instant.
 func (s *Session) Due(st *script.Step) bool {
+	if s.Now() < st.At {
+		return false
+	}
 	if st.Event != 0 {
 		if next, ok := s.NextAt(); ok && next <= s.Now() {
 			return s.Events() >= st.Event
 		}
 	}
-	return s.Now() >= st.At && !s.Triggering()
+	return !s.Triggering()
 }
 
 // Perform takes the next step now; there must be one. It returns false if the step is skipped.
@@ -61,19 +62,6 @@ func (s *Session) Perform() bool {
 	}
 	s.taken, s.ahead = s.taken+1, s.ahead[1:]
 	return err == nil
-}
-
-// follow implements step after a call of Follow.
-func (s *Session) follow(limit netsim.Time) bool {
-	for len(s.ahead) > 0 && s.Now() <= limit {
-		if s.Wait(limit); !s.Due(&s.ahead[0]) {
-			break
-		}
-		if s.Perform() {
-			return true
-		}
-	}
-	return s.World.Step(limit)
 }
 
 // Performed yields the actions so far, newest first: the index in the plan, and the action at its

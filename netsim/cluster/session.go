@@ -18,7 +18,6 @@ type Session struct {
 	skipped []Skipped
 	random  []script.Step // steps from the fault schedule, not from the scenario
 	taken   int           // number of planned steps that were done or skipped
-	follows bool          // Follow has set the plan
 }
 
 // Skipped is a step of a scenario that could not be performed at its time.
@@ -104,54 +103,24 @@ func (s *Session) Ahead() []script.Step { return s.ahead }
 // Skipped returns the steps that could not be performed at their times.
 func (s *Session) Skipped() []Skipped { return s.skipped }
 
-// due reports whether the next step of the scenario comes before the next event.
-func (s *Session) due(limit netsim.Time) bool {
-	if len(s.ahead) == 0 || s.ahead[0].At > limit {
-		return false
-	}
-	st := &s.ahead[0]
-	if st.Event != 0 && s.Events() >= st.Event {
-		return true
-	}
-	next, ok := s.World.NextAt()
-	if st.Event != 0 {
-		return !ok || next > st.At
-	}
-	return !ok || next >= st.At
-}
-
 // Step performs the next event or the next step of the scenario, and reports whether there was one.
 func (s *Session) Step() bool { return s.step(never) }
 
+// step is Step for events and steps up to a time.
 func (s *Session) step(limit netsim.Time) bool {
-	if len(s.ahead) == 0 {
-		return s.World.Step(limit)
-	}
-	if s.follows || s.Triggering() {
-		return s.follow(limit)
-	}
-	for {
-		if !s.due(limit) {
-			l := limit
-			// NextAt may return the old time of a postponed timer. Do not run past the step.
-			if len(s.ahead) > 0 && s.ahead[0].At <= limit {
-				l = s.ahead[0].At
-				if s.ahead[0].Event == 0 {
-					l--
-				}
-			}
-			if s.World.Step(l) {
-				return true
-			}
-			if l == limit || len(s.ahead) == 0 || s.ahead[0].At > limit {
-				return false
-			}
+	for len(s.ahead) > 0 && s.Now() <= limit {
+		next := &s.ahead[0]
+		if s.World.Step(min(limit, next.At-1)) {
+			return true
 		}
-		s.sim.AdvanceTo(s.ahead[0].At)
+		if s.Wait(limit); !s.Due(next) {
+			break
+		}
 		if s.Perform() {
 			return true
 		}
 	}
+	return s.World.Step(limit)
 }
 
 // AdvanceTo runs until the time t. It stops early, after the event during which a

@@ -91,6 +91,13 @@ func (a Do) String() string {
 	return s
 }
 
+func (a Do) format() int {
+	if a.Via != 0 {
+		return 3
+	}
+	return 1
+}
+
 func (a Do) check(run limits) *Error {
 	if a.Op.Kind < kv.Get || a.Op.Kind > kv.Append {
 		return &Error{Want: "an operation is one of get, put and append, not " + a.Op.Kind.String()}

@@ -31,6 +31,8 @@ func (Expect) Verb() string { return "expect" }
 // String returns the action's line.
 func (a Expect) String() string { return "expect " + a.Fact.String() }
 
+func (Expect) format() int { return 3 }
+
 func (a Expect) check(run limits) *Error { return a.Fact.check(run) }
 
 func (a Expect) ends() []Endpoint {
@@ -69,6 +71,8 @@ func (When) Verb() string { return "when" }
 
 // String returns the action's line.
 func (a When) String() string { return fmt.Sprint("when ", a.Fact, " ", a.Action) }
+
+func (a When) format() int { return max(3, formatOf(a.Action)) }
 
 // Final returns the action at the end of a line: a itself, unless it is a [When].
 func Final(a Action) Action {

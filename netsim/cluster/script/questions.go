@@ -44,6 +44,8 @@ func (a Ask) String() string {
 	return "ask " + strconv.Quote(a.Question) + " " + strings.Join(choices, " | ")
 }
 
+func (Ask) format() int { return 3 }
+
 func (a Ask) check(limits) *Error {
 	if len(a.Choices) < MinChoices || len(a.Choices) > MaxChoices {
 		return &Error{Want: choicesRule}

@@ -95,8 +95,8 @@ func (f *file) readFormat(p *parser, t token) *Error {
 	switch version := strings.TrimPrefix(strings.ToLower(t.text), formatWords); {
 	case !digits(version) || version[0] == '0':
 		return p.fail(t, "a format has a number, like "+formatLine)
-	case version != "1" && version != "2" && version != "3":
-		return p.fail(t, "this raftarium reads formats 1 to 3: open the file with a newer version")
+	case len(version) > 1 || version[0]-'0' > newestFormat:
+		return p.fail(t, fmt.Sprintf("this raftarium reads formats 1 to %d: open the file with a newer version", newestFormat))
 	case f.format2 || f.stepsAt != 0:
 		return p.fail(t, "a file names its format once, in the first line")
 	default:

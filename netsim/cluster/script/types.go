@@ -101,9 +101,9 @@ type Step struct {
 	// At is the time of the action. It precedes all events at that time, unless Event is set.
 	// The steps of a scenario are in order of time.
 	At netsim.Time
-	// Event, if not 0, places the action exactly: once this many events have
-	// happened, though not later than At. Journals written by a run have it, so
-	// that they replay byte for byte.
+	// Event, if not 0, orders the action among the events at time At: it waits for them until the
+	// run has this many events. It never changes the time. Journals have it, so that they replay
+	// byte for byte.
 	Event netsim.EventID
 	// Action is the action to carry out.
 	Action Action

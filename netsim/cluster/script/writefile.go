@@ -33,23 +33,33 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	return count.n, err
 }
 
-// Format returns the oldest file format that can hold the scenario: 3 with expect, when, ask or
-// via, else 2 with futures, else 1.
+// newestFormat is the newest file format that this version reads.
+const newestFormat = 4
+
+// versioned is implemented by actions that format 1 does not have, or not in all their forms.
+type versioned interface {
+	// format returns the oldest file format that has the action's line.
+	format() int
+}
+
+func formatOf(a Action) int {
+	if a, ok := a.(versioned); ok {
+		return a.format()
+	}
+	return 1
+}
+
+// Format returns the oldest file format that can hold the scenario: 2 adds futures, 3 adds expect,
+// when, ask and via, and 4 adds all other syntax.
 func (s *Scenario) Format() int {
 	all := s.Branches()
+	format := min(len(all), 2)
 	for _, f := range all {
 		for _, step := range f.Steps {
-			switch a := step.Action.(type) {
-			case Expect, When, Ask:
-				return 3
-			case Do:
-				if a.Via != 0 {
-					return 3
-				}
-			}
+			format = max(format, formatOf(step.Action))
 		}
 	}
-	return min(len(all), 2)
+	return format
 }
 
 func writeSteps(b *bufio.Writer, steps []Step) {

@@ -125,8 +125,8 @@ func (r *Run) revise(place int, m Moment, a script.Action) *Future {
 		}
 	}
 	for i, st := range plan[:place] {
-		if a != nil { // a step from another run may have reached only one of its time and its event
-			st.At, st.Event = min(st.At, m.At), min(st.Event, m.Events)
+		if a != nil { // a step from another run may not have reached its event
+			st.Event = min(st.Event, m.Events)
 		}
 		add(st, origins[i])
 	}

@@ -120,7 +120,7 @@ func (r *Run) Switch(f *Future) {
 	if r.seek != nil {
 		to = r.seek.Moment
 	}
-	if !to.Before(r.Parting(f, r.Current())) {
+	if parting := r.Parting(f, r.Current()); to.At > parting.At || !to.Before(parting) {
 		to.Events = allEvents
 	}
 	if end := f.newest(); to.At > end.At || to.At == end.At && end.Before(to) {
@@ -146,6 +146,7 @@ func (r *Run) enter(f *Future, to Moment) {
 	t := target{Moment: to}
 	r.head = r.restore(f, r.latest(f, t.allows))
 	r.begin(t)
+	r.seek.atLeast = to.At
 }
 
 // changed drops the caches that depend on the tree, the steps or the current future.

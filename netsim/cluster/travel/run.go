@@ -199,8 +199,14 @@ func (r *Run) complete(f *Future, budget *int) bool {
 	if !r.reachFork(f, budget) {
 		return false
 	}
-	if f.goal != (Moment{}) && !r.move(&r.survey, f, &target{Moment: f.goal}, budget) {
-		return false
+	for f.goal != (Moment{}) {
+		if !r.move(&r.survey, f, &target{Moment: f.goal}, budget) {
+			return false
+		}
+		if r.survey.Now() >= f.goal.At || f.goal.Events == allEvents {
+			break
+		}
+		f.goal.Events = allEvents // the saved number is that of another run
 	}
 	f.goal = Moment{}
 	return true

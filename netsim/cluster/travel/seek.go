@@ -17,7 +17,9 @@ type seek struct {
 	from Moment
 	// exact is the real destination if the target only approximates it, and 0 otherwise.
 	exact netsim.Time
-	begun bool // Work was called
+	// atLeast is the destination if the target's event comes earlier, as one of another run may.
+	atLeast netsim.Time
+	begun   bool // Work was called
 }
 
 // SeekTime starts a move to a time, after all events at this time. Call Work to carry out a seek.
@@ -93,6 +95,10 @@ func (r *Run) Work(events int) (done bool) {
 	r.seek.begun = true
 	left := events
 	done = r.proceed(&r.head, &r.seek.target, &left)
+	if done && r.head.Now() < r.seek.atLeast {
+		r.SeekTime(r.seek.atLeast)
+		done = r.proceed(&r.head, &r.seek.target, &left)
+	}
 	r.worked = events - left
 	if !done || r.seek.exact != 0 {
 		return false
