@@ -191,6 +191,8 @@ func (c *codec) event(e *Event) {
 		c.near(&e.N)
 		c.text(&e.Site)
 		c.text(&e.Text)
+	case Call, Request, RequestArrives, Propose, Reply, ReplyArrives, Return:
+		c.operation(e)
 	case Found:
 		f := made(&e.Finding, new(Finding))
 		c.text(&e.Text)

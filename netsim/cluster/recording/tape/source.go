@@ -4,5 +4,5 @@ import "embed"
 
 // Source has the files that `raftarium lab` compiles into a student's test program.
 //
-//go:embed tape.go codec.go
+//go:embed tape.go codec.go client.go
 var Source embed.FS

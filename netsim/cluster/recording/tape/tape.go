@@ -42,6 +42,17 @@ const (
 	Seed                 // Text is the seed of the run
 	Evidence             // Text is a line of the failure about the event before this one
 	Stall                // a goroutine waits before the operation Text at Site; N is 0, then the delay in µs. Not in recordings
+
+	// The events of clients have Op, with Client and Seq. Those between Call and Return also have
+	// Op.Try, and Server is the receiver of that try. A message without an arrival is lost.
+
+	Call           // a client begins an operation: Method, Key, Value, Version
+	Request        // it sends a try; Text has the arguments; Site
+	RequestArrives // the server's handler starts
+	Propose        // the leader appends an entry for the try: Index, Term; Text is its command, as in Apply; Site
+	Reply          // the handler ends; Text has the reply's fields. Status, Value, Version and Index, if known
+	ReplyArrives   // the client gets the reply
+	Return         // the operation ends: Status, Value, Version; Text is the service's name of the status, or ""
 	kinds
 )
 
@@ -55,6 +66,7 @@ type Event struct {
 	Message    *Message
 	State      *State
 	Finding    *Finding
+	Op         *Operation
 }
 
 // RPC is the meaning of a message.

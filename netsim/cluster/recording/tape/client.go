@@ -1,0 +1,75 @@
+package tape
+
+// Method is the type of a client's operation.
+type Method int
+
+// The methods of a key-value service.
+const (
+	Get Method = iota
+	Put
+	Append
+	PutIf    // a Put that takes effect only if the key has the given version, and then increments it
+	Register // opens a session
+)
+
+// Status is the meaning of a result or of a reply.
+type Status int
+
+// The statuses. With Uninterpreted, only the Text of the event is known.
+const (
+	Uninterpreted Status = iota
+	OK
+	NoKey        // the key does not exist
+	WrongVersion // a PutIf had no effect
+	Maybe        // the operation may have taken effect
+	NotLeader
+	Expired // the session has ended
+	Busy
+)
+
+// Operation has the data of an event about a client's operation. Each such event names its
+// operation and its try, so a tape with gaps can lack any of the others.
+type Operation struct {
+	// Client counts from 0. It is None in a Propose that belongs to no known operation.
+	Client int
+	Seq    int // of the client's operations, from 1
+	Try    int // of the operation's requests, from 1; 0 in Call and Return
+
+	Method     Method
+	Key, Value string
+	Version    int // of the key; 0 in a service without versions
+	Status     Status
+
+	Index, Term int // of a log entry; 0 if unknown
+}
+
+func (c *codec) operation(e *Event) {
+	if e.Op == nil {
+		e.Op = new(Operation)
+	}
+	o, lowest := e.Op, 0
+	if e.Kind == Propose {
+		lowest = None
+	}
+	c.bad = c.bad || (e.Server == None) != (e.Kind == Call || e.Kind == Return)
+	o.Client = c.within(o.Client, lowest, MaxEvents)
+	o.Seq = c.within(o.Seq, 0, maxInt)
+	o.Try = c.within(o.Try, 0, maxInt)
+	c.text(&e.Text)
+	c.text(&e.Site)
+	switch e.Kind {
+	case Call:
+		o.Method = Method(c.within(int(o.Method), 0, int(Register)))
+		c.text(&o.Key)
+		c.text(&o.Value)
+		c.number(&o.Version)
+	case Reply, Return:
+		o.Status = Status(c.within(int(o.Status), 0, int(Busy)))
+		c.text(&o.Value)
+		c.number(&o.Version)
+		c.number(&o.Index)
+	case Propose:
+		c.near(&o.Index)
+		c.number(&o.Term)
+	}
+}
