@@ -48,6 +48,7 @@ type call struct {
 	asked   raft.ID    // receiver of the last request
 	hops    int        // hints followed since the last wait
 	rests   int        // consecutive refusals with the status Busy
+	failed  []raft.ID  // servers that gave no result in this round, see moveOn; immutable
 }
 
 // maxHops is the maximum number of hints that a client follows without a pause. Without
@@ -171,7 +172,7 @@ func (c *machine) fired(k *call, out *kv.ClientEffects) {
 	// the timeout.
 	if !k.resting || !k.refused || c.backoff(k) >= c.timing.Timeout {
 		k.rests = 0
-		c.moveOn(k.asked)
+		c.moveOn(k)
 	}
 	c.retry(k, out)
 }
@@ -223,11 +224,37 @@ func (c *machine) wait(k *call, d time.Duration, out *kv.ClientEffects) {
 	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Min: d, Max: d + d/4})
 }
 
-// moveOn replaces the supposed leader by the next server after a timeout or a refusal. It
-// changes nothing if the client has already switched to another server.
-func (c *machine) moveOn(from raft.ID) {
-	if c.guess < len(c.servers) && c.servers[c.guess] == from && c.rules.On(retryElsewhere) {
+// moveOn chooses the supposed leader after a timeout or a refusal: the next server that
+// has not failed this call yet. After the last one, a new round starts. So hints that lead
+// back to a deposed leader cannot keep the client from any server: a round has at most
+// maxHops+1 requests for each server, apart from retries at a Busy leader.
+func (c *machine) moveOn(k *call) {
+	if !c.rules.On(retryElsewhere) {
+		return
+	}
+	k.fail()
+	if !c.skip(k.failed) {
+		k.failed = []raft.ID{k.asked}
+		c.skip(k.failed)
+	}
+}
+
+// skip advances the supposed leader past the given servers. It returns false if there is
+// no other server.
+func (c *machine) skip(ids []raft.ID) bool {
+	for range c.servers {
+		if !slices.Contains(ids, c.servers[c.guess]) {
+			return true
+		}
 		c.guess = (c.guess + 1) % len(c.servers)
+	}
+	return false
+}
+
+// fail records that the last request gave no result.
+func (k *call) fail() {
+	if at, found := slices.BinarySearch(k.failed, k.asked); !found {
+		k.failed = slices.Insert(slices.Clip(k.failed), at, k.asked)
 	}
 }
 
@@ -270,6 +297,7 @@ func (c *machine) reply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 	}
 	if r.Status == kv.NotLeader && r.Leader != from && k.hops < maxHops && c.follow(r.Leader) {
 		k.hops++
+		k.fail()
 		c.retry(k, out)
 		return
 	}
@@ -320,7 +348,7 @@ func (c *machine) done(k *call, from raft.ID, r kv.Result, out *kv.ClientEffects
 
 // over ends a call and cancels its timer.
 func (c *machine) over(k *call, from raft.ID, out *kv.ClientEffects) {
-	k.busy, k.resting, k.refused = false, false, false
+	k.busy, k.resting, k.refused, k.failed = false, false, false, nil
 	c.believe(from)
 	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Cancel: true})
 }

@@ -60,7 +60,7 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 	m := ring{servers: []raft.ID{1, 2, 3}, next: 1}
 	var asked raft.ID // receiver of the current try
 	var seq uint64
-	hops := 0
+	hops, failed := 0, map[raft.ID]bool{}
 	for step := range 60 {
 		st := r.status()
 		what, want := "", raft.None // None: no request
@@ -80,11 +80,16 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 		case !st.Busy:
 			what, want, hops = "an operation", m.next, 0
 			seq++
+			clear(failed)
 			out = r.invoke()
 		case n < 6:
 			what, hops = "a timeout", 0
-			if m.next == asked { // otherwise the client has already switched
-				m.next = m.after(asked)
+			failed[asked] = true
+			if !slices.ContainsFunc(m.servers, func(s raft.ID) bool { return !failed[s] }) {
+				failed = map[raft.ID]bool{asked: true}
+			}
+			for failed[m.next] && len(m.servers) > 1 {
+				m.next = m.after(m.next)
 			}
 			want = m.next
 			out = r.fire()
@@ -92,7 +97,7 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 			hint := raft.ID(random.IntN(8))
 			what = fmt.Sprintf("%v names %v as the leader", asked, hint)
 			if hint != asked && hint != raft.None && hops < maxHops && m.believe(hint) {
-				want = hint
+				want, failed[asked] = hint, true
 				hops++
 			}
 			out = r.reply(asked, kv.Reply{Seq: seq, Status: kv.NotLeader, Leader: hint})

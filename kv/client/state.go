@@ -20,10 +20,7 @@ func (c *machine) Clone() kv.Client {
 // numbers as varints, lists and strings after their length.
 func (c *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(c.id))
-	b = binary.AppendUvarint(b, uint64(len(c.servers)))
-	for _, id := range c.servers {
-		b = binary.AppendUvarint(b, uint64(id))
-	}
+	b = appendIDs(b, c.servers)
 	b = binary.AppendVarint(b, int64(c.timing.Timeout))
 	b = binary.AppendVarint(b, int64(c.timing.Backoff))
 	b = append(c.rules.AppendState(b), flag(c.registers))
@@ -50,7 +47,16 @@ func (k *call) appendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(k.try))
 	b = binary.AppendUvarint(b, uint64(k.asked))
 	b = binary.AppendUvarint(b, uint64(k.hops))
-	return binary.AppendUvarint(b, uint64(k.rests))
+	b = binary.AppendUvarint(b, uint64(k.rests))
+	return appendIDs(b, k.failed)
+}
+
+func appendIDs(b []byte, ids []raft.ID) []byte {
+	b = binary.AppendUvarint(b, uint64(len(ids)))
+	for _, id := range ids {
+		b = binary.AppendUvarint(b, uint64(id))
+	}
+	return b
 }
 
 func appendString(b []byte, s string) []byte {

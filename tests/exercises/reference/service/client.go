@@ -24,6 +24,7 @@ type client struct {
 	seq     uint64 // the sequence number of op, the same for all retries
 	try     uint32
 	guess   int  // the server to try, as an index in servers
+	turn    int  // the last server that was tried without a hint
 	resting bool // waiting after a refusal, until the timer fires
 }
 
@@ -36,13 +37,14 @@ func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	case *kv.Invoke:
 		c.busy, c.op, c.try = true, ev.Op, 0
 		c.seq++
+		c.turn = c.guess
 		c.ask(out)
 	case *kv.ClientTimerFired:
 		if !c.busy {
 			return
 		}
 		if !c.resting { // no answer came
-			c.guess = (c.guess + 1) % len(c.servers)
+			c.moveOn()
 		}
 		c.ask(out)
 	case *kv.ClientDeliver:
@@ -54,6 +56,13 @@ func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 			c.guess = max(slices.Index(c.servers, guess), 0)
 		}
 	}
+}
+
+// moveOn gives the next server its turn. Hints do not change this order, so that a deposed leader
+// and its followers cannot keep the client from the other servers.
+func (c *client) moveOn() {
+	c.turn = (c.turn + 1) % len(c.servers)
+	c.guess = c.turn
 }
 
 // ask sends the operation to the server that is probably the leader.
@@ -80,11 +89,11 @@ func (c *client) reply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 		return
 	}
 	// After a refusal, the client waits for a short time. Otherwise two servers that refer to each
-	// other as leader would keep it busy.
-	if i := slices.Index(c.servers, r.Leader); r.Status == kv.NotLeader && i >= 0 {
+	// other as leader would keep it busy. It follows only one hint in a row.
+	if i := slices.Index(c.servers, r.Leader); r.Status == kv.NotLeader && i >= 0 && i != c.guess && c.guess == c.turn {
 		c.guess = i
-	} else if r.Status == kv.NotLeader {
-		c.guess = (c.guess + 1) % len(c.servers)
+	} else {
+		c.moveOn()
 	}
 	c.resting = true
 	out.Timers = append(out.Timers, kv.ClientTimer{Min: c.timing.Backoff, Max: c.timing.Backoff * 5 / 4})
@@ -98,7 +107,7 @@ func (c *client) Clone() kv.Client {
 
 // AppendState appends all state that can affect later steps.
 func (c *client) AppendState(b []byte) []byte {
-	return fmt.Appendf(b, "%d %v %v %v %q %d %d %d %v", c.id, c.servers, c.timing, c.busy, c.op, c.seq, c.try, c.guess, c.resting)
+	return fmt.Appendf(b, "%d %v %v %v %q %d %d %d %d %v", c.id, c.servers, c.timing, c.busy, c.op, c.seq, c.try, c.guess, c.turn, c.resting)
 }
 
 // Inspect reports the state of the client.
