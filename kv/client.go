@@ -39,6 +39,10 @@ type ClientStart struct {
 	Sessions bool
 	// Window is the maximum number of outstanding operations. 0 means 1.
 	Window int
+	// Nonce distinguishes this client from all others that had or have its ID. The client
+	// sends it as the Value of each [Register]. It may be empty: see
+	// [ServerStatus].ReusesSessions.
+	Nonce string
 }
 
 // ClientTiming holds the durations of a client's timers.

@@ -25,7 +25,8 @@
 // forever. It treats the operations of a second client with that ID as duplicates and
 // does not execute them, although it may answer [OK]. If clients register sessions
 // ([ServerStart].Sessions, [ClientStart].Sessions), an ID may be reused as soon as no
-// reply to the earlier client can arrive.
+// reply to the earlier client can arrive. Give each client its own [ClientStart].Nonce, so
+// that a delayed registration opens no second session.
 //
 // Requests: the service trusts the ClientID and the session in a request. Accept from
 // each client only its own ones, and no [Expire], which is for operators.

@@ -61,7 +61,7 @@ type Reply struct {
 	Value []byte
 	// Index is, with OK, the index of the operation's log entry. For a Get without an
 	// entry, it is the last index applied to the state that was read. For a Register, it
-	// is the new session. It is 0 if unknown.
+	// is the session. It is 0 if unknown.
 	Index raft.Index
 	// By is the read mode that answered a Get. It is ReadsByLease only if the leader held
 	// a lease.

@@ -25,7 +25,7 @@ const (
 	Put                    // sets the value of Key
 	Append                 // appends Value to the value of Key
 	// Register opens a session (dissertation 6.3). The client sends it on its own; users
-	// do not invoke it.
+	// do not invoke it. Its Value is [ClientStart].Nonce.
 	Register
 	// Expire ends the session Command.Session of the client Command.Client. An operator
 	// lets a leader propose it. No client sends it or waits for a reply, and its sequence

@@ -44,7 +44,8 @@ type ServerStart struct {
 	// identifies the session. A registration beyond the limit ends the least recently
 	// used session: the one whose last command or registration has the lowest index. A
 	// command of an ended session has no effect, and the reply is [Expired]. An [Expire]
-	// ends only the session that it names.
+	// ends only the session that it names. Clients retry registrations too: see
+	// [ServerStatus].ReusesSessions.
 	//
 	// 0 means that clients do not register. The service then identifies each client by
 	// its ClientID, from its first operation on and forever.
@@ -189,9 +190,14 @@ type ServerStatus struct {
 	Sessions []Session  // in increasing order of clients, or of IDs for registered sessions
 	// SessionLimit is the maximum number of sessions, or 0 if clients do not register.
 	SessionLimit int
-	Waiting      []Waiter // requests whose entry is not applied yet, in order of index
-	Reads        Reads    // read mode
-	Reading      []Reader // pending Gets without a log entry, oldest first
+	// ReusesSessions declares that a repeated [Register] opens no further session. It counts
+	// as a use of the existing one, which the reply names. A Register is repeated if a session
+	// has its client and its nonce. With an empty nonce, the session must also have had no
+	// operation yet, because a new client may have taken over the ID. The value is constant.
+	ReusesSessions bool
+	Waiting        []Waiter // requests whose entry is not applied yet, in order of index
+	Reads          Reads    // read mode
+	Reading        []Reader // pending Gets without a log entry, oldest first
 	// LogBytes is the size of the entries applied since the last snapshot, in bytes. At
 	// LogLimit, the server requests a compaction, or never if that is 0.
 	LogBytes, LogLimit int

@@ -32,6 +32,7 @@ type machine struct {
 
 	// Registered sessions:
 	registers bool
+	nonce     string
 	session   raft.Index // 0 if there is none
 	register  call       // busy during a registration
 }
@@ -80,7 +81,7 @@ func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 func (c *machine) start(ev *kv.ClientStart) {
 	*c = machine{
 		id: ev.ID, servers: slices.Clone(ev.Servers), timing: ev.Timing, rules: table.Without(ev.Without),
-		registers: ev.Sessions,
+		registers: ev.Sessions, nonce: ev.Nonce,
 	}
 	if ev.Window > 1 {
 		c.more = make([]call, ev.Window-1)
@@ -153,7 +154,7 @@ func (c *machine) invoke(op kv.Op, out *kv.ClientEffects) {
 func (c *machine) enroll(out *kv.ClientEffects) {
 	if !c.register.busy {
 		c.seq++
-		c.register = call{busy: true, op: kv.Op{Kind: kv.Register}, seq: c.seq}
+		c.register = call{busy: true, op: kv.Op{Kind: kv.Register, Value: c.nonce}, seq: c.seq}
 		c.ask(&c.register, out)
 	}
 }

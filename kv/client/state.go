@@ -32,6 +32,7 @@ func (c *machine) AppendState(b []byte) []byte {
 		b = c.more[i].appendState(b)
 	}
 	if c.registers {
+		b = appendString(b, c.nonce)
 		b = binary.AppendUvarint(b, uint64(c.session))
 		b = c.register.appendState(b)
 	}

@@ -4,6 +4,7 @@
 package server
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/kv"
@@ -105,7 +106,7 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	if s.sessions.limit > 0 && !s.admit(req, out) {
 		return
 	}
-	switch v, index := s.sessions.judge(s.rules, s.sessions.keyOf(req.Client, req.Session), req.Seq); {
+	switch v, index := s.sessions.judge(s.rules, req.Client, req.Session, req.Seq); {
 	case v == stale:
 		return // a delayed duplicate: the client has already received its reply
 	case v == repeated && op.Kind != kv.Get:
@@ -131,14 +132,13 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 // behind does not know the latest sessions yet.
 func (s *machine) admit(req *kv.Request, out *kv.ServerEffects) bool {
 	if req.Op.Kind != kv.Register {
-		s.sessions.use(s.rules, byRequest, req.Session, s.applied)
+		s.sessions.use(s.rules, byRequest, req.Client, req.Session, s.applied)
 		return true
 	}
 	if s.rules.On(registerThroughLog) {
 		return true
 	}
-	id := s.applied + 1
-	s.sessions.open(req.Client, id)
+	id, _ := s.sessions.open(req.Client, req.Op.Value, s.applied+1)
 	s.sessions.seen = true
 	out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Index: id})
 	return false
@@ -312,10 +312,11 @@ func (s *machine) answerEarly(c *view, at raft.Index, res *result, out *kv.Serve
 
 // result is the result of executing a command.
 type result struct {
-	value     []byte // of a Get
-	duplicate bool   // the operation had already taken effect
-	stale     bool   // in addition, the client no longer waits for it
-	expired   bool   // the session does not exist
+	value     []byte     // of a Get
+	session   raft.Index // of a Register
+	duplicate bool       // the operation had already taken effect
+	stale     bool       // in addition, the client no longer waits for it
+	expired   bool       // the session does not exist
 	// ended is the session that an Expire ended, or that a Register ended to make room.
 	// endedOf is its client.
 	ended   raft.Index
@@ -329,13 +330,13 @@ func (r *result) reply(w *waiter, index raft.Index, out *kv.ServerEffects) {
 	} else if !r.stale {
 		reply := out.NewReply()
 		reply.Client, reply.Seq, reply.Value = w.client, w.seq, r.value
-		reply.Index, reply.Duplicate = index, r.duplicate
+		reply.Index, reply.Duplicate = cmp.Or(r.session, index), r.duplicate
 	}
 }
 
 func (r *result) clear() {
 	r.value, r.duplicate, r.stale, r.expired = nil, false, false, false
-	r.ended, r.endedOf = 0, 0
+	r.session, r.ended, r.endedOf = 0, 0, 0
 }
 
 // perform executes a command, unless the session table shows that it has already taken
@@ -344,8 +345,8 @@ func (r *result) clear() {
 func (s *machine) perform(c *view, at raft.Index, res *result) {
 	if s.sessions.limit > 0 {
 		if c.kind == kv.Register {
-			ended := s.sessions.open(c.client, at)
-			res.ended, res.endedOf = raft.Index(ended.key), ended.client
+			id, ended := s.sessions.open(c.client, string(c.value), at)
+			res.session, res.ended, res.endedOf = id, raft.Index(ended.key), ended.client
 			return
 		}
 		if c.kind == kv.Expire {
@@ -353,7 +354,7 @@ func (s *machine) perform(c *view, at raft.Index, res *result) {
 			res.ended, res.endedOf = raft.Index(ended.key), ended.client
 			return
 		}
-		if !s.sessions.use(s.rules, byEntry, c.session, at) {
+		if !s.sessions.use(s.rules, byEntry, c.client, c.session, at) {
 			res.expired = true
 			return
 		}
@@ -364,7 +365,7 @@ func (s *machine) perform(c *view, at raft.Index, res *result) {
 	if !s.sessions.advance(c, at) {
 		v := fresh
 		if s.rules.On(dedupAtApply) {
-			v, _ = s.sessions.judge(s.rules, s.sessions.keyOf(c.client, c.session), c.seq)
+			v, _ = s.sessions.judge(s.rules, c.client, c.session, c.seq)
 		}
 		if v == stale || v == repeated && c.kind != kv.Get {
 			res.duplicate, res.stale = true, v == stale

@@ -27,6 +27,7 @@ type session struct {
 	// clients do not register.
 	key    uint64
 	client kv.ClientID
+	nonce  string     // of the registration
 	seq    uint64     // highest operation that took effect, 0 for none
 	index  raft.Index // log entry of that operation
 	// used is the index of the last entry that used the session. It is set only with a
@@ -75,13 +76,13 @@ func (t *sessions) find(key uint64) (at int, found bool) {
 
 // judge returns the state of an operation. For a repeated one, it also returns the index
 // of the entry that took effect.
-func (t *sessions) judge(rules raft.RuleSet, key, seq uint64) (verdict, raft.Index) {
+func (t *sessions) judge(rules raft.RuleSet, client kv.ClientID, session raft.Index, seq uint64) (verdict, raft.Index) {
 	if !rules.On(sessionTable) {
 		return fresh, 0
 	}
-	at, found := t.find(key)
+	at, found := t.find(t.keyOf(client, session))
 	switch {
-	case !found || seq > t.list[at].seq:
+	case !found || t.list[at].client != client || seq > t.list[at].seq:
 		return fresh, 0
 	case seq == t.list[at].seq:
 		return repeated, t.list[at].index
@@ -153,9 +154,16 @@ func (s *session) keep(rules raft.RuleSet, c *view, index raft.Index) {
 	s.kept = slices.Delete(s.kept, 0, answered)
 }
 
-// open adds the session that the entry at index registers. If the table is full, it
-// removes and returns the least recently used session.
-func (t *sessions) open(client kv.ClientID, index raft.Index) (ended session) {
+// open returns the session for the registration at index: the existing one if the
+// registration is repeated (see kv.ServerStatus.ReusesSessions), or else a new one. If the
+// table has no room for it, open removes and returns the least recently used session.
+func (t *sessions) open(client kv.ClientID, nonce string, index raft.Index) (id raft.Index, ended session) {
+	for i := range t.list {
+		if s := &t.list[i]; s.client == client && s.nonce == nonce && (nonce != "" || s.seq == 0) {
+			s.used = index
+			return raft.Index(s.key), ended
+		}
+	}
 	if len(t.list) > 0 && len(t.list) >= t.limit {
 		oldest := 0
 		for i := range t.list {
@@ -167,9 +175,9 @@ func (t *sessions) open(client kv.ClientID, index raft.Index) (ended session) {
 		t.list = slices.Delete(t.list, oldest, oldest+1)
 	}
 	if at, found := t.find(uint64(index)); !found {
-		t.list = slices.Insert(t.list, at, session{key: uint64(index), client: client, used: index})
+		t.list = slices.Insert(t.list, at, session{key: uint64(index), client: client, nonce: nonce, used: index})
 	}
-	return ended
+	return index, ended
 }
 
 // end removes and returns a session, if it exists.
@@ -181,12 +189,13 @@ func (t *sessions) end(session raft.Index) (ended session) {
 	return ended
 }
 
-// use records that a command used a session at an index. It returns false if the session
-// does not exist. Only log entries count as use. The requests that a server receives, and
-// the time at which it does, differ between servers, which would then end different
+// use records that a command used a session at an index. It returns false if the client
+// has no such session. Only log entries count as use. The requests that a server receives,
+// and the time at which it does, differ between servers, which would then end different
 // sessions.
-func (t *sessions) use(rules raft.RuleSet, by usage, session raft.Index, index raft.Index) bool {
+func (t *sessions) use(rules raft.RuleSet, by usage, client kv.ClientID, session, index raft.Index) bool {
 	at, found := t.find(uint64(session))
+	found = found && t.list[at].client == client
 	if found && (by == byEntry) == rules.On(expireThroughLog) {
 		t.list[at].used = index
 		t.seen = t.seen || by == byRequest
@@ -210,24 +219,30 @@ func (t *sessions) clone() sessions {
 	return c
 }
 
-// plain reports whether a single sequence number for each client describes the whole
-// table.
-func (t *sessions) plain() bool {
-	return !slices.ContainsFunc(t.list, func(s session) bool {
-		return s.lowest != 0 || s.used != 0 || s.key != uint64(s.client)
-	})
+// format returns the shortest format of a snapshot that can hold the table.
+func (t *sessions) format() byte {
+	format := byte(shortSessions)
+	for i := range t.list {
+		switch s := &t.list[i]; {
+		case s.nonce != "":
+			return nonceSessions
+		case s.lowest != 0 || s.used != 0 || s.key != uint64(s.client):
+			format = fullSessions
+		}
+	}
+	return format
 }
 
-// appendState appends the table, in the short form if it is plain.
+// appendState appends the table, in its shortest format.
 func (t *sessions) appendState(b []byte) []byte {
-	plain := t.plain()
+	format := t.format()
 	b = binary.AppendUvarint(b, uint64(len(t.list)))
 	for i := range t.list {
 		s := &t.list[i]
 		b = binary.AppendUvarint(b, s.key)
 		b = binary.AppendUvarint(b, s.seq)
 		b = binary.AppendUvarint(b, uint64(s.index))
-		if plain {
+		if format == shortSessions {
 			continue
 		}
 		b = binary.AppendUvarint(b, uint64(s.client))
@@ -237,6 +252,9 @@ func (t *sessions) appendState(b []byte) []byte {
 		for _, a := range s.kept {
 			b = binary.AppendUvarint(b, a.seq)
 			b = binary.AppendUvarint(b, uint64(a.index))
+		}
+		if format == nonceSessions {
+			b = append(binary.AppendUvarint(b, uint64(len(s.nonce))), s.nonce...)
 		}
 	}
 	return b

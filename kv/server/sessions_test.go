@@ -187,3 +187,39 @@ func TestAnEntryEndsASession(t *testing.T) {
 		t.Errorf("sessions %+v, want that of c1 as it was", st.Sessions)
 	}
 }
+
+func TestRepeatedRegistrationOpensOneSession(t *testing.T) {
+	for _, c := range []struct {
+		name, first, second string // the last two are nonces
+		used                bool
+		want                raft.Index
+	}{
+		{"retry", "a", "a", false, 2},
+		{"retry without a nonce", "", "", false, 2},
+		{"delayed retry", "a", "a", true, 2},
+		{"another client with the ID", "a", "b", false, 4},
+		{"reused ID without a nonce", "", "", true, 4},
+	} {
+		register := func(nonce string) kv.Command { return command(2, 1, kv.Op{Kind: kv.Register, Value: nonce}) }
+		third := in(1, command(1, 2, get("x")))
+		if c.used {
+			third = in(2, command(2, 2, get("x")))
+		}
+		r := newSessionRig(t, 2)
+		r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, register(c.first)), entry(3, 1, third))
+		r.step(&kv.Restored{Index: 3, State: r.s.(*machine).appendSnapshot(nil)})
+		out := r.apply(r.accept(register(c.second), 4, 1))
+		r.wantReplies(c.name, replies(out), kv.Reply{Client: 2, Seq: 1, Index: c.want})
+		if ended := out.Performed[0].Ended; (ended == 0) != (c.want == 2) {
+			t.Errorf("%s ends session %d", c.name, ended)
+		}
+	}
+}
+
+func TestSessionOfAnotherClientIsRefused(t *testing.T) {
+	r := newSessionRig(t, 2)
+	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, in(1, command(1, 2, put("x", "a")))))
+	out := r.apply(r.accept(in(1, command(2, 2, put("x", "b"))), 3, 1))
+	r.wantReplies("put", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
+	r.wantValue("x", "a")
+}

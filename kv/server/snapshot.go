@@ -52,10 +52,10 @@ func (s *machine) restore(ev *kv.Restored, out *kv.ServerEffects) {
 }
 
 const (
-	// The first byte is the format. The short form is for a plain session table, so that
-	// a snapshot with few clients stays small.
-	shortSessions = 1
-	fullSessions  = 2
+	// The first byte is the format. The shorter ones keep a snapshot with few clients small.
+	shortSessions = 1 // one sequence number for each client
+	fullSessions  = 2 // also registered sessions and windows
+	nonceSessions = 3 // also nonces
 	checksumSize  = 4 // at the end
 )
 
@@ -66,11 +66,7 @@ func (s *machine) appendSnapshot(b []byte) []byte {
 	if !s.rules.On(sessionsInSnapshot) {
 		table = new(sessions)
 	}
-	if table.plain() {
-		b = append(b, shortSessions)
-	} else {
-		b = append(b, fullSessions)
-	}
+	b = append(b, table.format())
 	b = s.store.appendState(b)
 	b = table.appendState(b)
 	return binary.LittleEndian.AppendUint32(b, crc32.ChecksumIEEE(b[at:]))
@@ -87,18 +83,18 @@ func readSnapshot(b []byte) (store, sessions, error) {
 	if got, want := crc32.ChecksumIEEE(body), binary.LittleEndian.Uint32(b[len(body):]); got != want {
 		return store{}, sessions{}, fmt.Errorf("snapshot: the checksum of its %d bytes is %08x, it says %08x: it is damaged", len(body), got, want)
 	}
-	if body[0] != shortSessions && body[0] != fullSessions {
-		return store{}, sessions{}, fmt.Errorf("snapshot: it is of format %d, this server reads formats %d and %d", body[0], shortSessions, fullSessions)
+	if body[0] < shortSessions || body[0] > nonceSessions {
+		return store{}, sessions{}, fmt.Errorf("snapshot: it is of format %d, this server reads formats %d to %d", body[0], shortSessions, nonceSessions)
 	}
 	st, rest, err := readStore(body[1:])
 	if err != nil {
 		return store{}, sessions{}, err
 	}
-	ss, rest, err := readSessions(rest, body[0] == fullSessions)
+	ss, rest, err := readSessions(rest, body[0])
 	if err != nil {
 		return store{}, sessions{}, err
 	}
-	if body[0] == fullSessions && ss.plain() {
+	if body[0] != ss.format() {
 		return store{}, sessions{}, errors.New("snapshot: its sessions are written in full, though they fit the short form")
 	}
 	if len(rest) > 0 {
@@ -144,9 +140,9 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 	return s, b, nil
 }
 
-// readSessions decodes the result of sessions.appendState, in the full or the short form.
-func readSessions(b []byte, full bool) (t sessions, rest []byte, err error) {
-	fields := 3
+// readSessions decodes the result of sessions.appendState.
+func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
+	fields, full := 3, format != shortSessions
 	if full {
 		fields = 7
 	}
@@ -177,6 +173,13 @@ func readSessions(b []byte, full bool) (t sessions, rest []byte, err error) {
 		}
 		if s.kept, b, err = readAnswers(b, f[6], &s); err != nil {
 			return t, b, err
+		}
+		if format == nonceSessions {
+			nonce, more, ok := take(b)
+			if !ok {
+				return t, b, fmt.Errorf("snapshot: the nonce of session %d is cut short", s.key)
+			}
+			s.nonce, b = string(nonce), more
 		}
 		t.list[i] = s
 	}

@@ -130,7 +130,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		}
 	}
 	for _, tc := range []struct{ name, body, want string }{
-		{"another format", "\x03\x00\x00", "format 3"},
+		{"another format", "\x04\x00\x00", "format 4"},
 		{"full for nothing", "\x02\x00\x00", "short form"},
 		{"answers cut short", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x05", "can hold"},
 		{"answer below the lowest", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x02\x01", "out of order"},

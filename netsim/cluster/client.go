@@ -133,6 +133,7 @@ func (w *World) startClient(c *client) {
 	w.stepClient(c, &kv.ClientStart{
 		ID: c.id, Servers: w.serverIDs(), Timing: kv.DefaultClientTiming, Without: w.off(),
 		Sessions: w.cfg.Sessions > 0, Window: w.window(),
+		Nonce: "1", // an ID has only one client in a run
 	})
 }
 

@@ -67,6 +67,12 @@ func (w *World) start(s *server) {
 	s.lastSave, s.durable, s.told = 0, 0, 0
 	s.lastBase, s.lastLog = s.disk.base(), s.disk.last()
 	w.runServer(s, &kv.ServerStart{ID: s.id, Without: w.off(), LogLimit: w.cfg.Snapshot, Reads: w.reads, Sessions: w.cfg.Sessions})
+	if w.cfg.Sessions > 0 && s.up {
+		var st kv.ServerStatus
+		if s.kv.Inspect(&st); st.ReusesSessions {
+			w.judge.ReusesSessions()
+		}
+	}
 	w.startRaft(s, &raft.Start{
 		ID: s.id, Servers: script.FirstServers(w.cfg.Servers), Timing: w.cfg.Timing,
 		Limits: raft.Limits{Chunk: chunkOf(w.cfg.Snapshot), Uncommitted: w.cfg.Uncommitted},

@@ -123,7 +123,7 @@ func (j *Judge) perform(id raft.ID, e *raft.Entry, data uint64) {
 func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 	cmd, err := kv.DecodeCommand(e.Data)
 	if err == nil && cmd.Op.Kind == kv.Register {
-		j.sessions.open(j.cfg.Sessions, e.Index)
+		j.sessions.open(j.cfg.Sessions, &cmd, e.Index)
 		return
 	}
 	if err == nil && cmd.Op.Kind == kv.Expire {

@@ -16,18 +16,27 @@ import (
 
 // sessions is the judge's session table.
 type sessions struct {
-	list []sessionUse // by increasing id
+	reuses bool         // see kv.ServerStatus.ReusesSessions
+	list   []sessionUse // by increasing id
 	// expired contains the indices of commands with an ended session, in increasing
 	// order.
 	expired []raft.Index
 }
 
 // sessionUse is a session and the index of the last entry that used it.
-type sessionUse struct{ id, used raft.Index }
+type sessionUse struct {
+	id, used raft.Index
+	client   kv.ClientID
+	nonce    string
+	active   bool // it has had an operation
+}
+
+// ReusesSessions makes the judge expect the rule of [kv.ServerStatus].ReusesSessions.
+func (j *Judge) ReusesSessions() { j.sessions.reuses = true }
 
 func (t *sessions) clone() sessions {
 	// expired only grows.
-	return sessions{list: slices.Clone(t.list), expired: slices.Clip(t.expired)}
+	return sessions{reuses: t.reuses, list: slices.Clone(t.list), expired: slices.Clip(t.expired)}
 }
 
 func (t *sessions) has(id raft.Index) bool {
@@ -36,15 +45,22 @@ func (t *sessions) has(id raft.Index) bool {
 
 // open adds the session that an entry registers. If the table is full, the least recently
 // used session ends.
-func (t *sessions) open(limit int, index raft.Index) {
+func (t *sessions) open(limit int, c *kv.Command, index raft.Index) {
 	if limit == 0 {
+		return
+	}
+	repeated := slices.IndexFunc(t.list, func(s sessionUse) bool {
+		return s.client == c.Client && s.nonce == c.Op.Value && !(s.nonce == "" && s.active)
+	})
+	if t.reuses && repeated >= 0 {
+		t.list[repeated].used = index
 		return
 	}
 	if len(t.list) >= limit {
 		oldest := slices.MinFunc(t.list, func(a, b sessionUse) int { return int(a.used) - int(b.used) })
 		t.list = slices.DeleteFunc(t.list, func(s sessionUse) bool { return s.id == oldest.id })
 	}
-	t.list = append(t.list, sessionUse{index, index})
+	t.list = append(t.list, sessionUse{id: index, used: index, client: c.Client, nonce: c.Op.Value})
 }
 
 // end ends a session because of an Expire entry.
@@ -57,7 +73,7 @@ func (t *sessions) end(id raft.Index) {
 func (t *sessions) use(id, index raft.Index) bool {
 	for i := range t.list {
 		if t.list[i].id == id {
-			t.list[i].used = index
+			t.list[i].used, t.list[i].active = index, true
 			return true
 		}
 	}
