@@ -32,13 +32,19 @@ type Start struct {
 
 // Deliver hands over a message. Messages can be delayed, duplicated and reordered.
 type Deliver struct {
-	From ID
-	Msg  Message
+	From     ID
+	Msg      Message
+	DiskFull bool // see [TimerFired]
 }
 
 // TimerFired reports that the timer with this key expired. A timer that was replaced or
 // cancelled does not fire.
-type TimerFired struct{ Key TimerKey }
+type TimerFired struct {
+	Key TimerKey
+	// DiskFull is true while the disk refuses writes and the driver keeps the Saves for later.
+	// It is false for a disk that is only slow. A machine may ignore it.
+	DiskFull bool
+}
 
 // Saved reports that all Saves up to and including Seq are durable. There is no report if
 // all of them are Quiet (see [Save]).

@@ -37,6 +37,8 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 			n.add(NoteStepDown, s.id, st.Term, "%s steps down as %s of term %d: it has seen term %d", name(s.id), was, term, st.Term)
 		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.id) && st.ConfigIndex <= st.Commit:
 			n.add(NoteStepDown, s.id, st.Term, "%s steps down because it is no longer a voter", name(s.id))
+		case st.Leader == raft.None && n.w.sim.Full(s.node):
+			n.add(NoteStepDown, s.id, st.Term, "%s steps down: its disk is full, and the servers that reply are no majority", name(s.id))
 		case st.Leader == raft.None && raft.TimerKey(n.w.happening.Key) == raft.TimerHeartbeat: // it counts heartbeats
 			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority and steps down", name(s.id))
 		case st.Leader == raft.None:

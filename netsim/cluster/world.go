@@ -383,7 +383,7 @@ func (w *World) react(ev *netsim.Event) {
 		switch {
 		case ev.Node <= script.MaxServers:
 			s := &w.servers[ev.Node-1]
-			w.evTimer.Key = raft.TimerKey(ev.Key)
+			w.evTimer.Key, w.evTimer.DiskFull = raft.TimerKey(ev.Key), w.sim.Full(s.node)
 			s.waited = ev.Waited
 			w.takeRaft(s, &w.evTimer)
 		case ev.Node == operator:
@@ -439,7 +439,7 @@ func (w *World) deliver(ev *netsim.Event) {
 
 // hear delivers a Raft message to a node.
 func (w *World) hear(s *server, from raft.ID, m raft.Message) {
-	w.evDeliver.From, w.evDeliver.Msg = from, m
+	w.evDeliver.From, w.evDeliver.Msg, w.evDeliver.DiskFull = from, m, w.sim.Full(s.node)
 	w.obs.delivering(s, from, m)
 	w.takeRaft(s, &w.evDeliver)
 	w.obs.delivered(s, from, m)

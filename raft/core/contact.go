@@ -48,8 +48,14 @@ func (n *Node) answered(from int, term raft.Term, round uint64, out *raft.Effect
 // askQuorum checks that a quorum still replies: "a leader steps down if an election
 // timeout elapses without a successful round of heartbeats to a majority of its cluster"
 // (dissertation, 6.2). Its clients then look for another leader.
-func (n *Node) askQuorum(out *raft.Effects) {
-	active := uint32(1) << n.self
+//
+// Only servers that can store entries count. Otherwise a leader that cannot commit would
+// keep its followers from electing one that can. A single voter has no such successor.
+func (n *Node) askQuorum(diskFull bool, out *raft.Effects) {
+	active := only(n.self)
+	if diskFull && n.disk.done < n.disk.last && !n.isQuorum(active) {
+		active = 0
+	}
 	for i := range n.peers {
 		p := &n.peers[i]
 		if p.active {
@@ -62,6 +68,17 @@ func (n *Node) askQuorum(out *raft.Effects) {
 		return
 	}
 	n.setQuorumTimer(out)
+}
+
+// withhold makes the replies of a follower with a full disk wait for all its Saves, so that
+// its leader does not count it towards a quorum.
+func (n *Node) withhold(replies []raft.Send) {
+	if n.role != raft.Follower {
+		return
+	}
+	for i := range replies {
+		replies[i].After = n.after(n.disk.last)
+	}
 }
 
 func (n *Node) setQuorumTimer(out *raft.Effects) {

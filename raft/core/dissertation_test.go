@@ -219,3 +219,25 @@ func TestDissertation641ARestartedServerAbstains(t *testing.T) {
 		t.Errorf("a minimum election timeout later: %s", answer(n))
 	}
 }
+
+func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
+	for _, c := range []struct {
+		full    bool
+		replies raft.ID
+		want    raft.Role
+	}{{false, 1, raft.Leader}, {true, 2, raft.Leader}, {true, 1, raft.Follower}} {
+		b := newBench(3)
+		n := b.elect(1)
+		b.fire(n, raft.TimerQuorum)
+		b.propose(n, 1) // its write never ends
+		for range 10 {
+			for id := range c.replies {
+				b.give(n, 2+id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
+			}
+			b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: c.full})
+		}
+		if n.st.Role != c.want {
+			t.Errorf("%+v: S1 is %v", c, n.st.Role)
+		}
+	}
+}

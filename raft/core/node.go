@@ -91,7 +91,11 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	}
 	switch ev := ev.(type) {
 	case *raft.Deliver:
+		sent := len(out.Sends)
 		n.deliver(ev, out)
+		if ev.DiskFull {
+			n.withhold(out.Sends[sent:])
+		}
 	case *raft.Saved:
 		n.saved(ev.Seq, out)
 	default:
@@ -126,7 +130,7 @@ func (n *Node) rarer(ev raft.Event, out *raft.Effects) {
 		case ev.Key == raft.TimerHeartbeat && n.role == raft.Leader:
 			n.heartbeat(out)
 		case ev.Key == raft.TimerQuorum && n.role == raft.Leader:
-			n.askQuorum(out)
+			n.askQuorum(ev.DiskFull, out)
 		case ev.Key == raft.TimerStickiness:
 			n.heard = false
 		case ev.Key == raft.TimerLeaseA || ev.Key == raft.TimerLeaseB:

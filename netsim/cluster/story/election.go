@@ -139,7 +139,7 @@ func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, ol
 	case old == raft.Candidate && s.Raft.Leader != raft.None:
 		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s accepts %s as leader", name, upper(s.Raft.Leader)))
 	case r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
-		t.tell(r, Stopped, s.ID, name+" steps down: it has not heard from a majority")
+		t.tell(r, Stopped, s.ID, name+" steps down: it has not heard from a majority that can store entries")
 	default:
 		t.tell(r, Stopped, s.ID, name+" steps down")
 	}

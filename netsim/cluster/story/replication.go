@@ -142,7 +142,7 @@ func (p *replication) circumstances(t *Teller, r *netsim.Record) {
 		case now.leads > old.leads:
 			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", upper(s.ID), now.leads))
 		case now.leads < old.leads && r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" steps down: it has not heard from a majority")
+			t.tell(r, Stopped, s.ID, upper(s.ID)+" steps down: it has not heard from a majority that can store entries")
 		case now.leads < old.leads:
 			t.tell(r, Stopped, s.ID, upper(s.ID)+" steps down")
 		}
