@@ -10,11 +10,11 @@ import (
 
 // arrangeBands finds the sides of a partition and the bands between them. Each run of neighbours on
 // the ring that is outside the main side gets a band between it and the other servers.
-func (f *Frame) arrangeBands(g *Geometry, cuts *cutTable) {
-	s, n := f.scratch(), len(g.servers)
-	s.bands, s.bandPoints = s.bands[:0], s.bandPoints[:0]
-	main := f.findSides(g, cuts)
-	if len(s.sides) < 2 {
+func (st *stage) arrangeBands(g *Geometry, cuts *cutTable) {
+	n := len(g.servers)
+	st.mem.bands, st.mem.bandPoints = st.mem.bands[:0], st.mem.bandPoints[:0]
+	main := st.findSides(g, cuts)
+	if len(st.mem.sides) < 2 {
 		return
 	}
 	sideAt := func(i int) int { return g.servers[(i+n)%n].side }
@@ -29,15 +29,15 @@ func (f *Frame) arrangeBands(g *Geometry, cuts *cutTable) {
 		if sideAt(i) == main {
 			continue
 		}
-		start := len(s.bandPoints)
-		s.bandPoints = g.appendBand(s.bandPoints, i, j-i, sideAt(i-1) == main, sideAt(j) == main)
-		s.bands = append(s.bands, s.bandPoints[start:])
+		start := len(st.mem.bandPoints)
+		st.mem.bandPoints = g.appendBand(st.mem.bandPoints, i, j-i, sideAt(i-1) == main, sideAt(j) == main)
+		st.mem.bands = append(st.mem.bands, st.mem.bandPoints[start:])
 		for k := i; k < j; k++ {
-			g.servers[k%n].band = s.bandPoints[start:]
+			g.servers[k%n].band = st.mem.bandPoints[start:]
 		}
 	}
-	if len(s.bands) == 1 { // several long bands would cross and suggest more sides
-		band := s.bands[0]
+	if len(st.mem.bands) == 1 { // several long bands would cross and suggest more sides
+		band := st.mem.bands[0]
 		last := len(band) - 1
 		band[0], band[last] = g.extended(band[1], band[0]), g.extended(band[last-1], band[last])
 	}
@@ -94,24 +94,24 @@ const bandRed = 0.26
 
 // bands draws each band as strokes that get narrower and redder. The strokes are opaque, so that
 // bands merge where they meet.
-func (f *Frame) bands(g *Geometry) {
-	th, width := f.theme(), g.bandWidth()
+func (st *stage) bands(g *Geometry) {
+	th, width := st.theme, g.bandWidth()
 	strokes := min(int(width/4), 12)
 	for i := range strokes {
 		t := float32(i+1) / float32(strokes)
 		color := th.Background.Mix(th.Danger, bandRed*t*t*(3-2*t))
-		for _, band := range f.scratch().bands {
-			f.List.RoundLine(color, width*(1.05-0.8*t), band...)
+		for _, band := range st.mem.bands {
+			st.List.RoundLine(color, width*(1.05-0.8*t), band...)
 		}
 	}
 }
 
 // bridge clears a gap in each band that the open link from p to q crosses. It reports whether there
 // is such a band.
-func (f *Frame) bridge(g *Geometry, p, q draw.Point) bool {
-	for _, band := range f.scratch().bands {
+func (st *stage) bridge(g *Geometry, p, q draw.Point) bool {
+	for _, band := range st.mem.bands {
 		if _, ok := crossing(p, q, band); ok {
-			f.List.Line(f.theme().Background, max(g.Radius*0.25, 4), p, q)
+			st.List.Line(st.theme.Background, max(g.Radius*0.25, 4), p, q)
 			return true
 		}
 	}

@@ -53,13 +53,13 @@ func TestHowLongAPartitionLastsLiesOnNoMark(t *testing.T) {
 			for _, r := range append(before, after...) {
 				for i := range f.v.Lost {
 					p, _, _ := g.MessagePos(&f.v.Lost[i], f.v.Now)
-					if !r.Intersect(around(p, 12*fr.unit(g), g.Area)).Empty() {
+					if !r.Intersect(around(p, 12*fr.stage().unit(g), g.Area)).Empty() {
 						t.Errorf("%v, %v | %v: the text at %v lies on the cross at %v", size, in, out, r, p)
 					}
 				}
 				for i := range f.v.InFlight {
 					p, _, _ := g.MessagePos(&f.v.InFlight[i], f.v.Now)
-					if !r.Intersect(around(p, 12*fr.unit(g), g.Area)).Empty() {
+					if !r.Intersect(around(p, 12*fr.stage().unit(g), g.Area)).Empty() {
 						t.Errorf("%v, %v | %v: the text at %v lies on the message at %v", size, in, out, r, p)
 					}
 				}

@@ -8,8 +8,8 @@ func TestEntriesWithDifferentCommandsAreNotTheSame(t *testing.T) {
 		v.log(1, log("1:x=a"), 0)
 		v.log(2, log(other), 0)
 		f := Frame{View: &v.v}
-		f.describeCell(v.server(1), 1)
-		if rows := f.scratch().rows; rows[len(rows)-1].value != want {
+		f.inspector().describeCell(v.server(1), 1)
+		if rows := f.Scratch.inspector.rows; rows[len(rows)-1].value != want {
 			t.Errorf("%s: got %q, want %q", other, rows[len(rows)-1].value, want)
 		}
 	}

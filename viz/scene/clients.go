@@ -14,8 +14,8 @@ import (
 // both ways is a red line that ends at a bar. It draws no other cuts of clients, because a
 // partition cuts many links that no client uses. A client that is selected or under the pointer
 // shows all its cuts.
-func (f *Frame) clientLinks(g *Geometry) {
-	th, v := f.theme(), f.View
+func (st *stage) clientLinks(g *Geometry) {
+	th, v := st.theme, st.View
 	for i := range v.Clients {
 		c := &v.Clients[i]
 		if !c.Busy || c.Server == raft.None || c.Resting || g.slide {
@@ -25,7 +25,7 @@ func (f *Frame) clientLinks(g *Geometry) {
 		if !ok || cutOf(v, script.Endpoint{Client: c.ID}, script.Endpoint{Server: c.Server}) != nil {
 			continue
 		}
-		f.List.DashedLine(th.Dim.Fade(faintDim), 1, 1.5, 4.5, p, q)
+		st.List.DashedLine(th.Dim.Fade(faintDim), 1, 1.5, 4.5, p, q)
 	}
 	for i := range v.Network.Cuts {
 		c := &v.Network.Cuts[i]
@@ -33,114 +33,109 @@ func (f *Frame) clientLinks(g *Geometry) {
 			continue
 		}
 		p, q, ok := g.Lane(c.From, c.To)
-		if !ok || g.slide && cutOf(v, c.To, c.From) != nil || !f.cutMatters(c.From, c.To) {
+		if !ok || g.slide && cutOf(v, c.To, c.From) != nil || !st.cutMatters(c.From, c.To) {
 			continue
 		}
 		if cutOf(v, c.To, c.From) != nil {
 			if c.From.Server == raft.None {
 				end := g.clearOf(mix(p, q, 0.5), direction(p, q), g.Radius*1.4) // where requests are lost
-				f.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, end)
-				f.cutMark(end, direction(p, q), max(5*f.unit(g), 4))
+				st.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, end)
+				st.cutMark(end, direction(p, q), max(5*st.unit(g), 4))
 			}
 			continue
 		}
-		f.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, q)
+		st.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, q)
 		// The mark is near the client, where the links of different clients are apart.
 		at := 0.16 + 0.05*float32((c.From.Server+c.To.Server)%8)
 		if c.From.Server != raft.None {
 			at = 1 - at
 		}
-		f.cutMark(mix(p, q, at), direction(p, q), max(5*f.unit(g), 4))
+		st.cutMark(mix(p, q, at), direction(p, q), max(5*st.unit(g), 4))
 	}
 }
 
 // cutMatters reports whether a cut between a client and a server is drawn.
-func (f *Frame) cutMatters(a, b script.Endpoint) bool {
+func (st *stage) cutMatters(a, b script.Endpoint) bool {
 	client, server := a.Client, b.Server
 	if a.Server != raft.None {
 		client, server = b.Client, a.Server
 	}
 	me := ThingClient(client)
-	if f.Options.Selected == me || f.Options.Hover == me {
+	if st.picked(me) {
 		return true
 	}
-	c := f.View.Client(client)
+	c := st.View.Client(client)
 	return c != nil && c.Busy && !c.Resting && c.Server == server
 }
 
-func (f *Frame) clients(g *Geometry) {
-	th, s := f.theme(), f.scratch()
+func (st *stage) clients(g *Geometry) {
 	if len(g.clients) == 0 {
 		return
 	}
-	if !f.Options.Narrow {
-		f.head(g.clientHead, "CLIENTS")
+	if !st.Options.Narrow {
+		st.head(g.clientHead, "CLIENTS")
 	}
 	for i := range g.clients {
-		c, r := &f.View.Clients[i], g.clients[i].rect
+		c, r := &st.View.Clients[i], g.clients[i].rect
 		me := ThingClient(c.ID)
-		selected, hover := f.Options.Selected == me, f.Options.Hover == me
-		stroke, width := th.Line, float32(1.25)
+		selected, hover := st.Options.Selected == me, st.Options.Hover == me
+		stroke, width := st.theme.Line, float32(1.25)
 		switch {
 		case selected:
-			stroke, width = th.Accent, 2
+			stroke, width = st.theme.Accent, 2
 		case c.Busy && c.Try > 1:
-			stroke = th.Warning
+			stroke = st.theme.Warning
 		case hover:
-			stroke = th.Accent.Fade(0.6)
+			stroke = st.theme.Accent.Fade(0.6)
 		}
-		f.List.Box(r, 6, th.Panel, stroke, width)
+		st.List.Box(r, 6, st.theme.Panel, stroke, width)
 		switch {
 		case g.Cards == cards:
-			f.card(c, r)
+			st.card(c, r)
 		case g.Cards == lines:
-			f.cardLine(c, r)
+			st.cardLine(c, r)
 		default:
-			f.chip(c, r)
+			st.chip(c, r)
 		}
-		f.causeBox(me, r, 6)
-		f.addThing(me, ui.Node{
-			ID: s.texts.begin().str("client/").num(uint64(c.ID)).end(), Role: ui.RoleImage,
-			Label: s.texts.begin().str("Client ").client(c.ID).end(), Value: f.ClientWords(c),
-			Rect: r, Focusable: true, Selected: selected,
-		})
+		st.causeBox(me, r, 6)
+		st.clientNode(c, r)
 	}
 	if g.overflow > 0 {
 		last := g.clients[len(g.clients)-1].rect
-		at := draw.Point{X: last.X + last.W + f.pt(6), Y: last.Y + last.H/2}
-		if at.X+f.pt(28) > g.clientHead.X+f.pt(158) {
-			at = draw.Point{X: g.clients[0].rect.X, Y: last.Y + last.H + f.pt(14)}
+		at := draw.Point{X: last.X + last.W + st.pt(6), Y: last.Y + last.H/2}
+		if at.X+st.pt(28) > g.clientHead.X+st.pt(158) {
+			at = draw.Point{X: g.clients[0].rect.X, Y: last.Y + last.H + st.pt(14)}
 		}
-		f.text(at, s.texts.begin().str("+").num(uint64(g.overflow)).end(), draw.Sans, sizeLabel, draw.Left, th.Dim)
+		st.text(at, st.texts.begin().str("+").num(uint64(g.overflow)).end(), draw.Sans, sizeLabel, draw.Left, st.theme.Dim)
 	}
 }
 
 // card draws a client in two lines: its operation and the state of its request.
-func (f *Frame) card(c *cluster.ClientView, r draw.Rect) {
-	th, t := f.theme(), &f.scratch().texts
+func (st *stage) card(c *cluster.ClientView, r draw.Rect) {
+	th, t := st.theme, &st.texts
 	y1, y2 := r.Y+r.H*0.33, r.Y+r.H*0.7
-	x, right := r.X+f.pt(10), r.X+r.W-f.pt(8)
+	x, right := r.X+st.pt(10), r.X+r.W-st.pt(8)
 	name := t.begin().client(c.ID).end()
-	f.text(draw.Point{X: x, Y: y1}, name, draw.SansBold, sizeNote, draw.Left, th.Text)
-	x += f.pt(27)
+	st.text(draw.Point{X: x, Y: y1}, name, draw.SansBold, sizeNote, draw.Left, th.Text)
+	x += st.pt(27)
 	if more := besides(c); more > 0 {
 		queued := t.begin().str("+").num(uint64(more)).end()
-		w := f.width(queued, draw.Sans, sizeSmall)
-		f.List.Rect(draw.Rect{X: right - w - f.pt(6), Y: y1 - f.pt(7), W: w + f.pt(6), H: f.pt(14)}, f.pt(4), th.Raised)
-		f.text(draw.Point{X: right - f.pt(3), Y: y1}, queued, draw.Sans, sizeSmall, draw.Right, th.Dim)
-		right -= w + f.pt(10)
+		w := st.width(queued, draw.Sans, sizeSmall)
+		st.List.Rect(draw.Rect{X: right - w - st.pt(6), Y: y1 - st.pt(7), W: w + st.pt(6), H: st.pt(14)}, st.pt(4), th.Raised)
+		st.text(draw.Point{X: right - st.pt(3), Y: y1}, queued, draw.Sans, sizeSmall, draw.Right, th.Dim)
+		right -= w + st.pt(10)
 	}
 	top, color := "idle", th.Dim
 	if c.Busy {
 		top, color = t.begin().op(&c.Op).end(), th.Text
 	}
-	f.text(draw.Point{X: x, Y: y1}, f.fit(top, draw.Sans, sizeNote, right-x), draw.Sans, sizeNote, draw.Left, color)
+	st.text(draw.Point{X: x, Y: y1}, st.fit(top, draw.Sans, sizeNote, right-x), draw.Sans, sizeNote, draw.Left, color)
 
-	right = r.X + r.W - f.pt(8)
+	right = r.X + r.W - st.pt(8)
 	color = th.Dim
 	if c.Busy && c.Try > 1 {
-		f.retry(draw.Point{X: right - f.pt(5), Y: y2}, f.pt(4.5), th.Warning)
-		right -= f.pt(14)
+		st.retry(draw.Point{X: right - st.pt(5), Y: y2}, st.pt(4.5), th.Warning)
+		right -= st.pt(14)
 		color = th.Warning
 	}
 	switch {
@@ -150,7 +145,7 @@ func (f *Frame) card(c *cluster.ClientView, r draw.Rect) {
 	case c.Swallowed:
 		color = th.OK
 	}
-	f.text(draw.Point{X: x, Y: y2}, f.fit(f.clientLine(c, right-x), draw.Sans, sizeLabel, right-x), draw.Sans, sizeLabel, draw.Left, color)
+	st.text(draw.Point{X: x, Y: y2}, st.fit(st.clientLine(c, right-x), draw.Sans, sizeLabel, right-x), draw.Sans, sizeLabel, draw.Left, color)
 }
 
 // besides returns the number of operations that are outstanding or queued in addition to the
@@ -158,8 +153,8 @@ func (f *Frame) card(c *cluster.ClientView, r draw.Rect) {
 func besides(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }
 
 // clientState returns the second line of a card.
-func (f *Frame) clientState(c *cluster.ClientView) string {
-	t := f.scratch().texts.begin()
+func (st *stage) clientState(c *cluster.ClientView) string {
+	t := st.texts.begin()
 	switch {
 	case c.Registration.Seq != 0:
 		t.str("registers → ").server(c.Registration.Server)
@@ -190,12 +185,12 @@ func (f *Frame) clientState(c *cluster.ClientView) string {
 }
 
 // clientLine returns clientState, or a shorter text if that has no room.
-func (f *Frame) clientLine(c *cluster.ClientView, room float32) string {
-	line := f.clientState(c)
-	if c.Busy || !c.Last.Expired && !c.Swallowed || f.width(line, draw.Sans, sizeLabel) <= room {
+func (st *stage) clientLine(c *cluster.ClientView, room float32) string {
+	line := st.clientState(c)
+	if c.Busy || !c.Last.Expired && !c.Swallowed || st.width(line, draw.Sans, sizeLabel) <= room {
 		return line
 	}
-	t := f.scratch().texts.begin().str("#").num(c.Last.Seq)
+	t := st.texts.begin().str("#").num(c.Last.Seq)
 	if c.Last.Expired {
 		return t.str(" expired").end()
 	}
@@ -215,11 +210,11 @@ func tailBytes(v []byte, n int) string {
 }
 
 // cardLine draws a client in one line.
-func (f *Frame) cardLine(c *cluster.ClientView, r draw.Rect) {
-	th, t := f.theme(), &f.scratch().texts
+func (st *stage) cardLine(c *cluster.ClientView, r draw.Rect) {
+	th, t := st.theme, &st.texts
 	y := r.Y + r.H/2
-	f.text(draw.Point{X: r.X + f.pt(8), Y: y}, t.begin().client(c.ID).end(), draw.SansBold, sizeLabel, draw.Left, th.Text)
-	x, right := r.X+f.pt(33), r.X+r.W-f.pt(7)
+	st.text(draw.Point{X: r.X + st.pt(8), Y: y}, t.begin().client(c.ID).end(), draw.SansBold, sizeLabel, draw.Left, th.Text)
+	x, right := r.X+st.pt(33), r.X+r.W-st.pt(7)
 	state, color := "", th.Dim
 	if c.Busy && c.Server != raft.None {
 		state = t.begin().str("→ ").server(c.Server).end()
@@ -227,9 +222,9 @@ func (f *Frame) cardLine(c *cluster.ClientView, r draw.Rect) {
 			state, color = t.begin().str("→ ").server(c.Server).str(" ×").num(uint64(c.Try)).end(), th.Warning
 		}
 	}
-	f.text(draw.Point{X: right, Y: y}, state, draw.Sans, sizeLabel, draw.Right, color)
+	st.text(draw.Point{X: right, Y: y}, state, draw.Sans, sizeLabel, draw.Right, color)
 	if state != "" {
-		right -= f.width(state, draw.Sans, sizeLabel) + f.pt(6)
+		right -= st.width(state, draw.Sans, sizeLabel) + st.pt(6)
 	}
 	line, color := "", th.Dim
 	switch {
@@ -238,7 +233,7 @@ func (f *Frame) cardLine(c *cluster.ClientView, r draw.Rect) {
 	case c.Completed == 0 && !c.GaveUp:
 		line = "idle"
 	default:
-		line = f.clientLine(c, right-x)
+		line = st.clientLine(c, right-x)
 		switch {
 		case c.Last.Expired:
 			color = th.Warning
@@ -246,28 +241,28 @@ func (f *Frame) cardLine(c *cluster.ClientView, r draw.Rect) {
 			color = th.OK
 		}
 	}
-	f.text(draw.Point{X: x, Y: y}, f.fit(line, draw.Sans, sizeLabel, right-x), draw.Sans, sizeLabel, draw.Left, color)
+	st.text(draw.Point{X: x, Y: y}, st.fit(line, draw.Sans, sizeLabel, right-x), draw.Sans, sizeLabel, draw.Left, color)
 }
 
 // chip draws a client at the smallest size: its name and its server, and below them the operation
 // if there is room.
-func (f *Frame) chip(c *cluster.ClientView, r draw.Rect) {
-	th, t := f.theme(), &f.scratch().texts
+func (st *stage) chip(c *cluster.ClientView, r draw.Rect) {
+	th, t := st.theme, &st.texts
 	name := t.begin().client(c.ID).end()
 	color := th.Text
 	if !c.Busy {
 		color = th.Dim
 	}
-	if r.H < f.pt(34) {
+	if r.H < st.pt(34) {
 		if c.Busy && c.Try > 1 {
 			color = th.Warning
 		}
-		f.text(r.Center(), name, draw.SansBold, sizeLabel, draw.Center, color)
+		st.text(r.Center(), name, draw.SansBold, sizeLabel, draw.Center, color)
 		return
 	}
 	y1, y2 := r.Y+r.H*0.32, r.Y+r.H*0.7
-	x, right := r.X+f.pt(6), r.X+r.W-f.pt(6)
-	f.text(draw.Point{X: x, Y: y1}, name, draw.SansBold, sizeLabel, draw.Left, th.Text)
+	x, right := r.X+st.pt(6), r.X+r.W-st.pt(6)
+	st.text(draw.Point{X: x, Y: y1}, name, draw.SansBold, sizeLabel, draw.Left, th.Text)
 	line := "idle"
 	switch {
 	case c.Busy && c.Server != raft.None:
@@ -275,8 +270,8 @@ func (f *Frame) chip(c *cluster.ClientView, r draw.Rect) {
 		if c.Try > 1 {
 			state, sc = t.begin().str("×").num(uint64(c.Try)).str(" ").server(c.Server).end(), th.Warning
 		}
-		if f.width(state, draw.Sans, sizeSmall) < right-x-f.width(name, draw.SansBold, sizeLabel)-f.pt(3) {
-			f.text(draw.Point{X: right, Y: y1}, state, draw.Sans, sizeSmall, draw.Right, sc)
+		if st.width(state, draw.Sans, sizeSmall) < right-x-st.width(name, draw.SansBold, sizeLabel)-st.pt(3) {
+			st.text(draw.Point{X: right, Y: y1}, state, draw.Sans, sizeSmall, draw.Right, sc)
 		}
 		line = t.begin().shortOp(&c.Op).end()
 	case c.Busy:
@@ -287,25 +282,25 @@ func (f *Frame) chip(c *cluster.ClientView, r draw.Rect) {
 		line, color = "expired", th.Warning
 	case c.Swallowed:
 		line, color = "duplicate ignored", th.OK
-		if f.width(line, draw.Sans, sizeSmall) > right-x {
+		if st.width(line, draw.Sans, sizeSmall) > right-x {
 			line = "once"
 		}
 	case c.Completed > 0:
 		line = t.begin().num(uint64(c.Completed)).str(" done").end()
 	}
-	f.text(draw.Point{X: x, Y: y2}, f.fit(line, draw.Sans, sizeSmall, right-x), draw.Sans, sizeSmall, draw.Left, color)
+	st.text(draw.Point{X: x, Y: y2}, st.fit(line, draw.Sans, sizeSmall, right-x), draw.Sans, sizeSmall, draw.Left, color)
 }
 
 // retry draws a circular arrow.
-func (f *Frame) retry(p draw.Point, r float32, c draw.Color) {
-	f.List.Arc(p, r, 0.12, 0.88, c, max(r*0.3, 1.2))
+func (st *stage) retry(p draw.Point, r float32, c draw.Color) {
+	st.List.Arc(p, r, 0.12, 0.88, c, max(r*0.3, 1.2))
 	tip := polar(p, r, 0.1)
-	f.arrow(draw.Point{X: tip.X - r*0.1, Y: tip.Y + r*0.05}, draw.Point{X: -0.8, Y: -0.6}, r*0.9, r*1.1, c)
+	st.arrow(draw.Point{X: tip.X - r*0.1, Y: tip.Y + r*0.05}, draw.Point{X: -0.8, Y: -0.6}, r*0.9, r*1.1, c)
 }
 
-// ClientWords describes the state of a client in words.
-func (f *Frame) ClientWords(c *cluster.ClientView) string {
-	t := f.scratch().texts.begin()
+// clientNode adds a client to the tree, with its state in words.
+func (cv *canvas) clientNode(c *cluster.ClientView, r draw.Rect) {
+	t := cv.texts.begin()
 	switch {
 	case c.Busy:
 		t.op(&c.Op).str(", number ").num(c.Seq).str(", try ").num(uint64(c.Try))
@@ -336,5 +331,8 @@ func (f *Frame) ClientWords(c *cluster.ClientView) string {
 	if c.Queued > 0 {
 		t.str(", ").num(uint64(c.Queued)).str(" waiting")
 	}
-	return t.end()
+	cv.addThing(ThingClient(c.ID), ui.Node{
+		Value: t.end(), ID: t.begin().str("client/").num(uint64(c.ID)).end(), Label: t.begin().str("Client ").client(c.ID).end(),
+		Role: ui.RoleImage, Rect: r, Focusable: true, Selected: cv.Options.Selected == ThingClient(c.ID),
+	})
 }

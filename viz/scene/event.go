@@ -11,37 +11,37 @@ import (
 // eventRow adds the number and a short description of the last event of the selected thing. The
 // number is the one in traces and in `raftarium bug answer`. Without an event the row is empty, so
 // that the other rows do not move.
-func (f *Frame) eventRow(label string) {
-	r := &f.Options.Event
+func (ins *inspector) eventRow(label string) {
+	r := &ins.Options.Event
 	if r.ID == 0 {
-		f.add(label, "")
+		ins.add(label, "")
 		return
 	}
-	t := f.scratch().texts.begin().num(uint64(r.ID)).str(" · ")
+	t := ins.texts.begin().num(uint64(r.ID)).str(" · ")
 	switch r.Kind {
 	case netsim.Delivery:
-		f.add(label, t.str(messageType(r.Payload)).str(" from ").endpoint(endpointOf(r.Peer)).end())
+		ins.add(label, t.str(messageType(r.Payload)).str(" from ").endpoint(endpointOf(r.Peer)).end())
 	case netsim.Lost:
-		f.add(label, t.str(messageType(r.Payload)).str(" lost").end())
+		ins.add(label, t.str(messageType(r.Payload)).str(" lost").end())
 	case netsim.Timer:
 		switch {
 		case r.Node > script.MaxServers:
-			f.add(label, t.str("retry timer").end())
-		case f.View.Playback != nil:
-			f.add(label, t.str("a timer or a call").end())
+			ins.add(label, t.str("retry timer").end())
+		case ins.View.Playback != nil:
+			ins.add(label, t.str("a timer or a call").end())
 		default:
-			f.add(label, t.str(raft.TimerKey(r.Key).String()).str(" timer").end())
+			ins.add(label, t.str(raft.TimerKey(r.Key).String()).str(" timer").end())
 		}
 	case netsim.Written:
-		if f.View.Playback != nil {
-			f.add(label, t.str("new state").end())
+		if ins.View.Playback != nil {
+			ins.add(label, t.str("new state").end())
 			break
 		}
-		f.add(label, t.str("save ").num(r.Key).str(" on disk").end())
+		ins.add(label, t.str("save ").num(r.Key).str(" on disk").end())
 	default:
-		f.add(label, t.str(cluster.Describe(r)).end())
+		ins.add(label, t.str(cluster.Describe(r)).end())
 	}
-	f.linkRow(r.ID, r.At)
+	ins.linkRow(r.ID, r.At)
 }
 
 // endpointOf returns the server or the client of a network node. Servers have the numbers of their

@@ -56,16 +56,10 @@ type clientPlace struct {
 // Direction is a directed link.
 type Direction struct{ From, To script.Endpoint }
 
-// arrange places the servers and clients of v on a stage.
-func arrange(v *cluster.View, area draw.Rect, o Options) *Geometry {
-	g := new(Geometry)
-	g.arrange(v, area, &o)
-	return g
-}
-
 // lowStage is the height below which clients are smaller, so that the servers do not overlap.
 const lowStage = 300
 
+// arrange places the servers and clients of v on a stage.
 func (g *Geometry) arrange(v *cluster.View, area draw.Rect, o *Options) {
 	*g = Geometry{Area: area, servers: g.servers[:0], clients: g.clients[:0]}
 	foot := o.pt(24)

@@ -178,15 +178,15 @@ func TestPartitionIsDrawnBetweenItsSides(t *testing.T) {
 		s := new(Scratch)
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: s}
 		g := fr.Stage(stageArea)
-		if len(s.bands) != c.lines {
-			t.Errorf("%v | %v: %d lines, want %d", c.a, c.b, len(s.bands), c.lines)
+		if len(s.stage.bands) != c.lines {
+			t.Errorf("%v | %v: %d lines, want %d", c.a, c.b, len(s.stage.bands), c.lines)
 		}
 		for _, x := range c.a {
 			for _, y := range c.b {
 				p, _ := g.ServerPos(raft.ID(x))
 				q, _ := g.ServerPos(raft.ID(y))
 				n := 0
-				for _, band := range s.bands {
+				for _, band := range s.stage.bands {
 					if _, ok := crossing(p, q, band); ok {
 						n++
 					}
@@ -205,7 +205,7 @@ func TestPartitionIsDrawnBetweenItsSides(t *testing.T) {
 	f.cut(900*ms, []int{1, 2}, []int{4, 5})
 	s := new(Scratch)
 	(&Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: s}).Stage(stageArea)
-	if len(s.bands) > 0 {
+	if len(s.stage.bands) > 0 {
 		t.Error("a bridge is drawn as a partition")
 	}
 }
@@ -225,9 +225,9 @@ func TestTheLineAroundOneServerKeepsOffIt(t *testing.T) {
 				f.cut(900*ms, []int{alone}, rest)
 				fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: new(Scratch), Options: stageOptions(area)}
 				g := arrange(&f.v, area, fr.Options)
-				fr.arrangeBands(g, fr.cutTable())
+				fr.stage().arrangeBands(g, fr.canvas().cutTable(fr.View))
 				c, _ := g.ServerPos(raft.ID(alone))
-				b := fr.Scratch.bandPoints
+				b := fr.Scratch.stage.bandPoints
 				if len(b) == 0 {
 					t.Fatalf("%d servers: no line around S%d", n, alone)
 				}
@@ -240,4 +240,11 @@ func TestTheLineAroundOneServerKeepsOffIt(t *testing.T) {
 			}
 		}
 	}
+}
+
+// arrange places the servers and clients of v on a stage.
+func arrange(v *cluster.View, area draw.Rect, o Options) *Geometry {
+	g := new(Geometry)
+	g.arrange(v, area, &o)
+	return g
 }

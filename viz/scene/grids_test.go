@@ -57,7 +57,7 @@ func TestMatchAndNextStandInTheFollowersRow(t *testing.T) {
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
 	g := fr.Logs(draw.Rect{W: 1440, H: 213}, LogScroll{Follow: true})
 	middle := func(i raft.Index) float32 {
-		return g.Cells.X + (float32(i)-1-g.First)*g.Pitch + (g.Pitch-fr.cellGap())/2
+		return g.Cells.X + (float32(i)-1-g.First)*g.Pitch + (g.Pitch-fr.logTable().cellGap())/2
 	}
 	row := g.Cells.H / 5
 	found := 0
@@ -87,15 +87,15 @@ func TestLongValuesShowTheirEndAndLongNamesBothEnds(t *testing.T) {
 		{"short", "short"},
 		{strings.Repeat("a", 200) + "öz", "öz"},
 	} {
-		got := fr.valueTail([]byte(c.value), 60)
-		if !strings.HasSuffix(got, c.want) || fr.width(got, draw.Sans, sizeNote) > 60 {
+		got := fr.canvas().valueTail([]byte(c.value), 60)
+		if !strings.HasSuffix(got, c.want) || fr.canvas().width(got, draw.Sans, sizeNote) > 60 {
 			t.Errorf("valueTail(%q) = %q", c.value, got)
 		}
 		if cut := got != c.value; cut != strings.HasPrefix(got, text.Ellipsis) {
 			t.Errorf("valueTail(%q) = %q does not say whether it is whole", c.value, got)
 		}
 	}
-	if got := fr.fitEnds("averylongname41", draw.Sans, sizeNote, 60); !strings.HasSuffix(got, text.Ellipsis+"me41") || got[0] != 'a' || fr.width(got, draw.Sans, sizeNote) > 60 {
+	if got := fr.canvas().fitEnds("averylongname41", draw.Sans, sizeNote, 60); !strings.HasSuffix(got, text.Ellipsis+"me41") || got[0] != 'a' || fr.canvas().width(got, draw.Sans, sizeNote) > 60 {
 		t.Errorf("fitEnds = %q", got)
 	}
 }
@@ -116,15 +116,15 @@ func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 		{"averylongkey+=1.2", 60, "aver…=1.2"},
 		{"get averylongname41", 60, "get …me41"},
 	} {
-		got := fr.fitCell(c.op, draw.Sans, sizeLabel, c.w)
-		if got != c.want || fr.width(got, draw.Sans, sizeLabel) > c.w {
+		got := fr.canvas().fitCell(c.op, draw.Sans, sizeLabel, c.w)
+		if got != c.want || fr.canvas().width(got, draw.Sans, sizeLabel) > c.w {
 			t.Errorf("fitCell(%q, %v) = %q, want %q", c.op, c.w, got, c.want)
 		}
 	}
 	fr.Options.Narrow = true
 	for _, op := range []string{"x+=3.18", "x+=9.999", "no-op", "C 3+2"} {
-		room := fr.cellPitch(390-2*12-44) - fr.cellGap() - cellPadding - fr.termWidth("9", sizeLabel)
-		if w := fr.width(op, draw.Sans, cellLeast); w > room {
+		room := fr.logTable().cellPitch(390-2*12-44) - fr.logTable().cellGap() - cellPadding - fr.logTable().termWidth("9", sizeLabel)
+		if w := fr.canvas().width(op, draw.Sans, cellLeast); w > room {
 			t.Errorf("%q is %v wide, and a phone's cell has room for %v", op, w, room)
 		}
 	}

@@ -174,10 +174,9 @@ func (h *History) refuted() (at netsim.Time) {
 
 // historyPlot draws one frame of the histories view.
 type historyPlot struct {
-	*Frame
+	*plotter
 	*History
 	p                *Plot
-	th               *ui.Theme
 	top, pitch, high float32
 	values           draw.Rect // the row with the value of the key
 	room             float32   // points of the width for each operation, at scale 1
@@ -194,39 +193,40 @@ const (
 // Histories draws the operations on a key as bars, with their linearization or with the operations
 // that contradict each other.
 func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
-	h := historyPlot{Frame: f, History: in, p: p, th: f.theme()}
-	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
-	f.List.Clip(area)
-	defer f.List.Clip(draw.Rect{})
-	title, detail, c := in.finding(h.th, f.View.Now)
+	pl := f.plotter()
+	h := historyPlot{plotter: pl, History: in, p: p}
+	pl.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
+	pl.List.Clip(area)
+	defer pl.List.Clip(draw.Rect{})
+	title, detail, c := in.finding(h.theme, pl.now)
 	if in.Key != nil && len(in.Key.Calls) == 0 && f.View.Active == 0 {
 		title = "This run has no clients"
 	}
-	f.plotHeading(&area, "history/finding", title, detail, c)
+	pl.plotHeading(&area, "history/finding", title, detail, c)
 	if in.Key == nil || len(in.Key.Calls) == 0 {
 		*p = Plot{Targets: p.Targets[:0]}
 		return
 	}
 	in.lay()
-	area.H = min(area.H, f.pt(tallestRow*float32(len(in.owners))+64))
-	f.beginPlot(p, area, in.Window, f.pt(50))
+	area.H = min(area.H, pl.pt(tallestRow*float32(len(in.owners))+64))
+	pl.beginPlot(p, area, in.Window, pl.pt(50))
 	h.arrange()
 	for row, id := range in.owners {
 		if row == 0 || id != in.owners[row-1] {
-			f.plotName(p, area.X, h.y(row), h.pitch, ThingClient(id), f.scratch().texts.begin().client(id).end(), "")
+			pl.plotName(p, area.X, h.y(row), h.pitch, ThingClient(id), pl.texts.begin().client(id).end(), "")
 		}
 	}
-	f.plotScrollbar(p, in.Top)
+	pl.plotScrollbar(p, in.Top)
 	if !h.values.Empty() {
-		f.text(draw.Point{X: area.X + 12, Y: h.values.Center().Y}, "value", draw.Sans, sizeNote, draw.Left, h.th.Dim)
-		f.List.Clip(h.values)
+		pl.text(draw.Point{X: area.X + 12, Y: h.values.Center().Y}, "value", draw.Sans, sizeNote, draw.Left, h.theme.Dim)
+		pl.List.Clip(h.values)
 		h.valueRow()
 	}
-	f.List.Clip(p.Area)
+	pl.List.Clip(p.Area)
 	for row := range in.owners {
-		f.List.Rect(draw.Rect{X: p.Area.X, Y: h.y(row) - 0.5, W: p.Area.W, H: 1}, 0, h.th.Line)
+		pl.List.Rect(draw.Rect{X: p.Area.X, Y: h.y(row) - 0.5, W: p.Area.W, H: 1}, 0, h.theme.Line)
 	}
-	f.plotPlayhead(p, false)
+	pl.plotPlayhead(p, false)
 	h.thread()
 	h.bars()
 	h.points()
@@ -269,7 +269,7 @@ func (h *historyPlot) about(i int) story.Subject {
 
 // label returns an operation with its result.
 func (h *historyPlot) label(o *check.Operation) string {
-	t := h.scratch().texts.begin()
+	t := h.texts.begin()
 	if o.Op.Kind == kv.Get && !o.Pending {
 		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).end()
 	}
@@ -307,13 +307,13 @@ func (h *historyPlot) mergedBars() {
 	for k, n := range counts {
 		if at, high := (first+netsim.Time(k%(columns+1)))*width, h.high*float32(n)/float32(most); n > 0 {
 			x := h.p.X(at)
-			h.List.Rect(draw.Rect{X: x, Y: h.y(k/(columns+1)) - high/2, W: h.p.X(at+width) - x - 1, H: high}, 0, h.th.Down)
+			h.List.Rect(draw.Rect{X: x, Y: h.y(k/(columns+1)) - high/2, W: h.p.X(at+width) - x - 1, H: high}, 0, h.theme.Down)
 		}
 	}
 }
 
 func (h *historyPlot) bar(i int, proves bool) {
-	o, th := h.Key.Operation(i), h.th
+	o, th := h.Key.Operation(i), h.theme
 	b := opBar{Rect: h.rect(i), about: h.about(i), open: o.Pending, fill: th.Raised.Mix(th.Dim, 0.18), line: th.Dim, ink: th.Text}
 	faint := h.Key.Proof != nil || h.Client != 0 && h.Client != o.Client
 	switch {
@@ -346,14 +346,14 @@ func (h *historyPlot) precedence() {
 		if first, second := h.Key.Proof[k-1], h.Key.Proof[k]; h.Key.Calls[first].Precedes(&h.Key.Calls[second]) {
 			a, b := h.calls[first], h.calls[second]
 			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
-			h.List.DashedLine(h.th.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
+			h.List.DashedLine(h.theme.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
 			if b.from > a.to && b.from >= h.Window.From && a.to <= h.Window.To {
 				gap := (b.from - a.to).Duration()
 				if gap >= 10*time.Millisecond { // it agrees with the times in the reason
 					gap = b.from.Duration().Truncate(time.Millisecond) - a.to.Duration().Truncate(time.Millisecond)
 				}
-				label := h.scratch().texts.begin().str("begins ").lasts(gap).str(" later").end()
-				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, label, draw.Sans, h.th.Danger)
+				label := h.texts.begin().str("begins ").lasts(gap).str(" later").end()
+				h.plotLabel(h.p, draw.Point{X: (x + to.X) / 2, Y: to.Y + h.high/2 + h.pt(9)}, label, draw.Sans, h.theme.Danger)
 			}
 		}
 	}
@@ -380,7 +380,7 @@ func (h *historyPlot) point(i int) draw.Point {
 func (h *historyPlot) thread() {
 	for _, i := range h.ordered() {
 		at := h.point(i)
-		h.List.Rect(draw.Rect{X: at.X - 0.6, Y: at.Y, W: 1.2, H: max(h.p.Area.Y+h.p.Area.H-at.Y, 0)}, 0, h.th.Accent.Fade(min(0.15+h.room/100, 0.6)))
+		h.List.Rect(draw.Rect{X: at.X - 0.6, Y: at.Y, W: 1.2, H: max(h.p.Area.Y+h.p.Area.H-at.Y, 0)}, 0, h.theme.Accent.Fade(min(0.15+h.room/100, 0.6)))
 	}
 }
 
@@ -391,7 +391,7 @@ func (h *historyPlot) points() {
 		switch c := &h.Key.Calls[i]; {
 		case !h.Window.Contains(c.Point):
 		case h.room < roomNumbers || h.pitch < h.pt(30):
-			h.List.Circle(at, h.pt(3), h.th.Accent, 0, 0)
+			h.List.Circle(at, h.pt(3), h.theme.Accent, 0, 0)
 		default:
 			rank := strconv.Itoa(c.Rank)
 			at.Y += h.pt(3)
@@ -401,12 +401,12 @@ func (h *historyPlot) points() {
 				edge, r.Y, at.Y = &taken[h.calls[i].row][1], r.Y+r.H+1, at.Y+r.H+1
 			}
 			if r.X < *edge {
-				h.List.Circle(h.point(i), h.pt(3), h.th.Accent, h.th.Background, 1)
+				h.List.Circle(h.point(i), h.pt(3), h.theme.Accent, h.theme.Background, 1)
 				continue
 			}
 			*edge = r.X + r.W
-			h.List.Rect(r, r.H/2, h.th.Accent)
-			h.text(at, rank, draw.SansBold, sizeNote, draw.Center, h.th.OnAccent)
+			h.List.Rect(r, r.H/2, h.theme.Accent)
+			h.text(at, rank, draw.SansBold, sizeNote, draw.Center, h.theme.OnAccent)
 			h.p.target(h.about(i), at, at, r.H/2)
 		}
 	}
@@ -416,7 +416,7 @@ func (h *historyPlot) points() {
 func (h *historyPlot) valueRow() {
 	order, r := h.ordered(), h.values
 	if h.room < roomPoints {
-		h.text(r.Center(), "Zoom in to see the order.", draw.Sans, sizeNote, draw.Center, h.th.Dim)
+		h.text(r.Center(), "Zoom in to see the order.", draw.Sans, sizeNote, draw.Center, h.theme.Dim)
 		return
 	}
 	from, rank := netsim.Time(0), 0
@@ -427,14 +427,14 @@ func (h *historyPlot) valueRow() {
 		x := h.p.edge(from)
 		box := draw.Rect{X: x + 1, Y: r.Y, W: h.p.edge(to) - x - 2, H: r.H}.Intersect(r)
 		if !box.Empty() {
-			h.List.Rect(box, min(4, box.W/2), h.th.Background.Mix(h.th.Accent, 0.18))
+			h.List.Rect(box, min(4, box.W/2), h.theme.Background.Mix(h.theme.Accent, 0.18))
 		}
 		if box.W >= h.pt(22) {
 			value := chart.Quote([]byte(h.Key.ValueAfter(rank)))
 			for whole, n := value, len(value)-4; n > 0 && h.width(value, draw.Sans, sizeNote) > box.W-4; n-- {
 				value = end(whole, n)
 			}
-			h.text(box.Center(), value, draw.Sans, sizeNote, draw.Center, h.th.Text)
+			h.text(box.Center(), value, draw.Sans, sizeNote, draw.Center, h.theme.Text)
 		}
 	}
 	for _, i := range order {
@@ -448,7 +448,7 @@ func (h *historyPlot) valueRow() {
 
 // words describes an operation for its tip and for screen readers.
 func (h *historyPlot) words(i int) (label, value string) {
-	o, t := h.Key.Operation(i), &h.scratch().texts
+	o, t := h.Key.Operation(i), &h.texts
 	label = h.label(&o)
 	label = t.begin().client(o.Client).str(": ").str(label).end()
 	if t.begin().str("invoked at ").clock(o.Call); o.Pending {

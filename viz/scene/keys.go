@@ -13,32 +13,38 @@ import (
 	"raftarium/viz/ui"
 )
 
+type keyView struct {
+	*canvas
+	View *cluster.View
+}
+
 // Keys draws the applied keys and values of all servers side by side. It compares them with the
 // server that has the highest applied index. A different value is marked as behind, or as wrong if
 // the applied indices are equal. first is the scroll position, as a number of keys. Keys returns
 // the number of visible keys and the number of all keys.
 func (f *Frame) Keys(area draw.Rect, first int) (shown, total int) {
-	v := f.View
+	kt := f.keyView()
+	v := kt.View
 	ref := mostApplied(v)
-	f.Tree.Add(ui.Node{ID: "keys", Role: ui.RoleGroup, Label: "Keys and values", Rect: area, Focusable: ref != nil && len(ref.KV.Keys) > 0})
+	kt.Tree.Add(ui.Node{ID: "keys", Role: ui.RoleGroup, Label: "Keys and values", Rect: area, Focusable: ref != nil && len(ref.KV.Keys) > 0})
 	if ref == nil || area.Empty() {
 		return 0, 0
 	}
-	f.List.Clip(area)
-	k := keyTable{ref: ref, pad: f.pt(16)}
-	if f.Options.Narrow {
+	kt.List.Clip(area)
+	k := keyTable{ref: ref, pad: kt.pt(16)}
+	if kt.Options.Narrow {
 		k.pad = 12
 	}
 	total = len(ref.KV.Keys)
 	first = min(max(first, 0), max(total-1, 0))
-	k.names = min(f.pt(96), area.W*0.22)
+	k.names = min(kt.pt(96), area.W*0.22)
 	k.column = (area.W - 2*k.pad - k.names) / float32(len(v.Servers))
-	if k.column < f.pt(62) {
-		shown = f.keysByValue(area, k, first)
+	if k.column < kt.pt(62) {
+		shown = kt.keysByValue(area, k, first)
 	} else {
-		shown = f.keysByServer(area, k, first)
+		shown = kt.keysByServer(area, k, first)
 	}
-	f.List.Clip(draw.Rect{})
+	kt.List.Clip(draw.Rect{})
 	return shown, total
 }
 
@@ -88,11 +94,11 @@ func (k *keyTable) standing(s *cluster.ServerView, value []byte, ok bool, want [
 }
 
 // keysByServer draws the table with a column for each server.
-func (f *Frame) keysByServer(area draw.Rect, k keyTable, first int) (shown int) {
-	v, th, t := f.View, f.theme(), &f.scratch().texts
+func (kt *keyView) keysByServer(area draw.Rect, k keyTable, first int) (shown int) {
+	v, th, t := kt.View, kt.theme, &kt.texts
 	x0 := area.X + k.pad
-	y := area.Y + f.pt(14)
-	f.head(draw.Point{X: x0, Y: y}, "KEY")
+	y := area.Y + kt.pt(14)
+	kt.head(draw.Point{X: x0, Y: y}, "KEY")
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		x := x0 + k.names + k.column*float32(i)
@@ -101,36 +107,36 @@ func (f *Frame) keysByServer(area draw.Rect, k keyTable, first int) (shown int) 
 			c = th.Dim
 		}
 		name := t.begin().server(s.ID).end()
-		f.text(draw.Point{X: x, Y: y}, name, draw.SansBold, sizeNote, draw.Left, c)
-		w := f.width(name, draw.SansBold, sizeNote)
+		kt.text(draw.Point{X: x, Y: y}, name, draw.SansBold, sizeNote, draw.Left, c)
+		w := kt.width(name, draw.SansBold, sizeNote)
 		note := t.begin().str("at ").num(uint64(s.KV.Applied)).end()
 		if !s.Up {
 			note = "down"
 		}
-		if w+f.width(note, draw.Sans, sizeSmall)+f.pt(8) < k.column {
-			f.text(draw.Point{X: x + w + f.pt(6), Y: y}, note, draw.Sans, sizeSmall, draw.Left, th.Dim)
+		if w+kt.width(note, draw.Sans, sizeSmall)+kt.pt(8) < k.column {
+			kt.text(draw.Point{X: x + w + kt.pt(6), Y: y}, note, draw.Sans, sizeSmall, draw.Left, th.Dim)
 		}
 	}
-	y += f.pt(14)
-	row := f.pt(27)
+	y += kt.pt(14)
+	row := kt.pt(27)
 	fits := max(int((area.Y+area.H-y)/row), 1)
 	first = min(first, max(len(k.ref.KV.Keys)-fits, 0))
-	f.thumb(draw.Rect{X: area.X, Y: y, W: area.W, H: float32(fits) * row}, float32(first)*row, float32(len(k.ref.KV.Keys))*row)
+	kt.thumb(draw.Rect{X: area.X, Y: y, W: area.W, H: float32(fits) * row}, float32(first)*row, float32(len(k.ref.KV.Keys))*row)
 	if len(k.ref.KV.Keys) == 0 {
-		f.text(draw.Point{X: x0, Y: y + row/2}, "no keys yet", draw.Sans, sizeBody, draw.Left, th.Dim)
+		kt.text(draw.Point{X: x0, Y: y + row/2}, "no keys yet", draw.Sans, sizeBody, draw.Left, th.Dim)
 	}
 	for i := first; i < len(k.ref.KV.Keys) && y+row <= area.Y+area.H; i++ {
 		e := &k.ref.KV.Keys[i]
-		f.List.Line(th.Line, 1, draw.Point{X: x0, Y: y}, draw.Point{X: area.X + area.W - k.pad, Y: y})
-		f.text(draw.Point{X: x0, Y: y + row/2}, f.fitEnds(e.Key, draw.Sans, sizeNote, k.names-f.pt(10)), draw.Sans, sizeNote, draw.Left, th.Text)
+		kt.List.Line(th.Line, 1, draw.Point{X: x0, Y: y}, draw.Point{X: area.X + area.W - k.pad, Y: y})
+		kt.text(draw.Point{X: x0, Y: y + row/2}, kt.fitEnds(e.Key, draw.Sans, sizeNote, k.names-kt.pt(10)), draw.Sans, sizeNote, draw.Left, th.Text)
 		differs := 0
 		for j := range v.Servers {
 			r := draw.Rect{X: x0 + k.names + k.column*float32(j), Y: y, W: k.column, H: row}
-			if f.keyValue(r, &k, &v.Servers[j], e) != same {
+			if kt.keyValue(r, &k, &v.Servers[j], e) != same {
 				differs++
 			}
 		}
-		f.keyNode(e, differs, draw.Rect{X: x0, Y: y, W: area.W - 2*k.pad, H: row})
+		kt.keyNode(e, differs, draw.Rect{X: x0, Y: y, W: area.W - 2*k.pad, H: row})
 		y += row
 		shown++
 	}
@@ -138,59 +144,59 @@ func (f *Frame) keysByServer(area draw.Rect, k keyTable, first int) (shown int) 
 }
 
 // keyValue draws one value with its length, and a mark if it differs.
-func (f *Frame) keyValue(r draw.Rect, k *keyTable, s *cluster.ServerView, e *kv.KeyValue) standing {
-	th, t := f.theme(), &f.scratch().texts
+func (kt *keyView) keyValue(r draw.Rect, k *keyTable, s *cluster.ServerView, e *kv.KeyValue) standing {
+	th, t := kt.theme, &kt.texts
 	if !s.Up {
-		f.text(draw.Point{X: r.X, Y: r.Y + r.H/2}, "–", draw.Sans, sizeNote, draw.Left, th.Dim)
+		kt.text(draw.Point{X: r.X, Y: r.Y + r.H/2}, "–", draw.Sans, sizeNote, draw.Left, th.Dim)
 		return same
 	}
 	value, ok := valueAt(s, e.Key)
 	st := k.standing(s, value, ok, e.Value, true)
 	c := th.Text
-	right := r.X + r.W - f.pt(18) // leave a gap before the next value
+	right := r.X + r.W - kt.pt(18) // leave a gap before the next value
 	switch st {
 	case behind:
 		c = th.Dim
-		f.List.DashedBox(draw.Rect{X: r.X - f.pt(5), Y: r.Y + 3, W: r.W - f.pt(3), H: r.H - 6}, 4, 0, th.Warning.Fade(0.8), 1.25, 3, 3)
+		kt.List.DashedBox(draw.Rect{X: r.X - kt.pt(5), Y: r.Y + 3, W: r.W - kt.pt(3), H: r.H - 6}, 4, 0, th.Warning.Fade(0.8), 1.25, 3, 3)
 	case wrong:
 		c = th.Danger
-		f.List.Box(draw.Rect{X: r.X - f.pt(5), Y: r.Y + 3, W: r.W - f.pt(3), H: r.H - 6}, 4, th.Danger.Fade(0.14), th.Danger, 1.5)
+		kt.List.Box(draw.Rect{X: r.X - kt.pt(5), Y: r.Y + 3, W: r.W - kt.pt(3), H: r.H - 6}, 4, th.Danger.Fade(0.14), th.Danger, 1.5)
 	}
 	length := ""
 	if ok && len(value) > 0 {
 		length = t.begin().num(uint64(len(value))).str(" B").end()
 	}
-	lw := f.width(length, draw.Sans, sizeSmall)
+	lw := kt.width(length, draw.Sans, sizeSmall)
 	room := right - r.X
 	line := "none"
 	if ok && len(value) == 0 {
 		line = `""`
 	} else if ok {
-		if room-lw > f.pt(34) {
-			f.text(draw.Point{X: right, Y: r.Y + r.H/2}, length, draw.Sans, sizeSmall, draw.Right, th.Dim)
-			room -= lw + f.pt(5)
+		if room-lw > kt.pt(34) {
+			kt.text(draw.Point{X: right, Y: r.Y + r.H/2}, length, draw.Sans, sizeSmall, draw.Right, th.Dim)
+			room -= lw + kt.pt(5)
 		}
-		line = f.valueTail(value, room)
+		line = kt.valueTail(value, room)
 	}
-	f.text(draw.Point{X: r.X, Y: r.Y + r.H/2}, line, draw.Sans, sizeNote, draw.Left, c)
+	kt.text(draw.Point{X: r.X, Y: r.Y + r.H/2}, line, draw.Sans, sizeNote, draw.Left, c)
 	return st
 }
 
 // valueTail returns the longest end of a value that fits into w. Appends change the end.
-func (f *Frame) valueTail(value []byte, w float32) string {
-	size := f.pt(sizeNote)
+func (cv *canvas) valueTail(value []byte, w float32) string {
+	size := cv.pt(sizeNote)
 	dots := text.Advance(draw.Sans, size, '…')
 	used, kept := float32(0), len(value) // the width beside the ellipsis
 	for from := len(value); from > 0; {
 		r, n := utf8.DecodeLastRune(value[:from])
 		if used += text.Advance(draw.Sans, size, r); used > w {
-			return f.scratch().texts.begin().str(text.Ellipsis).bytes(value[wordStart(value, kept):]).end()
+			return cv.texts.begin().str(text.Ellipsis).bytes(value[wordStart(value, kept):]).end()
 		}
 		if from -= n; used+dots <= w {
 			kept = from
 		}
 	}
-	return f.scratch().texts.begin().bytes(value).end()
+	return cv.texts.begin().bytes(value).end()
 }
 
 // wordStart returns the start of the first whole word after from. It returns from if more than half
@@ -205,24 +211,24 @@ func wordStart(value []byte, from int) int {
 	return from
 }
 
-func (f *Frame) keyNode(e *kv.KeyValue, differs int, r draw.Rect) {
-	t := f.scratch().texts.begin().plural(len(e.Value), "byte", "bytes").str(", ends in ").bytes(e.Value[max(len(e.Value)-24, 0):])
+func (kt *keyView) keyNode(e *kv.KeyValue, differs int, r draw.Rect) {
+	t := kt.texts.begin().plural(len(e.Value), "byte", "bytes").str(", ends in ").bytes(e.Value[max(len(e.Value)-24, 0):])
 	if differs > 0 {
 		t.str(", differs on ").plural(differs, "server", "servers")
 	}
 	value := t.end()
-	f.Tree.Add(ui.Node{
-		ID:   f.scratch().texts.begin().str("key/").str(e.Key).end(),
+	kt.Tree.Add(ui.Node{
+		ID:   kt.texts.begin().str("key/").str(e.Key).end(),
 		Role: ui.RoleText, Label: e.Key, Value: value, Rect: r,
 	})
 }
 
 // values returns the number of different values for a key on the running servers.
-func (f *Frame) values(key string) (n int) {
+func (kt *keyView) values(key string) (n int) {
 	done := uint64(0) // a set of server positions
-	for j := range f.View.Servers {
-		if done>>j&1 == 0 && f.View.Servers[j].Up {
-			done |= f.sameValue(j, key)
+	for j := range kt.View.Servers {
+		if done>>j&1 == 0 && kt.View.Servers[j].Up {
+			done |= kt.sameValue(j, key)
 			n++
 		}
 	}
@@ -231,19 +237,19 @@ func (f *Frame) values(key string) (n int) {
 
 // keysByValue draws the table if there is no room for columns. Below each key it lists the
 // different values with their servers.
-func (f *Frame) keysByValue(area draw.Rect, k keyTable, first int) (shown int) {
-	v, th := f.View, f.theme()
+func (kt *keyView) keysByValue(area draw.Rect, k keyTable, first int) (shown int) {
+	v, th := kt.View, kt.theme
 	x0, right := area.X+k.pad, area.X+area.W-k.pad
-	y := area.Y + f.pt(14)
-	f.head(draw.Point{X: x0, Y: y}, "KEYS")
-	y += f.pt(12)
-	line := f.pt(21)
+	y := area.Y + kt.pt(14)
+	kt.head(draw.Point{X: x0, Y: y}, "KEYS")
+	y += kt.pt(12)
+	line := kt.pt(21)
 	if len(k.ref.KV.Keys) == 0 {
-		f.text(draw.Point{X: x0, Y: y + line/2}, "no keys yet", draw.Sans, sizeBody, draw.Left, th.Dim)
+		kt.text(draw.Point{X: x0, Y: y + line/2}, "no keys yet", draw.Sans, sizeBody, draw.Left, th.Dim)
 	}
 	height := func(i int) (groups int, tall float32) {
-		groups = f.values(k.ref.KV.Keys[i].Key)
-		return groups, line*float32(groups) + f.pt(6)
+		groups = kt.values(k.ref.KV.Keys[i].Key)
+		return groups, line*float32(groups) + kt.pt(6)
 	}
 	// The last page is full, so scrolling ends there.
 	end := len(k.ref.KV.Keys)
@@ -259,20 +265,20 @@ func (f *Frame) keysByValue(area draw.Rect, k keyTable, first int) (shown int) {
 		if y+tall > area.Y+area.H {
 			break
 		}
-		f.List.Line(th.Line, 1, draw.Point{X: x0, Y: y}, draw.Point{X: right, Y: y})
-		f.text(draw.Point{X: x0, Y: y + f.pt(3) + line/2}, f.fitEnds(e.Key, draw.Sans, sizeNote, k.names-f.pt(8)), draw.Sans, sizeNote, draw.Left, th.Text)
-		row := y + f.pt(3)
+		kt.List.Line(th.Line, 1, draw.Point{X: x0, Y: y}, draw.Point{X: right, Y: y})
+		kt.text(draw.Point{X: x0, Y: y + kt.pt(3) + line/2}, kt.fitEnds(e.Key, draw.Sans, sizeNote, k.names-kt.pt(8)), draw.Sans, sizeNote, draw.Left, th.Text)
+		row := y + kt.pt(3)
 		done := uint64(0) // a set of server positions
 		for j := range v.Servers {
 			if done>>j&1 == 1 || !v.Servers[j].Up {
 				continue
 			}
-			set := f.sameValue(j, e.Key)
+			set := kt.sameValue(j, e.Key)
 			done |= set
-			f.keyGroup(draw.Rect{X: x0 + k.names, Y: row, W: right - x0 - k.names, H: line}, &k, j, set, e)
+			kt.keyGroup(draw.Rect{X: x0 + k.names, Y: row, W: right - x0 - k.names, H: line}, &k, j, set, e)
 			row += line
 		}
-		f.keyNode(e, groups-1, draw.Rect{X: x0, Y: y, W: right - x0, H: tall})
+		kt.keyNode(e, groups-1, draw.Rect{X: x0, Y: y, W: right - x0, H: tall})
 		y += tall
 		shown++
 	}
@@ -281,10 +287,10 @@ func (f *Frame) keysByValue(area draw.Rect, k keyTable, first int) (shown int) {
 
 // sameValue returns the set of running servers that have the same value for a key as server j. A
 // bit is a position in the view.
-func (f *Frame) sameValue(j int, key string) (set uint64) {
-	want, has := valueAt(&f.View.Servers[j], key)
-	for i := range f.View.Servers {
-		s := &f.View.Servers[i]
+func (kt *keyView) sameValue(j int, key string) (set uint64) {
+	want, has := valueAt(&kt.View.Servers[j], key)
+	for i := range kt.View.Servers {
+		s := &kt.View.Servers[i]
 		if value, ok := valueAt(s, key); s.Up && ok == has && bytes.Equal(value, want) {
 			set |= 1 << i
 		}
@@ -292,25 +298,25 @@ func (f *Frame) sameValue(j int, key string) (set uint64) {
 	return set
 }
 
-func (f *Frame) keyGroup(r draw.Rect, k *keyTable, j int, set uint64, e *kv.KeyValue) {
-	th, t := f.theme(), f.scratch().texts.begin()
+func (kt *keyView) keyGroup(r draw.Rect, k *keyTable, j int, set uint64, e *kv.KeyValue) {
+	th, t := kt.theme, kt.texts.begin()
 	up, n := 0, 0
-	for i := range f.View.Servers {
-		if f.View.Servers[i].Up {
+	for i := range kt.View.Servers {
+		if kt.View.Servers[i].Up {
 			up++
 		}
 		if set>>i&1 == 1 {
 			if n++; n > 1 {
 				t.str(" ")
 			}
-			t.server(f.View.Servers[i].ID)
+			t.server(kt.View.Servers[i].ID)
 		}
 	}
 	who := t.end()
 	if n == up {
 		who = "all"
 	}
-	s := &f.View.Servers[j]
+	s := &kt.View.Servers[j]
 	value, ok := valueAt(s, e.Key)
 	c := th.Text
 	switch k.standing(s, value, ok, e.Value, true) {
@@ -320,13 +326,13 @@ func (f *Frame) keyGroup(r draw.Rect, k *keyTable, j int, set uint64, e *kv.KeyV
 		c = th.Danger
 	}
 	y := r.Y + r.H/2
-	who = f.fit(who, draw.Sans, sizeLabel, r.W*0.45)
-	f.text(draw.Point{X: r.X + r.W, Y: y}, who, draw.Sans, sizeLabel, draw.Right, th.Dim)
+	who = kt.fit(who, draw.Sans, sizeLabel, r.W*0.45)
+	kt.text(draw.Point{X: r.X + r.W, Y: y}, who, draw.Sans, sizeLabel, draw.Right, th.Dim)
 	line := "none"
 	if ok && len(value) == 0 {
 		line = `""`
 	} else if ok {
-		line = f.valueTail(value, r.W-f.width(who, draw.Sans, sizeLabel)-f.pt(10))
+		line = kt.valueTail(value, r.W-kt.width(who, draw.Sans, sizeLabel)-kt.pt(10))
 	}
-	f.text(draw.Point{X: r.X, Y: y}, line, draw.Sans, sizeNote, draw.Left, c)
+	kt.text(draw.Point{X: r.X, Y: y}, line, draw.Sans, sizeNote, draw.Left, c)
 }

@@ -11,8 +11,8 @@ import (
 )
 
 // stranded reports whether a server is marked as a running leader that cannot reach a majority.
-func (f *Frame) stranded(s *cluster.ServerView) bool {
-	return starred(s) && !s.Paused && !s.Quorum && !f.Options.Asking
+func (st *stage) stranded(s *cluster.ServerView) bool {
+	return starred(s) && !s.Paused && !s.Quorum && !st.Options.Asking
 }
 
 // hears reports whether s can exchange messages with o. A running server hears itself.
@@ -30,8 +30,8 @@ func votesFor(s, o *cluster.ServerView) bool {
 
 // segments draws the ring of a leader. It has a segment for each voter, in the order of the stage.
 // The segment is thick and bright if the leader hears that voter.
-func (f *Frame) segments(s *cluster.ServerView, c draw.Point, r, width float32) {
-	th, servers := f.theme(), f.View.Servers
+func (st *stage) segments(s *cluster.ServerView, c draw.Point, r, width float32) {
+	th, servers := st.theme, st.View.Servers
 	var voters, done float32
 	for i := range servers {
 		if votesFor(s, &servers[i]) {
@@ -39,7 +39,7 @@ func (f *Frame) segments(s *cluster.ServerView, c draw.Point, r, width float32) 
 		}
 	}
 	lit := th.Text
-	if !s.Quorum && !f.Options.Asking {
+	if !s.Quorum && !st.Options.Asking {
 		lit = th.Warning
 	}
 	gap := min(width*0.6/(2*math.Pi*r), 0.2/voters)
@@ -48,34 +48,34 @@ func (f *Frame) segments(s *cluster.ServerView, c draw.Point, r, width float32) 
 			continue
 		}
 		color, w := th.Line.Mix(th.Dim, 0.25), width*0.55
-		if hears(s, &servers[i], &f.scratch().cuts) {
+		if hears(s, &servers[i], &st.cuts) {
 			color, w = lit, width
 		}
-		f.List.Arc(c, r, (done-0.5)/voters+gap, (done+0.5)/voters-gap, color, w)
+		st.List.Arc(c, r, (done-0.5)/voters+gap, (done+0.5)/voters-gap, color, w)
 		done++
 	}
 }
 
 // heartbeat draws ticks in the rim of a leader's disc. They disappear one after another until the
 // next heartbeat.
-func (f *Frame) heartbeat(s *cluster.ServerView, c draw.Point, r float32) {
+func (st *stage) heartbeat(s *cluster.ServerView, c draw.Point, r float32) {
 	const ticks = 12
 	if !s.Heartbeat.Running || s.Heartbeat.Total <= 0 || s.Paused {
 		return
 	}
 	for i := range min(int(math.Ceil(float64(s.Heartbeat.Left)/float64(s.Heartbeat.Total)*ticks)), ticks) {
 		turn := (float64(i) + 0.5) / ticks
-		f.List.Line(f.theme().OnTerm.Fade(0.45), 1.5, polar(c, r*0.9, turn), polar(c, r, turn))
+		st.List.Line(st.theme.OnTerm.Fade(0.45), 1.5, polar(c, r*0.9, turn), polar(c, r, turn))
 	}
 }
 
 // winner returns the server of Options.Won while it leads the term that it won, or nil.
-func (f *Frame) winner() *cluster.ServerView {
-	won := &f.Options.Won
+func (st *stage) winner() *cluster.ServerView {
+	won := &st.Options.Won
 	if won.Server == raft.None {
 		return nil
 	}
-	if s := f.View.Server(won.Server); s != nil && starred(s) && s.Raft.Term == won.Term {
+	if s := st.View.Server(won.Server); s != nil && starred(s) && s.Raft.Term == won.Term {
 		return s
 	}
 	return nil
@@ -85,15 +85,15 @@ func (f *Frame) winner() *cluster.ServerView {
 func (g *Geometry) glowRadius() float32 { return max(g.Radius*1.75, g.Radius+14) }
 
 // glow draws a wide disc in the colour of the term behind a new leader.
-func (f *Frame) glow(g *Geometry) {
-	s := f.winner()
+func (st *stage) glow(g *Geometry) {
+	s := st.winner()
 	if s == nil {
 		return
 	}
 	c, _ := g.ServerPos(s.ID)
-	color := f.ink(f.theme().Term(s.Raft.Term))
-	f.List.Circle(c, g.glowRadius(), color.Fade(0.14), color.Fade(0.8), 2)
-	f.List.Circle(c, g.glowRadius()*0.82, color.Fade(0.2), 0, 0)
+	color := st.ink(st.theme.Term(s.Raft.Term))
+	st.List.Circle(c, g.glowRadius(), color.Fade(0.14), color.Fade(0.8), 2)
+	st.List.Circle(c, g.glowRadius()*0.82, color.Fade(0.2), 0, 0)
 }
 
 // announcement is the sign beside a new leader: a title and a smaller line, which may be "".
@@ -104,28 +104,28 @@ type announcement struct {
 }
 
 // placeAnnouncement chooses the longest sign that has room beside the winner, outside the ring.
-func (f *Frame) placeAnnouncement(g *Geometry) (a announcement) {
-	won, s := f.winner(), f.scratch()
+func (st *stage) placeAnnouncement(g *Geometry) (a announcement) {
+	won := st.winner()
 	if won == nil {
 		return a
 	}
-	who := s.texts.begin().server(won.ID).str(" won").end()
-	term := s.texts.begin().str("term ").num(uint64(won.Raft.Term)).end()
-	title := s.texts.begin().str(who).str(" ").str(term).end()
-	size, votes := 19*f.Options.grown(g.Radius), ""
-	if f.Options.Narrow {
+	who := st.texts.begin().server(won.ID).str(" won").end()
+	term := st.texts.begin().str("term ").num(uint64(won.Raft.Term)).end()
+	title := st.texts.begin().str(who).str(" ").str(term).end()
+	size, votes := 19*st.Options.grown(g.Radius), ""
+	if st.Options.Narrow {
 		size = sizeBody
-	} else if i := strings.Index(f.Options.Won.Text, "with "); i >= 0 {
-		votes = f.Options.Won.Text[i:]
+	} else if i := strings.Index(st.Options.Won.Text, "with "); i >= 0 {
+		votes = st.Options.Won.Text[i:]
 	}
 	c, _ := g.ServerPos(won.ID)
 	for _, a = range [...]announcement{{title: title, line: votes, lineSize: sizeNote}, {title: title}, {title: who, line: term, lineSize: size * 0.85}} {
 		a.size = size
-		a.rect.W = max(f.width(a.title, draw.SansBold, size), f.width(a.line, draw.Sans, a.lineSize)) + f.pt(size)
-		if a.rect.H = f.pt(size * 1.7); a.line != "" {
-			a.rect.H += f.pt(a.lineSize * 1.2)
+		a.rect.W = max(st.width(a.title, draw.SansBold, size), st.width(a.line, draw.Sans, a.lineSize)) + st.pt(size)
+		if a.rect.H = st.pt(size * 1.7); a.line != "" {
+			a.rect.H += st.pt(a.lineSize * 1.2)
 		}
-		if r, ok := f.besideGlow(g, c, a.rect); ok {
+		if r, ok := st.besideGlow(g, c, a.rect); ok {
 			a.rect = r
 			return a
 		}
@@ -135,25 +135,25 @@ func (f *Frame) placeAnnouncement(g *Geometry) (a announcement) {
 	a.rect = centred(sign, g.Center, g.Area)
 	for i := range 4 {
 		r := centred(sign, draw.Point{X: g.ring.X + g.ring.W*float32(i%2), Y: g.ring.Y + g.ring.H*float32(i/2)}, g.ring.Inset(6))
-		if d := distance(c, r.Center()); d < least && inside(r, g.ring) && s.free(r) {
+		if d := distance(c, r.Center()); d < least && inside(r, g.ring) && st.free(r) {
 			a.rect, least = r, d
 		}
 	}
-	if !s.free(a.rect) { // the glow alone marks the winner
+	if !st.free(a.rect) { // the glow alone marks the winner
 		return announcement{}
 	}
 	return a
 }
 
 // besideGlow moves r to a free place beside the glow around c, away from the links between servers.
-func (f *Frame) besideGlow(g *Geometry, c draw.Point, r draw.Rect) (_ draw.Rect, ok bool) {
-	ring, far := f.traffic(g, nil), g.glowRadius()+f.pt(8)
+func (st *stage) besideGlow(g *Geometry, c draw.Point, r draw.Rect) (_ draw.Rect, ok bool) {
+	ring, far := st.traffic(g, nil), g.glowRadius()+st.pt(8)
 	outward := math.Atan2(float64(c.X-g.Center.X), float64(g.Center.Y-c.Y)) / (2 * math.Pi)
 	for _, turn := range [...]float64{0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5} {
 		d := polar(draw.Point{}, 1, outward+turn/16)
 		r = centred(r, draw.Point{X: c.X + d.X*(far+r.W/2), Y: c.Y + d.Y*(far+r.H/2)}, g.ring.Inset(4))
 		nearest := draw.Point{X: min(max(c.X, r.X), r.X+r.W), Y: min(max(c.Y, r.Y), r.Y+r.H)}
-		if inside(r, g.ring) && distance(c, nearest) >= 0.9*g.glowRadius() && outside(inset(r, -g.lane), ring) && f.scratch().freeAround(r, 2) {
+		if inside(r, g.ring) && distance(c, nearest) >= 0.9*g.glowRadius() && outside(r.Inset(-g.lane), ring) && st.freeAround(r, 2) {
 			return r, true
 		}
 	}
@@ -161,13 +161,13 @@ func (f *Frame) besideGlow(g *Geometry, c draw.Point, r draw.Rect) (_ draw.Rect,
 }
 
 // announce draws the sign of a won election.
-func (f *Frame) announce(a announcement) {
+func (st *stage) announce(a announcement) {
 	if a.title == "" {
 		return
 	}
-	th, x := f.theme(), a.rect.Center().X
-	f.List.Rect(a.rect, f.pt(8), th.Term(f.Options.Won.Term))
-	f.text(draw.Point{X: x, Y: a.rect.Y + f.pt(a.size*0.85)}, a.title, draw.SansBold, a.size, draw.Center, th.OnTerm)
-	f.text(draw.Point{X: x, Y: a.rect.Y + f.pt(a.size*1.45+a.lineSize*0.55)}, a.line, draw.Sans, a.lineSize, draw.Center, th.OnTerm)
-	f.Tree.Add(ui.Node{ID: "stage/won", Role: ui.RoleText, Label: "Election", Value: f.Options.Won.Text, Rect: a.rect})
+	th, x := st.theme, a.rect.Center().X
+	st.List.Rect(a.rect, st.pt(8), th.Term(st.Options.Won.Term))
+	st.text(draw.Point{X: x, Y: a.rect.Y + st.pt(a.size*0.85)}, a.title, draw.SansBold, a.size, draw.Center, th.OnTerm)
+	st.text(draw.Point{X: x, Y: a.rect.Y + st.pt(a.size*1.45+a.lineSize*0.55)}, a.line, draw.Sans, a.lineSize, draw.Center, th.OnTerm)
+	st.Tree.Add(ui.Node{ID: "stage/won", Role: ui.RoleText, Label: "Election", Value: st.Options.Won.Text, Rect: a.rect})
 }

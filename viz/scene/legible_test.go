@@ -17,12 +17,12 @@ func roleRects(f *Frame, g *Geometry) map[raft.ID]draw.Rect {
 	for i := range f.View.Servers {
 		s := &f.View.Servers[i]
 		p, _ := g.ServerPos(s.ID)
-		label, at := f.roleLabel(g, s, p)
-		w := f.width(label, draw.Sans, f.roleSize(g))
+		label, at := f.stage().roleLabel(g, s, p)
+		w := f.canvas().width(label, draw.Sans, f.stage().roleSize(g))
 		if starred(s) {
-			w += f.starRoom(g)
+			w += f.stage().starRoom(g)
 		}
-		out[s.ID] = f.textRect(at, w, f.roleSize(g), draw.Center)
+		out[s.ID] = f.canvas().textRect(at, w, f.stage().roleSize(g), draw.Center)
 	}
 	return out
 }
@@ -129,7 +129,7 @@ func TestServersGrowWithTheStageAndTheirLabelsWithThem(t *testing.T) {
 		t.Errorf("the radius is %v, on a large stage %v", small.Radius, big.Radius)
 	}
 	fr := &Frame{View: &f.v}
-	for _, size := range []float32{fr.roleSize(big) / fr.roleSize(small), fr.messageSize(big) / fr.messageSize(small)} {
+	for _, size := range []float32{fr.stage().roleSize(big) / fr.stage().roleSize(small), fr.stage().messageSize(big) / fr.stage().messageSize(small)} {
 		if want := big.Radius / small.Radius; math.Abs(float64(size-want)) > 0.01 {
 			t.Errorf("texts grow by %v, servers by %v", size, want)
 		}

@@ -10,8 +10,8 @@ import (
 
 // links draws the links between servers and marks the cut ones. It draws no link between two sides
 // of a partition.
-func (f *Frame) links(g *Geometry, cuts *cutTable) {
-	th, v := f.theme(), f.View
+func (st *stage) links(g *Geometry, cuts *cutTable) {
+	th, v := st.theme, st.View
 	// The more links there are, the fainter each is, so that they stay in the background.
 	usual := th.Line.Mix(th.Dim, 0.3).Fade(9 / float32(max(len(v.Servers), 9)))
 	for i := range v.Servers {
@@ -25,24 +25,24 @@ func (f *Frame) links(g *Geometry, cuts *cutTable) {
 			there, back := cuts[s.ID][t.ID] != 0, cuts[t.ID][s.ID] != 0
 			switch {
 			case there && back:
-				f.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 5, p, q)
-				f.cutMark(mix(p, q, 0.5), direction(p, q), max(g.Radius*0.2, 4))
+				st.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 5, p, q)
+				st.cutMark(mix(p, q, 0.5), direction(p, q), max(g.Radius*0.2, 4))
 			case !s.Up || !t.Up:
-				f.List.DashedLine(th.Line, 1.25, 2, 5, p, q)
-			case len(v.Servers) <= bridgedMost && f.bridge(g, p, q):
-				f.List.Line(th.Dim, 1.25, p, q)
+				st.List.DashedLine(th.Line, 1.25, 2, 5, p, q)
+			case len(v.Servers) <= bridgedMost && st.bridge(g, p, q):
+				st.List.Line(th.Dim, 1.25, p, q)
 			default:
-				f.List.Line(usual, 1.25, p, q)
+				st.List.Line(usual, 1.25, p, q)
 			}
 			if there != back {
 				if back {
 					a, b = b, a
 				}
-				f.oneWay(g, a, b)
+				st.oneWay(g, a, b)
 			}
 		}
 	}
-	f.linkEnds(g, cuts)
+	st.linkEnds(g, cuts)
 }
 
 // bridgedMost is the maximum number of servers at which an open link interrupts a band. More links
@@ -51,28 +51,27 @@ const bridgedMost = 7
 
 // oneWay marks a link on which only the direction from a to b is cut: a red lane in that direction
 // that ends at a bar.
-func (f *Frame) oneWay(g *Geometry, a, b script.Endpoint) {
-	th := f.theme()
+func (st *stage) oneWay(g *Geometry, a, b script.Endpoint) {
 	p, q, _ := g.Lane(a, b)
 	m := mix(p, q, 0.34) // before the place where messages are lost
-	f.List.DashedLine(th.Danger, 1.5, 4, 4, p, m)
+	st.List.DashedLine(st.theme.Danger, 1.5, 4, 4, p, m)
 	d := direction(p, q)
-	f.arrow(mix(p, q, 0.18), d, max(g.Radius*0.28, 6), max(g.Radius*0.24, 5), th.Danger)
-	f.cutMark(m, d, max(g.Radius*0.2, 4))
-	f.scratch().keep(p, m)
+	st.arrow(mix(p, q, 0.18), d, max(g.Radius*0.28, 6), max(g.Radius*0.24, 5), st.theme.Danger)
+	st.cutMark(m, d, max(g.Radius*0.2, 4))
+	st.keep(p, m)
 }
 
 // cutMark draws a bar across a cut link and keeps texts away from it. It is not a cross, because a
 // cross marks a lost message.
-func (f *Frame) cutMark(p, d draw.Point, r float32) {
-	f.List.Line(f.theme().Danger, max(r*0.5, 2), draw.Point{X: p.X - d.Y*r, Y: p.Y + d.X*r}, draw.Point{X: p.X + d.Y*r, Y: p.Y - d.X*r})
-	f.scratch().take(draw.Rect{X: p.X - r, Y: p.Y - r, W: 2 * r, H: 2 * r})
+func (st *stage) cutMark(p, d draw.Point, r float32) {
+	st.List.Line(st.theme.Danger, max(r*0.5, 2), draw.Point{X: p.X - d.Y*r, Y: p.Y + d.X*r}, draw.Point{X: p.X + d.Y*r, Y: p.Y - d.X*r})
+	st.take(draw.Rect{X: p.X - r, Y: p.Y - r, W: 2 * r, H: 2 * r})
 }
 
 // linkEnds adds a node for each end of each link. A click on it cuts one direction.
-func (f *Frame) linkEnds(g *Geometry, cuts *cutTable) {
-	s, v := f.scratch(), f.View
-	side := f.Options.hit()
+func (st *stage) linkEnds(g *Geometry, cuts *cutTable) {
+	v := st.View
+	side := st.Options.hit()
 	for i := range v.Servers {
 		for j := range v.Servers {
 			if i == j {
@@ -95,17 +94,17 @@ func (f *Frame) linkEnds(g *Geometry, cuts *cutTable) {
 			case back:
 				value = "cut the other way"
 			}
-			f.addThing(ThingLink(script.Endpoint{Server: from}, script.Endpoint{Server: to}), ui.Node{
-				ID: s.linkID(from, to), Role: ui.RoleImage, Label: s.linkLabel(from, to), Value: value,
-				Rect: around(at, side, g.Area), Selected: f.Options.Selected.isLink(from, to),
+			st.addThing(ThingLink(script.Endpoint{Server: from}, script.Endpoint{Server: to}), ui.Node{
+				ID: st.texts.begin().str("link/s").num(uint64(from)).str("/s").num(uint64(to)).end(), Role: ui.RoleImage,
+				Label: st.texts.begin().str("Link from ").server(from).str(" to ").server(to).end(), Value: value,
+				Rect: around(at, side, g.Area), Selected: st.Options.Selected.isLink(from, to),
 			})
-			if f.Options.Hover.isLink(from, to) {
-				th := f.theme()
-				c := th.Accent
+			if st.Options.Hover.isLink(from, to) {
+				c := st.theme.Accent
 				if value == "cut" || value == "cut this way" {
-					c = th.OK
+					c = st.theme.OK
 				}
-				f.List.Circle(at, 6, c.Fade(0.25), c, 1.5)
+				st.List.Circle(at, 6, c.Fade(0.25), c, 1.5)
 			}
 		}
 	}
@@ -115,36 +114,16 @@ func (t Thing) isLink(a, b raft.ID) bool {
 	return t.Kind == Link && t.From.Server == a && t.To.Server == b
 }
 
-// linkNames contains the names of all possible links, so that a frame allocates none.
-type linkNames [raft.MaxServers + 1][raft.MaxServers + 1]struct{ id, label string }
-
-func (s *Scratch) linkID(a, b raft.ID) string { return s.linkName(a, b).id }
-
-func (s *Scratch) linkLabel(a, b raft.ID) string { return s.linkName(a, b).label }
-
-func (s *Scratch) linkName(a, b raft.ID) *struct{ id, label string } {
-	if s.links == nil {
-		s.links = new(linkNames)
-	}
-	n := &s.links[a%(raft.MaxServers+1)][b%(raft.MaxServers+1)]
-	if n.id == "" {
-		n.id = ThingLink(script.Endpoint{Server: a}, script.Endpoint{Server: b}).ID()
-		var t texts
-		n.label = t.begin().str("Link from ").server(a).str(" to ").server(b).end()
-	}
-	return n
-}
-
 // cross draws the mark of a lost message or a cut link.
-func (f *Frame) cross(p draw.Point, r float32, c draw.Color) {
-	draw.Cross(f.List, p, r, max(r*0.42, 1.5), c)
+func (cv *canvas) cross(p draw.Point, r float32, c draw.Color) {
+	draw.Cross(cv.List, p, r, max(r*0.42, 1.5), c)
 }
 
 // arrow draws a filled triangle that points along d, with its middle at p.
-func (f *Frame) arrow(p, d draw.Point, long, wide float32, c draw.Color) {
+func (cv *canvas) arrow(p, d draw.Point, long, wide float32, c draw.Color) {
 	n := draw.Point{X: -d.Y * wide / 2, Y: d.X * wide / 2}
 	back := draw.Point{X: p.X - d.X*long/2, Y: p.Y - d.Y*long/2}
-	f.List.Polygon(c,
+	cv.List.Polygon(c,
 		draw.Point{X: p.X + d.X*long/2, Y: p.Y + d.Y*long/2},
 		draw.Point{X: back.X + n.X, Y: back.Y + n.Y},
 		draw.Point{X: back.X - n.X, Y: back.Y - n.Y})

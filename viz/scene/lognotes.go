@@ -19,35 +19,35 @@ type logNote struct {
 
 // noteOf returns the most important remark about a server's log, or the zero logNote. Remarks that
 // change with each append appear only with Options.Labels, when there is time to read them.
-func (f *Frame) noteOf(l *logLayout, s *cluster.ServerView) logNote {
-	t, last := f.scratch().texts.begin(), s.Raft.Last()
+func (lt *logTable) noteOf(l *logLayout, s *cluster.ServerView) logNote {
+	t, last := lt.texts.begin(), s.Raft.Last()
 	mine := s.Raft.Entry(last)
-	readable := f.Options.Labels || !s.InQuorum
+	readable := lt.Options.Labels || !s.InQuorum
 	conflict := firstConflict(s, l.leader)
 	switch {
-	case f.Options.Asking:
+	case lt.Options.Asking:
 		return logNote{}
 	case s.Failed != "":
 		return logNote{text: role(s)}
-	case !s.Up && f.View.Playback != nil:
+	case !s.Up && lt.View.Playback != nil:
 		return logNote{text: role(s), tail: ": this log was in its memory"}
 	case !s.Up:
 		return logNote{text: role(s), tail: ": this log is on its disk"}
-	case starred(s) && mine != nil && !f.committed(s, last) && readable && !f.inJoint():
-		return f.replicationNote(s, mine)
+	case starred(s) && mine != nil && !isCommitted(lt.View, s, last) && readable && !inJoint(lt.View):
+		return lt.replicationNote(s, mine)
 	case conflict > 0:
 		return logNote{t.str("differs from ").server(l.leader.ID).end(), t.begin().str(" at entry ").num(uint64(conflict)).end(), true}
-	case s.Raft.Commit == 0 && f.committed(s, 1):
+	case s.Raft.Commit == 0 && isCommitted(lt.View, s, 1):
 		return logNote{text: "knows of no commit yet"}
-	case last < f.View.Stats.Committed && readable && s.Standing != cluster.Outside && f.committed(s, last):
-		return logNote{text: t.str("lacks ").plural(int(f.View.Stats.Committed-last), "committed entry", "committed entries").end()}
+	case last < lt.View.Stats.Committed && readable && s.Standing != cluster.Outside && isCommitted(lt.View, s, last):
+		return logNote{text: t.str("lacks ").plural(int(lt.View.Stats.Committed-last), "committed entry", "committed entries").end()}
 	}
 	for i := min(l.to, rowEnd(s)); i >= l.from; i-- {
 		if old := overwritten(s, i); old != nil {
-			return logNote{text: t.str("discarded ").str(f.scratch().cell(old)).end(), tail: t.begin().str(" of term ").num(uint64(old.Term)).end()}
+			return logNote{text: t.str("discarded ").str(lt.cell(old)).end(), tail: t.begin().str(" of term ").num(uint64(old.Term)).end()}
 		}
 	}
-	if starred(s) && !f.loaded() && len(s.KV.Keys) == 1 { // the notes of a scenario refer to this value
+	if starred(s) && !loaded(lt.View) && len(s.KV.Keys) == 1 { // the notes of a scenario refer to this value
 		key := s.KV.Keys[0].Key
 		value, _ := valueAt(s, key)
 		return logNote{text: t.str(key).str(" is ").str(tailBytes(value, 10)).end()}
@@ -71,10 +71,10 @@ func firstConflict(s, leader *cluster.ServerView) raft.Index {
 }
 
 // replicationNote counts the voters that have a leader's uncommitted entry on their disks.
-func (f *Frame) replicationNote(s *cluster.ServerView, e *raft.Entry) logNote {
+func (lt *logTable) replicationNote(s *cluster.ServerView, e *raft.Entry) logNote {
 	stored, voters := 0, 0
-	for i := range f.View.Servers {
-		o := &f.View.Servers[i]
+	for i := range lt.View.Servers {
+		o := &lt.View.Servers[i]
 		if !votesFor(s, o) {
 			continue
 		}
@@ -83,7 +83,7 @@ func (f *Frame) replicationNote(s *cluster.ServerView, e *raft.Entry) logNote {
 			stored++
 		}
 	}
-	t := f.scratch().texts.begin().num(uint64(stored)).str(" of ").num(uint64(voters)).str(" store entry ").num(uint64(e.Index))
+	t := lt.texts.begin().num(uint64(stored)).str(" of ").num(uint64(voters)).str(" store entry ").num(uint64(e.Index))
 	switch {
 	case stored < raft.Quorum(voters):
 		return logNote{t.end(), ": no majority", !s.Quorum}
@@ -94,22 +94,22 @@ func (f *Frame) replicationNote(s *cluster.ServerView, e *raft.Entry) logNote {
 }
 
 // rowNote writes a note into the free space at the end of a row.
-func (f *Frame) rowNote(l *logLayout, s *cluster.ServerView, n logNote, y float32) {
-	if n.text == "" || l.grid.Last == 0 || l.high < f.pt(textLeast) {
+func (lt *logTable) rowNote(l *logLayout, s *cluster.ServerView, n logNote, y float32) {
+	if n.text == "" || l.grid.Last == 0 || l.high < lt.pt(textLeast) {
 		return
 	}
 	cells, end := l.grid.Cells, max(rowEnd(s), s.Raft.Incoming.Index)
-	x := max(l.x(end+1), cells.X) + f.pt(8)
+	x := max(l.x(end+1), cells.X) + lt.pt(8)
 	if end < l.from && end > 0 {
-		x = cells.X + f.pt(96) // after "‹ ends at"
+		x = cells.X + lt.pt(96) // after "‹ ends at"
 	}
-	size, color := min(f.cellSize(l), sizeNote), f.theme().Dim
+	size, color := min(lt.cellSize(l), sizeNote), lt.theme.Dim
 	if n.warns {
-		color = f.theme().Warning
+		color = lt.theme.Warning
 	}
-	for _, line := range [2]string{f.scratch().texts.begin().str(n.text).str(n.tail).end(), n.text} {
-		if x+f.width(line, draw.Sans, size) <= cells.X+cells.W {
-			f.text(draw.Point{X: x, Y: y + l.high/2}, line, draw.Sans, size, draw.Left, color)
+	for _, line := range [2]string{lt.texts.begin().str(n.text).str(n.tail).end(), n.text} {
+		if x+lt.width(line, draw.Sans, size) <= cells.X+cells.W {
+			lt.text(draw.Point{X: x, Y: y + l.high/2}, line, draw.Sans, size, draw.Left, color)
 			return
 		}
 	}

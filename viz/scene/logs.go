@@ -7,6 +7,12 @@ import (
 	"raftarium/viz/ui"
 )
 
+// logTable draws the logs as a grid of cells.
+type logTable struct {
+	*canvas
+	View *cluster.View
+}
+
 // LogScroll selects the visible part of the logs.
 type LogScroll struct {
 	// Follow keeps the end of the longest log in view.
@@ -39,47 +45,48 @@ const wholeMost = 16
 // Logs draws the logs of all servers below each other, aligned by index. Its cost depends on the
 // number of visible cells, not on the length of the logs.
 func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
-	v, th, t := f.View, f.theme(), &f.scratch().texts
+	lt := f.logTable()
+	v, th, t := lt.View, lt.theme, &lt.texts
 	n := len(v.Servers)
-	head, foot, pad := f.pt(25), f.pt(20), f.pt(16)
-	names := f.pt(92)
-	if f.Options.Narrow {
-		pad, names = 12, f.pt(44)
+	head, foot, pad := lt.pt(25), lt.pt(20), lt.pt(16)
+	names := lt.pt(92)
+	if lt.Options.Narrow {
+		pad, names = 12, lt.pt(44)
 	}
-	grid := LogGrid{Pitch: f.cellPitch(area.W - 2*pad - names)}
+	grid := LogGrid{Pitch: lt.cellPitch(area.W - 2*pad - names)}
 	for i := range v.Servers {
 		grid.Last = max(grid.Last, v.Servers[i].Raft.Last())
 	}
-	if w := area.W - 2*pad - names; w >= f.pt(notesLeast) {
+	if w := area.W - 2*pad - names; w >= lt.pt(notesLeast) {
 		// Short logs have wider cells, as long as they leave room for the notes.
 		grid.spare = 1
-		grid.Pitch = max(grid.Pitch, float32(int(min(w/float32(grid.Last+2), f.pt(124)))))
+		grid.Pitch = max(grid.Pitch, float32(int(min(w/float32(grid.Last+2), lt.pt(124)))))
 	}
-	if pitch := float32(int((area.W - 2*pad - names) / float32(grid.Last+1))); f.Options.Whole && grid.Last <= wholeMost {
-		grid.spare, grid.Pitch = 0, min(grid.Pitch, max(pitch, f.pt(16)))
+	if pitch := float32(int((area.W - 2*pad - names) / float32(grid.Last+1))); lt.Options.Whole && grid.Last <= wholeMost {
+		grid.spare, grid.Pitch = 0, min(grid.Pitch, max(pitch, lt.pt(16)))
 	}
-	f.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
+	lt.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
 	if n == 0 || area.Empty() {
 		return grid
 	}
 	legend := draw.Rect{X: area.X + pad + names, W: max(area.W-2*pad-names, 0)}
-	if f.Options.Narrow {
+	if lt.Options.Narrow {
 		legend.X, legend.W = area.X+pad, max(area.W-2*pad, 0)
 	}
-	l := logLayout{grid: &grid, leader: f.seer()}
-	for lines := f.logLegend(legend, l.leader, false); lines > 1; lines-- { // as many lines as have room
-		if more := f.pt(15) * float32(lines-1); area.H-head-foot-more >= float32(n)*f.pt(18) {
+	l := logLayout{grid: &grid, leader: lt.seer()}
+	for lines := lt.logLegend(legend, l.leader, false); lines > 1; lines-- { // as many lines as have room
+		if more := lt.pt(15) * float32(lines-1); area.H-head-foot-more >= float32(n)*lt.pt(18) {
 			foot += more
 			break
 		}
 	}
 	row := (area.H - head - foot) / float32(n)
-	if row < f.pt(18) { // rows are more important than the legend
+	if row < lt.pt(18) { // rows are more important than the legend
 		foot = 0
 		row = (area.H - head) / float32(n)
 	}
-	row = min(max(row, f.pt(13)), f.pt(34))
-	high := row - min(max(row*0.24, 2), f.pt(8))
+	row = min(max(row, lt.pt(13)), lt.pt(34))
+	high := row - min(max(row*0.24, 2), lt.pt(8))
 	grid.Rows = min(max(int((area.H-head)/row), 1), n)
 	top := min(max(scroll.FirstRow, 0), n-grid.Rows)
 	rows := v.Servers[top : top+grid.Rows]
@@ -92,7 +99,7 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 		grid.First = grid.MaxFirst()
 	}
 
-	f.List.Clip(area)
+	lt.List.Clip(area)
 	title := "LOGS"
 	if grid.Rows < n { // show that there are more rows
 		first, last := rows, rows
@@ -104,78 +111,78 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 		}
 		title = t.begin().server(first[0].ID).str("–").num(uint64(last[len(last)-1].ID)).str(" / ").num(uint64(n)).end()
 	}
-	f.head(draw.Point{X: area.X + pad, Y: area.Y + head*0.56}, f.fit(title, draw.SansBold, sizeLabel, names))
+	lt.head(draw.Point{X: area.X + pad, Y: area.Y + head*0.56}, lt.fit(title, draw.SansBold, sizeLabel, names))
 	l.row, l.high = row, high
 	l.from = raft.Index(grid.First) + 1
 	l.to = raft.Index(grid.First+grid.Columns) + 1
 
-	f.logHead(draw.Rect{X: area.X, Y: area.Y, W: area.W, H: head}, &grid, names+pad)
+	lt.logHead(draw.Rect{X: area.X, Y: area.Y, W: area.W, H: head}, &grid, names+pad)
 	// The gap to the left of the first cell contains the bars of the cell before it.
-	f.List.Clip(draw.Rect{X: grid.Cells.X - f.cellGap(), Y: area.Y, W: grid.Cells.W + f.cellGap(), H: area.H})
-	if sel := f.Options.Selected; sel.Kind == Cell && sel.Index >= l.from && sel.Index <= l.to {
-		f.List.Rect(draw.Rect{X: l.x(sel.Index) - 1, Y: area.Y + head - f.pt(20), W: grid.Pitch, H: grid.Cells.H + f.pt(20)}, 4, th.Raised)
+	lt.List.Clip(draw.Rect{X: grid.Cells.X - lt.cellGap(), Y: area.Y, W: grid.Cells.W + lt.cellGap(), H: area.H})
+	if sel := lt.Options.Selected; sel.Kind == Cell && sel.Index >= l.from && sel.Index <= l.to {
+		lt.List.Rect(draw.Rect{X: l.x(sel.Index) - 1, Y: area.Y + head - lt.pt(20), W: grid.Pitch, H: grid.Cells.H + lt.pt(20)}, 4, th.Raised)
 	}
 	for i := l.from; i <= min(l.to, grid.Last+1); i++ { // up to the place of the next entry
-		at := draw.Point{X: l.x(i) + (grid.Pitch-f.cellGap())/2, Y: area.Y + head*0.56}
+		at := draw.Point{X: l.x(i) + (grid.Pitch-lt.cellGap())/2, Y: area.Y + head*0.56}
 		label := t.begin().num(uint64(i)).end()
-		if w := f.width(label, draw.Sans, sizeNote) / 2; at.X-w >= grid.Cells.X && at.X+w <= grid.Cells.X+grid.Cells.W {
-			f.text(at, label, draw.Sans, sizeNote, draw.Center, th.Dim)
-			f.Tree.Add(ui.Node{ID: t.begin().str("index/").str(label).end(), Role: ui.RoleColumnHeader, Label: label, Rect: draw.Rect{X: at.X - w, Y: area.Y, W: 2 * w, H: head}})
+		if w := lt.width(label, draw.Sans, sizeNote) / 2; at.X-w >= grid.Cells.X && at.X+w <= grid.Cells.X+grid.Cells.W {
+			lt.text(at, label, draw.Sans, sizeNote, draw.Center, th.Dim)
+			lt.Tree.Add(ui.Node{ID: t.begin().str("index/").str(label).end(), Role: ui.RoleColumnHeader, Label: label, Rect: draw.Rect{X: at.X - w, Y: area.Y, W: 2 * w, H: head}})
 		}
 	}
 	if grid.Last == 0 {
-		at := draw.Point{X: grid.Cells.X + f.pt(6), Y: grid.Cells.Y + high/2}
-		f.text(at, f.fit("no entries yet", draw.Sans, sizeLabel, grid.Cells.W-f.pt(12)), draw.Sans, sizeLabel, draw.Left, th.Dim)
+		at := draw.Point{X: grid.Cells.X + lt.pt(6), Y: grid.Cells.Y + high/2}
+		lt.text(at, lt.fit("no entries yet", draw.Sans, sizeLabel, grid.Cells.W-lt.pt(12)), draw.Sans, sizeLabel, draw.Left, th.Dim)
 	}
 	for i := range rows {
 		s, y := l.at(rows, i), grid.Cells.Y+row*float32(i)
-		note := f.noteOf(&l, s)
-		f.logRowNodes(s, note, draw.Rect{X: area.X, Y: y, W: area.W, H: row}, names+pad)
-		f.logRow(&l, s, y)
-		f.rowNote(&l, s, note, y)
+		note := lt.noteOf(&l, s)
+		lt.logRowNodes(s, note, draw.Rect{X: area.X, Y: y, W: area.W, H: row}, names+pad)
+		lt.logRow(&l, s, y)
+		lt.rowNote(&l, s, note, y)
 	}
-	f.List.Clip(area)
+	lt.List.Clip(area)
 	for i := range rows {
-		f.logName(l.at(rows, i), draw.Rect{X: area.X + pad, Y: grid.Cells.Y + row*float32(i), W: names, H: high})
+		lt.logName(l.at(rows, i), draw.Rect{X: area.X + pad, Y: grid.Cells.Y + row*float32(i), W: names, H: high})
 	}
 	if l.pinned >= 0 { // a line separates it from its neighbour, which has no adjacent number
 		y := grid.Cells.Y + row*float32(max(l.pinned, 1)) - (row-high)/2
-		f.List.Line(th.Line, 1, draw.Point{X: area.X + pad, Y: y}, draw.Point{X: area.X + area.W - pad, Y: y})
+		lt.List.Line(th.Line, 1, draw.Point{X: area.X + pad, Y: y}, draw.Point{X: area.X + area.W - pad, Y: y})
 	}
 	if foot > 0 {
 		legend.Y, legend.H = grid.Cells.Y+grid.Cells.H, foot
-		f.logLegend(legend, l.leader, true)
+		lt.logLegend(legend, l.leader, true)
 	}
-	f.List.Clip(draw.Rect{})
+	lt.List.Clip(draw.Rect{})
 	return grid
 }
 
 // logHead adds the table of the logs to the tree, and its first row with the indices. names is the
 // width of the first column.
-func (f *Frame) logHead(r draw.Rect, grid *LogGrid, names float32) {
-	f.Tree.Add(ui.Node{ID: "logs/table", Role: ui.RoleTable, Label: "Log entries", Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H + grid.Cells.H}})
-	f.Tree.Add(ui.Node{ID: "logs/indexes", Role: ui.RoleRow, Label: "Indexes", Rect: r})
-	f.Tree.Add(ui.Node{ID: "logs/server", Role: ui.RoleColumnHeader, Label: "Server", Rect: draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H}})
+func (cv *canvas) logHead(r draw.Rect, grid *LogGrid, names float32) {
+	cv.Tree.Add(ui.Node{ID: "logs/table", Role: ui.RoleTable, Label: "Log entries", Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H + grid.Cells.H}})
+	cv.Tree.Add(ui.Node{ID: "logs/indexes", Role: ui.RoleRow, Label: "Indexes", Rect: r})
+	cv.Tree.Add(ui.Node{ID: "logs/server", Role: ui.RoleColumnHeader, Label: "Server", Rect: draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H}})
 }
 
 // logRowNodes adds a server's row and its heading to the tree.
-func (f *Frame) logRowNodes(s *cluster.ServerView, note logNote, r draw.Rect, names float32) {
-	t := &f.scratch().texts
+func (cv *canvas) logRowNodes(s *cluster.ServerView, note logNote, r draw.Rect, names float32) {
+	t := &cv.texts
 	name := t.begin().server(s.ID).end()
-	f.Tree.Add(ui.Node{ID: t.begin().str("logs/").num(uint64(s.ID)).end(), Role: ui.RoleRow, Label: name, Rect: r})
+	cv.Tree.Add(ui.Node{ID: t.begin().str("logs/").num(uint64(s.ID)).end(), Role: ui.RoleRow, Label: name, Rect: r})
 	state := t.begin().str(role(s)).str(", commit index ").num(uint64(s.Raft.Commit)).str(", last index ").num(uint64(s.Raft.Last())).end()
 	if note.text != "" && s.Up {
 		state = t.str(", ").str(note.text).str(note.tail).end()
 	}
-	f.Tree.Add(ui.Node{ID: t.begin().str("log/").num(uint64(s.ID)).end(), Role: ui.RoleRowHeader, Label: name, Value: state, Rect: draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H}})
+	cv.Tree.Add(ui.Node{ID: t.begin().str("log/").num(uint64(s.ID)).end(), Role: ui.RoleRowHeader, Label: name, Value: state, Rect: draw.Rect{X: r.X, Y: r.Y, W: names, H: r.H}})
 }
 
 // cellPitch returns the distance between cells in a row of width w. Cells are wider in a wide
 // window, which has room for more text and is read from a greater distance.
-func (f *Frame) cellPitch(w float32) float32 {
-	least, most := f.pt(72), f.pt(108)
-	if f.Options.Narrow {
-		least, most = f.pt(64), f.pt(80)
+func (lt *logTable) cellPitch(w float32) float32 {
+	least, most := lt.pt(72), lt.pt(108)
+	if lt.Options.Narrow {
+		least, most = lt.pt(64), lt.pt(80)
 		least = max(least, float32(int(w/max(float32(int(w/least)), 1)))) // whole columns fill the row
 	}
 	return min(max(float32(int(w/9)), least), most) // whole points keep edges sharp
@@ -183,11 +190,11 @@ func (f *Frame) cellPitch(w float32) float32 {
 
 // cellGap returns the width of the gap between two cells. The gap contains the bars of the applied
 // index and the commit index, so that they do not cover the text in the cells.
-func (f *Frame) cellGap() float32 {
-	if f.Options.Narrow {
+func (lt *logTable) cellGap() float32 {
+	if lt.Options.Narrow {
 		return 5
 	}
-	return max(float32(int(f.pt(6))), 5)
+	return max(float32(int(lt.pt(6))), 5)
 }
 
 // pin keeps the leader visible if not all rows have room, because the other logs are compared with
@@ -210,13 +217,13 @@ func (l *logLayout) pin(v *cluster.View, top int) {
 
 // seer returns the leader whose match and next indices the marks show. That is the selected leader,
 // or else the latest.
-func (f *Frame) seer() *cluster.ServerView {
-	if sel := f.Options.Selected; sel.Kind == Server {
-		if s := f.View.Server(sel.Server); s != nil && starred(s) {
+func (lt *logTable) seer() *cluster.ServerView {
+	if sel := lt.Options.Selected; sel.Kind == Server {
+		if s := lt.View.Server(sel.Server); s != nil && starred(s) {
 			return s
 		}
 	}
-	return f.View.Leader()
+	return lt.View.Leader()
 }
 
 // at returns the server of the i-th visible row.
@@ -242,61 +249,60 @@ func (l *logLayout) x(i raft.Index) float32 {
 }
 
 // logName draws the name of a server at the left of its row, and its commit index.
-func (f *Frame) logName(s *cluster.ServerView, r draw.Rect) {
-	th, t := f.theme(), &f.scratch().texts
+func (lt *logTable) logName(s *cluster.ServerView, r draw.Rect) {
+	th, t := lt.theme, &lt.texts
 	c := th.Text
 	if !s.Up {
 		c = th.Dim
 	}
-	size := min(14, r.H*0.8/f.pt(1))
+	size := min(14, r.H*0.8/lt.pt(1))
 	y := r.Y + r.H/2
 	name := t.begin().server(s.ID).end()
-	f.text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, c)
-	w := f.width(name, draw.SansBold, size)
+	lt.text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, c)
+	w := lt.width(name, draw.SansBold, size)
 	if starred(s) {
-		star := min(f.pt(5.5), r.H*0.4)
-		draw.Star(f.List, draw.Point{X: r.X + w + star + f.pt(4), Y: y}, star, f.ink(th.Term(s.Raft.Term)))
-		w += 2*star + f.pt(4)
+		star := min(lt.pt(5.5), r.H*0.4)
+		draw.Star(lt.List, draw.Point{X: r.X + w + star + lt.pt(4), Y: y}, star, lt.ink(th.Term(s.Raft.Term)))
+		w += 2*star + lt.pt(4)
 	}
 	line := t.begin().num(uint64(s.Raft.Commit)).str("/").num(uint64(s.Raft.Last())).end()
-	if r.H >= f.pt(11) && !f.Options.Narrow && w+f.width(line, draw.Sans, sizeSmall)+f.pt(14) < r.W {
-		f.text(draw.Point{X: r.X + r.W - f.pt(8), Y: y}, line, draw.Sans, sizeSmall, draw.Right, th.Dim)
+	if r.H >= lt.pt(11) && !lt.Options.Narrow && w+lt.width(line, draw.Sans, sizeSmall)+lt.pt(14) < r.W {
+		lt.text(draw.Point{X: r.X + r.W - lt.pt(8), Y: y}, line, draw.Sans, sizeSmall, draw.Right, th.Dim)
 	}
 }
 
 // logRow draws the visible cells of one server and the marks in its row.
-func (f *Frame) logRow(l *logLayout, s *cluster.ServerView, y float32) {
-	th := f.theme()
+func (lt *logTable) logRow(l *logLayout, s *cluster.ServerView, y float32) {
 	last := s.Raft.Last()
-	f.logFold(l, s, y)
+	lt.logFold(l, s, y)
 	for i := max(l.from, s.Raft.FirstIndex()); i <= min(l.to, last); i++ {
-		f.logCell(l, s, i, y)
+		lt.logCell(l, s, i, y)
 	}
 	for i := max(l.from, last+1, s.Raft.Incoming.Index+1); i <= min(l.to, rowEnd(s)); i++ {
 		if old := overwritten(s, i); old != nil {
-			f.struck(l, old, f.cellRect(l, i, y))
-			f.causeBox(ThingCell(s.ID, i), f.cellRect(l, i, y), 4)
+			lt.struck(l, old, lt.cellRect(l, i, y))
+			lt.causeBox(ThingCell(s.ID, i), lt.cellRect(l, i, y), 4)
 		}
 	}
 	// An incoming snapshot is drawn at the same place and is more informative.
-	if rowEnd(s) < l.from && last > 0 && s.Raft.Incoming.Index < l.from && l.high >= f.pt(textLeast) {
-		t := f.scratch().texts.begin().str("‹ ends at ").num(uint64(last))
-		f.text(draw.Point{X: l.grid.Cells.X + f.pt(6), Y: y + l.high/2}, t.end(), draw.Sans, sizeSmall, draw.Left, th.Dim)
+	if rowEnd(s) < l.from && last > 0 && s.Raft.Incoming.Index < l.from && l.high >= lt.pt(textLeast) {
+		t := lt.texts.begin().str("‹ ends at ").num(uint64(last))
+		lt.text(draw.Point{X: l.grid.Cells.X + lt.pt(6), Y: y + l.high/2}, t.end(), draw.Sans, sizeSmall, draw.Left, lt.theme.Dim)
 	}
-	bar := th.Text
+	bar := lt.theme.Text
 	if !s.Up {
-		bar = th.Down
+		bar = lt.theme.Down
 	}
 	if i := s.Raft.Applied; i > 0 && i+1 >= l.from && i <= l.to && s.Up {
 		// The gap contains the thin bar of the applied index and then the thick bar of the commit
 		// index.
-		f.List.Rect(draw.Rect{X: l.x(i+1) - f.cellGap() + 0.75, Y: y + 2, W: 1.25, H: l.high - 4}, 0, bar)
+		lt.List.Rect(draw.Rect{X: l.x(i+1) - lt.cellGap() + 0.75, Y: y + 2, W: 1.25, H: l.high - 4}, 0, bar)
 	}
 	// The commit index is not durable: after a restart the bar is at 0, while the cells stay solid.
 	if i := s.Raft.Commit; last > 0 && i+1 >= l.from && i <= l.to {
-		f.List.Rect(draw.Rect{X: l.x(i+1) - 2.25, Y: y - min(f.pt(3), l.row-l.high), W: 2.5, H: l.high + 2*min(f.pt(3), l.row-l.high)}, 1, bar)
+		lt.List.Rect(draw.Rect{X: l.x(i+1) - 2.25, Y: y - min(lt.pt(3), l.row-l.high), W: 2.5, H: l.high + 2*min(lt.pt(3), l.row-l.high)}, 1, bar)
 	}
-	if l.leader == nil || l.leader.ID == s.ID || f.Options.Whole {
+	if l.leader == nil || l.leader.ID == s.ID || lt.Options.Whole {
 		return
 	}
 	for k := range l.leader.Raft.Peers {
@@ -304,78 +310,73 @@ func (f *Frame) logRow(l *logLayout, s *cluster.ServerView, y float32) {
 		if p.ID != s.ID {
 			continue
 		}
-		f.logMark(l, p.Match, y, true)
-		f.logMark(l, p.Next, y, false)
+		lt.logMark(l, p.Match, y, true)
+		lt.logMark(l, p.Next, y, false)
 	}
 }
 
 // logMark draws a triangle below a cell. A filled one marks the leader's match index for the
 // follower, a hollow one its next index.
-func (f *Frame) logMark(l *logLayout, i raft.Index, y float32, match bool) {
+func (lt *logTable) logMark(l *logLayout, i raft.Index, y float32, match bool) {
 	if i < l.from || i > l.to {
 		return
 	}
 	// If rows are close, the mark extends into its own cell and not into the cell below, to which
 	// it would seem to belong.
 	gap := l.row - l.high
-	high := min(f.pt(5.6), max(gap*0.7, 4))
-	x, foot := l.x(i)+(l.grid.Pitch-f.cellGap())/2, y+l.high+gap-max(gap*0.25, 1.25)
+	high := min(lt.pt(5.6), max(gap*0.7, 4))
+	x, foot := l.x(i)+(l.grid.Pitch-lt.cellGap())/2, y+l.high+gap-max(gap*0.25, 1.25)
 	wide := high * 0.58
 	triangle := [4]draw.Point{{X: x, Y: foot - high}, {X: x + wide, Y: foot}, {X: x - wide, Y: foot}, {X: x, Y: foot - high}}
 	if match {
-		f.List.Polygon(f.theme().Text, triangle[:3]...)
+		lt.List.Polygon(lt.theme.Text, triangle[:3]...)
 	} else {
-		f.List.Line(f.theme().Text, 1.1, triangle[:]...)
+		lt.List.Line(lt.theme.Text, 1.1, triangle[:]...)
 	}
 }
 
 // logLegend draws the explanation of the marks in r, if paint is set. It returns the number of
 // lines that the explanation needs.
-func (f *Frame) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool) (lines int) {
-	th, k := f.theme(), f.pt(1)
+func (lt *logTable) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool) (lines int) {
+	th, k := lt.theme, lt.pt(1)
 	lines = 1
-	x, y := r.X, r.Y+f.pt(11)
+	x, y := r.X, r.Y+lt.pt(11)
 	item := func(label string, shape func(p draw.Point)) {
-		w := f.width(label, draw.Sans, sizeSmall)
+		w := lt.width(label, draw.Sans, sizeSmall)
 		if x > r.X && x+17*k+w > r.X+r.W {
 			x, y, lines = r.X, y+15*k, lines+1
 		}
 		if paint && y < r.Y+r.H {
 			shape(draw.Point{X: x + 6*k, Y: y})
-			f.text(draw.Point{X: x + 17*k, Y: y}, label, draw.Sans, sizeSmall, draw.Left, th.Dim)
+			lt.text(draw.Point{X: x + 17*k, Y: y}, label, draw.Sans, sizeSmall, draw.Left, th.Dim)
 		}
 		x += 33*k + w
 	}
 	item("committed", func(p draw.Point) {
-		f.List.Rect(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, th.Dim)
+		lt.List.Rect(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, th.Dim)
 	})
 	item("not yet", func(p draw.Point) {
-		f.List.DashedBox(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim, 1.25, 3, 2)
+		lt.List.DashedBox(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim, 1.25, 3, 2)
 	})
-	if f.View.Playback == nil { // a recording does not show the disks
+	if lt.View.Playback == nil { // a recording does not show the disks
 		item("not on disk", func(p draw.Point) {
-			f.hatch(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, th.Text, false)
+			lt.hatch(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, th.Text, false)
 		})
 	}
 	item("overwritten", func(p draw.Point) {
-		f.List.Box(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim.Fade(0.5), 1)
-		f.List.Line(th.Dim, 1, draw.Point{X: p.X - 6*k, Y: p.Y + 2*k}, draw.Point{X: p.X + 6*k, Y: p.Y - 2*k})
+		lt.List.Box(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim.Fade(0.5), 1)
+		lt.List.Line(th.Dim, 1, draw.Point{X: p.X - 6*k, Y: p.Y + 2*k}, draw.Point{X: p.X + 6*k, Y: p.Y - 2*k})
 	})
-	item("commit index", func(p draw.Point) { f.List.Rect(draw.Rect{X: p.X - 1, Y: p.Y - 6*k, W: 2.5, H: 12 * k}, 1, th.Text) })
-	item("applied", func(p draw.Point) { f.List.Rect(draw.Rect{X: p.X, Y: p.Y - 5*k, W: 1.25, H: 10 * k}, 0, th.Dim) })
-	if seer == nil || f.Options.Whole {
+	item("commit index", func(p draw.Point) { lt.List.Rect(draw.Rect{X: p.X - 1, Y: p.Y - 6*k, W: 2.5, H: 12 * k}, 1, th.Text) })
+	item("applied", func(p draw.Point) { lt.List.Rect(draw.Rect{X: p.X, Y: p.Y - 5*k, W: 1.25, H: 10 * k}, 0, th.Dim) })
+	if seer == nil || lt.Options.Whole {
 		return lines
 	}
 	item("match", func(p draw.Point) {
-		f.List.Polygon(th.Text, draw.Point{X: p.X, Y: p.Y - 3.5*k}, draw.Point{X: p.X + 4*k, Y: p.Y + 3*k}, draw.Point{X: p.X - 4*k, Y: p.Y + 3*k})
+		lt.List.Polygon(th.Text, draw.Point{X: p.X, Y: p.Y - 3.5*k}, draw.Point{X: p.X + 4*k, Y: p.Y + 3*k}, draw.Point{X: p.X - 4*k, Y: p.Y + 3*k})
 	})
-	item(f.scratch().texts.begin().str("next, as ").server(seer.ID).str(" sees it").end(), func(p draw.Point) {
-		f.List.Line(th.Text, 1.1, draw.Point{X: p.X, Y: p.Y - 3.5*k}, draw.Point{X: p.X + 4*k, Y: p.Y + 3*k}, draw.Point{X: p.X - 4*k, Y: p.Y + 3*k}, draw.Point{X: p.X, Y: p.Y - 3.5*k})
+	item(lt.texts.begin().str("next, as ").server(seer.ID).str(" sees it").end(), func(p draw.Point) {
+		lt.List.Line(th.Text, 1.1, draw.Point{X: p.X, Y: p.Y - 3.5*k}, draw.Point{X: p.X + 4*k, Y: p.Y + 3*k}, draw.Point{X: p.X - 4*k, Y: p.Y + 3*k}, draw.Point{X: p.X, Y: p.Y - 3.5*k})
 	})
 	return lines
-}
-
-// inset is like Rect.Inset, but a negative d enlarges r.
-func inset(r draw.Rect, d float32) draw.Rect {
-	return draw.Rect{X: r.X + d, Y: r.Y + d, W: r.W - 2*d, H: r.H - 2*d}
 }

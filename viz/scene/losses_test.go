@@ -18,8 +18,8 @@ func TestACrossIsNeverHalfBehindAServer(t *testing.T) {
 			fr, g := lostStage(options(&ui.Dark, Thing{}), func(f *fake) {
 				f.lose("s2", to, done, 10, "down", &raft.AppendEntries{Term: 1})
 			})
-			at := fr.Scratch.spots[0]
-			if least := g.Radius + ringWidth(g.Radius) + 6*fr.unit(g); at.near < least {
+			at := fr.Scratch.stage.spots[0]
+			if least := g.Radius + ringWidth(g.Radius) + 6*fr.stage().unit(g); at.near < least {
 				t.Errorf("lost at %d %% on its way to %s, its cross is %v from a server's middle, not %v", done, to, at.near, least)
 			}
 		}
@@ -35,7 +35,7 @@ func TestOfLossesAtOnePlaceTheLastIsShown(t *testing.T) {
 		f.lose("s3", "s2", 60, 20, "loss", &raft.AppendEntries{Term: 1}) // in the other direction
 	})
 	var ages []int64
-	for _, s := range fr.Scratch.spots {
+	for _, s := range fr.Scratch.stage.spots {
 		ages = append(ages, int64(fr.View.Now-s.m.LostAt)/int64(ms))
 	}
 	if !slices.Equal(ages, []int64{10, 30, 20}) {
@@ -46,7 +46,7 @@ func TestOfLossesAtOnePlaceTheLastIsShown(t *testing.T) {
 		f.lose("s2", "s3", 100, 20, "down", &raft.AppendEntries{Term: 1})
 		f.lose("s2", "s3", 100, 10, "down", &raft.AppendEntries{Term: 1})
 	})
-	if len(fr.Scratch.spots) != 2 || fr.Tree.Find(ThingMessage(first).ID()) == nil {
+	if len(fr.Scratch.stage.spots) != 2 || fr.Tree.Find(ThingMessage(first).ID()) == nil {
 		t.Error("a newer loss hides the one that is selected")
 	}
 }
@@ -81,7 +81,7 @@ func TestFewLossesAreCalledLost(t *testing.T) {
 func TestARetryHasNoColourOfATerm(t *testing.T) {
 	fr := &Frame{}
 	try := func(n uint32) draw.Color {
-		return fr.messageColor(&cluster.MessageView{Payload: &kv.Request{Try: n}})
+		return fr.stage().messageColor(&cluster.MessageView{Payload: &kv.Request{Try: n}})
 	}
 	if try(2) != try(1) {
 		t.Error("a retry has a colour of its own, which says term to whoever reads colours")
@@ -97,11 +97,11 @@ func TestWhatIsBehindAServerHasNoLabel(t *testing.T) {
 		f.send("c2", "s3", done, &kv.Request{Command: kv.Command{Client: 2, Seq: 1, Op: appendOp("x", "1")}, Try: 1})
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: options(&ui.Dark, Thing{}), Scratch: new(Scratch)}
 		g := fr.Stage(draw.Rect{W: 888, H: 500})
-		if fr.Scratch.spots[0].near >= g.Radius {
+		if fr.Scratch.stage.spots[0].near >= g.Radius {
 			continue
 		}
 		behind++
-		if len(fr.Scratch.labels) > 0 {
+		if len(fr.Scratch.stage.labels) > 0 {
 			t.Errorf("at %d %% of its way it is behind a server, and has a label", done)
 		}
 	}
@@ -114,7 +114,7 @@ func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
 	each(t, func(t *testing.T, p *shot, _ *fake) {
 		s := p.frame.Scratch
 		said := map[string]bool{}
-		for _, l := range s.labels {
+		for _, l := range s.stage.labels {
 			said[l.text] = true
 		}
 		var labels []draw.Rect
@@ -149,7 +149,7 @@ func TestLabelsKeepOffTheLineOfAPartition(t *testing.T) {
 			for _, a := range textsOf(fr.List) {
 				if strings.HasPrefix(a.text, "append") {
 					placed++
-					if !offLine(a.rect, fr.Scratch.bands[0]) {
+					if !offLine(a.rect, fr.Scratch.stage.bands[0]) {
 						t.Errorf("%v, at %d %%: %q at %v lies on the line", size, done, a.text, a.rect)
 					}
 				}

@@ -33,7 +33,7 @@ func (o *Options) turn(id raft.ID, even float32) float32 {
 const smaller = 0.8
 
 // inJoint reports whether the cluster is in joint consensus.
-func (f *Frame) inJoint() bool { return len(f.View.Config.Outgoing) > 0 }
+func inJoint(v *cluster.View) bool { return len(v.Config.Outgoing) > 0 }
 
 // hasVote reports whether a server counts for a majority.
 func hasVote(s *cluster.ServerView) bool {
@@ -47,7 +47,7 @@ func promoted(s *cluster.ServerView) bool {
 }
 
 // standingLabel returns the label for a server's membership, or "" for a normal voter.
-func (f *Frame) standingLabel(s *cluster.ServerView) string {
+func (st *stage) standingLabel(s *cluster.ServerView) string {
 	switch {
 	case !s.Up:
 		return ""
@@ -61,7 +61,7 @@ func (f *Frame) standingLabel(s *cluster.ServerView) string {
 		return "not a member"
 	case s.Standing == cluster.Leaving:
 		return "C-old only"
-	case f.inJoint() && !contains(f.View.Config.Outgoing, s.ID):
+	case inJoint(st.View) && !contains(st.View.Config.Outgoing, s.ID):
 		return "C-new only"
 	}
 	return ""
@@ -77,25 +77,25 @@ func contains(ids []raft.ID, id raft.ID) bool {
 }
 
 // withoutVote draws the open disc of a server without a vote. A learner has a plus.
-func (f *Frame) withoutVote(g *Geometry, s *cluster.ServerView, c draw.Point, r float32) {
-	th := f.theme()
+func (st *stage) withoutVote(g *Geometry, s *cluster.ServerView, c draw.Point, r float32) {
+	th := st.theme
 	w := max(r*0.05, 1.5)
 	if s.Standing == cluster.Outside {
-		f.List.DashedCircle(c, r-w, th.Background, th.Dim, w, r*0.12, r*0.12)
+		st.List.DashedCircle(c, r-w, th.Background, th.Dim, w, r*0.12, r*0.12)
 		return
 	}
-	f.List.Circle(c, r-w, th.Background, f.ink(th.Term(s.Raft.Term)), w)
+	st.List.Circle(c, r-w, th.Background, st.ink(th.Term(s.Raft.Term)), w)
 	at, b := draw.Point{X: c.X + r*0.78, Y: c.Y - r*0.78}, max(r*0.26, 5)
-	f.List.Circle(at, b, th.Background, th.Text, 1.25)
+	st.List.Circle(at, b, th.Background, th.Text, 1.25)
 	k := b * 0.55
-	f.List.Line(th.Text, 1.5, draw.Point{X: at.X - k, Y: at.Y}, draw.Point{X: at.X + k, Y: at.Y})
-	f.List.Line(th.Text, 1.5, draw.Point{X: at.X, Y: at.Y - k}, draw.Point{X: at.X, Y: at.Y + k})
+	st.List.Line(th.Text, 1.5, draw.Point{X: at.X - k, Y: at.Y}, draw.Point{X: at.X + k, Y: at.Y})
+	st.List.Line(th.Text, 1.5, draw.Point{X: at.X, Y: at.Y - k}, draw.Point{X: at.X, Y: at.Y + k})
 }
 
 // counted counts the given servers that can reach a quorum, and those that run.
-func (f *Frame) counted(ids []raft.ID) (can, up int) {
+func (st *stage) counted(ids []raft.ID) (can, up int) {
 	for _, id := range ids {
-		if s := f.View.Server(id); s != nil {
+		if s := st.View.Server(id); s != nil {
 			if s.InQuorum {
 				can++
 			}
@@ -108,11 +108,11 @@ func (f *Frame) counted(ids []raft.ID) (can, up int) {
 }
 
 // jointLine lists the servers that can form both majorities now.
-func (f *Frame) jointLine() string {
-	c := &f.View.Config
-	oldCan, oldUp := f.counted(c.Outgoing)
-	newCan, newUp := f.counted(c.Voters)
-	t := f.scratch().texts.begin()
+func (st *stage) jointLine() string {
+	c := &st.View.Config
+	oldCan, oldUp := st.counted(c.Outgoing)
+	newCan, newUp := st.counted(c.Voters)
+	t := st.texts.begin()
 	tail := ""
 	if oldCan == 0 && newCan == 0 {
 		t.str("no joint quorum: ")
@@ -131,35 +131,33 @@ func (f *Frame) jointLine() string {
 
 // jointHalos outlines the old and the new configuration. Each outline contains the servers that can
 // reach a quorum.
-func (f *Frame) jointHalos(g *Geometry) {
-	th := f.theme()
-	f.outline(g, f.View.Config.Outgoing, g.Radius+max(g.Radius*0.46, 8), func(p ...draw.Point) {
-		f.List.DashedLine(th.Dim, 1.5, 6, 5, p...) // not the colour of a term
+func (st *stage) jointHalos(g *Geometry) {
+	st.outline(g, st.View.Config.Outgoing, g.Radius+max(g.Radius*0.46, 8), func(p ...draw.Point) {
+		st.List.DashedLine(st.theme.Dim, 1.5, 6, 5, p...) // not the colour of a term
 	})
-	f.outline(g, f.View.Config.Voters, g.Radius+max(g.Radius*0.3, 5), func(p ...draw.Point) {
-		f.List.Polygon(th.OK.Fade(0.05), p[:len(p)-1]...)
-		f.List.Line(th.OK.Fade(faintOK), 1.5, p...)
+	st.outline(g, st.View.Config.Voters, g.Radius+max(g.Radius*0.3, 5), func(p ...draw.Point) {
+		st.List.Polygon(st.theme.OK.Fade(0.05), p[:len(p)-1]...)
+		st.List.Line(st.theme.OK.Fade(faintOK), 1.5, p...)
 	})
 }
 
 // outline draws a line around the given servers that can reach a quorum.
-func (f *Frame) outline(g *Geometry, ids []raft.ID, d float32, paint func(...draw.Point)) {
-	s := f.scratch()
-	s.points = s.points[:0]
+func (st *stage) outline(g *Geometry, ids []raft.ID, d float32, paint func(...draw.Point)) {
+	st.mem.points = st.mem.points[:0]
 	for _, id := range ids {
-		if sv := f.View.Server(id); sv != nil && sv.InQuorum {
+		if sv := st.View.Server(id); sv != nil && sv.InQuorum {
 			p, _ := g.ServerPos(id)
-			s.points = append(s.points, p)
+			st.mem.points = append(st.mem.points, p)
 		}
 	}
-	if len(s.points) == 0 {
+	if len(st.mem.points) == 0 {
 		return
 	}
-	s.more = hull(s.more[:0], s.points)
-	s.points = round(s.points[:0], s.more, d)
-	s.points = append(s.points, s.points[0])
-	paint(s.points...)
-	s.keep(s.points...)
+	st.mem.more = hull(st.mem.more[:0], st.mem.points)
+	st.mem.points = round(st.mem.points[:0], st.mem.more, d)
+	st.mem.points = append(st.mem.points, st.mem.points[0])
+	paint(st.mem.points...)
+	st.keep(st.mem.points...)
 }
 
 // members writes a list of servers in short form, with a prefix before each number: "S1–S3 S5".
@@ -228,49 +226,49 @@ func (t *texts) configWords(data []byte) string {
 }
 
 // describeConfig adds the inspector's rows about an entry with a configuration.
-func (f *Frame) describeConfig(data []byte) {
+func (ins *inspector) describeConfig(data []byte) {
 	c, err := raft.DecodeConfig(data)
 	if err != nil {
-		f.addIn("configuration", "invalid", f.theme().Danger)
+		ins.addIn("configuration", "invalid", ins.theme.Danger)
 		return
 	}
-	t := &f.scratch().texts
+	t := &ins.texts
 	if len(c.Outgoing) > 0 {
-		f.add("C-old", t.begin().members(c.Outgoing, "S").end())
-		f.add("C-new", t.begin().members(c.Voters, "S").end())
+		ins.add("C-old", t.begin().members(c.Outgoing, "S").end())
+		ins.add("C-new", t.begin().members(c.Voters, "S").end())
 	} else {
-		f.add("voters", t.begin().members(c.Voters, "S").end())
+		ins.add("voters", t.begin().members(c.Voters, "S").end())
 	}
 	if len(c.Learners) > 0 {
-		f.add("learners", t.begin().members(c.Learners, "S").end())
+		ins.add("learners", t.begin().members(c.Learners, "S").end())
 	}
 }
 
 // describeMembers adds the inspector's rows about the configuration of a server.
-func (f *Frame) describeMembers(s *cluster.ServerView) {
-	c, t := &s.Raft.Config, &f.scratch().texts
+func (ins *inspector) describeMembers(s *cluster.ServerView) {
+	c, t := &s.Raft.Config, &ins.texts
 	if len(c.Voters) == 0 {
 		return
 	}
 	if s.Standing != cluster.Voter && !promoted(s) {
-		f.addIn("membership", map[cluster.Standing]string{
+		ins.addIn("membership", map[cluster.Standing]string{
 			cluster.Learner: "learner: no vote yet", cluster.Leaving: "votes in C-old only", cluster.Outside: "not a member",
-		}[s.Standing], f.theme().Warning)
+		}[s.Standing], ins.theme.Warning)
 	}
-	f.add("members", t.begin().config(c, "S").end())
+	ins.add("members", t.begin().config(c, "S").end())
 	if s.Raft.ConfigIndex > 0 {
 		t.begin().str("entry ").num(uint64(s.Raft.ConfigIndex))
 		if s.Raft.ConfigIndex > s.Raft.Commit {
 			t.str(", not committed")
 		}
-		f.add("since", t.end())
+		ins.add("since", t.end())
 	}
 }
 
 // electors returns the number of voters in a server's configuration.
-func (f *Frame) electors(r *raft.Status) int {
+func (ins *inspector) electors(r *raft.Status) int {
 	if n := len(r.Config.Voters); n > 0 {
 		return n
 	}
-	return len(f.View.Servers)
+	return len(ins.View.Servers)
 }

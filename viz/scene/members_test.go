@@ -30,7 +30,7 @@ func jointView() *fake {
 
 func TestTheQuorumLineCountsThoseWhoVote(t *testing.T) {
 	f := jointView()
-	line := func() string { return (&Frame{View: &f.v}).QuorumLine() }
+	line := func() string { return (&Frame{View: &f.v}).stage().quorumLine() }
 	if got := line(); got != "joint consensus: C-old 5 of 5 and C-new 5 of 5" {
 		t.Errorf("joint: %q", got)
 	}

@@ -27,30 +27,29 @@ const labelsMost = 28
 const labelledMost = 90
 
 // messages draws the lost messages and then the messages in flight.
-func (f *Frame) messages(g *Geometry) {
-	v := f.View
-	s := f.scratch()
-	s.spots = s.spots[:0]
+func (st *stage) messages(g *Geometry) {
+	v := st.View
+	st.mem.spots = st.mem.spots[:0]
 	for i := range v.Lost {
 		m := &v.Lost[i]
 		p, d, ok := g.MessagePos(m, v.Now)
-		if !ok || f.lostLeft(m) <= 0 {
+		if !ok || st.lostLeft(m) <= 0 {
 			continue
 		}
-		p = g.clearOf(p, d, g.Radius+ringWidth(g.Radius)+7*f.unit(g))
-		s.spots = append(s.spots, spot{m: m, p: p, d: d, near: g.nearest(p)})
+		p = g.clearOf(p, d, g.Radius+ringWidth(g.Radius)+7*st.unit(g))
+		st.mem.spots = append(st.mem.spots, spot{m: m, p: p, d: d, near: g.nearest(p)})
 	}
-	s.spots = f.newest(s.spots, 6*f.unit(g))
-	for i := range s.spots {
-		f.lost(g, &s.spots[i], len(s.spots) <= wordsMost)
+	st.mem.spots = st.newest(st.mem.spots, 6*st.unit(g))
+	for i := range st.mem.spots {
+		st.lost(g, &st.mem.spots[i], len(st.mem.spots) <= wordsMost)
 	}
 	for i := range v.InFlight {
 		m := &v.InFlight[i]
 		p, d, ok := g.MessagePos(m, v.Now)
 		at := spot{m: m, p: p, d: d, near: g.nearest(p)}
 		if ok {
-			f.inFlight(g, &at)
-			s.spots = append(s.spots, at)
+			st.inFlight(g, &at)
+			st.mem.spots = append(st.mem.spots, at)
 		}
 	}
 }
@@ -65,12 +64,12 @@ const tracksMost = 30
 // newest removes overlapping lost messages. Of messages on the same directed link that were lost
 // within a distance of d, it keeps the last one, because a cut link or a crashed server loses many
 // at the same place. It always keeps causes, and messages that are selected or under the pointer.
-func (f *Frame) newest(lost []spot, d float32) []spot {
+func (st *stage) newest(lost []spot, d float32) []spot {
 	kept := lost[:0]
 next:
 	for i := range lost {
 		a := &lost[i]
-		if me := ThingMessage(a.m.ID); f.Options.Selected != me && f.Options.Hover != me && !f.isCause(me) {
+		if me := ThingMessage(a.m.ID); st.Options.Selected != me && st.Options.Hover != me && !st.isCause(me) {
 			for k := i + 1; k < len(lost); k++ {
 				if b := &lost[k]; a.m.From == b.m.From && a.m.To == b.m.To && distance(a.p, b.p) < d {
 					continue next
@@ -91,190 +90,191 @@ type spot struct {
 
 // messageNodes adds the nodes of the messages that pass behind a server, or of all others. The
 // others are added last, above everything, because messages are small.
-func (f *Frame) messageNodes(g *Geometry, behind bool) {
-	t := &f.scratch().kept
-	for i := range f.scratch().spots {
-		at := &f.scratch().spots[i]
+func (st *stage) messageNodes(g *Geometry, behind bool) {
+	t := &st.kept
+	for i := range st.mem.spots {
+		at := &st.mem.spots[i]
 		if behind != (at.near < g.Radius) {
 			continue
 		}
-		said := f.scratch().said(saidOf{message: at.m.ID, payload: at.m.Payload, lost: at.m.Lost})
+		said := st.said(saidOf{message: at.m.ID, payload: at.m.Payload, lost: at.m.Lost})
 		if said.id == "" {
 			said.id = t.begin().str("message/").num(uint64(at.m.ID)).end()
-			said.label, said.value = messageName(t, at.m), messageWords(t, at.m)
+			said.label = t.begin().str(messageType(at.m.Payload)).str(" from ").endpoint(at.m.From).str(" to ").endpoint(at.m.To).end()
+			said.value = messageWords(t, at.m)
 		}
-		f.addThing(ThingMessage(at.m.ID), ui.Node{
+		st.addThing(ThingMessage(at.m.ID), ui.Node{
 			ID: said.id, Role: ui.RoleImage,
-			Label: said.label, Value: said.value, Rect: around(at.p, f.messageHit(g, at), g.Area),
-			Focusable: true, Selected: f.Options.Selected == ThingMessage(at.m.ID),
+			Label: said.label, Value: said.value, Rect: around(at.p, st.messageHit(g, at), g.Area),
+			Focusable: true, Selected: st.Options.Selected == ThingMessage(at.m.ID),
 		})
 	}
 }
 
 // unit returns the scale of messages. It is 1.5 on a stage of full size. A large cluster has many
 // messages, so they may be smaller.
-func (f *Frame) unit(g *Geometry) float32 {
+func (st *stage) unit(g *Geometry) float32 {
 	if g.slide {
 		return g.Radius / 28
 	}
 	if len(g.servers) > 7 {
-		return max(1.25*g.Radius/fullRadius, f.pt(0.6))
+		return max(1.25*g.Radius/fullRadius, st.pt(0.6))
 	}
-	return max(1.5*g.Radius/fullRadius, f.pt(0.85))
+	return max(1.5*g.Radius/fullRadius, st.pt(0.85))
 }
 
 // messageSize returns the font size of labels at messages.
-func (f *Frame) messageSize(g *Geometry) float32 {
+func (st *stage) messageSize(g *Geometry) float32 {
 	if g.slide {
 		return sizeSlide
 	}
-	if g.Radius < f.pt(roomForTerm) || f.Options.Narrow {
+	if g.Radius < st.pt(roomForTerm) || st.Options.Narrow {
 		return sizeLabel
 	}
-	return sizeBody * f.Options.grown(g.Radius)
+	return sizeBody * st.Options.grown(g.Radius)
 }
 
 // trail draws a tapering line behind a message, which shows its direction in a still picture.
-func (f *Frame) trail(g *Geometry, at *spot, c draw.Color) {
+func (st *stage) trail(g *Geometry, at *spot, c draw.Color) {
 	start, _, _ := g.Lane(at.m.From, at.m.To)
-	u := f.unit(g)
+	u := st.unit(g)
 	if long := min(distance(start, at.p), 36*u); long > 6*u {
-		f.arrow(toward(at.p, start, long/2), draw.Point{X: -at.d.X, Y: -at.d.Y}, long, 6*u, c.Fade(0.4))
+		st.arrow(toward(at.p, start, long/2), draw.Point{X: -at.d.X, Y: -at.d.Y}, long, 6*u, c.Fade(0.4))
 	}
 }
 
-func (f *Frame) inFlight(g *Geometry, at *spot) {
-	s, m, p, d := f.scratch(), at.m, at.p, at.d
-	color := f.messageColor(m)
-	if len(f.View.InFlight) <= labelledMost {
-		f.trail(g, at, color)
+func (st *stage) inFlight(g *Geometry, at *spot) {
+	m, p, d := at.m, at.p, at.d
+	color := st.messageColor(m)
+	if len(st.View.InFlight) <= labelledMost {
+		st.trail(g, at, color)
 	}
 	if m.Copy { // a duplicate has a faint second shape behind it
-		f.glyph(g, m, draw.Point{X: p.X - d.X*5, Y: p.Y - d.Y*5}, d, color.Fade(0.4))
+		st.glyph(g, m, draw.Point{X: p.X - d.X*5, Y: p.Y - d.Y*5}, d, color.Fade(0.4))
 	}
-	f.glyph(g, m, p, d, color)
+	st.glyph(g, m, p, d, color)
 	me := ThingMessage(m.ID)
-	if f.Options.Selected == me || f.Options.Hover == me {
-		f.List.DashedCircle(p, 11*f.unit(g)+2, 0, f.theme().Text, 1.75, 3, 3)
+	if st.picked(me) {
+		st.List.DashedCircle(p, 11*st.unit(g)+2, 0, st.theme.Text, 1.75, 3, 3)
 	}
-	u := f.unit(g)
-	f.causeRing(me, p, 12*u)
-	s.take(draw.Rect{X: p.X - 6*u, Y: p.Y - 6*u, W: 12 * u, H: 12 * u})
-	picked := f.Options.Selected == me || f.Options.Hover == me || f.isCause(me)
-	if picked || f.Options.Labels && len(f.View.InFlight) <= labelledMost && at.near >= g.Radius {
-		if text, priority := f.messageLabel(m); text != "" {
-			l := label{p, d, text, f.theme().Text, priority}
+	u := st.unit(g)
+	st.causeRing(me, p, 12*u)
+	st.take(draw.Rect{X: p.X - 6*u, Y: p.Y - 6*u, W: 12 * u, H: 12 * u})
+	picked := st.picked(me) || st.isCause(me)
+	if picked || st.Options.Labels && len(st.View.InFlight) <= labelledMost && at.near >= g.Radius {
+		if text, priority := st.messageLabel(m); text != "" {
+			l := label{p, d, text, st.theme.Text, priority}
 			if picked {
 				l.priority = 0
 			}
-			s.labels = append(s.labels, l)
+			st.mem.labels = append(st.mem.labels, l)
 		}
 	}
 }
 
 // lost draws a lost message at the place of its loss. It fades with time. The cross is red if a cut
 // link is the reason.
-func (f *Frame) lost(g *Geometry, at *spot, named bool) {
+func (st *stage) lost(g *Geometry, at *spot, named bool) {
 	m, p, d := at.m, at.p, at.d
-	left, color := f.lostLeft(m), f.messageColor(m)
+	left, color := st.lostLeft(m), st.messageColor(m)
 	fade := min(left*1.6, 1) // of the cross and its label
 	mark := color
 	if m.Why == "cut" {
-		mark = f.theme().Danger
+		mark = st.theme.Danger
 	}
 	if g.bandBetween(m.From, m.To) == nil {
-		f.glyph(g, m, p, d, color.Fade(left*0.45))
-	} else if len(f.scratch().spots) <= tracksMost { // no link shows the sender
+		st.glyph(g, m, p, d, color.Fade(left*0.45))
+	} else if len(st.mem.spots) <= tracksMost { // no link shows the sender
 		start, _, _ := g.Lane(m.From, m.To)
-		f.List.DashedLine(color.Fade(fade*0.7), 1.5, 2, 6, start, p)
+		st.List.DashedLine(color.Fade(fade*0.7), 1.5, 2, 6, start, p)
 	}
-	f.cross(p, 5.5*f.unit(g), mark.Fade(fade))
-	f.causeRing(ThingMessage(m.ID), p, 12*f.unit(g))
-	if f.Options.Selected == ThingMessage(m.ID) {
-		f.List.DashedCircle(p, 11*f.unit(g)+2, 0, f.theme().Text, 1.75, 3, 3)
+	st.cross(p, 5.5*st.unit(g), mark.Fade(fade))
+	st.causeRing(ThingMessage(m.ID), p, 12*st.unit(g))
+	if st.Options.Selected == ThingMessage(m.ID) {
+		st.List.DashedCircle(p, 11*st.unit(g)+2, 0, st.theme.Text, 1.75, 3, 3)
 	}
-	f.scratch().take(around(p, 12*f.unit(g), g.Area))
+	st.take(around(p, 12*st.unit(g), g.Area))
 	// If a link is cut or a server has crashed, the stage already shows the reason.
-	if named && f.Options.Labels && (m.Why == "loss" || m.Why == "dropped") && len(f.View.InFlight) <= labelledMost {
+	if named && st.Options.Labels && (m.Why == "loss" || m.Why == "dropped") && len(st.View.InFlight) <= labelledMost {
 		word := "lost"
 		if m.Why == "dropped" {
 			word = "dropped"
 		}
-		f.scratch().labels = append(f.scratch().labels, label{p, d, word, f.theme().Dim.Fade(fade), 3})
+		st.mem.labels = append(st.mem.labels, label{p, d, word, st.theme.Dim.Fade(fade), 3})
 	}
 }
 
 // lostLeft returns the remaining fraction of the time for which a lost message is shown, from 1 to
 // 0. A cause of a violation does not fade.
-func (f *Frame) lostLeft(m *cluster.MessageView) float32 {
-	if f.isCause(ThingMessage(m.ID)) {
+func (st *stage) lostLeft(m *cluster.MessageView) float32 {
+	if st.isCause(ThingMessage(m.ID)) {
 		return 1
 	}
-	fade := f.Options.Fade
+	fade := st.Options.Fade
 	if fade <= 0 {
 		fade = 300 * time.Millisecond
 	}
-	age := f.View.Now.Sub(m.LostAt)
+	age := st.View.Now.Sub(m.LostAt)
 	if age < 0 || age >= fade {
 		return 0
 	}
 	return 1 - float32(age)/float32(fade)
 }
 
-func (f *Frame) messageColor(m *cluster.MessageView) draw.Color {
+func (st *stage) messageColor(m *cluster.MessageView) draw.Color {
 	switch p := m.Payload.(type) {
 	case raft.Message:
-		return f.ink(f.theme().Term(p.MessageTerm()))
+		return st.ink(st.theme.Term(p.MessageTerm()))
 	}
-	return f.theme().Text // requests of clients have no term; a retry has its own shape
+	return st.theme.Text // requests of clients have no term; a retry has its own shape
 }
 
 // glyph draws the shape of a message. Requests are filled and point in their direction. Replies are
 // hollow and contain a + or a -. Election messages are diamonds, with dashed sides in a pre-vote.
 // Replication messages are triangles and rings, client messages are squares, and a leadership
 // transfer is a star.
-func (f *Frame) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c draw.Color) {
-	u, bg := f.unit(g), f.theme().Background
+func (st *stage) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c draw.Color) {
+	u, bg := st.unit(g), st.theme.Background
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
-		f.kite(p, d, u, c)
+		st.kite(p, d, u, c)
 	case *raft.RequestVoteReply:
-		f.diamond(p, d, 9*u, 8*u, c)
-		f.diamond(p, d, 6.4*u, 5.6*u, bg)
-		f.sign(p, 2.6*u, q.Granted, c)
+		st.diamond(p, d, 9*u, 8*u, c)
+		st.diamond(p, d, 6.4*u, 5.6*u, bg)
+		st.sign(p, 2.6*u, q.Granted, c)
 	case *raft.PreVote:
-		f.dashed(p, d, 9.5*u, 6*u, u, c)
+		st.dashed(p, d, 9.5*u, 6*u, u, c)
 	case *raft.PreVoteReply:
-		f.dashed(p, d, 9*u, 8*u, u, c)
+		st.dashed(p, d, 9*u, 8*u, u, c)
 		if u >= roomForSign {
-			f.sign(p, 2.6*u, q.Granted, c)
+			st.sign(p, 2.6*u, q.Granted, c)
 		}
 	case *raft.TimeoutNow:
-		draw.Star(f.List, p, 7*u, c)
+		draw.Star(st.List, p, 7*u, c)
 	case *raft.AppendEntries:
 		if len(q.Entries) == 0 {
-			f.arrow(p, d, 10*u, 9*u, c)
+			st.arrow(p, d, 10*u, 9*u, c)
 		} else {
-			f.arrow(p, d, 16*u, 14*u, c)
+			st.arrow(p, d, 16*u, 14*u, c)
 		}
 	case *raft.AppendEntriesReply:
-		f.List.Circle(p, 6*u, bg, c, 1.6*u)
-		f.sign(p, 3*u, q.Success, c)
+		st.List.Circle(p, 6*u, bg, c, 1.6*u)
+		st.sign(p, 3*u, q.Success, c)
 	case *raft.InstallSnapshot:
-		f.chunk(p, u, q, c)
+		st.chunk(p, u, q, c)
 	case *raft.InstallSnapshotReply:
-		f.List.Box(draw.Rect{X: p.X - 4*u, Y: p.Y - 4*u, W: 8 * u, H: 8 * u}, u, bg, c, 1.5*u)
+		st.List.Box(draw.Rect{X: p.X - 4*u, Y: p.Y - 4*u, W: 8 * u, H: 8 * u}, u, bg, c, 1.5*u)
 	case *kv.Request:
 		if q.Try > 1 { // a retry has a circular arrow
 			b := draw.Point{X: p.X - d.X*4*u, Y: p.Y - d.Y*4*u}
-			f.List.Box(draw.Rect{X: b.X - 4.5*u, Y: b.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, bg, c, 1.4*u)
+			st.List.Box(draw.Rect{X: b.X - 4.5*u, Y: b.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, bg, c, 1.4*u)
 		}
-		f.List.Rect(draw.Rect{X: p.X - 4.5*u, Y: p.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, c)
+		st.List.Rect(draw.Rect{X: p.X - 4.5*u, Y: p.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, c)
 	case *kv.Reply:
-		f.List.Box(draw.Rect{X: p.X - 5.5*u, Y: p.Y - 5.5*u, W: 11 * u, H: 11 * u}, 2.5*u, bg, c, 1.5*u)
-		f.sign(p, 2.7*u, q.Status == kv.OK, c)
+		st.List.Box(draw.Rect{X: p.X - 5.5*u, Y: p.Y - 5.5*u, W: 11 * u, H: 11 * u}, 2.5*u, bg, c, 1.5*u)
+		st.sign(p, 2.7*u, q.Status == kv.OK, c)
 	default:
-		f.List.Circle(p, 4*u, c, 0, 0)
+		st.List.Circle(p, 4*u, c, 0, 0)
 	}
 }
 
@@ -282,33 +282,33 @@ func (f *Frame) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c dr
 const roomForSign = 0.8
 
 // kite draws a diamond that points along d.
-func (f *Frame) kite(p, d draw.Point, u float32, c draw.Color) {
+func (st *stage) kite(p, d draw.Point, u float32, c draw.Color) {
 	n := draw.Point{X: -d.Y * 6 * u, Y: d.X * 6 * u}
 	back := draw.Point{X: p.X - d.X*2*u, Y: p.Y - d.Y*2*u}
-	f.List.Polygon(c,
+	st.List.Polygon(c,
 		draw.Point{X: p.X + d.X*10*u, Y: p.Y + d.Y*10*u}, draw.Point{X: back.X + n.X, Y: back.Y + n.Y},
 		draw.Point{X: p.X - d.X*8*u, Y: p.Y - d.Y*8*u}, draw.Point{X: back.X - n.X, Y: back.Y - n.Y})
 }
 
-func (f *Frame) diamond(p, d draw.Point, long, wide float32, c draw.Color) {
+func (cv *canvas) diamond(p, d draw.Point, long, wide float32, c draw.Color) {
 	n := draw.Point{X: -d.Y * wide, Y: d.X * wide}
-	f.List.Polygon(c,
+	cv.List.Polygon(c,
 		draw.Point{X: p.X + d.X*long, Y: p.Y + d.Y*long}, draw.Point{X: p.X + n.X, Y: p.Y + n.Y},
 		draw.Point{X: p.X - d.X*long, Y: p.Y - d.Y*long}, draw.Point{X: p.X - n.X, Y: p.Y - n.Y})
 }
 
 // sign draws a plus or a minus.
-func (f *Frame) sign(p draw.Point, r float32, plus bool, c draw.Color) {
+func (cv *canvas) sign(p draw.Point, r float32, plus bool, c draw.Color) {
 	w := max(r*0.6, 1.2)
-	f.List.Line(c, w, draw.Point{X: p.X - r, Y: p.Y}, draw.Point{X: p.X + r, Y: p.Y})
+	cv.List.Line(c, w, draw.Point{X: p.X - r, Y: p.Y}, draw.Point{X: p.X + r, Y: p.Y})
 	if plus {
-		f.List.Line(c, w, draw.Point{X: p.X, Y: p.Y - r}, draw.Point{X: p.X, Y: p.Y + r})
+		cv.List.Line(c, w, draw.Point{X: p.X, Y: p.Y - r}, draw.Point{X: p.X, Y: p.Y + r})
 	}
 }
 
 // messageLabel returns the label of a message, "" for none, and its priority.
-func (f *Frame) messageLabel(m *cluster.MessageView) (text string, priority uint8) {
-	t := &f.scratch().texts
+func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority uint8) {
+	t := &cv.texts
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
 		return t.begin().str("vote? term ").num(uint64(q.Term)).end(), 0
@@ -365,33 +365,33 @@ func (f *Frame) messageLabel(m *cluster.MessageView) (text string, priority uint
 
 // placeLabels draws labels beside their messages, in order of priority. A label that would cover
 // something is omitted.
-func (f *Frame) placeLabels(g *Geometry) {
-	s, placed := f.scratch(), 0
-	for _, band := range s.bands {
-		s.keep(band...)
+func (st *stage) placeLabels(g *Geometry) {
+	placed := 0
+	for _, band := range st.mem.bands {
+		st.keep(band...)
 	}
 	area := g.Area.Inset(3)
 	for priority := range uint8(4) {
-		for i := range s.labels {
-			l := &s.labels[i]
+		for i := range st.mem.labels {
+			l := &st.mem.labels[i]
 			if l.priority != priority {
 				continue
 			}
 			if placed == labelsMost {
 				return
 			}
-			if f.placeLabel(g, l, area) {
+			if st.placeLabel(g, l, area) {
 				placed++
 			}
 		}
 	}
 }
 
-func (f *Frame) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
-	s, u := f.scratch(), f.unit(g)
-	size := f.messageSize(g)
-	w := f.width(l.text, draw.Sans, size)
-	beside, above := 11*u, 8*u+f.pt(size*0.72)
+func (st *stage) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
+	u := st.unit(g)
+	size := st.messageSize(g)
+	w := st.width(l.text, draw.Sans, size)
+	beside, above := 11*u, 8*u+st.pt(size*0.72)
 	// First try the sides of the path: the right side, which has the message's own lane, and then
 	// the left. Then try above and below.
 	n := draw.Point{X: -l.dir.Y, Y: l.dir.X}
@@ -404,12 +404,12 @@ func (f *Frame) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 		case way.X < 0:
 			align = draw.Right
 		}
-		r := f.textRect(at, w, size, align)
+		r := st.textRect(at, w, size, align)
 		// Labels have a horizontal gap, because two adjacent ones would read as one.
-		if inside(r, area) && s.free(draw.Rect{X: r.X - 5, Y: r.Y - 1, W: r.W + 10, H: r.H + 2}) {
-			f.List.Rect(draw.Rect{X: r.X - 2, Y: r.Y, W: r.W + 4, H: r.H}, 3, f.theme().Background.Fade(0.65*float32(l.color&0xff)/255))
-			f.text(at, l.text, draw.Sans, size, align, l.color)
-			s.take(r)
+		if inside(r, area) && st.free(draw.Rect{X: r.X - 5, Y: r.Y - 1, W: r.W + 10, H: r.H + 2}) {
+			st.List.Rect(draw.Rect{X: r.X - 2, Y: r.Y, W: r.W + 4, H: r.H}, 3, st.theme.Background.Fade(0.65*float32(l.color&0xff)/255))
+			st.text(at, l.text, draw.Sans, size, align, l.color)
+			st.take(r)
 			return true
 		}
 	}
@@ -418,17 +418,8 @@ func (f *Frame) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 
 // messageHit returns the side of a message's hit area. It is smaller near a server, so that the
 // server's middle stays selectable, but never less than 24 points.
-func (f *Frame) messageHit(g *Geometry, at *spot) float32 {
-	return min(max(f.Options.hit(), 18*f.unit(g)), max(2*(at.near*0.7-g.Radius*0.25), 24))
-}
-
-// MessageName returns the type and the endpoints of a message: "Append from S2 to S1".
-func (f *Frame) MessageName(m *cluster.MessageView) string {
-	return messageName(&f.scratch().texts, m)
-}
-
-func messageName(t *texts, m *cluster.MessageView) string {
-	return t.begin().str(messageType(m.Payload)).str(" from ").endpoint(m.From).str(" to ").endpoint(m.To).end()
+func (st *stage) messageHit(g *Geometry, at *spot) float32 {
+	return min(max(st.Options.hit(), 18*st.unit(g)), max(2*(at.near*0.7-g.Radius*0.25), 24))
 }
 
 func messageType(payload any) string {
@@ -460,11 +451,6 @@ func messageType(payload any) string {
 		return "Answer"
 	}
 	return "Message"
-}
-
-// MessageWords describes the contents of a message in words.
-func (f *Frame) MessageWords(m *cluster.MessageView) string {
-	return messageWords(&f.scratch().texts, m)
 }
 
 func messageWords(t *texts, m *cluster.MessageView) string {

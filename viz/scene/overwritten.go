@@ -31,23 +31,22 @@ func rowEnd(s *cluster.ServerView) raft.Index {
 
 // shareCell draws an overwritten entry at the right of its successor's cell r. It returns the rest
 // of the cell.
-func (f *Frame) shareCell(l *logLayout, old *raft.Entry, r draw.Rect) draw.Rect {
-	w := max(f.termWidth(f.termText(old.Term), sizeLabel), float32(int(r.W-f.pt(56))))
+func (lt *logTable) shareCell(l *logLayout, old *raft.Entry, r draw.Rect) draw.Rect {
+	w := max(lt.termWidth(lt.termText(old.Term), sizeLabel), float32(int(r.W-lt.pt(56))))
 	w = min(w, float32(int(r.W*0.44)))
-	f.struck(l, old, draw.Rect{X: r.X + r.W - w, Y: r.Y, W: w, H: r.H})
+	lt.struck(l, old, draw.Rect{X: r.X + r.W - w, Y: r.Y, W: w, H: r.H})
 	r.W -= w + 2
 	return r
 }
 
 // struck draws an overwritten entry: faint and struck through. A narrow one shows only its term.
-func (f *Frame) struck(l *logLayout, e *raft.Entry, r draw.Rect) {
-	th := f.theme()
-	color, y := f.ink(th.Term(e.Term)), r.Center().Y
-	ink := color.Mix(th.Dim, 0.4)
-	f.List.Box(inset(r, 0.5), min(4, r.H*0.25), 0, color.Fade(0.45), 1)
-	if l.high >= f.pt(textLeast) {
-		ink = th.Readable(ink, th.Panel)
-		f.cellTexts(r, f.scratch().cell(e), f.termText(e.Term), min(f.cellSize(l), sizeLabel), ink)
+func (lt *logTable) struck(l *logLayout, e *raft.Entry, r draw.Rect) {
+	color, y := lt.ink(lt.theme.Term(e.Term)), r.Center().Y
+	ink := color.Mix(lt.theme.Dim, 0.4)
+	lt.List.Box(r.Inset(0.5), min(4, r.H*0.25), 0, color.Fade(0.45), 1)
+	if l.high >= lt.pt(textLeast) {
+		ink = lt.theme.Readable(ink, lt.theme.Panel)
+		lt.cellTexts(r, lt.cell(e), lt.termText(e.Term), min(lt.cellSize(l), sizeLabel), ink)
 	}
-	f.List.Line(ink.Fade(0.8), 1, draw.Point{X: r.X + 2, Y: y + r.H*0.2}, draw.Point{X: r.X + r.W - 2, Y: y - r.H*0.2})
+	lt.List.Line(ink.Fade(0.8), 1, draw.Point{X: r.X + 2, Y: y + r.H*0.2}, draw.Point{X: r.X + r.W - 2, Y: y - r.H*0.2})
 }

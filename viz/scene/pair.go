@@ -25,10 +25,9 @@ type Futures struct {
 
 // pairPlot draws one frame of the view of two futures.
 type pairPlot struct {
-	*Frame
+	*plotter
 	in   *Futures
 	p    *Plot
-	th   *ui.Theme
 	clip draw.Rect
 }
 
@@ -37,23 +36,25 @@ var pairLetters = [2]string{"A", "B"}
 
 // NoFutures draws the reason why the view of two futures is empty.
 func (f *Frame) NoFutures(area draw.Rect, title, detail string) {
-	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area})
-	f.plotHeading(&area, "pair/none", title, detail, f.theme().Accent)
+	pl := f.plotter()
+	pl.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area})
+	pl.plotHeading(&area, "pair/none", title, detail, pl.theme.Accent)
 }
 
 // Futures draws two futures at one time, the first event that differs, and their differences.
 func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
-	d := pairPlot{f, in, p, f.theme(), area}
+	pl := f.plotter()
+	d := pairPlot{pl, in, p, area}
 	in.Top = min(max(in.Top, 0), p.Hidden)
 	*p = Plot{Area: draw.Rect{X: area.X, Y: area.Y, W: area.W - 11, H: area.H}, Targets: p.Targets[:0]}
-	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area, Focusable: true})
+	pl.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Two futures", Rect: area, Focusable: true})
 	sides, table := area, area
 	if area.W >= 960 || area.W >= 700 && area.H < 520 {
-		table.W = min(f.pt(316), area.W*0.36)
+		table.W = min(pl.pt(316), area.W*0.36)
 		sides.W -= table.W
 		table.X += sides.W
 	} else {
-		sides.Y, sides.H = sides.Y-in.Top, f.pt(190+19*float32(len(f.View.Servers)))
+		sides.Y, sides.H = sides.Y-in.Top, pl.pt(190+19*float32(len(f.View.Servers)))
 		sides.H = max(sides.H, min(area.H*0.56, area.W*0.55))
 		table.Y += sides.H
 	}
@@ -63,11 +64,11 @@ func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
 		sides.X += sides.W
 	}
 	table.Y -= in.Top
-	f.List.Clip(area)
-	f.List.Box(draw.Rect{X: table.X, Y: table.Y, W: table.W + 1, H: max(area.Y+area.H-table.Y, 0) + 1}, 0, d.th.Panel, d.th.Line, 1)
+	pl.List.Clip(area)
+	pl.List.Box(draw.Rect{X: table.X, Y: table.Y, W: table.W + 1, H: max(area.Y+area.H-table.Y, 0) + 1}, 0, d.theme.Panel, d.theme.Line, 1)
 	table.X, table.Y, table.W = table.X+14, table.Y+12, table.W-28
 	first := table
-	if table.W >= f.pt(640) { // the two parts have room side by side
+	if table.W >= pl.pt(640) { // the two parts have room side by side
 		first.W = table.W * 0.3
 		table.X, table.W = table.X+first.W+24, table.W-first.W-24
 	}
@@ -76,8 +77,8 @@ func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
 	}
 	d.differences(&table)
 	p.Hidden = max(max(table.Y, first.Y)+in.Top+8-area.Y-area.H, 0)
-	f.plotScrollbar(p, in.Top)
-	f.List.Clip(draw.Rect{})
+	pl.plotScrollbar(p, in.Top)
+	pl.List.Clip(draw.Rect{})
 }
 
 // node adds an element of one side to the tree. A press enters its future, and opens its story.
@@ -91,12 +92,12 @@ func (d *pairPlot) node(side int, about story.Subject, n ui.Node) {
 
 // badge draws the letter of a side after a point. That of the current future is filled.
 func (d *pairPlot) badge(side int, at draw.Point) {
-	fill, ink, r := draw.Color(0), d.th.Accent, d.pt(8.5)
+	fill, ink, r := draw.Color(0), d.theme.Accent, d.pt(8.5)
 	if side == d.in.Current {
-		fill, ink = d.th.Accent, d.th.OnAccent
+		fill, ink = d.theme.Accent, d.theme.OnAccent
 	}
 	at.X += r
-	d.List.Circle(at, r, fill, d.th.Accent, 1.25)
+	d.List.Circle(at, r, fill, d.theme.Accent, 1.25)
 	d.text(at, pairLetters[side], draw.SansBold, sizeNote, draw.Center, ink)
 }
 
@@ -107,15 +108,15 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 		return
 	}
 	d.List.Clip(clip)
-	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.th.Line)
-	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: float32(i), H: r.H}, 0, d.th.Line)
+	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.theme.Line)
+	d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: float32(i), H: r.H}, 0, d.theme.Line)
 	first, n := utf8.DecodeRuneInString(d.in.Names[i])
 	name, size, head := string(unicode.ToUpper(first))+d.in.Names[i][n:], float32(15), d.pt(36)+10
 	if r.W < d.pt(330) {
 		size = sizeNote
 	}
 	d.badge(i, draw.Point{X: r.X + 12, Y: r.Y + 10 + d.pt(size*0.66)})
-	d.wrapped(draw.Rect{X: r.X + 12 + d.pt(24), Y: r.Y + 10, W: r.W - 18 - d.pt(24)}, name, draw.SansBold, size, 2, d.th.Text)
+	d.wrapped(draw.Rect{X: r.X + 12 + d.pt(24), Y: r.Y + 10, W: r.W - 18 - d.pt(24)}, name, draw.SansBold, size, 2, d.theme.Text)
 	d.Tree.Add(ui.Node{ID: "pair/" + pairLetters[i], Role: ui.RoleGroup, Label: "Future " + pairLetters[i], Rect: clip})
 	d.node(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: head}})
 	if r.Y, r.H = r.Y+head, r.H-head-6; v == nil || len(v.Servers) == 0 {
@@ -126,16 +127,16 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	view := *v
 	view.Clients = nil // the table has their operations
 	f := Frame{View: &view, List: d.List, Tree: &d.in.tree, Scratch: &d.in.scratch,
-		Options: Options{Theme: d.th, Type: d.Options.Type, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
+		Options: Options{Theme: d.theme, Type: d.Options.Type, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
 	if d.Options.Type >= HallType { // the stage has smaller text than this view
 		f.Options.Type = d.Options.Type * sizeNote / sizeSmall
 	}
 	rows := float32(len(v.Servers))
-	logs := min(max(r.H*0.38, f.pt(16*rows+20)), f.pt(34*rows+20), r.H)
-	if ring := (draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - logs}); !f.smallStage(ring) {
+	logs := min(max(r.H*0.38, f.Options.pt(16*rows+20)), f.Options.pt(34*rows+20), r.H)
+	if ring := (draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - logs}); !f.stage().smallStage(ring) {
 		logs = r.H
 	}
-	f.foldedLogs(draw.Rect{X: r.X + 10, Y: r.Y + r.H - logs, W: r.W - 18, H: logs}, d.in.Shared, d.longest())
+	f.logTable().foldedLogs(draw.Rect{X: r.X + 10, Y: r.Y + r.H - logs, W: r.W - 18, H: logs}, d.in.Shared, d.longest())
 	for _, n := range d.in.tree.Nodes {
 		if about := storyIn(v, d.in.scratch.Thing(n.ID)); about != (story.Subject{}) {
 			d.node(i, about, n)
@@ -171,71 +172,70 @@ func (d *pairPlot) longest() (last raft.Index) {
 }
 
 // smallStage draws the servers, their links and their messages. It reports whether they have room.
-func (f *Frame) smallStage(area draw.Rect) bool {
-	s := f.scratch()
-	g := &s.geometry
-	area.H += f.pt(24) // there is no foot
-	if g.arrange(f.View, area, &f.Options); area.H < f.pt(110) || g.Radius < f.pt(8) {
+func (st *stage) smallStage(area draw.Rect) bool {
+	g := &st.mem.geometry
+	area.H += st.pt(24) // there is no foot
+	if g.arrange(st.View, area, &st.Options); area.H < st.pt(110) || g.Radius < st.pt(8) {
 		return false
 	}
 	// The stage leaves room for labels that a small ring does not have.
-	g.Radius = max(min(g.Radius, f.pt(36)), min(f.pt(14), 1.8*min(g.RX, g.RY)/float32(len(f.View.Servers))))
-	s.taken, s.ways, s.labels = s.taken[:0], s.ways[:0], s.labels[:0]
-	cuts := f.cutTable()
-	f.arrangeBands(g, cuts)
-	f.bands(g)
-	f.links(g, cuts)
-	f.roles(g, false)
-	f.messages(g)
-	f.servers(g)
-	f.roles(g, true)
-	f.messageNodes(g, false)
+	g.Radius = max(min(g.Radius, st.pt(36)), min(st.pt(14), 1.8*min(g.RX, g.RY)/float32(len(st.View.Servers))))
+	st.taken, st.ways, st.mem.labels = st.taken[:0], st.ways[:0], st.mem.labels[:0]
+	cuts := st.cutTable(st.View)
+	st.arrangeBands(g, cuts)
+	st.bands(g)
+	st.links(g, cuts)
+	st.roles(g, false)
+	st.messages(g)
+	st.servers(g)
+	st.roles(g, true)
+	st.messageNodes(g, false)
 	return true
 }
 
 // foldedLogs draws the logs with the first shared entries as one cell. It counts the entries that
 // have no room at the right.
-func (f *Frame) foldedLogs(area draw.Rect, shared, last raft.Index) {
-	th, t, head := f.theme(), &f.scratch().texts, f.pt(20)
-	f.List.Rect(inset(area, -4), 6, th.Background)
+func (lt *logTable) foldedLogs(area draw.Rect, shared, last raft.Index) {
+	th, t, head := lt.theme, &lt.texts, lt.pt(20)
+	lt.List.Rect(area.Inset(-4), 6, th.Background)
 	shared = min(shared, max(last, 1)-1)
-	names, fold, more := f.pt(36), float32(0), float32(0)
+	names, fold, more := lt.pt(36), float32(0), float32(0)
 	if shared > 0 {
 		title := "1"
 		if shared > 1 {
 			title = t.begin().str("1–").num(uint64(shared)).end()
 		}
-		fold = max(f.width(title, draw.Sans, sizeSmall), f.pt(14)) + 8
-		f.text(draw.Point{X: area.X + names + fold/2 - 3, Y: area.Y + head/2}, title, draw.Sans, sizeSmall, draw.Center, th.Dim)
+		fold = max(lt.width(title, draw.Sans, sizeSmall), lt.pt(14)) + 8
+		lt.text(draw.Point{X: area.X + names + fold/2 - 3, Y: area.Y + head/2}, title, draw.Sans, sizeSmall, draw.Center, th.Dim)
 	}
-	room, least := area.W-names-fold, f.pt(62)
-	if f.Options.Narrow || f.Options.Type > 1 {
-		least = f.pt(34)
+	room, least := area.W-names-fold, lt.pt(62)
+	if lt.Options.Narrow || lt.Options.Type > 1 {
+		least = lt.pt(34)
 	}
 	if float32(last-shared)*least > room {
-		more = f.width(t.begin().str("+").num(uint64(last-shared)).end(), draw.Sans, sizeSmall) + 4
+		more = lt.width(t.begin().str("+").num(uint64(last-shared)).end(), draw.Sans, sizeSmall) + 4
 	}
 	columns := max(min(int((room-more)/least), int(last-shared)), 1)
 	grid := LogGrid{Cells: draw.Rect{X: area.X + names + fold, Y: area.Y + head, W: room - more, H: area.H - head}, First: float32(shared),
-		Pitch: max(min((room-more)/float32(columns), f.pt(124)), 12)}
-	l := logLayout{grid: &grid, row: min(max(grid.Cells.H/float32(len(f.View.Servers)), f.pt(15)), f.pt(34)), from: shared + 1, to: shared + raft.Index(columns)}
-	l.high = max(l.row*0.8, f.pt(13))
+		Pitch: max(min((room-more)/float32(columns), lt.pt(124)), 12)}
+	l := logLayout{grid: &grid, row: min(max(grid.Cells.H/float32(len(lt.View.Servers)), lt.pt(15)), lt.pt(34)), from: shared + 1, to: shared + raft.Index(columns)}
+	l.high = max(l.row*0.8, lt.pt(13))
 	for i := l.from; i <= l.to; i++ {
-		f.text(draw.Point{X: l.x(i) + grid.Pitch/2 - 3, Y: area.Y + head/2}, t.begin().num(uint64(i)).end(), draw.Sans, sizeLabel, draw.Center, th.Dim)
+		lt.text(draw.Point{X: l.x(i) + grid.Pitch/2 - 3, Y: area.Y + head/2}, t.begin().num(uint64(i)).end(), draw.Sans, sizeLabel, draw.Center, th.Dim)
 	}
-	for i := range f.View.Servers {
-		s, y := &f.View.Servers[i], grid.Cells.Y+l.row*float32(i)
-		f.logName(s, draw.Rect{X: area.X, Y: y, W: names, H: l.high})
-		if box := (draw.Rect{X: area.X + names, Y: y, W: fold - 6, H: l.high}); shared > 0 && (shared < s.Raft.FirstIndex() || f.committed(s, shared)) {
-			f.List.Rect(box, 3, th.Line)
+	for i := range lt.View.Servers {
+		s, y := &lt.View.Servers[i], grid.Cells.Y+l.row*float32(i)
+		lt.logName(s, draw.Rect{X: area.X, Y: y, W: names, H: l.high})
+		if box := (draw.Rect{X: area.X + names, Y: y, W: fold - 6, H: l.high}); shared > 0 && (shared < s.Raft.FirstIndex() || isCommitted(lt.View, s, shared)) {
+			lt.List.Rect(box, 3, th.Line)
 		} else if shared > 0 { // it lacks some of them
-			f.List.DashedBox(box, 3, 0, th.Down, 1, 3, 3)
+			lt.List.DashedBox(box, 3, 0, th.Down, 1, 3, 3)
 		}
 		if rowEnd(s) >= l.from || s.Raft.Last() < shared {
-			f.logRow(&l, s, y)
+			lt.logRow(&l, s, y)
 		}
 		if s.Raft.Last() > l.to {
-			f.text(draw.Point{X: l.x(l.to+1) + 2, Y: y + l.high/2}, t.begin().str("+").num(uint64(s.Raft.Last()-l.to)).end(), draw.Sans, sizeSmall, draw.Left, th.Dim)
+			lt.text(draw.Point{X: l.x(l.to+1) + 2, Y: y + l.high/2}, t.begin().str("+").num(uint64(s.Raft.Last()-l.to)).end(), draw.Sans, sizeSmall, draw.Left, th.Dim)
 		}
 	}
 }
@@ -249,13 +249,13 @@ func (d *pairPlot) sentence(r *draw.Rect, id, s string, font draw.Font, c draw.C
 
 // parting describes the event with which each future continues after the last common one.
 func (d *pairPlot) parting(r *draw.Rect) {
-	d.sentence(r, "pair/first", "First event that differs", draw.SansBold, d.th.Text)
+	d.sentence(r, "pair/first", "First event that differs", draw.SansBold, d.theme.Text)
 	if d.in.First == [2]chart.Happening{} {
 		words := "There is none so far."
 		if d.in.Searching {
 			words = "Searching…"
 		}
-		d.sentence(r, "pair/same", words, draw.Sans, d.th.Dim)
+		d.sentence(r, "pair/same", words, draw.Sans, d.theme.Dim)
 	}
 	// The later event may also happen in the other future, so it is not presented as the difference.
 	later := func(i int) bool {
@@ -267,12 +267,12 @@ func (d *pairPlot) parting(r *draw.Rect) {
 		order = [2]int{1, 0}
 	}
 	for _, i := range order {
-		h, t, c := d.in.First[i], d.scratch().texts.begin(), d.th.Text
+		h, t, c := d.in.First[i], d.texts.begin(), d.theme.Text
 		if h.Event == 0 {
 			continue
 		}
 		if later(i) {
-			t, c = t.str("Not here. Next: "), d.th.Dim
+			t, c = t.str("Not here. Next: "), d.theme.Dim
 		}
 		words := t.clock(h.At).str(" · ").str(h.Text).end()
 		d.badge(i, draw.Point{X: r.X, Y: r.Y + d.pt(8)})
@@ -286,12 +286,12 @@ func (d *pairPlot) parting(r *draw.Rect) {
 // differences draws the table of the facts that differ now.
 func (d *pairPlot) differences(r *draw.Rect) {
 	if d.in.Compared.Events == 0 {
-		d.sentence(r, "pair/now", "Comparing…", draw.SansBold, d.th.Dim)
+		d.sentence(r, "pair/now", "Comparing…", draw.SansBold, d.theme.Dim)
 		return
 	}
-	title := d.scratch().texts.begin().str("Differences at ").clock(d.in.Compared.At).str(" s").end()
-	if d.sentence(r, "pair/now", title, draw.SansBold, d.th.Text); len(d.in.Differences) == 0 {
-		d.sentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.th.Dim)
+	title := d.texts.begin().str("Differences at ").clock(d.in.Compared.At).str(" s").end()
+	if d.sentence(r, "pair/now", title, draw.SansBold, d.theme.Text); len(d.in.Differences) == 0 {
+		d.sentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.theme.Dim)
 		return
 	}
 	names := d.pt(70)
@@ -314,14 +314,14 @@ func (d *pairPlot) differences(r *draw.Rect) {
 	for i, diff := range d.in.Differences {
 		const pad = 6
 		r.Y += r.H
-		d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.th.Line)
-		r.H = d.wrapped(draw.Rect{X: r.X, Y: r.Y + pad, W: names - 4}, diff.What, draw.Sans, sizeNote, 2, d.th.Dim) + 2*pad
+		d.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, d.theme.Line)
+		r.H = d.wrapped(draw.Rect{X: r.X, Y: r.Y + pad, W: names - 4}, diff.What, draw.Sans, sizeNote, 2, d.theme.Dim) + 2*pad
 		for side, v := range diff.Values {
-			at, c := cell(side), d.th.Text
+			at, c := cell(side), d.theme.Text
 			if at.Y += pad; v.About.Violation != 0 {
-				c = d.th.Danger
+				c = d.theme.Danger
 			} else if v.Term != 0 {
-				c = d.th.Readable(d.th.Term(v.Term), d.th.Panel)
+				c = d.theme.Readable(d.theme.Term(v.Term), d.theme.Panel)
 			}
 			r.H = max(r.H, d.wrapped(at, v.Text, draw.Sans, sizeNote, 4, c)+2*pad)
 		}

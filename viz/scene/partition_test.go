@@ -94,7 +94,7 @@ func TestOnlyLostMessagesReachTheBand(t *testing.T) {
 	g := fr.Stage(stageArea)
 	for i := range fr.List.Cmds {
 		if p := fr.List.Points(&fr.List.Cmds[i]); len(p) == 2 {
-			if _, ok := crossing(p[0], p[1], fr.Scratch.bands[0]); ok {
+			if _, ok := crossing(p[0], p[1], fr.Scratch.stage.bands[0]); ok {
 				t.Errorf("the line %v crosses the band", p)
 			}
 		}
@@ -103,7 +103,7 @@ func TestOnlyLostMessagesReachTheBand(t *testing.T) {
 	f.lose("s4", "s1", 90, 10, "cut", &raft.AppendEntries{Term: 1})
 	f.send("s1", "s4", 50, &raft.AppendEntries{Term: 1})
 	for _, m := range append(f.v.Lost, f.v.InFlight...) {
-		if p, _, _ := g.MessagePos(&m, f.v.Now); offLine(around(p, 2, g.Area), fr.Scratch.bands[0]) {
+		if p, _, _ := g.MessagePos(&m, f.v.Now); offLine(around(p, 2, g.Area), fr.Scratch.stage.bands[0]) {
 			t.Errorf("the message from %v to %v ends at %v, off the band", m.From, m.To, p)
 		}
 	}

@@ -39,15 +39,15 @@ func take(v *cluster.View, w, h float32, o Options, s *Scratch) *shot {
 func (p *shot) paint() {
 	f := &p.frame
 	o := f.Options
-	th := f.theme()
+	th := f.canvas().theme
 	p.list.Reset()
 	p.tree.Reset()
-	f.scratch().Begin()
+	f.memory().Begin()
 	area := func(name string, r draw.Rect) draw.Rect {
 		p.areas[name] = r
 		return r
 	}
-	k := f.pt(1)
+	k := f.canvas().pt(1)
 	p.list.Rect(draw.Rect{W: p.w, H: p.h}, 0, th.Background)
 	pill := f.PillWidth()
 	f.Pill(area("pill", draw.Rect{X: p.w - pill - 16, Y: 9, W: pill, H: 30 * k}))
@@ -157,7 +157,7 @@ func write(t *testing.T, name string, p *shot, w, h float32) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := draw.WriteSVG(file, &p.list, w, h, p.frame.theme().Background); err != nil {
+	if err := draw.WriteSVG(file, &p.list, w, h, p.frame.canvas().theme.Background); err != nil {
 		t.Fatal(err)
 	}
 	if err := file.Close(); err != nil {

@@ -12,6 +12,12 @@ import (
 	"raftarium/viz/ui"
 )
 
+// plotter draws the axes, headings and labels of the views of a whole run.
+type plotter struct {
+	*canvas
+	now netsim.Time
+}
+
 // HallType is the value of Options.Type at which all text in the views of a whole run has at least 20
 // points.
 const HallType = 1.7
@@ -113,33 +119,33 @@ func (p *Plot) target(about story.Subject, a, b draw.Point, radius float32) {
 }
 
 // listed adds an element to the list for screen readers and the keyboard.
-func (f *Frame) listed(p *Plot, about story.Subject, id, label, value string, at draw.Point) {
+func (pl *plotter) listed(p *Plot, about story.Subject, id, label, value string, at draw.Point) {
 	p.Targets = append(p.Targets, Target{About: about, ID: id})
-	f.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: around(at, f.Options.hit(), p.Area), Focusable: true})
+	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: around(at, pl.Options.hit(), p.Area), Focusable: true})
 }
 
 // mostListed is the length of that list.
 const mostListed = 30
 
 // beginPlot lays out a plot with names at the left and a time axis above, and draws the axis.
-func (f *Frame) beginPlot(p *Plot, area draw.Rect, w Window, names float32) {
-	th, top := f.theme(), f.pt(24)
+func (pl *plotter) beginPlot(p *Plot, area draw.Rect, w Window, names float32) {
+	th, top := pl.theme, pl.pt(24)
 	*p = Plot{Window: w, Targets: p.Targets[:0],
 		Area: draw.Rect{X: area.X + names, Y: area.Y + top, W: max(area.W-names-14, 1), H: max(area.H-top, 1)}}
-	f.scratch().taken, f.scratch().ways = f.scratch().taken[:0], f.scratch().ways[:0]
-	step, digits := tickStep(float64(w.Length()) * float64(f.pt(76)/p.Area.W))
-	y, flag := area.Y+f.pt(11), draw.Rect{}
-	if now := f.View.Now; w.Contains(now) {
-		label := f.scratch().texts.begin().clock(now).str(" s").end()
-		flag = centred(draw.Rect{W: f.width(label, draw.SansBold, sizeNote) + f.pt(12), H: f.pt(18)}, draw.Point{X: p.X(now), Y: y}, area)
-		f.List.Rect(flag, 4, th.Text)
-		f.text(flag.Center(), label, draw.SansBold, sizeNote, draw.Center, th.Background)
+	pl.taken, pl.ways = pl.taken[:0], pl.ways[:0]
+	step, digits := tickStep(float64(w.Length()) * float64(pl.pt(76)/p.Area.W))
+	y, flag := area.Y+pl.pt(11), draw.Rect{}
+	if now := pl.now; w.Contains(now) {
+		label := pl.texts.begin().clock(now).str(" s").end()
+		flag = centred(draw.Rect{W: pl.width(label, draw.SansBold, sizeNote) + pl.pt(12), H: pl.pt(18)}, draw.Point{X: p.X(now), Y: y}, area)
+		pl.List.Rect(flag, 4, th.Text)
+		pl.text(flag.Center(), label, draw.SansBold, sizeNote, draw.Center, th.Background)
 	}
 	for at := (w.From + step - 1) / step * step; at <= w.To; at += step {
 		mid, label := draw.Point{X: p.X(at), Y: y}, strconv.FormatFloat(at.Duration().Seconds(), 'f', digits, 64)+" s"
-		f.List.Rect(draw.Rect{X: mid.X - 0.5, Y: p.Area.Y - 3, W: 1, H: p.Area.H + 3}, 0, th.Line.Fade(0.55))
-		if r := f.textRect(mid, f.width(label, draw.Sans, sizeNote)+8, sizeNote, draw.Center); inside(r, area) && r.Intersect(flag).Empty() {
-			f.text(mid, label, draw.Sans, sizeNote, draw.Center, th.Dim)
+		pl.List.Rect(draw.Rect{X: mid.X - 0.5, Y: p.Area.Y - 3, W: 1, H: p.Area.H + 3}, 0, th.Line.Fade(0.55))
+		if r := pl.textRect(mid, pl.width(label, draw.Sans, sizeNote)+8, sizeNote, draw.Center); inside(r, area) && r.Intersect(flag).Empty() {
+			pl.text(mid, label, draw.Sans, sizeNote, draw.Center, th.Dim)
 		}
 	}
 }
@@ -157,106 +163,106 @@ func tickStep(least float64) (step netsim.Time, digits int) {
 }
 
 // plotPlayhead draws the playhead. With veil, the part after it becomes faint.
-func (f *Frame) plotPlayhead(p *Plot, veil bool) {
-	a, x := p.Area, p.edge(f.View.Now)
+func (pl *plotter) plotPlayhead(p *Plot, veil bool) {
+	a, x := p.Area, p.edge(pl.now)
 	if veil && x < a.X+a.W {
-		f.List.Rect(draw.Rect{X: x, Y: a.Y, W: a.X + a.W - x, H: a.H}, 0, f.theme().Background.Fade(0.38))
+		pl.List.Rect(draw.Rect{X: x, Y: a.Y, W: a.X + a.W - x, H: a.H}, 0, pl.theme.Background.Fade(0.38))
 	}
-	if p.Contains(f.View.Now) {
-		f.List.Rect(draw.Rect{X: x - 0.75, Y: a.Y, W: 1.5, H: a.H}, 0, f.theme().Text)
+	if p.Contains(pl.now) {
+		pl.List.Rect(draw.Rect{X: x - 0.75, Y: a.Y, W: 1.5, H: a.H}, 0, pl.theme.Text)
 	}
 }
 
 // plotLabel writes a text around a point, unless another one is there. It reports whether it did.
-func (f *Frame) plotLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
-	r := f.textRect(at, f.width(s, font, sizeNote)+6, sizeNote, draw.Center)
-	if r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X); !inside(r, inset(p.Area, -0.5)) || !f.scratch().free(r) {
+func (pl *plotter) plotLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
+	r := pl.textRect(at, pl.width(s, font, sizeNote)+6, sizeNote, draw.Center)
+	if r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X); !inside(r, p.Area.Inset(-0.5)) || !pl.free(r) {
 		return false
 	}
-	f.scratch().take(r)
-	f.List.Rect(r, 3, f.theme().Background.Fade(0.82))
-	f.text(r.Center(), s, font, sizeNote, draw.Center, c)
+	pl.take(r)
+	pl.List.Rect(r, 3, pl.theme.Background.Fade(0.82))
+	pl.text(r.Center(), s, font, sizeNote, draw.Center, c)
 	return true
 }
 
 // wrapped writes a text in at most so many lines at the top of r, and returns its height. With the
 // colour 0, it only measures.
-func (f *Frame) wrapped(r draw.Rect, s string, font draw.Font, size float32, most int, c draw.Color) float32 {
+func (cv *canvas) wrapped(r draw.Rect, s string, font draw.Font, size float32, most int, c draw.Color) float32 {
 	if s == "" {
 		return 0
 	}
-	sc, line := f.scratch(), f.pt(size*1.32)
-	sc.lines = text.AppendWrap(sc.lines[:0], font, f.pt(size), s, max(r.W, 1))
-	if len(sc.lines) > most {
-		sc.lines = append(sc.lines[:most-1], f.fit(sc.lines[most-1]+" "+sc.lines[most], font, size, r.W))
+	line := cv.pt(size * 1.32)
+	cv.lines = text.AppendWrap(cv.lines[:0], font, cv.pt(size), s, max(r.W, 1))
+	if len(cv.lines) > most {
+		cv.lines = append(cv.lines[:most-1], cv.fit(cv.lines[most-1]+" "+cv.lines[most], font, size, r.W))
 	}
-	for i := 0; i < len(sc.lines) && c != 0; i++ {
-		f.text(draw.Point{X: r.X, Y: r.Y + line*(float32(i)+0.5)}, sc.lines[i], font, size, draw.Left, c)
+	for i := 0; i < len(cv.lines) && c != 0; i++ {
+		cv.text(draw.Point{X: r.X, Y: r.Y + line*(float32(i)+0.5)}, cv.lines[i], font, size, draw.Left, c)
 	}
-	return line * float32(len(sc.lines))
+	return line * float32(len(cv.lines))
 }
 
 // plotTip explains the element at a point, in a box beside it. On a phone, the box covers the time axis
 // instead of the lanes, and the details are left to the story.
-func (f *Frame) plotTip(p *Plot, at draw.Point, title, detail string) {
-	th, pad := f.theme(), f.pt(8)
-	if f.Options.Narrow {
-		box := draw.Rect{X: p.Area.X - f.pt(38), Y: p.Area.Y - f.pt(24), W: p.Area.W + f.pt(38) + 10}
+func (pl *plotter) plotTip(p *Plot, at draw.Point, title, detail string) {
+	th, pad := pl.theme, pl.pt(8)
+	if pl.Options.Narrow {
+		box := draw.Rect{X: p.Area.X - pl.pt(38), Y: p.Area.Y - pl.pt(24), W: p.Area.W + pl.pt(38) + 10}
 		in := draw.Rect{X: box.X + pad, Y: box.Y + pad/2, W: box.W - 2*pad}
-		box.H = f.wrapped(in, title, draw.SansBold, sizeNote, 2, 0) + pad
-		f.List.Clip(inset(box, -1))
-		f.List.Box(box, 6, th.Panel, th.Down, 1)
-		f.wrapped(in, title, draw.SansBold, sizeNote, 2, th.Text)
-		f.List.Clip(p.Area)
+		box.H = pl.wrapped(in, title, draw.SansBold, sizeNote, 2, 0) + pad
+		pl.List.Clip(box.Inset(-1))
+		pl.List.Box(box, 6, th.Panel, th.Down, 1)
+		pl.wrapped(in, title, draw.SansBold, sizeNote, 2, th.Text)
+		pl.List.Clip(p.Area)
 		return
 	}
-	in := draw.Rect{W: min(max(f.width(title, draw.SansBold, sizeNote), f.width(detail, draw.Sans, sizeNote))+2, f.pt(270), p.Area.W-2*pad-2)}
-	box := draw.Rect{W: in.W + 2*pad, H: f.wrapped(in, title, draw.SansBold, sizeNote, 4, 0) + f.wrapped(in, detail, draw.Sans, sizeNote, 4, 0) + 2*pad}
+	in := draw.Rect{W: min(max(pl.width(title, draw.SansBold, sizeNote), pl.width(detail, draw.Sans, sizeNote))+2, pl.pt(270), p.Area.W-2*pad-2)}
+	box := draw.Rect{W: in.W + 2*pad, H: pl.wrapped(in, title, draw.SansBold, sizeNote, 4, 0) + pl.wrapped(in, detail, draw.Sans, sizeNote, 4, 0) + 2*pad}
 	mid := draw.Point{X: at.X + box.W/2 + pad, Y: at.Y + box.H/2 + 2*pad}
 	if mid.Y+box.H/2 > p.Area.Y+p.Area.H {
 		mid.Y = 2*at.Y - mid.Y
 	}
 	box = centred(box, mid, p.Area.Inset(1))
-	f.List.Box(box, 6, th.Panel, th.Down, 1)
+	pl.List.Box(box, 6, th.Panel, th.Down, 1)
 	in.X, in.Y = box.X+pad, box.Y+pad
-	in.Y += f.wrapped(in, title, draw.SansBold, sizeNote, 4, th.Text)
-	f.wrapped(in, detail, draw.Sans, sizeNote, 4, th.Dim)
+	in.Y += pl.wrapped(in, title, draw.SansBold, sizeNote, 4, th.Text)
+	pl.wrapped(in, detail, draw.Sans, sizeNote, 4, th.Dim)
 }
 
 // plotHeading writes a finding at the top of an area, and takes its room from the area.
-func (f *Frame) plotHeading(area *draw.Rect, id, title, detail string, c draw.Color) {
+func (pl *plotter) plotHeading(area *draw.Rect, id, title, detail string, c draw.Color) {
 	in := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40}
-	in.Y += f.wrapped(in, title, draw.SansBold, 14, 2, c)
-	if lines := int(area.H * 0.22 / f.pt(17)); lines > 1 {
-		in.Y += f.wrapped(in, detail, draw.Sans, sizeBody, lines, f.theme().Text)
+	in.Y += pl.wrapped(in, title, draw.SansBold, 14, 2, c)
+	if lines := int(area.H * 0.22 / pl.pt(17)); lines > 1 {
+		in.Y += pl.wrapped(in, detail, draw.Sans, sizeBody, lines, pl.theme.Text)
 	}
 	h := min(in.Y+8-area.Y, area.H)
-	f.List.Rect(draw.Rect{X: area.X + 14, Y: area.Y + 6, W: 3, H: max(h-14, 0)}, 1.5, c)
-	f.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: title, Value: detail, Rect: draw.Rect{X: area.X, Y: area.Y, W: area.W, H: h}})
+	pl.List.Rect(draw.Rect{X: area.X + 14, Y: area.Y + 6, W: 3, H: max(h-14, 0)}, 1.5, c)
+	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: title, Value: detail, Rect: draw.Rect{X: area.X, Y: area.Y, W: area.W, H: h}})
 	area.Y, area.H = area.Y+h, area.H-h
 }
 
 // plotName writes the name of a lane and, with room, a line below it. y is the middle of the lane.
-func (f *Frame) plotName(p *Plot, left, y, pitch float32, t Thing, name, state string) {
-	th, r := f.theme(), draw.Rect{X: left + 6, Y: y - pitch/2, W: p.Area.X - left - 10, H: pitch}
-	if y < p.Area.Y+f.pt(5) || y > p.Area.Y+p.Area.H-f.pt(5) {
+func (pl *plotter) plotName(p *Plot, left, y, pitch float32, t Thing, name, state string) {
+	th, r := pl.theme, draw.Rect{X: left + 6, Y: y - pitch/2, W: p.Area.X - left - 10, H: pitch}
+	if y < p.Area.Y+pl.pt(5) || y > p.Area.Y+p.Area.H-pl.pt(5) {
 		return
 	}
-	if f.Options.Selected == t || f.Options.Hover == t {
-		f.List.Box(centred(draw.Rect{W: r.W, H: min(pitch, f.pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
+	if pl.Options.Selected == t || pl.Options.Hover == t {
+		pl.List.Box(centred(draw.Rect{W: r.W, H: min(pitch, pl.pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
 	}
-	if state != "" && pitch >= f.pt(33) && f.width(state, draw.Sans, sizeNote) <= r.W-5 {
-		f.text(draw.Point{X: r.X + 6, Y: y + f.pt(9)}, state, draw.Sans, sizeNote, draw.Left, th.Dim)
-		y -= f.pt(7)
+	if state != "" && pitch >= pl.pt(33) && pl.width(state, draw.Sans, sizeNote) <= r.W-5 {
+		pl.text(draw.Point{X: r.X + 6, Y: y + pl.pt(9)}, state, draw.Sans, sizeNote, draw.Left, th.Dim)
+		y -= pl.pt(7)
 	}
-	f.text(draw.Point{X: r.X + 6, Y: y}, name, draw.SansBold, sizeBody, draw.Left, th.Text)
-	f.addThing(t, ui.Node{ID: t.ID(), Role: ui.RoleImage, Label: name, Value: state, Rect: r, Focusable: true, Selected: f.Options.Selected == t})
+	pl.text(draw.Point{X: r.X + 6, Y: y}, name, draw.SansBold, sizeBody, draw.Left, th.Text)
+	pl.addThing(t, ui.Node{ID: t.ID(), Role: ui.RoleImage, Label: name, Value: state, Rect: r, Focusable: true, Selected: pl.Options.Selected == t})
 }
 
 // plotScrollbar shows that there are more lanes.
-func (f *Frame) plotScrollbar(p *Plot, top float32) {
+func (pl *plotter) plotScrollbar(p *Plot, top float32) {
 	if a := p.Area; p.Hidden > 0 {
 		k := a.H / (a.H + p.Hidden)
-		f.List.Rect(draw.Rect{X: a.X + a.W + 5, Y: a.Y + top*k, W: 4, H: a.H * k}, 2, f.theme().Down)
+		pl.List.Rect(draw.Rect{X: a.X + a.W + 5, Y: a.Y + top*k, W: 4, H: a.H * k}, 2, pl.theme.Down)
 	}
 }

@@ -9,29 +9,29 @@ import (
 // Reads without a log entry (section 8) wait until the leader has confirmed its leadership.
 
 // readRows adds the inspector's rows about a leader's lease and the waiting reads.
-func (f *Frame) readRows(s *cluster.ServerView) {
-	t, th := &f.scratch().texts, f.theme()
+func (ins *inspector) readRows(s *cluster.ServerView) {
+	t, th := &ins.texts, ins.theme
 	if !s.Up || s.Raft.Role != raft.Leader {
 		return
 	}
 	switch {
 	case s.Lease.Running:
-		f.timerRow("lease", s.Lease)
-	case f.View.Reads == kv.ReadsByLease:
-		f.addIn("lease", "none: a Get asks a majority", th.Dim)
+		ins.timerRow("lease", s.Lease)
+	case ins.View.Reads == kv.ReadsByLease:
+		ins.addIn("lease", "none: a Get asks a majority", th.Dim)
 	}
 	if n := s.Raft.Reads; n > 0 {
-		f.addIn("reads", t.begin().plural(n, "waits", "wait").str(" for a majority").end(), th.Warning)
+		ins.addIn("reads", t.begin().plural(n, "waits", "wait").str(" for a majority").end(), th.Warning)
 	}
 }
 
 // readersSection lists the Gets that wait for an answer and have no log entry.
-func (f *Frame) readersSection(s *cluster.ServerView) {
-	t, list := &f.scratch().texts, s.KV.Reading
+func (ins *inspector) readersSection(s *cluster.ServerView) {
+	t, list := &ins.texts, s.KV.Reading
 	if len(list) == 0 {
 		return
 	}
-	f.section("PENDING GETS")
+	ins.section("PENDING GETS")
 	for i := range min(len(list), listed) {
 		r := &list[i]
 		name := t.begin().client(r.Client).str(" #").num(r.Seq).end()
@@ -41,9 +41,9 @@ func (f *Frame) readersSection(s *cluster.ServerView) {
 		} else {
 			t.str(", until a majority answers")
 		}
-		f.add(name, t.end())
+		ins.add(name, t.end())
 	}
-	f.more(len(list))
+	ins.more(len(list))
 }
 
 // readWords describes how a Get without a log entry was answered.

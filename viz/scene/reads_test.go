@@ -40,14 +40,13 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 	wants(ThingMessage(f.v.InFlight[1].ID), "as of index 19, under a lease")
 	wants(ThingMessage(f.v.InFlight[2].ID), "as of index 20, confirmed by a majority")
 	wants(Thing{}, "without the log, by lease")
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	if words := fr.MessageWords(&f.v.InFlight[1]); !strings.Contains(words, ", read as of index 19, under a lease") {
+	if words := messageWords(new(texts), &f.v.InFlight[1]); !strings.Contains(words, ", read as of index 19, under a lease") {
 		t.Errorf("the answer says %q", words)
 	}
 	leader.Lease = cluster.TimerView{}
 	wants(ThingServer(2), "none: a Get asks a majority")
 	f.v.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
-	fr = &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Selected: ThingServer(2)}}
+	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Selected: ThingServer(2)}}
 	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
 	if got := saidIn(fr.List); strings.Contains(got, "lease") || strings.Contains(got, "GETS") {
 		t.Errorf("by the log, the leader says %q", got)

@@ -210,7 +210,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 
 func TestQuorumLine(t *testing.T) {
 	f := newFake(5, 0, 0)
-	line := func() string { return (&Frame{View: &f.v}).QuorumLine() }
+	line := func() string { return (&Frame{View: &f.v}).stage().quorumLine() }
 	if got := line(); got != "quorum: S1 S2 S3 S4 S5 · 5 of 5" {
 		t.Errorf("healthy: %q", got)
 	}

@@ -20,21 +20,21 @@ type side struct {
 
 // findSides sets Scratch.sides, from left to right, and the number of each server's side. It returns
 // the number of the main side: one with a quorum, or else the largest.
-func (f *Frame) findSides(g *Geometry, cuts *cutTable) (main int) {
-	s, best := f.scratch(), 0
-	s.sides = s.sides[:0]
+func (st *stage) findSides(g *Geometry, cuts *cutTable) (main int) {
+	best := 0
+	st.mem.sides = st.mem.sides[:0]
 	for i := range g.servers {
 		p := &g.servers[i]
 		if p.side == 0 {
-			s.sides = append(s.sides, side{})
-			g.join(cuts, p, len(s.sides))
+			st.mem.sides = append(st.mem.sides, side{})
+			g.join(cuts, p, len(st.mem.sides))
 		}
-		d := &s.sides[p.side-1]
+		d := &st.mem.sides[p.side-1]
 		d.ids[d.size] = p.id
 		d.size++
 		d.sumX += p.at.X
-		d.quorum = d.quorum || f.View.Servers[i].Quorum
-		if r := &f.View.Servers[i].Raft; d.newest == nil || cmp.Or(cmp.Compare(lastTerm(r), lastTerm(d.newest)), cmp.Compare(r.Last(), d.newest.Last())) > 0 {
+		d.quorum = d.quorum || st.View.Servers[i].Quorum
+		if r := &st.View.Servers[i].Raft; d.newest == nil || cmp.Or(cmp.Compare(lastTerm(r), lastTerm(d.newest)), cmp.Compare(r.Last(), d.newest.Last())) > 0 {
 			d.newest = r
 		}
 		rank := d.size
@@ -45,7 +45,7 @@ func (f *Frame) findSides(g *Geometry, cuts *cutTable) (main int) {
 			main, best = p.side, rank
 		}
 	}
-	slices.SortStableFunc(s.sides, func(a, b side) int { return cmp.Compare(int(a.sumX)/a.size, int(b.sumX)/b.size) })
+	slices.SortStableFunc(st.mem.sides, func(a, b side) int { return cmp.Compare(int(a.sumX)/a.size, int(b.sumX)/b.size) })
 	return main
 }
 
@@ -58,11 +58,11 @@ func lastTerm(r *raft.Status) raft.Term {
 
 // votersOf returns the voters by which a side counts. During a membership change, the sides of a
 // partition may know different ones (section 6).
-func (f *Frame) votersOf(d *side) (voters, outgoing []raft.ID) {
+func (st *stage) votersOf(d *side) (voters, outgoing []raft.ID) {
 	if d.newest != nil && len(d.newest.Config.Voters) > 0 {
 		return d.newest.Config.Voters, d.newest.Config.Outgoing
 	}
-	return f.View.Config.Voters, f.View.Config.Outgoing
+	return st.View.Config.Voters, st.View.Config.Outgoing
 }
 
 // join puts a server and all servers that are connected to it on a side.
@@ -81,9 +81,9 @@ type tally struct{ all, here, up int }
 func (c tally) majority() bool { return c.up >= raft.Quorum(c.all) }
 
 // tally counts voters on a side. Without a list of voters, it counts all servers with a vote.
-func (f *Frame) tally(d *side, voters []raft.ID) (c tally) {
-	for i := range f.View.Servers {
-		s := &f.View.Servers[i]
+func (st *stage) tally(d *side, voters []raft.ID) (c tally) {
+	for i := range st.View.Servers {
+		s := &st.View.Servers[i]
 		if len(voters) == 0 && !hasVote(s) || len(voters) > 0 && !contains(voters, s.ID) {
 			continue
 		}
@@ -109,13 +109,13 @@ func (t *texts) tally(c tally) *texts {
 
 // sideWords returns "S4 S5: 2 of 5, no majority", its part before the verdict, and whether the side
 // can commit.
-func (f *Frame) sideWords(d *side) (long, short string, ok bool) {
-	t := f.scratch().texts.begin().members(d.ids[:d.size], "S").str(": ")
-	voters, outgoing := f.votersOf(d)
-	c := f.tally(d, voters)
+func (st *stage) sideWords(d *side) (long, short string, ok bool) {
+	t := st.texts.begin().members(d.ids[:d.size], "S").str(": ")
+	voters, outgoing := st.votersOf(d)
+	c := st.tally(d, voters)
 	majority, yes, no := c.majority(), ", a majority", ", no majority"
 	if len(outgoing) > 0 {
-		old := f.tally(d, outgoing)
+		old := st.tally(d, outgoing)
 		majority, yes, no = majority && old.majority(), ", both majorities", ", no quorum"
 		t.str("C-old ").tally(old).str(", C-new ")
 	}
@@ -145,19 +145,18 @@ var sideForms = [...]sideForm{{size: 14, dots: true}, {size: sizeBody}, {size: s
 const dotPitch = 13
 
 // sideCounts writes the count of each side into row. It reports whether the counts have room.
-func (f *Frame) sideCounts(row draw.Rect) bool {
-	s := f.scratch()
+func (st *stage) sideCounts(row draw.Rect) bool {
 	for _, form := range sideForms {
 		left := row.W
-		for i := 0; i < len(s.sides) && left > 0; i++ {
-			left -= f.sideCount(&s.sides[i], form, row, false)
+		for i := 0; i < len(st.mem.sides) && left > 0; i++ {
+			left -= st.sideCount(&st.mem.sides[i], form, row, false)
 		}
-		gap := left / float32(len(s.sides)-1)
-		if gap < f.pt(12) {
+		gap := left / float32(len(st.mem.sides)-1)
+		if gap < st.pt(12) {
 			continue
 		}
-		for i := range s.sides {
-			row.X += f.sideCount(&s.sides[i], form, row, true) + gap
+		for i := range st.mem.sides {
+			row.X += st.sideCount(&st.mem.sides[i], form, row, true) + gap
 		}
 		return true
 	}
@@ -166,42 +165,41 @@ func (f *Frame) sideCounts(row draw.Rect) bool {
 
 // sideCount returns the width of the count of a side. If paint is set, it draws the count at the
 // left of r.
-func (f *Frame) sideCount(d *side, form sideForm, r draw.Rect, paint bool) float32 {
-	th, s := f.theme(), f.scratch()
-	words, count, ok := f.sideWords(d)
+func (st *stage) sideCount(d *side, form sideForm, r draw.Rect, paint bool) float32 {
+	words, count, ok := st.sideWords(d)
 	line, below := words, ""
 	if form.stacked {
 		line, below = count, words[len(count)+len(", "):]
 	}
 	var dots tally
-	r.W = max(f.width(line, draw.Sans, form.size), f.width(below, draw.Sans, form.size))
-	if voters, outgoing := f.votersOf(d); form.dots && len(outgoing) == 0 {
-		dots = f.tally(d, voters)
-		r.W += f.pt(dotPitch*float32(dots.all) + 6)
+	r.W = max(st.width(line, draw.Sans, form.size), st.width(below, draw.Sans, form.size))
+	if voters, outgoing := st.votersOf(d); form.dots && len(outgoing) == 0 {
+		dots = st.tally(d, voters)
+		r.W += st.pt(dotPitch*float32(dots.all) + 6)
 	}
 	if !paint {
 		return r.W
 	}
-	color, y := th.Warning, r.Center().Y
+	color, y := st.theme.Warning, r.Center().Y
 	if ok {
-		color = th.OK
+		color = st.theme.OK
 	}
 	for i := range dots.all {
-		at := draw.Point{X: r.X + f.pt(5+dotPitch*float32(i)), Y: y}
+		at := draw.Point{X: r.X + st.pt(5+dotPitch*float32(i)), Y: y}
 		if i < dots.up {
-			f.List.Circle(at, f.pt(5), color, 0, 0)
+			st.List.Circle(at, st.pt(5), color, 0, 0)
 		} else {
-			f.List.Circle(at, f.pt(4.4), 0, th.Dim, 1.25)
+			st.List.Circle(at, st.pt(4.4), 0, st.theme.Dim, 1.25)
 		}
 	}
 	if form.stacked {
-		f.text(draw.Point{X: r.X, Y: y - f.pt(7)}, line, draw.Sans, form.size, draw.Left, color)
-		f.text(draw.Point{X: r.X, Y: y + f.pt(5)}, below, draw.Sans, form.size, draw.Left, color)
-		r.Y, r.H = y-f.pt(12), f.pt(24)
+		st.text(draw.Point{X: r.X, Y: y - st.pt(7)}, line, draw.Sans, form.size, draw.Left, color)
+		st.text(draw.Point{X: r.X, Y: y + st.pt(5)}, below, draw.Sans, form.size, draw.Left, color)
+		r.Y, r.H = y-st.pt(12), st.pt(24)
 	} else {
-		f.text(draw.Point{X: r.X + r.W, Y: y}, line, draw.Sans, form.size, draw.Right, color)
+		st.text(draw.Point{X: r.X + r.W, Y: y}, line, draw.Sans, form.size, draw.Right, color)
 	}
-	f.Tree.Add(ui.Node{ID: s.texts.begin().str("stage/side/").num(uint64(d.ids[0])).end(), Role: ui.RoleText, Label: "Side", Value: words, Rect: r})
-	s.take(r)
+	st.Tree.Add(ui.Node{ID: st.texts.begin().str("stage/side/").num(uint64(d.ids[0])).end(), Role: ui.RoleText, Label: "Side", Value: words, Rect: r})
+	st.take(r)
 	return r.W
 }

@@ -46,7 +46,7 @@ func TestSlidesAreLegible(t *testing.T) {
 			}
 			all := textsOf(f.List)
 			for i, a := range all {
-				if !inside(a.rect, inset(r, -1)) {
+				if !inside(a.rect, r.Inset(-1)) {
 					t.Errorf("%s in %v: %q is outside", name, r, a.text)
 				}
 				for _, b := range all[:i] {
@@ -108,7 +108,7 @@ func TestAnAbandonedOperationHasNoResult(t *testing.T) {
 	v := emptyView(3, 1)
 	c := v.client(1)
 	c.Completed, c.GaveUp, c.Op = 1, true, appendOp("x", "b")
-	if card, slide := (&Frame{}).clientState(c), slideTexts(&v.v); card != "x+=b: no result" || !slices.Contains(slide, "no result") {
+	if card, slide := (&Frame{}).stage().clientState(c), slideTexts(&v.v); card != "x+=b: no result" || !slices.Contains(slide, "no result") {
 		t.Errorf("card %q, slide %q", card, slide)
 	}
 }

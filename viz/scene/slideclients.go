@@ -9,7 +9,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/ui"
 )
 
 // slideCards is the maximum number of clients on a slide. Above fewClients, it omits clients
@@ -23,23 +22,23 @@ const cutOff = "cut off"
 
 // arrangeSlideClients places cards in a column at the left, or in a row at the top, and takes
 // their room from g.ring.
-func (f *Frame) arrangeSlideClients(g *Geometry, upright bool) {
-	all, gap := len(f.View.Clients), f.em(0.4)
-	card := draw.Rect{X: g.Area.X, Y: g.Area.Y, W: f.em(7.6), H: f.em(2.9)}
-	for _, c := range f.latestClients(slideCards) {
-		if f.sideOf(c.ID) != "" {
-			card.H = f.em(4.1)
+func (sl *slide) arrangeSlideClients(g *Geometry, upright bool) {
+	all, gap := len(sl.View.Clients), sl.em(0.4)
+	card := draw.Rect{X: g.Area.X, Y: g.Area.Y, W: sl.em(7.6), H: sl.em(2.9)}
+	for _, c := range sl.latestClients(slideCards) {
+		if sl.sideOf(c.ID) != "" {
+			card.H = sl.em(4.1)
 			break
 		}
 	}
-	n := int((g.Area.H - f.em(1.4)) / (card.H + gap))
+	n := int((g.Area.H - sl.em(1.4)) / (card.H + gap))
 	if upright {
 		n = int((g.Area.W + gap) / (card.W + gap))
 	}
-	if n = min(n, all, slideCards); n <= 0 || upright && g.Area.H < f.em(14) {
+	if n = min(n, all, slideCards); n <= 0 || upright && g.Area.H < sl.em(14) {
 		return
 	}
-	shown := f.latestClients(n)
+	shown := sl.latestClients(n)
 	if n = len(shown); n > 0 {
 		g.overflow = all - n
 	}
@@ -50,108 +49,103 @@ func (f *Frame) arrangeSlideClients(g *Geometry, upright bool) {
 		g.ring.Y, g.ring.H = g.ring.Y+card.H+gap, g.ring.H-card.H-gap
 	} else {
 		step.Y = card.H + gap
-		card.Y += (g.Area.H - f.em(1.4) - float32(n)*step.Y) / 2
+		card.Y += (g.Area.H - sl.em(1.4) - float32(n)*step.Y) / 2
 		g.ring.X, g.ring.W = g.ring.X+card.W+gap, g.ring.W-card.W-gap
 	}
 	for _, c := range shown {
 		g.clients = append(g.clients, clientPlace{c.ID, card})
-		f.scratch().take(card)
+		sl.take(card)
 		card.X, card.Y = card.X+step.X, card.Y+step.Y
 	}
 	if g.overflow > 0 {
 		last := g.clients[n-1].rect
-		g.clientHead = draw.Point{X: last.X + last.W/2, Y: last.Y + last.H + f.em(0.9)}
+		g.clientHead = draw.Point{X: last.X + last.W/2, Y: last.Y + last.H + sl.em(0.9)}
 		if upright { // away from the top server
-			g.clientHead.X = g.Area.X + g.Area.W - f.em(2.4)
+			g.clientHead.X = g.Area.X + g.Area.W - sl.em(2.4)
 		}
-		f.scratch().take(f.textRect(g.clientHead, f.em(4.5), sizeSlide, draw.Center))
+		sl.take(sl.textRect(g.clientHead, sl.em(4.5), sizeSlide, draw.Center))
 	}
 }
 
 // latestClients returns up to n clients with the latest outstanding or else completed operations, by
 // increasing ID. Under a workload it returns the first n, which do not change.
-func (f *Frame) latestClients(n int) []*cluster.ClientView {
-	s := f.scratch()
-	s.clients = s.clients[:0]
-	for i := range f.View.Clients {
+func (sl *slide) latestClients(n int) []*cluster.ClientView {
+	sl.latest = sl.latest[:0]
+	for i := range sl.View.Clients {
 		// Scenarios set up logs with many clients, and cut them off afterwards.
-		c := &f.View.Clients[i]
-		if op, _, _ := f.outcome(c); len(f.View.Clients) <= fewClients || f.loaded() || op != nil && f.sideOf(c.ID) != cutOff {
-			s.clients = append(s.clients, c)
+		c := &sl.View.Clients[i]
+		if op, _, _ := sl.outcome(c); len(sl.View.Clients) <= fewClients || loaded(sl.View) || op != nil && sl.sideOf(c.ID) != cutOff {
+			sl.latest = append(sl.latest, c)
 		}
 	}
-	if !f.loaded() {
-		slices.SortStableFunc(s.clients, func(a, b *cluster.ClientView) int {
+	if !loaded(sl.View) {
+		slices.SortStableFunc(sl.latest, func(a, b *cluster.ClientView) int {
 			return cmp.Or(cmp.Compare(b.Since, a.Since), cmp.Compare(b.Last.Index, a.Last.Index))
 		})
 	}
-	latest := s.clients[:min(n, len(s.clients))]
+	latest := sl.latest[:min(n, len(sl.latest))]
 	slices.SortFunc(latest, func(a, b *cluster.ClientView) int { return cmp.Compare(a.ID, b.ID) })
 	return latest
 }
 
 // loaded reports whether idle clients start operations by themselves.
-func (f *Frame) loaded() bool { return f.View.Load.Workload != script.NoWorkload }
+func loaded(v *cluster.View) bool { return v.Load.Workload != script.NoWorkload }
 
 // sideOf names the servers to which a client can send, or returns "" if these are all servers.
-func (f *Frame) sideOf(id kv.ClientID) string {
+func (sl *slide) sideOf(id kv.ClientID) string {
 	var cut [raft.MaxServers + 1]bool
-	for _, c := range f.View.Network.Cuts {
+	for _, c := range sl.View.Network.Cuts {
 		if c.From == (script.Endpoint{Client: id}) {
 			cut[c.To.Server] = true
 		}
 	}
 	ids := make([]raft.ID, 0, raft.MaxServers)
-	for i := range f.View.Servers {
-		if to := f.View.Servers[i].ID; !cut[to] {
+	for i := range sl.View.Servers {
+		if to := sl.View.Servers[i].ID; !cut[to] {
 			ids = append(ids, to)
 		}
 	}
 	switch len(ids) {
-	case len(f.View.Servers):
+	case len(sl.View.Servers):
 		return ""
 	case 0:
 		return cutOff
 	}
-	return f.scratch().texts.begin().str("with ").members(ids, "S").end()
+	return sl.texts.begin().str("with ").members(ids, "S").end()
 }
 
 // slideClients draws each client with its operation, the reply, and its side of a partition.
-func (f *Frame) slideClients(g *Geometry) {
-	th, t := f.theme(), &f.scratch().texts
-	for i, c := range f.latestClients(len(g.clients)) {
+func (sl *slide) slideClients(g *Geometry) {
+	th, t := sl.theme, &sl.texts
+	for i, c := range sl.latestClients(len(g.clients)) {
 		r, me, stroke := g.clients[i].rect, ThingClient(c.ID), th.Line
-		if f.Options.Selected == me || f.Options.Hover == me {
+		if sl.picked(me) {
 			stroke = th.Accent
 		}
-		f.List.Box(r, f.em(0.4), th.Panel, stroke, f.em(0.08))
+		sl.List.Box(r, sl.em(0.4), th.Panel, stroke, sl.em(0.08))
 		line := func(row, indent float32, s string, font draw.Font, color draw.Color) {
-			at := draw.Point{X: r.X + f.em(0.45) + indent, Y: r.Y + f.em(0.85+1.2*row)}
-			f.text(at, f.fitCell(s, font, sizeSlide, r.W-f.em(0.8)-indent), font, sizeSlide, draw.Left, color)
+			at := draw.Point{X: r.X + sl.em(0.45) + indent, Y: r.Y + sl.em(0.85+1.2*row)}
+			sl.text(at, sl.fitCell(s, font, sizeSlide, r.W-sl.em(0.8)-indent), font, sizeSlide, draw.Left, color)
 		}
 		name := t.begin().client(c.ID).end()
 		line(0, 0, name, draw.SansBold, th.Text)
-		op, reply, color := f.outcome(c)
+		op, reply, color := sl.outcome(c)
 		if op != nil {
-			line(0, f.width(name, draw.SansBold, sizeSlide)+f.em(0.4), t.begin().shortOp(op).end(), draw.Sans, th.Text)
+			line(0, sl.width(name, draw.SansBold, sizeSlide)+sl.em(0.4), t.begin().shortOp(op).end(), draw.Sans, th.Text)
 		}
 		line(1, 0, reply, draw.Sans, color)
-		line(2, 0, f.sideOf(c.ID), draw.Sans, th.Dim)
-		f.causeBox(me, r, f.em(0.4))
-		f.addThing(me, ui.Node{
-			ID: t.begin().str("client/").num(uint64(c.ID)).end(), Role: ui.RoleImage,
-			Label: t.begin().str("Client ").str(name).end(), Value: f.ClientWords(c),
-			Rect: r, Focusable: true, Selected: f.Options.Selected == me,
-		})
+		line(2, 0, sl.sideOf(c.ID), draw.Sans, th.Dim)
+		sl.causeBox(me, r, sl.em(0.4))
+		sl.clientNode(c, r)
 	}
 	if g.overflow > 0 {
-		f.text(g.clientHead, t.begin().str("+").num(uint64(g.overflow)).str(" more").end(), draw.Sans, sizeSlide, draw.Center, th.Dim)
+		sl.text(g.clientHead, t.begin().str("+").num(uint64(g.overflow)).str(" more").end(), draw.Sans, sizeSlide, draw.Center, th.Dim)
 	}
 }
 
 // outcome returns the outstanding or last operation of a client, or nil, and its state.
-func (f *Frame) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
-	th, t := f.theme(), f.scratch().texts.begin()
+func (sl *slide) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
+	th, t := sl.theme, sl.texts.begin()
 	switch {
 	case c.Busy && c.Try > 1:
 		return &c.Op, t.str("waits, try ").num(uint64(c.Try)).end(), th.Warning
@@ -166,14 +160,14 @@ func (f *Frame) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
 	case c.Completed == 0:
 		return nil, "idle", th.Dim
 	case c.LastOp.Kind == kv.Get:
-		return &c.LastOp, f.quoted("reply: ", c.Last.Value, f.em(6.7)), th.OK
+		return &c.LastOp, sl.quoted("reply: ", c.Last.Value, sl.em(6.7)), th.OK
 	}
 	return &c.LastOp, "reply: ok", th.OK
 }
 
 // quoted returns a prefix and, in quotes, the longest end of a value with which it fits into w.
-func (f *Frame) quoted(prefix string, value []byte, w float32) string {
-	room := w - f.width(prefix, draw.Sans, sizeSlide) - f.width(`""`, draw.Sans, sizeSlide)
-	end := f.valueTail(value, room*sizeNote/sizeSlide) // it measures at sizeNote
-	return f.scratch().texts.begin().str(prefix).str(`"`).str(end).str(`"`).end()
+func (sl *slide) quoted(prefix string, value []byte, w float32) string {
+	room := w - sl.width(prefix, draw.Sans, sizeSlide) - sl.width(`""`, draw.Sans, sizeSlide)
+	end := sl.valueTail(value, room*sizeNote/sizeSlide) // it measures at sizeNote
+	return sl.texts.begin().str(prefix).str(`"`).str(end).str(`"`).end()
 }

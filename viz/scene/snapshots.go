@@ -9,17 +9,17 @@ import (
 
 // logFold draws the visible part of a snapshot as one block. It also draws an incoming snapshot
 // behind the log.
-func (f *Frame) logFold(l *logLayout, s *cluster.ServerView, y float32) {
-	th, t := f.theme(), &f.scratch().texts
+func (lt *logTable) logFold(l *logLayout, s *cluster.ServerView, y float32) {
+	th, t := lt.theme, &lt.texts
 	if first := s.Raft.FirstIndex(); first > l.from {
-		r := f.columns(l, l.from, first-1, y)
+		r := lt.columns(l, l.from, first-1, y)
 		line := th.Panel.Mix(th.Text, 0.25)
 		if !s.Up {
 			line = th.Panel.Mix(th.Text, 0.12)
 		}
-		f.List.Box(r, min(4, l.high*0.25), th.Raised, line, 1)
-		f.foldText(l, r, t.begin().str("snapshot ≤ ").num(uint64(first-1)).end(), t.begin().str("≤ ").num(uint64(first-1)).end())
-		f.Tree.Add(ui.Node{
+		lt.List.Box(r, min(4, l.high*0.25), th.Raised, line, 1)
+		lt.foldText(l, r, t.begin().str("snapshot ≤ ").num(uint64(first-1)).end(), t.begin().str("≤ ").num(uint64(first-1)).end())
+		lt.Tree.Add(ui.Node{
 			ID: t.begin().str("snapshot/").num(uint64(s.ID)).end(), Role: ui.RoleImage, Rect: r,
 			Label: t.begin().str("Snapshot of ").server(s.ID).end(),
 			Value: t.begin().str("stands for entries 1 to ").num(uint64(first - 1)).str(", ").num(uint64(s.Raft.Snapshot.Size)).str(" bytes").end(),
@@ -29,34 +29,34 @@ func (f *Frame) logFold(l *logLayout, s *cluster.ServerView, y float32) {
 	if in.Index < from || from > l.to {
 		return
 	}
-	r := f.columns(l, from, min(in.Index, l.to), y)
+	r := lt.columns(l, from, min(in.Index, l.to), y)
 	done := r
 	done.W *= float32(s.Raft.Have) / float32(max(in.Size, 1))
-	f.List.Rect(done, min(4, l.high*0.25), th.Dim.Fade(0.35))
-	f.List.DashedBox(inset(r, 0.75), min(4, l.high*0.25), 0, th.Dim, 1.25, 4, 3)
-	f.foldText(l, r, t.begin().str("≤ ").num(uint64(in.Index)).str(" · ").share(s.Raft.Have, in.Size).end(), t.begin().share(s.Raft.Have, in.Size).end())
+	lt.List.Rect(done, min(4, l.high*0.25), th.Dim.Fade(0.35))
+	lt.List.DashedBox(r.Inset(0.75), min(4, l.high*0.25), 0, th.Dim, 1.25, 4, 3)
+	lt.foldText(l, r, t.begin().str("≤ ").num(uint64(in.Index)).str(" · ").share(s.Raft.Have, in.Size).end(), t.begin().share(s.Raft.Have, in.Size).end())
 }
 
 // columns returns the rectangle of a range of indices in a row.
-func (f *Frame) columns(l *logLayout, from, to raft.Index, y float32) draw.Rect {
+func (lt *logTable) columns(l *logLayout, from, to raft.Index, y float32) draw.Rect {
 	left := max(l.x(from), l.grid.Cells.X)
-	right := min(l.x(to+1)-f.cellGap(), l.grid.Cells.X+l.grid.Cells.W)
+	right := min(l.x(to+1)-lt.cellGap(), l.grid.Cells.X+l.grid.Cells.W)
 	return draw.Rect{X: left, Y: y, W: max(right-left, 0), H: l.high}
 }
 
 // foldText draws a text on a snapshot's block, or its short form if there is less room.
-func (f *Frame) foldText(l *logLayout, r draw.Rect, text, short string) {
-	if l.high < f.pt(textLeast) || r.W < f.pt(20) {
+func (lt *logTable) foldText(l *logLayout, r draw.Rect, text, short string) {
+	if l.high < lt.pt(textLeast) || r.W < lt.pt(20) {
 		return
 	}
 	size := float32(sizeLabel)
-	if l.high < f.pt(12) {
+	if l.high < lt.pt(12) {
 		size = cellLeast - 1
 	}
-	if f.width(text, draw.Mono, size) > r.W-6 {
+	if lt.width(text, draw.Mono, size) > r.W-6 {
 		text = short
 	}
-	f.text(r.Center(), f.fit(text, draw.Mono, size, r.W-6), draw.Mono, size, draw.Center, f.theme().Dim)
+	lt.text(r.Center(), lt.fit(text, draw.Mono, size, r.W-6), draw.Mono, size, draw.Center, lt.theme.Dim)
 }
 
 // share writes a ratio as a percentage.
@@ -65,35 +65,33 @@ func (t *texts) share(done, all int) *texts {
 }
 
 // snapshotRows adds the inspector's rows about the snapshots of a server.
-func (f *Frame) snapshotRows(s *cluster.ServerView) {
-	t := &f.scratch().texts
+func (ins *inspector) snapshotRows(s *cluster.ServerView) {
 	if snap := &s.Raft.Snapshot; snap.Index > 0 {
-		f.add("snapshot", t.begin().str("through ").num(uint64(snap.Index)).str(" (term ").num(uint64(snap.Term)).str("), ").
+		ins.add("snapshot", ins.texts.begin().str("through ").num(uint64(snap.Index)).str(" (term ").num(uint64(snap.Term)).str("), ").
 			num(uint64(snap.Size)).str(" bytes").end())
 	}
 	if in := &s.Raft.Incoming; in.Index > 0 {
-		f.addIn("incoming", t.begin().str("snapshot through ").num(uint64(in.Index)).str(": ").num(uint64(s.Raft.Have)).str(" of ").
-			num(uint64(in.Size)).str(" bytes").end(), f.theme().Warning)
+		ins.addIn("incoming", ins.texts.begin().str("snapshot through ").num(uint64(in.Index)).str(": ").num(uint64(s.Raft.Have)).str(" of ").
+			num(uint64(in.Size)).str(" bytes").end(), ins.theme.Warning)
 	}
 	if limit := s.KV.LogLimit; limit > 0 && s.Up {
-		f.add("log size", t.begin().num(uint64(s.KV.LogBytes)).str(" of ").num(uint64(limit)).str(" bytes").end())
+		ins.add("log size", ins.texts.begin().num(uint64(s.KV.LogBytes)).str(" of ").num(uint64(limit)).str(" bytes").end())
 	}
 }
 
 // sendingRow adds the inspector's row about a snapshot in transfer to a follower.
-func (f *Frame) sendingRow(p *raft.PeerStatus) {
-	t := &f.scratch().texts
-	f.addIn("sending", t.begin().str("snapshot ≤ ").num(uint64(p.Snapshot.Index)).str(" · ").share(p.Sent, p.Snapshot.Size).end(), f.theme().Warning)
+func (ins *inspector) sendingRow(p *raft.PeerStatus) {
+	ins.addIn("sending", ins.texts.begin().str("snapshot ≤ ").num(uint64(p.Snapshot.Index)).str(" · ").share(p.Sent, p.Snapshot.Size).end(), ins.theme.Warning)
 }
 
 // chunk draws a message with a part of a snapshot. The filled part of the block is the progress
 // after this message.
-func (f *Frame) chunk(p draw.Point, u float32, m *raft.InstallSnapshot, c draw.Color) {
+func (st *stage) chunk(p draw.Point, u float32, m *raft.InstallSnapshot, c draw.Color) {
 	r := draw.Rect{X: p.X - 9*u, Y: p.Y - 6*u, W: 18 * u, H: 12 * u}
-	f.List.Box(r, 2*u, f.theme().Background, c, 1.6*u)
-	r = inset(r, 3*u)
+	st.List.Box(r, 2*u, st.theme.Background, c, 1.6*u)
+	r = r.Inset(3 * u)
 	r.W *= float32(min(m.Offset+uint64(len(m.Data)), m.Size)) / float32(max(m.Size, 1))
-	f.List.Rect(r, u, c)
+	st.List.Rect(r, u, c)
 }
 
 func chunkLabel(t *texts, m *raft.InstallSnapshot) string {
@@ -105,18 +103,16 @@ func chunkWords(t *texts, m *raft.InstallSnapshot) {
 		str(", bytes ").num(m.Offset).str(" to ").num(m.Offset + uint64(len(m.Data))).str(" of ").num(m.Size)
 }
 
-func (f *Frame) describeChunk(m *raft.InstallSnapshot) {
-	t := &f.scratch().texts
-	f.add("type", "InstallSnapshot")
-	f.add("term", t.begin().num(uint64(m.Term)).end())
-	f.add("stands for", t.begin().str("entries 1 to ").num(uint64(m.LastIndex)).str(", term ").num(uint64(m.LastTerm)).end())
-	f.add("bytes", t.begin().num(m.Offset).str(" to ").num(m.Offset+uint64(len(m.Data))).str(" of ").num(m.Size).end())
+func (ins *inspector) describeChunk(m *raft.InstallSnapshot) {
+	ins.add("type", "InstallSnapshot")
+	ins.add("term", ins.texts.begin().num(uint64(m.Term)).end())
+	ins.add("stands for", ins.texts.begin().str("entries 1 to ").num(uint64(m.LastIndex)).str(", term ").num(uint64(m.LastTerm)).end())
+	ins.add("bytes", ins.texts.begin().num(m.Offset).str(" to ").num(m.Offset+uint64(len(m.Data))).str(" of ").num(m.Size).end())
 }
 
-func (f *Frame) describeChunkReply(m *raft.InstallSnapshotReply) {
-	t := &f.scratch().texts
-	f.add("type", "InstallSnapshot reply")
-	f.add("term", t.begin().num(uint64(m.Term)).end())
-	f.add("snapshot", t.begin().str("through ").num(uint64(m.LastIndex)).end())
-	f.add("has", t.begin().num(m.Have).str(" bytes").end())
+func (ins *inspector) describeChunkReply(m *raft.InstallSnapshotReply) {
+	ins.add("type", "InstallSnapshot reply")
+	ins.add("term", ins.texts.begin().num(uint64(m.Term)).end())
+	ins.add("snapshot", ins.texts.begin().str("through ").num(uint64(m.LastIndex)).end())
+	ins.add("has", ins.texts.begin().num(m.Have).str(" bytes").end())
 }

@@ -88,11 +88,10 @@ func TestSnapshotsAreExplained(t *testing.T) {
 			}
 		}
 	}
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	if got := fr.MessageWords(&f.v.InFlight[0]); got != "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320" {
+	if got := messageWords(new(texts), &f.v.InFlight[0]); got != "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320" {
 		t.Errorf("the chunk says %q", got)
 	}
-	if got := fr.MessageWords(&f.v.InFlight[1]); got != "term 7, has 128 bytes of the snapshot up to 8" {
+	if got := messageWords(new(texts), &f.v.InFlight[1]); got != "term 7, has 128 bytes of the snapshot up to 8" {
 		t.Errorf("its answer says %q", got)
 	}
 }

@@ -21,7 +21,7 @@ const mostArrows = 2500
 func (d *diagram) arrows() {
 	for _, n := range d.Rows.Nodes {
 		if n > script.MaxServers {
-			d.List.Rect(draw.Rect{X: d.p.Area.X, Y: d.y(n) - 0.5, W: max(d.p.edge(d.end)-d.p.Area.X, 0), H: 1}, 0, d.th.Line)
+			d.List.Rect(draw.Rect{X: d.p.Area.X, Y: d.y(n) - 0.5, W: max(d.p.edge(d.end)-d.p.Area.X, 0), H: 1}, 0, d.theme.Line)
 		}
 	}
 	if len(d.Events.Pages) == 0 {
@@ -68,14 +68,14 @@ func (d *diagram) wait(e *chart.Event) {
 	if e.Topic != chart.NoMessage {
 		lane, to = e.Peer, draw.Point{X: d.p.X(e.Sent), Y: d.y(e.Peer)}
 	} else if !story.Commentary(&e.Record) {
-		d.List.Circle(to, d.pt(4), d.th.Text, d.th.Background, 1.5)
+		d.List.Circle(to, d.pt(4), d.theme.Text, d.theme.Background, 1.5)
 		d.p.target(story.Subject{Event: e.ID}, to, to, 4)
 	}
 	if cause != nil && d.emphasis(cause.ID) == boldly && cause.At < d.end {
 		if lane > script.MaxServers { // below the label of the operation
 			to.Y += d.barHeight() / 2
 		}
-		d.List.Line(d.th.Text, d.pt(1.5), draw.Point{X: d.p.edge(cause.At), Y: to.Y}, draw.Point{X: min(max(to.X, d.p.edge(cause.At)), d.p.edge(d.end)), Y: to.Y})
+		d.List.Line(d.theme.Text, d.pt(1.5), draw.Point{X: d.p.edge(cause.At), Y: to.Y}, draw.Point{X: min(max(to.X, d.p.edge(cause.At)), d.p.edge(d.end)), Y: to.Y})
 	}
 }
 
@@ -108,10 +108,10 @@ func (d *diagram) place(e *chart.Event) draw.Point {
 
 // stroke returns the colour and the width of a message.
 func (d *diagram) stroke(topic chart.Topic, term raft.Term, how emphasis) (draw.Color, float32) {
-	c, thin := d.ink(d.th.Term(term)), min(max(1.25-d.crowd, 0.4), 1)
+	c, thin := d.ink(d.theme.Term(term)), min(max(1.25-d.crowd, 0.4), 1)
 	switch {
 	case how == boldly && topic == chart.Service:
-		return d.th.Text, d.pt(2.25)
+		return d.theme.Text, d.pt(2.25)
 	case how == boldly:
 		return c, d.pt(2.75)
 	case how == faintly:
@@ -158,7 +158,7 @@ func (d *diagram) arrow(e *chart.Event, how emphasis) {
 		if e.Topic == chart.Heartbeat && how == plainly {
 			strength = 0.55
 		}
-		d.cross(b, d.pt(min(max(4.5-2*d.crowd, 2.5), 4)), d.th.Danger.Fade(strength))
+		d.cross(b, d.pt(min(max(4.5-2*d.crowd, 2.5), 4)), d.theme.Danger.Fade(strength))
 		d.p.target(about, b, b, 4)
 	case how == boldly || how == plainly && d.crowd <= crowdHeads:
 		v, long, wide := direction(a, b), 4+2.6*width, 1.4+1.2*width

@@ -46,7 +46,7 @@ func (d *diagram) arrowLabels() {
 		for _, way := range [...]float32{0.42, 0.62} {
 			k := way * min(d.pitch/max(b.Y-a.Y, a.Y-b.Y, 1), 1)
 			if at := (draw.Point{X: a.X + k*(b.X-a.X), Y: a.Y + k*(b.Y-a.Y)}); label != "" && !named[s] && d.p.Area.Contains(at) {
-				named[s] = d.plotLabel(d.p, at, label, draw.Sans, d.th.Dim)
+				named[s] = d.plotLabel(d.p, at, label, draw.Sans, d.theme.Dim)
 			}
 		}
 	}
@@ -89,9 +89,9 @@ func (d *diagram) cutLinks(visit func(strip draw.Rect, set nodeSet)) {
 func (d *diagram) bandLabels(left float32) {
 	d.partitions(func(band draw.Rect) {
 		r := draw.Rect{X: left + 12, Y: band.Y, W: d.pt(20), H: band.H}
-		if band.Intersect(d.p.Area).H >= d.pt(16) && d.scratch().free(r) {
-			d.scratch().take(r)
-			d.text(draw.Point{X: r.X, Y: r.Center().Y}, "cut", draw.Sans, sizeNote, draw.Left, d.th.Danger)
+		if band.Intersect(d.p.Area).H >= d.pt(16) && d.free(r) {
+			d.take(r)
+			d.text(draw.Point{X: r.X, Y: r.Center().Y}, "cut", draw.Sans, sizeNote, draw.Left, d.theme.Danger)
 		}
 	})
 }
@@ -99,14 +99,14 @@ func (d *diagram) bandLabels(left float32) {
 // stripColors returns the opacity of a strip and the colour of its label. Both yield to a violation.
 func (d *diagram) stripColors() (shade float32, ink draw.Color) {
 	if len(d.Chain) > 0 {
-		return 0.06, d.th.Dim
+		return 0.06, d.theme.Dim
 	}
-	return 0.15, d.th.Danger
+	return 0.15, d.theme.Danger
 }
 
 // cutLabel names the receivers in a strip of cutLinks, at the first free place.
 func (d *diagram) cutLabel(strip draw.Rect, set nodeSet) {
-	t := d.scratch().texts.begin().str("cannot reach")
+	t := d.texts.begin().str("cannot reach")
 	for n := range netsim.NodeID(chart.Nodes) {
 		if set[n] {
 			t.str(" ").endpoint(endpointOf(n))
@@ -115,9 +115,9 @@ func (d *diagram) cutLabel(strip draw.Rect, set nodeSet) {
 	r, label := strip, t.end()
 	shade, ink := d.stripColors()
 	for r.W = d.width(label, draw.Sans, sizeNote) + 10; r.X+r.W <= strip.X+strip.W && r.H >= d.pt(12); r.X += 24 {
-		if d.scratch().free(r) {
-			d.scratch().take(r)
-			d.List.Rect(d.textRect(r.Center(), r.W, sizeNote, draw.Center).Intersect(r), 0, d.th.Background.Mix(d.th.Danger, shade))
+		if d.free(r) {
+			d.take(r)
+			d.List.Rect(d.textRect(r.Center(), r.W, sizeNote, draw.Center).Intersect(r), 0, d.theme.Background.Mix(d.theme.Danger, shade))
 			d.text(r.Center(), label, draw.Sans, sizeNote, draw.Center, ink)
 			return
 		}
@@ -127,7 +127,7 @@ func (d *diagram) cutLabel(strip draw.Rect, set nodeSet) {
 // legend explains the shapes at the bottom of an area, and takes its room from the area.
 func (d *diagram) legend(area *draw.Rect) {
 	area.H -= d.pt(26)
-	at, long, grey := draw.Point{X: area.X + 14, Y: area.Y + area.H + d.pt(15)}, d.pt(22), d.th.Dim
+	at, long, grey := draw.Point{X: area.X + 14, Y: area.Y + area.H + d.pt(15)}, d.pt(22), d.theme.Dim
 	item := func(name string) (from, to draw.Point) {
 		from, to = at, draw.Point{X: at.X + long, Y: at.Y}
 		d.text(draw.Point{X: to.X + 7, Y: at.Y}, name, draw.Sans, sizeNote, draw.Left, grey)
@@ -148,9 +148,9 @@ func (d *diagram) legend(area *draw.Rect) {
 	dashes("crashed", 1.5, 2, 6)
 	bar("message", grey, 1)
 	dashes("refusal", 1, 6, 4)
-	bar("cut", d.th.Danger.Fade(0.2), 12)
+	bar("cut", d.theme.Danger.Fade(0.2), 12)
 	long = d.pt(8)
 	a, _ := item("lost")
-	d.cross(draw.Point{X: a.X + long/2, Y: a.Y}, long/2, d.th.Danger)
+	d.cross(draw.Point{X: a.X + long/2, Y: a.Y}, long/2, d.theme.Danger)
 	item("colour: term")
 }

@@ -62,15 +62,15 @@ func (d *diagram) thick() float32 { return min(d.pt(12), d.pitch*0.36) }
 func (d *diagram) serverLanes() {
 	d.spans(func(n netsim.NodeID, s span, to netsim.Time) {
 		a, b := draw.Point{X: d.p.edge(s.from), Y: d.y(n)}, draw.Point{X: d.p.edge(to), Y: d.y(n)}
-		c, h := d.ink(d.th.Term(s.term)), d.pt(3)
+		c, h := d.ink(d.theme.Term(s.term)), d.pt(3)
 		if len(d.Chain) > 0 {
-			c = c.Mix(d.th.Background, 0.45)
+			c = c.Mix(d.theme.Background, 0.45)
 		}
 		switch s.role {
 		case laneDown:
-			d.List.DashedLine(d.th.Down, 1.5, 2, 6, a, b)
+			d.List.DashedLine(d.theme.Down, 1.5, 2, 6, a, b)
 		case lanePaused:
-			d.List.DashedLine(d.th.Down, h, 8, 4, a, b)
+			d.List.DashedLine(d.theme.Down, h, 8, 4, a, b)
 		case laneStands:
 			d.List.DashedLine(c, d.thick()*0.7, 5, 3, a, b)
 		case laneLeads:
@@ -92,7 +92,7 @@ func (d *diagram) terms() {
 		if end-x < d.pt(18) || d.pitch < d.pt(34) && s.role != laneLeads || s.term == 0 && s.role < lanePaused {
 			return
 		}
-		t, c := d.scratch().texts.begin(), d.th.Dim
+		t, c := d.texts.begin(), d.theme.Dim
 		switch {
 		case s.role == laneDown:
 			t.str("crashed")
@@ -105,7 +105,7 @@ func (d *diagram) terms() {
 			fallthrough
 		default:
 			t.num(uint64(s.term))
-			c = d.th.Readable(d.th.Term(s.term), d.th.Background)
+			c = d.theme.Readable(d.theme.Term(s.term), d.theme.Background)
 		}
 		if w := d.width(t.end(), draw.Sans, sizeNote) + 8; w <= end-x {
 			d.plotLabel(d.p, draw.Point{X: x + w/2, Y: d.y(n) + d.thick()/2 + d.pt(10)}, t.end(), draw.Sans, c)
@@ -118,12 +118,12 @@ func (d *diagram) terms() {
 func (d *diagram) cuts() {
 	shade := func(from, to netsim.Time, y, h float32) {
 		if x := d.p.edge(from); to > d.Window.From && from < d.end {
-			d.List.Rect(draw.Rect{X: x, Y: y - h/2, W: max(d.p.edge(min(to, d.Events.End.At))-x, 1), H: h}, 0, d.th.Danger.Fade(0.15))
+			d.List.Rect(draw.Rect{X: x, Y: y - h/2, W: max(d.p.edge(min(to, d.Events.End.At))-x, 1), H: h}, 0, d.theme.Danger.Fade(0.15))
 		}
 	}
-	d.partitions(func(band draw.Rect) { d.List.Rect(band, 0, d.th.Danger.Fade(0.15)) })
+	d.partitions(func(band draw.Rect) { d.List.Rect(band, 0, d.theme.Danger.Fade(0.15)) })
 	opacity, _ := d.stripColors()
-	d.cutLinks(func(strip draw.Rect, _ nodeSet) { d.List.Rect(strip, 0, d.th.Danger.Fade(opacity)) })
+	d.cutLinks(func(strip draw.Rect, _ nodeSet) { d.List.Rect(strip, 0, d.theme.Danger.Fade(opacity)) })
 	for k := 0; !d.exact && k < len(d.Outline.lanes); k++ {
 		l := &d.Outline.lanes[k]
 		for i, s := range l.spans {
@@ -183,12 +183,12 @@ func (d *diagram) volumes() {
 		})
 	}
 	caption := func(y float32, s string) {
-		d.plotLabel(d.p, draw.Point{X: d.p.Area.X, Y: y}, s, draw.Sans, d.th.Text)
+		d.plotLabel(d.p, draw.Point{X: d.p.Area.X, Y: y}, s, draw.Sans, d.theme.Text)
 	}
 	if len(d.Events.Pages) == 0 { // otherwise the actions have this row
 		messages := func(s *sample) uint64 { return s.messages }
-		row(d.y(0), d.pt(actionsRow-6), d.th.Down.Fade(0.6), messages, messages)
-		row(d.y(0), d.pt(actionsRow-6), d.th.Danger, func(s *sample) uint64 { return s.lost }, messages)
+		row(d.y(0), d.pt(actionsRow-6), d.theme.Down.Fade(0.6), messages, messages)
+		row(d.y(0), d.pt(actionsRow-6), d.theme.Danger, func(s *sample) uint64 { return s.lost }, messages)
 		caption(d.y(0), "messages")
 	}
 	named := false
@@ -200,7 +200,7 @@ func (d *diagram) volumes() {
 				}
 				return uint64(s.done[id-1])
 			}
-			if row(d.y(n), d.barHeight(), d.th.Down.Fade(0.6), done, done); !named {
+			if row(d.y(n), d.barHeight(), d.theme.Down.Fade(0.6), done, done); !named {
 				named = true
 				caption(d.y(n), "answered operations")
 			}
@@ -236,15 +236,15 @@ func (d *diagram) operations() {
 		x := d.p.edge(c.Invoked)
 		b := opBar{Rect: draw.Rect{X: x, Y: d.y(chart.ClientNode(c.Client)) - d.barHeight()/2 + h*float32(track), W: d.p.edge(to) - x, H: h},
 			about: story.Subject{Client: c.Client, Seq: max(c.Result.Seq, 1)}, open: open || c.Result.Expired,
-			fill: d.th.Raised.Fade(0.8), line: d.th.Down, ink: d.th.Text}
+			fill: d.theme.Raised.Fade(0.8), line: d.theme.Down, ink: d.theme.Text}
 		if d.focused() || c.Invoked > d.View.Now {
-			b.fill, b.line, b.ink = d.th.Raised.Fade(0.5), d.th.Line, d.th.Dim
+			b.fill, b.line, b.ink = d.theme.Raised.Fade(0.5), d.theme.Line, d.theme.Dim
 		}
 		if b.about == d.Hover || b.about == d.Open {
-			b.line = d.th.Text
+			b.line = d.theme.Text
 		}
 		if b.W >= d.pt(leastBar) {
-			t := d.scratch().texts.begin().shortOp(&c.Op)
+			t := d.texts.begin().shortOp(&c.Op)
 			if c.Op.Kind == kv.Get && !b.open {
 				t.str(" → ").str(chart.Quote(c.Result.Value))
 			} else if note := " · given up"; b.open && !open && d.width(t.end()+note, draw.Sans, sizeNote)+10 <= b.Intersect(d.p.Area).W {
@@ -286,23 +286,23 @@ type opBar struct {
 // leastBar is the width of a bar with a label, at scale 1.
 const leastBar = 40
 
-func (f *Frame) opBar(p *Plot, b *opBar) {
+func (pl *plotter) opBar(p *Plot, b *opBar) {
 	r, y := b.Rect, b.Center().Y
 	switch r.W = max(r.W-1.5, 1); {
 	case r.W < 9 || r.H < 6:
-		f.List.Rect(r, 0, b.line.Mix(b.fill, 0.3))
+		pl.List.Rect(r, 0, b.line.Mix(b.fill, 0.3))
 	case b.open:
-		f.List.DashedBox(r, 4, b.fill, b.line, 1.25, 5, 3)
+		pl.List.DashedBox(r, 4, b.fill, b.line, 1.25, 5, 3)
 	default:
-		f.List.Box(r, 4, b.fill, b.line, 1.25)
+		pl.List.Box(r, 4, b.fill, b.line, 1.25)
 	}
 	in := min(r.W, r.H) / 2
 	p.target(b.about, draw.Point{X: r.X + in, Y: y}, draw.Point{X: r.X + r.W - in, Y: y}, r.H/2-2)
-	if r.X, r.W = max(r.X, p.Area.X), r.Intersect(p.Area).W; r.H < f.pt(12) || r.W < f.pt(leastBar-2) {
+	if r.X, r.W = max(r.X, p.Area.X), r.Intersect(p.Area).W; r.H < pl.pt(12) || r.W < pl.pt(leastBar-2) {
 		return
 	}
-	label := f.fit(b.label, draw.Sans, sizeNote, r.W-8)
-	f.text(draw.Point{X: r.X + 5, Y: y}, label, draw.Sans, sizeNote, draw.Left, b.ink)
-	r.W = f.width(label, draw.Sans, sizeNote) + 8
-	f.scratch().take(r)
+	label := pl.fit(b.label, draw.Sans, sizeNote, r.W-8)
+	pl.text(draw.Point{X: r.X + 5, Y: y}, label, draw.Sans, sizeNote, draw.Left, b.ink)
+	r.W = pl.width(label, draw.Sans, sizeNote) + 8
+	pl.take(r)
 }

@@ -30,7 +30,7 @@ func (d *diagram) marks() {
 		return m.Kind == chart.Violated || d.pt(float32(count[m.Kind]))*64 <= d.p.Area.W || d.emphasis(m.Event) == boldly
 	}
 	for i := 0; i < len(shown) && shown[i].Kind <= chart.Won; i++ { // no entry hides below these
-		d.scratch().take(around(d.markPlace(shown[i]), d.thick(), d.p.Area))
+		d.take(around(d.markPlace(shown[i]), d.thick(), d.p.Area))
 	}
 	for _, m := range slices.Backward(shown) {
 		d.markShape(m, roomy(m))
@@ -59,7 +59,7 @@ func (d *diagram) markPlace(m *chart.Mark) draw.Point {
 }
 
 func (d *diagram) markShape(m *chart.Mark, roomy bool) {
-	at, r, th := d.markPlace(m), d.thick()*0.75, d.th
+	at, r, th := d.markPlace(m), d.thick()*0.75, d.theme
 	c, ink := d.ink(th.Term(m.Term)), th.Text
 	if d.emphasis(m.Event) == faintly || !d.focused() && m.Event > d.View.Events {
 		c, ink = c.Mix(th.Background, 0.4), th.Dim
@@ -81,12 +81,12 @@ func (d *diagram) markShape(m *chart.Mark, roomy bool) {
 		if !roomy {
 			return
 		}
-		index := d.scratch().texts.begin().num(uint64(m.Index)).end()
+		index := d.texts.begin().num(uint64(m.Index)).end()
 		box := d.textRect(at, d.width(index, draw.SansBold, sizeNote)+d.pt(9), sizeNote+1, draw.Center)
-		if box.X += box.W / 2; !inside(box, d.p.Area) || !d.scratch().free(box) { // after the point, where it hides no arrowhead
+		if box.X += box.W / 2; !inside(box, d.p.Area) || !d.free(box) { // after the point, where it hides no arrowhead
 			return
 		}
-		d.scratch().take(box)
+		d.take(box)
 		d.List.Box(box, 4, th.Background, c, 1.75)
 		at = box.Center()
 		d.text(at, index, draw.SansBold, sizeNote, draw.Center, ink)
@@ -100,9 +100,9 @@ func (d *diagram) markShape(m *chart.Mark, roomy bool) {
 }
 
 func (d *diagram) markLabel(m *chart.Mark) {
-	at, t, c := d.markPlace(m), d.scratch().texts.begin(), d.th.Text
+	at, t, c := d.markPlace(m), d.texts.begin(), d.theme.Text
 	if d.emphasis(m.Event) == faintly || !d.focused() && m.Event > d.View.Events {
-		c = d.th.Dim
+		c = d.theme.Dim
 	}
 	switch m.Kind {
 	case chart.Violated:
@@ -110,7 +110,7 @@ func (d *diagram) markLabel(m *chart.Mark) {
 			return
 		}
 		t.str("violation")
-		c = d.th.Danger
+		c = d.theme.Danger
 	case chart.Won:
 		t.str("wins term ").num(uint64(m.Term))
 	case chart.Restarted:
@@ -145,7 +145,7 @@ func (d *diagram) actionLabel(m *chart.Mark, at draw.Point) {
 	}
 	for _, label := range [...]string{script.Visible(a.String()), a.Verb()} {
 		if w := d.width(label, draw.Sans, sizeNote) + d.pt(16); at.X+w <= d.p.X(next) {
-			d.plotLabel(d.p, draw.Point{X: at.X + w/2, Y: at.Y}, label, draw.Sans, d.th.Accent)
+			d.plotLabel(d.p, draw.Point{X: at.X + w/2, Y: at.Y}, label, draw.Sans, d.theme.Accent)
 			return
 		}
 	}
@@ -175,13 +175,13 @@ func (d *diagram) chainMarks() {
 				at.Y = d.y(netsim.NodeID(l.Server))
 			}
 			d.causeBadge(at, d.thick()*0.75+2)
-			d.laneLabel(at, "violation", draw.SansBold, d.th.Danger)
+			d.laneLabel(at, "violation", draw.SansBold, d.theme.Danger)
 		case l.Contradicted:
-			d.List.Circle(at, d.pt(11), 0, d.th.Danger, 2)
-			d.laneLabel(at, "contradicted later", draw.SansBold, d.th.Danger)
+			d.List.Circle(at, d.pt(11), 0, d.theme.Danger, 2)
+			d.laneLabel(at, "contradicted later", draw.SansBold, d.theme.Danger)
 		case l.Kind == story.Departed:
-			d.List.Circle(at, d.pt(14), 0, d.th.Warning, 2)
-			d.laneLabel(at, "rule is off", draw.SansBold, d.th.Warning)
+			d.List.Circle(at, d.pt(14), 0, d.theme.Warning, 2)
+			d.laneLabel(at, "rule is off", draw.SansBold, d.theme.Warning)
 		}
 	}
 }

@@ -104,10 +104,10 @@ func (r *Rows) Approach(to *Rows) (moved bool) {
 
 // diagram draws one frame of the space-time view.
 type diagram struct {
-	*Frame
+	*plotter
+	View *cluster.View
 	*SpaceTime
 	p          *Plot
-	th         *ui.Theme
 	top, pitch float32
 	end        netsim.Time // the last time that is drawn
 	exact      bool        // Events covers the window
@@ -125,30 +125,31 @@ const (
 // SpaceTime draws servers and clients as lanes along the time, and messages as arrows between them.
 // The cost of a frame does not grow with the window: a long one has less detail.
 func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
-	d := diagram{Frame: f, SpaceTime: in, p: p, th: f.theme(), end: min(in.Window.To, in.Events.End.At)}
-	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Space-time", Rect: area})
-	f.List.Clip(area)
+	pl := f.plotter()
+	d := diagram{plotter: pl, View: f.View, SpaceTime: in, p: p, end: min(in.Window.To, in.Events.End.At)}
+	pl.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Space-time", Rect: area})
+	pl.List.Clip(area)
 	area.Y, area.H = area.Y+4, area.H-4
 	if n := len(in.Chain); n > 0 {
-		f.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), d.chainDetail(), d.th.Danger)
+		pl.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), d.chainDetail(), d.theme.Danger)
 	} else if in.Title != "" {
-		title := f.scratch().texts.begin().str(in.Title).str(" · ").clock(in.Window.From).str(" s to ").clock(max(d.end, in.Window.From)).str(" s").end()
-		f.plotHeading(&area, "space/title", title, "", d.th.Text)
+		title := pl.texts.begin().str(in.Title).str(" · ").clock(in.Window.From).str(" s to ").clock(max(d.end, in.Window.From)).str(" s").end()
+		pl.plotHeading(&area, "space/title", title, "", d.theme.Text)
 	}
 	if in.Title != "" {
 		d.legend(&area)
 	}
-	names := f.pt(72)
-	if f.Options.Narrow {
-		names = f.pt(42)
+	names := pl.pt(72)
+	if pl.Options.Narrow {
+		names = pl.pt(42)
 	}
-	f.beginPlot(p, area, in.Window, names)
+	pl.beginPlot(p, area, in.Window, names)
 	d.arrange()
 	d.names(area.X)
 	d.bandLabels(area.X)
-	f.plotScrollbar(p, in.Top)
+	pl.plotScrollbar(p, in.Top)
 
-	f.List.Clip(p.Area)
+	pl.List.Clip(p.Area)
 	d.cuts()
 	d.cone()
 	d.serverLanes()
@@ -156,20 +157,20 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 		d.volumes()
 	}
 	d.arrows()
-	f.plotPlayhead(p, !d.focused())
+	pl.plotPlayhead(p, !d.focused())
 	d.operations()
 	d.marks()
 	d.cutLinks(d.cutLabel)
 	d.terms()
 	d.arrowLabels()
 	d.focus()
-	f.List.Clip(draw.Rect{})
+	pl.List.Clip(draw.Rect{})
 	d.list()
 }
 
 // chainDetail describes the violation, and the last effect of a missing rule.
 func (d *diagram) chainDetail() string {
-	t := d.scratch().texts.begin().str(d.Chain[len(d.Chain)-1].Detail)
+	t := d.texts.begin().str(d.Chain[len(d.Chain)-1].Detail)
 	for _, l := range slices.Backward(d.Chain) {
 		if l.Kind == story.Departed {
 			return t.str(".\nAt ").clock(l.At).str(" s, ").str(l.Text).str(". ").str(l.Detail).end()
@@ -238,10 +239,9 @@ func (d *diagram) emphasis(id netsim.EventID) emphasis {
 
 // names draws the name of each lane, with its state at the playhead if that is in view.
 func (d *diagram) names(left float32) {
-	t := &d.scratch().texts
 	for _, n := range d.Rows.Nodes {
 		e := endpointOf(n)
-		name := t.begin().endpoint(e).end()
+		name := d.texts.begin().endpoint(e).end()
 		if e.Client != 0 {
 			d.plotName(d.p, left, d.y(n), d.pitch*clientRow, ThingClient(e.Client), name, "")
 			continue
@@ -269,7 +269,7 @@ func (d *diagram) cone() {
 	for _, n := range d.Rows.Nodes {
 		shade := func(from, to netsim.Time) {
 			if x := d.p.edge(from); from >= 0 && to > from {
-				d.List.Rect(draw.Rect{X: x, Y: d.y(n) - h/2, W: d.p.edge(to) - x, H: h}, 5, d.th.Text.Fade(ConeShade))
+				d.List.Rect(draw.Rect{X: x, Y: d.y(n) - h/2, W: d.p.edge(to) - x, H: h}, 5, d.theme.Text.Fade(ConeShade))
 			}
 		}
 		shade(0, d.Cone.Until[n])
@@ -284,13 +284,13 @@ func (d *diagram) focus() {
 		return
 	}
 	at := d.place(e)
-	d.List.Circle(at, d.pt(13), 0, d.th.Text, 2)
+	d.List.Circle(at, d.pt(13), 0, d.theme.Text, 2)
 	if d.Hover.Event == e.ID {
 		note := e.Note
 		if m := d.Events.Stored(e.ID); m != nil {
-			note = d.scratch().texts.begin().server(m.Server).str(" stores entry ").num(uint64(m.Index)).str(" of term ").num(uint64(m.Term)).end()
+			note = d.texts.begin().server(m.Server).str(" stores entry ").num(uint64(m.Index)).str(" of term ").num(uint64(m.Term)).end()
 		}
-		d.plotTip(d.p, at, d.scratch().texts.begin().clock(e.At).str(" · ").str(cluster.Describe(&e.Record)).end(), note)
+		d.plotTip(d.p, at, d.texts.begin().clock(e.At).str(" · ").str(cluster.Describe(&e.Record)).end(), note)
 	}
 }
 
@@ -298,7 +298,6 @@ func (d *diagram) focus() {
 // those of the chain. If the window is too long for single events, it adds the leaders.
 func (d *diagram) list() {
 	d.Tree.Add(ui.Node{ID: "space/events", Role: ui.RoleGroup, Label: "Events", Rect: d.p.Area})
-	t := &d.scratch().texts
 	if len(d.Events.Pages) == 0 {
 		d.listLeaders()
 		return
@@ -327,7 +326,7 @@ func (d *diagram) list() {
 			if e.Note != "" {
 				words += ". " + e.Note
 			}
-			d.listed(d.p, story.Subject{Event: id}, t.begin().str("space/event/").num(uint64(id)).end(), t.begin().clock(e.At).end(), words, d.place(e))
+			d.listed(d.p, story.Subject{Event: id}, d.texts.begin().str("space/event/").num(uint64(id)).end(), d.texts.begin().clock(e.At).end(), words, d.place(e))
 		}
 	}
 }
@@ -344,9 +343,8 @@ func (d *diagram) listLeaders() {
 		}
 	})
 	slices.SortStableFunc(all, func(a, b reign) int { return int(a.term) - int(b.term) })
-	t := &d.scratch().texts
 	for i, r := range all[:min(len(all), mostListed)] {
-		d.listed(d.p, story.Subject{Elected: r.term}, t.begin().str("space/leader/").num(uint64(i)).end(), t.begin().clock(r.from).end(),
-			t.begin().endpoint(endpointOf(r.node)).str(" leads term ").num(uint64(r.term)).end(), draw.Point{X: d.p.edge(r.from), Y: d.y(r.node)})
+		d.listed(d.p, story.Subject{Elected: r.term}, d.texts.begin().str("space/leader/").num(uint64(i)).end(), d.texts.begin().clock(r.from).end(),
+			d.texts.begin().endpoint(endpointOf(r.node)).str(" leads term ").num(uint64(r.term)).end(), draw.Point{X: d.p.edge(r.from), Y: d.y(r.node)})
 	}
 }

@@ -10,44 +10,61 @@ import (
 	"raftarium/viz/ui"
 )
 
+// stage draws the servers, links, messages and clients.
+type stage struct {
+	*canvas
+	View *cluster.View
+	mem  *stageMemory
+}
+
+type stageMemory struct {
+	geometry     Geometry
+	points, more []draw.Point
+	sides        []side
+	bands        [][]draw.Point // the middle lines of the bands, cut from bandPoints
+	bandPoints   []draw.Point
+	labels       []label
+	spots        []spot
+}
+
 // Stage draws the cluster: servers on a ring, links, messages and clients. The returned Geometry is
 // part of the Scratch and is valid until the next call of Stage.
 func (f *Frame) Stage(area draw.Rect) *Geometry {
-	s := f.scratch()
-	g := &s.geometry
-	g.arrange(f.View, area, &f.Options)
-	s.taken, s.ways, s.labels = s.taken[:0], s.ways[:0], s.labels[:0]
+	st := f.stage()
+	g := &st.mem.geometry
+	g.arrange(st.View, area, &st.Options)
+	st.taken, st.ways, st.mem.labels = st.taken[:0], st.ways[:0], st.mem.labels[:0]
 
-	f.List.Clip(area)
-	f.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Cluster", Rect: area})
-	cuts := f.cutTable()
-	f.arrangeBands(g, cuts)
-	f.bands(g)
-	heal := f.placeHeal(g)
-	s.take(heal.age)
-	s.take(heal.button)
-	f.foot(g, heal)
-	f.takeServers(g)
+	st.List.Clip(area)
+	st.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Cluster", Rect: area})
+	cuts := st.cutTable(st.View)
+	st.arrangeBands(g, cuts)
+	st.bands(g)
+	heal := st.placeHeal(g)
+	st.take(heal.age)
+	st.take(heal.button)
+	st.foot(g, heal)
+	st.takeServers(g)
 	for i := range g.clients {
-		s.take(g.clients[i].rect)
+		st.take(g.clients[i].rect)
 	}
-	won := f.placeAnnouncement(g)
-	s.take(won.rect)
-	f.clientLinks(g)
-	f.links(g, cuts)
-	f.halo(g)
-	f.glow(g)
-	f.roles(g, false)
-	f.announce(won)
-	f.messages(g) // below the servers that they pass and below their labels
-	f.heal(g, cuts, heal)
-	f.roles(g, true)
-	f.messageNodes(g, true)
-	f.servers(g)
-	f.clients(g)
-	f.messageNodes(g, false)
-	f.placeLabels(g)
-	f.List.Clip(draw.Rect{})
+	won := st.placeAnnouncement(g)
+	st.take(won.rect)
+	st.clientLinks(g)
+	st.links(g, cuts)
+	st.halo(g)
+	st.glow(g)
+	st.roles(g, false)
+	st.announce(won)
+	st.messages(g) // below the servers that they pass and below their labels
+	st.heal(g, cuts, heal)
+	st.roles(g, true)
+	st.messageNodes(g, true)
+	st.servers(g)
+	st.clients(g)
+	st.messageNodes(g, false)
+	st.placeLabels(g)
+	st.List.Clip(draw.Rect{})
 	return g
 }
 
@@ -66,57 +83,55 @@ func role(s *cluster.ServerView) string {
 }
 
 // foot draws the counts of the sides of a partition, or else the quorum line, and the hint.
-func (f *Frame) foot(g *Geometry, heal healPlace) {
-	s := f.scratch()
-	if len(f.View.Servers) == 0 || f.Options.Asking {
+func (st *stage) foot(g *Geometry, heal healPlace) {
+	if len(st.View.Servers) == 0 || st.Options.Asking {
 		return
 	}
-	pad := f.pt(20)
-	if f.Options.Narrow {
+	pad := st.pt(20)
+	if st.Options.Narrow {
 		pad = 12
 	}
-	row := f.textRect(draw.Point{X: g.Area.X + pad, Y: g.Foot}, max(g.Area.W-2*pad, 0), sizeLabel, draw.Left)
+	row := st.textRect(draw.Point{X: g.Area.X + pad, Y: g.Foot}, max(g.Area.W-2*pad, 0), sizeLabel, draw.Left)
 	if heal.inFoot {
-		row.W = max(heal.age.X-f.pt(10)-row.X, 0)
+		row.W = max(heal.age.X-st.pt(10)-row.X, 0)
 	}
-	line, used := f.QuorumLine(), row
+	line, used := st.quorumLine(), row
 	at, align := row.Center(), draw.Center // of the hint
-	if len(s.sides) < 2 || !f.sideCounts(row) {
-		used = f.quorum(line, row)
+	if len(st.mem.sides) < 2 || !st.sideCounts(row) {
+		used = st.quorum(line, row)
 		at.X, align = row.X+row.W, draw.Right
 	}
-	f.Tree.Add(ui.Node{ID: "stage/quorum", Role: ui.RoleStatus, Label: "Quorum", Value: line, Rect: used})
-	hint := f.Options.Hint
-	if r := f.textRect(at, f.width(hint, draw.Sans, sizeLabel), sizeLabel, align); r.X > row.X && s.freeAround(r, f.pt(16)) {
-		f.text(at, hint, draw.Sans, sizeLabel, align, f.theme().Dim)
-		s.take(r)
+	st.Tree.Add(ui.Node{ID: "stage/quorum", Role: ui.RoleStatus, Label: "Quorum", Value: line, Rect: used})
+	hint := st.Options.Hint
+	if r := st.textRect(at, st.width(hint, draw.Sans, sizeLabel), sizeLabel, align); r.X > row.X && st.freeAround(r, st.pt(16)) {
+		st.text(at, hint, draw.Sans, sizeLabel, align, st.theme.Dim)
+		st.take(r)
 	}
 }
 
 // quorum draws the quorum line at the left of row and returns its rectangle.
-func (f *Frame) quorum(line string, row draw.Rect) draw.Rect {
-	th := f.theme()
-	fill, stroke, ink := draw.Color(0), th.Warning, th.Warning
-	for i := range f.View.Servers {
-		if f.View.Servers[i].InQuorum && hasVote(&f.View.Servers[i]) {
-			fill, stroke, ink = th.OK.Fade(0.2), th.OK, th.Dim
+func (st *stage) quorum(line string, row draw.Rect) draw.Rect {
+	fill, stroke, ink := draw.Color(0), st.theme.Warning, st.theme.Warning
+	for i := range st.View.Servers {
+		if st.View.Servers[i].InQuorum && hasVote(&st.View.Servers[i]) {
+			fill, stroke, ink = st.theme.OK.Fade(0.2), st.theme.OK, st.theme.Dim
 		}
 	}
-	r, indent, y := f.pt(4.5), f.pt(16), row.Center().Y
-	f.List.Circle(draw.Point{X: row.X + r, Y: y}, r, fill, stroke, 1.5)
-	line = f.fit(line, draw.Sans, sizeLabel, row.W-indent)
-	f.text(draw.Point{X: row.X + indent, Y: y}, line, draw.Sans, sizeLabel, draw.Left, ink)
-	row.W = indent + f.width(line, draw.Sans, sizeLabel)
-	f.scratch().take(row)
+	r, indent, y := st.pt(4.5), st.pt(16), row.Center().Y
+	st.List.Circle(draw.Point{X: row.X + r, Y: y}, r, fill, stroke, 1.5)
+	line = st.fit(line, draw.Sans, sizeLabel, row.W-indent)
+	st.text(draw.Point{X: row.X + indent, Y: y}, line, draw.Sans, sizeLabel, draw.Left, ink)
+	row.W = indent + st.width(line, draw.Sans, sizeLabel)
+	st.take(row)
 	return row
 }
 
-// QuorumLine lists the servers that can form a quorum now: "quorum: S1 S2 S3 · 3 of 5".
-func (f *Frame) QuorumLine() string {
-	if f.inJoint() {
-		return f.jointLine()
+// quorumLine lists the servers that can form a quorum now: "quorum: S1 S2 S3 · 3 of 5".
+func (st *stage) quorumLine() string {
+	if inJoint(st.View) {
+		return st.jointLine()
 	}
-	v := f.View
+	v := st.View
 	n, can, up, learners := 0, 0, 0, 0
 	for i := range v.Servers {
 		s := &v.Servers[i]
@@ -134,7 +149,7 @@ func (f *Frame) QuorumLine() string {
 			up++
 		}
 	}
-	t := f.scratch().texts.begin()
+	t := st.texts.begin()
 	switch {
 	case can == 0 && up < raft.Quorum(n):
 		return t.str("no quorum: ").num(uint64(up)).str(" of ").num(uint64(n)).str(" up, ").num(uint64(raft.Quorum(n))).str(" needed").end()
@@ -167,30 +182,29 @@ const (
 
 // halo draws a background behind the servers that can form a quorum now. It draws none if these
 // are all servers, or if a band already shows the sides.
-func (f *Frame) halo(g *Geometry) {
-	if f.Options.Asking {
+func (st *stage) halo(g *Geometry) {
+	if st.Options.Asking {
 		return
 	}
-	if f.inJoint() {
-		f.jointHalos(g)
+	if inJoint(st.View) {
+		st.jointHalos(g)
 		return
 	}
-	th, s := f.theme(), f.scratch()
-	s.points = s.points[:0]
-	for i := range f.View.Servers {
-		if f.View.Servers[i].InQuorum && hasVote(&f.View.Servers[i]) {
-			p, _ := g.ServerPos(f.View.Servers[i].ID)
-			s.points = append(s.points, p)
+	st.mem.points = st.mem.points[:0]
+	for i := range st.View.Servers {
+		if st.View.Servers[i].InQuorum && hasVote(&st.View.Servers[i]) {
+			p, _ := g.ServerPos(st.View.Servers[i].ID)
+			st.mem.points = append(st.mem.points, p)
 		}
 	}
-	if len(s.points) == 0 || len(s.points) == len(g.servers) || len(s.bands) > 0 {
+	if len(st.mem.points) == 0 || len(st.mem.points) == len(g.servers) || len(st.mem.bands) > 0 {
 		return
 	}
-	s.more = hull(s.more[:0], s.points)
-	s.points = round(s.points[:0], s.more, g.Radius+max(g.Radius*0.34, 6))
-	f.List.Polygon(th.OK.Fade(0.05), s.points...)
-	s.points = append(s.points, s.points[0])
-	f.List.Line(th.OK.Fade(faintOK), 1.25, s.points...)
+	st.mem.more = hull(st.mem.more[:0], st.mem.points)
+	st.mem.points = round(st.mem.points[:0], st.mem.more, g.Radius+max(g.Radius*0.34, 6))
+	st.List.Polygon(st.theme.OK.Fade(0.05), st.mem.points...)
+	st.mem.points = append(st.mem.points, st.mem.points[0])
+	st.List.Line(st.theme.OK.Fade(faintOK), 1.25, st.mem.points...)
 }
 
 // round appends the outline of a convex polygon to dst, clockwise. The outline has the distance d
@@ -220,11 +234,11 @@ func round(dst, polygon []draw.Point, d float32) []draw.Point {
 // its position in NetworkView.Cuts.
 type cutTable [raft.MaxServers + 1][raft.MaxServers + 1]int32
 
-func (f *Frame) cutTable() *cutTable {
-	t := &f.scratch().cuts
+func (cv *canvas) cutTable(v *cluster.View) *cutTable {
+	t := &cv.cuts
 	*t = cutTable{}
-	for i := range f.View.Network.Cuts {
-		c := &f.View.Network.Cuts[i]
+	for i := range v.Network.Cuts {
+		c := &v.Network.Cuts[i]
 		if a, b := c.From.Server, c.To.Server; a != raft.None && b != raft.None && a <= raft.MaxServers && b <= raft.MaxServers {
 			t[a][b] = int32(i + 1)
 		}
@@ -232,13 +246,13 @@ func (f *Frame) cutTable() *cutTable {
 	return t
 }
 
-// since returns the time of the later cut between a and b. ok is false unless both directions are
+// cutSince returns the time of the later cut between a and b. ok is false unless both directions are
 // cut.
-func (f *Frame) since(t *cutTable, a, b raft.ID) (at netsim.Time, ok bool) {
+func cutSince(v *cluster.View, t *cutTable, a, b raft.ID) (at netsim.Time, ok bool) {
 	i, j := t[a][b], t[b][a]
 	if i == 0 || j == 0 {
 		return 0, false
 	}
-	cuts := f.View.Network.Cuts
+	cuts := v.Network.Cuts
 	return max(cuts[i-1].Since, cuts[j-1].Since), true
 }

@@ -14,11 +14,12 @@ const PlayheadHeight = 18
 
 // Playhead draws the line between the past and the future of a story.
 func (f *Frame) Playhead(r draw.Rect) {
-	c, mid := f.theme().Text, r.Y+r.H/2
-	clock := f.scratch().texts.begin().clock(f.View.Now).end()
-	f.text(draw.Point{X: r.X + 12, Y: mid}, clock, draw.SansBold, sizeNote, draw.Left, c)
-	x := r.X + 20 + f.width(clock, draw.SansBold, sizeNote)
-	f.List.Rect(draw.Rect{X: x, Y: mid - 1, W: r.X + r.W - 12 - x, H: 2}, 1, c)
+	fd := f.feed()
+	c, mid := fd.theme.Text, r.Y+r.H/2
+	clock := fd.texts.begin().clock(fd.now).end()
+	fd.text(draw.Point{X: r.X + 12, Y: mid}, clock, draw.SansBold, sizeNote, draw.Left, c)
+	x := r.X + 20 + fd.width(clock, draw.SansBold, sizeNote)
+	fd.List.Rect(draw.Rect{X: x, Y: mid - 1, W: r.X + r.W - 12 - x, H: 2}, 1, c)
 }
 
 // storyLayout is the layout of a line of a story. Its rows are in the scratch: first those of the
@@ -32,21 +33,20 @@ type storyLayout struct {
 // detailLine is the height of a row of small text in a story, in points at scale 1.
 const detailLine = 15
 
-func (f *Frame) storyLayout(width float32, l *story.Line) storyLayout {
-	s := f.scratch()
-	out := storyLayout{clock: s.texts.begin().clock(l.At).end(), words: f.withEvent(l.String(), l.Event)}
-	out.left = f.wordsIndent(out.clock)
-	room := width - f.pt(12) - out.left
-	s.lines = text.AppendWrap(s.lines[:0], draw.Sans, f.pt(sizeBody), out.words, room)
-	out.textRows = len(s.lines)
+func (fd *feed) storyLayout(width float32, l *story.Line) storyLayout {
+	out := storyLayout{clock: fd.texts.begin().clock(l.At).end(), words: fd.withEvent(l.String(), l.Event)}
+	out.left = fd.wordsIndent(out.clock)
+	room := width - fd.pt(12) - out.left
+	fd.lines = text.AppendWrap(fd.lines[:0], draw.Sans, fd.pt(sizeBody), out.words, room)
+	out.textRows = len(fd.lines)
 	if l.Detail != "" {
-		s.lines = text.AppendWrap(s.lines, draw.Sans, f.pt(sizeNote), l.Detail, room)
+		fd.lines = text.AppendWrap(fd.lines, draw.Sans, fd.pt(sizeNote), l.Detail, room)
 	}
-	if l.Event > f.View.Events {
-		out.ahead = fromNow(l.At.Sub(f.View.Now))
-		s.lines = append(s.lines, out.ahead)
+	if l.Event > fd.event {
+		out.ahead = fromNow(l.At.Sub(fd.now))
+		fd.lines = append(fd.lines, out.ahead)
 	}
-	out.tall = max(f.pt(float32(out.textRows*noteLine+(len(s.lines)-out.textRows)*detailLine+7)), f.Options.hit())
+	out.tall = max(fd.pt(float32(out.textRows*noteLine+(len(fd.lines)-out.textRows)*detailLine+7)), fd.Options.hit())
 	return out
 }
 
@@ -63,13 +63,15 @@ func fromNow(d time.Duration) string {
 
 // StoryLineHeight returns the height of a line in a story of the given width.
 func (f *Frame) StoryLineHeight(width float32, l *story.Line) float32 {
-	return f.storyLayout(width, l).tall
+	fd := f.feed()
+	return fd.storyLayout(width, l).tall
 }
 
 // StoryLine draws a line of a story, dimmed if it is after the playhead. It returns its time and
 // its words for screen readers.
 func (f *Frame) StoryLine(r draw.Rect, l *story.Line) (clock, words string) {
-	s, th, lay := f.scratch(), f.theme(), f.storyLayout(r.W, l)
+	fd := f.feed()
+	th, lay := fd.theme, fd.storyLayout(r.W, l)
 	ink, detail, dot := th.Text, th.Warning, th.Dim
 	switch l.Kind {
 	case story.Proposed, story.Stored, story.Voted:
@@ -87,20 +89,20 @@ func (f *Frame) StoryLine(r draw.Rect, l *story.Line) (clock, words string) {
 	if lay.ahead != "" {
 		ink, detail, fill = th.Dim, th.Dim, th.Panel
 	}
-	at := draw.Point{X: r.X + lay.left, Y: r.Y + f.pt(3+noteLine/2.0)}
-	f.text(draw.Point{X: r.X + f.pt(12), Y: at.Y}, lay.clock, draw.Sans, sizeNote, draw.Left, th.Accent)
-	f.List.Rect(draw.Rect{X: at.X - f.pt(11) - 0.5, Y: r.Y, W: 1, H: r.H}, 0, th.Line)
-	f.List.Circle(draw.Point{X: at.X - f.pt(11), Y: at.Y}, f.pt(3.5), fill, dot, 1.25)
-	for i, row := range s.lines {
+	at := draw.Point{X: r.X + lay.left, Y: r.Y + fd.pt(3+noteLine/2.0)}
+	fd.text(draw.Point{X: r.X + fd.pt(12), Y: at.Y}, lay.clock, draw.Sans, sizeNote, draw.Left, th.Accent)
+	fd.List.Rect(draw.Rect{X: at.X - fd.pt(11) - 0.5, Y: r.Y, W: 1, H: r.H}, 0, th.Line)
+	fd.List.Circle(draw.Point{X: at.X - fd.pt(11), Y: at.Y}, fd.pt(3.5), fill, dot, 1.25)
+	for i, row := range fd.lines {
 		if i < lay.textRows {
-			f.text(at, row, draw.Sans, sizeBody, draw.Left, ink)
-			at.Y += f.pt(noteLine)
+			fd.text(at, row, draw.Sans, sizeBody, draw.Left, ink)
+			at.Y += fd.pt(noteLine)
 		} else {
-			f.text(at, row, draw.Sans, sizeNote, draw.Left, detail)
-			at.Y += f.pt(detailLine)
+			fd.text(at, row, draw.Sans, sizeNote, draw.Left, detail)
+			at.Y += fd.pt(detailLine)
 		}
 	}
-	t := s.texts.begin().str(lay.words)
+	t := fd.texts.begin().str(lay.words)
 	if l.Detail != "" {
 		t.str(". ").str(l.Detail)
 	}

@@ -48,19 +48,20 @@ func (s *Scratch) Instant(nodeID string) (event netsim.EventID, at netsim.Time, 
 }
 
 // addThing adds the node of a thing to the tree.
-func (f *Frame) addThing(t Thing, n ui.Node) {
-	s := f.scratch()
-	if f.isCause(t) {
-		n.Value = s.texts.begin().str(n.Value).str(", a cause of the violation").end()
+func (cv *canvas) addThing(t Thing, n ui.Node) {
+	if cv.isCause(t) {
+		n.Value = cv.texts.begin().str(n.Value).str(", a cause of the violation").end()
 	}
-	s.things = append(s.things, thingNode{n.ID, t})
-	f.Tree.Add(n)
+	cv.things = append(cv.things, thingNode{n.ID, t})
+	cv.Tree.Add(n)
 }
 
 // addInstant adds a node to the tree as a button that links to an instant.
-func (f *Frame) addInstant(to instant, n ui.Node) {
-	s := f.scratch()
-	s.instants = append(s.instants, instantNode{n.ID, to})
+func (cv *canvas) addInstant(to instant, n ui.Node) {
+	cv.instants = append(cv.instants, instantNode{n.ID, to})
 	n.Role, n.Focusable = ui.RoleButton, true
-	f.Tree.Add(n)
+	cv.Tree.Add(n)
 }
+
+// picked reports whether a thing is selected or under the pointer.
+func (cv *canvas) picked(t Thing) bool { return cv.Options.Selected == t || cv.Options.Hover == t }

@@ -184,26 +184,26 @@ func tail(s string, n int) string {
 
 // cell returns the short text of a log entry. Entries are immutable and the servers share their
 // data, so the address of the data is the key of the cache.
-func (s *Scratch) cell(e *raft.Entry) string {
+func (cv *canvas) cell(e *raft.Entry) string {
 	if e.Kind == raft.EntryNoOp {
 		return "no-op"
 	}
 	if len(e.Data) == 0 {
 		return "empty"
 	}
-	if c, ok := s.cells[&e.Data[0]]; ok {
+	if c, ok := cv.cells[&e.Data[0]]; ok {
 		return c
 	}
-	if s.cells == nil || len(s.cells) >= cellsKept {
-		s.cells = make(map[*byte]string, cellsKept)
+	if cv.cells == nil || len(cv.cells) >= cellsKept {
+		cv.cells = make(map[*byte]string, cellsKept)
 	}
 	c := ""
 	if e.Kind == raft.EntryConfig {
 		c = configCell(e.Data)
 	} else {
-		c = s.kept.shorten(e.Data)
+		c = cv.kept.shorten(e.Data)
 	}
-	s.cells[&e.Data[0]] = c
+	cv.cells[&e.Data[0]] = c
 	return c
 }
 
@@ -244,32 +244,32 @@ type saidOf struct {
 const sayingsKept = 4096
 
 // said returns the cached texts of a node, or an empty entry for the caller to fill.
-func (s *Scratch) said(of saidOf) *said {
+func (cv *canvas) said(of saidOf) *said {
 	// The key is a number and not the whole saidOf, because each frame looks up hundreds.
 	place := uint64(of.message)
 	if of.server != raft.None {
 		place = 1<<63 | uint64(of.server)<<48 | uint64(of.index)
 	}
-	v := s.sayings[place]
+	v := cv.sayings[place]
 	if v != nil && v.of == of {
 		return v
 	}
 	if v == nil {
-		v = s.freshSaid()
-		s.sayings[place] = v
+		v = cv.freshSaid()
+		cv.sayings[place] = v
 	}
 	*v = said{of: of}
 	return v
 }
 
-func (s *Scratch) freshSaid() *said {
-	if s.sayings == nil || len(s.sayings) >= sayingsKept {
-		s.sayings = make(map[uint64]*said, 1024)
+func (cv *canvas) freshSaid() *said {
+	if cv.sayings == nil || len(cv.sayings) >= sayingsKept {
+		cv.sayings = make(map[uint64]*said, 1024)
 	}
-	if len(s.fresh) == 0 {
-		s.fresh = make([]said, 256)
+	if len(cv.fresh) == 0 {
+		cv.fresh = make([]said, 256)
 	}
-	v := &s.fresh[0]
-	s.fresh = s.fresh[1:]
+	v := &cv.fresh[0]
+	cv.fresh = cv.fresh[1:]
 	return v
 }

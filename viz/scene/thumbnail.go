@@ -8,6 +8,9 @@ import (
 	"raftarium/viz/ui"
 )
 
+// thumbnail is a stage without text.
+type thumbnail struct{ *stage }
+
 // thumbnailColumns is the maximum number of entries in a row of a thumbnail.
 const thumbnailColumns = 12
 
@@ -18,36 +21,37 @@ func Thumbnail(list *draw.List, theme *ui.Theme, v *cluster.View, r draw.Rect) {
 		return
 	}
 	f := Frame{View: v, Options: Options{Theme: theme}, List: list}
+	tn := thumbnail{f.stage()}
 	g := &Geometry{Area: r, ring: r}
 	if from, to := logRange(v, thumbnailColumns); to > 0 {
 		g.ring.W = min(r.W*0.46, r.H*1.3)
 		gap := r.W * 0.05
 		w := min(r.W-g.ring.W-gap, float32(to+1-from)*r.H*0.2)
 		g.ring.X += (r.W - g.ring.W - gap - w) / 2
-		f.thumbnailLogs(draw.Rect{X: g.ring.X + g.ring.W + gap, Y: r.Y, W: w, H: r.H}, from, to)
+		tn.thumbnailLogs(draw.Rect{X: g.ring.X + g.ring.W + gap, Y: r.Y, W: w, H: r.H}, from, to)
 	}
-	g.fillRing(v, &f.Options, r.H*0.11, 0)
-	cuts := f.cutTable()
-	f.arrangeBands(g, cuts)
-	for _, band := range f.scratch().bands {
+	g.fillRing(v, &tn.Options, r.H*0.11, 0)
+	cuts := tn.cutTable(tn.View)
+	tn.arrangeBands(g, cuts)
+	for _, band := range tn.mem.bands {
 		for i, p := range band {
 			band[i] = around(p, g.Radius, g.ring).Center()
 		}
 		list.RoundLine(theme.Background.Mix(theme.Danger, 0.35), g.Radius*0.7, band...)
 	}
-	f.thumbnailLinks(g, cuts)
+	tn.thumbnailLinks(g, cuts)
 	for i := range v.Servers {
-		f.thumbnailServer(&v.Servers[i], g.servers[i].at, g.Radius)
+		tn.thumbnailServer(&v.Servers[i], g.servers[i].at, g.Radius)
 	}
 	if len(v.Verdict.Violations) > 0 {
-		f.causeBadge(draw.Point{X: r.X + r.H*0.1, Y: r.Y + r.H*0.1}, r.H*0.09)
+		tn.causeBadge(draw.Point{X: r.X + r.H*0.1, Y: r.Y + r.H*0.1}, r.H*0.09)
 	}
 }
 
 // thumbnailLinks draws the cuts that no band shows, and an arrow from each candidate to its voters
 // and for each message between servers.
-func (f *Frame) thumbnailLinks(g *Geometry, cuts *cutTable) {
-	th, v := f.theme(), f.View
+func (tn *thumbnail) thumbnailLinks(g *Geometry, cuts *cutTable) {
+	th, v := tn.theme, tn.View
 	var sends [raft.MaxServers + 1][raft.MaxServers + 1]bool
 	for i := range v.InFlight {
 		sends[v.InFlight[i].From.Server][v.InFlight[i].To.Server] = true
@@ -59,54 +63,54 @@ func (f *Frame) thumbnailLinks(g *Geometry, cuts *cutTable) {
 			switch {
 			case i == j || g.servers[i].side != g.servers[j].side:
 			case cuts[a.ID][b.ID] != 0:
-				f.List.Line(th.Danger.Fade(faintDanger), 1, p, mix(p, q, 0.5))
-				f.cross(mix(p, q, 0.5), g.Radius*0.28, th.Danger)
+				tn.List.Line(th.Danger.Fade(faintDanger), 1, p, mix(p, q, 0.5))
+				tn.cross(mix(p, q, 0.5), g.Radius*0.28, th.Danger)
 			case sends[a.ID][b.ID] || a.Up && a.Raft.Role == raft.Candidate && contains(a.Raft.Votes, b.ID):
-				draw.Arrow(f.List, p, q, 1.25, g.Radius*0.55, f.ink(th.Term(a.Raft.Term)))
+				draw.Arrow(tn.List, p, q, 1.25, g.Radius*0.55, tn.ink(th.Term(a.Raft.Term)))
 			}
 		}
 	}
 }
 
-func (f *Frame) thumbnailServer(s *cluster.ServerView, c draw.Point, r float32) {
-	th := f.theme()
+func (tn *thumbnail) thumbnailServer(s *cluster.ServerView, c draw.Point, r float32) {
+	th := tn.theme
 	color := th.Term(s.Raft.Term)
 	switch {
 	case !s.Up:
-		f.List.DashedCircle(c, r*0.8, th.Background, th.Dim, r*0.13, r*0.3, r*0.22)
-		f.cross(c, r*0.25, th.Dim)
+		tn.List.DashedCircle(c, r*0.8, th.Background, th.Dim, r*0.13, r*0.3, r*0.22)
+		tn.cross(c, r*0.25, th.Dim)
 	case starred(s):
-		f.List.Circle(c, r*1.05, color, 0, 0)
-		draw.Star(f.List, c, r*0.68, th.OnTerm)
+		tn.List.Circle(c, r*1.05, color, 0, 0)
+		draw.Star(tn.List, c, r*0.68, th.OnTerm)
 	case !hasVote(s) && !promoted(s):
-		f.List.Circle(c, r*0.7, th.Background, th.Dim, r*0.13)
-		f.sign(c, r*0.34, s.Standing == cluster.Learner, th.Text)
+		tn.List.Circle(c, r*0.7, th.Background, th.Dim, r*0.13)
+		tn.sign(c, r*0.34, s.Standing == cluster.Learner, th.Text)
 	case s.Raft.Role == raft.Candidate || asking(s):
-		f.List.DashedCircle(c, r*0.85, th.Panel, f.ink(color), r*0.28, r*0.42, r*0.25)
+		tn.List.DashedCircle(c, r*0.85, th.Panel, tn.ink(color), r*0.28, r*0.42, r*0.25)
 	default:
-		f.List.Circle(c, r*0.8, th.Panel, f.ink(color), r*0.28)
+		tn.List.Circle(c, r*0.8, th.Panel, tn.ink(color), r*0.28)
 	}
 }
 
-func (f *Frame) thumbnailLogs(area draw.Rect, from, to raft.Index) {
-	th, n := f.theme(), float32(len(f.View.Servers))
+func (tn *thumbnail) thumbnailLogs(area draw.Rect, from, to raft.Index) {
+	th, n := tn.theme, float32(len(tn.View.Servers))
 	pitch := max(float32(int(min(area.H/n, area.H*0.16))), 1)
 	l := slideGrid{from: from, left: area.X, pitch: max(float32(int(area.W/float32(to+1-from))), 1), gap: min(2, pitch/4)}
 	row := draw.Rect{Y: area.Y + (area.H-n*pitch)/2, H: pitch - l.gap}
-	for k := range f.View.Servers {
-		s := &f.View.Servers[k]
+	for k := range tn.View.Servers {
+		s := &tn.View.Servers[k]
 		first := s.Raft.FirstIndex()
 		if snapshotBefore(s, from) && s.Raft.Last() > from+4 { // it takes the place of the first entries
 			first = from + 4
 		}
 		if first > from {
-			f.List.Rect(l.span(from, first-1, row), 1.5, th.Down)
+			tn.List.Rect(l.span(from, first-1, row), 1.5, th.Down)
 		}
 		for i := max(from, first); i <= s.Raft.Last(); i++ {
-			if r, color := l.span(i, i, row), th.Term(s.Raft.Entry(i).Term); f.committed(s, i) {
-				f.List.Rect(r, 1.5, color)
+			if r, color := l.span(i, i, row), th.Term(s.Raft.Entry(i).Term); isCommitted(tn.View, s, i) {
+				tn.List.Rect(r, 1.5, color)
 			} else {
-				f.List.DashedBox(r.Inset(0.5), 1.5, color.Fade(0.15), f.ink(color), 1.25, 3, 1.5)
+				tn.List.DashedBox(r.Inset(0.5), 1.5, color.Fade(0.15), tn.ink(color), 1.25, 3, 1.5)
 			}
 		}
 		row.Y += pitch

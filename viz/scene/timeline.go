@@ -4,10 +4,18 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
+
+// timeChart draws the timeline.
+type timeChart struct {
+	*canvas
+	now     netsim.Time
+	servers []cluster.ServerView
+}
 
 // TimeStrip describes the layout of the timeline.
 type TimeStrip struct {
@@ -72,24 +80,24 @@ func (o *Options) TimelineHeight(servers int) float32 {
 
 // strip lays out the timeline. Its end is a round time after the end of the run, so that the scale
 // changes rarely.
-func (f *Frame) strip(area draw.Rect, end netsim.Time) TimeStrip {
-	pad := f.pt(16)
-	if f.Options.Narrow {
+func (tc *timeChart) strip(area draw.Rect, end netsim.Time) TimeStrip {
+	pad := tc.pt(16)
+	if tc.Options.Narrow {
 		pad = 12
 	}
 	round := 2 * time.Second
-	for round < max(end, f.View.Now).Duration() {
+	for round < max(end, tc.now).Duration() {
 		round = rounder(round)
 	}
-	n := float32(max(len(f.View.Servers), 1))
-	above, below := min(f.pt(aboveLanes), area.H*0.4), min(f.pt(belowLanes), area.H*0.15)
-	lane := min(max((area.H-above-below)/n, narrowLane), f.pt(wideLane))
+	n := float32(max(len(tc.servers), 1))
+	above, below := min(tc.pt(aboveLanes), area.H*0.4), min(tc.pt(belowLanes), area.H*0.15)
+	lane := min(max((area.H-above-below)/n, narrowLane), tc.pt(wideLane))
 	s := TimeStrip{
 		Strip: draw.Rect{X: area.X + pad, Y: area.Y + above, W: max(area.W-2*pad, 0), H: lane * n},
 		End:   netsim.Time(round), lane: lane,
 	}
-	if lane >= f.pt(namedLane) {
-		names := f.pt(24)
+	if lane >= tc.pt(namedLane) {
+		names := tc.pt(24)
 		s.Strip.X, s.Strip.W = s.Strip.X+names, max(s.Strip.W-names, 0)
 	}
 	return s
@@ -110,58 +118,59 @@ func rounder(d time.Duration) time.Duration {
 // and red shading a server that is cut off. The part after the present is faint. The scale reaches
 // at least to end.
 func (f *Frame) Timeline(area draw.Rect, t *Timeline, end netsim.Time) TimeStrip {
-	th, now := f.theme(), f.View.Now
-	s := f.strip(area, max(t.observed, end))
-	f.List.Clip(area)
-	flag, label := f.flag(area, &s)
-	f.ticks(area, &s, flag)
-	for i := range f.View.Servers {
-		if id := int(f.View.Servers[i].ID); id <= len(t.lanes) {
-			f.cutOff(&s, i, &t.lanes[id-1], t.observed)
+	tc := f.timeChart()
+	th, now := tc.theme, tc.now
+	s := tc.strip(area, max(t.observed, end))
+	tc.List.Clip(area)
+	flag, label := tc.flag(area, &s)
+	tc.ticks(area, &s, flag)
+	for i := range tc.servers {
+		if id := int(tc.servers[i].ID); id <= len(t.lanes) {
+			tc.cutOff(&s, i, &t.lanes[id-1], t.observed)
 		}
 	}
-	for i := range f.View.Servers {
-		server := &f.View.Servers[i]
+	for i := range tc.servers {
+		server := &tc.servers[i]
 		mid := s.mid(i)
-		if s.lane >= f.pt(namedLane) {
-			f.text(draw.Point{X: s.Strip.X - f.pt(8), Y: mid}, f.scratch().texts.begin().server(server.ID).end(), draw.Sans, sizeSmall, draw.Right, th.Dim)
+		if s.lane >= tc.pt(namedLane) {
+			tc.text(draw.Point{X: s.Strip.X - tc.pt(8), Y: mid}, tc.texts.begin().server(server.ID).end(), draw.Sans, sizeSmall, draw.Right, th.Dim)
 		}
 		if id := int(server.ID); id <= len(t.lanes) {
-			f.lane(&s, mid, &t.lanes[id-1], t.observed)
+			tc.lane(&s, mid, &t.lanes[id-1], t.observed)
 		}
 	}
-	f.commits(&s, t)
-	f.stars(&s, t)
+	tc.commits(&s, t)
+	tc.stars(&s, t)
 	if ahead := s.X(now); t.observed > now {
-		f.List.Rect(draw.Rect{X: ahead, Y: s.Strip.Y, W: s.X(t.observed) - ahead + 1, H: s.Strip.H}, 0, th.Panel.Fade(0.4))
+		tc.List.Rect(draw.Rect{X: ahead, Y: s.Strip.Y, W: s.X(t.observed) - ahead + 1, H: s.Strip.H}, 0, th.Panel.Fade(0.4))
 	}
 	last := float32(-1e9) // the position of the last mark; marks do not overlap
 	for _, at := range t.actions {
-		if x := s.X(at); x-last >= f.pt(5) {
+		if x := s.X(at); x-last >= tc.pt(5) {
 			last = x
-			f.diamond(draw.Point{X: x, Y: s.Strip.Y - f.pt(3)}, draw.Point{X: 1}, f.pt(2.4), f.pt(2.4), th.Accent)
+			tc.diamond(draw.Point{X: x, Y: s.Strip.Y - tc.pt(3)}, draw.Point{X: 1}, tc.pt(2.4), tc.pt(2.4), th.Accent)
 		}
 	}
 	last = -1e9
 	for _, at := range t.violations {
 		x := s.X(at)
-		f.List.Rect(draw.Rect{X: x - 1, Y: s.Strip.Y, W: 2, H: s.Strip.H}, 0, th.Danger)
-		if x-last >= f.pt(11) {
+		tc.List.Rect(draw.Rect{X: x - 1, Y: s.Strip.Y, W: 2, H: s.Strip.H}, 0, th.Danger)
+		if x-last >= tc.pt(11) {
 			last = x
-			f.diamond(draw.Point{X: x, Y: s.Strip.Y + s.Strip.H}, draw.Point{X: 1}, f.pt(6), f.pt(6), th.Danger)
+			tc.diamond(draw.Point{X: x, Y: s.Strip.Y + s.Strip.H}, draw.Point{X: 1}, tc.pt(6), tc.pt(6), th.Danger)
 		}
 	}
 	x := s.X(now)
-	f.List.Rect(draw.Rect{X: x - 1, Y: s.Strip.Y - f.pt(5), W: 2, H: s.Strip.H + f.pt(8)}, 1, th.Text)
-	f.List.Rect(flag, f.pt(3), th.Text)
-	f.text(draw.Point{X: flag.X + flag.W/2, Y: flag.Y + flag.H/2}, label, draw.Sans, sizeLabel, draw.Center, th.Background)
-	f.List.Clip(draw.Rect{})
+	tc.List.Rect(draw.Rect{X: x - 1, Y: s.Strip.Y - tc.pt(5), W: 2, H: s.Strip.H + tc.pt(8)}, 1, th.Text)
+	tc.List.Rect(flag, tc.pt(3), th.Text)
+	tc.text(draw.Point{X: flag.X + flag.W/2, Y: flag.Y + flag.H/2}, label, draw.Sans, sizeLabel, draw.Center, th.Background)
+	tc.List.Clip(draw.Rect{})
 
-	w := f.scratch().texts.begin().clock(now).str(" of ").clock(max(t.observed, now)).str(" seconds, ").plural(t.terms, "term", "terms")
+	w := tc.texts.begin().clock(now).str(" of ").clock(max(t.observed, now)).str(" seconds, ").plural(t.terms, "term", "terms")
 	if n := len(t.violations); n > 0 {
 		w.str(", ").plural(n, "violation", "violations")
 	}
-	f.Tree.Add(ui.Node{
+	tc.Tree.Add(ui.Node{
 		ID: "timeline", Role: ui.RoleSlider, Label: "Time", Value: w.end(), Rect: area, Focusable: true,
 		Max: max(t.observed, now).Duration().Seconds(), Now: now.Duration().Seconds(),
 	})
@@ -172,7 +181,7 @@ func (f *Frame) Timeline(area draw.Rect, t *Timeline, end netsim.Time) TimeStrip
 func (s *TimeStrip) mid(row int) float32 { return s.Strip.Y + s.lane*(float32(row)+0.5) }
 
 // cutOff shades the times at which a server was cut off.
-func (f *Frame) cutOff(s *TimeStrip, row int, l *lane, end netsim.Time) {
+func (tc *timeChart) cutOff(s *TimeStrip, row int, l *lane, end netsim.Time) {
 	for i := 0; i < len(l.spans); i++ {
 		if !l.spans[i].cut {
 			continue
@@ -182,7 +191,7 @@ func (f *Frame) cutOff(s *TimeStrip, row int, l *lane, end netsim.Time) {
 			i++
 		}
 		r := draw.Rect{X: from, Y: s.Strip.Y + s.lane*float32(row), W: max(s.X(l.end(i, end))-from, 1), H: s.lane}
-		f.List.Rect(r, 0, f.theme().Danger.Fade(0.3))
+		tc.List.Rect(r, 0, tc.theme.Danger.Fade(0.3))
 	}
 }
 
@@ -195,44 +204,43 @@ func (l *lane) end(i int, end netsim.Time) netsim.Time {
 }
 
 // lane draws the roles and terms of a server.
-func (f *Frame) lane(s *TimeStrip, mid float32, l *lane, end netsim.Time) {
-	th := f.theme()
+func (tc *timeChart) lane(s *TimeStrip, mid float32, l *lane, end netsim.Time) {
 	thin, thick := max(s.lane*0.16, 1), max(s.lane*0.62, min(s.lane, 2))
 	for i := range l.spans {
 		sp := &l.spans[i]
 		x := s.X(sp.from)
 		w := max(s.X(l.end(i, end))-x, 0.5)
-		c := f.ink(th.Term(sp.term))
+		c := tc.ink(tc.theme.Term(sp.term))
 		if sp.term == 0 {
-			c = th.Line
+			c = tc.theme.Line
 		}
 		switch sp.role {
 		case laneFollows:
-			f.List.Rect(draw.Rect{X: x, Y: mid - thin/2, W: w, H: thin}, 0, c.Fade(0.8))
+			tc.List.Rect(draw.Rect{X: x, Y: mid - thin/2, W: w, H: thin}, 0, c.Fade(0.8))
 		case laneStands:
-			f.List.Rect(draw.Rect{X: x, Y: mid - thick/4, W: w, H: thick / 2}, 0, c.Fade(0.7))
+			tc.List.Rect(draw.Rect{X: x, Y: mid - thick/4, W: w, H: thick / 2}, 0, c.Fade(0.7))
 		case laneLeads:
-			f.List.Rect(draw.Rect{X: x, Y: mid - thick/2, W: w, H: thick}, 0, th.Term(sp.term))
+			tc.List.Rect(draw.Rect{X: x, Y: mid - thick/2, W: w, H: thick}, 0, tc.theme.Term(sp.term))
 		case lanePaused:
-			f.List.DashedLine(th.Down, thin, 2, 3, draw.Point{X: x, Y: mid}, draw.Point{X: x + w, Y: mid})
+			tc.List.DashedLine(tc.theme.Down, thin, 2, 3, draw.Point{X: x, Y: mid}, draw.Point{X: x + w, Y: mid})
 		}
 	}
 }
 
 // stars marks each won election. A star covers the ticks of the first commits.
-func (f *Frame) stars(s *TimeStrip, t *Timeline) {
-	th, r := f.theme(), s.lane*0.5
-	for row := range f.View.Servers {
-		id, term := int(f.View.Servers[row].ID), raft.Term(0)
-		if id > len(t.lanes) || r < f.pt(3.5) {
+func (tc *timeChart) stars(s *TimeStrip, t *Timeline) {
+	th, r := tc.theme, s.lane*0.5
+	for row := range tc.servers {
+		id, term := int(tc.servers[row].ID), raft.Term(0)
+		if id > len(t.lanes) || r < tc.pt(3.5) {
 			continue
 		}
 		l := &t.lanes[id-1]
 		for i, sp := range l.spans {
 			if x := s.X(sp.from); sp.role == laneLeads && sp.term != term && s.X(l.end(i, t.observed))-x >= 2*r {
 				term = sp.term
-				f.List.Rect(draw.Rect{X: x, Y: s.mid(row) - r, W: 2 * r, H: 2 * r}, 2, th.Term(term))
-				draw.Star(f.List, draw.Point{X: x + r, Y: s.mid(row)}, r*0.75, th.OnTerm)
+				tc.List.Rect(draw.Rect{X: x, Y: s.mid(row) - r, W: 2 * r, H: 2 * r}, 2, th.Term(term))
+				draw.Star(tc.List, draw.Point{X: x + r, Y: s.mid(row)}, r*0.75, th.OnTerm)
 			}
 		}
 	}
@@ -240,44 +248,43 @@ func (f *Frame) stars(s *TimeStrip, t *Timeline) {
 
 // commits draws a tick for each advance of the commit index, on the lane of the leader. Ticks keep
 // a distance, so that the lane stays visible.
-func (f *Frame) commits(s *TimeStrip, t *Timeline) {
+func (tc *timeChart) commits(s *TimeStrip, t *Timeline) {
 	last := float32(-1e9)
 	for _, c := range t.commits {
 		x := s.X(c.at)
-		if c.leader == raft.None || x-last < f.pt(7) {
+		if c.leader == raft.None || x-last < tc.pt(7) {
 			continue
 		}
-		for row := range f.View.Servers {
-			if f.View.Servers[row].ID == c.leader {
+		for row := range tc.servers {
+			if tc.servers[row].ID == c.leader {
 				last = x
-				f.List.Rect(draw.Rect{X: x - 0.6, Y: s.mid(row) - s.lane*0.45, W: 1.2, H: s.lane * 0.9}, 0, f.theme().Text)
+				tc.List.Rect(draw.Rect{X: x - 0.6, Y: s.mid(row) - s.lane*0.45, W: 1.2, H: s.lane * 0.9}, 0, tc.theme.Text)
 			}
 		}
 	}
 }
 
 // flag returns the place and the text of the flag with the present time.
-func (f *Frame) flag(area draw.Rect, s *TimeStrip) (draw.Rect, string) {
-	label := f.scratch().texts.begin().clock(f.View.Now).str(" s").end()
-	w, h := f.width(label, draw.Sans, sizeLabel)+f.pt(10), f.pt(15)
-	x := min(max(s.X(f.View.Now)-w/2, area.X+2), area.X+area.W-w-2)
-	return draw.Rect{X: x, Y: max(s.Strip.Y-f.pt(5)-h, area.Y), W: w, H: h}, label
+func (tc *timeChart) flag(area draw.Rect, s *TimeStrip) (draw.Rect, string) {
+	label := tc.texts.begin().clock(tc.now).str(" s").end()
+	w, h := tc.width(label, draw.Sans, sizeLabel)+tc.pt(10), tc.pt(15)
+	x := min(max(s.X(tc.now)-w/2, area.X+2), area.X+area.W-w-2)
+	return draw.Rect{X: x, Y: max(s.Strip.Y-tc.pt(5)-h, area.Y), W: w, H: h}, label
 }
 
 // ticks draws the times above the strip, at the smallest step that has room. The flag hides the times
 // behind it.
-func (f *Frame) ticks(area draw.Rect, s *TimeStrip, flag draw.Rect) {
-	th := f.theme()
+func (tc *timeChart) ticks(area draw.Rect, s *TimeStrip, flag draw.Rect) {
 	step := steps[len(steps)-1]
 	for _, d := range steps {
-		if s.Strip.W*float32(float64(d)/float64(max(s.End, 1))) >= f.pt(86) {
+		if s.Strip.W*float32(float64(d)/float64(max(s.End, 1))) >= tc.pt(86) {
 			step = d
 			break
 		}
 	}
-	y := max(s.Strip.Y-f.pt(13), area.Y+f.pt(8))
+	y := max(s.Strip.Y-tc.pt(13), area.Y+tc.pt(8))
 	for at := time.Duration(0); at <= s.End.Duration(); at += step {
-		t := f.scratch().texts.begin()
+		t := tc.texts.begin()
 		switch {
 		case step >= time.Minute:
 			t.num(uint64(at / time.Minute)).str(" min")
@@ -290,21 +297,22 @@ func (f *Frame) ticks(area draw.Rect, s *TimeStrip, flag draw.Rect) {
 		switch {
 		case at == 0:
 			align = draw.Left
-		case x+f.pt(16) > s.Strip.X+s.Strip.W:
+		case x+tc.pt(16) > s.Strip.X+s.Strip.W:
 			align = draw.Right
 		}
 		text := t.end()
-		r := f.textRect(draw.Point{X: x, Y: y}, f.width(text, draw.Sans, sizeSmall), sizeSmall, align)
+		r := tc.textRect(draw.Point{X: x, Y: y}, tc.width(text, draw.Sans, sizeSmall), sizeSmall, align)
 		if r.X+r.W < flag.X-2 || r.X > flag.X+flag.W+2 {
-			f.text(draw.Point{X: x, Y: y}, text, draw.Sans, sizeSmall, align, th.Dim)
+			tc.text(draw.Point{X: x, Y: y}, text, draw.Sans, sizeSmall, align, tc.theme.Dim)
 		}
-		f.List.Rect(draw.Rect{X: x - 0.5, Y: s.Strip.Y - f.pt(3), W: 1, H: f.pt(3)}, 0, th.Line)
+		tc.List.Rect(draw.Rect{X: x - 0.5, Y: s.Strip.Y - tc.pt(3), W: 1, H: tc.pt(3)}, 0, tc.theme.Line)
 	}
 }
 
 // TimelineLegend explains the timeline in one line.
 func (f *Frame) TimelineLegend(area draw.Rect) {
+	tc := f.timeChart()
 	const words = "Drag to go back in time  ·  thick: leader  ·  thin: follower  ·  gap: crashed  ·  dotted: paused  ·  red: cut off  ·  " +
 		"tick: commit  ·  blue diamond: action  ·  red diamond: violation"
-	f.text(draw.Point{X: area.X + f.pt(40), Y: area.Y + area.H/2 - 3}, f.fit(words, draw.Sans, sizeLabel, area.W-f.pt(56)), draw.Sans, sizeLabel, draw.Left, f.theme().Dim)
+	tc.text(draw.Point{X: area.X + tc.pt(40), Y: area.Y + area.H/2 - 3}, tc.fit(words, draw.Sans, sizeLabel, area.W-tc.pt(56)), draw.Sans, sizeLabel, draw.Left, tc.theme.Dim)
 }

@@ -43,42 +43,43 @@ func pill(v *check.Verdict) (words string, mood mood) {
 
 // PillWidth returns the width of the verdict's pill.
 func (f *Frame) PillWidth() float32 {
-	words, _ := f.pill()
-	return f.width(words, draw.Sans, sizeBody) + f.pt(40)
+	cv := f.canvas()
+	words, _ := pillOf(f.View)
+	return cv.width(words, draw.Sans, sizeBody) + cv.pt(40)
 }
 
 // Pill draws the verdict. It is a status, which a screen reader announces when it changes.
 func (f *Frame) Pill(area draw.Rect) {
-	th := f.theme()
-	words, mood := f.pill()
-	c := th.OK
+	cv := f.canvas()
+	words, mood := pillOf(f.View)
+	c := cv.theme.OK
 	switch mood {
 	case open:
-		c = th.Dim
+		c = cv.theme.Dim
 	case bad:
-		c = th.Danger
+		c = cv.theme.Danger
 	}
-	f.List.Box(area, 6, th.Panel.Mix(c, 0.1), c, 1.25)
-	at := draw.Point{X: area.X + f.pt(17), Y: area.Y + area.H/2}
+	cv.List.Box(area, 6, cv.theme.Panel.Mix(c, 0.1), c, 1.25)
+	at := draw.Point{X: area.X + cv.pt(17), Y: area.Y + area.H/2}
 	switch mood {
 	case good:
-		draw.Check(f.List, at, f.pt(5), c)
+		draw.Check(cv.List, at, cv.pt(5), c)
 	case open:
-		f.List.DashedCircle(at, f.pt(4.5), 0, c, 1.5, 2.5, 2.2)
+		cv.List.DashedCircle(at, cv.pt(4.5), 0, c, 1.5, 2.5, 2.2)
 	default:
-		draw.WarningIcon(f.List, at, f.pt(6.5), c)
+		draw.WarningIcon(cv.List, at, cv.pt(6.5), c)
 	}
-	at.X += f.pt(13)
-	room := area.X + area.W - f.pt(8) - at.X
+	at.X += cv.pt(13)
+	room := area.X + area.W - cv.pt(8) - at.X
 	shown := words
-	if f.width(words, draw.Sans, sizeBody) > room { // the sign and the colour are enough
+	if cv.width(words, draw.Sans, sizeBody) > room { // the sign and the colour are enough
 		shown = strings.TrimSuffix(words, " violated")
 	}
-	if f.width(shown, draw.Sans, sizeBody) > room && mood != open {
+	if cv.width(shown, draw.Sans, sizeBody) > room && mood != open {
 		shown = [...]string{good: "safe", bad: "violation"}[mood]
 	}
-	f.text(at, f.fit(shown, draw.Sans, sizeBody, room), draw.Sans, sizeBody, draw.Left, c)
-	f.Tree.Add(ui.Node{ID: "verdict", Role: ui.RoleStatus, Label: "Verdict", Value: words, Rect: area})
+	cv.text(at, cv.fit(shown, draw.Sans, sizeBody, room), draw.Sans, sizeBody, draw.Left, c)
+	cv.Tree.Add(ui.Node{ID: "verdict", Role: ui.RoleStatus, Label: "Verdict", Value: words, Rect: area})
 }
 
 // Defence returns the meaning of a property's violation and a hint for its inspection.
@@ -124,21 +125,21 @@ func AfterViolation(touch bool) string {
 // Modified draws the permanent banner for disabled rules or a seeded bug. Without these it draws
 // nothing.
 func (f *Frame) Modified(area draw.Rect) {
+	cv := f.canvas()
 	off := f.View.Without
 	if len(off) == 0 && f.View.Bug == "" {
 		return
 	}
-	s, th := f.scratch(), f.theme()
-	t := s.texts.begin()
+	t := cv.texts.begin()
 	if f.View.Bug != "" {
-		if f.Options.Narrow {
+		if cv.Options.Narrow {
 			t.str("a bug (").str(f.View.Bug).str(")")
 		} else {
 			t.str("a Raft with a bug (").str(f.View.Bug).str(")")
 		}
 		if len(off) == 0 {
 			t.str(": find the first wrong event")
-			if !f.Options.Narrow {
+			if !cv.Options.Narrow {
 				t.str(", and the rule that is missing")
 			}
 		}
@@ -157,16 +158,16 @@ func (f *Frame) Modified(area draw.Rect) {
 		t.str(name)
 	}
 	words := t.end()
-	f.List.Box(area, 6, th.Panel.Mix(th.Warning, 0.12), th.Warning, 1.25)
-	at := draw.Point{X: area.X + f.pt(17), Y: area.Y + area.H/2}
-	draw.WarningIcon(f.List, at, f.pt(6.5), th.Warning)
-	at.X += f.pt(14)
-	shown, room := words, area.X+area.W-f.pt(10)-at.X
+	cv.List.Box(area, 6, cv.theme.Panel.Mix(cv.theme.Warning, 0.12), cv.theme.Warning, 1.25)
+	at := draw.Point{X: area.X + cv.pt(17), Y: area.Y + area.H/2}
+	draw.WarningIcon(cv.List, at, cv.pt(6.5), cv.theme.Warning)
+	at.X += cv.pt(14)
+	shown, room := words, area.X+area.W-cv.pt(10)-at.X
 	// A number replaces the rules that have no room, because a shortened name would hide them.
-	for n := 1; n < len(off) && f.width(shown, draw.SansBold, sizeNote) > room; n++ {
-		shown = s.texts.begin().str(strings.TrimSuffix(words, strings.Join(off[len(off)-n:], ", "))).end()
-		shown = s.texts.begin().str(strings.TrimSuffix(shown, ", ")).str(" +").num(uint64(n)).end()
+	for n := 1; n < len(off) && cv.width(shown, draw.SansBold, sizeNote) > room; n++ {
+		shown = cv.texts.begin().str(strings.TrimSuffix(words, strings.Join(off[len(off)-n:], ", "))).end()
+		shown = cv.texts.begin().str(strings.TrimSuffix(shown, ", ")).str(" +").num(uint64(n)).end()
 	}
-	f.text(at, f.fit(shown, draw.SansBold, sizeNote, room), draw.SansBold, sizeNote, draw.Left, th.Warning)
-	f.Tree.Add(ui.Node{ID: "modified", Role: ui.RoleStatus, Label: "Modified Raft", Value: words, Rect: area})
+	cv.text(at, cv.fit(shown, draw.SansBold, sizeNote, room), draw.SansBold, sizeNote, draw.Left, cv.theme.Warning)
+	cv.Tree.Add(ui.Node{ID: "modified", Role: ui.RoleStatus, Label: "Modified Raft", Value: words, Rect: area})
 }

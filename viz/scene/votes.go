@@ -45,13 +45,13 @@ func (t *texts) jointVotes(s *cluster.ServerView) *texts {
 }
 
 // votesNeeded returns "3 of 5", or in joint consensus "2 of 3 and 3 of 5".
-func (f *Frame) votesNeeded(r *raft.Status) string {
-	t, need := f.scratch().texts.begin(), r.Quorum
+func (ins *inspector) votesNeeded(r *raft.Status) string {
+	t, need := ins.texts.begin(), r.Quorum
 	if old := len(r.Config.Outgoing); old > 0 {
 		t.num(uint64(raft.Quorum(old))).str(" of ").num(uint64(old)).str(" and ")
 		need = raft.Quorum(len(r.Config.Voters))
 	}
-	return t.num(uint64(need)).str(" of ").num(uint64(f.electors(r))).end()
+	return t.num(uint64(need)).str(" of ").num(uint64(ins.electors(r))).end()
 }
 
 // ballot is the progress towards one majority.
@@ -67,14 +67,14 @@ func ballots(s *cluster.ServerView) [2]ballot {
 
 // stand draws a dot for each vote that the server needs, with a gap between two majorities. A filled
 // dot is a vote. A ring is a pre-vote, which is only a promise.
-func (f *Frame) stand(at draw.Point, r float32, s *cluster.ServerView) {
+func (st *stage) stand(at draw.Point, r float32, s *cluster.ServerView) {
 	const gap = 0.6 // of the distance between dots
 	all := ballots(s)
 	places := float32(all[0].need)
 	if all[1].need > 0 {
 		places += gap + float32(all[1].need)
 	}
-	color := f.ink(f.theme().Term(s.Raft.Term))
+	color := st.ink(st.theme.Term(s.Raft.Term))
 	dot := max(min(r*0.085, r*1.1/places/2.6), 1.2)
 	step := dot * 2.9
 	at.X -= step * (places - 1) / 2
@@ -82,12 +82,12 @@ func (f *Frame) stand(at draw.Point, r float32, s *cluster.ServerView) {
 		for i := range b.need {
 			switch {
 			case i >= b.have:
-				f.List.Circle(at, dot, 0, color.Fade(0.8), 1)
+				st.List.Circle(at, dot, 0, color.Fade(0.8), 1)
 			case asking(s):
-				f.List.Circle(at, dot, 0, color, 1)
-				f.List.Circle(at, dot*0.5, color, 0, 0)
+				st.List.Circle(at, dot, 0, color, 1)
+				st.List.Circle(at, dot*0.5, color, 0, 0)
 			default:
-				f.List.Circle(at, dot+0.5, color, 0, 0)
+				st.List.Circle(at, dot+0.5, color, 0, 0)
 			}
 			at.X += step
 		}
@@ -97,10 +97,10 @@ func (f *Frame) stand(at draw.Point, r float32, s *cluster.ServerView) {
 
 // voteIsNews reports whether a server has voted for another one in an election that is open or has
 // just ended: the stage announces the winner, or the voter has not heard from it yet.
-func (f *Frame) voteIsNews(s *cluster.ServerView) bool {
-	chosen := f.View.Server(s.Raft.Vote)
+func (st *stage) voteIsNews(s *cluster.ServerView) bool {
+	chosen := st.View.Server(s.Raft.Vote)
 	if chosen == nil || chosen == s || !chosen.Up || chosen.Raft.Term != s.Raft.Term {
 		return false
 	}
-	return chosen.Raft.Role == raft.Candidate || starred(chosen) && (chosen == f.winner() || s.Raft.Leader == raft.None)
+	return chosen.Raft.Role == raft.Candidate || starred(chosen) && (chosen == st.winner() || s.Raft.Leader == raft.None)
 }

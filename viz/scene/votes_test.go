@@ -17,13 +17,13 @@ func TestAJointCandidateCountsBothListsOfItsOwnLog(t *testing.T) {
 	s.Raft.Role, s.Raft.Votes = raft.Candidate, []raft.ID{1, 4, 5}
 	const want = "old 1/3, new 3/5"
 	f, g := slideOf(&v.v, hall, 20)
-	label, _ := f.roleLabel(g, s, g.Center)
+	label, _ := f.stage().roleLabel(g, s, g.Center)
 	for _, text := range []string{label, f.ServerWords(s), strings.Join(slideTexts(&v.v), "|")} {
 		if !strings.Contains(text, want) || strings.Contains(text, "learner") {
 			t.Errorf("got %q, want %q", text, want)
 		}
 	}
-	if dots, need := ballots(s), f.votesNeeded(&s.Raft); dots != [2]ballot{{1, 2}, {3, 3}} || need != "2 of 3 and 3 of 5" {
+	if dots, need := ballots(s), f.inspector().votesNeeded(&s.Raft); dots != [2]ballot{{1, 2}, {3, 3}} || need != "2 of 3 and 3 of 5" {
 		t.Errorf("dots %v, needed: %s", dots, need)
 	}
 }
@@ -39,7 +39,7 @@ func TestASlideMarksTheVotersOfANewLeader(t *testing.T) {
 		t.Error("the mark stays")
 	}
 	f := Frame{View: &v.v, Options: Options{Won: cluster.Note{Server: 1, Term: 2}}}
-	if !f.voteIsNews(v.server(2)) || f.voteIsNews(v.server(1)) || f.voteIsNews(v.server(3)) {
+	if !f.stage().voteIsNews(v.server(2)) || f.stage().voteIsNews(v.server(1)) || f.stage().voteIsNews(v.server(3)) {
 		t.Error("an announced election does not mark S2 alone")
 	}
 }
@@ -49,7 +49,7 @@ func TestTheLogOfALeaderStatesItsOnlyValue(t *testing.T) {
 	v.log(1, []raft.Entry{entry(1, 1, "x=abc")}, 1)
 	v.v.Load.Workload, v.server(1).Raft.Role = script.NoWorkload, raft.Leader
 	f := Frame{View: &v.v}
-	if got := f.noteOf(&logLayout{from: 1, to: 1}, v.server(1)).text; got != "x is abc" {
+	if got := f.logTable().noteOf(&logLayout{from: 1, to: 1}, v.server(1)).text; got != "x is abc" {
 		t.Errorf("got %q", got)
 	}
 }

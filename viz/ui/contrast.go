@@ -20,15 +20,10 @@ func luminance(c draw.Color) float64 {
 }
 
 // contrast returns the contrast ratio of two opaque colours after WCAG 2, from 1 to 21. Text needs
-// 4.5. Convert other colours with over first.
+// 4.5.
 func contrast(a, b draw.Color) float64 {
 	x, y := luminance(a), luminance(b)
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
-}
-
-// over returns the opaque colour of c on top of the opaque colour below.
-func over(c, below draw.Color) draw.Color {
-	return (below | 0xff).Mix(c|0xff, float32(c&0xff)/255)
 }
 
 // Readable returns ink, mixed with the theme's text colour until it is readable on the opaque

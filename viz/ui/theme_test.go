@@ -140,3 +140,8 @@ func TestContrastIsThatOfWCAG(t *testing.T) {
 		t.Errorf("half red on black = %08x", uint32(got))
 	}
 }
+
+// over returns the opaque colour of c on top of the opaque colour below.
+func over(c, below draw.Color) draw.Color {
+	return (below | 0xff).Mix(c|0xff, float32(c&0xff)/255)
+}
