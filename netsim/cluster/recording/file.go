@@ -13,8 +13,10 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 const (
@@ -26,8 +28,32 @@ const (
 	usualRatio = 8
 )
 
-// Is reports whether a text begins like a recording.
-func Is(text string) bool { return strings.HasPrefix(strings.TrimPrefix(text, "\ufeff"), magic) }
+// headSize is the number of bytes in which the first line of a recording must begin.
+const headSize = 4096
+
+// Is reports whether a text is a recording. It may be in any encoding of package plain, and be
+// quoted in a mail or a chat message.
+func Is(text string) bool { return unwrap(text[:min(len(text), headSize)]) != "" }
+
+// unwrap decodes a text and returns it from the first line of its recording on, or "".
+func unwrap(text string) string {
+	if head, _, _ := strings.Cut(text, "\n"); strings.HasPrefix(head, magic) && !strings.Contains(head, "\r") {
+		return text
+	}
+	text = strings.ReplaceAll(plain.Text([]byte(text)), "\u00a0", " ")
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(strings.TrimLeftFunc(line, decoration), magic) {
+			return strings.TrimLeftFunc(text, decoration)
+		}
+		text = text[len(line):]
+	}
+	return ""
+}
+
+// decoration reports whether mail and chat programs put a character around lines.
+func decoration(r rune) bool {
+	return r == '>' || r == '`' || unicode.IsSpace(r) || unicode.Is(unicode.Cf, r)
+}
 
 // Encode returns the file for a list of events. The first Remark is its title.
 func Encode(events []tape.Event) []byte {
@@ -50,12 +76,13 @@ func Encode(events []tape.Event) []byte {
 // unpack returns the tape in a file.
 func unpack(text string) ([]byte, error) {
 	head, body, _ := strings.Cut(text, "\n")
-	if _, v, _ := strings.Cut(strings.TrimSpace(head), magic); v != version {
+	if _, v, _ := strings.Cut(strings.TrimFunc(head, decoration), magic); v != version {
 		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads version %s", v, version)
 	}
 	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))
 	if err != nil {
-		return nil, tape.ErrDamaged
+		// Other text may follow the data. The zlib stream has its own end and checksum.
+		packed, _ = base64.StdEncoding.DecodeString(strings.Join(strings.FieldsFunc(body, decoration), ""))
 	}
 	z, err := zlib.NewReader(bytes.NewReader(packed))
 	if err != nil {

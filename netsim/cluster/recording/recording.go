@@ -45,6 +45,7 @@ var errTooLarge = errors.New("it is too large")
 // Read reads the text of a file for which Is reports true.
 func Read(text, name string) (*Recording, error) {
 	var rec *Recording
+	text = unwrap(text)
 	data, err := unpack(text)
 	if err == nil {
 		rec, err = build(data, script.Source{Name: name, Text: text})
