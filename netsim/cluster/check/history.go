@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"html"
 	"io"
 	"slices"
 	"strconv"
@@ -177,12 +178,13 @@ func (h *History) drawing() porcupine.Model {
 			}
 			return op
 		},
+		// The page inserts a state as HTML, but an operation as text.
 		DescribeState: func(state any) string {
 			s := state.(shown)
 			if uint64(len(s.tail)) < s.val.n {
-				return fmt.Sprintf("%d bytes that end in %q", s.val.n, s.tail)
+				return html.EscapeString(fmt.Sprintf("%d bytes that end in %q", s.val.n, s.tail))
 			}
-			return strconv.Quote(s.tail)
+			return html.EscapeString(strconv.Quote(s.tail))
 		},
 	}
 }
