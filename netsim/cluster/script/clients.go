@@ -168,12 +168,19 @@ func (p *parser) fire() (action, *Error) {
 }
 
 func (s *standardizer) fire() *Error {
-	i := slices.IndexFunc(s.list, func(p piece) bool { return p.kind == pieceNumber })
-	if i < 0 {
+	if len(s.list) == 0 || s.list[0].kind != pieceNumber {
 		return s.words()
 	}
-	s.word(s.list[i].text, s.list[i].at)
-	rest := s.from(s.list[i].end)
+	n := s.list[0]
+	rest := s.from(n.end)
+	if len(rest) == 1 && strings.ContainsRune(".x×", rest[0].r) {
+		rest = nil
+	}
+	if len(rest) > 0 && !isGap(rest[0].r) && !strings.ContainsRune(",;", rest[0].r) {
+		s.copy(s.from(n.at)) // "3-5" is not a number and a key
+		return nil
+	}
+	s.word(n.text, n.at)
 	if len(rest) > 0 && strings.ContainsRune(",;", rest[0].r) {
 		rest = rest[1:]
 	}

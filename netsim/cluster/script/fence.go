@@ -46,6 +46,9 @@ func unfenced(text string) string {
 func (f *file) statement(line string) bool {
 	line = strings.TrimRight(line, "\n")
 	err := f.parseLine(line, true)
+	if f.reading.timed && strings.HasPrefix(line, "at ") {
+		return true // a step with a mistake is no prose
+	}
 	if err != nil && len(line) <= maxLine {
 		if form, _ := f.form.rewrite(line, inFile); form.changed() {
 			err = f.parseLine(string(form.text), true)

@@ -242,6 +242,10 @@ func (Heal) check(limits) *Error { return nil }
 
 // groups reads the groups of a partition, which may stand in brackets.
 func (s *standardizer) groups() *Error {
+	if groupedByPunctuation(s.list) {
+		return &Error{Column: column(s.typed, s.list[0].at), Found: "names with different separators",
+			Want: "a bar separates the groups, like `partition s1 s2 | s3 s4 s5`"}
+	}
 	bar := true // no second bar is needed
 	for i := 0; i < len(s.list); {
 		p := s.list[i]
@@ -253,7 +257,12 @@ func (s *standardizer) groups() *Error {
 			bar = true
 			i++
 			continue
-		case p.is(fillers...):
+		case p.is(")", "]", "}") && !bar && slices.ContainsFunc(s.list[i:], piece.endpoint):
+			s.word("|", p.at)
+			bar = true
+			i++
+			continue
+		case s.filler(i):
 			i++
 			continue
 		}

@@ -44,9 +44,10 @@ func (Note) check(limits) *Error { return nil }
 
 // note copies the text of a note, with quotes around it if it has invisible characters.
 func (s *standardizer) note() *Error {
-	rest := s.rest
-	for len(rest) > 0 && (isGap(rest[0].r) || strings.ContainsRune(":=,;", rest[0].r)) {
-		rest = rest[1:]
+	// A separator touches the verb or stands alone. In "note :)" it is text.
+	rest := trimmed(s.rest)
+	if len(rest) > 0 && strings.ContainsRune(":=,;", rest[0].r) && (rest[0] == s.rest[0] || len(rest) == 1 || isGap(rest[1].r)) {
+		rest = trimmed(rest[1:])
 	}
 	if len(rest) == 0 {
 		return nil

@@ -48,7 +48,7 @@ func (f *form) appendPieces(list []piece, chars []char) []piece {
 			continue
 		case r == '#' || r == '/' && i+1 < len(chars) && chars[i+1].r == '/':
 			return list
-		case isDigit(r), r == '.' && gap && i+1 < len(chars) && isDigit(chars[i+1].r):
+		case isDigit(r), startsFraction(chars, i):
 			i = numberEnd(chars, i)
 		case unicode.IsLetter(r):
 			i = wordEnd(chars, i)
@@ -64,6 +64,7 @@ func (f *form) appendPieces(list []piece, chars []char) []piece {
 		p := piece{kind: pieceSign, at: chars[start].at, end: chars[i-1].end(), gap: gap}
 		p.text = lowered(chars[start:i], f.typed[p.at:p.end])
 		switch {
+		case p.text[0] == ',': // ",5" can be 5 or 0.5, so it is no number
 		case isDigit(chars[i-1].r) && !unicode.IsLetter(chars[start].r):
 			p.kind = pieceNumber
 			if p.text[0] == '.' {
@@ -76,6 +77,19 @@ func (f *form) appendPieces(list []piece, chars []char) []piece {
 		gap = false
 	}
 	return list
+}
+
+// startsFraction reports whether a number without its leading zero begins at i, as in "loss=.5%".
+func startsFraction(chars []char, i int) bool {
+	r := chars[i].r
+	if r != '.' && r != ',' || i+1 == len(chars) || !isDigit(chars[i+1].r) {
+		return false
+	}
+	if i == 0 {
+		return r == '.'
+	}
+	before := chars[i-1].r
+	return unicode.IsSpace(before) || strings.ContainsRune("=:;+-~@([{", before) || r == '.' && strings.ContainsRune(`,"'`, before)
 }
 
 // lowered returns characters in lower case. typed is their part of the line.

@@ -35,7 +35,7 @@ func parseFile(r io.Reader, name string, early *earlyCheck) (*Scenario, error) {
 	if err := refuse(data, name); err != nil {
 		return nil, &Errors{List: []*Error{err}}
 	}
-	text, lost := rejoined(unfenced(plain.Text(data)))
+	text, lost := rejoined(unfenced(western(plain.Text(data))))
 	if lost != nil {
 		lost.File = name
 		return nil, &Errors{List: []*Error{lost}}

@@ -37,6 +37,9 @@ func (s *standardizer) rewrite(line string, where place) (*form, *Error) {
 		return f, nil
 	}
 	for len(list) > 1 && list[0].is("-", "@", `"`) { // of a flag, for "at", or of a cell
+		if list[0].text == "-" && list[1].kind == pieceNumber {
+			break // a minus sign
+		}
 		if list[0].text == "@" {
 			list[0] = piece{kind: pieceWord, text: "at", at: list[0].at, end: list[0].end}
 			break
@@ -128,6 +131,7 @@ type standardizer struct {
 	chars []char  // the line without its decoration
 	list  []piece // the part that is left to read
 	rest  []char  // the text of all arguments
+	verb  string  // the current verb or header
 	whens int     // number of "when" so far
 
 	// Reused memory.
@@ -169,10 +173,11 @@ func (s *standardizer) step(at int) *Error {
 	if err != nil {
 		return s.ambiguous(err)
 	}
-	if ok {
-		s.word(a.String(), a.at)
-		s.list = s.list[next:]
+	if !ok {
+		return s.statement(nil) // the parser judges the time as it was typed
 	}
+	s.word(a.String(), a.at)
+	s.list = s.list[next:]
 	s.pass(":", "=", ",", ";", "-", "->")
 	if len(s.list) > 1 && s.list[0].text == "event" && s.list[1].kind == pieceNumber {
 		s.word("event", s.list[0].at)
@@ -214,7 +219,7 @@ func (s *standardizer) statement(infos []VerbInfo) *Error {
 		return nil
 	}
 	s.word(verb.text, verb.at)
-	s.list = s.list[1:]
+	s.verb, s.list = verb.text, s.list[1:]
 	s.pass(":", "=", ",", ";")
 	s.rest = s.from(verb.end)
 	if info.standard != nil {
@@ -253,9 +258,6 @@ func (s *standardizer) words() *Error {
 	return nil
 }
 
-// fillers are words and symbols that mean nothing between names and amounts.
-var fillers = []string{",", ";", ":", "=", "&", "+", "and", ".", `"`, "'", "<->", "`", "(", ")", "[", "]", "{", "}", "the", "to", "by", "from"}
-
 // argument reads the argument that begins with a piece, and returns the index of the next.
 func (s *standardizer) argument(i int) (int, *Error) {
 	p := &s.list[i]
@@ -285,7 +287,7 @@ func (s *standardizer) argument(i int) (int, *Error) {
 		return next, nil
 	}
 	switch {
-	case p.is(fillers...):
+	case s.filler(i):
 	case p.is("=>", "-->"):
 		s.word("->", p.at)
 	case p.kind == pieceWord:
@@ -322,7 +324,7 @@ func (s *standardizer) name(i int) int {
 		s.word(short+digits, p.at)
 		return next
 	}
-	if a, b, two := strings.Cut(p.text, "-"); two && isName(a) && isName(b) { // a link
+	if a, b, two := strings.Cut(p.text, "-"); two && isName(a) && isName(b) && (s.takesLink() || consecutive(a, b)) {
 		s.word(a, p.at)
 		s.word(b, p.at+len(a)+1)
 		return i + 1

@@ -102,6 +102,18 @@ var typed = []struct{ line, want string }{
 	{"at 1s note “S1” is “back”", `at 1s note "“S1” is “back”"`},
 	{"at 1,5s note: 5 % are lost, s1,s2 – see //", "at 1.5s note 5 % are lost, s1,s2 – see //"},
 	{"at 1s note done 👩\u200d🔬 # a comment", `at 1s note "done 👩\u200d🔬"`},
+	// Characters that have a meaning.
+	{"at 1s loss=.5%", "at 1s loss 0.5%"},
+	{"at 1s loss (.5%)", "at 1s loss 0.5%"},
+	{"at 1s latency 1ms...5s", "at 1s latency 1ms..5s"},
+	{"at 1s partition (s1 s2) s3 s4", "at 1s partition s1 s2 | s3 s4"},
+	{"at 1s crash s4-s5", "at 1s crash s4 s5"},
+	{"at 1s cut s1 from s2", "at 1s cut s1 s2"},
+	{"at 1s cut s1 ↔ s2", "at 1s cut s1 s2"},
+	{"at 1s transfer to s2", "at 1s transfer s2"},
+	{"at 1s disk s1 to 5 ms", "at 1s disk s1 5ms"},
+	{"at 1s fire 5.", "at 1s fire 5 x"},
+	{"at 1 s note :)", "at 1s note :)"},
 	// Both meanings are possible, or none.
 	{"at 1,500s heal", ""},
 	{"at 1s crash s1 quickly", ""},
@@ -129,6 +141,37 @@ func TestLinesAreReadAsPeopleTypeThem(t *testing.T) {
 			case s.String() != test.want:
 				t.Errorf("%s is read as %s, want %s", line, s, test.want)
 			}
+		}
+	}
+}
+
+func TestCharactersWithAMeaningAreNotDropped(t *testing.T) {
+	texts := []string{
+		"at -1s heal", "at − 1 s heal", "-1s heal", "at +1s heal", "at ,5s heal", "-5 servers", "servers 5+", "disk=,2ms",
+		"```\nat 1s heal\n```\nat 2s crsh s1",
+	}
+	for _, action := range []string{
+		"loss ,5%", "clock s1 +,5%", "disk s1.5ms", "latency +5ms", "clients by 2", "fire -5", "fire y 5", "fire 3-5",
+		"crash s1-s3", "crash s1 to s3", "crash s1:s3", "isolate s1 from s2", "transfer from s1", "cut from s1 to s2",
+		"partition s1-s3 | s4 s5", "partition s1 s2, s3 s4", "partition s1, s2; s3", "partition s1 s2 from s3", "partition s1 ↔ s2",
+	} {
+		texts = append(texts, "at 1s "+action, "at 1s when s1 leads "+action)
+	}
+	for _, text := range texts {
+		if sc, err := Parse(strings.NewReader(text), "f"); err == nil {
+			t.Errorf("%q is read, with the steps %v", text, sc.Steps)
+		}
+	}
+}
+
+func TestWindows1252IsDecoded(t *testing.T) {
+	sc := parsed(t, "# \xdcbung: Gr\xf6\xdfe\r\nat 1s note S1 w\xe4hlt \x84sich\x93 \x96 d\xe9j\xe0\r\n")
+	if want := "# Übung: Größe\nat 1s note S1 wählt „sich“ – déjà\n"; sc.Source.Text != want {
+		t.Errorf("got %q, want %q", sc.Source.Text, want)
+	}
+	for page, word := range map[string]string{"1251": "\xeb\xe8\xe4\xe5\xf0", "1250": "g\xb3os", "850": "sch\x94n", "932": "\x93\xfa\x96{"} {
+		if _, err := Parse(strings.NewReader("at 1s note "+word), "f"); err == nil || !strings.Contains(err.Error(), "save the file as UTF-8") {
+			t.Errorf("code page %s: %v", page, err)
 		}
 	}
 }

@@ -42,6 +42,8 @@ func (p *parser) duration(t token) (time.Duration, *Error) {
 	}
 	d, err := time.ParseDuration(t.lower())
 	switch {
+	case err == nil && t.text[0] == '+':
+		return 0, p.fail(t, "a time cannot be relative to another one: write all of it, like 1.5s")
 	case err == nil && d >= 0 && d <= MaxDuration:
 		return d, nil
 	case p.full:
@@ -61,7 +63,7 @@ func (p *parser) duration(t token) (time.Duration, *Error) {
 // interval reads a range of durations, or one duration.
 func (p *parser) interval(t token) (netsim.Range, *Error) {
 	lo, hi, two := strings.Cut(t.text, "..")
-	if !two || t.kind != tokWord || lo == "" || hi == "" {
+	if !two || t.kind != tokWord || lo == "" || hi == "" || hi[0] == '.' { // "1ms...5s" does not end at 0.5s
 		if t.kind != tokWord || two {
 			return netsim.Range{}, p.needs(t, "a range of durations")
 		}
