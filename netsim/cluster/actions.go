@@ -77,6 +77,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	a = unpinned(a)
 	violations := len(w.judge.Violations())
 	w.count(w.sim.Now(), KindAction, 0, 0, netsim.Digest([]byte(a.String())))
 	w.obs.acting(a)

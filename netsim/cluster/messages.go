@@ -15,10 +15,42 @@ func planDrop(w *World, a script.Drop) (effect, error) {
 	if !w.sim.InTransit(a.Message) {
 		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
+	if a.Checksum != 0 && a.Checksum != w.checksum(a.Message) {
+		return nil, fmt.Errorf("message %d is not the one that was dropped when the run was saved", a.Message)
+	}
 	return func() string {
 		w.sim.Drop(a.Message)
 		return "Message " + strconv.FormatUint(uint64(a.Message), 10) + " is dropped"
 	}, nil
+}
+
+// checksum identifies a message in flight in any run, or is 0 if there is none. It has at most
+// five digits, to keep links short.
+func (w *World) checksum(number netsim.EventID) uint32 {
+	for f := range w.sim.Flights {
+		if f.Number == number {
+			h := netsim.Mix(uint64(f.From)<<8|uint64(f.To), uint64(f.Sent))
+			return 1 + uint32(netsim.Mix(h, w.digestOf(f.Payload))%99_999)
+		}
+	}
+	return 0
+}
+
+// Pin returns an action as a journal records it now: a [script.Drop] gets its checksum.
+func (w *World) Pin(a script.Action) script.Action {
+	if drop, ok := a.(script.Drop); ok && drop.Checksum == 0 {
+		drop.Checksum = w.checksum(drop.Message)
+		return drop
+	}
+	return a
+}
+
+// unpinned undoes Pin, which must not change the digest or the trace of a run.
+func unpinned(a script.Action) script.Action {
+	if drop, ok := a.(script.Drop); ok {
+		return script.Drop{Message: drop.Message}
+	}
+	return a
 }
 
 func planLatency(w *World, a script.Latency) (effect, error) {

@@ -80,7 +80,7 @@ func (s *Session) Do(line string) (string, error) {
 
 // Act is Do for an action that was parsed before.
 func (s *Session) Act(a script.Action) (string, error) {
-	place := script.Step{At: s.Now(), Event: s.Events(), Action: a}
+	place := script.Step{At: s.Now(), Event: s.Events(), Action: s.Pin(a)}
 	text, err := s.World.Act(a)
 	if err == nil {
 		s.journal = append(s.journal, place)

@@ -9,8 +9,8 @@ import (
 // messageVerbs are the actions on messages and on the quality of links.
 var messageVerbs = []VerbInfo{
 	{
-		Name: "drop", Usage: "drop MESSAGE",
-		Help:     "Lose a message that is in flight, by its number, which `--explain` and `--trace` show.",
+		Name: "drop", Usage: "drop MESSAGE [checksum N]",
+		Help:     "Lose a message that is in flight, by its number, which `--explain` and `--trace` show. With a checksum, as in a saved run, it loses no other message of that number.",
 		Examples: []string{"drop 1234"},
 		meant:    []string{"lose"},
 		read:     (*parser).drop,
@@ -46,13 +46,31 @@ var messageVerbs = []VerbInfo{
 }
 
 // Drop drops a message in flight, given by its number: "drop 1234".
-type Drop struct{ Message netsim.EventID }
+type Drop struct {
+	Message netsim.EventID
+	// Checksum, if not 0, covers the link, the time of sending and the contents of the message. A
+	// run in which the number belongs to another message refuses the action.
+	Checksum uint32
+}
 
 // Verb returns the first word of the action's line.
 func (Drop) Verb() string { return "drop" }
 
 // String returns the action's line.
-func (a Drop) String() string { return "drop " + strconv.FormatUint(uint64(a.Message), 10) }
+func (a Drop) String() string {
+	line := "drop " + strconv.FormatUint(uint64(a.Message), 10)
+	if a.Checksum != 0 {
+		line += " checksum " + strconv.FormatUint(uint64(a.Checksum), 10)
+	}
+	return line
+}
+
+func (a Drop) format() int {
+	if a.Checksum != 0 {
+		return 4
+	}
+	return 1
+}
 
 func (a Drop) check(limits) *Error {
 	if a.Message == 0 {
@@ -63,7 +81,15 @@ func (a Drop) check(limits) *Error {
 
 func (p *parser) drop() (action, *Error) {
 	message, err := p.eventID()
-	return Drop{message}, err
+	if _, ok := p.optional(tokWord, "checksum"); !ok || err != nil {
+		return Drop{Message: message}, err
+	}
+	t := p.next()
+	sum, bad := strconv.ParseUint(t.lower(), 10, 32)
+	if bad != nil || sum == 0 {
+		return nil, p.fail(t, "a checksum is the number that Save wrote, like `drop 1234 checksum 56789`")
+	}
+	return Drop{message, uint32(sum)}, nil
 }
 
 // Latency sets the latency of every link: "latency 1ms..10ms", or of one link in both

@@ -139,7 +139,7 @@ func (g generator) action(verb string) Action {
 		}
 		return SlowDisk{g.target(), g.duration(0)}
 	case "drop":
-		return Drop{netsim.EventID(1 + g.Uint64()>>g.IntN(64)&^(1<<63))}
+		return Drop{netsim.EventID(1 + g.Uint64()>>g.IntN(64)&^(1<<63)), g.Uint32() >> g.IntN(64)}
 	case "duplicate":
 		return Duplicate{g.ratio()}
 	case "expire":

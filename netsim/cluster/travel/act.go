@@ -21,7 +21,7 @@ func (r *Run) ActAlone(a script.Action) (text string, err error) { return r.act(
 func (r *Run) act(a script.Action, alone bool) (text string, err error) {
 	r.rest()
 	c, f, now := r.head, r.Current(), r.Now()
-	next := r.revise(c.Taken(), now, a)
+	next := r.revise(c.Taken(), now, c.Pin(a))
 	for n := len(next.steps) - 1; alone && !next.byUser[n]; n-- {
 		next.steps, next.byUser, next.alone = next.steps[:n], next.byUser[:n], true
 	}

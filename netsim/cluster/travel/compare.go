@@ -33,22 +33,37 @@ type Difference struct {
 
 const none = "none"
 
+// compareEvents limits the new events of a comparison, which the user cannot interrupt.
+const compareEvents = 1_000_000
+
+var errTooFar = fmt.Errorf("the comparison needs more than %d new events: go to an earlier time, or play both futures up to here", compareEvents)
+
 // Compare compares two futures at the time of the playhead. A future that ends earlier is
-// continued for the comparison only.
+// continued for the comparison only. It is an error if that takes too many events or too much memory.
 func (r *Run) Compare(a, b *Future) (Comparison, error) {
 	if !r.has(a) || !r.has(b) {
 		return Comparison{}, errUnknown
 	}
 	r.rest()
-	budget := unlimited
-	r.reachFork(a, &budget)
-	r.reachFork(b, &budget)
+	budget := compareEvents
+	if !r.reachFork(a, &budget) || !r.reachFork(b, &budget) {
+		return Comparison{}, errTooFar
+	}
 	c := Comparison{A: r.Name(a), B: r.Name(b), Parting: r.Parting(a, b), At: r.Now().At, Differences: []Difference{}}
 	if a == b {
 		return c, nil
 	}
-	c.First = r.firstDifference(a, b, c.Parting)
-	inA, inB := facts(r.stateAt(a, c.At)), facts(r.stateAt(b, c.At))
+	inA, err := r.factsAt(a, c.At, &budget)
+	if err != nil {
+		return Comparison{}, err
+	}
+	inB, err := r.factsAt(b, c.At, &budget)
+	if err != nil {
+		return Comparison{}, err
+	}
+	if c.First = r.firstDifference(a, b, c.Parting, &budget); budget <= 0 {
+		return Comparison{}, errTooFar
+	}
 	all := maps.Clone(inA)
 	maps.Copy(all, inB)
 	for _, what := range slices.Sorted(maps.Keys(all)) {
@@ -67,20 +82,32 @@ func (r *Run) private(f *Future, t target) *cursor {
 	return c
 }
 
-// stateAt returns a future after all events up to a time.
-func (r *Run) stateAt(f *Future, t netsim.Time) *cluster.Session {
+// factsAt returns the facts of a future after all events up to a time.
+func (r *Run) factsAt(f *Future, t netsim.Time, budget *int) (map[string]string, error) {
 	c := r.private(f, target{Moment: Moment{f.end.Events, min(t, f.end.At)}})
-	for !c.AdvanceTo(t) { // it stops at each violation
+	for reached := false; !reached; { // it stops at each violation
+		if *budget <= 0 {
+			return nil, errTooFar
+		}
+		before := c.Events()
+		reached = c.AdvanceWithin(t, netsim.EventID(*budget))
+		*budget -= int(c.Events() - before)
 	}
-	return c.Session
+	if err := c.Full(); err != nil && c.Now() < t {
+		return nil, fmt.Errorf("future %d does not reach %v: %w", slices.Index(r.futures, f)+1, t, err)
+	}
+	return facts(c.Session), nil
 }
 
 // firstDifference steps two futures from their parting until they differ. That is the next
 // event, unless the step at the parting is skipped.
-func (r *Run) firstDifference(a, b *Future, parting Moment) *Difference {
+func (r *Run) firstDifference(a, b *Future, parting Moment, budget *int) *Difference {
 	ca, cb := r.private(a, eventTarget(parting.Events)), r.private(b, eventTarget(parting.Events))
-	for end := max(a.Until(), b.Until()); ca.Now() <= end; {
+	for end := max(a.Until(), b.Until()); ca.Now() <= end && *budget > 0; {
 		event := ca.Events() + 1
+		if event > min(a.end.Events, b.end.Events) {
+			*budget -= 2
+		}
 		moreA, moreB := ca.Step(), cb.Step()
 		if ca.Digest() != cb.Digest() {
 			return &Difference{fmt.Sprintf("event %d", event), ca.describe(event), cb.describe(event)}

@@ -136,7 +136,8 @@ func clause(a script.Action) (subject, participle string) {
 	case "mend":
 		return "the link " + strings.ToUpper(rest), "healed"
 	case "drop":
-		return "message " + rest, "been lost"
+		number, _, _ := strings.Cut(rest, " ")
+		return "message " + number, "been lost"
 	case "without":
 		return enumerate(rest), "been off"
 	case "with":

@@ -2,6 +2,8 @@ package travel
 
 import (
 	"fmt"
+	"os"
+	"strings"
 	"testing"
 
 	"raftarium/netsim/cluster"
@@ -40,5 +42,40 @@ func TestEventNumberDoesNotChangeTheForkOrEndOfAFuture(t *testing.T) {
 		r.Switch(r.futures[1])
 		r.finish()
 		equal(t, "time after a switch", r.Now().At, 4*second)
+	}
+}
+
+func TestSavedDropLosesNoOtherMessage(t *testing.T) {
+	r := open(t, "workload none\nlatency 10ms\nat 1ms timeout s1")
+	goTo(r, 5*ms)
+	act(t, r, "drop 2")
+	want, saved := goTo(r, second), written(t, r.Saved())
+	equal(t, "format", r.Saved().Format(), 4)
+	equal(t, "digest of the saved run", straight(t, parse(t, saved), second), want)
+	equal(t, "digest without the checksum", straight(t, parse(t, saved[:strings.Index(saved, "checksum")]), second), want)
+
+	other := open(t, strings.Replace(saved, "timeout s1", "timeout s2", 1))
+	goTo(other, second)
+	equal(t, "skipped steps", len(other.Session().Skipped()), 1)
+	equal(t, "reason", other.Session().Skipped()[0].Err.Error(), "message 2 is not the one that was dropped when the run was saved")
+}
+
+func TestStoredChecksumStillMatchesItsMessage(t *testing.T) {
+	text, err := os.ReadFile("testdata/format4-drop.txt")
+	must(t, err)
+	r := open(t, string(text))
+	goTo(r, second)
+	equal(t, "performed steps", len(r.Session().Scenario().Steps), 2)
+}
+
+func TestCompareReportsTheMemoryLimit(t *testing.T) {
+	r := openWith(t, ours(), `"needs raftarium format 2"
+		future 1
+		at 1s crash all
+		at 1s clients 0
+		future 2 from 1 at 1s`, Options{Cluster: cluster.Options{Memory: 400_000}})
+	goTo(r, 3000*second)
+	if _, err := r.Compare(r.futures[0], r.futures[1]); err == nil || !strings.Contains(err.Error(), "of memory") {
+		t.Errorf("got %v, want the memory limit", err)
 	}
 }
