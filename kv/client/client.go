@@ -49,7 +49,7 @@ type call struct {
 	asked   raft.ID    // receiver of the last request
 	hops    int        // hints followed since the last wait
 	rests   int        // consecutive refusals with the status Busy
-	failed  []raft.ID  // servers that gave no result in this round, see moveOn; immutable
+	failed  []raft.ID  // servers that gave no result or new hint in this round; immutable
 }
 
 // maxHops is the maximum number of hints that a client follows without a pause. Without
@@ -252,7 +252,7 @@ func (c *machine) skip(ids []raft.ID) bool {
 	return false
 }
 
-// fail records that the last request gave no result.
+// fail adds the receiver of the last request to the failed servers.
 func (k *call) fail() {
 	if at, found := slices.BinarySearch(k.failed, k.asked); !found {
 		k.failed = slices.Insert(slices.Clip(k.failed), at, k.asked)
@@ -298,7 +298,9 @@ func (c *machine) reply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 	}
 	if r.Status == kv.NotLeader && r.Leader != from && k.hops < maxHops && c.follow(r.Leader) {
 		k.hops++
-		k.fail()
+		if slices.Contains(k.failed, r.Leader) {
+			k.fail()
+		}
 		c.retry(k, out)
 		return
 	}

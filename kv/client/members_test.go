@@ -97,7 +97,7 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 			hint := raft.ID(random.IntN(8))
 			what = fmt.Sprintf("%v names %v as the leader", asked, hint)
 			if hint != asked && hint != raft.None && hops < maxHops && m.believe(hint) {
-				want, failed[asked] = hint, true
+				want, failed[asked] = hint, failed[asked] || failed[hint]
 				hops++
 			}
 			out = r.reply(asked, kv.Reply{Seq: seq, Status: kv.NotLeader, Leader: hint})
