@@ -1,18 +1,15 @@
 package suite
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
-	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
+	"raftarium/tests/internal/driver"
 )
 
 // T contains the methods of *testing.T that this package needs.
@@ -48,60 +45,18 @@ func (t *Test) Judge(to T, code cluster.Code, seed uint64, flags ...string) {
 	}
 }
 
-// look saves the scenario, and returns the command and the link that open it: one event before the
-// violation, or at its end if only the test detects the failure. foreign means that the command
-// raftarium lacks the code.
+// look saves the scenario, and returns the command and the link that open it. foreign means that
+// the command raftarium lacks the code.
 func (f *Failure) look(code cluster.Code, foreign bool) string {
-	file, err := Store(f.Scenario, fmt.Sprintf("%s-seed%d", f.Test.Name, f.Seed))
-	var text strings.Builder
-	if err == nil {
-		_, err = f.Scenario.WriteTo(&text)
-	}
-	if err != nil {
-		return fmt.Sprintf("the scenario could not be saved: %v", err)
-	}
-	start := link.Start{Scenario: text.String(), At: f.Scenario.Config.For}
-	at, pictures := start.At.String(), ""
-	if len(f.Violations) > 0 {
-		if before, n := failure.First(code, f.Scenario, f.Violations[0].Property); n > 0 {
-			start, at, pictures = before, failure.At(n), f.draw(code, file, n, before.Until)
-		}
-	}
 	program, note := "go run ./cmd/raftarium", ""
 	if foreign {
 		program, note = "PROGRAM", fmt.Sprintf("\n  PROGRAM is a raftarium that has the node %q inside", code.Raft.Name)
 	}
-	if strings.Contains(file, " ") {
-		file = `"` + file + `"`
-	}
-	return fmt.Sprintf("%s %s --at %s\n  %s%s", program, file, at, failure.Offer(program, failure.Link(start)), note+pictures)
-}
-
-// draw saves the pictures of violation n beside the file of the scenario, and returns a line for each.
-func (f *Failure) draw(code cluster.Code, file string, n int, until time.Duration) (lines string) {
-	var files []string
-	p, err := failure.Draw(context.Background(), code, f.Scenario, n, until)
-	if err == nil {
-		files, err = p.Keep(file)
-	}
-	if err != nil {
-		return "\n  " + err.Error()
-	}
-	for _, name := range files {
-		lines += "\n  picture: " + name
-	}
-	return lines
+	return driver.Report(program, f.Test.Name, code, f.Scenario, f.Violations) + note
 }
 
 // Store writes a scenario to a new temporary file and returns its name, which begins with name.
-func Store(sc *script.Scenario, name string) (string, error) {
-	file, err := os.CreateTemp("", name+"-*.raft")
-	if err != nil {
-		return "", err
-	}
-	_, err = sc.WriteTo(file)
-	return file.Name(), errors.Join(err, file.Close())
-}
+func Store(sc *script.Scenario, name string) (string, error) { return driver.Store(sc, name) }
 
 // here returns the package under test as an argument for `go test` in the root folder of the
 // module. Tests run in the folder of their package.

@@ -8,294 +8,176 @@ import (
 )
 
 // persist1 is the test of [Persist1].
-func persist1(r *run) error {
+func persist1(r *run) {
 	u := r.users[0]
-	if _, err := r.one(u, 3); err != nil {
-		return err
-	}
-	if err := r.reboot(1, 2, 3); err != nil {
-		return err
-	}
-	if _, err := r.one(u, 3); err != nil {
-		return err
-	}
-	first, err := r.oneLeader()
-	if err != nil {
-		return err
-	}
-	if err := r.reboot(first); err != nil {
-		return err
-	}
-	if _, err := r.one(u, 3); err != nil {
-		return err
-	}
-	second, err := r.oneLeader()
-	if err != nil {
-		return err
-	}
+	r.commit(u, 3)
+	r.reboot(1, 2, 3)
+	r.commit(u, 3)
+	first := r.oneLeader()
+	r.reboot(first)
+	r.commit(u, 3)
+	second := r.oneLeader()
 	third := r.after(second, 1)
 	for _, id := range []raft.ID{second, third} {
-		if err := r.disconnect(id); err != nil {
-			return err
-		}
-		index, err := r.one(u, 2)
-		if err != nil {
-			return err
-		}
-		if err := r.reboot(id); err != nil {
-			return err
-		}
-		if err := r.connect(id); err != nil {
-			return err
-		}
-		if err := r.appliedEverywhere(index, 3, agreement); err != nil {
-			return err
-		}
+		r.disconnect(id)
+		index := r.commit(u, 2)
+		r.reboot(id)
+		r.connect(id)
+		r.appliedEverywhere(index, 3, agreement)
 	}
-	if _, err := r.one(u, 3); err != nil {
-		return err
-	}
-	return r.together()
+	r.commit(u, 3)
+	r.healAndVerify()
 }
 
 // persist2 is the test of [Persist2].
-func persist2(r *run) error {
+func persist2(r *run) {
 	u := r.users[0]
 	for range 5 {
-		if _, err := r.one(u, 5); err != nil {
-			return err
-		}
-		leader, err := r.oneLeader()
-		if err != nil {
-			return err
-		}
+		r.commit(u, 5)
+		leader := r.oneLeader()
 		s := func(k int) raft.ID { return r.after(leader, k) }
-		if err := r.disconnect(s(1), s(2)); err != nil {
-			return err
-		}
-		if _, err := r.one(u, 3); err != nil {
-			return err
-		}
-		if err := r.disconnect(s(0), s(3), s(4)); err != nil {
-			return err
-		}
-		if err := r.reboot(s(1), s(2)); err != nil {
-			return err
-		}
-		if err := r.connect(s(1), s(2)); err != nil {
-			return err
-		}
-		if err := r.wait(electionTimeout); err != nil {
-			return err
-		}
-		if err := r.reboot(s(3)); err != nil {
-			return err
-		}
-		if err := r.connect(s(3)); err != nil {
-			return err
-		}
-		if _, err := r.one(u, 3); err != nil {
-			return err
-		}
-		if err := r.connect(s(4), s(0)); err != nil {
-			return err
-		}
+		r.disconnect(s(1), s(2))
+		r.commit(u, 3)
+		r.disconnect(s(0), s(3), s(4))
+		r.reboot(s(1), s(2))
+		r.connect(s(1), s(2))
+		r.wait(electionTimeout)
+		r.reboot(s(3))
+		r.connect(s(3))
+		r.commit(u, 3)
+		r.connect(s(4), s(0))
 	}
-	if _, err := r.one(u, 5); err != nil {
-		return err
-	}
-	return r.together()
+	r.commit(u, 5)
+	r.healAndVerify()
 }
 
 // persist3 is the test of [Persist3].
-func persist3(r *run) error {
+func persist3(r *run) {
 	u := r.users[0]
-	if _, err := r.one(u, 3); err != nil {
-		return err
-	}
-	leader, err := r.oneLeader()
-	if err != nil {
-		return err
-	}
+	r.commit(u, 3)
+	leader := r.oneLeader()
 	partner, away := r.after(leader, 1), r.after(leader, 2)
-	if err := r.disconnect(away); err != nil {
-		return err
-	}
-	if _, err := r.one(u, 2); err != nil {
-		return err
-	}
-	if err := r.crash(leader, partner); err != nil {
-		return err
-	}
-	if err := r.connect(away); err != nil {
-		return err
-	}
-	if err := r.restart(leader); err != nil {
-		return err
-	}
-	if _, err := r.one(u, 2); err != nil {
-		return err
-	}
-	if err := r.restart(partner); err != nil {
-		return err
-	}
-	if _, err := r.one(u, 3); err != nil {
-		return err
-	}
-	return r.together()
+	r.disconnect(away)
+	r.commit(u, 2)
+	r.crash(leader, partner)
+	r.connect(away)
+	r.restart(leader)
+	r.commit(u, 2)
+	r.restart(partner)
+	r.commit(u, 3)
+	r.healAndVerify()
 }
 
-// busyUsers makes all users write continuously.
-func (r *run) busyUsers() error {
+// startLoad makes all users write continuously.
+func (r *run) startLoad() {
 	for _, u := range r.users {
-		u.next = func(u *user) error {
-			if u.stop {
-				return nil
+		u.next = func(u *user) {
+			if !u.stop {
+				u.startAppend("")
 			}
-			return u.say("")
 		}
-		if err := u.say(""); err != nil {
-			return err
-		}
+		u.startAppend("")
 	}
-	return nil
 }
 
-// nap waits for a short random time. It is rarely as long as an election, and mostly shorter than
+// randomPause waits for a short random time. It is rarely as long as an election, and mostly shorter than
 // an agreement.
-func (r *run) nap() error {
+func (r *run) randomPause() {
 	if r.below(10) == 0 {
-		return r.wait(r.upTo(electionTimeout / 2))
+		r.wait(r.upTo(electionTimeout / 2))
+	} else {
+		r.wait(r.upTo(13 * time.Millisecond))
 	}
-	return r.wait(r.upTo(13 * time.Millisecond))
 }
 
 // figure8 is the test of [Figure8].
-func figure8(r *run) error {
-	if err := r.busyUsers(); err != nil {
-		return err
-	}
+func figure8(r *run) {
+	r.startLoad()
 	up := r.test.Servers
 	for range 1000 {
 		leader := raft.None
 		if l := r.look().Leader(); l != nil {
 			leader = l.ID
 		}
-		if err := r.nap(); err != nil {
-			return err
-		}
+		r.randomPause()
 		if leader != raft.None && r.up(leader) {
-			if err := r.crash(leader); err != nil {
-				return err
-			}
+			r.crash(leader)
 			up--
 		}
 		if up < r.majority() {
-			if id := r.anyone(); !r.up(id) {
-				if err := r.restart(id); err != nil {
-					return err
-				}
+			if id := r.randomServer(); !r.up(id) {
+				r.restart(id)
 				up++
 			}
 		}
 	}
-	return r.together()
+	r.healAndVerify()
 }
 
 func (r *run) majority() int { return raft.Quorum(r.test.Servers) }
 
 // figure8Unreliable is the test of [Figure8Unreliable].
-func figure8Unreliable(r *run) error {
-	if err := r.busyUsers(); err != nil {
-		return err
-	}
+func figure8Unreliable(r *run) {
+	r.startLoad()
 	connected := r.test.Servers
 	for i := range 1000 {
 		if i == 200 {
-			if err := r.do(longReordering); err != nil {
-				return err
-			}
+			r.do(longReordering)
 		}
 		leader := raft.None
 		if l := r.look().Leader(); l != nil && !r.off[l.ID] {
 			leader = l.ID
 		}
-		if err := r.nap(); err != nil {
-			return err
-		}
+		r.randomPause()
 		if leader != raft.None && r.below(2) == 0 {
-			if err := r.disconnect(leader); err != nil {
-				return err
-			}
+			r.disconnect(leader)
 			connected--
 		}
 		if connected < r.majority() {
-			if id := r.anyone(); r.off[id] {
-				if err := r.connect(id); err != nil {
-					return err
-				}
+			if id := r.randomServer(); r.off[id] {
+				r.connect(id)
 				connected++
 			}
 		}
 	}
 	// The course delays only replies, and does not stop. This test also delays requests, so it
 	// stops here.
-	if err := r.do(script.Reorder{}); err != nil {
-		return err
-	}
-	return r.together()
+	r.do(script.Reorder{})
+	r.healAndVerify()
 }
 
 // churn disconnects and crashes servers at random while users write.
-func churn(r *run) error {
-	if err := r.busyUsers(); err != nil {
-		return err
-	}
+func churn(r *run) {
+	r.startLoad()
 	for range 20 {
 		if r.below(1000) < 200 {
-			if err := r.disconnect(r.anyone()); err != nil {
-				return err
-			}
+			r.disconnect(r.randomServer())
 		}
 		if r.below(1000) < 500 {
-			id := r.anyone()
+			id := r.randomServer()
 			if !r.up(id) {
-				if err := r.restart(id); err != nil {
-					return err
-				}
+				r.restart(id)
 			}
-			if err := r.connect(id); err != nil {
-				return err
-			}
+			r.connect(id)
 		}
 		if r.below(1000) < 200 {
-			if id := r.anyone(); r.up(id) {
-				if err := r.crash(id); err != nil {
-					return err
-				}
+			if id := r.randomServer(); r.up(id) {
+				r.crash(id)
 			}
 		}
-		if err := r.wait(electionTimeout * 7 / 10); err != nil {
-			return err
-		}
+		r.wait(electionTimeout * 7 / 10)
 	}
-	if err := r.wait(electionTimeout); err != nil {
-		return err
-	}
-	return r.together()
+	r.wait(electionTimeout)
+	r.healAndVerify()
 }
 
 // unreliableAgree is the test of [UnreliableAgree].
-func unreliableAgree(r *run) error {
+func unreliableAgree(r *run) {
 	for range 50 {
 		for _, u := range r.users {
-			if err := u.say(""); err != nil {
-				return err
-			}
+			u.startAppend("")
 		}
-		if err := r.finish(agreement, r.users...); err != nil {
-			return err
-		}
+		r.await(agreement, r.users...)
 	}
-	return r.together()
+	r.healAndVerify()
 }

@@ -1,7 +1,6 @@
 package suite
 
 import (
-	"fmt"
 	"strconv"
 	"time"
 
@@ -22,99 +21,65 @@ const (
 	rest = 800 * time.Millisecond
 )
 
-var everybody = script.Target{All: true}
+var allServers = script.Target{All: true}
 
 // generic is the course's generic test. Ten of the twelve tests use it.
-func generic(r *run) error {
-	first, err := r.newUsers(1)
-	if err != nil {
-		return err
-	}
-	judge := first[0]
+func generic(r *run) {
+	reader := r.newUsers(1)[0]
 	for range rounds {
-		users, err := r.newUsers(r.test.Clients)
-		if err != nil {
-			return err
-		}
+		users := r.newUsers(r.test.Clients)
 		for _, u := range users {
 			u.key = strconv.Itoa(u.number)
 			u.next = (*user).mix
-			if err := u.begin(kv.Put, u.key, ""); err != nil {
-				return err
-			}
+			u.begin(kv.Put, u.key, "")
 		}
-		if err := r.trouble(users); err != nil {
-			return err
-		}
-		if err := r.finish(patience, users...); err != nil {
-			return err
-		}
-		if err := r.wait(rest); err != nil {
-			return err
-		}
-		if err := r.logsAreShort(); err != nil {
-			return err
-		}
+		r.injectFaults(users)
+		r.await(opTimeout, users...)
+		r.wait(rest)
+		r.expectShortLogs()
 		for _, u := range users {
-			got, err := judge.get(u.key)
-			if err != nil {
-				return err
-			}
+			got := reader.get(u.key)
 			if err := checkAppends(got, u.number, u.appends); err != nil {
-				return fmt.Errorf("after the appends of %s to %s: %w", u.id, u.key, err)
+				failf("after the appends of %s to %s: %w", u.id, u.key, err)
 			}
 			if string(got) != string(u.want) {
-				return fmt.Errorf("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
+				failf("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
 			}
 		}
 	}
-	return nil
 }
 
-// trouble causes the faults of a round while the users work, and then stops the users.
-func (r *run) trouble(users []*user) error {
+// injectFaults causes the faults of a round while the users work, and then stops the users.
+func (r *run) injectFaults(users []*user) {
 	if r.test.Partitions {
 		// Let the users do some work before the first partition.
-		if err := r.wait(electionTimeout); err != nil {
-			return err
-		}
-		if err := r.partitions(r.s.Now().Add(round)); err != nil {
-			return err
-		}
-	} else if err := r.wait(round); err != nil {
-		return err
+		r.wait(electionTimeout)
+		r.partitions(r.s.Now().Add(round))
+	} else {
+		r.wait(round)
 	}
 	for _, u := range users {
 		u.stop = true
 	}
 	if r.test.Partitions {
-		if err := r.do(script.Heal{}); err != nil {
-			return err
-		}
-		if err := r.wait(electionTimeout); err != nil {
-			return err
-		}
+		r.do(script.Heal{})
+		r.wait(electionTimeout)
 	}
 	if r.test.Crash {
 		for id := range r.test.Servers {
-			if err := r.do(script.Crash{Servers: script.Target{IDs: []raft.ID{raft.ID(id + 1)}}}); err != nil {
-				return err
-			}
+			r.crash(raft.ID(id + 1))
 		}
-		if err := r.wait(electionTimeout); err != nil {
-			return err
-		}
-		return r.do(script.Restart{Servers: everybody})
+		r.wait(electionTimeout)
+		r.do(script.Restart{Servers: allServers})
 	}
-	return nil
 }
 
 // partitions divides the servers into two groups at random, repeatedly until end. Clients can reach
 // all servers all the time.
-func (r *run) partitions(end netsim.Time) error {
+func (r *run) partitions(end netsim.Time) {
 	for r.s.Now() < end {
-		r.coins++
-		u := netsim.Draw(r.s.Config().Seed, domainPartition, r.coins, 0, 0)
+		r.draws++
+		u := netsim.Draw(r.s.Config().Seed, domainPartition, r.draws, 0, 0)
 		var groups [2][]script.Endpoint
 		for i := range r.test.Servers {
 			side := u >> i & 1
@@ -124,60 +89,42 @@ func (r *run) partitions(end netsim.Time) error {
 		if len(groups[0]) > 0 && len(groups[1]) > 0 {
 			a = script.Partition{Groups: groups[:]}
 		}
-		if err := r.do(a); err != nil {
-			return err
-		}
-		spell := electionTimeout + time.Duration(netsim.Below(netsim.Mix(u, 1), 200))*time.Millisecond
-		if err := r.until(min(end, r.s.Now().Add(spell)), func() bool { return false }); err != nil {
-			return err
-		}
+		r.do(a)
+		length := electionTimeout + time.Duration(netsim.Below(netsim.Mix(u, 1), 200))*time.Millisecond
+		r.wait(min(length, end.Sub(r.s.Now())))
 	}
-	return nil
 }
 
 // oneKey lets clients append concurrently to one key, over an unreliable network.
-func oneKey(r *run) error {
+func oneKey(r *run) {
 	const key, each = "k", 10
-	users, err := r.newUsers(1 + r.test.Clients)
-	if err != nil {
-		return err
-	}
-	judge, users := users[0], users[1:]
-	if err := judge.put(key, ""); err != nil {
-		return err
-	}
+	users := r.newUsers(1 + r.test.Clients)
+	reader, users := users[0], users[1:]
+	reader.put(key, "")
 	for _, u := range users {
-		u.next = func(u *user) error {
+		u.next = func(u *user) {
 			if u.appends == each {
-				return nil
+				return
 			}
 			u.appends++
-			return u.begin(kv.Append, key, appended(u.number, u.appends-1))
+			u.begin(kv.Append, key, appended(u.number, u.appends-1))
 		}
-		if err := u.next(u); err != nil {
-			return err
-		}
+		u.next(u)
 	}
-	if err := r.finish(patience, users...); err != nil {
-		return err
-	}
-	got, err := judge.get(key)
-	if err != nil {
-		return err
-	}
+	r.await(opTimeout, users...)
+	got := reader.get(key)
 	length := 0
 	for _, u := range users {
 		if err := checkAppends(got, u.number, each); err != nil {
-			return fmt.Errorf("the appends of %s: %w", u.id, err)
+			failf("the appends of %s: %w", u.id, err)
 		}
 		for j := range each {
 			length += len(appended(u.number, j))
 		}
 	}
 	if length != len(got) {
-		return fmt.Errorf("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
+		failf("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
 	}
-	return nil
 }
 
 // The parts of onePartition.
@@ -189,87 +136,39 @@ const (
 
 // onePartition isolates the leader with one other server. The majority must continue, and the
 // minority must not. The waiting operations must complete after the heal.
-func onePartition(r *run) error {
+func onePartition(r *run) {
 	const key = "1"
 	r.begin(inMajority)
-	users, err := r.newUsers(4)
-	if err != nil {
-		return err
-	}
+	users := r.newUsers(4)
 	all, major, minorPut, minorGet := users[0], users[1], users[2], users[3]
-	if err := all.put(key, "13"); err != nil {
-		return err
-	}
-	leader, err := r.leader()
-	if err != nil {
-		return err
-	}
-	companion := leader%raft.ID(r.test.Servers) + 1
-	majority := []script.Endpoint{{Client: major.id}}
-	minority := []script.Endpoint{{Client: minorPut.id}, {Client: minorGet.id}}
-	for i := range r.test.Servers {
-		id := raft.ID(i + 1)
-		if id == leader || id == companion {
-			minority = append(minority, script.Endpoint{Server: id})
-		} else {
-			majority = append(majority, script.Endpoint{Server: id})
-		}
-	}
-	if err := r.do(script.Partition{Groups: [][]script.Endpoint{majority, minority}}); err != nil {
-		return err
-	}
-	if err := major.put(key, "14"); err != nil {
-		return err
-	}
-	if err := major.expect(key, "14"); err != nil {
-		return err
-	}
+	all.put(key, "13")
+	leader := r.leader()
+	r.split([]raft.ID{leader, r.after(leader, 1)}, []*user{minorPut, minorGet}, major)
+	major.put(key, "14")
+	major.expect(key, "14")
 
 	r.begin(inMinority)
-	if err := minorPut.begin(kv.Put, key, "15"); err != nil {
-		return err
-	}
-	if err := minorGet.begin(kv.Get, key, ""); err != nil {
-		return err
-	}
-	if err := r.wait(time.Second); err != nil {
-		return err
-	}
-	if err := noneDone(minorPut, minorGet); err != nil {
-		return err
-	}
-	if err := major.expect(key, "14"); err != nil {
-		return err
-	}
-	if err := major.put(key, "16"); err != nil {
-		return err
-	}
-	if err := major.expect(key, "16"); err != nil {
-		return err
-	}
-	if err := noneDone(minorPut, minorGet); err != nil {
-		return err
-	}
+	minorPut.begin(kv.Put, key, "15")
+	minorGet.begin(kv.Get, key, "")
+	r.wait(time.Second)
+	expectNoReply(minorPut, minorGet)
+	major.expect(key, "14")
+	major.put(key, "16")
+	major.expect(key, "16")
+	expectNoReply(minorPut, minorGet)
 
 	r.begin(afterHeal)
-	if err := r.do(script.Heal{}); err != nil {
-		return err
-	}
-	if err := r.wait(electionTimeout); err != nil {
-		return err
-	}
-	if err := r.finish(3*time.Second, minorPut, minorGet); err != nil {
-		return err
-	}
-	return all.expect(key, "15")
+	r.do(script.Heal{})
+	r.wait(electionTimeout)
+	r.await(3*time.Second, minorPut, minorGet)
+	all.expect(key, "15")
 }
 
-// noneDone checks that no user in the minority has received a reply.
-func noneDone(users ...*user) error {
+// expectNoReply checks that no user in the minority has received a reply.
+func expectNoReply(users ...*user) {
 	for _, u := range users {
 		if !u.busy {
-			return fmt.Errorf("%s has its answer to %q, though it reaches only a minority, which can commit nothing", u.id, u.op)
+			failf("%s has its answer to %q, though it reaches only a minority, which can commit nothing", u.id, u.op)
 		}
 	}
-	return nil
 }

@@ -78,15 +78,12 @@ func forRaft(tests []Test) {
 }
 
 // withUsers returns a test that first adds the users, each with its own key.
-func withUsers(play func(*run) error) func(*run) error {
-	return func(r *run) error {
-		users, err := r.newUsers(r.test.Clients)
-		if err != nil {
-			return err
-		}
+func withUsers(play func(*run)) func(*run) {
+	return func(r *run) {
+		users := r.newUsers(r.test.Clients)
 		for _, u := range users {
 			u.key = strconv.Itoa(u.number)
 		}
-		return play(r)
+		play(r)
 	}
 }

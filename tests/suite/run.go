@@ -3,6 +3,7 @@ package suite
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"raftarium/kv"
@@ -11,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/internal/driver"
 )
 
 // The domains of the suite's random numbers, which are separate from those of the simulation.
@@ -20,16 +22,15 @@ const (
 	domainChoice
 )
 
-// lossOfTheUnreliable is the share of requests, and of replies, that are lost.
-var lossOfTheUnreliable = netsim.Percent(10)
+// unreliableLoss is the share of requests, and of replies, that are lost.
+var unreliableLoss = netsim.Percent(10)
 
-// run is a test in progress.
+// run is a test in progress. A step that fails ends the test: see failf.
 type run struct {
 	test  *Test
-	s     *cluster.Session
+	s     driver.Run
 	users []*user
-	done  []cluster.Completion
-	coins uint64 // number of random draws for partitions and other choices so far
+	draws uint64 // number of random draws for partitions and other choices so far
 
 	passed []part
 	part   string        // the scenario line of the current part
@@ -43,19 +44,13 @@ type run struct {
 }
 
 // play runs the whole test and checks the final verdict.
-func (r *run) play() error {
+func (r *run) play() {
 	if r.test.Unreliable {
-		if err := r.do(script.Loss{Ratio: lossOfTheUnreliable}); err != nil {
-			return err
-		}
+		r.do(script.Loss{Ratio: unreliableLoss})
 	}
-	if err := r.test.play(r); err != nil {
-		return err
-	}
-	if err := r.wait(r.test.Least - r.s.Now().Duration()); err != nil {
-		return err
-	}
-	return verdict(r.s.Final())
+	r.test.play(r)
+	r.wait(r.test.Least - r.s.Now().Duration())
+	driver.Must(verdict(r.s.Final()))
 }
 
 // verdict returns an error unless the verdict is good. Progress may be unknown, because there may
@@ -74,18 +69,14 @@ func verdict(v check.Verdict) error {
 	return nil
 }
 
-// scenario returns the run so far as a scenario.
-func (r *run) scenario() *script.Scenario {
-	sc := r.s.Scenario()
-	sc.Config.For = max(r.s.Now().Duration(), time.Millisecond)
-	return sc
-}
+// failf ends the test with a failure.
+func failf(format string, args ...any) { driver.Must(fmt.Errorf(format, args...)) }
 
-func (r *run) do(a script.Action) error {
+func (r *run) do(a script.Action) {
 	if _, err := r.s.Act(a); err != nil {
-		return fmt.Errorf("%s: %w", a, err)
+		failf("%s: %w", a, err)
 	}
-	return r.judged()
+	driver.Must(r.judged())
 }
 
 // judged returns an error if the checkers have found a violation.
@@ -97,83 +88,46 @@ func (r *run) judged() error {
 }
 
 // wait advances the run by d. The users continue their work.
-func (r *run) wait(d time.Duration) error {
-	return r.until(r.s.Now().Add(d), func() bool { return false })
-}
-
-// until advances the run until stop returns true, but at most until end. The users continue their
-// work.
-func (r *run) until(end netsim.Time, stop func() bool) error {
-	for !stop() {
-		if !r.s.World.Step(end) {
-			r.s.AdvanceTo(end)
-			return r.judged()
-		}
-		if err := r.judged(); err != nil {
-			return err
-		}
-		// Copy the slice, because it belongs to the session and the users' next operations may
-		// change it.
-		r.done = append(r.done[:0], r.s.TakeCompleted()...)
-		for i := range r.done {
-			if err := r.returned(&r.done[i]); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
+func (r *run) wait(d time.Duration) { driver.Must(r.s.Until(r.s.Now().Add(d), driver.Never)) }
 
 // returned passes a completed operation to its user.
-func (r *run) returned(c *cluster.Completion) error {
+func (r *run) returned(c *cluster.Completion) {
 	u := r.users[c.Client-1]
 	u.busy, u.index = false, c.Result.Index
 	if c.Op.Kind == kv.Get {
 		u.got = c.Result.Value
 	}
-	if u.next == nil {
-		return nil
+	if u.next != nil {
+		u.next(u)
 	}
-	return u.next(u)
 }
 
 // newUsers adds n new clients.
-func (r *run) newUsers(n int) ([]*user, error) {
+func (r *run) newUsers(n int) []*user {
 	first := len(r.users)
 	for i := range n {
 		r.users = append(r.users, &user{run: r, id: kv.ClientID(first + i + 1), number: i})
 	}
-	return r.users[first:], r.do(script.Clients{N: len(r.users)})
+	r.do(script.Clients{N: len(r.users)})
+	return r.users[first:]
 }
 
-// finish waits until the users have no outstanding operation, but at most for d.
-func (r *run) finish(d time.Duration, users ...*user) error {
-	idle := func() bool {
-		for _, u := range users {
-			if u.busy {
-				return false
-			}
-		}
-		return true
-	}
-	if err := r.until(r.s.Now().Add(d), idle); err != nil {
-		return err
-	}
+// await waits until the users have no outstanding operation, but at most for d.
+func (r *run) await(d time.Duration, users ...*user) {
+	idle := func() bool { return !slices.ContainsFunc(users, func(u *user) bool { return u.busy }) }
+	driver.Must(r.s.Until(r.s.Now().Add(d), idle))
 	for _, u := range users {
 		if u.busy {
-			return fmt.Errorf("%s should have its answer to %q, but still waits for it after %v", u.id, u.op, d)
+			failf("%s should have its answer to %q, but still waits for it after %v", u.id, u.op, d)
 		}
 	}
-	return nil
 }
 
 // leader returns the leader with the highest term.
-func (r *run) leader() (raft.ID, error) {
-	var v cluster.View
-	r.s.View(&v)
-	l := v.Leader()
+func (r *run) leader() raft.ID {
+	l := r.look().Leader()
 	if l == nil {
-		return raft.None, errors.New("nobody leads")
+		failf("nobody leads")
 	}
-	return l.ID, nil
+	return l.ID
 }

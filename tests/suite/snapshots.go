@@ -1,19 +1,12 @@
 package suite
 
-import (
-	"fmt"
-
-	"raftarium/netsim/cluster"
-)
-
-// logsAreShort checks that the log of each running server is at most twice as long as the limit,
+// expectShortLogs checks that the log of each running server is at most twice as long as the limit,
 // after some time for compaction.
-func (r *run) logsAreShort() error {
+func (r *run) expectShortLogs() {
 	if r.test.Snapshot == 0 {
-		return nil
+		return
 	}
-	var v cluster.View
-	r.s.View(&v)
+	v := r.look()
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		bytes := 0
@@ -21,8 +14,7 @@ func (r *run) logsAreShort() error {
 			bytes += s.Raft.Log[k].Size()
 		}
 		if most := 2 * r.test.Snapshot; s.Up && bytes > most {
-			return fmt.Errorf("the log of %s takes %d bytes, more than %d: twice the limit at which it is compacted", s.ID, bytes, most)
+			failf("the log of %s takes %d bytes, more than %d: twice the limit at which it is compacted", s.ID, bytes, most)
 		}
 	}
-	return nil
 }

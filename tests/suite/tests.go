@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/internal/driver"
 )
 
 // Test is a test of the course.
@@ -27,7 +28,7 @@ type Test struct {
 	// in real time.
 	Least time.Duration
 
-	play func(*run) error
+	play func(*run)
 }
 
 // Tests returns the twelve tests of the service, in the order of the course.
@@ -171,9 +172,8 @@ func (t *Test) Run(code cluster.Code, seed uint64) (Result, error) {
 
 // run is Run, and also returns the parts that passed, even before a failure.
 func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
-	cfg := script.DefaultConfig()
-	cfg.Servers, cfg.Clients, cfg.Seed, cfg.For = t.Servers, 0, seed, 0
-	cfg.Workload, cfg.Keys, cfg.Without = script.NoWorkload, 1, t.Without
+	cfg := driver.Config(t.Servers, seed)
+	cfg.Without = t.Without
 	cfg.Latency, cfg.Snapshot = netsim.Exactly(time.Millisecond), t.Snapshot
 	if t.Unreliable {
 		cfg.Latency = netsim.Range{Min: time.Millisecond, Max: 27 * time.Millisecond}
@@ -183,11 +183,10 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 	if err != nil {
 		return Result{}, nil, err
 	}
-	r.s = s
-	err = r.play()
-	if err != nil {
+	r.s = driver.Run{Session: s, Check: r.judged, Completed: r.returned}
+	if err := driver.Catch(r.play); err != nil {
 		return Result{}, r.passed, &Failure{
-			Test: t, Seed: seed, Why: err, Violations: s.Judge().Violations(), Scenario: r.scenario(), part: r.part,
+			Test: t, Seed: seed, Why: err, Violations: s.Judge().Violations(), Scenario: r.s.Recorded(), part: r.part,
 		}
 	}
 	if r.part == "" {

@@ -12,22 +12,22 @@ import (
 	"raftarium/raft"
 )
 
-// patience is the default time limit for a single operation.
-const patience = 30 * time.Second
+// opTimeout is the default time limit for a single operation.
+const opTimeout = 30 * time.Second
 
 // user sends operations through a client and knows their expected results.
 type user struct {
-	run    *run
-	id     kv.ClientID
-	number int // the number within its group, from 0
-	busy   bool
-	op     kv.Op      // the outstanding operation, or the last one
-	got    []byte     // the result of the last Get
-	index  raft.Index // the log index of the last completed operation
-	place  raft.ID    // the servers that it can reach: the connected ones, a single disconnected one, or none
-	said   []byte     // all values that say appended
+	run     *run
+	id      kv.ClientID
+	number  int // the number within its group, from 0
+	busy    bool
+	op      kv.Op      // the outstanding operation, or the last one
+	got     []byte     // the result of the last Get
+	index   raft.Index // the log index of the last completed operation
+	place   raft.ID    // the servers that it can reach: the connected ones, a single disconnected one, or none
+	written []byte     // all values that startAppend appended
 	// next, if set, is called after each completed operation and may start another one.
-	next func(*user) error
+	next func(*user)
 
 	key     string
 	want    []byte // the expected value of the key, according to the user's own operations
@@ -37,66 +37,61 @@ type user struct {
 }
 
 // begin starts an operation.
-func (u *user) begin(kind kv.Kind, key, value string) error {
+func (u *user) begin(kind kv.Kind, key, value string) {
 	u.busy, u.op = true, kv.Op{Kind: kind, Key: key, Value: value}
-	return u.run.do(script.Do{Client: u.id, Op: u.op})
+	u.run.do(script.Do{Client: u.id, Op: u.op})
 }
 
-// say starts to append the user's next value, followed by padding.
-func (u *user) say(padding string) error {
+// startAppend starts to append the user's next value, followed by padding.
+func (u *user) startAppend(padding string) {
 	value := appended(u.number, u.appends) + padding
 	u.appends++
-	u.said = append(u.said, value...)
-	return u.begin(kv.Append, u.key, value)
+	u.written = append(u.written, value...)
+	u.begin(kv.Append, u.key, value)
 }
 
 // put performs a Put and waits for its completion.
-func (u *user) put(key, value string) error {
-	if err := u.begin(kv.Put, key, value); err != nil {
-		return err
-	}
-	return u.run.finish(patience, u)
+func (u *user) put(key, value string) {
+	u.begin(kv.Put, key, value)
+	u.run.await(opTimeout, u)
 }
 
 // get performs a Get and waits for its result.
-func (u *user) get(key string) ([]byte, error) {
-	if err := u.begin(kv.Get, key, ""); err != nil {
-		return nil, err
-	}
-	err := u.run.finish(patience, u)
-	return u.got, err
+func (u *user) get(key string) []byte {
+	u.begin(kv.Get, key, "")
+	u.run.await(opTimeout, u)
+	return u.got
 }
 
 // expect reads a key and compares its value.
-func (u *user) expect(key, want string) error {
-	got, err := u.get(key)
-	if err == nil && string(got) != want {
-		err = fmt.Errorf("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
+func (u *user) expect(key, want string) {
+	if got := u.get(key); string(got) != want {
+		failf("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
 	}
-	return err
 }
 
 // mix is the load of the generic test: Appends and Gets with equal probability, on a key that only
 // this user writes. Each Get must return all values that were written so far.
-func (u *user) mix() error {
+func (u *user) mix() {
 	switch u.op.Kind {
 	case kv.Append:
 		u.want = append(u.want, u.op.Value...)
 	case kv.Get:
 		if !bytes.Equal(u.got, u.want) {
-			return fmt.Errorf("%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
+			failf("%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
 		}
 	}
 	if u.stop {
-		return nil
+		return
 	}
 	u.mixed++
 	if netsim.Draw(u.run.s.Config().Seed, domainMix, uint64(u.id), u.mixed, 0)>>63 == 0 {
-		return u.begin(kv.Get, u.key, "")
+		u.begin(kv.Get, u.key, "")
+		return
 	}
 	value := appended(u.number, u.appends)
 	u.appends++
-	return u.begin(kv.Append, u.key, value)
+	u.begin(kv.Append, u.key, value)
 }
 
 // appended returns the j-th value that client number i appends.

@@ -1,8 +1,6 @@
 package suite
 
 import (
-	"errors"
-	"fmt"
 	"time"
 
 	"raftarium/kv"
@@ -62,51 +60,49 @@ func (r *run) reachable(yield func(*cluster.ServerView) bool) {
 }
 
 // oneLeader returns the leader with the highest term among the connected servers. It waits for some
-// election timeouts, and returns an error if there is no leader or if a term has two.
-func (r *run) oneLeader() (raft.ID, error) {
+// election timeouts, and fails if there is no leader or if a term has two.
+func (r *run) oneLeader() raft.ID {
 	for range 10 {
-		if err := r.wait(450*time.Millisecond + r.upTo(100*time.Millisecond)); err != nil {
-			return raft.None, err
-		}
+		r.wait(450*time.Millisecond + r.upTo(100*time.Millisecond))
 		leaderOf, last := map[raft.Term]raft.ID{}, raft.Term(0)
 		for s := range r.reachable {
 			if s.Raft.Role != raft.Leader {
 				continue
 			}
 			if other, ok := leaderOf[s.Raft.Term]; ok {
-				return raft.None, fmt.Errorf("both %s and %s lead term %d", other, s.ID, s.Raft.Term)
+				failf("both %s and %s lead term %d", other, s.ID, s.Raft.Term)
 			}
 			leaderOf[s.Raft.Term], last = s.ID, max(last, s.Raft.Term)
 		}
 		if len(leaderOf) > 0 {
-			return leaderOf[last], nil
+			return leaderOf[last]
 		}
 	}
-	return raft.None, errors.New("nobody leads, though a majority is connected")
+	failf("nobody leads, though a majority is connected")
+	return raft.None
 }
 
-// noLeader checks that no connected server is a leader.
-func (r *run) noLeader() error {
+// expectNoLeader checks that no connected server is a leader.
+func (r *run) expectNoLeader() {
 	for s := range r.reachable {
 		if s.Raft.Role == raft.Leader {
-			return fmt.Errorf("%s leads term %d without a majority", s.ID, s.Raft.Term)
+			failf("%s leads term %d without a majority", s.ID, s.Raft.Term)
 		}
 	}
-	return nil
 }
 
 // term returns the common term of all connected servers.
-func (r *run) term() (raft.Term, error) {
+func (r *run) term() raft.Term {
 	term, first := raft.Term(0), raft.None
 	for s := range r.reachable {
 		if first == raft.None {
 			term, first = s.Raft.Term, s.ID
 		}
 		if s.Raft.Term != term {
-			return 0, fmt.Errorf("%s is in term %d, and %s in term %d", first, term, s.ID, s.Raft.Term)
+			failf("%s is in term %d, and %s in term %d", first, term, s.ID, s.Raft.Term)
 		}
 	}
-	return term, nil
+	return term
 }
 
 // applied returns the highest applied index of a running server.
@@ -133,96 +129,71 @@ func (r *run) appliedBy(i raft.Index) int {
 
 // appliedEverywhere waits until the given number of servers have applied an index, but at most for
 // d.
-func (r *run) appliedEverywhere(i raft.Index, servers int, d time.Duration) error {
+func (r *run) appliedEverywhere(i raft.Index, servers int, d time.Duration) {
 	for end := r.s.Now().Add(d); r.appliedBy(i) < servers; {
 		if r.s.Now() >= end {
-			return fmt.Errorf("index %d is applied by %d servers after %v, want %d", i, r.appliedBy(i), d, servers)
+			failf("index %d is applied by %d servers after %v, want %d", i, r.appliedBy(i), d, servers)
 		}
-		if err := r.wait(time.Millisecond); err != nil {
-			return err
-		}
+		r.wait(time.Millisecond)
 	}
-	return nil
 }
 
 // agreement is the time for which the course waits until a command is committed.
 const agreement = 10 * time.Second
 
-// one performs a write of a user and returns its index. The given number of servers must apply it.
-func (r *run) one(u *user, servers int) (raft.Index, error) {
-	return r.oneOf(u, "", servers)
+// commit performs a write of a user and returns its index. The given number of servers must apply it.
+func (r *run) commit(u *user, servers int) raft.Index {
+	return r.commitPadded(u, "", servers)
 }
 
-// oneOf is one with additional padding in the value.
-func (r *run) oneOf(u *user, padding string, servers int) (raft.Index, error) {
-	if err := u.say(padding); err != nil {
-		return 0, err
-	}
-	if err := r.finish(agreement, u); err != nil {
-		return 0, err
-	}
-	return u.index, r.appliedEverywhere(u.index, servers, agreement)
+// commitPadded is commit with additional padding in the value.
+func (r *run) commitPadded(u *user, padding string, servers int) raft.Index {
+	u.startAppend(padding)
+	r.await(agreement, u)
+	r.appliedEverywhere(u.index, servers, agreement)
+	return u.index
 }
 
-// stuck makes users write entries that must not be committed within d.
-func (r *run) stuck(d time.Duration, users ...*user) error {
+// expectNoCommit makes users write entries that must not be committed within d.
+func (r *run) expectNoCommit(d time.Duration, users ...*user) {
 	before := r.applied()
 	for _, u := range users {
-		if err := u.say(""); err != nil {
-			return err
-		}
+		u.startAppend("")
 	}
-	if err := r.wait(d); err != nil {
-		return err
-	}
+	r.wait(d)
 	for _, u := range users {
 		if !u.busy {
-			return fmt.Errorf("%q was answered without a majority", u.op)
+			failf("%q was answered without a majority", u.op)
 		}
 	}
 	if after := r.applied(); after > before {
-		return fmt.Errorf("index %d was applied without a majority", after)
+		failf("index %d was applied without a majority", after)
 	}
-	return nil
 }
 
-// acquaint lets users find the leader.
-func (r *run) acquaint(users ...*user) error {
+// findLeader lets users find the leader.
+func (r *run) findLeader(users ...*user) {
 	for _, u := range users {
-		if err := u.begin(kv.Get, u.key, ""); err != nil {
-			return err
-		}
+		u.begin(kv.Get, u.key, "")
 	}
-	return r.finish(agreement, users...)
+	r.await(agreement, users...)
 }
 
-// together ends a test. It restarts and reconnects all servers, and waits for all replies. The key
+// healAndVerify ends a test. It restarts and reconnects all servers, and waits for all replies. The key
 // of each user must contain that user's values exactly once and in order.
-func (r *run) together() error {
-	if err := r.do(script.Restart{Servers: everybody}); err != nil {
-		return err
-	}
-	if err := r.connectAll(); err != nil {
-		return err
-	}
+func (r *run) healAndVerify() {
+	r.do(script.Restart{Servers: allServers})
+	r.connectAll()
 	for _, u := range r.users {
 		u.stop = true
 	}
-	if err := r.finish(agreement, r.users...); err != nil {
-		return err
-	}
-	judge := r.users[0]
-	if _, err := r.one(judge, r.test.Servers); err != nil {
-		return err
-	}
+	r.await(agreement, r.users...)
+	reader := r.users[0]
+	r.commit(reader, r.test.Servers)
 	for _, u := range r.users {
-		got, err := judge.get(u.key)
-		if err != nil {
-			return err
-		}
-		if string(got) != string(u.said) {
-			return fmt.Errorf("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.said))
+		got := reader.get(u.key)
+		if string(got) != string(u.written) {
+			failf("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.written))
 		}
 	}
-	return nil
 }

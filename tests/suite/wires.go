@@ -13,41 +13,41 @@ import (
 const nowhere = raft.ID(^uint16(0))
 
 // disconnect disconnects servers from all other servers and clients.
-func (r *run) disconnect(ids ...raft.ID) error {
+func (r *run) disconnect(ids ...raft.ID) {
 	for _, id := range ids {
 		r.off[id] = true
 	}
-	return r.wire()
+	r.wire()
 }
 
 // connect reconnects servers with the connected ones.
-func (r *run) connect(ids ...raft.ID) error {
+func (r *run) connect(ids ...raft.ID) {
 	for _, id := range ids {
 		r.off[id] = false
 	}
-	return r.wire()
+	r.wire()
 }
 
 // connectAll reconnects all servers and users.
-func (r *run) connectAll() error {
+func (r *run) connectAll() {
 	clear(r.off[:])
 	for _, u := range r.users {
 		u.place = raft.None
 	}
-	return r.wire()
+	r.wire()
 }
 
 // move connects users with a single disconnected server, or with nowhere. None reconnects them with
 // the connected servers.
-func (r *run) move(place raft.ID, users ...*user) error {
+func (r *run) move(place raft.ID, users ...*user) {
 	for _, u := range users {
 		u.place = place
 	}
-	return r.wire()
+	r.wire()
 }
 
 // wire applies the connections of the test to the network.
-func (r *run) wire() error {
+func (r *run) wire() {
 	var connected, lost []script.Endpoint
 	groups := [][]script.Endpoint{nil}
 	for i := range r.test.Servers {
@@ -78,26 +78,41 @@ func (r *run) wire() error {
 	}
 	groups = slices.DeleteFunc(groups, func(g []script.Endpoint) bool { return len(g) == 0 })
 	if len(groups) == 1 {
-		return r.do(script.Heal{})
+		r.do(script.Heal{})
+		return
 	}
-	return r.do(script.Partition{Groups: groups})
+	r.do(script.Partition{Groups: groups})
+}
+
+// split separates some servers and their users from the other servers and the user outside.
+func (r *run) split(servers []raft.ID, users []*user, outside *user) {
+	rest, group := []script.Endpoint{{Client: outside.id}}, []script.Endpoint{}
+	for _, u := range users {
+		group = append(group, script.Endpoint{Client: u.id})
+	}
+	for _, id := range script.FirstServers(r.test.Servers) {
+		if slices.Contains(servers, id) {
+			group = append(group, script.Endpoint{Server: id})
+		} else {
+			rest = append(rest, script.Endpoint{Server: id})
+		}
+	}
+	r.do(script.Partition{Groups: [][]script.Endpoint{rest, group}})
 }
 
 // crash crashes servers. restart starts them from their disks.
-func (r *run) crash(ids ...raft.ID) error {
-	return r.do(script.Crash{Servers: script.Target{IDs: ids}})
+func (r *run) crash(ids ...raft.ID) {
+	r.do(script.Crash{Servers: script.Target{IDs: ids}})
 }
 
-func (r *run) restart(ids ...raft.ID) error {
-	return r.do(script.Restart{Servers: script.Target{IDs: ids}})
+func (r *run) restart(ids ...raft.ID) {
+	r.do(script.Restart{Servers: script.Target{IDs: ids}})
 }
 
 // reboot crashes servers and restarts them at once.
-func (r *run) reboot(ids ...raft.ID) error {
-	if err := r.crash(ids...); err != nil {
-		return err
-	}
-	return r.restart(ids...)
+func (r *run) reboot(ids ...raft.ID) {
+	r.crash(ids...)
+	r.restart(ids...)
 }
 
 // after returns the server that is k places after another one, in a ring.
@@ -107,12 +122,12 @@ func (r *run) after(id raft.ID, k int) raft.ID {
 
 // below returns a random number from 0 to n-1.
 func (r *run) below(n int) int {
-	r.coins++
-	return int(netsim.Below(netsim.Draw(r.s.Config().Seed, domainChoice, r.coins, 0, 0), uint64(n)))
+	r.draws++
+	return int(netsim.Below(netsim.Draw(r.s.Config().Seed, domainChoice, r.draws, 0, 0), uint64(n)))
 }
 
-// anyone returns a random server.
-func (r *run) anyone() raft.ID { return raft.ID(1 + r.below(r.test.Servers)) }
+// randomServer returns a random server.
+func (r *run) randomServer() raft.ID { return raft.ID(1 + r.below(r.test.Servers)) }
 
 // upTo returns a random time shorter than d.
 func (r *run) upTo(d time.Duration) time.Duration {

@@ -9,31 +9,24 @@ import (
 	"raftarium/raft"
 )
 
-// patience is the time limit for operations that may need an election first.
-const patience = 2 * time.Second
+// soon is the time limit for operations that may need an election first.
+const soon = 2 * time.Second
 
 // OlderTerm makes servers leader that have an uncommitted entry of an earlier term. In the first
 // case only the leader has the entry, in the second its followers have it too. The leader must not
 // commit the entry by counting replicas (§5.4.2). It must commit it soon without a new request,
 // however. The client is idle before and after.
 func (r *Run) OlderTerm(client kv.ClientID) error {
-	// A value must be written to a key only once: see package plain.
-	for _, spread := range []bool{false, true} {
-		if err := r.olderTerm(client, spread); err != nil {
-			return err
-		}
-	}
-	return nil
+	return Steps(func(r *T) {
+		// A value must be written to a key only once: see package plain.
+		r.olderTerm(client, false)
+		r.olderTerm(client, true)
+	})(r)
 }
 
-func (r *Run) olderTerm(client kv.ClientID, spread bool) error {
-	if err := r.Ask(client, patience, "append", fmt.Sprintf("z%t a.", spread)); err != nil {
-		return err
-	}
-	old, err := r.Elected(patience)
-	if err != nil {
-		return err
-	}
+func (r *T) olderTerm(client kv.ClientID, spread bool) {
+	r.Ask(client, soon, "append", fmt.Sprintf("z%t a.", spread))
+	old := r.Elected(soon)
 	before := r.Server(old).Raft
 	term, last, commit := before.Term, before.Last(), before.Commit
 	others := r.Others(old)
@@ -47,56 +40,38 @@ func (r *Run) olderTerm(client kv.ClientID, spread bool) error {
 			lines = append(lines, fmt.Sprintf("cut %v -> %v", id, old)) // the old leader does not learn that they have the entry
 		}
 	}
-	if err := r.DoAll(append(lines, fmt.Sprintf("append %v z%t b.", client, spread))...); err != nil {
-		return err
-	}
-	if err := r.Until(Millis(100), fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
+	r.DoAll(append(lines, fmt.Sprintf("append %v z%t b.", client, spread))...)
+	r.Until(Millis(100), fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
-	}); err != nil {
-		return err
-	}
-	if err := r.Wait(trip); err != nil {
-		return err
-	}
+	})
+	r.Wait(trip)
 	// A server starts an election that it cannot win. The old leader learns about the new term.
 	alone := "partition"
 	for _, id := range others {
 		alone += fmt.Sprintf(" %v |", id)
 	}
-	if err := r.Do("%s %v | %v", alone, old, client); err != nil {
-		return err
-	}
-	if err := r.Timeout(few...); err != nil {
-		return err
-	}
-	if err := r.Wait(trip); err != nil {
-		return err
-	}
-	if err := r.Do("partition %v %s | %v", old, Names(few...), client); err != nil {
-		return err
-	}
-	var wrong error
-	err = r.Until(2*patience, "a new leader should commit what is in its log, though no client asks for anything", func() bool {
+	r.Do("%s %v | %v", alone, old, client)
+	r.Timeout(few...)
+	r.Wait(trip)
+	r.Do("partition %v %s | %v", old, Names(few...), client)
+	r.Explain(r.explainUncommitted).Until(2*soon, "a new leader should commit what is in its log, though no client asks for anything", func() bool {
 		l := r.Leader()
 		s := r.Server(l)
 		if l == raft.None || s.Raft.Term <= term || s.Raft.Commit <= commit {
 			return false
 		}
 		if e := s.Raft.Entry(s.Raft.Commit); e != nil && e.Term < s.Raft.Term {
-			wrong = r.Wrong("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", l, s.Raft.Term, e.Index, e.Term)
+			r.Fatalf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", l, s.Raft.Term, e.Index, e.Term)
 		}
-		return wrong != nil || s.Raft.Commit == s.Raft.Last()
+		return s.Raft.Commit == s.Raft.Last()
 	})
-	if wrong != nil {
-		return wrong
-	}
-	if err != nil {
-		return Hint(r.Stands(err), "%s", r.NoEntryOfItsOwn())
-	}
-	if err := r.DoAll("latency 1ms..10ms", "heal"); err != nil {
-		return err
-	}
-	return r.Answered(patience, client)
+	r.DoAll("latency 1ms..10ms", "heal")
+	r.Answered(soon, client)
+}
+
+// explainUncommitted adds the state of the log and a likely cause to the error of a missing commit.
+func (r *Run) explainUncommitted(err error) error {
+	return Hint(r.Stands(err), "%s", r.NoEntryOfItsOwn())
 }
 
 // NoEntryOfItsOwn returns an explanation if the leader has no entry of its own term. Otherwise, or
@@ -117,20 +92,15 @@ func (r *Run) NoEntryOfItsOwn() string {
 // replaced them in the meantime. The leader must therefore not use its former match index for that
 // server. With late set, the replies of that server arrive only in the second term. All clients are
 // idle before and after.
-func (r *Run) LeadAgain(late bool) error {
+func (r *Run) LeadAgain(late bool) error { return Steps(func(r *T) { r.leadAgain(late) })(r) }
+
+func (r *T) leadAgain(late bool) {
 	key := fmt.Sprintf("again%t", late)
-	if err := r.Ask(1, patience, "append", key+" a."); err != nil {
-		return err
-	}
-	old, err := r.Elected(patience)
-	if err != nil {
-		return err
-	}
+	r.Ask(1, soon, "append", key+" a.")
+	old := r.Elected(soon)
 	held, most := r.Others(old)[0], r.Others(old)[1:]
 	term, clients := r.Server(old).Raft.Term, r.Config().Clients
-	if err := r.strand(old, held, most, late); err != nil {
-		return err
-	}
+	r.strand(old, held, most, late)
 	answered := r.Now()
 	// Messages in flight are lost if their link is cut. This link carries the replies.
 	apart := []string{fmt.Sprintf("cut %v -> %v", old, held)}
@@ -139,82 +109,54 @@ func (r *Run) LeadAgain(late bool) error {
 	}
 	// The other servers continue without the two, then with the follower, and then with the old
 	// leader.
-	if err := r.DoAll(apart...); err != nil {
-		return err
-	}
-	if err := r.Ask(1, patience, "append", key+" c."); err != nil {
-		return fmt.Errorf("in the majority, %w", err)
-	}
+	r.DoAll(apart...)
+	r.Prefix("in the majority, ").Ask(1, soon, "append", key+" c.")
 	for _, id := range []raft.ID{held, old} {
-		if err := r.DoAll(links("mend", id, most)...); err != nil {
-			return err
-		}
+		r.DoAll(links("mend", id, most)...)
 		with := append(most[:len(most):len(most)], held, id)
-		if err := r.level(with); err != nil {
-			return err
-		}
+		r.level(with)
 		if r.Leader() == held { // the old leader would learn about it late
-			if err := r.lead(most[0]); err != nil {
-				return err
-			}
-			if err := r.level(with); err != nil {
-				return err
-			}
+			r.lead(most[0])
+			r.level(with)
 		}
-		if err := r.Everywhere(patience, key, "a.c.", id); err != nil {
-			return err
-		}
+		r.Everywhere(soon, key, "a.c.", id)
 	}
-	if err := r.DoAll(links("cut", held, most)...); err != nil {
-		return err
-	}
-	if err := r.lead(old); err != nil {
-		return err
-	}
+	r.DoAll(links("cut", held, most)...)
+	r.lead(old)
 	// The old leader reaches one server, so that its new entries stay on these two.
 	alone := append(links("cut", old, most[1:]), links("cut", most[0], most[1:])...)
 	for _, id := range r.Others(old) {
 		alone = append(alone, fmt.Sprintf("cut c1 %v", id))
 	}
 	alone = append(alone, fmt.Sprintf("mend c1 %v", old))
-	if err := r.DoAll(append(alone, "append c1 "+key+" d.")...); err != nil {
-		return err
-	}
+	r.DoAll(append(alone, "append c1 "+key+" d.")...)
 	before := r.Server(old).Raft
 	last, commit := before.Last(), before.Commit
-	if err := r.Until(patience, fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
+	r.Until(soon, fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
-	}); err != nil {
-		return err
-	}
+	})
 	length := Millis(200)
 	if late {
 		length = max(length, answered.Add(long+Millis(20)).Sub(r.Now()))
 	}
-	if err := r.Always(length, func() error {
+	r.Always(length, func() error {
 		if now := &r.Server(old).Raft; now.Commit > commit {
 			return fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. %v had that index in term %d, with an entry that it has since lost: a leader resets matchIndex in each term, and answers of older terms tell nothing", old, now.Term, now.Commit, most[0], held, term)
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	if err := r.DoAll(fmt.Sprintf("latency %v %v 1ms..10ms", old, held), "heal", fmt.Sprintf("clients %d", clients)); err != nil {
-		return err
-	}
+	})
+	r.DoAll(fmt.Sprintf("latency %v %v 1ms..10ms", old, held), "heal", fmt.Sprintf("clients %d", clients))
 	if late { // delayed messages must not disturb later tests
-		if err := r.Wait(long); err != nil {
-			return err
-		}
+		r.Wait(long)
 	}
-	return r.Answered(patience)
+	r.Answered(soon)
 }
 
 // long is the delay of messages that must arrive in a later term.
 const long = 5 * time.Second
 
 // strand makes a leader of five write entries that only one other server receives.
-func (r *Run) strand(old, held raft.ID, most []raft.ID, late bool) error {
+func (r *T) strand(old, held raft.ID, most []raft.ID, late bool) {
 	const clients = 10
 	lines := []string{fmt.Sprintf("clients %d", clients), fmt.Sprintf("partition %v", old)}
 	for c := 2; c <= clients; c++ {
@@ -227,36 +169,24 @@ func (r *Run) strand(old, held raft.ID, most []raft.ID, late bool) error {
 		lines = append(lines, fmt.Sprintf("mend %v -> %v", held, old))
 	}
 	last := r.Server(old).Raft.Last()
-	if err := r.DoAll(lines...); err != nil {
-		return err
-	}
-	if err := r.Until(patience, fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
+	r.DoAll(lines...)
+	r.Until(soon, fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
 		return r.Server(old).Raft.Last() >= last+clients-1
-	}); err != nil {
-		return err
-	}
+	})
 	if late {
 		// Heartbeats with all entries are in flight, and their replies are delayed.
 		beat := r.Config().Timing.Heartbeat + Millis(10)
-		if err := r.Do("latency %v %v %v", old, held, beat); err != nil {
-			return err
-		}
-		if err := r.Wait(beat); err != nil {
-			return err
-		}
-		if err := r.DoAll(fmt.Sprintf("mend %v -> %v", held, old), fmt.Sprintf("latency %v %v %v", old, held, long)); err != nil {
-			return err
-		}
+		r.Do("latency %v %v %v", old, held, beat)
+		r.Wait(beat)
+		r.DoAll(fmt.Sprintf("mend %v -> %v", held, old), fmt.Sprintf("latency %v %v %v", old, held, long))
 	}
-	if err := r.Wait(Millis(70)); err != nil {
-		return err
-	}
-	return r.Do("clients 1")
+	r.Wait(Millis(70))
+	r.Do("clients 1")
 }
 
 // level waits until servers have the whole log of a leader and all of it is committed.
-func (r *Run) level(ids []raft.ID) error {
-	err := r.Until(patience, fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(ids...)), func() bool {
+func (r *T) level(ids []raft.ID) {
+	r.Explain(r.explainUncommitted).Until(soon, fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(ids...)), func() bool {
 		l := r.followed()
 		if l == raft.None {
 			return false
@@ -267,32 +197,21 @@ func (r *Run) level(ids []raft.ID) error {
 			return s.Commit != last || s.Last() != last
 		})
 	})
-	if err != nil {
-		return Hint(r.Stands(err), "%s", r.NoEntryOfItsOwn())
-	}
-	return nil
 }
 
 // lead makes a server leader that has all committed entries, and waits until its whole log is
 // committed.
-func (r *Run) lead(id raft.ID) error {
+func (r *T) lead(id raft.ID) {
 	for k := 0; k < 8 && r.followed() != id; k++ {
 		if r.Leader() != id {
-			if err := r.Timeout(id); err != nil {
-				return err
-			}
+			r.Timeout(id)
 		}
-		if err := r.Wait(Millis(60)); err != nil {
-			return err
-		}
+		r.Wait(Millis(60))
 	}
-	if err := r.Until(patience, fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id), func() bool {
+	r.Explain(r.explainUncommitted).Until(soon, fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id), func() bool {
 		s := &r.Server(id).Raft
 		return r.followed() == id && s.Commit == s.Last()
-	}); err != nil {
-		return Hint(r.Stands(err), "%s", r.NoEntryOfItsOwn())
-	}
-	return nil
+	})
 }
 
 // links returns the action lines that cut or restore the links between a server and others.

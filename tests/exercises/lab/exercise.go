@@ -51,6 +51,7 @@ type Test struct {
 	// Ledger records the answers of the nodes to proposals, for [Run.Owed].
 	Ledger bool
 	// Play performs the actions of the test and returns an error if a requirement is not met.
+	// [Steps] makes it from a scenario without error handling.
 	Play func(*Run) error
 }
 

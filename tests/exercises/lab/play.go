@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -30,17 +31,7 @@ type Options struct {
 
 // runs reports whether the options select a test.
 func (o *Options) runs(name string) bool {
-	for _, s := range o.Skip {
-		if s == name {
-			return false
-		}
-	}
-	for _, s := range o.Only {
-		if s == name {
-			return true
-		}
-	}
-	return len(o.Only) == 0
+	return !slices.Contains(o.Skip, name) && (len(o.Only) == 0 || slices.Contains(o.Only, name))
 }
 
 // seeds returns the seeds for a test.
@@ -110,7 +101,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if e.Partly { // the link must count violations as the program of the exercise does
 		code.Judged = e.Judged
 	}
-	sc, at := r.scenario(), r.Now().Duration()
+	sc, at := r.driver().Recorded(), r.Now().Duration()
 	if f, ok := errors.AsType[*Finding](err); ok {
 		res.Points, res.Seed = f.Points, 0
 		if f.Scenario == nil {

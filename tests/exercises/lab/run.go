@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/internal/driver"
 )
 
 // Run is a test in progress, on one seed.
@@ -37,9 +38,7 @@ func (v *violation) Error() string {
 
 // open creates the run of a test.
 func (t *Test) open(e *Exercise, code cluster.Code, seed uint64) (*Run, error) {
-	cfg := script.DefaultConfig()
-	cfg.Servers, cfg.Clients, cfg.Seed, cfg.For = 3, 0, seed, 0
-	cfg.Workload, cfg.Keys = script.NoWorkload, 1
+	cfg := driver.Config(3, seed)
 	if t.Config != nil {
 		t.Config(&cfg)
 	}
@@ -177,12 +176,8 @@ func Names(ids ...raft.ID) string {
 	return s
 }
 
-// scenario returns the run so far as a scenario.
-func (r *Run) scenario() *script.Scenario {
-	sc := r.Scenario()
-	sc.Config.For = max(r.Now().Duration(), time.Millisecond)
-	return sc
-}
+// driver returns the driver of the present session. The reduction of a failure replaces the session.
+func (r *Run) driver() driver.Run { return driver.Run{Session: r.Session, Check: r.checked} }
 
 // End computes the final verdict and returns an error for a violation of a property that the
 // exercise checks.

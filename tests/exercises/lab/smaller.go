@@ -140,11 +140,11 @@ func (r *Run) stillLate(l *late, sc *script.Scenario) (at netsim.Time, ok bool) 
 	for since := start; ; {
 		switch {
 		case l.again() == "":
-			since = r.Now().Add(beat)
+			since = r.Now().Add(pollInterval)
 		case r.Now() >= since.Add(l.within):
 			return r.Now(), true
 		}
-		if r.Now() >= end || r.Wait(min(beat, time.Duration(end-r.Now()))) != nil {
+		if r.Now() >= end || r.Wait(min(pollInterval, time.Duration(end-r.Now()))) != nil {
 			return 0, false
 		}
 	}

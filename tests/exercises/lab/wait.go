@@ -9,10 +9,11 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
+	"raftarium/tests/internal/driver"
 )
 
-// beat is the virtual time between two checks of a condition.
-const beat = 2 * time.Millisecond
+// pollInterval is the virtual time between two checks of a condition.
+const pollInterval = 2 * time.Millisecond
 
 // late is the error of a condition that did not become true in time.
 type late struct {
@@ -67,15 +68,7 @@ func (r *Run) Wrong(format string, args ...any) error {
 }
 
 // Wait advances the run by d.
-func (r *Run) Wait(d time.Duration) error {
-	for end := r.Now().Add(d); r.Now() < end; {
-		r.AdvanceTo(end)
-		if err := r.checked(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+func (r *Run) Wait(d time.Duration) error { return r.driver().Poll(r.Now().Add(d), d, driver.Never) }
 
 // Until advances the run until ok returns true, but at most for d. what describes the expected
 // state: "a leader should be elected".
@@ -121,22 +114,12 @@ func (r *Run) roles(err error) error {
 // Wants is like Until, but instead describes the actual state. It returns "" if the condition is
 // true.
 func (r *Run) Wants(d time.Duration, what string, instead func() string) error {
-	for end := r.Now().Add(d); ; {
-		but := instead()
-		if but == "" {
-			return nil
-		}
-		if r.Now() >= end {
-			return &late{what: what, within: d, at: r.Now(), but: but}
-		}
-		next := min(r.Now().Add(beat), end)
-		for r.Now() < next {
-			r.AdvanceTo(next)
-			if err := r.checked(); err != nil {
-				return err
-			}
-		}
+	var but string
+	err := r.driver().Poll(r.Now().Add(d), pollInterval, func() bool { but = instead(); return but == "" })
+	if err == nil && but != "" {
+		return &late{what: what, within: d, at: r.Now(), but: but}
 	}
+	return err
 }
 
 // wantsAlways is Wants for a condition that every undisturbed run with the same state of the
@@ -153,17 +136,12 @@ func (r *Run) wantsAlways(d time.Duration, what, key string, instead func() stri
 // Always advances the run by d and checks the condition all the time. It adds the time to the error
 // of ok.
 func (r *Run) Always(d time.Duration, ok func() error) error {
-	for end := r.Now().Add(d); ; {
-		if err := ok(); err != nil {
-			return r.Wrong("%w", err)
-		}
-		if r.Now() >= end {
-			return nil
-		}
-		if err := r.Wait(min(beat, time.Duration(end-r.Now()))); err != nil {
-			return err
-		}
+	var fault error
+	err := r.driver().Poll(r.Now().Add(d), pollInterval, func() bool { fault = ok(); return fault != nil })
+	if fault != nil {
+		return r.Wrong("%w", fault)
 	}
+	return err
 }
 
 // Elected waits for a leader that a majority of the servers follow in its term, and returns it.

@@ -17,45 +17,34 @@ func Exercise() lab.Exercise {
 			{
 				Name: "leads-alone", Points: 1, Section: "§5.2", Config: one,
 				What: "the only server of a cluster becomes its leader",
-				Play: func(r *lab.Run) error {
-					_, err := r.Elected(lab.Millis(500))
-					return err
-				},
+				Play: lab.Steps(func(r *lab.T) {
+					r.Elected(lab.Millis(500))
+				}),
 			},
 			{
 				Name: "answers", Points: 1, Section: "§5.3", Config: one,
 				What: "a client's Append is applied, and the client gets a reply",
-				Play: func(r *lab.Run) error {
-					if _, err := r.Elected(lab.Millis(500)); err != nil {
-						return err
-					}
+				Play: lab.Steps(func(r *lab.T) {
+					r.Elected(lab.Millis(500))
 					for i := range 5 {
-						if err := r.Ask(1, lab.Millis(500), "append", fmt.Sprintf("x %d.", i)); err != nil {
-							return err
-						}
+						r.Ask(1, lab.Millis(500), "append", fmt.Sprintf("x %d.", i))
 					}
-					return r.Everywhere(0, "x", "0.1.2.3.4.")
-				},
+					r.Everywhere(0, "x", "0.1.2.3.4.")
+				}),
 			},
 			{
 				Name: "remembers", Points: 1, Section: "Figure 2", Config: one,
 				What: "a server recovers its state after a crash",
-				Play: func(r *lab.Run) error {
-					if err := r.Ask(1, lab.Millis(1000), "put", "x kept"); err != nil {
-						return err
-					}
+				Play: lab.Steps(func(r *lab.T) {
+					r.Ask(1, lab.Millis(1000), "put", "x kept")
 					term := r.Server(1).Raft.Term
-					if err := r.DoAll("crash s1", "restart s1"); err != nil {
-						return err
-					}
-					if _, err := r.Elected(lab.Millis(500)); err != nil {
-						return err
-					}
+					r.DoAll("crash s1", "restart s1")
+					r.Elected(lab.Millis(500))
 					if now := r.Server(1).Raft.Term; now <= term {
-						return r.Wrong("s1 leads term %d after a crash, but it had led term %d before: it should recover its term, and start an election in a later one", now, term)
+						r.Fatalf("s1 leads term %d after a crash, but it had led term %d before: it should recover its term, and start an election in a later one", now, term)
 					}
-					return r.Everywhere(lab.Millis(500), "x", "kept", raft.ID(1))
-				},
+					r.Everywhere(lab.Millis(500), "x", "kept", raft.ID(1))
+				}),
 			},
 			lab.Sound(1, one, "append c1 x a", "append c1 x b", "append c1 x c", "append c1 x d", "crash s1", "restart s1"),
 		},

@@ -22,52 +22,52 @@ func Exercise() lab.Exercise {
 			{
 				Name: "one-leader", Points: 3, Section: "§5.2",
 				What: "of three servers one becomes leader, and the others follow it",
-				Play: oneLeader,
+				Play: lab.Steps(oneLeader),
 			},
 			{
 				Name: "stays", Points: 3, Section: "§5.2", Config: servers(5),
 				What: "a leader keeps its role and its term while its heartbeats arrive",
-				Play: stays,
+				Play: lab.Steps(stays),
 			},
 			{
 				Name: "quiet", Points: 2, Section: "§5.2", Config: servers(5),
 				What: "a leader sends heartbeats once per interval, and an idle cluster sends only those and their replies",
-				Play: quiet,
+				Play: lab.Steps(quiet),
 			},
 			{
 				Name: "next-leader", Points: 3, Section: "§5.1, §5.2",
 				What: "a leader that is cut off is replaced in a later term, and steps down when it returns",
-				Play: nextLeader,
+				Play: lab.Steps(nextLeader),
 			},
 			{
 				Name: "steps-down", Points: 2, Section: "§5.1, §5.2",
 				What: "a server learns a later term from replies, and a leader that steps down in this way can start an election again",
-				Play: stepsDown,
+				Play: lab.Steps(stepsDown),
 			},
 			{
 				Name: "no-majority", Points: 3, Section: "§5.2", Config: servers(5),
 				What: "no leader is elected without a majority, and one is elected when a majority returns",
-				Play: noMajority,
+				Play: lab.Steps(noMajority),
 			},
 			{
 				Name: "two-halves", Points: 2, Section: "§5.2", Config: servers(4),
 				What: "two of four servers are not a majority",
-				Play: twoHalves,
+				Play: lab.Steps(twoHalves),
 			},
 			{
 				Name: "split-votes", Points: 3, Section: "§5.2", Config: servers(5), Seeds: 5,
 				What: "candidates start a new election after a split vote",
-				Play: splitVotes,
+				Play: lab.Steps(splitVotes),
 			},
 			{
 				Name: "late-words", Points: 4, Section: "§5.1", Config: late, Seeds: 5,
 				What: "votes and heartbeats of old terms, late and repeated, change nothing",
-				Play: lateWords,
+				Play: lab.Steps(lateWords),
 			},
 			{
 				Name: "many-elections", Points: 3, Section: "§5.2", Config: servers(7),
 				What: "seven servers, of which three at a time are cut off, always elect one leader",
-				Play: manyElections(10),
+				Play: lab.Steps(manyElections(10)),
 			},
 			lab.Sound(2, servers(5), "isolate s1", "heal", "isolate s2 s3", "heal"),
 		},
@@ -128,17 +128,14 @@ func late(c *script.Config) {
 	_ = c.Set("reorder", "20%")
 }
 
-func oneLeader(r *lab.Run) error {
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
-	return followed(r, leader)
+func oneLeader(r *lab.T) {
+	leader := r.Elected(soon)
+	followed(r, leader)
 }
 
 // followed waits until all other servers follow a leader.
-func followed(r *lab.Run, leader raft.ID) error {
-	return r.Until(lab.Millis(500), fmt.Sprintf("all others should follow %v, which leads", leader), func() bool {
+func followed(r *lab.T, leader raft.ID) {
+	r.Until(lab.Millis(500), fmt.Sprintf("all others should follow %v, which leads", leader), func() bool {
 		for _, id := range r.Others(leader) {
 			if s := r.Server(id); s.Raft.Role != raft.Follower || s.Raft.Leader != leader {
 				return false
@@ -148,13 +145,10 @@ func followed(r *lab.Run, leader raft.ID) error {
 	})
 }
 
-func stays(r *lab.Run) error {
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func stays(r *lab.T) {
+	leader := r.Elected(soon)
 	term := r.Server(leader).Raft.Term
-	return r.Always(3*time.Second, func() error {
+	r.Always(3*time.Second, func() error {
 		if l := r.Leader(); l != leader || r.Server(leader).Raft.Term != term {
 			return fmt.Errorf("%s, though %v leads term %d and nothing has failed. %s", stood(r, term), leader, term, whyStood(r, leader, term))
 		}
@@ -164,7 +158,7 @@ func stays(r *lab.Run) error {
 
 // whoStood returns a server that has started an election in a term after the given one, or
 // raft.None. The votes of other servers also show such an election.
-func whoStood(r *lab.Run, after raft.Term) raft.ID {
+func whoStood(r *lab.T, after raft.Term) raft.ID {
 	for i := range r.See().Servers {
 		if s := &r.See().Servers[i].Raft; s.Term > after && s.Vote != raft.None {
 			return s.Vote
@@ -174,7 +168,7 @@ func whoStood(r *lab.Run, after raft.Term) raft.ID {
 }
 
 // stood describes an election in a term after the given one.
-func stood(r *lab.Run, after raft.Term) string {
+func stood(r *lab.T, after raft.Term) string {
 	if id := whoStood(r, after); id != raft.None {
 		return fmt.Sprintf("%v has started an election", id)
 	}
@@ -182,58 +176,44 @@ func stood(r *lab.Run, after raft.Term) string {
 }
 
 // whyStood returns a question about the likely cause of an unnecessary election.
-func whyStood(r *lab.Run, leader raft.ID, term raft.Term) string {
+func whyStood(r *lab.T, leader raft.ID, term raft.Term) string {
 	if whoStood(r, term) == leader {
 		return "Whoever wins an election cancels its TimerElection: a leader does not stand against itself"
 	}
 	return "Does the leader send heartbeats, and do they reset the election timer of followers?"
 }
 
-func quiet(r *lab.Run) error {
-	if _, err := r.Elected(soon); err != nil {
-		return err
-	}
+func quiet(r *lab.T) {
+	r.Elected(soon)
 	before := r.Words()
 	const length = 2 * time.Second
-	if err := r.Wait(length); err != nil {
-		return err
-	}
+	r.Wait(length)
 	sent := r.Words() - before
 	others := r.Config().Servers - 1
 	most := 2 * others * (int(length/r.Config().Timing.Heartbeat) + 2)
 	if sent > most {
-		return r.Wrong("the servers have sent %d messages in %v, with nothing to do; a heartbeat to each of %d servers every %v, and its reply, come to %d at most", sent, length, others, r.Config().Timing.Heartbeat, most)
+		r.Fatalf("the servers have sent %d messages in %v, with nothing to do; a heartbeat to each of %d servers every %v, and its reply, come to %d at most", sent, length, others, r.Config().Timing.Heartbeat, most)
 	}
 	if sent < others*int(length/r.Config().Timing.ElectionMin) {
-		return r.Wrong("the servers have sent only %d messages in %v: a leader should send heartbeats well within the election timeout of %v", sent, length, r.Config().Timing.ElectionMin)
+		r.Fatalf("the servers have sent only %d messages in %v: a leader should send heartbeats well within the election timeout of %v", sent, length, r.Config().Timing.ElectionMin)
 	}
-	return nil
 }
 
-func nextLeader(r *lab.Run) error {
-	first, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func nextLeader(r *lab.T) {
+	first := r.Elected(soon)
 	term := r.Server(first).Raft.Term
-	if err := r.Do("isolate %v", first); err != nil {
-		return err
-	}
-	if err := r.Until(soon, fmt.Sprintf("one of the others should lead a later term, now that %v is cut off", first), func() bool {
+	r.Do("isolate %v", first)
+	r.Until(soon, fmt.Sprintf("one of the others should lead a later term, now that %v is cut off", first), func() bool {
 		l := r.Leader()
 		return l != raft.None && l != first && r.Server(l).Raft.Term > term
-	}); err != nil {
-		return err
-	}
+	})
 	if s := r.Server(first).Raft; s.Term > term {
-		return r.Wrong("%v, which led term %d and is cut off, has started an election and is in term %d: whoever wins an election cancels its TimerElection", first, term, s.Term)
+		r.Fatalf("%v, which led term %d and is cut off, has started an election and is in term %d: whoever wins an election cancels its TimerElection", first, term, s.Term)
 	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
+	r.Do("heal")
 	next := r.Leader()
 	term = r.Server(next).Raft.Term
-	if err := r.Always(lab.Millis(200), func() error {
+	r.Always(lab.Millis(200), func() error {
 		if s := r.Server(next); s.Raft.Role != raft.Leader || s.Raft.Term != term {
 			if whoStood(r, term) != raft.None {
 				return fmt.Errorf("%s, though %v leads term %d and all hear it. %s", stood(r, term), next, term, whyStood(r, next, term))
@@ -241,10 +221,8 @@ func nextLeader(r *lab.Run) error {
 			return fmt.Errorf("%v does not lead term %d any more, now that %v, which had led an older term, is back: a message of an older term should change nothing", next, term, first)
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	return r.Until(soon, fmt.Sprintf("%v, which led before, should follow the new leader, now that it hears of its term", first), func() bool {
+	})
+	r.Until(soon, fmt.Sprintf("%v, which led before, should follow the new leader, now that it hears of its term", first), func() bool {
 		s := r.Server(first)
 		return s.Raft.Role == raft.Follower && s.Raft.Leader == next
 	})
@@ -252,52 +230,29 @@ func nextLeader(r *lab.Run) error {
 
 // stepsDown lets a candidate and a leader learn about a later term only from a reply. After that,
 // they neither grant a vote nor receive a heartbeat, which would reset their timers.
-func stepsDown(r *lab.Run) error {
-	if err := answersTheOld(r); err != nil {
-		return err
-	}
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
-	if err := followed(r, old); err != nil {
-		return err
-	}
+func stepsDown(r *lab.T) {
+	answersTheOld(r)
+	old := r.Elected(soon)
+	followed(r, old)
 	term := r.Server(old).Raft.Term
 	others := r.Others(old)
-	if err := r.Do("isolate %v", others[0]); err != nil {
-		return err
-	}
+	r.Do("isolate %v", others[0])
 	// This server loses its election. Its requests are lost before heartbeats reach it again, and
 	// it replies to a heartbeat before it starts another election.
-	if err := r.Timeout(others[0]); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(20)); err != nil {
-		return err
-	}
-	if err := r.Do("partition %v %v | %v", old, others[0], others[1]); err != nil {
-		return err
-	}
-	if err := r.Until(r.Config().Timing.Heartbeat+lab.Millis(30), fmt.Sprintf("%v, which leads term %d, should step down, now that %v answers its heartbeats in a later term", old, term, others[0]), func() bool {
+	r.Timeout(others[0])
+	r.Wait(lab.Millis(20))
+	r.Do("partition %v %v | %v", old, others[0], others[1])
+	r.Hint(laterTerms).Until(r.Config().Timing.Heartbeat+lab.Millis(30), fmt.Sprintf("%v, which leads term %d, should step down, now that %v answers its heartbeats in a later term", old, term, others[0]), func() bool {
 		return r.Server(old).Raft.Role != raft.Leader
-	}); err != nil {
-		return lab.Hint(err, laterTerms)
-	}
+	})
 	heard := r.Server(old).Raft.Term
-	if err := r.Do("isolate %v", old); err != nil {
-		return err
-	}
-	if err := r.Until(time.Second, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should start an election", old, term), func() bool {
-		return r.Server(old).Raft.Term > heard
-	}); err != nil {
-		return lab.Hint(err, "A leader has no TimerElection that runs. Does it set it when it steps down?")
-	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	_, err = r.Elected(soon)
-	return err
+	r.Do("isolate %v", old)
+	r.Hint("A leader has no TimerElection that runs. Does it set it when it steps down?").
+		Until(time.Second, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should start an election", old, term), func() bool {
+			return r.Server(old).Raft.Term > heard
+		})
+	r.Do("heal")
+	r.Elected(soon)
 }
 
 // laterTerms explains the rule of §5.1 for terms in requests and replies.
@@ -305,115 +260,77 @@ const laterTerms = "A server replies to a request of an older term with its own 
 
 // answersTheOld lets a candidate request a vote from a server whose term is several terms ahead.
 // The candidate can learn about that term only from the reply.
-func answersTheOld(r *lab.Run) error {
-	if err := r.Do("partition s1 | s2 | s3"); err != nil {
-		return err
-	}
+func answersTheOld(r *lab.T) {
+	r.Do("partition s1 | s2 | s3")
 	for range 3 {
-		if err := r.Timeout(2); err != nil {
-			return err
-		}
+		r.Timeout(2)
 	}
 	// The candidate's timer does not fire again before the reply.
-	if err := r.DoAll("partition s1 | s2 s3", "timeout s3"); err != nil {
-		return err
-	}
-	if err := r.Until(lab.Millis(30), fmt.Sprintf("s3 has requested a vote from s2, and should learn from the reply that s2 is in term %d", r.Server(2).Raft.Term), func() bool {
+	r.DoAll("partition s1 | s2 s3", "timeout s3")
+	r.Hint(laterTerms).Until(lab.Millis(30), fmt.Sprintf("s3 has requested a vote from s2, and should learn from the reply that s2 is in term %d", r.Server(2).Raft.Term), func() bool {
 		return r.Server(3).Raft.Term >= r.Server(2).Raft.Term
-	}); err != nil {
-		return lab.Hint(err, laterTerms)
-	}
-	return r.Do("heal")
+	})
+	r.Do("heal")
 }
 
-func noMajority(r *lab.Run) error {
-	first, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func noMajority(r *lab.T) {
+	first := r.Elected(soon)
 	term := r.Server(first).Raft.Term
 	others := r.Others(first)
 	// The groups have two, two and one server, so no group has a majority of three.
-	if err := r.Do("partition %s | %s | %v", lab.Names(others[:2]...), lab.Names(others[2:]...), first); err != nil {
-		return err
-	}
-	if err := r.Always(2*time.Second, func() error {
+	r.Do("partition %s | %s | %v", lab.Names(others[:2]...), lab.Names(others[2:]...), first)
+	r.Always(2*time.Second, func() error {
 		if l := r.Leader(); l != raft.None && r.Server(l).Raft.Term > term {
 			return fmt.Errorf("%v leads term %d, but it reaches only one server besides itself: a leader needs the votes of 3 of 5", l, r.Server(l).Raft.Term)
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	_, err = r.Elected(soon)
-	return err
+	})
+	r.Do("heal")
+	r.Elected(soon)
 }
 
-func twoHalves(r *lab.Run) error {
-	first, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func twoHalves(r *lab.T) {
+	first := r.Elected(soon)
 	term := r.Server(first).Raft.Term
 	others := r.Others(first)
-	if err := r.Do("partition %v %v | %s", first, others[0], lab.Names(others[1:]...)); err != nil {
-		return err
-	}
-	if err := r.Always(time.Second, func() error {
+	r.Do("partition %v %v | %s", first, others[0], lab.Names(others[1:]...))
+	r.Always(time.Second, func() error {
 		for _, id := range others[1:] {
 			if s := r.Server(id); s.Raft.Role == raft.Leader {
 				return fmt.Errorf("%v leads term %d, but it reaches only one server besides itself, and %v leads term %d with the other two: a majority of 4 is 3 (raft.Quorum)", id, s.Raft.Term, first, term)
 			}
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	_, err = r.Elected(soon)
-	return err
+	})
+	r.Do("heal")
+	r.Elected(soon)
 }
 
-func splitVotes(r *lab.Run) error {
+func splitVotes(r *lab.T) {
+	explain := func(err error) error {
+		if keptVote(r.Run) != "" {
+			return err
+		}
+		return lab.Hint(err, "Does a candidate set its timer again, and start a new election when it runs out?")
+	}
 	for round := range 4 {
-		if _, err := r.Elected(soon); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, err)
-		}
+		r.Prefix("round %d: ", round+1).Elected(soon)
 		leader := r.Leader()
-		if err := followed(r, leader); err != nil {
-			return err
-		}
+		followed(r, leader)
 		// The leader is disconnected, and all other servers time out at the same time.
-		if err := r.Do("isolate %v", leader); err != nil {
-			return err
-		}
-		if err := r.Timeout(r.Others(leader)...); err != nil {
-			return err
-		}
-		if err := r.Until(3*time.Second, "one of the simultaneous candidates should lead in the end", func() bool {
+		r.Do("isolate %v", leader)
+		r.Timeout(r.Others(leader)...)
+		r.Explain(explain).Until(3*time.Second, "one of the simultaneous candidates should lead in the end", func() bool {
 			l := r.Leader()
 			return l != raft.None && l != leader
-		}); err != nil {
-			if keptVote(r) != "" {
-				return err
-			}
-			return lab.Hint(err, "Does a candidate set its timer again, and start a new election when it runs out?")
-		}
-		if err := r.Do("heal"); err != nil {
-			return err
-		}
+		})
+		r.Do("heal")
 	}
-	return nil
 }
 
 // lateWords lets servers start elections in quick succession, so that votes for one election arrive
 // during the next.
-func lateWords(r *lab.Run) error {
+func lateWords(r *lab.T) {
 	n := r.Config().Servers
 	for round := range 6 {
 		for k := range 8 {
@@ -421,23 +338,16 @@ func lateWords(r *lab.Run) error {
 			if r.Server(id).Raft.Role == raft.Leader {
 				continue
 			}
-			if err := r.Timeout(id); err != nil {
-				return err
-			}
-			if err := r.Wait(lab.Millis(r.Draw(15, uint64(round), uint64(k), 1))); err != nil {
-				return err
-			}
+			r.Timeout(id)
+			r.Wait(lab.Millis(r.Draw(15, uint64(round), uint64(k), 1)))
 		}
-		if _, err := r.Elected(4 * time.Second); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, err)
-		}
+		r.Prefix("round %d: ", round+1).Elected(4 * time.Second)
 	}
-	return nil
 }
 
 // manyElections disconnects a random minority repeatedly.
-func manyElections(rounds int) func(*lab.Run) error {
-	return func(r *lab.Run) error {
+func manyElections(rounds int) func(*lab.T) {
+	return func(r *lab.T) {
 		n := r.Config().Servers
 		for round := range rounds {
 			var cut []raft.ID
@@ -450,19 +360,10 @@ func manyElections(rounds int) func(*lab.Run) error {
 					cut = append(cut, id)
 				}
 			}
-			if err := r.Do("isolate %s", lab.Names(cut...)); err != nil {
-				return err
-			}
-			if err := r.Wait(lab.Millis(300 + r.Draw(500, uint64(round), 99))); err != nil {
-				return err
-			}
-			if err := r.Do("heal"); err != nil {
-				return err
-			}
-			if _, err := r.Elected(4 * time.Second); err != nil {
-				return fmt.Errorf("round %d, after %s had been cut off: %w", round+1, lab.Names(cut...), err)
-			}
+			r.Do("isolate %s", lab.Names(cut...))
+			r.Wait(lab.Millis(300 + r.Draw(500, uint64(round), 99)))
+			r.Do("heal")
+			r.Prefix("round %d, after %s had been cut off: ", round+1, lab.Names(cut...)).Elected(4 * time.Second)
 		}
-		return nil
 	}
 }

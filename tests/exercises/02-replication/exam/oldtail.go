@@ -9,7 +9,7 @@ import (
 )
 
 // latest returns the last entry that one of the given servers has committed.
-func latest(r *lab.Run, of []raft.ID) (e raft.Entry) {
+func latest(r *lab.T, of []raft.ID) (e raft.Entry) {
 	for _, id := range of {
 		st := &r.Server(id).Raft
 		for _, in := range st.Log {
@@ -33,32 +33,19 @@ func electedBefore(st *raft.Status, e raft.Entry) bool {
 
 // oldTail leaves uncommitted entries on an old leader. They are more than the new entries of the
 // others.
-func oldTail(r *lab.Run) error {
+func oldTail(r *lab.T) {
 	const last = 6 // the client of the majority
-	if err := r.Ask(last, soon, "append", "x a."); err != nil {
-		return err
-	}
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+	r.Ask(last, soon, "append", "x a.")
+	old := r.Elected(soon)
 	others, term := r.Others(old), r.Server(old).Raft.Term
-	if err := r.Do("partition %v c1 c2 c3 c4 c5 | %s c6", old, lab.Names(others...)); err != nil {
-		return err
-	}
+	r.Do("partition %v c1 c2 c3 c4 c5 | %s c6", old, lab.Names(others...))
 	for c := range last - 1 {
-		if err := r.Do("append c%d y b.", c+1); err != nil {
-			return err
-		}
+		r.Do("append c%d y b.", c+1)
 	}
-	if err := r.Ask(last, soon, "append", "x c."); err != nil {
-		return fmt.Errorf("in the majority, %w", err)
-	}
+	r.Prefix("in the majority, ").Ask(last, soon, "append", "x c.")
 	committed := latest(r, others)
 	// Disconnect the clients of the old leader, so that the result depends only on the logs.
-	if err := r.Do("partition %v %s c6 | c1 c2 c3 c4 c5", old, lab.Names(others...)); err != nil {
-		return err
-	}
+	r.Do("partition %v %s c6 | c1 c2 c3 c4 c5", old, lab.Names(others...))
 	for k := range 8 {
 		// The old leader and servers with shorter logs start elections in turn.
 		id := old
@@ -66,93 +53,58 @@ func oldTail(r *lab.Run) error {
 			id = others[k/2%2]
 		}
 		if r.Server(id).Raft.Role != raft.Leader {
-			if err := r.Timeout(id); err != nil {
-				return err
-			}
+			r.Timeout(id)
 		}
-		if err := r.Wait(lab.Millis(15)); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(15))
 		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedBefore(&s.Raft, committed) {
-			return r.Wrong("%v leads term %d with %d entries, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
+			r.Fatalf("%v leads term %d with %d entries, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
-	if _, err := r.Elected(soon); err != nil {
-		return err
-	}
-	if err := r.Everywhere(soon, "x", "a.c."); err != nil {
-		return err
-	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
-	if err := r.Alike(soon); err != nil {
-		return err
-	}
-	return newerWins(r)
+	r.Elected(soon)
+	r.Everywhere(soon, "x", "a.c.")
+	r.Do("heal")
+	r.Answered(soon)
+	r.Alike(soon)
+	newerWins(r)
 }
 
 // newerWins leaves two servers: one has a longer log that ends with an older term, the other a
 // shorter log that ends with a newer term. They are a majority, and the second must win.
-func newerWins(r *lab.Run) error {
+func newerWins(r *lab.T) {
 	const last = 6 // the client of the majority
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
-	if err := r.Do("partition %s c%d", lab.Names(r.Others(old)...), last); err != nil {
-		return err
-	}
+	old := r.Elected(soon)
+	r.Do("partition %s c%d", lab.Names(r.Others(old)...), last)
 	for c := range last - 1 {
-		if err := r.Do("append c%d y d.", c+1); err != nil {
-			return err
-		}
+		r.Do("append c%d y d.", c+1)
 	}
-	if err := r.Ask(last, soon, "append", "x e."); err != nil {
-		return fmt.Errorf("in the majority, %w", err)
-	}
-	next, err := r.Another(soon, old)
-	if err != nil {
-		return err
-	}
+	r.Prefix("in the majority, ").Ask(last, soon, "append", "x e.")
+	next := r.Another(soon, old)
 	newer := r.Others(old, next)[0]
-	if err := r.Everywhere(soon, "x", "a.c.e.", newer); err != nil {
-		return err
-	}
-	if err := r.DoAll("latency 10ms", fmt.Sprintf("partition %v %v | c1 c2 c3 c4 c5 c6", old, newer)); err != nil {
-		return err
-	}
+	r.Everywhere(soon, "x", "a.c.e.", newer)
+	r.DoAll("latency 10ms", fmt.Sprintf("partition %v %v | c1 c2 c3 c4 c5 c6", old, newer))
 	long, short := end(r, old), end(r, newer)
 	term := r.Server(newer).Raft.Term
 	winner := raft.None
 	why := fmt.Sprintf("the log of %v ends at %s, that of %v at %s: the log that ends in the later term is the newer one; length decides only if the last terms are equal", newer, short, old, long)
-	if err := r.Until(2*soon, fmt.Sprintf("%v should become leader: it forms a majority with %v, now that %v is cut off", newer, old, next), func() bool {
-		for _, id := range []raft.ID{old, newer} {
-			if s := &r.Server(id).Raft; s.Role == raft.Leader && s.Term > term {
-				winner = id
+	r.Hint("%s", strings.ToUpper(why[:1])+why[1:]).
+		Until(2*soon, fmt.Sprintf("%v should become leader: it forms a majority with %v, now that %v is cut off", newer, old, next), func() bool {
+			for _, id := range []raft.ID{old, newer} {
+				if s := &r.Server(id).Raft; s.Role == raft.Leader && s.Term > term {
+					winner = id
+				}
 			}
-		}
-		return winner != raft.None
-	}); err != nil {
-		return lab.Hint(err, "%s", strings.ToUpper(why[:1])+why[1:])
-	}
+			return winner != raft.None
+		})
 	if winner == old {
-		return r.Wrong("%v leads term %d, elected by %v, but %s", old, r.Server(old).Raft.Term, newer, why)
+		r.Fatalf("%v leads term %d, elected by %v, but %s", old, r.Server(old).Raft.Term, newer, why)
 	}
-	if err := r.DoAll("latency 1ms..10ms", "heal"); err != nil {
-		return err
-	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
-	return r.Alike(soon)
+	r.DoAll("latency 1ms..10ms", "heal")
+	r.Answered(soon)
+	r.Alike(soon)
 }
 
 // end describes the end of a server's log.
-func end(r *lab.Run, id raft.ID) string {
+func end(r *lab.T, id raft.ID) string {
 	st := &r.Server(id).Raft
 	if e := st.Entry(st.Last()); e != nil {
 		return fmt.Sprintf("index %d in term %d", e.Index, e.Term)

@@ -22,42 +22,42 @@ func Exercise() lab.Exercise {
 			{
 				Name: "all-crash", Points: 4, Section: "Figure 2", Config: size(3, 1),
 				What: "acknowledged operations survive a crash of all servers",
-				Play: allCrash,
+				Play: lab.Steps(allCrash),
 			},
 			{
 				Name: "before-the-answer", Points: 5, Section: "§5.6", Config: slow,
 				What: "a server saves its vote, also for itself, and its entries before it sends messages that depend on them",
-				Play: beforeTheAnswer,
+				Play: lab.Steps(beforeTheAnswer),
 			},
 			{
 				Name: "one-vote", Points: 3, Section: "§5.2", Config: quick, Seeds: 5,
 				What: "a server that has voted does not vote again in that term after a crash",
-				Play: oneVote,
+				Play: lab.Steps(oneVote),
 			},
 			{
 				Name: "term-heard", Points: 2, Section: "Figure 2", Config: size(3, 1),
 				What: "a server remembers its term after a crash, even if it did not vote in that term",
-				Play: termHeard,
+				Play: lab.Steps(termHeard),
 			},
 			{
 				Name: "one-after-another", Points: 3, Section: "§5.5", Config: size(5, 2),
 				What: "committed entries survive when servers crash one after another",
-				Play: oneAfterAnother,
+				Play: lab.Steps(oneAfterAnother),
 			},
 			{
 				Name: "torn", Points: 3, Config: slow,
 				What: "a crash during a write loses only unacknowledged data",
-				Play: torn,
+				Play: lab.Steps(torn),
 			},
 			{
 				Name: "figure-8", Points: 5, Section: "§5.4.2", Config: size(5, 3), Seeds: 4,
 				What: "committed entries survive when leaders with partly replicated entries crash or are elected again",
-				Play: figure8,
+				Play: lab.Steps(figure8),
 			},
 			{
 				Name: "churn", Points: 5, Config: churning, Seeds: 4,
 				What: "the cluster recovers from crashes and partitions under load, on an unreliable network",
-				Play: churn,
+				Play: lab.Steps(churn),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "crash leader", "fire 3 x", "restart all"),
 		},
@@ -89,76 +89,47 @@ func churning(c *script.Config) {
 
 // alike waits until all servers have the same state. If they do not, a possible cause is a leader
 // that waits for an entry of its own term but never appends one.
-func alike(r *lab.Run) error {
-	err := r.Alike(soon)
-	return lab.Hint(err, "%s", r.NoEntryOfItsOwn())
+func alike(r *lab.T) {
+	r.Explain(func(err error) error { return lab.Hint(err, "%s", r.NoEntryOfItsOwn()) }).Alike(soon)
 }
 
-func allCrash(r *lab.Run) error {
+func allCrash(r *lab.T) {
 	want := ""
 	for round := range 4 {
 		for i := range 3 {
-			if err := r.Ask(1, soon, "append", fmt.Sprintf("x %d.%d,", round, i)); err != nil {
-				return fmt.Errorf("round %d: %w", round+1, err)
-			}
+			r.Prefix("round %d: ", round+1).Ask(1, soon, "append", fmt.Sprintf("x %d.%d,", round, i))
 			want += fmt.Sprintf("%d.%d,", round, i)
 		}
-		if err := r.Do("crash all"); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(20)); err != nil {
-			return err
-		}
-		if err := r.Do("restart all"); err != nil {
-			return err
-		}
+		r.Do("crash all")
+		r.Wait(lab.Millis(20))
+		r.Do("restart all")
 	}
-	if err := r.Ask(1, soon, "append", "x end"); err != nil {
-		return fmt.Errorf("after the last crash: %w", err)
-	}
-	return r.Everywhere(soon, "x", want+"end")
+	r.Prefix("after the last crash: ").Ask(1, soon, "append", "x end")
+	r.Everywhere(soon, "x", want+"end")
 }
 
 // beforeTheAnswer causes situations for the checker of acknowledged writes, which compares each
 // message with the disk at that time.
-func beforeTheAnswer(r *lab.Run) error {
+func beforeTheAnswer(r *lab.T) {
 	for range 4 {
-		if _, err := r.Elected(soon); err != nil {
-			return err
-		}
-		if err := r.Do("fire 3 x"); err != nil {
-			return err
-		}
-		if err := r.Answered(soon); err != nil {
-			return err
-		}
-		if err := r.Do("isolate leader"); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(400)); err != nil {
-			return err
-		}
-		if err := r.Do("heal"); err != nil {
-			return err
-		}
+		r.Elected(soon)
+		r.Do("fire 3 x")
+		r.Answered(soon)
+		r.Do("isolate leader")
+		r.Wait(lab.Millis(400))
+		r.Do("heal")
 	}
-	return alike(r)
+	alike(r)
 }
 
 // oneVote crashes servers immediately after they have voted.
-func oneVote(r *lab.Run) error { return stoodBefore(votesOnce(r)) }
-
-func votesOnce(r *lab.Run) error {
+func oneVote(r *lab.T) {
+	r = r.Explain(stoodBefore)
 	for round := range 12 {
-		if err := r.Wait(lab.Millis(60 + r.Draw(40, uint64(round)))); err != nil {
-			return err
-		}
-		if err := r.DoAll("crash all", "restart all"); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(60 + r.Draw(40, uint64(round))))
+		r.DoAll("crash all", "restart all")
 	}
-	_, err := r.Elected(soon)
-	return err
+	r.Elected(soon)
 }
 
 // votedForItself matches the violation of a server that votes for another server after it has voted
@@ -168,9 +139,6 @@ var votedForItself = regexp.MustCompile(`(S\d+) voted for S\d+ in term \d+, in w
 // stoodBefore adds an explanation if a server voted for itself and for another server in the same
 // term. It does not change other errors.
 func stoodBefore(err error) error {
-	if err == nil {
-		return nil
-	}
 	if m := votedForItself.FindStringSubmatch(err.Error()); m == nil || m[1] != m[2] {
 		return err
 	}
@@ -179,181 +147,99 @@ func stoodBefore(err error) error {
 
 // termHeard lets a server start an election that it cannot win, so that the others learn about its
 // term and do nothing else in it.
-func termHeard(r *lab.Run) error {
-	if err := r.Ask(1, soon, "append", "x a"); err != nil {
-		return err
-	}
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func termHeard(r *lab.T) {
+	r.Ask(1, soon, "append", "x a")
+	leader := r.Elected(soon)
 	behind, other := r.Others(leader)[0], r.Others(leader)[1]
-	if err := r.Do("isolate %v", behind); err != nil {
-		return err
-	}
-	if err := r.Ask(1, soon, "append", "x b"); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(700)); err != nil {
-		return err
-	}
+	r.Do("isolate %v", behind)
+	r.Ask(1, soon, "append", "x b")
+	r.Wait(lab.Millis(700))
 	// Only the follower learns about the term, and crashes.
-	if err := r.Do("partition %v | %v %v c1", leader, behind, other); err != nil {
-		return err
-	}
-	if err := r.Timeout(behind); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(50)); err != nil {
-		return err
-	}
+	r.Do("partition %v | %v %v c1", leader, behind, other)
+	r.Timeout(behind)
+	r.Wait(lab.Millis(50))
 	term := r.Server(other).Raft.Term
-	if err := r.DoAll(fmt.Sprintf("crash %v", other), fmt.Sprintf("restart %v", other)); err != nil {
-		return err
-	}
+	r.DoAll(fmt.Sprintf("crash %v", other), fmt.Sprintf("restart %v", other))
 	if now := r.Server(other).Raft.Term; now < term {
-		return r.Wrong("%v is in term %d after a crash, but had heard of term %d before, and answered in it: currentTerm is to be saved before any message of that term is sent", other, now, term)
+		r.Fatalf("%v is in term %d after a crash, but had heard of term %d before, and answered in it: currentTerm is to be saved before any message of that term is sent", other, now, term)
 	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	if err := r.Ask(1, soon, "append", "x c"); err != nil {
-		return err
-	}
-	return alike(r)
+	r.Do("heal")
+	r.Ask(1, soon, "append", "x c")
+	alike(r)
 }
 
-func oneAfterAnother(r *lab.Run) error {
+func oneAfterAnother(r *lab.T) {
 	for round := range 10 {
-		if err := r.Ask(1, soon, "append", fmt.Sprintf("x %d.", round)); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, err)
-		}
+		r.Prefix("round %d: ", round+1).Ask(1, soon, "append", fmt.Sprintf("x %d.", round))
 		down := raft.ID(round%5 + 1)
-		if err := r.Do("crash %v", down); err != nil {
-			return err
-		}
-		if err := r.Ask(2, soon, "append", fmt.Sprintf("y %d.", round)); err != nil {
-			return fmt.Errorf("round %d, with %v down: %w", round+1, down, err)
-		}
-		if err := r.Do("restart %v", down); err != nil {
-			return err
-		}
+		r.Do("crash %v", down)
+		r.Prefix("round %d, with %v down: ", round+1, down).Ask(2, soon, "append", fmt.Sprintf("y %d.", round))
+		r.Do("restart %v", down)
 	}
-	if err := r.Everywhere(soon, "x", "0.1.2.3.4.5.6.7.8.9."); err != nil {
-		return err
-	}
-	return alike(r)
+	r.Everywhere(soon, "x", "0.1.2.3.4.5.6.7.8.9.")
+	alike(r)
 }
 
-func torn(r *lab.Run) error {
+func torn(r *lab.T) {
 	for round := range 8 {
-		if _, err := r.Elected(soon); err != nil {
-			return err
-		}
-		if err := r.Do("fire 3 x"); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(1 + r.Draw(30, uint64(round)))); err != nil {
-			return err
-		}
-		if err := r.Do("tear s%d", round%3+1); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(100)); err != nil {
-			return err
-		}
-		if err := r.Do("restart all"); err != nil {
-			return err
-		}
+		r.Elected(soon)
+		r.Do("fire 3 x")
+		r.Wait(lab.Millis(1 + r.Draw(30, uint64(round))))
+		r.Do("tear s%d", round%3+1)
+		r.Wait(lab.Millis(100))
+		r.Do("restart all")
 	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
-	return alike(r)
+	r.Answered(soon)
+	alike(r)
 }
 
 // oldTerm crashes a leader with an uncommitted entry that the others lack, and makes it leader
 // again. It replicates the entry, and must not commit it by counting replicas.
-func oldTerm(r *lab.Run) error {
-	if err := r.Ask(1, soon, "append", "x a"); err != nil {
-		return err
-	}
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func oldTerm(r *lab.T) {
+	r.Ask(1, soon, "append", "x a")
+	old := r.Elected(soon)
 	before := r.Server(old).Raft
 	last, commit := before.Last(), before.Commit
-	if err := r.Do("partition %v c1 | %s c2 c3", old, lab.Names(r.Others(old)...)); err != nil {
-		return err
-	}
-	if err := r.Do("append c1 y b"); err != nil {
-		return err
-	}
-	if err := r.Until(lab.Millis(100), fmt.Sprintf("%v should accept its client's request", old), func() bool {
+	r.Do("partition %v c1 | %s c2 c3", old, lab.Names(r.Others(old)...))
+	r.Do("append c1 y b")
+	r.Until(lab.Millis(100), fmt.Sprintf("%v should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
-	}); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(5)); err != nil { // for the disk write
-		return err
-	}
-	if err := r.DoAll(fmt.Sprintf("crash %v", old), fmt.Sprintf("restart %v", old), "partition s1 s2 s3 s4 s5 c2 c3 | c1"); err != nil {
-		return err
-	}
+	})
+	r.Wait(lab.Millis(5)) // for the disk write
+	r.DoAll(fmt.Sprintf("crash %v", old), fmt.Sprintf("restart %v", old), "partition s1 s2 s3 s4 s5 c2 c3 | c1")
 	for range 5 {
 		if s := r.Server(old); s.Raft.Role == raft.Leader {
 			break
 		}
-		if err := r.Timeout(old); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(60)); err != nil {
-			return err
-		}
+		r.Timeout(old)
+		r.Wait(lab.Millis(60))
 	}
-	if err := r.Wait(lab.Millis(150)); err != nil {
-		return err
-	}
+	r.Wait(lab.Millis(150))
 	s := &r.Server(old).Raft
 	if e := s.Entry(s.Commit); s.Role == raft.Leader && s.Commit > commit && e != nil && e.Term < s.Term {
-		return r.Wrong("%v leads term %d and has committed index %d, which is of term %d, and nothing of its own term: by counting, a leader commits only entries of its own term (and all before them)", old, s.Term, s.Commit, e.Term)
+		r.Fatalf("%v leads term %d and has committed index %d, which is of term %d, and nothing of its own term: by counting, a leader commits only entries of its own term (and all before them)", old, s.Term, s.Commit, e.Term)
 	}
-	return r.Do("heal")
+	r.Do("heal")
 }
 
 // figure8 crashes leaders shortly after they have received a request, usually before a majority has
 // the entry. Only three servers are up at a time.
-func figure8(r *lab.Run) error {
-	if err := r.OlderTerm(1); err != nil {
-		return err
-	}
+func figure8(r *lab.T) {
+	r.OlderTerm(1)
 	for _, late := range []bool{false, true} {
-		if err := r.LeadAgain(late); err != nil {
-			return err
-		}
+		r.LeadAgain(late)
 	}
-	if err := oldTerm(r); err != nil {
-		return err
-	}
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
+	oldTerm(r)
+	r.Do("load append 2")
 	for round := range 25 {
 		wait := 1 + r.Draw(12, uint64(round))
 		if r.Draw(10, uint64(round), 1) == 0 {
 			wait = 400
 		}
-		if err := r.Until(soon, "somebody should lead", func() bool { return r.Leader() != raft.None }); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, err)
-		}
-		if err := r.Wait(lab.Millis(wait)); err != nil {
-			return err
-		}
+		r.Prefix("round %d: ", round+1).Until(soon, "somebody should lead", func() bool { return r.Leader() != raft.None })
+		r.Wait(lab.Millis(wait))
 		if l := r.Leader(); l != raft.None {
-			if err := r.Do("crash %v", l); err != nil {
-				return err
-			}
+			r.Do("crash %v", l)
 		}
 		var down []raft.ID
 		for i := range r.See().Servers {
@@ -363,30 +249,20 @@ func figure8(r *lab.Run) error {
 		}
 		for len(down) > 2 {
 			k := r.Draw(len(down), uint64(round), 2)
-			if err := r.Do("restart %v", down[k]); err != nil {
-				return err
-			}
+			r.Do("restart %v", down[k])
 			down = append(down[:k], down[k+1:]...)
 		}
 	}
-	if err := r.DoAll("load none", "restart all"); err != nil {
-		return err
-	}
-	if err := r.Answered(2 * soon); err != nil {
-		return err
-	}
-	return alike(r)
+	r.DoAll("load none", "restart all")
+	r.Answered(2 * soon)
+	alike(r)
 }
 
-func churn(r *lab.Run) error {
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
+func churn(r *lab.T) {
+	r.Do("load append 2")
 	for round := range 12 {
 		n := uint64(round)
-		if err := r.Wait(lab.Millis(100 + r.Draw(300, n))); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(100 + r.Draw(300, n)))
 		id := raft.ID(r.Draw(5, n, 1) + 1)
 		line := ""
 		switch s := r.Server(id); {
@@ -401,12 +277,8 @@ func churn(r *lab.Run) error {
 		default:
 			line = "crash " + id.String()
 		}
-		if err := r.Do("%s", line); err != nil {
-			return err
-		}
+		r.Do("%s", line)
 	}
-	if err := r.Settle(2 * soon); err != nil {
-		return err
-	}
-	return alike(r)
+	r.Settle(2 * soon)
+	alike(r)
 }

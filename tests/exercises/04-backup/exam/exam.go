@@ -22,22 +22,22 @@ func Exercise() lab.Exercise {
 			{
 				Name: "one-long-term", Points: 6, Section: "§5.3", Config: many,
 				What: "a follower's log with fifty conflicting entries is repaired in a few messages",
-				Play: oneLongTerm,
+				Play: lab.Steps(oneLongTerm),
 			},
 			{
 				Name: "short-log", Points: 5, Section: "§5.3", Config: many,
 				What: "a follower that missed fifty entries is brought up to date in a few messages",
-				Play: shortLog,
+				Play: lab.Steps(shortLog),
 			},
 			{
 				Name: "many-terms", Points: 6, Section: "§5.3", Config: many,
 				What: "a server that repeatedly leads and leaves uncommitted entries has its log repaired in a few messages each time",
-				Play: manyTerms,
+				Play: lab.Steps(manyTerms),
 			},
 			{
 				Name: "repeated-refusals", Points: 4, Section: "§5.3", Config: twice, Seeds: 4,
 				What: "late or duplicate refusals do not mislead the leader",
-				Play: churn,
+				Play: lab.Steps(churn),
 			},
 			lab.Sound(2, func(c *script.Config) { c.Servers, c.Clients = 3, 6 }, "fire 6 x", "isolate leader", "fire 6 x", "heal"),
 		},
@@ -76,54 +76,35 @@ func clients(from, to int) (s string) {
 }
 
 // oneLongTerm leaves fifty uncommitted entries on an old leader.
-func oneLongTerm(r *lab.Run) error {
+func oneLongTerm(r *lab.T) {
 	last := kv.ClientID(waiters + 1)
-	if err := r.Ask(last, soon, "append", "x a"); err != nil {
-		return err
-	}
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+	r.Ask(last, soon, "append", "x a")
+	old := r.Elected(soon)
 	others := r.Others(old)
-	if err := r.Do("partition %v %s| %s %v", old, clients(1, waiters), lab.Names(others...), last); err != nil {
-		return err
-	}
-	if err := r.Do("fire %d y", waiters); err != nil {
-		return err
-	}
-	if err := r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
+	r.Do("partition %v %s| %s %v", old, clients(1, waiters), lab.Names(others...), last)
+	r.Do("fire %d y", waiters)
+	r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 		return len(r.Server(old).Raft.Log) > waiters
-	}); err != nil {
-		return err
-	}
-	if err := elsewhere(r, old, last, 30); err != nil {
-		return err
-	}
+	})
+	elsewhere(r, old, last, 30)
 	// Disconnect the clients of the old leader, so that the result depends only on the logs.
-	if err := r.Do("partition s1 s2 s3 %v | %s", last, clients(1, waiters)); err != nil {
-		return err
-	}
-	return evenWithin(r, old)
+	r.Do("partition s1 s2 s3 %v | %s", last, clients(1, waiters))
+	evenWithin(r, old)
 }
 
 // elsewhere lets the majority append many entries without the server out, and then elect a new
 // leader. That leader does not know the end of out's log.
-func elsewhere(r *lab.Run, out raft.ID, c kv.ClientID, n int) error {
+func elsewhere(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	for range n {
-		if err := r.Ask(c, soon, "append", "x b"); err != nil {
-			return fmt.Errorf("in the majority, %w", err)
-		}
+		r.Prefix("in the majority, ").Ask(c, soon, "append", "x b")
 	}
 	leader := r.Leader()
 	if leader == raft.None || leader == out {
-		return r.Wrong("nobody leads the majority without %v, which has just committed", out)
+		r.Fatalf("nobody leads the majority without %v, which has just committed", out)
 	}
 	term := r.Server(leader).Raft.Term
-	if err := r.DoAll(fmt.Sprintf("crash %v", leader), fmt.Sprintf("restart %v", leader)); err != nil {
-		return err
-	}
-	return r.Until(soon, "a new leader should commit an entry of its term", func() bool {
+	r.DoAll(fmt.Sprintf("crash %v", leader), fmt.Sprintf("restart %v", leader))
+	r.Until(soon, "a new leader should commit an entry of its term", func() bool {
 		l := r.Leader()
 		if l == raft.None || l == out {
 			return false
@@ -135,7 +116,7 @@ func elsewhere(r *lab.Run, out raft.ID, c kv.ClientID, n int) error {
 }
 
 // evenWithin waits until a follower's log equals the leader's, and checks the time that this took.
-func evenWithin(r *lab.Run, id raft.ID) error {
+func evenWithin(r *lab.T, id raft.ID) {
 	start := r.Now()
 	even := func() bool {
 		l := r.Leader()
@@ -149,130 +130,76 @@ func evenWithin(r *lab.Run, id raft.ID) error {
 		e, f := a.Entry(a.Last()), b.Entry(b.Last())
 		return e != nil && f != nil && e.Term == f.Term
 	}
-	if err := r.Until(soon, fmt.Sprintf("the log of %v should be the leader's", id), even); err != nil {
-		return r.Stands(err)
-	}
+	r.Explain(r.Stands).Until(soon, fmt.Sprintf("the log of %v should be the leader's", id), even)
 	// The time starts with the follower's return and includes the wait for a heartbeat.
 	if took := r.Now().Sub(start); took > caughtUp {
-		return r.Wrong("the log of %v has become the leader's only %v after %v could be heard again, more than %v: a round trip takes 10ms, so the leader tried many indices one after another", id, took, id, caughtUp)
+		r.Fatalf("the log of %v has become the leader's only %v after %v could be heard again, more than %v: a round trip takes 10ms, so the leader tried many indices one after another", id, took, id, caughtUp)
 	}
-	return nil
 }
 
-func shortLog(r *lab.Run) error {
+func shortLog(r *lab.T) {
 	last := kv.ClientID(waiters + 1)
-	if err := r.Ask(last, soon, "append", "x a"); err != nil {
-		return err
-	}
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+	r.Ask(last, soon, "append", "x a")
+	leader := r.Elected(soon)
 	out := r.Others(leader)[0]
 	// The server is crashed, so that it starts no elections. When it returns, there is a new leader
 	// that does not know the end of its log.
-	if err := r.Do("crash %v", out); err != nil {
-		return err
-	}
-	if err := r.Do("fire %d y", waiters); err != nil {
-		return err
-	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
-	if err := elsewhere(r, out, last, 1); err != nil {
-		return err
-	}
-	if err := r.Do("restart %v", out); err != nil {
-		return err
-	}
-	return evenWithin(r, out)
+	r.Do("crash %v", out)
+	r.Do("fire %d y", waiters)
+	r.Answered(soon)
+	elsewhere(r, out, last, 1)
+	r.Do("restart %v", out)
+	evenWithin(r, out)
 }
 
 // manyTerms repeatedly leaves uncommitted entries on a leader that loses and regains its
 // leadership. The logs then contain many terms.
-func manyTerms(r *lab.Run) error {
+func manyTerms(r *lab.T) {
 	last := kv.ClientID(waiters + 1)
-	if err := r.Ask(last, soon, "append", "x a"); err != nil {
-		return err
-	}
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+	r.Ask(last, soon, "append", "x a")
+	old := r.Elected(soon)
 	// The old leader crashes three times with uncommitted entries, each time as the leader of a
 	// later term.
 	for round := range 3 {
 		if round > 0 {
-			if err := leads(r, old); err != nil {
-				return err
-			}
+			leads(r, old)
 		}
-		if err := r.Do("partition %v %s| %s %v", old, clients(1, waiters), lab.Names(r.Others(old)...), last); err != nil {
-			return err
-		}
+		r.Do("partition %v %s| %s %v", old, clients(1, waiters), lab.Names(r.Others(old)...), last)
 		before := len(r.Server(old).Raft.Log)
-		if err := r.Do("fire %d y", waiters); err != nil {
-			return err
-		}
-		if err := r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
+		r.Do("fire %d y", waiters)
+		r.Until(soon, fmt.Sprintf("%v should accept its clients' requests", old), func() bool {
 			return len(r.Server(old).Raft.Log) >= before+10
-		}); err != nil {
-			return err
-		}
-		if err := r.Do("crash %v", old); err != nil {
-			return err
-		}
-		if err := elsewhere(r, old, last, 25); err != nil {
-			return err
-		}
-		if err := r.Do("partition s1 s2 s3 %v | %s", last, clients(1, waiters)); err != nil {
-			return err
-		}
-		if err := r.Do("restart %v", old); err != nil {
-			return err
-		}
-		if err := evenWithin(r, old); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, err)
-		}
+		})
+		r.Do("crash %v", old)
+		elsewhere(r, old, last, 25)
+		r.Do("partition s1 s2 s3 %v | %s", last, clients(1, waiters))
+		r.Do("restart %v", old)
+		evenWithin(r.Prefix("round %d: ", round+1), old)
 	}
-	return nil
 }
 
 // leads makes a server leader again.
-func leads(r *lab.Run, id raft.ID) error {
+func leads(r *lab.T, id raft.ID) {
 	for range 20 {
 		if r.Leader() == id {
-			return nil
+			return
 		}
-		if err := r.Timeout(id); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(100)); err != nil {
-			return err
-		}
+		r.Timeout(id)
+		r.Wait(lab.Millis(100))
 	}
-	return r.Wrong("%v does not lead, though it has all committed entries and has started twenty elections", id)
+	r.Fatalf("%v does not lead, though it has all committed entries and has started twenty elections", id)
 }
 
-func churn(r *lab.Run) error {
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
+func churn(r *lab.T) {
+	r.Do("load append 2")
 	for round := range 10 {
-		if err := r.Wait(lab.Millis(150 + r.Draw(250, uint64(round)))); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(150 + r.Draw(250, uint64(round))))
 		line := "heal"
 		if id := r.Leader(); round%2 == 0 && id != raft.None {
 			line = "isolate " + id.String()
 		}
-		if err := r.Do("%s", line); err != nil {
-			return err
-		}
+		r.Do("%s", line)
 	}
-	if err := r.Settle(2 * soon); err != nil {
-		return err
-	}
-	return r.Alike(soon)
+	r.Settle(2 * soon)
+	r.Alike(soon)
 }

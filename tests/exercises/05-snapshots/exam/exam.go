@@ -24,32 +24,32 @@ func Exercise() lab.Exercise {
 			{
 				Name: "short-logs", Points: 5, Section: "§7", Config: size(3, 3),
 				What: "a server discards the compacted part of its log",
-				Play: shortLogs,
+				Play: lab.Steps(shortLogs),
 			},
 			{
 				Name: "restart", Points: 5, Section: "§7", Config: size(3, 2),
 				What: "a server restarts from its snapshot and the log after it",
-				Play: restart,
+				Play: lab.Steps(restart),
 			},
 			{
 				Name: "install", Points: 6, Section: "Figure 13", Config: size(3, 2),
 				What: "a follower gets a snapshot if it lacks entries that the leader has compacted",
-				Play: install,
+				Play: lab.Steps(install),
 			},
 			{
 				Name: "install-and-crash", Points: 4, Section: "Figure 13", Config: size(3, 2), Seeds: 4,
 				What: "a follower that crashes while it gets a snapshot has the old one or the new one, and its log with it",
-				Play: installAndCrash,
+				Play: lab.Steps(installAndCrash),
 			},
 			{
 				Name: "old-snapshots", Points: 4, Section: "Figure 13", Config: late, Seeds: 4,
 				What: "late or duplicate snapshots and appends do not return a server to an earlier state",
-				Play: churn("isolate"),
+				Play: lab.Steps(churn("isolate")),
 			},
 			{
 				Name: "churn", Points: 5, Config: late, Seeds: 4,
 				What: "crashes under load, over a bad network, with snapshots all the time",
-				Play: churn("crash"),
+				Play: lab.Steps(churn("crash")),
 			},
 			lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all"),
 		},
@@ -70,17 +70,14 @@ func late(c *script.Config) {
 
 // puts makes client 1 write n times to the same key, so that the state stays small while the log
 // grows.
-func puts(r *lab.Run, n int) error {
+func puts(r *lab.T, n int) {
 	for i := range n {
-		if err := r.Ask(1, soon, "put", fmt.Sprintf("x value-number-%d", i)); err != nil {
-			return err
-		}
+		r.Ask(1, soon, "put", fmt.Sprintf("x value-number-%d", i))
 	}
-	return nil
 }
 
-// tooLong returns an error that names a log above its limit, or nil.
-func tooLong(r *lab.Run) error {
+// expectShortLogs checks that no log is above its limit.
+func expectShortLogs(r *lab.T) {
 	v := r.See()
 	for i := range v.Servers {
 		bytes := 0
@@ -88,140 +85,82 @@ func tooLong(r *lab.Run) error {
 			bytes += v.Servers[i].Raft.Log[k].Size()
 		}
 		if v.Servers[i].Up && bytes > 2*limit {
-			return r.Wrong("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. Does Compact forget the log up to its index?", v.Servers[i].ID, bytes, 2*limit)
+			r.Fatalf("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. Does Compact forget the log up to its index?", v.Servers[i].ID, bytes, 2*limit)
 		}
 	}
-	return nil
 }
 
-func shortLogs(r *lab.Run) error {
+func shortLogs(r *lab.T) {
 	for range 6 {
-		if err := puts(r, 15); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(120)); err != nil {
-			return err
-		}
-		if err := tooLong(r); err != nil {
-			return err
-		}
+		puts(r, 15)
+		r.Wait(lab.Millis(120))
+		expectShortLogs(r)
 	}
-	return r.Alike(soon)
+	r.Alike(soon)
 }
 
-func restart(r *lab.Run) error {
-	if err := puts(r, 40); err != nil {
-		return err
-	}
-	if err := r.Alike(soon); err != nil {
-		return err
-	}
+func restart(r *lab.T) {
+	puts(r, 40)
+	r.Alike(soon)
 	for round := range 3 {
-		if err := r.DoAll("crash all", "restart all"); err != nil {
-			return err
-		}
+		r.DoAll("crash all", "restart all")
 		for id := range raft.ID(3) {
 			if s := r.Server(id + 1); s.KV.Applied < s.Raft.Snapshot.Index || s.Raft.Snapshot.Index == 0 {
-				return r.Wrong("%v has started from a disk with a snapshot, but its service has applied no more than index %d, and Inspect shows a snapshot of index %d: a node that starts should Apply its snapshot first", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
+				r.Fatalf("%v has started from a disk with a snapshot, but its service has applied no more than index %d, and Inspect shows a snapshot of index %d: a node that starts should Apply its snapshot first", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
 			}
 		}
-		if err := r.Ask(2, soon, "append", fmt.Sprintf("y %d.", round)); err != nil {
-			return fmt.Errorf("after crash number %d: %w", round+1, err)
-		}
+		r.Prefix("after crash number %d: ", round+1).Ask(2, soon, "append", fmt.Sprintf("y %d.", round))
 	}
-	if err := r.Everywhere(soon, "y", "0.1.2."); err != nil {
-		return err
-	}
-	return r.Everywhere(soon, "x", "value-number-39")
+	r.Everywhere(soon, "y", "0.1.2.")
+	r.Everywhere(soon, "x", "value-number-39")
 }
 
-func install(r *lab.Run) error {
-	if err := puts(r, 3); err != nil {
-		return err
-	}
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func install(r *lab.T) {
+	puts(r, 3)
+	leader := r.Elected(soon)
 	out := r.Others(leader)[r.Draw(2)]
-	if err := r.Do("isolate %v", out); err != nil {
-		return err
-	}
-	if err := puts(r, 60); err != nil {
-		return err
-	}
+	r.Do("isolate %v", out)
+	puts(r, 60)
 	if first := r.Server(leader).Raft.FirstIndex(); first < 20 {
-		return r.Wrong("the log of %v still begins at index %d after 60 operations: it should have been compacted", leader, first)
+		r.Fatalf("the log of %v still begins at index %d after 60 operations: it should have been compacted", leader, first)
 	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	if err := r.Everywhere(soon, "x", "value-number-59"); err != nil {
-		return fmt.Errorf("after the heal, when %v lacks entries that the leader has compacted: %w", out, err)
-	}
-	return r.Alike(soon)
+	r.Do("heal")
+	r.Prefix("after the heal, when %v lacks entries that the leader has compacted: ", out).
+		Everywhere(soon, "x", "value-number-59")
+	r.Alike(soon)
 }
 
-func installAndCrash(r *lab.Run) error {
+func installAndCrash(r *lab.T) {
 	for round := range 4 {
-		if err := puts(r, 3); err != nil {
-			return err
-		}
-		leader, err := r.Elected(soon)
-		if err != nil {
-			return err
-		}
+		puts(r, 3)
+		leader := r.Elected(soon)
 		out := r.Others(leader)[r.Draw(2, uint64(round))]
-		if err := r.Do("crash %v", out); err != nil {
-			return err
-		}
-		if err := puts(r, 40); err != nil {
-			return err
-		}
-		if err := r.Do("restart %v", out); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(30 + r.Draw(60, uint64(round), 1))); err != nil {
-			return err
-		}
-		if err := r.Do("tear %v", out); err != nil {
-			return err
-		}
-		if err := r.Do("restart %v", out); err != nil {
-			return err
-		}
+		r.Do("crash %v", out)
+		puts(r, 40)
+		r.Do("restart %v", out)
+		r.Wait(lab.Millis(30 + r.Draw(60, uint64(round), 1)))
+		r.Do("tear %v", out)
+		r.Do("restart %v", out)
 	}
-	if err := r.Everywhere(soon, "x", "value-number-39"); err != nil {
-		return err
-	}
-	return r.Alike(soon)
+	r.Everywhere(soon, "x", "value-number-39")
+	r.Alike(soon)
 }
 
 // churn disturbs one server at a time, under load.
-func churn(verb string) func(*lab.Run) error {
-	return func(r *lab.Run) error {
-		if err := r.Do("load append 2"); err != nil {
-			return err
-		}
+func churn(verb string) func(*lab.T) {
+	return func(r *lab.T) {
+		r.Do("load append 2")
 		for round := range 8 {
 			id := raft.ID(r.Draw(5, uint64(round)) + 1)
-			if err := r.Do("%s %v", verb, id); err != nil {
-				return err
-			}
-			if err := r.Wait(lab.Millis(200 + r.Draw(300, uint64(round), 1))); err != nil {
-				return err
-			}
+			r.Do("%s %v", verb, id)
+			r.Wait(lab.Millis(200 + r.Draw(300, uint64(round), 1)))
 			undo := "heal"
 			if verb == "crash" {
 				undo = "restart " + id.String()
 			}
-			if err := r.Do("%s", undo); err != nil {
-				return err
-			}
+			r.Do("%s", undo)
 		}
-		if err := r.Settle(2 * soon); err != nil {
-			return err
-		}
-		return r.Alike(soon)
+		r.Settle(2 * soon)
+		r.Alike(soon)
 	}
 }

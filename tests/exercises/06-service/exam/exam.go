@@ -24,32 +24,32 @@ func Exercise() lab.Exercise {
 			{
 				Name: "put-append-get", Points: 5, Config: size(3, 1),
 				What: "a client reads what it has put and appended",
-				Play: putAppendGet,
+				Play: lab.Steps(putAppendGet),
 			},
 			{
 				Name: "many-clients", Points: 4, Config: busy, Section: "§8",
 				What: "concurrent clients see one order of all operations",
-				Play: func(r *lab.Run) error { return work(r, 2*time.Second) },
+				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
 			},
 			{
 				Name: "who-leads", Points: 3, Config: size(5, 3), Section: "§8",
 				What: "a client finds the leader, and the next one when it is gone",
-				Play: whoLeads,
+				Play: lab.Steps(whoLeads),
 			},
 			{
 				Name: "not-before-commit", Points: 4, Config: size(3, 2), Section: "§8",
 				What: "a leader that has no majority answers nobody",
-				Play: notBeforeCommit,
+				Play: lab.Steps(notBeforeCommit),
 			},
 			{
 				Name: "another-entry", Points: 4, Config: size(3, 2), Section: "§8",
 				What: "a client gets no success reply for an entry that another leader replaced",
-				Play: anotherEntry,
+				Play: lab.Steps(anotherEntry),
 			},
 			{
 				Name: "snapshots", Points: 3, Config: compacting, Section: "§7",
 				What: "the service saves its state in snapshots and restores it from them",
-				Play: snapshots,
+				Play: lab.Steps(snapshots),
 			},
 			lab.Course(3, "TestBasic", "the course's first test: one client, for three rounds"),
 			lab.Course(3, "TestOnePartition", "the course's test of progress in the majority, and none in the minority"),
@@ -70,90 +70,52 @@ func compacting(c *script.Config) {
 }
 
 // work lets all clients perform all kinds of operations for a while.
-func work(r *lab.Run, length time.Duration) error {
-	if err := r.Do("load mixed 4"); err != nil {
-		return err
-	}
-	if err := r.Wait(length); err != nil {
-		return err
-	}
-	if err := r.Do("load none"); err != nil {
-		return err
-	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
+func work(r *lab.T, length time.Duration) {
+	r.Do("load mixed 4")
+	r.Wait(length)
+	r.Do("load none")
+	r.Answered(soon)
 	if st := r.Stats(); st.Gets < 10 || st.Puts < 10 || st.Appends < 10 {
-		return r.Wrong("only %d Gets, %d Puts and %d Appends have been done, in %v; there should be ten of each, and many more", st.Gets, st.Puts, st.Appends, length)
+		r.Fatalf("only %d Gets, %d Puts and %d Appends have been done, in %v; there should be ten of each, and many more", st.Gets, st.Puts, st.Appends, length)
 	}
-	return r.Alike(soon)
+	r.Alike(soon)
 }
 
-func putAppendGet(r *lab.Run) error {
+func putAppendGet(r *lab.T) {
 	for i, ask := range []string{"append x a", "append x b", "put y c", "put x d", "append x e"} {
 		verb, rest := ask[:len(ask)-4], ask[len(ask)-3:]
-		if err := r.Ask(1, soon, verb, rest); err != nil {
-			return fmt.Errorf("operation %d, %q: %w", i+1, ask, err)
-		}
+		r.Prefix("operation %d, %q: ", i+1, ask).Ask(1, soon, verb, rest)
 	}
 	for _, have := range []struct{ key, value string }{{"x", "de"}, {"y", "c"}, {"z", ""}} {
-		if err := r.Ask(1, soon, "get", have.key); err != nil {
-			return err
-		}
+		r.Ask(1, soon, "get", have.key)
 		if got := string(r.See().Clients[0].Last.Value); got != have.value {
-			return r.Wrong("c1 reads %q at %s, where it has written %q", got, have.key, have.value)
+			r.Fatalf("c1 reads %q at %s, where it has written %q", got, have.key, have.value)
 		}
 	}
-	return r.Everywhere(soon, "x", "de")
+	r.Everywhere(soon, "x", "de")
 }
 
-func whoLeads(r *lab.Run) error {
+func whoLeads(r *lab.T) {
+	const hint = "Does the client turn to another server when it hears nothing, or is refused?"
 	for round := range 3 {
-		if err := r.Do("fire 3 x"); err != nil {
-			return err
-		}
-		if err := r.Answered(soon); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, lab.Hint(err, "Does the client turn to another server when it hears nothing, or is refused?"))
-		}
-		leader, err := r.Elected(soon)
-		if err != nil {
-			return err
-		}
-		if err := r.Do("crash %v", leader); err != nil {
-			return err
-		}
-		if _, err := r.Elected(soon); err != nil {
-			return err
-		}
-		if err := r.Do("fire 3 y"); err != nil {
-			return err
-		}
-		if err := r.Answered(soon); err != nil {
-			return fmt.Errorf("round %d, with %v down: %w", round+1, leader, lab.Hint(err, "Does the client turn to another server when it hears nothing, or is refused?"))
-		}
-		if err := r.Do("restart %v", leader); err != nil {
-			return err
-		}
+		r.Do("fire 3 x")
+		r.Prefix("round %d: ", round+1).Hint(hint).Answered(soon)
+		leader := r.Elected(soon)
+		r.Do("crash %v", leader)
+		r.Elected(soon)
+		r.Do("fire 3 y")
+		r.Prefix("round %d, with %v down: ", round+1, leader).Hint(hint).Answered(soon)
+		r.Do("restart %v", leader)
 	}
-	return nil
 }
 
-func notBeforeCommit(r *lab.Run) error {
-	if err := r.Ask(1, soon, "put", "x a"); err != nil {
-		return err
-	}
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func notBeforeCommit(r *lab.T) {
+	r.Ask(1, soon, "put", "x a")
+	leader := r.Elected(soon)
 	others := r.Others(leader)
-	if err := r.Do("partition %v c1 | %s c2", leader, lab.Names(others...)); err != nil {
-		return err
-	}
-	if err := r.Do("put c1 x b"); err != nil {
-		return err
-	}
-	return r.Always(time.Second, func() error {
+	r.Do("partition %v c1 | %s c2", leader, lab.Names(others...))
+	r.Do("put c1 x b")
+	r.Always(time.Second, func() error {
 		if len(r.Busy(1)) == 0 {
 			return errors.New("c1 has the answer to its Put, but its server reaches no majority: a client should be answered when the entry is applied, not when it is accepted")
 		}
@@ -169,64 +131,39 @@ func notBeforeCommit(r *lab.Run) error {
 
 // anotherEntry replaces the uncommitted entry of an old leader with another entry at the same
 // index.
-func anotherEntry(r *lab.Run) error {
-	if err := r.Ask(1, soon, "put", "x a"); err != nil {
-		return err
-	}
-	old, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func anotherEntry(r *lab.T) {
+	r.Ask(1, soon, "put", "x a")
+	old := r.Elected(soon)
 	others := r.Others(old)
-	if err := r.Do("partition %v c1 | %s c2", old, lab.Names(others...)); err != nil {
-		return err
-	}
+	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
 	// The client reads, because a repeated read changes nothing.
-	if err := r.Do("get c1 x"); err != nil {
-		return err
-	}
-	if _, err := r.Another(soon, old); err != nil {
-		return err
-	}
+	r.Do("get c1 x")
+	r.Another(soon, old)
 	for _, v := range []string{"b", "c"} {
-		if err := r.Ask(2, soon, "put", "x "+v); err != nil {
-			return err
-		}
+		r.Ask(2, soon, "put", "x "+v)
 	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	if err := r.Answered(soon, 1); err != nil {
-		return fmt.Errorf("after the heal, when c1's entry has been replaced by another: %w", err)
-	}
+	r.Do("heal")
+	r.Prefix("after the heal, when c1's entry has been replaced by another: ").Answered(soon, 1)
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
-		return r.Wrong("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
+		r.Fatalf("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
 	}
-	return nil
 }
 
-func snapshots(r *lab.Run) error {
+func snapshots(r *lab.T) {
 	for i := range 40 {
-		if err := r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i%10)); err != nil {
-			return err
-		}
+		r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i%10))
 	}
 	compacted := false
 	for id := range raft.ID(3) {
 		compacted = compacted || r.Server(id+1).Raft.Snapshot.Index > 0
 	}
 	if !compacted {
-		return r.Wrong("no server has offered its state for a snapshot (Compacts) after 40 operations, though the limit on the log, ServerStart.LogLimit, is %d bytes", r.Config().Snapshot)
+		r.Fatalf("no server has offered its state for a snapshot (Compacts) after 40 operations, though the limit on the log, ServerStart.LogLimit, is %d bytes", r.Config().Snapshot)
 	}
-	if err := r.DoAll("crash all", "restart all"); err != nil {
-		return err
-	}
-	if err := r.Ask(2, soon, "put", "y z"); err != nil {
-		return err
-	}
+	r.DoAll("crash all", "restart all")
+	r.Ask(2, soon, "put", "y z")
 	const want = "0.1.2.3.4.5.6.7.8.9.0.1.2.3.4.5.6.7.8.9.0.1.2.3.4.5.6.7.8.9.0.1.2.3.4.5.6.7.8.9."
-	if err := r.Everywhere(soon, "x", want); err != nil {
-		return fmt.Errorf("after a crash of all: %w", lab.Hint(err, "Does Restored take over what Compacts offered?"))
-	}
-	return r.Alike(soon)
+	r.Prefix("after a crash of all: ").Hint("Does Restored take over what Compacts offered?").
+		Everywhere(soon, "x", want)
+	r.Alike(soon)
 }

@@ -23,32 +23,32 @@ func Exercise() lab.Exercise {
 			{
 				Name: "lost-answer", Points: 5, Config: size(3, 1), Section: "§8",
 				What: "an operation whose reply was lost is retried, and takes effect once",
-				Play: lostAnswer,
+				Play: lab.Steps(lostAnswer),
 			},
 			{
 				Name: "doubled", Points: 3, Config: doubled, Section: "§8",
 				What: "a request that the network duplicates takes effect once",
-				Play: func(r *lab.Run) error { return work(r, 2*time.Second) },
+				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
 			},
 			{
 				Name: "two-leaders", Points: 4, Config: size(5, 3), Section: "§8", Seeds: 4,
 				What: "an operation that two leaders accept takes effect once",
-				Play: twoLeaders,
+				Play: lab.Steps(twoLeaders),
 			},
 			{
 				Name: "after-a-crash", Points: 4, Config: size(3, 1), Section: "§8",
 				What: "an operation that took effect before a crash is not repeated after it",
-				Play: afterACrash,
+				Play: lab.Steps(afterACrash),
 			},
 			{
 				Name: "in-snapshots", Points: 4, Config: compacting, Section: "§7, §8",
 				What: "a server that starts from a snapshot recognizes retries of earlier operations",
-				Play: inSnapshots,
+				Play: lab.Steps(inSnapshots),
 			},
 			{
 				Name: "churn", Points: 4, Config: churning, Seeds: 3,
 				What: "crashes, partitions, loss and snapshots together",
-				Play: churn,
+				Play: lab.Steps(churn),
 			},
 			lab.Course(3, "TestUnreliableOneKey", "the course's test of clients that append to one key, unreliable"),
 			lab.Course(3, "TestPersistConcurrentUnreliable", "the course's test with crashes, several clients, unreliable"),
@@ -81,160 +81,93 @@ func churning(c *script.Config) {
 }
 
 // work lets all clients append for a while.
-func work(r *lab.Run, length time.Duration) error {
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
-	if err := r.Wait(length); err != nil {
-		return err
-	}
-	if err := r.Do("load none"); err != nil {
-		return err
-	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
-	return r.Alike(soon)
+func work(r *lab.T, length time.Duration) {
+	r.Do("load append 2")
+	r.Wait(length)
+	r.Do("load none")
+	r.Answered(soon)
+	r.Alike(soon)
 }
 
 // once checks that all servers have a value with each of n numbers exactly once and in order.
-func once(r *lab.Run, n int) error { return r.Everywhere(soon, "x", lab.Numbers(n)) }
+func once(r *lab.T, n int) { r.Everywhere(soon, "x", lab.Numbers(n)) }
 
 // deaf cuts or restores the links on which replies reach a client.
-func deaf(r *lab.Run, verb string, c kv.ClientID) error {
+func deaf(r *lab.T, verb string, c kv.ClientID) {
 	for _, id := range r.Others() {
-		if err := r.Do("%s %v -> %v", verb, id, c); err != nil {
-			return err
-		}
+		r.Do("%s %v -> %v", verb, id, c)
 	}
-	return nil
 }
 
-func lostAnswer(r *lab.Run) error {
+func lostAnswer(r *lab.T) {
 	for i := range 6 {
 		if i%2 == 0 {
-			if err := r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i)); err != nil {
-				return err
-			}
+			r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i))
 			continue
 		}
-		if err := deaf(r, "cut", 1); err != nil {
-			return err
-		}
-		if err := r.Do("append c1 x %d.", i); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(700)); err != nil {
-			return err
-		}
+		deaf(r, "cut", 1)
+		r.Do("append c1 x %d.", i)
+		r.Wait(lab.Millis(700))
 		if len(r.Busy(1)) == 0 {
-			return r.Wrong("c1 has its answer, though none can have reached it")
+			r.Fatalf("c1 has its answer, though none can have reached it")
 		}
-		if err := deaf(r, "mend", 1); err != nil {
-			return err
-		}
-		if err := r.Answered(soon, 1); err != nil {
-			return fmt.Errorf("when c1, whose answer was lost, asks again: %w", err)
-		}
+		deaf(r, "mend", 1)
+		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
 	}
-	return once(r, 6)
+	once(r, 6)
 }
 
-func twoLeaders(r *lab.Run) error {
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
+func twoLeaders(r *lab.T) {
+	r.Do("load append 2")
 	for round := range 6 {
-		if err := r.Wait(lab.Millis(100 + r.Draw(200, uint64(round)))); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(100 + r.Draw(200, uint64(round))))
 		line := "heal"
 		if l := r.Leader(); round%2 == 0 && l != raft.None {
 			companion := r.Others(l)[r.Draw(4, uint64(round), 1)]
 			line = fmt.Sprintf("isolate %v %v", l, companion)
 		}
-		if err := r.Do("%s", line); err != nil {
-			return err
-		}
+		r.Do("%s", line)
 	}
-	if err := r.DoAll("heal", "load none"); err != nil {
-		return err
-	}
-	if err := r.Answered(soon); err != nil {
-		return err
-	}
-	return r.Alike(soon)
+	r.DoAll("heal", "load none")
+	r.Answered(soon)
+	r.Alike(soon)
 }
 
-func afterACrash(r *lab.Run) error {
+func afterACrash(r *lab.T) {
 	for i := range 4 {
-		if err := deaf(r, "cut", 1); err != nil {
-			return err
-		}
-		if err := r.Do("append c1 x %d.", i); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(500)); err != nil {
-			return err
-		}
-		if err := r.Do("crash all"); err != nil {
-			return err
-		}
-		if err := deaf(r, "mend", 1); err != nil {
-			return err
-		}
-		if err := r.Do("restart all"); err != nil {
-			return err
-		}
-		if err := r.Answered(soon, 1); err != nil {
-			return err
-		}
+		deaf(r, "cut", 1)
+		r.Do("append c1 x %d.", i)
+		r.Wait(lab.Millis(500))
+		r.Do("crash all")
+		deaf(r, "mend", 1)
+		r.Do("restart all")
+		r.Answered(soon, 1)
 	}
-	return once(r, 4)
+	once(r, 4)
 }
 
 // inSnapshots repeats a request whose entry has already been applied and compacted.
-func inSnapshots(r *lab.Run) error {
-	if err := r.Ask(1, soon, "append", "x 0."); err != nil {
-		return err
-	}
-	if err := deaf(r, "cut", 1); err != nil {
-		return err
-	}
-	if err := r.Do("append c1 x 1."); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(300)); err != nil {
-		return err
-	}
+func inSnapshots(r *lab.T) {
+	r.Ask(1, soon, "append", "x 0.")
+	deaf(r, "cut", 1)
+	r.Do("append c1 x 1.")
+	r.Wait(lab.Millis(300))
 	for i := range 40 {
-		if err := r.Ask(2, soon, "put", fmt.Sprintf("y another-value-%d", i)); err != nil {
-			return err
-		}
+		r.Ask(2, soon, "put", fmt.Sprintf("y another-value-%d", i))
 	}
-	if err := r.DoAll("crash all", "restart all"); err != nil {
-		return err
-	}
+	r.DoAll("crash all", "restart all")
 	if first := r.Server(1).Raft.FirstIndex(); first < 10 {
-		return r.Wrong("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
+		r.Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
 	}
-	if err := deaf(r, "mend", 1); err != nil {
-		return err
-	}
-	if err := r.Answered(soon, 1); err != nil {
-		return err
-	}
-	return once(r, 2)
+	deaf(r, "mend", 1)
+	r.Answered(soon, 1)
+	once(r, 2)
 }
 
-func churn(r *lab.Run) error {
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
+func churn(r *lab.T) {
+	r.Do("load append 2")
 	for round := range 8 {
-		if err := r.Wait(lab.Millis(150 + r.Draw(250, uint64(round)))); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(150 + r.Draw(250, uint64(round))))
 		id := raft.ID(r.Draw(5, uint64(round), 1) + 1)
 		line := "isolate " + id.String()
 		switch {
@@ -245,12 +178,8 @@ func churn(r *lab.Run) error {
 		case round%3 == 2:
 			line = "heal"
 		}
-		if err := r.Do("%s", line); err != nil {
-			return err
-		}
+		r.Do("%s", line)
 	}
-	if err := r.Settle(2 * soon); err != nil {
-		return err
-	}
-	return r.Alike(soon)
+	r.Settle(2 * soon)
+	r.Alike(soon)
 }

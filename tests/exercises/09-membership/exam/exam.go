@@ -22,37 +22,37 @@ func Exercise() lab.Exercise {
 			{
 				Name: "learner", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.1",
 				What: "a new server receives the log, but has no vote yet",
-				Play: learner,
+				Play: lab.Steps(learner),
 			},
 			{
 				Name: "promote", Points: 5, Config: size(3, 1), Section: "dissertation 4.1",
 				What: "a learner that has caught up becomes a voter, and counts",
-				Play: promote,
+				Play: lab.Steps(promote),
 			},
 			{
 				Name: "remove", Points: 4, Config: size(3, 1), Section: "dissertation 4.1",
 				What: "a server that was removed does not count any more",
-				Play: remove,
+				Play: lab.Steps(remove),
 			},
 			{
 				Name: "remove-leader", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.2",
 				What: "a removed leader steps down when its removal is committed",
-				Play: removeLeader,
+				Play: lab.Steps(removeLeader),
 			},
 			{
 				Name: "one-at-a-time", Points: 4, Config: size(4, 2), Section: "dissertation 4.1", Seeds: 4,
 				What: "a change waits until the previous change and an entry of the leader's term are committed",
-				Play: oneAtATime,
+				Play: lab.Steps(oneAtATime),
 			},
 			{
 				Name: "remembers", Points: 4, Config: compacting, Section: "dissertation 4.1",
 				What: "a server recovers the configuration after a crash, from its log or its snapshot",
-				Play: remembers,
+				Play: lab.Steps(remembers),
 			},
 			{
 				Name: "churn", Points: 5, Config: churning, Seeds: 4,
 				What: "servers come and go under load, with crashes and partitions",
-				Play: churn,
+				Play: lab.Steps(churn),
 			},
 			lab.Sound(1, size(3, 2), "add s4", "load append 1", "promote s4", "remove s1"),
 		},
@@ -76,9 +76,10 @@ func churning(c *script.Config) {
 }
 
 // config waits until the leader has committed the given configuration.
-func config(r *lab.Run, voters, learners []raft.ID) error {
+func config(r *lab.T, voters, learners []raft.ID) {
 	want := raft.Config{Voters: voters, Learners: learners}
-	err := r.Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
+	r = r.Hint("Does ChangeMembership get its Answers, and does Inspect say Config and ConfigIndex?")
+	r.Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
 		l := r.Leader()
 		if l == raft.None {
 			return "nobody leads"
@@ -91,46 +92,30 @@ func config(r *lab.Run, voters, learners []raft.ID) error {
 		}
 		return ""
 	})
-	return lab.Hint(err, "Does ChangeMembership get its Answers, and does Inspect say Config and ConfigIndex?")
 }
 
 func ids(list ...raft.ID) []raft.ID { return list }
 
-func learner(r *lab.Run) error {
-	if err := r.Appends(soon, 0, 5); err != nil {
-		return err
-	}
-	if err := r.Do("add s4"); err != nil {
-		return err
-	}
-	if err := config(r, ids(1, 2, 3), ids(4)); err != nil {
-		return err
-	}
-	if err := r.Everywhere(soon, "x", "0.1.2.3.4.", 4); err != nil {
-		return fmt.Errorf("when s4 has joined: %w", err)
-	}
+func learner(r *lab.T) {
+	r.Appends(soon, 0, 5)
+	r.Do("add s4")
+	config(r, ids(1, 2, 3), ids(4))
+	r.Prefix("when s4 has joined: ").Everywhere(soon, "x", "0.1.2.3.4.", 4)
 	// Two of three voters have crashed. If the learner counted, two of four servers would still
 	// run.
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+	leader := r.Elected(soon)
 	var out []raft.ID
 	for _, id := range ids(1, 2, 3) {
 		if id != leader {
 			out = append(out, id)
 		}
 	}
-	if err := r.Do("isolate %s", lab.Names(out...)); err != nil {
-		return err
-	}
-	if err := r.Do("append c1 x no."); err != nil {
-		return err
-	}
+	r.Do("isolate %s", lab.Names(out...))
+	r.Do("append c1 x no.")
 	before := r.Server(leader).Raft.Commit
 	// If the learner has no timer, that is fine too.
 	_, _ = r.Session.Do("timeout s4")
-	return r.Always(700*time.Millisecond, func() error {
+	r.Always(700*time.Millisecond, func() error {
 		if now := r.Server(leader).Raft.Commit; now > before {
 			return fmt.Errorf("%v has committed index %d, but it reaches no other voter: a learner does not count", leader, now)
 		}
@@ -141,66 +126,34 @@ func learner(r *lab.Run) error {
 	})
 }
 
-func promote(r *lab.Run) error {
-	if err := r.Appends(soon, 0, 3); err != nil {
-		return err
-	}
-	if err := r.DoAll("add s4", "add s5"); err != nil {
-		return err
-	}
-	if err := config(r, ids(1, 2, 3), ids(4, 5)); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(300)); err != nil { // until the learners have caught up
-		return err
-	}
-	if err := r.DoAll("promote s4", "promote s5"); err != nil {
-		return err
-	}
-	if err := config(r, ids(1, 2, 3, 4, 5), nil); err != nil {
-		return err
-	}
+func promote(r *lab.T) {
+	r.Appends(soon, 0, 3)
+	r.DoAll("add s4", "add s5")
+	config(r, ids(1, 2, 3), ids(4, 5))
+	r.Wait(lab.Millis(300)) // until the learners have caught up
+	r.DoAll("promote s4", "promote s5")
+	config(r, ids(1, 2, 3, 4, 5), nil)
 	// With five voters, two may crash.
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+	leader := r.Elected(soon)
 	other := leader%3 + 1
-	if err := r.Do("crash %v %v", leader, other); err != nil {
-		return err
-	}
-	if err := r.Ask(1, 2*soon, "append", "x more"); err != nil {
-		return fmt.Errorf("with %v and %v of five down: %w", leader, other, err)
-	}
-	return r.Everywhere(soon, "x", "0.1.2.more", 4, 5)
+	r.Do("crash %v %v", leader, other)
+	r.Prefix("with %v and %v of five down: ", leader, other).Ask(1, 2*soon, "append", "x more")
+	r.Everywhere(soon, "x", "0.1.2.more", 4, 5)
 }
 
-func remove(r *lab.Run) error {
-	if err := r.Appends(soon, 0, 3); err != nil {
-		return err
-	}
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func remove(r *lab.T) {
+	r.Appends(soon, 0, 3)
+	leader := r.Elected(soon)
 	others := r.Others(leader)
-	if err := r.Do("remove %v", others[0]); err != nil {
-		return err
-	}
+	r.Do("remove %v", others[0])
 	left := ids(leader, others[1])
 	slices.Sort(left)
-	if err := config(r, left, nil); err != nil {
-		return err
-	}
+	config(r, left, nil)
 	// With two voters, both are needed. The third server does not count.
-	if err := r.Do("crash %v", others[1]); err != nil {
-		return err
-	}
+	r.Do("crash %v", others[1])
 	before := r.Server(leader).Raft.Commit
-	if err := r.Do("append c1 x no."); err != nil {
-		return err
-	}
-	return r.Always(700*time.Millisecond, func() error {
+	r.Do("append c1 x no.")
+	r.Always(700*time.Millisecond, func() error {
 		if l := r.Leader(); l != raft.None && r.Server(l).Raft.Commit > before {
 			return fmt.Errorf("%v has committed index %d, but of the two voters %v one is down", l, r.Server(l).Raft.Commit, left)
 		}
@@ -208,220 +161,133 @@ func remove(r *lab.Run) error {
 	})
 }
 
-func removeLeader(r *lab.Run) error {
-	if err := r.Appends(soon, 0, 3); err != nil {
-		return err
-	}
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func removeLeader(r *lab.T) {
+	r.Appends(soon, 0, 3)
+	leader := r.Elected(soon)
 	left := r.Others(leader)
-	if err := r.Do("remove %v", leader); err != nil {
-		return err
-	}
-	if err := r.Until(2*soon, fmt.Sprintf("one of %s should lead without %v, which was removed", lab.Names(left...), leader), func() bool {
+	r.Do("remove %v", leader)
+	r.Until(2*soon, fmt.Sprintf("one of %s should lead without %v, which was removed", lab.Names(left...), leader), func() bool {
 		l := r.Leader()
 		return slices.Contains(left, l) && slices.Equal(r.Server(l).Raft.Config.Voters, left)
-	}); err != nil {
-		return err
-	}
-	if err := r.Ask(1, 2*soon, "append", "x more"); err != nil {
-		return err
-	}
-	return removedButNeeded(r)
+	})
+	r.Ask(1, 2*soon, "append", "x more")
+	removedButNeeded(r)
 }
 
 // removedButNeeded removes the leader from a cluster of two. Its entry reaches no other server
 // before the leader restarts. The other server has a shorter log, so it cannot win an election.
-func removedButNeeded(r *lab.Run) error {
-	leader, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
+func removedButNeeded(r *lab.T) {
+	leader := r.Elected(soon)
 	left := slices.DeleteFunc(slices.Clone(r.Server(leader).Raft.Config.Voters), func(id raft.ID) bool { return id == leader })
 	before := r.Server(leader).Raft.Last()
-	if err := r.DoAll(fmt.Sprintf("cut %v -> %s", leader, lab.Names(left...)), fmt.Sprintf("remove %v", leader)); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(50)); err != nil { // for the disk write
-		return err
-	}
+	r.DoAll(fmt.Sprintf("cut %v -> %s", leader, lab.Names(left...)), fmt.Sprintf("remove %v", leader))
+	r.Wait(lab.Millis(50)) // for the disk write
 	if now := r.Server(leader).Raft.Last(); now <= before {
-		return r.Wrong("%v leads and was asked to leave, but its log ends at index %d as before", leader, now)
+		r.Fatalf("%v leads and was asked to leave, but its log ends at index %d as before", leader, now)
 	}
-	if err := r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader)); err != nil {
-		return err
-	}
-	if err := r.Ask(1, 2*soon, "append", "x end"); err != nil {
-		return lab.Hint(fmt.Errorf("%v has the entry that removes it, which is not committed, and %s has not: %w", leader, lab.Names(left...), err),
-			"Whose log is the more up to date here? Until that entry is committed, may the removed server start an election?")
-	}
-	return config(r, left, nil)
+	r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader))
+	r.Hint("Whose log is the more up to date here? Until that entry is committed, may the removed server start an election?").
+		Prefix("%v has the entry that removes it, which is not committed, and %s has not: ", leader, lab.Names(left...)).
+		Ask(1, 2*soon, "append", "x end")
+	config(r, left, nil)
 }
 
 // oneAtATime requests several changes at once, and disconnects the leader during the changes.
-func oneAtATime(r *lab.Run) error {
-	if err := r.Appends(soon, 0, 3); err != nil {
-		return err
-	}
+func oneAtATime(r *lab.T) {
+	r.Appends(soon, 0, 3)
 	for round := range 3 {
-		leader, err := r.Elected(soon)
-		if err != nil {
-			return err
-		}
+		leader := r.Elected(soon)
 		others := r.Others(leader)
 		out := others[r.Draw(len(others), uint64(round))]
 		lines := []string{fmt.Sprintf("isolate %v", leader), fmt.Sprintf("remove %v", out)}
 		if round == 1 {
 			lines = []string{fmt.Sprintf("remove %v", out), fmt.Sprintf("isolate %v", leader)}
 		}
-		for _, line := range lines {
-			if err := r.Do("%s", line); err != nil {
-				return err
-			}
-		}
-		if err := r.Wait(lab.Millis(400 + r.Draw(400, uint64(round), 1))); err != nil {
-			return err
-		}
-		if err := r.Do("heal"); err != nil {
-			return err
-		}
-		if err := r.Until(2*soon, fmt.Sprintf("somebody should lead the cluster without %v, and that configuration be committed", out), func() bool {
+		r.DoAll(lines...)
+		r.Wait(lab.Millis(400 + r.Draw(400, uint64(round), 1)))
+		r.Do("heal")
+		r.Until(2*soon, fmt.Sprintf("somebody should lead the cluster without %v, and that configuration be committed", out), func() bool {
 			l := r.Leader()
 			if l == raft.None {
 				return false
 			}
 			s := &r.Server(l).Raft
 			return len(s.Config.Voters) > 0 && !slices.Contains(s.Config.Voters, out) && s.ConfigIndex <= s.Commit
-		}); err != nil {
-			return err
-		}
-		if err := r.DoAll(fmt.Sprintf("add %v", out), fmt.Sprintf("promote %v", out)); err != nil {
-			return err
-		}
-		if err := config(r, ids(1, 2, 3, 4), nil); err != nil {
-			return fmt.Errorf("round %d: %w", round+1, err)
-		}
+		})
+		r.DoAll(fmt.Sprintf("add %v", out), fmt.Sprintf("promote %v", out))
+		config(r.Prefix("round %d: ", round+1), ids(1, 2, 3, 4), nil)
 	}
-	if err := r.Ask(1, soon, "append", "x end"); err != nil {
-		return err
-	}
-	return tooEarly(r)
+	r.Ask(1, soon, "append", "x end")
+	tooEarly(r)
 }
 
 // tooEarly requests changes that a leader must refuse for the moment: before it has committed an
 // entry of its term, and while another change is uncommitted.
-func tooEarly(r *lab.Run) error {
-	before, err := r.Elected(soon)
-	if err != nil {
-		return err
-	}
-	if err := r.Do("isolate %v", before); err != nil {
-		return err
-	}
-	if _, err := r.Another(2*soon, before); err != nil {
-		return err
-	}
+func tooEarly(r *lab.T) {
+	before := r.Elected(soon)
+	r.Do("isolate %v", before)
+	r.Another(2*soon, before)
 	leader := r.Leader()
 	s := &r.Server(leader).Raft
 	if e := s.Entry(s.Commit); e == nil || e.Term < s.Term {
 		index := s.ConfigIndex
-		if err := r.Do("isolate %v", leader); err != nil {
-			return err
-		}
-		if err := r.Do("remove %v", before); err != nil {
-			return err
-		}
-		if err := r.Wait(lab.Millis(40)); err != nil {
-			return err
-		}
+		r.Do("isolate %v", leader)
+		r.Do("remove %v", before)
+		r.Wait(lab.Millis(40))
 		if s = &r.Server(leader).Raft; s.Role == raft.Leader && s.ConfigIndex != index {
-			return r.Wrong("%v has committed nothing in its term %d yet, but changes the membership already: it should wait, since a change by an earlier leader may not be committed", leader, s.Term)
+			r.Fatalf("%v has committed nothing in its term %d yet, but changes the membership already: it should wait, since a change by an earlier leader may not be committed", leader, s.Term)
 		}
 	}
-	if err := r.Do("heal"); err != nil {
-		return err
-	}
-	if err := r.Wait(lab.Millis(300)); err != nil {
-		return err
-	}
-	if leader, err = r.Elected(2 * soon); err != nil {
-		return err
-	}
+	r.Do("heal")
+	r.Wait(lab.Millis(300))
+	leader = r.Elected(2 * soon)
 	voters := r.Server(leader).Raft.Config.Voters
-	if err := r.Do("isolate %v", leader); err != nil {
-		return err
-	}
+	r.Do("isolate %v", leader)
 	for _, id := range voters {
 		if id != leader {
-			if err := r.Do("remove %v", id); err != nil {
-				return err
-			}
+			r.Do("remove %v", id)
 		}
 	}
-	if err := r.Wait(lab.Millis(100)); err != nil {
-		return err
-	}
+	r.Wait(lab.Millis(100))
 	if now := r.Server(leader).Raft.Config.Voters; len(now) < len(voters)-1 {
-		return r.Wrong("%v, which reaches nobody, has the voters %v where there were %v: it should make one change at a time, and the next when that is committed", leader, now, voters)
+		r.Fatalf("%v, which reaches nobody, has the voters %v where there were %v: it should make one change at a time, and the next when that is committed", leader, now, voters)
 	}
-	return nil
 }
 
-func remembers(r *lab.Run) error {
-	if err := r.Appends(soon, 0, 3); err != nil {
-		return err
-	}
-	if err := r.DoAll("add s4", "promote s4"); err != nil {
-		return err
-	}
+func remembers(r *lab.T) {
+	r.Appends(soon, 0, 3)
+	r.DoAll("add s4", "promote s4")
 	want := ids(1, 2, 3, 4)
 	for round := range 2 {
-		if err := config(r, want, nil); err != nil {
-			return err
-		}
+		config(r, want, nil)
 		if round == 1 { // the entry with the configuration is compacted by now
 			for i := range 30 {
-				if err := r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i)); err != nil {
-					return err
-				}
+				r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i))
 			}
 			if s := r.Server(r.Leader()); s.Raft.FirstIndex() < 8 {
-				return r.Wrong("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
+				r.Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
 			}
 		}
-		if err := r.DoAll("crash all", "restart all"); err != nil {
-			return err
-		}
+		r.DoAll("crash all", "restart all")
 		for _, id := range want {
 			if c := r.Server(id).Raft.Config; !slices.Equal(c.Voters, want) {
-				return r.Wrong("%v has the voters %v after a crash, but had %v before: the latest configuration of log and snapshot is in force", id, c.Voters, want)
+				r.Fatalf("%v has the voters %v after a crash, but had %v before: the latest configuration of log and snapshot is in force", id, c.Voters, want)
 			}
 		}
 	}
-	return r.Ask(1, soon, "append", "x end")
+	r.Ask(1, soon, "append", "x end")
 }
 
-func churn(r *lab.Run) error {
-	if err := r.Do("load append 2"); err != nil {
-		return err
-	}
+func churn(r *lab.T) {
+	r.Do("load append 2")
 	steps := []string{
 		"add s4", "promote s4", "isolate leader", "heal", "add s5", "promote s5", "crash leader", "restart all",
 		"remove s1", "isolate s2", "heal", "remove leader", "crash s3", "restart all",
 	}
 	for i, line := range steps {
-		if err := r.Wait(lab.Millis(150 + r.Draw(300, uint64(i)))); err != nil {
-			return err
-		}
+		r.Wait(lab.Millis(150 + r.Draw(300, uint64(i))))
 		// Skip the action if its server has already left or if there is no leader.
-		if _, err := r.Session.Do(line); err != nil {
-			continue
-		}
+		_, _ = r.Session.Do(line)
 	}
-	if err := r.Settle(3 * soon); err != nil {
-		return err
-	}
-	return nil
+	r.Settle(3 * soon)
 }

@@ -1,0 +1,117 @@
+package lab
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/internal/driver"
+)
+
+// T is a [Run] whose steps end the test at their first error, so that a test reads as a scenario:
+//
+//	leader := r.Elected(time.Second)
+//	r.Do("isolate %v", leader)
+//	r.Hint("Does a follower set its timer?").Another(time.Second, leader)
+type T struct {
+	*Run
+	explain func(error) error
+}
+
+// Steps returns the [Test.Play] of a scenario.
+func Steps(scenario func(*T)) func(*Run) error {
+	return func(r *Run) error {
+		return driver.Catch(func() { scenario(&T{r, func(err error) error { return err }}) })
+	}
+}
+
+// Explain returns a T for the same run. If one of its steps fails, f rewrites the error.
+func (t *T) Explain(f func(error) error) *T {
+	return &T{t.Run, func(err error) error { return t.explain(f(err)) }}
+}
+
+// Prefix returns a T whose errors begin with a text, such as "round 2: ".
+func (t *T) Prefix(format string, args ...any) *T {
+	return t.Explain(func(err error) error { return fmt.Errorf("%s%w", fmt.Sprintf(format, args...), err) })
+}
+
+// Hint returns a T whose errors end with advice, as by [Hint].
+func (t *T) Hint(format string, args ...any) *T {
+	return t.Explain(func(err error) error { return Hint(err, format, args...) })
+}
+
+func (t *T) must(err error) {
+	if err != nil {
+		driver.Must(t.explain(err))
+	}
+}
+
+func (t *T) mustID(id raft.ID, err error) raft.ID {
+	t.must(err)
+	return id
+}
+
+// Fatalf ends the test with a fault at the present time.
+func (t *T) Fatalf(format string, args ...any) { t.must(t.Wrong(format, args...)) }
+
+// Do performs an action line. See [Run.Do].
+func (t *T) Do(format string, args ...any) { t.must(t.Run.Do(format, args...)) }
+
+// DoAll performs several action lines. See [Run.DoAll].
+func (t *T) DoAll(lines ...string) { t.must(t.Run.DoAll(lines...)) }
+
+// Timeout fires election timers. See [Run.Timeout].
+func (t *T) Timeout(ids ...raft.ID) { t.must(t.Run.Timeout(ids...)) }
+
+// Wait lets time pass. See [Run.Wait].
+func (t *T) Wait(d time.Duration) { t.must(t.Run.Wait(d)) }
+
+// Until waits for a condition. See [Run.Until].
+func (t *T) Until(d time.Duration, what string, ok func() bool) { t.must(t.Run.Until(d, what, ok)) }
+
+// Wants waits for a condition that describes the actual state. See [Run.Wants].
+func (t *T) Wants(d time.Duration, what string, instead func() string) {
+	t.must(t.Run.Wants(d, what, instead))
+}
+
+// Always checks a condition for some time. See [Run.Always].
+func (t *T) Always(d time.Duration, ok func() error) { t.must(t.Run.Always(d, ok)) }
+
+// Elected waits for a leader with a majority. See [Run.Elected].
+func (t *T) Elected(within time.Duration) raft.ID { return t.mustID(t.Run.Elected(within)) }
+
+// Another waits for a new leader. See [Run.Another].
+func (t *T) Another(within time.Duration, before raft.ID) raft.ID {
+	return t.mustID(t.Run.Another(within, before))
+}
+
+// Ask performs an operation. See [Run.Ask].
+func (t *T) Ask(c kv.ClientID, within time.Duration, verb, rest string) {
+	t.must(t.Run.Ask(c, within, verb, rest))
+}
+
+// Appends appends numbers to x. See [Run.Appends].
+func (t *T) Appends(within time.Duration, from, n int) { t.must(t.Run.Appends(within, from, n)) }
+
+// Answered waits for the replies to clients. See [Run.Answered].
+func (t *T) Answered(within time.Duration, clients ...kv.ClientID) {
+	t.must(t.Run.Answered(within, clients...))
+}
+
+// Everywhere waits until servers have a value. See [Run.Everywhere].
+func (t *T) Everywhere(within time.Duration, key, value string, servers ...raft.ID) {
+	t.must(t.Run.Everywhere(within, key, value, servers...))
+}
+
+// Alike waits until all servers have the same state. See [Run.Alike].
+func (t *T) Alike(within time.Duration) { t.must(t.Run.Alike(within)) }
+
+// Settle ends all faults. See [Run.Settle].
+func (t *T) Settle(within time.Duration) { t.must(t.Run.Settle(within)) }
+
+// OlderTerm tests the commit of entries of earlier terms. See [Run.OlderTerm].
+func (t *T) OlderTerm(client kv.ClientID) { t.must(t.Run.OlderTerm(client)) }
+
+// LeadAgain tests a second leadership of one server. See [Run.LeadAgain].
+func (t *T) LeadAgain(late bool) { t.must(t.Run.LeadAgain(late)) }
