@@ -27,7 +27,7 @@ const (
 	NotLost      Loss = iota
 	LostRandomly      // by Network.Loss
 	LostCut           // the link was cut
-	LostDropped       // by a call of Drop
+	LostDropped       // by a call of Drop or DropOnTheWay
 	LostDown          // the receiver was down
 )
 
@@ -76,7 +76,7 @@ func (s *Sim) Cut(from, to NodeID, cut bool) {
 	s.cuts = slices.Insert(s.cuts, i, c)
 	for j := range s.queue.slab {
 		if it := &s.queue.slab[j]; it.live && it.kind == Delivery && it.peer == from && it.node == to && !s.playback {
-			s.lose(uint32(j), LostCut)
+			s.lose(uint32(j), LostCut, s.now)
 		}
 	}
 }
@@ -218,13 +218,13 @@ func (s *Sim) travel(lat Range, fate uint64) time.Duration {
 	return d
 }
 
-// lose drops a message in flight immediately.
-func (s *Sim) lose(i uint32, why Loss) {
+// lose drops a message in flight at a time.
+func (s *Sim) lose(i uint32, why Loss, at Time) {
 	it := s.queue.slab[i]
 	// The old reference stays in the queue and leads to a dead item.
 	s.queue.slab[i].live = false
 	s.queue.slab[i].payload = nil
-	it.kind, it.why, it.at = Lost, why, s.now
+	it.kind, it.why, it.at = Lost, why, at
 	s.queue.push(it)
 }
 
@@ -232,11 +232,23 @@ func (s *Sim) lose(i uint32, why Loss) {
 func (s *Sim) Drop(number EventID) bool {
 	for i := range s.queue.slab {
 		if it := &s.queue.slab[i]; it.live && it.kind == Delivery && it.number == number {
-			s.lose(uint32(i), LostDropped)
+			s.lose(uint32(i), LostDropped, s.now)
 			return true
 		}
 	}
 	return false
+}
+
+// DropOnTheWay drops the messages in flight that carry a payload, which must be a pointer. Each is
+// lost after half of its remaining way. It returns false if there is none.
+func (s *Sim) DropOnTheWay(payload any) (found bool) {
+	for i := range s.queue.slab {
+		if it := &s.queue.slab[i]; it.live && it.kind == Delivery && it.payload == payload {
+			s.lose(uint32(i), LostDropped, s.now+max(it.due-s.now, 0)/2)
+			found = true
+		}
+	}
+	return found
 }
 
 // Flight is a message in flight.

@@ -38,8 +38,12 @@ func planFire(w *World, a script.Fire) (effect, error) {
 		for i := range w.clients[:a.N] {
 			if c := &w.clients[i]; c.failed == "" {
 				n++
-				w.fired++
-				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: strconv.FormatUint(w.fired, 10) + " "}, raft.None)
+				value := a.Token(i)
+				if value == "" {
+					w.fired++
+					value = strconv.FormatUint(w.fired, 10) + " "
+				}
+				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: value}, raft.None)
 			}
 		}
 		if n == 1 {

@@ -77,7 +77,7 @@ func TestThreeGrowToFiveByJointConsensus(t *testing.T) {
 	pass(s, 3000)
 	belongs(t, s, "s1 s2 s3 s4 s5")
 	text, _ := told(s, 0)
-	if !strings.Contains(text, "servers of the old configuration and") {
+	if !strings.Contains(text, "majorities of the old voters (") {
 		t.Errorf("nothing was committed by two majorities:\n%s", text)
 	}
 }

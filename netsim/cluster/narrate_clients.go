@@ -103,6 +103,25 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: C%d's request (number %d) took effect before", p.Index, p.Client, p.Seq)
 }
 
+// noteFromSession narrates a repeated request that gets its reply from the session table.
+func (n *narrator) noteFromSession(s *server, r *kv.Reply) {
+	defer n.about(n.next(), r.Client, r.Seq, 0)
+	who, when := name(s.id), "before"
+	if s.status.Role != raft.Leader {
+		who += ", a " + s.status.Role.String() + ","
+	}
+	if r.Index != 0 {
+		when = "in entry " + digits(r.Index)
+	}
+	n.add(NoteDuplicate, s.id, 0, "%s answers C%d from its session table: request number %d took effect %s, and gets no new entry", who, r.Client, r.Seq, when)
+}
+
+// noteLostReply narrates the loss of a result that a client waits for.
+func (n *narrator) noteLostReply(from raft.ID, r *kv.Reply, op kv.Op) {
+	defer n.about(n.next(), r.Client, r.Seq, 0)
+	n.add(NoteClient, from, 0, "%s's reply to C%d is lost: C%[2]d still waits for %s (number %d)", name(from), r.Client, opText(op), r.Seq)
+}
+
 func (n *narrator) noteDone(c *client, r *kv.Result) {
 	defer n.about(n.next(), c.id, r.Seq, 0)
 	if r.Expired {

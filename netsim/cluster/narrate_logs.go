@@ -2,67 +2,9 @@ package cluster
 
 import (
 	"fmt"
-	"slices"
 
-	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
-
-// noteCommit narrates a leader's commit. role and commit are those before the step.
-func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
-	if st := &s.status; st.Role == raft.Leader && role == raft.Leader && st.Commit > commit {
-		n.say(NoteCommit, s.id, st.Term, name(s.id)+" commits "+span(commit+1, st.Commit)+n.stored(s, commit+1))
-	}
-}
-
-// stored returns a clause about the replicas of newly committed entries, or "" if durability is
-// not judged.
-func (n *narrator) stored(s *server, from raft.Index) string {
-	if n.w.code.Judged != nil && !slices.Contains(n.w.code.Judged, check.AckDurable) {
-		return ""
-	}
-	if _, late := s.raft.(raft.ConfigOnApply); late && s.status.ConfigIndex > n.was.applied {
-		return " under the previous configuration"
-	}
-	i := s.status.Commit
-	return ": " + isOrAre(from, i) + " stored on " + n.storing(&s.status.Config, i, n.termAt(s, i))
-}
-
-// termAt is the term of the entry at an index of a server's log, 0 if there is none.
-func (n *narrator) termAt(s *server, i raft.Index) raft.Term {
-	if term := n.w.judge.TermAt(s.id, i); term != 0 {
-		return term
-	}
-	if e := s.logged().Entry(i); e != nil { // it has not asked to save the entry
-		return e.Term
-	}
-	return 0
-}
-
-// storing describes how many voters have an entry on their disks.
-func (n *narrator) storing(c *raft.Config, i raft.Index, term raft.Term) string {
-	on := func(ids []raft.ID) (count int) {
-		for _, id := range ids {
-			if id < 1 || int(id) > len(n.w.servers) {
-				continue // a foreign machine may name any ID
-			}
-			d := &n.w.servers[id-1].disk
-			if held := d.entry(i); term != 0 && (held != nil && held.Term == term || d.base() >= i) {
-				count++
-			}
-		}
-		return count
-	}
-	switch {
-	case len(c.Voters) == 0:
-		all := n.w.serverIDs()
-		return fmt.Sprintf("%d of %d servers", on(all), len(all))
-	case len(c.Outgoing) > 0:
-		return fmt.Sprintf("%d of %d servers of the old configuration and %d of %d of the new",
-			on(c.Outgoing), len(c.Outgoing), on(c.Voters), len(c.Voters))
-	}
-	return digits(on(c.Voters)) + " of " + digits(len(c.Voters)) + " servers"
-}
 
 // noteSave narrates a save that removes entries.
 func (n *narrator) noteSave(s *server, sv *raft.Save) {
@@ -99,7 +41,7 @@ func (n *narrator) noteRefusal(s *server, from raft.ID, m raft.Message) {
 	}
 	if now := nextFor(s, from); now != 0 && now < n.was.next {
 		n.add(NoteConflict, s.id, r.Term, "%s refuses an append of %s: %s; %s goes back to %d",
-			name(from), name(s.id), refusal(r, n.termAt(s, r.Index)), name(s.id), now)
+			name(from), name(s.id), refusal(r, n.w.termAt(s, r.Index)), name(s.id), now)
 	}
 }
 

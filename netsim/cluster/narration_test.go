@@ -49,10 +49,10 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 	hear(500, "S4 has not heard from a leader for 166 ms and starts a pre-vote for term 1", " would vote for S4 in term 1",
 		"S4 wins its pre-vote and asks for votes in term 1",
 		"S4 receives the vote of S", "S4 wins term 1 with its own vote and those of S", " and S",
-		"S4 commits entry 1: it is stored on ")
+		"S4 commits entry 1: it is from S4's own term, and a majority (")
 	do(t, s, "append c1 x a")
 	hear(700, "C1 begins: append x a", "C1 asks S1: append x a (number 1)", "S1 is not the leader and sends C1 to S4",
-		"C1 tries again, at S4: append x a (number 1, try 2)", "S4 commits entry 2: it is stored on 5 of 5 servers",
+		"C1 tries again, at S4: append x a (number 1, try 2)", "S4 commits entry 2: it is from S4's own term, and a majority (S1, S2 and S4) has acknowledged it",
 		"C1 is done: append x a, after 2 tries")
 	do(t, s, "isolate leader", "append c1 x lost", "append c2 y b")
 	hear(2000, "S4 is isolated", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",
@@ -144,8 +144,8 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 	}
 }
 
-// The narration omits "stored on 0 of 5 servers" for machines that need no persistence yet.
-func TestNobodyIsToldWhatDisksHoldThatDoNotCount(t *testing.T) {
+// The narration gives no reason for a commit for machines that need no persistence yet.
+func TestCommitsHaveNoReasonIfDurabilityIsNotJudged(t *testing.T) {
 	for _, judged := range [][]check.Property{nil, {check.ElectionSafety, check.LogMatching}} {
 		code := ours()
 		code.Judged = judged
@@ -155,7 +155,7 @@ func TestNobodyIsToldWhatDisksHoldThatDoNotCount(t *testing.T) {
 		}
 		pass(s, 1000)
 		text, _ := told(s, 0)
-		if !strings.Contains(text, " commits entry 1") || strings.Contains(text, "stored on") != (judged == nil) {
+		if !strings.Contains(text, " commits entry 1") || strings.Contains(text, "acknowledged") != (judged == nil) {
 			t.Errorf("judged by %v, it is told:\n%s", judged, text)
 		}
 	}

@@ -32,7 +32,8 @@ type before struct {
 	applied        raft.Index
 	preVoting      bool
 	votes          []raft.ID
-	next           raft.Index // a leader's next index for the sender of the current message
+	joint          raft.Config // the configuration, if it has Outgoing
+	next           raft.Index  // a leader's next index for the sender of the current message
 }
 
 // clone returns a narrator with the same notes for another world.
@@ -84,6 +85,9 @@ func (n *narrator) remember(st *raft.Status) {
 	was.applied = st.Applied
 	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
 	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
+	if was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...); len(was.joint.Outgoing) > 0 {
+		was.joint.Voters = append(was.joint.Voters[:0], st.Config.Voters...)
+	}
 }
 
 // noteStatus narrates the differences between a server's status and the remembered one.

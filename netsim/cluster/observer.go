@@ -22,6 +22,7 @@ type observer struct {
 	stats       Stats
 	trace       records
 	completed   []Completion
+	lostReply   LostReply
 
 	// Data for views. lost and overwritten need Options.Narrate.
 	lost        []netsim.Flight                // recently lost messages, oldest first
@@ -133,6 +134,9 @@ func (o *observer) judged() {
 // messageLost reports a message that was lost in flight.
 func (o *observer) messageLost(ev *netsim.Event) {
 	o.stats.Lost++
+	if r, ok := ev.Payload.(*kv.Reply); ok {
+		o.replyLost(ev, r)
+	}
 	if o.narrator == nil {
 		return
 	}
@@ -287,12 +291,44 @@ func (o *observer) sessionDecided(s *server, p *kv.Performed) {
 	}
 	if p.Duplicate {
 		o.stats.DuplicatesSuppressed++
-		if o.w.knows(p.Client) {
-			o.duplicate[p.Client-1] = p.Seq
-		}
+		o.recognized(s, p.Client, p.Seq, p.Index)
 	}
 	if o.narrator != nil {
 		o.narrator.notePerformed(s, p)
+	}
+}
+
+// answeredFromSession reports that a server answers a repeated request from its session table.
+func (o *observer) answeredFromSession(s *server, r *kv.Reply) {
+	o.stats.AnsweredFromSession++
+	o.recognized(s, r.Client, r.Seq, 0)
+	if o.narrator != nil {
+		o.narrator.noteFromSession(s, r)
+	}
+}
+
+// recognized records a duplicate of either kind. skipped is its log entry, or 0.
+func (o *observer) recognized(s *server, c kv.ClientID, seq uint64, skipped raft.Index) {
+	if !o.w.knows(c) {
+		return
+	}
+	o.duplicate[c-1] = seq
+	if l := &o.lostReply; l.Client == c && l.Seq == seq && l.Recognized == 0 {
+		l.Recognized, l.By, l.Skipped = o.w.event, s.id, skipped
+	}
+}
+
+// replyLost handles a lost reply if it has a result that its client waits for.
+func (o *observer) replyLost(ev *netsim.Event, r *kv.Reply) {
+	call, from := o.w.completedBy(r), raft.ID(ev.Peer)
+	if call == nil {
+		return
+	}
+	if ev.Why() == netsim.LostDropped && call.via == raft.None {
+		o.lostReply = LostReply{Event: o.w.event, From: from, Client: r.Client, Seq: r.Seq, Op: call.op}
+	}
+	if o.narrator != nil {
+		o.narrator.noteLostReply(from, r, call.op)
 	}
 }
 

@@ -485,8 +485,13 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 		} else if r.By != kv.ReadsByLog {
 			w.committedAt = w.sim.Now()
 			w.obs.served(s, r)
+		} else if r.Duplicate && ev == &w.evRequest {
+			w.obs.answeredFromSession(s, r)
 		}
 		w.sim.Send(s.node, clientNode(r.Client), r, digestReply(r), w.event)
+		if len(w.losing) > 0 {
+			w.loseReply(r)
+		}
 	}
 	if len(out.Proposals) > 0 {
 		w.proposals = append(w.proposals, out.Proposals...)

@@ -3,6 +3,7 @@ package cluster_test
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -37,6 +38,22 @@ var claims = []struct {
 		func(before, _ *cluster.View, n []int) bool {
 			s := &before.Servers[n[0]-1]
 			return s.Up && s.Raft.Role == raft.Leader && s.Raft.Term == raft.Term(n[1])
+		}},
+	{"a majority has acknowledged an entry of the leader's term", regexp.MustCompile(`^S(\d+) commits entry (\d+)(?:.*own term, and a majority \(S(\d), S(\d) and S(\d)\))`),
+		func(_, after *cluster.View, n []int) bool {
+			leader, i := &after.Servers[n[0]-1].Raft, raft.Index(n[1])
+			for _, p := range leader.Peers {
+				if p.ID != leader.ID && p.Match >= i != slices.Contains(n[2:], int(p.ID)) {
+					return false
+				}
+			}
+			return leader.Commit == i && leader.Entry(i).Term == leader.Term
+		}},
+	{"a session table has the request", regexp.MustCompile(`^S(\d+).* answers C(\d+) from its session table: request number (\d+) took effect in entry (\d+)`),
+		func(before, after *cluster.View, n []int) bool {
+			s := &after.Servers[n[0]-1].Raft
+			c, _ := kv.DecodeCommand(s.Entry(raft.Index(n[3])).Data)
+			return int(c.Client) == n[1] && int(c.Seq) == n[2] && int(s.Applied) >= n[3] && s.Last() == before.Servers[n[0]-1].Raft.Last()
 		}},
 	{"a client takes a refusal", regexp.MustCompile(`^S\d+ (?:is not the leader|lost track).* C(\d+)`),
 		func(before, after *cluster.View, n []int) bool {
@@ -132,6 +149,8 @@ func TestACandidateThatOnlyAdoptsATermStartsNoElection(t *testing.T) {
 func TestTheNarrationGivesNoRuleAsAReasonWhileItIsOff(t *testing.T) {
 	for _, c := range []struct{ rule, untrue, want string }{
 		{"compare-last-terms", "more up to date", "wins term"},
+		{"current-term-commit", "", "as leader of term"},
+		{"majority-to-commit", "", "It is on the disk"},
 		{"both-majorities", "decisions need a majority", "the old voters are"},
 		{"register-through-log", "registered it", "gave it the number"},
 		{"expire-through-log", "least recently used", "evicts session"},

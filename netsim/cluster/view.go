@@ -149,7 +149,10 @@ type CutView struct {
 type Stats struct {
 	Events, Messages, Lost, Elections uint64
 	Puts, Appends, Gets               uint64 // completed
-	Retries, DuplicatesSuppressed     uint64
+	Retries                           uint64
+	// DuplicatesSuppressed counts the log entries that the session table skipped at apply.
+	// AnsweredFromSession counts the repeated requests that it answered without a new entry.
+	DuplicatesSuppressed, AnsweredFromSession uint64
 	// Expired counts operations that were abandoned because their session ended. Busy counts
 	// requests that a leader refused because too much was uncommitted.
 	Expired, Busy uint64
@@ -192,7 +195,7 @@ const (
 	NoteStepDown           // a leader or candidate steps down
 	NoteCommit             // an index is committed
 	NoteClient             // an operation starts, is tried again, or is answered
-	NoteDuplicate          // the session table suppressed a duplicate
+	NoteDuplicate          // the session table skipped an entry or answered a retry
 	NoteViolation          // a checker fired
 	NoteConflict           // a follower refused an append or cut its log
 )

@@ -72,13 +72,6 @@ func span(first, last raft.Index) string {
 	return "entries " + digits(first) + "-" + digits(last)
 }
 
-func isOrAre(first, last raft.Index) string {
-	if first == last {
-		return "it is"
-	}
-	return "they are"
-}
-
 func aOr(n int, one, more string) string {
 	if n == 1 {
 		return one

@@ -72,6 +72,8 @@ type World struct {
 	spent       bool        // the run has reached its memory limit: see limit.go
 	weighAt     raft.Index  // commit index of the next check of that limit
 
+	losing []script.LoseReply // these actions wait for a reply; shared with clones
+
 	commentary commentary
 	newest     newestStore
 
@@ -287,6 +289,9 @@ func (w *World) AppendState(b []byte) []byte {
 				b = r.appendState(b)
 			}
 		}
+	}
+	for _, a := range w.losing {
+		b = fmt.Appendln(b, a)
 	}
 	return w.commentary.appendState(b)
 }

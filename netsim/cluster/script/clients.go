@@ -38,9 +38,9 @@ var clientVerbs = []VerbInfo{
 		standard: (*standardizer).get,
 	},
 	{
-		Name: "fire", Usage: "fire N [KEY]",
-		Help:     `Have N clients append to a key ("x" if none is given) at the same instant.`,
-		Examples: []string{"fire 5", "fire 5 y"},
+		Name: "fire", Usage: "fire N [KEY [from TOKEN]]",
+		Help:     `Have N clients append to a key ("x" if none is given) at the same instant: numbers, or successive tokens (A to Z, Aa, Ab).`,
+		Examples: []string{"fire 5", "fire 5 y", "fire 5 x from A"},
 		read:     (*parser).fire,
 		standard: (*standardizer).fire,
 	},
@@ -123,13 +123,39 @@ func (a Do) ends() []Endpoint {
 type Fire struct {
 	N   int
 	Key string
+	// From is the [Token] of the first client: "fire 3 x from D" appends D, E and F. Without it,
+	// the values are numbers that the run chooses.
+	From string
 }
+
+// Token returns the value of a client, counted from 0, or "" if From is empty.
+func (a Fire) Token(client int) string {
+	if a.From == "" {
+		return ""
+	}
+	return Token(tokenNumber(a.From) + client)
+}
+
+const wantToken = "`from` takes a capital letter and up to five small ones, like `fire 5 x from A`"
 
 // Verb returns the first word of the action's line.
 func (Fire) Verb() string { return "fire" }
 
 // String returns the action's line.
-func (a Fire) String() string { return "fire " + strconv.Itoa(a.N) + " " + word(a.Key) }
+func (a Fire) String() string {
+	line := "fire " + strconv.Itoa(a.N) + " " + word(a.Key)
+	if a.From != "" {
+		line += " from " + a.From
+	}
+	return line
+}
+
+func (a Fire) format() int {
+	if a.From != "" {
+		return 4
+	}
+	return 1
+}
 
 func (a Fire) check(run limits) *Error {
 	if a.N < 1 {
@@ -137,6 +163,9 @@ func (a Fire) check(run limits) *Error {
 	}
 	if a.N > run.clients {
 		return at(fmt.Sprint(a.N), 1, "%s", clientsExist(run))
+	}
+	if a.From != "" && tokenNumber(a.From) == 0 {
+		return at(a.From, 1, wantToken)
 	}
 	return nil
 }
@@ -155,13 +184,19 @@ func (a Fire) only(takesPart func(Endpoint) bool) Action {
 	return a
 }
 
-// fire reads "5 x".
+// fire reads "5 x" or "5 x from A".
 func (p *parser) fire() (action, *Error) {
 	f := Fire{Key: "x"}
 	var err *Error
 	if f.N, err = p.number(1, MaxClients); err == nil {
 		if t := p.next(); t.kind != tokEnd {
 			f.Key, err = p.key(t)
+		}
+	}
+	if _, ok := p.optional(tokWord, "from"); ok && err == nil {
+		t := p.next()
+		if f.From = t.text; tokenNumber(f.From) == 0 {
+			err = p.fail(t, wantToken)
 		}
 	}
 	return f, err

@@ -3,6 +3,7 @@ package script
 import (
 	"strconv"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 )
 
@@ -12,8 +13,13 @@ var messageVerbs = []VerbInfo{
 		Name: "drop", Usage: "drop MESSAGE [checksum N]",
 		Help:     "Lose a message that is in flight, by its number, which `--explain` and `--trace` show. With a checksum, as in a saved run, it loses no other message of that number.",
 		Examples: []string{"drop 1234"},
-		meant:    []string{"lose"},
 		read:     (*parser).drop,
+	},
+	{
+		Name: "lose", Usage: "lose reply [CLIENT]",
+		Help:     "Lose the next reply that would complete an operation, of any client or of one.",
+		Examples: []string{"lose reply", "lose reply c1"},
+		read:     (*parser).loseReply,
 	},
 	{
 		Name: "latency", Usage: "latency [FROM TO] RANGE",
@@ -90,6 +96,56 @@ func (p *parser) drop() (action, *Error) {
 		return nil, p.fail(t, "a checksum is the number that Save wrote, like `drop 1234 checksum 56789`")
 	}
 	return Drop{message, uint32(sum)}, nil
+}
+
+// LoseReply loses the next reply that would complete an operation: "lose reply", "lose reply c1".
+// The reply may be in flight already. Refusals and replies to a registration pass.
+type LoseReply struct {
+	Client kv.ClientID // 0 for any client
+}
+
+// Verb returns the first word of the action's line.
+func (LoseReply) Verb() string { return "lose" }
+
+// String returns the action's line.
+func (a LoseReply) String() string {
+	if a.Client == 0 {
+		return "lose reply"
+	}
+	return "lose reply " + a.Client.String()
+}
+
+func (LoseReply) format() int { return 4 }
+
+func (a LoseReply) check(run limits) *Error {
+	if a.Client == 0 {
+		return nil
+	}
+	return checkEndpoint(Endpoint{Client: a.Client}, 1, run)
+}
+
+func (a LoseReply) ends() []Endpoint {
+	if a.Client == 0 {
+		return nil
+	}
+	return []Endpoint{{Client: a.Client}}
+}
+
+// loseReply reads "reply" or "reply c1". It accepts the label of the button too.
+func (p *parser) loseReply() (action, *Error) {
+	p.optional(tokWord, "next")
+	if t := p.next(); t.lower() != "reply" {
+		return nil, p.fail(t, "`lose` takes the word `reply`, "+p.verb.like()+"; for other messages, use `drop 1234` or `loss 5%`")
+	}
+	t := p.next()
+	if t.kind == tokEnd {
+		return LoseReply{}, nil
+	}
+	e, err := p.endpoint(t, "a client")
+	if err == nil && e.Client == 0 {
+		err = p.fail(t, "the reply goes to a client, "+p.verb.like())
+	}
+	return LoseReply{e.Client}, err
 }
 
 // Latency sets the latency of every link: "latency 1ms..10ms", or of one link in both

@@ -147,7 +147,7 @@ func (g generator) action(verb string) Action {
 	case "fill":
 		return Fill{g.target()}
 	case "fire":
-		return Fire{g.number(1, MaxClients), g.text()}
+		return Fire{g.number(1, MaxClients), g.text(), Token(g.number(0, 1000))}
 	case "free":
 		return Free{g.target()}
 	case "heal":
@@ -161,6 +161,8 @@ func (g generator) action(verb string) Action {
 		return Latency{Range: g.interval(0), From: from, To: to}
 	case "load":
 		return Load{workloads[g.IntN(len(workloads))], g.number(0, MaxKeys)}
+	case "lose":
+		return LoseReply{kv.ClientID(g.IntN(2)) * g.client()}
 	case "loss":
 		return Loss{g.ratio()}
 	case "mend":

@@ -211,8 +211,11 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 		if e.lost {
 			l.explain("This contradicts the earlier commit.")
 		}
-		if last := s.Raft.Entry(s.Raft.Commit); last != nil && last.Term > e.term {
+		if last := s.Raft.Entry(s.Raft.Commit); last != nil && last.Index > e.index {
 			l.explain(fmt.Sprintf("%s commits entry %d of term %d, and with it all earlier entries.", upper(s.ID), last.Index, last.Term))
+		}
+		if why := t.s.CommitReason(s.ID); why != "" {
+			l.explain(fmt.Sprintf("Entry %d commits because %s.", s.Raft.Commit, why))
 		}
 		return
 	}

@@ -19,6 +19,7 @@ type operation struct {
 	since    netsim.Time    // of the invocation; negative if unknown
 	invoked  bool
 	answered bool
+	recalled uint64 // the run's Stats.AnsweredFromSession after the previous event
 }
 
 // outstanding returns the state of an operation for which a client waits.
@@ -43,6 +44,8 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 	if o.answered {
 		return
 	}
+	before := o.recalled
+	o.recalled = t.s.Stats().AnsweredFromSession
 	c := t.view.Client(o.client)
 	now, waits := outstanding(c, o.seq)
 	if waits && !o.invoked {
@@ -52,7 +55,9 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 	case *kv.Request:
 		if m.Client == o.client && m.Seq == o.seq {
 			o.invoked = true // a foreign client may not show its operations
-			if tries {
+			if o.recalled > before {
+				o.fromSession(t, r)
+			} else if tries {
 				o.request(t, r)
 			}
 		}
@@ -97,6 +102,16 @@ func (o *operation) request(t *Teller, r *netsim.Record) {
 		t.repeat(r, Asked, to, fmt.Sprintf("%s's request to %s %s", upper(o.client), upper(to), lost(r)))
 	} else if s := t.view.Server(to); s != nil && leads(s) {
 		t.repeat(r, Asked, to, fmt.Sprintf("%s asks %s, leader of term %d", upper(o.client), upper(to), s.Raft.Term))
+	}
+}
+
+// fromSession tells of a repeated request that a server answers from its session table.
+func (o *operation) fromSession(t *Teller, r *netsim.Record) {
+	to := raft.ID(r.Node)
+	l := t.tell(r, Asked, to, fmt.Sprintf("%s finds %s's number %d in its session table", upper(to), upper(o.client), o.seq))
+	l.explain("It sends the saved reply and adds no entry.")
+	if s := t.view.Server(to); s != nil && !leads(s) {
+		l.explain("It need not lead: each server builds the table from the entries that it applies.")
 	}
 }
 

@@ -74,7 +74,7 @@ func fault(r *netsim.Record) string {
 	switch a.Verb() {
 	case "heal":
 		return "the network heals"
-	case "partition", "isolate", "bridge", "cut", "mend", "pause", "resume", "fill", "free", "disk", "latency", "loss", "transfer":
+	case "partition", "isolate", "bridge", "cut", "mend", "pause", "resume", "fill", "free", "disk", "latency", "loss", "lose", "transfer":
 		return cluster.Describe(r)
 	}
 	return ""

@@ -59,7 +59,7 @@ func TestJSONIsExactlyOneObjectWithExactlyTheseFields(t *testing.T) {
 			}
 		}
 		fields(got, "seed servers clients virtual_seconds wall_seconds events messages elections ops committed verdict digest"+more)
-		fields(got["ops"].(map[string]any), "put append get retries duplicates_suppressed expired busy")
+		fields(got["ops"].(map[string]any), "put append get retries duplicates_suppressed answered_from_session expired busy")
 		fields(got["verdict"].(map[string]any), "safety exactly_once linearizable progress violations")
 		if _, ok := got["verdict"].(map[string]any)["violations"].([]any); !ok {
 			t.Errorf("%v: violations are no list", args)

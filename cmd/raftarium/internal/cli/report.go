@@ -65,6 +65,7 @@ type opsReport struct {
 	Get                  uint64 `json:"get"`
 	Retries              uint64 `json:"retries"`
 	DuplicatesSuppressed uint64 `json:"duplicates_suppressed"`
+	AnsweredFromSession  uint64 `json:"answered_from_session"`
 	// Expired is the number of operations that clients gave up because their session had expired.
 	// Busy is the number of refused requests.
 	Expired uint64 `json:"expired"`
@@ -151,7 +152,7 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		Seed: cfg.Seed, Servers: cfg.Servers, Clients: cfg.Clients,
 		VirtualSeconds: r.Now().Duration().Seconds(), WallSeconds: wall.Seconds(),
 		Events: st.Events, Messages: st.Messages, Elections: st.Elections,
-		Ops:       opsReport{st.Puts, st.Appends, st.Gets, st.Retries, st.DuplicatesSuppressed, st.Expired, st.Busy},
+		Ops:       opsReport{st.Puts, st.Appends, st.Gets, st.Retries, st.DuplicatesSuppressed, st.AnsweredFromSession, st.Expired, st.Busy},
 		Committed: uint64(st.Committed),
 		Verdict: verdictJSON{
 			Safety: v.Safety, ExactlyOnce: v.ExactlyOnce, Linearizable: v.Linearizable,
@@ -268,8 +269,9 @@ func (r *report) print(w io.Writer) error {
 	}
 	say("%s, %s (%d lost), %s, %s committed",
 		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plural(r.Committed, "entry", "entries"))
-	say("%d put, %d append, %d get; %s, %s suppressed",
-		r.Ops.Put, r.Ops.Append, r.Ops.Get, plural(r.Ops.Retries, "retry", "retries"), count(r.Ops.DuplicatesSuppressed, "duplicate"))
+	say("%d put, %d append, %d get; %s, %d answered from the session table, %s skipped",
+		r.Ops.Put, r.Ops.Append, r.Ops.Get, plural(r.Ops.Retries, "retry", "retries"), r.Ops.AnsweredFromSession,
+		plural(r.Ops.DuplicatesSuppressed, "duplicate entry", "duplicate entries"))
 	if r.Ops.Expired > 0 {
 		say("%s may or may not have happened: their session expired", count(r.Ops.Expired, "operation"))
 	}

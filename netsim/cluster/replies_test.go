@@ -1,0 +1,79 @@
+package cluster_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
+	for name, c := range map[string]struct {
+		header, steps string
+		client        int
+	}{
+		"armed before the request": {"", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
+		"of one client":            {"", "at 1s lose reply c3\nat 1s fire 3 x from Y", 3},
+		"in flight":                {"", "at 1s fire 3 x from Y\nat 1s when value x Y lose reply", 1},
+		"after a registration":     {"sessions 5\n", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := meets(t, fmt.Sprintf("%s%sat 0s timeout s1\n%s\nat 1.1s expect c%d waits\nat 2s expect value x YZAa", staged, c.header, c.steps, c.client))
+			st, l := s.Stats(), s.LostReply()
+			if st.Lost != 1 || st.AnsweredFromSession != 1 || st.DuplicatesSuppressed != 0 || st.Appends != 3 {
+				t.Errorf("%+v", st)
+			}
+			if int(l.Client) != c.client || l.Recognized <= l.Event || l.Waits || s.LosesReply() {
+				t.Errorf("%+v", l)
+			}
+			for _, want := range []string{"S1's reply to C%d is lost", ", a follower, answers C%d from its session table"} {
+				if got := text(s, 0); !strings.Contains(got, fmt.Sprintf(want, c.client)) {
+					t.Errorf("%q is not in\n%s", want, got)
+				}
+			}
+		})
+	}
+}
+
+func TestALostReplyDoublesAnAppendWithoutTheSessionTable(t *testing.T) {
+	s := meets(t, staged+"without session-table\nat 0s timeout s1\nat 1s lose reply\nat 1s fire 3 x from A\nat 2s expect value x ABCA")
+	if s.Stats().AnsweredFromSession != 0 || s.LostReply().Recognized != 0 {
+		t.Errorf("%+v %+v", s.Stats(), s.LostReply())
+	}
+}
+
+func TestManyLostRepliesAreNoViolationOfProgress(t *testing.T) {
+	s := meets(t, "workload none\nfor 60s\n"+strings.Repeat("at 1s lose reply\n", 20)+"at 1s append c1 x a\nat 59s expect not c1 waits")
+	if v := s.Final(); len(v.Violations) > 0 || s.Stats().AnsweredFromSession != 20 {
+		t.Errorf("%v %+v", v.Violations, s.Stats())
+	}
+}
+
+func TestACloneLosesTheSameReply(t *testing.T) {
+	s := openText(t, staged+"at 0s timeout s1\nat 1s fire 3")
+	before := string(s.AppendState(nil))
+	do(t, s, "lose reply c2", "lose reply c3")
+	if before == string(s.AppendState(nil)) {
+		t.Error("the state omits the waiting actions")
+	}
+	if c := s.Clone(); toEnd(s).Digest() != toEnd(c).Digest() || c.Stats().Lost != 2 {
+		t.Errorf("the clone differs: %+v", c.Stats())
+	}
+}
+
+func TestACommitNamesItsMajorityAndTheEarlierEntries(t *testing.T) {
+	got := text(meets(t, staged+`at 0s timeout s1
+at 1s append c1 x a
+at 1.1s crash all
+at 1.2s restart all
+at 1.2s without leader-stickiness
+at 1.3s timeout s2
+at 2s add s4 s5`), 0)
+	for _, want := range []string{
+		"S2 commits entry 3: it is from S2's own term, and a majority (S1 and S2) has acknowledged it. The earlier entries 1-2 commit with it",
+		"majorities of the old voters (S1, S2 and S3) and the new (S1, S2 and S3) have acknowledged it" is not in",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is not in\n%s", want, got)
+		}
+	}
+}

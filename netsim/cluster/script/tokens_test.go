@@ -1,0 +1,21 @@
+package script
+
+import "testing"
+
+func TestTokensAreDistinctAndReadBack(t *testing.T) {
+	for n, want := range map[int]string{1: "A", 26: "Z", 27: "Aa", 53: "Ba", 702: "Zz", 703: "Aaa"} {
+		if got := Token(n); got != want {
+			t.Errorf("token %d is %q, want %q", n, got, want)
+		}
+	}
+	for n := range 20_000 {
+		if got := tokenNumber(Token(n)); got != n {
+			t.Fatalf("token %d reads as %d", n, got)
+		}
+	}
+	for _, text := range []string{"a", "AB", "A1", "Ä", "Aaaaaaa"} {
+		if tokenNumber(text) != 0 {
+			t.Errorf("%q reads as a token", text)
+		}
+	}
+}
