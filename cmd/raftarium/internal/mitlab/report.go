@@ -136,7 +136,7 @@ func (r *Report) text() []byte {
 			continue // it is harmless, and would distract from the failure
 		}
 		fmt.Fprintf(b, "\nwarning: %s\n", w.Rule)
-		if writeFinding(b, &w.Finding, 6); w.Rule != job.Leak { // the stage shows no goroutines
+		if writeFinding(b, &w.Finding, 6); w.Rule != job.Leak && w.Rule != job.Unrepeatable { // the stage shows neither
 			fmt.Fprintf(b, "  open     %s\n", w.Open)
 		}
 	}
@@ -144,9 +144,6 @@ func (r *Report) text() []byte {
 		if t.Failure != nil {
 			t.Failure.write(b, strings.ToUpper(t.Result))
 		}
-	}
-	if !r.Repeatable && r.Status != 0 {
-		b.WriteString("\nnote: with this Go toolchain, runs with one seed can differ. They are equal with an installed Go 1.26.\n")
 	}
 	if r.Status == 0 && r.Recording != "" {
 		fmt.Fprintf(b, "\nrecording: %s\n", r.Recording)

@@ -96,16 +96,15 @@ func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
 	dir := writeFiles(t, edited(t, "course/labrpc", "labrpc"), "../../go.mod", "module other", "raft/bom.go", "\ufeffpackage raft\r\n")
 	os.Remove(filepath.Join(dir, "go.mod"))
 	t.Setenv("BUG", "exit")
-	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)", "runs with one seed can differ")
+	expectOutput(t, []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}, cli.StatusUnsafe, "os.Exit(0)")
 }
 
-// One build serves both cases, because an edited runtime with the race detector compiles slowly.
-func TestAnUnknownGoFindsADataRaceAndWarnsOfItsSeeds(t *testing.T) {
+func TestAnUnknownGoFindsADataRace(t *testing.T) {
 	slow.Test(t, "builds a lab with the race detector")
 	replaceGo(t, `[ $1 = env ] && echo '{"GOVERSION": "go1.99.0"}' || exec `+cli.Quote(must(exec.LookPath("go")))+` "$@"`)
 	dir := writeFiles(t, edited(t, "r.commit = r.Base\n", "r.commit = r.Base; go bump(); go bump()\n"), "raft/bump.go", "package raft\nvar bumps int\nfunc bump() { bumps++ }")
 	expectOutput(t, []string{dir, "--race", "--test", "election", "--steps", "1", "--out", t.TempDir()}, cli.StatusUnsafe,
-		"data race", "raft/bump.go:3 (bump)", "runs with one seed can differ")
+		"data race", "raft/bump.go:3 (bump)")
 }
 
 func TestAFailedBuildNamesItsCause(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/script"
 )
@@ -89,7 +90,7 @@ type search struct {
 
 func newSearch(r *runner) *search {
 	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
-		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: r.program.Repeatable,
+		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true,
 		Judged: []string{}, Unread: []string{}, Warnings: []Warning{},
 	}}
 	for _, name := range r.Tests {
@@ -178,6 +179,7 @@ func (s *search) add(test int, o *outcome) bool {
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
 	r.Judged, r.Unread = union(r.Judged, o.Judged), union(r.Unread, o.Unread)
 	for _, w := range o.Warnings {
+		r.Repeatable = r.Repeatable && w.Rule != job.Unrepeatable
 		if !slices.ContainsFunc(r.Warnings, func(old Warning) bool { return old.Rule == w.Rule }) {
 			r.Warnings = append(r.Warnings, Warning{w, s.replayCommand(o.spec, "") + " --open"})
 		}

@@ -49,7 +49,7 @@ var smallProgram = sync.OnceValue(func() *build.Program {
 
 // small returns a runner for the small Raft with a bug.
 func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
-	slow.Test(t, "builds a lab with its own runtime")
+	slow.Test(t, "builds a lab")
 	t.Setenv("BUG", bug)
 	r := &runner{program: smallProgram(), temp: scratch, Options: Options{
 		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: 2, Time: defaultTime, Memory: defaultMemory,
@@ -249,7 +249,7 @@ func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 	for i := range r.Tests {
 		sp := newSearch(r).spec(i, 7)
 		a, b := must(r.run(t.Context(), sp)), must(r.run(t.Context(), sp))
-		if a.Failure != nil || r.program.Repeatable && !reflect.DeepEqual(a.events, b.events) {
+		if a.Failure != nil || !reflect.DeepEqual(a.events, b.events) {
 			t.Errorf("%s: failure %q, or two different runs", sp.test, a.rule())
 		}
 		size, notes := expectPlayback(t, r, a)

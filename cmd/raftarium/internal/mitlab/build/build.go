@@ -10,7 +10,6 @@ import (
 	"go/ast"
 	"go/types"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -36,15 +35,13 @@ const EntryPoint = "TestRaftariumLab"
 type Options struct {
 	Package string // the package whose tests the program contains
 	Race    bool
-	Probe   fs.FS  // has the folders probe and job
+	Probe   fs.FS  // has the folders probe, job and turn
 	Temp    string // an existing folder for the overlay and the program
 }
 
 // Program is a compiled test program.
 type Program struct {
 	Path string
-	// Repeatable reports that the seed also determines the choices of the Go runtime.
-	Repeatable bool
 }
 
 // CompileError has the compiler's messages, with file names relative to the root of the tree.
@@ -69,13 +66,12 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	edited := tools.repeatableRuntime()
-	maps.Copy(files, edited)
+	t.addTurns(files)
 	overlay, backing, err := writeOverlay(o.Temp, files)
 	if err != nil {
 		return nil, err
 	}
-	p := &Program{Path: filepath.Join(o.Temp, "lab.test.exe"), Repeatable: edited != nil}
+	p := &Program{Path: filepath.Join(o.Temp, "lab.test.exe")}
 	args := []string{"test", "-c", "-overlay", overlay, "-vet=off", "-o", p.Path}
 	if o.Race {
 		args = append(args, "-race")
@@ -120,11 +116,11 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 	}
 	rpc := t.prefix + "/labrpc"
 	adapt := strings.NewReplacer("\npackage probe", "\npackage labrpc", "LABRPC", rpc, "SOCKRPC", t.prefix+"/tester1/sockrpc",
-		gotool.Module()+"/cmd/raftarium/internal/mitlab/job", rpc+"/job", gotool.Module()+"/netsim/cluster/recording/tape", rpc+"/tape")
+		gotool.Module()+"/cmd/raftarium/internal/mitlab/", rpc+"/", gotool.Module()+"/netsim/cluster/recording/tape", rpc+"/tape")
 	for _, part := range []struct {
 		from         fs.FS
 		pattern, pkg string
-	}{{o.Probe, "probe/*.go", "labrpc"}, {o.Probe, "job/*.go", "labrpc/job"}, {tape.Source, "*.go", "labrpc/tape"}} {
+	}{{o.Probe, "probe/*.go", "labrpc"}, {o.Probe, "job/*.go", "labrpc/job"}, {o.Probe, "turn/*.go", "labrpc/turn"}, {tape.Source, "*.go", "labrpc/tape"}} {
 		names, _ := fs.Glob(part.from, part.pattern) // the patterns are valid
 		for _, name := range names {
 			text, err := fs.ReadFile(part.from, name)
@@ -199,7 +195,7 @@ func (t *Tree) explain(out string, backing map[string]string) error {
 			ours, theirs = ours || job.OfCourse(name), theirs || !job.OfCourse(name)
 		}
 		if !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "go: downloading") && len(lines) < 20 {
-			lines = append(lines, strings.NewReplacer(hook+".", "", job.Prefix+"Make", "Make").Replace(line))
+			lines = append(lines, strings.NewReplacer(hook+".", "", turn+".", "", job.Prefix+"Make", "Make").Replace(line))
 		}
 	}
 	text := strings.TrimSpace(strings.Join(lines, ""))

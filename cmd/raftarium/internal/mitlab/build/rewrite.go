@@ -58,20 +58,30 @@ func (r *rewriter) replace(n ast.Node, text string) {
 	r.edits = append(r.edits, edit{r.offset(n.Pos()), r.offset(n.End()), text})
 }
 
-// rewrite returns the text of a file with its hooks.
-func (t *Tree) rewrite(pkg string, f *file) string {
-	r := &rewriter{tree: t, pkg: pkg, file: f, imports: map[string]string{}, tail: map[string]bool{"var _ " + hook + ".Loop": true}}
-	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", hook, t.prefix+"/labrpc"))
+func (t *Tree) newRewriter(pkg string, f *file) *rewriter {
+	r := &rewriter{tree: t, pkg: pkg, file: f, imports: map[string]string{}, tail: map[string]bool{}}
 	for _, spec := range f.ast.Imports {
 		full, _ := strconv.Unquote(spec.Path.Value)
-		name := path.Base(full)
+		name := path.Base(strings.TrimSuffix(full, "/v2"))
 		if spec.Name != nil {
 			name = spec.Name.Name
 		}
 		r.imports[name] = full
+	}
+	return r
+}
+
+// rewrite returns the text of a file with its hooks.
+func (t *Tree) rewrite(pkg string, f *file) string {
+	r := t.newRewriter(pkg, f)
+	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", hook, t.prefix+"/labrpc"))
+	r.tail["var _ "+hook+".Loop"] = true
+	for _, spec := range f.ast.Imports {
 		if local := t.local(pkg, spec); local != "" {
 			r.replace(spec.Path, strconv.Quote(path.Join(t.prefix, local)))
 		}
+	}
+	for name, full := range r.imports {
 		if full == "crypto/rand" && name != "_" && name != "." {
 			r.tail[fmt.Sprintf("func init() { %s.Reader = %s.Random }", name, hook)] = true
 		}
@@ -86,14 +96,19 @@ func (t *Tree) rewrite(pkg string, f *file) string {
 	} else if own {
 		r.markServices()
 	}
+	return r.text()
+}
+
+// text returns the file with all edits.
+func (r *rewriter) text() string {
 	slices.SortStableFunc(r.edits, func(a, b edit) int { return (a.from + a.to) - (b.from + b.to) })
 	var b strings.Builder
 	at := 0
 	for _, e := range r.edits {
-		b.WriteString(f.text[at:e.from] + e.text)
+		b.WriteString(r.file.text[at:e.from] + e.text)
 		at = e.to
 	}
-	fmt.Fprintf(&b, "%s\n//line %shooks.go:1\n%s\n", f.text[at:], job.Prefix, strings.Join(slices.Sorted(maps.Keys(r.tail)), "\n"))
+	fmt.Fprintf(&b, "%s\n//line %shooks.go:1\n%s\n", r.file.text[at:], job.Prefix, strings.Join(slices.Sorted(maps.Keys(r.tail)), "\n"))
 	return b.String()
 }
 

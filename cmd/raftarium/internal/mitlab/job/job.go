@@ -70,20 +70,21 @@ type Step struct {
 
 // The rules of findings that are not safety properties.
 const (
-	Progress    = "progress"
-	Deadlock    = "deadlock"
-	EndlessLoop = "endless loop"
-	Panic       = "panic"
-	Exit        = "exit"
-	DataRace    = "data race"
-	Contract    = "lab interface"
-	LogSize     = "log size"
-	CourseTest  = "course test"
-	TimeLimit   = "time limit"
-	MemoryLimit = "memory limit"
-	EventLimit  = "event limit"
-	Leak        = "leaked goroutines"
-	Unsupported = "unsupported code"
+	Progress     = "progress"
+	Deadlock     = "deadlock"
+	EndlessLoop  = "endless loop"
+	Panic        = "panic"
+	Exit         = "exit"
+	DataRace     = "data race"
+	Contract     = "lab interface"
+	LogSize      = "log size"
+	CourseTest   = "course test"
+	TimeLimit    = "time limit"
+	MemoryLimit  = "memory limit"
+	EventLimit   = "event limit"
+	Leak         = "leaked goroutines"
+	Unrepeatable = "unrepeatable run"
+	Unsupported  = "unsupported code"
 )
 
 // ApplySend is the text of a stall before a send on applyCh.

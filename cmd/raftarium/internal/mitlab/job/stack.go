@@ -1,6 +1,7 @@
 package job
 
 import (
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -70,4 +71,16 @@ func Evidence(statement, site string) string {
 		return statement
 	}
 	return statement + ": " + site
+}
+
+// Label returns the profiler label for the goroutines of a server. The runtime prints it in the
+// first line of a stack, with quotes and brackets that differ between versions of Go.
+func Label(server int) string { return Prefix + "server_" + strconv.Itoa(server) }
+
+// Labeled returns the server whose Label is in the first line of a stack.
+func Labeled(stack string) (server int, ok bool) {
+	head, _, _ := strings.Cut(stack, "\n")
+	_, rest, _ := strings.Cut(head, Prefix+"server_")
+	_, err := fmt.Sscanf(rest, "%d", &server)
+	return server, err == nil
 }

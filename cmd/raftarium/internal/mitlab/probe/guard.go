@@ -3,7 +3,6 @@ package probe
 import (
 	"fmt"
 	"reflect"
-	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"sync/atomic"
@@ -16,9 +15,6 @@ import (
 // guarding reports that the guard holds mu. It runs outside the bubble and has no virtual clock.
 var guarding bool
 
-// ballast delays the runtime's own collections, so that collect comes first. It is never touched.
-var ballast []byte
-
 func metric(name string) uint64 {
 	s := []metrics.Sample{{Name: name}}
 	metrics.Read(s)
@@ -27,17 +23,6 @@ func metric(name string) uint64 {
 
 func memory() uint64 {
 	return metric("/memory/classes/heap/objects:bytes") + metric("/memory/classes/heap/stacks:bytes")
-}
-
-const ballastSize, leastGarbage = 32 << 20, 8 << 20
-
-var collectAt uint64 = ballastSize + leastGarbage
-
-func collect() {
-	if memory() > collectAt {
-		runtime.GC()
-		collectAt = 2*max(memory(), ballastSize) - ballastSize + leastGarbage
-	}
 }
 
 // These channels are made outside the bubble, so that virtual time stops during a wait for them.
@@ -68,10 +53,9 @@ func RealTime[F any](f F) F {
 
 // guard enforces the limits of real time and memory.
 func guard() {
-	ballast = make([]byte, ballastSize)
 	debug.SetMaxStack(16 << 20)
 	debug.SetGCPercent(400)
-	debug.SetMemoryLimit(int64(task.Memory/2) + int64(len(ballast)))
+	debug.SetMemoryLimit(int64(task.Memory / 2))
 	stop := func(rule, text string) {
 		mu.Lock()
 		guarding = true
@@ -88,7 +72,7 @@ func guard() {
 			last, moved = c, time.Now()
 		}
 		switch longest := max(task.Time/3, time.Second); {
-		case memory() > task.Memory*3/4+ballastSize:
+		case memory() > task.Memory*3/4:
 			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", task.Memory>>20))
 		case time.Since(moved) > longest:
 			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v of real time.", longest.Round(time.Second)))

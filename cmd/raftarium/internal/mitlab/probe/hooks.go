@@ -147,7 +147,7 @@ func AfterFunc(d time.Duration, f func()) *time.Timer {
 	})
 }
 
-// GOMAXPROCS replaces runtime.GOMAXPROCS. A run is repeatable only on one thread.
+// GOMAXPROCS replaces runtime.GOMAXPROCS. Goroutines take turns, so more threads would only cost time.
 func GOMAXPROCS(int) int { return 1 }
 
 // Random replaces the Reader of crypto/rand.

@@ -109,7 +109,7 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	}
 	mu.Lock()
 	l := &life{id: me, address: peers[me].address(), peers: peers, applyCh: reflect.ValueOf(applyCh).UnsafePointer()}
-	l.labels = [][2]string{{"server", job.Name(me)}}
+	l.labels = [][2]string{{"server", job.Label(me)}}
 	crashAt(l.address)
 	booting++
 	mu.Unlock()

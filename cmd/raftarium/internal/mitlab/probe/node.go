@@ -86,7 +86,7 @@ func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 		for _, m := range early {
 			n.apply(m)
 		}
-		for v := range applyCh.Seq() {
+		for _, v, ok := reflect.Select(cases[:1]); ok; _, v, ok = reflect.Select(cases[:1]) {
 			n.apply(readApply(v))
 		}
 	}()

@@ -3,5 +3,3 @@
 package probe
 
 const racing = false
-
-func unordered(f func()) { f() }

@@ -18,11 +18,10 @@ import (
 	"sort"
 	"sync"
 	"sync/atomic"
-	"testing"
-	"testing/synctest"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/turn"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -89,28 +88,6 @@ func locked() (unlock func()) {
 func unlockMu() { mu.Unlock() }
 
 func now() time.Duration { return Now().Sub(epoch) }
-
-// Main makes the run and ends the process. tests has the course's tests by name.
-func Main(t *testing.T, tests map[string]func(*testing.T)) {
-	synctest.Test(t, func(t *testing.T) {
-		time.Sleep(time.Until(epoch))
-		kick = make(chan struct{}, 1)
-		started.Store(true)
-		after(time.Second, patrol)
-		go schedule()
-		defer func() {
-			if r := recover(); r != nil {
-				panic(r)
-			}
-			finish(t.Failed())
-		}()
-		if task.Course {
-			tests[task.Test](t)
-		} else {
-			drive()
-		}
-	})
-}
 
 // finish ends a run whose test has returned.
 func finish(failed bool) {
@@ -194,15 +171,11 @@ func soon(do func()) {
 	wake()
 }
 
-func wake() {
-	select {
-	case kick <- struct{}{}:
-	default:
-	}
-}
-
 // settle records the effects of the last step.
 func settle() {
+	if reason := turn.Doubted(); reason != "" {
+		warn(job.Unrepeatable, "Runs with one seed can differ, because the seed does not control "+reason+".")
+	}
 	recordLinks()
 	for _, l := range current {
 		if l != nil {
@@ -214,42 +187,6 @@ func settle() {
 	}
 	clear(due)
 	due = due[:0]
-}
-
-// schedule delivers one message at a time, and waits until all goroutines have blocked again. Only
-// then does it read states, write the tape and collect garbage: at any other time, these would
-// change the order of goroutines.
-func schedule() {
-	alarm := time.NewTimer(time.Hour)
-	for step := 0; ; step++ {
-		unordered(synctest.Wait)
-		if step%16 == 0 {
-			collect()
-		}
-		mu.Lock()
-		clock.Store(int64(now()))
-		settle()
-		select {
-		case <-kick:
-		default:
-		}
-		next := timers[0] // patrol is always pending
-		if next.at <= now() {
-			timers = timers[1:]
-			next.do()
-			mu.Unlock()
-			continue
-		}
-		if next.at-now() > 2*hop {
-			flush() // a timer of the student may fire next, and panic
-		}
-		mu.Unlock()
-		alarm.Reset(next.at - now())
-		select {
-		case <-kick:
-		case <-alarm.C:
-		}
-	}
 }
 
 // courseLimit is the limit of a course test in virtual time, as go test has it in real time.

@@ -24,7 +24,7 @@ func goroutines(running bool, server int) (lines []string) {
 			!finished && strings.Contains(g, "life).gate(") {
 			continue
 		}
-		if server != tape.None && strings.Contains(head, `"server"`) && !strings.Contains(head, `"`+job.Name(server)+`"`) {
+		if owner, ok := job.Labeled(g); ok && server != tape.None && owner != server {
 			continue
 		}
 		state := "blocked"

@@ -1,0 +1,98 @@
+package mitlab
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// tail keeps the end of an output.
+type tail []byte
+
+func (t *tail) Write(b []byte) (int, error) {
+	const kept = 1 << 20
+	if *t = append(*t, b...); len(*t) > 2*kept {
+		*t = slices.Delete(*t, 0, len(*t)-kept)
+	}
+	return len(b), nil
+}
+
+// death explains why a process has ended before its run.
+func (r *runner) death(output, status string) *tape.Finding {
+	if _, report, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
+		f := &tape.Finding{Rule: job.Unsupported, Text: "The race detector reports a race outside your code."}
+		accesses := strings.Split(report, "\n\n")
+		for _, access := range accesses[:min(2, len(accesses))] {
+			kind, _, _ := strings.Cut(access, " at ")
+			site := r.files().Site(job.Stack(access), 2)
+			if f.Lines = append(f.Lines, job.Evidence(strings.ToLower(kind), cmp.Or(site, "in the tester"))); site != "" {
+				f.Rule, f.Text = job.DataRace, "Two goroutines use the same variable without synchronization, and one of them writes it."
+			}
+		}
+		return f
+	}
+	message, stack := crash(output)
+	if message == "" {
+		return &tape.Finding{Rule: job.Unsupported, Text: "The test program has ended early (" + status + ").", Lines: lastLines(output, 3)}
+	}
+	f := &tape.Finding{Rule: job.Panic, Text: message}
+	site := r.files().Site(job.Stack(stack), 4)
+	if site != "" {
+		f.Lines = strings.Split(strings.ReplaceAll(site, ") from ", ")\nfrom "), "\n")
+	}
+	switch {
+	case strings.Contains(message, "out of memory") || strings.Contains(message, "cannot allocate"):
+		f.Rule = job.MemoryLimit
+	case strings.Contains(message, "synctest") || strings.Contains(message, "bubble"):
+		f.Rule, f.Text = job.Unsupported, "Virtual time does not support subtests, or goroutines that start in init ("+message+")."
+	case site == "":
+		f.Rule, f.Text = job.Unsupported, "The tester panics outside your code: "+message
+		for _, frame := range job.Stack(stack) {
+			if name, ok := strings.CutPrefix(frame.File, r.files().Root+"/"); ok && len(f.Lines) < 4 {
+				f.Lines = append(f.Lines, fmt.Sprintf("%s:%d", name, frame.Line))
+			}
+		}
+	}
+	return f
+}
+
+// crash returns the message of a panic or a fatal error, or "", and the stack of its goroutine.
+func crash(output string) (message, stack string) {
+	m := regexp.MustCompile(`(?m)^(?:panic|fatal error): `).FindStringIndex(output)
+	if m == nil {
+		return "", ""
+	}
+	message, stack, _ = strings.Cut(output[m[1]:], "\ngoroutine ")
+	for _, end := range []string{" [recovered", "\n[signal ", "\nruntime stack:"} {
+		message, _, _ = strings.Cut(message, end)
+	}
+	stack, _, _ = strings.Cut(stack, "\n\n")
+	return strings.Join(strings.Fields(message), " "), stack
+}
+
+func lastLines(text string, n int) []string {
+	lines := strings.Split(strings.TrimSpace(text[max(len(text)-1000, 0):]), "\n")
+	return lines[max(len(lines)-n, 0):]
+}
+
+// courseFailure returns the message of a failed test of the course.
+func courseFailure(output string, events []tape.Event) *tape.Finding {
+	f := &tape.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation."}
+	for _, m := range regexp.MustCompile(`(?m)^    (\S+\.go:\d+: .{1,300})`).FindAllStringSubmatch(output, 5) {
+		f.Lines = append(f.Lines, m[1])
+	}
+	// The newer testers print their message and its stack.
+	if i := slices.IndexFunc(events, func(e tape.Event) bool { return e.Server == tape.None && strings.HasPrefix(e.Text, "Fatal:") }); i >= 0 {
+		for _, e := range events[i:min(i+5, len(events))] {
+			if e.Kind == tape.Print && e.Text != "Fatal:" && !strings.Contains(e.Text, job.Prefix) {
+				f.Lines = append(f.Lines, e.Text)
+			}
+		}
+	}
+	return f
+}

@@ -1,0 +1,71 @@
+package probe
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/turn"
+)
+
+// Package build makes the goroutines of the probe take turns, like those of the student. It leaves
+// out guard.go, and this file, which gives the turns.
+
+// Main makes the run and ends the process. tests has the course's tests by name.
+func Main(t *testing.T, tests map[string]func(*testing.T)) {
+	synctest.Test(t, func(t *testing.T) {
+		time.Sleep(time.Until(epoch))
+		kick = make(chan struct{}, 1)
+		turn.Start(mix(task.Seed))
+		started.Store(true)
+		after(time.Second, patrol)
+		go schedule()
+		defer func() {
+			if r := recover(); r != nil {
+				panic(r)
+			}
+			finish(t.Failed())
+		}()
+		if task.Course {
+			tests[task.Test](t)
+		} else {
+			drive()
+		}
+	})
+}
+
+func wake() {
+	select {
+	case kick <- struct{}{}:
+	default:
+	}
+}
+
+// schedule delivers one message at a time, and waits until all goroutines have blocked again. Only
+// then does it read states.
+func schedule() {
+	alarm := time.NewTimer(time.Hour)
+	for {
+		turn.Run()
+		mu.Lock()
+		clock.Store(int64(now()))
+		settle()
+		select {
+		case <-kick:
+		default:
+		}
+		next := timers[0] // patrol is always pending
+		if next.at <= now() {
+			timers = timers[1:]
+			next.do()
+			mu.Unlock()
+			continue
+		}
+		if next.at-now() > 2*hop {
+			flush() // a timer of the student may fire next, and panic
+		}
+		mu.Unlock()
+		alarm.Reset(next.at - now())
+		turn.Idle(alarm.C, kick)
+	}
+}

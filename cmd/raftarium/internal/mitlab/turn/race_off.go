@@ -1,0 +1,6 @@
+//go:build !race
+
+package turn
+
+func hide() {}
+func show() {}

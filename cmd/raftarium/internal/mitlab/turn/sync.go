@@ -1,0 +1,72 @@
+package turn
+
+import "sync"
+
+// WaitGroup replaces sync.WaitGroup.
+type WaitGroup struct{ sync.WaitGroup }
+
+// Wait is as in package sync.
+func (g *WaitGroup) Wait() {
+	defer newTicket().await()
+	g.WaitGroup.Wait()
+}
+
+// Go is as in package sync.
+func (g *WaitGroup) Go(f func()) { g.WaitGroup.Go(Go(f)) }
+
+// Cond replaces sync.Cond, whose Wait would lock L before its turn.
+type Cond struct {
+	L       sync.Locker
+	mu      sync.Mutex
+	waiters []chan struct{}
+}
+
+// NewCond replaces sync.NewCond.
+func NewCond(l sync.Locker) *Cond { return &Cond{L: l} }
+
+// Wait is as in package sync.
+func (c *Cond) Wait() {
+	signal := make(chan struct{})
+	c.mu.Lock()
+	c.waiters = append(c.waiters, signal)
+	c.mu.Unlock()
+	c.L.Unlock()
+	Receive(signal)
+	c.L.Lock()
+}
+
+// Signal is as in package sync.
+func (c *Cond) Signal() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.waiters) > 0 {
+		close(c.waiters[0])
+		c.waiters = c.waiters[1:]
+	}
+}
+
+// Broadcast is as in package sync.
+func (c *Cond) Broadcast() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, signal := range c.waiters {
+		close(signal)
+	}
+	c.waiters = nil
+}
+
+// Map replaces sync.Map.
+type Map struct{ sync.Map }
+
+// Range is as in package sync.
+func (m *Map) Range(f func(key, value any) bool) {
+	var keys []any
+	for key := range m.Map.Range {
+		keys = append(keys, key)
+	}
+	for _, key := range arrange(keys) {
+		if value, ok := m.Load(key); ok && !f(key, value) {
+			return
+		}
+	}
+}

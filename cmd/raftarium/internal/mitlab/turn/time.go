@@ -1,0 +1,168 @@
+package turn
+
+import (
+	"sync"
+	"time"
+)
+
+// Sleep replaces time.Sleep.
+func Sleep(d time.Duration) {
+	if d > 0 {
+		defer newTicket().await()
+		time.Sleep(d)
+	}
+}
+
+// Timer replaces time.Timer. It fires in a turn of its own.
+type Timer struct {
+	C <-chan time.Time
+	*alarm
+}
+
+// Ticker replaces time.Ticker.
+type Ticker struct {
+	C     <-chan time.Time
+	alarm *alarm
+}
+
+// alarm calls f, or else sends on ch.
+type alarm struct {
+	f  func()
+	ch chan time.Time
+
+	mu      sync.Mutex
+	pending *time.Timer
+	version int // a timer that has expired can be stopped while it waits for its turn
+	period  time.Duration
+}
+
+// dormant has a function for the channel of each ticker whose last tick is unread. Such a ticker
+// rests until the next receive, because programs leave thousands of them running.
+var dormant sync.Map
+
+func resumeTicker(ch any) {
+	if _, ok := ch.(<-chan time.Time); ok {
+		if resume, ok := dormant.LoadAndDelete(ch); ok {
+			resume.(func())()
+		}
+	}
+}
+
+// arm starts the timer. The caller holds mu.
+func (a *alarm) arm(d time.Duration) {
+	t, version := newTicket(), a.version
+	a.pending = time.AfterFunc(d, func() {
+		if t.await(); a.expire(version) && a.f != nil {
+			a.f()
+		}
+	})
+}
+
+// expire sends the time, unless the alarm has been stopped.
+func (a *alarm) expire(version int) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if version != a.version {
+		return false
+	}
+	a.pending = nil
+	now := time.Now()
+	select {
+	case a.ch <- now:
+		if a.period > 0 {
+			a.arm(a.period)
+		}
+	default:
+		if a.period > 0 {
+			dormant.Store((<-chan time.Time)(a.ch), func() { a.resume(version, now) })
+		}
+	}
+	return true
+}
+
+func (a *alarm) resume(version int, lastTick time.Time) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if version == a.version {
+		a.arm(a.period - time.Since(lastTick)%a.period)
+	}
+}
+
+// Stop is as in package time since Go 1.23: it also takes back a time that is not yet received.
+func (a *alarm) Stop() (active bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if active = a.pending != nil; active {
+		a.pending.Stop()
+	}
+	a.pending, a.version = nil, a.version+1
+	select {
+	case <-a.ch:
+		return true
+	default:
+		return active
+	}
+}
+
+// Reset is as in package time.
+func (a *alarm) Reset(d time.Duration) bool { return a.set(d, 0) }
+
+func (a *alarm) set(d, period time.Duration) (active bool) {
+	active = a.Stop()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.period = period; d <= 0 && a.ch != nil {
+		a.ch <- time.Now()
+	} else {
+		a.arm(d)
+	}
+	return active
+}
+
+// NewTimer replaces time.NewTimer.
+func NewTimer(d time.Duration) *Timer {
+	a := &alarm{ch: make(chan time.Time, 1)}
+	a.Reset(d)
+	return &Timer{a.ch, a}
+}
+
+// After replaces time.After.
+func After(d time.Duration) <-chan time.Time { return NewTimer(d).C }
+
+// AfterFunc replaces time.AfterFunc.
+func AfterFunc(d time.Duration, f func()) *Timer {
+	a := &alarm{f: f}
+	a.Reset(d)
+	return &Timer{nil, a}
+}
+
+// NewTicker replaces time.NewTicker.
+func NewTicker(d time.Duration) *Ticker {
+	a := &alarm{ch: make(chan time.Time, 1)}
+	t := &Ticker{a.ch, a}
+	t.Reset(d)
+	return t
+}
+
+// Tick replaces time.Tick.
+func Tick(d time.Duration) <-chan time.Time {
+	if d <= 0 {
+		return nil
+	}
+	return NewTicker(d).C
+}
+
+// Reset is as in package time.
+func (t *Ticker) Reset(d time.Duration) {
+	if d <= 0 {
+		panic("non-positive interval for a Ticker")
+	}
+	t.alarm.set(d, d)
+}
+
+// Stop is as in package time.
+func (t *Ticker) Stop() {
+	if t.alarm != nil {
+		t.alarm.Stop()
+	}
+}

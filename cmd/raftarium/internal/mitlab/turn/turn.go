@@ -1,0 +1,138 @@
+// Package turn makes a program in a bubble of testing/synctest repeatable. The Go runtime preempts
+// goroutines by real time, and chooses at random among the cases of a select, among the timers of
+// one instant, and in the order of maps. Package build replaces these operations with the ones
+// here, which take each choice from a seed. Every resulting order is one that the language allows.
+//
+// Goroutines take turns. A goroutine draws a ticket before it blocks. When the runtime wakes it, it
+// waits until Run calls this ticket. Only one goroutine has the turn, so the tickets, and with
+// them the order, are the same in each run.
+//
+// Outside the bubble, the operations work without turns. raftarium itself does not link this package.
+package turn
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"sync/atomic"
+	"testing/synctest"
+	"time"
+)
+
+// ticket orders the goroutines that wake during one turn. It is 0 outside the bubble.
+type ticket uint64
+
+// waiter is a goroutine that can run. It sends on resume, and Run receives.
+type waiter struct {
+	ticket ticket
+	resume chan struct{}
+}
+
+// A turn must not count as synchronization, or it would hide all data races. So goroutines share
+// only channels and atomic values here, and use them between hide and show.
+var (
+	arrivals        chan waiter
+	tickets, random atomic.Uint64
+	doubt           atomic.Value
+)
+
+// Only the caller of Run and Idle uses these lists.
+var woken, queue []waiter
+
+// Start begins the turns. Its caller has the first, and starts a goroutine that calls Run and Idle.
+func Start(seed uint64) {
+	arrivals, woken, queue = make(chan waiter, 256), nil, nil
+	random.Store(seed)
+}
+
+// inBubble relies on the clock of a bubble, which has no monotonic reading for Round to remove.
+func inBubble() bool {
+	t := time.Now()
+	return t == t.Round(0)
+}
+
+func newTicket() ticket {
+	if !inBubble() {
+		return 0
+	}
+	hide()
+	defer show()
+	return ticket(tickets.Add(1))
+}
+
+// await blocks until it is the ticket's turn.
+func (t ticket) await() {
+	if t == 0 {
+		return
+	}
+	w := waiter{t, make(chan struct{})}
+	hide()
+	arrivals <- w
+	w.resume <- struct{}{}
+	show()
+}
+
+// Run gives turns until all other goroutines are blocked.
+func Run() {
+	hide()
+	defer show()
+	for first := true; ; first = false {
+		synctest.Wait()
+		for len(arrivals) > 0 {
+			woken = append(woken, <-arrivals)
+		}
+		slices.SortFunc(woken, func(a, b waiter) int { return cmp.Compare(a.ticket, b.ticket) })
+		if first { // timers of one instant have no order
+			shuffle(woken)
+		}
+		var next waiter
+		switch last := len(woken) - 1; {
+		case last >= 0: // as in the runtime, the newest goroutine overtakes the queue
+			next, queue, woken = woken[last], append(queue, woken[:last]...), woken[:0]
+		case len(queue) > 0:
+			next, queue = queue[0], queue[1:]
+		default:
+			return
+		}
+		<-next.resume
+	}
+}
+
+// Idle lets virtual time pass until a goroutine wakes or one of the channels has a value.
+func Idle(alarm <-chan time.Time, kick <-chan struct{}) {
+	hide()
+	defer show()
+	select {
+	case w := <-arrivals:
+		woken = append(woken, w)
+	case <-alarm:
+	case <-kick:
+	}
+}
+
+// Go wraps the function of a go statement, so that the new goroutine waits for its turn.
+func Go[F any](f F) F {
+	t := newTicket()
+	if plain, ok := any(f).(func()); ok {
+		return any(func() { t.await(); plain() }).(F)
+	}
+	v := reflect.ValueOf(f)
+	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) []reflect.Value {
+		if t.await(); v.Type().IsVariadic() {
+			return v.CallSlice(args)
+		}
+		return v.Call(args)
+	}).Interface().(F)
+}
+
+// Gosched replaces runtime.Gosched. All other goroutines run before the shortest sleep ends.
+func Gosched() { Sleep(time.Nanosecond) }
+
+// Doubt notes a reason why the run may not repeat. The first one stays.
+func Doubt(reason string) { doubt.CompareAndSwap(nil, reason) }
+
+// Doubted returns the reason of Doubt, or "".
+func Doubted() string {
+	reason, _ := doubt.Load().(string)
+	return reason
+}
