@@ -252,7 +252,7 @@ func TestWithoutOneSequenceNumberEachTryHasItsOwn(t *testing.T) {
 	r.wantAsk(r.reply(2, kv.Reply{Seq: 2, Status: kv.NotLeader, Leader: 3}), 3, 3, 3)
 	r.wantNothing("the answer to the first try", r.reply(1, kv.Reply{Seq: 1}))
 	r.step(&kv.SetRules{})
-	r.wantAsk(r.fire(), 1, 3, 4)
+	r.wantAsk(r.fire(), 2, 3, 4)
 	r.reply(1, kv.Reply{Seq: 3})
 	r.wantAsk(r.invoke(), 1, 4, 1)
 }
