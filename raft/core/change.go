@@ -88,7 +88,7 @@ func (n *Node) isSafe(c *raft.Config, forced bool, answer *raft.Answer) bool {
 	for _, id := range c.Voters {
 		at, member := n.place(id)
 		switch {
-		case member && (at == n.self || n.hasSay(at)):
+		case member && (at == n.self || n.isVoter(at)):
 		case !member:
 			outcome = raft.Invalid
 		case outcome != raft.Invalid && !n.peers[at].caughtUp():
@@ -109,7 +109,7 @@ func (n *Node) quorumReplies(c *raft.Config) bool {
 	majority := func(voters []raft.ID) bool {
 		replies := 0
 		for _, id := range voters {
-			if at, member := n.place(id); member && (at == n.self || n.peers[at].lately()) {
+			if at, member := n.place(id); member && (at == n.self || n.peers[at].recentlyActive()) {
 				replies++
 			}
 		}
@@ -128,7 +128,7 @@ func (n *Node) appendConfig(c *raft.Config, out *raft.Effects) {
 }
 
 // concluding reports whether a leader has a membership change to conclude.
-func (n *Node) concluding() bool { return n.outgoing != 0 || n.change.open || !n.hasSay(n.self) }
+func (n *Node) concluding() bool { return n.outgoing != 0 || n.change.open || !n.isVoter(n.self) }
 
 // concludeChange takes the next step of a change once the latest configuration is
 // committed. After a joint configuration, the leader appends the new one. After the new
@@ -152,7 +152,7 @@ func (n *Node) concludeChange(out *raft.Effects) {
 	}
 	// "A leader that is removed from the configuration steps down once the Cnew entry is
 	// committed" (dissertation, 4.2.2). Its last heartbeat announces that commit.
-	if !n.hasSay(n.self) && n.on(removedLeaderStepsDown) {
+	if !n.isVoter(n.self) && n.on(removedLeaderStepsDown) {
 		n.heartbeat(out)
 		n.becomeFollower(raft.None, out)
 	}

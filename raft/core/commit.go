@@ -9,35 +9,18 @@ func (n *Node) advanceCommit(out *raft.Effects) {
 	if n.commit == n.log.last() {
 		return
 	}
-	own, majority := n.ownMatch(), n.on(majorityToCommit)
-	var above uint32
-	for i := len(n.peers) - 1; i >= 0; i-- {
-		above = above<<1 | ahead(n.peers[i].match, n.commit)
-	}
-	if !n.have(above&^only(n.self)|ahead(own, n.commit)*only(n.self), majority) {
-		return
-	}
-	var match [maxPlaces]uint64
+	matchIndex := make([]raft.Index, len(n.peers), maxPlaces)
 	for i := range n.peers {
-		match[i] = uint64(n.peers[i].match)
+		matchIndex[i] = n.peers[i].match
 	}
-	match[n.self] = uint64(own)
-	i := raft.Index(n.agreed(match[:len(n.peers)], uint64(n.commit), majority))
+	matchIndex[n.self] = n.ownMatch()
+	N := reachedByQuorum(n, matchIndex, n.commit, n.on(majorityToCommit))
 	// An entry of an earlier term can still be overwritten, even if a majority stores it
-	// (§5.4.2, Figure 8).
-	if n.log.term(i) != n.term && n.on(currentTermCommit) {
-		return
+	// (§5.4.2, Figure 8). It commits together with a later entry of this term.
+	if N > n.commit && (n.log.term(N) == n.term || !n.on(currentTermCommit)) {
+		n.commit = N
+		n.apply(out)
 	}
-	n.commit = i
-	n.apply(out)
-}
-
-// ahead returns 1 if match is beyond the commit index, and 0 otherwise.
-func ahead(match, commit raft.Index) uint32 {
-	if match > commit {
-		return 1
-	}
-	return 0
 }
 
 // ownMatch returns the leader's own match index. A leader sends entries while its own
@@ -71,10 +54,7 @@ func (n *Node) followCommit(leaderCommit, lastNew raft.Index, out *raft.Effects)
 // be overwritten.
 func (n *Node) apply(out *raft.Effects) {
 	for n.applied < n.commit {
-		upTo := n.commit
-		if n.applied < n.shared {
-			upTo = min(upTo, n.shared) // one slice across this boundary would need a copy
-		}
+		upTo := n.nextApply()
 		entries := n.log.between(n.applied+1, upTo)
 		out.NewApply().Entries = entries
 		if n.role == raft.Leader {

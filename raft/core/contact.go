@@ -6,8 +6,8 @@ import "raftarium/raft"
 // hears from its leader does not vote for another server, and a leader that hears from no
 // quorum steps down.
 
-// hearLeader records a message from the current leader.
-func (n *Node) hearLeader(out *raft.Effects) {
+// heardFromLeader records a message from the current leader.
+func (n *Node) heardFromLeader(out *raft.Effects) {
 	n.heard = true
 	setTimer(out, exactly(raft.TimerStickiness, n.timing.ElectionMin))
 }
@@ -17,18 +17,18 @@ func (n *Node) hearLeader(out *raft.Effects) {
 // leader, it does not update its term or grant its vote" (dissertation, 4.2.3). A leader
 // always hears from itself.
 func (n *Node) sticks() bool {
-	return (n.heard || n.role == raft.Leader) && n.loyal()
+	return (n.heard || n.role == raft.Leader) && n.usesStickiness()
 }
 
-// loyal reports whether servers stick to their leader at all. Leases depend on this too.
-func (n *Node) loyal() bool { return n.on(leaderStickiness) }
+// usesStickiness reports whether servers stick to their leader at all. Leases depend on this too.
+func (n *Node) usesStickiness() bool { return n.on(leaderStickiness) }
 
 // abstain makes a restarted server behave as if it had just heard from a leader, because
 // it cannot know whether it did before the crash. Its vote could otherwise depose a
 // leader that still holds a lease. A server in term 0 has never heard from one.
 func (n *Node) abstain(out *raft.Effects) {
 	if n.term > 0 && n.on(abstainAfterRestart) {
-		n.hearLeader(out)
+		n.heardFromLeader(out)
 	}
 }
 
@@ -45,13 +45,13 @@ func (n *Node) answered(from int, term raft.Term, round uint64, out *raft.Effect
 	}
 }
 
-// askQuorum checks that a quorum still replies: "a leader steps down if an election
+// checkQuorum checks that a quorum still replies: "a leader steps down if an election
 // timeout elapses without a successful round of heartbeats to a majority of its cluster"
 // (dissertation, 6.2). Its clients then look for another leader.
 //
 // Only servers that can store entries count. Otherwise a leader that cannot commit would
 // keep its followers from electing one that can. A single voter has no such successor.
-func (n *Node) askQuorum(diskFull bool, out *raft.Effects) {
+func (n *Node) checkQuorum(diskFull bool, out *raft.Effects) {
 	active := only(n.self)
 	if diskFull && n.disk.done < n.disk.last && !n.isQuorum(active) {
 		active = 0
@@ -59,7 +59,7 @@ func (n *Node) askQuorum(diskFull bool, out *raft.Effects) {
 	for i := range n.peers {
 		p := &n.peers[i]
 		if p.active {
-			active |= 1 << i
+			active |= only(i)
 		}
 		p.newRound(n.log.last())
 	}

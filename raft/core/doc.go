@@ -3,12 +3,14 @@
 //
 // Read it beside the paper, one file for each part:
 //
-//	node.go         the state of a server, and the dispatch of events
+//	node.go         the state of a server, and the rules for all servers
+//	step.go         the dispatch of events and messages
 //	election.go     leader election, §5.2 and §5.4.1
 //	prevote.go      pre-votes before an election, dissertation 9.6
 //	contact.go      contact between a leader and its followers, dissertation 4.2.3 and 6.2
 //	transfer.go     leadership transfer, dissertation 3.10
 //	replication.go  log replication by the leader, §5.3
+//	batch.go        batching and pipelining, dissertation 10.2.2
 //	follower.go     the receiver of AppendEntries, §5.3
 //	read.go         reads without a log entry, §8 and dissertation 6.4
 //	snapshot.go     log compaction, and snapshots for followers that lag far behind, §7
@@ -19,7 +21,7 @@
 //	change.go       membership changes, by one entry or by joint consensus
 //	log.go          the log, whose memory clones and messages share
 //	progress.go     a leader's view of a follower
-//	shared.go       starting from a log that several servers share
+//	shared.go       memory that the servers of one process share
 //	queue.go        a first-in, first-out queue
 //	rules.go        the rules that can be switched off
 //	inspect.go      cloning, encoding and inspecting a server
@@ -30,14 +32,8 @@
 // and external checkers detect the violated property. This package therefore asserts no
 // properties itself.
 //
-// The implementation differs from the text of the paper in four points:
-//
-//   - A leader sends further entries before earlier ones are acknowledged (dissertation,
-//     10.2.2), up to a window of appends. The next heartbeat detects lost ones, because its
-//     consistency check fails.
-//   - A leader sends entries while its own disk writes them (dissertation, 10.2.1). It
-//     counts itself only once they are durable.
-//   - A leader starts its term with a no-op entry (§8).
-//   - Servers exchange messages instead of RPCs, and do not retry a lost message. The next
-//     heartbeat or the next election replaces it.
+// Beyond Figure 2, a server uses pre-votes, stickiness and check-quorum. A leader starts
+// its term with a no-op entry, pipelines appends, and sends entries while its own disk
+// writes them. Servers exchange messages instead of RPCs, and the next heartbeat or
+// election replaces a lost one. docs/divergences.md lists all differences from the paper.
 package core

@@ -6,7 +6,7 @@ import "raftarium/raft"
 // election had no winner, for example after a split vote (Figure 2, rules for followers
 // and candidates).
 func (n *Node) electionTimeout(out *raft.Effects) {
-	if !n.mayStand() {
+	if !n.mayCampaign() {
 		// Wait for a leader. The known one may have removed this server and may be gone.
 		n.leader = raft.None
 		n.setElectionTimer(out)
@@ -29,11 +29,11 @@ func (n *Node) electionTimeout(out *raft.Effects) {
 func (n *Node) startElection(transfer bool, out *raft.Effects) {
 	n.term++
 	n.role, n.leader = raft.Candidate, raft.None
-	n.vote, n.votes, n.preVotes = n.id, 1<<n.self, 0
+	n.vote, n.votes, n.preVotes = n.id, only(n.self), 0
 	n.setElectionTimer(out)
 	n.save(out)
 	for i, to := range n.servers {
-		if i != n.self && n.hasSay(i) {
+		if i != n.self && n.isVoter(i) {
 			out.SendRequestVote(to, n.afterState(), raft.RequestVote{
 				Term: n.term, LastIndex: n.log.last(), LastTerm: n.log.term(n.log.last()), Transfer: transfer,
 			})
@@ -92,7 +92,7 @@ func (n *Node) handleRequestVoteReply(from int, m *raft.RequestVoteReply, out *r
 	if m.Term != n.term && n.on(votesCountForTheirTerm) {
 		return
 	}
-	n.votes |= 1 << from
+	n.votes |= only(from)
 	n.countVotes(out)
 }
 
@@ -109,9 +109,9 @@ func (n *Node) countVotes(out *raft.Effects) {
 // which prevents new elections.
 func (n *Node) becomeLeader(out *raft.Effects) {
 	n.reading.start = n.log.last()
-	n.uncommitted = n.log.bytesBehind(n.commit)
+	n.uncommitted = n.log.bytesAfter(n.commit)
 	for i := range n.peers {
-		n.peers[i] = progress{next: n.log.last() + 1, goal: n.log.last(), before: n.votes>>i&1 != 0, fresh: true}
+		n.peers[i] = progress{next: n.log.last() + 1, goal: n.log.last(), before: n.votes&only(i) != 0, fresh: true}
 	}
 	n.role, n.leader, n.votes, n.preVotes, n.filled = raft.Leader, n.id, 0, 0, 0
 	setTimer(out, raft.Timer{Key: raft.TimerElection, Cancel: true})

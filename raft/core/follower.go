@@ -35,7 +35,7 @@ func (n *Node) recognize(leader raft.ID, out *raft.Effects) {
 		n.becomeFollower(leader, out)
 	}
 	n.leader, n.preVotes = leader, 0
-	n.hearLeader(out)
+	n.heardFromLeader(out)
 	n.setElectionTimer(out)
 	if !n.on(keepVoteWithinTerm) {
 		n.vote = raft.None

@@ -112,8 +112,8 @@ func (n *Node) AppendState(b []byte) []byte {
 		flag(p.level)
 		num(uint64(p.goal))
 		num(p.round)
-		num(uint64(p.flying))
-		for _, last := range p.flight[:p.flying] {
+		num(uint64(p.inFlight))
+		for _, last := range p.flight[:p.inFlight] {
 			num(uint64(last))
 		}
 		flag(p.snapshot == n.snapshot)
@@ -202,7 +202,7 @@ func (n *Node) Inspect(st *raft.Status) {
 		n.inspectLeader(st)
 	}
 	if uint64(n.votes|n.preVotes)|uint64(n.incoming.index) != 0 || !n.off.AllOn() || n.snapshot != nil || n.id == raft.None {
-		n.inspectRarer(st)
+		n.inspectOptional(st)
 	}
 }
 
@@ -212,8 +212,8 @@ func (n *Node) inspectLeader(st *raft.Status) {
 	st.LeaseEnds, st.Lease = n.lease()
 }
 
-// inspectRarer adds the state that is empty most of the time.
-func (n *Node) inspectRarer(st *raft.Status) {
+// inspectOptional adds the state that is empty most of the time.
+func (n *Node) inspectOptional(st *raft.Status) {
 	if n.id == raft.None {
 		st.Quorum = 0
 	}
@@ -263,11 +263,11 @@ func (n *Node) inspectPeers(st *raft.Status) {
 		}
 		p, to := &peers[i], &list[k]
 		k++
-		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.flying
+		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.inFlight
 		to.Active, to.State, to.Sent = p.active, p.state, int(p.offset)
 		to.Silent, to.CaughtUp = false, true
 		if !p.active || !p.level { // rare in a healthy cluster
-			to.Silent, to.CaughtUp = !p.lately() && !p.fresh, p.caughtUp()
+			to.Silent, to.CaughtUp = !p.recentlyActive() && !p.fresh, p.caughtUp()
 		}
 		inspectSnapshot(&to.Snapshot, p.snapshot)
 	}

@@ -52,8 +52,8 @@ func (p *piece) from(i raft.Index) []raft.Entry { return p.entries[i-p.before-1:
 // The capacity of a leader's pieces, in entries. Each new piece has twice the capacity of
 // the previous one, within these limits.
 const (
-	leastPiece = 32
-	mostPiece  = 512
+	minPiece = 32
+	maxPiece = 512
 )
 
 // newLog returns a log of the entries after base. It copies them into several pieces, so
@@ -64,7 +64,7 @@ func newLog(base raft.Index, term raft.Term, entries []raft.Entry) entryLog {
 		n++
 	}
 	l := entryLog{base: base, baseTerm: term, floor: base, floorTerm: term, tail: piece{before: base}}
-	for part := range slices.Chunk(entries[:n], mostPiece) {
+	for part := range slices.Chunk(entries[:n], maxPiece) {
 		l.begin(slices.Clone(part))
 	}
 	return l
@@ -236,9 +236,9 @@ func (l *entryLog) begin(entries []raft.Entry) {
 func (l *entryLog) next() *raft.Entry {
 	n := len(l.tail.entries)
 	if room := cap(l.tail.entries); !l.own || n == room {
-		size := leastPiece
+		size := minPiece
 		if l.own {
-			size = min(max(2*room, leastPiece), mostPiece)
+			size = min(max(2*room, minPiece), maxPiece)
 		}
 		l.begin(make([]raft.Entry, 0, size))
 		l.own, n = true, 0
@@ -308,4 +308,15 @@ func (l *entryLog) clone() entryLog {
 	c.older, c.joined = slices.Clip(l.older), nil // a kept clone must not keep the joined copy alive
 	c.own = false
 	return c
+}
+
+// bytesAfter returns the size of the commands after index i.
+func (l *entryLog) bytesAfter(i raft.Index) int {
+	sum := 0
+	for i < l.last() {
+		part := l.piece(i + 1).from(i + 1)
+		sum += bytesOf(part)
+		i += raft.Index(len(part))
+	}
+	return sum
 }

@@ -176,7 +176,7 @@ func TestWhatEnoughServersAgreeOnEqualsANaiveCount(t *testing.T) {
 				want = candidate
 			}
 		}
-		if got := n.agreed(numbers, floor, majority); got != want {
+		if got := reachedByQuorum(n, numbers, floor, majority); got != want {
 			t.Fatalf("voters %b and %b of %v agree on %d above %d, want %d", n.voters, n.outgoing, numbers, got, floor, want)
 		}
 	})

@@ -119,13 +119,13 @@ func (n *Node) places(ids []raft.ID) uint32 {
 	return set
 }
 
-// hasSay reports whether the server at a place is a voter.
-func (n *Node) hasSay(place int) bool { return (n.voters|n.outgoing)&only(place) != 0 }
+// isVoter reports whether the server at a place is a voter.
+func (n *Node) isVoter(place int) bool { return (n.voters|n.outgoing)&only(place) != 0 }
 
-// mayStand reports whether this server may start an election. A removed voter may do so
+// mayCampaign reports whether this server may start an election. A removed voter may do so
 // until its removal is committed: without its help, that might never happen
 // (dissertation, 4.2.2). A learner that was never a voter may not.
-func (n *Node) mayStand() bool {
+func (n *Node) mayCampaign() bool {
 	if !n.on(onlyVotersStand) {
 		return true
 	}

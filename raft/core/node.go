@@ -39,7 +39,6 @@ type Node struct {
 	leader  raft.ID // leader of term, if known
 	commit  raft.Index
 	applied raft.Index
-	shared  raft.Index // end of the memory that several servers share, see StartShared
 
 	incoming incoming // a snapshot in transfer to this server
 
@@ -54,16 +53,14 @@ type Node struct {
 	peers []progress
 	open  queue[proposal]
 
-	filled      uint32 // followers that were sent entries since the last heartbeat, see fillSilence
+	filled      uint32 // followers that were sent entries since the last heartbeat, see postponeHeartbeat
 	uncommitted int    // size of the commands after the commit index, in bytes
 
 	change   change   // membership change in progress
 	handover handover // leadership transfer in progress
 	reading  reading  // pending reads and leases
 
-	// said is the last append that was sent. Several followers receive the same message
-	// if its content is the same, because messages are immutable.
-	said *raft.AppendEntries
+	shared sharing // no state of Raft: see shared.go
 }
 
 // proposal is an accepted command that is not committed yet.
@@ -79,69 +76,6 @@ func Implementation() raft.Implementation {
 
 // New returns a server that ignores all events before its Start.
 func New() raft.Machine { return new(Node) }
-
-// Step handles one event. Its requests to the driver are in out.
-func (n *Node) Step(ev raft.Event, out *raft.Effects) {
-	if ev, ok := ev.(*raft.Start); ok {
-		n.start(ev, out)
-		return
-	}
-	if n.id == raft.None {
-		return
-	}
-	switch ev := ev.(type) {
-	case *raft.Deliver:
-		sent := len(out.Sends)
-		n.deliver(ev, out)
-		if ev.DiskFull {
-			n.withhold(out.Sends[sent:])
-		}
-	case *raft.Saved:
-		n.saved(ev.Seq, out)
-	default:
-		n.rarer(ev, out)
-	}
-	if !n.hasOneConfig() {
-		n.refresh()
-	}
-	if n.role == raft.Leader && n.concluding() {
-		n.concludeChange(out)
-	}
-	n.save(out)
-}
-
-// rarer handles the less frequent events.
-func (n *Node) rarer(ev raft.Event, out *raft.Effects) {
-	switch ev := ev.(type) {
-	case *raft.Propose:
-		n.propose(ev.Proposals, out)
-	case *raft.Read:
-		n.read(ev, out)
-	case *raft.Compact:
-		n.compact(ev)
-	case *raft.ChangeMembership:
-		n.changeMembership(ev, out)
-	case *raft.TransferLeadership:
-		n.transferLeadership(ev, out)
-	case *raft.TimerFired:
-		switch {
-		case ev.Key == raft.TimerElection && n.role != raft.Leader:
-			n.electionTimeout(out)
-		case ev.Key == raft.TimerHeartbeat && n.role == raft.Leader:
-			n.heartbeat(out)
-		case ev.Key == raft.TimerQuorum && n.role == raft.Leader:
-			n.askQuorum(ev.DiskFull, out)
-		case ev.Key == raft.TimerStickiness:
-			n.heard = false
-		case ev.Key == raft.TimerLeaseA || ev.Key == raft.TimerLeaseB:
-			n.reading.leases[ev.Key-raft.TimerLeaseA] = 0
-		case ev.Key == raft.TimerTransfer && n.handover.to != raft.None:
-			n.abortTransfer(out)
-		}
-	case *raft.SetRules:
-		n.off = table.Without(ev.Without)
-	}
-}
 
 // start initializes the volatile state and loads the persistent state from the event. If
 // the event does not name 1 to [raft.MaxServers] servers in increasing order, the server
@@ -166,74 +100,6 @@ func (n *Node) start(ev *raft.Start, out *raft.Effects) {
 	n.disk = disk{state: ev.State, same: n.log.last(), durable: n.log.last()}
 	n.setElectionTimer(out)
 	n.abstain(out)
-}
-
-// deliver handles a message. It accepts requests from unknown servers, because the latest
-// configuration may not have arrived here yet (dissertation, 4.1).
-func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
-	from := ev.From
-	if from == n.id || from == raft.None {
-		return
-	}
-	switch m := ev.Msg.(type) {
-	case *raft.AppendEntries:
-		if contiguous(m) {
-			n.observeTerm(m.Term, from, out)
-			n.handleAppendEntries(from, m, out)
-		}
-	case *raft.AppendEntriesReply:
-		if place, member := n.place(from); member {
-			n.observeTerm(m.Term, raft.None, out)
-			n.handleAppendEntriesReply(place, m, out)
-		}
-	default:
-		n.deliverRarer(from, m, out)
-	}
-}
-
-// deliverRarer handles the less frequent messages.
-func (n *Node) deliverRarer(from raft.ID, m raft.Message, out *raft.Effects) {
-	switch m := m.(type) {
-	case *raft.InstallSnapshot:
-		if m.LastIndex <= maxIndex {
-			n.observeTerm(m.Term, from, out)
-			n.handleInstallSnapshot(from, m, out)
-		}
-	case *raft.RequestVote:
-		if m.Transfer || !n.sticks() {
-			n.tookOver(from, m, out)
-			n.observeTerm(m.Term, raft.None, out)
-			n.handleRequestVote(from, m, out)
-		}
-	case *raft.PreVote:
-		// Ignore its term: a pre-vote must not change the state of the receiver.
-		if !n.sticks() {
-			n.handlePreVote(from, m, out)
-		}
-	case *raft.TimeoutNow:
-		n.observeTerm(m.Term, from, out)
-		n.handleTimeoutNow(m, out)
-	default:
-		if place, member := n.place(from); member {
-			n.deliverReply(place, m, out)
-		}
-	}
-}
-
-// deliverReply handles a reply from a member of the cluster. Other servers receive no
-// requests.
-func (n *Node) deliverReply(from int, m raft.Message, out *raft.Effects) {
-	switch m := m.(type) {
-	case *raft.InstallSnapshotReply:
-		n.observeTerm(m.Term, raft.None, out)
-		n.handleInstallSnapshotReply(from, m, out)
-	case *raft.RequestVoteReply:
-		n.observeTerm(m.Term, raft.None, out)
-		n.handleRequestVoteReply(from, m, out)
-	case *raft.PreVoteReply:
-		n.observeTerm(m.Term, raft.None, out)
-		n.handlePreVoteReply(from, m, out)
-	}
 }
 
 // place returns the position of a server in n.servers, and whether it is there.
@@ -270,7 +136,8 @@ func (n *Node) becomeFollower(leader raft.ID, out *raft.Effects) {
 		return
 	}
 	clear(n.peers)
-	n.uncommitted, n.filled, n.said = 0, 0, nil
+	n.uncommitted, n.filled = 0, 0
+	n.shared.forgetAppend()
 	n.disk.dirty = n.disk.dirty || n.disk.waiting
 	setTimer(out, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})
 	setTimer(out, raft.Timer{Key: raft.TimerQuorum, Cancel: true})

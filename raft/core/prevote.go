@@ -9,10 +9,10 @@ import "raftarium/raft"
 // startPreVote asks all voters whether they would vote for this server. The term does not
 // change.
 func (n *Node) startPreVote(out *raft.Effects) {
-	n.leader, n.preVotes = raft.None, 1<<n.self
+	n.leader, n.preVotes = raft.None, only(n.self)
 	n.setElectionTimer(out)
 	for i, to := range n.servers {
-		if i != n.self && n.hasSay(i) {
+		if i != n.self && n.isVoter(i) {
 			out.Send(to, n.afterState(), &raft.PreVote{
 				Term: n.term, LastIndex: n.log.last(), LastTerm: n.log.term(n.log.last()),
 			})
@@ -34,7 +34,7 @@ func (n *Node) handlePreVoteReply(from int, m *raft.PreVoteReply, out *raft.Effe
 	if n.preVotes == 0 || !m.Granted || m.Asked != n.term {
 		return
 	}
-	n.preVotes |= 1 << from
+	n.preVotes |= only(from)
 	n.countPreVotes(out)
 }
 

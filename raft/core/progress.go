@@ -6,9 +6,9 @@ const (
 	// window is the maximum number of appends with entries, or of snapshot chunks, in
 	// flight to a follower. Further entries wait, and then share a message.
 	window = 8
-	// crowd is the number of waiting entries that the leader sends although an append is
+	// minBatch is the number of waiting entries that the leader sends although an append is
 	// in flight. Fewer entries wait for the reply.
-	crowd = 64
+	minBatch = 64
 	// maxBatch is the maximum number of entries in one append.
 	maxBatch = 1024
 )
@@ -34,8 +34,8 @@ type progress struct {
 	level bool
 
 	// The last index of each append with entries in flight, the oldest first.
-	flight [window]raft.Index
-	flying int
+	flight   [window]raft.Index
+	inFlight int
 
 	// The snapshot in transfer, nil in other states. The follower has its first offset
 	// bytes, and the leader has sent the first ahead bytes. idle counts the heartbeats
@@ -45,9 +45,9 @@ type progress struct {
 	idle          int
 }
 
-// lately reports whether the follower replied recently. The result is true for at least
+// recentlyActive reports whether the follower replied recently. The result is true for at least
 // one election timeout after a reply, and for at most two.
-func (p *progress) lately() bool { return p.active || p.before }
+func (p *progress) recentlyActive() bool { return p.active || p.before }
 
 // newRound starts a replication round. This happens at each quorum check, one election
 // timeout after the start of the previous round.
@@ -60,23 +60,23 @@ func (p *progress) newRound(last raft.Index) {
 // caughtUp reports whether the follower replies, and received all entries of a round
 // within an election timeout (dissertation, 4.2.1). The number of entries in flight to it
 // does not count: it grows with the load and the latency.
-func (p *progress) caughtUp() bool { return p.lately() && (p.level || p.match >= p.goal) }
+func (p *progress) caughtUp() bool { return p.recentlyActive() && (p.level || p.match >= p.goal) }
 
 // ready reports whether the leader may send another append with entries.
 func (p *progress) ready() bool {
 	switch p.state {
 	case raft.PeerProbe:
-		return p.flying == 0
+		return p.inFlight == 0
 	case raft.PeerReplicate:
-		return p.flying < window
+		return p.inFlight < window
 	}
 	return false
 }
 
 // sent records an append in flight with entries up to last.
 func (p *progress) sent(last raft.Index) {
-	p.flight[p.flying] = last
-	p.flying++
+	p.flight[p.inFlight] = last
+	p.inFlight++
 	if p.state == raft.PeerReplicate {
 		p.next = last + 1
 	}
@@ -84,7 +84,7 @@ func (p *progress) sent(last raft.Index) {
 
 // become changes the state. Requests in flight no longer count.
 func (p *progress) become(state raft.PeerState) {
-	p.state, p.flying = state, 0
+	p.state, p.inFlight = state, 0
 	p.snapshot, p.offset, p.ahead, p.idle = nil, 0, 0, 0
 }
 
@@ -101,15 +101,15 @@ func (p *progress) acknowledged(i raft.Index) {
 		return
 	}
 	landed := 0
-	for landed < p.flying && p.flight[landed] <= i {
+	for landed < p.inFlight && p.flight[landed] <= i {
 		landed++
 	}
 	switch landed {
 	case 0:
-	case p.flying:
-		p.flying = 0
+	case p.inFlight:
+		p.inFlight = 0
 	default:
-		p.flying = copy(p.flight[:], p.flight[landed:p.flying])
+		p.inFlight = copy(p.flight[:], p.flight[landed:p.inFlight])
 	}
 }
 

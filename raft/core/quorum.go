@@ -17,16 +17,16 @@ const maxPlaces = raft.MaxServers + 1
 func only(place int) uint32 { return 1 << (place & 31) }
 
 // wins reports whether these votes elect a leader (§5.2).
-func (n *Node) wins(votes uint32) bool { return n.have(votes, n.on(majorityToWin)) }
+func (n *Node) wins(votes uint32) bool { return n.suffices(votes, n.on(majorityToWin)) }
 
 // isQuorum reports whether a set of servers is a quorum.
-func (n *Node) isQuorum(set uint32) bool { return n.have(set, true) }
+func (n *Node) isQuorum(set uint32) bool { return n.suffices(set, true) }
 
-// have reports whether a set of servers is large enough for a decision. If majority is
+// suffices reports whether a set of servers is large enough for a decision. If majority is
 // false, half of the voters is enough, which is unsafe. In joint consensus "agreement
 // (for elections and entry commitment) requires separate majorities from both the old and
 // new configurations" (§6).
-func (n *Node) have(set uint32, majority bool) bool {
+func (n *Node) suffices(set uint32, majority bool) bool {
 	return enough(set, n.voters, majority) &&
 		(n.outgoing == 0 || enough(set, n.outgoing, majority) || !n.on(bothMajorities))
 }
@@ -41,21 +41,21 @@ func enough(set, voters uint32, majority bool) bool {
 	return in >= max(1, of/2) // half of the voters
 }
 
-// agreed returns the highest number that enough servers have reached, but at least floor.
+// reachedByQuorum returns the highest number that a quorum has reached, but at least floor.
 // The numbers are in the order of the places.
-func (n *Node) agreed(numbers []uint64, floor uint64, majority bool) uint64 {
+func reachedByQuorum[T ~uint64](n *Node, numbers []T, floor T, majority bool) T {
 	for {
 		var above uint32
-		lowest := ^uint64(0)
+		lowest := ^T(0)
 		for i, v := range numbers {
 			if v > floor {
 				above |= only(i)
-				if n.hasSay(i) {
+				if n.isVoter(i) {
 					lowest = min(lowest, v)
 				}
 			}
 		}
-		if !n.have(above, majority) {
+		if !n.suffices(above, majority) {
 			return floor
 		}
 		floor = lowest // all of them have reached it

@@ -91,7 +91,7 @@ func (n *Node) confirmRounds(out *raft.Effects) {
 		rounds[i] = n.peers[i].round
 	}
 	rounds[n.self] = r.round
-	confirmed := n.agreed(rounds[:len(n.peers)], r.confirmed, true)
+	confirmed := reachedByQuorum(n, rounds[:len(n.peers)], r.confirmed, true)
 	if confirmed == r.confirmed {
 		return
 	}
@@ -165,7 +165,7 @@ func (n *Node) leaseLength() time.Duration {
 // to their leader.
 func (n *Node) lease() (ends raft.TimerKey, held bool) {
 	best := uint64(0)
-	if !n.reading.leasing || !n.loyal() {
+	if !n.reading.leasing || !n.usesStickiness() {
 		return ends, false
 	}
 	for i, round := range n.reading.leases {

@@ -26,9 +26,7 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		}
 		index := n.add(raft.EntryCommand, p.Data)
 		n.open.push(proposal{index: index, handle: p.Handle})
-		out.Answers = append(out.Answers, raft.Answer{})
-		a := &out.Answers[len(out.Answers)-1] // filling it in place is faster than a copy
-		a.Handle, a.Outcome, a.Index, a.Term = p.Handle, raft.Accepted, index, n.term
+		out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term})
 	}
 	switch {
 	case n.log.last() == taken:
@@ -56,10 +54,7 @@ func (n *Node) isFull() bool {
 	return n.uncommitted >= n.limits.Uncommitted && n.log.term(n.log.last()) == n.term && n.on(boundUncommitted)
 }
 
-// refuseAll answers all proposals with the same outcome. It is not inlined, to keep
-// propose small.
-//
-//go:noinline
+// refuseAll answers all proposals with the same outcome.
 func refuseAll(proposals []raft.Proposal, why raft.Outcome, leader raft.ID, out *raft.Effects) {
 	for i := range proposals {
 		out.Answers = append(out.Answers, raft.Answer{Handle: proposals[i].Handle, Outcome: why, Leader: leader})
@@ -93,7 +88,7 @@ func (n *Node) replicate(to int, out *raft.Effects) {
 		n.startSnapshot(to, out)
 		return
 	}
-	if p.flying > 0 && n.gathers(p) {
+	if p.inFlight > 0 && n.gathers(p) {
 		return
 	}
 	for p.next <= last && p.ready() {
@@ -111,14 +106,14 @@ func (n *Node) replicate(to int, out *raft.Effects) {
 		n.filled |= only(to)
 	}
 	if n.filled == n.others() {
-		n.fillSilence(out)
+		n.postponeHeartbeat(out)
 	}
 }
 
-// fillSilence restarts the heartbeat timer once each follower was sent an append with
+// postponeHeartbeat restarts the heartbeat timer once each follower was sent an append with
 // entries: heartbeats are only necessary in idle periods (§5.2). It does not do so while
 // the leader measures leases, because heartbeats extend them.
-func (n *Node) fillSilence(out *raft.Effects) {
+func (n *Node) postponeHeartbeat(out *raft.Effects) {
 	n.filled = 0
 	if !n.reading.leasing {
 		n.setHeartbeatTimer(out)
@@ -128,62 +123,6 @@ func (n *Node) fillSilence(out *raft.Effects) {
 // others returns the set of all servers but this one.
 func (n *Node) others() uint32 { return (only(len(n.servers)) - 1) &^ only(n.self) }
 
-// gathers reports whether the waiting entries for a follower should wait longer, because
-// an append is in flight and they are few. They then share a message, a write and a reply
-// with later entries. If they fill an append, the leader sends them before the reply
-// arrives (pipelining, dissertation, 10.2.2).
-func (n *Node) gathers(p *progress) bool {
-	last := n.log.last()
-	if p.state != raft.PeerReplicate || p.next <= n.log.floor || last-p.next >= crowd-1 {
-		return false
-	}
-	fits := n.fitsOneAppend(p.next) || n.batchEnd(p.next, last) == last
-	return fits && n.on(gatherSmallAppends)
-}
-
-// allGather reports whether new entries wait for every follower. Then they also wait for
-// the leader's disk, and share one write when the next append leaves. This delays no
-// commit, because a commit needs a follower, unless this server alone is a majority.
-func (n *Node) allGather() bool {
-	var checked raft.Index // followers with the same next index wait for the same entries
-	for i := range n.peers {
-		if i == n.self {
-			continue
-		}
-		p := &n.peers[i]
-		if p.flying == 0 || p.state != raft.PeerReplicate || p.next != checked && !n.gathers(p) {
-			return false
-		}
-		checked = p.next
-	}
-	return !n.isQuorum(only(n.self))
-}
-
-// fitsOneAppend reports whether the bytes of all entries from lo on certainly fit into one
-// append. In most cases all uncommitted entries do.
-func (n *Node) fitsOneAppend(lo raft.Index) bool {
-	return lo > n.commit && n.uncommitted <= n.limits.Batch
-}
-
-// batchEnd returns the index of the last entry that fits into one append from lo on.
-func (n *Node) batchEnd(lo, last raft.Index) raft.Index {
-	hi, bytes := min(last, lo+maxBatch-1), 0
-	if n.fitsOneAppend(lo) {
-		return hi
-	}
-	for i := lo; i <= hi; {
-		part := n.log.piece(i).from(i)
-		for k := range part[:min(len(part), int(hi-i+1))] {
-			bytes += len(part[k].Data)
-			if i > lo && bytes > n.limits.Batch && n.on(boundBatches) {
-				return i - 1
-			}
-			i++
-		}
-	}
-	return hi
-}
-
 // sendAppend sends entries from the next index on, or a heartbeat if there are none. Both
 // contain the index and term of the previous entry, and the commit index.
 func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
@@ -191,20 +130,9 @@ func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
 	if prev < n.log.floor {
 		prev = 0 // the follower needs a snapshot, so there is no entry to check
 	}
-	if m := n.said; m != nil && m.PrevIndex == prev && m.Commit == n.commit && m.Round == n.reading.round &&
-		m.Term == n.term && sameEntries(m.Entries, entries) {
-		out.Send(n.servers[to], n.afterState(), m) // the same content, because a leader's entries never change
-		return
-	}
-	m := out.NewAppendEntries(n.servers[to], n.afterState())
-	m.Term, m.PrevIndex, m.PrevTerm, m.Commit = n.term, prev, n.log.term(prev), n.commit
-	m.Round, m.Entries = n.reading.round, entries
-	n.said = m
-}
-
-// sameEntries reports whether two slices contain the same entries in the same memory.
-func sameEntries(a, b []raft.Entry) bool {
-	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0])
+	n.send(n.servers[to], &raft.AppendEntries{
+		Term: n.term, PrevIndex: prev, PrevTerm: n.log.term(prev), Entries: entries, Commit: n.commit, Round: n.reading.round,
+	}, out)
 }
 
 // heartbeat sends an empty AppendEntries to each follower, often enough to prevent an

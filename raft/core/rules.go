@@ -110,7 +110,7 @@ var (
 		Summary: "One AppendEntries carries all waiting entries; without the rule, only one.",
 	})
 	gatherSmallAppends = table.Add(raft.Rule{
-		Name: "gather-small-appends", Kind: raft.Cost, Site: "raft/core/replication.go:gathers",
+		Name: "gather-small-appends", Kind: raft.Cost, Site: "raft/core/batch.go:gathers",
 		Defends: "messages per commit", Section: "dissertation §10.2.2",
 		Summary: "While an append is in flight to a follower, a few new entries wait and then share a message; without the rule, each is sent immediately if the window has room.",
 	})
@@ -169,7 +169,7 @@ var (
 	leaderStickiness = table.Add(raft.Rule{
 		// Leases depend on this rule. Without it, each read by lease costs a round of
 		// heartbeats.
-		Name: "leader-stickiness", Kind: raft.Cost, Site: "raft/core/contact.go:loyal",
+		Name: "leader-stickiness", Kind: raft.Cost, Site: "raft/core/contact.go:usesStickiness",
 		Defends: "nobody deposes a leader that is heard", Section: "§6; dissertation §4.2.3",
 		Summary: "A server ignores vote requests for the minimum election timeout after it heard from a leader.",
 	})
@@ -179,7 +179,7 @@ var (
 		Summary: "A restarted server ignores vote requests for the minimum election timeout, because a leader's lease may rely on its last reply before the crash.",
 	})
 	checkQuorum = table.Add(raft.Rule{
-		Name: "check-quorum", Kind: raft.Cost, Site: "raft/core/contact.go:askQuorum",
+		Name: "check-quorum", Kind: raft.Cost, Site: "raft/core/contact.go:checkQuorum",
 		Defends: "a leader without a quorum resigns within two election timeouts", Section: "dissertation §6.2",
 		Summary: "A leader that hears from no quorum for an election timeout steps down; without the rule, a leader that can send but not receive blocks the cluster.",
 	})
@@ -224,7 +224,7 @@ var (
 		Summary: "A leader that asked another server to start an election holds no further lease in its term.",
 	})
 	boundBatches = table.Add(raft.Rule{
-		Name: "bound-batches", Kind: raft.Cost, Site: "raft/core/replication.go:batchEnd",
+		Name: "bound-batches", Kind: raft.Cost, Site: "raft/core/batch.go:batchEnd",
 		Defends: "bytes per message", Section: "dissertation §10.2.2", Needs: raft.NeedsLimits,
 		Summary: "The entries of one AppendEntries have a size limit in bytes; without the rule, only their number is limited.",
 	})
@@ -274,7 +274,7 @@ var (
 		Summary: "A change of more than one voter uses joint consensus, in which the old and the new voters must agree.",
 	})
 	bothMajorities = table.Add(raft.Rule{
-		Name: "both-majorities", Kind: raft.Safety, Site: "raft/core/quorum.go:have",
+		Name: "both-majorities", Kind: raft.Safety, Site: "raft/core/quorum.go:suffices",
 		Defends: "election safety", Section: "§6", Needs: raft.NeedsMembership,
 		Summary: "In joint consensus, elections and commits need a majority of the old voters and a majority of the new ones.",
 	})
@@ -299,7 +299,7 @@ var (
 		Summary: "A new server becomes a voter only after it has caught up as a learner, and no change costs the cluster its quorum.",
 	})
 	onlyVotersStand = table.Add(raft.Rule{
-		Name: "only-voters-stand", Kind: raft.Cost, Site: "raft/core/membership.go:mayStand",
+		Name: "only-voters-stand", Kind: raft.Cost, Site: "raft/core/membership.go:mayCampaign",
 		Defends: "a learner deposes nobody", Section: "dissertation §4.2.1", Needs: raft.NeedsMembership,
 		Summary: "Only voters start elections; a removed voter may do so until its removal is committed.",
 	})

@@ -6,6 +6,14 @@ import (
 	"raftarium/raft"
 )
 
+// sharing lets servers in one process share memory. It has no effect on their behavior.
+type sharing struct {
+	logEnd raft.Index          // end of the log's shared part, see StartShared
+	append *raft.AppendEntries // the last one that this leader sent
+}
+
+func (s *sharing) forgetAppend() { s.append = nil }
+
 // StartShared handles a Start without a Snapshot. The log consists of ev.Log and rest
 // after it. The node keeps both slices without a copy, and several servers share the
 // memory of ev.Log. So the cost of a start does not depend on the length of the log.
@@ -22,19 +30,33 @@ func (n *Node) StartShared(ev *raft.Start, rest, configs []raft.Entry, out *raft
 			n.log.begin(slices.Clip(entries))
 		}
 	}
-	n.shared = raft.Index(len(ev.Log))
+	n.shared.logEnd = raft.Index(len(ev.Log))
 	n.noteConfigs(configs)
 	n.refresh()
 	n.disk.same, n.disk.durable = n.log.last(), n.log.last()
 }
 
-// bytesBehind returns the size of the commands after index i.
-func (l *entryLog) bytesBehind(i raft.Index) int {
-	sum := 0
-	for i < l.last() {
-		part := l.piece(i + 1).from(i + 1)
-		sum += bytesOf(part)
-		i += raft.Index(len(part))
+// nextApply returns the last index of the next Apply. One slice across the end of the
+// shared log would need a copy.
+func (n *Node) nextApply() raft.Index {
+	if n.applied < n.shared.logEnd {
+		return min(n.commit, n.shared.logEnd)
 	}
-	return sum
+	return n.commit
+}
+
+// send sends a copy of m. Followers share equal messages, which are immutable.
+func (n *Node) send(to raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+	if last := n.shared.append; last != nil && last.Term == m.Term && last.PrevIndex == m.PrevIndex &&
+		last.Commit == m.Commit && last.Round == m.Round && sameEntries(last.Entries, m.Entries) {
+		out.Send(to, n.afterState(), last)
+		return
+	}
+	n.shared.append = out.NewAppendEntries(to, n.afterState())
+	*n.shared.append = *m
+}
+
+// sameEntries reports whether two slices contain the same entries in the same memory.
+func sameEntries(a, b []raft.Entry) bool {
+	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0])
 }

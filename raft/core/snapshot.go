@@ -20,27 +20,27 @@ func (n *Node) compact(ev *raft.Compact) {
 	n.snapshot = &raft.Snapshot{
 		Index: ev.Index, Term: n.log.term(ev.Index), Config: n.compactConfigs(ev.Index), Data: ev.State,
 	}
-	n.log.compact(ev.Index, n.keepBehind(ev.Index))
+	n.log.compact(ev.Index, n.compactionFloor(ev.Index))
 	n.disk.behind = true
 	n.disk.same = max(n.disk.same, ev.Index)
 }
 
-// mostKept is the maximum number of entries that a leader keeps in memory although a
+// maxKept is the maximum number of entries that a leader keeps in memory although a
 // snapshot covers them. Their limit in bytes is a full window of appends.
-const mostKept = window * maxBatch / 2
+const maxKept = window * maxBatch / 2
 
-// keepBehind returns the index up to which a leader removes entries from memory after a
+// compactionFloor returns the index up to which a leader removes entries from memory after a
 // snapshot at index i. It keeps the entries that it must still send to followers that
 // reply. Otherwise a follower with some latency would need one snapshot after another and
 // never catch up. A crashed follower receives a snapshot.
-func (n *Node) keepBehind(i raft.Index) raft.Index {
+func (n *Node) compactionFloor(i raft.Index) raft.Index {
 	if n.role != raft.Leader || i > n.log.last() {
 		return i
 	}
 	lowest := i
 	for k := range n.peers {
 		p := &n.peers[k]
-		if k == n.self || !p.lately() && !p.fresh {
+		if k == n.self || !p.recentlyActive() && !p.fresh {
 			continue
 		}
 		has := p.match
@@ -49,7 +49,7 @@ func (n *Node) keepBehind(i raft.Index) raft.Index {
 		}
 		lowest = min(lowest, has)
 	}
-	return n.log.fits(max(lowest, n.log.floor, i-min(i, mostKept)), i, window*n.limits.Batch)
+	return n.log.fits(max(lowest, n.log.floor, i-min(i, maxKept)), i, window*n.limits.Batch)
 }
 
 // restore replaces the log and the service's state with a snapshot.
@@ -89,14 +89,14 @@ func (n *Node) startSnapshot(to int, out *raft.Effects) {
 	n.sendChunks(to, out)
 }
 
-// mostChunks is the maximum number of chunks of a snapshot.
-const mostChunks = 64
+// maxChunks is the maximum number of chunks of a snapshot.
+const maxChunks = 64
 
 // chunk returns the size of a snapshot's chunks, in bytes. It exceeds the limit for a
 // very large snapshot. Otherwise the transfer would take too long, and the follower would
 // need another snapshot after it.
 func (n *Node) chunk(s *raft.Snapshot) uint64 {
-	return uint64(max(n.limits.Chunk, (len(s.Data)+mostChunks-1)/mostChunks))
+	return uint64(max(n.limits.Chunk, (len(s.Data)+maxChunks-1)/maxChunks))
 }
 
 // sendChunks sends chunks until the window is full.
@@ -184,12 +184,12 @@ func (n *Node) handleInstallSnapshot(leader raft.ID, m *raft.InstallSnapshot, ou
 			if n.incoming.index <= n.commit {
 				n.incoming = incoming{}
 			}
-			n.vouch(leader, m.LastIndex, out)
+			n.acknowledge(leader, m.LastIndex, out)
 			return
 		}
 		if n.receive(m) {
 			n.install(out)
-			n.vouch(leader, m.LastIndex, out)
+			n.acknowledge(leader, m.LastIndex, out)
 			return
 		}
 	}
@@ -199,8 +199,8 @@ func (n *Node) handleInstallSnapshot(leader raft.ID, m *raft.InstallSnapshot, ou
 	})
 }
 
-// vouch tells the leader that this log matches the leader's up to i.
-func (n *Node) vouch(leader raft.ID, i raft.Index, out *raft.Effects) {
+// acknowledge tells the leader that this log matches the leader's up to i.
+func (n *Node) acknowledge(leader raft.ID, i raft.Index, out *raft.Effects) {
 	n.save(out)
 	out.SendAppendEntriesReply(leader, n.afterEntries(i), raft.AppendEntriesReply{
 		Term: n.term, Success: true, Index: i,

@@ -46,11 +46,11 @@ func TestTheStateBytesTellEachField(t *testing.T) {
 		".self": true, ".servers": true, ".using": true, ".voters": true, ".outgoing": true, // derived from configs
 		// The position of entries in memory, and the message that carried them, do not
 		// affect later steps.
-		".said": true, ".shared": true,
+		".shared":              true,
 		".log.older[0].before": true, ".log.tail.before": true, ".log.own": true, ".log.joined": true,
 	}
 	n := busy()
-	if n.role != raft.Leader || len(n.disk.pending.live()) != 3 || len(n.open.live()) != 3 || n.peers[1].flying != 3 {
+	if n.role != raft.Leader || len(n.disk.pending.live()) != 3 || len(n.open.live()) != 3 || n.peers[1].inFlight != 3 {
 		t.Fatalf("the server is not busy: %+v", n)
 	}
 	before := n.AppendState(nil)

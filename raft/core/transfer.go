@@ -27,7 +27,7 @@ func (n *Node) transferLeadership(ev *raft.TransferLeadership, out *raft.Effects
 		answer.Outcome = raft.NotLeader
 	case ev.To == n.id:
 		answer.Outcome = raft.Done
-	case !member || !n.hasSay(at):
+	case !member || !n.isVoter(at):
 		answer.Outcome = raft.Invalid
 	case n.handover.to != raft.None:
 		answer.Outcome, answer.Leader = raft.Busy, n.handover.to
@@ -46,7 +46,7 @@ func (n *Node) likeliest() raft.ID {
 	best := raft.None
 	var match raft.Index
 	for i, id := range n.servers {
-		if i != n.self && n.voters>>i&1 != 0 && n.peers[i].lately() && (best == raft.None || n.peers[i].match > match) {
+		if i != n.self && n.voters>>i&1 != 0 && n.peers[i].recentlyActive() && (best == raft.None || n.peers[i].match > match) {
 			best, match = id, n.peers[i].match
 		}
 	}
@@ -82,7 +82,7 @@ func (n *Node) remindTransferee(out *raft.Effects) {
 // handleTimeoutNow starts an election at the request of the leader. A pre-vote is
 // unnecessary.
 func (n *Node) handleTimeoutNow(m *raft.TimeoutNow, out *raft.Effects) {
-	if m.Term == n.term && n.role == raft.Follower && n.mayStand() {
+	if m.Term == n.term && n.role == raft.Follower && n.mayCampaign() {
 		n.startElection(true, out)
 	}
 }

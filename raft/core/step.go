@@ -1,0 +1,127 @@
+package core
+
+import "raftarium/raft"
+
+// Step handles one event. Its requests to the driver are in out.
+func (n *Node) Step(ev raft.Event, out *raft.Effects) {
+	if ev, ok := ev.(*raft.Start); ok {
+		n.start(ev, out)
+		return
+	}
+	if n.id == raft.None {
+		return
+	}
+	switch ev := ev.(type) {
+	case *raft.TimerFired:
+		n.timeout(ev, out)
+	case *raft.Deliver:
+		n.deliver(ev, out)
+	case *raft.Propose:
+		n.propose(ev.Proposals, out)
+	case *raft.Saved:
+		n.saved(ev.Seq, out)
+	case *raft.ChangeMembership: // §6
+		n.changeMembership(ev, out)
+	case *raft.Compact: // §7
+		n.compact(ev)
+	case *raft.Read: // §8
+		n.read(ev, out)
+	case *raft.TransferLeadership: // dissertation, 3.10
+		n.transferLeadership(ev, out)
+	case *raft.SetRules:
+		n.off = table.Without(ev.Without)
+	}
+	if !n.hasOneConfig() {
+		n.refresh()
+	}
+	if n.role == raft.Leader && n.concluding() {
+		n.concludeChange(out)
+	}
+	n.save(out)
+}
+
+// timeout handles an expired timer. The first two are those of Figure 2.
+func (n *Node) timeout(ev *raft.TimerFired, out *raft.Effects) {
+	switch {
+	case ev.Key == raft.TimerElection && n.role != raft.Leader:
+		n.electionTimeout(out)
+	case ev.Key == raft.TimerHeartbeat && n.role == raft.Leader:
+		n.heartbeat(out)
+	case ev.Key == raft.TimerQuorum && n.role == raft.Leader:
+		n.checkQuorum(ev.DiskFull, out)
+	case ev.Key == raft.TimerStickiness:
+		n.heard = false
+	case ev.Key == raft.TimerLeaseA || ev.Key == raft.TimerLeaseB:
+		n.reading.leases[ev.Key-raft.TimerLeaseA] = 0
+	case ev.Key == raft.TimerTransfer && n.handover.to != raft.None:
+		n.abortTransfer(out)
+	}
+}
+
+// deliver handles a message.
+func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
+	if ev.From == n.id || ev.From == raft.None {
+		return
+	}
+	sent := len(out.Sends)
+	switch ev.Msg.(type) {
+	case *raft.RequestVoteReply, *raft.AppendEntriesReply, *raft.InstallSnapshotReply, *raft.PreVoteReply:
+		if from, member := n.place(ev.From); member { // only members receive requests
+			n.handleReply(from, ev.Msg, out)
+		}
+	default:
+		n.handleRequest(ev.From, ev.Msg, out)
+	}
+	if ev.DiskFull {
+		n.withhold(out.Sends[sent:])
+	}
+}
+
+// handleRequest handles the request of an RPC. It accepts unknown senders, because the
+// latest configuration may not have arrived here yet (dissertation, 4.1).
+func (n *Node) handleRequest(from raft.ID, m raft.Message, out *raft.Effects) {
+	switch m := m.(type) {
+	case *raft.RequestVote:
+		if m.Transfer || !n.sticks() {
+			n.tookOver(from, m, out)
+			n.observeTerm(m.Term, raft.None, out)
+			n.handleRequestVote(from, m, out)
+		}
+	case *raft.AppendEntries:
+		if contiguous(m) {
+			n.observeTerm(m.Term, from, out)
+			n.handleAppendEntries(from, m, out)
+		}
+	case *raft.InstallSnapshot:
+		if m.LastIndex <= maxIndex {
+			n.observeTerm(m.Term, from, out)
+			n.handleInstallSnapshot(from, m, out)
+		}
+	case *raft.PreVote:
+		// Ignore its term: a pre-vote must not change the state of the receiver.
+		if !n.sticks() {
+			n.handlePreVote(from, m, out)
+		}
+	case *raft.TimeoutNow:
+		n.observeTerm(m.Term, from, out)
+		n.handleTimeoutNow(m, out)
+	}
+}
+
+// handleReply handles the reply to an RPC, from the member at a place.
+func (n *Node) handleReply(from int, m raft.Message, out *raft.Effects) {
+	switch m := m.(type) {
+	case *raft.RequestVoteReply:
+		n.observeTerm(m.Term, raft.None, out)
+		n.handleRequestVoteReply(from, m, out)
+	case *raft.AppendEntriesReply:
+		n.observeTerm(m.Term, raft.None, out)
+		n.handleAppendEntriesReply(from, m, out)
+	case *raft.InstallSnapshotReply:
+		n.observeTerm(m.Term, raft.None, out)
+		n.handleInstallSnapshotReply(from, m, out)
+	case *raft.PreVoteReply:
+		n.observeTerm(m.Term, raft.None, out)
+		n.handlePreVoteReply(from, m, out)
+	}
+}
