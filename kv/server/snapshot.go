@@ -5,6 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
+
+	"github.com/tidwall/btree"
 
 	"raftarium/kv"
 	"raftarium/raft"
@@ -27,8 +30,17 @@ func (s *machine) compact(entries []raft.Entry, out *kv.ServerEffects) {
 	}
 	if s.log.bytes >= s.log.limit {
 		s.log.bytes = 0
-		out.Compacts = append(out.Compacts, raft.Compact{Index: s.applied, State: s.appendSnapshot(nil)})
+		out.Compacts = append(out.Compacts, Snapshot(s))
 	}
+}
+
+// Snapshot encodes the state of a server of this package. For a large store, this takes
+// longer than an election timeout. A driver in real time therefore sets no LogLimit, and
+// calls Snapshot on a clone in another goroutine. The cost of Clone does not grow with the
+// store.
+func Snapshot(server kv.Server) raft.Compact {
+	s := server.(*machine)
+	return raft.Compact{Index: s.applied, State: s.appendSnapshot(nil)}
 }
 
 // restore adopts the state of a snapshot. If the snapshot is invalid, it changes nothing
@@ -67,13 +79,13 @@ func (s *machine) appendSnapshot(b []byte) []byte {
 		table = new(sessions)
 	}
 	b = append(b, table.format())
-	b = s.store.appendState(b)
-	b = table.appendState(b)
+	encoded := table.appendState(nil)
+	b = append(s.store.appendState(b, len(encoded)+checksumSize), encoded...)
 	return binary.LittleEndian.AppendUint32(b, crc32.ChecksumIEEE(b[at:]))
 }
 
 // readSnapshot decodes the result of appendSnapshot. For all other input, it returns an
-// error that states the fault. The result shares the memory of b and does not write to
+// error that states the fault. The result may share the memory of b and does not write to
 // it.
 func readSnapshot(b []byte) (store, sessions, error) {
 	if len(b) <= checksumSize {
@@ -121,8 +133,11 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 	if err != nil {
 		return s, b, err
 	}
-	s.cells, s.order = make([]cell, n), make([]int32, n)
-	for i := range s.cells {
+	if n > maxCells {
+		s.tree = new(btree.Map[string, []byte])
+	}
+	var previous []byte
+	for i := range n {
 		key, more, ok := take(b)
 		if !ok {
 			return s, b, fmt.Errorf("snapshot: key %d of %d is cut short", i+1, n)
@@ -131,10 +146,14 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 		if !ok {
 			return s, b, fmt.Errorf("snapshot: the value of key %q is cut short", key)
 		}
-		b = more
-		s.cells[i], s.order[i] = cell{key: string(key), value: value}, int32(i)
-		if i > 0 && s.cells[i].key <= s.cells[i-1].key {
-			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, s.cells[i-1].key)
+		if i > 0 && string(key) <= string(previous) {
+			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, previous)
+		}
+		b, previous = more, key
+		if s.tree != nil {
+			s.tree.Load(string(key), limited(slices.Clone(value))) // a copy, as in flush
+		} else {
+			s.cells, s.order = append(s.cells, cell{key: string(key), value: value}), append(s.order, int32(i))
 		}
 	}
 	return s, b, nil

@@ -175,7 +175,7 @@ func FuzzSnapshot(f *testing.F) {
 	}
 	f.Add(m.appendSnapshot(nil), false)
 	m.sessions = sessions{limit: 2}
-	m.sessions.open(5, 900)
+	m.sessions.open(5, "nonce", 900)
 	f.Add(m.appendSnapshot(nil), false)
 	f.Add([]byte("\x01\x02\x01x\x00\x01y\x00\x01\x01\x01\x01"), true)
 	f.Fuzz(func(t *testing.T, b []byte, seal bool) {

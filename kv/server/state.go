@@ -25,7 +25,7 @@ func (s *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(s.id))
 	b = s.rules.AppendState(b)
 	b = binary.AppendUvarint(b, uint64(s.applied))
-	b = s.store.appendState(b)
+	b = s.store.appendState(b, 0)
 	b = s.sessions.appendState(binary.AppendUvarint(b, uint64(s.sessions.limit)))
 	b = binary.AppendUvarint(b, uint64(s.handle))
 	b = appendWaiters(b, s.proposed)
@@ -69,4 +69,10 @@ func (s *machine) Inspect(st *kv.ServerStatus) {
 		r := &s.reading.list[i]
 		st.Reading = append(st.Reading, kv.Reader{Client: r.client, Seq: r.seq, Key: r.key, Confirmed: r.confirmed, Index: r.index})
 	}
+}
+
+// ValueSize returns the length of a key's value in a server of this package. A driver can
+// use it to limit values.
+func ValueSize(server kv.Server, key string) int {
+	return len(server.(*machine).store.get([]byte(key)))
 }

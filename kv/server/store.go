@@ -3,7 +3,10 @@ package server
 import (
 	"cmp"
 	"encoding/binary"
+	"math/bits"
 	"slices"
+
+	"github.com/tidwall/btree"
 
 	"raftarium/kv"
 )
@@ -14,12 +17,20 @@ import (
 // changes. Only the store that allocated a value may write to its spare capacity. A clone
 // has no spare capacity, and copies a value when it first appends to it. Keys and values
 // from log entries are immutable too, so a Put keeps them without a copy.
+//
+// The last written keys, up to maxCells, are in a hash table. That is all a simulation
+// usually needs. The others are in a B-tree, whose nodes clones share until they write.
+// So the cost of a clone has a limit, and that of an operation is logarithmic.
 type store struct {
-	cells []cell  // in order of insertion
-	order []int32 // positions in cells, by increasing key
-	index []int32 // hash table of positions in cells: see at
-	room  []byte  // buffer for short values: see grow
+	tree  *btree.Map[string, []byte] // nil until the first flush; a cell overrides its key
+	cells []cell                     // in order of insertion
+	order []int32                    // positions in cells, by increasing key
+	index []int32                    // hash table of positions in cells: see at
+	room  []byte                     // buffer for short values: see grow
 }
+
+// maxCells is the capacity of the hash table, in keys.
+const maxCells = 1024
 
 type cell struct {
 	key   string
@@ -67,11 +78,10 @@ func (s *store) note(i int) {
 	s.index[slot] = int32(i) + 1
 }
 
-// hashOf returns the FNV-1a hash of the last 16 bytes of a key, in which most keys
-// differ.
+// hashOf returns the FNV-1a hash of a key.
 func hashOf(key []byte) uint32 {
 	h := uint32(2166136261)
-	for _, c := range key[max(0, len(key)-16):] {
+	for _, c := range key {
 		h = (h ^ uint32(c)) * 16777619
 	}
 	return h ^ h>>15
@@ -81,9 +91,51 @@ func hashOf(key []byte) uint32 {
 func (s *store) get(key []byte) []byte {
 	i := s.at(key)
 	if i < 0 {
-		return nil
+		return s.flushed(key)
 	}
 	return limited(s.cells[i].value)
+}
+
+// flushed returns the value of key in the tree, or nil.
+func (s *store) flushed(key []byte) (value []byte) {
+	if s.tree != nil {
+		value, _ = s.tree.Get(string(key))
+	}
+	return value
+}
+
+// flush moves all cells into the tree. It copies their values, because a small value must
+// not keep a chunk of the log or a whole snapshot in memory.
+func (s *store) flush() {
+	if s.tree == nil {
+		s.tree = new(btree.Map[string, []byte])
+	}
+	for _, i := range s.order {
+		c := &s.cells[i]
+		s.tree.Set(c.key, limited(slices.Clone(c.value)))
+	}
+	clear(s.cells)
+	clear(s.index)
+	s.cells, s.order = s.cells[:0], s.order[:0]
+}
+
+// each calls visit for each key with its value, in increasing order of keys.
+func (s *store) each(visit func(key string, value []byte)) {
+	order := s.order
+	if s.tree != nil {
+		s.tree.Scan(func(key string, value []byte) bool {
+			for ; len(order) > 0 && s.cells[order[0]].key < key; order = order[1:] {
+				visit(s.cells[order[0]].key, s.cells[order[0]].value)
+			}
+			if len(order) == 0 || s.cells[order[0]].key != key {
+				visit(key, value)
+			}
+			return true
+		})
+	}
+	for _, i := range order {
+		visit(s.cells[i].key, s.cells[i].value)
+	}
 }
 
 // put sets the value of key. It keeps value, which must be immutable.
@@ -139,12 +191,15 @@ func (s *store) grow(c *cell, n int) {
 func (s *store) cell(key []byte) *cell {
 	i := s.at(key)
 	if i < 0 {
+		if len(s.cells) == maxCells {
+			s.flush()
+		}
 		i = len(s.cells)
 		at, _ := slices.BinarySearchFunc(s.order, string(key), func(k int32, key string) int {
 			return cmp.Compare(s.cells[k].key, key)
 		})
 		s.order = slices.Insert(s.order, at, int32(i))
-		s.cells = append(s.cells, cell{key: string(key)})
+		s.cells = append(s.cells, cell{key: string(key), value: s.flushed(key)})
 		if 2*len(s.cells) <= len(s.index) {
 			s.note(i)
 		}
@@ -157,34 +212,34 @@ func (s *store) clone() store {
 	for i := range c.cells {
 		c.cells[i].value, c.cells[i].text = limited(c.cells[i].value), nil
 	}
+	if s.tree != nil {
+		c.tree = s.tree.Copy()
+	}
 	return c
 }
 
 // appendState appends the number of keys, and then each key with its value in increasing
-// order.
-func (s *store) appendState(b []byte) []byte {
-	size := binary.MaxVarintLen64
-	for i := range s.cells {
-		size += 2*binary.MaxVarintLen32 + len(s.cells[i].key) + len(s.cells[i].value)
-	}
-	b = slices.Grow(b, size)
-	b = binary.AppendUvarint(b, uint64(len(s.order)))
-	for _, i := range s.order {
-		c := &s.cells[i]
-		b = binary.AppendUvarint(b, uint64(len(c.key)))
-		b = append(b, c.key...)
-		b = binary.AppendUvarint(b, uint64(len(c.value)))
-		b = append(b, c.value...)
-	}
+// order. It allocates once, with room for spare more bytes.
+func (s *store) appendState(b []byte, spare int) []byte {
+	keys, size := 0, binary.MaxVarintLen64+spare
+	s.each(func(key string, value []byte) {
+		keys++
+		size += encodedSize(len(key)) + encodedSize(len(value))
+	})
+	b = binary.AppendUvarint(slices.Grow(b, size), uint64(keys))
+	s.each(func(key string, value []byte) {
+		b = append(binary.AppendUvarint(b, uint64(len(key))), key...)
+		b = append(binary.AppendUvarint(b, uint64(len(value))), value...)
+	})
 	return b
 }
 
+// encodedSize returns the size of n bytes after their length.
+func encodedSize(n int) int { return (bits.Len(uint(n|1))+6)/7 + n }
+
 // inspect appends each key with its value, in increasing order of keys.
 func (s *store) inspect(to []kv.KeyValue) []kv.KeyValue {
-	for _, i := range s.order {
-		c := &s.cells[i]
-		to = append(to, kv.KeyValue{Key: c.key, Value: limited(c.value)})
-	}
+	s.each(func(key string, value []byte) { to = append(to, kv.KeyValue{Key: key, Value: limited(value)}) })
 	return to
 }
 

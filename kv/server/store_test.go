@@ -144,7 +144,7 @@ func TestEqualContentsHaveEqualStateWhateverTheOrder(t *testing.T) {
 		a.put(fmt.Append(nil, i), []byte("v"))
 		b.append(fmt.Append(nil, 49-i), []byte("v"))
 	}
-	if !bytes.Equal(a.appendState(nil), b.appendState(nil)) {
+	if !bytes.Equal(a.appendState(nil, 0), b.appendState(nil, 0)) {
 		t.Error("the same keys and values, put in another order, give other state bytes")
 	}
 }
