@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"reflect"
 	"strings"
+
+	"golang.org/x/mod/modfile"
 )
 
 type here struct{}
@@ -21,10 +23,7 @@ func Name(dir string) string {
 	if err != nil {
 		return ""
 	}
-	for _, path := range directives(string(text), "module") {
-		return path[0]
-	}
-	return ""
+	return modfile.ModulePath(text)
 }
 
 // root returns the root folder of the module that contains a folder, or the folder itself.
@@ -81,11 +80,15 @@ func workspace(set, dir string) string {
 	if err != nil {
 		return "off"
 	}
-	for _, used := range directives(string(text), "use") {
-		if !filepath.IsAbs(used[0]) {
-			used[0] = filepath.Join(filepath.Dir(set), used[0])
+	work, err := modfile.ParseWork(set, text, nil)
+	if err != nil {
+		return "off"
+	}
+	for _, used := range work.Use {
+		if !filepath.IsAbs(used.Path) {
+			used.Path = filepath.Join(filepath.Dir(set), used.Path)
 		}
-		if same(used[0], dir) {
+		if same(used.Path, dir) {
 			return set
 		}
 	}
@@ -109,7 +112,11 @@ func vendored(dir string) bool {
 	if err != nil {
 		return false
 	}
-	mod, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	if err != nil {
+		return false
+	}
+	mod, err := modfile.ParseLax("go.mod", text, nil)
 	if err != nil {
 		return false
 	}
@@ -121,41 +128,10 @@ func vendored(dir string) bool {
 		}
 		last, _, _ = strings.Cut(strings.TrimPrefix(line, "# "), " => ")
 	}
-	for _, required := range directives(string(mod), "require") {
-		if len(required) < 2 || !explicit[required[0]+" "+required[1]] {
+	for _, required := range mod.Require {
+		if !explicit[required.Mod.Path+" "+required.Mod.Version] {
 			return false
 		}
 	}
 	return true
-}
-
-// directives returns the arguments of each directive with the given name in a go.mod or go.work
-// file, on single lines and in blocks.
-func directives(text, name string) (all [][]string) {
-	block := false
-	for line := range strings.Lines(text) {
-		line, _, _ = strings.Cut(line, "//")
-		words := strings.Fields(line)
-		switch {
-		case len(words) == 0:
-			continue
-		case block && words[0] == ")":
-			block = false
-			continue
-		case !block && words[0] != name:
-			continue
-		case !block && len(words) > 1 && words[1] == "(":
-			block = true
-			continue
-		case !block:
-			words = words[1:]
-		}
-		for i := range words {
-			words[i] = strings.Trim(words[i], "\"`")
-		}
-		if len(words) > 0 {
-			all = append(all, words)
-		}
-	}
-	return all
 }

@@ -1,2 +1,0 @@
-// Package tty provides information about terminals.
-package tty

@@ -1,0 +1,20 @@
+// Package tty provides information about terminals.
+package tty
+
+import (
+	"os"
+	"runtime"
+
+	"golang.org/x/term"
+)
+
+// Columns returns the width of the terminal f. It returns false if f is not a terminal. The width
+// is 0 if it is unknown, as on a serial line.
+func Columns(f *os.File) (width int, ok bool) {
+	if runtime.GOOS == "js" { // package term does not support Node.js
+		info, err := f.Stat()
+		return 0, err == nil && info.Mode()&os.ModeCharDevice != 0
+	}
+	width, _, err := term.GetSize(int(f.Fd()))
+	return width, err == nil
+}
