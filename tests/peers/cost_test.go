@@ -21,7 +21,7 @@ var (
 	slack    = flag.Float64("slack", 1.2, "the highest allowed ratio, as a multiple of the recorded one")
 	recorded = flag.String("recorded", "ratios.txt", "the file of recorded ratios")
 	turns    = flag.String("turns", "", "take turns at these comparisons only, and print what they took: for the test's own processes")
-	control  = flag.String("control", "", "this test's program, built from the code that made the records; it shows their values on this machine")
+	control  = flag.String("control", "", "this test's program, built with the Raft of a release; it shows the ratios to expect on this machine")
 	record   = flag.Bool("record", false, "write the ratios of this run into that file")
 )
 
@@ -55,7 +55,7 @@ func TestCostBesideEtcd(t *testing.T) {
 		t.Fatal(err)
 	}
 	all, controls := map[string]*comparison{}, map[string]*comparison{}
-	// The ratios depend on the processor and its other users. If the recorded code itself exceeds its
+	// The ratios depend on the processor and its other users. If the released code itself exceeds a
 	// record here, its present ratio counts.
 	reference := func(name string) float64 {
 		if c := controls[name]; len(c.us) > 0 {
@@ -85,7 +85,7 @@ func TestCostBesideEtcd(t *testing.T) {
 	}
 	is := map[string]float64{}
 	var table strings.Builder
-	fmt.Fprintf(&table, "\n%-26s %22s %22s %7s %9s %9s\n", "servers, bytes, shape", "raftarium", "etcd", "ratio", "of bests", "reference")
+	fmt.Fprintf(&table, "\n%-26s %34s %34s %7s %9s %9s\n", "servers, bytes, shape", "raftarium", "etcd", "ratio", "of bests", "reference")
 	for _, name := range names {
 		c := all[name]
 		is[name] = c.best()
@@ -142,10 +142,12 @@ func most(name string) float64 {
 	return *limit
 }
 
-// cost is the cost of a commit: processor time in ns, and allocations.
-type cost struct{ time, allocs float64 }
+// cost is the cost of a commit: processor time in ns, allocations and messages.
+type cost struct{ time, allocs, messages float64 }
 
-func (c cost) String() string { return fmt.Sprintf("%9.0f ns %6.2f al.", c.time, c.allocs) }
+func (c cost) String() string {
+	return fmt.Sprintf("%9.0f ns %6.2f al. %5.2f msg.", c.time, c.allocs, c.messages)
+}
 
 // turn contains the results of a turn of raftarium and of the following turn of etcd.
 type turn struct {
@@ -157,7 +159,7 @@ type turn struct {
 const turnPrefix = "turn:"
 
 func (t turn) String() string {
-	return fmt.Sprint(t.us.time, t.us.allocs, t.them.time, t.them.allocs, " ", t.name)
+	return fmt.Sprint(t.us.time, t.us.allocs, t.us.messages, t.them.time, t.them.allocs, t.them.messages, " ", t.name)
 }
 
 // parseTurn parses the output of String.
@@ -165,7 +167,7 @@ func parseTurn(line string) (turn, error) {
 	var t turn
 	var size, bytes int
 	var shape string
-	_, err := fmt.Sscan(line, &t.us.time, &t.us.allocs, &t.them.time, &t.them.allocs, &size, &bytes, &shape)
+	_, err := fmt.Sscan(line, &t.us.time, &t.us.allocs, &t.us.messages, &t.them.time, &t.them.allocs, &t.them.messages, &size, &bytes, &shape)
 	t.name = fmt.Sprintf("%d %d %s", size, bytes, shape)
 	return t, err
 }
@@ -220,17 +222,19 @@ func (r *runner) measure(t *testing.T, s shape) cost {
 	runtime.GC()
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	start := processorTime(t)
+	start, sent := processorTime(t), r.cluster.messages()
 	commits := s.commits / shorter
 	for done := 0; done < commits; done += s.events * s.each {
 		r.run(t, s)
 	}
 	used := processorTime(t) - start
 	runtime.ReadMemStats(&after)
+	sent = r.cluster.messages() - sent
 	r.cluster = nil // otherwise the collector would scan it in the next turn
 	return cost{
-		time:   float64(used.Nanoseconds()) / float64(commits),
-		allocs: float64(after.Mallocs-before.Mallocs) / float64(commits),
+		time:     float64(used.Nanoseconds()) / float64(commits),
+		messages: float64(sent) / float64(commits),
+		allocs:   float64(after.Mallocs-before.Mallocs) / float64(commits),
 	}
 }
 

@@ -2,8 +2,10 @@
 // choose otherwise. Both run in the same way, in the same process and on the same machine. The
 // package is a separate module, so that importing raftarium does not add its dependencies.
 //
-// Both clusters run in one process without a network, and their disks write immediately. Pre-vote
-// and check-quorum are on in both. Commands have 16 or 256 bytes and arrive in three shapes: one at
+// Both clusters run in one process without a network, and append each write to a log in memory.
+// Pre-vote and check-quorum are on in both.
+//
+// Commands have 16 or 256 bytes and arrive in three shapes: one at
 // a time, 64 in flight (64 events with one proposal each before any message is delivered), and 64
 // in one message.
 //

@@ -14,6 +14,7 @@ type etcdCluster struct {
 	nodes   []*etcdraft.RawNode
 	disks   []*etcdraft.MemoryStorage
 	queue   []*pb.Message
+	sent    int
 	applied []int
 	data    []byte
 }
@@ -95,6 +96,7 @@ func (c *etcdCluster) drain() error {
 			return err
 		}
 	}
+	c.sent += len(c.queue)
 	clear(c.queue)
 	c.queue = c.queue[:0]
 	return nil
@@ -127,3 +129,5 @@ func (c *etcdCluster) propose(commands int) error {
 }
 
 func (c *etcdCluster) entries() int { return c.applied[0] }
+
+func (c *etcdCluster) messages() int { return c.sent }

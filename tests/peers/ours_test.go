@@ -10,8 +10,10 @@ import (
 // ourCluster drives raftarium's core.
 type ourCluster struct {
 	nodes   []raft.Machine
+	disks   []disk
+	sent    int
 	out     raft.Effects
-	queue   []letter
+	queue   []envelope
 	applied []int
 	data    []byte
 
@@ -20,13 +22,26 @@ type ourCluster struct {
 	propose raft.Propose
 }
 
-type letter struct {
+// disk does the work of etcd's MemoryStorage: it keeps the hard state and a copy of the log.
+type disk struct {
+	state raft.HardState
+	log   []raft.Entry
+}
+
+func (d *disk) write(s *raft.Save) {
+	d.state = s.State
+	if s.From > 0 {
+		d.log = append(d.log[:s.From-1], s.Entries...)
+	}
+}
+
+type envelope struct {
 	from, to raft.ID
 	msg      raft.Message
 }
 
 func newOurs(size, bytes int) (cluster, error) {
-	c := &ourCluster{data: make([]byte, bytes), applied: make([]int, size)}
+	c := &ourCluster{data: make([]byte, bytes), applied: make([]int, size), disks: make([]disk, size)}
 	var ids []raft.ID
 	for i := range size {
 		ids = append(ids, raft.ID(i+1))
@@ -49,11 +64,14 @@ func (c *ourCluster) step(i int, ev raft.Event) {
 	for {
 		c.out.Reset()
 		c.nodes[i].Step(ev, &c.out)
+		for k := range c.out.Saves {
+			c.disks[i].write(&c.out.Saves[k])
+		}
 		for _, a := range c.out.Applies {
 			c.applied[i] += len(a.Entries)
 		}
 		for _, s := range c.out.Sends {
-			c.queue = append(c.queue, letter{raft.ID(i + 1), s.To, s.Msg})
+			c.queue = append(c.queue, envelope{raft.ID(i + 1), s.To, s.Msg})
 		}
 		if len(c.out.Saves) == 0 {
 			return
@@ -69,6 +87,7 @@ func (c *ourCluster) drain() {
 		c.deliver = raft.Deliver{From: l.from, Msg: l.msg}
 		c.step(int(l.to-1), &c.deliver)
 	}
+	c.sent += len(c.queue)
 	clear(c.queue)
 	c.queue = c.queue[:0]
 }
@@ -87,3 +106,5 @@ func (c *ourCluster) commit(events, each int) (int, error) {
 }
 
 func (c *ourCluster) entries() int { return c.applied[0] }
+
+func (c *ourCluster) messages() int { return c.sent }

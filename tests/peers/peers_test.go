@@ -9,6 +9,8 @@ type cluster interface {
 	commit(events, each int) (int, error)
 	// entries returns the length of the log.
 	entries() int
+	// messages returns the number of messages so far.
+	messages() int
 }
 
 // contender is a Raft implementation.
