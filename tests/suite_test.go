@@ -4,11 +4,9 @@ import (
 	"flag"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/secondnode"
 	"raftarium/tests/slow"
 	"raftarium/tests/suite"
@@ -20,14 +18,15 @@ var (
 	whose     = flag.String("node", "", "whose Raft runs the twelve tests: core, second or both; unless told, core on all seeds and second on the first")
 )
 
-// code returns a Raft with raftarium's service and clients. Only this file of the suite names
-// raftarium's own algorithm.
+// code returns a Raft with raftarium's service and clients.
 func code(node raft.Implementation) cluster.Code {
-	return cluster.Code{Raft: node, Server: server.Implementation(), Client: client.Implementation()}
+	c := builtin.Code()
+	c.Raft = node
+	return c
 }
 
 // ours returns raftarium's own code.
-func ours() cluster.Code { return code(core.Implementation()) }
+func ours() cluster.Code { return builtin.Code() }
 
 // second returns code with a Raft that is independent of raftarium's own.
 func second() cluster.Code { return code(secondnode.Implementation()) }

@@ -4,17 +4,13 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
-func ours() cluster.Code {
-	return cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
-}
+func ours() cluster.Code { return builtin.Code() }
 
 // open makes a session of our own code from a configuration.
 func open(t testing.TB, cfg script.Config, opt cluster.Options, steps ...script.Step) *cluster.Session {

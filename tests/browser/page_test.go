@@ -9,11 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/web/link"
 )
 
@@ -282,9 +280,7 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 }
 
 // ourCode returns the code that the command runs.
-func ourCode() cluster.Code {
-	return cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
-}
+func ourCode() cluster.Code { return builtin.Code() }
 
 // replay repeats a run natively, up to an event.
 func replay(t *testing.T, text string, events uint64) string {

@@ -15,15 +15,13 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
 	"raftarium/tests/bugs/catalog"
+	"raftarium/tests/builtin"
 )
 
 // firstSeed differs from that of the lessons, so that they do not reveal an answer.
@@ -38,7 +36,7 @@ func main() {
 	flag.Uint64Var(&m.effort, "effort", 4_000_000, "the limit of the search for a smaller run, in events")
 	flag.BoolVar(&m.again, "again", false, "also regenerate scenarios that still work")
 	flag.Parse()
-	m.code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	m.code = builtin.Code()
 	missing := 0
 	for _, e := range catalog.Entries() {
 		if flag.NArg() > 0 && !slices.Contains(flag.Args(), e.Name) {

@@ -11,11 +11,9 @@ import (
 	"syscall"
 	"testing"
 
-	"raftarium/kv/client"
-	kvserver "raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 // quiet is a run without any activity except that of the test.
@@ -163,9 +161,7 @@ func TestTheWindow(t *testing.T) {
 			sc, err = script.Parse(f, name)
 			return err == nil
 		})
-		s, err := cluster.Open(cluster.Code{
-			Raft: core.Implementation(), Server: kvserver.Implementation(), Client: client.Implementation(),
-		}, sc, cluster.Options{})
+		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 		w.ok(err)
 		for uint64(s.Events()) < before.Events && s.Step() {
 		}

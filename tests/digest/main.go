@@ -8,13 +8,11 @@ import (
 	"os"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/suite"
 )
 
@@ -26,7 +24,7 @@ func main() {
 }
 
 func digests() error {
-	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	code := builtin.Code()
 	for _, name := range []string{"TestUnreliableOneKey", "TestOnePartition", "TestPersistPartitionUnreliable"} {
 		test, _ := suite.Named(name)
 		res, err := test.Run(code, 7)

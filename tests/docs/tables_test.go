@@ -9,12 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
 )
 
@@ -28,7 +26,7 @@ const (
 // tables returns the generated parts of the reference, by the name in their "begin" and
 // "end" comments.
 func tables(t *testing.T) map[string]string {
-	own := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	own := builtin.Code()
 	return map[string]string{
 		"keys": keys(), "actions": actions(), "settings": settings(t), "rules": rules(&own),
 		"commands": commands(t), "limits": limitTable(t),

@@ -6,12 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/lesson"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
 )
@@ -64,7 +61,7 @@ func (r reader) leaders() (list []int) {
 }
 
 func TestTheStepsOfTheTutorialHaveTheirEffects(t *testing.T) {
-	own := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	own := builtin.Code()
 	s, err := shell.New(shell.Options{Code: own, Host: silent{}, Lesson: lesson.For})
 	if err != nil {
 		t.Fatal(err)

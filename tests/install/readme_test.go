@@ -15,14 +15,11 @@ const user = `package main
 
 import (
 	"raftarium/cmd/raftarium/command"
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 func main() {
-	command.Main(command.Program{Code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}})
+	command.Main(command.Program{Code: builtin.Code()})
 }
 `
 

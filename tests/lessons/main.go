@@ -16,14 +16,12 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 // effort is the limit of the search for a smaller scenario, in events; see [hunt.Minimize].
@@ -34,7 +32,7 @@ var dir = filepath.Join("netsim", "cluster", "lesson")
 func main() {
 	seeds := flag.Uint64("seeds", 1000, "how many seeds to try for a rule")
 	flag.Parse()
-	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	code := builtin.Code()
 	missing := 0
 	for _, rule := range code.Rules() {
 		if rule.Kind == raft.Cost || flag.NArg() > 0 && !slices.Contains(flag.Args(), rule.Name) {

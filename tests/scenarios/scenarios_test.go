@@ -11,21 +11,17 @@ import (
 
 	shipped "raftarium/docs/scenarios"
 	"raftarium/kv"
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 const dir = "../../docs/scenarios"
 
-var code = cluster.Code{
-	Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation(),
-}
+var code = builtin.Code()
 
 // seeds are tried in addition to the seed in the file, because the statements in a header must
 // follow from the actions and not from luck.

@@ -21,18 +21,16 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 const table = "cmd/raftarium/internal/cli/seeds.txt"
 
 func main() {
-	s := search{code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}}
+	s := search{code: builtin.Code()}
 	flag.Uint64Var(&s.limit, "limit", 400, "how many seeds to try for a rule")
 	flag.StringVar(&s.only, "only", "", "look at these rules only, separated by commas")
 	changed := flag.Bool("changed", false, "correct "+table+" in place")

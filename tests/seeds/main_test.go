@@ -4,15 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 func TestALineOfALaterFailureIsCorrected(t *testing.T) {
 	const rule = "persistent-log"
-	s := search{limit: 12, only: rule, code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}}
+	s := search{limit: 12, only: rule, code: builtin.Code()}
 	var lines []string
 	for seed := uint64(1); seed <= s.limit && len(lines) < 2; seed++ {
 		if r := s.try(rule, seed); r.Failed() {

@@ -6,10 +6,7 @@ import (
 	"testing"
 
 	_ "raftarium/cmd/raftarium/failure/pictures"
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 // errorLog collects the errors of a test.
@@ -23,7 +20,7 @@ func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 	test, _ := Named("TestBasicAgree")
 	test.Without = []string{"majority-to-commit"}
 	for node, program := range map[string]string{"raftarium": "go run ./cmd/raftarium", "mine": "PROGRAM"} {
-		code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+		code := builtin.Code()
 		code.Raft.Name = node
 		var log errorLog
 		test.Judge(&log, code, 1)

@@ -6,13 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
-var ours = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+var ours = builtin.Code()
 
 // printed returns what Judge prints for parts that passed, without the statistics.
 func printed(passed []part) []string {

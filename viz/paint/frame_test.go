@@ -5,10 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
 )
@@ -29,7 +26,7 @@ var screenSize = draw.Point{X: 1440, Y: 900}
 func crowd(tb testing.TB) *shell.Shell {
 	tb.Helper()
 	s, err := shell.New(shell.Options{
-		Code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()},
+		Code: builtin.Code(),
 		Host: quietHost{},
 	})
 	if err != nil {

@@ -6,11 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/cpu"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
@@ -26,7 +23,7 @@ type longRun struct {
 
 func newLongRun(b *testing.B, keys int) *longRun {
 	o := shell.Options{
-		Code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()},
+		Code: builtin.Code(),
 		Host: quietHost{}, Scenario: &script.Scenario{Config: script.DefaultConfig()},
 	}
 	if o.Scenario.Config.Keys = keys; runtime.GOARCH == "wasm" {

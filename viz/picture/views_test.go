@@ -7,13 +7,10 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/slow"
 )
 
@@ -21,7 +18,7 @@ import (
 func drawn(t *testing.T, v View, sc *script.Scenario) (string, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	code := builtin.Code()
 	run, err := travel.Open(code, sc, travel.Options{})
 	if err != nil {
 		return "", err

@@ -9,19 +9,17 @@ import (
 	"time"
 
 	"raftarium/kv"
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 const second = netsim.Time(time.Second)
 
-var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+var code = builtin.Code()
 
 func must[T any](v T, err error) T {
 	if err != nil {

@@ -3,19 +3,15 @@ package hunt_test
 import (
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/slow"
 )
 
-func ours() cluster.Code {
-	return cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
-}
+func ours() cluster.Code { return builtin.Code() }
 
 func TestARunOfEveryKindIsInOrderWhileAllRulesHold(t *testing.T) {
 	slow.Test(t, "makes many random runs")

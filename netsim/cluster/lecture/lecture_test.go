@@ -8,15 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
-var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+var code = builtin.Code()
 
 func parse(t *testing.T, steps string) *script.Scenario {
 	t.Helper()

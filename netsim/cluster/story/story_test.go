@@ -4,13 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 // figure8 has the situation of Figure 8 of the paper, up to panel (d). S1 stores entry 2 in term 2,
@@ -60,7 +58,7 @@ func open(t testing.TB, scenario string) *cluster.Session {
 	if err != nil {
 		t.Fatal(err)
 	}
-	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	code := builtin.Code()
 	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
 		t.Fatal(err)

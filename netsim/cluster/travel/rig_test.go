@@ -5,12 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 const (
@@ -18,9 +16,7 @@ const (
 	second = netsim.Time(time.Second)
 )
 
-func ours() cluster.Code {
-	return cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
-}
+func ours() cluster.Code { return builtin.Code() }
 
 func must(t testing.TB, err error) {
 	t.Helper()

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
@@ -15,12 +13,14 @@ import (
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/slow"
 )
 
 func code() cluster.Code {
-	return cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation(), Bugs: Bugs()}
+	code := builtin.Code()
+	code.Bugs = Bugs()
+	return code
 }
 
 func TestThereAreManyBugsOfManyRules(t *testing.T) {

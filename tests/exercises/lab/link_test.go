@@ -7,11 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
@@ -20,7 +17,7 @@ func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
 		Config: func(c *script.Config) { c.Without = []string{"majority-to-win", "pre-vote"} },
 		Play:   func(r *Run) error { return cmp.Or(r.Do("timeout s1 s2"), r.Wait(time.Second)) },
 	}}}
-	code := cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+	code := builtin.Code()
 	results, dir := e.Run(code, Options{}, nil, nil), filepath.Join(t.TempDir(), "my runs")
 	if err := Keep(dir, func(file string) string { return "try 'a b' logs '" + file + "'" }, results); err != nil {
 		t.Fatal(err)

@@ -6,19 +6,17 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
 )
 
-var code = cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}
+var code = builtin.Code()
 
 // memory is a host that stores values in memory.
 type memory struct {

@@ -15,10 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 )
 
 // asCommand is the environment variable that makes this test program run as the command, with its
@@ -35,7 +32,7 @@ const (
 
 func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
-		Main(Program{Code: cluster.Code{Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation()}})
+		Main(Program{Code: builtin.Code()})
 	}
 	names, ok := os.LookupEnv(deafTo)
 	if !ok {

@@ -12,18 +12,13 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/raft/core"
+	"raftarium/tests/builtin"
 	"raftarium/tests/secondnode"
 )
 
 func program() Program {
-	return Program{Code: cluster.Code{
-		Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation(),
-	}}
+	return Program{Code: builtin.Code()}
 }
 
 // command runs the command in this process.

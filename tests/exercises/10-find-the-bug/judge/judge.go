@@ -6,13 +6,11 @@ import (
 	"fmt"
 	"strings"
 
-	"raftarium/kv/client"
-	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft/core"
 	"raftarium/tests/bugs/catalog"
+	"raftarium/tests/builtin"
 )
 
 // Judge implements exam.Judge. The zero value is ready for use.
@@ -20,9 +18,9 @@ type Judge struct{}
 
 // Code returns the code with the bugs.
 func Code() cluster.Code {
-	return cluster.Code{
-		Raft: core.Implementation(), Server: server.Implementation(), Client: client.Implementation(), Bugs: catalog.Bugs(),
-	}
+	code := builtin.Code()
+	code.Bugs = catalog.Bugs()
+	return code
 }
 
 // Bugs returns the names of the bugs, in order.
