@@ -18,9 +18,10 @@ import (
 )
 
 const (
-	// labExercise is the only exercise of a submission for the MIT labs.
-	labExercise = "lab"
-	labPoints   = 10 // of each test
+	// The exercises of a submission for the MIT labs.
+	labExercise     = "lab"
+	serviceExercise = "lab-service"
+	labPoints       = 10 // of each test
 )
 
 func hasExercises(dir string) bool {
@@ -33,9 +34,25 @@ func hasExercises(dir string) bool {
 // isLab reports whether a submission is a tree of the MIT labs, which may be broken.
 func isLab(dir string) bool { return !hasExercises(dir) && build.Contains(dir) }
 
+// hasService reports whether a submission is a lab whose key-value service is more than the skeleton.
+func hasService(dir string) bool {
+	if !isLab(dir) {
+		return false
+	}
+	tree, err := build.Find(dir)
+	return err == nil && tree.Service().Written
+}
+
+func labTests(exercise string) []mitlab.Test {
+	if exercise == serviceExercise {
+		return mitlab.ServiceSuite()
+	}
+	return mitlab.Suite()
+}
+
 // labResults returns the results of a lab that fails all tests for one reason.
-func labResults(reason string) (results []lab.Result) {
-	for _, t := range mitlab.Suite() {
+func labResults(exercise, reason string) (results []lab.Result) {
+	for _, t := range labTests(exercise) {
 		results = append(results, lab.Result{Name: t.Name, What: t.What, Section: t.Section, Of: labPoints, Reason: reason})
 	}
 	return results
@@ -43,10 +60,13 @@ func labResults(reason string) (results []lab.Result) {
 
 // courseLab grades a tree of the MIT labs with our own tests, because a student can change the
 // course's. Its results and its error are as those of exercise. It appends to warnings.
-func (b *builder) courseLab(ctx context.Context, o Options, dir, name string, warnings *[]string) ([]lab.Result, error) {
+func (b *builder) courseLab(ctx context.Context, o Options, dir, name, exercise string, warnings *[]string) ([]lab.Result, error) {
 	tree, err := build.Find(dir)
 	if err != nil {
-		return labResults(err.Error()), nil
+		return labResults(exercise, err.Error()), nil
+	}
+	if exercise == serviceExercise && !tree.Service().Written {
+		return labResults(exercise, "the submission has no key-value service, or its Clerk sends no RPC"), nil
 	}
 	seeds := o.Seeds
 	for i := uint64(1); o.Seeds == nil && i <= mitlab.DefaultSeeds; i++ {
@@ -55,28 +75,31 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name string, wa
 	ctx, cancel := context.WithTimeoutCause(ctx, b.patience+o.Limits.Time, errors.New("the build and the tests take too long: see --time"))
 	defer cancel()
 	report, err := mitlab.Run(ctx, mitlab.Options{
-		Tree: tree, Tests: mitlab.Names(), Config: script.DefaultConfig(), Seeds: seeds, All: true,
+		Tree: tree, Tests: mitlab.NamesOf(labTests(exercise)), Config: script.DefaultConfig(), Seeds: seeds, All: true,
 		Jobs: 1, Time: o.Limits.Patience, Memory: o.Limits.Memory,
-		Out: filepath.Join(o.Scenarios, filepath.FromSlash(name), labExercise), Program: b.program, Dir: dir,
+		Out: filepath.Join(o.Scenarios, filepath.FromSlash(name), exercise), Program: b.program, Dir: dir,
 	})
 	if _, ok := errors.AsType[*build.CompileError](err); ok {
-		return labResults(err.Error()), nil
+		return labResults(exercise, err.Error()), nil
 	} else if err != nil {
 		return nil, err
 	}
 	for _, w := range report.Warnings {
 		*warnings = append(*warnings, script.Visible(w.Rule+": "+w.Text))
 	}
-	results := labResults("")
+	results := labResults(exercise, "")
 	for i, t := range report.Tests {
 		switch r, f := &results[i], t.Failure; {
 		case t.Result == mitlab.Passed:
 			r.Passed, r.Points = true, r.Of
 		case f == nil:
-			r.Reason = mitlab.SkipReason
+			r.Reason = mitlab.SkipReason(t.Name)
 		default:
 			r.Seed, r.Replay, r.At = f.Seed, f.Open, f.At.String()
 			r.Reason = strings.TrimSpace(fmt.Sprintf("%s: %s %s", f.Rule, f.Text, strings.Join(f.Lines, "; ")))
+			if exercise == serviceExercise && f.Layer != "" {
+				r.Reason += " (layer: " + f.Layer + ")"
+			}
 			if o.Pictures && f.Section != "" && f.Recording != "" {
 				err = errors.Join(err, drawRecording(ctx, r, f.Recording))
 			}

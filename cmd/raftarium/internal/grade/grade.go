@@ -142,9 +142,13 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		exercise *lab.Exercise // nil for a tree of the MIT labs
 	}
 	var tasks []task
+	services := slices.ContainsFunc(o.Dirs, hasService) // all labs get the same total
 	for d := range o.Dirs {
 		if isLab(o.Dirs[d]) {
 			tasks = append(tasks, task{d, labExercise, nil})
+			if services {
+				tasks = append(tasks, task{d, serviceExercise, nil})
+			}
 			continue
 		}
 		for e := range exercises {
@@ -153,7 +157,7 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	}
 	results := make([][]lab.Result, len(tasks))
 	failures := make([]error, len(tasks))
-	warnings := make([][]string, len(o.Dirs))
+	warnings := make([][]string, len(tasks))
 	jobs := o.Jobs
 	if jobs <= 0 {
 		jobs = runtime.GOMAXPROCS(0)
@@ -174,9 +178,9 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 				t := tasks[i]
 				var res []lab.Result
 				var err error
-				unplayed := labResults
+				unplayed := func(reason string) []lab.Result { return labResults(t.name, reason) }
 				if t.exercise == nil {
-					res, err = b.courseLab(ctx, o, o.Dirs[t.dir], names[t.dir], &warnings[t.dir])
+					res, err = b.courseLab(ctx, o, o.Dirs[t.dir], names[t.dir], t.name, &warnings[i])
 				} else {
 					res, err = b.exercise(ctx, o, o.Dirs[t.dir], names[t.dir], t.exercise)
 					unplayed = t.exercise.Unplayed
@@ -211,10 +215,15 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	}
 	all := make([]Submission, len(o.Dirs))
 	for d := range all {
-		all[d] = Submission{Name: names[d], Exercises: []Exercise{}, Tests: []Test{}, Warnings: warnings[d]}
+		all[d] = Submission{Name: names[d], Exercises: []Exercise{}, Tests: []Test{}}
 	}
 	for i, t := range tasks {
 		s := &all[t.dir]
+		for _, w := range warnings[i] {
+			if !slices.Contains(s.Warnings, w) {
+				s.Warnings = append(s.Warnings, w)
+			}
+		}
 		s.Exercises = append(s.Exercises, summed(t.name, results[i]))
 		for _, res := range results[i] {
 			s.Points, s.Of = s.Points+res.Points, s.Of+res.Of

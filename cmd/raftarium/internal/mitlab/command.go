@@ -42,10 +42,14 @@ func Command() *cobra.Command {
 	var o flags
 	cmd := &cobra.Command{
 		Use:   "lab [DIR]",
-		Short: "Test your Raft for the MIT 6.5840 labs in virtual time, and replay its failures",
+		Short: "Test your Raft or service for the MIT 6.5840 labs in virtual time, and replay its failures",
 		Long: `lab runs your unmodified Raft for MIT 6.5840 (6.824) in virtual time, and checks it
 after every step. For a failure, it prints the broken rule, your own lines, and a
 command that opens the run on the stage. It writes nothing into your folders.
+
+In the folder of your key-value service, it tests the service and the Raft under
+it. It follows each operation from the Clerk to the log and back, and shows the
+evidence for the cause of a wrong result.
 
 It runs raftarium's tests, the course's tests with --run, or one run with random
 faults with --for, --loss or --faults.
@@ -54,6 +58,7 @@ Exit status: 0 passed, 1 not judged (a limit, no toolchain), 2 misuse or code th
 does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang,
 8 a test of the course failed and the checks found nothing.`,
 		Example: `  raftarium lab                        in the folder of your Raft
+  raftarium lab src/kvraft             your key-value service
   raftarium lab --run 3B --seeds 100   the course's tests, a hundred times each
   raftarium lab --for 60s --loss 5% --faults crash,partition --open`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -72,7 +77,7 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringSliceVar(&o.Tests, "test", nil, "run only our tests of these `names`: "+strings.Join(Names(), ", "))
+	f.StringSliceVar(&o.Tests, "test", nil, "run only our tests of these `names`: "+strings.Join(Names(), ", ")+"; for the service: "+strings.Join(NamesOf(ServiceSuite()), ", "))
 	f.StringVar(&o.run, "run", "", "run the course's tests that match this `pattern`, like 3B")
 	f.String("seed", "1", "the first `seed`")
 	f.IntVar(&o.seeds, "seeds", 0, "run each test with this `number` of seeds; 3 for our tests without --seed, otherwise 1")
@@ -93,8 +98,11 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 }
 
 // Names returns the names of the tests in Suite.
-func Names() (names []string) {
-	for _, t := range Suite() {
+func Names() []string { return NamesOf(Suite()) }
+
+// NamesOf returns the names of some tests.
+func NamesOf(tests []Test) (names []string) {
+	for _, t := range tests {
 		names = append(names, t.Name)
 	}
 	return names
@@ -124,8 +132,8 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 		if random {
 			return errors.New("--for, --loss and --faults describe a run of their own: give either them or --test")
 		}
-		if !slices.Contains(Names(), name) {
-			return fmt.Errorf("--test: found %q, but our tests are %s; --run selects tests of the course", name, strings.Join(Names(), ", "))
+		if names := NamesOf(allTests()); !slices.Contains(names, name) {
+			return fmt.Errorf("--test: found %q, but our tests are %s; --run selects tests of the course", name, strings.Join(names, ", "))
 		}
 	}
 	if o.Tree, err = build.Find(cmp.Or(o.Dir, ".")); err != nil {
@@ -143,10 +151,14 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 		if slices.Contains(o.Tests, o.run) {
 			o.Tests = []string{o.run}
 		}
+	case slices.ContainsFunc(o.Tests, isServiceTest) && o.Tree.Service().Package == "":
+		return fmt.Errorf("--test: the service tests need a package with StartKVServer and MakeClerk, like kvraft, but %s has none", o.Tree.Root)
 	case random:
 		o.Tests = []string{randomTest}
 	default:
-		if o.Tests = union(nil, o.Tests); o.Tests == nil {
+		if o.Tests = union(nil, o.Tests); o.Tests == nil && o.inServiceFolder() {
+			o.Tests = NamesOf(ServiceSuite())
+		} else if o.Tests == nil {
 			o.Tests = Names()
 		}
 		if !f.Changed("seed") {

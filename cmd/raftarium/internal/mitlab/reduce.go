@@ -48,7 +48,7 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err error) {
 	f = &Failure{
 		Finding: *r.scrubber().finding(o.Failure.Finding), Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
-		Replay: r.replayCommand(o.spec, o.rule()),
+		Replay: r.replayCommand(o.spec, o.rule()), Layer: r.failedLayer(o), Cause: o.Cause,
 	}
 	for ; o.repeatable() && f.Replays < replays; f.Replays++ {
 		again, err := r.run(ctx, o.spec)
@@ -65,7 +65,7 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	return f, err
 }
 
-// reduce removes servers and steps while the run breaks the same rule, and not later.
+// reduce removes servers and steps while the run breaks the same rule with the same cause, and not later.
 func (r *runner) reduce(ctx context.Context, best *outcome) (*outcome, error) {
 	var err error
 	runs, spent, latest := 0, time.Duration(0), best.Failure.At
@@ -78,7 +78,7 @@ func (r *runner) reduce(ctx context.Context, best *outcome) (*outcome, error) {
 			return false
 		}
 		spent += o.cpu
-		if o.rule() != best.rule() || o.Failure.At > latest {
+		if o.rule() != best.rule() || o.Cause != best.Cause || o.Failure.At > latest {
 			return false
 		}
 		best, latest = o, min(latest, o.Failure.At+time.Second)

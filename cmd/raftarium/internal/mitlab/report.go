@@ -16,6 +16,8 @@ import (
 // Report is the result of all runs, and the output of --json.
 type Report struct {
 	Package    string        `json:"package"`
+	Service    string        `json:"service,omitempty"`
+	Layers     []string      `json:"layers"`
 	Interface  string        `json:"interface"`
 	Status     int           `json:"status"`
 	Tests      []TestReport  `json:"tests"`
@@ -43,9 +45,6 @@ const (
 	NotRun    = "not run" // an earlier test has failed
 )
 
-// SkipReason explains the result Skipped.
-const SkipReason = "the method Snapshot is missing or empty"
-
 // TestReport is the result of one test on all seeds.
 type TestReport struct {
 	Name      string        `json:"name"`
@@ -59,6 +58,8 @@ type TestReport struct {
 // Failure describes the first failing run of a test, after its reduction.
 type Failure struct {
 	tape.Finding
+	Layer     string        `json:"layer,omitempty"`
+	Cause     string        `json:"cause,omitempty"`
 	Test      string        `json:"test"`
 	Seed      uint64        `json:"seed"`
 	At        time.Duration `json:"at_ns"`
@@ -101,6 +102,7 @@ func plural(n int, noun string) string {
 func (r *Report) text() []byte {
 	b := new(bytes.Buffer)
 	fmt.Fprintf(b, "%s, lab interface of %s\n", r.Package, r.Interface)
+	fmt.Fprintln(b, r.layersText())
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
 	var virtual time.Duration
 	left := 0
@@ -109,7 +111,7 @@ func (r *Report) text() []byte {
 		case t.Result == NotRun:
 			left++
 		case t.Result == Skipped:
-			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, SkipReason)
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, SkipReason(t.Name))
 		case t.Failure != nil:
 			fmt.Fprintf(table, "  %s\t%s\tin run %d\n", t.Name, strings.ToUpper(t.Result), t.Runs)
 		default:
@@ -173,6 +175,12 @@ func (f *Failure) write(b *bytes.Buffer, heading string) {
 		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
 	}
 	b.WriteByte('\n')
+	if f.Layer != "" {
+		fmt.Fprintf(b, "  layer    %s\n", f.Layer)
+	}
+	if f.Cause != "" {
+		fmt.Fprintf(b, "  cause    %s\n", f.Cause)
+	}
 	if f.Reduced != "" {
 		fmt.Fprintf(b, "  reduced  %s\n", f.Reduced)
 	}

@@ -32,10 +32,11 @@ var errInterrupted = errors.New("interrupted: there is no verdict")
 
 // spec identifies a run.
 type spec struct {
-	test   string
-	course bool
-	config script.Config
-	keep   []int // the numbers of the steps to perform, from 1; nil for all
+	test    string
+	course  bool
+	service bool // the test runs the key-value service
+	config  script.Config
+	keep    []int // the numbers of the steps to perform, from 1; nil for all
 }
 
 // outcome is the result of a run.
@@ -60,7 +61,10 @@ type runner struct {
 	Options
 	program *build.Program
 	temp    string
-	alone   sync.RWMutex // a run that needs all memory locks it
+	service build.Service
+	// serviceSelected means that the random test and those of the course run the service.
+	serviceSelected bool
+	alone           sync.RWMutex // a run that needs all memory locks it
 }
 
 func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
@@ -80,8 +84,9 @@ func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
 
 func (r *runner) job(s spec, memory uint64) job.Job {
 	j := job.Job{
-		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Snapshots: s.test == snapshotTest,
-		Time: r.Time, Memory: memory, Tree: r.files(),
+		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Service: s.service,
+		Snapshots: s.test == snapshotTest || s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test),
+		Time:      r.Time, Memory: memory, Tree: r.files(),
 	}
 	if !s.course {
 		for i, step := range steps(s.test, s.config) {
@@ -153,6 +158,9 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 		}
 		o.events = append(o.events, tape.Event{Kind: tape.Found, At: o.virtual, Server: server, Finding: f})
 	}
-	o.Verdict = judge.Check(o.events, !s.course)
+	o.Verdict = judge.Check(o.events, !s.course && !s.service)
+	if s.service {
+		o.CheckService(o.events)
+	}
 	return o, nil
 }

@@ -19,7 +19,7 @@ import (
 // Options selects the runs.
 type Options struct {
 	Tree *build.Tree
-	// Tests are names from Suite, or those of the course's tests in CoursePackage.
+	// Tests are names from Suite and ServiceSuite, or those of the course's tests in CoursePackage.
 	Tests         []string
 	CoursePackage string
 	Config        script.Config // Servers; for the random test also For, Loss and Faults
@@ -65,7 +65,7 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 	}
 	o.Progress(0, 0)
 	r := &runner{Options: o, temp: temp}
-	r.program, err = o.Tree.Build(ctx, build.Options{Package: cmp.Or(o.CoursePackage, o.Tree.Raft), Race: o.Race, Probe: probeSource, Temp: temp})
+	r.program, err = o.Tree.Build(ctx, build.Options{Package: r.selectPackage(), Race: o.Race, Probe: probeSource, Temp: temp})
 	if err != nil {
 		return nil, err
 	}
@@ -91,11 +91,14 @@ type search struct {
 func newSearch(r *runner) *search {
 	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
 		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true,
-		Judged: []string{}, Unread: []string{}, Warnings: []Warning{},
+		Layers: []string{judge.RaftLayer}, Judged: []string{}, Unread: []string{}, Warnings: []Warning{},
 	}}
+	if r.service.Written || slices.ContainsFunc(r.Tests, r.testsService) {
+		s.report.Service = r.service.Package
+	}
 	for _, name := range r.Tests {
 		t := TestReport{Name: name, Result: NotRun}
-		if name == snapshotTest && !r.Tree.Snapshots() {
+		if r.skips(name) {
 			t.Result = Skipped
 		}
 		s.report.Tests = append(s.report.Tests, t)
@@ -104,7 +107,7 @@ func newSearch(r *runner) *search {
 }
 
 func (s *search) spec(test int, seed uint64) spec {
-	sp := spec{test: s.Tests[test], course: s.CoursePackage != "", config: s.Config}
+	sp := spec{test: s.Tests[test], course: s.CoursePackage != "", service: s.testsService(s.Tests[test]), config: s.Config}
 	sp.config.Seed = seed
 	return sp
 }
@@ -175,7 +178,9 @@ func (s *search) add(test int, o *outcome) bool {
 	defer s.mu.Unlock()
 	r, t := s.report, &s.report.Tests[test]
 	s.first = cmp.Or(s.first, o)
-	t.Runs++
+	if t.Runs++; o.service {
+		r.Layers = union(r.Layers, []string{judge.ServiceLayer})
+	}
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
 	r.Judged, r.Unread = union(r.Judged, o.Judged), union(r.Unread, o.Unread)
 	for _, w := range o.Warnings {
@@ -202,8 +207,12 @@ func union(list, more []string) []string {
 // conclude reduces, repeats and records the failures.
 func (s *search) conclude(ctx context.Context) (err error) {
 	r := s.report
-	r.NotJudged = slices.DeleteFunc(judge.Properties(), func(p string) bool { return slices.Contains(r.Judged, p) })
-	r.Judged = slices.DeleteFunc(judge.Properties(), func(p string) bool { return slices.Contains(r.NotJudged, p) })
+	properties := judge.Properties()
+	if slices.Contains(r.Layers, judge.ServiceLayer) {
+		properties = append(properties, judge.Linearizability, judge.ExactlyOnce)
+	}
+	r.NotJudged = slices.DeleteFunc(slices.Clone(properties), func(p string) bool { return slices.Contains(r.Judged, p) })
+	r.Judged = slices.DeleteFunc(properties, func(p string) bool { return slices.Contains(r.NotJudged, p) })
 	for i, o := range s.failed {
 		if o == nil {
 			continue
@@ -224,7 +233,7 @@ func (s *search) conclude(ctx context.Context) (err error) {
 	}
 	switch {
 	case s.first == nil:
-		return errors.New("no test has run: " + SkipReason)
+		return errors.New("no test has run: " + SkipReason(s.Tests[0]))
 	case s.Record && r.Status == 0:
 		r.Recording, err = s.save(s.first)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -23,13 +24,17 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 		return nil, nil
 	}
 	var ours, theirs []spec
+	names := Names()
+	if found.service && r.failedLayer(found) != judge.RaftLayer {
+		names = NamesOf(ServiceSuite())
+	}
 	for i := range uint64(replaySeeds) {
 		s := found.spec
 		s.config.Seed += i + 1
 		theirs = append(theirs, s)
-		for _, name := range Names() {
-			if i < DefaultSeeds && found.rule() != job.CourseTest && (name != snapshotTest || r.Tree.Snapshots()) {
-				ours = append(ours, spec{test: name, config: s.config})
+		for _, name := range names {
+			if i < DefaultSeeds && found.rule() != job.CourseTest && !r.skips(name) {
+				ours = append(ours, spec{test: name, service: isServiceTest(name), config: s.config})
 			}
 		}
 	}
@@ -41,7 +46,7 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 		if err != nil {
 			return nil, err
 		}
-		if o != nil && alike(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
+		if o != nil && o.Cause == found.Cause && alike(found.Failure.Finding, o.Failure.Finding) && o.Failure.At < found.Failure.At*3/4 {
 			return r.describe(ctx, o)
 		}
 	}
@@ -60,7 +65,7 @@ func (r *runner) earliest(ctx context.Context, found *outcome, candidates []spec
 			return nil, err
 		}
 		spent += o.cpu
-		if o.Failure != nil && alike(found.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
+		if o.Failure != nil && o.Cause == found.Cause && alike(found.Failure.Finding, o.Failure.Finding) && (best == nil || o.Failure.At < best.Failure.At) {
 			best = o
 		}
 	}

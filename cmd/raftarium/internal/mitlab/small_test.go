@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -75,11 +76,11 @@ func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
 // expectBlame checks that a finding names the marked line of a bug, if it has one.
 func expectBlame(t *testing.T, bug string, f *tape.Finding) {
 	t.Helper()
-	for _, file := range must(filepath.Glob(smallLab + "/raft/*.go")) {
+	for _, file := range must(filepath.Glob(smallLab + "/*raft/*.go")) {
 		for i, line := range strings.Split(string(must(os.ReadFile(file))), "\n") {
 			_, bugs, _ := strings.Cut(line, "// blame: ")
-			site := fmt.Sprintf("raft/%s:%d ", filepath.Base(file), i+1)
-			if slices.Contains(strings.Fields(bugs), bug) && !strings.Contains(fmt.Sprint(f.Lines), site) {
+			site := fmt.Sprintf(`\b%s/%s:%d\b`, filepath.Base(filepath.Dir(file)), filepath.Base(file), i+1)
+			if slices.Contains(strings.Fields(bugs), bug) && !regexp.MustCompile(site).MatchString(fmt.Sprint(f.Lines)) {
 				t.Errorf("the finding does not name %s: %q", site, f.Lines)
 			}
 		}

@@ -24,7 +24,9 @@ const (
 	randomTest = "random"
 )
 
-// Suite returns our tests, in the order in which the course builds Raft.
+func allTests() []Test { return slices.Concat(Suite(), ServiceSuite()) }
+
+// Suite returns our tests of Raft, in the order in which the course builds Raft.
 func Suite() []Test {
 	return []Test{
 		{"election", "elects one leader in each term, also with split votes and late replies", "§5.2", election},
@@ -196,9 +198,11 @@ func snapshots(p *plan) {
 // steps returns the steps of one of our tests.
 func steps(test string, cfg script.Config) []job.Step {
 	p := &plan{servers: cfg.Servers, random: rand.New(rand.NewPCG(cfg.Seed, 0))}
-	if i := slices.IndexFunc(Suite(), func(t Test) bool { return t.Name == test }); i >= 0 {
-		Suite()[i].write(p)
-		return p.steps
+	for _, t := range allTests() {
+		if t.Name == test {
+			t.write(p)
+			return p.steps
+		}
 	}
 	// A solution encodes its whole log for each command, so a long run gets no more commands than a minute.
 	p.set(job.Load, int(max(cfg.For, time.Minute).Milliseconds()/600)).set(job.Loss, int(cfg.Loss))

@@ -100,6 +100,10 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 	if t.modFile == "" {
 		files[filepath.Join(t.Root, "go.mod")] = "module " + t.prefix + "\n\ngo 1.21\n"
 	}
+	service := ""
+	if t.IsService(o.Package) {
+		service = o.Package
+	}
 	for _, pkg := range t.closure(o.Package) {
 		if err := t.syntax(pkg); err != nil {
 			return nil, err
@@ -110,7 +114,7 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 				f.isTest() && (pkg != o.Package || strings.HasSuffix(f.ast.Name.Name, "_test")):
 				files[f.path] = ""
 			case f.err == nil:
-				files[f.path] = t.rewrite(pkg, f)
+				files[f.path] = t.rewrite(pkg, service, f)
 			}
 		}
 	}

@@ -71,8 +71,8 @@ func (t *Tree) newRewriter(pkg string, f *file) *rewriter {
 	return r
 }
 
-// rewrite returns the text of a file with its hooks.
-func (t *Tree) rewrite(pkg string, f *file) string {
+// rewrite returns the text of a file with its hooks. service is the package of the service under test, or "".
+func (t *Tree) rewrite(pkg, service string, f *file) string {
 	r := t.newRewriter(pkg, f)
 	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", hook, t.prefix+"/labrpc"))
 	r.tail["var _ "+hook+".Loop"] = true
@@ -95,6 +95,9 @@ func (t *Tree) rewrite(pkg string, f *file) string {
 		ast.Inspect(f.ast, r.visitRaft)
 	} else if own {
 		r.markServices()
+	}
+	if service != "" {
+		r.observeService(service)
 	}
 	return r.text()
 }

@@ -15,9 +15,10 @@ const (
 
 // Job describes one run.
 type Job struct {
-	Test   string
-	Course bool // Test is a test function of the course, and there are no Steps
-	Seed   uint64
+	Test    string
+	Course  bool // Test is a test function of the course, and there are no Steps
+	Service bool // the test runs the student's key-value service
+	Seed    uint64
 
 	Servers   int
 	Snapshots bool // the service takes snapshots
@@ -56,6 +57,19 @@ const (
 	Release    // the held replies arrive
 	Stay       // the leader should keep its term for N ms
 	Trimmed    // servers that are up to date must have small logs
+
+	// In a test of the service, Load gives random operations to the clerks, and Agree waits for them
+	// and reads Key. The following operations are only for such tests.
+
+	Get         // clerk N reads Key, after its earlier operations
+	Put         // it writes Key
+	Append      // it appends to Key, or writes it if the service has no Append
+	Fill        // it writes a long value to OtherKey
+	Await       // clerk N must finish its operations, if it reaches a majority
+	Started     // waits until a request of clerk N reaches Start on a leader
+	Reach       // from now on, clerk N reaches only Servers
+	Overtake    // with N of 1, handlers are delayed after Start until their entries are applied
+	Snapshotted // a server should have saved a snapshot
 )
 
 // Step is one step of a test.

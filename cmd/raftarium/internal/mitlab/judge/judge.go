@@ -47,6 +47,10 @@ type Verdict struct {
 	Failure  *tape.Event
 	Place    int
 	Warnings []tape.Finding
+	// For the failure of a service, Cause and Layer are set if they are known. Operations has the
+	// Calls of the operations that contradict each other, or of the one that does not return.
+	Cause, Layer string
+	Operations   []*tape.Event
 	// Facts has the event that a line of the failure describes.
 	Facts map[string]*tape.Event
 	// Judged has the properties that were checked in the whole run, and for which it had data.

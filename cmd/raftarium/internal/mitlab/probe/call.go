@@ -15,6 +15,7 @@ type call struct {
 	args    reflect.Value
 	request tape.Message
 	number  int // of the request on the tape, or None
+	try     *try
 	handled bool
 	done    chan reflect.Value // the reply, or the zero Value
 }
@@ -37,6 +38,8 @@ func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool
 	if e.owner != nil {
 		c.request = readRequest(method, copied, reflect.TypeOf(reply))
 		e.owner.touched.Store(true)
+	} else if task.Service {
+		c.try = e.beginTry(copied, at)
 	}
 	soon(func() { c.send(at, duplicate) })
 	mu.Unlock()
@@ -68,7 +71,7 @@ func (c *call) failAfter(d time.Duration) {
 }
 
 func (c *call) send(at site, duplicate bool) {
-	switch way := c.upTo(hop+c.net.delay) + c.pace(); {
+	switch way := c.upTo(hop+c.net.delay) + c.pace() + c.try.backoff(); {
 	case c.target() == nil:
 		c.failAfter(c.upTo(c.net.timeout))
 	case c.draw(1e6) < c.net.loss || c.net.hold.mutes(c.owner):
@@ -105,6 +108,7 @@ func (c *call) deliver() {
 		return
 	}
 	s.calls++
+	c.try.arrive(l, c.method)
 	recordDelivery(l, c.number)
 	if l != nil {
 		l.wrote[job.OK] = site{}
@@ -126,7 +130,9 @@ func (c *call) watch(s *Server) {
 }
 
 func (c *call) handle(s *Server, l *life) {
-	l.enter()
+	if l.enter(); l != nil && c.try != nil {
+		(&actor{labels: l.actor.labels, life: l, try: c.try}).enter()
+	}
 	reply, size := clone(s.dispatch(c.method, c.args))
 	defer locked()()
 	abandoned := c.handled
@@ -136,8 +142,9 @@ func (c *call) handle(s *Server, l *life) {
 		at = l.wrote[job.OK]
 	}
 	soon(func() {
+		c.try.reply(reply)
 		// The course cuts both directions of an end at once. Our tests also cut single ones.
-		cut := !task.Course && l != nil && !l.peers[c.owner.id].enabled
+		cut := !task.Course && l != nil && c.owner != nil && !l.peers[c.owner.id].enabled
 		way := time.Duration(0)
 		switch {
 		case abandoned:
@@ -174,6 +181,7 @@ func (c *call) answer(from *life, reply reflect.Value, way time.Duration, at sit
 			after(pollEvery, arrive)
 		} else if !postponed(c.owner, arrive) {
 			recordDelivery(c.owner, number)
+			c.try.record(tape.ReplyArrives, "", "")
 			c.done <- reply
 		}
 	}

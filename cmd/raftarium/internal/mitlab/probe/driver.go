@@ -23,6 +23,7 @@ var startResults = map[int]startResult{} // by command; guarded by mu
 
 // driver performs the steps of one of our tests.
 type driver struct {
+	workload
 	net      *Network
 	nodes    []*node // nil while a server is down
 	disks    []reflect.Value
@@ -36,7 +37,9 @@ type driver struct {
 func drive() {
 	n := task.Servers
 	d := &driver{net: MakeNetwork(), nodes: make([]*node, n), disks: make([]reflect.Value, n), cut: make([]int, n)}
-	d.net.timeout = time.Second
+	if d.random, d.versions = rng(mix(task.Seed+1)), map[string]int{}; !task.Service {
+		d.net.timeout = time.Second
+	}
 	for i := range n {
 		d.disks[i] = makePersister.Call(nil)[0]
 		d.restart(i)
@@ -57,6 +60,10 @@ func (d *driver) perform(s job.Step) {
 		d.leaders(d.nodes)
 		set &= 1<<n - 1
 		set = set<<d.leader | set>>(n-d.leader)
+	}
+	if s.Op >= job.Get || s.Op == job.Agree && task.Service {
+		d.performForService(s, set)
+		return
 	}
 	switch s.Op {
 	case job.Elect, job.Agree:
@@ -148,13 +155,20 @@ func (d *driver) restart(i int) {
 	peers := make([]*ClientEnd, len(d.nodes))
 	for k := range peers {
 		peers[k] = d.net.MakeEnd([2]int{i, k})
-		d.net.Connect([2]int{i, k}, k)
+		d.net.Connect([2]int{i, k}, job.Name(k))
 	}
 	d.connect()
-	d.nodes[i] = startNode(i, peers, d.disks[i])
+	start := startNode
+	if task.Service {
+		start = startService
+	}
+	d.nodes[i] = start(i, peers, d.disks[i])
 	s := MakeServer()
 	s.AddService(MakeService(d.nodes[i].raft))
-	d.net.AddServer(i, s)
+	for _, object := range d.nodes[i].objects {
+		s.AddService(MakeService(object))
+	}
+	d.net.AddServer(job.Name(i), s)
 }
 
 func (d *driver) crash(i int) {
@@ -162,10 +176,12 @@ func (d *driver) crash(i int) {
 	if n == nil {
 		return
 	}
-	d.net.DeleteServer(i)
+	d.net.DeleteServer(job.Name(i))
 	d.nodes[i], d.disks[i] = nil, copyDisk(d.disks[i])
-	if r, ok := n.raft.(interface{ Kill() }); ok {
-		returns(i, "Kill", r.Kill)
+	for _, object := range n.objects {
+		if r, ok := object.(interface{ Kill() }); ok && !(task.Service && Processes) {
+			returns(i, "Kill", r.Kill)
+		}
 	}
 }
 
@@ -203,7 +219,11 @@ func (d *driver) wait(length time.Duration) {
 	end := now() + length
 	for d.load > 0 && d.nextLoad < end {
 		time.Sleep(d.nextLoad - now())
-		d.submit(d.nodes)
+		if task.Service {
+			d.requestRandom()
+		} else {
+			d.submit(d.nodes)
+		}
 		d.nextLoad = now() + d.load + 13*time.Microsecond
 	}
 	time.Sleep(end - now())

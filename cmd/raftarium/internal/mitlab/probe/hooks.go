@@ -75,9 +75,11 @@ func Offer[T any](ch chan<- T) func(T) T {
 		l.stall(at, job.ApplySend)
 		m := readApply(reflect.ValueOf(v))
 		defer locked()()
-		if l.applySite = at; task.Course && m.isCommand {
-			highestApplied = max(highestApplied, m.index)
+		if l.applySite = at; (task.Course || task.Service) && m.isCommand {
+			l.offered, highestApplied = m.index, max(highestApplied, m.index)
 			l.record(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
+		} else if task.Service && m.isSnapshot && m.index > 0 {
+			l.record(tape.Event{Kind: tape.Restore, N: m.index})
 		}
 		return v
 	}

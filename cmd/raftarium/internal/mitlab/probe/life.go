@@ -14,9 +14,7 @@ import (
 
 // life is a server from a call of Make to its crash.
 type life struct {
-	// The runtime reads a goroutine's label as such a list, and prints it with a panic.
-	labels [][2]string
-
+	actor    actor
 	id       int
 	address  address
 	observed bool // it belongs to the first cluster of the test
@@ -37,6 +35,7 @@ type life struct {
 	wrote         [job.Tracked]site
 	firstLogWrite site // since the last observation: one line often truncates, and another appends
 	applySite     site
+	offered       int // the last index on applyCh
 }
 
 type address struct {
@@ -72,13 +71,14 @@ func setLabel(unsafe.Pointer)
 func label() unsafe.Pointer
 
 // running returns the life of the calling goroutine, or nil.
-func running() *life { return (*life)(label()) }
+func running() *life { return acting().life }
 
 // enter assigns the calling goroutine to l, which may be nil.
 func (l *life) enter() (leave func()) {
-	before := label()
-	setLabel(unsafe.Pointer(l))
-	return func() { setLabel(before) }
+	if l == nil {
+		return tester.enter()
+	}
+	return l.actor.enter()
 }
 
 // grace is the time that goroutines have to notice Kill.
@@ -109,7 +109,7 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	}
 	mu.Lock()
 	l := &life{id: me, address: peers[me].address(), peers: peers, applyCh: reflect.ValueOf(applyCh).UnsafePointer()}
-	l.labels = [][2]string{{"server", job.Label(me)}}
+	l.actor.life, l.actor.labels = l, [][2]string{{"server", job.Label(me)}}
 	crashAt(l.address)
 	booting++
 	mu.Unlock()
@@ -232,7 +232,7 @@ func recordLinks() {
 	if !relinked || booting > 0 {
 		return
 	}
-	relinked = false
+	relinked, lastFault = false, now()
 	for i, l := range current {
 		if l == nil {
 			continue

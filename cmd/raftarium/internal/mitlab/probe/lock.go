@@ -59,7 +59,7 @@ func (m *RWMutex) admit(c claim) {
 
 func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	c := claim{write: write, life: running(), site: at}
-	if m.ofState {
+	if m.ofState || task.Service {
 		c.life.stall(at, "Lock")
 	}
 	c.life.gate(m.ofState)
@@ -85,6 +85,7 @@ func (m *RWMutex) acquire(write, wait bool, at site) bool {
 }
 
 func (m *RWMutex) release(write bool) {
+	defer awaitOvertaking()
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if len(m.holders) == 0 || m.holders[0].write != write {
@@ -161,6 +162,9 @@ func heldLocks(least time.Duration) (lines []string) {
 }
 
 func warnOfLocks() {
+	if slices.ContainsFunc(task.Steps, func(s job.Step) bool { return s.Op == job.Overtake }) {
+		return // a holder may have waited for a handler that the test delays
+	}
 	locks.Lock()
 	defer locks.Unlock()
 	var lines []string

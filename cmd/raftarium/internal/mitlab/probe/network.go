@@ -41,8 +41,9 @@ type ClientEnd struct {
 	net     *Network
 	server  any
 	enabled bool
-	rng           // each end has its own sequence
-	owner   *life // nil for a client
+	rng            // each end has its own sequence
+	owner   *life  // nil for a client
+	clerk   *clerk // of a client, if it is known
 	peer    int
 }
 
@@ -50,7 +51,7 @@ func (e *ClientEnd) address() address { return address{e.net, e.server} }
 
 // target returns the server that a message reaches now, or nil.
 func (e *ClientEnd) target() *Server {
-	if !e.enabled || e.net.closed || e.owner != nil && e.owner.dead.Load() {
+	if !e.enabled || e.net.closed || e.owner != nil && e.owner.dead.Load() || e.clerk != nil && e.clerk.cut>>e.peer&1 == 1 {
 		return nil
 	}
 	return e.net.servers[e.server]
@@ -58,7 +59,10 @@ func (e *ClientEnd) target() *Server {
 
 // MakeNetwork returns a reliable network.
 func MakeNetwork() *Network {
-	return &Network{ends: map[any]*ClientEnd{}, servers: map[any]*Server{}, timeout: shortTimeout}
+	defer locked()()
+	n := &Network{ends: map[any]*ClientEnd{}, servers: map[any]*Server{}, timeout: shortTimeout}
+	networks = append(networks, n)
+	return n
 }
 
 // Cleanup lets all further calls fail.

@@ -23,10 +23,11 @@ type (
 	}
 )
 
-// node is a Raft with the service of our tests.
+// node is a Raft with the service of our tests, or with the student's.
 type node struct {
 	*life
-	raft labRaft
+	raft    labRaft
+	objects []any // with the RPC handlers
 	// These fields are guarded by mu.
 	applied int
 	newest  int // the highest applied command: commands are increasing numbers
@@ -96,7 +97,7 @@ func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 	if n.raft == nil {
 		abort(tape.Finding{Rule: job.Unsupported, Text: "The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool)."})
 	}
-	n.life = peers[id].owner
+	n.life, n.objects = peers[id].owner, []any{n.raft}
 	close(made)
 	return n
 }

@@ -24,7 +24,7 @@ func Pace() {
 
 // pace returns the additional latency of a request. It stays below the usual timeouts of clerks.
 func (e *ClientEnd) pace() time.Duration {
-	if e.owner != nil || strings.Contains(task.Test, "Speed") {
+	if e.owner != nil || !task.Course || strings.Contains(task.Test, "Speed") {
 		return 0
 	}
 	return time.Duration(min(highestApplied, 500)) * 100 * time.Microsecond

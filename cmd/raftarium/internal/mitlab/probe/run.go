@@ -100,7 +100,8 @@ func finish(failed bool) {
 	emit(end)
 	flush()
 	finished = true
-	if !failed && killable {
+	// Nearly every service leaves a goroutine at its applyCh, which is harmless.
+	if !failed && killable && (task.Course || !task.Service) {
 		mu.Unlock()
 		time.Sleep(grace + 2*time.Second)
 		mu.Lock()
@@ -212,7 +213,7 @@ func patrol() {
 			deadlock(l.id, "A call of GetState, Start or Snapshot")
 		}
 	}
-	if now() > courseLimit {
+	if patrolClerks(); now() > courseLimit {
 		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter), goroutines(false, tape.None)...)})
 	}
 }

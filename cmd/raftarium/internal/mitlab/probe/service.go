@@ -34,7 +34,8 @@ func (s *Server) AddService(v *Service) {
 	t := v.object.Type()
 	for i := range t.NumMethod() {
 		if m := t.Method(i); m.Type.NumIn() == 3 && m.Type.NumOut() == 0 && m.Type.In(2).Kind() == reflect.Pointer {
-			s.handlers[pointee(t).Name()+"."+m.Name] = v.object.Method(i)
+			name := pointee(t).Name() + "." + m.Name
+			s.handlers[name], handlerSites[name] = v.object.Method(i), site{m.Func.Pointer() + 1} // a site has return addresses
 		}
 	}
 }

@@ -19,9 +19,10 @@ var (
 )
 
 // stall may delay the calling goroutine of l. It never does so within a critical section.
+// A test of the service delays only the service.
 func (l *life) stall(at site, before string) {
 	percent := int(stallPercent.Load())
-	if percent == 0 || racing || !l.visible() || l.held.Load() > 0 {
+	if percent == 0 || racing || !l.visible() || l.held.Load() > 0 || task.Service && !at.ofService() {
 		return
 	}
 	mu.Lock()

@@ -1,0 +1,110 @@
+package build
+
+import (
+	"fmt"
+	"go/ast"
+	"go/types"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// Service describes a student's key-value service.
+type Service struct {
+	Package string
+	// Written reports that the clerk sends RPCs. That of the course's skeleton does not.
+	Written bool
+	// Snapshots reports that the service has code for snapshots.
+	Snapshots bool
+}
+
+// Service returns the key-value service on the Raft, preferably that of the given folder.
+// Its Package is "" if the tree has none.
+func (t *Tree) Service() (s Service) {
+	candidates := append([]string{t.Given, path.Dir(t.Given), "kvraft1", "kvraft"}, folders(t.Root)...)
+	i := slices.IndexFunc(candidates, t.IsService)
+	if i < 0 {
+		return s
+	}
+	s.Package = candidates[i]
+	for _, pkg := range t.closure(s.Package) {
+		for _, f := range t.files(pkg) {
+			if pkg == t.Raft || job.OfCourse(path.Join(pkg, filepath.Base(f.path))) {
+				continue
+			}
+			for n := range ast.Preorder(f.ast) {
+				if c, ok := n.(*ast.CallExpr); ok {
+					name := strings.ToLower(types.ExprString(c.Fun))
+					s.Written = s.Written || strings.HasSuffix(name, ".call")
+					s.Snapshots = s.Snapshots || strings.Contains(name, "snap") || strings.Contains(name, "statesize")
+				}
+			}
+		}
+	}
+	return s
+}
+
+// IsService reports whether a package has the course's interface of a key-value service on the Raft.
+func (t *Tree) IsService(pkg string) bool {
+	return t.declares(pkg, "StartKVServer", 4, 5) && t.declares(pkg, "MakeClerk", 1, 2) && slices.Contains(t.closure(pkg), t.Raft)
+}
+
+// declares reports whether a package has a function with one result and one of some numbers of parameters.
+func (t *Tree) declares(pkg, name string, parameters ...int) bool {
+	return t.function(pkg, func(d *ast.FuncDecl) bool {
+		return d.Recv == nil && d.Name.Name == name && d.Type.Results.NumFields() == 1 && slices.Contains(parameters, d.Type.Params.NumFields())
+	}) != nil
+}
+
+// observeService inserts the hooks for the service in a package: they report the calls of its
+// Clerk and of Start, and give the probe its constructors.
+func (r *rewriter) observeService(service string) {
+	for _, d := range r.file.ast.Decls {
+		d, ok := d.(*ast.FuncDecl)
+		if !ok || d.Body == nil || r.file.isTest() {
+			continue
+		}
+		name := d.Name.Name
+		if d.Recv.NumFields() == 1 {
+			name = types.ExprString(d.Recv.List[0].Type) + "." + name
+		}
+		switch signature := fmt.Sprint(name, "/", d.Type.Params.NumFields()); {
+		case r.pkg == r.tree.Raft && signature == "*Raft.Start/1" && d.Type.Results.NumFields() == 3:
+			r.wrapMethod(d, "Propose")
+		case r.pkg == "tester1" && signature == "makeClntTo/2":
+			r.tail[fmt.Sprintf("func init() { %s.MakeClient = func(n *%[1]s.Network) interface{} { return makeClntTo(n, nil) } }", hook)] = true
+		case r.pkg != service:
+		case name == "MakeClerk":
+			r.tail[fmt.Sprintf("func init() { %s.RegisterService(StartKVServer, MakeClerk, %q) }", hook, service)] = true
+		case slices.Contains([]string{"*Clerk.Get/1", "*Clerk.Put/2", "*Clerk.Put/3", "*Clerk.Append/2", "*Clerk.PutAppend/3"}, signature):
+			r.wrapMethod(d, "Clerk"+d.Name.Name)
+		}
+	}
+}
+
+// wrapMethod renames a method and adds one with its name. That passes the receiver and the arguments
+// to a function of the probe, and the results to the function that this returns.
+func (r *rewriter) wrapMethod(d *ast.FuncDecl, observer string) {
+	list := func(fields *ast.FieldList, prefix string) (names, declarations string) {
+		var all []string
+		for i := 0; len(all) < fields.NumFields(); i++ {
+			for range max(len(fields.List[i].Names), 1) {
+				all = append(all, fmt.Sprint(prefix, len(all)))
+				declarations += all[len(all)-1] + " " + r.source(fields.List[i].Type) + ","
+			}
+		}
+		return strings.Join(all, ","), declarations
+	}
+	args, parameters := list(d.Type.Params, "a")
+	results, declared := list(d.Type.Results, "r")
+	call := fmt.Sprintf("x.%s%s(%s)", job.Prefix, d.Name.Name, args)
+	if results != "" {
+		call = results + " = " + call
+	}
+	r.insert(d.Name.Pos(), job.Prefix)
+	r.tail[fmt.Sprintf("func (x %s) %s(%s) (%s) { done := %s.%s(x, %s); %s; done(%s); return }",
+		r.source(d.Recv.List[0].Type), d.Name.Name, parameters, declared, hook, observer, args, call, results)] = true
+}

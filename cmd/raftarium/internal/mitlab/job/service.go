@@ -1,0 +1,46 @@
+package job
+
+import (
+	"fmt"
+	"strconv"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// Clerks is the number of clerks that the steps of a service test can name.
+const Clerks = 5
+
+// Keys of the service tests.
+const (
+	Key      = "k"
+	OtherKey = "other" // for operations that only make the log grow
+)
+
+// AfterStart is the text of a stall that lets the apply of an entry overtake its handler.
+const AfterStart = "wait for its entry"
+
+// FieldSeparator separates the fields in the text of a request or a reply.
+const FieldSeparator = ", "
+
+// Quote quotes a key or a value. Of a long one it keeps the end, where Appends differ.
+func Quote(s string) string {
+	const longest = 40
+	if len(s) > longest {
+		return "…" + strconv.Quote(s[len(s)-longest:])
+	}
+	return strconv.Quote(s)
+}
+
+// Describe returns a text like `C1's Append("k", "x")` for the data of a Call.
+func Describe(o *tape.Operation) string {
+	method, args := "Put", Quote(o.Key)+", "+Quote(o.Value)
+	switch o.Method {
+	case tape.Get:
+		method, args = "Get", Quote(o.Key)
+	case tape.Append:
+		method = "Append"
+	case tape.PutIf:
+		args += fmt.Sprint(", version ", o.Version)
+	}
+	return fmt.Sprintf("C%d's %s(%s)", o.Client+1, method, args)
+}

@@ -1,0 +1,338 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/anishathalye/porcupine"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// diagnosis explains the first wrong result of a history. A suspicious event is no cause by itself:
+// correct services have duplicate entries, and reads without Start. So each explanation must also
+// account for the result.
+type diagnosis struct {
+	explanation
+	rule, text string
+	wrong      *operation
+	accesses   []access     // to its key
+	suspects   []*operation // the last writes to its key, newest first
+}
+
+// maxSuspects limits the number of searches for one explanation.
+const maxSuspects = 60
+
+// diagnose explains the result at the position end, where the history ends.
+func diagnose(h *history, end int) *diagnosis {
+	d := &diagnosis{explanation: explanation{history: h, layer: ServiceLayer}, rule: Linearizability}
+	d.wrong = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.to == end })]
+	d.accesses = accesses(slices.DeleteFunc(slices.Clone(h.operations), func(op *operation) bool { return op.call.Op.Key != d.wrong.call.Op.Key }), end)
+	for _, a := range slices.Backward(d.accesses) {
+		if a.op.writes() && len(d.suspects) < maxSuspects {
+			d.suspects = append(d.suspects, a.op)
+		}
+	}
+	for _, explains := range []func() bool{d.invalidError, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite, d.missingEffect} {
+		if explains() {
+			break
+		}
+	}
+	if d.text == "" {
+		d.text = "No order of the operations explains this result: " + d.symptom()
+		d.lastWrite()
+		d.story(d.wrong)
+	}
+	d.result(d.wrong)
+	d.disorder(d.wrong.answered)
+	return d
+}
+
+// legalIf reports whether the history is linearizable after an edit of some operations.
+func (d *diagnosis) legalIf(edit func(*access), operations ...*operation) bool {
+	list := slices.Clone(d.accesses)
+	for i := range list {
+		if slices.Contains(operations, list[i].op) {
+			edit(&list[i])
+		}
+	}
+	return len(operations) > 0 && search(list) == porcupine.Ok
+}
+
+// undecide lets a write take effect at any time after its call, or never.
+func undecide(a *access) { a.result, a.to = tape.Operation{}, never }
+
+// culprit returns a suspect with a property whose result alone is in the way of a linearization.
+// If several are together, it returns one of them. Otherwise it returns nil.
+func (d *diagnosis) culprit(has func(*operation) bool) *operation {
+	list := slices.DeleteFunc(slices.Clone(d.suspects), func(op *operation) bool { return !has(op) })
+	for i, op := range list {
+		if d.legalIf(undecide, list[:i+1]...) {
+			return op
+		}
+	}
+	return nil
+}
+
+// symptom describes the wrong result. For a Get, it adds a correct one: that of the log's order.
+func (d *diagnosis) symptom() string {
+	text := fmt.Sprintf("%v returned %s", d.wrong, d.wrong.resultText())
+	if d.wrong.writes() {
+		return text + "."
+	}
+	want := d.replay()
+	if !d.legalIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: want.value, Version: want.version} }, d.wrong) {
+		return text + "."
+	}
+	got := d.wrong.result.Op
+	if got.Status == tape.OK {
+		text = fmt.Sprintf("%v returned %s", d.wrong, valueText(excerpt(got.Value, want.value), got.Version))
+	}
+	return text + ", not " + valueText(excerpt(want.value, got.Value), want.version) + "."
+}
+
+// replay returns the state that the wrong operation finds if the writes take effect in the order of
+// the log: the repeated ones with each of their entries, and the others once. A write that has
+// returned without an entry comes last.
+func (d *diagnosis) replay(repeated ...*operation) (r register) {
+	type execution struct {
+		access
+		index int
+	}
+	end := never
+	if t := d.wrong.answered; t != nil && d.committed(t) {
+		end = t.index()
+	}
+	var list []execution
+	for _, a := range d.accesses {
+		entries := d.entries(a.op)
+		if len(entries) == 0 && a.to < d.wrong.from {
+			list = append(list, execution{a, never})
+		}
+		for i, t := range entries {
+			if t.index() < end && (i == 0 || slices.Contains(repeated, a.op)) {
+				list = append(list, execution{a, t.index()})
+			}
+		}
+	}
+	slices.SortStableFunc(list, func(a, b execution) int { return a.index - b.index })
+	for _, e := range list {
+		if next, ok := r.step(&e.access); ok {
+			r = next
+		}
+	}
+	return r
+}
+
+// excerpt quotes the part of a value where it begins to differ from another.
+func excerpt(value, other string) string {
+	const context = 24
+	i := 0
+	for i < min(len(value), len(other)) && value[i] == other[i] {
+		i++
+	}
+	from, to := max(i-context, 0), min(i+context, len(value))
+	text := strconv.Quote(value[from:to])
+	if from > 0 {
+		text = "…" + text
+	}
+	if to < len(value) {
+		text += "…"
+	}
+	return text
+}
+
+// lastWrite adds the last write that has succeeded before the wrong operation.
+func (d *diagnosis) lastWrite() {
+	for _, op := range d.suspects {
+		if op.returned(tape.OK) && op.to < d.wrong.from {
+			if t := op.answered; t != nil && t.start != nil {
+				d.add(t.start, "", "%v reaches Start on %s: entry %d", op, name(t.start), t.index())
+			}
+			d.result(op)
+			return
+		}
+	}
+}
+
+func (d *diagnosis) invalidError() bool {
+	if !d.wrong.invalid() {
+		return false
+	}
+	allowed := "OK or ErrNoKey"
+	if d.wrong.writes() {
+		allowed = "OK, ErrNoKey, ErrVersion or ErrMaybe"
+	}
+	d.rule, d.text = job.Contract, fmt.Sprintf("%v returned the error %q, but the lab allows only %s.", d.wrong, d.wrong.result.Text, allowed)
+	d.story(d.wrong)
+	return true
+}
+
+// repeatedValue finds an Append whose value the result has more often than all writes together.
+func (d *diagnosis) repeatedValue() bool {
+	for _, a := range d.accesses {
+		count := strings.Count(d.wrong.result.Op.Value, a.call.Value)
+		if a.call.Method != tape.Append || a.call.Value == "" || count < 2 {
+			continue
+		}
+		written := 0
+		for _, other := range d.accesses {
+			written += strings.Count(other.call.Value, a.call.Value)
+		}
+		if written == 1 {
+			d.duplicate(a.op, count)
+			return true
+		}
+	}
+	return false
+}
+
+// repeatedWrite finds a write with two entries whose second execution explains the result.
+func (d *diagnosis) repeatedWrite() bool {
+	if d.wrong.writes() || d.replay().value == d.wrong.result.Op.Value {
+		return false
+	}
+	for _, op := range d.suspects {
+		if len(d.entries(op)) > 1 && d.replay(op).value == d.wrong.result.Op.Value {
+			d.duplicate(op, 2)
+			return true
+		}
+	}
+	return false
+}
+
+func (d *diagnosis) duplicate(op *operation, count int) {
+	times := "twice"
+	if count > 2 {
+		times = fmt.Sprint(count, " times")
+	}
+	d.rule, d.text = ExactlyOnce, fmt.Sprintf("%v took effect %s: %s", op, times, d.symptom())
+	d.story(op)
+	entries := d.entries(op)
+	if len(entries) < 2 || d.wrong.answered == nil {
+		return
+	}
+	first, last := entries[0], entries[len(entries)-1]
+	if first.request.Text != last.request.Text && first.start.Text != last.start.Text {
+		d.cause = ChangedRetry
+		return
+	}
+	// If the reader's server has both entries from a snapshot, any server may have executed them.
+	executors := []*life{d.wrong.answered.life}
+	if executors[0].applies[last.index()] == nil {
+		executors = d.lives
+	}
+	d.cause = BothEntries
+	for _, l := range executors {
+		if l.applies[last.index()] != nil && d.restore(l, first.index(), last.index()) {
+			d.cause = AcrossSnapshot
+			return
+		}
+	}
+}
+
+// unfounded returns the reason why the log does not support the result of an operation, or "".
+func (d *diagnosis) unfounded(op *operation) string {
+	t := op.answered
+	if op.result == nil || op.returned(tape.Maybe) || len(op.tries) == 0 || op.writes() && len(d.entries(op)) > 0 {
+		return ""
+	}
+	if t == nil || t.start == nil {
+		if op.writes() && op.returned(tape.OK) && !slices.ContainsFunc(op.tries, d.mayHaveEntry) {
+			return NoEntry
+		}
+		return ""
+	}
+	switch apply := t.life.applies[t.index()]; {
+	case apply == nil && t.life.last < t.index(), apply != nil && apply.At > t.reply.At:
+		return EarlyReply
+	case d.applied[t.index()] != nil && !d.committed(t):
+		return OtherCommand
+	}
+	return ""
+}
+
+// falseSuccess finds an operation that has returned although its entry was not applied.
+func (d *diagnosis) falseSuccess() bool {
+	op := d.culprit(func(op *operation) bool { return d.unfounded(op) != "" })
+	switch {
+	case op != nil && op != d.wrong:
+		d.text = fmt.Sprintf("%v returned, but has not taken effect: %s", op, d.symptom())
+	case d.unfounded(d.wrong) != "":
+		op, d.text = d.wrong, "An operation has a result that is not from its own entry: "+d.symptom()
+		d.lastWrite()
+	default:
+		return false
+	}
+	d.story(op)
+	if d.cause = d.unfounded(op); d.cause != NoEntry {
+		d.outcome(op.answered)
+	}
+	return true
+}
+
+// localRead finds a Get without an entry whose result was correct at an earlier time, at a server
+// that lacks a completed write.
+func (d *diagnosis) localRead() bool {
+	t := d.wrong.answered
+	if d.wrong.writes() || t == nil || t.start != nil || len(d.entries(d.wrong)) > 0 || !d.legalIf(func(a *access) { a.from = 0 }, d.wrong) {
+		return false
+	}
+	applied := 0
+	for index, e := range t.life.applies {
+		if e.At < t.reply.At {
+			applied = max(applied, index)
+		}
+	}
+	lacks := func(op *operation) bool { e := d.entries(op); return len(e) > 0 && e[0].index() > applied }
+	if !slices.ContainsFunc(d.suspects, lacks) || d.mayHaveEntry(t) && t.reply.At > t.arrival.At {
+		return false
+	}
+	d.cause, d.text = LocalRead, "A read is stale: "+d.symptom()
+	d.lastWrite()
+	d.story(d.wrong)
+	if applied > 0 {
+		d.add(t.arrival, "", "the last entry that %s has applied is %d", name(t.reply), applied)
+	}
+	return true
+}
+
+// definiteError finds a Put that returns ErrVersion although an earlier try has taken effect.
+func (d *diagnosis) definiteError() bool {
+	op := d.culprit(func(op *operation) bool {
+		entries := d.entries(op)
+		return op.returned(tape.WrongVersion) && len(entries) > 0 && entries[0] != op.answered && !slices.ContainsFunc(d.suspects, func(rival *operation) bool {
+			e := d.entries(rival)
+			return rival.call.Op.Version == op.call.Op.Version && len(e) > 0 && e[0].index() < entries[0].index()
+		})
+	})
+	if op == nil {
+		return false
+	}
+	d.cause, d.text = DefiniteError, fmt.Sprintf("%v returned ErrVersion, which means that it had no effect. But an earlier try took effect.", op)
+	d.story(op)
+	return true
+}
+
+// missingEffect finds a committed write without which the result of a Get is correct.
+func (d *diagnosis) missingEffect() bool {
+	t := d.wrong.answered
+	if d.wrong.writes() || t == nil {
+		return false
+	}
+	op := d.culprit(func(op *operation) bool {
+		return op.returned(tape.OK) && len(d.entries(op)) > 0 && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value)
+	})
+	if op == nil {
+		return false
+	}
+	index := d.entries(op)[0].index()
+	d.cause, d.text = NoEffect, fmt.Sprintf("%v is committed, but a later read lacks it: %s", op, d.symptom())
+	d.story(op)
+	d.restore(t.life, index, never)
+	d.story(d.wrong)
+	return true
+}

@@ -1,0 +1,179 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// explanation collects the lines that explain the failure of a service.
+type explanation struct {
+	*history
+	cause, layer string
+	facts        []fact
+	calls        []*tape.Event // of the operations that it names
+}
+
+type fact struct {
+	event *tape.Event
+	line  string
+}
+
+func (e *explanation) add(event *tape.Event, site, format string, args ...any) {
+	f := fact{event, job.Evidence(job.Time(event.At)+" "+fmt.Sprintf(format, args...), site)}
+	if !slices.Contains(e.facts, f) {
+		e.facts = append(e.facts, f)
+	}
+}
+
+// lines returns the facts by time. Within an instant, an apply precedes the reply that it causes.
+func (e *explanation) lines() (lines []string) {
+	slices.SortStableFunc(e.facts, func(a, b fact) int {
+		return cmp.Or(cmp.Compare(a.event.At, b.event.At), cmp.Compare(rank[a.event.Kind], rank[b.event.Kind]))
+	})
+	for _, f := range e.facts {
+		lines = append(lines, f.line)
+	}
+	return lines
+}
+
+var rank = map[tape.Kind]int{tape.Reply: 1}
+
+// place returns the file and line of a site's innermost call.
+func place(site string) string {
+	file, _, _ := strings.Cut(site, " (")
+	return cmp.Or(file, "unknown line")
+}
+
+// story adds the tries of an operation that matter, and its result.
+func (e *explanation) story(op *operation) {
+	e.add(op.call, "", "%v begins", op)
+	shown := e.entries(op)
+	shown = shown[:min(len(shown), 3)]
+	if op.answered != nil && op.result != nil {
+		shown = append(shown, op.answered)
+	}
+	shown = append(shown, op.tries[max(len(op.tries)-1, 0):]...)
+	var first *try
+	for _, t := range op.tries {
+		if slices.Contains(shown, t) {
+			e.try(t, first)
+			first = cmp.Or(first, t)
+		}
+	}
+	e.result(op)
+}
+
+// try adds the request and the reply of a try. It compares the arguments with those of first, unless that is nil.
+func (e *explanation) try(t, first *try) {
+	number, server := t.request.Op.Try, name(t.request)
+	subject := fmt.Sprintf("try %d (%s)", number, place(t.request.Site))
+	if first != nil {
+		subject += ", with " + difference(first.request.Text, t.request.Text) + ","
+	}
+	switch {
+	case t.start != nil:
+		e.add(t.start, "", "%s reaches Start on %s (%s): entry %d", subject, server, place(t.start.Site), t.index())
+	case t.arrival == nil:
+		e.add(t.request, "", "%s has not reached %s", subject, server)
+	case e.mayHaveEntry(t):
+		e.add(t.arrival, t.arrival.Site, "%s reaches %s", subject, server)
+	default:
+		e.add(t.arrival, t.arrival.Site, "%s reaches %s, and gets no entry from Start", subject, server)
+	}
+	if t.delivered && t.reply != nil {
+		e.add(t.reply, "", "%s replies to try %d with {%s}", server, number, t.reply.Text)
+	} else if t.reply != nil {
+		e.add(t.reply, "", "the reply to try %d does not reach the clerk", number)
+	}
+}
+
+// difference describes the arguments of a retry.
+func difference(first, retry string) string {
+	if first == retry {
+		return "equal arguments"
+	}
+	only := func(a, b string) string {
+		others := strings.Split(b, job.FieldSeparator)
+		return strings.Join(slices.DeleteFunc(strings.Split(a, job.FieldSeparator), func(f string) bool { return slices.Contains(others, f) }), job.FieldSeparator)
+	}
+	return fmt.Sprintf("{%s} instead of {%s}", only(retry, first), only(first, retry))
+}
+
+// result adds the end of an operation, if it has one.
+func (e *explanation) result(op *operation) {
+	if !slices.Contains(e.calls, op.call) {
+		e.calls = append(e.calls, op.call)
+	}
+	if op.result != nil {
+		e.add(op.result, "", "%s", strings.TrimSpace(fmt.Sprintf("%v returns %s", op, op.resultText())))
+	}
+}
+
+func (op *operation) resultText() string {
+	if op.writes() || !op.returned(tape.OK) {
+		return op.result.Text
+	}
+	return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version)
+}
+
+func valueText(quoted string, version int) string {
+	if version == 0 {
+		return quoted
+	}
+	return fmt.Sprint(quoted, " with version ", version)
+}
+
+// outcome adds the fate of a try's index on its own server.
+func (e *explanation) outcome(t *try) {
+	if t.resume != nil {
+		e.add(t.delay, "", "the test delays the handler after Start, when it holds no lock, until %s", job.Time(t.resume.At))
+	}
+	switch apply := t.life.applies[t.index()]; {
+	case apply == nil:
+		e.restore(t.life, t.index(), never)
+	case apply.Text == t.start.Text:
+		e.add(apply, "", "%s applies entry %d", name(apply), apply.N)
+	default:
+		other := "another command"
+		for _, op := range e.operations {
+			if slices.ContainsFunc(e.entries(op), func(o *try) bool { return o.index() == apply.N }) {
+				other = op.String()
+			}
+		}
+		e.add(apply, "", "%s applies entry %d, which is %s", name(apply), apply.N, other)
+	}
+}
+
+// restore adds a snapshot that a server has restored, which contains the index from but not the index
+// to. It reports whether there is one.
+func (e *explanation) restore(l *life, from, to int) bool {
+	for _, r := range l.restores {
+		if from <= r.index && r.index < to {
+			verb := "continues"
+			if r.event == l.boot {
+				verb = "restarts"
+			}
+			e.add(r.event, "", "%s %s from a snapshot up to index %d, which contains entry %d", name(r.event), verb, r.index, from)
+			return true
+		}
+	}
+	return false
+}
+
+// disorder adds an irregular message on the applyCh of a try's server. A service may tolerate it, but need not.
+func (e *explanation) disorder(t *try) {
+	if t == nil || t.life == nil || t.life.disorder == nil {
+		return
+	}
+	m, kind := t.life.disorder, "entry"
+	if m.Kind == tape.Restore {
+		kind = "a snapshot up to index"
+	}
+	e.layer = UnknownLayer
+	e.add(m, m.Site, "Raft on %s sends %s %d on applyCh after index %d", name(m), kind, m.N, t.life.before)
+}

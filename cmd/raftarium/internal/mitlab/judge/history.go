@@ -1,0 +1,173 @@
+package judge
+
+import (
+	"slices"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// history has the operations of the clerks, and the entries that the servers have applied.
+type history struct {
+	operations []*operation // in the order of their calls
+	lives      []*life
+	applied    map[int]*tape.Event // the first Apply of each index
+	// untraced has the entries that belong to no known try, such as batches.
+	untraced  []*tape.Event
+	lastApply *tape.Event // of a new index
+}
+
+type operation struct {
+	call, result *tape.Event // result is nil until it returns
+	from, to     int         // their positions on the tape, which also order the events of one instant
+	tries        []*try
+	answered     *try // the last one whose reply has arrived before the result
+}
+
+// try has the events of one request. Those that have not happened are nil.
+type try struct {
+	request, arrival, start, reply *tape.Event
+	delay, resume                  *tape.Event // of its handler after Start
+	life                           *life       // of its handler
+	delivered                      bool        // its reply
+}
+
+// life is a server from its start to its crash.
+type life struct {
+	boot    *tape.Event
+	applies map[int]*tape.Event
+	last    int // the last index on applyCh
+	// installed reports that Raft may have got a snapshot from a leader. Up to 2020, each solution
+	// has its own way to hand it to the service.
+	installed bool
+	restores  []restored
+	// disorder is the first message on applyCh that skips a command or goes back. before is the index before it.
+	disorder *tape.Event
+	before   int
+	started  *try // the last one that has reached Start
+}
+
+// restored describes a service that continues from a snapshot.
+type restored struct {
+	event *tape.Event
+	index int
+}
+
+func readHistory(events []tape.Event) *history {
+	h := &history{applied: map[int]*tape.Event{}}
+	var lives [tape.MaxServers]*life
+	byID := map[[2]int]*operation{}
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == tape.Boot:
+			lives[e.Server] = &life{boot: e, applies: map[int]*tape.Event{}}
+			h.lives = append(h.lives, lives[e.Server])
+		case e.Kind == tape.Call:
+			op := &operation{call: e, from: i}
+			h.operations, byID[[2]int{e.Op.Client, e.Op.Seq}] = append(h.operations, op), op
+		case e.Kind == tape.Return:
+			op := byID[[2]int{e.Op.Client, e.Op.Seq}]
+			op.result, op.to = e, i
+		case e.Op != nil:
+			h.follow(byID[[2]int{e.Op.Client, e.Op.Seq}], e, lives[e.Server])
+		case e.Kind == tape.Send:
+			if m := e.Message; lives[m.To] != nil && m.Request == tape.None && m.Latency > 0 && (m.RPC == tape.InstallSnapshot || m.RPC == tape.Other) {
+				lives[m.To].installed = true
+			}
+		case e.Kind == tape.Apply:
+			h.apply(lives[e.Server], e)
+		case e.Kind == tape.Restore:
+			lives[e.Server].restore(e, e.N)
+		case e.Kind == tape.Stall && e.Text == job.AfterStart:
+			if t := lives[e.Server].started; e.N == 0 {
+				t.delay = e
+			} else if t.delay != nil {
+				t.resume = e
+			}
+		}
+	}
+	return h
+}
+
+// follow adds an event of a try.
+func (h *history) follow(op *operation, e *tape.Event, l *life) {
+	if op == nil {
+		h.untraced = append(h.untraced, e)
+		return
+	}
+	if e.Kind == tape.Request {
+		op.tries = append(op.tries, &try{request: e})
+	}
+	switch t := op.tries[e.Op.Try-1]; e.Kind {
+	case tape.RequestArrives:
+		t.arrival, t.life = e, l
+	case tape.Propose:
+		if t.start != nil {
+			h.untraced = append(h.untraced, t.start)
+		}
+		t.start, l.started = e, t
+	case tape.Reply:
+		t.reply = e
+	case tape.ReplyArrives:
+		if t.delivered = true; op.result == nil && t.reply != nil {
+			op.answered = t
+		}
+	}
+}
+
+func (h *history) apply(l *life, e *tape.Event) {
+	if h.applied[e.N] == nil {
+		h.applied[e.N], h.lastApply = e, e
+	}
+	// Raft may keep its own entries from the service. So a gap counts only if another server has filled it.
+	switch gap := e.N > l.last+1 && h.applied[l.last+1] != nil; {
+	case gap && (l.last == 0 || l.installed):
+		l.restore(e, e.N-1)
+	case (gap || e.N <= l.last) && l.disorder == nil:
+		l.disorder, l.before = e, l.last
+	}
+	l.applies[e.N], l.last = e, e.N
+}
+
+func (l *life) restore(e *tape.Event, index int) {
+	if index < l.last && l.disorder == nil {
+		l.disorder, l.before = e, l.last
+	}
+	if l.last == 0 && !l.installed {
+		e = l.boot
+	}
+	l.restores, l.last = append(l.restores, restored{e, index}), index
+}
+
+func (op *operation) String() string { return job.Describe(op.call.Op) }
+
+func (op *operation) writes() bool { return op.call.Op.Method != tape.Get }
+
+func (op *operation) returned(s tape.Status) bool {
+	return op.result != nil && op.result.Op.Status == s
+}
+
+func (t *try) index() int { return t.start.Op.Index }
+
+// mayHaveEntry reports whether the server of a try has appended an untraced entry during its handler.
+func (h *history) mayHaveEntry(t *try) bool {
+	return t.arrival != nil && slices.ContainsFunc(h.untraced, func(e *tape.Event) bool {
+		return e.Server == t.arrival.Server && e.At >= t.arrival.At && (t.reply == nil || e.At <= t.reply.At)
+	})
+}
+
+// committed reports whether a try has an entry that a server has applied.
+func (h *history) committed(t *try) bool {
+	return t.start != nil && h.applied[t.index()] != nil && h.applied[t.index()].Text == t.start.Text
+}
+
+// entries returns the committed tries of an operation, one for each index, in the order of the log.
+func (h *history) entries(op *operation) (list []*try) {
+	for _, t := range slices.Backward(op.tries) { // at one index, the later try has replaced the earlier
+		if h.committed(t) {
+			list = append(list, t)
+		}
+	}
+	slices.SortStableFunc(list, func(a, b *try) int { return a.index() - b.index() })
+	return slices.CompactFunc(list, func(a, b *try) bool { return a.index() == b.index() })
+}

@@ -1,0 +1,144 @@
+package judge
+
+import (
+	"math"
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/anishathalye/porcupine"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// never is the end of an operation that can take effect at any later time, or not at all.
+const never = math.MaxInt32
+
+// access is an operation on one key, as the search sees it. A diagnosis edits copies of it.
+type access struct {
+	op           *operation
+	call, result tape.Operation
+	from, to     int
+	// reader is the value of a later Get that must begin with the value after this Append, or nil.
+	// Without it, the search would try all orders of concurrent Appends.
+	reader *string
+}
+
+// accesses returns the operations on a key as they were known at a position of the tape.
+func accesses(operations []*operation, end int) (list []access) {
+	for _, op := range operations {
+		a := access{op: op, call: *op.call.Op, from: op.from, to: never}
+		if op.result != nil && op.to <= end && !op.returned(tape.Maybe) {
+			a.result, a.to = *op.result.Op, op.to
+		}
+		if op.from <= end && (op.writes() || a.to != never) {
+			list = append(list, a)
+		}
+	}
+	return list
+}
+
+// register is the state of a key.
+type register struct {
+	value   string
+	version int
+	closed  bool // all results are explained, and the remaining operations have no effect
+}
+
+// step returns the state after an access, and reports whether its result fits.
+func (r register) step(a *access) (register, bool) {
+	matches := a.call.Version == r.version
+	switch {
+	case a.op == nil || r.closed:
+		return register{closed: true}, true
+	case a.result.Status == tape.NoKey:
+		return r, r.version == 0 && (a.call.Method == tape.Get || !matches)
+	case a.result.Status == tape.WrongVersion:
+		return r, !matches
+	case a.call.Method == tape.Get:
+		return r, a.result.Value == r.value && a.result.Version == r.version
+	case a.call.Method == tape.PutIf:
+		return register{value: a.call.Value, version: r.version + 1}, matches
+	case a.call.Method == tape.Put:
+		return register{value: a.call.Value}, true
+	}
+	r.value += a.call.Value
+	return r, a.reader == nil || strings.HasPrefix(*a.reader, r.value)
+}
+
+// searchBudget limits a search in steps and not in time, so that all machines get the same verdict.
+const searchBudget = 300_000
+
+// search looks for an order of the accesses that explains all results.
+func search(list []access) porcupine.CheckResult {
+	list = withoutRefuted(list)
+	findReaders(list)
+	history := []porcupine.Operation{{Input: &access{}, Call: never - 2, Return: never - 1}} // closes the register
+	for i := range list {
+		history = append(history, porcupine.Operation{Input: &list[i], Call: int64(list[i].from), Return: int64(list[i].to)})
+	}
+	budget := searchBudget + 100*len(list)
+	found := porcupine.CheckOperations(porcupine.Model{
+		Init: func() any { return register{} },
+		Step: func(state, input, _ any) (bool, any) {
+			next, ok := state.(register).step(input.(*access))
+			budget -= 1 + len(next.value)/256
+			return ok && budget > 0, next
+		},
+		Equal: func(a, b any) bool { budget--; return a == b },
+	}, history)
+	switch {
+	case found:
+		return porcupine.Ok
+	case budget > 0:
+		return porcupine.Illegal
+	}
+	return porcupine.Unknown
+}
+
+// withoutRefuted returns a copy without the undecided Puts whose version another Put has taken.
+func withoutRefuted(list []access) []access {
+	values := map[int]string{} // by version
+	for _, a := range list {
+		if a.result.Status == tape.OK && a.call.Method == tape.PutIf {
+			values[a.call.Version+1] = a.call.Value
+		} else if a.result.Status == tape.OK {
+			values[a.result.Version] = a.result.Value
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(list), func(a access) bool {
+		value, known := values[a.call.Version+1]
+		return a.call.Method == tape.PutIf && a.to == never && known && value != a.call.Value
+	})
+}
+
+// findReaders gives each Append the next Get as its reader, unless a Put can come between them.
+func findReaders(list []access) {
+	gets := slices.DeleteFunc(slices.Clone(list), func(a access) bool { return a.call.Method != tape.Get })
+	puts := slices.DeleteFunc(slices.Clone(list), func(a access) bool { return a.call.Method != tape.Put })
+	slices.SortFunc(gets, func(a, b access) int { return a.from - b.from })
+	for i := range list {
+		a := &list[i]
+		next := sort.Search(len(gets), func(k int) bool { return gets[k].from > a.to })
+		if a.call.Method == tape.Append && next < len(gets) &&
+			!slices.ContainsFunc(puts, func(p access) bool { return p.to >= a.from && p.from <= gets[next].to }) {
+			a.reader = &gets[next].result.Value
+		}
+	}
+}
+
+// firstWrong returns the operation on one key whose result first makes the history impossible, or
+// nil. decided is false if the search has reached its limit.
+func firstWrong(operations []*operation) (wrong *operation, decided bool) {
+	if search(accesses(operations, never)) == porcupine.Ok {
+		return nil, true
+	}
+	returned := slices.DeleteFunc(slices.Clone(operations), func(op *operation) bool { return op.result == nil })
+	slices.SortFunc(returned, func(a, b *operation) int { return a.to - b.to })
+	upTo := func(i int) porcupine.CheckResult { return search(accesses(operations, returned[i].to)) }
+	i := sort.Search(len(returned), func(i int) bool { return upTo(i) != porcupine.Ok })
+	if i == len(returned) || upTo(i) != porcupine.Illegal {
+		return nil, false
+	}
+	return returned[i], true
+}

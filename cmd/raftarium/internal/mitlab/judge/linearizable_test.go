@@ -1,0 +1,94 @@
+package judge
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/anishathalye/porcupine"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// execute is a sequential store with one key. Its state is the result of a Get.
+func execute(state, call tape.Operation) (next, result tape.Operation) {
+	switch state.Status = tape.OK; {
+	case call.Method == tape.Get:
+		return state, state
+	case call.Method == tape.Append:
+		state.Value += call.Value
+	case call.Method == tape.Put:
+		state.Value = call.Value
+	case call.Version != state.Version:
+		return state, tape.Operation{Status: tape.WrongVersion}
+	default:
+		state.Value, state.Version = call.Value, state.Version+1
+	}
+	return state, tape.Operation{Status: tape.OK}
+}
+
+// correctHistory returns overlapping operations that have taken effect in their order.
+func correctHistory(r *rand.Rand, length int, methods ...tape.Method) (list []access) {
+	var state tape.Operation
+	for i := range length {
+		a := access{op: new(operation), from: 100 + 10*i - r.IntN(25), to: 100 + 10*i + r.IntN(25)}
+		a.call = tape.Operation{Method: methods[r.IntN(len(methods))], Value: fmt.Sprint(r.IntN(length), ";"), Version: max(state.Version-r.IntN(2), 0)}
+		if state, a.result = execute(state, a.call); a.call.Method != tape.Get && r.IntN(length) == 0 {
+			undecide(&a)
+		}
+		list = append(list, a)
+	}
+	return list
+}
+
+// anyOrder tries all orders.
+func anyOrder(state tape.Operation, list []access) bool {
+	for i, a := range list {
+		next, result := execute(state, a.call)
+		if (a.to == never || result == a.result) && !slices.ContainsFunc(list, func(b access) bool { return b.to < a.from }) &&
+			anyOrder(next, slices.Concat(list[:i], list[i+1:])) {
+			return true
+		}
+	}
+	return len(list) == 0
+}
+
+func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
+	verdicts := map[bool]int{}
+	for seed := range uint64(2000) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		list := correctHistory(r, 7, [][]tape.Method{{tape.Get, tape.Put, tape.Append, tape.Append}, {tape.Get, tape.PutIf}}[seed%2]...)
+		if a := &list[r.IntN(len(list))]; a.to != never {
+			a.from = 80 + r.IntN(100)
+			a.to = a.from + r.IntN(10)
+		}
+		want := anyOrder(tape.Operation{}, list)
+		if verdicts[want]++; (search(list) == porcupine.Ok) != want {
+			t.Fatalf("seed %d: the search finds %s in %+v", seed, search(list), list)
+		}
+	}
+	if min(verdicts[true], verdicts[false]) < 200 {
+		t.Errorf("the histories are too similar: %v", verdicts)
+	}
+}
+
+func TestManyConcurrentAppendsAreDecided(t *testing.T) {
+	list := correctHistory(rand.New(rand.NewPCG(1, 0)), 200, tape.Append)
+	get := access{op: new(operation), from: 5000, to: 5001}
+	for _, a := range list {
+		get.result, _ = execute(get.result, a.call)
+	}
+	if got := search(append(list, get)); got != porcupine.Ok {
+		t.Errorf("the correct value: %s", got)
+	}
+	get.result.Value += "x"
+	if got := search(append(list, get)); got != porcupine.Illegal {
+		t.Errorf("a wrong value: %s", got)
+	}
+	// A Put that can take effect at any time lets all orders of the Appends seem possible.
+	put := access{op: new(operation), call: tape.Operation{Method: tape.Put}, to: never}
+	if got := search(append(list, get, put)); got != porcupine.Unknown {
+		t.Errorf("beyond the limit: %s", got)
+	}
+}

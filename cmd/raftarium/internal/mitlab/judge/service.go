@@ -1,0 +1,163 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// The properties of a service.
+const (
+	Linearizability = string(check.Linearizability)
+	ExactlyOnce     = string(check.ExactlyOnce)
+)
+
+// The layers of a lab.
+const (
+	RaftLayer    = "Raft"
+	ServiceLayer = "service"
+	UnknownLayer = "Raft or service"
+)
+
+// The causes of a service's failure. Each names an observation, and not a mistake in the code.
+const (
+	ChangedRetry   = "the tries have different arguments"
+	BothEntries    = "two entries of one operation both took effect"
+	AcrossSnapshot = "two entries of one operation both took effect, with a snapshot restored between them"
+	LocalRead      = "a stale result without Start"
+	OtherCommand   = "success, but another command is at that index"
+	EarlyReply     = "success before the entry is applied"
+	NoEntry        = "success without an entry"
+	NoEffect       = "an applied entry is missing from the result"
+	DefiniteError  = "a definite error where ErrMaybe is due"
+	LateWaiter     = "the entry is applied before its handler waits"
+	MissedApply    = "the index is applied, but its handler still waits"
+)
+
+// CheckService adds the verdict on the clerks' operations to that of Check. Only calls and results
+// decide it. The requests and entries, which can be traced wrongly, only explain a failure.
+func (v *Verdict) CheckService(events []tape.Event) {
+	h := readHistory(events[:v.Place])
+	if len(h.operations) == 0 {
+		return
+	}
+	wrong, decided := h.firstWrong()
+	if v.Judged = append(v.Judged, job.Progress); decided {
+		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
+	} else if wrong == nil {
+		v.Warnings = append(v.Warnings, tape.Finding{Rule: "history not judged", Warning: true,
+			Text: "A run has too many concurrent operations on one key. The search for their order has reached its limit."})
+	}
+	v.Judged = slices.Compact(v.Judged)
+	switch {
+	case wrong != nil:
+		v.Place = wrong.to + 1
+		d := diagnose(readHistory(events[:v.Place]), wrong.to)
+		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: "§8", Text: d.text}}
+		if wrong.answered != nil {
+			v.Failure.Server = wrong.answered.reply.Server
+		}
+		v.explain(&d.explanation)
+	case v.Failure != nil:
+		for _, op := range h.operations {
+			if op.result == nil && strings.HasPrefix(v.Failure.Finding.Text, op.String()) {
+				v.explain(h.explainWait(op, v.Failure))
+				break
+			}
+		}
+	default:
+		v.Warnings = append(v.Warnings, h.lateWaiter()...)
+	}
+}
+
+// explain puts an explanation before the lines of the failure.
+func (v *Verdict) explain(e *explanation) {
+	v.Failure.Finding.Lines = append(e.lines(), v.Failure.Finding.Lines...)
+	v.Cause, v.Layer, v.Operations = e.cause, e.layer, e.calls
+	for _, f := range e.facts {
+		v.Facts[f.line] = f.event
+	}
+}
+
+// firstWrong returns the first operation with a wrong result on any key, or nil.
+func (h *history) firstWrong() (first *operation, decided bool) {
+	consider := func(op *operation) {
+		if op != nil && (first == nil || op.to < first.to) {
+			first = op
+		}
+	}
+	byKey := map[string][]*operation{}
+	for _, op := range h.operations {
+		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() {
+			consider(op)
+		}
+	}
+	decided = true
+	for _, operations := range byKey {
+		op, ok := firstWrong(operations)
+		consider(op)
+		decided = decided && ok
+	}
+	return first, decided
+}
+
+// invalid reports whether an operation returns an error that the lab does not allow for it.
+func (op *operation) invalid() bool {
+	return op.returned(tape.Uninterpreted) || !op.writes() && (op.returned(tape.WrongVersion) || op.returned(tape.Maybe))
+}
+
+// explainWait describes an operation that does not return.
+func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
+	const recently = 10 * time.Second
+	e := &explanation{history: h}
+	e.story(op)
+	if failure.Finding.Rule == job.Deadlock {
+		return e // the holders of the locks decide the layer
+	}
+	e.layer = UnknownLayer
+	if len(op.tries) == 0 {
+		return e
+	}
+	switch t := op.tries[len(op.tries)-1]; {
+	case t.start != nil && t.reply == nil && t.life.last >= t.index() && failure.At-t.start.At > recently:
+		if e.layer, e.cause = ServiceLayer, MissedApply; t.overtaken() {
+			e.cause = LateWaiter
+		}
+		e.outcome(t)
+	case h.lastApply != nil && failure.At-h.lastApply.At < recently:
+		e.layer = ServiceLayer
+		e.add(h.lastApply, "", "Raft still commits: %s applies entry %d", name(h.lastApply), h.lastApply.N)
+	}
+	if e.layer == ServiceLayer { // the states of Raft would distract
+		failure.Finding.Lines = slices.DeleteFunc(failure.Finding.Lines, func(line string) bool { return !strings.Contains(line, " × ") })
+	}
+	e.disorder(op.tries[len(op.tries)-1])
+	return e
+}
+
+// overtaken reports whether the entry of a try was applied while the test delayed its handler.
+func (t *try) overtaken() bool {
+	return t.resume != nil && t.life.applies[t.index()] != nil && t.life.applies[t.index()].At < t.resume.At
+}
+
+// lateWaiter warns of a handler that misses its entry, if a timeout and a retry repair this.
+func (h *history) lateWaiter() []tape.Finding {
+	for _, op := range h.operations {
+		for _, t := range op.tries[:max(len(op.tries)-1, 0)] {
+			if !t.overtaken() || !h.committed(t) || t.reply == nil || t.reply.At-t.resume.At < lateAfter {
+				continue
+			}
+			e := &explanation{history: h}
+			e.try(t, nil)
+			e.outcome(t)
+			return []tape.Finding{{Rule: "late waiter", Warning: true, Lines: e.lines(), Text: fmt.Sprintf(
+				"A handler misses its entry if that is applied directly after Start. %v needs a retry for this.", op)}}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,94 @@
+package mitlab
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+)
+
+// inServiceFolder reports whether the user has named the folder of the service, or that of its
+// rsm after the clerk is written.
+func (o *Options) inServiceFolder() bool {
+	s := o.Tree.Service()
+	return o.Tree.Given != o.Tree.Raft && (o.Tree.Given == s.Package || path.Dir(o.Tree.Given) == s.Package && s.Written)
+}
+
+// testsService reports whether a test runs the key-value service, and observes its clerks.
+func (r *runner) testsService(test string) bool {
+	return isServiceTest(test) || r.serviceSelected && !slices.Contains(Names(), test)
+}
+
+// selectPackage returns the package that the tests need.
+func (r *runner) selectPackage() string {
+	r.service = r.Tree.Service()
+	if r.CoursePackage != "" {
+		r.serviceSelected = r.Tree.IsService(r.CoursePackage)
+		return r.CoursePackage
+	}
+	if r.serviceSelected = r.inServiceFolder(); slices.ContainsFunc(r.Tests, r.testsService) {
+		return r.service.Package
+	}
+	return r.Tree.Raft
+}
+
+// skips reports whether a test needs snapshots that the student has not written.
+func (r *runner) skips(test string) bool {
+	return test == snapshotTest && !r.Tree.Snapshots() || test == restoreTest && !r.service.Snapshots
+}
+
+// SkipReason explains the result Skipped of a test.
+func SkipReason(test string) string {
+	if test == restoreTest {
+		return "the service has no code for snapshots"
+	}
+	return "the method Snapshot is missing or empty"
+}
+
+// failedLayer returns the layer in which a run has failed, or "" if it was not judged.
+func (r *runner) failedLayer(o *outcome) string {
+	f := o.Failure.Finding
+	switch {
+	case status(f.Rule) == statusNotJudged:
+		return ""
+	case !o.service && (!o.course || r.CoursePackage == r.Tree.Raft):
+		return judge.RaftLayer
+	case o.Layer != "":
+		return o.Layer
+	case f.Rule == job.CourseTest:
+		return judge.UnknownLayer
+	case f.Section != "":
+		return judge.RaftLayer
+	}
+	// The lines of a deadlock or of a stack decide, if they are all in one layer.
+	var layers []string
+	for _, line := range f.Lines {
+		if f.Rule == job.Deadlock && !strings.Contains(line, "has held a lock") {
+			continue
+		}
+		for _, site := range sourceLine.FindAllString(line, -1) {
+			layer := judge.ServiceLayer
+			if path.Dir(site) == r.Tree.Raft {
+				layer = judge.RaftLayer
+			}
+			layers = union(layers, []string{layer})
+		}
+	}
+	if len(layers) == 1 {
+		return layers[0]
+	}
+	return judge.UnknownLayer
+}
+
+// layersText describes the tested layers, and names an untested service.
+func (r *Report) layersText() string {
+	switch {
+	case slices.Contains(r.Layers, judge.ServiceLayer):
+		return "tested layers: the service in " + r.Service + ", and Raft under it"
+	case r.Service != "":
+		return "tested layers: only Raft; for the service, run lab in " + r.Service
+	}
+	return "tested layers: only Raft"
+}

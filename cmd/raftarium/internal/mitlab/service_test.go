@@ -1,0 +1,137 @@
+package mitlab
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/tests/slow"
+)
+
+// builtService returns a function that builds a service of the small lab once.
+func builtService(pkg string) func() (*build.Tree, *build.Program) {
+	return sync.OnceValues(func() (*build.Tree, *build.Program) {
+		dir := filepath.Join(scratch, pkg)
+		for _, part := range []string{smallLab, smallLab + "/../versioned"} {
+			must(0, os.CopyFS(dir, os.DirFS(part)))
+		}
+		tree := must(build.Find(filepath.Join(dir, pkg)))
+		return tree, must(tree.Build(context.Background(), build.Options{Package: pkg, Probe: probeSource, Temp: must(os.MkdirTemp(scratch, "build"))}))
+	})
+}
+
+var services = map[string]func() (*build.Tree, *build.Program){"kvraft": builtService("kvraft"), "kvraft1": builtService("kvraft1")}
+
+// smallService returns a runner of all service tests for a service with a bug.
+func smallService(t *testing.T, pkg, bug string, seeds int) *runner {
+	r := small(t, bug, seeds, NamesOf(ServiceSuite())...)
+	r.Tree, r.program = services[pkg]()
+	r.selectPackage()
+	return r
+}
+
+func TestCorrectServicesPass(t *testing.T) {
+	for _, c := range []struct{ pkg, variant, warning string }{
+		{"kvraft", "", ""}, {"kvraft", "no-op", ""}, {"kvraft", "numbered-tries", ""}, {"kvraft", "worker", ""}, {"kvraft", "no-timeout", ""},
+		{"kvraft", "late-waiter-with-timeout", "late waiter"}, {"kvraft1", "", ""},
+	} {
+		s, failed := searched(t, smallService(t, c.pkg, c.variant, 1))
+		if failed != nil {
+			t.Errorf("%v is accused in %s: %+v", c, failed.test, failed.Failure.Finding)
+		}
+		warnings := ""
+		for _, w := range s.report.Warnings {
+			warnings += w.Rule
+		}
+		if warnings != c.warning || !slices.Contains(s.report.Judged, judge.Linearizability) {
+			t.Errorf("%v: warnings %v, judged %v", c, s.report.Warnings, s.report.Judged)
+		}
+		if skipped := slices.ContainsFunc(s.report.Tests, func(r TestReport) bool { return r.Result == Skipped }); skipped != (c.pkg == "kvraft1") {
+			t.Errorf("%v: skipped is %v", c, skipped)
+		}
+	}
+}
+
+func TestServiceBugsGetTheirCause(t *testing.T) {
+	for _, c := range []struct{ pkg, bug, rule, cause, evidence string }{
+		{"kvraft", "new-sequence", judge.ExactlyOnce, judge.ChangedRetry, "} instead of {Number: "},
+		{"kvraft", "handler-only", judge.ExactlyOnce, judge.BothEntries, `returned "[1][2][2]", not "[1][2]"`},
+		{"kvraft", "repeated-put", judge.ExactlyOnce, judge.BothEntries, "with equal arguments"},
+		{"kvraft", "unsaved-sessions", judge.ExactlyOnce, judge.AcrossSnapshot, "restarts from a snapshot"},
+		{"kvraft", "local-get", judge.Linearizability, judge.LocalRead, "no entry from Start"},
+		{"kvraft", "index-only", judge.Linearizability, judge.OtherCommand, "which is C2's Append"},
+		{"kvraft", "early-reply", judge.Linearizability, judge.EarlyReply, "Done: true"},
+		{"kvraft", "gives-up", judge.Linearizability, judge.NoEntry, "has not reached"},
+		{"kvraft", "shared-id", judge.Linearizability, judge.NoEffect, "C2's Append"},
+		{"kvraft", "late-waiter", job.Progress, judge.LateWaiter, "delays the handler"},
+		{"kvraft", "one-server", job.Progress, "", "has not reached"},
+		{"kvraft", "missing-unlock", job.Deadlock, "", "has held a lock"},
+		{"kvraft1", "never-maybe", judge.Linearizability, judge.DefiniteError, "kvraft1/rsm/rsm.go"},
+		{"kvraft1", "maybe-only-after-loss", judge.Linearizability, judge.DefiniteError, `Err: ""`},
+		{"kvraft1", "no-retry", job.Contract, "", "the lab allows only"},
+	} {
+		t.Run(c.bug, func(t *testing.T) {
+			r := smallService(t, c.pkg, c.bug, DefaultSeeds)
+			_, o := searched(t, r)
+			if o == nil {
+				t.Fatal("the bug is not found")
+			}
+			f := o.Failure.Finding
+			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(f.Lines, "\n"))
+			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.failedLayer(o) != judge.ServiceLayer {
+				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))
+			}
+			expectBlame(t, c.bug, f)
+			expectPlayback(t, r, o)
+		})
+	}
+}
+
+func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
+	for _, bug := range []string{"unsaved-log", "no-election", "panic", "deadlock", "skip-apply"} {
+		r := smallService(t, "kvraft", bug, 1)
+		if _, o := searched(t, r); o == nil {
+			t.Errorf("%s is not found", bug)
+		} else if layer := r.failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
+			t.Errorf("%s fails in the layer %q: %+v", bug, layer, o.Failure.Finding)
+		}
+	}
+}
+
+func TestClerksAreObservedInTheTestsOfTheCourse(t *testing.T) {
+	for bug, want := range map[string]string{"": "", "new-sequence": judge.ExactlyOnce, "missing-unlock": job.Deadlock} {
+		r := smallService(t, "kvraft", bug, 1)
+		r.Tests, r.CoursePackage = []string{"TestTwoStores"}, "kvraft"
+		o := must(r.run(t.Context(), newSearch(r).spec(0, 1)))
+		if o.rule() != want || !slices.Contains(o.Judged, judge.Linearizability) || want == job.Deadlock && o.virtual.Seconds() > 90 {
+			t.Errorf("%q: rule %q after %v, judged %v", bug, o.rule(), o.virtual, o.Judged)
+		}
+	}
+}
+
+func TestTheFolderSelectsTheLayers(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	t.Setenv("BUG", "new-sequence")
+	for _, c := range []struct {
+		args   []string
+		status int
+		want   []string
+	}{
+		{[]string{smallLab + "/kvraft"}, 3, []string{"the service in kvraft, and Raft", "FAILED retry", "layer    service", judge.ChangedRetry, "3 of 3 replays"}},
+		{[]string{smallLab + "/kvraft", "--for", "10s", "--loss", "10%"}, 3, []string{"FAILED random", judge.ExactlyOnce}},
+		{[]string{smallLab + "/raft", "--test", "election", "--seed", "1"}, 0, []string{"only Raft; for the service, run lab in kvraft"}},
+	} {
+		status, out := command(t, c.args...)
+		if status != c.status || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(out, s) }) {
+			t.Errorf("%v: status %d:\n%s", c.args, status, out)
+		}
+	}
+}
