@@ -238,7 +238,7 @@ func appends(r *run) {
 	}
 	r.good()
 	won := r.notes(cluster.NoteLeader, 700*time.Millisecond, 1200*time.Millisecond)
-	if len(won) != 1 || won[0].Server != 2 || won[0].Term != 2 {
+	if len(won) != 1 || won[0].Server != 3 || won[0].Term != 2 {
 		r.t.Errorf("after the crash the elections were won like this: %v", won)
 	}
 	if r.view.Stats.DuplicatesSuppressed < 2 || len(r.notes(cluster.NoteDuplicate, 0, r.Config().For)) < 2 {
