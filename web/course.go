@@ -30,3 +30,9 @@ func (s *Site) WithCourse(course []Scenario) (*Site, error) {
 	}
 	return s.withAttribute("data-course", string(text), "a course")
 }
+
+// WithCourseName returns a copy of s whose course has a name. A browser saves the progress for
+// each name and each path of the page separately.
+func (s *Site) WithCourseName(name string) (*Site, error) {
+	return s.withAttribute("data-folder", name, "the name of a course")
+}

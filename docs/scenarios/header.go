@@ -4,6 +4,8 @@ import (
 	"iter"
 	"strings"
 	"time"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // Course is the topic of lessons.
@@ -22,9 +24,9 @@ const (
 )
 
 // New returns the scenario of a file in UTF-8. The name may have the extension ".txt". If the file
-// has no title, the name is its title.
+// has no title, the name is its title. The name is composed (NFC), because macOS decomposes umlauts.
 func New(name, text string) Scenario {
-	s := Scenario{Name: strings.TrimSuffix(name, suffix), Text: text}
+	s := Scenario{Name: norm.NFC.String(strings.TrimSuffix(name, suffix)), Text: text}
 	s.Title = s.Name
 	if title := s.first(""); title != "" {
 		s.Title = title
@@ -62,6 +64,34 @@ func (s *Scenario) Picture() (time.Duration, bool) {
 		return 0, false
 	}
 	return at, true
+}
+
+// Annotate adds the header of s to a scenario file without comments. Of the prose, it adds only the
+// title unless description is set.
+func (s *Scenario) Annotate(file string, description bool) string {
+	var b strings.Builder
+	if line, rest, _ := strings.Cut(file, "\n"); strings.Contains(line, formatLine) {
+		b.WriteString(line + "\n")
+		file = rest
+	}
+	prose := true
+	for key, value := range s.header() {
+		if key != "" {
+			b.WriteString("# " + key + ": " + value + "\n")
+		} else if prose {
+			b.WriteString("# " + value + "\n")
+			prose = description
+		}
+	}
+	return b.String() + file
+}
+
+// Warning describes a title, topic or hint that has lost characters in decoding, or returns "".
+func (s *Scenario) Warning() string {
+	if !strings.Contains(s.Text, "\ufffd") || !strings.Contains(s.Annotate("", false), "\ufffd") {
+		return ""
+	}
+	return "the title or a hint has letters of an unknown code page: save the file as UTF-8"
 }
 
 // first returns the first value of a key in the header, or "".

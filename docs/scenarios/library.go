@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // order lists the library, one topic a line. It omits figure8, a variant of figure-8.
@@ -74,7 +76,7 @@ func isNumber(word string) bool { return strings.TrimFunc(word, unicode.IsDigit)
 func words(text string) []string {
 	var b strings.Builder
 	digit := false
-	for _, r := range strings.ToLower(text) {
+	for _, r := range strings.ToLower(norm.NFC.String(text)) {
 		if unicode.IsDigit(r) != digit {
 			digit = !digit
 			b.WriteByte(' ')

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 
 	"raftarium/raft"
@@ -18,7 +19,7 @@ func (o *Options) memoryOf() int {
 	case o.Memory > 0:
 		return o.Memory
 	}
-	return defaultMemory
+	return DefaultMemory
 }
 
 const (
@@ -60,6 +61,9 @@ func (w *World) weigh(last raft.Index) {
 	w.obs.ended(w.Full())
 }
 
+// ErrFull is the cause of the error of [World.Full].
+var ErrFull = errors.New("the run has ended")
+
 // Full returns an error if the run has ended because it takes as much memory as
 // Options.Memory allows. Then no event happens any more, and an action is refused with this
 // error. It is nil as long as the run can go on.
@@ -67,6 +71,6 @@ func (w *World) Full() error {
 	if !w.spent {
 		return nil
 	}
-	return fmt.Errorf("the run has ended: with %d committed entries it takes %d MB of memory, its limit. Start a new one; with `snapshot 100000` the log stays short",
-		w.committed, w.opt.memoryOf()>>20)
+	return fmt.Errorf("%w: with %d committed entries it takes %d MB of memory, its limit. Start a new one; with `snapshot 100000` the log stays short",
+		ErrFull, w.committed, w.opt.memoryOf()>>20)
 }

@@ -1,5 +1,5 @@
 package cluster
 
-// defaultMemory keeps a page below 1 GB. Checkpoints, replays and the garbage collector take more
+// DefaultMemory keeps a page below 1 GB. Checkpoints, replays and the garbage collector take more
 // than the run itself.
-const defaultMemory = 384 << 20
+const DefaultMemory = 384 << 20

@@ -2,5 +2,5 @@
 
 package cluster
 
-// defaultMemory is the memory limit of an interactive run, in bytes.
-const defaultMemory = 2<<30 - 1
+// DefaultMemory is the memory limit of an interactive run, in bytes.
+const DefaultMemory = 2<<30 - 1

@@ -3,6 +3,7 @@ package browser
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/dom"
@@ -13,8 +14,9 @@ import (
 // The button Open and its key open the browser's file dialog. The chosen run is shown.
 func TestOpenAsksForAFile(t *testing.T) {
 	r := open(t, wide, "")
-	path := filepath.Join(t.TempDir(), "three.txt")
-	r.ok(os.WriteFile(path, []byte("servers 3\nseed 99\n"), 0o644))
+	path := filepath.Join(t.TempDir(), "three.raft")
+	utf16 := "\xfe\xff\x00" + strings.Join(strings.Split("servers 3\nseed 99\n", ""), "\x00") // the page must not decode it as UTF-8
+	r.ok(os.WriteFile(path, []byte(utf16), 0o644))
 	asked := make(chan *pagedomain.EventFileChooserOpened, 1)
 	r.ok(chromedp.Listen(r.ctx, func(ev any) {
 		if e, ok := ev.(*pagedomain.EventFileChooserOpened); ok {

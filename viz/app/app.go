@@ -31,6 +31,8 @@ type Options struct {
 	Address string
 	// Library replaces the built-in scenarios if it is not nil.
 	Library []scenarios.Scenario
+	// Course identifies Library in the saved progress. If it is "", the first scenario does.
+	Course string
 	// Dir is the directory for scenario files and pictures on a desktop. "" is the working
 	// directory.
 	Dir string

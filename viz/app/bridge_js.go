@@ -43,7 +43,7 @@ func newSurroundings(o *Options) *pageHost {
 		o.Address = h.text("hash")
 	}
 	if o.Library == nil {
-		o.Library = h.course()
+		o.Library, o.Course = h.course(), h.text("courseName")
 	}
 	return h
 }

@@ -36,8 +36,7 @@ type desktopHost struct {
 	dir      string // the directory for files that Save writes
 	settings string // the settings file, "" if there is none
 	fixed    bool   // the caller chose the window's size, which is not saved
-	values   map[string]string
-	resized  int // ticks since the window's size changed
+	resized  int    // ticks since the window's size changed
 
 	light   atomic.Bool // the system prefers light colours
 	focused bool
@@ -45,21 +44,13 @@ type desktopHost struct {
 }
 
 func newSurroundings(o *Options) *desktopHost {
-	h := &desktopHost{dir: o.Dir, fixed: o.Width > 0, values: map[string]string{}}
+	h := &desktopHost{dir: o.Dir, fixed: o.Width > 0}
 	h.askSystem()
 	config, err := os.UserConfigDir()
 	if err != nil {
 		return h // without a home directory, settings are not saved
 	}
 	h.settings = filepath.Join(config, "raftarium", "settings.json")
-	data, err := os.ReadFile(h.settings)
-	if err == nil {
-		// Settings that cannot be read are ignored, as on a first start.
-		_ = json.Unmarshal(data, &h.values)
-	}
-	if h.values == nil {
-		h.values = map[string]string{}
-	}
 	return h
 }
 
@@ -76,14 +67,27 @@ func (g *game) window(o *Options) {
 	ebiten.SetWindowResizingMode(ebiten.WindowResizingModeEnabled)
 }
 
-func (h *desktopHost) Load(key string) string { return h.values[key] }
+// values reads the settings file anew, because another window may have changed it. A file that
+// cannot be read is ignored, as on a first start.
+func (h *desktopHost) values() (values map[string]string) {
+	if data, err := os.ReadFile(h.settings); err == nil {
+		_ = json.Unmarshal(data, &values)
+	}
+	if values == nil {
+		return map[string]string{}
+	}
+	return values
+}
+
+func (h *desktopHost) Load(key string) string { return h.values()[key] }
 
 func (h *desktopHost) Store(key, value string) {
-	if h.settings == "" || h.values[key] == value {
+	values := h.values()
+	if h.settings == "" || values[key] == value {
 		return
 	}
-	h.values[key] = value
-	text, err := json.MarshalIndent(h.values, "", "\t")
+	values[key] = value
+	text, err := json.MarshalIndent(values, "", "\t")
 	if err != nil {
 		return // cannot happen: a map of strings
 	}

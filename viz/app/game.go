@@ -61,7 +61,7 @@ func newGame(o Options) (*game, error) {
 	}
 	s, err := shell.New(shell.Options{
 		Code: o.Code, Scenario: o.Scenario, Name: o.Name, Host: around, Desktop: desktop, Budget: budget,
-		Library: o.Library, Text: text,
+		Library: o.Library, Course: o.Course, Text: text,
 		Lesson: lesson.For, Clock: func() time.Duration { return time.Since(begun) },
 	})
 	if err != nil {

@@ -28,7 +28,7 @@ func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 	}
 	var files []fs.FileInfo
 	for _, e := range entries {
-		if !strings.EqualFold(filepath.Ext(e.Name()), ".txt") {
+		if ext := strings.ToLower(filepath.Ext(e.Name())); ext != ".txt" && ext != ".raft" {
 			continue
 		}
 		// Stat follows links. The file may have been removed since the folder was read.

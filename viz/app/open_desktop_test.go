@@ -18,7 +18,7 @@ func TestScenarioFilesAreListed(t *testing.T) {
 	if _, names, err := h.Scenarios(); err != nil || len(names) > 0 {
 		t.Errorf("an empty folder has %q: %v", names, err)
 	}
-	for i, name := range []string{"old.txt", "new.TXT", "picture.png", "folder.txt"} {
+	for i, name := range []string{"old.raft", "new.TXT", "picture.png", "folder.txt"} {
 		path := filepath.Join(h.dir, name)
 		if name == "folder.txt" {
 			if err := os.Mkdir(path, 0o700); err != nil {
@@ -39,7 +39,7 @@ func TestScenarioFilesAreListed(t *testing.T) {
 		t.Fatal(err)
 	}
 	folder, names, err := h.Scenarios()
-	if want := []string{"run.txt", "new.TXT", "old.txt"}; err != nil || !slices.Equal(names, want) {
+	if want := []string{"run.txt", "new.TXT", "old.raft"}; err != nil || !slices.Equal(names, want) {
 		t.Errorf("%q are listed, want %q: %v", names, want, err)
 	}
 	if filepath.Join(folder, "run.txt") != saved {
@@ -54,5 +54,16 @@ func TestScenarioFilesAreListed(t *testing.T) {
 	h.dir = filepath.Join(h.dir, "none")
 	if _, _, err := h.Scenarios(); err == nil {
 		t.Error("a missing folder has no error")
+	}
+}
+
+func TestTwoWindowsShareTheSettingsFile(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "settings.json")
+	a, b := &desktopHost{settings: file}, &desktopHost{settings: file}
+	b.Store("settings", "light")
+	a.Store("course", "lesson 1 is done")
+	b.Store("settings", "dark")
+	if course, settings := b.Load("course"), a.Load("settings"); course != "lesson 1 is done" || settings != "dark" {
+		t.Errorf("got %q and %q", course, settings)
 	}
 }

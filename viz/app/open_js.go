@@ -20,7 +20,7 @@ func (h *pageHost) Choose() {
 	if d.input.IsUndefined() {
 		d.input = js.Global().Get("document").Call("createElement", "input")
 		d.input.Set("type", "file")
-		d.input.Set("accept", ".txt,text/plain")
+		d.input.Set("accept", ".txt,.raft,text/plain")
 		d.input.Call("addEventListener", "change", js.FuncOf(func(js.Value, []js.Value) any {
 			if file := d.input.Get("files").Call("item", 0); file.Truthy() {
 				readChosen(file)
@@ -47,12 +47,15 @@ func readChosen(file js.Value) {
 		return nil
 	}
 	done = js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return finish(shell.File{Name: name, Text: args[0].String()})
+		bytes := js.Global().Get("Uint8Array").New(args[0])
+		data := make([]byte, bytes.Length())
+		js.CopyBytesToGo(data, bytes)
+		return finish(shell.File{Name: name, Text: string(data)})
 	})
 	failed = js.FuncOf(func(js.Value, []js.Value) any {
 		return finish(shell.File{Name: name, Err: errors.New("the browser cannot read it")})
 	})
-	file.Call("text").Call("then", done, failed)
+	file.Call("arrayBuffer").Call("then", done, failed) // "text" would assume UTF-8
 }
 
 // Chosen returns the chosen file, once.

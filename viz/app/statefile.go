@@ -3,6 +3,7 @@ package app
 import (
 	"encoding/json"
 	"os"
+	"strconv"
 
 	"raftarium/viz/app/shell"
 )
@@ -40,8 +41,13 @@ func (f *stateFile) write(g *game) {
 // replaceFile replaces a file with one that only this user can read. A reader, even after a crash,
 // finds either the old or the new version.
 func replaceFile(name string, data []byte) error {
-	if err := os.WriteFile(name+".new", data, 0o600); err != nil {
-		return err
+	own := name + "." + strconv.Itoa(os.Getpid()) // another window may write at the same time
+	err := os.WriteFile(own, data, 0o600)
+	if err == nil {
+		err = os.Rename(own, name)
 	}
-	return os.Rename(name+".new", name)
+	if err != nil {
+		_ = os.Remove(own) // it may not exist
+	}
+	return err
 }

@@ -84,5 +84,8 @@ const seekEvents = 10_000
 
 // Finish completes the seek of a run, unless the context ends first.
 func Finish(ctx context.Context, run *travel.Run) error {
-	return until(ctx, func() bool { return run.Work(seekEvents) })
+	if err := until(ctx, func() bool { return run.Work(seekEvents) }); err != nil {
+		return err
+	}
+	return run.Session().Full() // otherwise the picture would show an earlier instant
 }

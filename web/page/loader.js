@@ -42,6 +42,7 @@
 //                      edit. Without it, the page reloads.
 //   address()          returns the address before its "#".
 //   course()           returns the files of a custom course as JSON, [{name, text}], or "".
+//   courseName()       returns the name under which the progress in that course is saved.
 //   fullscreen(on)     enters or leaves the full screen, if the browser allows it.
 //   presenting()       reports whether the address selects the presentation mode.
 //   copy(text)         puts a text on the clipboard; returns false if it cannot.
@@ -210,6 +211,7 @@
   // ---- Files and settings
 
   host.course = () => build.course || '';
+  host.courseName = () => location.pathname.replace(/[^/]*$/, '') + (build.folder || '');
   host.download = (name, data) => {
     const type = { png: 'image/png', svg: 'image/svg+xml' }[name.split('.').pop()] || 'text/plain';
     const link = document.createElement('a');

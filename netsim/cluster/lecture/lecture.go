@@ -37,7 +37,9 @@ func Stops(code cluster.Code, sc *script.Scenario) ([]Stop, error) {
 // Outline computes the stops of a scenario in pieces, so that an interface keeps its frame rate.
 type Outline struct {
 	Stops []Stop // of the complete futures
-	Err   error  // the scenario cannot be opened
+	Err   error  // the scenario cannot be opened, or reaches the memory limit before its last stop
+	// Memory is cluster.Options.Memory for each future. 0 sets no limit.
+	Memory int
 
 	code     cluster.Code
 	header   script.Scenario
@@ -68,7 +70,12 @@ func (o *Outline) Work(events int) (done bool) {
 		reached := o.session.AdvanceWithin(o.end, netsim.EventID(events))
 		events -= int(o.session.Events() - before)
 		switch {
-		case o.session.Full() != nil, reached && (o.end >= o.latest || !waits(o.session, script.Commentary)):
+		case o.session.Full() != nil:
+			if slices.ContainsFunc(o.session.Ahead(), func(st script.Step) bool { return stops(st.Action) }) {
+				o.Err = fmt.Errorf("at %v, before the last stop, %w", o.session.Now(), o.session.Full())
+			}
+			o.finish()
+		case reached && (o.end >= o.latest || !waits(o.session, script.Commentary)):
 			o.finish()
 		case reached:
 			o.end = min(2*o.end+1, o.latest)
@@ -102,7 +109,7 @@ func (o *Outline) begin() {
 	}
 	sc := o.header
 	sc.Steps = b.Steps
-	o.session, o.Err = cluster.Open(o.code, &sc, cluster.Options{Trace: -1})
+	o.session, o.Err = cluster.Open(o.code, &sc, cluster.Options{Trace: -1, Memory: o.Memory})
 }
 
 // finish adds the stops of the future that has reached its end.

@@ -84,6 +84,7 @@ func Open(code cluster.Code, sc *script.Scenario, o Options) (*Run, error) {
 		return nil, err
 	}
 	o.Cluster.Narrate, o.Cluster.Observe = true, nil
+	o.Cluster.Memory = cmp.Or(o.Cluster.Memory, Memory())
 	r := &Run{code: code, base: script.Scenario{Config: sc.Config, Set: sc.Set}, opt: o}
 	r.budget = checkpointBytes
 	s, err := cluster.Open(code, &r.base, o.Cluster)

@@ -144,20 +144,32 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 		}
 		return
 	}
+	matches := func() bool { return l.Digest == "" || l.Digest == m.shortDigest() }
+	arrived := func() {
+		m.travel.Extend(netsim.Time(l.Until))
+		if m.show(l); !matches() {
+			m.differs(l, back)
+		}
+	}
+	toTime := func() {
+		m.jump(func() {
+			m.travel.Switch(f)
+			m.travel.SeekTime(at)
+		}, seeking{plays: l.Play, cancelled: back, arrived: arrived})
+	}
+	if l.Events == 0 {
+		toTime()
+		return
+	}
 	m.jump(func() {
 		m.travel.Switch(f)
-		if l.Events == 0 {
-			m.travel.SeekTime(at)
-		} else {
-			m.travel.SeekMoment(travel.Moment{Events: netsim.EventID(l.Events), At: at})
-		}
+		m.travel.SeekMoment(travel.Moment{Events: netsim.EventID(l.Events), At: at})
 	}, seeking{plays: l.Play, cancelled: back, arrived: func() {
-		if got := m.shortDigest(); l.Digest != "" && l.Digest != got {
-			m.differs(l, got, back)
-			return
+		if m.view.Now == at && matches() {
+			arrived()
+		} else {
+			toTime() // the event number belongs to another run
 		}
-		m.travel.Extend(netsim.Time(l.Until))
-		m.show(l)
 	}})
 }
 
@@ -175,22 +187,32 @@ func (m *model) show(l link.Start) {
 }
 
 // differs reports a link whose run is not the one that this program computes.
-func (m *model) differs(l link.Start, got string, back func()) {
+func (m *model) differs(l link.Start, back func()) {
 	const title = "The link describes a different run"
-	text := fmt.Sprintf("After event %d, the link has the digest %s, but this program computes %s. "+
-		"The link comes from another version or from other code, or it was edited.", l.Events, printable(l.Digest, 16), got)
-	m.playing = false
+	text := fmt.Sprintf("At %s, the link has the digest %s, but this program computes %s. "+
+		"The link comes from another version or from other code, or it was edited.\n\n"+
+		"The stage shows the run of this program, with the same actions and at the same time.",
+		clockText(l.At), printable(l.Digest, 16), m.shortDigest())
+	m.playing, m.places.kept = false, m.travel
 	if back == nil {
-		m.places.kept = m.travel
-		m.complain(title, text+"\n\nThe stage shows the run of this program.")
+		m.complain(title, text)
 		return
 	}
-	computed := m.run
-	back()
-	m.offer(title, text, "Open it anyway", swapRun{&computed})
+	m.offer(title, text, "Back to the run before", &leaveLink{back})
 }
 
-// swapRun makes another run the open one.
-type swapRun struct{ to *run }
+// leaveLink returns to the run that was open before a link.
+type leaveLink struct{ back func() }
 
-func (i swapRun) apply(m *model) { m.replace(*i.to) }
+func (i leaveLink) apply(*model) { i.back() }
+
+// reportSkippedDrop tells the user when the playhead passes a "drop" that has no effect in this run.
+func (m *model) reportSkippedDrop() {
+	all := m.world.Skipped()
+	for _, sk := range all[min(m.skipped, len(all)):] {
+		if _, ok := sk.Step.Action.(script.Drop); ok {
+			m.say("The drop at "+clockText(sk.Step.At.Duration())+" is skipped: "+sk.Err.Error()+".", true)
+		}
+	}
+	m.skipped = len(all)
+}

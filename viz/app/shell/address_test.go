@@ -42,19 +42,40 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 
 func TestABadLinkKeepsTheRun(t *testing.T) {
 	good := eventful(t, wide).copied()
-	foreign, err := link.Parse(good)
-	if err != nil {
-		t.Fatal(err)
-	}
-	foreign.Digest = "00000000"
 	for cause, fragment := range map[string]string{
-		"cut": good[:len(good)*3/4], "another version": foreign.Encode(), "fly": "s=at%201s%20fly",
+		"cut": good[:len(good)*3/4], "fly": "s=at%201s%20fly",
 	} {
 		r := open(t, wide).lead()
 		before := r.travel
 		r.OpenAddress(fragment, false)
 		if r.settle(); r.travel != before || r.view.Now != 1e9 || !strings.Contains(r.text, cause) {
 			t.Errorf("%s: at %v, the message is %q", cause, r.view.Now, r.text)
+		}
+	}
+}
+
+func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
+	old := eventful(t, wide)
+	old.key("2")
+	old.key("#")
+	want, err := link.Parse(old.copied())
+	old.must(err)
+	for _, events := range []uint64{want.Events / 2, want.Events * 2} {
+		for _, first := range []bool{true, false} {
+			foreign, r := want, open(t, wide).lead()
+			foreign.Events, foreign.Digest = events, "00000000"
+			before := r.travel
+			r.OpenAddress(foreign.Encode(), first)
+			r.settle()
+			if got := r.here().link; got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
+				t.Errorf("got %+v\nwant %+v", got, want)
+			}
+			if !strings.Contains(r.text, "another version") {
+				t.Errorf("the message is %q", r.text)
+			}
+			if r.click("dialog/ok"); (r.travel == before) == first {
+				t.Errorf("first address: %v, back at the run before: %[1]v", first)
+			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"encoding/json"
 	"hash/crc32"
 	"slices"
@@ -25,13 +26,51 @@ type bookmark struct {
 	Done bool   `json:"done,omitempty"`
 }
 
-// progressKey is the host's key for the progress.
+// progressKey is the host's key for the progress in the built-in course.
 const progressKey = "course"
 
-// loadProgress returns the stored progress, or none if it is damaged.
-func loadProgress(h Host) progress {
+// progressKey returns the host's key for the progress in the library's course.
+func (l *library) progressKey() string {
+	if !l.custom {
+		return progressKey
+	}
+	return progressKey + ":" + cmp.Or(l.course, l.all[0].Name+":"+l.all[0].Heading())
+}
+
+// loadProgress returns the stored progress in the open course.
+func (m *model) loadProgress() progress {
+	stored := m.host.Load(m.library.progressKey())
+	p := parseProgress(stored)
+	if stored != "" || !m.library.custom {
+		return p
+	}
+	// Older settings have all courses under one key.
+	shared := parseProgress(m.host.Load(progressKey))
+	for name, b := range shared.Lessons {
+		if _, builtIn := scenarios.Find(name); builtIn {
+			continue
+		}
+		if file, err := m.library.find(name); err == nil {
+			if p.Lessons[file.Name] = b; name == shared.Last {
+				p.Last = file.Name
+			}
+		}
+	}
+	return p
+}
+
+// merge adds the bookmarks that another window or tab may have stored. A lesson stays done.
+func (p *progress) merge(stored progress) {
+	for name, b := range stored.Lessons {
+		b.Done = b.Done || p.Lessons[name].Done
+		p.Lessons[name] = b
+	}
+}
+
+// parseProgress decodes stored progress. It returns none for a damaged text.
+func parseProgress(text string) progress {
 	var p progress
-	if json.Unmarshal([]byte(h.Load(progressKey)), &p) != nil || p.Lessons == nil {
+	if json.Unmarshal([]byte(text), &p) != nil || p.Lessons == nil {
 		return progress{Lessons: map[string]bookmark{}}
 	}
 	return p
@@ -55,10 +94,10 @@ func (m *model) saveProgress() {
 	if m.course.Last == name && m.course.Lessons[name] == b {
 		return
 	}
-	m.course = loadProgress(m.host) // another tab may have written it
+	m.course.merge(m.loadProgress())
 	b.Done = b.Done || m.course.Lessons[name].Done
 	m.course.Last, m.course.Lessons[name] = name, b
-	m.host.Store(progressKey, jsonText(m.course, nil))
+	m.host.Store(m.library.progressKey(), jsonText(m.course, nil))
 }
 
 // resume returns the stop at which a lesson continues. A lesson that is done, or that no longer has

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 )
@@ -14,7 +16,8 @@ import (
 // library has the scenarios that the user can open by name.
 type library struct {
 	all, lessons []scenarios.Scenario
-	custom       bool // they come from a lecturer's folder
+	custom       bool   // they come from a lecturer's folder
+	course       string // see Options.Course
 	pictures     thumbnails
 
 	query  string
@@ -71,6 +74,7 @@ func (l *library) search(query string) []topic {
 
 // find returns the scenario with a name. A lecturer's file has precedence over a built-in one.
 func (l *library) find(name string) (*scenarios.Scenario, error) {
+	name = norm.NFC.String(name)
 	if i := slices.IndexFunc(l.all, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, name) }); i >= 0 {
 		return &l.all[i], nil
 	}

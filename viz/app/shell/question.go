@@ -78,7 +78,7 @@ func (m *model) passQuestionsTo(f *travel.Future, at netsim.Time, events netsim.
 	t := &m.talk
 	m.passQuestions(func(i int) bool {
 		s := &t.stops[i]
-		return i < t.firstIn(f) || s.Future == slices.Index(t.futures, f) && (s.At < at || s.Event < events)
+		return i < t.firstIn(f) || s.Future == slices.Index(t.futures, f) && (s.At < at || s.At == at && s.Event < events)
 	})
 }
 

@@ -30,6 +30,8 @@ type run struct {
 	seen  int // number of violations up to the playhead
 	fired int // index of the violation that stopped the run last
 	acts  int // number of the user's changes to actions and futures
+	// skipped is the number of skipped steps up to the playhead.
+	skipped int
 	// recording is the recording that the run plays back, or nil.
 	recording *recording.Recording
 	// lesson is the lesson that the run belongs to, or nil.
@@ -107,6 +109,7 @@ func (m *model) refresh() {
 		}
 	}
 	m.checkFull()
+	m.reportSkippedDrop()
 	if m.seek == nil {
 		m.forget()
 	}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -63,12 +64,21 @@ func (m *model) configuration() script.Config {
 	return c
 }
 
-// scenarioText returns the run so far as a scenario file.
+// scenarioText returns the run so far as a scenario file for a link.
 func (m *model) scenarioText() (string, error) {
 	if m.recording != nil {
 		return m.base.Source.Text, nil
 	}
-	return written(m.travel.Scenario())
+	text, err := written(m.travel.Scenario())
+	if err != nil || m.origin.listed && !m.library.custom { // the name in the link leads to the header
+		return text, err
+	}
+	return m.sourceFile().Annotate(text, false), nil
+}
+
+// sourceFile returns the file that has the title and the hints of the run.
+func (r *run) sourceFile() *scenarios.Scenario {
+	return &scenarios.Scenario{Text: cmp.Or(r.origin.file.Text, r.base.Source.Text)}
 }
 
 func written(sc *script.Scenario) (string, error) {
@@ -92,7 +102,7 @@ func (save) apply(m *model) {
 		m.say("The run cannot be saved: "+err.Error(), true)
 		return
 	}
-	saveText{m.fileName(), text}.apply(m)
+	saveText{m.fileName(), m.sourceFile().Annotate(text, true)}.apply(m)
 }
 
 // saveText gives a file to the user.
@@ -131,6 +141,9 @@ func (i Open) apply(m *model) {
 	before := m.travel
 	if m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", ""); m.travel != before {
 		m.describe(i.Name, i.Text)
+		if warning := m.origin.file.Warning(); warning != "" {
+			m.say("In "+i.Name+", "+warning+".", true)
+		}
 	}
 	m.preview()
 	m.dialog = noDialog
@@ -143,7 +156,7 @@ func (m *model) describe(name, text string) {
 	if i := slices.IndexFunc(m.library.all, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
 		m.origin = origin{m.library.all[i], true, err != nil || !reflect.DeepEqual(own.Config, m.base.Config)} // flags may change it
-	} else if file := scenarios.New(name, m.base.Source.Text); file.Lesson() || m.talk.asks { // the decoded text
+	} else if file := scenarios.New(name, m.base.Source.Text); file.Lesson() || m.talk.asks || len(file.Hints()) > 0 { // the decoded text
 		m.origin.file = file
 	}
 	if m.origin.file.Summary() != "" {

@@ -23,6 +23,8 @@ type Options struct {
 	Text string
 	// Library replaces the built-in scenarios, unless it is empty.
 	Library []scenarios.Scenario
+	// Course identifies Library in the saved progress. If it is "", the first scenario does.
+	Course string
 	// Budget is the maximum number of events per tick, which keeps the frame rate. 0 is 4,000.
 	Budget int
 	Host   Host
@@ -92,7 +94,9 @@ func New(o Options) (*Shell, error) {
 		s.realTime = o.Clock
 	}
 	s.settings = parseSettings(o.Host.Load(settingsKey))
-	s.library, s.course = newLibrary(o.Library), loadProgress(o.Host)
+	s.library = newLibrary(o.Library)
+	s.library.course = o.Course
+	s.course = s.loadProgress()
 	s.lessonOf = o.Lesson
 	if s.lessonOf == nil {
 		s.lessonOf = func(string) (string, bool) { return "", false }

@@ -57,6 +57,7 @@ func (m *model) beginTalk() {
 	}
 	t := &m.talk
 	t.outline, t.futures, t.asks = lecture.NewOutline(m.code, m.base), m.travel.Futures(), asks
+	t.outline.Memory = travel.Memory()
 	t.index, t.answers = map[lecture.Key][]int{}, map[int]int{}
 	if asks { // the timeline must not show an answer in the meantime
 		m.findStops(mostEvents)

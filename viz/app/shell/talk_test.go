@@ -164,7 +164,7 @@ func TestEveryWayCompletesATask(t *testing.T) {
 		r.playing = true
 		r.playOn()
 		r.find("caption/text", "Two of three commit.")
-		if !loadProgress(r.host).Lessons["quiz"].Done {
+		if !r.loadProgress().Lessons["quiz"].Done {
 			t.Errorf("%s: the progress is %s", line, r.host.values[progressKey])
 		}
 		r.tell()

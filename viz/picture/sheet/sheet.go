@@ -99,6 +99,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 
 func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lecture.Stop, error) {
 	o := lecture.NewOutline(code, sc)
+	o.Memory = travel.Memory()
 	for !o.Work(10_000) {
 		if err := context.Cause(ctx); err != nil {
 			return nil, err

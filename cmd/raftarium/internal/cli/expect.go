@@ -20,6 +20,9 @@ type outcomes struct {
 	// Elsewhere has the worst unexpected violation of each future other than the current one.
 	Elsewhere []elsewhereJSON `json:"other_violations,omitempty"`
 
+	// LinkDiffers reports that the scenario comes from a link that describes a different run.
+	LinkDiffers bool `json:"link_differs,omitempty"`
+
 	lesson lessonSummary
 	worst  int          // exit status
 	seen   map[any]bool // results without their future
@@ -56,10 +59,10 @@ type elsewhereJSON struct {
 	Text     string         `json:"text"`
 }
 
-// checkFutures collects the outcomes of the finished run. If the file has format 3, it also plays
+// checkFutures collects the outcomes of the finished run. If the file is a lecture, it also plays
 // the other futures. fixed means that a flag has set the length.
 func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap *spare, memory *memoryGuard) error {
-	if r.sc.Format() < 3 {
+	if !slices.ContainsFunc(r.sc.Branches(), func(f script.Future) bool { return slices.ContainsFunc(f.Steps, lectureStep) }) {
 		return nil
 	}
 	file := scenarios.New(r.sc.Source.Name, r.sc.Source.Text)
@@ -97,6 +100,17 @@ func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap
 		}
 	}
 	return nil
+}
+
+// lectureStep reports whether a step has expect, when, ask or via.
+func lectureStep(st script.Step) bool {
+	switch a := st.Action.(type) {
+	case script.Expect, script.When, script.Ask:
+		return true
+	case script.Do:
+		return a.Via != 0
+	}
+	return false
 }
 
 // add adds the results of one future. If it has ended, its remaining expectations fail.

@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -32,7 +34,7 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 	var wrong []error
 	taken := map[string]string{}
 	for _, file := range files {
-		name := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
+		name := norm.NFC.String(strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)))
 		if other, ok := taken[strings.ToLower(name)]; ok {
 			return nil, misusef("%q and %q would have the same address: rename one", other, file)
 		}

@@ -84,8 +84,11 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 		f.Open = openCommand(t.name, f.File)
 	}
 	t.failure, t.summary.Failure = f, f
-	found, err := await(ctx, func() (diagnosis, error) { return diagnose(ctx, p.Code, small) })
-	if err == errInterrupted {
+	found, err := guarded(ctx, func(ctx context.Context) (diagnosis, error) { return diagnose(ctx, p.Code, small) })
+	if outOfMemory(err) {
+		t.interrupted = cmp.Or(t.interrupted, fmt.Errorf("stopped the analysis of seed %d: %w", r.Seed, err))
+	}
+	if err == errInterrupted || outOfMemory(err) {
 		found, err = diagnosis{causes: []string{}, against: newAgainst(&small.First.Against)}, nil
 		f.interrupted = true
 	}
@@ -107,7 +110,7 @@ func (t *tracker) minimize(ctx context.Context, code cluster.Code, whole hunt.Mi
 	var mu sync.Mutex // guards best and the progress line
 	best, sc, property := whole, whole.Scenario, whole.First.Property
 	t.shown = time.Now()
-	small, err := await(ctx, func() (hunt.Minimal, error) {
+	small, err := guarded(ctx, func(ctx context.Context) (hunt.Minimal, error) {
 		return hunt.Minimize(code, sc, property, hunt.DefaultEffort, func(m hunt.Minimal) bool {
 			mu.Lock()
 			defer mu.Unlock()
@@ -123,7 +126,7 @@ func (t *tracker) minimize(ctx context.Context, code cluster.Code, whole hunt.Mi
 	mu.Lock()
 	defer mu.Unlock()
 	t.clear()
-	if err == errInterrupted {
+	if err == errInterrupted || outOfMemory(err) {
 		best.Exhausted = true
 		return best, nil
 	}

@@ -16,6 +16,11 @@ var errInterrupted = errors.New("interrupted")
 // seconds. Abandoned work continues until the process ends, so it must write no output, and no
 // variable that the caller still uses.
 func await[T any](ctx context.Context, work func() (T, error)) (T, error) {
+	return awaitUnless(ctx, nil, work)
+}
+
+// awaitUnless is like await, but also abandons the work when it receives an error.
+func awaitUnless[T any](ctx context.Context, abandon <-chan error, work func() (T, error)) (T, error) {
 	var result, none T
 	done := make(chan error, 1)
 	go func() {
@@ -26,6 +31,8 @@ func await[T any](ctx context.Context, work func() (T, error)) (T, error) {
 	select {
 	case err := <-done:
 		return result, err
+	case err := <-abandon:
+		return none, err
 	case <-ctx.Done():
 	}
 	select {

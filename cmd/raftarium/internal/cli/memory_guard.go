@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -10,7 +11,10 @@ import (
 	"runtime/debug"
 	"runtime/metrics"
 	"slices"
+	"sync"
 	"time"
+
+	"raftarium/netsim/cluster"
 )
 
 // memoryLimit is the memory that this process can use, in bytes, and the cause of the limit.
@@ -47,6 +51,11 @@ func guardMemory(ctx context.Context) *memoryGuard {
 	if g, ok := ctx.Value(memoryGuardKey{}).(*memoryGuard); ok {
 		return g
 	}
+	return processGuard()
+}
+
+// processGuard reads the limits once: later, they would not include the memory of the run itself.
+var processGuard = sync.OnceValue(func() *memoryGuard {
 	g := &memoryGuard{limit: lowestLimit()}
 	unused := uint64(ballast)
 	if g.limit.bytes < littleMemory || runtime.GOOS == "js" {
@@ -60,7 +69,7 @@ func guardMemory(ctx context.Context) *memoryGuard {
 		debug.SetMemoryLimit(int64(g.limit.bytes / 10 * 9))
 	}
 	return g
-}
+})
 
 // liveBytes returns the memory that was in use after the last garbage collection.
 func liveBytes() uint64 {
@@ -71,17 +80,37 @@ func liveBytes() uint64 {
 
 // full returns an error that names the limit if seven tenths of it are in use. The rest is
 // for the report and for the garbage collector.
-func (g *memoryGuard) full() error {
-	if n := g.used(); n > g.limit.bytes/10*7 {
-		return fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",
-			megabytes(n), g.limit.cause, megabytes(g.limit.bytes))
+func (g *memoryGuard) full() error { return g.room(0) }
+
+// room is like full, after an allocation of so many bytes.
+func (g *memoryGuard) room(bytes uint64) error {
+	if n := g.used() + bytes; n > g.limit.bytes/10*7 {
+		return memoryError{fmt.Errorf("the run takes %s of memory, and %s allows %s: give it more memory, or end it earlier with --for",
+			megabytes(n), g.limit.cause, megabytes(g.limit.bytes))}
 	}
 	return nil
 }
 
+// memoryError is the error of a memoryGuard.
+type memoryError struct{ error }
+
+// outOfMemory reports whether the memory limit of the process or of a run caused an error.
+func outOfMemory(err error) bool {
+	_, guard := errors.AsType[memoryError](err)
+	return guard || errors.Is(err, cluster.ErrFull)
+}
+
+// guarded is await for work that plays a run. When the memory is nearly full, it cancels the
+// context of the work and returns the guard's error at once.
+func guarded[T any](ctx context.Context, work func(context.Context) (T, error)) (T, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	return awaitUnless(ctx, guardMemory(ctx).watch(ctx), func() (T, error) { return work(ctx) })
+}
+
 func megabytes(n uint64) string { return fmt.Sprintf("%d MB", (n+1<<19)>>20) }
 
-// memoryPace is the time between two checks of a hunt's memory.
+// memoryPace is the time between two checks in watch.
 const memoryPace = 50 * time.Millisecond
 
 // watch checks the memory until ctx ends, and sends the error of full once.

@@ -85,7 +85,8 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 	var start link.Start
 	switch {
 	case n > 0:
-		start, err = beforeViolation(ctx, p, out.Scenario, n)
+		sc := out.Scenario
+		start, err = guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, n) })
 		out.violation = n
 	case isAddress(o.scenario):
 		if start, err = parseAddress(o.scenario); o.at != "" {
@@ -132,7 +133,9 @@ func (r *report) offer(ctx context.Context, p Program, o runOptions, sc *script.
 	if len(r.verdict.Violations) == 0 || r.Interrupted {
 		return nil
 	}
-	start, err := await(ctx, func() (link.Start, error) { return failure.Before(ctx, p.Code, sc, 1, r.verdict.Violations[0]) })
+	start, err := guarded(ctx, func(ctx context.Context) (link.Start, error) {
+		return failure.Before(ctx, p.Code, sc, 1, r.verdict.Violations[0])
+	})
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -88,15 +89,17 @@ func (r *runner) writePictures(ctx context.Context, p Pictures) error {
 		Code: r.code, Scenario: r.sc, Events: r.Events(), At: r.Now(), Timed: r.stop != stop{},
 		View: slices.Index(p.Views, o.view), Dark: o.theme == "dark", PNG: extension(o.file) == ".png",
 	}
+	r.Session = nil // a drawing plays the run again, and needs the memory
 	write := func(flag, name string, draw func(context.Context, io.Writer, Drawing) (string, error)) error {
 		if name == "" || r.interrupted {
 			return nil
 		}
+		runtime.GC()
 		var b bytes.Buffer
-		warning, err := await(ctx, func() (string, error) { return draw(ctx, &b, d) })
+		warning, err := guarded(ctx, func(ctx context.Context) (string, error) { return draw(ctx, &b, d) })
 		if err == nil {
 			err = os.WriteFile(name, b.Bytes(), 0o666)
-		} else if ctx.Err() == nil {
+		} else if ctx.Err() == nil && !outOfMemory(err) {
 			err = misuse{err}
 		}
 		if err != nil {

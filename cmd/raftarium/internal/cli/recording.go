@@ -20,7 +20,7 @@ func isRecording(name string) bool {
 		return false
 	}
 	defer f.Close()
-	head, _ := io.ReadAll(io.LimitReader(f, 64)) // the reader of scenarios reports an error
+	head, _ := io.ReadAll(io.LimitReader(f, 4096)) // the reader of scenarios reports an error
 	return recording.Is(string(head))
 }
 

@@ -180,7 +180,7 @@ func (r *runner) addCauses(ctx context.Context, rep *report) (err error) {
 	var marks story.Marks
 	if len(r.chains) > 0 && !r.interrupted {
 		chains := slices.Collect(maps.Values(r.chains))
-		marks, err = await(ctx, func() (story.Marks, error) { return marksOf(r.code, r.sc, chains...), nil })
+		marks, err = guarded(ctx, func(context.Context) (story.Marks, error) { return marksOf(r.code, r.sc, chains...), nil })
 	}
 	for i, x := range rep.verdict.Violations {
 		line := &rep.Verdict.Violations[i]
@@ -191,7 +191,7 @@ func (r *runner) addCauses(ctx context.Context, rep *report) (err error) {
 		}
 		if i == 0 && r.o.explain && !r.interrupted && err == nil && !marked(line.Causes, chainLines(other, marks)) {
 			var first []string
-			first, err = await(ctx, func() ([]string, error) { return firstMarks(r.code, r.sc, x.Event), nil })
+			first, err = guarded(ctx, func(context.Context) ([]string, error) { return firstMarks(r.code, r.sc, x.Event), nil })
 			line.Causes = append(first, line.Causes...)
 		}
 	}

@@ -120,6 +120,7 @@ func open(ctx context.Context, p Program, o openOptions, s Streams) error {
 	if p.Window == nil {
 		return fmt.Errorf("this build has no window: use `%[1]s run`, or `%[1]s web` of a native build", p.name())
 	}
+	guardMemory(ctx) // a run in the window follows the limit that this sets
 	return p.Window(ctx, run)
 }
 

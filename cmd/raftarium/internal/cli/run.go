@@ -282,6 +282,9 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	memory := guardMemory(ctx)
 	spare := spareMemory()
 	defer runtime.KeepAlive(spare)
+	if r.linkDiffers, err = checkLink(ctx, p, o.scenario, s); err != nil {
+		return err
+	}
 	start := time.Now()
 	end := netsim.Time(sc.Config.For)
 	if until.timed {
@@ -292,12 +295,15 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	r.interrupted = interrupted != nil
 	var status int
 	if until != (stop{}) {
-		status, err = r.printState(ctx)
+		if status, err = r.printState(ctx); outOfMemory(err) && outOfMemory(interrupted) {
+			err = nil // one message is enough
+		}
 	} else {
 		rep := r.report(r.Final(), time.Since(start))
+		rep.LinkDiffers = r.linkDiffers
 		interrupted = errors.Join(interrupted, r.addCauses(ctx, rep), r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))
-		if events := r.Events(); o.about != "" {
-			rep.Story, err = await(ctx, func() ([]storyLine, error) { return tellStory(ctx, p.Code, sc, about, events) })
+		if events := r.Events(); o.about != "" && !outOfMemory(interrupted) {
+			rep.Story, err = guarded(ctx, func(ctx context.Context) ([]storyLine, error) { return tellStory(ctx, p.Code, sc, about, events) })
 		}
 		if err == nil {
 			err = rep.offer(ctx, p, o, sc, changed)
@@ -307,7 +313,10 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if o.history != "" {
 		err = errors.Join(err, writeHistory(ctx, o.history, r.Judge().History()))
 	}
-	err = errors.Join(err, r.writePictures(ctx, p.Pictures), interrupted)
+	if !outOfMemory(interrupted) && !outOfMemory(err) {
+		err = errors.Join(err, r.writePictures(ctx, p.Pictures))
+	}
+	err = errors.Join(err, interrupted)
 	if status != StatusOK && !(r.interrupted && status == StatusLinearUnsure) {
 		return errors.Join(verdictError(status), err)
 	}
@@ -337,6 +346,7 @@ type runner struct {
 	stop   stop
 	// interrupted reports that the run ended early.
 	interrupted bool
+	linkDiffers bool // see checkLink
 }
 
 // chunk is the virtual time between two checks of the wall clock and of ctx. chunkEvents is the

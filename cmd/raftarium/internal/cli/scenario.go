@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/unicode/norm"
+
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 )
@@ -80,6 +82,11 @@ func openScenario(ctx context.Context, name string, p Program, s Streams, flags 
 	}()
 	select {
 	case r := <-read:
+		if r.sc != nil {
+			if warning := (&scenarios.Scenario{Text: r.sc.Source.Text}).Warning(); warning != "" {
+				fmt.Fprintf(s.Err, "warning: %s: %s\n", script.Visible(r.sc.Source.Name), warning)
+			}
+		}
 		return r.sc, r.err
 	case <-ctx.Done():
 		return nil, errors.New("interrupted while reading the scenario")
@@ -157,7 +164,7 @@ func openNamed(name string) (io.ReadCloser, string, error) {
 	if isFolder(names[0]) {
 		return nil, name, fmt.Errorf("%q is a directory: name a file in it, or show all its files with the command `web`", names[0])
 	}
-	f, err := os.Open(names[0])
+	f, err := os.Open(onDisk(names[0]))
 	return f, names[0], err
 }
 
@@ -167,6 +174,18 @@ func builtIn(name string) (scenarios.Scenario, bool) {
 		return scenarios.Scenario{}, false
 	}
 	return scenarios.Find(name)
+}
+
+// onDisk returns a file name in the Unicode form in which the file exists. Keyboards compose
+// umlauts, and archives from macOS have them decomposed.
+func onDisk(name string) string {
+	dir, file := filepath.Split(name)
+	for _, form := range []string{name, dir + norm.NFD.String(file), norm.NFD.String(name), norm.NFC.String(name)} {
+		if _, err := os.Lstat(form); err == nil {
+			return form
+		}
+	}
+	return name
 }
 
 func isFolder(name string) bool {

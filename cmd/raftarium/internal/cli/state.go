@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/web/state"
 )
 
@@ -48,8 +49,33 @@ func (r *runner) stopped() bool {
 	return r.stop.violation > 0 && len(r.Judge().Violations()) >= r.stop.violation
 }
 
+// viewBytes estimates the memory of a view, which has a copy of each log.
+func (r *runner) viewBytes() (n uint64) {
+	const entryBytes = 64
+	for _, id := range script.FirstServers(script.MaxServers) {
+		entries := uint64(r.Glance(id).Stored)
+		if limit := uint64(r.sc.Config.Snapshot); limit > 0 {
+			entries = min(entries, limit/8) // no entry is smaller
+		}
+		n += entries * entryBytes
+	}
+	return n
+}
+
 // printState writes the present state. It returns the exit status for the run so far.
 func (r *runner) printState(ctx context.Context) (status int, err error) {
+	if err := guardMemory(ctx).room(r.viewBytes()); err != nil {
+		status, _ = unexpected(new(r.Judge().Quick()), r.Expectations())
+		if status == StatusLinearUnsure { // no complete search was made
+			status = StatusOK
+		}
+		return status, fmt.Errorf("cannot show the state at %s: %w", r.Now(), err)
+	}
+	var skipped report
+	skipped.leaveOut(r.Skipped())
+	for _, line := range skipped.NotDone {
+		fmt.Fprintf(r.s.Err, "note: not done: %s\n", line)
+	}
 	var v cluster.View
 	r.View(&v)
 	if !r.stop.timed && !r.stopped() { // some violations appear only in the final verdict
@@ -59,7 +85,9 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 		case len(final.Violations) < n:
 			fmt.Fprintf(r.s.Err, "note: the run has %s; this is the state at its end\n", count(uint64(len(final.Violations)), "violation"))
 		case final.Violations[n-1].Event < r.Events():
-			s, err := failure.After(ctx, r.code, r.sc, final.Violations[n-1].Event)
+			s, err := guarded(ctx, func(ctx context.Context) (*cluster.Session, error) {
+				return failure.After(ctx, r.code, r.sc, final.Violations[n-1].Event)
+			})
 			if err != nil {
 				return statusOf(&final), err
 			}
@@ -70,7 +98,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	if status, _ = unexpected(&v.Verdict, r.Expectations()); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
 		status = StatusOK // no complete search was made
 	}
-	var o outcomes
+	o := outcomes{LinkDiffers: r.linkDiffers}
 	o.add(r, 0, false)
 	status, o.Whens = graver(status, o.worst), nil // a "when" may still trigger
 	st := state.Of(&v)

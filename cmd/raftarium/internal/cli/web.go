@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/text/unicode/norm"
 
 	"raftarium/web"
 	"raftarium/web/link"
@@ -67,6 +68,7 @@ the order of their names, in place of the built-in scenarios.`,
 
 func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 	var course []web.Scenario
+	var courseName string
 	if isFolder(o.scenario) {
 		if o.at != "" {
 			return misusef("--at names a time in one scenario, but %q is a folder: leave out --at", o.scenario)
@@ -75,7 +77,11 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		if course, err = readCourse(ctx, o.scenario, p, s); err != nil {
 			return err
 		}
-		o.scenario = ""
+		folder, err := filepath.Abs(o.scenario)
+		if err != nil {
+			return err
+		}
+		o.scenario, courseName = "", norm.NFC.String(filepath.Base(folder))
 	}
 	run, err := opening(ctx, p, o.openOptions, s)
 	if err != nil {
@@ -94,7 +100,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		if err := web.CheckOut(o.out); err != nil {
 			return err
 		}
-		site, err := makeSite(ctx, p, address, course, web.Thorough, s)
+		site, err := makeSite(ctx, p, address, course, courseName, web.Thorough, s)
 		if err != nil {
 			return err
 		}
@@ -114,7 +120,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		return err
 	}
 	defer ln.Close()
-	site, err := makeSite(ctx, p, address, course, web.Quick, s)
+	site, err := makeSite(ctx, p, address, course, courseName, web.Quick, s)
 	if err != nil {
 		return err
 	}
@@ -141,7 +147,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 }
 
 // makeSite returns the built-in page of this program, or builds it.
-func makeSite(ctx context.Context, p Program, start string, course []web.Scenario, effort web.Effort, s Streams) (*web.Site, error) {
+func makeSite(ctx context.Context, p Program, start string, course []web.Scenario, courseName string, effort web.Effort, s Streams) (*web.Site, error) {
 	o := web.Options{Package: p.Package, Tags: "viz", Effort: effort, Log: s.Err}
 	var site *web.Site
 	var err error
@@ -158,6 +164,9 @@ func makeSite(ctx context.Context, p Program, start string, course []web.Scenari
 	}
 	if err == nil {
 		site, err = site.WithCourse(course)
+	}
+	if err == nil && courseName != "" {
+		site, err = site.WithCourseName(courseName)
 	}
 	if err != nil {
 		return nil, err

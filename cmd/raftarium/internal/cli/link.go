@@ -1,0 +1,70 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"raftarium/cmd/raftarium/failure"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/web/link"
+)
+
+// checkLink warns if an argument is a link whose run differs from the one that this program
+// computes. It plays the link's own settings: flags change a run on purpose.
+func checkLink(ctx context.Context, p Program, arg string, s Streams) (differs bool, err error) {
+	if !isAddress(arg) {
+		return false, nil
+	}
+	l, err := parseAddress(arg)
+	if err != nil || l.Digest == "" {
+		return false, err
+	}
+	sc, err := waitForScenario(arg, p, s, nil)
+	if err != nil {
+		return false, err
+	}
+	if sc.Check(p.Code.Known()) != nil { // only the flags make it valid
+		return false, nil
+	}
+	got, err := guarded(ctx, func(ctx context.Context) (string, error) { return digestAt(ctx, p.Code, sc, l) })
+	if err != nil {
+		return false, fmt.Errorf("comparing the run with the link: %w", err)
+	}
+	if got != l.Digest {
+		fmt.Fprintf(s.Err, "warning: the link describes a different run: at %v it has the digest %.16s, but this program computes %s. "+
+			"It comes from another version or from other code, or it was edited\n", l.At, script.Visible(l.Digest), got)
+	}
+	return got != l.Digest, nil
+}
+
+// digestAt returns the digest at the time of a link: after its event if that matches the link, or
+// else after all events of this instant.
+func digestAt(ctx context.Context, code cluster.Code, sc *script.Scenario, l link.Start) (string, error) {
+	steps := sc.Steps
+	if l.Scenario == "" && l.Step > 0 { // the stop of a lesson selects the future
+		if stops, err := lecture.Stops(code, sc); err == nil && l.Step <= len(stops) {
+			steps = sc.Branches()[stops[l.Step-1].Future].Steps
+		}
+	}
+	s, err := cluster.Open(code, &script.Scenario{Config: sc.Config, Steps: steps}, cluster.Options{Trace: -1, Memory: -1})
+	if err != nil {
+		return "", err
+	}
+	at, event := netsim.Time(l.At), netsim.EventID(l.Events)
+	for reached := false; !reached; {
+		if ctx.Err() != nil {
+			return "", errInterrupted
+		}
+		batch := netsim.EventID(chunkEvents)
+		if s.Events() < event {
+			batch = min(batch, event-s.Events())
+		} else if s.Wait(at); s.Now() == at && failure.Digest(s) == l.Digest {
+			break
+		}
+		reached = s.AdvanceWithin(at, batch)
+	}
+	return failure.Digest(s), nil
+}

@@ -1,0 +1,91 @@
+package cli
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"raftarium/cmd/raftarium/failure"
+	"raftarium/netsim/cluster/script"
+	"raftarium/web/link"
+)
+
+func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
+	const text = "for 1s\nlatency 5ms\n" // many events share an instant
+	sc, err := script.Parse(strings.NewReader(text), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := failure.After(t.Context(), program().Code, sc, 3)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for digest, differs := range map[string]bool{failure.Digest(s): false, "00000000": true} {
+		address := failure.Link(link.Start{Scenario: text, At: s.Now().Duration(), Events: 3, Digest: digest})
+		for _, flag := range []string{"--seed=1", "--seed=2", "--at=1s"} {
+			status, out, diag := command(t.Context(), program(), "", false, "run", address, "--json", flag)
+			if status != StatusOK || strings.Contains(diag, "different run") != differs || strings.Contains(out, "link_differs") != differs {
+				t.Errorf("digest %s, %s: status %d\n%s%s", digest, flag, status, out, diag)
+			}
+		}
+	}
+}
+
+func TestHistoryKeepsValuesAsText(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "h.html")
+	command(t.Context(), program(), "workload none\nfor 2s\nat 1s put c1 x <i>", false, "run", "-", "--history", file)
+	page, err := os.ReadFile(file)
+	if want := `"StateDescription":"\u0026#34;\u0026lt;i\u0026gt;`; err != nil || !strings.Contains(string(page), want) {
+		t.Errorf("the page lacks %s: %v", want, err)
+	}
+}
+
+func TestDecomposedFileNameIsFound(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "5-U\u0308bung.txt"), []byte("for 1s"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if status, _, diag := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "5-\u00dcbung.txt")); status != StatusOK {
+		t.Errorf("status %d: %s", status, diag)
+	}
+}
+
+func TestLostInputIsReported(t *testing.T) {
+	for text, want := range map[string]string{
+		"# hint: \xeb\xe8\xe4\xe5\xf0\nseed 1":   "save the file as UTF-8",
+		"latency 10ms\nat 5ms drop 2 checksum 1": "message 2 is not the one",
+	} {
+		for _, flag := range []string{"--for=1s", "--at=1s"} {
+			if _, out, diag := command(t.Context(), program(), text, false, "run", "-", flag); !strings.Contains(out+diag, want) {
+				t.Errorf("%q, %s: %s%s", text, flag, out, diag)
+			}
+		}
+	}
+}
+
+func TestEveryReplayHasTheMemoryGuard(t *testing.T) {
+	var used atomic.Uint64
+	ctx := context.WithValue(t.Context(), memoryGuardKey{}, &memoryGuard{memoryLimit{1000, "the test"}, used.Load})
+	endless := func(ctx context.Context, _ io.Writer, _ Drawing) (string, error) {
+		used.Store(900)
+		<-ctx.Done()
+		return "", ctx.Err()
+	}
+	p, dir := program(), t.TempDir()
+	p.Pictures = Pictures{Views: []string{"cluster"}, Picture: endless, Sheet: endless}
+	for _, args := range [][]string{
+		{"run", "--at=1s"},
+		{"run", "--for=1s", "--sheet", filepath.Join(dir, "s.html")},
+		{"run", "--for=1s", "--picture", filepath.Join(dir, "p.svg")},
+		{"run", "#digest=0&at=10h&s=for%201s"},
+		{"#s=for%2010h", "--at=violation"},
+	} {
+		if status, _, diag := command(ctx, p, "", false, args...); status != StatusFailed || !strings.Contains(diag, "the test allows") {
+			t.Errorf("%q: status %d: %s", args, status, diag)
+		}
+	}
+}
