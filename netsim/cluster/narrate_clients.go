@@ -119,7 +119,11 @@ func (n *narrator) noteFromSession(s *server, r *kv.Reply) {
 // noteLostReply narrates the loss of a result that a client waits for.
 func (n *narrator) noteLostReply(from raft.ID, r *kv.Reply, op kv.Op) {
 	defer n.about(n.next(), r.Client, r.Seq, 0)
-	n.add(NoteClient, from, 0, "%s's reply to C%d is lost: C%[2]d still waits for %s (number %d)", name(from), r.Client, opText(op), r.Seq)
+	kind := NoteClient
+	if n.w.happening.Why() == netsim.LostDropped {
+		kind = NoteOther // a feed must not fold it into the tries of the operation
+	}
+	n.add(kind, from, 0, "%s's reply to C%d is lost: C%[2]d still waits for %s (number %d)", name(from), r.Client, opText(op), r.Seq)
 }
 
 func (n *narrator) noteDone(c *client, r *kv.Result) {

@@ -279,12 +279,13 @@ func (o *observer) refusedAsBusy() { o.stats.Busy++ }
 
 // performed reports that a service has applied a command.
 func (o *observer) performed(s *server, p *kv.Performed) {
-	if p.Duplicate || p.Expired || p.Ended != 0 {
+	if p.Duplicate || p.Expired || p.Ended != 0 || p.Seq == o.lostReply.Seq {
 		o.sessionDecided(s, p)
 	}
 }
 
-// sessionDecided handles a duplicate or the end of a session, for the first server that applies it.
+// sessionDecided handles a duplicate, the end of a session or the retry after a lost reply, for the
+// first server that applies it.
 func (o *observer) sessionDecided(s *server, p *kv.Performed) {
 	if p.Index <= o.w.committed {
 		return
@@ -292,6 +293,8 @@ func (o *observer) sessionDecided(s *server, p *kv.Performed) {
 	if p.Duplicate {
 		o.stats.DuplicatesSuppressed++
 		o.recognized(s, p.Client, p.Seq, p.Index)
+	} else if l := &o.lostReply; l.Client == p.Client && l.Seq == p.Seq && l.Index != p.Index && l.Repeated == 0 && p.Kind != kv.Get && !p.Expired {
+		l.Repeated = o.w.event
 	}
 	if o.narrator != nil {
 		o.narrator.notePerformed(s, p)
@@ -325,7 +328,7 @@ func (o *observer) replyLost(ev *netsim.Event, r *kv.Reply) {
 		return
 	}
 	if ev.Why() == netsim.LostDropped && call.via == raft.None {
-		o.lostReply = LostReply{Event: o.w.event, From: from, Client: r.Client, Seq: r.Seq, Op: call.op}
+		o.lostReply = LostReply{Event: o.w.event, From: from, Client: r.Client, Seq: r.Seq, Op: call.op, Index: r.Index}
 	}
 	if o.narrator != nil {
 		o.narrator.noteLostReply(from, r, call.op)

@@ -76,11 +76,14 @@ type LostReply struct {
 	Client kv.ClientID
 	Seq    uint64
 	Op     kv.Op
+	Index  raft.Index // of the operation's entry, according to the reply
 	// Recognized is the first later event in which a session table stopped a retry, or 0. By is
 	// the server of that table. Skipped is the log entry of the retry, or 0 if it has none.
 	Recognized netsim.EventID
 	By         raft.ID
 	Skipped    raft.Index
+	// Repeated is the first later event in which the write took effect again, or 0.
+	Repeated netsim.EventID
 	// Waits means that the operation is still outstanding.
 	Waits bool
 }

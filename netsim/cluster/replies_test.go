@@ -22,7 +22,7 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 			if st.Lost != 1 || st.AnsweredFromSession != 1 || st.DuplicatesSuppressed != 0 || st.Appends != 3 {
 				t.Errorf("%+v", st)
 			}
-			if int(l.Client) != c.client || l.Recognized <= l.Event || l.Waits || s.LosesReply() {
+			if int(l.Client) != c.client || l.Recognized <= l.Event || l.Repeated != 0 || l.Waits || s.LosesReply() {
 				t.Errorf("%+v", l)
 			}
 			for _, want := range []string{"S1's reply to C%d is lost", ", a follower, answers C%d from its session table"} {
@@ -36,7 +36,7 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 
 func TestALostReplyDoublesAnAppendWithoutTheSessionTable(t *testing.T) {
 	s := meets(t, staged+"without session-table\nat 0s timeout s1\nat 1s lose reply\nat 1s fire 3 x from A\nat 2s expect value x ABCA")
-	if s.Stats().AnsweredFromSession != 0 || s.LostReply().Recognized != 0 {
+	if s.Stats().AnsweredFromSession != 0 || s.LostReply().Recognized != 0 || s.LostReply().Repeated != s.Judge().Violations()[0].Event {
 		t.Errorf("%+v %+v", s.Stats(), s.LostReply())
 	}
 }
@@ -67,7 +67,8 @@ at 1.1s crash all
 at 1.2s restart all
 at 1.2s without leader-stickiness
 at 1.3s timeout s2
-at 2s add s4 s5`), 0)
+at 2s add s4 s5
+at 3s promote s4 s5`), 0)
 	for _, want := range []string{
 		"S2 commits entry 3: it is from S2's own term, and a majority (S1 and S2) has acknowledged it. The earlier entries 1-2 commit with it",
 		"majorities of the old voters (S1, S2 and S3) and the new (S1, S2 and S3) have acknowledged it" is not in",

@@ -18,7 +18,10 @@ type act struct {
 func (i act) apply(m *model) { _ = m.act(i.Action, i.Group) } // the toast reports an error
 
 // acts performs several actions as one.
-type acts struct{ Actions []script.Action }
+type acts struct {
+	Actions []script.Action
+	Text    string // of the toast; "" for a list of the actions
+}
 
 func (i acts) apply(m *model) {
 	lines := make([]string, 0, len(i.Actions))
@@ -32,6 +35,9 @@ func (i acts) apply(m *model) {
 	if len(lines) > 1 {
 		m.toast.Line = strings.Join(lines, "; ")
 		m.toast.Text = "Done: " + lines[0] + ", and " + strconv.Itoa(len(lines)-1) + " more."
+	}
+	if len(lines) > 0 && i.Text != "" {
+		m.toast.Text = i.Text
 	}
 }
 
@@ -61,6 +67,7 @@ func (undo) apply(m *model) {
 		m.travel.Undo()
 	}
 	m.acts++
+	m.tips = tips{}
 	m.jump(func() {}, seeking{})
 	text := "Undone. The action stays in another future"
 	if slices.Contains(m.travel.Futures(), old) {
@@ -101,6 +108,7 @@ func (m *model) act(a script.Action, key string) error {
 		t.Undo += m.toast.Undo
 	}
 	m.toast = t
+	m.followAction(a)
 	return nil
 }
 

@@ -43,7 +43,7 @@ func (s *Shell) sideWidth() float32 {
 		return min(max(s.size.X*0.28, 280), 420)
 	case s.size.X >= 1240:
 		return 316
-	case s.settings.Large && card != tourCard && card != captionCard && card != lessonCard:
+	case s.settings.Large && card != tourCard && card != captionCard && card != lessonCard && card != tipCard:
 		return 220
 	}
 	return 256
@@ -56,6 +56,7 @@ type needs struct {
 	card       float32 // the height of the open card, 0 if there is none
 	guided     bool    // the card of the stops needs the whole height
 	reading    bool    // the user follows the stops, and needs no controls
+	tip        bool    // the card is a tip, which refers to the stage and the narration
 	story      bool    // a story is open
 	futures    bool    // the run has several
 	timeline   float32 // its preferred height
@@ -75,6 +76,7 @@ func (s *Shell) arrange(o *scene.Options) areas {
 	}
 	_, task := s.task()
 	n.guided = card == captionCard && s.guided()
+	n.tip = card == tipCard
 	n.reading = card == captionCard && !task && !s.strayed() && (s.inLesson() || a.narrow) && s.drawer == noDrawer
 	if a.narrow {
 		n.card = cards[card].height(s, lowerWidth(s.size))
@@ -196,7 +198,7 @@ func (a *areas) arrangeWide(n *needs) {
 		a.card.H += cutTop(&side, side.H).H
 	}
 	switch {
-	case card > 0 && side.H < 2*partLeast || n.guided:
+	case card > 0 && side.H < 2*partLeast || n.guided || n.tip:
 		// Only one of the two has room. A lesson and a violation refer to the narration.
 	case side.H*0.42 < partLeast:
 		a.inspector = cutTop(&side, side.H-partLeast)
@@ -249,15 +251,21 @@ func (a *areas) arrangeNarrow(n *needs) {
 	var lower draw.Rect
 	if aside { // the parts that are otherwise below the stage have no room there
 		lower = cutRight(&r, lowerWidth(size))
+	} else if n.guided && drawer == noDrawer && !short && high.transport+card+least >= r.H*mostLower {
+		card = min(card, r.H*0.34) // it scrolls; a slide has servers and logs in the rest
+		lower, a.slide = cutBottom(&r, high.transport+card), true
 	} else {
 		part := lowerPart(short, card > 0, drawer != noDrawer)
 		if a.large && part == logsPart {
 			part = logsPartLarge
 		}
-		if rest := lowerPart(short, card > 0, false); r.H*rest-high.transport >= drawerLeast {
+		if rest := lowerPart(short, card > 0, false); drawer != noDrawer && r.H*rest-high.transport >= drawerLeast {
 			part = rest // the drawer covers the logs, and no server moves
 		}
-		if want := (high.transport + card + least) / r.H; card > 0 && drawer == noDrawer && !short && want > part && want < mostLower {
+		if drawer == drawerClients { // it replaces the card
+			part = min(part, logsPart)
+		}
+		if want := (high.transport + card + least) / r.H; card > 0 && drawer == noDrawer && !short && !n.tip && want > part && want < mostLower {
 			part = want // a small increase shows both card and logs
 		}
 		if over := r.H*part - high.transport - card; card > 0 && drawer == noDrawer && !short && over > 0 && over < least {
@@ -267,6 +275,9 @@ func (a *areas) arrangeNarrow(n *needs) {
 	}
 	a.transport = cutTop(&lower, min(high.transport, lower.H))
 	switch {
+	case drawer == drawerClients && lower.H >= clientsRow+least/2:
+		a.panel = cutBottom(&lower, clientsRow)
+		a.logs = lower
 	case drawer != noDrawer:
 		a.panel = lower
 	case card > 0 && !short:
@@ -303,8 +314,11 @@ func (a *areas) arrangeReading(n *needs, r draw.Rect, high *bars) {
 // mostLower is the largest part of a portrait window that a card may take from the stage.
 const mostLower = 0.54
 
+// clientsRow is the height of the drawer with the operations.
+const clientsRow = ui.TouchLeast + 8
+
 // drawerLeast is the minimum height of the drawer in a portrait window whose stage keeps its size.
-const drawerLeast = 240
+const drawerLeast = 160
 
 // lowerPart returns the fraction of a portrait window that is below the stage.
 func lowerPart(short, card, drawer bool) float32 {

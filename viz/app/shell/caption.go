@@ -3,6 +3,7 @@ package shell
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/netsim/cluster/script"
@@ -31,10 +32,11 @@ const (
 	toneNeutral tone = iota
 	toneRight
 	toneWrong
+	toneViolated
 )
 
 func (t tone) color(th *ui.Theme) draw.Color {
-	return [...]draw.Color{toneNeutral: th.Accent, toneRight: th.OK, toneWrong: th.Warning}[t]
+	return [...]draw.Color{toneNeutral: th.Accent, toneRight: th.OK, toneWrong: th.Warning, toneViolated: th.Danger}[t]
 }
 
 // captionNow returns the caption of a run with stops.
@@ -135,3 +137,13 @@ func (showHint) apply(m *model) { m.talk.hints, m.caption.top = m.talk.hints+1, 
 
 // scrollEnd is a scroll position beyond all contents.
 const scrollEnd = 1e6
+
+var touchWords = strings.NewReplacer("right-click", "long-press", "Right-click", "Long-press", "double-click", "double-tap", "Double-click", "Double-tap")
+
+// forDevice replaces the gestures of a mouse in a caption with those of a finger, on a touch screen.
+func (s *Shell) forDevice(text string) string {
+	if s.ctx.Touch && strings.Contains(text, "-click") {
+		return touchWords.Replace(text)
+	}
+	return text
+}

@@ -81,6 +81,7 @@ func (s *Shell) captionBody(now *caption, r draw.Rect, paint bool) float32 {
 		if text == "" {
 			return
 		}
+		text = s.forDevice(text)
 		if r.H = c.ParagraphHeight(r.W, text, font, size); paint {
 			c.Paragraph(r, text, font, size, color)
 			c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text, Rect: r})

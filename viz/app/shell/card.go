@@ -11,6 +11,7 @@ const (
 	alarmCard
 	lessonCard
 	clueCard
+	tipCard
 	captionCard
 	tourCard
 )
@@ -18,12 +19,14 @@ const (
 // cardNow returns the open card with the highest priority.
 func (s *Shell) cardNow() card {
 	switch {
-	case s.alarm:
+	case s.alarm && !s.explainsAlarm():
 		return alarmCard
 	case s.lesson != nil:
 		return lessonCard
 	case s.clue:
 		return clueCard
+	case s.tipNow().title != "":
+		return tipCard
 	case s.guided() || s.talk.on() && !narrow(s.size): // on a phone, the card takes the place of the timeline
 		return captionCard
 	case s.welcome:
@@ -41,6 +44,7 @@ var cards = [...]struct {
 	alarmCard:   {(*Shell).alarmHeight, (*Shell).drawAlarm},
 	lessonCard:  {(*Shell).lessonHeight, (*Shell).drawLesson},
 	clueCard:    {(*Shell).clueHeight, (*Shell).drawClue},
+	tipCard:     {(*Shell).tipHeight, (*Shell).drawTip},
 	captionCard: {(*Shell).captionHeight, func(s *Shell, r draw.Rect) { s.place(&s.caption, nil, r) }},
 	tourCard:    {(*Shell).welcomeHeight, (*Shell).drawWelcome},
 }

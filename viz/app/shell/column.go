@@ -69,7 +69,6 @@ func (c *column) heading(sec *section) (open bool) {
 
 // buttons places buttons of equal width side by side.
 func (c *column) buttons(list ...ui.Button) {
-	const between = 6
 	w := (c.w - between*float32(len(list)-1)) / float32(len(list))
 	for i, b := range list {
 		c.s.ctx.Button(draw.Rect{X: c.x + float32(i)*(w+between), Y: c.y, W: w, H: c.button}, b)
@@ -78,13 +77,26 @@ func (c *column) buttons(list ...ui.Button) {
 	c.uses.buttons++
 }
 
-// choices places buttons side by side. Each is as wide as its label needs, and they share the
-// remaining width.
-func (c *column) choices(list ...ui.Button) {
-	const between = 6
+// between is the space between two buttons of a row.
+const between = 6
+
+// spare returns the width that a row of buttons leaves free. It is negative if they do not fit.
+func (c *column) spare(list []ui.Button) float32 {
 	spare := c.w - between*float32(len(list)-1)
 	for i := range list {
 		spare -= c.s.ctx.ButtonWidth(list[i])
+	}
+	return spare
+}
+
+// choices places buttons side by side. Each is as wide as its label needs, and they share the
+// remaining width. Buttons without room go to the next row.
+func (c *column) choices(list ...ui.Button) {
+	spare := c.spare(list)
+	if spare < 0 && len(list) > 1 {
+		c.choices(list[:len(list)/2]...)
+		c.choices(list[len(list)/2:]...)
+		return
 	}
 	x := c.x
 	for i := range list {

@@ -76,16 +76,12 @@ func init() {
 			return act{Action: script.Transfer{To: id}}
 		}), false, ""},
 		{"add", "Add a server", "+", groupFaults, addServer, false, ""},
-		{"timeout", "Time out two servers", "T", groupFaults, splitVote, false, ""},
+		{"timeout", "Time out server", "T", groupFaults, timeOut, false, ""},
 		{"heal", "Heal the network", "H", groupFaults, always(act{Action: script.Heal{}}), false, ""},
 		{"restart", "Restart all", "R", groupFaults, always(act{Action: script.Restart{Servers: script.Target{All: true}}}), false, ""},
 
-		{"fire", "Fire Appends", "A", groupClients, func(m *model) intent {
-			if m.view.Active == 0 {
-				return Say{noClients}
-			}
-			return act{Action: script.Fire{N: m.firing(), Key: m.keyName()}}
-		}, false, ""},
+		{"fire", "Fire Appends", "A", groupClients, fire, false, ""},
+		{"lose", "Lose the next reply", "-", groupClients, loseReply, false, ""},
 		{"append", "Append a value", "L", groupClients, operation(kv.Append), false, ""},
 		{"put", "Put a value", "U", groupClients, operation(kv.Put), false, ""},
 		{"get", "Get the value", "Y", groupClients, operation(kv.Get), false, ""},
@@ -141,6 +137,11 @@ func init() {
 
 func always(i intent) func(*model) intent { return func(*model) intent { return i } }
 
+// pressCommand applies the intent that a command has at that time.
+type pressCommand string
+
+func (id pressCommand) apply(m *model) { command(string(id)).intent(m).apply(m) }
+
 // onServer returns a function that makes an intent for the subject: see subject.
 func onServer(make func(*model, raft.ID) intent) func(*model) intent {
 	return func(m *model) intent {
@@ -178,34 +179,6 @@ func pauseOrResume(m *model, id raft.ID) intent {
 		return act{Action: script.Resume{Servers: only(id)}}
 	}
 	return act{Action: script.Pause{Servers: only(id)}}
-}
-
-// splitVote makes two servers time out together, so that they compete as candidates. It takes the
-// selected server first, and followers before the leader. The vote can only split without a leader,
-// because a server that hears from a leader rejects both candidates.
-func splitVote(m *model) intent {
-	var ids []raft.ID
-	can := func(id raft.ID) bool {
-		s := m.server(id)
-		return s != nil && s.Up && !s.Paused
-	}
-	if m.selected.Kind == scene.Server && can(m.selected.Server) {
-		ids = append(ids, m.selected.Server)
-	}
-	leader := m.leader()
-	for i := range m.view.Servers {
-		id := m.view.Servers[i].ID
-		if len(ids) < 2 && id != leader && can(id) && (len(ids) == 0 || ids[0] != id) {
-			ids = append(ids, id)
-		}
-	}
-	if len(ids) == 0 && leader != raft.None {
-		ids = append(ids, leader)
-	}
-	if len(ids) == 0 {
-		return Say{"No server is running."}
-	}
-	return act{Action: script.Timeout{Servers: script.Target{IDs: ids}}}
 }
 
 // enter performs the armed tool. Without one, it opens the menu of the selection.

@@ -108,14 +108,14 @@ func (s *Shell) breakIt(col *column) {
 		crash.Disabled = true
 	}
 	s.noteSubject(col)
-	for _, b := range [...]ui.Button{slice, crash, s.line("drop", "Lose a message", draw.IconDrop), s.line("timeout", "", draw.IconClock), heal} {
+	for _, b := range [...]ui.Button{slice, crash, s.line("timeout", timeoutLabel(&s.model), draw.IconClock), heal} {
 		col.buttons(b)
 	}
 }
 
 func (s *Shell) ask(col *column) {
 	col.buttons(s.fireButton())
-	for _, b := range [...]ui.Button{s.line("append", "One client appends", draw.IconSend), s.line("get", "One client reads", draw.IconRead)} {
+	for _, b := range [...]ui.Button{s.line("lose", "", draw.IconDrop), s.line("append", "One client appends", draw.IconSend), s.line("get", "One client reads", draw.IconRead)} {
 		b.Disabled = s.view.Active == 0
 		col.buttons(b)
 	}
@@ -124,7 +124,7 @@ func (s *Shell) ask(col *column) {
 // fireButton returns the button that sends concurrent Appends.
 func (s *Shell) fireButton() ui.Button {
 	b := s.line("fire", fireLabel(&s.model), draw.IconSendAll)
-	if !s.guided() { // a scenario has its own next step
+	if !s.guided() && s.cardNow() != tipCard { // a card has its own next step
 		b.Kind = ui.Primary
 	}
 	if s.view.Active == 0 {
@@ -149,7 +149,7 @@ func rulesOff(off []string) string { return strconv.Itoa(len(off)) + " off" }
 // moreItems lists the commands that have no button in a wide window.
 func (s *Shell) moreItems() (items []menuItem) {
 	for _, id := range [...]string{
-		"lasso", "oneway", "isolate", "bridge", "pause", "transfer", "add", "restart", "put",
+		"lasso", "oneway", "isolate", "bridge", "drop", "pause", "transfer", "add", "restart", "put",
 		"command", "undo", "rewind", "seed", "dice", "bugs", "tour", "frame",
 	} {
 		if s.offers(command(id)) {
@@ -161,9 +161,10 @@ func (s *Shell) moreItems() (items []menuItem) {
 
 // moreSettings draws the settings that are seldom needed.
 func (s *Shell) moreSettings(col *column) {
-	if !s.areas.narrow { // other drawers have these
-		col.sliders("servers", "clients", "fire")
-		s.workload(col)
+	col.sliders("servers", "clients", "fire")
+	s.workload(col)
+	col.sliders("election", "spread")
+	if !s.areas.narrow { // another drawer has these
 		col.sliders("jitter", "duplicate", "reorder", "disk")
 	}
 	col.sliders("snapshot", "sessions", "window", "uncommitted")
@@ -187,7 +188,10 @@ func (p *controlsPanel) drawSections(s *Shell, r draw.Rect) {
 				continue
 			}
 			from := col.y
-			if open := col.heading(sec); s.areas.narrow {
+			if s.drawer == drawerClients { // one row, above the logs
+				sec.narrow(s, col)
+				col.y -= col.gap + 6
+			} else if open := col.heading(sec); s.areas.narrow {
 				sec.narrow(s, col)
 			} else if open {
 				sec.wide(s, col)

@@ -102,7 +102,7 @@ func (s *Shell) faults(col *column) {
 	isolate, bridge := s.button("isolate", "Isolate"), s.button("bridge", "Bridge")
 	isolate.Disabled = len(s.view.Servers) < 2 || s.subject() == raft.None
 	bridge.Disabled = len(s.view.Servers) < 3 || s.subject() == raft.None
-	drop, timeout := s.button("drop", "Drop"), s.button("timeout", "Time out")
+	drop, timeout := s.button("drop", "Drop"), s.button("timeout", timeoutLabel(&s.model))
 	heal, restart := s.button("heal", "Heal"), s.button("restart", "Restart all")
 	heal.Disabled = len(s.view.Network.Cuts) == 0
 	restart.Disabled = s.allUp()
@@ -128,14 +128,18 @@ func (s *Shell) network(col *column) {
 	col.sliders("latency", "jitter", "loss", "duplicate", "reorder", "disk")
 }
 
+// clients draws the operations in one row, so that the logs stay visible.
 func (s *Shell) clients(col *column) {
-	none := s.view.Active == 0
-	col.sliders("servers", "clients", "fire")
-	col.buttons(s.fireButton())
-	app, put, get := s.button("append", "Append"), s.button("put", "Put"), s.button("get", "Get")
-	app.Disabled, put.Disabled, get.Disabled = none, none, none
-	col.choices(app, put, get)
-	s.workload(col)
+	row := []ui.Button{s.fireButton(), s.button("lose", "Lose reply"), s.button("append", "Append"), s.button("get", "Get")}
+	for i := range row {
+		row[i].Icon, row[i].Centered = draw.NoIcon, true
+	}
+	if s.view.Active == 0 {
+		row = row[:1] // its label has the reason
+	} else if col.spare(row) < 0 {
+		row[0].Label = "Fire " + strconv.Itoa(s.firing())
+	}
+	col.choices(row...)
 }
 
 func (s *Shell) more(col *column) {
@@ -144,7 +148,7 @@ func (s *Shell) more(col *column) {
 	save, load := s.button("save", "Save"), s.button("open", "Open")
 	col.choices(rules, save, load)
 	col.choices(s.button("link", "Copy link"), s.button("futures", "Futures"))
-	col.buttons(s.button("command", "Action"), s.button("dice", "New seed"))
+	col.choices(s.button("command", "Action"), s.button("put", "Put"), s.button("dice", "New seed"))
 	if len(s.code.Bugs) > 0 {
 		bugs := s.button("bugs", "")
 		bugs.Selected = s.view.Bug != ""

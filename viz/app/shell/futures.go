@@ -20,6 +20,9 @@ func (i switchFuture) apply(m *model) {
 		m.say(futuresHidden, false)
 		return
 	}
+	if m.tips.timeout != nil {
+		m.tips = tips{} // it describes the old future
+	}
 	name := m.travel.Name(i.to)
 	m.leave()
 	m.jump(func() { m.enterFuture(i.to) }, seeking{arrived: m.visited})

@@ -157,7 +157,7 @@ func TestEveryThingHasAMenuAndEveryEntryWorks(t *testing.T) {
 			r.tick(1)
 			it := r.items(thing)[i]
 			before := len(r.lines())
-			r.click("menu/" + string(rune('0'+i)))
+			r.click("menu/" + number(int64(i)))
 			if it.Line != "" && len(r.lines()) != before+1 {
 				t.Errorf("kind %d: %s did not perform %q: %+v", kind, it.Label, it.Line, r.toast)
 			}

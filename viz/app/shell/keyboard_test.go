@@ -48,15 +48,14 @@ func TestEveryKeyDoesWhatTheTableSays(t *testing.T) {
 		{"Z", nil, line("pause s2")},
 		{"D", func(r *rig) { thingOf(r, scene.Message) }, func(r *rig) bool { return strings.HasPrefix(r.last(), "drop ") }},
 		{"F", nil, line("transfer s2")},
-		{"T", func(r *rig) { r.Apply(Select{}) }, func(r *rig) bool {
-			return strings.HasPrefix(r.last(), "timeout s") && len(strings.Fields(r.last())) == 3
-		}},
+		{"T", nil, line("timeout s2")},
+		{"-", nil, line("lose reply")},
 		{"+", nil, line("add s6")},
 		{"H", func(r *rig) { _ = r.Do("isolate s1") }, func(r *rig) bool { return r.last() == "heal" && len(r.view.Network.Cuts) == 0 }},
 		{"R", func(r *rig) { _ = r.Do("crash all") }, func(r *rig) bool { return r.last() == "restart all" && r.allUp() }},
-		{"A", nil, line("fire 5 x")},
-		{"L", nil, line("append c1 x 1")},
-		{"U", nil, line("put c1 x 1")},
+		{"A", nil, line("fire 5 x from A")},
+		{"L", nil, line("append c1 x A")},
+		{"U", nil, line("put c1 x A")},
 		{"Y", nil, line("get c1 x")},
 		{"K", nil, func(r *rig) bool { return r.keyName() == "y" }},
 		{"O", nil, line("load append 3")},
@@ -267,7 +266,7 @@ func TestAFocusedPanelKeepsTheKeysToItself(t *testing.T) {
 	r.did()
 	r.focus = "button/fire"
 	r.key("Space")
-	r.did("fire 5 x")
+	r.did("fire 5 x from A")
 	if r.playing {
 		t.Error("Space pressed a button and started time as well")
 	}
@@ -275,13 +274,13 @@ func TestAFocusedPanelKeepsTheKeysToItself(t *testing.T) {
 	r.key("ArrowRight")
 	r.key("ArrowRight")
 	r.key("ArrowLeft")
-	r.did("fire 5 x", "loss 1%", "loss 2%", "loss 1%")
+	r.did("fire 5 x from A", "loss 1%", "loss 2%", "loss 1%")
 	r.key("Escape")
 	if r.focus != "" {
 		t.Error("Escape does not lead back to the stage")
 	}
 	r.key("H")
-	r.did("fire 5 x", "loss 1%", "loss 2%", "loss 1%", "heal")
+	r.did("fire 5 x from A", "loss 1%", "loss 2%", "loss 1%", "heal")
 }
 
 func TestADialogKeepsTheKeyboard(t *testing.T) {
@@ -289,7 +288,7 @@ func TestADialogKeepsTheKeyboard(t *testing.T) {
 	r.key("M")
 	for range 3 {
 		r.key("Tab")
-		if n := r.node(r.focus); !strings.HasPrefix(n.ID, "rule/") && !strings.HasPrefix(n.ID, "dialog/") {
+		if n := r.node(r.focus); !strings.HasPrefix(n.ID, "rule/") && !strings.HasPrefix(n.ID, "preset/") && !strings.HasPrefix(n.ID, "dialog/") {
 			t.Errorf("Tab leads out of the dialog to %s", r.focus)
 		}
 	}

@@ -517,6 +517,7 @@ func TestAToastOfAPhoneStandsBesideTheTabs(t *testing.T) {
 			if err := r.Do(line); err != nil {
 				t.Fatal(err)
 			}
+			r.Apply(closeTip{}) // a card may replace the logs
 			r.tick(1)
 			toast := r.node("toast")
 			for _, id := range []string{"logs", "bar", "transport", "client/1"} {
@@ -573,7 +574,7 @@ func TestADrawerMovesNoServer(t *testing.T) {
 	for d := drawerFaults; d <= drawerMore; d++ {
 		r.Apply(showDrawer{d})
 		r.tick(2)
-		if after := r.position(1); after != before || r.areas.panel.H < drawerLeast {
+		if after := r.position(1); after != before || r.areas.panel.H+r.areas.logs.H < drawerLeast {
 			t.Errorf("drawer %d, %v high, moves S1 from %v to %v", d, r.areas.panel.H, before, after)
 		}
 	}

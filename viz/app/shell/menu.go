@@ -52,9 +52,9 @@ func (m *model) items(t scene.Thing) []menuItem {
 	}
 	return []menuItem{
 		m.item("play", ""), m.item("slice", ""), m.item("lasso", ""), m.item("oneway", ""),
-		m.item("timeout", ""), m.item("heal", ""), m.item("restart", ""),
+		m.item("timeout", timeoutLabel(m)), m.item("heal", ""), m.item("restart", ""),
 		m.item("add", addLabel(m)),
-		m.item("fire", fireLabel(m)), m.item("keys", ""),
+		m.item("fire", fireLabel(m)), m.item("lose", ""), m.item("keys", ""),
 	}
 }
 
@@ -75,11 +75,8 @@ func do(label, key string, a script.Action) menuItem {
 
 // lineOf returns the action line that an intent performs, or "" if it performs none.
 func lineOf(i intent) string {
-	switch i := i.(type) {
-	case act:
+	if i, ok := i.(act); ok {
 		return i.Action.String()
-	case operate:
-		return i.do.String()
 	}
 	return ""
 }
@@ -98,7 +95,7 @@ func (m *model) serverItems(id raft.ID) []menuItem {
 	}
 	items := []menuItem{do("Crash "+serverName(id), "C", script.Crash{Servers: only(id)}), pause}
 	if s.Election.Running { // a leader has no election timer
-		items = append(items, do("Let it time out", "", script.Timeout{Servers: only(id)}))
+		items = append(items, do("Let it time out", "T", script.Timeout{Servers: only(id)}))
 	}
 	if m.mayLead(id) {
 		items = append(items, do("Transfer leadership here", "F", script.Transfer{To: id}))

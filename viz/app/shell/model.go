@@ -74,6 +74,8 @@ func (back) apply(m *model) {
 		m.drawer = noDrawer
 	case m.toast != nil:
 		m.toast = nil
+	case m.tipNow().title != "":
+		m.tips = tips{}
 	case m.story.open():
 		m.story = storyPanel{}
 	case m.selected.Kind != scene.Nothing:

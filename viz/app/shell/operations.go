@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"strconv"
-
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 )
@@ -11,7 +9,6 @@ import (
 type operations struct {
 	fireN int // Appends per click
 	key   int // index in keyNames
-	count int // number of values written so far, so that each value is new
 }
 
 // setFire sets the number of Appends per click.
@@ -41,20 +38,47 @@ func operation(kind kv.Kind) func(*model) intent {
 		}
 		op := kv.Op{Kind: kind, Key: m.keyName()}
 		if kind != kv.Get {
-			op.Value = strconv.Itoa(m.count + 1)
+			op.Value = m.freeTokens(1)
 		}
-		return operate{script.Do{Client: c, Op: op}}
+		return act{Action: script.Do{Client: c, Op: op}}
 	}
 }
 
-// operate performs an operation like act, and advances the counter of written values.
-type operate struct{ do script.Do }
-
-func (i operate) apply(m *model) {
-	if i.do.Op.Kind != kv.Get {
-		m.count++
+// fire returns the intent that lets several clients append at once.
+func fire(m *model) intent {
+	if m.view.Active == 0 {
+		return Say{noClients}
 	}
-	act{Action: i.do}.apply(m)
+	return act{Action: script.Fire{N: m.firing(), Key: m.keyName(), From: m.freeTokens(m.firing())}}
+}
+
+// freeTokens returns the first of n successive tokens that no action of the current future writes.
+// They follow from the run, so they stay unique after time travel and in a file that is opened again.
+func (r *run) freeTokens(n int) string {
+	used := map[string]bool{}
+	note := func(a script.Action) {
+		switch a := script.Final(a).(type) {
+		case script.Do:
+			used[a.Op.Value] = true
+		case script.Fire:
+			for i := range a.N {
+				used[a.Token(i)] = true
+			}
+		}
+	}
+	for _, st := range r.world.Performed() {
+		note(st.Action)
+	}
+	for _, st := range r.world.Ahead() {
+		note(st.Action)
+	}
+	first := 1
+	for i := 1; i < first+n; i++ {
+		if used[script.Token(i)] {
+			first = i + 1
+		}
+	}
+	return script.Token(first)
 }
 
 func (m *model) keyName() string { return keyNames[m.key] }

@@ -42,6 +42,7 @@ func (s *Shell) drawPresentation(f frame) {
 // reserved, so that the cluster stays in its place.
 func (s *Shell) drawSentence(r *draw.Rect, now *caption, k float32) {
 	c, size := &s.ctx, sentenceSize*k
+	now.text = s.forDevice(now.text)
 	height := func(text string) float32 { return c.ParagraphHeight(r.W, text, draw.SansBold, size) }
 	least := height("\n ")
 	for size > remarkSize*k && height(now.text) > r.H*0.34 { // only a text of over four lines shrinks
@@ -55,7 +56,7 @@ func (s *Shell) drawSentence(r *draw.Rect, now *caption, k float32) {
 	if now.choices != nil {
 		return
 	}
-	remark := strings.Join(append([]string{now.lead}, now.more...), "  ·  ")
+	remark := s.forDevice(strings.Join(append([]string{now.lead}, now.more...), "  ·  "))
 	at = cutTop(r, c.ParagraphHeight(r.W, remark+" ", draw.Sans, remarkSize*k)+6*k)
 	if remark != "" && !now.stale {
 		at.Y += 3 * k

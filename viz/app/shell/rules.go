@@ -80,6 +80,17 @@ func (s *Shell) drawRules() {
 		c.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	}
 	cutTop(&in, helpH+8)
+	if off := s.beyondFigure2(); off != nil {
+		row := cutTop(&in, c.ControlHeight())
+		for _, b := range [...]ui.Button{s.presetButton("preset/all", "All rules", "All rules are on", nil), s.presetButton("preset/figure2", "Figure 2 only", figure2Text, off)} {
+			c.Button(cutLeft(&row, c.ButtonWidth(b)), b)
+			cutLeft(&row, between)
+		}
+		if about := "Figure 2 has no pre-vote, stickiness, check-quorum or no-op."; c.Width(draw.Sans, ui.SizeSmall+1, about) < row.W-between {
+			c.Text(draw.Point{X: row.X + between, Y: row.Center().Y}, about, draw.Sans, ui.SizeSmall+1, draw.Left, 0, c.Theme.Dim)
+		}
+		cutTop(&in, 8)
+	}
 	s.scrolledList(in, "rules", "Rules", high, func(i int, r draw.Rect) {
 		if rows[i].rule == nil {
 			s.drawRuleHead(r, &rows[i], i)
@@ -131,6 +142,11 @@ func watchButton(rule string) ui.Button {
 	return ui.Button{ID: "watch/" + rule, Label: "Watch it break", Icon: draw.IconPlay}
 }
 
+// hasRule reports whether the code can switch a rule off.
+func (m *model) hasRule(name string) bool {
+	return slices.ContainsFunc(m.rules, func(r raft.Rule) bool { return r.Name == name })
+}
+
 // modified reports whether the run's code has a rule off or a seeded bug.
 func (m *model) modified() bool { return len(m.view.Without) > 0 || m.view.Bug != "" }
 
@@ -145,8 +161,11 @@ func (s *Shell) switchRule(name string) intent {
 }
 
 // hasBanner reports whether the code has a seeded bug, or lacks a rule that its scenario has. A rule
-// that the scenario itself switches off needs no alarm.
+// that the scenario itself switches off needs no alarm, and neither does the preset for Figure 2.
 func (r *run) hasBanner() bool {
+	if off := r.view.Without; r.view.Bug == "" && len(off) == len(extensions) && len(except(off, extensions)) == 0 {
+		return false
+	}
 	return r.view.Bug != "" || slices.ContainsFunc(r.view.Without, func(rule string) bool {
 		return !slices.Contains(r.base.Config.Without, rule) && !slices.ContainsFunc(r.base.Steps, func(st script.Step) bool {
 			w, ok := st.Action.(script.Without)

@@ -25,6 +25,7 @@ type run struct {
 	name   string
 	origin origin
 	talk   talk
+	tips   tips
 	// base is the scenario that a restart opens: the run without the user's actions.
 	base  *script.Scenario
 	seen  int // number of violations up to the playhead
@@ -74,6 +75,9 @@ func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) e
 	}
 	m.replace(run{travel: t, lanes: l, name: name, base: sc, clue: m.noticed(sc.Config.Bug) != ""})
 	m.beginTalk()
+	if m.talk.on() || m.clue {
+		m.drawer = noDrawer // it would hide the card
+	}
 	return nil
 }
 

@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/raft"
 )
 
 // seeking is a move of the playhead that may take several ticks.
@@ -48,7 +47,7 @@ func (m *model) jump(aim func(), how seeking) {
 
 // halt pauses the run and ends a jump where it is.
 func (m *model) halt() {
-	m.playing, m.story.goes, m.talk.bound = false, raft.None, noStop
+	m.playing, m.talk.bound = false, noStop
 	if m.seek != nil {
 		m.travel.Cancel()
 		m.refresh()

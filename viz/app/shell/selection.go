@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"cmp"
+
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -64,15 +66,17 @@ func (m *model) exists(t scene.Thing) bool {
 	return true
 }
 
-// subject returns the server for a command: the selected server, else the server under the pointer,
-// else the leader.
-func (m *model) subject() raft.ID {
+// subject returns the server for a command: the one that the user points at, else the leader.
+func (m *model) subject() raft.ID { return cmp.Or(m.pointed(), m.leader()) }
+
+// pointed returns the selected server, else the server under the pointer, else None.
+func (m *model) pointed() raft.ID {
 	for _, t := range [...]scene.Thing{m.selected, m.hover} {
 		if (t.Kind == scene.Server || t.Kind == scene.Cell) && m.server(t.Server) != nil {
 			return t.Server
 		}
 	}
-	return m.leader()
+	return raft.None
 }
 
 // asker returns the client for a command: the selected client, else the first idle client, else the

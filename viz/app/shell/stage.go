@@ -86,7 +86,7 @@ func (p *stagePanel) hint(s *Shell) string {
 	if s.recording != nil {
 		return "inferred from your fields"
 	}
-	if s.areas.narrow {
+	if s.ctx.Touch {
 		return "drag across links to cut them"
 	}
 	return "drag across links to cut them \u00b7 click a server to inspect \u00b7 right-click for actions"

@@ -11,6 +11,7 @@ import (
 type toStop int
 
 func (i toStop) apply(m *model) {
+	m.drawer = noDrawer // it covers the card
 	t, stop := &m.talk, int(i)
 	t.closed, t.listed = false, false
 	delete(t.answers, stop)

@@ -26,9 +26,6 @@ type storyPanel struct {
 	// shown is the number of lines before the playhead in the last layout, plus 1. The panel
 	// scrolls to the playhead when it changes.
 	shown int
-	// goes is a server: the playhead moves to the instant at which it stored the entry, once that
-	// is known.
-	goes raft.ID
 
 	teller *story.Teller  // nil between two tellings
 	future *travel.Future // that the lines describe
@@ -51,15 +48,13 @@ func (i showStory) apply(m *model) {
 	}
 }
 
-// followCell opens the story of a log cell, and goes to the instant at which its server stored it.
+// followCell opens the story of a log cell. Time does not move.
 type followCell struct{ cell scene.Thing }
 
 func (i followCell) apply(m *model) {
-	m.leave()
 	Select{i.cell}.apply(m)
 	if about := m.storyOf(i.cell); about != (story.Subject{}) {
 		showStory{about}.apply(m)
-		m.story.goes = i.cell.Server
 		e := m.server(i.cell.Server).Raft.Entry(i.cell.Index)
 		if c, err := kv.DecodeCommand(e.Data); err == nil && e.Kind == raft.EntryCommand && c.Client != 0 && c.Seq != 0 {
 			m.story.operation = story.Subject{Client: c.Client, Seq: c.Seq}
@@ -93,7 +88,7 @@ func (p *storyPanel) work(m *model) bool {
 	}
 	changed := p.future != m.travel.Current() || p.until > m.travel.End().Events // a question hides the rest
 	if changed {
-		*p = storyPanel{about: p.about, operation: p.operation, goes: p.goes, future: m.travel.Current()}
+		*p = storyPanel{about: p.about, operation: p.operation, future: m.travel.Current()}
 	}
 	if p.teller == nil {
 		end := m.travel.End().Events
@@ -109,15 +104,9 @@ func (p *storyPanel) work(m *model) bool {
 			p.shown = 0
 		}
 	}
-	stored := func(l story.Line) bool {
-		return l.Kind == story.Stored && l.Server == p.goes && l.Event <= m.view.Events
-	}
-	if i := slices.IndexFunc(p.lines, stored); i >= 0 && p.goes != raft.None {
-		m.jump(func() { m.travel.SeekEvent(p.lines[i].Event) }, seeking{arrived: m.visited})
-	}
 	if done {
 		p.final = p.teller.At() < p.until
-		p.teller, p.rest, p.goes = nil, retellAfter, raft.None
+		p.teller, p.rest = nil, retellAfter
 	}
 	return changed
 }

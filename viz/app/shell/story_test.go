@@ -11,7 +11,14 @@ import (
 
 func TestALogCellTellsItsStory(t *testing.T) {
 	r := eventful(t, wide)
+	before := r.travel.Now()
 	r.click("cell/2/2")
+	if r.settle(); r.travel.Now() != before {
+		t.Fatalf("the selection moves time from %v to %v", before, r.travel.Now())
+	}
+	r.story.top, r.dirty = 0, true
+	r.tick(1)
+	r.click(r.find("story/", "stored on S2").ID)
 	r.settle()
 	if s := r.server(2); s.Durable != 2 || s.Raft.Commit != 1 {
 		t.Fatalf("at %v, S2 has %d entries on its disk and the commit index %d", r.view.Now, s.Durable, s.Raft.Commit)

@@ -72,6 +72,10 @@ func (s *Shell) drawToast() {
 			area.X, area.W, out.Fill = a.tabs.X, min(a.tabs.W, toastMost), true
 			out.Compact = c.ToastWidth(out) > area.W-16 && c.ToastFits(area.W, out)
 		}
+	} else if c.ToastWidth(out) > area.W-16 {
+		if out.More, out.Compact = line, c.ToastFits(area.W, out); !out.Compact { // below the tabs, which stay
+			area.X, area.Y, area.W = a.tabs.X, area.Y+a.tabs.H, a.tabs.W
+		}
 	} else if long := out; line != "" {
 		if long.Text += "  \u00b7  " + line; c.ToastWidth(long) < area.W-16 {
 			out = long

@@ -78,8 +78,8 @@ func TestATooltipWaitsForThePointerToRest(t *testing.T) {
 	}
 	r.rest("button/crash")
 	first := r.tip
-	r.move(r.node("button/drop").Rect.Center())
-	r.do(mouse(r.node("button/drop").Rect.Center(), false, false, false))
+	r.move(r.node("button/timeout").Rect.Center())
+	r.do(mouse(r.node("button/timeout").Rect.Center(), false, false, false))
 	if first.Empty() || r.tip.Empty() {
 		t.Errorf("the tooltips are %v and %v", first, r.tip)
 	}

@@ -58,7 +58,7 @@ func (s *Shell) allTabsFit() bool {
 	const tabs, notice, undo = 460, 160, 64 // widths
 	room := s.areas.tabs.W - tabs
 	switch {
-	case s.toast != nil:
+	case s.toast != nil && s.areas.narrow:
 		return room >= s.ctx.ToastWidth(ui.Toast{Text: s.toast.Text})+undo
 	case s.longJump() || s.travel.Past() || len(s.view.Verdict.Violations) > 0:
 		return room >= notice

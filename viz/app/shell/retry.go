@@ -1,0 +1,161 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// sessionTable is the rule that makes a retry harmless.
+const sessionTable = "session-table"
+
+// loseReply returns the intent that loses the next reply.
+func loseReply(m *model) intent {
+	switch {
+	case m.view.Active == 0:
+		return Say{noClients}
+	case m.world.LosesReply():
+		return Say{"The next reply will be lost already."}
+	}
+	return act{Action: script.LoseReply{}}
+}
+
+// retryTip follows a lost reply from the action to the result of the retry.
+func (m *model) retryTip() (t tip) {
+	l := m.world.LostReply()
+	client, op := endpointName(script.Endpoint{Client: l.Client}), operationName(l.Op)
+	if !m.playing {
+		t.next = menuItem{Label: "Play", Intent: playPause{}}
+	}
+	switch off := slices.Contains(m.view.Without, sessionTable); {
+	case m.world.LosesReply():
+		t.title, t.text = "The next reply will be lost", "The servers will carry out the operation, but its client will not hear of it."
+		if !slices.ContainsFunc(m.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
+			t.text, t.next = "No client waits for a reply now. Send some Appends, and watch the replies.", menuItem{Label: fireLabel(m), Intent: andPlay{pressCommand("fire")}}
+		}
+	case l.Event < m.tips.since:
+		return tip{}
+	case l.Op.Kind == kv.Get:
+		t.title, t.text = client+"'s reply is lost", "A Get changes nothing, so its retry simply reads again. Try it with an Append."
+	case l.Recognized != 0 && m.view.Verdict.ExactlyOnce:
+		return m.harmlessTip(&l, client, op)
+	case off && l.Repeated != 0:
+		t.title, t.tone = "The retry took effect again", toneViolated
+		t.text = fmt.Sprintf("Without the session table, %s's %s was applied twice. This violates exactly once.%s", client, op, m.valueText(l.Op.Key))
+		if len(m.travel.Futures()) > 1 {
+			t.next = menuItem{Label: "Compare the two futures", Intent: compareFutures{}}
+		}
+		if m.tab != tabKeys {
+			t.other = menuItem{Label: "Show the values", Intent: showTab{tabKeys}}
+		}
+	case off && l.Waits:
+		t.title, t.tone = "Without the session table", toneWrong
+		t.text = fmt.Sprintf("No server can tell %s's retry from a new %s.%s", client, op, m.valueText(l.Op.Key))
+	case l.Waits:
+		t.title, t.tone = client+"'s reply is lost", toneWrong
+		t.text = fmt.Sprintf("%s cannot know whether its %s took effect, so it retries after a timeout.%s", client, op, m.valueText(l.Op.Key))
+	default:
+		return tip{}
+	}
+	return t
+}
+
+// harmlessTip explains a retry that a session table has recognized.
+func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
+	did := "sent the saved reply"
+	if l.Skipped != 0 {
+		did = fmt.Sprintf("skipped entry %d", l.Skipped)
+	}
+	t := tip{
+		title: "The retry did no harm", tone: toneRight,
+		text: fmt.Sprintf("%s found %s's request #%d in its session table, and %s. The %s took effect once.%s",
+			serverName(l.By), client, l.Seq, did, op, m.valueText(l.Op.Key)),
+	}
+	if m.hasRule(sessionTable) && !slices.Contains(m.view.Without, sessionTable) {
+		t.next = menuItem{Label: "Replay without the table", Intent: withoutSessions{l.Recognized}}
+	}
+	if m.tab != tabKeys {
+		t.other = menuItem{Label: "Show the session tables", Intent: showTab{tabKeys}}
+	}
+	return t
+}
+
+// operationName names a write in a sentence: "Append of A".
+func operationName(op kv.Op) string {
+	if op.Kind == kv.Put {
+		return "Put of " + valueEnd([]byte(op.Value))
+	}
+	return "Append of " + valueEnd([]byte(op.Value))
+}
+
+// valueText returns a sentence with the newest value of a key on any server, on a new line.
+func (m *model) valueText(key string) string {
+	newest := &m.view.Servers[0].KV
+	for i := range m.view.Servers {
+		if st := &m.view.Servers[i].KV; st.Applied > newest.Applied {
+			newest = st
+		}
+	}
+	for _, k := range newest.Keys {
+		if k.Key == key {
+			return "\nNow " + valueEnd([]byte(key)) + " is " + valueEnd(k.Value) + "."
+		}
+	}
+	return ""
+}
+
+// valueEnd returns the end of a value, where the newest Appends are.
+func valueEnd(value []byte) string {
+	const most = 20 // bytes
+	switch n := len(value); {
+	case n == 0:
+		return `""`
+	case n > most:
+		return "…" + valueEnd([]byte(strings.ToValidUTF8(string(value[n-most:]), "")))
+	}
+	return script.Visible(strings.TrimSpace(string(value)))
+}
+
+// withoutSessions starts a future in which the session table is off just before an event needs it.
+// Everything up to that event is the same run.
+type withoutSessions struct{ event netsim.EventID }
+
+func (i withoutSessions) apply(m *model) {
+	tips := m.tips
+	m.leave()
+	m.jump(func() { m.travel.SeekEvent(i.event - 1) }, seeking{arrived: func() {
+		if m.act(script.Without{Rules: []string{sessionTable}}, "") == nil {
+			m.tips, m.playing, m.toast = tips, true, nil
+			m.nameFutures()
+		}
+		m.visited()
+	}})
+}
+
+// nameFutures names the future without the session table, and its parent if that has no name.
+func (m *model) nameFutures() {
+	f := m.travel.Current()
+	m.charts.pair.other = f.Parent()
+	_ = m.travel.Rename(f, "without the session table") // both names are valid
+	if sc := m.travel.Scenario(); len(m.travel.Futures()) == 2 && sc.Futures[0].Name == "" {
+		_ = m.travel.Rename(f.Parent(), "with the session table")
+	}
+}
+
+// explainsAlarm reports whether the tip describes the violation that stopped the run.
+func (m *model) explainsAlarm() bool {
+	return m.tipNow().tone == toneViolated && m.broken().Event == m.world.LostReply().Repeated
+}
+
+// compareFutures closes the tip, and shows the futures with and without the session table.
+type compareFutures struct{}
+
+func (compareFutures) apply(m *model) {
+	closeTip{}.apply(m)
+	showTab{tabFutures}.apply(m)
+}

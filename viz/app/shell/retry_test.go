@@ -1,0 +1,121 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/viz/draw"
+)
+
+// The sizes of a page in the browser of a laptop and of a phone.
+var (
+	laptopPage = draw.Point{X: 1366, Y: 657}
+	phonePage  = draw.Point{X: 390, Y: 664}
+)
+
+// awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
+func (r *rig) awaitTip(title string) string {
+	r.t.Helper()
+	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.tipNow().title, title); i++ {
+		r.Update(Tick{Size: r.size})
+	}
+	r.Layout()
+	return r.find("tip", title).Value
+}
+
+// x returns the leader's value of the first key.
+func (r *rig) x() string { return string(r.view.Leader().KV.Keys[0].Value) }
+
+func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
+	for _, size := range []draw.Point{laptopPage, phonePage} {
+		for seed := range uint64(4) {
+			r := open(t, size)
+			r.Apply(newSeed{seed})
+			if r.lead(); size == phonePage {
+				r.click("drawer/clients")
+			}
+			if seed%2 == 0 { // otherwise the tip offers the Appends
+				r.click("button/fire")
+			}
+			r.click("button/lose")
+			r.click("tip/next")
+			r.awaitTip("reply is lost")
+			token := r.world.LostReply().Op.Value
+			if text := r.awaitTip("no harm"); !strings.Contains(text, "Append of "+token) || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
+				t.Fatalf("seed %d: x is %s, and the tip says %q", seed, r.x(), text)
+			}
+			checkLayout(t, r)
+			once := r.x()
+			r.click("tip/next")
+			if text := r.awaitTip("again"); r.x() != once+token || !strings.Contains(text, r.x()) || r.playing {
+				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
+			}
+			checkLayout(t, r)
+			if r.click("tip/next"); r.tab != tabFutures || r.cardNow() != noCard {
+				t.Errorf("seed %d: the comparison does not open", seed)
+			}
+			r.key("ArrowUp")
+			if r.settle(); r.x() != once || r.travel.Name(r.travel.Current()) != "with the session table" {
+				t.Errorf("seed %d: x is %s in the first future", seed, r.x())
+			}
+		}
+	}
+}
+
+func TestADroppedReplyIsExplainedToo(t *testing.T) {
+	r := open(t, wide).lead()
+	r.key("L")
+	for r.view.Stats.Committed < 2 {
+		r.key("ArrowRight")
+	}
+	for _, m := range r.view.InFlight {
+		if m.To.Client == 1 {
+			r.must(r.Do("drop " + number(int64(m.ID))))
+			break
+		}
+	}
+	r.key("Space")
+	r.awaitTip("reply is lost")
+	r.find("note/", "reply to C1 is lost")
+	r.awaitTip("no harm")
+	r.find("note/", "from its session table")
+	if r.key("L"); r.cardNow() != noCard {
+		t.Error("the tip outlives the next action")
+	}
+}
+
+func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
+	r := open(t, wide)
+	r.Apply(Open{"a.txt", "servers 3\nlatency 5ms\nworkload none\nelection 1h..2h\nwithout leader-noop leader-stickiness\nat 0s timeout s1"})
+	r.lead()
+	for _, line := range []string{"lose reply", "append c1 x A", "when value x A crash s1", "when value x A timeout s2"} {
+		r.must(r.Do(line))
+	}
+	r.playing = true
+	if text := r.awaitTip("no harm"); !strings.Contains(text, "skipped entry 2") {
+		t.Error(text)
+	}
+	r.click("tip/next")
+	if r.awaitTip("again"); r.x() != "AA" {
+		t.Errorf("x is %s", r.x())
+	}
+}
+
+func TestButtonsWriteUniqueTokens(t *testing.T) {
+	r := open(t, wide).lead()
+	for _, key := range []string{"A", "L", "A"} {
+		r.key(key)
+		r.Pass(time.Second)
+	}
+	r.must(r.Do("append c1 x L"))
+	r.key("S")
+	again := open(t, wide)
+	again.Apply(Open{"saved.txt", r.host.saved})
+	again.goTo(5e9)
+	again.key("U")
+	again.did("fire 5 x from A", "append c1 x F", "fire 5 x from G", "append c1 x L", "put c1 x M")
+	if !strings.Contains(r.host.saved, "format 4") {
+		t.Errorf("the file does not name its format:\n%s", r.host.saved)
+	}
+}

@@ -1,0 +1,50 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
+	r := open(t, laptopPage).lead()
+	r.key(number(int64(r.leader())))
+	r.click("button/timeout")
+	r.find("toast", "no election timer")
+	r.key("3")
+	r.click(r.find("button/timeout", "S3").ID)
+	r.did("timeout s3")
+	r.find("tip", "ignore S3")
+	if r.lead(); r.server(3).Raft.Term != 1 {
+		t.Fatal("the tip is wrong: S3 started an election")
+	}
+	r.click("tip/next")
+	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.hasBanner() || r.cardNow() != noCard {
+		t.Errorf("S%d leads with %d entries; banner %v, card %v", r.leader(), r.server(3).Raft.Last(), r.hasBanner(), r.cardNow())
+	}
+}
+
+func TestPresetsSetExactlyTheirRules(t *testing.T) {
+	r := open(t, phonePage).lead()
+	r.must(r.Do("without pre-vote batching"))
+	r.key("M")
+	if r.click("preset/figure2"); !slices.Equal(r.view.Without, extensions) || !r.node("preset/figure2").Selected {
+		t.Errorf("off: %v", r.view.Without)
+	}
+	if r.click("preset/all"); len(r.view.Without) > 0 {
+		t.Errorf("off: %v", r.view.Without)
+	}
+}
+
+func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
+	r := open(t, wide)
+	r.must(r.Do("without " + strings.Join(extensions, " ")))
+	r.Apply(slider("spread").set(&r.model, 0))
+	for _, v := range slider("election").stops {
+		r.Apply(slider("election").set(&r.model, v))
+		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, extensions) {
+			t.Errorf("%v: the timer runs for %v, without %v", time.Duration(v), got, r.view.Without)
+		}
+	}
+}
