@@ -16,6 +16,7 @@ const (
 	keyTopic   = "topic"
 	keyPicture = "picture"
 	keyHint    = "hint"
+	keyWords   = "keywords"
 )
 
 const (
@@ -140,7 +141,7 @@ func cutColon(text, colon string) (before, after string, found bool) {
 func field(comment string) (key, value string) {
 	key, value, found := cutColon(comment, ":")
 	key = strings.ToLower(strings.TrimSpace(key))
-	if found && (key == keyTopic || key == keyPicture || key == keyHint) {
+	if found && (key == keyTopic || key == keyPicture || key == keyHint || key == keyWords) {
 		return key, strings.TrimSpace(value)
 	}
 	return "", comment

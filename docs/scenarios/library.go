@@ -35,11 +35,15 @@ func Library() (list []Scenario) {
 // name, the title and the topic come first. A number must follow the same word as in the query.
 func Search(query string, among []Scenario) []Scenario {
 	wanted := words(query)
-	var best, others []Scenario
+	var best, tagged, others []Scenario
 	for _, s := range among {
 		have := words(s.Name + " " + s.Title + " " + s.Topic())
 		if hasAll(have, wanted) {
 			best = append(best, s)
+			continue
+		}
+		if have = append(have, words(s.first(keyWords))...); hasAll(have, wanted) {
+			tagged = append(tagged, s)
 			continue
 		}
 		for key, value := range s.header() {
@@ -51,7 +55,7 @@ func Search(query string, among []Scenario) []Scenario {
 			others = append(others, s)
 		}
 	}
-	return append(best, others...)
+	return slices.Concat(best, tagged, others)
 }
 
 func hasAll(have, wanted []string) bool {

@@ -4,6 +4,7 @@
 //
 //	# Heading: one sentence
 //	# topic: Elections
+//	# keywords: failover, RequestVote
 //	# picture: 1.6s
 //	# hint: Crash the leader.
 package scenarios
