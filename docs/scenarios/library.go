@@ -32,7 +32,8 @@ func Library() (list []Scenario) {
 }
 
 // Search returns the scenarios whose name or header has each word of the query. Matches in the
-// name, the title and the topic come first. A number must follow the same word as in the query.
+// name, the title and the topic come first, then those in one keyword.
+// A number must follow the same word as in the query.
 func Search(query string, among []Scenario) []Scenario {
 	wanted := words(query)
 	var best, tagged, others []Scenario
@@ -42,7 +43,7 @@ func Search(query string, among []Scenario) []Scenario {
 			best = append(best, s)
 			continue
 		}
-		if have = append(have, words(s.first(keyWords))...); hasAll(have, wanted) {
+		if slices.ContainsFunc(strings.Split(s.first(keyWords), ","), func(k string) bool { return hasAll(words(k), wanted) }) {
 			tagged = append(tagged, s)
 			continue
 		}

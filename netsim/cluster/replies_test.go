@@ -2,6 +2,7 @@ package cluster_test
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 )
@@ -71,10 +72,20 @@ at 2s add s4 s5
 at 3s promote s4 s5`), 0)
 	for _, want := range []string{
 		"S2 commits entry 3: it is from S2's own term, and a majority (S1 and S2) has acknowledged it. The earlier entries 1-2 commit with it",
-		"majorities of the old voters (S1, S2 and S3) and the new (S1, S2 and S3) have acknowledged it" is not in",
+		"majorities of the old voters (S1, S2 and S3) and the new (S1, S2 and S3) have acknowledged it",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not in\n%s", want, got)
 		}
+	}
+}
+
+func TestAStoredFileWithLostRepliesKeepsItsMeaning(t *testing.T) {
+	file, err := os.ReadFile("testdata/format4-lose-reply.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s := meets(t, string(file)); s.Scenario().Format() != 4 || s.Stats().AnsweredFromSession != 2 {
+		t.Errorf("format %d, %+v", s.Scenario().Format(), s.Stats())
 	}
 }

@@ -80,7 +80,10 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
 		r.click("cell/2/3")
-		stored := r.state("the entry arrives", func(s State) bool { return !s.Playing && s.Time < 1 })
+		line := r.saying("story/", "applied on")
+		r.at("the same instant", cut)
+		r.click(line)
+		stored := r.state("the entry is applied", func(s State) bool { return !s.Playing && s.Time < 1 })
 		r.click(r.saying("story/", "from now"))
 		later := r.state("a later line", func(s State) bool { return s.Events > stored.Events })
 		for _, step := range []struct {
@@ -149,5 +152,6 @@ func TestTimeTravelByTouch(t *testing.T) {
 	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
 	r.tap("cell/1/2")
 	r.node("story/close")
-	r.state("the instant of the entry", func(s State) bool { return s.Time < 1.2 })
+	r.tap(r.saying("story/", "applied on"))
+	r.state("the instant of the line", func(s State) bool { return s.Time < 1.2 })
 }

@@ -39,7 +39,10 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.until("the middle", func(s state) bool { return s.Time > 2 })
 
 	w.press("cell/2/3")
-	stored := w.until("the entry arrives", func(s state) bool { return s.Time < 1 })
+	line := w.saying("story/", "applied on")
+	w.until("the same instant", func(s state) bool { return s.Time > 2 })
+	w.press(line)
+	stored := w.until("the entry is applied", func(s state) bool { return s.Time < 1 })
 	w.press(w.saying("story/", "from now"))
 	w.until("a later line", func(s state) bool { return s.Events > stored.Events })
 

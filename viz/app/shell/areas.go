@@ -57,6 +57,7 @@ type needs struct {
 	guided     bool    // the card of the stops needs the whole height
 	reading    bool    // the user follows the stops, and needs no controls
 	tip        bool    // the card is a tip, which refers to the stage and the narration
+	clients    bool    // the user must reach each client
 	story      bool    // a story is open
 	futures    bool    // the run has several
 	timeline   float32 // its preferred height
@@ -76,6 +77,7 @@ func (s *Shell) arrange(o *scene.Options) areas {
 	}
 	_, task := s.task()
 	n.guided = card == captionCard && s.guided()
+	n.clients = task && a.narrow && s.taskNeedsClients()
 	n.tip = card == tipCard
 	n.reading = card == captionCard && !task && !s.strayed() && (s.inLesson() || a.narrow) && s.drawer == noDrawer
 	if a.narrow {
@@ -252,8 +254,14 @@ func (a *areas) arrangeNarrow(n *needs) {
 	if aside { // the parts that are otherwise below the stage have no room there
 		lower = cutRight(&r, lowerWidth(size))
 	} else if n.guided && drawer == noDrawer && !short && high.transport+card+least >= r.H*mostLower {
-		card = min(card, r.H*0.34) // it scrolls; a slide has servers and logs in the rest
-		lower, a.slide = cutBottom(&r, high.transport+card), true
+		// The card scrolls. A slide has larger servers beside its logs, but no room for clients.
+		if a.slide = !n.clients; a.slide {
+			card = min(card, r.H*0.34)
+			lower = cutBottom(&r, high.transport+card)
+		} else {
+			card = r.H * 0.27
+			lower = cutBottom(&r, high.transport+card+least)
+		}
 	} else {
 		part := lowerPart(short, card > 0, drawer != noDrawer)
 		if a.large && part == logsPart {

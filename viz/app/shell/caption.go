@@ -2,6 +2,7 @@ package shell
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -146,4 +147,11 @@ func (s *Shell) forDevice(text string) string {
 		return touchWords.Replace(text)
 	}
 	return text
+}
+
+var clientName = regexp.MustCompile(`\bC\d`)
+
+// taskNeedsClients reports whether a hint of the task names one of several clients.
+func (m *model) taskNeedsClients() bool {
+	return m.view.Active > 1 && slices.ContainsFunc(m.origin.file.Hints(), clientName.MatchString)
 }

@@ -27,9 +27,10 @@ type closeTip struct{}
 func (closeTip) apply(m *model) { m.tips, m.alarm = tips{}, false }
 
 // followAction opens or closes the tip after an action. The tip of a lost reply survives further
-// actions until the client has its result.
+// actions until the fate of the retry is known.
 func (m *model) followAction(a script.Action) {
-	pending := m.world.LosesReply() || m.world.LostReply().Waits
+	l := m.world.LostReply()
+	pending := m.world.LosesReply() || l.Waits && l.Recognized == 0 && l.Repeated == 0
 	if !pending || m.tips.timeout != nil {
 		m.tips = tips{}
 	}
