@@ -55,6 +55,18 @@ type Test struct {
 	Play func(*Run) error
 }
 
+// Settings returns the [Test.Config] for header lines of a scenario, such as "loss 5%". It panics
+// at an invalid line.
+func Settings(lines ...string) func(*script.Config) {
+	return func(c *script.Config) {
+		for _, line := range lines {
+			if _, err := script.ParseConfigLine(c, line); err != nil {
+				panic(err)
+			}
+		}
+	}
+}
+
 // DefaultSeeds is the default number of seeds for a test.
 const DefaultSeeds = 3
 

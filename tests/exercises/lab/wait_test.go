@@ -8,9 +8,10 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/tests/builtin"
 )
 
-func TestWhatComesTooLateIsASentence(t *testing.T) {
+func TestTimeoutErrorsAreSentences(t *testing.T) {
 	at := netsim.Time(2632 * time.Millisecond)
 	waited := &late{what: "s1 should follow", within: 2 * time.Second, at: at}
 	broken := &violation{Violation: check.Violation{Property: check.ElectionSafety, At: 233_695_906, Text: "S2 leads"}}
@@ -31,5 +32,17 @@ func TestWhatComesTooLateIsASentence(t *testing.T) {
 	}
 	if err := Hint(nil, "Why?"); err != nil {
 		t.Errorf("a hint made the error %v of none", err)
+	}
+}
+
+func TestFailedStepIsNoPanic(t *testing.T) {
+	for want, scenario := range map[string]func(*T){
+		"round 1: at 0s, wrong": func(r *T) { r.Prefix("round %d: ", 1).Fatalf("wrong"); t.Error("the test continued") },
+		"the test could not go on, because the machines report an impossible state: nonsense": func(*T) { panic(errors.New("nonsense")) },
+	} {
+		e := Exercise{Tests: []Test{{Play: Steps(scenario)}}}
+		if got := e.Run(builtin.Code(), Options{Whole: true}, nil, nil)[0].Reason; got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
 	}
 }

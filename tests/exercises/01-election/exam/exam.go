@@ -120,13 +120,7 @@ func ofBefore(s *raft.Status, all []cluster.ServerView) bool {
 func servers(n int) func(*script.Config) { return func(c *script.Config) { c.Servers = n } }
 
 // late configures a network that delays, loses, duplicates and reorders messages.
-func late(c *script.Config) {
-	c.Servers = 5
-	_ = c.Set("latency", "1ms..40ms")
-	_ = c.Set("loss", "5%")
-	_ = c.Set("duplicate", "20%")
-	_ = c.Set("reorder", "20%")
-}
+var late = lab.Settings("servers 5", "latency 1ms..40ms", "loss 5%", "duplicate 20%", "reorder 20%")
 
 func oneLeader(r *lab.T) {
 	leader := r.Elected(soon)

@@ -93,13 +93,7 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients = servers, clients }
 }
 
-func rough(c *script.Config) {
-	c.Servers, c.Clients, c.Keys = 5, 5, 3
-	_ = c.Set("latency", "1ms..27ms")
-	_ = c.Set("duplicate", "10%")
-	_ = c.Set("reorder", "10%")
-	_ = c.Set("loss", "10%")
-}
+var rough = lab.Settings("servers 5", "clients 5", "keys 3", "latency 1ms..27ms", "duplicate 10%", "reorder 10%", "loss 10%")
 
 func agreement(r *lab.T) {
 	r.Appends(soon, 0, 10)
@@ -251,10 +245,7 @@ func lost(r *lab.Run) error {
 }
 
 // patient configures long election timeouts, so that a slow network does not depose the leader.
-func patient(c *script.Config) {
-	c.Servers, c.Clients = 3, 1
-	c.Timing.ElectionMin, c.Timing.ElectionMax = lab.Millis(400), lab.Millis(800)
-}
+var patient = lab.Settings("servers 3", "clients 1", "election 400ms..800ms")
 
 // farBehind lets the leader send more than one heartbeat before the first one is refused.
 func farBehind(r *lab.T) {

@@ -69,23 +69,12 @@ func size(servers, clients int) func(*script.Config) {
 }
 
 // slow configures slow disks.
-func slow(c *script.Config) {
-	c.Servers, c.Clients, c.Disk = 3, 3, 12*time.Millisecond
-}
+var slow = lab.Settings("servers 3", "clients 3", "disk 12ms")
 
 // quick configures short election timeouts, so that there are many elections.
-func quick(c *script.Config) {
-	c.Servers, c.Clients, c.Disk = 5, 0, 2*time.Millisecond
-	c.Timing.Heartbeat, c.Timing.ElectionMin, c.Timing.ElectionMax = lab.Millis(20), lab.Millis(60), lab.Millis(80)
-}
+var quick = lab.Settings("servers 5", "clients 0", "disk 2ms", "heartbeat 20ms", "election 60ms..80ms")
 
-func churning(c *script.Config) {
-	c.Servers, c.Clients, c.Keys = 5, 4, 2
-	_ = c.Set("latency", "1ms..20ms")
-	_ = c.Set("loss", "5%")
-	_ = c.Set("duplicate", "5%")
-	_ = c.Set("reorder", "5%")
-}
+var churning = lab.Settings("servers 5", "clients 4", "keys 2", "latency 1ms..20ms", "loss 5%", "duplicate 5%", "reorder 5%")
 
 // alike waits until all servers have the same state. If they do not, a possible cause is a leader
 // that waits for an entry of its own term but never appends one.

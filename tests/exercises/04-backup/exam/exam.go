@@ -49,18 +49,9 @@ const waiters = 50
 
 // many configures a cluster of three with enough clients to write fifty uncommitted entries. A
 // round trip takes 10 ms.
-func many(c *script.Config) {
-	c.Servers, c.Clients = 3, waiters+1
-	_ = c.Set("latency", "5ms")
-}
+var many = lab.Settings("servers 3", fmt.Sprint("clients ", waiters+1), "latency 5ms")
 
-func twice(c *script.Config) {
-	c.Servers, c.Clients, c.Keys = 5, 5, 2
-	_ = c.Set("latency", "1ms..30ms")
-	_ = c.Set("duplicate", "30%")
-	_ = c.Set("reorder", "30%")
-	_ = c.Set("loss", "5%")
-}
+var twice = lab.Settings("servers 5", "clients 5", "keys 2", "latency 1ms..30ms", "duplicate 30%", "reorder 30%", "loss 5%")
 
 // caughtUp is the time limit for the repair of a follower's log after its return: the wait for a
 // heartbeat, a few round trips, and the disk. One entry per round trip would take five times as

@@ -60,13 +60,7 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients, c.Snapshot, c.Keys = servers, clients, limit, 2 }
 }
 
-func late(c *script.Config) {
-	size(5, 4)(c)
-	_ = c.Set("latency", "1ms..20ms")
-	_ = c.Set("duplicate", "10%")
-	_ = c.Set("reorder", "10%")
-	_ = c.Set("loss", "3%")
-}
+var late = lab.Settings("servers 5", "clients 4", fmt.Sprint("snapshot ", limit), "keys 2", "latency 1ms..20ms", "duplicate 10%", "reorder 10%", "loss 3%")
 
 // puts makes client 1 write n times to the same key, so that the state stays small while the log
 // grows.

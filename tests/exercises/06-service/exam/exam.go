@@ -64,10 +64,7 @@ func size(servers, clients int) func(*script.Config) {
 
 func busy(c *script.Config) { size(5, 6)(c) }
 
-func compacting(c *script.Config) {
-	size(3, 2)(c)
-	c.Snapshot = 200
-}
+var compacting = lab.Settings("servers 3", "clients 2", "keys 4", "snapshot 200")
 
 // work lets all clients perform all kinds of operations for a while.
 func work(r *lab.T, length time.Duration) {

@@ -61,24 +61,11 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients, c.Keys = servers, clients, 2 }
 }
 
-func doubled(c *script.Config) {
-	size(3, 4)(c)
-	_ = c.Set("duplicate", "50%")
-	_ = c.Set("reorder", "20%")
-}
+var doubled = lab.Settings("servers 3", "clients 4", "keys 2", "duplicate 50%", "reorder 20%")
 
-func compacting(c *script.Config) {
-	size(3, 2)(c)
-	c.Snapshot = 400
-}
+var compacting = lab.Settings("servers 3", "clients 2", "keys 2", "snapshot 400")
 
-func churning(c *script.Config) {
-	size(5, 5)(c)
-	c.Snapshot = 800
-	_ = c.Set("latency", "1ms..20ms")
-	_ = c.Set("loss", "8%")
-	_ = c.Set("duplicate", "8%")
-}
+var churning = lab.Settings("servers 5", "clients 5", "keys 2", "snapshot 800", "latency 1ms..20ms", "loss 8%", "duplicate 8%")
 
 // work lets all clients append for a while.
 func work(r *lab.T, length time.Duration) {

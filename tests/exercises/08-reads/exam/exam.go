@@ -57,13 +57,7 @@ func size(servers, clients int) func(*script.Config) {
 	}
 }
 
-func churning(c *script.Config) {
-	size(5, 5)(c)
-	_ = c.Set("latency", "1ms..20ms")
-	_ = c.Set("loss", "5%")
-	_ = c.Set("duplicate", "5%")
-	_ = c.Set("reorder", "10%")
-}
+var churning = lab.Settings("servers 5", "clients 5", "keys 2", "reads index", "latency 1ms..20ms", "loss 5%", "duplicate 5%", "reorder 10%")
 
 // got returns the value that a client read last.
 func got(r *lab.T, c kv.ClientID) string { return string(r.See().Clients[c-1].Last.Value) }

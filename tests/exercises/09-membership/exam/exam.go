@@ -63,17 +63,9 @@ func size(servers, clients int) func(*script.Config) {
 	return func(c *script.Config) { c.Servers, c.Clients, c.Keys = servers, clients, 2 }
 }
 
-func compacting(c *script.Config) {
-	size(3, 1)(c)
-	c.Snapshot = 300
-}
+var compacting = lab.Settings("servers 3", "clients 1", "keys 2", "snapshot 300")
 
-func churning(c *script.Config) {
-	size(3, 3)(c)
-	_ = c.Set("latency", "1ms..15ms")
-	_ = c.Set("loss", "3%")
-	_ = c.Set("duplicate", "5%")
-}
+var churning = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..15ms", "loss 3%", "duplicate 5%")
 
 // config waits until the leader has committed the given configuration.
 func config(r *lab.T, voters, learners []raft.ID) {

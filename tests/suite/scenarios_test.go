@@ -1,0 +1,30 @@
+package suite
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+func TestEachFunctionRunsItsTestWithTheCodeAndSeed(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	functions := []func(T, cluster.Code, uint64){
+		InitialElection, ReElection, ManyElections, BasicAgree, RPCBytes, FollowerFailure, LeaderFailure,
+		FailAgree, FailNoAgree, ConcurrentStarts, Rejoin, Backup, Count, Persist1, Persist2, Persist3, Figure8,
+		UnreliableAgree, Figure8Unreliable, ReliableChurn, UnreliableChurn, SnapshotBasic, SnapshotInstall,
+		SnapshotInstallUnreliable, SnapshotInstallCrash, SnapshotInstallUnCrash, SnapshotAllCrash, SnapshotInit,
+	}
+	broken := ours
+	broken.Raft.New = func() raft.Machine { panic("my bug") }
+	for i, test := range slices.Concat(RaftTests(), RaftSnapshotTests()) {
+		var log errorLog
+		functions[i](&log, broken, 7)
+		if got := log.String(); !strings.Contains(got, "^"+test.Name+"$' -seed 7 ") || !strings.Contains(got, "my bug") {
+			t.Errorf("the function of %s reports: %s", test.Name, got)
+		}
+	}
+	Rejoin(t, ours, 7)
+}
