@@ -40,6 +40,7 @@ type opened struct {
 	seq   uint64 // of its last request; 0 before the first
 	since netsim.Time
 	route
+	byAction bool // not of the workload
 }
 
 func (o *opened) appendState(b []byte) []byte {
@@ -195,7 +196,7 @@ func (w *World) idle(c *client) {
 		}
 		c.open = another(c.open)
 		o := &c.open[len(c.open)-1]
-		o.op, o.seq, o.since = kv.Op{}, 0, w.sim.Now()
+		o.op, o.seq, o.since, o.byAction = kv.Op{}, 0, w.sim.Now(), queued
 		if queued {
 			o.op, o.route = c.queue[0].op, c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)

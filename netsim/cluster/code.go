@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/kv"
@@ -87,6 +88,14 @@ func (c *Code) Known() *script.Known {
 	return &k
 }
 
+// withDefaults fills in the settings whose zero values are invalid, except for Servers.
+func withDefaults(cfg script.Config) script.Config {
+	d := script.DefaultConfig()
+	cfg.Latency, cfg.Timing = cmp.Or(cfg.Latency, d.Latency), cmp.Or(cfg.Timing, d.Timing)
+	cfg.Workload, cfg.Keys = cmp.Or(cfg.Workload, script.NoWorkload), cmp.Or(cfg.Keys, d.Keys)
+	return cfg
+}
+
 // Options selects the output and the checks of a run. They do not change its events.
 type Options struct {
 	// Narrate enables the narration (see World.Notes).
@@ -96,7 +105,7 @@ type Options struct {
 	// VerifyMessages hashes each message again on arrival, to detect a machine that modifies a
 	// sent message.
 	VerifyMessages bool
-	// Completions keeps finished operations until TakeCompleted.
+	// Completions keeps all finished operations until TakeCompleted, also those of the workload.
 	Completions bool
 	// NoHistory leaves linearizability unjudged and keeps no history of clients.
 	NoHistory bool

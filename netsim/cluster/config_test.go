@@ -4,9 +4,22 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
+
+func TestZeroSettingsGiveAnIdleClusterThatKeepsResults(t *testing.T) {
+	s := openCode(t, ours(), script.Config{Servers: 3, Clients: 1}, cluster.Options{})
+	for range 110 {
+		do(t, s, "put c1 x a")
+	}
+	do(t, s, "get c1 x")
+	pass(s, 10_000)
+	if done := s.TakeCompleted(); len(done) != 100 || string(done[99].Result.Value) != "a" || s.Stats().Gets != 1 {
+		t.Errorf("after %d Gets, the results are %v", s.Stats().Gets, done)
+	}
+}
 
 // thrifty wraps our node and reuses the slices of its status, as the contract allows. Each call
 // overwrites the previous status.

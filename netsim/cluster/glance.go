@@ -35,7 +35,11 @@ func (w *World) Cuts() []netsim.Cut { return w.sim.Cuts() }
 func (w *World) InFlight(buf []netsim.Flight) []netsim.Flight { return w.sim.InFlight(buf) }
 
 // KeepCompletions sets Options.Completions for the next events.
-func (w *World) KeepCompletions() { w.opt.Completions = true }
+func (w *World) KeepCompletions() {
+	if !w.opt.Completions {
+		w.opt.Completions, w.obs.completed = true, nil
+	}
+}
 
 // Outstanding appends the operations without a result to buf. Of their results, only Seq is set.
 func (w *World) Outstanding(buf []Completion) []Completion {

@@ -361,7 +361,10 @@ func (o *observer) returned(c *client, call *opened, r *kv.Result) {
 	default:
 		o.stats.Appends++
 	}
-	if o.w.opt.Completions {
+	if all := o.w.opt.Completions; all || call.byAction {
+		if !all && len(o.completed) == script.MaxClients {
+			o.completed = slices.Delete(o.completed, 0, 1)
+		}
 		o.completed = append(o.completed, Completion{Client: c.id, Op: call.op, Result: *r, Invoked: call.since, At: o.w.sim.Now()})
 	}
 	if o.narrator != nil {

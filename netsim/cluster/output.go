@@ -59,8 +59,9 @@ type Completion struct {
 	At      netsim.Time
 }
 
-// TakeCompleted returns the operations that completed since the last call. It needs
-// Options.Completions. The slice is valid until the next event.
+// TakeCompleted returns the operations that completed since the last call. Without
+// Options.Completions, these are only the last 100 that actions started. The slice is valid
+// until the next event.
 func (w *World) TakeCompleted() []Completion {
 	done := w.obs.completed
 	w.obs.completed = w.obs.completed[:0]

@@ -34,14 +34,16 @@ type Skipped struct {
 // Open checks a scenario and returns a session that will perform its steps. With Config.Faults, it
 // adds random faults to them (see Schedule).
 func Open(code Code, sc *script.Scenario, opt Options) (*Session, error) {
-	if err := sc.Check(code.Known()); err != nil {
+	complete := *sc
+	complete.Config = withDefaults(sc.Config)
+	if err := complete.Check(code.Known()); err != nil {
 		return nil, err
 	}
 	w, err := New(code, sc.Config, opt)
 	if err != nil {
 		return nil, err
 	}
-	steps, random := Plan(sc.Steps, Schedule(sc.Config))
+	steps, random := Plan(sc.Steps, Schedule(w.cfg))
 	return &Session{World: w, ahead: steps, random: random}, nil
 }
 

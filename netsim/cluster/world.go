@@ -113,8 +113,10 @@ type scratch struct {
 }
 
 // New makes a world and starts its servers and clients. It returns an error if
-// the configuration is out of its limits or the code is not complete.
+// the configuration is out of its limits or the code is not complete. A zero Latency, Timing or
+// Keys selects the default, and a zero Workload selects no load.
 func New(code Code, cfg script.Config, opt Options) (*World, error) {
+	cfg = withDefaults(cfg)
 	if code.Raft.New == nil || code.Server.New == nil || code.Client.New == nil {
 		return nil, fmt.Errorf("the code of a run needs a Raft, a server and a client")
 	}

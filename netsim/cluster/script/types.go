@@ -62,7 +62,9 @@ const (
 	DefaultSessions = 16
 )
 
-// DefaultConfig returns the default settings of `raftarium run`.
+// DefaultConfig returns the default settings of `raftarium run`, in which five clients work
+// without pause. For a cluster without load, pass Config{Servers: 3, Clients: 1} to cluster.Open,
+// or use package tests/sim.
 func DefaultConfig() Config {
 	return Config{
 		Servers: 5, Clients: 5, Seed: 1,
