@@ -2,6 +2,7 @@ package suite
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -39,6 +40,10 @@ func (t *Test) Judge(to T, code cluster.Code, seed uint64, flags ...string) {
 	switch {
 	case errors.As(err, &f):
 		replay := strings.Join(append([]string{f.Replay()}, flags...), " ")
+		if named, ok := to.(interface{ Name() string }); ok && flag.Lookup("seeds") == nil {
+			// The package of another Raft has its own names of tests, and no flags for seeds.
+			replay = strings.Join(append([]string{"go test", here(), "-run", "'^" + named.Name() + "$'", "-v"}, flags...), " ")
+		}
 		to.Errorf("%v\n  replay: %s\n  look:   %s", f, replay, f.look(code, by != ""))
 	case err != nil:
 		to.Errorf("%s: %v", t.Name, err)

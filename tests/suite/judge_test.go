@@ -15,6 +15,20 @@ type errorLog struct{ strings.Builder }
 func (*errorLog) Helper()                             {}
 func (l *errorLog) Errorf(format string, args ...any) { fmt.Fprintf(l, format, args...) }
 
+type namedLog struct{ errorLog }
+
+func (*namedLog) Name() string { return "TestMine/one" }
+
+func TestReplayInAPackageWithoutSeedFlags(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	test, _ := Named("TestBasicAgree")
+	test.Without = []string{"majority-to-commit"}
+	var log namedLog
+	if test.Judge(&log, ours, 1); !strings.Contains(log.String(), "-run '^TestMine/one$' -v\n") {
+		t.Error(&log)
+	}
+}
+
 func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	test, _ := Named("TestBasicAgree")

@@ -1,0 +1,154 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Client is a client of a [Cluster]. It has one operation in flight, or as many as the setting
+// "window" allows. Further operations wait in the order of their start.
+type Client struct {
+	cluster          *Cluster
+	id               kv.ClientID
+	inFlight, queued []*Call
+}
+
+var _ kv.Service = (*Client)(nil)
+
+// Client adds a client that reaches all servers. A cluster has at most 100.
+func (c *Cluster) Client() (*Client, error) {
+	n := max(c.lastClient, c.View().Active) + 1
+	if err := c.Do("clients %d", n); err != nil {
+		return nil, err
+	}
+	ck := &Client{cluster: c, id: kv.ClientID(n)}
+	c.clients[ck.id], c.lastClient = ck, n
+	return ck, nil
+}
+
+// String returns the name of the client in actions, such as "c1".
+func (ck *Client) String() string { return ck.id.String() }
+
+// Put sets the value of key. [Call.Wait] describes its errors.
+func (ck *Client) Put(ctx context.Context, key, value string) error {
+	_, err := ck.do(ctx, kv.Put, key, value)
+	return err
+}
+
+// Append adds value to the end of the value of key. [Call.Wait] describes its errors.
+func (ck *Client) Append(ctx context.Context, key, value string) error {
+	_, err := ck.do(ctx, kv.Append, key, value)
+	return err
+}
+
+// Get returns the value of key, or "" if there is none.
+func (ck *Client) Get(ctx context.Context, key string) (string, error) {
+	return ck.do(ctx, kv.Get, key, "")
+}
+
+// StartPut starts a Put and returns at once. The operation proceeds whenever time passes,
+// concurrently with those of other clients.
+func (ck *Client) StartPut(key, value string) *Call { return ck.start(kv.Put, key, value) }
+
+// StartAppend starts an Append and returns at once.
+func (ck *Client) StartAppend(key, value string) *Call { return ck.start(kv.Append, key, value) }
+
+// StartGet starts a Get and returns at once.
+func (ck *Client) StartGet(key string) *Call { return ck.start(kv.Get, key, "") }
+
+func (ck *Client) do(ctx context.Context, kind kv.Kind, key, value string) (string, error) {
+	if err := ctx.Err(); err != nil {
+		return "", err
+	}
+	return ck.start(kind, key, value).Wait(ctx)
+}
+
+func (ck *Client) start(kind kv.Kind, key, value string) *Call {
+	call := &Call{client: ck, op: kv.Op{Kind: kind, Key: key, Value: value}}
+	ck.queued = append(ck.queued, call)
+	ck.send()
+	return call
+}
+
+// send passes queued operations to the world while the window has room. The world has a queue too,
+// but cannot withdraw an operation from it.
+func (ck *Client) send() {
+	c := ck.cluster
+	for len(ck.queued) > 0 && len(ck.inFlight) < c.config.Window {
+		call := ck.queued[0]
+		ck.queued = ck.queued[1:]
+		if call.err = c.violation(); call.err == nil {
+			_, call.err = c.run.Act(script.Do{Client: ck.id, Op: call.op})
+		}
+		if call.done = call.err != nil; !call.done {
+			call.sent, call.sentAt = true, c.run.Now()
+			ck.inFlight = append(ck.inFlight, call)
+		}
+	}
+}
+
+// completed ends the call of an operation. Operations of a load or an action have none.
+func (c *Cluster) completed(done *cluster.Completion) {
+	ck := c.clients[done.Client]
+	if ck == nil {
+		return
+	}
+	// Of equal operations, the latest one that was sent by the time of the invocation is meant.
+	for i, call := range slices.Backward(ck.inFlight) {
+		if call.op == done.Op && call.sentAt <= done.Invoked {
+			call.done, call.value = true, string(done.Result.Value)
+			if done.Result.Expired {
+				call.err = errors.New("the session expired before the reply")
+			}
+			ck.inFlight = slices.Delete(ck.inFlight, i, i+1)
+			ck.send()
+			return
+		}
+	}
+}
+
+// Call is an operation that a client has started.
+type Call struct {
+	client     *Client
+	op         kv.Op
+	sent, done bool
+	sentAt     netsim.Time
+	value      string
+	err        error
+}
+
+// Done reports whether the operation has its result or its final error. No time passes.
+func (call *Call) Done() bool { return call.done }
+
+// Wait lets time pass until the operation is done, and returns the value of a Get. It fails after
+// the [Timeout], at the end of ctx, at a violation, or if the client's session expires.
+//
+// The error of a Put or an Append wraps [kv.ErrMaybe] if the operation was sent. After a timeout
+// or the end of ctx, the client continues to retry, and Wait can be called again. An operation
+// that is still queued is withdrawn, and never takes effect.
+func (call *Call) Wait(ctx context.Context) (string, error) {
+	ck := call.client
+	var err error
+	if !call.done {
+		err = ck.cluster.await(ctx, "the reply", ck.id, call.Done)
+	}
+	if i := slices.Index(ck.queued, call); i >= 0 {
+		ck.queued = slices.Delete(ck.queued, i, i+1)
+		call.done, call.err = true, fmt.Errorf("queued behind %.60q: %w", ck.inFlight[0].op, err)
+	}
+	switch err = cmp.Or(call.err, err); {
+	case err == nil:
+		return call.value, nil
+	case call.sent && call.op.Kind != kv.Get:
+		return "", fmt.Errorf("%v: %.60q: %w; %w", ck, call.op, err, kv.ErrMaybe)
+	}
+	return "", fmt.Errorf("%v: %.60q: %w; the operation had no effect", ck, call.op, err)
+}

@@ -1,0 +1,204 @@
+// Package sim runs the replicated key-value service in a simulated network, for Go tests and
+// programs:
+//
+//	c := sim.Test(t, sim.Servers(5))
+//	ck := c.Client()
+//	ck.Put("x", "a")
+//	c.Partition(c.Leader())
+//	ck.Append("x", "b")
+//	got := ck.Get("x") // "ab"
+//
+// [Test] ends a test at the first error. [New] returns a cluster whose methods take contexts and
+// return errors.
+//
+// Time is virtual, and passes only while a method waits. The same options and calls give the same
+// run. So a cluster and its clients belong to one goroutine; for concurrent operations, see
+// [Client.StartPut].
+package sim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/internal/driver"
+)
+
+// ErrTimeout marks the error of a wait that reached its limit of virtual time. See [Timeout].
+var ErrTimeout = errors.New("timed out")
+
+// Cluster is a simulated cluster. The checkers watch each of its events. After a violation, time
+// stops, and all actions and waits return the violation.
+type Cluster struct {
+	settings
+	run        driver.Run
+	view       cluster.View
+	clients    map[kv.ClientID]*Client
+	lastClient int
+}
+
+// New starts a cluster of raftarium's own machines, without clients and without load.
+func New(options ...Option) (*Cluster, error) {
+	c := &Cluster{clients: map[kv.ClientID]*Client{}}
+	c.settings = settings{config: driver.Config(3, 1), code: builtin.Code(), timeout: 30 * time.Second}
+	for _, apply := range options {
+		if err := apply(&c.settings); err != nil {
+			return nil, err
+		}
+	}
+	if len(c.config.Faults) > 0 && c.config.For == 0 {
+		return nil, errors.New(`random faults need a duration: add an option like sim.Set("for", "10s")`)
+	}
+	// The setting "loss" ends before the end of a saved run, which would change it. The action lasts.
+	loss := script.Loss{Ratio: c.config.Loss}
+	c.config.Loss = 0
+	s, err := cluster.Open(c.code, &script.Scenario{Config: c.config}, cluster.Options{Trace: -1, Completions: true, VerifyMessages: true})
+	if err == nil && loss.Ratio > 0 {
+		_, err = s.Act(loss)
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.run = driver.Run{Session: s, Check: c.violation, Completed: c.completed}
+	return c, nil
+}
+
+// Do performs a line of the action language, formatted as by fmt.Sprintf: Do("crash %v", leader).
+// No time passes.
+func (c *Cluster) Do(format string, args ...any) error {
+	if err := c.violation(); err != nil {
+		return err
+	}
+	line := fmt.Sprintf(format, args...)
+	if _, err := c.run.Do(line); err != nil {
+		return fmt.Errorf("action %q: %w", line, err)
+	}
+	return c.violation()
+}
+
+// Wait lets d of virtual time pass.
+func (c *Cluster) Wait(ctx context.Context, d time.Duration) error {
+	_, err := c.advance(ctx, d, driver.Never)
+	return err
+}
+
+// Until lets time pass until done returns true. It calls done after each event; done must not wait.
+func (c *Cluster) Until(ctx context.Context, done func() bool) error {
+	return c.await(ctx, "the condition", 0, done)
+}
+
+// Leader waits until a running server is leader, and returns the leader with the highest term. A
+// leader that is cut off counts until it steps down or has a successor.
+func (c *Cluster) Leader(ctx context.Context) (raft.ID, error) {
+	if err := c.await(ctx, "a leader", 0, func() bool { return c.View().Leader() != nil }); err != nil {
+		return raft.None, err
+	}
+	return c.View().Leader().ID, nil
+}
+
+// Now returns the virtual time since the start.
+func (c *Cluster) Now() time.Duration { return c.run.Now().Duration() }
+
+// View returns the state of servers, clients and network. It is valid until the next call of a
+// method of the cluster or its clients.
+func (c *Cluster) View() *cluster.View {
+	c.run.View(&c.view)
+	return &c.view
+}
+
+// Scenario returns the run so far. Its method WriteTo writes a file that the stage opens.
+func (c *Cluster) Scenario() *script.Scenario { return c.run.Recorded() }
+
+// Check runs all checkers, including those that need the whole history, and returns the first
+// violation. The run can continue afterwards.
+func (c *Cluster) Check() error {
+	v := c.run.Final()
+	if err := c.firstFailure(v.Violations); err != nil || v.Linearizable == check.Yes {
+		return err
+	}
+	return errors.New("the checkers could not show that the history is linearizable")
+}
+
+func (c *Cluster) violation() error { return c.firstFailure(c.run.Judge().Violations()) }
+
+// firstFailure returns the first violation or else the first failed `expect`, or nil.
+func (c *Cluster) firstFailure(violations []check.Violation) error {
+	if len(violations) > 0 {
+		v := &violations[0]
+		return fmt.Errorf("%s is violated at %v: %s", v.Property, v.At, v.Text)
+	}
+	for _, e := range c.run.Expectations() {
+		if !e.OK {
+			return fmt.Errorf("`expect %v` failed at %v: %s", e.Fact, e.At, e.Actual)
+		}
+	}
+	return nil
+}
+
+// advance lets at most d pass, and reports whether done became true.
+func (c *Cluster) advance(ctx context.Context, d time.Duration, done func() bool) (ok bool, err error) {
+	if err := c.violation(); err != nil {
+		return false, err
+	}
+	if d < 0 || d > script.MaxDuration {
+		return false, fmt.Errorf("cannot wait for %v: the duration must be from 0 to %v", d, script.MaxDuration)
+	}
+	err = c.run.Until(c.run.Now().Add(d), func() bool { ok = done(); return ok || ctx.Err() != nil })
+	if err == nil && !ok {
+		err = ctx.Err()
+	}
+	return ok, err
+}
+
+// await waits for done up to the timeout. client is the waiting client, or 0.
+func (c *Cluster) await(ctx context.Context, what string, client kv.ClientID, done func() bool) error {
+	if ok, err := c.advance(ctx, c.timeout, done); ok || err != nil {
+		return err
+	}
+	return fmt.Errorf("the wait for %s %w after %v of virtual time (%s)", what, ErrTimeout, c.timeout, c.diagnose(client))
+}
+
+// diagnose lists the facts that can keep the cluster, or a client, from making progress.
+func (c *Cluster) diagnose(client kv.ClientID) string {
+	v := c.View()
+	facts := []string{"there is no leader"}
+	if l := v.Leader(); l != nil {
+		facts[0] = fmt.Sprintf("%v leads term %d", l.ID, l.Raft.Term)
+	}
+	list := func(label string, has func(*cluster.ServerView) bool) {
+		var ids []raft.ID
+		for i := range v.Servers {
+			if has(&v.Servers[i]) {
+				ids = append(ids, v.Servers[i].ID)
+			}
+		}
+		if len(ids) > 0 {
+			facts = append(facts, label+" "+names(ids))
+		}
+	}
+	list("crashed:", func(s *cluster.ServerView) bool { return !s.Up })
+	list("paused:", func(s *cluster.ServerView) bool { return s.Paused })
+	list("without a majority:", func(s *cluster.ServerView) bool { return s.Up && !s.Paused && !s.Quorum })
+	list(client.String()+" is cut off from", func(s *cluster.ServerView) bool {
+		a, b := script.Endpoint{Client: client}, script.Endpoint{Server: s.ID}
+		return slices.ContainsFunc(v.Network.Cuts, func(cut cluster.CutView) bool {
+			return cut.From == a && cut.To == b || cut.From == b && cut.To == a
+		})
+	})
+	if v.Network.Loss > 0 {
+		facts = append(facts, fmt.Sprintf("%v of messages are lost", v.Network.Loss))
+	}
+	return strings.Join(facts, "; ")
+}
+
+// names formats servers or clients for an action: "s1 s2".
+func names[T fmt.Stringer](list []T) string { return strings.Trim(fmt.Sprint(list), "[]") }

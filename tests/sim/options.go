@@ -1,0 +1,60 @@
+package sim
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Option changes a setting of a new cluster. A later option overrides an earlier one.
+type Option func(*settings) error
+
+type settings struct {
+	config  script.Config
+	code    cluster.Code
+	custom  bool // the code has a machine that the command raftarium lacks
+	timeout time.Duration
+}
+
+// Servers sets the number of servers, from 1 to 25. The default is 3.
+func Servers(n int) Option { return Set("servers", fmt.Sprint(n)) }
+
+// Seed sets the seed of all random numbers. The default is 1.
+func Seed(seed uint64) Option { return Set("seed", fmt.Sprint(seed)) }
+
+// Set changes any setting of a scenario: Set("loss", "10%"), Set("without", "pre-vote").
+func Set(name, value string) Option {
+	return func(s *settings) error { return s.config.Set(name, value) }
+}
+
+// Timeout limits the virtual time of each wait for a reply, a leader or a condition. The default
+// is 30 s.
+func Timeout(d time.Duration) Option {
+	return func(s *settings) error {
+		if d <= 0 || d > script.MaxDuration {
+			return fmt.Errorf("timeout %v: it must be above 0 and at most %v, like 10*time.Second", d, script.MaxDuration)
+		}
+		s.timeout = d
+		return nil
+	}
+}
+
+// Raft replaces raftarium's Raft.
+func Raft(node raft.Implementation) Option {
+	return func(s *settings) error {
+		s.code.Raft, s.custom = node, true
+		return nil
+	}
+}
+
+// Service replaces raftarium's key-value server and client.
+func Service(server kv.ServerImplementation, client kv.ClientImplementation) Option {
+	return func(s *settings) error {
+		s.code.Server, s.code.Client, s.custom = server, client, true
+		return nil
+	}
+}

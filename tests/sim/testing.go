@@ -1,0 +1,173 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftarium/raft"
+	"raftarium/tests/internal/driver"
+)
+
+// TB contains the methods of testing.TB that [Test] needs.
+type TB interface {
+	Helper()
+	Name() string
+	Cleanup(func())
+	Failed() bool
+	Logf(format string, args ...any)
+	Errorf(format string, args ...any)
+	Fatalf(format string, args ...any)
+}
+
+// TestCluster is a cluster whose methods end the test at the first error. To examine an error, call
+// the method of the embedded Cluster. [TestClient] and [TestCall] work in the same way.
+type TestCluster struct {
+	*Cluster
+	t     TB
+	fatal string // the error that ended the test
+}
+
+// Test starts a cluster as [New] does, and logs its seed. The environment variable RAFTARIUM_SEED
+// replaces the default seed. At the end of the test, all checkers run. If the test has failed for
+// any reason, Test saves the run and logs the command that opens it on the stage.
+func Test(t TB, options ...Option) *TestCluster {
+	t.Helper()
+	if text := os.Getenv("RAFTARIUM_SEED"); text != "" {
+		seed, err := strconv.ParseUint(text, 10, 64)
+		if err != nil {
+			t.Fatalf("RAFTARIUM_SEED is %q: a seed is a whole number, like 42", text)
+		}
+		options = append([]Option{Seed(seed)}, options...)
+	}
+	cluster, err := New(options...)
+	c := &TestCluster{Cluster: cluster, t: t}
+	c.must(err)
+	t.Logf("seed %d", c.config.Seed)
+	t.Cleanup(c.finish)
+	return c
+}
+
+func (c *TestCluster) must(err error) {
+	if err != nil {
+		c.t.Helper()
+		c.fatal = err.Error()
+		c.t.Fatalf("%v", err)
+	}
+}
+
+// unsafeInFileName matches the parts of a test's name that a file name or a shell may not accept.
+var unsafeInFileName = regexp.MustCompile(`\W+`)
+
+// finish runs the checkers and reports a failed test.
+func (c *TestCluster) finish() {
+	c.t.Helper()
+	if err := c.Check(); err != nil && !strings.Contains(c.fatal, err.Error()) {
+		c.t.Errorf("%v", err)
+	}
+	if !c.t.Failed() {
+		return
+	}
+	program, note := "raftarium", ""
+	if c.custom {
+		program, note = "PROGRAM", "\n  PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
+	}
+	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
+	c.t.Logf("open this run on the stage:\n  %s%s", driver.Report(program, name, c.code, c.Scenario(), c.run.Final().Violations), note)
+}
+
+// Do performs an action line. See [Cluster.Do].
+func (c *TestCluster) Do(format string, args ...any) {
+	c.t.Helper()
+	c.must(c.Cluster.Do(format, args...))
+}
+
+// Partition separates a group of servers (raft.ID) and clients from the other servers. It replaces
+// an earlier partition of the servers. Clients outside the group keep their links.
+func (c *TestCluster) Partition(group ...fmt.Stringer) {
+	c.t.Helper()
+	c.Do("partition %s", names(group))
+}
+
+// Heal restores all links.
+func (c *TestCluster) Heal() { c.t.Helper(); c.Do("heal") }
+
+// Crash stops servers. They lose all data that is not on disk.
+func (c *TestCluster) Crash(servers ...raft.ID) { c.t.Helper(); c.Do("crash %s", names(servers)) }
+
+// Restart starts crashed servers from their disks.
+func (c *TestCluster) Restart(servers ...raft.ID) { c.t.Helper(); c.Do("restart %s", names(servers)) }
+
+// Wait lets d of virtual time pass.
+func (c *TestCluster) Wait(d time.Duration) {
+	c.t.Helper()
+	c.must(c.Cluster.Wait(context.Background(), d))
+}
+
+// Until lets time pass until done returns true. See [Cluster.Until].
+func (c *TestCluster) Until(done func() bool) {
+	c.t.Helper()
+	c.must(c.Cluster.Until(context.Background(), done))
+}
+
+// Leader waits for a leader and returns it. See [Cluster.Leader].
+func (c *TestCluster) Leader() raft.ID {
+	c.t.Helper()
+	id, err := c.Cluster.Leader(context.Background())
+	c.must(err)
+	return id
+}
+
+// Client adds a client. See [Cluster.Client].
+func (c *TestCluster) Client() *TestClient {
+	c.t.Helper()
+	ck, err := c.Cluster.Client()
+	c.must(err)
+	return &TestClient{ck, c}
+}
+
+// TestClient is a client whose methods end the test at the first error.
+type TestClient struct {
+	*Client
+	c *TestCluster
+}
+
+// Put sets the value of key.
+func (ck *TestClient) Put(key, value string) { ck.c.t.Helper(); ck.StartPut(key, value).Wait() }
+
+// Append adds value to the end of the value of key.
+func (ck *TestClient) Append(key, value string) { ck.c.t.Helper(); ck.StartAppend(key, value).Wait() }
+
+// Get returns the value of key, or "" if there is none.
+func (ck *TestClient) Get(key string) string { ck.c.t.Helper(); return ck.StartGet(key).Wait() }
+
+// StartPut starts a Put and returns at once. See [Client.StartPut].
+func (ck *TestClient) StartPut(key, value string) *TestCall {
+	return &TestCall{ck.Client.StartPut(key, value), ck.c}
+}
+
+// StartAppend starts an Append and returns at once.
+func (ck *TestClient) StartAppend(key, value string) *TestCall {
+	return &TestCall{ck.Client.StartAppend(key, value), ck.c}
+}
+
+// StartGet starts a Get and returns at once.
+func (ck *TestClient) StartGet(key string) *TestCall { return &TestCall{ck.Client.StartGet(key), ck.c} }
+
+// TestCall is an operation whose error ends the test.
+type TestCall struct {
+	*Call
+	c *TestCluster
+}
+
+// Wait lets time pass until the operation is done, and returns the value of a Get.
+func (call *TestCall) Wait() string {
+	call.c.t.Helper()
+	value, err := call.Call.Wait(context.Background())
+	call.c.must(err)
+	return value
+}
