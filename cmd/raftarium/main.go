@@ -12,10 +12,12 @@ import (
 	"raftarium/cmd/raftarium/internal/grade"
 	"raftarium/cmd/raftarium/internal/handout"
 	"raftarium/cmd/raftarium/internal/mitlab"
+	"raftarium/cmd/raftarium/internal/serve"
 	"raftarium/web"
 )
 
 func main() {
 	web.Carry(raftarium.Source)
-	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command())
+	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command(),
+		serve.Command(), serve.KVCommand())
 }

@@ -91,6 +91,7 @@ var directions = []struct {
 	{"kv", []string{"raft"}},
 	{"kv/server", []string{"raft", "kv"}},
 	{"kv/client", []string{"raft", "kv"}},
+	{"kv/live", []string{"raft", "raft/core", "kv/..."}},
 	{"netsim", nil},
 	{"netsim/cluster", []string{"raft", "kv", "netsim", "netsim/cluster/..."}},
 	{"netsim/cluster/check", []string{"raft", "kv", "netsim"}},
@@ -147,14 +148,14 @@ func TestImportsGoOneWay(t *testing.T) {
 func TestOnlyTheWiringNamesTheAlgorithm(t *testing.T) {
 	_, all := files(t)
 	for _, f := range all {
-		if under(f.dir, "cmd", "tests", "raft/core", "kv/server", "kv/client") || f.test {
+		if under(f.dir, "cmd", "tests", "kv/live", "raft/core", "kv/server", "kv/client") || f.test {
 			continue
 		}
 		for _, imp := range f.ast.Imports {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			switch strings.TrimPrefix(path, module) {
 			case "raft/core", "kv/server", "kv/client":
-				t.Errorf("%s imports %s; only cmd and tests may", f.path, imp.Path.Value)
+				t.Errorf("%s imports %s; only cmd, tests and kv/live may", f.path, imp.Path.Value)
 			}
 		}
 	}
@@ -173,11 +174,12 @@ var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds",
 // A run is a pure function of its configuration, its seed and its actions. Code below viz therefore
 // has no clock, no goroutine, no global randomness and no floating point. The files listed here may
 // use math for its integer limits, and runtime for the line of a panic.
+// kv/live is no part of a run: it is the driver for real clocks, disks and sockets.
 func TestNothingBelowVizIsImpure(t *testing.T) {
 	set, all := files(t)
 	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/world.go", "netsim/cluster/check/progress.go"}
 	for _, f := range all {
-		if f.test || !under(f.dir, "raft", "kv", "netsim") {
+		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim") {
 			continue
 		}
 		at := func(n ast.Node) string { p := set.Position(n.Pos()); return f.path + ":" + strconv.Itoa(p.Line) }

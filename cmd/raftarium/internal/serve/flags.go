@@ -1,0 +1,99 @@
+//go:build !js
+
+package serve
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"raftarium/raft"
+)
+
+const defaultCluster = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003"
+
+// network contains the flags that servers and clients share.
+type network struct {
+	cluster, ca, cert, key string
+	insecure               bool
+}
+
+func (n *network) register(f *pflag.FlagSet) {
+	f.StringVar(&n.cluster, "cluster", defaultCluster, "`addresses` of the servers, separated by commas")
+	f.StringVar(&n.ca, "ca", "", "mutual TLS: PEM `file` of the cluster's certificate authority")
+	f.StringVar(&n.cert, "cert", "", "mutual TLS: PEM `file` of this program's certificate")
+	f.StringVar(&n.key, "key", "", "mutual TLS: PEM `file` of its private key")
+	f.BoolVar(&n.insecure, "insecure", false, "allow addresses other than loopback without TLS")
+}
+
+// addresses parses --cluster. An address without "ID=" has the ID after the previous one.
+func (n *network) addresses() (map[raft.ID]string, error) {
+	addresses := map[raft.ID]string{}
+	var id raft.ID
+	for address := range strings.SplitSeq(n.cluster, ",") {
+		id++
+		if name, rest, ok := strings.Cut(address, "="); ok {
+			var err error
+			if id, err = parseID(name); err != nil {
+				return nil, fmt.Errorf("--cluster: %w", err)
+			}
+			address = rest
+		}
+		if _, taken := addresses[id]; taken {
+			return nil, fmt.Errorf("--cluster: %v has two addresses; write IDs as in 1=a:7001,2=b:7002,4=d:7004", id)
+		}
+		addresses[id] = strings.TrimSpace(address)
+	}
+	return addresses, nil
+}
+
+func parseID(text string) (raft.ID, error) {
+	id, err := strconv.ParseUint(strings.TrimPrefix(strings.ToLower(strings.TrimSpace(text)), "s"), 10, 16)
+	if err != nil || id == 0 {
+		return raft.None, fmt.Errorf("found %q, but expected a server ID from 1 to 65535, such as 2 or s2", text)
+	}
+	return raft.ID(id), nil
+}
+
+func (n *network) tls() (*tls.Config, error) {
+	switch {
+	case n.ca == "" && n.cert == "" && n.key == "":
+		return nil, nil
+	case n.ca == "" || n.cert == "" || n.key == "":
+		return nil, errors.New("mutual TLS needs all of --ca, --cert and --key")
+	case n.insecure:
+		return nil, errors.New("--insecure means no TLS: omit it, or omit --ca, --cert and --key")
+	}
+	pair, err := tls.LoadX509KeyPair(n.cert, n.key)
+	if err != nil {
+		return nil, fmt.Errorf("--cert and --key: %w", err)
+	}
+	pem, err := os.ReadFile(n.ca)
+	if err != nil {
+		return nil, fmt.Errorf("--ca: %w", err)
+	}
+	roots := x509.NewCertPool()
+	if !roots.AppendCertsFromPEM(pem) {
+		return nil, fmt.Errorf("--ca: %s contains no certificate in PEM format", n.ca)
+	}
+	return &tls.Config{Certificates: []tls.Certificate{pair}, RootCAs: roots, MinVersion: tls.VersionTLS13}, nil
+}
+
+// argsOfUse requires the arguments that the command's Use names.
+func argsOfUse(cmd *cobra.Command, args []string) error {
+	switch names := strings.Fields(cmd.Use)[1:]; {
+	case len(args) == len(names):
+		return nil
+	case len(names) == 0:
+		return fmt.Errorf("found %q, but %s takes no arguments", args[0], cmd.CommandPath())
+	default:
+		return fmt.Errorf("found the arguments %.40q, but %s takes %s", args, cmd.CommandPath(), strings.Join(names, " "))
+	}
+}

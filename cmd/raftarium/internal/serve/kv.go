@@ -1,0 +1,217 @@
+//go:build !js
+
+package serve
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/kv"
+	"raftarium/kv/live"
+	"raftarium/raft"
+)
+
+// statusMaybe is the exit status after an operation that may have taken effect.
+const statusMaybe = 9
+
+type kvOptions struct {
+	network
+	timeout time.Duration
+	json    bool
+}
+
+// result is the output of a subcommand.
+type result struct {
+	OK      bool                `json:"ok"`
+	Error   string              `json:"error,omitempty"`
+	Maybe   bool                `json:"maybe,omitempty"`
+	Value   *string             `json:"value,omitempty"`
+	Base64  []byte              `json:"base64,omitempty"` // a value that is not UTF-8
+	ID      raft.ID             `json:"id,omitempty"`
+	Servers []live.ServerStatus `json:"servers,omitempty"`
+
+	text string // the output without --json
+}
+
+type action func(ctx context.Context, c *live.Client, args []string) (result, error)
+
+// KVCommand returns the command `raftarium kv`.
+func KVCommand() *cobra.Command {
+	o := new(kvOptions)
+	member := group("member", "Add or remove a server",
+		o.command("add ADDRESS", "Add a running server, as a learner and then as a voter", addMember),
+		o.command("remove ID", "Remove a server", removeMember))
+	member.Long = `A server that lost its data must not return under its old ID. Remove it, start a
+server with a new ID and an empty folder, and add that one. Both commands are safe
+to repeat.`
+	member.Example = `  raftarium kv member remove 3
+  raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
+  raftarium kv member add 127.0.0.1:7004`
+	cmd := group("kv", "Use the servers of \"serve\": put, append, get, status",
+		o.command("put KEY VALUE", "Set the value of a key", put),
+		o.command("append KEY VALUE", "Append to the value of a key", appendValue),
+		o.command("get KEY", "Print the value of a key", get),
+		o.command("status", "Show the role, term and commit index of each server", status),
+		member)
+	cmd.Long = `kv is a client of the servers that "raftarium serve" runs. It finds the leader and
+retries until --timeout. A put or an append that succeeds took effect exactly once.
+
+Exit status: 0 success, 1 the operation had no effect, 2 misuse, 9 the operation
+may have taken effect.`
+	cmd.Example = `  raftarium kv append x hello
+  raftarium kv get x
+  raftarium kv put -- temperature -5
+  raftarium kv status --cluster 127.0.0.1:8001 --json`
+	f := cmd.PersistentFlags()
+	o.register(f)
+	f.DurationVar(&o.timeout, "timeout", 5*time.Second, "give up after this `duration`")
+	f.BoolVar(&o.json, "json", false, "print the result as JSON")
+	return cmd
+}
+
+func group(name, short string, commands ...*cobra.Command) *cobra.Command {
+	cmd := &cobra.Command{Use: name, Short: short, RunE: func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return cmd.Help()
+		}
+		var names []string
+		for _, c := range commands {
+			names = append(names, c.Name())
+		}
+		return cli.Misuse(fmt.Errorf("found %q, but %s has the commands %s", args[0], cmd.CommandPath(), strings.Join(names, ", ")))
+	}}
+	cmd.AddCommand(commands...)
+	return cmd
+}
+
+func (o *kvOptions) command(use, short string, act action) *cobra.Command {
+	return &cobra.Command{
+		Use: use, Short: short, Args: argsOfUse, ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			client, err := o.client()
+			if err != nil {
+				return cli.Misuse(err)
+			}
+			defer client.Close()
+			ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
+			defer cancel()
+			r, err := act(ctx, client, args)
+			return o.report(cmd.OutOrStdout(), r, err)
+		},
+	}
+}
+
+func (o *kvOptions) client() (*live.Client, error) {
+	if o.timeout <= 0 {
+		return nil, fmt.Errorf("--timeout: found %v, but expected a positive duration, such as 5s", o.timeout)
+	}
+	addresses, err := o.addresses()
+	if err != nil {
+		return nil, err
+	}
+	c := live.ClientConfig{Insecure: o.insecure}
+	for _, id := range slices.Sorted(maps.Keys(addresses)) {
+		c.Cluster = append(c.Cluster, addresses[id])
+	}
+	if c.TLS, err = o.tls(); err != nil {
+		return nil, err
+	}
+	return live.NewClient(c)
+}
+
+func (o *kvOptions) report(out io.Writer, r result, err error) error {
+	r.OK, r.Maybe = err == nil, errors.Is(err, kv.ErrMaybe)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = errors.New(strings.Replace(err.Error(), context.DeadlineExceeded.Error(), fmt.Sprintf("no result within %v", o.timeout), 1))
+	}
+	if err != nil {
+		r.Error = err.Error()
+	}
+	var unwritten error
+	if o.json {
+		unwritten = json.NewEncoder(out).Encode(r)
+	} else if r.text != "" {
+		_, unwritten = io.WriteString(out, r.text)
+	}
+	// Status 1 would tell a script that it may repeat a successful operation.
+	if r.Maybe || r.OK && unwritten != nil {
+		return errors.Join(err, unwritten, cli.Status(statusMaybe))
+	}
+	return errors.Join(err, unwritten)
+}
+
+func put(ctx context.Context, c *live.Client, args []string) (result, error) {
+	return result{}, c.Put(ctx, args[0], args[1])
+}
+
+func appendValue(ctx context.Context, c *live.Client, args []string) (result, error) {
+	return result{}, c.Append(ctx, args[0], args[1])
+}
+
+func get(ctx context.Context, c *live.Client, args []string) (result, error) {
+	value, err := c.Get(ctx, args[0])
+	if err != nil {
+		return result{}, err
+	}
+	if !utf8.ValidString(value) {
+		return result{Base64: []byte(value), text: value + "\n"}, nil
+	}
+	return result{Value: &value, text: value + "\n"}, nil
+}
+
+func status(ctx context.Context, c *live.Client, _ []string) (result, error) {
+	servers := c.Status(ctx)
+	err := errors.New("no server of a cluster replies: start one with `raftarium serve --data demo`, or check --cluster")
+	var text, problems strings.Builder
+	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "SERVER\tADDRESS\tROLE\tTERM\tCOMMIT\tSNAPSHOT")
+	for _, s := range servers {
+		name := "?"
+		if s.ID != raft.None {
+			name = s.ID.String()
+		}
+		if s.Error != "" {
+			fmt.Fprintf(table, "%s\t%s\t%s\t-\t-\t-\n", name, s.Address, s.Role)
+			fmt.Fprintln(&problems, s.Error)
+			continue
+		}
+		err = nil
+		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%d\t%d\n", name, s.Address, s.Role, s.Term, s.Commit, s.Snapshot)
+	}
+	table.Flush()
+	if problems.Len() > 0 {
+		text.WriteString("\n" + problems.String())
+	}
+	return result{Servers: servers, text: text.String()}, err
+}
+
+func addMember(ctx context.Context, c *live.Client, args []string) (result, error) {
+	id, err := c.AddMember(ctx, args[0])
+	if err != nil {
+		return result{}, err
+	}
+	return result{ID: id, text: fmt.Sprintf("%v is a voter\n", id)}, nil
+}
+
+func removeMember(ctx context.Context, c *live.Client, args []string) (result, error) {
+	id, err := parseID(args[0])
+	if err != nil {
+		return result{}, cli.Misuse(err)
+	}
+	if err := c.RemoveMember(ctx, id); err != nil {
+		return result{}, err
+	}
+	return result{ID: id, text: fmt.Sprintf("%v is removed; you can stop its process\n", id)}, nil
+}

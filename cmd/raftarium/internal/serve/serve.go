@@ -1,0 +1,128 @@
+//go:build !js
+
+// Package serve implements the commands `raftarium serve` and `raftarium kv`, which run and
+// use the real service of package kv/live.
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"runtime/debug"
+	"runtime/metrics"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/kv/live"
+)
+
+type serveOptions struct {
+	network
+	id, data, election string
+	record             bool
+}
+
+// Command returns the command `raftarium serve`.
+func Command() *cobra.Command {
+	var o serveOptions
+	cmd := &cobra.Command{
+		Use:   "serve",
+		Short: "Run the service for real, with processes, sockets and disks",
+		Long: `serve runs the Raft and the key-value service of the simulation as real servers.
+Use them with "raftarium kv" or with curl.
+
+Without --id, it starts one process for each address of --cluster, with the data
+folders DATA/s1, DATA/s2 and so on. Kill one, and the others go on. Ctrl+C ends all.
+
+With --id, it runs that one server. The addresses belong to the servers 1, 2, 3 and
+so on; write 5=HOST:PORT for another ID. The first start needs all servers.
+An address other than loopback needs mutual TLS or --insecure.`,
+		Example: `  raftarium serve --data demo
+  raftarium serve --data demo --record
+  raftarium serve --id 2 --cluster a:7001,b:7002,c:7003 --data d2 --insecure`,
+		Args:              argsOfUse,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c, err := o.config()
+			if err != nil {
+				return cli.Misuse(err)
+			}
+			if o.id == "" {
+				return supervise(cmd, c)
+			}
+			return serveOne(cmd, c)
+		},
+	}
+	f := cmd.Flags()
+	o.register(f)
+	f.StringVar(&o.data, "data", "", "data `folder`; it is created if it is missing")
+	f.StringVar(&o.id, "id", "", "run only the server with this `ID`")
+	f.StringVar(&o.election, "election", "500ms..1s", "`range` of the election timeout")
+	f.BoolVar(&o.record, "record", false, "keep the inputs of each server, for a replay")
+	return cmd
+}
+
+// config returns a checked configuration. Without --id, it is that of any server.
+func (o *serveOptions) config() (c live.ServerConfig, err error) {
+	c = live.ServerConfig{Data: o.data, Insecure: o.insecure, Record: o.record}
+	if c.Cluster, err = o.addresses(); err != nil {
+		return c, err
+	}
+	if o.id == "" {
+		for id := range c.Cluster {
+			c.ID = id
+		}
+	} else if c.ID, err = parseID(o.id); err != nil {
+		return c, fmt.Errorf("--id: %w", err)
+	}
+	from, to, _ := strings.Cut(o.election, "..")
+	least, badFrom := time.ParseDuration(from)
+	most, badTo := time.ParseDuration(to)
+	if errors.Join(badFrom, badTo) != nil || least <= 0 || most <= 0 {
+		return c, fmt.Errorf("--election: found %q, but expected a range, such as 500ms..1s", o.election)
+	}
+	c.ElectionMin, c.ElectionMax = least, most
+	if c.TLS, err = o.tls(); err != nil {
+		return c, err
+	}
+	return c, c.Check()
+}
+
+func serveOne(cmd *cobra.Command, c live.ServerConfig) error {
+	ctx, cancel := context.WithCancel(cmd.Context())
+	defer cancel()
+	if os.Getenv(childVariable) != "" {
+		go func() {
+			_, _ = io.Copy(io.Discard, cmd.InOrStdin()) // any end of the pipe counts
+			cancel()
+		}()
+	}
+	if os.Getenv("GOGC") == "" {
+		go limitGarbage(ctx)
+	}
+	c.Logger = slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), nil))
+	if err := live.Serve(ctx, c); err != nil {
+		return fmt.Errorf("%v stops: %w", c.ID, err)
+	}
+	return nil
+}
+
+// limitGarbage lets the heap grow by a fixed amount between collections. With a fixed
+// percentage, a small store would collect too often, or a large one waste its own size.
+func limitGarbage(ctx context.Context) {
+	const garbage = 48 << 20
+	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	for last := 0; ctx.Err() == nil; time.Sleep(100 * time.Millisecond) {
+		metrics.Read(heap)
+		if percent := int(min(max(100*garbage/(heap[0].Value.Uint64()+1), 10), 400)); percent != last {
+			last = percent
+			debug.SetGCPercent(percent)
+		}
+	}
+}

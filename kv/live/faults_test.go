@@ -1,0 +1,216 @@
+//go:build linux || darwin
+
+package live_test
+
+import (
+	"bytes"
+	"flag"
+	"io"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/record"
+	"raftarium/kv/server"
+	"raftarium/raft"
+	"raftarium/raft/core"
+	"raftarium/tests/slow"
+)
+
+var kills = flag.Int("kills", 12, "number of processes that TestKills kills")
+
+func TestKills(t *testing.T) {
+	slow.Test(t, "kills, pauses and partitions processes")
+	c := newCluster(t)
+	c.start(founders...)
+	h := livetest.Run(t, 8, c.do)
+	killed, rounds := 0, 0
+	kill := func(ids ...raft.ID) {
+		c.kill(ids...)
+		killed += len(ids)
+	}
+	// Large values cause snapshots, so that kills also hit their writes and transfers.
+	grow := func() {
+		for range 4 {
+			livetest.Must(t, c.Put(livetest.Context(t), "ballast", strings.Repeat("b", 1<<19)))
+		}
+	}
+	for ; killed < *kills; rounds++ {
+		h.Progress(t, 20)
+		victim := c.leader()
+		if rand.N(3) == 0 {
+			victim = founders[rand.N(3)]
+		}
+		other := victim%3 + 1
+		switch rounds % 5 {
+		case 0:
+			kill(victim)
+			grow()
+			c.start(victim)
+			time.Sleep(rand.N(100 * time.Millisecond))
+			kill(victim) // during its recovery
+			c.start(victim)
+		case 1:
+			grow()
+			kill(founders...)
+			c.start(founders...)
+		case 2:
+			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGSTOP))
+			h.Progress(t, 20)
+			kill(other)
+			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGCONT))
+			c.start(other)
+		case 3:
+			isolate := func(out, in bool) {
+				for _, id := range founders {
+					c.cut[victim][id].Store(out)
+					c.cut[id][victim].Store(in)
+				}
+			}
+			directions := rand.N(3)
+			isolate(directions != 0, directions != 1)
+			h.Progress(t, 20)
+			kill(other)
+			isolate(false, false)
+			c.start(other)
+		case 4:
+			kill(victim, other)
+			c.start(victim, other)
+		}
+	}
+	h.Progress(t, 20)
+	t.Logf("%d kills in %d rounds, %d snapshots", killed, rounds, strings.Count(c.log.String(), "wrote a snapshot"))
+	livetest.Must(t, h.Check(t))
+}
+
+func (c *cluster) wantStop(id raft.ID, message string) {
+	c.t.Helper()
+	if status := c.wait(id); status != 1 || !strings.Contains(c.log.String(), message) {
+		c.t.Fatalf("%v ended with status %d, want 1 and the message %q", id, status, message)
+	}
+}
+
+func TestFullDisksStopServersAndLoseNothing(t *testing.T) {
+	slow.Test(t, "fills the disks of processes")
+	c := newCluster(t)
+	c.servers[1].FileLimit, c.servers[2].FileLimit = 64<<10, 128<<10
+	c.start(founders...)
+	h := livetest.Run(t, 8, c.do)
+	for _, id := range founders[:2] {
+		c.wantStop(id, "cannot write to the data folder "+c.servers[id].Config.Data)
+		c.servers[id].FileLimit = 0
+	}
+	c.kill(3) // the data must come from the disks that were full
+	c.start(1, 2)
+	h.Progress(t, 20)
+	livetest.Must(t, h.Check(t))
+}
+
+func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
+	slow.Test(t, "replaces a process")
+	c, ctx := newCluster(t), livetest.Context(t)
+	c.start(founders...)
+	c.leader()
+	livetest.Await(t, "all servers", func() bool { return strings.Count(c.log.String(), "joined server") == 3 })
+	c.kill(2)
+	livetest.Must(t, c.Put(ctx, "k", "precious")) // so s3 has it
+	c.kill(3)
+	c.start(2)
+	h := livetest.Run(t, 4, c.do)
+
+	path := filepath.Join(c.servers[3].Config.Data, "raft.db")
+	db, err := os.ReadFile(path)
+	livetest.Must(t, err)
+	livetest.Must(t, os.WriteFile(path, bytes.ReplaceAll(db, []byte("precious"), []byte("Precious")), 0o600))
+	c.start(3)
+	c.wantStop(3, "has a wrong checksum")
+
+	livetest.Must(t, os.RemoveAll(c.servers[3].Config.Data))
+	c.start(3)
+	c.wantStop(3, "knows s3 with another data folder")
+
+	livetest.Must(t, c.RemoveMember(ctx, 3))
+	address := c.add(4)
+	for _, id := range founders[:2] {
+		c.servers[4].Config.Cluster[id] = c.servers[id].Config.Cluster[id]
+	}
+	c.start(4)
+	livetest.Await(t, "the hint", func() bool { return strings.Contains(c.log.String(), "kv member add "+address) })
+	if id, err := c.AddMember(ctx, address); id != 4 || err != nil {
+		t.Fatal(id, err)
+	}
+	c.kill(1) // now each commit needs s4
+	h.Progress(t, 20)
+	livetest.Must(t, h.Check(t))
+	if value, err := c.Get(ctx, "k"); value != "precious" {
+		t.Fatal(value, err)
+	}
+}
+
+func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
+	slow.Test(t, "kills processes")
+	c := newCluster(t)
+	for _, p := range c.servers {
+		p.Config.Record = true
+	}
+	c.start(founders...)
+	h := livetest.Run(t, 4, c.do)
+	h.Progress(t, 50)
+	leader := c.leader()
+	c.kill(leader)
+	c.start(leader)
+	h.Progress(t, 50)
+	livetest.Await(t, "all servers", func() bool {
+		s := c.Status(t.Context())
+		return len(s) == 3 && min(s[0].Commit, s[1].Commit, s[2].Commit) > 0
+	})
+	c.kill(founders...)
+
+	type message struct {
+		from, to raft.ID
+		time     int64
+		bytes    string
+	}
+	sent, delivered := map[message]bool{}, []message{}
+	for id, p := range c.servers {
+		paths, err := record.Files(p.Config.Data)
+		livetest.Must(t, err)
+		for _, path := range paths {
+			b, err := os.ReadFile(path)
+			livetest.Must(t, err)
+			r, err := record.NewReader(bytes.NewReader(b), core.New(), server.New())
+			livetest.Must(t, err)
+			for s, err := r.Next(); err != io.EOF; s, err = r.Next() {
+				livetest.Must(t, err)
+				if s.Event == nil {
+					continue
+				}
+				for _, send := range s.Effects.Sends {
+					sent[message{id, send.To, s.Time, string(send.Msg.AppendTo(nil))}] = true
+				}
+				if d, ok := s.Event.(*raft.Deliver); ok {
+					delivered = append(delivered, message{d.From, id, s.Sent, string(d.Msg.AppendTo(nil))})
+				}
+				if s.Sent >= s.Time {
+					t.Fatalf("a message arrives before it is sent: %+v", s)
+				}
+			}
+			if r.End != record.Cut || r.Server != id {
+				t.Errorf("%s: server %v, end %v", path, r.Server, r.End)
+			}
+		}
+	}
+	if len(delivered) < 20 {
+		t.Fatalf("only %d messages", len(delivered))
+	}
+	for _, m := range delivered {
+		if !sent[m] {
+			t.Fatalf("no record has the sender of %#v", m)
+		}
+	}
+}

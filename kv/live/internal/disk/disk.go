@@ -1,0 +1,323 @@
+//go:build !js
+
+// Package disk stores a server's state in its data folder:
+//
+//	lock         held while a server uses the folder
+//	raft.db      a bbolt database: format, identity, log entries and head
+//	snapshot-*   the state of the service; the head names the valid file
+//
+// Each value of the database ends with a CRC-32 of its key and its content. A snapshot is
+// a file of its own, because a transaction of that size would block the log.
+package disk
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/gofrs/flock"
+	"go.etcd.io/bbolt"
+
+	"raftarium/kv/live/internal/identity"
+	"raftarium/raft"
+)
+
+const (
+	format   = "1"
+	lockName = "lock"
+	dbName   = "raft.db"
+	tempName = "raft.db.new"
+	pageSize = 4096
+	// trimBatch is the number of compacted entries that a transaction deletes, beyond the
+	// number that it adds. Deleting all at once would stall the log.
+	trimBatch = 1024
+)
+
+var (
+	metaBucket  = []byte("meta")
+	formatKey   = []byte("format")
+	identityKey = []byte("identity")
+	logBucket   = []byte("log")
+	// headKey sorts after all indexes, so that it shares a page with the newest entries.
+	headKey = []byte("head")
+)
+
+// head describes the log. Each transaction writes it.
+type head struct {
+	// A damaged reference can lead to a page of an earlier transaction, whose records have
+	// valid checksums. These fields reveal that.
+	Tx          int    `json:"tx"`
+	LogSum      uint32 `json:"logSum"` // sum of the checksums of the entries after the snapshot
+	IdentitySum uint32 `json:"identitySum"`
+
+	Term     raft.Term    `json:"term"`
+	Vote     raft.ID      `json:"vote"`
+	Last     raft.Index   `json:"last"`
+	Snapshot snapshotFile `json:"snapshot,omitzero"`
+}
+
+// Contents is the state in a data folder.
+type Contents struct {
+	Identity *identity.Identity // nil in a new folder
+	State    raft.HardState
+	Snapshot *raft.Snapshot
+	Log      []raft.Entry
+}
+
+// Disk is an open data folder. Its methods are safe for concurrent use, and return when
+// their data is durable. After a failed transaction, all further ones fail.
+type Disk struct {
+	dir      string
+	lock     *flock.Flock
+	prepared atomic.Pointer[preparedSnapshot]
+	removing sync.WaitGroup
+
+	mu      sync.Mutex
+	db      *bbolt.DB
+	head    head
+	sums    []uint32   // the terms of head.LogSum
+	trimmed raft.Index // the database has no entry up to this index
+	failed  error
+}
+
+// Open locks a data folder and verifies all its contents. It creates a missing folder.
+func Open(dir string) (*Disk, *Contents, error) {
+	if err := claim(dir); err != nil {
+		return nil, nil, err
+	}
+	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName))}
+	if ok, err := d.lock.TryLock(); err != nil {
+		return nil, nil, err
+	} else if !ok {
+		return nil, nil, fmt.Errorf("another server is using the data folder %s", dir)
+	}
+	c, err := d.load()
+	if err == nil {
+		err = d.rewrite(c)
+	}
+	if err != nil {
+		d.Close()
+		return nil, nil, err
+	}
+	d.removeUnusedSnapshots()
+	return d, c, nil
+}
+
+// claim creates the folder, and refuses one with foreign files.
+func claim(dir string) error {
+	if _, err := os.Stat(filepath.Join(dir, dbName)); err == nil {
+		return nil
+	}
+	if err := makeDir(filepath.Clean(dir)); err != nil {
+		return err
+	}
+	files, err := os.ReadDir(dir)
+	for _, f := range files {
+		if name := f.Name(); name != lockName && name != tempName && name != "lost+found" && name[0] != '.' {
+			return fmt.Errorf("%s contains %q but no %s: name a server's data folder, or an empty one", dir, name, dbName)
+		}
+	}
+	return err
+}
+
+// makeDir creates a folder and its parents durably.
+func makeDir(dir string) error {
+	parent := filepath.Dir(dir)
+	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) || parent == dir {
+		return err
+	}
+	if err := makeDir(parent); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return syncDir(parent)
+}
+
+// rewrite replaces the database by a new one with the verified contents. After a killed
+// process or a failed sync, the old file may have pages that are only in the page cache.
+// It may also have damage that only a later write would reveal.
+func (d *Disk) rewrite(c *Contents) (err error) {
+	temp, path := filepath.Join(d.dir, tempName), filepath.Join(d.dir, dbName)
+	if err := os.RemoveAll(temp); err != nil {
+		return err
+	}
+	options := &bbolt.Options{PageSize: pageSize, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoStatistics: true}
+	if d.db, err = bbolt.Open(temp, 0o600, options); err != nil {
+		return d.writeError(err)
+	}
+	d.trimmed, d.head.LogSum = d.head.Snapshot.Index, 0
+	err = d.update(func(log *bbolt.Bucket) error {
+		return errors.Join(d.putMeta(log.Tx(), c.Identity), d.putEntries(log, c.Log))
+	})
+	if err := errors.Join(err, d.db.Close()); err != nil {
+		return err
+	}
+	if err := errors.Join(os.Rename(temp, path), syncDir(d.dir)); err != nil {
+		return d.writeError(err)
+	}
+	d.db, err = bbolt.Open(path, 0o600, options)
+	return err
+}
+
+// Close releases the folder.
+func (d *Disk) Close() {
+	d.removing.Wait()
+	if d.db != nil {
+		d.db.Close() // all data is already durable
+	}
+	d.lock.Close()
+}
+
+// SetIdentity stores the identity.
+func (d *Disk) SetIdentity(id *identity.Identity) error {
+	return d.update(func(log *bbolt.Bucket) error { return d.putMeta(log.Tx(), id) })
+}
+
+// Write stores the saves in one transaction.
+func (d *Disk) Write(saves []raft.Save) error {
+	var replaced []string
+	err := d.update(func(log *bbolt.Bucket) (err error) {
+		h, trim := &d.head, trimBatch
+		for _, s := range saves {
+			h.Term, h.Vote = s.State.Term, s.State.Vote
+			if s.Snapshot != nil {
+				if s.Snapshot.Index < h.Snapshot.Index {
+					return fmt.Errorf("snapshot %d is older than the stored one", s.Snapshot.Index)
+				}
+				d.forget(0, min(h.Last, s.Snapshot.Index)-h.Snapshot.Index)
+				if h.Snapshot.Name != "" {
+					replaced = append(replaced, h.Snapshot.Name)
+				}
+				if h.Snapshot, err = d.storeSnapshot(s.Snapshot); err != nil {
+					return err
+				}
+				h.Last = max(h.Last, s.Snapshot.Index)
+			}
+			if s.From == 0 {
+				continue
+			}
+			d.forget(s.From-1-h.Snapshot.Index, h.Last-h.Snapshot.Index)
+			for ; h.Last >= s.From; h.Last-- {
+				if err := log.Delete(indexKey(h.Last)); err != nil {
+					return err
+				}
+			}
+			if err := d.putEntries(log, s.Entries); err != nil {
+				return err
+			}
+			h.Last += raft.Index(len(s.Entries))
+			trim += len(s.Entries)
+		}
+		for ; trim > 0 && d.trimmed < h.Snapshot.Index && err == nil; trim-- {
+			d.trimmed++
+			err = log.Delete(indexKey(d.trimmed))
+		}
+		return err
+	})
+	if err == nil {
+		for _, name := range replaced {
+			d.remove(name)
+		}
+	}
+	return err
+}
+
+// forget removes a range of d.sums.
+func (d *Disk) forget(from, to raft.Index) {
+	for _, sum := range d.sums[from:to] {
+		d.head.LogSum -= sum
+	}
+	d.sums = slices.Delete(d.sums, int(from), int(to))
+}
+
+// update runs a transaction, and adds the head to it.
+func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.failed != nil {
+		return d.failed
+	}
+	err := guard(func() error {
+		return d.db.Update(func(tx *bbolt.Tx) error {
+			log, err := tx.CreateBucketIfNotExists(logBucket)
+			if err != nil {
+				return err
+			}
+			log.FillPercent = 1 // keys only grow
+			if err := change(log); err != nil {
+				return err
+			}
+			d.head.Tx = tx.ID()
+			return putJSON(log, headKey, &d.head)
+		})
+	})
+	if err != nil {
+		d.failed = d.writeError(err)
+	}
+	return d.failed
+}
+
+func (d *Disk) writeError(err error) error {
+	return fmt.Errorf("cannot write to the data folder %s: %w. Free some space or repair the disk, then restart the server", d.dir, err)
+}
+
+func (d *Disk) putMeta(tx *bbolt.Tx, id *identity.Identity) error {
+	meta, err := tx.CreateBucketIfNotExists(metaBucket)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(put(meta, formatKey, []byte(format)), putJSON(meta, identityKey, id)); err != nil {
+		return err
+	}
+	d.head.IdentitySum = storedChecksum(meta.Get(identityKey))
+	return nil
+}
+
+func (d *Disk) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
+	for i := range entries {
+		e := &entries[i]
+		key := indexKey(e.Index)
+		value := seal(key, e.AppendTo(make([]byte, 0, e.Size()+crc32.Size)))
+		if err := log.Put(key, value); err != nil {
+			return err
+		}
+		d.sums = append(d.sums, storedChecksum(value))
+		d.head.LogSum += storedChecksum(value)
+	}
+	return nil
+}
+
+func putJSON(b *bbolt.Bucket, key []byte, v any) error {
+	value, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+	return put(b, key, value)
+}
+
+func put(b *bbolt.Bucket, key, value []byte) error { return b.Put(key, seal(key, value)) }
+
+// seal appends the checksum to a value.
+func seal(key, value []byte) []byte {
+	return binary.BigEndian.AppendUint32(value, checksum(key, value))
+}
+
+func storedChecksum(sealed []byte) uint32 {
+	return binary.BigEndian.Uint32(sealed[len(sealed)-crc32.Size:])
+}
+
+func checksum(key, value []byte) uint32 {
+	return crc32.Update(crc32.ChecksumIEEE(key), crc32.IEEETable, value)
+}
+
+func indexKey(i raft.Index) []byte { return binary.BigEndian.AppendUint64(nil, uint64(i)) }

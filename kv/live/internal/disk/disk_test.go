@@ -1,0 +1,147 @@
+//go:build !js
+
+package disk
+
+import (
+	"bytes"
+	"flag"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"testing"
+
+	"go.etcd.io/bbolt"
+
+	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+)
+
+var must = livetest.Must
+
+func entries(from raft.Index, n int, term raft.Term) (list []raft.Entry) {
+	for i := range raft.Index(n) {
+		list = append(list, raft.Entry{Term: term, Index: from + i, Data: bytes.Repeat([]byte{byte(i)}, 200)})
+	}
+	return list
+}
+
+func snapshot(index raft.Index) *raft.Snapshot {
+	return &raft.Snapshot{Index: index, Term: 1, Config: raft.Config{Voters: []raft.ID{1}}, Data: indexKey(index)}
+}
+
+func TestRandomSavesSurviveARestart(t *testing.T) {
+	dir, random := t.TempDir(), rand.New(rand.NewPCG(1, 2))
+	var want Contents
+	var base raft.Index
+	for range slow.Count(10, 60) {
+		d, got, err := Open(dir)
+		must(t, err)
+		if want.Log = append([]raft.Entry(nil), want.Log...); !reflect.DeepEqual(*got, want) {
+			t.Fatalf("got %+v, want %+v", got, want)
+		}
+		saves := make([]raft.Save, 4)
+		for i := range saves {
+			s := &saves[i]
+			want.State = raft.HardState{Term: want.State.Term + 1, Vote: raft.ID(i)}
+			s.State = want.State
+			if random.IntN(3) == 0 {
+				covered := 1 + random.IntN(len(want.Log)+5)
+				base += raft.Index(covered)
+				s.Snapshot = snapshot(base)
+				want.Snapshot, want.Log = s.Snapshot, want.Log[min(covered, len(want.Log)):]
+				if random.IntN(2) == 0 {
+					must(t, d.Prepare(s.Snapshot.Data))
+				}
+			}
+			if random.IntN(4) > 0 {
+				kept := random.IntN(len(want.Log) + 1)
+				s.From = base + raft.Index(kept) + 1
+				s.Entries = entries(s.From, random.IntN(4)*20, s.State.Term)
+				want.Log = slices.Concat(want.Log[:kept], s.Entries)
+			}
+		}
+		must(t, d.Write(saves[:1]))
+		must(t, d.Write(saves[1:]))
+		d.Close()
+	}
+}
+
+func TestSnapshotsBoundTheFolder(t *testing.T) {
+	d, _, err := Open(t.TempDir())
+	must(t, err)
+	for i := raft.Index(1); i < 20000; i += 2000 {
+		must(t, d.Write([]raft.Save{{Snapshot: snapshot(i), From: i + 1, Entries: entries(i+1, 2000, 1)}}))
+	}
+	d.Close()
+	files, _ := os.ReadDir(d.dir)
+	if info, err := os.Stat(filepath.Join(d.dir, dbName)); err != nil || info.Size() > 2<<20 || len(files) != 3 {
+		t.Errorf("%v: %+v, %v", files, info, err)
+	}
+}
+
+var everyBit = flag.Bool("everybit", false, "let TestFlippedBit try all bits")
+
+// Each flipped bit is either reported or in an unused place.
+func TestFlippedBit(t *testing.T) {
+	d, _, err := Open(t.TempDir())
+	must(t, err)
+	must(t, d.SetIdentity(identity.New(identity.Settings{})))
+	must(t, d.Write([]raft.Save{{Snapshot: snapshot(1), From: 2, Entries: entries(2, 40, 1)}}))
+	must(t, d.Write([]raft.Save{{State: raft.HardState{Term: 2, Vote: 1}, From: 10, Entries: entries(10, 35, 2)}}))
+	d.Close()
+	want, err := d.load()
+	must(t, err)
+	for _, name := range []string{dbName, d.head.Snapshot.Name} {
+		original, err := os.ReadFile(filepath.Join(d.dir, name))
+		must(t, err)
+		file, err := os.OpenFile(filepath.Join(d.dir, name), os.O_WRONLY, 0)
+		must(t, err)
+		defer file.Close()
+		tried, reported := 0, 0
+		for bit := range 8 * len(original) {
+			at := bit / 8
+			// The structure is at the beginning of each page.
+			if structure := at%pageSize < 80 && bit%slow.Count(13, 1) == 0; !structure && bit%1009 != 0 && !*everyBit {
+				continue
+			}
+			_, err := file.WriteAt([]byte{original[at] ^ 1<<(bit%8)}, int64(at))
+			must(t, err)
+			tried++
+			if got, err := (&Disk{dir: d.dir}).load(); err != nil {
+				livetest.WantError(t, err, "is damaged")
+				reported++
+			} else if !reflect.DeepEqual(got, want) {
+				t.Errorf("bit %d of byte %d of %s silently changes the contents", bit%8, at, name)
+			}
+			_, err = file.WriteAt(original[at:at+1], int64(at))
+			must(t, err)
+		}
+		if t.Logf("%s: %d of %d bits reported", name, reported, tried); reported == 0 {
+			t.Fail()
+		}
+	}
+}
+
+func TestUnusableFolders(t *testing.T) {
+	for message, spoil := range map[string]func(d *Disk) error{
+		`has format "2"`: func(d *Disk) error {
+			return d.update(func(log *bbolt.Bucket) error { return put(log.Tx().Bucket(metaBucket), formatKey, []byte("2")) })
+		},
+		"but no raft.db": func(d *Disk) error { d.Close(); return os.Remove(filepath.Join(d.dir, dbName)) },
+		"meta page 0":    func(d *Disk) error { d.Close(); return os.Truncate(filepath.Join(d.dir, dbName), 0) },
+		"is damaged":     func(d *Disk) error { d.Close(); return os.Truncate(filepath.Join(d.dir, dbName), 2*pageSize) },
+		snapshotPrefix:   func(d *Disk) error { return os.Remove(filepath.Join(d.dir, d.head.Snapshot.Name)) },
+	} {
+		d, _, err := Open(t.TempDir())
+		must(t, err)
+		must(t, d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
+		must(t, spoil(d))
+		d.Close()
+		_, _, err = Open(d.dir)
+		livetest.WantError(t, err, message)
+	}
+}

@@ -1,0 +1,123 @@
+//go:build !js
+
+package disk
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+)
+
+const (
+	snapshotPrefix = "snapshot-"
+	// syncInterval limits the unsynced bytes of a snapshot. A sync of the log may have to
+	// wait for them.
+	syncInterval = 2 << 20
+)
+
+// snapshotFile describes a file with the Data of a snapshot.
+type snapshotFile struct {
+	Name     string     `json:"name"`
+	Checksum uint32     `json:"checksum"`
+	Index    raft.Index `json:"index"`
+	Term     raft.Term  `json:"term"`
+	Config   []byte     `json:"config"`
+}
+
+// preparedSnapshot is a durable file that no head names yet.
+type preparedSnapshot struct {
+	data *byte // identifies the immutable data
+	file snapshotFile
+}
+
+// Prepare writes the data of the next snapshot without blocking Write. A Save with the
+// same slice then only refers to the file.
+func (d *Disk) Prepare(data []byte) error {
+	file, err := d.writeSnapshot(data)
+	if err != nil {
+		return d.writeError(err)
+	}
+	if unused := d.prepared.Swap(&preparedSnapshot{&data[0], file}); unused != nil {
+		d.remove(unused.file.Name)
+	}
+	return nil
+}
+
+func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
+	if p := d.prepared.Load(); p != nil && len(s.Data) > 0 && p.data == &s.Data[0] && d.prepared.CompareAndSwap(p, nil) {
+		file = p.file
+	} else {
+		file, err = d.writeSnapshot(s.Data)
+	}
+	file.Index, file.Term, file.Config = s.Index, s.Term, s.Config.AppendTo(nil)
+	return file, err
+}
+
+func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
+	f, err := os.CreateTemp(d.dir, snapshotPrefix)
+	if err != nil {
+		return file, err
+	}
+	file.Name = filepath.Base(f.Name())
+	for part := range slices.Chunk(data, syncInterval) {
+		file.Checksum = crc32.Update(file.Checksum, crc32.IEEETable, part)
+		if _, err = f.Write(part); err == nil {
+			err = f.Sync()
+		}
+		if err != nil {
+			break
+		}
+	}
+	if err = errors.Join(err, f.Close(), syncDir(d.dir)); err != nil {
+		d.remove(file.Name)
+	}
+	return file, err
+}
+
+func (d *Disk) readSnapshot(file snapshotFile) (*raft.Snapshot, error) {
+	if file.Name == "" {
+		return nil, nil
+	}
+	data, err := os.ReadFile(filepath.Join(d.dir, filepath.Base(file.Name)))
+	if err != nil {
+		return nil, err
+	}
+	if crc32.ChecksumIEEE(data) != file.Checksum {
+		return nil, fmt.Errorf("%s has a wrong checksum", file.Name)
+	}
+	config, err := raft.DecodeConfig(file.Config)
+	return &raft.Snapshot{Index: file.Index, Term: file.Term, Config: config, Data: data}, err
+}
+
+// remove deletes a file in the background. If that fails, the next Open tries again.
+func (d *Disk) remove(name string) {
+	d.removing.Go(func() { os.Remove(filepath.Join(d.dir, filepath.Base(name))) })
+}
+
+func (d *Disk) removeUnusedSnapshots() {
+	files, _ := os.ReadDir(d.dir) // unused files only cost space
+	for _, f := range files {
+		if strings.HasPrefix(f.Name(), snapshotPrefix) && f.Name() != d.head.Snapshot.Name {
+			d.remove(f.Name())
+		}
+	}
+}
+
+// syncDir makes the names in a folder durable. Windows has no such call.
+func syncDir(dir string) error {
+	if runtime.GOOS == "windows" {
+		return nil
+	}
+	f, err := os.Open(dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
+}

@@ -1,0 +1,343 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/sha256"
+	"crypto/subtle"
+	"encoding/binary"
+	"fmt"
+	"net/http"
+	"strconv"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/wire"
+	kvserver "raftarium/kv/server"
+	"raftarium/raft"
+)
+
+// The service trusts the ClientID and the session of a request, so clients choose neither.
+// A session's ClientID follows from the index of its registration, and the session is
+// valid only with its signature. A Get has no session and borrows a ClientID.
+const (
+	firstReader    kv.ClientID = 1 << 31
+	firstOwnHandle raft.Handle = 1 << 63
+)
+
+func clientOf(session raft.Index) kv.ClientID {
+	return kv.ClientID((session-1)%raft.Index(firstReader-1) + 1)
+}
+
+// request is a request with its connection.
+type request struct {
+	wire.Request
+	conn *wire.Conn
+}
+
+type response struct {
+	*wire.Response
+	conn *wire.Conn
+}
+
+func (r *request) response(status kv.Status, reason string) response {
+	return response{&wire.Response{Tag: r.Tag, Status: status, Value: []byte(reason)}, r.conn}
+}
+
+// send disconnects a client that does not read its responses.
+func (r response) send() {
+	if !r.conn.Send(r.Response) {
+		r.conn.Close()
+	}
+}
+
+// clients is the loop's state of requests.
+type clients struct {
+	signer    cipher.Block
+	token     wire.Session // result of sign
+	pending   map[kv.ClientID]request
+	responses []response
+
+	readers     kv.ClientID // number of IDs for Gets
+	idleReaders []kv.ClientID
+	readSeq     uint64
+
+	reads     []raft.Read
+	proposals []raft.Proposal
+	proposed  int // bytes of the values in proposals
+
+	// The driver's last own request to the node, and its answer.
+	ownHandle  raft.Handle
+	ownOutcome raft.Outcome
+}
+
+func newClients(secret string) clients {
+	key := sha256.Sum256([]byte(secret))
+	signer, _ := aes.NewCipher(key[:]) // the size of the key is valid
+	return clients{signer: signer, pending: map[kv.ClientID]request{}, ownHandle: firstOwnHandle}
+}
+
+// sign returns the token of a session, valid until the next call. For a message of one
+// block, a block cipher is a MAC.
+func (c *clients) sign(session raft.Index) []byte {
+	t := c.token[:]
+	clear(t)
+	binary.BigEndian.PutUint64(t, uint64(session))
+	c.signer.Encrypt(t, t)
+	binary.BigEndian.PutUint64(t, uint64(session))
+	return t
+}
+
+const overloaded = "the server has too many requests"
+
+// acceptClient queues the requests of a connection.
+func (s *server) acceptClient(w http.ResponseWriter, r *http.Request) {
+	defer s.metrics.clients.Add(-1)
+	if s.metrics.clients.Add(1) > maxClients {
+		http.Error(w, fmt.Sprintf("the server has reached its limit of %d clients", maxClients), http.StatusServiceUnavailable)
+		return
+	}
+	conn := wire.Accept(w, r, s.status.Load())
+	if conn == nil {
+		return
+	}
+	defer conn.Close()
+	defer context.AfterFunc(s.ctx, conn.Close)()
+	for {
+		r := request{conn: conn}
+		b, err := conn.Receive(wire.MaxClientFrame)
+		if err == nil {
+			r.Request, err = wire.DecodeRequest(b)
+		}
+		if err != nil {
+			return
+		}
+		s.metrics.requests.Add(1)
+		if err := r.Check(); err != nil {
+			r.response(wire.Invalid, err.Error()).send()
+		} else if !s.enqueue(r) {
+			r.response(kv.Busy, overloaded).send()
+		}
+	}
+}
+
+func (s *server) enqueue(r request) bool {
+	if s.queued.Add(int64(len(r.Value))) <= maxQueued {
+		select {
+		case s.requests <- r:
+			return true
+		default:
+		}
+	}
+	s.queued.Add(-int64(len(r.Value)))
+	return false
+}
+
+func (l *loop) respond(r *request, status kv.Status, reason string) *wire.Response {
+	response := r.response(status, reason)
+	l.responses = append(l.responses, response)
+	return response.Response
+}
+
+func (l *loop) redirect(r *request, leader raft.ID) {
+	l.respond(r, kv.NotLeader, l.address(leader)).Leader = leader
+}
+
+func (l *loop) request(r *request) {
+	l.queued.Add(-int64(len(r.Value)))
+	write := r.Kind == kv.Put || r.Kind == kv.Append
+	session := r.Session.Index()
+	switch {
+	case len(l.pending) >= maxRequests:
+		l.respond(r, kv.Busy, overloaded)
+	case r.Kind == kv.Get:
+		l.get(r)
+	case (write || r.Kind == kv.Expire) && subtle.ConstantTimeCompare(l.sign(session), r.Session[:]) != 1:
+		l.respond(r, wire.Invalid, "this cluster did not issue the session token")
+	case write && r.Seq == 0:
+		l.respond(r, wire.Invalid, "sequence numbers begin at 1")
+	case write:
+		l.update(r)
+	case l.state.Role != raft.Leader:
+		l.redirect(r, l.state.Leader)
+	case r.Kind == kv.Register:
+		l.register(r)
+	case r.Kind == kv.Expire:
+		// The client does not wait for the commit: a session that stays does no harm.
+		end := kv.Command{Client: clientOf(session), Session: session, Op: kv.Op{Kind: kv.Expire}}
+		if l.propose(end.AppendTo(nil)) == raft.Accepted {
+			l.respond(r, kv.OK, "")
+		} else {
+			l.respond(r, kv.Busy, overloaded)
+		}
+	case r.Kind == wire.AddMember || r.Kind == wire.RemoveMember:
+		status, reason := l.changeMember(r)
+		l.respond(r, status, reason)
+	default:
+		l.respond(r, wire.Invalid, fmt.Sprintf("%d is not a known operation", r.Kind))
+	}
+}
+
+// propose appends an entry of the driver.
+func (l *loop) propose(data []byte) raft.Outcome {
+	l.ownHandle++
+	l.proposals = append(l.proposals, raft.Proposal{Handle: l.ownHandle, Data: data})
+	l.submit()
+	return l.ownOutcome
+}
+
+// forward hands a request to the service.
+func (l *loop) forward(client kv.ClientID, r *request) {
+	waiting := *r
+	waiting.Key, waiting.Value = "", ""
+	l.pending[client] = waiting
+	l.stepService(&kv.ServerDeliver{Req: &kv.Request{
+		Command: kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()}, Try: 1,
+	}})
+}
+
+func (l *loop) get(r *request) {
+	if len(l.idleReaders) == 0 {
+		l.idleReaders = append(l.idleReaders, firstReader+kv.ClientID(l.ID)*maxRequests+l.readers)
+		l.readers++
+	}
+	last := len(l.idleReaders) - 1
+	client := l.idleReaders[last]
+	l.idleReaders = l.idleReaders[:last]
+	l.readSeq++
+	r.Session, r.Seq, r.Value = wire.Session{}, l.readSeq, ""
+	l.forward(client, r)
+}
+
+// register proposes a registration under the ClientID of the index that it will get.
+func (l *loop) register(r *request) {
+	l.submit()
+	index := l.state.FirstIndex()
+	for _, piece := range l.node.AppendLog(nil) {
+		index += raft.Index(len(piece))
+	}
+	if _, taken := l.pending[clientOf(index)]; taken {
+		l.respond(r, kv.Busy, overloaded)
+		return
+	}
+	// ClientIDs repeat after 2^31 entries. The nonce does not.
+	r.Session, r.Seq, r.Key, r.Value = wire.Session{}, 1, "", strconv.FormatUint(uint64(index), 10)
+	l.forward(clientOf(index), r)
+	l.submit()
+}
+
+const superseded = "the session has already used a higher sequence number"
+
+// update handles a Put or an Append.
+func (l *loop) update(r *request) {
+	client := clientOf(r.Session.Index())
+	status, reason := l.admit(r)
+	old, waits := l.pending[client]
+	switch {
+	case !waits:
+	case old.Session != r.Session:
+		l.respond(r, kv.Busy, overloaded)
+		return
+	case old.Seq > r.Seq:
+		l.respond(r, wire.Superseded, superseded)
+		return
+	}
+	l.forward(client, r)
+	switch out := &l.serviceOut; {
+	case len(out.Replies) > 0: // a duplicate needs no room
+	case len(out.Proposals) == 0:
+		// The service ignores a request that is in progress, and a stale one.
+		if !waits || old.Seq != r.Seq {
+			delete(l.pending, client)
+			l.respond(r, wire.Superseded, superseded)
+		}
+	case status != kv.OK:
+		delete(l.pending, client)
+		l.respond(r, status, reason)
+		l.proposals = l.proposals[:len(l.proposals)-1]
+		l.stepService(&kv.Answered{Answer: raft.Answer{Handle: out.Proposals[0].Handle, Outcome: raft.Busy}})
+	default:
+		l.proposed += len(r.Value)
+	}
+}
+
+// admit checks the limits of values and of the store. A leader knows all entries before
+// the new one, so the limit of a value holds on all servers.
+func (l *loop) admit(r *request) (status kv.Status, reason string) {
+	full := l.state.Snapshot.Size >= l.maxStore
+	if l.state.Role != raft.Leader || r.Kind == kv.Put && !full {
+		return kv.OK, ""
+	}
+	size := kvserver.ValueSize(l.service, r.Key)
+	room := wire.MaxValue - size - len(r.Value)
+	switch {
+	case full && (r.Kind == kv.Append || len(r.Value) > size || size == 0):
+		return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes", l.maxStore)
+	case r.Kind == kv.Put || l.state.Uncommitted+l.proposed <= room:
+		return kv.OK, ""
+	}
+	switch bytes, writes := l.unapplied(r.Key); {
+	case bytes <= room:
+		return kv.OK, ""
+	case writes > 0:
+		return kv.Busy, "the value is near its limit, and other writes to it are in progress"
+	}
+	return wire.TooLarge, fmt.Sprintf("the value would have %d bytes; the limit is %d", size+len(r.Value), wire.MaxValue)
+}
+
+// unapplied measures the writes to a key that are proposed but not applied.
+func (l *loop) unapplied(key string) (bytes, writes int) {
+	l.submit()
+	for _, piece := range l.node.AppendLog(nil) {
+		for i := len(piece) - 1; i >= 0 && piece[i].Index > l.state.Applied; i-- {
+			if c, err := kv.DecodeCommand(piece[i].Data); err == nil && c.Op.Key == key {
+				bytes, writes = bytes+len(c.Op.Value), writes+1
+			}
+		}
+	}
+	return bytes, writes
+}
+
+// route turns the service's replies into responses.
+func (l *loop) route(out *kv.ServerEffects) {
+	for _, reply := range out.Replies {
+		r, ok := l.finish(reply.Client, reply.Seq)
+		switch {
+		case !ok:
+		case reply.Status == kv.NotLeader:
+			l.redirect(&r, reply.Leader)
+		case reply.Status == kv.Busy:
+			l.respond(&r, kv.Busy, overloaded)
+		case reply.Status == kv.Expired:
+			l.respond(&r, kv.Expired, "the session has ended")
+		case reply.Status == kv.OK && r.Kind == kv.Register:
+			l.respond(&r, kv.OK, string(l.sign(reply.Index)))
+		default:
+			response := l.respond(&r, reply.Status, "")
+			response.Value, response.Duplicate = reply.Value, reply.Duplicate
+		}
+	}
+	// The service does not reply to a request that became stale in the log. A retry learns
+	// the result from the session table.
+	for i := range out.Performed {
+		if p := &out.Performed[i]; p.Duplicate {
+			if r, ok := l.finish(p.Client, p.Seq); ok {
+				l.respond(&r, kv.Lost, "")
+			}
+		}
+	}
+}
+
+func (l *loop) finish(client kv.ClientID, seq uint64) (request, bool) {
+	r, ok := l.pending[client]
+	if !ok || r.Seq != seq {
+		return r, false
+	}
+	delete(l.pending, client)
+	if client >= firstReader {
+		l.idleReaders = append(l.idleReaders, client)
+	}
+	return r, true
+}

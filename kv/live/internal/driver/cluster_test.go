@@ -1,0 +1,119 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"log/slog"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/remote"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+)
+
+var (
+	must      = livetest.Must
+	wantError = livetest.WantError
+)
+
+// cluster runs servers in the test's process, on real sockets and disks.
+type cluster struct {
+	*remote.Client
+	t       *testing.T
+	ctx     context.Context
+	log     *livetest.Log
+	base    Config
+	configs map[raft.ID]*Config
+	stops   map[raft.ID]func() error
+}
+
+func startCluster(t *testing.T, servers raft.ID, base Config) *cluster {
+	c := &cluster{t: t, ctx: livetest.Context(t), log: livetest.NewLog(t), base: base, configs: map[raft.ID]*Config{}, stops: map[raft.ID]func() error{}}
+	c.base.Cluster = map[raft.ID]string{}
+	// The wide range also elects a leader on a busy machine.
+	c.base.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 100 * time.Millisecond, ElectionMax: 400 * time.Millisecond}
+	for id := range servers {
+		c.base.Cluster[id+1] = livetest.Address(t)
+	}
+	for id := range servers {
+		c.configure(id + 1)
+		c.start(id + 1)
+	}
+	c.Client = c.newClient()
+	livetest.Await(t, "all servers", func() bool {
+		return !slices.ContainsFunc(c.Status(c.ctx), func(r remote.Report) bool { return r.Commit == 0 })
+	})
+	return c
+}
+
+// configure gives a server an empty folder.
+func (c *cluster) configure(id raft.ID) *Config {
+	config := c.base
+	config.ID, config.Data, config.Cluster = id, c.t.TempDir(), maps.Clone(c.base.Cluster)
+	config.Log = slog.New(slog.NewTextHandler(c.log, nil)).With("server", id)
+	if config.Cluster[id] == "" {
+		config.Cluster[id] = livetest.Address(c.t)
+	}
+	c.configs[id] = &config
+	c.t.Cleanup(func() { must(c.t, c.stop(id)) })
+	return &config
+}
+
+func (c *cluster) start(id raft.ID) {
+	ctx, cancel := context.WithCancel(context.Background())
+	done, config := make(chan error, 1), *c.configs[id]
+	go func() { done <- Run(ctx, config) }()
+	c.stops[id] = func() error { cancel(); return <-done }
+}
+
+func (c *cluster) stop(id raft.ID) error {
+	defer delete(c.stops, id)
+	if stop := c.stops[id]; stop != nil {
+		return stop()
+	}
+	return nil
+}
+
+func (c *cluster) newClient() *remote.Client {
+	client, err := remote.New("", slices.Collect(maps.Values(c.base.Cluster)), c.base.Security)
+	must(c.t, err)
+	c.t.Cleanup(client.Abort)
+	return client
+}
+
+func (c *cluster) do(ctx context.Context, op kv.Op) (string, error) {
+	r, err := c.Do(ctx, op)
+	return string(r.Value), err
+}
+
+func appendOp(key, value string) kv.Op { return kv.Op{Kind: kv.Append, Key: key, Value: value} }
+
+func (c *cluster) append(key, value string) error {
+	_, err := c.Do(c.ctx, appendOp(key, value))
+	return err
+}
+
+func (c *cluster) want(key, want string) {
+	c.t.Helper()
+	if got, err := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: key}); got != want || err != nil {
+		c.t.Fatalf("%s is %.50q (%d bytes, error %v), want %.50q (%d bytes)", key, got, len(got), err, want, len(want))
+	}
+}
+
+func (c *cluster) register() wire.Session {
+	r, err := c.Call(c.ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
+	must(c.t, err)
+	return wire.Session(r.Value)
+}
+
+func (c *cluster) awaitLog(text string) {
+	c.t.Helper()
+	livetest.Await(c.t, text, func() bool { return strings.Contains(c.log.String(), text) })
+}

@@ -1,0 +1,136 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"errors"
+	"os"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+)
+
+var errPower = errors.New("power failure")
+
+// volatileDisks stand for disks with a cache. After stall, no sync completes. cut then loses
+// all unsynced writes.
+type volatileDisks struct {
+	stalled atomic.Pointer[chan struct{}]
+	lost    atomic.Int64
+}
+
+func (v *volatileDisks) beforeWrite() error {
+	if cut := v.stalled.Load(); cut != nil {
+		v.lost.Add(1)
+		<-*cut
+		return errPower
+	}
+	return nil
+}
+
+func (v *volatileDisks) stall(t *testing.T) (cut func()) {
+	done := make(chan struct{})
+	v.stalled.Store(&done)
+	cut = sync.OnceFunc(func() { close(done) })
+	t.Cleanup(cut)
+	return cut
+}
+
+// failPower cuts the power of all servers under load, and returns the verdict on the history.
+func failPower(t *testing.T, rounds int, config Config) error {
+	var disks volatileDisks
+	config.beforeWrite, config.minLog = disks.beforeWrite, 2000
+	c := startCluster(t, 3, config)
+	h := livetest.Run(t, 8, c.do)
+	for range rounds {
+		h.Progress(t, 50)
+		lost := disks.lost.Load()
+		cut := disks.stall(t)
+		livetest.Await(t, "an unsynced write", func() bool { return disks.lost.Load() > lost })
+		time.Sleep(50 * time.Millisecond) // time for a wrong acknowledgement
+		cut()
+		for id := range c.configs {
+			if err := c.stop(id); !errors.Is(err, errPower) {
+				must(t, err)
+			}
+		}
+		disks.stalled.Store(nil)
+		for id := range c.configs {
+			c.start(id)
+		}
+	}
+	h.Progress(t, 20)
+	return h.Check(t)
+}
+
+func TestPowerFailureLosesNoAcknowledgedWrite(t *testing.T) {
+	t.Parallel()
+	must(t, failPower(t, slow.Count(1, 8), Config{}))
+}
+
+func TestPowerFailureCatchesADriverThatRepliesEarly(t *testing.T) {
+	t.Parallel()
+	early := Config{changeEffects: func(out *raft.Effects) {
+		for i := range out.Sends {
+			out.Sends[i].After = 0
+		}
+	}}
+	var err error
+	// On a busy machine, a round can pass without any reply.
+	for try := 0; try < 20 && err == nil; try++ {
+		t.Run("", func(t *testing.T) { err = failPower(t, 1, early) })
+	}
+	wantError(t, err, "not linearizable")
+}
+
+func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
+	t.Parallel()
+	var disks volatileDisks
+	c := startCluster(t, 1, Config{beforeWrite: disks.beforeWrite})
+	must(t, c.append("x", "a"))
+	cut := disks.stall(t)
+	ctx, cancel := context.WithCancel(c.ctx)
+	result := make(chan error, 1)
+	go func() {
+		_, err := c.Do(ctx, appendOp("x", "b"))
+		result <- err
+	}()
+	livetest.Await(t, "the write", func() bool { return disks.lost.Load() > 0 })
+	cancel()
+	if err := <-result; !errors.Is(err, kv.ErrMaybe) || !errors.Is(err, context.Canceled) {
+		t.Errorf("a write in the log: %v", err)
+	}
+	_, err := c.Do(ctx, appendOp("x", "c"))
+	wantError(t, err, "had no effect")
+
+	cut()
+	c.stop(1)
+	ctx, cancel = context.WithTimeout(c.ctx, 20*time.Millisecond)
+	defer cancel()
+	_, err = c.newClient().Do(ctx, appendOp("x", "d"))
+	wantError(t, err, "had no effect")
+	c.Abort()
+	wantError(t, c.append("x", "e"), "closed; the operation had no effect")
+}
+
+// The folder has a snapshot, later entries and a session. Never write it again: it stands
+// for the folders of users.
+func TestDataFolderOfFormat1(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	must(t, c.stop(1))
+	must(t, os.CopyFS(c.configure(1).Data, os.DirFS("testdata/format1")))
+	c.start(1)
+	c.Client = c.newClient()
+	c.want("greeting", "hello, world")
+	c.http(1, "POST", "/kv/greeting", "world", 204, sessionHeader, "000000000000000206ebe9b58c521bf0", seqHeader, "2")
+	must(t, c.append("greeting", "!"))
+	c.want("greeting", "hello, world!")
+}

@@ -1,0 +1,148 @@
+//go:build !js
+
+package driver
+
+import (
+	"cmp"
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+)
+
+// http requires a status and returns the body. header has names and values in turn.
+func (c *cluster) http(id raft.ID, method, path, body string, status int, header ...string) string {
+	c.t.Helper()
+	r, err := http.NewRequestWithContext(c.ctx, method, "http://"+c.base.Cluster[id]+path, strings.NewReader(body))
+	must(c.t, err)
+	for i := 0; i < len(header); i += 2 {
+		r.Header.Set(header[i], header[i+1])
+	}
+	r.Host = cmp.Or(r.Header.Get("Host"), r.Host)
+	response, err := (&http.Transport{DisableKeepAlives: true, ExpectContinueTimeout: livetest.Timeout}).RoundTrip(r)
+	must(c.t, err)
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	if err != nil || response.StatusCode != status {
+		c.t.Fatalf("%s %.30s %q: %s %q %v, want %d", method, path, header, response.Status, text, err, status)
+	}
+	return string(text)
+}
+
+func TestEachServerAnswersHTTP(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 3, Config{})
+	c.http(1, "PUT", "/kv/a//b%20c", "1", 204)
+	c.http(2, "POST", "/kv/a//b%20c", "2", 204)
+	if got := c.http(3, "GET", "/kv/a//b%20c", "", 200); got != "12" {
+		t.Errorf("got %q", got)
+	}
+	c.want("a//b c", "12")
+	session := strings.TrimSpace(c.http(1, "POST", "/session", "", 200))
+	for id := range c.configs {
+		c.http(id, "POST", "/kv/x", "once", 204, sessionHeader, session, seqHeader, "1")
+	}
+	c.want("x", "once")
+}
+
+func TestHTTPRefusals(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	session := strings.TrimSpace(c.http(1, "POST", "/session", "", 200))
+	c.http(1, "POST", "/kv/x", "a", 204, sessionHeader, session, seqHeader, "2")
+	c.http(1, "POST", "/kv/x", "!", 409, sessionHeader, session, seqHeader, "1")
+	c.http(1, "POST", "/kv/x", "!", 400, sessionHeader, session)
+	c.http(1, "POST", "/kv/x", "!", 400, sessionHeader, "", seqHeader, "")
+	c.http(1, "DELETE", "/session", "", 204, sessionHeader, session)
+	c.http(1, "POST", "/kv/x", "!", 410, sessionHeader, session, seqHeader, "3")
+	c.http(1, "PUT", "/kv/", "!", 400)
+	c.http(1, "PUT", "/kv/"+strings.Repeat("k", wire.MaxKey+1), "!", 400)
+	c.http(1, "PUT", "/kv/x", strings.Repeat("v", wire.MaxValue+1), 413, "Expect", "100-continue")
+	c.http(1, "POST", "/kv/x", strings.Repeat("v", wire.MaxValue), 413)
+	c.http(1, "DELETE", "/kv/x", "", 405)
+	c.http(1, "GET", wire.PeerPath, "", 426)
+	for _, path := range []string{"/kv/x", "/metrics", wire.PeerPath, wire.ClientPath} {
+		c.http(1, "POST", path, "!", 403, "Origin", "http://page.example")
+		c.http(1, "GET", path, "", 403, "Host", "page.example:7001")
+		c.http(1, "GET", path, "", 403, "Sec-Fetch-Site", "cross-site")
+	}
+	c.want("x", "a")
+	c.http(1, "GET", "/healthz", "", 200, "Host", "localhost:7001")
+	if got := c.http(1, "GET", "/metrics", "", 200); !strings.Contains(got, "\nraftarium_leader 1\n") {
+		t.Error(got)
+	}
+
+	c.base.Cluster[2] = c.configure(2).Cluster[2]
+	c.start(2) // it waits to be added
+	c.awaitLog("address=" + c.base.Cluster[2])
+	c.http(2, "GET", "/healthz", "", 503)
+	c.http(2, "GET", "/kv/x", "", 503)
+}
+
+func TestConnectionsAreLimited(t *testing.T) {
+	inner, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	defer inner.Close()
+	l := limitedListener{inner, make(chan struct{}, 1)}
+	accepted := make(chan net.Conn)
+	go func() {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			accepted <- conn
+		}
+	}()
+	dial := func() net.Conn {
+		conn, err := net.Dial("tcp", l.Addr().String())
+		must(t, err)
+		t.Cleanup(func() { conn.Close() })
+		return conn
+	}
+	for range 2 {
+		dial()
+		first := <-accepted
+		if text, err := io.ReadAll(dial()); !strings.Contains(string(text), "limit of 1 connections") {
+			t.Fatalf("%q %v", text, err)
+		}
+		first.Close()
+	}
+}
+
+func selfSigned(t *testing.T) *tls.Config {
+	host, _, _ := net.SplitHostPort(livetest.Address(t))
+	public, private, err := ed25519.GenerateKey(nil)
+	must(t, err)
+	template := &x509.Certificate{NotAfter: time.Now().Add(time.Hour), IPAddresses: []net.IP{net.ParseIP(host)}}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
+	must(t, err)
+	leaf, err := x509.ParseCertificate(der)
+	must(t, err)
+	c := &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: private}}, RootCAs: x509.NewCertPool()}
+	c.RootCAs.AddCert(leaf)
+	return c
+}
+
+func TestMutualTLS(t *testing.T) {
+	t.Parallel()
+	ours, foreign := selfSigned(t), selfSigned(t)
+	c := startCluster(t, 3, Config{Security: wire.Security{TLS: ours}})
+	must(t, c.append("x", "a"))
+	for name, config := range map[string]*tls.Config{
+		"no TLS":         nil,
+		"no certificate": {Certificates: []tls.Certificate{{}}, RootCAs: ours.RootCAs},
+		"foreign client": {Certificates: foreign.Certificates, RootCAs: ours.RootCAs},
+		"foreign server": {Certificates: ours.Certificates, RootCAs: foreign.RootCAs},
+	} {
+		if _, err := (wire.Security{TLS: config}).Dial(c.ctx, c.base.Cluster[1], wire.ClientPath, new(wire.Status)); err == nil {
+			t.Errorf("%s: connected", name)
+		}
+	}
+}

@@ -1,0 +1,352 @@
+//go:build !js
+
+package driver
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/disk"
+	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/record"
+	"raftarium/kv/live/internal/wire"
+	kvserver "raftarium/kv/server"
+	"raftarium/raft"
+	"raftarium/raft/core"
+)
+
+// maxHeld limits the messages that wait for the disk. Further ones are lost.
+const maxHeld = 4096
+
+// loop owns the machines. It works in rounds: it steps them with all waiting events, and
+// then releases their effects together.
+type loop struct {
+	*server
+	node       core.Node
+	out        raft.Effects
+	state      raft.Status
+	service    kv.Server
+	serviceOut kv.ServerEffects
+	record     *record.Writer
+
+	now    time.Time // start of the round
+	clock  int64     // time of the last step; see package record
+	timers map[raft.TimerKey]time.Time
+
+	saves   []raft.Save // they share the next transaction (group commit)
+	unsaved int         // bytes in saves
+	writing bool
+	writes  chan []raft.Save
+	written chan raft.SaveSeq
+	durable raft.SaveSeq
+
+	results  []result
+	sends    []send
+	links    map[raft.ID]*link
+	greeting *identity.Identity // of the links
+	config   raft.Config        // of the links
+
+	logBytes   int // applied since the last snapshot
+	compacting bool
+	compacted  chan raft.Compact
+
+	clients
+}
+
+// result is an Apply, or an Answer if that has a Handle.
+type result struct {
+	apply  raft.Apply
+	answer raft.Answer
+}
+
+type send struct {
+	raft.Send
+	time int64
+}
+
+func newLoop(s *server) *loop {
+	return &loop{
+		server: s, service: kvserver.New(), state: raft.Status{NoLog: true},
+		timers: map[raft.TimerKey]time.Time{}, links: map[raft.ID]*link{},
+		writes: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1), compacted: make(chan raft.Compact, 1),
+		clients: newClients(s.identity.Load().Secret),
+	}
+}
+
+func (l *loop) run(c *disk.Contents) (err error) {
+	me := l.identity.Load()
+	if l.Record {
+		if l.record, err = record.Create(l.Data, record.Header{Cluster: me.Cluster, Server: l.ID}, record.FileLimit); err != nil {
+			return fmt.Errorf("cannot start the record: %w", err)
+		}
+		defer l.record.Close() // a record without its last mark is readable too
+	}
+	l.running.Go(l.write)
+	defer close(l.writes)
+	l.readClock()
+	// Reads by index need no assumption about clocks, which may stop while a laptop sleeps.
+	l.stepService(&kv.ServerStart{ID: l.ID, Reads: kv.ReadsByIndex, Sessions: me.Settings.Sessions})
+	l.step(&raft.Start{ID: l.ID, Servers: me.Founders, Timing: l.Timing, State: c.State, Log: c.Log, Snapshot: c.Snapshot})
+	alarm := time.NewTimer(0)
+	defer alarm.Stop()
+	for l.ctx.Err() == nil {
+		l.release()
+		alarm.Reset(time.Until(l.timers[l.nextTimer()]))
+		if len(l.timers) == 0 {
+			alarm.Stop()
+		}
+		l.round(alarm.C)
+	}
+	return nil
+}
+
+// round waits for an event, and then handles all events in the order that package raft
+// requires: messages and saves, timers, requests.
+func (l *loop) round(alarm <-chan time.Time) {
+	var (
+		m       message
+		r       request
+		saved   raft.SaveSeq
+		compact raft.Compact
+	)
+	select {
+	case m = <-l.messages:
+	case r = <-l.requests:
+	case saved = <-l.written:
+	case compact = <-l.compacted:
+	case <-alarm:
+	case <-l.ctx.Done():
+		return
+	}
+	l.readClock()
+	if len(l.written) > 0 {
+		saved = <-l.written
+	}
+	if saved != 0 {
+		l.writing, l.durable = false, saved
+		l.step(&raft.Saved{Seq: saved})
+	}
+	if m.Msg != nil {
+		l.deliver(m)
+	}
+	for range len(l.messages) {
+		l.deliver(<-l.messages)
+	}
+	for len(l.timers) > 0 {
+		key := l.nextTimer()
+		if l.timers[key].After(l.now) {
+			break
+		}
+		delete(l.timers, key)
+		l.step(&raft.TimerFired{Key: key})
+	}
+	if compact.State != nil {
+		l.compacting = false
+		l.step(&raft.Compact{Index: compact.Index, State: compact.State})
+	}
+	l.node.Inspect(&l.state)
+	if r.conn != nil {
+		l.request(&r)
+	}
+	for range min(len(l.requests), maxMessages) {
+		r = <-l.requests
+		l.request(&r)
+	}
+	l.submit()
+	l.compact()
+}
+
+func (l *loop) readClock() {
+	l.now = time.Now()
+	l.clock = max(l.clock, l.now.UnixNano())
+}
+
+// nextTimer returns the key of the earliest timer, if there is one.
+func (l *loop) nextTimer() (next raft.TimerKey) {
+	var first time.Time
+	for key, at := range l.timers {
+		if first.IsZero() || at.Before(first) {
+			next, first = key, at
+		}
+	}
+	return next
+}
+
+func (l *loop) deliver(m message) { l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg}) }
+
+func (l *loop) step(ev raft.Event) { l.stepAfter(0, ev) }
+
+// stepAfter steps the node with an event that another server sent at a time.
+func (l *loop) stepAfter(sent int64, ev raft.Event) {
+	out := &l.out
+	out.Reset()
+	l.node.Step(ev, out)
+	l.clock = max(l.clock, sent) + 1
+	l.record.Add(record.Step{Time: l.clock, Sent: sent, Event: ev, Effects: out})
+	if l.changeEffects != nil {
+		l.changeEffects(out)
+	}
+	for _, s := range out.Saves {
+		l.saves = append(l.saves, s)
+		l.unsaved += size(s.Entries)
+	}
+	for _, t := range out.Timers {
+		if t.Cancel {
+			delete(l.timers, t.Key)
+		} else {
+			l.timers[t.Key] = time.Now().Add(t.Min + rand.N(t.Max-t.Min+1))
+		}
+	}
+	for _, a := range out.Applies {
+		l.results = append(l.results, result{apply: a})
+	}
+	for _, a := range out.Answers {
+		l.results = append(l.results, result{answer: a})
+	}
+	for _, s := range out.Sends {
+		if s.After <= l.durable || len(l.sends) < maxHeld {
+			l.sends = append(l.sends, send{s, l.clock})
+		}
+	}
+	l.handOver()
+}
+
+// handOver gives the node's results to the service, in order, once their saves are durable.
+func (l *loop) handOver() {
+	done := 0
+	for ; done < len(l.results); done++ {
+		r := &l.results[done]
+		if max(r.apply.After, r.answer.After) > l.durable {
+			break
+		}
+		if s := r.apply.Snapshot; s != nil {
+			l.logBytes = 0
+			l.stepService(&kv.Restored{Index: s.Index, State: s.Data})
+			l.Log.Info("restored a snapshot", "index", s.Index, "bytes", len(s.Data))
+		}
+		if entries := r.apply.Entries; len(entries) > 0 {
+			l.logBytes += size(entries)
+			l.applyBindings(entries)
+			l.stepService(&kv.Applied{Entries: entries})
+		}
+		if h := r.answer.Handle; h == l.ownHandle {
+			l.ownOutcome = r.answer.Outcome
+		} else if h != 0 && h < firstOwnHandle {
+			l.stepService(&kv.Answered{Answer: r.answer})
+		}
+	}
+	l.results = slices.Delete(l.results, 0, done)
+}
+
+func size(entries []raft.Entry) (bytes int) {
+	for i := range entries {
+		bytes += entries[i].Size()
+	}
+	return bytes
+}
+
+// stepService steps the service. Its proposals and reads wait for submit.
+func (l *loop) stepService(ev kv.ServerEvent) {
+	out := &l.serviceOut
+	out.Reset()
+	l.service.Step(ev, out)
+	l.clock++
+	l.record.Add(record.Step{Time: l.clock, ServerEvent: ev, ServerEffects: out})
+	if out.Refused != "" {
+		l.stop(fmt.Errorf("the service cannot restore its state: %s", out.Refused))
+	}
+	l.proposals = append(l.proposals, out.Proposals...)
+	l.reads = append(l.reads, out.Reads...)
+	l.route(out)
+}
+
+// submit hands the service's reads and proposals to the node.
+func (l *loop) submit() {
+	for i := range l.reads {
+		l.step(&l.reads[i])
+	}
+	if len(l.proposals) > 0 {
+		l.step(&raft.Propose{Proposals: l.proposals})
+	}
+	clear(l.proposals)
+	l.reads, l.proposals, l.proposed = l.reads[:0], l.proposals[:0], 0
+	l.node.Inspect(&l.state)
+}
+
+// release lets the effects of a round leave the process.
+func (l *loop) release() {
+	if err := l.record.Flush(); err != nil {
+		l.Log.Warn("the record ends here; the server continues", "reason", err)
+	}
+	if len(l.saves) > 0 && !l.writing {
+		l.writes <- l.saves
+		l.saves, l.unsaved, l.writing = nil, 0, true
+	} else if l.unsaved > maxUnsaved {
+		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.unsaved>>20))
+	}
+	l.publish()
+	l.sends = slices.DeleteFunc(l.sends, func(s send) bool {
+		if s.After > l.durable {
+			return false
+		}
+		if conn := l.link(s.To).conn.Load(); conn == nil || !conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg}) {
+			l.metrics.dropped.Add(1)
+		}
+		return true
+	})
+	for _, r := range l.responses {
+		r.send()
+	}
+	clear(l.responses)
+	l.responses = l.responses[:0]
+}
+
+func (l *loop) link(to raft.ID) *link {
+	if l.links[to] == nil {
+		l.links[to] = l.openLink(to)
+	}
+	return l.links[to]
+}
+
+// write stores batches of saves. It runs on its own goroutine.
+func (l *loop) write() {
+	for saves := range l.writes {
+		var err error
+		begun := time.Now()
+		if l.beforeWrite != nil {
+			err = l.beforeWrite()
+		}
+		if err == nil {
+			err = l.disk.Write(saves)
+		}
+		if err != nil {
+			l.stop(err)
+			return
+		}
+		l.metrics.writes.Add(1)
+		l.metrics.writeTime.Add(int64(time.Since(begun)))
+		l.written <- saves[len(saves)-1].Seq
+	}
+}
+
+// compact encodes and stores a snapshot in the background, if the log is long enough. The
+// limit grows with the store, so that the cost for each entry stays constant.
+func (l *loop) compact() {
+	if l.compacting || l.logBytes < max(l.minLog, l.state.Snapshot.Size/4) {
+		return
+	}
+	l.compacting, l.logBytes = true, 0
+	clone := l.service.Clone()
+	l.running.Go(func() {
+		c := kvserver.Snapshot(clone)
+		if err := l.disk.Prepare(c.State); err != nil {
+			l.stop(err)
+			return
+		}
+		l.Log.Info("wrote a snapshot", "index", c.Index, "bytes", len(c.State))
+		l.compacted <- c
+	})
+}

@@ -1,0 +1,127 @@
+//go:build !js
+
+package driver
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+)
+
+// bindingPrefix begins an entry with an identity.Member in JSON. The service skips the
+// entry, because no command has the kind 0.
+const bindingPrefix = "\x00\x00\x00"
+
+func (l *loop) applyBindings(entries []raft.Entry) {
+	for i := range entries {
+		if text, ok := bytes.CutPrefix(entries[i].Data, []byte(bindingPrefix)); ok {
+			var m identity.Member
+			if json.Unmarshal(text, &m) == nil {
+				l.learn(map[raft.ID]identity.Member{m.ID: m})
+			}
+		}
+	}
+}
+
+// changeMember takes the next step of a membership change on the leader. It answers Busy
+// until the change is committed. The client's retries thus drive the change, and any
+// later leader continues it.
+func (l *loop) changeMember(r *request) (kv.Status, string) {
+	var m identity.Member
+	if err := json.Unmarshal([]byte(r.Value), &m); err != nil || m.ID == raft.None {
+		return wire.Invalid, "the request names no server"
+	}
+	if l.state.ConfigIndex > l.state.Commit {
+		return kv.Busy, "a membership change is not committed yet"
+	}
+	if r.Kind == wire.AddMember {
+		return l.addMember(m, r.Key)
+	}
+	c := l.state.Config
+	if _, known := l.identity.Load().Members[m.ID]; !known {
+		return wire.Invalid, fmt.Sprintf("%v was never a member; the cluster has %v", m.ID, &c)
+	}
+	if slices.Equal(c.Voters, []raft.ID{m.ID}) {
+		return wire.Invalid, fmt.Sprintf("%v is the last voter", m.ID)
+	}
+	return l.reconfigure(without(c.Voters, m.ID), without(c.Learners, m.ID), "the leader cannot change the membership yet")
+}
+
+// addMember binds the server's ID to its data folder, then adds it as a learner, and then
+// promotes it.
+func (l *loop) addMember(m identity.Member, cluster string) (kv.Status, string) {
+	me, c := l.identity.Load(), l.state.Config
+	if err := l.Security.Check(m.Address); err != nil {
+		return wire.Invalid, err.Error()
+	}
+	behind := fmt.Sprintf("%v has not caught up yet; repeat the command to continue", m.ID)
+	switch bound, known := me.Members[m.ID]; {
+	case cluster != "" && cluster != me.Cluster:
+		return wire.Invalid, fmt.Sprintf("the server at %s belongs to another cluster: start it with an empty data folder, and list a running member in its --cluster", m.Address)
+	case known && bound.Disk != m.Disk:
+		return wire.Invalid, fmt.Sprintf("the cluster knows %v with another data folder: give the new server an ID that was never used", m.ID)
+	case !known:
+		l.propose(append([]byte(bindingPrefix), wire.JSON(m)...))
+		return kv.Busy, behind
+	case !slices.Contains(c.Members(), m.ID):
+		return l.reconfigure(c.Voters, with(c.Learners, m.ID), behind)
+	}
+	return l.reconfigure(with(c.Voters, m.ID), without(c.Learners, m.ID), behind)
+}
+
+// reconfigure requests a configuration, and returns OK if it is already committed.
+func (l *loop) reconfigure(voters, learners []raft.ID, busy string) (kv.Status, string) {
+	next := raft.Config{Voters: voters, Learners: learners}
+	if err := next.Check(); err != nil {
+		return wire.Invalid, err.Error()
+	}
+	unchanged := next.Equal(&l.state.Config)
+	l.ownHandle++
+	l.step(&raft.ChangeMembership{Handle: l.ownHandle, Voters: voters, Learners: learners})
+	l.node.Inspect(&l.state)
+	switch {
+	case l.ownOutcome == raft.Done && unchanged:
+		return kv.OK, ""
+	case l.ownOutcome == raft.NoQuorum:
+		return kv.Busy, fmt.Sprintf("no majority of %v replies, so the change would stop the cluster", voters)
+	}
+	return kv.Busy, busy
+}
+
+func without(ids []raft.ID, id raft.ID) []raft.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(other raft.ID) bool { return other == id })
+}
+
+func with(ids []raft.ID, id raft.ID) []raft.ID {
+	return slices.Sorted(slices.Values(append(without(ids, id), id)))
+}
+
+// relink adapts the links to the membership, and returns the members' addresses.
+func (l *loop) relink(me *identity.Identity) map[raft.ID]string {
+	members := l.state.Config.Members()
+	for id, k := range l.links {
+		// Snapshots contain no bindings. A new greeting delivers them before any snapshot
+		// that replaces their entries.
+		if me != l.greeting || !slices.Contains(members, id) {
+			k.close()
+			delete(l.links, id)
+		}
+	}
+	if l.greeting != nil && !l.config.Equal(&l.state.Config) {
+		l.Log.Info("membership changed", "members", l.state.Config.String())
+	}
+	l.greeting, l.config = me, l.state.Config
+	addresses := map[raft.ID]string{}
+	for _, id := range members {
+		if addresses[id] = l.address(id); id != l.ID {
+			l.link(id)
+		}
+	}
+	return addresses
+}

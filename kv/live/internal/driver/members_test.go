@@ -1,0 +1,85 @@
+//go:build !js
+
+package driver
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+)
+
+func TestServersCheckEachOthersIdentity(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 3, Config{})
+	for reason, change := range map[string]func(*identity.Identity){
+		"belongs to cluster":  func(id *identity.Identity) { id.Cluster = "other" },
+		"another data folder": func(id *identity.Identity) { id.Disk = "wiped" },
+		"has the settings":    func(id *identity.Identity) { id.Settings.Sessions++ },
+	} {
+		var id identity.Identity
+		conn, err := wire.Security{}.Dial(c.ctx, c.base.Cluster[1], wire.PeerPath, &id)
+		must(t, err)
+		id.Server, id.Disk = 2, id.Members[2].Disk
+		change(&id)
+		conn.Send(wire.JSON(id))
+		conn.Send(&wire.Message{Msg: &raft.AppendEntries{Term: 1e6}})
+		c.awaitLog(reason)
+		conn.Close()
+	}
+	must(t, c.append("x", "a"))
+	if term := c.Status(c.ctx)[0].Term; term >= 1e6 {
+		t.Errorf("s1 accepted a message: its term is %d", term)
+	}
+
+	must(t, c.stop(3))
+	swapped := *c.configs[3]
+	swapped.ID = 2
+	wantError(t, Run(c.ctx, swapped), "belongs to s3, not to s2")
+	wantError(t, Run(c.ctx, *c.configs[1]), "another server is using")
+	wantError(t, Run(c.ctx, *c.configure(3)), "knows s3 with another data folder")
+	different := c.configure(4)
+	different.sessions = 7
+	wantError(t, Run(c.ctx, *different), "their stores would differ")
+}
+
+func (c *cluster) addMember(id raft.ID) {
+	address := c.configure(id).Cluster[id]
+	c.start(id)
+	c.awaitLog("address=" + address)
+	_, err := c.AddMember(c.ctx, address)
+	must(c.t, err)
+}
+
+func TestServerThatWasDownFollowsALeaderThatJoinedMeanwhile(t *testing.T) {
+	slow.Test(t, "waits for several elections")
+	t.Parallel()
+	c := startCluster(t, 3, Config{minLog: 500})
+	must(t, c.stop(3))
+	value := strings.Repeat("v", 1000)
+	must(t, c.append("x", value))
+	c.addMember(4)
+	must(t, c.RemoveMember(c.ctx, 1))
+	must(t, c.append("x", value))
+	c.Status(c.ctx) // learns the address of s4
+	must(t, errors.Join(c.stop(1), c.stop(2)))
+	c.start(3)
+	must(t, c.append("x", "!"))
+	c.want("x", value+value+"!")
+}
+
+func TestImpossibleMembershipChanges(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	wantError(t, c.RemoveMember(c.ctx, 1), "last voter")
+	wantError(t, c.RemoveMember(c.ctx, 7), "never a member")
+	_, err := c.AddMember(c.ctx, startCluster(t, 1, Config{}).base.Cluster[1])
+	wantError(t, err, "another cluster")
+	_, err = c.AddMember(c.ctx, livetest.Address(t))
+	wantError(t, err, "start the new server first")
+}

@@ -1,0 +1,154 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+)
+
+const redialInterval = 50 * time.Millisecond
+
+// message is a message from another server.
+type message struct {
+	from raft.ID
+	wire.Message
+}
+
+// join asks the other servers until this one belongs to a cluster.
+func (s *server) join() error {
+	for begun := time.Now(); s.identity.Load().Cluster == ""; {
+		peers := map[raft.ID]*identity.Identity{}
+		report := time.Since(begun) > time.Second // servers rarely start at the same instant
+		for id, address := range s.Cluster {
+			if id == s.ID {
+				continue
+			}
+			peer := new(identity.Identity)
+			if conn, err := s.Security.Dial(s.ctx, address, wire.PeerPath, peer); err == nil {
+				conn.Close()
+				peers[id] = peer
+			} else if report {
+				s.warn("cannot reach a server", err.Error())
+			}
+		}
+		joined, wait, err := s.identity.Load().Join(s.Cluster, peers)
+		switch {
+		case err != nil:
+			return err
+		case joined != nil:
+			s.Log.Info("joined", "cluster", joined.Cluster)
+			return s.setIdentity(joined)
+		case report:
+			s.warn("waiting", wait)
+		}
+		if !pause(s.ctx) {
+			return s.ctx.Err()
+		}
+	}
+	return nil
+}
+
+// pause waits before the next dial. It returns false if ctx ends.
+func pause(ctx context.Context) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(redialInterval):
+		return true
+	}
+}
+
+// acceptPeer receives the messages of another server.
+func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
+	me := s.identity.Load()
+	conn := wire.Accept(w, r, me)
+	if conn == nil {
+		return
+	}
+	defer conn.Close()
+	defer context.AfterFunc(s.ctx, conn.Close)()
+	var peer identity.Identity
+	if me.Cluster == "" || conn.ReceiveJSON(&peer) != nil {
+		return
+	}
+	if err := me.Check(&peer); err != nil {
+		s.warn("refused a server", err.Error())
+		return
+	}
+	s.learn(peer.Members)
+	for {
+		m := message{from: peer.Server}
+		b, err := conn.Receive(wire.MaxPeerFrame)
+		if err == nil {
+			m.Message, err = wire.DecodeMessage(b)
+		} else if !errors.Is(err, wire.ErrFrame) {
+			return
+		}
+		if err != nil {
+			s.warn("refused a message", fmt.Sprintf("%v: %v", peer.Server, err))
+			return
+		}
+		select {
+		case s.messages <- m:
+		case <-s.ctx.Done():
+			return
+		}
+	}
+}
+
+// link is the outgoing connection to another server. While it is down, messages are lost,
+// and Raft repeats them.
+type link struct {
+	conn  atomic.Pointer[wire.Conn]
+	close context.CancelFunc
+}
+
+func (s *server) openLink(to raft.ID) *link {
+	ctx, cancel := context.WithCancel(s.ctx)
+	k := &link{close: cancel}
+	s.running.Go(func() {
+		for up := time.Now(); ; {
+			err := s.connect(ctx, to, k)
+			if !pause(ctx) {
+				return
+			}
+			if err == nil {
+				up = time.Now()
+			} else if time.Since(up) > time.Second {
+				s.warn("no connection to a server", fmt.Sprintf("%v: %v", to, err))
+			}
+		}
+	})
+	return k
+}
+
+// connect provides a link with one connection, and returns nil when that has ended.
+func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
+	var peer identity.Identity
+	conn, err := s.Security.Dial(ctx, s.address(to), wire.PeerPath, &peer)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	defer context.AfterFunc(ctx, conn.Close)()
+	me := s.identity.Load()
+	if err := me.Check(&peer); err != nil {
+		return err
+	}
+	if peer.Server != to {
+		return fmt.Errorf("the server at %s is %v", s.address(to), peer.Server)
+	}
+	conn.Send(wire.JSON(me))
+	k.conn.Store(conn)
+	_, _ = conn.Receive(0) // only pings arrive, until the connection ends
+	return nil
+}

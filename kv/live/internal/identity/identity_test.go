@@ -1,0 +1,55 @@
+package identity
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/raft"
+)
+
+func fresh(id raft.ID) *Identity {
+	me := New(Settings{})
+	me.Server, me.Founders = id, []raft.ID{1, 2, 3}
+	return me
+}
+
+func join(me *Identity, others ...*Identity) (*Identity, string, error) {
+	peers := map[raft.ID]*Identity{}
+	for _, p := range others {
+		peers[p.Server] = p
+	}
+	return me.Join(nil, peers)
+}
+
+func TestFoundersAgreeInAnyOrder(t *testing.T) {
+	a, b, c := fresh(1), fresh(2), fresh(3)
+	first, _, _ := join(b, a, c)
+	second, _, _ := join(c, a, b)
+	late, _, _ := join(a, second)
+	for _, other := range []*Identity{second, late} {
+		if err := first.Check(other); err != nil || other.Secret != first.Secret {
+			t.Errorf("%+v and %+v: %v", first, other, err)
+		}
+	}
+	if first.With(map[raft.ID]Member{1: {ID: 1, Disk: "other"}}) != first {
+		t.Error("a binding changed")
+	}
+}
+
+func TestWipedMajorityFoundsNoCluster(t *testing.T) {
+	survivor, _, _ := join(fresh(3), fresh(1), fresh(2))
+	if joined, wait, _ := join(fresh(1), fresh(2)); joined != nil || !strings.Contains(wait, "needs all servers") {
+		t.Errorf("without the survivor: %+v, %q", joined, wait)
+	}
+	if joined, _, err := join(fresh(1), fresh(2), survivor); err == nil {
+		t.Errorf("with the survivor: %+v", joined)
+	}
+}
+
+func TestFoundersNeedTheSameList(t *testing.T) {
+	other := fresh(3)
+	other.Founders = []raft.ID{1, 2, 3, 4}
+	if joined, wait, _ := join(fresh(1), fresh(2), other); joined != nil || !strings.Contains(wait, "same --cluster") {
+		t.Errorf("%+v, %q", joined, wait)
+	}
+}

@@ -1,0 +1,105 @@
+// Package livetest has the parts that the tests of the real service share.
+package livetest
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"os"
+	"runtime"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+// Timeout ends a test that hangs. No test depends on speed.
+const Timeout = 2 * time.Minute
+
+var ports atomic.Uint32
+
+func init() { ports.Store(rand.Uint32N(20000)) }
+
+// Address returns a free loopback address. Its port is below the ephemeral range, so no
+// outgoing connection takes it while its server is down. On Linux, each test process has
+// its own IP address.
+func Address(t testing.TB) string {
+	host := "127.0.0.1"
+	if pid := os.Getpid(); runtime.GOOS == "linux" {
+		host = net.IPv4(127, byte(pid>>16+1), byte(pid>>8), byte(pid)).String()
+	}
+	for range 100 {
+		if l, err := net.Listen("tcp", fmt.Sprintf("%s:%d", host, 10000+ports.Add(1)%20000)); err == nil {
+			l.Close()
+			return l.Addr().String()
+		}
+	}
+	t.Fatal("no free port on", host)
+	return ""
+}
+
+// Context ends with the test, or after Timeout.
+func Context(t testing.TB) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), Timeout)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+// Await polls until a condition holds.
+func Await(t testing.TB, name string, holds func() bool) {
+	t.Helper()
+	for begun := time.Now(); !holds(); time.Sleep(5 * time.Millisecond) {
+		if time.Since(begun) > Timeout {
+			t.Fatal("timed out waiting for", name)
+		}
+	}
+}
+
+// Must ends the test after an error.
+func Must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// WantError requires an error that contains a text.
+func WantError(t testing.TB, err error, text string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) {
+		t.Fatalf("got the error %v, want one with %q", err, text)
+	}
+}
+
+// Log collects the output of servers. It is safe for concurrent use.
+type Log struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+// NewLog returns a log whose end is printed if the test fails.
+func NewLog(t testing.TB) *Log {
+	l := new(Log)
+	t.Cleanup(func() {
+		if text := l.String(); t.Failed() {
+			t.Log(text[max(0, len(text)-4000):])
+		}
+	})
+	return l
+}
+
+// Write appends to the log.
+func (l *Log) Write(b []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(b)
+}
+
+// String returns the log.
+func (l *Log) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
+}

@@ -1,0 +1,99 @@
+package record
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/kv/server"
+	"raftarium/raft"
+	"raftarium/raft/core"
+)
+
+func play(b []byte, service kv.Server) (steps int, end End, err error) {
+	r, err := NewReader(bytes.NewReader(b), core.New(), service)
+	for ; err == nil; steps++ {
+		if _, err = r.Next(); err == io.EOF {
+			return steps, r.End, nil
+		}
+	}
+	return steps, Cut, err
+}
+
+func sample(t testing.TB, name string) []byte {
+	b, err := os.ReadFile("../driver/testdata/format1/records/" + name)
+	livetest.Must(t, err)
+	return b
+}
+
+func TestRecordsOfFormat1(t *testing.T) {
+	for name, want := range map[string]string{"00000001.rec": "hello, ", "00000002.rec": "hello, world"} {
+		service := server.New()
+		_, end, err := play(sample(t, name), service)
+		var st kv.ServerStatus
+		if service.Inspect(&st); err != nil || end != Stopped || string(st.Keys[1].Value) != want {
+			t.Errorf("%s: end %v, error %v, keys %q", name, end, err, st.Keys)
+		}
+	}
+}
+
+func TestCutRecordIsReadableAndDamageIsReported(t *testing.T) {
+	b := sample(t, "00000001.rec")
+	for size := 100; size < len(b); size += 7 {
+		if _, end, err := play(b[:size], server.New()); err != nil || end != Cut {
+			t.Fatalf("%d bytes: end %v, error %v", size, end, err)
+		}
+	}
+	_, _, err := play(bytes.Replace(b, []byte("hello"), []byte("Hello"), 1), server.New())
+	livetest.WantError(t, err, "checksum")
+	_, _, err = play(b, silent{})
+	livetest.WantError(t, err, "the effects differ")
+}
+
+type silent struct{ kv.Server }
+
+func (silent) Step(kv.ServerEvent, *kv.ServerEffects) {}
+
+func TestRecordsAreBounded(t *testing.T) {
+	dir := t.TempDir()
+	for n := 1; n <= 6; n++ {
+		w, err := Create(dir, Header{}, 1000)
+		livetest.Must(t, err)
+		w.Add(Step{ServerEvent: &kv.ServerStart{ID: 1}, ServerEffects: new(kv.ServerEffects)})
+		w.Add(Step{Event: &raft.Start{ID: 1, Servers: []raft.ID{1, 2}}})
+		for range 100 {
+			w.Add(Step{Event: &raft.Saved{}})
+		}
+		livetest.WantError(t, w.Flush(), "size limit")
+		paths, err := Files(dir)
+		if err != nil || len(paths) != min(n, 4) || number(paths[len(paths)-1]) != n {
+			t.Fatal(paths, err)
+		}
+		b, err := os.ReadFile(paths[len(paths)-1])
+		livetest.Must(t, err)
+		if steps, end, err := play(b, server.New()); len(b) > 1000 || steps < 10 || end != Full {
+			t.Fatalf("%d bytes, %d steps, end %v, error %v", len(b), steps, end, err)
+		}
+		livetest.Must(t, os.Truncate(paths[len(paths)-1], FileLimit))
+	}
+}
+
+// The input is one step, in a valid frame after the steps of the sample.
+func FuzzStep(f *testing.F) {
+	b := bytes.TrimSuffix(sample(f, "00000001.rec"), appendEnd(nil, Stopped))
+	valid, _, _ := play(b, server.New())
+	for in := bytes.NewReader(b[len(Magic):]); in.Len() > 0; {
+		step, err := wire.ReadFrame(in, nil, FileLimit)
+		livetest.Must(f, err)
+		f.Add(step)
+	}
+	f.Fuzz(func(t *testing.T, step []byte) {
+		if steps, _, err := play(wire.AppendFrame(bytes.Clone(b), wire.Bytes(step)), server.New()); steps < valid {
+			t.Errorf("%d of %d earlier steps: %v", steps, valid, err)
+		}
+	})
+}

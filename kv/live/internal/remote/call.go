@@ -1,0 +1,247 @@
+package remote
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/client"
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+)
+
+// The timeout matters only for a silent server. A failed connection ends a try at once.
+var timing = kv.ClientTiming{Timeout: 500 * time.Millisecond, Backoff: 10 * time.Millisecond}
+
+// Error is the failure of a request.
+type Error struct {
+	Status kv.Status // the refusal, or Lost if the client gave up
+	Maybe  bool
+	Cause  error
+}
+
+// Error states the cause, and whether the operation may have taken effect.
+func (e *Error) Error() string {
+	if e.Maybe {
+		return fmt.Sprintf("%v; %v", e.Cause, kv.ErrMaybe)
+	}
+	return fmt.Sprintf("%v; the operation had no effect", e.Cause)
+}
+
+// Unwrap returns the cause.
+func (e *Error) Unwrap() error { return e.Cause }
+
+// Is matches kv.ErrMaybe if the operation may have taken effect.
+func (e *Error) Is(target error) bool { return e.Maybe && target == kv.ErrMaybe }
+
+// event is a response, a new connection or a failed one.
+type event struct {
+	from      *endpoint
+	response  wire.Response
+	connected bool
+	err       error
+}
+
+// driver is the reusable part of a call.
+type driver struct {
+	machine kv.Client
+	out     kv.ClientEffects
+	timer   *time.Timer
+	events  chan event
+}
+
+var drivers = sync.Pool{New: func() any {
+	return &driver{machine: client.New(), timer: time.NewTimer(time.Hour), events: make(chan event, 8)}
+}}
+
+// call drives a client machine for one request. The machine chooses the servers and the
+// times of the tries.
+type call struct {
+	*driver
+	client  *Client
+	request wire.Request
+	try     *kv.Request // the machine's last request
+	target  *endpoint   // its receiver; written under Client.mu
+	sent    bool        // the try has left
+	known   int         // number of endpoints that the machine knows
+	failed  []*endpoint
+	// open counts the tries that left and were not refused. Each may take effect.
+	open            int
+	refusal, broken error // the last ones, for the message
+}
+
+// notify drops an event if too many wait. The call then times out and retries.
+func (k *call) notify(ev event) {
+	select {
+	case k.events <- ev:
+	default:
+	}
+}
+
+// Call sends a request until the leader answers it or ctx ends. Its error is an *Error.
+func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error) {
+	if err := r.Check(); err != nil {
+		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
+	}
+	k := &call{driver: drivers.Get().(*driver), client: c, request: r}
+	c.mu.Lock()
+	c.tag++
+	k.request.Tag, c.calls[c.tag] = c.tag, k
+	// The machine with ID n begins at the nth server.
+	start := &kv.ClientStart{ID: kv.ClientID(c.leader.Load()), Servers: c.numbers, Timing: timing}
+	c.mu.Unlock()
+	defer k.release()
+	k.known = len(start.Servers)
+	k.step(start)
+	if ctx.Err() == nil {
+		k.step(&kv.Invoke{Op: kv.Op{Kind: kv.Get}}) // all kinds are retried alike
+	}
+	for {
+		select {
+		case <-ctx.Done():
+			return wire.Response{}, k.giveUp(ctx.Err())
+		case <-c.ctx.Done():
+			return wire.Response{}, k.fail(kv.Lost, errClosed)
+		case <-k.timer.C:
+			k.retry(&kv.ClientTimerFired{})
+		case ev := <-k.events:
+			if done, err := k.handle(&ev); done {
+				return ev.response, err
+			}
+		}
+	}
+}
+
+func (k *call) release() {
+	k.client.mu.Lock()
+	delete(k.client.calls, k.request.Tag)
+	k.client.mu.Unlock()
+	k.timer.Stop()
+	for len(k.events) > 0 {
+		<-k.events
+	}
+	drivers.Put(k.driver)
+}
+
+func (k *call) handle(ev *event) (done bool, err error) {
+	switch {
+	case !ev.connected && ev.err == nil:
+		return k.response(ev.from, &ev.response)
+	case ev.from != k.target:
+	case ev.connected:
+		k.send(k.target.number)
+	case slices.Contains(k.failed, ev.from):
+		// Back off: followers name a dead leader until the next election.
+		k.refuse(ev.from, kv.NotLeader, raft.None)
+	default:
+		k.failed, k.broken = append(k.failed, ev.from), ev.err
+		k.retry(&kv.ClientTimerFired{})
+	}
+	return false, nil
+}
+
+func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error) {
+	c, hint := k.client, raft.None
+	switch r.Status {
+	case kv.OK:
+		c.leader.Store(uint32(from.number))
+		return true, nil
+	case kv.Lost:
+		k.refusal = fmt.Errorf("%s lost its leadership", from.address)
+	case kv.Busy:
+		if k.request.Kind < wire.AddMember { // a membership change advances with each try
+			k.open--
+		}
+		k.refusal = fmt.Errorf("%s: %s", from.address, r.Value)
+	case kv.NotLeader:
+		k.open--
+		if len(r.Value) == 0 {
+			k.refusal = fmt.Errorf("%s knows no leader; a majority of the servers must be running and connected", from.address)
+			break
+		}
+		c.mu.Lock()
+		if e := c.learn(r.Leader, string(r.Value)); e != nil {
+			hint = e.number
+		}
+		c.mu.Unlock()
+	default:
+		if r.Status != wire.Superseded { // such a request may have taken effect before
+			k.open--
+		}
+		return true, k.fail(r.Status, errors.New(string(r.Value)))
+	}
+	k.refuse(from, r.Status, hint)
+	return false, nil
+}
+
+func (k *call) refuse(from *endpoint, status kv.Status, hint raft.ID) {
+	k.retry(&kv.ClientDeliver{From: from.number, Reply: &kv.Reply{Client: k.try.Client, Seq: k.try.Seq, Status: status, Leader: hint}})
+}
+
+// retry tells the machine about new endpoints, and then about the end of a try.
+func (k *call) retry(ev kv.ClientEvent) {
+	k.client.mu.Lock()
+	numbers := k.client.numbers
+	k.client.mu.Unlock()
+	if len(numbers) > k.known {
+		k.known = len(numbers)
+		k.step(&kv.SetServers{Servers: numbers})
+	}
+	k.step(ev)
+}
+
+func (k *call) step(ev kv.ClientEvent) {
+	k.out.Reset()
+	k.machine.Step(ev, &k.out)
+	for _, t := range k.out.Timers {
+		k.timer.Reset(t.Min + rand.N(t.Max-t.Min+1))
+	}
+	for _, s := range k.out.Sends {
+		k.try, k.sent = s.Req, false
+		k.send(s.To)
+	}
+}
+
+// send sends the current try, or lets it wait for a connection.
+func (k *call) send(to raft.ID) {
+	c := k.client
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e := c.endpoints[to-1]
+	k.target = e
+	switch {
+	case k.sent || e.dialing || c.ctx.Err() != nil:
+	case e.conn == nil:
+		e.dialing = true
+		c.running.Go(func() { c.connect(e) })
+	case e.conn.Send(&k.request):
+		k.sent = true
+		k.open++
+	}
+}
+
+func (k *call) giveUp(cause error) error {
+	switch {
+	case k.refusal != nil:
+		cause = fmt.Errorf("%w (%v)", cause, k.refusal)
+	case k.broken != nil && k.open == 0:
+		cause = fmt.Errorf("%w (%v)", cause, k.broken)
+	case k.target != nil:
+		cause = fmt.Errorf("%w (no reply from %s)", cause, k.target.address)
+	}
+	if k.target != nil {
+		// Otherwise calls with short deadlines would all wait for the same silent server.
+		k.client.leader.CompareAndSwap(uint32(k.target.number), uint32(int(k.target.number)%k.known+1))
+	}
+	return k.fail(kv.Lost, cause)
+}
+
+func (k *call) fail(status kv.Status, cause error) error {
+	kind := k.request.Kind
+	return &Error{Status: status, Cause: cause, Maybe: k.open > 0 && kind != kv.Get && kind != kv.Register}
+}

@@ -1,0 +1,51 @@
+package wire
+
+import (
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"strconv"
+	"strings"
+)
+
+// Security decides which addresses a server or a client may use. The zero value allows
+// only loopback.
+type Security struct {
+	TLS      *tls.Config // has Certificates and RootCAs, which serve both directions
+	Insecure bool
+}
+
+// Check returns an error if an address is malformed or not allowed. It resolves no name
+// and opens no socket.
+func (s Security) Check(address string) error {
+	host, port, err := net.SplitHostPort(address)
+	if n, bad := strconv.ParseUint(port, 10, 16); err != nil || bad != nil || n == 0 || host == "" || strings.ContainsAny(host, " /@=\r\n") {
+		return fmt.Errorf("%q is not an address; write a host and a port, such as 127.0.0.1:7001", address)
+	}
+	if s.TLS != nil && (s.TLS.RootCAs == nil || len(s.TLS.Certificates) == 0) {
+		// Without RootCAs, any certificate of a public authority would pass.
+		return errors.New("mutual TLS needs a certificate and the cluster's certificate authority")
+	}
+	if s.TLS == nil && !s.Insecure && !Loopback(host) {
+		return fmt.Errorf("%s is not a loopback address: use mutual TLS (--ca, --cert and --key), or --insecure in a network that you trust", address)
+	}
+	return nil
+}
+
+// Loopback reports whether a host is localhost or a loopback address.
+func Loopback(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return strings.EqualFold(host, "localhost") || err == nil && ip.IsLoopback()
+}
+
+// Protect lets a listener require a client certificate, if TLS is configured.
+func (s Security) Protect(l net.Listener) net.Listener {
+	if s.TLS == nil {
+		return l
+	}
+	c := s.TLS.Clone()
+	c.ClientAuth, c.ClientCAs, c.NextProtos = tls.RequireAndVerifyClientCert, c.RootCAs, nil
+	return tls.NewListener(l, c)
+}

@@ -1,0 +1,77 @@
+package wire
+
+import (
+	"bytes"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+func FuzzDecoders(f *testing.F) {
+	for _, p := range []Payload{
+		&Request{Tag: 1, Session: Session{7: 2, 9: 3}, Seq: 4, Op: kv.Op{Kind: kv.Put, Key: "k", Value: "v"}},
+		&Response{Tag: 1, Status: kv.Busy, Duplicate: true, Leader: 2, Value: []byte("v")},
+		&Message{Sent: 1, Msg: &raft.AppendEntries{Term: 2, Entries: []raft.Entry{{Term: 2, Index: 1, Data: []byte("d")}}}},
+	} {
+		f.Add(p.AppendTo(nil))
+		f.Add(AppendFrame(nil, p))
+	}
+	f.Fuzz(func(t *testing.T, b []byte) {
+		canonical := func(p Payload, err error) {
+			if err == nil && !bytes.Equal(p.AppendTo(nil), b) {
+				t.Errorf("%x decodes to %+v, which has another encoding", b, p)
+			}
+		}
+		request, err := DecodeRequest(b)
+		canonical(&request, err)
+		response, err := DecodeResponse(b)
+		canonical(&response, err)
+		message, err := DecodeMessage(b)
+		canonical(&message, err)
+		if body, err := ReadFrame(bytes.NewReader(b), nil, 100); err == nil && !bytes.HasPrefix(b, AppendFrame(nil, Bytes(body))) {
+			t.Errorf("%x is read as the frame %x", b, body)
+		}
+	})
+}
+
+func TestInvalidFrames(t *testing.T) {
+	frame := AppendFrame(nil, Bytes("payload"))
+	if _, err := ReadFrame(bytes.NewReader(frame[:frameHeader]), nil, 6); !errors.Is(err, ErrFrame) {
+		t.Errorf("the header of a long frame: %v", err)
+	}
+	for bit := range 8 * len(frame) {
+		b := bytes.Clone(frame)
+		b[bit/8] ^= 1 << (bit % 8)
+		if _, err := ReadFrame(bytes.NewReader(b), nil, MaxPeerFrame); err == nil {
+			t.Errorf("flipped bit %d is not detected", bit)
+		}
+	}
+}
+
+// Check opens no socket.
+func TestOnlyLoopbackIsAllowedByDefault(t *testing.T) {
+	mutual := &tls.Config{Certificates: make([]tls.Certificate, 1), RootCAs: x509.NewCertPool()}
+	for address, loopback := range map[string]bool{
+		"127.0.0.1:1": true, "[::1]:1": true, "localhost:1": true,
+		"0.0.0.0:1": false, "[::]:1": false, "192.0.2.1:1": false, "localhost.example:1": false,
+	} {
+		if err := (Security{}).Check(address); (err == nil) != loopback {
+			t.Errorf("%s: %v", address, err)
+		}
+		if err := errors.Join(Security{Insecure: true}.Check(address), Security{TLS: mutual}.Check(address)); err != nil {
+			t.Error(err)
+		}
+		if (Security{TLS: new(tls.Config)}).Check(address) == nil {
+			t.Errorf("%s is allowed with TLS that is not mutual", address)
+		}
+	}
+	for _, address := range []string{"", ":1", "a", "a:0", "a:65536", "http://a:1", "a b:1"} {
+		if (Security{Insecure: true}).Check(address) == nil {
+			t.Errorf("%q is allowed", address)
+		}
+	}
+}
