@@ -1,11 +1,9 @@
 package cluster
 
 import (
-	"slices"
 	"time"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -34,7 +32,12 @@ func (w *World) reach(a *server) (set uint32) {
 // judgeCalm tells the judge whether progress is required: a majority is undisturbed, and
 // messages, disks and clocks meet the timing requirement.
 func (w *World) judgeCalm() {
-	group := w.healed()
+	links := w.topology()
+	group := w.isolatedMajority(&links)
+	w.judgeAccess(&links, group)
+	if !w.healed(group) {
+		group = 0
+	}
 	switch {
 	case group == 0:
 		w.healedAt = never
@@ -97,78 +100,73 @@ func leads(payload any, term raft.Term) bool {
 	return false
 }
 
-// healed returns an undisturbed majority as a set, with bit 0 for s1, or 0 if there is none or
-// messages are lost. Its servers are connected to each other and to all clients, and cut off
-// from all other running servers. It is a majority in every configuration that may be in force.
-func (w *World) healed() uint32 {
+// healed reports whether all clients reach a group of servers, and no messages are lost.
+func (w *World) healed(group uint32) bool {
 	for i := range w.clients {
-		if w.clients[i].failed != "" {
-			return 0 // the operations of a stopped client never return
+		// The operations of a stopped client never return.
+		if c := &w.clients[i]; c.failed != "" || group&^w.reachedBy(c) != 0 {
+			return false
 		}
 	}
-	if w.full || w.sim.Network().Loss != 0 {
-		return 0
-	}
-	return w.wholeMajority(false)
+	return !w.full && w.sim.Network().Loss == 0
 }
 
-// wholeMajority finds the majority for healed. With loose, it ignores links to other servers. It
-// returns 0 if a member has a full disk: such a server can send heartbeats, but cannot vote or
-// append.
-func (w *World) wholeMajority(loose bool) (group uint32) {
-	var first *server
-	for i := range w.servers {
-		if s := &w.servers[i]; w.judge.Majority(w.reach(s)) {
-			first = s
-			break
+// isolatedMajority returns a majority that no other server can disturb, or 0. Its servers are
+// healthy, connected to each other, and cut off from all other running servers. It is a majority
+// in every configuration that may be in force.
+func (w *World) isolatedMajority(links *topology) uint32 {
+	healthy := w.healthy()
+	for _, group := range links[:len(w.servers)] {
+		if group&^healthy == 0 && w.judge.Majority(group) && w.isolated(links, group) {
+			return group
 		}
 	}
-	if first == nil {
-		return 0
-	}
-	var in [script.MaxServers + 1]bool // by ID
+	return 0
+}
+
+// isolated reports whether the servers of a group have all links to each other, and none to or
+// from another running server.
+func (w *World) isolated(links *topology, group uint32) bool {
 	for i := range w.servers {
-		s := &w.servers[i]
-		in[s.id] = s == first || w.connected(first, s)
-		if in[s.id] {
-			group |= 1 << i
+		if group>>i&1 == 0 {
+			continue
 		}
-		if in[s.id] && w.sim.Full(s.node) {
-			return 0
+		if links[i] != group {
+			return false
 		}
-	}
-	for i := range w.servers {
-		for j := range w.servers {
-			a, b := &w.servers[i], &w.servers[j]
-			switch {
-			case i == j || !in[a.id] || !b.up || w.sim.Paused(b.node):
-			case in[b.id] && !w.connected(a, b), !in[b.id] && !loose && !w.apart(a, b):
-				return 0
+		for k := range w.servers {
+			if group>>k&1 == 0 && links[k] != 0 && !w.apart(&w.servers[i], &w.servers[k]) {
+				return false
 			}
 		}
 	}
-	if slices.ContainsFunc(w.sim.Cuts(), func(c netsim.Cut) bool {
-		from, to := c.From, c.To
-		if from > script.MaxServers {
-			from, to = to, from
-		}
-		return to > script.MaxServers && in[from]
-	}) {
-		return 0
-	}
-	return group
+	return true
 }
 
-// timely reports whether the timing requirement holds (§5.6), allowing for clock drift. Votes
+// timely reports whether a majority can make progress within ProgressBound.
+func (w *World) timely() bool { return w.timingHolds(w.voting()) && !w.longTimeouts() }
+
+// timingHolds reports whether the timing requirement holds (§5.6), allowing for clock drift. Votes
 // and heartbeats must arrive within the minimum election timeout. The timeouts must vary by more
-// than the duration of an election, or votes split. Four elections must fit into ProgressBound.
-func (w *World) timely() bool {
-	t, way := w.cfg.Timing, w.way()
+// than the time to collect votes, or votes split.
+func (w *World) timingHolds(votes time.Duration) bool {
+	t := w.cfg.Timing
 	slowest, fastest := w.sim.Clocks()
-	least, most := fastest.True(t.ElectionMin), slowest.True(t.ElectionMax)
-	votes, spread := 2*(way+w.sim.MaxDisk()), fastest.True(t.ElectionMax-t.ElectionMin)
-	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+way <= least && 4*most <= ProgressBound
+	least, spread := fastest.True(t.ElectionMin), fastest.True(t.ElectionMax-t.ElectionMin)
+	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+w.way() <= least
 }
+
+// voting returns the time to collect votes: a round trip and two durable writes.
+func (w *World) voting() time.Duration { return 2 * (w.way() + w.sim.MaxDisk()) }
+
+// longestTimeout returns the maximum election timeout on the slowest clock.
+func (w *World) longestTimeout() time.Duration {
+	slowest, _ := w.sim.Clocks()
+	return slowest.True(w.cfg.Timing.ElectionMax)
+}
+
+// longTimeouts reports whether ProgressBound is too short for four elections.
+func (w *World) longTimeouts() bool { return 4*w.longestTimeout() > ProgressBound }
 
 // way estimates the one-way latency that matters for elections. Reordering delays a message by
 // up to four times the latency. The estimate weights this delay by its probability, because a

@@ -40,8 +40,10 @@ func (w *World) ending() check.Ending {
 		Healed: w.healedAt != never, HealedAt: w.healedAt, Served: w.committedAt,
 		Delay: w.sim.MaxLatency() + w.sim.MaxDisk(),
 	}
-	e.Majority = e.Healed || w.wholeMajority(true) != 0
-	if !w.timely() {
+	if w.longTimeouts() {
+		e.Bound = w.clientBound()
+	}
+	if !w.timingHolds(w.voting()) {
 		e.Slow = w.slowness()
 	}
 	for i := range w.clients {
@@ -59,8 +61,8 @@ func (w *World) slowness() string {
 		text += fmt.Sprintf(", with an extra delay for %v of them", r)
 	}
 	text += fmt.Sprintf(", and durable writes up to %v", w.sim.MaxDisk())
-	votes := 2 * (w.way() + w.sim.MaxDisk())
-	least := max(w.cfg.Timing.ElectionMin, roundUp(2*votes))
+	votes := w.voting()
+	least := max(w.cfg.Timing.ElectionMin, roundUp(2*votes), roundUp(w.cfg.Timing.Heartbeat+votes))
 	return text + fmt.Sprintf(". An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that (section 5.6); longer ones help: election %v..%v",
 		votes, w.cfg.Timing.ElectionMin, w.cfg.Timing.ElectionMax, least, 2*least)
 }

@@ -95,7 +95,7 @@ func (w *World) reconfigured() {
 		c := &best.status.Config
 		w.latest = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
 	}
-	w.judge.Disturbed()
+	w.disturb()
 	w.judgeCalm()
 	w.dismiss()
 }

@@ -67,6 +67,8 @@ type World struct {
 	configs  int         // last seen value of judge.Reconfigured
 
 	healedAt    netsim.Time // start of the period with an undisturbed majority, or never
+	environment environment // see access.go
+	settledAt   netsim.Time // end of the last fault or change of the environment
 	committedAt netsim.Time // time of the last commit or read without the log
 	full        bool        // the network has exceeded its capacity
 	spent       bool        // the run has reached its memory limit: see limit.go

@@ -43,6 +43,8 @@ type client struct {
 	// number below which the client waits for no operation, as of the applied commands.
 	abandoned []uint32
 	lowest    uint64
+
+	waiting waiting // see clients.go
 }
 
 // operation is an invoked operation.

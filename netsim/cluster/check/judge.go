@@ -147,7 +147,7 @@ func New(cfg Config) *Judge {
 	cfg.Window = max(cfg.Window, 1)
 	cfg.Servers = max(0, min(cfg.Servers, raft.MaxServers))
 	j := &Judge{cfg: cfg, deadline: never}
-	j.progress.by, j.progress.jointBy, j.progress.lookAt = never, never, never
+	j.progress.by, j.progress.jointBy, j.progress.lookAt, j.progress.clientsAt = never, never, never, never
 	for _, p := range properties {
 		j.unjudged[place(p)] = cfg.Judged != nil && p != Contract && !slices.Contains(cfg.Judged, p)
 	}

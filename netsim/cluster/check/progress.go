@@ -18,14 +18,14 @@ import (
 // which takes time proportional to the log. After a call of Patient, each step of such a
 // repair restarts the bound.
 //
-// Not detected: a single client that gets no results while others do, and endless changes
-// of terms, if each term commits something.
+// Not detected: endless changes of terms, if each term commits something. For the waits of
+// single clients, see clients.go.
 
 const never = netsim.Time(math.MaxInt64)
 
 type progress struct {
 	calm    bool
-	moved   bool // there was progress in a calm period
+	moved   bool // there was progress while it was required
 	stalled bool
 	open    int // outstanding operations
 	base    netsim.Time
@@ -40,6 +40,9 @@ type progress struct {
 
 	group  uint32      // set of the connected servers: see followers.go
 	lookAt netsim.Time // time of the next check that servers keep up, or never outside calm periods
+
+	clientsAt netsim.Time // time of the next check of clients.go, or never
+	excused   bool        // a client stalled beside a majority, which rules out the verdict Yes
 }
 
 // alignment is the progress of a leader's repair of a follower's log. First the index of
@@ -114,7 +117,8 @@ func (j *Judge) Calm(at netsim.Time, group uint32) {
 // Disturbed ends a calm period.
 func (j *Judge) Disturbed() {
 	j.progress.calm = false
-	j.progress.by, j.progress.jointBy, j.progress.lookAt, j.deadline = never, never, never, never
+	j.progress.by, j.progress.jointBy, j.progress.lookAt = never, never, never
+	j.setDeadline()
 }
 
 // IsCalm reports whether Calm was called more recently than Disturbed.
@@ -135,7 +139,12 @@ func (j *Judge) rebase() {
 		j.progress.base = max(j.now, j.progress.from)
 		j.progress.by = j.progress.base.Add(j.cfg.Bound)
 	}
-	j.deadline = min(j.progress.by, j.progress.jointBy, j.progress.lookAt)
+	j.setDeadline()
+}
+
+// setDeadline sets the time of the next call of stalled.
+func (j *Judge) setDeadline() {
+	j.deadline = min(j.progress.by, j.progress.jointBy, j.progress.lookAt, j.progress.clientsAt)
 }
 
 // owing reports whether the leader of the latest term has uncommitted entries in its log,
@@ -203,7 +212,10 @@ func (j *Judge) stalled(now netsim.Time) {
 			j.violations = append(j.violations, v)
 		}
 	}
-	j.deadline = min(j.progress.by, j.progress.jointBy, j.progress.lookAt)
+	if now > j.progress.clientsAt {
+		j.checkClients(now)
+	}
+	j.setDeadline()
 }
 
 // stall returns the violation for the deadline that has expired.
@@ -232,7 +244,7 @@ func (j *Judge) progressSoFar() Answer {
 	case j.unjudged[place(Progress)]:
 	case j.progress.stalled:
 		return No
-	case j.progress.moved:
+	case j.progress.moved && !j.progress.excused && !j.clientStalls():
 		return Yes
 	}
 	return Unknown
@@ -251,13 +263,16 @@ func (j *Judge) overdue(v *Verdict) {
 // Ending describes the network and the clients at the end of a run.
 type Ending struct {
 	// Majority means that a majority is up and connected. Healed means that, in addition, no
-	// messages are lost and no other server can disturb it, unchanged since HealedAt.
+	// messages are lost and no other server can disturb it, unchanged since HealedAt. The verdict
+	// depends only on Healed.
 	Majority, Healed bool
 	HealedAt         netsim.Time
 	// Slow explains why the timing requirement (§5.6) does not hold. It is "" if it holds.
 	Slow string
 	// Delay is the longest time for one message and one durable write.
 	Delay time.Duration
+	// Bound replaces Config.Bound if it is longer. It allows for long election timeouts.
+	Bound time.Duration
 	// Served is the time of the last commit or read without the log, or 0.
 	Served netsim.Time
 	// Waited is the age of the oldest outstanding operation, or 0.
@@ -268,15 +283,8 @@ type Ending struct {
 // calm period.
 func (j *Judge) FinalWith(e Ending) Verdict {
 	v := j.Final()
-	switch {
-	case !v.Judges(Progress) || v.Progress == No:
-	case !e.Healed:
-		// One-way links can stall a correct Raft that lacks check-quorum or pre-vote. Such a
-		// stall is neither a violation nor progress.
-		if e.Majority && min(j.now.Sub(e.Served), e.Waited) >= j.cfg.Bound {
-			v.Progress = Unknown
-		}
-	case v.Progress == Unknown || e.Slow != "": // otherwise the deadlines have covered the end
+	covered := j.progress.calm && j.progress.moved && e.Slow == "" // by the deadlines
+	if v.Judges(Progress) && v.Progress != No && e.Healed && !covered {
 		j.stalledAtEnd(&v, &e)
 	}
 	return v
@@ -289,6 +297,7 @@ func (j *Judge) stalledAtEnd(v *Verdict, e *Ending) {
 	if e.Served > 0 {
 		bound += 4 * e.Delay // a cluster that served before may only have become slow
 	}
+	bound = max(bound, e.Bound)
 	idle := j.now.Sub(max(e.HealedAt, e.Served, j.progress.nearer))
 	if min(idle, e.Waited) < bound {
 		return

@@ -75,7 +75,8 @@ const (
 )
 
 // Verdict summarizes a run so far. Safety and ExactlyOnce are false after a violation of
-// their kind. Progress is No after a stall, and Unknown if progress was never required.
+// their kind. Progress is No after a stall while progress was required. It is Unknown if progress
+// was never required, if a client stalls now, or if one stalled beside a connected majority.
 type Verdict struct {
 	Safety       bool
 	ExactlyOnce  bool

@@ -141,9 +141,11 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		return
 	}
 	if r.Expired {
+		c.waiting.expired(o, j.now)
 		j.expired(id, o)
 		return
 	}
+	j.served(c)
 	j.tick++
 	var out digest
 	stale := false

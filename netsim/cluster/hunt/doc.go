@@ -1,7 +1,8 @@
 // Package hunt searches for runs that violate a property. A seed determines the network, the
 // disks, the workload and a dense schedule of faults. Some sequences of faults target one rule
 // of the algorithm. Each run ends with a recovery phase: a random majority is healed and must
-// make progress, while the other servers are down, paused or cut off.
+// make progress, while the other servers are down, paused or cut off. In every seventh run, all
+// faults outside that majority last forever, and each client must be served.
 //
 // [Minimize] reduces a failing run to fewer faults, servers and clients, less time and a simpler
 // network. The same property must still be violated first.

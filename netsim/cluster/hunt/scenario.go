@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -15,7 +16,7 @@ import (
 // Options has the settings that all runs of a hunt share.
 type Options struct {
 	Servers, Clients int           // as in script.Config
-	For              time.Duration // length of each run
+	For              time.Duration // length of a run; one with lasting faults may need longer
 	Without          []string      // rules that are switched off
 	// Spared lists rules that some runs switch off until the recovery. They are of kind Cost, so
 	// safety must not depend on them.
@@ -146,6 +147,11 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
 		cfg.Reads = kv.ReadsByIndex
 	}
+	if seed%lastingEvery == 0 {
+		s := schedule{dice: d, cfg: cfg}
+		s.lasting(&o)
+		return s.scenario(&o)
+	}
 	if d.once(2) { // many elections, and messages that outlive terms
 		cfg.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 60 * time.Millisecond, ElectionMax: 160 * time.Millisecond}
 	}
@@ -178,18 +184,15 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 		s.haunt()
 	}
 	s.recovery(haunted)
+	return s.scenario(&o)
+}
+
+// scenario returns the finished run.
+func (s *schedule) scenario(o *Options) *script.Scenario {
 	if o.Upright {
 		s.steps = slices.DeleteFunc(s.steps, func(st script.Step) bool { return script.Crashes(st.Action) })
 	}
-	slices.SortStableFunc(s.steps, func(a, b script.Step) int {
-		switch {
-		case a.At < b.At:
-			return -1
-		case a.At > b.At:
-			return 1
-		}
-		return 0
-	})
+	slices.SortStableFunc(s.steps, func(a, b script.Step) int { return cmp.Compare(a.At, b.At) })
 	return &script.Scenario{Config: s.cfg, Steps: s.steps}
 }
 

@@ -1,0 +1,130 @@
+package check
+
+import (
+	"math/bits"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// Each client is served: a client that reaches a healthy, connected majority gets the result of
+// each operation within a bound, even if faults outside that majority last forever. The report
+// that a session has expired is no result.
+//
+// Raft cannot promise this in every network. A long wait without that promise is no violation,
+// but it makes the verdict on progress Unknown.
+//
+// The check runs several times in each Config.Bound, so a violation is detected slightly late.
+
+// Access describes the connection of a client to the cluster.
+type Access struct {
+	// Majority is a healthy, connected majority that the client reaches, with bit 0 for s1. It
+	// is 0 if there is none.
+	Majority uint32
+	// Bound is the time within which the client must be served, or 0 if nothing is required.
+	Bound time.Duration
+	// From is the earliest start of the bound, usually the time of the last fault.
+	From netsim.Time
+}
+
+// waiting is the state of this check for one client.
+type waiting struct {
+	Access
+	reachedAt netsim.Time // the client has reached some majority since then
+	// expiring means that all of its operations from expiringFrom to expiredAt have expired.
+	expiring                bool
+	expiringFrom, expiredAt netsim.Time
+}
+
+// SetAccess records the connection of a client from now on.
+func (j *Judge) SetAccess(id kv.ClientID, a Access) {
+	c := j.client(id)
+	if c == nil {
+		return
+	}
+	if c.waiting.Majority == 0 {
+		c.waiting.reachedAt = j.now
+	}
+	c.waiting.Access = a
+	if j.progress.clientsAt == never {
+		j.progress.clientsAt = j.now
+		j.setDeadline()
+	}
+}
+
+// served records that a client received a result.
+func (j *Judge) served(c *client) {
+	c.waiting.expiring = false
+	j.progress.moved = j.progress.moved || c.waiting.Bound > 0
+}
+
+// expired records that an operation ended with its session.
+func (w *waiting) expired(o *operation, now netsim.Time) {
+	w.expiringFrom = w.start(o)
+	w.expiring, w.expiredAt = true, now
+}
+
+// start returns the start of the wait for an operation. An operation that directly follows an
+// expired one continues its wait.
+func (w *waiting) start(o *operation) netsim.Time {
+	if w.expiring && o.callAt <= w.expiredAt {
+		return min(o.callAt, w.expiringFrom)
+	}
+	return o.callAt
+}
+
+// waitsSince returns the start of the client's longest current wait, or never.
+func (c *client) waitsSince() netsim.Time {
+	since := never
+	for k := range c.ops {
+		if o := &c.ops[k]; o.open && !o.stopped {
+			since = min(since, c.waiting.start(o))
+		}
+	}
+	return since
+}
+
+// clientStalls reports whether a client has now waited for Config.Bound, for any reason.
+func (j *Judge) clientStalls() bool {
+	return slices.ContainsFunc(j.clients, func(c client) bool { return j.now.Sub(c.waitsSince()) >= j.cfg.Bound })
+}
+
+// checkClients checks the waits of all clients. It uses fixed instants, so that an additional call
+// of At does not move later checks.
+func (j *Judge) checkClients(now netsim.Time) {
+	period := netsim.Time(max(j.cfg.Bound/looks, 1))
+	at := (now - 1) / period * period
+	j.progress.clientsAt = at + period
+	for i := range j.clients {
+		w := &j.clients[i].waiting
+		since := max(j.clients[i].waitsSince(), w.reachedAt)
+		if w.Majority == 0 || at.Sub(since) < max(w.Bound, j.cfg.Bound) {
+			continue
+		}
+		j.progress.excused = true
+		// After the first stall, further waiting clients are no news.
+		if w.Bound == 0 || at.Sub(max(since, w.From, j.progress.nearer)) < w.Bound || j.progress.stalled {
+			continue
+		}
+		cause := ""
+		if w.expiring {
+			cause = ": its session expired, though there is room for all clients"
+		}
+		j.fail(Progress, raft.None, "%v got no result for %v while it reached a healthy, connected majority (%s)%s",
+			kv.ClientID(i+1), w.Bound, serverNames(w.Majority), cause)
+	}
+}
+
+// serverNames lists a set of servers, as in "S1 S3".
+func serverNames(set uint32) string {
+	var names []string
+	for ; set != 0; set &= set - 1 {
+		names = append(names, "S"+strconv.Itoa(bits.TrailingZeros32(set)+1))
+	}
+	return strings.Join(names, " ")
+}

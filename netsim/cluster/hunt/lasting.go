@@ -1,0 +1,140 @@
+package hunt
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// A run with lasting faults keeps one majority healthy and connected, and never repairs the other
+// servers or their links. A repair would hide a stall that only the repair ends.
+
+// lastingEvery selects the runs with lasting faults: their seeds are its multiples. It is a prime,
+// so that the usual numbers of shards get equal shares.
+const lastingEvery = 7
+
+// lasting draws the settings and the steps of a run with lasting faults.
+func (s *schedule) lasting(o *Options) {
+	s.lastingSettings(o)
+	timeout := s.cfg.Timing.ElectionMax
+	// The rest of the run must exceed the judge's bound for a client.
+	rest := 16*timeout + time.Duration(o.Servers)*500*time.Millisecond + time.Duration(o.Clients*s.cfg.Window)*timeout/4 + time.Second
+	s.end = max(s.between(4*timeout, 8*timeout), (o.For-rest)/2)
+	s.cfg.For = max(o.For, (s.end + rest).Truncate(time.Second))
+
+	ids := s.roles()
+	faulty := len(ids) - raft.Quorum(len(ids))
+	if faulty > 1 && s.once(4) {
+		faulty = 1 + s.below(faulty)
+	}
+	out, majority := ids[:faulty], ids[faulty:]
+	s.add(0, script.Timeout{Servers: servers(ids[0])}) // the first leader is outside the majority
+	// Without these rules, only a majority that is cut off from the others must serve.
+	tolerant := !slices.ContainsFunc(later, func(rule string) bool {
+		return !slices.Contains(o.Spared, rule) || slices.Contains(o.Without, rule)
+	})
+	if len(out) == 0 || s.once(3) {
+		s.unrepairedFaults(majority)
+	}
+	if len(out) == 0 {
+		return
+	}
+	switch kind := s.below(4); {
+	case kind == 0 || !tolerant:
+		if tolerant && s.once(2) { // the old leader never steps down
+			s.add(0, script.Without{Rules: []string{"check-quorum"}})
+		}
+		s.put(s.end, script.Isolate{Servers: servers(out...)})
+	case kind == 1:
+		for range 1 + s.below(2*len(ids)) {
+			s.lastingCut(endpoint(pick(s.dice, out...)), endpoint(s.server()))
+		}
+	default: // the first leader keeps a quorum only with all faulty servers
+		for _, id := range ids[raft.Quorum(len(ids)):] {
+			s.lastingCut(endpoint(out[0]), endpoint(id))
+		}
+	}
+	for _, id := range out {
+		if s.once(2) {
+			s.lastingFault(id)
+		}
+		if o.Clients > 0 && s.once(3) {
+			s.lastingCut(endpoint(id), script.Endpoint{Client: kv.ClientID(1 + s.below(o.Clients))})
+		}
+	}
+}
+
+func servers(ids ...raft.ID) script.Target {
+	return script.Target{IDs: slices.Sorted(slices.Values(ids))}
+}
+
+// lastingSettings draws slow links, long timeouts and few sessions, within the range in which each
+// client must be served. The timeout of clients is fixed, so slow links cause many retries.
+func (s *schedule) lastingSettings(o *Options) {
+	cfg, t := &s.cfg, &s.cfg.Timing
+	scale := pick[time.Duration](s.dice, 1, 1, 2, 5, 20)
+	t.Heartbeat, t.ElectionMin, t.ElectionMax = scale*t.Heartbeat, scale*t.ElectionMin, scale*t.ElectionMax
+	cfg.Latency.Max = t.ElectionMin / pick[time.Duration](s.dice, 6, 15)
+	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](s.dice, 1, 4)
+	cfg.Reorder = min(cfg.Reorder, netsim.Percent(10))
+	cfg.Uncommitted, cfg.Sessions = 0, 0
+	if slices.Contains(o.Features, raft.NeedsSessions) && s.once(2) {
+		cfg.Sessions = o.Clients
+	}
+}
+
+// unrepairedFaults draws faults of all servers. At their end, it repairs only the majority and
+// the links of the clients to it.
+func (s *schedule) unrepairedFaults(majority []raft.ID) {
+	some := []family{
+		(*schedule).elections, (*schedule).crashes, (*schedule).tears, (*schedule).partitions, (*schedule).oneWays,
+		(*schedule).bridges, (*schedule).pauses, (*schedule).fullDisks, (*schedule).transfers,
+	}
+	timeout := s.cfg.Timing.ElectionMax
+	for at := timeout; at < s.end; at += s.between(time.Millisecond, timeout) {
+		pick(s.dice, some...)(s, at)
+	}
+	for i, id := range majority {
+		s.put(s.end, script.Free{Servers: servers(id)})
+		s.put(s.end, script.Resume{Servers: servers(id)})
+		s.put(s.end, script.Restart{Servers: servers(id)})
+		for _, other := range majority[:i] {
+			s.put(s.end, script.Mend{From: endpoint(id), To: endpoint(other)})
+		}
+		for c := range kv.ClientID(s.cfg.Clients) {
+			s.put(s.end, script.Mend{From: endpoint(id), To: script.Endpoint{Client: c + 1}})
+		}
+	}
+}
+
+// lastingCut cuts a link in one direction or in both.
+func (s *schedule) lastingCut(a, b script.Endpoint) {
+	if s.once(2) {
+		a, b = b, a
+	}
+	if a != b {
+		s.put(s.end, script.Cut{From: a, To: b, OneWay: s.once(2)})
+	}
+}
+
+// lastingFault gives a server a fault, shortly before the links are cut.
+func (s *schedule) lastingFault(id raft.ID) {
+	t, timeout := servers(id), s.cfg.Timing.ElectionMax
+	at := s.end - s.between(0, timeout)
+	switch s.below(6) {
+	case 0:
+		s.put(at, pick[script.Action](s.dice, script.Crash{Servers: t}, script.Pause{Servers: t}))
+	case 1:
+		s.put(at, script.SlowDisk{Servers: t, Write: timeout / 25})
+	case 2, 3:
+		s.put(at, script.Fill{Servers: t})
+	default: // it returns far behind, and cannot store the missing entries or the snapshot
+		s.put(s.between(0, timeout), script.Crash{Servers: t})
+		s.put(at, script.Fill{Servers: t})
+		s.put(at, script.Restart{Servers: t})
+	}
+}
