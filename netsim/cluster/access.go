@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // This file decides which clients must be served, and how soon. check/clients.go checks it.
@@ -27,7 +28,8 @@ type environment struct {
 	links   topology
 	healthy uint32        // set of running servers with room on their disks
 	delay   time.Duration // longest time for one message and one durable write
-	bound   time.Duration // 0 if no client must be served
+	// bound and steadyBound are those of check.Access, or 0 if no client must be served.
+	bound, steadyBound time.Duration
 	// tolerant means that the Raft tolerates servers with some links to the majority.
 	tolerant bool
 }
@@ -45,7 +47,7 @@ func (w *World) judgeAccess(links *topology, isolated uint32) {
 		links: *links, healthy: w.healthy(), delay: w.way() + w.sim.MaxDisk(), tolerant: w.toleratesPartialLinks(),
 	}
 	if w.canServeAll() {
-		now.bound = w.clientBound()
+		now.bound, now.steadyBound = w.clientBounds()
 	}
 	if now != w.environment {
 		// Messages and writes in progress keep their old delay.
@@ -67,7 +69,7 @@ func (w *World) judgeAccess(links *topology, isolated uint32) {
 		}
 		a := check.Access{Majority: majority, From: w.settledAt}
 		if c.failed == "" && majority != 0 && leaders&^reached == 0 && (isolated != 0 || now.tolerant) {
-			a.Bound = now.bound
+			a.Bound, a.SteadyBound = now.bound, now.steadyBound
 		}
 		w.judge.SetAccess(c.id, a)
 	}
@@ -127,14 +129,16 @@ func (w *World) toleratesPartialLinks() bool {
 
 // canServeAll reports whether the network and the settings let a majority serve every client.
 // Clients that compete for sessions or for uncommitted bytes can lose every time. The timing
-// requirement needs a margin, because votes split often at its limit.
+// requirement needs a margin, because votes split often at its limit, most of all in large clusters.
 func (w *World) canServeAll() bool {
 	competition := w.cfg.Uncommitted != 0 || w.cfg.Sessions != 0 && w.cfg.Sessions < len(w.clients)
-	return !competition && !w.full && w.code.Playback == nil && w.sim.Network().Loss == 0 && w.timingHolds(w.voting()*3/2)
+	votes := w.voting() * time.Duration(max(raft.Quorum(len(w.servers)), 3)) / 2
+	return !competition && !w.full && w.code.Playback == nil && w.sim.Network().Loss == 0 && w.timingHolds(votes)
 }
 
-// clientBound returns the time within which a majority must serve a client.
-func (w *World) clientBound() time.Duration {
+// clientBounds returns the time within which a majority must serve a client, with and without
+// elections.
+func (w *World) clientBounds() (bound, steady time.Duration) {
 	const (
 		timeouts = 10 // an old leader steps down, and several elections fail
 		requests = 3  // to each server, until the client finds the leader
@@ -146,5 +150,5 @@ func (w *World) clientBound() time.Duration {
 	search := time.Duration(requests*len(w.servers)) * kv.DefaultClientTiming.Timeout
 	// The limit prevents an overflow.
 	work := time.Duration(roundTrips) * min(w.voting(), 100*time.Hour)
-	return roundUp(max(ProgressBound, timeouts*w.longestTimeout()+search+work))
+	return roundUp(max(ProgressBound, timeouts*w.longestTimeout()) + search + work), roundUp(ProgressBound + search + work)
 }

@@ -41,7 +41,7 @@ func (w *World) ending() check.Ending {
 		Delay: w.sim.MaxLatency() + w.sim.MaxDisk(),
 	}
 	if w.longTimeouts() {
-		e.Bound = w.clientBound()
+		e.Bound, _ = w.clientBounds()
 	}
 	if !w.timingHolds(w.voting()) {
 		e.Slow = w.slowness()

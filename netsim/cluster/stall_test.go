@@ -122,8 +122,8 @@ func TestAStandstillBehindOneWayLinksIsNotPassed(t *testing.T) {
 			t.Errorf("%q: progress is %v after %d committed entries, want %v: %+v", without, v.Progress, s.Stats().Committed, want, v.Violations)
 		}
 	}
-	// Progress is not required without a majority, and the cluster made progress before the crash.
-	if _, v := play(t, "servers 3\nclients 1\nseed 1\nworkload append\nkeys 1\nfor 6s\nat 2s crash s1 s2\n"); v.Progress != check.Yes {
+	// Progress is not required without a majority, but earlier progress must not cover the stall.
+	if _, v := play(t, "servers 3\nclients 1\nseed 1\nworkload append\nkeys 1\nfor 6s\nat 2s crash s1 s2\n"); v.Progress != check.Unknown {
 		t.Errorf("without a majority progress is %v", v.Progress)
 	}
 }

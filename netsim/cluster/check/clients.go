@@ -28,7 +28,10 @@ type Access struct {
 	Majority uint32
 	// Bound is the time within which the client must be served, or 0 if nothing is required.
 	Bound time.Duration
-	// From is the earliest start of the bound, usually the time of the last fault.
+	// SteadyBound is a shorter bound, without time for elections. It applies while the cluster
+	// keeps committing entries. 0 means that only Bound applies.
+	SteadyBound time.Duration
+	// From is the earliest start of the bounds, usually the time of the last fault.
 	From netsim.Time
 }
 
@@ -99,25 +102,38 @@ func (j *Judge) clientStalls() bool {
 func (j *Judge) checkClients(now netsim.Time) {
 	period := netsim.Time(max(j.cfg.Bound/looks, 1))
 	at := (now - 1) / period * period
-	j.progress.clientsAt = at + period
+	p := &j.progress
+	p.clientsAt = at + period
+	if at-p.grewAt > 2*period {
+		p.steadyFrom = at
+	}
+	if p.grewTo != j.committed.n {
+		p.grewTo, p.grewAt = j.committed.n, at
+	}
 	for i := range j.clients {
 		w := &j.clients[i].waiting
+		if w.Majority == 0 {
+			continue
+		}
 		since := max(j.clients[i].waitsSince(), w.reachedAt)
-		if w.Majority == 0 || at.Sub(since) < max(w.Bound, j.cfg.Bound) {
-			continue
+		p.excused = p.excused || at.Sub(since) >= max(w.Bound, j.cfg.Bound)
+		switch since = max(since, w.From, p.nearer); {
+		case w.Bound == 0 || p.stalled: // report only the first stall
+		case at.Sub(since) >= w.Bound:
+			j.unserved(kv.ClientID(i+1), w, w.Bound, "")
+		case w.SteadyBound > 0 && at.Sub(max(since, p.steadyFrom)) >= w.SteadyBound:
+			j.unserved(kv.ClientID(i+1), w, w.SteadyBound, " and entries were committed")
 		}
-		j.progress.excused = true
-		// After the first stall, further waiting clients are no news.
-		if w.Bound == 0 || at.Sub(max(since, w.From, j.progress.nearer)) < w.Bound || j.progress.stalled {
-			continue
-		}
-		cause := ""
-		if w.expiring {
-			cause = ": its session expired, though there is room for all clients"
-		}
-		j.fail(Progress, raft.None, "%v got no result for %v while it reached a healthy, connected majority (%s)%s",
-			kv.ClientID(i+1), w.Bound, serverNames(w.Majority), cause)
 	}
+}
+
+// unserved reports that a client has waited for its bound.
+func (j *Judge) unserved(id kv.ClientID, w *waiting, bound time.Duration, detail string) {
+	if w.expiring {
+		detail += "; its session expired, though there is room for all clients"
+	}
+	j.fail(Progress, raft.None, "%v got no result for %v while it reached a healthy, connected majority (%s)%s",
+		id, bound, serverNames(w.Majority), detail)
 }
 
 // serverNames lists a set of servers, as in "S1 S3".

@@ -43,6 +43,10 @@ type progress struct {
 
 	clientsAt netsim.Time // time of the next check of clients.go, or never
 	excused   bool        // a client stalled beside a majority, which rules out the verdict Yes
+	// At grewAt, that check saw the committed log grow to the length grewTo. It has grown without
+	// a long pause since steadyFrom.
+	grewTo             int
+	grewAt, steadyFrom netsim.Time
 }
 
 // alignment is the progress of a leader's repair of a follower's log. First the index of

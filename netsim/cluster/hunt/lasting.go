@@ -27,6 +27,11 @@ func (s *schedule) lasting(o *Options) {
 	s.cfg.For = max(o.For, (s.end + rest).Truncate(time.Second))
 
 	ids := s.roles()
+	if s.once(2) { // neighbours fail together, because clients try the servers in this order
+		for i := 1; i < len(ids); i++ {
+			ids[i] = ids[i-1]%raft.ID(len(ids)) + 1
+		}
+	}
 	faulty := len(ids) - raft.Quorum(len(ids))
 	if faulty > 1 && s.once(4) {
 		faulty = 1 + s.below(faulty)
@@ -43,13 +48,13 @@ func (s *schedule) lasting(o *Options) {
 	if len(out) == 0 {
 		return
 	}
-	switch kind := s.below(4); {
-	case kind == 0 || !tolerant:
+	switch kind := s.below(6); {
+	case kind < 2 || !tolerant:
 		if tolerant && s.once(2) { // the old leader never steps down
 			s.add(0, script.Without{Rules: []string{"check-quorum"}})
 		}
 		s.put(s.end, script.Isolate{Servers: servers(out...)})
-	case kind == 1:
+	case kind == 2:
 		for range 1 + s.below(2*len(ids)) {
 			s.lastingCut(endpoint(pick(s.dice, out...)), endpoint(s.server()))
 		}
@@ -76,9 +81,15 @@ func servers(ids ...raft.ID) script.Target {
 // client must be served. The timeout of clients is fixed, so slow links cause many retries.
 func (s *schedule) lastingSettings(o *Options) {
 	cfg, t := &s.cfg, &s.cfg.Timing
-	scale := pick[time.Duration](s.dice, 1, 1, 2, 5, 20)
+	scale := pick[time.Duration](s.dice, 1, 1, 2, 5, 20, 30)
 	t.Heartbeat, t.ElectionMin, t.ElectionMax = scale*t.Heartbeat, scale*t.ElectionMin, scale*t.ElectionMax
-	cfg.Latency.Max = t.ElectionMin / pick[time.Duration](s.dice, 6, 15)
+	// Slower links would split votes too often, even more so in a large cluster.
+	share := pick(s.dice, 2, 2, 5, 20)
+	if scale == 1 { // cluster.ProgressBound applies too, and allows fewer elections
+		share = 10
+	}
+	cfg.Latency.Max = (t.ElectionMin / time.Duration(share*max(raft.Quorum(o.Servers), 3))).Truncate(100 * time.Microsecond)
+	cfg.Disk = min(cfg.Disk, cfg.Latency.Max/4)
 	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](s.dice, 1, 4)
 	cfg.Reorder = min(cfg.Reorder, netsim.Percent(10))
 	cfg.Uncommitted, cfg.Sessions = 0, 0
@@ -129,7 +140,7 @@ func (s *schedule) lastingFault(id raft.ID) {
 	case 0:
 		s.put(at, pick[script.Action](s.dice, script.Crash{Servers: t}, script.Pause{Servers: t}))
 	case 1:
-		s.put(at, script.SlowDisk{Servers: t, Write: timeout / 25})
+		s.put(at, script.SlowDisk{Servers: t, Write: s.cfg.Latency.Max / 2})
 	case 2, 3:
 		s.put(at, script.Fill{Servers: t})
 	default: // it returns far behind, and cannot store the missing entries or the snapshot

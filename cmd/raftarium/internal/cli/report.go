@@ -305,7 +305,7 @@ func (r *report) print(w io.Writer) error {
 	}
 	if v.Judges(check.Progress) {
 		say("  progress      %s", map[check.Answer]string{
-			check.Yes: "yes", check.No: "NO: a connected majority stalled", check.Unknown: "not judged: no connected majority had requests to serve, or its timeouts do not suit its network and disk latency, or it has one-way links",
+			check.Yes: "yes", check.No: "NO: a connected majority stalled", check.Unknown: "not judged: nothing was due, or a client waited while faults or timeouts allowed it",
 		}[v.Progress])
 	}
 	for i, x := range r.Verdict.Violations {
