@@ -26,6 +26,7 @@ import (
 type flags struct {
 	Options
 	run, steps string
+	fields     []string
 	seeds      int
 	memory     uint64 // in MB
 	json, open bool
@@ -86,6 +87,7 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 	f.String("loss", "0%", "the `share` of messages that such a run loses")
 	f.String("faults", "", "its `families` of faults: crash, partition, pause")
 	f.StringVar(&o.steps, "steps", "", "first run only these `steps` of one test, as in a printed replay command")
+	f.StringArrayVar(&o.fields, "field", nil, "a `mapping` for a field with an unusual name, like log=diary or success=Err:OK; repeat it for more")
 	f.BoolVar(&o.Race, "race", false, "detect data races; your structs are then not read")
 	f.BoolVar(&o.All, "all", false, "continue with the other tests after a failure")
 	f.BoolVar(&o.open, "open", false, "show the failing run on the stage, or the first run if none fails")
@@ -138,6 +140,13 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 	}
 	if o.Tree, err = build.Find(cmp.Or(o.Dir, ".")); err != nil {
 		return err
+	}
+	for _, text := range o.fields {
+		m, err := o.Tree.Mapping(text)
+		if err != nil {
+			return fmt.Errorf("--field: %w", err)
+		}
+		o.Fields = append(o.Fields, m)
 	}
 	switch {
 	case o.run != "":

@@ -79,20 +79,3 @@ func lastLines(text string, n int) []string {
 	lines := strings.Split(strings.TrimSpace(text[max(len(text)-1000, 0):]), "\n")
 	return lines[max(len(lines)-n, 0):]
 }
-
-// courseFailure returns the message of a failed test of the course.
-func courseFailure(output string, events []tape.Event) *tape.Finding {
-	f := &tape.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation."}
-	for _, m := range regexp.MustCompile(`(?m)^    (\S+\.go:\d+: .{1,300})`).FindAllStringSubmatch(output, 5) {
-		f.Lines = append(f.Lines, m[1])
-	}
-	// The newer testers print their message and its stack.
-	if i := slices.IndexFunc(events, func(e tape.Event) bool { return e.Server == tape.None && strings.HasPrefix(e.Text, "Fatal:") }); i >= 0 {
-		for _, e := range events[i:min(i+5, len(events))] {
-			if e.Kind == tape.Print && e.Text != "Fatal:" && !strings.Contains(e.Text, job.Prefix) {
-				f.Lines = append(f.Lines, e.Text)
-			}
-		}
-	}
-	return f
-}

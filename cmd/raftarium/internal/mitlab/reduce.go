@@ -59,6 +59,9 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 			f.Failed++
 		}
 	}
+	if err := r.saveTranscript(o, f); err != nil {
+		return nil, err
+	}
 	if f.Recording, err = r.save(o); f.Recording != "" {
 		f.Open = fmt.Sprintf("%s %s --at violation", r.Program, cli.Quote(f.Recording))
 	}

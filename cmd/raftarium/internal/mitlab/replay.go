@@ -48,6 +48,9 @@ func (r *runner) replayCommand(s spec, rule string) string {
 	if r.Memory != defaultMemory {
 		flag("memory", fmt.Sprint(r.Memory>>20))
 	}
+	for _, m := range r.Fields {
+		flag("field", m.String())
+	}
 	if r.Race {
 		words = append(words, "--race")
 	}

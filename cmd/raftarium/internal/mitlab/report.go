@@ -24,6 +24,9 @@ type Report struct {
 	Judged     []string      `json:"judged"`
 	NotJudged  []string      `json:"not_judged"`
 	Unread     []string      `json:"unread"`
+	Reasons    []string      `json:"not_judged_reasons"`
+	Inferred   []string      `json:"inferred"`
+	Groups     int           `json:"groups"`
 	Warnings   []Warning     `json:"warnings"`
 	Repeatable bool          `json:"repeatable"`
 	Recording  string        `json:"recording,omitempty"`
@@ -69,6 +72,10 @@ type Failure struct {
 	Replay    string        `json:"replay"`
 	Recording string        `json:"recording,omitempty"`
 	Open      string        `json:"open,omitempty"`
+	// Tester has the messages of a course test, if the finding is another one.
+	Tester []string `json:"tester,omitempty"`
+	Output string   `json:"output,omitempty"`
+	Pages  []string `json:"pages,omitempty"`
 	// Shorter is a shorter run that fails like this run of a course test.
 	Shorter *Failure `json:"shorter,omitempty"`
 }
@@ -128,11 +135,18 @@ func (r *Report) text() []byte {
 			fmt.Fprintf(b, format+"\n", strings.Join(names, ", "))
 		}
 	}
+	if r.Groups > 1 {
+		fmt.Fprintf(b, "checked %d Raft groups\n", r.Groups)
+	}
+	list("inferred from your replies: %s", r.Inferred)
 	if r.Status == 0 {
 		list("no violation found: %s", r.Judged)
 		list("not judged: %s (no data in these runs)", r.NotJudged)
 	}
-	list("not judged in some or all runs: checks that need your %s (not readable)", r.Unread)
+	list("not judged in some or all runs: checks that need your %s (not readable, or not confirmed by messages; see --field)", r.Unread)
+	for _, reason := range r.Reasons {
+		fmt.Fprintf(b, "not judged: %s\n", reason)
+	}
 	for _, w := range r.Warnings {
 		if w.Rule == job.Leak && r.Status != 0 {
 			continue // it is harmless, and would distract from the failure
@@ -170,9 +184,16 @@ func (f *Failure) write(b *bytes.Buffer, heading string) {
 		fmt.Fprintf(b, " (%s)", f.Section)
 	}
 	b.WriteByte('\n')
-	writeFinding(b, &f.Finding, 20)
+	most := 20
+	if f.Rule == job.CourseTest {
+		most = len(f.Lines)
+	}
+	writeFinding(b, &f.Finding, most)
 	if regexp.MustCompile(`\bS\d`).MatchString(fmt.Sprint(f.Text, f.Lines)) {
 		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
+	}
+	if len(f.Tester) > 0 {
+		writeFinding(b, &tape.Finding{Text: "The course's test says:", Lines: f.Tester}, len(f.Tester))
 	}
 	b.WriteByte('\n')
 	if f.Layer != "" {
@@ -190,6 +211,12 @@ func (f *Failure) write(b *bytes.Buffer, heading string) {
 	fmt.Fprintf(b, "  replay   %s\n", f.Replay)
 	if f.Open != "" {
 		fmt.Fprintf(b, "  open     %s\n", f.Open)
+	}
+	if f.Output != "" {
+		fmt.Fprintf(b, "  output   %s\n", f.Output)
+	}
+	for _, page := range f.Pages {
+		fmt.Fprintf(b, "  page     %s\n", page)
 	}
 	if f.Shorter != nil {
 		f.Shorter.write(b, "A shorter run fails alike:")

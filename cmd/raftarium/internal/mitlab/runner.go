@@ -32,20 +32,23 @@ var errInterrupted = errors.New("interrupted: there is no verdict")
 
 // spec identifies a run.
 type spec struct {
-	test    string
-	course  bool
-	service bool // the test runs the key-value service
-	config  script.Config
-	keep    []int // the numbers of the steps to perform, from 1; nil for all
+	test     string
+	course   bool
+	service  bool // the test runs the key-value service
+	config   script.Config
+	keep     []int // the numbers of the steps to perform, from 1; nil for all
+	inferred []job.Mapping
 }
 
 // outcome is the result of a run.
 type outcome struct {
 	spec
 	judge.Verdict
-	events  []tape.Event
-	virtual time.Duration
-	cpu     time.Duration
+	events     []tape.Event
+	virtual    time.Duration
+	cpu        time.Duration
+	groups     int        // number of Raft groups
+	transcript transcript // of a failed test of the course
 }
 
 // rule returns the rule of the failure, or "".
@@ -65,12 +68,14 @@ type runner struct {
 	// serviceSelected means that the random test and those of the course run the service.
 	serviceSelected bool
 	alone           sync.RWMutex // a run that needs all memory locks it
+	inference       inference
 }
 
 func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
 
-// run makes a run with its share of the memory. If that is too little, it repeats the run alone.
-func (r *runner) run(ctx context.Context, s spec) (*outcome, error) {
+// runWithinMemory makes a run with its share of the memory. If that is too little, it repeats the
+// run alone.
+func (r *runner) runWithinMemory(ctx context.Context, s spec) (*outcome, error) {
 	r.alone.RLock()
 	o, err := r.start(ctx, s, r.Memory/uint64(r.Jobs))
 	r.alone.RUnlock()
@@ -86,7 +91,7 @@ func (r *runner) job(s spec, memory uint64) job.Job {
 	j := job.Job{
 		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Service: s.service,
 		Snapshots: s.test == snapshotTest || s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test),
-		Time:      r.Time, Memory: memory, Tree: r.files(),
+		Time:      r.Time, Memory: memory, Tree: r.files(), Fields: slices.Concat(r.Fields, s.inferred),
 	}
 	if !s.course {
 		for i, step := range steps(s.test, s.config) {
@@ -115,7 +120,7 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	var output tail
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = dir, &output, &output, time.Second
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GODEBUG=asynctimerchan=0,randseednop=0,tracebacklabels=1", "GOTRACEBACK=single",
-		"GORACE=halt_on_error=1 atexit_sleep_ms=0", "TMPDIR="+dir, "TMP="+dir, "VIS_ENABLE=never")
+		"GORACE=halt_on_error=1 atexit_sleep_ms=0", "TMPDIR="+dir, "TMP="+dir, "VIS_ENABLE=", "VIS_FILE=")
 	if err := cmd.Run(); cmd.ProcessState == nil || ctx.Err() != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
@@ -146,21 +151,41 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	case o.events[end].Kind == tape.Found && o.events[end].Finding.Rule == job.EndlessLoop && o.cpu < r.Time/30:
 		*o.events[end].Finding = tape.Finding{Rule: job.TimeLimit, Text: "The run has got almost no processor time. The machine is busy, or it was asleep."}
 	case o.events[end].N != 0:
-		f = courseFailure(string(output), o.events)
+		f = &tape.Finding{Rule: job.CourseTest, Text: courseFails, Lines: testerMessages(string(output), o.events)}
 	}
 	if f != nil {
-		server := tape.None
-		_, stack := crash(string(output))
-		if n, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
-			if f.Text = job.Name(n) + " panics: " + f.Text; slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Server == n }) {
-				server = n
-			}
-		}
-		o.events = append(o.events, tape.Event{Kind: tape.Found, At: o.virtual, Server: server, Finding: f})
+		o.addFailure(f, string(output))
 	}
-	o.Verdict = judge.Check(o.events, !s.course && !s.service)
+	all := o.events
+	o.judgeGroups()
 	if s.service {
 		o.CheckService(o.events)
 	}
-	return o, nil
+	o.Warnings = append(o.Warnings, testerWarnings(all)...)
+	if o.Failure != nil && s.course {
+		o.transcript, err = readTranscript(dir, string(output), all)
+	}
+	for i := range o.events {
+		if e := &o.events[i]; e.Kind == tape.Print {
+			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
+		}
+	}
+	return o, err
+}
+
+// maxRecordedLine limits a line of output in a recording, in bytes.
+const maxRecordedLine = 300
+
+// addFailure ends the tape with a failure. A panic belongs to the server of its goroutine.
+func (o *outcome) addFailure(f *tape.Finding, output string) {
+	e := tape.Event{Kind: tape.Found, At: o.virtual, Server: tape.None, Finding: f}
+	_, stack := crash(output)
+	if member, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
+		e.Server = member % tape.MaxServers
+		f.Text = job.Name(e.Server) + " panics: " + f.Text
+		if slices.ContainsFunc(o.events, isGroupRemark) {
+			o.events = append(o.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: member / tape.MaxServers, Text: job.GroupRemark})
+		}
+	}
+	o.events = append(o.events, e)
 }

@@ -26,6 +26,7 @@ type Options struct {
 	Seeds         []uint64
 	Steps         []int // a reduced run of the first seed, which comes before all others
 	Race          bool
+	Fields        []job.Mapping
 
 	Jobs   int           // 0 is one for each core
 	Time   time.Duration // limit of one run
@@ -91,7 +92,7 @@ type search struct {
 func newSearch(r *runner) *search {
 	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
 		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true,
-		Layers: []string{judge.RaftLayer}, Judged: []string{}, Unread: []string{}, Warnings: []Warning{},
+		Layers: []string{judge.RaftLayer}, Judged: []string{}, Unread: []string{}, Reasons: []string{}, Inferred: []string{}, Warnings: []Warning{},
 	}}
 	if r.service.Written || slices.ContainsFunc(r.Tests, r.testsService) {
 		s.report.Service = r.service.Package
@@ -183,9 +184,15 @@ func (s *search) add(test int, o *outcome) bool {
 	}
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
 	r.Judged, r.Unread = union(r.Judged, o.Judged), union(r.Unread, o.Unread)
+	r.Groups = max(r.Groups, o.groups)
+	for _, m := range o.inferred {
+		r.Inferred = union(r.Inferred, []string{script.Visible(m.String())})
+	}
 	for _, w := range o.Warnings {
 		r.Repeatable = r.Repeatable && w.Rule != job.Unrepeatable
-		if !slices.ContainsFunc(r.Warnings, func(old Warning) bool { return old.Rule == w.Rule }) {
+		if w.Rule == job.NotJudged {
+			r.Reasons = union(r.Reasons, []string{w.Text})
+		} else if !slices.ContainsFunc(r.Warnings, func(old Warning) bool { return old.Rule == w.Rule }) {
 			r.Warnings = append(r.Warnings, Warning{w, s.replayCommand(o.spec, "") + " --open"})
 		}
 	}

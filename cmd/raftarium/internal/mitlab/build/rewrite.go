@@ -87,7 +87,7 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 		}
 	}
 	// These packages only compute, and they do it often.
-	if pkg != "labgob" && pkg != "porcupine" {
+	if pkg != "labgob" && pkg != "porcupine" && pkg != "linearizability" {
 		ast.Inspect(f.ast, r.visit)
 	}
 	// The course's Persister has a field raftstate, which is not the role.
@@ -137,7 +137,7 @@ func (r *rewriter) visit(n ast.Node) bool {
 			r.tail["var _ = "+r.source(n)] = true
 		}
 	case *ast.CallExpr:
-		if strings.Contains(r.qualified(n.Fun), "porcupine.Check") {
+		if name := r.qualified(n.Fun); strings.Contains(name, "porcupine.Check") || strings.Contains(name, "linearizability.Check") {
 			r.insert(n.Fun.Pos(), hook+".RealTime(")
 			r.insert(n.Fun.End(), ")")
 		}
@@ -221,6 +221,14 @@ func (r *rewriter) markWrites(list []ast.Stmt) {
 			targets = s.Lhs
 		case *ast.IncDecStmt:
 			targets = []ast.Expr{s.X}
+		}
+		for _, e := range targets {
+			if index, ok := e.(*ast.IndexExpr); ok {
+				e = index.X
+			}
+			if field, ok := e.(*ast.SelectorExpr); ok {
+				r.insert(s.Pos(), fmt.Sprintf("%s.Assigns(%q);", hook, field.Sel.Name))
+			}
 		}
 		for f := range job.Tracked {
 			if slices.ContainsFunc(targets, func(e ast.Expr) bool { return writes(e, f) }) {

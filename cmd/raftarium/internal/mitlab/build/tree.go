@@ -31,10 +31,11 @@ type Tree struct {
 	// Given is the package that the user named, or Raft.
 	Given string
 
-	prefix   string // import path of Root
-	modFile  string // "" in a GOPATH tree
-	set      *token.FileSet
-	packages map[string][]*file
+	prefix     string // import path of Root
+	importedAs string // the path before "labrpc" in the imports, such as that of a repository in GOPATH
+	modFile    string // "" in a GOPATH tree
+	set        *token.FileSet
+	packages   map[string][]*file
 }
 
 type file struct {
@@ -121,8 +122,21 @@ func Find(dir string) (*Tree, error) {
 			return nil, fmt.Errorf("%s has its own go.mod, but your Raft and labrpc must be in one module: keep only the go.mod in %s", pkg, t.Root)
 		}
 	}
+	t.findImportPath()
 	t.findModule()
 	return t, nil
+}
+
+// findImportPath sets importedAs, if the Raft imports labrpc by a full path.
+func (t *Tree) findImportPath() {
+	for _, f := range t.files(t.Raft) {
+		for _, spec := range f.ast.Imports {
+			name, _ := strconv.Unquote(spec.Path.Value)
+			if dir, base := path.Split(name); base == "labrpc" && dir != "" && dir[0] != '.' {
+				t.importedAs = dir
+			}
+		}
+	}
 }
 
 // findModule looks for the go.mod of the tree. One above a folder like "my labs" belongs to other
@@ -269,6 +283,9 @@ func (t *Tree) local(from string, spec *ast.ImportSpec) string {
 	}
 	if rest, ok := strings.CutPrefix(name+"/", t.prefix+"/"); ok {
 		return path.Clean(rest)
+	}
+	if rest, ok := strings.CutPrefix(name, t.importedAs); ok && t.importedAs != "" && len(t.files(rest)) > 0 {
+		return rest
 	}
 	if t.modFile == "" {
 		name = strings.TrimPrefix(strings.TrimPrefix(name, "6.824/"), "6.5840/")

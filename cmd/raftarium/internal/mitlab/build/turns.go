@@ -39,7 +39,7 @@ var (
 
 // withoutTurns has the packages and files that only compute, run outside the bubble, or give the turns.
 var withoutTurns = []string{
-	"labgob", "porcupine", "models", "models1", "labrpc/job", "labrpc/tape", "labrpc/turn",
+	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/job", "labrpc/tape", "labrpc/turn",
 	"labrpc/" + job.Prefix + "guard.go", "labrpc/" + job.Prefix + "schedule.go",
 }
 
@@ -52,13 +52,7 @@ var outlines = map[string]string{
 
 // addTurns rewrites the files of an overlay, those of the probe too, to use package turn.
 func (t *Tree) addTurns(overlay map[string]string) {
-	c := &checker{tree: t, files: map[string][]*file{}, checked: map[string]*types.Package{}, info: types.Info{
-		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{},
-	}}
-	for pkg, text := range outlines {
-		parsed, _ := parser.ParseFile(t.set, pkg, "package "+pkg+";"+text, 0) // the outlines are valid
-		c.checked[pkg], _ = new(types.Config).Check(pkg, t.set, []*ast.File{parsed}, nil)
-	}
+	c := t.newChecker()
 	for _, name := range slices.Sorted(maps.Keys(overlay)) {
 		rel, _ := filepath.Rel(t.Root, name) // both are absolute
 		f := &file{path: filepath.ToSlash(rel), text: overlay[name]}
@@ -84,6 +78,17 @@ type checker struct {
 	files   map[string][]*file // by import path
 	checked map[string]*types.Package
 	info    types.Info
+}
+
+func (t *Tree) newChecker() *checker {
+	c := &checker{tree: t, files: map[string][]*file{}, checked: map[string]*types.Package{}, info: types.Info{
+		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{},
+	}}
+	for pkg, text := range outlines {
+		parsed, _ := parser.ParseFile(t.set, pkg, "package "+pkg+";"+text, 0) // the outlines are valid
+		c.checked[pkg], _ = new(types.Config).Check(pkg, t.set, []*ast.File{parsed}, nil)
+	}
+	return c
 }
 
 func (c *checker) check(pkg string) *types.Package {

@@ -19,6 +19,7 @@ const (
 	Commit
 	OK
 	Base
+	Applied
 	Next
 	Match
 	EntryTerm
@@ -45,12 +46,13 @@ var patterns = sync.OnceValue(func() (list [Fields]*regexp.Regexp) {
 		Commit:           `(last)?commit(t?ed)?` + index + `?`,
 		OK:               `(is)?(vote)?grant(ed)?|(is)?succe(ss|eded|ssful)|ok|accept(ed)?`,
 		Base:             `(last)?(included?|snap(shot)?(last)?(included)?)(log)?` + index + `|(log)?(base|offset)` + index + `?|index0`,
+		Applied:          `(last)?appl(y|ied)` + index + `?`,
 		Next:             `next(index|idx|indexe?s|indices)?`,
 		Match:            `match(ed)?(index|idx|indexe?s|indices)?`,
 		EntryTerm:        `(log|entry|command)?term(received)?`,
 		EntryIndex:       `(log|entry)?` + index,
 		Command:          `(log)?(command|cmd|data|op|value|content)`,
-		MessageTerm:      `(leader|candidate|follower|reply|cur|curr|current)?term`,
+		MessageTerm:      `(leader|candidate|follower|reply|resp|response|cur|curr|current)?term`,
 		MessageIndex:     last + index,
 		MessageIndexTerm: last + `term`,
 		MessageCommit:    `(leader)?commit(t?ed)?` + index + `?`,

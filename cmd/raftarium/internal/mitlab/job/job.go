@@ -27,6 +27,7 @@ type Job struct {
 	Time   time.Duration // limit of real time
 	Memory uint64        // limit in bytes
 	Tree   Tree
+	Fields []Mapping
 }
 
 // Op is the operation of a step.
@@ -99,6 +100,17 @@ const (
 	Leak         = "leaked goroutines"
 	Unrepeatable = "unrepeatable run"
 	Unsupported  = "unsupported code"
+)
+
+// NotJudged is the rule of a warning whose text names omitted checks, and the reason.
+const NotJudged = "not judged"
+
+// These texts begin the events of the kind Remark with which the probe informs the judge. They are
+// not in recordings.
+const (
+	GroupRemark   = "group "      // the following servers belong to Raft group N; the name of its server 0 follows
+	ReplyRemark   = "reply "      // a field of the next message follows, as a Mapping
+	AppliedRemark = "lastApplied" // N is its value after Make
 )
 
 // ApplySend is the text of a stall before a send on applyCh.

@@ -27,7 +27,7 @@ type Frame struct {
 func OfCourse(file string) bool {
 	top, _, _ := strings.Cut(file, "/")
 	name := path.Base(file)
-	return slices.Contains([]string{"labrpc", "labgob", "tester1", "kvtest1", "porcupine", "models", "models1", "vendor"}, top) ||
+	return slices.Contains([]string{"labrpc", "labgob", "tester1", "kvtest1", "porcupine", "linearizability", "models", "models1", "vendor"}, top) ||
 		slices.Contains([]string{"config.go", "test.go", "persister.go", "proxy.go"}, name) ||
 		file == "raft1/server.go" || file == "kvraft1/rsm/server.go" || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, Prefix)
 }

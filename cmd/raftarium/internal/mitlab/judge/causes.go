@@ -86,8 +86,16 @@ func (j *judge) restartCause(failure *tape.Event) string {
 	if failure.Server == tape.None || !slices.Contains([]string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}, rule) {
 		return ""
 	}
-	if s := &j.servers[failure.Server]; j.ordered && s.oldLog.Base > 0 && !s.restored && (rule == ApplyOrder || failure.Kind == tape.Found) {
+	s := &j.servers[failure.Server]
+	resumes := rule == ApplyOrder && s.oldState != nil && s.applies == 1 // the gap precedes its first apply after a restart
+	if resumes && s.bootApplied == failure.N-1 && s.oldLog.Base >= 0 && s.bootApplied > s.oldLog.Base {
+		return j.fact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2): a crash erases the service's state, so it needs these entries again", s.bootApplied)
+	}
+	if j.ordered && s.oldLog.Base > 0 && !s.restored && (rule == ApplyOrder || failure.Kind == tape.Found) {
 		return j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", s.oldLog.Base)
+	}
+	if resumes && j.loss == "" {
+		return j.fact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)")
 	}
 	return j.loss
 }

@@ -69,6 +69,8 @@ type server struct {
 	// The last messages that made a promise.
 	termPromise, logPromise *tape.Event
 	applied                 int
+	bootApplied             int         // its field lastApplied after Make, or 0
+	applies                 int         // their number since its start
 	restored                bool        // its service has got a snapshot since its start
 	appliedCommit           *tape.Event // its last commit that needed its own replica, and that it has applied
 	ownCommit               *tape.Event // the same, before the apply
@@ -93,19 +95,20 @@ type (
 )
 
 type judge struct {
-	ordered  bool // the tape has all applies, in the order of their arrival
-	size     int
-	servers  [tape.MaxServers]server
-	sent     []*tape.Event
-	now      *tape.Event
-	failure  *tape.Finding
-	warnings []tape.Finding
-	facts    map[string]*tape.Event
-	other    bool // the tape has RPCs between servers that are not understood
-	votable  bool // it has vote requests that are
-	restarts int
-	loss     string  // the fact of the last restart that has lost entries
-	stalled  []stall // those that have not ended
+	ordered       bool // the tape has all applies, in the order of their arrival
+	size          int
+	servers       [tape.MaxServers]server
+	sent          []*tape.Event
+	now           *tape.Event
+	failure       *tape.Finding
+	warnings      []tape.Finding
+	facts         map[string]*tape.Event
+	other         bool // the tape has RPCs between servers that are not understood
+	votable       bool // it has vote requests that are
+	unreadReplies bool // it has replies without a readable result
+	restarts      int
+	loss          string  // the fact of the last restart that has lost entries
+	stalled       []stall // those that have not ended
 
 	leaders  map[int]*tape.Event    // the first request of each term's leader
 	votes    map[ballot]*tape.Event // by voter
@@ -155,7 +158,7 @@ func Check(events []tape.Event, ours bool) Verdict {
 		LogMatching:        read("log") && len(j.entries) > 0,
 		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0,
 		StateMachineSafety: len(j.applies) > 0,
-		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && len(j.leaders) > 0,
+		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
 		job.Progress:       ours,
 	}
 	v.Judged = slices.DeleteFunc(Properties(), func(p string) bool { return !judged[p] })
@@ -168,6 +171,11 @@ func (j *judge) step(e *tape.Event) {
 		s := &j.servers[e.Server]
 		s.oldState, s.oldLog, s.restored, s.down = s.state, s.log, false, false
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
+		s.bootApplied, s.applies = 0, 0
+	case tape.Remark:
+		if e.Text == job.AppliedRemark {
+			j.servers[e.Server].bootApplied = e.N
+		}
 	case tape.Crash:
 		j.servers[e.Server].down = true
 		j.stalled = slices.DeleteFunc(j.stalled, func(s stall) bool { return s.start.Server == e.Server })
@@ -252,6 +260,7 @@ func (j *judge) send(e *tape.Event) {
 	}
 	switch request := j.request(e); {
 	case m.RPC == tape.Other:
+		j.unreadReplies = j.unreadReplies || request.RPC != tape.Other
 	case m == request && m.RPC != tape.RequestVote:
 		j.leads(e)
 	case !m.OK:

@@ -171,7 +171,7 @@ func (j *judge) apply(e *tape.Event) {
 	if j.ordered && e.N <= s.applied {
 		j.warn("repeated apply", "A server applies an index that its service already has. The course's newer snapshot tests fail for this.", applyFact(e))
 	}
-	s.applied = max(s.applied, e.N)
+	s.applied, s.applies = max(s.applied, e.N), s.applies+1
 	if c := s.ownCommit; c != nil && e.N >= c.State.Commit {
 		s.appliedCommit = c
 	}

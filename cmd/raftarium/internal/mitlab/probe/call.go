@@ -36,7 +36,7 @@ func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool
 	e.net.calls++
 	e.net.bytes += int64(size)
 	if e.owner != nil {
-		c.request = readRequest(method, copied, reflect.TypeOf(reply))
+		c.request = readRequest(method, copied)
 		e.owner.touched.Store(true)
 	} else if task.Service {
 		c.try = e.beginTry(copied, at)
@@ -53,14 +53,14 @@ func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool
 
 func recordSend(from *life, to int, m *tape.Message, at string) (number int) {
 	m.To, m.Fresh = to, from.fresh
-	emit(tape.Event{Kind: tape.Send, Server: from.id, Message: m, Site: at})
+	emit(tape.Event{Kind: tape.Send, Server: from.member, Message: m, Site: at})
 	messages++
 	return messages - 1
 }
 
 func recordDelivery(to *life, number int) {
 	if to.visible() && number != tape.None {
-		emit(tape.Event{Kind: tape.Deliver, Server: to.id, N: number})
+		emit(tape.Event{Kind: tape.Deliver, Server: to.member, N: number})
 		to.touched.Store(true)
 		flush() // the receiver may panic
 	}
@@ -164,7 +164,7 @@ func (c *call) handle(s *Server, l *life) {
 func (c *call) answer(from *life, reply reflect.Value, way time.Duration, at site) {
 	number := tape.None
 	if c.number != tape.None && from.visible() {
-		m := readReply(c.request.RPC, c.number, reply)
+		m := from.readReply(c.request.RPC, c.number, reply)
 		m.Latency = int(way.Microseconds())
 		number = recordSend(from, c.owner.id, &m, at.String())
 		if c.net.promised != nil && m.OK {

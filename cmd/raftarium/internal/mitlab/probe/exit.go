@@ -22,7 +22,7 @@ func Fatalln(a ...any) { exit("log.Fatal: " + fmt.Sprintln(a...)) }
 
 func exit(how string) {
 	running().gate(true)
-	how = strings.TrimSpace(how[:min(len(how), maxLine)])
+	how = strings.Join(strings.Fields(how[:min(len(how), maxLine)]), " ")
 	f := tape.Finding{Rule: job.CourseTest, Text: "The tester ends the process with " + how}
 	if at := caller(1).String(); at != "" || !task.Course {
 		f = tape.Finding{Rule: job.Exit, Text: "Your code ends the process with " + how, Lines: []string{at}}
@@ -34,7 +34,7 @@ func exit(how string) {
 func abort(f tape.Finding) {
 	server := tape.None
 	if l := running(); l.visible() {
-		server = l.id
+		server = l.member
 	}
 	mu.Lock()
 	if !started.Load() {

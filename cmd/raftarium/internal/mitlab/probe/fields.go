@@ -38,29 +38,39 @@ func layoutOf(t reflect.Type) *layout {
 		l = new(layout)
 		layouts[t] = l
 		for f := range job.Fields {
-			for depth := 0; depth < 3 && t.Kind() == reflect.Struct; depth++ {
-				found := search(t, f, depth)
-				if len(found) == 1 {
-					l[f] = found[0]
-				}
-				if len(found) > 0 {
-					break
-				}
+			// readResult applies the mappings of results, which have values.
+			l[f] = find(t, f, func(name string) bool {
+				return f != job.OK && slices.ContainsFunc(task.Fields, func(m job.Mapping) bool { return m.Field() == f && m.Name == name })
+			})
+			if l[f] == nil {
+				l[f] = find(t, f, f.Matches)
 			}
 		}
 	}
 	return l
 }
 
+// find returns the path to the least nested field with a matching name, if there is only one.
+func find(t reflect.Type, f job.Field, matches func(string) bool) []int {
+	for depth := 0; depth < 3 && t.Kind() == reflect.Struct; depth++ {
+		if found := search(t, f, matches, depth); len(found) == 1 {
+			return found[0]
+		} else if len(found) > 1 {
+			break
+		}
+	}
+	return nil
+}
+
 // search returns the paths to the matching fields at one depth of nested structs.
-func search(t reflect.Type, f job.Field, depth int) (paths [][]int) {
+func search(t reflect.Type, f job.Field, matches func(string) bool, depth int) (paths [][]int) {
 	for sf := range t.Fields() {
 		inner := pointee(sf.Type)
-		if depth == 0 && f.Matches(sf.Name) && fits(f, inner) {
+		if depth == 0 && matches(sf.Name) && fits(f, inner) {
 			paths = append(paths, sf.Index)
 		}
 		if depth > 0 && inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() && inner != t {
-			for _, rest := range search(inner, f, depth-1) {
+			for _, rest := range search(inner, f, matches, depth-1) {
 				paths = append(paths, slices.Concat(sf.Index, rest))
 			}
 		}
@@ -178,7 +188,7 @@ func scalar(v reflect.Value) string {
 }
 
 // readRequest interprets the arguments of an RPC between peers.
-func readRequest(method string, args reflect.Value, reply reflect.Type) tape.Message {
+func readRequest(method string, args reflect.Value) tape.Message {
 	l := layoutOf(pointee(args.Type()))
 	m := tape.Message{
 		Request: tape.None, Term: l.number(args, job.MessageTerm), Commit: l.number(args, job.MessageCommit),
@@ -186,17 +196,32 @@ func readRequest(method string, args reflect.Value, reply reflect.Type) tape.Mes
 	}
 	_, name, _ := strings.Cut(strings.ToLower(method), ".")
 	pre := l.get(args, job.PreVote)
-	decides := reply != nil && layoutOf(pointee(reply))[job.OK] != nil
+	require := func(f job.Field, meaning string) bool {
+		if l[f] == nil {
+			warn(job.NotJudged, fmt.Sprintf("checks that need %s, because %s has no such field. If it has another name: --field %[1]s=NAME", meaning, pointee(args.Type()).Name()))
+		}
+		return l[f] != nil
+	}
+	vote, appends := strings.Contains(name, "vote"), strings.Contains(name, "append")
 	switch {
-	case m.Term < 0 || strings.Contains(name, "pre") || pre.IsValid() && pre.Bool():
-	case strings.Contains(name, "reply") || strings.Contains(name, "resp"):
+	case strings.Contains(name, "pre") || pre.IsValid() && pre.Bool():
+	case strings.Contains(name, "reply") || strings.Contains(name, "resp") || strings.Contains(name, "result") || strings.HasSuffix(name, "ack"):
+	case (vote || appends) && !require(job.MessageTerm, "term"), m.Term < 0:
 	case strings.Contains(name, "snap") && m.Index >= 0:
 		m.RPC = tape.InstallSnapshot
-	case strings.Contains(name, "vote") && decides && plainVote(pointee(args.Type()), pre.IsValid()):
+	case l[job.OK] != nil: // an answer that travels as a request
+	case vote && plainVote(pointee(args.Type()), pre.IsValid() || isMapped(job.VoteGranted)):
 		m.RPC = tape.RequestVote
-	case (strings.Contains(name, "append") || strings.Contains(name, "heartbeat")) && decides:
+	case vote:
+		warn(job.NotJudged, fmt.Sprintf("checks of votes, because %s has more fields than in Figure 2, and one could mark a pre-vote. If none does, name the result of the reply: --field voteGranted=NAME",
+			pointee(args.Type()).Name()))
+	case appends || strings.Contains(name, "heartbeat"):
 		m.RPC = tape.AppendEntries
 		readEntries(&m, l.get(args, job.Log))
+		if appends && require(job.Log, "entries") {
+			require(job.MessageIndex, "prevLogIndex")
+			require(job.MessageCommit, "leaderCommit")
+		}
 	}
 	return m
 }
@@ -225,12 +250,6 @@ func (l *layout) entry(v reflect.Value) tape.Entry {
 		return tape.Entry{Term: l.number(v, job.EntryTerm), Command: "?"}
 	}
 	return tape.Entry{Term: l.number(v, job.EntryTerm), Command: commandText(l.get(v, job.Command))}
-}
-
-func readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
-	l := layoutOf(pointee(reply.Type()))
-	ok := l.get(reply, job.OK)
-	return tape.Message{RPC: rpc, Request: request, Term: l.number(reply, job.MessageTerm), OK: ok.IsValid() && ok.Bool()}
 }
 
 // applyMsg is an ApplyMsg of any version of the course.

@@ -52,15 +52,27 @@ func Enter(raft any) (leave func()) {
 // Writes precedes an assignment to a field.
 func Writes(f job.Field) {
 	if l := running(); l != nil && !racing {
-		at := caller(0)
-		defer locked()()
-		l.wrote[f] = at
-		if f == job.Log && !l.reader.rewritten {
-			l.reader.rewritten, l.firstLogWrite = true, at
-		}
-		l.touched.Store(true)
-		wake()
+		l.writes(f, caller(0))
 	}
+}
+
+// Assigns precedes an assignment to any field, which may have a mapping.
+func Assigns(name string) {
+	for _, m := range task.Fields {
+		if l := running(); m.Name == name && m.Field() < job.Tracked && m.Meaning != "entries" && l != nil && !racing {
+			l.writes(m.Field(), caller(0))
+		}
+	}
+}
+
+func (l *life) writes(f job.Field, at site) {
+	defer locked()()
+	l.wrote[f] = at
+	if f == job.Log && !l.reader.rewritten {
+		l.reader.rewritten, l.firstLogWrite = true, at
+	}
+	l.touched.Store(true)
+	wake()
 }
 
 // Offer returns the function through which a value passes before it is sent on ch. The channel
@@ -87,7 +99,7 @@ func Offer[T any](ch chan<- T) func(T) T {
 
 // record records an event on the applyCh. The caller holds mu.
 func (l *life) record(e tape.Event) {
-	e.Server, e.Site = l.id, l.applySite.String()
+	e.Server, e.Site = l.member, l.applySite.String()
 	l.touched.Store(true)
 	soon(func() {
 		if l.visible() {

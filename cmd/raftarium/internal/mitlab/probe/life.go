@@ -1,6 +1,7 @@
 package probe
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"sync"
@@ -16,8 +17,9 @@ import (
 type life struct {
 	actor    actor
 	id       int
+	member   int // its number among the servers of all groups
 	address  address
-	observed bool // it belongs to the first cluster of the test
+	observed bool // its group fits on a tape
 	peers    []*ClientEnd
 	applyCh  unsafe.Pointer
 	reader   stateReader
@@ -46,13 +48,12 @@ type address struct {
 // These variables are guarded by mu.
 var (
 	lives    []*life
-	current  []*life // of the observed cluster, by server; nil while it is down
-	cluster  address // of server 0 of the observed cluster
+	current  []*life // by member; nil while it is down
 	killable bool    // the tester stops a server with its method Kill
 	services int     // number of calls of StartService that have not ended
 	booting  int
 	relinked bool
-	cuts     [tape.MaxServers]int
+	cuts     = map[int]int{} // by member
 )
 
 // Processes reports that the tester kills a server as a process, with all its goroutines.
@@ -109,7 +110,7 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	}
 	mu.Lock()
 	l := &life{id: me, address: peers[me].address(), peers: peers, applyCh: reflect.ValueOf(applyCh).UnsafePointer()}
-	l.actor.life, l.actor.labels = l, [][2]string{{"server", job.Label(me)}}
+	l.actor.life = l
 	crashAt(l.address)
 	booting++
 	mu.Unlock()
@@ -118,19 +119,18 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 
 	defer locked()()
 	booting--
-	if current == nil && len(peers) <= tape.MaxServers {
-		cluster, current = peers[0].address(), make([]*life, len(peers))
-	}
 	lives = append(lives, l)
 	for i, end := range peers {
 		end.owner, end.peer = l, i
 	}
-	if l.observed = peers[0].address() == cluster && len(peers) == len(current); l.observed {
-		current[me], relinked = l, true
-		emit(tape.Event{Kind: tape.Boot, Server: me, N: len(peers)})
+	if l.observed = len(peers) <= tape.MaxServers; l.observed {
+		l.member = join(peers, me)
+		l.actor.labels = [][2]string{{"server", job.Label(l.member)}}
+		current[l.member], relinked = l, true
+		emit(tape.Event{Kind: tape.Boot, Server: l.member, N: len(peers)})
 		flush()
 	} else {
-		warn("several clusters", "The test starts several Raft clusters. Only the first is checked and recorded.")
+		warn(job.NotJudged, fmt.Sprintf("a Raft group with more than %d servers", tape.MaxServers))
 	}
 	leave := l.enter()
 	return func(raft any) {
@@ -144,6 +144,9 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 		l.reader = stateReader{raft: reflect.ValueOf(raft), persister: reflect.ValueOf(persister), servers: len(peers)}
 		if !racing {
 			l.reader.locks = stateLocks(reflect.ValueOf(raft))
+			if n := layoutOf(pointee(l.reader.raft.Type())).number(l.reader.raft, job.Applied); n > 0 && l.visible() {
+				emit(tape.Event{Kind: tape.Remark, Server: l.member, N: n, Text: job.AppliedRemark})
+			}
 		}
 		l.touched.Store(true)
 		wake()
@@ -180,8 +183,8 @@ func crashAt(a address) {
 		return
 	}
 	if l.observed {
-		emit(tape.Event{Kind: tape.Crash, Server: l.id})
-		current[l.id] = nil
+		emit(tape.Event{Kind: tape.Crash, Server: l.member})
+		current[l.member] = nil
 	}
 	if l.endsAt = now(); killable {
 		l.endsAt += grace
@@ -223,7 +226,7 @@ func (l *life) observe() {
 		if first := l.firstLogWrite.String(); first != s.LogSite && first != "" {
 			s.LogSite = first + ", then " + s.LogSite
 		}
-		emit(tape.Event{Kind: tape.Change, Server: l.id, State: &s})
+		emit(tape.Event{Kind: tape.Change, Server: l.member, State: &s})
 	}
 }
 
@@ -241,7 +244,7 @@ func recordLinks() {
 		for k, end := range l.peers {
 			if end.enabled {
 				set &^= 1 << k
-			} else if k != i && current[k] != nil {
+			} else if k != l.id && current[i-l.id+k] != nil {
 				set |= 1 << k
 			}
 		}

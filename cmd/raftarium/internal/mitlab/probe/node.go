@@ -31,6 +31,8 @@ type node struct {
 	// These fields are guarded by mu.
 	applied int
 	newest  int // the highest applied command: commands are increasing numbers
+	// wrapped means that the service could not read the saved snapshot, and does not know its index.
+	wrapped bool
 }
 
 // snapshotEvery is the number of entries between snapshots.
@@ -70,6 +72,7 @@ func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 	var saved []byte
 	if d, ok := disk.Interface().(interface{ ReadSnapshot() []byte }); ok && task.Snapshots {
 		saved = d.ReadSnapshot()
+		n.wrapped = len(saved) > 0 // until restore
 	}
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, makeRaft.Type().In(3).Elem()), 0)
 	made := make(chan struct{})
@@ -104,7 +107,7 @@ func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 
 func (n *node) restore(index, newest int) {
 	defer locked()()
-	n.applied, n.newest = index, newest
+	n.applied, n.newest, n.wrapped = index, newest, false
 	n.record(tape.Event{Kind: tape.Restore, N: index})
 }
 
@@ -148,6 +151,12 @@ func (n *node) execute(m applyMsg) {
 	var command int
 	_, err := fmt.Sscan(m.command, &command)
 	mu.Lock()
+	if n.wrapped && m.index > 1 {
+		warn(job.NotJudged, "the apply order at a restart, because the Persister has the snapshot in an encoding of your own, and our service cannot read its index. The course's newer testers also need the unchanged bytes.")
+		n.applied = m.index - 1
+		n.record(tape.Event{Kind: tape.Restore, N: n.applied})
+	}
+	n.wrapped = false
 	n.record(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
 	next := m.index == n.applied+1
 	if next {

@@ -14,7 +14,7 @@ var Output io.Writer = output{}
 type output struct{}
 
 // Limits of the recorded output, in bytes.
-const maxOutput, maxLine = 16 << 20, 300
+const maxOutput, maxLine = 16 << 20, 64 << 10
 
 var printed int
 
@@ -23,7 +23,7 @@ func (output) Write(b []byte) (int, error) {
 	defer locked()()
 	server := tape.None
 	if l.visible() {
-		server = l.id
+		server = l.member
 	} else if l != nil {
 		return len(b), nil
 	}
@@ -31,7 +31,7 @@ func (output) Write(b []byte) (int, error) {
 		warn("too much output", fmt.Sprintf("The output after the first %d MB of a run is dropped.", maxOutput>>20))
 		return len(b), nil
 	}
-	for line := range strings.Lines(string(b[:min(len(b), 64<<10)])) {
+	for line := range strings.Lines(string(b[:min(len(b), 1<<20)])) {
 		if line = strings.TrimSpace(line[:min(len(line), maxLine)]); line != "" {
 			printed += max(len(line), 64)
 			emit(tape.Event{Kind: tape.Print, Server: server, Text: strings.Clone(line)})

@@ -122,7 +122,7 @@ var warned = map[string]bool{}
 
 // warn reports a warning once. The caller holds mu.
 func warn(rule, text string, lines ...string) {
-	if key := fmt.Sprint(rule, lines); !warned[key] {
+	if key := fmt.Sprint(rule, text, lines); !warned[key] {
 		warned[key] = true
 		emit(tape.Event{Kind: tape.Found, Server: tape.None, Finding: &tape.Finding{Rule: rule, Text: text, Lines: lines, Warning: true}})
 	}
@@ -142,6 +142,7 @@ func emit(e tape.Event) {
 	if e.At = time.Duration(clock.Load()); !guarding {
 		e.At = now()
 	}
+	e.Server = selectGroup(e.Server)
 	unsaved = encoder.Append(unsaved, &e)
 	if events++; events == tape.MaxEvents/2 {
 		fail(tape.None, tape.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
@@ -197,7 +198,7 @@ const courseLimit = 10 * time.Minute
 // may only serialize the retries to one peer. The caller holds mu.
 func deadlock(server int, call string) {
 	fail(server, tape.Finding{
-		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server), stuckAfter),
+		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server%tape.MaxServers), stuckAfter),
 		Lines: append(heldLocks(time.Second), goroutines(false, server)...),
 	})
 }
@@ -210,7 +211,7 @@ func patrol() {
 	}
 	for _, l := range current {
 		if l != nil && l.entered > 0 && now()-l.returned > stuckAfter {
-			deadlock(l.id, "A call of GetState, Start or Snapshot")
+			deadlock(l.member, "A call of GetState, Start or Snapshot")
 		}
 	}
 	if patrolClerks(); now() > courseLimit {

@@ -1,0 +1,43 @@
+package probe
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// A sharded service has several Raft groups. Within the probe, a server has a member number: its
+// group times tape.MaxServers, plus its id. On the tape it has its id, and a remark marks each
+// change of the group.
+
+type raftGroup struct {
+	first address // of its server 0
+	size  int
+}
+
+// These variables are guarded by mu.
+var (
+	groups      []raftGroup
+	groupOnTape int
+)
+
+// join returns the member number of a server, and makes room for it in current.
+func join(peers []*ClientEnd, id int) int {
+	g := raftGroup{peers[0].address(), len(peers)}
+	if !slices.Contains(groups, g) {
+		current = append(current, make([]*life, len(groups)*tape.MaxServers+g.size-len(current))...)
+		groups = append(groups, g)
+	}
+	return slices.Index(groups, g)*tape.MaxServers + id
+}
+
+// selectGroup prepares the tape for an event of a member, and returns its id. None stays None.
+func selectGroup(member int) (id int) {
+	if g := member / tape.MaxServers; member != tape.None && g != groupOnTape {
+		groupOnTape = g
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: g, Text: fmt.Sprint(job.GroupRemark, groups[g].first.name)})
+	}
+	return member % tape.MaxServers
+}

@@ -1,0 +1,116 @@
+package mitlab
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+)
+
+// maxMessageLines limits the tester's messages in a report. The file of the output has all.
+const maxMessageLines = 100
+
+// testerMessages returns the messages of a test of the course, with all their lines.
+func testerMessages(output string, events []tape.Event) (lines []string) {
+	for _, message := range regexp.MustCompile(`(?m)^    \S+\.go:\d+: .*(\n        .*)*`).FindAllString(output, -1) {
+		for line := range strings.Lines(message) {
+			lines = append(lines, strings.TrimRight(line[4:], " \r\n"))
+		}
+	}
+	// The newer testers print their message and its stack.
+	if i := slices.IndexFunc(events, func(e tape.Event) bool { return e.Server == tape.None && strings.HasPrefix(e.Text, "Fatal:") }); i >= 0 {
+		for _, e := range events[i:] {
+			if e.Kind != tape.Print || e.Server != tape.None || e.At != events[i].At {
+				break
+			}
+			if e.Text != "Fatal:" && !strings.Contains(e.Text, job.Prefix) && !strings.Contains(e.Text, "/synctest/") && !strings.HasPrefix(e.Text, "info: wrote") {
+				lines = append(lines, e.Text)
+			}
+		}
+	}
+	if extra := len(lines) - maxMessageLines; extra > 0 {
+		lines = slices.Replace(lines, maxMessageLines/2, maxMessageLines/2+extra, fmt.Sprintf("(the file of the output has %d more lines here)", extra))
+	}
+	return lines
+}
+
+var testerWarning = regexp.MustCompile(`^(warning: term changed|labgob (warning|error)|info: linearizability check timed out)`)
+
+// testerWarnings returns the warnings that the course's files print, also in a test that passes.
+func testerWarnings(events []tape.Event) []tape.Finding {
+	var lines []string
+	for i := range events {
+		if e := &events[i]; e.Kind == tape.Print && testerWarning.MatchString(e.Text) {
+			lines = union(lines, []string{script.Visible(e.Text)})
+		}
+	}
+	if lines == nil {
+		return nil
+	}
+	return []tape.Finding{{Rule: "tester warning", Text: "The course's code prints a warning.", Lines: lines, Warning: true}}
+}
+
+// transcript has the results that go test would leave after a failure.
+type transcript struct {
+	messages []string
+	output   []byte
+	pages    [][]byte // of Porcupine
+}
+
+// readTranscript collects them from the folder, the output and the tape of a run.
+func readTranscript(dir, output string, events []tape.Event) (t transcript, err error) {
+	var b bytes.Buffer
+	t.messages = testerMessages(output, events)
+	for _, e := range events {
+		switch {
+		case e.Kind == tape.Print:
+			fmt.Fprintln(&b, job.Time(e.At), e.Text)
+		case e.Kind == tape.Found && e.Finding.Rule == job.CourseTest && e.Finding.Text != courseFails:
+			t.messages = append(t.messages, e.Finding.Text)
+		}
+	}
+	t.output = append(b.Bytes(), strings.TrimPrefix(output, "=== RUN   "+build.EntryPoint+"\n")...)
+	files, err := os.ReadDir(dir)
+	for _, f := range files {
+		if filepath.Ext(f.Name()) == ".html" && err == nil {
+			var page []byte
+			page, err = os.ReadFile(filepath.Join(dir, f.Name()))
+			t.pages = append(t.pages, page)
+		}
+	}
+	return t, err
+}
+
+const courseFails = "The test fails. Our checks have found no violation."
+
+// saveTranscript writes the transcript of a run beside its recording, and adds it to the failure.
+func (r *runner) saveTranscript(o *outcome, f *Failure) (err error) {
+	write := func(ending string, data []byte) string {
+		name := filepath.Join(r.Out, fmt.Sprintf("%s-%d%s", o.test, o.config.Seed, ending))
+		err = cmp.Or(err, os.MkdirAll(r.Out, 0o777), os.WriteFile(name, data, 0o666))
+		return name
+	}
+	if found := o.Failure.Finding; found.Text != courseFails { // that finding has the messages
+		others := slices.DeleteFunc(slices.Clone(o.transcript.messages), func(line string) bool { return line == found.Text })
+		f.Tester = r.scrubber().finding(&tape.Finding{Lines: others}).Lines
+	}
+	if len(o.transcript.output) > 0 {
+		f.Output = write(".log", o.transcript.output)
+	}
+	for i, page := range o.transcript.pages {
+		f.Pages = append(f.Pages, write(fmt.Sprintf("-page%d.html", i+1), page))
+	}
+	if err != nil {
+		return fmt.Errorf("cannot write the output of the test: %w", err)
+	}
+	return nil
+}
