@@ -16,6 +16,9 @@ func adviseLargePages(b []byte) { _ = syscall.Madvise(b, syscall.MADV_HUGEPAGE) 
 // threadStacks is the address space for threads that start later.
 const threadStacks = 64 << 20
 
+// heapArena is the unit in which Go reserves addresses for its heap.
+const heapArena = 64 << 20
+
 // systemLimits returns the memory limits of the system.
 func systemLimits() []memoryLimit {
 	var limits []memoryLimit
@@ -31,6 +34,9 @@ func systemLimits() []memoryLimit {
 		reserved, err := strconv.ParseUint(string(pages), 10, 64)
 		if err == nil && syscall.Getrlimit(syscall.RLIMIT_AS, &most) == nil && most.Cur < 1<<62 {
 			reserved = reserved*uint64(os.Getpagesize()) + threadStacks
+			if most.Cur > reserved+2*heapArena {
+				reserved += (most.Cur - reserved) % heapArena
+			}
 			limits = append(limits, memoryLimit{most.Cur - min(most.Cur, reserved), "ulimit -v, less the " + megabytes(reserved) + " of addresses that Go reserves,"})
 		}
 	}
