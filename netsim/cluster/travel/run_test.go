@@ -193,21 +193,23 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 
 // The files in testdata stand for those that users have saved. Do not change them.
 func TestSavedFilesKeepOpening(t *testing.T) {
-	for name, want := range map[string]string{
-		"format2-free-play.txt": "[314c71eb96383744 a3e55645a06baa67 7edf1a3ca1f25ffe]",
-		"format2-faults.txt":    "[155a95db0de247a3 bb521f2dcd41c27c fb54f4f9451ff2a7]",
-	} {
+	for _, name := range []string{"format2-free-play.txt", "format2-faults.txt"} {
 		text, err := os.ReadFile("testdata/" + name)
 		must(t, err)
 		r := open(t, string(text))
-		r.Survey(unlimited)
 		equal(t, "saved again", written(t, r.Scenario()), string(text))
-		var digests []uint64
-		for _, f := range r.Futures() {
+		r.Survey(unlimited)
+		// Event numbers and digests change with the machines. Times do not.
+		sc := parse(t, string(text))
+		for i, f := range r.Futures() {
+			saved := sc.Futures[i]
+			equal(t, "end", f.End().At, saved.Until)
 			r.Switch(f)
-			digests = append(digests, goTo(r, f.Until()))
+			equal(t, "digest", goTo(r, saved.Until), straight(t, &script.Scenario{Config: sc.Config, Steps: saved.Steps}, saved.Until))
+			for _, st := range saved.Steps {
+				equal(t, st.String(), st.In(r.Session().Scenario().Steps), st.At <= saved.Until)
+			}
 		}
-		equal(t, name, fmt.Sprintf("%x", digests), want)
 	}
 }
 
