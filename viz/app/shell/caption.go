@@ -149,9 +149,9 @@ func (s *Shell) forDevice(text string) string {
 	return text
 }
 
-var clientName = regexp.MustCompile(`\bC\d`)
+var namesClient = regexp.MustCompile(`\bC\d`)
 
 // taskNeedsClients reports whether a hint of the task names one of several clients.
 func (m *model) taskNeedsClients() bool {
-	return m.view.Active > 1 && slices.ContainsFunc(m.origin.file.Hints(), clientName.MatchString)
+	return m.view.Active > 1 && slices.ContainsFunc(m.origin.file.Hints(), namesClient.MatchString)
 }

@@ -28,7 +28,7 @@ func loseReply(m *model) intent {
 // retryTip follows a lost reply from the action to the result of the retry.
 func (m *model) retryTip() (t tip) {
 	l := m.world.LostReply()
-	client, op := endpointName(script.Endpoint{Client: l.Client}), operationName(l.Op)
+	client, op := clientName(l.Client), operationName(l.Op)
 	if !m.playing {
 		t.next = menuItem{Label: "Play", Intent: playPause{}}
 	}
