@@ -62,8 +62,9 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 // request proposes the command of a client's request. The reply is sent only after the entry is
 // applied.
 func (s *server) request(req *kv.Request, out *kv.ServerEffects) {
-	// A client that sends a new request no longer waits for its earlier ones.
-	s.waiting = slices.DeleteFunc(s.waiting, func(r request) bool { return r.client == req.Client })
+	// A client that starts a new operation no longer waits for its earlier ones. Earlier tries of
+	// this operation stay: if retries came faster than commits, none would get a reply.
+	s.waiting = slices.DeleteFunc(s.waiting, func(r request) bool { return r.client == req.Client && r.seq < req.Seq })
 	s.handle++
 	if s.read(req, out) {
 		return
