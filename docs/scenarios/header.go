@@ -119,7 +119,7 @@ func (s *Scenario) header() iter.Seq2[string, string] {
 			if end := strings.IndexAny(comment, lineEnds); end >= 0 {
 				comment, rest = comment[:end], comment[end:]
 			}
-			before = strings.TrimSpace(before)
+			before, comment = strings.TrimSpace(before), strings.ReplaceAll(comment, "\u00a0", " ")
 			top = top && (before == "" || !strings.ContainsAny(before, lineEnds) && strings.Contains(before, formatLine))
 			key, value := field(strings.TrimSpace(strings.TrimLeft(comment, "# \t")))
 			if value != "" && (key != "" || top && !strings.Contains(value, formatLine)) && !yield(key, value) {

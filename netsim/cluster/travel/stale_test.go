@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
+	"raftarium/tests/slow"
 )
 
 // staleEvents are event numbers of other runs: too small and too large.
@@ -68,13 +69,24 @@ func TestStoredChecksumStillMatchesItsMessage(t *testing.T) {
 	equal(t, "performed steps", len(r.Session().Scenario().Steps), 2)
 }
 
-func TestCompareReportsTheMemoryLimit(t *testing.T) {
-	r := openWith(t, ours(), `"needs raftarium format 2"
-		future 1
-		at 1s crash all
-		at 1s clients 0
-		future 2 from 1 at 1s`, Options{Cluster: cluster.Options{Memory: 400_000}})
+// idleAndBusy has a future with few events, in which the playhead can go far ahead of the other.
+const idleAndBusy = `"needs raftarium format 2"
+future 1
+at 1s crash all
+at 1s clients 0
+future 2 from 1 at 1s`
+
+func TestCompareLimitsItsEvents(t *testing.T) {
+	slow.Test(t, "computes a million events")
+	r := open(t, idleAndBusy)
 	goTo(r, 3000*second)
+	_, err := r.Compare(r.futures[0], r.futures[1])
+	equal(t, "error", err, errTooFar)
+}
+
+func TestCompareReportsTheMemoryLimit(t *testing.T) {
+	r := openWith(t, ours(), idleAndBusy, Options{Cluster: cluster.Options{Memory: 400_000}})
+	goTo(r, 60*second)
 	if _, err := r.Compare(r.futures[0], r.futures[1]); err == nil || !strings.Contains(err.Error(), "of memory") {
 		t.Errorf("got %v, want the memory limit", err)
 	}

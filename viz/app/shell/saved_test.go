@@ -87,3 +87,10 @@ func TestSkippedDropIsReported(t *testing.T) {
 		t.Errorf("the toast is %+v", r.toast)
 	}
 }
+
+func TestTitleWithNoBreakSpacesHasAHeading(t *testing.T) {
+	r := open(t, wide)
+	if r.Apply(Open{"own.txt", strings.Replace(quiz, "Quiz: ", "Quiz:\u00a0", 1)}); r.name != "Quiz" {
+		t.Errorf("the name is %q", r.name)
+	}
+}
