@@ -14,6 +14,7 @@ const Course = "Course"
 // The keys of the header.
 const (
 	keyTopic   = "topic"
+	keyView    = "view"
 	keyPicture = "picture"
 	keyHint    = "hint"
 	keyWords   = "keywords"
@@ -95,6 +96,9 @@ func (s *Scenario) Warning() string {
 	return "the title or a hint has letters of an unknown code page: save the file as UTF-8"
 }
 
+// View returns the view in which a lesson opens, in lower case: "service", or "" for the cluster.
+func (s *Scenario) View() string { return strings.ToLower(s.first(keyView)) }
+
 // first returns the first value of a key in the header, or "".
 func (s *Scenario) first(key string) string {
 	for k, value := range s.header() {
@@ -141,7 +145,7 @@ func cutColon(text, colon string) (before, after string, found bool) {
 func field(comment string) (key, value string) {
 	key, value, found := cutColon(comment, ":")
 	key = strings.ToLower(strings.TrimSpace(key))
-	if found && (key == keyTopic || key == keyPicture || key == keyHint || key == keyWords) {
+	if found && (key == keyTopic || key == keyView || key == keyPicture || key == keyHint || key == keyWords) {
 		return key, strings.TrimSpace(value)
 	}
 	return "", comment

@@ -20,7 +20,7 @@ func (o *observer) view(v *View) {
 	v.Load, v.Reads, v.Without, v.Bug = w.load, w.reads, w.without, w.cfg.Bug
 	v.Stats = w.Stats()
 	v.Verdict = w.judge.Quick()
-	v.Ledger = w.judge
+	v.Ledger, v.Service = w.judge, o.service
 	v.Network = NetworkView{
 		Latency: net.Latency, Loss: net.Loss, Duplicate: net.Duplicate, Reorder: net.Reorder, Detour: net.Detour, Disk: net.Disk,
 		Cuts: v.Network.Cuts[:0],
@@ -51,13 +51,17 @@ func (o *observer) view(v *View) {
 		}
 	}
 	o.flights = w.sim.InFlight(o.flights[:0])
-	v.InFlight = v.InFlight[:0]
-	for i := range o.flights {
-		v.InFlight = append(v.InFlight, messageView(&o.flights[i], false))
-	}
-	v.Lost = v.Lost[:0]
+	v.InFlight, v.Lost = v.InFlight[:0], v.Lost[:0]
 	for i := range o.lost {
 		v.Lost = append(v.Lost, messageView(&o.lost[i], true))
+	}
+	for i := range o.flights {
+		// The event of a drop follows its action. A paused run stands between the two.
+		if f := &o.flights[i]; f.Lost == netsim.LostDropped && f.LostAt <= now {
+			v.Lost = append(v.Lost, messageView(f, true))
+		} else {
+			v.InFlight = append(v.InFlight, messageView(f, false))
+		}
 	}
 }
 

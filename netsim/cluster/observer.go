@@ -24,7 +24,8 @@ type observer struct {
 	completed   []Completion
 	lostReply   LostReply
 
-	// Data for views. lost and overwritten need Options.Narrate.
+	// Data for views. service, lost and overwritten need Options.Narrate.
+	service     ServiceView
 	lost        []netsim.Flight                // recently lost messages, oldest first
 	overwritten [script.MaxServers]overwritten // by ID-1
 	duplicate   [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
@@ -52,6 +53,7 @@ func (o *observer) clone(w *World) observer {
 	c := *o
 	c.w, c.recording, c.trace = w, w.opt.Trace >= 0, o.trace.clone()
 	c.completed, c.lost = slices.Clone(o.completed), slices.Clone(o.lost)
+	c.service = o.service.clone()
 	c.untraced, c.flights = netsim.Record{}, nil
 	if o.narrator != nil {
 		c.narrator = o.narrator.clone(w)
@@ -279,6 +281,9 @@ func (o *observer) refusedAsBusy() { o.stats.Busy++ }
 
 // performed reports that a service has applied a command.
 func (o *observer) performed(s *server, p *kv.Performed) {
+	if o.narrator != nil {
+		o.keepExecution(s, p)
+	}
 	if p.Duplicate || p.Expired || p.Ended != 0 || p.Seq == o.lostReply.Seq {
 		o.sessionDecided(s, p)
 	}
@@ -306,6 +311,7 @@ func (o *observer) answeredFromSession(s *server, r *kv.Reply) {
 	o.stats.AnsweredFromSession++
 	o.recognized(s, r.Client, r.Seq, 0)
 	if o.narrator != nil {
+		o.keepAnswer(s, r)
 		o.narrator.noteFromSession(s, r)
 	}
 }

@@ -46,6 +46,8 @@ type View struct {
 	Stats   Stats
 	// Ledger tells which entries are committed. It follows the world.
 	Ledger Ledger
+	// Service describes the commands that servers applied.
+	Service ServiceView
 }
 
 // ServerView is one server.

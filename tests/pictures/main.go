@@ -3,6 +3,8 @@
 // folder of the checkout:
 //
 //	go run ./tests/pictures [-out docs/pictures] [NAME...]
+//
+// The name exactly-once is the animation of the README, which needs no browser.
 package main
 
 import (
@@ -70,6 +72,14 @@ func main() {
 }
 
 func run(out string, only []string) error {
+	if err := os.MkdirAll(out, 0o755); err != nil {
+		return err
+	}
+	if len(only) == 0 || slices.Contains(only, animation) {
+		if err := animate(filepath.Join(out, animation+".gif")); err != nil || len(only) == 1 {
+			return err
+		}
+	}
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
 	b, err := browser.Start(ctx, browser.Options{})
@@ -77,9 +87,6 @@ func run(out string, only []string) error {
 		return err
 	}
 	defer b.Close()
-	if err := os.MkdirAll(out, 0o755); err != nil {
-		return err
-	}
 	for _, s := range shots {
 		file, _ := scenarios.Find(s.scenario)
 		address := cmp.Or(s.address, link.Start{Scenario: file.Text}.Encode())

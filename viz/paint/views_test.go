@@ -1,6 +1,7 @@
 package paint
 
 import (
+	"errors"
 	"runtime"
 	"slices"
 	"testing"
@@ -92,6 +93,29 @@ func BenchmarkViews(b *testing.B) {
 			b.ReportMetric(0, "ns/op")
 		})
 	}
+}
+
+// BenchmarkService measures frames of a playing run with nine servers, 100 clients and long values. The
+// pointer rests on the view, and scrolls that of the service.
+func BenchmarkService(b *testing.B) {
+	for b.Loop() {
+		sc := &script.Scenario{Config: script.DefaultConfig()}
+		sc.Config.Servers, sc.Config.Clients = 9, 100
+		s, err := shell.New(shell.Options{Code: builtin.Code(), Host: quietHost{}, Scenario: sc})
+		if err != nil {
+			b.Fatal(err)
+		}
+		if err := errors.Join(s.Do("load append 3"), s.Do("loss 2%"), s.Pass(3*time.Second)); err != nil {
+			b.Fatal(err)
+		}
+		r := &longRun{Shell: s, atlas: newAtlas(atlasStart, &noTexture{})}
+		r.measure(b, "cluster", func(int) draw.Point { return draw.Point{} })
+		if !r.Press("tab/keys", false) || !r.State().Playing {
+			b.Fatal("the view of the service does not play")
+		}
+		r.measure(b, "service", func(i int) draw.Point { return draw.Point{Y: float32(10 - i/60%2*20)} })
+	}
+	b.ReportMetric(0, "ns/op")
 }
 
 func (r *longRun) measure(b *testing.B, name string, wheel func(frame int) draw.Point) {

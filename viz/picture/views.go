@@ -43,6 +43,7 @@ func Views() []View {
 		{Name: "space-time", Whole: true, Draw: drawSpaceTime},
 		{Name: "histories", Whole: true, Draw: drawHistories},
 		{Name: "futures", Whole: true, Draw: drawFutures},
+		{Name: "service", Draw: drawService},
 	}
 }
 
@@ -56,6 +57,13 @@ func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
 	return Slide(&v, scene.Options{Theme: s.Theme, Asking: s.Asking}, s.Caption, Width, Height, scene.SlideText(Width, Height)), nil
+}
+
+func drawService(_ context.Context, s *Subject) (*Picture, error) {
+	var v cluster.View
+	s.Run.Session().View(&v)
+	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Labels: true}
+	return Chart(&v, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) { f.ServiceSlide(r, scene.SlideText(Width, Height), 0) }), nil
 }
 
 // Slide draws the cluster and the logs below a caption, which may be "". The options must have a

@@ -14,17 +14,19 @@ type canvas struct {
 	theme   *ui.Theme
 
 	// Memory that successive frames reuse.
-	texts    texts
-	kept     texts // the texts of sayings, kept separately so that they do not keep other texts in memory
-	sayings  map[uint64]*said
-	fresh    []said // not in use yet
-	taken    []draw.Rect
-	ways     []way
-	cuts     cutTable
-	cells    map[*byte]string
-	lines    []string
-	things   []thingNode
-	instants []instantNode
+	texts     texts
+	kept      texts // the texts of sayings, kept separately so that they do not keep other texts in memory
+	sayings   map[uint64]*said
+	fresh     []said // not in use yet
+	taken     []draw.Rect
+	ways      []way
+	cuts      cutTable
+	cells     map[*byte]decodedEntry
+	pointed   []operation // the highlighted ones
+	inMessage []operation
+	lines     []string
+	things    []thingNode
+	instants  []instantNode
 }
 
 // ink returns the colour of a term for thin shapes. On a light background it darkens bright

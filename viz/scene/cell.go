@@ -30,7 +30,11 @@ func (ins *inspector) describeCell(s *cluster.ServerView, i raft.Index) {
 		ins.add("from", t.begin().client(cmd.Client).str(" #").num(cmd.Seq).end())
 		ins.sessionOf(&cmd)
 	}
-	switch {
+	switch x := repeatAt(v, s, i); {
+	case x != nil && x.Skipped:
+		ins.addIn("state", t.begin().str("committed and ").repeat(x).end(), th.OK)
+	case x != nil:
+		ins.addIn("state", t.begin().str("committed and ").repeat(x).end(), th.Danger)
 	case i <= s.Raft.Applied:
 		ins.addIn("state", "committed and applied", th.OK)
 	case i <= s.Raft.Commit:

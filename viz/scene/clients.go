@@ -97,6 +97,9 @@ func (st *stage) clients(g *Geometry) {
 		default:
 			st.chip(c, r)
 		}
+		if op, _ := operationOf(c); !selected {
+			st.highlight(op, r, 6)
+		}
 		st.causeBox(me, r, 6)
 		st.clientNode(c, r)
 	}
@@ -177,7 +180,7 @@ func (st *stage) clientState(c *cluster.ClientView) string {
 	case c.Last.Expired:
 		return t.str("#").num(c.Last.Seq).str(" expired: done or not").end()
 	case c.Swallowed:
-		return t.str("#").num(c.Last.Seq).str(" duplicate ignored").end()
+		return t.str("#").num(c.Last.Seq).str(" ").shortOp(&c.LastOp).str(" applied once").end()
 	case c.LastOp.Kind == kv.Get:
 		return t.str("#").num(c.Last.Seq).str(" ").str(c.LastOp.Key).str(" = ").str(tailBytes(c.Last.Value, 10)).end()
 	}
@@ -194,7 +197,7 @@ func (st *stage) clientLine(c *cluster.ClientView, room float32) string {
 	if c.Last.Expired {
 		return t.str(" expired").end()
 	}
-	return t.str(" applied once").end()
+	return t.str(" ").shortOp(&c.LastOp).str(" once").end()
 }
 
 // tailBytes returns the last n bytes of a value, from the start of a word if possible.
@@ -281,12 +284,12 @@ func (st *stage) chip(c *cluster.ClientView, r draw.Rect) {
 	case c.Last.Expired:
 		line, color = "expired", th.Warning
 	case c.Swallowed:
-		line, color = "duplicate ignored", th.OK
+		line, color = t.begin().shortOp(&c.LastOp).str(" once").end(), th.OK
 		if st.width(line, draw.Sans, sizeSmall) > right-x {
-			line = "once"
+			line = t.begin().shortOp(&c.LastOp).end()
 		}
 	case c.Completed > 0:
-		line = t.begin().num(uint64(c.Completed)).str(" done").end()
+		line = t.begin().shortOp(&c.LastOp).str(" ok").end()
 	}
 	st.text(draw.Point{X: x, Y: y2}, st.fit(line, draw.Sans, sizeSmall, right-x), draw.Sans, sizeSmall, draw.Left, color)
 }

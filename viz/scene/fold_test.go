@@ -52,22 +52,6 @@ func TestTheLegendIsWholeOnASmallPhone(t *testing.T) {
 	}
 }
 
-// A number beside a value has its unit.
-func TestTheLengthOfAValueHasItsUnit(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	fr.Keys(draw.Rect{W: 1000, H: 300}, 0)
-	units := 0
-	for _, p := range textsOf(fr.List) {
-		if strings.HasSuffix(p.text, " B") {
-			units++
-		}
-	}
-	if units == 0 {
-		t.Error("no length has its unit")
-	}
-}
-
 // A value that lost its beginning starts with a whole word if possible.
 func TestAValueIsCutBeforeAWord(t *testing.T) {
 	for _, c := range []struct {

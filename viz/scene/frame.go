@@ -1,5 +1,5 @@
 // Package scene turns a view of a cluster (cluster.View) into a drawing (draw.List) and a tree of
-// roles (ui.Tree): the stage with servers, links, messages and clients, the log grid, the keys, the
+// roles (ui.Tree): the stage with servers, links, messages and clients, the log grid, the service, the
 // inspector, the narration, the timeline and the verdict.
 //
 // All output is a function of a view, an area, options and a theme. There is no input, no state, no
@@ -89,11 +89,12 @@ func (f *Frame) canvas() *canvas {
 	return cv
 }
 
-func (f *Frame) stage() *stage         { return &stage{f.canvas(), f.View, &f.memory().stage} }
+func (f *Frame) stage() *stage         { return &stage{f.canvas().pointAt(f.View), f.View, &f.memory().stage} }
 func (f *Frame) slide() *slide         { return &slide{*f.stage(), &f.memory().slide} }
 func (f *Frame) inspector() *inspector { return &inspector{f.canvas(), f.View, &f.memory().inspector} }
-func (f *Frame) logTable() *logTable   { return &logTable{f.canvas(), f.View} }
-func (f *Frame) keyView() *keyView     { return &keyView{f.canvas(), f.View} }
+func (f *Frame) logTable() *logTable   { return &logTable{f.canvas().pointAt(f.View), f.View} }
 func (f *Frame) plotter() *plotter     { return &plotter{f.canvas(), f.View.Now} }
 func (f *Frame) timeChart() *timeChart { return &timeChart{f.canvas(), f.View.Now, f.View.Servers} }
 func (f *Frame) feed() *feed           { return &feed{f.canvas(), f.View.Now, f.View.Events, f.View.Bug != ""} }
+
+func (f *Frame) service(area draw.Rect) *service { return f.stage().service(area, sizeBody, sizeSmall) }

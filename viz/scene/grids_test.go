@@ -122,7 +122,7 @@ func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 		}
 	}
 	fr.Options.Narrow = true
-	for _, op := range []string{"x+=3.18", "x+=9.999", "no-op", "C 3+2"} {
+	for _, op := range []string{"x+=3.18", "x+=9.999", "no-op", "3 voters"} {
 		room := fr.logTable().cellPitch(390-2*12-44) - fr.logTable().cellGap() - cellPadding - fr.logTable().termWidth("9", sizeLabel)
 		if w := fr.canvas().width(op, draw.Sans, cellLeast); w > room {
 			t.Errorf("%q is %v wide, and a phone's cell has room for %v", op, w, room)
@@ -138,9 +138,8 @@ func TestKeysScrollNoFurtherThanTheirEnd(t *testing.T) {
 		}
 	}
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	shown, total := fr.Keys(draw.Rect{W: 800, H: 300}, 1000)
-	if shown < 5 || total != 20 || fr.Tree.Find("key/t") == nil {
-		t.Errorf("%d of %d keys shown at the end", shown, total)
+	if hidden := fr.Service(draw.Rect{W: 800, H: 200}, 1e6); hidden <= 0 || fr.Tree.Find("key/t") == nil || fr.Tree.Find("key/a") != nil {
+		t.Errorf("%v points are hidden, and the last keys are not the visible ones", hidden)
 	}
 }
 
@@ -152,9 +151,8 @@ func TestKeysMarkDifferences(t *testing.T) {
 	f.log(3, full, 4)
 	f.server(3).KV.Keys[0].Value = []byte("132") // the same applied index with a different value
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	shown, total := fr.Keys(draw.Rect{W: 800, H: 300}, 0)
-	if shown != 2 || total != 2 {
-		t.Fatalf("%d of %d keys shown, want 2 of 2", shown, total)
+	if hidden := fr.Service(draw.Rect{W: 800, H: 300}, 0); hidden > 0 {
+		t.Fatalf("%v points are hidden", hidden)
 	}
 	wrong, late := 0, 0
 	for i := range fr.List.Cmds {
@@ -182,7 +180,7 @@ func TestLongValuesKeepTheirEnd(t *testing.T) {
 	}
 	for _, w := range []float32{240, 800} {
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-		fr.Keys(draw.Rect{W: w, H: 200}, 0)
+		fr.Service(draw.Rect{W: w, H: 200}, 0)
 		found := false
 		for _, p := range textsOf(fr.List) {
 			if strings.HasPrefix(p.text, "…") && strings.HasSuffix(p.text, "THE-END") {
@@ -261,24 +259,6 @@ func TestTheNextIndexCanBeRead(t *testing.T) {
 	for i := range fr.List.Cmds {
 		if c := &fr.List.Cmds[i]; c.Op == draw.OpText && c.Text == fmt.Sprint(g.Last+1) && c.Fill != ui.Dark.Dim {
 			t.Errorf("the index of the next entry is written in %08x", uint32(c.Fill))
-		}
-	}
-}
-
-func TestLengthsOfValuesStandClearOfTheNextValue(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	fr.Keys(draw.Rect{W: 888, H: 300}, 0)
-	for i := range fr.List.Cmds {
-		c := &fr.List.Cmds[i]
-		if c.Op != draw.OpText || c.Align != draw.Right || !strings.HasSuffix(c.Text, " B") {
-			continue
-		}
-		for k := range fr.List.Cmds {
-			o := &fr.List.Cmds[k]
-			if o.Op == draw.OpText && o.Align == draw.Left && o.Center.Y == c.Center.Y && o.Center.X > c.Center.X-text.Width(c.Font, c.Size, c.Text) && o.Center.X < c.Center.X+16 {
-				t.Errorf("%q ends %v before %q", c.Text, o.Center.X-c.Center.X, o.Text)
-			}
 		}
 	}
 }

@@ -163,7 +163,7 @@ func (ins *inspector) describe() {
 			ins.describeServer(s)
 			return
 		}
-	case Client:
+	case Client, Operation:
 		if c := v.Client(sel.Client); c != nil {
 			ins.describeClient(c)
 			return
@@ -398,7 +398,9 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 	if m.Lost {
 		ins.addIn("lost", t.begin().clock(m.LostAt).str(" s, ").str(lostWords(m)).end(), th.Danger)
 		ins.linkRow(0, m.LostAt)
-		ins.eventRow("lost in")
+		if ins.Options.Event.ID != 0 {
+			ins.eventRow("lost in")
+		}
 	} else {
 		ins.add("arrives", t.begin().clock(m.Due).str(" s, in ").lasts(m.Due.Sub(v.Now)).end())
 		ins.linkRow(0, m.Due)
@@ -453,7 +455,7 @@ func (ins *inspector) describeCluster() {
 		ins.add("reads", t.begin().str("without the log, by ").str(v.Reads.String()).end())
 	}
 	ins.add("retries", t.begin().num(v.Stats.Retries).end())
-	ins.add("ignored", t.begin().plural(int(v.Stats.DuplicatesSuppressed), "duplicate", "duplicates").end())
+	ins.add("duplicates", t.begin().num(v.Stats.AnsweredFromSession).str(" answered · ").num(v.Stats.DuplicatesSuppressed).str(" skipped").end())
 	if v.Stats.Expired > 0 {
 		ins.addIn("expired", t.begin().num(v.Stats.Expired).str(" that may or may not have happened").end(), ins.theme.Warning)
 	}

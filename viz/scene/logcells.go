@@ -23,9 +23,12 @@ func (lt *logTable) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y
 	}
 	color, ink := th.Term(e.Term), th.OnTerm
 	radius := min(4, l.high*0.25)
-	what := lt.cell(e)
+	entry, repeat := lt.decoded(e), repeatAt(lt.View, s, i)
+	what, label := entry.text, entry.text
 	committed, durable := isCommitted(lt.View, s, i), i <= s.Durable
 	switch {
+	case repeat != nil:
+		label, ink = lt.repeatCell(repeat, what, r, radius)
 	case committed && s.Up:
 		lt.List.Rect(r, radius, color)
 	case committed:
@@ -47,17 +50,17 @@ func (lt *logTable) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y
 	if l.high >= lt.pt(textLeast) {
 		term, size := lt.termText(e.Term), lt.cellSize(l)
 		w, shade := lt.termWidth(term, size), color.Fade(0.2)
-		if committed && s.Up {
+		if committed && s.Up && repeat == nil {
 			shade = color.Mix(draw.RGB(0xffffff), 0.38)
 		}
 		if r.W-w >= lt.pt(commandLeast) {
 			lt.List.Rect(draw.Rect{X: r.X + r.W - w, Y: r.Y, W: w, H: r.H}, radius, shade)
 		}
-		lt.cellTexts(r, what, term, size, ink)
+		lt.cellTexts(r, label, term, size, ink)
 	}
 	me := ThingCell(s.ID, i)
 	lt.causeBox(me, whole, radius)
-	if lt.picked(me) {
+	if lt.picked(me) || lt.highlighted(entry.op) {
 		lt.List.Box(whole.Inset(-1), radius+1, 0, th.Text, 2) // the accent colour resembles the colour of a term
 	}
 	said := lt.said(saidOf{server: s.ID, index: i, term: e.Term, committed: committed, durable: durable, text: what})
@@ -73,6 +76,9 @@ func (lt *logTable) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y
 	value := said.value
 	if old != nil {
 		value = lt.texts.begin().str(value).str(", replaced ").str(lt.cell(old)).str(" of term ").num(uint64(old.Term)).end()
+	}
+	if repeat != nil {
+		value = lt.texts.begin().str(value).str(", ").repeat(repeat).end()
 	}
 	if r = whole.Intersect(l.grid.Cells); !r.Empty() {
 		lt.addThing(me, ui.Node{ID: said.id, Role: ui.RoleImage, Label: said.label, Value: value, Rect: r, Focusable: true, Selected: lt.Options.Selected == me})

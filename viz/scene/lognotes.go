@@ -2,6 +2,7 @@ package scene
 
 import (
 	"sort"
+	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -43,6 +44,10 @@ func (lt *logTable) noteOf(l *logLayout, s *cluster.ServerView) logNote {
 		return logNote{text: t.str("lacks ").plural(int(lt.View.Stats.Committed-last), "committed entry", "committed entries").end()}
 	}
 	for i := min(l.to, rowEnd(s)); i >= l.from; i-- {
+		if x := repeatAt(lt.View, s, i); x != nil {
+			text, tail, _ := strings.Cut(t.num(uint64(i)).str(" is ").repeat(x).end(), ":")
+			return logNote{text, t.begin().str(":").str(tail).end(), x.Doubled()}
+		}
 		if old := overwritten(s, i); old != nil {
 			return logNote{text: t.str("discarded ").str(lt.cell(old)).end(), tail: t.begin().str(" of term ").num(uint64(old.Term)).end()}
 		}

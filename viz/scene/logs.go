@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -367,6 +369,11 @@ func (lt *logTable) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool)
 		lt.List.Box(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim.Fade(0.5), 1)
 		lt.List.Line(th.Dim, 1, draw.Point{X: p.X - 6*k, Y: p.Y + 2*k}, draw.Point{X: p.X + 6*k, Y: p.Y - 2*k})
 	})
+	if slices.ContainsFunc(lt.View.Service.Repeats, func(x *cluster.Execution) bool { return x.Skipped }) {
+		item("skipped", func(p draw.Point) {
+			lt.List.Box(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim, 1.25)
+		})
+	}
 	item("commit index", func(p draw.Point) { lt.List.Rect(draw.Rect{X: p.X - 1, Y: p.Y - 6*k, W: 2.5, H: 12 * k}, 1, th.Text) })
 	item("applied", func(p draw.Point) { lt.List.Rect(draw.Rect{X: p.X, Y: p.Y - 5*k, W: 1.25, H: 10 * k}, 0, th.Dim) })
 	if seer == nil || lt.Options.Whole {

@@ -147,7 +147,7 @@ func TestLabelsKeepOffTheLineOfAPartition(t *testing.T) {
 			fr.Options.Narrow = size[0] < 600
 			fr.Stage(draw.Rect{W: size[0], H: size[1]})
 			for _, a := range textsOf(fr.List) {
-				if strings.HasPrefix(a.text, "append") {
+				if strings.Contains(a.text, " at ") {
 					placed++
 					if !offLine(a.rect, fr.Scratch.stage.bands[0]) {
 						t.Errorf("%v, at %d %%: %q at %v lies on the line", size, done, a.text, a.rect)

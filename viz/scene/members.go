@@ -197,21 +197,21 @@ func (t *texts) config(c *raft.Config, prefix string) *texts {
 	return t
 }
 
-// configCell returns the text of a cell with a configuration: the number of voters, "C 5", with the
-// number of learners, "C 3+2". In joint consensus it contains both halves, "C 3&5".
+// configCell returns the text of a cell with a configuration: the number of voters, "5 voters", with
+// the number of learners, "3 voters +2". In joint consensus it has both halves, "3&5 voters".
 func configCell(data []byte) string {
 	c, err := raft.DecodeConfig(data)
 	if err != nil {
 		return "?"
 	}
 	var t texts
-	t.begin().str("C ")
+	t.begin()
 	if n := len(c.Outgoing); n > 0 {
 		t.num(uint64(n)).str("&")
 	}
-	t.num(uint64(len(c.Voters)))
+	t.plural(len(c.Voters), "voter", "voters")
 	if n := len(c.Learners); n > 0 {
-		t.str("+").num(uint64(n))
+		t.str(" +").num(uint64(n))
 	}
 	return strings.Clone(t.end())
 }

@@ -71,7 +71,7 @@ func TestStandingsAreSaid(t *testing.T) {
 	for _, x := range textsOf(&p.list) {
 		said[x.text] = true
 	}
-	for _, want := range []string{"C 5+1", "C 5&5+1", "learner: no vote yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not committed"} {
+	for _, want := range []string{"5 voters +1", "5&5 voters +1", "learner: no vote yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not committed"} {
 		if !said[want] {
 			t.Errorf("nothing says %q", want)
 		}

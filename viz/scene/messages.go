@@ -154,16 +154,17 @@ func (st *stage) inFlight(g *Geometry, at *spot) {
 	}
 	st.glyph(g, m, p, d, color)
 	me := ThingMessage(m.ID)
-	if st.picked(me) {
+	pointed := st.picked(me) || st.highlights(m)
+	if pointed {
 		st.List.DashedCircle(p, 11*st.unit(g)+2, 0, st.theme.Text, 1.75, 3, 3)
 	}
 	u := st.unit(g)
 	st.causeRing(me, p, 12*u)
 	st.take(draw.Rect{X: p.X - 6*u, Y: p.Y - 6*u, W: 12 * u, H: 12 * u})
-	picked := st.picked(me) || st.isCause(me)
+	picked := pointed || st.isCause(me)
 	if picked || st.Options.Labels && len(st.View.InFlight) <= labelledMost && at.near >= g.Radius {
 		if text, priority := st.messageLabel(m); text != "" {
-			l := label{p, d, text, st.theme.Text, priority}
+			l := label{p, d, st.withOperation(m, text), st.theme.Text, priority}
 			if picked {
 				l.priority = 0
 			}
@@ -173,13 +174,13 @@ func (st *stage) inFlight(g *Geometry, at *spot) {
 }
 
 // lost draws a lost message at the place of its loss. It fades with time. The cross is red if a cut
-// link is the reason.
+// link or an action is the reason.
 func (st *stage) lost(g *Geometry, at *spot, named bool) {
 	m, p, d := at.m, at.p, at.d
 	left, color := st.lostLeft(m), st.messageColor(m)
 	fade := min(left*1.6, 1) // of the cross and its label
 	mark := color
-	if m.Why == "cut" {
+	if m.Why == "cut" || m.Why == "dropped" {
 		mark = st.theme.Danger
 	}
 	if g.bandBetween(m.From, m.To) == nil {
@@ -190,17 +191,21 @@ func (st *stage) lost(g *Geometry, at *spot, named bool) {
 	}
 	st.cross(p, 5.5*st.unit(g), mark.Fade(fade))
 	st.causeRing(ThingMessage(m.ID), p, 12*st.unit(g))
-	if st.Options.Selected == ThingMessage(m.ID) {
+	if st.Options.Selected == ThingMessage(m.ID) || st.highlights(m) {
 		st.List.DashedCircle(p, 11*st.unit(g)+2, 0, st.theme.Text, 1.75, 3, 3)
 	}
 	st.take(around(p, 12*st.unit(g), g.Area))
 	// If a link is cut or a server has crashed, the stage already shows the reason.
-	if named && st.Options.Labels && (m.Why == "loss" || m.Why == "dropped") && len(st.View.InFlight) <= labelledMost {
-		word := "lost"
-		if m.Why == "dropped" {
-			word = "dropped"
+	switch {
+	case !st.Options.Labels || len(st.View.InFlight) > labelledMost:
+	case m.Why == "dropped":
+		word := "dropped"
+		if _, reply := m.Payload.(*kv.Reply); reply {
+			word = st.withOperation(m, "reply dropped")
 		}
-		st.mem.labels = append(st.mem.labels, label{p, d, word, st.theme.Dim.Fade(fade), 3})
+		st.mem.labels = append(st.mem.labels, label{p, d, word, mark.Fade(fade), 0})
+	case m.Why == "loss" && named:
+		st.mem.labels = append(st.mem.labels, label{p, d, "lost", st.theme.Dim.Fade(fade), 3})
 	}
 }
 
@@ -328,7 +333,7 @@ func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority ui
 		return "take over", 0
 	case *raft.AppendEntries:
 		if len(q.Entries) > 0 {
-			return t.begin().str("append ").span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries))).end(), 1
+			return cv.entriesLabel(q), 1
 		}
 	case *raft.AppendEntriesReply:
 		if !q.Success {
@@ -345,7 +350,7 @@ func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority ui
 	case *kv.Reply:
 		switch {
 		case q.Duplicate:
-			return "done before", 0
+			return "saved ok", 0
 		case q.Status == kv.OK:
 			return "ok", 2
 		case q.Status == kv.NotLeader && q.Leader != raft.None:
@@ -393,9 +398,9 @@ func (st *stage) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 	w := st.width(l.text, draw.Sans, size)
 	beside, above := 11*u, 8*u+st.pt(size*0.72)
 	// First try the sides of the path: the right side, which has the message's own lane, and then
-	// the left. Then try above and below.
+	// the left. Then try above and below, and the corners.
 	n := draw.Point{X: -l.dir.Y, Y: l.dir.X}
-	for _, way := range [4]draw.Point{n, {X: -n.X, Y: -n.Y}, {Y: -1}, {Y: 1}} {
+	for _, way := range [...]draw.Point{n, {X: -n.X, Y: -n.Y}, {Y: -1}, {Y: 1}, {X: -0.3, Y: -1.7}, {X: 0.3, Y: -1.7}, {X: -0.3, Y: 1.7}, {X: 0.3, Y: 1.7}} {
 		at, align := draw.Point{X: l.at.X + way.X*beside, Y: l.at.Y + way.Y*beside}, draw.Left
 		switch {
 		case math.Abs(float64(way.X)) < 0.3:

@@ -138,7 +138,7 @@ func TestPictures(t *testing.T) {
 		for _, th := range []*ui.Theme{&ui.Dark, &ui.Light} {
 			p := &shot{}
 			p.frame = Frame{View: &f.v, Options: options(th, Thing{}), List: &p.list, Tree: &p.tree}
-			p.frame.Keys(draw.Rect{W: w, H: 300}, 0)
+			p.frame.Service(draw.Rect{W: w, H: 300}, 0)
 			g := p.frame.Stage(draw.Rect{Y: 300, W: w, H: 420})
 			p.frame.Slice(g, []draw.Point{g.onRing(0.1, 1.3), g.onRing(0.15, 0.5), g.onRing(0.4, 1.3)})
 			p.frame.Lasso(g, []draw.Point{g.onRing(0.5, 1.4), g.onRing(0.6, 0.5), g.onRing(0.7, 1.4), g.onRing(0.6, 1.5)})

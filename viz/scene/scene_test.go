@@ -473,7 +473,7 @@ func TestNothingIsTooSmallToDraw(t *testing.T) {
 				fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Narrow: narrow, Labels: true}}
 				fr.Stage(size)
 				fr.Logs(size, LogScroll{Follow: true})
-				fr.Keys(size, 0)
+				fr.Service(size, 0)
 				fr.Inspector(size, 0)
 				fr.Narration(size, feedOf(fakeNotes()), 0)
 				fr.Timeline(size, new(Timeline), 0)

@@ -44,7 +44,7 @@ func (f *Frame) Slide(area draw.Rect, size float32) *Geometry {
 	sl.View, sl.Options.Type = sl.slideView(), size/sizeSlide
 	stage, logs := sl.divideSlide(area)
 	g := sl.slideStage(stage, logs.Y > stage.Y)
-	sl.slideLogs(logs)
+	sl.slideLogs(logs, true)
 	return g
 }
 

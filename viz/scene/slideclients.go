@@ -135,6 +135,8 @@ func (sl *slide) slideClients(g *Geometry) {
 		}
 		line(1, 0, reply, draw.Sans, color)
 		line(2, 0, sl.sideOf(c.ID), draw.Sans, th.Dim)
+		current, _ := operationOf(c)
+		sl.highlight(current, r, sl.em(0.4))
 		sl.causeBox(me, r, sl.em(0.4))
 		sl.clientNode(c, r)
 	}

@@ -46,7 +46,7 @@ func snapshotBefore(s *cluster.ServerView, i raft.Index) bool {
 	return s.Raft.FirstIndex() > 1 && s.Raft.FirstIndex() <= i
 }
 
-func (sl *slide) arrangeSlideGrid(area draw.Rect) slideGrid {
+func (sl *slide) arrangeSlideGrid(area draw.Rect, values bool) slideGrid {
 	names, least := sl.em(3), sl.em(1.5)
 	l := slideGrid{left: area.X + names, key: sl.slideKey(), members: sl.membersDiffer()}
 	for i := range sl.View.Servers {
@@ -54,7 +54,7 @@ func (sl *slide) arrangeSlideGrid(area draw.Rect) slideGrid {
 		least = max(least, sl.width(sl.termText(s.Raft.Term), draw.SansBold, sizeSlide)+sl.em(0.6))
 		if l.members {
 			l.extra = max(l.extra, sl.em(3.6), min(sl.width(sl.extraOf(&l, s), draw.Sans, sizeSlide)+sl.em(0.7), area.W*0.4))
-		} else if value, _ := valueAt(s, l.key); len(value) > 0 {
+		} else if value, _ := valueAt(s, l.key); values && len(value) > 0 {
 			l.extra = sl.em(4.6)
 		}
 	}
@@ -122,9 +122,15 @@ func (sl *slide) extraOf(l *slideGrid, s *cluster.ServerView) string {
 	return sl.quoted("", value, l.extra-sl.em(0.5))
 }
 
-// slideLogs draws the ends of the logs, and below them the violations or a legend.
-func (sl *slide) slideLogs(area draw.Rect) {
+// slideLogs draws the ends of the logs, and below them the violations or a legend. With values,
+// it adds the value of a key and a recent duplicate.
+func (sl *slide) slideLogs(area draw.Rect, values bool) {
 	v, th, t := sl.View, sl.theme, &sl.texts
+	if d := recentDuplicate(v, &sl.Options); d != nil && values && area.H >= sl.em(3.8+1.3*float32(len(v.Servers))) {
+		area.H -= sl.em(2.2)
+		r := draw.Rect{X: area.X, Y: area.Y + area.H, W: area.W, H: sl.em(2.2)}
+		sl.service(r, sizeSlide, sizeSlide).duplicate(d, r)
+	}
 	head, foot := sl.em(1.5), sl.em(1.7)
 	if need := head + sl.em(1.3)*float32(len(v.Servers)); need < area.H && need+foot > area.H && len(v.Verdict.Violations) == 0 {
 		foot = 0 // all logs in place of the legend
@@ -136,7 +142,7 @@ func (sl *slide) slideLogs(area draw.Rect) {
 	pitch := float32(int(min((area.H-head-foot)/float32(n), sl.em(3.9))))
 	area.Y += (area.H - head - foot - pitch*float32(n)) / 2
 	area.H = head + pitch*float32(n) + foot
-	l := sl.arrangeSlideGrid(area)
+	l := sl.arrangeSlideGrid(area, values)
 	sl.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
 	row := draw.Rect{X: area.X, Y: area.Y, W: area.W, H: head}
 	sl.logHead(row, &LogGrid{Cells: draw.Rect{H: pitch * float32(n)}}, l.left-area.X)
@@ -247,7 +253,12 @@ func (sl *slide) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, wh
 	}
 	color, ink, committed := th.Term(e.Term), th.Text, isCommitted(sl.View, s, i)
 	shade := color.Fade(0.2)
-	if committed { // also on a crashed server: its log decides later elections
+	what, repeat := sl.cell(e), repeatAt(sl.View, s, i)
+	words := cellWords(t, what, e.Term, committed, i <= s.Durable)
+	if repeat != nil {
+		words = t.str(", ").repeat(repeat).end()
+		what, ink = sl.repeatCell(repeat, what, r, radius)
+	} else if committed { // also on a crashed server: its log decides later elections
 		sl.List.Rect(r, radius, color)
 		ink, shade = th.OnTerm, color.Mix(draw.RGB(0xffffff), 0.38)
 	} else {
@@ -256,9 +267,9 @@ func (sl *slide) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, wh
 	if i > s.Durable {
 		sl.hatch(r.Inset(2), th.Text, committed)
 	}
-	what, term := sl.cell(e), sl.termText(e.Term)
+	term := sl.termText(e.Term)
 	size := float32(sizeSlide)
-	if r.H >= sl.em(2) && r.W >= 1.25*(l.command+sl.width(term, draw.SansBold, size))+sl.em(1.3) {
+	if repeat == nil && r.H >= sl.em(2) && r.W >= 1.25*(l.command+sl.width(term, draw.SansBold, size))+sl.em(1.3) {
 		size *= 1.25
 	}
 	termAt, whatAt, termW := r, r, sl.width(term, draw.SansBold, size)+sl.em(0.6)
@@ -277,13 +288,13 @@ func (sl *slide) slideCell(l *slideGrid, s *cluster.ServerView, i raft.Index, wh
 	sl.text(termAt.Center(), term, draw.SansBold, size, draw.Center, ink)
 	me := ThingCell(s.ID, i)
 	sl.causeBox(me, whole, radius)
-	if sl.picked(me) {
+	if sl.picked(me) || sl.highlighted(sl.decoded(e).op) {
 		sl.List.Box(whole.Inset(-2), radius+2, 0, th.Text, sl.em(0.12))
 	}
 	sl.addThing(me, ui.Node{
 		ID: t.begin().str("cell/").num(uint64(s.ID)).str("/").num(uint64(i)).end(), Role: ui.RoleImage,
 		Label: t.begin().str("Entry ").num(uint64(i)).str(" of ").server(s.ID).end(),
-		Value: cellWords(t, what, e.Term, committed, i <= s.Durable), Rect: whole, Focusable: true, Selected: sl.Options.Selected == me,
+		Value: words, Rect: whole, Focusable: true, Selected: sl.Options.Selected == me,
 	})
 }
 

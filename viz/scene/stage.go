@@ -18,6 +18,7 @@ type stage struct {
 }
 
 type stageMemory struct {
+	service      serviceMemory
 	geometry     Geometry
 	points, more []draw.Point
 	sides        []side
@@ -25,6 +26,11 @@ type stageMemory struct {
 	bandPoints   []draw.Point
 	labels       []label
 	spots        []spot
+}
+
+// service returns the view of the service in an area, with two font sizes.
+func (st *stage) service(area draw.Rect, size, small float32) *service {
+	return &service{st.canvas, st.View, &st.mem.service, size, small, operation{}, area}
 }
 
 // Stage draws the cluster: servers on a ring, links, messages and clients. The returned Geometry is
@@ -82,7 +88,8 @@ func role(s *cluster.ServerView) string {
 	return s.Raft.Role.String()
 }
 
-// foot draws the counts of the sides of a partition, or else the quorum line, and the hint.
+// foot draws a recent duplicate, or else the counts of the sides of a partition or the quorum line, and
+// the hint.
 func (st *stage) foot(g *Geometry, heal healPlace) {
 	if len(st.View.Servers) == 0 || st.Options.Asking {
 		return
@@ -94,6 +101,13 @@ func (st *stage) foot(g *Geometry, heal healPlace) {
 	row := st.textRect(draw.Point{X: g.Area.X + pad, Y: g.Foot}, max(g.Area.W-2*pad, 0), sizeLabel, draw.Left)
 	if heal.inFoot {
 		row.W = max(heal.age.X-st.pt(10)-row.X, 0)
+	}
+	if d := recentDuplicate(st.View, &st.Options); d != nil && row.W >= st.pt(220) {
+		row.Y, row.H = g.Foot-st.pt(14), st.pt(24)
+		st.Tree.Add(ui.Node{ID: "stage/quorum", Role: ui.RoleStatus, Label: "Quorum", Value: st.quorumLine(), Rect: row})
+		st.service(row, sizeBody, sizeSmall).duplicate(d, row)
+		st.take(row)
+		return
 	}
 	line, used := st.quorumLine(), row
 	at, align := row.Center(), draw.Center // of the hint

@@ -182,44 +182,44 @@ func tail(s string, n int) string {
 	return s[i:]
 }
 
-// cell returns the short text of a log entry. Entries are immutable and the servers share their
-// data, so the address of the data is the key of the cache.
-func (cv *canvas) cell(e *raft.Entry) string {
+// decodedEntry has the short text of a log entry, and its operation.
+type decodedEntry struct {
+	text string
+	op   operation
+}
+
+// cell returns the short text of a log entry.
+func (cv *canvas) cell(e *raft.Entry) string { return cv.decoded(e).text }
+
+// decoded decodes a log entry. Entries are immutable and the servers share their data, so the address
+// of the data is the key of the cache.
+func (cv *canvas) decoded(e *raft.Entry) decodedEntry {
 	if e.Kind == raft.EntryNoOp {
-		return "no-op"
+		return decodedEntry{text: "no-op"}
 	}
 	if len(e.Data) == 0 {
-		return "empty"
+		return decodedEntry{text: "empty"}
 	}
-	if c, ok := cv.cells[&e.Data[0]]; ok {
-		return c
+	if d, ok := cv.cells[&e.Data[0]]; ok {
+		return d
 	}
 	if cv.cells == nil || len(cv.cells) >= cellsKept {
-		cv.cells = make(map[*byte]string, cellsKept)
+		cv.cells = make(map[*byte]decodedEntry, cellsKept)
 	}
-	c := ""
+	d := decodedEntry{text: "?"} // not a command of this service
 	if e.Kind == raft.EntryConfig {
-		c = configCell(e.Data)
-	} else {
-		c = cv.kept.shorten(e.Data)
+		d.text = configCell(e.Data)
+	} else if label, ok := cluster.Label(e.Data); ok {
+		d.text = label
+	} else if cmd, err := kv.DecodeCommand(e.Data); err == nil {
+		d = decodedEntry{strings.Clone(cv.kept.begin().shortOp(&cmd.Op).end()), operation{cmd.Client, cmd.Seq}}
 	}
-	cv.cells[&e.Data[0]] = c
-	return c
+	cv.cells[&e.Data[0]] = d
+	return d
 }
 
 // cellsKept is the maximum number of cached texts. No screen shows as many cells.
 const cellsKept = 4096
-
-func (t *texts) shorten(data []byte) string {
-	if text, ok := cluster.Label(data); ok {
-		return text
-	}
-	cmd, err := kv.DecodeCommand(data)
-	if err != nil {
-		return "?" // not a command of this service
-	}
-	return strings.Clone(t.begin().shortOp(&cmd.Op).end())
-}
 
 // said contains the texts of the node of a message or a cell. They stay valid while the values in
 // saidOf do not change.

@@ -21,6 +21,7 @@ const (
 	Message
 	Link // one end of a link: that of From
 	Cell
+	Operation // a piece of a value, or a session
 )
 
 // Thing identifies a thing on the stage or in the logs. The zero Thing is nothing. Things are
@@ -28,7 +29,8 @@ const (
 type Thing struct {
 	Kind     Kind
 	Server   raft.ID         // set for a Server or Cell
-	Client   kv.ClientID     // set for a Client
+	Client   kv.ClientID     // set for a Client or Operation
+	Seq      uint64          // set for an Operation
 	Message  netsim.EventID  // set for a Message
 	Index    raft.Index      // set for a Cell
 	From, To script.Endpoint // set for a Link
@@ -46,11 +48,17 @@ func ThingMessage(id netsim.EventID) Thing { return Thing{Kind: Message, Message
 // ThingCell returns the Thing of a cell in the log grid.
 func ThingCell(id raft.ID, i raft.Index) Thing { return Thing{Kind: Cell, Server: id, Index: i} }
 
+// ThingOperation returns the Thing of a client's operation.
+func ThingOperation(id kv.ClientID, seq uint64) Thing {
+	return Thing{Kind: Operation, Client: id, Seq: seq}
+}
+
 // ThingLink returns the Thing of the end at from of the link between from and to.
 func ThingLink(from, to script.Endpoint) Thing { return Thing{Kind: Link, From: from, To: to} }
 
 // ID returns the ID of the thing's node in the tree: "server/2", "client/1", "message/812",
-// "link/s1/s2", "cell/3/17", or "" for nothing.
+// "link/s1/s2", "cell/3/17", or "" for nothing. An operation, "operation/1/2", has many nodes with
+// other IDs.
 func (t Thing) ID() string {
 	switch t.Kind {
 	case Server:
@@ -61,6 +69,8 @@ func (t Thing) ID() string {
 		return "message/" + strconv.FormatUint(uint64(t.Message), 10)
 	case Link:
 		return "link/" + endpointName(t.From) + "/" + endpointName(t.To)
+	case Operation:
+		return "operation/" + strconv.Itoa(int(t.Client)) + "/" + strconv.FormatUint(t.Seq, 10)
 	case Cell:
 		return "cell/" + strconv.Itoa(int(t.Server)) + "/" + strconv.FormatUint(uint64(t.Index), 10)
 	}
@@ -87,6 +97,10 @@ func ParseThing(id string) Thing {
 		return ThingClient(kv.ClientID(n))
 	case kind == "message" && !two:
 		return ThingMessage(netsim.EventID(n))
+	case kind == "operation" && two && n < 1<<32:
+		if seq, err := strconv.ParseUint(second, 10, 64); err == nil {
+			return ThingOperation(kv.ClientID(n), seq)
+		}
 	case kind == "cell" && two && n <= raft.MaxServers:
 		if i, err := strconv.ParseUint(second, 10, 64); err == nil {
 			return ThingCell(raft.ID(n), raft.Index(i))

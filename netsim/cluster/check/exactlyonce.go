@@ -392,6 +392,22 @@ func (j *Judge) againstCommand(op mention, v *Violation) {
 	}
 }
 
+// FirstEntry returns the index of the first applied entry with an operation, or 0. The operation may
+// have had another sequence number there.
+func (j *Judge) FirstEntry(id kv.ClientID, seq uint64) raft.Index {
+	if id < 1 || uint64(id) > uint64(len(j.clients)) {
+		return 0
+	}
+	c := &j.clients[id-1]
+	number := c.numberOf(seq)
+	for k := c.reached.n - 1; k >= 0 && number != 0; k-- {
+		if r := c.reached.ref(k); r.number == number {
+			return raft.Index(r.at)
+		}
+	}
+	return 0
+}
+
 // Store compares the store of a server with the model, if both have applied the same
 // entries. Its cost is proportional to the size of the store.
 func (j *Judge) Store(id raft.ID, st *kv.ServerStatus) {

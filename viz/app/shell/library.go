@@ -122,7 +122,8 @@ func (i openListed) apply(m *model) {
 	if m.travel == before {
 		return
 	}
-	m.name, m.origin, m.drawer, m.tab = i.Heading(), origin{file: *i.Scenario, listed: true}, noDrawer, tabCluster
+	m.name, m.origin, m.drawer = i.Heading(), origin{file: *i.Scenario, listed: true}, noDrawer
+	m.tab = m.firstTab()
 	if old := m.toast.swap; old == nil || old.acts == 0 || m.presenting || i.Lesson() {
 		m.toast = nil
 	}

@@ -63,6 +63,8 @@ func (s *Shell) pressThing(t scene.Thing, twice bool) intent {
 		}
 	case scene.Cell:
 		return followCell{t}
+	case scene.Operation:
+		return followOperation{t}
 	case scene.Message:
 		return freeze{t}
 	case scene.Link:

@@ -59,7 +59,8 @@ func (s *Shell) viewPicture() *picture.Picture {
 		case tabFutures:
 			f.Futures(r, c.pair.in, p)
 		default:
-			f.Keys(r, s.values.first)
+			f.Options.Labels = true
+			f.Service(r, s.values.top)
 		}
 	})
 }

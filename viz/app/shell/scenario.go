@@ -159,6 +159,9 @@ func (m *model) describe(name, text string) {
 	} else if file := scenarios.New(name, m.base.Source.Text); file.Lesson() || m.talk.asks || len(file.Hints()) > 0 { // the decoded text
 		m.origin.file = file
 	}
+	if t := m.firstTab(); t != tabCluster {
+		m.tab = t
+	}
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()
 	}

@@ -1,16 +1,44 @@
 package shell
 
-import "raftarium/viz/draw"
+import (
+	"raftarium/netsim/cluster/story"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
 
-// valuesPanel is the view with the value of each key on each server.
+// valuesPanel is the view of the service: the values and the session table of each server.
 type valuesPanel struct {
-	first int // the first visible key
-	rows  rowCounter
+	top float32 // the scroll position
 }
 
-func (p *valuesPanel) draw(_ *Shell, f frame, r draw.Rect) {
-	shown, total := f.Keys(r, p.first)
-	p.first = min(max(p.first, 0), max(total-shown, 0))
+func (p *valuesPanel) draw(s *Shell, f frame, r draw.Rect) {
+	var hidden float32
+	switch f.Options.Labels = s.labels(); {
+	case s.presenting:
+		hidden = f.ServiceSlide(r, scene.SlideText(s.size.X, s.size.Y), p.top)
+	case s.areas.slide:
+		hidden = f.ServiceSlide(r, ui.SizeSmall, p.top)
+	default:
+		hidden = f.Service(r, p.top)
+	}
+	p.top = min(max(p.top, 0), hidden)
 }
 
-func (p *valuesPanel) scroll(_ *Shell, by draw.Point) { p.first += p.rows.add(by.Y, scrollRow) }
+func (p *valuesPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
+
+// followOperation selects an operation and opens its story.
+type followOperation struct{ scene.Thing }
+
+func (i followOperation) apply(m *model) {
+	Select{i.Thing}.apply(m)
+	showStory{story.Subject{Client: i.Client, Seq: i.Seq}}.apply(m)
+}
+
+// firstTab returns the view in which the open scenario starts.
+func (m *model) firstTab() tab {
+	if m.origin.file.View() == "service" {
+		return tabKeys
+	}
+	return tabCluster
+}

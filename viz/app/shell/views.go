@@ -33,7 +33,7 @@ var views = [...]struct {
 	panel   func(*model) panel // its layout and input
 }{
 	tabCluster:   {"cluster", "Cluster", "tab", func(m *model) panel { return &m.stage }},
-	tabKeys:      {"keys", "Keys", "tab", func(m *model) panel { return &m.values }},
+	tabKeys:      {"keys", "Service", "tab", func(m *model) panel { return &m.values }},
 	tabSpace:     {"space-time", "Space-time", "spacetime", func(m *model) panel { return &m.charts.space }},
 	tabHistories: {"histories", "Histories", "histories", func(m *model) panel { return &m.charts.histories }},
 	tabFutures:   {"futures", "Two futures", "compare", func(m *model) panel { return &m.charts.pair }},
@@ -138,13 +138,13 @@ func (i showTab) apply(m *model) {
 	}
 }
 
-// viewLink returns the view for a link: "" for the cluster, "futures:3" with the number of the other
+// viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
 // future, or "histories:1.5s:2s:x" with the window and the key. It omits the parts that the user has
 // not chosen.
 func (m *model) viewLink() string {
 	c, parts := &m.charts, []string{views[m.tab].name}
 	switch other := slices.Index(m.travel.Futures(), c.pair.other); {
-	case m.tab == tabCluster:
+	case m.tab == m.firstTab():
 		return ""
 	case m.tab == tabFutures && other >= 0:
 		parts = append(parts, strconv.Itoa(other+1))
@@ -162,7 +162,7 @@ func (m *model) viewLink() string {
 // openView shows the result of viewLink. It ignores parts that it cannot read.
 func (m *model) openView(text string) {
 	c, parts := &m.charts, append(strings.SplitN(text, ":", 4), "", "", "")
-	m.tab, c.window, c.chosen, c.histories.key = tabCluster, scene.Window{}, false, parts[3]
+	m.tab, c.window, c.chosen, c.histories.key = m.firstTab(), scene.Window{}, false, parts[3]
 	for i := range views {
 		if views[i].name == parts[0] {
 			m.tab = tab(i)

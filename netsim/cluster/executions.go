@@ -1,0 +1,99 @@
+package cluster
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// Execution is the outcome of a client's command on the first server that applied its entry. It is
+// immutable.
+type Execution struct {
+	kv.Command
+	Index raft.Index
+	Term  raft.Term
+	// First is the index of an earlier entry with the same Put or Append, or 0.
+	First raft.Index
+	// Skipped means that the command had no effect: it was a duplicate, or its session had ended.
+	Skipped bool
+}
+
+// Doubled reports whether a Put or an Append took effect again.
+func (e *Execution) Doubled() bool { return e.First != 0 && !e.Skipped }
+
+// ServiceView tells which operations made the values of the service. It needs Options.Narrate.
+type ServiceView struct {
+	// Executions has at least the last 1,024 commands, by increasing index. Repeats is the same
+	// for commands whose First is set.
+	Executions, Repeats []*Execution
+	// Duplicate is the latest duplicate of a Put or an Append.
+	Duplicate DuplicateView
+}
+
+// DuplicateView is a duplicate at a server.
+type DuplicateView struct {
+	At     netsim.Time
+	Server raft.ID
+	// Of is nil if there was no duplicate. If the server answered a request from its session
+	// table, Answered is set, and Of is the original. Otherwise Of is the repeated entry.
+	Of       *Execution
+	Answered bool
+}
+
+const executionsKept = 1024
+
+// clone returns a copy that shares the lists, which only grow.
+func (v ServiceView) clone() ServiceView {
+	v.Executions, v.Repeats = slices.Clip(v.Executions), slices.Clip(v.Repeats)
+	return v
+}
+
+// Find returns the latest execution of an operation that was not skipped, or nil.
+func (v *ServiceView) Find(client kv.ClientID, seq uint64) *Execution {
+	for _, e := range slices.Backward(v.Executions) {
+		if e.Client == client && e.Seq == seq && !e.Skipped {
+			return e
+		}
+	}
+	return nil
+}
+
+// keepExecution records a command if s is the first server to apply it.
+func (o *observer) keepExecution(s *server, p *kv.Performed) {
+	w, entries := o.w, o.w.evApplied.Entries
+	if p.Index <= w.committed || len(entries) == 0 || p.Index-entries[0].Index >= raft.Index(len(entries)) {
+		return
+	}
+	entry := &entries[p.Index-entries[0].Index]
+	command, err := kv.DecodeCommand(entry.Data)
+	if err != nil {
+		return // another service has its own encoding
+	}
+	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired}
+	o.service.Executions = appendRecent(o.service.Executions, e)
+	if e.Op.Kind != kv.Put && e.Op.Kind != kv.Append || p.Expired {
+		return
+	}
+	// The judge also recognizes a retry with a new sequence number.
+	if first := w.judge.FirstEntry(e.Client, e.Seq); first != 0 && first < e.Index {
+		e.First = first
+		o.service.Repeats = appendRecent(o.service.Repeats, e)
+		o.service.Duplicate = DuplicateView{At: w.sim.Now(), Server: s.id, Of: e}
+	}
+}
+
+// keepAnswer records a reply from the session table.
+func (o *observer) keepAnswer(s *server, r *kv.Reply) {
+	if e := o.service.Find(r.Client, r.Seq); e != nil {
+		o.service.Duplicate = DuplicateView{At: o.w.sim.Now(), Server: s.id, Of: e, Answered: true}
+	}
+}
+
+func appendRecent(list []*Execution, e *Execution) []*Execution {
+	if len(list) == 2*executionsKept {
+		list = slices.Clone(list[executionsKept:])
+	}
+	return append(list, e)
+}

@@ -1,0 +1,191 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/story"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+)
+
+var pageSizes = []draw.Point{{X: 1366, Y: 657}, {X: 390, Y: 664}}
+
+// perform performs action lines, and lets durations pass.
+func (r *rig) perform(lines ...string) {
+	r.t.Helper()
+	for _, line := range lines {
+		if d, err := time.ParseDuration(line); err == nil {
+			r.must(r.Pass(d))
+		} else {
+			r.must(r.Do(line))
+		}
+	}
+	r.Layout()
+}
+
+// wantValues takes pairs of a node's ID and the end of its value.
+func (r *rig) wantValues(pairs ...string) {
+	r.t.Helper()
+	for pair := range slices.Chunk(pairs, 2) {
+		if got := r.node(pair[0]).Value; !strings.HasSuffix(got, pair[1]) {
+			r.t.Errorf("%s is %q, want the end %q", pair[0], got, pair[1])
+		}
+	}
+}
+
+// openService opens the view of the service with three servers. S1 leads, and entry 2 has appended A.
+func openService(t *testing.T, size draw.Point, settings string) *rig {
+	r := open(t, size)
+	r.Apply(Open{Name: "test", Text: "servers 3\nclients 2\nworkload none\nlatency 10ms\n" + settings})
+	r.playing = false
+	r.Apply(showTab{tabKeys})
+	r.perform("timeout s1", "100ms", "append c2 x A", "200ms")
+	return r
+}
+
+func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
+	for _, size := range pageSizes {
+		for _, settings := range []string{"", "snapshot 1"} {
+			r := openService(t, size, settings)
+			r.perform("pause s3", "append c2 x B", "100ms", "get c1 x", "200ms")
+			r.wantValues("piece/3/2", "x+=A of C2 #1, entry 2", "piece/1/3", "x+=B of C2 #2, entry 3", "piece/3/3", "not applied yet",
+				"server/3", "applied 2", "session/1/2", "#2 → ok", "session/3/2", "#1 → ok", "session/1/1", "#1 get")
+			r.perform("put c1 x C", "200ms")
+			if r.tree.Find("piece/1/2") != nil || r.tree.Find("piece/3/2") == nil {
+				t.Error("the Put must replace the pieces of S1, and not those of S3")
+			}
+		}
+	}
+}
+
+func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
+	r := openService(t, pageSizes[0], "")
+	now := r.view.Now
+	r.click("piece/2/2")
+	r.tick(10)
+	if r.story.about != (story.Subject{Client: 2, Seq: 1}) || len(r.story.lines) == 0 || r.view.Now != now {
+		t.Errorf("story %+v with %d lines at %v", r.story.about, len(r.story.lines), r.view.Now)
+	}
+	if got := scene.ParseThing(r.selected.ID()); got != scene.ThingOperation(2, 1) {
+		t.Errorf("a link selects %+v", got)
+	}
+}
+
+// outlined reports whether a node has the outline of a highlight.
+func (r *rig) outlined(id string) bool {
+	at := r.node(id).Rect.Center()
+	return slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {
+		return c.Stroke == r.Theme().Text && c.Fill == 0 && (c.Op == draw.OpRect && c.Rect.Contains(at) || c.Dash > 0 && distance(c.Center, at) < 1)
+	})
+}
+
+func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
+	r := openService(t, pageSizes[0], "")
+	check := func(same []string, others ...string) {
+		for _, pointed := range same {
+			r.move(r.node(pointed).Rect.Center())
+			for _, id := range append(others, same...) {
+				if got := r.outlined(id); got != slices.Contains(same, id) {
+					t.Errorf("pointer on %s: highlight of %s is %v", pointed, id, got)
+				}
+			}
+		}
+	}
+	r.perform("append c1 x A", "200ms") // the same text in another operation
+	check([]string{"client/1", "piece/1/3", "piece/3/3", "session/2/1", "cell/2/3"}, "client/2", "piece/1/2", "cell/2/2", "cell/2/1")
+	r.Apply(showTab{tabCluster})
+	r.perform("append c1 x B", "15ms")
+	check([]string{"client/1", "cell/1/4", r.find("message/", "Append from S1").ID}, "client/2", "cell/1/3")
+}
+
+func TestEachViewShowsADuplicate(t *testing.T) {
+	for _, size := range pageSizes {
+		r := openService(t, size, "")
+		r.perform("lose reply", "append c1 x B", "400ms")
+		for _, i := range []intent{showTab{tabKeys}, showTab{tabCluster}, present{true}, showTab{tabKeys}} {
+			r.Apply(i)
+			r.Layout()
+			r.wantValues("stage/duplicate", "session table: C1 #1 → ok; the retry gets the saved reply; x is AB")
+		}
+		if r.perform("append c1 x C", "200ms"); r.tree.Find("stage/duplicate") != nil {
+			t.Error("the duplicate outlasts its session row")
+		}
+	}
+}
+
+func TestADoubledPieceIsRed(t *testing.T) {
+	for _, rule := range []string{"session-table", "one-sequence-number"} {
+		r := openService(t, pageSizes[0], "without "+rule)
+		r.perform("lose reply", "append c1 x B", "400ms")
+		const again = "applied again: a duplicate of entry 3"
+		r.wantValues("piece/1/3", "entry 3", "piece/1/4", again, "cell/1/4", again)
+		for id, want := range map[string]bool{"piece/1/3": false, "piece/1/4": true} {
+			if red := slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {
+				return c.Fill == r.Theme().Danger && c.Rect.Contains(r.node(id).Rect.Center())
+			}); red != want {
+				t.Errorf("without %s: red is %v for %s", rule, red, id)
+			}
+		}
+	}
+}
+
+func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
+	file, _ := scenarios.Find("lesson-8")
+	for _, size := range pageSizes {
+		r := open(t, size)
+		r.Apply(openListed{&file, 6})
+		r.settle()
+		r.wantValues("cell/2/2", "committed", "cell/2/3", "skipped: a duplicate of entry 2", "piece/2/2", "entry 2")
+		if r.tree.Find("piece/2/3") != nil {
+			t.Error("the skipped entry has a piece")
+		}
+		for _, want := range []tab{tabCluster, tabKeys} {
+			r.tab = want
+			if r.openView(r.viewLink()); r.tab != want {
+				t.Errorf("the link to view %d opens view %d", want, r.tab)
+			}
+		}
+	}
+}
+
+func TestADroppedMessageIsLostWhilePaused(t *testing.T) {
+	r := openService(t, pageSizes[0], "")
+	r.Apply(showTab{tabCluster})
+	r.perform("append c1 x B", "5ms")
+	id := r.find("message/", "Request").ID
+	r.click(id)
+	r.perform(fmt.Sprint("drop ", r.selected.Message))
+	r.wantValues(id, "lost: dropped by an action")
+	for _, n := range r.tree.Nodes {
+		if n.Label == "arrives" {
+			t.Errorf("the inspector says that it arrives at %s", n.Value)
+		}
+	}
+}
+
+func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
+	for _, size := range pageSizes {
+		r := open(t, size)
+		r.Apply(SetServers{N: 9})
+		r.lead().Apply(showTab{tabKeys})
+		r.perform("clients 100", "fire 100 x from A", "500ms", "append c1 x "+strings.Repeat("long", 200), "200ms")
+		seen := map[string]bool{}
+		for last := float32(-1); r.values.top > last; r.Layout() {
+			for _, n := range r.tree.Nodes {
+				if strings.HasPrefix(n.ID, "session/") || strings.HasPrefix(n.ID, "piece/") && strings.Contains(n.Value, "long") {
+					seen[n.ID] = true
+				}
+			}
+			last = r.values.top
+			r.values.scroll(r.Shell, draw.Point{Y: 100})
+		}
+		if len(seen) != 9*100+9 {
+			t.Errorf("%v: %d sessions and long pieces, want 909", size, len(seen))
+		}
+	}
+}

@@ -1,0 +1,121 @@
+package scene
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// repeatAt returns the execution of a server's entry if that repeats an earlier entry, and the server
+// has applied it. Otherwise it returns nil.
+func repeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
+	list := upTo(v.Service.Repeats, min(i, s.KV.Applied))
+	if len(list) == 0 {
+		return nil
+	}
+	if x, e := list[len(list)-1], s.Raft.Entry(i); x.Index == i && e != nil && e.Term == x.Term {
+		return x
+	}
+	return nil
+}
+
+// upTo returns the executions up to an index.
+func upTo(list []*cluster.Execution, i raft.Index) []*cluster.Execution {
+	return list[:sort.Search(len(list), func(k int) bool { return list[k].Index > i })]
+}
+
+// repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3".
+func (t *texts) repeat(x *cluster.Execution) *texts {
+	if x.Skipped {
+		t.str("skipped")
+	} else {
+		t.str("applied again")
+	}
+	return t.str(": a duplicate of entry ").num(uint64(x.First))
+}
+
+// repeatCell draws the box of a repeated entry: hollow if it was skipped, and red if it was applied
+// again. It returns the text of the cell, which points to the first entry, and its colour.
+func (cv *canvas) repeatCell(x *cluster.Execution, what string, r draw.Rect, radius float32) (string, draw.Color) {
+	th := cv.theme
+	what = cv.texts.begin().str(what).str(" ←").num(uint64(x.First)).end()
+	if x.Skipped {
+		cv.List.Box(r.Inset(0.75), radius, th.Panel, cv.ink(th.Term(x.Term)), cv.pt(1.5))
+		return what, th.Text
+	}
+	cv.List.Rect(r, radius, th.Danger)
+	return what, th.OnAccent
+}
+
+// duplicateShown is the virtual time for which a duplicate stays on the stage.
+const duplicateShown = time.Second
+
+// recentDuplicate returns the duplicate to show, or nil. It is gone once its client's next operation
+// has taken effect.
+func recentDuplicate(v *cluster.View, o *Options) *cluster.DuplicateView {
+	d := &v.Service.Duplicate
+	if d.Of == nil || o.Asking || v.Now.Sub(d.At) > duplicateShown || loaded(v) && !o.Labels {
+		return nil
+	}
+	s := v.Server(d.Server)
+	if s == nil || s.KV.Applied < d.Of.Index {
+		return nil
+	}
+	row := sessionAt(s, d.Of.Client)
+	if v.Now > d.At && row != nil && row.Seq > d.Of.Seq && !slices.Contains(row.Kept, d.Of.Seq) {
+		return nil
+	}
+	return d
+}
+
+// duplicate draws a line with the session row that a duplicate met, the outcome, and the value.
+func (sv *service) duplicate(d *cluster.DuplicateView, r draw.Rect) {
+	th, t, x, s := sv.theme, &sv.texts, d.Of, sv.View.Server(d.Server)
+	color, outcome := th.OK, "the retry gets the saved reply"
+	if !d.Answered {
+		outcome = t.begin().str("entry ").num(uint64(x.Index)).str(" is ").repeat(x).end()
+	}
+	brief := "not applied again"
+	if !d.Answered && x.Doubled() {
+		color, brief = th.Danger, "applied again"
+	}
+	row := "off"
+	if !sv.tableOff() {
+		saved := sv.sessionText(sessionAt(s, x.Client))
+		row = t.begin().client(x.Client).str(" ").str(saved).end()
+	}
+	owner := t.begin().server(s.ID).str("'s session table").end()
+	value, _ := valueAt(s, x.Op.Key)
+	t.begin().str(owner).str(": ").str(row).str("; ").str(outcome).str("; ").str(x.Op.Key).str(" is ").str(tailBytes(value, 24))
+	sv.Tree.Add(ui.Node{ID: "stage/duplicate", Role: ui.RoleText, Label: "Duplicate", Value: t.end(), Rect: r})
+	sv.List.Box(r, sv.pt(5), th.Panel.Mix(color, 0.1), color, 1.25)
+
+	switch room := r.W / sv.pt(1); {
+	case room < 440:
+		owner, outcome = t.begin().server(s.ID).str("'s table").end(), ""
+	case room < 700:
+		outcome = brief
+	}
+	r = r.Inset(sv.pt(3))
+	write := func(text string, font draw.Font, fill, ink draw.Color) {
+		if text != "" {
+			box := cutLeft(&r, sv.width(text, font, sv.size)+sv.pt(10))
+			sv.List.Rect(box, sv.pt(3), fill)
+			sv.text(box.Center(), text, font, sv.size, draw.Center, ink)
+		}
+	}
+	write(owner, draw.Sans, 0, th.Text)
+	write(row, draw.SansBold, color, th.OnAccent)
+	write(outcome, draw.Sans, 0, th.Text)
+	key := sv.fitEnds(x.Op.Key, draw.SansBold, sv.size, r.W/4)
+	write(t.begin().str(" ").str(key).str(" =").end(), draw.SansBold, 0, th.Text)
+	sv.collectWrites(x.Op.Key)
+	sv.subject = operation{x.Client, x.Seq}
+	sv.value("duplicate/", s, value, 0, r)
+	sv.subject = operation{}
+}
