@@ -25,6 +25,8 @@ var (
 		"time.Now", "time.Sleep", "time.AfterFunc", "runtime.GOMAXPROCS", "os.Exit",
 		"fmt.Print", "fmt.Printf", "fmt.Println", "log.Fatal", "log.Fatalf", "log.Fatalln",
 	}
+	// randomSources has the beginning of the statement that sets the source of a package.
+	randomSources = map[string]string{"crypto/rand": "Reader = ", "github.com/google/uuid": "SetRand"}
 	// writers take an io.Writer first.
 	writers = []string{"fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln", "log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
 )
@@ -82,8 +84,8 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 		}
 	}
 	for name, full := range r.imports {
-		if full == "crypto/rand" && name != "_" && name != "." {
-			r.tail[fmt.Sprintf("func init() { %s.Reader = %s.Random }", name, hook)] = true
+		if set := randomSources[full]; set != "" && name != "_" && name != "." {
+			r.tail[fmt.Sprintf("func init() { %s.%s(%s.Random) }", name, set, hook)] = true
 		}
 	}
 	// These packages only compute, and they do it often.

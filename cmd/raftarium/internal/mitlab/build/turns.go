@@ -126,7 +126,7 @@ func (c *checker) rewrite(f *file) string {
 	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", turn, c.tree.prefix+"/labrpc/turn"))
 	r.tail["var _ "+turn+".Timer"] = true
 	for _, pkg := range r.imports {
-		if host, _, _ := strings.Cut(pkg, "/"); strings.Contains(host, ".") && c.files[pkg] == nil && !job.OfCourse(f.path) {
+		if host, _, _ := strings.Cut(pkg, "/"); strings.Contains(host, ".") && c.files[pkg] == nil && randomSources[pkg] == "" && !job.OfCourse(f.path) {
 			r.doubt("the package " + pkg)
 		}
 	}
@@ -150,8 +150,10 @@ func (r turnRewriter) doubt(reason string) {
 }
 
 func (r turnRewriter) place(n ast.Node) string {
-	return r.file.path + ":" + strconv.Itoa(r.tree.set.Position(n.Pos()).Line)
+	return r.file.path + ":" + strconv.Itoa(r.line(n.Pos()))
 }
+
+func (r turnRewriter) line(p token.Pos) int { return r.tree.set.Position(p).Line }
 
 func (r turnRewriter) at(p token.Pos, text string) edit { return edit{r.offset(p), r.offset(p), text} }
 
@@ -254,7 +256,8 @@ func (r turnRewriter) selectStmt(n *ast.SelectStmt) edit {
 		}
 	}
 	r.insert(n.Pos(), fmt.Sprintf("switch %s := (&%s.Selection{}); { default: ", selection, turn))
-	return r.at(n.Body.Rbrace, fmt.Sprintf("; case <-%s.Choose(%v): for {} }", selection, hasDefault))
+	// A blocked goroutine must have the line of the keyword.
+	return r.at(n.Body.Rbrace, fmt.Sprintf("; case /*line :%d:1*/ <-%s.Choose(%v): for {} /*line :%d:1*/ }", r.line(n.Pos()), selection, hasDefault, r.line(n.Body.Rbrace)))
 }
 
 // rangeStmt turns a loop over a map or a channel into one with three clauses. Its variables are

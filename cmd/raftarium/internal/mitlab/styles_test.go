@@ -1,0 +1,187 @@
+package mitlab
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// variant returns a runner for a package of another lab.
+func variant(t *testing.T, dir, pkg string, tests ...string) *runner {
+	r := small(t, "", 1, tests...)
+	r.Tree = must(build.Find(dir))
+	r.program = must(r.Tree.Build(t.Context(), build.Options{Package: pkg, Probe: probeSource, Temp: t.TempDir()}))
+	return r
+}
+
+func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report {
+	t.Helper()
+	s, _ := searched(t, r)
+	if err := s.conclude(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	text := string(s.report.text())
+	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(text, s) }); s.report.Status != status || len(missing) > 0 {
+		t.Fatalf("status %d, want %d and %q in:\n%s", s.report.Status, status, missing, text)
+	}
+	return s.report
+}
+
+const allJudged = "no violation found: election safety, log matching, leader completeness, state machine safety, persistence, progress"
+
+func TestTheSeedControlsAllOrders(t *testing.T) {
+	dir := edited(t)
+	if err := os.CopyFS(dir, os.DirFS(smallLab+"/../orders")); err != nil {
+		t.Fatal(err)
+	}
+	r := variant(t, dir, "orders", "TestOrders", "TestMeanings")
+	r.CoursePackage = "orders"
+	if report := expectReport(t, r, 0); !report.Repeatable {
+		t.Errorf("warnings: %v", report.Warnings)
+	}
+	printed := func(seed uint64) (lines []string) {
+		for _, e := range must(r.run(t.Context(), newSearch(r).spec(0, seed))).events {
+			lines = append(lines, e.Text)
+		}
+		return lines
+	}
+	var previous []string
+	for seed := range uint64(5) {
+		a, b := printed(seed), printed(seed)
+		if len(a) < 100 || !slices.Equal(a, b) || slices.Equal(a, previous) {
+			t.Fatalf("seed %d does not repeat, or equals the previous one:\n%q\n%q", seed, a, b)
+		}
+		previous = a
+	}
+	r.Tests = []string{"TestAddresses"}
+	if expectReport(t, r, 0, "Runs with one seed can differ", "keys of type *int").Repeatable {
+		t.Error("the report calls the run repeatable")
+	}
+}
+
+func TestAPanicNamesItsServerInEachFormat(t *testing.T) {
+	for _, head := range []string{`[running labels:{"server": "%s"}]:`, `[running, synctest bubble 1] {server: %s}:`} {
+		output := "panic: two\n\tlines\n\ngoroutine 7 " + fmt.Sprintf(head, job.Label(11)) + "\nmain.f()\n"
+		message, _ := crash(output)
+		var o outcome
+		o.addFailure(&tape.Finding{Rule: job.Panic, Text: message}, output)
+		if e := o.events[0]; e.Server != 11 || e.Finding.Text != "S12 panics: two lines" {
+			t.Errorf("%s: server %d, %+v", head, e.Server, e.Finding)
+		}
+	}
+}
+
+func TestAReportHasAllThatGoTestShows(t *testing.T) {
+	for bug, status := range map[string]int{"": 8, "minority": 3} {
+		r := small(t, bug, 1, "TestMessages5B")
+		r.CoursePackage = "counter"
+		f := expectReport(t, r, status, "mistake 0", "mistake 24", "expected:\n        15\n        received:\n        16", "xx end", "term changed").Tests[0].Failure
+		if len(f.Pages) != 1 || string(must(os.ReadFile(f.Pages[0]))) != "<p>history" || !strings.Contains(string(must(os.ReadFile(f.Output))), "has won term") {
+			t.Errorf("%q: pages %q, output %q", bug, f.Pages, f.Output)
+		}
+	}
+}
+
+func TestEachGroupIsChecked(t *testing.T) {
+	r := small(t, "", 1, "TestShards5A")
+	r.CoursePackage = "counter"
+	expectReport(t, r, 0, "checked 3 Raft groups", "leader completeness, state machine safety\n")
+	for bug, rule := range map[string]string{"minority": judge.CommitRule, "text-command": job.Panic} {
+		t.Setenv("BUG", bug)
+		_, o := searched(t, r)
+		if o == nil || o.rule() != rule || !slices.Contains(o.Failure.Finding.Lines, `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`) {
+			t.Fatalf("%s: the second group does not fail with %q", bug, rule)
+		}
+		expectBlame(t, bug, o.Failure.Finding)
+		expectPlayback(t, r, o)
+	}
+}
+
+func TestAWrappedSnapshotIsNotJudged(t *testing.T) {
+	r := variant(t, edited(t,
+		"r.disk.Save(b.Bytes(), r.image)", `r.disk.Save(b.Bytes(), append([]byte("mine"), r.image...))`,
+		"image: disk.ReadSnapshot()", `image: bytes.TrimPrefix(disk.ReadSnapshot(), []byte("mine"))`,
+		"r.commit = r.Base\n", "r.commit, r.applied = r.Base, r.Base\n"), "raft", snapshotTest)
+	expectReport(t, r, 0, "not judged: the apply order at a restart", "an encoding of your own")
+}
+
+func TestASavedLastAppliedIsNamed(t *testing.T) {
+	r := variant(t, edited(t, "VotedFor, Base int", "VotedFor, Base, LastApplied int", "commit, applied,", "commit,", "r.applied", "r.LastApplied"), "raft", "crashes")
+	expectReport(t, r, 3, judge.ApplyOrder, "restarts with lastApplied", "volatile")
+}
+
+// withVerdicts returns edits that replace the field OK with a string. yes is its value after a
+// successful AppendEntries.
+func withVerdicts(yes string) []string {
+	return []string{
+		"OK          bool\n}", `Info string` + "\n" + `}; const Stored = "stored"`, "a.OK = b.From, true", `a.Info = b.From, "granted"`, "a.OK = true", "a.Info = " + yes,
+		"a.OK = r.follow(u, a)", "a.Info = map[bool]string{true: Stored}[r.follow(u, a)]", "a.OK", `(a.Info != "")`,
+	}
+}
+
+func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
+	dir := edited(t, append(withVerdicts("Stored"), "course/labrpc", "example.com/student/labs-2017/labrpc")...)
+	os.Remove(filepath.Join(dir, "go.mod"))
+	r := variant(t, dir, "raft", "persistence")
+	expectReport(t, r, 0, allJudged, "inferred from your replies: success=Info:stored, voteGranted=Info:granted")
+	for _, bug := range []string{"unsaved-vote", "unsaved-log"} {
+		t.Setenv("BUG", bug)
+		r.inference, r.Seeds = inference{}, []uint64{1, 2, 3}
+		_, o := searched(t, r)
+		if o == nil || o.rule() != judge.Persistence {
+			t.Fatalf("%s is not found", bug)
+		}
+		expectBlame(t, bug, o.Failure.Finding)
+	}
+}
+
+func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
+	edits := withVerdicts(`map[bool]string{true: Stored, false: "alive"}[len(u.Cargo) > 0]`)
+	r := variant(t, edited(t, append(edits, "Log", "Diary", "Entries", "Cargo")...), "raft", "persistence")
+	expectReport(t, r, 0, "Update has no such field. If it has another name: --field entries=NAME")
+	mapped := func(texts ...string) *runner {
+		for _, text := range texts {
+			r.Fields = append(r.Fields, must(r.Tree.Mapping(text)))
+		}
+		r.inference = inference{}
+		return r
+	}
+	// Only heartbeats get the value "alive", and their success changes no state.
+	expectReport(t, mapped("log=Diary", "entries=Cargo"), 0, "found: election safety, log matching, leader completeness", "not judged: persistence", "Info has this meaning", "--field success=")
+	expectReport(t, mapped("success=Info:Stored", "success=Info:alive"), 0, allJudged)
+	t.Setenv("BUG", "unsaved-log")
+	expectReport(t, r, 3, "log=Diary", "success=Info:stored")
+}
+
+func TestAWrongMappingIsRefused(t *testing.T) {
+	for text, want := range map[string]string{
+		"OK": "like log=diary", "colour=OK": "the meanings are", "log=Log:1": "take a value", "log=diary": `has a field "diary"`,
+		"success=OK:yes": `never has the value "yes"`, "success=Retry": `never has the value "true"`,
+	} {
+		if status, out := command(t, smallLab, "--field", text); status != 2 || !strings.Contains(out, want) {
+			t.Errorf("%s: status %d:\n%s", text, status, out)
+		}
+	}
+}
+
+func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
+	r := small(t, "", 1, "agreement")
+	r.Race, r.Time = true, 5*time.Minute
+	r.program = must(r.Tree.Build(t.Context(), build.Options{Package: "raft", Race: true, Probe: probeSource, Temp: t.TempDir()}))
+	expectReport(t, r, 0)
+	t.Setenv("BUG", "race")
+	_, o := searched(t, r)
+	if o == nil || o.rule() != job.DataRace {
+		t.Fatal("the race is not found")
+	}
+	expectBlame(t, "race", o.Failure.Finding)
+}
