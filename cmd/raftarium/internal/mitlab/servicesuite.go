@@ -32,6 +32,7 @@ func isServiceTest(name string) bool { return slices.Contains(NamesOf(ServiceSui
 const (
 	c1 = iota
 	c2
+	c3
 )
 
 // complete lets a clerk perform operations, and waits for all of its operations.
@@ -67,8 +68,8 @@ func retry(p *plan) {
 	p.reach(c1, everyone).set(job.Started, c1).do(job.Release).complete(c1, job.Get)
 	// The next leader commits the entry. The clerk loses no message, and only hears of a wrong leader.
 	for range 2 {
-		p.set(job.Hold, 5000).begin(job.Append).wait(150, 200).on(job.Split, leader).do(job.Release).do(job.Elect)
-		p.do(job.Heal).wait(200, 300).complete(c2, job.Fill).complete(c1, job.Get)
+		p.set(job.Hold, 5000).begin(job.Append).wait(150, 200).on(job.Split, leader).do(job.Elect)
+		p.do(job.Heal).wait(200, 300).do(job.Release).complete(c2, job.Fill).complete(c1, job.Get)
 	}
 }
 
@@ -84,10 +85,15 @@ func lostReply(p *plan) {
 // deposed sends each request just before the partition heals, so that no timeout ends its handler.
 func deposed(p *plan) {
 	p.do(job.Elect).complete(c1, job.Put)
-	for _, op := range []job.Op{job.Append, job.Get, job.Append} {
-		p.reach(c1, leader).reach(c2, everyone&^leader).on(job.Split, leader).do(job.Elect).complete(c2, job.Append, job.Append)
+	for round, op := range []job.Op{job.Append, job.Get, job.Append} {
+		p.reach(c1, leader).reach(c2, everyone&^leader).on(job.Split, leader)
+		if round == 2 { // another request takes the index at which the next leader may put a no-op
+			p.reach(c3, leader).set(job.Fill, c3).set(job.Started, c3).reach(c3, 0)
+		}
+		p.do(job.Elect).complete(c2, job.Append, job.Append)
 		p.begin(op).do(job.Heal).reach(c2, everyone).complete(c2, job.Append).wait(300, 400).reconnect()
 	}
+	p.reach(c3, everyone).complete(c3)
 }
 
 func concurrent(p *plan) {
