@@ -42,23 +42,15 @@ func accesses(operations []*operation, end int) (list []access) {
 type register struct {
 	value   string
 	version int
-	closed  bool // all results are explained, and the remaining operations have no effect
 }
 
-// step returns the state after an access, and reports whether its result fits.
+// step returns the state after an access, and reports whether it is possible.
 func (r register) step(a *access) (register, bool) {
-	matches := a.call.Version == r.version
 	switch {
-	case a.op == nil || r.closed:
-		return register{closed: true}, true
-	case a.result.Status == tape.NoKey:
-		return r, r.version == 0 && (a.call.Method == tape.Get || !matches)
-	case a.result.Status == tape.WrongVersion:
-		return r, !matches
 	case a.call.Method == tape.Get:
-		return r, a.result.Value == r.value && a.result.Version == r.version
+		return r, a.result.Value == r.value
 	case a.call.Method == tape.PutIf:
-		return register{value: a.call.Value, version: r.version + 1}, matches
+		return a.state(), a.call.Version == r.version
 	case a.call.Method == tape.Put:
 		return register{value: a.call.Value}, true
 	}
@@ -71,9 +63,15 @@ const searchBudget = 300_000
 
 // search looks for an order of the accesses that explains all results.
 func search(list []access) porcupine.CheckResult {
-	list = withoutRefuted(list)
+	if !slices.ContainsFunc(list, func(a access) bool { return a.call.Method == tape.Put || a.call.Method == tape.Append }) {
+		if versionsFit(list) {
+			return porcupine.Ok
+		}
+		return porcupine.Illegal
+	}
+	list = slices.Clone(list)
 	findReaders(list)
-	history := []porcupine.Operation{{Input: &access{}, Call: never - 2, Return: never - 1}} // closes the register
+	var history []porcupine.Operation
 	for i := range list {
 		history = append(history, porcupine.Operation{Input: &list[i], Call: int64(list[i].from), Return: int64(list[i].to)})
 	}
@@ -94,22 +92,6 @@ func search(list []access) porcupine.CheckResult {
 		return porcupine.Illegal
 	}
 	return porcupine.Unknown
-}
-
-// withoutRefuted returns a copy without the undecided Puts whose version another Put has taken.
-func withoutRefuted(list []access) []access {
-	values := map[int]string{} // by version
-	for _, a := range list {
-		if a.result.Status == tape.OK && a.call.Method == tape.PutIf {
-			values[a.call.Version+1] = a.call.Value
-		} else if a.result.Status == tape.OK {
-			values[a.result.Version] = a.result.Value
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(list), func(a access) bool {
-		value, known := values[a.call.Version+1]
-		return a.call.Method == tape.PutIf && a.to == never && known && value != a.call.Value
-	})
 }
 
 // findReaders gives each Append the next Get as its reader, unless a Put can come between them.

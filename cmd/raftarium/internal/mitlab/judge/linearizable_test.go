@@ -33,7 +33,7 @@ func correctHistory(r *rand.Rand, length int, methods ...tape.Method) (list []ac
 	var state tape.Operation
 	for i := range length {
 		a := access{op: new(operation), from: 100 + 10*i - r.IntN(25), to: 100 + 10*i + r.IntN(25)}
-		a.call = tape.Operation{Method: methods[r.IntN(len(methods))], Value: fmt.Sprint(r.IntN(length), ";"), Version: max(state.Version-r.IntN(2), 0)}
+		a.call = tape.Operation{Method: methods[r.IntN(len(methods))], Value: fmt.Sprint(r.IntN(length), ";"), Version: max(state.Version+[]int{-1, -1, 0, 0, 0, 1}[r.IntN(6)], 0)}
 		if state, a.result = execute(state, a.call); a.call.Method != tape.Get && r.IntN(length) == 0 {
 			undecide(&a)
 		}
@@ -56,12 +56,17 @@ func anyOrder(state tape.Operation, list []access) bool {
 
 func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
 	verdicts := map[bool]int{}
-	for seed := range uint64(2000) {
+	for seed := range uint64(3000) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		list := correctHistory(r, 7, [][]tape.Method{{tape.Get, tape.Put, tape.Append, tape.Append}, {tape.Get, tape.PutIf}}[seed%2]...)
 		if a := &list[r.IntN(len(list))]; a.to != never {
 			a.from = 80 + r.IntN(100)
 			a.to = a.from + r.IntN(10)
+		}
+		if a := &list[r.IntN(len(list))]; a.result.Status == tape.WrongVersion && seed%3 == 0 {
+			a.result.Status = tape.OK
+		} else if a.call.Method == tape.PutIf && a.to != never && seed%3 == 1 {
+			a.result.Status = tape.WrongVersion
 		}
 		want := anyOrder(tape.Operation{}, list)
 		if verdicts[want]++; (search(list) == porcupine.Ok) != want {
