@@ -117,7 +117,7 @@ var (
 	majorityToCommit = table.Add(raft.Rule{
 		Name: "majority-to-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
 		Defends: "acknowledged means durable", Section: "§5.3",
-		Summary: "An entry is committed when a majority stores it; without the rule, half of the servers is enough.",
+		Summary: "A leader commits an entry of its own term when a majority has acknowledged it; without the rule, half of the servers is enough.",
 	})
 	currentTermCommit = table.Add(raft.Rule{
 		Name: "current-term-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
