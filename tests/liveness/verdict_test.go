@@ -1,0 +1,144 @@
+package liveness
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), t.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+func load(t *testing.T, name string) *script.Scenario {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("testdata", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return parse(t, string(text))
+}
+
+func play(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session {
+	t.Helper()
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+	}
+	return s
+}
+
+// passes checks that a scenario has no violation, meets its expectations, and gets a verdict.
+func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check.Answer) {
+	t.Helper()
+	s := play(t, code, sc)
+	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes || v.Progress != progress {
+		t.Errorf("seed %d: got %+v, want progress %s", sc.Config.Seed, v, progress)
+	}
+	for _, e := range s.Expectations() {
+		if !e.OK {
+			t.Errorf("seed %d: expected %v, but %s", sc.Config.Seed, e.Fact, e.Actual)
+		}
+	}
+}
+
+func TestScenariosPassOnTwentySeeds(t *testing.T) {
+	for name, progress := range map[string]check.Answer{
+		"stale-hint.txt":                     check.Yes,
+		"repeated-registration.txt":          check.Yes,
+		"leader-cannot-write.txt":            check.Yes,
+		"follower-cannot-store-snapshot.txt": check.Yes,
+		"verdict-long-timeouts.txt":          check.Unknown,
+	} {
+		t.Run(name, func(t *testing.T) {
+			sc := load(t, "faults/"+name)
+			for sc.Config.Seed = 1; sc.Config.Seed <= 20; sc.Config.Seed++ {
+				passes(t, builtin.Code(), sc, progress)
+			}
+		})
+	}
+}
+
+func TestRetriesFasterThanCommitsGetAReply(t *testing.T) {
+	for name, code := range implementations() {
+		t.Run(name, func(t *testing.T) {
+			passes(t, code, load(t, "faults/fast-retries.txt"), check.Yes)
+		})
+	}
+}
+
+func TestLimitsAreNotJudged(t *testing.T) {
+	files, err := os.ReadDir("testdata/limits")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		t.Run(f.Name(), func(t *testing.T) {
+			passes(t, builtin.Code(), load(t, "limits/"+f.Name()), check.Unknown)
+		})
+	}
+}
+
+func TestVerdictOnProgress(t *testing.T) {
+	const served = "clients 2\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c2 x a\n"
+	const split = "servers 4\nelection 1s..2s\nwithout retry-election pre-vote\nat 1ms timeout s1 s2 s3 s4\n"
+	for _, test := range []struct {
+		name, scenario string
+		want           check.Answer
+	}{
+		{"no timer has expired", "election 10s..20s\nfor 5s", check.Unknown},
+		{"no timer of equal ones has expired", "election 10s..10s\nfor 5s", check.Unknown},
+		{"slow clocks", "election 400ms..500ms\nfor 3s\nwithout retry-election pre-vote\nat 0s clock all -50%\nat 0s timeout all", check.Unknown},
+		{"long timeouts that work", "election 2s..4s\nfor 6s", check.Yes},
+		{"stall within the bound of long timeouts", "for 10s\n" + split, check.Unknown},
+		{"stall beyond the bound of long timeouts", "for 30s\n" + split, check.No},
+		{"stall beside a majority that ends", served + "at 1s cut c1 s1\nat 1s get c1 x\nat 10s heal", check.Unknown},
+		{"majority without the first server", served + "at 1s fill s1\nat 1s cut s1 s2\nat 1s cut c1 s1\nat 1s get c1 x\nat 10s heal", check.Unknown},
+		{"wait without a majority that ends", served + "at 1s crash s1 s2 s3\nat 1s get c1 x\nat 10s restart all", check.Yes},
+		{"one client starves", "without retry-elsewhere\nclients 2\nfor 6s\nat 0s crash s1\nat 0s timeout s2", check.No},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			v := play(t, builtin.Code(), parse(t, test.scenario)).Final()
+			if v.Progress != test.want {
+				t.Errorf("got %+v, want progress %s", v, test.want)
+			}
+			for _, x := range v.Violations {
+				if strings.Contains(x.Text, "too short") {
+					t.Errorf("the verdict blames the timeouts: %s", x.Text)
+				}
+			}
+		})
+	}
+}
+
+// S1 reaches a majority too, but that one contains a full disk.
+func TestViolationNamesTheHealthyMajority(t *testing.T) {
+	v := play(t, fullDiskCounts(false), load(t, "faults/follower-cannot-store-snapshot.txt")).Final()
+	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "majority (S3 S4 S5)") {
+		t.Errorf("got %+v", v)
+	}
+}
+
+// Each fault restarts the bound, so there is no violation.
+func TestRepeatedFaultsDoNotHideAStall(t *testing.T) {
+	text := "servers 3\nclients 1\nfor 12s\nat 0s timeout s1\nat 1s fill s1\n"
+	for at := time.Second; at < 10*time.Second; at += time.Second {
+		text += "at " + at.String() + " cut s1 s3\n"
+	}
+	passes(t, fullDiskCounts(true), parse(t, text+"at 10s heal"), check.Unknown)
+}
