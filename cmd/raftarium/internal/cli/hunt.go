@@ -58,6 +58,8 @@ the end of each run a random majority is healed, and must serve within 2 s.`
 		Use:   "hunt",
 		Short: "Search random runs for violations, and minimise the first failing run",
 		Long: `hunt makes one run after another, each from a seed, with ` + faults + `
+In every seventh run, the faults outside that majority last forever, and each
+client must be served.
 
 It stops at the lowest seed with a violation, and minimises that run (fewer faults,
 servers and clients, less time, a simpler network). It writes the result as a
@@ -115,7 +117,7 @@ failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`
 			}
 		}
 	}
-	f.Lookup("for").Usage = "how long each run lasts"
+	f.Lookup("for").Usage = "how long each run lasts; runs with lasting faults may need longer"
 	f.StringVar(&o.out, "out", "", "write the small failing run to this `file`, as a scenario")
 	f.BoolVar(&o.minimise, "minimise", true, "minimise the failing run")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "try all seeds, even after one failed")
