@@ -58,13 +58,7 @@ func New(options ...Option) (*Cluster, error) {
 	if len(c.config.Faults) > 0 && c.config.For == 0 {
 		return nil, errors.New(`random faults need a duration: add an option like sim.Set("for", "10s")`)
 	}
-	// The setting "loss" ends before the end of a saved run, which would change it. The action lasts.
-	loss := script.Loss{Ratio: c.config.Loss}
-	c.config.Loss = 0
 	s, err := cluster.Open(c.code, &script.Scenario{Config: c.config}, cluster.Options{Trace: -1, Completions: true, VerifyMessages: true})
-	if err == nil && loss.Ratio > 0 {
-		_, err = s.Act(loss)
-	}
 	if err != nil {
 		return nil, err
 	}

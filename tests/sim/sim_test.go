@@ -151,11 +151,11 @@ func TestFailuresNameTheirCause(t *testing.T) {
 
 func TestFailedTestSavesItsRun(t *testing.T) {
 	t.Setenv("RAFTARIUM_SEED", "7")
-	var digest uint64
+	var state string
 	out := failure(t, func(c *TestCluster) {
 		c.Client().Put("a key", "\"#\n\xff")
 		c.Wait(3 * time.Second)
-		digest = c.View().Digest
+		state = fmt.Sprint(c.run.Stats().Messages, c.run.AppendState(nil))
 		c.t.Errorf("an assertion of the user")
 	}, Set("faults", "crash"), Set("for", "10s"), Set("loss", "5%"))
 	contains(t, out, "seed 7\n", "TestMine-a-case-seed7")
@@ -165,7 +165,7 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
-	if err != nil || !s.Advance(sc.Config.For) || s.Digest() != digest {
+	if err != nil || !s.Advance(sc.Config.For) || fmt.Sprint(s.Stats().Messages, s.AppendState(nil)) != state {
 		t.Errorf("the file has another run (error: %v):\n%s", err, text)
 	}
 }

@@ -66,6 +66,13 @@ func Never() bool { return false }
 func (r Run) Recorded() *script.Scenario {
 	sc := r.Scenario()
 	sc.Config.For = max(r.Now().Duration(), time.Millisecond)
+	if loss := sc.Config.Loss; loss > 0 {
+		// The setting would end before For (see cluster.HealAt). An action lasts, and is one more event.
+		for i := range sc.Steps {
+			sc.Steps[i].Event++
+		}
+		sc.Config.Loss, sc.Steps = 0, append([]script.Step{{Event: 1, Action: script.Loss{Ratio: loss}}}, sc.Steps...)
+	}
 	return sc
 }
 
