@@ -141,6 +141,7 @@ func commands(t *testing.T) string {
 			fmt.Fprintf(&list, "| %s | %s |\n", code(line[1]), cell(about))
 		}
 		_, rest, _ := strings.Cut(usage, "\nFlags:\n")
+		rest, _, _ = strings.Cut(rest, "\nGlobal Flags:\n") // the parent lists them
 		rows := ""
 		for _, f := range flagIn.FindAllStringSubmatch(rest, -1) {
 			if f[2] == "help" || len(words) == 1 && words[0] == "run" && set[f[2]] {

@@ -95,6 +95,7 @@ const (
 	StatusLinearUnsure = 6
 	StatusExpectation  = 7 // an "expect" of the scenario failed
 	StatusCourseTest   = 8 // of lab: a test of the course failed, and no check did
+	StatusMaybe        = 9 // of kv: the operation may have taken effect
 )
 
 // misuse is a wrong use of the command.

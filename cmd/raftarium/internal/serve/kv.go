@@ -23,9 +23,6 @@ import (
 	"raftarium/raft"
 )
 
-// statusMaybe is the exit status after an operation that may have taken effect.
-const statusMaybe = 9
-
 type kvOptions struct {
 	network
 	timeout time.Duration
@@ -147,7 +144,7 @@ func (o *kvOptions) report(out io.Writer, r result, err error) error {
 	}
 	// Status 1 would tell a script that it may repeat a successful operation.
 	if r.Maybe || r.OK && unwritten != nil {
-		return errors.Join(err, unwritten, cli.Status(statusMaybe))
+		return errors.Join(err, unwritten, cli.Status(cli.StatusMaybe))
 	}
 	return errors.Join(err, unwritten)
 }

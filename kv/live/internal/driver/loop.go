@@ -278,10 +278,13 @@ func (l *loop) submit() {
 
 // release lets the effects of a round leave the process.
 func (l *loop) release() {
-	if err := l.record.Flush(); err != nil {
-		l.Log.Warn("the record ends here; the server continues", "reason", err)
+	write := len(l.saves) > 0 && !l.writing
+	if write || len(l.sends)+len(l.responses) > 0 {
+		if err := l.record.Flush(); err != nil {
+			l.Log.Warn("the record ends here; the server continues", "reason", err)
+		}
 	}
-	if len(l.saves) > 0 && !l.writing {
+	if write {
 		l.writes <- l.saves
 		l.saves, l.unsaved, l.writing = nil, 0, true
 	} else if l.unsaved > maxUnsaved {

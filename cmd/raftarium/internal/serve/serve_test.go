@@ -1,0 +1,142 @@
+//go:build unix
+
+package serve
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
+	"os"
+	"os/exec"
+	"os/signal"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/kv"
+	"raftarium/tests/slow"
+)
+
+func execute(ctx context.Context, args []string, out, errs io.Writer) int {
+	return cli.Main(ctx, cli.Program{More: []*cobra.Command{Command(), KVCommand()}}, args, cli.Streams{In: os.Stdin, Out: out, Err: errs})
+}
+
+// With the argument "serve", the test binary is the command.
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && os.Args[1] == "serve" {
+		ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
+		os.Exit(execute(ctx, os.Args[1:], os.Stdout, os.Stderr))
+	}
+	os.Exit(m.Run())
+}
+
+// These checks only parse, so that a mistake in them opens no socket.
+func TestInvalidOptions(t *testing.T) {
+	for message, change := range map[string]func(*serveOptions){
+		"needs a data folder":       func(o *serveOptions) { o.data = "" },
+		"no address for server 4":   func(o *serveOptions) { o.id = "s4" },
+		"expected a server ID":      func(o *serveOptions) { o.id = "0" },
+		"is not a loopback address": func(o *serveOptions) { o.cluster = "0.0.0.0:7001" },
+		"is not an address":         func(o *serveOptions) { o.cluster = "7001" },
+		"s2 has two addresses":      func(o *serveOptions) { o.cluster += ",2=localhost:1" },
+		"s1 and s9 have the same":   func(o *serveOptions) { o.cluster += ",9=127.0.0.1:7001" },
+		"expected a range":          func(o *serveOptions) { o.election = "1s" },
+		"must be a range within":    func(o *serveOptions) { o.election = "2s..1s" },
+		"needs all of --ca":         func(o *serveOptions) { o.ca = "ca.pem" },
+	} {
+		o := serveOptions{network: network{cluster: defaultCluster}, data: "d", election: "1s..2s"}
+		change(&o)
+		if _, err := o.config(); err == nil || !strings.Contains(err.Error(), message) {
+			t.Errorf("got %v, want %q", err, message)
+		}
+	}
+}
+
+func TestExitStatusStatesTheEffect(t *testing.T) {
+	for err, want := range map[error]int{nil: 0, io.EOF: 1, kv.ErrMaybe: 9} {
+		var out strings.Builder
+		cmd := &cobra.Command{Use: "op", RunE: func(*cobra.Command, []string) error { return (&kvOptions{json: true}).report(&out, result{}, err) }}
+		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{cmd}}, []string{"op"}, cli.Streams{Out: &out, Err: io.Discard})
+		var r result
+		if json.Unmarshal([]byte(out.String()), &r) != nil || got != want || r.OK != (want == 0) || r.Maybe != (want == 9) {
+			t.Errorf("%v: status %d, output %s", err, got, &out)
+		}
+	}
+}
+
+// freeCluster returns three addresses below the ephemeral ports.
+func freeCluster(t *testing.T) string {
+	var addresses []string
+	for port := 30000 + rand.N(2000); len(addresses) < 3; port++ {
+		if l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", port)); err == nil {
+			addresses = append(addresses, l.Addr().String())
+			l.Close()
+		} else if port > 32700 {
+			t.Fatal(err)
+		}
+	}
+	return strings.Join(addresses, ",")
+}
+
+func TestClassroomExercise(t *testing.T) {
+	slow.Test(t, "runs and kills servers")
+	cluster, data := freeCluster(t), t.TempDir()+"/my demo"
+	client := func(args ...string) string {
+		var out strings.Builder
+		if status := execute(t.Context(), append([]string{"kv", "--cluster", cluster, "--timeout", "2m"}, args...), &out, &out); status != 0 {
+			t.Fatalf("%q: status %d: %s", args, status, &out)
+		}
+		return out.String()
+	}
+	start := func(program string, args ...string) (*exec.Cmd, *bufio.Scanner) {
+		cmd := exec.CommandContext(t.Context(), program, args...)
+		cmd.Stderr = t.Output() // Wait returns when all children have closed it
+		out, _ := cmd.StdoutPipe()
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { cmd.Wait() })
+		return cmd, bufio.NewScanner(out)
+	}
+	parent, lines := start(os.Args[0], "serve", "--data", data, "--cluster", cluster)
+	var pids [3]int
+	for i := range pids {
+		lines.Scan()
+		if _, err := fmt.Sscanf(lines.Text(), "%s %s pid %d", new(string), new(string), &pids[i]); err != nil {
+			t.Fatal(lines.Text(), err)
+		}
+	}
+	client("put", "x", "a")
+	syscall.Kill(pids[0], syscall.SIGKILL)
+	if lines.Scan(); !strings.HasPrefix(lines.Text(), "s1 has ended") {
+		t.Fatal(lines.Text())
+	}
+	client("append", "x", "b")
+	var r result
+	if text := client("status", "--json"); json.Unmarshal([]byte(text), &r) != nil || len(r.Servers) != 3 || r.Servers[0].Role != "unreachable" {
+		t.Error(text)
+	}
+	lines.Scan()
+	restarted, _ := start("sh", "-c", "exec "+lines.Text())
+	syscall.Kill(pids[1], syscall.SIGKILL)
+	client("append", "x", "c")
+	for _, cmd := range []*exec.Cmd{parent, restarted} {
+		cmd.Process.Signal(os.Interrupt)
+		if err := cmd.Wait(); err != nil {
+			t.Error(err)
+		}
+	}
+
+	// The cleanup kills this parent, and waits until its children have ended too.
+	start(os.Args[0], "serve", "--data", data, "--cluster", cluster)
+	if got := client("get", "x") + client("get", "y", "--json"); got != "abc\n"+`{"ok":true,"value":""}`+"\n" {
+		t.Error(got)
+	}
+}

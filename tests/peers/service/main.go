@@ -1,0 +1,188 @@
+// Command service measures `raftarium serve` beside etcd, on Linux: three processes, fsync
+// on, values of 256 bytes, alternating runs. Clients connect to the leader. etcd also pays
+// for MVCC and gRPC. Run it in this folder, with TMPDIR on a real disk:
+//
+//	go run .
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+var (
+	rounds   = flag.Int("rounds", 3, "runs of each system; the result is their median")
+	duration = flag.Duration("for", 2*time.Second, "length of a run")
+	only     = flag.String("run", "", "regular expression that selects the measurements")
+	bin      = flag.String("bin", "", "folder that keeps the programs; an etcd in it is not built again")
+
+	temp  string
+	value = strings.Repeat("v", 256)
+)
+
+type workload struct {
+	name                 string
+	get                  bool
+	clients, connections int
+}
+
+func main() {
+	flag.Parse()
+	temp = must(os.MkdirTemp("", "raftarium-service"))
+	defer os.RemoveAll(temp)
+	if *bin == "" {
+		*bin = temp
+	}
+	*bin = must(filepath.Abs(*bin))
+	build("../../../cmd/raftarium", ours)
+	if _, err := os.Stat(filepath.Join(*bin, etcd)); err != nil {
+		build("etcd", etcd)
+	}
+	selected := regexp.MustCompile(*only).MatchString
+	for _, w := range []workload{
+		{"put, 1 client", false, 1, 1},
+		{"put, 64 clients", false, 64, 64},
+		{"put, 64 clients on one connection", false, 64, 1},
+		{"get, 64 clients", true, 64, 64},
+		{"get, 64 clients on one connection", true, 64, 1},
+	} {
+		if selected(w.name) {
+			compare(w.name, *rounds, []string{etcd, ours, recording}, w.run, "operations/s", "µs of processor time each")
+		}
+	}
+	if selected("failover") {
+		compare("failover", 5**rounds, []string{etcd, ours}, failover, "ms")
+	}
+	if selected("a million keys") {
+		compare("a million keys", 1, []string{ours}, millionKeys, "elections", "ms for the slowest put", "MB")
+	}
+}
+
+func build(dir, name string) {
+	fmt.Fprintln(os.Stderr, "building", name)
+	cmd := exec.Command("go", "build", "-tags", "headless", "-o", filepath.Join(*bin, name))
+	cmd.Dir, cmd.Stderr = dir, os.Stderr
+	check(cmd.Run())
+}
+
+// compare prints the median and the range of each figure. Each run has a new cluster.
+func compare(name string, rounds int, systems []string, measure func(*cluster) []float64, units ...string) {
+	fmt.Println(name)
+	figures := map[[2]string][]float64{}
+	for range rounds {
+		for _, system := range systems {
+			c := start(system)
+			for i, figure := range measure(c) {
+				key := [2]string{system, units[i]}
+				figures[key] = append(figures[key], figure)
+			}
+			c.stop()
+		}
+	}
+	for _, system := range systems {
+		fmt.Printf("  %-18s", system)
+		for _, unit := range units {
+			f := figures[[2]string{system, unit}]
+			slices.Sort(f)
+			fmt.Printf(" %7.0f %s (%.0f..%.0f)", f[len(f)/2], unit, f[0], f[len(f)-1])
+		}
+		fmt.Println()
+	}
+}
+
+func parallel(n int, work func(ctx context.Context, i int)) {
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute)
+	defer cancel()
+	var workers sync.WaitGroup
+	for i := range n {
+		workers.Go(func() { work(ctx, i) })
+	}
+	workers.Wait()
+}
+
+// maxOperations ends a run before its record is full, after which recording would be free.
+const maxOperations = 80_000
+
+func (w workload) run(c *cluster) []float64 {
+	leader, _ := c.leader()
+	var clients []client
+	for range w.connections {
+		clients = append(clients, c.connect(c.addresses[leader]))
+	}
+	parallel(w.clients, func(ctx context.Context, i int) { check(clients[i%len(clients)].Put(ctx, fmt.Sprint("key", i), value)) })
+	var done atomic.Int64
+	begun, used := time.Now(), c.processorTime()
+	parallel(w.clients, func(ctx context.Context, i int) {
+		client, key := clients[i%len(clients)], fmt.Sprint("key", i)
+		for n := int64(0); n < maxOperations && time.Since(begun) < *duration; n = done.Add(1) {
+			if !w.get {
+				check(client.Put(ctx, key, value))
+			} else if must(client.Get(ctx, key)) != value {
+				panic("a get returned a wrong value")
+			}
+		}
+	})
+	n := float64(done.Load())
+	return []float64{n / time.Since(begun).Seconds(), float64((c.processorTime() - used).Microseconds()) / n}
+}
+
+// failover measures the time from the kill of the leader to the first successful put. A
+// new put starts every 10 ms, because etcd loses those that it forwards to a dead leader.
+func failover(c *cluster) []float64 {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	leader, _ := c.leader()
+	client := c.connect(c.addresses...)
+	for begun := time.Now(); time.Since(begun) < 500*time.Millisecond; {
+		check(client.Put(ctx, "key", value))
+	}
+	check(c.servers[leader].Process.Kill())
+	begun := time.Now()
+	for ; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
+		go func() {
+			if client.Put(ctx, "key", value) == nil {
+				cancel()
+			}
+		}()
+	}
+	return []float64{float64(time.Since(begun).Milliseconds())}
+}
+
+// millionKeys writes 100 MB in scattered order, and then half of the keys again.
+func millionKeys(c *cluster) []float64 {
+	const keys = 1_000_000
+	_, before := c.leader()
+	client := c.connect(c.addresses...)
+	var next atomic.Int64
+	slowest := make([]time.Duration, 64)
+	parallel(len(slowest), func(ctx context.Context, i int) {
+		for n := next.Add(1); n <= keys*3/2; n = next.Add(1) {
+			key, begun := fmt.Sprintf("/users/%d/profile/settings", n*7919%keys), time.Now()
+			check(client.Put(ctx, key, value[:100-len(key)]))
+			slowest[i] = max(slowest[i], time.Since(begun))
+		}
+	})
+	_, after := c.leader()
+	return []float64{float64(after - before), float64(slices.Max(slowest).Milliseconds()), float64(c.peakMemory()) / 1e6}
+}
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
+
+func must[T any](v T, err error) T {
+	check(err)
+	return v
+}
