@@ -96,7 +96,7 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
 		r.click(r.saying("note/", "C1 tried"))
-		r.click(r.saying("note/", "try 7"))
+		r.click(r.saying("note/", "try 5"))
 		r.state("the retry", func(s State) bool { return s.Time < cut.Time })
 		r.ok(r.Call("seek", "1.8s"))
 	})

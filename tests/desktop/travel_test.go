@@ -39,12 +39,14 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.until("the middle", func(s state) bool { return s.Time > 2 })
 
 	w.press("cell/2/3")
-	line := w.saying("story/", "applied on")
+	line := w.saying("story/", "applied on all")
 	w.until("the same instant", func(s state) bool { return s.Time > 2 })
 	w.press(line)
 	stored := w.until("the entry is applied", func(s state) bool { return s.Time < 1 })
+	w.xdotool("key", "Left")
+	w.until("the event before", func(s state) bool { return s.Events < stored.Events })
 	w.press(w.saying("story/", "from now"))
-	w.until("a later line", func(s state) bool { return s.Events > stored.Events })
+	w.until("a later line", func(s state) bool { return s.Events == stored.Events })
 
 	w.press("clock")
 	w.byID("field")

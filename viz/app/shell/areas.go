@@ -58,6 +58,7 @@ type needs struct {
 	reading    bool    // the user follows the stops, and needs no controls
 	tip        bool    // the card is a tip, which refers to the stage and the narration
 	clients    bool    // the user must reach each client
+	cluster    bool    // the stage shows the cluster, and no other view
 	story      bool    // a story is open
 	futures    bool    // the run has several
 	timeline   float32 // its preferred height
@@ -78,7 +79,7 @@ func (s *Shell) arrange(o *scene.Options) areas {
 	_, task := s.task()
 	n.guided = card == captionCard && s.guided()
 	n.clients = task && a.narrow && s.taskNeedsClients()
-	n.tip = card == tipCard
+	n.tip, n.cluster = card == tipCard, s.tab == tabCluster
 	n.reading = card == captionCard && !task && !s.strayed() && (s.inLesson() || a.narrow) && s.drawer == noDrawer
 	if a.narrow {
 		n.card = cards[card].height(s, lowerWidth(s.size))
@@ -253,13 +254,13 @@ func (a *areas) arrangeNarrow(n *needs) {
 	var lower draw.Rect
 	if aside { // the parts that are otherwise below the stage have no room there
 		lower = cutRight(&r, lowerWidth(size))
-	} else if n.guided && drawer == noDrawer && !short && high.transport+card+least >= r.H*mostLower {
+	} else if n.guided && !n.clients && drawer == noDrawer && !short && high.transport+card+least >= r.H*mostLower {
 		// The card scrolls. A slide has larger servers beside its logs, but no room for clients.
-		if a.slide = !n.clients; a.slide {
+		if a.slide = n.cluster; a.slide {
 			card = min(card, r.H*0.34)
 			lower = cutBottom(&r, high.transport+card)
 		} else {
-			card = r.H * 0.27
+			card = r.H * 0.3
 			lower = cutBottom(&r, high.transport+card+least)
 		}
 	} else {

@@ -40,7 +40,7 @@ func (i showDrawer) apply(m *model) {
 		if m.tab >= tabSpace { // these views have no logs
 			m.tab = tabCluster
 		}
-		m.alarm, m.clue = false, false // their cards may cover the logs
+		m.alarm, m.clue, m.tips = false, false, tips{} // their cards may cover the logs
 	}
 	if m.drawer == i.Drawer {
 		m.drawer = noDrawer

@@ -42,11 +42,12 @@ func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 	for _, lesson := range r.library.lessons {
 		r.Apply(openListed{&lesson, lastStep})
 		r.settle()
-		for _, hint := range lesson.Hints() {
+		for range lesson.Hints() {
 			r.tapOn("stops/hint")
-			r.find("cell/", "")
-			if strings.Contains(hint, "-click C2") {
+			if lesson.Name == "lesson-9" { // its task is about clients
 				r.node("client/2")
+			} else {
+				r.find("cell/", "")
 			}
 			for _, n := range r.tree.Nodes {
 				if strings.Contains(n.Label, "-click") {

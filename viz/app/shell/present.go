@@ -103,7 +103,7 @@ func (m *model) slideCaption() caption {
 	}
 	past, _ := m.notes()
 	for _, n := range slices.Backward(past) {
-		if n.Notable() && n.Client == 0 || n.Kind == cluster.NoteAction {
+		if n.Notable() && n.Client == 0 || n.Kind == cluster.NoteAction || n.Kind == cluster.NoteDuplicate {
 			c.text = n.Text
 			break
 		}

@@ -80,6 +80,9 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	r.find("note/", "reply to C1 is lost")
 	r.awaitTip("no harm")
 	r.find("note/", "from its session table")
+	r.key("F2")
+	r.find("caption/text", "from its session table")
+	r.key("F2")
 	if r.key("L"); r.cardNow() != noCard {
 		t.Error("the tip outlives the next action")
 	}
