@@ -22,10 +22,10 @@ import (
 const (
 	animation      = "exactly-once"
 	animationBytes = 2_000_000 // limit of the file
-	mostFrames     = 200
-	frameTicks     = 6 // ticks of the program between two frames
+	mostFrames     = 300
+	frameTicks     = 4 // ticks of the program between two frames
 	// Durations of a frame and of a stop, in hundredths of a second.
-	frameDelay, stopDelay = 7, 280
+	frameDelay, stopDelay = 5, 260
 )
 
 //go:embed exactly-once.txt

@@ -100,7 +100,7 @@ func Defence(p check.Property) string {
 	case check.AckDurable:
 		return "Acknowledged data was not on the required disks, or was lost later. Check which writes were synced."
 	case check.ExactlyOnce:
-		return "An operation took effect twice or out of its order. Look at the keys and the sessions."
+		return "An operation took effect twice or out of its order. Look at the values and sessions in the Service view."
 	case check.Linearizability:
 		return "No order of the operations explains these answers."
 	case check.Progress:
