@@ -207,8 +207,13 @@ func (sv *service) key(latest *cluster.ServerView, k int, r draw.Rect) {
 	note := func(r draw.Rect, s string) {
 		sv.text(draw.Point{X: r.X, Y: r.Center().Y}, sv.fit(s, draw.Sans, sizeLabel, r.W), draw.Sans, sizeLabel, draw.Left, th.Dim)
 	}
+	for i := range sv.View.Servers {
+		if s := &sv.View.Servers[i]; !s.Up {
+			note(rowAt(r, i), role(s))
+		}
+	}
 	if len(latest.KV.Keys) == 0 {
-		note(head, "no keys yet")
+		note(head, "no keys")
 		return
 	}
 	want, differs := &latest.KV.Keys[k], 0
@@ -218,7 +223,6 @@ func (sv *service) key(latest *cluster.ServerView, k int, r draw.Rect) {
 		value, ok := valueAt(s, want.Key)
 		cell.Y, cell.H = cell.Y+2, cell.H-3
 		if !s.Up {
-			note(cell, role(s))
 			continue
 		}
 		if !ok || !bytes.Equal(value, want.Value) {
@@ -255,7 +259,7 @@ func (sv *service) legend(r draw.Rect, latest *cluster.ServerView, scrolls bool)
 	if scrolls {
 		t.plural(len(latest.KV.Keys), "key", "keys").str(", ").plural(len(latest.KV.Sessions), "session", "sessions").str(": scroll for more")
 	} else {
-		t.str("#1 → ok: a client's last applied request and the saved reply")
+		t.str("session: a client's last applied request → the saved reply")
 	}
 	line := t.end()
 	for _, more := range [...]string{"dashed: not applied yet", "select a piece for its story"} {
