@@ -44,7 +44,6 @@ var shots = []shot{
 	{name: "space-time", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
 	{name: "two-futures", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
 	{name: "histories", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
-	{name: "service", address: "open=lesson-8&step=6", press: "tab/keys"},
 	{name: "election", scenario: "election", until: 98 * time.Millisecond, press: "server/2"},
 	{name: "partition", scenario: "partition", until: 1810 * time.Millisecond, press: "server/1"},
 	{name: "joint", scenario: "grow", until: 2070 * time.Millisecond, press: "server/4"},
