@@ -183,7 +183,7 @@ func (r turnRewriter) begin(n ast.Node) (end edit) {
 		return r.at(n.End(), ")")
 	case *ast.GoStmt:
 		if r.isValue(n.Call.Fun) {
-			r.insert(n.Call.Pos(), " "+turn+".Go(")
+			r.insert(n.Call.Pos(), " "+turn+"."+r.goWrapper(n.Call.Fun)+"(")
 			return r.at(n.Call.Lparen, ")")
 		}
 		r.doubt("the start of the goroutine at " + r.place(n))
@@ -218,6 +218,13 @@ func (r turnRewriter) assigns(variables int, values []ast.Expr) {
 		v := ast.Unparen(values[0])
 		r.forms[v] = cmp.Or(r.forms[v], turn+".ReceiveOK(")
 	}
+}
+
+func (r turnRewriter) goWrapper(f ast.Expr) string {
+	if s, ok := r.typeOf(f).(*types.Signature); ok && !s.Variadic() && s.Results().Len() == 0 && s.Params().Len() > 0 && s.Params().Len() <= 3 {
+		return "Go" + strconv.Itoa(s.Params().Len())
+	}
+	return "Go"
 }
 
 // isValue reports false for a built-in or generic function, which cannot be an argument.

@@ -125,6 +125,24 @@ func Go[F any](f F) F {
 	}).Interface().(F)
 }
 
+// Go1 is Go for one parameter. Reflection makes each later look at the goroutine's stack slow.
+func Go1[A any](f func(A)) func(A) {
+	t := newTicket()
+	return func(a A) { t.await(); f(a) }
+}
+
+// Go2 is Go1 for two parameters.
+func Go2[A, B any](f func(A, B)) func(A, B) {
+	t := newTicket()
+	return func(a A, b B) { t.await(); f(a, b) }
+}
+
+// Go3 is Go1 for three parameters.
+func Go3[A, B, C any](f func(A, B, C)) func(A, B, C) {
+	t := newTicket()
+	return func(a A, b B, c C) { t.await(); f(a, b, c) }
+}
+
 // Gosched replaces runtime.Gosched. All other goroutines run before the shortest sleep ends.
 func Gosched() { Sleep(time.Nanosecond) }
 
