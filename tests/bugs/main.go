@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -71,12 +72,30 @@ func (m *maker) make(e catalog.Entry) (string, error) {
 		if s, err := m.shows(e, string(text)); err == nil {
 			return "unchanged: " + about(string(text), s), nil
 		}
+		if text, s := m.reseed(e, string(text)); s != nil {
+			return "new seed: " + about(text, s), os.WriteFile(file, []byte(text), 0o644)
+		}
 	}
 	text, s, err := m.find(e)
 	if err != nil {
 		return "", err
 	}
 	return about(text, s), os.WriteFile(file, []byte(text), 0o644)
+}
+
+// reseed searches for a seed with which an old scenario works again. This keeps its steps, and is
+// much faster than find. solved is nil if there is no such seed.
+func (m *maker) reseed(e catalog.Entry, old string) (best string, solved *bug.Solution) {
+	line := regexp.MustCompile(`(?m)^seed \d+$`)
+	for seed, tried := uint64(1), 0; seed <= m.seeds && tried < m.tries; seed++ {
+		text := line.ReplaceAllString(old, fmt.Sprint("seed ", seed))
+		if s, err := m.shows(e, text); err == nil {
+			if tried++; solved == nil || cost(text, s) < cost(best, solved) {
+				best, solved = text, s
+			}
+		}
+	}
+	return best, solved
 }
 
 func about(text string, s *bug.Solution) string {

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -46,7 +47,10 @@ func main() {
 				continue
 			}
 		}
-		small, err := find(code, rule, *seeds)
+		small, err := reseed(code, rule, string(text), *seeds)
+		if err != nil {
+			small, err = find(code, rule, *seeds)
+		}
 		if err == nil {
 			err = teaches(code, rule, small)
 		}
@@ -89,6 +93,18 @@ func teaches(code cluster.Code, rule raft.Rule, text string) error {
 		return fmt.Errorf("with the rule on, %v is violated", on.Properties())
 	}
 	return nil
+}
+
+// reseed searches for a seed with which an old scenario works again. This keeps its steps, and is
+// much faster than find.
+func reseed(code cluster.Code, rule raft.Rule, old string, seeds uint64) (string, error) {
+	line := regexp.MustCompile(`(?m)^seed \d+$`)
+	for seed := uint64(1); seed <= seeds && line.MatchString(old); seed++ {
+		if text := line.ReplaceAllString(old, fmt.Sprint("seed ", seed)); teaches(code, rule, text) == nil {
+			return text, nil
+		}
+	}
+	return "", errors.New("no seed shows it")
 }
 
 // short is the number of lines of a scenario that is easy to read. If all are longer, the shortest
