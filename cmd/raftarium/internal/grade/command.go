@@ -120,8 +120,8 @@ func checkDirs(args []string) error {
 
 func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	for _, name := range o.Exercises {
-		if !slices.Contains(exerciseNames(), name) {
-			return bare.Misuse(fmt.Errorf("--exercise: there is no %q; there are %s", name, strings.Join(exerciseNames(), ", ")))
+		if names := append(exerciseNames(), labExercise, serviceExercise); !slices.Contains(names, name) {
+			return bare.Misuse(fmt.Errorf("--exercise: there is no %q; there are %s", name, strings.Join(names, ", ")))
 		}
 	}
 	o.Limits.Memory = o.memory << 20

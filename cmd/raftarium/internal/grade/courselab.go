@@ -43,6 +43,18 @@ func hasService(dir string) bool {
 	return err == nil && tree.Service().Written
 }
 
+// labExercises returns the exercises of all labs, so that they have the same total.
+func labExercises(o Options) []string {
+	both := []string{labExercise, serviceExercise}
+	if chosen := slices.DeleteFunc(slices.Clone(both), func(name string) bool { return !slices.Contains(o.Exercises, name) }); len(chosen) > 0 {
+		return chosen
+	}
+	if slices.ContainsFunc(o.Dirs, hasService) {
+		return both
+	}
+	return both[:1]
+}
+
 func labTests(exercise string) []mitlab.Test {
 	if exercise == serviceExercise {
 		return mitlab.ServiceSuite()

@@ -31,7 +31,7 @@ func TestALabWithoutAServiceKeepsItsTotal(t *testing.T) {
 		t.Fatalf("the service is not found (%v)", err)
 	}
 	skeleton := "package kvraft\nfunc MakeClerk(ends []any) any { return nil }\n"
-	if err := os.WriteFile(filepath.Join(dir, "kvraft", "client.go"), []byte(skeleton), 0o666); err != nil || hasService(dir) {
+	if err := os.WriteFile(filepath.Join(dir, "kvraft", "client.go"), []byte(skeleton), 0o666); err != nil || len(labExercises(Options{Dirs: []string{dir}})) != 1 {
 		t.Errorf("a skeleton counts as a service (%v)", err)
 	}
 }
@@ -44,7 +44,8 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	all, err := Run(t.Context(), Options{
-		Dirs: []string{"../../../../tests/labs/testdata/small", broken}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
+		Dirs: []string{"../../../../tests/labs/testdata/small", broken}, Exercises: []string{labExercise},
+		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -58,7 +59,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	if err := WriteHTML(&page, all); err != nil || !strings.Contains(text.String(), "warning: forgotten vote") || !strings.Contains(page.String(), "Warning: forgotten vote") {
 		t.Errorf("a report lacks the warning (%v):\n%s", err, &text)
 	}
-	if s := all[1]; s.Points != 0 || s.Of != 160 || !strings.Contains(s.Exercises[0].Reason, "function Make") {
+	if s := all[1]; s.Points != 0 || s.Of != 80 || !strings.Contains(s.Exercises[0].Reason, "function Make") {
 		t.Errorf("%+v", s.Exercises)
 	}
 }

@@ -142,12 +142,11 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		exercise *lab.Exercise // nil for a tree of the MIT labs
 	}
 	var tasks []task
-	services := slices.ContainsFunc(o.Dirs, hasService) // all labs get the same total
+	ofLabs := labExercises(o)
 	for d := range o.Dirs {
 		if isLab(o.Dirs[d]) {
-			tasks = append(tasks, task{d, labExercise, nil})
-			if services {
-				tasks = append(tasks, task{d, serviceExercise, nil})
+			for _, name := range ofLabs {
+				tasks = append(tasks, task{d, name, nil})
 			}
 			continue
 		}
