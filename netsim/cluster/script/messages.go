@@ -137,6 +137,7 @@ func (p *parser) loseReply() (action, *Error) {
 	if t := p.next(); t.lower() != "reply" {
 		return nil, p.fail(t, "`lose` takes the word `reply`, "+p.verb.like()+"; for other messages, use `drop 1234` or `loss 5%`")
 	}
+	p.optional(tokWord, "to")
 	t := p.next()
 	if t.kind == tokEnd {
 		return LoseReply{}, nil

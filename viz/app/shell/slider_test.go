@@ -116,7 +116,7 @@ func TestWhatStartsANewRunSaysItsLine(t *testing.T) {
 			t.Errorf("%s: the toast is %+v", line, r.toast)
 			continue
 		}
-		if text := r.node("toast").Label; strings.Count(text, line) != 1 {
+		if text := r.node("toast").Label + "\n" + r.node("toast").Value; strings.Count(text, line) != 1 {
 			t.Errorf("%s: the toast says %q", line, text)
 		}
 	}
