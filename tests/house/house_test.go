@@ -173,7 +173,7 @@ var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds",
 
 // A run is a pure function of its configuration, its seed and its actions. Code below viz therefore
 // has no clock, no goroutine, no global randomness and no floating point. The files listed here may
-// use math for its integer limits, and runtime for the line of a panic.
+// use math for its integer limits, runtime for the line of a panic, and context in an interface.
 // kv/live is no part of a run: it is the driver for real clocks, disks and sockets.
 func TestNothingBelowVizIsImpure(t *testing.T) {
 	set, all := files(t)
@@ -186,6 +186,7 @@ func TestNothingBelowVizIsImpure(t *testing.T) {
 		for _, imp := range f.ast.Imports {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
+				!(path == "context" && f.path == "kv/service.go") &&
 				!(path == "runtime" && f.path == "netsim/cluster/culprit.go") {
 				t.Errorf("%s imports %s", at(imp), path)
 			}
