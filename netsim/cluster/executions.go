@@ -25,7 +25,7 @@ func (e *Execution) Doubled() bool { return e.First != 0 && !e.Skipped }
 
 // ServiceView tells which operations made the values of the service. It needs Options.Narrate.
 type ServiceView struct {
-	// Executions has at least the last 1,024 commands, by increasing index. Repeats is the same
+	// Executions has at least the last 256 commands, by increasing index. Repeats is the same
 	// for commands whose First is set.
 	Executions, Repeats []*Execution
 	// Duplicate is the latest duplicate of a Put or an Append.
@@ -42,7 +42,8 @@ type DuplicateView struct {
 	Answered bool
 }
 
-const executionsKept = 1024
+// executionsKept is small, because each checkpoint keeps up to twice as many alive.
+const executionsKept = 256
 
 // clone returns a copy that shares the lists, which only grow.
 func (v ServiceView) clone() ServiceView {

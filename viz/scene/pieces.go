@@ -54,6 +54,9 @@ func (sv *service) value(prefix string, s *cluster.ServerView, value []byte, lat
 	if own := upTo(writes, s.KV.Applied); float32(len(writes)-len(own))*sv.pt(56) > r.W*float32(lines) {
 		// So many missing pieces would hide the value.
 		lacks := sv.texts.begin().str("lacks ").num(uint64(len(writes) - len(own))).end()
+		if all := sv.View.Service.Executions; len(upTo(all, s.KV.Applied+1)) == 0 { // older writes may be forgotten
+			lacks = sv.texts.str("+").end()
+		}
 		sv.text(draw.Point{X: r.X + r.W, Y: r.Center().Y}, lacks, draw.Sans, sv.small, draw.Right, th.Warning)
 		writes, r.W = own, r.W-sv.width(lacks, draw.Sans, sv.small)-2*gap
 	}
