@@ -243,6 +243,8 @@ func (l *loop) update(r *request) {
 	case old.Seq > r.Seq:
 		l.respond(r, wire.Superseded, superseded)
 		return
+	case old.conn != r.conn || old.Tag != r.Tag:
+		l.respond(&old, kv.Lost, "") // r takes its place
 	}
 	l.forward(client, r)
 	switch out := &l.serviceOut; {

@@ -3,6 +3,7 @@
 package driver
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -124,7 +125,7 @@ func (s *server) execute(r *http.Request, op kv.Op) (wire.Response, error) {
 	if gateway == nil {
 		return wire.Response{}, refusal(kv.Busy, "the server has not joined a cluster yet")
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), operationTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), cmp.Or(s.httpTimeout, operationTimeout))
 	defer cancel()
 	if request.Seq == 0 && op.Kind <= kv.Append {
 		return gateway.Do(ctx, request.Op)

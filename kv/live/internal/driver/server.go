@@ -51,6 +51,7 @@ type Config struct {
 
 	// Tests use smaller limits, and inject faults.
 	sessions, minLog, maxStore int
+	httpTimeout                time.Duration
 	beforeWrite                func() error
 	changeEffects              func(*raft.Effects)
 }

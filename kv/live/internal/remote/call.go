@@ -18,6 +18,10 @@ import (
 // The timeout matters only for a silent server. A failed connection ends a try at once.
 var timing = kv.ClientTiming{Timeout: 500 * time.Millisecond, Backoff: 10 * time.Millisecond}
 
+// resendInterval is the least time between two tries on one connection, unless the first
+// was answered. TCP loses no request, and a copy would only burden a slow server or link.
+const resendInterval = 5 * time.Second
+
 // Error is the failure of a request.
 type Error struct {
 	Status kv.Status // the refusal, or Lost if the client gave up
@@ -49,14 +53,20 @@ type event struct {
 
 // driver is the reusable part of a call.
 type driver struct {
-	machine kv.Client
-	out     kv.ClientEffects
-	timer   *time.Timer
-	events  chan event
+	machine    kv.Client
+	out        kv.ClientEffects
+	timer      *time.Timer
+	events     chan event
+	unanswered map[*endpoint]sentTry
+}
+
+type sentTry struct {
+	conn *wire.Conn
+	time time.Time
 }
 
 var drivers = sync.Pool{New: func() any {
-	return &driver{machine: client.New(), timer: time.NewTimer(time.Hour), events: make(chan event, 8)}
+	return &driver{machine: client.New(), timer: time.NewTimer(time.Hour), events: make(chan event, 8), unanswered: map[*endpoint]sentTry{}}
 }}
 
 // call drives a client machine for one request. The machine chooses the servers and the
@@ -67,7 +77,6 @@ type call struct {
 	request wire.Request
 	try     *kv.Request // the machine's last request
 	target  *endpoint   // its receiver; written under Client.mu
-	sent    bool        // the try has left
 	known   int         // number of endpoints that the machine knows
 	failed  []*endpoint
 	// open counts the tries that left and were not refused. Each may take effect.
@@ -122,6 +131,7 @@ func (k *call) release() {
 	delete(k.client.calls, k.request.Tag)
 	k.client.mu.Unlock()
 	k.timer.Stop()
+	clear(k.unanswered)
 	for len(k.events) > 0 {
 		<-k.events
 	}
@@ -147,12 +157,13 @@ func (k *call) handle(ev *event) (done bool, err error) {
 
 func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error) {
 	c, hint := k.client, raft.None
+	delete(k.unanswered, from)
 	switch r.Status {
 	case kv.OK:
 		c.leader.Store(uint32(from.number))
 		return true, nil
 	case kv.Lost:
-		k.refusal = fmt.Errorf("%s lost its leadership", from.address)
+		k.refusal = fmt.Errorf("%s does not know the result", from.address)
 	case kv.Busy:
 		if k.request.Kind < wire.AddMember { // a membership change advances with each try
 			k.open--
@@ -202,7 +213,7 @@ func (k *call) step(ev kv.ClientEvent) {
 		k.timer.Reset(t.Min + rand.N(t.Max-t.Min+1))
 	}
 	for _, s := range k.out.Sends {
-		k.try, k.sent = s.Req, false
+		k.try = s.Req
 		k.send(s.To)
 	}
 }
@@ -214,13 +225,14 @@ func (k *call) send(to raft.ID) {
 	defer c.mu.Unlock()
 	e := c.endpoints[to-1]
 	k.target = e
-	switch {
-	case k.sent || e.dialing || c.ctx.Err() != nil:
+	switch last := k.unanswered[e]; {
+	case e.dialing || c.ctx.Err() != nil:
 	case e.conn == nil:
 		e.dialing = true
 		c.running.Go(func() { c.connect(e) })
+	case e.conn == last.conn && time.Since(last.time) < resendInterval:
 	case e.conn.Send(&k.request):
-		k.sent = true
+		k.unanswered[e] = sentTry{e.conn, time.Now()}
 		k.open++
 	}
 }
