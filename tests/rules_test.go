@@ -19,9 +19,9 @@ import (
 type offence struct {
 	// by returns the run for a seed.
 	by func(seed uint64) (script.Config, []script.Step)
-	// seeds is the number of seeds, from 1, within which the defended property is violated without
-	// the rule.
-	seeds int
+	// seeds is the number of seeds, after the first skip, within which the defended property is
+	// violated without the rule.
+	skip, seeds int
 	// besides contains rules of cost that are off in both runs, because they hide the absence of
 	// this rule.
 	besides []string
@@ -47,7 +47,7 @@ func (p patient) Clone() kv.Client { return patient{p.Client.Clone()} }
 // offences has an entry for each rule of safety and liveness.
 var offences = map[string]offence{
 	"election-restriction":        {by: chaos, seeds: 10},
-	"compare-last-terms":          {by: chaos, seeds: 60, besides: atOnce},
+	"compare-last-terms":          {by: chaos, skip: 100, seeds: 60, besides: atOnce},
 	"one-vote-per-term":           {by: chaos, seeds: 5},
 	"keep-vote-within-term":       {by: chaos, seeds: 20, besides: plain},
 	"votes-count-for-their-term":  {by: chaos, seeds: 60},
@@ -332,7 +332,7 @@ func TestEveryRuleIsMissedWhereItIsMissing(t *testing.T) {
 				code.Client.New = func() kv.Client { return patient{quick()} }
 			}
 			property := check.Property(rule.Defends)
-			for seed := uint64(1); seed <= uint64(o.seeds); seed++ {
+			for seed := uint64(o.skip + 1); seed <= uint64(o.skip+o.seeds); seed++ {
 				cfg, steps := o.by(seed)
 				cfg.Without = append(slices.Clone(o.besides), rule.Name)
 				_, v := finished(t, code, cfg, steps...)

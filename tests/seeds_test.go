@@ -95,7 +95,7 @@ var shownByAnother = map[string]string{
 	"adopt-at-once":            "acknowledged means durable", // the server counts votes by the old configuration
 	// Two majorities without a common server usually elect leaders in different terms.
 	"joint-consensus":      "leader completeness",
-	"both-majorities":      "acknowledged means durable",
+	"both-majorities":      "leader completeness",
 	"one-change-at-a-time": "leader completeness",
 	"change-in-own-term":   "leader completeness",
 }

@@ -144,9 +144,9 @@ func init() {
 		"chunks-in-order":              {by: overtaken, seeds: 40},
 		"refuse-older-snapshot":        {by: late, seeds: 30, besides: atOnce},
 		"snapshot-keeps-later-entries": {by: crossing, seeds: 30, besides: append(slices.Clip(atOnce), "next-above-match")},
-		"compacted-prefix-matches":     {by: folding, seeds: 30},
+		"compacted-prefix-matches":     {by: folding, skip: 190, seeds: 30},
 		"snapshot-with-state":          {by: torn, seeds: 5},
-		"sessions-in-snapshot":         {by: folding, seeds: 30},
+		"sessions-in-snapshot":         {by: folding, skip: 100, seeds: 30},
 	})
 }
 

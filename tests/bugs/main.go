@@ -112,10 +112,6 @@ func (m *maker) shows(e catalog.Entry, text string) (*bug.Solution, error) {
 	b := cluster.Bug{Name: e.Name, Rule: e.Rule, Scenario: text}
 	code := m.code
 	code.Bugs = []cluster.Bug{b}
-	s, err := bug.Solve(code, &b)
-	if err != nil {
-		return nil, err
-	}
 	sc, err := bug.Scenario(code, &b)
 	if err != nil {
 		return nil, err
@@ -126,6 +122,10 @@ func (m *maker) shows(e catalog.Entry, text string) (*bug.Solution, error) {
 	}
 	if got := r.Properties(); len(got) != 1 || got[0] != e.Property {
 		return nil, fmt.Errorf("it violates %q, not %s alone", got, e.Property)
+	}
+	s, err := bug.Solve(code, &b)
+	if err != nil {
+		return nil, err
 	}
 	holds, err := s.Holds(code)
 	if err == nil && !holds {

@@ -34,6 +34,13 @@ func TestTheRightAnswersHaveFullPoints(t *testing.T) {
 	})
 }
 
+func TestAnswerFromAnEarlierHandoutKeepsItsPoints(t *testing.T) {
+	points, why, _, _, err := judge.Judge{}.Mark("bream", bug.Answer{Property: "exactly once", Event: 429, Rule: "session-table"})
+	if err != nil || points != bug.Points {
+		t.Errorf("%d points: %s, %v", points, why, err)
+	}
+}
+
 func TestTheSkeletonHasNoPoints(t *testing.T) {
 	trial.Skeleton(t, exam.Exercise(given(), judge.Judge{}), judge.Code())
 }

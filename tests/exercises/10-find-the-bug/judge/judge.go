@@ -4,8 +4,10 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/script"
@@ -32,6 +34,13 @@ func (Judge) Bugs() []string {
 	return names
 }
 
+// handedOut contains the first wrong events of runs that differ in the handouts of earlier
+// releases. Students still submit answers about those runs.
+var handedOut = map[string][]netsim.EventID{
+	"barbel": {55}, "bream": {429}, "cod": {71}, "flounder": {622}, "grayling": {494}, "ide": {145},
+	"pike": {394}, "ruffe": {503}, "salmon": {121}, "sole": {560}, "tuna": {608}, "zander": {2204},
+}
+
 // Mark grades an answer and describes its mistakes.
 func (Judge) Mark(name string, a bug.Answer) (points int, why string, sc *script.Scenario, at string, err error) {
 	code := Code()
@@ -49,6 +58,9 @@ func (Judge) Mark(name string, a bug.Answer) (points int, why string, sc *script
 	at = strings.Replace(s.Violation.At.Duration().String(), "µ", "u", 1)
 	if a == (bug.Answer{}) {
 		return 0, "nothing was answered", sc, at, nil
+	}
+	if slices.Contains(handedOut[name], a.Event) {
+		a.Event = s.First.ID
 	}
 	m, err := s.Grade(code, a)
 	if err != nil {
