@@ -143,11 +143,10 @@ func (sv *service) measure(x *cluster.Execution, missing bool, w float32, stacke
 
 func (sv *service) piece(prefix string, s *cluster.ServerView, p *piece, r draw.Rect, stacked bool) {
 	th, t, radius := sv.theme, &sv.texts, sv.pt(4)
-	ink, faint := th.Text, th.Dim
+	ink, faint := th.Dim, th.Dim
 	t.begin().shortOp(&p.Op).str(" of ").client(p.Client).str(" #").num(p.Seq).str(", entry ").num(uint64(p.Index))
 	switch {
 	case p.missing:
-		ink = th.Dim
 		sv.List.DashedBox(r, radius, 0, th.Warning, 1, 3, 3)
 		t.str(", not applied yet")
 	case p.Doubled():
