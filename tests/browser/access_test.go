@@ -53,7 +53,7 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.labelled("dialog", "")
 	r.axe("a dialog")
 	r.ok(r.Key("\x1b", "v"))
-	r.saying("session/1/", "")
+	r.labelled("group", "Values and sessions")
 	r.axe("the service")
 	r.click("tab/cluster")
 	r.ok(r.Key(kb.ArrowLeft, "i"))

@@ -271,7 +271,7 @@ func (a *areas) arrangeNarrow(n *needs) {
 		if rest := lowerPart(short, card > 0, false); drawer != noDrawer && r.H*rest-high.transport >= drawerLeast {
 			part = rest // the drawer covers the logs, and no server moves
 		}
-		if drawer == drawerClients { // it replaces the card
+		if drawer == drawerClients || drawer == drawerFaults && r.H*logsPart-high.transport >= 3*clientsRow { // the user watches the servers
 			part = min(part, logsPart)
 		}
 		if want := (high.transport + card + least) / r.H; card > 0 && drawer == noDrawer && !short && !n.tip && want > part && want < mostLower {
@@ -327,7 +327,7 @@ const mostLower = 0.54
 const clientsRow = ui.TouchLeast + 8
 
 // drawerLeast is the minimum height of the drawer in a portrait window whose stage keeps its size.
-const drawerLeast = 160
+const drawerLeast = 240
 
 // lowerPart returns the fraction of a portrait window that is below the stage.
 func lowerPart(short, card, drawer bool) float32 {
