@@ -39,7 +39,8 @@ func splitGroups(events []tape.Event) []*group {
 			g = groups[e.N]
 			g.name = cmp.Or(g.name, strings.TrimPrefix(e.Text, job.GroupRemark))
 			continue
-		case e.Op != nil: // an operation can span groups
+		case e.Op != nil: // clerks are observed only in the first cluster
+			groups[0].events = append(groups[0].events, e)
 			continue
 		case e.Server == tape.None:
 			for _, each := range groups {
@@ -68,6 +69,9 @@ func (o *outcome) judgeGroups() {
 	shown := 0
 	for i, g := range groups {
 		v := judge.Check(g.events, !o.course && !o.service)
+		if o.service {
+			v.CheckService(g.events)
+		}
 		all.Judged, all.Unread, all.Warnings = union(all.Judged, v.Judged), union(all.Unread, v.Unread), append(all.Warnings, v.Warnings...)
 		if i == 0 || failsBefore(v.Failure, o.Failure) || !failsBefore(o.Failure, v.Failure) && len(g.events) > len(o.events) {
 			shown, o.Verdict, o.events = i, v, g.events

@@ -158,9 +158,6 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	}
 	all := o.events
 	o.judgeGroups()
-	if s.service {
-		o.CheckService(o.events)
-	}
 	o.Warnings = append(o.Warnings, testerWarnings(all)...)
 	if o.Failure != nil && s.course {
 		o.transcript, err = readTranscript(dir, string(output), all)

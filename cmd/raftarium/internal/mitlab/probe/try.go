@@ -100,7 +100,7 @@ func Propose(raft, command any) func(index, term int, leads bool) {
 	return func(index, term int, leads bool) {
 		found, _ := byRaft.Load(raft)
 		l, _ := found.(*life)
-		if !leads || !l.visible() || !task.Service {
+		if !leads || !l.visible() || !task.Service || l.member >= tape.MaxServers { // only the first group has a history
 			return
 		}
 		at := caller(1)
