@@ -96,7 +96,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 }
 
 func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
-	for _, bug := range []string{"unsaved-log", "no-election", "panic", "deadlock", "skip-apply"} {
+	for _, bug := range []string{"unsaved-log", "no-election", "no-commit", "panic", "deadlock", "skip-apply"} {
 		r := smallService(t, "kvraft", bug, 1)
 		if _, o := searched(t, r); o == nil {
 			t.Errorf("%s is not found", bug)

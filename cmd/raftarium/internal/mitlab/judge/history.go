@@ -42,9 +42,10 @@ type life struct {
 	installed bool
 	restores  []restored
 	// disorder is the first message on applyCh that skips a command or goes back. before is the index before it.
-	disorder *tape.Event
-	before   int
-	started  *try // the last one that has reached Start
+	disorder   *tape.Event
+	before     int
+	replicated *tape.Event // its last AppendEntries
+	started    *try        // the last one that has reached Start
 }
 
 // restored describes a service that continues from a snapshot.
@@ -71,6 +72,9 @@ func readHistory(events []tape.Event) *history {
 		case e.Op != nil:
 			h.follow(byID[[2]int{e.Op.Client, e.Op.Seq}], e, lives[e.Server])
 		case e.Kind == tape.Send:
+			if m := e.Message; m.RPC == tape.AppendEntries && m.Request == tape.None && m.Commit >= 0 {
+				lives[e.Server].replicated = e
+			}
 			if m := e.Message; lives[m.To] != nil && m.Request == tape.None && m.Latency > 0 && (m.RPC == tape.InstallSnapshot || m.RPC == tape.Other) {
 				lives[m.To].installed = true
 			}
@@ -121,7 +125,7 @@ func (h *history) apply(l *life, e *tape.Event) {
 	}
 	// Raft may keep its own entries from the service. So a gap counts only if another server has filled it.
 	switch gap := e.N > l.last+1 && h.applied[l.last+1] != nil; {
-	case gap && (l.last == 0 || l.installed):
+	case gap && (l.last == 0 && l.boot.Text == job.SavedSnapshot || l.installed):
 		l.restore(e, e.N-1)
 	case (gap || e.N <= l.last) && l.disorder == nil:
 		l.disorder, l.before = e, l.last
@@ -133,7 +137,7 @@ func (l *life) restore(e *tape.Event, index int) {
 	if index < l.last && l.disorder == nil {
 		l.disorder, l.before = e, l.last
 	}
-	if l.last == 0 && !l.installed {
+	if l.last == 0 && l.boot.Text == job.SavedSnapshot && !l.installed {
 		e = l.boot
 	}
 	l.restores, l.last = append(l.restores, restored{e, index}), index

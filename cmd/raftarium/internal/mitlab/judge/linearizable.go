@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"sort"
@@ -48,7 +49,7 @@ type register struct {
 func (r register) step(a *access) (register, bool) {
 	switch {
 	case a.call.Method == tape.Get:
-		return r, a.result.Value == r.value
+		return r, a.state() == r
 	case a.call.Method == tape.PutIf:
 		return a.state(), a.call.Version == r.version
 	case a.call.Method == tape.Put:
@@ -56,6 +57,34 @@ func (r register) step(a *access) (register, bool) {
 	}
 	r.value += a.call.Value
 	return r, a.reader == nil || strings.HasPrefix(*a.reader, r.value)
+}
+
+// fitsLog reports whether the order of the log linearizes the operations on a key without versions.
+// It does so for most correct services, and saves the search.
+func (h *history) fitsLog(operations []*operation) bool {
+	byIndex, left := map[int]*access{}, map[*access]bool{} // left is true for those that need a place
+	for _, a := range accesses(operations, never) {
+		if a.call.Method == tape.PutIf {
+			return false
+		}
+		left[&a] = a.to != never
+		for _, t := range h.entries(a.op) {
+			byIndex[t.index()] = &a
+		}
+	}
+	var state register
+	latestCall := 0
+	for _, index := range slices.Sorted(maps.Keys(byIndex)) {
+		a := byIndex[index]
+		if _, unplaced := left[a]; !unplaced || a.to < latestCall {
+			continue
+		}
+		if next, ok := state.step(a); ok { // otherwise, a Get may have the result of its next entry
+			state, latestCall = next, max(latestCall, a.from)
+			delete(left, a)
+		}
+	}
+	return !slices.Contains(slices.Collect(maps.Values(left)), true)
 }
 
 // searchBudget limits a search in steps and not in time, so that all machines get the same verdict.

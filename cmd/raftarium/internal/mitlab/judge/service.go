@@ -99,6 +99,9 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	}
 	decided = true
 	for _, operations := range byKey {
+		if h.fitsLog(operations) {
+			continue
+		}
 		op, ok := firstWrong(operations)
 		consider(op)
 		decided = decided && ok
@@ -132,12 +135,33 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 	case h.lastApply != nil && failure.At-h.lastApply.At < recently:
 		e.layer = ServiceLayer
 		e.add(h.lastApply, "", "Raft still commits: %s applies entry %d", name(h.lastApply), h.lastApply.N)
+	default:
+		if t := h.uncommitted(op, failure.At-recently); t != nil {
+			sent := t.life.replicated
+			e.layer = RaftLayer
+			e.add(sent, "", "%s still leads, but has not committed entry %d of %s: its leaderCommit is %d", name(sent), t.index(), job.Time(t.start.At), sent.Message.Commit)
+		}
 	}
-	if e.layer == ServiceLayer { // the states of Raft would distract
-		failure.Finding.Lines = slices.DeleteFunc(failure.Finding.Lines, func(line string) bool { return !strings.Contains(line, " × ") })
+	if e.layer != UnknownLayer { // the blocked goroutines explain the service, and the states explain Raft
+		failure.Finding.Lines = slices.DeleteFunc(failure.Finding.Lines, func(line string) bool { return strings.Contains(line, " × ") == (e.layer == RaftLayer) })
 	}
-	e.disorder(op.tries[len(op.tries)-1])
+	if e.layer != RaftLayer {
+		e.disorder(op.tries[len(op.tries)-1])
+	}
 	return e
+}
+
+// uncommitted returns a try from before a time whose leader replicates after it without a commit, or nil.
+func (h *history) uncommitted(op *operation, at time.Duration) *try {
+	for _, t := range op.tries {
+		if t.start == nil || t.start.At > at || h.applied[t.index()] != nil {
+			continue
+		}
+		if sent := t.life.replicated; sent != nil && sent.At > at && sent.Message.Term == t.start.Op.Term && sent.Message.Commit < t.index() {
+			return t
+		}
+	}
+	return nil
 }
 
 // overtaken reports whether the entry of a try was applied while the test delayed its handler.
