@@ -159,7 +159,10 @@ func TestMessagesAreShownFromTheirSendingToTheirEnd(t *testing.T) {
 	if len(v.Lost) == 0 {
 		t.Error("nothing was lost")
 	}
-	at := 2998
+	do(t, s, "loss 0%") // a message that will be lost anyway cannot be dropped
+	at := 3200
+	pass(s, at)
+	s.View(&v)
 	for ; len(v.InFlight) == 0 && at < 4000; at++ {
 		pass(s, at)
 		s.View(&v)

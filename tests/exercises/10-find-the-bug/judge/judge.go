@@ -38,7 +38,7 @@ func (Judge) Bugs() []string {
 // releases. Students still submit answers about those runs.
 var handedOut = map[string][]netsim.EventID{
 	"barbel": {55}, "bream": {429}, "cod": {71}, "flounder": {622}, "grayling": {494}, "ide": {145},
-	"pike": {394}, "ruffe": {503}, "salmon": {121}, "sole": {560}, "tuna": {608}, "zander": {2204},
+	"pike": {394}, "salmon": {121}, "sole": {560}, "tuna": {608}, "zander": {2204},
 }
 
 // Mark grades an answer and describes its mistakes.
