@@ -275,6 +275,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	out.Reset()
 	if w.compares() {
 		w.stepClientTwin(c, ev, out)
+	} else if w.code.Playback != nil {
+		w.stepClientPlayer(c, ev)
 	} else {
 		c.m.Step(ev, out)
 	}

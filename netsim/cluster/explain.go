@@ -47,11 +47,19 @@ func Describe(r *netsim.Record) string {
 		if r.Node == operator {
 			return "the operator checks a change of membership"
 		}
+		if r.Node > script.MaxServers && r.Key == timerClientPlayback {
+			return to + " continues"
+		}
 		if r.Node > script.MaxServers {
 			return to + "'s request times out"
 		}
-		if raft.TimerKey(r.Key) == TimerPlayback {
+		switch key := raft.TimerKey(r.Key); {
+		case key == TimerPlayback:
 			return to + " acts on a timer or a call"
+		case key == TimerSynced:
+			return to + "'s disk completes a write"
+		case key >= TimerRecorded && key < TimerRecorded+TimerPlayback:
+			return fmt.Sprintf("%s's %s timer runs out", to, key-TimerRecorded)
 		}
 		return fmt.Sprintf("%s's %s timer runs out", to, raft.TimerKey(r.Key))
 	case netsim.Written:
@@ -122,6 +130,8 @@ func DescribeMessage(payload any) string {
 	case *kv.Reply:
 		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
 		switch {
+		case m.Status == Uninterpreted:
+			return fmt.Sprintf("{%s} (number %d)", m.Value, m.Seq)
 		case m.Status == kv.OK && m.Duplicate:
 			text += ", a duplicate that was not applied again"
 		case m.Status == kv.OK && m.By == kv.ReadsByLease:

@@ -42,6 +42,10 @@ func (n *narrator) noteReply(c *client, from raft.ID, r *kv.Reply) {
 	switch {
 	case now == nil:
 		return
+	case r.Status == Uninterpreted:
+		n.add(NoteClient, from, 0, "%s replies to C%d: {%s}", name(from), c.id, r.Value)
+	case r.Status != kv.OK && n.w.code.Playback != nil: // the client's reaction is unknown
+		n.add(NoteClient, from, 0, "%s replies to C%d: %s", name(from), c.id, DescribeMessage(r))
 	case r.Status == kv.OK && now.Op.Kind == kv.Register && (n.lacks("register-through-log") || n.w.hidden != ""):
 		n.add(NoteClient, from, 0, "C%d has a session now: %s gave it the number %d", c.id, name(from), r.Index)
 	case r.Status == kv.OK && now.Op.Kind == kv.Register:
@@ -145,6 +149,7 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 		}
 		text += " is " + strconv.Quote(v)
 	}
+	text += n.w.code.Playback.Outcome(c.id, r.Seq)
 	if r.Tries > 1 {
 		text += fmt.Sprintf(", after %d tries", r.Tries)
 	}

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -16,6 +18,57 @@ type Playback struct {
 	Start func(raft.ID, netsim.Time) Player
 	// Unread has the names of the fields that the recording lacks, as in Figure 2.
 	Unread []string
+	// Texts has the recorded program's own fields of a *kv.Request, and its own command of an
+	// entry, by the address of the entry's data.
+	Texts map[any]string
+	// Contradiction has the operations that prove the failure, if it is a wrong result.
+	Contradiction []kv.Command
+	// Unordered is the reason why a search for a linearization would mislead, or "".
+	Unordered string
+	// Founders has the first members of a run of real processes, and is nil for a lab.
+	Founders []raft.ID
+	// Outcomes and Absences implement Outcome and Absence.
+	Outcomes func(kv.ClientID, uint64) string
+	Absences func(raft.ID, netsim.Time) string
+}
+
+// Real reports whether p is a run of real processes. It has exact messages, disks and the state of
+// the service, which a lab lacks. p may be nil.
+func (p *Playback) Real() bool { return p != nil && p.Founders != nil }
+
+// Lab reports whether p is a run of a lab. p may be nil.
+func (p *Playback) Lab() bool { return p != nil && p.Founders == nil }
+
+// Outcome returns the part of an operation's result that a kv.Result cannot express, such as
+// " (version 3)", or "". p may be nil.
+func (p *Playback) Outcome(c kv.ClientID, seq uint64) string {
+	if p == nil || p.Outcomes == nil || p.Outcomes(c, seq) == "" {
+		return ""
+	}
+	return " (" + p.Outcomes(c, seq) + ")"
+}
+
+// Absence returns "stopped" or "not recorded" for a server that is down without a crash, and
+// otherwise "". p may be nil.
+func (p *Playback) Absence(id raft.ID, at netsim.Time) string {
+	if !p.Real() {
+		return ""
+	}
+	return p.Absences(id, at)
+}
+
+// Transition returns the words after a server's name for its start or its end at a time. p may be nil.
+func (p *Playback) Transition(id raft.ID, at netsim.Time, up bool) string {
+	switch absence := p.Absence(id, at); {
+	case up && absence == "":
+		return "restarts"
+	case up:
+		return "starts"
+	case absence == "":
+		return "crashes"
+	default:
+		return "is " + absence + " from here on"
+	}
 }
 
 // Lacks reports whether p is a recording without a field. p may be nil.
@@ -36,6 +89,8 @@ type Remarks struct {
 	Evidence []string // for the failure of this step or a later one
 	Failure  *check.Violation
 	Copies   []int // positions of the Sends that are duplicates of the network, ascending
+	Replies  []*Transit
+	Synced   raft.SaveSeq // the last save that becomes durable, in a real run
 }
 
 // Evidence returns the evidence for the failure of a recording so far. The slice is read-only.
@@ -44,6 +99,15 @@ func (w *World) Evidence() []Note { return w.evidence }
 // TimerPlayback is the timer of a Player's next step, which stands for all timers and calls of
 // the recorded program.
 const TimerPlayback = raft.TimerLeaseB + 1
+
+// In a real run, the timer of the next step names its cause.
+const (
+	TimerSynced   = TimerPlayback + 1 // the end of a write
+	TimerRecorded = TimerPlayback + 2 // plus the key of the node's timer
+)
+
+// timerClientPlayback is the timer of a ClientPlayer's next step. No other client has this key.
+const timerClientPlayback = script.MaxWindow + 1
 
 // Recorded marks a recorded reply, which has no details such as the reason for a refusal. It is
 // the Round of an AppendEntriesReply, and the Offset of an InstallSnapshotReply.
@@ -83,6 +147,16 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 		send(w.sim, s.node, serverNode(snd.To), snd.Msg, uint64(snd.Msg.MessageTerm()), w.event, latency, lostAfter)
 	}
 	out.Sends = out.Sends[:0]
+	if r.Synced > s.durable {
+		if !w.saveAndTime(s, out) {
+			return
+		}
+		out.Saves, out.Timers = out.Saves[:0], out.Timers[:0]
+		w.written(s, r.Synced)
+	}
+	for _, t := range r.Replies {
+		w.sendRecordedReply(s, t)
+	}
 	for _, text := range r.Evidence {
 		w.evidence = append(slices.Clip(w.evidence), Note{ID: w.event, At: w.sim.Now(), Server: s.id, Text: text})
 	}
@@ -93,12 +167,15 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	}
 	if r.Failure != nil {
 		w.judge.Adopt(*r.Failure)
+		w.judge.AdoptProof(w.code.Playback.Contradiction, r.Failure.Text+".")
 	}
 }
 
 // noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
 func (n *narrator) noteRecordedRole(s *server, role raft.Role, term raft.Term) {
-	switch st := &s.status; {
+	switch st, ev := &s.status, &n.w.happening; {
+	case len(st.PreVotes) > 0 && ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == TimerRecorded+raft.TimerElection:
+		n.add(NoteElection, s.id, st.Term, "%s times out and starts a pre-vote for term %d", name(s.id), st.Term+1)
 	case st.Role == role && (st.Term == term || role == raft.Follower):
 	case st.Role == raft.Candidate:
 		n.add(NoteElection, s.id, st.Term, "%s is a candidate in term %d", name(s.id), st.Term)

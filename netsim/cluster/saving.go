@@ -30,7 +30,9 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 	w.judge.Saving(s.id, sv)
 	s.saves = another(s.saves)
 	s.saves[len(s.saves)-1] = *sv
-	w.sim.Write(s.node, uint64(sv.Seq), w.event)
+	if !w.code.Playback.Real() { // see Remarks.Synced
+		w.sim.Write(s.node, uint64(sv.Seq), w.event)
+	}
 	return true
 }
 

@@ -19,6 +19,9 @@ func planCrash(w *World, a script.Crash) (effect, error) {
 	ids, err := w.targets(a.Servers, mustBeUp)
 	return func() string {
 		w.each(ids, w.crash)
+		if p := w.code.Playback; p.Real() && len(ids) == 1 {
+			return names(ids) + " " + p.Transition(ids[0], w.Now(), false)
+		}
 		return done("%s crashes", "%s crash", ids, "Every server is down already")
 	}, err
 }
@@ -36,6 +39,9 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 		})
 		if back {
 			w.tellClients()
+		}
+		if p := w.code.Playback; p.Real() && len(ids) == 1 {
+			return names(ids) + " " + p.Transition(ids[0], w.Now(), true)
 		}
 		return done("%s restarts", "%s restart", ids, "Every server is up already")
 	}, err

@@ -55,6 +55,7 @@ type ServerView struct {
 	ID       raft.ID
 	Standing Standing // by View.Config
 	Up       bool     // not crashed
+	Absence  string   // while it is down: see Playback.Absence
 	Paused   bool
 	Raft     raft.Status // for a crashed server, the state on its disk
 	KV       kv.ServerStatus

@@ -148,6 +148,7 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	if code.Playback != nil {
 		w.sim.PlayBack()
 		w.judge.Defer()
+		w.judge.OmitOrders(code.Playback.Unordered)
 	}
 	w.obs = newObserver(w)
 	w.judge.Patient(code.costs(w.off()))
@@ -160,7 +161,12 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 		w.servers[i] = server{id: id, node: serverNode(id)}
 	}
 	for i := range w.servers {
-		w.start(&w.servers[i])
+		if s := &w.servers[i]; code.Playback.Real() { // each process has its own start
+			w.latest.Voters = code.Playback.Founders
+			s.status.ID, s.away = s.id, standing(&w.latest, s.id) == Outside
+		} else {
+			w.start(s)
+		}
 	}
 	w.setClients(cfg.Clients)
 	w.judgeCalm()
@@ -439,6 +445,10 @@ func (w *World) deliver(ev *netsim.Event) {
 	case *raft.AppendEntriesReply:
 		w.hear(s, from, m)
 	case *kv.Request:
+		if w.code.Playback != nil { // the node's player has all steps of the server
+			w.takeRaft(s, &w.evTimer)
+			return
+		}
 		w.evRequest.Req = m
 		w.takeServer(s, &w.evRequest)
 	case raft.Message:

@@ -21,7 +21,10 @@ func (ins *inspector) describeCell(s *cluster.ServerView, i raft.Index) {
 		ins.add("command", "no-op, opens a leader's term")
 	case e.Kind == raft.EntryConfig:
 		ins.describeConfig(e.Data)
-	case v.Playback != nil:
+	case v.Playback.Lab() && err == nil:
+		ins.add("command", v.Playback.Texts[&e.Data[0]])
+		ins.add("for", t.begin().client(cmd.Client).str(" #").num(cmd.Seq).str(" ").op(&cmd.Op).end())
+	case v.Playback != nil && err != nil:
 		ins.add("command", ins.cell(e))
 	case err != nil:
 		ins.add("command", t.begin().num(uint64(len(e.Data))).str(" bytes of another service").end())
@@ -46,7 +49,7 @@ func (ins *inspector) describeCell(s *cluster.ServerView, i raft.Index) {
 	}
 	if i > s.Durable {
 		ins.addIn("disk", "not written yet", th.Warning)
-	} else if v.Playback == nil {
+	} else if !v.Playback.Lab() {
 		ins.add("disk", "synced")
 	}
 	if old := overwritten(s, i); old != nil {

@@ -179,6 +179,8 @@ func (st *stage) clientState(c *cluster.ClientView) string {
 		return t.str("no requests yet").end()
 	case c.Last.Expired:
 		return t.str("#").num(c.Last.Seq).str(" expired: done or not").end()
+	case c.LastOp.Kind != kv.Get && st.View.Playback.Outcome(c.ID, c.Last.Seq) != "":
+		return t.shortOp(&c.LastOp).str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
 	case c.Swallowed:
 		return t.str("#").num(c.Last.Seq).str(" ").shortOp(&c.LastOp).str(" applied once").end()
 	case c.LastOp.Kind == kv.Get:
@@ -288,6 +290,8 @@ func (st *stage) chip(c *cluster.ClientView, r draw.Rect) {
 		if st.width(line, draw.Sans, sizeSmall) > right-x {
 			line = t.begin().shortOp(&c.LastOp).end()
 		}
+	case c.Completed > 0 && st.View.Playback.Lab():
+		line = t.begin().shortOp(&c.LastOp).str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
 	case c.Completed > 0:
 		line = t.begin().shortOp(&c.LastOp).str(" ok").end()
 	}

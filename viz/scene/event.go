@@ -25,6 +25,8 @@ func (ins *inspector) eventRow(label string) {
 		ins.add(label, t.str(messageType(r.Payload)).str(" lost").end())
 	case netsim.Timer:
 		switch {
+		case ins.View.Playback.Real() || ins.View.Playback != nil && r.Node > script.MaxServers:
+			ins.add(label, t.str(cluster.Describe(r)).end())
 		case r.Node > script.MaxServers:
 			ins.add(label, t.str("retry timer").end())
 		case ins.View.Playback != nil:

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -150,6 +151,8 @@ func (h *History) finding(th *ui.Theme, now netsim.Time) (title, detail string, 
 			t.str(", after the playhead")
 		}
 		return t.end(), k.Reason, th.Danger
+	case k.Linearizable == check.Unknown && k.Reason != "":
+		return key + ": " + count + ", without an order", k.Reason, th.Text
 	case k.Linearizable == check.Unknown:
 		return key + ": the checker gave up", "Too many of " + count + " overlap. The search found neither an order nor a proof that there is none.", th.Warning
 	case k.Truncated:
@@ -165,7 +168,7 @@ func (h *History) finding(th *ui.Theme, now netsim.Time) (title, detail string, 
 // refuted returns the time at which the last Get of the proof returned.
 func (h *History) refuted() (at netsim.Time) {
 	for _, i := range h.Key.Proof {
-		if o := h.Key.Operation(i); o.Op.Kind == kv.Get && !o.Pending {
+		if o := h.Key.Operation(i); (o.Op.Kind == kv.Get || h.Key.Adopted) && !o.Pending {
 			at = max(at, o.Return)
 		}
 	}
@@ -176,6 +179,7 @@ func (h *History) refuted() (at netsim.Time) {
 type historyPlot struct {
 	*plotter
 	*History
+	playback         *cluster.Playback
 	p                *Plot
 	top, pitch, high float32
 	values           draw.Rect // the row with the value of the key
@@ -194,7 +198,7 @@ const (
 // that contradict each other.
 func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
 	pl := f.plotter()
-	h := historyPlot{plotter: pl, History: in, p: p}
+	h := historyPlot{plotter: pl, History: in, playback: f.View.Playback, p: p}
 	pl.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: area})
 	pl.List.Clip(area)
 	defer pl.List.Clip(draw.Rect{})
@@ -268,12 +272,15 @@ func (h *historyPlot) about(i int) story.Subject {
 }
 
 // label returns an operation with its result.
-func (h *historyPlot) label(o *check.Operation) string {
-	t := h.texts.begin()
-	if o.Op.Kind == kv.Get && !o.Pending {
-		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).end()
+func (h *historyPlot) label(i int) string {
+	t, o, outcome := h.texts.begin(), h.Key.Operation(i), ""
+	if h.playback != nil {
+		outcome = h.playback.Outcome(o.Client, h.Key.Seq(i))
 	}
-	return t.shortOp(&o.Op).end()
+	if o.Op.Kind == kv.Get && !o.Pending {
+		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).str(outcome).end()
+	}
+	return t.shortOp(&o.Op).str(outcome).end()
 }
 
 // bars draws the operations, and those of the proof above the others.
@@ -331,7 +338,7 @@ func (h *historyPlot) bar(i int, proves bool) {
 		h.opBar(h.p, &b)
 		return
 	}
-	b.label = h.label(&o)
+	b.label = h.label(i)
 	above := draw.Point{X: b.Intersect(h.p.Area).Center().X, Y: b.Y - h.pt(9)}
 	if h.width(b.label, draw.Sans, sizeNote)+10 > b.Intersect(h.p.Area).W && (proves || !faint && h.room >= roomNumbers && h.pitch >= h.high+h.pt(30)) &&
 		h.plotLabel(h.p, above, b.label, draw.Sans, b.ink) {
@@ -449,7 +456,7 @@ func (h *historyPlot) valueRow() {
 // words describes an operation for its tip and for screen readers.
 func (h *historyPlot) words(i int) (label, value string) {
 	o, t := h.Key.Operation(i), &h.texts
-	label = h.label(&o)
+	label = h.label(i)
 	label = t.begin().client(o.Client).str(": ").str(label).end()
 	if t.begin().str("invoked at ").clock(o.Call); o.Pending {
 		t.str(", no result")

@@ -30,6 +30,8 @@ func (lt *logTable) noteOf(l *logLayout, s *cluster.ServerView) logNote {
 		return logNote{}
 	case s.Failed != "":
 		return logNote{text: role(s)}
+	case !s.Up && lt.View.Playback.Real():
+		return logNote{text: role(s), tail: ": the last known log on its disk"}
 	case !s.Up && lt.View.Playback != nil:
 		return logNote{text: role(s), tail: ": this log was in its memory"}
 	case !s.Up:

@@ -360,7 +360,7 @@ func (lt *logTable) logLegend(r draw.Rect, seer *cluster.ServerView, paint bool)
 	item("not yet", func(p draw.Point) {
 		lt.List.DashedBox(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, 2, 0, th.Dim, 1.25, 3, 2)
 	})
-	if lt.View.Playback == nil { // a recording does not show the disks
+	if !lt.View.Playback.Lab() { // its recording does not show the disks
 		item("not on disk", func(p draw.Point) {
 			lt.hatch(draw.Rect{X: p.X - 6*k, Y: p.Y - 4*k, W: 12 * k, H: 8 * k}, th.Text, false)
 		})

@@ -277,7 +277,9 @@ func (st *stage) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c d
 		st.List.Rect(draw.Rect{X: p.X - 4.5*u, Y: p.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, c)
 	case *kv.Reply:
 		st.List.Box(draw.Rect{X: p.X - 5.5*u, Y: p.Y - 5.5*u, W: 11 * u, H: 11 * u}, 2.5*u, bg, c, 1.5*u)
-		st.sign(p, 2.7*u, q.Status == kv.OK, c)
+		if q.Status != cluster.Uninterpreted {
+			st.sign(p, 2.7*u, q.Status == kv.OK, c)
+		}
 	default:
 		st.List.Circle(p, 4*u, c, 0, 0)
 	}
@@ -349,6 +351,8 @@ func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority ui
 		return t.end(), 2
 	case *kv.Reply:
 		switch {
+		case q.Status == cluster.Uninterpreted:
+			return "reply", 2
 		case q.Duplicate:
 			return "saved ok", 0
 		case q.Status == kv.OK:
@@ -507,6 +511,8 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 	case *kv.Reply:
 		t.str("number ").num(q.Seq)
 		switch {
+		case q.Status == cluster.Uninterpreted:
+			t.str(", ").str(string(q.Value))
 		case q.Duplicate:
 			t.str(", done before, not repeated")
 		case q.Status == kv.OK && q.By != kv.ReadsByLog:

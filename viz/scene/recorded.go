@@ -1,11 +1,14 @@
 package scene
 
 import (
+	"strings"
+
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
-// describeRecorded describes a server of a recording, which has no disks, timers or service. A
+// describeRecorded describes a server of a recording, which has no running timers. A
 // field that could not be read stays empty.
 func (ins *inspector) describeRecorded(s *cluster.ServerView) {
 	t, r := &ins.texts, &s.Raft
@@ -15,8 +18,10 @@ func (ins *inspector) describeRecorded(s *cluster.ServerView) {
 		}
 		ins.add(name, value)
 	}
-	ins.addIn("source", "inferred from your fields", ins.theme.Dim)
-	ins.add("me", t.begin().num(uint64(s.ID-1)).end())
+	if ins.View.Playback.Lab() {
+		ins.addIn("source", "inferred from your fields", ins.theme.Dim)
+		ins.add("me", t.begin().num(uint64(s.ID-1)).end())
+	}
 	field("currentTerm", t.begin().num(uint64(r.Term)).end())
 	field("votedFor", t.begin().server(r.Vote).end())
 	if t.begin().str("last ").num(uint64(r.Last())); r.Snapshot.Index > 0 {
@@ -45,7 +50,26 @@ func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
 		ins.add(label, ins.texts.begin().num(uint64(index)).end())
 		return true
 	}
+	fields := func(text string) bool {
+		for field := range strings.SplitSeq(text, ", ") {
+			name, value, _ := strings.Cut(field, ": ")
+			ins.add(name, value)
+		}
+		return true
+	}
+	if q, ok := m.Payload.(*kv.Request); ok {
+		ins.add("type", "request of a client")
+		ins.add("operation", ins.texts.begin().str("#").num(q.Seq).str(" ").op(&q.Op).end())
+		ins.add("try", ins.texts.begin().num(uint64(q.Try)).end())
+		return fields(ins.View.Playback.Texts[q])
+	}
+	if ins.View.Playback.Real() {
+		return false
+	}
 	switch q := m.Payload.(type) {
+	case *kv.Reply:
+		ins.add("type", "answer to a client")
+		return fields(string(q.Value))
 	case *raft.AppendEntriesReply:
 		return !q.Success && rows("AppendEntries reply", q.Term, "refused at", q.Index)
 	case *raft.InstallSnapshot:

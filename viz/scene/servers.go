@@ -81,8 +81,8 @@ func (st *stage) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (st
 	case s.Failed != "":
 		t.str("stopped by a panic")
 	case !s.Up:
-		if small {
-			t.str("crashed")
+		if small || s.Absence != "" {
+			t.str(role(s))
 		} else if st.View.Playback != nil {
 			t.str("was in term ").num(uint64(s.Raft.Term))
 		} else {

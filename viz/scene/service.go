@@ -46,6 +46,11 @@ const (
 func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
 	sv, v := f.service(area), f.View
 	sv.Tree.Add(ui.Node{ID: "keys", Role: ui.RoleGroup, Label: "Values and sessions", Rect: area, Focusable: true})
+	if v.Playback.Lab() {
+		f.plotter().plotHeading(&area, "keys/unobserved", "The recording does not have your values and sessions",
+			"Histories shows the results that your clerks got. A log entry shows your command.", sv.theme.Dim)
+		return 0
+	}
 	latest := mostApplied(v)
 	if latest == nil || area.Empty() {
 		return 0

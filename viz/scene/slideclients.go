@@ -163,6 +163,8 @@ func (sl *slide) outcome(c *cluster.ClientView) (*kv.Op, string, draw.Color) {
 		return nil, "idle", th.Dim
 	case c.LastOp.Kind == kv.Get:
 		return &c.LastOp, sl.quoted("reply: ", c.Last.Value, sl.em(6.7)), th.OK
+	case sl.View.Playback.Lab():
+		return &c.LastOp, "returns" + sl.View.Playback.Outcome(c.ID, c.Last.Seq), th.Text
 	}
 	return &c.LastOp, "reply: ok", th.OK
 }

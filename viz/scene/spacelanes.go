@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -95,7 +96,7 @@ func (d *diagram) terms() {
 		t, c := d.texts.begin(), d.theme.Dim
 		switch {
 		case s.role == laneDown:
-			t.str("crashed")
+			t.str(cmp.Or(d.View.Playback.Absence(endpointOf(n).Server, s.from), "crashed"))
 		case s.role == lanePaused:
 			t.str("paused")
 		case d.exact && (s.role == laneLeads && s.from > d.Window.From || s.role == laneStands && end-x < d.pt(60)):

@@ -114,7 +114,7 @@ func (d *diagram) markLabel(m *chart.Mark) {
 	case chart.Won:
 		t.str("wins term ").num(uint64(m.Term))
 	case chart.Restarted:
-		t.str("restarts")
+		t.str(d.View.Playback.Transition(m.Server, m.At, true))
 	case chart.TimedOut:
 		t.str("times out")
 	case chart.SteppedDown:
@@ -133,7 +133,7 @@ func (d *diagram) markLabel(m *chart.Mark) {
 // actionLabel writes the line of an action after its diamond, in the room up to the next one.
 func (d *diagram) actionLabel(m *chart.Mark, at draw.Point) {
 	a, ok := d.Events.Event(m.Event).Payload.(script.Action)
-	if !ok {
+	if !ok || d.View.Playback.Real() { // its actions only mark the ends of records
 		return
 	}
 	next := d.Window.To

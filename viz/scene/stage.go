@@ -81,6 +81,9 @@ func role(s *cluster.ServerView) string {
 	case s.Failed != "":
 		return "stopped"
 	case !s.Up:
+		if s.Absence != "" {
+			return s.Absence
+		}
 		return "crashed"
 	case s.Paused:
 		return "paused"

@@ -1,5 +1,11 @@
 package check
 
+import (
+	"slices"
+
+	"raftarium/kv"
+)
+
 // Defer makes the judge report no violations of its own. A recording has its own verdict, and its
 // machines do not keep the contract.
 func (j *Judge) Defer() {
@@ -13,4 +19,40 @@ func (j *Judge) Adopt(v Violation) {
 	j.unjudged[place(v.Property)] = false
 	j.Report(v)
 	j.Defer()
+}
+
+// adopted has the findings of a recording about its histories.
+type adopted struct {
+	proof             []kv.Command
+	reason, unordered string
+}
+
+// AdoptProof makes the KeyHistory of some operations show them as a contradiction, without a search.
+// The last operation selects the key.
+func (j *Judge) AdoptProof(operations []kv.Command, reason string) {
+	j.adopted.proof, j.adopted.reason = operations, reason
+}
+
+// OmitOrders makes each KeyHistory end with Unknown and a reason, unless that is empty.
+func (j *Judge) OmitOrders(reason string) { j.adopted.unordered = reason }
+
+func (a *adopted) refutes(key string) bool {
+	return len(a.proof) > 0 && a.proof[len(a.proof)-1].Op.Key == key
+}
+
+// adopt completes a history if the recording decides it.
+func (h *KeyHistory) adopt() {
+	a := &h.judge.adopted
+	if a.unordered != "" {
+		h.Linearizable, h.Reason = Unknown, a.unordered
+	}
+	if !a.refutes(h.Key) {
+		return
+	}
+	h.Linearizable, h.Reason, h.Adopted = No, a.reason, true
+	for i, call := range h.Calls {
+		if slices.ContainsFunc(a.proof, func(c kv.Command) bool { return c.Client == call.r.client && c.Seq == h.Seq(i) }) {
+			h.Proof = append(h.Proof, i)
+		}
+	}
 }

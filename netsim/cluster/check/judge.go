@@ -98,6 +98,7 @@ type Judge struct {
 	kept       [1 + len(properties)]uint8
 	unjudged   [1 + len(properties)]bool // indexed like kept
 	scratch    []byte
+	adopted    adopted
 }
 
 // server is the judge's record of a server. It contains only observations.

@@ -24,6 +24,8 @@ type KeyHistory struct {
 	// Proof has the operations that contradict each other, as indexes in Calls. Reason explains it.
 	Proof  []int
 	Reason string
+	// Adopted means that the proof is the failure at the end of a recording.
+	Adopted bool
 
 	judge     *Judge
 	key       int
@@ -56,7 +58,9 @@ func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 func (j *Judge) Keys() (all, suspect []string) {
 	for i := range j.model.keys {
 		k := &j.model.keys[i]
-		if all = append(all, k.name); k.open {
+		if all = append(all, k.name); j.adopted.refutes(k.name) {
+			suspect = slices.Insert(suspect, 0, k.name)
+		} else if k.open {
 			suspect = append(suspect, k.name)
 		}
 	}
@@ -111,6 +115,7 @@ func (h *KeyHistory) collect() int {
 		}
 	}
 	h.search = newOrdering(h.Calls)
+	h.adopt()
 	return len(h.Calls)
 }
 

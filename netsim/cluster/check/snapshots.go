@@ -34,6 +34,11 @@ func (j *Judge) Compacted(id raft.ID, index raft.Index, state []byte) {
 		j.fail(Contract, id, "%v hands over its state as of index %d, but it has applied index %d", id, index, s.applied)
 		return
 	}
+	j.CompactedEarlier(id, index, state)
+}
+
+// CompactedEarlier is Compacted for a driver that encodes a state while the service goes on.
+func (j *Judge) CompactedEarlier(id raft.ID, index raft.Index, state []byte) {
 	at, found := j.madeAt(index)
 	h := hashBytes(state)
 	switch {

@@ -1,8 +1,10 @@
-// Package recording reads, writes and plays back the recordings of `raftarium lab`.
+// Package recording reads, writes and plays back the recordings of `raftarium lab` and
+// `raftarium replay`.
 //
 // A recording is a text file, so that it passes through mail, links and the page like a scenario.
 // Its first line is "raftarium recording" and the version of the format. The other lines are
-// base64 of a zlib stream, which contains events in the encoding of package tape.
+// base64 of a zlib stream, which contains events in the encoding of package tape. Version 2 adds
+// the kinds of events from tape.Call on. A run without them has version 1.
 package recording
 
 import (
@@ -20,8 +22,7 @@ import (
 )
 
 const (
-	magic   = "raftarium recording "
-	version = "1"
+	magic = "raftarium recording "
 	// maxTape is the size limit of the uncompressed events, in bytes.
 	maxTape = 64 << 20
 	// usualRatio is a little above the usual compression ratio of a tape.
@@ -59,7 +60,11 @@ func decoration(r rune) bool {
 func Encode(events []tape.Event) []byte {
 	var e tape.Encoder
 	var data []byte
+	version := "1"
 	for i := range events {
+		if events[i].Kind >= tape.Call {
+			version = "2"
+		}
 		data = e.Append(data, &events[i])
 	}
 	var packed bytes.Buffer
@@ -73,11 +78,17 @@ func Encode(events []tape.Event) []byte {
 	return file
 }
 
+func versionOf(text string) string {
+	head, _, _ := strings.Cut(text, "\n")
+	_, version, _ := strings.Cut(strings.TrimFunc(head, decoration), magic)
+	return version
+}
+
 // unpack returns the tape in a file.
 func unpack(text string) ([]byte, error) {
-	head, body, _ := strings.Cut(text, "\n")
-	if _, v, _ := strings.Cut(strings.TrimFunc(head, decoration), magic); v != version {
-		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads version %s", v, version)
+	_, body, _ := strings.Cut(text, "\n")
+	if v := versionOf(text); v != "1" && v != "2" {
+		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads the versions 1 and 2", v)
 	}
 	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))
 	if err != nil {

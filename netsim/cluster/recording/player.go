@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -53,12 +52,14 @@ func (p *player) Step(ev raft.Event, out *raft.Effects) {
 	}
 	if next := p.steps.at(s.next); s.next != 0 && !next.delivered {
 		d := next.at.Sub(s.at)
-		out.Timers = append(out.Timers, raft.Timer{Key: cluster.TimerPlayback, Min: d, Max: d})
+		out.Timers = append(out.Timers, raft.Timer{Key: next.timer, Min: d, Max: d})
 	}
 }
 
 func (p *player) message(f *flight) raft.Message {
 	switch i := raft.Index(f.index); {
+	case f.rpc == exact:
+		return *p.messages.at(f.batch)
 	case f.is(tape.AppendEntries) && f.reply:
 		return &raft.AppendEntriesReply{Term: f.term, Success: f.ok, Index: i, Round: cluster.Recorded}
 	case f.is(tape.AppendEntries):
@@ -93,6 +94,12 @@ func (p *player) Remarks() (all cluster.Remarks) {
 		switch r := p.remarks.at(i); {
 		case r.kind == tape.Found:
 			all.Failure = r.failure
+		case r.kind == tape.Reply:
+			all.Replies = append(all.Replies, r.reply)
+		case r.kind == tape.Synced:
+			all.Synced = r.synced
+		case r.kind == tape.Gap:
+			all.Notes = append(all.Notes, script.Visible(r.text))
 		case r.kind == tape.Evidence:
 			all.Evidence = append(all.Evidence, script.Visible(r.text))
 		case r.server == raft.None:
@@ -131,21 +138,17 @@ func (p *player) Inspect(st *raft.Status) {
 	st.Commit, st.Applied, st.Log, st.First = s.commit, s.applied, s.log, s.snapshot.Index+1
 	st.Snapshot = raft.SnapshotStatus{Index: s.snapshot.Index, Term: s.snapshot.Term}
 	st.Quorum, st.LastSave, st.DurableSave = raft.Quorum(p.servers), p.saved, p.saved
+	if d := s.detail; d != nil {
+		st.Config, st.ConfigIndex, st.Quorum = d.config, d.configIndex, raft.Quorum(len(d.config.Voters))
+		st.PreVotes = append(st.PreVotes, d.preVotes...)
+	}
 	for i := range p.servers {
 		id := raft.ID(i + 1)
 		if s.role == raft.Candidate && (id == p.id || s.votes>>id&1 == 1) {
 			st.Votes = append(st.Votes, id)
 		}
-		if s.role == raft.Leader && id != p.id && i < min(len(s.next), len(s.match)) {
+		if s.role == raft.Leader && id != p.id && i < min(len(s.next), len(s.match)) && (s.detail == nil || s.next[i] > 0) {
 			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: index(s.next[i]), Match: index(s.match[i]), Active: true, State: raft.PeerReplicate})
 		}
 	}
 }
-
-// noService stands for the service, which a recording does not contain.
-type noService struct{}
-
-func (noService) Step(kv.ServerEvent, *kv.ServerEffects) {}
-func (noService) Clone() kv.Server                       { return noService{} }
-func (noService) AppendState(b []byte) []byte            { return b }
-func (noService) Inspect(st *kv.ServerStatus)            { st.Reset() }

@@ -51,7 +51,7 @@ func Read(text, name string) (*Recording, error) {
 		rec, err = build(data, script.Source{Name: name, Text: text})
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot read the recording: %w; `raftarium lab` writes a new one", err)
+		return nil, fmt.Errorf("cannot read the recording: %w; `raftarium lab` or `raftarium replay` writes a new one", err)
 	}
 	return rec, nil
 }
@@ -61,8 +61,16 @@ func build(data []byte, source script.Source) (*Recording, error) {
 	b := &builder{
 		Recording: new(Recording), track: &track{starts: map[start]row{}},
 		judged: []check.Property{}, room: maxWork, terms: map[raft.Index]raft.Term{}, labels: map[string][]byte{},
+		playback: &cluster.Playback{Texts: map[any]string{}},
+		clients:  clients{operations: map[operationID]*operation{}, flying: map[messageID]inTransit{}},
+		proposed: map[proposal][]byte{}, labelOf: map[*byte][]byte{}, executions: map[executed][]*tape.Operation{},
 	}
 	b.batches.add()
+	if versionOf(source.Text) != "1" {
+		if err := b.trace(data); err != nil {
+			return nil, err
+		}
+	}
 	if err := tape.Scan(data, b.add); err != nil {
 		return nil, err
 	}
@@ -78,11 +86,12 @@ func build(data []byte, source script.Source) (*Recording, error) {
 type builder struct {
 	*Recording
 	*track
-	servers []server
-	actions []script.Step
-	judged  []check.Property
-	unread  []string
-	seed    uint64
+	clients
+	servers  []server
+	actions  []script.Step
+	judged   []check.Property
+	playback *cluster.Playback
+	seed     uint64
 
 	at   time.Duration // of the current event on the tape
 	now  netsim.Time   // of the last step or action
@@ -95,6 +104,10 @@ type builder struct {
 	applied     raft.Index               // the highest of all servers so far
 	terms       map[raft.Index]raft.Term // of compacted entries
 	labels      map[string][]byte        // data of entries, by command
+	proposed    map[proposal][]byte      // see trace
+	labelOf     map[*byte][]byte         // of the data in proposed
+	executions  map[executed][]*tape.Operation
+	sessions    int // limit of the session table
 }
 
 type server struct {
@@ -106,25 +119,42 @@ type server struct {
 	noTerm      bool   // the term comes from messages
 	noRole      bool
 	noCommit    bool
+
+	// Of a real process.
+	absences   []absence
+	saved      raft.SaveSeq
+	saveCounts []raft.SaveSeq // saved after each Change
+	restored   executed
 }
 
 func (b *builder) finish(source script.Source) {
 	cfg := script.DefaultConfig()
-	cfg.Servers, cfg.Clients, cfg.Workload, cfg.Disk, cfg.For = len(b.servers), 0, script.NoWorkload, 0, 0
+	cfg.Servers, cfg.Clients, cfg.Workload, cfg.Disk, cfg.For = len(b.servers), len(b.clientSteps), script.NoWorkload, 0, 0
+	cfg.Window, cfg.Sessions = max(cfg.Window, b.window), min(b.sessions, script.MaxSessions)
 	cfg.Seed, cfg.Latency = b.seed, netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
 	b.Scenario = &script.Scenario{Config: cfg, Steps: b.actions, Set: map[string]bool{}, Source: source}
 	b.End = travel.Moment{Events: 1 << 40, At: b.now}
 	b.addStep(b.now)
-	track, servers := b.track, len(b.servers)
+	// The machines must not keep the builder in memory.
+	track, servers, steps, operations := b.track, b.servers, b.clientSteps, b.operations
+	empty := service{executions: b.executions, limit: b.sessions}
 	const name = "recording"
 	b.Code = cluster.Code{
-		Raft:   raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
-		Server: kv.ServerImplementation{Name: name, New: func() kv.Server { return noService{} }},
-		Client: kv.ClientImplementation{Name: name, New: func() kv.Client { return nil }}, // there are no clients
-		Judged: b.judged,
-		Playback: &cluster.Playback{Unread: b.unread, Start: func(id raft.ID, at netsim.Time) cluster.Player {
-			return &player{track: track, id: id, servers: servers, current: track.starts[start{id, at}]}
-		}},
+		Raft:     raft.Implementation{Name: name, New: func() raft.Machine { return new(player) }},
+		Server:   kv.ServerImplementation{Name: name, New: func() kv.Server { return new(empty) }},
+		Client:   kv.ClientImplementation{Name: name, New: func() kv.Client { return &clientPlayer{all: steps} }},
+		Judged:   b.judged,
+		Playback: b.playback,
+	}
+	b.playback.Start = func(id raft.ID, at netsim.Time) cluster.Player {
+		return &player{track: track, id: id, servers: len(servers), current: track.starts[start{id, at}]}
+	}
+	b.playback.Absences = func(id raft.ID, at netsim.Time) string { return servers[id-1].absenceAt(at) }
+	b.playback.Outcomes = func(c kv.ClientID, seq uint64) string {
+		if op := operations[operationID{int(c) - 1, int(seq)}]; op != nil {
+			return op.outcome
+		}
+		return ""
 	}
 }
 
@@ -183,10 +213,20 @@ func (b *builder) add(e *tape.Event) error {
 	}
 	if e.Kind == tape.Boot && b.servers == nil && e.N >= 1 && e.N <= tape.MaxServers {
 		b.bootAll(e.N)
+	} else if e.Kind == tape.Founders && b.servers == nil {
+		b.found(e)
 	}
 	switch {
 	case e.Server >= len(b.servers):
 		return tape.ErrDamaged
+	case e.Kind >= tape.Transmit:
+		if !b.playback.Real() || b.servers[e.Server].down || b.addProcess(&b.servers[e.Server], e) != nil {
+			return tape.ErrDamaged
+		}
+	case e.Kind == tape.Send && b.playback.Real(), e.Op != nil && b.servers == nil:
+		return tape.ErrDamaged
+	case e.Op != nil:
+		b.addClient(e)
 	case e.Kind >= tape.Print:
 		b.annotate(e)
 	case e.Kind != tape.Boot && b.servers[e.Server].down && (e.Kind != tape.Send || e.Site != tape.Copy):
@@ -211,7 +251,7 @@ func (b *builder) addRare(e *tape.Event) {
 		b.boot(s)
 	case tape.Crash:
 		b.act(script.Crash{Servers: s.target()})
-		s.down = true
+		s.down, s.absences = true, append(s.absences, absence{b.now, e.N})
 	case tape.Pause:
 		if e.N == 1 {
 			b.act(script.Pause{Servers: s.target()})
@@ -224,6 +264,9 @@ func (b *builder) addRare(e *tape.Event) {
 		b.change(s, e.State)
 	case tape.Apply:
 		b.apply(s, e)
+	case tape.Restore:
+		s.restored = executed{s.id, index(e.N), true}
+		delete(b.executions, s.restored)
 	}
 }
 
@@ -245,6 +288,7 @@ func (b *builder) boot(s *server) {
 	old := s.state
 	b.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
 	s.down, b.open, b.stale = false, s.id, true
+	s.saved, s.saveCounts = 0, nil
 }
 
 // visible escapes a text, and counts the work. Above the limit, it returns "".
@@ -268,7 +312,11 @@ func (b *builder) annotate(e *tape.Event) {
 	case e.Kind == tape.Seed:
 		b.seed, _ = strconv.ParseUint(text, 10, 64) // it is only displayed
 	case e.Kind == tape.Unread:
-		b.unread = append(b.unread, text)
+		b.playback.Unread = append(b.playback.Unread, text)
+	case e.Kind == tape.Unordered:
+		b.playback.Unordered = text
+	case e.Kind == tape.Sessions:
+		b.sessions = max(e.N, 0)
 	case e.Kind == tape.Remark && b.Title == "":
 		b.Title = text
 	case e.Kind == tape.Remark:
@@ -282,7 +330,7 @@ func (b *builder) annotate(e *tape.Event) {
 		if b.Failure = f; text != "" {
 			b.remark(e, &check.Violation{Property: check.Property(text), Server: raft.ID(e.Server + 1), Text: strings.TrimSuffix(f.Text, ".")})
 		}
-	case e.Kind == tape.Evidence:
+	case e.Kind == tape.Evidence, e.Kind == tape.Gap:
 		b.remark(e, nil)
 	}
 }
@@ -295,7 +343,7 @@ func (b *builder) remark(e *tape.Event, failure *check.Violation) {
 	}
 	if by >= 0 {
 		b.step(&b.servers[by])
-		*b.remarks.add() = remark{e.Kind, raft.ID(e.Server + 1), e.Text, failure}
+		*b.remarks.add() = remark{kind: e.Kind, server: raft.ID(e.Server + 1), text: e.Text, failure: failure}
 		b.room -= len(e.Text) / textPerEntry
 	}
 }

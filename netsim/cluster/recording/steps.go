@@ -26,6 +26,9 @@ func (b *builder) change(s *server, to *tape.State) {
 	st := b.edit(s)
 	s.noTerm, s.noRole, s.noCommit = to.Term < 0, to.Role < 0, to.Commit < 0
 	if !s.noTerm {
+		if b.playback.Real() {
+			st.term = term(to.Term) // it keeps the Details
+		}
 		st.enter(term(to.Term))
 	}
 	if !s.noRole {
@@ -41,10 +44,14 @@ func (b *builder) change(s *server, to *tape.State) {
 	}
 	// The tape can have a compaction before the applies of the same instant. The first snapshot of
 	// an entry comes from the server's own service, so this server has applied the entry.
-	if base := index(to.Base); base > max(b.applied, st.done()) && base <= st.last() {
+	if base := index(to.Base); base > max(b.applied, st.done()) && base <= st.last() && !b.playback.Real() {
 		b.applyUpTo(st, base)
 	}
 	save := b.changeLog(st, to)
+	if b.playback.Real() && len(s.saveCounts) == 0 { // the disk may have writes whose end is not recorded
+		save = raft.Save{Snapshot: st.snapshot, From: st.snapshot.Index + 1, Entries: slices.Clip(st.log)}
+		*b.remarks.add() = remark{kind: tape.Synced, synced: 1}
+	}
 	if !s.noCommit {
 		st.commit = index(to.Commit)
 	}
@@ -52,6 +59,10 @@ func (b *builder) change(s *server, to *tape.State) {
 	if save.Snapshot != nil || save.From != 0 || st.term != oldTerm || st.vote != oldVote {
 		save.State = raft.HardState{Term: st.term, Vote: st.vote}
 		*b.saves.add() = save
+		s.saved++
+	}
+	if b.playback.Real() {
+		s.saveCounts = append(s.saveCounts, s.saved)
 	}
 	if st.applied < st.snapshot.Index {
 		st.applied, b.applied = st.snapshot.Index, max(b.applied, st.snapshot.Index)
@@ -76,19 +87,35 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	}
 	// After a restart, the tape repeats the whole log.
 	keep, added := min(to.Keep, len(kept)), to.Entries
-	for len(added) > 0 && keep < len(kept) && kept[keep].Term == term(added[0].Term) && bytes.Equal(kept[keep].Data, b.label(added[0].Command)) {
+	for len(added) > 0 && keep < len(kept) && kept[keep].Term == term(added[0].Term) && bytes.Equal(kept[keep].Data, b.entry(added[0], kept[keep].Index).Data) {
 		keep, added = keep+1, added[1:]
 	}
 	if st.log = kept; keep < len(kept) {
 		st.log, b.room = slices.Clip(kept[:keep]), b.room-keep
 	}
 	for _, e := range added {
-		st.log = append(st.log, raft.Entry{Term: term(e.Term), Index: st.last() + 1, Data: b.label(e.Command)})
+		st.log = append(st.log, b.entry(e, st.last()+1))
 	}
 	if keep < len(kept) || len(added) > 0 || base < old.snapshot.Index {
 		save.From, save.Entries = base+raft.Index(keep)+1, slices.Clip(st.log[keep:])
 	}
 	return save
+}
+
+// entry returns the entry of a log at an index.
+func (b *builder) entry(e tape.Entry, i raft.Index) raft.Entry {
+	made := raft.Entry{Term: term(e.Term), Index: i, Data: b.label(e.Command)}
+	if b.playback.Real() && len(made.Data) > 0 {
+		made.Kind, made.Data = raft.EntryKind(made.Data[0]), made.Data[1:]
+	}
+	command, traced := b.proposed[proposal{e, int(i)}]
+	if !traced {
+		command = b.proposed[proposal{e, 0}]
+	}
+	if command != nil {
+		made.Data = command
+	}
+	return made
 }
 
 // label returns the data of an entry with a command. All logs share it.
@@ -98,7 +125,11 @@ func (b *builder) label(command string) []byte {
 	}
 	data, known := b.labels[command]
 	if !known {
-		data = cluster.LabelData(script.Visible(command))
+		if b.playback.Real() {
+			data = []byte(command)
+		} else {
+			data = cluster.LabelData(script.Visible(command))
+		}
 		b.labels[command] = data
 	}
 	return data
@@ -107,6 +138,13 @@ func (b *builder) label(command string) []byte {
 // apply finds an applied command in the log. Its index there is higher if the Raft hides no-ops
 // from the service.
 func (b *builder) apply(s *server, e *tape.Event) {
+	if b.playback.Real() {
+		if st, i := b.edit(s), index(e.N); i > st.done() && i <= st.last() {
+			b.applyUpTo(st, i)
+			st.applied = i
+		}
+		return
+	}
 	const mostNoOps = 1000
 	old, data := s.state, b.label(e.Text)
 	first, last := max(index(e.N), old.done()+1), min(old.last(), old.done()+mostNoOps)
@@ -114,7 +152,7 @@ func (b *builder) apply(s *server, e *tape.Event) {
 		last = min(last, old.commit) // a repeated apply must not commit a later entry with an equal command
 	}
 	for i := first; i <= last; i++ {
-		if bytes.Equal(old.log[i-old.snapshot.Index-1].Data, data) {
+		if has := old.log[i-old.snapshot.Index-1].Data; bytes.Equal(has, data) || bytes.Equal(b.labelOf[&has[0]], data) {
 			st := b.edit(s)
 			b.applyUpTo(st, i)
 			st.applied, st.commit = i, max(st.commit, i)

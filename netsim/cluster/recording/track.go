@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/raft"
@@ -15,14 +16,15 @@ import (
 // take a second to allocate. So they are rows without pointers, and players make messages and
 // sentences on demand.
 type track struct {
-	steps   table[step] // the last row only ends the effects of the step before it
-	states  table[state]
-	flights table[flight] // by the numbers of messages on the tape
-	batches table[[]raft.Entry]
-	saves   table[raft.Save]
-	applies table[raft.Apply]
-	remarks table[remark]
-	starts  map[start]row // of steps
+	steps    table[step] // the last row only ends the effects of the step before it
+	states   table[state]
+	flights  table[flight] // by the numbers of messages on the tape
+	batches  table[[]raft.Entry]
+	messages table[raft.Message] // of exact flights
+	saves    table[raft.Save]
+	applies  table[raft.Apply]
+	remarks  table[remark]
+	starts   map[start]row // of steps
 }
 
 // start identifies a start or restart of a server.
@@ -40,8 +42,9 @@ type step struct {
 	// The effects begin at these rows, and end where those of the step in the next row begin.
 	flights, saves, applies, remarks row
 
-	delivered bool // a message causes it, and not a timer
-	edited    bool // it does not share its state with the step before
+	timer     raft.TimerKey // its cause, unless it is delivered
+	delivered bool          // a message causes it, and not a timer
+	edited    bool          // it does not share its state with the step before
 }
 
 // state is the part of a raft.Status that a recording has.
@@ -54,6 +57,7 @@ type state struct {
 	snapshot        *raft.Snapshot // never nil
 	log             []raft.Entry
 	next, match     []int
+	detail          *detail
 }
 
 func (s *state) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
@@ -76,14 +80,19 @@ type flight struct {
 	copy          bool // see tape.Copy
 }
 
+// exact is the rpc of a Transmit. Its batch is a row of messages.
+const exact = 0xff
+
 func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
 
-// remark is a Print, an Evidence or a Found.
+// remark is a Print, an Evidence, a Found, a Gap, a Reply or a Synced.
 type remark struct {
 	kind    tape.Kind
 	server  raft.ID // None for the test
 	text    string  // not yet escaped
 	failure *check.Violation
+	reply   *cluster.Transit
+	synced  raft.SaveSeq
 }
 
 // row is a position in a table.
@@ -111,6 +120,7 @@ func (t *table[T]) add() *T {
 // addStep appends a step. It owns the effects that are added before the next step.
 func (t *track) addStep(at netsim.Time) *step {
 	s := t.steps.add()
+	s.timer = cluster.TimerPlayback
 	s.at, s.flights, s.saves, s.applies, s.remarks = at, t.flights.rows, t.saves.rows, t.applies.rows, t.remarks.rows
 	return s
 }

@@ -131,7 +131,7 @@ func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, ol
 			l.explain(fmt.Sprintf("It counts the vote that %s gave in term %d.", upper(raft.ID(r.Peer)), m.Term))
 		}
 	case !s.Up:
-		t.tell(r, Stopped, s.ID, name+" crashes")
+		t.tell(r, Stopped, s.ID, name+" "+t.view.Playback.Transition(s.ID, r.At, false))
 	case s.Raft.Role == raft.Candidate:
 		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s has not won and tries again in term %d", name, s.Raft.Term))
 	case s.Raft.Term > e.term:

@@ -53,7 +53,9 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	}
 	switch c, ok := command(&made); {
 	case ok:
-		e.op = c.Op
+		if e.op = c.Op; t.view.Playback.Lab() {
+			l.explain("Its command is " + t.view.Playback.Texts[&made.Data[0]] + ".")
+		}
 	case made.Kind == raft.EntryConfig:
 		l.explain("It is a new configuration.")
 	case made.Kind != raft.EntryCommand:
@@ -92,7 +94,7 @@ func (e *entry) observe(t *Teller, r *netsim.Record, several bool) {
 	} else {
 		e.over = e.lost && !anywhere
 	}
-	if e.over && t.view.Playback != nil { // wrong code can replace even an entry that all have applied
+	if e.over && t.view.Playback.Lab() { // wrong code can replace even an entry that all have applied
 		e.over = !slices.ContainsFunc(t.view.Servers, func(s cluster.ServerView) bool { return e.committed && s.Raft.Snapshot.Index < e.index })
 	}
 	e.duplicates, e.highest = stats.DuplicatesSuppressed, stats.Committed
@@ -158,8 +160,9 @@ func (e *entry) differ(t *Teller, r *netsim.Record, s *cluster.ServerView, repla
 	}
 	l := t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+text)
 	if other, ok := cluster.Label(s.Raft.Entry(e.index).Data); ok {
-		own, _ := cluster.Label(e.data)
-		l.explain(fmt.Sprintf("Its command is %s, not %s.", other, own))
+		if own, ok := cluster.Label(e.data); ok {
+			l.explain(fmt.Sprintf("Its command is %s, not %s.", other, own))
+		}
 	}
 	if l.explain("In Raft, index and term determine the command (§5.3)."); replaces && e.committed {
 		l.explain("The entry was committed.")

@@ -67,15 +67,32 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 		}
 	}
 	switch {
+	case !o.answered && !waits && o.invoked && t.view.Playback.Lab() && c.Last.Seq == o.seq:
+		o.returned(t, r, c)
 	case o.answered || o.last.Try == 0:
+	case !waits && t.view.Playback.Real():
+		o.answered = true
+		t.tell(r, Stopped, raft.None, "the records have no result for this operation")
 	case !waits:
 		o.answered = true
 		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for an answer with number %d", upper(o.client), o.seq))
-	case tries && r.Kind == netsim.Timer && now.Try > o.last.Try && !o.last.Resting:
+	case tries && t.view.Playback == nil && r.Kind == netsim.Timer && now.Try > o.last.Try && !o.last.Resting:
 		t.repeat(r, Asked, o.last.Server, upper(o.client)+" times out and tries again")
 	}
 	if waits {
 		o.last = now
+	}
+}
+
+// returned tells of the result of a lab's Clerk.
+func (o *operation) returned(t *Teller, r *netsim.Record, c *cluster.ClientView) {
+	o.answered = true
+	l := t.tell(r, Answered, raft.None, fmt.Sprintf("%s's %s returns", upper(o.client), call(c.LastOp)))
+	if c.LastOp.Kind == kv.Get {
+		l.Text += fmt.Sprintf(" %q", tail(string(c.Last.Value)))
+	}
+	if l.Text += t.view.Playback.Outcome(o.client, o.seq); c.Last.Tries > 1 && o.since >= 0 {
+		l.explain(fmt.Sprintf("It took %s and %d tries.", seconds(r.At-o.since), c.Last.Tries))
 	}
 }
 
@@ -101,7 +118,11 @@ func (o *operation) request(t *Teller, r *netsim.Record) {
 	if r.Kind == netsim.Lost {
 		t.repeat(r, Asked, to, fmt.Sprintf("%s's request to %s %s", upper(o.client), upper(to), lost(r)))
 	} else if s := t.view.Server(to); s != nil && leads(s) {
-		t.repeat(r, Asked, to, fmt.Sprintf("%s asks %s, leader of term %d", upper(o.client), upper(to), s.Raft.Term))
+		text := fmt.Sprintf("%s asks %s, leader of term %d", upper(o.client), upper(to), s.Raft.Term)
+		if p := t.view.Playback; p.Lab() {
+			text += ": {" + p.Texts[r.Payload] + "}"
+		}
+		t.repeat(r, Asked, to, text)
 	}
 }
 
@@ -119,6 +140,10 @@ func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
 	from := raft.ID(r.Peer)
 	c, s := upper(o.client), upper(from)
 	switch {
+	case r.Kind == netsim.Lost && m.Status == cluster.Uninterpreted:
+		t.repeat(r, Dropped, from, fmt.Sprintf("%s's reply {%s} %s", s, m.Value, lost(r)))
+	case m.Status == cluster.Uninterpreted:
+		t.repeat(r, Asked, from, fmt.Sprintf("%s replies {%s}", s, m.Value))
 	case r.Kind == netsim.Lost && m.Status == kv.OK:
 		t.repeat(r, Dropped, from, fmt.Sprintf("%s's answer to %s %s", s, c, lost(r)))
 	case r.Kind == netsim.Lost:

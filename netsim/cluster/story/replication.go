@@ -134,9 +134,9 @@ func (p *replication) circumstances(t *Teller, r *netsim.Record) {
 		switch old, now := p.before[s.ID], standingOf(s); {
 		case !old.known:
 		case old.up && !now.up:
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" crashes")
+			t.tell(r, Stopped, s.ID, upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, false))
 		case !old.up && now.up:
-			t.tell(r, Other, s.ID, upper(s.ID)+" restarts")
+			t.tell(r, Other, s.ID, upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, true))
 		case now.leads > old.leads && old.leads != 0:
 			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", upper(s.ID), now.leads))
 		case now.leads > old.leads:

@@ -32,6 +32,9 @@ func (m *model) playBack(rec *recording.Recording) error {
 	}
 	m.replace(run{travel: t, lanes: l, name: printable(cmp.Or(rec.Title, "Recording"), maxField), base: rec.Scenario, recording: rec})
 	m.beginTalk()
+	if t := m.firstTab(); t != tabCluster {
+		m.tab = t
+	}
 	m.dialog, m.welcome, m.toast = noDialog, false, nil
 	return nil
 }
@@ -94,11 +97,13 @@ func (s *Shell) aboutRecording(col *column) {
 			write(c.Theme.Text, line)
 		}
 	}
-	write(c.Theme.Dim, "Terms, roles and logs are inferred from your fields. They show the memory, not the Persister. S1 is your server 0.")
+	if rec.Code.Playback.Lab() {
+		write(c.Theme.Dim, "Terms, roles and logs are inferred from your fields. They show the memory, not the Persister. S1 is your server 0.")
+	}
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
 		write(c.Theme.Dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The stage shows only their values in messages.")
 	}
-	for _, text := range rec.Remarks[:min(len(rec.Remarks), 4)] {
+	for _, text := range rec.Remarks[:min(len(rec.Remarks), 16)] {
 		write(c.Theme.Dim, text)
 	}
 	write(c.Theme.Dim, "You can go to any instant, but you cannot change the run.")

@@ -37,6 +37,9 @@ func (i followOperation) apply(m *model) {
 
 // firstTab returns the view in which the open scenario starts.
 func (m *model) firstTab() tab {
+	if m.recording != nil && m.recording.Code.Playback.Contradiction != nil {
+		return tabHistories
+	}
 	if m.origin.file.View() == "service" {
 		return tabKeys
 	}

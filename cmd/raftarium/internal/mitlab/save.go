@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -51,6 +53,7 @@ func (r *runner) save(o *outcome) (string, error) {
 			}
 		}
 	}
+	operations := operationScrubber{clean, map[string]string{}, valuesKept, false}
 	var sent []*tape.Message
 	for i, e := range shown {
 		if e.Kind == tape.Send {
@@ -62,12 +65,25 @@ func (r *runner) save(o *outcome) (string, error) {
 		if e.Kind == tape.Print && i >= from {
 			e.Text = clean.text(e.Text)
 			events = append(events, e)
+		} else if e.Op != nil {
+			events = append(events, operations.event(e))
 		} else if e.Kind < tape.Print {
 			events = append(events, e)
 		}
 		events = append(events, evidence[&shown[i]]...)
 	}
+	if operations.changed {
+		add(tape.Unordered, "Some keys or values are shortened, or have lost a path or an account name. The verdict covers the original ones.")
+	}
 	if f := o.Failure; f != nil {
+		if rule := f.Finding.Rule; rule == judge.Linearizability || rule == judge.ExactlyOnce {
+			key := keyOf(shown, o.events[o.Place-1].Op)
+			for _, call := range o.Operations {
+				if call.Op.Key == key {
+					events = append(events, tape.Event{Kind: tape.Contradicts, Server: tape.None, Op: call.Op})
+				}
+			}
+		}
 		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: property(f.Finding), Finding: clean.finding(f.Finding)})
 	}
 	name := filepath.Join(r.Out, fmt.Sprintf("%s-%d.rec.txt", o.test, o.config.Seed))
@@ -75,6 +91,48 @@ func (r *runner) save(o *outcome) (string, error) {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
 	return name, nil
+}
+
+// keyOf returns the key of the operation to which a result belongs.
+func keyOf(events []tape.Event, result *tape.Operation) string {
+	for _, e := range events {
+		if e.Kind == tape.Call && result != nil && e.Op.Client == result.Client && e.Op.Seq == result.Seq {
+			return e.Op.Key
+		}
+	}
+	return ""
+}
+
+// valuesKept limits the bytes of whole values in a recording. Of later ones, it has only the end.
+const valuesKept = 8 << 20
+
+// operationScrubber prepares the events of clients for a recording.
+type operationScrubber struct {
+	scrubber
+	known   map[string]string // most tries repeat their texts
+	room    int
+	changed bool // a key or a value
+}
+
+func (s *operationScrubber) event(e tape.Event) tape.Event {
+	const end = 64
+	o := *e.Op
+	if s.room -= len(o.Value); s.room < 0 && len(o.Value) > end {
+		o.Value = "…" + o.Value[len(o.Value)-end:]
+	}
+	o.Key, o.Value = s.cached(o.Key), s.cached(o.Value)
+	e.Op, s.changed = &o, s.changed || o != *e.Op
+	if e.Kind != tape.Propose { // its text must equal that of its entry
+		e.Text = s.cached(strings.ReplaceAll(e.Text, job.FieldSeparator, ", "))
+	}
+	return e
+}
+
+func (s *operationScrubber) cached(text string) string {
+	if _, ok := s.known[text]; !ok {
+		s.known[text] = s.text(text)
+	}
+	return s.known[text]
 }
 
 // property returns the name of the violated property for the stage, or "" if the run was not judged.

@@ -10,6 +10,7 @@ const (
 	Append
 	PutIf    // a Put that takes effect only if the key has the given version, and then increments it
 	Register // opens a session
+	Expire   // ends a session; only in an Execute
 )
 
 // Status is the meaning of a result or of a reply.
@@ -30,7 +31,7 @@ const (
 // Operation has the data of an event about a client's operation. Each such event names its
 // operation and its try, so a tape with gaps can lack any of the others.
 type Operation struct {
-	// Client counts from 0. It is None in a Propose that belongs to no known operation.
+	// Client counts from 0. It is None in a Propose, Execute or Holds that belongs to no known operation.
 	Client int
 	Seq    int // of the client's operations, from 1
 	Try    int // of the operation's requests, from 1; 0 in Call and Return
@@ -41,6 +42,13 @@ type Operation struct {
 	Status     Status
 
 	Index, Term int // of a log entry; 0 if unknown
+
+	// Only real processes have these fields.
+	Session   int  // the index of its registration
+	Ended     int  // the session that an Execute ends, or 0
+	Leader    int  // the hint of a Reply, from 1; 0 for none
+	Duplicate bool // it had taken effect before
+	ReadIndex bool // the Get has no entry
 }
 
 func (c *codec) operation(e *Event) {
@@ -48,10 +56,10 @@ func (c *codec) operation(e *Event) {
 		e.Op = new(Operation)
 	}
 	o, lowest := e.Op, 0
-	if e.Kind == Propose {
+	if e.Kind == Propose || e.Kind >= Execute {
 		lowest = None
 	}
-	c.bad = c.bad || (e.Server == None) != (e.Kind == Call || e.Kind == Return)
+	c.bad = c.bad || (e.Server == None) != (e.Kind == Call || e.Kind == Return || e.Kind == Contradicts)
 	o.Client = c.within(o.Client, lowest, MaxEvents)
 	o.Seq = c.within(o.Seq, 0, maxInt)
 	o.Try = c.within(o.Try, 0, maxInt)
@@ -63,11 +71,24 @@ func (c *codec) operation(e *Event) {
 		c.text(&o.Key)
 		c.text(&o.Value)
 		c.number(&o.Version)
+		c.number(&o.Session)
+	case Execute, Holds:
+		o.Method = Method(c.within(int(o.Method), 0, int(Expire)))
+		o.Status = Status(c.within(int(o.Status), 0, int(Busy)))
+		c.text(&o.Key)
+		c.text(&o.Value)
+		c.near(&o.Index)
+		c.number(&o.Session)
+		c.number(&o.Ended)
+		c.flag(&o.Duplicate)
 	case Reply, Return:
 		o.Status = Status(c.within(int(o.Status), 0, int(Busy)))
 		c.text(&o.Value)
 		c.number(&o.Version)
 		c.number(&o.Index)
+		o.Leader = c.within(o.Leader, 0, MaxServers)
+		c.flag(&o.Duplicate)
+		c.flag(&o.ReadIndex)
 	case Propose:
 		c.near(&o.Index)
 		c.number(&o.Term)

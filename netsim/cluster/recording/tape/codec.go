@@ -171,7 +171,7 @@ func made[T any](p **T, spare *T) *T {
 func (c *codec) event(e *Event) {
 	e.Kind = Kind(c.within(int(e.Kind), 0, int(kinds)-1))
 	lowest := 0
-	if e.Kind >= Print {
+	if e.Kind >= Print && e.Kind < Transmit && e.Kind != Founders {
 		lowest = None
 	}
 	e.Server = c.within(e.Server, lowest, MaxServers-1)
@@ -183,6 +183,15 @@ func (c *codec) event(e *Event) {
 	case Send:
 		c.message(made(&e.Message, &c.spareMessage))
 		c.text(&e.Site)
+	case Transmit:
+		c.message(made(&e.Message, &c.spareMessage))
+		c.text(&e.Text)
+	case Details:
+		d := made(&e.Detail, new(Detail))
+		d.Leader = c.within(d.Leader, None, MaxServers-1)
+		for _, n := range []*int{&d.Votes, &d.PreVotes, &d.Voters, &d.Outgoing, &d.Learners, &d.ConfigIndex, &d.Base, &d.BaseTerm} {
+			c.number(n)
+		}
 	case Deliver:
 		e.N = c.messages - c.within(c.messages-e.N, 1, c.messages)
 	case Change:
@@ -191,7 +200,7 @@ func (c *codec) event(e *Event) {
 		c.near(&e.N)
 		c.text(&e.Site)
 		c.text(&e.Text)
-	case Call, Request, RequestArrives, Propose, Reply, ReplyArrives, Return:
+	case Call, Request, RequestArrives, Propose, Reply, ReplyArrives, Return, Contradicts, Execute, Holds:
 		c.operation(e)
 	case Found:
 		f := made(&e.Finding, new(Finding))

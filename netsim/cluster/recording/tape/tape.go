@@ -25,7 +25,7 @@ type Kind uint8
 // The kinds of events, with the fields that they use besides At and Server.
 const (
 	Boot     Kind = iota // N is the size of the cluster
-	Crash                // no fields
+	Crash                // N is the reason, for a real process
 	Pause                // N is 1 for a pause and 0 for its end
 	Links                // N has a bit for each server that Server cannot reach
 	Send                 // Message, and its source location as Site. Messages are numbered from 0
@@ -53,8 +53,40 @@ const (
 	Reply          // the handler ends; Text has the reply's fields. Status, Value, Version and Index, if known
 	ReplyArrives   // the client gets the reply
 	Return         // the operation ends: Status, Value, Version; Text is the service's name of the status, or ""
+
+	Contradicts // the operation Op is a part of the contradiction in the next Found
+	Unordered   // Text is the reason why the operations on the tape need not have a linearization
+
+	// A run of real processes begins with Founders, and each process with a Boot. The Command of an
+	// entry is its kind in one byte, and its data. Apply covers all entries up to N.
+
+	Founders // N is the set of the first members, and Server the highest of the run
+	Sessions // N is the size limit of the session table
+	Gap      // Text states that a part of the run is missing here
+	Transmit // like Send. Text is the encoded message without entries, or "" if its fate is unknown
+	Timeout  // the timer N runs out
+	Synced   // the disk has the first N Changes since the Boot
+	Details  // Detail; it precedes the Change of its step
+	Execute  // the service's report on the entry Op.Index; it precedes the Apply
+	Holds    // the snapshot of the last Restore has a value, as a Put, or a session, as a Register
 	kinds
 )
+
+// The values of N in the Crash of a real process.
+const (
+	Killed = iota
+	Stopped
+	Unrecorded // only its record ends
+)
+
+// Detail has the state of a real process beyond State. Sets have a bit for each server.
+type Detail struct {
+	Leader                     int
+	Votes, PreVotes            int
+	Voters, Outgoing, Learners int
+	ConfigIndex                int
+	Base, BaseTerm             int // the last entry of the snapshot
+}
 
 // Event is one observation.
 type Event struct {
@@ -67,6 +99,7 @@ type Event struct {
 	State      *State
 	Finding    *Finding
 	Op         *Operation
+	Detail     *Detail
 }
 
 // RPC is the meaning of a message.

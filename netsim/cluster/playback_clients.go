@@ -1,0 +1,75 @@
+package cluster
+
+import (
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// Uninterpreted is the status of a recorded reply whose meaning is unknown. Its Value has the
+// fields of the reply as a text.
+const Uninterpreted kv.Status = 0xff
+
+// ClientPlayer is a client that repeats recorded steps. Its clones are ClientPlayers too.
+type ClientPlayer interface {
+	kv.Client
+	// Played returns the last step. It replaces the effects.
+	Played() *ClientStep
+}
+
+// ClientStep is a recorded step of a client. Each part is optional.
+type ClientStep struct {
+	Call    *kv.Command
+	Request *Transit
+	Result  *kv.Result    // Expired means that the operation ends without a result
+	Wait    time.Duration // until the next step; 0 if a reply causes it
+}
+
+// Transit is a recorded *kv.Request or *kv.Reply with its fate, as in Player.Flight.
+type Transit struct {
+	Payload            any
+	Server             raft.ID
+	Latency, LostAfter time.Duration
+}
+
+// stepClientPlayer is the step of a client in a recording.
+func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
+	if _, unrecorded := ev.(*kv.SetServers); unrecorded {
+		return
+	}
+	c.m.Step(ev, &w.cout)
+	step := c.m.(ClientPlayer).Played()
+	if call := step.Call; call != nil {
+		c.open = append(c.open, opened{op: call.Op, seq: call.Seq, since: w.sim.Now()})
+		w.judge.Invoked(c.id, call.Op)
+		w.judge.Requested(c.id, raft.None, &kv.Request{Command: *call})
+	}
+	if t := step.Request; t != nil {
+		r := t.Payload.(*kv.Request)
+		w.obs.requested(c, &kv.ClientSend{To: t.Server, Req: r})
+		w.sim.SendRecorded(c.node, serverNode(t.Server), r, r.Seq, w.event, t.Latency, t.LostAfter)
+	}
+	if r := step.Result; r != nil && r.Expired {
+		c.finished(r.Seq, w.window())
+		c.gaveUp, c.doneThen = true, c.done
+		w.judge.Abandoned(c.id, r.Seq)
+	} else if r != nil {
+		w.finish(c, r)
+	}
+	if step.Wait > 0 {
+		w.sim.SetTimer(c.node, timerClientPlayback, netsim.Range{Min: step.Wait, Max: step.Wait}, w.event)
+	}
+}
+
+// sendRecordedReply sends a reply of a server in a recording.
+func (w *World) sendRecordedReply(s *server, t *Transit) {
+	r := t.Payload.(*kv.Reply)
+	if _, asked := w.happening.Payload.(*kv.Request); asked && r.Duplicate && w.happening.Kind == netsim.Delivery {
+		w.obs.answeredFromSession(s, r)
+	} else if r.By != kv.ReadsByLog {
+		w.obs.served(s, r)
+	}
+	w.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
+}

@@ -1,0 +1,295 @@
+package recording
+
+import (
+	"encoding/binary"
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// clientStep is a step of a client, with the state after it.
+type clientStep struct {
+	cluster.ClientStep
+	at        netsim.Time
+	delivered bool             // a reply causes it
+	open      []kv.Outstanding // immutable
+	latest    *operation
+}
+
+// clientPlayer repeats the steps of a client.
+type clientPlayer struct {
+	all   [][]*clientStep // by ID-1
+	id    kv.ClientID
+	steps []*clientStep // from the current one on
+}
+
+func (p *clientPlayer) Step(ev kv.ClientEvent, _ *kv.ClientEffects) {
+	if start, ok := ev.(*kv.ClientStart); ok {
+		p.id, p.steps = start.ID, p.all[start.ID-1]
+		return
+	}
+	p.steps = p.steps[1:]
+}
+
+func (p *clientPlayer) Played() *cluster.ClientStep { return &p.steps[0].ClientStep }
+func (p *clientPlayer) Clone() kv.Client            { return new(*p) }
+func (p *clientPlayer) AppendState(b []byte) []byte {
+	return binary.AppendVarint(b, int64(len(p.steps)))
+}
+
+func (p *clientPlayer) Inspect(st *kv.ClientStatus) {
+	s := p.steps[0]
+	*st = kv.ClientStatus{ID: p.id, Window: max(len(s.open), 1), Outstanding: st.Outstanding[:0]}
+	if o := s.latest; o != nil {
+		st.Op, st.Seq, st.Session = o.Op, o.Seq, o.Session
+	}
+	for _, o := range s.open {
+		if o.Op.Kind == kv.Register {
+			st.Registration = o
+		} else if st.Outstanding = append(st.Outstanding, o); !st.Busy {
+			st.Busy, st.Op, st.Seq, st.Try, st.Server, st.Resting = true, o.Op, o.Seq, o.Try, o.Server, o.Resting
+		}
+	}
+}
+
+// operation is a call of a client.
+type operation struct {
+	kv.Command
+	call    *tape.Operation
+	outcome string // see cluster.Playback.Outcome
+}
+
+type operationID struct{ client, seq int }
+
+// messageID identifies the request or the reply of a try.
+type messageID struct {
+	operationID
+	try   int
+	reply bool
+}
+
+type inTransit struct {
+	*cluster.Transit
+	sent netsim.Time
+}
+
+// clients is the builder's state of the clients.
+type clients struct {
+	clientSteps [][]*clientStep
+	operations  map[operationID]*operation
+	flying      map[messageID]inTransit
+	window      int // the most outstanding operations of one client
+}
+
+var (
+	kinds = [...]kv.Kind{
+		tape.Get: kv.Get, tape.Put: kv.Put, tape.Append: kv.Append, tape.PutIf: kv.Put, tape.Register: kv.Register, tape.Expire: kv.Expire,
+	}
+	statuses = map[tape.Status]kv.Status{
+		tape.OK: kv.OK, tape.NotLeader: kv.NotLeader, tape.Maybe: kv.Lost, tape.Expired: kv.Expired, tape.Busy: kv.Busy,
+	}
+)
+
+func commandOf(o *tape.Operation) kv.Command {
+	op := kv.Op{Kind: kinds[o.Method], Key: o.Key, Value: o.Value}
+	return kv.Command{Client: kv.ClientID(o.Client + 1), Seq: uint64(o.Seq), Op: op, Session: index(o.Session)}
+}
+
+// addClient handles an event of an operation. It ignores one whose earlier events are missing.
+func (b *builder) addClient(e *tape.Event) {
+	b.room -= 4 + (len(e.Op.Key)+len(e.Op.Value))/textPerEntry
+	id := operationID{e.Op.Client, e.Op.Seq}
+	switch op, try := b.operations[id], e.Op.Try; {
+	case op == nil:
+		if e.Kind == tape.Call {
+			b.call(id, e.Op)
+		}
+	case e.Kind == tape.Request:
+		b.request(op, messageID{id, try, false}, e)
+	case e.Kind == tape.ReplyArrives:
+		b.receive(op, messageID{id, try, true})
+	case e.Kind == tape.Return:
+		b.result(op, e)
+	case e.Kind == tape.Contradicts:
+		b.playback.Contradiction = append(b.playback.Contradiction, op.Command)
+	case e.Server == tape.None || b.servers[e.Server].down:
+	case e.Kind == tape.Reply:
+		b.reply(op, messageID{id, try, true}, e)
+	case e.Kind == tape.RequestArrives:
+		if m, s := (messageID{id, try, false}), &b.servers[e.Server]; b.flying[m].Transit != nil && b.flying[m].Server == s.id {
+			b.open = raft.None
+			b.step(s).delivered = true
+			b.arrive(m)
+		}
+	}
+}
+
+func (b *builder) lastStep(c kv.ClientID) *clientStep {
+	steps := b.clientSteps[c-1]
+	return steps[len(steps)-1]
+}
+
+func (b *builder) newStep(c kv.ClientID, delivered bool) *clientStep {
+	old := b.lastStep(c)
+	s := &clientStep{at: b.tick(), delivered: delivered, open: old.open, latest: old.latest}
+	if !delivered {
+		old.Wait = s.at.Sub(old.at)
+	}
+	b.clientSteps[c-1] = append(b.clientSteps[c-1], s)
+	return s
+}
+
+// unfinished reports whether a step is the newest of this instant, and has no reaction yet.
+func (b *builder) unfinished(s *clientStep) bool {
+	return s.at == b.now && b.now >= netsim.Time(b.at) && s.Request == nil && s.Result == nil
+}
+
+// edit returns the state of an operation for changes. Those to a finished one have no effect.
+func (s *clientStep) edit(op *operation) *kv.Outstanding {
+	i := s.find(op)
+	if i < 0 {
+		return new(kv.Outstanding)
+	}
+	s.open = slices.Clone(s.open)
+	return &s.open[i]
+}
+
+func (s *clientStep) find(op *operation) int {
+	return slices.IndexFunc(s.open, func(o kv.Outstanding) bool { return o.Seq == op.Seq })
+}
+
+func (b *builder) call(id operationID, o *tape.Operation) {
+	op := &operation{Command: commandOf(o), call: o}
+	for len(b.clientSteps) < min(int(op.Client), script.MaxClients) {
+		b.clientSteps = append(b.clientSteps, []*clientStep{{}})
+	}
+	if op.Client > script.MaxClients || len(b.lastStep(op.Client).open) == script.MaxWindow {
+		b.playback.Unordered = fmt.Sprintf("Operations are missing: the stage shows %d clients, each with %d operations at once.", script.MaxClients, script.MaxWindow)
+		return
+	}
+	if o.Method == tape.PutIf && b.playback.Unordered == "" {
+		b.playback.Unordered = "This view does not order Puts with versions. The verdict covers them."
+	}
+	s := b.newStep(op.Client, false)
+	if op.Op.Kind != kv.Register {
+		s.Call = &op.Command
+	}
+	s.open, s.latest = append(slices.Clip(s.open), kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session}), op
+	b.operations[id], b.window = op, max(b.window, len(s.open))
+}
+
+// depart returns a message of the current step. It is lost unless it arrives.
+func (b *builder) depart(m messageID, server int, payload any) *cluster.Transit {
+	t := &cluster.Transit{Payload: payload, Server: raft.ID(server + 1), Latency: time.Millisecond, LostAfter: time.Millisecond / 2}
+	b.flying[m] = inTransit{t, b.now}
+	return t
+}
+
+func (b *builder) arrive(m messageID) {
+	f := b.flying[m]
+	f.Latency, f.LostAfter = b.now.Sub(f.sent), 0
+	delete(b.flying, m)
+}
+
+func (b *builder) request(op *operation, m messageID, e *tape.Event) {
+	s := b.lastStep(op.Client)
+	if !b.unfinished(s) {
+		s = b.newStep(op.Client, false)
+	}
+	r := &kv.Request{Command: op.Command, Try: uint32(m.try)}
+	s.Request, b.playback.Texts[r] = b.depart(m, e.Server, r), b.visible(e.Text)
+	o := s.edit(op)
+	o.Try, o.Server, o.Resting = r.Try, s.Request.Server, false
+}
+
+func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
+	o := e.Op
+	status, known := statuses[o.Status]
+	r := &kv.Reply{Client: op.Client, Seq: op.Seq, Status: status, Value: []byte(o.Value), Index: index(o.Index), Leader: raft.ID(o.Leader), Duplicate: o.Duplicate}
+	if !known {
+		r.Status, r.Value = cluster.Uninterpreted, []byte(b.visible(e.Text))
+	} else if o.ReadIndex {
+		r.By = kv.ReadsByIndex
+	}
+	b.step(&b.servers[e.Server])
+	*b.remarks.add() = remark{kind: tape.Reply, reply: b.depart(m, e.Server, r)}
+}
+
+func (b *builder) receive(op *operation, m messageID) {
+	if b.flying[m].Transit == nil {
+		return
+	}
+	if o := b.newStep(op.Client, true).edit(op); int(o.Try) == m.try {
+		o.Resting = true
+	}
+	b.arrive(m)
+}
+
+func (b *builder) result(op *operation, e *tape.Event) {
+	s := b.lastStep(op.Client)
+	i := s.find(op)
+	if i < 0 {
+		return
+	}
+	if !s.delivered || !b.unfinished(s) {
+		s = b.newStep(op.Client, false)
+	}
+	switch name := b.visible(e.Text); {
+	case op.call.Method == tape.PutIf:
+		op.outcome = fmt.Sprintf("if version %d: %s", op.call.Version, name)
+	case name != "" && e.Op.Status == tape.OK:
+		op.outcome = fmt.Sprintf("version %d", e.Op.Version)
+	default:
+		op.outcome = name
+	}
+	if op.Op.Kind != kv.Register {
+		s.Result = &kv.Result{
+			Seq: op.Seq, Value: []byte(e.Op.Value), Index: index(e.Op.Index), Tries: s.open[i].Try,
+			Expired: e.Op.Status != tape.OK && op.outcome == "",
+		}
+	}
+	s.open = slices.Concat(s.open[:i], s.open[i+1:])
+}
+
+// proposal identifies the entry of a try. The index 0 stands for any, because a Raft that hides
+// its no-ops has other indexes than its service.
+type proposal struct {
+	tape.Entry
+	index int
+}
+
+// trace gives the entries of known operations the data of these operations, so that stories and
+// highlights find them. It is a pass of its own, because a Propose follows its entry on the tape.
+func (b *builder) trace(data []byte) error {
+	calls := map[operationID]*tape.Operation{}
+	return tape.Scan(data, func(e *tape.Event) error {
+		if e.Kind == tape.Call && e.Op.Client < script.MaxClients {
+			calls[operationID{e.Op.Client, e.Op.Seq}] = e.Op
+		}
+		if e.Kind != tape.Propose {
+			return nil
+		}
+		var command []byte
+		if call := calls[operationID{e.Op.Client, e.Op.Seq}]; call != nil {
+			command = new(commandOf(call)).AppendTo(nil)
+			b.playback.Texts[&command[0]], b.labelOf[&command[0]] = b.visible(e.Text), b.label(e.Text)
+		}
+		if b.room -= 1 + (len(command)+len(e.Text))/textPerEntry; b.room < 0 {
+			return errTooLarge
+		}
+		entry := tape.Entry{Term: e.Op.Term, Command: e.Text}
+		b.proposed[proposal{entry, e.Op.Index}] = command
+		if other, seen := b.proposed[proposal{entry, 0}]; seen && !slices.Equal(other, command) {
+			command = nil // several operations have this command
+		}
+		b.proposed[proposal{entry, 0}] = command
+		return nil
+	})
+}

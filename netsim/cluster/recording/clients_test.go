@@ -1,0 +1,142 @@
+package recording
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/story"
+)
+
+// sample returns a file of version 2. Do not change these files.
+func sample(t *testing.T, kind string) string {
+	text, err := os.ReadFile("testdata/version2-" + kind + ".rec.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// playAll returns the sessions at the start and at the end. A clone from the middle must agree.
+func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
+	rec, err := Read(text, "test")
+	if err == nil {
+		end, err = cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	start = end.Clone()
+	end.AdvanceTo(rec.End.At / 2)
+	clone := end.Clone()
+	for !end.AdvanceTo(rec.End.At) || !clone.AdvanceTo(rec.End.At) {
+	}
+	if end.Digest() != clone.Digest() || strings.Contains(feed(end), " stops: ") {
+		t.Fatalf("a clone differs, or a player fails:\n%s", feed(end))
+	}
+	return start, end
+}
+
+func feed(s *cluster.Session) (text string) {
+	notes, _ := s.Notes(0)
+	for _, n := range notes {
+		text += n.Text + "\n"
+	}
+	return text
+}
+
+func storyOf(start, end *cluster.Session, about story.Subject) (text string) {
+	teller := story.New(start.Clone(), about, end.Events())
+	teller.Work(1 << 20)
+	for _, l := range teller.Lines() {
+		text += l.String() + ". " + l.Detail + "\n"
+	}
+	return text
+}
+
+func history(s *cluster.Session, key string) *check.KeyHistory {
+	h := s.Judge().KeyHistory(key)
+	h.Work(1 << 20)
+	return h
+}
+
+func wantInOrder(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	t.Log(text)
+	for _, part := range parts {
+		var found bool
+		if _, text, found = strings.Cut(text, part); !found {
+			t.Fatalf("%q is missing", part)
+		}
+	}
+}
+
+func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
+	start, end := playAll(t, sample(t, "lab"))
+	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 1}),
+		"C1 starts", "Number: 25", "proposes entry 1", "S1's reply {Done: true", "Number: 28", "proposes entry 2", "returns")
+	if h := history(end, "k"); h.Linearizable != check.No || len(h.Proof) != 2 || h.Operation(h.Proof[1]).ResultTail != "[1][1]" {
+		t.Errorf("the history is %+v", h)
+	}
+	var v cluster.View
+	if end.View(&v); len(v.Servers[0].KV.Keys)+len(v.Service.Executions) > 0 {
+		t.Errorf("the view has values that nobody has observed: %+v", v.Servers[0].KV)
+	}
+}
+
+func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
+	start, end := playAll(t, sample(t, "real"))
+	wantInOrder(t, feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `is "a!bc"`, "is stopped")
+	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
+	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(end.Skipped()) > 0 {
+		t.Errorf("the history is %+v; skipped %v", h, end.Skipped())
+	}
+}
+
+func TestARefusedPutIsNoContradiction(t *testing.T) {
+	op := func(kind tape.Kind, text string, o tape.Operation) tape.Event {
+		return tape.Event{Kind: kind, Server: tape.None, Text: text, Op: &o}
+	}
+	_, end := playAll(t, string(Encode([]tape.Event{
+		{Kind: tape.Boot, N: 1},
+		op(tape.Call, "", tape.Operation{Seq: 1, Method: tape.PutIf, Key: "k", Value: "v", Version: 3}),
+		op(tape.Return, "ErrNoKey", tape.Operation{Seq: 1, Status: tape.NoKey}),
+		op(tape.Call, "", tape.Operation{Seq: 2, Key: "k"}),
+		op(tape.Return, "ErrNoKey", tape.Operation{Seq: 2, Status: tape.NoKey}),
+	})))
+	wantInOrder(t, feed(end), "put k v (if version 3: ErrNoKey)")
+	if h := history(end, "k"); h.Linearizable != check.Unknown || len(h.Calls) != 2 {
+		t.Errorf("the history is %+v", h)
+	}
+}
+
+func TestEventsOfVersion2MayBeMissingOrRepeated(t *testing.T) {
+	var samples [][]tape.Event
+	for _, kind := range []string{"lab", "real"} {
+		data, _ := unpack(sample(t, kind))
+		events, _ := tape.Decode(data)
+		samples = append(samples, events[:min(len(events), 400)])
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		events := slices.Clone(samples[rapid.IntRange(0, 1).Draw(t, "sample")])
+		for range 20 {
+			place := rapid.IntRange(30, len(events)-1)
+			from, to := events[place.Draw(t, "from")], &events[place.Draw(t, "to")]
+			if from.Message == nil && to.Message == nil && from.Kind > tape.Deliver {
+				from.At = to.At
+				*to = from
+			}
+		}
+		text := string(Encode(events))
+		if _, err := Read(text, "any"); err == nil {
+			start, end := playAll(t, text)
+			storyOf(start, end, story.Subject{Client: 1, Seq: 1})
+		}
+	})
+}

@@ -1,0 +1,203 @@
+package recording
+
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/raft"
+)
+
+// This file has the events that only a run of real processes has. They need no inference.
+
+// members returns the servers of a set.
+func (b *builder) members(set int) (ids []raft.ID) {
+	for i := range b.servers {
+		if set>>i&1 == 1 {
+			ids = append(ids, raft.ID(i+1))
+		}
+	}
+	return ids
+}
+
+// found begins a run whose servers are down until their first Boot.
+func (b *builder) found(e *tape.Event) {
+	b.bootAll(e.Server + 1)
+	b.playback.Founders = b.members(e.N)
+	for i := range b.servers {
+		b.servers[i].down = b.playback.Real()
+		b.servers[i].absences = []absence{{reason: tape.Unrecorded}}
+	}
+}
+
+// absence is the reason why a server is down from a time on.
+type absence struct {
+	at     netsim.Time
+	reason int
+}
+
+// absenceAt implements cluster.Playback.Absence.
+func (s *server) absenceAt(at netsim.Time) string {
+	i, _ := slices.BinarySearchFunc(s.absences, at+1, func(a absence, at netsim.Time) int { return cmp.Compare(a.at, at) })
+	switch s.absences[max(i-1, 0)].reason {
+	case tape.Killed:
+		return ""
+	case tape.Stopped:
+		return "stopped"
+	}
+	return "not recorded"
+}
+
+func (b *builder) addProcess(s *server, e *tape.Event) error {
+	switch e.Kind {
+	case tape.Transmit:
+		return b.transmit(s, e)
+	case tape.Timeout:
+		b.open = raft.None
+		b.step(s).timer = cluster.TimerRecorded + raft.TimerKey(uint(e.N)%uint(cluster.TimerPlayback))
+	case tape.Synced:
+		b.open = raft.None
+		if b.step(s).timer = cluster.TimerSynced; e.N >= 1 && e.N <= len(s.saveCounts) {
+			*b.remarks.add() = remark{kind: tape.Synced, synced: s.saveCounts[e.N-1]}
+		}
+	case tape.Details:
+		d, st := e.Detail, b.edit(s)
+		st.leader, st.votes = raft.ID(min(d.Leader+1, len(b.servers))), uint32(d.Votes<<1)
+		st.detail = &detail{
+			config:      raft.Config{Voters: b.members(d.Voters), Outgoing: b.members(d.Outgoing), Learners: b.members(d.Learners)},
+			configIndex: index(d.ConfigIndex), preVotes: b.members(d.PreVotes),
+		}
+		b.terms[index(d.Base)] = term(d.BaseTerm)
+		b.room -= len(b.servers)
+	case tape.Execute:
+		at := executed{s.id, index(e.Op.Index), false}
+		b.executions[at] = []*tape.Operation{e.Op}
+		b.room -= 4 + len(e.Op.Value)/textPerEntry
+	case tape.Holds:
+		b.executions[s.restored] = append(b.executions[s.restored], e.Op)
+		b.room -= 4 + len(e.Op.Value)/textPerEntry
+	}
+	return nil
+}
+
+// detail is the part of a state that only a real run has.
+type detail struct {
+	config      raft.Config
+	configIndex raft.Index
+	preVotes    []raft.ID
+}
+
+func (b *builder) transmit(s *server, e *tape.Event) error {
+	if e.Text == "" {
+		b.flights.add() // it keeps the numbers of later messages
+		return nil
+	}
+	b.room -= 1 + len(e.Text)/textPerEntry
+	m, err := raft.DecodeMessage([]byte(e.Text))
+	if to := e.Message.To; err != nil || to == e.Server || to >= len(b.servers) {
+		return tape.ErrDamaged
+	}
+	if a, ok := m.(*raft.AppendEntries); ok && len(e.Message.Terms) > 0 {
+		a.Entries = b.entries(s.state, e.Message)
+	}
+	b.step(s)
+	*b.flights.add() = flight{rpc: exact, from: uint8(s.id), to: uint8(e.Message.To + 1), step: b.steps.rows - 1, batch: b.messages.rows}
+	*b.messages.add() = m
+	return nil
+}
+
+// executed identifies an entry that a server has applied, or a snapshot that it has restored.
+type executed struct {
+	server   raft.ID
+	index    raft.Index
+	snapshot bool
+}
+
+// service shows the values and sessions that result from the recorded executions of a server. It
+// decides nothing itself. A lab has no executions, and its service stays empty.
+type service struct {
+	executions map[executed][]*tape.Operation
+	id         raft.ID
+	applied    raft.Index
+	keys       []kv.KeyValue
+	sessions   []kv.Session
+	limit      int
+}
+
+func (s *service) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
+	switch ev := ev.(type) {
+	case *kv.ServerStart:
+		s.id = ev.ID
+	case *kv.Restored:
+		s.applied, s.keys, s.sessions = ev.Index, nil, nil
+		for _, o := range s.executions[executed{s.id, ev.Index, true}] {
+			s.execute(o)
+		}
+	case *kv.Applied:
+		for i := range ev.Entries {
+			s.applied = ev.Entries[i].Index
+			for _, o := range s.executions[executed{s.id, s.applied, false}] {
+				out.Performed = append(out.Performed, s.execute(o))
+			}
+		}
+	}
+}
+
+func (s *service) session(id raft.Index) (int, bool) {
+	return slices.BinarySearchFunc(s.sessions, id, func(s kv.Session, id raft.Index) int { return cmp.Compare(s.ID, id) })
+}
+
+func (s *service) execute(o *tape.Operation) kv.Performed {
+	c := commandOf(o)
+	p := kv.Performed{Index: index(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
+	if i, ok := s.session(index(o.Ended)); ok {
+		p.Ended, p.EndedOf = s.sessions[i].ID, s.sessions[i].Client
+		s.sessions = slices.Delete(s.sessions, i, i+1)
+	}
+	i, known := s.session(c.Session)
+	if known {
+		s.sessions[i].Used = p.Index
+	}
+	switch {
+	case p.Duplicate || p.Expired:
+	case p.Kind == kv.Register && !known && c.Client != 0:
+		s.sessions = slices.Insert(s.sessions, i, kv.Session{Client: c.Client, Seq: c.Seq, ID: c.Session, Used: p.Index})
+	case p.Kind == kv.Put || p.Kind == kv.Append:
+		if s.write(c.Op); known && c.Client != 0 {
+			s.sessions[i].Client, s.sessions[i].Seq = c.Client, c.Seq
+		}
+	}
+	return p
+}
+
+func (s *service) write(op kv.Op) {
+	i, known := slices.BinarySearchFunc(s.keys, op.Key, func(k kv.KeyValue, key string) int { return cmp.Compare(k.Key, key) })
+	if !known {
+		s.keys = slices.Insert(s.keys, i, kv.KeyValue{Key: op.Key})
+	}
+	if op.Kind == kv.Put {
+		s.keys[i].Value = nil
+	}
+	s.keys[i].Value = append(s.keys[i].Value, op.Value...)
+}
+
+func (s *service) Clone() kv.Server {
+	c := *s
+	c.keys, c.sessions = slices.Clone(s.keys), slices.Clone(s.sessions)
+	for i := range c.keys {
+		c.keys[i].Value = slices.Clip(c.keys[i].Value)
+	}
+	return &c
+}
+
+func (s *service) AppendState(b []byte) []byte { return binary.AppendUvarint(b, uint64(s.applied)) }
+
+func (s *service) Inspect(st *kv.ServerStatus) {
+	st.Reset()
+	st.Applied, st.SessionLimit = s.applied, s.limit
+	st.Keys, st.Sessions = append(st.Keys, s.keys...), append(st.Sessions, s.sessions...)
+}
