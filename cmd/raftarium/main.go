@@ -19,5 +19,5 @@ import (
 func main() {
 	web.Carry(raftarium.Source)
 	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command(),
-		serve.Command(), serve.KVCommand())
+		serve.Command(), serve.KVCommand(), serve.ReplayCommand())
 }

@@ -92,6 +92,7 @@ var directions = []struct {
 	{"kv/server", []string{"raft", "kv"}},
 	{"kv/client", []string{"raft", "kv"}},
 	{"kv/live", []string{"raft", "raft/core", "kv/..."}},
+	{"kv/live/replay", []string{"raft", "raft/core", "kv/...", "netsim/..."}},
 	{"netsim", nil},
 	{"netsim/cluster", []string{"raft", "kv", "netsim", "netsim/cluster/..."}},
 	{"netsim/cluster/check", []string{"raft", "kv", "netsim"}},

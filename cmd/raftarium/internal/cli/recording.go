@@ -5,12 +5,15 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
 
 	"raftarium/netsim/cluster/recording"
 	"raftarium/web/link"
 )
 
-// isRecording reports whether a name is that of a file with a recording of `raftarium lab`.
+// isRecording reports whether a name is that of a file with a recording.
 func isRecording(name string) bool {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
 		return false
@@ -45,4 +48,29 @@ func recordedOpening(o Opening, violation int) (Opening, error) {
 	}
 	o.Address = link.Start{Scenario: string(text), Name: filepath.Base(o.Argument), At: o.At}.Encode()
 	return o, nil
+}
+
+// ShowRecording opens a recording in the window, or in the browser if there is no window.
+func ShowRecording(cmd *cobra.Command, file string, atFailure bool) error {
+	root := cmd.Root()
+	web, _, err := root.Find([]string{"web"})
+	if err != nil {
+		return err
+	}
+	for _, viewer := range []*cobra.Command{root, web} {
+		if atFailure {
+			if err := viewer.Flags().Set("at", "violation"); err != nil {
+				return err
+			}
+		}
+		if viewer == web {
+			reason, _, _ := strings.Cut(err.Error(), "\n")
+			fmt.Fprintf(cmd.ErrOrStderr(), "note: %s\nThe page is built for a browser instead. Its address follows; Ctrl+C ends it.\n", reason)
+		}
+		viewer.SetContext(cmd.Context())
+		if err = viewer.RunE(viewer, []string{file}); err == nil || cmd.Context().Err() != nil {
+			return nil
+		}
+	}
+	return err
 }

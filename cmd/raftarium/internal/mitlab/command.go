@@ -271,35 +271,10 @@ func (o *flags) execute(cmd *cobra.Command) error {
 		_, err = cmd.OutOrStdout().Write(report.text())
 	}
 	if err == nil && o.open && report.Recording != "" {
-		err = show(cmd, report)
+		err = cli.ShowRecording(cmd, report.Recording, report.Status != 0)
 	}
 	if report.Status != 0 {
 		return errors.Join(cli.Status(report.Status), err)
-	}
-	return err
-}
-
-// show opens the recording in the window, or in the browser if there is no window.
-func show(cmd *cobra.Command, r *Report) error {
-	root := cmd.Root()
-	web, _, err := root.Find([]string{"web"})
-	if err != nil {
-		return err
-	}
-	for _, viewer := range []*cobra.Command{root, web} {
-		if r.Status != 0 {
-			if err := viewer.Flags().Set("at", "violation"); err != nil {
-				return err
-			}
-		}
-		if viewer == web {
-			reason, _, _ := strings.Cut(err.Error(), "\n")
-			fmt.Fprintf(cmd.ErrOrStderr(), "note: %s\nThe page is built for a browser instead. Its address follows; Ctrl+C ends it.\n", reason)
-		}
-		viewer.SetContext(cmd.Context())
-		if err = viewer.RunE(viewer, []string{r.Recording}); err == nil || cmd.Context().Err() != nil {
-			return nil
-		}
 	}
 	return err
 }

@@ -1,7 +1,7 @@
 //go:build !js
 
-// Package serve implements the commands `raftarium serve` and `raftarium kv`, which run and
-// use the real service of package kv/live.
+// Package serve implements the commands `raftarium serve`, `kv` and `replay`, which run, use and
+// replay the real service of package kv/live.
 package serve
 
 import (
@@ -64,7 +64,7 @@ An address other than loopback needs mutual TLS or --insecure.`,
 	f.StringVar(&o.data, "data", "", "data `folder`; it is created if it is missing")
 	f.StringVar(&o.id, "id", "", "run only the server with this `ID`")
 	f.StringVar(&o.election, "election", "500ms..1s", "`range` of the election timeout")
-	f.BoolVar(&o.record, "record", false, "keep the inputs of each server, for a replay")
+	f.BoolVar(&o.record, "record", false, `keep the inputs of each server, for "raftarium replay"`)
 	return cmd
 }
 

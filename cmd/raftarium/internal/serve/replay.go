@@ -1,0 +1,98 @@
+//go:build !js
+
+package serve
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/kv/live/replay"
+	"raftarium/netsim/cluster/check"
+)
+
+// ReplayCommand returns the command `raftarium replay`.
+func ReplayCommand() *cobra.Command {
+	var out string
+	cmd := &cobra.Command{
+		Use:   "replay FOLDER...",
+		Short: `Check a run of "serve --record", and open it on the stage`,
+		Long: `replay merges the records of "raftarium serve --record" by causality, checks the
+run, and opens it in the window, or else in a browser. The servers may still run.
+
+Name the folder of --data, or the data folder of each server. The recording is
+written to replay.rec.txt in the first folder. It contains keys and values.
+
+replay lists the gaps in the records. The checkers stop at the first one.
+
+Exit status: 0 no violation, 3 a safety or exactly-once violation, 4 not
+linearizable, 6 not checked to the end.`,
+		Example: `  raftarium replay demo
+  raftarium replay d1 d2 d3 --out class.rec.txt`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return cli.Misuse(errors.New("name the data folder, as in `raftarium replay demo`"))
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, folders []string) error {
+			run, err := replay.Merge(cmd.Context(), folders...)
+			if err != nil {
+				return cmp.Or(cmd.Context().Err(), cli.Misuse(err))
+			}
+			status := report(cmd.OutOrStdout(), run)
+			file := cmp.Or(out, filepath.Join(folders[0], "replay.rec.txt"))
+			if err := os.WriteFile(file, run.Recording, 0o666); err != nil {
+				return fmt.Errorf("cannot write the recording: %w; name another file with --out", err)
+			}
+			fmt.Fprintf(cmd.OutOrStdout(), "open     %s %s\n", cmd.Root().Name(), cli.Quote(file))
+			if out == "" {
+				err = cli.ShowRecording(cmd, file, false)
+			}
+			if status != 0 {
+				return errors.Join(cli.Status(status), err)
+			}
+			return err
+		},
+	}
+	cmd.Flags().StringVar(&out, "out", "", "write the recording to this `file`, and do not open it")
+	return cmd
+}
+
+// report prints the verdict, and returns the exit status that `raftarium run` has for it.
+func report(w io.Writer, run *replay.Run) (status int) {
+	const unsafe, notLinearizable, unknown = 3, 4, 6
+	fmt.Fprintf(w, "run      %.3f s; servers: %d, processes: %d, operations: %d\n", run.Length.Seconds(), run.Servers, run.Processes, run.Operations)
+	for _, text := range run.Gaps {
+		fmt.Fprintln(w, "gap     ", text)
+	}
+	for _, text := range run.Notes {
+		fmt.Fprintln(w, "note    ", text)
+	}
+	v := &run.Verdict
+	for _, found := range v.Violations {
+		fmt.Fprintf(w, "FAILED   at %.3f s, %s: %s\n", found.At.Duration().Seconds(), found.Property, found.Text)
+	}
+	switch {
+	case !v.Safety || !v.ExactlyOnce:
+		return unsafe
+	case v.Linearizable == check.No:
+		return notLinearizable
+	case len(run.Gaps) > 0 && run.Checked == 0:
+		fmt.Fprintln(w, "verdict  not checked: the checkers need all records since the first start of the cluster")
+	case len(run.Gaps) > 0:
+		fmt.Fprintf(w, "verdict  no violation up to the first gap, at %.3f s; the rest is not checked\n", run.Checked.Seconds())
+	case v.Linearizable == check.Unknown:
+		fmt.Fprintln(w, "verdict  safe, exactly once; the search for a linearization has reached its limit")
+	default:
+		fmt.Fprintln(w, "verdict  safe, exactly once, linearizable; the records have no gap")
+		return 0
+	}
+	return unknown
+}

@@ -1,0 +1,327 @@
+package replay
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/record"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// The real service has a new ClientID for each session and each Get. The judge and the stage expect
+// a few lasting clients. So a session or a Get occupies a slot, and its commands get the ID and the
+// sequence numbers of that slot.
+
+// maxSlots is the number of clients that the judge accepts.
+const maxSlots = 4096
+
+type slot struct {
+	id    kv.ClientID
+	seq   uint64
+	owner *session   // nil if it is free
+	open  *operation // without a result yet
+}
+
+// session is a registered session, or a single Get.
+type session struct {
+	slot *slot  // its last one
+	seq  uint64 // the highest in its requests
+}
+
+type operation struct {
+	kv.Command // with the numbers of its slot
+	session    *session
+	tries      int
+	logged     bool
+}
+
+// operationID identifies a write by its session and number, and a registration by its entry.
+type operationID struct {
+	session raft.Index
+	seq     uint64
+	term    raft.Term
+}
+
+type try struct {
+	*operation
+	number int
+	seq    uint64 // in the request
+	server *server
+	reply  *kv.Reply
+}
+
+type entryID struct {
+	index raft.Index
+	term  raft.Term
+	data  string // a violation of log matching must survive the translation
+}
+
+// entry is a log entry with the numbers of a slot. op is nil unless a recorded request has caused it.
+type entry struct {
+	raft.Entry
+	op *operation
+}
+
+type clients struct {
+	slots      []*slot
+	sessions   map[raft.Index]*session
+	operations map[operationID]*operation
+	entries    map[entryID]entry
+	// The effects of the current input, for settle.
+	replied []try
+	ended   []*session
+}
+
+func newClients() clients {
+	return clients{sessions: map[raft.Index]*session{}, operations: map[operationID]*operation{}, entries: map[entryID]entry{}}
+}
+
+var (
+	methods  = map[kv.Kind]tape.Method{kv.Get: tape.Get, kv.Put: tape.Put, kv.Append: tape.Append, kv.Register: tape.Register, kv.Expire: tape.Expire}
+	statuses = map[kv.Status]tape.Status{kv.OK: tape.OK, kv.NotLeader: tape.NotLeader, kv.Lost: tape.Maybe, kv.Expired: tape.Expired, kv.Busy: tape.Busy}
+)
+
+func onTape(c *kv.Command, try int) *tape.Operation {
+	return &tape.Operation{
+		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Method: methods[c.Op.Kind], Key: c.Op.Key, Value: c.Op.Value, Session: int(c.Session),
+	}
+}
+
+func (m *merger) stepService(s *server, step *record.Step) {
+	switch ev := step.ServerEvent.(type) {
+	case *kv.ServerDeliver:
+		m.request(s, &ev.Req.Command)
+	case *kv.Applied:
+		m.judge.Applied(s.id, m.translate(ev.Entries))
+		for _, p := range step.ServerEffects.Performed {
+			m.performed(s, &ev.Entries[p.Index-ev.Entries[0].Index], p)
+		}
+		m.emit(s, tape.Event{Kind: tape.Apply, N: int(ev.Entries[len(ev.Entries)-1].Index)})
+	case *kv.Restored:
+		m.restored(s, ev)
+	}
+	for _, r := range step.ServerEffects.Replies {
+		if t, ok := s.waiting[r.Client]; ok && t.seq == r.Seq {
+			delete(s.waiting, r.Client)
+			t.reply = r
+			m.replied = append(m.replied, t)
+			m.emit(s, tape.Event{Kind: tape.Reply, Op: t.result()})
+		}
+	}
+}
+
+func (t try) result() *tape.Operation {
+	o, r := onTape(&t.Command, t.number), t.reply
+	o.Status, o.Value, o.Index, o.Leader = statuses[r.Status], string(r.Value), int(r.Index), int(r.Leader)
+	o.Duplicate, o.ReadIndex = r.Duplicate, r.By == kv.ReadsByIndex
+	return o
+}
+
+func (m *merger) request(s *server, c *kv.Command) {
+	var op *operation
+	text := "session: none"
+	switch c.Op.Kind {
+	case kv.Get:
+		op = m.call(new(session), c)
+	case kv.Register: // its ClientID is the index of its entry
+		op = m.call(new(session), c)
+		m.operations[operationID{session: raft.Index(c.Client), term: s.status.Term}] = op
+	case kv.Put, kv.Append:
+		op, text = m.write(c), fmt.Sprintf("session: %d, sent as: #%d", c.Session, c.Seq)
+	}
+	if op == nil {
+		return
+	}
+	op.tries++
+	s.waiting[c.Client] = try{operation: op, number: op.tries, seq: c.Seq, server: s}
+	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.tries}
+	m.emit(s, tape.Event{Kind: tape.Request, Op: o, Text: text})
+	m.emit(s, tape.Event{Kind: tape.RequestArrives, Op: o})
+}
+
+// write returns the operation of a Put or an Append, or nil if its session has skipped the number.
+func (m *merger) write(c *kv.Command) *operation {
+	if m.sessions[c.Session] == nil {
+		m.sessions[c.Session] = new(session)
+	}
+	id, in := operationID{session: c.Session, seq: c.Seq}, m.sessions[c.Session]
+	// After a refusal, a client may use the number for another write.
+	if op := m.operations[id]; c.Seq >= in.seq && (op == nil || op.Op != c.Op && !op.logged) {
+		in.seq, m.operations[id] = c.Seq, m.call(in, c)
+	}
+	return m.operations[id]
+}
+
+// call begins an operation. The session's previous one is given up.
+func (m *merger) call(in *session, c *kv.Command) *operation {
+	if in.slot == nil || in.slot.owner != in {
+		in.slot = m.freeSlot()
+	}
+	at := in.slot
+	m.giveUp(at)
+	at.seq++
+	op := &operation{Command: kv.Command{Client: at.id, Seq: at.seq, Op: c.Op, Session: c.Session}, session: in}
+	at.owner, at.open = in, op
+	if c.Op.Kind != kv.Register {
+		m.Operations++
+		m.judge.Invoked(at.id, c.Op)
+		m.judge.Requested(at.id, raft.None, &kv.Request{Command: op.Command})
+	}
+	m.emit(nil, tape.Event{Kind: tape.Call, Op: onTape(&op.Command, 0)})
+	return op
+}
+
+func (m *merger) freeSlot() *slot {
+	if i := slices.IndexFunc(m.slots, func(s *slot) bool { return s.owner == nil }); i >= 0 {
+		return m.slots[i]
+	}
+	switch len(m.slots) {
+	case script.MaxClients:
+		m.endTape(fmt.Sprintf("the stage shows at most %d clients", script.MaxClients))
+	case maxSlots:
+		m.gap("the checkers reach their limit of %d clients", maxSlots)
+	}
+	m.slots = append(m.slots, &slot{id: kv.ClientID(len(m.slots) + 1)})
+	return m.slots[len(m.slots)-1]
+}
+
+// giveUp ends the open operation of a slot without a result.
+func (m *merger) giveUp(at *slot) {
+	if op := at.open; op != nil {
+		m.judge.Abandoned(at.id, op.Seq)
+		m.emit(nil, tape.Event{Kind: tape.Return, Op: &tape.Operation{Client: int(at.id) - 1, Seq: int(op.Seq), Status: tape.Maybe}})
+		at.open = nil
+	}
+}
+
+func (m *merger) release(s *session) {
+	if s != nil && s.slot != nil && s.slot.owner == s {
+		m.giveUp(s.slot)
+		s.slot.owner = nil
+	}
+}
+
+// settle passes the replies of an input to their clients. An operation thus lasts from its first
+// arrival to its first result. Its client saw a longer interval, so this is the stricter check.
+func (m *merger) settle() {
+	for _, t := range m.replied {
+		o, at, r := t.result(), m.slots[t.Client-1], t.reply
+		m.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: o})
+		if at.open == t.operation && r.Status == kv.OK {
+			if at.open = nil; t.Op.Kind != kv.Register {
+				m.judge.Returned(at.id, &kv.Result{Seq: t.Seq, Value: r.Value, Index: r.Index})
+			}
+			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
+		}
+		if t.Op.Kind == kv.Get || r.Status == kv.Expired || t.Op.Kind == kv.Register && !t.logged {
+			m.release(t.session)
+		} else if t.Op.Kind == kv.Register && at.open == t.operation {
+			m.giveUp(at)
+		}
+	}
+	for _, s := range m.ended {
+		m.release(s)
+	}
+	m.replied, m.ended = m.replied[:0], m.ended[:0]
+}
+
+// disconnect ends the requests that only this process could answer. A write can be tried again.
+func (m *merger) disconnect(s *server) {
+	for _, client := range slices.Sorted(maps.Keys(s.waiting)) {
+		if t := s.waiting[client]; t.Op.Kind == kv.Get {
+			m.release(t.session)
+		} else if t.Op.Kind == kv.Register {
+			m.giveUp(t.session.slot)
+		}
+	}
+	s.waiting = nil
+}
+
+// translate returns entries with the numbers of slots.
+func (m *merger) translate(entries []raft.Entry) []raft.Entry {
+	list := make([]raft.Entry, len(entries))
+	for i := range entries {
+		list[i] = m.entry(&entries[i]).Entry
+	}
+	return list
+}
+
+// entry translates an entry. A command without a slot becomes a no-op for the judge, and a label
+// for the stage.
+func (m *merger) entry(e *raft.Entry) entry {
+	made := entry{Entry: *e}
+	if e.Kind != raft.EntryCommand {
+		return made
+	}
+	key := entryID{e.Index, e.Term, string(e.Data)}
+	if known, ok := m.entries[key]; ok {
+		return known
+	}
+	c, err := kv.DecodeCommand(e.Data)
+	id := operationID{session: c.Session, seq: c.Seq}
+	if c.Op.Kind == kv.Register {
+		id = operationID{session: e.Index, term: e.Term}
+	}
+	switch op, in := m.operations[id], m.sessions[c.Session]; {
+	case err != nil: // the driver binds a member to its data folder
+		made.Kind, made.Data = raft.EntryNoOp, cluster.LabelData("member")
+	case c.Op.Kind == kv.Expire && in != nil && in.slot != nil:
+		c.Client = in.slot.id
+		made.Data = c.AppendTo(nil)
+	case op != nil && op.Op == c.Op:
+		made.Data, made.op, op.logged = op.AppendTo(nil), op, true
+	default:
+		made.Kind, made.Data = raft.EntryNoOp, cluster.LabelData(script.Visible(fmt.Sprintf("%.40s", c.Op)))
+		if !m.judged {
+			m.gap("the checkers cannot follow entry %d: its client has used a sequence number twice or out of order", e.Index)
+		}
+	}
+	m.entries[key] = made
+	return made
+}
+
+func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
+	c, _ := kv.DecodeCommand(e.Data) // the service has decoded it
+	c.Client, c.Seq = 0, 0
+	if op := m.entry(e).op; op != nil {
+		c, p.Client, p.Seq = op.Command, op.Client, op.Seq
+		if m.judge.Performed(s.id, &p); c.Op.Kind == kv.Register && m.sessions[e.Index] == nil {
+			m.sessions[e.Index] = op.session
+		}
+	}
+	if c.Op.Kind == kv.Register {
+		c.Session, c.Seq = e.Index, 0
+	}
+	o := onTape(&c, 0)
+	if o.Index, o.Duplicate, o.Ended = int(p.Index), p.Duplicate, int(p.Ended); p.Expired {
+		o.Status = tape.Expired
+	}
+	m.emit(s, tape.Event{Kind: tape.Execute, Op: o})
+	m.ended = append(m.ended, m.sessions[p.Ended])
+}
+
+func (m *merger) restored(s *server, ev *kv.Restored) {
+	var st kv.ServerStatus
+	s.process.service.Inspect(&st)
+	m.judge.Installed(s.id, s.snapshots[0])
+	s.snapshots = s.snapshots[1:]
+	m.judge.Restored(s.id, &st)
+	m.emit(s, tape.Event{Kind: tape.Restore, N: int(ev.Index)})
+	for _, k := range st.Keys {
+		m.emit(s, tape.Event{Kind: tape.Holds, Op: &tape.Operation{Client: tape.None, Method: tape.Put, Key: k.Key, Value: string(k.Value)}})
+	}
+	for _, row := range st.Sessions {
+		if in := m.sessions[row.ID]; in != nil && in.slot != nil {
+			o := &tape.Operation{Client: int(in.slot.id) - 1, Method: tape.Register, Session: int(row.ID), Index: int(row.Used)}
+			if op := m.operations[operationID{session: row.ID, seq: row.Seq}]; op != nil {
+				o.Seq = int(op.Seq)
+			}
+			m.emit(s, tape.Event{Kind: tape.Holds, Op: o})
+		}
+	}
+}

@@ -1,0 +1,138 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/record"
+	kvserver "raftarium/kv/server"
+	"raftarium/raft"
+	"raftarium/raft/core"
+)
+
+// file is the record of one process.
+type file struct {
+	path string
+	size int64 // later bytes are ignored
+	record.Header
+	begins   int64
+	founders []raft.ID
+	sessions int
+}
+
+// process plays a file on its own machines.
+type process struct {
+	*record.Reader
+	io.Closer
+	node    raft.Machine
+	service kv.Server
+}
+
+func (f *file) open() (*process, error) {
+	in, err := os.Open(f.path)
+	if err != nil {
+		return nil, err
+	}
+	p := &process{Closer: in, node: core.New(), service: kvserver.New()}
+	if p.Reader, err = record.NewReader(io.LimitReader(in, f.size), p.node, p.service); err != nil {
+		in.Close()
+		return nil, err
+	}
+	return p, nil
+}
+
+// readStart reads the header and the settings.
+func (f *file) readStart() error {
+	p, err := f.open()
+	if err != nil {
+		return err
+	}
+	defer p.Close()
+	service, errService := p.Next()
+	node, errNode := p.Next()
+	if err := cmp.Or(errService, errNode); err == io.EOF {
+		return fmt.Errorf("it ends before the start of %s", name(p.Server))
+	} else if err != nil {
+		return err
+	}
+	f.Header, f.begins = p.Header, service.Time
+	f.sessions, f.founders = service.ServerEvent.(*kv.ServerStart).Sessions, node.Event.(*raft.Start).Servers
+	if !valid(f.Server) || len(f.founders) == 0 || !valid(slices.Min(f.founders)) || !valid(slices.Max(f.founders)) {
+		return fmt.Errorf("the IDs of servers must be 1 to %d", raft.MaxServers)
+	}
+	return nil
+}
+
+func valid(id raft.ID) bool { return id >= 1 && id <= raft.MaxServers }
+
+// list returns the records in data folders, and in the folders directly below them.
+func list(folders []string) (files []file, err error) {
+	for _, folder := range folders {
+		children, err := os.ReadDir(folder)
+		if err != nil {
+			return nil, fmt.Errorf("%w; name the folder of `raftarium serve --data FOLDER --record`", err)
+		}
+		paths, _ := record.Files(folder) // a server without readable records becomes a gap
+		for _, child := range children {
+			more, _ := record.Files(filepath.Join(folder, child.Name()))
+			paths = append(paths, more...)
+		}
+		if len(paths) == 0 {
+			return nil, fmt.Errorf("%q has no records: name the folder of `raftarium serve --data FOLDER --record`", folder)
+		}
+		for _, path := range paths {
+			if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+				files = append(files, file{path: path, size: info.Size()})
+			}
+		}
+	}
+	return files, nil
+}
+
+// listAtOneInstant repeats list until no file has grown. The servers may still run, and a longer
+// record could have the arrival of a message that a shorter one has not sent yet.
+func listAtOneInstant(folders []string) (files []file, err error) {
+	const tries = 100
+	for range tries {
+		before := files
+		files, err = list(folders)
+		if err != nil || slices.EqualFunc(before, files, func(a, b file) bool { return a.size == b.size }) {
+			break
+		}
+	}
+	return files, err
+}
+
+// readStarts returns the readable files by server and number, and an error for each other one.
+func readStarts(all []file) (files []file, unreadable []error, err error) {
+	for _, f := range all {
+		if err := f.readStart(); err != nil {
+			unreadable = append(unreadable, fmt.Errorf("%s is unreadable: %w", shortPath(f.path), err))
+		} else {
+			files = append(files, f)
+		}
+	}
+	if len(files) == 0 {
+		return nil, nil, cmp.Or(append(unreadable, os.ErrNotExist)...)
+	}
+	order := func(a, b file) int { return cmp.Or(cmp.Compare(a.Server, b.Server), cmp.Compare(a.Number, b.Number)) }
+	slices.SortStableFunc(files, order)
+	for i, f := range files[1:] {
+		if before := files[i]; before.Cluster != f.Cluster {
+			return nil, nil, fmt.Errorf("%q and %q belong to different clusters: name the folders of one", before.path, f.path)
+		} else if order(before, f) == 0 {
+			return nil, nil, fmt.Errorf("%q and %q are both record %d of %s: name each server's folder once", before.path, f.path, f.Number, name(f.Server))
+		}
+	}
+	return files, unreadable, nil
+}
+
+// shortPath names a record without the folders above its data folder, because a recording is shared.
+func shortPath(path string) string {
+	return filepath.Base(filepath.Dir(filepath.Dir(path))) + "/" + record.Folder + "/" + filepath.Base(path)
+}
