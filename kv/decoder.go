@@ -1,9 +1,9 @@
 package kv
 
 import (
-	"encoding/binary"
 	"fmt"
 
+	"raftarium/kv/internal/varint"
 	"raftarium/raft"
 )
 
@@ -32,8 +32,8 @@ func (d *decoder) end() error {
 
 // uvarint reads a number of at most the given number of bits.
 func (d *decoder) uvarint(field string, bits int) uint64 {
-	v, n := binary.Uvarint(d.buf)
-	if n <= 0 || n > 1 && d.buf[n-1] == 0 {
+	v, rest, ok := varint.Number(d.buf)
+	if !ok {
 		d.fail("%s is not a canonical number", field)
 		return 0
 	}
@@ -41,7 +41,7 @@ func (d *decoder) uvarint(field string, bits int) uint64 {
 		d.fail("%s does not fit into %d bits", field, bits)
 		return 0
 	}
-	d.buf = d.buf[n:]
+	d.buf = rest
 	return v
 }
 

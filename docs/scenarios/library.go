@@ -7,6 +7,8 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // order lists the library, one topic a line. It omits figure8, a variant of figure-8.
@@ -106,30 +108,11 @@ func Nearest(name string, among []Scenario) (names []string) {
 		if len(typed) > 2*len(own) {
 			continue
 		}
-		d := distance(typed, []rune(own))
+		d := plain.Distance(name, own)
 		if d <= (len(typed)+1)/3 || len(typed) >= shortestPart && strings.Contains(own, name) || strings.Contains(name, own) {
 			names, edits[s.Name] = append(names, s.Name), d
 		}
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Or(edits[a]-edits[b], len(a)-len(b)) })
 	return names[:min(len(names), most)]
-}
-
-// distance returns the Levenshtein distance of two words.
-func distance(a, b []rune) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range a {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range b {
-			if a[i] != b[j] {
-				diagonal++
-			}
-			diagonal, row[j+1] = row[j+1], min(diagonal, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/tidwall/btree"
 
 	"raftarium/kv"
+	"raftarium/kv/internal/varint"
 	"raftarium/raft"
 )
 
@@ -117,7 +118,7 @@ func readSnapshot(b []byte) (store, sessions, error) {
 
 // readCount reads the number of elements that follow. Each takes at least least bytes.
 func readCount(b []byte, of string, least uint64) (uint64, []byte, error) {
-	n, b, ok := uvarint(b)
+	n, b, ok := varint.Number(b)
 	if !ok {
 		return 0, b, fmt.Errorf("snapshot: the number of %s is not a canonical number", of)
 	}
@@ -138,11 +139,11 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 	}
 	var previous []byte
 	for i := range n {
-		key, more, ok := take(b)
+		key, more, ok := varint.Bytes(b)
 		if !ok {
 			return s, b, fmt.Errorf("snapshot: key %d of %d is cut short", i+1, n)
 		}
-		value, more, ok := take(more)
+		value, more, ok := varint.Bytes(more)
 		if !ok {
 			return s, b, fmt.Errorf("snapshot: the value of key %q is cut short", key)
 		}
@@ -174,7 +175,7 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 		var f [7]uint64
 		for k := range f[:fields] {
 			var ok bool
-			if f[k], b, ok = uvarint(b); !ok {
+			if f[k], b, ok = varint.Number(b); !ok {
 				return t, b, fmt.Errorf("snapshot: session %d of %d is not %d canonical numbers", i+1, n, fields)
 			}
 		}
@@ -194,7 +195,7 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 			return t, b, err
 		}
 		if format == nonceSessions {
-			nonce, more, ok := take(b)
+			nonce, more, ok := varint.Bytes(b)
 			if !ok {
 				return t, b, fmt.Errorf("snapshot: the nonce of session %d is cut short", s.key)
 			}
@@ -214,8 +215,8 @@ func readAnswers(b []byte, n uint64, s *session) (kept []answer, rest []byte, er
 		var a answer
 		var index uint64
 		var ok bool
-		if a.seq, b, ok = uvarint(b); ok {
-			index, b, ok = uvarint(b)
+		if a.seq, b, ok = varint.Number(b); ok {
+			index, b, ok = varint.Number(b)
 		}
 		if !ok {
 			return nil, b, fmt.Errorf("snapshot: an answer of session %d is not two canonical numbers", s.key)

@@ -1,9 +1,8 @@
 package server
 
 import (
-	"encoding/binary"
-
 	"raftarium/kv"
+	"raftarium/kv/internal/varint"
 	"raftarium/raft"
 )
 
@@ -48,12 +47,12 @@ func (v *view) readPlain(b []byte) bool {
 
 // readAny decodes all commands.
 func (v *view) readAny(b []byte) bool {
-	client, b, ok := uvarint(b)
+	client, b, ok := varint.Number(b)
 	if !ok || client > 1<<32-1 {
 		return false
 	}
 	v.client = kv.ClientID(client)
-	if v.seq, b, ok = uvarint(b); !ok || len(b) == 0 {
+	if v.seq, b, ok = varint.Number(b); !ok || len(b) == 0 {
 		return false
 	}
 	v.session, v.lowest = 0, 0
@@ -63,10 +62,10 @@ func (v *view) readAny(b []byte) bool {
 			return false
 		}
 	}
-	if v.key, b, ok = take(b); !ok {
+	if v.key, b, ok = varint.Bytes(b); !ok {
 		return false
 	}
-	v.value, b, ok = take(b)
+	v.value, b, ok = varint.Bytes(b)
 	return ok && len(b) == 0
 }
 
@@ -77,30 +76,11 @@ func (v *view) readSession(b []byte) (rest []byte, ok bool) {
 	if v.kind < kv.Get || v.kind > kv.Expire {
 		return b, false
 	}
-	session, b, ok := uvarint(b)
+	session, b, ok := varint.Number(b)
 	if !ok {
 		return b, false
 	}
 	v.session = raft.Index(session)
-	v.lowest, b, ok = uvarint(b)
+	v.lowest, b, ok = varint.Number(b)
 	return b, ok && session|v.lowest != 0
-}
-
-func uvarint(b []byte) (v uint64, rest []byte, ok bool) {
-	if len(b) > 0 && b[0] < 0x80 {
-		return uint64(b[0]), b[1:], true
-	}
-	v, n := binary.Uvarint(b)
-	if n <= 0 || b[n-1] == 0 {
-		return 0, b, false
-	}
-	return v, b[n:], true
-}
-
-func take(b []byte) (s, rest []byte, ok bool) {
-	n, b, ok := uvarint(b)
-	if !ok || n > uint64(len(b)) {
-		return nil, b, false
-	}
-	return b[:n:n], b[n:], true
 }

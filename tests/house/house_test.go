@@ -88,8 +88,8 @@ var directions = []struct {
 	{"", nil}, // the folder of go.mod
 	{"raft", nil},
 	{"raft/core", []string{"raft"}},
-	{"kv", []string{"raft"}},
-	{"kv/server", []string{"raft", "kv"}},
+	{"kv", []string{"raft", "kv/internal/varint"}},
+	{"kv/server", []string{"raft", "kv", "kv/internal/varint"}},
 	{"kv/client", []string{"raft", "kv"}},
 	{"kv/live", []string{"raft", "raft/core", "kv/..."}},
 	{"kv/live/replay", []string{"raft", "raft/core", "kv/...", "netsim/..."}},
@@ -98,7 +98,7 @@ var directions = []struct {
 	{"netsim/cluster/check", []string{"raft", "kv", "netsim"}},
 	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain"}},
 	{"netsim/cluster/script/plain", nil},
-	{"docs/scenarios", nil}, // embeds its files
+	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
 	// The page, package web and the program share the formats of the address and of the state.
 	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/...", "web/link", "web/state"}},

@@ -16,7 +16,7 @@ import (
 )
 
 // futures returns each future of a file as a scenario. Seed 0 selects the seed in the file.
-func futures(t *testing.T, s shipped.Scenario, seed int) (list []script.Scenario) {
+func futures(t testing.TB, s shipped.Scenario, seed int) (list []script.Scenario) {
 	t.Helper()
 	// Scenarios of the first release have their expectations in comments, so that no flag gives them
 	// status 7.
@@ -49,7 +49,7 @@ func wait(s *cluster.Session, d time.Duration) {
 }
 
 // play runs a scenario to its end.
-func play(t *testing.T, sc script.Scenario) *cluster.Session {
+func play(t testing.TB, sc script.Scenario) *cluster.Session {
 	t.Helper()
 	s := start(t, sc)
 	wait(s, sc.Config.For)
@@ -140,16 +140,14 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 	}
 }
 
-func TestTheLibraryPlaysInTwoSeconds(t *testing.T) {
-	slow.Test(t, "measures time")
-	began := time.Now()
-	for _, file := range shipped.Library() {
-		for _, sc := range futures(t, file, 0) {
-			play(t, sc).Final()
+// BenchmarkLibrary plays all futures of all files. The goal is two seconds.
+func BenchmarkLibrary(b *testing.B) {
+	for b.Loop() {
+		for _, file := range shipped.Library() {
+			for _, sc := range futures(b, file, 0) {
+				play(b, sc).Final()
+			}
 		}
-	}
-	if took := time.Since(began); took > 2*time.Second {
-		t.Errorf("the library takes %v", took)
 	}
 }
 

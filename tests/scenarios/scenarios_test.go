@@ -70,7 +70,7 @@ type run struct {
 }
 
 // open opens a scenario. Seed 0 selects the seed in the file. change modifies the scenario.
-func open(t *testing.T, name string, seed uint64, change ...func(*script.Scenario)) *run {
+func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenario)) *run {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil {

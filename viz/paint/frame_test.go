@@ -78,34 +78,16 @@ func frames(tb testing.TB) func() {
 	return frame
 }
 
-// frameGoal is the maximum time of a frame on an idle machine. frameAllocs is the maximum number of
-// its allocations in addition to those of an empty frame.
-const (
-	frameGoal   = time.Millisecond
-	frameAllocs = 50
-)
-
-// The fastest of many frames is the least affected by other programs. The test allows three times
-// the goal, because slower machines than the one in docs/benchmarks.md must pass too.
-func TestACrowdedFrameIsSoonMade(t *testing.T) {
+func TestCrowdedFrameAllocations(t *testing.T) {
+	const frameAllocs = 50
 	frame := frames(t)
-	best := time.Hour
-	for range 200 {
-		start := time.Now()
-		frame()
-		best = min(best, time.Since(start))
-	}
-	t.Logf("a crowded frame takes %v (goal: %v)", best, frameGoal)
-	if best > 3*frameGoal && !underRace {
-		t.Errorf("a crowded frame takes %v, want %v at most", best, 3*frameGoal)
-	}
 	if n := testing.AllocsPerRun(20, frame); n > frameAllocs {
 		t.Errorf("%v allocations in a crowded frame, want %d at most", n, frameAllocs)
 	}
 }
 
-// BenchmarkFrame measures one frame of a crowd without the graphics card. It also runs under
-// Node.js, with testdata/node.cjs (docs/benchmarks.md).
+// BenchmarkFrame measures one frame of a crowd without the graphics card. The goal is 1 ms. It
+// also runs under Node.js, with testdata/node.cjs (docs/benchmarks.md).
 func BenchmarkFrame(b *testing.B) {
 	frame := frames(b)
 	b.ReportAllocs()

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // Error is one mistake in a line or an action, with its position, the input found, and the valid
@@ -169,33 +171,9 @@ func Nearest(word string, candidates []string) string {
 		if max(len(c)-len(word), len(word)-len(c)) >= bestAt {
 			continue
 		}
-		if d := distance(word, c); d < bestAt && d < len(c) {
+		if d := plain.Distance(word, c); d < bestAt && d < len(c) {
 			best, bestAt = c, d
 		}
 	}
 	return best
-}
-
-// distance is the number of letters to insert, remove, replace or swap with their
-// neighbour that turns a into b.
-func distance(a, b string) int {
-	before, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range last {
-		last[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		row[0] = i
-		for j := 1; j <= len(b); j++ {
-			cost := 1
-			if a[i-1] == b[j-1] {
-				cost = 0
-			}
-			row[j] = min(last[j]+1, row[j-1]+1, last[j-1]+cost)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				row[j] = min(row[j], before[j-2]+1)
-			}
-		}
-		before, last, row = last, row, before
-	}
-	return last[len(b)]
 }

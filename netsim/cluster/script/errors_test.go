@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 )
 
@@ -414,7 +415,7 @@ func TestNearestForgivesWhatFingersDo(t *testing.T) {
 			t.Errorf("%q is taken for %q, want %q", word, got, want)
 		}
 	}
-	if d := distance("crahs", "crash"); d != 1 {
+	if d := plain.Distance("crahs", "crash"); d != 1 {
 		t.Errorf("two letters that changed places are %d apart, want 1", d)
 	}
 }

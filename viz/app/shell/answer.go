@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -152,7 +153,7 @@ func (s *Shell) answerRows() []answerRow {
 		}
 		rows = append(rows, answerRow{
 			id: s.on("answer/part/"+strconv.Itoa(int(part)), openPart{part}), chosen: a.open == part, part: true,
-			text: name + " (" + plural(points, "point", "points") + "): " + value,
+			text: name + " (" + plain.Plural(points, "point", "points") + "): " + value,
 		})
 	}
 	option := func(kind, name string, chosen bool) {

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -67,7 +68,7 @@ func fireLabel(m *model) string {
 	if m.view.Active == 0 {
 		return "Fire Appends: no clients"
 	}
-	return "Fire " + plural(m.firing(), "Append", "Appends")
+	return "Fire " + plain.Plural(m.firing(), "Append", "Appends")
 }
 
 func readsLabel(by kv.Reads) string {

@@ -11,6 +11,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // library has the scenarios that the user can open by name.
@@ -56,7 +57,7 @@ func (l *library) search(query string) []topic {
 		if i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, query) }); i > 0 {
 			found = slices.Concat(found[i:i+1], found[:i], found[i+1:]) // a complete name comes first
 		}
-		l.topics = []topic{{plural(len(found), "result", "results"), found}}
+		l.topics = []topic{{plain.Plural(len(found), "result", "results"), found}}
 		return l.topics
 	}
 	for _, sc := range l.all {

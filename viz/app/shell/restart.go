@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // rewind restarts the run without the user's actions.
@@ -43,7 +44,7 @@ func (i SetServers) apply(m *model) {
 	sc := &script.Scenario{Config: m.configuration(), Set: map[string]bool{}}
 	sc.Config.Servers = i.N
 	mark(sc, "servers")
-	m.restart(sc, freePlay, "A new run with "+plural(i.N, "server", "servers")+".", "servers "+sc.Config.Value("servers"))
+	m.restart(sc, freePlay, "A new run with "+plain.Plural(i.N, "server", "servers")+".", "servers "+sc.Config.Value("servers"))
 }
 
 // setHeader starts a new run with another number in a header line. 0 omits the line.

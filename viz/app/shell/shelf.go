@@ -3,6 +3,7 @@ package shell
 import (
 	"slices"
 
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/web/link"
 )
 
@@ -26,7 +27,7 @@ func (m *model) shelve() {
 		return
 	}
 	s.Play, s.Present = false, false
-	s.about = "At " + clockText(s.At) + ", with " + plural(m.acts, "change", "changes") + " and " + plural(len(m.travel.Futures()), "future", "futures") + "."
+	s.about = "At " + clockText(s.At) + ", with " + plain.Plural(m.acts, "change", "changes") + " and " + plain.Plural(len(m.travel.Futures()), "future", "futures") + "."
 	others := slices.DeleteFunc(m.shelf, func(o shelved) bool { return o.Scenario == s.Scenario })
 	m.shelf = slices.Insert(others[:min(len(others), mostShelved-1)], 0, s)
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
@@ -50,7 +51,7 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 	c.Panel(r, "time", "Timeline")
 	if len(others) > 0 {
 		b := s.iconButton("futures", draw.IconBranch)
-		b.Value = plural(len(s.travel.Futures()), "future", "futures")
+		b.Value = plain.Plural(len(s.travel.Futures()), "future", "futures")
 		side, w := cutRight(&r, c.ControlHeight()+6), c.ControlHeight()
 		c.Button(draw.Rect{X: side.X, Y: side.Y + max(side.H-w-6, 0), W: w, H: min(w, side.H)}, b)
 	}

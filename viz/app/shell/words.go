@@ -73,14 +73,6 @@ func appendPadded(b []byte, n int64, width int) []byte {
 	return strconv.AppendInt(b, n, 10)
 }
 
-// plural writes "1 server" or "5 servers".
-func plural(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return strconv.Itoa(n) + " " + many
-}
-
 // quoted returns a text in quotes for an error message. It shortens a long text.
 func quoted(text string) string {
 	const most = 40

@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/netsim/cluster/story"
 )
 
@@ -268,10 +269,10 @@ func (r *report) print(w io.Writer) error {
 		say("a Raft with a bug (%s): one rule is off, and your task is to identify it", r.Bug)
 	}
 	say("%s, %s (%d lost), %s, %s committed",
-		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plural(r.Committed, "entry", "entries"))
+		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plain.Plural(r.Committed, "entry", "entries"))
 	say("%d put, %d append, %d get; %s, %d answered from the session table, %s skipped",
-		r.Ops.Put, r.Ops.Append, r.Ops.Get, plural(r.Ops.Retries, "retry", "retries"), r.Ops.AnsweredFromSession,
-		plural(r.Ops.DuplicatesSuppressed, "duplicate entry", "duplicate entries"))
+		r.Ops.Put, r.Ops.Append, r.Ops.Get, plain.Plural(r.Ops.Retries, "retry", "retries"), r.Ops.AnsweredFromSession,
+		plain.Plural(r.Ops.DuplicatesSuppressed, "duplicate entry", "duplicate entries"))
 	if r.Ops.Expired > 0 {
 		say("%s may or may not have happened: their session expired", count(r.Ops.Expired, "operation"))
 	}
@@ -282,11 +283,11 @@ func (r *report) print(w io.Writer) error {
 		say("not done: %s", step)
 	}
 	if more := r.NotDoneCount - len(r.NotDone); more > 0 {
-		say("not done: %s", plural(uint64(more), "other step", "other steps"))
+		say("not done: %s", plain.Plural(uint64(more), "other step", "other steps"))
 	}
 	if r.FaultsNotDone > 0 {
 		say("%s not done: their servers had left, or there was no leader",
-			plural(r.FaultsNotDone, "random fault was", "random faults were"))
+			plain.Plural(r.FaultsNotDone, "random fault was", "random faults were"))
 	}
 	say("")
 	v, kept := r.verdict, "kept: no committed entry was lost or differs"
@@ -350,11 +351,4 @@ func words(ok bool, yes, no string) string {
 	return no
 }
 
-func count(n uint64, what string) string { return plural(n, what, what+"s") }
-
-func plural(n uint64, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
-}
+func count(n uint64, what string) string { return plain.Plural(n, what, what+"s") }

@@ -21,6 +21,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/netsim/cluster/story"
 )
 
@@ -231,7 +232,7 @@ func plan(ctx context.Context, p Program, o runOptions, changed func(string) boo
 	case last > sc.Config.For:
 		late := slices.IndexFunc(sc.Steps, func(st script.Step) bool { return st.At.Duration() > sc.Config.For })
 		fmt.Fprintf(s.Err, "note: the run ends after %s; %s\n", sc.Config.For,
-			plural(uint64(len(sc.Steps)-late), "step of the scenario comes later and is left out", "steps of the scenario come later and are left out"))
+			plain.Plural(uint64(len(sc.Steps)-late), "step of the scenario comes later and is left out", "steps of the scenario come later and are left out"))
 	}
 	heal := netsim.Time(cluster.HealAt(sc.Config.For))
 	if len(sc.Config.Faults) > 0 && !slices.ContainsFunc(cluster.Schedule(sc.Config), func(st script.Step) bool { return st.At < heal }) {

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 const (
@@ -37,7 +38,7 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 		return f, err
 	}
 	f.Reduced = fmt.Sprintf("from %.1fs, %d servers and %d steps to %.1fs, %d servers and %s", found.Failure.At.Seconds(),
-		found.config.Servers, len(steps(found.test, found.config)), f.At.Seconds(), o.config.Servers, plural(len(o.keep), "step"))
+		found.config.Servers, len(steps(found.test, found.config)), f.At.Seconds(), o.config.Servers, plain.Plural(len(o.keep), "step", "steps"))
 	if f.Seed != found.config.Seed {
 		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)
 	}

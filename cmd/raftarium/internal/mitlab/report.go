@@ -11,6 +11,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // Report is the result of all runs, and the output of --json.
@@ -98,13 +99,6 @@ func status(rule string) int {
 	return cli.StatusUnsafe
 }
 
-func plural(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
-}
-
 // text returns the report for a terminal. Failures come last, where the student looks first.
 func (r *Report) text() []byte {
 	b := new(bytes.Buffer)
@@ -122,12 +116,12 @@ func (r *Report) text() []byte {
 		case t.Failure != nil:
 			fmt.Fprintf(table, "  %s\t%s\tin run %d\n", t.Name, strings.ToUpper(t.Result), t.Runs)
 		default:
-			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, plural(t.Runs, "run"))
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, plain.Plural(t.Runs, "run", "runs"))
 		}
 	}
 	table.Flush()
 	if left > 0 {
-		fmt.Fprintf(b, "  %s not run; --all continues after a failure\n", plural(left, "test"))
+		fmt.Fprintf(b, "  %s not run; --all continues after a failure\n", plain.Plural(left, "test", "tests"))
 	}
 	fmt.Fprintf(b, "%v of virtual time in %.1fs\n", virtual.Round(time.Second), r.Real.Seconds())
 	list := func(format string, names []string) {

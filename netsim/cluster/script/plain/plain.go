@@ -1,6 +1,6 @@
 // Package plain decodes text files as editors, shells and spreadsheets save them. All
 // text that users hand to the program passes through it: scenario files, dropped files,
-// pasted text and the results of a hunt.
+// pasted text and the results of a hunt. It also has the helpers for words that all layers share.
 package plain
 
 import (

@@ -1,0 +1,25 @@
+// Package varint decodes the numbers and strings of the service.
+package varint
+
+import "encoding/binary"
+
+// Number reads an unsigned varint. It accepts only the shortest encoding.
+func Number(b []byte) (v uint64, rest []byte, ok bool) {
+	if len(b) > 0 && b[0] < 0x80 {
+		return uint64(b[0]), b[1:], true
+	}
+	v, n := binary.Uvarint(b)
+	if n <= 0 || b[n-1] == 0 {
+		return 0, b, false
+	}
+	return v, b[n:], true
+}
+
+// Bytes reads a length and as many bytes. The result shares the memory of b.
+func Bytes(b []byte) (s, rest []byte, ok bool) {
+	n, b, ok := Number(b)
+	if !ok || n > uint64(len(b)) {
+		return nil, b, false
+	}
+	return b[:n:n], b[n:], true
+}
