@@ -101,7 +101,7 @@ func compare(name string, rounds int, systems []string, measure func(*cluster) [
 }
 
 func parallel(n int, work func(ctx context.Context, i int)) {
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Hour)
 	defer cancel()
 	var workers sync.WaitGroup
 	for i := range n {
