@@ -98,6 +98,12 @@ var rough = lab.Settings("servers 5", "clients 5", "keys 3", "latency 1ms..27ms"
 func agreement(r *lab.T) {
 	r.Appends(soon, 0, 10)
 	r.Everywhere(lab.Millis(500), "x", lab.Numbers(10))
+	// The value alone does not show this, because the last entry may be a retry.
+	leader := r.Elected(soon)
+	r.Until(time.Second, "the leader should apply all entries up to its commit index", func() bool {
+		s := r.Server(leader)
+		return s.KV.Applied >= s.Raft.Commit
+	})
 }
 
 func together(r *lab.T) {
