@@ -16,6 +16,7 @@ import (
 
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/record"
+	"raftarium/kv/live/replay"
 	"raftarium/kv/server"
 	"raftarium/raft"
 	"raftarium/raft/core"
@@ -170,6 +171,12 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 		return len(s) == 3 && min(s[0].Commit, s[1].Commit, s[2].Commit) > 0
 	})
 	c.kill(founders...)
+
+	run, err := replay.Merge(t.Context(), c.servers[1].Config.Data, c.servers[2].Config.Data, c.servers[3].Config.Data)
+	livetest.Must(t, err)
+	if !run.Verdict.OK() || len(run.Gaps) > 0 || run.Processes != 4 || run.Operations < 100 {
+		t.Errorf("the replay has %d processes, %d operations, the gaps %q and %+v", run.Processes, run.Operations, run.Gaps, run.Verdict)
+	}
 
 	type message struct {
 		from, to raft.ID

@@ -8,7 +8,8 @@ import (
 
 // noteSave narrates a save that removes entries.
 func (n *narrator) noteSave(s *server, sv *raft.Save) {
-	if sv.From == 0 || sv.From > s.lastLog {
+	// The first save of a recorded process only repeats the disk at its start.
+	if sv.From == 0 || sv.From > s.lastLog || sv.Seq == 1 && n.w.code.Playback.Real() {
 		return
 	}
 	text := name(s.id) + " removes " + span(sv.From, s.lastLog)

@@ -354,7 +354,7 @@ func (h *historyPlot) precedence() {
 			a, b := h.calls[first], h.calls[second]
 			x, to := h.p.edge(a.to), draw.Point{X: h.p.edge(b.from), Y: h.y(b.row)}
 			h.List.DashedLine(h.theme.Danger, 1.5, 4, 4, draw.Point{X: x, Y: h.y(a.row)}, draw.Point{X: x, Y: to.Y}, to)
-			if b.from > a.to && b.from >= h.Window.From && a.to <= h.Window.To {
+			if b.from.Sub(a.to) >= 100*time.Microsecond && b.from >= h.Window.From && a.to <= h.Window.To {
 				gap := (b.from - a.to).Duration()
 				if gap >= 10*time.Millisecond { // it agrees with the times in the reason
 					gap = b.from.Duration().Truncate(time.Millisecond) - a.to.Duration().Truncate(time.Millisecond)

@@ -436,6 +436,8 @@ func (ins *inspector) describeCluster() {
 	ins.section("CLUSTER")
 	if l := v.Leader(); l != nil {
 		ins.add("leader", t.begin().server(l.ID).str(", term ").num(uint64(l.Raft.Term)).end())
+	} else if v.Playback.Real() {
+		ins.addIn("leader", "none in the records", th.Warning)
 	} else {
 		ins.addIn("leader", "none", th.Warning)
 	}

@@ -81,7 +81,7 @@ func (st *stage) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (st
 	case s.Failed != "":
 		t.str("stopped by a panic")
 	case !s.Up:
-		if small || s.Absence != "" {
+		if small {
 			t.str(role(s))
 		} else if st.View.Playback != nil {
 			t.str("was in term ").num(uint64(s.Raft.Term))

@@ -251,6 +251,9 @@ func (d *diagram) operations() {
 			} else if note := " · given up"; b.open && !open && d.width(t.end()+note, draw.Sans, sizeNote)+10 <= b.Intersect(d.p.Area).W {
 				t.str(note)
 			}
+			if !b.open {
+				t.str(d.View.Playback.Outcome(c.Client, c.Result.Seq))
+			}
 			b.label = t.end()
 		}
 		d.opBar(d.p, &b)

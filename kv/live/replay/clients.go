@@ -27,17 +27,19 @@ type slot struct {
 	open  *operation // without a result yet
 }
 
-// session is a registered session, or a single Get.
+// session is a registered session, or a single request.
 type session struct {
-	slot *slot  // its last one
-	seq  uint64 // the highest in its requests
+	slot       *slot  // its last one
+	seq        uint64 // the highest in its requests
+	single     bool   // it ends with any reply, and can have no entry
+	disordered bool   // some of its entries belong to other slots
 }
 
 type operation struct {
-	kv.Command // with the numbers of its slot
-	session    *session
-	tries      int
-	logged     bool
+	kv.Command       // with the numbers of its slot
+	session          *session
+	tries            int
+	logged, executed bool
 }
 
 // operationID identifies a write by its session and number, and a registration by its entry.
@@ -127,31 +129,41 @@ func (m *merger) request(s *server, c *kv.Command) {
 	text := "session: none"
 	switch c.Op.Kind {
 	case kv.Get:
-		op = m.call(new(session), c)
+		op = m.call(&session{single: true}, c)
 	case kv.Register: // its ClientID is the index of its entry
 		op = m.call(new(session), c)
 		m.operations[operationID{session: raft.Index(c.Client), term: s.status.Term}] = op
 	case kv.Put, kv.Append:
-		op, text = m.write(c), fmt.Sprintf("session: %d, sent as: #%d", c.Session, c.Seq)
+		op, text = m.write(c, s.status.Role == raft.Leader), fmt.Sprintf("session: %d, sent as: #%d", c.Session, c.Seq)
 	}
 	if op == nil {
 		return
 	}
 	op.tries++
+	if old, ok := s.waiting[c.Client]; ok && old.session.single { // the service has ignored it
+		m.release(old.session)
+	}
 	s.waiting[c.Client] = try{operation: op, number: op.tries, seq: c.Seq, server: s}
 	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.tries}
 	m.emit(s, tape.Event{Kind: tape.Request, Op: o, Text: text})
 	m.emit(s, tape.Event{Kind: tape.RequestArrives, Op: o})
 }
 
-// write returns the operation of a Put or an Append, or nil if its session has skipped the number.
-func (m *merger) write(c *kv.Command) *operation {
+// write returns the operation of a Put or an Append. Requests carry no clock, so those at different
+// servers can appear out of order. Such a request gets a slot of its own.
+func (m *merger) write(c *kv.Command, atLeader bool) *operation {
 	if m.sessions[c.Session] == nil {
 		m.sessions[c.Session] = new(session)
 	}
 	id, in := operationID{session: c.Session, seq: c.Seq}, m.sessions[c.Session]
-	// After a refusal, a client may use the number for another write.
-	if op := m.operations[id]; c.Seq >= in.seq && (op == nil || op.Op != c.Op && !op.logged) {
+	waits := in.slot != nil && in.slot.owner == in && in.slot.open != nil
+	switch op := m.operations[id]; {
+	case op != nil && (op.Op == c.Op || op.logged): // after a refusal, the number may stand for another write
+	case !atLeader && (waits || c.Seq != in.seq+1):
+		return m.call(&session{single: true}, c)
+	case c.Seq < in.seq:
+		in.disordered, m.operations[id] = true, m.call(new(session), c)
+	default:
 		in.seq, m.operations[id] = c.Seq, m.call(in, c)
 	}
 	return m.operations[id]
@@ -218,7 +230,7 @@ func (m *merger) settle() {
 			}
 			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
 		}
-		if t.Op.Kind == kv.Get || r.Status == kv.Expired || t.Op.Kind == kv.Register && !t.logged {
+		if t.session.single || r.Status == kv.Expired || t.Op.Kind == kv.Register && !t.logged {
 			m.release(t.session)
 		} else if t.Op.Kind == kv.Register && at.open == t.operation {
 			m.giveUp(at)
@@ -233,7 +245,7 @@ func (m *merger) settle() {
 // disconnect ends the requests that only this process could answer. A write can be tried again.
 func (m *merger) disconnect(s *server) {
 	for _, client := range slices.Sorted(maps.Keys(s.waiting)) {
-		if t := s.waiting[client]; t.Op.Kind == kv.Get {
+		if t := s.waiting[client]; t.session.single {
 			m.release(t.session)
 		} else if t.Op.Kind == kv.Register {
 			m.giveUp(t.session.slot)
@@ -278,7 +290,7 @@ func (m *merger) entry(e *raft.Entry) entry {
 	default:
 		made.Kind, made.Data = raft.EntryNoOp, cluster.LabelData(script.Visible(fmt.Sprintf("%.40s", c.Op)))
 		if !m.judged {
-			m.gap("the checkers cannot follow entry %d: its client has used a sequence number twice or out of order", e.Index)
+			m.gap("the checkers cannot follow entry %d: its client has used a sequence number for two writes", e.Index)
 		}
 	}
 	m.entries[key] = made
@@ -289,6 +301,9 @@ func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
 	c, _ := kv.DecodeCommand(e.Data) // the service has decoded it
 	c.Client, c.Seq = 0, 0
 	if op := m.entry(e).op; op != nil {
+		if op.executed = op.executed || !p.Duplicate; !op.executed && !m.judged && m.sessions[c.Session] != nil && m.sessions[c.Session].disordered {
+			m.gap("the checkers cannot follow entry %d: the requests of its session are out of order", e.Index)
+		}
 		c, p.Client, p.Seq = op.Command, op.Client, op.Seq
 		if m.judge.Performed(s.id, &p); c.Op.Kind == kv.Register && m.sessions[e.Index] == nil {
 			m.sessions[e.Index] = op.session

@@ -29,7 +29,7 @@ type file struct {
 type process struct {
 	*record.Reader
 	io.Closer
-	node    raft.Machine
+	node    *core.Node
 	service kv.Server
 }
 
@@ -38,7 +38,7 @@ func (f *file) open() (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &process{Closer: in, node: core.New(), service: kvserver.New()}
+	p := &process{Closer: in, node: new(core.Node), service: kvserver.New()}
 	if p.Reader, err = record.NewReader(io.LimitReader(in, f.size), p.node, p.service); err != nil {
 		in.Close()
 		return nil, err

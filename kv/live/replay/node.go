@@ -31,6 +31,7 @@ type server struct {
 	// Its state on the tape.
 	state   tape.State
 	detail  tape.Detail
+	last    raft.Index // of its log
 	changes int
 	ending  *tape.Event   // the Crash after its last record
 	unheard []*tape.Event // the messages to it whose fate is open

@@ -100,7 +100,9 @@ func newMerger(files []file) *merger {
 		founder := slices.Contains(founders, s.id)
 		switch {
 		case len(s.files) > 0:
-			m.Servers++
+			if m.Servers++; s.files[0].Number != 1 {
+				m.unrecorded(s, "%s lacks a record before number %d", name(s.id), s.files[0].Number)
+			}
 		case founder:
 			m.unrecorded(s, "%s has no record", name(s.id))
 		default:
@@ -202,10 +204,7 @@ func isInput(s *record.Step) bool {
 // begin opens a server's next record.
 func (m *merger) begin(s *server) (err error) {
 	f := s.files[0]
-	if s.files = s.files[1:]; f.Number != s.number+1 {
-		m.unrecorded(s, "%s lacks a record before number %d", name(s.id), f.Number)
-	}
-	s.number = f.Number
+	s.files, s.number = s.files[1:], f.Number
 	if s.process, err = f.open(); err != nil {
 		return err
 	}

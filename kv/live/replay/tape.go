@@ -104,7 +104,7 @@ func (m *merger) writeState(s *server, save *raft.Save) {
 		ConfigIndex: int(st.ConfigIndex), Base: int(st.Snapshot.Index), BaseTerm: int(st.Snapshot.Term),
 	}
 	state := tape.State{
-		Term: int(st.Term), Vote: int(st.Vote) - 1, Role: int(st.Role), Commit: int(st.Commit), Base: int(disk.base), Keep: int(disk.last - disk.base),
+		Term: int(st.Term), Vote: int(st.Vote) - 1, Role: int(st.Role), Commit: int(st.Commit), Base: int(disk.base),
 	}
 	for _, p := range st.Peers {
 		for len(state.Next) < int(p.ID) {
@@ -112,26 +112,41 @@ func (m *merger) writeState(s *server, save *raft.Save) {
 		}
 		state.Next[p.ID-1], state.Match[p.ID-1] = int(p.Next), int(p.Match)
 	}
-	if save != nil {
-		state.Keep -= len(save.Entries)
-		for _, e := range save.Entries {
-			if _, labelled := cluster.Label(e.Data); labelled {
-				e.Kind = raft.EntryCommand
-			}
-			command := string(append([]byte{byte(e.Kind)}, e.Data...))
-			state.Entries, m.size = append(state.Entries, tape.Entry{Term: int(e.Term), Command: command}), m.size+eventSize
-			m.count(command)
+	var added []raft.Entry
+	if s.last = max(s.last, disk.base); save == nil {
+		added = m.translate(s.unsaved())
+	} else if save.From > 0 {
+		s.last, added = save.From-1, save.Entries
+	}
+	state.Keep, s.last = int(s.last-disk.base), s.last+raft.Index(len(added))
+	for _, e := range added {
+		if _, labelled := cluster.Label(e.Data); labelled {
+			e.Kind = raft.EntryCommand
 		}
+		command := string(append([]byte{byte(e.Kind)}, e.Data...))
+		state.Entries, m.size = append(state.Entries, tape.Entry{Term: int(e.Term), Command: command}), m.size+eventSize
+		m.count(command)
 	}
 	if detail != s.detail {
 		s.detail = detail
 		m.emit(s, tape.Event{Kind: tape.Details, Detail: &detail})
 	}
-	if old := &s.state; save != nil || old.Role != state.Role || old.Commit != state.Commit || !slices.Equal(old.Next, state.Next) || !slices.Equal(old.Match, state.Match) {
+	if old := &s.state; save != nil || len(added) > 0 || old.Role != state.Role || old.Commit != state.Commit ||
+		!slices.Equal(old.Next, state.Next) || !slices.Equal(old.Match, state.Match) {
 		s.state = state
 		s.changes++
 		m.emit(s, tape.Event{Kind: tape.Change, State: &state})
 	}
+}
+
+// unsaved returns the entries that the tape lacks. A leader may save new ones only when it sends them.
+func (s *server) unsaved() (entries []raft.Entry) {
+	for _, piece := range s.process.node.AppendLog(nil) {
+		if n := len(piece); n > 0 && piece[n-1].Index > s.last {
+			entries = append(entries, piece[max(n-int(piece[n-1].Index-s.last), 0):]...)
+		}
+	}
+	return entries
 }
 
 // writeMessage returns the number of the message.
@@ -203,7 +218,7 @@ func (m *merger) encode() []byte {
 	add(tape.Remark,
 		"Only servers have records. A request appears when it arrives, and a reply may not have reached its client.",
 		"Sessions and Gets take turns as C1, C2 and so on, and their requests are renumbered.",
-		"A crash appears at the last recorded step. Pauses and partitions appear only as late or lost messages.")
+		"A process ends at its last recorded step. Pauses and partitions appear only as late or lost messages.")
 	m.events[0].Server = int(m.highest - 1) // Founders
 	for _, e := range m.events {
 		events = append(events, *e)

@@ -9,6 +9,7 @@ import (
 // Defer makes the judge report no violations of its own. A recording has its own verdict, and its
 // machines do not keep the contract.
 func (j *Judge) Defer() {
+	j.adopted.recorded = true
 	for i := range j.unjudged {
 		j.unjudged[i] = true
 	}
@@ -23,6 +24,7 @@ func (j *Judge) Adopt(v Violation) {
 
 // adopted has the findings of a recording about its histories.
 type adopted struct {
+	recorded          bool
 	proof             []kv.Command
 	reason, unordered string
 }
@@ -35,6 +37,10 @@ func (j *Judge) AdoptProof(operations []kv.Command, reason string) {
 
 // OmitOrders makes each KeyHistory end with Unknown and a reason, unless that is empty.
 func (j *Judge) OmitOrders(reason string) { j.adopted.unordered = reason }
+
+// hides reports whether a record is a Get that ended without a result. A real run has one for each
+// redirection, and it says nothing about the key.
+func (a *adopted) hides(r *record) bool { return a.recorded && r.kind == kv.Get && r.pending() }
 
 func (a *adopted) refutes(key string) bool {
 	return len(a.proof) > 0 && a.proof[len(a.proof)-1].Op.Key == key

@@ -100,7 +100,7 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 func (h *KeyHistory) collect() int {
 	j := h.judge
 	if h.read < j.history.n {
-		if r := j.history.ref(h.read); int(r.key) == h.key {
+		if r := j.history.ref(h.read); int(r.key) == h.key && !j.adopted.hides(r) {
 			h.insert(r)
 		}
 		h.read++

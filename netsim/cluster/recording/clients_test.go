@@ -68,11 +68,11 @@ func history(s *cluster.Session, key string) *check.KeyHistory {
 
 func wantInOrder(t *testing.T, text string, parts ...string) {
 	t.Helper()
-	t.Log(text)
+	whole := text
 	for _, part := range parts {
 		var found bool
 		if _, text, found = strings.Cut(text, part); !found {
-			t.Fatalf("%q is missing", part)
+			t.Fatalf("%q is missing in:\n%s", part, whole)
 		}
 	}
 }
@@ -94,7 +94,10 @@ func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	start, end := playAll(t, sample(t, "real"))
 	wantInOrder(t, feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `is "a!bc"`, "is stopped")
 	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
-	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(end.Skipped()) > 0 {
+	if strings.Contains(feed(end), "removes") {
+		t.Error("a restart is told as a change of the log")
+	}
+	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(h.Calls) != 6 || len(end.Skipped()) > 0 {
 		t.Errorf("the history is %+v; skipped %v", h, end.Skipped())
 	}
 }

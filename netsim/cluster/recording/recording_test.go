@@ -148,6 +148,9 @@ func TestVersion1PlaysToItsFailure(t *testing.T) {
 	if v := s.Judge().Violations(); len(v) != 1 || !strings.Contains(v[0].Text, "S2 leads term 2 and commits entry 1") {
 		t.Errorf("the violations are %+v", v)
 	}
+	if got := s.Digest(); got != 0xa3924c023a12a61e { // links to its moments depend on it
+		t.Errorf("the digest is %#x", got)
+	}
 }
 
 // played returns the view at the end of a recording of two servers.

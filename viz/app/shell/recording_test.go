@@ -1,10 +1,12 @@
 package shell
 
 import (
+	"os"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/viz/draw"
@@ -83,5 +85,29 @@ func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
 		if r.tick(3); !r.alarm {
 			t.Fatalf("no alarm at %v", r.view.Now)
 		}
+	}
+}
+
+func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
+	for kind, first := range map[string]tab{"lab": tabHistories, "real": tabCluster} {
+		text, err := os.ReadFile("../../../netsim/cluster/recording/testdata/version2-" + kind + ".rec.txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := open(t, draw.Point{X: 1280, Y: 800})
+		if r.Apply(Open{"a.rec.txt", string(text)}); r.tab != first {
+			t.Errorf("%s opens in view %d", kind, r.tab)
+		}
+		end := r.recording.End.At
+		for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
+			r.Apply(GoTo{At: at, Hold: true})
+			for view := range tab(len(views)) {
+				r.Apply(showTab{view})
+				r.settle()
+			}
+		}
+		r.Apply(showTab{tabHistories})
+		r.tick(10)
+		r.find("history/finding", map[string]string{"lab": "is not linearizable", "real": "is linearizable"}[kind])
 	}
 }

@@ -83,6 +83,9 @@ func (p *stagePanel) hint(s *Shell) string {
 		}
 		return "choose the server that sends"
 	}
+	if s.view.Playback.Real() {
+		return "from the records of the servers"
+	}
 	if s.recording != nil {
 		return "inferred from your fields"
 	}

@@ -99,7 +99,7 @@ func (s *Shell) drawTitle(r draw.Rect) {
 	}
 	seed := s.button("seed", "seed "+strconv.FormatUint(s.view.Seed, 10))
 	seed.Kind, seed.Key = ui.Quiet, ""
-	if cutLeft(&r, 4); !s.areas.narrow && c.ButtonWidth(seed) <= r.W {
+	if cutLeft(&r, 4); !s.areas.narrow && c.ButtonWidth(seed) <= r.W && !s.view.Playback.Real() {
 		c.Button(cutLeft(&r, c.ButtonWidth(seed)), seed)
 	}
 }

@@ -15,7 +15,10 @@ import (
 func (s *Shell) alarmText() (title, text, means, after string) {
 	v := s.broken()
 	if s.recording != nil {
-		return "Failed: " + string(v.Property), v.Text, scene.Defence(v.Property), "The recording ends here. Go back in time from it."
+		if means = scene.Defence(v.Property); s.view.Playback.Contradiction != nil {
+			means = "Select an operation in Histories for its tries and entries."
+		}
+		return "Failed: " + string(v.Property), v.Text, means, "The recording ends here. Go back in time from it."
 	}
 	return "Violated: " + string(v.Property), v.Text + atOdds("\n", &v.Against), scene.Defence(v.Property), scene.AfterViolation(s.ctx.Touch)
 }

@@ -187,7 +187,7 @@ func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
 	root.AddCommand(viewer("web", nil))
 	root.SetContext(t.Context())
 	root.SetErr(&log)
-	err := show(root, &Report{Status: cli.StatusUnsafe, Recording: "a.txt"})
+	err := cli.ShowRecording(root, "a.txt", true)
 	if got := log.String(); err != nil || !strings.HasPrefix(got, "window [a.txt] violation\nnote: no display") || !strings.HasSuffix(got, "web [a.txt] violation\n") {
 		t.Errorf("%v:\n%s", err, got)
 	}

@@ -101,6 +101,12 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
 		t.Error("the playback has no evidence")
 	}
+	if rule := o.rule(); rule == judge.Linearizability || rule == judge.ExactlyOnce {
+		_, suspects := s.Judge().Keys()
+		if h := s.Judge().KeyHistory(suspects[0]); !h.Work(1<<20) || !h.Adopted || len(h.Proof) == 0 {
+			t.Errorf("the history shows no contradiction: %s", h.Reason)
+		}
+	}
 	last := map[int]*tape.State{}
 	for _, e := range untilFailure(o) {
 		if e.Kind == tape.Change {

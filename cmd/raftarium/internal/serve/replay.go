@@ -67,7 +67,6 @@ linearizable, 6 not checked to the end.`,
 
 // report prints the verdict, and returns the exit status that `raftarium run` has for it.
 func report(w io.Writer, run *replay.Run) (status int) {
-	const unsafe, notLinearizable, unknown = 3, 4, 6
 	fmt.Fprintf(w, "run      %.3f s; servers: %d, processes: %d, operations: %d\n", run.Length.Seconds(), run.Servers, run.Processes, run.Operations)
 	for _, text := range run.Gaps {
 		fmt.Fprintln(w, "gap     ", text)
@@ -81,9 +80,9 @@ func report(w io.Writer, run *replay.Run) (status int) {
 	}
 	switch {
 	case !v.Safety || !v.ExactlyOnce:
-		return unsafe
+		return cli.StatusUnsafe
 	case v.Linearizable == check.No:
-		return notLinearizable
+		return cli.StatusNotLinear
 	case len(run.Gaps) > 0 && run.Checked == 0:
 		fmt.Fprintln(w, "verdict  not checked: the checkers need all records since the first start of the cluster")
 	case len(run.Gaps) > 0:
@@ -94,5 +93,5 @@ func report(w io.Writer, run *replay.Run) (status int) {
 		fmt.Fprintln(w, "verdict  safe, exactly once, linearizable; the records have no gap")
 		return 0
 	}
-	return unknown
+	return cli.StatusLinearUnsure
 }

@@ -13,6 +13,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/replay"
 	"raftarium/raft"
 	"raftarium/tests/slow"
 )
@@ -67,12 +68,24 @@ func failPower(t *testing.T, rounds int, config Config) error {
 		}
 	}
 	h.Progress(t, 20)
-	return h.Check(t)
+	err := h.Check(t)
+	if config.Record {
+		var folders []string
+		for id, config := range c.configs {
+			must(t, c.stop(id))
+			folders = append(folders, config.Data)
+		}
+		run, err := replay.Merge(c.ctx, folders...)
+		if must(t, err); !run.Verdict.OK() || len(run.Gaps) > 0 {
+			t.Errorf("the replay has the gaps %q and %+v", run.Gaps, run.Verdict)
+		}
+	}
+	return err
 }
 
 func TestPowerFailureLosesNoAcknowledgedWrite(t *testing.T) {
 	t.Parallel()
-	must(t, failPower(t, slow.Count(1, 8), Config{}))
+	must(t, failPower(t, slow.Count(1, 8), Config{Record: true}))
 }
 
 func TestPowerFailureCatchesADriverThatRepliesEarly(t *testing.T) {
