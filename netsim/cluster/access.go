@@ -152,3 +152,26 @@ func (w *World) clientBounds() (bound, steady time.Duration) {
 	work := time.Duration(roundTrips) * min(w.voting(), 100*time.Hour)
 	return roundUp(max(ProgressBound, timeouts*w.longestTimeout()) + search + work), roundUp(ProgressBound + search + work)
 }
+
+// Obstacle names a present fault or setting that can keep a correct cluster from serving its
+// clients, or returns "". The judge then requires no progress, or allows more time.
+func (w *World) Obstacle() string {
+	var full []raft.ID
+	for i := range w.servers {
+		if s := &w.servers[i]; s.up && w.sim.Full(s.node) {
+			full = append(full, s.id)
+		}
+	}
+	links := w.topology()
+	switch {
+	case w.connectedMajority(&links, w.healthy()) == 0:
+		return "no majority is healthy and connected" + done("; the disk of %s is full", "; the disks of %s are full", full, "")
+	case w.cfg.Sessions != 0 && w.cfg.Sessions < len(w.clients):
+		return "there are more clients than sessions, so that they evict each other"
+	case !w.timingHolds(w.voting()):
+		return "the election timeouts do not suit the latency of network and disks (§5.6)"
+	case w.sim.Network().Loss > 0:
+		return w.sim.Network().Loss.String() + " of messages are lost"
+	}
+	return ""
+}

@@ -42,7 +42,7 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 		case st.Leader == raft.None && raft.TimerKey(n.w.happening.Key) == raft.TimerHeartbeat: // it counts heartbeats
 			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority and steps down", name(s.id))
 		case st.Leader == raft.None:
-			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority for %d ms and steps down", name(s.id), s.waited/time.Millisecond)
+			n.add(NoteStepDown, s.id, st.Term, "%s has not heard from a majority in the last %d ms and steps down", name(s.id), s.waited/time.Millisecond)
 		default:
 			n.add(NoteStepDown, s.id, st.Term, "%s steps down and follows %s, the leader of term %d", name(s.id), name(st.Leader), leadersTerm(n.received(s), st.Term))
 		}

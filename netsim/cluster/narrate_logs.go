@@ -14,7 +14,7 @@ func (n *narrator) noteSave(s *server, sv *raft.Save) {
 	}
 	text := name(s.id) + " removes " + span(sv.From, s.lastLog)
 	if k := len(sv.Entries); k > 0 {
-		text += " from its log and stores " + span(sv.From, sv.Entries[k-1].Index) + " instead"
+		text += " from its log and stores the leader's " + span(sv.From, sv.Entries[k-1].Index) + " instead"
 	} else {
 		text += " from its log"
 	}

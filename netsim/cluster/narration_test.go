@@ -56,7 +56,7 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 		"C1 is done: append x a, after 2 tries")
 	do(t, s, "isolate leader", "append c1 x lost", "append c2 y b")
 	hear(2000, "S4 is isolated", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",
-		"S4 has not heard from a majority for 300 ms and steps down", "S4 did not get a majority within 216 ms and starts another pre-vote for term 2")
+		"S4 has not heard from a majority in the last 300 ms and steps down", "S4 did not get a majority within 216 ms and starts another pre-vote for term 2")
 	do(t, s, "heal")
 	hear(2500, "The network heals", "S4 removes ", " from its log and stores ", " instead")
 	do(t, s, "crash s1 s2", "restart s1", "timeout s3")

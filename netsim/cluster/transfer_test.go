@@ -144,7 +144,7 @@ func TestALeaderWithoutAQuorumStepsDown(t *testing.T) {
 	if role(s) == raft.Leader {
 		t.Error("S1 still leads after two election timeouts without a majority")
 	}
-	tells(t, s, "S1 has not heard from a majority for 300 ms and steps down")
+	tells(t, s, "S1 has not heard from a majority in the last 300 ms and steps down")
 	s = led(t, "check-quorum")
 	do(t, s, "partition s1 s2 | s3 s4 s5")
 	if pass(s, 5000); role(s) != raft.Leader {

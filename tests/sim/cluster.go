@@ -188,8 +188,8 @@ func (c *Cluster) diagnose(client kv.ClientID) string {
 			return cut.From == a && cut.To == b || cut.From == b && cut.To == a
 		})
 	})
-	if v.Network.Loss > 0 {
-		facts = append(facts, fmt.Sprintf("%v of messages are lost", v.Network.Loss))
+	if obstacle := c.run.Obstacle(); obstacle != "" {
+		facts = append(facts, obstacle)
 	}
 	return strings.Join(facts, "; ")
 }

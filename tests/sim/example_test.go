@@ -42,6 +42,6 @@ func ExampleCall_Wait() {
 	}
 	fmt.Println(ck.Get(ctx, "x"))
 	// Output:
-	// c1: "append x a": the wait for the reply timed out after 30s of virtual time (there is no leader; crashed: s1 s2; without a majority: s3); the operation may have taken effect
+	// c1: "append x a": the wait for the reply timed out after 30s of virtual time (there is no leader; crashed: s1 s2; without a majority: s3; no majority is healthy and connected); the operation may have taken effect
 	// a <nil>
 }

@@ -34,7 +34,7 @@ func (t *texts) repeat(x *cluster.Execution) *texts {
 	if x.Skipped {
 		t.str("skipped")
 	} else {
-		t.str("applied again")
+		t.str("not skipped")
 	}
 	return t.str(": a duplicate of entry ").num(uint64(x.First))
 }

@@ -146,7 +146,7 @@ func (sv *service) band(i int, latest *cluster.ServerView, r draw.Rect, names, r
 	}
 	title, at := "SESSIONS", draw.Point{X: r.X, Y: r.Y - sv.pt(titleHeight/2)}
 	cutLeft(&r, names)
-	each := min(max((r.W-sv.pt(2*keyLeast)*float32(b.keys))/float32(max(b.clients, 1)), sv.pt(sessionLeast)), sv.pt(sessionMost))
+	each := min(max((r.W-sv.pt(2.5*keyLeast)*float32(b.keys))/float32(max(b.clients, 1)), sv.pt(sessionLeast)), sv.pt(sessionMost))
 	if b.clients == 1 {
 		each = min(sv.pt(sessionMost), r.W/2)
 	}

@@ -259,7 +259,7 @@ func (f *file) take(r *reading) *Error {
 	f.lastAt = s
 	if s.Event != 0 {
 		before = f.lastEvent
-		if f.lastEvent = s; s.Event < before.Event {
+		if f.lastEvent = s; s.At == before.At && s.Event < before.Event {
 			return r.fail(r.eventAt, fmt.Sprintf("line %d is at event %d already, and events never go back",
 				before.Line, before.Event))
 		}

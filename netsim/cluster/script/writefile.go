@@ -93,7 +93,7 @@ func writableSteps(steps []Step) error {
 			why = err.Error()
 		case step.At < lastAt.At || step.At < 0 || step.At.Duration() > MaxDuration:
 			why = fmt.Sprintf("it is at %s, after a step at %s", durationString(step.At.Duration()), durationString(lastAt.At.Duration()))
-		case step.Event != 0 && step.Event < lastEvent.Event:
+		case step.Event != 0 && step.At == lastEvent.At && step.Event < lastEvent.Event:
 			why = fmt.Sprintf("it is at event %d, after a step at event %d", step.Event, lastEvent.Event)
 		case len(step.String()) > maxLine:
 			why = fmt.Sprintf("its line is longer than %d bytes", maxLine)

@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // sessionTable is the rule that makes a retry harmless.
@@ -75,6 +76,9 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 		title: "The retry did no harm", tone: toneRight,
 		text: fmt.Sprintf("%s found %s's request #%d in its session table, and %s. The %s took effect once.%s",
 			serverName(l.By), client, l.Seq, did, op, m.valueText(l.Op.Key)),
+	}
+	if s := m.server(l.By); l.Skipped == 0 && s != nil && s.Raft.Role != raft.Leader {
+		t.more = "Even a follower can answer: every server builds the table from the log."
 	}
 	if m.hasRule(sessionTable) && !slices.Contains(m.view.Without, sessionTable) {
 		t.next = menuItem{Label: "Replay without the table", Intent: withoutSessions{l.Recognized}}

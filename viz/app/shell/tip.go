@@ -11,6 +11,7 @@ import (
 // tip is a card that explains the effect of the user's action, and offers a next step.
 type tip struct {
 	title, text string
+	more        string // a remark for wide screens
 	tone        tone
 	next, other menuItem // its buttons; each may be empty
 }
@@ -87,10 +88,19 @@ func (s *Shell) tipType() (margin, size float32) {
 	return 10, ui.SizeBody
 }
 
+// shownTip returns the tip with as much text as the screen has room for.
+func (s *Shell) shownTip() tip {
+	t := s.tipNow()
+	if t.more != "" && !narrow(s.size) {
+		t.text += "\n" + t.more
+	}
+	return t
+}
+
 // tipHeight returns the height of the card. It always has room for a button and three lines, so
 // that the stage of a phone keeps its size from one tip to the next.
 func (s *Shell) tipHeight(width float32) float32 {
-	c, t := &s.ctx, s.tipNow()
+	c, t := &s.ctx, s.shownTip()
 	margin, size := s.tipType()
 	width -= 2 * (margin + tipPad)
 	text := max(c.ParagraphHeight(width, t.text, draw.Sans, size), 3*c.ParagraphHeight(width, "x", draw.Sans, size))
@@ -101,7 +111,7 @@ func (s *Shell) tipHeight(width float32) float32 {
 }
 
 func (s *Shell) drawTip(r draw.Rect) {
-	c, t := &s.ctx, s.tipNow()
+	c, t := &s.ctx, s.shownTip()
 	margin, size := s.tipType()
 	box, color := r.Inset(margin), t.tone.color(c.Theme)
 	c.List.Rect(r, 0, c.Theme.Panel)

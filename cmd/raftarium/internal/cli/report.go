@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -54,6 +55,7 @@ type report struct {
 	virtual, wall time.Duration
 	lost          uint64
 	without       []string
+	obstacle      string // to progress, at the end
 	replay        string
 	program       string
 	verdict       check.Verdict
@@ -162,7 +164,7 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		Digest: fmt.Sprintf("%016x", r.Digest()), Interrupted: r.interrupted,
 		Bug:     cfg.Bug,
 		virtual: r.Now().Duration(), wall: wall, lost: st.Lost,
-		without: cfg.Without, replay: r.o.replay, verdict: v, results: r.Expectations(),
+		without: cfg.Without, obstacle: r.Obstacle(), replay: r.o.replay, verdict: v, results: r.Expectations(),
 	}
 	if v.Progress == check.Unknown && v.Judges(check.Progress) {
 		rep.Verdict.Unjudged = []check.Property{check.Progress}
@@ -306,7 +308,8 @@ func (r *report) print(w io.Writer) error {
 	}
 	if v.Judges(check.Progress) {
 		say("  progress      %s", map[check.Answer]string{
-			check.Yes: "yes", check.No: "NO: a connected majority stalled", check.Unknown: "not judged: nothing was due, or a client waited while faults or timeouts allowed it",
+			check.Yes: "yes", check.No: "NO: a connected majority stalled",
+			check.Unknown: "not judged: " + cmp.Or(r.obstacle, "nothing was due, or a client waited while faults or timeouts allowed it"),
 		}[v.Progress])
 	}
 	for i, x := range r.Verdict.Violations {
