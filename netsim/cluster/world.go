@@ -159,6 +159,7 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 		id := raft.ID(i + 1)
 		w.servers[i] = server{id: id, node: serverNode(id)}
 	}
+	w.writeGiven()
 	for i := range w.servers {
 		w.start(&w.servers[i])
 	}

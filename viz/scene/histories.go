@@ -10,6 +10,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -111,8 +112,8 @@ func (h *History) lay() {
 		return
 	}
 	h.laid, h.calls, h.owners = h.Key, h.calls[:0], h.owners[:0]
-	var of [script.MaxClients + 1]tracks
-	var first [script.MaxClients + 1]int
+	var of [cluster.GivenClient + 1]tracks
+	var first [cluster.GivenClient + 1]int
 	for i := range h.Key.Calls {
 		c := &h.Key.Calls[i]
 		from, to := c.Interval()

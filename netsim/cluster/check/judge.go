@@ -61,6 +61,8 @@ type Judge struct {
 
 	servers []server
 	clients []client
+	// givenClient is the client of the commands in given logs, or 0: see given.go.
+	givenClient kv.ClientID
 
 	// reigns contains the leaders, by increasing term: see election.go and
 	// completeness.go.

@@ -207,6 +207,9 @@ func (h *KeyHistory) Operation(i int) Operation {
 // Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
 func (h *KeyHistory) Seq(i int) uint64 {
 	r := h.Calls[i].r
+	if r.client == h.judge.givenClient {
+		return 0
+	}
 	seqs := &h.judge.clients[r.client-1].seqs
 	earlier := max(int(r.number)-1-h.judge.cfg.Window, 0)
 	k := min(earlier, seqs.n)

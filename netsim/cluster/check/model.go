@@ -130,6 +130,10 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 		j.sessions.end(cmd.Session)
 		return
 	}
+	if err == nil && j.givenClient != 0 && cmd.Client == j.givenClient {
+		j.performGiven(&cmd, e.Index)
+		return
+	}
 	if err != nil || cmd.Client < 1 || uint64(cmd.Client) > uint64(len(j.clients)) || j.clients[cmd.Client-1].operations == 0 {
 		j.model.blind = true
 		return
@@ -195,6 +199,12 @@ func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text strin
 	}
 	c.taken.add(number, j.cfg.Window > 1)
 	c.late(number)
+	j.write(kind, key, text)
+}
+
+// write executes a Put or an Append.
+func (j *Judge) write(kind kv.Kind, key int, text string) {
+	k := &j.model.keys[key]
 	if j.model.versions != nil {
 		j.replaced(version{key, k.val.digest(), j.tick})
 	}

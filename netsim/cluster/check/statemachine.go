@@ -23,7 +23,12 @@ type applier struct {
 }
 
 // String returns, for example, "term 2, by S3".
-func (a applier) String() string { return fmt.Sprintf("term %d, by %v", a.term, named(a.by)) }
+func (a applier) String() string {
+	if a.by == raft.None {
+		return fmt.Sprintf("term %d, before the run", a.term)
+	}
+	return fmt.Sprintf("term %d, by %v", a.term, named(a.by))
+}
 
 // appliedFirst returns the first application of an index. There must be one.
 func (j *Judge) appliedFirst(at int) applier {
@@ -35,6 +40,10 @@ func (j *Judge) appliedFirst(at int) applier {
 func (j *Judge) againstFirst(at int, v *Violation) {
 	if v != nil {
 		first := j.appliedFirst(at)
+		if first.by == raft.None {
+			v.against(j.since.get(at-1), "the entry at index %d, of term %d, was given as committed", at, first.term)
+			return
+		}
 		v.against(j.since.get(at-1), "%v was the first to apply the entry at index %d, of term %d", first.by, at, first.term)
 	}
 }

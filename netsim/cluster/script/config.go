@@ -151,7 +151,7 @@ func (p *parser) config(c *Config) *Error {
 	if err != nil {
 		return err
 	}
-	for _, err := range next.check(nil) {
+	for _, err := range next.checkSettings(nil) {
 		if err.header == p.verb.Name {
 			p.place(err, from)
 			err.header = "" // the caller knows the name
@@ -213,6 +213,8 @@ func (p *parser) value(c *Config) (err *Error) {
 		c.Uncommitted, err = p.limit("default", 1, MaxUncommitted, "bytes")
 	case "reads":
 		c.Reads, err = p.reads()
+	case "log", "term", "committed":
+		err = p.given(&c.Given)
 	}
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/raft"
 )
 
 // maxLine is the longest line that is read, in bytes.
@@ -85,6 +86,8 @@ type parser struct {
 	start int       // where the action or header line starts
 	verb  *VerbInfo // the current verb or header, for errors
 	whens int       // number of "when" so far
+
+	subject raft.ID // of a header line that each server can have
 
 	timeAt, eventAt token // of a step
 	valueAt         token // the last duration or range

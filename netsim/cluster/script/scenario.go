@@ -118,7 +118,7 @@ type file struct {
 	keep      bool           // the steps are kept
 	early     *earlyCheck    // nil if only the syntax is checked
 	form      standardizer   // of the current line, reused like reading
-	headerAt  map[string]int // line number of each header line, by name
+	headerAt  map[string]int // line number of each header line, by name and subject
 	stepsAt   int            // line number of the first step, 0 before it
 	lastAt    Step           // the last step with a valid time
 	wentBack  Step           // the last step whose time was too early
@@ -233,10 +233,11 @@ func (f *file) take(r *reading) *Error {
 	case f.stepsAt == 0 && r.first.lower() == "at":
 		f.stepsAt = f.line
 	case r.name != "":
-		if before := f.headerAt[r.name]; before != 0 {
+		key := r.name + " " + r.subject.String()
+		if before := f.headerAt[key]; before != 0 {
 			return r.fail(r.first, fmt.Sprintf("line %d says that already", before))
 		}
-		f.headerAt[r.name] = f.line
+		f.headerAt[key] = f.line
 		f.Set[r.name] = true
 		f.Config = r.config
 	}

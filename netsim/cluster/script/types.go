@@ -43,6 +43,7 @@ type Config struct {
 	// leader refuses clients as busy. 0 selects the node's default.
 	Uncommitted int
 	Reads       kv.Reads // how servers answer Gets
+	Given       Given    // the disks at the start
 }
 
 // Limits of a Config.

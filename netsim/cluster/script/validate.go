@@ -90,6 +90,13 @@ func (c *Config) Check(known *Known) error {
 
 // check returns the errors with header set.
 func (c *Config) check(known *Known) []*Error {
+	errs := c.checkSettings(known)
+	errs.add(c.Given.check(c.Servers))
+	return errs
+}
+
+// checkSettings checks the values that do not depend on other header lines.
+func (c *Config) checkSettings(known *Known) errorList {
 	var errs errorList
 	errs.add("servers", checkCount("servers", c.Servers, 1, MaxServers))
 	errs.add("clients", checkCount("clients", c.Clients, 0, MaxClients))

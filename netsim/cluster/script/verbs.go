@@ -35,7 +35,11 @@ func byName(subjects ...[]VerbInfo) []VerbInfo {
 	return all
 }
 
-var headers = []VerbInfo{
+// headers is the table of all header lines.
+var headers = slices.Concat(settings, givenHeaders)
+
+// settings are the header lines with one value, which a flag can also set.
+var settings = []VerbInfo{
 	{Name: "servers", Usage: "servers N", Help: "How many servers there are, 1 to 25.",
 		Examples: []string{"servers 5"}, meant: []string{"nodes", "peers", "cluster", "size"}},
 	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
@@ -83,8 +87,9 @@ var headers = []VerbInfo{
 // Verbs returns a copy of the table of actions, sorted by name.
 func Verbs() []VerbInfo { return cloneInfos(verbs) }
 
-// Headers returns a copy of the table of header lines, in the order of a saved scenario.
-func Headers() []VerbInfo { return cloneInfos(headers) }
+// Headers returns a copy of the table of header lines, in the order of a saved scenario. It omits
+// the lines of [Given], which have no flags.
+func Headers() []VerbInfo { return cloneInfos(settings) }
 
 // Crashes reports whether an action crashes or restarts servers.
 func Crashes(a Action) bool {
@@ -95,7 +100,7 @@ func Crashes(a Action) bool {
 // HeaderMeant returns the name of the header line for a synonym, such as "for" for "duration".
 // It returns "" if there is none.
 func HeaderMeant(word string) string {
-	for _, h := range headers {
+	for _, h := range settings {
 		if slices.Contains(h.meant, strings.ToLower(word)) {
 			return h.Name
 		}

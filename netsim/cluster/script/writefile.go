@@ -18,11 +18,12 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 	if format := s.Format(); format > 1 {
 		fmt.Fprintf(b, "\"%s%d\"\n", formatWords, format)
 	}
-	for _, h := range headers {
+	for _, h := range settings {
 		if value := s.Config.written(h.Name); value != "" {
 			fmt.Fprintf(b, "%s %s\n", h.Name, value)
 		}
 	}
+	b.WriteString(s.Config.Given.String())
 	if len(s.Futures) > 1 {
 		s.writeFutures(b)
 	} else if len(s.Steps) > 0 {
@@ -54,6 +55,9 @@ func formatOf(a Action) int {
 func (s *Scenario) Format() int {
 	all := s.Branches()
 	format := min(len(all), 2)
+	if !s.Config.Given.IsZero() {
+		format = 4
+	}
 	for _, f := range all {
 		for _, step := range f.Steps {
 			format = max(format, formatOf(step.Action))

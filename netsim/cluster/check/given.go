@@ -1,0 +1,36 @@
+package check
+
+import (
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// Given records that the run starts with entries on the disks. Call it before the first Started.
+// Their commands are writes of client, which sends no requests. committed has the entries, from
+// index 1 on, that were committed before the run.
+func (j *Judge) Given(client kv.ClientID, committed []raft.Entry) {
+	j.givenClient = client
+	var before server
+	for i := range committed {
+		j.appliesOther(raft.None, &before, &committed[i])
+	}
+}
+
+// performGiven executes a command of a given log. In the history, its operation begins and ends at
+// this first application: no Get can have seen it earlier, and each later one must see it.
+func (j *Judge) performGiven(cmd *kv.Command, index raft.Index) {
+	if j.cfg.Sessions > 0 && !j.sessions.use(cmd.Session, index) {
+		return
+	}
+	o := operation{
+		number: uint32(cmd.Seq), kind: cmd.Op.Kind, key: j.model.key(cmd.Op.Key), value: cmd.Op.Value,
+		call: j.tick, callAt: j.now, took: j.tick + 1, tookAt: j.now,
+	}
+	j.tick += 2
+	j.write(o.kind, o.key, o.value)
+	if j.remembers(&o, false) {
+		r := pendingRecord(cmd.Client, &o)
+		r.ret, r.retAt, r.event = j.tick, j.now, j.event
+		j.history.add(r)
+	}
+}

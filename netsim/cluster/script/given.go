@@ -1,0 +1,213 @@
+package script
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// Given describes the disks at the start of a run. The zero value means empty disks. Copies of a
+// [Config] share its slices and its map, so replace them instead of changing them.
+type Given struct {
+	// Logs has the term of each entry, by server ID-1. Further servers have empty logs.
+	Logs [][]raft.Term
+	// Terms has the current term of servers. The default is the highest term in any log.
+	Terms map[raft.ID]raft.Term
+	// Committed is the number of committed entries. They begin the most up-to-date log.
+	Committed raft.Index
+}
+
+// Limits of a Given.
+const (
+	MaxGivenEntries = 100 // in one log
+	MaxGivenTerm    = 9999
+)
+
+var givenHeaders = []VerbInfo{
+	{Name: "log", Usage: "log SERVER TERM...", Help: "The log of a server at the start, as the term of each entry.",
+		Examples: []string{"log s1 1 1 2 4"}, meant: []string{"entries"}},
+	{Name: "term", Usage: "term SERVER N", Help: "The current term of a server at the start.",
+		Examples: []string{"term s1 5"}, meant: []string{"currentterm"}},
+	{Name: "committed", Usage: "committed INDEX", Help: "The last committed index at the start.",
+		Examples: []string{"committed 2"}, meant: []string{"commit", "commitindex"}},
+}
+
+// IsZero reports whether nothing is given.
+func (g Given) IsZero() bool { return len(g.Logs) == 0 && len(g.Terms) == 0 && g.Committed == 0 }
+
+// Log returns the terms of a server's entries.
+func (g Given) Log(id raft.ID) []raft.Term {
+	if id < 1 || int(id) > len(g.Logs) {
+		return nil
+	}
+	return g.Logs[id-1]
+}
+
+// Term returns the current term of a server.
+func (g Given) Term(id raft.ID) raft.Term {
+	term, set := g.Terms[id]
+	for _, log := range g.Logs {
+		if !set && len(log) > 0 {
+			term = max(term, slices.Max(log))
+		}
+	}
+	return term
+}
+
+// Vote returns the vote on a server's disk, in a cluster of n servers. It is raft.None, unless a
+// server with a lower term could otherwise win a term that has had its leader. Then the possible
+// voters have voted for the server with the most entries of that term.
+func (g Given) Vote(id raft.ID, n int) raft.ID {
+	p, term := newPicture(g, n), g.Term(id)
+	first, led := p.first[term]
+	if !led || len(p.reached(term)) == n || !p.couldVote(id, first) {
+		return raft.None
+	}
+	leader := first.Server
+	for _, s := range p.servers {
+		if p.newer(p.lastBefore(s, term+1), p.lastBefore(leader, term+1)) {
+			leader = s
+		}
+	}
+	return leader
+}
+
+// CommittedLog returns the terms of the committed entries.
+func (g Given) CommittedLog() []raft.Term {
+	best := newPicture(g, len(g.Logs)).best()
+	return g.Log(best.Server)[:min(g.Committed, best.Index)]
+}
+
+// String returns the header lines, each with its line break.
+func (g Given) String() string {
+	var b strings.Builder
+	for i, log := range g.Logs {
+		fmt.Fprintf(&b, "log s%d", i+1)
+		for _, term := range log {
+			fmt.Fprintf(&b, " %d", term)
+		}
+		b.WriteByte('\n')
+	}
+	for _, id := range slices.Sorted(maps.Keys(g.Terms)) {
+		fmt.Fprintf(&b, "term %v %d\n", id, g.Terms[id])
+	}
+	if g.Committed > 0 {
+		fmt.Fprintf(&b, "committed %d\n", g.Committed)
+	}
+	return b.String()
+}
+
+// given reads the value of one of givenHeaders.
+func (p *parser) given(g *Given) *Error {
+	if p.verb.Name == "committed" {
+		n, err := p.number(0, MaxGivenEntries)
+		g.Committed = raft.Index(n)
+		return err
+	}
+	t := p.next()
+	t.text = strings.TrimSuffix(t.text, ":")
+	e, err := p.endpoint(t, "a server first")
+	if err != nil {
+		return err
+	}
+	if p.subject = e.Server; e.Server == raft.None {
+		return p.needs(t, "a server first")
+	}
+	if p.verb.Name == "term" {
+		n, err := p.number(0, MaxGivenTerm)
+		terms := map[raft.ID]raft.Term{}
+		maps.Copy(terms, g.Terms)
+		terms[e.Server], g.Terms = raft.Term(n), terms
+		return err
+	}
+	logs := make([][]raft.Term, max(len(g.Logs), int(e.Server)))
+	copy(logs, g.Logs)
+	logs[e.Server-1], err = p.givenLog()
+	g.Logs = logs
+	return err
+}
+
+// givenLog reads the terms of a log, up to the end of the line.
+func (p *parser) givenLog() (log []raft.Term, err *Error) {
+	for t := p.next(); t.kind != tokEnd; t = p.next() {
+		for _, part := range splitList(t) {
+			n, bad := strconv.ParseUint(part.lower(), 10, 31)
+			if bad != nil || n < 1 || n > MaxGivenTerm {
+				return nil, p.needs(part, fmt.Sprintf("the term of each entry, from 1 to %d", MaxGivenTerm))
+			}
+			if len(log) == MaxGivenEntries {
+				return nil, p.fail(part, fmt.Sprintf("a given log has at most %d entries", MaxGivenEntries))
+			}
+			log = append(log, raft.Term(n))
+		}
+	}
+	return log, nil
+}
+
+// check returns the first error for a cluster of n servers, and the name of its header line.
+func (g Given) check(n int) (header string, err *Error) {
+	if g.IsZero() || n < 1 || n > MaxServers {
+		return "", nil
+	}
+	absent := func(id raft.ID) *Error {
+		return at(id.String(), 1, "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
+	}
+	if len(g.Logs) > n {
+		return "log", absent(raft.ID(len(g.Logs)))
+	}
+	for i, log := range g.Logs {
+		if len(log) > MaxGivenEntries || len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm) {
+			return "log", at(raft.ID(i+1).String(), 1, "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(g.Terms)) {
+		if id < 1 || int(id) > n {
+			return "term", absent(id)
+		}
+		if g.Terms[id] > MaxGivenTerm {
+			return "term", at(id.String(), 1, "a given term is at most %d", MaxGivenTerm)
+		}
+	}
+	c := g.Contradiction(n)
+	if c == nil {
+		return "", nil
+	}
+	err = &Error{Want: "these logs are impossible. " + c.String() + g.table(n, c.Cells), nth: 1}
+	if c.Rule == ruleCompleteness {
+		err.word = fmt.Sprint(g.Committed)
+		return "committed", err
+	}
+	err.word = c.Cells[0].Server.String()
+	return "log", err
+}
+
+// table returns the logs as rows of text, with the marked cells in brackets. Each row follows a
+// line break.
+func (g Given) table(n int, marked []Cell) string {
+	longest, highest := 0, 0
+	for _, log := range g.Logs {
+		for i, term := range log {
+			longest, highest = max(longest, i+1), max(highest, i+1, int(term))
+		}
+	}
+	width := len(strconv.Itoa(highest))
+	text := "\n  index"
+	for i := range longest {
+		text += fmt.Sprintf(" %*d ", width, i+1)
+	}
+	for _, id := range FirstServers(n) {
+		text = strings.TrimRight(text, " ") + fmt.Sprintf("\n  S%-4d", id)
+		for i, term := range g.Log(id) {
+			format := " %*d "
+			if slices.Contains(marked, Cell{id, raft.Index(i + 1)}) {
+				format = "[%*d]"
+			}
+			text += fmt.Sprintf(format, width, term)
+		}
+	}
+	return strings.TrimRight(text, " ")
+}
