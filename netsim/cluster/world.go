@@ -162,6 +162,7 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	w.writeGiven()
 	for i := range w.servers {
 		w.start(&w.servers[i])
+		w.endStickiness(&w.servers[i])
 	}
 	w.setClients(cfg.Clients)
 	w.judgeCalm()

@@ -139,6 +139,8 @@ func (h *desktopHost) Address(s link.Start) string { return link.DefaultPage + "
 
 func (h *desktopHost) Copy(text string) error { return clipboard.WriteAll(text) }
 
+func (h *desktopHost) Clipboard() (string, error) { return clipboard.ReadAll() }
+
 // Fullscreen enters or leaves the full screen.
 func (h *desktopHost) Fullscreen(on bool) { ebiten.SetFullscreen(on) }
 

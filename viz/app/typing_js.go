@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"syscall/js"
 
+	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
 )
 
@@ -53,6 +54,12 @@ func (h *pageHost) takeTyping(g *game) {
 		if before, ok := argument(args); ok {
 			after, _ := argument(args[1:])
 			g.shell.Type(before, after)
+		}
+		return nil
+	}))
+	h.host.Set("pasted", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		if text, ok := argument(args); ok {
+			g.shell.Apply(shell.Paste{Text: text})
 		}
 		return nil
 	}))

@@ -95,7 +95,9 @@ func (sv *service) arrange(latest *cluster.ServerView, w, h float32) (heads floa
 		clients = int(sv.View.Clients[n-1].ID)
 	}
 	for i := range latest.KV.Sessions { // clients that have left keep their sessions
-		clients = max(clients, min(int(latest.KV.Sessions[i].Client), script.MaxClients))
+		if id := latest.KV.Sessions[i].Client; id <= script.MaxClients {
+			clients = max(clients, int(id))
+		}
 	}
 	// Keys get more width if the height has room for several bands.
 	visible := max(int(h/sv.pt(titleHeight+clientHeight+22*float32(len(sv.View.Servers)))), 1)

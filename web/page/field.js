@@ -16,6 +16,7 @@
 //                      program calls field within a few frames, even if no field opened.
 //   typed(before, after)  receives the new contents of the field.
 //   enter(), leave()   submit the field and close it.
+//   pasted(text)       receives a text that the user pasted outside the input element.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -84,6 +85,10 @@
   // The user closed the keyboard. If the window lost the focus, the input gets it back with the
   // window.
   input.addEventListener('blur', () => { if (!closing && !lent && document.hasFocus()) close(); });
+
+  addEventListener('paste', (event) => {
+    if (event.target !== input && host.pasted) host.pasted(event.clipboardData.getData('text/plain'));
+  });
 
   // ---- Gestures
 

@@ -52,6 +52,12 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 		return e
 	}
 	switch c, ok := command(&made); {
+	case ok && c.Client == cluster.GivenClient:
+		e.op, l.Text = c.Op, fmt.Sprintf("entry %d of term %d is in the given logs", e.index, e.term)
+		if e.committed = t.view.Ledger.CommittedTerm(e.index) == e.term; e.committed {
+			l.explain("It is committed.")
+		}
+		return e
 	case ok:
 		e.op = c.Op
 	case made.Kind == raft.EntryConfig:

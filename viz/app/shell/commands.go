@@ -97,6 +97,7 @@ func init() {
 		{"rewind", "Start again without my actions", "Shift+Home", groupRun, always(rewind{}), false, ""},
 		{"rules", "Switch rules off", "M", groupRun, always(showDialog{dialogRules}), false, ""},
 		{"bugs", "Find the bug", "!", groupRun, always(findBugs{}), false, ""},
+		{"logs", "Edit the logs", "@", groupRun, always(editLogs{}), false, ""},
 		{"seed", "Choose a seed", "E", groupRun, always(showDialog{dialogSeed}), false, ""},
 		{"dice", "New seed", "N", groupRun, func(m *model) intent { return newSeed{afterSeed(m.view.Seed)} }, false, ""},
 		{"save", "Save as a scenario", "S", groupRun, always(save{}), false, ""},

@@ -150,7 +150,7 @@ func rulesOff(off []string) string { return strconv.Itoa(len(off)) + " off" }
 func (s *Shell) moreItems() (items []menuItem) {
 	for _, id := range [...]string{
 		"lasso", "oneway", "isolate", "bridge", "drop", "pause", "transfer", "add", "restart", "put",
-		"command", "undo", "rewind", "seed", "dice", "bugs", "tour", "frame",
+		"logs", "command", "undo", "rewind", "seed", "dice", "bugs", "tour", "frame",
 	} {
 		if s.offers(command(id)) {
 			items = append(items, s.item(id, ""))

@@ -26,6 +26,7 @@ const (
 	dialogFilter
 	dialogLibrary
 	dialogSearch
+	dialogLogs
 )
 
 // dialogKind is an entry of the table of dialogs. A dialog has a form, its own drawing, or both.
@@ -53,6 +54,7 @@ func init() {
 		dialogFilter:  {draw: (*Shell).drawFilter},
 		dialogLibrary: {draw: (*Shell).drawLibrary},
 		dialogSearch:  {draw: (*Shell).drawLibrary, form: &searchForm},
+		dialogLogs:    {draw: (*Shell).drawEditor},
 	}
 }
 
@@ -66,6 +68,7 @@ type dialogs struct {
 	renamed      *travel.Future // of dialogRename
 	answer       answering      // kept while other dialogs are open
 	openable     openable
+	editor       logEditor
 }
 
 func (d *dialogs) draw(s *Shell, _ frame, _ draw.Rect) {

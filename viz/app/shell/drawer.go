@@ -147,7 +147,7 @@ func (s *Shell) more(col *column) {
 	rules.Selected = s.modified()
 	save, load := s.button("save", "Save"), s.button("open", "Open")
 	col.choices(rules, save, load)
-	col.choices(s.button("link", "Copy link"), s.button("futures", "Futures"))
+	col.choices(s.button("link", "Copy link"), s.button("futures", "Futures"), s.button("logs", "Edit logs"))
 	col.choices(s.button("command", "Action"), s.button("put", "Put"), s.button("dice", "New seed"))
 	if len(s.code.Bugs) > 0 {
 		bugs := s.button("bugs", "")

@@ -13,6 +13,10 @@ import (
 
 // keys handles the keyboard.
 func (s *Shell) keys(in *ui.Input) {
+	if s.dialog == dialogLogs {
+		s.editorKeys(in)
+		return
+	}
 	if s.remoteKeys(in) {
 		return
 	}

@@ -62,6 +62,7 @@ func TestEveryKeyDoesWhatTheTableSays(t *testing.T) {
 		{"Q", nil, line("reads index")},
 		{"M", nil, dialog(dialogRules)},
 		{"!", nil, func(r *rig) bool { return r.dialog == noDialog && strings.Contains(r.toast.Text, "no seeded bugs") }},
+		{"@", nil, dialog(dialogLogs)},
 		{"E", nil, dialog(dialogSeed)},
 		{"N", nil, func(r *rig) bool { return r.view.Seed != 42 && r.view.Now == 0 }},
 		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, "seed 42") }},

@@ -16,6 +16,7 @@ func (s *Shell) handle(in *ui.Input, t *Tick) {
 	s.takeChosen()
 	s.shift = t.Shift
 	s.pointer(in)
+	s.pasteKey(in)
 	s.keys(in)
 }
 

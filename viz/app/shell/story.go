@@ -56,7 +56,7 @@ func (i followCell) apply(m *model) {
 	if about := m.storyOf(i.cell); about != (story.Subject{}) {
 		showStory{about}.apply(m)
 		e := m.server(i.cell.Server).Raft.Entry(i.cell.Index)
-		if c, err := kv.DecodeCommand(e.Data); err == nil && e.Kind == raft.EntryCommand && c.Client != 0 && c.Seq != 0 {
+		if c, err := kv.DecodeCommand(e.Data); err == nil && e.Kind == raft.EntryCommand && c.Client != 0 && c.Client != cluster.GivenClient && c.Seq != 0 {
 			m.story.operation = story.Subject{Client: c.Client, Seq: c.Seq}
 		}
 	}

@@ -1,0 +1,2 @@
+// Package given tests runs that start from given logs.
+package given

@@ -1,0 +1,117 @@
+package shell
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+)
+
+var editorWindow = draw.Point{X: 1366, Y: 657}
+
+// enterKeys presses a key for each character. A slash is Enter.
+func (r *rig) enterKeys(text string) {
+	for _, c := range text {
+		r.key(strings.NewReplacer("/", "Enter", " ", "Space", "<", "Backspace").Replace(string(c)))
+	}
+}
+
+func TestTypedLogsStartAPausedRun(t *testing.T) {
+	for keys, want := range map[string]string{
+		"--112/11/1//":       "log s1 1 1 2\nlog s2 1 1\nlog s3 1\n",
+		"---1 9 12/1 9 7<//": "log s1 1 9 12\nlog s2 1 9\n",
+		"----0110C/110/1//":  "log s1 1 10\nlog s2 1 10\nlog s3 1\ncommitted 2\n",
+		"------+1///":        "log s1 1\nlog s2\n",
+	} {
+		r := open(t, editorWindow)
+		r.click("button/logs")
+		r.enterKeys(keys)
+		if got := r.base.Config.Given.String(); got != want || r.playing || r.view.Now != 0 || r.dialog != noDialog {
+			t.Errorf("%q gives %q at %v, want %q in a paused run", keys, got, r.view.Now, want)
+		}
+	}
+}
+
+func TestEditorMarksAContradictionUntilItIsRepaired(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Paste{"1 1\n1 1\n1 2"})
+	r.key("Enter")
+	if !r.node("dialog/ok").Disabled || !strings.Contains(r.node("editor/status").Label, "Election restriction") ||
+		!strings.Contains(r.node("editor/3/2").Value, "contradiction") || strings.Contains(r.node("editor/3/1").Value, "contradiction") {
+		t.Fatalf("the editor says %q", r.node("editor/status").Label)
+	}
+	r.click("editor/1/0")
+	r.enterKeys("3/3")
+	r.click("editor/index/1")
+	r.click("dialog/ok")
+	const want = "log s1 1 1\nlog s2 1 1\nlog s3 1 2\nterm s1 3\nterm s2 3\ncommitted 1\n"
+	r.enterKeys("@77")
+	r.key("Escape")
+	if got := r.base.Config.Given.String(); got != want {
+		t.Errorf("after a cancelled edit, the run has %q, want %q", got, want)
+	}
+	if r.Apply(SetServers{2}); len(r.view.Servers) != 2 {
+		t.Error("the given logs prevent another number of servers")
+	}
+}
+
+func TestGivenLogsWorkInFuturesViewsAndLinks(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Paste{"124\n12\n12\n1\n13"})
+	r.key("Enter")
+	r.goTo(netsim.Time(1e9))
+	r.key("Home")
+	r.enterKeys("5TY")
+	r.goTo(netsim.Time(2e9))
+	for range 6 {
+		r.key("V")
+		r.tick(5)
+	}
+	r.Apply(copyLink{})
+	_, fragment, _ := strings.Cut(r.model.host.(*memory).copied, "#")
+	other := open(t, editorWindow)
+	other.OpenAddress(fragment, true)
+	other.settle()
+	if other.view.Digest != r.view.Digest || len(other.base.Futures) != 2 || other.base.Config.Given.IsZero() {
+		t.Errorf("the link opens another run, with %d futures: %s", len(other.base.Futures), other.text)
+	}
+}
+
+func TestPastedLogs(t *testing.T) {
+	for _, text := range []string{
+		"1 1 2\n1\n-", "112\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
+		"| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |",
+		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
+	} {
+		if g, err := pastedLogs(text); err != nil || g.String() != "log s1 1 1 2\nlog s2 1\nlog s3\n" {
+			t.Errorf("%q gives %q, %v", text, g, err)
+		}
+	}
+	for _, text := range []string{"", "hello", "1 x 2", "1 0", "1 -2", "1 - 2", "log s1 x", strings.Repeat("1\n", 26), strings.Repeat("1 ", 101)} {
+		if g, err := pastedLogs(text); err == nil {
+			t.Errorf("%q gives %q", text, g)
+		}
+	}
+}
+
+func TestRandomEditsKeepTheDraftValid(t *testing.T) {
+	r, random := open(t, editorWindow), rand.New(rand.NewPCG(1, 1))
+	keys := append(strings.Split("0111223 +-c", ""), editingKeys...)
+	for i := range 3000 {
+		if r.dialog != dialogLogs || i%100 == 0 {
+			r.Apply(editLogs{})
+		}
+		r.Apply(editorKey(keys[random.IntN(len(keys))]))
+		c := script.DefaultConfig()
+		c.Servers, c.Given = len(r.editor.Logs), r.editor.Given
+		if err := c.Check(nil); (err == nil) != (r.editor.found == nil) {
+			t.Fatalf("%s: the editor finds %v, the check %v", c.Given, r.editor.found, err)
+		}
+		if i%20 == 0 {
+			r.tick(1)
+		}
+	}
+}
