@@ -298,6 +298,23 @@ func (it *item) flight() Flight {
 	}
 }
 
+// Undelivered yields the payloads of all messages that can still arrive, including those that
+// wait at a paused node.
+func (s *Sim) Undelivered(yield func(any) bool) {
+	for i := range s.queue.slab {
+		if it := &s.queue.slab[i]; it.live && it.kind == Delivery && !yield(it.payload) {
+			return
+		}
+	}
+	for i := range s.nodes {
+		for _, it := range s.nodes[i].held {
+			if it.kind == Delivery && !yield(it.payload) {
+				return
+			}
+		}
+	}
+}
+
 // InTransit reports whether the message with this number is in flight and can still
 // arrive.
 func (s *Sim) InTransit(number EventID) bool {

@@ -45,6 +45,10 @@ func (w *World) holds(f *script.Fact) bool {
 	case script.FactCommits:
 		commit := w.subject(f).status.Commit
 		is = commit >= raft.Index(f.N) && (f.N > 0 || commit == 0)
+	case script.FactElectable:
+		is = w.ballot(w.subject(f)).wins
+	case script.FactSafe:
+		is, _ = w.safe(position{raft.Index(f.N), f.Term})
 	case script.FactWaits:
 		is = w.Busy(f.Client)
 	case script.FactValue:
@@ -156,6 +160,14 @@ func (w *World) actual(f *script.Fact) string {
 	switch f.Kind {
 	case script.FactLeaders:
 		return w.leadersText()
+	case script.FactElectable:
+		return w.ballot(w.subject(f)).text
+	case script.FactSafe:
+		proved, text := w.safe(position{raft.Index(f.N), f.Term})
+		if !proved {
+			return "safety is not proved: " + text
+		}
+		return text
 	case script.FactLog:
 		return w.logText(w.subject(f))
 	case script.FactWaits:

@@ -36,6 +36,7 @@ func setRules(w *World, rules []string, off bool) {
 			w.without = slices.Delete(slices.Clone(w.without), i, i+1)
 		}
 	}
+	w.noteRulesOff()
 	now := w.off()
 	w.judge.Patient(w.code.costs(now))
 	for i := range w.servers {

@@ -76,6 +76,7 @@ type World struct {
 
 	losing []script.LoseReply // these actions wait for a reply; shared with clones
 
+	ruleWasOff string // see noteRulesOff
 	commentary commentary
 	newest     newestStore
 
@@ -151,6 +152,7 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	}
 	w.obs = newObserver(w)
 	w.judge.Patient(code.costs(w.off()))
+	w.noteRulesOff()
 	w.setReads(cfg.Reads)
 	w.digest = netsim.Mix(cfg.Seed, uint64(cfg.Servers))
 	w.count(0, KindStart, 0, 0, 0)

@@ -31,7 +31,7 @@ func (Expect) Verb() string { return "expect" }
 // String returns the action's line.
 func (a Expect) String() string { return "expect " + a.Fact.String() }
 
-func (Expect) format() int { return 3 }
+func (a Expect) format() int { return a.Fact.format() }
 
 func (a Expect) check(run limits) *Error { return a.Fact.check(run) }
 
@@ -72,7 +72,7 @@ func (When) Verb() string { return "when" }
 // String returns the action's line.
 func (a When) String() string { return fmt.Sprint("when ", a.Fact, " ", a.Action) }
 
-func (a When) format() int { return max(3, formatOf(a.Action)) }
+func (a When) format() int { return max(a.Fact.format(), formatOf(a.Action)) }
 
 // Final returns the action at the end of a line: a itself, unless it is a [When].
 func Final(a Action) Action {

@@ -22,6 +22,8 @@ const (
 	FactWaits     FactKind = "waits"     // Client has an unfinished operation
 	FactValue     FactKind = "value"     // Key has Value after all committed entries
 	FactViolation FactKind = "violation" // Property has been violated
+	FactElectable FactKind = "electable" // the present logs give Server enough votes in a new term
+	FactSafe      FactKind = "safe"      // it is proved that the entry of Term at index N cannot be lost
 )
 
 // Fact is a statement about a run at one instant, such as "s5 leads" or "not leaders 2".
@@ -34,6 +36,7 @@ type Fact struct {
 	Terms      []raft.Term
 	Key, Value string
 	Property   string
+	Term       raft.Term
 }
 
 // maxIndex is the highest index or term in a fact.
@@ -47,7 +50,17 @@ var properties = []string{
 	"linearizability", "progress", "a change of membership comes to its end", "machine contract",
 }
 
-const factForms = "a fact is like `leaders 1`, `s1 leads`, `s1 log 1 1 2`, `s1 commits 3`, `c1 waits`, `value x ab` or `violation \"log matching\"`"
+const factForms = "a fact is like `leaders 1`, `s1 leads`, `s1 log 1 1 2`, `s1 commits 3`, `s1 electable`, `safe 3 2`, `c1 waits`, `value x ab` or `violation \"log matching\"`"
+
+const safeForm = "`safe` takes the index and the term of an entry, both from 1, like `safe 3 2`"
+
+// format returns the first scenario format that has the fact.
+func (f Fact) format() int {
+	if f.Kind == FactElectable || f.Kind == FactSafe {
+		return 4
+	}
+	return 3
+}
 
 // String returns the words of the fact in a line.
 func (f Fact) String() string {
@@ -62,6 +75,8 @@ func (f Fact) String() string {
 	switch f.Kind {
 	case FactLeaders, FactCommits:
 		words = append(words, strconv.Itoa(f.N))
+	case FactSafe:
+		words = append(words, strconv.Itoa(f.N), fmt.Sprint(f.Term))
 	case FactLog:
 		for _, term := range f.Terms {
 			words = append(words, strconv.FormatUint(uint64(term), 10))
@@ -80,7 +95,7 @@ func (f Fact) String() string {
 // subject returns the server or client of the fact, if its kind has one.
 func (f Fact) subject() (Endpoint, bool) {
 	switch f.Kind {
-	case FactLeads, FactLog, FactCommits:
+	case FactLeads, FactLog, FactCommits, FactElectable:
 		return Endpoint{Server: f.Server}, true
 	case FactWaits:
 		return Endpoint{Client: f.Client}, true
@@ -90,7 +105,14 @@ func (f Fact) subject() (Endpoint, bool) {
 
 func (f Fact) check(run limits) *Error {
 	switch f.Kind {
-	case FactLeads, FactWaits, FactValue:
+	case FactLeads, FactWaits, FactValue, FactElectable:
+	case FactSafe:
+		if f.N < 1 || f.N > maxIndex {
+			return at(strconv.Itoa(f.N), 1, safeForm)
+		}
+		if f.Term < 1 || f.Term > maxIndex {
+			return at(fmt.Sprint(f.Term), 1, safeForm)
+		}
 	case FactLeaders:
 		return checkCount("leaders", f.N, 0, MaxServers)
 	case FactCommits:
@@ -144,7 +166,13 @@ func (p *parser) fact() (f Fact, err *Error) {
 		return f, p.fail(keyword, factForms)
 	}
 	switch f.Kind {
-	case FactLeads, FactWaits:
+	case FactLeads, FactWaits, FactElectable:
+	case FactSafe:
+		if f.N, err = p.factNumber(maxIndex, safeForm); err == nil {
+			var term int
+			term, err = p.factNumber(maxIndex, safeForm)
+			f.Term = raft.Term(term)
+		}
 	case FactLeaders:
 		f.N, err = p.factNumber(MaxServers, fmt.Sprintf("`leaders` takes a number from 0 to %d, like `leaders 1`", MaxServers))
 	case FactCommits:

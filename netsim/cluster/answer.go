@@ -1,0 +1,121 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Decision is the short form of an [Answer].
+type Decision string
+
+// The decisions.
+const (
+	Yes        Decision = "yes"         // a copy of the run has done it
+	No         Decision = "no"          // a rule of Raft excludes it
+	NotDecided Decision = "not decided" // neither a proof nor an example was found
+)
+
+// Answer says whether something can happen after an instant of a run.
+type Answer struct {
+	Question string
+	Decision Decision
+	Reason   string // whole sentences
+	Votes    []Vote // of the election that the answer rests on, if any
+	// Demo shows a Yes. It is nil if the random faults of the run spoil every attempt.
+	Demo *Demo
+}
+
+// Demo is a future that shows an answer.
+type Demo struct {
+	Title string
+	// Steps replace all later steps of the scenario. The first and the last are notes.
+	Steps  []script.Step
+	Stops  []Stop
+	Digest uint64 // of the run after the last step
+}
+
+func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
+
+// CanWin answers whether a server can win an election while all logs stay as they are. Servers may
+// restart and links may heal. It has no effect on the run.
+func (s *Session) CanWin(id raft.ID) (Answer, error) {
+	if !slices.Contains(s.serverIDs(), id) {
+		return Answer{}, fmt.Errorf("%s is not in the cluster, which has %s", name(id), names(s.serverIDs()))
+	}
+	b := s.ballot(s.serverByID(id))
+	a := Answer{Question: "Can " + name(id) + " win an election with its present log?", Decision: NotDecided, Reason: sentence(b.text), Votes: b.votes}
+	switch doubt := s.doubt(); {
+	case b.wins:
+		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {
+			a.Reason += " But no attempt to play this election succeeded."
+		}
+	case doubt != "":
+		a.Reason += " This is no proof, because " + doubt + "."
+	case b.open && s.serverByID(id).status.Role != raft.Candidate:
+		a.Reason += " But a former voter may campaign while it does not know that the change is committed."
+	case b.open:
+		a.Reason += " But it is a candidate, and earlier votes may still count."
+	case b.votes == nil:
+		a.Decision = No
+	default:
+		a.Decision = No
+		a.Reason += " A voter refuses a log that is less up-to-date than its own (election restriction, §5.4.1). This holds until a log changes."
+	}
+	return a, nil
+}
+
+// CanLose answers whether crashes, timeouts and lost messages can remove an entry from all logs. A
+// term of 0 selects the only entry at the index. It has no effect on the run.
+func (s *Session) CanLose(index raft.Index, term raft.Term) (Answer, error) {
+	e, err := s.findEntry(index, term)
+	if err != nil {
+		return Answer{}, err
+	}
+	proved, text := s.safe(e)
+	a := Answer{Question: fmt.Sprintf("Can %v still be lost?", e), Decision: No, Reason: sentence(text)}
+	if !proved && !s.demonstrate(&a, e.String()+" is lost", func(d *director) bool { return d.lose(e) }) {
+		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
+	}
+	return a, nil
+}
+
+func (w *World) findEntry(index raft.Index, term raft.Term) (position, error) {
+	var terms []raft.Term
+	for _, id := range w.serverIDs() {
+		if l := w.presentLog(w.serverByID(id)); index >= 1 && index <= l.last && !slices.Contains(terms, l.termAt(index)) {
+			terms = append(terms, l.termAt(index))
+		}
+	}
+	switch slices.Sort(terms); {
+	case terms == nil:
+		return position{}, fmt.Errorf("no log has an entry at index %d at %v", index, w.Now())
+	case term == 0 && len(terms) == 1 || slices.Contains(terms, term):
+		return position{index, cmp.Or(term, terms[0])}, nil
+	}
+	return position{}, fmt.Errorf("the entries at index %d have the terms %v: name one of them", index, terms)
+}
+
+// demonstrate plays attempts on copies of the run, and completes the answer if one succeeds.
+func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool) bool {
+	if s.code.Playback != nil {
+		return false
+	}
+	// Random faults belong to every future of a run.
+	schedule := Schedule(s.cfg)
+	faults := slices.DeleteFunc(slices.Clone(s.ahead), func(st script.Step) bool { return !st.In(schedule) })
+	d := s.direct(faults, play)
+	if d != nil && d.replays(s, faults) {
+		a.Demo = &Demo{title, d.steps, d.Stops()[len(s.Stops()):], d.Digest()}
+	} else if d == nil && len(faults) > 0 {
+		d = s.direct(nil, play)
+	}
+	if d != nil {
+		a.Decision, a.Reason, a.Votes = Yes, cmp.Or(d.reason, a.Reason), d.votes
+	}
+	return d != nil
+}

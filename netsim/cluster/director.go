@@ -1,0 +1,281 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Limits of the search for a demonstration. Other servers time out too, so an attempt can fail.
+// Each one has another timing, and later ones use stronger means.
+const (
+	attempts       = 24
+	isolatingFrom  = 1  // this attempt and later ones cut all links until the election
+	votersOnlyFrom = 8  // they connect only the candidate and its voters
+	forcingFrom    = 12 // they slow the other clocks, and reset latency and disks
+	searchEvents   = 60_000
+)
+
+// director steers a copy of a run with ordinary actions.
+type director struct {
+	*Session
+	attempt int
+	budget  *int // events left for all attempts
+	failed  bool // an action was refused
+	steps   []script.Step
+	told    []string // sentences for the next note
+	reason  string
+	votes   []Vote
+}
+
+// direct returns the first attempt that succeeds, or nil.
+func (s *Session) direct(faults []script.Step, play func(*director) bool) *director {
+	budget := searchEvents
+	for attempt := 0; attempt < attempts && budget > 0; attempt++ {
+		d := &director{Session: s.Checkpoint(), attempt: attempt, budget: &budget}
+		if d.ahead = faults; play(d) && !d.failed {
+			return d
+		}
+	}
+	return nil
+}
+
+// replays reports whether the steps, as the plan of a scenario, give the same run.
+func (d *director) replays(from *Session, faults []script.Step) bool {
+	s := from.Checkpoint()
+	s.ahead, _ = Plan(d.steps, faults)
+	for s.Events() < d.Events() && s.Step() {
+	}
+	return s.Digest() == d.Digest()
+}
+
+func (d *director) act(a script.Action) {
+	d.steps = append(d.steps, script.Step{At: d.Now(), Event: d.Events(), Action: a})
+	if _, err := d.Act(a); err != nil {
+		d.failed = true
+	}
+}
+
+func (d *director) do(format string, args ...any) {
+	if a, err := script.ParseAction(fmt.Sprintf(format, args...)); err != nil {
+		d.failed = true
+	} else {
+		d.act(a)
+	}
+}
+
+func (d *director) tell(format string, args ...any) {
+	d.told = append(d.told, fmt.Sprintf(format, args...))
+}
+
+// note adds a caption, which begins with the sentences that were told since the last one.
+func (d *director) note(format string, args ...any) {
+	d.tell(format, args...)
+	d.act(script.Note{Text: strings.Join(d.told, " ")})
+	d.told = nil
+}
+
+// until runs until a condition holds, for a limited time, and reports whether it holds.
+func (d *director) until(limit time.Duration, holds func() bool) bool {
+	for end := d.Now().Add(limit); !holds(); *d.budget-- {
+		if d.failed || *d.budget <= 0 {
+			return false
+		}
+		if !d.step(end) {
+			d.Wait(end)
+			return false
+		}
+	}
+	return true
+}
+
+// roundTrip is the longest time for a request and its reply.
+func (d *director) roundTrip() time.Duration { return 2 * (d.sim.MaxLatency() + d.sim.MaxDisk()) }
+
+func (d *director) those(meets func(*server) bool) []raft.ID {
+	return among(d.serverIDs(), func(id raft.ID) bool { return meets(d.serverByID(id)) })
+}
+
+// joinIDs returns servers as the arguments of an action.
+func joinIDs(ids []raft.ID, separator string) string {
+	words := make([]string, len(ids))
+	for i, id := range ids {
+		words[i] = id.String()
+	}
+	return strings.Join(words, separator)
+}
+
+// affect applies a verb to the servers that meet a condition. one and many are formats for their names.
+func (d *director) affect(verb, one, many string, meets func(*server) bool) {
+	if ids := d.those(meets); len(ids) > 0 {
+		d.do("%s %s", verb, joinIDs(ids, " "))
+		d.tell(aOr(len(ids), one, many), names(ids))
+	}
+}
+
+func (d *director) healLinks() {
+	if len(d.Cuts()) > 0 {
+		d.do("heal")
+		d.tell("The network heals.")
+	}
+}
+
+// cutLinks separates all servers, which also drops the messages in flight.
+func (d *director) cutLinks() {
+	if len(d.serverIDs()) > 1 {
+		d.do("partition %s", joinIDs(d.serverIDs(), " | "))
+		d.tell("The links between the servers fail.")
+	}
+}
+
+func (d *director) unsaved(s *server) bool { return d.presentLog(s).end() != d.durableLog(s).end() }
+
+// prepare brings the cluster to a state in which all servers are up and answer vote requests.
+func (d *director) prepare(candidate *server) bool {
+	if n := d.sim.Network(); n.Loss > 0 || n.Reorder > 0 {
+		d.do("loss 0%%")
+		d.do("reorder 0%%")
+		d.tell("Random loss and delay end.")
+	}
+	if fast := d.cfg.Timing.ElectionMin / 20; d.attempt >= forcingFrom && d.roundTrip() > 8*fast {
+		d.do("latency %v", fast)
+		d.do("disk %v", fast/10)
+		d.tell("Links and disks become fast.")
+	}
+	d.affect("free", "The disk of %s has room again.", "The disks of %s have room again.", func(s *server) bool { return d.sim.Full(s.node) })
+	if d.attempt >= isolatingFrom {
+		d.cutLinks()
+	}
+	stops := func(s *server) bool { return s.leading() || d.sim.Paused(s.node) }
+	if end := d.presentLog(candidate).end(); stops(candidate) {
+		d.until(d.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.durableLog(candidate).has(end) })
+	}
+	d.affect("crash", "%s crashes.", "%s crash.", stops)
+	d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
+	ready := func() bool { return len(d.those(func(s *server) bool { return s.status.Sticky })) == 0 }
+	if !ready() {
+		d.tell("After the minimum election timeout, the servers answer vote requests.")
+	}
+	ok := d.until(2*d.cfg.Timing.ElectionMin, ready)
+	d.until(time.Duration(max(d.attempt-isolatingFrom, 0)%forcingFrom)*d.roundTrip(), func() bool { return false })
+	return ok
+}
+
+// elect makes a server win an election with its present log.
+func (d *director) elect(id raft.ID) bool {
+	s := d.serverByID(id)
+	end, b := d.presentLog(s).end(), d.ballot(s)
+	if d.votes = b.votes; end.index == 0 {
+		d.note("%s has an empty log. It can get the %s of %s.", name(id), aOr(len(b.granted), "vote", "votes"), names(b.granted))
+	} else {
+		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, aOr(len(b.granted), "vote", "votes"), names(b.granted))
+	}
+	if !d.prepare(s) || s.leading() {
+		return false
+	}
+	others := d.those(func(o *server) bool { return o != s })
+	if voters := among(b.granted, d.has); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
+		d.do("partition %s", joinIDs(voters, " "))
+		d.tell("The links between %s work again.", names(voters))
+	} else {
+		d.healLinks()
+	}
+	slows := d.attempt >= forcingFrom && len(others) > 0
+	if slows {
+		d.do("clock %s %v", joinIDs(others, " "), netsim.MinDrift)
+		d.tell("The other timers are slow.")
+	}
+	d.note("%s times out and asks for votes.", name(id))
+	if !d.campaign(s, end) {
+		return false
+	}
+	if slows {
+		d.do("clock %s 0%%", joinIDs(others, " "))
+	}
+	d.note("%s has won the election, and leads term %d.", name(id), s.status.Term)
+	return true
+}
+
+// campaign lets a server time out until it leads. It fails if the end of its log changes before.
+func (d *director) campaign(s *server, end position) bool {
+	same := d.presentLog(s).end() == end
+	for try := 0; try < 3 && same && d.leader() == nil; try++ { // the first may only teach it the term
+		if try == 1 {
+			d.tell("One timeout was not enough.")
+		}
+		d.do("timeout %v", s.id)
+		d.until(2*d.roundTrip(), func() bool {
+			same = same && (s.leading() || d.presentLog(s).end() == end)
+			return d.leader() != nil
+		})
+	}
+	return same && s.leading()
+}
+
+// write makes a leader store an entry of its own term, unless it has one.
+func (d *director) write(s *server) bool {
+	if d.presentLog(s).end().term != s.status.Term {
+		client := 1 + slices.IndexFunc(d.clients[:d.active], func(c client) bool { return !d.Busy(c.id) && !d.sim.IsCut(c.node, s.node) })
+		if client == 0 {
+			client = d.active + 1
+			d.do("clients %d", client)
+		}
+		d.do("put c%d y new via %v", client, s.id)
+		d.tell("C%d sends a command to %s.", client, name(s.id))
+	}
+	return d.until(4*d.roundTrip(), func() bool { return d.durableLog(s).end().term == s.status.Term })
+}
+
+// rivals returns the servers that can win without an entry.
+func (d *director) rivals(e position) []raft.ID {
+	return d.those(func(s *server) bool { return !d.presentLog(s).has(e) && d.ballot(s).wins })
+}
+
+// makeRival tries to change the logs so that a server can win without an entry.
+func (d *director) makeRival(e position) {
+	stale := d.those(func(s *server) bool { return s.leading() && !d.presentLog(s).has(e) })
+	switch way := d.attempt % 3; {
+	case way == 2:
+		d.tell("The messages in flight arrive.")
+		d.until(d.roundTrip(), func() bool { return len(d.rivals(e)) > 0 })
+	case way == 1 && len(stale) > 0:
+		d.cutLinks()
+		d.tell("%s still acts as leader.", name(stale[0]))
+		d.write(d.serverByID(stale[0]))
+	default:
+		d.affect("crash", "%s crashes before its log is saved.", "%s crash before their logs are saved.", d.unsaved)
+	}
+}
+
+// lose elects a server without an entry. The entry is lost when no server has it, and that leader
+// has committed an entry of its own.
+func (d *director) lose(e position) bool {
+	holders := d.holders(e)
+	d.note("%s %s %v.", names(holders), aOr(len(holders), "has", "have"), e)
+	if len(d.rivals(e)) == 0 {
+		d.makeRival(e)
+	}
+	rivals := d.rivals(e)
+	if len(rivals) == 0 {
+		return false
+	}
+	s := d.serverByID(rivals[d.attempt/3%len(rivals)])
+	d.tell("%s lacks the entry.", name(s.id))
+	d.reason = strings.Join(d.told, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
+	if !d.elect(s.id) {
+		return false
+	}
+	d.healLinks()
+	term := s.status.Term
+	lost := func() bool { return d.presentLog(s).termAt(s.status.Commit) == term && len(d.holders(e)) == 0 }
+	if !d.write(s) || !d.until(20*(d.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
+		return false
+	}
+	d.note("%s has replicated its log and committed it up to index %d. No server has %v any more.", name(s.id), s.status.Commit, e)
+	return true
+}
