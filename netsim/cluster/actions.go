@@ -24,7 +24,7 @@ type verb struct {
 // effect carries out an action and returns a sentence that describes it.
 type effect func() string
 
-var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, conditionVerbs)
+var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, conditionVerbs)
 
 // harmless returns the verb for an action that does not disturb the cluster.
 func harmless[A script.Action](plan func(*World, A) (effect, error)) verb {

@@ -87,13 +87,17 @@ func (w *World) crash(s *server) {
 	s.up = false
 	s.raft, s.kv = nil, nil
 	s.saves, s.applies, s.answers, s.sends = nil, nil, nil, nil
-	// The status of a crashed server shows its disk.
+	s.showDisk()
+	w.judge.Crashed(s.id)
+}
+
+// showDisk sets the status of a crashed server to the contents of its disk.
+func (s *server) showDisk() {
 	s.status = raft.Status{ID: s.id, Term: s.disk.state.Term, Vote: s.disk.state.Vote, Quorum: s.status.Quorum, NoLog: true}
 	if snap := s.disk.snapshot; snap != nil {
 		s.status.First = snap.Index + 1
 		s.status.Snapshot = raft.SnapshotStatus{Index: snap.Index, Term: snap.Term, Size: len(snap.Data)}
 	}
-	w.judge.Crashed(s.id)
 }
 
 // fail stops a server whose machine broke the contract, and reports a violation.

@@ -453,10 +453,10 @@ func (j *Judge) lost(vs []Violation) []Violation {
 			if len(vs) >= MaxViolations {
 				return vs
 			}
-			vs = append(vs, Violation{
+			vs = append(vs, j.explained(Violation{
 				Property: ExactlyOnce, At: m.at, Event: m.event,
 				Text: fmt.Sprintf("%v was told that %s is done, but no server ever applied it", named(kv.ClientID(k+1)), quoted(m.op)),
-			})
+			}))
 		}
 	}
 	return vs

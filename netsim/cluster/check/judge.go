@@ -93,6 +93,7 @@ type Judge struct {
 	commands   int // size of the applied commands, in bytes
 	searches   int // number of searches before the end, see searchNow
 
+	broken     assumptions
 	violations []Violation
 	unsafe     bool
 	notOnce    bool
@@ -372,7 +373,7 @@ func (j *Judge) Report(v Violation) {
 		v.At, v.Event = j.now, j.event
 	}
 	if j.note(v.Property) {
-		j.violations = append(j.violations, v)
+		j.violations = append(j.violations, j.explained(v))
 	}
 }
 
@@ -382,9 +383,9 @@ func (j *Judge) fail(p Property, id raft.ID, format string, args ...any) *Violat
 	if !j.note(p) {
 		return nil
 	}
-	j.violations = append(j.violations, Violation{
+	j.violations = append(j.violations, j.explained(Violation{
 		Property: p, At: j.now, Event: j.event, Server: id, Text: sentence(format, args),
-	})
+	}))
 	return &j.violations[len(j.violations)-1]
 }
 

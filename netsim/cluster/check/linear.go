@@ -72,7 +72,7 @@ func (j *Judge) Final() Verdict {
 		case porcupine.Illegal:
 			v.Linearizable = No
 			if len(v.Violations) < MaxViolations {
-				v.Violations = append(slices.Clip(v.Violations), j.culprit(key, ops))
+				v.Violations = append(slices.Clip(v.Violations), j.explained(j.culprit(key, ops)))
 			}
 		default:
 			if !accepted && v.Linearizable == Yes {

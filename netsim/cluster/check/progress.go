@@ -207,13 +207,13 @@ func (j *Judge) stalled(now netsim.Time) {
 	if now > j.progress.jointBy {
 		v := j.stall(now)
 		if j.progress.jointBy = never; j.note(v.Property) {
-			j.violations = append(j.violations, v)
+			j.violations = append(j.violations, j.explained(v))
 		}
 	}
 	if now > j.progress.by {
 		v, due := j.stall(now), j.progress.open > 0 || j.owing()
 		if j.progress.by = never; due && j.note(v.Property) {
-			j.violations = append(j.violations, v)
+			j.violations = append(j.violations, j.explained(v))
 		}
 	}
 	if now > j.progress.clientsAt {
@@ -259,7 +259,7 @@ func (j *Judge) overdue(v *Verdict) {
 	if j.now >= min(j.progress.by, j.progress.jointBy) && v.Judges(Progress) {
 		v.Progress = No
 		if len(v.Violations) < MaxViolations {
-			v.Violations = append(slices.Clip(v.Violations), j.stall(j.now))
+			v.Violations = append(slices.Clip(v.Violations), j.explained(j.stall(j.now)))
 		}
 	}
 }
@@ -311,5 +311,5 @@ func (j *Judge) stalledAtEnd(v *Verdict, e *Ending) {
 		text += "; " + e.Slow
 	}
 	v.Progress = No
-	v.Violations = append(slices.Clip(v.Violations), Violation{Property: Progress, At: j.now, Event: j.event, Text: text})
+	v.Violations = append(slices.Clip(v.Violations), j.explained(Violation{Property: Progress, At: j.now, Event: j.event, Text: text}))
 }

@@ -190,6 +190,12 @@ func (g generator) action(verb string) Action {
 		return Restart{named}
 	case "resume":
 		return Resume{g.target()}
+	case "wipe":
+		return Wipe{g.target()}
+	case "forget":
+		return Forget{named.IDs[0], g.number(1, maxIndex)}
+	case "corrupt":
+		return Corrupt{named.IDs[0], joint, raft.Index(g.number(1, maxIndex))}
 	case "tear":
 		return Tear{g.target()}
 	case "timeout":

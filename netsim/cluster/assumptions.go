@@ -1,0 +1,83 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// assumptionVerbs are the faults outside Raft's model. Random faults and hunts do not use them.
+var assumptionVerbs = []verb{fault(planWipe), fault(planForget), fault(planCorrupt)}
+
+func planWipe(w *World, a script.Wipe) (effect, error) {
+	ids, err := w.targets(a.Servers, anyServer)
+	return func() string {
+		w.each(ids, func(s *server) {
+			s.disk = disk{}
+			w.loseData(s, done("%s lost its disk", "%s lost their disks", ids, ""))
+		})
+		return done("%s is down with an empty disk", "%s are down with empty disks", ids, "There is no server")
+	}, err
+}
+
+func planForget(w *World, a script.Forget) (effect, error) {
+	s := &w.servers[a.Server-1]
+	n := s.disk.log.len()
+	if a.Entries > n {
+		return nil, fmt.Errorf("the log on the disk of %s has %d %s: name at most that many, or use `wipe %[1]s`", s.id, n, aOr(n, "entry", "entries"))
+	}
+	return func() string {
+		s.disk.log.truncate(n - a.Entries)
+		lost := fmt.Sprintf("lost its log from index %d on", s.disk.last()+1)
+		w.loseData(s, name(s.id)+" "+lost)
+		return name(s.id) + " is down and has " + lost
+	}, nil
+}
+
+// loseData stops a server whose disk has lost data, and informs the judge.
+func (w *World) loseData(s *server, event string) {
+	if s.up {
+		w.crash(s)
+	}
+	s.showDisk()
+	w.judge.LostData(s.id, s.disk.state, s.disk.last(), event)
+}
+
+// corruptible is a node whose record of a follower can be overwritten.
+type corruptible interface {
+	CorruptProgress(follower raft.ID, match, next raft.Index)
+}
+
+func planCorrupt(w *World, a script.Corrupt) (effect, error) {
+	leader := w.leader()
+	if leader == nil {
+		return nil, fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
+	}
+	node, ok := leader.raft.(corruptible)
+	if !ok {
+		return nil, errors.New("this Raft cannot overwrite its indices: it needs the method CorruptProgress(follower raft.ID, match, next raft.Index)")
+	}
+	st := leader.look()
+	i := slices.IndexFunc(st.Peers, func(p raft.PeerStatus) bool { return p.ID == a.Follower })
+	if i < 0 || a.Follower == leader.id {
+		return nil, fmt.Errorf("%s is no follower of the leader %s: name another server", a.Follower, leader.id)
+	}
+	field, most, match, next := "nextIndex", st.Last()+1, st.Peers[i].Match, a.Index
+	if a.Match {
+		field, most, match, next = "matchIndex", st.Last(), a.Index, max(st.Peers[i].Next, a.Index+1)
+	}
+	if a.Index > most {
+		return nil, fmt.Errorf("the log of the leader %s ends at index %d: name a %s up to %d", leader.id, st.Last(), field, most)
+	}
+	return func() (event string) {
+		defer w.rescue(leader)
+		event = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
+		w.judge.Corrupted(leader.id, a.Follower, match, event)
+		node.CorruptProgress(a.Follower, match, next)
+		w.inspect(leader)
+		return event
+	}, nil
+}

@@ -1,0 +1,145 @@
+package script
+
+import (
+	"fmt"
+	"strconv"
+
+	"raftarium/raft"
+)
+
+// assumptionVerbs are the faults outside Raft's model.
+var assumptionVerbs = []VerbInfo{
+	{
+		Name: "wipe", Usage: "wipe SERVER... | leader | all",
+		Help:     "Stop servers and empty their disks; Raft does not tolerate this.",
+		Examples: []string{"wipe s2", "wipe leader"},
+		meant:    []string{"erase", "amnesia"},
+		read:     onServers(Wipe{}),
+		crashes:  true,
+	},
+	{
+		Name: "forget", Usage: "forget SERVER N",
+		Help:     "Stop a server and delete the last N entries from its disk; Raft does not tolerate this.",
+		Examples: []string{"forget s2 1"},
+		meant:    []string{"truncate"},
+		read:     (*parser).forget,
+		crashes:  true,
+	},
+	{
+		Name: "corrupt", Usage: "corrupt SERVER nextIndex|matchIndex INDEX",
+		Help:     "Overwrite the leader's nextIndex or matchIndex for a follower.",
+		Examples: []string{"corrupt s2 nextIndex 1", "corrupt s2 matchIndex 1"},
+		meant:    []string{"nextindex", "matchindex"},
+		read:     (*parser).corrupt,
+	},
+}
+
+// Wipe deletes the term, the vote, the log and the snapshot of servers: "wipe s2". Running servers
+// crash. They keep their identities, and stay down until a Restart.
+type Wipe struct{ Servers Target }
+
+// Verb returns the first word of the action's line.
+func (Wipe) Verb() string { return "wipe" }
+
+// String returns the action's line.
+func (a Wipe) String() string { return "wipe " + a.Servers.String() }
+
+func (Wipe) format() int { return 4 }
+
+func (a Wipe) check(run limits) *Error { return checkTarget(a.Servers, run) }
+
+func (a Wipe) target() Target { return a.Servers }
+
+func (Wipe) aim(at Target) action { return Wipe{at} }
+
+// Forget deletes the last entries from a server's disk: "forget s2 1". A running server crashes.
+// It keeps its term, its vote and its snapshot.
+type Forget struct {
+	Server  raft.ID
+	Entries int
+}
+
+// Verb returns the first word of the action's line.
+func (Forget) Verb() string { return "forget" }
+
+// String returns the action's line.
+func (a Forget) String() string { return fmt.Sprintf("forget %v %d", a.Server, a.Entries) }
+
+func (Forget) format() int { return 4 }
+
+const forgetForm = "`forget` takes a server and the number of lost entries, at least 1, like `forget s2 1`"
+
+func (a Forget) check(run limits) *Error {
+	if a.Entries < 1 || a.Entries > maxIndex {
+		return at(strconv.Itoa(a.Entries), 1, forgetForm)
+	}
+	return checkEndpoint(Endpoint{Server: a.Server}, 1, run)
+}
+
+func (a Forget) ends() []Endpoint { return []Endpoint{{Server: a.Server}} }
+
+// forget reads "s2 1".
+func (p *parser) forget() (action, *Error) {
+	id, err := p.faultyServer(forgetForm)
+	if err != nil {
+		return nil, err
+	}
+	n, err := p.factNumber(maxIndex, forgetForm)
+	return Forget{id, n}, err
+}
+
+// Corrupt overwrites an index that the leader keeps for a follower: "corrupt s2 nextIndex 1".
+type Corrupt struct {
+	Follower raft.ID
+	Match    bool // matchIndex instead of nextIndex
+	Index    raft.Index
+}
+
+// Verb returns the first word of the action's line.
+func (Corrupt) Verb() string { return "corrupt" }
+
+// String returns the action's line.
+func (a Corrupt) String() string {
+	if a.Match {
+		return fmt.Sprintf("corrupt %v matchIndex %d", a.Follower, a.Index)
+	}
+	return fmt.Sprintf("corrupt %v nextIndex %d", a.Follower, a.Index)
+}
+
+func (Corrupt) format() int { return 4 }
+
+const corruptForm = "`corrupt` takes a follower and a nextIndex from 1 or a matchIndex from 0, like `corrupt s2 nextIndex 1`"
+
+func (a Corrupt) check(run limits) *Error {
+	if a.Index == 0 && !a.Match || a.Index > maxIndex {
+		return at(fmt.Sprint(a.Index), 1, corruptForm)
+	}
+	return checkEndpoint(Endpoint{Server: a.Follower}, 1, run)
+}
+
+func (a Corrupt) ends() []Endpoint { return []Endpoint{{Server: a.Follower}} }
+
+// corrupt reads "s2 nextIndex 1" or "s2 matchIndex 1".
+func (p *parser) corrupt() (action, *Error) {
+	id, err := p.faultyServer(corruptForm)
+	if err != nil {
+		return nil, err
+	}
+	field := p.next()
+	match := field.lower() == "matchindex"
+	if !match && field.lower() != "nextindex" {
+		return nil, p.fail(field, corruptForm)
+	}
+	n, err := p.factNumber(maxIndex, corruptForm)
+	return Corrupt{id, match, raft.Index(n)}, err
+}
+
+// faultyServer reads the name of one server. want is the text of the error for a client.
+func (p *parser) faultyServer(want string) (raft.ID, *Error) {
+	t := p.next()
+	e, err := p.endpoint(t, "a server")
+	if err == nil && e.Client != 0 {
+		err = p.fail(t, want)
+	}
+	return e.Server, err
+}
