@@ -11,7 +11,7 @@ import (
 
 // order lists the library, one topic a line. It omits figure8, a variant of figure-8.
 const order = `
-	lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10
+	lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10 lesson-11 lesson-12 lesson-13 lesson-14
 	figure-8 figure8-futures figure-7 lagging-snapshot
 	election split-vote election-restriction persistent-vote
 	partition two-leaders one-way-partition partitioned-change

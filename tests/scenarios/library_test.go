@@ -89,6 +89,9 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 	for _, file := range shipped.Library() {
 		for _, sc := range futures(t, file, 0) {
 			for _, e := range play(t, sc).Expectations() {
+				if e.Fact.Kind == script.FactLog && len(e.Fact.Terms) > 0 && slices.Equal(e.Fact.Terms, sc.Config.Given.Log(e.Fact.Server)) {
+					continue // it states that a given log has survived
+				}
 				s := start(t, sc)
 				for ok, _ := s.Holds(e.Fact); ok; ok, _ = s.Holds(e.Fact) {
 					if s.Events() >= e.Event || !s.Step() {
@@ -110,7 +113,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		} else if i != len(topics)-1 {
 			t.Errorf("%s is apart from its topic", file.Name)
 		}
-		if file.Topic() == "" || file.Summary() == "" || strings.HasPrefix(file.Text, `"needs raftarium format 3"`) == strings.Contains(file.Text, "\n#? ") {
+		if file.Topic() == "" || file.Summary() == "" || strings.HasPrefix(file.Text, `"needs raftarium format `) == strings.Contains(file.Text, "\n#? ") {
 			t.Errorf("%s lacks its format, its topic or its summary", file.Name)
 		}
 		stops := map[int]bool{} // by line

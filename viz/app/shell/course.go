@@ -100,14 +100,15 @@ func (m *model) saveProgress() {
 	m.host.Store(m.library.progressKey(), jsonText(m.course, nil))
 }
 
-// resume returns the stop at which a lesson continues. A lesson that is done, or that no longer has
-// the step, starts again.
+// resume returns the stop at which a lesson continues. A reworded stop keeps its place. A lesson
+// that is done, or that no longer has the step, starts again.
 func (b bookmark) resume(stops []lecture.Stop) int {
 	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
+	reworded := b.Steps == len(stops) && !slices.ContainsFunc(stops, same)
 	switch {
 	case b.Done:
 		return 0
-	case b.Step >= 1 && b.Step <= len(stops) && same(stops[b.Step-1]):
+	case b.Step >= 1 && b.Step <= len(stops) && (reworded || same(stops[b.Step-1])):
 		return b.Step - 1
 	}
 	return max(slices.IndexFunc(stops, same), 0)

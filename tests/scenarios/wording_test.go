@@ -1,0 +1,101 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	shipped "raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+)
+
+// courseStops returns the stops of each lesson.
+func courseStops(t *testing.T) (lessons [][]lecture.Stop) {
+	t.Helper()
+	for _, file := range shipped.Library()[:len(course)] {
+		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
+		if err != nil {
+			t.Fatal(err)
+		}
+		stops, err := lecture.Stops(code, sc)
+		if err != nil {
+			t.Fatal(err)
+		}
+		lessons = append(lessons, stops)
+	}
+	return lessons
+}
+
+// Addresses and stored progress name a stop by its number.
+func TestPublishedStopsKeepTheirNumbers(t *testing.T) {
+	lessons := courseStops(t)
+	for i, want := range []string{ // n: note, ?: question, !: task
+		"nnnnn?n?nn!", "nnn?n?nn!", "n?nn?nn!", "nn?n?nnn!", "nn?nnn?n!", "nnn?nn?nn!", "n?nnnn?n!", "nn?n?nn!", "nnn?nnnn!", "nn?nn?nn!",
+	} {
+		got := ""
+		for _, stop := range lessons[i] {
+			switch {
+			case stop.Ask != nil:
+				got += "?"
+			case stop.Task:
+				got += "!"
+			default:
+				got += "n"
+			}
+		}
+		if got != want {
+			t.Errorf("lesson %d has the stops %s, want %s", i+1, got, want)
+		}
+	}
+}
+
+func TestNotesUseTheNamesOfThePaper(t *testing.T) {
+	stops := slices.Concat(courseStops(t)...)
+	for _, name := range []string{
+		"AppendEntries", "RequestVote", "InstallSnapshot", "nextIndex", "matchIndex", "Log Matching", "Leader Completeness",
+		"state machine", "snapshot", "pre-vote", "election timeout",
+	} {
+		if !slices.ContainsFunc(stops, func(s lecture.Stop) bool { return s.Ask == nil && strings.Contains(s.Text, name) }) {
+			t.Errorf("no note mentions %s", name)
+		}
+	}
+}
+
+func TestTheFormOfAChoiceDoesNotRevealTheAnswer(t *testing.T) {
+	questions, wins := 0, map[string]int{} // by the strategy of a student who only guesses
+	for _, stop := range slices.Concat(courseStops(t)...) {
+		if stop.Ask == nil {
+			continue
+		}
+		questions++
+		right, wrong, openings := 0, []int{}, map[string]int{}
+		for i, c := range stop.Ask.Choices {
+			openings[strings.Fields(c.Text)[0]]++
+			if c.Right {
+				right = len(c.Text)
+				wins[fmt.Sprint("choice ", i+1)]++
+			} else {
+				wrong = append(wrong, len(c.Text))
+			}
+			if c.Text == "Yes" || c.Text == "No" {
+				t.Errorf("%q has a bare %s", stop.Text, c.Text)
+			}
+		}
+		if openings["Yes,"] != openings["No,"] {
+			t.Errorf("%q has unequal numbers of Yes and No", stop.Text)
+		}
+		if right < slices.Min(wrong) {
+			wins["the shortest choice"]++
+		}
+		if right > slices.Max(wrong) {
+			wins["the longest choice"]++
+		}
+	}
+	for strategy, n := range wins {
+		if n*5 > questions*2 {
+			t.Errorf("%s is right in %d of %d questions", strategy, n, questions)
+		}
+	}
+}
