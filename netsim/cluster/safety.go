@@ -26,6 +26,8 @@ func (w *World) doubt() string {
 		return "a recording has no other futures"
 	case w.hidden != "":
 		return "this code has a seeded bug"
+	case w.judge.BrokenAssumptions() != "":
+		return w.judge.BrokenAssumptions()
 	case w.ruleWasOff != "":
 		return "the rule " + w.ruleWasOff + " has been off in this run"
 	}

@@ -46,13 +46,13 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 		property check.Property // "" for a harmless fault
 		text     string
 	}{
-		{"wipe s2; crash s1; restart s2 s3", check.LeaderCompleteness, "stable storage, but S2 lost its disk at 150ms"},
+		{"wipe s2; crash s1; restart s2 s3; timeout s3", check.LeaderCompleteness, "stable storage, but S2 lost its disk at 150ms"},
 		{"wipe all; restart all; timeout s2", check.ElectionSafety, "S1, S2 and S3 lost their disks"},
 		{"forget s2 1; crash s1; restart s2 s3", check.LeaderCompleteness, "S2 lost its log from index 2 on"},
 		{"wipe s2; restart all", check.Progress, "S2 lost its disk"},
 		{"corrupt s3 matchIndex 2; restart s3", check.Progress, "fail only by stopping, but S1's matchIndex for S3 was set to 2"},
 		{"crash s2; disk 30ms; put c1 x b; corrupt s3 matchIndex 3", check.AckDurable, "fail only by stopping"},
-		{"wipe s3; restart s3; timeout s2", "", ""},
+		{"wipe s3; timeout s2; restart s3", "", ""},
 		{"forget s1 2; restart all; timeout s2", "", ""},
 		{"corrupt s3 nextIndex 3; restart s3", "", ""},
 		{"corrupt s2 nextIndex 1; put c1 x b", "", ""},
@@ -63,6 +63,9 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 			text += fmt.Sprintf("at %dms %s\n", 150+10*i, step)
 		}
 		s := playPastViolations(t, text)
+		if safe, _ := s.Holds(script.Fact{Kind: script.FactSafe, N: 2, Term: 1}); safe {
+			t.Errorf("%s: a proof relies on a broken assumption", c.steps)
+		}
 		var first check.Violation
 		if all := s.Final().Violations; len(all) > 0 {
 			first = all[0]
@@ -76,7 +79,7 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 func TestImpossibleDamageIsRefused(t *testing.T) {
 	s := playPastViolations(t, twoCopies)
 	for line, want := range map[string]string{
-		"forget s3 2": "has 1 entry", "forget s2 0": "at least 1", "forget c1 1": "takes a server", "forget s4 1": "3 servers",
+		"forget s3 2": "has 1 entry", "forget s2 0": "at least 1", "forget c1 1": "takes a server", "forget s4 1": "s1 to s3",
 		"corrupt s1 nextIndex 1": "no follower", "corrupt s2 nextIndex 4": "up to 3", "corrupt s2 matchIndex 3": "up to 2",
 		"corrupt s2 nextIndex 0": "from 1", "corrupt s2 term 1": "like `corrupt s2 nextIndex 1`",
 	} {

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -106,6 +107,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 
 func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 	const longest = 130 // characters that fit a slide
+	hasFacts := regexp.MustCompile(`^"needs raftarium format [34]"`)
 	var topics []string
 	for _, file := range shipped.Library() {
 		if i := slices.Index(topics, file.Topic()); i < 0 {
@@ -113,7 +115,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		} else if i != len(topics)-1 {
 			t.Errorf("%s is apart from its topic", file.Name)
 		}
-		if file.Topic() == "" || file.Summary() == "" || strings.HasPrefix(file.Text, `"needs raftarium format `) == strings.Contains(file.Text, "\n#? ") {
+		if file.Topic() == "" || file.Summary() == "" || hasFacts.MatchString(file.Text) == strings.Contains(file.Text, "\n#? ") {
 			t.Errorf("%s lacks its format, its topic or its summary", file.Name)
 		}
 		stops := map[int]bool{} // by line

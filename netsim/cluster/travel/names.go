@@ -111,7 +111,7 @@ var participles = map[string]string{
 	"crash": "crashed", "restart": "restarted", "pause": "paused", "resume": "resumed", "timeout": "timed out",
 	"isolate": "been cut off", "bridge": "been the only bridge", "transfer": "been asked to lead",
 	"add": "been added", "promote": "been promoted", "demote": "been demoted",
-	"remove": "been removed", "expire": "lost its session",
+	"remove": "been removed", "expire": "lost its session", "wipe": "been wiped",
 }
 
 // clause returns the subject and the past participle that describe an action.

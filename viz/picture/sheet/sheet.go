@@ -1,4 +1,4 @@
-// Package sheet prints the stops of a scenario as a handout: a page with the questions, and a page
+// Package sheet prints the stops of a scenario as a handout: a page for each question, and a page
 // with the answers.
 package sheet
 
@@ -18,6 +18,7 @@ import (
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -72,7 +73,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 			return nil, err
 		}
 		run.Session().View(&view)
-		p := Panel{Stop: stop, Picture: draw(&view, stop.Ask != nil || stop.Task || i < first)}
+		p := Panel{Stop: stop, Picture: illustrate(&view, file.View(), stop.Ask != nil || stop.Task || i < first)}
 		if stop.Ask != nil {
 			questions++
 			p.Number = questions
@@ -116,8 +117,9 @@ func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lec
 	return o.Stops, nil
 }
 
-// draw returns the picture of a stop, on white paper, with a text for screen readers.
-func draw(v *cluster.View, asking bool) template.HTML {
+// illustrate returns the picture of a stop, on white paper, with a text for screen readers. header is
+// the view that the scenario names, or "".
+func illustrate(v *cluster.View, header string, asking bool) template.HTML {
 	paper := ui.Light
 	paper.Background = paper.Panel
 	f := scene.Frame{View: v, Options: scene.Options{Theme: &paper, Asking: asking}}
@@ -125,7 +127,14 @@ func draw(v *cluster.View, asking bool) template.HTML {
 	for i := range v.Servers {
 		fmt.Fprintf(&words, "S%d: %s. ", v.Servers[i].ID, f.ServerWords(&v.Servers[i]))
 	}
-	p := picture.Slide(v, f.Options, "", 1070, 400, 20)
+	const width, height = 1070, 400
+	p := &picture.Picture{Width: width, Height: height, Background: paper.Background}
+	if header == "service" {
+		f.List, f.Tree, f.Options.Labels = &p.List, new(ui.Tree), true
+		f.ServiceSlide(draw.Rect{W: width, H: height}, 18, 0)
+	} else {
+		p = picture.Slide(v, f.Options, "", width, height, 20)
+	}
 	return template.HTML(p.Inline(`role="img" aria-label="` + template.HTMLEscapeString(words.String()) + `"`))
 }
 

@@ -39,7 +39,7 @@ func pages(t *testing.T, text string) (front, back string) {
 }
 
 func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
-	for _, lesson := range scenarios.Library()[:10] {
+	for _, lesson := range scenarios.Library()[:14] {
 		front, back := pages(t, lesson.Text)
 		front, back = html.UnescapeString(front), html.UnescapeString(back)
 		stops, err := lecture.Stops(code, parse(t, lesson.Text))
@@ -48,6 +48,11 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 		}
 		if !strings.Contains(front, stops[len(stops)-1].Text) || !strings.Contains(front, "dashed cell: not committed") {
 			t.Errorf("%s: the front lacks the task or the legend", lesson.Name)
+		}
+		for page := range strings.SplitSeq(front, "<section") {
+			if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
+				t.Errorf("%s: a later picture is on the page of a question", lesson.Name)
+			}
 		}
 		secrets := append(lesson.Hints(), "✓")
 		for i, stop := range stops {
@@ -70,6 +75,15 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 		if strings.Contains(front, ">no quorum<") {
 			t.Errorf("%s: a picture on the front has a remark", lesson.Name)
 		}
+	}
+}
+
+func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
+	const steps = "workload none\nclients 1\nat 1ms put c1 x a\nat 1s note Done\n"
+	plain, _ := pages(t, steps)
+	service, _ := pages(t, "# Title\n# view: service\n"+steps)
+	if strings.Contains(strings.ToLower(plain), "session") || !strings.Contains(strings.ToLower(service), "session") {
+		t.Error("the session table is not in the view of the service alone")
 	}
 }
 
