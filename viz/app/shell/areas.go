@@ -277,7 +277,7 @@ func (a *areas) arrangeNarrow(n *needs) {
 		if want := (high.transport + card + least) / r.H; card > 0 && drawer == noDrawer && !short && !n.tip && want > part && want < mostLower {
 			part = want // a small increase shows both card and logs
 		}
-		if over := r.H*part - high.transport - card; card > 0 && drawer == noDrawer && !short && over > 0 && over < least {
+		if over := r.H*part - high.transport - card; card > 0 && drawer == noDrawer && !short && over > 0 && over < least-0.5 {
 			part = (high.transport + card) / r.H // the stage gets a rest that is too small for the logs
 		}
 		lower = cutBottom(&r, r.H*part)

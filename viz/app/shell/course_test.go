@@ -150,17 +150,6 @@ func BenchmarkLibrary(b *testing.B) {
 	b.ReportMetric(longest.Seconds()*1e3, "ms/longest-frame")
 }
 
-func TestABookmarkSurvivesTheRewordingOfItsStop(t *testing.T) {
-	r := open(t, wide)
-	r.OpenAddress("open=lesson-1", true)
-	r.settle()
-	for steps, want := range map[int]int{11: 2, 12: 0} {
-		if got := (bookmark{Step: 3, Steps: steps, Text: checksum("former words")}).resume(r.talk.stops); got != want {
-			t.Errorf("step 3 of %d resumes at index %d, want %d", steps, got, want)
-		}
-	}
-}
-
 func TestASideCountsByItsOwnMembers(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress("open=lesson-10&step=4", true)

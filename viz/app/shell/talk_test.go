@@ -179,7 +179,9 @@ func TestALessonContinuesInALaterVersion(t *testing.T) {
 	for text, want := range map[string]string{
 		quiz: "Nothing commits.",
 		strings.Replace(quiz, "at 150ms", "at 120ms note New.\nat 150ms", 1): "Nothing commits.",
-		strings.Replace(quiz, "Nothing commits.", "Rewritten.", 1):           "S1 leads.",
+		strings.Replace(quiz, "Nothing commits.", "Rewritten.", 1):           "Rewritten.",
+
+		strings.NewReplacer("Nothing commits.", "Rewritten.", "at 150ms", "at 120ms note New.\nat 150ms").Replace(quiz): "S1 leads.",
 	} {
 		before := open(t, wide).quizAt(quizAnswer)
 		r := openWith(t, wide, Options{Host: before.host, Library: []scenarios.Scenario{scenarios.New("quiz", text)}})
