@@ -9,11 +9,11 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
 	r.click("button/logs")
 	r.node("editor/status")
-	for _, key := range strings.Split("1114455666\r111445566\r1114\r11144556666\r111445566677\r1114444\r11122233333\r\r", "") {
+	for _, key := range strings.Split("124\r12\r12\r1\r13\r\r", "") {
 		r.ok(r.Key(key))
 		r.ok(r.Frames(2))
 	}
-	r.state("Figure 7", func(s State) bool { return len(s.Servers) == 7 && s.Servers[4].Last == 12 })
+	r.state("Figure 8", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
 	_, err := Eval[bool](r.Page, `(() => {
 		const clipboardData = new DataTransfer();
 		clipboardData.setData('text/plain', 'S1: 1 1 2\nS2: 1 1\nS3: 1');

@@ -121,7 +121,7 @@ func (startFromLogs) apply(m *model) {
 	c.Servers, c.Given = len(m.editor.Logs), m.editor.Given
 	c.For, c.Faults, c.Workload = 0, nil, script.NoWorkload
 	mark(sc, "servers")
-	m.restart(sc, freePlay, "A new run from your logs. Play, or let a server time out.", "")
+	m.restart(sc, freePlay, "A new run from your logs.", "")
 	m.dialog, m.drawer, m.playing = noDialog, noDrawer, false
 }
 
