@@ -208,7 +208,7 @@ func (h *KeyHistory) Operation(i int) Operation {
 func (h *KeyHistory) Seq(i int) uint64 {
 	r := h.Calls[i].r
 	if r.client == h.judge.givenClient {
-		return 0
+		return uint64(r.number)
 	}
 	seqs := &h.judge.clients[r.client-1].seqs
 	earlier := max(int(r.number)-1-h.judge.cfg.Window, 0)

@@ -56,6 +56,9 @@ func TestEditorMarksAContradictionUntilItIsRepaired(t *testing.T) {
 	if r.Apply(SetServers{2}); len(r.view.Servers) != 2 {
 		t.Error("the given logs prevent another number of servers")
 	}
+	if r.key("Backspace"); r.base.Config.Given.String() != want {
+		t.Error("Undo does not return to the typed logs")
+	}
 }
 
 func TestGivenLogsWorkInFuturesViewsAndLinks(t *testing.T) {

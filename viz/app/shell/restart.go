@@ -89,7 +89,7 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 		m.origin.modified = old.origin.modified || sc != old.base
 	}
 	m.toast = &toast{Text: text, Line: line, left: toastTicks}
-	if old.travel.End().At > 0 || old.acts > 0 {
+	if old.travel.End().At > 0 || old.acts > 0 || !old.base.Config.Given.IsZero() {
 		m.toast.swap = &old
 	}
 }

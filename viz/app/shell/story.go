@@ -40,6 +40,10 @@ func (p *storyPanel) open() bool { return p.about != story.Subject{} }
 type showStory struct{ about story.Subject }
 
 func (i showStory) apply(m *model) {
+	if i.about.Client == cluster.GivenClient { // it sends no requests, and numbers its commands by index
+		index := raft.Index(i.about.Seq)
+		i.about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
+	}
 	if m.story.about != i.about {
 		m.story = storyPanel{about: i.about}
 	}
