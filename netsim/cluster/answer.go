@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -34,21 +35,41 @@ type Answer struct {
 type Demo struct {
 	Title string
 	// Steps replace all later steps of the scenario. The first and the last are notes.
-	Steps  []script.Step
-	Stops  []Stop
-	Digest uint64 // of the run after the last step
+	Steps []script.Step
+	Stops []Stop
+	// Scenario is the whole run, from its start to the last step.
+	Scenario *script.Scenario
+	Digest   uint64 // of the run after the last step
 }
 
 func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
 
-// CanWin answers whether a server can win an election while all logs stay as they are. Servers may
-// restart and links may heal. It has no effect on the run.
-func (s *Session) CanWin(id raft.ID) (Answer, error) {
+// String returns the decision and its reason.
+func (a *Answer) String() string { return sentence(string(a.Decision)) + " " + a.Reason }
+
+// Answer answers the question about a fact, without an effect on the run:
+//
+//   - script.FactElectable: can the server win an election while all logs stay as they are?
+//   - script.FactSafe: can the entry still be lost? So the answer for a safe entry is No. A term
+//     of 0 selects the only entry at the index.
+//
+// Servers may crash, restart and time out, and links may fail and heal. Disks keep their contents.
+func (s *Session) Answer(about script.Fact) (Answer, error) {
+	switch about.Kind {
+	case script.FactElectable:
+		return s.canWin(about.Server)
+	case script.FactSafe:
+		return s.canLose(raft.Index(about.N), about.Term)
+	}
+	return Answer{}, fmt.Errorf("`%v` is no question: ask about `s1 electable` or `safe 3 2`", about)
+}
+
+func (s *Session) canWin(id raft.ID) (Answer, error) {
 	if !slices.Contains(s.serverIDs(), id) {
 		return Answer{}, fmt.Errorf("%s is not in the cluster, which has %s", name(id), names(s.serverIDs()))
 	}
 	b := s.ballot(s.serverByID(id))
-	a := Answer{Question: "Can " + name(id) + " win an election with its present log?", Decision: NotDecided, Reason: sentence(b.text), Votes: b.votes}
+	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.text), Votes: b.votes}
 	switch doubt := s.doubt(); {
 	case b.wins:
 		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {
@@ -69,16 +90,14 @@ func (s *Session) CanWin(id raft.ID) (Answer, error) {
 	return a, nil
 }
 
-// CanLose answers whether crashes, timeouts and lost messages can remove an entry from all logs. A
-// term of 0 selects the only entry at the index. It has no effect on the run.
-func (s *Session) CanLose(index raft.Index, term raft.Term) (Answer, error) {
+func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
 	e, err := s.findEntry(index, term)
 	if err != nil {
 		return Answer{}, err
 	}
 	proved, text := s.safe(e)
 	a := Answer{Question: fmt.Sprintf("Can %v still be lost?", e), Decision: No, Reason: sentence(text)}
-	if !proved && !s.demonstrate(&a, e.String()+" is lost", func(d *director) bool { return d.lose(e) }) {
+	if !proved && !s.demonstrate(&a, fmt.Sprintf("Entry %d of term %d is lost", e.index, e.term), func(d *director) bool { return d.lose(e) }) {
 		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
 	}
 	return a, nil
@@ -87,8 +106,10 @@ func (s *Session) CanLose(index raft.Index, term raft.Term) (Answer, error) {
 func (w *World) findEntry(index raft.Index, term raft.Term) (position, error) {
 	var terms []raft.Term
 	for _, id := range w.serverIDs() {
-		if l := w.presentLog(w.serverByID(id)); index >= 1 && index <= l.last && !slices.Contains(terms, l.termAt(index)) {
-			terms = append(terms, l.termAt(index))
+		for _, l := range []termLog{w.presentLog(w.serverByID(id)), w.durableLog(w.serverByID(id))} {
+			if index >= 1 && index <= l.last && !slices.Contains(terms, l.termAt(index)) {
+				terms = append(terms, l.termAt(index))
+			}
 		}
 	}
 	switch slices.Sort(terms); {
@@ -110,12 +131,21 @@ func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool
 	faults := slices.DeleteFunc(slices.Clone(s.ahead), func(st script.Step) bool { return !st.In(schedule) })
 	d := s.direct(faults, play)
 	if d != nil && d.replays(s, faults) {
-		a.Demo = &Demo{title, d.steps, d.Stops()[len(s.Stops()):], d.Digest()}
-	} else if d == nil && len(faults) > 0 {
+		sc := d.Scenario()
+		if length := d.Now().Duration(); sc.Config.Loss == 0 {
+			sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond
+		} else {
+			sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound) // see HealAt
+		}
+		a.Demo = &Demo{title, d.steps, d.Stops()[len(s.Stops()):], sc, d.Digest()}
+	} else if d = nil; len(faults) > 0 {
 		d = s.direct(nil, play)
 	}
 	if d != nil {
 		a.Decision, a.Reason, a.Votes = Yes, cmp.Or(d.reason, a.Reason), d.votes
+		if a.Demo == nil {
+			a.Reason += " It cannot be shown here, because the later random faults of this run interfere."
+		}
 	}
 	return d != nil
 }

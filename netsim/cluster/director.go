@@ -17,7 +17,7 @@ const (
 	attempts       = 24
 	isolatingFrom  = 1  // this attempt and later ones cut all links until the election
 	votersOnlyFrom = 8  // they connect only the candidate and its voters
-	forcingFrom    = 12 // they slow the other clocks, and reset latency and disks
+	forcingFrom    = 12 // they slow the other clocks
 	searchEvents   = 60_000
 )
 
@@ -142,10 +142,14 @@ func (d *director) prepare(candidate *server) bool {
 		d.do("reorder 0%%")
 		d.tell("Random loss and delay end.")
 	}
-	if fast := d.cfg.Timing.ElectionMin / 20; d.attempt >= forcingFrom && d.roundTrip() > 8*fast {
+	if fast := d.cfg.Timing.ElectionMin / 20; d.attempt >= isolatingFrom && d.roundTrip() > 10*fast {
 		d.do("latency %v", fast)
 		d.do("disk %v", fast/10)
 		d.tell("Links and disks become fast.")
+	}
+	if d.attempt >= isolatingFrom && slices.ContainsFunc(d.servers, func(s server) bool { return !s.away && d.sim.Clock(s.node) != 0 }) {
+		d.do("clock all 0%%")
+		d.tell("All clocks run at normal speed.")
 	}
 	d.affect("free", "The disk of %s has room again.", "The disks of %s have room again.", func(s *server) bool { return d.sim.Full(s.node) })
 	if d.attempt >= isolatingFrom {
@@ -252,11 +256,18 @@ func (d *director) makeRival(e position) {
 	}
 }
 
-// lose elects a server without an entry. The entry is lost when no server has it, and that leader
-// has committed an entry of its own.
+// lose lets a server without an entry lead, and remove it from all logs.
 func (d *director) lose(e position) bool {
 	holders := d.holders(e)
 	d.note("%s %s %v.", names(holders), aOr(len(holders), "has", "have"), e)
+	if s := d.leader(); s != nil && d.attempt == 0 && !d.presentLog(s).has(e) {
+		d.tell("%s leads term %d without the entry.", name(s.id), s.status.Term)
+		d.reason = d.told[0] + " A leader overwrites entries that conflict with its log (§5.3)."
+		d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
+		d.healLinks()
+		d.note("%s sends AppendEntries.", name(s.id))
+		return d.overwrite(s, e)
+	}
 	if len(d.rivals(e)) == 0 {
 		d.makeRival(e)
 	}
@@ -267,9 +278,11 @@ func (d *director) lose(e position) bool {
 	s := d.serverByID(rivals[d.attempt/3%len(rivals)])
 	d.tell("%s lacks the entry.", name(s.id))
 	d.reason = strings.Join(d.told, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
-	if !d.elect(s.id) {
-		return false
-	}
+	return d.elect(s.id) && d.overwrite(s, e)
+}
+
+// overwrite runs until no server has an entry, and a leader without it has committed one of its own.
+func (d *director) overwrite(s *server, e position) bool {
 	d.healLinks()
 	term := s.status.Term
 	lost := func() bool { return d.presentLog(s).termAt(s.status.Commit) == term && len(d.holders(e)) == 0 }

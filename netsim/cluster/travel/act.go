@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -18,12 +19,24 @@ func (r *Run) Act(a script.Action) (text string, err error) { return r.act(a, fa
 // the action alone.
 func (r *Run) ActAlone(a script.Action) (text string, err error) { return r.act(a, true) }
 
-func (r *Run) act(a script.Action, alone bool) (text string, err error) {
+// Show starts a future with a demonstration that was made at the playhead, and takes its first step.
+func (r *Run) Show(d *cluster.Demo) error {
+	if _, err := r.act(d.Steps[0].Action, true, d.Steps[1:]...); err != nil {
+		return err
+	}
+	return r.Rename(r.Current(), d.Title)
+}
+
+// act performs an action. With alone, the steps of then follow it.
+func (r *Run) act(a script.Action, alone bool, then ...script.Step) (text string, err error) {
 	r.rest()
 	c, f, now := r.head, r.Current(), r.Now()
 	next := r.revise(c.Taken(), now, c.Pin(a))
 	for n := len(next.steps) - 1; alone && !next.byUser[n]; n-- {
 		next.steps, next.byUser, next.alone = next.steps[:n], next.byUser[:n], true
+	}
+	for _, st := range then {
+		next.steps, next.byUser, next.alone = append(next.steps, st), append(next.byUser, true), true
 	}
 	// A file can have actions of the user after its end. The old future keeps them.
 	branch := r.Past() || next.alone || count(next.byUser) <= count(f.byUser) ||

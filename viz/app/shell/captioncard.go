@@ -166,6 +166,8 @@ func (s *Shell) captionButtons(now *caption) []ui.Button {
 	case s.asking():
 		next.Disabled = true
 	case s.following() != noStop:
+	case s.talk.demo != nil:
+		next.Label = s.talk.demo.last.Label
 	case s.neighbour(1) != nil:
 		next.Label = "Next lesson"
 	default:

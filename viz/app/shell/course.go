@@ -152,6 +152,9 @@ func continueCourse(m *model) intent {
 
 // talkTitle returns the title of the card of the stops.
 func (m *model) talkTitle() string {
+	if m.talk.demo != nil {
+		return m.talk.demo.title
+	}
 	if n := m.lessonNumber(m.origin.file.Name); n > 0 {
 		return "Lesson " + strconv.Itoa(n) + " of " + strconv.Itoa(len(m.library.lessons)) + ": " + m.name
 	}

@@ -26,6 +26,8 @@ const (
 	dialogFilter
 	dialogLibrary
 	dialogSearch
+	dialogOutlook
+	dialogPractice
 	dialogLogs
 )
 
@@ -40,21 +42,23 @@ var dialogKinds []dialogKind
 
 func init() {
 	dialogKinds = []dialogKind{
-		dialogKeys:    {draw: (*Shell).drawKeys},
-		dialogRules:   {draw: (*Shell).drawRules},
-		dialogSeed:    {form: &seedForm},
-		dialogCommand: {form: &actionForm},
-		dialogMessage: {draw: (*Shell).drawMessage},
-		dialogBugs:    {draw: (*Shell).drawBugs},
-		dialogAnswer:  {draw: (*Shell).drawAnswer},
-		dialogOpen:    {draw: (*Shell).drawOpen},
-		dialogTime:    {form: &timeForm},
-		dialogFutures: {draw: (*Shell).drawFutures},
-		dialogRename:  {form: &renameForm},
-		dialogFilter:  {draw: (*Shell).drawFilter},
-		dialogLibrary: {draw: (*Shell).drawLibrary},
-		dialogSearch:  {draw: (*Shell).drawLibrary, form: &searchForm},
-		dialogLogs:    {draw: (*Shell).drawEditor},
+		dialogKeys:     {draw: (*Shell).drawKeys},
+		dialogRules:    {draw: (*Shell).drawRules},
+		dialogSeed:     {form: &seedForm},
+		dialogCommand:  {form: &actionForm},
+		dialogMessage:  {draw: (*Shell).drawMessage},
+		dialogBugs:     {draw: (*Shell).drawBugs},
+		dialogAnswer:   {draw: (*Shell).drawAnswer},
+		dialogOpen:     {draw: (*Shell).drawOpen},
+		dialogTime:     {form: &timeForm},
+		dialogFutures:  {draw: (*Shell).drawFutures},
+		dialogOutlook:  {draw: (*Shell).drawOutlook},
+		dialogPractice: {draw: (*Shell).drawPractice},
+		dialogRename:   {form: &renameForm},
+		dialogFilter:   {draw: (*Shell).drawFilter},
+		dialogLibrary:  {draw: (*Shell).drawLibrary},
+		dialogSearch:   {draw: (*Shell).drawLibrary, form: &searchForm},
+		dialogLogs:     {draw: (*Shell).drawEditor},
 	}
 }
 
@@ -67,6 +71,8 @@ type dialogs struct {
 	remedy       menuItem       // the button of dialogMessage; without an intent, it closes the dialog
 	renamed      *travel.Future // of dialogRename
 	answer       answering      // kept while other dialogs are open
+	outlook      outlook        // of dialogOutlook
+	quiz practicing           // of dialogPractice; kept
 	openable     openable
 	editor       logEditor
 }

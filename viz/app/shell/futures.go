@@ -82,6 +82,8 @@ func (i deleteFuture) apply(m *model) {
 		return
 	}
 	delete(m.lanes.of, i.future)
+	for m.restoreTalk() { // a demonstration may lead back to the deleted future
+	}
 	if m.talk.firstIn(i.future) != noStop || slices.Index(m.talk.futures, i.future) == 0 {
 		m.talk = talk{open: noStop, bound: noStop}
 	}

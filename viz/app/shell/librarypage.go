@@ -82,6 +82,9 @@ func (s *Shell) drawLibraryTop(r draw.Rect) {
 		title = 72
 	}
 	c.Text(draw.Point{X: cutLeft(&r, title).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
+	quiz := ui.Button{ID: s.on("library/practice", nextQuestion{}), Label: "Practice", Value: "exam questions about logs"}
+	cutRight(&r, between)
+	quizAt := cutRight(&r, c.ButtonWidth(quiz))
 	r.W = min(r.W-8, 420)
 	const label = "Search scenarios"
 	if s.dialog == dialogSearch {
@@ -94,6 +97,7 @@ func (s *Shell) drawLibraryTop(r draw.Rect) {
 		}
 		c.Button(r, b)
 	}
+	c.Button(quizAt, quiz)
 	c.Button(closeAt, back)
 }
 

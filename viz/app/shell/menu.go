@@ -40,7 +40,7 @@ type menuItem struct {
 func (m *model) items(t scene.Thing) []menuItem {
 	switch t.Kind {
 	case scene.Server:
-		return m.serverItems(t.Server)
+		return append(m.serverItems(t.Server), m.outlookItems(t)...)
 	case scene.Client:
 		return m.clientItems(t.Client)
 	case scene.Message:
@@ -48,7 +48,7 @@ func (m *model) items(t scene.Thing) []menuItem {
 	case scene.Link:
 		return m.linkItems(t)
 	case scene.Cell:
-		return m.cellItems(t)
+		return append(m.cellItems(t), m.outlookItems(t)...)
 	}
 	return []menuItem{
 		m.item("play", ""), m.item("slice", ""), m.item("lasso", ""), m.item("oneway", ""),

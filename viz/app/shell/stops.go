@@ -115,6 +115,8 @@ func (nextStop) apply(m *model) {
 		showHint{}.apply(m)
 	case next != noStop:
 		m.playTo(next)
+	case t.demo != nil:
+		t.demo.last.Intent.apply(m)
 	case m.neighbour(1) != nil:
 		openListed{Scenario: m.neighbour(1)}.apply(m)
 	default:
@@ -166,6 +168,9 @@ func pageKey(forward bool) func(*model) intent {
 type leaveStops struct{}
 
 func (leaveStops) apply(m *model) {
+	if m.restoreTalk() {
+		return
+	}
 	m.talk.closed, m.talk.bound = true, noStop
 	m.conceal()
 }

@@ -22,6 +22,7 @@ type talk struct {
 	futures []*travel.Future      // of the scenario, by lecture.Stop.Future
 	asks    bool                  // the scenario has a question
 	closed  bool                  // the user has left the stops
+	demo    *demo                 // nil unless the stops demonstrate an answer
 
 	answers map[int]int // the choice for a question, or unanswered, by stop
 	open    int         // the first question that is not in answers, or noStop
@@ -114,11 +115,11 @@ func (t *talk) firstIn(f *travel.Future) int {
 
 // guided reports whether the run pauses at each stop. A plain file with notes plays through them.
 func (m *model) guided() bool {
-	return m.talk.on() && (m.origin.listed || m.origin.file.Lesson() || m.talk.asks || m.presenting)
+	return m.talk.on() && (m.origin.listed || m.origin.file.Lesson() || m.talk.asks || m.presenting || m.talk.demo != nil)
 }
 
 // inLesson reports whether the open scenario is a lesson that the user follows.
-func (m *model) inLesson() bool { return m.talk.on() && m.origin.file.Lesson() }
+func (m *model) inLesson() bool { return m.talk.on() && m.talk.demo == nil && m.origin.file.Lesson() }
 
 // stop returns the last stop of the scenario up to the playhead, or noStop. later has the notes
 // after it that only this future has.
@@ -202,7 +203,7 @@ func (m *model) explainsViolations() bool {
 func (m *model) whatIf(a script.Action) bool {
 	_, task := m.task()
 	keeps := switchesRule(a) || script.Commentary(script.Final(a))
-	return (m.inLesson() || m.talk.on() && m.presenting) && !task && !keeps && !m.strayed()
+	return (m.inLesson() || m.talk.on() && (m.presenting || m.talk.demo != nil)) && !task && !keeps && !m.strayed()
 }
 
 // hintDue reports whether an open task has a hint that is not shown yet.

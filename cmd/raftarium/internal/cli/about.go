@@ -28,8 +28,12 @@ func subject(o runOptions) (story.Subject, error) {
 	if o.about == "" {
 		return story.Subject{}, nil
 	}
+	if o.asks() {
+		_, err := o.question()
+		return story.Subject{}, err
+	}
 	if !o.explain {
-		return story.Subject{}, misusef("--about selects a part of the explanation: add --explain")
+		return story.Subject{}, misusef("--about selects a part of the explanation: add --explain, or ask a question like electable:s3 or safe:4:2")
 	}
 	about, err := story.ParseSubject(o.about)
 	if err != nil {

@@ -20,6 +20,9 @@ type outcomes struct {
 	// Elsewhere has the worst unexpected violation of each future other than the current one.
 	Elsewhere []elsewhereJSON `json:"other_violations,omitempty"`
 
+	// Answer answers the question of --about.
+	Answer *answerJSON `json:"answer,omitempty"`
+
 	// LinkDiffers reports that the scenario comes from a link that describes a different run.
 	LinkDiffers bool `json:"link_differs,omitempty"`
 

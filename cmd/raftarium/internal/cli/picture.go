@@ -72,12 +72,17 @@ func (o *pictureOptions) check(p Pictures, changed func(string) bool) error {
 		return errors.New("this build has no graphics: --picture and --sheet need the complete program, `go run ./cmd/raftarium run`")
 	case o.file != "" && extension(o.file) != ".svg" && extension(o.file) != ".png":
 		return misusef("--picture: found %q, but the name must end in .svg or .png, like c.svg", o.file)
-	case o.sheet != "" && extension(o.sheet) != ".html" && extension(o.sheet) != ".htm":
-		return misusef("--sheet: found %q, but the name must end in .html, like s.html; a browser prints it or saves it as PDF", o.sheet)
 	case !slices.Contains(p.Views, o.view):
 		return misusef("--view: found %q, but the views are: %s", o.view, strings.Join(p.Views, ", "))
 	case o.theme != "light" && o.theme != "dark":
 		return misusef("--theme: found %q, but expected light or dark", o.theme)
+	}
+	return checkSheetName(o.sheet)
+}
+
+func checkSheetName(name string) error {
+	if name != "" && extension(name) != ".html" && extension(name) != ".htm" {
+		return misusef("--sheet: found %q, but the name must end in .html, like s.html; a browser prints it or saves it as PDF", name)
 	}
 	return nil
 }

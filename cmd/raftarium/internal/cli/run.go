@@ -38,7 +38,8 @@ type runOptions struct {
 	history   string
 	picture   pictureOptions
 	// replay is the command that repeats the run, without flags that only change the output.
-	replay string
+	replay  string
+	program string // the name of the command
 }
 
 // setting is a flag that corresponds to a header line of a scenario. If the flag is repeated, lists
@@ -83,6 +84,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
   raftarium run figure8.txt --explain
   raftarium run figure8.txt --explain --about entry:2
   raftarium run figure8.txt --at 2.1s --json
+  raftarium run figure8-futures --at 1755ms --about safe:4:2
   raftarium run figure-8 --at 1.6s --picture c.svg
   raftarium run lesson-6 --sheet s.html
   raftarium run failure.raft --until violation
@@ -92,7 +94,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			o.scenario = first(args)
+			o.scenario, o.program = first(args), p.name()
 			o.replay = replayCommand(p.name(), cmd.Flags(), o)
 			return run(cmd.Context(), p, o, cmd.Flags().Changed, s)
 		},
@@ -107,7 +109,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
 	}
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.BoolVar(&o.explain, "explain", false, "describe the events and the causes of a violation")
-	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1")
+	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; with --at, answer electable:s3 or safe:INDEX:TERM")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.StringVar(&o.trace, "trace", "", "write every event to this `file`, one JSON object a line")

@@ -102,6 +102,12 @@ func waitForScenario(name string, p Program, s Streams, flags func(*script.Confi
 			return nil, err
 		}
 		r = strings.NewReader(b.Scenario)
+	} else if number, ok := strings.CutPrefix(name, practicePrefix); ok {
+		text, err := practiceScenario(p, number)
+		if err != nil {
+			return nil, err
+		}
+		r = strings.NewReader(text)
 	} else if isAddress(name) {
 		start, err := parseAddress(name)
 		if err != nil {

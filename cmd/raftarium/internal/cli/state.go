@@ -28,7 +28,7 @@ func parseStop(o runOptions) (stop, error) {
 		return stop{}, nil
 	case o.at != "" && o.until != "":
 		return stop{}, misusef("--at and --until both name the instant of the state: give one of the two")
-	case o.about != "":
+	case o.about != "" && !o.asks():
 		return stop{}, misusef("--about tells a story of the whole run: leave out --at and --until")
 	case o.until != "":
 		n, err := parseViolation("--until", o.until)
@@ -77,6 +77,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 		fmt.Fprintf(r.s.Err, "note: not done: %s\n", line)
 	}
 	var v cluster.View
+	shown := r.Session
 	r.View(&v)
 	if !r.stop.timed && !r.stopped() { // some violations appear only in the final verdict
 		final := r.Final()
@@ -92,6 +93,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 				return statusOf(&final), err
 			}
 			s.View(&v)
+			shown = s
 		}
 		v.Verdict = final
 	}
@@ -102,6 +104,9 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	o.add(r, 0, false)
 	status, o.Whens = graver(status, o.worst), nil // a "when" may still trigger
 	st := state.Of(&v)
+	if o.Answer, err = r.answer(shown); err != nil {
+		return status, err
+	}
 	if r.o.json {
 		return status, printJSON(r.s.Out, struct {
 			state.State
@@ -110,6 +115,9 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	}
 	var results strings.Builder
 	o.tell(func(format string, args ...any) { fmt.Fprintf(&results, format+"\n", args...) })
+	if o.Answer != nil {
+		results.WriteString(o.Answer.text)
+	}
 	_, err = io.WriteString(r.s.Out, stateText(&st, v.Now)+results.String())
 	return status, err
 }

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const figure8c = "workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"
+
+func TestQuestionsAndPracticeOnTheCommandLine(t *testing.T) {
+	for _, c := range []struct {
+		args   string
+		status int
+		want   string
+	}{
+		{"run - --at 0s --about electable:s4", 0, "No. S4 gets 1 of 5 votes"},
+		{"run - --at 0s --about safe:3", 0, "show me: "},
+		{"run - --at 0s --about safe:2", 2, "terms [2 3]"},
+		{"run - --at 0s --about safe:9:1", 2, "no log has an entry at index 9"},
+		{"run - --at 0s --about electable:s9", 2, "S9 is not in the cluster"},
+		{"run - --at 0s --about safe:x", 2, "like electable:s3"},
+		{"run - --about safe:1", 2, "--at 0s"},
+		{"practice --questions 1", 0, "practice:1"},
+		{"practice --students 0", 2, "at least 1"},
+		{"run practice:1 --explain", 0, "has won the election"},
+		{"run practice:3", 2, "impossible"},
+		{"run practice:x", 2, "like practice:2"},
+	} {
+		status, stdout, stderr := command(t.Context(), program(), figure8c, false, strings.Fields(c.args)...)
+		if status != c.status || !strings.Contains(stdout+stderr, c.want) {
+			t.Errorf("%s: status %d, %s%s", c.args, status, stderr, stdout)
+		}
+	}
+}
+
+func TestTheScenarioOfAnAnswerRuns(t *testing.T) {
+	_, stdout, _ := command(t.Context(), program(), figure8c, false, "run", "-", "--at", "0s", "--about", "safe 2 2", "--json")
+	var out struct{ Answer answerJSON }
+	if err := json.Unmarshal([]byte(stdout), &out); err != nil || out.Answer.Decision != "yes" || len(out.Answer.Votes) != 5 {
+		t.Fatalf("%v: %s", err, stdout)
+	}
+	status, stdout, stderr := command(t.Context(), program(), out.Answer.Scenario, false, "run", "-", "--explain")
+	if status != StatusOK || !strings.Contains(stdout, "No server has entry 2 of term 2") {
+		t.Errorf("status %d, %s%s", status, stderr, stdout)
+	}
+}
+
+func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "class.html")
+	command(t.Context(), program(), "", false, "practice", "--students", "2", "--questions", "3", "--sheet", file)
+	page, err := os.ReadFile(file)
+	front, key, _ := strings.Cut(string(page), "Key for sheet 1")
+	tables := strings.Split(front, "<table>")
+	if err != nil || len(tables) != 7 || tables[1] == tables[4] || strings.Contains(front, practicePrefix) || strings.Count(key, `class="key"`) != 6 {
+		t.Errorf("%v\n%s", err, page)
+	}
+}

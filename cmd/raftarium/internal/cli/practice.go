@@ -1,0 +1,179 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"html"
+	"io"
+	"os"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/netsim/cluster/practice"
+)
+
+// practicePrefix is the prefix of a scenario's name that selects the run of a practice question.
+const practicePrefix = "practice:"
+
+const mostQuestions = 5000 // on all sheets together
+
+type practiceOptions struct {
+	seed                uint32
+	questions, students int
+	sheet               string
+}
+
+func newPractice(p Program, s Streams) *cobra.Command {
+	var o practiceOptions
+	cmd := &cobra.Command{
+		Use:   "practice",
+		Short: "Generate exam questions about logs, with a key",
+		Long: `practice generates questions of three kinds: can Raft produce these logs, can
+this server be the next leader, can this entry still be lost? The key follows all
+sheets. It explains each answer, and names a run that shows each "yes".`,
+		Example: `  raftarium practice
+  raftarium practice --seed 7041 --students 30 --sheet class.html
+  raftarium practice:2`,
+		Args:              noArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              func(cmd *cobra.Command, _ []string) error { return o.run(cmd.Context(), p, s) },
+	}
+	f := cmd.Flags()
+	f.SortFlags = false
+	f.Uint32Var(&o.seed, "seed", 1, "the `number` of the first question; the others follow it")
+	f.IntVar(&o.questions, "questions", 6, "the `number` of questions on a sheet")
+	f.IntVar(&o.students, "students", 1, "the `number` of different sheets")
+	f.StringVar(&o.sheet, "sheet", "", "write the sheets and the key to this HTML `file`, for print")
+	return cmd
+}
+
+func (o *practiceOptions) run(ctx context.Context, p Program, s Streams) error {
+	if o.questions < 1 || o.students < 1 || o.questions > mostQuestions/o.students {
+		return misusef("found --students %d and --questions %d, but each must be at least 1, with at most %d questions in all", o.students, o.questions, mostQuestions)
+	}
+	if err := checkSheetName(o.sheet); err != nil {
+		return err
+	}
+	sheets := make([][]*practice.Question, o.students)
+	for i := range o.students * o.questions {
+		if ctx.Err() != nil {
+			return fmt.Errorf("interrupted after %s", count(uint64(i), "question"))
+		}
+		q, err := practice.New(p.Code, uint64(o.seed)+uint64(i))
+		if err != nil {
+			return err
+		}
+		sheets[i/o.questions] = append(sheets[i/o.questions], q)
+	}
+	if o.sheet == "" {
+		_, err := io.WriteString(s.Out, practiceText(p, sheets))
+		return err
+	}
+	if err := os.WriteFile(o.sheet, []byte(practiceHTML(p, sheets)), 0o666); err != nil {
+		return fmt.Errorf("--sheet: %w", err)
+	}
+	_, err := fmt.Fprintf(s.Out, "wrote %s and the key to %s\n", count(uint64(o.students), "sheet"), o.sheet)
+	return err
+}
+
+// keyText explains the answer. Only the key has the number of a question, which reveals its answer.
+func keyText(p Program, q *practice.Question) string {
+	text := q.Answer.Question + " " + decisionText(&q.Answer)
+	if q.Scenario != "" {
+		text += fmt.Sprintf("  On the stage: %s %s%d\n", p.name(), practicePrefix, q.Number)
+	}
+	return text
+}
+
+const practiceLegend = "A row is a log, and a number in it is the term of an entry. Answer yes or no, and give the reason."
+
+// logTable returns the rows of a question's picture: the indexes, and then each log after its name.
+func logTable(q *practice.Question) [][]string {
+	rows := [][]string{{"index"}}
+	for i := range q.Length() {
+		rows[0] = append(rows[0], strconv.Itoa(i+1))
+	}
+	for k, log := range q.Logs {
+		row := []string{"S" + strconv.Itoa(k+1)}
+		for _, term := range log {
+			row = append(row, fmt.Sprint(term))
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func practiceText(p Program, sheets [][]*practice.Question) string {
+	var front, key strings.Builder
+	for n, sheet := range sheets {
+		fmt.Fprintf(&front, "Sheet %d\n%s\n\n", n+1, practiceLegend)
+		fmt.Fprintf(&key, "Key for sheet %d\n\n", n+1)
+		for i, q := range sheet {
+			fmt.Fprintf(&front, "%d. %s\n   %s\n", i+1, q.Answer.Question, q.Setting)
+			for _, row := range logTable(q) {
+				fmt.Fprintf(&front, "   %-6s %s\n", row[0], strings.Join(row[1:], " "))
+			}
+			front.WriteByte('\n')
+			fmt.Fprintf(&key, "%d. %s\n", i+1, keyText(p, q))
+		}
+	}
+	return front.String() + key.String()
+}
+
+const practiceHead = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Raft practice</title>
+<style>
+@page { margin: 10mm 12mm }
+body { margin: 0 auto; max-width: 186mm; padding: 0 2mm; font: 9.5pt/1.25 Helvetica, Arial, sans-serif; color: #17202c; background: #fff }
+section + section { break-before: page }
+h1 { display: flex; justify-content: space-between; font-size: 13pt; border-bottom: 1pt solid }
+h1 span { width: 45%; font-weight: normal }
+.question { display: grid; grid-template-columns: 2fr 3fr; gap: 3mm; align-items: start; min-height: 34mm; padding: 1.5mm 0; border-top: .6pt dotted; break-inside: avoid }
+table { border-collapse: collapse; justify-self: start }
+td { width: 5mm; border: .6pt solid; text-align: center; font-weight: bold }
+th { padding: 0 1mm; color: #5b6a7d; font-weight: normal }
+.key { white-space: pre-wrap; break-inside: avoid }
+</style>
+`
+
+// practiceHTML uses no html/template, which would enlarge the program of every exercise.
+func practiceHTML(p Program, sheets [][]*practice.Question) string {
+	var front, key strings.Builder
+	for n, sheet := range sheets {
+		fmt.Fprintf(&front, "<section><h1>Raft practice, sheet %d<span>Name:</span></h1>\n<p>%s</p>\n", n+1, practiceLegend)
+		fmt.Fprintf(&key, "<section><h1>Key for sheet %d</h1>\n", n+1)
+		for i, q := range sheet {
+			rows := logTable(q)
+			front.WriteString(`<div class="question"><table><tr><th>` + strings.Join(rows[0], "<th>"))
+			for _, row := range rows[1:] {
+				front.WriteString("<tr><th>" + strings.Join(row, "<td>"))
+			}
+			fmt.Fprintf(&front, "</table>\n<div><b>%d. %s</b><br>%s</div></div>\n", i+1, html.EscapeString(q.Answer.Question), html.EscapeString(q.Setting))
+			fmt.Fprintf(&key, "<p class=\"key\"><b>%d.</b> %s</p>\n", i+1, html.EscapeString(keyText(p, q)))
+		}
+		front.WriteString("</section>\n")
+		key.WriteString("</section>\n")
+	}
+	return practiceHead + front.String() + key.String() + "</html>\n"
+}
+
+// practiceScenario returns the scenario file of the question with a number.
+func practiceScenario(p Program, number string) (string, error) {
+	n, err := strconv.ParseUint(number, 10, 64)
+	if err != nil {
+		return "", misusef("found %q, but expected the number of a question, like practice:2", practicePrefix+number)
+	}
+	q, err := practice.New(p.Code, n)
+	if err != nil {
+		return "", err
+	}
+	if q.Scenario == "" {
+		return "", misusef("question %d has no run, because its logs are impossible. %s", n, q.Answer.Reason)
+	}
+	return q.Scenario, nil
+}

@@ -1,0 +1,142 @@
+package practice
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// random is a source of numbers that is the same on every platform.
+type random struct{ seed, count uint64 }
+
+func (r *random) below(n int) int {
+	r.count++
+	return int(netsim.Below(netsim.Mix(netsim.Mix(r.seed, 0x9e3779b97f4a7c15)^r.count, 0x8ebc6af09c88c6e3), uint64(n)))
+}
+
+func (r *random) servers(n int) []raft.ID {
+	ids := script.FirstServers(n)
+	for i := range ids {
+		k := r.below(i + 1)
+		ids[i], ids[k] = ids[k], ids[i]
+	}
+	return ids
+}
+
+const latency = 8 * time.Millisecond
+
+func config(servers int) script.Config {
+	c := script.DefaultConfig()
+	c.Servers, c.Clients, c.Workload, c.Latency = servers, 1, script.NoWorkload, netsim.Exactly(latency)
+	return c
+}
+
+// history is a random run from empty logs. It proves that its last logs are possible.
+type history struct {
+	*cluster.Session
+	*random
+	err error
+}
+
+func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
+	// As in Figure 2 of the paper, and only the steps start elections.
+	c, rules := config(servers), code.RuleNames()
+	c.Without = slices.DeleteFunc([]string{"leader-noop", "pre-vote", "leader-stickiness"}, func(name string) bool { return !slices.Contains(rules, name) })
+	c.Timing.ElectionMin, c.Timing.ElectionMax = time.Hour, 2*time.Hour
+	s, err := cluster.Open(code, &script.Scenario{Config: c}, cluster.Options{Trace: -1})
+	if err != nil {
+		return nil, err
+	}
+	h := &history{Session: s, random: r}
+	h.do("note All logs start empty. In this run, leaders append no no-op entry.")
+	for range 3 + r.below(3) {
+		h.term(servers)
+	}
+	h.do("note These are the logs of the question.")
+	return h, h.err
+}
+
+func (h *history) do(format string, args ...any) {
+	_, err := h.Do(fmt.Sprintf(format, args...))
+	h.err = cmp.Or(h.err, err)
+}
+
+// connect separates a group from the other servers.
+func (h *history) connect(group []raft.ID) {
+	if len(group) == h.Config().Servers {
+		h.do("heal")
+	} else {
+		h.do("partition %s", strings.Trim(fmt.Sprint(group), "[]"))
+	}
+}
+
+// term elects a leader, which reaches fewer and fewer servers and then crashes.
+func (h *history) term(servers int) {
+	group := h.servers(servers)
+	k := max(slices.IndexFunc(group, func(id raft.ID) bool {
+		wins, _ := h.Holds(script.Fact{Kind: script.FactElectable, Server: id})
+		return wins
+	}), 0)
+	group[0], group[k] = group[k], group[0]
+	leader := group[0]
+	h.do("heal")
+	h.do("timeout %v", leader)
+	h.Advance(5 * latency / 2)
+	if h.Glance(leader).Role != raft.Leader {
+		h.err = cmp.Or(h.err, fmt.Errorf("this Raft does not elect S%d, although a majority should vote for it", leader))
+	}
+	term := h.Glance(leader).Term
+	text := fmt.Sprintf("S%d has won term %d.", leader, term)
+	if term > 1 {
+		group = group[:1+h.below(raft.Quorum(servers))]
+		if h.connect(group); len(group) > 1 && h.below(2) == 0 {
+			before := logsOf(h.Session)
+			if h.Advance(12 * latency); !slices.EqualFunc(before, logsOf(h.Session), slices.Equal) {
+				text += " Its older entries reach " + reached(group) + "."
+			}
+			group = group[:1]
+		}
+	}
+	for range 1 + h.below(2) {
+		h.connect(group)
+		h.do("put c1 x %d via %v", term, leader)
+		h.Advance(14 * latency)
+		for i := 0; i < 100 && h.Busy(1); i++ {
+			h.Advance(latency)
+		}
+		text += fmt.Sprintf(" Its new entry %d reaches %s.", h.Glance(leader).Stored, reached(group))
+		group = group[:1+h.below(len(group))]
+	}
+	h.do("note %s Then it crashes and restarts.", text)
+	h.connect(group[:1])
+	h.do("crash %v", leader)
+	h.do("restart %v", leader)
+}
+
+// reached names the followers in a leader's group.
+func reached(group []raft.ID) string {
+	var names []string
+	for _, id := range slices.Sorted(slices.Values(group[1:])) {
+		names = append(names, fmt.Sprintf("S%d", id))
+	}
+	return cmp.Or(strings.Join(names, ", "), "no follower")
+}
+
+// logsOf returns the terms on all disks.
+func logsOf(s *cluster.Session) [][]raft.Term {
+	logs := make([][]raft.Term, s.Config().Servers)
+	for k, id := range script.FirstServers(len(logs)) {
+		for i := range s.Glance(id).Stored {
+			term, _ := s.OnDisk(id, i+1)
+			logs[k] = append(logs[k], term)
+		}
+	}
+	return logs
+}

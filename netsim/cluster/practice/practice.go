@@ -1,0 +1,167 @@
+// Package practice generates exam questions about logs: are they possible, can a server win, can
+// an entry be lost? Each "yes" has a run of the real machines, and each "no" has a rule of the paper.
+package practice
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Question is a picture of logs with a question and its answer, which is yes or no.
+type Question struct {
+	Number  uint64
+	Logs    [][]raft.Term // by server ID-1
+	Setting string        // the assumptions of the question
+	Answer  cluster.Answer
+	// Marked has the copies of the entry in question, or the cells of a contradiction. Show it only
+	// with the answer.
+	Marked []script.Cell
+	// Scenario is a file that shows a yes. For a no, it has only the logs. It is "" for impossible logs.
+	Scenario string
+}
+
+// histories limits the search for a question. The last quarter also accepts easy ones.
+const histories = 200
+
+// New returns the question with a number. Successive numbers take the three kinds in turn. Yes and
+// no are equally likely in each kind.
+func New(code cluster.Code, number uint64) (*Question, error) {
+	g := generator{code: code, random: &random{seed: number}}
+	g.want = [...]cluster.Decision{cluster.Yes, cluster.No}[g.below(2)]
+	servers := [...]int{3, 5, 5}[g.below(3)]
+	kind := [...]func(*Question, *history) bool{g.possible, g.electable, g.losable}[number%3]
+	// If every question were a trap, the opposite of the obvious answer would always be right.
+	easy := g.below(4) == 0
+	for i := range histories {
+		h, err := newHistory(code, g.random, servers)
+		if err != nil {
+			return nil, fmt.Errorf("question %d: %w", number, err)
+		}
+		g.easy = easy || i >= histories*3/4
+		q := &Question{Number: number, Logs: logsOf(h.Session), Setting: "No server leads, no message is in flight, and no disk fails."}
+		if kind(q, h) {
+			return q, nil
+		}
+	}
+	return nil, fmt.Errorf("question %d: no run of this Raft gave a question", number)
+}
+
+// Length returns the length of the longest log.
+func (q *Question) Length() (n int) {
+	for _, log := range q.Logs {
+		n = max(n, len(log))
+	}
+	return n
+}
+
+// generator completes a question from a history. Its methods report whether the logs suit their kind.
+type generator struct {
+	*random
+	code cluster.Code
+	want cluster.Decision
+	easy bool // the obvious answer may be right
+}
+
+func (g *generator) possible(q *Question, h *history) bool {
+	q.Answer = cluster.Answer{Question: "Can Raft produce these logs?", Decision: g.want}
+	term := h.Glance(1).Term
+	q.Setting = fmt.Sprintf("No server has seen a term above %d. The membership is fixed, and no disk fails.", term)
+	if g.want == cluster.Yes {
+		var story []string
+		for _, stop := range h.Stops()[1 : len(h.Stops())-1] {
+			story = append(story, strings.TrimSuffix(stop.Text, " Then it crashes and restarts."))
+		}
+		q.Answer.Reason = strings.ReplaceAll(strings.Join(story, " "), "has won", "wins")
+		return q.write(h.Scenario())
+	}
+	for range 20 {
+		logs, k := slices.Clone(q.Logs), g.below(len(q.Logs))
+		if logs[k] = slices.Clone(logs[k]); len(logs[k]) < 2 {
+			continue
+		}
+		logs[k][1+g.below(len(logs[k])-1)] = raft.Term(1 + g.below(int(term)))
+		given := script.Given{Logs: logs}
+		if c := given.Contradiction(len(logs)); c != nil && given.Term(1) == term && (g.easy || slices.IsSorted(logs[k])) {
+			q.Logs, q.Marked, q.Answer.Reason = logs, c.Cells, c.String()
+			return true
+		}
+	}
+	return false
+}
+
+// electable prefers a server for which a comparison of lengths gives the wrong answer.
+func (g *generator) electable(q *Question, h *history) bool {
+	for _, id := range g.servers(len(q.Logs)) {
+		byLength := 0
+		for _, log := range q.Logs {
+			if len(log) <= len(q.Logs[id-1]) {
+				byLength++
+			}
+		}
+		fact := script.Fact{Kind: script.FactElectable, Server: id}
+		wins, _ := h.Holds(fact)
+		if wins == (g.want == cluster.Yes) && (g.easy || wins != (byLength >= raft.Quorum(len(q.Logs)))) {
+			ok := g.ask(q, fact)
+			q.Answer.Question = fmt.Sprintf("Can S%d be the next leader?", id)
+			return ok
+		}
+	}
+	return false
+}
+
+// losable prefers an entry that a majority has and a server lacks, so that counting does not help.
+func (g *generator) losable(q *Question, h *history) bool {
+	for _, id := range g.servers(len(q.Logs)) {
+		for i, term := range slices.Backward(q.Logs[id-1]) {
+			index := raft.Index(i + 1)
+			q.Marked = nil
+			for k, log := range q.Logs {
+				if i < len(log) && log[i] == term {
+					q.Marked = append(q.Marked, script.Cell{Server: raft.ID(k + 1), Index: index})
+				}
+			}
+			if n := len(q.Marked); n == len(q.Logs) || n < raft.Quorum(len(q.Logs)) && !g.easy {
+				continue
+			}
+			fact := script.Fact{Kind: script.FactSafe, N: i + 1, Term: term}
+			if safe, _ := h.Holds(fact); safe == (g.want == cluster.No) {
+				return g.ask(q, fact)
+			}
+		}
+	}
+	return false
+}
+
+// ask answers a question from the logs alone, with all rules and the default timers.
+func (g *generator) ask(q *Question, about script.Fact) bool {
+	sc := &script.Scenario{Config: config(len(q.Logs))}
+	sc.Config.Given.Logs = q.Logs
+	s, err := cluster.Open(g.code, sc, cluster.Options{Trace: -1})
+	if err == nil {
+		q.Answer, err = s.Answer(about)
+	}
+	if err != nil || q.Answer.Decision != g.want || g.want == cluster.Yes && q.Answer.Demo == nil {
+		return false
+	}
+	if q.Answer.Demo != nil {
+		sc.Steps = q.Answer.Demo.Steps
+	}
+	return q.write(sc)
+}
+
+// write sets the scenario file, and reports whether it could.
+func (q *Question) write(sc *script.Scenario) bool {
+	if sc.Config.For = time.Second; len(sc.Steps) > 0 {
+		sc.Config.For = sc.Steps[len(sc.Steps)-1].At.Duration().Truncate(time.Millisecond) + 10*latency
+	}
+	var b strings.Builder
+	_, err := sc.WriteTo(&b)
+	q.Scenario = b.String()
+	return err == nil
+}
