@@ -127,7 +127,7 @@ func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool
 		return false
 	}
 	// Random faults belong to every future of a run.
-	schedule := Schedule(s.cfg)
+	_, schedule := Plan(nil, Schedule(s.cfg))
 	faults := slices.DeleteFunc(slices.Clone(s.ahead), func(st script.Step) bool { return !st.In(schedule) })
 	d := s.direct(faults, play)
 	if d != nil && d.replays(s, faults) {

@@ -21,8 +21,12 @@ func (r *Run) ActAlone(a script.Action) (text string, err error) { return r.act(
 
 // Show starts a future with a demonstration that was made at the playhead, and takes its first step.
 func (r *Run) Show(d *cluster.Demo) error {
+	old := r.Current()
 	if _, err := r.act(d.Steps[0].Action, true, d.Steps[1:]...); err != nil {
 		return err
+	}
+	if old.name == "" && len(r.futures) == 2 { // its default name would quote the first note
+		old.name = "the original run"
 	}
 	return r.Rename(r.Current(), d.Title)
 }

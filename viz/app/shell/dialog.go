@@ -72,7 +72,7 @@ type dialogs struct {
 	renamed      *travel.Future // of dialogRename
 	answer       answering      // kept while other dialogs are open
 	outlook      outlook        // of dialogOutlook
-	quiz practicing           // of dialogPractice; kept
+	quiz         practicing     // of dialogPractice; kept
 	openable     openable
 	editor       logEditor
 }

@@ -26,10 +26,8 @@ func (p *inspectorPanel) draw(s *Shell, f frame, r draw.Rect) {
 			ID: s.on("inspector/story", showStory{about}), Label: about.Title(), Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true,
 		})
 	}
-	if items := s.outlookItems(s.selected); items != nil && r.H > 2.5*s.ctx.ControlHeight() {
-		defer s.ctx.Button(cutBottom(&r, s.ctx.ControlHeight()), ui.Button{
-			ID: s.on("inspector/outlook", items[0].Intent), Label: items[0].Label, Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true,
-		})
+	if b, ok := s.outlookButton("inspector/outlook"); ok && r.H > 2.5*s.ctx.ControlHeight() {
+		defer s.ctx.Button(cutBottom(&r, s.ctx.ControlHeight()), b)
 	}
 	f.Options.Event = p.eventOf(s)
 	height := f.Inspector(r, p.top)

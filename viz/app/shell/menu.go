@@ -40,7 +40,7 @@ type menuItem struct {
 func (m *model) items(t scene.Thing) []menuItem {
 	switch t.Kind {
 	case scene.Server:
-		return append(m.serverItems(t.Server), m.outlookItems(t)...)
+		return beforeLast(m.serverItems(t.Server), m.outlookItems(t))
 	case scene.Client:
 		return m.clientItems(t.Client)
 	case scene.Message:
@@ -48,7 +48,7 @@ func (m *model) items(t scene.Thing) []menuItem {
 	case scene.Link:
 		return m.linkItems(t)
 	case scene.Cell:
-		return append(m.cellItems(t), m.outlookItems(t)...)
+		return beforeLast(m.cellItems(t), m.outlookItems(t))
 	}
 	return []menuItem{
 		m.item("play", ""), m.item("slice", ""), m.item("lasso", ""), m.item("oneway", ""),
@@ -56,6 +56,11 @@ func (m *model) items(t scene.Thing) []menuItem {
 		m.item("add", addLabel(m)),
 		m.item("fire", fireLabel(m)), m.item("lose", ""), m.item("keys", ""),
 	}
+}
+
+// beforeLast adds entries to a menu, whose last entry stays at the end.
+func beforeLast(items, more []menuItem) []menuItem {
+	return slices.Insert(items, max(len(items)-1, min(len(items), 1)), more...)
 }
 
 // item returns the menu entry of a command. If label is "", the entry has the command's label.

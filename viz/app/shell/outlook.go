@@ -20,10 +20,11 @@ type outlook struct {
 }
 
 // outlookItems returns the question about a server or a log entry, or nothing. It would reveal
-// the answer to an open question of a lesson.
+// the answer to an open question or task of a lesson.
 func (m *model) outlookItems(t scene.Thing) []menuItem {
+	praise, task := m.task()
 	switch s := m.server(t.Server); {
-	case s == nil || m.secret() || m.recording != nil:
+	case s == nil || m.secret() || task && praise == "" || m.recording != nil:
 	case t.Kind == scene.Server:
 		return []menuItem{{Label: "Can it win an election?", Intent: askOutlook{&script.Fact{Kind: script.FactElectable, Server: t.Server}}}}
 	case t.Kind == scene.Cell && s.Raft.Entry(t.Index) != nil:
@@ -31,6 +32,15 @@ func (m *model) outlookItems(t scene.Thing) []menuItem {
 		return []menuItem{{Label: "Can this entry be lost?", Intent: askOutlook{f}}}
 	}
 	return nil
+}
+
+// outlookButton returns the link to the question about the selected thing, if it has one.
+func (s *Shell) outlookButton(id string) (ui.Button, bool) {
+	items := s.outlookItems(s.selected)
+	if items == nil {
+		return ui.Button{}, false
+	}
+	return ui.Button{ID: s.on(id, items[0].Intent), Label: items[0].Label, Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}, true
 }
 
 // askOutlook pauses the run and answers a question.

@@ -26,7 +26,7 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	r.tick(1)
 	first, asked := r.travel.Current(), r.travel.Now()
 	r.click("cell/2/2")
-	r.click("inspector/outlook")
+	r.click("steps/outlook")
 	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its last term is later (4 > 3)" {
 		t.Errorf("the vote is %q", vote)
 	}

@@ -149,6 +149,9 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 	head := cutTop(&r, max(c.ControlHeight(), 36))
 	c.Button(cutRight(&head, head.H), ui.Button{ID: s.on("story/close", showStory{}), Label: "Close the story", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
 	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
+	if b, ok := s.outlookButton("steps/outlook"); ok && p.about.Index != 0 && p.about.Index == s.selected.Index && r.H > 2*c.ControlHeight() {
+		c.Button(cutBottom(&r, c.ControlHeight()), b)
+	}
 	if p.operation != (story.Subject{}) && r.H > 4*c.ControlHeight() {
 		b := ui.Button{ID: s.on("steps/operation", showStory{p.operation}), Label: "All tries of its operation", Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
 		c.Button(cutBottom(&r, c.ControlHeight()), b)
