@@ -44,7 +44,7 @@ func New(code cluster.Code, number uint64) (*Question, error) {
 			return nil, fmt.Errorf("question %d: %w", number, err)
 		}
 		g.easy = easy || i >= histories*3/4
-		q := &Question{Number: number, Logs: logsOf(h.Session), Setting: "No server leads, no message is in flight, and no disk fails."}
+		q := &Question{Number: number, Logs: logsOf(h.Session), Setting: "All servers are followers, no message is in flight, and no disk fails."}
 		if kind(q, h) {
 			return q, nil
 		}

@@ -35,7 +35,7 @@ this server be the next leader, can this entry still be lost? The key follows al
 sheets. It explains each answer, and names a run that shows each "yes".`,
 		Example: `  raftarium practice
   raftarium practice --seed 7041 --students 30 --sheet class.html
-  raftarium practice:2`,
+  raftarium run practice:1 --explain`,
 		Args:              noArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return o.run(cmd.Context(), p, s) },
