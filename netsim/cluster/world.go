@@ -76,6 +76,7 @@ type World struct {
 
 	losing []script.LoseReply // these actions wait for a reply; shared with clones
 
+	ruleWasOff string // see noteRulesOff
 	commentary commentary
 	newest     newestStore
 
@@ -152,6 +153,7 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	}
 	w.obs = newObserver(w)
 	w.judge.Patient(code.costs(w.off()))
+	w.noteRulesOff()
 	w.setReads(cfg.Reads)
 	w.digest = netsim.Mix(cfg.Seed, uint64(cfg.Servers))
 	w.count(0, KindStart, 0, 0, 0)
@@ -160,12 +162,14 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 		id := raft.ID(i + 1)
 		w.servers[i] = server{id: id, node: serverNode(id)}
 	}
+	w.writeGiven()
 	for i := range w.servers {
 		if s := &w.servers[i]; code.Playback.Real() { // each process has its own start
 			w.latest.Voters = code.Playback.Founders
 			s.status.ID, s.away = s.id, standing(&w.latest, s.id) == Outside
 		} else {
 			w.start(s)
+			w.endStickiness(s)
 		}
 	}
 	w.setClients(cfg.Clients)

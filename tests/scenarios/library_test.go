@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -33,7 +34,7 @@ func futures(t testing.TB, s shipped.Scenario, seed int) (list []script.Scenario
 	return list
 }
 
-func start(t *testing.T, sc script.Scenario) *cluster.Session {
+func start(t testing.TB, sc script.Scenario) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, &sc, cluster.Options{Trace: -1})
 	if err != nil {
@@ -89,6 +90,9 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 	for _, file := range shipped.Library() {
 		for _, sc := range futures(t, file, 0) {
 			for _, e := range play(t, sc).Expectations() {
+				if e.Fact.Kind == script.FactLog && len(e.Fact.Terms) > 0 && slices.Equal(e.Fact.Terms, sc.Config.Given.Log(e.Fact.Server)) {
+					continue // it states that a given log has survived
+				}
 				s := start(t, sc)
 				for ok, _ := s.Holds(e.Fact); ok; ok, _ = s.Holds(e.Fact) {
 					if s.Events() >= e.Event || !s.Step() {
@@ -103,6 +107,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 
 func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 	const longest = 130 // characters that fit a slide
+	hasFacts := regexp.MustCompile(`^"needs raftarium format [34]"`)
 	var topics []string
 	for _, file := range shipped.Library() {
 		if i := slices.Index(topics, file.Topic()); i < 0 {
@@ -110,7 +115,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		} else if i != len(topics)-1 {
 			t.Errorf("%s is apart from its topic", file.Name)
 		}
-		if file.Topic() == "" || file.Summary() == "" || strings.HasPrefix(file.Text, `"needs raftarium format 3"`) == strings.Contains(file.Text, "\n#? ") {
+		if file.Topic() == "" || file.Summary() == "" || hasFacts.MatchString(file.Text) == strings.Contains(file.Text, "\n#? ") {
 			t.Errorf("%s lacks its format, its topic or its summary", file.Name)
 		}
 		stops := map[int]bool{} // by line

@@ -63,7 +63,7 @@ func TestEveryScenarioKeepsItsPromise(t *testing.T) {
 // run is a scenario in progress.
 type run struct {
 	*cluster.Session
-	t    *testing.T
+	t    testing.TB
 	name string
 	seed uint64
 	view cluster.View

@@ -61,6 +61,8 @@ type Judge struct {
 
 	servers []server
 	clients []client
+	// givenClient is the client of the commands in given logs, or 0: see given.go.
+	givenClient kv.ClientID
 
 	// reigns contains the leaders, by increasing term: see election.go and
 	// completeness.go.
@@ -91,6 +93,7 @@ type Judge struct {
 	commands   int // size of the applied commands, in bytes
 	searches   int // number of searches before the end, see searchNow
 
+	broken     assumptions
 	violations []Violation
 	unsafe     bool
 	notOnce    bool
@@ -371,7 +374,7 @@ func (j *Judge) Report(v Violation) {
 		v.At, v.Event = j.now, j.event
 	}
 	if j.note(v.Property) {
-		j.violations = append(j.violations, v)
+		j.violations = append(j.violations, j.explained(v))
 	}
 }
 
@@ -381,9 +384,9 @@ func (j *Judge) fail(p Property, id raft.ID, format string, args ...any) *Violat
 	if !j.note(p) {
 		return nil
 	}
-	j.violations = append(j.violations, Violation{
+	j.violations = append(j.violations, j.explained(Violation{
 		Property: p, At: j.now, Event: j.event, Server: id, Text: sentence(format, args),
-	})
+	}))
 	return &j.violations[len(j.violations)-1]
 }
 

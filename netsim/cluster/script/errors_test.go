@@ -17,7 +17,7 @@ func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
 		{"# nothing", "column 10: found the end of the line, but an action belongs here, like `crash s1` or `heal`"},
 		{"crahs s1", "column 1: found \"crahs\", but no action has that name; did you mean `crash`?"},
 		{"  KILL s1", "column 3: found \"KILL\", but no action has that name; did you mean `crash`?"},
-		{"frobnicate", "column 1: found \"frobnicate\", but no action has that name; there are add, append, ask, bridge, clients, clock, crash, cut, demote, disk, drop, duplicate, expect, expire, fill, fire, free, get, heal, isolate, latency, load, lose, loss, mend, note, partition, pause, promote, put, reads, remove, reorder, restart, resume, tear, timeout, transfer, when, with and without"},
+		{"frobnicate", "column 1: found \"frobnicate\", but no action has that name; there are add, append, ask, bridge, clients, clock, corrupt, crash, cut, demote, disk, drop, duplicate, expect, expire, fill, fire, forget, free, get, heal, isolate, latency, load, lose, loss, mend, note, partition, pause, promote, put, reads, remove, reorder, restart, resume, tear, timeout, transfer, when, wipe, with and without"},
 		{"at 1s crash s1", "column 1: found \"at\", but an action belongs here, without a time of its own, like `crash s1`"},
 		{"servers 5", "column 1: found \"servers\", but that setting cannot change during a run: it belongs above the first `at` line"},
 		{"disk s1", "column 8: found the end of the line, but `disk` takes a duration, like `disk 5ms` or `disk s1 20ms`"},
@@ -169,7 +169,7 @@ faults
 seed x
 `, `cut.txt:1:9: found "0", but |servers| takes a number from 1 to 25, like |servers 5|
 cut.txt:2:1: found "kill", but no line starts like that; did you mean the action |crash|, with its time in front: |at 1s crash ...|?
-cut.txt:3:1: found "xyzzy", but no header line starts like that; there are servers, clients, seed, latency, loss, duplicate, reorder, disk, for, without, bug, workload, keys, faults, heartbeat, election, snapshot, sessions, window, uncommitted and reads, and after them lines like |at 1.5s crash s1|
+cut.txt:3:1: found "xyzzy", but no header line starts like that; there are servers, clients, seed, latency, loss, duplicate, reorder, disk, for, without, bug, workload, keys, faults, heartbeat, election, snapshot, sessions, window, uncommitted, reads, log, term and committed, and after them lines like |at 1.5s crash s1|
 cut.txt:4:9: found "40s", but nothing more fits after |for 30s|
 cut.txt:5:13: found "crash", but |none| stands alone
 cut.txt:6:1: found "faults", but line 5 says that already

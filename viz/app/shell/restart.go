@@ -42,7 +42,7 @@ func (i SetServers) apply(m *model) {
 	// Steps of a scenario may name servers that no longer exist. The new run therefore keeps only
 	// the present configuration.
 	sc := &script.Scenario{Config: m.configuration(), Set: map[string]bool{}}
-	sc.Config.Servers = i.N
+	sc.Config.Servers, sc.Config.Given = i.N, script.Given{}
 	mark(sc, "servers")
 	m.restart(sc, freePlay, "A new run with "+plain.Plural(i.N, "server", "servers")+".", "servers "+sc.Config.Value("servers"))
 }
@@ -90,7 +90,7 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 		m.origin.modified = old.origin.modified || sc != old.base
 	}
 	m.toast = &toast{Text: text, Line: line, left: toastTicks}
-	if old.travel.End().At > 0 || old.acts > 0 {
+	if old.travel.End().At > 0 || old.acts > 0 || !old.base.Config.Given.IsZero() {
 		m.toast.swap = &old
 	}
 }

@@ -40,6 +40,10 @@ func (p *storyPanel) open() bool { return p.about != story.Subject{} }
 type showStory struct{ about story.Subject }
 
 func (i showStory) apply(m *model) {
+	if i.about.Client == cluster.GivenClient { // it sends no requests, and numbers its commands by index
+		index := raft.Index(i.about.Seq)
+		i.about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
+	}
 	if m.story.about != i.about {
 		m.story = storyPanel{about: i.about}
 	}
@@ -56,7 +60,7 @@ func (i followCell) apply(m *model) {
 	if about := m.storyOf(i.cell); about != (story.Subject{}) {
 		showStory{about}.apply(m)
 		e := m.server(i.cell.Server).Raft.Entry(i.cell.Index)
-		if c, err := kv.DecodeCommand(e.Data); err == nil && e.Kind == raft.EntryCommand && c.Client != 0 && c.Seq != 0 {
+		if c, err := kv.DecodeCommand(e.Data); err == nil && e.Kind == raft.EntryCommand && c.Client != 0 && c.Client != cluster.GivenClient && c.Seq != 0 {
 			m.story.operation = story.Subject{Client: c.Client, Seq: c.Seq}
 		}
 	}
@@ -145,6 +149,9 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 	head := cutTop(&r, max(c.ControlHeight(), 36))
 	c.Button(cutRight(&head, head.H), ui.Button{ID: s.on("story/close", showStory{}), Label: "Close the story", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
 	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
+	if b, ok := s.outlookButton("steps/outlook"); ok && p.about.Index != 0 && p.about.Index == s.selected.Index && r.H > 2*c.ControlHeight() {
+		c.Button(cutBottom(&r, c.ControlHeight()), b)
+	}
 	if p.operation != (story.Subject{}) && r.H > 4*c.ControlHeight() {
 		b := ui.Button{ID: s.on("steps/operation", showStory{p.operation}), Label: "All tries of its operation", Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
 		c.Button(cutBottom(&r, c.ControlHeight()), b)

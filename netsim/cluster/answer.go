@@ -1,0 +1,151 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Decision is the short form of an [Answer].
+type Decision string
+
+// The decisions.
+const (
+	Yes        Decision = "yes"         // a copy of the run has done it
+	No         Decision = "no"          // a rule of Raft excludes it
+	NotDecided Decision = "not decided" // neither a proof nor an example was found
+)
+
+// Answer says whether something can happen after an instant of a run.
+type Answer struct {
+	Question string
+	Decision Decision
+	Reason   string // whole sentences
+	Votes    []Vote // of the election that the answer rests on, if any
+	// Demo shows a Yes. It is nil if the random faults of the run spoil every attempt.
+	Demo *Demo
+}
+
+// Demo is a future that shows an answer.
+type Demo struct {
+	Title string
+	// Steps replace all later steps of the scenario. The first and the last are notes.
+	Steps []script.Step
+	Stops []Stop
+	// Scenario is the whole run, from its start to the last step.
+	Scenario *script.Scenario
+	Digest   uint64 // of the run after the last step
+}
+
+func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
+
+// String returns the decision and its reason.
+func (a *Answer) String() string { return sentence(string(a.Decision)) + " " + a.Reason }
+
+// Answer answers the question about a fact, without an effect on the run:
+//
+//   - script.FactElectable: can the server win an election while all logs stay as they are?
+//   - script.FactSafe: can the entry still be lost? So the answer for a safe entry is No. A term
+//     of 0 selects the only entry at the index.
+//
+// Servers may crash, restart and time out, and links may fail and heal. Disks keep their contents.
+func (s *Session) Answer(about script.Fact) (Answer, error) {
+	switch about.Kind {
+	case script.FactElectable:
+		return s.canWin(about.Server)
+	case script.FactSafe:
+		return s.canLose(raft.Index(about.N), about.Term)
+	}
+	return Answer{}, fmt.Errorf("`%v` is no question: ask about `s1 electable` or `safe 3 2`", about)
+}
+
+func (s *Session) canWin(id raft.ID) (Answer, error) {
+	if !slices.Contains(s.serverIDs(), id) {
+		return Answer{}, fmt.Errorf("%s is not in the cluster, which has %s", name(id), names(s.serverIDs()))
+	}
+	b := s.ballot(s.serverByID(id))
+	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.text), Votes: b.votes}
+	switch doubt := s.doubt(); {
+	case b.wins:
+		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {
+			a.Reason += " But no attempt to play this election succeeded."
+		}
+	case doubt != "":
+		a.Reason += " This is no proof, because " + doubt + "."
+	case b.open && s.serverByID(id).status.Role != raft.Candidate:
+		a.Reason += " But a former voter may campaign while it does not know that the change is committed."
+	case b.open:
+		a.Reason += " But it is a candidate, and earlier votes may still count."
+	case b.votes == nil:
+		a.Decision = No
+	default:
+		a.Decision = No
+		a.Reason += " A voter refuses a log that is less up-to-date than its own (election restriction, §5.4.1). This holds until a log changes."
+	}
+	return a, nil
+}
+
+func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
+	e, err := s.findEntry(index, term)
+	if err != nil {
+		return Answer{}, err
+	}
+	proved, text := s.safe(e)
+	a := Answer{Question: fmt.Sprintf("Can %v still be lost?", e), Decision: No, Reason: sentence(text)}
+	if !proved && !s.demonstrate(&a, fmt.Sprintf("Entry %d of term %d is lost", e.index, e.term), func(d *director) bool { return d.lose(e) }) {
+		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
+	}
+	return a, nil
+}
+
+func (w *World) findEntry(index raft.Index, term raft.Term) (position, error) {
+	var terms []raft.Term
+	for _, id := range w.serverIDs() {
+		for _, l := range []termLog{w.presentLog(w.serverByID(id)), w.durableLog(w.serverByID(id))} {
+			if index >= 1 && index <= l.last && !slices.Contains(terms, l.termAt(index)) {
+				terms = append(terms, l.termAt(index))
+			}
+		}
+	}
+	switch slices.Sort(terms); {
+	case terms == nil:
+		return position{}, fmt.Errorf("no log has an entry at index %d at %v", index, w.Now())
+	case term == 0 && len(terms) == 1 || slices.Contains(terms, term):
+		return position{index, cmp.Or(term, terms[0])}, nil
+	}
+	return position{}, fmt.Errorf("the entries at index %d have the terms %v: name one of them", index, terms)
+}
+
+// demonstrate plays attempts on copies of the run, and completes the answer if one succeeds.
+func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool) bool {
+	if s.code.Playback != nil {
+		return false
+	}
+	// Random faults belong to every future of a run.
+	_, schedule := Plan(nil, Schedule(s.cfg))
+	faults := slices.DeleteFunc(slices.Clone(s.ahead), func(st script.Step) bool { return !st.In(schedule) })
+	d := s.direct(faults, play)
+	if d != nil && d.replays(s, faults) {
+		sc := d.Scenario()
+		if length := d.Now().Duration(); sc.Config.Loss == 0 {
+			sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond
+		} else {
+			sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound) // see HealAt
+		}
+		a.Demo = &Demo{title, d.steps, d.Stops()[len(s.Stops()):], sc, d.Digest()}
+	} else if d = nil; len(faults) > 0 {
+		d = s.direct(nil, play)
+	}
+	if d != nil {
+		a.Decision, a.Reason, a.Votes = Yes, cmp.Or(d.reason, a.Reason), d.votes
+		if a.Demo == nil {
+			a.Reason += " It cannot be shown here, because the later random faults of this run interfere."
+		}
+	}
+	return d != nil
+}
