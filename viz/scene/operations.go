@@ -66,7 +66,8 @@ func (cv *canvas) pointAt(v *cluster.View) *canvas {
 }
 
 func (cv *canvas) highlighted(op operation) bool {
-	return op.client != 0 && slices.Contains(cv.pointed, op)
+	// Given entries of different terms share the number of their index.
+	return op.client != 0 && op.client != cluster.GivenClient && slices.Contains(cv.pointed, op)
 }
 
 // highlights reports whether a message carries a highlighted operation.
