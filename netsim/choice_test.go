@@ -36,7 +36,7 @@ func TestTheDiskOfAPausedNodeIsAmongTheChoices(t *testing.T) {
 	}
 }
 
-func TestStateBytesTellWhatMatters(t *testing.T) {
+func TestStateEncodingCoversRelevantFields(t *testing.T) {
 	seen := map[string]string{}
 	for name, prepare := range map[string]func(*Sim){
 		"nothing":             func(s *Sim) {},

@@ -152,12 +152,12 @@ func (s *Sim) Send(from, to NodeID, payload any, digest uint64, cause EventID) E
 	it.kind, it.why, it.copy = Delivery, NotLost, false
 	it.node, it.peer, it.number, it.cause = to, from, number, cause
 	it.sent, it.digest, it.payload = s.now, digest, payload
-	if smooth := s.smooth(); smooth && lat.Max <= lat.Min {
+	if smooth := s.isReliable(); smooth && lat.Max <= lat.Min {
 		it.due = s.now + Time(lat.Min) // nothing is random
 	} else {
 		fate := s.fate(from, to, digest)
 		if !smooth {
-			s.suffer(i, it, lat, fate)
+			s.sendWithFaults(i, it, lat, fate)
 			return number
 		}
 		it.due = s.now + Time(lat.at(fate))
@@ -173,13 +173,13 @@ func (s *Sim) fate(from, to NodeID, digest uint64) uint64 {
 	return key.draw(uint64(s.now)<<8 + s.echoes.count(uint64(key), s.now))
 }
 
-// smooth reports whether every message arrives exactly once, without an additional delay.
-func (s *Sim) smooth() bool {
+// isReliable reports whether every message arrives exactly once, without an additional delay.
+func (s *Sim) isReliable() bool {
 	return len(s.cuts) == 0 && s.net.Loss|s.net.Duplicate|s.net.Reorder == 0
 }
 
-// suffer sends a message through a network with cuts, loss, duplication or reordering.
-func (s *Sim) suffer(i uint32, it *item, lat Range, fate uint64) {
+// sendWithFaults sends a message through a network with cuts, loss, duplication or reordering.
+func (s *Sim) sendWithFaults(i uint32, it *item, lat Range, fate uint64) {
 	it.due = s.now + Time(s.travel(lat, fate))
 	it.at = it.due
 	switch {

@@ -287,7 +287,7 @@ func (s *Sim) Next(limit Time, ev *Event) bool {
 	s.queue.pop()
 	it := &s.queue.slab[i]
 	s.now = it.at
-	s.happen(it, ev)
+	s.toEvent(it, ev)
 	s.queue.release(i)
 	return true
 }
@@ -309,7 +309,7 @@ func (s *Sim) settle(limit Time) (uint32, bool) {
 
 // skip removes the first item if it is no event, and reports whether it did.
 func (s *Sim) skip(i uint32, it *item) bool {
-	void := !it.live || s.void(it)
+	void := !it.live || s.isObsolete(it)
 	moved := !void && it.kind == Timer && s.nodes[it.node].timers[it.key].deadline > it.at
 	if !void && !moved && !s.waits(it) {
 		return false
@@ -334,9 +334,9 @@ func (s *Sim) waits(it *item) bool {
 	return s.nodes[it.node].paused && it.kind != Lost && it.kind != Written && !s.playback
 }
 
-// void reports whether an item belongs to a crashed process or to an earlier setting of a
+// isObsolete reports whether an item belongs to a crashed process or to an earlier setting of a
 // timer.
-func (s *Sim) void(it *item) bool {
+func (s *Sim) isObsolete(it *item) bool {
 	switch it.kind {
 	case Written:
 		return it.epoch != s.nodes[it.node].epoch
@@ -358,8 +358,8 @@ func (s *Sim) forget(it *item) {
 	}
 }
 
-// happen converts an item to an event and updates the timer or the disk.
-func (s *Sim) happen(it *item, ev *Event) {
+// toEvent converts an item to an event and updates the timer or the disk.
+func (s *Sim) toEvent(it *item, ev *Event) {
 	ev.Kind, ev.Node, ev.Peer, ev.Cause = it.kind, it.node, it.peer, it.cause
 	ev.Digest, ev.Payload = it.digest, it.payload
 	if it.kind <= Lost {
@@ -415,7 +415,7 @@ func (s *Sim) Choices(buf []Choice) []Choice {
 	first := len(buf)
 	for i := range s.queue.slab {
 		it := &s.queue.slab[i]
-		if !it.live || s.void(it) || s.waits(it) {
+		if !it.live || s.isObsolete(it) || s.waits(it) {
 			continue
 		}
 		buf = append(buf, it.choice(uint32(i)))
@@ -448,7 +448,7 @@ func (s *Sim) Take(c Choice, ev *Event) {
 	it := s.queue.slab[c.place]
 	s.queue.slab[c.place].live = false
 	s.queue.slab[c.place].payload = nil
-	s.happen(&it, ev)
+	s.toEvent(&it, ev)
 }
 
 // AppendState appends a canonical encoding of the possible future events: messages in
@@ -460,13 +460,13 @@ func (s *Sim) AppendState(b []byte) []byte {
 	// after Resume they can happen in any order.
 	var all []Choice
 	for i := range s.queue.slab {
-		if it := &s.queue.slab[i]; it.live && !s.void(it) {
+		if it := &s.queue.slab[i]; it.live && !s.isObsolete(it) {
 			all = append(all, it.choice(0))
 		}
 	}
 	for i := range s.nodes {
 		for j := range s.nodes[i].held {
-			if it := &s.nodes[i].held[j]; !s.void(it) {
+			if it := &s.nodes[i].held[j]; !s.isObsolete(it) {
 				all = append(all, it.choice(0))
 			}
 		}

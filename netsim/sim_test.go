@@ -106,7 +106,7 @@ func TestRepetitionsHaveFatesOfTheirOwn(t *testing.T) {
 	}
 }
 
-func TestRepetitionsHaveFatesOfTheirOwnWhateverIsSentBetween(t *testing.T) {
+func TestEqualMessagesHaveIndependentFates(t *testing.T) {
 	// Source and digest of each message. The links to nodes 2 and 3 are separate.
 	type message struct {
 		to     NodeID
@@ -147,7 +147,7 @@ func TestRepetitionsHaveFatesOfTheirOwnWhateverIsSentBetween(t *testing.T) {
 	}
 }
 
-func TestRepetitionsAreToldApartHoweverMuchIsSentAtOnce(t *testing.T) {
+func TestEqualMessagesStayDistinctInLargeBursts(t *testing.T) {
 	const many = 5000
 	s := New(1, 2, Network{Latency: Range{time.Millisecond, time.Hour}})
 	due := map[uint64][]Time{}
@@ -170,7 +170,7 @@ func TestRepetitionsAreToldApartHoweverMuchIsSentAtOnce(t *testing.T) {
 	}
 }
 
-func TestWhatWasSentIsRememberedForOneInstant(t *testing.T) {
+func TestSentMessagesAreCountedForOneInstant(t *testing.T) {
 	s := New(1, 5, calm(Exactly(time.Millisecond)))
 	var ev Event
 	for i := range uint64(100_000) {
@@ -208,7 +208,7 @@ func TestRatiosAreKept(t *testing.T) {
 	}
 }
 
-func TestADetourTakesAsLongAsItIsSaidTo(t *testing.T) {
+func TestReorderDelayFollowsItsSetting(t *testing.T) {
 	net := Network{Latency: Exactly(time.Millisecond), Reorder: Percent(50), Detour: Range{200 * time.Millisecond, 2200 * time.Millisecond}}
 	s := New(5, 2, net)
 	for i := range 1000 {
@@ -234,7 +234,7 @@ func TestADetourTakesAsLongAsItIsSaidTo(t *testing.T) {
 	}
 }
 
-func TestCuttingALinkLosesWhatIsOnIt(t *testing.T) {
+func TestCutLosesMessagesInFlight(t *testing.T) {
 	s := New(1, 3, calm(Exactly(10*time.Millisecond)))
 	s.Send(1, 2, "cut", 1, 0)
 	s.Send(2, 1, "other way", 2, 0)
@@ -409,7 +409,7 @@ func TestDigestsTellBytesApart(t *testing.T) {
 	}
 }
 
-func TestRatiosAndRangesReadWhatTheyWrite(t *testing.T) {
+func TestRatiosAndRangesRoundTrip(t *testing.T) {
 	for _, s := range []string{"0%", "5%", "0.1%", "99.9999%", "100%", "12.5%"} {
 		if r, err := ParseRatio(s); err != nil || r.String() != s {
 			t.Errorf("%s reads as %v, %v", s, r, err)

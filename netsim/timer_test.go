@@ -91,7 +91,7 @@ func TestATimerBeyondAllTimeNeverRunsOut(t *testing.T) {
 	}
 }
 
-func TestTimeDoesNotGoBackForWhatCameUpDuringAPause(t *testing.T) {
+func TestDeferredEventsKeepTimeMonotonic(t *testing.T) {
 	// The result must not depend on the number of steps. The event of the paused node
 	// happens at the time of Resume.
 	for _, steps := range [][]Time{{6}, {5, 6}, {1, 2, 3, 4, 5, 6}} {
@@ -124,7 +124,7 @@ func TestAdvanceToStopsAtAnEvent(t *testing.T) {
 	}
 }
 
-func TestWhatWaitsForAPausedNodeHappensInOrderOnResume(t *testing.T) {
+func TestResumeDeliversDeferredEventsInOrder(t *testing.T) {
 	s := New(1, 2, calm(Exactly(time.Millisecond)))
 	s.SetTimer(1, 1, Exactly(3*time.Millisecond), 0)
 	s.SetTimer(1, 0, Exactly(2*time.Millisecond), 0)

@@ -47,7 +47,7 @@ func samples() []raft.Message {
 	}
 }
 
-func TestDecodingGivesBackWhatWasEncoded(t *testing.T) {
+func TestEncodingRoundTrip(t *testing.T) {
 	for _, m := range samples() {
 		b := m.AppendTo(nil)
 		got, err := raft.DecodeMessage(b)
@@ -64,7 +64,7 @@ func TestDecodingGivesBackWhatWasEncoded(t *testing.T) {
 	}
 }
 
-func TestAppendToKeepsWhatStandsBefore(t *testing.T) {
+func TestAppendToKeepsThePrefix(t *testing.T) {
 	for _, m := range samples() {
 		b := m.AppendTo([]byte("before"))
 		if rest, ok := bytes.CutPrefix(b, []byte("before")); !ok || !bytes.Equal(rest, m.AppendTo(nil)) {

@@ -18,7 +18,7 @@ func configs() []raft.Config {
 	}
 }
 
-func TestDecodingAConfigurationGivesBackWhatWasEncoded(t *testing.T) {
+func TestConfigEncodingRoundTrip(t *testing.T) {
 	for _, c := range configs() {
 		got, err := raft.DecodeConfig(c.AppendTo(nil))
 		if err != nil || !reflect.DeepEqual(got, c) || !got.Equal(&c) {

@@ -230,7 +230,7 @@ func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 
 // The example stores Saves and loads them again. Here leaders change while entries are in
 // flight, so that logs are truncated and snapshots replace them.
-func TestTheExampleLoadsWhatAMachineSaved(t *testing.T) {
+func TestExampleLoadsTheSavedState(t *testing.T) {
 	cuts, snapshots := 0, 0
 	for seed := range uint64(10) {
 		r := rand.New(rand.NewPCG(seed, 2))

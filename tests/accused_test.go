@@ -139,7 +139,7 @@ func TestGuiltyNodesAreFound(t *testing.T) {
 	}
 }
 
-func TestNoCheckerIsWithoutSomebodyItCatches(t *testing.T) {
+func TestEveryCheckerCatchesABrokenMachine(t *testing.T) {
 	caught := map[check.Property]bool{}
 	for _, r := range rules() {
 		if r.Kind != raft.Cost {

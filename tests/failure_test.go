@@ -13,9 +13,9 @@ import (
 	"raftarium/tests/suite"
 )
 
-// TestTheSuitesNoticeWhatIsMissing disables a rule, so that a test of the course fails, and repeats
+// TestSuitesDetectMissingRules disables a rule, so that a test of the course fails, and repeats
 // the failure from its scenario.
-func TestTheSuitesNoticeWhatIsMissing(t *testing.T) {
+func TestSuitesDetectMissingRules(t *testing.T) {
 	for _, tc := range []struct{ test, rule string }{
 		{"TestUnreliable", "session-table"},
 		{"TestUnreliableOneKey", "one-sequence-number"},

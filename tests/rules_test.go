@@ -312,10 +312,10 @@ var (
 	`}
 )
 
-// TestEveryRuleIsMissedWhereItIsMissing disables each rule of safety and liveness. Within a given
+// TestEveryRuleIsNecessary disables each rule of safety and liveness. Within a given
 // number of runs, the checkers must find a violation of the defended property. The same run with
 // the rule must have no violation.
-func TestEveryRuleIsMissedWhereItIsMissing(t *testing.T) {
+func TestEveryRuleIsNecessary(t *testing.T) {
 	for _, rule := range rules() {
 		if rule.Kind == raft.Cost {
 			continue

@@ -100,9 +100,9 @@ var shownByAnother = map[string]string{
 	"change-in-own-term":   "leader completeness",
 }
 
-// TestWhatARuleDefendsIsWhatItsHuntSeesFirst compares the defended property of each rule with the
+// TestHuntFindsTheDefendedPropertyFirst compares the defended property of each rule with the
 // first violation that the hunt finds without it. The exceptions above must still be necessary.
-func TestWhatARuleDefendsIsWhatItsHuntSeesFirst(t *testing.T) {
+func TestHuntFindsTheDefendedPropertyFirst(t *testing.T) {
 	text, err := os.ReadFile("../" + seedTable)
 	if err != nil {
 		t.Fatal(err)

@@ -19,7 +19,7 @@ func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
 	}
 }
 
-func TestBuildShowsWhatTheCompilerSays(t *testing.T) {
+func TestBuildShowsCompilerErrors(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/broken", Cache: t.TempDir()})
 	var b *BuildError
@@ -36,7 +36,7 @@ func TestBuildRefusesALibrary(t *testing.T) {
 	}
 }
 
-func TestBuildStopsWhenToldTo(t *testing.T) {
+func TestBuildStopsWhenCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
 	cancel(errors.New("enough"))
 	_, err := Build(ctx, Options{Package: "./web/testdata/page", Cache: t.TempDir()})

@@ -59,7 +59,7 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 	}
 }
 
-func TestWhoServesToAllNetworksIsReachedByEachAddress(t *testing.T) {
+func TestWildcardListenerHasEachAddress(t *testing.T) {
 	h := hosts{names: []string{"localhost", "lectern"}, addr: netip.IPv4Unspecified()}
 	for host, want := range map[string]bool{"192.0.2.7:8777": true, "[2001:db8::1]:8777": true, "lectern:8777": true, "evil.example:8777": false, "": false} {
 		if h.takes(host) != want {

@@ -26,7 +26,7 @@ func TestAnAddressInUseIsNamedWithAFreeOne(t *testing.T) {
 	}
 }
 
-func TestAddressesThatNobodyCanMeanAreRefused(t *testing.T) {
+func TestInvalidAddressesAreRefused(t *testing.T) {
 	for addr, want := range map[string]string{
 		":8777":           "every network",
 		"nonsense":        "host:port",

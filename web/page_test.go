@@ -235,7 +235,7 @@ func TestThePageInABrowser(t *testing.T) {
 	})
 }
 
-func TestThePageSaysWhatIsWrong(t *testing.T) {
+func TestPageReportsErrors(t *testing.T) {
 	ctx := browser(t)
 	good, err := page()
 	if err != nil {

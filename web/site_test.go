@@ -72,7 +72,7 @@ func TestTheServiceWorkerKnowsTheFilesOfItsBuild(t *testing.T) {
 	}
 }
 
-func TestABuildIsNamedByWhatIsInIt(t *testing.T) {
+func TestBuildNameIsAContentHash(t *testing.T) {
 	a, b, c := testSite(t, "x"), testSite(t, "x"), testSite(t, "y")
 	if a.Build != b.Build {
 		t.Error("the same content gave two names")
@@ -387,7 +387,7 @@ func TestManyMayWriteOneSite(t *testing.T) {
 	}
 }
 
-func TestWhereNoDirectoryCanBeMadeIsSaidFirst(t *testing.T) {
+func TestDirectoryErrorIsReportedFirst(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -401,7 +401,7 @@ func TestWhereNoDirectoryCanBeMadeIsSaidFirst(t *testing.T) {
 	}
 }
 
-func TestSomebodyElsesDirectoryIsNotTouched(t *testing.T) {
+func TestForeignDirectoryIsUnchanged(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "thesis.txt"), []byte("precious"), 0o600); err != nil {
 		t.Fatal(err)
@@ -419,7 +419,7 @@ func TestSomebodyElsesDirectoryIsNotTouched(t *testing.T) {
 	}
 }
 
-func TestADamagedSiteIsSaidToBeOne(t *testing.T) {
+func TestDamagedSiteIsReported(t *testing.T) {
 	for name, dir := range map[string]fs.FS{
 		"empty":          fstest.MapFS{},
 		"no JSON":        fstest.MapFS{manifestName: {Data: []byte("{")}},
@@ -493,7 +493,7 @@ func TestTheCacheKeepsTheNewestBuildsOnly(t *testing.T) {
 	}
 }
 
-func TestWhatDoesNotCompressIsServedPlain(t *testing.T) {
+func TestIncompressibleFilesAreServedPlain(t *testing.T) {
 	noise := make([]byte, 1<<12)
 	r := rand.New(rand.NewPCG(1, 2))
 	for i := range noise {

@@ -39,7 +39,7 @@ func holds(t *testing.T, dir string, want fstest.MapFS) {
 	}
 }
 
-func TestOneFolderForEachSourceAndForAllWhoUnpackItAtOnce(t *testing.T) {
+func TestConcurrentUnpacksShareOneFolder(t *testing.T) {
 	cache := t.TempDir()
 	var wg sync.WaitGroup
 	dirs := make([]string, 8)

@@ -71,7 +71,7 @@ func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 			c.fired(k, out)
 		}
 	case *kv.SetServers:
-		c.know(ev.Servers)
+		c.setServers(ev.Servers)
 	case *kv.SetRules:
 		c.rules = table.Without(ev.Without)
 	}
@@ -93,9 +93,9 @@ func (c *machine) start(ev *kv.ClientStart) {
 	}
 }
 
-// know replaces the list of servers. The supposed leader stays the same if it is still in
+// setServers replaces the list of servers. The supposed leader stays the same if it is still in
 // the list. Otherwise the next server takes its place.
-func (c *machine) know(servers []raft.ID) {
+func (c *machine) setServers(servers []raft.ID) {
 	guess := raft.None
 	if c.guess < len(c.servers) {
 		guess = c.servers[c.guess]
@@ -143,26 +143,26 @@ func (c *machine) invoke(op kv.Op, out *kv.ClientEffects) {
 		k = &c.more[i]
 	}
 	if c.registers && c.session == 0 {
-		c.enroll(out)
+		c.startRegistration(out)
 	}
 	c.seq++
-	k.busy, k.op, k.seq, k.try, k.hops, k.rests = true, op, c.seq, 0, 0, 0 // over has reset the flags
+	k.busy, k.op, k.seq, k.try, k.hops, k.rests = true, op, c.seq, 0, 0, 0 // endCall has reset the flags
 	c.begin(k, out)
 }
 
-// enroll registers a session, unless a registration is outstanding.
-func (c *machine) enroll(out *kv.ClientEffects) {
+// startRegistration registers a session, unless a registration is outstanding.
+func (c *machine) startRegistration(out *kv.ClientEffects) {
 	if !c.register.busy {
 		c.seq++
 		c.register = call{busy: true, op: kv.Op{Kind: kv.Register, Value: c.nonce}, seq: c.seq}
-		c.ask(&c.register, out)
+		c.send(&c.register, out)
 	}
 }
 
 // begin sends the first request of an operation, or lets it wait for a session.
 func (c *machine) begin(k *call, out *kv.ClientEffects) {
 	if k.session = c.session; !c.registers || c.session != 0 {
-		c.ask(k, out)
+		c.send(k, out)
 	}
 }
 
@@ -178,8 +178,8 @@ func (c *machine) fired(k *call, out *kv.ClientEffects) {
 	c.retry(k, out)
 }
 
-// ask sends a request to the supposed leader.
-func (c *machine) ask(k *call, out *kv.ClientEffects) {
+// send sends a request to the supposed leader.
+func (c *machine) send(k *call, out *kv.ClientEffects) {
 	k.try++
 	k.resting, k.refused = false, false
 	if len(c.servers) > 0 {
@@ -216,7 +216,7 @@ func (c *machine) retry(k *call, out *kv.ClientEffects) {
 		c.seq++
 		k.seq = c.seq
 	}
-	c.ask(k, out)
+	c.send(k, out)
 }
 
 // wait sets a call's timer to a random duration from d to 5/4 d, so that clients that
@@ -285,7 +285,7 @@ func (c *machine) reply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 	case k == nil || k.try == 0:
 		return
 	case r.Status == kv.OK && k == &c.register:
-		c.enrolled(from, r, out)
+		c.registered(from, r, out)
 		return
 	case r.Status == kv.OK:
 		c.done(k, from, kv.Result{Seq: k.seq, Value: r.Value, Index: r.Index, Tries: k.try}, out)
@@ -326,12 +326,12 @@ func (c *machine) follow(leader raft.ID) bool {
 	if leader == raft.None || !c.rules.On(leaderHint) {
 		return false
 	}
-	return c.believe(leader)
+	return c.setLeader(leader)
 }
 
-// believe makes a server the supposed leader. It returns false if the server is not in
+// setLeader makes a server the supposed leader. It returns false if the server is not in
 // the list.
-func (c *machine) believe(id raft.ID) bool {
+func (c *machine) setLeader(id raft.ID) bool {
 	if c.guess < len(c.servers) && c.servers[c.guess] == id {
 		return true
 	}
@@ -345,20 +345,20 @@ func (c *machine) believe(id raft.ID) bool {
 // done reports the result of an operation. The sender of the reply becomes the supposed
 // leader.
 func (c *machine) done(k *call, from raft.ID, r kv.Result, out *kv.ClientEffects) {
-	c.over(k, from, out)
+	c.endCall(k, from, out)
 	out.Done = append(out.Done, r)
 }
 
-// over ends a call and cancels its timer.
-func (c *machine) over(k *call, from raft.ID, out *kv.ClientEffects) {
+// endCall ends a call and cancels its timer.
+func (c *machine) endCall(k *call, from raft.ID, out *kv.ClientEffects) {
 	k.busy, k.resting, k.refused, k.failed = false, false, false, nil
-	c.believe(from)
+	c.setLeader(from)
 	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Cancel: true})
 }
 
-// enrolled records a new session, and starts the operations that waited for it.
-func (c *machine) enrolled(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
-	c.over(&c.register, from, out)
+// registered records a new session, and starts the operations that waited for it.
+func (c *machine) registered(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
+	c.endCall(&c.register, from, out)
 	c.session = r.Index
 	for key := range len(c.more) + 1 {
 		if k := c.call(key); k.busy && k.try == 0 {
@@ -383,7 +383,7 @@ func (c *machine) expired(k *call, from raft.ID, out *kv.ClientEffects) {
 	if c.session == 0 {
 		out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Cancel: true})
 		k.try, k.resting, k.refused = 0, false, false
-		c.enroll(out)
+		c.startRegistration(out)
 	} else {
 		k.session = c.session
 		c.retry(k, out)

@@ -158,7 +158,7 @@ func TestAHintIsFollowedAtOnce(t *testing.T) {
 	r.wantAsk(r.reply(1, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: 3}), 3, 1, 2)
 }
 
-func TestARefusalWithoutAUsefulHintIsRestedOut(t *testing.T) {
+func TestRefusalWithoutAHintBacksOff(t *testing.T) {
 	for name, leader := range map[string]raft.ID{"no hint": raft.None, "itself": 1, "no server": 9} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
@@ -293,7 +293,7 @@ func trail(c kv.Client, events []kv.ClientEvent) []byte {
 	return b
 }
 
-func TestWhateverHappensAClientGoesOnAndItsClonesDoTheSame(t *testing.T) {
+func TestClientAndClonesAgreeOnRandomEvents(t *testing.T) {
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		random := func() []kv.ClientEvent {

@@ -35,8 +35,8 @@ func (r *ring) set(servers []raft.ID) {
 	}
 }
 
-// believe records the sender of a result, or the leader in a hint.
-func (r *ring) believe(id raft.ID) bool {
+// setLeader records the sender of a result, or the leader in a hint.
+func (r *ring) setLeader(id raft.ID) bool {
 	if !slices.Contains(r.servers, id) {
 		return false
 	}
@@ -96,7 +96,7 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 		case n < 8 && !st.Resting:
 			hint := raft.ID(random.IntN(8))
 			what = fmt.Sprintf("%v names %v as the leader", asked, hint)
-			if hint != asked && hint != raft.None && hops < maxHops && m.believe(hint) {
+			if hint != asked && hint != raft.None && hops < maxHops && m.setLeader(hint) {
 				want, failed[asked] = hint, failed[asked] || failed[hint]
 				hops++
 			}
@@ -104,7 +104,7 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 		default:
 			from := raft.ID(random.IntN(7) + 1)
 			what = fmt.Sprintf("%v answers", from)
-			m.believe(from)
+			m.setLeader(from)
 			out = r.reply(from, kv.Reply{Seq: seq})
 		}
 		switch {

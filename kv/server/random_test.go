@@ -66,7 +66,7 @@ func trail(s kv.Server, events []kv.ServerEvent) []byte {
 	return b
 }
 
-func TestWhateverHappensAServerGoesOnAndItsClonesDoTheSame(t *testing.T) {
+func TestServerAndClonesAgreeOnRandomEvents(t *testing.T) {
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		next := raft.Index(1)

@@ -59,7 +59,7 @@ func TestAGetAsksTheNodeAndWaitsUntilItsIndexIsApplied(t *testing.T) {
 	}
 }
 
-func TestAGetOfWhatIsAppliedIsAnsweredAtOnce(t *testing.T) {
+func TestGetAtAnAppliedIndexIsAnsweredAtOnce(t *testing.T) {
 	r := readingRig(t, kv.ReadsByLease)
 	r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
 	q := r.ask(command(1, 1, get("x")))
@@ -122,7 +122,7 @@ func TestARepeatedGetThatWaitsForItsIndexIsAskedForAnew(t *testing.T) {
 	}
 }
 
-func TestAStaleGetIsNotHeardWhateverTheMode(t *testing.T) {
+func TestStaleGetIsIgnoredInEveryReadMode(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex)
 	r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
 	if out := r.request(command(1, 4, get("x"))); len(out.Reads)+len(out.Replies) != 0 {
@@ -151,7 +151,7 @@ func TestARestoredStateAnswersReads(t *testing.T) {
 	r.wantReplies("restored", got, kv.Reply{Client: 1, Seq: 1, Index: 2, Value: []byte("ab"), By: kv.ReadsByIndex})
 }
 
-func TestHowGetsAreAnsweredChangesWhileTheServerRuns(t *testing.T) {
+func TestReadModeChangesAtRunTime(t *testing.T) {
 	r := newRig(t)
 	p := r.propose(command(1, 1, get("x")))
 	r.step(&kv.SetReads{Reads: kv.ReadsByIndex})
@@ -172,7 +172,7 @@ func TestHowGetsAreAnsweredChangesWhileTheServerRuns(t *testing.T) {
 	r.wantReplies("confirmed", replies(r.apply(entry(1, 1, command(3, 1, put("x", "a"))))), kv.Reply{Client: 4, Seq: 1, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
 }
 
-func TestWithoutWaitingForItsIndexAGetReadsWhatIsThere(t *testing.T) {
+func TestGetWithoutTheIndexWaitReadsTheCurrentStore(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex, "wait-for-read-index")
 	q := r.ask(command(1, 1, get("x")))
 	r.wantReplies("get", r.answer(done(q.Handle, 7, false)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByIndex})

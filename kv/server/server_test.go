@@ -48,7 +48,7 @@ func TestAnOperationThatStandsInTheLogTwiceTakesEffectOnce(t *testing.T) {
 	r.wantValue("x", "a")
 }
 
-func TestARetryOfWhatTookEffectIsAnsweredAtOnceWithTheOriginalsIndex(t *testing.T) {
+func TestRetryOfAnAppliedOperationGetsTheOriginalIndex(t *testing.T) {
 	r := newRig(t)
 	c := command(1, 1, app("x", "a"))
 	r.apply(entry(1, 1, command(2, 1, put("y", ""))), entry(2, 1, c))
@@ -83,7 +83,7 @@ func TestARequestOnItsWayIsNotProposedAgainButAnswered(t *testing.T) {
 	r.wantReplies("applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: p.Data})), kv.Reply{Client: 1, Seq: 1, Index: 1})
 }
 
-func TestAStaleRequestIsNotHeard(t *testing.T) {
+func TestStaleRequestIsIgnored(t *testing.T) {
 	r := newRig(t)
 	r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
 	for _, op := range []kv.Op{put("x", "old"), app("x", "old"), get("x")} {

@@ -60,7 +60,7 @@ func TestTheSessionThatTheLogUsedLongestAgoEnds(t *testing.T) {
 	r.wantValue("x", "kept")
 }
 
-func TestWhoNeverRegisteredHasNoSession(t *testing.T) {
+func TestUnregisteredClientHasNoSession(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.wantReplies("put", replies(r.apply(r.accept(command(1, 1, put("x", "a")), 1, 1))), kv.Reply{Client: 1, Seq: 1, Status: kv.Expired})
 	r.wantValue("x", "")
@@ -152,7 +152,7 @@ func TestACloneKeepsItsOwnAnswers(t *testing.T) {
 	}
 }
 
-func TestALeaderThatIsFullSaysThatItIsBusy(t *testing.T) {
+func TestFullLeaderRepliesBusy(t *testing.T) {
 	r := newRig(t)
 	p := r.propose(command(1, 1, put("x", "a")))
 	r.wantReplies("busy", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Busy}), kv.Reply{Client: 1, Seq: 1, Status: kv.Busy})

@@ -83,7 +83,7 @@ func TestRestoredStateIsTheWholeState(t *testing.T) {
 	}
 }
 
-func TestWhatTookEffectInASnapshotDoesNotAgain(t *testing.T) {
+func TestDeduplicationSurvivesASnapshot(t *testing.T) {
 	again := func(want string, off ...string) {
 		a, b := newLimitedRig(t, 1, off...), newRig(t, off...)
 		state := a.apply(entry(1, 1, command(1, 7, app("x", "a")))).Compacts[0].State
@@ -95,7 +95,7 @@ func TestWhatTookEffectInASnapshotDoesNotAgain(t *testing.T) {
 	again("aa", "sessions-in-snapshot")
 }
 
-func TestWhoWaitsForAnIndexInTheSnapshotIsToldThatItsPlaceIsLost(t *testing.T) {
+func TestWaiterCoveredByASnapshotGetsLost(t *testing.T) {
 	a := newLimitedRig(t, 1)
 	a.fill(1, 5)
 	state := a.apply(entry(6, 1, command(1, 6, app("x", ".")))).Compacts[0].State

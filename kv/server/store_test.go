@@ -82,7 +82,7 @@ func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 	}
 }
 
-func TestAppendNeverWritesWhatACloneSees(t *testing.T) {
+func TestAppendDoesNotChangeAClone(t *testing.T) {
 	var s store
 	s.put([]byte("k"), []byte("a"))
 	s.append([]byte("k"), []byte("b")) // now in its own buffer with spare capacity
@@ -109,7 +109,7 @@ func TestAppendNeverWritesWhatACloneSees(t *testing.T) {
 	}
 }
 
-func TestStoreDoesNotWriteWhatItWasGiven(t *testing.T) {
+func TestStoreDoesNotChangeItsArguments(t *testing.T) {
 	given := []byte("value and what stands behind it")
 	before := string(given)
 	var s store

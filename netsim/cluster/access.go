@@ -44,7 +44,7 @@ func (w *World) disturb() {
 // isolated is the result of isolatedMajority.
 func (w *World) judgeAccess(links *topology, isolated uint32) {
 	now := environment{
-		links: *links, healthy: w.healthy(), delay: w.way() + w.sim.MaxDisk(), tolerant: w.toleratesPartialLinks(),
+		links: *links, healthy: w.healthy(), delay: w.oneWayLatency() + w.sim.MaxDisk(), tolerant: w.toleratesPartialLinks(),
 	}
 	if w.canServeAll() {
 		now.bound, now.steadyBound = w.clientBounds()

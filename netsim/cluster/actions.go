@@ -154,5 +154,5 @@ func done(one, many string, targets []raft.ID, fallback string) string {
 	if len(targets) == 0 {
 		return fallback
 	}
-	return fmt.Sprintf(aOr(len(targets), one, many), names(targets))
+	return fmt.Sprintf(byCount(len(targets), one, many), names(targets))
 }

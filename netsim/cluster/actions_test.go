@@ -70,7 +70,7 @@ func TestAnActionThatDoesNotFitChangesNothing(t *testing.T) {
 	}
 }
 
-func TestAllIsWhoeverItCanBeDoneTo(t *testing.T) {
+func TestAllSelectsEveryEligibleServer(t *testing.T) {
 	s := open(t, config(idle), cluster.Options{})
 	pass(s, 1000)
 	do(t, s, "crash s1", "pause s2")

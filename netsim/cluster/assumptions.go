@@ -27,7 +27,7 @@ func planForget(w *World, a script.Forget) (effect, error) {
 	s := &w.servers[a.Server-1]
 	n := s.disk.log.len()
 	if a.Entries > n {
-		return nil, fmt.Errorf("the log on the disk of %s has %d %s: name at most that many, or use `wipe %[1]s`", s.id, n, aOr(n, "entry", "entries"))
+		return nil, fmt.Errorf("the log on the disk of %s has %d %s: name at most that many, or use `wipe %[1]s`", s.id, n, byCount(n, "entry", "entries"))
 	}
 	return func() string {
 		s.disk.log.truncate(n - a.Entries)
@@ -60,7 +60,7 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 	if !ok {
 		return nil, errors.New("this Raft cannot overwrite its indices: it needs the method CorruptProgress(follower raft.ID, match, next raft.Index)")
 	}
-	st := leader.look()
+	st := leader.statusOf()
 	i := slices.IndexFunc(st.Peers, func(p raft.PeerStatus) bool { return p.ID == a.Follower })
 	if i < 0 || a.Follower == leader.id {
 		return nil, fmt.Errorf("%s is no follower of the leader %s: name another server", a.Follower, leader.id)
@@ -73,7 +73,7 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 		return nil, fmt.Errorf("the log of the leader %s ends at index %d: name a %s up to %d", leader.id, st.Last(), field, most)
 	}
 	return func() (event string) {
-		defer w.rescue(leader)
+		defer w.recoverServer(leader)
 		event = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
 		w.judge.Corrupted(leader.id, a.Follower, match, event)
 		node.CorruptProgress(a.Follower, match, next)

@@ -13,8 +13,8 @@ func (w *World) connected(a, b *server) bool {
 		!w.sim.IsCut(a.node, b.node) && !w.sim.IsCut(b.node, a.node)
 }
 
-// apart reports whether the link between two servers is cut in both directions.
-func (w *World) apart(a, b *server) bool {
+// disconnected reports whether the link between two servers is cut in both directions.
+func (w *World) disconnected(a, b *server) bool {
 	return w.sim.IsCut(a.node, b.node) && w.sim.IsCut(b.node, a.node)
 }
 
@@ -135,7 +135,7 @@ func (w *World) isolated(links *topology, group uint32) bool {
 			return false
 		}
 		for k := range w.servers {
-			if group>>k&1 == 0 && links[k] != 0 && !w.apart(&w.servers[i], &w.servers[k]) {
+			if group>>k&1 == 0 && links[k] != 0 && !w.disconnected(&w.servers[i], &w.servers[k]) {
 				return false
 			}
 		}
@@ -153,11 +153,11 @@ func (w *World) timingHolds(votes time.Duration) bool {
 	t := w.cfg.Timing
 	slowest, fastest := w.sim.Clocks()
 	least, spread := fastest.True(t.ElectionMin), fastest.True(t.ElectionMax-t.ElectionMin)
-	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+w.way() <= least
+	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+w.oneWayLatency() <= least
 }
 
 // voting returns the time to collect votes: a round trip and two durable writes.
-func (w *World) voting() time.Duration { return 2 * (w.way() + w.sim.MaxDisk()) }
+func (w *World) voting() time.Duration { return 2 * (w.oneWayLatency() + w.sim.MaxDisk()) }
 
 // longestTimeout returns the maximum election timeout on the slowest clock.
 func (w *World) longestTimeout() time.Duration {
@@ -168,10 +168,10 @@ func (w *World) longestTimeout() time.Duration {
 // longTimeouts reports whether ProgressBound is too short for four elections.
 func (w *World) longTimeouts() bool { return 4*w.longestTimeout() > ProgressBound }
 
-// way estimates the one-way latency that matters for elections. Reordering delays a message by
+// oneWayLatency estimates the one-way latency that matters for elections. Reordering delays a message by
 // up to four times the latency. The estimate weights this delay by its probability, because a
 // majority still replies in time if few messages are delayed.
-func (w *World) way() time.Duration {
+func (w *World) oneWayLatency() time.Duration {
 	way, net := w.sim.MaxLatency(), w.sim.Network()
 	if net.Detour != (netsim.Range{}) {
 		return way // MaxLatency includes an explicit delay

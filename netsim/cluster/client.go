@@ -129,7 +129,7 @@ func (w *World) setClients(n int) {
 }
 
 func (w *World) startClient(c *client) {
-	defer w.rescueClient(c)
+	defer w.recoverClient(c)
 	c.m = w.code.Client.New()
 	w.stepClient(c, &kv.ClientStart{
 		ID: c.id, Servers: w.serverIDs(), Timing: kv.DefaultClientTiming, Without: w.off(),
@@ -154,7 +154,7 @@ func (w *World) failClient(c *client, format string, args ...any) {
 	w.judgeCalm()
 }
 
-func (w *World) rescueClient(c *client) {
+func (w *World) recoverClient(c *client) {
 	if r := recover(); r != nil {
 		w.failClient(c, "%s", panicked(r))
 	}
@@ -175,7 +175,7 @@ func (w *World) invoke(c *client, op kv.Op, via raft.ID) {
 
 // wake calls idle and recovers from a panic of the machine.
 func (w *World) wake(c *client) {
-	defer w.rescueClient(c)
+	defer w.recoverClient(c)
 	w.idle(c)
 }
 
@@ -194,7 +194,7 @@ func (w *World) idle(c *client) {
 		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.active) {
 			return
 		}
-		c.open = another(c.open)
+		c.open = extendByOne(c.open)
 		o := &c.open[len(c.open)-1]
 		o.op, o.seq, o.since, o.byAction = kv.Op{}, 0, w.sim.Now(), queued
 		if queued {
@@ -255,15 +255,15 @@ func KeyName(i int) string {
 	return "k" + strconv.Itoa(i)
 }
 
-// runClient calls takeClient and recovers from a panic of the machine.
+// runClient calls driveClient and recovers from a panic of the machine.
 func (w *World) runClient(c *client, ev kv.ClientEvent) {
-	defer w.rescueClient(c)
-	w.takeClient(c, ev)
+	defer w.recoverClient(c)
+	w.driveClient(c, ev)
 }
 
-// takeClient passes an event to a client machine, then starts its next operations. The caller
+// driveClient passes an event to a client machine, then starts its next operations. The caller
 // must recover from a panic of the machine.
-func (w *World) takeClient(c *client, ev kv.ClientEvent) {
+func (w *World) driveClient(c *client, ev kv.ClientEvent) {
 	if c.failed == "" {
 		w.stepClient(c, ev)
 		w.idle(c)

@@ -75,7 +75,7 @@ func TestClonesGoOnAlikeAtTheSameTime(t *testing.T) {
 	}
 }
 
-func TestWhatIsDoneToACloneDoesNotReachTheOriginal(t *testing.T) {
+func TestCloneDoesNotChangeTheOriginal(t *testing.T) {
 	s := open(t, rough(9), cluster.Options{Narrate: true})
 	pass(s, 2000)
 	want := s.Clone()

@@ -3,7 +3,7 @@ package cluster
 import "testing"
 
 // The report of a panic names a function of the machine, not its caller or a library function.
-func TestAFunctionOfAMachineIsToldFromAllOthers(t *testing.T) {
+func TestMachineFunctionsAreRecognized(t *testing.T) {
 	for name, want := range map[string]bool{
 		"main.(*node).Step":                                       true,
 		"main.(*table[go.shape.int]).put":                         true,

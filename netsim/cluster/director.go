@@ -114,7 +114,7 @@ func joinIDs(ids []raft.ID, separator string) string {
 func (d *director) affect(verb, one, many string, meets func(*server) bool) {
 	if ids := d.those(meets); len(ids) > 0 {
 		d.do("%s %s", verb, joinIDs(ids, " "))
-		d.tell(aOr(len(ids), one, many), names(ids))
+		d.tell(byCount(len(ids), one, many), names(ids))
 	}
 }
 
@@ -175,9 +175,9 @@ func (d *director) elect(id raft.ID) bool {
 	s := d.serverByID(id)
 	end, b := d.presentLog(s).end(), d.ballot(s)
 	if d.votes = b.votes; end.index == 0 {
-		d.note("%s has an empty log. It can get the %s of %s.", name(id), aOr(len(b.granted), "vote", "votes"), names(b.granted))
+		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.granted), "vote", "votes"), names(b.granted))
 	} else {
-		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, aOr(len(b.granted), "vote", "votes"), names(b.granted))
+		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, byCount(len(b.granted), "vote", "votes"), names(b.granted))
 	}
 	if !d.prepare(s) || s.leading() {
 		return false
@@ -259,7 +259,7 @@ func (d *director) makeRival(e position) {
 // lose lets a server without an entry lead, and remove it from all logs.
 func (d *director) lose(e position) bool {
 	holders := d.holders(e)
-	d.note("%s %s %v.", names(holders), aOr(len(holders), "has", "have"), e)
+	d.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
 	if s := d.leader(); s != nil && d.attempt == 0 && !d.presentLog(s).has(e) {
 		d.tell("%s leads term %d without the entry.", name(s.id), s.status.Term)
 		d.reason = d.told[0] + " A leader overwrites entries that conflict with its log (§5.3)."

@@ -8,9 +8,9 @@ import (
 	"raftarium/raft"
 )
 
-// TestADiskLogIsAListThatNobodyElseChanges compares disk logs with plain slices. An append or
+// TestDiskLogsAreIndependent compares disk logs with plain slices. An append or
 // truncation on one disk must not change other disks, in the same world or in a clone.
-func TestADiskLogIsAListThatNobodyElseChanges(t *testing.T) {
+func TestDiskLogsAreIndependent(t *testing.T) {
 	equal := func(a, b raft.Entry) bool { return a.Term == b.Term && a.Index == b.Index }
 	for seed := range uint64(8) {
 		rng := rand.New(rand.NewPCG(seed, 1))
@@ -74,8 +74,8 @@ func TestADiskLogIsAListThatNobodyElseChanges(t *testing.T) {
 	}
 }
 
-// TestDisksOfAWorldShareWhatTheyHoldAlike counts the chunks of three disks.
-func TestDisksOfAWorldShareWhatTheyHoldAlike(t *testing.T) {
+// TestDisksShareEqualRecords counts the chunks of three disks.
+func TestDisksShareEqualRecords(t *testing.T) {
 	var logs [3]diskLog
 	sh := new(shelf)
 	for i := range raft.Index(3 * chunkLength) {

@@ -36,7 +36,7 @@ func planTear(w *World, a script.Tear) (effect, error) {
 		if len(ids) == 0 {
 			return "Every server is down already"
 		}
-		return names(ids) + aOr(len(ids), " crashes", " crash") + " during a write"
+		return names(ids) + byCount(len(ids), " crashes", " crash") + " during a write"
 	}, err
 }
 

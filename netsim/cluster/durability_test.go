@@ -82,7 +82,7 @@ func TestWritesOfOneDiskGoTogether(t *testing.T) {
 	}
 }
 
-func TestACrashLosesWhatIsNotDurableAndWhatWaitsForIt(t *testing.T) {
+func TestCrashLosesPendingSavesAndTheirEffects(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(3, logs), config(slowDisk), cluster.Options{})
 	pass(s, 7) // one of three saves is durable
@@ -108,7 +108,7 @@ func TestACrashLosesWhatIsNotDurableAndWhatWaitsForIt(t *testing.T) {
 	}
 }
 
-func TestTheDiskOfAPausedServerWorksOnAndIsHeardOfLater(t *testing.T) {
+func TestPausedServerLearnsOfSavesOnResume(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(3, logs), config(slowDisk), cluster.Options{})
 	pass(s, 1)

@@ -163,7 +163,7 @@ func TestNothingOfAStoppedServerReachesItsNextLife(t *testing.T) {
 	}
 }
 
-func TestAServerThatIsStoppedByWhatASaveLetsGoIsStoppedOnce(t *testing.T) {
+func TestReleasedEffectStopsAServerOnce(t *testing.T) {
 	code := puppets(func(_ raft.ID, ev raft.Event, out *raft.Effects) {
 		if _, ok := ev.(*raft.Start); ok {
 			e := []raft.Entry{{Term: 1, Index: 1}, {Term: 1, Index: 2}}

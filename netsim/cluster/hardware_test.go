@@ -74,7 +74,7 @@ func refuses(t *testing.T, s *cluster.Session, line, why string) {
 	}
 }
 
-func TestAFullDiskHoldsBackWhatWaitsForIt(t *testing.T) {
+func TestFullDiskHoldsDependentEffects(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(2, logs), config(slowDisk), cluster.Options{Narrate: true})
 	pass(s, 1)
@@ -132,7 +132,7 @@ func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
 	}
 }
 
-func TestFaultsOfDisksAndClocksBreakNothingAndAreMended(t *testing.T) {
+func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 	for _, family := range []script.Fault{script.FaultDisk, script.FaultClock} {
 		verbs := map[string]int{}
 		for seed := range uint64(6) {
@@ -182,7 +182,7 @@ func TestASlowDiskSlowsItsServerAlone(t *testing.T) {
 }
 
 // Without a fault, no message reveals an unsaved vote.
-func TestADigestTellsWhatDisksHold(t *testing.T) {
+func TestDigestCoversDisks(t *testing.T) {
 	runs := map[uint64]string{}
 	for _, off := range []string{"", "persistent-vote", "persistent-term"} {
 		cfg := config(func(c *script.Config) {

@@ -128,7 +128,7 @@ func TestARunThatIsHealedFromLossReplays(t *testing.T) {
 
 // A run that is saved early lists its pending steps, and its configuration schedules the same
 // steps.
-func TestWhatASavedRunWasStillToDoIsDoneOnce(t *testing.T) {
+func TestPendingStepsOfASavedRunHappenOnce(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Loss = netsim.Percent(5) }), cluster.Options{})
 	pass(s, 3000)
 	sc := s.Scenario()
@@ -203,7 +203,7 @@ func TestStepsOfOneTimeKeepTheirOrder(t *testing.T) {
 	same(t, "replayed", s, replay(t, s))
 }
 
-func TestAStepThatDoesNotFitIsSkippedAndSaid(t *testing.T) {
+func TestInvalidStepIsSkippedAndReported(t *testing.T) {
 	s := open(t, config(nil), cluster.Options{},
 		script.Step{At: ms(10), Action: script.Crash{Servers: script.Target{Leader: true}}},
 		script.Step{At: ms(10), Action: script.Note{Text: "still here"}})

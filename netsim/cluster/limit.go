@@ -50,8 +50,8 @@ func (w *World) size() int {
 	return judge + entries*each + commands*commandCopies + values*2*len(w.servers)
 }
 
-// weigh ends the run if it takes too much memory. last is the last index committed.
-func (w *World) weigh(last raft.Index) {
+// limitMemory ends the run if it takes too much memory. last is the last index committed.
+func (w *World) limitMemory(last raft.Index) {
 	w.weighAt = last + weighEvery
 	limit := w.opt.memoryOf()
 	if limit == 0 || w.spent || w.size() < limit {

@@ -75,7 +75,7 @@ func planIsolate(w *World, a script.Isolate) (effect, error) {
 	}
 	return func() string {
 		separate(w, ids)
-		return names(ids) + aOr(len(ids), " is", " are") + " isolated"
+		return names(ids) + byCount(len(ids), " is", " are") + " isolated"
 	}, err
 }
 

@@ -69,7 +69,7 @@ func planPromote(w *World, a script.Promote) (effect, error) {
 			return "There is no learner"
 		}
 		w.submit(request{change: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
-		return "The operator asks that " + names(ids) + " become " + aOr(len(ids), "a voter", "voters")
+		return "The operator asks that " + names(ids) + " become " + byCount(len(ids), "a voter", "voters")
 	}, err
 }
 
@@ -92,7 +92,7 @@ func planDemote(w *World, a script.Demote) (effect, error) {
 	}
 	return func() string {
 		w.submit(request{change: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
-		return "The operator asks that " + names(ids) + " become " + aOr(len(ids), "a learner", "learners")
+		return "The operator asks that " + names(ids) + " become " + byCount(len(ids), "a learner", "learners")
 	}, keepsAVoter(w.config(), ids)
 }
 

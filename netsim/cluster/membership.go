@@ -62,7 +62,7 @@ func (w *World) join(ids []raft.ID) {
 			w.start(s)
 		}
 	}
-	w.tellClients()
+	w.announceServers()
 }
 
 // known returns the IDs of all servers, including those that have left.
@@ -76,8 +76,8 @@ func (w *World) known() []raft.ID {
 	return ids
 }
 
-// tellClients sends the current list of servers to the clients.
-func (w *World) tellClients() {
+// announceServers sends the current list of servers to the clients.
+func (w *World) announceServers() {
 	for i := range w.clients {
 		w.runClient(&w.clients[i], &kv.SetServers{Servers: w.serverIDs()})
 	}
@@ -108,7 +108,7 @@ func (w *World) mostUpToDate() (best *server) {
 		if !s.up {
 			continue
 		}
-		if st := s.look(); best == nil || newer(&st, &most) {
+		if st := s.statusOf(); best == nil || newer(&st, &most) {
 			best, most = s, st
 		}
 	}
@@ -145,7 +145,7 @@ func (w *World) dismiss() {
 		w.obs.left(s)
 	}
 	if left {
-		w.tellClients()
+		w.announceServers()
 		w.judgeCalm()
 	}
 }

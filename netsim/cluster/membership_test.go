@@ -186,7 +186,7 @@ func TestLaterWishesTakeBackEarlierOnes(t *testing.T) {
 
 // A later request neither undoes nor repeats a completed membership change, even if the leader that
 // made the change has crashed.
-func TestALaterWishLeavesAloneWhatIsDone(t *testing.T) {
+func TestLaterRequestKeepsCompletedChanges(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 0 }), cluster.Options{Narrate: true})
 	pass(s, 1000)
 	from := 0

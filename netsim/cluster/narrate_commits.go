@@ -16,7 +16,7 @@ func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
 	}
 	earlier := ""
 	if k := int(st.Commit - commit - 1); k > 0 {
-		earlier = ". The earlier " + span(commit+1, st.Commit-1) + aOr(k, " commits", " commit") + " with it"
+		earlier = ". The earlier " + span(commit+1, st.Commit-1) + byCount(k, " commits", " commit") + " with it"
 	}
 	n.say(NoteCommit, s.id, st.Term, name(s.id)+" commits entry "+digits(st.Commit)+n.commitClause(s)+earlier)
 }
@@ -44,7 +44,7 @@ func (n *narrator) commitClause(s *server) string {
 	}
 	disks := "no disk"
 	if ids := slices.DeleteFunc(w.serverIDs(), func(id raft.ID) bool { return !w.stores(id, st.Commit, term) }); len(ids) > 0 {
-		disks = aOr(len(ids), "the disk of ", "the disks of ") + names(ids)
+		disks = byCount(len(ids), "the disk of ", "the disks of ") + names(ids)
 	}
 	return " of term " + digits(term) + " as leader of term " + digits(st.Term) + ". It is on " + disks
 }

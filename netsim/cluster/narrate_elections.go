@@ -19,7 +19,7 @@ func (n *narrator) noteRole(s *server, role raft.Role, term raft.Term, votes []r
 	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
 		n.add(NoteOther, s.id, st.Term, "%s sees term %d but does not step down", name(s.id), st.Term)
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
-		n.add(NoteElection, s.id, st.Term, "%s asks for votes in term %d", n.whyStands(s, role, term), st.Term)
+		n.add(NoteElection, s.id, st.Term, "%s asks for votes in term %d", n.electionReason(s, role, term), st.Term)
 	case st.Role == raft.Leader && role != raft.Leader:
 		text := fmt.Sprintf("%s wins term %d", name(s.id), st.Term)
 		text += n.votesText(s, votes)
@@ -73,28 +73,28 @@ func startsElection(message any) bool {
 	return false
 }
 
-// whyStands names a new candidate and the cause of its election. role and term are those before
+// electionReason names a new candidate and the cause of its election. role and term are those before
 // the step.
-func (n *narrator) whyStands(s *server, role raft.Role, term raft.Term) string {
+func (n *narrator) electionReason(s *server, role raft.Role, term raft.Term) string {
 	if ev := &n.w.happening; ev.Kind == netsim.Delivery && ev.Node == s.node {
 		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
 			return fmt.Sprintf("%s gets a leadership transfer from %s and", name(s.id), name(raft.ID(ev.Peer)))
 		}
 		return name(s.id) + " wins its pre-vote and"
 	}
-	return n.whyAsks(s, role, term) + " and"
+	return n.timeoutReason(s, role, term) + " and"
 }
 
-// whyAsks describes a server's election timeout.
-func (n *narrator) whyAsks(s *server, role raft.Role, term raft.Term) string {
+// timeoutReason describes a server's election timeout.
+func (n *narrator) timeoutReason(s *server, role raft.Role, term raft.Term) string {
 	if role == raft.Candidate {
 		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", name(s.id), term, s.waited/time.Millisecond)
 	}
 	return fmt.Sprintf("%s has not heard from a leader for %d ms", name(s.id), s.waited/time.Millisecond)
 }
 
-// noteAsking narrates the start of a pre-vote. again means that the previous one failed.
-func (n *narrator) noteAsking(s *server, again bool) {
+// notePreVote narrates the start of a pre-vote. again means that the previous one failed.
+func (n *narrator) notePreVote(s *server, again bool) {
 	st, ev := &s.status, &n.w.happening
 	if len(st.PreVotes) == 0 ||
 		ev.Kind != netsim.Timer || ev.Node != s.node || raft.TimerKey(ev.Key) != raft.TimerElection {
@@ -105,7 +105,7 @@ func (n *narrator) noteAsking(s *server, again bool) {
 			name(s.id), s.waited/time.Millisecond, st.Term+1)
 		return
 	}
-	n.add(NoteElection, s.id, st.Term, "%s and starts a pre-vote for term %d", n.whyAsks(s, st.Role, st.Term), st.Term+1)
+	n.add(NoteElection, s.id, st.Term, "%s and starts a pre-vote for term %d", n.timeoutReason(s, st.Role, st.Term), st.Term+1)
 }
 
 // votesText names the votes with which s wins, including its own.

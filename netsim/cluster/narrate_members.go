@@ -70,7 +70,7 @@ func (n *narrator) configText(c *raft.Config) string {
 		}
 	}
 	if n := len(c.Learners); n > 0 {
-		text += ", and " + names(c.Learners) + aOr(n, " is a learner", " are learners")
+		text += ", and " + names(c.Learners) + byCount(n, " is a learner", " are learners")
 	}
 	return text
 }

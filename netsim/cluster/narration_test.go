@@ -24,7 +24,7 @@ func told(s *cluster.Session, from int) (string, int) {
 	return b.String(), next
 }
 
-func TestANarrationTellsWhatHappened(t *testing.T) {
+func TestNarrationDescribesEvents(t *testing.T) {
 	s := open(t, config(func(c *script.Config) {
 		c.Clients, c.Workload, c.Seed = 2, script.NoWorkload, 3
 		c.Latency = netsim.Exactly(5 * time.Millisecond)
@@ -65,7 +65,7 @@ func TestANarrationTellsWhatHappened(t *testing.T) {
 	hear(3500, "C2 is done: get y is \"b\"")
 }
 
-func TestVotersAreThoseWhoseVotesWereHeard(t *testing.T) {
+func TestOnlyDeliveredVotesCount(t *testing.T) {
 	// S1 and S2 are enough; the votes of S4 and S5 are lost.
 	s := open(t, config(func(c *script.Config) { c.Workload = script.NoWorkload }), cluster.Options{Narrate: true})
 	do(t, s, "cut s4 -> s3", "cut s5 -> s3", "timeout s3")
@@ -117,7 +117,7 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 	})
 }
 
-func TestAPartitionOfManyPartsIsTold(t *testing.T) {
+func TestMultiwayPartitionIsNarrated(t *testing.T) {
 	s := open(t, config(func(c *script.Config) { c.Clients, c.Workload = 2, script.NoWorkload }), cluster.Options{Narrate: true})
 	do(t, s, "partition s1 s2 | s3 s4 s5 c2 | c1", `put c1 x ""`)
 	pass(s, 10)

@@ -93,7 +93,7 @@ func (n *narrator) remember(st *raft.Status) {
 // noteStatus narrates the differences between a server's status and the remembered one.
 func (n *narrator) noteStatus(s *server) {
 	was := &n.was
-	n.noteAsking(s, was.preVoting)
+	n.notePreVote(s, was.preVoting)
 	n.noteConfig(s, was.config)
 	n.noteRole(s, was.role, was.term, was.votes)
 	n.noteCommit(s, was.role, was.commit)

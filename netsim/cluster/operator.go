@@ -123,7 +123,7 @@ func (w *World) submit(r request) {
 	}
 	r.at, r.event = w.Now(), w.event
 	w.requests = append(w.requests, r)
-	w.pursue()
+	w.retryRequests()
 }
 
 // pending reports whether an open request with a verb names a server.
@@ -131,8 +131,8 @@ func (w *World) pending(verb string, id raft.ID) bool {
 	return slices.ContainsFunc(w.requests, func(r request) bool { return !r.over && r.action.Verb() == verb && r.names(id) })
 }
 
-// pursue retries all open requests, and sets the timer for the next retry.
-func (w *World) pursue() {
+// retryRequests retries all open requests, and sets the timer for the next retry.
+func (w *World) retryRequests() {
 	for i := range w.requests {
 		if r := &w.requests[i]; !r.over {
 			w.advance(r)
@@ -207,9 +207,9 @@ func (w *World) missing(r *request) (stopped []raft.ID) {
 	return stopped
 }
 
-// whoWouldVote is the reason for which a change would cost the quorum.
-func whoWouldVote(silent, voters []raft.ID) string {
-	return fmt.Sprintf("%s %s not reply, and %s would vote", names(silent), aOr(len(silent), "does", "do"), names(voters))
+// lostQuorumReason is the reason for which a change would cost the quorum.
+func lostQuorumReason(silent, voters []raft.ID) string {
+	return fmt.Sprintf("%s %s not reply, and %s would vote", names(silent), byCount(len(silent), "does", "do"), names(voters))
 }
 
 // operated handles a node's answer to the operator.
@@ -288,7 +288,7 @@ func (w *World) obstacle(s *server, r *request) string {
 		return "there is no leader"
 	}
 	if away := w.missing(r); len(away) > 0 {
-		return whoWouldVote(away, r.want.Voters)
+		return lostQuorumReason(away, r.want.Voters)
 	}
 	st := &s.status
 	switch {
@@ -310,7 +310,7 @@ func (w *World) obstacle(s *server, r *request) string {
 		}
 	}
 	if len(silent) > 0 && (r.why == raft.NoQuorum || slices.ContainsFunc(silent, r.names)) {
-		return whoWouldVote(silent, r.want.Voters)
+		return lostQuorumReason(silent, r.want.Voters)
 	}
 	return name(s.id) + " has only just been elected"
 }

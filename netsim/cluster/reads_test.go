@@ -16,7 +16,7 @@ import (
 
 var allReads = []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease}
 
-func TestHoweverGetsAreAnsweredTheRunIsLinearizable(t *testing.T) {
+func TestEveryReadModeIsLinearizable(t *testing.T) {
 	for _, by := range allReads {
 		t.Run(by.String(), func(t *testing.T) {
 			for seed := uint64(1); seed <= 10; seed++ {
@@ -62,7 +62,7 @@ func reading(t *testing.T, by kv.Reads) *cluster.Session {
 	return s
 }
 
-func TestAReadByIndexIsToldAndShown(t *testing.T) {
+func TestIndexReadIsNarratedAndShown(t *testing.T) {
 	s := reading(t, kv.ReadsByIndex)
 	do(t, s, "get c1 x")
 	wait(s, 6)
@@ -85,7 +85,7 @@ func TestAReadByIndexIsToldAndShown(t *testing.T) {
 	}
 }
 
-func TestAReadByLeaseIsToldAndShown(t *testing.T) {
+func TestLeaseReadIsNarratedAndShown(t *testing.T) {
 	s := reading(t, kv.ReadsByLease)
 	do(t, s, "get c1 x") // the first one only makes the leader measure its leases
 	wait(s, 100)

@@ -28,7 +28,7 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 		s.lastLog = sv.From + raft.Index(len(sv.Entries)) - 1
 	}
 	w.judge.Saving(s.id, sv)
-	s.saves = another(s.saves)
+	s.saves = extendByOne(s.saves)
 	s.saves[len(s.saves)-1] = *sv
 	if !w.code.Playback.Real() { // see Remarks.Synced
 		w.sim.Write(s.node, uint64(sv.Seq), w.event)
@@ -90,18 +90,18 @@ func (w *World) written(s *server, seq raft.SaveSeq) {
 		s.told = seq
 		w.release(s)
 	default:
-		w.tellSaved(s)
+		w.reportSaved(s)
 	}
 }
 
-// tellSaved releases the effects that waited for the disk, and informs the node. The caller must
+// reportSaved releases the effects that waited for the disk, and informs the node. The caller must
 // recover from a panic of the machine.
-func (w *World) tellSaved(s *server) {
+func (w *World) reportSaved(s *server) {
 	s.told = s.durable
 	w.release(s)
 	if s.up {
 		w.evSaved.Seq = s.told
-		w.takeRaft(s, &w.evSaved)
+		w.driveRaft(s, &w.evSaved)
 	}
 }
 

@@ -65,7 +65,7 @@ func TestAScheduleIsAFunctionOfTheConfiguration(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatEndsIsHealed(t *testing.T) {
+func TestOnlyEndingFaultsAreHealed(t *testing.T) {
 	for name, change := range map[string]func(*script.Config){
 		"no faults": nil,
 		"no end": func(c *script.Config) {

@@ -39,7 +39,7 @@ type server struct {
 	applies []heldApply
 	answers []raft.Answer
 	sends   []heldSend
-	// The number of messages sent into a crowded network since a time: see squeeze.
+	// The number of messages sent into a crowded network since a time: see limitFlood.
 	counted     int
 	countedFrom netsim.Time
 }
@@ -57,7 +57,7 @@ type heldSend struct {
 
 // start creates a server's machines and starts them from its disk.
 func (w *World) start(s *server) {
-	defer w.rescue(s)
+	defer w.recoverServer(s)
 	s.up, s.shares, s.failed = true, false, ""
 	s.raft, s.kv = w.code.Raft.New(), w.code.Server.New()
 	if _, ok := s.raft.(raft.ConfigOnApply); ok {
@@ -118,32 +118,32 @@ func (w *World) stop(s *server, broken check.Property, text string) {
 	w.judgeCalm()
 }
 
-// takeRaft passes an event to the node, and handles the resulting steps of service and node. The
+// driveRaft passes an event to the node, and handles the resulting steps of service and node. The
 // caller must recover from a panic of the machines.
-func (w *World) takeRaft(s *server, ev raft.Event) {
+func (w *World) driveRaft(s *server, ev raft.Event) {
 	w.stepRaft(s, ev)
 	w.propose(s)
 }
 
-// takeServer is takeRaft for an event of the service.
-func (w *World) takeServer(s *server, ev kv.ServerEvent) {
+// driveServer is driveRaft for an event of the service.
+func (w *World) driveServer(s *server, ev kv.ServerEvent) {
 	w.stepServer(s, ev)
 	w.propose(s)
 }
 
-// runRaft calls takeRaft and recovers from a panic of the machines.
+// runRaft calls driveRaft and recovers from a panic of the machines.
 func (w *World) runRaft(s *server, ev raft.Event) {
-	defer w.rescue(s)
-	w.takeRaft(s, ev)
+	defer w.recoverServer(s)
+	w.driveRaft(s, ev)
 }
 
-// runServer calls takeServer and recovers from a panic of the machines.
+// runServer calls driveServer and recovers from a panic of the machines.
 func (w *World) runServer(s *server, ev kv.ServerEvent) {
-	defer w.rescue(s)
-	w.takeServer(s, ev)
+	defer w.recoverServer(s)
+	w.driveServer(s, ev)
 }
 
-func (w *World) rescue(s *server) {
+func (w *World) recoverServer(s *server) {
 	if r := recover(); r != nil {
 		w.fail(s, "%s", panicked(r))
 	}
@@ -203,7 +203,7 @@ func (w *World) stepRaft(s *server, ev raft.Event) {
 func (w *World) carryOut(s *server) {
 	out := &w.rout
 	if len(out.Saves)+len(out.Timers) > 0 && !w.saveAndTime(s, out) ||
-		len(out.Applies)+len(out.Answers) > 0 && !w.hand(s, out) ||
+		len(out.Applies)+len(out.Answers) > 0 && !w.passToService(s, out) ||
 		len(out.Sends) > 0 && !w.sendAll(s, out) {
 		return
 	}
@@ -249,18 +249,18 @@ func (w *World) sendAll(s *server, out *raft.Effects) bool {
 			w.send(s, snd.To, snd.Msg, w.event)
 			continue
 		}
-		s.sends = another(s.sends)
+		s.sends = extendByOne(s.sends)
 		h := &s.sends[len(s.sends)-1]
 		h.After, h.To, h.Msg, h.cause = snd.After, snd.To, snd.Msg, w.event
 	}
 	return true
 }
 
-// hand passes committed entries and answers to the service, or holds them until their save is
+// passToService passes committed entries and answers to the service, or holds them until their save is
 // durable. It returns false if the server has stopped.
 //
 //go:noinline
-func (w *World) hand(s *server, out *raft.Effects) bool {
+func (w *World) passToService(s *server, out *raft.Effects) bool {
 	applies := out.Applies
 	if len(applies) > 1 && s.shares {
 		applies = w.applyShared(s, applies)
@@ -327,9 +327,9 @@ func (w *World) mayWait(s *server, after raft.SaveSeq) bool {
 	return s.up
 }
 
-// another extends a list by one element, which the caller must overwrite. This avoids the copy
+// extendByOne extends a list by one element, which the caller must overwrite. This avoids the copy
 // that append makes.
-func another[T any](list []T) []T {
+func extendByOne[T any](list []T) []T {
 	if n := len(list); n < cap(list) {
 		return list[:n+1]
 	}
@@ -393,7 +393,7 @@ func (w *World) perform(s *server, entries []raft.Entry) {
 	if last > w.committed {
 		w.committed, w.committedAt, w.newest.server = last, w.sim.Now(), s.id
 		if last >= w.weighAt {
-			w.weigh(last)
+			w.limitMemory(last)
 		}
 		if next := w.checkpoints.next; next > 0 && last >= next {
 			w.checkpoints.keep(w, s, last)
@@ -417,25 +417,25 @@ const (
 	// crowd is the number of pending events above which the messages of each node are counted.
 	// Most runs with 25 servers and high latency stay below it.
 	crowd = 1 << 17
-	// flood is the limit of one node's messages within a time window: see squeeze.
+	// flood is the limit of one node's messages within a time window: see limitFlood.
 	flood = 1 << 16
 	// brim is the capacity of the network. Further messages are lost.
 	brim = 1 << 20
 )
 
 func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
-	if w.sim.Pending() > crowd && !w.squeeze(s) {
+	if w.sim.Pending() > crowd && !w.limitFlood(s) {
 		return
 	}
 	w.judge.Sent(s.id, to, m)
 	w.sim.Send(s.node, serverNode(to), m, w.digestToSend(m), cause)
 }
 
-// squeeze counts a message that a node sends into a crowded network, and stops a node that
+// limitFlood counts a message that a node sends into a crowded network, and stops a node that
 // exceeds flood. It returns false if the node was stopped or the network is full.
 //
 //go:noinline
-func (w *World) squeeze(s *server) bool {
+func (w *World) limitFlood(s *server) bool {
 	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
 	if now := w.sim.Now(); s.counted == 0 || now.Sub(s.countedFrom) >= window {
 		s.counted, s.countedFrom = 0, now
@@ -505,9 +505,9 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 	}
 }
 
-// look returns the status of a running server, including its log. It ignores a panic, which the
+// statusOf returns the status of a running server, including its log. It ignores a panic, which the
 // next step reports.
-func (s *server) look() (st raft.Status) {
+func (s *server) statusOf() (st raft.Status) {
 	try("Inspect", func() { s.raft.Inspect(&st) })
 	return st
 }

@@ -38,7 +38,7 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 			w.start(s)
 		})
 		if back {
-			w.tellClients()
+			w.announceServers()
 		}
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return names(ids) + " " + p.Transition(ids[0], w.Now(), true)
@@ -63,10 +63,10 @@ func planResume(w *World, a script.Resume) (effect, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Paused(s.node), "is not paused") })
 	return func() string {
 		w.each(ids, func(s *server) {
-			defer w.rescue(s)
+			defer w.recoverServer(s)
 			w.sim.Resume(s.node)
 			if s.told < s.durable {
-				w.tellSaved(s)
+				w.reportSaved(s)
 			}
 		})
 		return done("%s resumes", "%s resume", ids, "No server is paused")
@@ -83,7 +83,7 @@ func planTimeout(w *World, a script.Timeout) (effect, error) {
 		if len(ids) == 0 {
 			return "No server has a running election timer"
 		}
-		return "The election " + aOr(len(ids), "timer", "timers") + " of " + names(ids) + aOr(len(ids), " is", " are") + " made to run out"
+		return "The election " + byCount(len(ids), "timer", "timers") + " of " + names(ids) + byCount(len(ids), " is", " are") + " made to run out"
 	}, err
 }
 

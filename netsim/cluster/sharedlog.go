@@ -106,7 +106,7 @@ func (w *World) startRaft(s *server, ev *raft.Start) {
 		w.runRaft(s, ev)
 		return
 	}
-	defer w.rescue(s)
+	defer w.recoverServer(s)
 	s.shares = true
 	ev.Log = log.shared
 	w.rout.Reset()

@@ -32,7 +32,7 @@ func foldedAway(t *testing.T) *cluster.Session {
 	return s
 }
 
-func TestASnapshotIsToldAndShownOnItsWay(t *testing.T) {
+func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 	s := foldedAway(t)
 	var v cluster.View
 	var chunk cluster.MessageView
@@ -153,7 +153,7 @@ func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 }
 
 // S3 falls behind with a fully compacted log, while S1 and S2 commit one more entry.
-func TestASnapshotIsToldAfterItsCommitAndIsWhereItsLogEnds(t *testing.T) {
+func TestSnapshotIsNarratedAfterItsCommit(t *testing.T) {
 	s := open(t, config(func(c *script.Config) {
 		c.Servers, c.Clients, c.Workload, c.Snapshot = 3, 1, script.NoWorkload, 100
 		c.Latency = netsim.Exactly(5 * time.Millisecond)

@@ -28,7 +28,7 @@ func TestARunThatNeverServesHasNoProgress(t *testing.T) {
 	}
 }
 
-func TestNobodyWaitsForProgressThatNobodyAskedFor(t *testing.T) {
+func TestNoProgressIsDueWithoutRequests(t *testing.T) {
 	_, v := run(t, config(func(c *script.Config) {
 		c.Latency, c.Workload = netsim.Exactly(400*time.Millisecond), script.NoWorkload
 	}))

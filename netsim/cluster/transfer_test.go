@@ -55,7 +55,7 @@ func TestALeaderHandsOver(t *testing.T) {
 		"S1 has handed over: S3 has started an election")
 }
 
-func TestATransferToSomebodyWhoCannotBeReachedIsGivenUp(t *testing.T) {
+func TestTransferToAnUnreachableServerIsAborted(t *testing.T) {
 	s := led(t)
 	do(t, s, "isolate s3", "transfer s3")
 	var v cluster.View
@@ -100,7 +100,7 @@ func TestATransferThatCannotBeIsRefused(t *testing.T) {
 // The next tests show the effects of the three rules that protect a working leader
 // (dissertation, 4.2.3, 6.2 and 9.6).
 
-func TestAServerThatComesBackDeposesNobody(t *testing.T) {
+func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 	for without, term := range map[string]raft.Term{"": 1, "pre-vote": 0} {
 		s := led(t, strings.Fields(without)...)
 		do(t, s, "isolate s5")
@@ -119,7 +119,7 @@ func TestAServerThatComesBackDeposesNobody(t *testing.T) {
 	}
 }
 
-func TestWhoHearsFromALeaderHelpsNobodyToDeposeIt(t *testing.T) {
+func TestStickyFollowerRejectsCandidates(t *testing.T) {
 	s := led(t)
 	do(t, s, "timeout s5")
 	pass(s, 320)

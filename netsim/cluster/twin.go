@@ -26,19 +26,19 @@ func (w *World) twinned() []string {
 	return nil
 }
 
-// but returns the switched-off rules except one.
-func (w *World) but(rule string) []string {
+// offExcept returns the switched-off rules except one.
+func (w *World) offExcept(rule string) []string {
 	return slices.DeleteFunc(slices.Clone(w.off()), func(name string) bool { return name == rule })
 }
 
-// beside steps a machine and its twins, and records the differences. twin creates and steps a
+// stepWithTwins steps a machine and its twins, and records the differences. twin creates and steps a
 // twin with the rules in but switched off. step steps the machine. same resets a twin's rules to
 // those of the machine and compares the two.
-func beside[M, E any](w *World, twin func(but []string, want *E) M, step func(), same func(t M, want *E) bool) {
+func stepWithTwins[M, E any](w *World, twin func(but []string, want *E) M, step func(), same func(t M, want *E) bool) {
 	rules := w.twinned()
 	twins, wants := make([]M, len(rules)), make([]E, len(rules))
 	for i, rule := range rules {
-		twins[i] = twin(w.but(rule), &wants[i])
+		twins[i] = twin(w.offExcept(rule), &wants[i])
 	}
 	step()
 	for i, rule := range rules {
@@ -56,7 +56,7 @@ func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
 		s.raft.Step(ev, out)
 		return
 	}
-	beside(w, func(but []string, want *raft.Effects) raft.Machine {
+	stepWithTwins(w, func(but []string, want *raft.Effects) raft.Machine {
 		if start, first := ev.(*raft.Start); first {
 			right, t := *start, w.code.Raft.New()
 			right.Without = but
@@ -75,8 +75,8 @@ func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
 
 // sameEffects reports whether the effects of two nodes are equal.
 func (w *World) sameEffects(a, b *raft.Effects) bool {
-	return alike(a.Saves, b.Saves) && alike(a.Timers, b.Timers) && alike(a.Applies, b.Applies) &&
-		alike(a.Answers, b.Answers) && slices.EqualFunc(a.Sends, b.Sends, func(x, y raft.Send) bool {
+	return equalEffects(a.Saves, b.Saves) && equalEffects(a.Timers, b.Timers) && equalEffects(a.Applies, b.Applies) &&
+		equalEffects(a.Answers, b.Answers) && slices.EqualFunc(a.Sends, b.Sends, func(x, y raft.Send) bool {
 		return x.After == y.After && x.To == y.To && x.Msg.Kind() == y.Msg.Kind() &&
 			bytes.Equal(x.Msg.AppendTo(nil), y.Msg.AppendTo(nil))
 	})
@@ -88,7 +88,7 @@ func (w *World) stepServerTwin(s *server, ev kv.ServerEvent, out *kv.ServerEffec
 		s.kv.Step(ev, out)
 		return
 	}
-	beside(w, func(but []string, want *kv.ServerEffects) kv.Server {
+	stepWithTwins(w, func(but []string, want *kv.ServerEffects) kv.Server {
 		if start, first := ev.(*kv.ServerStart); first {
 			right, t := *start, w.code.Server.New()
 			right.Without = but
@@ -101,8 +101,8 @@ func (w *World) stepServerTwin(s *server, ev kv.ServerEvent, out *kv.ServerEffec
 		return t
 	}, func() { s.kv.Step(ev, out) }, func(t kv.Server, want *kv.ServerEffects) bool {
 		t.Step(&kv.SetRules{Without: w.off()}, new(kv.ServerEffects))
-		return alike(want.Proposals, out.Proposals) && alike(want.Reads, out.Reads) && alike(want.Replies, out.Replies) &&
-			alike(want.Performed, out.Performed) && alike(want.Compacts, out.Compacts) && want.Refused == out.Refused &&
+		return equalEffects(want.Proposals, out.Proposals) && equalEffects(want.Reads, out.Reads) && equalEffects(want.Replies, out.Replies) &&
+			equalEffects(want.Performed, out.Performed) && equalEffects(want.Compacts, out.Compacts) && want.Refused == out.Refused &&
 			bytes.Equal(t.AppendState(nil), s.kv.AppendState(nil))
 	})
 }
@@ -113,7 +113,7 @@ func (w *World) stepClientTwin(c *client, ev kv.ClientEvent, out *kv.ClientEffec
 		c.m.Step(ev, out)
 		return
 	}
-	beside(w, func(but []string, want *kv.ClientEffects) kv.Client {
+	stepWithTwins(w, func(but []string, want *kv.ClientEffects) kv.Client {
 		if start, first := ev.(*kv.ClientStart); first {
 			right, t := *start, w.code.Client.New()
 			right.Without = but
@@ -126,12 +126,12 @@ func (w *World) stepClientTwin(c *client, ev kv.ClientEvent, out *kv.ClientEffec
 		return t
 	}, func() { c.m.Step(ev, out) }, func(t kv.Client, want *kv.ClientEffects) bool {
 		t.Step(&kv.SetRules{Without: w.off()}, new(kv.ClientEffects))
-		return alike(want.Timers, out.Timers) && alike(want.Sends, out.Sends) && alike(want.Done, out.Done) &&
+		return equalEffects(want.Timers, out.Timers) && equalEffects(want.Sends, out.Sends) && equalEffects(want.Done, out.Done) &&
 			bytes.Equal(t.AppendState(nil), c.m.AppendState(nil))
 	})
 }
 
-// alike reports whether two lists of effects are deeply equal.
-func alike[T any](a, b []T) bool {
+// equalEffects reports whether two lists of effects are deeply equal.
+func equalEffects[T any](a, b []T) bool {
 	return slices.EqualFunc(a, b, func(x, y T) bool { return reflect.DeepEqual(x, y) })
 }

@@ -72,7 +72,7 @@ func span(first, last raft.Index) string {
 	return "entries " + digits(first) + "-" + digits(last)
 }
 
-func aOr(n int, one, more string) string {
+func byCount(n int, one, more string) string {
 	if n == 1 {
 		return one
 	}

@@ -254,7 +254,7 @@ func (w *World) Step(limit netsim.Time) bool {
 	if w.spent || !w.sim.Next(limit, &w.happening) {
 		return false
 	}
-	w.happen()
+	w.execute()
 	if len(w.commentary.armed) > 0 {
 		w.watch()
 	}
@@ -275,7 +275,7 @@ func (w *World) Choices(buf []netsim.Choice) []netsim.Choice { return w.sim.Choi
 // Take makes one of the Choices happen now, without moving time. Triggered actions follow at once.
 func (w *World) Take(c netsim.Choice) {
 	w.sim.Take(c, &w.happening)
-	w.happen()
+	w.execute()
 	for w.watch(); w.Triggering(); {
 		w.trigger()
 	}
@@ -318,20 +318,20 @@ func (w *World) count(at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID
 	w.digest = netsim.Fold(h, what^uint64(node)<<48^uint64(peer)<<40)
 }
 
-// happen carries out the event that the simulation yielded. If the machine at which it
+// execute carries out the event that the simulation yielded. If the machine at which it
 // happens panics, that machine is stopped.
-func (w *World) happen() {
-	defer w.rescueEvent()
-	w.occur()
+func (w *World) execute() {
+	defer w.recoverEvent()
+	w.executeCurrent()
 }
 
 // run carries out events until none is due by limit, and then returns true. It returns false
 // after a new violation, the event last, or a panic of a machine. It is faster than repeated
 // Steps, because it defers only one call. It does not watch the facts of "when".
 func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool {
-	defer w.rescueEvent()
+	defer w.recoverEvent()
 	for !w.spent && w.sim.Next(limit, &w.happening) {
-		w.occur()
+		w.executeCurrent()
 		if len(w.judge.Violations()) > violations || w.event >= last {
 			return false
 		}
@@ -339,8 +339,8 @@ func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool
 	return true
 }
 
-// rescueEvent recovers from a panic and stops the machine of the current event.
-func (w *World) rescueEvent() {
+// recoverEvent recovers from a panic and stops the machine of the current event.
+func (w *World) recoverEvent() {
 	r := recover()
 	if r == nil {
 		return
@@ -353,8 +353,8 @@ func (w *World) rescueEvent() {
 	w.conclude()
 }
 
-// occur carries out the current event. The caller must defer rescueEvent.
-func (w *World) occur() {
+// executeCurrent carries out the current event. The caller must defer recoverEvent.
+func (w *World) executeCurrent() {
 	ev := &w.happening
 	if ev.Kind == netsim.Delivery && ev.Node <= script.MaxServers && !w.servers[ev.Node-1].up {
 		ev.Lose(netsim.LostDown, w.sim.Now())
@@ -367,7 +367,7 @@ func (w *World) occur() {
 	if w.opt.VerifyMessages && ev.Kind == netsim.Delivery {
 		w.verify(ev)
 	}
-	w.react(ev)
+	w.dispatch(ev)
 	if len(w.requests) > 0 || w.configs != w.judge.Reconfigured() || w.obs.violations < len(w.judge.Violations()) {
 		w.conclude()
 	}
@@ -391,8 +391,8 @@ func (w *World) renewEffects() {
 	w.rout, w.kout, w.cout = raft.Effects{}, kv.ServerEffects{}, kv.ClientEffects{}
 }
 
-// react passes an event to its machine.
-func (w *World) react(ev *netsim.Event) {
+// dispatch passes an event to its machine.
+func (w *World) dispatch(ev *netsim.Event) {
 	switch ev.Kind {
 	case netsim.Delivery:
 		w.deliver(ev)
@@ -404,12 +404,12 @@ func (w *World) react(ev *netsim.Event) {
 			s := &w.servers[ev.Node-1]
 			w.evTimer.Key, w.evTimer.DiskFull = raft.TimerKey(ev.Key), w.sim.Full(s.node)
 			s.waited = ev.Waited
-			w.takeRaft(s, &w.evTimer)
+			w.driveRaft(s, &w.evTimer)
 		case ev.Node == operator:
-			w.pursue()
+			w.retryRequests()
 		default:
 			w.evRings.Key = int(ev.Key)
-			w.takeClient(w.client(ev.Node), &w.evRings)
+			w.driveClient(w.client(ev.Node), &w.evRings)
 		}
 	case netsim.Written:
 		w.written(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
@@ -436,7 +436,7 @@ func (w *World) deliver(ev *netsim.Event) {
 			}
 			w.evReply.From, w.evReply.Reply = from, reply
 			w.obs.replied(c, from, reply)
-			w.takeClient(c, &w.evReply)
+			w.driveClient(c, &w.evReply)
 		}
 		return
 	}
@@ -445,26 +445,26 @@ func (w *World) deliver(ev *netsim.Event) {
 	// testing for an interface.
 	switch m := ev.Payload.(type) {
 	case *raft.AppendEntries:
-		w.hear(s, from, m)
+		w.deliverRaft(s, from, m)
 	case *raft.AppendEntriesReply:
-		w.hear(s, from, m)
+		w.deliverRaft(s, from, m)
 	case *kv.Request:
 		if w.code.Playback != nil { // the node's player has all steps of the server
-			w.takeRaft(s, &w.evTimer)
+			w.driveRaft(s, &w.evTimer)
 			return
 		}
 		w.evRequest.Req = m
-		w.takeServer(s, &w.evRequest)
+		w.driveServer(s, &w.evRequest)
 	case raft.Message:
-		w.hear(s, from, m)
+		w.deliverRaft(s, from, m)
 	}
 }
 
-// hear delivers a Raft message to a node.
-func (w *World) hear(s *server, from raft.ID, m raft.Message) {
+// deliverRaft delivers a Raft message to a node.
+func (w *World) deliverRaft(s *server, from raft.ID, m raft.Message) {
 	w.evDeliver.From, w.evDeliver.Msg, w.evDeliver.DiskFull = from, m, w.sim.Full(s.node)
 	w.obs.delivering(s, from, m)
-	w.takeRaft(s, &w.evDeliver)
+	w.driveRaft(s, &w.evDeliver)
 	w.obs.delivered(s, from, m)
 }
 

@@ -119,9 +119,9 @@ func TestACloneAndItsOriginalDoNotDisturbEachOther(t *testing.T) {
 	}
 }
 
-// TestWhatWasHandedOutIsNeverWrittenAgain records all messages when they are sent, and
+// TestSharedMemoryIsImmutable records all messages when they are sent, and
 // checks at the end that they have not changed.
-func TestWhatWasHandedOutIsNeverWrittenAgain(t *testing.T) {
+func TestSharedMemoryIsImmutable(t *testing.T) {
 	for seed := range uint64(30) {
 		r := rand.New(rand.NewPCG(seed, 5))
 		b := newBench(3+r.IntN(3), "truncate-only-on-conflict")

@@ -86,14 +86,14 @@ func TestDissertation96ARefusalTellsAHigherTerm(t *testing.T) {
 	}
 }
 
-func TestDissertation96AClusterOfOneNeedsToAskNobody(t *testing.T) {
+func TestDissertation96SingleServerSendsNoPreVote(t *testing.T) {
 	b := newBench(1)
 	if n := b.elect(1); n.st.Role != raft.Leader {
 		t.Errorf("the server is %v", n.st.Role)
 	}
 }
 
-func TestDissertation96AServerThatWasCutOffDeposesNobodyWhenItReturns(t *testing.T) {
+func TestDissertation96RejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 	for _, off := range [][]string{nil, {"pre-vote"}} {
 		b := newBench(5, off...)
 		n := b.elect(1)
@@ -119,7 +119,7 @@ func TestDissertation96AServerThatWasCutOffDeposesNobodyWhenItReturns(t *testing
 	}
 }
 
-func TestDissertation423WhoHearsFromALeaderIgnoresRequestsForVotes(t *testing.T) {
+func TestDissertation423FollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
 	requests := []raft.Message{
 		&raft.RequestVote{Term: 9, LastIndex: 9, LastTerm: 9},
 		&raft.PreVote{Term: 9, LastIndex: 9, LastTerm: 9},
@@ -142,7 +142,7 @@ func TestDissertation423WhoHearsFromALeaderIgnoresRequestsForVotes(t *testing.T)
 	}
 }
 
-func TestDissertation423EachMessageOfTheLeaderIsHeardForTheMinimumElectionTimeout(t *testing.T) {
+func TestDissertation423EachLeaderMessageRenewsStickiness(t *testing.T) {
 	b, n := holding(3, nil, 1)
 	want := raft.Timer{Key: raft.TimerStickiness, Min: raft.DefaultTiming.ElectionMin, Max: raft.DefaultTiming.ElectionMin}
 	for _, m := range []raft.Message{

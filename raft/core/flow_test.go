@@ -101,7 +101,7 @@ func TestDissertation1022AFullLoadDoesNotWait(t *testing.T) {
 	}
 }
 
-func TestWhatGathersIsFoundByTheHeartbeatThoughTheAppendWasLost(t *testing.T) {
+func TestHeartbeatRecoversABatchAfterALostAppend(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	b.propose(n, 1)
@@ -120,7 +120,7 @@ func TestWhatGathersIsFoundByTheHeartbeatThoughTheAppendWasLost(t *testing.T) {
 	}
 }
 
-func TestWhoTakesOverGetsWhatGathersFirst(t *testing.T) {
+func TestTransfereeReceivesBatchedEntriesFirst(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	for range 4 {
@@ -159,7 +159,7 @@ func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
 	}
 }
 
-func TestANewLeaderCountsWhatItFoundUncommitted(t *testing.T) {
+func TestNewLeaderCountsInheritedUncommittedEntries(t *testing.T) {
 	b := limited(raft.Limits{Uncommitted: 10})
 	n := b.nodes[0]
 	n.log, n.state = entries(1, 1, 1, 1), raft.HardState{Term: 1} // of three bytes each
@@ -192,7 +192,7 @@ func TestAConfigurationCountsAsUncommittedUntilItIsCommitted(t *testing.T) {
 	}
 }
 
-func TestWhatWaitsForFollowersWaitsForTheOwnDiskToo(t *testing.T) {
+func TestBatchedEntriesShareOneSave(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	b.propose(n, 1) // is sent
@@ -215,7 +215,7 @@ func TestWhatWaitsForFollowersWaitsForTheOwnDiskToo(t *testing.T) {
 	}
 }
 
-func TestAHeartbeatWritesWhatWaits(t *testing.T) {
+func TestHeartbeatSavesWaitingEntries(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	b.propose(n, 1)
@@ -228,7 +228,7 @@ func TestAHeartbeatWritesWhatWaits(t *testing.T) {
 	}
 }
 
-func TestALeaderThatStepsDownWritesWhatWaits(t *testing.T) {
+func TestStepDownSavesWaitingEntries(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	b.propose(n, 1)
@@ -255,7 +255,7 @@ func TestALeaderThatIsAMajorityByItselfWritesAtOnce(t *testing.T) {
 	}
 }
 
-func TestAFollowerCountsWhatItWroteQuietlyOnceItLeads(t *testing.T) {
+func TestNewLeaderCountsItsQuietSaves(t *testing.T) {
 	b := plain(3)
 	n := b.elect(1)
 	b.propose(n, 1)

@@ -9,10 +9,10 @@ import (
 	"raftarium/raft/core"
 )
 
-// TestWhatANodeSaysFollowsFromItsStateAlone sends the same events to a leader and its
+// TestMessagesDependOnlyOnState sends the same events to a leader and its
 // clone. Without append-consistency-check, terms may decrease along a log. Even then,
 // replies must depend only on the state, not on the pieces of the log.
-func TestWhatANodeSaysFollowsFromItsStateAlone(t *testing.T) {
+func TestMessagesDependOnlyOnState(t *testing.T) {
 	for seed := range uint64(400) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		var a, b raft.Machine

@@ -308,7 +308,7 @@ func TestDissertation422ARemovedServerDoesNotDisrupt(t *testing.T) {
 // A server that may not start elections, such as a partitioned learner or a removed
 // server, must eventually forget the last leader: that server may be down when a client
 // asks.
-func TestWhoMayNotStandForgetsALeaderThatItDoesNotHear(t *testing.T) {
+func TestNonVoterForgetsASilentLeader(t *testing.T) {
 	b := newBench(4)
 	n := b.elect(1)
 	h := b.change(n, ids(1, 2, 3), ids(4))

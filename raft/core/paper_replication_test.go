@@ -160,7 +160,7 @@ func TestSection53FollowersLearnTheCommitIndexWithTheNextMessage(t *testing.T) {
 	}
 }
 
-func TestSection53AFollowerAcknowledgesWhatIsDurableAndNoMore(t *testing.T) {
+func TestSection53FollowerAcknowledgesOnlyDurableEntries(t *testing.T) {
 	b := plain(3)
 	n := b.nodes[0]
 	m := &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1)}

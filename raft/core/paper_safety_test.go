@@ -109,7 +109,7 @@ func TestSection542EarlierEntriesCommitWithOneOfTheCurrentTerm(t *testing.T) {
 	}
 }
 
-func TestSection8ANewLeaderCommitsWhatEarlierTermsLeftBehind(t *testing.T) {
+func TestSection8NewLeaderCommitsEntriesOfEarlierTerms(t *testing.T) {
 	for _, off := range [][]string{nil, {"leader-noop"}} {
 		b := plain(3, off...)
 		for _, n := range b.nodes {

@@ -178,7 +178,7 @@ func TestSection52ASplitVoteIsFollowedByAnotherElection(t *testing.T) {
 	}
 }
 
-func TestSection52ALeaderIsHeardFromEachHeartbeat(t *testing.T) {
+func TestSection52LeaderSendsPeriodicHeartbeats(t *testing.T) {
 	b := plain(5)
 	n := b.elect(1)
 	b.fire(n, raft.TimerHeartbeat)

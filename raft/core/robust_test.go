@@ -182,7 +182,7 @@ func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
 	}
 }
 
-func TestNobodyAndOneselfAreNotListenedTo(t *testing.T) {
+func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 	for _, from := range []raft.ID{raft.None, 1} {
 		t.Run(fmt.Sprint(from), func(t *testing.T) {
 			b := newBench(3)

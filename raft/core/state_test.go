@@ -39,9 +39,9 @@ func busy() *Node {
 	return n
 }
 
-// TestTheStateBytesTellEachField changes each field in turn. It fails if AppendState
+// TestStateEncodingCoversEachField changes each field in turn. It fails if AppendState
 // omits a new field.
-func TestTheStateBytesTellEachField(t *testing.T) {
+func TestStateEncodingCoversEachField(t *testing.T) {
 	derived := map[string]bool{
 		".self": true, ".servers": true, ".using": true, ".voters": true, ".outgoing": true, // derived from configs
 		// The position of entries in memory, and the message that carried them, do not

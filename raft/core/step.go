@@ -83,7 +83,7 @@ func (n *Node) handleRequest(from raft.ID, m raft.Message, out *raft.Effects) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		if m.Transfer || !n.sticks() {
-			n.tookOver(from, m, out)
+			n.completeTransfer(from, m, out)
 			n.observeTerm(m.Term, raft.None, out)
 			n.handleRequestVote(from, m, out)
 		}

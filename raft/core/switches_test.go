@@ -8,7 +8,7 @@ import (
 	"raftarium/raft/core"
 )
 
-func TestEachSwitchChangesWhatItSays(t *testing.T) {
+func TestEachSwitchHasItsDocumentedEffect(t *testing.T) {
 	left := map[string]bool{}
 	for _, r := range core.Rules() {
 		left[r.Name] = true

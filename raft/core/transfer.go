@@ -19,7 +19,7 @@ func (n *Node) transferLeadership(ev *raft.TransferLeadership, out *raft.Effects
 	answer := raft.Answer{Handle: ev.Handle, Leader: n.leader}
 	to := ev.To
 	if to == raft.None {
-		to = n.likeliest()
+		to = n.bestTransferee()
 	}
 	at, member := n.place(to)
 	switch {
@@ -40,9 +40,9 @@ func (n *Node) transferLeadership(ev *raft.TransferLeadership, out *raft.Effects
 	out.Answers = append(out.Answers, answer)
 }
 
-// likeliest returns the best target for a transfer: the follower with the highest match
+// bestTransferee returns the best target for a transfer: the follower with the highest match
 // index among those that reply and stay voters.
-func (n *Node) likeliest() raft.ID {
+func (n *Node) bestTransferee() raft.ID {
 	best := raft.None
 	var match raft.Index
 	for i, id := range n.servers {
@@ -87,8 +87,8 @@ func (n *Node) handleTimeoutNow(m *raft.TimeoutNow, out *raft.Effects) {
 	}
 }
 
-// tookOver ends the transfer successfully when the target starts its election.
-func (n *Node) tookOver(candidate raft.ID, m *raft.RequestVote, out *raft.Effects) {
+// completeTransfer ends the transfer successfully when the target starts its election.
+func (n *Node) completeTransfer(candidate raft.ID, m *raft.RequestVote, out *raft.Effects) {
 	if m.Transfer && m.Term > n.term && candidate == n.handover.to {
 		n.endTransfer(raft.Done, candidate, out)
 	}

@@ -58,7 +58,7 @@ func TestDissertation310TheTransfereeFirstGetsAllOfTheLog(t *testing.T) {
 	}
 }
 
-func TestDissertation310WithNobodyNamedTheLongestLogTakesOver(t *testing.T) {
+func TestDissertation310DefaultTargetHasTheLongestLog(t *testing.T) {
 	b := newBench(5)
 	n := b.elect(1)
 	b.propose(n, 1)
@@ -84,7 +84,7 @@ func TestDissertation310ALeaderThatHandsOverTakesNoProposals(t *testing.T) {
 	}
 }
 
-func TestDissertation310WhatWasLostIsSentAgainWithTheHeartbeat(t *testing.T) {
+func TestDissertation310HeartbeatRepeatsLostMessages(t *testing.T) {
 	b := newBench(3)
 	n := b.elect(1)
 	h := b.transfer(n, 2)
@@ -121,7 +121,7 @@ func TestDissertation310AnotherElectionEndsTheTransfer(t *testing.T) {
 	}
 }
 
-func TestDissertation310TheTransfereeNeedsNoLeaveOfThoseWhoHearTheLeader(t *testing.T) {
+func TestDissertation310TransferOverridesStickiness(t *testing.T) {
 	b := newBench(3)
 	b.elect(1)
 	n := b.nodes[1]

@@ -87,7 +87,7 @@ func TestChunksForAFormerLifeDoNotFillTheWindow(t *testing.T) {
 }
 
 // A new leader may compact its log before a follower's first reply.
-func TestANewLeaderKeepsEntriesUntilItKnowsWhoIsSilent(t *testing.T) {
+func TestNewLeaderKeepsEntriesUntilItsFirstQuorumCheck(t *testing.T) {
 	b := newBench(3, "gather-small-appends")
 	n := b.elect(1)
 	b.propose(n, 5)

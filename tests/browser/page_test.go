@@ -364,7 +364,7 @@ const (
 	programLimit = 5_000_000
 )
 
-func TestThePageIsSoonThereAndAsksNobodyElse(t *testing.T) {
+func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 	r := openIn(t, plain, View{Width: 640, Height: 480, Settings: Visited}, "")
 	base, err := url.Parse(r.base)
 	r.ok(err)

@@ -135,7 +135,7 @@ func TestNothingIsDrawnForNothing(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeSeenIsSkipped(t *testing.T) {
+func TestInvisibleShapesAreSkipped(t *testing.T) {
 	for _, clip := range []draw.Rect{{}, {X: 10, Y: 10, W: 20, H: 20}} {
 		b := built(t, 1, func(l *draw.List) {
 			l.Clip(clip)

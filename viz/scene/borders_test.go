@@ -12,7 +12,7 @@ import (
 
 // The label with the age of a partition covers no mark and no server, and lost messages do not move
 // it. That holds for every partition.
-func TestHowLongAPartitionLastsLiesOnNoMark(t *testing.T) {
+func TestPartitionDurationCoversNoMark(t *testing.T) {
 	beat := &raft.AppendEntries{Term: 7, PrevIndex: 14}
 	for _, size := range []draw.Rect{{W: 390, H: 430}, {W: 360, H: 300}, {W: 390, H: 250}, {W: 888, H: 526}, {W: 700, H: 380}} {
 		for mask := 1; mask < 31; mask++ {

@@ -72,7 +72,7 @@ func TestAValueIsCutBeforeAWord(t *testing.T) {
 }
 
 // The newest sentence is visible in any room. If necessary, it is shortened after a word.
-func TestTheNewestSentenceIsToldInLittleRoom(t *testing.T) {
+func TestNewestNoteFitsASmallFeed(t *testing.T) {
 	f := partitionView()
 	note := cluster.Note{Text: "S1 did not get a majority within 278 ms and starts another pre-vote for term 3"}
 	whole := 0
@@ -103,7 +103,7 @@ func TestTheNewestSentenceIsToldInLittleRoom(t *testing.T) {
 }
 
 // Nine logs on a phone have low rows, but each cell still shows its contents.
-func TestLowCellsSayWhatTheyHold(t *testing.T) {
+func TestLowCellsShowTheirContent(t *testing.T) {
 	f := newFake(9, 0, 0)
 	for id := 1; id <= 9; id++ {
 		f.log(id, log("1:x+=1 1:x+=2"), 1)

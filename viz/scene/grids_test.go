@@ -226,7 +226,7 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 }
 
 // If there are two leaders, the marks show the match and next indices of the selected one.
-func TestLogMarksShowWhatTheSelectedLeaderSees(t *testing.T) {
+func TestLogMarksShowTheProgressOfTheSelectedLeader(t *testing.T) {
 	f := partitionView()
 	f.lead(4, 6)
 	f.server(4).Raft.Term = 6

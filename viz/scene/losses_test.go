@@ -89,7 +89,7 @@ func TestARetryHasNoColourOfATerm(t *testing.T) {
 }
 
 // A message that is hidden behind a server has no label.
-func TestWhatIsBehindAServerHasNoLabel(t *testing.T) {
+func TestMessagesBehindAServerHaveNoLabel(t *testing.T) {
 	f := newFake(5, 5, 1000*ms)
 	behind := 0
 	for done := 1; done < 100; done++ {

@@ -28,7 +28,7 @@ func jointView() *fake {
 	return f
 }
 
-func TestTheQuorumLineCountsThoseWhoVote(t *testing.T) {
+func TestQuorumLineCountsVoters(t *testing.T) {
 	f := jointView()
 	line := func() string { return (&Frame{View: &f.v}).stage().quorumLine() }
 	if got := line(); got != "joint consensus: C-old 5 of 5 and C-new 5 of 5" {
@@ -52,7 +52,7 @@ func TestTheQuorumLineCountsThoseWhoVote(t *testing.T) {
 	}
 }
 
-func TestStandingsAreSaid(t *testing.T) {
+func TestMembershipRolesAreLabelled(t *testing.T) {
 	f := jointView()
 	p := take(&f.v, 1440, 900, options(nil, ThingServer(9)), new(Scratch))
 	for id, want := range map[string]string{
@@ -78,7 +78,7 @@ func TestStandingsAreSaid(t *testing.T) {
 	}
 }
 
-func TestServersStandWhereTheRingSays(t *testing.T) {
+func TestServersAreOnTheRing(t *testing.T) {
 	f := newFake(4, 0, 0)
 	o := options(nil, Thing{})
 	o.Ring = []Turn{{ID: 2, At: 0.5}}

@@ -309,7 +309,7 @@ func TestInspectorDescribesEverything(t *testing.T) {
 }
 
 // The boundary around a server beside the clients ends among the clients.
-func TestHowLongAPartitionLastsIsNotWrittenBelowAClient(t *testing.T) {
+func TestPartitionDurationAvoidsClients(t *testing.T) {
 	f := newFake(5, 5, 1000*ms)
 	f.cut(600*ms, []int{1, 2, 3, 4}, []int{5})
 	for _, size := range [][2]float32{{1440, 900}, {1280, 720}, {1024, 640}} {
@@ -354,7 +354,7 @@ func TestAnEntryThatOthersKnowAsCommittedIsNotCalledUncommitted(t *testing.T) {
 	}
 }
 
-func TestInspectorSaysWhatIsGone(t *testing.T) {
+func TestInspectorReportsAVanishedSelection(t *testing.T) {
 	f := partitionView()
 	for _, th := range []Thing{ThingServer(9), ThingClient(77), ThingMessage(1), ThingCell(2, 99), ThingCell(2, 0)} {
 		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Selected: th}}

@@ -32,7 +32,7 @@ func foldedView() *fake {
 	return f
 }
 
-func TestWhatIsFoldedIsOneBlock(t *testing.T) {
+func TestFoldedEntriesAreOneBlock(t *testing.T) {
 	f := foldedView()
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
 	g := fr.Logs(draw.Rect{W: 1400, H: 213}, LogScroll{})

@@ -90,7 +90,7 @@ func TestWrapAtLineFeedsLongWordsAndNoRoom(t *testing.T) {
 	}
 }
 
-func TestMissingNamesWhatHasToBeAShape(t *testing.T) {
+func TestMissingListsGlyphsThatNeedAShape(t *testing.T) {
 	if got := Missing("S1 → S2 · ≤8 ± 4 ms – 1/20× ∞ … “x”"); len(got) != 0 {
 		t.Errorf("missing %q", got)
 	}

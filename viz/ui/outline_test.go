@@ -95,7 +95,7 @@ func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
 	}
 }
 
-func TestTheFocusIsSeenOnWhatIsNoWidget(t *testing.T) {
+func TestFocusIsVisibleOutsideWidgets(t *testing.T) {
 	c, l, tree := newContext()
 	tree.Add(Node{ID: "server/1", Role: RoleImage, Label: "S1", Focusable: true, Rect: draw.Rect{X: 50, Y: 50, W: 40, H: 40}})
 	c.Focus = "server/1"
@@ -108,7 +108,7 @@ func TestTheFocusIsSeenOnWhatIsNoWidget(t *testing.T) {
 	}
 }
 
-func TestWhatTheSystemInterruptsIsNoClick(t *testing.T) {
+func TestCanceledGestureIsNoClick(t *testing.T) {
 	var tr Tracker
 	tr.Step(Devices{Mouse: pt(5, 5), Left: true, LeftPressed: true})
 	if in := tr.Step(Devices{Mouse: pt(5, 5), LeftRelease: true, Interrupted: true}); in.Click || !in.Cancelled || !in.Released || in.Down {

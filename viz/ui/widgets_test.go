@@ -188,7 +188,7 @@ func TestMenusAndToastsStayInTheirBounds(t *testing.T) {
 	}
 }
 
-func TestDialogHidesWhatLiesBehind(t *testing.T) {
+func TestDialogHidesTheBackground(t *testing.T) {
 	c, _, tree := newContext()
 	bounds := draw.Rect{W: 800, H: 600}
 	c.Button(draw.Rect{X: 10, Y: 10, W: 80, H: 32}, Button{ID: "behind", Label: "Behind"})
@@ -211,7 +211,7 @@ func TestDialogHidesWhatLiesBehind(t *testing.T) {
 	}
 }
 
-func TestScrollLaysOutOnlyWhatIsSeen(t *testing.T) {
+func TestScrollLaysOutOnlyVisibleRows(t *testing.T) {
 	c, _, tree := newContext()
 	box := draw.Rect{X: 5, Y: 50, W: 100, H: 95}
 	var rows []int

@@ -31,7 +31,7 @@ func TestAPersonMayWriteTheAddress(t *testing.T) {
 	}
 }
 
-func TestDamagedAddressesAreSaidToBe(t *testing.T) {
+func TestDamagedAddressesAreReported(t *testing.T) {
 	whole := Start{Scenario: scenario0}.Encode()
 	for _, fragment := range []string{whole[:len(whole)-8], "s=%zz", "at=soon", "at=-1s", "at=" + strings.Repeat("x", 1e6)} {
 		if got, err := Parse(fragment); err == nil || len(err.Error()) > 200 {

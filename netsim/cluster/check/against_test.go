@@ -26,7 +26,7 @@ func firstViolation(t *testing.T, name string) Violation {
 }
 
 // A violation states which earlier event contradicts it, and when that happened.
-func TestAViolationSaysWhatItIsAtOddsWith(t *testing.T) {
+func TestViolationNamesTheContradictedEvent(t *testing.T) {
 	for name, want := range map[string]string{
 		"two leaders of a term by what they send":           "S1 began to lead term 1",
 		"two leaders of a term by what they say":            "S1 began to lead term 3",

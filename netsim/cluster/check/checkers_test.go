@@ -89,7 +89,7 @@ func TestPropertiesListsAllThatAreDeclared(t *testing.T) {
 	}
 }
 
-func TestViolationSaysWhenWhereAndWhat(t *testing.T) {
+func TestViolationHasTimeServerAndProperty(t *testing.T) {
 	p := led()
 	led := p.j.reigns[0].since
 	p.pass(time.Second)

@@ -8,14 +8,14 @@ import "raftarium/raft"
 // Not detected: a commit index that the status does not show. Its consequences violate
 // state machine safety.
 
-func (j *Judge) commitIs(id raft.ID, s *server, commit raft.Index) {
+func (j *Judge) checkCommit(id raft.ID, s *server, commit raft.Index) {
 	if commit < s.commit {
-		j.wentBack(id, s.commit, commit)
+		j.failRegression(id, s.commit, commit)
 	}
 	s.commit = commit
 }
 
 //go:noinline
-func (j *Judge) wentBack(id raft.ID, from, to raft.Index) {
+func (j *Judge) failRegression(id raft.ID, from, to raft.Index) {
 	j.fail(CommitMonotonic, id, "the commit index of %v went back from %d to %d", id, from, to)
 }

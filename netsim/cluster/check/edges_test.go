@@ -115,7 +115,7 @@ func TestTooManyOperationsOfAKeyAreNotSearched(t *testing.T) {
 	}
 }
 
-func TestLinearizabilityViolationTellsOfLongValuesInShort(t *testing.T) {
+func TestLinearizabilityViolationShortensLongValues(t *testing.T) {
 	p := led()
 	long := strings.Repeat("0123456789", 10)
 	p.invoke(2, app("x", long))

@@ -220,9 +220,9 @@ func (c *client) open() bool {
 	return slices.ContainsFunc(c.ops, func(o operation) bool { return o.open })
 }
 
-// meant returns the outstanding operation that a new sequence number belongs to: the
+// matchingOperation returns the outstanding operation that a new sequence number belongs to: the
 // oldest equal operation without a request, or else the oldest equal one.
-func (j *Judge) meant(c *client, op *kv.Op) (found *operation) {
+func (j *Judge) matchingOperation(c *client, op *kv.Op) (found *operation) {
 	for k := range c.ops {
 		o := &c.ops[k]
 		switch {
@@ -277,12 +277,12 @@ func (j *Judge) requestedAgain(c *client, id kv.ClientID, to raft.ID, r *kv.Requ
 			}
 		}
 	}
-	j.requestedOddly(c, id, to, r)
+	j.checkChangedRequest(c, id, to, r)
 }
 
-// requestedOddly implements requestedAgain for requests that do not repeat the latest
+// checkChangedRequest implements requestedAgain for requests that do not repeat the latest
 // one.
-func (j *Judge) requestedOddly(c *client, id kv.ClientID, to raft.ID, r *kv.Request) {
+func (j *Judge) checkChangedRequest(c *client, id kv.ClientID, to raft.ID, r *kv.Request) {
 	if r.Client != id {
 		j.fail(Contract, raft.None, "%v sent a request in the name of %v", id, r.Client)
 		return
@@ -305,11 +305,11 @@ func (j *Judge) requestedOddly(c *client, id kv.ClientID, to raft.ID, r *kv.Requ
 	number := c.numberOf(r.Seq)
 	o := c.numbered(number)
 	if number == 0 {
-		o = j.meant(c, &r.Op)
+		o = j.matchingOperation(c, &r.Op)
 	}
 	switch {
 	case number != 0 && o == nil:
-		if again := j.meant(c, &r.Op); again != nil {
+		if again := j.matchingOperation(c, &r.Op); again != nil {
 			j.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s", id, r.Seq, quoted(j.asked(again)))
 		}
 		return

@@ -223,14 +223,14 @@ func (j *Judge) server(id raft.ID) *server {
 	if int(id-1) < len(j.servers) { // 0 wraps around
 		return &j.servers[id-1]
 	}
-	return j.nobody(id)
+	return j.failUnknownServer(id)
 }
 
-// nobody reports an invalid server. It is separate, so that the compiler can inline
+// failUnknownServer reports an invalid server. It is separate, so that the compiler can inline
 // server.
 //
 //go:noinline
-func (j *Judge) nobody(id raft.ID) *server {
+func (j *Judge) failUnknownServer(id raft.ID) *server {
 	j.fail(Contract, id, "there is no server %v: they are numbered from 1 to %d", id, len(j.servers))
 	return nil
 }
@@ -315,12 +315,12 @@ func (j *Judge) Sent(id, to raft.ID, m raft.Message) {
 		}
 	case *raft.TimeoutNow:
 		if m != nil {
-			j.invites(to, m.Term)
+			j.sentTimeoutNow(to, m.Term)
 		}
 	case *raft.RequestVote:
 		if m != nil {
 			j.voted(id, s, m.Term, id)
-			j.standsWithLeave(id, s, m)
+			j.checkTransferCandidate(id, s, m)
 		}
 	case *raft.RequestVoteReply:
 		if m != nil && m.Granted {
@@ -355,15 +355,15 @@ func (j *Judge) Status(id raft.ID, st *raft.Status) {
 	if s == nil || st == nil {
 		return
 	}
-	j.commitIs(id, s, st.Commit)
+	j.checkCommit(id, s, st.Commit)
 	if len(s.configs) > 1 {
-		j.configIs(id, s, st)
+		j.checkConfig(id, s, st)
 	}
 	if s.leading = st.Role == raft.Leader; s.leading {
 		if st.Term != s.claims {
 			j.claimsToLead(id, s, st.Term)
 		}
-		j.peersAre(id, s, st)
+		j.checkMatchIndices(id, s, st)
 	}
 }
 

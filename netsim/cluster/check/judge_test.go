@@ -115,7 +115,7 @@ func outcome(j *Judge) any {
 	return []any{j.Quick(), j.Final(), j.Operations(), j.History().Operations}
 }
 
-func TestWhateverHappensTheJudgeGoesOnAndItsClonesGoTheirOwnWay(t *testing.T) {
+func TestJudgeClonesAreIndependentOnRandomEvents(t *testing.T) {
 	for seed := range uint64(50) {
 		r := rand.New(rand.NewPCG(seed, 9))
 		var past, future, other []func(j *Judge)
@@ -227,7 +227,7 @@ func TestReportedViolationsCount(t *testing.T) {
 
 // Unfinished machines are only checked for the listed properties, and the verdict names
 // these.
-func TestWhatIsNotJudgedDoesNotCount(t *testing.T) {
+func TestUnjudgedPropertiesDoNotCount(t *testing.T) {
 	for _, judged := range [][]Property{nil, {ElectionSafety}, {}} {
 		j := New(Config{Servers: 3, KeepHistory: true, Judged: judged})
 		for _, p := range Properties() {
@@ -254,7 +254,7 @@ func TestWhatIsNotJudgedDoesNotCount(t *testing.T) {
 	}
 }
 
-func TestWhoAppliedFirstIsNamedAsOnTheStage(t *testing.T) {
+func TestFirstApplierHasItsStageName(t *testing.T) {
 	if got := (applier{from: 1, term: 2, by: 3}).String(); got != "term 2, by S3" {
 		t.Errorf("%q", got)
 	}

@@ -14,18 +14,18 @@ import "raftarium/raft"
 //
 // Not detected: a wrong match index that Inspect does not report.
 
-func (j *Judge) peersAre(id raft.ID, s *server, st *raft.Status) {
+func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
 	for k := range st.Peers {
 		p := &st.Peers[k]
 		if i := int(p.ID) - 1; i >= 0 && i < len(s.matched) && s.matched[i] == p.Match {
 			continue
 		}
-		j.peerIs(id, s, st.Term, p)
+		j.checkMatchIndex(id, s, st.Term, p)
 	}
 }
 
-// peerIs checks a leader's match index for a follower.
-func (j *Judge) peerIs(id raft.ID, s *server, term raft.Term, p *raft.PeerStatus) {
+// checkMatchIndex checks a leader's match index for a follower.
+func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.PeerStatus) {
 	if p.ID < 1 || int(p.ID) > len(j.servers) || p.ID == id {
 		return
 	}
@@ -42,12 +42,12 @@ func (j *Judge) peerIs(id raft.ID, s *server, term raft.Term, p *raft.PeerStatus
 	}
 	at := int(p.Match)
 	if p.Match > raft.Index(f.durable.len()) || !j.leadersLog(s, at, &f.durable) {
-		j.believesWrongly(id, term, p, f)
+		j.failMatchIndex(id, term, p, f)
 	}
 }
 
 //go:noinline
-func (j *Judge) believesWrongly(id raft.ID, term raft.Term, p *raft.PeerStatus, f *server) {
+func (j *Judge) failMatchIndex(id raft.ID, term raft.Term, p *raft.PeerStatus, f *server) {
 	if p.Match > raft.Index(f.durable.len()) {
 		j.fail(LeaderTruth, id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
 			id, term, p.ID, p.Match, f.durable.len())

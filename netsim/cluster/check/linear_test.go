@@ -96,7 +96,7 @@ func TestWitnessAndSearchAcceptLegalHistories(t *testing.T) {
 	}
 }
 
-func TestSearchAcceptsWhatTheLogDoesNotExplain(t *testing.T) {
+func TestSearchAcceptsOrdersOtherThanTheLogs(t *testing.T) {
 	for seed := range uint64(20) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		j := register(r, 1+r.IntN(4), 1+r.IntN(4), 100, false, false)
@@ -129,9 +129,9 @@ func TestWitnessAndSearchRejectALie(t *testing.T) {
 	}
 }
 
-// TestASecondOpinionIsHeardFromTheBeginningOfEachKey makes the witness accept a wrong
+// TestPorcupineChecksThePrefixOfEachKey makes the witness accept a wrong
 // result.
-func TestASecondOpinionIsHeardFromTheBeginningOfEachKey(t *testing.T) {
+func TestPorcupineChecksThePrefixOfEachKey(t *testing.T) {
 	for lie, want := range map[int]Answer{1: No, secondOpinion - 1: No, secondOpinion: Yes} {
 		p := led()
 		p.do(1, 1, put("x", "a"), "")
@@ -153,7 +153,7 @@ func TestASecondOpinionIsHeardFromTheBeginningOfEachKey(t *testing.T) {
 	}
 }
 
-func TestWitnessDoesNotAcceptAWriteThatNobodyApplied(t *testing.T) {
+func TestWitnessRejectsAnUnappliedWrite(t *testing.T) {
 	p := led()
 	p.invoke(1, app("x", "a"))
 	p.result(1, "")
@@ -187,7 +187,7 @@ func TestSearchThatIsTooLargeIsUnknown(t *testing.T) {
 	}
 }
 
-func TestRepeatedReadMayReturnWhatEitherCopyFound(t *testing.T) {
+func TestRepeatedReadMayReturnEitherResult(t *testing.T) {
 	for _, want := range []string{"", "a", "ab"} {
 		p := led()
 		read := p.invoke(1, get("x"))

@@ -167,10 +167,10 @@ func (j *Judge) coverConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
 	s.configs = append(append(make([]electorate, 0, 1+len(rest)), base), rest...)
 }
 
-// configIs checks the configuration in a server's status, if the server has a snapshot
+// checkConfig checks the configuration in a server's status, if the server has a snapshot
 // and has committed a later configuration. Machines without membership changes report
 // none.
-func (j *Judge) configIs(id raft.ID, s *server, st *raft.Status) {
+func (j *Judge) checkConfig(id raft.ID, s *server, st *raft.Status) {
 	n := len(s.configs) - 1
 	if s.configs[0].index == 0 || len(st.Config.Voters) == 0 {
 		return

@@ -189,7 +189,7 @@ func TestAConfigurationBehindASnapshotIsInForce(t *testing.T) {
 	}
 }
 
-func TestWhoCanGoOnIsAMajorityByAllThatMayBeInForce(t *testing.T) {
+func TestProgressNeedsAMajorityOfEveryPossibleConfig(t *testing.T) {
 	p := enlarged()
 	const s1, s2, s3, s4, s5 = 1, 2, 4, 8, 16
 	is := func(set uint32, want bool) {

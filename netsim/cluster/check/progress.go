@@ -139,7 +139,7 @@ func (j *Judge) joint(joint bool) {
 // rebase restarts the bound now, if progress is required.
 func (j *Judge) rebase() {
 	j.progress.by = never
-	if j.progress.calm && (j.progress.open > 0 || j.owing()) {
+	if j.progress.calm && (j.progress.open > 0 || j.hasUncommitted()) {
 		j.progress.base = max(j.now, j.progress.from)
 		j.progress.by = j.progress.base.Add(j.cfg.Bound)
 	}
@@ -151,10 +151,10 @@ func (j *Judge) setDeadline() {
 	j.deadline = min(j.progress.by, j.progress.jointBy, j.progress.lookAt, j.progress.clientsAt)
 }
 
-// owing reports whether the leader of the latest term has uncommitted entries in its log,
+// hasUncommitted reports whether the leader of the latest term has uncommitted entries in its log,
 // or has not applied all committed ones. A leader without followers sends no messages and
 // is known only by its status.
-func (j *Judge) owing() bool {
+func (j *Judge) hasUncommitted() bool {
 	var (
 		l    *server
 		last raft.Term
@@ -211,7 +211,7 @@ func (j *Judge) stalled(now netsim.Time) {
 		}
 	}
 	if now > j.progress.by {
-		v, due := j.stall(now), j.progress.open > 0 || j.owing()
+		v, due := j.stall(now), j.progress.open > 0 || j.hasUncommitted()
 		if j.progress.by = never; due && j.note(v.Property) {
 			j.violations = append(j.violations, j.explained(v))
 		}

@@ -22,7 +22,7 @@ func readsAside() (p *play, write func(c kv.ClientID, op kv.Op)) {
 	}
 }
 
-func TestTheWitnessAcceptsWhatAKeyHeldWhileAGetWasOutstanding(t *testing.T) {
+func TestWitnessAcceptsAnyValueDuringAGet(t *testing.T) {
 	for _, value := range []string{"a", "b", "c"} {
 		p, write := readsAside()
 		write(1, put("x", "a"))
@@ -58,7 +58,7 @@ func TestAStaleReadIsCaughtWhenItReturns(t *testing.T) {
 
 // Another order may explain a result that the witness does not accept: here, an
 // outstanding write was applied after a write that began later.
-func TestWhatOnlyAnotherOrderExplainsIsNoStaleRead(t *testing.T) {
+func TestReadInAnotherValidOrderIsNotStale(t *testing.T) {
 	p, write := readsAside()
 	data := p.invoke(1, put("x", "late"))
 	write(2, put("x", "b"))

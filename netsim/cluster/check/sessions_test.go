@@ -115,7 +115,7 @@ func TestTheJudgeKnowsWhichSessionHasEnded(t *testing.T) {
 	}
 }
 
-func TestWhoGivesUpBeforeItsSessionHasEndedBreaksTheContract(t *testing.T) {
+func TestGivingUpInALiveSessionBreaksTheContract(t *testing.T) {
 	s := newSitting(t, 2, 1)
 	s.asks(1, 2, s.register(1, 1), "a")
 	s.j.Returned(1, &kv.Result{Seq: 2, Expired: true})

@@ -50,7 +50,7 @@ func holding(value string, applied raft.Index) *kv.ServerStatus {
 
 var upToFour = raft.Snapshot{Index: 4, Term: 1, Data: []byte("aaa")}
 
-func TestWhatASnapshotMustHold(t *testing.T) {
+func TestRequiredSnapshotContent(t *testing.T) {
 	for _, tc := range []struct {
 		name string
 		want []Property

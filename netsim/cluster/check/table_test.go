@@ -70,9 +70,9 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	}
 }
 
-// TestWhatACloneReadsIsNoSpareMemory: a table reuses a chunk that it replaced by another
+// TestMemoryOfACloneIsNotReused: a table reuses a chunk that it replaced by another
 // table's. It must not do so while a clone still reads the chunk.
-func TestWhatACloneReadsIsNoSpareMemory(t *testing.T) {
+func TestMemoryOfACloneIsNotReused(t *testing.T) {
 	var a, b table[uint64]
 	for i := range uint64(3 * chunkLen) {
 		a.add(i)

@@ -13,16 +13,16 @@ import (
 //
 // Not detected: a leader that never carries out a request, and reports this.
 
-// invites records that the leader of a term sends a TimeoutNow to a server.
-func (j *Judge) invites(to raft.ID, term raft.Term) {
+// sentTimeoutNow records that the leader of a term sends a TimeoutNow to a server.
+func (j *Judge) sentTimeoutNow(to raft.ID, term raft.Term) {
 	if s := j.server(to); s != nil && (len(s.invited) == 0 || s.invited[len(s.invited)-1] != term) {
 		s.invited = append(s.invited, term)
 	}
 }
 
-// standsWithLeave checks a candidate that claims the consent of its leader: the leader of
+// checkTransferCandidate checks a candidate that claims the consent of its leader: the leader of
 // the previous term must have sent it a TimeoutNow.
-func (j *Judge) standsWithLeave(id raft.ID, s *server, m *raft.RequestVote) {
+func (j *Judge) checkTransferCandidate(id raft.ID, s *server, m *raft.RequestVote) {
 	if m.Transfer && !slices.Contains(s.invited, m.Term-1) {
 		j.fail(Contract, id, "%v asks for votes in term %d as if its leader had asked it to take over, but no leader of term %d did",
 			id, m.Term, m.Term-1)

@@ -55,7 +55,7 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	}
 	o := c.room(j.cfg.Window)
 	if o.open || op.Kind < kv.Get || op.Kind > kv.Append {
-		j.invokedOddly(id, o, op)
+		j.checkInvalidInvocation(id, o, op)
 	}
 	j.tick++
 	j.operations++
@@ -68,8 +68,8 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	j.opened()
 }
 
-// invokedOddly checks an invocation that exceeds the window, or has an invalid kind.
-func (j *Judge) invokedOddly(id kv.ClientID, o *operation, op kv.Op) {
+// checkInvalidInvocation checks an invocation that exceeds the window, or has an invalid kind.
+func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
 	if o.open {
 		if !o.stopped {
 			j.fail(Contract, raft.None, "%v was asked for %q while %q is outstanding", id, op, j.asked(o))

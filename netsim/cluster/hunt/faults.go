@@ -18,7 +18,7 @@ type family func(s *schedule, at time.Duration)
 var families = []family{
 	(*schedule).elections, (*schedule).crashes, (*schedule).tears, (*schedule).partitions,
 	(*schedule).isolations, (*schedule).oneWays, (*schedule).bridges, (*schedule).pauses,
-	(*schedule).ghosts, (*schedule).slowDisks, (*schedule).fullDisks, (*schedule).clocks,
+	(*schedule).lateMessages, (*schedule).slowDisks, (*schedule).fullDisks, (*schedule).clocks,
 	(*schedule).bursts, (*schedule).losses, once((*schedule).figure8), (*schedule).lateVotes,
 	once((*schedule).lateReplies), (*schedule).shortReigns, (*schedule).transfers,
 }
@@ -83,9 +83,9 @@ func (s *schedule) target() script.Target {
 	return t
 }
 
-// spell draws the duration of a fault. Half of the results are near the election timeout; the
+// faultDuration draws the duration of a fault. Half of the results are near the election timeout; the
 // others are much shorter or longer.
-func (s *schedule) spell() time.Duration {
+func (s *schedule) faultDuration() time.Duration {
 	e := s.cfg.Timing.ElectionMax
 	return pick(s.dice, s.between(time.Millisecond, e/4), s.between(e/4, 2*e), s.between(e/4, 2*e), s.between(2*e, 8*e))
 }
@@ -104,7 +104,7 @@ func (s *schedule) crashes(at time.Duration) {
 		t = all
 	}
 	s.add(at, script.Crash{Servers: t})
-	s.add(at+s.spell(), script.Restart{Servers: all})
+	s.add(at+s.faultDuration(), script.Restart{Servers: all})
 }
 
 func (s *schedule) tears(at time.Duration) {
@@ -113,7 +113,7 @@ func (s *schedule) tears(at time.Duration) {
 		t = all
 	}
 	s.add(at, script.Tear{Servers: t})
-	s.add(at+s.spell(), script.Restart{Servers: all})
+	s.add(at+s.faultDuration(), script.Restart{Servers: all})
 }
 
 // partitions make two groups. Clients go with one of them, or reach both.
@@ -130,7 +130,7 @@ func (s *schedule) partitions(at time.Duration) {
 	}
 	if len(groups[0]) > 0 && len(groups[1]) > 0 {
 		s.add(at, script.Partition{Groups: groups[:]})
-		s.add(at+s.spell(), script.Heal{})
+		s.add(at+s.faultDuration(), script.Heal{})
 	}
 }
 
@@ -140,7 +140,7 @@ func (s *schedule) isolations(at time.Duration) {
 		return
 	}
 	s.add(at, script.Isolate{Servers: t})
-	s.add(at+s.spell(), script.Heal{})
+	s.add(at+s.faultDuration(), script.Heal{})
 }
 
 func (s *schedule) oneWays(at time.Duration) {
@@ -149,25 +149,25 @@ func (s *schedule) oneWays(at time.Duration) {
 			s.add(at, script.Cut{From: endpoint(a), To: endpoint(b), OneWay: true})
 		}
 	}
-	s.add(at+s.spell(), script.Heal{})
+	s.add(at+s.faultDuration(), script.Heal{})
 }
 
 func (s *schedule) bridges(at time.Duration) {
 	if s.cfg.Servers >= 3 {
 		s.add(at, script.Bridge{Server: s.server()})
-		s.add(at+s.spell(), script.Heal{})
+		s.add(at+s.faultDuration(), script.Heal{})
 	}
 }
 
 func (s *schedule) pauses(at time.Duration) {
 	s.add(at, script.Pause{Servers: s.target()})
-	s.add(at+s.spell(), script.Resume{Servers: all})
+	s.add(at+s.faultDuration(), script.Resume{Servers: all})
 }
 
-// ghosts slows down a server's links for a while, so that their messages arrive in a later term.
-func (s *schedule) ghosts(at time.Duration) {
+// lateMessages slows down a server's links for a while, so that their messages arrive in a later term.
+func (s *schedule) lateMessages(at time.Duration) {
 	slow := netsim.Exactly(s.between(s.cfg.Timing.ElectionMin, 10*s.cfg.Timing.ElectionMax))
-	until := at + s.spell()
+	until := at + s.faultDuration()
 	a := s.server()
 	for id := range raft.ID(s.cfg.Servers) {
 		if b := id + 1; b != a && s.below(4) > 0 {
@@ -185,11 +185,11 @@ func (s *schedule) slowDisks(at time.Duration) {
 	t := s.target()
 	slow := s.between(5*time.Millisecond, s.cfg.Timing.ElectionMin)
 	s.add(at, script.SlowDisk{Servers: t, Write: slow})
-	until := at + s.spell()
+	until := at + s.faultDuration()
 	if s.once(2) {
 		down := at + s.between(0, 4*slow)
 		s.add(down, script.Crash{Servers: t})
-		s.add(down+s.spell(), script.Restart{Servers: all})
+		s.add(down+s.faultDuration(), script.Restart{Servers: all})
 		until = max(until, down)
 	}
 	s.add(until, script.Disk{Write: s.cfg.Disk})
@@ -198,10 +198,10 @@ func (s *schedule) slowDisks(at time.Duration) {
 func (s *schedule) fullDisks(at time.Duration) {
 	t := s.target()
 	s.add(at, script.Fill{Servers: t})
-	until := at + s.spell()
+	until := at + s.faultDuration()
 	if s.once(3) {
 		s.add(until, script.Crash{Servers: t})
-		s.add(until+s.spell(), script.Restart{Servers: all})
+		s.add(until+s.faultDuration(), script.Restart{Servers: all})
 	}
 	s.add(until, script.Free{Servers: all})
 }
@@ -216,7 +216,7 @@ func (s *schedule) clocks(at time.Duration) {
 		drift = -drift
 	}
 	s.add(at, script.Clock{Servers: s.target(), Drift: drift})
-	s.add(at+4*s.spell(), script.Clock{Servers: all})
+	s.add(at+4*s.faultDuration(), script.Clock{Servers: all})
 }
 
 func (s *schedule) bursts(at time.Duration) {
@@ -227,7 +227,7 @@ func (s *schedule) bursts(at time.Duration) {
 
 func (s *schedule) losses(at time.Duration) {
 	s.add(at, script.Loss{Ratio: netsim.Percent(5 + s.below(50))})
-	s.add(at+s.spell(), script.Loss{})
+	s.add(at+s.faultDuration(), script.Loss{})
 }
 
 // transfers requests a leadership transfer to a random server.

@@ -24,7 +24,7 @@ func lines(sc *script.Scenario) string {
 	return b.String()
 }
 
-func TestStepsLoseWhoDoesNotTakePart(t *testing.T) {
+func TestStepsDropUnusedParticipants(t *testing.T) {
 	sc := scenario(t, `servers 5
 clients 5
 at 1s partition s1 s4 c5 | s2 s3 s5 c1

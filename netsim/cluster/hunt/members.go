@@ -34,10 +34,10 @@ func (s *schedule) changes(at time.Duration) {
 		s.add(at, script.Promote{Servers: only(who)})
 	case 1:
 		s.add(at, script.Add{Servers: only(s.newcomers()...)})
-		s.add(at+s.spell(), script.Promote{Servers: all})
+		s.add(at+s.faultDuration(), script.Promote{Servers: all})
 	default:
 		s.add(at, script.Remove{Servers: only(who), Joint: s.once(2)})
-		s.add(at+s.spell(), script.Add{Servers: only(who)})
+		s.add(at+s.faultDuration(), script.Add{Servers: only(who)})
 	}
 }
 
@@ -80,7 +80,7 @@ func (s *schedule) members(at time.Duration) time.Duration {
 	s.add(at, script.Promote{Servers: all})
 	at += 150 * ms
 	s.add(at, script.Add{Servers: only(fresh...)})
-	s.stand(at, only(a))
+	s.campaign(at, only(a))
 	at += 100*ms + 10*way
 	switch s.below(4) {
 	case 0:
@@ -102,7 +102,7 @@ func (s *schedule) members(at time.Duration) time.Duration {
 		s.add(at, script.Crash{Servers: only(a)})
 		partition(at, []raft.ID{b, c, d}, append([]raft.ID{a, e}, fresh...))
 		at += way
-		s.stand(at, only(b))
+		s.campaign(at, only(b))
 	case 3:
 		f, g := fresh[0], fresh[1]
 		s.add(at, script.Promote{Servers: only(f)})
@@ -111,7 +111,7 @@ func (s *schedule) members(at time.Duration) time.Duration {
 		s.add(at, script.Promote{Servers: only(g)})
 		at += 4 * way
 		s.add(at, script.Crash{Servers: only(a, g)})
-		s.stand(at, only(b))
+		s.campaign(at, only(b))
 		at += s.between(2*way, 3*way) // b is about to win; e and f must not get its entries
 		partition(at, []raft.ID{b, c, d}, []raft.ID{e, f})
 		s.add(at, script.Remove{Servers: only(a)})
@@ -121,7 +121,7 @@ func (s *schedule) members(at time.Duration) time.Duration {
 		partition(at, []raft.ID{b, c, d}, []raft.ID{a, e, f, g})
 		s.add(at, script.Timeout{Servers: only(a)})
 		at += 6 * way
-		s.stand(at, only(a))
+		s.campaign(at, only(a))
 	}
 	at += 20 * way
 	s.add(at, script.Heal{})

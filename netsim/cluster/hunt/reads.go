@@ -99,8 +99,8 @@ func (s *schedule) crowded() {
 	s.add(0, script.Clients{N: readers + writers})
 }
 
-// doubted reports whether a run of stories uses oldAnswers. Its draw is independent of the dice,
+// usesOldAnswers reports whether a run of stories uses oldAnswers. Its draw is independent of the dice,
 // so it does not shift the other draws of a seed.
-func (s *schedule) doubted() bool {
+func (s *schedule) usesOldAnswers() bool {
 	return s.cfg.Reads == kv.ReadsByIndex && netsim.Draw(s.seed, domain, 0, 1, 0)%2 == 0
 }

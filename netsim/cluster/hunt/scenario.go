@@ -181,7 +181,7 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	}
 	s.faults()
 	if haunted {
-		s.haunt()
+		s.delayLeader()
 	}
 	s.recovery(haunted)
 	return s.scenario(&o)
@@ -264,9 +264,9 @@ var leader = script.Target{Leader: true}
 // haunting is the latency of the old leader's messages: see haunt.
 const haunting = 3 * time.Second
 
-// haunt ends the faults early, elects a leader, and delays its messages by 3 s. The other
+// delayLeader ends the faults early, elects a leader, and delays its messages by 3 s. The other
 // servers elect a new leader, and still receive the old messages during the recovery.
-func (s *schedule) haunt() {
+func (s *schedule) delayLeader() {
 	for _, a := range []script.Action{
 		script.Heal{}, script.Loss{}, script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		// This differs from the recovery's latency, because only a change resets single links.
@@ -346,7 +346,7 @@ func (s *schedule) recovery(haunted bool) {
 		s.outvoted()
 	case 3, 4:
 		if n > 1 {
-			s.inVain(order[0])
+			s.abortedTransfer(order[0])
 		}
 	case 5, 6:
 		s.rest(out)
@@ -355,8 +355,8 @@ func (s *schedule) recovery(haunted bool) {
 	}
 }
 
-// inVain starts a leadership transfer and isolates its target, so the leader must abort it.
-func (s *schedule) inVain(to raft.ID) {
+// abortedTransfer starts a leadership transfer and isolates its target, so the leader must abort it.
+func (s *schedule) abortedTransfer(to raft.ID) {
 	const at = 500 * time.Millisecond // there is a leader by then
 	s.later(at, script.Transfer{To: to})
 	s.later(at, script.Isolate{Servers: script.Target{IDs: []raft.ID{to}}})

@@ -116,7 +116,7 @@ func TestRulesThatAreOffAnywayAreNotSpared(t *testing.T) {
 }
 
 // If durability is not checked, machines may save nothing. A crash would erase their votes.
-func TestNobodyCrashesWhoIsNotHeldToWhatItWrote(t *testing.T) {
+func TestNoCrashesUnlessDurabilityIsJudged(t *testing.T) {
 	code := ours()
 	code.Judged = []check.Property{check.ElectionSafety}
 	o := hunt.Default(code)

@@ -37,7 +37,7 @@ func (s *schedule) tellStories() {
 	case s.leases():
 		tell = (*schedule).lease
 		s.steady()
-	case s.doubted():
+	case s.usesOldAnswers():
 		tell = (*schedule).oldAnswers
 		s.crowded()
 	}
@@ -98,7 +98,7 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	s.add(at, script.Heal{})
 	s.add(at, script.Restart{Servers: s1})
 	at += s.between(0, way)
-	s.stand(at, s1)
+	s.campaign(at, s1)
 	// S1 needs three round trips: to win, to find the end of S3's log, and to replicate the
 	// first old entry.
 	at += s.between(5*way, 8*way)
@@ -106,16 +106,16 @@ func (s *schedule) figure8(at time.Duration) time.Duration {
 	s.add(at, script.Crash{Servers: s1})
 	s.add(at, script.Restart{Servers: s5})
 	at += s.between(0, way)
-	s.stand(at, s5)
+	s.campaign(at, s5)
 	at += 6 * way
 	s.add(at, script.Heal{})
 	s.add(at, script.Restart{Servers: all})
 	return at
 }
 
-// stand forces two timeouts, so that a server that missed a term starts an election in a new
+// campaign forces two timeouts, so that a server that missed a term starts an election in a new
 // one.
-func (s *schedule) stand(at time.Duration, who script.Target) {
+func (s *schedule) campaign(at time.Duration, who script.Target) {
 	s.add(at, script.Timeout{Servers: who})
 	s.add(at+time.Microsecond, script.Timeout{Servers: who})
 }
@@ -125,7 +125,7 @@ func (s *schedule) stand(at time.Duration, who script.Target) {
 // A follows C and wins again. Only then do B's replies arrive.
 func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	if s.cfg.Servers < 5 || s.cfg.Clients == 0 {
-		s.ghosts(at)
+		s.lateMessages(at)
 		return at
 	}
 	ids, way := s.roles(), s.way()
@@ -138,7 +138,7 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	}
 	at = s.quiet(at)
 	s.add(at, script.Load{Workload: script.NoWorkload}) // few entries, so that C has fewer
-	s.stand(at, former)
+	s.campaign(at, former)
 	at += 6*way + s.between(0, 4*way)
 	s.add(at, script.Isolate{Servers: script.Target{IDs: []raft.ID{a, b}}})
 	write := s.between(4*way, 10*way)
@@ -150,11 +150,11 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 	answers := at + slow
 	at += write
 	mend(at, b)
-	s.stand(at, c)
+	s.campaign(at, c)
 	at += 6*way + write
 	mend(at, a) // A becomes a follower of C
 	at += max(10*way, answers-at-s.between(2*way, 12*way))
-	s.stand(at, former)
+	s.campaign(at, former)
 	at += 10 * way
 	s.add(at, script.Latency{From: endpoint(a), To: endpoint(b), Range: s.cfg.Latency})
 	s.add(at, script.Disk{Write: s.cfg.Disk})

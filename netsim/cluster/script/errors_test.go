@@ -11,7 +11,7 @@ import (
 	"raftarium/raft"
 )
 
-func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
+func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 	tests := []struct{ line, want string }{
 		{"", "column 1: found the end of the line, but an action belongs here, like `crash s1` or `heal`"},
 		{"# nothing", "column 10: found the end of the line, but an action belongs here, like `crash s1` or `heal`"},
@@ -139,7 +139,7 @@ func TestActionErrorsSayWhereWhatAndWhatWouldFit(t *testing.T) {
 	}
 }
 
-func TestFileErrorsAreToldTogether(t *testing.T) {
+func TestFileErrorsAreReportedTogether(t *testing.T) {
 	tests := []struct{ name, file, want string }{
 		{"header", `servers 26
 clients 101
@@ -331,7 +331,7 @@ func (endless) Read(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestCheckFindsWhatARunDoesNotHave(t *testing.T) {
+func TestCheckRefusesUnknownTargets(t *testing.T) {
 	sc, err := Parse(strings.NewReader(`servers 5
 clients 2
 without leader-lease, current-term-comit
@@ -372,7 +372,7 @@ latency: found "1ms..-1ns", but the shorter duration comes first`
 	}
 }
 
-func TestCheckFindsActionsThatNobodyCouldWrite(t *testing.T) {
+func TestCheckRefusesActionsWithoutSyntax(t *testing.T) {
 	for _, a := range []Action{
 		nil, Partition{}, Partition{[][]Endpoint{nil}}, Partition{[][]Endpoint{{{}}}},
 		Partition{[][]Endpoint{{{Server: 1, Client: 1}}}},
@@ -405,7 +405,7 @@ func TestCheckFindsActionsThatNobodyCouldWrite(t *testing.T) {
 	}
 }
 
-func TestNearestForgivesWhatFingersDo(t *testing.T) {
+func TestNearestToleratesTypos(t *testing.T) {
 	rules := []string{"election-restriction", "current-term-commit", "persistent-vote", "persistent-term"}
 	for word, want := range map[string]string{
 		"election-restrictoin": "election-restriction", "electionrestriction": "election-restriction",

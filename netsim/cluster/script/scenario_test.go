@@ -45,7 +45,7 @@ at 0 partition s1 s2 | s3 s4 s5 s6 s7
 at 1500ms note S1 cannot reach anybody # really
 at 1m heal`
 
-func TestScenarioSaysAllThatARunIs(t *testing.T) {
+func TestScenarioDescribesTheWholeRun(t *testing.T) {
 	sc, err := Parse(strings.NewReader(full), "full.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -215,7 +215,7 @@ at 2s event 77 append c1 x "two words"
 	}
 }
 
-func TestWriteToRefusesWhatNoFileCouldHold(t *testing.T) {
+func TestWriteToRefusesUnrepresentableScenarios(t *testing.T) {
 	at := func(d time.Duration, e netsim.EventID, a Action) Step {
 		return Step{At: netsim.Time(d), Event: e, Action: a}
 	}
@@ -422,7 +422,7 @@ func TestHundredThousandLines(t *testing.T) {
 }
 
 // A short link can unpack to a million lines, and parsing them blocks the page.
-func TestErrorsThatNobodyIsToldOnlyCount(t *testing.T) {
+func TestExcessErrorsAreOnlyCounted(t *testing.T) {
 	const lines = 1000
 	for name, line := range map[string]string{"a header": "foo\n", "a step": "at 1s heel\n", "below the steps": "heel\n"} {
 		text := strings.Repeat(line, lines)
@@ -441,7 +441,7 @@ func TestErrorsThatNobodyIsToldOnlyCount(t *testing.T) {
 	}
 }
 
-func TestRulesThatNobodyIsToldOfOnlyCount(t *testing.T) {
+func TestExcessRuleErrorsAreOnlyCounted(t *testing.T) {
 	const lines = 1000
 	sc, err := Parse(strings.NewReader(strings.Repeat("at 1s without electin-restriction\n", lines)), "bad.txt")
 	if err != nil {

@@ -323,7 +323,7 @@ func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
 	}
 }
 
-func TestARetryAtANewLeaderIsToldAsADuplicate(t *testing.T) {
+func TestRetryAtANewLeaderIsNarratedAsADuplicate(t *testing.T) {
 	const text = `servers 3
 clients 1
 latency 2ms

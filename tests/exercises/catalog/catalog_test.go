@@ -13,7 +13,7 @@ import (
 )
 
 // The READMEs must match the exercises.
-func TestTheReadmesSayWhatTheExercisesAre(t *testing.T) {
+func TestReadmesMatchTheExercises(t *testing.T) {
 	overview, err := os.ReadFile("../README.md")
 	if err != nil {
 		t.Fatal(err)

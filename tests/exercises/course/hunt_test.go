@@ -32,7 +32,7 @@ func (f *fragile) Clone() raft.Machine { return &fragile{f.Machine.Clone(), f.by
 
 // The hunt must use the feature that an exercise is about; otherwise it could not find faults in
 // it. It must not use features of later exercises.
-func TestTheHuntAsksForWhatAnExerciseIsAbout(t *testing.T) {
+func TestHuntUsesTheFeaturesOfTheExercise(t *testing.T) {
 	slow.Test(t, "hunts in several exercises")
 	for _, test := range []struct {
 		by           raft.Event

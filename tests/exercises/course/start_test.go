@@ -52,7 +52,7 @@ func TestStartIsOfferedWhereAnExerciseGoesOn(t *testing.T) {
 	}
 }
 
-func TestStartGoesOnFromWhatWasWritten(t *testing.T) {
+func TestStartCopiesThePreviousSolution(t *testing.T) {
 	classroom(t, nil, "01-election", "02-replication")
 	e := &lab.Exercise{Number: 2, Name: "02-replication"}
 	var out bytes.Buffer

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestWhatAFileMayImport(t *testing.T) {
+func TestAllowedImports(t *testing.T) {
 	for _, c := range []struct{ exercise, text, want string }{
 		{"01-election", `import ("fmt"; "slices"; "log"; "runtime"; "raftarium/raft")`, ""},
 		{"06-service", `import ("raftarium/kv"; "raftarium/raft"; "raftarium/tests/exercises/course"); func Node() raft.Implementation { return course.Raft() }`, ""},

@@ -76,7 +76,7 @@ func TestARightMachineIsSound(t *testing.T) {
 }
 
 // Each common mistake with determinism and clones is detected and explained.
-func TestUnsoundMachinesAreTold(t *testing.T) {
+func TestUnsoundMachinesAreReported(t *testing.T) {
 	shared := 0
 	for name, c := range map[string]struct {
 		sp   spoilt

@@ -195,7 +195,7 @@ func (m *model) differs(l link.Start, back func()) {
 		clockText(l.At), printable(l.Digest, 16), m.shortDigest())
 	m.playing, m.places.kept = false, m.travel
 	if back == nil {
-		m.complain(title, text)
+		m.showError(title, text)
 		return
 	}
 	m.offer(title, text, "Back to the run before", &leaveLink{back})

@@ -42,15 +42,15 @@ func (s *Shell) pass(d time.Duration, events int) error {
 		s.halt()
 	}
 	if to := s.world.Now().Add(d); !s.passTo(to, events) {
-		return errors.New(tooMuch(to.Duration(), s.world.Now()))
+		return errors.New(unreachedTimeError(to.Duration(), s.world.Now()))
 	} else if s.asking() && s.view.Now < to {
 		return errQuestion
 	}
 	return nil
 }
 
-// tooMuch returns the error text for a run that did not reach a time.
-func tooMuch(to time.Duration, now netsim.Time) string {
+// unreachedTimeError returns the error text for a run that did not reach a time.
+func unreachedTimeError(to time.Duration, now netsim.Time) string {
 	return fmt.Sprintf("Too much happens on the way to %v for once: it came to %v.", to, now.Duration())
 }
 

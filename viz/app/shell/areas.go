@@ -102,15 +102,15 @@ func narrow(size draw.Point) bool {
 	return size.X < narrowBelow || size.X < uprightBelow && (size.X < size.Y || size.Y < lowBelow)
 }
 
-// lies reports whether a window is a phone in landscape orientation.
-func lies(size draw.Point) bool {
+// isLandscape reports whether a window is a phone in landscape orientation.
+func isLandscape(size draw.Point) bool {
 	return size.Y < lowBelow && size.X > size.Y && size.X < uprightBelow
 }
 
 // lowerWidth returns the width of the part below the stage in a narrow window. In landscape
 // orientation that part is beside the stage.
 func lowerWidth(size draw.Point) float32 {
-	if lies(size) {
+	if isLandscape(size) {
 		return max(size.X*0.5, transportLeast)
 	}
 	return size.X
@@ -229,7 +229,7 @@ const answerStrip = ui.TouchLeast + 4
 func (a *areas) arrangeNarrow(n *needs) {
 	servers, card, drawer := n.servers, n.card, n.drawer
 	r, size, high := a.whole, draw.Point{X: a.whole.W, Y: a.whole.H}, &upright
-	a.aside = lies(size)
+	a.aside = isLandscape(size)
 	aside := a.aside
 	switch {
 	case aside:

@@ -124,7 +124,7 @@ func TestThereIsNoListOfBugsWithoutBugs(t *testing.T) {
 
 // The bug report is visible during the search until the user closes its card, and in the answer
 // dialog.
-func TestWhatWasNoticedIsRepeated(t *testing.T) {
+func TestBugReportsAreReproducible(t *testing.T) {
 	before := code
 	defer func() { code = before }()
 	code.Bugs = []cluster.Bug{aBug}

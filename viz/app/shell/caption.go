@@ -43,7 +43,7 @@ func (t tone) color(th *ui.Theme) draw.Color {
 // captionNow returns the caption of a run with stops.
 func (m *model) captionNow() caption {
 	t := &m.talk
-	at, _ := m.stop()
+	at, _ := m.currentStop()
 	praise, task := m.task()
 	if t.bound != noStop {
 		at, task = t.bound-1, false

@@ -49,8 +49,8 @@ func (m *model) chartBudget() int {
 	return 4 * chartEvents
 }
 
-// tendCharts handles the input of a tick that no node receives: a pinch, and the pointer over a plot.
-func (s *Shell) tendCharts(fingers []ui.Finger) {
+// updateCharts handles the input of a tick that no node receives: a pinch, and the pointer over a plot.
+func (s *Shell) updateCharts(fingers []ui.Finger) {
 	c := &s.charts
 	if c.shown != s.tab {
 		if c.shown, c.top, c.plot = s.tab, 0, (scene.Plot{}); !c.chosen {

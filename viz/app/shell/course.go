@@ -84,7 +84,7 @@ func (m *model) saveProgress() {
 	if !m.inLesson() || !m.origin.listed || m.embedded {
 		return
 	}
-	at, _ := m.stop()
+	at, _ := m.currentStop()
 	if at == noStop {
 		return
 	}

@@ -102,15 +102,15 @@ func (i showDialog) apply(m *model) {
 	}
 }
 
-// complain shows an error in a dialog, because it is too long for a toast.
-func (m *model) complain(title, text string) {
+// showError shows an error in a dialog, because it is too long for a toast.
+func (m *model) showError(title, text string) {
 	m.dialog, m.titled, m.text, m.menu, m.dialogScroll = dialogMessage, title, text, nil, 0
 	m.remedy = menuItem{Label: "Close"}
 }
 
 // offer is complain with a button that applies a remedy.
 func (m *model) offer(title, text, label string, remedy intent) {
-	m.complain(title, text)
+	m.showError(title, text)
 	m.remedy = menuItem{Label: label, Intent: closing{remedy}}
 }
 

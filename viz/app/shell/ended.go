@@ -24,7 +24,7 @@ func (m *model) checkFull() {
 	m.toldFull = true
 	// The first sentence contains the reason and the limit. The rest is for the command line.
 	reason, _, _ := strings.Cut(err.Error(), ". ")
-	m.complain("The run has ended", strings.ToUpper(reason[:1])+reason[1:]+".\n\n"+endedHelp)
+	m.showError("The run has ended", strings.ToUpper(reason[:1])+reason[1:]+".\n\n"+endedHelp)
 }
 
 // refuse reports whether the run is full. If it is, refuse stops time and tells the user.

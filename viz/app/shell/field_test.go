@@ -48,7 +48,7 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	}
 }
 
-func TestWhatAPhoneTypesArrives(t *testing.T) {
+func TestPhoneKeyboardInputArrives(t *testing.T) {
 	r := open(t, phone).lead()
 	r.Type("crash s1", "")
 	r.Enter()

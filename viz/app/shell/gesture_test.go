@@ -55,7 +55,7 @@ func around(p draw.Point, by float32) []draw.Point {
 	}
 }
 
-func TestALassoIsolatesWhatItEncloses(t *testing.T) {
+func TestLassoIsolatesEnclosedServers(t *testing.T) {
 	r := open(t, wide)
 	r.drag(true, around(r.position(2), 70)...)
 	r.did("isolate s2")
@@ -71,7 +71,7 @@ func TestALassoIsolatesWhatItEncloses(t *testing.T) {
 	}
 }
 
-func TestTheEndOfALinkCutsAndMendsOneWay(t *testing.T) {
+func TestLinkEndCutsAndHealsOneDirection(t *testing.T) {
 	r := open(t, wide)
 	id := "link/s1/s2"
 	r.click(id)
@@ -112,7 +112,7 @@ func TestTheStageIsSlicedByKeyboardToo(t *testing.T) {
 	r.did("isolate s1 s3", "heal", "cut s4 -> s5")
 }
 
-func TestTheMenuOffersWhatCanBeDoneAndItsLine(t *testing.T) {
+func TestMenuOffersValidActionsWithTheirLines(t *testing.T) {
 	r := open(t, wide).lead()
 	r.rightClick(r.position(2))
 	if r.menu == nil || r.menu.Of != server2() {
@@ -203,7 +203,7 @@ func TestAMessageSlowsTimeAndStopsIt(t *testing.T) {
 	}
 }
 
-func TestATouchTapsDragsAndRests(t *testing.T) {
+func TestTouchTapDragAndLongPress(t *testing.T) {
 	r := open(t, phone).lead()
 	r.tap(r.position(2))
 	if r.selected != server2() {

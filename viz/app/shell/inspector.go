@@ -75,7 +75,7 @@ func (p *inspectorPanel) eventOf(s *Shell) netsim.Record {
 			}
 			switch m := r.Payload.(type) {
 			case *raft.AppendEntries:
-				return brings(m, e)
+				return carriesEntry(m, e)
 			case *kv.Request:
 				return command && m.Client == cmd.Client && m.Seq == cmd.Seq
 			}
@@ -102,8 +102,8 @@ func (p *inspectorPanel) eventOf(s *Shell) netsim.Record {
 	return now.found
 }
 
-// brings reports whether an AppendEntries request contains an entry.
-func brings(m *raft.AppendEntries, e *raft.Entry) bool {
+// carriesEntry reports whether an AppendEntries request contains an entry.
+func carriesEntry(m *raft.AppendEntries, e *raft.Entry) bool {
 	i := int64(e.Index) - int64(m.PrevIndex) - 1
 	return i >= 0 && i < int64(len(m.Entries)) && m.Entries[i].Term == e.Term
 }

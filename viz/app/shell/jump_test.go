@@ -12,7 +12,7 @@ import (
 )
 
 // The world keeps only the newest notes, but the timeline shows all notes of a jump.
-func TestTheTimelineShowsWhatAJumpGoesOver(t *testing.T) {
+func TestTimelineShowsSkippedEvents(t *testing.T) {
 	const end = netsim.Time(20 * time.Second)
 	jumps := map[string]func(r *rig){
 		"GoTo": func(r *rig) { r.goTo(end) },
@@ -57,7 +57,7 @@ func busy(t *testing.T) *script.Scenario {
 	return sc
 }
 
-func TestTimePassesByEventsWhereMuchHappens(t *testing.T) {
+func TestBusyRunsAdvanceByEvents(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	const most = 20_000
 	ended := r.passTo(netsim.Time(24*time.Hour), most)
@@ -73,7 +73,7 @@ func TestTimePassesByEventsWhereMuchHappens(t *testing.T) {
 	}
 }
 
-func TestADayOfTooMuchSaysHowFarItCame(t *testing.T) {
+func TestOversizedRunReportsTheTimeReached(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	err := r.pass(24*time.Hour, 20_000) // Pass has a higher limit and takes longer
 	now := r.world.Now().Duration()
@@ -104,7 +104,7 @@ func TestAGoToCanBeStopped(t *testing.T) {
 	}
 }
 
-func TestAGoToEndsWhereTooMuchHappens(t *testing.T) {
+func TestGoToStopsAtTheEventLimit(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	r.Apply(GoTo{At: netsim.Time(24 * time.Hour)})
 	r.seek.stop = 30_000
@@ -116,7 +116,7 @@ func TestAGoToEndsWhereTooMuchHappens(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoDurationIsToldWhatWouldBe(t *testing.T) {
+func TestInvalidDurationShowsAnExample(t *testing.T) {
 	r := open(t, wide)
 	for _, tt := range []struct {
 		err   error

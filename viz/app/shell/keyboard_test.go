@@ -13,7 +13,7 @@ import (
 )
 
 // Each entry is a key of the table with a check of its effect.
-func TestEveryKeyDoesWhatTheTableSays(t *testing.T) {
+func TestEveryKeyMatchesTheTable(t *testing.T) {
 	zoomed := func(r *rig) { r.openView("space-time:400ms:600ms") }
 	second := func(r *rig) bool { return r.leader() == 2 }
 	tests := []struct {

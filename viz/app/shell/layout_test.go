@@ -57,7 +57,7 @@ var situations = []staging{
 		r.Apply(edit{"partition s1 s1 | s2"})
 		r.Apply(submit{})
 	}},
-	{"a message", func(r *rig) { r.complain("Not opened", "line 3, column 9: nothing fits") }},
+	{"a message", func(r *rig) { r.showError("Not opened", "line 3, column 9: nothing fits") }},
 	{"nine servers, nine clients", func(r *rig) { r.Apply(SetServers{9}); _ = r.Do("clients 9"); longLogs(r) }},
 	{"one server, no clients", func(r *rig) { r.Apply(SetServers{1}); _ = r.Do("clients 0"); r.Pass(time.Second) }},
 }

@@ -52,7 +52,7 @@ func (i watchRule) apply(m *model) {
 		err = sc.Check(m.code.Known())
 	}
 	if err != nil {
-		m.complain("The scenario about "+i.Name+" was not opened", err.Error())
+		m.showError("The scenario about "+i.Name+" was not opened", err.Error())
 		return
 	}
 	l := &ruleLesson{rule: m.rules[at], sc: sc, end: netsim.Time(sc.Config.For)}

@@ -66,7 +66,7 @@ func (i openFile) apply(m *model) {
 // take opens a file that was dropped or chosen.
 func (m *model) take(f File) {
 	if f.Err != nil {
-		m.complain(f.Name+" was not opened", f.Err.Error())
+		m.showError(f.Name+" was not opened", f.Err.Error())
 		return
 	}
 	Open{f.Name, f.Text}.apply(m)

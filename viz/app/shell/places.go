@@ -49,7 +49,7 @@ func (m *model) here() place {
 	if m.origin.listed {
 		l.Open = m.origin.file.Name
 	}
-	if at, _ := m.stop(); m.guided() {
+	if at, _ := m.currentStop(); m.guided() {
 		l.Step = at + 1
 		if m.byName() && m.atStop(at) && !m.playing && m.talk.future(at) == m.travel.Current() {
 			// The address of a step stays valid when the run of its scenario changes.

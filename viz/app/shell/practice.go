@@ -34,7 +34,7 @@ func (nextQuestion) apply(m *model) {
 		}
 		q, err := practice.New(m.code, last+1)
 		if err != nil {
-			m.complain("Practice needs a complete Raft", err.Error())
+			m.showError("Practice needs a complete Raft", err.Error())
 			return
 		}
 		m.quiz.Question, m.quiz.chosen = q, ""

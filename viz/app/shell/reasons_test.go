@@ -11,7 +11,7 @@ import (
 )
 
 // The menu of a server without a running election timer offers no timeout.
-func TestOnlyWhoWaitsIsLetTimeOut(t *testing.T) {
+func TestTimeoutNeedsARunningTimer(t *testing.T) {
 	r := open(t, wide).lead()
 	for i := range r.view.Servers {
 		v := &r.view.Servers[i]
@@ -90,7 +90,7 @@ func TestTheSpeedIsTheOneThatWasSetWhileTimeStandsStill(t *testing.T) {
 }
 
 // A disabled control shows the reason.
-func TestWhatCannotBePressedSaysWhy(t *testing.T) {
+func TestDisabledControlsGiveAReason(t *testing.T) {
 	for _, c := range []struct {
 		size draw.Point
 		want string
@@ -125,7 +125,7 @@ func (r *rig) drawn(text string) bool {
 }
 
 // The button of the inspector shows the name of the selected server.
-func TestTheDrawerNamesWhoIsSelected(t *testing.T) {
+func TestDrawerNamesTheSelection(t *testing.T) {
 	r := open(t, phone).lead()
 	if n := r.node("drawer/inspect"); n.Label != "Inspect" {
 		t.Errorf("nothing is selected: %q", n.Label)

@@ -53,7 +53,7 @@ type openRecording Open
 func (i openRecording) apply(m *model) {
 	m.halt()
 	if err := m.startRecording(i.Text, i.Name); err != nil {
-		m.complain(i.Name+" was not opened", err.Error())
+		m.showError(i.Name+" was not opened", err.Error())
 	}
 }
 

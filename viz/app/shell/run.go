@@ -109,7 +109,7 @@ func (m *model) refresh() {
 	m.alarm = m.alarm && m.broken() != nil
 	if t := m.travel.Trouble(); t != m.trouble {
 		if m.trouble = t; t != "" {
-			m.complain("Time travel has a problem with this code", t)
+			m.showError("Time travel has a problem with this code", t)
 		}
 	}
 	m.checkFull()

@@ -148,7 +148,7 @@ func TestARunThatCannotBeSavedSaysSo(t *testing.T) {
 	}
 }
 
-func TestTheHostIsToldTheRun(t *testing.T) {
+func TestHostReceivesTheRun(t *testing.T) {
 	r := open(t, wide).lead()
 	r.key("C")
 	r.tick(40)
@@ -230,7 +230,7 @@ func TestTheFastestSpeedKeepsToItsBudget(t *testing.T) {
 	}
 }
 
-func TestSpeedsAreWhatTheySay(t *testing.T) {
+func TestSpeedsMatchTheirLabels(t *testing.T) {
 	for s := slowest; s < fastest; s++ {
 		r := open(t, wide)
 		r.Apply(setSpeed{s})
@@ -321,7 +321,7 @@ func TestTheMirrorAndTheStateAreJSON(t *testing.T) {
 	}
 }
 
-func TestAScenarioThatDoesNotFitIsToldAndTheInitialRunShown(t *testing.T) {
+func TestInvalidScenarioFallsBackToTheInitialRun(t *testing.T) {
 	sc := initial()
 	sc.Config.Servers = 26
 	r := openWith(t, wide, Options{Scenario: sc, Name: "big.txt"})

@@ -135,7 +135,7 @@ func (i Open) apply(m *model) {
 		err = sc.Check(m.code.Known())
 	}
 	if err != nil {
-		m.complain(i.Name+" was not opened", err.Error())
+		m.showError(i.Name+" was not opened", err.Error())
 		return
 	}
 	before := m.travel

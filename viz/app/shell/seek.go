@@ -132,7 +132,7 @@ func (m *model) goOn(to *seeking) {
 		m.seek, m.playing = nil, m.playing && to.plays
 	case m.world.Events() >= to.stop:
 		m.halt()
-		m.say(tooMuch(to.until.Duration(), m.world.Now()), true)
+		m.say(unreachedTimeError(to.until.Duration(), m.world.Now()), true)
 	}
 }
 

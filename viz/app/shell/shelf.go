@@ -35,7 +35,7 @@ func (m *model) shelve() {
 func (s shelved) apply(m *model) {
 	m.halt()
 	if err := m.startLink(s.Start); err != nil {
-		m.complain("The run was not opened", err.Error())
+		m.showError("The run was not opened", err.Error())
 		return
 	}
 	m.restore(s.Start, m.travel.Current(), nil)

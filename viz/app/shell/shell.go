@@ -90,7 +90,7 @@ type File struct {
 func New(o Options) (*Shell, error) {
 	s := &Shell{desktop: o.Desktop, dirty: true, bound: map[string]binding{}}
 	s.code, s.rules, s.host = o.Code, o.Code.Rules(), o.Host
-	if s.whose = whose(&o.Code); s.whose != "" { // a slow device must not put our own Clone in doubt
+	if s.whose = customCode(&o.Code); s.whose != "" { // a slow device must not put our own Clone in doubt
 		s.realTime = o.Clock
 	}
 	s.settings = parseSettings(o.Host.Load(settingsKey))
@@ -118,7 +118,7 @@ func New(o Options) (*Shell, error) {
 		if err2 := s.start(initial(), freePlay); err2 != nil {
 			return nil, err2
 		}
-		s.complain(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
+		s.showError(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
 		s.KeepRun()
 	} else {
 		s.describe(o.Name, o.Text)
@@ -136,7 +136,7 @@ func New(o Options) (*Shell, error) {
 }
 
 // Complain shows an error of the platform in a dialog.
-func (s *Shell) Complain(title, text string) { s.complain(title, text); s.dirty = true }
+func (s *Shell) Complain(title, text string) { s.showError(title, text); s.dirty = true }
 
 // KeepRun makes the host keep its stored run until there is an action in the present one. The
 // stored run could not be opened, but the user may still repair it.
@@ -182,11 +182,11 @@ func (s *Shell) Update(t Tick) bool {
 	}
 	s.handle(&in, &t)
 	s.sidebar.slideRest(s)
-	s.restPointer()
+	s.countHover()
 	if s.model.tick() {
 		s.dirty = true
 	}
-	s.tendCharts(t.Fingers)
+	s.updateCharts(t.Fingers)
 	if s.stage.turnRing(s) {
 		s.dirty = true
 	}
@@ -221,7 +221,7 @@ func (s *Shell) Zoom(w, h float64) float64 {
 	}
 	fit := min(w/zoomWidth, h/zoomHeight)
 	switch size := (draw.Point{X: float32(w), Y: float32(h)}); {
-	case lies(size):
+	case isLandscape(size):
 		fit = min(w/(2*zoomLow), h/zoomLow)
 	case narrow(size):
 		fit = w / zoomNarrow

@@ -100,7 +100,7 @@ func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 }
 
 // The toast of a new run shows the header line that makes it.
-func TestWhatStartsANewRunSaysItsLine(t *testing.T) {
+func TestControlsForANewRunShowTheirLine(t *testing.T) {
 	for line, do := range map[string]func(r *rig){
 		"servers 3":      func(r *rig) { r.Apply(SetServers{3}) },
 		"seed 7":         func(r *rig) { r.Apply(newSeed{7}) },

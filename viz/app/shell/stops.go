@@ -97,7 +97,7 @@ type nextStop struct{}
 
 func (nextStop) apply(m *model) {
 	t := &m.talk
-	at, _ := m.stop()
+	at, _ := m.currentStop()
 	praise, task := m.task()
 	switch next := m.following(); {
 	case m.seek != nil:
@@ -128,7 +128,7 @@ func (nextStop) apply(m *model) {
 type previousStop struct{}
 
 func (previousStop) apply(m *model) {
-	at, _ := m.stop()
+	at, _ := m.currentStop()
 	switch {
 	case m.seek != nil:
 		return
@@ -179,7 +179,7 @@ func (leaveStops) apply(m *model) {
 type resumeStops struct{}
 
 func (resumeStops) apply(m *model) {
-	if at, _ := m.stop(); m.talk.closed {
+	if at, _ := m.currentStop(); m.talk.closed {
 		m.talk.closed = false
 		m.passQuestions(func(i int) bool { return i < at || i == at && !m.atStop(at) })
 		m.passQuestionsTo(m.travel.Current(), m.view.Now, m.view.Events)

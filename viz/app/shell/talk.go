@@ -121,9 +121,9 @@ func (m *model) guided() bool {
 // inLesson reports whether the open scenario is a lesson that the user follows.
 func (m *model) inLesson() bool { return m.talk.on() && m.talk.demo == nil && m.origin.file.Lesson() }
 
-// stop returns the last stop of the scenario up to the playhead, or noStop. later has the notes
+// currentStop returns the last stop of the scenario up to the playhead, or noStop. later has the notes
 // after it that only this future has.
-func (r *run) stop() (at int, later []cluster.Stop) {
+func (r *run) currentStop() (at int, later []cluster.Stop) {
 	passed := r.world.Stops()
 	for n, s := range slices.Backward(passed) {
 		if equal := r.talk.index[lecture.KeyOf(s)]; equal != nil {
@@ -158,7 +158,7 @@ func (r *run) strayed() bool {
 
 // following returns the stop after the playhead, or noStop.
 func (r *run) following() int {
-	at, _ := r.stop()
+	at, _ := r.currentStop()
 	f := r.travel.Current()
 	if first := r.talk.firstIn(f); first > at && f.Parent() != nil && r.talk.moment(at+1).Events > f.Fork().Events {
 		return first
@@ -175,7 +175,7 @@ func (r *run) task() (praise string, ok bool) {
 	if !r.talk.on() {
 		return "", false
 	}
-	at, later := r.stop()
+	at, later := r.currentStop()
 	if at == noStop || !r.talk.stops[at].Task || r.talk.stops[at].Failed != "" {
 		return "", false
 	}

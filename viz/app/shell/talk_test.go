@@ -69,7 +69,7 @@ func (r *rig) playOn() {
 func (r *rig) restsAt(want int) {
 	r.t.Helper()
 	r.playOn()
-	if at, _ := r.stop(); at != want || !r.atStop(at) || r.strayed() {
+	if at, _ := r.currentStop(); at != want || !r.atStop(at) || r.strayed() {
 		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.strayed(), want)
 	}
 }

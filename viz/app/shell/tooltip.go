@@ -49,8 +49,8 @@ func (s *Shell) drawTooltip() {
 	s.tip = c.TooltipClear(room, n.Rect, beside, keep, text, key)
 }
 
-// restPointer counts the ticks for which the pointer has been on one control.
-func (s *Shell) restPointer() {
+// countHover counts the ticks for which the pointer has been on one control.
+func (s *Shell) countHover() {
 	if s.rested < tooltipDelay {
 		if s.rested++; s.rested == tooltipDelay && s.under != "" {
 			s.dirty = true

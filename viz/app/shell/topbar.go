@@ -12,7 +12,7 @@ func (s *Shell) drawTop(f frame) {
 	a, c := &s.areas, &s.ctx
 	c.List.Rect(a.top, 0, c.Theme.Panel)
 	c.Add(ui.Node{ID: "top", Role: ui.RoleGroup, Label: "Time and verdict", Rect: a.top})
-	s.on("verdict", tellVerdict{})
+	s.on("verdict", showVerdict{})
 	s.on(answerButton.ID, openAnswer{})
 	if s.on("modified", showDialog{dialogRules}); s.view.Bug != "" {
 		s.on("modified", findBugs{})

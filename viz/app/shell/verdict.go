@@ -20,12 +20,12 @@ func (s *Shell) alarmText() (title, text, means, after string) {
 		}
 		return "Failed: " + string(v.Property), v.Text, means, "The recording ends here. Go back in time from it."
 	}
-	return "Violated: " + string(v.Property), v.Text + atOdds("\n", &v.Against), scene.Defence(v.Property), scene.AfterViolation(s.ctx.Touch)
+	return "Violated: " + string(v.Property), v.Text + contradiction("\n", &v.Against), scene.Defence(v.Property), scene.AfterViolation(s.ctx.Touch)
 }
 
-// atOdds describes the event that a violation contradicts. The description starts with before. It
+// contradiction describes the event that a violation contradicts. The description starts with before. It
 // is empty if there is no such event.
-func atOdds(before string, a *check.Against) string {
+func contradiction(before string, a *check.Against) string {
 	if a.Event == 0 {
 		return ""
 	}
@@ -119,15 +119,15 @@ func (s *Shell) drawViolation(r draw.Rect) {
 	c := &s.ctx
 	label := string(v[0].Property) + ": " + v[0].Text
 	r.W = min(r.W, c.BadgeWidth(ui.Badge{Label: label, Icon: draw.IconCross}))
-	c.Badge(r, ui.Badge{ID: s.on("banner/violation", tellVerdict{}), Label: label, Icon: draw.IconCross, Color: c.Theme.Danger, Button: true})
+	c.Badge(r, ui.Badge{ID: s.on("banner/violation", showVerdict{}), Label: label, Icon: draw.IconCross, Color: c.Theme.Danger, Button: true})
 }
 
-// tellVerdict shows the whole verdict of the checkers.
-type tellVerdict struct{}
+// showVerdict shows the whole verdict of the checkers.
+type showVerdict struct{}
 
-func (tellVerdict) apply(m *model) {
+func (showVerdict) apply(m *model) {
 	if m.recording != nil {
-		m.complain("Verdict", recordedVerdict(m.recording))
+		m.showError("Verdict", recordedVerdict(m.recording))
 		return
 	}
 	v := &m.view.Verdict
@@ -156,11 +156,11 @@ func (tellVerdict) apply(m *model) {
 	}
 	for i := range v.Violations {
 		x := &v.Violations[i]
-		b.WriteString("\n" + clockText(x.At.Duration()) + "  " + string(x.Property) + "\n" + x.Text + atOdds("\n", &x.Against) + "\n" + scene.Defence(x.Property) + "\n")
+		b.WriteString("\n" + clockText(x.At.Duration()) + "  " + string(x.Property) + "\n" + x.Text + contradiction("\n", &x.Against) + "\n" + scene.Defence(x.Property) + "\n")
 	}
 	const title = "Verdict"
 	if text := strings.TrimSpace(b.String()); len(v.Violations) == 0 {
-		m.complain(title, text)
+		m.showError(title, text)
 	} else {
 		m.offer(title, text, "Go to the first violation", visit{event: v.Violations[0].Event})
 	}

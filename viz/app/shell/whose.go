@@ -11,9 +11,9 @@ import (
 // ours is the name of raftarium's own implementations.
 const ours = "raftarium"
 
-// whose lists the parts of the code that are not raftarium's own, with their names: "Raft: mine".
+// customCode lists the parts of the code that are not raftarium's own, with their names: "Raft: mine".
 // It returns "" if there are none.
-func whose(code *cluster.Code) string {
+func customCode(code *cluster.Code) string {
 	parts := [...]struct{ what, name string }{
 		{"Raft", code.Raft.Name}, {"server", code.Server.Name}, {"client", code.Client.Name},
 	}

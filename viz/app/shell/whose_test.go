@@ -9,7 +9,7 @@ import (
 )
 
 // If there is little room, the bar shortens its text. It omits the student's own name last.
-func TestTheBarSaysWhoseCodeRunsInTheRoomThatThereIs(t *testing.T) {
+func TestBarFitsTheImplementationName(t *testing.T) {
 	theirs := code
 	theirs.Raft.Name, theirs.Server.Name, theirs.Client.Name = "sams raft", "reference", "reference"
 	for _, c := range []struct {

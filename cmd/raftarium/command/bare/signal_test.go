@@ -12,7 +12,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 )
 
-func TestAnInterruptedProgramEndsByTheSignalOrSaysWhatItFound(t *testing.T) {
+func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
 	in, term := interrupt{signal: syscall.SIGINT}, interrupt{signal: syscall.SIGTERM}
 	for _, c := range []struct {
 		name     string

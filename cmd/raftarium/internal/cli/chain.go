@@ -13,7 +13,7 @@ import (
 
 // marksOf returns the marks for the events of chains in the run of a scenario.
 func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) story.Marks {
-	if !goesWithout(sc) {
+	if !disablesRule(sc) {
 		return nil
 	}
 	m, last := story.Marks{}, netsim.EventID(0)
@@ -39,7 +39,7 @@ func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) 
 // is too long. It is for violations whose chains have no mark: if an event is missing, no chain
 // leads to it.
 func firstMarks(code cluster.Code, sc *script.Scenario, until netsim.EventID) (lines []string) {
-	if !goesWithout(sc) || until > story.MarkReach {
+	if !disablesRule(sc) || until > story.MarkReach {
 		return nil
 	}
 	all, err := cluster.FindDifferences(code, sc, until, func(netsim.EventID) bool { return true })
@@ -73,8 +73,8 @@ func marked(chains ...[]string) bool {
 // whatMarksSay explains the marks to the user.
 const whatMarksSay = "(<- without RULE: with that rule on, this event would have had a different effect)"
 
-// goesWithout reports whether a scenario disables a rule.
-func goesWithout(sc *script.Scenario) bool {
+// disablesRule reports whether a scenario disables a rule.
+func disablesRule(sc *script.Scenario) bool {
 	return len(sc.Config.Without) > 0 || slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
 		_, off := st.Action.(script.Without)
 		return off

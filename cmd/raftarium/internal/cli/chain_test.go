@@ -50,7 +50,7 @@ func TestALongChainKeepsItsEnd(t *testing.T) {
 	}
 }
 
-func TestAChainThatBeginsAsTheOneBeforeIsNotToldTwice(t *testing.T) {
+func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	var b strings.Builder
 	r := &report{}
 	for _, end := range []string{"d1", "d2"} {
@@ -67,7 +67,7 @@ func TestAChainThatBeginsAsTheOneBeforeIsNotToldTwice(t *testing.T) {
 
 // The event that a violation contradicts has its own chain. The common beginning of both chains
 // appears once.
-func TestTheOtherSideOfAViolationIsTold(t *testing.T) {
+func TestContradictedEventIsNarrated(t *testing.T) {
 	text, err := os.ReadFile("../../../../docs/scenarios/election-restriction.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -146,7 +146,7 @@ func TestAValueThatLooksLikeAMarkIsNone(t *testing.T) {
 }
 
 // A stall that lasts to the end of the run appears only in the final verdict.
-func TestWhatOnlyTheEndShowsHasCausesToo(t *testing.T) {
+func TestFinalViolationsHaveCauses(t *testing.T) {
 	cfg := script.DefaultConfig()
 	cfg.Latency, cfg.For = netsim.Exactly(2*time.Second), 8*time.Second
 	sc := &script.Scenario{Config: cfg}

@@ -119,9 +119,9 @@ type verdictError int
 
 func (v verdictError) Error() string { return fmt.Sprintf("the verdict has status %d", int(v)) }
 
-// parted separates the verdict of a command from its other errors, which must still be printed. If
+// splitVerdict separates the verdict of a command from its other errors, which must still be printed. If
 // an error wraps a verdict and other errors, only the others remain of it.
-func parted(err error) (found *verdictError, rest error) {
+func splitVerdict(err error) (found *verdictError, rest error) {
 	var within []error
 	switch e := err.(type) {
 	case verdictError:
@@ -133,7 +133,7 @@ func parted(err error) (found *verdictError, rest error) {
 	}
 	var told []error
 	for _, one := range within {
-		v, other := parted(one)
+		v, other := splitVerdict(one)
 		told = append(told, other)
 		if found == nil {
 			found = v
@@ -177,7 +177,7 @@ func Main(ctx context.Context, p Program, args []string, s Streams) int {
 		started = true
 	}
 	// A violation is more important than an error while writing.
-	found, err := parted(err)
+	found, err := splitVerdict(err)
 	if err != nil {
 		fmt.Fprintln(s.Err, "raftarium:", err)
 	}

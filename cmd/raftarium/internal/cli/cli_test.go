@@ -76,7 +76,7 @@ func TestAFlagWinsOverTheFileAndListsGrow(t *testing.T) {
 	}
 }
 
-func TestAFlagWinsOverWhatWouldBeWrongInTheFile(t *testing.T) {
+func TestFlagOverridesAnInvalidSetting(t *testing.T) {
 	for _, c := range [][]string{
 		{"at 10ms crash s6\n", "--servers", "7"},
 		{"without foo\n", "--without", "none"},
@@ -126,7 +126,7 @@ func (n noticing) Write(b []byte) (int, error) {
 	return n.Writer.Write(b)
 }
 
-func TestWhatARunFoundBeforeItWasInterruptedIsReported(t *testing.T) {
+func TestInterruptedRunReportsItsFindings(t *testing.T) {
 	for _, form := range []string{"words", "json"} {
 		ctx, cancel := context.WithCancel(t.Context())
 		history := filepath.Join(t.TempDir(), "history.html")
@@ -244,7 +244,7 @@ func TestAnOpeningIsShownAsOtherCommandsTakeIt(t *testing.T) {
 
 // In the first exercises of a course, a Raft without rules is checked for only some of the
 // properties.
-func TestAProgramThatIsNotFinishedIsHeldToWhatItIsJudgedBy(t *testing.T) {
+func TestUnfinishedProgramIsJudgedOnlyByItsProperties(t *testing.T) {
 	p := program()
 	p.Code.Raft = secondnode.Implementation()
 	p.Code.Server.Rules, p.Code.Client.Rules = nil, nil
@@ -263,7 +263,7 @@ func TestAProgramThatIsNotFinishedIsHeldToWhatItIsJudgedBy(t *testing.T) {
 	}
 }
 
-func TestAValueThatAFlagDoesNotTakeIsToldWhatItTakes(t *testing.T) {
+func TestInvalidFlagValueShowsValidValues(t *testing.T) {
 	for _, c := range []struct{ command, flag, want string }{
 		{"run", "--json=maybe", `--json: found "maybe", but expected true or false`},
 		{"hunt", "--minimise=maybe", `--minimise: found "maybe", but expected true or false`},
@@ -275,7 +275,7 @@ func TestAValueThatAFlagDoesNotTakeIsToldWhatItTakes(t *testing.T) {
 	}
 }
 
-func TestAHistoryThatCannotBeWrittenIsSaidOnce(t *testing.T) {
+func TestHistoryWriteErrorIsReportedOnce(t *testing.T) {
 	if _, err := os.Stat("/dev/full"); err != nil {
 		t.Skip(err)
 	}

@@ -98,7 +98,7 @@ func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap
 		v := other.Final()
 		status, x := unexpected(&v, other.Expectations())
 		if x != nil {
-			o.worst = graver(o.worst, status)
+			o.worst = worseStatus(o.worst, status)
 			o.Elsewhere = append(o.Elsewhere, elsewhereJSON{i + 1, x.Property, x.At.Duration().Seconds(), x.Text})
 		}
 	}
@@ -162,7 +162,7 @@ func (o *outcomes) isNew(result any, event netsim.EventID) bool {
 func (o *outcomes) addExpectation(future, line int, e cluster.Expectation) {
 	x := expectationJSON{Line: line, Seconds: e.At.Duration().Seconds(), Fact: e.Fact.String(), OK: e.OK, Actual: e.Actual, at: e.At}
 	if !e.OK {
-		o.worst = graver(o.worst, StatusExpectation)
+		o.worst = worseStatus(o.worst, StatusExpectation)
 	}
 	if o.isNew(x, e.Event) {
 		x.Future = future
@@ -218,8 +218,8 @@ func (o *outcomes) tell(say func(format string, args ...any)) {
 	}
 }
 
-// graver returns the exit status that takes precedence.
-func graver(a, b int) int {
+// worseStatus returns the exit status that takes precedence.
+func worseStatus(a, b int) int {
 	if a == StatusOK || b == StatusOK {
 		return max(a, b)
 	}
@@ -259,7 +259,7 @@ func expected(list []check.Violation, results []cluster.Expectation) []bool {
 func unexpected(v *check.Verdict, results []cluster.Expectation) (status int, worst *check.Violation) {
 	covered := expected(v.Violations, results)
 	for i := range v.Violations {
-		if s := graver(status, statusFor(v.Violations[i].Property)); !covered[i] && s != status {
+		if s := worseStatus(status, statusFor(v.Violations[i].Property)); !covered[i] && s != status {
 			status, worst = s, &v.Violations[i]
 		}
 	}

@@ -21,7 +21,7 @@ func each(cmd *cobra.Command, do func(*cobra.Command)) {
 
 // The help names only features of the program. The program of an exercise has no seeded bugs, and a
 // student's Raft has no rules to switch off.
-func TestHelpNamesOnlyWhatTheProgramHas(t *testing.T) {
+func TestHelpNamesOnlyAvailableFeatures(t *testing.T) {
 	whole := program()
 	whole.Code.Bugs = []cluster.Bug{{Name: "perch", Rule: "batching"}}
 	bare := program()

@@ -95,7 +95,7 @@ func (m *mergedHunt) read(ctx context.Context, name string, s Streams) error {
 		}
 		switch {
 		case err != nil:
-			return misusef("%s:%d: this line is not output of `hunt --json`: %w", name, n, plainly(err))
+			return misusef("%s:%d: this line is not output of `hunt --json`: %w", name, n, describeJSONError(err))
 		case line.Summary:
 			if !slices.Equal(shown.Failed, sum.Failed) || shown.Undecided != sum.Undecided {
 				return fmt.Errorf("%s: its lines report that %s, but its summary that %s: the file contains lines of another hunt, or it was edited",
@@ -137,8 +137,8 @@ func (sum *huntSummary) outcome() string {
 	return fmt.Sprintf("%v failed and %d are undecided", sum.Failed, sum.Undecided)
 }
 
-// plainly describes the error of a JSON line in plain words, without Go types.
-func plainly(err error) error {
+// describeJSONError describes the error of a JSON line in plain words, without Go types.
+func describeJSONError(err error) error {
 	bad, ok := errors.AsType[*json.UnmarshalTypeError](err)
 	switch {
 	case !ok:

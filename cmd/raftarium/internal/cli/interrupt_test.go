@@ -32,7 +32,7 @@ func (c *cancelling) Write(b []byte) (int, error) {
 }
 
 // An interrupted hunt keeps its findings.
-func TestAnInterruptedHuntKeepsWhatItFound(t *testing.T) {
+func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 	hunt := func(at string, args ...string) (status int, stdout, stderr string) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()

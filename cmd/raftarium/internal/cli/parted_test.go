@@ -11,7 +11,7 @@ import (
 
 // For every combination of errors, the verdict determines the exit status and all other errors are
 // printed.
-func TestAVerdictIsPartedFromWhatIsToBeTold(t *testing.T) {
+func TestVerdictIsSeparateFromItsExplanation(t *testing.T) {
 	unsafe, a, b := verdictError(StatusUnsafe), errors.New("a"), errors.New("b")
 	for _, c := range []struct {
 		name string
@@ -31,7 +31,7 @@ func TestAVerdictIsPartedFromWhatIsToBeTold(t *testing.T) {
 		{"two errors wrapped", fmt.Errorf("%w, %w", a, b), 0, "a, b"},
 		{"two verdicts", errors.Join(unsafe, verdictError(StatusNoProgress)), StatusUnsafe, ""},
 	} {
-		found, rest := parted(c.err)
+		found, rest := splitVerdict(c.err)
 		status, text := 0, ""
 		if found != nil {
 			status = int(*found)

@@ -232,7 +232,7 @@ func violationLines(list []check.Violation) []violationJSON {
 // status returns the exit status of a run.
 func (r *report) status() int {
 	status, _ := unexpected(&r.verdict, r.results)
-	return graver(status, r.worst)
+	return worseStatus(status, r.worst)
 }
 
 // statusOf returns the exit status for a verdict.

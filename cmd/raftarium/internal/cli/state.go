@@ -102,7 +102,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	}
 	o := outcomes{LinkDiffers: r.linkDiffers}
 	o.add(r, 0, false)
-	status, o.Whens = graver(status, o.worst), nil // a "when" may still trigger
+	status, o.Whens = worseStatus(status, o.worst), nil // a "when" may still trigger
 	st := state.Of(&v)
 	if o.Answer, err = r.answer(shown); err != nil {
 		return status, err

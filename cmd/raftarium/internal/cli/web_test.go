@@ -24,7 +24,7 @@ func TestAnAddressInUseIsAFailureThatNamesAFreeOne(t *testing.T) {
 
 // Building and compressing take half a minute, so an obstacle is reported first. The package in
 // this test does not exist: an attempt to build it would report a different error.
-func TestADirectoryOfSomebodyElseIsRefusedBeforeASiteIsMade(t *testing.T) {
+func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "thesis.txt")
 	if err := os.WriteFile(file, []byte("my thesis"), 0o644); err != nil {

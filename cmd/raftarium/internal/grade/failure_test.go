@@ -86,7 +86,7 @@ func TestAFileThatCannotBeReadIsAReason(t *testing.T) {
 
 // If the machine cannot build a submission, that is not the student's fault, and other students get
 // their grades.
-func TestAFailureOfTheMachineIsNobodysMistake(t *testing.T) {
+func TestHostFailureIsNotTheStudentsFault(t *testing.T) {
 	const name = "01-election"
 	brokenGo(t, "go: writing action graph: no space left on device")
 	handed := submit(t, "handed", map[string]int{name: 1}, nil)
@@ -123,7 +123,7 @@ func TestABuildThatTakesTooLongDoesNotFailToCompile(t *testing.T) {
 	}
 }
 
-func TestOnlyWhatNamesAFileOfTheExerciseIsAMistakeInIt(t *testing.T) {
+func TestOnlyErrorsInExerciseFilesCount(t *testing.T) {
 	files := []string{filepath.Join("subs", "alice", "01-election", "node.go"), filepath.Join("subs", "alice", "01-election", "log.go")}
 	for said, want := range map[string]bool{
 		"# raftarium/tests/exercises/01-election\ntests/exercises/01-election/node.go:2:1: syntax error": true,

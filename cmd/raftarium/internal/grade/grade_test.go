@@ -392,7 +392,7 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 	}
 }
 
-func TestReportsHaveWhatTheyPromise(t *testing.T) {
+func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	one := lab.Result{Name: "one", What: "it leads", Points: 1, Of: 1, Passed: true}
 	two := lab.Result{Name: "two", What: "it <stays>", Of: 2, Reason: "s1 & s2 lead", Seed: 7, Replay: "see it", Scenario: "servers 3\n"}
 	all := []Submission{{
