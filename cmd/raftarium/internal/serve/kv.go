@@ -51,8 +51,8 @@ func KVCommand() *cobra.Command {
 		o.command("add ADDRESS", "Add a running server, as a learner and then as a voter", addMember),
 		o.command("remove ID", "Remove a server", removeMember))
 	member.Long = `A server that lost its data must not return under its old ID. Remove it, start a
-server with a new ID and an empty folder, and add that one. Both commands are safe
-to repeat.`
+server with a new ID and an empty folder, and add that one. Its --cluster names
+itself and any running member. Both commands are safe to repeat.`
 	member.Example = `  raftarium kv member remove 3
   raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`

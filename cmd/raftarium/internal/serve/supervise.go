@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -37,6 +38,7 @@ func supervise(cmd *cobra.Command, c live.ServerConfig) error {
 	if _, err := os.Stat(filepath.Join(c.Data, "raft.db")); err == nil {
 		return cli.Misuse(fmt.Errorf("%s is the data folder of one server: add its --id", c.Data))
 	}
+	warnOfUnlisted(cmd.ErrOrStderr(), c)
 	var children sync.WaitGroup
 	defer children.Wait()
 	ctx, cancel := context.WithCancel(cmd.Context())
@@ -69,6 +71,16 @@ func supervise(cmd *cobra.Command, c live.ServerConfig) error {
 		}
 	}
 	return errors.New("all servers that this command started have ended")
+}
+
+// warnOfUnlisted names the data folders of servers that --cluster omits, as after a replacement.
+func warnOfUnlisted(w io.Writer, c live.ServerConfig) {
+	folders, _ := os.ReadDir(c.Data) // there are none before the first start
+	for _, f := range folders {
+		if id, err := parseID(f.Name()); err == nil && f.IsDir() && c.Cluster[id] == "" {
+			fmt.Fprintf(w, "note: %v has a data folder, but does not start. If it is a member, list the present members in --cluster, with %d=HOST:PORT\n", id, id)
+		}
+	}
 }
 
 func childArgs(cmd *cobra.Command, id raft.ID, data string) []string {

@@ -58,6 +58,13 @@ func (s *server) handler() http.Handler {
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprintf(w, "raftarium server %v. Try /kv/KEY, /healthz or /metrics.\n", s.ID)
 	})
+	mux.HandleFunc("GET /session", func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Allow", "POST, DELETE")
+		http.Error(w, "use POST to open a session, or DELETE to end one", http.StatusMethodNotAllowed)
+	})
+	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, "unknown path or method: a key is at /kv/KEY", http.StatusNotFound)
+	})
 	kinds := map[string]kv.Kind{http.MethodGet: kv.Get, http.MethodHead: kv.Get, http.MethodPut: kv.Put, http.MethodPost: kv.Append}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// A browser must not run a stored value as a page or a script.

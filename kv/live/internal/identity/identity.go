@@ -125,7 +125,7 @@ func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identi
 			peer = me
 		}
 		if peer == nil {
-			return nil, fmt.Sprintf("the first start needs all servers, and %v at %s is missing", id, addresses[id]), nil
+			return nil, fmt.Sprintf("the first start needs all servers, and %v at %s is missing; to join an existing cluster, name a running member in --cluster", id, addresses[id]), nil
 		}
 		if !slices.Equal(peer.Founders, me.Founders) {
 			return nil, fmt.Sprintf("%v lists the servers %v, not %v: give all the same --cluster", id, peer.Founders, me.Founders), nil
