@@ -52,7 +52,7 @@ In the folder of your key-value service, it tests the service and the Raft under
 it. It follows each operation from the Clerk to the log and back, and shows the
 evidence for the cause of a wrong result.
 
-It runs raftarium's tests, the course's tests with --run, or one run with random
+It runs raftarium's tests, the lab's own with --run, or one run with random
 faults with --for, --loss or --faults.
 
 Exit status: 0 passed, 1 not judged (a limit, no toolchain), 2 misuse or code that
@@ -60,7 +60,7 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 8 a test of the course failed and the checks found nothing.`,
 		Example: `  raftarium lab                        in the folder of your Raft
   raftarium lab src/kvraft             your key-value service
-  raftarium lab --run 3B --seeds 100   the course's tests, a hundred times each
+  raftarium lab --run 3B --seeds 100   the lab's own tests, a hundred times each
   raftarium lab --for 60s --loss 5% --faults crash,partition --open`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
@@ -79,7 +79,7 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.StringSliceVar(&o.Tests, "test", nil, "run only our tests of these `names`: "+strings.Join(Names(), ", ")+"; for the service: "+strings.Join(NamesOf(ServiceSuite()), ", "))
-	f.StringVar(&o.run, "run", "", "run the course's tests that match this `pattern`, like 3B")
+	f.StringVar(&o.run, "run", "", "run the lab's own tests that match this `pattern`, like 3B")
 	f.String("seed", "1", "the first `seed`")
 	f.IntVar(&o.seeds, "seeds", 0, "run each test with this `number` of seeds; 3 for our tests without --seed, otherwise 1")
 	f.String("servers", "5", "the `number` of servers in our tests, 3 to 25")
