@@ -51,7 +51,7 @@ func (w *World) holders(e position) []raft.ID {
 //
 // An uncommitted entry is safe if it, or an entry after it in a log, is an anchor:
 //
-//  1. The anchor is durable on a majority.
+//  1. The anchor is durable on a majority, or on half of the voters, which every majority overlaps.
 //  2. Each leader of a later term that has left a trace had the anchor.
 //  3. No candidate without the anchor can win with votes from the past.
 //
@@ -80,7 +80,7 @@ func (w *World) safe(e position) (proved bool, text string) {
 				continue // the entry before it is a better anchor
 			}
 			keepers := among(config.Voters, func(id raft.ID) bool { return w.keeps(w.serverByID(id), anchor) })
-			if len(keepers) < raft.Quorum(len(config.Voters)) {
+			if len(config.Voters)-len(keepers) >= raft.Quorum(len(config.Voters)) {
 				break
 			}
 			if text = w.threat(anchor, config.Voters, keepers); text != "" {
@@ -89,6 +89,10 @@ func (w *World) safe(e position) (proved bool, text string) {
 			what := e.String()
 			if anchor != e {
 				what = fmt.Sprintf("%v is followed by %v, which", e, anchor)
+			}
+			if len(keepers) < raft.Quorum(len(config.Voters)) {
+				return true, fmt.Sprintf("%s is on half of the voters (%s), and no log without it ends in a later term. "+
+					"They refuse every candidate that lacks it, and the others are no majority (§5.4.1)", what, names(keepers))
 			}
 			return true, fmt.Sprintf("%s is on a majority (%s), and no log without it ends in a later term. "+
 				"So this majority refuses every candidate that lacks it (election restriction, §5.4.1)", what, names(keepers))

@@ -297,3 +297,16 @@ func BenchmarkAnswer(b *testing.B) {
 		})
 	}
 }
+
+func TestReasonsForEntriesOnHalfOrMoreOfTheServers(t *testing.T) {
+	for logs, want := range map[string]string{
+		"servers 4\nlog s1 1 2\nlog s2 1 2\nlog s3 1\nlog s4 1":      "No. Entry 2 of term 2 is on half of the voters",
+		"servers 4\nlog s1 1 2\nlog s2 1\nlog s3 1\nlog s4 1":        "Yes.",
+		"log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3": "does not commit it (§5.4.2)",
+	} {
+		a, err := start(t, parse(t, logs+"\nworkload none")).Answer(fact(t, "safe 2 2"))
+		if must(t, err); !strings.Contains(a.String(), want) {
+			t.Errorf("%q: got %q, want %q", logs, &a, want)
+		}
+	}
+}

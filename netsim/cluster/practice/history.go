@@ -111,7 +111,7 @@ func (h *history) term(servers int) {
 		for i := 0; i < 100 && h.Busy(1); i++ {
 			h.Advance(latency)
 		}
-		text += fmt.Sprintf(" Its new entry %d reaches %s.", h.Glance(leader).Stored, reached(group))
+		text += fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.Glance(leader).Stored, reached(group))
 		group = group[:1+h.below(len(group))]
 	}
 	h.do("note %s Then it crashes and restarts.", text)

@@ -239,8 +239,8 @@ func (p *picture) unelected() *Contradiction {
 		}
 		return contradiction(ruleRestriction, cells,
 			"The leader of term %d needed %d of %d votes with %s. But %s had a more up-to-date log%s. "+
-				"These entries cannot have arrived after the vote, unless the current terms are higher.",
-			term, p.quorum, len(p.servers), log, serverList(refusing), others)
+				"This holds for the given current terms (at most %d); in higher ones, a later leader may have sent these entries.",
+			term, p.quorum, len(p.servers), log, serverList(refusing), others, slices.Max(p.current))
 	}
 	return nil
 }

@@ -152,6 +152,9 @@ func (i Open) apply(m *model) {
 // describe recognizes a file of the library by its text. Another lesson gets its title and its
 // hints from its comments.
 func (m *model) describe(name, text string) {
+	if !m.base.Config.Given.IsZero() && len(m.base.Steps) == 0 {
+		m.playing = false // the first election would overwrite the given logs
+	}
 	m.origin = origin{}
 	if i := slices.IndexFunc(m.library.all, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
