@@ -145,6 +145,7 @@ func TestAnswersAgreeWithAnExhaustiveSearch(t *testing.T) {
 		ahead   int   // terms after it
 	}{
 		{3, []int{2, 1, 1, 1, 1}[:slow.Count(2, 5)], 3},
+		{4, []int{2, 1, 1}[:slow.Count(1, 3)], 2},
 		{5, []int{2, 1, 1, 1}[:slow.Count(1, 4)], 2},
 	} {
 		states := map[state]bool{{logs: strings.Repeat(",", c.servers-1)}: true}
