@@ -15,7 +15,7 @@ func TestALargeFileHasTheErrorsOfASmallOneBeforeItsStepsAreStored(t *testing.T) 
 		"at 2s crash s5;At 3 s: crash S1, s9":       false,
 		"at 2s crash s9;at 3s crsh s1":              false,
 		"at 3s heal;at 2s heal":                     false,
-		"at 2s event 9 heal;at 3s event 8 heal":     false,
+		"at 3s event 9 heal;at 3s event 8 heal":     false,
 		"at 2s without unknown-rule":                false,
 		"seed 2;future 1":                           false,
 		strings.Repeat("at 2s get c9 x;", 12) + "#": false,

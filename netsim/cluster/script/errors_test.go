@@ -421,7 +421,7 @@ func TestNearestToleratesTypos(t *testing.T) {
 }
 
 func TestOneMistypedTimeGivesOneError(t *testing.T) {
-	for _, typo := range []string{"20s event 20", "2ms event 20", "2s event 200", "2s event 2"} {
+	for _, typo := range []string{"20s event 20", "2ms event 20", "3s event 200", "1s event 2"} {
 		_, err := Parse(strings.NewReader("at 1s event 10 heal\nat "+typo+" heal\nat 3s event 30 heal\nat 4s event 40 heal\n"), "f")
 		if err == nil || strings.Count(err.Error(), "never go back") != 1 {
 			t.Errorf("%s: %v", typo, err)
