@@ -69,7 +69,7 @@ func TestEveryRunEndsWithAMajorityInOrder(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%d servers, seed %d: %v", servers, seed, err)
 			}
-			for !s.AdvanceTo(netsim.Time(o.For)) {
+			for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 			}
 			var v cluster.View
 			s.View(&v)
