@@ -63,7 +63,8 @@ func (t *Tree) holder(holders []int, i int) int {
 	at, best := n.Rect.Center(), -1
 	for _, j := range holders {
 		h := &t.Nodes[j]
-		if !h.Rect.Contains(at) {
+		// A button above a table is no part of it.
+		if !h.Rect.Contains(at) || n.Role == RoleButton && (h.Role == RoleTable || h.Role == RoleRow) {
 			continue
 		}
 		if best < 0 || h.Rect.W*h.Rect.H <= t.Nodes[best].Rect.W*t.Nodes[best].Rect.H || h.Role == RoleDialog || h.Role == RoleMenu {
