@@ -189,6 +189,9 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 		fmt.Fprintln(logw, "building the WebAssembly; the first time takes some 20 seconds")
 	}
 	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=" + o.Tags, "-o", place + ".wasm"}
+	for _, pattern := range notInlined {
+		args = append(args, "-gcflags="+pattern+"=-l")
+	}
 	if overlay := os.Getenv(OverlayVariable); overlay != "" && g.dir == os.Getenv(SourceVariable) {
 		args = append(args, "-overlay="+overlay)
 	}
@@ -204,4 +207,13 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 		return nil, fmt.Errorf("%s is not a main package: building it gave no WebAssembly", o.Package)
 	}
 	return wasm, nil
+}
+
+// notInlined lists large packages that take little of the time of a run or a frame. Without
+// inlining in them, the compressed page is about 7 % smaller.
+var notInlined = []string{
+	"go/...", "text/...", "net/...", "log/...", "regexp/...", "encoding/gob", "encoding/json", "math/big", "archive/zip",
+	"golang.org/x/text/...", "github.com/hajimehoshi/ebiten/v2/internal/shader...",
+	moduleName + "/viz/app/...", moduleName + "/viz/picture",
+	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story",
 }
