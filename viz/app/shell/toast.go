@@ -74,7 +74,7 @@ func (s *Shell) drawToast() {
 		}
 	} else if c.ToastWidth(out) > area.W-16 {
 		if out.More, out.Compact = line, c.ToastFits(area.W, out); !out.Compact { // below the tabs, which stay
-			area.X, area.Y, area.W = a.tabs.X, area.Y+a.tabs.H, a.tabs.W
+			area.X, area.Y, area.W = a.tabs.X, area.Y+max(a.tabs.H, c.ControlHeight()+4), a.tabs.W
 		}
 	} else if long := out; line != "" {
 		if long.Text += "  \u00b7  " + line; c.ToastWidth(long) < area.W-16 {
