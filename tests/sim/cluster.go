@@ -109,7 +109,8 @@ func (c *Cluster) View() *cluster.View {
 	return &c.view
 }
 
-// Scenario returns the run so far. Its method WriteTo writes a file that the stage opens.
+// Scenario returns the run so far. Its method WriteTo writes a file that the stage opens. The setting
+// "loss" becomes an action there, so that the file has the same messages, but another digest.
 func (c *Cluster) Scenario() *script.Scenario { return c.run.Recorded() }
 
 // Check runs all checkers, including those that need the whole history, and returns the first

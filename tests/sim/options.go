@@ -26,7 +26,7 @@ func Servers(n int) Option { return Set("servers", fmt.Sprint(n)) }
 // Seed sets the seed of all random numbers. The default is 1.
 func Seed(seed uint64) Option { return Set("seed", fmt.Sprint(seed)) }
 
-// Set changes any setting of a scenario: Set("loss", "10%"), Set("without", "pre-vote").
+// Set changes any setting of a scenario: Set("loss", "10%"), Set("without", "pre-vote,check-quorum").
 func Set(name, value string) Option {
 	return func(s *settings) error { return s.config.Set(name, value) }
 }

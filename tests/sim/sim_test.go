@@ -149,6 +149,14 @@ func TestFailuresNameTheirCause(t *testing.T) {
 	}
 }
 
+func TestLogNamesTheEndOfRandomFaults(t *testing.T) {
+	for length, want := range map[string]string{"2s": "too short for random faults", "2.2s": "too short", "20s": "end at 16s"} {
+		r := &recorder{}
+		Test(r, Set("faults", "crash"), Set("for", length))
+		contains(t, r.String(), want)
+	}
+}
+
 func TestFailedTestSavesItsRun(t *testing.T) {
 	t.Setenv("RAFTARIUM_SEED", "7")
 	var state string

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -44,12 +45,28 @@ func Test(t TB, options ...Option) *TestCluster {
 		}
 		options = append([]Option{Seed(seed)}, options...)
 	}
-	cluster, err := New(options...)
-	c := &TestCluster{Cluster: cluster, t: t}
+	started, err := New(options...)
+	c := &TestCluster{Cluster: started, t: t}
 	c.must(err)
 	t.Logf("seed %d", c.config.Seed)
+	c.logFaults()
 	t.Cleanup(c.finish)
 	return c
+}
+
+// logFaults logs the end of the random faults, because it also ends the faults of the test.
+func (c *TestCluster) logFaults() {
+	c.t.Helper()
+	schedule := cluster.Schedule(c.config)
+	if len(schedule) == 0 {
+		return
+	}
+	end := schedule[len(schedule)-1].At
+	if end == 0 || len(c.config.Faults) > 0 && schedule[0].At == end {
+		c.t.Logf(`the run is too short for random faults, because its last %v are reserved for recovery; try sim.Set("for", "10s")`, cluster.ProgressBound)
+		return
+	}
+	c.t.Logf("random faults and loss end at %v", end)
 }
 
 func (c *TestCluster) must(err error) {
