@@ -70,13 +70,13 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 	}
 	b := s.ballot(s.serverByID(id))
 	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.text), Votes: b.votes}
-	switch doubt := s.doubt(); {
+	switch doubt := s.ballotDoubt(s.serverByID(id)); {
 	case b.wins:
 		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {
 			a.Reason += " But no attempt to play this election succeeded."
 		}
 	case doubt != "":
-		a.Reason += " This is no proof, because " + doubt + "."
+		a.Reason += " This is no proof: " + doubt + "."
 	case b.open && s.serverByID(id).status.Role != raft.Candidate:
 		a.Reason += " But a former voter may campaign while it does not know that the change is committed."
 	case b.open:
@@ -85,7 +85,7 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 		a.Decision = No
 	default:
 		a.Decision = No
-		a.Reason += " A voter refuses a log that is less up-to-date than its own (election restriction, §5.4.1). This holds until a log changes."
+		a.Reason += " A voter refuses a log that is less up to date than its own (election restriction, §5.4.1). This holds until a log changes."
 	}
 	return a, nil
 }
@@ -122,7 +122,12 @@ func (w *World) findEntry(index raft.Index, term raft.Term) (position, error) {
 	case term == 0 && len(terms) == 1 || slices.Contains(terms, term):
 		return position{index, cmp.Or(term, terms[0])}, nil
 	}
-	return position{}, fmt.Errorf("the entries at index %d have the terms %v: name one of them", index, terms)
+	words := make([]string, len(terms))
+	for i, t := range terms {
+		words[i] = fmt.Sprint(t)
+	}
+	return position{}, fmt.Errorf("the logs have %s %s at index %d: name the term, like safe:%[3]d:%d",
+		byCount(len(terms), "only term", "the terms"), listed(words), index, terms[0])
 }
 
 // demonstrate plays attempts on copies of the run, and completes the answer if one succeeds.

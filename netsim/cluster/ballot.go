@@ -88,7 +88,7 @@ type ballot struct {
 func (w *World) ballot(s *server) (b ballot) {
 	config, _ := w.configOf(s)
 	stands := config.IsVoter(s.id) || slices.Contains(w.without, "only-voters-stand") && w.has(s.id)
-	if !stands && !w.wasVoter(s) {
+	if !stands && !w.wasVoter(s) && s.status.Role != raft.Candidate {
 		return ballot{text: name(s.id) + " is not a voter in its configuration, so it starts no election (§6)"}
 	}
 	own := w.presentLog(s).end()
@@ -147,6 +147,27 @@ func (w *World) wasVoter(s *server) bool {
 func mayHaveVoted(voter, candidate *server) bool {
 	v, c := &voter.status, &candidate.status
 	return candidate.up && c.Role == raft.Candidate && (v.Term > c.Term || v.Term == c.Term && v.Vote == candidate.id)
+}
+
+// ballotDoubt returns the reason why a server may win although its ballot fails, or "".
+func (w *World) ballotDoubt(s *server) string {
+	if w.configsApplyLate() {
+		return "this Raft can change its configuration without a new entry"
+	}
+	if w.judge.BrokenAssumptions() == "" || s.status.Role == raft.Candidate {
+		return w.doubt()
+	}
+	// Voters compare logs also after a loss of data. But a server that has lost its term may
+	// repeat it, and count the votes for its first candidacy.
+	for payload := range w.undelivered {
+		switch payload.(type) {
+		case *raft.AppendEntries, *raft.AppendEntriesReply, *raft.InstallSnapshot, *raft.InstallSnapshotReply,
+			*raft.PreVote, *raft.PreVoteReply, *raft.TimeoutNow:
+		case raft.Message:
+			return w.doubt()
+		}
+	}
+	return w.codeDoubt()
 }
 
 // compareLogs applies the election restriction (§5.4.1) to the ends of two logs.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -19,17 +20,23 @@ func (w *World) noteRulesOff() {
 	}
 }
 
-// doubt returns the reason why the proofs of the paper do not apply to this run, or "".
-func (w *World) doubt() string {
+// codeDoubt returns the reason why the machines may not follow the paper, or "".
+func (w *World) codeDoubt() string {
 	switch {
 	case w.code.Playback != nil:
 		return "a recording has no other futures"
 	case w.hidden != "":
 		return "this code has a seeded bug"
-	case w.judge.BrokenAssumptions() != "":
-		return w.judge.BrokenAssumptions()
 	case w.ruleWasOff != "":
 		return "the rule " + w.ruleWasOff + " has been off in this run"
+	}
+	return ""
+}
+
+// doubt returns the reason why the proofs of the paper do not apply to this run, or "".
+func (w *World) doubt() string {
+	if text := cmp.Or(w.codeDoubt(), w.judge.BrokenAssumptions()); text != "" {
+		return text
 	}
 	for _, v := range w.judge.Violations() {
 		if v.Property != check.Progress && v.Property != check.ExactlyOnce && v.Property != check.Linearizability {
@@ -51,7 +58,8 @@ func (w *World) holders(e position) []raft.ID {
 //
 // An uncommitted entry is safe if it, or an entry after it in a log, is an anchor:
 //
-//  1. The anchor is durable on a majority, or on half of the voters, which every majority overlaps.
+//  1. The anchor is durable on a majority, or on half of the voters, which every majority of the
+//     same configuration overlaps.
 //  2. Each leader of a later term that has left a trace had the anchor.
 //  3. No candidate without the anchor can win with votes from the past.
 //
@@ -86,11 +94,16 @@ func (w *World) safe(e position) (proved bool, text string) {
 			if text = w.threat(anchor, config.Voters, keepers); text != "" {
 				continue
 			}
+			half := len(keepers) < raft.Quorum(len(config.Voters))
+			if half && w.mayReconfigureWithout(anchor) {
+				text = fmt.Sprintf("%v is on only half of the voters, and a change of membership could make the others a majority", anchor)
+				continue
+			}
 			what := e.String()
 			if anchor != e {
 				what = fmt.Sprintf("%v is followed by %v, which", e, anchor)
 			}
-			if len(keepers) < raft.Quorum(len(config.Voters)) {
+			if half {
 				return true, fmt.Sprintf("%s is on half of the voters (%s), and no log without it ends in a later term. "+
 					"They refuse every candidate that lacks it, and the others are no majority (§5.4.1)", what, names(keepers))
 			}
@@ -101,13 +114,30 @@ func (w *World) safe(e position) (proved bool, text string) {
 	return false, text
 }
 
+// mayReconfigureWithout reports whether a log without the anchor may get an uncommitted
+// configuration: from the leader of an earlier term, from a message, or from its own disk. The
+// majorities of that configuration overlap each present majority, but not each half.
+func (w *World) mayReconfigureWithout(anchor position) bool {
+	return w.judge.Reconfigured() > 0 || slices.ContainsFunc(w.serverIDs(), func(id raft.ID) bool {
+		s := w.serverByID(id)
+		return s.leading() && s.status.Term < anchor.term
+	})
+}
+
+// configsApplyLate reports whether a configuration can change while all logs stay as they are.
+func (w *World) configsApplyLate() bool {
+	return w.judge.Reconfigured() > 0 && slices.ContainsFunc(w.known(), func(id raft.ID) bool {
+		_, late := w.serverByID(id).raft.(raft.ConfigOnApply)
+		return late
+	})
+}
+
 // membershipOpen reports whether servers may count majorities in different ways.
 func (w *World) membershipOpen() bool {
-	return w.judge.Reconfigured() > 0 && slices.ContainsFunc(w.known(), func(id raft.ID) bool {
+	return w.configsApplyLate() || w.judge.Reconfigured() > 0 && slices.ContainsFunc(w.known(), func(id raft.ID) bool {
 		s := w.serverByID(id)
-		_, late := s.raft.(raft.ConfigOnApply)
 		config, committed := w.configOf(s)
-		return late || !committed || !s.away && len(config.Outgoing) > 0
+		return !committed || !s.away && len(config.Outgoing) > 0
 	})
 }
 
@@ -147,9 +177,21 @@ func (w *World) threat(anchor position, voters, keepers []raft.ID) string {
 	return ""
 }
 
+// undelivered yields the messages that are in flight, or that wait for a disk or a paused server.
+func (w *World) undelivered(yield func(any) bool) {
+	for i := range w.servers {
+		for _, held := range w.servers[i].sends {
+			if !yield(held.Msg) {
+				return
+			}
+		}
+	}
+	w.sim.Undelivered(yield)
+}
+
 // pendingTerms returns the terms of the leaders whose entries are on their way to a server or a disk.
 func (w *World) pendingTerms() (terms []raft.Term) {
-	add := func(payload any) {
+	for payload := range w.undelivered {
 		switch m := payload.(type) {
 		case *raft.AppendEntries:
 			if len(m.Entries) > 0 {
@@ -163,13 +205,7 @@ func (w *World) pendingTerms() (terms []raft.Term) {
 			terms = append(terms, ^raft.Term(0))
 		}
 	}
-	for payload := range w.sim.Undelivered {
-		add(payload)
-	}
 	for i := range w.servers {
-		for _, held := range w.servers[i].sends {
-			add(held.Msg)
-		}
 		for _, sv := range w.servers[i].saves {
 			if n := len(sv.Entries); n > 0 {
 				terms = append(terms, sv.Entries[n-1].Term)

@@ -104,6 +104,12 @@ const (
 	copied = "at 50ms partition s1 s2 s3\nat 60ms timeout s1\n"
 	// An entry of term 3 exists only in a message to S4.
 	sent = "at 25ms disk s5 1s\nat 25ms isolate s4 s5\nat 25ms put c1 x b via s5\nat 40ms crash s5\n"
+	// S4 still leads term 1. Entry 2 of term 2 is on S1 and S2, and S4 could remove one of them.
+	halves = "servers 4\nelection 1h..2h\nwithout pre-vote leader-stickiness\nlatency 5ms\n" +
+		"at 0s timeout s4\nat 100ms isolate s4\nat 100ms timeout s1\nat 112ms partition s1 s2 | s3 | s4\n"
+	// S1 has the votes of S2 and S3 for term 1 in flight, and loses its disk.
+	amnesia = manual + "servers 3\nat 0s timeout s1\nat 1ms latency s2 s1 1s\nat 1ms latency s3 s1 1s\nat 20ms wipe s1\n" +
+		"at 30ms latency s2 s1 5ms\nat 30ms timeout s2\nat 60ms put c1 x a via s2\n"
 )
 
 func TestAnswers(t *testing.T) {
@@ -130,6 +136,12 @@ func TestAnswers(t *testing.T) {
 		{"in flight", rival + "at 25ms latency s4 s5 1s\n" + sent + copied, 200, "safe 2 2", yes, "in flight"},
 		{"waits at a paused server", rival + "at 25ms pause s4\n" + sent + copied, 200, "safe 2 2", open, "in flight"},
 		{"partial overwrite", "servers 3\nlog s1 1 2 2 5\nlog s2 1 2 4\nlog s3 1 3\nterm s1 6\nterm s2 6\nterm s3 6\n", 0, "safe 2 2", open, "later term 3"},
+		{"half, and a stale leader", halves, 150, "safe 2 2", open, "change of membership"},
+		{"half, and no stale leader", halves + "at 140ms crash s4\n", 150, "safe 2 2", no, "half of the voters"},
+		{"wiped server", figure8e + "at 0s wipe s2\n", 10, "s2 electable", no, "1 of 5"},
+		{"wiped voter", figure8e + "at 0s wipe s2\n", 10, "s5 electable", yes, "3 of 5"},
+		{"wiped candidate", amnesia, 200, "s1 electable", open, "stable storage"},
+		{"wiped, and a rule is off", figure8e + "without one-vote-per-term\nat 0s wipe s2\n", 10, "s2 electable", open, "has been off"},
 		{"no restriction", figure8e + "without election-restriction\n", 0, "safe 2 2", yes, "lacks"},
 		{"rule was off", "at 0s without current-term-commit\nat 800ms with current-term-commit\n", 900, "safe 1 1", open, "has been off"},
 		{"learner", "at 500ms add s6\n", 900, "s6 electable", no, "not a voter"},
@@ -152,6 +164,26 @@ func TestAnswers(t *testing.T) {
 				replay(t, a.Demo.Scenario, a.Demo, f)
 			}
 		})
+	}
+}
+
+// This run is the reason why half of the voters do not protect an entry from a stale leader.
+func TestAStaleLeaderCanTurnHalfIntoAMajority(t *testing.T) {
+	s := start(t, parse(t, "workload none\n"+halves+"at 160ms crash s1\nat 200ms remove s1 force\n"+
+		"at 250ms crash s4\nat 250ms restart s4\nat 250ms heal\nat 260ms timeout s4\nat 300ms timeout s4\n"))
+	s.Advance(150 * time.Millisecond)
+	safe, proof := s.Holds(fact(t, "safe 2 2"))
+	if s.Advance(time.Second); safe || s.Judge().CommittedTerm(2) != 1 {
+		t.Errorf("term %d is committed at index 2, but %s", s.Judge().CommittedTerm(2), proof)
+	}
+}
+
+func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
+	for f, want := range map[[2]int]string{{2, 0}: "the terms 2 and 3 at index 2: name the term, like safe:2:2", {3, 7}: "only term 4"} {
+		_, err := start(t, parse(t, figure8c)).Answer(script.Fact{Kind: script.FactSafe, N: f[0], Term: raft.Term(f[1])})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v: got %v, want %q", f, err, want)
+		}
 	}
 }
 
@@ -285,6 +317,8 @@ func BenchmarkAnswer(b *testing.B) {
 		{"no", "workload none\n" + figure7, "safe 9 6", 0},
 		{"win", "workload none\n" + figure7, "s2 electable", 0},
 		{"lose", "workload none\n" + figure7, "safe 10 6", 0},
+		{"no-under-load", "servers 7\n", "safe 1 1", 5 * time.Second},
+		{"not-decided", "servers 7\nat 0s timeout s1\nat 1s corrupt s2 nextIndex 1\n", "safe 1 1", 5 * time.Second},
 		{"win-under-load", "servers 7\nat 0s timeout s1\n", "s1 electable", 5 * time.Second},
 	} {
 		b.Run(c.name, func(b *testing.B) {
