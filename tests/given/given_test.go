@@ -62,7 +62,8 @@ func TestContradictionsNameTheRuleAndTheCells(t *testing.T) {
 		{"113/123/1", "", "Log Matching", "[{s2 2} {s2 3} {s1 2} {s1 3}]"},
 		{"12/112/1", "", "Election Safety", "[{s2 3} {s1 2}]"},
 		{"12/1/1", "term s2 1\nterm s3 1", "only S1 reached term 2", "[{s1 2}]"},
-		{"11/11/12", "", "Election restriction", "[{s3 2} {s1 2} {s2 2}]"},
+		{"11/11/12", "", "possible if the current terms are 3", "[{s3 2} {s1 2} {s2 2}]"},
+		{"12/12/12/1/13", "", "Election restriction", "[{s5 2} {s1 2} {s2 2} {s3 2}]"},
 		{"11/11/12", "term s1 3\nterm s2 3", "", ""},
 		{"124/12/12/1/13", "committed 1", "", ""}, // Figure 8 (c)
 		{"124/12/12/1/13", "committed 2", "S5 does not have it, and can win", "[{s1 2} {s2 2} {s3 2} {s5 2}]"},

@@ -239,8 +239,8 @@ func (p *picture) unelected() *Contradiction {
 		}
 		return contradiction(ruleRestriction, cells,
 			"The leader of term %d needed %d of %d votes with %s. But %s had a more up-to-date log%s. "+
-				"This holds for the given current terms (at most %d); in higher ones, a later leader may have sent these entries.",
-			term, p.quorum, len(p.servers), log, serverList(refusing), others, slices.Max(p.current))
+				"The logs may be possible if the current terms are %d: the leader of that term may have sent these entries later.",
+			term, p.quorum, len(p.servers), log, serverList(refusing), others, slices.Max(p.current)+1)
 	}
 	return nil
 }

@@ -177,6 +177,9 @@ func (g Given) check(n int) (header string, err *Error) {
 		return "", nil
 	}
 	err = &Error{Want: "these logs are impossible. " + c.String() + g.table(n, c.Cells), nth: 1}
+	if c.Rule == ruleRestriction {
+		err.Want += fmt.Sprintf("\n  To set the current terms, write a line like `term s1 %d` for each server.", slices.Max(newPicture(g, n).current)+1)
+	}
 	if c.Rule == ruleCompleteness {
 		err.word = fmt.Sprint(g.Committed)
 		return "committed", err
