@@ -110,20 +110,35 @@ func pastedLogs(text string) (g script.Given, err error) {
 // pastedRows splits a text into rows of words. It omits a row's label, such as "Server 1:" or "(a)",
 // the row of indexes, and the lines of a table. A dash is an empty cell.
 func pastedRows(text string) (rows [][]string) {
+	var labels []string
 	separates := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[]()=", r) }
 	for line := range strings.Lines(strings.ToLower(text)) {
 		if strings.TrimSpace(line) == "" || strings.Contains(line, "index") || strings.Contains(line, "---") {
 			continue
 		}
-		label := strings.IndexByte(line, ':') + 1
-		words := strings.FieldsFunc(line[label:], separates)
-		if label == 0 && len(words) > 0 && strings.IndexFunc(words[0], unicode.IsLetter) == 0 {
-			words = words[1:]
+		label := line[:strings.IndexByte(line, ':')+1]
+		words := strings.FieldsFunc(line[len(label):], separates)
+		if label == "" && len(words) > 0 && strings.IndexFunc(words[0], unicode.IsLetter) == 0 {
+			label, words = words[0], words[1:]
 		}
 		for len(words) > 0 && strings.Trim(words[len(words)-1], "-–") == "" {
 			words = words[:len(words)-1]
 		}
-		rows = append(rows, words)
+		rows, labels = append(rows, words), append(labels, label)
+	}
+	// A table may have its indexes below an empty corner, or below the heading of the labels.
+	if len(rows) > 1 && labels[1] != "" && slices.Contains([]string{"", "server", "log"}, labels[0]) && areIndexes(rows[0]) {
+		return rows[1:]
 	}
 	return rows
+}
+
+// areIndexes reports whether words count from 1.
+func areIndexes(words []string) bool {
+	for i, word := range words {
+		if word != strconv.Itoa(i+1) {
+			return false
+		}
+	}
+	return true
 }
