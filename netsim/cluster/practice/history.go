@@ -126,7 +126,10 @@ func reached(group []raft.ID) string {
 	for _, id := range slices.Sorted(slices.Values(group[1:])) {
 		names = append(names, fmt.Sprintf("S%d", id))
 	}
-	return cmp.Or(strings.Join(names, ", "), "no follower")
+	if n := len(names); n > 1 {
+		return strings.Join(names[:n-1], ", ") + " and " + names[n-1]
+	}
+	return cmp.Or(strings.Join(names, ""), "no follower")
 }
 
 // logsOf returns the terms on all disks.
