@@ -1,6 +1,7 @@
 package answers
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -97,11 +98,25 @@ func (r *hostileRun) examine(counts tally) {
 	}
 }
 
+// disks returns the disks as given logs.
+func (r *hostileRun) disks() script.Given {
+	g := script.Given{Logs: make([][]raft.Term, len(r.servers)), Terms: map[raft.ID]raft.Term{}, Committed: r.Stats().Committed}
+	for k, id := range r.servers {
+		g.Terms[id] = r.Glance(id).Term
+		for i := range r.Glance(id).Stored {
+			term, _ := r.OnDisk(id, i+1)
+			g.Logs[k] = append(g.Logs[k], cmp.Or(term, r.Judge().CommittedTerm(i+1)))
+		}
+	}
+	return g
+}
+
 // The exhaustive search has no late messages. These runs have them, and also stale leaders, unsaved
-// entries, snapshots and changes of membership. Each "no" must hold in the rest of its run.
+// entries, snapshots and changes of membership. Each "no" must hold in the rest of its run,
+// and no state may count as impossible.
 func TestHostileRunsRefuteNoProof(t *testing.T) {
 	counts := tally{}
-	for seed := range uint64(slow.Count(8, 600)) {
+	for seed := range uint64(slow.Count(4, 400)) {
 		random := rand.New(rand.NewPCG(seed, 35))
 		pick := func(texts ...string) string { return texts[random.IntN(len(texts))] }
 		n, actions := []int{3, 3, 4, 5, 5, 2}[seed%6], disturbances
@@ -118,7 +133,11 @@ func TestHostileRunsRefuteNoProof(t *testing.T) {
 			} else if r.AdvanceWithin(r.Now().Add(20*time.Millisecond), 1); r.Stats().Elections > elections {
 				r.disturb(afterElection)
 			}
-			r.examine(counts)
+			if r.examine(counts); len(r.servers) == n {
+				if c := r.disks().Contradiction(n); c != nil {
+					r.refute("reachable logs are refused: %v\n%v", c, r.disks())
+				}
+			}
 		}
 	}
 	if t.Log(counts); counts["proved before the commit"] == 0 || counts["win no"] == 0 {

@@ -23,3 +23,17 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 	r.click("dialog/ok")
 	r.state("the pasted logs", func(s State) bool { return len(s.Servers) == 3 && s.Servers[0].Last == 3 })
 }
+
+func TestAnAnswerIsShownOnAPhone(t *testing.T) {
+	r := open(t, phone, start("workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"))
+	r.tap("cell/2/2")
+	r.tap("steps/outlook")
+	if answer := r.node("outlook/answer").Label; !strings.HasPrefix(answer, "Yes. S5 lacks the entry.") {
+		t.Fatalf("the answer is %q", answer)
+	}
+	r.tap("outlook/show")
+	for _, caption := range []string{"S5 lacks the entry", "S5 times out", "S5 has won", "No server has entry 2 of term 2"} {
+		r.tap("stops/next")
+		r.until("the caption "+caption, func() bool { return strings.Contains(r.node("caption/text").Label, caption) })
+	}
+}
