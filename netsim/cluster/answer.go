@@ -101,7 +101,7 @@ func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
 		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
 	} else if doubt := s.doubt(); doubt != "" {
 		a.Reason += " " + sentence(doubt)
-	} else if !proved && s.judge.CommittedTerm(e.index) == 0 && len(among(s.holders(e), s.latest.IsVoter)) >= raft.Quorum(len(s.latest.Voters)) {
+	} else if !proved && s.judge.CommittedTerm(e.index) == 0 && len(s.keepers(e, s.latest.Voters)) >= raft.Quorum(len(s.latest.Voters)) {
 		a.Reason += " The entry is on a majority, but that alone does not commit it (§5.4.2)."
 	}
 	return a, nil

@@ -87,7 +87,7 @@ func (w *World) safe(e position) (proved bool, text string) {
 			if i > e.index && anchor.term == log.termAt(i-1) {
 				continue // the entry before it is a better anchor
 			}
-			keepers := among(config.Voters, func(id raft.ID) bool { return w.keeps(w.serverByID(id), anchor) })
+			keepers := w.keepers(anchor, config.Voters)
 			if len(config.Voters)-len(keepers) >= raft.Quorum(len(config.Voters)) {
 				break
 			}
@@ -141,10 +141,13 @@ func (w *World) membershipOpen() bool {
 	})
 }
 
-// keeps reports whether a server has an entry now, and after a crash at any point of its writes.
-func (w *World) keeps(s *server, e position) bool {
-	return w.durableLog(s).has(e) && w.presentLog(s).has(e) &&
-		!slices.ContainsFunc(s.saves, func(sv raft.Save) bool { return sv.From != 0 && sv.From <= e.index })
+// keepers returns the voters that have an entry now, and after a crash at any point of their writes.
+func (w *World) keepers(e position, voters []raft.ID) []raft.ID {
+	return among(voters, func(id raft.ID) bool {
+		s := w.serverByID(id)
+		return w.durableLog(s).has(e) && w.presentLog(s).has(e) &&
+			!slices.ContainsFunc(s.saves, func(sv raft.Save) bool { return sv.From != 0 && sv.From <= e.index })
+	})
 }
 
 // threat checks conditions 2 and 3 of an anchor. It describes the first that fails, or returns "".

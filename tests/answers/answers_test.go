@@ -187,6 +187,15 @@ func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
 	}
 }
 
+// Section 5.4.2 is about old entries on a majority of the disks. Copies in memory are another matter.
+func TestUnsavedCopiesAreNoMajority(t *testing.T) {
+	s := start(t, parse(t, "workload none\nservers 3\nat 0s timeout s1\nat 100ms disk 100ms\nat 100ms put c1 x a via s1\n"))
+	s.Advance(140 * time.Millisecond)
+	if a := (tally{}).ask(t, s, fact(t, "safe 2 1")); a.Decision != cluster.Yes || !strings.Contains(a.Reason, "are saved") || strings.Contains(a.Reason, "§5.4.2") {
+		t.Error(&a)
+	}
+}
+
 func TestFactsTriggerAndNeedFormat4(t *testing.T) {
 	for _, line := range []string{"when safe 2 2 note x", "when not s5 electable note x"} {
 		sc := parse(t, "workload none\n"+figure8c+"at 0s isolate s5\nat 0s timeout s1\nat 0s "+line)

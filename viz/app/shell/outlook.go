@@ -79,7 +79,7 @@ func (showDemo) apply(m *model) {
 		m.talk.stops, m.talk.index[lecture.KeyOf(stop)] = append(m.talk.stops, lecture.Stop{Stop: stop}), []int{i}
 	}
 	m.acts++
-	m.tips, m.drawer, m.selection, m.story, m.welcome = tips{}, noDrawer, selection{}, storyPanel{}, false
+	m.tips, m.drawer, m.selection, m.story, m.welcome, m.toast = tips{}, noDrawer, selection{}, storyPanel{}, false, nil
 	m.refresh()
 }
 
