@@ -18,7 +18,7 @@ func TestQuestionsAndPracticeOnTheCommandLine(t *testing.T) {
 	}{
 		{"run - --at 0s --about electable:s4", 0, "No. S4 gets 1 of 5 votes"},
 		{"run - --at 0s --about safe:3", 0, "show me: "},
-		{"run - --at 0s --about safe:2", 2, "terms [2 3]"},
+		{"run - --at 0s --about safe:2", 2, "terms 2 and 3"},
 		{"run - --at 0s --about safe:9:1", 2, "no log has an entry at index 9"},
 		{"run - --at 0s --about electable:s9", 2, "S9 is not in the cluster"},
 		{"run - --at 0s --about safe:x", 2, "like electable:s3"},
