@@ -1,6 +1,7 @@
 package script
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -48,6 +49,20 @@ func parseFile(r io.Reader, name string, early *earlyCheck) (*Scenario, error) {
 	}
 	return source.read(true, nil)
 }
+
+// otherFormats are the beginnings of files that users mistake for a scenario.
+var otherFormats = []struct{ prefix, found, want string }{
+	{`{\rtf`, "rich text (RTF)", "a scenario is plain text: save it as .txt; in TextEdit, choose Format > Make Plain Text"},
+	{"PK\x03\x04", "a ZIP archive or an office document", "a scenario is plain text: unpack it, or save it as .txt"},
+	{"\x1f\x8b", "a gzip archive", "a scenario is plain text: unpack it"},
+	{"%PDF-", "a PDF document", "a scenario is plain text: copy its lines into a .txt file"},
+	{`{"`, "JSON", jsonIsOutput},
+	{"{\n  \"", "JSON", jsonIsOutput},
+	{"[InternetShortcut]", "a saved link", "a link is no file: open it in a browser, or give its address in double quotes"},
+	{"raftarium recording ", "a recording", "only the stage plays it: open its file with `raftarium FILE`"},
+}
+
+const jsonIsOutput = "a scenario has lines like `at 1s crash leader`; reports and traces cannot be played"
 
 // read reads the lines of a file. Without keep, it only finds errors. early may be nil.
 func (s Source) read(keep bool, early *earlyCheck) (*Scenario, error) {
@@ -97,7 +112,7 @@ func readAll(r io.Reader) ([]byte, error) {
 	return data[:n+more], err
 }
 
-// refuse returns an error for a file that is too large or empty.
+// refuse returns an error for a file that is too large, empty or of another format.
 func refuse(data []byte, name string) *Error {
 	if len(data) > MaxFile {
 		return &Error{File: name, Want: fmt.Sprintf("a scenario file has at most %d MB, and this one is longer", MaxFile>>20)}
@@ -105,6 +120,12 @@ func refuse(data []byte, name string) *Error {
 	if len(data) < 1<<10 && strings.TrimFunc(plain.Text(data), isGap) == "" {
 		return &Error{File: name, Line: 1, Column: 1, Found: "an empty file",
 			Want: "a scenario has lines like `servers 5` and `at 1s crash leader`"}
+	}
+	head := plain.Text(data[:min(len(data), 64)])
+	for _, other := range otherFormats {
+		if strings.HasPrefix(head, other.prefix) || bytes.HasPrefix(data, []byte(other.prefix)) {
+			return &Error{File: name, Line: 1, Column: 1, Found: other.found, Want: other.want}
+		}
 	}
 	return nil
 }

@@ -40,6 +40,9 @@ func (s *standardizer) rewrite(line string, where place) (*form, *Error) {
 		if list[0].text == "-" && list[1].kind == pieceNumber {
 			break // a minus sign
 		}
+		if len(list) > 2 && list[0].is("-") && list[1].is("-") && list[1].end < list[2].at {
+			break // "-- " begins a comment in other languages
+		}
 		if list[0].text == "@" {
 			list[0] = piece{kind: pieceWord, text: "at", at: list[0].at, end: list[0].end}
 			break

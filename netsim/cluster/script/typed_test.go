@@ -148,6 +148,7 @@ func TestLinesAreReadAsPeopleTypeThem(t *testing.T) {
 func TestCharactersWithAMeaningAreNotDropped(t *testing.T) {
 	texts := []string{
 		"at -1s heal", "at − 1 s heal", "-1s heal", "at +1s heal", "at ,5s heal", "-5 servers", "servers 5+", "disk=,2ms",
+		"-- at 1s heal", "--- seed 2",
 		"```\nat 1s heal\n```\nat 2s crsh s1",
 	}
 	for _, action := range []string{
@@ -160,6 +161,23 @@ func TestCharactersWithAMeaningAreNotDropped(t *testing.T) {
 	for _, text := range texts {
 		if sc, err := Parse(strings.NewReader(text), "f"); err == nil {
 			t.Errorf("%q is read, with the steps %v", text, sc.Steps)
+		}
+	}
+}
+
+func TestOtherFormatsGetOneError(t *testing.T) {
+	for text, want := range map[string]string{
+		"{\\rtf1\\ansi\nservers 3\\\n}":                     "RTF",
+		"PK\x03\x04\x14\x00\xe4\xb7":                        "ZIP",
+		"\x1f\x8b\x08\x00":                                  "gzip",
+		"%PDF-1.7\n%\xe2\xe3\n":                             "PDF",
+		"{\"id\":1}\n{\"id\":2}\n":                          "JSON",
+		"\ufeff{\r\n  \"seed\": 1,\r\n  \"events\": 2\r\n}": "JSON",
+		"[InternetShortcut]\nURL=http://127.0.0.1/#s=\n":    "a saved link",
+		"raftarium recording 1\neJyc\n":                     "a recording",
+	} {
+		if _, err := Parse(strings.NewReader(text), "f"); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {
+			t.Errorf("%q: got %v, want one error about %s", text, err, want)
 		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 // isRecording reports whether a name is that of a file with a recording.
 func isRecording(name string) bool {
+	name = onDisk(name)
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() { // a pipe can be read only once
 		return false
 	}
@@ -29,10 +30,11 @@ func isRecording(name string) bool {
 
 // recordedOpening completes the opening of a recording. violation is the number that --at names.
 func recordedOpening(o Opening, violation int) (Opening, error) {
-	if info, err := os.Stat(o.Argument); err == nil && info.Size() > link.MaxScenario {
+	file := onDisk(o.Argument)
+	if info, err := os.Stat(file); err == nil && info.Size() > link.MaxScenario {
 		return o, misusef("%s is too large: the stage opens recordings of up to %d MB", o.Argument, link.MaxScenario>>20)
 	}
-	text, err := os.ReadFile(o.Argument)
+	text, err := os.ReadFile(file)
 	if err != nil {
 		return o, err
 	}

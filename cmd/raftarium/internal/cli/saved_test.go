@@ -54,6 +54,16 @@ func TestDecomposedFileNameIsFound(t *testing.T) {
 	}
 }
 
+func TestDecomposedNameOfARecordingIsFound(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "U\u0308bung.txt"), []byte("raftarium recording 9\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, _, diag := command(t.Context(), program(), "", false, filepath.Join(dir, "\u00dcbung.txt")); !strings.Contains(diag, `version "9"`) {
+		t.Errorf("the recording was not read: %s", diag)
+	}
+}
+
 func TestLostInputIsReported(t *testing.T) {
 	for text, want := range map[string]string{
 		"# hint: \xeb\xe8\xe4\xe5\xf0\nseed 1":   "save the file as UTF-8",
