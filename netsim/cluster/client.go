@@ -29,6 +29,8 @@ type client struct {
 	lastOp kv.Op
 	failed string // why the machine was stopped, "" if it was not
 
+	pausing uint32 // set of the timer keys that were set without a request
+
 	givingUp bool // see giveUp
 	gaveUp   bool // it has given up an operation
 	doneThen int  // value of done when it last gave up
@@ -289,6 +291,9 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 			w.sim.CancelTimer(c.node, t.Key)
 		default:
 			w.sim.SetTimer(c.node, t.Key, netsim.Range{Min: t.Min, Max: t.Max}, w.event)
+			if c.pausing &^= 1 << t.Key; len(out.Sends) == 0 {
+				c.pausing |= 1 << t.Key
+			}
 		}
 	}
 	withheld := false

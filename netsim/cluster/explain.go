@@ -23,6 +23,9 @@ func FindDifferences(code Code, sc *script.Scenario, until netsim.EventID, in fu
 	return s.Differences(), nil
 }
 
+// pause is the payload in the record of a client's timer that waited for no reply.
+type pause struct{}
+
 // Describe returns a short description of a trace record, without its time.
 func Describe(r *netsim.Record) string {
 	to, from := "", ""
@@ -49,6 +52,9 @@ func Describe(r *netsim.Record) string {
 		}
 		if r.Node > script.MaxServers && r.Key == timerClientPlayback {
 			return to + " continues"
+		}
+		if _, ok := r.Payload.(pause); ok {
+			return to + "'s pause before a retry ends"
 		}
 		if r.Node > script.MaxServers {
 			return to + "'s request times out"

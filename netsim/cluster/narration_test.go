@@ -2,6 +2,7 @@ package cluster_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/builtin"
 )
 
 // told returns the narration from a note on, one note per line, and the number of the next note.
@@ -219,6 +221,28 @@ func TestCausesLeadToAViolation(t *testing.T) {
 		return
 	}
 	t.Error("no seed shows two leaders in a term")
+}
+
+func TestAPauseAfterARefusalIsNoTimeout(t *testing.T) {
+	sc, err := script.Parse(strings.NewReader("servers 3\nclients 1\nelection 10s..20s\nat 0s crash s2"), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Observe: func(r *netsim.Record) {
+		if r.Kind == netsim.Timer {
+			got = append(got, cluster.Describe(r))
+		}
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for len(got) < 3 && s.Step() {
+	}
+	// S1 and S3 refuse, and S2 does not reply.
+	if want := []string{"C1's pause before a retry ends", "C1's request times out", "C1's pause before a retry ends"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }
 
 func TestAMessageToAServerThatIsDownIsLost(t *testing.T) {

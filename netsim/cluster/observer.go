@@ -94,6 +94,9 @@ func (o *observer) record(ev *netsim.Event) {
 	// Assign each field, because the compiler would build and then copy a literal.
 	r.ID, r.Cause, r.At, r.Kind, r.Why, r.Node, r.Peer = w.event, ev.Cause, w.sim.Now(), ev.Kind, ev.Why(), ev.Node, ev.Peer
 	r.Key, r.Payload, r.Sent, r.Number = ev.Key, ev.Payload, ev.Sent, ev.Number
+	if ev.Kind == netsim.Timer && ev.Node > script.MaxServers && ev.Node != operator && w.client(ev.Node).pausing>>ev.Key&1 != 0 {
+		r.Payload = pause{}
+	}
 	if w.opt.Observe != nil {
 		w.opt.Observe(r)
 	}
