@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"cmp"
+	"fmt"
 	"math/bits"
 	"slices"
 	"time"
@@ -46,7 +48,8 @@ func (w *World) judgeAccess(links *topology, isolated uint32) {
 	now := environment{
 		links: *links, healthy: w.healthy(), delay: w.oneWayLatency() + w.sim.MaxDisk(), tolerant: w.toleratesPartialLinks(),
 	}
-	if w.canServeAll() {
+	limitation := w.limitation()
+	if limitation == "" && !w.full && w.code.Playback == nil {
 		now.bound, now.steadyBound = w.clientBounds()
 	}
 	if now != w.environment {
@@ -61,18 +64,37 @@ func (w *World) judgeAccess(links *topology, isolated uint32) {
 			leaders |= 1 << i
 		}
 	}
-	var reached, majority uint32 // most clients reach the same servers
+	var reached uint32
+	var access check.Access
 	for i := range w.clients {
 		c := &w.clients[i]
-		if set := w.reachedBy(c); set != reached {
-			reached, majority = set, w.connectedMajority(links, set&now.healthy)
+		if set := w.reachedBy(c); i == 0 || set != reached { // most clients reach the same servers
+			reached, access = set, check.Access{Majority: w.connectedMajority(links, set&now.healthy), From: w.settledAt}
+			switch {
+			case access.Majority == 0:
+				access.Obstacle = cmp.Or(w.noMajority(links), "it reaches no healthy, connected majority")
+			case leaders&^reached != 0:
+				access.Obstacle = "it does not reach " + names(w.idsOf(leaders&^reached)) + ", which may lead"
+			case isolated == 0 && !now.tolerant:
+				access.Obstacle = "without pre-vote, leader-stickiness and check-quorum, other servers can disturb a majority"
+			default:
+				access.Obstacle, access.Bound, access.SteadyBound = limitation, now.bound, now.steadyBound
+			}
 		}
-		a := check.Access{Majority: majority, From: w.settledAt}
-		if c.failed == "" && majority != 0 && leaders&^reached == 0 && (isolated != 0 || now.tolerant) {
-			a.Bound, a.SteadyBound = now.bound, now.steadyBound
+		a := access
+		if c.failed != "" {
+			a.Bound, a.SteadyBound = 0, 0
 		}
 		w.judge.SetAccess(c.id, a)
 	}
+}
+
+// idsOf lists a set of servers.
+func (w *World) idsOf(set uint32) (ids []raft.ID) {
+	for ; set != 0; set &= set - 1 {
+		ids = append(ids, w.servers[bits.TrailingZeros32(set)].id)
+	}
+	return ids
 }
 
 // healthy returns the set of servers that run and can write.
@@ -127,13 +149,25 @@ func (w *World) toleratesPartialLinks() bool {
 	return true
 }
 
-// canServeAll reports whether the network and the settings let a majority serve every client.
-// Clients that compete for sessions or for uncommitted bytes can lose every time. The timing
-// requirement needs a margin, because votes split often at its limit, most of all in large clusters.
-func (w *World) canServeAll() bool {
-	competition := w.cfg.Uncommitted != 0 || w.cfg.Sessions != 0 && w.cfg.Sessions < len(w.clients)
+// limitation names the property of the network or the setting that keeps a majority from serving
+// every client, or returns "". Clients that compete for sessions or for uncommitted bytes can lose
+// every time. The timing requirement needs a margin, because votes split often at its limit, most
+// of all in large clusters.
+func (w *World) limitation() string {
 	votes := w.voting() * time.Duration(max(raft.Quorum(len(w.servers)), 3)) / 2
-	return !competition && !w.full && w.code.Playback == nil && w.sim.Network().Loss == 0 && w.timingHolds(votes)
+	switch t := &w.cfg.Timing; {
+	case !w.electionsFit(votes):
+		return fmt.Sprintf("election timeouts of %v..%v are tight while %s (§5.6)", t.ElectionMin, t.ElectionMax, w.delays())
+	case !w.heartbeatsFit():
+		return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v (§5.6)", t.Heartbeat, t.ElectionMin)
+	case w.sim.Network().Loss > 0:
+		return w.sim.Network().Loss.String() + " of messages are lost"
+	case w.cfg.Sessions != 0 && w.cfg.Sessions < len(w.clients):
+		return "there are more clients than sessions, so that they evict each other"
+	case w.cfg.Uncommitted != 0:
+		return "clients compete for the leader's limit of uncommitted bytes"
+	}
+	return ""
 }
 
 // clientBounds returns the time within which a majority must serve a client, with and without
@@ -156,22 +190,20 @@ func (w *World) clientBounds() (bound, steady time.Duration) {
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its
 // clients, or returns "". The judge then requires no progress, or allows more time.
 func (w *World) Obstacle() string {
+	links := w.topology()
+	return cmp.Or(w.noMajority(&links), w.limitation())
+}
+
+// noMajority describes the lack of a healthy, connected majority, or returns "".
+func (w *World) noMajority(links *topology) string {
+	if w.connectedMajority(links, w.healthy()) != 0 {
+		return ""
+	}
 	var full []raft.ID
 	for i := range w.servers {
 		if s := &w.servers[i]; s.up && w.sim.Full(s.node) {
 			full = append(full, s.id)
 		}
 	}
-	links := w.topology()
-	switch {
-	case w.connectedMajority(&links, w.healthy()) == 0:
-		return "no majority is healthy and connected" + done("; the disk of %s is full", "; the disks of %s are full", full, "")
-	case w.cfg.Sessions != 0 && w.cfg.Sessions < len(w.clients):
-		return "there are more clients than sessions, so that they evict each other"
-	case !w.timingHolds(w.voting()):
-		return "the election timeouts do not suit the latency of network and disks (§5.6)"
-	case w.sim.Network().Loss > 0:
-		return w.sim.Network().Loss.String() + " of messages are lost"
-	}
-	return ""
+	return "no majority is healthy and connected" + done("; the disk of %s is full", "; the disks of %s are full", full, "")
 }

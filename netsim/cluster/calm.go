@@ -144,16 +144,23 @@ func (w *World) isolated(links *topology, group uint32) bool {
 }
 
 // timely reports whether a majority can make progress within ProgressBound.
-func (w *World) timely() bool { return w.timingHolds(w.voting()) && !w.longTimeouts() }
+func (w *World) timely() bool { return w.timingHolds() && !w.longTimeouts() }
 
-// timingHolds reports whether the timing requirement holds (§5.6), allowing for clock drift. Votes
-// and heartbeats must arrive within the minimum election timeout. The timeouts must vary by more
-// than the time to collect votes, or votes split.
-func (w *World) timingHolds(votes time.Duration) bool {
+// timingHolds reports whether the timing requirement holds (§5.6), allowing for clock drift.
+func (w *World) timingHolds() bool { return w.electionsFit(w.voting()) && w.heartbeatsFit() }
+
+// electionsFit reports whether votes arrive within the minimum election timeout. The timeouts must
+// also vary by more than the time to collect votes, or votes split.
+func (w *World) electionsFit(votes time.Duration) bool {
 	t := w.cfg.Timing
+	_, fastest := w.sim.Clocks()
+	return votes <= fastest.True(t.ElectionMin) && votes+votes/8 < fastest.True(t.ElectionMax-t.ElectionMin)
+}
+
+// heartbeatsFit reports whether heartbeats arrive within the minimum election timeout.
+func (w *World) heartbeatsFit() bool {
 	slowest, fastest := w.sim.Clocks()
-	least, spread := fastest.True(t.ElectionMin), fastest.True(t.ElectionMax-t.ElectionMin)
-	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+w.oneWayLatency() <= least
+	return slowest.True(w.cfg.Timing.Heartbeat)+w.oneWayLatency() <= fastest.True(w.cfg.Timing.ElectionMin)
 }
 
 // voting returns the time to collect votes: a round trip and two durable writes.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -43,7 +44,7 @@ func (w *World) ending() check.Ending {
 	if w.longTimeouts() {
 		e.Bound, _ = w.clientBounds()
 	}
-	if !w.timingHolds(w.voting()) {
+	if !w.timingHolds() {
 		e.Slow = w.slowness()
 	}
 	for i := range w.clients {
@@ -56,15 +57,30 @@ func (w *World) ending() check.Ending {
 
 // slowness explains why the timing requirement does not hold, and suggests election timeouts.
 func (w *World) slowness() string {
+	t, votes := &w.cfg.Timing, w.voting()
+	slowest, fastest := w.sim.Clocks()
+	needed := float64(max(2*votes, slowest.True(t.Heartbeat)+votes))
+	needed *= 1 + float64(fastest)/float64(netsim.Always) // as the fastest clock counts it
+	least := max(t.ElectionMin, roundUp(time.Duration(needed)))
+	cause := fmt.Sprintf("An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that",
+		votes, t.ElectionMin, t.ElectionMax)
+	if w.electionsFit(votes) {
+		cause = fmt.Sprintf("Election timeouts of %v..%v are too short for heartbeats every %v", t.ElectionMin, t.ElectionMax, t.Heartbeat)
+	}
+	return fmt.Sprintf("%s. %s (section 5.6); longer ones help: election %v..%v", w.delays(), cause, least, 2*least)
+}
+
+// delays describes the slowest link, the slowest disk and the fastest clock.
+func (w *World) delays() string {
 	text := fmt.Sprintf("messages take up to %v", w.sim.MaxLatency())
 	if r := w.sim.Network().Reorder; r > 0 {
 		text += fmt.Sprintf(", with an extra delay for %v of them", r)
 	}
 	text += fmt.Sprintf(", and durable writes up to %v", w.sim.MaxDisk())
-	votes := w.voting()
-	least := max(w.cfg.Timing.ElectionMin, roundUp(2*votes), roundUp(w.cfg.Timing.Heartbeat+votes))
-	return text + fmt.Sprintf(". An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that (section 5.6); longer ones help: election %v..%v",
-		votes, w.cfg.Timing.ElectionMin, w.cfg.Timing.ElectionMax, least, 2*least)
+	if _, fastest := w.sim.Clocks(); fastest > 0 {
+		text += fmt.Sprintf(", with a clock at %v", fastest)
+	}
+	return text
 }
 
 // roundUp rounds a duration up to two significant digits.

@@ -136,6 +136,19 @@ func TestDefaultHuntFindsStalls(t *testing.T) {
 	}
 }
 
+// Default timeouts on these slow links would stall correct code too.
+func TestReducedStallNeedsTheFault(t *testing.T) {
+	code := withClient(func(c kv.Client) kv.Client { return registersAgain{c} })
+	sc := parse(t, "servers 2\nclients 1\nsessions 1\nlatency 400ms..500ms\nelection 3s..6s\nfor 100s")
+	small, err := hunt.Minimize(code, sc, check.Progress, hunt.DefaultEffort/20, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if v := play(t, builtin.Code(), small.Scenario).Final(); !v.OK() {
+		t.Errorf("correct code fails too: %+v", v.Violations)
+	}
+}
+
 func TestCorrectCodePassesLastingFaults(t *testing.T) {
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {

@@ -126,6 +126,42 @@ func TestVerdictOnProgress(t *testing.T) {
 	}
 }
 
+func TestUnjudgedStallNamesItsCause(t *testing.T) {
+	const served = "clients 1\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c1 x a\n"
+	const get = "\nat 1s get c1 x\n"
+	for scenario, want := range map[string]string{
+		served + "at 1s cut c1 s1" + get + "at 10s heal":     "C1 got no result from 1s to 10s: it does not reach S1, which may lead",
+		served + "at 1s loss 100%" + get + "at 10s loss 0%":  "100% of messages are lost",
+		served + "at 1s crash s1 s2 s3" + get:                "from 1s to 20s: no majority is healthy and connected",
+		served + "at 1s partition s1 s2 s3 | s4 s5 c1" + get: "it reaches no healthy, connected majority",
+		served + "at 1s crash s4 s5\nat 1s disk s1 1m" + get: "durable writes up to 1m0s",
+		"election 10s..20s\nfor 5s":                          "from 0s to 5s: with these settings it may wait 3m30s after the last fault",
+		"heartbeat 1s\nclients 1\nfor 5s\nat 1s loss 100%":   "heartbeats every 1s",
+		"uncommitted 1\nclients 30\nfor 5s":                  "limit of uncommitted bytes",
+		"clients 0\nfor 3s":                                  "",
+	} {
+		v := play(t, builtin.Code(), parse(t, scenario)).Final()
+		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) || want == "" && v.Stall != "" {
+			t.Errorf("%s\ngot %+v, want a stall with %q", scenario, v, want)
+		}
+	}
+}
+
+func TestSuggestedTimeoutsEndAStall(t *testing.T) {
+	for _, text := range []string{"latency 200ms\nfor 30s", "latency 40ms\nfor 30s\nat 0s clock all +900%"} {
+		sc := parse(t, "clients 1\n"+text)
+		v := play(t, builtin.Code(), sc).Final()
+		if v.Progress != check.No {
+			t.Fatalf("%s: got %+v", text, v)
+		}
+		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "longer ones help: election ")
+		if err := sc.Config.Set("election", timeouts); err != nil {
+			t.Fatal(err)
+		}
+		passes(t, builtin.Code(), sc, check.Yes)
+	}
+}
+
 // S1 reaches a majority too, but that one contains a full disk.
 func TestViolationNamesTheHealthyMajority(t *testing.T) {
 	v := play(t, fullDiskCounts(false), load(t, "faults/follower-cannot-store-snapshot.txt")).Final()

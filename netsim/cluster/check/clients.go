@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"math/bits"
 	"slices"
 	"strconv"
@@ -33,6 +34,49 @@ type Access struct {
 	SteadyBound time.Duration
 	// From is the earliest start of the bounds, usually the time of the last fault.
 	From netsim.Time
+	// Obstacle is the reason why Bound is 0, for Verdict.Stall. It may be empty.
+	Obstacle string
+}
+
+// longWait is a wait of a client that rules out the verdict Yes. The zero value is none.
+type longWait struct {
+	client kv.ClientID
+	from   netsim.Time
+	length time.Duration
+	access Access
+}
+
+// extend replaces l by a longer wait. A wait keeps its obstacle after the obstacle has ended.
+func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, a *Access) {
+	if to.Sub(from) <= l.length {
+		return
+	}
+	if l.client != id || l.from != from || a.Obstacle != "" || l.access.Obstacle == "" {
+		l.access = *a
+	}
+	l.client, l.from, l.length = id, from, to.Sub(from)
+}
+
+// longestWait returns Verdict.Stall.
+func (j *Judge) longestWait() string {
+	l := j.progress.excused
+	for i := range j.clients {
+		if c := &j.clients[i]; j.now.Sub(c.waitsSince()) >= j.cfg.Bound {
+			l.extend(kv.ClientID(i+1), c.waitsSince(), j.now, &c.waiting.Access)
+		}
+	}
+	if l.length == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("C%d got no result from %v to %v", l.client,
+		l.from.Duration().Round(time.Millisecond), l.from.Add(l.length).Duration().Round(time.Millisecond))
+	switch a := &l.access; {
+	case a.Obstacle != "":
+		text += ": " + a.Obstacle
+	case a.Bound > 0:
+		text += fmt.Sprintf(": with these settings it may wait %v after the last fault", a.Bound)
+	}
+	return text
 }
 
 // waiting is the state of this check for one client.
@@ -116,7 +160,9 @@ func (j *Judge) checkClients(now netsim.Time) {
 			continue
 		}
 		since := max(j.clients[i].waitsSince(), w.reachedAt)
-		p.excused = p.excused || at.Sub(since) >= max(w.Bound, j.cfg.Bound)
+		if at.Sub(since) >= max(w.Bound, j.cfg.Bound) || p.excused.client == kv.ClientID(i+1) && p.excused.from == since {
+			p.excused.extend(kv.ClientID(i+1), since, at, &w.Access)
+		}
 		switch since = max(since, w.From, p.nearer); {
 		case w.Bound == 0 || p.stalled: // report only the first stall
 		case at.Sub(since) >= w.Bound:

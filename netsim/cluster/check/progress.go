@@ -42,7 +42,7 @@ type progress struct {
 	lookAt netsim.Time // time of the next check that servers keep up, or never outside calm periods
 
 	clientsAt netsim.Time // time of the next check of clients.go, or never
-	excused   bool        // a client stalled beside a majority, which rules out the verdict Yes
+	excused   longWait    // the longest stall of a client beside a majority
 	// At grewAt, that check saw the committed log grow to the length grewTo. It has grown without
 	// a long pause since steadyFrom.
 	grewTo             int
@@ -248,7 +248,7 @@ func (j *Judge) progressSoFar() Answer {
 	case j.unjudged[place(Progress)]:
 	case j.progress.stalled:
 		return No
-	case j.progress.moved && !j.progress.excused && !j.clientStalls():
+	case j.progress.moved && j.progress.excused.length == 0 && !j.clientStalls():
 		return Yes
 	}
 	return Unknown
@@ -290,6 +290,9 @@ func (j *Judge) FinalWith(e Ending) Verdict {
 	covered := j.progress.calm && j.progress.moved && e.Slow == "" // by the deadlines
 	if v.Judges(Progress) && v.Progress != No && e.Healed && !covered {
 		j.stalledAtEnd(&v, &e)
+	}
+	if v.Judges(Progress) && v.Progress == Unknown {
+		v.Stall = j.longestWait()
 	}
 	return v
 }

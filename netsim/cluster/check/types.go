@@ -82,6 +82,9 @@ type Verdict struct {
 	ExactlyOnce  bool
 	Linearizable Answer
 	Progress     Answer
+	// Stall describes the longest wait of a client, with its cause, if such a wait makes Progress
+	// Unknown. Only [Judge.FinalWith] sets it.
+	Stall string
 	// Violations are in the order of their detection, at most MaxViolations.
 	Violations []Violation
 	// Judged lists the checked properties, besides Contract, or is nil for all. The

@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -33,11 +34,24 @@ type Minimal struct {
 // replayed from a file. If tell is not nil, Minimize calls it for each smaller run and every few
 // runs in between, and stops when it returns false.
 //
+// A stall gains no [cluster.World.Obstacle] on the way. Default timeouts on slow links, for example,
+// would stall correct code too.
+//
 // An error means that the run as it is given does not violate the property first.
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
+	var original *string // the obstacle of the first run, which is the given one
 	m, ok := minimize(sc, func(sc *script.Scenario) (check.Violation, uint64, bool) {
-		first, events, ok := firstViolation(code, sc)
-		return first, events, ok && first.Property == property
+		s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
+		if err != nil {
+			return check.Violation{}, 0, false // a simplification went too far
+		}
+		first, ok := firstViolation(s)
+		if ok = ok && first.Property == property; ok && property == check.Progress {
+			obstacle := s.Obstacle()
+			original = cmp.Or(original, &obstacle)
+			ok = obstacle == "" || obstacle == *original
+		}
+		return first, uint64(s.Events()), ok
 	}, effort, tell)
 	if !ok {
 		return m, fmt.Errorf("the run of seed %d does not violate %s first", sc.Config.Seed, property)
@@ -126,14 +140,10 @@ func (m *minimizer) try(sc *script.Scenario) bool {
 	return ok
 }
 
-// firstViolation runs a scenario up to its first violation, or to its end.
-func firstViolation(code cluster.Code, sc *script.Scenario) (v check.Violation, events uint64, ok bool) {
-	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
-	if err != nil {
-		return v, 0, false // a simplification went too far
-	}
+// firstViolation runs a session up to its first violation, or to its end.
+func firstViolation(s *cluster.Session) (v check.Violation, ok bool) {
 	var list []check.Violation
-	if !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+	if !s.AdvanceTo(netsim.Time(s.Config().For)) {
 		list = s.Judge().Violations()
 	} else {
 		list = s.Final().Violations
@@ -141,7 +151,7 @@ func firstViolation(code cluster.Code, sc *script.Scenario) (v check.Violation, 
 	if len(list) > 0 {
 		v = list[0]
 	}
-	return v, uint64(s.Events()), len(list) > 0
+	return v, len(list) > 0
 }
 
 // change tries the best run with a change.

@@ -309,7 +309,7 @@ func (r *report) print(w io.Writer) error {
 	if v.Judges(check.Progress) {
 		say("  progress      %s", map[check.Answer]string{
 			check.Yes: "yes", check.No: "NO: a connected majority stalled",
-			check.Unknown: "not judged: " + cmp.Or(r.obstacle, "nothing was due, or a client waited while faults or timeouts allowed it"),
+			check.Unknown: "not judged: " + cmp.Or(v.Stall, r.obstacle, "no result was due before the run ended"),
 		}[v.Progress])
 	}
 	for i, x := range r.Verdict.Violations {
