@@ -55,7 +55,7 @@ func (w *World) judgeCalm() {
 		w.healedAt = max(w.healedAt, w.sim.Now()) // a stall counts only in an unchanged network
 	}
 	if timely {
-		w.judge.Calm(max(w.sim.Now(), late), group)
+		w.judge.Calm(max(w.sim.Now(), late).Add(max(w.electionTime()-ProgressBound, 0)), group)
 	} else {
 		w.judge.Disturbed()
 	}
@@ -143,7 +143,8 @@ func (w *World) isolated(links *topology, group uint32) bool {
 	return true
 }
 
-// timely reports whether a majority can make progress within ProgressBound.
+// timely reports whether a majority can make progress within ProgressBound, once it has had its
+// electionTime.
 func (w *World) timely() bool { return w.timingHolds() && !w.longTimeouts() }
 
 // timingHolds reports whether the timing requirement holds (§5.6), allowing for clock drift.
@@ -161,6 +162,18 @@ func (w *World) electionsFit(votes time.Duration) bool {
 func (w *World) heartbeatsFit() bool {
 	slowest, fastest := w.sim.Clocks()
 	return slowest.True(w.cfg.Timing.Heartbeat)+w.oneWayLatency() <= fastest.True(w.cfg.Timing.ElectionMin)
+}
+
+// electionTime returns the time within which a correct Raft elects a leader, except in one of
+// 10,000 cases. electionsFit must hold. Votes split if two timers expire within the time to collect
+// votes. The measured probability is up to 0.7 times the ratio of this time to the range of timeouts.
+func (w *World) electionTime() (d time.Duration) {
+	_, fastest := w.sim.Clocks()
+	split := 0.7 * float64(w.voting()) / float64(fastest.True(w.cfg.Timing.ElectionMax-w.cfg.Timing.ElectionMin))
+	for failure := 1.0; failure > 1e-4; failure *= split {
+		d += min(w.longestTimeout(), 10_000*time.Hour) // the limit prevents an overflow
+	}
+	return d
 }
 
 // voting returns the time to collect votes: a round trip and two durable writes.

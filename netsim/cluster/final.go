@@ -44,7 +44,9 @@ func (w *World) ending() check.Ending {
 	if w.longTimeouts() {
 		e.Bound, _ = w.clientBounds()
 	}
-	if !w.timingHolds() {
+	if w.timingHolds() {
+		e.Bound = max(e.Bound, w.electionTime())
+	} else {
 		e.Slow = w.slowness()
 	}
 	for i := range w.clients {

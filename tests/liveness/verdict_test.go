@@ -126,6 +126,24 @@ func TestVerdictOnProgress(t *testing.T) {
 	}
 }
 
+// Near the limit of the timing requirement, votes often split for more than 2 s.
+func TestSplitVotesAreNoViolation(t *testing.T) {
+	const tight = "servers 4\nclients 1\nlatency 100ms..110ms\nelection 250ms..500ms\n"
+	for _, rest := range []string{"for 2.1s", "for 8s", "for 8s\nat 0s timeout s1\nat 2s transfer s2\nat 3s crash leader"} {
+		sc := parse(t, tight+rest)
+		for sc.Config.Seed = 1; sc.Config.Seed <= 30; sc.Config.Seed++ {
+			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
+				t.Errorf("%q, seed %d: %+v", rest, sc.Config.Seed, v.Violations)
+			}
+		}
+	}
+	passes(t, builtin.Code(), parse(t, tight+"for 5s\nat 0s timeout s1"), check.Yes)
+	endless := parse(t, tight+"for 15s\nwithout retry-election pre-vote\nat 0s timeout all")
+	if v := play(t, builtin.Code(), endless).Final(); v.Progress != check.No {
+		t.Errorf("an endless split vote: got %+v", v)
+	}
+}
+
 func TestUnjudgedStallNamesItsCause(t *testing.T) {
 	const served = "clients 1\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c1 x a\n"
 	const get = "\nat 1s get c1 x\n"
