@@ -157,7 +157,7 @@ func (w *World) limitation() string {
 	votes := w.voting() * time.Duration(max(raft.Quorum(len(w.servers)), 3)) / 2
 	switch t := &w.cfg.Timing; {
 	case !w.electionsFit(votes):
-		return fmt.Sprintf("election timeouts of %v..%v are tight while %s (§5.6)", t.ElectionMin, t.ElectionMax, w.delays())
+		return fmt.Sprintf("election timeouts of %v..%v are too tight while %s (§5.6)", t.ElectionMin, t.ElectionMax, w.delays())
 	case !w.heartbeatsFit():
 		return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v (§5.6)", t.Heartbeat, t.ElectionMin)
 	case w.sim.Network().Loss > 0:

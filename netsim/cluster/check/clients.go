@@ -68,7 +68,7 @@ func (j *Judge) longestWait() string {
 	if l.length == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("C%d got no result from %v to %v", l.client,
+	text := fmt.Sprintf("C%d waited for a result from %v to %v", l.client,
 		l.from.Duration().Round(time.Millisecond), l.from.Add(l.length).Duration().Round(time.Millisecond))
 	switch a := &l.access; {
 	case a.Obstacle != "":
