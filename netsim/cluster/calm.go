@@ -55,7 +55,7 @@ func (w *World) judgeCalm() {
 		w.healedAt = max(w.healedAt, w.sim.Now()) // a stall counts only in an unchanged network
 	}
 	if timely {
-		w.judge.Calm(max(w.sim.Now(), late), group)
+		w.judge.Calm(max(w.sim.Now(), late).Add(max(w.electionTime()-ProgressBound, 0)), group)
 	} else {
 		w.judge.Disturbed()
 	}
@@ -143,17 +143,37 @@ func (w *World) isolated(links *topology, group uint32) bool {
 	return true
 }
 
-// timely reports whether a majority can make progress within ProgressBound.
-func (w *World) timely() bool { return w.timingHolds(w.voting()) && !w.longTimeouts() }
+// timely reports whether a majority can make progress within ProgressBound, once it has had its
+// electionTime.
+func (w *World) timely() bool { return w.timingHolds() && !w.longTimeouts() }
 
-// timingHolds reports whether the timing requirement holds (§5.6), allowing for clock drift. Votes
-// and heartbeats must arrive within the minimum election timeout. The timeouts must vary by more
-// than the time to collect votes, or votes split.
-func (w *World) timingHolds(votes time.Duration) bool {
+// timingHolds reports whether the timing requirement holds (§5.6), allowing for clock drift.
+func (w *World) timingHolds() bool { return w.electionsFit(w.voting()) && w.heartbeatsFit() }
+
+// electionsFit reports whether votes arrive within the minimum election timeout. The timeouts must
+// also vary by more than the time to collect votes, or votes split.
+func (w *World) electionsFit(votes time.Duration) bool {
 	t := w.cfg.Timing
+	_, fastest := w.sim.Clocks()
+	return votes <= fastest.True(t.ElectionMin) && votes+votes/8 < fastest.True(t.ElectionMax-t.ElectionMin)
+}
+
+// heartbeatsFit reports whether heartbeats arrive within the minimum election timeout.
+func (w *World) heartbeatsFit() bool {
 	slowest, fastest := w.sim.Clocks()
-	least, spread := fastest.True(t.ElectionMin), fastest.True(t.ElectionMax-t.ElectionMin)
-	return votes <= least && votes+votes/8 < spread && slowest.True(t.Heartbeat)+w.oneWayLatency() <= least
+	return slowest.True(w.cfg.Timing.Heartbeat)+w.oneWayLatency() <= fastest.True(w.cfg.Timing.ElectionMin)
+}
+
+// electionTime returns the time within which a correct Raft elects a leader, except in one of
+// 10,000 cases. electionsFit must hold. Votes split if two timers expire within the time to collect
+// votes. The measured probability is up to 0.7 times the ratio of this time to the range of timeouts.
+func (w *World) electionTime() (d time.Duration) {
+	_, fastest := w.sim.Clocks()
+	split := 0.7 * float64(w.voting()) / float64(fastest.True(w.cfg.Timing.ElectionMax-w.cfg.Timing.ElectionMin))
+	for failure := 1.0; failure > 1e-4; failure *= split {
+		d += min(w.longestTimeout(), 10_000*time.Hour) // the limit prevents an overflow
+	}
+	return d
 }
 
 // voting returns the time to collect votes: a round trip and two durable writes.
