@@ -169,8 +169,9 @@ func (w *World) heartbeatsFit() bool {
 // votes. The measured probability is up to 0.7 times the ratio of this time to the range of timeouts.
 func (w *World) electionTime() (d time.Duration) {
 	_, fastest := w.sim.Clocks()
-	split := 0.7 * float64(w.voting()) / float64(fastest.True(w.cfg.Timing.ElectionMax-w.cfg.Timing.ElectionMin))
-	for failure := 1.0; failure > 1e-4; failure *= split {
+	spread := fastest.True(w.cfg.Timing.ElectionMax - w.cfg.Timing.ElectionMin)
+	split := int64(w.voting() / (spread/700 + 1)) // in 1,000 elections
+	for failures := int64(10_000_000); failures > 1000; failures = failures * split / 1000 {
 		d += min(w.longestTimeout(), 10_000*time.Hour) // the limit prevents an overflow
 	}
 	return d

@@ -61,9 +61,9 @@ func (w *World) ending() check.Ending {
 func (w *World) slowness() string {
 	t, votes := &w.cfg.Timing, w.voting()
 	slowest, fastest := w.sim.Clocks()
-	needed := float64(max(2*votes, slowest.True(t.Heartbeat)+votes))
-	needed *= 1 + float64(fastest)/float64(netsim.Always) // as the fastest clock counts it
-	least := max(t.ElectionMin, roundUp(time.Duration(needed)))
+	needed := max(2*votes, slowest.True(t.Heartbeat)+votes)
+	needed += needed / 100 * time.Duration(fastest/netsim.Drift(netsim.Percent(1))) // as the fastest clock counts it
+	least := max(t.ElectionMin, roundUp(needed))
 	cause := fmt.Sprintf("An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that",
 		votes, t.ElectionMin, t.ElectionMax)
 	if w.electionsFit(votes) {
