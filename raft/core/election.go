@@ -44,7 +44,8 @@ func (n *Node) startElection(transfer bool, out *raft.Effects) {
 
 // handleRequestVote implements the receiver of RequestVote (Figure 2): "Reply false if
 // term < currentTerm. If votedFor is null or candidateId, and candidate's log is at least
-// as up-to-date as receiver's log, grant vote."
+// as up-to-date as receiver's log, grant vote." The server has already adopted a higher
+// term of the request (observeTerm).
 func (n *Node) handleRequestVote(candidate raft.ID, m *raft.RequestVote, out *raft.Effects) {
 	grant := m.Term == n.term && n.mayVoteFor(candidate) && n.isUpToDate(m.LastIndex, m.LastTerm)
 	if grant {
@@ -68,11 +69,11 @@ func (n *Node) mayVoteFor(candidate raft.ID) bool {
 }
 
 // isUpToDate implements the election restriction (§5.4.1): a new leader must have all
-// committed entries. Each of them is stored on a majority, so at least one voter has it,
-// and a candidate wins only if no voter's log is more up to date than its own. "If the
-// logs have last entries with different terms, then the log with the later term is more
-// up-to-date. If the logs end with the same term, then whichever log is longer is more
-// up-to-date."
+// committed entries. Each of them is stored on a majority, so each electing majority has a
+// server with it, and this server refuses a log that is less up to date than its own. "If
+// the logs have last entries with different terms, then the log with the later term is
+// more up-to-date. If the logs end with the same term, then whichever log is longer is
+// more up-to-date."
 func (n *Node) isUpToDate(index raft.Index, term raft.Term) bool {
 	if !n.on(electionRestriction) {
 		return true
@@ -99,19 +100,19 @@ func (n *Node) handleRequestVoteReply(from int, m *raft.RequestVoteReply, out *r
 // countVotes makes the candidate leader once it has enough votes: "If votes received from
 // majority of servers: become leader." Its own vote also counts only once it is durable.
 func (n *Node) countVotes(out *raft.Effects) {
-	if n.afterState() == 0 && n.wins(n.votes) {
+	if durable := n.afterState() == 0; durable && n.wins(n.votes) {
 		n.becomeLeader(out)
 	}
 }
 
 // becomeLeader starts this server's leadership (§5.2, §5.3). It sets the next index of
-// each follower to the index after its own log, and sends the first messages immediately,
-// which prevents new elections.
+// each follower to the index after its own log and the match index to 0. It sends the first
+// messages immediately, which prevents new elections.
 func (n *Node) becomeLeader(out *raft.Effects) {
 	n.reading.start = n.log.last()
 	n.uncommitted = n.log.bytesAfter(n.commit)
 	for i := range n.peers {
-		n.peers[i] = progress{next: n.log.last() + 1, goal: n.log.last(), before: n.votes&only(i) != 0, fresh: true}
+		n.peers[i] = newProgress(n.log.last(), n.votes&only(i) != 0)
 	}
 	n.role, n.leader, n.votes, n.preVotes, n.filled = raft.Leader, n.id, 0, 0, 0
 	setTimer(out, raft.Timer{Key: raft.TimerElection, Cancel: true})

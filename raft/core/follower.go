@@ -2,7 +2,8 @@ package core
 
 import "raftarium/raft"
 
-// handleAppendEntries implements the receiver of AppendEntries (Figure 2).
+// handleAppendEntries implements the receiver of AppendEntries (Figure 2). The server has
+// already adopted a higher term of the request (observeTerm).
 func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, out *raft.Effects) {
 	if m.Term < n.term && n.on(refuseStaleAppends) {
 		// 1. Reply false if term < currentTerm (§5.1).

@@ -45,6 +45,12 @@ type progress struct {
 	idle          int
 }
 
+// newProgress returns a new leader's view of a follower. last is the leader's last index. A
+// vote for the leader counts as a recent reply.
+func newProgress(last raft.Index, voted bool) progress {
+	return progress{match: 0, next: last + 1, goal: last, before: voted, fresh: true}
+}
+
 // recentlyActive reports whether the follower replied recently. The result is true for at least
 // one election timeout after a reply, and for at most two.
 func (p *progress) recentlyActive() bool { return p.active || p.before }

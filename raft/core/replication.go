@@ -29,8 +29,8 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term})
 	}
 	switch {
-	case n.log.last() == taken:
-	case n.allGather():
+	case n.log.last() == taken: // all were refused
+	case n.allGather(): // the entries leave, and are saved, with the next batch
 		n.disk.waiting = true
 	default:
 		n.disk.dirty = true
