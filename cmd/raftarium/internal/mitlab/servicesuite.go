@@ -71,6 +71,9 @@ func retry(p *plan) {
 		p.set(job.Hold, 5000).begin(job.Append).wait(150, 200).on(job.Split, leader).do(job.Elect)
 		p.do(job.Heal).wait(200, 300).do(job.Release).complete(c2, job.Fill).complete(c1, job.Get)
 	}
+	// The leader learns of the next term from a follower, and not yet that a no-op has committed its entry.
+	p.set(job.Hold, 300).begin(job.Append).wait(150, 200).on(job.Split, leader).do(job.Elect).wait(2100, 2300)
+	p.do(job.Heal).on(job.Split, leader).wait(300, 400).do(job.Heal).do(job.Release).do(job.Elect).complete(c2, job.Fill).complete(c1, job.Get)
 }
 
 func lostReply(p *plan) {
@@ -119,6 +122,9 @@ func restore(p *plan) {
 	// A server misses the first entry, gets it in a snapshot, and leads when the retry arrives.
 	p.set(job.Hold, 0).reach(c1, everyone&^leader).reach(c2, everyone&^leader).on(job.Split, leader).do(job.Elect)
 	p.loseReply(job.Append).complete(c2, fill...).do(job.Heal).wait(400, 600).do(job.Reelect).do(job.Release).reconnect()
+	// All servers restart from snapshots that must have the latest writes.
+	p.complete(c1, job.Append).complete(c2, fill...).complete(c1, job.Append).wait(300, 400)
+	p.on(job.Crash, everyone).on(job.Restart, everyone).do(job.Elect).complete(c1, job.Get)
 }
 
 func faults(p *plan) {

@@ -4,6 +4,7 @@ package kvraft
 import (
 	"encoding/gob"
 	"os"
+	"strings"
 
 	"course/kvraft1/rsm"
 	"course/labrpc"
@@ -81,6 +82,6 @@ func (c *Clerk) send(r Request) Result {
 		if result.Err != "" || bug == "no-retry" {
 			return result
 		}
-		uncertain = uncertain || !ok || bug != "maybe-only-after-loss"
+		uncertain = uncertain || !ok || !strings.HasPrefix(bug, "maybe-only-after-loss")
 	}
 }

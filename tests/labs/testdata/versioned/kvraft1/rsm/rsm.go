@@ -27,7 +27,10 @@ func New(ends []*labrpc.ClientEnd, self int, disk *raft.Persister, execute func(
 	m := &Machine{Node: raft.Make(ends, self, disk, applied)}
 	go func() {
 		for message := range applied {
-			entry := message.Command.(Entry)
+			entry, ok := message.Command.(Entry)
+			if !ok {
+				continue // a no-op
+			}
 			result := execute(entry.Request)
 			if done, ok := m.waiters.Load(entry.Token); ok {
 				done.(chan interface{}) <- result
@@ -43,7 +46,10 @@ func (m *Machine) Submit(request interface{}) interface{} {
 	m.waiters.Store(entry.Token, done)
 	defer m.waiters.Delete(entry.Token)
 	_, term, leads := m.Node.Start(entry)
-	for current := term; leads && current == term; current, leads = m.Node.GetState() {
+	for leads {
+		// A deposed leader waits once more, because its successor may have committed the entry.
+		current, still := m.Node.GetState()
+		leads = still && current == term
 		select {
 		case result := <-done:
 			return result
