@@ -112,6 +112,9 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name, exercise 
 			if exercise == serviceExercise && f.Layer != "" {
 				r.Reason += " (layer: " + f.Layer + ")"
 			}
+			if f.Cause != "" {
+				r.Reason += " (cause: " + f.Cause + ")"
+			}
 			if o.Pictures && f.Section != "" && f.Recording != "" {
 				err = errors.Join(err, drawRecording(ctx, r, f.Recording))
 			}

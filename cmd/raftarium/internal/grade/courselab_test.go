@@ -20,7 +20,8 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	retry, restore := all[0].Tests[9], all[0].Tests[14]
-	if all[0].Exercises[0].Points != 80 || retry.Exercise != serviceExercise || !retry.Passed || restore.Passed || !strings.Contains(restore.Reason, "took effect twice") {
+	if all[0].Exercises[0].Points != 80 || retry.Exercise != serviceExercise || !retry.Passed || restore.Passed || !strings.Contains(restore.Reason, "took effect twice") ||
+		!strings.Contains(restore.Reason, "(cause: two entries") {
 		t.Errorf("%+v\n%+v\n%+v", all[0].Exercises, retry, restore)
 	}
 }
