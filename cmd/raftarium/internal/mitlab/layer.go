@@ -65,7 +65,9 @@ func (r *runner) failedLayer(o *outcome) string {
 	// The lines of a deadlock or of a stack decide, if they are all in one layer.
 	var layers []string
 	for _, line := range f.Lines {
-		if f.Rule == job.Deadlock && !strings.Contains(line, "has held a lock") {
+		// Raft's own sends wait for any stuck service.
+		blocks := strings.Contains(line, "has held a lock") || strings.Contains(line, job.Sending) && !r.onlyInRaft(line)
+		if f.Rule == job.Deadlock && !blocks {
 			continue
 		}
 		for _, site := range sourceLine.FindAllString(line, -1) {
@@ -80,6 +82,18 @@ func (r *runner) failedLayer(o *outcome) string {
 		return layers[0]
 	}
 	return judge.UnknownLayer
+}
+
+// onlyInRaft reports whether all source lines in a text belong to the Raft.
+func (r *runner) onlyInRaft(text string) bool {
+	return !slices.ContainsFunc(sourceLine.FindAllString(text, -1), func(site string) bool { return path.Dir(site) != r.Tree.Raft })
+}
+
+// withoutIdleRaft removes the goroutines that wait in Raft from the failure of a service.
+func (r *runner) withoutIdleRaft(lines []string) []string {
+	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
+		return strings.Contains(line, " × ") && !strings.Contains(line, job.Sending) && r.onlyInRaft(line)
+	})
 }
 
 // layersText describes the tested layers, and names an untested service.

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -50,6 +51,9 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	f = &Failure{
 		Finding: *r.scrubber().finding(o.Failure.Finding), Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
 		Replay: r.replayCommand(o.spec, o.rule()), Layer: r.failedLayer(o), Cause: o.Cause,
+	}
+	if f.Layer == judge.ServiceLayer {
+		f.Lines = r.withoutIdleRaft(f.Lines)
 	}
 	for ; o.repeatable() && f.Replays < replays; f.Replays++ {
 		again, err := r.run(ctx, o.spec)

@@ -73,9 +73,11 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 		{"kvraft", "shared-id", judge.Linearizability, judge.NoEffect, "C2's Append"},
 		{"kvraft", "late-waiter", job.Progress, judge.LateWaiter, "delays the handler"},
 		{"kvraft", "one-server", job.Progress, "", "has not reached"},
+		{"kvraft", "blocked-applier", job.Progress, "", "sending on a channel: raft/"},
 		{"kvraft", "missing-unlock", job.Deadlock, "", "has held a lock"},
 		{"kvraft1", "never-maybe", judge.Linearizability, judge.DefiniteError, "kvraft1/rsm/rsm.go"},
 		{"kvraft1", "maybe-only-after-loss", judge.Linearizability, judge.DefiniteError, `Err: ""`},
+		{"kvraft1", "maybe-only-after-loss-with-no-op", judge.Linearizability, judge.DefiniteError, `Err: ""`},
 		{"kvraft1", "no-retry", job.Contract, "", "the lab allows only"},
 	} {
 		t.Run(c.bug, func(t *testing.T) {
@@ -106,8 +108,23 @@ func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
 	}
 }
 
+func TestTheLayerIsOpenIfBothCanBeAtFault(t *testing.T) {
+	for bug, evidence := range map[string]string{
+		"stale-saved-snapshot":       "Raft uses the snapshot of index",
+		"idle-leader":                "but its applyCh has got",
+		"blocked-applier-under-lock": "sending on a channel: kvraft/",
+	} {
+		r := smallService(t, "kvraft", bug, 1)
+		if _, o := searched(t, r); o == nil {
+			t.Errorf("%s is not found", bug)
+		} else if layer := r.failedLayer(o); layer != judge.UnknownLayer || !strings.Contains(fmt.Sprint(o.Failure.Finding), evidence) {
+			t.Errorf("%s fails in the layer %q: %+v", bug, layer, o.Failure.Finding)
+		}
+	}
+}
+
 func TestClerksAreObservedInTheTestsOfTheCourse(t *testing.T) {
-	for bug, want := range map[string]string{"": "", "new-sequence": judge.ExactlyOnce, "missing-unlock": job.Deadlock} {
+	for bug, want := range map[string]string{"": "", "id-from-clock": "", "new-sequence": judge.ExactlyOnce, "missing-unlock": job.Deadlock} {
 		r := smallService(t, "kvraft", bug, 1)
 		r.Tests, r.CoursePackage = []string{"TestTwoStores"}, "kvraft"
 		o := must(r.run(t.Context(), newSearch(r).spec(0, 1)))

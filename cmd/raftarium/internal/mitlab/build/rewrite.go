@@ -93,9 +93,9 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 		ast.Inspect(f.ast, r.visit)
 	}
 	// The course's Persister has a field raftstate, which is not the role.
-	if own := !job.OfCourse(path.Join(pkg, filepath.Base(f.path))); own && pkg == t.Raft {
+	if r.own() && pkg == t.Raft {
 		ast.Inspect(f.ast, r.visitRaft)
-	} else if own {
+	} else if r.own() {
 		r.markServices()
 	}
 	if service != "" {
@@ -103,6 +103,9 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 	}
 	return r.text()
 }
+
+// own reports whether the file is the student's, and not the course's.
+func (r *rewriter) own() bool { return !job.OfCourse(path.Join(r.pkg, filepath.Base(r.file.path))) }
 
 // text returns the file with all edits.
 func (r *rewriter) text() string {
@@ -143,6 +146,9 @@ func (r *rewriter) visit(n ast.Node) bool {
 			r.insert(n.Fun.Pos(), hook+".RealTime(")
 			r.insert(n.Fun.End(), ")")
 		}
+		if now := r.nanosecondClock(n); now != nil && r.own() && r.pkg != r.tree.Raft {
+			r.insert(now.Pos(), "Distinct")
+		}
 		if len(n.Args) > 0 && slices.Contains(writers, r.qualified(n.Fun)) {
 			if to := r.qualified(n.Args[0]); to == "os.Stdout" || to == "os.Stderr" {
 				r.replace(n.Args[0], hook+".Output")
@@ -160,6 +166,23 @@ func (r *rewriter) visit(n ast.Node) bool {
 		}
 	}
 	return true
+}
+
+// nanosecondClock returns the name Now in a call like time.Now().UTC().UnixNano(), or nil.
+func (r *rewriter) nanosecondClock(c *ast.CallExpr) *ast.Ident {
+	s, ok := c.Fun.(*ast.SelectorExpr)
+	if !ok || s.Sel.Name != "UnixNano" && s.Sel.Name != "Nanosecond" {
+		return nil
+	}
+	for ok && r.qualified(s) != "time.Now" {
+		if c, ok = s.X.(*ast.CallExpr); ok {
+			s, ok = c.Fun.(*ast.SelectorExpr)
+		}
+	}
+	if !ok {
+		return nil
+	}
+	return s.Sel
 }
 
 // visitRaft inserts the hooks that only the package of the Raft gets.

@@ -60,7 +60,7 @@ func (t *Tree) declares(pkg, name string, parameters ...int) bool {
 }
 
 // observeService inserts the hooks for the service in a package: they report the calls of its
-// Clerk and of Start, and give the probe its constructors.
+// Clerk, of Start and of Snapshot, and give the probe its constructors.
 func (r *rewriter) observeService(service string) {
 	for _, d := range r.file.ast.Decls {
 		d, ok := d.(*ast.FuncDecl)
@@ -74,6 +74,8 @@ func (r *rewriter) observeService(service string) {
 		switch signature := fmt.Sprint(name, "/", d.Type.Params.NumFields()); {
 		case r.pkg == r.tree.Raft && signature == "*Raft.Start/1" && d.Type.Results.NumFields() == 3:
 			r.wrapMethod(d, "Propose")
+		case r.pkg == r.tree.Raft && signature == "*Raft.Snapshot/2":
+			r.wrapMethod(d, "Snapshot")
 		case r.pkg == "tester1" && signature == "makeClntTo/2":
 			r.tail[fmt.Sprintf("func init() { %s.MakeClient = func(n *%[1]s.Network) interface{} { return makeClntTo(n, nil) } }", hook)] = true
 		case r.pkg != service:

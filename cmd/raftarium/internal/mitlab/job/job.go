@@ -108,10 +108,14 @@ const NotJudged = "not judged"
 // These texts begin the events of the kind Remark with which the probe informs the judge. They are
 // not in recordings.
 const (
-	GroupRemark   = "group "      // the following servers belong to Raft group N; the name of its server 0 follows
-	ReplyRemark   = "reply "      // a field of the next message follows, as a Mapping
-	AppliedRemark = "lastApplied" // N is its value after Make
+	GroupRemark    = "group "      // the following servers belong to Raft group N; the name of its server 0 follows
+	ReplyRemark    = "reply "      // a field of the next message follows, as a Mapping
+	AppliedRemark  = "lastApplied" // N is its value after Make
+	SnapshotRemark = "snapshot"    // follows a Boot with a snapshot, or precedes a Restore; N is the index of its data, or 0
 )
+
+// Sending describes a goroutine that is blocked in a send.
+const Sending = "sending on a channel"
 
 // ApplySend is the text of a stall before a send on applyCh.
 const ApplySend = "send on applyCh"

@@ -19,9 +19,6 @@ const (
 // AfterStart is the text of a stall that lets the apply of an entry overtake its handler.
 const AfterStart = "wait for its entry"
 
-// SavedSnapshot is the text of the Boot of a service whose Persister has a snapshot.
-const SavedSnapshot = "snapshot"
-
 // FieldSeparator separates the fields in the text of a request or a reply.
 const FieldSeparator = ", "
 

@@ -69,12 +69,21 @@ func undecide(a *access) { a.result, a.to = tape.Operation{}, never }
 // If several are together, it returns one of them. Otherwise it returns nil.
 func (d *diagnosis) culprit(has func(*operation) bool) *operation {
 	list := slices.DeleteFunc(slices.Clone(d.suspects), func(op *operation) bool { return !has(op) })
+	if i := slices.IndexFunc(list, d.lost); i >= 0 { // this needs no search, which many lost Appends would exhaust
+		return list[i]
+	}
 	for i, op := range list {
 		if d.legalIf(undecide, list[:i+1]...) {
 			return op
 		}
 	}
 	return nil
+}
+
+// lost reports whether the wrong result lacks an earlier Append that no Put can have replaced.
+func (d *diagnosis) lost(op *operation) bool {
+	return op.call.Op.Method == tape.Append && op.result != nil && op.to < d.wrong.from && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value) &&
+		!slices.ContainsFunc(d.accesses, func(a access) bool { return a.call.Method == tape.Put && a.to > op.from })
 }
 
 // symptom describes the wrong result. For a Get, it adds a correct one: that of the log's order.
@@ -240,7 +249,8 @@ func (d *diagnosis) unfounded(op *operation) string {
 	if op.result == nil || op.returned(tape.Maybe) || len(op.tries) == 0 || op.writes() && len(d.entries(op)) > 0 {
 		return ""
 	}
-	if t == nil || t.start == nil {
+	// A clerk that retries after a reply has not taken this reply for a success.
+	if t == nil || t.start == nil || op.tries[len(op.tries)-1].request.At > t.reply.At {
 		if op.writes() && op.returned(tape.OK) && !slices.ContainsFunc(op.tries, d.mayHaveEntry) {
 			return NoEntry
 		}

@@ -165,8 +165,14 @@ func (e *explanation) restore(l *life, from, to int) bool {
 	return false
 }
 
-// disorder adds an irregular message on the applyCh of a try's server. A service may tolerate it, but need not.
+// disorder adds a snapshot with the data of another index, and an irregular message on the applyCh
+// of a try's server. A service may tolerate them, but need not.
 func (e *explanation) disorder(t *try) {
+	if len(e.misplaced) > 0 { // later snapshots can carry its effect to any server
+		r := e.misplaced[0]
+		e.layer = UnknownLayer
+		e.add(r.event, r.event.Site, "on %s, Raft uses the snapshot of index %d as that of index %d", name(r.event), r.made, r.index)
+	}
 	if t == nil || t.life == nil || t.life.disorder == nil {
 		return
 	}

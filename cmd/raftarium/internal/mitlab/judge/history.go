@@ -14,6 +14,7 @@ type history struct {
 	applied    map[int]*tape.Event // the first Apply of each index
 	// untraced has the entries that belong to no known try, such as batches.
 	untraced  []*tape.Event
+	misplaced []restored  // snapshots whose data belongs to another index
 	lastApply *tape.Event // of a new index
 }
 
@@ -35,6 +36,8 @@ type try struct {
 // life is a server from its start to its crash.
 type life struct {
 	boot    *tape.Event
+	saved   bool // its Persister has a snapshot at its boot
+	made    int  // the index at which the service has made the next snapshot to restore, or 0
 	applies map[int]*tape.Event
 	last    int // the last index on applyCh
 	// installed reports that Raft may have got a snapshot from a leader. Up to 2020, each solution
@@ -50,8 +53,8 @@ type life struct {
 
 // restored describes a service that continues from a snapshot.
 type restored struct {
-	event *tape.Event
-	index int
+	event       *tape.Event
+	index, made int
 }
 
 func readHistory(events []tape.Event) *history {
@@ -80,8 +83,11 @@ func readHistory(events []tape.Event) *history {
 			}
 		case e.Kind == tape.Apply:
 			h.apply(lives[e.Server], e)
+		case e.Kind == tape.Remark && e.Text == job.SnapshotRemark:
+			l := lives[e.Server]
+			l.saved, l.made = l.saved || e.At == l.boot.At, e.N
 		case e.Kind == tape.Restore:
-			lives[e.Server].restore(e, e.N)
+			h.restore(lives[e.Server], e, e.N)
 		case e.Kind == tape.Stall && e.Text == job.AfterStart:
 			if t := lives[e.Server].started; e.N == 0 {
 				t.delay = e
@@ -125,22 +131,32 @@ func (h *history) apply(l *life, e *tape.Event) {
 	}
 	// Raft may keep its own entries from the service. So a gap counts only if another server has filled it.
 	switch gap := e.N > l.last+1 && h.applied[l.last+1] != nil; {
-	case gap && (l.last == 0 && l.boot.Text == job.SavedSnapshot || l.installed):
-		l.restore(e, e.N-1)
+	case gap && l.installed:
+		l.made = 0
+		h.restore(l, e, e.N-1)
+	case gap && l.last == 0 && l.saved:
+		h.restore(l, e, e.N-1)
 	case (gap || e.N <= l.last) && l.disorder == nil:
 		l.disorder, l.before = e, l.last
 	}
 	l.applies[e.N], l.last = e, e.N
 }
 
-func (l *life) restore(e *tape.Event, index int) {
+func (h *history) restore(l *life, e *tape.Event, index int) {
 	if index < l.last && l.disorder == nil {
 		l.disorder, l.before = e, l.last
 	}
-	if l.last == 0 && l.boot.Text == job.SavedSnapshot && !l.installed {
+	if l.last == 0 && l.saved && !l.installed {
 		e = l.boot
 	}
-	l.restores, l.last = append(l.restores, restored{e, index}), index
+	r := restored{e, index, l.made}
+	l.restores, l.last = append(l.restores, r), index
+	for i := min(r.made, index) + 1; r.made > 0 && i <= max(r.made, index); i++ {
+		if h.applied[i] != nil {
+			h.misplaced = append(h.misplaced, r)
+			break
+		}
+	}
 }
 
 func (op *operation) String() string { return job.Describe(op.call.Op) }

@@ -126,12 +126,19 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 	if len(op.tries) == 0 {
 		return e
 	}
+	starved := h.starved(op, failure.At-recently)
 	switch t := op.tries[len(op.tries)-1]; {
 	case t.start != nil && t.reply == nil && t.life.last >= t.index() && failure.At-t.start.At > recently:
 		if e.layer, e.cause = ServiceLayer, MissedApply; t.overtaken() {
 			e.cause = LateWaiter
 		}
 		e.outcome(t)
+	case starved != nil:
+		l := starved.life
+		e.add(l.replicated, "", "%s still leads, and entry %d is committed, but its applyCh has got no index after %d", name(l.boot), starved.index(), l.last)
+		if last := l.applies[l.last]; last != nil && slices.ContainsFunc(failure.Finding.Lines, func(line string) bool { return strings.Contains(line, last.Site) }) {
+			e.layer = ServiceLayer // Raft waits at its send
+		}
 	case h.lastApply != nil && failure.At-h.lastApply.At < recently:
 		e.layer = ServiceLayer
 		e.add(h.lastApply, "", "Raft still commits: %s applies entry %d", name(h.lastApply), h.lastApply.N)
@@ -149,6 +156,17 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 		e.disorder(op.tries[len(op.tries)-1])
 	}
 	return e
+}
+
+// starved returns a try from before a time whose entry is committed, but has not reached the applyCh
+// of its server, which still leads after that time. Otherwise it returns nil.
+func (h *history) starved(op *operation, at time.Duration) *try {
+	for _, t := range op.tries {
+		if h.committed(t) && h.applied[t.index()].At < at && t.life.last < t.index() && t.life.replicated != nil && t.life.replicated.At > at {
+			return t
+		}
+	}
+	return nil
 }
 
 // uncommitted returns a try from before a time whose leader replicates after it without a commit, or nil.

@@ -93,7 +93,7 @@ func stuck(op *operation) {
 	if t := op.waitingTry(); t != nil {
 		server = t.server
 	}
-	f := tape.Finding{Rule: job.Progress, Section: "§8", Lines: heldLocks(stuckAfter / 2),
+	f := tape.Finding{Rule: job.Progress, Section: "§8", Lines: heldLocks(stuckAfter/2, server),
 		Text: fmt.Sprintf("%s has not returned for %v, although the clerk reaches a connected majority.", call, stuckAfter)}
 	if len(f.Lines) > 0 {
 		f.Rule, f.Section = job.Deadlock, ""

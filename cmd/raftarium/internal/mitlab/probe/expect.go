@@ -82,7 +82,7 @@ func (d *driver) expectProgress(agree bool) {
 	}
 	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", names(group), (end - began).Round(time.Second), problem)
 	mu.Lock()
-	f.Lines = heldLocks(time.Second)
+	f.Lines = heldLocks(time.Second, tape.None)
 	mu.Unlock()
 	abort(f)
 }

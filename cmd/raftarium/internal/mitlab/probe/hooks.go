@@ -4,6 +4,7 @@ import (
 	"io"
 	"math/rand"
 	"reflect"
+	"sync/atomic"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -91,6 +92,7 @@ func Offer[T any](ch chan<- T) func(T) T {
 			l.offered, highestApplied = m.index, max(highestApplied, m.index)
 			l.record(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
 		} else if task.Service && m.isSnapshot && m.index > 0 {
+			l.record(snapshotRemark(l.member, m.snapshot))
 			l.record(tape.Event{Kind: tape.Restore, N: m.index})
 		}
 		return v
@@ -142,6 +144,17 @@ func Now() time.Time {
 		return epoch
 	}
 	return time.Now()
+}
+
+// lastStamp is the last result of DistinctNow, in ns.
+var lastStamp atomic.Int64
+
+// DistinctNow replaces time.Now where a service reads its nanoseconds. These often serve as an ID,
+// because a real clock moves between two readings.
+func DistinctNow() time.Time {
+	t := Now()
+	lastStamp.Store(max(lastStamp.Load()+1, t.UnixNano()))
+	return time.Unix(0, lastStamp.Load())
 }
 
 // Sleep replaces time.Sleep. Like a real sleep, it takes a little longer than requested: code

@@ -108,9 +108,9 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	if me < 0 || me >= len(peers) || peers[me] == nil || peers[0] == nil || peers[0].net == nil {
 		return func(any) {} // a student's own test without a network
 	}
-	saved := ""
-	if task.Service && hasSnapshot(persister) {
-		saved = job.SavedSnapshot
+	var snapshot []byte
+	if task.Service {
+		snapshot = savedSnapshot(persister)
 	}
 	mu.Lock()
 	l := &life{id: me, address: peers[me].address(), peers: peers, applyCh: reflect.ValueOf(applyCh).UnsafePointer()}
@@ -131,7 +131,10 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 		l.member = join(peers, me)
 		l.actor.labels = [][2]string{{"server", job.Label(l.member)}}
 		current[l.member], relinked = l, true
-		emit(tape.Event{Kind: tape.Boot, Server: l.member, N: len(peers), Text: saved})
+		emit(tape.Event{Kind: tape.Boot, Server: l.member, N: len(peers)})
+		if len(snapshot) > 0 {
+			emit(snapshotRemark(l.member, snapshot))
+		}
 		flush()
 	} else {
 		warn(job.NotJudged, fmt.Sprintf("a Raft group with more than %d servers", tape.MaxServers))

@@ -134,12 +134,20 @@ func (m *RWMutex) waiters() []string {
 	return counted(count)
 }
 
+func (m *RWMutex) heldBy(server int) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.ContainsFunc(m.holders, func(c claim) bool { return c.life != nil && c.life.member == server })
+}
+
 // heldLocks describes the locks of running servers that have had one holder for some time and
-// have waiters. Of those that the same line took, it describes one.
-func heldLocks(least time.Duration) (lines []string) {
+// have waiters. Of those that the same line took, it describes one, preferably that of server.
+func heldLocks(least time.Duration, server int) (lines []string) {
 	locks.Lock()
 	all := locks.contended
 	locks.Unlock()
+	others := slices.DeleteFunc(slices.Clone(all), func(m *RWMutex) bool { return m.heldBy(server) })
+	all = append(slices.DeleteFunc(slices.Clone(all), func(m *RWMutex) bool { return !m.heldBy(server) }), others...)
 	seen := map[site]bool{}
 	for _, m := range all {
 		m.mu.Lock()

@@ -199,7 +199,7 @@ const courseLimit = 10 * time.Minute
 func deadlock(server int, call string) {
 	fail(server, tape.Finding{
 		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server%tape.MaxServers), stuckAfter),
-		Lines: append(heldLocks(time.Second), goroutines(false, server)...),
+		Lines: append(heldLocks(time.Second, server), goroutines(false, server)...),
 	})
 }
 
@@ -215,6 +215,6 @@ func patrol() {
 		}
 	}
 	if patrolClerks(); now() > courseLimit {
-		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter), goroutines(false, tape.None)...)})
+		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter, tape.None), goroutines(false, tape.None)...)})
 	}
 }

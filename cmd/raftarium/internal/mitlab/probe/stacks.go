@@ -30,7 +30,7 @@ func goroutines(running bool, server int) (lines []string) {
 		state := "blocked"
 		for _, s := range [][2]string{
 			{"[runn", "running"}, {"life).gate(", "still looping"}, {"Loop).Turn(", "in a loop that never sleeps"},
-			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", "sending on a channel"}, {"[chan receive", "receiving from a channel"},
+			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", job.Sending}, {"[chan receive", "receiving from a channel"},
 			{"[select", "in a select"}, {"[sleep", "sleeping"}, {"[sync.Cond", "in Cond.Wait"}, {"[sync.WaitGroup", "in WaitGroup.Wait"},
 		} {
 			if strings.Contains(g, s[0]) {

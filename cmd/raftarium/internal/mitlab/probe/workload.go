@@ -223,15 +223,10 @@ func (d *driver) performForService(s job.Step, set int) {
 	}
 }
 
-func hasSnapshot(persister any) bool {
-	p, ok := persister.(interface{ ReadSnapshot() []byte })
-	return ok && len(p.ReadSnapshot()) > 0
-}
-
 // expectSnapshot warns if the following restart cannot test a snapshot.
 func (d *driver) expectSnapshot() {
 	for _, disk := range d.disks {
-		if hasSnapshot(disk.Interface()) {
+		if len(savedSnapshot(disk.Interface())) > 0 {
 			return
 		}
 	}

@@ -30,13 +30,13 @@ func TestAppends(t *testing.T) {
 		s.AddService(labrpc.MakeService(store.node))
 		network.AddServer(i, s)
 	}
-	clerk, want := MakeClerk(dial(servers)), ""
+	clerk, reader, want := MakeClerk(dial(servers)), MakeClerk(dial(servers+1)), ""
 	for i := 0; i < 60; i++ {
 		value := fmt.Sprintf("<%d>", i)
 		clerk.Append("a", value)
 		want += value
 	}
-	if clerk.Get("a") != want {
+	if reader.Append("a", "!"); reader.Get("a") != want+"!" {
 		t.Fatal("the value is wrong")
 	}
 }
