@@ -45,6 +45,9 @@ func diagnose(h *history, end int) *diagnosis {
 		d.text = "No order of the operations explains this result: " + d.symptom()
 		d.lastWrite()
 		d.story(d.wrong)
+		if t := d.wrong.answered; t != nil && t.start != nil && !t.prompt() {
+			d.outcome(t)
+		}
 	}
 	d.result(d.wrong)
 	d.disorder(d.wrong.answered)
@@ -330,7 +333,8 @@ func (d *diagnosis) definiteError() bool {
 // missingEffect finds a committed write without which the result of a Get is correct.
 func (d *diagnosis) missingEffect() bool {
 	t := d.wrong.answered
-	if d.wrong.writes() || t == nil {
+	// An empty result can also be that of a refusal or a timeout, which the clerk has taken for a success.
+	if d.wrong.writes() || t == nil || d.wrong.result.Op.Value == "" && !t.prompt() {
 		return false
 	}
 	op := d.culprit(func(op *operation) bool {

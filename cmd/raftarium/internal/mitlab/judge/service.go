@@ -187,6 +187,15 @@ func (t *try) overtaken() bool {
 	return t.resume != nil && t.life.applies[t.index()] != nil && t.life.applies[t.index()].At < t.resume.At
 }
 
+// prompt reports whether the reply to a try directly follows the apply of its entry.
+func (t *try) prompt() bool {
+	const longestPoll = 25 * time.Millisecond
+	if t.start == nil || t.reply == nil || t.life.applies[t.index()] == nil {
+		return false
+	}
+	return t.reply.At-t.life.applies[t.index()].At <= longestPoll && !t.overtaken()
+}
+
 // lateWaiter warns of a handler that misses its entry, if a timeout and a retry repair this.
 func (h *history) lateWaiter() []tape.Finding {
 	for _, op := range h.operations {
