@@ -218,6 +218,7 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 	for bug, rule := range map[string]string{
 		"votes-only-in-new-terms": "forgotten vote", "sleep-with-lock": "lock held while waiting",
 		"clears-vote": "cleared vote", "poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
+		"used-reply": "reused reply",
 	} {
 		s, failed := searched(t, small(t, bug, 1, "persistence"))
 		if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != rule {

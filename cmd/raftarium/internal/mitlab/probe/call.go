@@ -46,9 +46,21 @@ func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool
 	result := <-c.done
 	running().gate(true)
 	if result.IsValid() {
+		warnOfReuse(deref(reflect.ValueOf(reply)), at)
 		transfer(result, reflect.ValueOf(reply))
 	}
 	return result.IsValid()
+}
+
+// warnOfReuse replaces the warning of the course's labgob about a reply variable that has values.
+func warnOfReuse(reply reflect.Value, at site) {
+	if !reply.IsValid() || reply.IsZero() {
+		return
+	}
+	defer locked()()
+	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) { // an empty slice is harmless
+		warn("reused reply", "The reply variable of an RPC already has values. A field keeps its old value if the handler sends false, 0 or \"\".", at.String())
+	}
 }
 
 func recordSend(from *life, to int, m *tape.Message, at string) (number int) {
