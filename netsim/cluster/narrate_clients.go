@@ -99,25 +99,31 @@ func (n *narrator) notePerformed(s *server, p *kv.Performed) {
 		return
 	}
 	defer n.about(n.next(), p.Client, p.Seq, 0)
-	if n.lacks("one-sequence-number") || n.lacks("answer-after-commit") || n.lacks("check-applied-entry") ||
+	first := n.w.judge.FirstEntry(p.Client, p.Seq)
+	if first == p.Index || n.lacks("one-sequence-number") || n.lacks("answer-after-commit") || n.lacks("check-applied-entry") ||
 		n.w.knows(p.Client) && n.w.clients[p.Client-1].gaveUp { // the client may have moved on without an effect
 		n.add(NoteDuplicate, s.id, 0, "The session table skips entry %d: it has C%d's request (number %d) or a later one", p.Index, p.Client, p.Seq)
 		return
 	}
-	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: C%d's request (number %d) took effect before", p.Index, p.Client, p.Seq)
+	n.add(NoteDuplicate, s.id, 0, "The session table skips duplicate entry %d: C%d's request (number %d) took effect %s", p.Index, p.Client, p.Seq, inEntry(first))
+}
+
+// inEntry names the entry in which an operation took effect. i is 0 if that is unknown.
+func inEntry(i raft.Index) string {
+	if i == 0 {
+		return "before"
+	}
+	return "in entry " + digits(i)
 }
 
 // noteFromSession narrates a repeated request that gets its reply from the session table.
 func (n *narrator) noteFromSession(s *server, r *kv.Reply) {
 	defer n.about(n.next(), r.Client, r.Seq, 0)
-	who, when := name(s.id), "before"
+	who := name(s.id)
 	if s.status.Role != raft.Leader {
 		who += ", a " + s.status.Role.String() + ","
 	}
-	if r.Index != 0 {
-		when = "in entry " + digits(r.Index)
-	}
-	n.add(NoteDuplicate, s.id, 0, "%s answers C%d from its session table: request number %d took effect %s, and gets no new entry", who, r.Client, r.Seq, when)
+	n.add(NoteDuplicate, s.id, 0, "%s answers C%d from its session table: request number %d took effect %s, and gets no new entry", who, r.Client, r.Seq, inEntry(r.Index))
 }
 
 // noteLostReply narrates the loss of a result that a client waits for.

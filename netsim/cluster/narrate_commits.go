@@ -19,6 +19,19 @@ func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
 		earlier = ". The earlier " + span(commit+1, st.Commit-1) + byCount(k, " commits", " commit") + " with it"
 	}
 	n.say(NoteCommit, s.id, st.Term, name(s.id)+" commits entry "+digits(st.Commit)+n.commitClause(s)+earlier)
+	n.precedeEffects(s)
+}
+
+// precedeEffects moves the newest note before the other notes about its server in this event. The
+// world reads a server's status after its service has applied the entries that it committed.
+func (n *narrator) precedeEffects(s *server) {
+	for i := len(n.list) - 1; i > 0; i-- {
+		earlier := &n.list[i-1]
+		if earlier.ID != n.w.event || earlier.Server != s.id || earlier.Kind == NoteCommit || earlier.Kind == NoteLeader {
+			return
+		}
+		*earlier, n.list[i] = n.list[i], *earlier
+	}
 }
 
 // commitClause returns the reason for a commit. If the commit rule does not explain it, the clause
@@ -50,7 +63,7 @@ func (n *narrator) commitClause(s *server) string {
 }
 
 // CommitReason returns a clause that explains the entry at a leader's commit index, right after
-// the commit: "it is from S1's own term, and a majority (S1 and S3) has acknowledged it". It
+// the commit: "it is from S1's current term, and a majority (S1 and S3) has acknowledged it". It
 // returns "" if the state of the server does not show that reason.
 func (w *World) CommitReason(leader raft.ID) string {
 	if !w.has(leader) {
@@ -76,9 +89,9 @@ func (w *World) commitReason(s *server, c *raft.Config) string {
 	}
 	switch now, old := w.acknowledgers(s, voters), w.acknowledgers(s, c.Outgoing); {
 	case now != "" && len(c.Outgoing) == 0:
-		return "it is from " + name(s.id) + "'s own term, and a majority (" + now + ") has acknowledged it"
+		return "it is from " + name(s.id) + "'s current term, and a majority (" + now + ") has acknowledged it"
 	case now != "" && old != "":
-		return "it is from " + name(s.id) + "'s own term, and majorities of the old voters (" + old + ") and the new (" + now + ") have acknowledged it"
+		return "it is from " + name(s.id) + "'s current term, and majorities of the old voters (" + old + ") and the new (" + now + ") have acknowledged it"
 	}
 	return ""
 }

@@ -49,10 +49,10 @@ func TestNarrationDescribesEvents(t *testing.T) {
 	hear(500, "S4 has not heard from a leader for 166 ms and starts a pre-vote for term 1", " would vote for S4 in term 1",
 		"S4 wins its pre-vote and asks for votes in term 1",
 		"S4 receives the vote of S", "S4 wins term 1 with its own vote and those of S", " and S",
-		"S4 commits entry 1: it is from S4's own term, and a majority (")
+		"S4 commits entry 1: it is from S4's current term, and a majority (")
 	do(t, s, "append c1 x a")
 	hear(700, "C1 begins: append x a", "C1 asks S1: append x a (number 1)", "S1 is not the leader and sends C1 to S4",
-		"C1 tries again, at S4: append x a (number 1, try 2)", "S4 commits entry 2: it is from S4's own term, and a majority (S1, S2 and S4) has acknowledged it",
+		"C1 tries again, at S4: append x a (number 1, try 2)", "S4 commits entry 2: it is from S4's current term, and a majority (S1, S2 and S4) has acknowledged it",
 		"C1 is done: append x a, after 2 tries")
 	do(t, s, "isolate leader", "append c1 x lost", "append c2 y b")
 	hear(2000, "S4 is isolated", "C1 asks S4: append x lost", "asks for votes in term 2", " wins term 2 with its own vote and those of S", "C1 tries again", "C2 is done: append y b, after 4 tries",

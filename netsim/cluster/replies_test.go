@@ -71,7 +71,7 @@ at 1.3s timeout s2
 at 2s add s4 s5
 at 3s promote s4 s5`), 0)
 	for _, want := range []string{
-		"S2 commits entry 3: it is from S2's own term, and a majority (S1 and S2) has acknowledged it. The earlier entries 1-2 commit with it",
+		"S2 commits entry 3: it is from S2's current term, and a majority (S1 and S2) has acknowledged it. The earlier entries 1-2 commit with it",
 		"majorities of the old voters (S1, S2 and S3) and the new (S1, S2 and S3) have acknowledged it",
 	} {
 		if !strings.Contains(got, want) {
@@ -87,5 +87,19 @@ func TestAStoredFileWithLostRepliesKeepsItsMeaning(t *testing.T) {
 	}
 	if s := meets(t, string(file)); s.Scenario().Format() != 4 || s.Stats().AnsweredFromSession != 2 {
 		t.Errorf("format %d, %+v", s.Scenario().Format(), s.Stats())
+	}
+}
+
+func TestACommitIsNarratedBeforeItsEffects(t *testing.T) {
+	got := text(meets(t, staged+`at 0s timeout s1
+at 1s lose reply
+at 1s append c1 x a
+at 1.05s crash all
+at 1.05s without leader-noop leader-stickiness
+at 1.05s restart all
+at 1.05s timeout s2`), 0)
+	commit, skip := strings.Index(got, "S2 commits entry 3"), strings.Index(got, "skips duplicate entry 3: C1's request (number 1) took effect in entry 2")
+	if commit < 0 || skip < commit {
+		t.Errorf("the entry is applied before it is committed:\n%s", got)
 	}
 }

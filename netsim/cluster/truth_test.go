@@ -39,7 +39,7 @@ var claims = []struct {
 			s := &before.Servers[n[0]-1]
 			return s.Up && s.Raft.Role == raft.Leader && s.Raft.Term == raft.Term(n[1])
 		}},
-	{"a majority has acknowledged an entry of the leader's term", regexp.MustCompile(`^S(\d+) commits entry (\d+)(?:.*own term, and a majority \(S(\d), S(\d) and S(\d)\))`),
+	{"a majority has acknowledged an entry of the leader's term", regexp.MustCompile(`^S(\d+) commits entry (\d+)(?:.*current term, and a majority \(S(\d), S(\d) and S(\d)\))`),
 		func(_, after *cluster.View, n []int) bool {
 			leader, i := &after.Servers[n[0]-1].Raft, raft.Index(n[1])
 			for _, p := range leader.Peers {

@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -18,7 +19,7 @@ type entry struct {
 	index raft.Index
 	term  raft.Term
 	data  []byte
-	op    kv.Op
+	kv.Command
 	// label begins each line if the story has several entries.
 	label string
 
@@ -53,13 +54,13 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	}
 	switch c, ok := command(&made); {
 	case ok && c.Client == cluster.GivenClient:
-		e.op, l.Text = c.Op, fmt.Sprintf("entry %d of term %d is in the given logs", e.index, e.term)
+		e.Command, l.Text = c, fmt.Sprintf("entry %d of term %d is in the given logs", e.index, e.term)
 		if e.committed = t.view.Ledger.CommittedTerm(e.index) == e.term; e.committed {
 			l.explain("It is committed.")
 		}
 		return e
 	case ok:
-		if e.op = c.Op; t.view.Playback.Lab() {
+		if e.Command = c; t.view.Playback.Lab() {
 			l.explain("Its command is " + t.view.Playback.Texts[&made.Data[0]] + ".")
 		}
 	case made.Kind == raft.EntryConfig:
@@ -295,19 +296,33 @@ func (e *entry) apply(t *Teller, r *netsim.Record) {
 	e.applied, e.widely = true, e.widely || behind == 0
 }
 
-// result adds the value after a write to the line of the first server that applies it.
+// result adds the outcome of a write to the line of the first server that applies it.
 func (e *entry) result(t *Teller, l *Line, s *cluster.ServerView) {
 	t.s.View(&t.view)
-	if e.op.Kind != kv.Put && e.op.Kind != kv.Append || s.KV.Applied != e.index {
+	if e.Op.Kind != kv.Put && e.Op.Kind != kv.Append {
 		return
 	}
 	for _, k := range s.KV.Keys {
-		if k.Key == e.op.Key {
+		if k.Key == e.Op.Key && s.KV.Applied == e.index {
 			l.Text += fmt.Sprintf(": %s = %q", tail(script.Visible(k.Key)), tail(string(k.Value)))
 		}
 	}
-	// With several entries in one event, the counter does not tell which ones were duplicates.
-	if n := uint64(e.index - e.highest); n > 0 && t.view.Stats.DuplicatesSuppressed-e.duplicates == n {
-		l.explain("The entry is a duplicate and changes nothing.")
+	v := &t.view
+	judge, ok := v.Ledger.(*check.Judge)
+	if !ok || v.Playback != nil {
+		return
+	}
+	first := judge.FirstEntry(e.Client, e.Seq)
+	// With several entries in one event, the counter decides only if it counts all or none.
+	applied, skipped := uint64(v.Stats.Committed-e.highest), v.Stats.DuplicatesSuppressed-e.duplicates
+	switch {
+	case first == 0 || first >= e.index:
+		if applied > 0 && skipped == applied {
+			l.explain("The session table skips the entry.")
+		}
+	case v.Verdict.ExactlyOnce || skipped == applied:
+		l.explain(fmt.Sprintf("The entry is a duplicate of entry %d and changes nothing.", first))
+	case skipped == 0 && slices.ContainsFunc(v.Verdict.Violations, func(x check.Violation) bool { return x.Event == l.Event && x.Property == check.ExactlyOnce }):
+		l.explain(fmt.Sprintf("The entry is a duplicate of entry %d, but it is not skipped.", first))
 	}
 }

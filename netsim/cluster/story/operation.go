@@ -75,7 +75,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 		t.tell(r, Stopped, raft.None, "the records have no result for this operation")
 	case !waits:
 		o.answered = true
-		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for an answer with number %d", upper(o.client), o.seq))
+		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for a reply with number %d", upper(o.client), o.seq))
 	case tries && t.view.Playback == nil && r.Kind == netsim.Timer && now.Try > o.last.Try && !o.last.Resting:
 		t.repeat(r, Asked, o.last.Server, upper(o.client)+" times out and tries again")
 	}
@@ -145,7 +145,7 @@ func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
 	case m.Status == cluster.Uninterpreted:
 		t.repeat(r, Asked, from, fmt.Sprintf("%s replies {%s}", s, m.Value))
 	case r.Kind == netsim.Lost && m.Status == kv.OK:
-		t.repeat(r, Dropped, from, fmt.Sprintf("%s's answer to %s %s", s, c, lost(r)))
+		t.repeat(r, Dropped, from, fmt.Sprintf("%s's reply to %s %s", s, c, lost(r)))
 	case r.Kind == netsim.Lost:
 		t.repeat(r, Asked, from, fmt.Sprintf("%s's refusal to %s %s", s, c, lost(r)))
 	case m.Status == kv.OK:

@@ -165,7 +165,7 @@ entry 4 of term 5: stored on S2 (3 of 5)
 entry 4 of term 5: stored on S3 (4 of 5)
 entry 4 of term 5: stored on S4 (5 of 5)
 entry 4 of term 5: committed by S2's reply
-  Entry 4 commits because it is from S5's own term, and a majority (S1, S2 and S5) has acknowledged it.
+  Entry 4 commits because it is from S5's current term, and a majority (S1, S2 and S5) has acknowledged it.
 entry 4 of term 5: applied on S5: x = "bac"
 S5 answers C6
   It took 0.985 s and 8 tries.
@@ -191,7 +191,7 @@ C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
 stored on S1 (1 of 1)
 committed by a write to S1's disk
-  Entry 2 commits because it is from S1's own term, and a majority (S1) has acknowledged it.
+  Entry 2 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
 applied on S1: x = "a"
 S1 answers C1`},
 		{"a no-op", one, "entry:1", `
@@ -199,7 +199,7 @@ S1 proposes entry 1 in term 1
   It is the no-op entry of the new leader.
 stored on S1 (1 of 1)
 committed by a write to S1's disk
-  Entry 1 commits because it is from S1's own term, and a majority (S1) has acknowledged it.
+  Entry 1 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
 applied on S1`},
 		{"an Append that is applied only at 4 s", three + "at 1s partition s1 s2 s3 | c1\nat 1.1s append c1 x a\nat 3.9s heal\n", "entry:2", `
 C1 starts Append(x, "a")
@@ -219,7 +219,7 @@ stored on S1 (1 of 3)
 stored on S2 (2 of 3)
 stored on S3 (3 of 3)
 committed by S2's reply
-  Entry 2 commits because it is from S1's own term, and a majority (S1 and S2) has acknowledged it.
+  Entry 2 commits because it is from S1's current term, and a majority (S1 and S2) has acknowledged it.
 applied on S1: x = "a"
 S1 answers C1
   It took 2.869 s and 19 tries.
@@ -242,7 +242,7 @@ stored on S2 (1 of 3)
 the copy for S1 is lost: the link is cut
 stored on S3 (2 of 3)
 committed by S3's reply
-  Entry 2 commits because it is from S2's own term, and a majority (S2 and S3) has acknowledged it.
+  Entry 2 commits because it is from S2's current term, and a majority (S2 and S3) has acknowledged it.
 applied on S2
 applied on all 3 servers that run
 stored on S1 (3 of 3)`},
@@ -266,7 +266,7 @@ S3 refuses and names no leader
 C1's request to S1 is lost: the server is down
 S2 wins term 2
 committed by S3's reply
-  S2 commits entry 3 of term 2, and with it all earlier entries. Entry 3 commits because it is from S2's own term, and a majority (S2 and S3) has acknowledged it.
+  S2 commits entry 3 of term 2, and with it all earlier entries. Entry 3 commits because it is from S2's current term, and a majority (S2 and S3) has acknowledged it.
 applied on S2
 S2 finds C1's number 1 in its session table
   It sends the saved reply and adds no entry.
@@ -338,8 +338,14 @@ at 1104ms disk s3 100ms
 `
 	got := strings.Join(tell(t, text, "operation:c1:1", 2000), "\n")
 	for _, want := range []string{"S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed by S3's reply",
-		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate and changes nothing."} {
+		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate of entry 2 and changes nothing."} {
 		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing in\n%s", want, got)
+		}
+	}
+	for _, about := range []string{"operation:c1:1", "entry:4"} {
+		got := strings.Join(tell(t, text+"at 1104ms without session-table\n", about, 2000), "\n")
+		if want := "x = \"aa\"\n  The entry is a duplicate of entry 2, but it is not skipped."; !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
 		}
 	}
