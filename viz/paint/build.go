@@ -125,7 +125,7 @@ func (b *builder) hidden(d device) bool {
 func (b *builder) room(n int) int {
 	at := len(b.v)
 	if at+n > cap(b.v) {
-		b.v = slices.Grow(b.v, n)
+		b.v = slices.Grow(b.v, max(n, at)) // small steps would allocate five times the final size
 	}
 	b.v = b.v[:at+n]
 	return at
