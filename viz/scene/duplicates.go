@@ -56,7 +56,7 @@ func (cv *canvas) repeatCell(x *cluster.Execution, what string, r draw.Rect, rad
 const duplicateShown = time.Second
 
 // recentDuplicate returns the duplicate to show, or nil. It is gone once its client's next operation
-// has taken effect.
+// has begun or, under load, has taken effect.
 func recentDuplicate(v *cluster.View, o *Options) *cluster.DuplicateView {
 	d := &v.Service.Duplicate
 	if d.Of == nil || o.Asking || v.Now.Sub(d.At) > duplicateShown || loaded(v) && !o.Labels {
@@ -64,6 +64,9 @@ func recentDuplicate(v *cluster.View, o *Options) *cluster.DuplicateView {
 	}
 	s := v.Server(d.Server)
 	if s == nil || s.KV.Applied < d.Of.Index {
+		return nil
+	}
+	if c := v.Client(d.Of.Client); c != nil && c.Busy && c.Seq > d.Of.Seq && c.Since > d.At && !loaded(v) {
 		return nil
 	}
 	row := sessionAt(s, d.Of.Client)
@@ -86,7 +89,11 @@ func (sv *service) duplicate(d *cluster.DuplicateView, r draw.Rect) {
 	}
 	row := "off"
 	if !sv.tableOff() {
-		saved := sv.sessionText(sessionAt(s, x.Client))
+		session := sessionAt(s, x.Client)
+		saved := sv.sessionText(session)
+		if session != nil && slices.Contains(session.Kept, x.Seq) { // with a window, a session has several replies
+			saved = sv.replyText(operation{x.Client, x.Seq})
+		}
 		row = t.begin().client(x.Client).str(" ").str(saved).end()
 	}
 	owner := t.begin().server(s.ID).str("'s session table").end()

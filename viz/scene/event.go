@@ -39,7 +39,7 @@ func (ins *inspector) eventRow(label string) {
 			ins.add(label, t.str("new state").end())
 			break
 		}
-		ins.add(label, t.str("save ").num(r.Key).str(" on disk").end())
+		ins.add(label, t.str("disk write done").end())
 	default:
 		ins.add(label, t.str(cluster.Describe(r)).end())
 	}

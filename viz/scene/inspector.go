@@ -375,7 +375,7 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 		ins.sessionOf(&q.Command)
 		num("try", uint64(q.Try))
 	case *kv.Reply:
-		ins.add("type", "answer to a client")
+		ins.add("type", "reply to a client")
 		ins.add("sequence", t.begin().str("#").num(q.Seq).end())
 		ins.add("status", q.Status.String())
 		switch {

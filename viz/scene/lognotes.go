@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"slices"
 	"sort"
 	"strings"
 
@@ -79,7 +80,7 @@ func firstConflict(s, leader *cluster.ServerView) raft.Index {
 
 // replicationNote counts the voters that have a leader's uncommitted entry on their disks.
 func (lt *logTable) replicationNote(s *cluster.ServerView, e *raft.Entry) logNote {
-	stored, voters := 0, 0
+	stored, known, voters := 0, 0, 0
 	for i := range lt.View.Servers {
 		o := &lt.View.Servers[i]
 		if !votesFor(s, o) {
@@ -88,6 +89,9 @@ func (lt *logTable) replicationNote(s *cluster.ServerView, e *raft.Entry) logNot
 		voters++
 		if has := o.Raft.Entry(e.Index); has != nil && has.Term == e.Term && e.Index <= o.Durable {
 			stored++
+			if o.ID == s.ID || slices.ContainsFunc(s.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == o.ID && p.Match >= e.Index }) {
+				known++
+			}
 		}
 	}
 	t := lt.texts.begin().num(uint64(stored)).str(" of ").num(uint64(voters)).str(" store entry ").num(uint64(e.Index))
@@ -96,6 +100,8 @@ func (lt *logTable) replicationNote(s *cluster.ServerView, e *raft.Entry) logNot
 		return logNote{t.end(), ": no majority", !s.Quorum}
 	case e.Term < s.Raft.Term: // section 5.4.2
 		return logNote{t.end(), ", but its term is old", true}
+	case known < raft.Quorum(voters) && len(s.Raft.Peers) > 0:
+		return logNote{t.end(), lt.texts.begin().str(", but ").server(s.ID).str(" knows of ").num(uint64(known)).end(), false}
 	}
 	return logNote{text: t.end()}
 }

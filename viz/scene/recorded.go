@@ -68,7 +68,7 @@ func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
 	}
 	switch q := m.Payload.(type) {
 	case *kv.Reply:
-		ins.add("type", "answer to a client")
+		ins.add("type", "reply to a client")
 		return fields(string(q.Value))
 	case *raft.AppendEntriesReply:
 		return !q.Success && rows("AppendEntries reply", q.Term, "refused at", q.Index)

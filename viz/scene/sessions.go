@@ -14,7 +14,7 @@ func (ins *inspector) describeClient(c *cluster.ClientView) {
 	t, th, v := &ins.texts, ins.theme, ins.View
 	state := "IDLE"
 	if c.Busy {
-		state = "WAITING FOR AN ANSWER"
+		state = "WAITING FOR A REPLY"
 	}
 	ins.section(t.begin().str("CLIENT ").client(c.ID).str(" · ").str(state).end())
 	if c.Busy {
@@ -36,7 +36,7 @@ func (ins *inspector) describeClient(c *cluster.ClientView) {
 	if c.Completed == 0 {
 		return
 	}
-	ins.section("LAST ANSWER")
+	ins.section("LAST REPLY")
 	ins.add("operation", t.begin().op(&c.LastOp).end())
 	ins.add("sequence", t.begin().str("#").num(c.Last.Seq).end())
 	if c.LastOp.Kind == kv.Get && !c.Last.Expired {

@@ -31,17 +31,38 @@ func (sv *service) sessionText(row *kv.Session) string {
 	case row.Seq == 0:
 		return "new"
 	}
-	t := sv.texts.begin().str("#").num(row.Seq)
-	switch x := sv.View.Service.Find(row.Client, row.Seq); {
-	case x == nil:
-	case x.Op.Kind == kv.Get:
+	return sv.replyText(operation{row.Client, row.Seq})
+}
+
+// replyText returns the number of an applied request, and its saved reply if the request is known.
+func (sv *service) replyText(id operation) string {
+	t := sv.texts.begin().str("#").num(id.seq)
+	switch op := sv.request(id); {
+	case op == nil:
+	case op.Kind == kv.Get:
 		t.str(" get")
-	case row.Seq < 100:
+	case id.seq < 100:
 		t.str(" → ok")
 	default:
 		t.str(" ok")
 	}
 	return t.end()
+}
+
+// request returns an applied operation, or nil if it is forgotten. Its client remembers it longer than
+// the list of executions does, if the client is idle.
+func (sv *service) request(id operation) *kv.Op {
+	switch c := sv.View.Client(id.client); {
+	case c == nil:
+	case c.Busy && c.Seq == id.seq:
+		return &c.Op
+	case c.Completed > 0 && c.Last.Seq == id.seq:
+		return &c.LastOp
+	}
+	if x := sv.View.Service.Find(id.client, id.seq); x != nil {
+		return &x.Op
+	}
+	return nil
 }
 
 // sessions draws the column of a client: its request, and its session on each server. r is the first row.

@@ -149,7 +149,7 @@ func (f *Frame) Modified(area draw.Rect) {
 	case f.View.Bug != "":
 		t.str(", and without ")
 	default:
-		t.str("modified Raft: without ")
+		t.str("Rules off: ") // not "modified Raft": a rule may belong to the service
 	}
 	for i, name := range off {
 		if i > 0 {
@@ -169,5 +169,5 @@ func (f *Frame) Modified(area draw.Rect) {
 		shown = cv.texts.begin().str(strings.TrimSuffix(shown, ", ")).str(" +").num(uint64(n)).end()
 	}
 	cv.text(at, cv.fit(shown, draw.SansBold, sizeNote, room), draw.SansBold, sizeNote, draw.Left, cv.theme.Warning)
-	cv.Tree.Add(ui.Node{ID: "modified", Role: ui.RoleStatus, Label: "Modified Raft", Value: words, Rect: area})
+	cv.Tree.Add(ui.Node{ID: "modified", Role: ui.RoleStatus, Label: "Modified code", Value: words, Rect: area})
 }

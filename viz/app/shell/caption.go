@@ -60,6 +60,8 @@ func (m *model) captionNow() caption {
 		c.lead, c.text = "What if", "This is another future. The notes of the scenario do not describe it."
 	case at == noStop:
 		c.text = cmp.Or(m.origin.file.Summary(), m.name)
+	case t.bound != noStop && t.question(at) == nil && !m.leadsTo(at): // the last note is false here
+		c.lead, c.text = "Another future", "The run continues from "+clockText(m.travel.Parting(t.future(at), m.travel.Current()).At.Duration())+"."
 	case t.stops[at].Failed != "":
 		c.lead, c.tone, c.text = "This run differs from its scenario", toneWrong, t.stops[at].Failed
 		c.more = []string{"The notes of the scenario may be false with these settings or this code."}

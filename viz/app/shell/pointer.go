@@ -71,6 +71,9 @@ func (s *Shell) point(in *ui.Input) {
 	if text, _ := s.tooltip(id); id != s.under && (text == "" || s.rested < tooltipDelay) {
 		s.rested = 0
 	}
+	if id != s.under && s.used {
+		s.used, s.rested = false, 0
+	}
 	if id != s.under || over != s.hover {
 		s.under, s.hover, s.dirty = id, over, true
 	}
@@ -82,7 +85,7 @@ func (s *Shell) press(in *ui.Input) {
 	s.visible = false
 	n := s.tree.At(in.Start)
 	if n != nil {
-		s.pressed = n.ID
+		s.pressed, s.used = n.ID, true
 	}
 	if s.menu != nil {
 		return

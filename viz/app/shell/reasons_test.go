@@ -61,7 +61,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 	}
 }
 
-// The strip of a modified Raft shows the number of rules that have no room.
+// The strip of modified code shows the number of rules that have no room.
 func TestTheStripCountsRulesThatHaveNoRoom(t *testing.T) {
 	r := open(t, phone)
 	for _, rule := range []string{"election-restriction", "leader-stickiness", "pre-vote"} {
@@ -69,8 +69,8 @@ func TestTheStripCountsRulesThatHaveNoRoom(t *testing.T) {
 	}
 	r.tick(1)
 	for i := range r.list.Cmds {
-		if text := r.list.Cmds[i].Text; strings.HasPrefix(text, "modified Raft") {
-			if text != "modified Raft: without election-restriction +2" {
+		if text := r.list.Cmds[i].Text; strings.HasPrefix(text, "Rules off") {
+			if text != "Rules off: election-restriction, leader-stickiness +1" {
 				t.Errorf("the strip says %q", text)
 			}
 			return

@@ -61,6 +61,7 @@ type Shell struct {
 	focus   string    // the node with the keyboard's focus; "" is the stage
 	visible bool      // the focus ring is shown
 	under   string    // the node under the pointer
+	used    bool      // it was pressed since the pointer reached it, so it needs no tooltip
 	rested  int       // ticks since the pointer reached it, up to tooltipDelay
 	tip     draw.Rect // the tooltip of the last layout
 	pressed string    // the node that is held down

@@ -29,7 +29,9 @@ func timeOut(m *model) intent {
 	switch s := m.timeoutSubject(); {
 	case s == nil:
 		return Say{"No server has a running election timer."}
-	case s.Up && s.Raft.Role == raft.Leader:
+	case !s.Up || s.Paused:
+		return Say{serverName(s.ID) + " does not run, so it cannot time out. Select a running follower."}
+	case s.Raft.Role == raft.Leader:
 		return Say{serverName(s.ID) + " leads, so it has no election timer. Select a follower."}
 	default:
 		return act{Action: script.Timeout{Servers: only(s.ID)}}
@@ -50,7 +52,8 @@ func (m *model) ignoredTip(a script.Timeout) *tip {
 	voters, asking := m.view.Config.Voters, a.Servers.IDs
 	sticky := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool {
 		s := m.server(id)
-		return s == nil || !s.Up || !s.Raft.Sticky || slices.Contains(asking, id)
+		return s == nil || !s.Up || !s.Raft.Sticky || slices.Contains(asking, id) ||
+			m.view.Leader() == nil && s.Sticky.Left <= m.view.Network.Latency.Max // it may end before the request arrives
 	})
 	if len(asking) == 0 || len(sticky) == 0 || len(voters)-len(sticky) >= raft.Quorum(len(voters)) {
 		return nil

@@ -12,9 +12,13 @@ func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
 	r.key(number(int64(r.leader())))
 	r.click("button/timeout")
 	r.find("toast", "no election timer")
+	r.perform("crash s2")
+	r.key("2")
+	r.click("button/timeout")
+	r.find("toast", "S2 does not run")
 	r.key("3")
 	r.click(r.find("button/timeout", "S3").ID)
-	r.did("timeout s3")
+	r.did("crash s2", "timeout s3")
 	r.find("tip", "ignore S3")
 	if r.lead(); r.server(3).Raft.Term != 1 {
 		t.Fatal("the tip is wrong: S3 started an election")
@@ -46,5 +50,20 @@ func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
 		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, extensions) {
 			t.Errorf("%v: the timer runs for %v, without %v", time.Duration(v), got, r.view.Without)
 		}
+	}
+}
+
+func TestNoTipIfStickinessEndsBeforeTheRequestArrives(t *testing.T) {
+	r := open(t, wide)
+	r.Apply(Open{"a.txt", "servers 3\nlatency 10ms\nworkload none\nelection 1s..1h\nat 0s timeout s1"})
+	r.playing = false
+	r.perform("200ms", "crash s1", "20ms")
+	r.must(r.Pass(r.server(3).Sticky.Left - 5*time.Millisecond))
+	r.perform("timeout s2")
+	if title := r.tipNow().title; title != "" {
+		t.Errorf("the tip says %q", title)
+	}
+	if r.perform("100ms"); r.leader() != 2 {
+		t.Errorf("S%d leads", r.leader())
 	}
 }

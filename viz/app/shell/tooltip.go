@@ -26,7 +26,7 @@ func (s *Shell) tooltip(node string) (text, key string) {
 func (s *Shell) drawTooltip() {
 	c, a := &s.ctx, &s.areas
 	s.tip = draw.Rect{}
-	if c.Touch || s.menu != nil || s.dialog != noDialog || s.pressed != "" || s.rested < tooltipDelay {
+	if c.Touch || s.menu != nil || s.dialog != noDialog || s.pressed != "" || s.used || s.rested < tooltipDelay {
 		return
 	}
 	text, key := s.tooltip(s.under)

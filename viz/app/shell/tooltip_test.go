@@ -84,3 +84,15 @@ func TestATooltipWaitsForThePointerToRest(t *testing.T) {
 		t.Errorf("the tooltips are %v and %v", first, r.tip)
 	}
 }
+
+func TestAClickedButtonHasNoTooltipUntilThePointerReturns(t *testing.T) {
+	r := open(t, laptopPage).lead()
+	r.click("button/fire")
+	if r.rest("button/fire"); !r.tip.Empty() {
+		t.Error("the tooltip covers the effect of the click")
+	}
+	r.rest("button/lose")
+	if r.rest("button/fire"); r.tip.Empty() {
+		t.Error("the tooltip does not return")
+	}
+}

@@ -7,7 +7,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// drawTop draws the bar at the top, and below it the banner for a modified Raft.
+// drawTop draws the bar at the top, and below it the banner for modified code.
 func (s *Shell) drawTop(f frame) {
 	a, c := &s.areas, &s.ctx
 	c.List.Rect(a.top, 0, c.Theme.Panel)

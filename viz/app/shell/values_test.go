@@ -42,6 +42,9 @@ func (r *rig) wantValues(pairs ...string) {
 func openService(t *testing.T, size draw.Point, settings string) *rig {
 	r := open(t, size)
 	r.Apply(Open{Name: "test", Text: "servers 3\nclients 2\nworkload none\nlatency 10ms\n" + settings})
+	if r.name != "test" {
+		t.Fatalf("the settings %q do not open", settings)
+	}
 	r.playing = false
 	r.Apply(showTab{tabKeys})
 	r.perform("timeout s1", "100ms", "append c2 x A", "200ms")
@@ -50,7 +53,7 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 
 func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
 	for _, size := range pageSizes {
-		for _, settings := range []string{"", "snapshot 1"} {
+		for _, settings := range []string{"", "snapshot 100"} {
 			r := openService(t, size, settings)
 			r.perform("pause s3", "append c2 x B", "100ms", "get c1 x", "200ms")
 			r.wantValues("piece/3/2", "x+=A of C2 #1, entry 2", "piece/1/3", "x+=B of C2 #2, entry 3", "piece/3/3", "not applied yet",
@@ -187,5 +190,46 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 		if len(seen) != 9*100+9 {
 			t.Errorf("%v: %d sessions and long pieces, want 909", size, len(seen))
 		}
+	}
+}
+
+func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
+	file, _ := scenarios.Find("lesson-8")
+	r := open(t, pageSizes[0])
+	r.Apply(openListed{&file, 7})
+	r.settle()
+	r.find("caption/text", "x is abb")
+	r.key("PageDown")
+	for r.tick(1); r.talk.bound != noStop; r.tick(1) {
+		if text := r.captionNow().text; strings.Contains(text, "abb") {
+			t.Fatalf("x is %s, and the caption says %q", r.x(), text)
+		}
+	}
+	if _, task := r.task(); !task || r.tree.Find("stage/duplicate") != nil {
+		t.Error("the task about request 3 must not show the duplicate of request 2")
+	}
+}
+
+func TestASessionKeepsItsReplyAfterManyOtherCommands(t *testing.T) {
+	r := openService(t, pageSizes[0], "")
+	for range 520 {
+		r.must(r.Do("put c1 y B"))
+	}
+	r.perform("30s")
+	r.wantValues("session/1/1", "#520 ok", "session/1/2", "#1 → ok")
+}
+
+func TestADuplicateInAWindowShowsItsOwnReply(t *testing.T) {
+	r := openService(t, pageSizes[0], "window 4")
+	r.perform("lose reply", "append c2 x B", "5ms", "append c2 x C", "500ms")
+	r.find("stage/duplicate", "C2 #2 → ok")
+}
+
+func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
+	r := openService(t, pageSizes[0], "")
+	r.Apply(showTab{tabCluster})
+	r.perform("append c2 x B", "25ms")
+	if !r.drawnIn(r.areas.whole, "3 of 3 store entry 3, but S1 knows of 1") {
+		t.Error("the log does not explain why entry 3 is not committed")
 	}
 }
