@@ -4,6 +4,7 @@ import (
 	"errors"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -100,7 +101,7 @@ func BenchmarkViews(b *testing.B) {
 func BenchmarkService(b *testing.B) {
 	for b.Loop() {
 		sc := &script.Scenario{Config: script.DefaultConfig()}
-		sc.Config.Servers, sc.Config.Clients = 9, 100
+		sc.Config.Servers, sc.Config.Clients, sc.Config.Workload = 9, 100, script.NoWorkload // other keys would hide the long values
 		s, err := shell.New(shell.Options{Code: builtin.Code(), Host: quietHost{}, Scenario: sc})
 		if err != nil {
 			b.Fatal(err)
@@ -112,6 +113,9 @@ func BenchmarkService(b *testing.B) {
 		r.measure(b, "cluster", func(int) draw.Point { return draw.Point{} })
 		if !r.Press("tab/keys", false) || !r.State().Playing {
 			b.Fatal("the view of the service does not play")
+		}
+		if r.Layout(); !slices.ContainsFunc(r.Tree().Nodes, func(n ui.Node) bool { return strings.HasPrefix(n.ID, "piece/") }) {
+			b.Fatal("no value is in view")
 		}
 		r.measure(b, "service", func(i int) draw.Point { return draw.Point{Y: float32(10 - i/60%2*20)} })
 	}
