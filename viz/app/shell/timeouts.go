@@ -46,16 +46,23 @@ func timeoutLabel(m *model) string {
 	return "Time out"
 }
 
-// ignoredTip explains a timeout if so many voters ignore vote requests that the rest are no
-// majority. Otherwise it returns nil.
+// ignoredTip explains a timeout if so many voters ignore vote requests that the other running ones
+// are no majority. Otherwise it returns nil.
 func (m *model) ignoredTip(a script.Timeout) *tip {
 	voters, asking := m.view.Config.Voters, a.Servers.IDs
-	sticky := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool {
-		s := m.server(id)
-		return s == nil || !s.Up || !s.Raft.Sticky || slices.Contains(asking, id) ||
-			m.view.Leader() == nil && s.Sticky.Left <= m.view.Network.Latency.Max // it may end before the request arrives
-	})
-	if len(asking) == 0 || len(sticky) == 0 || len(voters)-len(sticky) >= raft.Quorum(len(voters)) {
+	willing, sticky := 0, 0
+	for _, id := range voters {
+		switch s := m.server(id); {
+		case s == nil || !s.Up || s.Paused:
+		case !s.Raft.Sticky || slices.Contains(asking, id):
+			willing++
+		case m.view.Leader() == nil && s.Sticky.Left <= m.view.Network.Latency.Max:
+			willing++ // its stickiness may end before the request arrives
+		default:
+			sticky++
+		}
+	}
+	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
 		return nil
 	}
 	t := &tip{

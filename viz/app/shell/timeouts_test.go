@@ -53,11 +53,15 @@ func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
 	}
 }
 
-func TestNoTipIfStickinessEndsBeforeTheRequestArrives(t *testing.T) {
+func TestAfterTheCrashOfALeaderTheTipLastsAsLongAsStickiness(t *testing.T) {
 	r := open(t, wide)
 	r.Apply(Open{"a.txt", "servers 3\nlatency 10ms\nworkload none\nelection 1s..1h\nat 0s timeout s1"})
 	r.playing = false
-	r.perform("200ms", "crash s1", "20ms")
+	r.perform("200ms", "crash s1", "20ms", "timeout s2")
+	r.find("tip", "ignore S2")
+	if r.perform("100ms"); r.leader() != 0 {
+		t.Fatalf("the tip is wrong: S%d leads", r.leader())
+	}
 	r.must(r.Pass(r.server(3).Sticky.Left - 5*time.Millisecond))
 	r.perform("timeout s2")
 	if title := r.tipNow().title; title != "" {
