@@ -175,6 +175,15 @@ func TestAChangeWaitsForALeaderAndIsGivenUpInTheEnd(t *testing.T) {
 	}
 }
 
+func TestChangeWithoutNoOpNamesTheMissingCommit(t *testing.T) {
+	s := led(t)
+	do(t, s, "without leader-noop", "crash all", "restart all")
+	pass(s, 3000)
+	do(t, s, "add s6")
+	pass(s, 4000)
+	tells(t, s, "has not committed an entry of its current term")
+}
+
 func TestLaterWishesTakeBackEarlierOnes(t *testing.T) {
 	s := led(t)
 	do(t, s, "crash s1 s2 s3", "add s6 s7", "remove s6", "restart all")

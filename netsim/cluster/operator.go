@@ -312,5 +312,8 @@ func (w *World) obstacle(s *server, r *request) string {
 	if len(silent) > 0 && (r.why == raft.NoQuorum || slices.ContainsFunc(silent, r.names)) {
 		return lostQuorumReason(silent, r.want.Voters)
 	}
+	if w.termAt(s, st.Commit) != st.Term { // without no-ops, this lasts until a client writes
+		return name(s.id) + " has not committed an entry of its current term"
+	}
 	return name(s.id) + " has only just been elected"
 }
