@@ -266,7 +266,7 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 	say := func(format string, args ...any) { fmt.Fprintf(b, format+"\n", args...) }
 	say("seed %d violates %s", f.Seed, f.Property)
 	for _, rule := range without {
-		say("modified Raft: without %s", rule)
+		say("rule off: %s", rule)
 	}
 	if others := slices.DeleteFunc(slices.Clone(f.Properties), func(p check.Property) bool { return p == f.Property }); len(others) > 0 {
 		words := make([]string, len(others))

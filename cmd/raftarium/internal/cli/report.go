@@ -265,7 +265,7 @@ func (r *report) print(w io.Writer) error {
 		say("interrupted: the results cover only the completed part of the run")
 	}
 	if len(r.without) > 0 {
-		say("modified Raft: without %s", strings.Join(r.without, ", "))
+		say("rules off: %s", strings.Join(r.without, ", "))
 	}
 	if r.Bug != "" {
 		say("a Raft with a bug (%s): one rule is off, and your task is to identify it", r.Bug)

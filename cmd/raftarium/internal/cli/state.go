@@ -127,7 +127,7 @@ func stateText(st *state.State, now netsim.Time) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "state at %s, after %s, seed %d, digest %s\n", now, count(st.Events, "event"), st.Seed, st.Digest)
 	if len(st.Without) > 0 {
-		fmt.Fprintf(&b, "modified Raft: without %s\n", strings.Join(st.Without, ", "))
+		fmt.Fprintf(&b, "rules off: %s\n", strings.Join(st.Without, ", "))
 	}
 	if st.Bug != "" {
 		fmt.Fprintf(&b, "a Raft with a bug (%s)\n", st.Bug)
