@@ -186,11 +186,25 @@ func mostApplied(v *cluster.View) *cluster.ServerView {
 
 // valueAt returns a server's value for a key. The keys are sorted.
 func valueAt(s *cluster.ServerView, key string) (value []byte, ok bool) {
-	i, ok := slices.BinarySearchFunc(s.KV.Keys, key, func(e kv.KeyValue, k string) int { return strings.Compare(e.Key, k) })
+	i, ok := findKey(s, key)
 	if !ok {
 		return nil, false
 	}
 	return s.KV.Keys[i].Value, true
+}
+
+// findKey returns the position of a key in a server's store, and whether it is there.
+func findKey(s *cluster.ServerView, key string) (int, bool) {
+	return slices.BinarySearchFunc(s.KV.Keys, key, func(e kv.KeyValue, k string) int { return strings.Compare(e.Key, k) })
+}
+
+// keyInColumn returns the k-th key of the table. The table begins with x, the key of the buttons,
+// because the keys of a load would push it out of view.
+func keyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
+	if first, ok := findKey(s, "x"); ok {
+		k = (first + k) % len(s.KV.Keys)
+	}
+	return &s.KV.Keys[k]
 }
 
 // valueTail returns the longest end of a value that fits into w. Appends change the end.

@@ -223,7 +223,7 @@ func (sv *service) key(latest *cluster.ServerView, k int, r draw.Rect) {
 		note(head, "no keys")
 		return
 	}
-	want, differs := &latest.KV.Keys[k], 0
+	want, differs := keyInColumn(latest, k), 0
 	sv.collectWrites(want.Key)
 	for i := range sv.View.Servers {
 		s, cell := &sv.View.Servers[i], rowAt(r, i)

@@ -66,6 +66,18 @@ func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
 	}
 }
 
+func TestOtherKeysDoNotHideTheKeyOfTheButtons(t *testing.T) {
+	for _, size := range pageSizes {
+		r := openService(t, size, "")
+		for key := 'a'; key < 'x'; key++ {
+			r.perform("put c1 "+string(key)+" v", "60ms")
+		}
+		if r.tree.Find("key/x") == nil || r.tree.Find("key/w") != nil {
+			t.Errorf("at %v, the table must begin with x and end out of view", size)
+		}
+	}
+}
+
 func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	now := r.view.Now
