@@ -1,10 +1,13 @@
 package server
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"runtime"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
 )
@@ -33,7 +36,9 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 			snapshots.Go(func() {
 				restored, _, err := readSnapshot(Snapshot(clone).State)
 				got := map[string]string{}
-				restored.each(func(key string, value []byte) { got[key] = string(value) })
+				for _, e := range restored.inspect(nil) {
+					got[e.Key] = string(e.Value)
+				}
 				if err != nil || !maps.Equal(got, want) {
 					t.Errorf("step %d: the snapshot differs: %d keys, want %d; error: %v", i, len(got), len(want), err)
 				}
@@ -51,6 +56,53 @@ func TestSmallValuesDoNotKeepTheirChunks(t *testing.T) {
 	}
 	if held := liveHeap() - before; held > keys*chunkSize/4 || len(s.get(userKey(0))) != 1 {
 		t.Errorf("%d values of one byte hold %d bytes", keys, held)
+	}
+}
+
+func TestTreeHasValuesOfAllSizes(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	var tr tree
+	model := map[string]string{}
+	for i := range 5000 {
+		key, size := string(userKey(random.IntN(500))), []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
+		model[key] = strings.Repeat(string(rune('a'+i%26)), random.IntN(size))
+		tr.set(key, []byte(model[key]))
+		if i%100 != 0 {
+			continue
+		}
+		var got, want []byte
+		tr.each(func(key, value []byte) { got = appendEntry(got, key, value) })
+		for _, key := range slices.Sorted(maps.Keys(model)) {
+			if want = appendEntry(want, key, []byte(model[key])); string(tr.get([]byte(key))) != model[key] {
+				t.Fatalf("step %d: %s has a wrong value", i, key)
+			}
+		}
+		if !bytes.Equal(got, want) {
+			t.Fatalf("step %d: the entries differ", i)
+		}
+		tr.blocks.Scan(func(first string, block []byte) bool {
+			if key, _, rest := firstEntry(block); string(key) != first || len(block) > blockSize && len(rest) > 0 {
+				t.Fatalf("step %d: the block of %s begins with %s and has %d bytes", i, first, key, len(block))
+			}
+			return true
+		})
+		if i%1000 == 0 {
+			tr = treeOf(got)
+		}
+	}
+}
+
+func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
+	const keys, size = 50_000, 100
+	var s store
+	value := make([]byte, size)
+	before := liveHeap()
+	for i := range keys {
+		key := userKey(i * 7919 % keys)
+		s.put(key, value[len(key):])
+	}
+	if held := liveHeap() - before; held > keys*size*7/5 || s.get(userKey(0)) == nil {
+		t.Errorf("%d entries of %d bytes hold %d bytes", keys, size, held)
 	}
 }
 

@@ -5,9 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
-	"slices"
-
-	"github.com/tidwall/btree"
 
 	"raftarium/kv"
 	"raftarium/kv/internal/varint"
@@ -134,9 +131,7 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 	if err != nil {
 		return s, b, err
 	}
-	if n > maxCells {
-		s.tree = new(btree.Map[string, []byte])
-	}
+	entries := b
 	var previous []byte
 	for i := range n {
 		key, more, ok := varint.Bytes(b)
@@ -151,11 +146,12 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, previous)
 		}
 		b, previous = more, key
-		if s.tree != nil {
-			s.tree.Load(string(key), limited(slices.Clone(value))) // a copy, as in flush
-		} else {
+		if n <= maxCells {
 			s.cells, s.order = append(s.cells, cell{key: string(key), value: value}), append(s.order, int32(i))
 		}
+	}
+	if n > maxCells {
+		s.tree = treeOf(entries[:len(entries)-len(b)])
 	}
 	return s, b, nil
 }

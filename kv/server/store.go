@@ -6,8 +6,6 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/tidwall/btree"
-
 	"raftarium/kv"
 )
 
@@ -19,14 +17,14 @@ import (
 // from log entries are immutable too, so a Put keeps them without a copy.
 //
 // The last written keys, up to maxCells, are in a hash table. That is all a simulation
-// usually needs. The others are in a B-tree, whose nodes clones share until they write.
+// usually needs. The others are in a tree, which clones share until they write.
 // So the cost of a clone has a limit, and that of an operation is logarithmic.
 type store struct {
-	tree  *btree.Map[string, []byte] // nil until the first flush; a cell overrides its key
-	cells []cell                     // in order of insertion
-	order []int32                    // positions in cells, by increasing key
-	index []int32                    // hash table of positions in cells: see at
-	room  []byte                     // buffer for short values: see grow
+	tree  tree    // a cell overrides its key
+	cells []cell  // in order of insertion
+	order []int32 // positions in cells, by increasing key
+	index []int32 // hash table of positions in cells: see at
+	room  []byte  // buffer for short values: see grow
 }
 
 // maxCells is the capacity of the hash table, in keys.
@@ -91,50 +89,35 @@ func hashOf(key []byte) uint32 {
 func (s *store) get(key []byte) []byte {
 	i := s.at(key)
 	if i < 0 {
-		return s.flushed(key)
+		return s.tree.get(key)
 	}
 	return limited(s.cells[i].value)
-}
-
-// flushed returns the value of key in the tree, or nil.
-func (s *store) flushed(key []byte) (value []byte) {
-	if s.tree != nil {
-		value, _ = s.tree.Get(string(key))
-	}
-	return value
 }
 
 // flush moves all cells into the tree. It copies their values, because a small value must
 // not keep a chunk of the log or a whole snapshot in memory.
 func (s *store) flush() {
-	if s.tree == nil {
-		s.tree = new(btree.Map[string, []byte])
-	}
 	for _, i := range s.order {
-		c := &s.cells[i]
-		s.tree.Set(c.key, limited(slices.Clone(c.value)))
+		s.tree.set(s.cells[i].key, s.cells[i].value)
 	}
 	clear(s.cells)
 	clear(s.index)
 	s.cells, s.order = s.cells[:0], s.order[:0]
 }
 
-// each calls visit for each key with its value, in increasing order of keys.
-func (s *store) each(visit func(key string, value []byte)) {
+// each visits the entries of the tree and the cells, in increasing order of keys.
+func (s *store) each(flushed func(key, value []byte), recent func(*cell)) {
 	order := s.order
-	if s.tree != nil {
-		s.tree.Scan(func(key string, value []byte) bool {
-			for ; len(order) > 0 && s.cells[order[0]].key < key; order = order[1:] {
-				visit(s.cells[order[0]].key, s.cells[order[0]].value)
-			}
-			if len(order) == 0 || s.cells[order[0]].key != key {
-				visit(key, value)
-			}
-			return true
-		})
-	}
+	s.tree.each(func(key, value []byte) {
+		for ; len(order) > 0 && s.cells[order[0]].key < string(key); order = order[1:] {
+			recent(&s.cells[order[0]])
+		}
+		if len(order) == 0 || s.cells[order[0]].key != string(key) {
+			flushed(key, value)
+		}
+	})
 	for _, i := range order {
-		visit(s.cells[i].key, s.cells[i].value)
+		recent(&s.cells[i])
 	}
 }
 
@@ -199,7 +182,7 @@ func (s *store) cell(key []byte) *cell {
 			return cmp.Compare(s.cells[k].key, key)
 		})
 		s.order = slices.Insert(s.order, at, int32(i))
-		s.cells = append(s.cells, cell{key: string(key), value: s.flushed(key)})
+		s.cells = append(s.cells, cell{key: string(key), value: s.tree.get(key)})
 		if 2*len(s.cells) <= len(s.index) {
 			s.note(i)
 		}
@@ -208,12 +191,9 @@ func (s *store) cell(key []byte) *cell {
 }
 
 func (s *store) clone() store {
-	c := store{cells: slices.Clone(s.cells), order: slices.Clone(s.order), index: slices.Clone(s.index)}
+	c := store{tree: s.tree.clone(), cells: slices.Clone(s.cells), order: slices.Clone(s.order), index: slices.Clone(s.index)}
 	for i := range c.cells {
 		c.cells[i].value, c.cells[i].text = limited(c.cells[i].value), nil
-	}
-	if s.tree != nil {
-		c.tree = s.tree.Copy()
 	}
 	return c
 }
@@ -222,24 +202,29 @@ func (s *store) clone() store {
 // order. It allocates once, with room for spare more bytes.
 func (s *store) appendState(b []byte, spare int) []byte {
 	keys, size := 0, binary.MaxVarintLen64+spare
-	s.each(func(key string, value []byte) {
+	count := func(key, value int) {
 		keys++
-		size += encodedSize(len(key)) + encodedSize(len(value))
-	})
+		size += encodedSize(key) + encodedSize(value)
+	}
+	s.each(func(key, value []byte) { count(len(key), len(value)) }, func(c *cell) { count(len(c.key), len(c.value)) })
 	b = binary.AppendUvarint(slices.Grow(b, size), uint64(keys))
-	s.each(func(key string, value []byte) {
-		b = append(binary.AppendUvarint(b, uint64(len(key))), key...)
-		b = append(binary.AppendUvarint(b, uint64(len(value))), value...)
-	})
+	s.each(func(key, value []byte) { b = appendEntry(b, key, value) }, func(c *cell) { b = appendEntry(b, c.key, c.value) })
 	return b
 }
 
 // encodedSize returns the size of n bytes after their length.
 func encodedSize(n int) int { return (bits.Len(uint(n|1))+6)/7 + n }
 
-// inspect appends each key with its value, in increasing order of keys.
+// inspect appends each key with its value, in increasing order of keys. It reuses the keys
+// of old elements after the end of the list.
 func (s *store) inspect(to []kv.KeyValue) []kv.KeyValue {
-	s.each(func(key string, value []byte) { to = append(to, kv.KeyValue{Key: key, Value: limited(value)}) })
+	s.each(func(key, value []byte) {
+		to = slices.Grow(to, 1)[:len(to)+1]
+		last := &to[len(to)-1]
+		if last.Value = value; last.Key != string(key) {
+			last.Key = string(key)
+		}
+	}, func(c *cell) { to = append(to, kv.KeyValue{Key: c.key, Value: limited(c.value)}) })
 	return to
 }
 
