@@ -39,6 +39,10 @@ const (
 	// trimBatch is the number of compacted entries that a transaction deletes, beyond the
 	// number that it adds. Deleting all at once would stall the log.
 	trimBatch = 1024
+	// maxReserve limits the zeros after the last page of the database, in bytes.
+	maxReserve = 1 << 20
+	// bufferSize holds the entries of most transactions.
+	bufferSize = 256 << 10
 )
 
 var (
@@ -80,12 +84,16 @@ type Disk struct {
 	prepared atomic.Pointer[preparedSnapshot]
 	removing sync.WaitGroup
 
-	mu      sync.Mutex
-	db      *bbolt.DB
-	head    head
-	sums    []uint32   // the terms of head.LogSum
-	trimmed raft.Index // the database has no entry up to this index
-	failed  error
+	mu       sync.Mutex
+	db       *bbolt.DB
+	file     *os.File // of db
+	reserved int64    // end of the zeros in file
+	head     head
+	sums     []uint32   // the terms of head.LogSum
+	trimmed  raft.Index // the database has no entry up to this index
+	failed   error
+	// bbolt needs the values of a transaction until its end. free is the unused part of buffer.
+	buffer, free []byte
 }
 
 // Open locks a data folder and verifies all its contents. It creates a missing folder.
@@ -93,7 +101,7 @@ func Open(dir string) (*Disk, *Contents, error) {
 	if err := claim(dir); err != nil {
 		return nil, nil, err
 	}
-	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName))}
+	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), buffer: make([]byte, 0, bufferSize)}
 	if ok, err := d.lock.TryLock(); err != nil {
 		return nil, nil, err
 	} else if !ok {
@@ -152,6 +160,10 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 		return err
 	}
 	options := &bbolt.Options{PageSize: pageSize, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType, NoStatistics: true}
+	options.OpenFile = func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
+		d.file, err = os.OpenFile(name, flag, mode)
+		return d.file, err
+	}
 	if d.db, err = bbolt.Open(temp, 0o600, options); err != nil {
 		return d.writeError(err)
 	}
@@ -249,6 +261,10 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 	}
 	err := guard(func() error {
 		return d.db.Update(func(tx *bbolt.Tx) error {
+			d.free = d.buffer
+			if err := d.reserve(tx.Size()); err != nil {
+				return err
+			}
 			log, err := tx.CreateBucketIfNotExists(logBucket)
 			if err != nil {
 				return err
@@ -265,6 +281,22 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 		d.failed = d.writeError(err)
 	}
 	return d.failed
+}
+
+// reserve writes zeros after the used bytes of the database. bbolt leaves a hole there, and
+// a sync takes about 1.7 times as long if the file system must allocate blocks for it.
+func (d *Disk) reserve(used int64) error {
+	ahead := min(used, maxReserve)
+	if used < 16*pageSize || d.reserved >= used+ahead/2 {
+		return nil
+	}
+	zeros := make([]byte, pageSize)
+	for d.reserved = max(d.reserved, used); d.reserved < used+ahead; d.reserved += pageSize {
+		if _, err := d.file.WriteAt(zeros, d.reserved); err != nil {
+			return err
+		}
+	}
+	return d.file.Sync()
 }
 
 func (d *Disk) writeError(err error) error {
@@ -286,8 +318,12 @@ func (d *Disk) putMeta(tx *bbolt.Tx, id *identity.Identity) error {
 func (d *Disk) putEntries(log *bbolt.Bucket, entries []raft.Entry) error {
 	for i := range entries {
 		e := &entries[i]
-		key := indexKey(e.Index)
-		value := seal(key, e.AppendTo(make([]byte, 0, e.Size()+crc32.Size)))
+		if need := 8 + e.Size() + crc32.Size; cap(d.free) < need {
+			d.free = make([]byte, 0, need)
+		}
+		key := binary.BigEndian.AppendUint64(d.free, uint64(e.Index))
+		value := seal(key, e.AppendTo(key[len(key):]))
+		d.free = value[len(value):]
 		if err := log.Put(key, value); err != nil {
 			return err
 		}

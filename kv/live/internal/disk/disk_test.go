@@ -83,6 +83,22 @@ func TestSnapshotsBoundTheFolder(t *testing.T) {
 	}
 }
 
+func TestReservedZerosOverwriteNoEntry(t *testing.T) {
+	d, _, err := Open(t.TempDir())
+	must(t, err)
+	var want []raft.Entry
+	for _, n := range []int{300, 1, 40, 2000, 1, 1, 700, 1} { // some outgrow the zeros, and the buffer
+		s := raft.Save{From: raft.Index(len(want) + 1)}
+		s.Entries = entries(s.From, n, 1)
+		must(t, d.Write([]raft.Save{s}))
+		want = append(want, s.Entries...)
+	}
+	d.Close()
+	if got, err := (&Disk{dir: d.dir}).load(); err != nil || !reflect.DeepEqual(got.Log, want) || d.reserved == 0 {
+		t.Errorf("%d entries, want %d; %d bytes reserved; error: %v", len(got.Log), len(want), d.reserved, err)
+	}
+}
+
 var everyBit = flag.Bool("everybit", false, "let TestFlippedBit try all bits")
 
 // Each flipped bit is either reported or in an unused place.
