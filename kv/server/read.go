@@ -83,13 +83,12 @@ func (s *machine) readAnswered(a *raft.Answer, out *kv.ServerEffects) bool {
 	case a.Outcome != raft.Done:
 		out.Reply(kv.Reply{Client: q.client, Seq: q.seq, Status: kv.NotLeader, Leader: a.Leader})
 		r.list = slices.Delete(r.list, i, i+1)
-	case !s.rules.On(waitForReadIndex):
+	case a.Index <= s.applied || !s.rules.On(waitForReadIndex):
 		q.lease = a.Lease
 		s.serveRead(q, out)
 		r.list = slices.Delete(r.list, i, i+1)
 	default:
 		q.confirmed, q.lease, q.index = true, a.Lease, a.Index
-		s.serveReads(out)
 	}
 	return true
 }

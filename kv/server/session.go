@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"slices"
+	"sort"
 
 	"raftarium/kv"
 	"raftarium/raft"
@@ -69,9 +70,8 @@ func (t *sessions) find(key uint64) (at int, found bool) {
 	if at = int(key) - 1; at >= 0 && at < len(t.list) && t.list[at].key == key {
 		return at, true
 	}
-	return slices.BinarySearchFunc(t.list, key, func(s session, k uint64) int {
-		return cmp.Compare(s.key, k)
-	})
+	at = sort.Search(len(t.list), func(i int) bool { return t.list[i].key >= key }) // copies no session
+	return at, at < len(t.list) && t.list[at].key == key
 }
 
 // judge returns the state of an operation. For a repeated one, it also returns the index

@@ -207,6 +207,10 @@ func (s *store) appendState(b []byte, spare int) []byte {
 		size += encodedSize(key) + encodedSize(value)
 	}
 	s.each(func(key, value []byte) { count(len(key), len(value)) }, func(c *cell) { count(len(c.key), len(c.value)) })
+	if size > max(cap(b), 1<<20) {
+		// append would clear this memory in one step, for which a collection stops all goroutines.
+		b = append(make([]byte, 0, len(b)+size), b...)
+	}
 	b = binary.AppendUvarint(slices.Grow(b, size), uint64(keys))
 	s.each(func(key, value []byte) { b = appendEntry(b, key, value) }, func(c *cell) { b = appendEntry(b, c.key, c.value) })
 	return b
