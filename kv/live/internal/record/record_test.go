@@ -82,6 +82,16 @@ func TestRecordsAreBounded(t *testing.T) {
 	}
 }
 
+func TestSnapshotDoesNotStayInTheBuffer(t *testing.T) {
+	w, err := Create(t.TempDir(), Header{}, FileLimit)
+	livetest.Must(t, err)
+	defer w.Close()
+	w.Add(Step{Event: &raft.Compact{State: make([]byte, 2*maxBuffer)}})
+	if err := w.Flush(); err != nil || cap(w.buf) > maxBuffer {
+		t.Errorf("the buffer has %d bytes; error: %v", cap(w.buf), err)
+	}
+}
+
 // The input is one step, in a valid frame after the steps of the sample.
 func FuzzStep(f *testing.F) {
 	b := bytes.TrimSuffix(sample(f, "00000001.rec"), appendEnd(nil, Stopped))

@@ -37,6 +37,8 @@ const (
 	folderLimit = 4 * FileLimit
 	maxFiles    = 1000
 	extension   = ".rec"
+	// maxBuffer is the size above which a flush frees the buffer, as after a snapshot.
+	maxBuffer = 1 << 20
 )
 
 // Header names the process of a record.
@@ -150,7 +152,9 @@ func (w *Writer) Flush() error {
 		return nil
 	}
 	_, err := w.file.Write(w.buf)
-	w.buf = w.buf[:0]
+	if w.buf = w.buf[:0]; cap(w.buf) > maxBuffer {
+		w.buf = nil
+	}
 	if err == nil && w.room < 0 {
 		err = errors.New("the record has reached its size limit")
 	}
