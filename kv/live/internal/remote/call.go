@@ -224,7 +224,9 @@ func (k *call) send(to raft.ID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e := c.endpoints[to-1]
-	k.target = e
+	if k.target = e; e.conn != nil {
+		e.conn.Shared.Store(len(c.calls) > 1)
+	}
 	switch last := k.unanswered[e]; {
 	case e.dialing || c.ctx.Err() != nil:
 	case e.conn == nil:

@@ -5,13 +5,14 @@ import (
 	"context"
 	"crypto/tls"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"runtime"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -33,27 +34,33 @@ const (
 
 // Conn carries frames. One goroutine may receive; any may send and close.
 type Conn struct {
+	// Shared states that several goroutines send requests. The first of their frames then waits
+	// a moment for the others.
+	Shared atomic.Bool
+
 	socket net.Conn
 	reader *bufio.Reader
 	frame  []byte
-	queue  chan Payload
-	closed chan struct{}
-	once   sync.Once
+	queue  chan Payload // nil wakes the writer after Close
+	closed atomic.Bool
 }
 
-// idleReader fails if no byte arrives for idleTimeout.
-type idleReader struct{ net.Conn }
+// idleReader fails if no byte arrives for about idleTimeout.
+type idleReader struct {
+	net.Conn
+	renewed time.Time // the deadline, which is too costly to set for each read
+}
 
-func (r idleReader) Read(b []byte) (int, error) {
-	_ = r.SetReadDeadline(time.Now().Add(idleTimeout)) // Read reports a closed socket
+func (r *idleReader) Read(b []byte) (int, error) {
+	if time.Since(r.renewed) > pingInterval {
+		r.renewed = time.Now()
+		_ = r.SetReadDeadline(r.renewed.Add(idleTimeout)) // Read reports a closed socket
+	}
 	return r.Conn.Read(b)
 }
 
 func newConn(socket net.Conn) *Conn {
-	return &Conn{
-		socket: socket, reader: bufio.NewReaderSize(idleReader{socket}, bufferSize),
-		queue: make(chan Payload, queueLength), closed: make(chan struct{}),
-	}
+	return &Conn{socket: socket, reader: bufio.NewReaderSize(&idleReader{Conn: socket}, bufferSize), queue: make(chan Payload, queueLength)}
 }
 
 // Dial connects to a server and decodes its greeting. ctx limits only this call.
@@ -67,7 +74,11 @@ func (s Security) Dial(ctx context.Context, address, path string, greeting any) 
 		dial = (&tls.Dialer{NetDialer: plain, Config: s.TLS}).DialContext
 	}
 	socket, err := dial(ctx, "tcp", address)
-	if err != nil {
+	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
+		return nil, fmt.Errorf("%s does not use TLS: omit --ca, --cert and --key", address)
+	} else if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return nil, fmt.Errorf("%s: %w", address, err)
+	} else if err != nil {
 		return nil, err
 	}
 	c := newConn(socket)
@@ -96,6 +107,10 @@ func (c *Conn) upgrade(address, path string) error {
 	}
 	if r.StatusCode != http.StatusSwitchingProtocols {
 		reason, _ := io.ReadAll(io.LimitReader(r.Body, 200)) // the status suffices
+		// Package http replies so to a request without TLS.
+		if strings.Contains(string(reason), "HTTPS server") {
+			return errors.New("the server requires mutual TLS: add --ca, --cert and --key")
+		}
 		return fmt.Errorf("refused with status %d: %q", r.StatusCode, strings.TrimSpace(string(reason)))
 	}
 	return nil
@@ -135,11 +150,10 @@ func JSON(v any) Bytes {
 // Send queues an immutable payload and never blocks. It returns false if the payload will
 // not be sent, because the connection is closed or its queue is full.
 func (c *Conn) Send(p Payload) bool {
-	select {
-	case <-c.closed:
-		return false
-	default:
-	}
+	return !c.closed.Load() && c.enqueue(p)
+}
+
+func (c *Conn) enqueue(p Payload) bool {
 	select {
 	case c.queue <- p:
 		return true
@@ -151,26 +165,37 @@ func (c *Conn) Send(p Payload) bool {
 // write sends the queue. Frames that wait together share a system call.
 func (c *Conn) write() {
 	defer c.Close()
-	ping := time.NewTicker(pingInterval)
-	defer ping.Stop()
+	done := make(chan struct{})
+	defer close(done)
+	go c.ping(done)
 	var b []byte
-	for {
-		select {
-		case <-c.closed:
-			return
-		case <-ping.C:
-			b = AppendFrame(nil, Bytes{}) // also releases a large buffer
-		case p := <-c.queue:
-			b = AppendFrame(b[:0], p)
-			if _, ok := p.(*Request); ok {
-				runtime.Gosched() // other callers of the client may be about to send
+	for p := range c.queue {
+		if c.Shared.Load() {
+			runtime.Gosched()
+		}
+		for b = b[:0]; p != nil; p = <-c.queue {
+			if b = AppendFrame(b, p); len(c.queue) == 0 || len(b) >= bufferSize {
+				break
 			}
 		}
-		for len(c.queue) > 0 && len(b) < bufferSize {
-			b = AppendFrame(b, <-c.queue)
-		}
-		if _, err := c.socket.Write(b); err != nil {
+		if _, err := c.socket.Write(b); err != nil || p == nil {
 			return
+		}
+		if len(b) == frameHeader {
+			b = nil // a ping releases a large buffer
+		}
+	}
+}
+
+// ping queues an empty frame in each interval. In write, a select on the ticker would slow
+// down each frame.
+func (c *Conn) ping(done <-chan struct{}) {
+	for tick := time.Tick(pingInterval); ; {
+		select {
+		case <-done:
+			return
+		case <-tick:
+			c.Send(Bytes{})
 		}
 	}
 }
@@ -196,12 +221,13 @@ func (c *Conn) ReceiveJSON(v any) error {
 
 // Close closes the connection and drops its queue. It does not block.
 func (c *Conn) Close() {
-	c.once.Do(func() {
-		close(c.closed)
-		socket := c.socket
-		if t, ok := socket.(*tls.Conn); ok {
-			socket = t.NetConn() // the closing alert of TLS can block for seconds
-		}
-		socket.Close()
-	})
+	if c.closed.Swap(true) {
+		return
+	}
+	c.enqueue(nil) // with a full queue, the writer is awake
+	socket := c.socket
+	if t, ok := socket.(*tls.Conn); ok {
+		socket = t.NetConn() // the closing alert of TLS can block for seconds
+	}
+	socket.Close()
 }
