@@ -26,7 +26,7 @@ var (
 // cluster runs servers in the test's process, on real sockets and disks.
 type cluster struct {
 	*remote.Client
-	t       *testing.T
+	t       testing.TB
 	ctx     context.Context
 	log     *livetest.Log
 	base    Config
@@ -34,7 +34,7 @@ type cluster struct {
 	stops   map[raft.ID]func() error
 }
 
-func startCluster(t *testing.T, servers raft.ID, base Config) *cluster {
+func startCluster(t testing.TB, servers raft.ID, base Config) *cluster {
 	c := &cluster{t: t, ctx: livetest.Context(t), log: livetest.NewLog(t), base: base, configs: map[raft.ID]*Config{}, stops: map[raft.ID]func() error{}}
 	c.base.Cluster, c.base.httpTimeout = map[raft.ID]string{}, livetest.Timeout
 	// The wide range also elects a leader on a busy machine.

@@ -179,6 +179,9 @@ func refusal(status kv.Status, format string, args ...any) error {
 
 func writeError(w http.ResponseWriter, err error) {
 	code, text := http.StatusServiceUnavailable, err.Error()
+	if errors.Is(err, context.DeadlineExceeded) {
+		text = strings.Replace(text, context.DeadlineExceeded.Error(), "no result within "+operationTimeout.String(), 1)
+	}
 	switch e, _ := errors.AsType[*remote.Error](err); {
 	case e.Status == wire.Superseded:
 		code = http.StatusConflict

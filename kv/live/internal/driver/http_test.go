@@ -4,6 +4,7 @@ package driver
 
 import (
 	"cmp"
+	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/tls"
@@ -11,11 +12,14 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
@@ -90,6 +94,14 @@ func TestHTTPRefusals(t *testing.T) {
 	c.http(2, "GET", "/kv/x", "", 503)
 }
 
+func TestHTTPTimeoutStatesItsDuration(t *testing.T) {
+	w := httptest.NewRecorder()
+	writeError(w, &remote.Error{Status: kv.Lost, Maybe: true, Cause: context.DeadlineExceeded})
+	if w.Code != 504 || w.Body.String() != "no result within 5s; the operation may have taken effect\n" {
+		t.Error(w.Code, w.Body)
+	}
+}
+
 func TestConnectionsAreLimited(t *testing.T) {
 	inner, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
@@ -144,6 +156,10 @@ func TestMutualTLS(t *testing.T) {
 	} {
 		if _, err := (wire.Security{TLS: config}).Dial(c.ctx, c.base.Cluster[1], wire.ClientPath, new(wire.Status)); err == nil {
 			t.Errorf("%s: connected", name)
+		} else if config == nil {
+			wantError(t, err, "requires mutual TLS")
 		}
 	}
+	_, err := wire.Security{TLS: ours}.Dial(c.ctx, startCluster(t, 1, Config{}).base.Cluster[1], wire.ClientPath, new(wire.Status))
+	wantError(t, err, "does not use TLS")
 }

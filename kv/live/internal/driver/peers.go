@@ -36,6 +36,8 @@ func (s *server) join() error {
 			if conn, err := s.Security.Dial(s.ctx, address, wire.PeerPath, peer); err == nil {
 				conn.Close()
 				peers[id] = peer
+			} else if s.ctx.Err() != nil {
+				return s.ctx.Err()
 			} else if report {
 				s.warn("cannot reach a server", err.Error())
 			}
