@@ -16,6 +16,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/kv"
@@ -71,6 +72,12 @@ may have taken effect.`
   raftarium kv get x
   raftarium kv put -- temperature -5
   raftarium kv status --cluster 127.0.0.1:8001 --json`
+	cmd.SetFlagErrorFunc(func(failed *cobra.Command, err error) error {
+		if e, ok := errors.AsType[*pflag.NotExistError](err); ok && e.GetSpecifiedShortnames() != "" {
+			err = fmt.Errorf("%w; write -- before a key or a value that begins with -, as in: kv put -- temperature -5", err)
+		}
+		return failed.Root().FlagErrorFunc()(failed, err)
+	})
 	f := cmd.PersistentFlags()
 	o.register(f)
 	f.DurationVar(&o.timeout, "timeout", 5*time.Second, "give up after this `duration`")

@@ -71,6 +71,16 @@ func TestExitStatusStatesTheEffect(t *testing.T) {
 	}
 }
 
+// The command fails before it opens a socket.
+func TestNegativeValueShowsAnExample(t *testing.T) {
+	for flag, want := range map[string]string{"-5": "put -- temperature -5", "--timeuot": "--timeout"} {
+		var out strings.Builder
+		if status := execute(t.Context(), []string{"kv", "put", "t", flag}, &out, &out); status != 2 || !strings.Contains(out.String(), want) {
+			t.Errorf("%s: status %d: %s", flag, status, &out)
+		}
+	}
+}
+
 // freeCluster returns three addresses below the ephemeral ports.
 func freeCluster(t *testing.T) string {
 	var addresses []string

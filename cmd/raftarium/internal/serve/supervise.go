@@ -57,7 +57,11 @@ func supervise(cmd *cobra.Command, c live.ServerConfig) error {
 			for _, arg := range args {
 				restart += " " + cli.Quote(arg)
 			}
-			ended <- fmt.Sprintf("%v has ended (%v). To restart it:\n  %s\n", id, child.ProcessState, restart)
+			advice := "To restart it"
+			if child.ProcessState.ExitCode() > 0 {
+				advice = "Fix any error above, and then restart it"
+			}
+			ended <- fmt.Sprintf("%v has ended (%v). %s:\n  %s\n", id, child.ProcessState, advice, restart)
 		})
 	}
 	for range c.Cluster {
