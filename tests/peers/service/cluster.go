@@ -7,8 +7,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -23,6 +25,9 @@ const (
 	ours      = "raftarium"
 	recording = "raftarium --record"
 	etcd      = "etcd"
+	// etcd counts its timeout in heartbeat intervals, of which the first has already begun.
+	// With 100 ms, it waits 400 to 900 ms. With 10 ms, it waits 490 to 990 ms.
+	etcdFineTicks = "etcd, 10 ms ticks"
 )
 
 // cluster is three processes with an election timeout of 500 ms to 1 s.
@@ -31,6 +36,17 @@ type cluster struct {
 	addresses   []string
 	servers     []*exec.Cmd
 	clients     []client
+	timedOut    atomic.Pointer[time.Time] // the first election timeout in the servers' logs
+}
+
+var timeoutLine = regexp.MustCompile("leader=nobody|is starting a new election")
+
+// Write receives the logs of the servers.
+func (c *cluster) Write(log []byte) (int, error) {
+	if now := time.Now(); timeoutLine.Match(log) {
+		c.timedOut.CompareAndSwap(nil, &now)
+	}
+	return len(log), nil
 }
 
 func freeAddresses(n int) (addresses []string) {
@@ -50,14 +66,19 @@ func start(system string) *cluster {
 		data, peer := filepath.Join(c.dir, id), "http://"+free[3+i]
 		cmd := exec.Command(filepath.Join(*bin, ours), "serve", "--id", id, "--data", data, "--election", "500ms..1s",
 			"--cluster", strings.Join(c.addresses, ","), fmt.Sprint("--record=", system == recording))
-		if system == etcd {
-			cmd = exec.Command(filepath.Join(*bin, etcd), "--name", id, "--data-dir", data, "--log-level", "error",
-				"--election-timeout", "500", "--heartbeat-interval", "100",
+		if strings.HasPrefix(system, etcd) {
+			tick, level := "100", "error"
+			if system == etcdFineTicks {
+				tick, level = "10", "info"
+			}
+			cmd = exec.Command(filepath.Join(*bin, etcd), "--name", id, "--data-dir", data, "--log-level", level,
+				"--election-timeout", "500", "--heartbeat-interval", tick,
 				"--listen-client-urls", "http://"+address, "--advertise-client-urls", "http://"+address,
 				"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
 				"--initial-cluster", fmt.Sprintf("1=http://%s,2=http://%s,3=http://%s", free[3], free[4], free[5]))
 		}
 		cmd.Env, cmd.SysProcAttr = append(os.Environ(), "GOGC="), &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+		cmd.Stderr = c
 		check(cmd.Start())
 		c.servers = append(c.servers, cmd)
 	}
@@ -133,7 +154,7 @@ type client interface {
 }
 
 func (c *cluster) connect(addresses ...string) (k client) {
-	if c.system == etcd {
+	if strings.HasPrefix(c.system, etcd) {
 		k = etcdClient{must(clientv3.New(clientv3.Config{Endpoints: addresses, Logger: zap.NewNop()}))}
 	} else {
 		k = must(live.NewClient(live.ClientConfig{Cluster: addresses}))

@@ -3,6 +3,8 @@
 // for MVCC and gRPC. Run it in this folder, with TMPDIR on a real disk:
 //
 //	go run .
+//
+// It prints each figure as a median with its range, and as a multiple of the row above.
 package main
 
 import (
@@ -61,7 +63,7 @@ func main() {
 		}
 	}
 	if selected("failover") {
-		compare("failover", 5**rounds, []string{etcd, ours}, failover, "ms")
+		compare("failover", 5**rounds, []string{etcdFineTicks, ours}, failover, "ms", "ms after the first timeout")
 	}
 	if selected("a million keys") {
 		compare("a million keys", 1, []string{ours}, millionKeys, "elections", "ms for the slowest put", "MB")
@@ -89,12 +91,18 @@ func compare(name string, rounds int, systems []string, measure func(*cluster) [
 			c.stop()
 		}
 	}
+	above := map[string]float64{}
 	for _, system := range systems {
 		fmt.Printf("  %-18s", system)
 		for _, unit := range units {
 			f := figures[[2]string{system, unit}]
 			slices.Sort(f)
-			fmt.Printf(" %7.0f %s (%.0f..%.0f)", f[len(f)/2], unit, f[0], f[len(f)-1])
+			median := f[len(f)/2]
+			fmt.Printf(" %7.0f %s (%.0f..%.0f)", median, unit, f[0], f[len(f)-1])
+			if above[unit] > 0 {
+				fmt.Printf(" x%.2f", median/above[unit])
+			}
+			above[unit] = median
 		}
 		fmt.Println()
 	}
@@ -110,8 +118,11 @@ func parallel(n int, work func(ctx context.Context, i int)) {
 	workers.Wait()
 }
 
-// maxOperations ends a run before its record is full, after which recording would be free.
-const maxOperations = 80_000
+// These limits end a run before its record is full, after which recording would be free.
+const (
+	maxPuts = 80_000
+	maxGets = 300_000
+)
 
 func (w workload) run(c *cluster) []float64 {
 	leader, _ := c.leader()
@@ -121,10 +132,14 @@ func (w workload) run(c *cluster) []float64 {
 	}
 	parallel(w.clients, func(ctx context.Context, i int) { check(clients[i%len(clients)].Put(ctx, fmt.Sprint("key", i), value)) })
 	var done atomic.Int64
+	limit := int64(maxPuts)
+	if w.get {
+		limit = maxGets
+	}
 	begun, used := time.Now(), c.processorTime()
 	parallel(w.clients, func(ctx context.Context, i int) {
 		client, key := clients[i%len(clients)], fmt.Sprint("key", i)
-		for n := int64(0); n < maxOperations && time.Since(begun) < *duration; n = done.Add(1) {
+		for n := int64(0); n < limit && time.Since(begun) < *duration; n = done.Add(1) {
 			if !w.get {
 				check(client.Put(ctx, key, value))
 			} else if must(client.Get(ctx, key)) != value {
@@ -138,6 +153,7 @@ func (w workload) run(c *cluster) []float64 {
 
 // failover measures the time from the kill of the leader to the first successful put. A
 // new put starts every 10 ms, because etcd loses those that it forwards to a dead leader.
+// Most of that time is the random timeout. The second figure omits it.
 func failover(c *cluster) []float64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
@@ -146,16 +162,21 @@ func failover(c *cluster) []float64 {
 	for begun := time.Now(); time.Since(begun) < 500*time.Millisecond; {
 		check(client.Put(ctx, "key", value))
 	}
+	c.timedOut.Store(nil)
 	check(c.servers[leader].Process.Kill())
 	begun := time.Now()
-	for ; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
+	for tick := time.Tick(10 * time.Millisecond); ctx.Err() == nil; {
 		go func() {
 			if client.Put(ctx, "key", value) == nil {
 				cancel()
 			}
 		}()
+		select {
+		case <-tick:
+		case <-ctx.Done():
+		}
 	}
-	return []float64{float64(time.Since(begun).Milliseconds())}
+	return []float64{float64(time.Since(begun).Milliseconds()), float64(time.Since(*c.timedOut.Load()).Milliseconds())}
 }
 
 // millionKeys writes 100 MB in scattered order, and then half of the keys again.
