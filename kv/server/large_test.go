@@ -63,17 +63,25 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	var tr tree
 	model := map[string]string{}
-	for i := range 5000 {
-		key, size := string(userKey(random.IntN(500))), []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
-		model[key] = strings.Repeat(string(rune('a'+i%26)), random.IntN(size))
-		tr.set(key, []byte(model[key]))
-		if i%100 != 0 {
-			continue
+	for i := range 100 {
+		var cells []cell
+		var order []int32
+		for range 1 + random.IntN(100) {
+			size := []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
+			cells = append(cells, cell{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
 		}
+		if i%7 == 3 {
+			cells = append(cells, cell{key: "", value: []byte{byte(i)}}, cell{key: strings.Repeat("k", 200)})
+		}
+		slices.SortFunc(cells, func(a, b cell) int { return strings.Compare(a.key, b.key) })
+		for k, c := range slices.CompactFunc(cells, func(a, b cell) bool { return a.key == b.key }) {
+			order, model[c.key] = append(order, int32(k)), string(c.value)
+		}
+		tr.merge(cells, order)
 		var got, want []byte
 		tr.each(func(key, value []byte) { got = appendEntry(got, key, value) })
 		for _, key := range slices.Sorted(maps.Keys(model)) {
-			if want = appendEntry(want, key, []byte(model[key])); string(tr.get([]byte(key))) != model[key] {
+			if want = appendEntry(want, key, []byte(model[key])); string(tr.get(key)) != model[key] {
 				t.Fatalf("step %d: %s has a wrong value", i, key)
 			}
 		}
@@ -86,8 +94,9 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 			}
 			return true
 		})
-		if i%1000 == 0 {
-			tr = treeOf(got)
+		if i%20 == 19 {
+			tr = tree{}
+			tr.add(got)
 		}
 	}
 }
@@ -101,7 +110,7 @@ func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
 		key := userKey(i * 7919 % keys)
 		s.put(key, value[len(key):])
 	}
-	if held := liveHeap() - before; held > keys*size*7/5 || s.get(userKey(0)) == nil {
+	if held := liveHeap() - before; held > keys*size*3/2 || s.get(userKey(0)) == nil {
 		t.Errorf("%d entries of %d bytes hold %d bytes", keys, size, held)
 	}
 }

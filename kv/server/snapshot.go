@@ -151,7 +151,7 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 		}
 	}
 	if n > maxCells {
-		s.tree = treeOf(entries[:len(entries)-len(b)])
+		s.tree.add(entries[:len(entries)-len(b)])
 	}
 	return s, b, nil
 }

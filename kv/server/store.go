@@ -89,7 +89,7 @@ func hashOf(key []byte) uint32 {
 func (s *store) get(key []byte) []byte {
 	i := s.at(key)
 	if i < 0 {
-		return s.tree.get(key)
+		return s.tree.get(string(key))
 	}
 	return limited(s.cells[i].value)
 }
@@ -97,9 +97,7 @@ func (s *store) get(key []byte) []byte {
 // flush moves all cells into the tree. It copies their values, because a small value must
 // not keep a chunk of the log or a whole snapshot in memory.
 func (s *store) flush() {
-	for _, i := range s.order {
-		s.tree.set(s.cells[i].key, s.cells[i].value)
-	}
+	s.tree.merge(s.cells, s.order)
 	clear(s.cells)
 	clear(s.index)
 	s.cells, s.order = s.cells[:0], s.order[:0]
@@ -182,7 +180,8 @@ func (s *store) cell(key []byte) *cell {
 			return cmp.Compare(s.cells[k].key, key)
 		})
 		s.order = slices.Insert(s.order, at, int32(i))
-		s.cells = append(s.cells, cell{key: string(key), value: s.tree.get(key)})
+		s.cells = append(s.cells, cell{key: string(key)})
+		s.cells[i].value = s.tree.get(s.cells[i].key)
 		if 2*len(s.cells) <= len(s.index) {
 			s.note(i)
 		}

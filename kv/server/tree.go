@@ -17,7 +17,7 @@ import (
 type tree struct{ blocks *btree.Map[string, []byte] }
 
 // blockSize balances the bytes that a write copies against the number of blocks.
-const blockSize = 1024
+const blockSize = 512
 
 // appendEntry appends a key and its value, each after its length.
 func appendEntry[Key string | []byte](b []byte, key Key, value []byte) []byte {
@@ -27,85 +27,97 @@ func appendEntry[Key string | []byte](b []byte, key Key, value []byte) []byte {
 
 // firstEntry splits off the first entry of a block.
 func firstEntry(block []byte) (key, value, rest []byte) {
+	if len(block) > 0 && block[0] < 0x80 { // fast path for lengths of one byte
+		if at := 1 + int(block[0]); block[at] < 0x80 {
+			end := at + 1 + int(block[at])
+			return block[1:at], block[at+1 : end : end], block[end:]
+		}
+	}
 	key, rest, _ = varint.Bytes(block)
 	value, rest, _ = varint.Bytes(rest)
 	return key, value, rest
 }
 
-// find returns the value of key, or nil. It also returns the block that has or precedes the
-// key: its first key, and its entries before and after key.
-func (t *tree) find(key string) (value []byte, first string, before, after []byte) {
-	var block []byte
-	t.blocks.Descend(key, func(k string, b []byte) bool {
-		first, block = k, b
-		return false
-	})
-	for after = block; len(after) > 0; {
-		k, v, rest := firstEntry(after)
-		if string(k) < key {
-			after = rest
-			continue
+// seek splits a block before the first entry whose key is at least key.
+func seek(block []byte, key string) (before, rest []byte) {
+	for rest = block; len(rest) > 0; {
+		k, _, next := firstEntry(rest)
+		if string(k) >= key {
+			break
 		}
-		before = block[:len(block)-len(after)]
-		if string(k) == key {
-			return v, first, before, rest
-		}
-		return nil, first, before, after
+		rest = next
 	}
-	return nil, first, block, nil
+	return block[:len(block)-len(rest)], rest
+}
+
+// floor returns the last block that begins at or before key, or nil.
+func (t *tree) floor(key string) (first string, block []byte) {
+	if t.blocks != nil {
+		t.blocks.Descend(key, func(k string, b []byte) bool {
+			first, block = k, b
+			return false
+		})
+	}
+	return first, block
 }
 
 // get returns the value of key, or nil if there is none. The result is immutable.
-func (t *tree) get(key []byte) (value []byte) {
-	if t.blocks != nil {
-		value, _, _, _ = t.find(string(key))
+func (t *tree) get(key string) []byte {
+	_, block := t.floor(key)
+	_, rest := seek(block, key)
+	if k, value, _ := firstEntry(rest); string(k) == key {
+		return value
 	}
-	return value
+	return nil
 }
 
-// set copies value into the tree.
-func (t *tree) set(key string, value []byte) {
+// merge copies cells into the tree. order lists them by increasing key.
+func (t *tree) merge(cells []cell, order []int32) {
+	var merged []byte
+	for len(order) > 0 {
+		c := &cells[order[0]]
+		first, block := t.floor(c.key)
+		if len(block) > blockSize && first != c.key {
+			block = nil // a large entry is not copied for its neighbor
+		}
+		// The cells up to the block's last key share one copy of it.
+		for merged = merged[:0]; len(order) > 0; order = order[1:] {
+			c = &cells[order[0]]
+			before, rest := seek(block, c.key)
+			if len(rest) == 0 && len(merged) > 0 {
+				break
+			}
+			merged, block = appendEntry(append(merged, before...), c.key, c.value), rest
+			if key, _, next := firstEntry(rest); string(key) == c.key {
+				block = next
+			}
+		}
+		merged = append(merged, block...)
+		t.add(merged)
+	}
+}
+
+// add copies sorted entries into blocks of similar size. The first one may replace a block.
+func (t *tree) add(entries []byte) {
 	if t.blocks == nil {
 		t.blocks = new(btree.Map[string, []byte])
 	}
-	old, first, before, after := t.find(key)
-	size := encodedSize(len(key)) + encodedSize(len(value))
-	if len(before) > 0 && len(before)+size > blockSize {
-		if old != nil || len(after) > 0 { // otherwise the block stays as it is
-			t.blocks.Set(first, slices.Clone(before))
+	goal := len(entries) / (len(entries)/(blockSize+1) + 1)
+	for len(entries) > 0 {
+		first, _, rest := firstEntry(entries)
+		if len(entries) <= blockSize {
+			rest = nil
 		}
-		before = nil
-	}
-	if len(before) == 0 {
-		first = key
-	}
-	if len(after) > 0 && len(before)+size+len(after) > blockSize {
-		t.add(after)
-		after = nil
-	}
-	block := append(make([]byte, 0, len(before)+size+len(after)), before...)
-	t.blocks.Set(first, append(appendEntry(block, key, value), after...))
-}
-
-// add adds a copy of a block.
-func (t *tree) add(block []byte) {
-	first, _, _ := firstEntry(block)
-	t.blocks.Set(string(first), slices.Clone(block))
-}
-
-// treeOf returns a tree with copies of valid entries, which are sorted by key.
-func treeOf(entries []byte) tree {
-	t := tree{new(btree.Map[string, []byte])}
-	for size := 0; len(entries) > 0; {
-		_, _, rest := firstEntry(entries[size:])
-		next := len(entries) - len(rest)
-		if size > 0 && (next > blockSize || size == len(entries)) {
-			t.add(entries[:size])
-			entries, next = entries[size:], 0
+		for len(rest) > 0 && len(entries)-len(rest) < goal {
+			_, _, next := firstEntry(rest)
+			if len(entries)-len(next) > blockSize {
+				break
+			}
+			rest = next
 		}
-		size = next
+		t.blocks.Set(string(first), slices.Clone(entries[:len(entries)-len(rest)]))
+		entries = rest
 	}
-	return t
 }
 
 // each calls visit for each key with its value, in increasing order of keys.
