@@ -110,7 +110,7 @@ func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
 		key := userKey(i * 7919 % keys)
 		s.put(key, value[len(key):])
 	}
-	if held := liveHeap() - before; held > keys*size*3/2 || s.get(userKey(0)) == nil {
+	if held := liveHeap() - before; held > keys*size*7/5 || s.get(userKey(0)) == nil {
 		t.Errorf("%d entries of %d bytes hold %d bytes", keys, size, held)
 	}
 }

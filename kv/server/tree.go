@@ -17,7 +17,7 @@ import (
 type tree struct{ blocks *btree.Map[string, []byte] }
 
 // blockSize balances the bytes that a write copies against the number of blocks.
-const blockSize = 512
+const blockSize = 1024
 
 // appendEntry appends a key and its value, each after its length.
 func appendEntry[Key string | []byte](b []byte, key Key, value []byte) []byte {

@@ -116,11 +116,11 @@ func serveOne(cmd *cobra.Command, c live.ServerConfig) error {
 // limitGarbage lets the heap grow by a fixed amount between collections. With a fixed
 // percentage, a small store would collect too often, or a large one waste its own size.
 func limitGarbage(ctx context.Context) {
-	const garbage = 48 << 20
+	const garbage = 32 << 20
 	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	for last := 0; ctx.Err() == nil; time.Sleep(100 * time.Millisecond) {
 		metrics.Read(heap)
-		if percent := int(min(max(100*garbage/(heap[0].Value.Uint64()+1), 10), 400)); percent != last {
+		if percent := int(min(max(100*garbage/(heap[0].Value.Uint64()+1), 5), 400)); percent != last {
 			last = percent
 			debug.SetGCPercent(percent)
 		}

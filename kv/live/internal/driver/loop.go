@@ -338,7 +338,7 @@ func (l *loop) write() {
 // compact encodes and stores a snapshot in the background, if the log is long enough. The
 // limit grows with the store, so that the cost for each entry stays constant.
 func (l *loop) compact() {
-	if l.compacting || l.logBytes < max(l.minLog, l.state.Snapshot.Size/4) {
+	if l.compacting || l.logBytes < max(l.minLog, l.state.Snapshot.Size/8) {
 		return
 	}
 	l.compacting, l.logBytes = true, 0
