@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"raftarium/kv"
@@ -79,6 +80,19 @@ func TestRecordsAreBounded(t *testing.T) {
 			t.Fatalf("%d bytes, %d steps, end %v, error %v", len(b), steps, end, err)
 		}
 		livetest.Must(t, os.Truncate(paths[len(paths)-1], FileLimit))
+	}
+}
+
+func TestProcessWithoutAnEffectLeavesNoRecord(t *testing.T) {
+	dir := t.TempDir()
+	killed, err := Create(dir, Header{}, FileLimit)
+	livetest.Must(t, err)
+	killed.file.Close()
+	w, err := Create(dir, Header{}, FileLimit)
+	livetest.Must(t, err)
+	livetest.Must(t, w.Close())
+	if files, err := os.ReadDir(filepath.Join(dir, Folder)); len(files) != 1 || number(files[0].Name()) != 1 {
+		t.Error(files, err)
 	}
 }
 

@@ -73,6 +73,7 @@ var order = binary.BigEndian
 // Writer writes one record. A nil Writer records nothing.
 type Writer struct {
 	file *os.File
+	path string // that file gets with its first steps, or ""
 	buf  []byte
 	room int  // bytes left after buf
 	step Step // reused, to save an allocation
@@ -99,7 +100,8 @@ func number(path string) int {
 	return 0
 }
 
-// Create starts the next record of a data folder, of at most limit bytes.
+// Create starts the next record of a data folder, of at most limit bytes. It appears with the
+// first Flush. A process that is killed before that had no effect, and must not leave a gap.
 func Create(data string, h Header, limit int) (*Writer, error) {
 	if err := os.MkdirAll(filepath.Join(data, Folder), 0o700); err != nil {
 		return nil, err
@@ -123,13 +125,13 @@ func Create(data string, h Header, limit int) (*Writer, error) {
 		}
 	}
 	path := filepath.Join(data, Folder, fmt.Sprintf("%08d%s", h.Number, extension))
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	file, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return nil, err
 	}
-	w := &Writer{file: file, buf: wire.AppendFrame([]byte(Magic), wire.JSON(h))}
+	w := &Writer{file: file, path: path, buf: wire.AppendFrame([]byte(Magic), wire.JSON(h))}
 	w.room = limit - len(w.buf) - len(appendEnd(nil, Full))
-	return w, w.Flush()
+	return w, nil
 }
 
 // Add buffers a step.
@@ -152,6 +154,9 @@ func (w *Writer) Flush() error {
 		return nil
 	}
 	_, err := w.file.Write(w.buf)
+	if w.path != "" {
+		err = errors.Join(err, w.publish())
+	}
 	if w.buf = w.buf[:0]; cap(w.buf) > maxBuffer {
 		w.buf = nil
 	}
@@ -161,6 +166,16 @@ func (w *Writer) Flush() error {
 	if err != nil {
 		w.room = -1
 		w.file.Close()
+	}
+	return err
+}
+
+// publish gives the file its name. Windows does not rename an open file.
+func (w *Writer) publish() (err error) {
+	path := w.path
+	w.path = ""
+	if err = errors.Join(w.file.Close(), os.Rename(w.file.Name(), path)); err == nil {
+		w.file, err = os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
 	}
 	return err
 }
