@@ -11,6 +11,7 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"strings"
@@ -113,16 +114,22 @@ func serveOne(cmd *cobra.Command, c live.ServerConfig) error {
 	return nil
 }
 
-// limitGarbage lets the heap grow by a fixed amount between collections. With a fixed
-// percentage, a small store would collect too often, or a large one waste its own size.
+// limitGarbage starts a collection after a fixed amount of garbage. With a percentage, a small
+// store would collect too often, or a large one waste its own size. The runtime's own limit
+// stays far away: if a snapshot exceeded it, each goroutine that allocates would wait for the
+// whole collection.
 func limitGarbage(ctx context.Context) {
-	const garbage = 32 << 20
-	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	for last := 0; ctx.Err() == nil; time.Sleep(100 * time.Millisecond) {
+	const garbage = 24 << 20
+	debug.SetGCPercent(400)
+	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}}
+	for last := uint64(0); ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
 		metrics.Read(heap)
-		if percent := int(min(max(100*garbage/(heap[0].Value.Uint64()+1), 5), 400)); percent != last {
-			last = percent
-			debug.SetGCPercent(percent)
+		live := heap[0].Value.Uint64()
+		if live+garbage < last {
+			debug.FreeOSMemory() // the next snapshot may not fit into the place of an old one
+		} else if heap[1].Value.Uint64() > live+max(garbage, live/20) {
+			runtime.GC()
 		}
+		last = live
 	}
 }
