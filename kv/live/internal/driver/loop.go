@@ -49,7 +49,7 @@ type loop struct {
 	greeting *identity.Identity // of the links
 	config   raft.Config        // of the links
 
-	logBytes   int // applied since the last snapshot
+	logBytes   int // applied since the last snapshot, plus a head start
 	compacting bool
 	compacted  chan raft.Compact
 
@@ -338,10 +338,12 @@ func (l *loop) write() {
 // compact encodes and stores a snapshot in the background, if the log is long enough. The
 // limit grows with the store, so that the cost for each entry stays constant.
 func (l *loop) compact() {
-	if l.compacting || l.logBytes < max(l.minLog, l.state.Snapshot.Size/8) {
+	limit := max(l.minLog, l.state.Snapshot.Size/8)
+	if l.compacting || l.logBytes < limit {
 		return
 	}
-	l.compacting, l.logBytes = true, 0
+	// A random head start keeps the servers from writing their snapshots at the same time.
+	l.compacting, l.logBytes = true, rand.N(limit/4+1)
 	clone := l.service.Clone()
 	l.running.Go(func() {
 		c := kvserver.Snapshot(clone)
