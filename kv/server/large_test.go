@@ -1,10 +1,13 @@
 package server
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"runtime"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
 )
@@ -33,7 +36,9 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 			snapshots.Go(func() {
 				restored, _, err := readSnapshot(Snapshot(clone).State)
 				got := map[string]string{}
-				restored.each(func(key string, value []byte) { got[key] = string(value) })
+				for _, e := range restored.inspect(nil) {
+					got[e.Key] = string(e.Value)
+				}
 				if err != nil || !maps.Equal(got, want) {
 					t.Errorf("step %d: the snapshot differs: %d keys, want %d; error: %v", i, len(got), len(want), err)
 				}
@@ -51,6 +56,62 @@ func TestSmallValuesDoNotKeepTheirChunks(t *testing.T) {
 	}
 	if held := liveHeap() - before; held > keys*chunkSize/4 || len(s.get(userKey(0))) != 1 {
 		t.Errorf("%d values of one byte hold %d bytes", keys, held)
+	}
+}
+
+func TestTreeHasValuesOfAllSizes(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	var tr tree
+	model := map[string]string{}
+	for i := range 100 {
+		var cells []cell
+		var order []int32
+		for range 1 + random.IntN(100) {
+			size := []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
+			cells = append(cells, cell{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
+		}
+		if i%7 == 3 {
+			cells = append(cells, cell{key: "", value: []byte{byte(i)}}, cell{key: strings.Repeat("k", 200)})
+		}
+		slices.SortFunc(cells, func(a, b cell) int { return strings.Compare(a.key, b.key) })
+		for k, c := range slices.CompactFunc(cells, func(a, b cell) bool { return a.key == b.key }) {
+			order, model[c.key] = append(order, int32(k)), string(c.value)
+		}
+		tr.merge(cells, order)
+		var got, want []byte
+		tr.each(func(key, value []byte) { got = appendEntry(got, key, value) })
+		for _, key := range slices.Sorted(maps.Keys(model)) {
+			if want = appendEntry(want, key, []byte(model[key])); string(tr.get(key)) != model[key] {
+				t.Fatalf("step %d: %s has a wrong value", i, key)
+			}
+		}
+		if !bytes.Equal(got, want) {
+			t.Fatalf("step %d: the entries differ", i)
+		}
+		tr.blocks.Scan(func(first string, block []byte) bool {
+			if key, _, rest := firstEntry(block); string(key) != first || len(block) > blockSize && len(rest) > 0 {
+				t.Fatalf("step %d: the block of %s begins with %s and has %d bytes", i, first, key, len(block))
+			}
+			return true
+		})
+		if i%20 == 19 {
+			tr = tree{}
+			tr.add(got)
+		}
+	}
+}
+
+func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
+	const keys, size = 50_000, 100
+	var s store
+	value := make([]byte, size)
+	before := liveHeap()
+	for i := range keys {
+		key := userKey(i * 7919 % keys)
+		s.put(key, value[len(key):])
+	}
+	if held := liveHeap() - before; held > keys*size*7/5 || s.get(userKey(0)) == nil {
+		t.Errorf("%d entries of %d bytes hold %d bytes", keys, size, held)
 	}
 }
 
