@@ -71,7 +71,7 @@ func TestAFlagWinsOverTheFileAndListsGrow(t *testing.T) {
 		t.Errorf("status %d, %+v, %s", status, got, stderr)
 	}
 	_, stdout, _ := command(t.Context(), p, "", false, "run", "--for", "1s", "--without", "batching", "--without", "fast-backup,leader-hint")
-	if !strings.Contains(stdout, "without batching, fast-backup, leader-hint") {
+	if !strings.Contains(stdout, "rules off: batching, fast-backup, leader-hint") {
 		t.Errorf("rules are missing in\n%s", stdout)
 	}
 }
