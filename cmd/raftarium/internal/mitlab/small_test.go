@@ -312,7 +312,7 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 		t.Errorf("status %d, files %v:\n%s", status, files(), out)
 	}
 	dir = edited(t, "r.votes++", "r.vtoes++")
-	if status, out = command(t, dir); status != 2 || !strings.Contains(out, "\nraft/election.go:33: r.vtoes undefined") {
+	if status, out = command(t, dir); status != 2 || !strings.Contains(out, "\nraft/election.go:36: r.vtoes undefined") {
 		t.Errorf("status %d:\n%s", status, out)
 	}
 }
