@@ -12,6 +12,7 @@ import (
 	"raftarium/kv/client"
 	"raftarium/kv/server"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // The tests in this file run clients and servers on a correct consensus log with a random
@@ -395,7 +396,7 @@ func (w *world) run() string {
 
 func TestEveryOperationTakesEffectExactlyOnceWhateverTheNetworkDoes(t *testing.T) {
 	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}} {
-		for seed := range uint64(300) {
+		for seed := range uint64(slow.Count(40, 300)) {
 			if wrong := newWorld(seed, m).run(); wrong != "" {
 				t.Fatalf("%+v, seed %d: %s", m, seed, wrong)
 			}
