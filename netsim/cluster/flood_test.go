@@ -10,11 +10,13 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // TestANodeThatFloodsTheNetworkIsStopped uses a node that replies to each message with two. Without
 // a limit, the run would use up the memory.
 func TestANodeThatFloodsTheNetworkIsStopped(t *testing.T) {
+	slow.Test(t, "floods the network")
 	// A node may delay its messages until a save is durable.
 	for name, held := range map[string]bool{"at once": false, "behind a save": true} {
 		t.Run(name, func(t *testing.T) { floods(t, held) })
@@ -79,6 +81,7 @@ func TestALoadOfTheWorldIsNotANodesFault(t *testing.T) {
 
 // TestAFullNetworkLosesMessages checks the limit on messages in flight, which bounds their memory.
 func TestAFullNetworkLosesMessages(t *testing.T) {
+	slow.Test(t, "fills the network")
 	s := openCode(t, puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
 		switch ev.(type) {
 		case *raft.Start, *raft.TimerFired:
