@@ -20,6 +20,7 @@ var speeds = [...][2]int64{
 
 // The speeds that have a name.
 const (
+	auto         speed = -1 // follows the events
 	slowest      speed = 0
 	initialSpeed speed = 5 // 1/20: messages can be watched
 	fastest      speed = speed(len(speeds) - 1)
@@ -28,6 +29,9 @@ const (
 
 // String returns the speed in the format of the button.
 func (s speed) String() string {
+	if s == auto {
+		return "Auto"
+	}
 	v := speeds[s]
 	switch {
 	case v[0] == 0:
