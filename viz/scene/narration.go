@@ -23,11 +23,12 @@ type feed struct {
 type FeedLine struct {
 	cluster.Note
 	// Folds is the number of notes that the line stands for, 0 for a single note. Note is then the
-	// newest of them, with their highest Try.
+	// oldest of them, with the Try and the Text of their newest request.
 	Folds int
-	Open  bool // the folded notes follow
-	Inner bool // it belongs to an open line
-	Ahead bool // it is after the playhead
+	Title string // names folded notes that differ and are no tries
+	Open  bool   // the folded notes follow
+	Inner bool   // it belongs to an open line
+	Ahead bool   // it is after the playhead
 }
 
 // Narration lists the events of the run, newest first. notes are in order of time. skip is the
@@ -40,7 +41,7 @@ func (f *Frame) Narration(area draw.Rect, notes []FeedLine, skip int) (shown int
 	fd.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area})
 	pad := fd.pt(12)
 	x, y := area.X+pad, area.Y+f.NarrationHead()
-	fd.head(draw.Point{X: x, Y: (area.Y + y) / 2}, "WHAT JUST HAPPENED")
+	fd.text(draw.Point{X: x, Y: (area.Y + y) / 2}, "What happened", draw.SansBold, sizeBody, draw.Left, th.Dim)
 	if len(notes) == 0 {
 		fd.text(draw.Point{X: x, Y: y + fd.pt(9)}, "nothing yet", draw.Sans, sizeBody, draw.Left, th.Dim)
 	}
@@ -126,7 +127,14 @@ func (fd *feed) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	l.left = area.X + fd.wordsIndent(l.clock)
 	switch {
 	case n.Folds > 0 && n.Try > 0:
-		l.words = fd.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times: request number ").num(n.Seq).end()
+		t := fd.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times")
+		if letter := appended(n.Text); letter != "" {
+			l.words = t.str(" to append ").str(letter).end()
+		} else {
+			l.words = t.str(": request number ").num(n.Seq).end()
+		}
+	case n.Title != "":
+		l.words = fd.texts.begin().str(n.Title).str(" (").num(uint64(n.Folds)).str(" events)").end()
 	case n.Folds > 0:
 		l.words = fd.texts.begin().str(n.Text).str(" (").num(uint64(n.Folds)).str(" times)").end()
 	case n.Ahead:
@@ -137,6 +145,16 @@ func (fd *feed) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	fd.lines = text.AppendWrap(fd.lines[:0], draw.Sans, fd.pt(sizeBody), l.words, area.X+area.W-fd.pt(12)-l.left)
 	l.tall = max(float32(max(len(fd.lines), 1))*fd.pt(noteLine)+fd.pt(7), fd.Options.hit())
 	return l
+}
+
+// appended returns the value in the note of an Append's request, or "" if the note has no plain one.
+func appended(note string) string {
+	_, op, _ := strings.Cut(note, ": append ")
+	op, _, _ = strings.Cut(op, " (number ")
+	if _, value, _ := strings.Cut(op, " "); !strings.Contains(value, " ") {
+		return value
+	}
+	return ""
 }
 
 // wordsIndent returns the room for the time and the mark before the words of a line.

@@ -87,7 +87,7 @@ func (m *model) act(a script.Action, key string) error {
 		return errQuestion
 	}
 	m.keepStops()
-	future := m.travel.Current()
+	future, waited := m.travel.Current(), m.waits()
 	perform := m.travel.Act
 	if m.whatIf(a) {
 		perform = m.travel.ActAlone
@@ -109,6 +109,7 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	m.toast = t
 	m.followAction(a)
+	m.waitAfter(a, waited)
 	return nil
 }
 

@@ -17,6 +17,7 @@ import (
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed.
 func (s *Shell) Do(line string) error {
 	s.dirty = true
+	defer s.endWait() // Auto waits for a user, not for a program
 	return s.actLine(line)
 }
 

@@ -16,6 +16,7 @@ type clock struct {
 	arrival travel.Moment // the destination of the last jump
 	jumped  bool          // a jump began in this tick
 	budget  int           // events per tick
+	speaker speaker
 }
 
 // playPause starts or stops time.
@@ -27,7 +28,7 @@ func (playPause) apply(m *model) {
 	}
 	playing := m.playing || m.seek != nil
 	m.halt()
-	m.playing, m.frozen, m.alarm = !playing, 0, false
+	m.playing, m.frozen, m.alarm, m.speaker.held = !playing, 0, false, playhead{}
 }
 
 // stepEvent executes one event.
@@ -48,14 +49,16 @@ func (stepEvent) apply(m *model) {
 type setSpeed struct{ Speed speed }
 
 func (i setSpeed) apply(m *model) {
-	m.settings.Speed = i.Speed.Clamp()
+	if m.settings.Speed = i.Speed.Clamp(); i.Speed != auto {
+		m.endWait()
+	}
 	m.remember()
 }
 
 // speed returns the speed of virtual time. Time passes more slowly while the pointer is on a
 // message.
 func (m *model) speed() speed {
-	if m.playing && m.hover.Kind == scene.Message && m.settings.Speed > hoverSpeed {
+	if m.playing && m.hover.Kind == scene.Message && m.settings.Speed.fixed() > hoverSpeed {
 		return hoverSpeed
 	}
 	return m.settings.Speed
@@ -93,7 +96,9 @@ func (m *model) tick() bool {
 	if !m.playing || m.blank {
 		return changed
 	}
+	m.followPlayhead()
 	m.pass()
+	m.narrate()
 	m.concludeLesson()
 	return true
 }
@@ -101,6 +106,9 @@ func (m *model) tick() bool {
 // pass advances virtual time by one tick, but not beyond the end of a lesson.
 func (m *model) pass() {
 	d := m.speed().perTick()
+	if m.speed() == auto {
+		d = m.autoTick()
+	}
 	if left, ok := m.lessonLeft(); ok && (d == 0 || d > left) {
 		if d = left; d <= 0 {
 			return

@@ -2,8 +2,10 @@ package shell
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
@@ -54,5 +56,24 @@ func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	}
 	if r.must(r.Seek("1.8s")); len(r.server(1).Overwritten) != 0 {
 		t.Error("entries are overwritten before the network heals")
+	}
+}
+
+// The retries and pre-votes of a long partition stay below the election that the partition causes.
+func TestRetriesDoNotBuryAnElection(t *testing.T) {
+	r := open(t, wide).lead()
+	r.must(r.Do("partition s4 s5 c4"))
+	r.Apply(fire(&r.model))
+	r.must(r.Pass(5 * time.Second))
+	var texts []string
+	for _, l := range slices.Backward(r.feed.folding.fold(r.past(), &filter{}, nil)) {
+		if texts = append(texts, l.Text); l.Kind == cluster.NoteLeader {
+			break
+		} else if len(texts) > 1 && (l.Try > 0 || l.Kind == cluster.NoteOther) {
+			t.Errorf("%q is above the election", l.Text)
+		}
+	}
+	if len(texts) > 16 || r.client(4).Try < 20 {
+		t.Errorf("after %d tries, the lines down to the election are %q", r.client(4).Try, texts)
 	}
 }

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -10,10 +11,10 @@ import (
 )
 
 // foldKey identifies notes that fold into one line: the tries of an operation with their refusals,
-// or equal sentences. The zero key never folds.
+// the votes of a term, or equal sentences. The zero key never folds.
 type foldKey struct {
 	client kv.ClientID
-	seq    uint64
+	seq    uint64 // of the operation, or the term of the votes
 	text   string
 }
 
@@ -23,10 +24,24 @@ func foldKeyOf(n *cluster.Note) foldKey {
 		if n.Client != 0 && n.Server != raft.None { // the completion has no server
 			return foldKey{client: n.Client, seq: n.Seq}
 		}
-	case cluster.NoteElection, cluster.NoteStepDown, cluster.NoteConflict, cluster.NoteOther:
+	case cluster.NoteOther:
+		if isVote(n.Text) {
+			return foldKey{seq: uint64(n.Term), text: votesLine}
+		}
+		fallthrough
+	case cluster.NoteElection, cluster.NoteStepDown, cluster.NoteConflict:
 		return foldKey{text: n.Text}
 	}
 	return foldKey{}
+}
+
+// votesLine is the text of the line that folds the votes of a term.
+const votesLine = "Votes and pre-votes"
+
+// isVote reports whether a note tells of a single vote, or of a repeated pre-vote.
+func isVote(text string) bool {
+	before, after, ok := strings.Cut(text, "vote ")
+	return ok && (strings.HasPrefix(after, "for ") || strings.HasSuffix(before, " the ") || strings.HasSuffix(before, " its "))
 }
 
 // leastFolded is the smallest number of notes in a folded line.
@@ -35,7 +50,7 @@ const leastFolded = 3
 // folding folds repeated notes. It reuses its memory from frame to frame.
 type folding struct {
 	// These map keys to indexes in groups. Hashing whole foldKeys would take a tenth of a busy frame.
-	operations map[uint64]int
+	operations map[uint64]int // the votes of a term count as an operation of no client
 	sentences  map[string]int
 	groups     []group // the first is that of the notes that never fold
 	of         []int   // the group of each note
@@ -44,8 +59,8 @@ type folding struct {
 
 // group describes the notes with one foldKey.
 type group struct {
-	notes, last int    // their number, and the index of the newest
-	tries       uint32 // the highest try
+	notes, first int // the number of those that pass the filter, and the index of the oldest
+	try          int // the index of the newest request plus 1, or 0
 }
 
 // groupOf returns the index of the group of a key. It adds a missing group.
@@ -68,40 +83,52 @@ func (f *folding) group(notes []cluster.Note, only *filter) {
 	f.groups, f.of = append(f.groups[:0], group{}), f.of[:0]
 	for i := range notes {
 		k := 0
-		if key := foldKeyOf(&notes[i]); key.client != 0 {
+		if key := foldKeyOf(&notes[i]); key.client != 0 || key.text == votesLine {
 			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq)
 		} else if key.text != "" {
 			k = groupOf(f, f.sentences, key.text)
 		}
 		if f.of = append(f.of, k); k != 0 {
 			g := &f.groups[k]
-			if g.tries = max(g.tries, notes[i].Try); only.passes(&notes[i]) {
-				g.notes, g.last = g.notes+1, i
+			if notes[i].Try > 0 {
+				g.try = i + 1
+			}
+			if only.passes(&notes[i]) {
+				if g.notes++; g.notes == 1 {
+					g.first = i
+				}
 			}
 		}
 	}
 }
 
 // fold returns the lines for the notes that pass a filter, oldest first. A folded line has the
-// place of its newest note. The lines are valid until the next call.
+// place of its oldest note, so that repetitions do not bury later events. The newest note always
+// has its own line. The lines are valid until the next call.
 func (f *folding) fold(notes []cluster.Note, only *filter, opened []foldKey) []scene.FeedLine {
 	f.group(notes, only)
-	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead)
+	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead+1)
 	for i := range notes {
 		n := &notes[i]
 		switch g := &f.groups[f.of[i]]; {
 		case !only.passes(n):
-		case g.notes < leastFolded || n.Kind == cluster.NoteClient && g.tries < 2:
+		case g.notes < leastFolded || n.Kind == cluster.NoteClient && (g.try == 0 || notes[g.try-1].Try < 2):
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
-		case g.last == i:
+		case g.first == i:
 			head := scene.FeedLine{Note: *n, Folds: g.notes, Open: slices.Contains(opened, foldKeyOf(n))}
-			head.Try = g.tries
-			for k := 0; head.Open && k <= i; k++ {
+			if head.Try = 0; g.try > 0 {
+				head.Try, head.Text = notes[g.try-1].Try, notes[g.try-1].Text
+			} else if n.Kind == cluster.NoteOther && isVote(n.Text) {
+				head.Title = votesLine
+			}
+			for k := i; head.Open && k < len(notes); k++ {
 				if f.of[k] == f.of[i] && only.passes(&notes[k]) {
 					f.lines = append(f.lines, scene.FeedLine{Note: notes[k], Inner: true})
 				}
 			}
 			f.lines = append(f.lines, head)
+		case i == len(notes)-1:
+			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		}
 	}
 	return f.lines

@@ -16,7 +16,7 @@ import (
 // field with a finite set.
 func settingValues() map[string][]any {
 	speeds := make([]any, 0, fastest+1)
-	for s := slowest; s <= fastest; s++ {
+	for s := auto; s <= fastest; s++ {
 		speeds = append(speeds, s)
 	}
 	folds := []any{""}

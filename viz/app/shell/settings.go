@@ -36,28 +36,40 @@ type Settings struct {
 	Height int `json:"height,omitempty"`
 }
 
+// storedSettings is the format of the saved settings. Auto is stored as 1/20, the default of
+// versions without Auto, which stored it even if the user never chose a speed. Fixed marks a
+// chosen 1/20.
+type storedSettings struct {
+	Settings
+	Fixed bool `json:"fixedSpeed,omitempty"`
+}
+
 // settingsKey is the host's key for the settings.
 const settingsKey = "settings"
 
 // defaultSettings returns the settings of a first start.
 func defaultSettings() Settings {
-	return Settings{Theme: system, Motion: system, Speed: initialSpeed}
+	return Settings{Theme: system, Motion: system, Speed: auto}
 }
 
 // parseSettings decodes the output of Encode. A missing value, one of the wrong type or one out of
 // range gets its default, because settings of another version must not prevent the start.
 func parseSettings(text string) Settings {
-	s := defaultSettings()
-	if text == "" || json.Unmarshal([]byte(text), &s) != nil {
+	stored := storedSettings{Settings: defaultSettings()}
+	stored.Speed = initialSpeed
+	if text == "" || json.Unmarshal([]byte(text), &stored) != nil {
 		return defaultSettings()
 	}
+	s := stored.Settings
 	if s.Theme != dark && s.Theme != light {
 		s.Theme = system
 	}
 	if s.Motion != full && s.Motion != reduced {
 		s.Motion = system
 	}
-	s.Speed = s.Speed.Clamp()
+	if s.Speed = max(s.Speed.Clamp(), slowest); s.Speed == initialSpeed && !stored.Fixed {
+		s.Speed = auto
+	}
 	s.Folds = foldsOnly(s.Folds)
 	if s.Width < 200 || s.Height < 200 || s.Width > 16384 || s.Height > 16384 {
 		s.Width, s.Height = 0, 0
@@ -67,7 +79,9 @@ func parseSettings(text string) Settings {
 
 // Encode returns the settings as JSON.
 func (s Settings) Encode() string {
-	b, err := json.Marshal(s)
+	stored := storedSettings{s, s.Speed == initialSpeed}
+	stored.Speed = s.Speed.fixed()
+	b, err := json.Marshal(stored)
 	if err != nil {
 		return "" // cannot happen: strings, numbers and booleans only
 	}

@@ -20,9 +20,9 @@ var speeds = [...][2]int64{
 
 // The speeds that have a name.
 const (
-	auto         speed = -1 // follows the events
+	auto         speed = -1 // follows the events: see voice.Voice.Pace
 	slowest      speed = 0
-	initialSpeed speed = 5 // 1/20: messages can be watched
+	initialSpeed speed = 5 // 1/20: stands for auto on the scale
 	fastest      speed = speed(len(speeds) - 1)
 	hoverSpeed   speed = 2 // while the pointer rests on a message
 )
@@ -43,11 +43,22 @@ func (s speed) String() string {
 }
 
 // Clamp returns the nearest speed that exists.
-func (s speed) Clamp() speed { return min(max(s, slowest), fastest) }
+func (s speed) Clamp() speed { return min(max(s, auto), fastest) }
+
+// fixed returns the place of a speed on the scale.
+func (s speed) fixed() speed {
+	if s == auto {
+		return initialSpeed
+	}
+	return s
+}
+
+// step returns the fixed speed that is some steps faster.
+func (s speed) step(by speed) speed { return max(s.fixed()+by, slowest).Clamp() }
 
 // perTick returns the virtual time of one tick. 0 means as much as the limit of events allows.
 func (s speed) perTick() time.Duration {
-	v := speeds[s]
+	v := speeds[s.fixed()]
 	return time.Duration(int64(time.Second) * v[0] / (TicksPerSecond * v[1]))
 }
 
@@ -56,7 +67,7 @@ func (s speed) perTick() time.Duration {
 // would be visible at once.
 func (s speed) lasting(real time.Duration) time.Duration {
 	const least, most = 2 * time.Millisecond, 2 * time.Second
-	v := speeds[s]
+	v := speeds[s.fixed()]
 	if v[0] == 0 {
 		return most
 	}

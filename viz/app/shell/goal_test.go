@@ -1,0 +1,170 @@
+package shell
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
+)
+
+// listener plays a run without layouts, and records its sentences with their real times.
+type listener struct {
+	*rig
+	now   time.Duration
+	lines []spoken
+}
+
+type spoken struct {
+	at, virtual time.Duration
+	text        string
+}
+
+func listen(t testing.TB, sc *script.Scenario) *listener {
+	l := &listener{rig: openWith(t, wide, Options{Scenario: sc})}
+	l.playing = true
+	l.note()
+	return l
+}
+
+func listenToSeed(t testing.TB, seed uint64) *listener {
+	sc := initial()
+	sc.Config.Seed = seed
+	return listen(t, sc)
+}
+
+// note records the sentence if it is new.
+func (l *listener) note() {
+	if text := l.sentenceNow().text; len(l.lines) == 0 || text != l.lines[len(l.lines)-1].text {
+		l.lines = append(l.lines, spoken{l.now, l.view.Now.Duration(), text})
+	}
+}
+
+func (l *listener) play(d time.Duration) {
+	for end := l.now + d; l.now < end; {
+		l.model.tick()
+		l.now += tickTime
+		l.note()
+	}
+}
+
+// until plays until a condition holds, and returns the real time that this took.
+func (l *listener) until(what string, done func() bool) time.Duration {
+	l.t.Helper()
+	start := l.now
+	for !done() {
+		if l.play(tickTime); l.now-start > time.Minute {
+			l.t.Fatalf("a minute has passed without %s:\n%v", what, l)
+		}
+	}
+	return l.now - start
+}
+
+// untilSaid plays until the sentence matches a pattern.
+func (l *listener) untilSaid(pattern string) time.Duration {
+	l.t.Helper()
+	re := regexp.MustCompile(pattern)
+	return l.until(pattern, func() bool { return re.MatchString(l.lines[len(l.lines)-1].text) })
+}
+
+func (l *listener) press(button func(*model) intent) {
+	l.Apply(button(&l.model))
+	l.note()
+}
+
+func heal(*model) intent { return act{Action: script.Heal{}} }
+
+func (l *listener) idle() bool {
+	for i := range l.view.Clients {
+		if l.view.Clients[i].Busy {
+			return false
+		}
+	}
+	return true
+}
+
+// read returns the submatches of the first sentence with a pattern that has stayed for 2 s, or nil.
+func (l *listener) read(pattern string) []string {
+	re := regexp.MustCompile(pattern)
+	for i, s := range l.lines {
+		end := l.now
+		if i+1 < len(l.lines) {
+			end = l.lines[i+1].at
+		}
+		if m := re.FindStringSubmatch(s.text); m != nil && end-s.at >= 2*time.Second {
+			return m
+		}
+	}
+	return nil
+}
+
+func (l *listener) String() string {
+	var b strings.Builder
+	for _, s := range l.lines {
+		fmt.Fprintf(&b, "%6.1f s %7.3f  %s\n", s.at.Seconds(), s.virtual.Seconds(), s.text)
+	}
+	return b.String()
+}
+
+// playGoal clicks Fire, Partition, Fire and Heal. Before each click it follows the invitation of
+// the sentence, and then pauses. It returns the playing time without the pauses.
+func playGoal(l *listener, pause time.Duration) (playing time.Duration) {
+	l.t.Helper()
+	playing += l.untilSaid("Fire Appends")
+	l.play(pause)
+	l.press(fire)
+	burst := l.until("results", l.idle)
+	if burst < 6*time.Second || burst > 10*time.Second {
+		l.t.Errorf("the first burst takes %v", burst)
+	}
+	playing += burst + l.untilSaid("try Partition")
+	l.play(pause)
+	l.press(partition)
+	before := l.view.Now
+	if l.play(pause); !l.waits() || l.view.Now != before || !strings.Contains(l.sentenceNow().text, "Time waits") {
+		l.t.Errorf("after the partition, %v pass, and the sentence is %q", l.view.Now.Sub(before), l.sentenceNow().text)
+	}
+	l.press(fire)
+	playing += l.untilSaid("Press Heal")
+	l.play(pause)
+	l.press(heal)
+	playing += l.until("the end", func() bool { return l.read("takes effect once") != nil && l.read("overwrites") != nil })
+	return playing
+}
+
+func TestTheGoal(t *testing.T) {
+	pauses := []time.Duration{0, 700 * time.Millisecond, 3 * time.Second, 11 * time.Second, 40 * time.Second, 3 * time.Minute}
+	seeds, apart := uint64(slow.Count(6, 120)), 0
+	var longest, total time.Duration
+	for seed := uint64(42); seed < 42+seeds; seed++ {
+		l := listenToSeed(t, seed)
+		playing := playGoal(l, pauses[seed%uint64(len(pauses))])
+		longest = max(longest, playing)
+		if l.read("did not overlap") != nil {
+			apart++
+		} else if l.read("Two leaders") == nil {
+			t.Errorf("seed %d has neither two leaders nor the explanation", seed)
+		}
+		stuck := l.read(`cannot commit (\w+):`)
+		if stuck == nil || l.read("overwrites "+stuck[1]) == nil || l.read(stuck[1]+" takes effect once") == nil {
+			t.Errorf("seed %d does not follow one entry, %q, from the partition to its retry", seed, stuck)
+		} else if value := string(l.view.Leader().KV.Keys[0].Value); len(value) != 10 || strings.Count(value, stuck[1]) != 1 {
+			t.Errorf("seed %d ends with %q", seed, value)
+		}
+		if playing >= time.Minute {
+			t.Errorf("seed %d plays for %v", seed, playing)
+		}
+		if seed == 42 || t.Failed() {
+			l.play(10 * time.Second)
+			t.Logf("seed %d, %v:\n%v", seed, playing, l)
+		}
+		if t.Failed() {
+			return
+		}
+		total += playing
+	}
+	t.Logf("%d runs play for %v on average and %v at most; in %d the leaders do not overlap", seeds, total/time.Duration(seeds), longest, apart)
+}

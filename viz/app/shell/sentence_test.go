@@ -1,0 +1,344 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+	"raftarium/viz/internal/voice"
+)
+
+// claim is a part of a sentence with a test against the view. n and w are its submatches, as
+// numbers and as words.
+type claim struct {
+	*regexp.Regexp
+	holds func(v *cluster.View, n []int, w []string) bool
+}
+
+func leadsTerm(v *cluster.View, id, term int) bool {
+	s := v.Server(raft.ID(id))
+	return s != nil && s.Up && s.Raft.Role == raft.Leader && (term == 0 || int(s.Raft.Term) == term)
+}
+
+// letterAt returns the value of the command at an index of a server's log.
+func letterAt(v *cluster.View, id, index int) string {
+	if e := v.Server(raft.ID(id)).Raft.Entry(raft.Index(index)); e != nil {
+		c, _ := kv.DecodeCommand(e.Data)
+		return c.Op.Value
+	}
+	return ""
+}
+
+func reachOf(v *cluster.View, id int) (n int) {
+	a := script.Endpoint{Server: raft.ID(id)}
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if b := (script.Endpoint{Server: s.ID}); s.Up && !s.Paused && s.Standing == cluster.Voter && !v.IsCut(a, b) && !v.IsCut(b, a) {
+			n++
+		}
+	}
+	return n
+}
+
+var claims = func() (all []claim) {
+	type view = *cluster.View
+	add := func(pattern string, holds func(v view, n []int, w []string) bool) {
+		all = append(all, claim{regexp.MustCompile(pattern), holds})
+	}
+	add(`S(\d+) wins term (\d+)`, func(v view, n []int, _ []string) bool {
+		return leadsTerm(v, n[1], n[2]) && !slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.Up && int(s.Raft.Term) > n[2] })
+	})
+	add(`S(\d+) (?:has not heard of it and )?(?:still )?leads (?:the majority in )?term (\d+)`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], n[2]) })
+	add(`^S(\d+) (?:is not the leader|.*steps down)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
+	add(`did not overlap: S(\d+)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
+	add(`^No server leads|^All servers (start|are down)`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
+	add(`^S(\d+).* reaches (?:only )?(\d+) of`, func(v view, n []int, _ []string) bool { return reachOf(v, n[1]) == n[2] })
+	add(`^S(\d+).* (?:leader of|votes in) term (\d+)\.$`, func(v view, n []int, _ []string) bool {
+		return v.Server(raft.ID(n[1])).Up && (v.Leader() == nil || int(v.Leader().Raft.Term) < n[2])
+	})
+	add(`got no majority of the votes in term (\d+)`, func(v view, n []int, _ []string) bool { return v.Leader() == nil || int(v.Leader().Raft.Term) < n[1] })
+	add(`^S(\d+) commits ([A-Z][a-z]*) at index (\d+)`, func(v view, n []int, w []string) bool {
+		return letterAt(v, n[1], n[3]) == w[2] && int(v.Server(raft.ID(n[1])).Raft.Commit) >= n[3]
+	})
+	add(`commits ([A-Z][a-z]*) at index (\d+): (S.*) have stored it`, func(v view, n []int, w []string) bool {
+		ids := regexp.MustCompile(`\d+`).FindAllString(w[3], -1)
+		return 2*len(ids) > len(v.Servers) && (len(v.Without) > 0 || !slices.ContainsFunc(ids, func(id string) bool {
+			k, _ := strconv.Atoi(id)
+			return letterAt(v, k, n[2]) != w[1]
+		}))
+	})
+	add(`^S(\d+) (?:has|appends) ([A-Z][a-z]*) (?:to its log )?at index (\d+)`, func(v view, n []int, w []string) bool { return letterAt(v, n[1], n[3]) == w[2] })
+	add(`^S(\d+) has \w+ at index (\d+), but the cluster has committed another`, func(v view, n []int, _ []string) bool {
+		committed := v.Ledger.CommittedTerm(raft.Index(n[2]))
+		return committed != 0 && committed != v.Server(raft.ID(n[1])).Raft.Entry(raft.Index(n[2])).Term
+	})
+	add(`^S(\d+) cannot commit`, func(v view, n []int, _ []string) bool {
+		return leadsTerm(v, n[1], 0) && !v.Server(raft.ID(n[1])).Quorum && len(v.Without) == 0
+	})
+	add(`([A-Z][a-z]*) takes effect once`, func(v view, _ []int, w []string) bool {
+		n := 0
+		for _, e := range v.Service.Executions {
+			if e.Op.Value == w[1] && !e.Skipped {
+				n++
+			}
+		}
+		return n == 1
+	})
+	add(`^S(\d+) crashes`, func(v view, n []int, _ []string) bool { return !v.Server(raft.ID(n[1])).Up })
+	add(`^S(\d+) restarts`, func(v view, n []int, _ []string) bool { return v.Server(raft.ID(n[1])).Up })
+	add(`^The network heals`, func(v view, _ []int, _ []string) bool { return len(v.Network.Cuts) == 0 })
+	add(`^The clients are done: x is "(\w*)"`, func(v view, _ []int, w []string) bool {
+		return string(v.Leader().KV.Keys[0].Value) == w[1] && !slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Busy })
+	})
+	add(`violates`, func(v view, _ []int, _ []string) bool { return len(v.Verdict.Violations) > 0 })
+	add("^$|%!|`|\\||(append|put|get|fire \\d+) [xyz]\\b", func(view, []int, []string) bool { return false })
+	return all
+}()
+
+// auditor checks the sentence of a run. It counts the uses of each claim.
+type auditor struct {
+	*listener
+	used    []int
+	text    string
+	matches [][]string // of text, by claim
+}
+
+func (a *auditor) check() {
+	a.t.Helper()
+	if text := a.sentenceNow().text; text != a.text || a.matches == nil {
+		a.text, a.matches = text, a.matches[:0]
+		for _, c := range claims {
+			a.matches = append(a.matches, c.FindStringSubmatch(text))
+		}
+	}
+	for i, words := range a.matches {
+		numbers := make([]int, len(words))
+		for k, w := range words {
+			numbers[k], _ = strconv.Atoi(w)
+		}
+		if words == nil {
+			continue
+		}
+		if a.used[i]++; !claims[i].holds(&a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
+			a.t.Fatalf("at %v, %q fails %v:\n%s\n%v", a.view.Now, a.text, claims[i], strings.Join(a.listener.rig.lines(), "; "), a.listener)
+		}
+	}
+}
+
+// disturb performs a random action, or moves the playhead.
+func (a *auditor) disturb(r *rand.Rand) {
+	s := func() string { return "s" + strconv.Itoa(1+r.IntN(len(a.view.Servers))) }
+	switch k := r.IntN(24); {
+	case k < 6:
+		a.press(fire)
+	case k < 9:
+		a.press(partition)
+	case k < 12:
+		a.press(heal)
+	case k == 12:
+		a.Apply(undo{})
+	case k == 13:
+		a.Apply(visit{at: netsim.Time(r.Int64N(int64(a.view.Now) + 1))})
+	case k == 14:
+		for range 40 {
+			a.Apply([]intent{stepEvent{}, stepEvent{}, stepBack{}}[r.IntN(3)])
+			a.check()
+		}
+	default:
+		lines := []string{
+			"crash leader", "crash " + s(), "restart all", "restart " + s(), "lose reply", "timeout " + s(), "cut " + s() + " " + s(),
+			"pause leader", "resume all", "bridge " + s(), "transfer " + s(), "loss 10%", "get c1 x", "isolate leader",
+		}
+		_ = a.Do(lines[r.IntN(len(lines))]) // an action may not fit
+	}
+}
+
+func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
+	used := make([]int, len(claims))
+	for seed := range uint64(slow.Count(8, 120)) {
+		r, sc := rand.New(rand.NewPCG(seed, 39)), initial()
+		sc.Config.Seed, sc.Config.Servers = seed, []int{3, 5, 5, 4, 9}[seed%5]
+		if rules := code.Rules(); seed%3 == 2 {
+			sc.Config.Without = []string{rules[r.IntN(len(rules))].Name, "majority-to-commit"}[:1+seed%2]
+			sc.Config.Without = slices.Compact(sc.Config.Without)
+		}
+		a := &auditor{listener: listen(t, sc), used: used}
+		a.Apply(setSpeed{[]speed{auto, auto, initialSpeed + 2, initialSpeed + 5}[seed%4]})
+		for range 25 {
+			for range r.IntN(12 * TicksPerSecond >> (seed % 4 / 3 * 5)) {
+				a.play(tickTime)
+				a.check()
+			}
+			a.disturb(r)
+			a.note()
+			if a.check(); !a.playing && a.seek == nil && r.IntN(4) > 0 {
+				a.Apply(playPause{})
+			}
+		}
+	}
+	for i, n := range used[:len(used)-1] {
+		if n == 0 && slow.On() {
+			t.Errorf("no sentence has the claim %v", claims[i])
+		}
+	}
+}
+
+// A leader that cannot commit an entry does not commit it, unless an action intervenes.
+func TestCannotCommitIsATruePrediction(t *testing.T) {
+	said := 0
+	for seed := range uint64(slow.Count(10, 200)) {
+		l := listenToSeed(t, seed)
+		l.lead().Apply(fire(&l.model))
+		l.must(l.Pass(time.Duration(10+seed%70) * time.Millisecond)) // acknowledgements are in flight
+		id := l.leader()
+		l.press(partition)
+		l.Apply(playPause{})
+		commit := raft.Index(0)
+		for leadsTerm(&l.view, int(id), 0) {
+			if s := l.server(id); commit == 0 && strings.Contains(l.sentenceNow().text, "cannot commit") {
+				commit, said = s.Raft.Commit, said+1
+			} else if commit != 0 && s.Raft.Commit > commit {
+				t.Fatalf("seed %d: S%d commits entry %d:\n%v", seed, id, s.Raft.Commit, l)
+			}
+			l.play(tickTime)
+		}
+	}
+	if said == 0 {
+		t.Error("no sentence makes the prediction")
+	}
+}
+
+func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
+	for _, c := range []struct{ header, actions, want string }{
+		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
+		{"", "append c1 x A", `^S1 is not the leader, so it redirects C1 with A to S4\.$`},
+		{"", "put c1 y 7", `^S4 commits C1's Put at index 2: S\d, S\d and S\d have stored it`},
+		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
+		{"", "lose reply; append c4 x A", `session table.* A takes effect once\.$`},
+		{"without session-table", "lose reply; append c4 x A", `^This run violates the property .exactly once.: each operation`},
+		{"", "crash s4; append c4 x A", `^C4 gets no reply from S4 in time`},
+		{"", "crash s4; restart s4", `^S4 restarts as a follower`},
+		{"", "crash s4 s1 s2", `^No server leads, and none reaches a majority`},
+		{"", "add s6", `^Adding S6 is done`},
+		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},
+	} {
+		sc := initial()
+		if c.header != "" {
+			parsed, err := script.Parse(strings.NewReader(c.header), "header")
+			if err != nil {
+				t.Fatal(err)
+			}
+			sc.Config.Without, sc.Config.Snapshot = parsed.Config.Without, parsed.Config.Snapshot
+		}
+		l := listen(t, sc)
+		l.untilSaid("Fire Appends")
+		for line := range strings.SplitSeq(c.actions, "; ") {
+			if d, err := time.ParseDuration(line); err == nil {
+				l.play(d)
+			} else {
+				l.must(l.Do(line))
+				l.note()
+			}
+		}
+		l.untilSaid(c.want)
+	}
+}
+
+func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
+	l := listenToSeed(t, 42)
+	l.untilSaid("Fire Appends")
+	l.play(2 * time.Second)
+	l.must(l.Do("load mixed"))
+	l.note()
+	l.play(time.Minute)
+	for i, s := range l.lines[1:] {
+		if d := s.at - l.lines[i].at; d < 2*time.Second-tickTime {
+			t.Errorf("%q stays for %v", l.lines[i].text, d)
+		}
+	}
+	if got := l.view.Now.Duration(); got < 2*time.Second {
+		t.Errorf("a minute under load plays %v", got)
+	}
+	said := len(l.lines)
+	l.Apply(playPause{})
+	if l.play(10 * time.Second); len(l.lines) != said {
+		t.Errorf("the sentence changes in a pause:\n%v", l)
+	}
+}
+
+func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
+	l := listenToSeed(t, 42)
+	playGoal(l, 0)
+	end, seen := l.view.Events, map[netsim.EventID]sentence{}
+	at := func(event netsim.EventID) sentence {
+		l.must(l.SeekEvent(float64(event)))
+		l.settle()
+		return l.sentenceNow()
+	}
+	for e := netsim.EventID(1); e < end; e += 23 {
+		seen[e] = at(e)
+	}
+	for e, want := range seen {
+		if got := at(e); got != want {
+			t.Errorf("event %d has %v and %v", e, want, got)
+		}
+	}
+	for _, want := range []string{"Two leaders", "cannot commit", "overwrites", "wins term 1"} {
+		if !strings.Contains(fmt.Sprint(seen), want) {
+			t.Errorf("no instant has %q", want)
+		}
+	}
+}
+
+func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
+	for name, c := range map[string]struct {
+		then         func(*listener)
+		waits, plays bool
+	}{
+		"nothing":           {func(*listener) {}, true, false},
+		"another partition": {func(l *listener) { l.must(l.actLine("partition s1 s4")) }, true, false},
+		"an invalid action": {func(l *listener) { _ = l.actLine("crash s9") }, true, false},
+		"Fire":              {func(l *listener) { l.press(fire) }, false, true},
+		"Play":              {func(l *listener) { l.Apply(playPause{}) }, false, true},
+		"Play and Pause":    {func(l *listener) { l.Apply(playPause{}); l.Apply(playPause{}) }, false, false},
+		"a fixed speed":     {func(l *listener) { l.Apply(setSpeed{initialSpeed}) }, false, true},
+		"a step":            {func(l *listener) { l.Apply(stepEvent{}) }, false, false},
+		"Undo":              {func(l *listener) { l.Apply(undo{}) }, false, false},
+		"a program":         {func(l *listener) { l.must(l.Do("partition s1 s4")) }, false, true},
+	} {
+		l := listenToSeed(t, 42)
+		l.untilSaid("Fire Appends")
+		l.press(partition)
+		c.then(l)
+		l.play(time.Second)
+		if says := strings.Contains(l.sentenceNow().text, "Time waits"); l.waits() != c.waits || says != c.waits || l.playing != c.plays {
+			t.Errorf("after %s: waits %v, plays %v, %q", name, l.waits(), l.playing, l.sentenceNow().text)
+		}
+	}
+}
+
+// Earlier versions stored 1/20 even if the user never chose a speed.
+func TestStoredSpeeds(t *testing.T) {
+	for text, want := range map[string]speed{
+		`{}`: auto, `{"speed":5}`: auto, `{"speed":5,"fixedSpeed":true}`: initialSpeed, `{"speed":9}`: 9, `{"speed":0}`: slowest, `{"speed":-1}`: slowest,
+	} {
+		if got := parseSettings(text).Speed; got != want {
+			t.Errorf("%s has the speed %v, want %v", text, got, want)
+		}
+	}
+	if text := defaultSettings().Encode(); !strings.Contains(text, `"speed":5`) {
+		t.Errorf("an earlier version does not read its default from %s", text)
+	}
+}
