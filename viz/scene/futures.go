@@ -26,21 +26,7 @@ func (f *Frame) Future(area draw.Rect, s *TimeStrip, t *Timeline, from netsim.Ti
 	}
 	tc.List.Rect(draw.Rect{X: left - 0.5, Y: top, W: 1, H: mid - top}, 0, th.Dim)
 	tc.List.Rect(draw.Rect{X: left, Y: mid - 0.5, W: max(right-left, 4), H: 1}, 0, th.Dim)
-	type reign struct {
-		from, to netsim.Time
-		term     raft.Term
-	}
-	reigns := make([]reign, 0, 32)
-	for i := range t.lanes {
-		l := &t.lanes[i]
-		for k, sp := range l.spans {
-			if end := l.end(k, t.observed); sp.role == laneLeads && end > from {
-				reigns = append(reigns, reign{max(sp.from, from), end, sp.term})
-			}
-		}
-	}
-	slices.SortFunc(reigns, func(a, b reign) int { return cmp.Compare(a.term, b.term) }) // the higher term covers the lower
-	for _, r := range reigns {
+	for _, r := range t.reigns(from) {
 		tc.List.Rect(draw.Rect{X: s.X(r.from), Y: mid - thick/2, W: max(s.X(r.to)-s.X(r.from), 1), H: thick}, 1.5, th.Term(r.term).Mix(th.Panel, 0.2))
 	}
 	last := left - tc.pt(7)
@@ -75,4 +61,24 @@ func (tc *timeChart) futureName(area draw.Rect, mid, left, right float32, name s
 	}
 	tc.text(at, name, draw.Sans, sizeLabel, draw.Left, tc.theme.Dim)
 	return above
+}
+
+// reign is the time in which a server led a term.
+type reign struct {
+	from, to netsim.Time
+	term     raft.Term
+}
+
+// reigns returns the reigns after a time, by term, so that a higher term covers a lower one.
+func (t *Timeline) reigns(from netsim.Time) (list []reign) {
+	for i := range t.lanes {
+		l := &t.lanes[i]
+		for k, sp := range l.spans {
+			if end := l.end(k, t.observed); sp.role == laneLeads && end > from {
+				list = append(list, reign{max(sp.from, from), end, sp.term})
+			}
+		}
+	}
+	slices.SortFunc(list, func(a, b reign) int { return cmp.Compare(a.term, b.term) })
+	return list
 }

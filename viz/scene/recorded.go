@@ -86,7 +86,7 @@ func pillOf(view *cluster.View) (string, mood) {
 	case view.Playback == nil:
 		return pill(v)
 	case len(v.Violations) > 0:
-		return string(v.Violations[0].Property), bad
+		return "failed: " + string(v.Violations[0].Property), bad
 	case len(v.Judged) == 0:
 		return "not judged", open
 	}

@@ -59,7 +59,7 @@ var steps = [...]time.Duration{
 // have the names of their servers.
 const (
 	narrowLane = 2
-	namedLane  = 9
+	namedLane  = 12
 	wideLane   = 15
 )
 
@@ -71,36 +71,40 @@ const (
 
 // TimelineHeight returns the preferred height of the timeline for a number of servers.
 func (o *Options) TimelineHeight(servers int) float32 {
-	pitch := float32(13)
+	pitch := float32(14)
 	if o.Narrow {
 		pitch = 9
 	}
 	return o.pt(aboveLanes + belowLanes + min(pitch*float32(servers), 84))
 }
 
-// strip lays out the timeline. Its end is a round time after the end of the run, so that the scale
-// changes rarely.
+// strip lays out the lanes.
 func (tc *timeChart) strip(area draw.Rect, end netsim.Time) TimeStrip {
 	pad := tc.pt(16)
 	if tc.Options.Narrow {
 		pad = 12
-	}
-	round := 2 * time.Second
-	for round < max(end, tc.now).Duration() {
-		round = rounder(round)
 	}
 	n := float32(max(len(tc.servers), 1))
 	above, below := min(tc.pt(aboveLanes), area.H*0.4), min(tc.pt(belowLanes), area.H*0.15)
 	lane := min(max((area.H-above-below)/n, narrowLane), tc.pt(wideLane))
 	s := TimeStrip{
 		Strip: draw.Rect{X: area.X + pad, Y: area.Y + above, W: max(area.W-2*pad, 0), H: lane * n},
-		End:   netsim.Time(round), lane: lane,
+		End:   roundEnd(max(end, tc.now)), lane: lane,
 	}
 	if lane >= tc.pt(namedLane) {
 		names := tc.pt(24)
 		s.Strip.X, s.Strip.W = s.Strip.X+names, max(s.Strip.W-names, 0)
 	}
 	return s
+}
+
+// roundEnd returns a round time at or after the end of a run, so that the scale changes rarely.
+func roundEnd(end netsim.Time) netsim.Time {
+	round := 2 * time.Second
+	for round < end.Duration() {
+		round = rounder(round)
+	}
+	return netsim.Time(round)
 }
 
 // rounder returns the round length after d: the sequence is 2, 3, 4, 6, 8, 10, 15, 20, 30 and so on.
@@ -165,15 +169,55 @@ func (f *Frame) Timeline(area draw.Rect, t *Timeline, end netsim.Time) TimeStrip
 	tc.List.Rect(flag, tc.pt(3), th.Text)
 	tc.text(draw.Point{X: flag.X + flag.W/2, Y: flag.Y + flag.H/2}, label, draw.Sans, sizeLabel, draw.Center, th.Background)
 	tc.List.Clip(draw.Rect{})
+	tc.addSlider(LanesID, area, t)
+	return s
+}
 
+// The IDs of the nodes of the track and of the lanes.
+const (
+	TrackID = "timeline"
+	LanesID = "lanes"
+)
+
+func (tc *timeChart) addSlider(id string, area draw.Rect, t *Timeline) {
+	now := tc.now
 	w := tc.texts.begin().clock(now).str(" of ").clock(max(t.observed, now)).str(" seconds, ").plural(t.terms, "term", "terms")
 	if n := len(t.violations); n > 0 {
 		w.str(", ").plural(n, "violation", "violations")
 	}
 	tc.Tree.Add(ui.Node{
-		ID: "timeline", Role: ui.RoleSlider, Label: "Time", Value: w.end(), Rect: area, Focusable: true,
+		ID: id, Role: ui.RoleSlider, Label: "Time", Value: w.end(), Rect: area, Focusable: true,
 		Max: max(t.observed, now).Duration().Seconds(), Now: now.Duration().Seconds(),
 	})
+}
+
+// Track draws the timeline as one line in the colours of the leaders' terms, with marks for actions
+// and violations.
+func (f *Frame) Track(area draw.Rect, t *Timeline, end netsim.Time) TimeStrip {
+	tc := f.timeChart()
+	th, mid := tc.theme, area.Center().Y
+	s := TimeStrip{Strip: draw.Rect{X: area.X + 12, Y: mid - 3, W: max(area.W-24, 0), H: 6}, End: roundEnd(max(t.observed, end, tc.now))}
+	part := func(from, to netsim.Time, c draw.Color) {
+		tc.List.Rect(draw.Rect{X: s.X(from), Y: s.Strip.Y, W: max(s.X(to)-s.X(from), 1), H: s.Strip.H}, 3, c)
+	}
+	part(0, s.End, th.Line)
+	part(0, t.observed, th.Down)
+	for _, r := range t.reigns(0) {
+		part(r.from, r.to, th.Term(r.term))
+	}
+	marks := func(times []netsim.Time, y, size float32, c draw.Color) {
+		last := float32(-1e9)
+		for _, at := range times {
+			if x := s.X(at); x-last >= 2*size {
+				last = x
+				tc.diamond(draw.Point{X: x, Y: y}, draw.Point{X: 1}, size, size, c)
+			}
+		}
+	}
+	marks(t.actions, mid-12, 3, th.Accent)
+	marks(t.violations, mid-13, 5, th.Danger)
+	tc.List.Circle(draw.Point{X: s.X(tc.now), Y: mid}, 8, th.Text, 0, 0)
+	tc.addSlider(TrackID, area, t)
 	return s
 }
 
@@ -307,12 +351,4 @@ func (tc *timeChart) ticks(area draw.Rect, s *TimeStrip, flag draw.Rect) {
 		}
 		tc.List.Rect(draw.Rect{X: x - 0.5, Y: s.Strip.Y - tc.pt(3), W: 1, H: tc.pt(3)}, 0, tc.theme.Line)
 	}
-}
-
-// TimelineLegend explains the timeline in one line.
-func (f *Frame) TimelineLegend(area draw.Rect) {
-	tc := f.timeChart()
-	const words = "Drag to go back in time  ·  thick: leader  ·  thin: follower  ·  gap: crashed  ·  dotted: paused  ·  red: cut off  ·  " +
-		"tick: commit  ·  blue diamond: action  ·  red diamond: violation"
-	tc.text(draw.Point{X: area.X + tc.pt(40), Y: area.Y + area.H/2 - 3}, tc.fit(words, draw.Sans, sizeLabel, area.W-tc.pt(56)), draw.Sans, sizeLabel, draw.Left, tc.theme.Dim)
 }

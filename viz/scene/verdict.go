@@ -3,7 +3,6 @@ package scene
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
@@ -41,44 +40,31 @@ func pill(v *check.Verdict) (words string, mood mood) {
 	return "safe · linearizable", good
 }
 
-// PillWidth returns the width of the verdict's pill.
-func (f *Frame) PillWidth() float32 {
-	cv := f.canvas()
-	words, _ := pillOf(f.View)
-	return cv.width(words, draw.Sans, sizeBody) + cv.pt(40)
-}
-
-// Pill draws the verdict. It is a status, which a screen reader announces when it changes.
+// Pill draws the verdict at the right end of an area. It is a status, which a screen reader announces
+// when it changes.
 func (f *Frame) Pill(area draw.Rect) {
 	cv := f.canvas()
 	words, mood := pillOf(f.View)
-	c := cv.theme.OK
-	switch mood {
-	case open:
-		c = cv.theme.Dim
-	case bad:
-		c = cv.theme.Danger
+	shown, c, sign := words, [...]draw.Color{good: cv.theme.OK, open: cv.theme.Dim, bad: cv.theme.Danger}[mood], cv.pt(34)
+	if mood == good || cv.width(words, draw.SansBold, sizeBody)+sign > area.W {
+		shown = [...]string{good: "no violation", open: "undecided", bad: "violation"}[mood]
 	}
-	cv.List.Box(area, 6, cv.theme.Panel.Mix(c, 0.1), c, 1.25)
-	at := draw.Point{X: area.X + cv.pt(17), Y: area.Y + area.H/2}
+	w := cv.width(shown, draw.SansBold, sizeBody) + sign
+	if w > area.W { // the sign and the colour remain
+		shown, w = "", min(area.W, cv.Options.hit())
+	}
+	area.X, area.W = area.X+area.W-w, w
+	at := draw.Point{X: area.X + cv.pt(12), Y: area.Y + area.H/2}
 	switch mood {
 	case good:
-		draw.Check(cv.List, at, cv.pt(5), c)
+		draw.Check(cv.List, at, cv.pt(5.5), c)
 	case open:
 		cv.List.DashedCircle(at, cv.pt(4.5), 0, c, 1.5, 2.5, 2.2)
 	default:
 		draw.WarningIcon(cv.List, at, cv.pt(6.5), c)
 	}
-	at.X += cv.pt(13)
-	room := area.X + area.W - cv.pt(8) - at.X
-	shown := words
-	if cv.width(words, draw.Sans, sizeBody) > room { // the sign and the colour are enough
-		shown = strings.TrimSuffix(words, " violated")
-	}
-	if cv.width(shown, draw.Sans, sizeBody) > room && mood != open {
-		shown = [...]string{good: "safe", bad: "violation"}[mood]
-	}
-	cv.text(at, cv.fit(shown, draw.Sans, sizeBody, room), draw.Sans, sizeBody, draw.Left, c)
+	at.X += cv.pt(12)
+	cv.text(at, shown, draw.SansBold, sizeBody, draw.Left, c)
 	cv.Tree.Add(ui.Node{ID: "verdict", Role: ui.RoleStatus, Label: "Verdict", Value: words, Rect: area})
 }
 
@@ -109,65 +95,7 @@ func Defence(p check.Property) string {
 		return "A leader believes that a follower has what it has not."
 	}
 	if !slices.Contains(check.Properties(), p) { // a rule that only recordings have
-		return "The panel of the recording lists your lines."
+		return "Details lists your lines."
 	}
 	return "The machine broke its contract."
-}
-
-// AfterViolation describes the possible next steps after a violation.
-func AfterViolation(touch bool) string {
-	if touch {
-		return "Time has stopped. Go back, or continue. Tap to close."
-	}
-	return "Time has stopped. Go back, or continue. Click to close."
-}
-
-// Modified draws the permanent banner for disabled rules or a seeded bug. Without these it draws
-// nothing.
-func (f *Frame) Modified(area draw.Rect) {
-	cv := f.canvas()
-	off := f.View.Without
-	if len(off) == 0 && f.View.Bug == "" {
-		return
-	}
-	t := cv.texts.begin()
-	if f.View.Bug != "" {
-		if cv.Options.Narrow {
-			t.str("a bug (").str(f.View.Bug).str(")")
-		} else {
-			t.str("a Raft with a bug (").str(f.View.Bug).str(")")
-		}
-		if len(off) == 0 {
-			t.str(": find the first wrong event")
-			if !cv.Options.Narrow {
-				t.str(", and the rule that is missing")
-			}
-		}
-	}
-	switch {
-	case len(off) == 0:
-	case f.View.Bug != "":
-		t.str(", and without ")
-	default:
-		t.str("Rules off: ") // not "modified Raft": a rule may belong to the service
-	}
-	for i, name := range off {
-		if i > 0 {
-			t.str(", ")
-		}
-		t.str(name)
-	}
-	words := t.end()
-	cv.List.Box(area, 6, cv.theme.Panel.Mix(cv.theme.Warning, 0.12), cv.theme.Warning, 1.25)
-	at := draw.Point{X: area.X + cv.pt(17), Y: area.Y + area.H/2}
-	draw.WarningIcon(cv.List, at, cv.pt(6.5), cv.theme.Warning)
-	at.X += cv.pt(14)
-	shown, room := words, area.X+area.W-cv.pt(10)-at.X
-	// A number replaces the rules that have no room, because a shortened name would hide them.
-	for n := 1; n < len(off) && cv.width(shown, draw.SansBold, sizeNote) > room; n++ {
-		shown = cv.texts.begin().str(strings.TrimSuffix(words, strings.Join(off[len(off)-n:], ", "))).end()
-		shown = cv.texts.begin().str(strings.TrimSuffix(shown, ", ")).str(" +").num(uint64(n)).end()
-	}
-	cv.text(at, cv.fit(shown, draw.SansBold, sizeNote, room), draw.SansBold, sizeNote, draw.Left, cv.theme.Warning)
-	cv.Tree.Add(ui.Node{ID: "modified", Role: ui.RoleStatus, Label: "Modified code", Value: words, Rect: area})
 }

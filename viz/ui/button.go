@@ -32,6 +32,8 @@ type Button struct {
 	Selected, Disabled           bool
 	// Armed fills the button: its tool is active. That is stronger than Selected.
 	Armed bool
+	// Strong writes the label in bold, on the colour of a panel.
+	Strong bool
 }
 
 const (
@@ -44,6 +46,9 @@ const (
 func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	t := c.Theme
 	fill, line, ink = t.Raised, t.Line, t.Text
+	if b.Strong {
+		fill = t.Panel
+	}
 	switch b.Kind {
 	case Primary:
 		fill, line, ink = t.Accent, 0, t.OnAccent
@@ -82,7 +87,7 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 func (b *Button) filled() bool { return b.Kind == Primary || b.Armed }
 
 func (b *Button) font() draw.Font {
-	if b.Kind == Primary {
+	if b.Kind == Primary || b.Strong {
 		return draw.SansBold
 	}
 	return draw.Sans
@@ -167,7 +172,7 @@ func (c *Context) buttonLabel(r draw.Rect, b Button, ink draw.Color) {
 
 // KeyCapWidth returns the width of a key cap.
 func (c *Context) KeyCapWidth(key string) float32 {
-	return max(c.Width(draw.Sans, sizeTiny, key)+c.Size(10), c.Size(18))
+	return max(c.Width(draw.Sans, SizeSmall, key)+c.Size(10), c.Size(18))
 }
 
 // KeyCap draws a key cap and returns its width. right is the middle of its right edge.
@@ -183,9 +188,9 @@ func (c *Context) capColors() (edge, ink draw.Color) {
 }
 
 func (c *Context) keyCap(right draw.Point, key string, edge, ink draw.Color) float32 {
-	w, h := c.KeyCapWidth(key), c.Size(16)
+	w, h := c.KeyCapWidth(key), c.Size(18)
 	r := draw.Rect{X: right.X - w, Y: right.Y - h/2, W: w, H: h}
 	c.List.Box(r, 3, 0, edge, 1)
-	c.List.Text(r.Center(), key, draw.Sans, c.Size(sizeTiny), draw.Center, ink)
+	c.List.Text(r.Center(), key, draw.Sans, c.Size(SizeSmall), draw.Center, ink)
 	return w
 }

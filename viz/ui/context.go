@@ -7,8 +7,7 @@ import (
 
 // Font sizes in points, before scaling by Context.Type.
 const (
-	sizeTiny  = 10 // key caps
-	SizeSmall = 11 // headings, notes
+	SizeSmall = 12 // headings, notes, key caps
 	SizeBody  = 13
 	SizeTitle = 16
 )

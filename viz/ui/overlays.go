@@ -183,7 +183,7 @@ type Toast struct {
 
 // ToastWidth returns the width of a toast with its text on one line.
 func (c *Context) ToastWidth(t Toast) float32 {
-	w := max(c.Width(draw.Sans, SizeBody, t.Text), c.Width(draw.Sans, SizeSmall+1, t.More)) + 34
+	w := max(c.Width(draw.Sans, SizeBody, t.Text), c.Width(draw.Sans, SizeSmall, t.More)) + 34
 	if t.Icon != draw.NoIcon {
 		w += c.Size(12) + 8
 	}
@@ -206,7 +206,7 @@ func (c *Context) ToastFits(width float32, t Toast) bool {
 	if t.Action.ID != "" {
 		w -= c.ButtonWidth(t.Action)
 	}
-	return w >= c.Size(60) && len(text.AppendWrap(room[:0], draw.Sans, c.Size(SizeSmall+1), t.Text, w)) <= compactLines
+	return w >= c.Size(60) && len(text.AppendWrap(room[:0], draw.Sans, c.Size(SizeSmall), t.Text, w)) <= compactLines
 }
 
 // The margins of a compact toast: around it, and to the left and right of its text.
@@ -280,7 +280,7 @@ func (c *Context) toastText(p draw.Point, width float32, t Toast) {
 		line(8, strings.TrimLeft(t.Text[len(lines[0]):], " "), SizeBody, c.Theme.Text)
 	case t.More != "":
 		line(-8, t.Text, SizeBody, c.Theme.Text)
-		line(9, t.More, SizeSmall+1, c.Theme.Dim)
+		line(9, t.More, SizeSmall, c.Theme.Dim)
 	default:
 		line(0, t.Text, SizeBody, c.Theme.Text)
 	}
@@ -289,7 +289,7 @@ func (c *Context) toastText(p draw.Point, width float32, t Toast) {
 // compactText draws the text of a compact toast.
 func (c *Context) compactText(p draw.Point, width float32, t Toast) {
 	var room [8]string
-	lines, high := text.AppendWrap(room[:0], draw.Sans, c.Size(SizeSmall+1), t.Text, width), c.Size(15)
+	lines, high := text.AppendWrap(room[:0], draw.Sans, c.Size(SizeSmall), t.Text, width), c.Size(15)
 	texts := len(lines)
 	if t.More != "" && texts == 1 && c.Width(draw.Sans, SizeSmall, t.More) <= width {
 		lines = append(lines, t.More)
@@ -297,7 +297,7 @@ func (c *Context) compactText(p draw.Point, width float32, t Toast) {
 	p.Y -= float32(len(lines)-1) * high / 2
 	for i, line := range lines {
 		if i < texts {
-			c.Text(p, line, draw.Sans, SizeSmall+1, draw.Left, width, c.Theme.Text)
+			c.Text(p, line, draw.Sans, SizeSmall, draw.Left, width, c.Theme.Text)
 		} else {
 			c.Text(p, line, draw.Sans, SizeSmall, draw.Left, width, c.Theme.Dim)
 		}

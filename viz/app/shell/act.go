@@ -103,7 +103,7 @@ func (m *model) act(a script.Action, key string) error {
 	if _, task := m.task(); m.travel.Current() != future && !task {
 		text = "New future: " + text
 	}
-	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1}
+	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1, silent: true}
 	if key != "" && m.toast != nil && m.toast.key == key {
 		t.Undo += m.toast.Undo
 	}

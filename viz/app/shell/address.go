@@ -32,7 +32,7 @@ func (copyLink) apply(m *model) {
 	address := host.Address(l)
 	if len(address) >= link.MaxLink {
 		m.offer("The link is too long", fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
-			"Send the run as a file instead. To reach this moment, click the clock and type #%d.", len(address), link.MaxLink, l.Events),
+			"Send the run as a file instead. To reach this moment, press : and type #%d.", len(address), link.MaxLink, l.Events),
 			"Save as a file", save{})
 		return
 	}
@@ -115,7 +115,7 @@ func (m *model) startLink(l link.Start) error {
 	if m.browsing() {
 		m.dialog = noDialog
 	}
-	m.welcome, m.toast = false, nil
+	m.toast = nil
 	return nil
 }
 

@@ -211,7 +211,7 @@ func (s *Shell) drawAnswer() {
 		default:
 			high[i] = c.ControlHeight() + 4
 			if r.about != "" {
-				high[i] += c.ParagraphHeight(width-answerIndent(r)-answerPad, r.about, draw.Sans, ui.SizeSmall+1) + 4
+				high[i] += c.ParagraphHeight(width-answerIndent(r)-answerPad, r.about, draw.Sans, ui.SizeSmall) + 4
 			}
 		}
 		total += high[i]
@@ -259,7 +259,7 @@ func (s *Shell) drawAnswerRow(r draw.Rect, i int, row *answerRow) {
 	default:
 		b := ui.Button{ID: row.id, Label: row.text, Value: row.about, Selected: row.chosen}
 		if row.about != "" {
-			c.Paragraph(draw.Rect{X: r.X + answerPad, Y: r.Y + c.ControlHeight(), W: r.W - answerPad}, row.about, draw.Sans, ui.SizeSmall+1, c.Theme.Dim)
+			c.Paragraph(draw.Rect{X: r.X + answerPad, Y: r.Y + c.ControlHeight(), W: r.W - answerPad}, row.about, draw.Sans, ui.SizeSmall, c.Theme.Dim)
 		}
 		r.H = c.ControlHeight()
 		switch {

@@ -38,7 +38,7 @@ func (i openBug) apply(m *model) {
 		return
 	}
 	Open{Name: "bug:" + b.Name, Text: b.Scenario}.apply(m)
-	m.drawer, m.tab = noDrawer, tabCluster
+	m.drawer, m.tab = drawerIfWide, tabCluster
 }
 
 func (closeClue) apply(m *model) { m.clue = false }
@@ -52,31 +52,13 @@ func (m *model) noticed(name string) string {
 	return noticed(b)
 }
 
-// clueHeight returns the height of the card with the bug report in a column of the given width.
-func (s *Shell) clueHeight(width float32) float32 {
-	return 20 + 10 + s.ctx.ControlHeight() + s.ctx.ParagraphHeight(width-48, s.noticed(s.view.Bug), draw.Sans, ui.SizeBody) + 10
-}
-
-// drawClue draws the card with the bug report.
-func (s *Shell) drawClue(r draw.Rect) {
-	c, text := &s.ctx, s.noticed(s.view.Bug)
-	c.List.Rect(r, 0, c.Theme.Panel)
-	box := draw.Rect{X: r.X + 10, Y: r.Y + 10, W: r.W - 20, H: r.H - 20}
-	c.List.Box(box, 8, c.Theme.Panel.Mix(c.Theme.Warning, 0.1), c.Theme.Warning, 1.25)
-	c.Add(ui.Node{ID: "clue", Role: ui.RoleGroup, Label: "Bug report", Rect: box})
-	in := draw.Rect{X: box.X + 14, Y: box.Y + 4, W: box.W - 28, H: box.H - 8}
-	head := cutTop(&in, c.ControlHeight())
-	c.Label(draw.Point{X: head.X, Y: head.Y + head.H/2}, "clue/title", "Bug report for "+s.view.Bug, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Warning, false)
-	size := float32(ui.SizeBody)
-	if c.ParagraphHeight(in.W, text, draw.Sans, size) > in.H { // on the smallest phones
-		size = ui.SizeSmall
+// clueCard returns the card with the bug report.
+func (s *Shell) clueCard() card {
+	title := "Bug report for " + s.view.Bug
+	return card{
+		id: "clue", caption: caption{title: title, lead: title, tone: toneWrong, text: s.noticed(s.view.Bug)},
+		buttons: []ui.Button{closeButton(s.on("clue/close", closeClue{}))},
 	}
-	old := c.Clip(in)
-	c.Paragraph(in, text, draw.Sans, size, c.Theme.Text)
-	c.Unclip(old)
-	c.Add(ui.Node{ID: "clue/text", Role: ui.RoleStatus, Label: text, Rect: in})
-	c.Button(draw.Rect{X: box.X + box.W - head.H - 4, Y: head.Y, W: head.H, H: head.H},
-		ui.Button{ID: s.on("clue/close", closeClue{}), Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
 }
 
 // noticed returns the report of a bug as one paragraph.

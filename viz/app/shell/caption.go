@@ -2,7 +2,6 @@ package shell
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,9 +11,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// caption is the text for the playhead. The card of a lesson and a presentation both show it.
+// caption is the text for the playhead. The band shows it.
 type caption struct {
-	stop int // noStop before the first
+	stop  int    // noStop before the first
+	title string // stands in for an empty lead
 	// lead is a short line above the text, such as the verdict on a prediction.
 	lead string
 	tone tone
@@ -22,7 +22,8 @@ type caption struct {
 	// more are further paragraphs: the reply to a choice, or hints.
 	more    []string
 	choices []script.Choice // of an open question
-	asked   int             // the question that the caption answers, or noStop
+	replies bool            // the caption answers a question
+	asked   int             // the stop of this question
 	stale   bool            // the text describes an earlier instant
 }
 
@@ -48,7 +49,7 @@ func (m *model) captionNow() caption {
 	if t.bound != noStop {
 		at, task = t.bound-1, false
 	}
-	c := caption{stop: at, asked: noStop}
+	c := caption{stop: at}
 	switch {
 	case task && praise != "":
 		c.lead, c.tone, c.text = "Done", toneRight, praise
@@ -121,7 +122,7 @@ func (m *model) describeStop(c *caption) {
 func (t *talk) reply(c *caption, asked int) {
 	choices := t.question(asked).Choices
 	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
-	c.asked, c.lead, c.tone = asked, "Answer: "+script.Caption(right.Text), toneRight
+	c.replies, c.asked, c.lead, c.tone = true, asked, "Answer: "+script.Caption(right.Text), toneRight
 	switch choice, passed := t.answers[asked]; {
 	case !passed || choice == unanswered:
 		c.more = []string{script.Caption(right.Reply)}
@@ -136,7 +137,7 @@ func (t *talk) reply(c *caption, asked int) {
 // showHint shows one more hint of the task.
 type showHint struct{}
 
-func (showHint) apply(m *model) { m.talk.hints, m.caption.top = m.talk.hints+1, scrollEnd }
+func (showHint) apply(m *model) { m.talk.hints, m.band.top = m.talk.hints+1, scrollEnd }
 
 // scrollEnd is a scroll position beyond all contents.
 const scrollEnd = 1e6
@@ -151,9 +152,13 @@ func (s *Shell) forDevice(text string) string {
 	return text
 }
 
-var namesClient = regexp.MustCompile(`\bC\d`)
-
-// taskNeedsClients reports whether a hint of the task names one of several clients.
-func (m *model) taskNeedsClients() bool {
-	return m.view.Active > 1 && slices.ContainsFunc(m.origin.file.Hints(), namesClient.MatchString)
+// ink returns the colour of the caption's text. A lead has the colour of the tone instead.
+func (c *caption) ink(th *ui.Theme) draw.Color {
+	switch {
+	case c.stale:
+		return th.Dim
+	case c.lead == "" && c.tone >= toneWrong:
+		return c.tone.color(th)
+	}
+	return th.Text
 }

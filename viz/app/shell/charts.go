@@ -256,7 +256,7 @@ func (s *Shell) drawTools(r draw.Rect, own ...ui.Button) draw.Rect {
 
 // drawHint writes a text at the left of r if it has room, after a sample of a colour unless that is 0.
 func (s *Shell) drawHint(r *draw.Rect, sample draw.Color, text string) {
-	const size = ui.SizeSmall + 1
+	const size = ui.SizeSmall
 	c, y := &s.ctx, r.Center().Y
 	if w := c.Width(draw.Sans, size, text) + 16; w+8 <= r.W {
 		if sample != 0 {

@@ -55,6 +55,7 @@ func init() {
 		{"previousfuture", "Previous future", "ArrowUp", groupFutures, otherFuture(-1), false, ""},
 		{"futures", "List, rename or delete futures", "*", groupFutures, listFutures, false, ""},
 
+		{"partition", "Cut off the leader", "|", groupFaults, partition, false, ""},
 		{"slice", "Cut the network", "P", groupFaults, always(setTool{toolSlice}), false, ""},
 		{"lasso", "Lasso a group", "G", groupFaults, always(setTool{toolLasso}), false, ""},
 		{"oneway", "Cut one way", "X", groupFaults, cutOneWay, false, ""},
@@ -105,6 +106,8 @@ func init() {
 		{"command", "Type an action", "/", groupRun, always(showDialog{dialogCommand}), false, ""},
 		{"undo", "Undo", "Backspace", groupRun, always(undo{}), false, ""},
 
+		{"details", "Inspector, events and lanes", "_", groupView, always(showDrawer{drawerDetails}), false, ""},
+		{"more", "More actions and settings", "~", groupView, always(showDrawer{drawerMore}), false, ""},
 		{"tab", "Next view", "V", groupView, nextTab, false, ""},
 		{"spacetime", "Space-time view", "#", groupView, toggleTab(tabSpace), false, ""},
 		{"histories", "Histories view", "$", groupView, toggleTab(tabHistories), false, ""},

@@ -1,10 +1,11 @@
 package shell
 
 import (
+	"slices"
 	"strconv"
-	"strings"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
@@ -12,43 +13,58 @@ import (
 	"raftarium/viz/ui"
 )
 
-// controlsPanel has the buttons and sliders of a wide window, or those of the open drawer.
+// controlsPanel has the buttons and sliders under More.
 type controlsPanel struct {
 	top      float32 // the scroll position
 	height   float32 // of the contents
-	uses     uses    // controls in the last layout
 	unfolded string  // the section that was just unfolded
 	held     *heldSlider
 }
 
 func (p *controlsPanel) draw(s *Shell, _ frame, r draw.Rect) {
-	label := "Controls"
-	if s.areas.narrow {
-		label = drawers[s.drawer].label
+	s.ctx.Panel(r, "panel", "More")
+	before, shown := p.height, sections[:]
+	if s.recording != nil { // it has no actions
+		shown = []section{{"file", "This recording", "fold/file", (*Shell).fileControls}}
 	}
-	s.ctx.Panel(r, "panel", label)
-	p.drawSections(s, r)
+	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
+		col := column{s: s, x: r.X + 14, y: top + 4, w: r.W - 28}
+		for i := range shown {
+			sec, from := &shown[i], col.y
+			if col.heading(sec) {
+				sec.controls(s, &col)
+			}
+			if p.unfolded == sec.id {
+				// Scroll as much as possible of the newly unfolded section into view.
+				p.top = max(p.top, min(col.y-top-r.H+12, from-top))
+				p.unfolded, s.dirty = "", true
+			}
+		}
+		p.height = col.y - top + 8
+	})
+	if s.dirty = s.dirty || p.height != before; !s.dirty {
+		p.top = min(max(p.top, 0), most)
+	}
 }
 
 func (p *controlsPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
 
-// section is a part of the controls. In a wide window it can be folded. In a narrow window it is a
-// drawer or a part of one.
+// section is a part of the controls that can be folded.
 type section struct {
 	id, title string
-	drawer    Drawer
 	node      string // the ID of its heading's node
-	// wide draws the primary controls of a wide window, and narrow all controls in a drawer.
-	wide, narrow func(*Shell, *column)
+	controls  func(*Shell, *column)
 }
 
 // sections are in the order of the panel.
 var sections = [...]section{
-	{"faults", "Break it", drawerFaults, "fold/faults", (*Shell).breakIt, (*Shell).faults},
-	{"clients", "Ask the service", drawerClients, "fold/clients", (*Shell).ask, (*Shell).clients},
-	{"network", "Network", drawerNetwork, "fold/network", func(_ *Shell, c *column) { c.sliders("latency", "loss") }, (*Shell).network},
-	{"run", "This run", drawerMore, "fold/run", (*Shell).thisRun, (*Shell).more},
-	{"settings", "More settings", drawerMore, "fold/settings", (*Shell).moreSettings, (*Shell).moreSettings},
+	{"run", "This run", "fold/run", (*Shell).runControls},
+	{"faults", "Faults", "fold/faults", (*Shell).faultControls},
+	{"clients", "Clients", "fold/clients", (*Shell).clientControls},
+	{"network", "Network", "fold/network", func(_ *Shell, c *column) { c.sliders("latency", "jitter", "loss", "duplicate", "reorder", "disk") }},
+	{"settings", "Settings of a new run", "fold/settings", func(_ *Shell, c *column) {
+		c.sliders("election", "spread", "snapshot", "sessions", "window", "uncommitted")
+	}},
 }
 
 // fold folds a section of the controls away, or unfolds it.
@@ -84,161 +100,75 @@ func readsLabel(by kv.Reads) string {
 func loadName(w script.Workload) string {
 	switch w {
 	case script.Appends:
-		return "Appends"
+		return "Append load"
 	case script.Mixed:
-		return "Mixed"
+		return "Mixed load"
 	}
 	return "No load"
-}
-
-// line returns a primary control: a command with its icon, label and key.
-func (s *Shell) line(id, label string, icon draw.Icon) ui.Button {
-	b := s.button(id, label)
-	b.Icon, b.Kind = icon, ui.Quiet
-	return b
-}
-
-func (s *Shell) breakIt(col *column) {
-	slice, crash, heal := s.line("slice", "", draw.IconSlice), s.line("crash", "Crash a server", draw.IconPower), s.line("heal", "", draw.IconHeal)
-	slice.Armed, heal.Disabled = s.stage.tool == toolSlice, len(s.view.Network.Cuts) == 0
-	if v := s.server(s.subject()); v != nil {
-		if crash.Label = "Crash " + serverName(v.ID); !v.Up {
-			crash.Label = "Restart " + serverName(v.ID)
-		}
-	} else {
-		crash.Disabled = true
-	}
-	s.noteSubject(col)
-	for _, b := range [...]ui.Button{slice, crash, s.line("timeout", timeoutLabel(&s.model), draw.IconClock), heal} {
-		col.buttons(b)
-	}
-}
-
-func (s *Shell) ask(col *column) {
-	col.buttons(s.fireButton())
-	for _, b := range [...]ui.Button{s.line("lose", "", draw.IconDrop), s.line("append", "One client appends", draw.IconSend), s.line("get", "One client reads", draw.IconRead)} {
-		b.Disabled = s.view.Active == 0
-		col.buttons(b)
-	}
-}
-
-// fireButton returns the button that sends concurrent Appends.
-func (s *Shell) fireButton() ui.Button {
-	b := s.line("fire", fireLabel(&s.model), draw.IconSendAll)
-	if !s.guided() && s.cardNow() != tipCard { // a card has its own next step
-		b.Kind = ui.Primary
-	}
-	if s.view.Active == 0 {
-		b.Value, b.Key, b.Disabled = noClients, "", true
-	}
-	return b
-}
-
-func (s *Shell) thisRun(col *column) {
-	rules := s.line("rules", "Rules of Raft", draw.IconSliders)
-	if off := s.view.Without; len(off) > 0 {
-		rules.Label, rules.Value = rules.Label+" · "+rulesOff(off), "without "+strings.Join(off, ", ")
-	}
-	col.buttons(rules)
-	col.buttons(s.line("save", "Save", draw.IconSave), s.line("open", "Open", draw.NoIcon))
-	col.buttons(ui.Button{ID: s.on("more", buttonMenu("more", "More actions", (*Shell).moreItems)), Label: "More actions", Icon: draw.IconMore, Kind: ui.Quiet})
-}
-
-// rulesOff counts the rules that are off: "1 off".
-func rulesOff(off []string) string { return strconv.Itoa(len(off)) + " off" }
-
-// moreItems lists the commands that have no button in a wide window.
-func (s *Shell) moreItems() (items []menuItem) {
-	for _, id := range [...]string{
-		"lasso", "oneway", "isolate", "bridge", "drop", "pause", "transfer", "add", "restart", "put",
-		"logs", "command", "undo", "rewind", "seed", "dice", "bugs", "tour", "frame",
-	} {
-		if s.offers(command(id)) {
-			items = append(items, s.item(id, ""))
-		}
-	}
-	return items
-}
-
-// moreSettings draws the settings that are seldom needed.
-func (s *Shell) moreSettings(col *column) {
-	col.sliders("servers", "clients", "fire")
-	s.workload(col)
-	col.sliders("election", "spread")
-	if !s.areas.narrow { // another drawer has these
-		col.sliders("jitter", "duplicate", "reorder", "disk")
-	}
-	col.sliders("snapshot", "sessions", "window", "uncommitted")
 }
 
 var workloads = [...]script.Workload{script.NoWorkload, script.Appends, script.Mixed}
 
 func loadNode(w script.Workload) string { return "load/" + string(w) }
 
-// drawSections draws the controls of a wide window, or those of the open drawer.
-func (p *controlsPanel) drawSections(s *Shell, r draw.Rect) {
-	var end uses
-	before := p.height
-	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
-		col := s.column(r, top+4)
-		start := col.y
-		shown := s.shownSections()
-		for i := range shown {
-			sec := &shown[i]
-			if s.areas.narrow && s.drawer != sec.drawer {
-				continue
-			}
-			from := col.y
-			if s.drawer == drawerClients { // one row, above the logs
-				sec.narrow(s, col)
-				col.y -= col.gap + 6
-			} else if open := col.heading(sec); s.areas.narrow {
-				sec.narrow(s, col)
-			} else if open {
-				sec.wide(s, col)
-			}
-			if p.unfolded == sec.id {
-				// Scroll as much as possible of the newly unfolded section into view.
-				p.top = max(p.top, min(col.y-top-r.H+12, from-top))
-				p.unfolded, s.dirty = "", true
-			}
-		}
-		p.height = col.y - start + 12
-		end = col.uses
-	})
-	if end != p.uses || p.height != before { // the new contents may need another density
-		p.uses, s.dirty = end, true
-	}
-	if p.unfolded == "" && !s.dirty {
-		p.top = min(max(p.top, 0), most)
-	}
-}
-
-// workload draws the choices of key, read mode and continuous load.
-func (s *Shell) workload(col *column) {
-	none := s.view.Active == 0
-	key := s.button("key", "Key "+s.keyName())
-	reads := s.button("reads", readsLabel(s.view.Reads))
-	reads.Selected = s.view.Reads != kv.ReadsByLog
-	reads.Key, reads.Value = "", "how Gets are answered"
-	col.choices(key, reads)
-	row := make([]ui.Button, 0, 3)
+func (s *Shell) runControls(col *column) {
+	col.choices(s.button("rewind", "Reset"), s.button("dice", "New seed"), s.button("seed", "Seed "+strconv.FormatUint(s.view.Seed, 10)))
+	col.sliders("servers", "clients")
+	row := make([]ui.Button, 0, len(workloads))
 	for _, w := range workloads {
-		b := ui.Button{ID: loadNode(w), Label: loadName(w), Selected: s.view.Load.Workload == w, Disabled: none, Centered: true}
-		s.onFor(b.ID, loadIntent(w), command("load"))
-		row = append(row, b)
+		id := s.onFor(loadNode(w), loadIntent(w), command("load"))
+		row = append(row, ui.Button{ID: id, Label: loadName(w), Selected: s.view.Load.Workload == w, Disabled: s.view.Active == 0})
 	}
 	col.choices(row...)
+	rules := s.button("rules", "Rules")
+	rules.Selected = s.modified()
+	row = append(row[:0], rules, s.button("logs", "Edit logs"))
+	if s.offers(command("bugs")) {
+		row = append(row, s.button("bugs", ""))
+	}
+	col.choices(row...)
+	s.fileControls(col)
 }
 
-// noteSubject names the server on which the faults act, beside their heading.
-func (s *Shell) noteSubject(col *column) {
-	switch id := s.subject(); {
-	case id != raft.None:
+func (s *Shell) fileControls(col *column) {
+	col.choices(s.button("save", "Save"), s.button("open", "Open"), s.button("time", "Go to"), s.button("futures", "Futures"))
+}
+
+func (s *Shell) faultControls(col *column) {
+	if id := s.subject(); id != raft.None {
 		col.note("acts on " + serverName(id))
-	case s.ctx.Touch:
-		col.note("tap a server")
-	default:
-		col.note("click a server")
+	} else {
+		col.note("select a server")
 	}
+	slice, lasso, oneway := s.button("slice", "Cut"), s.button("lasso", "Lasso"), s.button("oneway", "One way")
+	slice.Armed, lasso.Armed, oneway.Armed = s.stage.tool == toolSlice, s.stage.tool == toolLasso, s.stage.tool == toolOneWay
+	pause, isolate, bridge := s.button("pause", "Pause"), s.button("isolate", "Isolate"), s.button("bridge", "Bridge")
+	v, n := s.server(s.subject()), len(s.view.Servers)
+	pause.Disabled, isolate.Disabled, bridge.Disabled = v == nil || !v.Up, v == nil || n < 2, v == nil || n < 3
+	if v != nil && v.Paused {
+		pause.Label = "Resume"
+	}
+	restart, transfer := s.button("restart", "Restart all"), s.button("transfer", "Transfer")
+	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
+	transfer.Disabled = !s.mayLead(s.subject())
+	col.choices(slice, lasso, oneway)
+	col.choices(pause, isolate, bridge)
+	col.choices(s.button("timeout", timeoutLabel(&s.model)), restart, s.button("drop", "Drop"))
+	col.choices(transfer, s.button("add", addLabel(&s.model)))
+	col.choices(s.button("command", ""), s.button("undo", ""))
+}
+
+func (s *Shell) clientControls(col *column) {
+	row := []ui.Button{s.button("append", "Append"), s.button("put", "Put"), s.button("get", "Get")}
+	if s.areas.bar.W < fullBar {
+		row = append(row, s.button("lose", "Lose a reply"))
+	}
+	for i := range row {
+		row[i].Disabled = s.view.Active == 0
+	}
+	col.choices(row...)
+	reads := s.button("reads", readsLabel(s.view.Reads))
+	reads.Selected, reads.Value = s.view.Reads != kv.ReadsByLog, "the way of a Get"
+	col.choices(s.button("key", "Key "+s.keyName()), reads)
+	col.sliders("fire")
 }

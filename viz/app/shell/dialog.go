@@ -126,11 +126,11 @@ func (s *Shell) drawMessage() {
 	a := &s.areas
 	c := &s.ctx
 	w := min(560, a.whole.W-16)
-	h := c.ParagraphHeight(w-36, s.text, draw.Mono, ui.SizeSmall+1)
+	h := c.ParagraphHeight(w-36, s.text, draw.Mono, ui.SizeSmall)
 	in := c.Dialog(a.whole, "dialog", s.titled, w, h+c.ControlHeight()+110)
 	foot := cutBottom(&in, c.ControlHeight())
 	s.scrolled(in, h, func(top float32) {
-		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, draw.Mono, ui.SizeSmall+1, c.Theme.Text)
+		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, draw.Mono, ui.SizeSmall, c.Theme.Text)
 	})
 	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: s.text, Rect: in})
 	s.dialogButton(foot, s.remedy.Label)

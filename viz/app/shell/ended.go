@@ -3,7 +3,7 @@ package shell
 import "strings"
 
 // endedHelp names the controls that help after the end of a run.
-const endedHelp = "Save keeps this run as a file, and New seed (N) starts another one. Its log stays short if you set the slider Snapshot, under More settings."
+const endedHelp = "Save keeps this run as a file, and New seed (N) starts another one. Its log stays short if you set the slider Snapshot, under More."
 
 // ended is the answer to a control that lets time pass after the end of a run.
 const ended = "The run has ended at its limit of memory. Start a new one."

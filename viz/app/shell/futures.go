@@ -114,7 +114,7 @@ func (s *Shell) drawFutures() {
 		} {
 			c.Button(cutRight(&r, c.ButtonWidth(b)), b)
 		}
-		c.Text(draw.Point{X: r.X + 11, Y: r.Y + r.H/2}, about, draw.Sans, ui.SizeSmall+1, draw.Left, r.W-11, c.Theme.Dim)
+		c.Text(draw.Point{X: r.X + 11, Y: r.Y + r.H/2}, about, draw.Sans, ui.SizeSmall, draw.Left, r.W-11, c.Theme.Dim)
 	})
 }
 

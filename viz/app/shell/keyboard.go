@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -33,13 +34,13 @@ func (s *Shell) keys(in *ui.Input) {
 	if s.dialog == dialogAnswer {
 		s.answerKeys(in)
 	}
-	typed, before := false, s.dialog
+	typed, before, menu := false, s.dialog, s.menu
 	for _, r := range in.Runes {
 		if s.typedKey(r, in) {
 			typed = true
 		}
 	}
-	if typed && s.dialog != before {
+	if typed && (s.dialog != before || s.menu != menu) {
 		return // in.Keys contains the key that opened the dialog, which must not act within it
 	}
 	for _, k := range in.Keys {
@@ -92,6 +93,17 @@ func (s *Shell) key(k ui.Key) {
 		s.Apply(back{})
 		return
 	}
+	if s.menu != nil && s.focus == "" && (k.Name == "Space" || k.Name == "Enter") {
+		if n := s.tree.Find(s.under); !k.Repeat && n != nil && n.Role == ui.RoleMenuItem {
+			s.Press(n.ID, false) // the pointer highlights it
+		} else if !k.Repeat {
+			s.menuKey(k.Name)
+		}
+		return
+	}
+	if s.menu != nil && !k.Repeat && !strings.HasPrefix(k.Name, "Arrow") && k.Name != "Space" && s.menuKey(k.Name) {
+		return
+	}
 	if modal || s.focus != "" {
 		s.panelKey(k)
 		return
@@ -109,7 +121,10 @@ func keyName(k ui.Key) string {
 
 // stageKey handles a key while the stage has the focus. It reports whether the key has a meaning.
 func (s *Shell) stageKey(name string, repeat bool) bool {
-	if s.focus != "" || s.menu != nil || s.dialog != noDialog {
+	if s.menu != nil || s.dialog == dialogKeys {
+		return !repeat && s.menuKey(name)
+	}
+	if s.focus != "" || s.dialog != noDialog {
 		return false
 	}
 	if len(name) == 1 && name[0] >= '1' && name[0] <= '9' {
@@ -132,6 +147,12 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 		s.Apply(c.intent(&s.model))
 	}
 	return true
+}
+
+// menuKey presses the menu entry that shows a key. It reports whether there is one.
+func (s *Shell) menuKey(name string) bool {
+	i := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleMenuItem && n.Key == keyCap(name) })
+	return i >= 0 && s.Press(s.tree.Nodes[i].ID, false)
 }
 
 // moveFocus moves the focus to the next panel. The stage counts as a panel.

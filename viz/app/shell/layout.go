@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // Layout lays out the model for the window size of the last tick. It reports whether the picture
@@ -32,17 +33,19 @@ func (s *Shell) Layout() bool {
 	}}
 	c.Touch = narrow(s.size) || s.touch
 	f.Options.Narrow, f.Options.Touch, f.Options.Causes = narrow(s.size), c.Touch, s.story.causes(&s.view)
-	if !f.Options.Narrow {
-		s.drawer = noDrawer
-	}
-	*a = s.arrange(&f.Options)
-	s.widen(a)
+	s.phone = f.Options.Narrow
+	s.fillBand()
+	*a = arrange(s.size, &needs{
+		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting,
+		inspects: s.inspects() || s.recording != nil, timeline: s.timeline.height(s, &f.Options),
+		band: func(width float32) float32 { return s.band.height(c, width) },
+	})
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
-	case s.presenting:
-		s.drawPresentation(&f)
-		c.Ring()
+	case s.blank:
+		c.List.Rect(a.whole, 0, draw.RGB(0))
+		c.Add(ui.Node{ID: s.on("present/blank", present{true}), Role: ui.RoleButton, Label: "Show the presentation", Rect: a.whole, Focusable: true})
 	default:
 		s.drawWindow(&f)
 	}
@@ -59,73 +62,42 @@ func (s *Shell) Layout() bool {
 	return !same(previous, s.list)
 }
 
-// drawWindow draws the stage with all its panels.
+// drawWindow draws the sentence, the view and the bars. Free play, lessons, presentations and embeds
+// differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame) {
-	a, c := &s.areas, &s.ctx
-	s.drawView(f)
-	s.place(&s.logs, f, a.logs)
-	s.place(&s.timeline, f, a.timeline)
-	s.markWindow()
-	s.drawSides(f)
-	if a.narrow {
-		s.drawTransport(a.transport)
-		s.drawBar(a.bar)
-	}
-	s.drawTop(f)
-	s.drawLines()
-	c.Ring()
-	s.drawToast()
-	s.drawTooltip()
-}
-
-// drawSides draws the panels beside the stage of a wide window, or the open drawer.
-func (s *Shell) drawSides(f frame) {
 	a := &s.areas
-	var detail panel = &s.inspector
-	if s.story.open() {
-		detail = &s.story
+	s.place(&s.band, f, a.band)
+	if s.presenting {
+		f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
 	}
-	switch {
-	case !a.narrow || s.drawer != drawerInspect:
-		s.place(&s.sidebar, f, a.panel)
-	case s.story.open() || s.selected.Kind != scene.Nothing:
-		s.place(detail, f, a.panel)
-	default:
-		s.place(&s.feed, f, a.panel)
+	if s.tab < tabSpace {
+		f.Options.Type = a.scale
 	}
-	s.place(detail, f, a.inspector)
-	s.place(&s.feed, f, a.narration)
-	s.place(s.cardNow(), f, a.card)
-}
-
-// reach extends the touch target of a node to the height of its bar.
-func (s *Shell) reach(id string, bar draw.Rect) {
-	if n := s.tree.Find(id); n != nil && s.ctx.Touch {
-		n.Rect.Y, n.Rect.H = bar.Y, bar.H
+	s.place(views[s.tab].panel(&s.model), f, a.stage)
+	s.place(&s.logs, f, a.logs)
+	if f.Options.Type = 0; s.presenting {
+		s.drawSlideBar(a.bar)
+	} else {
+		s.drawDrawer(f)
+		s.drawBar(f)
+		s.drawTop(f)
+		s.drawLines()
 	}
+	s.ctx.Ring()
+	s.drawTooltip()
 }
 
 // drawLines draws the lines between the parts of the window.
 func (s *Shell) drawLines() {
 	a, col := &s.areas, s.ctx.Theme.Line
-	for _, r := range [...]draw.Rect{a.top, a.strip, a.transport} {
-		if !r.Empty() {
-			s.list.Rect(draw.Rect{X: r.X, Y: r.Y + r.H - 1, W: r.W, H: 1}, 0, col)
+	for _, r := range [...]draw.Rect{a.band, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
+		if r.Empty() {
+			continue
+		}
+		if s.list.Rect(cutTop(&r, 1), 0, col); r.X > 0 {
+			s.list.Rect(cutLeft(&r, 1), 0, col)
 		}
 	}
-	for _, r := range [...]draw.Rect{a.logs, a.timeline, a.narration, a.bar, a.transport} {
-		if !r.Empty() {
-			s.list.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, col)
-		}
-	}
-	if a.narrow {
-		if !a.panel.Empty() {
-			s.list.Rect(draw.Rect{X: a.panel.X, Y: a.panel.Y, W: a.panel.W, H: 1}, 0, col)
-		}
-		return
-	}
-	s.list.Rect(draw.Rect{X: a.panel.X + a.panel.W - 1, Y: a.panel.Y, W: 1, H: a.panel.H}, 0, col)
-	s.list.Rect(draw.Rect{X: a.whole.W - a.side, Y: a.top.Y + a.top.H + a.strip.H, W: 1, H: a.card.H + a.inspector.H + a.narration.H}, 0, col)
 }
 
 // same reports whether two lists draw the same picture.

@@ -10,7 +10,6 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
@@ -98,7 +97,7 @@ func (m *model) teach(l *ruleLesson, off bool) {
 	fresh.found = nil
 	m.lesson = &fresh
 	leaveStops{}.apply(m)
-	m.dialog, m.menu, m.drawer, m.tab = noDialog, nil, noDrawer, tabCluster
+	m.dialog, m.menu, m.drawer, m.tab, m.toast = noDialog, nil, noDrawer, tabCluster, nil
 	m.passTo(fresh.from, mostEvents)
 	m.playing = true
 }
@@ -178,48 +177,18 @@ func (s *Shell) lessonSwitch(id string) ui.Button {
 	return b
 }
 
-// lessonAbout returns the description of the rule on the card.
-func (s *Shell) lessonAbout() string {
+// lessonCard returns the card of the lesson.
+func (s *Shell) lessonCard() card {
 	r := &s.lesson.rule
-	return r.Summary + " It defends " + r.Defends + " (" + r.Section + ")."
-}
-
-// lessonHeight returns the height of the lesson's card in a column of the given width. The height
-// does not depend on the state of the lesson, so that nothing moves.
-func (s *Shell) lessonHeight(width float32) float32 {
-	w := width - 48
-	state := s.ctx.ParagraphHeight(w-22, "The rule is off. Watch: "+s.lesson.rule.Defends+" is about to break.", draw.Sans, ui.SizeBody)
-	state = max(state, s.ctx.ParagraphHeight(w-22, "It held: the same servers, seed and faults, and nothing was violated.", draw.Sans, ui.SizeBody))
-	return 20 + 20 + 24 + s.ctx.ParagraphHeight(w, s.lessonAbout(), draw.Sans, ui.SizeBody) + 8 + state + 10 + max(s.ctx.ControlHeight(), 36)
-}
-
-// drawLesson draws the card of the lesson.
-func (s *Shell) drawLesson(r draw.Rect) {
-	c := &s.ctx
-	c.List.Rect(r, 0, c.Theme.Panel)
-	box := draw.Rect{X: r.X + 10, Y: r.Y + 10, W: r.W - 20, H: r.H - 20}
-	c.List.Box(box, 8, c.Theme.Panel.Mix(c.Theme.Accent, 0.1), c.Theme.Accent, 1.25)
-	c.Add(ui.Node{ID: "lesson", Role: ui.RoleGroup, Label: "Lesson about a rule", Rect: box})
-	in := draw.Rect{X: box.X + 14, Y: box.Y + 10, W: box.W - 28, H: box.H - 20}
-	c.Label(draw.Point{X: in.X, Y: in.Y + 10}, "lesson/title", s.lesson.rule.Name, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Text, true)
-	y := in.Y + 24
-	y += c.Paragraph(draw.Rect{X: in.X, Y: y, W: in.W}, s.lessonAbout(), draw.Sans, ui.SizeBody, c.Theme.Text) + 8
-	text, held := s.lessonState()
-	col, icon := c.Theme.Text, draw.IconPlay
-	switch {
-	case held:
-		col, icon = c.Theme.OK, draw.IconCheck
-	case s.broken() != nil:
-		col, icon = c.Theme.Danger, draw.IconCross
+	c := card{
+		id: "lesson", caption: caption{title: "Lesson about a rule", lead: r.Name, more: []string{r.Summary + " It defends " + r.Defends + " (" + r.Section + ")."}},
+		buttons: []ui.Button{closeButton(s.on("lesson/end", endLesson{})), s.lessonSwitch("lesson/switch")},
 	}
-	icon.Draw(c.List, draw.Point{X: in.X + 7, Y: y + 10}, 14, col)
-	h := c.Paragraph(draw.Rect{X: in.X + 22, Y: y, W: in.W - 22}, text, draw.Sans, ui.SizeBody, col)
-	c.Add(ui.Node{ID: "lesson/state", Role: ui.RoleStatus, Label: text, Rect: draw.Rect{X: in.X, Y: y, W: in.W, H: h}})
-	high := c.ControlHeight()
-	y = in.Y + in.H - high
-	end := ui.Button{ID: s.on("lesson/end", endLesson{}), Label: "Close", Kind: ui.Quiet}
-	w := c.ButtonWidth(end)
-	c.Button(draw.Rect{X: in.X + in.W - w, Y: y, W: w, H: high}, end)
-	b := s.lessonSwitch("lesson/switch")
-	c.Button(draw.Rect{X: in.X, Y: y, W: min(c.ButtonWidth(b), in.W-w-8), H: high}, b)
+	var held bool
+	if c.text, held = s.lessonState(); held {
+		c.tone = toneRight
+	} else if s.broken() != nil {
+		c.tone = toneViolated
+	}
+	return c
 }

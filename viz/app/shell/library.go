@@ -46,7 +46,7 @@ func newLibrary(all []scenarios.Scenario) library {
 }
 
 // search returns the scenarios that match a query. Without one, neighbours with the same topic form
-// a group, and the built-in lessons are only in the list of the course.
+// a group, and the built-in lessons come first.
 func (l *library) search(query string) []topic {
 	if query = strings.TrimSpace(query); l.topics != nil && query == l.query {
 		return l.topics
@@ -59,6 +59,9 @@ func (l *library) search(query string) []topic {
 		}
 		l.topics = []topic{{plain.Plural(len(found), "result", "results"), found}}
 		return l.topics
+	}
+	if !l.custom {
+		l.topics = []topic{{"The course", l.lessons}}
 	}
 	for _, sc := range l.all {
 		if sc.Lesson() && !l.custom {
@@ -128,7 +131,6 @@ func (i openListed) apply(m *model) {
 	if old := m.toast.swap; old == nil || old.acts == 0 || m.presenting || i.Lesson() {
 		m.toast = nil
 	}
-	SetTour{}.apply(m)
 	m.enterAt(i.step)
 }
 

@@ -57,7 +57,7 @@ func (editLogs) apply(m *model) {
 // openEditor opens the editor with a copy of g for n servers.
 func (m *model) openEditor(g script.Given, n int) {
 	m.halt()
-	m.playing, m.welcome = false, false
+	m.playing = false
 	showDialog{dialogLogs}.apply(m)
 	m.editor = logEditor{Given: script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}}
 	maps.Copy(m.editor.Terms, g.Terms)

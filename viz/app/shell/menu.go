@@ -51,7 +51,7 @@ func (m *model) items(t scene.Thing) []menuItem {
 		return beforeLast(m.cellItems(t), m.outlookItems(t))
 	}
 	return []menuItem{
-		m.item("play", ""), m.item("slice", ""), m.item("lasso", ""), m.item("oneway", ""),
+		m.item("play", ""), m.item("partition", ""), m.item("slice", ""), m.item("lasso", ""), m.item("oneway", ""),
 		m.item("timeout", timeoutLabel(m)), m.item("heal", ""), m.item("restart", ""),
 		m.item("add", addLabel(m)),
 		m.item("fire", fireLabel(m)), m.item("lose", ""), m.item("keys", ""),
@@ -223,8 +223,8 @@ type showMenu struct{ Menu menu }
 func (i showMenu) apply(m *model) {
 	menu := i.Menu
 	m.menu = &menu
-	if menu.Of.Kind != scene.Nothing {
-		m.selected = menu.Of
+	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
+		m.selected, m.byMenu = menu.Of, !m.inspects()
 	}
 }
 
@@ -249,13 +249,6 @@ func (s *Shell) drawMenu() {
 		s.menu = nil
 		return
 	}
-	at := s.menu.At
-	if s.menu.Centered {
-		at = s.areas.stage.Center()
-		if n := s.tree.Find(cmp.Or(s.menu.button, s.menu.Of.ID())); n != nil {
-			at = draw.Point{X: n.Rect.X + n.Rect.W, Y: n.Rect.Y}
-		}
-	}
 	m := ui.Menu{ID: "menu", Label: cmp.Or(s.menu.title, s.thingName(s.menu.Of))}
 	for i := range items {
 		key := keyCap(items[i].Key)
@@ -263,6 +256,18 @@ func (s *Shell) drawMenu() {
 			key = ""
 		}
 		m.Items = append(m.Items, ui.MenuItem{ID: s.on("menu/"+strconv.Itoa(i), fromMenu{items[i].Intent}), Label: items[i].Label, Key: key, Selected: items[i].Chosen})
+	}
+	at := s.menu.At
+	if s.menu.Centered {
+		at = s.areas.stage.Center()
+		if n := s.tree.Find(s.menu.Of.ID()); n != nil && s.menu.Of.Kind != scene.Nothing {
+			at = draw.Point{X: n.Rect.X + n.Rect.W, Y: n.Rect.Y}
+		} else if n := s.tree.Find(s.menu.button); n != nil && s.menu.button != "" {
+			if at = (draw.Point{X: n.Rect.X, Y: n.Rect.Y + n.Rect.H}); s.areas.bar.Contains(n.Rect.Center()) {
+				_, h := c.MenuSize(m)
+				at.Y = n.Rect.Y - h
+			}
+		}
 	}
 	r := c.Menu(s.areas.whole.Inset(6), at, m)
 	// The action line of the current entry is shown below the menu, so that users learn the action

@@ -38,15 +38,16 @@ type model struct {
 	inspector inspectorPanel
 	story     storyPanel
 	feed      feedPanel
-	caption   captionPanel
+	about     recordingPanel
+	band      band
 	sidebar   controlsPanel
 
 	dialogs
-	menu    *menu
-	toast   *toast
-	welcome bool // the card of a first visit is open
-	alarm   bool // a checker reported a violation, and its card is open
-	shot    bool // a picture of the window was requested
+	menu  *menu
+	toast *toast
+	phone bool // the last layout was that of a phone
+	alarm bool // a checker reported a violation, and its card is open
+	shot  bool // a picture of the window was requested
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce
@@ -70,9 +71,9 @@ func (back) apply(m *model) {
 		cancelSeek{}.apply(m)
 	case m.alarm:
 		m.alarm = false
-	case m.drawer != noDrawer:
+	case m.drawer == drawerMore:
 		m.drawer = noDrawer
-	case m.toast != nil:
+	case m.toast.speaks():
 		m.toast = nil
 	case m.tipNow().title != "":
 		m.tips = tips{}
@@ -80,6 +81,8 @@ func (back) apply(m *model) {
 		m.story = storyPanel{}
 	case m.selected.Kind != scene.Nothing:
 		m.selected, m.frozen = scene.Thing{}, 0
+	default:
+		m.drawer, m.toast = noDrawer, nil
 	}
 }
 

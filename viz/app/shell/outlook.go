@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"slices"
 	"strconv"
 
 	"raftarium/netsim/cluster"
@@ -79,8 +80,19 @@ func (showDemo) apply(m *model) {
 		m.talk.stops, m.talk.index[lecture.KeyOf(stop)] = append(m.talk.stops, lecture.Stop{Stop: stop}), []int{i}
 	}
 	m.acts++
-	m.tips, m.drawer, m.selection, m.story, m.welcome, m.toast = tips{}, noDrawer, selection{}, storyPanel{}, false, nil
+	m.tips, m.drawer, m.selection, m.story, m.toast = tips{}, noDrawer, selection{}, storyPanel{}, nil
 	m.refresh()
+	m.startDemo()
+}
+
+// startDemo plays a demonstration to its first stop after the present instant.
+func (m *model) startDemo() {
+	later := slices.IndexFunc(m.talk.stops, func(s lecture.Stop) bool { return s.At > m.view.Now || s.Ask != nil || s.Task })
+	if later < 0 || m.talk.stops[later].At <= m.view.Now {
+		toStop(0).apply(m)
+		return
+	}
+	m.playTo(later)
 }
 
 // demo marks stops that demonstrate an answer.

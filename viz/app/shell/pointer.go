@@ -104,12 +104,6 @@ func (s *Shell) press(in *ui.Input) {
 // isControl reports whether a node is a button or another control.
 func isControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
 
-// onStage reports whether a line may be drawn at p: on the stage, or on the free part of the row of
-// tabs above it.
-func (s *Shell) onStage(p draw.Point) bool {
-	return s.areas.stage.Contains(p) || s.areas.tabs.Contains(p)
-}
-
 // drop ends a press without a further effect.
 func (s *Shell) drop() {
 	if s.gesture.end != nil {
@@ -127,7 +121,7 @@ func (s *Shell) click(in *ui.Input) {
 		s.menu = nil
 	case n == nil:
 		s.focus = ""
-		if s.onStage(in.Start) {
+		if s.areas.stage.Contains(in.Start) {
 			s.Apply(Select{})
 		}
 	case n.Disabled:
@@ -140,7 +134,7 @@ func (s *Shell) click(in *ui.Input) {
 		if n.Role == ui.RoleTextBox {
 			s.focus = n.ID
 		}
-		s.Press(n.ID, in.Double)
+		s.Press(n.ID, false)
 	}
 }
 

@@ -62,10 +62,10 @@ func (stageQuestion) apply(m *model) {
 	if (Open{Name: title, Text: m.quiz.Scenario}).apply(m); m.travel == before {
 		return
 	}
-	m.playing, m.welcome, m.toast = false, false, nil
+	m.playing, m.toast = false, nil
 	if m.talk.on() {
 		m.talk.demo = &demo{title: title, last: menuItem{Label: "Next question", Intent: nextQuestion{}}}
-		toStop(0).apply(m)
+		m.startDemo()
 	}
 }
 

@@ -3,7 +3,7 @@ package shell
 import (
 	"slices"
 
-	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
@@ -80,33 +80,63 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 	return used
 }
 
-// slideCaption returns the sentence of a presentation. Where no stop describes the run, the
-// narration does.
+// slideCaption returns the caption of a presentation. Where no stop describes the run, the sentence
+// does.
 func (m *model) slideCaption() caption {
-	c := caption{stop: noStop, asked: noStop, text: m.name}
-	if m.talk.on() {
-		c = m.captionNow()
-		if _, task := m.task(); task {
-			c.more = c.more[max(len(c.more)-1, 0):] // one hint at a time
-			return c
-		} else if !m.strayed() {
-			if c.stop == 0 && c.lead == "" {
-				c.lead = m.talkTitle()
-			}
-			return c
-		}
-		c.more = []string{"Page Down returns to the lecture."}
+	if !m.talk.on() {
+		return caption{stop: noStop, text: m.sentenceNow().text}
 	}
-	if v := m.broken(); m.alarm {
-		c.lead, c.tone, c.text = "Violated: "+string(v.Property), toneWrong, v.Text
-		return c
-	}
-	past, _ := m.notes()
-	for _, n := range slices.Backward(past) {
-		if n.Notable() && n.Client == 0 || n.Kind == cluster.NoteAction || n.Kind == cluster.NoteDuplicate {
-			c.text = n.Text
-			break
-		}
+	c := m.captionNow()
+	if _, task := m.task(); task {
+		c.more = c.more[max(len(c.more)-1, 0):] // one hint at a time
+	} else if m.strayed() {
+		c.text, c.more = m.sentenceNow().text, []string{"Page Down returns to the lecture."}
 	}
 	return c
+}
+
+// drawSlideBar draws the clock, the verdict and the buttons of a presentation.
+func (s *Shell) drawSlideBar(r draw.Rect) {
+	c := &s.ctx
+	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
+	r = middleRow(r, c.ControlHeight(), s.band.measures().margin)
+	play := s.iconButton("play", draw.IconPlay)
+	if play.Label = "Play"; s.playing {
+		play.Label, play.Icon = "Pause", draw.IconPause
+	}
+	end := s.iconButton("present", draw.IconCross)
+	end.Label = "End the presentation"
+	buttons := []ui.Button{end, s.iconButton("theme", draw.IconTheme), s.iconButton("later", draw.IconStep), play, s.iconButton("earlier", draw.IconStepBack)}
+	praise, task := s.task()
+	if s.embedded {
+		play.IconOnly, play.Kind, play.Key, play.Disabled = false, ui.Primary, "", s.asking()
+		if s.talk.on() && !s.playing && !s.strayed() && !task {
+			if play.ID = s.on("stops/next", nextStop{}); s.following() == noStop && !s.asking() {
+				play.ID, play.Label, play.Icon = s.on("stops/next", toStop(0)), "Again", draw.IconRestart
+			}
+		}
+		buttons = []ui.Button{play, buttons[len(buttons)-1]}
+		if s.hintDue() {
+			buttons = append(buttons, ui.Button{ID: s.on("stops/hint", showHint{}), Label: "Hint"})
+		}
+	} else if s.areas.narrow {
+		buttons = slices.Delete(buttons, 1, 2)
+	}
+	for _, b := range buttons {
+		c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+	}
+	clock, size := clockText(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
+	if stop := s.band.stop; s.talk.on() && stop != noStop {
+		clock += "   " + s.stopCount(stop)
+	}
+	c.Label(draw.Point{X: cutLeft(&r, 11*size).X, Y: r.Center().Y}, "clock", clock, draw.Sans, size, draw.Left, c.Theme.Dim, false)
+	text, color := "", c.Theme.Dim
+	if broken := s.view.Verdict.Violations; len(broken) > 0 {
+		text, color = "Violated: "+string(broken[0].Property), c.Theme.Danger
+	} else if task && praise == "" {
+		text = "Right-click or hold a server for its actions."
+	}
+	if text != "" && c.Width(draw.Sans, size, text) < r.W {
+		c.Label(r.Center(), "present/note", text, draw.Sans, size, draw.Center, color, false)
+	}
 }

@@ -1,19 +1,18 @@
 package shell
 
 import (
-	"raftarium/netsim/cluster/script"
 	"raftarium/viz/scene"
 )
 
 // Press presses the node with the given ID. It reports whether there is such a node and whether it
-// can be pressed. twice marks a double-click.
-func (s *Shell) Press(id string, twice bool) bool {
+// can be pressed. Its second argument has no effect.
+func (s *Shell) Press(id string, _ bool) bool {
 	var i intent
 	switch n := s.tree.Find(id); {
 	case n == nil:
 		i = s.hidden(id)
 	case !n.Disabled:
-		i = s.intentOf(id, twice)
+		i = s.intentOf(id)
 	}
 	if i == nil {
 		return false
@@ -38,9 +37,9 @@ func (s *Shell) onFor(id string, i intent, c *Command) string {
 }
 
 // intentOf returns the intent for a press on a node, or nil.
-func (s *Shell) intentOf(id string, twice bool) intent {
+func (s *Shell) intentOf(id string) intent {
 	if t := s.scratch.Thing(id); t.Kind != scene.Nothing {
-		return s.pressThing(t, twice)
+		return s.pressThing(t)
 	}
 	if event, at, ok := s.scratch.Instant(id); ok {
 		return visit{event, at}
@@ -51,15 +50,13 @@ func (s *Shell) intentOf(id string, twice bool) intent {
 	return s.bound[id].intent
 }
 
-// pressThing returns the intent for a click on a thing on the stage or in the logs.
-func (s *Shell) pressThing(t scene.Thing, twice bool) intent {
+// pressThing returns the intent for a click on a thing on the stage or in the logs. It
+// never injects a fault.
+func (s *Shell) pressThing(t scene.Thing) intent {
 	switch t.Kind {
 	case scene.Server:
 		if s.stage.tool != noTool {
 			return choose{int(t.Server)}
-		}
-		if twice {
-			return crashOrRestart(&s.model, t.Server)
 		}
 	case scene.Cell:
 		return followCell{t}
@@ -67,11 +64,6 @@ func (s *Shell) pressThing(t scene.Thing, twice bool) intent {
 		return followOperation{t}
 	case scene.Message:
 		return freeze{t}
-	case scene.Link:
-		if s.view.IsCut(t.From, t.To) {
-			return act{Action: script.Mend{From: t.From, To: t.To, OneWay: true}}
-		}
-		return act{Action: script.Cut{From: t.From, To: t.To, OneWay: true}}
 	}
 	return Select{t}
 }
@@ -85,6 +77,11 @@ func (s *Shell) hidden(id string) intent {
 	for _, w := range workloads {
 		if id == loadNode(w) {
 			return loadIntent(w)
+		}
+	}
+	for i := range views {
+		if id == "tab/"+views[i].name {
+			return showTab{tab(i)}
 		}
 	}
 	return nil

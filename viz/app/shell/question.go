@@ -91,7 +91,7 @@ func (i predict) apply(m *model) {
 		return
 	}
 	asked := t.open
-	t.answers[asked], m.toast, m.caption.top = int(i), nil, 0
+	t.answers[asked], m.toast, m.band.top = int(i), nil, 0
 	m.conceal()
 	if t.explained(asked) {
 		m.playTo(asked + 1)

@@ -35,7 +35,7 @@ func (m *model) playBack(rec *recording.Recording) error {
 	if t := m.firstTab(); t != tabCluster {
 		m.tab = t
 	}
-	m.dialog, m.welcome, m.toast = noDialog, false, nil
+	m.dialog, m.drawer, m.toast = noDialog, drawerIfWide, nil
 	return nil
 }
 
@@ -66,33 +66,34 @@ func (toRecordingEnd) apply(m *model) {
 	m.jump(func() { m.travel.SeekTime(end - 1) }, seeking{arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})
 }
 
-// shownSections returns the sections of the controls. A recording has no actions.
-func (s *Shell) shownSections() []section {
-	if s.recording == nil || s.areas.narrow && s.drawer == drawerMore {
-		return sections[:]
-	}
-	about := (*Shell).aboutRecording
-	return []section{{"recording", "Recording", s.drawer, "fold/recording", about, about}}
+// recordingPanel describes a recording in Details, while nothing is selected.
+type recordingPanel struct{ top, height float32 }
+
+func (p *recordingPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
+
+func (p *recordingPanel) draw(s *Shell, _ frame, r draw.Rect) {
+	c, before := &s.ctx, p.height
+	c.Panel(r, "recording", "Recording")
+	most := c.ScrollContent(r, p.height, p.top, func(top float32) {
+		p.height = describeRecording(c, s.recording, draw.Rect{X: r.X + 14, Y: top + 12, W: r.W - 28}) - top
+	})
+	p.top, s.dirty = min(max(p.top, 0), most), s.dirty || p.height != before
 }
 
-func (s *Shell) aboutRecording(col *column) {
-	rec, c, count := s.recording, &s.ctx, 0
+// describeRecording writes the failure and the remarks from the top of r, and returns their end.
+func describeRecording(c *ui.Context, rec *recording.Recording, r draw.Rect) float32 {
+	count := 0
 	write := func(color draw.Color, text string) {
-		r := draw.Rect{X: col.x, Y: col.y + 4, W: col.w}
-		r.H = c.Paragraph(r, text, draw.Sans, ui.SizeSmall+1, color)
+		r.H = c.Paragraph(r, text, draw.Sans, ui.SizeBody, color)
 		c.Add(ui.Node{ID: "recording/text/" + strconv.Itoa(count), Role: ui.RoleText, Label: text, Rect: r})
-		col.y, count = col.y+r.H+10, count+1
+		r.Y, count = r.Y+r.H+10, count+1
 	}
 	if f := rec.Failure; f != nil {
-		col.buttons(ui.Button{ID: s.on("recording/failure", toRecordingEnd{}), Label: "Go to the failure"})
 		title := f.Rule
 		if f.Section != "" {
 			title += " (" + f.Section + ")"
 		}
-		if !s.alarm || s.areas.narrow { // otherwise the card beside it has the text
-			title += ": " + f.Text
-		}
-		write(c.Theme.Danger, title)
+		write(c.Theme.Danger, title+": "+f.Text)
 		for _, line := range f.Lines[:min(len(f.Lines), 12)] {
 			write(c.Theme.Text, line)
 		}
@@ -107,6 +108,7 @@ func (s *Shell) aboutRecording(col *column) {
 		write(c.Theme.Dim, text)
 	}
 	write(c.Theme.Dim, "You can go to any instant, but you cannot change the run.")
+	return r.Y
 }
 
 // recordedVerdict returns the text of the verdict's dialog.

@@ -161,6 +161,5 @@ type compareFutures struct{}
 
 func (compareFutures) apply(m *model) {
 	closeTip{}.apply(m)
-	m.welcome = false // the comparison needs its room
 	showTab{tabFutures}.apply(m)
 }

@@ -68,13 +68,10 @@ type rig struct {
 	size draw.Point
 }
 
-// open returns a paused shell without the tour.
+// open returns a paused shell.
 func open(t testing.TB, size draw.Point) *rig {
 	t.Helper()
-	r := openWith(t, size, Options{})
-	r.Apply(SetTour{})
-	r.tick(1)
-	return r
+	return openWith(t, size, Options{})
 }
 
 func openWith(t testing.TB, size draw.Point, o Options) *rig {
@@ -275,9 +272,9 @@ func (r *rig) settle() {
 	}
 }
 
-// unfold opens the section with the settings, and folds the others.
+// unfold opens More with all its sliders.
 func (r *rig) unfold() *rig {
-	r.settings.Folds, r.dirty = "-faults -run +settings", true
+	r.settings.Folds, r.drawer, r.dirty = "-faults +settings", drawerMore, true
 	r.tick(3)
 	return r
 }

@@ -63,7 +63,7 @@ func (s *Shell) drawRules() {
 			high[i] = s.ruleHeadHeight(width, &rows[i], i)
 		} else {
 			about[i] = rule.Layer + " \u00b7 defends " + rule.Defends + " \u00b7 " + rule.Section + "\n" + rule.Summary
-			high[i] = c.RowHeight() + c.ParagraphHeight(width, about[i], draw.Sans, ui.SizeSmall+1) + 14
+			high[i] = c.RowHeight() + c.ParagraphHeight(width, about[i], draw.Sans, ui.SizeSmall) + 14
 			if _, ok := s.lessonOf(rule.Name); ok {
 				high[i] += c.ControlHeight() + 4
 			}
@@ -86,8 +86,8 @@ func (s *Shell) drawRules() {
 			c.Button(cutLeft(&row, c.ButtonWidth(b)), b)
 			cutLeft(&row, between)
 		}
-		if about := "Figure 2 has no pre-vote, stickiness, check-quorum or no-op."; c.Width(draw.Sans, ui.SizeSmall+1, about) < row.W-between {
-			c.Text(draw.Point{X: row.X + between, Y: row.Center().Y}, about, draw.Sans, ui.SizeSmall+1, draw.Left, 0, c.Theme.Dim)
+		if about := "Figure 2 has no pre-vote, stickiness, check-quorum or no-op."; c.Width(draw.Sans, ui.SizeSmall, about) < row.W-between {
+			c.Text(draw.Point{X: row.X + between, Y: row.Center().Y}, about, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 		}
 		cutTop(&in, 8)
 	}
@@ -105,7 +105,7 @@ const ruleHeadGap = 10
 
 func (s *Shell) ruleHeadHeight(width float32, row *ruleRow, i int) float32 {
 	c := &s.ctx
-	h := c.Size(22) + c.ParagraphHeight(width, row.about, draw.Sans, ui.SizeSmall+1) + 8
+	h := c.Size(22) + c.ParagraphHeight(width, row.about, draw.Sans, ui.SizeSmall) + 8
 	if i > 0 {
 		h += ruleHeadGap
 	}
@@ -120,7 +120,7 @@ func (s *Shell) drawRuleHead(r draw.Rect, row *ruleRow, i int) {
 		cutTop(&r, ruleHeadGap)
 	}
 	c.Label(draw.Point{X: r.X, Y: r.Y + c.Size(11)}, "rules/"+row.name, row.name, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Accent, false)
-	c.Paragraph(draw.Rect{X: r.X, Y: r.Y + c.Size(22), W: r.W - 8}, row.about, draw.Sans, ui.SizeSmall+1, c.Theme.Dim)
+	c.Paragraph(draw.Rect{X: r.X, Y: r.Y + c.Size(22), W: r.W - 8}, row.about, draw.Sans, ui.SizeSmall, c.Theme.Dim)
 }
 
 // drawRule draws a rule's switch, its description and the button of its lesson.
@@ -129,7 +129,7 @@ func (s *Shell) drawRule(r draw.Rect, rule *raft.Rule, about string) {
 	on := !slices.Contains(s.view.Without, rule.Name)
 	y := r.Y + c.RowHeight()
 	c.Switch(draw.Rect{X: r.X, Y: r.Y, W: r.W - 4, H: c.RowHeight()}, ui.Switch{ID: s.on("rule/"+rule.Name, s.switchRule(rule.Name)), Label: rule.Name, On: on})
-	y += c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, about, draw.Sans, ui.SizeSmall+1, c.Theme.Dim) + 4
+	y += c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, about, draw.Sans, ui.SizeSmall, c.Theme.Dim) + 4
 	if _, ok := s.lessonOf(rule.Name); ok {
 		b := watchButton(rule.Name)
 		s.on(b.ID, watchRule{rule.Name})
@@ -160,16 +160,13 @@ func (s *Shell) switchRule(name string) intent {
 	return act{Action: script.Without{Rules: []string{name}}}
 }
 
-// hasBanner reports whether the code has a seeded bug, or lacks a rule that its scenario has. A rule
-// that the scenario itself switches off needs no alarm, and neither does the preset for Figure 2.
-func (r *run) hasBanner() bool {
-	if off := r.view.Without; r.view.Bug == "" && len(off) == len(extensions) && len(except(off, extensions)) == 0 {
-		return false
+// switchedOff returns the rules that the user has switched off, and not the scenario.
+func (r *run) switchedOff() []string {
+	off := except(r.view.Without, r.base.Config.Without)
+	for i := 0; i < len(r.base.Steps) && len(off) > 0; i++ {
+		if w, ok := r.base.Steps[i].Action.(script.Without); ok {
+			off = except(off, w.Rules)
+		}
 	}
-	return r.view.Bug != "" || slices.ContainsFunc(r.view.Without, func(rule string) bool {
-		return !slices.Contains(r.base.Config.Without, rule) && !slices.ContainsFunc(r.base.Steps, func(st script.Step) bool {
-			w, ok := st.Action.(script.Without)
-			return ok && slices.Contains(w.Rules, rule)
-		})
-	})
+	return off
 }

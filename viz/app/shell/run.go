@@ -75,9 +75,6 @@ func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) e
 	}
 	m.replace(run{travel: t, lanes: l, name: name, base: sc, clue: m.noticed(sc.Config.Bug) != ""})
 	m.beginTalk()
-	if m.talk.on() || m.clue {
-		m.drawer = noDrawer // it would hide the card
-	}
 	return nil
 }
 

@@ -14,6 +14,9 @@ type saveView string
 
 func (i saveView) apply(m *model) { m.charts.saving, m.menu = string(i), nil }
 
+// saveItems are the menu entries that save the view.
+var saveItems = []menuItem{{Label: "Save this view as PNG", Intent: saveView(".png")}, {Label: "Save this view as SVG", Intent: saveView(".svg")}}
+
 // savePicture gives the user the requested picture.
 func (s *Shell) savePicture() {
 	const pixelsPerPoint = 2

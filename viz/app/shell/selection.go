@@ -15,13 +15,14 @@ type selection struct {
 	selected scene.Thing
 	hover    scene.Thing
 	frozen   netsim.EventID // the message on which the run was paused, 0 if none
+	byMenu   bool           // the thing is selected only while its menu is open
 }
 
 // Select selects a thing for the inspector. The zero value clears the selection.
 type Select struct{ Thing scene.Thing }
 
 func (i Select) apply(m *model) {
-	m.selected = i.Thing
+	m.selected, m.byMenu = i.Thing, false
 	m.menu, m.story = nil, storyPanel{}
 	if i.Thing.Kind != scene.Message {
 		m.frozen = 0
@@ -32,7 +33,7 @@ func (i Select) apply(m *model) {
 type freeze struct{ Thing scene.Thing }
 
 func (i freeze) apply(m *model) {
-	m.selected = i.Thing
+	m.selected, m.byMenu = i.Thing, false
 	m.halt()
 	m.frozen, m.story = i.Thing.Message, storyPanel{}
 }

@@ -129,8 +129,6 @@ func New(o Options) (*Shell, error) {
 	}
 	if o.Scenario == nil && s.library.custom {
 		s.dialog = dialogLibrary
-	} else if o.Scenario == nil {
-		s.welcome = !s.settings.TourDone && len(s.library.lessons) > 0
 	}
 	s.list = &s.lists[0]
 	return s, nil
@@ -182,8 +180,12 @@ func (s *Shell) Update(t Tick) bool {
 		s.touch = in.Touch
 	}
 	s.handle(&in, &t)
+	if s.byMenu && s.menu == nil {
+		s.selected, s.byMenu, s.dirty = scene.Thing{}, false, true
+	}
 	s.sidebar.slideRest(s)
 	s.countHover()
+	s.dirty = s.dirty || s.toast != nil && s.toast.left == toastTicks/2+1 // its text ends
 	if s.model.tick() {
 		s.dirty = true
 	}

@@ -11,7 +11,6 @@ import (
 type toStop int
 
 func (i toStop) apply(m *model) {
-	m.drawer = noDrawer // it covers the card
 	t, stop := &m.talk, int(i)
 	t.closed, t.listed = false, false
 	delete(t.answers, stop)
@@ -24,7 +23,7 @@ func (i toStop) apply(m *model) {
 
 // reachedStop pauses the run at a stop, and saves the progress.
 func (m *model) reachedStop() {
-	m.playing, m.talk.bound, m.caption.top = false, noStop, 0
+	m.playing, m.talk.bound, m.band.top = false, noStop, 0
 	m.saveProgress()
 }
 
@@ -87,7 +86,6 @@ func (m *model) passTask(to netsim.Time) {
 	m.passTo(to, m.budget)
 	if praise, _ := m.task(); praise != "" {
 		event := m.world.Stops()[known].Event
-		m.drawer = noDrawer // it covers the card
 		m.jump(func() { m.travel.SeekEvent(event) }, seeking{arrived: m.reachedStop})
 	}
 }

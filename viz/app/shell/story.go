@@ -48,7 +48,9 @@ func (i showStory) apply(m *model) {
 		m.story = storyPanel{about: i.about}
 	}
 	if m.story.open() {
-		m.alarm, m.drawer = false, drawerInspect
+		if m.alarm = false; m.drawer == drawerMore {
+			m.drawer = noDrawer
+		}
 	}
 }
 
@@ -168,7 +170,7 @@ func (p *storyPanel) draw(s *Shell, f frame, r draw.Rect) {
 		if p.future == nil || p.teller != nil && p.rest < 0 {
 			text = "Searching the run…"
 		}
-		c.Label(draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, draw.Sans, ui.SizeSmall+1, draw.Left, c.Theme.Dim, false)
+		c.Label(draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, draw.Sans, ui.SizeSmall, draw.Left, c.Theme.Dim, false)
 		return
 	}
 	heights := make([]float32, len(p.lines))

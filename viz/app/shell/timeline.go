@@ -13,11 +13,35 @@ import (
 	"raftarium/viz/ui"
 )
 
-// timelinePanel shows the whole run: a lane for each server, and a strip for each other future. A
-// drag moves the playhead.
+// timelinePanel shows the whole run in Details: a lane for each server, and a strip for each other
+// future. A drag moves the playhead.
 type timelinePanel struct {
-	scale scene.TimeStrip // of the last layout
-	held  bool            // the user drags the playhead
+	scale, track scene.TimeStrip // of the lanes and of the track in the last layout
+	held         bool            // the user drags the playhead
+}
+
+// trackPanel is the timeline in the bar. It shares the gestures of the lanes.
+type trackPanel struct{ *timelinePanel }
+
+func (p trackPanel) draw(s *Shell, f frame, r draw.Rect) {
+	t, end := s.shownLanes()
+	p.track = f.Track(r, t, end)
+}
+
+// shownLanes returns the visible part of the current future, and the end of the scale. A lesson hides
+// the events after the playhead, and a question those after it.
+func (m *model) shownLanes() (*scene.Timeline, netsim.Time) {
+	t, end := m.lanes.timeline(m.travel.Current()), m.travel.Current().Until()
+	for _, o := range m.others() {
+		end = max(end, o.Until())
+	}
+	if m.inLesson() {
+		return t.Until(m.view.Events, m.view.Now), end
+	}
+	if h, ok := m.horizon(); ok {
+		return t.Until(h.Events, h.At), end
+	}
+	return t, end
 }
 
 // mostStrips is the maximum number of strips. The dialog lists all futures.
@@ -34,13 +58,9 @@ func (r *run) others() []*travel.Future {
 	return slices.Concat(all[from:at], all[at+1:min(from+mostStrips+1, len(all))])
 }
 
-// height returns the preferred height. A wide window has a legend until there is a second future.
+// height returns the preferred height of the lanes.
 func (p *timelinePanel) height(s *Shell, o *scene.Options) float32 {
-	rows := len(s.others())
-	if !o.Narrow && !s.settings.Large {
-		rows = max(rows, 1)
-	}
-	return o.TimelineHeight(len(s.view.Servers)) + float32(rows)*o.FutureHeight()
+	return o.TimelineHeight(len(s.view.Servers)) + float32(len(s.others()))*o.FutureHeight()
 }
 
 // leastLanes is the height that the lanes keep beside strips, in points.
@@ -58,18 +78,10 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 	row := f.Options.FutureHeight()
 	others = others[:min(len(others), int(max(r.H-leastLanes, 0)/row))]
 	below := cutBottom(&r, row*float32(len(others)))
-	end := current.Until()
-	for _, o := range others {
-		end = max(end, o.Until())
-	}
-	if len(others) == 0 && r.H >= f.Options.TimelineHeight(len(s.view.Servers))+row {
-		f.TimelineLegend(cutBottom(&r, row))
-	}
+	t, end := s.shownLanes()
+	p.scale = f.Timeline(r, t, end)
 	if h, ok := s.horizon(); ok {
-		p.scale = f.Timeline(r, s.lanes.timeline(current).Until(h.Events, h.At), end)
 		p.drawConcealed(c, h.At)
-	} else {
-		p.scale = f.Timeline(r, s.lanes.timeline(current), end)
 	}
 	for _, o := range others {
 		at, name := cutTop(&below, row), s.travel.Name(o)
@@ -107,6 +119,9 @@ func (p *timelinePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 	s.leave()
 	p.held = true
 	scale, top, last, aimed := p.scale, n.Rect.Y, in.Start.X, netsim.Time(-1)
+	if n.ID == scene.TrackID {
+		scale = p.track
+	}
 	at := float64(scale.Snap(s.lanes.timeline(s.travel.Current()), last))
 	return gesture{
 		holds: true,

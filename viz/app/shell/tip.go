@@ -4,8 +4,8 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/draw"
 	"raftarium/viz/ui"
+	"strings"
 )
 
 // tip is a card that explains the effect of the user's action, and offers a next step.
@@ -48,12 +48,8 @@ func (m *model) followAction(a script.Action) {
 		if t := m.ignoredTip(a); t != nil && m.showsTips() {
 			m.tips = tips{m.view.Events, t}
 		} else if t != nil {
-			m.toast.Text = t.title + ": they have heard from a leader recently"
+			m.toast.Text, m.toast.silent = t.title+": they have heard from a leader recently", false
 		}
-	}
-	if m.tips.since == m.view.Events && m.showsTips() {
-		m.drawer = noDrawer           // it would hide the card
-		m.toast.left = toastTicks / 4 // the card takes over
 	}
 }
 
@@ -74,68 +70,20 @@ func (m *model) tipNow() tip {
 	return m.retryTip()
 }
 
-// The space inside the card of a tip, and the height of its title, in points.
-const (
-	tipPad   = 10
-	tipTitle = 22
-)
-
-// tipType returns the margin of the card and the size of its text.
-func (s *Shell) tipType() (margin, size float32) {
-	if narrow(s.size) {
-		return 4, ui.SizeSmall + 1
+// tipCard returns the card of the tip.
+func (s *Shell) tipCard() card {
+	t, wide := s.tipNow(), !narrow(s.size)
+	c := card{id: "tip", caption: caption{title: t.title, lead: t.title, tone: t.tone, text: strings.ReplaceAll(t.text, "\n", " ")}}
+	if c.buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}; t.next.Intent != nil {
+		c.buttons = append(c.buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
 	}
-	return 10, ui.SizeBody
-}
-
-// shownTip returns the tip with as much text as the screen has room for.
-func (s *Shell) shownTip() tip {
-	t := s.tipNow()
-	if t.more != "" && !narrow(s.size) {
-		t.text += "\n" + t.more
+	if t.other.Intent != nil && wide {
+		c.buttons = append(c.buttons, ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link})
 	}
-	return t
-}
-
-// tipHeight returns the height of the card. It always has room for a button and three lines, so
-// that the stage of a phone keeps its size from one tip to the next.
-func (s *Shell) tipHeight(width float32) float32 {
-	c, t := &s.ctx, s.shownTip()
-	margin, size := s.tipType()
-	width -= 2 * (margin + tipPad)
-	text := max(c.ParagraphHeight(width, t.text, draw.Sans, size), 3*c.ParagraphHeight(width, "x", draw.Sans, size))
-	if t.other.Intent != nil && !narrow(s.size) {
-		text += c.ControlHeight() + 4
+	if t.more != "" && wide {
+		c.more = []string{t.more}
 	}
-	return tipTitle + text + c.ControlHeight() + 3*margin + 2*tipPad - 6
-}
-
-func (s *Shell) drawTip(r draw.Rect) {
-	c, t := &s.ctx, s.shownTip()
-	margin, size := s.tipType()
-	box, color := r.Inset(margin), t.tone.color(c.Theme)
-	c.List.Rect(r, 0, c.Theme.Panel)
-	c.List.Box(box, 8, c.Theme.Panel.Mix(color, 0.1), color, 1.25)
-	c.Add(ui.Node{ID: "tip", Role: ui.RoleStatus, Label: t.title, Value: t.text, Rect: box})
-	in, high := draw.Rect{X: box.X + tipPad, Y: box.Y + tipPad - 4, W: box.W - 2*tipPad, H: box.H - 2*tipPad + 6}, c.ControlHeight()
-	head := cutTop(&in, tipTitle)
-	c.Text(draw.Point{X: head.X, Y: head.Center().Y}, t.title, draw.SansBold, ui.SizeBody, draw.Left, head.W-16, c.Theme.Text)
-	cross := draw.Rect{X: box.X + box.W - high, Y: box.Y, W: high, H: high}
-	if t.other.Intent != nil && !s.areas.narrow {
-		c.Button(cutBottom(&in, high), ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link, Centered: true})
-		cutBottom(&in, 4)
-	}
-	foot := cutBottom(&in, high)
-	if s.areas.narrow { // a finger needs more room than the title has
-		cross = cutRight(&foot, high)
-	}
-	if t.next.Intent != nil {
-		c.Button(foot, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary, Centered: true})
-	}
-	c.Button(cross, ui.Button{ID: s.on("tip/close", closeTip{}), Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
-	old := c.Clip(in)
-	c.Paragraph(in, t.text, draw.Sans, size, c.Theme.Text)
-	c.Unclip(old)
+	return c
 }
 
 // andPlay applies an intent, and lets time run to show its effect.

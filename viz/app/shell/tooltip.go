@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/scene"
 )
 
 // tooltipDelay is the time for which the pointer rests on a control before its tooltip
@@ -15,14 +16,16 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	if sl := sliderOf(s.tree.Find(node)); sl != nil {
 		return sl.Label + ": " + sl.Help, ""
 	}
+	if node == scene.LanesID {
+		return "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.", ""
+	}
 	if cmd := cmp.Or(byNode(node), s.bound[node].command); cmd != nil {
 		return cmd.Label, keyCap(cmd.Key)
 	}
 	return "", ""
 }
 
-// drawTooltip explains the control under the pointer. It covers no other control and no
-// toast, whose Undo may be the next target.
+// drawTooltip explains the control under the pointer. It does not cover the bars.
 func (s *Shell) drawTooltip() {
 	c, a := &s.ctx, &s.areas
 	s.tip = draw.Rect{}
@@ -34,19 +37,7 @@ func (s *Shell) drawTooltip() {
 	if n == nil || text == "" {
 		return
 	}
-	room, beside := a.whole, draw.Rect{}
-	if a.panel.Contains(n.Rect.Center()) {
-		beside = a.panel
-	}
-	cutLeft(&room, a.panel.W)
-	cutBottom(&room, a.timeline.H)
-	keep := []draw.Rect{a.top, a.strip}
-	for _, id := range [...]string{"tabs", viewsMenu, "banner/violation", "toast"} {
-		if n := s.tree.Find(id); n != nil {
-			keep = append(keep, n.Rect)
-		}
-	}
-	s.tip = c.TooltipClear(room, n.Rect, beside, keep, text, key)
+	s.tip = c.TooltipClear(a.whole, n.Rect, draw.Rect{}, []draw.Rect{a.top, a.bar}, text, key)
 }
 
 // countHover counts the ticks for which the pointer has been on one control.

@@ -1,144 +1,74 @@
 package shell
 
 import (
-	"strconv"
-
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
-// drawTop draws the bar at the top, and below it the banner for modified code.
-func (s *Shell) drawTop(f frame) {
-	a, c := &s.areas, &s.ctx
-	c.List.Rect(a.top, 0, c.Theme.Panel)
-	c.Add(ui.Node{ID: "top", Role: ui.RoleGroup, Label: "Time and verdict", Rect: a.top})
-	s.on("verdict", showVerdict{})
-	s.on(answerButton.ID, openAnswer{})
-	if s.on("modified", showDialog{dialogRules}); s.view.Bug != "" {
-		s.on("modified", findBugs{})
-	}
-	if a.narrow {
-		s.drawTopNarrow(f)
-	} else {
-		s.drawTopWide(f)
-	}
-	if !a.strip.Empty() {
-		c.List.Rect(a.strip, 0, c.Theme.Panel)
-		in := draw.Rect{X: a.strip.X + 10, Y: a.strip.Y + 3, W: a.strip.W - 20, H: a.strip.H - 7}
-		if s.view.Bug != "" && !a.aside { // the button is beside the text that it answers
-			if a.narrow {
-				in = a.strip.Inset(2)
-			}
-			c.Button(cutRight(&in, c.ButtonWidth(answerButton)), answerButton)
-			in.W -= 6
-		}
-		f.Modified(in)
-	}
-}
-
-// answerButton is the button beside the notice of a seeded bug.
-var answerButton = ui.Button{ID: "answer/banner", Label: "Answer", Kind: ui.Primary}
-
 // titleLeast is the room that the title of the run keeps, in points.
 const titleLeast = 100
 
-func (s *Shell) drawTopWide(f frame) {
+// drawTop draws the bar at the top: the title, the views, the verdict and the program's menu.
+func (s *Shell) drawTop(f frame) {
 	c, top := &s.ctx, s.areas.top
-	r := draw.Rect{X: top.X + 16, Y: top.Y + (top.H-32)/2, W: top.W - 26, H: 32}
-	s.glyphButton(cutRight(&r, 32), ui.Button{ID: "button/keys", Label: "All keys", Kind: ui.Quiet}, "?")
-	theme := s.iconButton("theme", draw.IconTheme)
-	theme.Label = "Theme: " + string(s.settings.Theme)
-	c.Button(cutRight(&r, 32), theme)
-	large := s.iconButton("large", draw.NoIcon)
-	large.Selected = s.settings.Large
-	s.glyphButton(cutRight(&r, 32), large, "Aa")
-	cutRight(&r, 6)
-
-	share := s.button("link", "")
-	share.Icon, share.Key = draw.IconLink, ""
-	clockW, endW := s.clockWidth(18), float32(0)
-	if top.W < 1200 {
-		share.IconOnly = true
+	c.Panel(top, "top", "Run, views and verdict")
+	r := middleRow(top, c.ControlHeight(), 4)
+	if !s.areas.narrow {
+		r, c.Type = middleRow(top, c.ControlHeight(), 24), barType
+		r.W += 8
+	}
+	c.Button(cutRight(&r, r.H), ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet})
+	if !s.areas.narrow {
+		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
+		share.Kind, lessons.Kind = ui.Quiet, ui.Link
+		for _, b := range [...]ui.Button{share, lessons} {
+			b.Key, b.Strong = "", true
+			c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+		}
+	}
+	// The verdict changes its width. The views must not move with it.
+	f.Options.Type = c.Type
+	s.on("verdict", showVerdict{})
+	if tabs, w := s.viewTabs(); top.W-w >= 760 {
+		s.drawTitle(cutLeft(&r, min((top.W-w)/2-r.X, r.W-w-150)))
+		c.Tabs(cutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
+		f.Pill(r)
 	} else {
-		share.Label, endW = "Copy link", 84
+		b := ui.Button{ID: s.onFor(viewsMenu, listViews(nil), command("views")), Label: views[s.tab].label, Value: "view", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
+		f.Pill(cutRight(&r, min(max(r.W-2*titleLeast-20, ui.TouchLeast), 150)))
+		at := cutRight(&r, min(c.ButtonWidth(b), r.W-ui.TouchLeast))
+		s.drawTitle(r)
+		c.Button(at, b)
 	}
-	talk := ui.Button{ID: command("present").node, Label: "Present", Icon: draw.IconScreen, IconOnly: top.W < 1400}
-	c.Button(cutRight(&r, c.ButtonWidth(talk)), talk)
-	cutRight(&r, 6)
-	c.Button(cutRight(&r, c.ButtonWidth(share)), share)
-	cutRight(&r, 8)
-	// The verdict changes its width. The time controls must not move with it.
-	need := transportWidth + clockW + endW
-	left := cutLeft(&r, max(min((top.W-need)/2-16, r.W-need-170), titleLeast+8))
-	s.drawTimeButtons(cutLeft(&r, transportWidth), stepWidth)
-	s.drawClock(cutLeft(&r, clockW), 18)
-	if end := cutLeft(&r, endW); endW > 0 && s.travel.Past() && !s.secret() {
-		c.Label(draw.Point{X: end.X, Y: end.Y + end.H/2 + 1}, "end", "of "+clockText(s.travel.End().At.Duration()), draw.Sans, ui.SizeSmall+1, draw.Left, c.Theme.Dim, false)
-	}
-	f.Pill(cutRight(&r, f.PillWidth()))
-	cutRight(&left, 8)
-	s.drawTitle(left)
+	f.Options.Type, c.Type = 0, 0
 }
 
-// drawTitle draws the name of the program, the title of the run and its seed, as far as they have
-// room. The title opens the library.
+// drawTitle draws the name of the program and the title of the run, as far as they have room. The
+// title opens the library.
 func (s *Shell) drawTitle(r draw.Rect) {
 	c := &s.ctx
-	if s.whose != "" || r.W > 2.8*titleLeast {
-		cutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, 2*ui.TouchLeast), r.Y+r.H/2)-r.X)
+	if s.whose != "" || r.W > 2.4*titleLeast {
+		cutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, ui.TouchLeast), r.Y+r.H/2)-r.X)
 	}
-	title := ui.Button{ID: command("library").node, Label: s.name, Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true}
-	if s.areas.narrow {
-		title.Kind = ui.Quiet
-	}
-	if r.W < titleLeast*0.7 {
-		title.IconOnly = true
-	}
-	if r.W >= c.ControlHeight() {
+	title := ui.Button{ID: command("library").node, Label: s.name, Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true, Kind: ui.Quiet, Strong: true}
+	if title.IconOnly = r.W < titleLeast*0.7; r.W >= c.ControlHeight() {
 		c.Button(cutLeft(&r, c.ButtonWidth(title)+1), title)
 	}
-	seed := s.button("seed", "seed "+strconv.FormatUint(s.view.Seed, 10))
-	seed.Kind, seed.Key = ui.Quiet, ""
-	if cutLeft(&r, 4); !s.areas.narrow && c.ButtonWidth(seed) <= r.W && !s.view.Playback.Real() {
-		c.Button(cutLeft(&r, c.ButtonWidth(seed)), seed)
+}
+
+// programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
+func (s *Shell) programItems() (items []menuItem) {
+	if s.areas.narrow {
+		items = append(items, s.item("details", "Details"), s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
-}
-
-func (s *Shell) clockWidth(size float32) float32 {
-	return s.ctx.Width(draw.Sans, size, "00:00.000") + 8
-}
-
-// drawClock draws the time of the playhead. A click asks for another time.
-func (s *Shell) drawClock(r draw.Rect, size float32) {
-	c, text := &s.ctx, clockText(s.view.Now.Duration())
-	c.Button(r, ui.Button{ID: s.onFor("clock", showDialog{dialogTime}, command("time")), Label: text, Value: "go to a time", Kind: ui.Quiet, IconOnly: true})
-	c.Text(r.Center(), text, draw.Sans, size, draw.Center, 0, c.Theme.Text)
-}
-
-// glyphButton draws a button that shows a character and has a label in words for screen readers.
-func (s *Shell) glyphButton(r draw.Rect, b ui.Button, glyph string) {
-	b.IconOnly = true
-	s.ctx.Button(r, b)
-	s.ctx.Text(r.Center(), glyph, draw.SansBold, ui.SizeBody, draw.Center, 0, s.ctx.Theme.Text)
-}
-
-func (s *Shell) drawTopNarrow(f frame) {
-	a, c := &s.areas, &s.ctx
-	mid := a.top.Y + a.top.H/2
-	right := a.top.X + a.top.W - 6
-	high := min(ui.TouchLeast, a.top.H)
-	right -= high
-	s.glyphButton(draw.Rect{X: right, Y: mid - high/2, W: high, H: high}, ui.Button{ID: "button/keys", Label: "All actions", Kind: ui.Quiet}, "?")
-	if a.aside && s.view.Bug != "" { // the banner is too low for a finger there
-		w := c.ButtonWidth(answerButton)
-		right -= w + 6
-		c.Button(draw.Rect{X: right, Y: mid - 18, W: w, H: 36}, answerButton)
-		s.reach(answerButton.ID, a.top)
+	if s.tree.Find("speed") == nil {
+		items = append(items, menuItem{Label: "Speed: " + s.settings.Speed.String(), Intent: speedMenu()})
 	}
-	r := draw.Rect{X: a.top.X + 4, Y: mid - high/2, W: right - a.top.X - 4, H: high}
-	pill := cutRight(&r, max(min(f.PillWidth(), r.W-s.clockWidth(15)-titleLeast), 70))
-	s.drawClock(cutRight(&r, s.clockWidth(15)), 15)
-	s.drawTitle(r)
-	f.Pill(draw.Rect{X: pill.X, Y: mid - 16, W: pill.W, H: 32})
-	s.reach("verdict", a.top)
+	large := s.item("large", "Large type")
+	large.Chosen = s.settings.Large
+	items = append(items, s.item("present", ""), s.item("theme", "Theme: "+string(s.settings.Theme)), large, s.item("motion", "Motion: "+string(s.settings.Motion)))
+	if s.tree.Find(viewsMenu) == nil {
+		items = append(items, saveItems...)
+	}
+	return append(items, s.item("frame", ""), s.item("keys", "All actions and keys"))
 }

@@ -1,63 +1,78 @@
 package shell
 
 import (
+	"strconv"
+	"time"
+
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
-// The widths of the time controls in a wide window, in points.
-const (
-	stepWidth      = 34
-	playWidth      = 88
-	speedWidth     = 72
-	transportWidth = 4*stepWidth + playWidth + speedWidth + 8
-)
-
-// drawTimeButtons fills r with the buttons that control time. w is the width of a small one.
-func (s *Shell) drawTimeButtons(r draw.Rect, w float32) {
+// drawTransport fills r with the controls of time, and with Details if it has room.
+func (s *Shell) drawTransport(f frame, r draw.Rect) {
 	c := &s.ctx
-	small := func(at draw.Rect, id string, icon draw.Icon, disabled bool) {
-		b := s.iconButton(id, icon)
-		b.Disabled = disabled
-		c.Button(at, b)
+	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
+	step := s.iconButton("step", draw.IconStep)
+	step.Disabled = s.full()
+	c.Button(cutLeft(&r, r.H), s.iconButton("stepback", draw.IconStepBack))
+	s.drawPlay(cutLeft(&r, r.H))
+	c.Button(cutLeft(&r, r.H), step)
+	if !s.areas.narrow {
+		details := s.button("details", "Details")
+		details.Key, details.Centered, details.Strong, details.Selected = "", true, true, s.shownDrawer() == drawerDetails
+		c.Button(cutRight(&r, 88), details)
+		cutRight(&r, 8)
 	}
-	at := cutRight(&r, speedWidth)
-	c.Button(at, ui.Button{ID: s.on("speed", buttonMenu("speed", "Speed", (*Shell).speedItems)), Label: s.speed().String(), Value: "speed", Kind: ui.Quiet, IconOnly: true})
-	c.Text(draw.Point{X: at.X + at.W - 20, Y: at.Y + at.H/2}, s.speed().String(), draw.Sans, ui.SizeBody, draw.Right, 0, c.Theme.Text)
-	draw.IconChevronDown.Draw(c.List, draw.Point{X: at.X + at.W - 11, Y: at.Y + at.H/2}, 10, c.Theme.Dim)
-	small(cutLeft(&r, w), "previous", draw.IconStart, false)
-	small(cutLeft(&r, w), "stepback", draw.IconStepBack, false)
-	small(cutRight(&r, w), "next", draw.IconEnd, s.full())
-	small(cutRight(&r, w), "step", draw.IconStep, s.full())
-	play := ui.Button{ID: command("play").node, Label: "Play", Kind: ui.Primary, Icon: draw.IconPlay, Centered: true, Disabled: s.full()}
-	if _, task := s.task(); s.guided() && !task && !s.strayed() { // Next is the obvious step
-		play.Kind, play.Disabled = ui.Quiet, play.Disabled || s.asking()
+	if r.W >= 280 {
+		b := ui.Button{ID: s.on("speed", speedMenu()), Label: s.settings.Speed.String(), Value: "speed", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
+		c.Button(cutLeft(&r, 98), b)
 	}
-	if s.playing || s.longJump() {
-		play.Label, play.Icon = "Pause", draw.IconPause
+	clock := cutRight(&r, c.Width(draw.Sans, ui.SizeBody, "00.00 s")+6)
+	c.Label(draw.Point{X: clock.X + 2, Y: clock.Center().Y}, s.on("clock", showDialog{dialogTime}), shortClock(s.view.Now.Duration()), draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+	s.place(trackPanel{&s.timeline}, f, r)
+}
+
+// drawPlay draws the round button that starts and stops time.
+func (s *Shell) drawPlay(r draw.Rect) {
+	c, b, icon := &s.ctx, s.iconButton("play", draw.NoIcon), draw.IconPlay
+	if b.Label, b.Disabled = "Play", s.full() || s.asking(); s.playing || s.longJump() {
+		b.Label, icon = "Pause", draw.IconPause
 	}
-	r.X, r.W = r.X+4, r.W-8
-	play.IconOnly = c.ButtonWidth(play) > r.W
-	c.Button(r, play)
+	c.Button(r, b)
+	fill := c.Theme.Text
+	if b.Disabled {
+		fill = c.Theme.Down
+	}
+	c.List.Circle(r.Center(), r.H/2-2, fill, 0, 0)
+	icon.Draw(c.List, r.Center(), 16, c.Theme.Panel)
+}
+
+// shortClock formats a time in at most seven characters: "0.51 s", "12:30", "3:02 h".
+func shortClock(d time.Duration) string {
+	sixty := func(n time.Duration) string {
+		return string(appendPadded(append(strconv.AppendInt(nil, int64(n/60), 10), ':'), int64(n%60), 2))
+	}
+	switch {
+	case d < time.Minute:
+		return strconv.FormatFloat(d.Truncate(10*time.Millisecond).Seconds(), 'f', 2, 64) + " s"
+	case d < time.Hour:
+		return sixty(d / time.Second)
+	case d < 100*time.Hour:
+		return sixty(d/time.Minute) + " h"
+	}
+	return strconv.Itoa(int(d/time.Hour)) + " h"
 }
 
 // menuSpeeds are the speeds in the menu. The keys also reach those in between.
-var menuSpeeds = [...]speed{slowest, 3, initialSpeed, 7, 9, 12, fastest}
+var menuSpeeds = [...]speed{slowest, 3, 5, 7, 9, 12, fastest}
 
-func (s *Shell) speedItems() []menuItem {
-	items := []menuItem{s.item("slower", ""), s.item("faster", "")}
-	for _, v := range menuSpeeds {
-		items = append(items, menuItem{Label: v.String(), Intent: setSpeed{v}, Chosen: v == s.settings.Speed})
-	}
-	return items
-}
-
-// drawTransport draws the bar with the time controls of a narrow window.
-func (s *Shell) drawTransport(r draw.Rect) {
-	if r.Empty() {
-		return
-	}
-	s.ctx.Panel(r, "transport", "Time")
-	w, h := min(r.W-12, 440), min(ui.TouchLeast, r.H-8)
-	s.drawTimeButtons(draw.Rect{X: r.X + (r.W-w)/2, Y: r.Y + (r.H-h)/2, W: w, H: h}, min(ui.TouchLeast, (w-speedWidth-8)/5))
+// speedMenu returns the intent that opens the menu of speeds.
+func speedMenu() intent {
+	return buttonMenu("speed", "Speed", func(s *Shell) []menuItem {
+		items := []menuItem{s.item("slower", ""), s.item("faster", "")}
+		for _, v := range menuSpeeds {
+			items = append(items, menuItem{Label: v.String(), Intent: setSpeed{v}, Chosen: v == s.settings.Speed})
+		}
+		return items
+	})
 }

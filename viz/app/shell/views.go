@@ -52,90 +52,45 @@ func toggleTab(t tab) func(*model) intent {
 	}
 }
 
-// allTabsFit reports whether the row has room for all tabs beside its notice. Otherwise it has two, and
-// the menu has the others.
-func (s *Shell) allTabsFit() bool {
-	const tabs, notice, undo = 460, 160, 64 // widths
-	room := s.areas.tabs.W - tabs
-	switch {
-	case s.toast != nil && s.areas.narrow:
-		return room >= s.ctx.ToastWidth(ui.Toast{Text: s.toast.Text})+undo
-	case s.longJump() || s.travel.Past() || len(s.view.Verdict.Violations) > 0:
-		return room >= notice
-	}
-	return room >= 0
-}
-
-// viewsMenu is the button of the menu after the tabs.
+// viewsMenu is the button that replaces the tabs in a narrow window.
 const viewsMenu = "views/more"
 
-// drawView draws the selected view and the row of tabs above it.
-func (s *Shell) drawView(f frame) {
-	a, c := &s.areas, &s.ctx
-	view := views[s.tab].panel(&s.model)
-	s.placed = append(s.placed, placed{view, a.tabs}) // a gesture may start beside the tabs
-	s.place(view, f, a.stage)
+// offered reports whether a view has a tab. Two futures appears with the second future.
+func (m *model) offered(t tab) bool {
+	return t != tabFutures || m.tab == t || len(m.travel.Futures()) > 1 && !m.secret()
+}
 
-	c.Add(ui.Node{ID: "views", Role: ui.RoleGroup, Label: "Views", Rect: a.tabs})
-	tabs, all := make([]ui.Tab, 0, len(views)), s.allTabsFit()
+// viewTabs returns the tabs, and a width that has room for all views.
+func (s *Shell) viewTabs() (tabs []ui.Tab, width float32) {
 	for i, v := range views {
-		if t, cmd := tab(i), command(v.command); all || t == tabCluster || t == max(s.tab, tabKeys) {
+		if t, cmd := tab(i), command(v.command); s.offered(t) {
 			tabs = append(tabs, ui.Tab{ID: s.onFor("tab/"+v.name, showTab{t}, cmd), Label: v.label, Key: cmd.Key})
 		}
+		width += s.ctx.Width(draw.SansBold, ui.SizeBody, v.label) + 28
 	}
-	row := draw.Rect{X: a.tabs.X + 14, Y: a.tabs.Y + 10, W: a.tabs.W - 28, H: a.tabs.H - 14}
-	cutLeft(&row, c.Tabs(row, "tab/"+views[s.tab].name, tabs...)-4)
-	more := ui.Button{ID: s.onFor(viewsMenu, listViews(nil), command("views")), Label: command("views").Label, Icon: draw.IconChevronDown, IconOnly: true, Kind: ui.Quiet}
-	if !a.narrow || s.toast == nil || all { // a toast on a phone needs its room
-		c.Button(cutLeft(&row, c.ControlHeight()), more)
-		s.reach(viewsMenu, a.tabs)
-	}
-	if off := s.view.Without; (a.narrow || a.panel.Empty()) && len(off) > 0 && a.strip.Empty() && s.toast == nil && !s.longJump() { // else the controls have it
-		b := ui.Button{ID: s.on("rules/off", showDialog{dialogRules}), Label: rulesOff(off), Value: "without " + strings.Join(off, ", "), Kind: ui.Link}
-		c.Button(cutRight(&row, c.ButtonWidth(b)), b)
-		s.reach(b.ID, a.tabs)
-	}
-	s.drawNotice(row)
+	return tabs, width
 }
 
 // listViews returns the intent that opens the menu of views and pictures.
 func listViews(*model) intent {
 	return showMenu{menu{Centered: true, title: "Views", button: viewsMenu, list: func(s *Shell) (items []menuItem) {
 		for i, v := range views {
-			items = append(items, menuItem{Label: v.label, Key: command(v.command).Key, Intent: showTab{tab(i)}, Chosen: s.tab == tab(i)})
+			if item := (menuItem{Label: v.label, Intent: showTab{tab(i)}, Chosen: s.tab == tab(i)}); s.offered(tab(i)) {
+				if tab(i) >= tabSpace { // the first two share a key
+					item.Key = command(v.command).Key
+				}
+				items = append(items, item)
+			}
 		}
-		return append(items, menuItem{Label: "Save this view as PNG", Intent: saveView(".png")}, menuItem{Label: "Save this view as SVG", Intent: saveView(".svg")})
+		return append(items, saveItems...)
 	}}}
-}
-
-// widen gives a view of a whole run the room of the logs. Two futures also get that of the feed.
-func (s *Shell) widen(a *areas) {
-	if s.tab < tabSpace || a.aside || a.stage.Empty() {
-		return
-	}
-	h := a.logs.H
-	a.stage.H += h
-	switch {
-	case a.narrow:
-		a.transport.Y, a.card.Y = a.transport.Y+h, a.card.Y+h
-	case a.logs.W > a.stage.W && a.narration.Empty():
-		a.inspector.H += h
-	case a.logs.W > a.stage.W:
-		a.narration.H += h
-	}
-	a.logs = draw.Rect{}
-	if s.tab == tabFutures && !a.narrow && a.card.Empty() && !s.story.open() {
-		a.stage.W, a.tabs.W, a.inspector, a.narration = a.stage.W+a.side, a.tabs.W+a.side, draw.Rect{}, draw.Rect{}
-	}
 }
 
 // showTab selects the contents of the stage.
 type showTab struct{ Tab tab }
 
 func (i showTab) apply(m *model) {
-	if m.tab, m.menu = i.Tab, nil; i.Tab >= tabSpace {
-		m.drawer = noDrawer
-	}
+	m.tab, m.menu = i.Tab, nil
 }
 
 // viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other

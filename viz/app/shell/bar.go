@@ -1,0 +1,153 @@
+package shell
+
+import (
+	"iter"
+	"slices"
+	"strconv"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// barType is the scale of the texts in the bars of a wide window.
+const barType = 15.0 / ui.SizeBody
+
+// fullBar is the width from which the bar has all actions, with their long labels.
+const fullBar = 1220
+
+// slot is a button of the bar with its width, which does not depend on its label: no button moves.
+type slot struct {
+	ui.Button
+	width float32
+}
+
+// drawBar draws the actions and the time controls. A phone has a row for each.
+func (s *Shell) drawBar(f frame) {
+	c, r := &s.ctx, s.areas.bar
+	c.List.Rect(r, 0, c.Theme.Panel)
+	list, want := s.actions(r.W >= fullBar), float32(-between)
+	for _, b := range list {
+		want += b.width + between
+	}
+	var row draw.Rect
+	switch {
+	case r.H > 2*barRow:
+		cutTop(&r, 3)
+		row, r = middleRow(cutTop(&r, barRow), ui.TouchLeast, 8), middleRow(r, ui.TouchLeast, 8)
+	case s.areas.narrow:
+		r = middleRow(r, ui.TouchLeast, 8)
+		row = cutLeft(&r, min(want, r.W*0.55))
+	default:
+		r = middleRow(r, ui.TouchLeast, 24)
+		row = cutLeft(&r, min(want, r.W*0.5))
+		cutLeft(&r, max(r.W-630, 8))
+	}
+	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Actions", Rect: row})
+	gaps := between * float32(len(list)-1)
+	stretch := (row.W - gaps) / (want - gaps)
+	c.Type = min(barType, barType*stretch)
+	c.Type = max(c.Type, 1)
+	for _, b := range list {
+		at := cutLeft(&row, b.width*stretch)
+		cutLeft(&row, between)
+		if b.Key, b.Centered, b.Strong = "", true, true; b.ID == "stops/count" {
+			c.Label(at.Center(), b.ID, b.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim, false)
+			continue
+		}
+		if b.ID == command("fire").node && c.ButtonWidth(b.Button) > at.W {
+			b.Label = "Fire " + strconv.Itoa(s.firing())
+		}
+		c.Button(at, b.Button)
+	}
+	s.drawTransport(f, r)
+	c.Type = 0
+}
+
+// actions returns the buttons at the left of the bar.
+func (s *Shell) actions(long bool) []slot {
+	more := slot{s.button("more", "More"), 72}
+	more.Selected = s.drawer == drawerMore
+	if s.recording != nil {
+		end := ui.Button{ID: s.on("recording/failure", toRecordingEnd{}), Label: "Go to the end"}
+		if s.recording.Failure != nil {
+			if end.Label = "Go to the failure"; !s.alarm {
+				end.Kind = ui.Primary
+			}
+		}
+		return []slot{{end, 160}, more}
+	}
+	if s.reading() {
+		now := s.captionNow()
+		way, count := s.stopButtons(&now), ui.Button{ID: "stops/count", Label: s.stopCount(now.stop)}
+		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 48}}
+	}
+	fire, cut, crash, lose := s.button("fire", fireLabel(&s.model)), s.button("partition", "Partition"), s.crashButton(long), s.button("lose", "Lose a reply")
+	if s.view.Active == 0 {
+		fire.Label, fire.Value, fire.Disabled, lose.Disabled = "No clients", noClients, true, true
+	}
+	if cut.Disabled = len(s.view.Servers) < 2; len(s.view.Network.Cuts) > 0 {
+		cut = s.button("heal", "Heal")
+	}
+	list := []slot{{fire, 150}, {cut, 96}, {crash, 88}, more}
+	if long {
+		list = []slot{{fire, 150}, {cut, 108}, {crash, 130}, {lose, 128}, more}
+	}
+	_, task := s.task()
+	if !task && !slices.ContainsFunc(s.band.buttons, func(b ui.Button) bool { return b.Kind == ui.Primary }) {
+		if next := nextAction(&s.view, s.world.Performed()); next != "" {
+			list[slices.IndexFunc(list, func(b slot) bool { return b.ID == command(next).node })].Kind = ui.Primary
+		}
+	}
+	return list
+}
+
+// crashButton returns the button that crashes or restarts the selected server, or crashes the leader.
+func (s *Shell) crashButton(long bool) ui.Button {
+	b, v := s.button("crash", "Crash"), s.server(s.subject())
+	switch {
+	case v == nil:
+		b.Disabled = true
+	case !v.Up:
+		b.Label = "Restart"
+	}
+	if b.Value = "leader"; s.selected.Server != raft.None {
+		b.Value = serverName(s.selected.Server)
+	} else {
+		b.Label, b.Disabled = "Crash", s.leader() == raft.None // a server under the pointer changes no label
+	}
+	if long {
+		b.Label, b.Value = b.Label+" "+b.Value, ""
+	}
+	return b
+}
+
+// nextAction returns the command that the bar recommends: Fire, Partition, Fire, Heal. It returns ""
+// while the effect of the last action is still to come.
+func nextAction(v *cluster.View, performed iter.Seq2[int, script.Step]) string {
+	busy, fired, healed := 0, false, false
+	for i := range v.Clients {
+		if v.Clients[i].Busy {
+			busy++
+		}
+	}
+	count := 0
+	for _, st := range performed { // newest first
+		_, fires := st.Action.(script.Fire)
+		_, heals := st.Action.(script.Heal)
+		if fired, healed, count = fired || fires && count == 0, healed || heals, count+1; count == 16 {
+			break
+		}
+	}
+	switch cut := len(v.Network.Cuts) > 0; {
+	case fired && busy > 1 && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.InQuorum }):
+		return ""
+	case cut && (fired || v.Active == 0):
+		return "heal"
+	case !cut && fired && !healed && len(v.Servers) > 1:
+		return "partition"
+	}
+	return "fire"
+}
