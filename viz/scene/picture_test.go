@@ -49,7 +49,7 @@ func (p *shot) paint() {
 	}
 	k := f.canvas().pt(1)
 	p.list.Rect(draw.Rect{W: p.w, H: p.h}, 0, th.Background)
-	pill := f.PillWidth()
+	pill := float32(150)
 	f.Pill(area("pill", draw.Rect{X: p.w - pill - 16, Y: 9, W: pill, H: 30 * k}))
 	banner := float32(0)
 	if len(f.View.Without) > 0 {
@@ -78,10 +78,6 @@ func (p *shot) paint() {
 		half.H *= 0.58
 		f.Inspector(area("inspector", half), 0)
 		f.Narration(area("narration", draw.Rect{X: side.X, Y: side.Y + half.H, W: side.W, H: side.H - half.H}), feedOf(fakeNotes()), 0)
-	}
-	bannerX, bannerW := stage.X+12, stage.W-24
-	if len(f.View.Without) > 0 {
-		f.Modified(area("modified", draw.Rect{X: bannerX, Y: stage.Y + 8, W: bannerW, H: 30}))
 	}
 	stage.Y, stage.H = stage.Y+banner, stage.H-banner
 	f.Stage(area("stage", stage))

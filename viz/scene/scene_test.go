@@ -405,33 +405,6 @@ func TestPillNamesTheProperty(t *testing.T) {
 	}
 }
 
-func TestTheBannerOfRulesAppearsOnlyWhenNeeded(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	fr.Modified(draw.Rect{W: 500, H: 30})
-	if len(fr.List.Cmds) > 0 {
-		t.Error("a healthy run has banners")
-	}
-	f = violationView()
-	fr.View = &f.v
-	fr.Modified(draw.Rect{W: 500, H: 30})
-	if n := fr.Tree.Find("modified"); n == nil || !strings.Contains(n.Value, "one-vote-per-term, election-restriction") {
-		t.Errorf("modified: %+v", n)
-	}
-	for _, c := range []struct {
-		without []string
-		want    string
-	}{{nil, "a Raft with a bug (perch): find the first wrong event, and the rule that is missing"}, {[]string{"pre-vote"}, "a Raft with a bug (perch), and without pre-vote"}} {
-		v := f.v
-		v.Bug, v.Without = "perch", c.without
-		bug := &Frame{View: &v, List: new(draw.List), Tree: new(ui.Tree)}
-		bug.Modified(draw.Rect{W: 500, H: 30})
-		if n := bug.Tree.Find("modified"); n == nil || n.Value != c.want {
-			t.Errorf("modified: %+v, want %q", n, c.want)
-		}
-	}
-}
-
 func TestThingIDs(t *testing.T) {
 	for _, th := range []Thing{
 		ThingServer(3), ThingClient(12), ThingMessage(812), ThingCell(3, 17),

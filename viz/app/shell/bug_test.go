@@ -132,8 +132,8 @@ func TestBugReportsAreReproducible(t *testing.T) {
 		r := open(t, size)
 		r.Apply(openBug{aBug.Name})
 		r.tick(2)
-		if n := r.node("clue/text"); n.Label != noticed(&aBug) || !r.areas.card.Contains(n.Rect.Center()) {
-			t.Errorf("%v: the card %v says %q at %v", size, r.areas.card, n.Label, n.Rect)
+		if n := r.node("clue/text"); n.Label != noticed(&aBug) || !r.areas.band.Contains(n.Rect.Center()) {
+			t.Errorf("%v: the card %v says %q at %v", size, r.areas.band, n.Label, n.Rect)
 		}
 		r.click("clue/close")
 		r.tick(2)

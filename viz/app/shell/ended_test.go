@@ -56,7 +56,7 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 			}
 			now := r.view.Now
 			for _, key := range []string{"Space", "ArrowRight", "Shift+ArrowRight"} {
-				r.Apply(dismiss{})
+				r.toast = nil
 				r.key(key)
 				if r.dialog != noDialog || r.playing || r.toast == nil || !strings.Contains(r.toast.Text, "memory") || r.view.Now != now {
 					t.Errorf("%s, then %s: dialog %d, playing %v, toast %+v", name, key, r.dialog, r.playing, r.toast)

@@ -50,7 +50,7 @@ func (s *Shell) TextAt(p draw.Point) string {
 	if n.Role == ui.RoleTextBox {
 		return modeOf(s.dialog)
 	}
-	i := s.intentOf(n.ID, false)
+	i := s.intentOf(n.ID)
 	if m, ok := i.(fromMenu); ok {
 		i = m.intent
 	}

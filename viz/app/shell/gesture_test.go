@@ -197,7 +197,7 @@ func TestAMessageSlowsTimeAndStopsIt(t *testing.T) {
 	if got := r.speed(); got != hoverSpeed {
 		t.Errorf("under the pointer time runs at %v", got)
 	}
-	r.Apply(r.intentOf(msg.ID(), false))
+	r.Apply(r.intentOf(msg.ID()))
 	if r.playing || r.selected != msg || r.frozen != msg.Message {
 		t.Errorf("a click leaves playing %v, selected %+v, frozen %d", r.playing, r.selected, r.frozen)
 	}
@@ -386,16 +386,5 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 	wheel(-1000)
 	if r.logs.at.FirstRow != 0 {
 		t.Errorf("scrolled up again to %d", r.logs.at.FirstRow)
-	}
-}
-
-func TestTheTourLeavesTheLogsInView(t *testing.T) {
-	for _, size := range []draw.Point{wide, {X: 390, Y: 844}, {X: 768, Y: 1024}} {
-		r := open(t, size)
-		r.Apply(SetTour{On: true})
-		r.tick(1)
-		if r.logs.grid.Rows != len(r.view.Servers) || r.areas.card.Empty() {
-			t.Errorf("%v: %d logs below a card at %v", size, r.logs.grid.Rows, r.areas.card)
-		}
 	}
 }

@@ -126,7 +126,7 @@ func (r *rig) last() string {
 }
 
 // Dismiss closes the toast, so that Escape acts on the next open element.
-func (r *rig) Dismiss() { r.Apply(dismiss{}) }
+func (r *rig) Dismiss() { r.toast = nil }
 
 func line(want string) func(*rig) bool { return func(r *rig) bool { return r.last() == want } }
 func dialog(d Dialog) func(*rig) bool  { return func(r *rig) bool { return r.dialog == d } }

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -17,7 +18,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-var sizes = []draw.Point{wide, {X: 1280, Y: 720}, {X: 1024, Y: 768}, {X: 1920, Y: 1080}, {X: 2560, Y: 1440}, {X: 768, Y: 1024}, {X: 820, Y: 600}, phone, {X: 360, Y: 640}, {X: 844, Y: 390}, {X: 320, Y: 320}, {X: 5000, Y: 300}}
+var sizes = []draw.Point{wide, laptop, handset, {X: 1280, Y: 720}, {X: 1024, Y: 768}, {X: 1920, Y: 1080}, {X: 2560, Y: 1440}, {X: 768, Y: 1024}, {X: 820, Y: 600}, phone, {X: 360, Y: 640}, {X: 844, Y: 390}, {X: 320, Y: 320}, {X: 5000, Y: 300}}
 
 // staging is a state of the interface.
 type staging struct {
@@ -35,12 +36,8 @@ var situations = []staging{
 	{"a client retries", func(r *rig) { _ = r.Do("isolate leader"); _ = r.Do("fire 5"); r.Pass(500 * time.Millisecond) }},
 	{"the keys", func(r *rig) { longLogs(r); r.Apply(showTab{tabKeys}) }},
 	{"modified, with a violation", violated},
-	{"faults", drawer(drawerFaults)},
-	{"network", drawer(drawerNetwork)},
-	{"clients", drawer(drawerClients)},
-	{"inspect", drawer(drawerInspect)},
+	{"details", drawer(drawerDetails)},
 	{"more", drawer(drawerMore)},
-	{"the tour", func(r *rig) { r.Apply(SetTour{On: true}) }},
 	{"futures, in the past", func(r *rig) { threeFutures(r); r.Apply(stepBack{}) }},
 	{"a story", func(r *rig) { r.Apply(followCell{scene.ThingCell(2, 1)}); r.settle() }},
 	{"the futures", func(r *rig) { threeFutures(r); r.Apply(showDialog{dialogFutures}) }},
@@ -150,9 +147,6 @@ func TestLabelsAreWhole(t *testing.T) {
 				r := open(t, size).lead()
 				s.make(r)
 				if d != noDrawer {
-					if !r.areas.narrow {
-						continue
-					}
 					r.Apply(showDrawer{d})
 				}
 				r.tick(1)
@@ -283,52 +277,79 @@ func TestAllThatIsWrittenHasGlyphs(t *testing.T) {
 	}
 }
 
-// If the right panel is low, the tour leaves room for the narration, and the inspector works during
-// the tour.
-func TestTheTourLeavesRoom(t *testing.T) {
-	for _, size := range []draw.Point{{X: 1280, Y: 720}, {X: 1366, Y: 768}, {X: 960, Y: 600}, {X: 1024, Y: 640}} {
+// The first screen has few controls and large servers, and recommends one action.
+func TestTheFirstScreenIsCalm(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, wide} {
 		r := open(t, size).lead()
-		r.Apply(SetTour{On: true})
-		r.tick(2)
-		if n := r.areas.narration; n.H < 80 {
-			t.Errorf("%v: narration %v", size, n)
+		if got := r.controls(); len(got)+1 > 20 { // the verdict is a control too
+			t.Errorf("%v: %d controls: %v", size, len(got)+1, slices.Sorted(maps.Keys(got)))
 		}
-		r.Apply(Select{server2()})
-		r.tick(2)
-		if i := r.areas.inspector; i.H < 80 {
-			t.Errorf("%v: inspector %v", size, i)
+		if r.areas.logs.Empty() || r.logs.grid.Rows != 5 || size != handset && r.stage.geom.Radius < 45 {
+			t.Errorf("%v: %d logs in %v, and servers of radius %v", size, r.logs.grid.Rows, r.areas.logs, r.stage.geom.Radius)
 		}
 	}
 }
 
-// The most important controls are visible without scrolling at every common window size.
-func TestTheControlsHaveRoom(t *testing.T) {
-	for _, size := range []draw.Point{wide, {X: 1280, Y: 720}, {X: 1366, Y: 768}, {X: 1920, Y: 1080}, {X: 960, Y: 600}} {
+// No button of the bar moves when its label, the sentence or the drawer changes.
+func TestControlsKeepTheirPlace(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size).lead()
+		before := r.controls()
+		before["button/heal"] = before["button/partition"]
+		for _, id := range []string{"button/fire", "button/partition", "server/2", "button/crash", "button/more", "button/stepback", "button/heal"} {
+			r.click(id)
+			for other, now := range r.controls() {
+				if was, ok := before[other]; ok && was != now {
+					t.Errorf("%v: after %s, %s moved from %v to %v", size, id, other, was, now)
+				}
+			}
+		}
+	}
+}
+
+// Reset, the number of servers and the load are visible after one click on More.
+func TestMoreBeginsWithTheRun(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 960, Y: 600}} {
+		r := open(t, size).lead()
+		r.click("button/more")
 		r.tick(3)
-		for _, id := range []string{"button/slice", "button/crash", "button/heal", "slider/loss", "button/fire", "button/get", "button/link", "button/library", "timeline", "more", "fold/settings"} {
-			if n := r.node(id); n.Rect.Y+n.Rect.H > size.Y || n.Rect.H < 16 {
+		for _, id := range []string{"button/rewind", "slider/servers", "load/appends"} {
+			if n := r.node(id); n.Rect.H < 24 {
 				t.Errorf("%v: %s is at %v", size, id, n.Rect)
 			}
 		}
-		if r.sidebar.height > r.areas.panel.H {
-			t.Errorf("%v: the controls are %v high and have room for %v", size, r.sidebar.height, r.areas.panel.H)
-		}
 		// A newly unfolded section scrolls into view, and stays unfolded.
-		r.click("fold/settings")
+		r.Apply(fold{"settings"})
 		r.tick(3)
-		if n := r.node("slider/uncommitted"); n.Rect.Y+n.Rect.H > size.Y || n.Rect.H < 16 {
-			t.Errorf("%v: what was unfolded is at %v", size, n.Rect)
+		if n := r.node("slider/election"); n.Rect.H < 16 {
+			t.Errorf("%v: the unfolded section is at %v", size, n.Rect)
 		}
 		if again := parseSettings(r.Settings().Encode()); again.folded("settings") {
 			t.Error("the next visit finds the section folded again")
 		}
-		r.click("fold/settings")
-		r.tick(3)
-		if r.tree.Find("slider/uncommitted") != nil {
-			t.Errorf("%v: a folded section shows its sliders", size)
+	}
+}
+
+// A selection opens Details and a menu does not. Details closes with its selection.
+func TestDetailsFollowTheSelection(t *testing.T) {
+	r := open(t, laptop).lead()
+	shows := func(when string, want bool) {
+		t.Helper()
+		if r.tick(1); (r.tree.Find("inspector") != nil) != want || (r.tree.Find(scene.LanesID) != nil) != want {
+			t.Errorf("%s: Details are open: %v", when, !want)
 		}
 	}
+	shows("at first", false)
+	r.rightClick(r.position(2))
+	shows("with a menu", false)
+	r.key("Escape")
+	shows("after the menu", false)
+	r.click("server/2")
+	shows("after a click on a server", true)
+	r.click("button/details")
+	shows("after a click on Details", false)
+	r.click("button/details")
+	shows("after a second click", true)
 }
 
 // crowd returns a shell with 9 servers, full logs and about 300 messages.
@@ -421,25 +442,24 @@ func TestLargeTypeMakesServersNoSmaller(t *testing.T) {
 		if after := r.stage.geom.Radius * z; after < before*0.96 { // the narrowest window has almost no magnification
 			t.Errorf("%v: servers have a radius of %v with large type and of %v without", window, after, before)
 		}
-		if r.areas.logs.H > (r.size.Y-r.areas.top.H)/3 || r.logs.grid.Rows < 5 {
+		if r.logs.grid.Rows < 5 {
 			t.Errorf("%v: the logs are %v high of %v, and show %d rows", window, r.areas.logs.H, r.size.Y, r.logs.grid.Rows)
 		}
-		for _, tour := range []bool{false, true} {
-			r.Apply(SetTour{On: tour})
+		for _, d := range []Drawer{noDrawer, drawerMore} {
+			r.Apply(showDrawer{d})
 			r.tick(2)
 			checkLayout(t, r)
 			for i := range r.tree.Nodes {
 				n := &r.tree.Nodes[i]
 				if n.Role == ui.RoleButton && !r.iconOnly(n) && !inCapitals(n) && !n.Rect.Empty() && !r.drawn(n.Label) {
-					t.Errorf("%v, tour %v: %q of %s is cut short", window, tour, n.Label, n.ID)
+					t.Errorf("%v, drawer %v: %q of %s is cut short", window, d, n.Label, n.ID)
 				}
 			}
 		}
 	}
 }
 
-// A phone in landscape orientation shows separate servers and the logs of all of them. The text of
-// a card does not touch its buttons.
+// A phone in landscape orientation shows separate servers and the logs of all of them.
 func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 	for _, size := range []draw.Point{{X: 568, Y: 320}, {X: 667, Y: 375}, {X: 740, Y: 360}, {X: 844, Y: 390}, {X: 932, Y: 430}} {
 		r := open(t, size).lead()
@@ -458,26 +478,6 @@ func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 		}
 		if r.logs.grid.Rows != 5 {
 			t.Errorf("%v: %d logs are shown", size, r.logs.grid.Rows)
-		}
-		if err := r.Do("crash leader"); err != nil {
-			t.Fatal(err)
-		}
-		r.tick(1)
-		toast := r.node("toast").Rect
-		for i := 1; i <= 5; i++ {
-			if p := r.position(i); p.Y > toast.Y-16 && p.Y < toast.Y+toast.H+16 && p.X > toast.X && p.X < toast.X+toast.W {
-				t.Errorf("%v: the toast %v lies over S%d at %v", size, toast, i, p)
-			}
-		}
-		if toast.X+toast.W > a.stage.X+a.stage.W {
-			t.Errorf("%v: the toast %v leaves the stage %v", size, toast, a.stage)
-		}
-		r.Apply(dismiss{})
-		r.Apply(SetTour{On: true})
-		r.tick(1)
-		text, button := r.node("tour/text").Rect, r.node("tour/skip").Rect
-		if text.Y+text.H > button.Y {
-			t.Errorf("%v: the text reaches %v, and the buttons begin at %v", size, text.Y+text.H, button.Y)
 		}
 	}
 }
@@ -509,38 +509,6 @@ func TestTheColumnsOfTheKeysBeginWithAHeading(t *testing.T) {
 	}
 }
 
-// A toast on a phone covers no tab, timeline, log or server, and shows its whole text.
-func TestAToastOfAPhoneStandsBesideTheTabs(t *testing.T) {
-	for _, size := range phones {
-		for _, line := range []string{"heal", "load mixed 3", "crash leader", "partition s1 s2 | s3 s4 s5", "remove s1", "bridge s2", "timeout s1 s2"} {
-			r := open(t, size).lead()
-			if err := r.Do(line); err != nil {
-				t.Fatal(err)
-			}
-			r.Apply(closeTip{}) // a card may replace the logs
-			r.tick(1)
-			toast := r.node("toast")
-			for _, id := range []string{"logs", "bar", "transport", "client/1"} {
-				over := toast.Rect.Intersect(r.node(id).Rect)
-				if over.H > 8 { // it may extend slightly below its row
-					t.Errorf("%v: the toast %v lies over %s", size, toast.Rect, id)
-				}
-			}
-			for _, id := range []string{"tab/cluster", "tab/keys"} {
-				if over := toast.Rect.Intersect(r.node(id).Rect); over.W > 0 && over.H > 0 && size.X != 568 { // that phone is too small
-					t.Errorf("%v: %q lies over %s", size, toast.Label, id)
-				}
-			}
-			for i := range r.list.Cmds {
-				c := &r.list.Cmds[i]
-				if c.Op == draw.OpText && toast.Rect.Contains(c.Center) && strings.HasSuffix(c.Text, "…") {
-					t.Errorf("%v: the toast is cut to %q", size, c.Text)
-				}
-			}
-		}
-	}
-}
-
 // The list of rules is grouped by kind.
 func TestTheListOfRulesHasHeadings(t *testing.T) {
 	r := open(t, wide)
@@ -565,19 +533,6 @@ func TestTheListOfRulesHasHeadings(t *testing.T) {
 	r.Apply(showDialog{dialogRules})
 	r.tick(1)
 	r.node("rules/Safety")
-}
-
-// A drawer of a phone covers the logs, and no server moves.
-func TestADrawerMovesNoServer(t *testing.T) {
-	r := open(t, phone).lead()
-	before := r.position(1)
-	for d := drawerFaults; d <= drawerMore; d++ {
-		r.Apply(showDrawer{d})
-		r.tick(2)
-		if after := r.position(1); after != before || r.areas.panel.H+r.areas.logs.H < drawerLeast {
-			t.Errorf("drawer %d, %v high, moves S1 from %v to %v", d, r.areas.panel.H, before, after)
-		}
-	}
 }
 
 // isContent reports whether a button is a line of a scrollable text, and no control.

@@ -2,7 +2,6 @@ package shell
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -109,34 +108,11 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 					if r.areas.narrow && drawer.Contains(was.Center()) {
 						continue // it can be scrolled into view
 					}
-					if now[id].Empty() && slices.Contains([]string{"tab/space-time", "tab/histories", "tab/futures", viewsMenu}, id) {
-						r.Apply(dismiss{}) // a toast borrows the room of the last tabs
-						r.tick(1)
-						now[id] = r.controls()[id]
-					}
 					if now[id].H < 16 {
 						t.Errorf("%v, drawer %d, modified %v: large type hides %s: %v", c.window, d, without, id, now[id])
 					}
 				}
 				checkLayout(t, r)
-			}
-		}
-	}
-}
-
-// The text of the tour ends above its buttons, with large type too.
-func TestTheTourFitsAPhone(t *testing.T) {
-	for _, window := range []draw.Point{phone, {X: 360, Y: 640}, {X: 320, Y: 568}, {X: 412, Y: 915}, {X: 768, Y: 1024}, {X: 844, Y: 390}} {
-		for _, large := range []bool{false, true} {
-			r := open(t, window).lead()
-			if large {
-				r.large(window)
-			}
-			r.Apply(SetTour{On: true})
-			r.tick(2)
-			text, button := r.node("tour/text").Rect, r.node("tour/do").Rect
-			if text.Y+text.H > button.Y {
-				t.Errorf("%v, large %v: the text reaches %v, and the buttons begin at %v", window, large, text.Y+text.H, button.Y)
 			}
 		}
 	}

@@ -18,7 +18,6 @@ import (
 func watch(t *testing.T, rule string) *rig {
 	t.Helper()
 	r := openWith(t, wide, Options{Lesson: lesson.For})
-	r.Apply(SetTour{})
 	if rule == "election-restriction" { // the first of the list
 		r.key("M")
 		r.click("watch/" + rule)
@@ -132,7 +131,6 @@ func TestEveryRuleOfSafetyAndLivenessHasALesson(t *testing.T) {
 func TestTheCardOfALessonHidesNothing(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 900, Y: 562}, {X: 1000, Y: 600}, phone} {
 		r := openWith(t, size, Options{Lesson: lesson.For})
-		r.Apply(SetTour{})
 		r.Apply(watchRule{Name: "election-restriction"})
 		r.Apply(switchLesson{})
 		r.tick(1)

@@ -45,8 +45,8 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 		if !strings.Contains(n.Value, scene.Defence(r.broken().Property)) || !strings.Contains(n.Value, how) {
 			t.Errorf("%v: the card says %q", size, n.Value)
 		}
-		if n.Rect.Y+n.Rect.H > r.areas.card.Y+r.areas.card.H {
-			t.Errorf("%v: the card %v leaves its room %v", size, n.Rect, r.areas.card)
+		if n.Rect.Y+n.Rect.H > r.areas.band.Y+r.areas.band.H {
+			t.Errorf("%v: the card %v leaves its room %v", size, n.Rect, r.areas.band)
 		}
 		if r.areas.logs.Empty() {
 			if !strings.Contains(n.Value, "see the logs") {
@@ -94,11 +94,10 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 	for _, c := range []struct {
 		size draw.Point
 		want string
-	}{{wide, "click a server"}, {phone, "tap a server"}} {
+	}{{wide, "select a server"}, {phone, "select a server"}} {
 		r := open(t, c.size).lead()
-		if c.size == phone {
-			r.Apply(showDrawer{drawerFaults})
-		}
+		r.Apply(fold{"run"})
+		r.Apply(showDrawer{drawerMore})
 		r.tick(1)
 		if r.drawn(c.want) || !r.drawn("acts on "+serverName(r.leader())) {
 			t.Errorf("%v: who leads is not what crashes", c.size)
@@ -109,11 +108,8 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 			t.Errorf("%v: nobody leads, and nothing says %q", c.size, c.want)
 		}
 		_ = r.Do("clients 0")
-		if c.size == phone {
-			r.Apply(showDrawer{drawerClients})
-		}
 		r.tick(1)
-		if n := r.node("button/fire"); !n.Disabled || n.Value == "" || !r.drawn("Fire Appends: no clients") {
+		if n := r.node("button/fire"); !n.Disabled || n.Value == "" || !r.drawn("No clients") {
 			t.Errorf("%v: without clients: %+v", c.size, n)
 		}
 	}

@@ -52,7 +52,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
 			}
 			checkLayout(t, r)
-			if r.click("tip/next"); r.tab != tabFutures || r.cardNow() != noCard {
+			if r.click("tip/next"); r.tab != tabFutures || r.cardNow().id != sentenceID {
 				t.Errorf("seed %d: the comparison does not open", seed)
 			}
 			r.key("ArrowUp")
@@ -83,7 +83,7 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	r.key("F2")
 	r.find("caption/text", "from its session table")
 	r.key("F2")
-	if r.key("L"); r.cardNow() != noCard {
+	if r.key("L"); r.cardNow().id != sentenceID {
 		t.Error("the tip outlives the next action")
 	}
 }

@@ -57,6 +57,9 @@ func (h *memory) ReducedMotion() bool         { return false }
 var (
 	wide  = draw.Point{X: 1440, Y: 900}
 	phone = draw.Point{X: 390, Y: 844}
+	// The sizes of the page on a laptop and on a phone, without the browser's bars.
+	laptop  = draw.Point{X: 1366, Y: 657}
+	handset = draw.Point{X: 390, Y: 664}
 )
 
 // rig simulates a user of a shell.
@@ -292,4 +295,8 @@ func (r *rig) find(prefix, text string) ui.Node {
 	}
 	r.t.Fatalf("no node %s has %q: %q", prefix, text, seen)
 	return ui.Node{}
+}
+
+func (r *rig) allUp() bool {
+	return !slices.ContainsFunc(r.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
 }

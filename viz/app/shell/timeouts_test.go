@@ -24,8 +24,8 @@ func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
 		t.Fatal("the tip is wrong: S3 started an election")
 	}
 	r.click("tip/next")
-	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.hasBanner() || r.cardNow() != noCard {
-		t.Errorf("S%d leads with %d entries; banner %v, card %v", r.leader(), r.server(3).Raft.Last(), r.hasBanner(), r.cardNow())
+	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.cardNow().id != sentenceID {
+		t.Errorf("S%d leads with %d entries; card %v", r.leader(), r.server(3).Raft.Last(), r.cardNow().id)
 	}
 }
 
