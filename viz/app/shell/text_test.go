@@ -1,0 +1,110 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/text"
+)
+
+// writing is a text of the draw list with the box of its letters.
+type writing struct {
+	text string
+	box  draw.Rect
+}
+
+// textFaults returns the texts of a list that are too small, shortened, cut or written over each
+// other. A text may leave the top or the bottom of an area in scrolls.
+func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []string) {
+	var seen []writing
+	clip := window
+	for i := range l.Cmds {
+		c := &l.Cmds[i]
+		if c.Op == draw.OpClip {
+			if clip = c.Rect; clip.Empty() {
+				clip = window
+			}
+		}
+		if c.Op != draw.OpText || strings.TrimSpace(c.Text) == "" {
+			continue
+		}
+		w := text.Width(c.Font, c.Size, c.Text)
+		box := draw.Rect{X: c.Center.X - w*map[draw.Align]float32{draw.Center: 0.5, draw.Right: 1}[c.Align], Y: c.Center.Y - 0.4*c.Size, W: w, H: 0.8 * c.Size}
+		shown, scrolled := box.Intersect(clip), false
+		for _, r := range scrolls {
+			scrolled = scrolled || r.Contains(clip.Center())
+		}
+		switch {
+		case shown.Empty() && scrolled:
+			continue
+		case c.Size < 11.99:
+			faults = append(faults, fmt.Sprintf("%q has %v pixels", c.Text, c.Size))
+		case strings.HasSuffix(c.Text, text.Ellipsis) && len(c.Text) > len(text.Ellipsis) && c.Center.Y > topHeight: // a title may be long
+			faults = append(faults, fmt.Sprintf("%q is shortened", c.Text))
+		case shown.W < box.W-1 || shown.H < box.H-1 && !scrolled:
+			faults = append(faults, fmt.Sprintf("%q at %v is cut by %v", c.Text, box, clip))
+		}
+		for _, o := range seen {
+			if x := o.box.Intersect(shown); x.W > 1 && x.H > 1 {
+				faults = append(faults, fmt.Sprintf("%q and %q overlap at %v", o.text, c.Text, x))
+			}
+		}
+		seen = append(seen, writing{c.Text, shown})
+	}
+	return faults
+}
+
+func TestTextFaultsAreFound(t *testing.T) {
+	window := draw.Rect{W: 200, H: 200}
+	for want, add := range map[string]func(*draw.List){
+		"overlap":   func(l *draw.List) { l.Text(draw.Point{X: 60, Y: 104}, "term 2", draw.Sans, 13, draw.Center, 0xff) },
+		"is cut":    func(l *draw.List) { l.Text(draw.Point{X: 190, Y: 50}, "term 2", draw.Sans, 13, draw.Left, 0xff) },
+		"shortened": func(l *draw.List) { l.Text(draw.Point{X: 10, Y: 150}, "ter…", draw.Sans, 13, draw.Left, 0xff) },
+		"pixels":    func(l *draw.List) { l.Text(draw.Point{X: 10, Y: 150}, "term 2", draw.Sans, 11, draw.Left, 0xff) },
+	} {
+		l := new(draw.List)
+		l.Text(draw.Point{X: 50, Y: 100}, "leader", draw.Sans, 13, draw.Left, 0xff)
+		add(l)
+		if got := textFaults(l, window); len(got) != 1 || !strings.Contains(got[0], want) {
+			t.Errorf("want one fault with %q, got %q", want, got)
+		}
+	}
+}
+
+// checkText lets servers reach their places, and reports the faults of all texts.
+func (r *rig) checkText(when string) {
+	r.t.Helper()
+	r.settings.Motion, r.dirty = reduced, true
+	r.settle()
+	for _, fault := range textFaults(r.list, r.areas.whole, r.areas.inspector, r.areas.feed, r.areas.panel) {
+		r.t.Errorf("%vx%v, %s: %s", r.size.X, r.size.Y, when, fault)
+	}
+}
+
+func TestNoTextOverlapsOrIsCut(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}} {
+		for _, n := range []int{3, 5, 9} {
+			r := open(t, size)
+			r.Apply(SetServers{n})
+			r.lead()
+			for _, id := range []string{"fire", "partition", "fire", "details", "heal", "crash", "more"} {
+				r.Apply(pressCommand(id))
+				for _, d := range []time.Duration{0, 20, 25, 40, 300, 500} {
+					r.must(r.Pass(d * time.Millisecond))
+					r.checkText(fmt.Sprintf("%d servers, at %v after %s", n, r.view.Now.Duration(), id))
+				}
+			}
+		}
+		r := open(t, size)
+		for i := range r.library.lessons {
+			r.Apply(openListed{Scenario: &r.library.lessons[i]})
+			for stop := range r.talk.stops {
+				r.Apply(toStop(stop))
+				r.checkText(fmt.Sprintf("lesson %d, stop %d", i+1, stop+1))
+			}
+		}
+	}
+}
