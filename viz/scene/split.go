@@ -6,7 +6,7 @@ import "raftarium/viz/draw"
 // or below the cluster if the area is narrow or upright.
 func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
 	cluster, logs = area, area
-	if area.W >= area.H*1.2 && area.W >= o.pt(560) {
+	if area.W >= area.H*1.2 && area.W >= o.pt(520) {
 		gap := o.pt(16)
 		cluster.W = float32(int((area.W - gap) * 0.505))
 		logs.X, logs.W = area.X+cluster.W+gap, area.W-cluster.W-gap

@@ -15,7 +15,7 @@ type outline struct {
 // panelOrder is the reading order of the parts of the window, by ID. Other parts, such as the cards
 // of a lesson or of a violation, have the position of "".
 var panelOrder = [...]string{
-	"transport", "bar", "", "top", "stage", "keys", "tools", "logs", "panel", "inspector", "inspector/story", "story", "recording", "narration", "time",
+	"transport", "bar", "", "top", "stage", "keys", "tools", "logs", "drawer", "panel", "inspector", "inspector/story", "story", "recording", "narration", "time",
 }
 
 // firstControl is the first node in reading order, because the run does not start before it is

@@ -12,7 +12,8 @@ import (
 // the run. The shell fills it before each layout.
 type band struct {
 	card
-	links  []ui.Button // at the right of the foot line
+	toast  *toast      // takes the place of the sentence, or of the first line of a card; may be nil
+	links  []ui.Button // at the right of the foot line, or of the first line of a card
 	notice ui.Node     // at the left of the foot line; its Value is a shorter text
 	narrow bool
 	scale  float32
@@ -52,7 +53,7 @@ func (b *band) measures() bandType {
 	case alone:
 		return bandType{24, 4 * k, 24 * k, 16 * k, 45 * k, 15 * k, 16}
 	}
-	return bandType{24, 4 * k, 21 * k, 16 * k, 56 * k, 15 * k, 16}
+	return bandType{24, 4 * k, 21 * k, 16 * k, 54 * k, 15 * k, 16}
 }
 
 func (b *band) scroll(_ *Shell, by draw.Point) { b.top += by.Y }
@@ -60,7 +61,7 @@ func (b *band) scroll(_ *Shell, by draw.Point) { b.top += by.Y }
 // beside returns the width of the buttons at the right of the text. A phone has them below it.
 func (b *band) beside(c *ui.Context) (w float32) {
 	for i := 0; i < len(b.buttons) && !b.narrow; i++ {
-		w += c.ButtonWidth(b.buttons[i]) + between
+		w += c.ButtonWidth(b.buttons[i]) + 2*between
 	}
 	return w
 }
@@ -71,10 +72,8 @@ func (b *band) below(c *ui.Context) (buttons, foot float32) {
 	if b.narrow && len(b.buttons) > 0 {
 		buttons = c.ControlHeight() + 4
 	}
-	if b.id == sentenceID || len(b.links) > 0 || b.notice.ID != "" {
-		if foot = b.measures().foot; buttons > 0 && len(b.links) > 0 {
-			foot = c.ControlHeight() // their targets must not overlap those of the buttons
-		}
+	if b.id == sentenceID || b.notice.ID != "" {
+		foot = b.measures().foot
 	}
 	return buttons, foot
 }
@@ -112,19 +111,35 @@ func (b *band) paint(c *ui.Context, r draw.Rect) {
 			cutRight(&row, between)
 		}
 	}
-	b.footLine(c, footLine)
+	if b.id == sentenceID {
+		footLine.W -= b.drawLinks(c, footLine, true)
+	}
+	b.drawNotice(c, footLine)
 }
 
-// footLine draws the links and the notice.
-func (b *band) footLine(c *ui.Context, r draw.Rect) {
+// drawLinks returns the width of the links that have room at the right of a line. With paint, it
+// draws them.
+func (b *band) drawLinks(c *ui.Context, r draw.Rect, paint bool) (width float32) {
 	r.W += 11 // the padding of a link
 	for _, link := range b.links {
-		if w := c.ButtonWidth(link); w <= r.W {
-			at := cutRight(&r, w)
-			c.Button(middleRow(at, 20, 0), link)
-			c.Tree.Find(link.ID).Rect = cutBottom(&draw.Rect{X: at.X, W: at.W, H: max(at.Y+at.H+2, c.RowHeight())}, c.RowHeight())
+		w := c.ButtonWidth(link)
+		if width+w > r.W*0.65 {
+			continue
+		}
+		if width += w; paint {
+			at := draw.Rect{X: r.X + r.W - width, Y: r.Center().Y - 10, W: w, H: 20}
+			c.Button(at, link)
+			target := &c.Tree.Find(link.ID).Rect // it grows towards the text
+			if target.H = c.RowHeight(); b.id == sentenceID {
+				target.Y = at.Y + at.H - target.H
+			}
 		}
 	}
+	return width
+}
+
+// drawNotice draws the longest text of the notice that has room.
+func (b *band) drawNotice(c *ui.Context, r draw.Rect) {
 	n, size := b.notice, float32(ui.SizeBody)
 	for _, text := range [...]string{n.Label, n.Value} {
 		if text != "" && c.Width(draw.Sans, size, text) <= r.W {
@@ -144,35 +159,47 @@ func (b *band) body(c *ui.Context, r draw.Rect, paint bool) float32 {
 	paragraph := func(id, text string, font draw.Font, size float32, color draw.Color) {
 		if r.H = c.ParagraphHeight(r.W, text, font, size); paint {
 			c.Paragraph(r, text, font, size, color)
-			c.Add(ui.Node{ID: b.id + id, Role: ui.RoleText, Label: text, Rect: r})
+			c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text, Rect: r})
 		}
 		r.Y += r.H
 	}
 	more := func() {
 		for i, text := range b.more {
-			paragraph("/more/"+strconv.Itoa(i+1), text, draw.Sans, k.body, c.Theme.Text)
+			paragraph(b.id+"/more/"+strconv.Itoa(i+1), text, draw.Sans, k.body, c.Theme.Text)
 			r.Y += k.gap
 		}
 	}
-	if b.lead != "" {
-		paragraph("/lead", b.lead, draw.SansBold, k.body, b.tone.color(c.Theme))
-	} else if b.id != sentenceID {
-		paragraph("/title", b.title, draw.Sans, k.body, c.Theme.Dim)
+	first := func(id, text string, font draw.Font, color draw.Color) {
+		width := r.W
+		r.W -= b.drawLinks(c, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1.4 * k.body}, paint)
+		paragraph(id, text, font, k.body, color)
+		r.W = width
+	}
+	id, text, ink := b.id+"/text", b.text, b.ink(c.Theme)
+	switch t := b.toast; {
+	case t != nil && b.id == sentenceID:
+		id, text, ink = "toast", t.Text, t.ink(c.Theme)
+	case t != nil:
+		first("toast", t.Text, draw.SansBold, t.ink(c.Theme))
+	case b.lead != "":
+		first(b.id+"/lead", b.lead, draw.SansBold, b.tone.color(c.Theme))
+	case b.id != sentenceID:
+		first(b.id+"/title", b.title, draw.Sans, c.Theme.Dim)
 	}
 	if b.replies { // a reply follows its verdict
 		more()
 	}
 	size, from := k.big, r.Y
-	for size > k.small && c.ParagraphHeight(r.W, b.text, draw.SansBold, size) > k.room {
+	for size > k.small && c.ParagraphHeight(r.W, text, draw.SansBold, size) > k.room {
 		size = max(size-1, k.small)
 	}
 	if b.id == sentenceID && !b.hall {
-		r.Y += max(k.room-c.ParagraphHeight(r.W, b.text, draw.SansBold, size), 0) * 0.8
+		r.Y += max(k.room-c.ParagraphHeight(r.W, text, draw.SansBold, size), 0) * 0.8
 	}
 	line := r
-	paragraph("/text", b.text, draw.SansBold, size, b.ink(c.Theme))
-	if w := c.ButtonWidth(b.inline); paint && b.inline.ID != "" && c.Width(draw.SansBold, size, b.text)+w < r.W {
-		line.X, line.W, line.H = r.X+c.Width(draw.SansBold, size, b.text)+4, w, r.H
+	paragraph(id, text, draw.SansBold, size, ink)
+	if w := c.ButtonWidth(b.inline); paint && b.inline.ID != "" && b.toast == nil && c.Width(draw.SansBold, size, text)+w < r.W {
+		line.X, line.W, line.H = r.X+c.Width(draw.SansBold, size, text)+4, w, r.H
 		c.Button(line, b.inline)
 	}
 	if len(b.more) > 0 || len(b.options) > 0 {

@@ -21,7 +21,7 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	r := openWith(t, wide, Options{})
 	r.Apply(Open{Name: "bug.txt", Text: "servers 4\nbug perch\nworkload none\nfor 10s\n"})
 	r.tick(1)
-	if n := r.node("modified"); n.Value != "a Raft with a bug (perch): find the first wrong event, and the rule that is missing" {
+	if n := r.details().node("modified"); n.Label != "Bug perch" {
 		t.Errorf("the banner says %q", n.Value)
 	}
 	if st := r.State(); st.Bug != "perch" || len(st.Without) != 0 {
@@ -32,7 +32,7 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	if n := r.node("note/0"); !strings.HasSuffix(n.Value, " (event "+eventName(r.past()[0].ID)+")") {
 		t.Errorf("what just happened does not number its events: %q", n.Value)
 	}
-	r.click("button/rules")
+	r.click(r.more("button/rules"))
 	r.tick(1)
 	for _, n := range r.Tree().Nodes {
 		if n.Role == ui.RoleSwitch && strings.HasPrefix(n.ID, "rule/") && n.Value != "on" {
@@ -72,14 +72,7 @@ func TestABugIsChosenFromAListThatTellsNoRule(t *testing.T) {
 	}
 	for _, size := range []draw.Point{wide, phone} {
 		r := open(t, size)
-		if size == phone {
-			r.Apply(showDrawer{drawerMore})
-			r.tick(2)
-			r.click("button/bugs")
-		} else {
-			r.click("more")
-			r.click(r.find("menu/", "Find the bug").ID)
-		}
+		r.click(r.more("button/bugs"))
 		r.tick(1)
 		if n := r.node("noticed/perch"); n.Label != "Two leaders were seen." {
 			t.Errorf("the list says %q", n.Label)
@@ -100,7 +93,7 @@ func TestABugIsChosenFromAListThatTellsNoRule(t *testing.T) {
 			t.Error("the bug of this run is not the first of the list")
 		}
 		r.key("Escape")
-		r.click("button/" + map[bool]string{true: "keys", false: "play"}[size == phone])
+		r.key(map[bool]string{true: "?", false: "Space"}[size == phone])
 		r.tick(1)
 		for _, n := range r.Tree().Nodes {
 			if strings.Contains(n.Label+n.Value, "one-vote-per-term") && !strings.HasPrefix(n.ID, "rule/") {

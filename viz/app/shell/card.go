@@ -14,10 +14,8 @@ import (
 // fillBand gives the band its contents for this layout.
 func (s *Shell) fillBand() {
 	b, now := &s.band, s.cardNow()
-	if t := s.toast; t.speaks() && now.id == sentenceID {
-		now.text, now.tone, now.inline = t.Text, t.tone(), ui.Button{}
-	} else if t.speaks() {
-		now.lead, now.tone = t.Text, t.tone()
+	if b.toast = nil; s.toast.speaks() {
+		b.toast = s.toast
 	}
 	now.text = s.forDevice(now.text)
 	now.more = slices.Clone(now.more)

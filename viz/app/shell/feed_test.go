@@ -11,7 +11,7 @@ import (
 )
 
 func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
-	r := open(t, wide).lead()
+	r := open(t, wide).lead().details()
 	r.must(r.Do("crash all"))
 	r.key("L")
 	r.goTo(6e9)

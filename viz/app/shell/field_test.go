@@ -16,8 +16,7 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	if got := at("button/play"); got != "" {
 		t.Errorf("Play asks for the keyboard %q", got)
 	}
-	r.tapOn("drawer/more")
-	if command, seed := at("button/command"), at("button/seed"); command != "text" || seed != "numeric" {
+	if command, seed := at(r.more("button/command")), at(r.more("button/seed")); command != "text" || seed != "numeric" {
 		t.Errorf("the keyboards of the two buttons are %q and %q", command, seed)
 	}
 	if got := r.TextAt(draw.Point{X: -1, Y: -1}); got != "" {

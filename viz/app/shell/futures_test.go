@@ -40,7 +40,7 @@ func TestFuturesAreRenamedSavedAndDeleted(t *testing.T) {
 		r := open(t, size).lead()
 		threeFutures(r)
 		checkLayout(t, r)
-		r.click("button/futures")
+		r.details().click("button/futures")
 		checkLayout(t, r)
 		r.click("rename/1")
 		r.typeText(`calm "sea"`)
@@ -101,7 +101,7 @@ func TestTheFutureOfFigure8WithoutItsRule(t *testing.T) {
 	r := open(t, wide)
 	r.click("button/library")
 	r.click("scenario/figure8-futures")
-	r.key("ArrowUp")
+	r.details().key("ArrowUp")
 	r.tick(5)
 	r.key("End")
 	for _, name := range []string{"the first future", "what if S3 had not crashed", "what if S1 had crashed"} {

@@ -71,29 +71,18 @@ func TestLassoIsolatesEnclosedServers(t *testing.T) {
 	}
 }
 
-func TestLinkEndCutsAndHealsOneDirection(t *testing.T) {
-	r := open(t, wide)
-	id := "link/s1/s2"
-	r.click(id)
-	r.did("cut s1 -> s2")
-	r.click(id)
-	r.did("cut s1 -> s2", "mend s1 -> s2")
-}
-
-func TestADoubleClickCrashesAndRestarts(t *testing.T) {
-	r := open(t, wide)
-	r.click("server/2")
-	if r.selected != server2() {
-		t.Errorf("selected %+v", r.selected)
+// No click on the stage or in the logs changes the run, and no double-click does.
+func TestAClickOnlySelects(t *testing.T) {
+	r := open(t, wide).lead().details()
+	r.must(r.Do("cut s1 s2"))
+	r.tick(1)
+	for _, n := range slices.Clone(r.tree.Nodes) {
+		if r.scratch.Thing(n.ID).Kind != scene.Nothing {
+			r.clickAt(n.Rect.Center())
+			r.clickAt(n.Rect.Center())
+		}
 	}
-	r.tick(ticksBetweenClicks)
-	r.click("server/2")
-	r.click("server/2")
-	r.did("crash s2")
-	r.tick(ticksBetweenClicks)
-	r.click("server/2")
-	r.click("server/2")
-	r.did("crash s2", "restart s2")
+	r.did("cut s1 s2")
 }
 
 // ticksBetweenClicks is long enough that two clicks are not a double-click.
@@ -247,7 +236,7 @@ func TestASecondFingerCancelsALine(t *testing.T) {
 func TestSlidersSetTheNetworkAndUndoTheirWholeWay(t *testing.T) {
 	r := open(t, wide)
 	before := r.view.Network.Loss
-	n := *r.node("slider/loss")
+	n := *r.node(r.more("slider/loss"))
 	y := n.Rect.Center().Y
 	r.drag(false, draw.Point{X: n.Rect.X + 8, Y: y}, draw.Point{X: n.Rect.X + n.Rect.W/4, Y: y}, draw.Point{X: n.Rect.X + n.Rect.W/2, Y: y})
 	r.did("loss 25%")
@@ -257,9 +246,7 @@ func TestSlidersSetTheNetworkAndUndoTheirWholeWay(t *testing.T) {
 	}
 	for _, id := range []string{"latency", "jitter", "duplicate", "reorder", "disk", "clients"} {
 		r := open(t, wide)
-		r.Apply(fold{"settings"})
-		r.tick(3)
-		n := *r.node("slider/" + id)
+		n := *r.node(r.more("slider/" + id))
 		before := r.view.Digest
 		r.clickAt(draw.Point{X: n.Rect.X + n.Rect.W - 9, Y: n.Rect.Center().Y})
 		if len(r.lines()) != 1 {
@@ -277,9 +264,7 @@ func TestSlidersSetTheNetworkAndUndoTheirWholeWay(t *testing.T) {
 func TestSlidersOfHeaderLines(t *testing.T) {
 	for id, line := range map[string]string{"snapshot": "snapshot 50000", "sessions": "sessions 100", "window": "window 16", "uncommitted": "uncommitted 50000"} {
 		r := open(t, wide).lead()
-		r.Apply(fold{"settings"})
-		r.tick(3)
-		n := *r.node("slider/" + id)
+		n := *r.node(r.more("slider/" + id))
 		y := n.Rect.Center().Y
 		r.drag(false, draw.Point{X: n.Rect.X + 8, Y: y}, draw.Point{X: n.Rect.X + n.Rect.W - 1, Y: y})
 		if text := r.toast.Text; !strings.Contains(text, line) {

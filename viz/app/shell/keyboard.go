@@ -207,7 +207,9 @@ func (s *Shell) panelKey(k ui.Key) {
 	n := s.tree.Find(s.focus)
 	if n == nil {
 		s.focus = ui.NextFocus(&s.tree, "", ui.FocusNext)
-		n = s.tree.Find(s.focus)
+		if n = s.tree.Find(s.focus); s.menu != nil {
+			return // the first key highlights the first entry
+		}
 	} else if p, ok := s.panelAt(n.Rect.Center()).(keyer); ok && p.key(s, n, k) || s.scrollPanel(n, k.Name) {
 		return
 	}

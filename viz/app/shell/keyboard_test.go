@@ -88,6 +88,9 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{".", nil, func(r *rig) bool { return r.settings.Motion == reduced }},
 		{"J", nil, func(r *rig) bool { return r.inLesson() }},
 		{"&", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "<iframe") }},
+		{"|", nil, func(r *rig) bool { return strings.HasPrefix(r.last(), "partition ") }},
+		{"_", nil, func(r *rig) bool { return r.areas.inspector.Empty() }}, // the selection has opened it
+		{"~", nil, func(r *rig) bool { return !r.areas.panel.Empty() }},
 		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
 		{"?", nil, dialog(dialogKeys)},
@@ -238,11 +241,8 @@ func TestArrowsReachEveryControlOfAPanel(t *testing.T) {
 // The controls scroll if the focus moves to one below the edge of a low window.
 func TestArrowsScrollTheControls(t *testing.T) {
 	r := open(t, draw.Point{X: 1100, Y: 560}).lead()
-	r.Apply(fold{"network"}) // a low window folds this section
-	r.tick(2)
-	r.key("Tab")
-	r.key("Tab")
-	top := r.focus
+	top := r.more("fold/run")
+	r.settings.Folds, r.focus = "", top
 	for range 60 {
 		r.key("ArrowDown")
 		r.tick(2)
@@ -261,7 +261,7 @@ func TestArrowsScrollTheControls(t *testing.T) {
 
 func TestAFocusedPanelKeepsTheKeysToItself(t *testing.T) {
 	r := open(t, wide).lead()
-	r.focus = "button/heal"
+	r.focus = "button/partition"
 	r.key("C")
 	r.key("A")
 	r.did()
@@ -271,7 +271,7 @@ func TestAFocusedPanelKeepsTheKeysToItself(t *testing.T) {
 	if r.playing {
 		t.Error("Space pressed a button and started time as well")
 	}
-	r.focus = "slider/loss"
+	r.focus = r.more("slider/loss")
 	r.key("ArrowRight")
 	r.key("ArrowRight")
 	r.key("ArrowLeft")
@@ -296,8 +296,8 @@ func TestADialogKeepsTheKeyboard(t *testing.T) {
 	r.focus = "rule/one-vote-per-term"
 	r.key("Space")
 	r.did("without one-vote-per-term")
-	if len(r.view.Without) != 1 || r.Tree().Find("modified") == nil {
-		t.Error("no banner says that Raft is modified")
+	if len(r.view.Without) != 1 || r.Tree().Find("rules/on") == nil {
+		t.Error("no link turns the rule on again")
 	}
 	r.key("C")
 	r.did("without one-vote-per-term")
@@ -457,4 +457,25 @@ func TestTheKeyThatOpensTheActionBoxIsNotAKeyWithinIt(t *testing.T) {
 	if r.field.Text != "a b" {
 		t.Errorf("the field holds %q, want %q", r.field.Text, "a b")
 	}
+}
+
+// In a menu, Space presses only a highlighted entry, and the keys beside the entries work.
+func TestKeysInAMenu(t *testing.T) {
+	r := open(t, wide).lead()
+	r.Apply(showMenu{menu{Of: server2(), Centered: true}})
+	r.tick(1)
+	r.key("Space")
+	r.key("Enter")
+	r.key("A") // this menu does not show it
+	r.did()
+	r.key("Z")
+	r.did("pause s2")
+	if r.menu != nil {
+		t.Error("the menu stays open")
+	}
+	r.Apply(showMenu{menu{Of: server2(), Centered: true}})
+	r.tick(1)
+	r.key("ArrowDown")
+	r.key("Space")
+	r.did("pause s2", "crash s2")
 }

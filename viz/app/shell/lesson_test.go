@@ -97,7 +97,7 @@ func TestALessonCanBeClosedAndSeenFromTheStart(t *testing.T) {
 		t.Errorf("at %v, lesson %+v", r.view.Now, r.lesson)
 	}
 	r.through()
-	r.click("violation")
+	r.click("violation/close")
 	r.tick(1)
 	r.click("lesson/end")
 	if r.lesson != nil || r.tree.Find("lesson") != nil {
@@ -135,8 +135,8 @@ func TestTheCardOfALessonHidesNothing(t *testing.T) {
 		r.Apply(switchLesson{})
 		r.tick(1)
 		r.through()
-		state, button := r.node("lesson/state").Rect, r.node("lesson/switch").Rect
-		if state.Y+state.H > button.Y {
+		state, button := r.node("lesson/text").Rect, r.node("lesson/switch").Rect
+		if !state.Intersect(button).Empty() || r.band.height(&r.ctx, r.areas.band.W) > r.areas.band.H {
 			t.Errorf("%v: the button at %v covers the text at %v", size, button, state)
 		}
 	}

@@ -56,7 +56,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		if size == phone {
 			press = r.tapOn
 		}
-		press("button/open")
+		press(r.more("button/open"))
 		if r.dialog != dialogOpen || !strings.Contains(r.node("files/help").Label, "no scenario file in /home/me") {
 			t.Errorf("%v: an empty folder shows dialog %d", size, r.dialog)
 		}
@@ -68,7 +68,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		}
 		h.files = map[string]File{"new.txt": {Name: "new.txt", Text: "servers 3\nseed 7\n"}, "gone.txt": {Name: "gone.txt", Err: errors.New("no such file")}}
 		r.tick(1)
-		press("button/open")
+		press(r.more("button/open"))
 		r.tick(1)
 		checkLayout(t, r)
 		press("file/1")
@@ -77,7 +77,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		}
 		press("dialog/close")
 		r.tick(1)
-		press("button/open")
+		press(r.more("button/open"))
 		r.tick(1)
 		press("file/0")
 		if r.dialog != noDialog || r.name != "new.txt" || len(r.view.Servers) != 3 || r.view.Seed != 7 {
@@ -88,7 +88,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 
 func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
 	r := on(t, wide, &folder{memory: new(memory), err: errors.New("permission denied")})
-	r.click("button/open")
+	r.click(r.more("button/open"))
 	if r.dialog != noDialog || !r.toast.Bad || !strings.Contains(r.toast.Text, "permission denied") {
 		t.Errorf("dialog %d, toast %+v", r.dialog, r.toast)
 	}
@@ -97,7 +97,7 @@ func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
 func TestOpenAsksTheBrowser(t *testing.T) {
 	h := &page{memory: new(memory)}
 	r := on(t, wide, h)
-	r.click("button/open")
+	r.click(r.more("button/open"))
 	world := r.world
 	r.tick(5)
 	if h.asked != 1 || r.dialog != noDialog || r.world != world {
@@ -119,7 +119,7 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 func TestOpenIsBesideSave(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 960, Y: 640}, phone} {
 		r := on(t, size, new(memory))
-		save, load := r.node("button/save").Rect, r.node("button/open").Rect
+		save, load := r.node(r.more("button/save")).Rect, r.node("button/open").Rect
 		if save.Y != load.Y || load.X < save.X+save.W || load.X > save.X+save.W+10 {
 			t.Errorf("%v: Save is at %v, Open at %v", size, save, load)
 		}

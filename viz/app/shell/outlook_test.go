@@ -9,8 +9,10 @@ import (
 
 // toLastStop presses Next until the last stop, and returns its caption.
 func (r *rig) toLastStop() string {
-	for range len(r.talk.stops) - 1 {
-		r.click("stops/next")
+	for first := true; first || r.following() != noStop; first = false {
+		if r.settle(); r.talk.bound == noStop {
+			r.click("stops/next")
+		}
 		for i := 0; r.talk.bound != noStop && i < 2*longestWay; i++ {
 			r.tick(1)
 		}
@@ -30,7 +32,9 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its last term is later (4 > 3)" {
 		t.Errorf("the vote is %q", vote)
 	}
-	r.click("outlook/show")
+	if r.click("outlook/show"); !r.playing {
+		t.Error("Show me does not play")
+	}
 	if text := r.toLastStop(); !strings.Contains(text, "No server has entry 2 of term 2") || r.world.Digest() != r.outlook.Demo.Digest {
 		t.Errorf("the demonstration ends with %q", text)
 	}

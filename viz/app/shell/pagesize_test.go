@@ -5,40 +5,44 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/viz/draw"
 )
 
-func TestALaptopKeepsItsTabsAndLabels(t *testing.T) {
-	r := open(t, laptopPage).lead().unfold()
-	for _, w := range workloads {
-		if !r.drawn(loadName(w)) {
-			t.Errorf("the label %q is cut", loadName(w))
-		}
+func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
+	r := open(t, laptop).lead()
+	cluster := r.node("tab/cluster").Rect
+	if r.tree.Find("tab/futures") != nil {
+		t.Error("one future has the tab")
 	}
-	for _, words := range []int{2, 15, 40} {
-		r.Apply(Say{strings.Repeat("word ", words)})
-		r.tick(1)
-		for _, v := range views {
-			if !r.node("tab/" + v.name).Rect.Intersect(r.node("toast").Rect).Empty() {
-				t.Errorf("a toast of %d words covers the tab %s", words, v.name)
+	threeFutures(r)
+	if r.node("tab/futures"); r.node("tab/cluster").Rect != cluster {
+		t.Error("the other tabs move")
+	}
+}
+
+// The choices of a question are never under the pointer that has pressed Next.
+func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		for i := range r.library.lessons {
+			r.Apply(openListed{Scenario: &r.library.lessons[i]})
+			var next draw.Rect
+			for stop := range r.talk.stops {
+				r.Apply(toStop(stop))
+				r.settle()
+				for _, n := range r.tree.Nodes {
+					if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {
+						t.Errorf("%v, lesson %d, stop %d: %s", size, i+1, stop+1, n.ID)
+					}
+				}
+				next = r.node("stops/next").Rect
 			}
 		}
 	}
 }
 
-func TestThePhoneShowsOperationsWithLogsAndServers(t *testing.T) {
-	r := open(t, phonePage).lead()
-	before := r.stage.geom.Radius
-	r.tapOn("drawer/clients")
-	for _, id := range []string{"cell/5/1", "button/fire", "button/lose", "button/get"} {
-		r.node(id)
-	}
-	if r.stage.geom.Radius != before {
-		t.Errorf("servers shrink from %v to %v", before, r.stage.geom.Radius)
-	}
-}
-
 func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
-	r := open(t, phonePage)
+	r := open(t, handset)
 	for _, lesson := range r.library.lessons {
 		r.Apply(openListed{&lesson, lastStep})
 		r.settle()
@@ -59,12 +63,12 @@ func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 }
 
 func TestANewLessonClosesTheDrawer(t *testing.T) {
-	r := open(t, phonePage)
-	r.tapOn("drawer/more")
+	r := open(t, handset)
+	r.tapOn("button/more")
 	lesson, _ := scenarios.Find("lesson-6")
 	r.Apply(Open{lesson.File(), lesson.Text})
 	r.settle()
-	r.node("caption")
+	r.node("logs")
 }
 
 func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 )
@@ -30,53 +29,30 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 	}
 }
 
-// The card of a violation shows its meaning and the way to close it at every window size. The logs
-// that it refers to are visible.
+// The card of a violation shows its meaning and the logs at every window size.
 func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 	for _, size := range append([]draw.Point{wide}, phones...) {
 		r := open(t, size).lead()
 		violated(r)
 		r.tick(2)
-		n := r.node("violation")
-		how := "Tap to close"
-		if size == wide {
-			how = "Click to close"
-		}
-		if !strings.Contains(n.Value, scene.Defence(r.broken().Property)) || !strings.Contains(n.Value, how) {
-			t.Errorf("%v: the card says %q", size, n.Value)
-		}
-		if n.Rect.Y+n.Rect.H > r.areas.band.Y+r.areas.band.H {
-			t.Errorf("%v: the card %v leaves its room %v", size, n.Rect, r.areas.band)
-		}
-		if r.areas.logs.Empty() {
-			if !strings.Contains(n.Value, "see the logs") {
-				t.Errorf("%v: the card hides the logs and says %q", size, n.Value)
-			}
-			r.click("drawer/logs")
-			r.tick(2)
-			if r.areas.logs.Empty() || r.tree.Find("violation") != nil {
-				t.Errorf("%v: the button of the logs does not show them", size)
-			}
+		r.find("violation/more", scene.Defence(r.broken().Property))
+		r.node("logs")
+		if r.click("violation/close"); r.tree.Find("violation") != nil {
+			t.Errorf("%v: the card stays", size)
 		}
 	}
 }
 
-// The strip of modified code shows the number of rules that have no room.
-func TestTheStripCountsRulesThatHaveNoRoom(t *testing.T) {
-	r := open(t, phone)
-	for _, rule := range []string{"election-restriction", "leader-stickiness", "pre-vote"} {
-		r.Apply(act{Action: script.Without{Rules: []string{rule}}})
+// One click turns a rule on again. Several rules are counted.
+func TestRulesThatAreOffHaveALink(t *testing.T) {
+	r := open(t, handset)
+	r.perform("without session-table")
+	r.click("rules/on")
+	r.did("without session-table", "with session-table")
+	r.perform("without election-restriction leader-stickiness pre-vote")
+	if r.click(r.find("rules/off", "3 rules off").ID); r.dialog != dialogRules {
+		t.Error("the link does not open the rules")
 	}
-	r.tick(1)
-	for i := range r.list.Cmds {
-		if text := r.list.Cmds[i].Text; strings.HasPrefix(text, "Rules off") {
-			if text != "Rules off: election-restriction, leader-stickiness +1" {
-				t.Errorf("the strip says %q", text)
-			}
-			return
-		}
-	}
-	t.Error("there is no strip")
 }
 
 // While the run is paused, a message under the pointer does not change the speed.
@@ -118,17 +94,4 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 // drawn reports whether a text is drawn exactly as given.
 func (r *rig) drawn(text string) bool {
 	return slices.ContainsFunc(r.list.Cmds, func(c draw.Cmd) bool { return c.Text == text })
-}
-
-// The button of the inspector shows the name of the selected server.
-func TestDrawerNamesTheSelection(t *testing.T) {
-	r := open(t, phone).lead()
-	if n := r.node("drawer/inspect"); n.Label != "Inspect" {
-		t.Errorf("nothing is selected: %q", n.Label)
-	}
-	r.Apply(Select{server2()})
-	r.tick(1)
-	if n := r.node("drawer/inspect"); n.Label != "S2" || n.Value != "Inspect" {
-		t.Errorf("S2 is selected: %q, %q", n.Label, n.Value)
-	}
 }

@@ -57,15 +57,19 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 	}
 }
 
-func TestAPhoneHasOneDrawerForARecording(t *testing.T) {
-	r := open(t, draw.Point{X: 390, Y: 844})
-	r.Apply(Open{"a.rec.txt", recordedText()})
-	r.tick(1)
-	r.find("drawer/faults", "Recording")
-	r.click("drawer/faults")
-	r.find("recording/text/", "raft.go:7")
-	if r.Tree().Find("drawer/network") != nil || r.Tree().Find("drawer/clients") != nil {
-		t.Error("the bar offers drawers for actions")
+// A recording opens Details, except on a phone, where they would hide the logs.
+func TestDetailsDescribeARecording(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		r.Apply(Open{"a.rec.txt", recordedText()})
+		if r.tick(1); size == handset {
+			r.node("logs")
+			r.click("button/details")
+		}
+		r.find("recording/text/", "raft.go:7")
+		if r.Tree().Find("button/fire") != nil {
+			t.Error("the bar offers actions")
+		}
 	}
 }
 

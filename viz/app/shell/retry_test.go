@@ -8,12 +8,6 @@ import (
 	"raftarium/viz/draw"
 )
 
-// The sizes of a page in the browser of a laptop and of a phone.
-var (
-	laptopPage = draw.Point{X: 1366, Y: 657}
-	phonePage  = draw.Point{X: 390, Y: 664}
-)
-
 // awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
 func (r *rig) awaitTip(title string) string {
 	r.t.Helper()
@@ -21,22 +15,24 @@ func (r *rig) awaitTip(title string) string {
 		r.Update(Tick{Size: r.size})
 	}
 	r.Layout()
-	return r.find("tip", title).Value
+	r.find("tip", title)
+	return r.node("tip/text").Label
 }
 
 // x returns the leader's value of the first key.
 func (r *rig) x() string { return string(r.view.Leader().KV.Keys[0].Value) }
 
 func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
-	for _, size := range []draw.Point{laptopPage, phonePage} {
+	for _, size := range []draw.Point{laptop, handset} {
 		for seed := range uint64(4) {
 			r := open(t, size)
 			r.Apply(newSeed{seed})
-			if r.lead(); size == phonePage {
-				r.click("drawer/clients")
-			}
+			r.lead()
 			if seed%2 == 0 { // otherwise the tip offers the Appends
 				r.click("button/fire")
+			}
+			if size == handset {
+				r.more("button/lose")
 			}
 			r.click("button/lose")
 			r.click("tip/next")
@@ -64,7 +60,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 }
 
 func TestADroppedReplyIsExplainedToo(t *testing.T) {
-	r := open(t, wide).lead()
+	r := open(t, wide).lead().details()
 	r.key("L")
 	for r.view.Stats.Committed < 2 {
 		r.key("ArrowRight")
@@ -80,9 +76,6 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	r.find("note/", "reply to C1 is lost")
 	r.awaitTip("no harm")
 	r.find("note/", "from its session table")
-	r.key("F2")
-	r.find("caption/text", "from its session table")
-	r.key("F2")
 	if r.key("L"); r.cardNow().id != sentenceID {
 		t.Error("the tip outlives the next action")
 	}

@@ -300,3 +300,26 @@ func (r *rig) find(prefix, text string) ui.Node {
 func (r *rig) allUp() bool {
 	return !slices.ContainsFunc(r.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
 }
+
+// more opens More and scrolls a control into view. It returns the control's ID.
+func (r *rig) more(id string) string {
+	r.t.Helper()
+	r.settings.Folds, r.drawer, r.sidebar.top, r.dirty = "+settings", drawerMore, 0, true
+	r.tick(3)
+	for range 100 {
+		if n := r.tree.Find(id); n != nil && n.Rect.H >= 24 && n.Rect.Y+n.Rect.H < r.areas.panel.Y+r.areas.panel.H-0.5 {
+			return id
+		}
+		r.sidebar.top, r.dirty = r.sidebar.top+20, true
+		r.tick(1)
+	}
+	r.t.Fatalf("More has no %s", id)
+	return id
+}
+
+// details opens Details.
+func (r *rig) details() *rig {
+	r.drawer, r.dirty = drawerDetails, true
+	r.tick(1)
+	return r
+}

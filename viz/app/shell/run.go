@@ -74,7 +74,9 @@ func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) e
 		return err
 	}
 	m.replace(run{travel: t, lanes: l, name: name, base: sc, clue: m.noticed(sc.Config.Bug) != ""})
-	m.beginTalk()
+	if m.beginTalk(); m.talk.on() {
+		m.drawer = noDrawer // the stops need the logs
+	}
 	return nil
 }
 

@@ -186,20 +186,8 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	if v := r.node("verdict"); !strings.Contains(v.Value, "election safety") {
 		t.Errorf("the verdict says %q", v.Value)
 	}
-	if !strings.Contains(r.node("button/rules").Label, "1 off") || r.tree.Find("modified") != nil {
-		t.Error("a rule that the scenario switches off needs a count and no banner")
-	}
-	r.click("violation")
-	r.Say("Something else.", false)
-	r.tick(1)
-	if r.Tree().Find("banner/violation") != nil {
-		t.Error("a toast and the banner lie over each other")
-	}
-	r.toast = nil
-	r.tick(1)
-	if r.Tree().Find("violation") != nil || r.Tree().Find("banner/violation") == nil {
-		t.Error("a closed banner leaves no trace")
-	}
+	r.click("violation/close")
+	r.find("rules/off", "1 rule off")
 	r.click("verdict")
 	if r.dialog != dialogMessage || !strings.Contains(r.text, "election safety") {
 		t.Errorf("the verdict opens %q", r.text)

@@ -35,7 +35,7 @@ func (r *rig) atNotable() bool {
 
 // onTimeline returns the point of a time on the timeline.
 func (r *rig) onTimeline(at time.Duration) draw.Point {
-	return draw.Point{X: r.timeline.scale.X(netsim.Time(at)), Y: r.node("timeline").Rect.Center().Y}
+	return draw.Point{X: r.timeline.track.X(netsim.Time(at)), Y: r.node("timeline").Rect.Center().Y}
 }
 
 func TestADragOfTheTimelineKeepsTheRun(t *testing.T) {
@@ -111,7 +111,7 @@ func TestInstantsAreReadAsPeopleTypeThem(t *testing.T) {
 		}
 	}
 	r := eventful(t, wide)
-	r.click("clock")
+	r.click(r.more("button/time"))
 	r.typeText("1.25")
 	if r.key("Enter"); r.view.Now != 1.25e9 || r.dialog != noDialog {
 		t.Errorf("at %v: %s", r.view.Now, r.field.Error)

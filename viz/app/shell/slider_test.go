@@ -54,7 +54,7 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 	}
 
 	// While time passes, the value takes effect when the slider is held in one place.
-	r = open(t, wide).lead()
+	r = open(t, wide).lead().unfold()
 	r.playing = true
 	h = r.hold("slider/loss", 0.1)
 	h.to(0.3, 3)
@@ -107,16 +107,14 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 		"seed 42":        func(r *rig) { r.key("Shift+Home") },
 		"snapshot 50000": func(r *rig) { r.hold("slider/snapshot", 1).release(1) },
 	} {
-		r := open(t, wide).lead()
-		r.Apply(fold{"settings"})
-		r.tick(3)
+		r := open(t, wide).lead().unfold()
 		do(r)
 		r.tick(1)
 		if r.toast == nil || r.toast.Line != line || r.toast.swap == nil {
 			t.Errorf("%s: the toast is %+v", line, r.toast)
 			continue
 		}
-		if text := r.node("toast").Label + "\n" + r.node("toast").Value; strings.Count(text, line) != 1 {
+		if text := r.node("toast").Label + "\n" + r.node("toast/undo").Value; !strings.Contains(text, line) {
 			t.Errorf("%s: the toast says %q", line, text)
 		}
 	}

@@ -228,7 +228,7 @@ func TestTenThousandNotes(t *testing.T) {
 	r.playOn()
 	r.key("PageDown")
 	r.restsAt(9_999)
-	r.find("stops/count", "10000 of 10000")
+	r.find("caption/title", "10000 of 10000")
 }
 
 func TestARemoteControlGivesALecture(t *testing.T) {
@@ -287,6 +287,7 @@ func TestATaskReportsItsState(t *testing.T) {
 	r := open(t, wide).quizAt(quizTask)
 	r.key("PageDown")
 	r.find("toast", "This is a task")
+	r.Dismiss()
 	r.must(r.Pass(time.Second))
 	r.tick(1)
 	r.find("caption/lead", "Not solved yet")

@@ -8,13 +8,13 @@ import (
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
-	r := open(t, laptopPage).lead()
+	r := open(t, laptop).lead()
 	r.key(number(int64(r.leader())))
-	r.click("button/timeout")
+	r.click(r.more("button/timeout"))
 	r.find("toast", "no election timer")
 	r.perform("crash s2")
 	r.key("2")
-	r.click("button/timeout")
+	r.click(r.more("button/timeout"))
 	r.find("toast", "S2 does not run")
 	r.key("3")
 	r.click(r.find("button/timeout", "S3").ID)
@@ -30,7 +30,7 @@ func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
 }
 
 func TestPresetsSetExactlyTheirRules(t *testing.T) {
-	r := open(t, phonePage).lead()
+	r := open(t, handset).lead()
 	r.must(r.Do("without pre-vote batching"))
 	r.key("M")
 	if r.click("preset/figure2"); !slices.Equal(r.view.Without, extensions) || !r.node("preset/figure2").Selected {

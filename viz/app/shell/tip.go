@@ -37,7 +37,9 @@ func (m *model) followAction(a script.Action) {
 	}
 	switch a := a.(type) {
 	case script.LoseReply:
-		m.tips = tips{since: m.view.Events}
+		if m.tips = (tips{since: m.view.Events}); m.phone {
+			m.drawer = noDrawer // the tip refers to the logs
+		}
 	case script.Drop:
 		if msg := m.message(a.Message); msg != nil && pending {
 			if _, reply := msg.Payload.(*kv.Reply); reply {

@@ -1,5 +1,10 @@
 package shell
 
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
 // toast is the answer to the last command. For a moment, it takes the place of the sentence.
 type toast struct {
 	Text string
@@ -29,9 +34,9 @@ func (i Say) apply(m *model) { m.say(i.Text, false) }
 // speaks reports whether the band shows the text. Undo stays longer, and so does an error.
 func (t *toast) speaks() bool { return t != nil && !t.silent && (t.Bad || t.left > toastTicks/2) }
 
-func (t *toast) tone() tone {
+func (t *toast) ink(th *ui.Theme) draw.Color {
 	if t.Bad {
-		return toneWrong
+		return th.Warning
 	}
-	return toneNeutral
+	return th.Text
 }

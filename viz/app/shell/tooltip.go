@@ -25,7 +25,7 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	return "", ""
 }
 
-// drawTooltip explains the control under the pointer. It does not cover the bars.
+// drawTooltip explains the control under the pointer. It covers no other control.
 func (s *Shell) drawTooltip() {
 	c, a := &s.ctx, &s.areas
 	s.tip = draw.Rect{}
@@ -37,7 +37,12 @@ func (s *Shell) drawTooltip() {
 	if n == nil || text == "" {
 		return
 	}
-	s.tip = c.TooltipClear(a.whole, n.Rect, draw.Rect{}, []draw.Rect{a.top, a.bar}, text, key)
+	room, keep := a.whole, []draw.Rect{a.top, a.band}
+	room.H -= a.bar.H + a.timeline.H
+	if a.panel.W < room.W {
+		room.W -= a.panel.W
+	}
+	s.tip = c.TooltipClear(room, n.Rect, draw.Rect{}, keep, text, key)
 }
 
 // countHover counts the ticks for which the pointer has been on one control.

@@ -20,8 +20,7 @@ func (r *rig) rest(id string) {
 func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 1280, Y: 800}, {X: 1024, Y: 768}, {X: 960, Y: 640}} {
 		r := open(t, size).lead()
-		r.Apply(fold{"settings"})
-		r.tick(2)
+		r.unfold()
 		for id := range r.controls() {
 			kind, name, _ := strings.Cut(id, "/")
 			if kind != "button" && kind != "slider" && kind != "load" && kind != "tab" {
@@ -47,7 +46,6 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 				}
 			}
 			others := r.controls()
-			others["toast"] = r.node("toast").Rect
 			for other, rect := range others {
 				if over := r.tip.Intersect(rect); over.W > 0 && over.H > 0 {
 					t.Errorf("%v: the tooltip of %s covers %s", size, id, other)
@@ -78,15 +76,15 @@ func TestATooltipWaitsForThePointerToRest(t *testing.T) {
 	}
 	r.rest("button/crash")
 	first := r.tip
-	r.move(r.node("button/timeout").Rect.Center())
-	r.do(mouse(r.node("button/timeout").Rect.Center(), false, false, false))
+	r.move(r.node("button/lose").Rect.Center())
+	r.do(mouse(r.node("button/lose").Rect.Center(), false, false, false))
 	if first.Empty() || r.tip.Empty() {
 		t.Errorf("the tooltips are %v and %v", first, r.tip)
 	}
 }
 
 func TestAClickedButtonHasNoTooltipUntilThePointerReturns(t *testing.T) {
-	r := open(t, laptopPage).lead()
+	r := open(t, laptop).lead()
 	r.click("button/fire")
 	if r.rest("button/fire"); !r.tip.Empty() {
 		t.Error("the tooltip covers the effect of the click")

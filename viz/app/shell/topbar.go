@@ -29,8 +29,8 @@ func (s *Shell) drawTop(f frame) {
 	// The verdict changes its width. The views must not move with it.
 	f.Options.Type = c.Type
 	s.on("verdict", showVerdict{})
-	if tabs, w := s.viewTabs(); top.W-w >= 760 {
-		s.drawTitle(cutLeft(&r, min((top.W-w)/2-r.X, r.W-w-150)))
+	if tabs, w := s.viewTabs(); !s.areas.narrow && r.W-w-150 >= titleLeast {
+		s.drawTitle(cutLeft(&r, min((top.W-w)/2+50-r.X, r.W-w-150)))
 		c.Tabs(cutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
 		f.Pill(r)
 	} else {
@@ -59,7 +59,7 @@ func (s *Shell) drawTitle(r draw.Rect) {
 // programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
 func (s *Shell) programItems() (items []menuItem) {
 	if s.areas.narrow {
-		items = append(items, s.item("details", "Details"), s.item("tour", "Lessons"), s.item("link", "Share"))
+		items = append(items, s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
 	if s.tree.Find("speed") == nil {
 		items = append(items, menuItem{Label: "Speed: " + s.settings.Speed.String(), Intent: speedMenu()})

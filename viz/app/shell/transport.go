@@ -8,7 +8,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// drawTransport fills r with the controls of time, and with Details if it has room.
+// drawTransport fills r with the controls of time and with Details.
 func (s *Shell) drawTransport(f frame, r draw.Rect) {
 	c := &s.ctx
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
@@ -17,17 +17,22 @@ func (s *Shell) drawTransport(f frame, r draw.Rect) {
 	c.Button(cutLeft(&r, r.H), s.iconButton("stepback", draw.IconStepBack))
 	s.drawPlay(cutLeft(&r, r.H))
 	c.Button(cutLeft(&r, r.H), step)
-	if !s.areas.narrow {
-		details := s.button("details", "Details")
-		details.Key, details.Centered, details.Strong, details.Selected = "", true, true, s.shownDrawer() == drawerDetails
-		c.Button(cutRight(&r, 88), details)
-		cutRight(&r, 8)
+	details, width := s.button("details", "Details"), float32(88)
+	details.Key, details.Centered, details.Strong, details.Selected = "", true, true, s.shownDrawer() == drawerDetails
+	if s.areas.narrow {
+		if details.IconOnly, details.Icon, width = true, draw.IconChevronUp, r.H; details.Selected {
+			details.Icon = draw.IconChevronDown
+		}
 	}
+	at := cutRight(&r, width) // a group of its own, because the arrows do not pass the track
+	c.Tree.Find("transport").Rect.W -= width
+	c.Add(ui.Node{ID: "drawer", Role: ui.RoleGroup, Label: "Details", Rect: at})
+	c.Button(at, details)
 	if r.W >= 280 {
 		b := ui.Button{ID: s.on("speed", speedMenu()), Label: s.settings.Speed.String(), Value: "speed", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
 		c.Button(cutLeft(&r, 98), b)
 	}
-	clock := cutRight(&r, c.Width(draw.Sans, ui.SizeBody, "00.00 s")+6)
+	clock := cutRight(&r, c.Width(draw.Sans, ui.SizeBody, "00.00 s")+10)
 	c.Label(draw.Point{X: clock.X + 2, Y: clock.Center().Y}, s.on("clock", showDialog{dialogTime}), shortClock(s.view.Now.Duration()), draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
 	s.place(trackPanel{&s.timeline}, f, r)
 }
