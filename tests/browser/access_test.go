@@ -57,6 +57,7 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.axe("the service")
 	r.click("tab/cluster")
 	r.ok(r.Key(kb.ArrowLeft, "i"))
+	r.ok(r.Frames(settle))
 	r.click("cell/2/2")
 	r.saying("story/", "applied on")
 	r.axe("a story and two futures")
@@ -69,14 +70,14 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.js(`location.hash = 'open=lesson-4&step=3'`)
 	r.node("choice/1")
 	r.axe("a question")
-	r.click("button/present")
+	r.ok(r.Key(kb.F2))
 	r.labelled("group", "Presentation")
 	r.axe("a presentation")
 
 	r = open(t, phone, start(quiet))
 	load(r)
 	r.axe("a phone")
-	r.tap("drawer/inspect")
+	r.tap("button/details")
 	r.axe("the inspector of a phone")
 }
 
@@ -100,6 +101,7 @@ func (r *rig) axe(where string) {
 
 // accessibilityTree checks the information that the browser gives to a screen reader.
 func accessibilityTree(t *testing.T, r *rig) {
+	r.drawer("button/details", "narration")
 	_, err := Eval[bool](r.Page, `raftarium.mirror(), true`)
 	r.ok(err)
 	nodes, err := run(r.Page, func(ctx context.Context, tab *chromedp.Target) ([]*accessibility.Node, error) {
@@ -126,10 +128,9 @@ func accessibilityTree(t *testing.T, r *rig) {
 		t.Errorf("the first control is %q, want Play", first)
 	}
 	for _, want := range []string{
-		"/group Views/tablist Views/tab Cluster",
-		"/group Views/heading Views",
-		"/group Controls/heading Break it/button Break it",
-		"/group Controls/button Crash S",
+		"/tablist Views/tab Cluster",
+		"/group Actions/button Crash",
+		"/group Time/slider Time",
 		"/group Timeline/slider Time",
 		"/group Logs/table Log entries/row Indexes/columnheader 1",
 		"/row S1/rowheader S1, ",
@@ -143,6 +144,7 @@ func accessibilityTree(t *testing.T, r *rig) {
 	if t.Failed() {
 		t.Log(all.String())
 	}
+	r.drawer("button/more", "fold/faults")
 	expanded, err := Eval[string](r.Page, `document.querySelector('[data-id="fold/faults"]').getAttribute('aria-expanded')`)
 	if err != nil || expanded != "true" {
 		t.Errorf("an open section says aria-expanded=%q, %v", expanded, err)
@@ -168,14 +170,15 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 		}
 		return ""
 	}
+	r.drawer("button/details", "narration")
 	r.ok(r.Key(kb.Tab))
 	if got := focus(); got != "button/play" {
 		t.Errorf("Tab leads to %q first, want Play", got)
 	}
-	r.ok(r.Key(kb.Tab, kb.ArrowDown, kb.ArrowDown))
+	r.ok(r.Key(kb.Tab, kb.ArrowRight, kb.ArrowRight))
 	left := focus()
 	stops := []string{left}
-	for range 8 {
+	for range 12 {
 		r.ok(r.Key(kb.Tab))
 		stops = append(stops, focus())
 		if strings.HasPrefix(stops[len(stops)-1], "note/") {

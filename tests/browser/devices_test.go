@@ -83,6 +83,7 @@ func wheelOnFeed(t *testing.T, r *rig) {
 		}
 		return n
 	}
+	r.drawer("button/details", "narration")
 	r.until("the feed has notes", func() bool { return notes() > 0 })
 	full := notes()
 	x, y := r.node("narration").center()
@@ -103,6 +104,7 @@ func (r *rig) value(id string) string {
 }
 
 func releasedOutside(t *testing.T, r *rig) {
+	r.more("network")
 	n := r.node("slider/latency")
 	y := n.Y + n.H/2
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, n.X+n.W/2, y)))

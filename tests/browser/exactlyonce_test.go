@@ -16,7 +16,7 @@ func TestALostReplyOnAFirstVisit(t *testing.T) {
 			start, press := time.Now(), r.click
 			if v.Touch {
 				press = r.tap
-				press("drawer/clients")
+				r.more("clients")
 			}
 			press("button/lose")
 			press(r.saying("tip/next", "Fire 5 Appends"))

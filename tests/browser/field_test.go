@@ -53,7 +53,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 		r.until("the input is gone and the canvas has the focus", func() bool { v := r.typed(); return v.Hidden && v.Canvas })
 	}
 
-	r.tap("drawer/more")
+	r.more("faults")
 	if v := r.typed(); v.Active || !v.Hidden {
 		t.Errorf("the input is there before a field is: %+v", v)
 	}
@@ -84,6 +84,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Key("r"))
 	r.state("the server is up", func(s State) bool { return s.Servers[follower-1].Up })
 
+	r.more("run")
 	r.tap("button/seed")
 	r.until("the input holds the seed", func() bool { v := r.typed(); return v.Active && v.Value == "7" && v.Mode == "numeric" })
 	// If the user closes the keyboard, a tap on the field opens it again.

@@ -7,6 +7,7 @@ import (
 
 func TestLogsAreTypedAndPasted(t *testing.T) {
 	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
+	r.more("run")
 	r.click("button/logs")
 	r.node("editor/status")
 	for _, key := range strings.Split("124\r12\r12\r1\r13\r\r", "") {

@@ -29,7 +29,8 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 	first := phone
 	first.Settings = ""
 	r := open(t, first, "")
-	r.tap("tour/do")
+	r.tap("menu/program")
+	r.tap(r.saying("menu/", "Lessons"))
 	r.step("#open=lesson-1&step=1")
 	r.js(`location.hash = 'open=lesson-4&step=3'`)
 	r.node("choice/1")
@@ -45,7 +46,8 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 
 func TestALectureByRemoteControl(t *testing.T) {
 	r := open(t, View{Width: 1280, Height: 720, Scale: small, Settings: Visited}, "#open=lesson-4&step=2")
-	r.click("button/present")
+	r.click("menu/program")
+	r.click(r.saying("menu/", "Present"))
 	r.labelled("group", "Presentation")
 	r.js("window.loaded = 'once'")
 	r.ok(r.Key(kb.PageDown))

@@ -27,6 +27,7 @@ func TestOpenAsksForAFile(t *testing.T) {
 	defer stop()
 	_, err := chromedp.Call(ctx, pagedomain.SetInterceptFileChooserDialog, pagedomain.SetInterceptFileChooserDialogParams{Enabled: true})
 	r.ok(err)
+	r.more("run")
 	for way, ask := range map[string]func(){"click": func() { r.click("button/open") }, "key": func() { r.ok(r.Key("<")) }} {
 		ask()
 		select {

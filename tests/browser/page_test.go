@@ -66,26 +66,18 @@ func mouse(t *testing.T, r *rig) {
 		r.click("button/heal")
 		r.state("no cut", func(s State) bool { return len(s.Cuts) == 0 })
 	})
-	t.Run("a double-click crashes and restarts", func(t *testing.T) {
+	t.Run("a button crashes the leader, and its own button restarts it", func(t *testing.T) {
 		r := r.of(t)
-		for _, up := range []bool{false, true} {
-			// A busy machine may separate the two clicks by too much time, so try again, as a user
-			// would.
-			for range 5 {
-				x, y := r.node(fmt.Sprintf("server/%d", leader)).center()
-				r.ok(r.DoubleClick(x, y))
-				r.ok(r.Frames(10))
-				if s, err := r.State(); err == nil && s.Servers[leader-1].Up == up {
-					break
-				}
-			}
-			r.state(fmt.Sprintf("server %d is up: %v", leader, up), func(s State) bool { return s.Servers[leader-1].Up == up })
-		}
+		r.click("button/crash")
+		r.state("the leader is down", func(s State) bool { return !s.Servers[leader-1].Up })
+		r.click(fmt.Sprintf("restart/%d", leader))
+		r.state("it is up", func(s State) bool { return s.Servers[leader-1].Up })
 	})
+
 	t.Run("a slider follows the mouse", func(t *testing.T) {
 		r := r.of(t)
-		r.click("fold/settings")
-		defer r.click("fold/settings")
+		r.click("button/more")
+		defer r.click("button/more")
 		n := r.node("slider/clients")
 		// The track is in the middle of the row.
 		r.ok(r.Drag(n.X+n.W*0.5, n.Y+n.H/2, n.X+n.W*0.99, n.Y+n.H/2))
@@ -194,12 +186,10 @@ func touch(t *testing.T, r *rig) {
 	r.ok(r.QuickTap(px, py))
 	r.state("time stands still", func(s State) bool { return !s.Playing })
 
-	r.tap("drawer/faults")
-	r.tap("button/isolate")
-	r.state("the leader is isolated", func(s State) bool { return len(s.Cuts) > 0 })
+	r.tap("button/partition")
+	r.state("the leader is cut off", func(s State) bool { return len(s.Cuts) > 0 })
 	r.tap("button/heal")
 	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })
-	r.tap("drawer/logs")
 
 	x, y := r.node(fmt.Sprintf("server/%d", leader)).center()
 	r.ok(r.Touch("touchStart", x, y))
@@ -267,8 +257,7 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	// Use the mirror as assistive technology does.
 	r.press("button/fire")
 	r.state("clients ask", func(s State) bool { return s.Clients[0].Busy })
-	r.press("more")
-	r.press(r.saying("menu/", "Isolate"))
+	r.press("button/partition")
 	r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
 	r.press("button/heal")
 	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })

@@ -3,6 +3,7 @@ package browser
 import (
 	"context"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -221,4 +222,38 @@ func (r *rig) leader() (id int) {
 	}
 	r.t.Fatal("nobody leads after 5 s")
 	return 0
+}
+
+// has reports whether a node is on the screen now.
+func (r *rig) has(id string) bool {
+	r.t.Helper()
+	list, err := r.Nodes()
+	r.ok(err)
+	return slices.ContainsFunc(list, func(n Node) bool { return n.ID == id })
+}
+
+// drawer opens More or Details by its button, unless one of its nodes is visible.
+func (r *rig) drawer(button, node string) {
+	r.t.Helper()
+	if !r.has(node) {
+		r.press(button)
+	}
+	r.node(node)
+}
+
+// more opens More with only one section unfolded.
+func (r *rig) more(section string) {
+	r.t.Helper()
+	r.drawer("button/more", "panel")
+	for _, name := range []string{"run", "faults", "clients", "network"} {
+		r.node("fold/" + name)
+		open := r.js(`document.querySelector('[data-id="fold/`+name+`"]').getAttribute('aria-expanded')`) == "true"
+		if open != (name == section) {
+			r.press("fold/" + name)
+			r.ok(r.Frames(settle))
+		}
+		if name == section {
+			return
+		}
+	}
 }

@@ -95,13 +95,14 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		}
 	})
 	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
+		r.drawer("button/details", "narration")
 		r.click(r.saying("note/", "C1 tried"))
 		r.click(r.saying("note/", "try 5"))
 		r.state("the retry", func(s State) bool { return s.Time < cut.Time })
 		r.ok(r.Call("seek", "1.8s"))
 	})
 	r.part("Heal in the past starts a future, and a link restores it", func(t *testing.T, r *rig) {
-		r.click("stage/heal")
+		r.click("button/heal")
 		healed := r.state("no cuts", func(s State) bool { return len(s.Cuts) == 0 })
 		r.js(`addEventListener('copy', (e) => { window.copied = e.clipboardData.getData('text/plain'); })`)
 		r.click("button/link")
@@ -111,6 +112,7 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		if got := r.js("raftarium.compare(1, 2)"); len(r.futures()) != 2 || !strings.Contains(got, "heal") {
 			t.Errorf("the futures %v differ in %s", r.futures(), got)
 		}
+		r.drawer("button/details", "future/1")
 		r.click("future/1")
 		r.at("the old future", cut)
 	})
@@ -123,7 +125,7 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	r.part("a violation shows its causes", func(_ *testing.T, r *rig) {
 		r.search("election-restriction")
 		r.click("stops/leave")
-		r.saying("button/rules", "3 off")
+		r.saying("rules/off", "3 rules off")
 		r.ok(r.Call("advance", "2s"))
 		r.click("violation/why")
 		r.click(r.saying("story/", "vote"))
@@ -137,7 +139,7 @@ func TestTimeTravelByTouch(t *testing.T) {
 	x, y := r.node("timeline").center()
 	var times []float64
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, y))
-	for _, p := range [][2]float64{{x + 30, y}, {x + 90, y}, {x + 90, y - 200}, {x + 30, y - 200}} {
+	for _, p := range [][2]float64{{x + 10, y}, {x + 30, y}, {x + 30, y - 200}, {x + 10, y - 200}} {
 		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, p[0], p[1]))
 		r.ok(r.Frames(4))
 		times = append(times, r.paused().Time)
@@ -147,8 +149,10 @@ func TestTimeTravelByTouch(t *testing.T) {
 		t.Errorf("the finger leads to %v", times)
 	}
 	r.ok(r.Call("do", "crash s3"))
+	r.tap("button/details")
 	r.tap("button/futures")
 	r.tap("switch/1")
+	r.tap("button/details")
 	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
 	r.tap("cell/1/2")
 	r.node("story/close")

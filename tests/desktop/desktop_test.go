@@ -93,24 +93,16 @@ func TestTheWindow(t *testing.T) {
 		w.key("h")
 		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
 	})
-	part("a double-click crashes and restarts", func(w *window) {
-		for _, up := range []bool{false, true} {
-			// A busy machine may separate the two clicks by too much time, so try again, as a user
-			// would.
-			for range 5 {
-				x, y := w.byID(server(leader)).center()
-				w.click(x, y, "1", 2)
-				w.seen()
-				if s, err := w.read(); err == nil && s.Servers[leader-1].Up == up {
-					break
-				}
-			}
-			w.until(fmt.Sprintf("the leader is up: %v", up), func(s state) bool { return s.Servers[leader-1].Up == up })
-		}
+	part("a button crashes the leader, and its own button restarts it", func(w *window) {
+		w.press("button/crash")
+		w.until("the leader is down", func(s state) bool { return !s.Servers[leader-1].Up })
+		w.press(fmt.Sprintf("restart/%d", leader))
+		w.until("it is up", func(s state) bool { return s.Servers[leader-1].Up })
 	})
+
 	part("a slider follows the mouse", func(w *window) {
-		w.press("fold/settings")
-		defer w.press("fold/settings")
+		w.press("button/more")
+		defer w.press("button/more")
 		n := w.byID("slider/clients").Rect
 		w.drag(n[0]+n[2]*0.5, n[1]+n[3]/2, n[0]+n[2]*0.99, n[1]+n[3]/2)
 		w.until("nine clients", func(s state) bool { return len(s.Clients) == 9 })

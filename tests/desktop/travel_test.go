@@ -26,6 +26,7 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	cut := w.until("the partition", func(s state) bool { return !s.Playing && s.Time == 1.8 })
 	w.saying("button/library", "A partition")
 	w.press("stops/leave")
+	w.press("button/details")
 	w.saying("note/", "C1 tried")
 
 	w.xdotool("key", "Left")
@@ -35,7 +36,7 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.key("Home")
 	w.until("the start", func(s state) bool { return s.Time == 0 })
 	x, y := w.byID("timeline").center()
-	w.drag(x-100, y, x, y)
+	w.drag(x-20, y, x, y)
 	w.until("the middle", func(s state) bool { return s.Time > 2 })
 
 	w.press("cell/2/3")
@@ -48,11 +49,11 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.press(w.saying("story/", "from now"))
 	w.until("a later line", func(s state) bool { return s.Events == stored.Events })
 
-	w.press("clock")
+	w.key("colon")
 	w.byID("field")
 	w.xdotool("type", "1.8\r")
 	w.until("the typed time", func(s state) bool { return s.Digest == cut.Digest })
-	w.press("stage/heal")
+	w.press("button/heal")
 	healed := w.until("no cuts", func(s state) bool { return len(s.Cuts) == 0 })
 	w.press("button/link")
 	w.saying("toast", "Copied")

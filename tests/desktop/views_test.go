@@ -21,7 +21,7 @@ func TestViewsInTheWindow(t *testing.T) {
 	w := launchIn(t, home, home, nil, build(t, command), "run.raft", "--at", "2s")
 	w.until("panel (d)", func(s state) bool { return !s.Playing && s.Time == 2 })
 	w.press("stops/leave")
-	w.press("views/more")
+	w.key("semicolon")
 	w.press(w.saying("menu/", "Two futures"))
 	w.saying("pair/A/fact/", "S5, term 5")
 	w.press("pair/B/cell/2/2")
@@ -39,7 +39,7 @@ func TestViewsInTheWindow(t *testing.T) {
 
 	w.xdotool("type", "$")
 	w.saying("history/operation/", "no result, number 2 in the order")
-	w.press("views/more")
+	w.key("semicolon")
 	w.press(w.saying("menu/", "as PNG"))
 	w.saying("toast", "Saved as")
 	file, err := os.Open(filepath.Join(home, "raftarium-histories.png"))

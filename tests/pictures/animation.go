@@ -2,34 +2,30 @@ package main
 
 import (
 	"bytes"
-	_ "embed"
 	"errors"
 	"fmt"
 	"image"
 	"image/color"
 	"image/gif"
 	"os"
-	"strings"
+	"slices"
+	"time"
 
-	"raftarium/docs/scenarios"
-	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
+	"raftarium/web/state"
 )
 
 const (
-	animation      = "exactly-once"
-	animationBytes = 2_000_000 // limit of the file
-	mostFrames     = 300
-	frameTicks     = 4 // ticks of the program between two frames
-	// Durations of a frame and of a stop, in hundredths of a second.
-	frameDelay, stopDelay = 5, 260
+	animation      = "first-minute"
+	animationBytes = 3_000_000 // limit of the file
+	mostFrames     = 900
+	frameTicks     = 6 // ticks of the program between two frames
+	// Durations of a frame and of the last one, in hundredths of a second.
+	frameDelay, lastDelay = 10, 300
 )
-
-//go:embed exactly-once.txt
-var animationScenario string
 
 // host is a platform that stores nothing.
 type host struct{}
@@ -40,45 +36,44 @@ func (host) Save(string, string) (string, error) { return "", errors.ErrUnsuppor
 func (host) Dark() bool                          { return true }
 func (host) ReducedMotion() bool                 { return false }
 
-// animate plays the stops of the scenario in the program, and writes them as a GIF image. From the
-// third stop on, it shows the view of the service.
+// animate presses Fire, Partition, Fire and Heal on the first screen, and writes the run as a GIF image.
 func animate(path string) error {
-	sc, err := script.Parse(strings.NewReader(animationScenario), animation)
-	if err != nil {
-		return err
-	}
-	library := []scenarios.Scenario{scenarios.New(animation, animationScenario)} // its files pause at their stops
-	s, err := shell.New(shell.Options{Code: builtin.Code(), Host: host{}, Scenario: sc, Text: animationScenario, Library: library})
+	s, err := shell.New(shell.Options{Code: builtin.Code(), Host: host{}})
 	if err != nil {
 		return err
 	}
 	var frames []*image.RGBA
 	var delays []int
-	size := draw.Point{X: 1200, Y: 680}
-	capture := func(delay int) {
-		for range frameTicks {
-			s.Update(shell.Tick{Size: size})
+	size := draw.Point{X: 1220, Y: 620}
+	// play records frames until at most a number of clients wait, and then for some more seconds.
+	play := func(waiting, seconds int) {
+		for left := seconds * shell.TicksPerSecond; left > 0 && len(frames) < mostFrames; {
+			for range frameTicks {
+				s.Update(shell.Tick{Size: size})
+			}
+			s.Layout()
+			p := picture.Picture{List: *s.List(), Width: size.X, Height: size.Y, Background: s.Theme().Background}
+			frames, delays = append(frames, p.Image(1)), append(delays, frameDelay)
+			if len(slices.DeleteFunc(s.State().Clients, func(c state.Client) bool { return !c.Busy })) <= waiting {
+				left -= frameTicks
+			}
 		}
-		s.Layout()
-		p := picture.Picture{List: *s.List(), Width: size.X, Height: size.Y, Background: s.Theme().Background}
-		frames, delays = append(frames, p.Image(1)), append(delays, delay)
 	}
-	playToStop := func() {
-		for capture(frameDelay); s.State().Playing && len(frames) < mostFrames; {
-			capture(frameDelay)
+	if err := s.Pass(500 * time.Millisecond); err != nil { // the first election
+		return err
+	}
+	play(0, 1)
+	for _, click := range []struct {
+		button           string
+		waiting, seconds int
+	}{{"fire", 0, 2}, {"partition", 0, 3}, {"fire", 1, 3}, {"heal", 0, 2}} {
+		if !s.Press("button/"+click.button, false) {
+			return fmt.Errorf("%s cannot be pressed", click.button)
 		}
-		capture(stopDelay)
+		play(click.waiting, click.seconds)
 	}
-	playToStop()
-	frames, delays = frames[len(frames)-1:], delays[len(delays)-1:] // without the election
-	for _, button := range []string{"stops/next", "stops/next", "tab/keys", "stops/next"} {
-		if !s.Press(button, false) {
-			return fmt.Errorf("%s cannot be pressed", button)
-		}
-		playToStop()
-	}
-	if capture(stopDelay); len(frames) >= mostFrames {
-		return errors.New("the animation does not reach its last stop")
+	if delays[len(delays)-1] = lastDelay; len(frames) >= mostFrames {
+		return errors.New("the animation does not reach its end")
 	}
 	var file bytes.Buffer
 	if err := gif.EncodeAll(&file, &gif.GIF{Image: differences(frames), Delay: delays}); err != nil {

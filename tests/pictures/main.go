@@ -4,7 +4,7 @@
 //
 //	go run ./tests/pictures [-out docs/pictures] [NAME...]
 //
-// The name exactly-once is the animation of the README, which needs no browser.
+// The name first-minute is the animation of the README, which needs no browser.
 package main
 
 import (
@@ -25,8 +25,9 @@ import (
 
 // shot describes a picture: a scenario, a time, and the selected node.
 type shot struct {
-	name     string // the name of the picture
+	name     string // the name of the picture: SUBJECT-SIZE-THEME
 	scenario string // the file name of the scenario, without .txt
+	steps    string // the text of a scenario that is not in the library
 	// until is the time of the picture. If violations is set, the picture is taken when there are
 	// that many violations.
 	until      time.Duration
@@ -37,29 +38,30 @@ type shot struct {
 }
 
 var shots = []shot{
-	{name: "library", address: "open=lesson-6&step=4", press: "button/library"},
-	{name: "question", address: "open=lesson-6&step=4", press: "tab/cluster"},
-	{name: "present", address: "open=lesson-6&step=4&present=1", press: "button/later"},
-	{name: "futures", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
-	{name: "space-time", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
-	{name: "two-futures", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
-	{name: "histories", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
-	{name: "election", scenario: "election", until: 98 * time.Millisecond, press: "server/2"},
-	{name: "partition", scenario: "partition", until: 1810 * time.Millisecond, press: "server/1"},
-	{name: "joint", scenario: "grow", until: 2070 * time.Millisecond, press: "server/4"},
-	{name: "appends", scenario: "appends", until: 1237 * time.Millisecond, press: "client/1"},
-	{name: "violation", scenario: "election-restriction", until: 4 * time.Second, violations: 1, press: "server/5"},
+	{name: "library-wide-dark", address: "open=lesson-6&step=4", press: "button/library"},
+	{name: "question-wide-dark", address: "open=lesson-6&step=4", press: "tab/cluster"},
+	{name: "present-wide-light", address: "open=lesson-6&step=4&present=1", press: "button/later"},
+	{name: "futures-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
+	{name: "space-time-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
+	{name: "two-futures-wide-dark", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
+	{name: "histories-wide-dark", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
+	{name: "joint-wide-dark", scenario: "grow", until: 2070 * time.Millisecond, press: "tab/cluster"},
+	{name: "violation-wide-dark", scenario: "election-restriction", until: 4 * time.Second, violations: 1, press: "tab/cluster"},
+	{name: "burst-wide-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
+	{name: "burst-narrow-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
+	{name: "partition-wide-dark", steps: burst + partition, until: 1500 * time.Millisecond, press: "tab/cluster"},
+	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "server/4"},
 }
 
-// size is a window size.
-type size struct {
-	name string
-	view browser.View
-}
+// The run of a first start with the effects of its buttons.
+const (
+	burst     = "servers 5\nclients 5\nseed 42\nlatency 8ms..16ms\nworkload none\nat 500ms fire 5 x from A\n"
+	partition = "at 1s partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5\nat 1s fire 5 x from F\n"
+)
 
-var sizes = []size{
-	{"wide", browser.View{Width: 1440, Height: 900, Scale: 1}},
-	{"narrow", browser.View{Width: 390, Height: 844, Scale: 2, Touch: true}},
+var sizes = map[string]browser.View{
+	"wide":   {Width: 1366, Height: 657, Scale: 1},
+	"narrow": {Width: 390, Height: 664, Scale: 1, Touch: true},
 }
 
 func main() {
@@ -88,36 +90,30 @@ func run(out string, only []string) error {
 	}
 	defer b.Close()
 	for _, s := range shots {
-		file, _ := scenarios.Find(s.scenario)
-		address := cmp.Or(s.address, link.Start{Scenario: file.Text}.Encode())
-		for _, z := range sizes {
-			for _, theme := range []string{"dark", "light"} {
-				name := s.name + "-" + z.name + "-" + theme
-				if len(only) > 0 && !slices.ContainsFunc(only, func(o string) bool { return strings.HasPrefix(name, o) }) {
-					continue
-				}
-				// Each picture has its own server, and therefore its own settings.
-				base, err := browser.Serve(ctx)
-				if err != nil {
-					return err
-				}
-				v := z.view
-				v.Light = theme == "light"
-				v.Calm = true // without animations, which a picture could interrupt
-				v.Settings = browser.Visited
-				data, err := take(b, base+"#"+address, v, s)
-				if err != nil {
-					return fmt.Errorf("%s: %w", name, err)
-				}
-				if data, err = small(data); err != nil {
-					return fmt.Errorf("%s: %w", name, err)
-				}
-				if err := os.WriteFile(filepath.Join(out, name+".png"), data, 0o644); err != nil {
-					return err
-				}
-				fmt.Printf("%s.png %d kB\n", name, (len(data)+999)/1000)
-			}
+		if len(only) > 0 && !slices.ContainsFunc(only, func(o string) bool { return strings.HasPrefix(s.name, o) }) {
+			continue
 		}
+		// Each picture has its own server, and therefore its own settings.
+		base, err := browser.Serve(ctx)
+		if err != nil {
+			return err
+		}
+		file, _ := scenarios.Find(s.scenario)
+		words := strings.Split(s.name, "-")
+		v := sizes[words[len(words)-2]]
+		v.Light = words[len(words)-1] == "light"
+		v.Calm = true // without animations, which a picture could interrupt
+		data, err := take(b, base+"#"+cmp.Or(s.address, link.Start{Scenario: cmp.Or(s.steps, file.Text)}.Encode()), v, s)
+		if err == nil {
+			data, err = small(data)
+		}
+		if err == nil {
+			err = os.WriteFile(filepath.Join(out, s.name+".png"), data, 0o644)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", s.name, err)
+		}
+		fmt.Printf("%s.png %d kB\n", s.name, (len(data)+999)/1000)
 	}
 	return nil
 }

@@ -151,11 +151,11 @@ func (s *Shell) faultControls(col *column) {
 	restart, transfer := s.button("restart", "Restart all"), s.button("transfer", "Transfer")
 	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
 	transfer.Disabled = !s.mayLead(s.subject())
+	col.choices(s.button("command", ""), s.button("undo", ""))
 	col.choices(slice, lasso, oneway)
 	col.choices(pause, isolate, bridge)
 	col.choices(s.button("timeout", timeoutLabel(&s.model)), restart, s.button("drop", "Drop"))
 	col.choices(transfer, s.button("add", addLabel(&s.model)))
-	col.choices(s.button("command", ""), s.button("undo", ""))
 }
 
 func (s *Shell) clientControls(col *column) {

@@ -1,0 +1,53 @@
+package browser
+
+import (
+	"strings"
+	"testing"
+)
+
+// A first visit shows a partition from the first Append to the retry, with four clicks.
+func TestFourClicksOnAFirstVisit(t *testing.T) {
+	for name, v := range map[string]View{
+		"laptop": {Width: 1366, Height: 657, Scale: small},
+		"phone":  {Width: 390, Height: 664, Scale: small, Touch: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := open(t, v, "")
+			press := r.click
+			if v.Touch {
+				press = r.tap
+			}
+			completed := func(what string, want int) {
+				t.Helper()
+				for done := 0; done < want; { // each Append has its own time limit
+					before := done
+					r.state(what, func(s State) bool {
+						done = 0
+						for _, c := range s.Clients {
+							done += int(c.Completed)
+						}
+						return done > before
+					})
+				}
+			}
+			r.state("a first commit", func(s State) bool { return s.Servers[0].Commit > 0 })
+			press("button/fire")
+			completed("the first Appends", 5)
+			press("button/partition")
+			press("button/fire")
+			r.state("two leaders", func(s State) bool {
+				roles := ""
+				for _, server := range s.Servers {
+					roles += server.Role
+				}
+				return strings.Count(roles, "leader") == 2
+			})
+			completed("the Appends of the majority", 9)
+			r.saying("log/", "will be overwritten")
+			press("button/heal")
+			r.saying("cell/", "replaced")
+			completed("the retry", 10)
+			r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
+		})
+	}
+}

@@ -1,0 +1,43 @@
+package desktop
+
+import "testing"
+
+// A first start shows a partition from the first Append to the retry, with four clicks.
+func TestFourClicksInTheWindow(t *testing.T) {
+	canShow(t)
+	w := launch(t, build(t, command))
+	count := func(what string, want int, of func(state) int) {
+		t.Helper()
+		w.until(what, func(s state) bool { return of(s) == want })
+	}
+	leaders := func(s state) (n int) {
+		for _, server := range s.Servers {
+			if leads(server) {
+				n++
+			}
+		}
+		return n
+	}
+	waiting := func(s state) (n int) {
+		for _, c := range s.Clients {
+			if c.Busy {
+				n++
+			}
+		}
+		return n
+	}
+	count("a leader", 1, leaders)
+	w.press("button/fire")
+	count("five Appends", 5, waiting)
+	count("their replies", 0, waiting)
+	w.press("button/partition")
+	w.byID("button/heal")
+	w.press("button/fire")
+	count("two leaders", 2, leaders)
+	count("the replies of the majority", 1, waiting)
+	w.saying("log/", "will be overwritten")
+	w.press("button/heal")
+	w.saying("cell/", "replaced")
+	count("the reply to the retry", 0, waiting)
+	w.saying("verdict", "safe")
+}
