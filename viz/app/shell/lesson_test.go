@@ -18,7 +18,6 @@ import (
 func watch(t *testing.T, rule string) *rig {
 	t.Helper()
 	r := openWith(t, wide, Options{Lesson: lesson.For})
-	r.Apply(SetTour{})
 	if rule == "election-restriction" { // the first of the list
 		r.key("M")
 		r.click("watch/" + rule)
@@ -98,7 +97,7 @@ func TestALessonCanBeClosedAndSeenFromTheStart(t *testing.T) {
 		t.Errorf("at %v, lesson %+v", r.view.Now, r.lesson)
 	}
 	r.through()
-	r.click("violation")
+	r.click("violation/close")
 	r.tick(1)
 	r.click("lesson/end")
 	if r.lesson != nil || r.tree.Find("lesson") != nil {
@@ -132,13 +131,12 @@ func TestEveryRuleOfSafetyAndLivenessHasALesson(t *testing.T) {
 func TestTheCardOfALessonHidesNothing(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 900, Y: 562}, {X: 1000, Y: 600}, phone} {
 		r := openWith(t, size, Options{Lesson: lesson.For})
-		r.Apply(SetTour{})
 		r.Apply(watchRule{Name: "election-restriction"})
 		r.Apply(switchLesson{})
 		r.tick(1)
 		r.through()
-		state, button := r.node("lesson/state").Rect, r.node("lesson/switch").Rect
-		if state.Y+state.H > button.Y {
+		state, button := r.node("lesson/text").Rect, r.node("lesson/switch").Rect
+		if !state.Intersect(button).Empty() || r.band.height(&r.ctx, r.areas.band.W) > r.areas.band.H {
 			t.Errorf("%v: the button at %v covers the text at %v", size, button, state)
 		}
 	}

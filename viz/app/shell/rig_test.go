@@ -57,6 +57,9 @@ func (h *memory) ReducedMotion() bool         { return false }
 var (
 	wide  = draw.Point{X: 1440, Y: 900}
 	phone = draw.Point{X: 390, Y: 844}
+	// The sizes of the page on a laptop and on a phone, without the browser's bars.
+	laptop  = draw.Point{X: 1366, Y: 657}
+	handset = draw.Point{X: 390, Y: 664}
 )
 
 // rig simulates a user of a shell.
@@ -68,13 +71,10 @@ type rig struct {
 	size draw.Point
 }
 
-// open returns a paused shell without the tour.
+// open returns a paused shell.
 func open(t testing.TB, size draw.Point) *rig {
 	t.Helper()
-	r := openWith(t, size, Options{})
-	r.Apply(SetTour{})
-	r.tick(1)
-	return r
+	return openWith(t, size, Options{})
 }
 
 func openWith(t testing.TB, size draw.Point, o Options) *rig {
@@ -275,9 +275,9 @@ func (r *rig) settle() {
 	}
 }
 
-// unfold opens the section with the settings, and folds the others.
+// unfold opens More with all its sliders.
 func (r *rig) unfold() *rig {
-	r.settings.Folds, r.dirty = "-faults -run +settings", true
+	r.settings.Folds, r.drawer, r.dirty = "-faults +settings", drawerMore, true
 	r.tick(3)
 	return r
 }
@@ -295,4 +295,31 @@ func (r *rig) find(prefix, text string) ui.Node {
 	}
 	r.t.Fatalf("no node %s has %q: %q", prefix, text, seen)
 	return ui.Node{}
+}
+
+func (r *rig) allUp() bool {
+	return !slices.ContainsFunc(r.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
+}
+
+// more opens More and scrolls a control into view. It returns the control's ID.
+func (r *rig) more(id string) string {
+	r.t.Helper()
+	r.settings.Folds, r.drawer, r.sidebar.top, r.dirty = "+settings", drawerMore, 0, true
+	r.tick(3)
+	for range 100 {
+		if n := r.tree.Find(id); n != nil && n.Rect.H >= 24 && n.Rect.Y+n.Rect.H < r.areas.panel.Y+r.areas.panel.H-0.5 {
+			return id
+		}
+		r.sidebar.top, r.dirty = r.sidebar.top+20, true
+		r.tick(1)
+	}
+	r.t.Fatalf("More has no %s", id)
+	return id
+}
+
+// details opens Details.
+func (r *rig) details() *rig {
+	r.drawer, r.dirty = drawerDetails, true
+	r.tick(1)
+	return r
 }

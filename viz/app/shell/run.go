@@ -74,9 +74,8 @@ func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) e
 		return err
 	}
 	m.replace(run{travel: t, lanes: l, name: name, base: sc, clue: m.noticed(sc.Config.Bug) != ""})
-	m.beginTalk()
-	if m.talk.on() || m.clue {
-		m.drawer = noDrawer // it would hide the card
+	if m.beginTalk(); m.talk.on() {
+		m.drawer = noDrawer // the stops need the logs
 	}
 	return nil
 }

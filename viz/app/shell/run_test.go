@@ -23,8 +23,8 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 	if got, want := r.view.Now.Duration(), time.Second/20; got < want-time.Millisecond || got > want+time.Millisecond {
 		t.Errorf("after a second of ticks the virtual time is %v, want %v", got, want)
 	}
-	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 || !r.welcome {
-		t.Errorf("%d servers, %d clients, tour %v", len(r.view.Servers), len(r.view.Clients), r.welcome)
+	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 {
+		t.Errorf("%d servers, %d clients", len(r.view.Servers), len(r.view.Clients))
 	}
 }
 
@@ -186,20 +186,8 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	if v := r.node("verdict"); !strings.Contains(v.Value, "election safety") {
 		t.Errorf("the verdict says %q", v.Value)
 	}
-	if !strings.Contains(r.node("button/rules").Label, "1 off") || r.tree.Find("modified") != nil {
-		t.Error("a rule that the scenario switches off needs a count and no banner")
-	}
-	r.click("violation")
-	r.Say("Something else.", false)
-	r.tick(1)
-	if r.Tree().Find("banner/violation") != nil {
-		t.Error("a toast and the banner lie over each other")
-	}
-	r.Apply(dismiss{})
-	r.tick(1)
-	if r.Tree().Find("violation") != nil || r.Tree().Find("banner/violation") == nil {
-		t.Error("a closed banner leaves no trace")
-	}
+	r.click("violation/close")
+	r.find("rules/off", "1 rule off")
 	r.click("verdict")
 	if r.dialog != dialogMessage || !strings.Contains(r.text, "election safety") {
 		t.Errorf("the verdict opens %q", r.text)

@@ -8,13 +8,13 @@ import (
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
-	r := open(t, laptopPage).lead()
+	r := open(t, laptop).lead()
 	r.key(number(int64(r.leader())))
-	r.click("button/timeout")
+	r.click(r.more("button/timeout"))
 	r.find("toast", "no election timer")
 	r.perform("crash s2")
 	r.key("2")
-	r.click("button/timeout")
+	r.click(r.more("button/timeout"))
 	r.find("toast", "S2 does not run")
 	r.key("3")
 	r.click(r.find("button/timeout", "S3").ID)
@@ -24,13 +24,13 @@ func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
 		t.Fatal("the tip is wrong: S3 started an election")
 	}
 	r.click("tip/next")
-	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.hasBanner() || r.cardNow() != noCard {
-		t.Errorf("S%d leads with %d entries; banner %v, card %v", r.leader(), r.server(3).Raft.Last(), r.hasBanner(), r.cardNow())
+	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.cardNow().id != sentenceID {
+		t.Errorf("S%d leads with %d entries; card %v", r.leader(), r.server(3).Raft.Last(), r.cardNow().id)
 	}
 }
 
 func TestPresetsSetExactlyTheirRules(t *testing.T) {
-	r := open(t, phonePage).lead()
+	r := open(t, handset).lead()
 	r.must(r.Do("without pre-vote batching"))
 	r.key("M")
 	if r.click("preset/figure2"); !slices.Equal(r.view.Without, extensions) || !r.node("preset/figure2").Selected {
