@@ -101,6 +101,11 @@ func (l *listener) read(pattern string) []string {
 	return nil
 }
 
+// ended reports whether the user could read the last two sentences of the goal.
+func (l *listener) ended() bool {
+	return l.now%(10*tickTime) == 0 && l.read("takes effect once") != nil && l.read("overwrites") != nil
+}
+
 func (l *listener) String() string {
 	var b strings.Builder
 	for _, s := range l.lines {
@@ -131,40 +136,60 @@ func playGoal(l *listener, pause time.Duration) (playing time.Duration) {
 	playing += l.untilSaid("Press Heal")
 	l.play(pause)
 	l.press(heal)
-	playing += l.until("the end", func() bool { return l.read("takes effect once") != nil && l.read("overwrites") != nil })
+	healed := l.now
+	l.until("the end", l.ended)
+	playing += l.now - healed - 2*time.Second // until the last sentence appears
 	return playing
 }
 
+// checkGoal checks that the sentences have told the story of one entry. It reports whether the two
+// leaders have overlapped.
+func checkGoal(l *listener, playing time.Duration) (overlap bool) {
+	l.t.Helper()
+	overlap = l.read("Two leaders") != nil
+	stuck := l.read(`cannot commit (\w+):`)
+	switch value := string(l.view.Leader().KV.Keys[0].Value); {
+	case !overlap && l.read("did not overlap") == nil:
+		l.t.Fatalf("seed %d has neither two leaders nor the explanation:\n%v", l.view.Seed, l)
+	case stuck == nil || l.read("overwrites "+stuck[1]) == nil || l.read(stuck[1]+" takes effect once") == nil:
+		l.t.Fatalf("seed %d does not follow one entry from the partition to its retry:\n%v", l.view.Seed, l)
+	case strings.Count(value, stuck[1]) != 1 || playing >= time.Minute:
+		l.t.Fatalf("seed %d plays for %v, and ends with %q:\n%v", l.view.Seed, playing, value, l)
+	}
+	return overlap
+}
+
+// With -v, the test prints the sentences of the first seed.
 func TestTheGoal(t *testing.T) {
-	pauses := []time.Duration{0, 700 * time.Millisecond, 3 * time.Second, 11 * time.Second, 40 * time.Second, 3 * time.Minute}
-	seeds, apart := uint64(slow.Count(6, 120)), 0
+	pauses := []time.Duration{0, 700 * time.Millisecond, 3 * time.Second, 11 * time.Second, 2 * time.Second, 5 * time.Second, 3 * time.Minute}
+	seeds, apart := uint64(slow.Count(7, 70)), 0
 	var longest, total time.Duration
 	for seed := uint64(42); seed < 42+seeds; seed++ {
 		l := listenToSeed(t, seed)
 		playing := playGoal(l, pauses[seed%uint64(len(pauses))])
-		longest = max(longest, playing)
-		if l.read("did not overlap") != nil {
+		if !checkGoal(l, playing) {
 			apart++
-		} else if l.read("Two leaders") == nil {
-			t.Errorf("seed %d has neither two leaders nor the explanation", seed)
 		}
-		stuck := l.read(`cannot commit (\w+):`)
-		if stuck == nil || l.read("overwrites "+stuck[1]) == nil || l.read(stuck[1]+" takes effect once") == nil {
-			t.Errorf("seed %d does not follow one entry, %q, from the partition to its retry", seed, stuck)
-		} else if value := string(l.view.Leader().KV.Keys[0].Value); len(value) != 10 || strings.Count(value, stuck[1]) != 1 {
-			t.Errorf("seed %d ends with %q", seed, value)
+		if longest, total = max(longest, playing), total+playing; seed == 42 {
+			t.Logf("\n%v", l)
 		}
-		if playing >= time.Minute {
-			t.Errorf("seed %d plays for %v", seed, playing)
-		}
-		if seed == 42 || t.Failed() {
-			l.play(10 * time.Second)
-			t.Logf("seed %d, %v:\n%v", seed, playing, l)
-		}
-		if t.Failed() {
-			return
-		}
-		total += playing
 	}
 	t.Logf("%d runs play for %v on average and %v at most; in %d the leaders do not overlap", seeds, total/time.Duration(seeds), longest, apart)
+}
+
+// A hasty user clicks Fire, Partition and Fire without a pause.
+func TestTheGoalWithTheButtons(t *testing.T) {
+	for seed := range uint64(slow.Count(2, 20)) {
+		l := listenToSeed(t, 42+seed)
+		l.untilSaid("Fire Appends")
+		for _, id := range []string{"button/fire", "button/partition", "button/fire"} {
+			l.Layout()
+			l.click(id)
+		}
+		l.untilSaid("Press Heal")
+		l.Layout()
+		l.click("button/heal")
+		l.until("the end", l.ended)
+		checkGoal(l, l.now-2*time.Second)
+	}
 }

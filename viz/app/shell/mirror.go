@@ -39,6 +39,8 @@ func (s *Shell) status() string {
 	case s.alarm:
 		v := s.broken()
 		return "Violated: " + string(v.Property) + ". " + v.Text
+	case s.waits():
+		return s.sentenceNow().text
 	case s.toast != nil:
 		return s.toast.Text
 	}
@@ -47,6 +49,9 @@ func (s *Shell) status() string {
 		if c := s.captionNow(); s.atStop(c.stop) || praise != "" {
 			return strings.TrimPrefix(c.lead+". ", ". ") + strings.Join(append([]string{c.text}, c.more...), " ")
 		}
+	}
+	if s.playing && !s.guided() { // single events follow each other too fast
+		return s.sentenceNow().text
 	}
 	text := ""
 	if s.arrival == s.travel.Now() {

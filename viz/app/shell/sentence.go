@@ -88,17 +88,17 @@ func (m *model) narrate() {
 
 // autoTick returns the virtual time of the next tick at the speed Auto.
 func (m *model) autoTick() time.Duration {
-	var gap time.Duration
+	var step, note time.Duration
 	if ahead := m.world.Ahead(); len(ahead) > 0 {
-		gap = ahead[0].At.Sub(m.view.Now)
+		step = ahead[0].At.Sub(m.view.Now)
 	}
 	if m.recording != nil {
-		gap = m.recording.End.At.Sub(m.view.Now)
+		note = m.recording.End.At.Sub(m.view.Now)
 		if _, ahead := m.notes(); len(ahead) > 0 {
-			gap = ahead[0].At.Sub(m.view.Now)
+			note = ahead[0].At.Sub(m.view.Now)
 		}
 	}
-	return m.speaker.voice.Pace(m.instant(nil), tickTime, gap)
+	return m.speaker.voice.Pace(m.instant(nil), tickTime, step, note)
 }
 
 // waits reports whether Auto holds time until the user acts or presses Play. The run is then paused.

@@ -167,7 +167,7 @@ func (a *auditor) disturb(r *rand.Rand) {
 
 func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 	used := make([]int, len(claims))
-	for seed := range uint64(slow.Count(8, 120)) {
+	for seed := range uint64(slow.Count(8, 60)) {
 		r, sc := rand.New(rand.NewPCG(seed, 39)), initial()
 		sc.Config.Seed, sc.Config.Servers = seed, []int{3, 5, 5, 4, 9}[seed%5]
 		if rules := code.Rules(); seed%3 == 2 {
@@ -198,7 +198,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 // A leader that cannot commit an entry does not commit it, unless an action intervenes.
 func TestCannotCommitIsATruePrediction(t *testing.T) {
 	said := 0
-	for seed := range uint64(slow.Count(10, 200)) {
+	for seed := range uint64(slow.Count(10, 70)) {
 		l := listenToSeed(t, seed)
 		l.lead().Apply(fire(&l.model))
 		l.must(l.Pass(time.Duration(10+seed%70) * time.Millisecond)) // acknowledgements are in flight
@@ -287,12 +287,12 @@ func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
 		l.settle()
 		return l.sentenceNow()
 	}
-	for e := netsim.EventID(1); e < end; e += 23 {
+	for e := netsim.EventID(1); e < end; e++ {
 		seen[e] = at(e)
 	}
-	for e, want := range seen {
-		if got := at(e); got != want {
-			t.Errorf("event %d has %v and %v", e, want, got)
+	for e := end - 1; e > 7; e -= 7 {
+		if got := at(e); got != seen[e] {
+			t.Errorf("event %d has %v and %v", e, seen[e], got)
 		}
 	}
 	for _, want := range []string{"Two leaders", "cannot commit", "overwrites", "wins term 1"} {

@@ -67,7 +67,10 @@ func (s speed) perTick() time.Duration {
 // would be visible at once.
 func (s speed) lasting(real time.Duration) time.Duration {
 	const least, most = 2 * time.Millisecond, 2 * time.Second
-	v := speeds[s.fixed()]
+	if s == auto {
+		s = initialSpeed - 1 // between its slow and its idle pace
+	}
+	v := speeds[s]
 	if v[0] == 0 {
 		return most
 	}

@@ -69,7 +69,7 @@ func shortClock(d time.Duration) string {
 }
 
 // menuSpeeds are the speeds in the menu. The keys also reach those in between.
-var menuSpeeds = [...]speed{slowest, 3, 5, 7, 9, 12, fastest}
+var menuSpeeds = [...]speed{auto, slowest, 3, 5, 7, 9, 12, fastest}
 
 // speedMenu returns the intent that opens the menu of speeds.
 func speedMenu() intent {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -85,8 +86,9 @@ func (in *Instant) action(n *cluster.Note) fact {
 	switch l := in.Leader(); {
 	case in.Waits:
 		text := "The network is partitioned."
-		if l != nil && !l.Quorum {
-			text = fmt.Sprintf("The leader S%d is cut off from the majority.", l.ID)
+		if l != nil && !l.Quorum && !l.Paused {
+			reached, voters := in.reach(l)
+			text = fmt.Sprintf("S%d, the leader, now reaches only %d of %d servers.", l.ID, reached, voters)
 		}
 		return say(major, topicAction, text+" Time waits: fire Appends now, or press Play.").while(func(in *Instant) bool { return in.Waits })
 	case has(n, "A partition ") && !strings.HasPrefix(f.Text, n.Text) || has(n, " | "):
@@ -100,7 +102,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 	case scan(n, "S%d restarts", &id) && in.trusted():
 		return say(major, topicAction, n.Text+" as a follower, with the term, the vote and the log from its disk.")
 	case n.Text == "The network heals":
-		return say(major, topicAction, "The network heals: messages pass between all servers and clients again.")
+		return say(major, topicAction, "The network heals: no link is cut any more.")
 	}
 	return f
 }
@@ -189,8 +191,16 @@ func (in *Instant) win(i int) fact {
 			return current(in) && leads(old) && old.Raft.Term == oldTerm
 		})
 	}
+	deposed := func(down *cluster.Note) bool {
+		return down.Kind == cluster.NoteStepDown && down.Server != id && down.Term < term && has(down, "has not heard from a majority")
+	}
+	for k := i + 1; k < len(in.Notes) && in.Notes[k].At.Sub(n.At) < time.Millisecond; k++ {
+		if down := &in.Notes[k]; deposed(down) {
+			return say(major, topic, fmt.Sprintf("Two leaders for a moment: %s, just before S%d gives up term %d.", short, down.Server, down.Term)).ofTerm(term).while(current)
+		}
+	}
 	for k := i - 1; k >= 0 && in.Notes[k].Kind != cluster.NoteLeader && k > i-16*notesRead; k-- {
-		if down := &in.Notes[k]; down.Kind == cluster.NoteStepDown && down.Server != id && down.Term < term && has(down, "has not heard from a majority") {
+		if down := &in.Notes[k]; deposed(down) {
 			text := fmt.Sprintf("%s. The leaders did not overlap: S%d heard from no majority, and stepped down first.", short, down.Server)
 			return say(major, topic, text, short+".").ofTerm(term).while(current)
 		}

@@ -1,6 +1,7 @@
 package voice
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -18,6 +19,7 @@ const (
 	highestRate = 1.0 / 2  // on the way to a distant step of a scenario
 
 	letterHops = 0.95
+	retryHops  = 1.4 // the user has seen these letters before
 	voteHops   = 1.9
 	newsHops   = 0.75 // while a major fact waits for its turn
 )
@@ -32,9 +34,9 @@ type pace struct {
 	lasted time.Duration // real time since the last news
 }
 
-// Pace returns the virtual time that Auto plays in a short real time. gap is the virtual time until
-// the next scheduled step, or 0.
-func (v *Voice) Pace(in *Instant, real, gap time.Duration) time.Duration {
+// Pace returns the virtual time that Auto plays in a short real time. step and note are the virtual
+// times until the next scheduled action and the next note of a recording, or 0.
+func (v *Voice) Pace(in *Instant, real, step, note time.Duration) time.Duration {
 	p := &v.pace
 	if p.lasted += real; v.shown.rank >= major && v.age == 0 {
 		p.lasted = 0
@@ -46,14 +48,15 @@ func (v *Voice) Pace(in *Instant, real, gap time.Duration) time.Duration {
 		rate = startRate
 	case hops == voteHops && fresh && v.told[topicSplit]:
 		rate = quietRate
-	case hops > 0 && fresh && (hops != letterHops || !in.loaded()):
+	case hops > 0 && fresh && (hops == voteHops || !in.loaded()):
 		rate = min(hop.Seconds()*hops, quietRate)
 	case hops > 0:
 		rate = cruiseRate
 	case fresh && in.unsettled():
 		rate = quietRate
 	default:
-		rate = min(max(idleRate, gap.Seconds()/2), highestRate)
+		gap := min(cmp.Or(step, note), cmp.Or(note, step))
+		rate = min(max(idleRate, gap.Seconds()/3), highestRate)
 	}
 	waiting := slices.ContainsFunc(v.queue, func(f fact) bool { return f.rank >= major })
 	if waiting {
@@ -65,8 +68,8 @@ func (v *Voice) Pace(in *Instant, real, gap time.Duration) time.Duration {
 	}
 	// The next step of a scenario would end the sentence about the last one.
 	action := func(f fact) bool { return f.topic == topicAction }
-	if gap > 0 && in.Playback == nil && (action(v.shown) && v.age < v.shown.readingTime() || slices.ContainsFunc(v.queue, action)) {
-		rate = min(rate, gap.Seconds()/2)
+	if step > 0 && (action(v.shown) && v.age < v.shown.readingTime() || slices.ContainsFunc(v.queue, action)) {
+		rate = min(rate, step.Seconds()/2)
 	}
 	// It brakes at once, and accelerates by a factor of about 20 in a second.
 	if p.rate > 0 {
@@ -85,6 +88,10 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 			hops = h
 		}
 	}
+	young := func(c cluster.ClientView) bool { return c.Busy && in.Now.Sub(c.Since) < recent }
+	if hops == letterHops && in.busy() && !slices.ContainsFunc(in.Clients, young) {
+		hops = retryHops
+	}
 	const shortest = 2 * time.Millisecond // slower than this, a recording would hardly move
 	return max(hop, shortest), hops
 }
@@ -92,7 +99,7 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 // interest returns the hops per second for a message, or 0 for a heartbeat or a repetition.
 func (in *Instant) interest(m *cluster.MessageView) float64 {
 	from, to := in.Server(m.From.Server), in.Server(m.To.Server)
-	arrives := func() bool { return (to == nil || to.Up && !to.Paused) && !in.IsCut(m.From, m.To) }
+	arrives := func() bool { return (to == nil || to.Up && !to.Paused) && !in.cut(m.From, m.To) }
 	follow := false
 	switch p := m.Payload.(type) {
 	case *kv.Request:

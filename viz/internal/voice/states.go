@@ -1,6 +1,7 @@
 package voice
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -70,15 +71,15 @@ func (in *Instant) stuck() fact {
 		if !leads(s) || e == nil || !in.lacksMajority(s, e) {
 			continue
 		}
-		id, held, o := s.ID, *e, entry(e)
+		id, held, o, trusted := s.ID, *e, entry(e), in.trusted()
 		reached, voters := in.reach(s)
 		text := fmt.Sprintf("S%d has %v in its log, but it reaches only %d of %d servers.", id, o, reached, voters)
-		if in.trusted() {
+		if trusted {
 			text = fmt.Sprintf("S%d cannot commit %v: it reaches only %d of %d servers, which is no majority.", id, o, reached, voters)
 		}
 		return say(major, fmt.Sprint("stuck ", id, s.Raft.Term), text).in(Warning).of(o).while(func(in *Instant) bool {
 			s := in.Server(id)
-			return leads(s) && stores(s, &held) && s.Raft.Commit < held.Index && in.reaches(id, reached, voters) && in.lacksMajority(s, &held)
+			return trusted == in.trusted() && leads(s) && stores(s, &held) && s.Raft.Commit < held.Index && in.reaches(id, reached, voters) && in.lacksMajority(s, &held)
 		})
 	}
 	return fact{}
@@ -229,7 +230,7 @@ func (in *Instant) rest() fact {
 	idle := !in.loaded() && !in.busy()
 	whole := len(in.Network.Cuts) == 0 && !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return !s.Up || s.Paused })
 	switch keys := l.KV.Keys; {
-	case !idle:
+	case !idle || in.Playback != nil:
 		id, term := l.ID, l.Raft.Term
 		return say(standing, "", text).with(filler).while(func(in *Instant) bool {
 			s := in.Server(id)
@@ -243,7 +244,6 @@ func (in *Instant) rest() fact {
 			return say(standing, "", done+" Now try Partition.", done, text).in(Good)
 		}
 		return say(standing, "", done, text).in(Good)
-	case in.Playback != nil:
 	case !whole && len(l.Raft.Config.Outgoing) == 0:
 		reached, voters := in.reach(l)
 		text = fmt.Sprintf("S%d leads term %d. It reaches %d of %d servers, which is a majority.", l.ID, l.Raft.Term, reached, voters)
@@ -269,7 +269,7 @@ func (in *Instant) busy() bool {
 // serves reports whether a client that reaches a server waits for a result.
 func (in *Instant) serves(s *cluster.ServerView) bool {
 	return slices.ContainsFunc(in.Clients, func(c cluster.ClientView) bool {
-		return c.Busy && !in.IsCut(script.Endpoint{Client: c.ID}, script.Endpoint{Server: s.ID})
+		return c.Busy && !in.cut(script.Endpoint{Client: c.ID}, script.Endpoint{Server: s.ID})
 	})
 }
 
@@ -326,13 +326,24 @@ func (in *Instant) voters(s *cluster.ServerView) []raft.ID {
 	return in.Config.Voters
 }
 
+// cut is View.IsCut with a binary search: a partition of a large run cuts thousands of links.
+func (in *Instant) cut(from, to script.Endpoint) bool {
+	order := func(a, b script.Endpoint) int {
+		return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
+	}
+	_, found := slices.BinarySearchFunc(in.Network.Cuts, from, func(c cluster.CutView, from script.Endpoint) int {
+		return cmp.Or(order(c.From, from), order(c.To, to))
+	})
+	return found
+}
+
 // connected reports whether a server exchanges messages with another one, or with itself.
 func (in *Instant) connected(s, other *cluster.ServerView) bool {
 	if other == nil || !other.Up || other.Paused {
 		return false
 	}
 	a, b := script.Endpoint{Server: s.ID}, script.Endpoint{Server: other.ID}
-	return !in.IsCut(a, b) && !in.IsCut(b, a)
+	return !in.cut(a, b) && !in.cut(b, a)
 }
 
 // reach counts the voters that a server is connected to, and all its voters.

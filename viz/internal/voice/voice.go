@@ -119,7 +119,7 @@ func (v *Voice) Arrive(in *Instant) {
 		}
 	}
 	f := in.state()
-	if best >= 0 && (f.Tone != Warning || v.queue[best].rank >= routine || v.queue[best].at == in.Now) {
+	if best >= 0 && (f.Tone != Warning || weight(in, &v.queue[best]) >= in.Now) {
 		f = v.queue[best]
 	}
 	v.show(f)
@@ -133,11 +133,13 @@ func (v *Voice) Arrive(in *Instant) {
 // step shows its own event.
 func weight(in *Instant, f *fact) netsim.Time {
 	bonus := [...]time.Duration{routine: recent / 4, major: recent / 2, urgent: recent}[f.rank]
-	if f.at == in.Now {
+	switch action := f.topic == topicAction; {
+	case f.at == in.Now && action:
+		bonus += recent + 1
+	case f.at == in.Now:
 		bonus += recent
-	}
-	if f.at == in.Now && f.topic == topicAction {
-		bonus++
+	case action:
+		bonus = recent / 16 // its effects matter more
 	}
 	return f.at.Add(bonus)
 }
@@ -148,8 +150,10 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.read(in)
 	due := v.shown.readingTime()
 	next := v.next()
-	if next >= 0 && v.queue[next].rank < major && in.repairs() {
-		next = -1 // it would delay the sentence about the overwrite
+	working := in.Leader() != nil && in.serves(in.Leader())
+	// A small fact must not delay the sentence about an overwrite, or the summary of a burst.
+	if next >= 0 && v.queue[next].rank < major && (in.repairs() || v.queue[next].topic == v.shown.topic && !working) {
+		v.queue, next = v.queue[:0], -1
 	}
 	switch stale := !v.shown.isTrue(in); {
 	case next >= 0 && (stale || v.age >= due || v.queue[next].rank == urgent):
@@ -158,7 +162,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 		v.queue = slices.DeleteFunc(v.queue, func(g fact) bool { return g.topic == f.topic || g.rank == minor && f.rank >= major && g.at < f.at })
 	case stale:
 		v.show(in.state())
-	case v.shown.tenure == lasts:
+	case v.shown.tenure == lasts, v.shown.rank == routine && working:
 	case v.age >= due+linger || v.age >= due && (v.shown.rank < major || v.shown.Tone == Neutral):
 		if f := in.state(); f.Text != v.shown.Text && (f.tenure != filler || v.shown.rank == standing) {
 			v.show(f)
