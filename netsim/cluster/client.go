@@ -43,6 +43,7 @@ type opened struct {
 	since netsim.Time
 	route
 	byAction bool // not of the workload
+	timedOut bool // one of its requests had no reply in time
 }
 
 func (o *opened) appendState(b []byte) []byte {
@@ -282,6 +283,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	} else {
 		c.m.Step(ev, out)
 	}
+	fired, _ := ev.(*kv.ClientTimerFired)
+	timeout := fired != nil && c.pausing>>fired.Key&1 == 0
 	for i := range out.Timers {
 		switch t := &out.Timers[i]; {
 		case t.Key < 0 || t.Key > w.window() || !t.Cancel && (t.Min < 0 || t.Max < t.Min || t.Max < minTimer):
@@ -302,9 +305,11 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
 			continue // a request without a valid receiver is lost
 		}
-		if o := c.requested(snd.Req); o != nil && o.via != raft.None && !o.redirect(snd) {
-			withheld = true
-			continue
+		if o := c.requested(snd.Req); o != nil {
+			if o.timedOut = o.timedOut || timeout; o.via != raft.None && !o.redirect(snd) {
+				withheld = true
+				continue
+			}
 		}
 		w.obs.requested(c, snd)
 		w.judge.Requested(c.id, snd.To, snd.Req)

@@ -185,7 +185,7 @@ func (o *observer) viewClient(c *client, v *ClientView) {
 	if v.Failed = c.failed; v.Failed == "" {
 		v.Failed = try("Inspect", func() { c.m.Inspect(&v.ClientStatus) })
 	}
-	v.GaveUp = c.gaveUp && c.doneThen == c.done
+	v.GaveUp, v.TimedOut = c.gaveUp && c.doneThen == c.done, now.timedOut
 	c.showRoutes(&v.ClientStatus)
 	v.Since, v.Queued, v.Completed = now.since, len(c.queue), c.done
 	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.done > 0 && o.duplicate[c.id-1] == c.last.Seq

@@ -102,6 +102,8 @@ type ClientView struct {
 	kv.ClientStatus
 	// Since is when the outstanding operation was invoked.
 	Since netsim.Time
+	// TimedOut means that a request of the outstanding operation had no reply in time.
+	TimedOut bool
 	// Queued is how many operations wait behind it.
 	Queued int
 	// Completed is how many operations were answered; Last describes the newest.

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"slices"
 	"testing"
 
 	"raftarium/viz/ui"
@@ -20,10 +21,10 @@ func BenchmarkScene(b *testing.B) {
 	b.ReportMetric(float64(len(p.tree.Nodes)), "nodes")
 }
 
-// BenchmarkPartition measures the layout of a partition on a phone, where the search for a place for
-// the Heal button is longest.
+// BenchmarkPartition measures the layout of a partition of 25 servers into 25 sides, for which
+// the search for the best islands is longest.
 func BenchmarkPartition(b *testing.B) {
-	p := take(&split(5, []int{1, 3}, []int{2, 4, 5}).v, 390, 844, options(&ui.Dark, Thing{}), new(Scratch))
+	p := take(&divided(100, 0, slices.Repeat([]int{1}, 25)...).v, 390, 844, options(&ui.Dark, Thing{}), new(Scratch))
 	b.ReportAllocs()
 	for b.Loop() {
 		p.paint()

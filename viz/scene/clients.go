@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"strings"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -10,196 +12,189 @@ import (
 	"raftarium/viz/ui"
 )
 
-// clientLinks draws a faint line from each client to the server of its request. A link that is cut
-// both ways is a red line that ends at a bar. It draws no other cuts of clients, because a
-// partition cuts many links that no client uses. A client that is selected or under the pointer
-// shows all its cuts.
-func (st *stage) clientLinks(g *Geometry) {
-	th, v := st.theme, st.View
-	for i := range v.Clients {
-		c := &v.Clients[i]
-		if !c.Busy || c.Server == raft.None || c.Resting || g.slide {
-			continue
-		}
-		p, q, ok := g.Line(script.Endpoint{Client: c.ID}, script.Endpoint{Server: c.Server})
-		if !ok || cutOf(v, script.Endpoint{Client: c.ID}, script.Endpoint{Server: c.Server}) != nil {
-			continue
-		}
-		st.List.DashedLine(th.Dim.Fade(faintDim), 1, 1.5, 4.5, p, q)
-	}
-	for i := range v.Network.Cuts {
-		c := &v.Network.Cuts[i]
-		if c.From.Server != raft.None && c.To.Server != raft.None {
-			continue
-		}
-		p, q, ok := g.Lane(c.From, c.To)
-		if !ok || g.slide && cutOf(v, c.To, c.From) != nil || !st.cutMatters(c.From, c.To) {
-			continue
-		}
-		if cutOf(v, c.To, c.From) != nil {
-			if c.From.Server == raft.None {
-				end := g.clearOf(mix(p, q, 0.5), direction(p, q), g.Radius*1.4) // where requests are lost
-				st.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, end)
-				st.cutMark(end, direction(p, q), max(5*st.unit(g), 4))
-			}
-			continue
-		}
-		st.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 6, p, q)
-		// The mark is near the client, where the links of different clients are apart.
-		at := 0.16 + 0.05*float32((c.From.Server+c.To.Server)%8)
-		if c.From.Server != raft.None {
-			at = 1 - at
-		}
-		st.cutMark(mix(p, q, at), direction(p, q), max(5*st.unit(g), 4))
-	}
+// loaded reports whether idle clients start operations by themselves.
+func loaded(v *cluster.View) bool {
+	return v.Load.Workload != script.NoWorkload && v.Load.Workload != ""
 }
 
-// cutMatters reports whether a cut between a client and a server is drawn.
-func (st *stage) cutMatters(a, b script.Endpoint) bool {
-	client, server := a.Client, b.Server
-	if a.Server != raft.None {
-		client, server = b.Client, a.Server
+// letterOf returns the value of an Append if it is short enough for a bead, or "". op may be nil.
+func letterOf(op *kv.Op) string {
+	if op == nil || op.Kind != kv.Append {
+		return ""
 	}
-	me := ThingClient(client)
-	if st.picked(me) {
-		return true
+	return asLetter(op.Value)
+}
+
+func asLetter(value string) string {
+	if value = strings.TrimRight(value, " "); len(value) <= 2 {
+		return value
 	}
-	c := st.View.Client(client)
-	return c != nil && c.Busy && !c.Resting && c.Server == server
+	return ""
+}
+
+// clientHeading draws the heading of the column of clients that belong to no island.
+func (st *stage) clientHeading(g *Geometry) {
+	d := &g.shared
+	if d.n == 0 || d.row {
+		return
+	}
+	key, same, reach := "", !loaded(st.View), true
+	for i, p := range g.clients {
+		reach = reach && (p.side != noSide || p.to|p.from == 0)
+		if _, op := operationOf(&st.View.Clients[i]); op != nil {
+			key, same = op.Key, same && letterOf(op) != "" && (key == "" || key == op.Key)
+		}
+	}
+	note := ""
+	if len(g.sides) > 1 && reach {
+		note = "reach all sides"
+	} else if same && key != "" {
+		note = st.texts.begin().str("append to ").str(key).end()
+	}
+	row := draw.Rect{X: d.rect.X, Y: d.rect.Y - st.pt(50), W: d.rect.W + st.pt(10), H: st.pt(20)}
+	st.caption(row, draw.SansBold, 14, st.theme.Dim, "Clients")
+	row.Y += row.H
+	st.caption(row, draw.Sans, sizeBody, st.theme.Dim, note)
 }
 
 func (st *stage) clients(g *Geometry) {
-	if len(g.clients) == 0 {
-		return
-	}
-	if !st.Options.Narrow {
-		st.head(g.clientHead, "CLIENTS")
-	}
+	th := st.theme
 	for i := range g.clients {
-		c, r := &st.View.Clients[i], g.clients[i].rect
-		me := ThingClient(c.ID)
-		selected, hover := st.Options.Selected == me, st.Options.Hover == me
-		stroke, width := st.theme.Line, float32(1.25)
+		c, p := &st.View.Clients[i], &g.clients[i]
+		if p.counted {
+			continue
+		}
+		me, radius := ThingClient(c.ID), min(st.pt(10), p.rect.H/4)
+		stroke, width := th.Line, float32(1.25)
 		switch {
-		case selected:
-			stroke, width = st.theme.Accent, 2
-		case c.Busy && c.Try > 1:
-			stroke = st.theme.Warning
-		case hover:
-			stroke = st.theme.Accent.Fade(0.6)
+		case st.Options.Selected == me:
+			stroke, width = th.Text, 2
+		case c.Busy && c.TimedOut:
+			stroke = th.Warning
+		case st.Options.Hover == me:
+			stroke = th.Dim
 		}
-		st.List.Box(r, 6, st.theme.Panel, stroke, width)
-		switch {
-		case g.Cards == cards:
-			st.card(c, r)
-		case g.Cards == lines:
-			st.cardLine(c, r)
-		default:
-			st.chip(c, r)
-		}
-		if op, _ := operationOf(c); !selected {
-			st.highlight(op, r, 6)
-		}
-		st.causeBox(me, r, 6)
-		st.clientNode(c, r)
+		st.List.Box(p.rect, radius, th.Panel, stroke, width)
+		st.card(c, p)
+		op, _ := operationOf(c)
+		st.highlight(op, p.rect, radius)
+		st.causeBox(me, p.rect, radius)
+		st.clientNode(c, p.rect)
 	}
-	if g.overflow > 0 {
-		last := g.clients[len(g.clients)-1].rect
-		at := draw.Point{X: last.X + last.W + st.pt(6), Y: last.Y + last.H/2}
-		if at.X+st.pt(28) > g.clientHead.X+st.pt(158) {
-			at = draw.Point{X: g.clients[0].rect.X, Y: last.Y + last.H + st.pt(14)}
+	for i := noSide; i < len(g.sides); i++ {
+		d := &g.shared
+		if i != noSide {
+			d = &g.sides[i].deck
 		}
-		st.text(at, st.texts.begin().str("+").num(uint64(g.overflow)).end(), draw.Sans, sizeLabel, draw.Left, st.theme.Dim)
+		if d.shown < d.n {
+			r, _ := d.card(d.shown)
+			st.text(r.Center(), st.texts.begin().str("+").num(uint64(d.n-d.shown)).end(), draw.Sans, sizeNote, draw.Center, th.Dim)
+		}
 	}
 }
 
-// card draws a client in two lines: its operation and the state of its request.
-func (st *stage) card(c *cluster.ClientView, r draw.Rect) {
-	th, t := st.theme, &st.texts
-	y1, y2 := r.Y+r.H*0.33, r.Y+r.H*0.7
-	x, right := r.X+st.pt(10), r.X+r.W-st.pt(8)
-	name := t.begin().client(c.ID).end()
-	st.text(draw.Point{X: x, Y: y1}, name, draw.SansBold, sizeNote, draw.Left, th.Text)
-	x += st.pt(27)
-	if more := besides(c); more > 0 {
-		queued := t.begin().str("+").num(uint64(more)).end()
-		w := st.width(queued, draw.Sans, sizeSmall)
-		st.List.Rect(draw.Rect{X: right - w - st.pt(6), Y: y1 - st.pt(7), W: w + st.pt(6), H: st.pt(14)}, st.pt(4), th.Raised)
-		st.text(draw.Point{X: right - st.pt(3), Y: y1}, queued, draw.Sans, sizeSmall, draw.Right, th.Dim)
-		right -= w + st.pt(10)
+// card draws the letter of a client's Append, its name, its operation and its state, as far as they
+// have room. Without room for the state, the name has its colour.
+func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
+	th, t, r := st.theme, &st.texts, p.rect
+	_, op := operationOf(c)
+	name, letter := t.begin().client(c.ID).end(), letterOf(op)
+	state, short, color := st.clientState(c, p)
+	tall, wide := r.H >= st.pt(39), r.W >= st.pt(100)
+	pad, mid := st.pt(4), r.Center().Y
+	if tall && wide {
+		pad = r.W * 0.07
 	}
-	top, color := "idle", th.Dim
-	if c.Busy {
-		top, color = t.begin().op(&c.Op).end(), th.Text
+	r.X, r.W = r.X+pad, r.W-pad-st.pt(4)
+	if size := min(r.H*0.4, st.pt(14), r.W*0.2); letter != "" && size >= st.pt(8) {
+		b := bead{draw.Point{X: r.X + size, Y: mid}, letter, th.Text, th.Background, 0}
+		if !c.Busy {
+			b.fill, b.ink = th.Raised, th.Dim
+		}
+		st.drawBead(&b, size)
+		cutLeft(&r, 2*size+pad*0.8)
+	} else if letter = ""; wide {
+		cutLeft(&r, st.pt(3))
 	}
-	st.text(draw.Point{X: x, Y: y1}, st.fit(top, draw.Sans, sizeNote, right-x), draw.Sans, sizeNote, draw.Left, color)
-
-	right = r.X + r.W - st.pt(8)
-	color = th.Dim
-	if c.Busy && c.Try > 1 {
-		st.retry(draw.Point{X: right - st.pt(5), Y: y2}, st.pt(4.5), th.Warning)
-		right -= st.pt(14)
-		color = th.Warning
+	if !wide {
+		if c.Busy && color == th.Dim {
+			color = th.Text
+		}
+		st.text(draw.Point{X: r.Center().X, Y: mid}, st.fitting(r.W+st.pt(6), draw.SansBold, sizeNote, name), draw.SansBold, sizeNote, draw.Center, color)
+		return
 	}
-	switch {
-	case c.Busy:
-	case c.Last.Expired:
-		color = th.Warning
-	case c.Swallowed:
-		color = th.OK
+	size, y := float32(sizeNote), mid
+	if tall {
+		size, y = 14, mid-st.pt(8.5)
+		line := st.fitting(r.W, draw.Sans, sizeBody, state, short, st.fit(short, draw.Sans, sizeBody, r.W))
+		st.text(draw.Point{X: r.X, Y: mid + st.pt(9)}, line, draw.Sans, sizeBody, draw.Left, color)
 	}
-	st.text(draw.Point{X: x, Y: y2}, st.fit(st.clientLine(c, right-x), draw.Sans, sizeLabel, right-x), draw.Sans, sizeLabel, draw.Left, color)
+	st.text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, th.Text)
+	cutLeft(&r, st.width(name, draw.SansBold, size)+st.pt(6))
+	t.begin()
+	if op != nil && letter == "" {
+		t.shortOp(op).str(" ")
+	}
+	if more := besides(c); more > 0 && tall {
+		t.str("+").num(uint64(more))
+	}
+	if line := strings.TrimSpace(t.end()); tall || line != "" && c.Busy && !c.TimedOut {
+		st.text(draw.Point{X: r.X, Y: y}, st.fit(line, draw.Sans, sizeNote, r.W), draw.Sans, sizeNote, draw.Left, th.Text)
+	} else {
+		st.text(draw.Point{X: r.X, Y: y}, st.fitting(r.W, draw.Sans, sizeNote, state, short, st.fit(short, draw.Sans, sizeNote, r.W)), draw.Sans, sizeNote, draw.Left, color)
+	}
 }
 
 // besides returns the number of operations that are outstanding or queued in addition to the
 // displayed one.
 func besides(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }
 
-// clientState returns the second line of a card.
-func (st *stage) clientState(c *cluster.ClientView) string {
-	t := st.texts.begin()
+// clientState returns the state of a client in a long and a short form, and its colour. A redirect
+// is normal, so only a timeout or an unknown result has the colour of a warning.
+func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) (long, short string, color draw.Color) {
+	th, t := st.theme, st.texts.begin()
 	switch {
+	case c.Busy && c.TimedOut:
+		long = t.str("timeout, try ").num(uint64(c.Try)).end()
+		return long, long[len("timeout, "):], th.Warning
+	case p.cutOff && (c.Busy || c.Completed == 0):
+		return "", "cut off", th.Dim
 	case c.Registration.Seq != 0:
-		t.str("registers → ").server(c.Registration.Server)
-		if c.Registration.Try > 1 {
-			t.str(" · try ").num(uint64(c.Registration.Try))
-		}
-		return t.end()
+		return "", "registers", th.Dim
 	case c.Busy && c.Resting && c.Refused:
-		return t.str("busy · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
-	case c.Busy && c.Resting:
-		return t.str("waits · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
-	case c.Busy && c.Try > 1:
-		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).str(" · try ").num(uint64(c.Try)).end()
+		return "leader is busy", "backs off", th.Dim
+	case c.Busy && (c.Resting || c.Server == raft.None):
+		return "", "waits", th.Dim
+	case c.Busy && st.requests(c):
+		return "", t.str("asks ").server(c.Server).end(), th.Dim
 	case c.Busy:
-		return t.str("→ ").server(c.Server).str(" · #").num(c.Seq).end()
+		return t.str("waits for ").server(c.Server).end(), "waits", th.Dim
 	case c.GaveUp:
-		return t.shortOp(&c.Op).str(": no result").end()
-	case c.Completed == 0:
-		return t.str("no requests yet").end()
+		return "", "no result", th.Warning
 	case c.Last.Expired:
-		return t.str("#").num(c.Last.Seq).str(" expired: done or not").end()
-	case c.LastOp.Kind != kv.Get && st.View.Playback.Outcome(c.ID, c.Last.Seq) != "":
-		return t.shortOp(&c.LastOp).str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
-	case c.Swallowed:
-		return t.str("#").num(c.Last.Seq).str(" ").shortOp(&c.LastOp).str(" applied once").end()
+		return "", "expired", th.Warning
+	case c.Completed == 0:
+		return "", "idle", th.Dim
 	case c.LastOp.Kind == kv.Get:
-		return t.str("#").num(c.Last.Seq).str(" ").str(c.LastOp.Key).str(" = ").str(tailBytes(c.Last.Value, 10)).end()
+		long = t.str("reads ").str(tailBytes(c.Last.Value, 8)).end()
+		return long, long[len("reads "):], th.OK
+	case st.View.Playback.Outcome(c.ID, c.Last.Seq) != "":
+		long = t.str("returns").str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
+		return long, strings.TrimLeft(long[len("returns"):], ": "), th.Text
+	case c.Swallowed:
+		return "applied once", "once", th.OK
 	}
-	return t.str("#").num(c.Last.Seq).str(" ").shortOp(&c.LastOp).str(" done").end()
+	return "", "done", th.OK
 }
 
-// clientLine returns clientState, or a shorter text if that has no room.
-func (st *stage) clientLine(c *cluster.ClientView, room float32) string {
-	line := st.clientState(c)
-	if c.Busy || !c.Last.Expired && !c.Swallowed || st.width(line, draw.Sans, sizeLabel) <= room {
-		return line
+// requests reports whether a request of a client is in flight.
+func (st *stage) requests(c *cluster.ClientView) bool {
+	for i := range st.View.InFlight {
+		if st.View.InFlight[i].From.Client == c.ID {
+			return true
+		}
 	}
-	t := st.texts.begin().str("#").num(c.Last.Seq)
-	if c.Last.Expired {
-		return t.str(" expired").end()
-	}
-	return t.str(" ").shortOp(&c.LastOp).str(" once").end()
+	return false
 }
 
 // tailBytes returns the last n bytes of a value, from the start of a word if possible.
@@ -212,97 +207,6 @@ func tailBytes(v []byte, n int) string {
 	}
 	end := tail(string(v[len(v)-min(len(v), n+3):]), n)
 	return text.Ellipsis + string(v[wordStart(v, len(v)-len(end)):])
-}
-
-// cardLine draws a client in one line.
-func (st *stage) cardLine(c *cluster.ClientView, r draw.Rect) {
-	th, t := st.theme, &st.texts
-	y := r.Y + r.H/2
-	st.text(draw.Point{X: r.X + st.pt(8), Y: y}, t.begin().client(c.ID).end(), draw.SansBold, sizeLabel, draw.Left, th.Text)
-	x, right := r.X+st.pt(33), r.X+r.W-st.pt(7)
-	state, color := "", th.Dim
-	if c.Busy && c.Server != raft.None {
-		state = t.begin().str("→ ").server(c.Server).end()
-		if c.Try > 1 {
-			state, color = t.begin().str("→ ").server(c.Server).str(" ×").num(uint64(c.Try)).end(), th.Warning
-		}
-	}
-	st.text(draw.Point{X: right, Y: y}, state, draw.Sans, sizeLabel, draw.Right, color)
-	if state != "" {
-		right -= st.width(state, draw.Sans, sizeLabel) + st.pt(6)
-	}
-	line, color := "", th.Dim
-	switch {
-	case c.Busy:
-		line, color = t.begin().shortOp(&c.Op).end(), th.Text
-	case c.Completed == 0 && !c.GaveUp:
-		line = "idle"
-	default:
-		line = st.clientLine(c, right-x)
-		switch {
-		case c.Last.Expired:
-			color = th.Warning
-		case c.Swallowed:
-			color = th.OK
-		}
-	}
-	st.text(draw.Point{X: x, Y: y}, st.fit(line, draw.Sans, sizeLabel, right-x), draw.Sans, sizeLabel, draw.Left, color)
-}
-
-// chip draws a client at the smallest size: its name and its server, and below them the operation
-// if there is room.
-func (st *stage) chip(c *cluster.ClientView, r draw.Rect) {
-	th, t := st.theme, &st.texts
-	name := t.begin().client(c.ID).end()
-	color := th.Text
-	if !c.Busy {
-		color = th.Dim
-	}
-	if r.H < st.pt(34) {
-		if c.Busy && c.Try > 1 {
-			color = th.Warning
-		}
-		st.text(r.Center(), name, draw.SansBold, sizeLabel, draw.Center, color)
-		return
-	}
-	y1, y2 := r.Y+r.H*0.32, r.Y+r.H*0.7
-	x, right := r.X+st.pt(6), r.X+r.W-st.pt(6)
-	st.text(draw.Point{X: x, Y: y1}, name, draw.SansBold, sizeLabel, draw.Left, th.Text)
-	line := "idle"
-	switch {
-	case c.Busy && c.Server != raft.None:
-		state, sc := t.begin().str("→ ").server(c.Server).end(), th.Dim
-		if c.Try > 1 {
-			state, sc = t.begin().str("×").num(uint64(c.Try)).str(" ").server(c.Server).end(), th.Warning
-		}
-		if st.width(state, draw.Sans, sizeSmall) < right-x-st.width(name, draw.SansBold, sizeLabel)-st.pt(3) {
-			st.text(draw.Point{X: right, Y: y1}, state, draw.Sans, sizeSmall, draw.Right, sc)
-		}
-		line = t.begin().shortOp(&c.Op).end()
-	case c.Busy:
-		line = t.begin().shortOp(&c.Op).end()
-	case c.GaveUp:
-		line = "no result"
-	case c.Last.Expired:
-		line, color = "expired", th.Warning
-	case c.Swallowed:
-		line, color = t.begin().shortOp(&c.LastOp).str(" once").end(), th.OK
-		if st.width(line, draw.Sans, sizeSmall) > right-x {
-			line = t.begin().shortOp(&c.LastOp).end()
-		}
-	case c.Completed > 0 && st.View.Playback.Lab():
-		line = t.begin().shortOp(&c.LastOp).str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
-	case c.Completed > 0:
-		line = t.begin().shortOp(&c.LastOp).str(" ok").end()
-	}
-	st.text(draw.Point{X: x, Y: y2}, st.fit(line, draw.Sans, sizeSmall, right-x), draw.Sans, sizeSmall, draw.Left, color)
-}
-
-// retry draws a circular arrow.
-func (st *stage) retry(p draw.Point, r float32, c draw.Color) {
-	st.List.Arc(p, r, 0.12, 0.88, c, max(r*0.3, 1.2))
-	tip := polar(p, r, 0.1)
-	st.arrow(draw.Point{X: tip.X - r*0.1, Y: tip.Y + r*0.05}, draw.Point{X: -0.8, Y: -0.6}, r*0.9, r*1.1, c)
 }
 
 // clientNode adds a client to the tree, with its state in words.
@@ -320,6 +224,9 @@ func (cv *canvas) clientNode(c *cluster.ClientView, r draw.Rect) {
 			t.str(", backs off before its next try")
 		default:
 			t.str(", asks ").server(c.Server)
+		}
+		if c.TimedOut {
+			t.str(", after a timeout")
 		}
 		if n := len(c.Outstanding); n > 1 {
 			t.str(", ").num(uint64(n - 1)).str(" more outstanding")

@@ -66,25 +66,6 @@ func TestMarksKeepOffTheRowBelow(t *testing.T) {
 	}
 }
 
-// The labels of servers are above passing messages and below the discs.
-func TestRolesLieBelowTheDiscs(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	fr.Stage(draw.Rect{W: 900, H: 700})
-	role, disc := -1, -1
-	for i, c := range fr.List.Cmds {
-		if c.Op == draw.OpText && c.Text == "follower" {
-			role = i
-		}
-		if c.Op == draw.OpText && c.Text == "S1" && disc < 0 {
-			disc = i
-		}
-	}
-	if role < 0 || disc < 0 || role > disc {
-		t.Errorf("the last role is command %d, the first server %d", role, disc)
-	}
-}
-
 func TestLongValuesShowThatTheyAreCut(t *testing.T) {
 	op := appendOp("x", strings.Repeat("a", 40))
 	var w texts

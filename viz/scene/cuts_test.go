@@ -21,8 +21,8 @@ func TestACutIsABarAndNoCross(t *testing.T) {
 	fr, g := lostStage(options(&ui.Dark, Thing{}), func(f *fake) {
 		f.v.Network.Cuts = append(f.v.Network.Cuts, cluster.CutView{From: endpoint("s2"), To: endpoint("s5")})
 	})
-	p, q, _ := g.Lane(endpoint("s2"), endpoint("s5"))
-	d := direction(p, q)
+	w, _ := g.path(endpoint("s2"), endpoint("s5"))
+	d := w.dir
 	bars := 0
 	for i := range fr.List.Cmds {
 		c := &fr.List.Cmds[i]
@@ -55,17 +55,4 @@ func contrast(a, b draw.Color) float64 {
 	}
 	x, y := bright(a), bright(b)
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
-}
-
-func TestFaintLinesCanBeSeen(t *testing.T) {
-	for _, th := range []*ui.Theme{&ui.Dark, &ui.Light} {
-		for name, c := range map[string]draw.Color{
-			"quorum": th.OK.Fade(faintOK), "client link": th.Dim.Fade(faintDim), "cut link": th.Danger.Fade(faintDanger),
-		} {
-			over := th.Background.Mix(c|0xff, float32(c&0xff)/255)
-			if got := contrast(over, th.Background); got < 3 || got > 4.5 {
-				t.Errorf("%s, %s: a contrast of %.2f, want 3 or a little more", th.Name, name, got)
-			}
-		}
-	}
 }

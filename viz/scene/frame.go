@@ -38,13 +38,12 @@ type Options struct {
 	Labels bool
 	// Fade is the virtual time for which a lost message stays visible; 0 is 300 ms.
 	Fade time.Duration
-	// Ring contains the places of servers that move along the ring. The other servers, usually all
-	// of them, are evenly distributed.
-	Ring []Turn
-	// Hint is a line at the foot of the stage with the possible actions, or "".
+	// Glide moves servers and clients to new places. If it is nil, they are at their places at once.
+	Glide *Glide
+	// Hint is a line at the foot of the stage, or "".
 	Hint string
-	// Won is the note of an election that the stage announces, or the zero Note.
-	Won cluster.Note
+	// Live adds the button Restart and the hint between islands. A picture or a recording has neither.
+	Live bool
 	// Causes are the servers, clients, messages and cells that led to a violation. Each has a mark.
 	Causes []Thing
 	// Asking omits the remarks on quorums and logs, which would answer an open question.
@@ -69,7 +68,6 @@ type Frame struct {
 type Scratch struct {
 	canvas
 	stage     stageMemory
-	slide     slideMemory
 	inspector inspectorRows
 }
 
@@ -90,7 +88,7 @@ func (f *Frame) canvas() *canvas {
 }
 
 func (f *Frame) stage() *stage         { return &stage{f.canvas().pointAt(f.View), f.View, &f.memory().stage} }
-func (f *Frame) slide() *slide         { return &slide{*f.stage(), &f.memory().slide} }
+func (f *Frame) slide() *slide         { return &slide{*f.stage()} }
 func (f *Frame) inspector() *inspector { return &inspector{f.canvas(), f.View, &f.memory().inspector} }
 func (f *Frame) logTable() *logTable   { return &logTable{f.canvas().pointAt(f.View), f.View} }
 func (f *Frame) plotter() *plotter     { return &plotter{f.canvas(), f.View.Now} }

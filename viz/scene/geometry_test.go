@@ -1,49 +1,20 @@
 package scene
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"slices"
 	"testing"
 
-	"raftarium/netsim"
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
 var stageArea = draw.Rect{X: 236, Y: 48, W: 888, H: 572}
-
-func TestServersStandOnTheRing(t *testing.T) {
-	for n := 1; n <= raft.MaxServers; n++ {
-		for _, narrow := range []bool{false, true} {
-			for _, clients := range []int{0, 5, 9} {
-				area := stageArea
-				if narrow {
-					area = draw.Rect{Y: 48, W: 390, H: 422}
-				}
-				f := newFake(n, clients, 0)
-				g := arrange(&f.v, area, Options{Narrow: narrow})
-				for i := range f.v.Servers {
-					p, ok := g.ServerPos(raft.ID(i + 1))
-					if !ok || !inside(around(p, 2*g.Radius, draw.Rect{W: 1e5, H: 1e5}), area) {
-						t.Fatalf("%d servers: S%d at %v with radius %v leaves %v", n, i+1, p, g.Radius, area)
-					}
-					for j := range i {
-						q, _ := g.ServerPos(raft.ID(j + 1))
-						if distance(p, q) < 2*g.Radius+4 {
-							t.Errorf("%d servers, narrow %v: S%d and S%d are only %v apart, radius %v", n, narrow, i+1, j+1, distance(p, q), g.Radius)
-						}
-					}
-					for _, c := range g.clients {
-						if !c.rect.Intersect(around(p, 2*g.Radius, area)).Empty() {
-							t.Errorf("%d servers: C%d covers S%d", n, c.id, i+1)
-						}
-					}
-				}
-			}
-		}
-	}
-}
 
 func TestFirstServerIsAtTheTopAndTheyGoClockwise(t *testing.T) {
 	f := newFake(5, 5, 0)
@@ -64,68 +35,6 @@ func TestFirstServerIsAtTheTopAndTheyGoClockwise(t *testing.T) {
 	}
 }
 
-func TestMessagesTravelAlongTheirLane(t *testing.T) {
-	f := newFake(5, 2, 1000*ms)
-	g := arrange(&f.v, stageArea, Options{})
-	m := &cluster.MessageView{From: endpoint("s1"), To: endpoint("s3"), Sent: 1000 * ms, Due: 1010 * ms}
-	a, b, ok := g.Lane(m.From, m.To)
-	if !ok {
-		t.Fatal("no lane")
-	}
-	for _, c := range []struct {
-		at   int64
-		want draw.Point
-	}{{990, a}, {1000, a}, {1005, mix(a, b, 0.5)}, {1010, b}, {1020, b}} {
-		if p, _, _ := g.MessagePos(m, ms*netsim.Time(c.at)); distance(p, c.want) > 0.01 {
-			t.Errorf("at %d ms it is at %v, want %v", c.at, p, c.want)
-		}
-	}
-	m.Lost, m.LostAt = true, 1002*ms
-	if p, _, _ := g.MessagePos(m, 1009*ms); distance(p, mix(a, b, 0.2)) > 0.01 {
-		t.Errorf("lost at a fifth, it is at %v", p)
-	}
-	// The other direction has its own lane.
-	c, d, _ := g.Lane(m.To, m.From)
-	if distance(a, d) < g.lane || distance(b, c) < g.lane {
-		t.Error("the lanes of both directions lie on each other")
-	}
-	if _, _, ok := g.Lane(endpoint("s1"), endpoint("c9")); ok {
-		t.Error("there is a lane to a client that does not exist")
-	}
-}
-
-func directions(d []Direction) (out []string) {
-	for _, x := range d {
-		out = append(out, endpointName(x.From)+">"+endpointName(x.To))
-	}
-	return out
-}
-
-func TestASliceCrossesLinks(t *testing.T) {
-	f := newFake(5, 0, 0)
-	g := arrange(&f.v, stageArea, Options{})
-	at := func(turn float32, scale float32) draw.Point { return g.onRing(turn, scale) }
-	// The line goes around S2 and begins and ends outside the ring.
-	got := directions(g.CrossedLinks([]draw.Point{at(0.1, 1.4), at(0.2, 0.7), at(0.3, 1.4)}))
-	want := []string{"s1>s2", "s2>s1", "s2>s3", "s2>s4", "s2>s5", "s3>s2", "s4>s2", "s5>s2"}
-	if !slices.Equal(got, want) {
-		t.Errorf("a cut around S2 crosses %v, want %v", got, want)
-	}
-	// A short line across one link cuts only that link, in both directions.
-	a, b, _ := g.Line(endpoint("s1"), endpoint("s2"))
-	m, d := mix(a, b, 0.5), direction(a, b)
-	n := draw.Point{X: -d.Y, Y: d.X}
-	got = directions(g.CrossedLinks([]draw.Point{{X: m.X + n.X*12, Y: m.Y + n.Y*12}, {X: m.X - n.X*12, Y: m.Y - n.Y*12}}))
-	if want := []string{"s1>s2", "s2>s1"}; !slices.Equal(got, want) {
-		t.Errorf("a stroke crosses %v, want %v", got, want)
-	}
-	for _, none := range [][]draw.Point{nil, {{X: 300, Y: 300}}, {{X: 240, Y: 50}, {X: 250, Y: 60}}} {
-		if got := g.CrossedLinks(none); len(got) > 0 {
-			t.Errorf("%v crosses %v", none, got)
-		}
-	}
-}
-
 func TestALassoEnclosesServers(t *testing.T) {
 	f := newFake(5, 0, 0)
 	g := arrange(&f.v, stageArea, Options{})
@@ -140,111 +49,163 @@ func TestALassoEnclosesServers(t *testing.T) {
 	}
 }
 
-func TestHullIsConvexAndRound(t *testing.T) {
-	points := []draw.Point{{X: 0, Y: 0}, {X: 10, Y: 0}, {X: 5, Y: 5}, {X: 10, Y: 10}, {X: 0, Y: 10}}
-	h := hull(nil, points)
-	if len(h) != 4 {
-		t.Fatalf("hull is %v", h)
-	}
-	for _, set := range [][]draw.Point{h, h[:1], h[:2], h[:3]} {
-		r := round(nil, set, 4)
-		for i := range r {
-			a, b, c := r[i], r[(i+1)%len(r)], r[(i+2)%len(r)]
-			if turns(a, b, c) < -1e-3 {
-				t.Fatalf("%d corners: the outline turns left at %v", len(set), b)
-			}
-			near := float32(1e9)
-			for _, p := range set {
-				near = min(near, distance(a, p))
-			}
-			if near > 4.01 || near < 3.99 {
-				t.Fatalf("%d corners: %v is %v away", len(set), a, near)
-			}
-		}
-	}
-}
-
-func TestPartitionIsDrawnBetweenItsSides(t *testing.T) {
-	for _, c := range []struct {
-		a, b  []int
-		lines int
-	}{
-		{[]int{1, 2, 3}, []int{4, 5}, 1},
-		{[]int{1, 3, 5}, []int{2, 4}, 2},
-		{[]int{1}, []int{2, 3, 4, 5}, 1},
-	} {
-		f := newFake(5, 0, 1000*ms)
-		f.cut(900*ms, c.a, c.b)
-		s := new(Scratch)
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: s}
-		g := fr.Stage(stageArea)
-		if len(s.stage.bands) != c.lines {
-			t.Errorf("%v | %v: %d lines, want %d", c.a, c.b, len(s.stage.bands), c.lines)
-		}
-		for _, x := range c.a {
-			for _, y := range c.b {
-				p, _ := g.ServerPos(raft.ID(x))
-				q, _ := g.ServerPos(raft.ID(y))
-				n := 0
-				for _, band := range s.stage.bands {
-					if _, ok := crossing(p, q, band); ok {
-						n++
-					}
-				}
-				if n == 0 {
-					t.Errorf("%v | %v: no line between S%d and S%d", c.a, c.b, x, y)
-				}
-			}
-		}
-		if n := fr.Tree.Find("link/s1/s2"); n == nil {
-			t.Error("no end of the link S1 S2")
-		}
-	}
-	// A one-way cut, or groups that are connected through one server, are not a partition.
-	f := newFake(5, 0, 1000*ms)
-	f.cut(900*ms, []int{1, 2}, []int{4, 5})
-	s := new(Scratch)
-	(&Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: s}).Stage(stageArea)
-	if len(s.stage.bands) > 0 {
-		t.Error("a bridge is drawn as a partition")
-	}
-}
-
-// The boundary around a single server does not cross it, even if other servers are close.
-func TestTheLineAroundOneServerKeepsOffIt(t *testing.T) {
-	for n := 3; n <= raft.MaxServers; n++ {
-		for _, area := range stages {
-			for _, alone := range []int{1, 2, 1 + n/2} {
-				f := newFake(n, 0, 1000*ms)
-				var rest []int
-				for i := 1; i <= n; i++ {
-					if i != alone {
-						rest = append(rest, i)
-					}
-				}
-				f.cut(900*ms, []int{alone}, rest)
-				fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Scratch: new(Scratch), Options: stageOptions(area)}
-				g := arrange(&f.v, area, fr.Options)
-				fr.stage().arrangeBands(g, fr.canvas().cutTable(fr.View))
-				c, _ := g.ServerPos(raft.ID(alone))
-				b := fr.Scratch.stage.bandPoints
-				if len(b) == 0 {
-					t.Fatalf("%d servers: no line around S%d", n, alone)
-				}
-				for _, p := range b {
-					if distance(p, c) < g.Radius*1.15 {
-						t.Errorf("%d servers, %v: the line around S%d is %v from its middle, its radius %v", n, area, alone, distance(p, c), g.Radius)
-						break
-					}
-				}
-			}
-		}
-	}
-}
-
 // arrange places the servers and clients of v on a stage.
 func arrange(v *cluster.View, area draw.Rect, o Options) *Geometry {
-	g := new(Geometry)
-	g.arrange(v, area, &o)
-	return g
+	return (&Frame{View: v, List: new(draw.List), Tree: new(ui.Tree), Options: o}).Stage(area)
+}
+
+// The areas of the cluster on a laptop, with Details, on a phone, and in a lesson on a phone.
+var laptop, details, onPhone, inLesson = draw.Rect{X: 20, Y: 110, W: 670, H: 480}, draw.Rect{W: 510, H: 390}, draw.Rect{W: 390, H: 300}, draw.Rect{W: 390, H: 190}
+
+// divided returns a cluster with sides of the given sizes. Client i is on side i modulo the number of
+// sides, except for the last shared ones.
+func divided(clients, shared int, sizes ...int) *fake {
+	var sides [][]int
+	n := 0
+	for _, size := range sizes {
+		sides = append(sides, nil)
+		for range size {
+			n++
+			sides[len(sides)-1] = append(sides[len(sides)-1], n)
+		}
+	}
+	f := split(n, sides...)
+	f.v.Clients = newFake(0, clients, 0).v.Clients
+	for c := 1; c <= clients; c++ {
+		f.busy(c, appendOp("x", script.Token(c)), 1, 12, 1)
+		f.client(c).TimedOut = c%2 == 0
+		for id := 1; id <= n && c <= clients-shared; id++ {
+			if a, b := endpoint(fmt.Sprint("c", c)), endpoint(fmt.Sprint("s", id)); !slices.Contains(sides[c%len(sides)], id) {
+				f.v.Network.Cuts = append(f.v.Network.Cuts, cluster.CutView{From: a, To: b}, cluster.CutView{From: b, To: a})
+			}
+		}
+	}
+	return f
+}
+
+// checkTexts reports texts that are too small, leave the area or overlap.
+func checkTexts(t *testing.T, name string, fr *Frame, area draw.Rect) {
+	t.Helper()
+	for _, c := range fr.List.Cmds {
+		if c.Op == draw.OpText && c.Size < fr.Options.pt(12)-0.01 {
+			t.Errorf("%s: %q has size %v", name, c.Text, c.Size)
+		}
+	}
+	all := textsOf(fr.List)
+	for i, a := range all {
+		if !inside(a.rect, area) {
+			t.Errorf("%s: %q at %v is outside", name, a.text, a.rect)
+		}
+		for _, b := range all[:i] {
+			if !a.rect.Intersect(b.rect).Empty() {
+				t.Errorf("%s: %q at %v covers %q", name, a.text, a.rect, b.text)
+			}
+		}
+	}
+}
+
+func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, sizes := range [][]int{{1}, {2}, {3}, {4}, {5}, {7}, {9}, {25}, {1, 1}, {2, 1}, {3, 2}, {1, 4}, {2, 2, 1}, {1, 1, 1, 1, 1}, {5, 4}, {3, 3, 3}, {13, 12}, slices.Repeat([]int{1}, 9)} {
+		for _, area := range []draw.Rect{laptop, details, onPhone, inLesson, {W: 670, H: 370}, {W: 950, H: 830}, {W: 630, H: 520}} {
+			for _, clients := range [][2]int{{0, 0}, {3, 3}, {5, 0}, {5, 2}, {9, 0}, {100, 0}} {
+				f := divided(clients[0], clients[1], sizes...)
+				n := len(f.v.Servers)
+				f.server(1 + random.IntN(n)).Up = false
+				f.lead(1+random.IntN(n), 12)
+				s := f.server(1 + random.IntN(n))
+				s.Raft.Role, s.Raft.Votes = raft.Candidate, []raft.ID{s.ID}
+				for range 12 {
+					a, b := fmt.Sprint("s", 1+random.IntN(n)), fmt.Sprint("s", 1+random.IntN(n))
+					f.send(a, b, random.IntN(101), &raft.AppendEntries{Term: 1, Entries: log("1:x+=A 1:x+=Wm 1:no-op")})
+					f.send(b, a, random.IntN(101), &raft.RequestVote{Term: 1})
+					f.send("c1", a, random.IntN(101), &kv.Request{Command: kv.Command{Op: appendOp("x", "W")}})
+				}
+				fr := f.frame(Options{Narrow: area.W < 400, Labels: true, Live: true, Type: map[float32]float32{950: 1.4, 630: 1.6}[area.W]})
+				g, name := fr.Stage(area), fmt.Sprint(sizes, clients, area)
+				checkTexts(t, name, fr, area)
+				for i, p := range g.servers {
+					if disc := around(p.at, 2*g.Radius-1, area.Inset(-99)); !inside(disc, g.sides[p.side].rect) {
+						t.Errorf("%s: %v leaves its island", name, p.id)
+					}
+					for _, q := range g.servers[:i] {
+						if distance(p.at, q.at) < 2*g.Radius {
+							t.Errorf("%s: %v touches %v", name, p.id, q.id)
+						}
+					}
+					if !f.v.Servers[i].Up && fr.Tree.Find(RestartID(p.id)) == nil {
+						t.Errorf("%s: %v has no button", name, p.id)
+					}
+				}
+				for _, c := range g.clients {
+					if !c.counted && (g.covers(c.rect, 0) || c.side != noSide && !inside(c.rect, g.sides[c.side].rect.Inset(-1))) {
+						t.Errorf("%s: %v is misplaced at %v", name, c.id, c.rect)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestFiveServersAreLargeOnALaptop(t *testing.T) {
+	for _, sizes := range [][]int{{5}, {3, 2}, {4, 1}, {2, 2, 1}, {3, 1, 1}} {
+		for _, shared := range []int{0, 4, 5} {
+			for _, area := range []draw.Rect{laptop, {W: 660, H: 465}} {
+				fr := divided(5, shared, sizes...).frame(Options{})
+				if g := fr.Stage(area); g.Radius < 45 || count(fr, "follower") != 5 || count(fr, "term 1") != 5 {
+					t.Errorf("%v with %d shared clients in %v: radius %v, texts %v", sizes, shared, area, g.Radius, written(fr))
+				}
+			}
+		}
+	}
+}
+
+func TestMessagesPassAroundServers(t *testing.T) {
+	for _, sizes := range [][]int{{5}, {3, 2}} {
+		g := arrange(&divided(5, 0, sizes...).v, laptop, Options{})
+		for _, c := range g.clients {
+			for _, s := range g.servers {
+				w, _ := g.path(script.Endpoint{Client: c.id}, script.Endpoint{Server: s.id})
+				for d := float32(0); d < w.length-2; d += 2 {
+					if p := w.at(d); g.nearest(p) < g.Radius || !laptop.Contains(p) || distance(p, w.at(d+2)) > 6 {
+						t.Fatalf("%v: the path from %v to %v passes %v", sizes, c.id, s.id, p)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestASliceCrossesLinks(t *testing.T) {
+	g := arrange(&newFake(5, 0, 0).v, stageArea, Options{})
+	p, _ := g.ServerPos(2)
+	got := g.CrossedLinks([]draw.Point{{X: p.X - 10, Y: 0}, {X: p.X - 10, Y: 999}})
+	if want := [][2]raft.ID{{1, 2}, {2, 3}, {2, 4}, {2, 5}}; !slices.Equal(got, want) {
+		t.Errorf("a line through S2 crosses %v, want %v", got, want)
+	}
+	for _, none := range [][]draw.Point{nil, {{X: 300, Y: 300}}, {{X: 240, Y: 50}, {X: 250, Y: 60}}} {
+		if got := g.CrossedLinks(none); len(got) > 0 {
+			t.Errorf("%v crosses %v", none, got)
+		}
+	}
+}
+
+func TestALineTouchesARectangle(t *testing.T) {
+	r := draw.Rect{X: 10, Y: 10, W: 20, H: 10}
+	for _, c := range []struct {
+		a, b draw.Point
+		want bool
+	}{
+		{draw.Point{X: 0, Y: 15}, draw.Point{X: 40, Y: 15}, true},
+		{draw.Point{X: 15, Y: 12}, draw.Point{X: 16, Y: 13}, true}, // completely inside
+		{draw.Point{X: 0, Y: 0}, draw.Point{X: 9, Y: 9}, false},
+		{draw.Point{X: 0, Y: 25}, draw.Point{X: 40, Y: 25}, false},
+		{draw.Point{X: 20, Y: 0}, draw.Point{X: 20, Y: 9}, false},
+		{draw.Point{X: 20, Y: 0}, draw.Point{X: 20, Y: 40}, true},
+		{draw.Point{X: 0, Y: 18}, draw.Point{X: 18, Y: 36}, false}, // past the corner
+	} {
+		if touches(r, c.a, c.b) != c.want || touches(r, c.b, c.a) != c.want {
+			t.Errorf("%v to %v: want %v", c.a, c.b, c.want)
+		}
+	}
 }

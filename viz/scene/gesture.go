@@ -1,38 +1,46 @@
 package scene
 
-import "raftarium/viz/draw"
+import (
+	"slices"
 
-// Slice draws the line of a drag across the stage and marks the links that it would cut.
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+// Slice draws the line of a drag across the stage, and all working links. Those that it would cut are red.
 func (f *Frame) Slice(g *Geometry, line []draw.Point) {
 	st := f.stage()
-	if len(line) < 2 {
-		return
-	}
+	cuts, crossed := st.cutTable(st.View), g.CrossedLinks(line)
 	st.List.Clip(g.Area)
-	cuts := st.cutTable(st.View)
-	for _, d := range g.CrossedLinks(line) {
-		if cuts[d.From.Server][d.To.Server] != 0 {
-			continue
+	for i, s := range g.servers {
+		for _, t := range g.servers[i+1:] {
+			if cuts[s.id][t.id] != 0 && cuts[t.id][s.id] != 0 {
+				continue
+			}
+			color, width := st.theme.Dim.Fade(min(3/float32(len(g.servers)), 0.6)), float32(1.25)
+			if slices.Contains(crossed, [2]raft.ID{s.id, t.id}) {
+				color, width = st.theme.Danger.Fade(0.8), 2
+			}
+			st.List.Line(color, width, toward(s.at, t.at, g.Radius+3), toward(t.at, s.at, g.Radius+3))
 		}
-		a, b, _ := g.Lane(d.From, d.To)
-		st.List.Line(st.theme.Danger.Fade(0.8), 2, a, b)
 	}
-	st.List.DashedLine(st.theme.Danger, 2.5, 5, 4, line...)
+	st.List.DashedLine(st.theme.Danger, 2.5, 6, 5, line...)
 	st.List.Clip(draw.Rect{})
 }
 
-// Lasso draws the closed line of a drag and marks the servers inside it.
-func (f *Frame) Lasso(g *Geometry, line []draw.Point) {
-	st := f.stage()
-	if len(line) < 2 {
-		return
+// Lasso draws the closed line of a drag, which may be empty. It marks the servers inside it and the
+// chosen ones.
+func (f *Frame) Lasso(g *Geometry, line []draw.Point, chosen []raft.ID) {
+	red := f.canvas().theme.Danger
+	f.List.Clip(g.Area)
+	for _, s := range g.servers {
+		if within(s.at, line) || slices.Contains(chosen, s.id) {
+			f.List.DashedCircle(s.at, g.Radius+max(g.Radius*0.12, 4), 0, red, 2, 5, 4)
+		}
 	}
-	st.List.Clip(g.Area)
-	for _, id := range g.Enclosed(line) {
-		p, _ := g.ServerPos(id)
-		st.List.Circle(p, g.Radius+max(g.Radius*0.3, 6), st.theme.Accent.Fade(0.12), st.theme.Accent, 2)
+	if len(line) > 1 {
+		f.List.DashedLine(red, 2.5, 6, 5, line...)
+		f.List.DashedLine(red.Fade(0.5), 1.5, 3, 5, line[len(line)-1], line[0])
 	}
-	st.List.DashedLine(st.theme.Accent, 2, 5, 4, line...)
-	st.List.DashedLine(st.theme.Accent.Fade(0.5), 1.25, 2, 4, line[len(line)-1], line[0])
-	st.List.Clip(draw.Rect{})
+	f.List.Clip(draw.Rect{})
 }

@@ -3,115 +3,101 @@ package scene
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
-// links draws the links between servers and marks the cut ones. It draws no link between two sides
-// of a partition.
+// markedMost is the maximum number of cut links at which each has its full strength and its mark.
+const markedMost = 16
+
+// links draws the cut links that no island shows, and adds the nodes of the links between servers.
 func (st *stage) links(g *Geometry, cuts *cutTable) {
-	th, v := st.theme, st.View
-	// The more links there are, the fainter each is, so that they stay in the background.
-	usual := th.Line.Mix(th.Dim, 0.3).Fade(9 / float32(max(len(v.Servers), 9)))
-	for i := range v.Servers {
-		for j := i + 1; j < len(v.Servers); j++ {
-			s, t := &v.Servers[i], &v.Servers[j]
-			a, b := script.Endpoint{Server: s.ID}, script.Endpoint{Server: t.ID}
-			p, q, ok := g.Line(a, b)
-			if !ok || g.servers[i].side != g.servers[j].side {
-				continue
-			}
-			there, back := cuts[s.ID][t.ID] != 0, cuts[t.ID][s.ID] != 0
-			switch {
-			case there && back:
-				st.List.DashedLine(th.Danger.Fade(faintDanger), 1.25, 3, 5, p, q)
-				st.cutMark(mix(p, q, 0.5), direction(p, q), max(g.Radius*0.2, 4))
-			case !s.Up || !t.Up:
-				st.List.DashedLine(th.Line, 1.25, 2, 5, p, q)
-			case len(v.Servers) <= bridgedMost && st.bridge(g, p, q):
-				st.List.Line(th.Dim, 1.25, p, q)
-			default:
-				st.List.Line(usual, 1.25, p, q)
-			}
-			if there != back {
-				if back {
-					a, b = b, a
-				}
-				st.oneWay(g, a, b)
+	count := 0
+	for i, s := range g.servers {
+		for _, t := range g.servers[:i] {
+			if s.side == t.side && cuts[s.id][t.id]|cuts[t.id][s.id] != 0 {
+				count++
 			}
 		}
 	}
-	st.linkEnds(g, cuts)
-}
-
-// bridgedMost is the maximum number of servers at which an open link interrupts a band. More links
-// would hide the band.
-const bridgedMost = 7
-
-// oneWay marks a link on which only the direction from a to b is cut: a red lane in that direction
-// that ends at a bar.
-func (st *stage) oneWay(g *Geometry, a, b script.Endpoint) {
-	p, q, _ := g.Lane(a, b)
-	m := mix(p, q, 0.34) // before the place where messages are lost
-	st.List.DashedLine(st.theme.Danger, 1.5, 4, 4, p, m)
-	d := direction(p, q)
-	st.arrow(mix(p, q, 0.18), d, max(g.Radius*0.28, 6), max(g.Radius*0.24, 5), st.theme.Danger)
-	st.cutMark(m, d, max(g.Radius*0.2, 4))
-	st.keep(p, m)
-}
-
-// cutMark draws a bar across a cut link and keeps texts away from it. It is not a cross, because a
-// cross marks a lost message.
-func (st *stage) cutMark(p, d draw.Point, r float32) {
-	st.List.Line(st.theme.Danger, max(r*0.5, 2), draw.Point{X: p.X - d.Y*r, Y: p.Y + d.X*r}, draw.Point{X: p.X + d.Y*r, Y: p.Y - d.X*r})
-	st.take(draw.Rect{X: p.X - r, Y: p.Y - r, W: 2 * r, H: 2 * r})
-}
-
-// linkEnds adds a node for each end of each link. A click on it cuts one direction.
-func (st *stage) linkEnds(g *Geometry, cuts *cutTable) {
-	v := st.View
-	side := st.Options.hit()
-	for i := range v.Servers {
-		for j := range v.Servers {
-			if i == j {
+	for _, s := range g.servers {
+		for _, t := range g.servers {
+			if s.id == t.id {
 				continue
 			}
-			from, to := v.Servers[i].ID, v.Servers[j].ID
-			p, q, ok := g.Line(script.Endpoint{Server: from}, script.Endpoint{Server: to})
-			if !ok {
+			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: t.id}
+			there, back := cuts[s.id][t.id] != 0, cuts[t.id][s.id] != 0
+			if there && s.side == t.side && (!back || s.id < t.id) {
+				st.cutLink(g, from, to, back, markedMost/float32(max(count, markedMost)))
+			}
+			st.linkEnd(g, s, t, there, back)
+		}
+	}
+	// A partition cuts many links that no client uses. So a client shows only the cut to the server of
+	// its request, unless it is selected or under the pointer.
+	for i, p := range g.clients {
+		c := &st.View.Clients[i]
+		for k := 0; k < len(g.servers) && p.to|p.from != 0; k++ {
+			s := g.servers[k]
+			if p.side != noSide && p.side != s.side || !st.picked(ThingClient(c.ID)) && (!c.Busy || c.Resting || c.Server != s.id) {
 				continue
 			}
-			// The node has some distance from the server, so that neighbouring links do not overlap
-			// there. It never passes the middle.
-			at := toward(p, q, min(side*0.6, distance(p, q)*0.3))
-			value := "open"
-			switch there, back := cuts[from][to] != 0, cuts[to][from] != 0; {
-			case there && back:
-				value = "cut"
-			case there:
-				value = "cut this way"
-			case back:
-				value = "cut the other way"
-			}
-			st.addThing(ThingLink(script.Endpoint{Server: from}, script.Endpoint{Server: to}), ui.Node{
-				ID: st.texts.begin().str("link/s").num(uint64(from)).str("/s").num(uint64(to)).end(), Role: ui.RoleImage,
-				Label: st.texts.begin().str("Link from ").server(from).str(" to ").server(to).end(), Value: value,
-				Rect: around(at, side, g.Area), Selected: st.Options.Selected.isLink(from, to),
-			})
-			if st.Options.Hover.isLink(from, to) {
-				c := st.theme.Accent
-				if value == "cut" || value == "cut this way" {
-					c = st.theme.OK
-				}
-				st.List.Circle(at, 6, c.Fade(0.25), c, 1.5)
+			client, server := script.Endpoint{Client: c.ID}, script.Endpoint{Server: s.id}
+			if back := p.from>>s.id&1 != 0; p.to>>s.id&1 != 0 {
+				st.cutLink(g, client, server, back, 1)
+			} else if back {
+				st.cutLink(g, server, client, false, 1)
 			}
 		}
 	}
 }
 
-func (t Thing) isLink(a, b raft.ID) bool {
-	return t.Kind == Link && t.From.Server == a && t.To.Server == b
+// cutLink draws a red line with a bar in its middle, where messages are lost. If only one direction is
+// cut, the line is an arrow that ends at the bar. The bar is not a cross, because a cross marks a
+// lost message.
+func (st *stage) cutLink(g *Geometry, from, to script.Endpoint, both bool, strength float32) {
+	w, _ := g.path(from, to)
+	red, size, end := st.theme.Danger, max(g.Radius*0.18, 4), w.length/2
+	if both {
+		end = w.length
+	}
+	var line [13]draw.Point
+	for i := range line {
+		line[i] = w.at(end * float32(i) / float32(len(line)-1))
+	}
+	st.List.DashedLine(red.Fade(max(strength, 0.25)), max(size/5, 1.25), size*0.6, size*0.6, line[:]...)
+	if strength < 1 {
+		return
+	}
+	mid := w.at(w.length / 2)
+	st.List.Line(red, max(size*0.4, 2), shifted(mid, w.dir, 0, size), shifted(mid, w.dir, 0, -size))
+	st.take(around(mid, 2*size, g.Area))
+	if !both {
+		st.arrow(w.at(end-size*1.1), w.dir, size*1.5, size*1.4, red)
+	}
+}
+
+// linkEnd adds the node of the link from s to t, near s. A link that is selected or under the pointer
+// is drawn.
+func (st *stage) linkEnd(g *Geometry, s, t serverPlace, there, back bool) {
+	me, value := ThingLink(script.Endpoint{Server: s.id}, script.Endpoint{Server: t.id}), "open"
+	switch {
+	case there && back:
+		value = "cut"
+	case there:
+		value = "cut this way"
+	case back:
+		value = "cut the other way"
+	}
+	at := toward(s.at, t.at, min(g.Radius*1.42+4, distance(s.at, t.at)*0.45))
+	st.addThing(me, ui.Node{
+		ID: st.texts.begin().str("link/s").num(uint64(s.id)).str("/s").num(uint64(t.id)).end(), Role: ui.RoleImage,
+		Label: st.texts.begin().str("Link from ").server(s.id).str(" to ").server(t.id).end(), Value: value,
+		Rect: around(at, st.Options.hit(), g.Area), Selected: st.Options.Selected == me,
+	})
+	if st.picked(me) {
+		draw.Arrow(st.List, toward(s.at, t.at, g.Radius+3), toward(t.at, s.at, g.Radius+3), 1.5, max(g.Radius*0.2, 6), st.theme.Dim)
+	}
 }
 
 // cross draws the mark of a lost message or a cut link.
@@ -138,3 +124,6 @@ func cutOf(v *cluster.View, from, to script.Endpoint) *cluster.CutView {
 	}
 	return nil
 }
+
+// Direction is a directed link.
+type Direction struct{ From, To script.Endpoint }

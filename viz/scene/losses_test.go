@@ -2,7 +2,6 @@ package scene
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"raftarium/kv"
@@ -16,10 +15,10 @@ func TestACrossIsNeverHalfBehindAServer(t *testing.T) {
 	for done := 0; done <= 100; done += 5 {
 		for _, to := range []string{"s1", "s3", "c1"} {
 			fr, g := lostStage(options(&ui.Dark, Thing{}), func(f *fake) {
-				f.lose("s2", to, done, 10, "down", &raft.AppendEntries{Term: 1})
+				f.lose("s2", to, done, 10, "loss", &raft.AppendEntries{Term: 1})
 			})
 			at := fr.Scratch.stage.spots[0]
-			if least := g.Radius + ringWidth(g.Radius) + 6*fr.stage().unit(g); at.near < least {
+			if least := g.Radius + 6*fr.stage().unit(g); at.near < least {
 				t.Errorf("lost at %d %% on its way to %s, its cross is %v from a server's middle, not %v", done, to, at.near, least)
 			}
 		}
@@ -29,22 +28,23 @@ func TestACrossIsNeverHalfBehindAServer(t *testing.T) {
 func TestOfLossesAtOnePlaceTheLastIsShown(t *testing.T) {
 	fr, _ := lostStage(options(&ui.Dark, Thing{}), func(f *fake) {
 		for age := 50; age > 0; age -= 10 {
+			f.server(3).Up = false
 			f.lose("s2", "s3", 100, age, "down", &raft.AppendEntries{Term: 1})
 		}
 		f.lose("s2", "s3", 40, 30, "loss", &raft.AppendEntries{Term: 1}) // at another place
-		f.lose("s3", "s2", 60, 20, "loss", &raft.AppendEntries{Term: 1}) // in the other direction
+		f.lose("s3", "s1", 60, 20, "loss", &raft.AppendEntries{Term: 1}) // on another link
 	})
 	var ages []int64
 	for _, s := range fr.Scratch.stage.spots {
 		ages = append(ages, int64(fr.View.Now-s.m.LostAt)/int64(ms))
 	}
-	if !slices.Equal(ages, []int64{10, 30, 20}) {
-		t.Errorf("losses of %v ms ago are shown, want 10, 30 and 20", ages)
+	if !slices.Equal(ages, []int64{20, 30, 10}) {
+		t.Errorf("losses of %v ms ago are shown, want 20, 30 and 10", ages)
 	}
 	first := fr.View.Lost[0].ID
 	fr, _ = lostStage(options(&ui.Dark, ThingMessage(first)), func(f *fake) {
-		f.lose("s2", "s3", 100, 20, "down", &raft.AppendEntries{Term: 1})
-		f.lose("s2", "s3", 100, 10, "down", &raft.AppendEntries{Term: 1})
+		f.lose("s2", "s3", 100, 20, "loss", &raft.AppendEntries{Term: 1})
+		f.lose("s2", "s3", 100, 10, "loss", &raft.AppendEntries{Term: 1})
 	})
 	if len(fr.Scratch.stage.spots) != 2 || fr.Tree.Find(ThingMessage(first).ID()) == nil {
 		t.Error("a newer loss hides the one that is selected")
@@ -58,11 +58,7 @@ func TestFewLossesAreCalledLost(t *testing.T) {
 				f.lose("s2", "s5", 10+14*i, 200, "loss", &raft.AppendEntries{Term: 1})
 			}
 		})
-		want := n
-		if n > 4 {
-			want = 0
-		}
-		words := 0
+		want, words := min(n, 4), 0
 		for i := range fr.List.Cmds {
 			c := &fr.List.Cmds[i]
 			if c.Op == draw.OpText && c.Text == "lost" {
@@ -88,28 +84,6 @@ func TestARetryHasNoColourOfATerm(t *testing.T) {
 	}
 }
 
-// A message that is hidden behind a server has no label.
-func TestMessagesBehindAServerHaveNoLabel(t *testing.T) {
-	f := newFake(5, 5, 1000*ms)
-	behind := 0
-	for done := 1; done < 100; done++ {
-		f.v.InFlight = f.v.InFlight[:0]
-		f.send("c2", "s3", done, &kv.Request{Command: kv.Command{Client: 2, Seq: 1, Op: appendOp("x", "1")}, Try: 1})
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: options(&ui.Dark, Thing{}), Scratch: new(Scratch)}
-		g := fr.Stage(draw.Rect{W: 888, H: 500})
-		if fr.Scratch.stage.spots[0].near >= g.Radius {
-			continue
-		}
-		behind++
-		if len(fr.Scratch.stage.labels) > 0 {
-			t.Errorf("at %d %% of its way it is behind a server, and has a label", done)
-		}
-	}
-	if behind == 0 {
-		t.Error("it passes behind no server")
-	}
-}
-
 func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
 	each(t, func(t *testing.T, p *shot, _ *fake) {
 		s := p.frame.Scratch
@@ -131,32 +105,4 @@ func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
 			}
 		}
 	})
-}
-
-// Labels of messages do not cover the boundary of a partition.
-func TestLabelsKeepOffTheLineOfAPartition(t *testing.T) {
-	for _, size := range [][2]float32{{888, 500}, {390, 380}} {
-		placed := 0
-		for done := 5; done < 100; done += 5 {
-			f := newFake(5, 0, 1000*ms)
-			f.cut(900*ms, []int{1}, []int{2, 3, 4, 5})
-			for _, way := range [][2]string{{"s2", "s5"}, {"s5", "s2"}} {
-				f.send(way[0], way[1], done, &raft.AppendEntries{Term: 1, Entries: log("1:x=1")})
-			}
-			fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: options(&ui.Dark, Thing{}), Scratch: new(Scratch)}
-			fr.Options.Narrow = size[0] < 600
-			fr.Stage(draw.Rect{W: size[0], H: size[1]})
-			for _, a := range textsOf(fr.List) {
-				if strings.Contains(a.text, " at ") {
-					placed++
-					if !offLine(a.rect, fr.Scratch.stage.bands[0]) {
-						t.Errorf("%v, at %d %%: %q at %v lies on the line", size, done, a.text, a.rect)
-					}
-				}
-			}
-		}
-		if placed == 0 {
-			t.Errorf("%v: nothing is written", size)
-		}
-	}
 }

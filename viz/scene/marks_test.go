@@ -12,34 +12,6 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestAWonElectionHasASignThatCoversNoServer(t *testing.T) {
-	for _, n := range []int{1, 3, 5, 9, 25} {
-		for _, area := range stages {
-			for id := 1; id <= n; id += 1 + n/9 {
-				f, o := newFake(n, 3, 1000*ms), stageOptions(area)
-				f.lead(id, 4)
-				o.Won = cluster.Note{Server: raft.ID(id), Term: 4, Text: "wins term 4 with its own vote"}
-				fr := f.frame(o)
-				g := fr.Stage(area)
-				sign := fr.Tree.Find("stage/won")
-				if sign == nil || !inside(sign.Rect, area) {
-					t.Fatalf("S%d of %d, %v: the sign is %+v", id, n, area, sign)
-				}
-				for _, s := range g.servers {
-					if !sign.Rect.Intersect(around(s.at, 2*g.Radius, area)).Empty() {
-						t.Errorf("S%d of %d, %v: the sign covers %v", id, n, area, s.id)
-					}
-				}
-				f.server(id).Up = false
-				fr = f.frame(o)
-				if fr.Stage(area); fr.Tree.Find("stage/won") != nil {
-					t.Fatal("a crashed server has the sign")
-				}
-			}
-		}
-	}
-}
-
 func TestCausesAreMarked(t *testing.T) {
 	f := partitionView()
 	diamonds := func(p *shot) (n int) {

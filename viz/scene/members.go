@@ -5,29 +5,10 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 )
 
-// Turn is the position of a server on the ring, as a fraction of the ring, clockwise from 12
-// o'clock.
-type Turn struct {
-	ID raft.ID
-	At float32
-}
-
-// turn returns the position of a server: the one in the options, or else its even share.
-func (o *Options) turn(id raft.ID, even float32) float32 {
-	for i := range o.Ring {
-		if o.Ring[i].ID == id {
-			return o.Ring[i].At
-		}
-	}
-	return even
-}
-
-// The stage shows the membership (section 6; dissertation, chapter 4) in three ways. Learners and
-// servers outside the cluster have smaller discs. Joint consensus has two outlines. The line at the
-// foot of the stage counts both majorities.
+// The stage shows the membership (section 6; dissertation, chapter 4). Learners and servers outside
+// the cluster have smaller discs. In joint consensus, a server of only one configuration has a tag.
 
 // smaller is the relative size of the disc of a server without a vote.
 const smaller = 0.8
@@ -74,90 +55,6 @@ func contains(ids []raft.ID, id raft.ID) bool {
 		}
 	}
 	return false
-}
-
-// withoutVote draws the open disc of a server without a vote. A learner has a plus.
-func (st *stage) withoutVote(g *Geometry, s *cluster.ServerView, c draw.Point, r float32) {
-	th := st.theme
-	w := max(r*0.05, 1.5)
-	if s.Standing == cluster.Outside {
-		st.List.DashedCircle(c, r-w, th.Background, th.Dim, w, r*0.12, r*0.12)
-		return
-	}
-	st.List.Circle(c, r-w, th.Background, st.ink(th.Term(s.Raft.Term)), w)
-	at, b := draw.Point{X: c.X + r*0.78, Y: c.Y - r*0.78}, max(r*0.26, 5)
-	st.List.Circle(at, b, th.Background, th.Text, 1.25)
-	k := b * 0.55
-	st.List.Line(th.Text, 1.5, draw.Point{X: at.X - k, Y: at.Y}, draw.Point{X: at.X + k, Y: at.Y})
-	st.List.Line(th.Text, 1.5, draw.Point{X: at.X, Y: at.Y - k}, draw.Point{X: at.X, Y: at.Y + k})
-}
-
-// counted counts the given servers that can reach a quorum, and those that run.
-func (st *stage) counted(ids []raft.ID) (can, up int) {
-	for _, id := range ids {
-		if s := st.View.Server(id); s != nil {
-			if s.InQuorum {
-				can++
-			}
-			if s.Up && !s.Paused {
-				up++
-			}
-		}
-	}
-	return can, up
-}
-
-// jointLine lists the servers that can form both majorities now.
-func (st *stage) jointLine() string {
-	c := &st.View.Config
-	oldCan, oldUp := st.counted(c.Outgoing)
-	newCan, newUp := st.counted(c.Voters)
-	t := st.texts.begin()
-	tail := ""
-	if oldCan == 0 && newCan == 0 {
-		t.str("no joint quorum: ")
-		oldCan, newCan, tail = oldUp, newUp, " up"
-	} else {
-		t.str("joint consensus: ")
-	}
-	of := func(name string, n, all int) { t.str(name).num(uint64(n)).str(" of ").num(uint64(all)).str(tail) }
-	of("C-old ", oldCan, len(c.Outgoing))
-	of(" and C-new ", newCan, len(c.Voters))
-	if tail != "" {
-		t.str(", ").num(uint64(raft.Quorum(len(c.Outgoing)))).str(" and ").num(uint64(raft.Quorum(len(c.Voters)))).str(" needed")
-	}
-	return t.end()
-}
-
-// jointHalos outlines the old and the new configuration. Each outline contains the servers that can
-// reach a quorum.
-func (st *stage) jointHalos(g *Geometry) {
-	st.outline(g, st.View.Config.Outgoing, g.Radius+max(g.Radius*0.46, 8), func(p ...draw.Point) {
-		st.List.DashedLine(st.theme.Dim, 1.5, 6, 5, p...) // not the colour of a term
-	})
-	st.outline(g, st.View.Config.Voters, g.Radius+max(g.Radius*0.3, 5), func(p ...draw.Point) {
-		st.List.Polygon(st.theme.OK.Fade(0.05), p[:len(p)-1]...)
-		st.List.Line(st.theme.OK.Fade(faintOK), 1.5, p...)
-	})
-}
-
-// outline draws a line around the given servers that can reach a quorum.
-func (st *stage) outline(g *Geometry, ids []raft.ID, d float32, paint func(...draw.Point)) {
-	st.mem.points = st.mem.points[:0]
-	for _, id := range ids {
-		if sv := st.View.Server(id); sv != nil && sv.InQuorum {
-			p, _ := g.ServerPos(id)
-			st.mem.points = append(st.mem.points, p)
-		}
-	}
-	if len(st.mem.points) == 0 {
-		return
-	}
-	st.mem.more = hull(st.mem.more[:0], st.mem.points)
-	st.mem.points = round(st.mem.points[:0], st.mem.more, d)
-	st.mem.points = append(st.mem.points, st.mem.points[0])
-	paint(st.mem.points...)
-	st.keep(st.mem.points...)
 }
 
 // members writes a list of servers in short form, with a prefix before each number: "S1–S3 S5".
@@ -271,4 +168,12 @@ func (ins *inspector) electors(r *raft.Status) int {
 		return n
 	}
 	return len(ins.View.Servers)
+}
+
+// votesFor reports whether o is a voter in the configuration that s uses.
+func votesFor(s, o *cluster.ServerView) bool {
+	if c := &s.Raft.Config; len(c.Voters) > 0 {
+		return contains(c.Voters, o.ID) || contains(c.Outgoing, o.ID)
+	}
+	return hasVote(o)
 }

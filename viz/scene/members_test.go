@@ -28,30 +28,6 @@ func jointView() *fake {
 	return f
 }
 
-func TestQuorumLineCountsVoters(t *testing.T) {
-	f := jointView()
-	line := func() string { return (&Frame{View: &f.v}).stage().quorumLine() }
-	if got := line(); got != "joint consensus: C-old 5 of 5 and C-new 5 of 5" {
-		t.Errorf("joint: %q", got)
-	}
-	f.server(2).Quorum, f.server(2).InQuorum = false, false
-	if got := line(); got != "joint consensus: C-old 4 of 5 and C-new 5 of 5" {
-		t.Errorf("one of the old is cut off: %q", got)
-	}
-	for i := range f.v.Servers {
-		f.v.Servers[i].InQuorum, f.v.Servers[i].Up = false, i >= 6
-	}
-	if got := line(); got != "no joint quorum: C-old 0 of 5 up and C-new 2 of 5 up, 3 and 3 needed" {
-		t.Errorf("two are up: %q", got)
-	}
-	f = jointView()
-	f.v.Config.Outgoing = nil
-	f.server(1).Standing, f.server(2).Standing = cluster.Outside, cluster.Outside
-	if got := line(); got != "quorum: S4 S5 S6 S7 S8 · 5 of 5 · 1 learner" {
-		t.Errorf("afterwards: %q", got)
-	}
-}
-
 func TestMembershipRolesAreLabelled(t *testing.T) {
 	f := jointView()
 	p := take(&f.v, 1440, 900, options(nil, ThingServer(9)), new(Scratch))
@@ -78,18 +54,10 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 	}
 }
 
-func TestServersAreOnTheRing(t *testing.T) {
-	f := newFake(4, 0, 0)
-	o := options(nil, Thing{})
-	o.Ring = []Turn{{ID: 2, At: 0.5}}
-	a := take(&f.v, 1440, 900, options(nil, Thing{}), new(Scratch))
-	b := take(&f.v, 1440, 900, o, new(Scratch))
-	for id, moved := range map[string]bool{"server/1": false, "server/2": true, "server/3": false} {
-		if got := a.tree.Find(id).Rect != b.tree.Find(id).Rect; got != moved {
-			t.Errorf("%s moved: %t", id, got)
-		}
-	}
-	if a.tree.Find("server/3").Rect != b.tree.Find("server/2").Rect {
-		t.Error("S2 does not stand half-way around")
+func TestTheStageShowsJointConsensus(t *testing.T) {
+	fr := jointView().staged(Options{})
+	if !wrote(fr, "Joint consensus: C-old S1 S2 S4–S6, C-new S4–S8") || count(fr, "C-old only") != 2 || count(fr, "C-new only") != 2 ||
+		count(fr, "learner") != 1 || count(fr, "not a member") != 1 {
+		t.Errorf("texts: %q", written(fr))
 	}
 }

@@ -2,6 +2,8 @@ package scene
 
 import (
 	"math"
+	"slices"
+	"strings"
 	"time"
 
 	"raftarium/kv"
@@ -20,72 +22,55 @@ type label struct {
 }
 
 // labelsMost is the maximum number of message labels. More would be illegible.
-const labelsMost = 28
+const labelsMost = 10
 
-// labelledMost is the maximum number of messages in flight at which all are labelled. Above it,
-// only a message that is selected or under the pointer has a label.
-const labelledMost = 90
+// Above these numbers of messages in flight, only a message that is selected or under the pointer has
+// a label, and no message has letters or a trail.
+const (
+	labelledMost = 30
+	letteredMost = 90
+)
 
-// messages draws the lost messages and then the messages in flight.
+// spot is the place of a message.
+type spot struct {
+	m          *cluster.MessageView
+	p, d       draw.Point
+	near       float32 // distance to the nearest server's middle
+	head, tail float32 // distances of its first and last bead along the path
+	lettered   bool
+}
+
+// bead is a disc with the letter of an Append. A message has one for each operation that it carries.
+type bead struct {
+	at                draw.Point
+	letter            string
+	fill, ink, stroke draw.Color
+}
+
+func (st *stage) drawBead(b *bead, r float32) {
+	st.List.Circle(b.at, r, b.fill, b.stroke, st.pt(1.5))
+	size := max(r*1.15/st.pt(1), sizeNote)
+	if len(b.letter) > 1 {
+		size = max(size*0.8, sizeNote)
+	}
+	st.text(b.at, b.letter, draw.SansBold, size, draw.Center, b.ink)
+}
+
+// messages draws the lost messages, the messages in flight, and above them all beads with letters.
 func (st *stage) messages(g *Geometry) {
 	v := st.View
-	st.mem.spots = st.mem.spots[:0]
-	for i := range v.Lost {
-		m := &v.Lost[i]
-		p, d, ok := g.MessagePos(m, v.Now)
-		if !ok || st.lostLeft(m) <= 0 {
-			continue
+	st.mem.spots, st.mem.beads = st.mem.spots[:0], st.mem.beads[:0]
+	for i := range slices.Backward(v.Lost) {
+		if m := &v.Lost[i]; st.lostLeft(m) > 0 {
+			st.lost(g, m)
 		}
-		p = g.clearOf(p, d, g.Radius+ringWidth(g.Radius)+7*st.unit(g))
-		st.mem.spots = append(st.mem.spots, spot{m: m, p: p, d: d, near: g.nearest(p)})
-	}
-	st.mem.spots = st.newest(st.mem.spots, 6*st.unit(g))
-	for i := range st.mem.spots {
-		st.lost(g, &st.mem.spots[i], len(st.mem.spots) <= wordsMost)
 	}
 	for i := range v.InFlight {
-		m := &v.InFlight[i]
-		p, d, ok := g.MessagePos(m, v.Now)
-		at := spot{m: m, p: p, d: d, near: g.nearest(p)}
-		if ok {
-			st.inFlight(g, &at)
-			st.mem.spots = append(st.mem.spots, at)
-		}
+		st.inFlight(g, &v.InFlight[i])
 	}
-}
-
-// wordsMost is the maximum number of visible lost messages at which each has the label "lost".
-const wordsMost = 4
-
-// tracksMost is the maximum number of visible lost messages at which those in a band have a dotted
-// line from their sender.
-const tracksMost = 30
-
-// newest removes overlapping lost messages. Of messages on the same directed link that were lost
-// within a distance of d, it keeps the last one, because a cut link or a crashed server loses many
-// at the same place. It always keeps causes, and messages that are selected or under the pointer.
-func (st *stage) newest(lost []spot, d float32) []spot {
-	kept := lost[:0]
-next:
-	for i := range lost {
-		a := &lost[i]
-		if me := ThingMessage(a.m.ID); st.Options.Selected != me && st.Options.Hover != me && !st.isCause(me) {
-			for k := i + 1; k < len(lost); k++ {
-				if b := &lost[k]; a.m.From == b.m.From && a.m.To == b.m.To && distance(a.p, b.p) < d {
-					continue next
-				}
-			}
-		}
-		kept = append(kept, *a)
+	for i := range st.mem.beads {
+		st.drawBead(&st.mem.beads[i], st.beadRadius(g))
 	}
-	return kept
-}
-
-// spot is the position and the direction of a message.
-type spot struct {
-	m    *cluster.MessageView
-	p, d draw.Point
-	near float32 // distance to the nearest server's middle
 }
 
 // messageNodes adds the nodes of the messages that pass behind a server, or of all others. The
@@ -111,90 +96,198 @@ func (st *stage) messageNodes(g *Geometry, behind bool) {
 	}
 }
 
-// unit returns the scale of messages. It is 1.5 on a stage of full size. A large cluster has many
-// messages, so they may be smaller.
-func (st *stage) unit(g *Geometry) float32 {
-	if g.slide {
-		return g.Radius / 28
-	}
-	if len(g.servers) > 7 {
-		return max(1.25*g.Radius/fullRadius, st.pt(0.6))
-	}
-	return max(1.5*g.Radius/fullRadius, st.pt(0.85))
-}
+// unit returns the scale of the shapes of messages. It is 1.25 on a laptop.
+func (st *stage) unit(g *Geometry) float32 { return max(g.Radius/44, st.pt(0.6)) }
 
-// messageSize returns the font size of labels at messages.
-func (st *stage) messageSize(g *Geometry) float32 {
-	if g.slide {
-		return sizeSlide
-	}
-	if g.Radius < st.pt(roomForTerm) || st.Options.Narrow {
-		return sizeLabel
-	}
-	return sizeBody * st.Options.grown(g.Radius)
-}
+// beadRadius returns the radius of a bead with a letter.
+func (st *stage) beadRadius(g *Geometry) float32 { return max(g.Radius*0.24, st.pt(9.5)) }
 
-// trail draws a tapering line behind a message, which shows its direction in a still picture.
-func (st *stage) trail(g *Geometry, at *spot, c draw.Color) {
-	start, _, _ := g.Lane(at.m.From, at.m.To)
-	u := st.unit(g)
-	if long := min(distance(start, at.p), 36*u); long > 6*u {
-		st.arrow(toward(at.p, start, long/2), draw.Point{X: -at.d.X, Y: -at.d.Y}, long, 6*u, c.Fade(0.4))
+// trail draws a short line behind the distance s of a path, which shows the direction in a still picture.
+func (st *stage) trail(g *Geometry, w *path, s float32, c draw.Color) {
+	if long := min(s, g.Radius*1.3); long > 2 && len(st.View.InFlight) <= letteredMost {
+		st.List.Line(c.Fade(0.35), 1.6*st.unit(g), w.at(s-long), w.at(s-long*0.67), w.at(s-long*0.33), w.at(s))
 	}
 }
 
-func (st *stage) inFlight(g *Geometry, at *spot) {
-	m, p, d := at.m, at.p, at.d
-	color := st.messageColor(m)
-	if len(st.View.InFlight) <= labelledMost {
-		st.trail(g, at, color)
+// routine reports whether a message is a heartbeat, or a reply that tells the leader nothing new.
+func (st *stage) routine(m *cluster.MessageView) bool {
+	switch q := m.Payload.(type) {
+	case *raft.AppendEntries:
+		return len(q.Entries) == 0
+	case *raft.AppendEntriesReply:
+		if leader := st.View.Server(m.To.Server); leader != nil && q.Success && q.Term == leader.Raft.Term {
+			return !slices.ContainsFunc(leader.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == m.From.Server && p.Match < q.Index })
+		}
 	}
-	if m.Copy { // a duplicate has a faint second shape behind it
-		st.glyph(g, m, draw.Point{X: p.X - d.X*5, Y: p.Y - d.Y*5}, d, color.Fade(0.4))
-	}
-	st.glyph(g, m, p, d, color)
-	me := ThingMessage(m.ID)
-	pointed := st.picked(me) || st.highlights(m)
-	if pointed {
-		st.List.DashedCircle(p, 11*st.unit(g)+2, 0, st.theme.Text, 1.75, 3, 3)
-	}
-	u := st.unit(g)
-	st.causeRing(me, p, 12*u)
-	st.take(draw.Rect{X: p.X - 6*u, Y: p.Y - 6*u, W: 12 * u, H: 12 * u})
-	picked := pointed || st.isCause(me)
-	if picked || st.Options.Labels && len(st.View.InFlight) <= labelledMost && at.near >= g.Radius {
-		if text, priority := st.messageLabel(m); text != "" {
-			l := label{p, d, st.withOperation(m, text), st.theme.Text, priority}
-			if picked {
-				l.priority = 0
+	return false
+}
+
+// trainMost is the maximum number of beads of a message.
+const trainMost = 6
+
+// train appends the beads of a message to list, and their operations to st.inMessage. A request is
+// dark, a result is green, and a refusal is hollow. An entry has the colour of its term.
+func (st *stage) train(list []bead, m *cluster.MessageView) []bead {
+	th := st.theme
+	switch q := m.Payload.(type) {
+	case *kv.Request:
+		return append(list, bead{letter: letterOf(&q.Op), fill: th.Text, ink: th.Background})
+	case *kv.Reply:
+		b := bead{fill: th.Panel, ink: th.Text, stroke: th.Dim}
+		if q.Status == kv.OK {
+			b = bead{fill: th.OK, ink: th.Background}
+		}
+		if c := st.View.Client(q.Client); c != nil {
+			if id, op := operationOf(c); id.seq == q.Seq {
+				b.letter = letterOf(op)
 			}
-			st.mem.labels = append(st.mem.labels, l)
+		}
+		return append(list, b)
+	case *raft.AppendEntries:
+		for i := range q.Entries[:min(len(q.Entries), trainMost)] {
+			_, value, _ := strings.Cut(st.cell(&q.Entries[i]), "+=")
+			list = append(list, bead{letter: asLetter(value), fill: th.Term(q.Entries[i].Term), ink: th.OnTerm})
+		}
+		if len(q.Entries) > trainMost && list[trainMost-1].letter != "" {
+			list[trainMost-1].letter = "…"
+		}
+	}
+	return list
+}
+
+func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
+	w, ok := g.path(m.From, m.To)
+	if !ok {
+		return
+	}
+	var memory [trainMost]bead
+	beads, u, color := st.train(memory[:0], m), st.unit(g), st.messageColor(m)
+	at, r := spot{m: m}, 5.5*u
+	if at.lettered = len(st.View.InFlight) <= letteredMost && slices.ContainsFunc(beads, func(b bead) bool { return b.letter != "" }); at.lettered {
+		r = st.beadRadius(g)
+	} else {
+		beads = beads[:min(len(beads), 1)]
+	}
+	margin, pitch := min(r, w.length/3), r*1.7
+	at.head = margin + (w.length-2*margin)*w.travelled(m, st.View.Now)
+	for i := 0; at.lettered && i < len(st.mem.spots); i++ { // beads on one path queue up
+		if o := &st.mem.spots[i]; o.lettered && o.m.From == m.From && o.m.To == m.To && at.head > o.tail-pitch && at.head < o.head+pitch {
+			at.head = o.tail - pitch
+		}
+	}
+	at.tail = at.head - pitch*float32(max(len(beads)-1, 0))
+	at.p = w.at(max(at.head, 0))
+	at.d, at.near = direction(at.p, w.at(max(at.head, 0)+1)), g.nearest(at.p)
+	st.mem.spots = append(st.mem.spots, at)
+
+	me := ThingMessage(m.ID)
+	picked := st.picked(me) || st.isCause(me)
+	if m.Copy { // a duplicate has a faint second shape behind it
+		st.List.Circle(w.at(at.tail-r), r, color.Fade(0.35), 0, 0)
+	}
+	switch {
+	case len(beads) > 0:
+		st.trail(g, &w, at.tail, color)
+		st.beads(g, &w, &at, beads, r)
+	case st.routine(m) && !picked:
+		st.List.Circle(at.p, 3*u, color.Fade(0.5), 0, 0)
+		return
+	default:
+		st.trail(g, &w, at.head, color)
+		st.glyph(m, at.p, at.d, u, color)
+		st.take(around(at.p, 12*u, g.Area))
+	}
+	if st.picked(me) || !at.lettered && st.highlights(m) {
+		st.List.DashedCircle(at.p, max(r, 8*u)+5, 0, st.theme.Text, 1.75, 3, 3)
+	}
+	st.causeRing(me, at.p, max(r, 8*u)+5)
+	if picked || st.Options.Labels && len(st.View.InFlight) <= labelledMost && at.near >= g.Radius && !st.selfEvident(&at) {
+		if text, priority := st.messageLabel(m); text != "" {
+			if picked {
+				priority = 0
+			}
+			if !at.lettered {
+				text = st.withOperation(m, text)
+			}
+			st.mem.labels = append(st.mem.labels, label{at.p, at.d, text, st.theme.Text, priority})
 		}
 	}
 }
 
-// lost draws a lost message at the place of its loss. It fades with time. The cross is red if a cut
-// link or an action is the reason.
-func (st *stage) lost(g *Geometry, at *spot, named bool) {
-	m, p, d := at.m, at.p, at.d
-	left, color := st.lostLeft(m), st.messageColor(m)
-	fade := min(left*1.6, 1) // of the cross and its label
-	mark := color
+// selfEvident reports whether a message needs no label: its letters say enough, or it is one of the
+// many operations of a load.
+func (st *stage) selfEvident(at *spot) bool {
+	switch q := at.m.Payload.(type) {
+	case *kv.Reply:
+		return loaded(st.View) || at.lettered && q.Status == kv.OK && !q.Duplicate
+	case *kv.Request, *raft.AppendEntries:
+		return loaded(st.View) || at.lettered
+	}
+	return false
+}
+
+// beads places the beads of a message behind its tip. A bead that would cover a text has no letter.
+func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) {
+	if at.head >= 0 {
+		tip := beads[0].fill
+		if beads[0].stroke != 0 {
+			tip = beads[0].stroke
+		}
+		st.arrow(shifted(at.p, at.d, r*1.2, 0), at.d, r*1.3, r*1.5, tip)
+	}
+	if st.inMessage = st.inMessage[:0]; len(st.pointed) > 0 {
+		st.inMessage = st.carried(st.inMessage, at.m)
+	}
+	for i, b := range beads {
+		s := at.head - r*1.7*float32(i)
+		if s < -r { // it has not left the sender yet
+			return
+		}
+		b.at = w.at(s)
+		if at.lettered && i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
+			st.List.Circle(b.at, r+3.5, 0, st.theme.Text, 2)
+		}
+		room := draw.Rect{W: max(st.width(b.letter, draw.SansBold, sizeNote), r*1.15), H: max(st.pt(sizeNote), r*1.15)}
+		room.X, room.Y = b.at.X-room.W/2, b.at.Y-room.H/2
+		if at.lettered && inside(room, g.Area) && !g.covers(room, raft.None) && st.free(room) {
+			st.mem.beads = append(st.mem.beads, b)
+			st.take(room)
+		} else {
+			st.List.Circle(b.at, r, b.fill, b.stroke, st.pt(1.5))
+		}
+	}
+}
+
+// lost draws a cross at the place of a loss, unless a later loss is there. It fades with time. The
+// cross is red if a cut link or an action is the reason.
+func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
+	w, ok := g.path(m.From, m.To)
+	me, u := ThingMessage(m.ID), st.unit(g)
+	s := w.length * w.travelled(m, st.View.Now)
+	if !w.blocked { // clear of the discs
+		s = max(min(s, w.length-8*u), min(8*u, w.length/2))
+	}
+	at := spot{m: m, p: w.at(s), d: w.dir}
+	if !ok || !st.picked(me) && !st.isCause(me) && slices.ContainsFunc(st.mem.spots, func(o spot) bool { return distance(o.p, at.p) < 14*u }) {
+		return
+	}
+	at.near = g.nearest(at.p)
+	st.mem.spots = append(st.mem.spots, at)
+	fade, mark := min(st.lostLeft(m)*1.6, 1), st.messageColor(m)
+	size := 5.5 * u
+	if st.routine(m) && !st.isCause(me) {
+		size, fade = 4*u, fade*0.7
+	}
+	st.trail(g, &w, s, mark.Fade(fade))
 	if m.Why == "cut" || m.Why == "dropped" {
 		mark = st.theme.Danger
 	}
-	if g.bandBetween(m.From, m.To) == nil {
-		st.glyph(g, m, p, d, color.Fade(left*0.45))
-	} else if len(st.mem.spots) <= tracksMost { // no link shows the sender
-		start, _, _ := g.Lane(m.From, m.To)
-		st.List.DashedLine(color.Fade(fade*0.7), 1.5, 2, 6, start, p)
+	st.cross(at.p, size, mark.Fade(fade))
+	st.causeRing(me, at.p, 12*u)
+	if st.Options.Selected == me || st.highlights(m) {
+		st.List.DashedCircle(at.p, 11*u+2, 0, st.theme.Text, 1.75, 3, 3)
 	}
-	st.cross(p, 5.5*st.unit(g), mark.Fade(fade))
-	st.causeRing(ThingMessage(m.ID), p, 12*st.unit(g))
-	if st.Options.Selected == ThingMessage(m.ID) || st.highlights(m) {
-		st.List.DashedCircle(p, 11*st.unit(g)+2, 0, st.theme.Text, 1.75, 3, 3)
-	}
-	st.take(around(p, 12*st.unit(g), g.Area))
+	st.take(around(at.p, 12*u, g.Area))
 	// If a link is cut or a server has crashed, the stage already shows the reason.
 	switch {
 	case !st.Options.Labels || len(st.View.InFlight) > labelledMost:
@@ -203,17 +296,23 @@ func (st *stage) lost(g *Geometry, at *spot, named bool) {
 		if _, reply := m.Payload.(*kv.Reply); reply {
 			word = st.withOperation(m, "reply dropped")
 		}
-		st.mem.labels = append(st.mem.labels, label{p, d, word, mark.Fade(fade), 0})
-	case m.Why == "loss" && named:
-		st.mem.labels = append(st.mem.labels, label{p, d, "lost", st.theme.Dim.Fade(fade), 3})
+		st.mem.labels = append(st.mem.labels, label{at.p, at.d, word, mark.Fade(fade), 0})
+	case m.Why == "loss" && len(st.mem.spots) <= wordsMost:
+		st.mem.labels = append(st.mem.labels, label{at.p, at.d, "lost", st.theme.Dim.Fade(fade), 3})
 	}
 }
+
+// wordsMost is the maximum number of lost messages with the label "lost".
+const wordsMost = 4
 
 // lostLeft returns the remaining fraction of the time for which a lost message is shown, from 1 to
 // 0. A cause of a violation does not fade.
 func (st *stage) lostLeft(m *cluster.MessageView) float32 {
 	if st.isCause(ThingMessage(m.ID)) {
 		return 1
+	}
+	if to := st.View.Server(m.To.Server); m.Why == "down" && to != nil && to.Up || m.Why == "cut" && len(st.View.Network.Cuts) == 0 {
+		return 0 // the reason is gone
 	}
 	fade := st.Options.Fade
 	if fade <= 0 {
@@ -231,18 +330,17 @@ func (st *stage) messageColor(m *cluster.MessageView) draw.Color {
 	case raft.Message:
 		return st.ink(st.theme.Term(p.MessageTerm()))
 	}
-	return st.theme.Text // requests of clients have no term; a retry has its own shape
+	return st.theme.Text // requests of clients have no term
 }
 
-// glyph draws the shape of a message. Requests are filled and point in their direction. Replies are
-// hollow and contain a + or a -. Election messages are diamonds, with dashed sides in a pre-vote.
-// Replication messages are triangles and rings, client messages are squares, and a leadership
-// transfer is a star.
-func (st *stage) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c draw.Color) {
-	u, bg := st.unit(g), st.theme.Background
+// glyph draws the shape of a message without beads. Requests are filled and point in their direction.
+// Replies are hollow and contain a + or a -. Election messages are diamonds, with dashed sides in a
+// pre-vote. A leadership transfer is a star.
+func (st *stage) glyph(m *cluster.MessageView, p, d draw.Point, u float32, c draw.Color) {
+	bg := st.theme.Background
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
-		st.kite(p, d, u, c)
+		st.diamond(p, d, 9.5*u, 6*u, c)
 	case *raft.RequestVoteReply:
 		st.diamond(p, d, 9*u, 8*u, c)
 		st.diamond(p, d, 6.4*u, 5.6*u, bg)
@@ -257,11 +355,7 @@ func (st *stage) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c d
 	case *raft.TimeoutNow:
 		draw.Star(st.List, p, 7*u, c)
 	case *raft.AppendEntries:
-		if len(q.Entries) == 0 {
-			st.arrow(p, d, 10*u, 9*u, c)
-		} else {
-			st.arrow(p, d, 16*u, 14*u, c)
-		}
+		st.arrow(p, d, 10*u, 9*u, c)
 	case *raft.AppendEntriesReply:
 		st.List.Circle(p, 6*u, bg, c, 1.6*u)
 		st.sign(p, 3*u, q.Success, c)
@@ -269,17 +363,6 @@ func (st *stage) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c d
 		st.chunk(p, u, q, c)
 	case *raft.InstallSnapshotReply:
 		st.List.Box(draw.Rect{X: p.X - 4*u, Y: p.Y - 4*u, W: 8 * u, H: 8 * u}, u, bg, c, 1.5*u)
-	case *kv.Request:
-		if q.Try > 1 { // a retry has a circular arrow
-			b := draw.Point{X: p.X - d.X*4*u, Y: p.Y - d.Y*4*u}
-			st.List.Box(draw.Rect{X: b.X - 4.5*u, Y: b.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, bg, c, 1.4*u)
-		}
-		st.List.Rect(draw.Rect{X: p.X - 4.5*u, Y: p.Y - 4.5*u, W: 9 * u, H: 9 * u}, 2*u, c)
-	case *kv.Reply:
-		st.List.Box(draw.Rect{X: p.X - 5.5*u, Y: p.Y - 5.5*u, W: 11 * u, H: 11 * u}, 2.5*u, bg, c, 1.5*u)
-		if q.Status != cluster.Uninterpreted {
-			st.sign(p, 2.7*u, q.Status == kv.OK, c)
-		}
 	default:
 		st.List.Circle(p, 4*u, c, 0, 0)
 	}
@@ -287,15 +370,6 @@ func (st *stage) glyph(g *Geometry, m *cluster.MessageView, p, d draw.Point, c d
 
 // roomForSign is the unit above which a sign has room inside a dashed diamond.
 const roomForSign = 0.8
-
-// kite draws a diamond that points along d.
-func (st *stage) kite(p, d draw.Point, u float32, c draw.Color) {
-	n := draw.Point{X: -d.Y * 6 * u, Y: d.X * 6 * u}
-	back := draw.Point{X: p.X - d.X*2*u, Y: p.Y - d.Y*2*u}
-	st.List.Polygon(c,
-		draw.Point{X: p.X + d.X*10*u, Y: p.Y + d.Y*10*u}, draw.Point{X: back.X + n.X, Y: back.Y + n.Y},
-		draw.Point{X: p.X - d.X*8*u, Y: p.Y - d.Y*8*u}, draw.Point{X: back.X - n.X, Y: back.Y - n.Y})
-}
 
 func (cv *canvas) diamond(p, d draw.Point, long, wide float32, c draw.Color) {
 	n := draw.Point{X: -d.Y * wide, Y: d.X * wide}
@@ -313,72 +387,10 @@ func (cv *canvas) sign(p draw.Point, r float32, plus bool, c draw.Color) {
 	}
 }
 
-// messageLabel returns the label of a message, "" for none, and its priority.
-func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority uint8) {
-	t := &cv.texts
-	switch q := m.Payload.(type) {
-	case *raft.RequestVote:
-		return t.begin().str("vote? term ").num(uint64(q.Term)).end(), 0
-	case *raft.RequestVoteReply:
-		if q.Granted {
-			return "yes", 1
-		}
-		return "no", 1
-	case *raft.PreVote:
-		return t.begin().str("pre-vote? term ").num(uint64(q.Term + 1)).end(), 0
-	case *raft.PreVoteReply:
-		if q.Granted {
-			return "would vote", 1
-		}
-		return "would not vote", 1
-	case *raft.TimeoutNow:
-		return "take over", 0
-	case *raft.AppendEntries:
-		if len(q.Entries) > 0 {
-			return cv.entriesLabel(q), 1
-		}
-	case *raft.AppendEntriesReply:
-		if !q.Success {
-			return "refused", 0
-		}
-	case *raft.InstallSnapshot:
-		return chunkLabel(t, q), 0
-	case *kv.Request:
-		t.begin().shortOp(&q.Op)
-		if q.Try > 1 {
-			return t.str(" · try ").num(uint64(q.Try)).end(), 0
-		}
-		return t.end(), 2
-	case *kv.Reply:
-		switch {
-		case q.Status == cluster.Uninterpreted:
-			return "reply", 2
-		case q.Duplicate:
-			return "saved ok", 0
-		case q.Status == kv.OK:
-			return "ok", 2
-		case q.Status == kv.NotLeader && q.Leader != raft.None:
-			return t.begin().str("ask ").server(q.Leader).end(), 1
-		case q.Status == kv.NotLeader:
-			return "no leader", 1
-		case q.Status == kv.Expired:
-			return "expired", 0
-		case q.Status == kv.Busy:
-			return "busy", 0
-		default:
-			return "overwritten", 0
-		}
-	}
-	return "", 0
-}
-
 // placeLabels draws labels beside their messages, in order of priority. A label that would cover
 // something is omitted.
 func (st *stage) placeLabels(g *Geometry) {
 	placed := 0
-	for _, band := range st.mem.bands {
-		st.keep(band...)
-	}
 	area := g.Area.Inset(3)
 	for priority := range uint8(4) {
 		for i := range st.mem.labels {
@@ -398,9 +410,10 @@ func (st *stage) placeLabels(g *Geometry) {
 
 func (st *stage) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 	u := st.unit(g)
-	size := st.messageSize(g)
+	size := max(st.discText(g.Radius)*0.9, sizeNote)
 	w := st.width(l.text, draw.Sans, size)
-	beside, above := 11*u, 8*u+st.pt(size*0.72)
+	beside := max(11*u, st.beadRadius(g)+4)
+	above := beside + st.pt(size*0.5)
 	// First try the sides of the path: the right side, which has the message's own lane, and then
 	// the left. Then try above and below, and the corners.
 	n := draw.Point{X: -l.dir.Y, Y: l.dir.X}
@@ -415,7 +428,7 @@ func (st *stage) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 		}
 		r := st.textRect(at, w, size, align)
 		// Labels have a horizontal gap, because two adjacent ones would read as one.
-		if inside(r, area) && st.free(draw.Rect{X: r.X - 5, Y: r.Y - 1, W: r.W + 10, H: r.H + 2}) {
+		if inside(r, area) && !g.covers(r, raft.None) && st.free(draw.Rect{X: r.X - 5, Y: r.Y - 1, W: r.W + 10, H: r.H + 2}) {
 			st.List.Rect(draw.Rect{X: r.X - 2, Y: r.Y, W: r.W + 4, H: r.H}, 3, st.theme.Background.Fade(0.65*float32(l.color&0xff)/255))
 			st.text(at, l.text, draw.Sans, size, align, l.color)
 			st.take(r)
@@ -429,130 +442,4 @@ func (st *stage) placeLabel(g *Geometry, l *label, area draw.Rect) bool {
 // server's middle stays selectable, but never less than 24 points.
 func (st *stage) messageHit(g *Geometry, at *spot) float32 {
 	return min(max(st.Options.hit(), 18*st.unit(g)), max(2*(at.near*0.7-g.Radius*0.25), 24))
-}
-
-func messageType(payload any) string {
-	switch q := payload.(type) {
-	case *raft.RequestVote:
-		return "Vote request"
-	case *raft.RequestVoteReply:
-		return "Vote"
-	case *raft.PreVote:
-		return "Pre-vote request"
-	case *raft.PreVoteReply:
-		return "Pre-vote"
-	case *raft.TimeoutNow:
-		return "Handover"
-	case *raft.AppendEntries:
-		if len(q.Entries) == 0 {
-			return "Heartbeat"
-		}
-		return "Append"
-	case *raft.AppendEntriesReply:
-		return "Append reply"
-	case *raft.InstallSnapshot:
-		return "Snapshot"
-	case *raft.InstallSnapshotReply:
-		return "Snapshot reply"
-	case *kv.Request:
-		return "Request"
-	case *kv.Reply:
-		return "Answer"
-	}
-	return "Message"
-}
-
-func messageWords(t *texts, m *cluster.MessageView) string {
-	t.begin()
-	switch q := m.Payload.(type) {
-	case *raft.RequestVote:
-		t.str("term ").num(uint64(q.Term)).str(", asks for a vote, last entry ").num(uint64(q.LastIndex)).str(" of term ").num(uint64(q.LastTerm))
-	case *raft.RequestVoteReply:
-		t.str("term ").num(uint64(q.Term))
-		if q.Granted {
-			t.str(", grants its vote")
-		} else {
-			t.str(", refuses its vote")
-		}
-	case *raft.PreVote:
-		t.str("term ").num(uint64(q.Term)).str(", asks whether it could win term ").num(uint64(q.Term + 1))
-		t.str(", last entry ").num(uint64(q.LastIndex)).str(" of term ").num(uint64(q.LastTerm))
-	case *raft.PreVoteReply:
-		t.str("term ").num(uint64(q.Term))
-		if q.Granted {
-			t.str(", would vote for it in term ")
-		} else {
-			t.str(", would not vote for it in term ")
-		}
-		t.num(uint64(q.Asked + 1))
-	case *raft.TimeoutNow:
-		t.str("term ").num(uint64(q.Term)).str(", start an election and take over")
-	case *raft.AppendEntries:
-		t.str("term ").num(uint64(q.Term))
-		if len(q.Entries) > 0 {
-			t.str(", entries ").span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries)))
-		} else {
-			t.str(", no entries")
-		}
-		t.str(", commit ").num(uint64(q.Commit))
-	case *raft.AppendEntriesReply:
-		t.str("term ").num(uint64(q.Term))
-		if q.Success {
-			t.str(", has all up to ").num(uint64(q.Index))
-		} else {
-			t.str(", refuses at ").num(uint64(q.Index)).str(", suggests index ").num(uint64(q.ConflictIndex))
-		}
-	case *raft.InstallSnapshot:
-		chunkWords(t, q)
-	case *raft.InstallSnapshotReply:
-		t.str("term ").num(uint64(q.Term)).str(", has ").num(q.Have).str(" bytes of the snapshot up to ").num(uint64(q.LastIndex))
-	case *kv.Request:
-		t.op(&q.Op).str(", number ").num(q.Seq).str(", try ").num(uint64(q.Try))
-	case *kv.Reply:
-		t.str("number ").num(q.Seq)
-		switch {
-		case q.Status == cluster.Uninterpreted:
-			t.str(", ").str(string(q.Value))
-		case q.Duplicate:
-			t.str(", done before, not repeated")
-		case q.Status == kv.OK && q.By != kv.ReadsByLog:
-			readWords(t.str(", read "), q)
-		case q.Status == kv.OK:
-			t.str(", done")
-		case q.Status == kv.NotLeader && q.Leader != raft.None:
-			t.str(", not leader, ask ").server(q.Leader)
-		case q.Status == kv.NotLeader:
-			t.str(", not leader, leader unknown")
-		case q.Status == kv.Expired:
-			t.str(", its session has expired: it may or may not have happened")
-		case q.Status == kv.Busy:
-			t.str(", the leader is busy")
-		default:
-			t.str(", its entry was overwritten")
-		}
-	default:
-		t.str("unknown")
-	}
-	if m.Copy {
-		t.str(", a copy made by the network")
-	}
-	if m.Lost {
-		t.str(", lost: ").str(lostWords(m))
-	}
-	return t.end()
-}
-
-// lostWords returns the reason for the loss of a message.
-func lostWords(m *cluster.MessageView) string {
-	switch m.Why {
-	case "loss":
-		return "by the network"
-	case "cut":
-		return "the link is cut"
-	case "dropped":
-		return "dropped by an action"
-	case "down":
-		return "the receiver is down"
-	}
-	return m.Why
 }

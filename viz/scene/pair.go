@@ -133,7 +133,9 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	}
 	rows := float32(len(v.Servers))
 	logs := min(max(r.H*0.38, f.Options.pt(16*rows+20)), f.Options.pt(34*rows+20), r.H)
-	if ring := (draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - logs}); !f.stage().smallStage(ring) {
+	if ring := (draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - logs}); ring.H >= f.Options.pt(86) {
+		f.Stage(ring)
+	} else {
 		logs = r.H
 	}
 	f.logTable().foldedLogs(draw.Rect{X: r.X + 10, Y: r.Y + r.H - logs, W: r.W - 18, H: logs}, d.in.Shared, d.longest())
@@ -169,28 +171,6 @@ func (d *pairPlot) longest() (last raft.Index) {
 		}
 	}
 	return last
-}
-
-// smallStage draws the servers, their links and their messages. It reports whether they have room.
-func (st *stage) smallStage(area draw.Rect) bool {
-	g := &st.mem.geometry
-	area.H += st.pt(24) // there is no foot
-	if g.arrange(st.View, area, &st.Options); area.H < st.pt(110) || g.Radius < st.pt(8) {
-		return false
-	}
-	// The stage leaves room for labels that a small ring does not have.
-	g.Radius = max(min(g.Radius, st.pt(36)), min(st.pt(14), 1.8*min(g.RX, g.RY)/float32(len(st.View.Servers))))
-	st.taken, st.ways, st.mem.labels = st.taken[:0], st.ways[:0], st.mem.labels[:0]
-	cuts := st.cutTable(st.View)
-	st.arrangeBands(g, cuts)
-	st.bands(g)
-	st.links(g, cuts)
-	st.roles(g, false)
-	st.messages(g)
-	st.servers(g)
-	st.roles(g, true)
-	st.messageNodes(g, false)
-	return true
 }
 
 // foldedLogs draws the logs with the first shared entries as one cell. It counts the entries that

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -35,108 +36,117 @@ func wrote(fr *Frame, text string) bool {
 	return slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == text })
 }
 
+// written returns the texts of a frame.
+func written(fr *Frame) (all []string) {
+	for _, p := range textsOf(fr.List) {
+		all = append(all, p.text)
+	}
+	return all
+}
+
+// count returns how often a frame contains a text.
+func count(fr *Frame, text string) int {
+	return len(slices.DeleteFunc(written(fr), func(s string) bool { return s != text }))
+}
+
+// staged returns a frame with the stage of a laptop.
+func (f *fake) staged(o Options) *Frame {
+	fr := f.frame(o)
+	fr.Stage(laptop)
+	return fr
+}
+
 func TestEachSideStatesItsCount(t *testing.T) {
 	for want, change := range map[string]func(f *fake){
-		"S1 S3: 2 of 5, no majority":       func(*fake) {},
-		"S2 S4 S5: 3 of 5, a majority":     func(*fake) {},
-		"S2 S4 S5: 2 of 5 up, no majority": func(f *fake) { f.server(4).Up = false },
-		"S2 S4 S5: 2 of 4, no majority":    func(f *fake) { f.server(4).Standing = cluster.Learner },
-		"S5: 1 of 5, no majority":          func(f *fake) { f.cut(0, []int{5}, []int{2, 4}) },
-		"S2 S4 S5: C-old 1 of 3, C-new 3 of 5, no quorum": func(f *fake) {
+		"Minority: 2 of 5":       func(*fake) {},
+		"Majority: 3 of 5":       func(*fake) {},
+		"No majority: 2 of 5 up": func(f *fake) { f.server(4).Up = false },
+		"No majority: 2 of 4":    func(f *fake) { f.server(4).Standing = cluster.Learner },
+		"Minority: 1 of 5":       func(f *fake) { f.cut(0, []int{5}, []int{2, 4}) },
+		"No quorum: C-old 1 of 3, C-new 3 of 5": func(f *fake) {
 			f.v.Config = raft.Config{Outgoing: []raft.ID{1, 2, 3}, Voters: []raft.ID{1, 2, 3, 4, 5}}
 		},
 	} {
 		f := split(5, []int{1, 3}, []int{2, 4, 5})
-		change(f)
-		fr := f.frame(Options{})
-		if fr.Stage(stageArea); !wrote(fr, want) {
+		if change(f); !wrote(f.staged(Options{}), want) {
 			t.Errorf("the stage does not say %q", want)
 		}
 	}
 }
 
-func TestHealCanBePressedAndDoesNotMove(t *testing.T) {
-	for _, n := range []int{2, 3, 4, 5, 9, 25} {
-		for _, area := range stages {
-			for k := 1; k < n; k += 1 + n/9 {
-				ids := make([]int, n)
-				for i := range ids {
-					ids[i] = 1 + (i+k)%n
-				}
-				f, o := split(n, ids[:k], ids[k:]), stageOptions(area)
-				o.Touch = o.Narrow
-				fr := f.frame(o)
-				fr.Stage(area)
-				name, b := fmt.Sprint(area, ids[:k], ids[k:]), fr.Tree.Find(HealID)
-				if b == nil || b.Value != "cut for 100 ms" || b.Rect.H < o.hit() || !inside(b.Rect, area) || fr.Tree.At(b.Rect.Center()) != b {
-					t.Fatalf("%s: the button is %+v", name, b)
-				}
-				f.v.Now += 20_000 * ms
-				f.lead(n, 12)
-				f.busy(1, appendOp("x", "1"), 1, 1, n)
-				o.Won = cluster.Note{Server: raft.ID(n), Term: 12}
-				fr = f.frame(o)
-				if fr.Stage(area); fr.Tree.Find(HealID).Rect != b.Rect {
-					t.Errorf("%s: the button moves", name)
-				}
-			}
+func TestClientsStandOnTheirSide(t *testing.T) {
+	fr := divided(4, 1, 2, 3).frame(Options{})
+	g := fr.Stage(laptop)
+	if got := fmt.Sprint(g.Sides()); got != "[[s3 s4 s5 c1 c3] [s1 s2 c2]]" {
+		t.Errorf("the sides are %s", got)
+	}
+	for id, want := range map[string]int{"client/1": 0, "client/2": 1, "client/4": -1, "server/1": 1} {
+		if got := g.SideAt(fr.Tree.Find(id).Rect.Center()); got != want {
+			t.Errorf("%s is on side %d, want %d", id, got, want)
 		}
 	}
-	fr := split(5).frame(Options{})
-	if fr.Stage(stageArea); fr.Tree.Find(HealID) != nil {
-		t.Error("a whole network has a Heal button")
+	if !wrote(fr, "reach all sides") {
+		t.Errorf("nothing explains the place of C4: %q", written(fr))
 	}
 }
 
-func TestOnlyLostMessagesReachTheBand(t *testing.T) {
-	f := split(5, []int{1}, []int{2, 3, 4, 5})
+func TestABridgeIsNoPartition(t *testing.T) {
+	f := newFake(5, 0, 1000*ms)
+	f.cut(900*ms, []int{1, 2}, []int{4, 5})
 	fr := f.frame(Options{})
-	g := fr.Stage(stageArea)
-	for i := range fr.List.Cmds {
-		if p := fr.List.Points(&fr.List.Cmds[i]); len(p) == 2 {
-			if _, ok := crossing(p[0], p[1], fr.Scratch.stage.bands[0]); ok {
-				t.Errorf("the line %v crosses the band", p)
-			}
+	g, lines := fr.Stage(laptop), 0
+	for _, c := range fr.List.Cmds {
+		if c.Op == draw.OpLine && c.Dash > 0 && c.Stroke == ui.Dark.Danger {
+			lines++
 		}
 	}
-	f.lose("s1", "s3", 50, 10, "cut", &raft.AppendEntries{Term: 1})
-	f.lose("s4", "s1", 90, 10, "cut", &raft.AppendEntries{Term: 1})
-	f.send("s1", "s4", 50, &raft.AppendEntries{Term: 1})
-	for _, m := range append(f.v.Lost, f.v.InFlight...) {
-		if p, _, _ := g.MessagePos(&m, f.v.Now); offLine(around(p, 2, g.Area), fr.Scratch.stage.bands[0]) {
-			t.Errorf("the message from %v to %v ends at %v, off the band", m.From, m.To, p)
-		}
+	if g.Sides() != nil || lines != 4 {
+		t.Errorf("the sides are %v, and %d links are red", g.Sides(), lines)
 	}
 }
 
-func TestTheAgeIsLegibleOnTheBand(t *testing.T) {
-	for _, th := range []*ui.Theme{&ui.Dark, &ui.Light} {
-		if got := contrast(th.Danger.Mix(th.Text, ageInk), th.Background.Mix(th.Danger, bandRed)); got < 4.5 {
-			t.Errorf("%s: a contrast of %.2f", th.Name, got)
-		}
-	}
-}
-
-func TestALeaderHasASegmentForEachServerThatItHears(t *testing.T) {
-	f := split(7, []int{1, 2}, []int{3, 4, 5, 6, 7})
-	f.lead(1, 1, 2)
-	f.lead(3, 2, 4, 5, 6)
-	f.server(7).Up = false
+func TestAMessageToTheOtherSideEndsAtTheShore(t *testing.T) {
+	f := divided(2, 0, 3, 2)
+	f.lose("s1", "s4", 50, 10, "cut", &raft.AppendEntries{Term: 1})
+	f.lose("s4", "s2", 10, 10, "cut", &raft.AppendEntries{Term: 1})
+	f.lose("c1", "s3", 50, 10, "cut", &kv.Request{})
+	f.send("s3", "s5", 90, &raft.AppendEntries{Term: 1})
 	fr := f.frame(Options{})
-	g := fr.Stage(stageArea)
-	for id, want := range map[raft.ID][2]int{1: {0, 2}, 3: {4, 0}} {
-		at, _ := g.ServerPos(id)
-		arcs := map[draw.Color]int{}
-		for _, c := range fr.List.Cmds {
-			if c.Op == draw.OpArc && c.Center == at {
-				arcs[c.Stroke]++
-			}
-		}
-		if got := [2]int{arcs[ui.Dark.Text], arcs[ui.Dark.Warning]}; got != want {
-			t.Errorf("%v has %v white and amber segments, want %v", id, got, want)
+	g := fr.Stage(laptop)
+	for _, at := range fr.Scratch.stage.spots {
+		_, _, side, _ := g.port(at.m.From)
+		if island := g.sides[side].rect; !island.Contains(at.p) || island.Inset(20).Contains(at.p) {
+			t.Errorf("the message from %v ends at %v, off the shore of %v", at.m.From, at.p, island)
 		}
 	}
-	if !wrote(fr, "leader, no quorum") || !wrote(fr, "leader") {
-		t.Error("the labels do not tell the two leaders apart")
+	if n := len(fr.Scratch.stage.spots); n != 4 {
+		t.Errorf("%d messages are drawn", n)
+	}
+}
+
+func TestThingsGlideToTheirIslands(t *testing.T) {
+	whole, parted := divided(5, 0, 5), divided(5, 0, 2, 3)
+	place := func(fr *Frame) draw.Point { return fr.Tree.Find("server/1").Rect.Center() }
+	from, to := place(whole.staged(Options{})), place(parted.staged(Options{}))
+	var glide Glide
+	whole.staged(Options{Glide: &glide})
+	last := from
+	for moves := true; moves; moves = glide.Tick() {
+		fr := parted.staged(Options{Glide: &glide})
+		checkTexts(t, "gliding", fr, laptop)
+		if step := distance(last, place(fr)); step > distance(from, to)/10 {
+			t.Errorf("S1 jumps by %v", step)
+		}
+		last = place(fr)
+	}
+	if last != to {
+		t.Errorf("S1 rests at %v, want %v", last, to)
+	}
+	// The side of S1 becomes the larger one, and keeps its place.
+	if g := divided(0, 0, 3, 2).frame(Options{Glide: &glide}).Stage(laptop); g.server(1).side != 1 {
+		t.Error("the islands change places")
+	}
+	if glide.Instant = true; place(whole.staged(Options{Glide: &glide})) != from || glide.Tick() {
+		t.Error("S1 glides with reduced motion")
 	}
 }

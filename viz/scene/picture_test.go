@@ -112,7 +112,7 @@ var windows = []struct {
 }{{"wide", 1440, 900}, {"narrow", 390, 844}}
 
 func options(t *ui.Theme, sel Thing) Options {
-	return Options{Theme: t, Selected: sel, Labels: true, Hint: "drag across links to cut them · click a server to inspect · right-click for actions"}
+	return Options{Theme: t, Selected: sel, Labels: true, Live: true}
 }
 
 // TestPictures writes the standard scenes as SVG images for visual inspection, if
@@ -140,8 +140,8 @@ func TestPictures(t *testing.T) {
 			p.frame = Frame{View: &f.v, Options: options(th, Thing{}), List: &p.list, Tree: &p.tree}
 			p.frame.Service(draw.Rect{W: w, H: 300}, 0)
 			g := p.frame.Stage(draw.Rect{Y: 300, W: w, H: 420})
-			p.frame.Slice(g, []draw.Point{g.onRing(0.1, 1.3), g.onRing(0.15, 0.5), g.onRing(0.4, 1.3)})
-			p.frame.Lasso(g, []draw.Point{g.onRing(0.5, 1.4), g.onRing(0.6, 0.5), g.onRing(0.7, 1.4), g.onRing(0.6, 1.5)})
+			p.frame.Slice(g, []draw.Point{{X: w * 0.7, Y: 310}, {X: w * 0.6, Y: 520}})
+			p.frame.Lasso(g, []draw.Point{{X: w * 0.3, Y: 580}, {X: w * 0.6, Y: 580}, {X: w * 0.5, Y: 715}}, nil)
 			write(t, filepath.Join(dir, fmt.Sprintf("keys-%v-%s.svg", w, th.Name)), p, w, 720)
 		}
 	}

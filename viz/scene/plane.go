@@ -2,7 +2,6 @@ package scene
 
 import (
 	"math"
-	"slices"
 
 	"raftarium/viz/draw"
 )
@@ -55,42 +54,28 @@ func mix(a, b draw.Point, t float32) draw.Point {
 	return draw.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*t}
 }
 
-// hull appends the convex hull of points to dst, clockwise on the screen. It sorts points.
-func hull(dst, points []draw.Point) []draw.Point {
-	slices.SortFunc(points, func(a, b draw.Point) int {
-		if a.X != b.X {
-			return int(math.Copysign(1, float64(a.X-b.X)))
-		}
-		return int(math.Copysign(1, float64(a.Y-b.Y)))
-	})
-	first := len(dst)
-	half := func(p draw.Point, from int) {
-		for len(dst)-from >= 2 && turns(dst[len(dst)-2], dst[len(dst)-1], p) <= 0 {
-			dst = dst[:len(dst)-1]
-		}
-		dst = append(dst, p)
-	}
-	for _, p := range points {
-		half(p, first)
-	}
-	back := len(dst) - 1
-	for i := len(points) - 2; i >= 0; i-- {
-		half(points[i], back)
-	}
-	if len(dst)-first > 1 {
-		dst = dst[:len(dst)-1] // the last point repeats the first
-	}
-	return dst
+// shifted moves p along the unit vector d, and to the right of it.
+func shifted(p, d draw.Point, along, right float32) draw.Point {
+	return draw.Point{X: p.X + d.X*along - d.Y*right, Y: p.Y + d.Y*along + d.X*right}
 }
 
-// offLine reports whether a line does not run through r.
-func offLine(r draw.Rect, line []draw.Point) bool {
-	for i := 1; i < len(line); i++ {
-		if touches(r, line[i-1], line[i]) {
-			return false
-		}
+// polar returns the point at the distance r from p. turn is a fraction of a circle, clockwise from
+// 12 o'clock.
+func polar(p draw.Point, r float32, turn float64) draw.Point {
+	sin, cos := math.Sincos(2 * math.Pi * turn)
+	return draw.Point{X: p.X + r*float32(sin), Y: p.Y - r*float32(cos)}
+}
+
+// exit returns the distance after which the ray from p along the unit vector d leaves r.
+func exit(p, d draw.Point, r draw.Rect) float32 {
+	far := float32(math.MaxFloat32)
+	if d.X != 0 {
+		far = max((r.X-p.X)/d.X, (r.X+r.W-p.X)/d.X)
 	}
-	return true
+	if d.Y != 0 {
+		far = min(far, max((r.Y-p.Y)/d.Y, (r.Y+r.H-p.Y)/d.Y))
+	}
+	return far
 }
 
 // touches reports whether the segment from a to b has a part in r.
@@ -111,9 +96,4 @@ func touches(r draw.Rect, a, b draw.Point) bool {
 		}
 	}
 	return from <= to
-}
-
-// outside reports whether r lies outside a closed outline that is larger than r.
-func outside(r draw.Rect, outline []draw.Point) bool {
-	return !within(r.Center(), outline) && offLine(r, outline)
 }

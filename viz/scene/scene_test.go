@@ -159,9 +159,8 @@ func TestHitAreas(t *testing.T) {
 					t.Errorf("touch %v: %s is only %v by %v", touch, n.ID, n.Rect.W, n.Rect.H)
 				}
 			}
-			for i := range f.v.InFlight {
-				m := &f.v.InFlight[i]
-				at, _, _ := g.MessagePos(m, f.v.Now)
+			for _, spot := range p.frame.Scratch.stage.spots {
+				m, at := spot.m, spot.p
 				if g.nearest(at) < g.Radius {
 					continue // it is behind a server
 				}
@@ -169,7 +168,7 @@ func TestHitAreas(t *testing.T) {
 					t.Errorf("touch %v: at message %d lies %v", touch, m.ID, n)
 				}
 			}
-			if len(f.v.InFlight) > labelledMost {
+			if len(f.v.InFlight) > letteredMost {
 				continue // a crowd has messages everywhere
 			}
 			for _, s := range f.v.Servers {
@@ -196,7 +195,7 @@ func TestWordsForScreenReaders(t *testing.T) {
 		"cell/2/19":    "x+=42, term 7, not committed, not on disk",
 		"cell/1/15":    "no-op, term 7, committed",
 		"message/803":  "term 7, entries 18–19, commit 17",
-		"stage/quorum": "quorum: S1 S2 S3 · 3 of 5",
+		"stage/side/4": "Minority: 1 of 5 up",
 		"verdict":      "safe · linearizable",
 	} {
 		n := p.tree.Find(id)
@@ -205,24 +204,6 @@ func TestWordsForScreenReaders(t *testing.T) {
 		} else if n.Value != want {
 			t.Errorf("%s says %q, want %q", id, n.Value, want)
 		}
-	}
-}
-
-func TestQuorumLine(t *testing.T) {
-	f := newFake(5, 0, 0)
-	line := func() string { return (&Frame{View: &f.v}).stage().quorumLine() }
-	if got := line(); got != "quorum: S1 S2 S3 S4 S5 · 5 of 5" {
-		t.Errorf("healthy: %q", got)
-	}
-	for i := range f.v.Servers {
-		f.v.Servers[i].InQuorum = false
-	}
-	if got := line(); got != "no quorum: no server reaches 3 of 5" {
-		t.Errorf("cut to pieces: %q", got)
-	}
-	f.server(1).Up, f.server(2).Up, f.server(3).Paused = false, false, true
-	if got := line(); got != "no quorum: 2 of 5 up, 3 needed" {
-		t.Errorf("down: %q", got)
 	}
 }
 
@@ -238,9 +219,6 @@ func TestRoleShapes(t *testing.T) {
 			}
 		}
 		return n
-	}
-	if n := count(2, func(c *draw.Cmd) bool { return c.Op == draw.OpArc }); n != 5 {
-		t.Errorf("the leader's ring has %d segments, want 5", n)
 	}
 	if n := count(2, func(c *draw.Cmd) bool { return c.Op == draw.OpCircle && c.Fill == ui.Dark.Term(7) }); n != 1 {
 		t.Errorf("the leader's disc is filled %d times in its term's colour, want once", n)
@@ -304,31 +282,6 @@ func TestInspectorDescribesEverything(t *testing.T) {
 		}
 		if again := fr.Inspector(area, 40); again != height {
 			t.Errorf("%q: scrolled, the height is %v, not %v", th.ID(), again, height)
-		}
-	}
-}
-
-// The boundary around a server beside the clients ends among the clients.
-func TestPartitionDurationAvoidsClients(t *testing.T) {
-	f := newFake(5, 5, 1000*ms)
-	f.cut(600*ms, []int{1, 2, 3, 4}, []int{5})
-	for _, size := range [][2]float32{{1440, 900}, {1280, 720}, {1024, 640}} {
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: options(&ui.Dark, Thing{})}
-		g := fr.Stage(draw.Rect{W: size[0] * 0.62, H: size[1] * 0.6})
-		said := false
-		for _, x := range textsOf(fr.List) {
-			if !strings.HasPrefix(x.text, "cut for") {
-				continue
-			}
-			said = true
-			for _, c := range g.clients {
-				if r := x.rect.Intersect(c.rect); !r.Empty() {
-					t.Errorf("%v: %q at %v lies below %v at %v", size, x.text, x.rect, c.id, c.rect)
-				}
-			}
-		}
-		if !said {
-			t.Errorf("%v: nothing says how long the partition lasts", size)
 		}
 	}
 }

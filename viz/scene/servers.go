@@ -1,210 +1,75 @@
 package scene
 
 import (
-	"math"
-
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
 
-// A disc with a radius below roomForTerm has no room for the term. Below roomForRole, the label
-// contains only the term.
+// The radii, at scale 1, from which a disc has room for the role and for the term.
 const (
-	roomForTerm = 27
-	roomForRole = 18
+	roomForRole = 37
+	roomForTerm = 18
 )
-
-// leastName is the smallest font size at which the name of a server is legible on a phone.
-const leastName = 13
-
-// takeServers keeps texts away from servers and their labels.
-func (st *stage) takeServers(g *Geometry) {
-	for i := range st.View.Servers {
-		sv := &st.View.Servers[i]
-		p, _ := g.ServerPos(sv.ID)
-		r := g.Radius + 4
-		st.take(draw.Rect{X: p.X - r, Y: p.Y - r, W: 2 * r, H: 2 * r})
-		label, at := st.roleLabel(g, sv, p)
-		w := st.width(label, draw.Sans, st.roleSize(g))
-		if starred(sv) {
-			w += st.starRoom(g)
-		}
-		st.take(st.textRect(at, w, st.roleSize(g), draw.Center))
-	}
-}
 
 func starred(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
 
-func (st *stage) roleSize(g *Geometry) float32 {
-	if g.Radius < st.pt(roomForTerm) {
-		return sizeSmall
-	}
-	if st.Options.Narrow {
-		return sizeNote
-	}
-	return sizeBody * st.Options.grown(g.Radius)
-}
-
-// starRoom returns the width of the star before a leader's label.
-func (st *stage) starRoom(g *Geometry) float32 { return st.pt(16) * st.Options.grown(g.Radius) }
-
-// rolePlace returns the middle of the label of the server at p. The label is above or below the
-// server, on the side without links and messages. If there are clients above the ring, the label of
-// the top server is below it, because the messages of the clients pass above it.
-func (st *stage) rolePlace(g *Geometry, p draw.Point) draw.Point {
-	if g.Radius < st.pt(roomForRole) { // outside the ring, where there are no neighbours
-		out := direction(g.Center, p)
-		return draw.Point{X: p.X + out.X*(g.Radius+st.pt(9)), Y: p.Y + out.Y*(g.Radius+st.pt(9))}
-	}
-	off := g.Radius + max(g.Radius*0.32, 5) + st.pt(10)*st.Options.grown(g.Radius)
-	under := st.Options.Narrow && len(g.clients) > 0 && p.Y < g.Center.Y-0.95*g.RY
-	if p.Y < g.Center.Y+1 && !under && len(g.servers) > 1 {
-		off = -off
-	}
-	return draw.Point{X: p.X, Y: p.Y + off}
-}
-
-// roleLabel returns the label of a server and the place of its middle.
-func (st *stage) roleLabel(g *Geometry, s *cluster.ServerView, p draw.Point) (string, draw.Point) {
-	at, t := st.rolePlace(g, p), st.texts.begin()
-	if g.Radius < st.pt(roomForRole) {
-		if starred(s) {
-			at.X += direction(g.Center, p).X * st.pt(8)
-		}
-		return t.num(uint64(s.Raft.Term)).end(), at
-	}
-	small := g.Radius < st.pt(roomForTerm)
-	switch {
-	case s.Failed != "":
-		t.str("stopped by a panic")
-	case !s.Up:
-		if small {
-			t.str(role(s))
-		} else if st.View.Playback != nil {
-			t.str("was in term ").num(uint64(s.Raft.Term))
-		} else {
-			t.str("term ").num(uint64(s.Raft.Term)).str(" on disk")
-		}
-	case st.stranded(s) && small:
-		t.num(uint64(s.Raft.Term)).str(" · no quorum")
-	case st.stranded(s) && st.Options.Narrow:
-		t.str("no quorum")
-	case st.stranded(s):
-		t.str("leader, no quorum")
-	case standsJointly(s) && !small:
-		if !st.Options.Narrow {
-			t.str(voteKind(s)).str(": ")
-		}
-		t.jointVotes(s)
-	case st.standingLabel(s) != "":
-		label := st.standingLabel(s)
-		if t.begin().str(label); s.Paused && !small {
-			t.str(", paused")
-		} else if s.Raft.Role != raft.Follower && !small {
-			t.str(" · ").str(s.Raft.Role.String())
-		}
-	case small:
-		t.str("term ").num(uint64(s.Raft.Term))
-	case s.Paused:
-		t.str("paused ").str(s.Raft.Role.String())
-	case asking(s):
-		t.str("pre-vote · ").num(uint64(len(s.Raft.PreVotes))).str(" of ").num(uint64(s.Raft.Quorum))
-	case handingOver(s) != raft.None:
-		t.str("hands over to ").server(s.Raft.Transferee)
-	case s.Raft.Role == raft.Candidate:
-		t.str("candidate · ").plural(len(s.Raft.Votes), "vote", "votes")
-	default:
-		t.str(s.Raft.Role.String())
-	}
-	return t.end(), at
-}
-
-// roles draws the labels above and below the servers. The first call, before the messages are
-// drawn, only clears the background. The second call, with drawn set, draws the texts over the
-// messages, which stay visible.
-func (st *stage) roles(g *Geometry, drawn bool) {
-	for i := range st.View.Servers {
-		c, _ := g.ServerPos(st.View.Servers[i].ID)
-		st.roleBeside(g, &st.View.Servers[i], c, drawn)
-	}
-}
-
-func (st *stage) servers(g *Geometry) {
-	for i := range st.View.Servers {
-		st.server(g, &st.View.Servers[i])
-	}
-}
-
-func (st *stage) server(g *Geometry, s *cluster.ServerView) {
-	th := st.theme
-	c, _ := g.ServerPos(s.ID)
-	r, color := g.Radius, th.Term(s.Raft.Term)
-	in := g
+// discRadius returns the radius of a server's disc.
+func discRadius(g *Geometry, s *cluster.ServerView) float32 {
 	if !hasVote(s) && !promoted(s) && s.Raft.Role != raft.Leader {
-		small := *g
-		small.Radius *= smaller
-		r, in = small.Radius, &small
+		return g.Radius * smaller
 	}
-	ring := ringWidth(r)
-	name, dim := th.Text, th.Dim
+	return g.Radius
+}
 
-	// Clear a margin around the server, so that halos and links do not touch it.
-	st.List.Circle(c, r+ring, th.Background, 0, 0)
-	switch {
-	case !s.Up:
-		st.List.DashedCircle(c, r-ring/2, th.Background, th.Down, ring*0.6, r*0.14, r*0.12)
-		name = dim
-	case in != g && s.Raft.Role == raft.Follower && !asking(s):
-		st.withoutVote(g, s, c, r)
+// disc draws the shape of a server's role. It returns the colours of its name and of other texts.
+func (st *stage) disc(s *cluster.ServerView, c draw.Point, r float32) (name, dim draw.Color) {
+	th, ring := st.theme, max(r*0.11, 2)
+	color := st.ink(th.Term(s.Raft.Term))
+	switch in := r - ring/2; {
+	case !s.Up || s.Standing == cluster.Outside && s.Raft.Role == raft.Follower:
+		st.List.DashedCircle(c, in, th.Background, th.Down, ring*0.6, max(r*0.15, 3), max(r*0.12, 2))
+		return th.Dim, th.Dim
 	case s.Raft.Role == raft.Leader:
-		st.segments(s, c, r+ring*0.8, ring*1.1)
-		st.List.Circle(c, r-ring*0.4, color, 0, 0)
-		if r >= st.pt(roomForRole) && !g.slide { // in a smaller disc, the name needs all room
-			st.heartbeat(s, c, r-ring*0.4)
-		}
-		name, dim = th.OnTerm, th.OnTerm
+		st.List.Circle(c, r, th.Term(s.Raft.Term), 0, 0)
+		return th.OnTerm, th.OnTerm
 	case asking(s):
-		st.List.DashedCircle(c, r-ring/2, th.Panel, st.ink(color).Fade(0.4), ring*0.45, r*0.09, r*0.09)
-		st.timer(s, c, r-ring/2, ring*0.45, st.ink(color), r*0.09, r*0.09)
+		st.List.DashedCircle(c, in, th.Panel, color.Fade(0.4), ring*0.5, r*0.09, r*0.09)
+		st.timer(s, c, in, ring*0.5, color, r*0.09, r*0.09)
 	case s.Raft.Role == raft.Candidate:
-		st.List.DashedCircle(c, r-ring/2, th.Panel, st.ink(color).Fade(0.4), ring, r*0.17, r*0.13)
-		st.timer(s, c, r-ring/2, ring, st.ink(color), r*0.17, r*0.13)
+		st.List.DashedCircle(c, in, th.Panel, color.Fade(0.4), ring, max(r*0.17, 3), max(r*0.13, 2))
+		st.timer(s, c, in, ring, color, max(r*0.17, 3), max(r*0.13, 2))
+	case !s.Election.Running: // a learner, or a recording without timers
+		st.List.Circle(c, in, th.Panel, color, ring*0.5)
 	default:
-		st.List.Circle(c, r-ring/2, th.Panel, th.Line, ring)
-		st.timer(s, c, r-ring/2, ring, st.ink(color), 0, 0)
+		st.List.Circle(c, in, th.Panel, th.Line, ring)
+		st.timer(s, c, in, ring, color, 0, 0)
 	}
-	if g.slide {
-		st.inSlideDisc(s, c, r, name)
-	} else {
-		st.inDisc(in, s, c, name, dim)
-	}
+	return th.Text, th.Dim
+}
 
-	me := ThingServer(s.ID)
-	selected, hover := st.Options.Selected == me, st.Options.Hover == me
-	if selected || hover {
-		a := th.Text // the accent colour resembles the colour of a term
-		if !selected {
-			a = a.Fade(0.6)
-		}
-		st.List.DashedCircle(c, r+max(r*0.29, 6), 0, a, 2, 3, 3.5)
+func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
+	th, r := st.theme, discRadius(g, s)
+	name, dim := st.disc(s, c, r)
+	st.inDisc(s, c, r, name, dim)
+
+	me, out := ThingServer(s.ID), r+max(r*0.1, 3)
+	if st.Options.Selected == me {
+		st.List.Circle(c, out, 0, th.Text, 2) // the accent colour resembles the colour of a term
+	} else if st.Options.Hover == me {
+		st.List.Circle(c, out, 0, th.Text.Fade(0.35), 2)
 	}
 	if v := st.View.Verdict.Violations; len(v) > 0 && v[0].Server == s.ID {
-		st.List.Circle(c, r+max(r*0.38, 8), th.Danger.Fade(0.08), th.Danger, 2)
+		st.List.Circle(c, out, 0, th.Danger, 3)
 	}
-	st.causeRing(me, c, r+max(r*0.29, 6))
-	side := max(2*(r+ring), st.Options.hit())
+	st.causeRing(me, c, out)
 	st.addThing(me, ui.Node{
 		ID: st.texts.begin().str("server/").num(uint64(s.ID)).end(), Role: ui.RoleImage,
 		Label: st.texts.begin().str("Server ").server(s.ID).end(), Value: st.serverWords(s),
-		Rect: around(c, side, g.Area), Focusable: true, Selected: selected,
+		Rect: around(c, max(2*r, st.Options.hit()), g.Area), Focusable: true, Selected: st.Options.Selected == me,
 	})
 }
-
-// ringWidth returns the width of a server's ring.
-func ringWidth(radius float32) float32 { return max(radius*0.11, 2) }
 
 // timer draws the election timer of a server as an arc that shrinks towards 12 o'clock.
 func (st *stage) timer(s *cluster.ServerView, c draw.Point, r, w float32, color draw.Color, dash, gap float32) {
@@ -221,92 +86,152 @@ func (st *stage) timer(s *cluster.ServerView, c draw.Point, r, w float32, color 
 	st.List.DashedArc(c, r, 0, left, color, w, dash, gap)
 }
 
-// inDisc draws the name and the term, the votes of a candidate and the bars of a paused server.
-func (st *stage) inDisc(g *Geometry, s *cluster.ServerView, c draw.Point, name, dim draw.Color) {
-	t, r := &st.texts, g.Radius
-	roomy := r >= st.pt(roomForTerm)
-	nameY, size := c.Y, r*0.62
-	votes := asking(s) || s.Up && !s.Paused && s.Raft.Role == raft.Candidate
-	bars := s.Up && s.Paused
-	crowned := roomy && starred(s) && !bars
-	switch {
-	case roomy && (votes || bars):
-		nameY, size = c.Y-r*0.36, r*0.42
-	case crowned:
-		nameY, size = c.Y-r*0.02, max(r*0.52, st.pt(16))
-		draw.Star(st.List, draw.Point{X: c.X, Y: c.Y - r*0.54}, r*0.22, name)
-	case roomy:
-		nameY, size = c.Y-r*0.17, max(r*0.52, st.pt(16))
-	case votes || bars:
-		nameY, size = c.Y-r*0.24, r*0.5
+// roleWord returns the word in the disc of a server.
+func roleWord(s *cluster.ServerView) string {
+	if s.Up && !s.Paused && s.Raft.Role == raft.Follower && s.Standing == cluster.Learner && !promoted(s) {
+		return "learner"
 	}
-	id := t.begin().server(s.ID).end()
-	if least := st.pt(leastName); size < least { // as large as the disc allows
-		inner := 2 * (r - ringWidth(r))
-		size = max(size, min(least, size*inner/text.Width(draw.SansBold, size, id)))
-	}
-	st.List.Text(draw.Point{X: c.X, Y: nameY}, id, draw.SansBold, size, draw.Center, name)
-	if roomy {
-		y := c.Y + r*0.34
-		if votes || bars {
-			y = c.Y + r*0.08
-		} else if crowned {
-			y = c.Y + r*0.46
-		}
-		line := ""
-		if s.Up {
-			line = t.begin().str("term ").num(uint64(s.Raft.Term)).end()
-		} else {
-			line = role(s)
-		}
-		st.List.Text(draw.Point{X: c.X, Y: y}, line, draw.Sans, max(r*0.3, st.pt(9)), draw.Center, dim)
-	}
-	at := draw.Point{X: c.X, Y: c.Y + r*0.5}
-	if votes {
-		st.stand(at, r, s)
-	}
-	if bars {
-		w, h := r*0.1, r*0.3
-		st.List.Rect(draw.Rect{X: at.X - w*1.7, Y: at.Y - h/2, W: w, H: h}, w*0.3, name)
-		st.List.Rect(draw.Rect{X: at.X + w*0.7, Y: at.Y - h/2, W: w, H: h}, w*0.3, name)
-	}
+	return role(s)
 }
 
-// roleBeside draws the role above or below a server, with a star for a leader.
-func (st *stage) roleBeside(g *Geometry, s *cluster.ServerView, c draw.Point, drawn bool) {
-	label, at := st.roleLabel(g, s, c)
-	size := st.roleSize(g)
-	w := st.width(label, draw.Sans, size)
-	color := st.theme.Dim
-	if s.Failed != "" {
-		color = st.theme.Danger
+// showsRole reports whether a disc of radius r has room for the role.
+func (st *stage) showsRole(s *cluster.ServerView, r float32) bool {
+	return r >= st.pt(roomForRole) && st.width(roleWord(s), draw.Sans, st.discText(r)) <= 1.7*r
+}
+
+// discText returns the font size of the role and the term in a disc of radius r, at scale 1.
+func (st *stage) discText(r float32) float32 { return max(r*0.265/st.pt(1), sizeNote) }
+
+// inDisc draws the name of a server, its role, its term and its votes, as far as they have room.
+func (st *stage) inDisc(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
+	t, small := &st.texts, st.discText(r)
+	name, size, y := t.begin().server(s.ID).end(), max(r*0.45/st.pt(1), min(r*0.6/st.pt(1), 15), sizeNote), c.Y
+	if r >= st.pt(roomForTerm) {
+		termY, room := c.Y+st.pt(small*0.62), 1.5*r
+		if y -= st.pt(size * 0.5); st.showsRole(s, r) {
+			font := draw.Sans
+			if starred(s) {
+				font = draw.SansBold
+			}
+			y, termY, room = c.Y-st.pt(size*0.5+small*0.3), c.Y+st.pt(small*1.72), 1.35*r
+			st.text(draw.Point{X: c.X, Y: c.Y + st.pt(small*0.5)}, roleWord(s), font, small, draw.Center, ink)
+		}
+		if !st.View.Playback.Lacks("currentTerm") {
+			term := t.begin().str("term ").num(uint64(s.Raft.Term)).end()
+			term = st.fitting(room, draw.Sans, small, term, t.begin().str("t").num(uint64(s.Raft.Term)).end())
+			st.text(draw.Point{X: c.X, Y: termY}, term, draw.Sans, small, draw.Center, dim)
+		}
+		if stands(s) && r >= st.pt(26) {
+			st.stand(draw.Point{X: c.X, Y: c.Y - r*0.66}, r, s)
+		}
 	}
-	wide := w
-	if starred(s) {
-		wide += st.starRoom(g)
+	name = st.fitting(1.8*r, draw.SansBold, size, name, name[1:])
+	if w, star := st.width(name, draw.SansBold, size), st.pt(size*0.36); starred(s) && w+2.6*star < 1.45*r {
+		draw.Star(st.List, draw.Point{X: c.X - w/2 - 0.3*star, Y: y}, star, ink)
+		c.X += 1.3 * star
 	}
-	room := st.textRect(at, wide+6, size, draw.Center)
-	if !drawn {
-		st.List.Rect(room, 3, st.theme.Background.Fade(0.85))
+	st.text(draw.Point{X: c.X, Y: y}, name, draw.SansBold, size, draw.Center, ink)
+}
+
+// tag is a remark or the button Restart on the lower rim of a disc. It has no text if there is no room.
+type tag struct {
+	text   string
+	color  draw.Color
+	rect   draw.Rect
+	button bool
+}
+
+// remark returns the most important fact about a server that its disc does not show, or "".
+func (st *stage) remark(g *Geometry, s *cluster.ServerView) (string, draw.Color) {
+	th, t, shown := st.theme, st.texts.begin(), st.showsRole(s, discRadius(g, s))
+	switch {
+	case s.Failed != "":
+		return "panic", th.Danger
+	case s.Up && s.Paused && shown:
+		return s.Raft.Role.String(), th.Dim
+	case (!s.Up || s.Paused) && !shown:
+		return role(s), th.Dim
+	case !s.Up:
+		return "", 0
+	case starred(s) && !s.Quorum && !st.Options.Asking:
+		return "no quorum", th.Warning
+	case standsJointly(s):
+		return t.jointVotes(s).end(), th.Text
+	case asking(s):
+		return t.plural(len(s.Raft.PreVotes), "pre-vote", "pre-votes").end(), th.Text
+	case stands(s) && len(s.Raft.Votes) > 0:
+		return t.plural(len(s.Raft.Votes), "vote", "votes").end(), th.Text
+	case handingOver(s) != raft.None:
+		return t.str("hands over to ").server(s.Raft.Transferee).end(), th.Text
+	case st.voteIsNews(s) && g.Radius >= st.pt(roomForTerm) && len(g.servers) <= bentMost:
+		return t.str("voted for ").server(s.Raft.Vote).end(), th.Dim
+	}
+	if label := st.standingLabel(s); label != "" && (!shown || label != roleWord(s)) {
+		return label, th.Dim
+	}
+	if !shown && s.Raft.Role != raft.Follower {
+		return role(s), th.Text
+	}
+	return "", 0
+}
+
+// placeTag finds the place of the tag of the i-th server. It does not depend on messages, so that
+// the tag stands still.
+func (st *stage) placeTag(g *Geometry, i int) (t tag) {
+	s, c := &st.View.Servers[i], g.servers[i].at
+	r, font, pad, high := discRadius(g, s), draw.Sans, st.pt(12), st.pt(17)
+	t.text, t.color = st.remark(g, s)
+	if t.button = !s.Up && s.Failed == "" && st.Options.Live; t.button {
+		t.text, font, pad, high = "Restart", draw.SansBold, r*0.5, max(r*0.5, high)
+	}
+	if t.text == "" {
+		return t
+	}
+	// The tag stays clear of the lowest text in the disc.
+	below := max(r*0.62, min(r, st.pt(16)), st.pt(7)) + high/2 + st.pt(1)
+	if st.showsRole(s, r) {
+		below = st.pt(st.discText(r)*2.35) + high/2
+	}
+	t.rect = draw.Rect{W: st.width(t.text, font, st.discText(r)) + pad, H: high}
+	for _, y := range [...]float32{max(below, r), below, -max(below, r+high/4)} {
+		if t.rect = centred(t.rect, draw.Point{X: c.X, Y: c.Y + y}, g.Area); max(t.rect.Center().Y-c.Y, c.Y-t.rect.Center().Y) >= below-0.5 &&
+			inside(t.rect, g.Area) && !g.covers(t.rect, s.ID) && st.free(t.rect) {
+			st.take(t.rect)
+			return t
+		}
+	}
+	return tag{button: t.button, rect: around(polar(c, r*1.15, 0.375), min(max(r, 10), high), g.Area)}
+}
+
+// RestartID returns the ID of the button that restarts a crashed server.
+func RestartID(id raft.ID) string { return "restart/" + id.String()[1:] }
+
+// drawTag draws the tag of the i-th server.
+func (st *stage) drawTag(g *Geometry, i int, t *tag) {
+	th, s := st.theme, &st.View.Servers[i]
+	size := st.discText(discRadius(g, s))
+	if !t.button {
+		if t.text != "" {
+			st.List.Box(t.rect, t.rect.H/2, th.Panel, th.Line, 1)
+			st.text(t.rect.Center(), t.text, draw.Sans, size, draw.Center, t.color)
+		}
 		return
 	}
-	st.List.Rect(room, 3, st.theme.Background.Fade(0.5))
-	if starred(s) {
-		k := st.Options.grown(g.Radius)
-		if color = st.theme.Text; st.stranded(s) {
-			color = st.theme.Warning
-		}
-		draw.Star(st.List, draw.Point{X: at.X - wide/2 + st.pt(5)*k, Y: at.Y}, st.pt(6)*k, color)
-		at.X += st.starRoom(g) / 2
+	id, fill := RestartID(s.ID), th.Accent
+	if st.Options.HoverID == id {
+		fill = fill.Mix(th.Text, 0.2)
 	}
-	st.text(at, label, draw.Sans, size, draw.Center, color)
-}
-
-// polar returns the point at the distance r from p. turn is a fraction of a circle, clockwise from
-// 12 o'clock.
-func polar(p draw.Point, r float32, turn float64) draw.Point {
-	sin, cos := math.Sincos(2 * math.Pi * turn)
-	return draw.Point{X: p.X + r*float32(sin), Y: p.Y - r*float32(cos)}
+	st.List.Rect(t.rect, t.rect.H/2, fill)
+	if st.text(t.rect.Center(), t.text, draw.SansBold, size, draw.Center, th.OnAccent); t.text == "" {
+		draw.IconPower.Draw(st.List, t.rect.Center(), t.rect.H*0.7, th.OnAccent)
+	}
+	// The hit area grows away from the disc, so that a click on the server still selects it.
+	hit := t.rect
+	hit.W, hit.H = max(hit.W, st.Options.hit()), max(hit.H, st.Options.hit())
+	if hit.X -= (hit.W - t.rect.W) / 2; hit.Y < g.servers[i].at.Y {
+		hit.Y -= hit.H - t.rect.H
+	}
+	st.Tree.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: st.texts.begin().str("Restart ").server(s.ID).end(), Rect: hit, Focusable: true})
 }
 
 // serverWords describes the state of a server: "leader, term 7, commit 17, last 19".

@@ -2,51 +2,82 @@ package scene
 
 import (
 	"cmp"
+	"math/bits"
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
-// side is a set of servers that are connected by links that are open in at least one direction.
+// side is a set of servers that are connected by links that are open in at least one direction. In a
+// partition, each side is an island.
 type side struct {
-	ids    [raft.MaxServers]raft.ID
-	size   int
-	sumX   float32      // of the places of its servers
-	quorum bool         // one of its servers reaches a majority
-	newest *raft.Status // of its server with the most up-to-date log
+	set              uint32 // of the IDs of its servers
+	servers, clients int
+	former           float32 // the mean side of its servers in the last frame
+
+	rect, head, ring draw.Rect // the island, its heading and the area of its servers
+	formation        int
+	deck             deck
 }
 
-// findSides sets Scratch.sides, from left to right, and the number of each server's side. It returns
-// the number of the main side: one with a quorum, or else the largest.
-func (st *stage) findSides(g *Geometry, cuts *cutTable) (main int) {
-	best := 0
-	st.mem.sides = st.mem.sides[:0]
+// findSides lists the sides, the servers and the clients. The largest side is first, but sides keep
+// their order while a partition lasts. It returns the number of clients that belong to no island.
+func (g *Geometry) findSides(v *cluster.View, cuts *cutTable, gl *Glide) (shared int) {
+	g.servers, g.clients, g.sides = g.servers[:0], g.clients[:0], g.sides[:0]
+	for i := range v.Servers {
+		g.servers = append(g.servers, serverPlace{id: v.Servers[i].ID})
+	}
+	var all uint32
 	for i := range g.servers {
-		p := &g.servers[i]
-		if p.side == 0 {
-			st.mem.sides = append(st.mem.sides, side{})
-			g.join(cuts, p, len(st.mem.sides))
-		}
-		d := &st.mem.sides[p.side-1]
-		d.ids[d.size] = p.id
-		d.size++
-		d.sumX += p.at.X
-		d.quorum = d.quorum || st.View.Servers[i].Quorum
-		if r := &st.View.Servers[i].Raft; d.newest == nil || cmp.Or(cmp.Compare(lastTerm(r), lastTerm(d.newest)), cmp.Compare(r.Last(), d.newest.Last())) > 0 {
-			d.newest = r
-		}
-		rank := d.size
-		if d.quorum {
-			rank += len(g.servers)
-		}
-		if rank > best {
-			main, best = p.side, rank
+		if all>>g.servers[i].id&1 == 0 {
+			var d side
+			g.join(cuts, &g.servers[i], &d, gl)
+			d.former /= float32(d.servers)
+			g.sides, all = append(g.sides, d), all|d.set
 		}
 	}
-	slices.SortStableFunc(st.mem.sides, func(a, b side) int { return cmp.Compare(int(a.sumX)/a.size, int(b.sumX)/b.size) })
-	return main
+	slices.SortStableFunc(g.sides, func(a, b side) int { return cmp.Or(cmp.Compare(a.former, b.former), b.servers-a.servers) })
+	sideOf := func(set uint32) int { return slices.IndexFunc(g.sides, func(d side) bool { return set&^d.set == 0 }) }
+	for i := range g.servers {
+		g.servers[i].side = sideOf(1 << g.servers[i].id)
+	}
+	for i := range v.Clients {
+		g.clients = append(g.clients, clientPlace{id: v.Clients[i].ID, side: noSide})
+	}
+	for _, cut := range v.Network.Cuts {
+		if cut.From.Server != raft.None && cut.To.Server != raft.None {
+			continue
+		}
+		if c := g.client(max(cut.From.Client, cut.To.Client)); c != nil {
+			c.to, c.from = c.to|1<<cut.To.Server, c.from|1<<cut.From.Server
+		}
+	}
+	for i := range g.clients {
+		c := &g.clients[i]
+		reached := all &^ (c.to & c.from)
+		if c.cutOff = reached == 0; !c.cutOff && len(g.sides) > 1 {
+			c.side = sideOf(reached)
+		}
+		if c.side == noSide {
+			shared++
+		} else {
+			g.sides[c.side].clients++
+		}
+	}
+	return shared
+}
+
+// join adds a server and all servers that are connected to it to a side.
+func (g *Geometry) join(cuts *cutTable, p *serverPlace, d *side, gl *Glide) {
+	d.set, d.servers, d.former = d.set|1<<p.id, d.servers+1, d.former+float32(gl.formerSide(p))
+	for i := range g.servers {
+		if q := &g.servers[i]; d.set>>q.id&1 == 0 && (cuts[p.id][q.id] == 0 || cuts[q.id][p.id] == 0) {
+			g.join(cuts, q, d, gl)
+		}
+	}
 }
 
 func lastTerm(r *raft.Status) raft.Term {
@@ -54,25 +85,6 @@ func lastTerm(r *raft.Status) raft.Term {
 		return e.Term
 	}
 	return r.Snapshot.Term
-}
-
-// votersOf returns the voters by which a side counts. During a membership change, the sides of a
-// partition may know different ones (section 6).
-func (st *stage) votersOf(d *side) (voters, outgoing []raft.ID) {
-	if d.newest != nil && len(d.newest.Config.Voters) > 0 {
-		return d.newest.Config.Voters, d.newest.Config.Outgoing
-	}
-	return st.View.Config.Voters, st.View.Config.Outgoing
-}
-
-// join puts a server and all servers that are connected to it on a side.
-func (g *Geometry) join(cuts *cutTable, p *serverPlace, side int) {
-	p.side = side
-	for i := range g.servers {
-		if q := &g.servers[i]; q.side == 0 && (cuts[p.id][q.id] == 0 || cuts[q.id][p.id] == 0) {
-			g.join(cuts, q, side)
-		}
-	}
 }
 
 // tally counts the voters of a configuration: all, those on a side, and those of them that run.
@@ -88,7 +100,7 @@ func (st *stage) tally(d *side, voters []raft.ID) (c tally) {
 			continue
 		}
 		c.all++
-		if contains(d.ids[:d.size], s.ID) {
+		if d.set>>s.ID&1 != 0 {
 			c.here++
 			if s.Up && !s.Paused {
 				c.up++
@@ -107,99 +119,108 @@ func (t *texts) tally(c tally) *texts {
 	return t
 }
 
-// sideWords returns "S4 S5: 2 of 5, no majority", its part before the verdict, and whether the side
-// can commit.
-func (st *stage) sideWords(d *side) (long, short string, ok bool) {
-	t := st.texts.begin().members(d.ids[:d.size], "S").str(": ")
-	voters, outgoing := st.votersOf(d)
-	c := st.tally(d, voters)
-	majority, yes, no := c.majority(), ", a majority", ", no majority"
-	if len(outgoing) > 0 {
-		old := st.tally(d, outgoing)
-		majority, yes, no = majority && old.majority(), ", both majorities", ", no quorum"
-		t.str("C-old ").tally(old).str(", C-new ")
-	}
-	short = t.tally(c).end()
-	switch {
-	case !majority:
-		t.str(no)
-	case !d.quorum: // cuts within the side
-		t.str(", no quorum")
-	default:
-		t.str(yes)
-	}
-	return t.end(), short, majority && d.quorum
-}
-
-// sideForm is a way to write the counts of the sides.
-type sideForm struct {
-	size    float32
-	dots    bool
-	stacked bool // the verdict is in a second line
-}
-
-// sideForms are in order of decreasing width.
-var sideForms = [...]sideForm{{size: 14, dots: true}, {size: sizeBody}, {size: sizeLabel}, {size: sizeSmall, stacked: true}}
-
-// dotPitch is the distance between the dots of a side.
-const dotPitch = 13
-
-// sideCounts writes the count of each side into row. It reports whether the counts have room.
-func (st *stage) sideCounts(row draw.Rect) bool {
-	for _, form := range sideForms {
-		left := row.W
-		for i := 0; i < len(st.mem.sides) && left > 0; i++ {
-			left -= st.sideCount(&st.mem.sides[i], form, row, false)
+// sideWords returns the heading of an island, "Minority: 2 of 5", its count alone, and whether the
+// side can commit. A side counts by the configuration in its most up-to-date log: during a membership
+// change, the sides may know different ones (section 6).
+func (st *stage) sideWords(d *side) (heading, count string, ok bool) {
+	var newest *raft.Status
+	for i := range st.View.Servers {
+		if s := &st.View.Servers[i]; d.set>>s.ID&1 != 0 {
+			ok = ok || s.Quorum
+			if r := &s.Raft; newest == nil || cmp.Or(cmp.Compare(lastTerm(r), lastTerm(newest)), cmp.Compare(r.Last(), newest.Last())) > 0 {
+				newest = r
+			}
 		}
-		gap := left / float32(len(st.mem.sides)-1)
-		if gap < st.pt(12) {
+	}
+	config := &newest.Config
+	if len(config.Voters) == 0 {
+		config = &st.View.Config
+	}
+	c, t, verdict := st.tally(d, config.Voters), st.texts.begin(), "No majority: "
+	switch ok = ok && c.majority(); {
+	case len(config.Outgoing) > 0:
+		old := st.tally(d, config.Outgoing)
+		t.str("C-old ").tally(old).str(", C-new ")
+		if ok, verdict = ok && old.majority(), "No quorum: "; ok {
+			verdict = "Both majorities: "
+		}
+	case ok:
+		verdict = "Majority: "
+	case c.majority(): // cuts within the side
+		verdict = "No quorum: "
+	case 2*c.here < c.all:
+		verdict = "Minority: "
+	}
+	count = t.tally(c).end()
+	return t.begin().str(verdict).str(count).end(), count, ok
+}
+
+// island draws the ground of a side and returns the colour of its heading.
+func (st *stage) island(d *side, ok bool, opacity float32) draw.Color {
+	th, color := st.theme, st.theme.Warning
+	tint := color.Mix(draw.RGB(0xf2b84b), 0.7)
+	if st.Options.Asking {
+		color, tint = th.Dim, th.Dim
+	} else if ok {
+		color, tint = th.OK, th.OK.Mix(draw.RGB(0x3fb68b), 0.7)
+	}
+	st.List.Box(d.rect, min(st.pt(18), d.rect.H/5), tint.Fade(0.09*opacity), tint.Fade(0.45*opacity), 1.25)
+	return color
+}
+
+// islands draws the sides of a partition, and the cut between the first one and the others.
+func (st *stage) islands(g *Geometry, opacity float32) {
+	if len(g.sides) < 2 {
+		return
+	}
+	for i := range g.sides {
+		d := &g.sides[i]
+		heading, count, ok := st.sideWords(d)
+		color := st.island(d, ok, opacity)
+		if gl := st.Options.Glide; gl != nil && gl.held.Kind != Nothing && d.rect.Contains(gl.at) {
+			st.List.Box(d.rect, min(st.pt(18), d.rect.H/5), 0, st.theme.Accent, 2)
+		}
+		if st.Options.Asking {
 			continue
 		}
-		for i := range st.mem.sides {
-			row.X += st.sideCount(&st.mem.sides[i], form, row, true) + gap
+		size := min(14, max(d.head.H/st.pt(1.55), sizeNote))
+		if !d.head.Empty() {
+			st.caption(d.head, draw.SansBold, size, color, heading, count)
 		}
-		return true
+		st.Tree.Add(ui.Node{
+			ID:   st.texts.begin().str("stage/side/").num(uint64(bits.TrailingZeros32(d.set))).end(),
+			Role: ui.RoleText, Label: st.sideName(g, i), Value: heading, Rect: d.rect,
+		})
 	}
-	return false
+	first, next, red := g.sides[0].rect, g.sides[1].rect, st.theme.Danger.Fade(opacity)
+	if x := (first.X + first.W + next.X) / 2; next.X > first.X {
+		st.List.DashedLine(red, st.pt(2), st.pt(5), st.pt(6), draw.Point{X: x, Y: first.Y + 6}, draw.Point{X: x, Y: first.Y + first.H - 6})
+		return
+	}
+	const hint = "Drag a server or a client to the other side"
+	mid, half := draw.Point{X: first.Center().X, Y: (first.Y + first.H + next.Y) / 2}, float32(0)
+	if w := st.width(hint, draw.Sans, sizeNote); st.Options.Live && next.Y-first.Y-first.H >= st.pt(15) && w < first.W*0.8 {
+		half = w/2 + st.pt(14)
+		st.text(mid, hint, draw.Sans, sizeNote, draw.Center, st.theme.Dim)
+		st.take(st.textRect(mid, w, sizeNote, draw.Center))
+	}
+	for _, way := range [...]float32{-1, 1} {
+		st.List.DashedLine(red, st.pt(2), st.pt(5), st.pt(6), draw.Point{X: mid.X + way*(first.W/2-6), Y: mid.Y}, draw.Point{X: mid.X + way*half, Y: mid.Y})
+	}
 }
 
-// sideCount returns the width of the count of a side. If paint is set, it draws the count at the
-// left of r.
-func (st *stage) sideCount(d *side, form sideForm, r draw.Rect, paint bool) float32 {
-	words, count, ok := st.sideWords(d)
-	line, below := words, ""
-	if form.stacked {
-		line, below = count, words[len(count)+len(", "):]
-	}
-	var dots tally
-	r.W = max(st.width(line, draw.Sans, form.size), st.width(below, draw.Sans, form.size))
-	if voters, outgoing := st.votersOf(d); form.dots && len(outgoing) == 0 {
-		dots = st.tally(d, voters)
-		r.W += st.pt(dotPitch*float32(dots.all) + 6)
-	}
-	if !paint {
-		return r.W
-	}
-	color, y := st.theme.Warning, r.Center().Y
-	if ok {
-		color = st.theme.OK
-	}
-	for i := range dots.all {
-		at := draw.Point{X: r.X + st.pt(5+dotPitch*float32(i)), Y: y}
-		if i < dots.up {
-			st.List.Circle(at, st.pt(5), color, 0, 0)
-		} else {
-			st.List.Circle(at, st.pt(4.4), 0, st.theme.Dim, 1.25)
+// sideName returns "Side of S4 S5 C1".
+func (st *stage) sideName(g *Geometry, side int) string {
+	t := st.texts.begin().str("Side of")
+	for _, s := range g.servers {
+		if s.side == side {
+			t.str(" ").server(s.id)
 		}
 	}
-	if form.stacked {
-		st.text(draw.Point{X: r.X, Y: y - st.pt(7)}, line, draw.Sans, form.size, draw.Left, color)
-		st.text(draw.Point{X: r.X, Y: y + st.pt(5)}, below, draw.Sans, form.size, draw.Left, color)
-		r.Y, r.H = y-st.pt(12), st.pt(24)
-	} else {
-		st.text(draw.Point{X: r.X + r.W, Y: y}, line, draw.Sans, form.size, draw.Right, color)
+	for _, c := range g.clients {
+		if c.side == side {
+			t.str(" ").client(c.id)
+		}
 	}
-	st.Tree.Add(ui.Node{ID: st.texts.begin().str("stage/side/").num(uint64(d.ids[0])).end(), Role: ui.RoleText, Label: "Side", Value: words, Rect: r})
-	st.take(r)
-	return r.W
+	return t.end()
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -100,33 +99,6 @@ func TestFigure7FitsASmallPhone(t *testing.T) {
 	for name, f := range map[string]*Frame{"slide": slide, "grid": grid} {
 		if f.Tree.Find("cell/7/1") == nil || f.Tree.Find("cell/7/12") == nil {
 			t.Errorf("the %s lacks an end of the log", name)
-		}
-	}
-}
-
-func TestAnAbandonedOperationHasNoResult(t *testing.T) {
-	v := emptyView(3, 1)
-	c := v.client(1)
-	c.Completed, c.GaveUp, c.Op = 1, true, appendOp("x", "b")
-	if card, slide := (&Frame{}).stage().clientState(c), slideTexts(&v.v); card != "x+=b: no result" || !slices.Contains(slide, "no result") {
-		t.Errorf("card %q, slide %q", card, slide)
-	}
-}
-
-func TestASlideStatesVotesRepliesValuesAndSnapshots(t *testing.T) {
-	v := emptyView(3, 2)
-	v.log(1, []raft.Entry{entry(1, 1, "x=new")}, 1)
-	a, b, c := &v.server(1).Raft, &v.server(2).Raft, &v.server(3).Raft
-	a.Role, a.Term, a.Votes = raft.Candidate, 2, []raft.ID{1}
-	b.Term, b.Vote, b.First = 2, 1, 4
-	c.Term, c.Vote = 1, 1 // an older election
-	reader := v.client(1)
-	reader.Completed, reader.LastOp, reader.Last.Value = 1, kv.Op{Kind: kv.Get, Key: "x"}, []byte("old")
-	v.busy(2, appendOp("x", "b"), 1, 1, 3)
-	all := "|" + strings.Join(slideTexts(&v.v), "||") + "|"
-	for _, want := range []string{"1 vote", "voted S1", "get x", `reply: "old"`, "x+=b", "waits for S3", `"new"`, "snapshot ≤ 3"} {
-		if n := strings.Count(all, "|"+want+"|"); n != 1 {
-			t.Errorf("%q appears %d times in %s", want, n, all)
 		}
 	}
 }

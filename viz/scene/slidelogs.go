@@ -87,11 +87,6 @@ func (sl *slide) arrangeSlideGrid(area draw.Rect, values bool) slideGrid {
 
 // slideKey returns the key of the latest operation, or else the first key, or "" if there is none.
 func (sl *slide) slideKey() string {
-	if latest := sl.latestClients(1); len(latest) > 0 && !loaded(sl.View) {
-		if op, _, _ := sl.outcome(latest[0]); op != nil && op.Key != "" {
-			return op.Key
-		}
-	}
 	if s := mostApplied(sl.View); s != nil && len(s.KV.Keys) > 0 {
 		return s.KV.Keys[0].Key
 	}

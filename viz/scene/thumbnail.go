@@ -2,7 +2,6 @@ package scene
 
 import (
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -20,35 +19,44 @@ func Thumbnail(list *draw.List, theme *ui.Theme, v *cluster.View, r draw.Rect) {
 	if r = r.Inset(r.H * 0.06); r.Empty() || len(v.Servers) == 0 {
 		return
 	}
-	f := Frame{View: v, Options: Options{Theme: theme}, List: list}
-	tn := thumbnail{f.stage()}
-	g := &Geometry{Area: r, ring: r}
-	if from, to := logRange(v, thumbnailColumns); to > 0 {
-		g.ring.W = min(r.W*0.46, r.H*1.3)
-		gap := r.W * 0.05
-		w := min(r.W-g.ring.W-gap, float32(to+1-from)*r.H*0.2)
-		g.ring.X += (r.W - g.ring.W - gap - w) / 2
-		tn.thumbnailLogs(draw.Rect{X: g.ring.X + g.ring.W + gap, Y: r.Y, W: w, H: r.H}, from, to)
-	}
-	g.fillRing(v, &tn.Options, r.H*0.11, 0)
-	cuts := tn.cutTable(tn.View)
-	tn.arrangeBands(g, cuts)
-	for _, band := range tn.mem.bands {
-		for i, p := range band {
-			band[i] = around(p, g.Radius, g.ring).Center()
+	servers := *v
+	servers.Clients = nil
+	f := Frame{View: &servers, Options: Options{Theme: theme, Type: r.H / 330}, List: list}
+	tn, g := thumbnail{f.stage()}, &Geometry{Area: r}
+	var first, last raft.Index
+	for i := range v.Servers {
+		if s := &v.Servers[i].Raft; i == 0 || s.FirstIndex() < first {
+			first = s.FirstIndex()
 		}
-		list.RoundLine(theme.Background.Mix(theme.Danger, 0.35), g.Radius*0.7, band...)
+		last = max(last, v.Servers[i].Raft.Last())
+	}
+	if first = max(max(first, 3)-2, last+1-min(last, thumbnailColumns)); last > 0 {
+		g.Area.W = min(r.W*0.46, r.H*1.3)
+		gap := r.W * 0.05
+		w := min(r.W-g.Area.W-gap, float32(last+1-first)*r.H*0.2)
+		g.Area.X += (r.W - g.Area.W - gap - w) / 2
+		tn.thumbnailLogs(draw.Rect{X: g.Area.X + g.Area.W + gap, Y: r.Y, W: w, H: r.H}, first, last)
+	}
+	cuts := tn.cutTable(v)
+	g.arrange(&servers, cuts, &tn.Options, 0)
+	for i := 0; i < len(g.sides) && len(g.sides) > 1; i++ {
+		_, _, ok := tn.sideWords(&g.sides[i])
+		tn.island(&g.sides[i], ok, 1)
 	}
 	tn.thumbnailLinks(g, cuts)
-	for i := range v.Servers {
-		tn.thumbnailServer(&v.Servers[i], g.servers[i].at, g.Radius)
+	for i, p := range g.servers {
+		s := v.Servers[i]
+		s.Election = cluster.TimerView{Running: true, Left: 1, Total: 1} // a whole ring shows the term
+		if ink, _ := tn.disc(&s, p.at, discRadius(g, &s)); starred(&s) {
+			draw.Star(list, p.at, g.Radius*0.62, ink)
+		}
 	}
 	if len(v.Verdict.Violations) > 0 {
 		tn.causeBadge(draw.Point{X: r.X + r.H*0.1, Y: r.Y + r.H*0.1}, r.H*0.09)
 	}
 }
 
-// thumbnailLinks draws the cuts that no band shows, and an arrow from each candidate to its voters
+// thumbnailLinks draws the cuts that no island shows, and an arrow from each candidate to its voters
 // and for each message between servers.
 func (tn *thumbnail) thumbnailLinks(g *Geometry, cuts *cutTable) {
 	th, v := tn.theme, tn.View
@@ -59,11 +67,11 @@ func (tn *thumbnail) thumbnailLinks(g *Geometry, cuts *cutTable) {
 	for i := range v.Servers {
 		for j := range v.Servers {
 			a, b := &v.Servers[i], &v.Servers[j]
-			p, q, _ := g.Line(script.Endpoint{Server: a.ID}, script.Endpoint{Server: b.ID})
+			p, q := toward(g.servers[i].at, g.servers[j].at, g.Radius*1.1), toward(g.servers[j].at, g.servers[i].at, g.Radius*1.1)
 			switch {
 			case i == j || g.servers[i].side != g.servers[j].side:
 			case cuts[a.ID][b.ID] != 0:
-				tn.List.Line(th.Danger.Fade(faintDanger), 1, p, mix(p, q, 0.5))
+				tn.List.Line(th.Danger, 1, p, mix(p, q, 0.5))
 				tn.cross(mix(p, q, 0.5), g.Radius*0.28, th.Danger)
 			case sends[a.ID][b.ID] || a.Up && a.Raft.Role == raft.Candidate && contains(a.Raft.Votes, b.ID):
 				draw.Arrow(tn.List, p, q, 1.25, g.Radius*0.55, tn.ink(th.Term(a.Raft.Term)))
@@ -72,47 +80,23 @@ func (tn *thumbnail) thumbnailLinks(g *Geometry, cuts *cutTable) {
 	}
 }
 
-func (tn *thumbnail) thumbnailServer(s *cluster.ServerView, c draw.Point, r float32) {
-	th := tn.theme
-	color := th.Term(s.Raft.Term)
-	switch {
-	case !s.Up:
-		tn.List.DashedCircle(c, r*0.8, th.Background, th.Dim, r*0.13, r*0.3, r*0.22)
-		tn.cross(c, r*0.25, th.Dim)
-	case starred(s):
-		tn.List.Circle(c, r*1.05, color, 0, 0)
-		draw.Star(tn.List, c, r*0.68, th.OnTerm)
-	case !hasVote(s) && !promoted(s):
-		tn.List.Circle(c, r*0.7, th.Background, th.Dim, r*0.13)
-		tn.sign(c, r*0.34, s.Standing == cluster.Learner, th.Text)
-	case s.Raft.Role == raft.Candidate || asking(s):
-		tn.List.DashedCircle(c, r*0.85, th.Panel, tn.ink(color), r*0.28, r*0.42, r*0.25)
-	default:
-		tn.List.Circle(c, r*0.8, th.Panel, tn.ink(color), r*0.28)
-	}
-}
-
+// thumbnailLogs draws a range of the logs. A cell is solid up to its server's commit index.
 func (tn *thumbnail) thumbnailLogs(area draw.Rect, from, to raft.Index) {
 	th, n := tn.theme, float32(len(tn.View.Servers))
-	pitch := max(float32(int(min(area.H/n, area.H*0.16))), 1)
-	l := slideGrid{from: from, left: area.X, pitch: max(float32(int(area.W/float32(to+1-from))), 1), gap: min(2, pitch/4)}
-	row := draw.Rect{Y: area.Y + (area.H-n*pitch)/2, H: pitch - l.gap}
+	high, wide := max(float32(int(min(area.H/n, area.H*0.16))), 1), max(float32(int(area.W/float32(to+1-from))), 1)
+	gap := min(2, high/4, wide/4)
 	for k := range tn.View.Servers {
-		s := &tn.View.Servers[k]
-		first := s.Raft.FirstIndex()
-		if snapshotBefore(s, from) && s.Raft.Last() > from+4 { // it takes the place of the first entries
-			first = from + 4
-		}
-		if first > from {
-			tn.List.Rect(l.span(from, first-1, row), 1.5, th.Down)
-		}
-		for i := max(from, first); i <= s.Raft.Last(); i++ {
-			if r, color := l.span(i, i, row), th.Term(s.Raft.Entry(i).Term); isCommitted(tn.View, s, i) {
-				tn.List.Rect(r, 1.5, color)
-			} else {
-				tn.List.DashedBox(r.Inset(0.5), 1.5, color.Fade(0.15), tn.ink(color), 1.25, 3, 1.5)
+		s := &tn.View.Servers[k].Raft
+		for i := from; i <= s.Last(); i++ {
+			r := draw.Rect{X: area.X + float32(i-from)*wide, Y: area.Y + (area.H-n*high)/2 + float32(k)*high, W: wide - gap, H: high - gap}
+			switch e := s.Entry(i); {
+			case e == nil: // part of a snapshot
+				tn.List.Rect(r, 1.5, th.Down)
+			case i <= s.Commit:
+				tn.List.Rect(r, 1.5, th.Term(e.Term))
+			default:
+				tn.List.DashedBox(r.Inset(0.5), 1.5, th.Term(e.Term).Fade(0.15), tn.ink(th.Term(e.Term)), 1.25, 3, 1.5)
 			}
 		}
-		row.Y += pitch
 	}
 }

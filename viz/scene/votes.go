@@ -9,7 +9,12 @@ import (
 // standsJointly reports whether a server collects votes or pre-votes, and needs a majority of both
 // the old and the new voters (section 6).
 func standsJointly(s *cluster.ServerView) bool {
-	return len(s.Raft.Config.Outgoing) > 0 && (asking(s) || s.Up && !s.Paused && s.Raft.Role == raft.Candidate)
+	return len(s.Raft.Config.Outgoing) > 0 && stands(s)
+}
+
+// stands reports whether a server collects votes or pre-votes.
+func stands(s *cluster.ServerView) bool {
+	return asking(s) || s.Up && !s.Paused && s.Raft.Role == raft.Candidate
 }
 
 func voteKind(s *cluster.ServerView) string {
@@ -75,7 +80,7 @@ func (st *stage) stand(at draw.Point, r float32, s *cluster.ServerView) {
 		places += gap + float32(all[1].need)
 	}
 	color := st.ink(st.theme.Term(s.Raft.Term))
-	dot := max(min(r*0.085, r*1.1/places/2.6), 1.2)
+	dot := max(min(r*0.075, r*0.9/places/2.6), 1.2)
 	step := dot * 2.9
 	at.X -= step * (places - 1) / 2
 	for _, b := range all {
@@ -96,11 +101,18 @@ func (st *stage) stand(at draw.Point, r float32, s *cluster.ServerView) {
 }
 
 // voteIsNews reports whether a server has voted for another one in an election that is open or has
-// just ended: the stage announces the winner, or the voter has not heard from it yet.
+// just ended: the winner has committed nothing in its term yet.
 func (st *stage) voteIsNews(s *cluster.ServerView) bool {
 	chosen := st.View.Server(s.Raft.Vote)
 	if chosen == nil || chosen == s || !chosen.Up || chosen.Raft.Term != s.Raft.Term {
 		return false
 	}
-	return chosen.Raft.Role == raft.Candidate || starred(chosen) && (chosen == st.winner() || s.Raft.Leader == raft.None)
+	return chosen.Raft.Role == raft.Candidate || starred(chosen) && (s.Raft.Leader == raft.None || !commitsInTerm(&chosen.Raft))
+}
+
+// commitsInTerm reports whether a leader has committed an entry of its term, or has none to commit.
+func commitsInTerm(r *raft.Status) bool {
+	e := r.Entry(r.Commit + 1)
+	last := r.Entry(r.Commit)
+	return e == nil || last != nil && last.Term == r.Term || r.Snapshot.Term == r.Term
 }

@@ -23,7 +23,7 @@ func TestTheRingReformsWhenAServerJoinsOrLeaves(t *testing.T) {
 	if on == before || after == on || before < on != (on < after) {
 		t.Errorf("S5 stands at %v, then %v, then %v", before, on, after)
 	}
-	if r.stage.turnRing(r.Shell) {
+	if r.stage.glide.Tick() {
 		t.Error("the ring moves still after two seconds")
 	}
 	r.Pass(time.Second)
@@ -54,8 +54,8 @@ func TestReducedMotionPutsServersAtOnceWhereTheyBelong(t *testing.T) {
 	r := open(t, wide).lead()
 	r.Apply(setMotion{reduced})
 	r.key("+")
-	if r.stage.turnRing(r.Shell) || len(r.stage.turns) != 6 || r.stage.turns[1].At != share(1, 6) {
-		t.Errorf("the ring is %+v", r.stage.turns)
+	if r.node("server/6"); r.stage.glide.Tick() {
+		t.Error("the servers glide")
 	}
 }
 

@@ -188,7 +188,7 @@ func (s *Shell) Update(t Tick) bool {
 		s.dirty = true
 	}
 	s.updateCharts(t.Fingers)
-	if s.stage.turnRing(s) {
+	if s.stage.glide.Tick() {
 		s.dirty = true
 	}
 	if s.dialogHasField() && s.tick%30 == 0 {

@@ -1,10 +1,10 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -12,33 +12,36 @@ import (
 	"raftarium/viz/ui"
 )
 
-// stagePanel is the view of the cluster. Lines that the user draws on it cut links.
+// stagePanel is the view of the cluster. Lines that the user draws on it cut links, and a drag moves
+// a server or a client to another side of a partition.
 type stagePanel struct {
 	tool   tool
 	chosen []raft.ID       // servers chosen by digit while a tool is active
 	stroke []draw.Point    // the points of the drag in progress
 	lasso  bool            // the drag in progress is a lasso
 	geom   *scene.Geometry // of the last layout
-	turns  []scene.Turn    // the places of the servers while they move along the ring
+	glide  scene.Glide
 }
 
 func (p *stagePanel) draw(s *Shell, f frame, r draw.Rect) {
-	f.Options.Ring, f.Options.Hint = p.turns, p.hint(s)
+	p.glide.Instant = s.calm()
+	f.Options.Glide, f.Options.Hint = &p.glide, p.hint(s)
+	f.Options.Live = s.view.Playback == nil && !s.asking()
 	f.Options.Labels, f.Options.Fade = s.labels(), s.settings.Speed.lasting(lostShown)
 	if s.guided() && !s.playing { // at a stop, older losses would hide the subject
 		f.Options.Fade = min(f.Options.Fade, 25*time.Millisecond)
 	}
-	f.Options.Won = s.justWon()
-	s.on(scene.HealID, act{Action: script.Heal{}})
-	if s.presenting {
-		p.geom = f.Slide(r, scene.SlideText(s.size.X, s.size.Y))
-	} else if s.areas.slide {
-		p.geom = f.Slide(r.Inset(6), ui.SizeSmall)
-	} else {
-		p.geom = f.Stage(r)
+	for i := range s.view.Servers {
+		if sv := &s.view.Servers[i]; !sv.Up {
+			s.on(scene.RestartID(sv.ID), act{Action: script.Restart{Servers: only(sv.ID)}})
+		}
 	}
-	p.drawChosen(s)
-	p.drawStroke(s)
+	p.geom = f.Stage(r)
+	if p.lasso {
+		f.Lasso(p.geom, p.stroke, p.chosen)
+	} else if f.Lasso(p.geom, nil, p.chosen); len(p.stroke) > 1 {
+		f.Slice(p.geom, p.stroke)
+	}
 }
 
 func (p *stagePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
@@ -46,6 +49,11 @@ func (p *stagePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 		return gesture{}
 	}
 	p.lasso = s.shift || p.tool == toolLasso
+	if n != nil && !p.lasso && p.tool == noTool && s.view.Playback == nil && p.geom.Sides() != nil {
+		if t := s.scratch.Thing(n.ID); t.Kind == scene.Server || t.Kind == scene.Client {
+			return p.carry(s, t, n.Rect.Center())
+		}
+	}
 	p.stroke = append(p.stroke[:0], in.Start)
 	return gesture{
 		move: func(in *ui.Input) {
@@ -64,58 +72,64 @@ func (p *stagePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 	}
 }
 
-// hint describes the possible actions on the stage.
+// carry returns the gesture that moves a server or a client, whose middle is at from, to another island.
+func (p *stagePanel) carry(s *Shell, t scene.Thing, from draw.Point) gesture {
+	return gesture{
+		move: func(in *ui.Input) {
+			at := draw.Point{X: from.X + in.Pointer.X - in.Start.X, Y: from.Y + in.Pointer.Y - in.Start.Y}
+			if p.glide.Hold(t, at); !in.Released {
+				return
+			}
+			if a := moving(p.geom.Sides(), script.Endpoint{Server: t.Server, Client: t.Client}, p.geom.SideAt(at)); a != nil {
+				s.Apply(act{Action: a})
+			}
+		},
+		end: func() { p.glide.Hold(scene.Thing{}, draw.Point{}) },
+	}
+}
+
+// moving returns the action that puts e on one of the sides, or nil if it is there or to is no side.
+// If the last server leaves a side, its clients follow it.
+func moving(sides [][]script.Endpoint, e script.Endpoint, to int) script.Action {
+	if to < 0 || to >= len(sides) || slices.Contains(sides[to], e) {
+		return nil
+	}
+	sides[to] = append(sides[to], e)
+	for i := range sides {
+		if k := slices.Index(sides[i], e); k >= 0 && i != to {
+			if sides[i] = slices.Delete(sides[i], k, k+1); len(sides[i]) == 0 || sides[i][0].Server == raft.None {
+				sides[to], sides[i] = append(sides[to], sides[i]...), nil
+			}
+		}
+	}
+	slices.SortFunc(sides[to], func(a, b script.Endpoint) int {
+		return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
+	})
+	if sides = slices.DeleteFunc(sides, func(side []script.Endpoint) bool { return side == nil }); len(sides) == 1 {
+		return script.Heal{}
+	}
+	return script.Partition{Groups: sides}
+}
+
+// hint describes the use of the armed tool, or the source of a recording. It is "" otherwise.
 func (p *stagePanel) hint(s *Shell) string {
-	switch p.tool {
-	case toolSlice:
-		if len(p.chosen) > 0 {
-			return "Enter cuts " + names(p.chosen) + " off"
-		}
-		return "drag a line across links, or choose servers and press Enter"
-	case toolLasso:
-		if len(p.chosen) > 0 {
-			return "Enter isolates " + names(p.chosen)
-		}
-		return "draw a line around servers, or choose them and press Enter"
-	case toolOneWay:
-		if len(p.chosen) > 0 {
-			return "now the server that " + names(p.chosen) + " cannot reach any more"
-		}
-		return "choose the server that sends"
+	switch chosen := names(p.chosen); {
+	case p.tool == toolOneWay && len(p.chosen) > 0:
+		return "Choose the server that " + chosen + " will not reach"
+	case p.tool == toolOneWay:
+		return "Choose the server that sends"
+	case p.tool != noTool && len(p.chosen) > 0:
+		return "Enter isolates " + chosen
+	case p.tool == toolSlice:
+		return "Drag across the stage, or choose servers and press Enter"
+	case p.tool == toolLasso:
+		return "Draw around servers, or choose them and press Enter"
+	case s.view.Playback.Real():
+		return "From the records of the servers"
+	case s.recording != nil:
+		return "Inferred from your fields"
 	}
-	if s.view.Playback.Real() {
-		return "from the records of the servers"
-	}
-	if s.recording != nil {
-		return "inferred from your fields"
-	}
-	if s.ctx.Touch {
-		return "drag across links to cut them"
-	}
-	return "drag across links to cut them \u00b7 click a server to inspect \u00b7 right-click for actions"
-}
-
-// drawChosen draws a ring around each server that is chosen for the armed tool.
-func (p *stagePanel) drawChosen(s *Shell) {
-	for _, id := range p.chosen {
-		if at, ok := p.geom.ServerPos(id); ok {
-			s.list.DashedCircle(at, p.geom.Radius+10, 0, s.ctx.Theme.Danger, 2, 5, 4)
-		}
-	}
-}
-
-// drawStroke draws the line of the drag in progress.
-func (p *stagePanel) drawStroke(s *Shell) {
-	if len(p.stroke) < 2 {
-		return
-	}
-	col := s.ctx.Theme.Danger
-	s.list.Clip(draw.Rect{X: s.areas.stage.X, Y: s.areas.tabs.Y, W: s.areas.stage.W, H: s.areas.tabs.H + s.areas.stage.H})
-	s.list.DashedLine(col, 2.5, 6, 5, p.stroke...)
-	if p.lasso {
-		s.list.DashedLine(col.Fade(0.5), 1.5, 3, 5, p.stroke[len(p.stroke)-1], p.stroke[0])
-	}
-	s.list.Clip(draw.Rect{})
+	return ""
 }
 
 // endStroke performs the action of the line that was drawn on the stage.
@@ -135,7 +149,7 @@ func (p *stagePanel) endStroke(s *Shell) {
 		return
 	}
 	p.tool, p.chosen = noTool, nil
-	if i := slicing(p.geom, line, len(s.view.Servers), len(s.view.Network.Cuts) > 0); i != nil {
+	if i := slicing(&s.view, p.geom.CrossedLinks(line)); i != nil {
 		s.Apply(i)
 	} else {
 		s.Apply(Say{"The line crosses no link between servers."})
@@ -152,62 +166,3 @@ func (s *Shell) labels() bool { return !s.playing || s.speed() <= 7 }
 
 // lostShown is the real time for which a lost message stays visible.
 const lostShown = 1200 * time.Millisecond
-
-// turnRing moves servers along the ring to their new places after a membership change. It reports
-// whether a server moved.
-func (p *stagePanel) turnRing(s *Shell) bool {
-	n := len(s.view.Servers)
-	if s.calm() || len(p.turns) == 0 {
-		// Distribute the servers evenly, without a transition.
-		p.turns = p.turns[:0]
-		for i := range s.view.Servers {
-			p.turns = append(p.turns, scene.Turn{ID: s.view.Servers[i].ID, At: share(i, n)})
-		}
-		return false
-	}
-	moved := false
-	p.turns = slices.DeleteFunc(p.turns, func(t scene.Turn) bool { return s.server(t.ID) == nil })
-	for i := range s.view.Servers {
-		id := s.view.Servers[i].ID
-		if i == len(p.turns) || p.turns[i].ID != id { // a new server starts half-way between its neighbours
-			before, after := float32(0), float32(1)
-			if i > 0 {
-				before = p.turns[i-1].At
-			}
-			if i < len(p.turns) {
-				after = p.turns[i].At
-			}
-			p.turns = slices.Insert(p.turns, i, scene.Turn{ID: id, At: (before + after) / 2})
-		}
-		at, to := &p.turns[i].At, share(i, n)
-		switch d := to - *at; {
-		case d == 0:
-			continue
-		case max(d, -d) < 0.0005:
-			*at = to
-		default:
-			*at += d * 0.14
-		}
-		moved = true
-	}
-	return moved
-}
-
-func share(i, n int) float32 { return float32(i) / float32(n) }
-
-// wonShown is the real time for which the stage marks a won election.
-const wonShown = 3 * time.Second
-
-// justWon returns the note of an election that was won a moment ago, or the zero value.
-func (m *model) justWon() cluster.Note {
-	notes, _ := m.notes()
-	for _, n := range slices.Backward(notes) {
-		if m.view.Now.Sub(n.At) > m.settings.Speed.lasting(wonShown) {
-			break
-		}
-		if s := m.server(n.Server); n.Kind == cluster.NoteLeader && s != nil && s.Up && s.Raft.Role == raft.Leader {
-			return n
-		}
-	}
-	return cluster.Note{}
-}

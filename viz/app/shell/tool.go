@@ -3,9 +3,9 @@ package shell
 import (
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 )
 
@@ -62,70 +62,31 @@ func isolating(ids []raft.ID, servers int) script.Action {
 	return script.Isolate{Servers: script.Target{IDs: ids}}
 }
 
-// slicing returns the intent of a line across links. If the line divides the servers into separate
-// groups, that is a partition; otherwise it cuts single links. The intent is nil if the line
-// crosses no link.
-func slicing(g *scene.Geometry, line []draw.Point, servers int, cut bool) intent {
-	crossed := map[[2]raft.ID]bool{}
-	var order [][2]raft.ID
-	for _, d := range g.CrossedLinks(line) {
-		if d.From.Server == raft.None || d.To.Server == raft.None {
-			continue
-		}
-		p := [2]raft.ID{min(d.From.Server, d.To.Server), max(d.From.Server, d.To.Server)}
-		if !crossed[p] {
-			crossed[p] = true
-			order = append(order, p)
-		}
-	}
-	if len(order) == 0 {
+// slicing returns the intent of a line across links. If the line divides a whole network in two, that
+// is a partition; otherwise it cuts single links. The intent is nil if the line crosses no link.
+func slicing(v *cluster.View, crossed [][2]raft.ID) intent {
+	if len(crossed) == 0 {
 		return nil
 	}
-	if groups := parts(servers, crossed); groups != nil && !cut {
+	// The first server is on one side, and the servers across the line from it are on the other.
+	groups, far := make([][]script.Endpoint, 2), map[raft.ID]bool{}
+	for i := range v.Servers {
+		id, side := v.Servers[i].ID, 0
+		if far[id] = slices.Contains(crossed, [2]raft.ID{v.Servers[0].ID, id}); far[id] {
+			side = 1
+		}
+		groups[side] = append(groups[side], script.Endpoint{Server: id})
+	}
+	var cuts acts
+	clean := len(v.Network.Cuts) == 0 && len(crossed) == len(groups[0])*len(groups[1])
+	for _, link := range crossed {
+		clean = clean && far[link[0]] != far[link[1]]
+		cuts.Actions = append(cuts.Actions, script.Cut{From: script.Endpoint{Server: link[0]}, To: script.Endpoint{Server: link[1]}})
+	}
+	if clean {
 		return act{Action: script.Partition{Groups: groups}}
 	}
-	var acts acts
-	for _, p := range order {
-		acts.Actions = append(acts.Actions, script.Cut{From: script.Endpoint{Server: p[0]}, To: script.Endpoint{Server: p[1]}})
-	}
-	return acts
-}
-
-// parts returns the groups of servers that remain without the crossed links. It returns nil if
-// there is only one group or if a crossed link is within a group.
-func parts(servers int, crossed map[[2]raft.ID]bool) [][]script.Endpoint {
-	group := make([]int, servers+1)
-	n := 0
-	for id := 1; id <= servers; id++ {
-		if group[id] != 0 {
-			continue
-		}
-		n++
-		for queue := []int{id}; len(queue) > 0; queue = queue[1:] {
-			if group[queue[0]] != 0 {
-				continue
-			}
-			group[queue[0]] = n
-			for o := 1; o <= servers; o++ {
-				if group[o] == 0 && !crossed[[2]raft.ID{raft.ID(min(queue[0], o)), raft.ID(max(queue[0], o))}] {
-					queue = append(queue, o)
-				}
-			}
-		}
-	}
-	if n < 2 {
-		return nil
-	}
-	for p := range crossed {
-		if group[p[0]] == group[p[1]] {
-			return nil
-		}
-	}
-	out := make([][]script.Endpoint, n)
-	for id := 1; id <= servers; id++ {
-		out[group[id]-1] = append(out[group[id]-1], script.Endpoint{Server: raft.ID(id)})
-	}
-	return out
+	return cuts
 }
 
 // setTool arms a tool, or disarms it if it is armed.
