@@ -30,7 +30,7 @@ const poster = `<!doctype html><style>body{margin:0;background:#%06x;font:17px/1
 // Of the options, it reads Theme and Asking.
 func Frame(v *cluster.View, o scene.Options, title, sentence, address string) string {
 	theme := o.Theme
-	svg := Slide(v, scene.Options{Theme: theme, Asking: o.Asking}, "", frameWidth, posterHeight, scene.SlideText(frameWidth, frameHeight)).Inline(`aria-hidden="true"`)
+	svg := Slide(v, scene.Options{Theme: theme, Asking: o.Asking}, "", frameWidth, posterHeight, 12).Inline(`aria-hidden="true"`)
 	page := fmt.Sprintf(poster, theme.Background>>8, theme.Text>>8, theme.Accent>>8, theme.OnAccent>>8,
 		escape(address), Direction(sentence), escape(sentence), svg)
 	// Single quotes keep the many double quotes of the picture short.

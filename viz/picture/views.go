@@ -56,35 +56,46 @@ const (
 func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	return Slide(&v, scene.Options{Theme: s.Theme, Asking: s.Asking}, s.Caption, Width, Height, scene.SlideText(Width, Height)), nil
+	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Progress: scene.AboutProgress(s.Scenario.Source.Text)}
+	return Slide(&v, o, s.Caption, Width, Height, slideText), nil
 }
 
 func drawService(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Labels: true}
-	return Chart(&v, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) { f.ServiceSlide(r, scene.SlideText(Width, Height), 0) }), nil
+	p, f, r := page(&v, scene.Options{Theme: s.Theme, Asking: s.Asking}, s.Caption, Width, Height, slideText)
+	f.Service(r, 0)
+	return p, nil
 }
+
+// slideText is the smallest font size in a picture of the usual size.
+const slideText = 16
 
 // Slide draws the cluster and the logs below a caption, which may be "". The options must have a
 // theme. size is the smallest font size.
 func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32) *Picture {
-	theme := o.Theme
-	o.Labels = true
-	p := &Picture{Width: w, Height: h, Background: theme.Background}
+	p, f, r := page(v, o, caption, w, h, size)
+	stage, logs := f.Options.Split(r, len(v.Servers))
+	f.Stage(stage)
+	f.Logs(logs, scene.LogScroll{Follow: true})
+	return p
+}
+
+// page returns a picture with a caption, a frame that draws into it, and the area below the caption.
+func page(v *cluster.View, o scene.Options, caption string, w, h, size float32) (*Picture, *scene.Frame, draw.Rect) {
+	o.Labels, o.Whole, o.Type = true, true, size/12
+	p := &Picture{Width: w, Height: h, Background: o.Theme.Background}
 	r := draw.Rect{W: w, H: h}.Inset(size * 0.8)
 	if caption != "" {
-		top, large := draw.Rect{X: r.X + size/2, Y: r.Y, W: r.W - size, H: h * 0.22}, size*1.8
+		top, large := draw.Rect{X: r.X + size/2, Y: r.Y, W: r.W - size, H: h * 0.22}, size*2
 		for large > size*1.1 && len(text.Wrap(draw.SansBold, large, caption, top.W)) > 2 {
 			large -= size * 0.2
 		}
-		used := text.Paragraph(&p.List, top, caption, draw.SansBold, large, theme.Text)
-		used = max(used, 2*text.LineHeight(size*1.8)) + size // successive pictures have the same layout
+		used := text.Paragraph(&p.List, top, caption, draw.SansBold, large, o.Theme.Text)
+		used = max(used, 2*text.LineHeight(size*2)) + size // successive pictures have the same layout
 		r.Y, r.H = r.Y+used, r.H-used
 	}
-	f := scene.Frame{View: v, List: &p.List, Tree: new(ui.Tree), Options: o}
-	f.Slide(r, size)
-	return p
+	return p, &scene.Frame{View: v, List: &p.List, Tree: new(ui.Tree), Options: o}, r
 }
 
 // seekEvents is the number of events between two checks of the context.

@@ -39,19 +39,6 @@ func (t *texts) repeat(x *cluster.Execution) *texts {
 	return t.str(": a duplicate of entry ").num(uint64(x.First))
 }
 
-// repeatCell draws the box of a repeated entry: hollow if it was skipped, and red if it was applied
-// again. It returns the text of the cell, which points to the first entry, and its colour.
-func (cv *canvas) repeatCell(x *cluster.Execution, what string, r draw.Rect, radius float32) (string, draw.Color) {
-	th := cv.theme
-	what = cv.texts.begin().str(what).str(" ←").num(uint64(x.First)).end()
-	if x.Skipped {
-		cv.List.Box(r.Inset(0.75), radius, th.Panel, cv.ink(th.Term(x.Term)), cv.pt(1.5))
-		return what, th.Text
-	}
-	cv.List.Rect(r, radius, th.Danger)
-	return what, th.OnAccent
-}
-
 // duplicateShown is the virtual time for which a duplicate stays on the stage.
 const duplicateShown = time.Second
 

@@ -49,8 +49,10 @@ type Options struct {
 	Causes []Thing
 	// Asking omits the remarks on quorums and logs, which would answer an open question.
 	Asking bool
-	// Whole narrows the cells so that short logs show from index 1, and omits the match and next indices.
+	// Whole narrows the cells so that short logs show from index 1.
 	Whole bool
+	// Progress shows the leader's matchIndex and nextIndex in the logs, as a selected leader does.
+	Progress bool
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.
@@ -92,9 +94,11 @@ func (f *Frame) canvas() *canvas {
 func (f *Frame) stage() *stage         { return &stage{f.canvas().pointAt(f.View), f.View, &f.memory().stage} }
 func (f *Frame) slide() *slide         { return &slide{*f.stage(), &f.memory().slide} }
 func (f *Frame) inspector() *inspector { return &inspector{f.canvas(), f.View, &f.memory().inspector} }
-func (f *Frame) logTable() *logTable   { return &logTable{f.canvas().pointAt(f.View), f.View} }
+func (f *Frame) logTable() *logTable {
+	return &logTable{canvas: f.canvas().pointAt(f.View), View: f.View}
+}
 func (f *Frame) plotter() *plotter     { return &plotter{f.canvas(), f.View.Now} }
 func (f *Frame) timeChart() *timeChart { return &timeChart{f.canvas(), f.View.Now, f.View.Servers} }
 func (f *Frame) feed() *feed           { return &feed{f.canvas(), f.View.Now, f.View.Events, f.View.Bug != ""} }
 
-func (f *Frame) service(area draw.Rect) *service { return f.stage().service(area, sizeBody, sizeSmall) }
+func (f *Frame) service(area draw.Rect) *service { return f.stage().service(area, sizeBody, sizeNote) }

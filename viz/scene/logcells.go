@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -12,93 +14,173 @@ import (
 	"raftarium/viz/ui"
 )
 
-// logCell draws the entry that a server has at an index.
-func (lt *logTable) logCell(l *logLayout, s *cluster.ServerView, i raft.Index, y float32) {
-	th := lt.theme
-	e := s.Raft.Entry(i)
-	whole, old := lt.cellRect(l, i, y), overwritten(s, i)
-	r := whole
-	if old != nil && whole.W >= lt.pt(30) {
-		r = lt.shareCell(l, old, whole)
+// cellLabel returns the command in a cell. An Append to the key in use has only its value. A given
+// entry has no label, as in Figure 7.
+func (lt *logTable) cellLabel(e *raft.Entry) string {
+	d := lt.decoded(e)
+	if d.op.client == cluster.GivenClient {
+		return ""
 	}
-	color, ink := th.Term(e.Term), th.OnTerm
-	radius := min(4, l.high*0.25)
-	entry, repeat := lt.decoded(e), repeatAt(lt.View, s, i)
-	what, label := entry.text, entry.text
-	committed, durable := isCommitted(lt.View, s, i), i <= s.Durable
-	switch {
-	case repeat != nil:
-		label, ink = lt.repeatCell(repeat, what, r, radius)
-	case committed && s.Up:
+	if rest, ok := strings.CutPrefix(d.text, lt.key); ok && lt.key != "" && strings.HasPrefix(rest, "+=") {
+		return rest[2:]
+	}
+	return d.text
+}
+
+// cellBox draws the shape of one or more entries, and returns the colour for their text.
+func (lt *logTable) cellBox(s *cluster.ServerView, i raft.Index, conflicts bool, r draw.Rect) (ink draw.Color) {
+	th, radius := lt.theme, lt.radius()
+	color, stroke := th.Term(s.Raft.Entry(i).Term), min(lt.pt(2), max(lt.high/16, 1))
+	solid := s.Up && i <= s.Raft.Commit
+	switch edge := r.Inset(min(stroke, r.W/2) / 2); {
+	case solid:
 		lt.List.Rect(r, radius, color)
-	case committed:
-		lt.List.Box(r, radius, th.Panel.Mix(color, 0.28), th.Panel.Mix(color, 0.5), 1)
-		ink = th.Text.Mix(th.Panel, 0.25)
-	case s.Up && l.high < lt.pt(17): // a strong outline would run into the text
-		lt.List.DashedBox(r, radius, th.Panel.Mix(color, 0.12), lt.ink(color).Fade(0.7), 1, 4, 3)
-		ink = th.Text
+		ink, lt.marks = th.OnTerm, lt.marks|markSolid
 	case s.Up:
-		lt.List.DashedBox(r.Inset(0.75), radius, th.Panel.Mix(color, 0.07), lt.ink(color), 1.5, 4, 3)
-		ink = th.Text
+		lt.List.DashedBox(edge, radius, th.Panel.Mix(color, 0.1), lt.ink(color), stroke, lt.pt(4), lt.pt(3))
+		ink, lt.marks = th.Text, lt.marks|markDashed
 	default:
-		lt.List.DashedBox(r.Inset(0.75), radius, 0, th.Panel.Mix(color, 0.5), 1.25, 4, 3)
-		ink = th.Dim
+		lt.List.DashedBox(edge, radius, 0, th.Background.Mix(lt.ink(color), 0.6), stroke, lt.pt(4), lt.pt(3))
+		ink, lt.marks = th.Dim, lt.marks|markDashed
 	}
-	if !durable {
-		lt.hatch(r.Inset(2), color.Mix(th.Text, 0.2), committed)
-	}
-	if l.high >= lt.pt(textLeast) {
-		term, size := lt.termText(e.Term), lt.cellSize(l)
-		w, shade := lt.termWidth(term, size), color.Fade(0.2)
-		if committed && s.Up && repeat == nil {
-			shade = color.Mix(draw.RGB(0xffffff), 0.38)
+	if i > s.Durable {
+		if lt.marks |= markHatched; solid {
+			lt.hatch(r.Inset(stroke), th.OnTerm)
+		} else {
+			lt.hatch(r.Inset(stroke), color.Mix(th.Text, 0.3))
 		}
-		if r.W-w >= lt.pt(commandLeast) {
-			lt.List.Rect(draw.Rect{X: r.X + r.W - w, Y: r.Y, W: w, H: r.H}, radius, shade)
-		}
-		lt.cellTexts(r, label, term, size, ink)
 	}
-	me := ThingCell(s.ID, i)
-	lt.causeBox(me, whole, radius)
+	if conflicts {
+		lt.List.Box(r.Inset(-stroke/3), radius+1, 0, th.Warning, stroke)
+		lt.marks |= markConflict
+	}
+	return ink
+}
+
+// logCell draws the entry that a server has at an index.
+func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool, y float32) {
+	th, t, e := lt.theme, &lt.texts, s.Raft.Entry(i)
+	whole, old, repeat := lt.span(i, i, y), overwritten(s, i), repeatAt(lt.View, s, i)
+	r, label, ink := whole, lt.cellLabel(e), th.Text
+	if old != nil && overwriteIsRecent(s) {
+		r = lt.shareCell(old, whole)
+	}
+	switch {
+	case repeat == nil:
+		ink = lt.cellBox(s, i, conflicts, r)
+	case repeat.Skipped:
+		lt.List.Box(r.Inset(lt.pt(1)), lt.radius(), th.Panel, lt.ink(th.Term(e.Term)), lt.pt(2))
+		lt.marks |= markSkipped
+	default:
+		lt.List.Rect(r, lt.radius(), th.Danger)
+		ink, lt.marks = th.OnAccent, lt.marks|markDoubled
+	}
+	if repeat != nil && r.H >= lt.pt(stackedHigh) { // it points to the first entry
+		if long := t.begin().str(label).str(" ←").num(uint64(repeat.First)).end(); lt.width(long, draw.SansBold, sizeNote) < r.W-lt.pt(8) {
+			label = long
+		}
+	}
+	lt.cellTexts(r, e, label, ink)
+
+	me, entry := ThingCell(s.ID, i), lt.decoded(e)
+	lt.causeBox(me, whole, lt.radius())
 	if lt.picked(me) || lt.highlighted(entry.op) {
-		lt.List.Box(whole.Inset(-1), radius+1, 0, th.Text, 2) // the accent colour resembles the colour of a term
+		lt.List.Box(whole.Inset(-1), lt.radius()+1, 0, th.Text, lt.pt(2)) // the accent colour resembles the colour of a term
 	}
-	said := lt.said(saidOf{server: s.ID, index: i, term: e.Term, committed: committed, durable: durable, text: what})
-	if said.id == "" {
-		t := &lt.kept
-		said.id = t.begin().str("cell/").num(uint64(s.ID)).str("/").num(uint64(i)).end()
-		said.label = t.begin().str("Entry ").num(uint64(i)).str(" of ").server(s.ID).end()
-		if e.Kind == raft.EntryConfig {
-			what = t.configWords(e.Data)
-		}
-		said.value = cellWords(t, what, e.Term, committed, durable)
+	if e.Kind == raft.EntryConfig {
+		entry.text = t.configWords(e.Data)
 	}
-	value := said.value
+	switch t.begin().str(entry.text).str(", term ").num(uint64(e.Term)); {
+	case s.Up && i <= s.Raft.Commit:
+		t.str(", committed")
+	case lt.Options.Asking:
+		t.str(", beyond its commit index")
+	case isCommitted(lt.View, s, i):
+		t.str(", committed, but beyond its commit index")
+	default:
+		t.str(", not committed")
+	}
+	if conflicts {
+		t.str(", ").str(lt.fate(s))
+	}
+	if i > s.Durable {
+		t.str(", not on disk")
+	}
 	if old != nil {
-		value = lt.texts.begin().str(value).str(", replaced ").str(lt.cell(old)).str(" of term ").num(uint64(old.Term)).end()
+		t.str(", replaced ").str(lt.cell(old)).str(" of term ").num(uint64(old.Term))
 	}
 	if repeat != nil {
-		value = lt.texts.begin().str(value).str(", ").repeat(repeat).end()
+		t.str(", ").repeat(repeat)
 	}
-	if r = whole.Intersect(l.grid.Cells); !r.Empty() {
-		lt.addThing(me, ui.Node{ID: said.id, Role: ui.RoleImage, Label: said.label, Value: value, Rect: r, Focusable: true, Selected: lt.Options.Selected == me})
+	lt.addThing(me, ui.Node{
+		Value: t.end(), ID: t.begin().str("cell/").num(uint64(s.ID)).str("/").num(uint64(i)).end(),
+		Label: t.begin().str("Entry ").num(uint64(i)).str(" of ").server(s.ID).end(),
+		Role:  ui.RoleImage, Rect: whole, Focusable: true, Selected: lt.Options.Selected == me,
+	})
+}
+
+// runs draws a range of entries as one block for each run with the same term and state.
+func (lt *logTable) runs(s *cluster.ServerView, from, to, conflict raft.Index, y float32) {
+	for i := from; i <= to; i++ {
+		term := s.Raft.Entry(i).Term
+		if i < to && s.Raft.Entry(i+1).Term == term && i != s.Raft.Commit && i != s.Durable && i+1 != conflict {
+			continue
+		}
+		r := lt.span(from, i, y)
+		ink := lt.cellBox(s, i, conflict > 0 && i >= conflict, r)
+		lt.firstFit(r.Inset(lt.pt(1)), draw.Sans, ink, lt.texts.begin().str("term ").num(uint64(term)).end(), lt.termText(term))
+		from = i + 1
 	}
 }
 
-// cellRect returns the cell of an index in the row at y.
-func (lt *logTable) cellRect(l *logLayout, i raft.Index, y float32) draw.Rect {
-	return draw.Rect{X: l.x(i), Y: y, W: l.grid.Pitch - lt.cellGap(), H: l.high}
-}
-
-// cellSize returns the font size in cells.
-func (lt *logTable) cellSize(l *logLayout) float32 {
+// cellTexts writes the label of an entry above its term, or beside it in a low cell. A cell without
+// room for both has only the term.
+func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw.Color) {
+	term, room, c := lt.termText(e.Term), r.W-lt.pt(5), r.Center()
+	size := min(max(float32(int(min(r.H*0.42, r.W*0.55)/lt.pt(1))), sizeNote), 24)
+	stacked, word := r.H >= lt.pt(stackedHigh), lt.texts.begin().str("term ").str(term).end()
+	if w := lt.width(word, draw.Sans, sizeNote); label != "" && (stacked && w <= room || lt.label+w+lt.pt(12) <= room) {
+		term = word
+	}
+	termW := lt.width(term, draw.Sans, sizeNote)
+	if !stacked {
+		size, room = min(max(float32(int(r.H/lt.pt(1.4))), sizeNote), 16), room-termW-lt.pt(2)
+	}
+	font := draw.SansBold
+	if e.Kind == raft.EntryNoOp || e.Kind == raft.EntryConfig {
+		font, size = draw.Sans, min(size, sizeBody)
+	}
+	if utf8.RuneCountInString(label) > 2 {
+		size = min(size, 15)
+	}
 	switch {
-	case l.high < lt.pt(12):
-		return cellLeast - 1
-	case l.high >= lt.pt(19) && l.grid.Pitch >= lt.pt(80):
-		return sizeBody
+	case loaded(lt.View) && room < lt.pt(40): // few labels would fit
+		label = ""
+	case label == "" || lt.width(label, font, sizeNote) <= room:
+	case e.Kind == raft.EntryNoOp && room >= lt.pt(8):
+		label, font, lt.marks = "·", draw.SansBold, lt.marks|markNoOp
+	case e.Kind == raft.EntryConfig && room >= lt.width("config", font, sizeNote):
+		label = "config"
+	case room < lt.pt(34):
+		label = ""
+	default:
+		font, size = draw.Sans, sizeNote
+		label = lt.fitCell(label, font, sizeNote, room)
 	}
-	return sizeLabel
+	if label == "" {
+		if term = lt.termText(e.Term); lt.width(term, draw.Sans, sizeNote) <= r.W+lt.gap-1 {
+			lt.text(c, term, draw.Sans, lt.shrunk(term, draw.Sans, min(size, 20), r.W-lt.pt(4)), draw.Center, ink)
+		}
+		return
+	}
+	size = lt.shrunk(label, font, size, room-lt.pt(2))
+	if stacked {
+		lt.text(draw.Point{X: c.X, Y: r.Y + (r.H-lt.pt(13))*0.48}, label, font, size, draw.Center, ink)
+		lt.text(draw.Point{X: c.X, Y: r.Y + r.H - max(r.H*0.23, lt.pt(9))}, term, draw.Sans, sizeNote, draw.Center, ink)
+		return
+	}
+	lt.text(draw.Point{X: r.X + lt.pt(2) + room/2, Y: c.Y}, label, font, size, draw.Center, ink)
+	lt.text(draw.Point{X: r.X + r.W - lt.pt(3), Y: c.Y}, term, draw.Sans, sizeNote, draw.Right, ink)
 }
 
 func (cv *canvas) termText(term raft.Term) string {
@@ -107,42 +189,6 @@ func (cv *canvas) termText(term raft.Term) string {
 	}
 	return cv.texts.begin().num(uint64(term)).end()
 }
-
-// termWidth returns the width of the part of a cell that shows the term.
-func (lt *logTable) termWidth(term string, size float32) float32 {
-	return float32(int(lt.pt(size*0.55*float32(len(term)) + max(2*size-17, 5))))
-}
-
-// commandLeast is the minimum width of the command in a cell.
-const commandLeast = 22
-
-// cellTexts writes the term at the right end of r, and the entry's text into the rest if it has room.
-func (lt *logTable) cellTexts(r draw.Rect, what, term string, size float32, ink draw.Color) {
-	w := lt.termWidth(term, size)
-	if r.W-w < lt.pt(commandLeast) {
-		w = r.W
-	}
-	r.W -= w
-	lt.text(draw.Point{X: r.X + r.W + w/2, Y: r.Center().Y}, term, draw.SansBold, max(size-1, cellLeast-1), draw.Center, ink)
-	if r.W == 0 {
-		return
-	}
-	for room := r.W - cellPadding; lt.width(what, draw.Sans, size) > room; size-- {
-		if size <= cellLeast { // a small text is better than a shortened one
-			what = lt.fitCell(what, draw.Sans, size, room)
-			break
-		}
-	}
-	lt.text(r.Center(), what, draw.Sans, size, draw.Center, ink)
-}
-
-// cellLeast is the smallest font size in a cell of normal height. cellPadding is the margin on both
-// sides. textLeast is the minimum height of a cell with text.
-const (
-	cellLeast   = sizeSmall
-	cellPadding = 4
-	textLeast   = 9.5
-)
 
 // fitCell shortens the text of a cell to the width w. It cuts the start of an operation's value,
 // because successive appended values differ at the end.
@@ -168,34 +214,11 @@ func (cv *canvas) fitCell(s string, font draw.Font, size, w float32) string {
 }
 
 // hatch marks an entry that is not on disk yet.
-func (cv *canvas) hatch(r draw.Rect, c draw.Color, onFill bool) {
-	if onFill {
-		c = cv.theme.OnTerm
+func (cv *canvas) hatch(r draw.Rect, c draw.Color) {
+	step := cv.pt(8)
+	for d := step / 2; d < r.W+r.H; d += step { // d is the distance from the top left corner, along the edges
+		cv.List.Line(c.Fade(0.3), 1, draw.Point{X: r.X + max(d-r.H, 0), Y: r.Y + min(d, r.H)}, draw.Point{X: r.X + min(d, r.W), Y: r.Y + max(d-r.W, 0)})
 	}
-	step := max(cv.pt(8), 4)
-	for x := r.X - r.H + step/2; x < r.X+r.W; x += step {
-		a, b := draw.Point{X: x, Y: r.Y + r.H}, draw.Point{X: x + r.H, Y: r.Y}
-		if a.X < r.X {
-			a = draw.Point{X: r.X, Y: r.Y + r.H - (r.X - x)}
-		}
-		if over := b.X - (r.X + r.W); over > 0 {
-			b = draw.Point{X: r.X + r.W, Y: r.Y + over}
-		}
-		cv.List.Line(c.Fade(0.3), 1, a, b)
-	}
-}
-
-func cellWords(t *texts, what string, term raft.Term, committed, durable bool) string {
-	t.begin().str(what).str(", term ").num(uint64(term))
-	if committed {
-		t.str(", committed")
-	} else {
-		t.str(", not committed")
-	}
-	if !durable {
-		t.str(", not on disk")
-	}
-	return t.end()
 }
 
 // isCommitted reports whether the cluster has committed the entry that a server has at an index. The
@@ -206,4 +229,64 @@ func isCommitted(v *cluster.View, s *cluster.ServerView, i raft.Index) bool {
 	}
 	mine := s.Raft.Entry(i)
 	return mine != nil && v.Ledger != nil && v.Ledger.CommittedTerm(i) == mine.Term
+}
+
+// overwritten returns the entry that a server had at an index and no longer has, or nil.
+func overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
+	k, ok := slices.BinarySearchFunc(s.Overwritten, i, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
+	if !ok || i < s.Raft.FirstIndex() {
+		return nil
+	}
+	if now := s.Raft.Entry(i); now != nil && now.Term == s.Overwritten[k].Term {
+		return nil // a later leader restored it
+	}
+	return &s.Overwritten[k]
+}
+
+// overwriteIsRecent reports whether a row still shows its overwritten entries. They disappear when
+// the log has grown well beyond them.
+func overwriteIsRecent(s *cluster.ServerView) bool {
+	const entries = 8
+	return len(s.Overwritten) > 0 && s.Raft.Last() < s.Overwritten[len(s.Overwritten)-1].Index+entries
+}
+
+// rowEnd returns the last index at which a server has an entry or an overwritten entry.
+func rowEnd(s *cluster.ServerView) raft.Index {
+	if n := len(s.Overwritten); n > 0 {
+		return max(s.Raft.Last(), s.Overwritten[n-1].Index)
+	}
+	return s.Raft.Last()
+}
+
+// shareCell draws an overwritten entry in a part of its successor's cell r, if both have room. It
+// returns the rest of the cell.
+func (lt *logTable) shareCell(old *raft.Entry, r draw.Rect) draw.Rect {
+	part, gap := r, lt.pt(2)
+	switch {
+	case r.H >= lt.pt(stackedHigh+16):
+		part.H = max(lt.pt(15), r.H*0.33)
+		r.Y, r.H = r.Y+part.H+lt.pt(1), r.H-part.H-lt.pt(1)
+	case r.W >= lt.pt(42):
+		part.W = lt.pt(14)
+		r.W -= part.W + gap
+		part.X += r.W + gap
+	default:
+		return r
+	}
+	lt.struck(old, part)
+	return r
+}
+
+// struck draws an overwritten entry: faint and struck through.
+func (lt *logTable) struck(e *raft.Entry, r draw.Rect) {
+	color, c := lt.ink(lt.theme.Term(e.Term)), r.Center()
+	ink, rise := lt.theme.Readable(color.Mix(lt.theme.Dim, 0.4), lt.theme.Background), min(r.H, r.W)*0.25
+	lt.List.Box(r.Inset(0.5), min(lt.radius(), r.H/4), 0, color.Fade(0.45), 1)
+	if r.H < lt.high { // a strip above its successor
+		lt.firstFit(r, draw.SansBold, ink, cmp.Or(lt.cellLabel(e), lt.termText(e.Term)), lt.termText(e.Term))
+	} else {
+		lt.cellTexts(r, e, lt.cellLabel(e), ink)
+	}
+	lt.List.Line(ink.Fade(0.8), lt.pt(1), draw.Point{X: r.X + 2, Y: c.Y + rise}, draw.Point{X: r.X + r.W - 2, Y: c.Y - rise})
+	lt.marks |= markStruck
 }

@@ -8,122 +8,232 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/ui"
 )
 
-// notesLeast is the minimum width of a grid that keeps two columns free for notes.
-const notesLeast = 600
-
-// logNote is a remark about a log. The tail is omitted if it has no room.
-type logNote struct {
-	text, tail string
-	warns      bool
+// conflict returns the first index at which a log has another entry than the committed one, or 0.
+// All later entries of that log conflict too (section 5.3).
+func (lt *logTable) conflict(s *cluster.ServerView) raft.Index {
+	ledger, r := lt.View.Ledger, &s.Raft
+	if ledger == nil || lt.Options.Asking || r.Last() < r.FirstIndex() {
+		return 0
+	}
+	first := r.FirstIndex()
+	i := first + raft.Index(sort.Search(int(r.Last()+1-first), func(k int) bool {
+		return ledger.CommittedTerm(first+raft.Index(k)) != r.Entry(first+raft.Index(k)).Term
+	}))
+	if i > r.Last() || ledger.CommittedTerm(i) == 0 {
+		return 0
+	}
+	return i
 }
 
-// noteOf returns the most important remark about a server's log, or the zero logNote. Remarks that
-// change with each append appear only with Options.Labels, when there is time to read them.
-func (lt *logTable) noteOf(l *logLayout, s *cluster.ServerView) logNote {
-	t, last := lt.texts.begin(), s.Raft.Last()
+// harmlessRules lists the rules without which Raft still keeps its committed entries, and repairs logs.
+var harmlessRules = []string{
+	"pre-vote", "leader-stickiness", "check-quorum", "leader-noop", "batching", "gather-small-appends", "fast-backup",
+	"session-table", "confirm-before-read",
+}
+
+// trusted reports whether the guarantees of Raft hold for a run, so that a note may predict by them.
+func trusted(v *cluster.View) bool {
+	return len(v.Verdict.Violations) == 0 && v.Bug == "" && !v.Playback.Lab() &&
+		!slices.ContainsFunc(v.Without, func(rule string) bool { return !slices.Contains(harmlessRules, rule) })
+}
+
+const (
+	doomed      = "will be overwritten"
+	conflicting = "conflicts with a commit"
+)
+
+// fate describes the conflicting entries of a server. No leader repairs the log of a removed server,
+// and a faulty Raft may overwrite the committed entry instead.
+func (lt *logTable) fate(s *cluster.ServerView) string {
+	if trusted(lt.View) && s.Standing != cluster.Outside && s.Failed == "" {
+		return doomed
+	}
+	return conflicting
+}
+
+// logNote is a remark after the end of a log. short replaces long if that has no room.
+type logNote struct {
+	long, short string
+	warns       bool
+}
+
+// noteOf returns the most important remark about a server's log, or the zero logNote.
+func (lt *logTable) noteOf(s *cluster.ServerView, conflict raft.Index) logNote {
+	v, t, last := lt.View, &lt.texts, s.Raft.Last()
 	mine := s.Raft.Entry(last)
-	readable := lt.Options.Labels || !s.InQuorum
-	conflict := firstConflict(s, l.leader)
 	switch {
+	case v.Playback.Lacks("log"):
+		return logNote{long: "the recording lacks this log"}
+	case last < lt.from && last > 0 && s.Raft.Incoming.Index < lt.from && last >= s.Raft.FirstIndex():
+		short := t.begin().str("‹ ends at ").num(uint64(last)).end()
+		if conflict > 0 {
+			return logNote{t.str(", entry ").num(uint64(conflict)).str(" ").str(lt.fate(s)).end(), short, true}
+		}
+		return logNote{long: short}
 	case lt.Options.Asking:
 		return logNote{}
-	case s.Failed != "":
-		return logNote{text: role(s)}
-	case !s.Up && lt.View.Playback.Real():
-		return logNote{text: role(s), tail: ": the last known log on its disk"}
-	case !s.Up && lt.View.Playback != nil:
-		return logNote{text: role(s), tail: ": this log was in its memory"}
-	case !s.Up:
-		return logNote{text: role(s), tail: ": this log is on its disk"}
-	case starred(s) && mine != nil && !isCommitted(lt.View, s, last) && readable && !inJoint(lt.View):
-		return lt.replicationNote(s, mine)
 	case conflict > 0:
-		return logNote{t.str("differs from ").server(l.leader.ID).end(), t.begin().str(" at entry ").num(uint64(conflict)).end(), true}
-	case s.Raft.Commit == 0 && isCommitted(lt.View, s, 1):
-		return logNote{text: "knows of no commit yet"}
-	case last < lt.View.Stats.Committed && readable && s.Standing != cluster.Outside && isCommitted(lt.View, s, last):
-		return logNote{text: t.str("lacks ").plural(int(lt.View.Stats.Committed-last), "committed entry", "committed entries").end()}
+		return logNote{lt.fate(s), "conflict", true}
+	case !s.Up && v.Playback.Real():
+		return logNote{long: "the last known log on its disk"}
+	case !s.Up && v.Playback != nil:
+		return logNote{long: "this log was in its memory"}
+	case !starred(s) || mine == nil || isCommitted(v, s, last):
+	case !s.Quorum:
+		return logNote{"waits for a majority", "no majority", true}
+	case mine.Term < s.Raft.Term && trusted(v): // section 5.4.2
+		return logNote{long: t.begin().str("needs an entry of term ").num(uint64(s.Raft.Term)).str(" to commit").end()}
 	}
-	for i := min(l.to, rowEnd(s)); i >= l.from; i-- {
-		if x := repeatAt(lt.View, s, i); x != nil {
-			text, tail, _ := strings.Cut(t.num(uint64(i)).str(" is ").repeat(x).end(), ":")
-			return logNote{text, t.begin().str(":").str(tail).end(), x.Doubled()}
-		}
-		if old := overwritten(s, i); old != nil {
-			return logNote{text: t.str("discarded ").str(lt.cell(old)).end(), tail: t.begin().str(" of term ").num(uint64(old.Term)).end()}
+	for i := min(lt.to, rowEnd(s)); i >= lt.from && !loaded(v); i-- {
+		if x := repeatAt(v, s, i); x != nil {
+			long := t.begin().num(uint64(i)).str(" is ").repeat(x).end()
+			short, _, _ := strings.Cut(long, ":")
+			return logNote{long, short, x.Doubled()}
 		}
 	}
-	if starred(s) && !loaded(lt.View) && len(s.KV.Keys) == 1 { // the notes of a scenario refer to this value
-		key := s.KV.Keys[0].Key
-		value, _ := valueAt(s, key)
-		return logNote{text: t.str(key).str(" is ").str(tailBytes(value, 10)).end()}
+	if s.Standing == cluster.Learner && !promoted(s) {
+		return logNote{long: "learner"}
 	}
 	return logNote{}
 }
 
-// firstConflict returns the first index at which two logs have entries of different terms, or 0.
-// leader may be nil. Logs that differ at an index differ at all later ones (section 5.3).
-func firstConflict(s, leader *cluster.ServerView) raft.Index {
-	if leader == nil {
+// rowNote writes a note into the free slots from an index on, in two lines if it needs them and the
+// row is high. It returns the number of slots that the note takes.
+func (lt *logTable) rowNote(n logNote, from raft.Index, y float32) raft.Index {
+	if n.long == "" || from > lt.to {
 		return 0
 	}
-	a, b := &s.Raft, &leader.Raft
-	first, last := max(a.FirstIndex(), b.FirstIndex()), min(a.Last(), b.Last())
-	differ := func(i raft.Index) bool { return a.Entry(i).Term != b.Entry(i).Term }
-	if last < first || !differ(last) {
-		return 0
+	r, font, color, indent := lt.span(from, lt.to, y), draw.Sans, lt.theme.Dim, lt.pt(4)
+	if n.warns {
+		font, color = draw.SansBold, lt.theme.Warning
 	}
-	return first + raft.Index(sort.Search(int(last-first), func(k int) bool { return differ(first + raft.Index(k)) }))
-}
-
-// replicationNote counts the voters that have a leader's uncommitted entry on their disks.
-func (lt *logTable) replicationNote(s *cluster.ServerView, e *raft.Entry) logNote {
-	stored, known, voters := 0, 0, 0
-	for i := range lt.View.Servers {
-		o := &lt.View.Servers[i]
-		if !votesFor(s, o) {
-			continue
-		}
-		voters++
-		if has := o.Raft.Entry(e.Index); has != nil && has.Term == e.Term && e.Index <= o.Durable {
-			stored++
-			if o.ID == s.ID || slices.ContainsFunc(s.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == o.ID && p.Match >= e.Index }) {
-				known++
+	for _, s := range [...]string{n.long, n.short} {
+		lines, w := [2]string{s}, lt.width(s, font, sizeNote)
+		for i := 0; i < len(s) && lt.high >= lt.pt(stackedHigh) && lt.width(s, font, sizeNote) > r.W-indent; i++ {
+			if s[i] != ' ' {
+				continue
+			}
+			if both := max(lt.width(s[:i], font, sizeNote), lt.width(s[i+1:], font, sizeNote)); both < w {
+				lines, w = [2]string{s[:i], s[i+1:]}, both
 			}
 		}
+		if s == "" || w > r.W-indent {
+			continue
+		}
+		at, size := draw.Point{X: r.X + indent, Y: y + lt.high/2}, float32(sizeNote)
+		if lt.high >= lt.pt(40) {
+			size = max(min(float32(int(size*(r.W-indent)/w)), 14), size)
+		}
+		if lines[1] != "" {
+			at.Y -= lt.pt(size * 0.65)
+			lt.text(draw.Point{X: at.X, Y: at.Y + lt.pt(size*1.3)}, lines[1], font, size, draw.Left, color)
+		}
+		lt.text(at, lines[0], font, size, draw.Left, color)
+		return raft.Index((indent+w*size/sizeNote+lt.gap)/lt.Pitch) + 1
 	}
-	t := lt.texts.begin().num(uint64(stored)).str(" of ").num(uint64(voters)).str(" store entry ").num(uint64(e.Index))
-	switch {
-	case stored < raft.Quorum(voters):
-		return logNote{t.end(), ": no majority", !s.Quorum}
-	case e.Term < s.Raft.Term: // section 5.4.2
-		return logNote{t.end(), ", but its term is old", true}
-	case known < raft.Quorum(voters) && len(s.Raft.Peers) > 0:
-		return logNote{t.end(), lt.texts.begin().str(", but ").server(s.ID).str(" knows of ").num(uint64(known)).end(), false}
-	}
-	return logNote{text: t.end()}
+	return 0
 }
 
-// rowNote writes a note into the free space at the end of a row.
-func (lt *logTable) rowNote(l *logLayout, s *cluster.ServerView, n logNote, y float32) {
-	if n.text == "" || l.grid.Last == 0 || l.high < lt.pt(textLeast) {
-		return
+// logMarks is a set of the marks in the logs.
+type logMarks uint16
+
+const (
+	markSolid logMarks = 1 << iota
+	markDashed
+	markTick
+	markNoOp
+	markConflict
+	markStruck
+	markSkipped
+	markDoubled
+	markHatched // last, because it comes and goes quickly
+)
+
+// legendLine is the height of a line of the legend.
+const legendLine = 21
+
+// legend names the violated properties, and explains the marks in use, as far as r has room.
+func (lt *logTable) legend(r draw.Rect) {
+	th, k := lt.theme, lt.pt(1)
+	if r.W >= lt.pt(560) {
+		cutLeft(&r, lt.Cells.X-r.X)
 	}
-	cells, end := l.grid.Cells, max(rowEnd(s), s.Raft.Incoming.Index)
-	x := max(l.x(end+1), cells.X) + lt.pt(8)
-	if end < l.from && end > 0 {
-		x = cells.X + lt.pt(96) // after "‹ ends at"
-	}
-	size, color := min(lt.cellSize(l), sizeNote), lt.theme.Dim
-	if n.warns {
-		color = lt.theme.Warning
-	}
-	for _, line := range [2]string{lt.texts.begin().str(n.text).str(n.tail).end(), n.text} {
-		if x+lt.width(line, draw.Sans, size) <= cells.X+cells.W {
-			lt.text(draw.Point{X: x, Y: y + l.high/2}, line, draw.Sans, size, draw.Left, color)
-			return
+	at := draw.Point{X: r.X, Y: r.Y + lt.pt(legendLine/2)}
+	// item writes a label, and returns the place of its mark.
+	item := func(label string, font draw.Font, ink draw.Color) (draw.Rect, bool) {
+		w := lt.width(label, font, sizeNote) + 18*k
+		if at.X+w > r.X+r.W && at.X > r.X {
+			at = draw.Point{X: r.X, Y: at.Y + lt.pt(legendLine)}
 		}
+		if at.Y+8*k > r.Y+r.H || w > r.W {
+			return draw.Rect{}, false
+		}
+		lt.text(draw.Point{X: at.X + 18*k, Y: at.Y}, label, font, sizeNote, draw.Left, ink)
+		mark := draw.Rect{X: at.X, Y: at.Y - 6*k, W: 12 * k, H: 12 * k}
+		at.X += w + 16*k
+		return mark, true
+	}
+	if list := lt.View.Verdict.Violations; len(list) > 0 {
+		line := lt.texts.begin().str("Violation: ").str(string(list[0].Property)).end()
+		for i := 1; i < min(len(list), 8); i++ {
+			if name := string(list[i].Property); !strings.Contains(line, name) {
+				line = lt.texts.str(", ").str(name).end()
+			}
+		}
+		if m, ok := item(lt.fit(line, draw.SansBold, sizeNote, r.W-19*k), draw.SansBold, th.Danger); ok {
+			lt.causeBadge(m.Center(), 7*k)
+			lt.Tree.Add(ui.Node{ID: "logs/violation", Role: ui.RoleText, Label: line, Rect: draw.Rect{X: m.X, Y: m.Y, W: r.W, H: m.H}})
+		}
+	}
+	labels := [...]string{"server knows it is committed", "not yet", "committed in the cluster", "no-op", conflicting, "overwritten",
+		"skipped duplicate", "applied twice", "not on disk yet"}
+	if lt.marks&markSolid == 0 {
+		labels[1] = "not known to be committed"
+	}
+	for i, label := range labels {
+		if lt.marks&(1<<i) == 0 {
+			continue
+		}
+		if m, ok := item(label, draw.Sans, th.Dim); ok {
+			lt.legendMark(1<<i, m)
+		}
+	}
+	if lt.columns[columnMatch].w > 0 {
+		if m, ok := item(lt.texts.begin().str("matchIndex and nextIndex of ").server(lt.seer.ID).end(), draw.Sans, th.Dim); ok {
+			draw.Star(lt.List, m.Center(), 6*k, lt.ink(th.Term(lt.seer.Raft.Term)))
+		}
+	}
+}
+
+func (lt *logTable) legendMark(mark logMarks, r draw.Rect) {
+	th, k, c := lt.theme, lt.pt(1), r.Center()
+	switch mark {
+	case markSolid:
+		lt.List.Rect(r, 2*k, th.Dim)
+	case markDashed:
+		lt.List.DashedBox(r, 2*k, 0, th.Dim, 1.25*k, 3*k, 2*k)
+	case markTick:
+		if lt.underlined {
+			lt.List.Rect(draw.Rect{X: r.X, Y: c.Y - k, W: r.W, H: 2 * k}, 1, th.OK)
+		} else {
+			draw.Check(lt.List, c, 6*k, th.OK)
+		}
+	case markNoOp:
+		lt.List.Circle(draw.Point{X: c.X + 3*k, Y: c.Y}, 1.5*k, th.Text, 0, 0)
+	case markConflict:
+		lt.List.Box(r, 2*k, 0, th.Warning, 2*k)
+	case markStruck:
+		lt.List.Box(r, 2*k, 0, th.Dim.Fade(0.5), 1)
+		lt.List.Line(th.Dim, k, draw.Point{X: r.X, Y: c.Y + 3*k}, draw.Point{X: r.X + r.W, Y: c.Y - 3*k})
+	case markSkipped:
+		lt.List.Box(r, 2*k, 0, th.Dim, 1.5*k)
+	case markDoubled:
+		lt.List.Rect(r, 2*k, th.Danger)
+	case markHatched:
+		lt.hatch(r, th.Text)
+		lt.List.Box(r, 2*k, 0, th.Dim.Fade(0.5), 1)
 	}
 }

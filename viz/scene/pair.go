@@ -128,15 +128,20 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	view.Clients = nil // the table has their operations
 	f := Frame{View: &view, List: d.List, Tree: &d.in.tree, Scratch: &d.in.scratch,
 		Options: Options{Theme: d.theme, Type: d.Options.Type, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
-	if d.Options.Type >= HallType { // the stage has smaller text than this view
-		f.Options.Type = d.Options.Type * sizeNote / sizeSmall
+	logs := r
+	logs.H = min(max(r.H*0.42, f.Options.pt(17*float32(len(v.Servers))+20)), f.Options.pt(50*float32(len(v.Servers))+60), r.H)
+	if r.H -= logs.H; r.H >= d.pt(110) {
+		if r.Y >= d.clip.Y { // the parts set their own clip rectangles
+			f.Stage(r)
+		}
+		logs.Y += r.H
 	}
-	rows := float32(len(v.Servers))
-	logs := min(max(r.H*0.38, f.Options.pt(16*rows+20)), f.Options.pt(34*rows+20), r.H)
-	if ring := (draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - logs}); !f.stage().smallStage(ring) {
-		logs = r.H
+	if logs.H = min(logs.H, d.clip.Y+d.clip.H-logs.Y); logs.Y >= d.clip.Y {
+		lt := f.logTable()
+		lt.Last = d.longest() // both sides have the same columns
+		lt.shared = min(d.in.Shared, max(lt.Last, 1)-1)
+		lt.draw(logs, LogScroll{})
 	}
-	f.logTable().foldedLogs(draw.Rect{X: r.X + 10, Y: r.Y + r.H - logs, W: r.W - 18, H: logs}, d.in.Shared, d.longest())
 	for _, n := range d.in.tree.Nodes {
 		if about := storyIn(v, d.in.scratch.Thing(n.ID)); about != (story.Subject{}) {
 			d.node(i, about, n)
@@ -169,75 +174,6 @@ func (d *pairPlot) longest() (last raft.Index) {
 		}
 	}
 	return last
-}
-
-// smallStage draws the servers, their links and their messages. It reports whether they have room.
-func (st *stage) smallStage(area draw.Rect) bool {
-	g := &st.mem.geometry
-	area.H += st.pt(24) // there is no foot
-	if g.arrange(st.View, area, &st.Options); area.H < st.pt(110) || g.Radius < st.pt(8) {
-		return false
-	}
-	// The stage leaves room for labels that a small ring does not have.
-	g.Radius = max(min(g.Radius, st.pt(36)), min(st.pt(14), 1.8*min(g.RX, g.RY)/float32(len(st.View.Servers))))
-	st.taken, st.ways, st.mem.labels = st.taken[:0], st.ways[:0], st.mem.labels[:0]
-	cuts := st.cutTable(st.View)
-	st.arrangeBands(g, cuts)
-	st.bands(g)
-	st.links(g, cuts)
-	st.roles(g, false)
-	st.messages(g)
-	st.servers(g)
-	st.roles(g, true)
-	st.messageNodes(g, false)
-	return true
-}
-
-// foldedLogs draws the logs with the first shared entries as one cell. It counts the entries that
-// have no room at the right.
-func (lt *logTable) foldedLogs(area draw.Rect, shared, last raft.Index) {
-	th, t, head := lt.theme, &lt.texts, lt.pt(20)
-	lt.List.Rect(area.Inset(-4), 6, th.Background)
-	shared = min(shared, max(last, 1)-1)
-	names, fold, more := lt.pt(36), float32(0), float32(0)
-	if shared > 0 {
-		title := "1"
-		if shared > 1 {
-			title = t.begin().str("1–").num(uint64(shared)).end()
-		}
-		fold = max(lt.width(title, draw.Sans, sizeSmall), lt.pt(14)) + 8
-		lt.text(draw.Point{X: area.X + names + fold/2 - 3, Y: area.Y + head/2}, title, draw.Sans, sizeSmall, draw.Center, th.Dim)
-	}
-	room, least := area.W-names-fold, lt.pt(62)
-	if lt.Options.Narrow || lt.Options.Type > 1 {
-		least = lt.pt(34)
-	}
-	if float32(last-shared)*least > room {
-		more = lt.width(t.begin().str("+").num(uint64(last-shared)).end(), draw.Sans, sizeSmall) + 4
-	}
-	columns := max(min(int((room-more)/least), int(last-shared)), 1)
-	grid := LogGrid{Cells: draw.Rect{X: area.X + names + fold, Y: area.Y + head, W: room - more, H: area.H - head}, First: float32(shared),
-		Pitch: max(min((room-more)/float32(columns), lt.pt(124)), 12)}
-	l := logLayout{grid: &grid, row: min(max(grid.Cells.H/float32(len(lt.View.Servers)), lt.pt(15)), lt.pt(34)), from: shared + 1, to: shared + raft.Index(columns)}
-	l.high = max(l.row*0.8, lt.pt(13))
-	for i := l.from; i <= l.to; i++ {
-		lt.text(draw.Point{X: l.x(i) + grid.Pitch/2 - 3, Y: area.Y + head/2}, t.begin().num(uint64(i)).end(), draw.Sans, sizeLabel, draw.Center, th.Dim)
-	}
-	for i := range lt.View.Servers {
-		s, y := &lt.View.Servers[i], grid.Cells.Y+l.row*float32(i)
-		lt.logName(s, draw.Rect{X: area.X, Y: y, W: names, H: l.high})
-		if box := (draw.Rect{X: area.X + names, Y: y, W: fold - 6, H: l.high}); shared > 0 && (shared < s.Raft.FirstIndex() || isCommitted(lt.View, s, shared)) {
-			lt.List.Rect(box, 3, th.Line)
-		} else if shared > 0 { // it lacks some of them
-			lt.List.DashedBox(box, 3, 0, th.Down, 1, 3, 3)
-		}
-		if rowEnd(s) >= l.from || s.Raft.Last() < shared {
-			lt.logRow(&l, s, y)
-		}
-		if s.Raft.Last() > l.to {
-			lt.text(draw.Point{X: l.x(l.to+1) + 2, Y: y + l.high/2}, t.begin().str("+").num(uint64(s.Raft.Last()-l.to)).end(), draw.Sans, sizeSmall, draw.Left, th.Dim)
-		}
-	}
 }
 
 // sentence writes a text at the top of r, and moves r below it.

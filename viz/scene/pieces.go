@@ -35,7 +35,7 @@ func (sv *service) collectWrites(key string) {
 // Heights of a piece: with its client beside the token, and below it.
 const (
 	pieceFlat    = 22
-	pieceStacked = 28
+	pieceStacked = 32
 	pieceGap     = 3
 )
 
@@ -47,7 +47,7 @@ func (sv *service) value(prefix string, s *cluster.ServerView, value []byte, lat
 	high := min(r.H, sv.pt(pieceFlat))
 	stacked := r.H >= sv.pt(pieceStacked)
 	if stacked {
-		high = min(r.H, sv.pt(pieceStacked+4))
+		high = min(r.H, sv.pt(pieceStacked+6))
 	}
 	lines := max(int((r.H+gap)/(high+gap)), 1)
 	writes := upTo(sv.writes, max(latest, s.KV.Applied))
@@ -69,7 +69,7 @@ func (sv *service) value(prefix string, s *cluster.ServerView, value []byte, lat
 		}
 		for range 2 { // the text takes room from the pieces, which may leave more text
 			if start = text.Ellipsis; !full {
-				start = sv.valueTail(rest, room*sizeNote/sv.size)
+				start = sv.valueEnd(rest, draw.Sans, room*sizeNote/sv.size)
 			}
 			rest, used, full = sv.split(value, writes, s.KV.Applied, r.W-sv.width(start, draw.Sans, sv.size)-gap, lines, stacked)
 		}
@@ -159,8 +159,8 @@ func (sv *service) piece(prefix string, s *cluster.ServerView, p *piece, r draw.
 	}
 	words, c := t.end(), r.Center()
 	if stacked {
-		sv.text(draw.Point{X: c.X, Y: r.Y + r.H*0.3}, p.token, draw.SansBold, sv.size, draw.Center, ink)
-		sv.text(draw.Point{X: c.X, Y: r.Y + r.H*0.75}, p.client, draw.Sans, sv.small, draw.Center, faint)
+		sv.text(draw.Point{X: c.X, Y: r.Y + r.H*0.29}, p.token, draw.SansBold, sv.size, draw.Center, ink)
+		sv.text(draw.Point{X: c.X, Y: r.Y + r.H*0.74}, p.client, draw.Sans, sv.small, draw.Center, faint)
 	} else {
 		sv.text(draw.Point{X: r.X + sv.pt(5), Y: c.Y}, p.token, draw.SansBold, sv.size, draw.Left, ink)
 		sv.text(draw.Point{X: r.X + r.W - sv.pt(4), Y: c.Y}, p.client, draw.Sans, sv.small, draw.Right, faint)
@@ -207,14 +207,14 @@ func keyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
 	return &s.KV.Keys[k]
 }
 
-// valueTail returns the longest end of a value that fits into w. Appends change the end.
-func (cv *canvas) valueTail(value []byte, w float32) string {
+// valueEnd returns the longest end of a value that fits into w. Appends change the end.
+func (cv *canvas) valueEnd(value []byte, font draw.Font, w float32) string {
 	size := cv.pt(sizeNote)
-	dots := text.Advance(draw.Sans, size, '…')
+	dots := text.Advance(font, size, '…')
 	used, kept := float32(0), len(value) // the width beside the ellipsis
 	for from := len(value); from > 0; {
 		r, n := utf8.DecodeLastRune(value[:from])
-		if used += text.Advance(draw.Sans, size, r); used > w {
+		if used += text.Advance(font, size, r); used > w {
 			return cv.texts.begin().str(text.Ellipsis).bytes(value[wordStart(value, kept):]).end()
 		}
 		if from -= n; used+dots <= w {

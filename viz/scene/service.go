@@ -33,18 +33,36 @@ type band struct{ firstKey, keys, firstClient, clients int }
 // Lengths in the table of the service.
 const (
 	keyLeast     = 130 // width of a key's column
-	sessionLeast = 58  // width of a client's column
+	sessionLeast = 59  // width of a client's column
 	sessionMost  = 96
 	titleHeight  = 20
-	clientHeight = 30
-	rowLeast     = 17
+	clientHeight = 35
+	rowLeast     = 19
 	bandGap      = 4
 )
 
 // Service draws the state of the service on each server: the applied index, the values, and the session
-// table. top is the scroll position in points. Service returns the largest useful one.
+// table. It adds the logs if they have room. top is the scroll position in points. Service returns the
+// largest useful one.
 func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
-	sv, v := f.service(area), f.View
+	v, o, logs := f.View, &f.Options, area
+	n, clients := float32(len(v.Servers)), float32(len(v.Clients))
+	spare, least := area.H-o.pt(titleHeight+clientHeight+32+22*n), o.pt(22+17*n)
+	if area.W < o.pt(500) && clients > 1 { // the sessions are below the values
+		spare -= o.pt(clientHeight + 6 + 22*n)
+	}
+	switch w := min(area.W*0.42, area.W-o.pt(160+max(sessionLeast*clients/0.59, 260))); {
+	case v.Playback.Lab() || loaded(v):
+	case w >= o.pt(310):
+		area = cutLeft(&logs, area.W-w)
+		f.Logs(logs, LogScroll{Follow: true})
+	case spare >= least:
+		logs.H = min(max(least, spare*0.7), o.pt(60+44*n))
+		area.H -= logs.H
+		logs.Y += area.H
+		f.Logs(logs, LogScroll{Follow: true})
+	}
+	sv := f.service(area)
 	sv.Tree.Add(ui.Node{ID: "keys", Role: ui.RoleGroup, Label: "Values and sessions", Rect: area, Focusable: true})
 	if v.Playback.Lab() {
 		f.plotter().plotHeading(&area, "keys/unobserved", "The recording does not have your values and sessions",
@@ -55,15 +73,14 @@ func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
 	if latest == nil || area.Empty() {
 		return 0
 	}
-	n := float32(len(v.Servers))
-	if sv.Options.Type == 0 && len(latest.KV.Keys) <= 1 { // a small table grows
-		sv.Options.Type = max(min(area.W/(480+sessionMost*float32(len(v.Clients))), area.H/(90+40*n), 1.5), 1)
+	if len(latest.KV.Keys) <= 1 { // a small table grows
+		sv.Options.Type = max(min(area.W/(160+max(sessionLeast*clients/0.59, 300)), area.H/(90+40*n), o.pt(1.3)), o.pt(1))
 	}
 	sv.List.Clip(area)
 	defer sv.List.Clip(draw.Rect{})
 	table := draw.Rect{X: area.X + 12, Y: area.Y, W: max(area.W-24, 0), H: max(area.H-sv.pt(28), 0)}
 	foot := draw.Rect{X: table.X, Y: table.Y + table.H + sv.pt(2), W: table.W, H: sv.pt(24)}
-	names := sv.pt(124)
+	names := sv.pt(132)
 	if table.W < sv.pt(520) {
 		names = sv.pt(68)
 	}
@@ -115,7 +132,7 @@ func (sv *service) arrange(latest *cluster.ServerView, w, h float32) (heads floa
 		case b.firstKey == keys || !beside && len(sv.bands) == 1 && left > 0:
 			b.clients, room = min(left, fit(w, sessionLeast)), 0
 		case beside:
-			b.clients = min(left, fit(w/2, sessionLeast))
+			b.clients = min(left, fit(w*0.6, sessionLeast))
 			room -= sv.pt(sessionLeast) * float32(b.clients)
 		}
 		if room > 0 || b.clients == 0 {
@@ -146,9 +163,9 @@ func (sv *service) band(i int, latest *cluster.ServerView, r draw.Rect, names, r
 		sv.List.Rect(draw.Rect{X: line.X, Y: line.Y, W: line.W, H: 1}, 0, sv.theme.Line)
 		sv.server(&sv.View.Servers[k], latest, cutLeft(&line, names), i)
 	}
-	title, at := "SESSIONS", draw.Point{X: r.X, Y: r.Y - sv.pt(titleHeight/2)}
+	title, at := "Sessions", draw.Point{X: r.X, Y: r.Y - sv.pt(titleHeight/2)}
 	cutLeft(&r, names)
-	each := min(max((r.W-sv.pt(2.5*keyLeast)*float32(b.keys))/float32(max(b.clients, 1)), sv.pt(sessionLeast)), sv.pt(sessionMost))
+	each := min(max((r.W-sv.pt(3*keyLeast)*float32(b.keys))/float32(max(b.clients, 1)), sv.pt(sessionLeast)), sv.pt(sessionMost))
 	if b.clients == 1 {
 		each = min(sv.pt(sessionMost), r.W/2)
 	}
@@ -160,10 +177,10 @@ func (sv *service) band(i int, latest *cluster.ServerView, r draw.Rect, names, r
 			column.W = max(column.W-sv.pt(10), 0)
 			sv.key(latest, b.firstKey+k, column)
 		}
-		title, at = "SESSION TABLE", draw.Point{X: r.X + 2, Y: at.Y - sv.pt(clientHeight+2)}
+		title, at = "Session table", draw.Point{X: r.X + 2, Y: at.Y - sv.pt(clientHeight+2)}
 	}
 	if b.clients > 0 {
-		sv.head(at, title)
+		sv.text(at, title, draw.SansBold, sizeNote, draw.Left, sv.theme.Dim)
 	}
 	for k := range b.clients {
 		sv.sessions(latest, kv.ClientID(b.firstClient+k+1), cutLeft(&r, each))
@@ -195,10 +212,10 @@ func (sv *service) server(s, latest *cluster.ServerView, r draw.Rect, band int) 
 	if starred(s) {
 		draw.Star(sv.List, draw.Point{X: x + sv.pt(5), Y: y}, sv.pt(5), sv.ink(th.Term(s.Raft.Term)))
 	}
-	if x += sv.pt(13); x+sv.width(state, draw.Sans, sv.small)+sv.width(applied, draw.Sans, sizeLabel)+sv.pt(4) < right {
+	if x += sv.pt(13); x+sv.width(state, draw.Sans, sv.small)+sv.width(applied, draw.Sans, sizeNote)+sv.pt(4) < right {
 		sv.text(draw.Point{X: x, Y: y}, state, draw.Sans, sv.small, draw.Left, th.Warning)
 	}
-	sv.text(draw.Point{X: right, Y: y}, applied, draw.Sans, sizeLabel, draw.Right, color)
+	sv.text(draw.Point{X: right, Y: y}, applied, draw.Sans, sizeNote, draw.Right, color)
 	if t.begin().str("server/").num(uint64(s.ID)); band > 0 {
 		t.str("/").num(uint64(band))
 	}
@@ -212,7 +229,7 @@ func (sv *service) key(latest *cluster.ServerView, k int, r draw.Rect) {
 	th, t := sv.theme, &sv.texts
 	head := draw.Rect{X: r.X, Y: r.Y - sv.pt(titleHeight), W: r.W, H: sv.pt(titleHeight)}
 	note := func(r draw.Rect, s string) {
-		sv.text(draw.Point{X: r.X, Y: r.Center().Y}, sv.fit(s, draw.Sans, sizeLabel, r.W), draw.Sans, sizeLabel, draw.Left, th.Dim)
+		sv.text(draw.Point{X: r.X, Y: r.Center().Y}, sv.fit(s, draw.Sans, sizeNote, r.W), draw.Sans, sizeNote, draw.Left, th.Dim)
 	}
 	for i := range sv.View.Servers {
 		if s := &sv.View.Servers[i]; !s.Up {
@@ -254,7 +271,7 @@ func (sv *service) key(latest *cluster.ServerView, k int, r draw.Rect) {
 	cutLeft(&head, sv.width(name, draw.SansBold, sv.size)+sv.pt(5))
 	const longest = 100 // bytes; pieces show longer values better
 	whole := t.begin().str(`= "`).bytes(want.Value[:min(len(want.Value), longest)]).str(`"`).end()
-	if len(want.Value) > longest || sv.width(whole, draw.Sans, sizeLabel) > head.W {
+	if len(want.Value) > longest || sv.width(whole, draw.Sans, sizeNote) > head.W {
 		whole = t.begin().str("· ").plural(len(want.Value), "byte", "bytes").end()
 	}
 	note(head, whole)
@@ -270,12 +287,12 @@ func (sv *service) legend(r draw.Rect, latest *cluster.ServerView, scrolls bool)
 	}
 	line := t.end()
 	for _, more := range [...]string{"dashed: not applied yet", "select a piece for its story"} {
-		if longer := t.str("  ·  ").str(more).end(); sv.width(longer, draw.Sans, sizeLabel) <= r.W {
+		if longer := t.str("  ·  ").str(more).end(); sv.width(longer, draw.Sans, sizeNote) <= r.W {
 			line = longer
 		}
 	}
 	if !sv.Options.Asking {
-		sv.text(draw.Point{X: r.X, Y: r.Center().Y}, sv.fit(line, draw.Sans, sizeLabel, r.W), draw.Sans, sizeLabel, draw.Left, sv.theme.Dim)
+		sv.text(draw.Point{X: r.X, Y: r.Center().Y}, sv.fit(line, draw.Sans, sizeNote, r.W), draw.Sans, sizeNote, draw.Left, sv.theme.Dim)
 	}
 }
 
@@ -289,27 +306,6 @@ func (sv *service) node(t Thing, n ui.Node) {
 		n.Role, n.Focusable, n.Selected = ui.RoleImage, true, sv.Options.Selected == t
 		sv.addThing(t, n)
 	}
-}
-
-// ServiceSlide draws the service and, if they have room, the logs, for a lecture hall or a phone. size
-// is the smallest font size. See [Frame.Service] for top and the result.
-func (f *Frame) ServiceSlide(area draw.Rect, size, top float32) (hidden float32) {
-	sl, own, logs := f.slide(), *f, area
-	sl.Options.Type, own.Options.Type = size/sizeSlide, size/sizeSmall
-	n := float32(len(f.View.Servers))
-	spare, least := area.H-own.Options.pt(titleHeight+clientHeight+32+20*n), size*(1.6+1.35*n)
-	switch {
-	case area.W >= size*58 && len(f.View.Clients) <= 1:
-		area = cutLeft(&logs, area.W*0.57)
-		cutLeft(&logs, size)
-		sl.slideLogs(logs, false)
-	case spare >= least:
-		logs.H = min(max(least, spare*0.6), size*(3.3+2.4*n))
-		area.H -= logs.H
-		logs.X, logs.Y, logs.W = logs.X+12, logs.Y+area.H, logs.W-24
-		sl.slideLogs(logs, false)
-	}
-	return own.Service(area, top)
 }
 
 // rowAt returns the i-th row of a column with the first row r.

@@ -97,7 +97,7 @@ func (sv *service) sessions(latest *cluster.ServerView, id kv.ClientID, r draw.R
 		default:
 			sv.List.Box(cell, 4, th.Raised, th.Line, 1)
 		}
-		sv.text(cell.Center(), sv.fit(text, draw.Sans, sizeLabel, cell.W-2), draw.Sans, sizeLabel, draw.Center, ink)
+		sv.text(cell.Center(), sv.fit(text, draw.Sans, sizeNote, cell.W-2), draw.Sans, sizeNote, draw.Center, ink)
 		if row != nil && row.Seq != 0 {
 			sv.highlight(operation{id, row.Seq}, cell, 4)
 			sv.node(ThingOperation(id, row.Seq), ui.Node{
@@ -125,9 +125,9 @@ func (sv *service) client(id kv.ClientID, r draw.Rect) {
 		case c.Busy && sv.replyLost(current):
 			state, color, stroke = "reply lost", th.Danger, th.Danger
 		case c.Busy && c.Try > 1:
-			state, color, stroke = t.str(" try ").num(uint64(c.Try)).end(), th.Warning, th.Warning
+			state, color = t.str(" try ").num(uint64(c.Try)).end(), th.Text
 		case c.Busy:
-			state, color = t.str(" waits").end(), th.Warning
+			state, color = t.str(" waits").end(), th.Text
 		case c.GaveUp || c.Last.Expired:
 			state, color = "no result", th.Warning
 		default:
@@ -137,11 +137,11 @@ func (sv *service) client(id kv.ClientID, r draw.Rect) {
 			sv.clientNode(c, visible)
 		}
 	}
-	if sv.width(title, draw.SansBold, sizeLabel) > r.W-4 {
+	if sv.width(title, draw.SansBold, sizeNote) > r.W-4 {
 		title = name
 	}
 	sv.List.Box(r, 5, th.Panel, stroke, 1)
-	sv.text(draw.Point{X: r.Center().X, Y: r.Y + r.H*0.29}, title, draw.SansBold, sizeLabel, draw.Center, th.Text)
+	sv.text(draw.Point{X: r.Center().X, Y: r.Y + r.H*0.29}, title, draw.SansBold, sizeNote, draw.Center, th.Text)
 	sv.text(draw.Point{X: r.Center().X, Y: r.Y + r.H*0.73}, sv.fit(state, draw.Sans, sv.small, r.W-2), draw.Sans, sv.small, draw.Center, color)
 	sv.highlight(current, r, 5)
 }

@@ -7,56 +7,33 @@ import (
 	"raftarium/viz/ui"
 )
 
-// logFold draws the visible part of a snapshot as one block. It also draws an incoming snapshot
-// behind the log.
-func (lt *logTable) logFold(l *logLayout, s *cluster.ServerView, y float32) {
+// snapshotBlocks draws a server's snapshot as one block from an index on, and an incoming snapshot
+// after its log.
+func (lt *logTable) snapshotBlocks(s *cluster.ServerView, from raft.Index, y float32) {
 	th, t := lt.theme, &lt.texts
-	if first := s.Raft.FirstIndex(); first > l.from {
-		r := lt.columns(l, l.from, first-1, y)
-		line := th.Panel.Mix(th.Text, 0.25)
+	if first := s.Raft.FirstIndex(); first > from {
+		r, fill, ink := lt.span(from, min(first-1, lt.to), y), th.Line, th.Text
 		if !s.Up {
-			line = th.Panel.Mix(th.Text, 0.12)
+			fill, ink = 0, th.Dim
 		}
-		lt.List.Box(r, min(4, l.high*0.25), th.Raised, line, 1)
-		lt.foldText(l, r, t.begin().str("snapshot ≤ ").num(uint64(first-1)).end(), t.begin().str("≤ ").num(uint64(first-1)).end())
+		lt.List.Box(r.Inset(0.5), lt.radius(), fill, th.Down, 1)
+		lt.firstFit(r, draw.Sans, ink, t.begin().str("snapshot ≤ ").num(uint64(first-1)).end(), "snapshot", t.begin().str("≤").num(uint64(first-1)).end())
 		lt.Tree.Add(ui.Node{
 			ID: t.begin().str("snapshot/").num(uint64(s.ID)).end(), Role: ui.RoleImage, Rect: r,
 			Label: t.begin().str("Snapshot of ").server(s.ID).end(),
 			Value: t.begin().str("stands for entries 1 to ").num(uint64(first - 1)).str(", ").num(uint64(s.Raft.Snapshot.Size)).str(" bytes").end(),
 		})
 	}
-	in, from := &s.Raft.Incoming, max(s.Raft.Last()+1, l.from)
-	if in.Index < from || from > l.to {
+	in, from := &s.Raft.Incoming, max(s.Raft.Last()+1, from)
+	if in.Index < from || from > lt.to {
 		return
 	}
-	r := lt.columns(l, from, min(in.Index, l.to), y)
+	r := lt.span(from, min(in.Index, lt.to), y)
 	done := r
 	done.W *= float32(s.Raft.Have) / float32(max(in.Size, 1))
-	lt.List.Rect(done, min(4, l.high*0.25), th.Dim.Fade(0.35))
-	lt.List.DashedBox(r.Inset(0.75), min(4, l.high*0.25), 0, th.Dim, 1.25, 4, 3)
-	lt.foldText(l, r, t.begin().str("≤ ").num(uint64(in.Index)).str(" · ").share(s.Raft.Have, in.Size).end(), t.begin().share(s.Raft.Have, in.Size).end())
-}
-
-// columns returns the rectangle of a range of indices in a row.
-func (lt *logTable) columns(l *logLayout, from, to raft.Index, y float32) draw.Rect {
-	left := max(l.x(from), l.grid.Cells.X)
-	right := min(l.x(to+1)-lt.cellGap(), l.grid.Cells.X+l.grid.Cells.W)
-	return draw.Rect{X: left, Y: y, W: max(right-left, 0), H: l.high}
-}
-
-// foldText draws a text on a snapshot's block, or its short form if there is less room.
-func (lt *logTable) foldText(l *logLayout, r draw.Rect, text, short string) {
-	if l.high < lt.pt(textLeast) || r.W < lt.pt(20) {
-		return
-	}
-	size := float32(sizeLabel)
-	if l.high < lt.pt(12) {
-		size = cellLeast - 1
-	}
-	if lt.width(text, draw.Mono, size) > r.W-6 {
-		text = short
-	}
-	lt.text(r.Center(), lt.fit(text, draw.Mono, size, r.W-6), draw.Mono, size, draw.Center, lt.theme.Dim)
+	lt.List.Rect(done, lt.radius(), th.Dim.Fade(0.3))
+	lt.List.DashedBox(r.Inset(0.75), lt.radius(), 0, th.Dim, 1.25, 4, 3)
+	lt.firstFit(r, draw.Sans, th.Text, t.begin().str("snapshot ≤ ").num(uint64(in.Index)).str(" · ").share(s.Raft.Have, in.Size).end(), t.begin().share(s.Raft.Have, in.Size).end())
 }
 
 // share writes a ratio as a percentage.

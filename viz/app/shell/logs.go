@@ -16,14 +16,10 @@ type logsPanel struct {
 }
 
 func (p *logsPanel) draw(s *Shell, f frame, r draw.Rect) {
-	s.list.Rect(r, 0, s.ctx.Theme.Panel)
-	whole := f.Options.Whole
-	f.Options.Whole = whole || s.view.Now == 0 && !s.base.Config.Given.IsZero()
-	p.grid = f.Logs(r, p.at)
-	f.Options.Whole = whole
-	if !s.guided() && s.recording == nil && !s.ctx.Touch {
-		s.ctx.Button(draw.Rect{X: r.X + r.W - 54, Y: r.Y + 2, W: 50, H: 22}, ui.Button{ID: command("logs").node, Label: "Edit", Centered: true})
-	}
+	own := *f
+	own.Options.Whole = own.Options.Whole || s.view.Now == 0 && !s.base.Config.Given.IsZero()
+	own.Options.Progress = own.Options.Progress || s.guided() && scene.AboutProgress(s.origin.file.Text)
+	p.grid = own.Logs(r, p.at)
 	p.at.First = p.grid.First
 	p.at.FirstRow = min(max(p.at.FirstRow, 0), len(s.view.Servers)-p.grid.Rows)
 	p.at.Follow = p.at.Follow || p.at.First >= p.grid.MaxFirst()

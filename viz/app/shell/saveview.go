@@ -43,7 +43,7 @@ func (s *Shell) savePicture() {
 func (s *Shell) viewPicture() *picture.Picture {
 	c, o := &s.charts, scene.Options{Theme: s.themeNow(), Asking: s.asking()}
 	if s.tab == tabCluster {
-		return picture.Slide(&s.view, o, "", picture.Width, picture.Height, scene.SlideText(picture.Width, picture.Height))
+		return picture.Slide(&s.view, o, "", picture.Width, picture.Height, 16)
 	}
 	if s.tab == tabFutures && c.pair.in == nil {
 		return nil

@@ -4,7 +4,6 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
 )
 
 // valuesPanel is the view of the service: the values and the session table of each server.
@@ -13,15 +12,8 @@ type valuesPanel struct {
 }
 
 func (p *valuesPanel) draw(s *Shell, f frame, r draw.Rect) {
-	var hidden float32
-	switch f.Options.Labels = s.labels(); {
-	case s.presenting:
-		hidden = f.ServiceSlide(r, scene.SlideText(s.size.X, s.size.Y), p.top)
-	case s.areas.slide:
-		hidden = f.ServiceSlide(r, ui.SizeSmall, p.top)
-	default:
-		hidden = f.Service(r, p.top)
-	}
+	f.Options.Labels = s.labels()
+	hidden := f.Service(r, p.top)
 	p.top = min(max(p.top, 0), hidden)
 }
 

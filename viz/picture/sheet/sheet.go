@@ -73,7 +73,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 			return nil, err
 		}
 		run.Session().View(&view)
-		p := Panel{Stop: stop, Picture: illustrate(&view, file.View(), stop.Ask != nil || stop.Task || i < first)}
+		p := Panel{Stop: stop, Picture: illustrate(&view, file.View(), stop.Ask != nil || stop.Task || i < first, scene.AboutProgress(sc.Source.Text))}
 		if stop.Ask != nil {
 			questions++
 			p.Number = questions
@@ -119,21 +119,22 @@ func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lec
 
 // illustrate returns the picture of a stop, on white paper, with a text for screen readers. header is
 // the view that the scenario names, or "".
-func illustrate(v *cluster.View, header string, asking bool) template.HTML {
+func illustrate(v *cluster.View, header string, asking, progress bool) template.HTML {
 	paper := ui.Light
 	paper.Background = paper.Panel
-	f := scene.Frame{View: v, Options: scene.Options{Theme: &paper, Asking: asking}}
+	f := scene.Frame{View: v, Options: scene.Options{Theme: &paper, Asking: asking, Progress: progress}}
 	var words strings.Builder
 	for i := range v.Servers {
 		fmt.Fprintf(&words, "S%d: %s. ", v.Servers[i].ID, f.ServerWords(&v.Servers[i]))
 	}
-	const width, height = 1070, 400
+	const width, height, size = 1070, 400, 16
 	p := &picture.Picture{Width: width, Height: height, Background: paper.Background}
 	if header == "service" {
 		f.List, f.Tree, f.Options.Labels = &p.List, new(ui.Tree), true
-		f.ServiceSlide(draw.Rect{W: width, H: height}, 18, 0)
+		f.Options.Type, f.Options.Whole = size/12.0, true
+		f.Service(draw.Rect{W: width, H: height}, 0)
 	} else {
-		p = picture.Slide(v, f.Options, "", width, height, 20)
+		p = picture.Slide(v, f.Options, "", width, height, size)
 	}
 	return template.HTML(p.Inline(`role="img" aria-label="` + template.HTMLEscapeString(words.String()) + `"`))
 }

@@ -1,0 +1,307 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+// LogScroll selects the visible part of the logs.
+type LogScroll struct {
+	// Follow keeps the end of the longest log in view.
+	Follow bool
+	// First is the number of cells to the left of the view. Follow overrides it.
+	First float32
+	// FirstRow is the number of servers above the view, if not all have room.
+	FirstRow int
+}
+
+// LogGrid describes the layout of the logs, for scrolling and dragging.
+type LogGrid struct {
+	Cells   draw.Rect  // the area of the cells, without names and indices
+	First   float32    // number of cells to the left of Cells
+	Columns float32    // number of cells that fit into Cells
+	Pitch   float32    // distance from one cell to the next
+	Last    raft.Index // the last index of the longest log
+	Rows    int        // number of visible servers
+}
+
+// MaxFirst returns the largest useful value of LogScroll.First.
+func (g *LogGrid) MaxFirst() float32 { return max(float32(g.Last)-g.Columns, 0) }
+
+// AboutProgress reports whether the text of a scenario speaks of nextIndex or matchIndex, apart from
+// its comments.
+func AboutProgress(scenario string) bool {
+	for line := range strings.Lines(scenario) {
+		if !strings.HasPrefix(line, "#") && (strings.Contains(line, "nextIndex") || strings.Contains(line, "matchIndex")) {
+			return true
+		}
+	}
+	return false
+}
+
+// logLayout is the layout that all rows share.
+type logLayout struct {
+	LogGrid
+	left, right    float32
+	row, high, gap float32    // distance of rows, height of cells, space between cells
+	label          float32    // width of the widest label near the end of the logs
+	from, to       raft.Index // the visible indexes
+	shared         raft.Index // the entries up to this index are one cell
+	dense          bool       // cells are too narrow for text, and merge into runs
+	underlined     bool       // a line replaces the ticks
+
+	columns [columnState + 1]logColumn
+	seer    *cluster.ServerView // the leader whose matchIndex and nextIndex show, or nil
+	key     string              // the key in use, or ""
+	members bool                // columnState has the voters in place of the key's value
+}
+
+// logColumn is a column to the right of the cells. It is hidden if w is 0.
+type logColumn struct {
+	x, w  float32
+	align draw.Align
+}
+
+const (
+	columnCommit = iota
+	columnMatch
+	columnNext
+	columnState
+)
+
+const (
+	wholeMost   = 16 // length of the longest log to which Options.Whole applies
+	lookBack    = 16 // number of entries at the end of a log that decide on the key and the cells' width
+	pitchTerm   = 16 // of cells that show only their term
+	pitchLetter = 29 // of cells with a letter and a term
+	stackedHigh = 32 // minimum height of a cell with its term below its label
+)
+
+// x returns the left edge of the cell of an index.
+func (l *logLayout) x(i raft.Index) float32 { return l.Cells.X + float32(i-l.from)*l.Pitch }
+
+// span returns the rectangle of a range of indexes in the row at y.
+func (l *logLayout) span(from, to raft.Index, y float32) draw.Rect {
+	return draw.Rect{X: l.x(from), Y: y, W: float32(to+1-from)*l.Pitch - l.gap, H: l.high}
+}
+
+func (l *logLayout) radius() float32 { return min(l.high*0.2, l.Pitch*0.13) }
+
+// headSize returns the font size of the heading.
+func (lt *logTable) headSize() float32 {
+	if lt.high >= lt.pt(stackedHigh) && lt.Cells.W >= lt.pt(36)*lt.Columns {
+		return 14
+	}
+	return sizeNote
+}
+
+// arrange computes the layout. Rows is 0 if nothing has room.
+func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
+	v, n := lt.View, float32(len(lt.View.Servers))
+	var longest *cluster.ServerView
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if longest == nil || s.Raft.Last() > longest.Raft.Last() {
+			longest = s
+		}
+		if lt.Last = max(lt.Last, rowEnd(s), s.Raft.Incoming.Index); s.Up {
+			lt.committed = max(lt.committed, s.Raft.Commit)
+		}
+	}
+	head := min(max((area.H-lt.pt(22)*n)/4, lt.pt(19)), lt.pt(36))
+	if lt.Pitch = 1; n == 0 || area.W < lt.pt(140) || area.H < head+lt.pt(14) {
+		return
+	}
+	foot := lt.pt(legendLine) * float32(min(max(int((area.H-head-lt.pt(27)*n)/lt.pt(legendLine)), 0), 2))
+	if len(v.Verdict.Violations) > 0 && area.H-head-lt.pt(15)*n >= lt.pt(legendLine) {
+		foot = max(foot, lt.pt(legendLine))
+	}
+	lt.row = max(float32(int(min((area.H-head-foot)/n, lt.pt(78)))), lt.pt(14))
+	lt.high = lt.row - float32(int(min(max(lt.row*0.24-lt.pt(2), 2), lt.pt(16))))
+	lt.Rows = min(max(int((area.H-head)/lt.row), 1), len(v.Servers))
+	lt.left, lt.right = area.X+lt.pt(10), area.X+area.W-lt.pt(10)
+	names := lt.pt(38)
+	if area.W >= lt.pt(480) && lt.high >= lt.pt(stackedHigh) {
+		names = lt.pt(52)
+	} else if v.Servers[len(v.Servers)-1].ID > 9 {
+		names = lt.pt(44)
+	}
+	lt.Cells = draw.Rect{X: float32(int(lt.left + names)), Y: float32(int(area.Y + head)), H: lt.row * float32(lt.Rows)}
+	lt.key = lt.keyInUse(longest)
+	base := lt.base()
+	lt.arrangeColumns(float32(lt.Last - base))
+	lt.arrangeCells(base, scroll)
+}
+
+// base returns the number of entries at the start that need no column: those that two futures share,
+// or else those in all snapshots. Their last ones keep a column, which stands for all.
+func (lt *logTable) base() raft.Index {
+	if lt.shared > 0 {
+		return lt.shared - 1
+	}
+	first := lt.Last + 1
+	for i := range lt.View.Servers {
+		first = min(first, lt.View.Servers[i].Raft.FirstIndex())
+	}
+	return max(first, 3) - 3
+}
+
+// keyInUse returns the key of the latest command, or "" if there is none to show. Under load it returns
+// a key that does not change.
+func (lt *logTable) keyInUse(longest *cluster.ServerView) string {
+	v, r := lt.View, &longest.Raft
+	if d := &v.Service.Duplicate; d.Of != nil && !loaded(v) && // a retry that needed no entry
+		!slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Since > d.At }) && d.Of.Op.Key != "" {
+		return d.Of.Op.Key
+	}
+	for i := r.Last(); i >= r.FirstIndex() && i+lookBack > r.Last() && !loaded(v); i-- {
+		if e := r.Entry(i); lt.decoded(e).op.client == cluster.GivenClient {
+			return ""
+		} else if lt.decoded(e).op.client != 0 {
+			if c, err := kv.DecodeCommand(e.Data); err == nil && c.Op.Key != "" {
+				return c.Op.Key
+			}
+		}
+	}
+	if s := mostApplied(v); len(s.KV.Keys) > 0 {
+		return keyInColumn(s, 0).Key
+	}
+	if len(v.Clients) == 0 {
+		return ""
+	}
+	return "x"
+}
+
+// votersDiffer reports whether a member uses a joint configuration, or other voters than another one.
+func votersDiffer(v *cluster.View) bool {
+	var first []raft.ID
+	for i := range v.Servers {
+		switch c := &v.Servers[i].Raft.Config; {
+		case len(c.Voters) == 0 || v.Servers[i].Standing == cluster.Outside && len(v.Config.Voters) > 0 && v.Settled:
+		case len(c.Outgoing) > 0 || first != nil && !slices.Equal(first, c.Voters):
+			return true
+		default:
+			first = c.Voters
+		}
+	}
+	return false
+}
+
+// arrangeColumns places the columns at the right, and gives the remaining width to the cells. A whole
+// log of a number of entries matters more than the last columns.
+func (lt *logTable) arrangeColumns(entries float32) {
+	v, o, c := lt.View, &lt.Options, &lt.columns
+	all := lt.right - lt.Cells.X
+	if s := v.Server(o.Selected.Server); o.Selected.Kind == Server && s != nil && starred(s) {
+		lt.seer = s
+	} else if o.Progress {
+		lt.seer = v.Leader()
+	}
+	commit, gap := lt.pt(45), lt.pt(7)
+	if lt.high >= lt.pt(stackedHigh) && all >= lt.pt(400) {
+		commit, gap = lt.pt(53), lt.pt(9)
+	}
+	c[columnCommit] = logColumn{w: commit, align: draw.Center}
+	if lt.seer != nil && len(lt.seer.Raft.Peers) > 0 && !v.Playback.Lacks("matchIndex") && !v.Playback.Lacks("nextIndex") {
+		c[columnMatch] = logColumn{w: commit * 0.85, align: draw.Center}
+		c[columnNext] = logColumn{w: max(commit*0.6, lt.width(lt.texts.begin().num(uint64(lt.Last+1)).end(), draw.SansBold, sizeNote)), align: draw.Center}
+	}
+	lt.members = votersDiffer(v) || lt.key == "" && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return !hasVote(&s) })
+	switch state := &c[columnState].w; {
+	case lt.members:
+		for i := range v.Servers {
+			*state = max(*state, commit, min(lt.width(lt.voters(&v.Servers[i]), draw.SansBold, 14), all*0.3))
+		}
+	case lt.key != "" && !v.Playback.Lab() && (c[columnMatch].w == 0 || all >= lt.pt(520)):
+		*state = min(max(all*0.165, lt.pt(46)), lt.pt(140))
+	}
+	least := lt.pt(4 * pitchLetter)
+	if o.Whole && entries <= wholeMost {
+		least = max(least, entries*lt.pt(pitchTerm))
+	}
+	room := func() float32 {
+		w := all
+		for _, column := range c {
+			if column.w > 0 {
+				w -= column.w + gap
+			}
+		}
+		return w
+	}
+	if room() < least {
+		c[columnState].w = 0
+	}
+	if room() < least {
+		c[columnMatch].w, c[columnNext].w = 0, 0
+	}
+	lt.Cells.W = room()
+	x := lt.Cells.X + lt.Cells.W + gap
+	for i := range c {
+		if c[i].x = x; c[i].w > 0 {
+			x += c[i].w + gap
+		}
+	}
+}
+
+// arrangeCells chooses the width of the cells and the visible indexes. Cells narrow in a few steps as
+// the logs grow, and the logs scroll when the labels would lose their room.
+func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
+	v, room, entries := lt.View, lt.Cells.W, int(lt.Last-base)
+	usual, least, around := max(min(lt.high, lt.pt(59)), lt.pt(50)), lt.pt(pitchLetter), lt.pt(10)
+	if lt.high < lt.pt(stackedHigh) {
+		usual, around = max(lt.pt(38), min(room/7, lt.pt(56))), lt.pt(21)
+	}
+	commands, conflict := float32(0), lt.Last+1
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if c := lt.conflict(s); c > 0 && s.Standing != cluster.Outside {
+			conflict = min(conflict, c)
+		}
+		for k := max(s.Raft.FirstIndex(), max(lt.Last, lookBack)-lookBack+1); k <= s.Raft.Last() && !loaded(v); k++ {
+			if e := s.Raft.Entry(k); e.Kind != raft.EntryNoOp {
+				w := min(lt.width(lt.cellLabel(e), draw.SansBold, sizeNote), lt.pt(84))
+				if lt.label = max(lt.label, w); e.Kind != raft.EntryConfig {
+					commands = max(commands, w)
+				}
+			}
+		}
+	}
+	wanted := 0 // columns, even at the expense of the labels
+	switch {
+	case loaded(v): // the width must not change with each entry
+		lt.label, commands = lt.pt(54), lt.pt(54)
+		if scroll.Follow { // a follower lacks up to one entry of each client
+			wanted = v.Active * 5 / 4
+		}
+	case lt.Options.Whole && entries <= wholeMost:
+		wanted = min(entries, int(room/lt.pt(pitchTerm)))
+	case int(lt.Last+1-conflict) <= int(room/lt.pt(pitchTerm)):
+		wanted = int(lt.Last + 1 - conflict)
+	}
+	columns := max(int(room/max(usual, lt.label+around)), 1)
+	if entries > columns {
+		step := 1 + columns/3
+		columns = max(min(columns+(entries-columns+step-1)/step*step, int(room/max(least, commands+around))), columns)
+	}
+	columns = max(min(max(columns, wanted), int(room/lt.pt(2))), 1)
+	lt.Columns, lt.Pitch = float32(columns), room/float32(columns)
+	lt.gap = float32(int(min(max(lt.Pitch*0.11, lt.pt(3)), lt.pt(7))))
+	if lt.dense = lt.Pitch < lt.pt(pitchTerm)-0.01; lt.dense {
+		lt.gap = 1
+	} else {
+		lt.Pitch = float32(int(lt.Pitch)) // whole points keep edges sharp
+	}
+	if lt.First = lt.MaxFirst(); !scroll.Follow {
+		lt.First = min(float32(int(max(scroll.First, 0)+0.5)), lt.First)
+	}
+	if scroll.Follow || lt.shared > 0 {
+		lt.First = max(lt.First, float32(base))
+	}
+	lt.from = raft.Index(lt.First) + 1
+	lt.to = lt.from + raft.Index(columns) - 1
+}
