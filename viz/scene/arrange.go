@@ -11,7 +11,7 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options, foot flo
 	shared := g.findSides(v, cuts, o.Glide)
 	box := g.Area
 	box.H = max(box.H-foot, 0)
-	g.shared = deck{}
+	g.shared, g.foot = deck{}, foot
 	if shared > 0 && (o.Narrow || box.W < o.pt(420)) {
 		g.shared = o.deal(shared, draw.Rect{X: box.X + o.pt(8), Y: box.Y + 3, W: box.W - o.pt(16), H: max(box.H*0.15, o.pt(24))}, true)
 		box.Y, box.H = box.Y+g.shared.rect.H+o.pt(8), max(box.H-g.shared.rect.H-o.pt(8), 0)

@@ -19,7 +19,6 @@ type canvas struct {
 	sayings   map[uint64]*said
 	fresh     []said // not in use yet
 	taken     []draw.Rect
-	ways      []way
 	cuts      cutTable
 	cells     map[*byte]decodedEntry
 	pointed   []operation // the highlighted ones
@@ -130,30 +129,10 @@ func (cv *canvas) head(p draw.Point, s string) {
 // take marks a rectangle as occupied for texts that are placed later.
 func (cv *canvas) take(r draw.Rect) { cv.taken = append(cv.taken, r) }
 
-// way is a line on the stage that texts avoid.
-type way struct{ a, b draw.Point }
-
-// keep marks a line that texts placed later must avoid.
-func (cv *canvas) keep(line ...draw.Point) {
-	for i := 1; i < len(line); i++ {
-		cv.ways = append(cv.ways, way{line[i-1], line[i]})
-	}
-}
-
-// freeAround reports whether r and a margin of d around it are free.
-func (cv *canvas) freeAround(r draw.Rect, d float32) bool {
-	return cv.free(r.Inset(-d))
-}
-
-// free reports whether r overlaps no occupied rectangle and no marked line.
+// free reports whether r overlaps no occupied rectangle.
 func (cv *canvas) free(r draw.Rect) bool {
 	for _, t := range cv.taken {
 		if r.X < t.X+t.W && t.X < r.X+r.W && r.Y < t.Y+t.H && t.Y < r.Y+r.H {
-			return false
-		}
-	}
-	for _, w := range cv.ways {
-		if touches(r, w.a, w.b) {
 			return false
 		}
 	}

@@ -189,23 +189,3 @@ func TestASliceCrossesLinks(t *testing.T) {
 		}
 	}
 }
-
-func TestALineTouchesARectangle(t *testing.T) {
-	r := draw.Rect{X: 10, Y: 10, W: 20, H: 10}
-	for _, c := range []struct {
-		a, b draw.Point
-		want bool
-	}{
-		{draw.Point{X: 0, Y: 15}, draw.Point{X: 40, Y: 15}, true},
-		{draw.Point{X: 15, Y: 12}, draw.Point{X: 16, Y: 13}, true}, // completely inside
-		{draw.Point{X: 0, Y: 0}, draw.Point{X: 9, Y: 9}, false},
-		{draw.Point{X: 0, Y: 25}, draw.Point{X: 40, Y: 25}, false},
-		{draw.Point{X: 20, Y: 0}, draw.Point{X: 20, Y: 9}, false},
-		{draw.Point{X: 20, Y: 0}, draw.Point{X: 20, Y: 40}, true},
-		{draw.Point{X: 0, Y: 18}, draw.Point{X: 18, Y: 36}, false}, // past the corner
-	} {
-		if touches(r, c.a, c.b) != c.want || touches(r, c.b, c.a) != c.want {
-			t.Errorf("%v to %v: want %v", c.a, c.b, c.want)
-		}
-	}
-}

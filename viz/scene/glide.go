@@ -6,8 +6,9 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Glide moves servers and clients to their new places when the sides or the members change. It
-// belongs to the caller, which passes it to each Stage in Options. The zero Glide is ready for use.
+// Glide moves servers and clients to their new places when the sides, the members or the foot
+// change. It belongs to the caller, which passes it to each Stage in Options.
+// The zero Glide is ready for use.
 type Glide struct {
 	// Instant omits the transitions, for reduced motion.
 	Instant bool
@@ -43,7 +44,7 @@ func (gl *Glide) begin() {
 
 // copy takes the places of servers and clients from another geometry.
 func (g *Geometry) copy(of *Geometry) {
-	g.Area, g.Radius = of.Area, of.Radius
+	g.Area, g.Radius, g.foot = of.Area, of.Radius, of.foot
 	g.servers, g.clients = append(g.servers[:0], of.servers...), append(g.clients[:0], of.clients...)
 }
 
@@ -53,7 +54,8 @@ func (gl *Glide) move(g *Geometry) (done float32, rests bool) {
 	if gl == nil {
 		return 1, true
 	}
-	if !slices.EqualFunc(g.servers, gl.shown.servers, func(a, b serverPlace) bool { return a.id == b.id && a.side == b.side }) ||
+	if g.foot != gl.shown.foot ||
+		!slices.EqualFunc(g.servers, gl.shown.servers, func(a, b serverPlace) bool { return a.id == b.id && a.side == b.side }) ||
 		!slices.EqualFunc(g.clients, gl.shown.clients, func(a, b clientPlace) bool { return a.side == b.side }) {
 		gl.begin()
 	}

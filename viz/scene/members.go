@@ -169,11 +169,3 @@ func (ins *inspector) electors(r *raft.Status) int {
 	}
 	return len(ins.View.Servers)
 }
-
-// votesFor reports whether o is a voter in the configuration that s uses.
-func votesFor(s, o *cluster.ServerView) bool {
-	if c := &s.Raft.Config; len(c.Voters) > 0 {
-		return contains(c.Voters, o.ID) || contains(c.Outgoing, o.ID)
-	}
-	return hasVote(o)
-}

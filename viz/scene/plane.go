@@ -77,23 +77,3 @@ func exit(p, d draw.Point, r draw.Rect) float32 {
 	}
 	return far
 }
-
-// touches reports whether the segment from a to b has a part in r.
-func touches(r draw.Rect, a, b draw.Point) bool {
-	// Clip the segment to r's edges (Liang and Barsky).
-	from, to := float32(0), float32(1)
-	for _, e := range [4][2]float32{
-		{a.X - b.X, a.X - r.X}, {b.X - a.X, r.X + r.W - a.X},
-		{a.Y - b.Y, a.Y - r.Y}, {b.Y - a.Y, r.Y + r.H - a.Y},
-	} {
-		switch p, q := e[0], e[1]; {
-		case p == 0 && q < 0:
-			return false
-		case p < 0:
-			from = max(from, q/p)
-		case p > 0:
-			to = min(to, q/p)
-		}
-	}
-	return from <= to
-}

@@ -132,7 +132,7 @@ func (pl *plotter) beginPlot(p *Plot, area draw.Rect, w Window, names float32) {
 	th, top := pl.theme, pl.pt(24)
 	*p = Plot{Window: w, Targets: p.Targets[:0],
 		Area: draw.Rect{X: area.X + names, Y: area.Y + top, W: max(area.W-names-14, 1), H: max(area.H-top, 1)}}
-	pl.taken, pl.ways = pl.taken[:0], pl.ways[:0]
+	pl.taken = pl.taken[:0]
 	step, digits := tickStep(float64(w.Length()) * float64(pl.pt(76)/p.Area.W))
 	y, flag := area.Y+pl.pt(11), draw.Rect{}
 	if now := pl.now; w.Contains(now) {

@@ -34,7 +34,7 @@ func (st *stage) service(area draw.Rect, size, small float32) *service {
 func (f *Frame) Stage(area draw.Rect) *Geometry {
 	st := f.stage()
 	g := &st.mem.geometry
-	st.taken, st.ways, st.mem.labels = st.taken[:0], st.ways[:0], st.mem.labels[:0]
+	st.taken, st.mem.labels = st.taken[:0], st.mem.labels[:0]
 	st.Tree.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Cluster", Rect: area})
 	if len(st.View.Servers) == 0 {
 		*g = Geometry{Area: area}
@@ -93,9 +93,16 @@ func role(s *cluster.ServerView) string {
 	return s.Raft.Role.String()
 }
 
-// foot draws the hint, or else the configurations of joint consensus. It returns the height of its line.
+// foot draws the hint, a recent duplicate, or the configurations of joint consensus. It returns the
+// height of its line.
 func (st *stage) foot(area draw.Rect) float32 {
 	row := draw.Rect{X: area.X + st.pt(6), Y: area.Y + area.H - st.pt(18), W: area.W - st.pt(12), H: st.pt(18)}
+	if d := recentDuplicate(st.View, &st.Options); d != nil && st.Options.Hint == "" && !loaded(st.View) && area.H >= st.pt(160) && row.W >= st.pt(300) {
+		row.Y, row.H = row.Y-st.pt(9), st.pt(26)
+		st.service(row, sizeBody, sizeNote).duplicate(d, row)
+		st.take(row)
+		return row.H + st.pt(4)
+	}
 	line, short, color := st.Options.Hint, "", st.theme.Dim
 	if c := &st.View.Config; line == "" && inJoint(st.View) {
 		short = st.texts.begin().str("C-old ").members(c.Outgoing, "S").str(", C-new ").members(c.Voters, "S").end()
