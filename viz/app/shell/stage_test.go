@@ -1,0 +1,90 @@
+package shell
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/viz/draw"
+)
+
+// parted returns a shell whose servers and clients rest on their islands.
+func parted(t *testing.T, line string) *rig {
+	r := open(t, draw.Point{X: 1366, Y: 657}).lead()
+	r.must(r.Do(line))
+	r.tick(40)
+	return r
+}
+
+// carryTo drags a node to the place of another one, and waits until it rests.
+func (r *rig) carryTo(id, to string) {
+	from, at := r.node(id).Rect.Center(), r.node(to).Rect.Center()
+	r.drag(false, from, draw.Point{X: from.X + 20, Y: from.Y}, at)
+	r.tick(40)
+}
+
+func TestADragMovesServersAndClientsBetweenTheSides(t *testing.T) {
+	const first = "partition s4 s5 c1 | s1 s2 s3 c2 c3"
+	for _, c := range []struct{ id, to, want string }{
+		{"server/3", "server/4", "partition s1 s2 c2 c3 | s3 s4 s5 c1"},
+		{"client/1", "server/1", "partition s1 s2 s3 c1 c2 c3 | s4 s5"},
+		{"client/5", "server/5", "partition s1 s2 s3 c2 c3 | s4 s5 c1 c5"}, // it reached both sides
+	} {
+		r := parted(t, first)
+		r.carryTo(c.id, c.to)
+		r.did(first, c.want)
+		if g := r.stage.geom; g.SideAt(r.node(c.id).Rect.Center()) != g.SideAt(r.node(c.to).Rect.Center()) {
+			t.Errorf("%s is not drawn beside %s", c.id, c.to)
+		}
+	}
+}
+
+func TestADragWithinASideOrOffTheIslandsHasNoEffect(t *testing.T) {
+	const first = "partition s4 s5 c1 | s1 s2 s3"
+	r := parted(t, first)
+	before := r.position(1)
+	r.carryTo("server/1", "server/2")
+	r.carryTo("server/1", "client/3")
+	if r.did(first); r.position(1) != before {
+		t.Errorf("S1 rests at %v, and not at %v", r.position(1), before)
+	}
+}
+
+func TestTheLastServerOfASideHealsThePartition(t *testing.T) {
+	r := parted(t, "partition s4 c1")
+	r.carryTo("server/4", "server/1")
+	r.did("partition s4 c1", "heal")
+}
+
+func TestACrashedServerHasARestartButton(t *testing.T) {
+	r := parted(t, "crash s2")
+	r.click("restart/2")
+	if r.did("crash s2", "restart s2"); r.tree.Find("restart/2") != nil {
+		t.Error("the button stays")
+	}
+}
+
+func TestOnlyATimeoutMarksAClient(t *testing.T) {
+	r := open(t, wide).lead()
+	marked := func(d time.Duration) (retried, timedOut bool) {
+		for range d / (5 * time.Millisecond) {
+			r.must(r.Pass(5 * time.Millisecond))
+			for _, c := range r.view.Clients {
+				retried, timedOut = retried || c.Try > 1, timedOut || c.TimedOut
+			}
+		}
+		return retried, timedOut
+	}
+	r.Apply(fire(&r.model))
+	if retried, timedOut := marked(300 * time.Millisecond); !retried || timedOut {
+		t.Errorf("with redirects: retried %v, timed out %v", retried, timedOut)
+	}
+	r.must(r.Do("crash leader"))
+	r.Apply(fire(&r.model))
+	if _, timedOut := marked(2 * time.Second); !timedOut {
+		t.Error("no client times out at a crashed leader")
+	}
+	r.Apply(fire(&r.model))
+	if _, timedOut := marked(300 * time.Millisecond); timedOut {
+		t.Error("the timeout marks the next operation too")
+	}
+}
