@@ -10,62 +10,6 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The bars to the left of the first visible cell belong to the cell before it, and are not clipped.
-func TestTheBarLeftOfTheFirstCellIsDrawn(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	commit := f.server(2).Raft.Commit
-	g := fr.Logs(draw.Rect{W: 300, H: 213}, LogScroll{First: float32(commit)})
-	if g.First != float32(commit) {
-		t.Fatalf("the first cell is at %v, want %d", g.First, commit)
-	}
-	var clip draw.Rect
-	bars := 0
-	for _, c := range fr.List.Cmds {
-		switch {
-		case c.Op == draw.OpClip:
-			clip = c.Rect
-		case c.Op == draw.OpRect && c.Rect.W == 2.5 && c.Rect.X < g.Cells.X && c.Rect.X > g.Cells.X-g.Pitch/2:
-			bars++
-			if c.Rect.X < clip.X {
-				t.Errorf("a bar at %v is cut at %v", c.Rect.X, clip.X)
-			}
-		}
-	}
-	if bars == 0 {
-		t.Error("no bar was drawn")
-	}
-}
-
-// The marks of the match and next indices do not touch the row below.
-func TestMarksKeepOffTheRowBelow(t *testing.T) {
-	for _, height := range []float32{110, 160, 213, 300} {
-		f := partitionView()
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-		g := fr.Logs(draw.Rect{W: 1440, H: height}, LogScroll{Follow: true})
-		row, marks := g.Cells.H/float32(g.Rows), 0
-		for i := range fr.List.Cmds {
-			c := &fr.List.Cmds[i]
-			if c.Op != draw.OpPolygon && (c.Op != draw.OpLine || c.Width != 1.1) {
-				continue
-			}
-			p := fr.List.Points(c)
-			if len(p) < 3 || p[0].Y < g.Cells.Y || p[0].Y > g.Cells.Y+g.Cells.H {
-				continue
-			}
-			marks++
-			foot := max(p[0].Y, p[1].Y) + c.Width/2 - g.Cells.Y
-			n := float32(int(p[0].Y-g.Cells.Y)/int(row)) + 1
-			if left := n*row - foot; left < 0.5 {
-				t.Errorf("%v high: a mark ends %v above the next row", height, left)
-			}
-		}
-		if marks == 0 {
-			t.Errorf("%v high: no marks", height)
-		}
-	}
-}
-
 // The labels of servers are above passing messages and below the discs.
 func TestRolesLieBelowTheDiscs(t *testing.T) {
 	f := partitionView()

@@ -32,26 +32,6 @@ func TestNoHeadingStandsAloneAtTheFold(t *testing.T) {
 	}
 }
 
-// The legend is complete on the narrowest phones.
-func TestTheLegendIsWholeOnASmallPhone(t *testing.T) {
-	f := partitionView()
-	o := Options{Narrow: true, Touch: true}
-	for _, width := range []float32{360, 390} {
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: o}
-		g := fr.Logs(draw.Rect{W: width, H: 164}, LogScroll{Follow: true})
-		said := ""
-		for _, p := range textsOf(fr.List) {
-			said += p.text + "\n"
-			if p.rect.X+p.rect.W > width || p.rect.Y+p.rect.H > 164 {
-				t.Errorf("%v: %q is cut", width, p.text)
-			}
-		}
-		if !strings.Contains(said, "next, as S2 sees it") || g.Rows != 5 {
-			t.Errorf("%v: %d rows, and the legend says\n%s", width, g.Rows, said)
-		}
-	}
-}
-
 // A value that lost its beginning starts with a whole word if possible.
 func TestAValueIsCutBeforeAWord(t *testing.T) {
 	for _, c := range []struct {
@@ -99,24 +79,5 @@ func TestNewestNoteFitsASmallFeed(t *testing.T) {
 	}
 	if whole == 0 || whole == 80 {
 		t.Errorf("it is whole at %d of 80 heights", whole)
-	}
-}
-
-// Nine logs on a phone have low rows, but each cell still shows its contents.
-func TestLowCellsShowTheirContent(t *testing.T) {
-	f := newFake(9, 0, 0)
-	for id := 1; id <= 9; id++ {
-		f.log(id, log("1:x+=1 1:x+=2"), 1)
-	}
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Narrow: true, Touch: true}}
-	g := fr.Logs(draw.Rect{W: 340, H: 25 + 9*13}, LogScroll{Follow: true})
-	said := 0
-	for _, p := range textsOf(fr.List) {
-		if strings.HasPrefix(p.text, "x+=") {
-			said++
-		}
-	}
-	if said != 18 || g.Rows != 9 {
-		t.Errorf("%d of 18 cells say what they hold, in %d rows", said, g.Rows)
 	}
 }

@@ -34,7 +34,9 @@ func TestTheSnapshotOfACrashedServerCoversTheFoldedEntries(t *testing.T) {
 	v := emptyView(1, 0)
 	v.server(1).Up, v.server(1).Raft.First = false, 6
 	f := Frame{View: &v.v, List: new(draw.List), Tree: new(ui.Tree)}
-	f.logTable().foldedLogs(draw.Rect{W: 400, H: 100}, 5, 6)
+	lt := f.logTable()
+	lt.shared, lt.Last = 5, 6
+	lt.draw(draw.Rect{W: 400, H: 100}, LogScroll{})
 	for _, c := range f.List.Cmds {
 		if c.Dash > 0 {
 			t.Errorf("the server seems to lack entries: %+v", c)

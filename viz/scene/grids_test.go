@@ -52,47 +52,18 @@ func TestLogCostDoesNotGrowWithTheLog(t *testing.T) {
 	}
 }
 
-func TestMatchAndNextStandInTheFollowersRow(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	g := fr.Logs(draw.Rect{W: 1440, H: 213}, LogScroll{Follow: true})
-	middle := func(i raft.Index) float32 {
-		return g.Cells.X + (float32(i)-1-g.First)*g.Pitch + (g.Pitch-fr.logTable().cellGap())/2
-	}
-	row := g.Cells.H / 5
-	found := 0
-	for i := range fr.List.Cmds {
-		c := &fr.List.Cmds[i]
-		if c.Op != draw.OpPolygon || c.Fill != ui.Dark.Text {
-			continue
-		}
-		p := fr.List.Points(c)
-		if len(p) != 3 {
-			continue // it is a star
-		}
-		for k, match := range map[int]raft.Index{0: 19, 2: 17, 3: 14, 4: 11} {
-			if p[0].X == middle(match) && p[0].Y > g.Cells.Y+row*float32(k) && p[0].Y < g.Cells.Y+row*float32(k+1) {
-				found++
-			}
-		}
-	}
-	if found != 4 {
-		t.Errorf("%d of 4 match marks stand where they should", found)
-	}
-}
-
 func TestLongValuesShowTheirEndAndLongNamesBothEnds(t *testing.T) {
 	fr := &Frame{View: &newFake(1, 0, 0).v, List: new(draw.List), Tree: new(ui.Tree)}
 	for _, c := range []struct{ value, want string }{
 		{"short", "short"},
 		{strings.Repeat("a", 200) + "öz", "öz"},
 	} {
-		got := fr.canvas().valueTail([]byte(c.value), 60)
+		got := fr.canvas().valueEnd([]byte(c.value), draw.Sans, 60)
 		if !strings.HasSuffix(got, c.want) || fr.canvas().width(got, draw.Sans, sizeNote) > 60 {
-			t.Errorf("valueTail(%q) = %q", c.value, got)
+			t.Errorf("valueEnd(%q) = %q", c.value, got)
 		}
 		if cut := got != c.value; cut != strings.HasPrefix(got, text.Ellipsis) {
-			t.Errorf("valueTail(%q) = %q does not say whether it is whole", c.value, got)
+			t.Errorf("valueEnd(%q) = %q does not say whether it is whole", c.value, got)
 		}
 	}
 	if got := fr.canvas().fitEnds("averylongname41", draw.Sans, sizeNote, 60); !strings.HasSuffix(got, text.Ellipsis+"me41") || got[0] != 'a' || fr.canvas().width(got, draw.Sans, sizeNote) > 60 {
@@ -101,8 +72,7 @@ func TestLongValuesShowTheirEndAndLongNamesBothEnds(t *testing.T) {
 }
 
 // Cells stay readable. If a value is too long for its cell, its end is visible, because values
-// differ there. The cells of a phone are wide enough for the values that a client writes in the
-// first hour.
+// differ there.
 func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 	fr := &Frame{View: &newFake(1, 0, 0).v, List: new(draw.List), Tree: new(ui.Tree)}
 	for _, c := range []struct {
@@ -119,13 +89,6 @@ func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 		got := fr.canvas().fitCell(c.op, draw.Sans, sizeLabel, c.w)
 		if got != c.want || fr.canvas().width(got, draw.Sans, sizeLabel) > c.w {
 			t.Errorf("fitCell(%q, %v) = %q, want %q", c.op, c.w, got, c.want)
-		}
-	}
-	fr.Options.Narrow = true
-	for _, op := range []string{"x+=3.18", "x+=9.999", "no-op", "3 voters"} {
-		room := fr.logTable().cellPitch(390-2*12-44) - fr.logTable().cellGap() - cellPadding - fr.logTable().termWidth("9", sizeLabel)
-		if w := fr.canvas().width(op, draw.Sans, cellLeast); w > room {
-			t.Errorf("%q is %v wide, and a phone's cell has room for %v", op, w, room)
 		}
 	}
 }
@@ -196,7 +159,7 @@ func TestLongValuesKeepTheirEnd(t *testing.T) {
 	}
 }
 
-// The text of a cell does not touch the bars at the commit index and the applied index.
+// The text of a cell does not touch the bar at the commit index.
 func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 	f := partitionView()
 	for _, w := range []float32{390, 728, 1044, 1204, 1684} {
@@ -208,11 +171,11 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 			case c.Op == draw.OpText && c.Align == draw.Center && c.Center.X > g.Cells.X && c.Center.Y > g.Cells.Y && c.Center.Y < g.Cells.Y+g.Cells.H:
 				half := text.Width(c.Font, c.Size, c.Text) / 2
 				said = append(said, draw.Rect{X: c.Center.X - half, Y: c.Center.Y - c.Size/2, W: 2 * half, H: c.Size})
-			case c.Op == draw.OpRect && c.Rect.W < 3 && c.Rect.H > 8 && c.Rect.Y > g.Cells.Y-5 && c.Rect.Y < g.Cells.Y+g.Cells.H:
+			case c.Op == draw.OpRect && c.Rect.W < 5 && c.Rect.H > 8 && c.Rect.Y > g.Cells.Y-5 && c.Rect.Y < g.Cells.Y+g.Cells.H:
 				bars = append(bars, c.Rect)
 			}
 		}
-		if len(said) < 10 || len(bars) < 5 {
+		if len(said) < 10 || len(bars) < 3 {
 			t.Fatalf("%v wide: %d texts and %d bars", w, len(said), len(bars))
 		}
 		for _, s := range said {
@@ -221,44 +184,6 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 					t.Errorf("%v wide: the text at %v runs under the bar at %v", w, s, b)
 				}
 			}
-		}
-	}
-}
-
-// If there are two leaders, the marks show the match and next indices of the selected one.
-func TestLogMarksShowTheProgressOfTheSelectedLeader(t *testing.T) {
-	f := partitionView()
-	f.lead(4, 6)
-	f.server(4).Raft.Term = 6
-	for _, c := range []struct {
-		sel  Thing
-		want string
-	}{
-		{Thing{}, "next, as S2 sees it"},
-		{ThingServer(4), "next, as S4 sees it"},
-		{ThingServer(1), "next, as S2 sees it"}, // S1 is not a leader
-	} {
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Selected: c.sel}}
-		fr.Logs(draw.Rect{W: 1440, H: 213}, LogScroll{Follow: true})
-		said := ""
-		for _, p := range textsOf(fr.List) {
-			if strings.HasPrefix(p.text, "next, as") {
-				said = p.text
-			}
-		}
-		if said != c.want {
-			t.Errorf("with %q selected: %q, want %q", c.sel.ID(), said, c.want)
-		}
-	}
-}
-
-func TestTheNextIndexCanBeRead(t *testing.T) {
-	f := partitionView()
-	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	g := fr.Logs(draw.Rect{W: 1440, H: 213}, LogScroll{Follow: true})
-	for i := range fr.List.Cmds {
-		if c := &fr.List.Cmds[i]; c.Op == draw.OpText && c.Text == fmt.Sprint(g.Last+1) && c.Fill != ui.Dark.Dim {
-			t.Errorf("the index of the next entry is written in %08x", uint32(c.Fill))
 		}
 	}
 }

@@ -63,26 +63,6 @@ func TestAnEntryInThePlaceOfACommittedOneIsNotCommitted(t *testing.T) {
 	}
 }
 
-// The commit index of a restarted server is 0, so its bar is before the first entry.
-func TestTheCommitIndexOfARestartedServerIsShown(t *testing.T) {
-	bars := func(f *fake) (n int) {
-		fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-		g := fr.Logs(draw.Rect{W: 3000, H: 300}, LogScroll{})
-		for _, c := range fr.List.Cmds {
-			if c.Op == draw.OpRect && c.Rect.W == 2.5 && c.Rect.X < g.Cells.X {
-				n++
-			}
-		}
-		return n
-	}
-	f := partitionView()
-	before := bars(f)
-	f.forget(3)
-	if got := bars(f); got != before+1 {
-		t.Errorf("%d bars stand before the first entry, want %d", got, before+1)
-	}
-}
-
 func TestTheFeedEndsWithAFullPage(t *testing.T) {
 	fr := &Frame{View: &partitionView().v, List: new(draw.List), Tree: new(ui.Tree)}
 	var notes []cluster.Note

@@ -43,13 +43,3 @@ func TestASlideMarksTheVotersOfANewLeader(t *testing.T) {
 		t.Error("an announced election does not mark S2 alone")
 	}
 }
-
-func TestTheLogOfALeaderStatesItsOnlyValue(t *testing.T) {
-	v := emptyView(3, 0)
-	v.log(1, []raft.Entry{entry(1, 1, "x=abc")}, 1)
-	v.v.Load.Workload, v.server(1).Raft.Role = script.NoWorkload, raft.Leader
-	f := Frame{View: &v.v}
-	if got := f.logTable().noteOf(&logLayout{from: 1, to: 1}, v.server(1)).text; got != "x is abc" {
-		t.Errorf("got %q", got)
-	}
-}

@@ -1,0 +1,283 @@
+package scene
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+var laptopLogs, phoneLogs = draw.Rect{X: 690, Y: 110, W: 660, H: 480}, draw.Rect{Y: 400, W: 390, H: 140}
+
+// ledgerOf is a ledger with these committed entries.
+type ledgerOf []raft.Entry
+
+func (l ledgerOf) CommittedTerm(i raft.Index) raft.Term {
+	if i < 1 || int(i) > len(l) {
+		return 0
+	}
+	return l[i-1].Term
+}
+
+const firstBurst = "1:no-op 1:x+=D 1:x+=A 1:x+=B 1:x+=C 1:x+=E"
+
+// twoLeaders returns a partition after two bursts. S4 and S3 have F, which cannot commit.
+func twoLeaders() *fake {
+	f := newFake(5, 5, 0)
+	won, lost := log(firstBurst+" 2:no-op 2:x+=G 2:x+=H 2:x+=I 2:x+=J"), log(firstBurst+" 1:x+=F")
+	f.v.Ledger, f.v.Load.Workload = ledgerOf(won[:10]), script.NoWorkload
+	f.log(1, won, 10)
+	f.log(2, won, 8)
+	f.log(3, lost, 6)
+	f.log(4, lost, 6)
+	f.log(5, won, 0)
+	f.lead(4, 1, 3)
+	f.lead(1, 2, 2, 5)
+	return f
+}
+
+func logsOf(f *fake, o Options, area draw.Rect) (*Frame, LogGrid) {
+	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree), Options: o}
+	return fr, fr.Logs(area, LogScroll{Follow: true})
+}
+
+// textsInRow returns the texts in the row of a server, in the order of drawing.
+func textsInRow(fr *Frame, id int) (all []string) {
+	for _, p := range textsOf(fr.List) {
+		if fr.Tree.Find(fmt.Sprint("logs/", id)).Rect.Contains(p.rect.Center()) {
+			all = append(all, p.text)
+		}
+	}
+	return all
+}
+
+func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
+	f := twoLeaders()
+	f.server(3).Up = false
+	fr, _ := logsOf(f, Options{}, laptopLogs)
+	for _, s := range f.v.Servers {
+		for _, e := range s.Raft.Log {
+			cell := fr.Tree.Find(ThingCell(s.ID, e.Index).ID())
+			solid := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Rect == cell.Rect && c.Fill == ui.Dark.Term(e.Term) })
+			if solid != (s.Up && e.Index <= s.Raft.Commit) {
+				t.Errorf("%s: solid: %v, commit index %d", cell.ID, solid, s.Raft.Commit)
+			}
+		}
+	}
+	for i := 1; i <= 11; i++ {
+		if got := fr.Tree.Find(fmt.Sprint("index/", i)).Value; (got == "committed") != (i <= 10) {
+			t.Errorf("index %d is %q", i, got)
+		}
+	}
+	for id, want := range map[int][]string{1: {"S1", "10", "DABCEGHI"}, 2: {"S2", "8", "DABCEG"}, 3: {"S3", "–", "–"}, 5: {"S5", "0", `""`}} {
+		if got := textsInRow(fr, id)[:3]; !slices.Equal(got, want) {
+			t.Errorf("the columns are %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*fake)
+		want   string
+	}{
+		"correct Raft":       {func(*fake) {}, doomed},
+		"without pre-vote":   {func(f *fake) { f.v.Without = []string{"pre-vote"} }, doomed},
+		"without a rule":     {func(f *fake) { f.v.Without = []string{"election-restriction"} }, conflicting},
+		"a seeded bug":       {func(f *fake) { f.v.Bug = "smelt" }, conflicting},
+		"a violation":        {func(f *fake) { f.v.Verdict.Violations = []check.Violation{{}} }, conflicting},
+		"a removed server":   {func(f *fake) { f.server(3).Standing = cluster.Outside }, conflicting},
+		"no commit in place": {func(f *fake) { f.v.Ledger = ledgerOf(log(firstBurst)) }, ""},
+	} {
+		f := twoLeaders()
+		c.change(f)
+		fr, _ := logsOf(f, Options{}, laptopLogs)
+		for _, note := range []string{doomed, conflicting} {
+			if got := textsInRow(fr, 3); strings.Contains(strings.Join(got, " "), note) != (note == c.want) {
+				t.Errorf("%s: the row has %q, want the note %q", name, got, c.want)
+			}
+		}
+	}
+}
+
+func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
+	fr, _ := logsOf(twoLeaders(), Options{Asking: true}, laptopLogs)
+	for _, c := range fr.List.Cmds {
+		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning || c.Stroke == ui.Dark.OK || c.Fill == ui.Dark.OK {
+			t.Errorf("a tick or a warning: %+v", c)
+		}
+	}
+	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond its commit index") || !strings.HasSuffix(b, "1, beyond its commit index") {
+		t.Errorf("the cells say %q and %q", a, b)
+	}
+}
+
+func TestLettersFitAPhoneAndALaptop(t *testing.T) {
+	burst := newFake(5, 5, 0)
+	burst.v.Load.Workload = script.NoWorkload
+	burst.log(1, log(firstBurst), 6)
+	for _, c := range []struct {
+		f       *fake
+		area    draw.Rect
+		letters string
+	}{{burst, phoneLogs, "DABCE"}, {twoLeaders(), laptopLogs, "DABCEGHIJ"}} {
+		fr, g := logsOf(c.f, Options{}, c.area)
+		row := textsInRow(fr, 1)
+		for _, letter := range strings.Split(c.letters, "") {
+			if !slices.Contains(row, letter) || g.First > 0 || g.Rows != 5 || row[1] != fmt.Sprint(c.f.server(1).Raft.Commit) {
+				t.Fatalf("%v: %d rows from %v on, and the first has %q", c.area, g.Rows, g.First, row)
+			}
+		}
+	}
+}
+
+func TestAConflictStaysInView(t *testing.T) {
+	for more, want := range map[int]string{12: "F", 60: "‹ ends at 7, entry 7 " + doomed} {
+		f := twoLeaders()
+		long := log(firstBurst + strings.Repeat(" 2:x+=G", more))
+		f.v.Ledger = ledgerOf(long)
+		f.log(1, long, len(long))
+		fr, _ := logsOf(f, Options{}, laptopLogs)
+		if got := textsInRow(fr, 3); !slices.Contains(got, want) || fr.Tree.Find(fmt.Sprint("cell/1/", len(long))) == nil {
+			t.Errorf("%d entries later, the row has %q", more, got)
+		}
+	}
+}
+
+func TestMatchAndNextShowOnRequest(t *testing.T) {
+	f := twoLeaders()
+	f.server(1).Raft.Peers = []raft.PeerStatus{{ID: 3, Match: 0, Next: 7}}
+	f.server(4).Raft.Peers = []raft.PeerStatus{{ID: 3, Match: 7, Next: 8}}
+	for want, o := range map[string]Options{
+		"last index 7, x is":        {Selected: ThingServer(2)},
+		"matchIndex 0, nextIndex 7": {Progress: true},
+		"matchIndex 7, nextIndex 8": {Selected: ThingServer(4)},
+	} {
+		if fr, _ := logsOf(f, o, laptopLogs); !strings.Contains(fr.Tree.Find("log/3").Value, want) {
+			t.Errorf("the row says %q, want %q", fr.Tree.Find("log/3").Value, want)
+		}
+	}
+	if AboutProgress("# keywords: nextIndex\nservers 3\n") || !AboutProgress("at 1s note S1 lowers nextIndex") {
+		t.Error("AboutProgress reads comments, or misses a note")
+	}
+}
+
+func TestOverwrittenEntriesShowForAWhile(t *testing.T) {
+	for more, shown := range map[int]bool{0: true, 10: false} {
+		f := newFake(1, 1, 0)
+		f.v.Load.Workload = script.NoWorkload
+		f.log(1, log("5:x+=a 8:x+=b"+strings.Repeat(" 8:x+=c", more)), 2)
+		f.server(1).Overwritten = log("5:x+=a 6:x+=y 7:x+=z") // the first was restored
+		fr, _ := logsOf(f, Options{}, laptopLogs)
+		if row := textsInRow(fr, 1); slices.Contains(row, "y") != shown || slices.Contains(row, "z") != shown {
+			t.Errorf("%d entries later, the row has %q", more, row)
+		}
+		if got := fr.Tree.Find("cell/1/2").Value; got != "x+=b, term 8, committed, replaced x+=y of term 6" {
+			t.Errorf("the second cell says %q", got)
+		}
+	}
+}
+
+func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
+	f := twoLeaders()
+	for _, hatched := range []bool{false, true} {
+		if hatched {
+			f.server(1).Durable--
+		}
+		fr, _ := logsOf(f, Options{}, laptopLogs)
+		if said := saidIn(fr.List); strings.Contains(said, "not on disk") != hatched || !strings.Contains(said, conflicting) || strings.Contains(said, "duplicate") {
+			t.Errorf("hatched: %v, texts:\n%s", hatched, said)
+		}
+	}
+}
+
+func TestTheVotersReplaceTheValueWhileTheyDiffer(t *testing.T) {
+	f := twoLeaders()
+	for i := range f.v.Servers {
+		f.v.Servers[i].Raft.Config.Voters = []raft.ID{1, 2, 3}
+	}
+	if fr, _ := logsOf(f, Options{}, laptopLogs); textsInRow(fr, 3)[2] != "DABCE" {
+		t.Errorf("with equal voters, the row has %q", textsInRow(fr, 3))
+	}
+	f.server(1).Raft.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
+	if fr, _ := logsOf(f, Options{}, laptopLogs); textsInRow(fr, 1)[2] != "1–3 & 1–5" || textsInRow(fr, 3)[2] != "1–3" {
+		t.Errorf("the rows have %q and %q", textsInRow(fr, 1), textsInRow(fr, 3))
+	}
+}
+
+func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
+	f := newFake(9, 40, 0)
+	f.v.Load.Workload, f.v.Active = script.Mixed, 40
+	all := log(strings.Repeat("1:x+=1.1 ", 500))
+	f.log(1, all, 470)
+	f.log(2, all[:460], 455)
+	if fr, g := logsOf(f, Options{}, laptopLogs); g.First >= 455 || !slices.Contains(textsInRow(fr, 2), "455") || len(fr.List.Cmds) > 200 {
+		t.Errorf("the view starts after %v, with %d commands", g.First, len(fr.List.Cmds))
+	}
+}
+
+func TestARecordingWithoutCommitIndexesClaimsNone(t *testing.T) {
+	f := twoLeaders()
+	f.v.Playback = &cluster.Playback{Unread: []string{"commitIndex"}}
+	if fr, _ := logsOf(f, Options{}, laptopLogs); textsInRow(fr, 5)[1] != "?" || strings.Contains(saidIn(fr.List), "value of") {
+		t.Errorf("texts:\n%s", saidIn(fr.List))
+	}
+}
+
+func TestFigure7FitsEveryArea(t *testing.T) {
+	f := emptyView(7, 0)
+	f.v.Load.Workload = script.NoWorkload
+	f.log(7, log(strings.Repeat("3:x=long ", 12)), 0)
+	f.lead(1, 8)
+	for _, area := range []draw.Rect{laptopLogs, phoneLogs, {W: 360, H: 125}, {W: 510, H: 390}} {
+		if fr, g := logsOf(f, Options{Whole: true, Progress: true}, area); g.Rows != 7 || fr.Tree.Find("cell/7/1") == nil || fr.Tree.Find("cell/7/12") == nil {
+			t.Errorf("%v has %d rows and %v columns", area, g.Rows, g.Columns)
+		}
+	}
+}
+
+func TestLogsAndServiceAreLegible(t *testing.T) {
+	views := map[string]*fake{"two leaders": twoLeaders(), "snapshots": foldedView(), "25 servers": emptyView(25, 100)}
+	for _, s := range standard {
+		views[s.name] = s.view()
+	}
+	for name, f := range views {
+		for _, o := range []Options{{}, {Whole: true, Progress: true}, {Type: 1.6, Whole: true}} {
+			for _, r := range []draw.Rect{laptopLogs, phoneLogs, {W: 510, H: 390}, {W: 340, H: 125}, {W: 1330, H: 480}, {W: 390, H: 440}} {
+				r.W, r.H = o.pt(r.W), o.pt(r.H)
+				fr, _ := logsOf(f, o, r)
+				checkLegible(t, fmt.Sprint("logs of ", name, r), fr, r)
+				if fr.List.Reset(); r.H > o.pt(400) && fr.Service(r, 0) == 0 {
+					checkLegible(t, fmt.Sprint("service of ", name, r), fr, r)
+				}
+			}
+		}
+	}
+}
+
+func checkLegible(t *testing.T, name string, fr *Frame, r draw.Rect) {
+	t.Helper()
+	for _, c := range fr.List.Cmds {
+		if c.Op == draw.OpText && c.Size < fr.Options.pt(12)-0.01 {
+			t.Errorf("%s: %q has size %v", name, c.Text, c.Size)
+		}
+	}
+	all := textsOf(fr.List)
+	for i, a := range all {
+		if !inside(a.rect, r) {
+			t.Errorf("%s: %q is outside", name, a.text)
+		}
+		for _, b := range all[:i] {
+			if over := a.rect.Intersect(b.rect); over.W > 0.5 && over.H > 0.5 {
+				t.Errorf("%s: %q covers %q", name, a.text, b.text)
+			}
+		}
+	}
+}
