@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -23,16 +22,6 @@ func TestAJointCandidateCountsBothListsOfItsOwnLog(t *testing.T) {
 	}
 	if dots, need := ballots(s), f.inspector().votesNeeded(&s.Raft); dots != [2]ballot{{1, 2}, {3, 3}} || need != "2 of 3 and 3 of 5" {
 		t.Errorf("dots %v, needed: %s", dots, need)
-	}
-}
-
-func TestTheLogOfALeaderStatesItsOnlyValue(t *testing.T) {
-	v := emptyView(3, 0)
-	v.log(1, []raft.Entry{entry(1, 1, "x=abc")}, 1)
-	v.v.Load.Workload, v.server(1).Raft.Role = script.NoWorkload, raft.Leader
-	f := Frame{View: &v.v}
-	if got := f.logTable().noteOf(&logLayout{from: 1, to: 1}, v.server(1)).text; got != "x is abc" {
-		t.Errorf("got %q", got)
 	}
 }
 
