@@ -126,8 +126,7 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 	size, y := float32(sizeNote), mid
 	if tall {
 		size, y = 14, mid-st.pt(8.5)
-		line := st.fitting(r.W, draw.Sans, sizeBody, state, short, st.fit(short, draw.Sans, sizeBody, r.W))
-		st.text(draw.Point{X: r.X, Y: mid + st.pt(9)}, line, draw.Sans, sizeBody, draw.Left, color)
+		st.text(draw.Point{X: r.X, Y: mid + st.pt(9)}, st.fitting(r.W, draw.Sans, sizeBody, state, short), draw.Sans, sizeBody, draw.Left, color)
 	}
 	st.text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, th.Text)
 	cutLeft(&r, st.width(name, draw.SansBold, size)+st.pt(6))
@@ -138,11 +137,13 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 	if more := besides(c); more > 0 && tall {
 		t.str("+").num(uint64(more))
 	}
-	if line := strings.TrimSpace(t.end()); tall || line != "" && c.Busy && !c.TimedOut {
-		st.text(draw.Point{X: r.X, Y: y}, st.fit(line, draw.Sans, sizeNote, r.W), draw.Sans, sizeNote, draw.Left, th.Text)
+	line := st.fitting(r.W, draw.Sans, sizeNote, strings.TrimSpace(t.end()))
+	if tall || line != "" && c.Busy && !c.TimedOut {
+		color = th.Text
 	} else {
-		st.text(draw.Point{X: r.X, Y: y}, st.fitting(r.W, draw.Sans, sizeNote, state, short, st.fit(short, draw.Sans, sizeNote, r.W)), draw.Sans, sizeNote, draw.Left, color)
+		line = st.fitting(r.W, draw.Sans, sizeNote, state, short)
 	}
+	st.text(draw.Point{X: r.X, Y: y}, line, draw.Sans, sizeNote, draw.Left, color)
 }
 
 // besides returns the number of operations that are outstanding or queued in addition to the
@@ -176,7 +177,7 @@ func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) (long, short
 	case c.Completed == 0:
 		return "", "idle", th.Dim
 	case c.LastOp.Kind == kv.Get:
-		long = t.str("reads ").str(tailBytes(c.Last.Value, 8)).end()
+		long = t.str("reads ").str(tailBytes(c.Last.Value, 7)).end()
 		return long, long[len("reads "):], th.OK
 	case st.View.Playback.Outcome(c.ID, c.Last.Seq) != "":
 		long = t.str("returns").str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"

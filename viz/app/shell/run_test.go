@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 )
@@ -274,23 +273,6 @@ func TestUndoGoesToTheInstantBeforeAnAction(t *testing.T) {
 		if r.Pass(time.Second); r.view.Digest != untouched.view.Digest {
 			t.Errorf("%s: the run after Undo differs from one without the action", l)
 		}
-	}
-}
-
-func TestSlicesPartitionOnlyWhereTheyPart(t *testing.T) {
-	pair := func(a, b raft.ID) [2]raft.ID { return [2]raft.ID{a, b} }
-	crossed := map[[2]raft.ID]bool{pair(1, 2): true, pair(1, 3): true}
-	if got := parts(3, crossed); len(got) != 2 {
-		t.Errorf("S1 cut off from S2 and S3 gives %v", got)
-	}
-	delete(crossed, pair(1, 3))
-	if got := parts(3, crossed); got != nil {
-		t.Errorf("a ring that hangs together gives %v", got)
-	}
-	// A link within a group is crossed too, so the result is single cuts.
-	crossed = map[[2]raft.ID]bool{pair(1, 2): true, pair(1, 3): true, pair(1, 4): true, pair(2, 3): true}
-	if got := parts(4, crossed); got != nil {
-		t.Errorf("a crossed link inside a group gives %v", got)
 	}
 }
 

@@ -1,9 +1,12 @@
 package shell
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 )
 
@@ -86,5 +89,18 @@ func TestOnlyATimeoutMarksAClient(t *testing.T) {
 	r.Apply(fire(&r.model))
 	if _, timedOut := marked(300 * time.Millisecond); timedOut {
 		t.Error("the timeout marks the next operation too")
+	}
+}
+
+func TestOnlyALineAcrossAllLinksOfAGroupIsAPartition(t *testing.T) {
+	v := &cluster.View{Servers: []cluster.ServerView{{ID: 1}, {ID: 2}, {ID: 4}, {ID: 7}}} // others have left
+	for want, crossed := range map[string][][2]raft.ID{
+		"{partition s1 s2 | s4 s7 }":                   {{1, 4}, {1, 7}, {2, 4}, {2, 7}},
+		"{[cut s1 s4 cut s1 s7 cut s2 s4] }":           {{1, 4}, {1, 7}, {2, 4}},
+		"{[cut s1 s4 cut s1 s7 cut s2 s4 cut s4 s7] }": {{1, 4}, {1, 7}, {2, 4}, {4, 7}},
+	} {
+		if got := fmt.Sprint(slicing(v, crossed)); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }
