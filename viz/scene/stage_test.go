@@ -68,7 +68,7 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		v.server(4).Quorum = false
 		for name, part := range map[string]func(*Frame){
 			"stage": func(f *Frame) { f.Stage(laptop) },
-			"logs":  func(f *Frame) { f.Logs(laptop, LogScroll{Follow: true}) },
+			"logs":  func(f *Frame) { f.Logs(draw.Rect{W: 1230, H: 520}, LogScroll{Follow: true}) },
 		} {
 			f := &Frame{View: &v.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Labels: true, Asking: asking}}
 			part(f)

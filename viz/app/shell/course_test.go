@@ -154,8 +154,8 @@ func TestASideCountsByItsOwnMembers(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress("open=lesson-10&step=4", true)
 	r.playOn()
-	r.find("stage/side/2", "2 of 3, a majority")
-	r.find("stage/side/1", "3 of 5, a majority")
+	r.find("stage/side/2", "Majority: 2 of 3")
+	r.find("stage/side/1", "Majority: 3 of 5")
 }
 
 func TestTheTimelineHasBothPanelsOfFigure8(t *testing.T) {
