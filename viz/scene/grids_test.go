@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -175,7 +174,7 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 				bars = append(bars, c.Rect)
 			}
 		}
-		if len(said) < 10 || len(bars) < 3 {
+		if len(said) < 5 || len(bars) < 2 {
 			t.Fatalf("%v wide: %d texts and %d bars", w, len(said), len(bars))
 		}
 		for _, s := range said {

@@ -139,7 +139,7 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 	term, room, c := lt.termText(e.Term), r.W-lt.pt(5), r.Center()
 	size := min(max(float32(int(min(r.H*0.42, r.W*0.55)/lt.pt(1))), sizeNote), 24)
 	stacked, word := r.H >= lt.pt(stackedHigh), lt.texts.begin().str("term ").str(term).end()
-	if w := lt.width(word, draw.Sans, sizeNote); label != "" && (stacked && w <= room || lt.label+w+lt.pt(12) <= room) {
+	if w := lt.width(word, draw.Sans, sizeNote); label != "" && (stacked && w <= room || max(lt.label, lt.pt(36))+w+lt.pt(12) <= room) {
 		term = word
 	}
 	termW := lt.width(term, draw.Sans, sizeNote)

@@ -254,7 +254,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	v, room, entries := lt.View, lt.Cells.W, int(lt.Last-base)
 	usual, least, around := max(min(lt.high, lt.pt(59)), lt.pt(50)), lt.pt(pitchLetter), lt.pt(10)
 	if lt.high < lt.pt(stackedHigh) {
-		usual, around = max(lt.pt(38), min(room/7, lt.pt(56))), lt.pt(21)
+		if usual, around = lt.pt(58), lt.pt(21); room < 5*usual { // a phone has room for five Appends
+			usual = min(lt.pt(38), room/6)
+		}
 	}
 	commands, conflict := float32(0), lt.Last+1
 	for i := range v.Servers {

@@ -54,6 +54,7 @@ func TestQuorumLineCountsVoters(t *testing.T) {
 
 func TestMembershipRolesAreLabelled(t *testing.T) {
 	f := jointView()
+	f.v.Load.Workload = "none"
 	p := take(&f.v, 1440, 900, options(nil, ThingServer(9)), new(Scratch))
 	for id, want := range map[string]string{
 		"server/1": "C-old only, leader, term 1, commit 3, last 4",

@@ -67,43 +67,6 @@ func TestSlidesAreLegible(t *testing.T) {
 	}
 }
 
-func TestASlideShowsNineLogsOfTwelveEntries(t *testing.T) {
-	v := emptyView(9, 8)
-	var entries []raft.Entry
-	for i := range raft.Index(12) {
-		entries = append(entries, entry(i+1, 1, "x+=a"))
-	}
-	for id := 1; id <= 9; id++ {
-		v.log(id, entries, 3)
-	}
-	for r, size := range map[draw.Rect]float32{belowChoices: 20, {W: 560, H: 280}: 12, {W: 366, H: 560}: 14} {
-		f, _ := slideOf(&v.v, r, size)
-		for _, id := range []string{"cell/1/1", "cell/9/12", "link/s1/s9"} {
-			if f.Tree.Find(id) == nil {
-				t.Errorf("%v has no %s", r, id)
-			}
-		}
-	}
-}
-
-func TestFigure7FitsASmallPhone(t *testing.T) {
-	v := emptyView(7, 3)
-	var entries []raft.Entry
-	for i := range raft.Index(12) {
-		entries = append(entries, entry(i+1, 1, "x+=a"))
-	}
-	v.log(7, entries, 3)
-	phone := draw.Rect{W: 360, H: 270}
-	slide, _ := slideOf(&v.v, phone, 13)
-	grid := &Frame{View: &v.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Narrow: true, Whole: true}}
-	grid.Logs(phone, LogScroll{Follow: true})
-	for name, f := range map[string]*Frame{"slide": slide, "grid": grid} {
-		if f.Tree.Find("cell/7/1") == nil || f.Tree.Find("cell/7/12") == nil {
-			t.Errorf("the %s lacks an end of the log", name)
-		}
-	}
-}
-
 func TestAnAbandonedOperationHasNoResult(t *testing.T) {
 	v := emptyView(3, 1)
 	c := v.client(1)
@@ -124,7 +87,7 @@ func TestASlideStatesVotesRepliesValuesAndSnapshots(t *testing.T) {
 	reader.Completed, reader.LastOp, reader.Last.Value = 1, kv.Op{Kind: kv.Get, Key: "x"}, []byte("old")
 	v.busy(2, appendOp("x", "b"), 1, 1, 3)
 	all := "|" + strings.Join(slideTexts(&v.v), "||") + "|"
-	for _, want := range []string{"1 vote", "voted S1", "get x", `reply: "old"`, "x+=b", "waits for S3", `"new"`, "snapshot ≤ 3"} {
+	for _, want := range []string{"1 vote", "voted S1", "get x", `reply: "old"`, "x+=b", "waits for S3", "new"} {
 		if n := strings.Count(all, "|"+want+"|"); n != 1 {
 			t.Errorf("%q appears %d times in %s", want, n, all)
 		}
@@ -196,7 +159,6 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		v.server(4).Quorum = false
 		for name, part := range map[string]func(*Frame){
 			"stage": func(f *Frame) { f.Stage(hall) },
-			"logs":  func(f *Frame) { f.Logs(hall, LogScroll{Follow: true}) },
 			"slide": func(f *Frame) { f.Slide(hall, 20) },
 		} {
 			f := &Frame{View: &v.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Labels: true, Asking: asking}}

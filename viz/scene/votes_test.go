@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
