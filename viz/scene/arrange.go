@@ -17,8 +17,12 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options, foot flo
 		box.Y, box.H = box.Y+g.shared.rect.H+o.pt(8), max(box.H-g.shared.rect.H-o.pt(8), 0)
 	} else if shared > 0 {
 		head := o.pt(54)
-		g.shared = o.deal(shared, draw.Rect{X: box.X + o.pt(6), Y: box.Y + head, W: box.W * 0.3, H: box.H - head - o.pt(6)}, false)
-		cutLeft(&box, g.shared.rect.W+max(box.W*0.055, o.pt(18)))
+		cutLeft(&box, o.pt(15))
+		g.shared = o.deal(shared, draw.Rect{X: box.X, Y: box.Y + head, W: box.W * 0.3, H: box.H - head - o.pt(6)}, false)
+		cutLeft(&box, g.shared.rect.W+max(box.W*0.045, o.pt(12)))
+	} else {
+		cutLeft(&box, o.pt(4))
+		box.W = max(box.W-o.pt(4), 0)
 	}
 	most := max(0.115*min(g.Area.H, g.Area.W*0.75), o.pt(46))
 	if len(g.sides) == 1 {

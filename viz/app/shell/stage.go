@@ -48,13 +48,12 @@ func (p *stagePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 	if isControl(n) || p.geom == nil {
 		return gesture{}
 	}
-	p.lasso = s.shift || p.tool == toolLasso
+	p.lasso, p.stroke = s.shift || p.tool == toolLasso, append(p.stroke[:0], in.Start)
 	if n != nil && !p.lasso && p.tool == noTool && s.view.Playback == nil && p.geom.Sides() != nil {
 		if t := s.scratch.Thing(n.ID); t.Kind == scene.Server || t.Kind == scene.Client {
 			return p.carry(s, t, n.Rect.Center())
 		}
 	}
-	p.stroke = append(p.stroke[:0], in.Start)
 	return gesture{
 		move: func(in *ui.Input) {
 			if len(p.stroke) == 0 {
@@ -74,8 +73,16 @@ func (p *stagePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 
 // carry returns the gesture that moves a server or a client, whose middle is at from, to another island.
 func (p *stagePanel) carry(s *Shell, t scene.Thing, from draw.Point) gesture {
+	release := func() {
+		p.stroke = nil
+		p.glide.Hold(scene.Thing{}, draw.Point{})
+	}
 	return gesture{
 		move: func(in *ui.Input) {
+			if len(p.stroke) == 0 { // a key ended the drag
+				release()
+				return
+			}
 			at := draw.Point{X: from.X + in.Pointer.X - in.Start.X, Y: from.Y + in.Pointer.Y - in.Start.Y}
 			if p.glide.Hold(t, at); !in.Released {
 				return
@@ -84,7 +91,7 @@ func (p *stagePanel) carry(s *Shell, t scene.Thing, from draw.Point) gesture {
 				s.Apply(act{Action: a})
 			}
 		},
-		end: func() { p.glide.Hold(scene.Thing{}, draw.Point{}) },
+		end: release,
 	}
 }
 

@@ -104,3 +104,19 @@ func TestOnlyALineAcrossAllLinksOfAGroupIsAPartition(t *testing.T) {
 		}
 	}
 }
+
+func TestEscapeEndsADragOfAServer(t *testing.T) {
+	r := parted(t, "partition s4 s5")
+	from, to := r.position(1), r.position(4)
+	r.do(mouse(from, true, true, false))
+	r.do(mouse(to, true, false, false))
+	if r.position(1) == from {
+		t.Fatal("S1 does not follow the pointer")
+	}
+	r.Apply(back{})
+	r.do(mouse(to, false, false, true))
+	r.tick(40)
+	if r.did("partition s4 s5"); r.position(1) != from {
+		t.Errorf("S1 rests at %v, and not at %v", r.position(1), from)
+	}
+}

@@ -99,7 +99,9 @@ func (i setTool) apply(m *model) {
 		return
 	}
 	m.stage.tool = i.Tool
-	m.tab, m.drawer = tabCluster, noDrawer
+	if m.tab = tabCluster; m.phone && m.drawer == drawerMore {
+		m.drawer = noDrawer
+	}
 	if i.Tool == toolOneWay && m.selected.Kind == scene.Server {
 		m.stage.chosen = append(m.stage.chosen, m.selected.Server)
 	}
