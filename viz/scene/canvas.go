@@ -62,12 +62,12 @@ func (o *Options) hit() float32 {
 	return 24
 }
 
-// The font sizes at scale 1.
+// The font sizes at scale 1. No text has less than 12 pixels.
 const (
 	sizeBody  = 13
-	sizeLabel = 11
+	sizeLabel = 12
 	sizeNote  = 12
-	sizeSmall = 10
+	sizeSmall = 12
 )
 
 // text draws one line at p. size is at scale 1.

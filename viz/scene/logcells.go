@@ -217,7 +217,7 @@ func (cv *canvas) fitCell(s string, font draw.Font, size, w float32) string {
 func (cv *canvas) hatch(r draw.Rect, c draw.Color) {
 	step := cv.pt(8)
 	for d := step / 2; d < r.W+r.H; d += step { // d is the distance from the top left corner, along the edges
-		cv.List.Line(c.Fade(0.3), 1, draw.Point{X: r.X + max(d-r.H, 0), Y: r.Y + min(d, r.H)}, draw.Point{X: r.X + min(d, r.W), Y: r.Y + max(d-r.W, 0)})
+		cv.List.Line(c.Fade(0.4), cv.pt(1), draw.Point{X: r.X + max(d-r.H, 0), Y: r.Y + min(d, r.H)}, draw.Point{X: r.X + min(d, r.W), Y: r.Y + max(d-r.W, 0)})
 	}
 }
 

@@ -89,9 +89,11 @@ func (lt *logTable) noteOf(s *cluster.ServerView, conflict raft.Index) logNote {
 	}
 	for i := min(lt.to, rowEnd(s)); i >= lt.from && !loaded(v); i-- {
 		if x := repeatAt(v, s, i); x != nil {
-			long := t.begin().num(uint64(i)).str(" is ").repeat(x).end()
-			short, _, _ := strings.Cut(long, ":")
-			return logNote{long, short, x.Doubled()}
+			short := "duplicate"
+			if x.Doubled() {
+				short = "applied twice"
+			}
+			return logNote{t.begin().str("entry ").num(uint64(i)).str(" is ").repeat(x).end(), short, x.Doubled()}
 		}
 	}
 	if s.Standing == cluster.Learner && !promoted(s) {
