@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -66,16 +67,29 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		v := partitionView()
 		v.lead(4, 1)
 		v.server(4).Quorum = false
-		for name, part := range map[string]func(*Frame){
-			"stage": func(f *Frame) { f.Stage(laptop) },
-			"logs":  func(f *Frame) { f.Logs(draw.Rect{W: 1230, H: 520}, LogScroll{Follow: true}) },
-		} {
-			f := &Frame{View: &v.v, List: new(draw.List), Tree: new(ui.Tree), Options: Options{Labels: true, Asking: asking}}
-			part(f)
-			all := fmt.Sprint(textsOf(f.List), f.Tree.Nodes)
-			if told := strings.Contains(all, "quorum") || strings.Contains(all, "majority"); told == asking {
-				t.Errorf("%s: asking: %v, remarks: %v", name, asking, told)
+		f := v.staged(Options{Labels: true, Asking: asking})
+		all := fmt.Sprint(textsOf(f.List), f.Tree.Nodes)
+		for _, remark := range []string{"quorum", "Majority", "Minority"} {
+			if strings.Contains(all, remark) == asking {
+				t.Errorf("asking: %v, but the remark %q disagrees", asking, remark)
 			}
 		}
+	}
+}
+
+func TestOnlyALiveStageHasControls(t *testing.T) {
+	for _, live := range []bool{false, true} {
+		f := partitionView().staged(Options{Live: live})
+		if button := f.Tree.Find("restart/5") != nil; button != live || wrote(f, "Drag a server or a client to the other side") != live {
+			t.Errorf("live: %v, button: %v, texts %q", live, button, written(f))
+		}
+	}
+}
+
+func TestARecordingWithoutTermsShowsNone(t *testing.T) {
+	f := emptyView(3, 0)
+	f.v.Playback = &cluster.Playback{Unread: []string{"currentTerm"}}
+	if fr := f.staged(Options{}); wrote(fr, "term 0") || count(fr, "follower") != 3 {
+		t.Errorf("texts: %q", written(fr))
 	}
 }

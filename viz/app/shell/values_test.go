@@ -95,7 +95,7 @@ func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
 func (r *rig) outlined(id string) bool {
 	at := r.node(id).Rect.Center()
 	return slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {
-		return c.Stroke == r.Theme().Text && c.Fill == 0 && (c.Op == draw.OpRect && c.Rect.Contains(at) || c.Dash > 0 && distance(c.Center, at) < 1)
+		return c.Stroke == r.Theme().Text && c.Fill == 0 && (c.Op == draw.OpRect && c.Rect.Contains(at) || c.Op == draw.OpCircle && distance(c.Center, at) < 1)
 	})
 }
 
