@@ -85,8 +85,8 @@ func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 		{"averylongkey+=1.2", 60, "aver…=1.2"},
 		{"get averylongname41", 60, "get …me41"},
 	} {
-		got := fr.canvas().fitCell(c.op, draw.Sans, sizeLabel, c.w)
-		if got != c.want || fr.canvas().width(got, draw.Sans, sizeLabel) > c.w {
+		got := fr.canvas().fitCell(c.op, draw.Sans, 11, c.w)
+		if got != c.want || fr.canvas().width(got, draw.Sans, 11) > c.w {
 			t.Errorf("fitCell(%q, %v) = %q, want %q", c.op, c.w, got, c.want)
 		}
 	}
@@ -113,7 +113,7 @@ func TestKeysMarkDifferences(t *testing.T) {
 	f.log(3, full, 4)
 	f.server(3).KV.Keys[0].Value = []byte("132") // the same applied index with a different value
 	fr := &Frame{View: &f.v, List: new(draw.List), Tree: new(ui.Tree)}
-	if hidden := fr.Service(draw.Rect{W: 800, H: 300}, 0); hidden > 0 {
+	if hidden := fr.Service(draw.Rect{W: 700, H: 200}, 0); hidden > 0 {
 		t.Fatalf("%v points are hidden", hidden)
 	}
 	wrong, late := 0, 0

@@ -161,11 +161,17 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		label, font, lt.marks = "·", draw.SansBold, lt.marks|markNoOp
 	case e.Kind == raft.EntryConfig && room >= lt.width("config", font, sizeNote):
 		label = "config"
-	case room < lt.pt(34):
-		label = ""
 	default:
 		font, size = draw.Sans, sizeNote
-		label = lt.fitCell(label, font, sizeNote, room)
+		if rest, ok := strings.CutPrefix(label, lt.key); ok && strings.HasPrefix(rest, "=") {
+			label = rest
+		}
+		// A label without its end, or with only a few letters, would tell nothing.
+		short := lt.fitCell(label, font, sizeNote, room)
+		if short != label && (room < lt.pt(34) || strings.HasSuffix(short, text.Ellipsis)) {
+			short = ""
+		}
+		label = short
 	}
 	if label == "" {
 		if term = lt.termText(e.Term); lt.width(term, draw.Sans, sizeNote) <= r.W+lt.gap-1 {

@@ -52,6 +52,7 @@ type logLayout struct {
 	label          float32    // width of the widest label near the end of the logs
 	from, to       raft.Index // the visible indexes
 	shared         raft.Index // the entries up to this index are one cell
+	paired         bool       // the logs are those of one of two futures, whose values have a table
 	dense          bool       // cells are too narrow for text, and merge into runs
 	underlined     bool       // a line replaces the ticks
 
@@ -217,7 +218,7 @@ func (lt *logTable) arrangeColumns(entries float32) {
 		for i := range v.Servers {
 			*state = max(*state, commit, min(lt.width(lt.voters(&v.Servers[i]), draw.SansBold, 14), all*0.3))
 		}
-	case lt.key != "" && !v.Playback.Lab() && (c[columnMatch].w == 0 || all >= lt.pt(520)):
+	case lt.key != "" && !lt.paired && !v.Playback.Lab() && (c[columnMatch].w == 0 || all >= lt.pt(520)):
 		*state = min(max(all*0.165, lt.pt(46)), lt.pt(140))
 	}
 	least := lt.pt(4 * pitchLetter)
@@ -277,8 +278,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	switch {
 	case loaded(v): // the width must not change with each entry
 		lt.label, commands = lt.pt(54), lt.pt(54)
-		if scroll.Follow { // a follower lacks up to one entry of each client
-			wanted = v.Active * 5 / 4
+		// A follower lacks up to one entry of each client. Scrolling shows single cells.
+		if wanted = v.Active * 5 / 4; !scroll.Follow && float32(wanted)*lt.pt(pitchLetter) > room {
+			wanted = 0
 		}
 	case lt.Options.Whole && entries <= wholeMost:
 		wanted = min(entries, int(room/lt.pt(pitchTerm)))

@@ -181,7 +181,8 @@ func (lt *logTable) legend(r draw.Rect) {
 	if list := lt.View.Verdict.Violations; len(list) > 0 {
 		line := lt.texts.begin().str("Violation: ").str(string(list[0].Property)).end()
 		for i := 1; i < min(len(list), 8); i++ {
-			if name := string(list[i].Property); !strings.Contains(line, name) {
+			name := string(list[i].Property)
+			if !strings.Contains(line, name) && lt.width(line, draw.SansBold, sizeNote)+lt.width(name, draw.SansBold, sizeNote) < r.W-30*k {
 				line = lt.texts.str(", ").str(name).end()
 			}
 		}

@@ -127,20 +127,24 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	view := *v
 	view.Clients = nil // the table has their operations
 	f := Frame{View: &view, List: d.List, Tree: &d.in.tree, Scratch: &d.in.scratch,
-		Options: Options{Theme: d.theme, Type: d.Options.Type, Narrow: r.W < 300, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
+		Options: Options{Theme: d.theme, Type: d.Options.Type, Narrow: r.W < 300, Whole: true, Touch: d.Options.Touch, Selected: d.Options.Selected, Fade: d.Options.Fade}}
 	logs := r
 	logs.H = min(max(r.H*0.42, f.Options.pt(17*float32(len(v.Servers))+20)), f.Options.pt(50*float32(len(v.Servers))+60), r.H)
+	start := len(d.List.Cmds)
 	if r.H -= logs.H; r.H >= d.pt(110) {
-		if r.Y >= d.clip.Y { // the parts set their own clip rectangles
-			f.Stage(r)
-		}
+		f.Stage(r)
 		logs.Y += r.H
+	} else {
+		logs.H += r.H
 	}
-	if logs.H = min(logs.H, d.clip.Y+d.clip.H-logs.Y); logs.Y >= d.clip.Y {
-		lt := f.logTable()
-		lt.Last = d.longest() // both sides have the same columns
-		lt.shared = min(d.in.Shared, max(lt.Last, 1)-1)
-		lt.draw(logs, LogScroll{})
+	lt := f.logTable()
+	lt.Last, lt.paired = d.longest(), true
+	lt.shared = min(d.in.Shared, max(lt.Last, 1)-1)
+	lt.draw(logs, LogScroll{})
+	for i := start; i < len(d.List.Cmds); i++ { // the view scrolls, so the parts must not clip to their own areas
+		if c := &d.List.Cmds[i]; c.Op == draw.OpClip {
+			c.Rect = clip
+		}
 	}
 	for _, n := range d.in.tree.Nodes {
 		if about := storyIn(v, d.in.scratch.Thing(n.ID)); about != (story.Subject{}) {

@@ -66,6 +66,11 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		v := partitionView()
 		v.lead(4, 1)
 		v.server(4).Quorum = false
+		v.log(4, log("1:no-op 1:x+=A"), 1)
+		v.v.Ledger = ledgerOf(log("1:no-op"))
+		for _, id := range []int{1, 2, 3, 5} {
+			v.log(id, log("1:no-op"), 1)
+		}
 		for name, part := range map[string]func(*Frame){
 			"stage": func(f *Frame) { f.Stage(laptop) },
 			"logs":  func(f *Frame) { f.Logs(draw.Rect{W: 1230, H: 520}, LogScroll{Follow: true}) },

@@ -221,7 +221,7 @@ func (cv *canvas) decoded(e *raft.Entry) decodedEntry {
 // cellsKept is the maximum number of cached texts. No screen shows as many cells.
 const cellsKept = 4096
 
-// said contains the texts of the node of a message or a cell. They stay valid while the values in
+// said contains the texts of the node of a message. They stay valid while the values in
 // saidOf do not change.
 type said struct {
 	id, label, value string
@@ -230,14 +230,9 @@ type said struct {
 
 // saidOf contains all values on which the texts of a node depend.
 type saidOf struct {
-	message            netsim.EventID // the message, together with payload and lost
-	payload            any            // a pointer, because different runs have the same event numbers
-	index              raft.Index     // the index of a cell, together with all following fields
-	term               raft.Term
-	text               string
-	server             raft.ID
-	lost               bool
-	committed, durable bool
+	message netsim.EventID
+	payload any // a pointer, because different runs have the same event numbers
+	lost    bool
 }
 
 // sayingsKept is the maximum number of cached nodes: several screens.
@@ -247,9 +242,6 @@ const sayingsKept = 4096
 func (cv *canvas) said(of saidOf) *said {
 	// The key is a number and not the whole saidOf, because each frame looks up hundreds.
 	place := uint64(of.message)
-	if of.server != raft.None {
-		place = 1<<63 | uint64(of.server)<<48 | uint64(of.index)
-	}
 	v := cv.sayings[place]
 	if v != nil && v.of == of {
 		return v

@@ -353,9 +353,9 @@ func TestTheLogsCanBeDraggedAndFollowTheirEndAgain(t *testing.T) {
 
 func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 	r := open(t, draw.Point{X: 700, Y: 500})
-	r.Apply(SetServers{9})
+	r.Apply(SetServers{25})
 	r.tick(1)
-	if r.logs.grid.Rows >= 9 {
+	if r.logs.grid.Rows >= 25 {
 		t.Fatalf("all %d rows have room", r.logs.grid.Rows)
 	}
 	wheel := func(y float32) {
@@ -365,7 +365,7 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 		r.tick(1)
 	}
 	wheel(1000)
-	if want := 9 - r.logs.grid.Rows; r.logs.at.FirstRow != want {
+	if want := 25 - r.logs.grid.Rows; r.logs.at.FirstRow != want {
 		t.Errorf("scrolled down by %d rows, want %d", r.logs.at.FirstRow, want)
 	}
 	wheel(-1000)

@@ -27,7 +27,8 @@ func TestTypedLogsStartAPausedRun(t *testing.T) {
 		"------+1///":        "log s1 1\nlog s2\n",
 	} {
 		r := open(t, editorWindow)
-		r.click("button/logs")
+		r.Apply(pressCommand("logs"))
+		r.tick(1)
 		r.enterKeys(keys)
 		if got := r.base.Config.Given.String(); got != want || r.playing || r.view.Now != 0 || r.dialog != noDialog {
 			t.Errorf("%q gives %q at %v, want %q in a paused run", keys, got, r.view.Now, want)

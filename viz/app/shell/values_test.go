@@ -241,7 +241,10 @@ func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	r.Apply(showTab{tabCluster})
 	r.perform("append c2 x B", "25ms")
-	if !r.drawnIn(r.areas.whole, "3 of 3 store entry 3, but S1 knows of 1") {
-		t.Error("the log does not explain why entry 3 is not committed")
+	for _, id := range []string{"cell/1/3", "cell/2/3", "cell/3/3"} {
+		r.find(id, "not committed")
+	}
+	if got := r.node("index/3").Value; got != "" {
+		t.Errorf("index 3 is %s before the leader knows of a majority", got)
 	}
 }

@@ -46,7 +46,7 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
 			t.Fatalf("%s: %d pictures for %d stops (%v)", lesson.Name, n, len(stops), err)
 		}
-		if !strings.Contains(front, stops[len(stops)-1].Text) || !strings.Contains(front, "dashed cell: not committed") {
+		if !strings.Contains(front, stops[len(stops)-1].Text) || !strings.Contains(front, "solid cell: its server knows") {
 			t.Errorf("%s: the front lacks the task or the legend", lesson.Name)
 		}
 		for page := range strings.SplitSeq(front, "<section") {
