@@ -114,7 +114,7 @@ func (g *Geometry) furnish(o *Options, most float32) float32 {
 		}
 		r := g.fit(o, formations[d.servers][0], d.ring, most)
 		d.formation = 0
-		if other := g.fit(o, formations[d.servers][1], d.ring, most); other > r*1.1 && (len(g.sides) > 1 || d.servers == 2) {
+		if other := g.fit(o, formations[d.servers][1], d.ring, most); other > r*1.1 && (len(g.sides) > 1 || d.servers == 2 || r < o.pt(14)) { // a ring, if it is legible
 			r, d.formation = other, 1
 		}
 		radius = min(radius, r)

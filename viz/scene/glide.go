@@ -59,7 +59,7 @@ func (gl *Glide) move(g *Geometry) (done float32, rests bool) {
 		!slices.EqualFunc(g.clients, gl.shown.clients, func(a, b clientPlace) bool { return a.side == b.side }) {
 		gl.begin()
 	}
-	if gl.Instant || len(gl.from.servers) == 0 || g.Area.Intersect(gl.from.Area).Empty() {
+	if gl.Instant || len(gl.from.servers) == 0 || g.Area.W != gl.from.Area.W {
 		gl.left = 0
 	}
 	done = 1 - float32(gl.left)/glideTicks
