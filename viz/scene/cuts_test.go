@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"math"
 	"testing"
 
 	"raftarium/netsim/cluster"
@@ -39,20 +38,4 @@ func TestACutIsABarAndNoCross(t *testing.T) {
 	if bars != 1 {
 		t.Errorf("%d bars, want 1", bars)
 	}
-}
-
-// contrast returns the contrast of two opaque colours after WCAG 2.
-func contrast(a, b draw.Color) float64 {
-	bright := func(c draw.Color) float64 {
-		channel := func(v draw.Color) float64 {
-			s := float64(v&0xff) / 255
-			if s <= 0.04045 {
-				return s / 12.92
-			}
-			return math.Pow((s+0.055)/1.055, 2.4)
-		}
-		return 0.2126*channel(c>>24) + 0.7152*channel(c>>16) + 0.0722*channel(c>>8)
-	}
-	x, y := bright(a), bright(b)
-	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -109,6 +110,9 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 	for _, sizes := range [][]int{{1}, {2}, {3}, {4}, {5}, {7}, {9}, {25}, {1, 1}, {2, 1}, {3, 2}, {1, 4}, {2, 2, 1}, {1, 1, 1, 1, 1}, {5, 4}, {3, 3, 3}, {13, 12}, slices.Repeat([]int{1}, 9)} {
 		for _, area := range []draw.Rect{laptop, details, onPhone, inLesson, {W: 670, H: 370}, {W: 950, H: 830}, {W: 630, H: 520}} {
 			for _, clients := range [][2]int{{0, 0}, {3, 3}, {5, 0}, {5, 2}, {9, 0}, {100, 0}} {
+				if random.IntN(slow.Count(5, 1)) > 0 {
+					continue
+				}
 				f := divided(clients[0], clients[1], sizes...)
 				n := len(f.v.Servers)
 				f.server(1 + random.IntN(n)).Up = false

@@ -16,9 +16,6 @@ type areas struct {
 	timeline        draw.Rect // the lanes
 	narrow          bool
 	scale           float32 // of the sentence, the cluster and the logs
-
-	tabs  draw.Rect
-	slide bool
 }
 
 // Windows narrower than narrowBelow get the layout of a phone. So do windows narrower than
