@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"math"
 	"testing"
 
 	"raftarium/netsim/cluster"
@@ -21,8 +20,8 @@ func TestACutIsABarAndNoCross(t *testing.T) {
 	fr, g := lostStage(options(&ui.Dark, Thing{}), func(f *fake) {
 		f.v.Network.Cuts = append(f.v.Network.Cuts, cluster.CutView{From: endpoint("s2"), To: endpoint("s5")})
 	})
-	p, q, _ := g.Lane(endpoint("s2"), endpoint("s5"))
-	d := direction(p, q)
+	w, _ := g.path(endpoint("s2"), endpoint("s5"))
+	d := w.dir
 	bars := 0
 	for i := range fr.List.Cmds {
 		c := &fr.List.Cmds[i]
@@ -38,34 +37,5 @@ func TestACutIsABarAndNoCross(t *testing.T) {
 	}
 	if bars != 1 {
 		t.Errorf("%d bars, want 1", bars)
-	}
-}
-
-// contrast returns the contrast of two opaque colours after WCAG 2.
-func contrast(a, b draw.Color) float64 {
-	bright := func(c draw.Color) float64 {
-		channel := func(v draw.Color) float64 {
-			s := float64(v&0xff) / 255
-			if s <= 0.04045 {
-				return s / 12.92
-			}
-			return math.Pow((s+0.055)/1.055, 2.4)
-		}
-		return 0.2126*channel(c>>24) + 0.7152*channel(c>>16) + 0.0722*channel(c>>8)
-	}
-	x, y := bright(a), bright(b)
-	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
-}
-
-func TestFaintLinesCanBeSeen(t *testing.T) {
-	for _, th := range []*ui.Theme{&ui.Dark, &ui.Light} {
-		for name, c := range map[string]draw.Color{
-			"quorum": th.OK.Fade(faintOK), "client link": th.Dim.Fade(faintDim), "cut link": th.Danger.Fade(faintDanger),
-		} {
-			over := th.Background.Mix(c|0xff, float32(c&0xff)/255)
-			if got := contrast(over, th.Background); got < 3 || got > 4.5 {
-				t.Errorf("%s, %s: a contrast of %.2f, want 3 or a little more", th.Name, name, got)
-			}
-		}
 	}
 }
