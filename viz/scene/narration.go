@@ -128,7 +128,7 @@ func (fd *feed) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	switch {
 	case n.Folds > 0 && n.Try > 0:
 		t := fd.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times")
-		if letter := appended(n.Text); letter != "" {
+		if _, _, letter, _ := appended(n.Text); letter != "" {
 			l.words = t.str(" to append ").str(letter).end()
 		} else {
 			l.words = t.str(": request number ").num(n.Seq).end()
@@ -140,21 +140,37 @@ func (fd *feed) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	case n.Ahead:
 		l.words = fd.texts.begin().str("Next: ").str(n.Text).end()
 	default:
-		l.words = fd.withEvent(n.Text, n.ID)
+		l.words = fd.withEvent(fd.plain(&n.Note), n.ID)
 	}
 	fd.lines = text.AppendWrap(fd.lines[:0], draw.Sans, fd.pt(sizeBody), l.words, area.X+area.W-fd.pt(12)-l.left)
 	l.tall = max(float32(max(len(fd.lines), 1))*fd.pt(noteLine)+fd.pt(7), fd.Options.hit())
 	return l
 }
 
-// appended returns the value in the note of an Append's request, or "" if the note has no plain one.
-func appended(note string) string {
-	_, op, _ := strings.Cut(note, ": append ")
-	op, _, _ = strings.Cut(op, " (number ")
-	if _, value, _ := strings.Cut(op, " "); !strings.Contains(value, " ") {
-		return value
+// plain returns the text of a note for a line of the feed. It omits the usual reason for a commit,
+// and words an Append as a phrase.
+func (fd *feed) plain(n *cluster.Note) string {
+	if commit, _, ok := strings.Cut(n.Text, ": it is from "); ok && n.Kind == cluster.NoteCommit {
+		return commit
 	}
-	return ""
+	if before, key, value, after := appended(n.Text); value != "" && n.Kind == cluster.NoteClient {
+		return fd.texts.begin().str(before).str(": append ").str(value).str(" to ").str(key).str(after).end()
+	}
+	return n.Text
+}
+
+// appended splits a note around the key and the value of its Append. value is "" unless both are
+// single words.
+func appended(note string) (before, key, value, after string) {
+	before, op, _ := strings.Cut(note, ": append ")
+	key, value, _ = strings.Cut(op, " ")
+	if i := strings.IndexAny(value, " ,"); i >= 0 {
+		value, after = value[:i], value[i:]
+	}
+	if after != "" && !strings.HasPrefix(after, " (number ") && !strings.HasPrefix(after, ", after ") {
+		value = ""
+	}
+	return before, key, value, after
 }
 
 // wordsIndent returns the room for the time and the mark before the words of a line.

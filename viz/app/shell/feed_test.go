@@ -77,3 +77,13 @@ func TestRetriesDoNotBuryAnElection(t *testing.T) {
 		t.Errorf("after %d tries, the lines down to the election are %q", r.client(4).Try, texts)
 	}
 }
+
+func TestTheFeedWordsAnAppend(t *testing.T) {
+	r := open(t, wide).lead()
+	r.details()
+	r.must(r.Do("append c1 x A"))
+	r.goTo(2e9)
+	for _, want := range []string{"C1 tried 2 times to append A", "C1 is done: append A to x, after 2 tries", "S4 commits entry 2"} {
+		r.find("note/", want)
+	}
+}

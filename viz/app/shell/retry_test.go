@@ -88,7 +88,7 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 	for _, line := range []string{"lose reply", "append c1 x A", "when value x A crash s1", "when value x A timeout s2"} {
 		r.must(r.Do(line))
 	}
-	r.playing = true
+	r.playing, r.settings.Speed = true, initialSpeed
 	if text := r.awaitTip("no harm"); !strings.Contains(text, "skipped entry 2") {
 		t.Error(text)
 	}

@@ -19,8 +19,8 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 	}
 	r := &rig{Shell: s, t: t, size: wide}
 	r.tick(TicksPerSecond)
-	if got, want := r.view.Now.Duration(), time.Second/20; got < want-time.Millisecond || got > want+time.Millisecond {
-		t.Errorf("after a second of ticks the virtual time is %v, want %v", got, want)
+	if got := r.view.Now.Duration(); r.speed() != auto || got < time.Second/20 || got > time.Second/10 {
+		t.Errorf("after a second of ticks at %v, the virtual time is %v", r.speed(), got)
 	}
 	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 {
 		t.Errorf("%d servers, %d clients", len(r.view.Servers), len(r.view.Clients))

@@ -231,6 +231,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 		{"", "crash s4; append c4 x A", `^C4 gets no reply from S4 in time`},
 		{"", "crash s4; restart s4", `^S4 restarts as a follower`},
 		{"", "crash s4 s1 s2", `^No server leads, and none reaches a majority`},
+		{"", "partition s1 c1; append c1 x A", `^C1 still waits for the result of A: it is cut off from the leader, S4`},
 		{"", "add s6", `^Adding S6 is done`},
 		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},
 	} {
@@ -340,5 +341,16 @@ func TestStoredSpeeds(t *testing.T) {
 	}
 	if text := defaultSettings().Encode(); !strings.Contains(text, `"speed":5`) {
 		t.Errorf("an earlier version does not read its default from %s", text)
+	}
+}
+
+// A recording has seconds without events, and its program may break any rule.
+func TestAutoPlaysARecording(t *testing.T) {
+	l := listenToSeed(t, 42)
+	l.Apply(Open{"a.rec.txt", recordedText()})
+	l.playing = true
+	took := l.untilSaid(`^S1 becomes leader of term 4\.$`) + l.untilSaid(`^This run violates the property .commit rule.\.$`)
+	if took > 30*time.Second {
+		t.Errorf("2 s take %v:\n%v", took, l)
 	}
 }

@@ -72,7 +72,11 @@ func other(n *cluster.Note) fact {
 	case has(n, " compacts "):
 		return quote(minor, "compaction", n)
 	case has(n, "ignores the vote request"):
-		return quote(minor, "stickiness", n)
+		id, term, leader := n.Server, n.Term, has(n, " leads ")
+		return quote(minor, "stickiness", n).while(func(in *Instant) bool {
+			s := in.Server(id)
+			return s != nil && s.Up && s.Raft.Term == term && leads(s) == leader
+		})
 	}
 	return fact{}
 }
@@ -101,6 +105,13 @@ func (in *Instant) action(n *cluster.Note) fact {
 		return say(major, topicAction, n.Text+". It keeps only its disk: its term, its vote and its log.")
 	case scan(n, "S%d restarts", &id) && in.trusted():
 		return say(major, topicAction, n.Text+" as a follower, with the term, the vote and the log from its disk.")
+	case scan(n, "S%d is paused", &id):
+		return f.while(func(in *Instant) bool { s := in.Server(id); return s != nil && s.Paused })
+	case has(n, "will be lost"):
+		at := n.At
+		return f.while(func(in *Instant) bool {
+			return !slices.ContainsFunc(in.Lost, func(m cluster.MessageView) bool { return m.Why == "dropped" && m.LostAt > at })
+		})
 	case n.Text == "The network heals":
 		return say(major, topicAction, "The network heals: no link is cut any more.")
 	}
@@ -116,7 +127,9 @@ func (in *Instant) fire(n *cluster.Note, count int, plain fact) fact {
 			letters = append(letters, o.name)
 		}
 	}
-	if len(letters) != count {
+	if len(letters) != count && slices.ContainsFunc(in.Clients, func(c cluster.ClientView) bool { return c.Queued > 0 }) {
+		return say(major, topicAction, "The clients get new Appends. A busy client finishes its present operation first.")
+	} else if len(letters) != count {
 		return plain
 	}
 	return say(major, topicAction, strings.Replace(strings.Replace(n.Text, " to ", " "+list(letters)+" to ", 1), "at once", "at the same time", 1)+".", plain.Text)
@@ -128,7 +141,9 @@ func (in *Instant) begin(n *cluster.Note, c *cluster.ClientView) fact {
 	case c == nil:
 		return fact{topic: topicAction}
 	case !has(n, " begins: "):
-		return say(major, topicAction, fmt.Sprintf("C%d is busy, so its new operation waits.", c.ID))
+		id := c.ID
+		return say(major, topicAction, fmt.Sprintf("C%d is busy, so its new operation waits.", id)).
+			while(func(in *Instant) bool { c := in.Client(id); return c != nil && c.Queued > 0 })
 	case !c.Busy || c.Since != n.At || len(c.Outstanding) > 1:
 		return say(major, topicAction, fmt.Sprintf("C%d begins an operation.", c.ID))
 	}
@@ -348,7 +363,11 @@ func (in *Instant) result(n *cluster.Note) fact {
 		s := &in.Servers[i]
 		for _, e := range slices.Concat(s.Overwritten[max(len(s.Overwritten)-tailRead, 0):], uncommitted(s)) {
 			if in.conflicts(&e) && entry(&e).About == o.About {
-				text := fmt.Sprintf("C%d's retry puts %v at index %d. The copy at index %d never committed, so %[2]v takes effect once.", c.ID, o, done.Index, e.Index)
+				where := fmt.Sprint("at index ", e.Index)
+				if e.Index == done.Index {
+					where = fmt.Sprint("from term ", e.Term)
+				}
+				text := fmt.Sprintf("After C%d's retry, %v is at index %d. The copy %s never committed, so %[2]v takes effect once.", c.ID, o, done.Index, where)
 				return say(major, fmt.Sprint("once ", o.About), text, fmt.Sprintf("C%d has retried, and %v takes effect once, at index %d.", c.ID, o, done.Index)).
 					in(Good).of(o).while((*Instant).once)
 			}

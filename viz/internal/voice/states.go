@@ -16,7 +16,7 @@ import (
 func (in *Instant) state() fact {
 	for _, describe := range [...]func(*Instant) fact{
 		(*Instant).violation, (*Instant).healing, (*Instant).twoLeaders, (*Instant).stuck, (*Instant).conflict,
-		(*Instant).leaderless, (*Instant).replicating, (*Instant).rest,
+		(*Instant).leaderless, (*Instant).replicating, (*Instant).stranded, (*Instant).rest,
 	} {
 		if f := describe(in); f.Text != "" {
 			f.rank, f.topic = standing, ""
@@ -86,7 +86,7 @@ func (in *Instant) stuck() fact {
 }
 
 // lacksMajority reports whether the voters that a leader reaches are no majority, even with those
-// that have received an entry before.
+// whose acknowledgement of an entry has arrived or may still arrive.
 func (in *Instant) lacksMajority(s *cluster.ServerView, e *raft.Entry) bool {
 	if s.Quorum || s.Paused || in.Playback != nil || s.Raft.ConfigIndex > s.Raft.Commit {
 		return false
@@ -95,7 +95,7 @@ func (in *Instant) lacksMajority(s *cluster.ServerView, e *raft.Entry) bool {
 	for _, id := range voters {
 		at := in.Server(id)
 		acked := slices.ContainsFunc(s.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == id && p.Match >= e.Index })
-		if acked || in.connected(s, at) || at != nil && stores(at, e) {
+		if acked || in.connected(s, at) || !in.cut(script.Endpoint{Server: id}, script.Endpoint{Server: s.ID}) && stores(at, e) {
 			n++
 		}
 	}
@@ -218,6 +218,22 @@ func (in *Instant) replicating() fact {
 	id, held, o := l.ID, *e, entry(e)
 	return say(standing, "", fmt.Sprintf("S%d appends %v to its log at index %d. To commit it, a majority must store it.", id, o, e.Index)).of(o).
 		while(func(in *Instant) bool { s := in.Server(id); return leads(s) && stores(s, &held) })
+}
+
+// stranded describes a client that cannot reach the leader, when all others are done.
+func (in *Instant) stranded() fact {
+	l := in.Leader()
+	i := slices.IndexFunc(in.Clients, func(c cluster.ClientView) bool { return c.Busy })
+	if l == nil || i < 0 || in.serves(l) {
+		return fact{}
+	}
+	c := &in.Clients[i]
+	o := named(c.ID, c.Seq, c.Op)
+	text := fmt.Sprintf("C%d still waits for the result of %s: it is cut off from the leader, S%d.", c.ID, o.own, l.ID)
+	if in.Invite {
+		text += " Press Heal."
+	}
+	return say(standing, "", text).of(o)
 }
 
 // rest describes a working leader, and proposes the next step.

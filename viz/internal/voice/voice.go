@@ -119,8 +119,11 @@ func (v *Voice) Arrive(in *Instant) {
 		}
 	}
 	f := in.state()
-	if best >= 0 && (f.Tone != Warning || weight(in, &v.queue[best]) >= in.Now) {
-		f = v.queue[best]
+	if best >= 0 {
+		news := v.queue[best]
+		if weight(in, &news) >= in.Now || f.tenure == filler || f.Tone != Warning && news.rank > minor {
+			f = news
+		}
 	}
 	v.show(f)
 	for _, f := range v.queue {
