@@ -154,10 +154,10 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		size = min(size, 15)
 	}
 	switch {
-	case loaded(lt.View) && room < lt.pt(40): // few labels would fit
+	case room < lt.pt(10) || loaded(lt.View) && room < lt.pt(40): // few labels would fit
 		label = ""
 	case label == "" || lt.width(label, font, sizeNote) <= room:
-	case e.Kind == raft.EntryNoOp && room >= lt.pt(8):
+	case e.Kind == raft.EntryNoOp:
 		label, font, lt.marks = "·", draw.SansBold, lt.marks|markNoOp
 	case e.Kind == raft.EntryConfig && room >= lt.width("config", font, sizeNote):
 		label = "config"

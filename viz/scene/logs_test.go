@@ -32,7 +32,7 @@ const firstBurst = "1:no-op 1:x+=D 1:x+=A 1:x+=B 1:x+=C 1:x+=E"
 func twoLeaders() *fake {
 	f := newFake(5, 5, 0)
 	won, lost := log(firstBurst+" 2:no-op 2:x+=G 2:x+=H 2:x+=I 2:x+=J"), log(firstBurst+" 1:x+=F")
-	f.v.Ledger, f.v.Load.Workload = ledgerOf(won[:10]), script.NoWorkload
+	f.v.Ledger = ledgerOf(won[:10])
 	f.log(1, won, 10)
 	f.log(2, won, 8)
 	f.log(3, lost, 6)
@@ -121,7 +121,6 @@ func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
 
 func TestLettersFitAPhoneAndALaptop(t *testing.T) {
 	burst := newFake(5, 5, 0)
-	burst.v.Load.Workload = script.NoWorkload
 	burst.log(1, log(firstBurst), 6)
 	for _, c := range []struct {
 		f       *fake
@@ -172,7 +171,6 @@ func TestMatchAndNextShowOnRequest(t *testing.T) {
 func TestOverwrittenEntriesShowForAWhile(t *testing.T) {
 	for more, shown := range map[int]bool{0: true, 10: false} {
 		f := newFake(1, 1, 0)
-		f.v.Load.Workload = script.NoWorkload
 		f.log(1, log("5:x+=a 8:x+=b"+strings.Repeat(" 8:x+=c", more)), 2)
 		f.server(1).Overwritten = log("5:x+=a 6:x+=y 7:x+=z") // the first was restored
 		fr, _ := logsOf(f, Options{}, laptopLogs)
@@ -233,7 +231,6 @@ func TestARecordingWithoutCommitIndexesClaimsNone(t *testing.T) {
 
 func TestFigure7FitsEveryArea(t *testing.T) {
 	f := emptyView(7, 0)
-	f.v.Load.Workload = script.NoWorkload
 	f.log(7, log(strings.Repeat("3:x=long ", 12)), 0)
 	f.lead(1, 8)
 	for _, area := range []draw.Rect{laptopLogs, phoneLogs, {W: 360, H: 125}, {W: 510, H: 390}} {
@@ -277,6 +274,20 @@ func checkLegible(t *testing.T, name string, fr *Frame, r draw.Rect) {
 		for _, b := range all[:i] {
 			if over := a.rect.Intersect(b.rect); over.W > 0.5 && over.H > 0.5 {
 				t.Errorf("%s: %q covers %q", name, a.text, b.text)
+			}
+		}
+	}
+}
+
+func TestALeaderSaysWhyItCannotCommit(t *testing.T) {
+	for want, term := range map[string]raft.Term{"waits for a majority": 1, "needs an entry of term 3 to commit": 3} {
+		f := newFake(3, 0, 0)
+		f.log(1, log("1:no-op 1:x+=A"), 1)
+		f.lead(1, term)
+		f.server(1).Quorum = term > 1
+		for _, asking := range []bool{false, true} {
+			if fr, _ := logsOf(f, Options{Asking: asking}, laptopLogs); slices.Contains(textsInRow(fr, 1), want) == asking {
+				t.Errorf("asking: %v, the row has %q", asking, textsInRow(fr, 1))
 			}
 		}
 	}
