@@ -67,9 +67,15 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		v := partitionView()
 		v.lead(4, 1)
 		v.server(4).Quorum = false
+		v.log(4, log("1:no-op 1:x+=A"), 1)
+		v.v.Ledger = ledgerOf(log("1:no-op"))
+		for _, id := range []int{1, 2, 3, 5} {
+			v.log(id, log("1:no-op"), 1)
+		}
 		f := v.staged(Options{Labels: true, Asking: asking})
+		f.Logs(draw.Rect{W: 1230, H: 520}, LogScroll{Follow: true})
 		all := fmt.Sprint(textsOf(f.List), f.Tree.Nodes)
-		for _, remark := range []string{"quorum", "Majority", "Minority"} {
+		for _, remark := range []string{"quorum", "Majority", "Minority", "majority"} {
 			if strings.Contains(all, remark) == asking {
 				t.Errorf("asking: %v, but the remark %q disagrees", asking, remark)
 			}
