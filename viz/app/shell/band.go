@@ -49,7 +49,7 @@ func (b *band) measures() bandType {
 	case b.narrow && k == 1:
 		return bandType{14, 3, 15, 13, 62, 13, 16}
 	case b.hall:
-		return bandType{16 * k, 3 * k, 21 * k, 14 * k, 59 * k, 13 * k, 14 * k}
+		return bandType{16 * k, 3 * k, 22 * k, 14 * k, 61 * k, 13 * k, 14 * k}
 	case alone:
 		return bandType{24, 4 * k, 24 * k, 16 * k, 45 * k, 15 * k, 16}
 	}

@@ -37,7 +37,7 @@ func (s *Shell) drawTooltip() {
 	if n == nil || text == "" {
 		return
 	}
-	room, keep := a.whole, []draw.Rect{a.top, a.band}
+	room, keep := a.whole, []draw.Rect{a.top, a.band.Inset(-4)}
 	room.H -= a.bar.H + a.timeline.H
 	if a.panel.W < room.W {
 		room.W -= a.panel.W
