@@ -49,11 +49,15 @@ type bead struct {
 
 func (st *stage) drawBead(b *bead, r float32) {
 	st.List.Circle(b.at, r, b.fill, b.stroke, st.pt(1.5))
-	size := max(r*1.15/st.pt(1), sizeNote)
+	st.text(b.at, b.letter, draw.SansBold, st.letterSize(b, r), draw.Center, b.ink)
+}
+
+// letterSize returns the font size in a bead of radius r, at scale 1.
+func (st *stage) letterSize(b *bead, r float32) float32 {
 	if len(b.letter) > 1 {
-		size = max(size*0.8, sizeNote)
+		r *= 0.8
 	}
-	st.text(b.at, b.letter, draw.SansBold, size, draw.Center, b.ink)
+	return max(r*1.15/st.pt(1), sizeNote)
 }
 
 // messages draws the lost messages, the messages in flight, and above them all beads with letters.
@@ -247,7 +251,7 @@ func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) 
 		if at.lettered && i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
 			st.List.Circle(b.at, r+3.5, 0, st.theme.Text, 2)
 		}
-		room := draw.Rect{W: max(st.width(b.letter, draw.SansBold, sizeNote), r*1.15), H: max(st.pt(sizeNote), r*1.15)}
+		room := draw.Rect{W: max(st.width(b.letter, draw.SansBold, st.letterSize(&b, r)), r*1.15), H: max(st.pt(sizeNote), r*1.15)}
 		room.X, room.Y = b.at.X-room.W/2, b.at.Y-room.H/2
 		if at.lettered && inside(room, g.Area) && !g.covers(room, raft.None) && st.free(room) {
 			st.mem.beads = append(st.mem.beads, b)
