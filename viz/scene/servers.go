@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -135,10 +137,10 @@ func (st *stage) inDisc(s *cluster.ServerView, c draw.Point, r float32, ink, dim
 
 // tag is a remark or the button Restart on the lower rim of a disc. It has no text if there is no room.
 type tag struct {
-	text   string
-	color  draw.Color
-	rect   draw.Rect
-	button bool
+	text      string
+	color     draw.Color
+	rect, hit draw.Rect
+	button    bool
 }
 
 // remark returns the most important fact about a server that its disc does not show, or "".
@@ -206,9 +208,10 @@ func (st *stage) placeTag(g *Geometry, i int) (t tag) {
 // RestartID returns the ID of the button that restarts a crashed server.
 func RestartID(id raft.ID) string { return "restart/" + id.String()[1:] }
 
-// drawTag draws the tag of the i-th server.
-func (st *stage) drawTag(g *Geometry, i int, t *tag) {
-	th, s := st.theme, &st.View.Servers[i]
+// drawTag draws the tag of the i-th server. It omits a button whose hit area would overlap that of an
+// earlier one; the server's menu still restarts it.
+func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
+	th, s, t := st.theme, &st.View.Servers[i], &tags[i]
 	size := st.discText(discRadius(g, s))
 	if !t.button {
 		if t.text != "" {
@@ -217,6 +220,16 @@ func (st *stage) drawTag(g *Geometry, i int, t *tag) {
 		}
 		return
 	}
+	// The hit area grows away from the disc, so that a click on the server still selects it.
+	hit := t.rect
+	hit.W, hit.H = max(hit.W, st.Options.hit()), max(hit.H, st.Options.hit())
+	if hit.X -= (hit.W - t.rect.W) / 2; hit.Y < g.servers[i].at.Y {
+		hit.Y -= hit.H - t.rect.H
+	}
+	if hit = centred(hit, hit.Center(), g.Area); slices.ContainsFunc(tags[:i], func(o tag) bool { return !hit.Intersect(o.hit).Empty() }) {
+		return
+	}
+	t.hit = hit
 	id, fill := RestartID(s.ID), th.Accent
 	if st.Options.HoverID == id {
 		fill = fill.Mix(th.Text, 0.2)
@@ -225,13 +238,7 @@ func (st *stage) drawTag(g *Geometry, i int, t *tag) {
 	if st.text(t.rect.Center(), t.text, draw.SansBold, size, draw.Center, th.OnAccent); t.text == "" {
 		draw.IconPower.Draw(st.List, t.rect.Center(), t.rect.H*0.7, th.OnAccent)
 	}
-	// The hit area grows away from the disc, so that a click on the server still selects it.
-	hit := t.rect
-	hit.W, hit.H = max(hit.W, st.Options.hit()), max(hit.H, st.Options.hit())
-	if hit.X -= (hit.W - t.rect.W) / 2; hit.Y < g.servers[i].at.Y {
-		hit.Y -= hit.H - t.rect.H
-	}
-	st.Tree.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: st.texts.begin().str("Restart ").server(s.ID).end(), Rect: hit, Focusable: true})
+	st.Tree.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: st.texts.begin().str("Restart ").server(s.ID).end(), Rect: t.hit, Focusable: true})
 }
 
 // serverWords describes the state of a server: "leader, term 7, commit 17, last 19".

@@ -64,7 +64,7 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 	}
 	st.messageNodes(g, false)
 	for i := range g.servers {
-		st.drawTag(g, i, &tags[i])
+		st.drawTag(g, i, tags[:])
 	}
 	st.placeLabels(g)
 	if !rests {
