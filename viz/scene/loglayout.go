@@ -255,19 +255,22 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	v, room, entries := lt.View, lt.Cells.W, int(lt.Last-base)
 	usual, least, around := max(min(lt.high, lt.pt(59)), lt.pt(50)), lt.pt(pitchLetter), lt.pt(10)
 	if lt.high < lt.pt(stackedHigh) {
-		if usual, around = lt.pt(58), lt.pt(21); room < 5*usual { // a phone has room for five Appends
+		if usual, around = lt.pt(58), lt.pt(21); room < 5*usual && !lt.paired { // a phone has room for five Appends
 			usual = min(lt.pt(38), room/6)
 		}
 	}
-	commands, conflict := float32(0), lt.Last+1
+	commands, conflict, needed := float32(0), lt.Last+1, entries
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if c := lt.conflict(s); c > 0 && s.Standing != cluster.Outside {
-			conflict = min(conflict, c)
+			conflict, needed = min(conflict, c), max(needed, int(s.Raft.Last()-base)+2) // with room for its note
 		}
 		for k := max(s.Raft.FirstIndex(), max(lt.Last, lookBack)-lookBack+1); k <= s.Raft.Last() && !loaded(v); k++ {
 			if e := s.Raft.Entry(k); e.Kind != raft.EntryNoOp {
 				w := min(lt.width(lt.cellLabel(e), draw.SansBold, sizeNote), lt.pt(84))
+				if e.Term > 9 && lt.high < lt.pt(stackedHigh) {
+					w += lt.pt(7) // a second digit
+				}
 				if lt.label = max(lt.label, w); e.Kind != raft.EntryConfig {
 					commands = max(commands, w)
 				}
@@ -288,9 +291,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 		wanted = int(lt.Last + 1 - conflict)
 	}
 	columns := max(int(room/max(usual, lt.label+around)), 1)
-	if entries > columns {
+	if needed > columns {
 		step := 1 + columns/3
-		columns = max(min(columns+(entries-columns+step-1)/step*step, int(room/max(least, commands+around))), columns)
+		columns = max(min(columns+(needed-columns+step-1)/step*step, int(room/max(least, commands+around))), columns)
 	}
 	columns = max(min(max(columns, wanted), int(room/lt.pt(2))), 1)
 	lt.Columns, lt.Pitch = float32(columns), room/float32(columns)
