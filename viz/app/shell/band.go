@@ -16,6 +16,7 @@ type band struct {
 	links  []ui.Button // at the right of the foot line, or of the first line of a card
 	notice ui.Node     // at the left of the foot line; its Value is a shorter text
 	narrow bool
+	low    bool // a phone in landscape orientation
 	scale  float32
 	hall   bool    // the text is for a lecture hall
 	top    float32 // the scroll position
@@ -49,7 +50,7 @@ func (b *band) measures() bandType {
 	case b.narrow && k == 1:
 		return bandType{14, 3, 15, 13, 62, 13, 16}
 	case b.hall:
-		return bandType{16 * k, 3 * k, 22 * k, 14 * k, 61 * k, 13 * k, 14 * k}
+		return bandType{16 * k, 3 * k, 22 * k, 14 * k, 63 * k, 13 * k, 14 * k}
 	case alone:
 		return bandType{24, 4 * k, 24 * k, 16 * k, 45 * k, 15 * k, 16}
 	}
@@ -58,9 +59,12 @@ func (b *band) measures() bandType {
 
 func (b *band) scroll(_ *Shell, by draw.Point) { b.top += by.Y }
 
-// beside returns the width of the buttons at the right of the text. A phone has them below it.
+// stacked reports whether the buttons are below the text, and not beside it.
+func (b *band) stacked() bool { return b.narrow && !b.low }
+
+// beside returns the width of the buttons at the right of the text.
 func (b *band) beside(c *ui.Context) (w float32) {
-	for i := 0; i < len(b.buttons) && !b.narrow; i++ {
+	for i := 0; i < len(b.buttons) && !b.stacked(); i++ {
 		w += c.ButtonWidth(b.buttons[i]) + 2*between
 	}
 	return w
@@ -69,7 +73,7 @@ func (b *band) beside(c *ui.Context) (w float32) {
 // below returns the height of the rows below the text. Free play always has the foot line, so that
 // the cluster stays in its place.
 func (b *band) below(c *ui.Context) (buttons, foot float32) {
-	if b.narrow && len(b.buttons) > 0 {
+	if b.stacked() && len(b.buttons) > 0 {
 		buttons = c.ControlHeight() + 4
 	}
 	if b.id == sentenceID || b.notice.ID != "" {
@@ -97,11 +101,14 @@ func (b *band) paint(c *ui.Context, r draw.Rect) {
 	buttons, foot := b.below(c)
 	row := cutTop(new(cutBottom(&in, buttons)), c.ControlHeight())
 	footLine := cutBottom(&in, foot)
-	if !b.narrow {
-		row = middleRow(cutTop(new(cutRight(&in, b.beside(c))), k.room+k.body), c.ControlHeight()+6, 0)
+	if !b.stacked() {
+		row = middleRow(cutTop(new(cutRight(&in, b.beside(c))), k.room+k.body), max(c.ControlHeight(), 38), 0)
 	}
 	height := b.body(c, in, false)
 	b.top = min(max(b.top, 0), max(height-in.H-1, 0))
+	if buttons > 0 && in.H < c.RowHeight() {
+		b.links = nil // their targets would cover the buttons
+	}
 	c.ScrollContent(draw.Rect{X: r.X, Y: in.Y - 2, W: in.W + 2*k.margin, H: in.H + 4}, height, b.top, func(top float32) {
 		b.body(c, draw.Rect{X: in.X, Y: top + 2, W: in.W}, true)
 	})
@@ -198,7 +205,7 @@ func (b *band) body(c *ui.Context, r draw.Rect, paint bool) float32 {
 	}
 	line := r
 	paragraph(id, text, draw.SansBold, size, ink)
-	if w := c.ButtonWidth(b.inline); paint && b.inline.ID != "" && b.toast == nil && c.Width(draw.SansBold, size, text)+w < r.W {
+	if w := c.ButtonWidth(b.inline); paint && b.inline.ID != "" && b.toast == nil && c.Width(draw.SansBold, size, text)+w < r.W-b.drawLinks(c, r, false) {
 		line.X, line.W, line.H = r.X+c.Width(draw.SansBold, size, text)+4, w, r.H
 		c.Button(line, b.inline)
 	}

@@ -82,7 +82,7 @@ func (s *Shell) actions(long bool) []slot {
 	if s.reading() {
 		now := s.captionNow()
 		way, count := s.stopButtons(&now), ui.Button{ID: "stops/count", Label: s.stopCount(now.stop)}
-		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 48}}
+		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 60}}
 	}
 	fire, cut, crash, lose := s.button("fire", fireLabel(&s.model)), s.button("partition", "Partition"), s.crashButton(long), s.button("lose", "Lose a reply")
 	if s.view.Active == 0 {

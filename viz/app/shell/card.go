@@ -26,7 +26,7 @@ func (s *Shell) fillBand() {
 		now.buttons, now.inline = nil, ui.Button{}
 	}
 	b.card, b.links, b.notice = now, s.links(b.links[:0]), s.notice()
-	b.narrow, b.hall, b.scale = narrow(s.size), s.presenting, stageScale(s.size, s.presenting)
+	b.narrow, b.low, b.hall, b.scale = narrow(s.size), isLandscape(s.size), s.presenting, stageScale(s.size, s.presenting)
 }
 
 // cardNow returns the open card with the highest priority, or else the sentence.

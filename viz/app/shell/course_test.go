@@ -91,7 +91,7 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 			r.restsAt(i)
 			sentence := ""
 			for _, c := range r.List().Cmds {
-				if c.Op == draw.OpText && c.Size >= 36 {
+				if c.Op == draw.OpText && c.Size >= 36 && r.areas.band.Contains(c.Center) {
 					sentence += c.Text + " "
 				}
 				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {

@@ -118,8 +118,8 @@ func TestTheAddressFollowsEveryChange(t *testing.T) {
 		"the start again": func(r *rig) { r.Apply(rewind{}) },
 		"more servers":    func(r *rig) { r.Apply(SetServers{7}) },
 		"an opened file":  func(r *rig) { r.do(Tick{Files: []File{{Name: "a.txt", Text: "servers 3\n"}}}) },
-		"a drawn line":    func(r *rig) { r.drag(false, draw.Point{X: 600, Y: 60}, draw.Point{X: 760, Y: 560}) },
-		"a held slider":   func(r *rig) { n := r.node("slider/loss"); r.click(n.ID) },
+		"a drawn line":    func(r *rig) { r.drag(false, draw.Point{X: 520, Y: 130}, draw.Point{X: 420, Y: 800}) },
+		"a held slider":   func(r *rig) { r.click(r.more("slider/loss")) },
 	}
 	for i := range sliders {
 		sl := &sliders[i]

@@ -32,8 +32,10 @@ func (s *Shell) drawTransport(f frame, r draw.Rect) {
 		b := ui.Button{ID: s.on("speed", speedMenu()), Label: s.settings.Speed.String(), Value: "speed", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
 		c.Button(cutLeft(&r, 98), b)
 	}
-	clock := cutRight(&r, c.Width(draw.Sans, ui.SizeBody, "00.00 s")+10)
-	c.Label(draw.Point{X: clock.X + 2, Y: clock.Center().Y}, s.on("clock", showDialog{dialogTime}), shortClock(s.view.Now.Duration()), draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+	if w := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + 10; r.W-w >= ui.TouchLeast {
+		at := cutRight(&r, w)
+		c.Label(draw.Point{X: at.X + 2, Y: at.Center().Y}, s.on("clock", showDialog{dialogTime}), shortClock(s.view.Now.Duration()), draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+	}
 	s.place(trackPanel{&s.timeline}, f, r)
 }
 

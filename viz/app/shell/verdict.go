@@ -28,7 +28,9 @@ func (s *Shell) alarmCard() card {
 		if v.Property == check.Linearizability {
 			in = tabHistories
 		}
-		c.buttons = append(c.buttons, why, s.causesButton("violation/", s.fired+1, in))
+		if c.buttons = append(c.buttons, why); !isLandscape(s.size) {
+			c.buttons = append(c.buttons, s.causesButton("violation/", s.fired+1, in))
+		}
 	}
 	return c
 }
