@@ -47,7 +47,8 @@ compile, hangs, panics, exits, prints without end or eats memory loses the point
 the tests concerned, and hurts nobody else.
 
 A submission may also be a tree of the MIT 6.5840 labs, which gets the tests of
-'raftarium lab'. Submissions run with your permissions.
+'raftarium lab': the exercise lab, and lab-service if it has a key-value service.
+Submissions run with your permissions.
 
 For each test that failed it says what was wrong in a sentence, with which seed, and
 the command that shows it on the stage.
@@ -166,6 +167,9 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 			break
 		}
 		fmt.Fprintln(diag, note)
+	}
+	if note := differentExercises(all); note != "" {
+		fmt.Fprintln(diag, "note:", note)
 	}
 	// An error in one file must not prevent the others, because the grading is already done.
 	unwritten := []error{o.print(out, all)}

@@ -43,13 +43,14 @@ func hasService(dir string) bool {
 	return err == nil && tree.Service().Written
 }
 
-// labExercises returns the exercises of all labs, so that they have the same total.
-func labExercises(o Options) []string {
+// labExercises returns the exercises of one lab: those that the user requested, or else those that
+// the lab implements.
+func labExercises(dir string, requested []string) []string {
 	both := []string{labExercise, serviceExercise}
-	if chosen := slices.DeleteFunc(slices.Clone(both), func(name string) bool { return !slices.Contains(o.Exercises, name) }); len(chosen) > 0 {
+	if chosen := slices.DeleteFunc(slices.Clone(both), func(name string) bool { return !slices.Contains(requested, name) }); len(chosen) > 0 {
 		return chosen
 	}
-	if slices.ContainsFunc(o.Dirs, hasService) {
+	if hasService(dir) {
 		return both
 	}
 	return both[:1]

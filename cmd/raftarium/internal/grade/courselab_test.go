@@ -1,8 +1,12 @@
 package grade
 
 import (
+	"bytes"
+	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -26,15 +30,19 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 	}
 }
 
-func TestALabWithoutAServiceKeepsItsTotal(t *testing.T) {
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("../../../../tests/labs/testdata/small")); err != nil || !hasService(dir) {
-		t.Fatalf("the service is not found (%v)", err)
+// copyLab returns a copy of the small lab, with its service or with a skeleton of it.
+func copyLab(t *testing.T, name string, service bool) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), name)
+	err := os.CopyFS(dir, os.DirFS("../../../../tests/labs/testdata/small"))
+	if err == nil && !service {
+		skeleton := "package kvraft\nfunc MakeClerk(ends []any) any { return nil }\n"
+		err = os.WriteFile(filepath.Join(dir, "kvraft", "client.go"), []byte(skeleton), 0o666)
 	}
-	skeleton := "package kvraft\nfunc MakeClerk(ends []any) any { return nil }\n"
-	if err := os.WriteFile(filepath.Join(dir, "kvraft", "client.go"), []byte(skeleton), 0o666); err != nil || len(labExercises(Options{Dirs: []string{dir}})) != 1 {
-		t.Errorf("a skeleton counts as a service (%v)", err)
+	if err != nil {
+		t.Fatal(err)
 	}
+	return dir
 }
 
 func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
@@ -62,5 +70,76 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	}
 	if s := all[1]; s.Points != 0 || s.Of != 80 || !strings.Contains(s.Exercises[0].Reason, "function Make") {
 		t.Errorf("%+v", s.Exercises)
+	}
+}
+
+func TestALabIsGradedOnItsOwnExercises(t *testing.T) {
+	raftOnly, withService := copyLab(t, "alice", false), copyLab(t, "bob", true)
+	for _, c := range []struct{ dir, requested, want string }{
+		{raftOnly, "", "lab"},
+		{withService, "", "lab lab-service"},
+		{raftOnly, "lab-service lab", "lab lab-service"},
+		{withService, "lab", "lab"},
+	} {
+		if got := strings.Join(labExercises(c.dir, strings.Fields(c.requested)), " "); got != c.want {
+			t.Errorf("%s with --exercise %q is graded on %q, want %q", filepath.Base(c.dir), c.requested, got, c.want)
+		}
+	}
+}
+
+func TestPointsDoNotDependOnOtherSubmissions(t *testing.T) {
+	slow.Test(t, "builds labs")
+	dirs := []string{copyLab(t, "alice", false), copyLab(t, "bob", true)}
+	seeds := filepath.Join(t.TempDir(), "seeds.txt")
+	if err := os.WriteFile(seeds, []byte("1\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	grade := func(dirs ...string) (all []Submission, notes string) {
+		var out, diag bytes.Buffer
+		cmd := Command()
+		cmd.SetArgs(append([]string{"--json", "--seeds-from", seeds, "--scenarios", t.TempDir()}, dirs...))
+		cmd.SetOut(&out)
+		cmd.SetErr(&diag)
+		if err := errors.Join(cmd.ExecuteContext(t.Context()), json.Unmarshal(out.Bytes(), &all)); err != nil {
+			t.Fatalf("%v\n%s%s", err, &out, &diag)
+		}
+		return all, diag.String()
+	}
+	alone, notes := grade(dirs[0])
+	if alone[0].Points != 80 || alone[0].Of != 80 || notes != "" {
+		t.Errorf("alone: %+v\n%s", alone[0].Exercises, notes)
+	}
+	class, notes := grade(dirs...)
+	if !reflect.DeepEqual(class[0], alone[0]) || class[1].Of != 160 {
+		t.Errorf("together: %+v and %+v", class[0].Exercises, class[1].Exercises)
+	}
+	if !strings.Contains(notes, `"alice" on lab and "bob" on lab,lab-service`) {
+		t.Errorf("the notes are %q", notes)
+	}
+}
+
+func TestDifferentExercisesAreReported(t *testing.T) {
+	for _, c := range []struct {
+		class []string // the exercises of each submission
+		want  string
+	}{
+		{[]string{"lab", "lab"}, ""},
+		{[]string{"lab", "lab lab-service", "lab"}, "add --exercise lab or --exercise lab,lab-service"},
+		{[]string{"lab", "01-election"}, "Select them with --exercise"},
+		{[]string{"lab", ""}, " on none"},
+	} {
+		all := make([]Submission, len(c.class))
+		for i, names := range c.class {
+			for name := range strings.FieldsSeq(names) {
+				all[i].Exercises = append(all[i].Exercises, Exercise{Name: name})
+			}
+		}
+		var page strings.Builder
+		if err := WriteHTML(&page, all); err != nil {
+			t.Fatal(err)
+		}
+		if got := page.String(); !strings.Contains(got, c.want) || strings.Contains(got, "different exercises") != (c.want != "") {
+			t.Errorf("%q: want the note %q in:\n%s", c.class, c.want, got)
+		}
 	}
 }

@@ -2,8 +2,8 @@
 // which only the student's files are used.
 //
 // Each exercise of a submission is built in the place of the same exercise in this checkout. It
-// runs in its own process with limits for time and memory. A fault in one submission does not
-// affect the others.
+// runs in its own process with limits for time and memory. The points of a submission do not
+// depend on the other submissions.
 package grade
 
 import (
@@ -142,10 +142,9 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		exercise *lab.Exercise // nil for a tree of the MIT labs
 	}
 	var tasks []task
-	ofLabs := labExercises(o)
 	for d := range o.Dirs {
 		if isLab(o.Dirs[d]) {
-			for _, name := range ofLabs {
+			for _, name := range labExercises(o.Dirs[d], o.Exercises) {
 				tasks = append(tasks, task{d, name, nil})
 			}
 			continue

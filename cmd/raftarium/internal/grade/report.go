@@ -1,10 +1,12 @@
 package grade
 
 import (
+	"cmp"
 	"encoding/xml"
 	"fmt"
 	"html/template"
 	"io"
+	"slices"
 	"strings"
 
 	"raftarium/tests/exercises/lab"
@@ -38,6 +40,29 @@ func WriteText(w io.Writer, all []Submission) {
 			fmt.Fprintf(w, "%4d/%-4d %s\n", all[i].Points, all[i].Of, all[i].Name)
 		}
 	}
+}
+
+// differentExercises returns a note if the submissions were not all graded on the same exercises,
+// and "" if they were.
+func differentExercises(all []Submission) string {
+	var lists, examples []string // each list of exercises, and its first submission
+	for i := range all {
+		var names []string
+		for _, e := range all[i].Exercises {
+			names = append(names, e.Name)
+		}
+		if list := strings.Join(names, ","); !slices.Contains(lists, list) {
+			lists, examples = append(lists, list), append(examples, fmt.Sprintf("%q on %s", all[i].Name, cmp.Or(list, "none")))
+		}
+	}
+	if len(lists) < 2 {
+		return ""
+	}
+	advice := "Select them with --exercise, and grade MIT labs in a command of their own"
+	if both := labExercise + "," + serviceExercise; len(lists) == 2 && slices.Contains(lists, labExercise) && slices.Contains(lists, both) {
+		advice = "For equal totals, add --exercise " + labExercise + " or --exercise " + both
+	}
+	return fmt.Sprintf("the submissions were graded on different exercises, such as %s. %s", strings.Join(examples, " and "), advice)
 }
 
 type junitSuites struct {
@@ -91,7 +116,7 @@ func WriteJUnit(w io.Writer, all []Submission) error {
 	return err
 }
 
-var page = template.Must(template.New("grades").Funcs(template.FuncMap{"image": imageURL}).Parse(`<!DOCTYPE html>
+var page = template.Must(template.New("grades").Funcs(template.FuncMap{"image": imageURL, "different": differentExercises}).Parse(`<!DOCTYPE html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
@@ -108,7 +133,8 @@ img { display: block; max-width: 100%; margin: .5rem 0 }
 .pass { border-left: 4px solid #393 }
 </style>
 <h1>Grades</h1>
-<table>
+{{with different .}}<p>Note: {{.}}.
+{{end}}<table>
 <tr><th>Submission<th>Points
 {{range .}}<tr><td><a href="#{{.Name}}">{{.Name}}</a><td class="n">{{.Points}} of {{.Of}}
 {{end}}</table>
