@@ -76,7 +76,8 @@ func formerIn(root *os.Root, dir string) (manifest, error) {
 
 // Write writes the site into a directory that any web host can serve, at any path. The host need
 // not support compression or the MIME type of WebAssembly. Next to each file are its compressed
-// forms (.br and .gz) for hosts that support them.
+// forms (.br and .gz) for hosts that support them. On other hosts, the page unpacks the .gz file of
+// the program itself.
 //
 // Write creates a missing directory. It replaces a former site in an order that keeps the site
 // usable at each moment. It refuses a directory that contains other files.

@@ -62,6 +62,9 @@ var styleText string
 //go:embed page/loader.js
 var loaderText []byte
 
+//go:embed page/download.js
+var downloadText []byte
+
 //go:embed page/mirror.js
 var mirrorText []byte
 
@@ -76,7 +79,7 @@ var workerText string
 
 var (
 	indexTemplate  = template.Must(template.New(indexName).Parse(indexText))
-	workerTemplate = texttemplate.Must(texttemplate.New(workerName).Parse(workerText))
+	workerTemplate = texttemplate.Must(texttemplate.New(workerName).Parse(workerText + string(downloadText)))
 )
 
 // parts contains the components of a site besides the page itself.
@@ -89,7 +92,7 @@ type parts struct {
 func assemble(p parts, compress compressor) (*Site, error) {
 	wasm := fixed("raftarium", ".wasm", p.wasm)
 	exec := fixed("wasm_exec", ".js", p.exec)
-	loader := fixed("loader", ".js", slices.Concat(loaderText, mirrorText, inputText, fieldText))
+	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, mirrorText, inputText, fieldText))
 
 	index := func(build string) ([]byte, error) {
 		var b bytes.Buffer
@@ -114,7 +117,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 	var worker bytes.Buffer
 	err = workerTemplate.Execute(&worker, map[string]string{
 		"Build": quoteJS(build),
-		"Files": quoteJS([]string{"./", loader.Name, exec.Name, wasm.Name}),
+		"Files": quoteJS([]string{"./", wasm.Name, loader.Name, exec.Name}),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("making the service worker: %w", err)
@@ -146,7 +149,12 @@ func (s *Site) WithStart(start string) (*Site, error) {
 // withAttribute returns a new build of s in which an empty attribute of the page has a value.
 // what describes the value for the error.
 func (s *Site) withAttribute(name, value, what string) (*Site, error) {
-	index, empty := s.Find(indexName), []byte(name+`=""`)
+	return s.withText(name+`="`, template.HTMLEscapeString(value), `"`, what)
+}
+
+// withText returns a new build of s whose page has the HTML text value between before and after.
+func (s *Site) withText(before, value, after, what string) (*Site, error) {
+	index, empty := s.Find(indexName), []byte(before+after)
 	if index == nil || bytes.Count(index.Data, empty) != 1 {
 		return nil, fmt.Errorf("this site cannot be given %s: its page has no place for it", what)
 	}
@@ -159,7 +167,7 @@ func (s *Site) withAttribute(name, value, what string) (*Site, error) {
 		}
 		data := bytes.ReplaceAll(f.Data, []byte(s.Build), []byte(next.Build))
 		if f == index {
-			data = bytes.Replace(data, empty, []byte(name+`="`+template.HTMLEscapeString(value)+`"`), 1)
+			data = bytes.Replace(data, empty, []byte(before+value+after), 1)
 		}
 		next.Files[i] = &File{Name: f.Name, Data: data}
 		if err := next.Files[i].compress(Thorough.compress); err != nil {

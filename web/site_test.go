@@ -2,8 +2,10 @@ package web
 
 import (
 	"bytes"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"math/rand/v2"
@@ -124,6 +126,35 @@ func TestASiteServesWhileAnotherIsMadeOfIt(t *testing.T) {
 	}
 	if err := <-made; err != nil {
 		t.Error(err)
+	}
+}
+
+func TestAPosterIsPartOfThePageAndOfItsBuild(t *testing.T) {
+	plain := testSite(t, "x")
+	draw := func(w io.Writer, width, height int, dark bool) error {
+		_, err := fmt.Fprint(w, width < height, dark)
+		return err
+	}
+	s, err := plain.WithPoster(draw)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, m := range regexp.MustCompile(`base64,([^"]*)"`).FindAllSubmatch(s.Find("index.html").Data, -1) {
+		text, _ := base64.StdEncoding.DecodeString(string(m[1])) // an error gives a wrong text
+		got = append(got, string(text))
+	}
+	if want := []string{"true true", "true false", "false true", "false false"}; !slices.Equal(got, want) {
+		t.Errorf("the images are %q, want %q", got, want)
+	}
+	if s.Build == plain.Build || len(s.Files) != len(plain.Files) {
+		t.Errorf("the build %s has %d files; without the poster, %s has %d", s.Build, len(s.Files), plain.Build, len(plain.Files))
+	}
+	if _, err := s.WithPoster(draw); err == nil {
+		t.Error("a second poster was accepted")
+	}
+	if _, err := plain.WithPoster(func(io.Writer, int, int, bool) error { return io.ErrShortWrite }); !errors.Is(err, io.ErrShortWrite) {
+		t.Errorf("a failed drawing gives %v", err)
 	}
 }
 

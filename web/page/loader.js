@@ -278,7 +278,7 @@
     }
   };
 
-  // watch shows the progress of the download.
+  // watch shows the progress of the download. size and the counts are bytes after decompression.
   function watch(size) {
     const bar = $('loader-bar');
     const text = $('loader-text');
@@ -287,9 +287,7 @@
     const count = (bytes) => {
       got += bytes;
       bar.value = got;
-      text.textContent = got < size
-        ? `Loading: ${(got / 1e6).toFixed(1)} of ${(size / 1e6).toFixed(1)} MB`
-        : 'Starting';
+      text.textContent = got < size ? `Loading: ${Math.floor(100 * got / size)} %` : 'Starting';
     };
     return { count, complete: () => got === size };
   }
@@ -302,11 +300,29 @@
     }
   }
 
+  // offlineCopy returns the program as the service worker has cached it, or undefined.
+  async function offlineCopy() {
+    try {
+      return navigator.serviceWorker.controller ? await caches.match(build.wasm) : undefined;
+    } catch {
+      return undefined; // the page has no https, or storage is forbidden
+    }
+  }
+
+  // isGzip looks at the first byte of a response. Its headers cannot tell: a host may send a .gz file
+  // with a content coding, and then the browser has unpacked it.
+  async function isGzip(response) {
+    const reader = response.clone().body.getReader();
+    const { value } = await reader.read();
+    reader.cancel().catch(() => {}); // the reader of the response itself gets any error
+    return value !== undefined && value[0] === 0x1f;
+  }
+
   async function fetchProgram(imports) {
     const size = Number(build.size);
     let response;
     try {
-      response = await fetch(build.wasm);
+      response = await offlineCopy() || await requestProgram(build.wasm);
     } catch (e) {
       throw new Problem('raftarium cannot be loaded.',
         location.protocol === 'file:'
@@ -329,8 +345,9 @@
       }
     };
     try {
+      const packed = await isGzip(response);
       // Browsers compile a stream only if it has exactly this type, without a parameter.
-      if ((response.headers.get('Content-Type') || '').trim().toLowerCase() === 'application/wasm') {
+      if (!packed && (response.headers.get('Content-Type') || '').trim().toLowerCase() === 'application/wasm') {
         // Compile during the download. The clone only counts the bytes.
         const counting = read(response.clone().body);
         const program = await WebAssembly.instantiateStreaming(response, imports);
@@ -339,7 +356,7 @@
       }
       const bytes = new Uint8Array(size);
       let at = 0;
-      await read(response.body, (part) => {
+      await read(packed ? response.body.pipeThrough(new DecompressionStream('gzip')) : response.body, (part) => {
         if (at + part.length > size) throw new RangeError('more bytes than expected');
         bytes.set(part, at);
         at += part.length;

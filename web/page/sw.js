@@ -13,6 +13,7 @@ const files = {{.Files}};
 const prefix = 'raftarium ' + self.registration.scope + ' ';
 const urls = new Set(files.map((name) => new URL(name, self.registration.scope).href));
 const [page, ...parts] = files;
+const [program, ...scripts] = parts;
 
 const kept = (key) => caches.open(prefix + build).then((cache) => cache.match(key));
 
@@ -22,8 +23,11 @@ async function fill() {
   const answer = await fetch(page, { cache: 'reload' });
   const text = await answer.clone().text();
   if (!answer.ok || !parts.every((name) => text.includes(name))) throw new Error('the page is not that of build ' + build);
+  const code = await requestProgram(program);
+  if (!code.ok) throw new Error(`the host answered ${code.status} to ${program}`);
   const cache = await caches.open(prefix + build);
-  await cache.addAll(parts);
+  await cache.addAll(scripts);
+  await cache.put(program, code); // it may be a gzip stream, which the loader recognises
   await cache.put(page, answer);
 }
 

@@ -20,7 +20,7 @@ import (
 // Opening describes the run that the visualizer opens.
 type Opening = cli.Opening
 
-// Pictures draws the files of `run --picture` and `run --sheet`.
+// Pictures draws the files of `run --picture` and `run --sheet`, and the poster of `web`.
 type Pictures = cli.Pictures
 
 // Program describes a program that is built with this package.

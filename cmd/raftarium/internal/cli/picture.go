@@ -26,6 +26,16 @@ type Pictures struct {
 	Views []string
 	// Picture and Sheet write the contents of a file, and return a warning or "".
 	Picture, Sheet func(context.Context, io.Writer, Drawing) (warning string, err error)
+	// FirstScreen writes the SVG image that the page shows while it loads.
+	FirstScreen func(context.Context, io.Writer, Screen) error
+}
+
+// Screen describes the first screen of a page.
+type Screen struct {
+	Code          cluster.Code
+	Address       string // the part of the page's address after its "#", or ""
+	Width, Height int    // in points
+	Dark          bool
 }
 
 // Drawing describes the picture of a run.

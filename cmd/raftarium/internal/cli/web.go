@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
@@ -168,10 +169,31 @@ func makeSite(ctx context.Context, p Program, start string, course []web.Scenari
 	if err == nil && courseName != "" {
 		site, err = site.WithCourseName(courseName)
 	}
+	if err == nil {
+		site, err = site.WithStart(start)
+	}
 	if err != nil {
 		return nil, err
 	}
-	return site.WithStart(start)
+	return withPoster(ctx, site, p, start, s)
+}
+
+// withPoster adds a picture of the first screen to a site, if this build has graphics. The site
+// works without it, so a failure only causes a note.
+func withPoster(ctx context.Context, site *web.Site, p Program, start string, s Streams) (*web.Site, error) {
+	if p.Pictures.FirstScreen == nil {
+		return site, nil
+	}
+	next, err := guarded(ctx, func(ctx context.Context) (*web.Site, error) {
+		return site.WithPoster(func(w io.Writer, width, height int, dark bool) error {
+			return p.Pictures.FirstScreen(ctx, w, Screen{Code: p.Code, Address: start, Width: width, Height: height, Dark: dark})
+		})
+	})
+	if err != nil && ctx.Err() == nil {
+		fmt.Fprintf(s.Err, "note: the page shows no picture while it loads: %v\n", err)
+		return site, nil
+	}
+	return next, err
 }
 
 // thisProgram returns the module and the main package of the running program, from its build

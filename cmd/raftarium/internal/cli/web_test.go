@@ -1,13 +1,19 @@
-//go:build !js
+//go:build !js && !noweb
 
 package cli
 
 import (
+	"context"
+	"encoding/base64"
+	"errors"
+	"io"
 	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/web"
 )
 
 func TestAnAddressInUseIsAFailureThatNamesAFreeOne(t *testing.T) {
@@ -43,5 +49,25 @@ func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 	}
 	if text, err := os.ReadFile(file); err != nil || string(text) != "my thesis" {
 		t.Errorf("the file has become %q: %v", text, err)
+	}
+}
+
+func TestThePosterShowsTheStartAndIsOptional(t *testing.T) {
+	plain := &web.Site{Build: "one", Files: []*web.File{{Name: "index.html", Data: []byte(`<picture id="poster"></picture>`)}}}
+	for _, failure := range []error{nil, errors.New("my bug")} {
+		p := program()
+		p.Pictures.FirstScreen = func(_ context.Context, w io.Writer, s Screen) error {
+			_, err := io.WriteString(w, s.Address)
+			return errors.Join(err, failure)
+		}
+		var notes strings.Builder
+		site, err := withPoster(t.Context(), plain, p, "open=appends", Streams{Err: &notes})
+		if err != nil {
+			t.Fatal(err)
+		}
+		shown := strings.Contains(string(site.Files[0].Data), base64.StdEncoding.EncodeToString([]byte("open=appends")))
+		if shown != (failure == nil) || shown == strings.Contains(notes.String(), "my bug") {
+			t.Errorf("with the error %v, the page is %s and the notes are %q", failure, site.Files[0].Data, &notes)
+		}
 	}
 }
