@@ -166,6 +166,7 @@ func (b *builder) refuse(files []string, exercise string) string {
 			}
 			return fmt.Sprintf("%s cannot be read: %v", filepath.Base(name), err)
 		}
+		text = withOwnImports(text)
 		given, err := os.ReadFile(filepath.Join(b.root, "tests", "exercises", exercise, filepath.Base(name)))
 		same = same && err == nil && bytes.Equal(given, text)
 		f, _ := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
@@ -201,7 +202,7 @@ func (b *builder) overlay(files []string, exercise string) (string, error) {
 		replace[name] = ""
 	}
 	for _, name := range files {
-		abs, err := filepath.Abs(name)
+		abs, err := b.fileToBuild(name, exercise)
 		if err != nil {
 			return "", err
 		}

@@ -1,0 +1,46 @@
+package grade
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/tests/slow"
+	"raftarium/web/gotool"
+)
+
+func TestOnlyAllowedImportsGetTheOwnModulePath(t *testing.T) {
+	own := gotool.Module()
+	for from, to := range map[string]string{
+		"raftarium/raft":                               own + "/raft",
+		"example.org/you/Raftarium/kv":                 own + "/kv",
+		"example.org/raftarium/tests/exercises/course": own + "/tests/exercises/course",
+		"example.org/raftarium/v2/raft":                own + "/raft",
+		"example.org/raftarium/raft/core":              "example.org/raftarium/raft/core",
+		"example.org/other/raft":                       "example.org/other/raft",
+	} {
+		file := func(path string) string {
+			return "package main\nimport (\n\tx \"" + path + "\"\n\t\"fmt\"\n)\nvar s = \"" + from + "\"\n"
+		}
+		if got := string(withOwnImports([]byte(file(from)))); got != file(to) {
+			t.Errorf("%s: got\n%swant\n%s", from, got, file(to))
+		}
+	}
+}
+
+func TestASubmissionMayUseThePathOfATaggedRelease(t *testing.T) {
+	slow.Test(t, "builds submissions")
+	tagged := func(_, text string) string {
+		return strings.ReplaceAll(text, `"`+gotool.Module()+`/`, `"example.org/you/raftarium/`)
+	}
+	folders := map[string]int{"01-election": 1}
+	all := grade(t, Options{Exercises: []string{"01-election"}, Dirs: []string{
+		submit(t, "alice", folders, tagged),
+		submit(t, "bob", folders, func(file, text string) string { return tagged(file, text) + "\nvar _ = missing\n" }),
+	}})
+	if all[0].Points != 30 {
+		t.Errorf("%+v", all[0].Exercises)
+	}
+	if why := all[1].Exercises[0].Reason; !strings.HasPrefix(why, "it does not compile: ") || strings.Contains(why, "01-election") {
+		t.Errorf("the reason for a compile error is %q", why)
+	}
+}
