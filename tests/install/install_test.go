@@ -1,9 +1,6 @@
 package install
 
 import (
-	"archive/zip"
-	"bytes"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -21,7 +18,7 @@ func (r *rig) jobs(module string) {
 		r.t.Errorf("run:\n%s", out)
 	}
 	r.raftarium(0, "hunt", "--seeds", "3")
-	alice := r.submission(module)
+	alice := r.submission()
 	if out := r.raftarium(0, "grade", "--exercise", "01-election", alice); !strings.Contains(out, "alice, 30 of 30 points") {
 		r.t.Errorf("grade:\n%s", out)
 	}
@@ -38,6 +35,9 @@ func (r *rig) site() {
 	r.t.Helper()
 	dir := r.path("site")
 	r.raftarium(0, "web", "--out", dir)
+	if page, err := os.ReadFile(filepath.Join(dir, "index.html")); err != nil || !strings.Contains(string(page), `<img alt="" src="data:`) {
+		r.t.Errorf("the page has no poster (%v)", err)
+	}
 	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
 		r.t.Errorf("the site has the programs %v, %v", list, err)
 	}
@@ -61,7 +61,7 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	slow.Test(t, "installs the program and builds with it")
 	r := newRig(t)
 	clone := r.path("clone")
-	r.copy(clone, gotool.Module())
+	r.copy(clone)
 	r.run(0, clone, "go", "install", "./cmd/raftarium")
 	r.ok(os.RemoveAll(clone))
 
@@ -85,80 +85,4 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 			t.Errorf("%s without modules:\n%s", args[0], out)
 		}
 	}
-}
-
-// The module may be published under any path, because only go.mod and the imports contain it.
-func TestARenamedCopyInstallsFromAModuleProxy(t *testing.T) {
-	slow.Test(t, "installs a renamed module")
-	const module, version = "example.org/fish/aquarium", "v0.1.0"
-	r := newRig(t)
-	clone := r.path("clone")
-	r.copy(clone, module)
-	for _, args := range [][]string{
-		{"init", "-q"}, {"add", "."}, {"-c", "user.name=x", "-c", "user.email=x@example.org", "commit", "-qm", "Release"}, {"tag", version},
-	} {
-		r.run(0, clone, "git", args...)
-	}
-	tagged := r.path("tagged")
-	r.run(0, r.home, "git", "clone", "-q", "--branch", version, clone, tagged)
-	r.ok(os.RemoveAll(clone))
-	proxy := r.publish(tagged, module, version)
-	r.ok(os.RemoveAll(tagged))
-
-	// Other modules come from the cache, which has the layout of a proxy.
-	out := r.run(0, r.home, "go", "env", "GOMODCACHE")
-	cache := filepath.Join(strings.TrimSpace(out), "cache", "download")
-	r.set("GOMODCACHE="+r.path("modules"), "GOFLAGS=-modcacherw", "GOPROXY="+fileURL(proxy)+","+fileURL(cache), "GOSUMDB=off")
-	r.run(0, r.home, "go", "install", module+"/cmd/raftarium@"+version)
-	if out := r.raftarium(0, "--version"); !strings.Contains(out, version) {
-		t.Errorf("the version is %s", out)
-	}
-	r.jobs(module)
-	r.site()
-}
-
-func fileURL(name string) string {
-	return "file:///" + strings.TrimPrefix(filepath.ToSlash(name), "/")
-}
-
-// publish creates a module proxy with one version of one module, and returns its folder.
-func (r *rig) publish(dir, module, version string) string {
-	r.t.Helper()
-	var packed bytes.Buffer
-	z := zip.NewWriter(&packed)
-	r.ok(filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() && d.Name() == ".git" {
-			if err == nil {
-				err = fs.SkipDir
-			}
-			return err
-		}
-		if d.IsDir() {
-			return nil
-		}
-		text, err := os.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		rel, err := filepath.Rel(dir, name)
-		if err != nil {
-			return err
-		}
-		w, err := z.Create(module + "@" + version + "/" + filepath.ToSlash(rel))
-		if err == nil {
-			_, err = w.Write(text)
-		}
-		return err
-	}))
-	r.ok(z.Close())
-	mod, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-	r.ok(err)
-	proxy := r.path("proxy")
-	versions := filepath.Join(proxy, filepath.FromSlash(module), "@v")
-	for name, text := range map[string][]byte{
-		"list": []byte(version + "\n"), version + ".info": []byte(`{"Version":"` + version + `"}`), version + ".mod": mod, version + ".zip": packed.Bytes(),
-	} {
-		r.write(filepath.Join(versions, name), text)
-	}
-	return proxy
 }

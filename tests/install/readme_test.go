@@ -43,7 +43,7 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 		t.Fatalf("the README does not state how to use the packages in another module: %q", lines)
 	}
 	r := newRig(t)
-	r.copy(r.path("raftarium"), gotool.Module())
+	r.copy(r.path("raftarium"))
 	mine := r.path("mine")
 	r.write(filepath.Join(mine, "go.mod"), []byte("module mine\n\ngo 1.26.0\n"))
 	r.write(filepath.Join(mine, "main.go"), renamed(t, []byte(user), "raftarium", gotool.Module()))

@@ -58,18 +58,32 @@ func (r *rig) get(url string) []byte {
 
 func TestAReleaseServesThePageWithoutGo(t *testing.T) {
 	slow.Test(t, "builds a release")
-	const version = "v0.0.1"
 	r := newRig(t)
 	target := "linux/" + runtime.GOARCH
 	if runtime.GOOS == "darwin" {
 		target = "darwin/" + runtime.GOARCH
 	}
-	r.run(0, top, "bash", ".ci/release", version, r.path("out"), target)
+	repository := r.repository()
+	r.run(0, repository, "bash", ".ci/release", "--address", address, version, r.path("out"), target)
+	if tags := r.run(0, repository, "git", "tag"); tags != version+"\n" {
+		t.Errorf("the tags are %q", tags)
+	}
 	archives, err := filepath.Glob(r.path("out", "raftarium_"+version+"_*.tar.gz"))
 	if err != nil || len(archives) != 1 {
 		t.Fatalf("the archives are %v, %v", archives, err)
 	}
 	r.unpack(archives[0], r.path("bin"))
+	readme, err := os.ReadFile(r.path("bin", "README.md"))
+	r.ok(err)
+	if link := "(https://" + address + "/blob/" + version + "/docs/"; !strings.Contains(string(readme), link) {
+		t.Errorf("the README has no link %s...", link)
+	}
+	withoutAddress := r.run(0, repository, "go", "run", ".ci/readme.go", version, "")
+	for _, link := range regexp.MustCompile(`\]\(([^#):][^):]*)\)`).FindAllStringSubmatch(string(readme)+withoutAddress, -1) {
+		if _, err := os.Stat(r.path("bin", link[1])); err != nil {
+			t.Errorf("the README links to %s, which is not in the archive", link[1])
+		}
+	}
 	r.settings = []string{"PATH=" + r.path("nothing")}
 	if out := r.raftarium(0, "--version"); !strings.Contains(out, version) || strings.Contains(out, "changes") {
 		t.Errorf("the version is %s", out)
@@ -89,6 +103,9 @@ func TestAReleaseServesThePageWithoutGo(t *testing.T) {
 	r.ok(err)
 	url := regexp.MustCompile(`http://\S+/`).FindString(line)
 	page := r.get(url)
+	if !strings.Contains(string(page), `<img alt="" src="data:`) {
+		t.Error("the page has no poster")
+	}
 	wasm := regexp.MustCompile(`raftarium\.[0-9a-f]+\.wasm`).Find(page)
 	if program := r.get(url + string(wasm)); !strings.HasPrefix(string(program), "\x00asm") {
 		t.Errorf("the page's program %q is no WebAssembly", wasm)

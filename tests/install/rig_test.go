@@ -1,5 +1,5 @@
 // Package install tests the program as users get it: installed by the go command, from a checkout
-// that no longer exists or from a module proxy, and as the archive of a release.
+// that no longer exists or from a git repository, and as the archive of a release.
 package install
 
 import (
@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -17,7 +18,6 @@ import (
 	"testing"
 
 	"raftarium/tests/exercises/reference"
-	"raftarium/web/gotool"
 )
 
 const top = "../.."
@@ -42,7 +42,7 @@ func newRig(t *testing.T) *rig {
 	}
 	values := strings.Split(string(out), "\n")
 	r.set("GOCACHE="+values[0], "GOMODCACHE="+values[1], "GOPROXY="+values[2], "GOFLAGS=", "GOENV=off",
-		"HOME="+r.home, "XDG_CACHE_HOME=", "XDG_CONFIG_HOME=", "LocalAppData="+r.home, "GOBIN="+r.path("bin"), "GOWORK=off", "DISPLAY=", "WAYLAND_DISPLAY=")
+		"HOME="+r.home, "GIT_CONFIG_GLOBAL="+r.path("gitconfig"), "XDG_CACHE_HOME=", "XDG_CONFIG_HOME=", "LocalAppData="+r.home, "GOBIN="+r.path("bin"), "GOWORK=off", "DISPLAY=", "WAYLAND_DISPLAY=")
 	return r
 }
 
@@ -98,40 +98,28 @@ func (r *rig) write(name string, text []byte) {
 	r.ok(os.WriteFile(name, text, 0o644))
 }
 
-// copy copies the module to a folder and replaces the module's path in go.mod and in the imports.
-func (r *rig) copy(dir, module string) {
+// copy copies the files of the checkout to a folder, without git's own and without the pictures of
+// the docs.
+func (r *rig) copy(dir string) {
 	r.t.Helper()
-	old := gotool.Module()
-	r.ok(filepath.WalkDir(top, func(name string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		rel, err := filepath.Rel(top, name)
-		if err != nil {
-			return err
-		}
-		if d.IsDir() {
-			if rel != "." && (strings.HasPrefix(d.Name(), ".") || strings.HasPrefix(d.Name(), "_")) || rel == filepath.Join("docs", "pictures") {
-				return fs.SkipDir
-			}
-			if _, err := os.Stat(filepath.Join(name, "go.mod")); err == nil && rel != "." { // the go command omits other modules
-				return fs.SkipDir
-			}
-			return nil
-		}
-		if !d.Type().IsRegular() {
-			return nil
-		}
-		text, err := os.ReadFile(name)
+	r.ok(fs.WalkDir(os.DirFS(top), ".", func(name string, d fs.DirEntry, err error) error {
+		hidden := name != "." && name != ".ci" && strings.ContainsAny(path.Base(name)[:1], "._")
 		switch {
 		case err != nil:
 			return err
-		case module != old && rel == "go.mod":
-			text = bytes.Replace(text, []byte("module "+old+"\n"), []byte("module "+module+"\n"), 1)
-		case module != old && strings.HasSuffix(rel, ".go"):
-			text = renamed(r.t, text, old, module)
+		case d.IsDir() && (hidden || name == "docs/pictures"):
+			return fs.SkipDir
+		case hidden || !d.Type().IsRegular():
+			return nil
 		}
-		r.write(filepath.Join(dir, rel), text)
+		text, err := os.ReadFile(filepath.Join(top, name))
+		if err != nil {
+			return err
+		}
+		r.write(filepath.Join(dir, name), text)
+		if path.Dir(name) == ".ci" {
+			return os.Chmod(filepath.Join(dir, name), 0o755)
+		}
 		return nil
 	}))
 }
@@ -158,15 +146,14 @@ func renamed(t *testing.T, text []byte, old, module string) []byte {
 	return text
 }
 
-// submission writes the reference solution for exercise 1 as a submission in a module with the
-// given path.
-func (r *rig) submission(module string) string {
+// submission writes the reference solution for exercise 1 as a submission from a checkout.
+func (r *rig) submission() string {
 	r.t.Helper()
 	files, err := reference.Files(1, "main")
 	r.ok(err)
 	dir := r.path("class", "alice")
 	for name, text := range files {
-		r.write(filepath.Join(dir, "01-election", name), renamed(r.t, text, gotool.Module(), module))
+		r.write(filepath.Join(dir, "01-election", name), text)
 	}
 	return dir
 }
