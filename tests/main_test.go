@@ -1,10 +1,18 @@
 package tests
 
 import (
+	"flag"
+	"log"
 	"testing"
 
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/tests/suite"
 )
 
-func TestMain(m *testing.M) { suite.Main(m) }
+func TestMain(m *testing.M) {
+	flag.Parse()
+	if err := selectTwelve(); err != nil {
+		log.Fatal(err)
+	}
+	suite.Main(m)
+}

@@ -1,7 +1,10 @@
 package tests
 
 import (
+	"cmp"
 	"flag"
+	"fmt"
+	"strings"
 	"testing"
 
 	"raftarium/netsim/cluster"
@@ -16,6 +19,8 @@ var (
 	seeds     = flag.Int("seeds", slow.Count(1, 3), "how many seeds each of the twelve tests runs on")
 	firstSeed = flag.Uint64("seed", 1, "the first seed")
 	whose     = flag.String("node", "", "whose Raft runs the twelve tests: core, second or both; unless told, core on all seeds and second on the first")
+
+	onlyTwelve = flag.Bool("twelve", false, "run only the twelve tests, in order, and with core unless -node is set")
 )
 
 // code returns a Raft with raftarium's service and clients.
@@ -31,29 +36,40 @@ func ours() cluster.Code { return builtin.Code() }
 // second returns code with a Raft that is independent of raftarium's own.
 func second() cluster.Code { return code(secondnode.Implementation()) }
 
-// The twelve tests. Package suite describes them.
-
-func TestBasic(t *testing.T)                       { course(t) }
-func TestConcurrent(t *testing.T)                  { course(t) }
-func TestUnreliable(t *testing.T)                  { course(t) }
-func TestUnreliableOneKey(t *testing.T)            { course(t) }
-func TestOnePartition(t *testing.T)                { course(t) }
-func TestManyPartitionsOneClient(t *testing.T)     { course(t) }
-func TestManyPartitionsManyClients(t *testing.T)   { course(t) }
-func TestPersistOneClient(t *testing.T)            { course(t) }
-func TestPersistConcurrent(t *testing.T)           { course(t) }
-func TestPersistConcurrentUnreliable(t *testing.T) { course(t) }
-func TestPersistPartition(t *testing.T)            { course(t) }
-func TestPersistPartitionUnreliable(t *testing.T)  { course(t) }
-
 // The tests of later versions of the course.
 
 func TestSpeed(t *testing.T)                                  { course(t) }
 func TestPersistPartitionUnreliableLinearizable(t *testing.T) { course(t) }
 
+// selectTwelve applies the flag -twelve.
+func selectTwelve() error {
+	if !*onlyTwelve {
+		return nil
+	}
+	var names []string
+	for _, test := range suite.Tests() {
+		names = append(names, test.Name)
+	}
+	*whose = cmp.Or(*whose, "core")
+	return flag.Set("test.run", "^("+strings.Join(names, "|")+")$")
+}
+
+// twelve runs one of the twelve tests. Other implementations get them from [suite.Tests], so the
+// scenario that the test states must equal the one there.
+func twelve(t *testing.T, stated suite.Test) {
+	listed, _ := suite.Named(t.Name())
+	stated.Name, stated.What = listed.Name, listed.What
+	if fmt.Sprint(stated) != fmt.Sprint(listed) { // the text has the address of the scenario's function
+		t.Fatalf("the test states %+v, but suite.Tests has %+v", stated, listed)
+	}
+	course(t)
+}
+
 // course runs the test with t's name on each seed.
 func course(t *testing.T) {
-	t.Parallel()
+	if !*onlyTwelve {
+		t.Parallel()
+	}
 	test, ok := suite.Named(t.Name())
 	if !ok {
 		t.Fatalf("the suite has no test %s", t.Name())

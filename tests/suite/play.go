@@ -23,7 +23,11 @@ const (
 
 var allServers = script.Target{All: true}
 
-// generic is the course's generic test. Ten of the twelve tests use it.
+// Generic returns t with the scenario of ten of the twelve tests. In each of three rounds, new
+// clients append to their own keys and read them, under the faults that t selects. Afterwards each
+// key must have each Append exactly once, in order.
+func Generic(t Test) Test { return t.with(generic, rounds*(round+t.troubles()+rest)) }
+
 func generic(r *run) {
 	reader := r.newUsers(1)[0]
 	for range rounds {
@@ -95,7 +99,10 @@ func (r *run) partitions(end netsim.Time) {
 	}
 }
 
-// oneKey lets clients append concurrently to one key, over an unreliable network.
+// OneKey returns t with a scenario in which all clients append concurrently to one key. The value
+// must have each Append exactly once, in the order of its client.
+func OneKey(t Test) Test { return t.with(oneKey, 4*time.Second) }
+
 func oneKey(r *run) {
 	const key, each = "k", 10
 	users := r.newUsers(1 + r.test.Clients)
@@ -134,8 +141,11 @@ const (
 	afterHeal  = "Completion after heal"
 )
 
-// onePartition isolates the leader with one other server. The majority must continue, and the
-// minority must not. The waiting operations must complete after the heal.
+// OnePartition returns t with a scenario that isolates the leader and one other of five servers. The
+// majority must continue, and the minority must not. The waiting operations must complete after the
+// heal.
+func OnePartition(t Test) Test { return t.with(onePartition, 5*time.Second) }
+
 func onePartition(r *run) {
 	const key = "1"
 	r.begin(inMajority)

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -33,37 +34,29 @@ type Test struct {
 
 // Tests returns the twelve tests of the service, in the order of the course.
 func Tests() []Test {
-	tests := []Test{
-		{Name: "TestBasic", What: "One client", Clients: 1},
-		{Name: "TestConcurrent", What: "concurrent clients", Clients: 5},
-		{Name: "TestUnreliable", What: "unreliable", Clients: 5, Unreliable: true},
-		{
-			Name: "TestUnreliableOneKey", What: "Concurrent Append to same key, unreliable",
-			Servers: 3, Clients: 5, Unreliable: true, play: oneKey, Least: 4 * time.Second,
-		},
-		{
-			Name: "TestOnePartition", What: inMajority + " / " + inMinority + " / " + afterHeal,
-			play: onePartition, Least: 5 * time.Second,
-		},
-		{Name: "TestManyPartitionsOneClient", What: "many partitions", Clients: 1, Partitions: true},
-		{Name: "TestManyPartitionsManyClients", What: "many partitions, many clients", Clients: 5, Partitions: true},
-		{Name: "TestPersistOneClient", What: "persistence with one client", Clients: 1, Crash: true},
-		{Name: "TestPersistConcurrent", What: "persistence with concurrent clients", Clients: 5, Crash: true},
-		{
+	return []Test{
+		Generic(Test{Name: "TestBasic", What: "One client", Clients: 1}),
+		Generic(Test{Name: "TestConcurrent", What: "concurrent clients", Clients: 5}),
+		Generic(Test{Name: "TestUnreliable", What: "unreliable", Clients: 5, Unreliable: true}),
+		OneKey(Test{Name: "TestUnreliableOneKey", What: "Concurrent Append to same key, unreliable", Servers: 3, Clients: 5, Unreliable: true}),
+		OnePartition(Test{Name: "TestOnePartition", What: inMajority + " / " + inMinority + " / " + afterHeal}),
+		Generic(Test{Name: "TestManyPartitionsOneClient", What: "many partitions", Clients: 1, Partitions: true}),
+		Generic(Test{Name: "TestManyPartitionsManyClients", What: "many partitions, many clients", Clients: 5, Partitions: true}),
+		Generic(Test{Name: "TestPersistOneClient", What: "persistence with one client", Clients: 1, Crash: true}),
+		Generic(Test{Name: "TestPersistConcurrent", What: "persistence with concurrent clients", Clients: 5, Crash: true}),
+		Generic(Test{
 			Name: "TestPersistConcurrentUnreliable", What: "persistence with concurrent clients, unreliable",
 			Clients: 5, Unreliable: true, Crash: true,
-		},
-		{
+		}),
+		Generic(Test{
 			Name: "TestPersistPartition", What: "persistence with concurrent clients and repartitioning servers...",
 			Clients: 5, Crash: true, Partitions: true,
-		},
-		{
+		}),
+		Generic(Test{
 			Name: "TestPersistPartitionUnreliable", What: "persistence with concurrent clients and repartitioning servers, unreliable...",
 			Clients: 5, Unreliable: true, Crash: true, Partitions: true,
-		},
+		}),
 	}
-	complete(tests)
-	return tests
 }
 
 // ServiceTests returns the tests that later versions of the course add to the twelve.
@@ -118,16 +111,19 @@ const snapshotLimit = 1000
 
 // complete sets the fields that have default values.
 func complete(tests []Test) {
-	for i := range tests {
-		t := &tests[i]
-		if t.Servers == 0 {
-			t.Servers = 5
-		}
+	for i, t := range tests {
 		if t.play == nil {
-			t.play = generic
-			t.Least = rounds * (round + t.troubles() + rest)
+			tests[i] = Generic(t)
+		} else {
+			tests[i] = t.with(t.play, t.Least)
 		}
 	}
+}
+
+// with returns t with a scenario and its shortest duration. The default is five servers.
+func (t Test) with(play func(*run), least time.Duration) Test {
+	t.play, t.Least, t.Servers = play, least, cmp.Or(t.Servers, 5)
+	return t
 }
 
 // troubles returns the time that the faults of a round take in addition to its work: a pause before
