@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
@@ -99,7 +100,7 @@ func DescribeMessage(payload any) string {
 	case *raft.AppendEntries:
 		if n := len(m.Entries); n > 0 {
 			return fmt.Sprintf("append %s after %d (term %d), commit %d, term %d",
-				span(m.Entries[0].Index, m.Entries[n-1].Index), m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
+				words.Span(m.Entries[0].Index, m.Entries[n-1].Index), m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
 		}
 		return fmt.Sprintf("heartbeat after %d (term %d), commit %d, term %d", m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
 	case *raft.AppendEntriesReply:

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -133,12 +134,13 @@ func (o *observer) quorate(s *server, set uint32) bool {
 // reaches all of its members; they need not reach each other.
 func (o *observer) viewQuorum(v *View) {
 	w := o.w
+	links := liveness.Links(w.sim, w.up())
 	var group uint32
 	most, leader := 0, v.Leader()
 	for i := range v.Servers {
 		at := &v.Servers[i]
 		s := &w.servers[at.ID-1]
-		set := w.reach(s)
+		set := links[at.ID-1]
 		// A server without a vote cannot lead, even if it reaches all others.
 		if at.Quorum = s.up && o.quorate(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
 			continue

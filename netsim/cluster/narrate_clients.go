@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -23,7 +24,7 @@ func (n *narrator) noteRequest(c *client, snd *kv.ClientSend) {
 		n.add(NoteClient, snd.To, 0, "C%d tries again, at %s: %s (number %d, try %d)", c.id, name(snd.To), op, snd.Req.Seq, snd.Req.Try)
 		return
 	}
-	n.say(NoteClient, snd.To, 0, "C"+digits(c.id)+" asks "+name(snd.To)+": "+op+" (number "+digits(snd.Req.Seq)+")")
+	n.say(NoteClient, snd.To, 0, "C"+words.Digits(c.id)+" asks "+name(snd.To)+": "+op+" (number "+words.Digits(snd.Req.Seq)+")")
 }
 
 // noteReply narrates a registration or a refusal. It ignores replies that the client no longer
@@ -113,7 +114,7 @@ func inEntry(i raft.Index) string {
 	if i == 0 {
 		return "before"
 	}
-	return "in entry " + digits(i)
+	return "in entry " + words.Digits(i)
 }
 
 // noteFromSession narrates a repeated request that gets its reply from the session table.
@@ -143,7 +144,7 @@ func (n *narrator) noteDone(c *client, r *kv.Result) {
 			c.id, opText(c.lastOp), c.id)
 		return
 	}
-	text := "C" + digits(c.id) + " is done: " + opText(c.lastOp)
+	text := "C" + words.Digits(c.id) + " is done: " + opText(c.lastOp)
 	if c.lastOp.Kind == kv.Get {
 		from := max(0, len(r.Value)-24)
 		for from > 0 && from < len(r.Value) && !utf8.RuneStart(r.Value[from]) {

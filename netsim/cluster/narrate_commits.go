@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
@@ -16,9 +17,9 @@ func (n *narrator) noteCommit(s *server, role raft.Role, commit raft.Index) {
 	}
 	earlier := ""
 	if k := int(st.Commit - commit - 1); k > 0 {
-		earlier = ". The earlier " + span(commit+1, st.Commit-1) + byCount(k, " commits", " commit") + " with it"
+		earlier = ". The earlier " + words.Span(commit+1, st.Commit-1) + byCount(k, " commits", " commit") + " with it"
 	}
-	n.say(NoteCommit, s.id, st.Term, name(s.id)+" commits entry "+digits(st.Commit)+n.commitClause(s)+earlier)
+	n.say(NoteCommit, s.id, st.Term, name(s.id)+" commits entry "+words.Digits(st.Commit)+n.commitClause(s)+earlier)
 	n.precedeEffects(s)
 }
 
@@ -59,7 +60,7 @@ func (n *narrator) commitClause(s *server) string {
 	if ids := slices.DeleteFunc(w.serverIDs(), func(id raft.ID) bool { return !w.stores(id, st.Commit, term) }); len(ids) > 0 {
 		disks = byCount(len(ids), "the disk of ", "the disks of ") + names(ids)
 	}
-	return " of term " + digits(term) + " as leader of term " + digits(st.Term) + ". It is on " + disks
+	return " of term " + words.Digits(term) + " as leader of term " + words.Digits(st.Term) + ". It is on " + disks
 }
 
 // CommitReason returns a clause that explains the entry at a leader's commit index, right after

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -12,9 +13,9 @@ func (n *narrator) noteSave(s *server, sv *raft.Save) {
 	if sv.From == 0 || sv.From > s.lastLog || sv.Seq == 1 && n.w.code.Playback.Real() {
 		return
 	}
-	text := name(s.id) + " removes " + span(sv.From, s.lastLog)
+	text := name(s.id) + " removes " + words.Span(sv.From, s.lastLog)
 	if k := len(sv.Entries); k > 0 {
-		text += " from its log and stores the leader's " + span(sv.From, sv.Entries[k-1].Index) + " instead"
+		text += " from its log and stores the leader's " + words.Span(sv.From, sv.Entries[k-1].Index) + " instead"
 	} else {
 		text += " from its log"
 	}
@@ -77,21 +78,21 @@ func (n *narrator) noteTear(id raft.ID, asked, written int) {
 // noteCompact narrates a log compaction.
 func (n *narrator) noteCompact(s *server, c *raft.Compact) {
 	n.add(NoteOther, s.id, s.status.Term, "%s compacts %s into a snapshot of %d bytes",
-		name(s.id), span(s.disk.base()+1, c.Index), len(c.State))
+		name(s.id), words.Span(s.disk.base()+1, c.Index), len(c.State))
 }
 
 // noteInstall narrates that a service restores its state from a snapshot.
 func (n *narrator) noteInstall(s *server, snapshot *raft.Snapshot) {
 	if n.w.code.Playback != nil {
-		n.add(NoteOther, s.id, 0, "%s has a snapshot of %s", name(s.id), span(1, snapshot.Index))
+		n.add(NoteOther, s.id, 0, "%s has a snapshot of %s", name(s.id), words.Span(1, snapshot.Index))
 		return
 	}
 	if snapshot == s.disk.snapshot {
-		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which covers %s", name(s.id), span(1, snapshot.Index))
+		n.add(NoteOther, s.id, 0, "%s starts from its snapshot, which covers %s", name(s.id), words.Span(1, snapshot.Index))
 		return
 	}
 	n.add(NoteOther, s.id, s.status.Term, "%s installs a snapshot of %s",
-		name(s.id), span(1, snapshot.Index))
+		name(s.id), words.Span(1, snapshot.Index))
 }
 
 // noteChunk narrates the arrival of a snapshot chunk.

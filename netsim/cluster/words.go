@@ -1,43 +1,21 @@
 package cluster
 
 import (
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// name returns a server's name in a sentence: "S1".
-func name(id raft.ID) string {
-	if id == raft.None {
-		return strings.ToUpper(id.String())
-	}
-	return "S" + digits(id)
-}
+// Short names for the most frequent functions of package words.
 
-// digits formats a number that is not negative.
-func digits[N ~int | ~uint8 | ~uint16 | ~uint32 | ~uint64](n N) string {
-	return strconv.FormatUint(uint64(n), 10)
-}
-
-// names lists servers as people do: "S1, S2 and S3".
-func names(ids []raft.ID) string {
-	words := make([]string, len(ids))
-	for i, id := range ids {
-		words[i] = name(id)
-	}
-	return listed(words)
-}
-
-func listed(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return strings.Join(words, "")
-}
+func name(id raft.ID) string                 { return words.Name(id) }
+func names(ids []raft.ID) string             { return words.Names(ids) }
+func listed(items []string) string           { return words.List(items) }
+func byCount(n int, one, many string) string { return words.ByCount(n, one, many) }
 
 func endpointName(e script.Endpoint) string { return strings.ToUpper(e.String()) }
 
@@ -63,18 +41,4 @@ func opText(o kv.Op) string {
 		s = s[:end] + "..."
 	}
 	return s
-}
-
-func span(first, last raft.Index) string {
-	if first == last {
-		return "entry " + digits(first)
-	}
-	return "entries " + digits(first) + "-" + digits(last)
-}
-
-func byCount(n int, one, more string) string {
-	if n == 1 {
-		return one
-	}
-	return more
 }

@@ -5,18 +5,14 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
-
-// ProgressBound is the time within which a connected majority without message loss must make
-// progress on outstanding operations.
-const ProgressBound = 2 * time.Second
 
 // never is later than any time of a run.
 const never netsim.Time = math.MaxInt64
@@ -66,9 +62,7 @@ type World struct {
 	latest   raft.Config // the configuration while there is no leader: see config
 	configs  int         // last seen value of judge.Reconfigured
 
-	healedAt    netsim.Time // start of the period with an undisturbed majority, or never
-	environment environment // see access.go
-	settledAt   netsim.Time // end of the last fault or change of the environment
+	liveness    liveness.Monitor
 	committedAt netsim.Time // time of the last commit or read without the log
 	full        bool        // the network has exceeded its capacity
 	spent       bool        // the run has reached its memory limit: see limit.go
@@ -101,6 +95,7 @@ type scratch struct {
 	measured  logLength     // cache of hasLog
 	storeKeys []kv.KeyValue // cache of committedKeys, as of index storeAt
 	storeAt   raft.Index
+	described liveness.Cluster // see conditions
 
 	evDeliver  raft.Deliver
 	evTimer    raft.TimerFired

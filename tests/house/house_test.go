@@ -86,6 +86,7 @@ var directions = []struct {
 	allowed []string
 }{
 	{"", nil}, // the folder of go.mod
+	{"internal", []string{"raft"}},
 	{"raft", nil},
 	{"raft/core", []string{"raft"}},
 	{"kv", []string{"raft", "kv/internal/varint"}},
@@ -95,6 +96,8 @@ var directions = []struct {
 	{"kv/live/replay", []string{"raft", "raft/core", "kv/...", "netsim/..."}},
 	{"netsim", nil},
 	{"netsim/cluster", []string{"raft", "kv", "netsim", "netsim/cluster/..."}},
+	// These parts of the world get values, and have no way back.
+	{"netsim/cluster/internal", []string{"raft", "kv", "netsim", "netsim/cluster/check", "netsim/cluster/script", "netsim/cluster/internal/..."}},
 	{"netsim/cluster/check", []string{"raft", "kv", "netsim"}},
 	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain"}},
 	{"netsim/cluster/script/plain", nil},
@@ -132,7 +135,7 @@ func TestImportsGoOneWay(t *testing.T) {
 		for _, imp := range f.ast.Imports {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			ours, ok := strings.CutPrefix(path, module)
-			if !ok || ours == f.dir {
+			if !ok || ours == f.dir || under(ours, "internal") && !under(f.dir, "raft") { // all layers share the helpers for words
 				continue
 			}
 			if !slices.ContainsFunc(directions[best].allowed, func(a string) bool {
@@ -180,7 +183,7 @@ func TestNothingBelowVizIsImpure(t *testing.T) {
 	set, all := files(t)
 	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/world.go", "netsim/cluster/check/progress.go"}
 	for _, f := range all {
-		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim") {
+		if f.test || under(f.dir, "kv/live") || !under(f.dir, "internal", "raft", "kv", "netsim") {
 			continue
 		}
 		at := func(n ast.Node) string { p := set.Position(n.Pos()); return f.path + ":" + strconv.Itoa(p.Line) }

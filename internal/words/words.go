@@ -1,0 +1,79 @@
+// Package words formats names, lists and plurals for the messages of all layers.
+package words
+
+import (
+	"math/bits"
+	"strconv"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// Integer is a type of numbers in messages.
+type Integer interface {
+	~int | ~int32 | ~int64 | ~uint8 | ~uint16 | ~uint32 | ~uint64
+}
+
+// Digits formats a number. It is faster than package fmt.
+func Digits[N Integer](n N) string {
+	if n < 0 {
+		return strconv.FormatInt(int64(n), 10)
+	}
+	return strconv.FormatUint(uint64(n), 10)
+}
+
+// Name returns a server's name in a sentence: "S1".
+func Name(id raft.ID) string {
+	if id == raft.None {
+		return strings.ToUpper(id.String())
+	}
+	return "S" + Digits(id)
+}
+
+// Names lists servers: "S1, S2 and S3".
+func Names(ids []raft.ID) string {
+	list := make([]string, len(ids))
+	for i, id := range ids {
+		list[i] = Name(id)
+	}
+	return List(list)
+}
+
+// Set lists a set of servers, in which bit 0 stands for S1.
+func Set(set uint32) string {
+	var ids []raft.ID
+	for ; set != 0; set &= set - 1 {
+		ids = append(ids, raft.ID(bits.TrailingZeros32(set)+1))
+	}
+	return Names(ids)
+}
+
+// List joins items: "a, b and c".
+func List(items []string) string {
+	if n := len(items); n > 1 {
+		return strings.Join(items[:n-1], ", ") + " and " + items[n-1]
+	}
+	return strings.Join(items, "")
+}
+
+// ByCount selects the singular or the plural.
+func ByCount[N Integer](n N, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
+}
+
+// Plural returns a number with its noun: "1 entry" or "5 entries".
+func Plural[N Integer](n N, one, many string) string { return Digits(n) + " " + ByCount(n, one, many) }
+
+// Count is Plural for a noun whose plural ends in "s".
+func Count[N Integer](n N, noun string) string { return Plural(n, noun, noun+"s") }
+
+// Span names a range of log entries: "entry 3" or "entries 3-5".
+func Span(first, last raft.Index) string {
+	if first == last {
+		return "entry " + Digits(first)
+	}
+	return "entries " + Digits(first) + "-" + Digits(last)
+}

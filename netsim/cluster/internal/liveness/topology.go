@@ -1,0 +1,104 @@
+package liveness
+
+import (
+	"math/bits"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+)
+
+// Topology contains, for each running server, the set of running servers that are linked to it in
+// both directions, including itself. A server runs if it is up and not paused.
+type Topology [script.MaxServers]uint32
+
+// Links returns the topology of the servers that are up.
+func Links(net Network, up uint32) (t Topology) {
+	running := where(up, func(n netsim.NodeID) bool { return !net.Paused(n) })
+	for rest := running; rest != 0; rest &= rest - 1 {
+		i := bits.TrailingZeros32(rest)
+		t[i] = linked(net, node(i), running) | 1<<i
+	}
+	return t
+}
+
+// node returns the node of the server with a bit.
+func node(bit int) netsim.NodeID { return netsim.NodeID(bit + 1) }
+
+// where returns the servers of a set that meet a condition.
+func where(set uint32, meets func(netsim.NodeID) bool) uint32 {
+	for rest := set; rest != 0; rest &= rest - 1 {
+		if i := bits.TrailingZeros32(rest); !meets(node(i)) {
+			set &^= 1 << i
+		}
+	}
+	return set
+}
+
+// linked returns the servers of a set that are linked to a node in both directions.
+func linked(net Network, to netsim.NodeID, set uint32) uint32 {
+	return where(set, func(n netsim.NodeID) bool { return !net.IsCut(to, n) && !net.IsCut(n, to) })
+}
+
+// reachedBy returns the set of servers that are linked to a client in both directions.
+func (c *Cluster) reachedBy(cl *Client) uint32 { return linked(c.Net, cl.Node, 1<<c.Servers-1) }
+
+// running returns the set of servers that are up and not paused.
+func (c *Cluster) running() uint32 {
+	return where(c.Up, func(n netsim.NodeID) bool { return !c.Net.Paused(n) })
+}
+
+// healthy returns the set of servers that run and can write.
+func (c *Cluster) healthy() uint32 {
+	return where(c.running(), func(n netsim.NodeID) bool { return !c.Net.Full(n) })
+}
+
+// connectedMajority returns a majority within set whose servers are all connected to each other,
+// or 0. Each level of the search removes a server, so its depth is the size of a minority.
+func (c *Cluster) connectedMajority(links *Topology, set uint32) uint32 {
+	if !c.Majority(set) {
+		return 0
+	}
+	for rest := set; rest != 0; rest &= rest - 1 {
+		i := bits.TrailingZeros32(rest)
+		if set&^links[i] == 0 {
+			continue
+		}
+		// Either the servers that i cannot reach are no members, or i is none.
+		if group := c.connectedMajority(links, set&links[i]); group != 0 {
+			return group
+		}
+		return c.connectedMajority(links, set&^(1<<i))
+	}
+	return set
+}
+
+// isolatedMajority returns a majority that no other server can disturb, or 0. Its servers are
+// healthy, connected to each other, and cut off from all other running servers.
+func (c *Cluster) isolatedMajority(links *Topology) uint32 {
+	healthy := c.healthy()
+	for _, group := range links[:c.Servers] {
+		if group&^healthy == 0 && c.Majority(group) && c.isolated(links, group) {
+			return group
+		}
+	}
+	return 0
+}
+
+// isolated reports whether the servers of a group have all links to each other, and none to or
+// from another running server.
+func (c *Cluster) isolated(links *Topology, group uint32) bool {
+	for i := range c.Servers {
+		if group>>i&1 == 0 {
+			continue
+		}
+		if links[i] != group {
+			return false
+		}
+		for k := range c.Servers {
+			if group>>k&1 == 0 && links[k] != 0 && !(c.Net.IsCut(node(i), node(k)) && c.Net.IsCut(node(k), node(i))) {
+				return false
+			}
+		}
+	}
+	return true
+}
