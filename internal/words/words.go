@@ -2,6 +2,7 @@
 package words
 
 import (
+	"fmt"
 	"math/bits"
 	"strconv"
 	"strings"
@@ -25,10 +26,13 @@ func Digits[N Integer](n N) string {
 // Name returns a server's name in a sentence: "S1".
 func Name(id raft.ID) string {
 	if id == raft.None {
-		return strings.ToUpper(id.String())
+		return Upper(id)
 	}
 	return "S" + Digits(id)
 }
+
+// Upper returns the name of a server, a client or an endpoint in a sentence: "C1".
+func Upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
 
 // Names lists servers: "S1, S2 and S3".
 func Names(ids []raft.ID) string {

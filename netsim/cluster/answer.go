@@ -68,20 +68,20 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 	if !slices.Contains(s.serverIDs(), id) {
 		return Answer{}, fmt.Errorf("%s is not in the cluster, which has %s", name(id), names(s.serverIDs()))
 	}
-	b := s.ballot(s.serverByID(id))
-	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.text), Votes: b.votes}
-	switch doubt := s.ballotDoubt(s.serverByID(id)); {
-	case b.wins:
+	b := s.proofs().Ballot(id)
+	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.Text), Votes: b.Votes}
+	switch doubt := s.proofs().BallotDoubt(id); {
+	case b.Wins:
 		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {
 			a.Reason += " But no attempt to play this election succeeded."
 		}
 	case doubt != "":
 		a.Reason += " This is no proof: " + doubt + "."
-	case b.open && s.serverByID(id).status.Role != raft.Candidate:
+	case b.Open && s.serverByID(id).status.Role != raft.Candidate:
 		a.Reason += " But a former voter may campaign while it does not know that the change is committed."
-	case b.open:
+	case b.Open:
 		a.Reason += " But it is a candidate, and earlier votes may still count."
-	case b.votes == nil:
+	case b.Votes == nil:
 		a.Decision = No
 	default:
 		a.Decision = No
@@ -91,43 +91,20 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 }
 
 func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
-	e, err := s.findEntry(index, term)
+	e, err := s.proofs().FindEntry(index, term)
 	if err != nil {
 		return Answer{}, err
 	}
-	proved, text := s.safe(e)
+	proved, text := s.proofs().Safe(e)
 	a := Answer{Question: fmt.Sprintf("Can %v still be lost?", e), Decision: No, Reason: sentence(text)}
-	if !proved && !s.demonstrate(&a, fmt.Sprintf("Entry %d of term %d is lost", e.index, e.term), func(d *director) bool { return d.lose(e) }) {
+	if !proved && !s.demonstrate(&a, fmt.Sprintf("Entry %d of term %d is lost", e.Index, e.Term), func(d *director) bool { return d.lose(e) }) {
 		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
-	} else if doubt := s.doubt(); doubt != "" {
+	} else if doubt := s.proofs().Doubt(); doubt != "" {
 		a.Reason += " " + sentence(doubt)
-	} else if !proved && s.judge.CommittedTerm(e.index) == 0 && len(s.keepers(e, s.latest.Voters)) >= raft.Quorum(len(s.latest.Voters)) {
+	} else if !proved && s.judge.CommittedTerm(e.Index) == 0 && len(s.proofs().Keepers(e, s.latest.Voters)) >= raft.Quorum(len(s.latest.Voters)) {
 		a.Reason += " The entry is on a majority, but that alone does not commit it (§5.4.2)."
 	}
 	return a, nil
-}
-
-func (w *World) findEntry(index raft.Index, term raft.Term) (position, error) {
-	var terms []raft.Term
-	for _, id := range w.serverIDs() {
-		for _, l := range []termLog{w.presentLog(w.serverByID(id)), w.durableLog(w.serverByID(id))} {
-			if index >= 1 && index <= l.last && !slices.Contains(terms, l.termAt(index)) {
-				terms = append(terms, l.termAt(index))
-			}
-		}
-	}
-	switch slices.Sort(terms); {
-	case terms == nil:
-		return position{}, fmt.Errorf("no log has an entry at index %d at %v", index, w.Now())
-	case term == 0 && len(terms) == 1 || slices.Contains(terms, term):
-		return position{index, cmp.Or(term, terms[0])}, nil
-	}
-	words := make([]string, len(terms))
-	for i, t := range terms {
-		words[i] = fmt.Sprint(t)
-	}
-	return position{}, fmt.Errorf("the logs have %s %s at index %d: name the term, like safe:%[3]d:%d",
-		byCount(len(terms), "only term", "the terms"), listed(words), index, terms[0])
 }
 
 // demonstrate plays attempts on copies of the run, and completes the answer if one succeeds.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -21,9 +22,9 @@ func planDo(w *World, a script.Do) (effect, error) {
 		busy := len(c.open) >= w.window()
 		w.invoke(c, a.Op, a.Via)
 		if busy {
-			return fmt.Sprintf("C%d will %s when it is free", a.Client, opText(a.Op))
+			return fmt.Sprintf("C%d will %s when it is free", a.Client, narration.OpText(a.Op))
 		}
-		return fmt.Sprintf("C%d begins: %s", a.Client, opText(a.Op))
+		return fmt.Sprintf("C%d begins: %s", a.Client, narration.OpText(a.Op))
 	}, nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -130,12 +131,7 @@ func clientNode(id kv.ClientID) netsim.NodeID {
 	return netsim.NodeID(script.MaxServers) + netsim.NodeID(id)
 }
 
-func endpoint(n netsim.NodeID) script.Endpoint {
-	if n <= script.MaxServers {
-		return script.Endpoint{Server: raft.ID(n)}
-	}
-	return script.Endpoint{Client: kv.ClientID(n - script.MaxServers)}
-}
+func endpoint(n netsim.NodeID) script.Endpoint { return mark.Endpoint(n) }
 
 func nodeOf(e script.Endpoint) netsim.NodeID {
 	if e.Server != raft.None {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -98,7 +99,7 @@ func (d *director) until(limit time.Duration, holds func() bool) bool {
 func (d *director) roundTrip() time.Duration { return 2 * (d.sim.MaxLatency() + d.sim.MaxDisk()) }
 
 func (d *director) those(meets func(*server) bool) []raft.ID {
-	return among(d.serverIDs(), func(id raft.ID) bool { return meets(d.serverByID(id)) })
+	return slices.DeleteFunc(d.serverIDs(), func(id raft.ID) bool { return !meets(d.serverByID(id)) })
 }
 
 // joinIDs returns servers as the arguments of an action.
@@ -133,7 +134,7 @@ func (d *director) cutLinks() {
 	}
 }
 
-func (d *director) unsaved(s *server) bool { return d.presentLog(s).end() != d.durableLog(s).end() }
+func (d *director) unsaved(s *server) bool { return d.presentLog(s).End() != d.durableLog(s).End() }
 
 // prepare brings the cluster to a state in which all servers are up and answer vote requests.
 func (d *director) prepare(candidate *server) bool {
@@ -156,8 +157,8 @@ func (d *director) prepare(candidate *server) bool {
 		d.cutLinks()
 	}
 	stops := func(s *server) bool { return s.leading() || d.sim.Paused(s.node) }
-	if end := d.presentLog(candidate).end(); stops(candidate) {
-		d.until(d.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.durableLog(candidate).has(end) })
+	if end := d.presentLog(candidate).End(); stops(candidate) {
+		d.until(d.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.durableLog(candidate).Has(end) })
 	}
 	d.affect("crash", "%s crashes.", "%s crash.", stops)
 	d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
@@ -173,17 +174,17 @@ func (d *director) prepare(candidate *server) bool {
 // elect makes a server win an election with its present log.
 func (d *director) elect(id raft.ID) bool {
 	s := d.serverByID(id)
-	end, b := d.presentLog(s).end(), d.ballot(s)
-	if d.votes = b.votes; end.index == 0 {
-		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.granted), "vote", "votes"), names(b.granted))
+	end, b := d.presentLog(s).End(), d.proofs().Ballot(id)
+	if d.votes = b.Votes; end.Index == 0 {
+		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.Granted), "vote", "votes"), names(b.Granted))
 	} else {
-		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, byCount(len(b.granted), "vote", "votes"), names(b.granted))
+		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, byCount(len(b.Granted), "vote", "votes"), names(b.Granted))
 	}
 	if !d.prepare(s) || s.leading() {
 		return false
 	}
 	others := d.those(func(o *server) bool { return o != s })
-	if voters := among(b.granted, d.has); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
+	if voters := slices.DeleteFunc(b.Granted, func(id raft.ID) bool { return !d.has(id) }); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
 		d.do("partition %s", joinIDs(voters, " "))
 		d.tell("The links between %s work again.", names(voters))
 	} else {
@@ -206,15 +207,15 @@ func (d *director) elect(id raft.ID) bool {
 }
 
 // campaign lets a server time out until it leads. It fails if the end of its log changes before.
-func (d *director) campaign(s *server, end position) bool {
-	same := d.presentLog(s).end() == end
+func (d *director) campaign(s *server, end proof.Position) bool {
+	same := d.presentLog(s).End() == end
 	for try := 0; try < 3 && same && d.leader() == nil; try++ { // the first may only teach it the term
 		if try == 1 {
 			d.tell("One timeout was not enough.")
 		}
 		d.do("timeout %v", s.id)
 		d.until(2*d.roundTrip(), func() bool {
-			same = same && (s.leading() || d.presentLog(s).end() == end)
+			same = same && (s.leading() || d.presentLog(s).End() == end)
 			return d.leader() != nil
 		})
 	}
@@ -223,7 +224,7 @@ func (d *director) campaign(s *server, end position) bool {
 
 // write makes a leader store an entry of its own term, unless it has one.
 func (d *director) write(s *server) bool {
-	if d.presentLog(s).end().term != s.status.Term {
+	if d.presentLog(s).End().Term != s.status.Term {
 		client := 1 + slices.IndexFunc(d.clients[:d.active], func(c client) bool { return !d.Busy(c.id) && !d.sim.IsCut(c.node, s.node) })
 		if client == 0 {
 			client = d.active + 1
@@ -232,17 +233,17 @@ func (d *director) write(s *server) bool {
 		d.do("put c%d y new via %v", client, s.id)
 		d.tell("C%d sends a command to %s.", client, name(s.id))
 	}
-	return d.until(4*d.roundTrip(), func() bool { return d.durableLog(s).end().term == s.status.Term })
+	return d.until(4*d.roundTrip(), func() bool { return d.durableLog(s).End().Term == s.status.Term })
 }
 
 // rivals returns the servers that can win without an entry.
-func (d *director) rivals(e position) []raft.ID {
-	return d.those(func(s *server) bool { return !d.presentLog(s).has(e) && d.ballot(s).wins })
+func (d *director) rivals(e proof.Position) []raft.ID {
+	return d.those(func(s *server) bool { return !d.presentLog(s).Has(e) && d.proofs().Ballot(s.id).Wins })
 }
 
 // makeRival tries to change the logs so that a server can win without an entry.
-func (d *director) makeRival(e position) {
-	stale := d.those(func(s *server) bool { return s.leading() && !d.presentLog(s).has(e) })
+func (d *director) makeRival(e proof.Position) {
+	stale := d.those(func(s *server) bool { return s.leading() && !d.presentLog(s).Has(e) })
 	switch way := d.attempt % 3; {
 	case way == 2:
 		d.tell("The messages in flight arrive.")
@@ -257,10 +258,10 @@ func (d *director) makeRival(e position) {
 }
 
 // lose lets a server without an entry lead, and remove it from all logs.
-func (d *director) lose(e position) bool {
-	holders := d.holders(e)
+func (d *director) lose(e proof.Position) bool {
+	holders := d.proofs().Holders(e)
 	d.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
-	if s := d.leader(); s != nil && d.attempt == 0 && !d.presentLog(s).has(e) {
+	if s := d.leader(); s != nil && d.attempt == 0 && !d.presentLog(s).Has(e) {
 		d.tell("%s leads term %d without the entry.", name(s.id), s.status.Term)
 		d.reason = d.told[0] + " A leader overwrites entries that conflict with its log (§5.3)."
 		d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
@@ -282,10 +283,10 @@ func (d *director) lose(e position) bool {
 }
 
 // overwrite runs until no server has an entry, and a leader without it has committed one of its own.
-func (d *director) overwrite(s *server, e position) bool {
+func (d *director) overwrite(s *server, e proof.Position) bool {
 	d.healLinks()
 	term := s.status.Term
-	lost := func() bool { return d.presentLog(s).termAt(s.status.Commit) == term && len(d.holders(e)) == 0 }
+	lost := func() bool { return d.presentLog(s).TermAt(s.status.Commit) == term && len(d.proofs().Holders(e)) == 0 }
 	if !d.write(s) || !d.until(20*(d.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
 		return false
 	}

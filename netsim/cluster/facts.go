@@ -9,6 +9,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -46,9 +47,9 @@ func (w *World) holds(f *script.Fact) bool {
 		commit := w.subject(f).status.Commit
 		is = commit >= raft.Index(f.N) && (f.N > 0 || commit == 0)
 	case script.FactElectable:
-		is = w.ballot(w.subject(f)).wins
+		is = w.proofs().Ballot(f.Server).Wins
 	case script.FactSafe:
-		is, _ = w.safe(position{raft.Index(f.N), f.Term})
+		is, _ = w.proofs().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
 	case script.FactWaits:
 		is = w.Busy(f.Client)
 	case script.FactValue:
@@ -161,9 +162,9 @@ func (w *World) actual(f *script.Fact) string {
 	case script.FactLeaders:
 		return w.leadersText()
 	case script.FactElectable:
-		return w.ballot(w.subject(f)).text
+		return w.proofs().Ballot(f.Server).Text
 	case script.FactSafe:
-		proved, text := w.safe(position{raft.Index(f.N), f.Term})
+		proved, text := w.proofs().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
 		if !proved {
 			return "safety is not proved: " + text
 		}

@@ -6,6 +6,8 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -15,10 +17,10 @@ import (
 // no effect on the run. Output that the options do not request costs one comparison.
 type observer struct {
 	w           *World
-	narrator    *narrator // nil without Options.Narrate
-	recording   bool      // the trace or Options.Observe needs a record of each event
-	violations  int       // number of violations seen so far
-	transitions uint64    // changes of a role or a term
+	narrator    *narration.Narrator // nil without Options.Narrate
+	recording   bool                // the trace or Options.Observe needs a record of each event
+	violations  int                 // number of violations seen so far
+	transitions uint64              // changes of a role or a term
 	stats       Stats
 	trace       records
 	completed   []Completion
@@ -33,6 +35,7 @@ type observer struct {
 	// Reused memory.
 	untraced netsim.Record
 	flights  []netsim.Flight
+	client   kv.ClientStatus
 }
 
 const (
@@ -43,7 +46,7 @@ const (
 func newObserver(w *World) observer {
 	o := observer{w: w, recording: w.opt.Trace >= 0 || w.opt.Observe != nil, trace: newRecords(cmp.Or(w.opt.Trace, defaultTrace))}
 	if w.opt.Narrate {
-		o.narrator = &narrator{w: w, told: map[netsim.EventID]string{}}
+		o.narrator = newNarrator(w)
 	}
 	return o
 }
@@ -54,9 +57,9 @@ func (o *observer) clone(w *World) observer {
 	c.w, c.recording, c.trace = w, w.opt.Trace >= 0, o.trace.clone()
 	c.completed, c.lost = slices.Clone(o.completed), slices.Clone(o.lost)
 	c.service = o.service.clone()
-	c.untraced, c.flights = netsim.Record{}, nil
+	c.untraced, c.flights, c.client = netsim.Record{}, nil, kv.ClientStatus{}
 	if o.narrator != nil {
-		c.narrator = o.narrator.clone(w)
+		c.narrator = o.narrator.Clone(narrated{w})
 	}
 	return c
 }
@@ -66,14 +69,14 @@ func (o *observer) notes(from int) ([]Note, int) {
 	if o.narrator == nil {
 		return nil, 0
 	}
-	return o.narrator.since(from), o.narrator.next()
+	return o.narrator.Since(from), o.narrator.Next()
 }
 
 // keepLast implements World.KeepLast.
 func (o *observer) keepLast(events int) {
 	o.trace.keep(events)
 	if o.narrator != nil {
-		o.narrator.keep(o.w.event + 1 - min(o.w.event, netsim.EventID(events)))
+		o.narrator.Keep(o.w.event + 1 - min(o.w.event, netsim.EventID(events)))
 	}
 }
 
@@ -95,7 +98,7 @@ func (o *observer) record(ev *netsim.Event) {
 	r.ID, r.Cause, r.At, r.Kind, r.Why, r.Node, r.Peer = w.event, ev.Cause, w.sim.Now(), ev.Kind, ev.Why(), ev.Node, ev.Peer
 	r.Key, r.Payload, r.Sent, r.Number = ev.Key, ev.Payload, ev.Sent, ev.Number
 	if ev.Kind == netsim.Timer && ev.Node > script.MaxServers && ev.Node != operator && w.client(ev.Node).pausing>>ev.Key&1 != 0 {
-		r.Payload = pause{}
+		r.Payload = mark.Pause{}
 	}
 	if w.opt.Observe != nil {
 		w.opt.Observe(r)
@@ -109,21 +112,21 @@ func (o *observer) started() { o.event(&netsim.Event{Kind: KindStart}) }
 func (o *observer) acting(a script.Action) {
 	o.event(&netsim.Event{Kind: KindAction, Cause: o.w.commentary.cause, Payload: a})
 	if o.narrator != nil {
-		o.narrator.reserveAction()
+		o.narrator.ReserveAction()
 	}
 }
 
 // silent reports that the current action has no effect and needs no sentence.
 func (o *observer) silent() {
 	if o.narrator != nil {
-		o.narrator.releaseAction()
+		o.narrator.ReleaseAction()
 	}
 }
 
 // acted reports the result of the current action.
 func (o *observer) acted(text string, fault bool) {
 	if o.narrator != nil {
-		o.narrator.noteAction(text, fault)
+		o.narrator.Action(text, fault)
 	}
 }
 
@@ -131,7 +134,7 @@ func (o *observer) acted(text string, fault bool) {
 func (o *observer) judged() {
 	all := o.w.judge.Violations()
 	if o.narrator != nil {
-		o.narrator.noteViolations(all[o.violations:])
+		o.narrator.Violations(all[o.violations:])
 	}
 	o.violations = len(all)
 }
@@ -157,21 +160,21 @@ func (o *observer) discarded() { o.stats.Lost++ }
 // overflowed reports that the network is full for the first time.
 func (o *observer) overflowed() {
 	if o.narrator != nil {
-		o.narrator.noteOverflow()
+		o.narrator.Overflow(brim)
 	}
 }
 
 // stopped reports that the world stopped a faulty server or client.
 func (o *observer) stopped(node netsim.NodeID, reason string) {
 	if o.narrator != nil {
-		o.narrator.noteStop(endpoint(node), reason)
+		o.narrator.Stop(endpoint(node), reason)
 	}
 }
 
 // ended reports that the run cannot continue.
 func (o *observer) ended(reason error) {
 	if o.narrator != nil {
-		o.narrator.noteEnd(reason)
+		o.narrator.Remark(raft.None, reason.Error())
 	}
 }
 
@@ -180,28 +183,28 @@ func (o *observer) ended(reason error) {
 // delivering reports a message before its receiver handles it.
 func (o *observer) delivering(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
-		o.narrator.noteDelivery(s, from, m)
+		o.narrator.Delivery(s.narrated(), from, m)
 	}
 }
 
 // delivered reports the same message afterwards.
 func (o *observer) delivered(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
-		o.narrator.noteRefusal(s, from, m)
+		o.narrator.Delivered(s.narrated(), from, m)
 	}
 }
 
 // inspecting reports a node's old status, before the world overwrites it.
 func (o *observer) inspecting(st *raft.Status) {
 	if o.narrator != nil {
-		o.narrator.remember(st)
+		o.narrator.Remember(st)
 	}
 }
 
 // status reports a node's status after a step.
 func (o *observer) status(s *server) {
 	if o.narrator != nil {
-		o.narrator.noteStatus(s)
+		o.narrator.Status(s.narrated())
 	}
 }
 
@@ -217,7 +220,7 @@ func (o *observer) roleChanged(st *raft.Status, role raft.Role, term raft.Term) 
 // saving reports that a node requests a save.
 func (o *observer) saving(s *server, sv *raft.Save) {
 	if o.narrator != nil {
-		o.narrator.noteSave(s, sv)
+		o.narrator.Save(s.narrated(), sv, s.lastLog)
 	}
 }
 
@@ -235,21 +238,21 @@ func (o *observer) keepOverwritten(s *server, sv *raft.Save) {
 // torn reports a crash during a write: see World.tear.
 func (o *observer) torn(id raft.ID, asked, written int) {
 	if o.narrator != nil {
-		o.narrator.noteTear(id, asked, written)
+		o.narrator.Tear(id, asked, written)
 	}
 }
 
 // compacting reports that a service passes a snapshot to its node.
 func (o *observer) compacting(s *server, c *raft.Compact) {
 	if o.narrator != nil {
-		o.narrator.noteCompact(s, c)
+		o.narrator.Compact(s.narrated(), c, s.disk.base())
 	}
 }
 
 // installing reports that a node passes a snapshot to its service.
 func (o *observer) installing(s *server, snapshot *raft.Snapshot) {
 	if o.narrator != nil {
-		o.narrator.noteInstall(s, snapshot)
+		o.narrator.Install(s.narrated(), snapshot, snapshot == s.disk.snapshot)
 	}
 }
 
@@ -261,21 +264,25 @@ func (o *observer) requested(c *client, snd *kv.ClientSend) {
 		o.stats.Retries++
 	}
 	if o.narrator != nil {
-		o.narrator.noteRequest(c, snd)
+		o.narrator.Request(c.id, snd)
 	}
 }
 
 // readAsked reports that a node has received a read. waiting is the number of its reads before.
 func (o *observer) readAsked(s *server, waiting int) {
 	if o.narrator != nil && s.up && s.status.Reads > waiting {
-		o.narrator.noteAsksForRead(s, waiting > 0)
+		var st kv.ServerStatus
+		if try("Inspect", func() { s.kv.Inspect(&st) }) != "" {
+			st.Reading = nil
+		}
+		o.narrator.AsksForRead(s.narrated(), waiting > 0, &st)
 	}
 }
 
 // served reports that a server answers a Get without the log.
 func (o *observer) served(s *server, r *kv.Reply) {
 	if o.narrator != nil {
-		o.narrator.noteServed(s, r)
+		o.narrator.Served(s.narrated(), r, viewTimer(o.w.sim, s, s.status.LeaseEnds).Left)
 	}
 }
 
@@ -305,7 +312,7 @@ func (o *observer) sessionDecided(s *server, p *kv.Performed) {
 		l.Repeated = o.w.event
 	}
 	if o.narrator != nil {
-		o.narrator.notePerformed(s, p)
+		o.narrator.Performed(s.narrated(), p, o.w.knows(p.Client) && o.w.clients[p.Client-1].gaveUp)
 	}
 }
 
@@ -315,7 +322,7 @@ func (o *observer) answeredFromSession(s *server, r *kv.Reply) {
 	o.recognized(s, r.Client, r.Seq, 0)
 	if o.narrator != nil {
 		o.keepAnswer(s, r)
-		o.narrator.noteFromSession(s, r)
+		o.narrator.FromSession(s.narrated(), r)
 	}
 }
 
@@ -340,21 +347,29 @@ func (o *observer) replyLost(ev *netsim.Event, r *kv.Reply) {
 		o.lostReply = LostReply{Event: o.w.event, From: from, Client: r.Client, Seq: r.Seq, Op: call.op, Index: r.Index}
 	}
 	if o.narrator != nil {
-		o.narrator.noteLostReply(from, r, call.op)
+		o.narrator.LostReply(from, r, call.op)
 	}
 }
 
 // replied reports a reply before its client handles it.
 func (o *observer) replied(c *client, from raft.ID, r *kv.Reply) {
-	if o.narrator != nil {
-		o.narrator.noteReply(c, from, r)
+	if o.narrator != nil && c.failed == "" && (r.Status != kv.OK || o.w.cfg.Sessions != 0) {
+		o.narrateReply(c, from, r)
+	}
+}
+
+func (o *observer) narrateReply(c *client, from raft.ID, r *kv.Reply) {
+	st := &o.client
+	*st = kv.ClientStatus{Outstanding: st.Outstanding[:0]}
+	if try("Inspect", func() { c.m.Inspect(st) }) == "" {
+		o.narrator.Reply(c.id, st, from, r)
 	}
 }
 
 // gaveUp reports that a client ends an operation with "via". refusal is nil after a timeout.
 func (o *observer) gaveUp(c *client, call *opened, refusal *kv.Reply) {
 	if o.narrator != nil {
-		o.narrator.noteGivenUp(c, call, refusal)
+		o.narrator.GivenUp(c.id, call.op, call.seq, call.via, refusal)
 	}
 }
 
@@ -377,36 +392,50 @@ func (o *observer) returned(c *client, call *opened, r *kv.Result) {
 		o.completed = append(o.completed, Completion{Client: c.id, Op: call.op, Result: *r, Invoked: call.since, At: o.w.sim.Now()})
 	}
 	if o.narrator != nil {
-		o.narrator.noteDone(c, r)
+		o.narrator.Done(c.id, c.lastOp, r, o.w.code.Playback.Outcome(c.id, r.Seq))
 	}
 }
 
 // Events of the operator.
 
 // change reports the stage of a membership change. leader may be nil.
-func (o *observer) change(r *request, leader *server, at stage) {
-	if o.narrator != nil {
-		o.narrator.noteChange(r, leader, at)
+func (o *observer) change(r *request, leader *server, at narration.Stage) {
+	if o.narrator == nil {
+		return
 	}
+	w := o.w
+	c := narration.Change{Event: r.event, Noun: r.noun, IDs: r.ids, Stage: at, Reason: r.lost, Index: r.index, Config: w.config()}
+	if leader != nil {
+		c.Leader, c.Term = leader.id, leader.status.Term
+	}
+	switch at {
+	case narration.Blocked:
+		c.Reason = w.obstacle(leader, r)
+	case narration.Impossible:
+		_, c.Reason = r.apply(w.config())
+	}
+	o.narrator.Change(&c, func(event netsim.EventID) bool {
+		return slices.ContainsFunc(w.requests, func(open request) bool { return open.event == event && !open.over })
+	})
 }
 
 // left reports that a removed server has left the network.
 func (o *observer) left(s *server) {
 	if o.narrator != nil {
-		o.narrator.noteLeft(s)
+		o.narrator.Left(s.narrated())
 	}
 }
 
 // transferAnswered reports the outcome of a leadership transfer.
 func (o *observer) transferAnswered(s *server, a *raft.Answer) {
 	if o.narrator != nil {
-		o.narrator.noteTransfer(s, a)
+		o.narrator.Transfer(s.narrated(), a)
 	}
 }
 
 // expiryAnswered reports the outcome of a proposal to end a session.
 func (o *observer) expiryAnswered(s *server, a *raft.Answer) {
 	if o.narrator != nil {
-		o.narrator.noteExpiry(s, a)
+		o.narrator.Expiry(s.narrated(), a)
 	}
 }

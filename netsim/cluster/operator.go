@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -16,7 +18,7 @@ import (
 // current leader. It retries for a limited time if the leader is busy or changes.
 
 // operator is the node that owns the retry timer. It sends and receives no messages.
-const operator = netsim.NodeID(script.MaxServers + script.MaxClients + 1)
+const operator = mark.Operator
 
 const (
 	// operatorPause is the time between retries, and operatorTries their limit: 10 s in total.
@@ -55,23 +57,8 @@ type request struct {
 	index  raft.Index   // of its entry, if taken
 }
 
-// stage is the state of a request, as the operator reports it to the observer.
-type stage uint8
-
-const (
-	awaitsLeader stage = iota
-	awaitsJoin         // an earlier request must add its servers first
-	blocked            // see World.obstacle
-	appended           // its entry is in the leader's log
-	uncertain          // the leader stepped down before the commit
-	impossible         // it does not fit the current configuration
-	rejected           // the leader considers it invalid
-	timedOut
-	completed
-)
-
 // end reports the last stage of the request and closes it.
-func (r *request) end(w *World, leader *server, last stage) {
+func (r *request) end(w *World, leader *server, last narration.Stage) {
 	w.obs.change(r, leader, last)
 	r.over, r.handle, r.taken = true, 0, false
 }
@@ -150,11 +137,11 @@ func (w *World) advance(r *request) {
 	leader := w.leader()
 	if r.tries > operatorTries {
 		r.lost = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, w.obstacle(leader, r))
-		r.end(w, nil, timedOut)
+		r.end(w, nil, narration.TimedOut)
 		return
 	}
 	if leader == nil || w.sim.Paused(leader.node) {
-		w.obs.change(r, nil, awaitsLeader)
+		w.obs.change(r, nil, narration.AwaitsLeader)
 		return
 	}
 	st := &leader.status
@@ -166,20 +153,20 @@ func (w *World) advance(r *request) {
 	next, why := r.apply(now)
 	switch {
 	case why != "" && slices.ContainsFunc(r.ids, func(id raft.ID) bool { return w.pending("add", id) }):
-		w.obs.change(r, leader, awaitsJoin)
+		w.obs.change(r, leader, narration.AwaitsJoin)
 		return
 	case why != "":
-		r.end(w, leader, impossible)
+		r.end(w, leader, narration.Impossible)
 		return
 	case slices.Equal(next.Voters, now.Voters) && slices.Equal(next.Learners, now.Learners):
 		if st.ConfigIndex <= st.Commit && len(now.Outgoing) == 0 {
-			r.end(w, leader, completed)
+			r.end(w, leader, narration.Completed)
 		}
 		return // done, or appended and not yet committed
 	}
 	r.want = next
 	if len(w.missing(r)) > 0 {
-		w.obs.change(r, leader, blocked)
+		w.obs.change(r, leader, narration.Blocked)
 		return
 	}
 	w.asked++
@@ -237,18 +224,18 @@ func (w *World) changed(s *server, a *raft.Answer) {
 	switch a.Outcome {
 	case raft.Accepted:
 		r.taken, r.index = true, a.Index
-		w.obs.change(r, s, appended)
+		w.obs.change(r, s, narration.Appended)
 	case raft.Done:
 		// finishChanges closes it, so that the narration has the commit first.
 		r.handle, r.taken, r.done = 0, false, true
 	case raft.Lost:
 		r.handle, r.taken = 0, false
-		w.obs.change(r, s, uncertain)
+		w.obs.change(r, s, narration.Uncertain)
 	case raft.Invalid:
-		r.end(w, s, rejected)
+		r.end(w, s, narration.Rejected)
 	default:
 		r.handle, r.why = 0, a.Outcome
-		w.obs.change(r, s, blocked)
+		w.obs.change(r, s, narration.Blocked)
 	}
 }
 
@@ -257,7 +244,7 @@ func (w *World) finishChanges() {
 	for i := range w.requests {
 		if r := &w.requests[i]; r.done && !r.over {
 			w.judge.ChangeDone(r.leader, r.want.Voters, r.want.Learners)
-			r.end(w, w.leader(), completed)
+			r.end(w, w.leader(), narration.Completed)
 		}
 	}
 }

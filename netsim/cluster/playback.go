@@ -8,7 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/raft"
 )
 
@@ -98,20 +98,17 @@ func (w *World) Evidence() []Note { return w.evidence }
 
 // TimerPlayback is the timer of a Player's next step, which stands for all timers and calls of
 // the recorded program.
-const TimerPlayback = raft.TimerLeaseB + 1
+const TimerPlayback = mark.TimerPlayback
 
 // In a real run, the timer of the next step names its cause.
 const (
-	TimerSynced   = TimerPlayback + 1 // the end of a write
-	TimerRecorded = TimerPlayback + 2 // plus the key of the node's timer
+	TimerSynced   = mark.TimerSynced   // the end of a write
+	TimerRecorded = mark.TimerRecorded // plus the key of the node's timer
 )
-
-// timerClientPlayback is the timer of a ClientPlayer's next step. No other client has this key.
-const timerClientPlayback = script.MaxWindow + 1
 
 // Recorded marks a recorded reply, which has no details such as the reason for a refusal. It is
 // the Round of an AppendEntriesReply, and the Offset of an InstallSnapshotReply.
-const Recorded = 1<<64 - 1
+const Recorded = mark.Recorded
 
 // labelMark begins the data of an entry that is only a text. No kv.Command begins with it.
 const labelMark = "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff"
@@ -162,26 +159,11 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	}
 	if n := w.obs.narrator; n != nil {
 		for _, text := range slices.Concat(r.Notes, r.Evidence) {
-			n.add(NoteOther, s.id, 0, "%s", text)
+			n.Remark(s.id, text)
 		}
 	}
 	if r.Failure != nil {
 		w.judge.Adopt(*r.Failure)
 		w.judge.AdoptProof(w.code.Playback.Contradiction, r.Failure.Text+".")
-	}
-}
-
-// noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
-func (n *narrator) noteRecordedRole(s *server, role raft.Role, term raft.Term) {
-	switch st, ev := &s.status, &n.w.happening; {
-	case len(st.PreVotes) > 0 && ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == TimerRecorded+raft.TimerElection:
-		n.add(NoteElection, s.id, st.Term, "%s times out and starts a pre-vote for term %d", name(s.id), st.Term+1)
-	case st.Role == role && (st.Term == term || role == raft.Follower):
-	case st.Role == raft.Candidate:
-		n.add(NoteElection, s.id, st.Term, "%s is a candidate in term %d", name(s.id), st.Term)
-	case st.Role == raft.Leader:
-		n.add(NoteLeader, s.id, st.Term, "%s becomes leader of term %d", name(s.id), st.Term)
-	default:
-		n.add(NoteStepDown, s.id, st.Term, "%s steps down and is a follower in term %d", name(s.id), st.Term)
 	}
 }

@@ -5,12 +5,13 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/raft"
 )
 
 // Uninterpreted is the status of a recorded reply whose meaning is unknown. Its Value has the
 // fields of the reply as a text.
-const Uninterpreted kv.Status = 0xff
+const Uninterpreted = mark.Uninterpreted
 
 // ClientPlayer is a client that repeats recorded steps. Its clones are ClientPlayers too.
 type ClientPlayer interface {
@@ -59,7 +60,7 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 		w.finish(c, r)
 	}
 	if step.Wait > 0 {
-		w.sim.SetTimer(c.node, timerClientPlayback, netsim.Range{Min: step.Wait, Max: step.Wait}, w.event)
+		w.sim.SetTimer(c.node, mark.TimerClientPlayback, netsim.Range{Min: step.Wait, Max: step.Wait}, w.event)
 	}
 }
 

@@ -63,9 +63,8 @@ func (s *Session) Checkpoint() *Session {
 	s.obs.trace = trace.emptied()
 	defer func() { s.obs.trace = trace }()
 	if n := s.obs.narrator; n != nil {
-		notes := n.notebook
-		n.notebook = notebook{dropped: notes.next()}
-		defer func() { n.notebook = notes }()
+		s.obs.narrator = n.Emptied()
+		defer func() { s.obs.narrator = n }()
 	}
 	return s.Clone()
 }

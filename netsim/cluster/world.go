@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -20,9 +21,9 @@ const never netsim.Time = math.MaxInt64
 // Kinds of events beside those of netsim.
 const (
 	// KindAction is an action. The record's payload is the script.Action.
-	KindAction netsim.Kind = 32 + iota
+	KindAction = mark.KindAction
 	// KindStart is the start of the run.
-	KindStart
+	KindStart = mark.KindStart
 )
 
 // World is servers and clients on a simulated network. It must not be copied: use

@@ -1,0 +1,161 @@
+package narration
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"raftarium/internal/words"
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Describe returns a short description of a trace record, without its time.
+func Describe(r *netsim.Record) string {
+	to, from := "", ""
+	if r.Node != 0 {
+		to = words.Upper(mark.Endpoint(r.Node))
+	}
+	if r.Peer != 0 {
+		from = words.Upper(mark.Endpoint(r.Peer))
+	}
+	switch r.Kind {
+	case mark.KindStart:
+		return "the run starts"
+	case mark.KindAction:
+		if a, ok := r.Payload.(script.Action); ok {
+			return "action: " + script.Concealed(a)
+		}
+	case netsim.Delivery:
+		return fmt.Sprintf("%s gets from %s: %s", to, from, DescribeMessage(r.Payload))
+	case netsim.Lost:
+		return fmt.Sprintf("lost on the way from %s to %s (%s): %s", from, to, r.Why, DescribeMessage(r.Payload))
+	case netsim.Timer:
+		if r.Node == mark.Operator {
+			return "the operator checks a change of membership"
+		}
+		if r.Node > script.MaxServers && r.Key == mark.TimerClientPlayback {
+			return to + " continues"
+		}
+		if _, ok := r.Payload.(mark.Pause); ok {
+			return to + "'s pause before a retry ends"
+		}
+		if r.Node > script.MaxServers {
+			return to + "'s request times out"
+		}
+		switch key := raft.TimerKey(r.Key); {
+		case key == mark.TimerPlayback:
+			return to + " acts on a timer or a call"
+		case key == mark.TimerSynced:
+			return to + "'s disk completes a write"
+		case key >= mark.TimerRecorded && key < mark.TimerRecorded+mark.TimerPlayback:
+			return fmt.Sprintf("%s's %s timer runs out", to, key-mark.TimerRecorded)
+		}
+		return fmt.Sprintf("%s's %s timer runs out", to, raft.TimerKey(r.Key))
+	case netsim.Written:
+		return fmt.Sprintf("%s's disk has made save %d durable", to, r.Key)
+	}
+	return r.Kind.String()
+}
+
+// DescribeMessage returns a short description of a raft.Message, *kv.Request or *kv.Reply.
+func DescribeMessage(payload any) string {
+	switch m := payload.(type) {
+	case *raft.RequestVote:
+		if m.Transfer {
+			return fmt.Sprintf("vote for me in term %d? this is a leadership transfer; my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
+		}
+		return fmt.Sprintf("vote for me in term %d? my log ends at %d, term %d", m.Term, m.LastIndex, m.LastTerm)
+	case *raft.RequestVoteReply:
+		if m.Granted {
+			return fmt.Sprintf("you have my vote in term %d", m.Term)
+		}
+		return fmt.Sprintf("no vote for you; my term is %d", m.Term)
+	case *raft.PreVote:
+		return fmt.Sprintf("could I win term %d? my log ends at %d, term %d", m.Term+1, m.LastIndex, m.LastTerm)
+	case *raft.PreVoteReply:
+		if m.Granted {
+			return fmt.Sprintf("you could have my vote in term %d; my term is %d", m.Asked+1, m.Term)
+		}
+		return fmt.Sprintf("you could not have my vote in term %d; my term is %d", m.Asked+1, m.Term)
+	case *raft.TimeoutNow:
+		return fmt.Sprintf("I lead term %d: start an election now", m.Term)
+	case *raft.AppendEntries:
+		if n := len(m.Entries); n > 0 {
+			return fmt.Sprintf("append %s after %d (term %d), commit %d, term %d",
+				words.Span(m.Entries[0].Index, m.Entries[n-1].Index), m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
+		}
+		return fmt.Sprintf("heartbeat after %d (term %d), commit %d, term %d", m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
+	case *raft.AppendEntriesReply:
+		if m.Success {
+			return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
+		}
+		if m.Round == mark.Recorded {
+			return fmt.Sprintf("refused the append after %d, my term is %d", m.Index, m.Term)
+		}
+		from := ""
+		if m.ConflictIndex != 0 { // without this hint, the leader goes back one entry
+			from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
+		}
+		if m.ConflictTerm != 0 {
+			return fmt.Sprintf("refused: my entry %d is of term %d%s, my term is %d", m.Index, m.ConflictTerm, from, m.Term)
+		}
+		return fmt.Sprintf("refused: I have no entry %d%s, my term is %d", m.Index, from, m.Term)
+	case *raft.InstallSnapshot:
+		if m.Size == 0 { // a recording has no data
+			return fmt.Sprintf("the snapshot up to %d (term %d), term %d", m.LastIndex, m.LastTerm, m.Term)
+		}
+		return fmt.Sprintf("%s of the snapshot up to %d (term %d), bytes %d-%d of %d, term %d",
+			chunkText(m), m.LastIndex, m.LastTerm, m.Offset, m.Offset+uint64(len(m.Data)), m.Size, m.Term)
+	case *raft.InstallSnapshotReply:
+		if m.Offset == mark.Recorded {
+			return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)
+		}
+		return fmt.Sprintf("I have %d bytes of the snapshot up to %d, my term is %d", m.Have, m.LastIndex, m.Term)
+	case *kv.Request:
+		if m.Op.Kind == kv.Register {
+			return fmt.Sprintf("register a session (number %d, try %d)", m.Seq, m.Try)
+		}
+		return fmt.Sprintf("%s (number %d, try %d)", OpText(m.Op), m.Seq, m.Try)
+	case *kv.Reply:
+		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
+		switch {
+		case m.Status == mark.Uninterpreted:
+			return fmt.Sprintf("{%s} (number %d)", m.Value, m.Seq)
+		case m.Status == kv.OK && m.Duplicate:
+			text += ", a duplicate that was not applied again"
+		case m.Status == kv.OK && m.By == kv.ReadsByLease:
+			text += fmt.Sprintf(", read as of entry %d under a lease", m.Index)
+		case m.Status == kv.OK && m.By == kv.ReadsByIndex:
+			text += fmt.Sprintf(", read as of entry %d by read index", m.Index)
+		case m.Status == kv.Expired:
+			text += ": it may or may not have happened"
+		case m.Status == kv.Busy:
+			text += ": I have too many uncommitted entries"
+		case m.Status == kv.NotLeader && m.Leader != raft.None:
+			text += ", ask " + words.Name(m.Leader)
+		}
+		return text
+	}
+	return strings.TrimPrefix(fmt.Sprintf("%T", payload), "*")
+}
+
+// OpText formats an operation for a sentence, in at most 40 bytes.
+func OpText(o kv.Op) string {
+	o.Key, o.Value = script.Visible(o.Key), script.Visible(o.Value)
+	if o.Kind != kv.Get && o.Value == "" {
+		o.Value = `""`
+	}
+	s := strings.TrimRight(o.String(), " ")
+	if len(s) > 40 {
+		end := 37
+		for !utf8.RuneStart(s[end]) {
+			end--
+		}
+		s = s[:end] + "..."
+	}
+	return s
+}

@@ -1,0 +1,228 @@
+package narration
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/internal/words"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/raft"
+)
+
+// noteRole tells what became of a server.
+// votes are those of its candidacy before this event.
+func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []raft.ID) {
+	st := s.Status
+	switch {
+	case n.run.Recorded:
+		n.noteRecordedRole(s, role, term)
+	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
+		n.add(NoteOther, s.ID, st.Term, "%s sees term %d but does not step down", words.Name(s.ID), st.Term)
+	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
+		n.add(NoteElection, s.ID, st.Term, "%s asks for votes in term %d", n.electionReason(s, role, term), st.Term)
+	case st.Role == raft.Leader && role != raft.Leader:
+		text := fmt.Sprintf("%s wins term %d", words.Name(s.ID), st.Term)
+		text += n.votesText(s, votes)
+		if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != st.Term && !n.run.SeededBug {
+			text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(raft.ID(n.w.Event().Peer)), m.Term)
+		}
+		n.add(NoteLeader, s.ID, st.Term, "%s", text)
+	case st.Role == raft.Follower && role != raft.Follower:
+		switch {
+		case st.Term != term:
+			was := "leader"
+			if role == raft.Candidate {
+				was = "candidate"
+			}
+			n.add(NoteStepDown, s.ID, st.Term, "%s steps down as %s of term %d: it has seen term %d", words.Name(s.ID), was, term, st.Term)
+		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit:
+			n.add(NoteStepDown, s.ID, st.Term, "%s steps down because it is no longer a voter", words.Name(s.ID))
+		case st.Leader == raft.None && n.w.DiskFull(s.ID):
+			n.add(NoteStepDown, s.ID, st.Term, "%s steps down: its disk is full, and the servers that reply are no majority", words.Name(s.ID))
+		case st.Leader == raft.None && raft.TimerKey(n.w.Event().Key) == raft.TimerHeartbeat: // it counts heartbeats
+			n.add(NoteStepDown, s.ID, st.Term, "%s has not heard from a majority and steps down", words.Name(s.ID))
+		case st.Leader == raft.None:
+			n.add(NoteStepDown, s.ID, st.Term, "%s has not heard from a majority in the last %d ms and steps down", words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond)
+		default:
+			n.add(NoteStepDown, s.ID, st.Term, "%s steps down and follows %s, the leader of term %d", words.Name(s.ID), words.Name(st.Leader), leadersTerm(n.received(s), st.Term))
+		}
+	}
+}
+
+// leadersTerm returns the term of a leader's message, which is lower than that of a server that
+// accepts stale appends. For other messages it returns own.
+func leadersTerm(message any, own raft.Term) raft.Term {
+	switch m := message.(type) {
+	case *raft.AppendEntries:
+		return m.Term
+	case *raft.InstallSnapshot:
+		return m.Term
+	}
+	return own
+}
+
+// startsElection reports whether a server can start an election on a message, or on a timer if
+// the message is nil.
+func startsElection(message any) bool {
+	switch m := message.(type) {
+	case nil, *raft.TimeoutNow:
+		return true
+	case *raft.PreVoteReply:
+		return m.Granted
+	}
+	return false
+}
+
+// electionReason names a new candidate and the cause of its election. role and term are those before
+// the step.
+func (n *Narrator) electionReason(s Server, role raft.Role, term raft.Term) string {
+	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
+		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
+			return fmt.Sprintf("%s gets a leadership transfer from %s and", words.Name(s.ID), words.Name(raft.ID(ev.Peer)))
+		}
+		return words.Name(s.ID) + " wins its pre-vote and"
+	}
+	return n.timeoutReason(s, role, term) + " and"
+}
+
+// timeoutReason describes a server's election timeout.
+func (n *Narrator) timeoutReason(s Server, role raft.Role, term raft.Term) string {
+	if role == raft.Candidate {
+		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", words.Name(s.ID), term, n.w.Waited(s.ID)/time.Millisecond)
+	}
+	return fmt.Sprintf("%s has not heard from a leader for %d ms", words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond)
+}
+
+// notePreVote narrates the start of a pre-vote. again means that the previous one failed.
+func (n *Narrator) notePreVote(s Server, again bool) {
+	st, ev := s.Status, n.w.Event()
+	if len(st.PreVotes) == 0 ||
+		ev.Kind != netsim.Timer || ev.Node != s.node() || raft.TimerKey(ev.Key) != raft.TimerElection {
+		return
+	}
+	if again {
+		n.add(NoteOther, s.ID, st.Term, "%s did not get a majority within %d ms and starts another pre-vote for term %d",
+			words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond, st.Term+1)
+		return
+	}
+	n.add(NoteElection, s.ID, st.Term, "%s and starts a pre-vote for term %d", n.timeoutReason(s, st.Role, st.Term), st.Term+1)
+}
+
+// votesText names the votes with which s wins, including its own.
+func (n *Narrator) votesText(s Server, before []raft.ID) string {
+	voters := n.votersFor(s, before)
+	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == s.ID })
+	those := "those of "
+	if len(others) == 1 {
+		those = "that of "
+	}
+	switch own := len(others) < len(voters); {
+	case len(voters) == 0:
+		return ""
+	case len(others) == 0:
+		return " with its own vote"
+	case own:
+		return " with its own vote and " + those + words.Names(others)
+	case len(others) == 1:
+		return " with the vote of " + words.Names(others)
+	}
+	return " with the votes of " + words.Names(others)
+}
+
+// votersFor returns the servers that voted for s, before this event or in it.
+func (n *Narrator) votersFor(s Server, before []raft.ID) []raft.ID {
+	ids := slices.Clone(before)
+	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
+		if m, ok := ev.Payload.(*raft.RequestVoteReply); ok && m.Granted && m.Term == s.Status.Term {
+			ids = append(ids, raft.ID(ev.Peer))
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// noteSticky narrates that a server ignores a vote request because of leader stickiness.
+func (n *Narrator) noteSticky(s Server, from raft.ID) {
+	st := s.Status
+	switch {
+	case !st.Sticky:
+	case st.Role == raft.Leader:
+		n.add(NoteOther, s.ID, st.Term, "%s leads term %d and ignores the vote request of %s", words.Name(s.ID), st.Term, words.Name(from))
+	case st.Leader != raft.None:
+		n.add(NoteOther, s.ID, st.Term, "%s recently got a message from %s as leader, and ignores the vote request of %s", words.Name(s.ID), words.Name(st.Leader), words.Name(from))
+	default: // after a restart or a forced timeout
+		n.add(NoteOther, s.ID, st.Term, "%s may have heard from a leader recently and ignores the vote request of %s", words.Name(s.ID), words.Name(from))
+	}
+}
+
+// whyNoVote returns the reason for a refused vote, if the voter's state still shows it: an
+// earlier vote, or a more up-to-date log.
+func (n *Narrator) whyNoVote(s Server, from raft.ID) string {
+	v := n.w.Server(from)
+	if !v.Up || v.Status.Term != s.Status.Term {
+		return ""
+	}
+	if slices.Contains(v.Status.Without, "one-vote-per-term") {
+		return n.behind(s, from) // an earlier vote is no reason then
+	}
+	if vote := v.Status.Vote; vote != raft.None && vote != s.ID {
+		if vote == from {
+			return ": it has voted for itself"
+		}
+		return ": it has voted for " + words.Name(vote)
+	}
+	if v.Status.Vote == raft.None {
+		return n.behind(s, from)
+	}
+	return ""
+}
+
+// behind returns a clause that says that the other server's log is more up to date, or "" if it
+// is not, or if the servers do not compare logs.
+func (n *Narrator) behind(s Server, other raft.ID) string {
+	index, term := n.w.LogEnd(s.ID)
+	itsIndex, itsTerm := n.w.LogEnd(other)
+	switch {
+	case n.lacks("election-restriction"):
+	case n.lacks("compare-last-terms"):
+		if itsIndex > index {
+			return fmt.Sprintf(": its log is longer and ends at %d, not %d", itsIndex, index)
+		}
+	case itsTerm > term || itsTerm == term && itsIndex > index:
+		return fmt.Sprintf(": its log is more up to date and ends at %d, term %d, not %d, term %d", itsIndex, itsTerm, index, term)
+	}
+	return ""
+}
+
+// Transfer narrates the outcome of a leadership transfer.
+func (n *Narrator) Transfer(s Server, a *raft.Answer) {
+	// The status is still that before this event.
+	heir := s.Status.Transferee
+	switch a.Outcome {
+	case raft.Done:
+		n.add(NoteOther, s.ID, s.Status.Term, "%s has handed over: %s has started an election", words.Name(s.ID), words.Name(a.Leader))
+	case raft.Aborted:
+		n.add(NoteOther, s.ID, s.Status.Term, "%s aborts the transfer to %s and stays leader", words.Name(s.ID), words.Name(heir))
+	case raft.Lost:
+		n.add(NoteOther, s.ID, s.Status.Term, "The transfer to %s fails: %s is no longer the leader", words.Name(heir), words.Name(s.ID))
+	default: // s is not the leader or is busy, or the target is not a voter
+		n.add(NoteOther, s.ID, s.Status.Term, "%s refuses the leadership transfer: %s", words.Name(s.ID), a.Outcome)
+	}
+}
+
+// noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
+func (n *Narrator) noteRecordedRole(s Server, role raft.Role, term raft.Term) {
+	switch st, ev := s.Status, n.w.Event(); {
+	case len(st.PreVotes) > 0 && ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection:
+		n.add(NoteElection, s.ID, st.Term, "%s times out and starts a pre-vote for term %d", words.Name(s.ID), st.Term+1)
+	case st.Role == role && (st.Term == term || role == raft.Follower):
+	case st.Role == raft.Candidate:
+		n.add(NoteElection, s.ID, st.Term, "%s is a candidate in term %d", words.Name(s.ID), st.Term)
+	case st.Role == raft.Leader:
+		n.add(NoteLeader, s.ID, st.Term, "%s becomes leader of term %d", words.Name(s.ID), st.Term)
+	default:
+		n.add(NoteStepDown, s.ID, st.Term, "%s steps down and is a follower in term %d", words.Name(s.ID), st.Term)
+	}
+}

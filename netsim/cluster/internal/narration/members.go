@@ -1,0 +1,103 @@
+package narration
+
+import (
+	"fmt"
+	"maps"
+
+	"raftarium/internal/words"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// Stage is the state of a membership change.
+type Stage uint8
+
+// The stages.
+const (
+	AwaitsLeader Stage = iota
+	AwaitsJoin         // an earlier request must add its servers first
+	Blocked            // the leader cannot begin it yet
+	Appended           // its entry is in the leader's log
+	Uncertain          // the leader stepped down before the commit
+	Impossible         // it does not fit the current configuration
+	Rejected           // the leader considers it invalid
+	TimedOut
+	Completed
+)
+
+// Change describes a membership change.
+type Change struct {
+	Event  netsim.EventID // of its action
+	Noun   string         // such as "Adding"
+	IDs    []raft.ID
+	Stage  Stage
+	Reason string       // for Blocked, Impossible and TimedOut
+	Index  raft.Index   // for Appended
+	Config *raft.Config // for Completed
+	Leader raft.ID      // or None
+	Term   raft.Term    // of Leader
+}
+
+// Change narrates the stage of a membership change, unless the sentence would repeat the last one.
+// open reports whether the change of an action is still pending.
+func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
+	text := n.stageText(c)
+	if n.told[c.Event] == text {
+		return
+	}
+	maps.DeleteFunc(n.told, func(event netsim.EventID, _ string) bool { return !open(event) })
+	n.told[c.Event] = text
+	n.add(NoteOther, c.Leader, c.Term, "%s %s %s", c.Noun, words.Names(c.IDs), text)
+}
+
+func (n *Narrator) stageText(c *Change) string {
+	switch c.Stage {
+	case AwaitsLeader:
+		return "waits for a leader"
+	case AwaitsJoin:
+		return "waits until the servers are added"
+	case Blocked:
+		return "has to wait: " + c.Reason
+	case Appended:
+		return fmt.Sprintf("is in the log of %s as entry %d", words.Name(c.Leader), c.Index)
+	case Uncertain:
+		return "is uncertain because " + words.Name(c.Leader) + " is no longer the leader; the operator will retry"
+	case Impossible:
+		return "fails: " + c.Reason
+	case Rejected:
+		return "is refused by " + words.Name(c.Leader) + " as impossible"
+	case TimedOut:
+		return c.Reason
+	}
+	return "is done: " + n.configText(c.Config)
+}
+
+// noteConfig narrates a leader's switch to a new configuration (§6).
+func (n *Narrator) noteConfig(s Server, before raft.Index) {
+	if st := s.Status; st.Role == raft.Leader && st.ConfigIndex > before {
+		n.add(NoteOther, s.ID, st.Term, "%s uses the configuration of entry %d from now on: %s", words.Name(s.ID), st.ConfigIndex, n.configText(&st.Config))
+	}
+}
+
+// configText lists the members of a configuration.
+func (n *Narrator) configText(c *raft.Config) string {
+	text := words.Names(c.Voters) + " vote"
+	if len(c.Voters) == 1 {
+		text += "s"
+	}
+	if len(c.Outgoing) > 0 {
+		text = "decisions need a majority of " + words.Names(c.Outgoing) + " and one of " + words.Names(c.Voters)
+		if n.lacks("both-majorities") || n.lacks("majority-to-commit") || n.lacks("majority-to-win") || n.run.SeededBug {
+			text = "the old voters are " + words.Names(c.Outgoing) + ", and the new ones " + words.Names(c.Voters)
+		}
+	}
+	if n := len(c.Learners); n > 0 {
+		text += ", and " + words.Names(c.Learners) + words.ByCount(n, " is a learner", " are learners")
+	}
+	return text
+}
+
+// Left narrates that a removed server leaves the network.
+func (n *Narrator) Left(s Server) {
+	n.add(NoteOther, s.ID, 0, "%s is down and belongs to no configuration: it leaves", words.Name(s.ID))
+}

@@ -1,0 +1,180 @@
+package narration
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"raftarium/internal/words"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Narrator keeps the narration of a run. Each of its methods for an event adds the sentences about
+// this event, if there are any.
+type Narrator struct {
+	w   World
+	run Run
+	notebook
+	was    before
+	action int // number of the note of the current action
+	// told has the last sentence about each membership change, by the event of its action.
+	told map[netsim.EventID]string
+}
+
+// before is the state of a server before its current step.
+type before struct {
+	role           raft.Role
+	term           raft.Term
+	commit, config raft.Index
+	applied        raft.Index
+	preVoting      bool
+	votes          []raft.ID
+	joint          raft.Config // the configuration, if it has Outgoing
+	next           raft.Index  // a leader's next index for the sender of the current message
+}
+
+// New returns the narrator of a run that begins.
+func New(w World, run Run) *Narrator {
+	return &Narrator{w: w, run: run, told: map[netsim.EventID]string{}}
+}
+
+// Clone returns a narrator with the same notes for another world.
+func (n *Narrator) Clone(w World) *Narrator {
+	return &Narrator{w: w, run: n.run, notebook: n.notebook.clone(), told: maps.Clone(n.told)}
+}
+
+// Emptied returns a narrator that continues the numbers of the notes, but has none of them.
+func (n *Narrator) Emptied() *Narrator {
+	e := *n
+	e.notebook = notebook{dropped: n.Next()}
+	return &e
+}
+
+// Remark adds a given sentence. id may be None.
+func (n *Narrator) Remark(id raft.ID, text string) { n.say(NoteOther, id, 0, text) }
+
+// add writes a sentence about the current event.
+func (n *Narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string, args ...any) {
+	n.say(kind, id, term, fmt.Sprintf(format, args...))
+}
+
+// say is add for a complete text. The sentences of each operation and each commit use it, because
+// formatting them would take a seventh of a narrated run.
+func (n *Narrator) say(kind NoteKind, id raft.ID, term raft.Term, text string) {
+	n.write(Note{ID: n.w.Events(), At: n.w.Now(), Kind: kind, Text: text, Server: id, Term: term})
+}
+
+// lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
+func (n *Narrator) lacks(rule string) bool { return slices.Contains(n.w.Without(), rule) }
+
+// received returns the message that a server receives in the current event, or nil.
+func (n *Narrator) received(s Server) any {
+	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
+		return ev.Payload
+	}
+	return nil
+}
+
+// ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
+func (n *Narrator) ReserveAction() {
+	n.action = n.Next()
+	n.add(NoteAction, raft.None, 0, "")
+}
+
+// ReleaseAction removes the reserved note, which must be the last one.
+func (n *Narrator) ReleaseAction() { n.list, n.action = n.list[:len(n.list)-1], -1 }
+
+// Action fills in the reserved note.
+func (n *Narrator) Action(text string, fault bool) {
+	if i := n.action - n.dropped; i >= 0 {
+		n.list[i].Text, n.list[i].Fault = text, fault
+	}
+}
+
+// Remember keeps a server's status before the world reads the new one.
+func (n *Narrator) Remember(st *raft.Status) {
+	was := &n.was
+	was.applied = st.Applied
+	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
+	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
+	if was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...); len(was.joint.Outgoing) > 0 {
+		was.joint.Voters = append(was.joint.Voters[:0], st.Config.Voters...)
+	}
+}
+
+// Status narrates the differences between a server's status and the remembered one.
+func (n *Narrator) Status(s Server) {
+	was := &n.was
+	n.notePreVote(s, was.preVoting)
+	n.noteConfig(s, was.config)
+	n.noteRole(s, was.role, was.term, was.votes)
+	n.noteCommit(s, was.role, was.commit)
+}
+
+// Delivery narrates votes, snapshot chunks and stale appends on their arrival.
+func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
+	n.was.next = nextFor(s, from)
+	switch m := m.(type) {
+	case *raft.RequestVote:
+		if !m.Transfer {
+			n.noteSticky(s, from)
+		}
+	case *raft.PreVote:
+		n.noteSticky(s, from)
+	case *raft.PreVoteReply:
+		if len(s.Status.PreVotes) == 0 || m.Asked != s.Status.Term {
+			return
+		}
+		would, why := "would", ""
+		if !m.Granted {
+			would, why = "would not", n.behind(s, from)
+		}
+		n.add(NoteOther, s.ID, m.Asked, "%s %s vote for %s in term %d%s", words.Name(from), would, words.Name(s.ID), m.Asked+1, why)
+	case *raft.RequestVoteReply:
+		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
+			if m.Granted {
+				n.add(NoteOther, s.ID, m.Term, "%s receives the vote of %s in term %d", words.Name(s.ID), words.Name(from), m.Term)
+			} else {
+				n.add(NoteOther, s.ID, m.Term, "%s has refused %s its vote in term %d%s", words.Name(from), words.Name(s.ID), m.Term, n.whyNoVote(s, from))
+			}
+		}
+	case *raft.InstallSnapshot:
+		n.noteChunk(s, from, m)
+	case *raft.AppendEntries:
+		if len(m.Entries) == 0 || m.Term >= s.Status.Term {
+			return
+		}
+		// The sender may have stepped down since it sent the message.
+		if l := n.w.Server(from); l.Up && l.Status.Role == raft.Leader && l.Status.Term == m.Term {
+			n.add(NoteOther, s.ID, m.Term, "%s hears from %s, which still believes it leads term %d", words.Name(s.ID), words.Name(from), m.Term)
+		} else {
+			n.add(NoteOther, s.ID, m.Term, "%s, in term %d, gets a late append that %s sent as leader of term %d",
+				words.Name(s.ID), s.Status.Term, words.Name(from), m.Term)
+		}
+	}
+}
+
+// Stop narrates that the world stopped a faulty machine.
+func (n *Narrator) Stop(e script.Endpoint, reason string) {
+	n.add(NoteOther, e.Server, 0, "%s stops: %s", words.Upper(e), reason)
+}
+
+// Overflow narrates that the network has reached its capacity.
+func (n *Narrator) Overflow(capacity int) {
+	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are in flight, and further ones are lost", capacity)
+}
+
+// Violations narrates new violations.
+func (n *Narrator) Violations(list []check.Violation) {
+	for i := range list {
+		v := &list[i]
+		if n.run.Recorded {
+			n.add(NoteViolation, v.Server, 0, "Failed (%s): %s", v.Property, v.Text)
+			continue
+		}
+		n.add(NoteViolation, v.Server, 0, "Violation of %s: %s", v.Property, v.Text)
+	}
+}

@@ -1,0 +1,56 @@
+// Package narration turns the events of a run into sentences. It reads the run through [World], and
+// has no effect on it. A sentence states only facts that the narrator can observe, never the
+// expected effect of a rule, because the rule may be off.
+package narration
+
+import (
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// World is the read-only view of a run during an event.
+type World interface {
+	Now() netsim.Time
+	// Events returns the ID of the current event.
+	Events() netsim.EventID
+	// Event returns the last event of the network. It is the current one, except during an action.
+	Event() *netsim.Event
+	// Without returns the rules that are openly off.
+	Without() []string
+	// Servers returns the servers on the network. The caller owns the slice.
+	Servers() []raft.ID
+	Server(raft.ID) Server
+	// Waited returns the duration of the timer that expired last on a server.
+	Waited(raft.ID) time.Duration
+	DiskFull(raft.ID) bool
+	// ConfigOnApply reports whether a node declares raft.ConfigOnApply.
+	ConfigOnApply(raft.ID) bool
+	// LogEnd returns the last index and term of a log, or of the snapshot if the log is empty.
+	LogEnd(raft.ID) (raft.Index, raft.Term)
+	// TermAt returns the term of an entry in a server's log, or 0 if there is none.
+	TermAt(raft.ID, raft.Index) raft.Term
+	// Stores reports whether the disk of a server has an entry. The ID may be invalid.
+	Stores(raft.ID, raft.Index, raft.Term) bool
+	// FirstEntry returns the entry in which an operation took effect, or 0.
+	FirstEntry(c kv.ClientID, seq uint64) raft.Index
+}
+
+// Server is a server with its status after its last step. The status is read-only and has no log.
+type Server struct {
+	Status *raft.Status
+	ID     raft.ID
+	Up     bool
+}
+
+func (s Server) node() netsim.NodeID { return netsim.NodeID(s.ID) }
+
+// Run has the properties of a run that never change.
+type Run struct {
+	SeededBug bool // no sentence may reveal its rule
+	Recorded  bool
+	Real      bool // it is the recording of real processes
+	Volatile  bool // the machines need not use their disks
+}

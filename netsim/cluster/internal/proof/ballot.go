@@ -1,0 +1,171 @@
+package proof
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/internal/words"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Vote is the reply that a server's log gives to a candidate.
+type Vote struct {
+	Server  raft.ID
+	Granted bool
+	Reason  string // such as "its last term is later (4 > 2)"
+}
+
+// String returns the vote with its reason.
+func (v Vote) String() string {
+	if v.Granted {
+		return words.Name(v.Server) + " votes yes: " + v.Reason
+	}
+	return words.Name(v.Server) + " votes no: " + v.Reason
+}
+
+// configOf returns the configuration of a server, and whether it is committed.
+func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
+	if i := s.Status.ConfigIndex; s.Up && len(s.Status.Config.Voters) > 0 {
+		return s.Status.Config, i == 0 || c.Log(s.ID).TermAt(i) == c.Judge.CommittedTerm(i)
+	}
+	for i := s.Stored; i > s.base() && c.Judge.Reconfigured() > 0; i-- {
+		if e := s.Disk.Entry(i); e.Kind == raft.EntryConfig {
+			if config, err := raft.DecodeConfig(e.Data); err == nil {
+				return config, e.Term == c.Judge.CommittedTerm(i)
+			}
+		}
+	}
+	if snap := s.Snapshot; snap != nil && len(snap.Config.Voters) > 0 {
+		return snap.Config, true
+	}
+	return raft.Config{Voters: script.FirstServers(c.Founders)}, true
+}
+
+// among returns the servers of a list that meet a condition.
+func among(ids []raft.ID, meets func(raft.ID) bool) []raft.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !meets(id) })
+}
+
+// Ballot is the result of an election in a new term, with the present logs, in which every voter
+// is up and replies.
+type Ballot struct {
+	Votes   []Vote
+	Granted []raft.ID
+	Wins    bool
+	Open    bool // the votes do not suffice, but the server may win in another way
+	Text    string
+}
+
+// Ballot returns the ballot of a candidate.
+func (c *Cluster) Ballot(candidate raft.ID) (b Ballot) {
+	s := c.server(candidate)
+	config, _ := c.configOf(s)
+	stands := config.IsVoter(s.ID) || slices.Contains(c.Without, "only-voters-stand") && s.Joined
+	if !stands && !c.wasVoter(s) && s.Status.Role != raft.Candidate {
+		return Ballot{Text: words.Name(s.ID) + " is not a voter in its configuration, so it starts no election (§6)"}
+	}
+	own := c.Log(s.ID).End()
+	for _, id := range among(config.Members(), config.IsVoter) {
+		v := Vote{id, true, "it is the candidate"}
+		if id != s.ID {
+			v.Granted, v.Reason = c.compareLogs(c.Log(id).End(), own)
+		}
+		if b.Votes = append(b.Votes, v); v.Granted {
+			b.Granted = append(b.Granted, id)
+		}
+	}
+	b.Wins, b.Open, b.Text = stands, true, words.Name(s.ID)+" gets"
+	for i, voters := range [][]raft.ID{config.Voters, config.Outgoing} {
+		if len(voters) == 0 || i > 0 && slices.Contains(c.Without, "both-majorities") {
+			break
+		}
+		if i > 0 {
+			b.Text += "; in the old configuration, it gets"
+		}
+		need := raft.Quorum(len(voters))
+		if slices.Contains(c.Without, "majority-to-win") {
+			need = max(len(voters)/2, 1)
+		}
+		got := among(voters, func(id raft.ID) bool { return slices.Contains(b.Granted, id) })
+		possible := among(voters, func(id raft.ID) bool { return slices.Contains(got, id) || mayHaveVoted(c.server(id), s) })
+		b.Wins, b.Open = b.Wins && len(got) >= need, b.Open && len(possible) >= need
+		b.Text += fmt.Sprintf(" %d of %d votes and needs %d", len(got), len(voters), need)
+	}
+	if !stands {
+		b.Text += "; it is not a voter now"
+	}
+	return b
+}
+
+// wasVoter reports whether an earlier configuration of a server may list it as a voter. It then
+// campaigns until it knows that the change is committed, and again after a restart.
+func (c *Cluster) wasVoter(s *Server) bool {
+	lists := func(e raft.Entry) bool {
+		if e.Kind != raft.EntryConfig {
+			return false
+		}
+		config, err := raft.DecodeConfig(e.Data)
+		return err == nil && config.IsVoter(s.ID)
+	}
+	for i := s.base() + 1; i <= s.Stored; i++ {
+		if lists(*s.Disk.Entry(i)) {
+			return true
+		}
+	}
+	return int(s.ID) <= c.Founders || s.Snapshot != nil && s.Snapshot.Config.IsVoter(s.ID) ||
+		slices.ContainsFunc(s.Saves, func(sv raft.Save) bool { return sv.Snapshot != nil || slices.ContainsFunc(sv.Entries, lists) })
+}
+
+// mayHaveVoted reports whether a vote from the past may still count for a candidate.
+func mayHaveVoted(voter, candidate *Server) bool {
+	v, own := voter.Status, candidate.Status
+	return candidate.Up && own.Role == raft.Candidate && (v.Term > own.Term || v.Term == own.Term && v.Vote == candidate.ID)
+}
+
+// BallotDoubt returns the reason why a server may win although its ballot fails, or "".
+func (c *Cluster) BallotDoubt(id raft.ID) string {
+	if c.configsApplyLate() {
+		return "this Raft can change its configuration without a new entry"
+	}
+	if c.Judge.BrokenAssumptions() == "" || c.server(id).Status.Role == raft.Candidate {
+		return c.Doubt()
+	}
+	// Voters compare logs also after a loss of data. But a server that has lost its term may
+	// repeat it, and count the votes for its first candidacy.
+	for payload := range c.Undelivered {
+		switch payload.(type) {
+		case *raft.AppendEntries, *raft.AppendEntriesReply, *raft.InstallSnapshot, *raft.InstallSnapshotReply,
+			*raft.PreVote, *raft.PreVoteReply, *raft.TimeoutNow:
+		case raft.Message:
+			return c.Doubt()
+		}
+	}
+	return c.CodeDoubt
+}
+
+// compareLogs applies the election restriction (§5.4.1) to the ends of two logs.
+func (c *Cluster) compareLogs(voter, candidate Position) (granted bool, reason string) {
+	reason = "same last term"
+	switch {
+	case slices.Contains(c.Without, "election-restriction"):
+		return true, "the election restriction is off"
+	case voter.Index == 0:
+		return true, "its log is empty"
+	case candidate.Index == 0:
+		return false, "it has entries, and the candidate has none"
+	case slices.Contains(c.Without, "compare-last-terms"):
+		reason = "terms are not compared"
+	case voter.Term > candidate.Term:
+		return false, fmt.Sprintf("its last term is later (%d > %d)", voter.Term, candidate.Term)
+	case voter.Term < candidate.Term:
+		return true, fmt.Sprintf("its last term is earlier (%d < %d)", voter.Term, candidate.Term)
+	}
+	switch {
+	case voter.Index > candidate.Index:
+		return false, fmt.Sprintf("%s, and its log is longer (%d > %d)", reason, voter.Index, candidate.Index)
+	case voter.Index < candidate.Index:
+		return true, fmt.Sprintf("%s, and its log is shorter (%d < %d)", reason, voter.Index, candidate.Index)
+	}
+	return true, reason + ", and the same length"
+}

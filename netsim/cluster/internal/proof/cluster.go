@@ -1,0 +1,111 @@
+// Package proof decides from the logs of a cluster whether a server can win an election, and
+// whether an entry can still be lost. It only reads a description of the cluster.
+package proof
+
+import (
+	"fmt"
+	"iter"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
+)
+
+// Cluster describes a cluster at one instant. It is valid until the next event.
+type Cluster struct {
+	Now      netsim.Time
+	Servers  []Server // by ID-1
+	Founders int      // the number of servers in the first configuration
+	Without  []string // the rules that are openly off
+	// CodeDoubt is the reason why the machines may not follow the paper, or "".
+	CodeDoubt string
+	Judge     Judge
+	// Log returns a server's log in memory or, if it is down, on disk. DurableLog returns the log
+	// that a crash would leave.
+	Log, DurableLog func(raft.ID) Log
+	// Undelivered yields the messages that are in flight, or that wait for a disk or a paused server.
+	Undelivered iter.Seq[any]
+}
+
+// Judge has the findings about the run so far. [check.Judge] implements it.
+type Judge interface {
+	CommittedTerm(raft.Index) raft.Term
+	Reconfigured() int
+	BrokenAssumptions() string
+	Violations() []check.Violation
+}
+
+// Server describes a server. The data that it refers to is read-only.
+type Server struct {
+	ID            raft.ID
+	Joined        bool // it is on the network, or has been
+	Away          bool // it is not on the network
+	Up            bool
+	ConfigOnApply bool // its node declares raft.ConfigOnApply
+	Status        *raft.Status
+
+	Snapshot *raft.Snapshot // on its disk, or nil
+	Stored   raft.Index     // the last index on its disk
+	Disk     Disk
+	Saves    []raft.Save // not yet durable
+}
+
+// Disk has the durable entries of a server.
+type Disk interface {
+	// Entry returns the entry at an index, or nil.
+	Entry(raft.Index) *raft.Entry
+}
+
+func (s *Server) leading() bool { return s.Up && s.Status.Role == raft.Leader }
+
+// base returns the last index of the snapshot on the disk, or 0.
+func (s *Server) base() raft.Index {
+	if s.Snapshot == nil {
+		return 0
+	}
+	return s.Snapshot.Index
+}
+
+// server returns a server. One that never joined is down and has no log.
+func (c *Cluster) server(id raft.ID) *Server {
+	if id < 1 || int(id) > len(c.Servers) {
+		return &Server{ID: id, Away: true, Status: new(raft.Status)}
+	}
+	return &c.Servers[id-1]
+}
+
+// known returns all servers, including those that have left.
+func (c *Cluster) known() (ids []raft.ID) {
+	for i := range c.Servers {
+		if s := &c.Servers[i]; s.Joined {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}
+
+// present returns the servers on the network.
+func (c *Cluster) present() []raft.ID {
+	return among(c.known(), func(id raft.ID) bool { return !c.server(id).Away })
+}
+
+// Position identifies an entry.
+type Position struct {
+	Index raft.Index
+	Term  raft.Term
+}
+
+// String returns "entry 3 of term 2".
+func (p Position) String() string { return fmt.Sprintf("entry %d of term %d", p.Index, p.Term) }
+
+// Log has the terms of a log. It is valid until the next event.
+type Log struct {
+	Last   raft.Index
+	TermAt func(raft.Index) raft.Term
+}
+
+// End returns the last entry.
+func (l Log) End() Position { return Position{l.Last, l.TermAt(l.Last)} }
+
+// Has reports whether the log contains an entry.
+func (l Log) Has(p Position) bool { return p.Index <= l.Last && l.TermAt(p.Index) == p.Term }
