@@ -119,9 +119,16 @@ func (s *Sim) Network() Network { return s.net }
 // MaxLatency returns the longest latency of any link. It includes Network.Detour, but not
 // the default delay of reordered messages.
 func (s *Sim) MaxLatency() time.Duration {
+	return s.MaxLatencyOf(func(_, _ NodeID) bool { return true })
+}
+
+// MaxLatencyOf is MaxLatency for the selected links. Network.Latency always counts.
+func (s *Sim) MaxLatencyOf(selects func(from, to NodeID) bool) time.Duration {
 	most := s.net.Latency.Max
 	for i := range s.slow {
-		most = max(most, s.slow[i].latency.Max)
+		if l := &s.slow[i]; l.latency.Max > most && selects(l.from, l.to) {
+			most = l.latency.Max
+		}
 	}
 	if s.net.Reorder > 0 {
 		most += s.net.Detour.Max

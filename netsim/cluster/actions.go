@@ -84,7 +84,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	text := do()
 	w.obs.acted(text, v.disturbs)
 	if v.disturbs {
-		w.disturb()
+		w.liveness.Disturb(faultOf(a))
 	}
 	w.judgeCalm()
 	w.finishChanges()

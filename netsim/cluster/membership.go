@@ -5,6 +5,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/raft"
 )
 
@@ -95,7 +96,7 @@ func (w *World) reconfigured() {
 		c := &best.status.Config
 		w.latest = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
 	}
-	w.disturb()
+	w.liveness.Disturb(liveness.Upset)
 	w.judgeCalm()
 	w.dismiss()
 }

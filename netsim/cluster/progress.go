@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // ProgressBound is the time within which a connected majority without message loss must make
@@ -20,8 +22,21 @@ func (w *World) conditions() *liveness.Cluster {
 		Tolerant: on("pre-vote") && on("leader-stickiness") && on("check-quorum"),
 		Costly:   w.code.costs(off), Overflowed: w.full, Recorded: w.code.Playback != nil,
 	}
+	c.SlowDisks = slices.Contains(w.rules, "reply-while-writing") && slices.Contains(w.rules, "yield-when-stalled")
+	if l := w.leader(); l != nil {
+		c.Leader, c.LeaderTerm = l.id, l.status.Term
+	}
 	for i := range w.servers {
-		c.Term = max(c.Term, w.servers[i].status.Term)
+		s := &w.servers[i]
+		if c.Term = max(c.Term, s.status.Term); !s.away {
+			c.Present |= 1 << i
+		}
+		if s.up {
+			c.Voters |= votersOf(&s.status.Config)
+		}
+	}
+	if c.Voters = (c.Voters | votersOf(&w.latest)) & c.Present; !on("only-voters-stand") {
+		c.Voters = c.Present
 	}
 	for i := range w.clients {
 		from := &w.clients[i]
@@ -32,6 +47,16 @@ func (w *World) conditions() *liveness.Cluster {
 		c.Clients = append(c.Clients, to)
 	}
 	return c
+}
+
+// votersOf returns the set of the old and the new voters. A foreign machine may name any ID.
+func votersOf(c *raft.Config) (set uint32) {
+	for _, ids := range [...][]raft.ID{c.Voters, c.Outgoing} {
+		for _, id := range ids {
+			set |= 1 << (id - 1)
+		}
+	}
+	return set
 }
 
 // up returns the set of servers that are up. Bit 0 stands for S1.
@@ -47,9 +72,15 @@ func (w *World) up() (set uint32) {
 // judgeCalm tells the judge which progress is required from now on.
 func (w *World) judgeCalm() { w.liveness.Update(w.conditions(), w.judge) }
 
-// disturb restarts all bounds of progress. A call of judgeCalm must follow.
-func (w *World) disturb() { w.liveness.Disturb(w.sim.Now(), w.judge) }
+// faultOf returns the kind of disturbance of an action that restarts the bounds.
+func faultOf(a script.Action) liveness.Fault {
+	switch a.(type) {
+	case script.Crash, script.Cut, script.Isolate, script.Disk, script.SlowDisk:
+		return liveness.Decay
+	}
+	return liveness.Upset
+}
 
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its
 // clients, or returns "". The judge then requires no progress, or allows more time.
-func (w *World) Obstacle() string { return w.conditions().Obstacle() }
+func (w *World) Obstacle() string { return w.liveness.Obstacle(w.conditions()) }

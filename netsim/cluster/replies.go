@@ -6,6 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -54,7 +55,7 @@ func (w *World) loseReply(r *kv.Reply) {
 	i := slices.IndexFunc(w.losing, func(a script.LoseReply) bool { return w.concerns(a, r) })
 	if i >= 0 && w.sim.DropOnTheWay(r) {
 		w.losing = slices.Concat(w.losing[:i], w.losing[i+1:])
-		w.judge.Disturbed()
+		w.liveness.Disturb(liveness.Upset)
 		w.judgeCalm()
 	}
 }

@@ -536,6 +536,9 @@ func (w *World) inspect(s *server) {
 	w.judge.Status(s.id, st)
 	if st.Role != role || st.Term != term {
 		w.obs.roleChanged(st, role, term)
+		if role == raft.Leader || st.Role == raft.Leader {
+			w.judgeCalm()
+		}
 	}
 	w.obs.status(s)
 }

@@ -408,6 +408,9 @@ func (w *World) dispatch(ev *netsim.Event) {
 			w.driveClient(w.client(ev.Node), &w.evRings)
 		}
 	case netsim.Written:
+		if w.liveness.Written(ev.Node) {
+			w.judgeCalm()
+		}
 		w.written(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
 	}
 }

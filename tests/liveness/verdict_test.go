@@ -183,7 +183,7 @@ func TestSuggestedTimeoutsEndAStall(t *testing.T) {
 // S1 reaches a majority too, but that one contains a full disk.
 func TestViolationNamesTheHealthyMajority(t *testing.T) {
 	v := play(t, fullDiskCounts(false), load(t, "faults/follower-cannot-store-snapshot.txt")).Final()
-	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "majority (S3 S4 S5)") {
+	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
 		t.Errorf("got %+v", v)
 	}
 }

@@ -2,12 +2,10 @@ package check
 
 import (
 	"fmt"
-	"math/bits"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -34,8 +32,11 @@ type Access struct {
 	SteadyBound time.Duration
 	// From is the earliest start of the bounds, usually the time of the last fault.
 	From netsim.Time
-	// Obstacle is the reason why Bound is 0, for Verdict.Stall. It may be empty.
+	// Obstacle is the reason why Bound is 0 or long, for Verdict.Stall. It may be empty.
 	Obstacle string
+	// Distant means that the client's operations do not count for Duties.Commit, because they may
+	// not reach the leader in time.
+	Distant bool
 }
 
 // longWait is a wait of a client that rules out the verdict Yes. The zero value is none.
@@ -96,6 +97,16 @@ func (j *Judge) SetAccess(id kv.ClientID, a Access) {
 	}
 	if c.waiting.Majority == 0 {
 		c.waiting.reachedAt = j.now
+	}
+	if a.Distant != c.waiting.Distant {
+		c.waiting.Distant = false
+		for k := range c.ops {
+			if o := &c.ops[k]; o.open && !o.stopped && a.Distant {
+				j.count(c, -1)
+			} else if o.open && !o.stopped {
+				j.count(c, 1)
+			}
+		}
 	}
 	c.waiting.Access = a
 	if j.progress.clientsAt == never {
@@ -163,7 +174,7 @@ func (j *Judge) checkClients(now netsim.Time) {
 		if at.Sub(since) >= max(w.Bound, j.cfg.Bound) || p.excused.client == kv.ClientID(i+1) && p.excused.from == since {
 			p.excused.extend(kv.ClientID(i+1), since, at, &w.Access)
 		}
-		switch since = max(since, w.From, p.nearer); {
+		switch since = max(since, w.From, p.stepAt); {
 		case w.Bound == 0 || p.stalled: // report only the first stall
 		case at.Sub(since) >= w.Bound:
 			j.unserved(kv.ClientID(i+1), w, w.Bound, "")
@@ -179,14 +190,5 @@ func (j *Judge) unserved(id kv.ClientID, w *waiting, bound time.Duration, detail
 		detail += "; its session expired, though there is room for all clients"
 	}
 	j.fail(Progress, raft.None, "%v got no result for %v while it reached a healthy, connected majority (%s)%s",
-		id, bound, serverNames(w.Majority), detail)
-}
-
-// serverNames lists a set of servers, as in "S1 S3".
-func serverNames(set uint32) string {
-	var names []string
-	for ; set != 0; set &= set - 1 {
-		names = append(names, "S"+strconv.Itoa(bits.TrailingZeros32(set)+1))
-	}
-	return strings.Join(names, " ")
+		id, bound, words.Set(w.Majority), detail)
 }

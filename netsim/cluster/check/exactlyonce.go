@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -86,12 +87,13 @@ type sequence struct {
 	number uint32
 }
 
-// missed is a write that returned before any server applied it.
+// missed is a write that returned before the model executed it.
 type missed struct {
 	number uint32
 	op     kv.Op
 	at     netsim.Time
 	event  netsim.EventID
+	by     uint32 // set of the servers that had applied it
 }
 
 func (c *client) clone() client {
@@ -424,13 +426,16 @@ func (j *Judge) Store(id raft.ID, st *kv.ServerStatus) {
 		filled++
 		at, ok := j.model.names[kv.Key]
 		if !ok {
-			j.fail(ExactlyOnce, id, "%v holds a value of %d bytes for key %q at index %d, which nobody wrote", id, len(kv.Value), kv.Key, st.Applied)
+			j.fail(ExactlyOnce, id, "%v holds %s for key %q at index %d, which nobody wrote", id, valueText(kv.Value, uint64(len(kv.Value))), kv.Key, st.Applied)
 			continue
 		}
 		got, want := j.digest(at, kv.Value), j.model.keys[at].val.digest()
 		if got != want {
-			j.fail(ExactlyOnce, id, "%v holds a value of %d bytes for key %q at index %d; performing each operation of the log once gives another one, of %d bytes",
-				id, got.n, kv.Key, st.Applied, want.n)
+			held, due := valueText(kv.Value, got.n), valueText([]byte(j.model.keys[at].last), want.n)
+			if held == due {
+				due = "another value of this length and end"
+			}
+			j.fail(ExactlyOnce, id, "%v holds %s for key %q at index %d; performing each operation of the log once gives %s", id, held, kv.Key, st.Applied, due)
 		}
 	}
 	for k := range j.model.keys {
@@ -439,8 +444,20 @@ func (j *Judge) Store(id raft.ID, st *kv.ServerStatus) {
 		}
 	}
 	if filled < 0 {
-		j.fail(ExactlyOnce, id, "%v lacks %d keys at index %d that the operations of its log wrote", id, -filled, st.Applied)
+		j.fail(ExactlyOnce, id, "%v lacks %s at index %d that the operations of its log wrote", id, words.Count(-filled, "key"), st.Applied)
 	}
+}
+
+// valueText describes a value by its size and its last bytes.
+func valueText(end []byte, size uint64) string {
+	const most = 40
+	switch end = end[max(len(end)-most, 0):]; {
+	case uint64(len(end)) == size:
+		return fmt.Sprintf("%q", end)
+	case len(end) == 0:
+		return "a value of " + words.Count(size, "byte")
+	}
+	return fmt.Sprintf("a value of %s that ends in %q", words.Count(size, "byte"), end)
 }
 
 // lost appends a violation for each acknowledged write that no server ever applied.
@@ -455,7 +472,7 @@ func (j *Judge) lost(vs []Violation) []Violation {
 			}
 			vs = append(vs, j.explained(Violation{
 				Property: ExactlyOnce, At: m.at, Event: m.event,
-				Text: fmt.Sprintf("%v was told that %s is done, but no server ever applied it", named(kv.ClientID(k+1)), quoted(m.op)),
+				Text: fmt.Sprintf("%v was told that %s is done, %s", named(kv.ClientID(k+1)), quoted(m.op), j.lacking(m.by, "no server ever applied it")),
 			}))
 		}
 	}

@@ -96,6 +96,7 @@ type Judge struct {
 	broken     assumptions
 	violations []Violation
 	unsafe     bool
+	diverged   bool // a server has applied an entry that is not in committed
 	notOnce    bool
 	notLinear  bool
 	kept       [1 + len(properties)]uint8

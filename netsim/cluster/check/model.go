@@ -52,6 +52,7 @@ type keyState struct {
 	name string
 	hash uint64 // of the name
 	val  value
+	last string // the end of val: the argument of its last write
 	part uint64 // of the model's digest
 	// open means that the witness did not accept an operation of this key. Only a search
 	// can decide then.
@@ -212,6 +213,7 @@ func (j *Judge) write(kind kv.Kind, key int, text string) {
 		k.val = value{}
 	}
 	k.val.writeString(text)
+	k.last = text
 	part := partOf(k.hash, k.val.digest())
 	j.model.digest += part - k.part
 	k.part = part

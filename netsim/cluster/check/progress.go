@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -9,8 +10,8 @@ import (
 	"raftarium/raft"
 )
 
-// Progress: in calm periods, a majority is up and connected without message loss. If an
-// operation is outstanding, a new entry must then be applied, or an operation must
+// Progress: while the duties of a majority are judged (see duties.go) and an
+// operation is outstanding, a new entry must be applied, or an operation must
 // return, within the bound. Without operations, the leader must commit the entries in its
 // log and apply the committed ones within the bound.
 //
@@ -24,22 +25,34 @@ import (
 const never = netsim.Time(math.MaxInt64)
 
 type progress struct {
-	calm    bool
+	Duties
 	moved   bool // there was progress while it was required
 	stalled bool
-	open    int // outstanding operations
-	base    netsim.Time
-	from    netsim.Time // start of the calm period, which may be in the future
+	open    int // outstanding operations of clients that are not distant
+	// owed means that a commit is owed since the time base.
+	owed bool
+	base netsim.Time
+	// inJoint means that the last committed configuration is a joint one. The bound for its end
+	// begins at jointBase.
+	inJoint   bool
+	jointBase netsim.Time
 	// by is the deadline for progress, and jointBy the one for the end of joint
 	// consensus, or never.
 	by, jointBy netsim.Time
-	inJoint     bool // the last committed configuration is a joint one
 
 	patient bool
 	nearer  netsim.Time // last step of a log repair, see Patient
+	stepAt  netsim.Time // last call of stepped
 
-	group  uint32      // set of the connected servers: see followers.go
-	lookAt netsim.Time // time of the next check that servers keep up, or never outside calm periods
+	lookAt   netsim.Time // time of the next call of look, or never
+	lookedAt int         // length of the committed log at the last one
+	ledBy    raft.Term   // term of the leader at the last one, or 0
+	goal     int         // the longest log when the last commit was seen: see Duties.Slow
+	// These times are those of duties.go, which no fault restarts.
+	idleSince, jointSince netsim.Time
+	// pending is a duty that took unusually long at the last look. overdue is the first one that
+	// exceeded its bound without a violation.
+	pending, overdue delay
 
 	clientsAt netsim.Time // time of the next check of clients.go, or never
 	excused   longWait    // the longest stall of a client beside a majority
@@ -89,59 +102,48 @@ func (j *Judge) stores(s *server, m *raft.AppendEntriesReply) {
 	}
 }
 
-// nearer restarts the bound.
+// nearer records a step of a log repair.
 func (j *Judge) nearer() {
 	j.progress.nearer = j.now
-	if j.progress.calm {
-		j.joint(j.progress.inJoint)
-		j.rebase()
-	}
+	j.stepped()
 }
 
-// Calm records the start of a calm period at time at: a majority is up and connected
-// without message loss, until Disturbed. The time may be in the future, for example while
-// messages of a slower network are still in flight. group is the set of connected
-// servers, with bit 0 for s1. Another call can change it.
-func (j *Judge) Calm(at netsim.Time, group uint32) {
-	for i := range j.servers {
-		if s := &j.servers[i]; !j.progress.calm || group&^j.progress.group>>i&1 != 0 {
-			s.keeping.seen = false // the check starts now
-		}
-	}
-	j.progress.group = group
-	if !j.progress.calm {
-		j.progress.from = at
-		j.progress.calm = true
-		j.joint(j.progress.inJoint)
-		j.progress.lookAt = max(j.now, at)
-		j.rebase()
-	}
+// stepped restarts the bounds, because a follower catches up.
+func (j *Judge) stepped() {
+	j.progress.stepAt, j.progress.jointBase = j.now, j.now
+	j.armJoint()
+	j.rebase()
 }
-
-// Disturbed ends a calm period.
-func (j *Judge) Disturbed() {
-	j.progress.calm = false
-	j.progress.by, j.progress.jointBy, j.progress.lookAt = never, never, never
-	j.setDeadline()
-}
-
-// IsCalm reports whether Calm was called more recently than Disturbed.
-func (j *Judge) IsCalm() bool { return j.progress.calm }
 
 // joint records whether the last committed configuration is a joint one.
 func (j *Judge) joint(joint bool) {
-	j.progress.inJoint, j.progress.jointBy = joint, never
-	if joint && j.progress.calm {
-		j.progress.jointBy = max(j.now, j.progress.from).Add(j.cfg.Bound)
+	p := &j.progress
+	p.inJoint, p.jointBase, p.jointSince = joint, j.now, j.now
+	j.armJoint()
+}
+
+// armJoint sets the deadline for the end of joint consensus.
+func (j *Judge) armJoint() {
+	p := &j.progress
+	if p.jointBy = never; p.inJoint && p.Judged {
+		p.jointBy = max(p.jointBase, p.From).Add(p.Commit)
 	}
 }
 
-// rebase restarts the bound now, if progress is required.
+// owesCommit reports whether the cluster has work.
+func (j *Judge) owesCommit() bool { return j.progress.open > 0 || j.hasUncommitted() }
+
+// rebase restarts the bound now.
 func (j *Judge) rebase() {
-	j.progress.by = never
-	if j.progress.calm && (j.progress.open > 0 || j.hasUncommitted()) {
-		j.progress.base = max(j.now, j.progress.from)
-		j.progress.by = j.progress.base.Add(j.cfg.Bound)
+	j.progress.base, j.progress.owed = j.now, j.owesCommit()
+	j.arm()
+}
+
+// arm sets the deadline for progress.
+func (j *Judge) arm() {
+	p := &j.progress
+	if p.by = never; p.owed && p.Judged {
+		p.by = max(p.base, p.From).Add(p.Commit)
 	}
 	j.setDeadline()
 }
@@ -170,30 +172,23 @@ func (j *Judge) hasUncommitted() bool {
 // newLeader records a new leader. If operations are outstanding, this alone is no
 // progress.
 func (j *Judge) newLeader() {
-	if j.progress.calm && j.progress.open == 0 {
+	if j.progress.open == 0 {
 		j.rebase()
 	}
 }
 
 // advanced records progress.
 func (j *Judge) advanced() {
-	if j.progress.calm {
-		j.progress.moved = j.progress.moved || j.progress.open > 0
-		j.rebase()
-	}
+	j.progress.moved = j.progress.moved || j.progress.Judged && j.progress.open > 0
+	j.rebase()
 }
 
-// opened and closed count the outstanding operations.
-func (j *Judge) opened() {
-	j.progress.open++
-	if j.progress.open == 1 {
-		j.rebase()
+// count adds to the number of outstanding operations of a client.
+func (j *Judge) count(c *client, n int) {
+	if c.waiting.Distant {
+		return
 	}
-}
-
-func (j *Judge) closed() {
-	j.progress.open--
-	if j.progress.open == 0 {
+	if j.progress.open += n; j.progress.open == n || j.progress.open == 0 {
 		j.rebase()
 	}
 }
@@ -206,13 +201,13 @@ func (j *Judge) stalled(now netsim.Time) {
 	}
 	if now > j.progress.jointBy {
 		v := j.stall(now)
-		if j.progress.jointBy = never; j.note(v.Property) {
+		if j.progress.jointBy, j.progress.jointBase = never, now; j.note(v.Property) {
 			j.violations = append(j.violations, j.explained(v))
 		}
 	}
 	if now > j.progress.by {
-		v, due := j.stall(now), j.progress.open > 0 || j.hasUncommitted()
-		if j.progress.by = never; due && j.note(v.Property) {
+		v, due := j.stall(now), j.owesCommit()
+		if j.progress.by, j.progress.owed = never, false; due && j.note(v.Property) {
 			j.violations = append(j.violations, j.explained(v))
 		}
 	}
@@ -227,18 +222,18 @@ func (j *Judge) stall(now netsim.Time) Violation {
 	if now >= j.progress.jointBy {
 		return Violation{
 			Property: ChangeEnds, At: j.progress.jointBy, Event: j.event, Server: raft.None,
-			Text: "for " + j.cfg.Bound.String() + ", while a majority was up and connected, the cluster stayed in joint consensus",
+			Text: "for " + j.progress.Commit.String() + ", while a majority was up and connected, the cluster stayed in joint consensus",
 		}
 	}
 	if j.progress.open == 0 {
 		return Violation{
 			Property: Progress, At: j.progress.by, Event: j.event, Server: raft.None,
-			Text: "for " + j.cfg.Bound.String() + ", while a majority was up and connected, its leader did not commit and apply the entries in its log",
+			Text: "for " + j.progress.Commit.String() + ", while a majority was up and connected, its leader did not commit and apply the entries in its log",
 		}
 	}
 	return Violation{
 		Property: Progress, At: j.progress.by, Event: j.event, Server: raft.None,
-		Text: "nothing new was applied for " + j.cfg.Bound.String() + " while a majority was up and connected and operations were outstanding",
+		Text: "nothing new was applied for " + j.progress.Commit.String() + " while a majority was up and connected and operations were outstanding",
 	}
 }
 
@@ -248,7 +243,7 @@ func (j *Judge) progressSoFar() Answer {
 	case j.unjudged[place(Progress)]:
 	case j.progress.stalled:
 		return No
-	case j.progress.moved && j.progress.excused.length == 0 && !j.clientStalls():
+	case j.progress.moved && j.progress.excused.length == 0 && j.progress.pending.duty == "" && j.progress.overdue.duty == "" && !j.clientStalls():
 		return Yes
 	}
 	return Unknown
@@ -287,12 +282,12 @@ type Ending struct {
 // calm period.
 func (j *Judge) FinalWith(e Ending) Verdict {
 	v := j.Final()
-	covered := j.progress.calm && j.progress.moved && e.Slow == "" // by the deadlines
+	covered := j.progress.Judged && j.progress.moved && e.Slow == "" // by the deadlines
 	if v.Judges(Progress) && v.Progress != No && e.Healed && !covered {
 		j.stalledAtEnd(&v, &e)
 	}
 	if v.Judges(Progress) && v.Progress == Unknown {
-		v.Stall = j.longestWait()
+		v.Stall = cmp.Or(j.longestWait(), j.progress.overdue.String(), j.progress.pending.String())
 	}
 	return v
 }

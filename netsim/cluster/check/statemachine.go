@@ -99,6 +99,7 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 		j.fail(StateMachineSafety, id, "%v applied index %d after index %d: every index is applied once and in order", id, e.Index, s.applied)
 	}
 	if e.Index == 0 || e.Index > raft.Index(j.committed.n)+1 {
+		j.diverged = true
 		return false
 	}
 	s.applied = e.Index
@@ -111,6 +112,7 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 	chain := link(before, hashEntry(e, data))
 	if at <= j.committed.n {
 		if j.committed.get(at-1) != chain {
+			j.diverged = true
 			j.againstFirst(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which differs from the entry that was applied there first: %v",
 				id, e.Term, at, j.appliedFirst(at)))
 		}

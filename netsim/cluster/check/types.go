@@ -76,14 +76,15 @@ const (
 
 // Verdict summarizes a run so far. Safety and ExactlyOnce are false after a violation of
 // their kind. Progress is No after a stall while progress was required. It is Unknown if progress
-// was never required, if a client stalls now, or if one stalled beside a connected majority.
+// was never required, if a client stalls now, or if a connected majority was overdue without a
+// violation.
 type Verdict struct {
 	Safety       bool
 	ExactlyOnce  bool
 	Linearizable Answer
 	Progress     Answer
-	// Stall describes the longest wait of a client, with its cause, if such a wait makes Progress
-	// Unknown. Only [Judge.FinalWith] sets it.
+	// Stall describes the longest wait of a client or another delay, with its cause, if it makes
+	// Progress Unknown. Only [Judge.FinalWith] sets it.
 	Stall string
 	// Violations are in the order of their detection, at most MaxViolations.
 	Violations []Violation

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -65,7 +66,7 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	if op.Kind == kv.Get {
 		o.first = j.model.keys[key].val.digest()
 	}
-	j.opened()
+	j.count(c, 1)
 }
 
 // checkInvalidInvocation checks an invocation that exceeds the window, or has an invalid kind.
@@ -179,17 +180,36 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 	}
 	if !o.stopped {
 		j.advanced()
-		j.closed()
+		j.count(c, -1)
 	}
 }
 
-// notApplied handles a write that returned although no server has applied it.
+// notApplied handles a write that returned although the model has not executed it.
 func (j *Judge) notApplied(id kv.ClientID, c *client, o *operation) {
-	c.missed = append(c.missed, missed{o.number, j.asked(o), j.now, j.event})
+	var by uint32
+	for i := range j.servers {
+		if done := j.servers[i].performed; int(id) <= len(done) && done[id-1].has(o.number) {
+			by |= 1 << i
+		}
+	}
+	c.missed = append(c.missed, missed{o.number, j.asked(o), j.now, j.event, by})
 	j.reject(o.key)
 	if !j.model.blind {
-		j.fail(AckDurable, raft.None, "%v was told that %s is done, but no server has applied it", id, quoted(j.asked(o)))
+		j.fail(AckDurable, raft.None, "%v was told that %s is done, %s", id, quoted(j.asked(o)), j.lacking(by, "no server has applied it"))
 	}
+}
+
+// lacking returns the clause for a write that the model lacks. by is the set of servers that are
+// known to have applied it. never is the clause if no server can have done so.
+func (j *Judge) lacking(by uint32, never string) string {
+	const lacks = "but it has no effect in the entries that were applied first"
+	switch {
+	case by != 0:
+		return "and " + words.Set(by) + " applied it, " + lacks
+	case j.diverged:
+		return lacks
+	}
+	return "but " + never
 }
 
 // expired handles an operation that a client gave up because its session has ended. Its
@@ -214,7 +234,7 @@ func (j *Judge) Stopped(id kv.ClientID) {
 	for k := range c.ops {
 		if o := &c.ops[k]; o.open && !o.stopped {
 			o.stopped = true
-			j.closed()
+			j.count(c, -1)
 		}
 	}
 }
@@ -225,7 +245,7 @@ func (j *Judge) leaveOpen(id kv.ClientID, o *operation) {
 		j.history.add(pendingRecord(id, o))
 	}
 	if !o.stopped {
-		j.closed()
+		j.count(&j.clients[id-1], -1)
 	}
 }
 

@@ -8,83 +8,106 @@ import (
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/raft"
 )
 
 // This file decides which clients must be served, and how soon. check/clients.go checks it.
 
-// environment contains the circumstances of a wait. Each change restarts the bound of all clients.
-type environment struct {
-	links   Topology
-	healthy uint32        // set of running servers with room on their disks
-	delay   time.Duration // longest time for one message and one durable write
-	// bound and steadyBound are those of check.Access, or 0 if no client must be served.
-	bound, steadyBound time.Duration
-	// tolerant means that the Raft tolerates servers with some links to the majority.
-	tolerant bool
-}
-
 // judgeAccess tells the judge which majority each client reaches, and whether it must be served.
-// isolated is the result of isolatedMajority.
-func (m *Monitor) judgeAccess(c *Cluster, j Judge, links *Topology, isolated uint32) {
-	now := environment{
-		links: *links, healthy: c.healthy(), delay: c.oneWayLatency() + c.Net.MaxDisk(), tolerant: c.Tolerant,
-	}
-	limitation := c.limitation()
-	if limitation == "" && !c.Overflowed && !c.Recorded {
-		now.bound, now.steadyBound = c.clientBounds()
-	}
-	if now != m.environment {
-		// Messages and writes in progress keep their old delay.
-		m.settledAt = max(m.settledAt, c.Net.Now().Add(m.environment.delay))
-		m.environment = now
-	}
+func (m *Monitor) judgeAccess(s *survey, j Judge, limitation string) {
 	// Servers do not forward requests, so a client must reach every server that can stay leader.
-	var leaders uint32
-	for i := range c.Servers {
-		if c.Majority(links[i]) {
-			leaders |= 1 << i
-		}
-	}
+	leaders := where(s.Voters, func(n netsim.NodeID) bool { return s.Majority(s.links[n-1]) })
 	var reached uint32
 	var access check.Access
-	for i := range c.Clients {
-		cl := &c.Clients[i]
-		if set := c.reachedBy(cl); i == 0 || set != reached { // most clients reach the same servers
-			reached, access = set, check.Access{Majority: c.connectedMajority(links, set&now.healthy), From: m.settledAt}
+	for i := range s.Clients {
+		cl := &s.Clients[i]
+		// Most clients have the same links.
+		if set := s.reachedBy(cl); i == 0 || set != reached || s.uniform == 0 {
+			reached, access = set, check.Access{Majority: s.connectedMajority(&s.links, set&s.sound), From: m.settledAt}
 			switch {
 			case access.Majority == 0:
-				access.Obstacle = cmp.Or(c.noMajority(links), "it reaches no healthy, connected majority")
+				access.Majority = s.connectedMajority(&s.links, set&s.healthy)
+				access.Obstacle = cmp.Or(s.noMajority(), "it reaches no healthy, connected majority")
 			case leaders&^reached != 0:
 				access.Obstacle = "it does not reach " + words.Set(leaders&^reached) + ", which may lead"
-			case isolated == 0 && !now.tolerant:
+			case s.isolated == 0 && !s.Tolerant:
 				access.Obstacle = "without pre-vote, leader-stickiness and check-quorum, other servers can disturb a majority"
-			default:
-				access.Obstacle, access.Bound, access.SteadyBound = limitation, now.bound, now.steadyBound
+			case limitation != "":
+				access.Obstacle = limitation
+			case s.reliable():
+				access.From = max(access.From, m.lateAt)
+				access.Bound, access.SteadyBound = s.clientBounds(s.latencyTo(cl.Node, leaders))
 			}
+			m.throughLeader(s, cl, reached, &access)
 		}
 		a := access
-		if cl.Stopped {
+		if a.Distant = !s.near(cl); cl.Stopped {
 			a.Bound, a.SteadyBound = 0, 0
 		}
 		j.SetAccess(cl.ID, a)
 	}
 }
 
-// limitation names the property of the network or the setting that keeps a majority from serving
-// every client, or returns "". Clients that compete for sessions or for uncommitted bytes can lose
-// every time. The timing requirement needs a margin, because votes split often at its limit, most
-// of all in large clusters.
-func (c *Cluster) limitation() string {
-	votes := c.voting() * time.Duration(max(raft.Quorum(c.Servers), 3)) / 2
-	switch t := &c.Config.Timing; {
-	case !c.electionsFit(votes):
-		return fmt.Sprintf("election timeouts of %v..%v are too tight while %s (§5.6)", t.ElectionMin, t.ElectionMax, c.delays())
-	case !c.heartbeatsFit():
-		return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v (§5.6)", t.Heartbeat, t.ElectionMin)
-	case c.Net.Network().Loss > 0:
-		return c.Net.Network().Loss.String() + " of messages are lost"
+// throughLeader gives a client the bound of the leader in office, if it has none or a much longer
+// one.
+func (m *Monitor) throughLeader(s *survey, cl *Client, reached uint32, a *check.Access) {
+	o := &m.office
+	if !o.held() || reached>>o.bit()&1 == 0 || !s.reliable() || s.competition() != "" {
+		return
+	}
+	p := o.pace.with(s.latencyTo(cl.Node, 1<<o.bit()), 0)
+	from, bound := max(o.since, m.settledAt), roundUp(p.timers()+s.service(p))
+	if p.disk == forever || a.Bound > 0 && a.From.Add(a.Bound) < from.Add(2*bound) {
+		return
+	}
+	a.Majority, a.From, a.Bound = cmp.Or(a.Majority, o.team&s.healthy), from, bound
+	if p.timingHolds() {
+		a.Obstacle = ""
+	} else if o.since <= m.changedAt { // no election has delayed the client
+		a.Obstacle = p.String()
+	}
+}
+
+// nearest is the latency up to which a client counts as near in any network.
+const nearest = 100 * time.Millisecond
+
+// near reports whether the isolated majority must commit soon after an operation of a client: the
+// client reaches all of its servers, over links that are not much slower than theirs.
+func (s *survey) near(cl *Client) bool {
+	return s.isolated != 0 && !cl.Stopped && linked(s.Net, cl.Node, s.isolated) == s.isolated &&
+		s.latencyTo(cl.Node, s.isolated) <= max(s.pace.latency, nearest)
+}
+
+// nearLatency returns the longest latency of a near client.
+func (s *survey) nearLatency() (most time.Duration) {
+	if s.uniform > 0 {
+		return s.uniform
+	}
+	for i := range s.Clients {
+		if cl := &s.Clients[i]; s.near(cl) {
+			most = max(most, s.latencyTo(cl.Node, s.isolated))
+		}
+	}
+	return most
+}
+
+// limitation names the property of the network or the setting that keeps a majority from electing
+// a leader and serving every client, or returns "".
+func (s *survey) limitation() string {
+	if text := s.pace.misfit(s.Servers); text != "" {
+		return text
+	}
+	if loss := s.pace.net.Loss; loss > 0 {
+		return loss.String() + " of messages are lost"
+	}
+	return s.competition()
+}
+
+// competition names the setting with which a client can lose against others every time, or
+// returns "".
+func (c *Cluster) competition() string {
+	switch {
 	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
 		return "there are more clients than sessions, so that they evict each other"
 	case c.Config.Uncommitted != 0:
@@ -93,37 +116,54 @@ func (c *Cluster) limitation() string {
 	return ""
 }
 
+// service returns the time in which a client finds a leader and gets its result.
+func (c *Cluster) service(p pace) time.Duration {
+	const requests = 3 // to each server, until the client finds the leader
+	roundTrips := 12   // the leader repairs a log or sends a snapshot, and commits
+	if c.Costly {
+		roundTrips += len(c.Clients) * max(c.Config.Window, 1)
+	}
+	// The limit prevents an overflow.
+	return time.Duration(requests*c.Servers)*kv.DefaultClientTiming.Timeout + time.Duration(roundTrips)*min(p.voting(), 100*time.Hour)
+}
+
 // clientBounds returns the time within which a majority must serve a client, with and without
-// elections.
-func (c *Cluster) clientBounds() (bound, steady time.Duration) {
+// elections. latency is that of the client's links.
+func (s *survey) clientBounds(latency time.Duration) (bound, steady time.Duration) {
 	const (
 		timeouts = 10 // an old leader steps down, and several elections fail
-		requests = 3  // to each server, until the client finds the leader
+		yielding = 13 // a leader notices that writes hang, and lets others take over
 	)
-	roundTrips := 12 // the leader repairs a log or sends a snapshot, and commits
-	if c.Costly {
-		roundTrips += len(c.Clients) * max(c.Config.Window, 1) // it may replicate one operation at a time
+	p := s.pace.with(latency, 0)
+	timeout := p.longestTimeout()
+	wait := max(Bound, timeouts*timeout)
+	slow := s.electors & s.healthy &^ s.sound
+	if slow == 0 {
+		return roundUp(wait + s.service(p)), roundUp(Bound + s.service(p))
 	}
-	search := time.Duration(requests*c.Servers) * kv.DefaultClientTiming.Timeout
-	// The limit prevents an overflow.
-	work := time.Duration(roundTrips) * min(c.voting(), 100*time.Hour)
-	return roundUp(max(Bound, timeouts*c.longestTimeout()) + search + work), roundUp(Bound + search + work)
+	wait += yielding * timeout
+	for i := range members(slow) {
+		if s.disks[i] < wait { // a leader may go on with this disk
+			p = p.with(0, s.disks[i])
+		}
+	}
+	return roundUp(wait + s.service(p)), 0
 }
 
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its
-// clients, or returns "". The judge then requires no progress, or allows more time.
-func (c *Cluster) Obstacle() string {
-	links := Links(c.Net, c.Up)
-	return cmp.Or(c.noMajority(&links), c.limitation())
+// clients, or returns "".
+func (m *Monitor) Obstacle(c *Cluster) string {
+	s := m.survey(c)
+	return cmp.Or(s.noMajority(), s.limitation())
 }
 
 // noMajority describes the lack of a healthy, connected majority, or returns "".
-func (c *Cluster) noMajority(links *Topology) string {
-	if c.connectedMajority(links, c.healthy()) != 0 {
+func (s *survey) noMajority() string {
+	if s.connectedMajority(&s.links, s.healthy) != 0 {
 		return ""
 	}
 	text := "no majority is healthy and connected"
-	if full := where(c.Up, c.Net.Full); full != 0 {
+	if full := where(s.Up, s.Net.Full); full != 0 {
 		text += fmt.Sprintf(words.ByCount(bits.OnesCount32(full), "; the disk of %s is full", "; the disks of %s are full"), words.Set(full))
 	}
 	return text

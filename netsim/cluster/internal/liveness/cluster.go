@@ -1,6 +1,10 @@
 // Package liveness decides when a cluster must make progress, and how soon. It reads a description
 // of the cluster and sets the deadlines of the judge, which checks them.
 //
+// Progress is due for two reasons. An undisturbed majority with suitable timing must elect a leader
+// and work (calm.go). A leader that is linked to a majority must work, whatever the timing and the
+// other servers (office.go). Each rule looks only at the links, disks and clocks that it depends on.
+//
 // A set of servers is a uint32 in which bit 0 stands for S1. The node of a server is its ID.
 package liveness
 
@@ -24,9 +28,10 @@ type Network interface {
 	IsCut(from, to netsim.NodeID) bool
 	Paused(netsim.NodeID) bool
 	Full(netsim.NodeID) bool
-	MaxLatency() time.Duration
-	MaxDisk() time.Duration
-	Clocks() (slowest, fastest netsim.Drift)
+	MaxLatencyOf(selects func(from, to netsim.NodeID) bool) time.Duration
+	DiskTime(netsim.NodeID) time.Duration
+	Writing(netsim.NodeID) (seq uint64, busy bool)
+	Clock(netsim.NodeID) netsim.Drift
 	Flights(yield func(netsim.Flight) bool)
 }
 
@@ -39,12 +44,20 @@ type Cluster struct {
 
 	Servers int       // the highest ID
 	Up      uint32    // set of the servers that have not crashed
+	Present uint32    // set of the servers on the network
+	Voters  uint32    // set of the servers that may vote or campaign
 	Term    raft.Term // the highest term
-	Clients []Client
+	// Leader leads the highest term that has a leader, LeaderTerm. It is None if no server leads.
+	Leader     raft.ID
+	LeaderTerm raft.Term
+	Clients    []Client
 
 	// Tolerant means that the Raft has the rules that keep a server outside the majority from
 	// blocking it (dissertation 4.2.3, 6.2 and 9.6). The Raft of Figure 2 has none.
 	Tolerant bool
+	// SlowDisks means that the Raft claims to keep a leader beside slow disks, and to replace one
+	// whose disks hang. It does so by declaring these rules, even if they are off.
+	SlowDisks bool
 	// Costly means that the Raft may replicate one operation at a time.
 	Costly     bool
 	Overflowed bool // the network has exceeded its capacity
@@ -61,23 +74,6 @@ type Client struct {
 
 // Judge receives the conditions of progress. [check.Judge] implements it.
 type Judge interface {
-	Calm(at netsim.Time, group uint32)
-	Disturbed()
-	IsCalm() bool
+	Require(*check.Duties)
 	SetAccess(kv.ClientID, check.Access)
-}
-
-// Monitor remembers since when the conditions of progress hold. The zero value is that of a new
-// run, and a copy is independent.
-type Monitor struct {
-	healed      bool        // a majority is undisturbed
-	healedAt    netsim.Time // start of this period
-	environment environment
-	settledAt   netsim.Time // end of the last fault or change of the environment
-}
-
-// Disturb restarts all bounds of progress. A call of Update must follow.
-func (m *Monitor) Disturb(now netsim.Time, j Judge) {
-	j.Disturbed()
-	m.settledAt = max(m.settledAt, now)
 }

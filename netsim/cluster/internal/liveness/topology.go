@@ -1,6 +1,7 @@
 package liveness
 
 import (
+	"iter"
 	"math/bits"
 
 	"raftarium/netsim"
@@ -14,8 +15,7 @@ type Topology [script.MaxServers]uint32
 // Links returns the topology of the servers that are up.
 func Links(net Network, up uint32) (t Topology) {
 	running := where(up, func(n netsim.NodeID) bool { return !net.Paused(n) })
-	for rest := running; rest != 0; rest &= rest - 1 {
-		i := bits.TrailingZeros32(rest)
+	for i := range members(running) {
 		t[i] = linked(net, node(i), running) | 1<<i
 	}
 	return t
@@ -24,10 +24,23 @@ func Links(net Network, up uint32) (t Topology) {
 // node returns the node of the server with a bit.
 func node(bit int) netsim.NodeID { return netsim.NodeID(bit + 1) }
 
+// has reports whether a node is a server of a set.
+func has(set uint32, n netsim.NodeID) bool {
+	return n >= 1 && n <= script.MaxServers && set>>(n-1)&1 != 0
+}
+
+// members yields the bits of a set.
+func members(set uint32) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for rest := set; rest != 0 && yield(bits.TrailingZeros32(rest)); rest &= rest - 1 {
+		}
+	}
+}
+
 // where returns the servers of a set that meet a condition.
 func where(set uint32, meets func(netsim.NodeID) bool) uint32 {
-	for rest := set; rest != 0; rest &= rest - 1 {
-		if i := bits.TrailingZeros32(rest); !meets(node(i)) {
+	for i := range members(set) {
+		if !meets(node(i)) {
 			set &^= 1 << i
 		}
 	}
@@ -58,8 +71,7 @@ func (c *Cluster) connectedMajority(links *Topology, set uint32) uint32 {
 	if !c.Majority(set) {
 		return 0
 	}
-	for rest := set; rest != 0; rest &= rest - 1 {
-		i := bits.TrailingZeros32(rest)
+	for i := range members(set) {
 		if set&^links[i] == 0 {
 			continue
 		}
@@ -72,30 +84,26 @@ func (c *Cluster) connectedMajority(links *Topology, set uint32) uint32 {
 	return set
 }
 
-// isolatedMajority returns a majority that no other server can disturb, or 0. Its servers are
-// healthy, connected to each other, and cut off from all other running servers.
-func (c *Cluster) isolatedMajority(links *Topology) uint32 {
-	healthy := c.healthy()
-	for _, group := range links[:c.Servers] {
-		if group&^healthy == 0 && c.Majority(group) && c.isolated(links, group) {
+// isolatedMajority returns a majority of voters that no other server can disturb, or 0. Its servers
+// are healthy, connected to each other, and cut off from all other running voters.
+func (s *survey) isolatedMajority() uint32 {
+	for i := range members(s.Voters) {
+		if group := s.links[i] & s.Voters; group&^s.healthy == 0 && s.Majority(group) && s.isolates(group) {
 			return group
 		}
 	}
 	return 0
 }
 
-// isolated reports whether the servers of a group have all links to each other, and none to or
-// from another running server.
-func (c *Cluster) isolated(links *Topology, group uint32) bool {
-	for i := range c.Servers {
-		if group>>i&1 == 0 {
-			continue
-		}
-		if links[i] != group {
+// isolates reports whether the servers of a group have all links to each other, and none to or
+// from another running voter.
+func (s *survey) isolates(group uint32) bool {
+	for i := range members(group) {
+		if s.links[i]&s.Voters != group {
 			return false
 		}
-		for k := range c.Servers {
-			if group>>k&1 == 0 && links[k] != 0 && !(c.Net.IsCut(node(i), node(k)) && c.Net.IsCut(node(k), node(i))) {
+		for k := range members(s.Voters &^ group) {
+			if s.links[k] != 0 && !(s.Net.IsCut(node(i), node(k)) && s.Net.IsCut(node(k), node(i))) {
 				return false
 			}
 		}

@@ -1,0 +1,133 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// A connected majority has three duties: it commits (progress.go), it ends joint consensus
+// (members.go), and its members keep up (followers.go). A fourth concerns each client (clients.go).
+//
+// A duty is kept, violated or not judged. The judge watches all of them at all times. A duty that
+// is overdue without a violation is not judged, and rules out the verdict Yes. That happens if Raft
+// promises nothing in the present network, or if faults keep restarting the bound.
+
+// Duties describes the progress that a cluster owes. The zero value requires nothing.
+type Duties struct {
+	// Group is a connected majority with the other servers that its leader reaches, with bit 0 for
+	// s1. It is 0 if there is none.
+	Group uint32
+	// Judged means that an overdue duty is a violation. Otherwise Obstacle may give the reason.
+	Judged   bool
+	Obstacle string
+	// From is the earliest start of the bounds. It may be in the future.
+	From netsim.Time
+	// Commit is the bound for a commit and for the end of joint consensus.
+	Commit time.Duration
+	// KeepUp is the bound for the next step of each server, by its own link and disk. Commit
+	// replaces it if that is longer.
+	KeepUp [raft.MaxServers]time.Duration
+	// Slow means that a follower may need longer than Commit to catch up. While nothing is
+	// committed, each of its steps then restarts the bounds.
+	Slow bool
+}
+
+// Require sets the duties of the cluster from now on.
+func (j *Judge) Require(d *Duties) {
+	p := &j.progress
+	if *d == p.Duties {
+		return
+	}
+	restarts := !p.Judged || d.From != p.From
+	for i := range j.servers {
+		k := &j.servers[i].keeping
+		k.seen = k.seen && p.Group&d.Group>>i&1 != 0
+		k.judged = k.judged && !restarts && d.Commit == p.Commit && d.KeepUp[i] == p.KeepUp[i]
+	}
+	if p.Duties = *d; restarts || p.lookAt == never {
+		p.lookAt = j.now
+	}
+	if !p.owed || !j.owesCommit() {
+		j.rebase()
+	}
+	j.armJoint()
+	j.arm()
+}
+
+// Calm records the start of a calm period at time at: a majority is up and connected
+// without message loss, until Disturbed. The time may be in the future, for example while
+// messages of a slower network are still in flight. group is the set of connected
+// servers, with bit 0 for s1. Another call can change it. Calm is Require with Config.Bound for all
+// duties.
+func (j *Judge) Calm(at netsim.Time, group uint32) {
+	d := Duties{Group: group, Judged: true, From: max(at, j.now), Commit: j.cfg.Bound}
+	if j.progress.Judged {
+		d.From = j.progress.From
+	}
+	for i := range d.KeepUp {
+		d.KeepUp[i] = j.cfg.Bound
+	}
+	j.Require(&d)
+}
+
+// Disturbed ends a calm period.
+func (j *Judge) Disturbed() { j.Require(&Duties{}) }
+
+// IsCalm reports whether the duties are judged.
+func (j *Judge) IsCalm() bool { return j.progress.Judged }
+
+// delay is a duty that has taken long. The zero value is none.
+type delay struct {
+	duty     string // a sentence without its times
+	from, to netsim.Time
+	cause    string
+}
+
+// String describes the delay for Verdict.Stall.
+func (d *delay) String() string {
+	if d.duty == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s from %v to %v: %s", d.duty, d.from.Duration().Round(time.Millisecond), d.to.Duration().Round(time.Millisecond), d.cause)
+}
+
+// watch records a duty that has been outstanding since a time. After the time usual, it rules out
+// the verdict Yes until it is kept. After its bound, it does so for good.
+func (j *Judge) watch(since, now netsim.Time, usual, bound time.Duration, format string, args ...any) {
+	p := &j.progress
+	if now.Sub(since) <= usual || p.stalled {
+		return
+	}
+	p.pending = delay{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault restarted the bound")}
+	if now.Sub(since) <= bound {
+		p.pending.cause = fmt.Sprintf("with these links and disks it may take %v", bound)
+	} else if p.overdue.duty == "" || p.overdue.from == since && p.overdue.duty == p.pending.duty {
+		p.overdue = p.pending
+	}
+}
+
+// watchMajority watches the duties to commit and to end joint consensus.
+func (j *Judge) watchMajority(now netsim.Time) {
+	p := &j.progress
+	if p.Group == 0 || !j.hasUncommitted() || p.lookedAt != j.committed.n {
+		p.idleSince = now
+	}
+	if p.Group == 0 {
+		p.jointSince = now
+		return
+	}
+	usual := p.Commit
+	for i := range j.servers {
+		if p.Group>>i&1 != 0 {
+			usual = min(usual, p.KeepUp[i])
+		}
+	}
+	j.watch(max(p.idleSince, p.stepAt), now, usual, p.Commit, "the leader did not commit and apply the entries in its log")
+	if p.inJoint {
+		j.watch(max(p.jointSince, p.stepAt), now, usual, p.Commit, "the cluster stayed in joint consensus")
+	}
+}

@@ -1,0 +1,242 @@
+package liveness
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
+)
+
+func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+// stalls returns the scenario of each rule of liveness, and those of testdata/stalls. The latter
+// come again with seven servers, so that some are spare.
+func stalls(t *testing.T) map[string]*script.Scenario {
+	all, code := map[string]*script.Scenario{}, builtin.Code()
+	for _, r := range code.Rules() {
+		if r.Kind == raft.Liveness {
+			text, _ := lesson.For(r.Name)
+			all[r.Name] = parse(t, text)
+		}
+	}
+	files, err := os.ReadDir("testdata/stalls")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		all[f.Name()] = load(t, "stalls/"+f.Name())
+		if large := load(t, "stalls/"+f.Name()); !strings.HasPrefix(f.Name(), "joint") {
+			large.Config.Servers = 7
+			all["7 servers, "+f.Name()] = large
+		}
+	}
+	return all
+}
+
+// bystanders returns the servers that have no part in the stall of a scenario. Those in gone are down
+// or cut off at its last step. Those in spare follow a lasting leader, which has a majority without
+// them.
+func bystanders(t *testing.T, sc *script.Scenario) (gone, spare []raft.ID) {
+	var before, after cluster.View
+	short := *sc
+	short.Config.For = sc.Steps[len(sc.Steps)-1].At.Duration()
+	play(t, builtin.Code(), &short).View(&before)
+	s := play(t, builtin.Code(), sc)
+	s.View(&after)
+	v := s.Final()
+	if v.Progress != check.No {
+		t.Fatalf("no stall without further faults: %+v", v)
+	}
+	var team uint32
+	for _, at := range after.Servers {
+		if !at.Up || !at.Quorum {
+			gone = append(gone, at.ID)
+		} else {
+			team |= 1 << (at.ID - 1)
+		}
+	}
+	l, was := after.Leader(), before.Leader()
+	if l == nil || was == nil || l.Raft.Term != was.Raft.Term || len(after.Network.Cuts) > 0 {
+		return gone, nil
+	}
+	for _, at := range after.Servers {
+		without := team &^ (1 << (at.ID - 1))
+		if without != team && at.ID != l.ID && at.ID != v.Violations[0].Server && at.Writing < 2 && s.Judge().Majority(without) {
+			team, spare = without, append(spare, at.ID)
+		}
+	}
+	return gone, spare
+}
+
+// idleFault returns a fault that has no effect on a stall, or "".
+func idleFault(r *rand.Rand, cfg *script.Config, gone, spare []raft.ID) string {
+	long := pick(r, "65ms", "100ms", "700ms", "4s", "1h")
+	other := raft.ID(1 + r.IntN(cfg.Servers))
+	if r.IntN(4) == 0 && cfg.Clients > 1 { // C1 keeps its links
+		return pick(r, fmt.Sprintf("latency c2 %v %s", other, long), fmt.Sprintf("cut c2 %v", other))
+	}
+	if len(gone)+len(spare) == 0 {
+		return ""
+	}
+	id := pick(r, slices.Concat(gone, spare)...)
+	faults := []string{fmt.Sprintf("disk %v %s", id, long), fmt.Sprintf("fill %v", id), fmt.Sprintf("clock %v %s", id, pick(r, "+900%", "-50%"))}
+	if other != id {
+		faults = append(faults, fmt.Sprintf("latency %v %v %s", other, id, long), fmt.Sprintf("cut %v %v", other, id))
+	}
+	if cfg.Clients > 0 {
+		faults = append(faults, fmt.Sprintf("latency c1 %v %s", id, long), fmt.Sprintf("cut c1 %v", id))
+	}
+	return pick(r, faults...)
+}
+
+// withAllRules returns a scenario without the settings and steps that switch rules off.
+func withAllRules(sc *script.Scenario) *script.Scenario {
+	c := *sc
+	c.Config.Without = nil
+	c.Steps = slices.DeleteFunc(slices.Clone(sc.Steps), func(st script.Step) bool { return st.Action.Verb() == "without" })
+	return &c
+}
+
+func TestIdleFaultsDoNotHideAStall(t *testing.T) {
+	for name, base := range stalls(t) {
+		t.Run(name, func(t *testing.T) {
+			gone, spare := bystanders(t, base)
+			for seed := range uint64(slow.Count(2, 20)) {
+				r, sc := rand.New(rand.NewPCG(seed, uint64(len(name)))), *base
+				sc.Steps = slices.Clone(base.Steps)
+				for range 1 + r.IntN(4) {
+					if line := idleFault(r, &sc.Config, gone, spare); line != "" {
+						a, err := script.ParseAction(line)
+						if err != nil {
+							t.Fatal(err)
+						}
+						sc.Steps = append(sc.Steps, script.Step{At: sc.Steps[len(sc.Steps)-1].At, Action: a})
+					}
+				}
+				if len(spare) > 0 { // beside faulty servers, only the longer bound for each client may apply
+					sc.Config.For += 10 * time.Second
+				}
+				added := sc.Steps[len(base.Steps):]
+				if v := firstViolation(t, builtin.Code(), &sc); v.Progress != check.No || !v.Safety {
+					t.Errorf("with %v: got %+v", added, v)
+				}
+				sc.Config.For = min(sc.Config.For, base.Config.For+4*time.Second)
+				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
+					t.Errorf("with all rules and %v: got %+v", added, v)
+				}
+			}
+		})
+	}
+}
+
+// firstViolation returns the verdict at the first violation, or at the end.
+func firstViolation(t *testing.T, code cluster.Code, sc *script.Scenario) check.Verdict {
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.AdvanceTo(netsim.Time(sc.Config.For))
+	return s.Final()
+}
+
+// unevenRun returns a run in which any link, disk or clock may be slow, and stay so.
+func unevenRun(r *rand.Rand, snapshots bool) string {
+	n, clients := pick(r, 1, 2, 3, 3, 3, 4, 5, 5, 7), 1+r.IntN(3)
+	text := fmt.Sprintf("servers %d\nclients %d\nseed %d\nfor 25s\nlatency %s\nelection %s\nreorder %s\n", n, clients, r.IntN(1e6),
+		pick(r, "5ms..10ms", "5ms..10ms", "55ms..65ms", "20ms..110ms"), pick(r, "150ms..300ms", "150ms..300ms", "250ms..500ms", "1s..2s"), pick(r, "0%", "0%", "10%"))
+	if snapshots {
+		text += pick(r, "", "snapshot 300\n") + pick(r, "", "reads lease\n", "reads index\n")
+	}
+	text += "at 0s timeout s1\n"
+	at := time.Duration(0)
+	for range 1 + r.IntN(6) {
+		at += pick[time.Duration](r, 0, 1, 100, 1200, 2000) * time.Millisecond
+		i := r.IntN(n)
+		a, b, c := raft.ID(i+1), raft.ID((i+1+r.IntN(max(n-1, 1)))%n+1), 1+r.IntN(clients)
+		long := pick(r, "1ms", "60ms", "200ms", "700ms", "2500ms", "4s", "1h")
+		faults := []string{
+			fmt.Sprintf("disk %v %s", a, long), fmt.Sprintf("disk %v %s", a, long), fmt.Sprintf("disk leader %s", long), "disk 200us",
+			fmt.Sprintf("latency c%d %v %s", c, a, long), fmt.Sprintf("cut c%d %v", c, a), fmt.Sprintf("fill %v", a),
+			fmt.Sprintf("crash %v", a), "restart all", fmt.Sprintf("pause %v", a), fmt.Sprintf("timeout %v", a), "heal",
+			fmt.Sprintf("clock %v %s", a, pick(r, "+10%", "-10%")),
+		}
+		if n > 1 {
+			faults = append(faults, fmt.Sprintf("latency %v %v %s", a, b, long), fmt.Sprintf("cut %v %v", a, b),
+				fmt.Sprintf("cut %v -> %v", a, b), fmt.Sprintf("isolate %v", a), fmt.Sprintf("transfer %v", a))
+		}
+		text += fmt.Sprintf("at %v %s\n", at, pick(r, faults...))
+	}
+	return text
+}
+
+// The only violation of correct code is the end of a run whose timeouts fit no election.
+func TestCorrectCodePassesUnevenRuns(t *testing.T) {
+	for name, code := range implementations() {
+		t.Run(name, func(t *testing.T) {
+			for seed := range uint64(slow.Count(8, 300)) {
+				text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
+				v := play(t, code, parse(t, text)).Final()
+				if !v.OK() && !strings.Contains(v.Violations[0].Text, "longer ones help") {
+					t.Errorf("%s%v", text, v.Violations[0])
+				}
+			}
+		})
+	}
+}
+
+func TestOverdueDutyIsNotJudged(t *testing.T) {
+	const behind = "servers 3\nclients 1\nsnapshot 300\nwithout send-snapshot\nat 0s timeout s1\nat 1s crash s3\nat 3s restart s3\n"
+	const joint = "servers 3\nclients 1\nwithout leave-joint-consensus\nat 0s timeout s1\nat 1s add s4 s5\nat 2s promote s4 s5 joint\n"
+	const uncommitted = "servers 3\nclients 1\nworkload none\nwithout leader-noop\nat 0s timeout s1\nat 100ms put c1 x a\n" +
+		"at 500ms cut s2 -> s1\nat 500ms cut s3 -> s1\nat 500ms put c1 x b via s1\nat 600ms crash s1\n"
+	const faults = "at 4.5s heal\nat 6s heal\nat 7.5s heal\n"
+	for scenario, want := range map[string]string{
+		"for 9s\n" + behind + "at 3s loss 1%":                              "S3 did not catch up from 3",
+		"for 9s\n" + behind + faults:                                       "a fault restarted the bound",
+		"for 9s\n" + behind + faults + "at 8s with send-snapshot":          "S3 did not catch up from 3",
+		"for 6s\n" + joint + "at 2.5s loss 1%":                             "the cluster stayed in joint consensus from 2",
+		"for 6s\n" + uncommitted + "at 600ms loss 1%":                      "1% of messages are lost",
+		"for 4.5s\n" + behind:                                              "", // not yet due
+		"for 9s\nservers 3\nclients 1\nat 0s timeout s1\nat 1s disk s3 1h": "", // S3 is the faulty one
+	} {
+		v := play(t, builtin.Code(), parse(t, scenario)).Final()
+		if want == "" && v.Progress != check.Yes || want != "" && (v.Progress != check.Unknown || !strings.Contains(v.Stall, want)) {
+			t.Errorf("%s\ngot %+v, want the stall %q", scenario, v, want)
+		}
+	}
+}
+
+func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
+	for _, name := range []string{"crashed-slow-disk.txt", "follower-behind.txt", "joint-forever.txt", "stalled-transfer.txt"} {
+		sc := load(t, "stalls/"+name)
+		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(3, 20)); sc.Config.Seed++ {
+			if v := firstViolation(t, builtin.Code(), sc); v.Progress != check.No || strings.Contains(v.Violations[0].Text, "timeouts") {
+				t.Errorf("%s, seed %d: got %+v", name, sc.Config.Seed, v)
+			}
+		}
+	}
+}
+
+// A write keeps its duration when its disk becomes fast again.
+func TestWriteInProgressDelaysTheBounds(t *testing.T) {
+	const text = "servers 3\nclients 1\nat 0s timeout s1\nat 1s crash s3\nat 1s disk s1 8s\nat 2s disk 200us\n"
+	if v := play(t, builtin.Code(), parse(t, "for 12s\n"+text)).Final(); !v.OK() {
+		t.Errorf("got %+v", v)
+	}
+	stall := "for 13s\nwithout give-up-transfer\n" + text + "at 8.9s transfer s3"
+	if v := play(t, builtin.Code(), parse(t, stall)).Final(); v.Progress != check.No {
+		t.Errorf("a stall after the write: got %+v", v)
+	}
+}
