@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -27,7 +28,7 @@ func planForget(w *World, a script.Forget) (effect, error) {
 	s := &w.servers[a.Server-1]
 	n := s.disk.log.len()
 	if a.Entries > n {
-		return nil, fmt.Errorf("the log on the disk of %s has %d %s: name at most that many, or use `wipe %[1]s`", s.id, n, byCount(n, "entry", "entries"))
+		return nil, fmt.Errorf("the log on the disk of %s has %s: name at most that many, or use `wipe %[1]s`", s.id, words.Plural(n, "entry", "entries"))
 	}
 	return func() string {
 		s.disk.log.truncate(n - a.Entries)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
@@ -47,10 +48,7 @@ func planFire(w *World, a script.Fire) (effect, error) {
 				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: value}, raft.None)
 			}
 		}
-		if n == 1 {
-			return "1 client appends to " + key
-		}
-		return fmt.Sprintf("%d clients append to %s at once", n, key)
+		return words.Plural(n, "client appends", "clients append") + " to " + key + byCount(n, "", " at once")
 	}, nil
 }
 
@@ -65,17 +63,14 @@ func planLoad(w *World, a script.Load) (effect, error) {
 		if a.Workload == script.NoWorkload {
 			return "Workload off"
 		}
-		return fmt.Sprintf("Workload: %s operations over %d keys", a.Workload, w.load.Keys)
+		return fmt.Sprintf("Workload: %s operations over %s", a.Workload, words.Count(w.load.Keys, "key"))
 	}, nil
 }
 
 func planClients(w *World, a script.Clients) (effect, error) {
 	return func() string {
 		w.setClients(a.N)
-		if a.N == 1 {
-			return "1 client takes part"
-		}
-		return fmt.Sprintf("%d clients take part", a.N)
+		return words.Plural(a.N, "client takes part", "clients take part")
 	}, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/raft"
 )
 
@@ -28,16 +29,16 @@ func (n narrated) ConfigOnApply(id raft.ID) bool {
 	return late
 }
 
-func (n narrated) LogEnd(id raft.ID) (raft.Index, raft.Term) {
+func (n narrated) LogEnd(id raft.ID) proof.Position {
 	s := &n.w.servers[id-1]
 	if e := s.disk.entry(s.disk.last()); s.shares && len(s.saves) == 0 && e != nil {
-		return e.Index, e.Term // our node saves each entry as it appends it
+		return proof.Position{Index: e.Index, Term: e.Term} // our node saves each entry as it appends it
 	}
 	st := s.logged()
 	if n := len(st.Log); n > 0 {
-		return st.Log[n-1].Index, st.Log[n-1].Term
+		return proof.Position{Index: st.Log[n-1].Index, Term: st.Log[n-1].Term}
 	}
-	return st.Snapshot.Index, st.Snapshot.Term
+	return proof.Position{Index: st.Snapshot.Index, Term: st.Snapshot.Term}
 }
 
 func (n narrated) TermAt(id raft.ID, i raft.Index) raft.Term {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -19,10 +20,10 @@ func (w *World) conditions() *liveness.Cluster {
 	c := &w.described
 	*c = liveness.Cluster{
 		Net: w.sim, Config: &w.cfg, Majority: w.judge.Majority, Servers: len(w.servers), Up: w.up(), Clients: c.Clients[:0],
-		Tolerant: on("pre-vote") && on("leader-stickiness") && on("check-quorum"),
+		Tolerant: on(rulename.PreVote) && on(rulename.LeaderStickiness) && on(rulename.CheckQuorum),
 		Costly:   w.code.costs(off), Overflowed: w.full, Recorded: w.code.Playback != nil,
 	}
-	c.SlowDisks = slices.Contains(w.rules, "reply-while-writing") && slices.Contains(w.rules, "yield-when-stalled")
+	c.SlowDisks = slices.Contains(w.rules, rulename.ReplyWhileWriting) && slices.Contains(w.rules, rulename.YieldWhenStalled)
 	if l := w.leader(); l != nil {
 		c.Leader, c.LeaderTerm = l.id, l.status.Term
 	}
@@ -35,7 +36,7 @@ func (w *World) conditions() *liveness.Cluster {
 			c.Voters |= votersOf(&s.status.Config)
 		}
 	}
-	if c.Voters = (c.Voters | votersOf(&w.latest)) & c.Present; !on("only-voters-stand") {
+	if c.Voters = (c.Voters | votersOf(&w.latest)) & c.Present; !on(rulename.OnlyVotersStand) {
 		c.Voters = c.Present
 	}
 	for i := range w.clients {

@@ -26,8 +26,7 @@ func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 func stalls(t *testing.T) map[string]*script.Scenario {
 	all, code := map[string]*script.Scenario{}, builtin.Code()
 	for _, r := range code.Rules() {
-		if r.Kind == raft.Liveness {
-			text, _ := lesson.For(r.Name)
+		if text, ok := lesson.For(r.Name); ok && r.Kind == raft.Liveness {
 			all[r.Name] = parse(t, text)
 		}
 	}
@@ -45,10 +44,14 @@ func stalls(t *testing.T) map[string]*script.Scenario {
 	return all
 }
 
-// bystanders returns the servers that have no part in the stall of a scenario. Those in gone are down
-// or cut off at its last step. Those in spare follow a lasting leader, which has a majority without
-// them.
-func bystanders(t *testing.T, sc *script.Scenario) (gone, spare []raft.ID) {
+// bystanders are the servers that have no part in the stall after the last step of a scenario.
+type bystanders struct {
+	down, cutOff []raft.ID
+	spare        []raft.ID // they follow a lasting leader, which has a majority without them
+	busy         []raft.ID // a message between them and a client is in flight
+}
+
+func findBystanders(t *testing.T, sc *script.Scenario) (b bystanders) {
 	var before, after cluster.View
 	short := *sc
 	short.Config.For = sc.Steps[len(sc.Steps)-1].At.Duration()
@@ -59,43 +62,60 @@ func bystanders(t *testing.T, sc *script.Scenario) (gone, spare []raft.ID) {
 	if v.Progress != check.No {
 		t.Fatalf("no stall without further faults: %+v", v)
 	}
+	for _, m := range before.InFlight {
+		if m.From.Client != 0 || m.To.Client != 0 {
+			b.busy = append(b.busy, m.From.Server, m.To.Server)
+		}
+	}
 	var team uint32
 	for _, at := range after.Servers {
-		if !at.Up || !at.Quorum {
-			gone = append(gone, at.ID)
-		} else {
+		linked := func(other cluster.ServerView) bool {
+			return other.ID != at.ID && other.Up && !slices.ContainsFunc(after.Network.Cuts, func(c cluster.CutView) bool {
+				return c.From.Server == at.ID && c.To.Server == other.ID
+			})
+		}
+		switch {
+		case !at.Up:
+			b.down = append(b.down, at.ID)
+		case !slices.ContainsFunc(after.Servers, linked):
+			b.cutOff = append(b.cutOff, at.ID)
+		default:
 			team |= 1 << (at.ID - 1)
 		}
 	}
 	l, was := after.Leader(), before.Leader()
 	if l == nil || was == nil || l.Raft.Term != was.Raft.Term || len(after.Network.Cuts) > 0 {
-		return gone, nil
+		return b
 	}
 	for _, at := range after.Servers {
 		without := team &^ (1 << (at.ID - 1))
 		if without != team && at.ID != l.ID && at.ID != v.Violations[0].Server && at.Writing < 2 && s.Judge().Majority(without) {
-			team, spare = without, append(spare, at.ID)
+			team, b.spare = without, append(b.spare, at.ID)
 		}
 	}
-	return gone, spare
+	return b
 }
 
 // idleFault returns a fault that has no effect on a stall, or "".
-func idleFault(r *rand.Rand, cfg *script.Config, gone, spare []raft.ID) string {
+func (b *bystanders) idleFault(r *rand.Rand, cfg *script.Config) string {
 	long := pick(r, "65ms", "100ms", "700ms", "4s", "1h")
 	other := raft.ID(1 + r.IntN(cfg.Servers))
 	if r.IntN(4) == 0 && cfg.Clients > 1 { // C1 keeps its links
 		return pick(r, fmt.Sprintf("latency c2 %v %s", other, long), fmt.Sprintf("cut c2 %v", other))
 	}
-	if len(gone)+len(spare) == 0 {
+	all := slices.Concat(b.down, b.cutOff, b.spare)
+	if len(all) == 0 {
 		return ""
 	}
-	id := pick(r, slices.Concat(gone, spare)...)
-	faults := []string{fmt.Sprintf("disk %v %s", id, long), fmt.Sprintf("fill %v", id), fmt.Sprintf("clock %v %s", id, pick(r, "+900%", "-50%"))}
+	id := pick(r, all...)
+	faults := []string{fmt.Sprintf("disk %v %s", id, long), fmt.Sprintf("fill %v", id)}
+	if !slices.Contains(b.cutOff, id) { // its timers decide which hints it gives to clients
+		faults = append(faults, fmt.Sprintf("clock %v %s", id, pick(r, "+900%", "-50%")))
+	}
 	if other != id {
 		faults = append(faults, fmt.Sprintf("latency %v %v %s", other, id, long), fmt.Sprintf("cut %v %v", other, id))
 	}
-	if cfg.Clients > 0 {
+	if cfg.Clients > 0 && !slices.Contains(b.busy, id) {
 		faults = append(faults, fmt.Sprintf("latency c1 %v %s", id, long), fmt.Sprintf("cut c1 %v", id))
 	}
 	return pick(r, faults...)
@@ -112,12 +132,12 @@ func withAllRules(sc *script.Scenario) *script.Scenario {
 func TestIdleFaultsDoNotHideAStall(t *testing.T) {
 	for name, base := range stalls(t) {
 		t.Run(name, func(t *testing.T) {
-			gone, spare := bystanders(t, base)
+			b := findBystanders(t, base)
 			for seed := range uint64(slow.Count(2, 20)) {
 				r, sc := rand.New(rand.NewPCG(seed, uint64(len(name)))), *base
 				sc.Steps = slices.Clone(base.Steps)
 				for range 1 + r.IntN(4) {
-					if line := idleFault(r, &sc.Config, gone, spare); line != "" {
+					if line := b.idleFault(r, &sc.Config); line != "" {
 						a, err := script.ParseAction(line)
 						if err != nil {
 							t.Fatal(err)
@@ -125,7 +145,7 @@ func TestIdleFaultsDoNotHideAStall(t *testing.T) {
 						sc.Steps = append(sc.Steps, script.Step{At: sc.Steps[len(sc.Steps)-1].At, Action: a})
 					}
 				}
-				if len(spare) > 0 { // beside faulty servers, only the longer bound for each client may apply
+				if sc.Config.For += time.Second; len(b.spare) > 0 { // beside faulty servers, only the longer bound for each client may apply
 					sc.Config.For += 10 * time.Second
 				}
 				added := sc.Steps[len(base.Steps):]
@@ -204,7 +224,7 @@ func TestOverdueDutyIsNotJudged(t *testing.T) {
 	const faults = "at 4.5s heal\nat 6s heal\nat 7.5s heal\n"
 	for scenario, want := range map[string]string{
 		"for 9s\n" + behind + "at 3s loss 1%":                              "S3 did not catch up from 3",
-		"for 9s\n" + behind + faults:                                       "a fault restarted the bound",
+		"for 9s\n" + behind + faults:                                       "restarted the bound",
 		"for 9s\n" + behind + faults + "at 8s with send-snapshot":          "S3 did not catch up from 3",
 		"for 6s\n" + joint + "at 2.5s loss 1%":                             "the cluster stayed in joint consensus from 2",
 		"for 6s\n" + uncommitted + "at 600ms loss 1%":                      "1% of messages are lost",
@@ -231,11 +251,11 @@ func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
 
 // A write keeps its duration when its disk becomes fast again.
 func TestWriteInProgressDelaysTheBounds(t *testing.T) {
-	const text = "servers 3\nclients 1\nat 0s timeout s1\nat 1s crash s3\nat 1s disk s1 8s\nat 2s disk 200us\n"
+	const text = "servers 3\nclients 1\nat 0s timeout s1\nat 100ms crash s3\nat 2s disk s1 8s\nat 3s disk 200us\n"
 	if v := play(t, builtin.Code(), parse(t, "for 12s\n"+text)).Final(); !v.OK() {
 		t.Errorf("got %+v", v)
 	}
-	stall := "for 13s\nwithout give-up-transfer\n" + text + "at 8.9s transfer s3"
+	stall := "for 14s\nsnapshot 300\nwithout send-snapshot\n" + text + "at 3s restart s3"
 	if v := play(t, builtin.Code(), parse(t, stall)).Final(); v.Progress != check.No {
 		t.Errorf("a stall after the write: got %+v", v)
 	}

@@ -47,6 +47,9 @@ func (j *Judge) Require(d *Duties) {
 		k := &j.servers[i].keeping
 		k.seen = k.seen && p.Group&d.Group>>i&1 != 0
 		k.judged = k.judged && !restarts && d.Commit == p.Commit && d.KeepUp[i] == p.KeepUp[i]
+		if k.seen && max(d.Commit, d.KeepUp[i]) < max(p.Commit, p.KeepUp[i]) {
+			p.shortenedAt = j.now
+		}
 	}
 	if p.Duties = *d; restarts || p.lookAt == never {
 		p.lookAt = j.now
@@ -102,9 +105,9 @@ func (j *Judge) watch(since, now netsim.Time, usual, bound time.Duration, format
 	if now.Sub(since) <= usual || p.stalled {
 		return
 	}
-	p.pending = delay{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault restarted the bound")}
-	if now.Sub(since) <= bound {
-		p.pending.cause = fmt.Sprintf("with these links and disks it may take %v", bound)
+	p.pending = delay{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
+	if now.Sub(max(since, p.shortenedAt)) <= bound {
+		p.pending.cause = fmt.Sprintf("it may take %v after the last change of links and disks", bound)
 	} else if p.overdue.duty == "" || p.overdue.from == since && p.overdue.duty == p.pending.duty {
 		p.overdue = p.pending
 	}
@@ -114,7 +117,7 @@ func (j *Judge) watch(since, now netsim.Time, usual, bound time.Duration, format
 func (j *Judge) watchMajority(now netsim.Time) {
 	p := &j.progress
 	if p.Group == 0 || !j.hasUncommitted() || p.lookedAt != j.committed.n {
-		p.idleSince = now
+		p.idleSince = p.lookAt // the next look may be the first one to see a new entry
 	}
 	if p.Group == 0 {
 		p.jointSince = now

@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -414,10 +414,10 @@ func named(arg any) any {
 	switch id := arg.(type) {
 	case raft.ID:
 		if id != raft.None {
-			return strings.ToUpper(id.String())
+			return words.Upper(id)
 		}
 	case kv.ClientID:
-		return strings.ToUpper(id.String())
+		return words.Upper(id)
 	}
 	return arg
 }

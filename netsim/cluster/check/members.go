@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -70,10 +71,10 @@ func most(voters, set uint32) bool {
 // count describes how many of the voters are in a set.
 func (e *electorate) count(set uint32) string {
 	if e.outgoing == 0 {
-		return fmt.Sprintf("%d of %d servers", bits.OnesCount32(set&e.voters), bits.OnesCount32(e.voters))
+		return fmt.Sprintf("%d of %s", bits.OnesCount32(set&e.voters), words.Count(bits.OnesCount32(e.voters), "server"))
 	}
-	return fmt.Sprintf("%d of %d servers of the old configuration and %d of %d of the new",
-		bits.OnesCount32(set&e.outgoing), bits.OnesCount32(e.outgoing), bits.OnesCount32(set&e.voters), bits.OnesCount32(e.voters))
+	return fmt.Sprintf("%d of %s of the old configuration and %d of %d of the new",
+		bits.OnesCount32(set&e.outgoing), words.Count(bits.OnesCount32(e.outgoing), "server"), bits.OnesCount32(set&e.voters), bits.OnesCount32(e.voters))
 }
 
 // Joined records a new server. The configurations determine whether it votes.

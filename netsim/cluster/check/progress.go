@@ -50,6 +50,7 @@ type progress struct {
 	goal     int         // the longest log when the last commit was seen: see Duties.Slow
 	// These times are those of duties.go, which no fault restarts.
 	idleSince, jointSince netsim.Time
+	shortenedAt           netsim.Time // a bound became shorter then
 	// pending is a duty that took unusually long at the last look. overdue is the first one that
 	// exceeded its bound without a violation.
 	pending, overdue delay

@@ -3,6 +3,7 @@ package check
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -53,7 +54,7 @@ func (j *Judge) savingOther(id raft.ID, s *server, save *raft.Save) {
 	}
 	switch {
 	case save.From == 0 && len(save.Entries) > 0:
-		j.fail(Contract, id, "%v asked to save %d entries from index 0: a save with entries names the index of the first", id, len(save.Entries))
+		j.fail(Contract, id, "%v asked to save %s from index 0: a save with entries names the index of the first", id, words.Plural(len(save.Entries), "entry", "entries"))
 	case save.From > raft.Index(s.asked.len())+1:
 		j.fail(Contract, id, "%v asked to save entries from index %d on, but its log ends at index %d", id, save.From, s.asked.len())
 	case save.From != 0 && save.From <= raft.Index(s.asked.base):

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -88,7 +89,7 @@ func (j *Judge) Installed(id raft.ID, snapshot *raft.Snapshot) {
 	case !found:
 		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, which no server made", id, i)
 	case j.made[at].hash != hashBytes(snapshot.Data):
-		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d whose %d bytes are not the state that was made there", id, i, len(snapshot.Data))
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d whose %s not the state that was made there", id, i, words.Plural(len(snapshot.Data), "byte is", "bytes are"))
 	}
 }
 

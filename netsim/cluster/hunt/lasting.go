@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
@@ -51,7 +52,7 @@ func (s *schedule) lasting(o *Options) {
 	switch kind := s.below(6); {
 	case kind < 2 || !tolerant:
 		if tolerant && s.once(2) { // the old leader never steps down
-			s.add(0, script.Without{Rules: []string{"check-quorum"}})
+			s.add(0, script.Without{Rules: []string{rulename.CheckQuorum}})
 		}
 		s.put(s.end, script.Isolate{Servers: servers(out...)})
 	case kind == 2:

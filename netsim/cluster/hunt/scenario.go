@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -214,7 +215,7 @@ type schedule struct {
 func (s *schedule) leases() bool { return s.cfg.Reads == kv.ReadsByLease }
 
 // later lists the election rules that extend Figure 2 of the paper.
-var later = []string{"leader-stickiness", "check-quorum", "pre-vote"}
+var later = []string{rulename.LeaderStickiness, rulename.CheckQuorum, rulename.PreVote}
 
 // classic switches the rules in later off for the whole of some runs. They make elections rare,
 // and so hide bugs. Neither safety nor progress may depend on them.
@@ -233,7 +234,7 @@ func (s *schedule) classic() {
 func (s *schedule) spare(which func(rule string) bool) {
 	var more []string
 	for _, rule := range s.spareable {
-		if !slices.Contains(s.spared, rule) && which(rule) && !(s.leases() && rule == "leader-stickiness") {
+		if !slices.Contains(s.spared, rule) && which(rule) && !(s.leases() && rule == rulename.LeaderStickiness) {
 			more = append(more, rule)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -11,9 +12,9 @@ import (
 
 // sharing lists the rules that combine entries into fewer messages. They make reordering
 // unlikely.
-var sharing = []string{"batching", gathering}
+var sharing = []string{rulename.Batching, gathering}
 
-const gathering = "gather-small-appends"
+const gathering = rulename.GatherSmallAppends
 
 // story adds a planned sequence of faults, from a given time on. It returns the time of its end.
 type story func(s *schedule, at time.Duration) (end time.Duration)

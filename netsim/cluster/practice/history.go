@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -48,7 +49,7 @@ type history struct {
 func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
 	// As in Figure 2 of the paper, and only the steps start elections.
 	c, rules := config(servers), code.RuleNames()
-	c.Without = slices.DeleteFunc([]string{"leader-noop", "pre-vote", "leader-stickiness"}, func(name string) bool { return !slices.Contains(rules, name) })
+	c.Without = slices.DeleteFunc([]string{rulename.LeaderNoop, rulename.PreVote, rulename.LeaderStickiness}, func(name string) bool { return !slices.Contains(rules, name) })
 	c.Timing.ElectionMin, c.Timing.ElectionMax = time.Hour, 2*time.Hour
 	s, err := cluster.Open(code, &script.Scenario{Config: c}, cluster.Options{Trace: -1})
 	if err != nil {

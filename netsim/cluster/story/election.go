@@ -4,8 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -53,7 +57,7 @@ func (e *election) winnable(v *cluster.View) bool {
 			n++
 		}
 	}
-	if slices.Contains(v.Without, "majority-to-win") {
+	if slices.Contains(v.Without, rulename.MajorityToWin) {
 		return n >= max(1, len(v.Config.Voters)/2)
 	}
 	return n >= raft.Quorum(len(v.Config.Voters))
@@ -67,54 +71,35 @@ func (e *election) message(t *Teller, r *netsim.Record) {
 		switch s := t.view.Server(to); {
 		case m.Term != e.term || s == nil:
 		case r.Kind == netsim.Lost:
-			t.repeat(r, Other, from, fmt.Sprintf("%s's vote request to %s %s", upper(from), upper(to), lost(r)))
+			t.repeat(r, Other, from, fmt.Sprintf("%s's vote request to %s %s", words.Upper(from), words.Upper(to), lost(r)))
 		case s.Raft.Term == e.term && s.Raft.Vote == from:
-			t.once(r, Voted, to, fmt.Sprintf("%s votes for %s", upper(to), upper(from)))
+			t.once(r, Voted, to, fmt.Sprintf("%s votes for %s", words.Upper(to), words.Upper(from)))
 		default:
-			t.once(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", upper(to), upper(from), refusal(&s.Raft, m)))
+			t.once(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", words.Upper(to), words.Upper(from), refusal(&s.Raft, m)))
 		}
 	case *raft.RequestVoteReply:
 		switch {
 		case m.Term != e.term || !m.Granted:
 		case r.Kind == netsim.Lost:
-			t.repeat(r, Other, from, fmt.Sprintf("%s's vote for %s %s", upper(from), upper(to), lost(r)))
-		case !slices.Contains(e.votes[to], upper(from)):
-			e.votes[to] = append(e.votes[to], upper(from))
+			t.repeat(r, Other, from, fmt.Sprintf("%s's vote for %s %s", words.Upper(from), words.Upper(to), lost(r)))
+		case !slices.Contains(e.votes[to], words.Upper(from)):
+			e.votes[to] = append(e.votes[to], words.Upper(from))
 		}
 	}
 }
 
 // refusal returns the reason against a vote that the state of a server shows, or "".
 func refusal(st *raft.Status, m *raft.RequestVote) string {
-	lastTerm := st.Snapshot.Term
-	if last := st.Entry(st.Last()); last != nil {
-		lastTerm = last.Term
+	end := proof.Position{Index: st.Last(), Term: st.Snapshot.Term}
+	if last := st.Entry(end.Index); last != nil {
+		end.Term = last.Term
 	}
-	on := func(rule string) bool { return !slices.Contains(st.Without, rule) }
-	voted := st.Term == m.Term && st.Vote != raft.None && on("one-vote-per-term")
-	switch {
-	case st.Term > m.Term:
-		return fmt.Sprintf(": it is in term %d", st.Term)
-	case voted && st.Vote == st.ID:
-		return ": it voted for itself"
-	case voted:
-		return ": it voted for " + upper(st.Vote)
-	case st.Sticky && !m.Transfer:
-		return ": it assumes that a leader is active"
-	case !on("election-restriction"):
-	case !on("compare-last-terms"):
-		if st.Last() > m.LastIndex {
-			return ": its own log is longer"
-		}
-	case lastTerm > m.LastTerm || lastTerm == m.LastTerm && st.Last() > m.LastIndex:
-		return ": its own log is more up-to-date"
-	}
-	return ""
+	return narration.Refusal(st, end, m, st.Without)
 }
 
 // change tells of a server's new role.
 func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
-	name := upper(s.ID)
+	name := words.Upper(s.ID)
 	switch {
 	case keepsRole(r, s) && (old == raft.Follower || s.Raft.Term > e.term):
 		e.won = e.won || now == raft.Leader
@@ -125,10 +110,10 @@ func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, ol
 		e.won = true
 		l := t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", name, e.term))
 		if votes := e.votes[s.ID]; len(votes) > 0 {
-			l.Detail = "It has the votes of " + listed(append([]string{"itself"}, votes...)) + "."
+			l.Detail = "It has the votes of " + words.List(append([]string{"itself"}, votes...)) + "."
 		}
 		if m, ok := r.Payload.(*raft.RequestVoteReply); ok && m.Term != e.term && t.view.Bug == "" {
-			l.explain(fmt.Sprintf("It counts the vote that %s gave in term %d.", upper(raft.ID(r.Peer)), m.Term))
+			l.explain(fmt.Sprintf("It counts the vote that %s gave in term %d.", words.Upper(raft.ID(r.Peer)), m.Term))
 		}
 	case !s.Up:
 		t.tell(r, Stopped, s.ID, name+" "+t.view.Playback.Transition(s.ID, r.At, false))
@@ -137,7 +122,7 @@ func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, ol
 	case s.Raft.Term > e.term:
 		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s learns of term %d and steps down", name, s.Raft.Term))
 	case old == raft.Candidate && s.Raft.Leader != raft.None:
-		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s accepts %s as leader", name, upper(s.Raft.Leader)))
+		t.tell(r, Stopped, s.ID, fmt.Sprintf("%s accepts %s as leader", name, words.Upper(s.Raft.Leader)))
 	case r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
 		t.tell(r, Stopped, s.ID, name+" steps down: it has not heard from a majority that can store entries")
 	default:

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -45,11 +47,11 @@ type holding struct {
 func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	t.s.View(&t.view)
 	e := &entry{index: made.Index, term: made.Term, data: made.Data, duplicates: t.view.Stats.DuplicatesSuppressed}
-	l := t.tell(r, Proposed, by, fmt.Sprintf("%s proposes entry %d in term %d", upper(by), e.index, e.term))
+	l := t.tell(r, Proposed, by, fmt.Sprintf("%s proposes entry %d in term %d", words.Upper(by), e.index, e.term))
 	t.fold = len(t.lines)
 	if s := t.view.Server(by); t.view.Playback != nil && (s == nil || !leads(s)) {
 		// A wrong follower can put an entry at an index where no leader has it.
-		l.Text = fmt.Sprintf("entry %d of term %d first appears on %s", e.index, e.term, upper(by))
+		l.Text = fmt.Sprintf("entry %d of term %d first appears on %s", e.index, e.term, words.Upper(by))
 		return e
 	}
 	switch c, ok := command(&made); {
@@ -71,9 +73,9 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 		l.explain("It ends a session.")
 	}
 	if newest := t.view.Leader(); newest != nil && newest.Raft.Term > e.term {
-		l.explain(fmt.Sprintf("%s does not know that %s leads term %d.", upper(by), upper(newest.ID), newest.Raft.Term))
+		l.explain(fmt.Sprintf("%s does not know that %s leads term %d.", words.Upper(by), words.Upper(newest.ID), newest.Raft.Term))
 	} else if s := t.view.Server(by); s != nil && !s.Quorum {
-		l.explain(upper(by) + " cannot reach a majority." + absent(&t.view))
+		l.explain(words.Upper(by) + " cannot reach a majority." + absent(&t.view))
 	}
 	return e
 }
@@ -114,12 +116,12 @@ func (e *entry) lose(t *Teller, r *netsim.Record) {
 	case *raft.AppendEntries:
 		for i := range m.Entries {
 			if m.Entries[i].Index == e.index && m.Entries[i].Term == e.term && !e.held[to].logged && !e.held[from].differs {
-				t.repeat(r, Other, to, fmt.Sprintf("%sthe copy for %s %s", e.label, upper(to), lost(r)))
+				t.repeat(r, Other, to, fmt.Sprintf("%sthe copy for %s %s", e.label, words.Upper(to), lost(r)))
 			}
 		}
 	case *raft.AppendEntriesReply:
 		if m.Success && m.Index >= e.index && e.held[from].logged {
-			t.repeat(r, Other, from, fmt.Sprintf("%s%s's acknowledgement %s", e.label, upper(from), lost(r)))
+			t.repeat(r, Other, from, fmt.Sprintf("%s%s's acknowledgement %s", e.label, words.Upper(from), lost(r)))
 		}
 	}
 }
@@ -151,11 +153,11 @@ func (e *entry) store(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 		if onDisk != 0 {
 			text = fmt.Sprintf(" replaces it by an entry of term %d", onDisk)
 		}
-		if l := t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+text); e.committed {
+		if l := t.tell(r, Dropped, s.ID, e.label+words.Upper(s.ID)+text); e.committed {
 			l.explain("The entry was committed.")
 		}
 	case old.logged && !now.logged && !now.stored:
-		t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+" loses it before its disk has it")
+		t.tell(r, Dropped, s.ID, e.label+words.Upper(s.ID)+" loses it before its disk has it")
 	}
 }
 
@@ -165,7 +167,7 @@ func (e *entry) differ(t *Teller, r *netsim.Record, s *cluster.ServerView, repla
 	if replaces {
 		text = " replaces it by another entry of the same term"
 	}
-	l := t.tell(r, Dropped, s.ID, e.label+upper(s.ID)+text)
+	l := t.tell(r, Dropped, s.ID, e.label+words.Upper(s.ID)+text)
 	if other, ok := cluster.Label(s.Raft.Entry(e.index).Data); ok {
 		if own, ok := cluster.Label(e.data); ok {
 			l.explain(fmt.Sprintf("Its command is %s, not %s.", other, own))
@@ -195,7 +197,7 @@ func (e *entry) count(t *Teller, r *netsim.Record, s *cluster.ServerView, compac
 	} else if len(old) > 0 {
 		share += fmt.Sprintf(" new voters, %d of %d old ones", copies(old), len(old))
 	}
-	l := t.tell(r, Stored, s.ID, fmt.Sprintf("%sstored on %s (%s)", e.label, upper(s.ID), share))
+	l := t.tell(r, Stored, s.ID, fmt.Sprintf("%sstored on %s (%s)", e.label, words.Upper(s.ID), share))
 	if compacted {
 		l.explain("It is part of a snapshot.")
 	}
@@ -204,8 +206,8 @@ func (e *entry) count(t *Teller, r *netsim.Record, s *cluster.ServerView, compac
 	}
 	e.majority = true
 	if leader := v.Leader(); !e.committed && leader != nil && leader.Raft.Term > e.term &&
-		!slices.Contains(v.Without, "current-term-commit") {
-		l.explain(fmt.Sprintf("A majority has the entry, but it is not committed: it is of term %d, and %s leads term %d.", e.term, upper(leader.ID), leader.Raft.Term))
+		!slices.Contains(v.Without, rulename.CurrentTermCommit) {
+		l.explain(fmt.Sprintf("A majority has the entry, but it is not committed: it is of term %d, and %s leads term %d.", e.term, words.Upper(leader.ID), leader.Raft.Term))
 	}
 }
 
@@ -222,7 +224,7 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 			l.explain("This contradicts the earlier commit.")
 		}
 		if last := s.Raft.Entry(s.Raft.Commit); last != nil && last.Index > e.index {
-			l.explain(fmt.Sprintf("%s commits entry %d of term %d, and with it all earlier entries.", upper(s.ID), last.Index, last.Term))
+			l.explain(fmt.Sprintf("%s commits entry %d of term %d, and with it all earlier entries.", words.Upper(s.ID), last.Index, last.Term))
 		}
 		if why := t.s.CommitReason(s.ID); why != "" {
 			l.explain(fmt.Sprintf("Entry %d commits because %s.", s.Raft.Commit, why))
@@ -236,7 +238,7 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 		s := &t.view.Servers[i]
 		if other := s.Raft.Entry(e.index); e.held[s.ID].differs && s.Up && s.Raft.Commit >= e.index && other != nil && other.Term == e.term {
 			e.lost = true
-			t.tell(r, Dropped, s.ID, fmt.Sprintf("%slost, because %s commits the other entry of term %d", e.label, upper(s.ID), e.term))
+			t.tell(r, Dropped, s.ID, fmt.Sprintf("%slost, because %s commits the other entry of term %d", e.label, words.Upper(s.ID), e.term))
 			return
 		}
 	}
@@ -252,10 +254,10 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 func by(r *netsim.Record) string {
 	switch r.Payload.(type) {
 	case *raft.AppendEntriesReply, *raft.InstallSnapshotReply:
-		return fmt.Sprintf(" by %s's reply", upper(raft.ID(r.Peer)))
+		return fmt.Sprintf(" by %s's reply", words.Upper(raft.ID(r.Peer)))
 	}
 	if r.Kind == netsim.Written {
-		return fmt.Sprintf(" by a write to %s's disk", upper(raft.ID(r.Node)))
+		return fmt.Sprintf(" by a write to %s's disk", words.Upper(raft.ID(r.Node)))
 	}
 	return ""
 }
@@ -287,9 +289,9 @@ func (e *entry) apply(t *Teller, r *netsim.Record) {
 	case newest == nil:
 		return
 	case !e.applied:
-		e.result(t, t.tell(r, Applied, newest.ID, e.label+"applied on "+upper(newest.ID)), newest)
+		e.result(t, t.tell(r, Applied, newest.ID, e.label+"applied on "+words.Upper(newest.ID)), newest)
 	case e.widely || behind == 0 && running < 2:
-		t.tell(r, Applied, newest.ID, e.label+"applied on "+upper(newest.ID))
+		t.tell(r, Applied, newest.ID, e.label+"applied on "+words.Upper(newest.ID))
 	case behind == 0:
 		t.tell(r, Applied, newest.ID, fmt.Sprintf("%sapplied on all %d servers that run", e.label, running))
 	}

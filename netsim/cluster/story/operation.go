@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -75,9 +77,9 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 		t.tell(r, Stopped, raft.None, "the records have no result for this operation")
 	case !waits:
 		o.answered = true
-		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for a reply with number %d", upper(o.client), o.seq))
+		t.tell(r, Stopped, raft.None, fmt.Sprintf("%s no longer waits for a reply with number %d", words.Upper(o.client), o.seq))
 	case tries && t.view.Playback == nil && r.Kind == netsim.Timer && now.Try > o.last.Try && !o.last.Resting:
-		t.repeat(r, Asked, o.last.Server, upper(o.client)+" times out and tries again")
+		t.repeat(r, Asked, o.last.Server, words.Upper(o.client)+" times out and tries again")
 	}
 	if waits {
 		o.last = now
@@ -87,7 +89,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 // returned tells of the result of a lab's Clerk.
 func (o *operation) returned(t *Teller, r *netsim.Record, c *cluster.ClientView) {
 	o.answered = true
-	l := t.tell(r, Answered, raft.None, fmt.Sprintf("%s's %s returns", upper(o.client), call(c.LastOp)))
+	l := t.tell(r, Answered, raft.None, fmt.Sprintf("%s's %s returns", words.Upper(o.client), call(c.LastOp)))
 	if c.LastOp.Kind == kv.Get {
 		l.Text += fmt.Sprintf(" %q", tail(string(c.Last.Value)))
 	}
@@ -99,12 +101,12 @@ func (o *operation) returned(t *Teller, r *netsim.Record, c *cluster.ClientView)
 func (o *operation) invoke(t *Teller, r *netsim.Record, c *cluster.ClientView, now kv.Outstanding) {
 	o.invoked, o.since = true, r.At
 	if r.Kind != resumed || r.At == 0 {
-		if l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s starts %s", upper(o.client), call(now.Op))); now.Try == 0 && c.Registration.Seq != 0 {
+		if l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s starts %s", words.Upper(o.client), call(now.Op))); now.Try == 0 && c.Registration.Seq != 0 {
 			l.Detail = "It must register a session first."
 		}
 		return
 	}
-	l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s waits for %s, in try %d", upper(o.client), call(now.Op), now.Try))
+	l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s waits for %s, in try %d", words.Upper(o.client), call(now.Op), now.Try))
 	l.Detail, o.since = "The story of the operation has the earlier steps.", -1
 	if c.Seq == o.seq {
 		l.Detail, o.since = "It started at "+seconds(c.Since)+". "+l.Detail, c.Since
@@ -116,9 +118,9 @@ func (o *operation) invoke(t *Teller, r *netsim.Record, c *cluster.ClientView, n
 func (o *operation) request(t *Teller, r *netsim.Record) {
 	to := raft.ID(r.Node)
 	if r.Kind == netsim.Lost {
-		t.repeat(r, Asked, to, fmt.Sprintf("%s's request to %s %s", upper(o.client), upper(to), lost(r)))
+		t.repeat(r, Asked, to, fmt.Sprintf("%s's request to %s %s", words.Upper(o.client), words.Upper(to), lost(r)))
 	} else if s := t.view.Server(to); s != nil && leads(s) {
-		text := fmt.Sprintf("%s asks %s, leader of term %d", upper(o.client), upper(to), s.Raft.Term)
+		text := fmt.Sprintf("%s asks %s, leader of term %d", words.Upper(o.client), words.Upper(to), s.Raft.Term)
 		if p := t.view.Playback; p.Lab() {
 			text += ": {" + p.Texts[r.Payload] + "}"
 		}
@@ -129,7 +131,7 @@ func (o *operation) request(t *Teller, r *netsim.Record) {
 // fromSession tells of a repeated request that a server answers from its session table.
 func (o *operation) fromSession(t *Teller, r *netsim.Record) {
 	to := raft.ID(r.Node)
-	l := t.tell(r, Asked, to, fmt.Sprintf("%s finds %s's number %d in its session table", upper(to), upper(o.client), o.seq))
+	l := t.tell(r, Asked, to, fmt.Sprintf("%s finds %s's number %d in its session table", words.Upper(to), words.Upper(o.client), o.seq))
 	l.explain("It sends the saved reply and adds no entry.")
 	if s := t.view.Server(to); s != nil && !leads(s) {
 		l.explain("It need not lead: each server builds the table from the entries that it applies.")
@@ -138,7 +140,7 @@ func (o *operation) fromSession(t *Teller, r *netsim.Record) {
 
 func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
 	from := raft.ID(r.Peer)
-	c, s := upper(o.client), upper(from)
+	c, s := words.Upper(o.client), words.Upper(from)
 	switch {
 	case r.Kind == netsim.Lost && m.Status == cluster.Uninterpreted:
 		t.repeat(r, Dropped, from, fmt.Sprintf("%s's reply {%s} %s", s, m.Value, lost(r)))
@@ -156,7 +158,7 @@ func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
 	case m.Status == kv.Busy:
 		t.repeat(r, Asked, from, s+" refuses: it has too many uncommitted commands")
 	case m.Status == kv.NotLeader && m.Leader != raft.None:
-		t.repeat(r, Asked, from, fmt.Sprintf("%s refuses and sends %s to %s", s, c, upper(m.Leader)))
+		t.repeat(r, Asked, from, fmt.Sprintf("%s refuses and sends %s to %s", s, c, words.Upper(m.Leader)))
 	case m.Status == kv.NotLeader:
 		t.repeat(r, Asked, from, s+" refuses and names no leader")
 	default:
@@ -167,7 +169,7 @@ func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
 func (o *operation) answer(t *Teller, r *netsim.Record, m *kv.Reply) {
 	o.answered = true
 	from := raft.ID(r.Peer)
-	l := t.tell(r, Answered, from, fmt.Sprintf("%s answers %s", upper(from), upper(o.client)))
+	l := t.tell(r, Answered, from, fmt.Sprintf("%s answers %s", words.Upper(from), words.Upper(o.client)))
 	if o.last.Seq != 0 && o.last.Op.Kind == kv.Get {
 		l.Text += fmt.Sprintf(": %s = %q", tail(script.Visible(o.last.Op.Key)), tail(string(m.Value)))
 	}
@@ -179,7 +181,7 @@ func (o *operation) answer(t *Teller, r *netsim.Record, m *kv.Reply) {
 		l.explain("The operation had already taken effect. The request did not repeat it.")
 	case m.By == kv.ReadsByLease:
 		l.explain(fmt.Sprintf("The read is as of entry %d, under a lease, and has no entry.", m.Index))
-	case m.By == kv.ReadsByIndex && slices.Contains(t.view.Without, "confirm-before-read"):
+	case m.By == kv.ReadsByIndex && slices.Contains(t.view.Without, rulename.ConfirmBeforeRead):
 		l.explain(fmt.Sprintf("The read is as of entry %d, and has no entry. The rule confirm-before-read is off.", m.Index))
 	case m.By == kv.ReadsByIndex:
 		l.explain(fmt.Sprintf("The read is as of entry %d, by read index, and has no entry.", m.Index))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -134,17 +135,17 @@ func (p *replication) circumstances(t *Teller, r *netsim.Record) {
 		switch old, now := p.before[s.ID], standingOf(s); {
 		case !old.known:
 		case old.up && !now.up:
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, false))
+			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, false))
 		case !old.up && now.up:
-			t.tell(r, Other, s.ID, upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, true))
+			t.tell(r, Other, s.ID, words.Upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, true))
 		case now.leads > old.leads && old.leads != 0:
-			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", upper(s.ID), now.leads))
+			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", words.Upper(s.ID), now.leads))
 		case now.leads > old.leads:
-			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", upper(s.ID), now.leads))
+			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", words.Upper(s.ID), now.leads))
 		case now.leads < old.leads && r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" steps down: it has not heard from a majority that can store entries")
+			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" steps down: it has not heard from a majority that can store entries")
 		case now.leads < old.leads:
-			t.tell(r, Stopped, s.ID, upper(s.ID)+" steps down")
+			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" steps down")
 		}
 	}
 }

@@ -181,8 +181,8 @@ S1 wins term 4
 S1 crashes
 S5 times out and starts an election in term 4
 S5's vote request to S1 is lost: the server is down
-S2 does not vote for S5: it voted for S1
-S3 does not vote for S5: it voted for S1
+S2 does not vote for S5: it has voted for S1
+S3 does not vote for S5: it has voted for S1
 S4 votes for S5
 S5 has not won and tries again in term 5`},
 		{"an entry without messages", one, "entry:2", `
@@ -281,9 +281,9 @@ S1 answers C1: x = ""
 		{"a split vote", three + "at 100ms crash s3\nat 100ms timeout s2\nat 1s timeout s2\n", "term:1", `
 S1 times out and starts an election in term 1
 S2 times out and starts an election in term 1
-S2 does not vote for S1: it voted for itself
+S2 does not vote for S1: it has voted for itself
 S1's vote request to S3 is lost: the server is down
-S1 does not vote for S2: it voted for itself
+S1 does not vote for S2: it has voted for itself
 S2's vote request to S3 is lost: the server is down
 S2 has not won and tries again in term 2
 S1 learns of term 2 and steps down

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -40,7 +41,7 @@ func (s Subject) Title() string {
 	case s.Event != 0:
 		return fmt.Sprintf("Story of event %d", s.Event)
 	case s.Client != 0:
-		return fmt.Sprintf("Story of %s's request (number %d)", upper(s.Client), s.Seq)
+		return fmt.Sprintf("Story of %s's request (number %d)", words.Upper(s.Client), s.Seq)
 	case s.Elected != 0:
 		return fmt.Sprintf("Story of term %d", s.Elected)
 	}

@@ -2,25 +2,14 @@ package story
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
-
-// upper returns the name of a server or a client in sentences, such as "S1".
-func upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
-
-// listed joins names as in "S1, S2 and S3".
-func listed(names []string) string {
-	if n := len(names); n > 1 {
-		return strings.Join(names[:n-1], ", ") + " and " + names[n-1]
-	}
-	return strings.Join(names, "")
-}
 
 // tail shortens a long value to its end, where appends are.
 func tail(value string) string {
@@ -85,16 +74,16 @@ func absent(v *cluster.View) (text string) {
 	var down, paused []string
 	for i := range v.Servers {
 		if s := &v.Servers[i]; !s.Up {
-			down = append(down, upper(s.ID))
+			down = append(down, words.Upper(s.ID))
 		} else if s.Paused {
-			paused = append(paused, upper(s.ID))
+			paused = append(paused, words.Upper(s.ID))
 		}
 	}
 	if down != nil {
-		text += " Down: " + listed(down) + "."
+		text += " Down: " + words.List(down) + "."
 	}
 	if paused != nil {
-		text += " Paused: " + listed(paused) + "."
+		text += " Paused: " + words.List(paused) + "."
 	}
 	return text
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -40,7 +41,7 @@ func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv
 		n.add(NoteClient, from, 0, "%s replies to C%d: {%s}", words.Name(from), c, r.Value)
 	case r.Status != kv.OK && n.run.Recorded: // the client's reaction is unknown
 		n.add(NoteClient, from, 0, "%s replies to C%d: %s", words.Name(from), c, DescribeMessage(r))
-	case r.Status == kv.OK && now.Op.Kind == kv.Register && (n.lacks("register-through-log") || n.run.SeededBug):
+	case r.Status == kv.OK && now.Op.Kind == kv.Register && (n.lacks(rulename.RegisterThroughLog) || n.run.SeededBug):
 		n.add(NoteClient, from, 0, "C%d has a session now: %s gave it the number %d", c, words.Name(from), r.Index)
 	case r.Status == kv.OK && now.Op.Kind == kv.Register:
 		n.add(NoteClient, from, 0, "C%d has a session now: entry %d registered it", c, r.Index)
@@ -82,7 +83,7 @@ func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	case p.Ended == 0:
 	case p.Kind == kv.Expire:
 		n.add(NoteClient, s.ID, 0, "Entry %d ends session %d of C%d", p.Index, p.Ended, p.EndedOf)
-	case n.lacks("expire-through-log") || n.lacks("register-through-log") || n.run.SeededBug: // servers may differ
+	case n.lacks(rulename.ExpireThroughLog) || n.lacks(rulename.RegisterThroughLog) || n.run.SeededBug: // servers may differ
 		n.add(NoteClient, s.ID, 0, "Entry %d opens a session for C%d, and %s evicts session %d of C%d", p.Index, p.Client, words.Name(s.ID), p.Ended, p.EndedOf)
 	default:
 		n.add(NoteClient, s.ID, 0, "Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", p.Index, p.Client, p.Ended, p.EndedOf)
@@ -95,7 +96,7 @@ func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	}
 	defer n.about(n.Next(), p.Client, p.Seq, 0)
 	first := n.w.FirstEntry(p.Client, p.Seq)
-	if first == p.Index || n.lacks("one-sequence-number") || n.lacks("answer-after-commit") || n.lacks("check-applied-entry") ||
+	if first == p.Index || n.lacks(rulename.OneSequenceNumber) || n.lacks(rulename.AnswerAfterCommit) || n.lacks(rulename.CheckAppliedEntry) ||
 		gaveUp { // the client may have moved on without an effect
 		n.add(NoteDuplicate, s.ID, 0, "The session table skips entry %d: it has C%d's request (number %d) or a later one", p.Index, p.Client, p.Seq)
 		return

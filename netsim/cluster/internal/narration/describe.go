@@ -114,7 +114,7 @@ func DescribeMessage(payload any) string {
 		if m.Offset == mark.Recorded {
 			return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)
 		}
-		return fmt.Sprintf("I have %d bytes of the snapshot up to %d, my term is %d", m.Have, m.LastIndex, m.Term)
+		return fmt.Sprintf("I have %s of the snapshot up to %d, my term is %d", words.Count(m.Have, "byte"), m.LastIndex, m.Term)
 	case *kv.Request:
 		if m.Op.Kind == kv.Register {
 			return fmt.Sprintf("register a session (number %d, try %d)", m.Seq, m.Try)

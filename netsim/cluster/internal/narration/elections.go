@@ -157,45 +157,6 @@ func (n *Narrator) noteSticky(s Server, from raft.ID) {
 	}
 }
 
-// whyNoVote returns the reason for a refused vote, if the voter's state still shows it: an
-// earlier vote, or a more up-to-date log.
-func (n *Narrator) whyNoVote(s Server, from raft.ID) string {
-	v := n.w.Server(from)
-	if !v.Up || v.Status.Term != s.Status.Term {
-		return ""
-	}
-	if slices.Contains(v.Status.Without, "one-vote-per-term") {
-		return n.behind(s, from) // an earlier vote is no reason then
-	}
-	if vote := v.Status.Vote; vote != raft.None && vote != s.ID {
-		if vote == from {
-			return ": it has voted for itself"
-		}
-		return ": it has voted for " + words.Name(vote)
-	}
-	if v.Status.Vote == raft.None {
-		return n.behind(s, from)
-	}
-	return ""
-}
-
-// behind returns a clause that says that the other server's log is more up to date, or "" if it
-// is not, or if the servers do not compare logs.
-func (n *Narrator) behind(s Server, other raft.ID) string {
-	index, term := n.w.LogEnd(s.ID)
-	itsIndex, itsTerm := n.w.LogEnd(other)
-	switch {
-	case n.lacks("election-restriction"):
-	case n.lacks("compare-last-terms"):
-		if itsIndex > index {
-			return fmt.Sprintf(": its log is longer and ends at %d, not %d", itsIndex, index)
-		}
-	case itsTerm > term || itsTerm == term && itsIndex > index:
-		return fmt.Sprintf(": its log is more up to date and ends at %d, term %d, not %d, term %d", itsIndex, itsTerm, index, term)
-	}
-	return ""
-}
-
 // Transfer narrates the outcome of a leadership transfer.
 func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 	// The status is still that before this event.

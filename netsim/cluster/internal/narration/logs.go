@@ -35,9 +35,12 @@ func nextFor(s Server, follower raft.ID) raft.Index {
 	return 0
 }
 
-// Delivered narrates a refused append if it lowered the leader's next index. Other refusals
-// are stale.
+// Delivered follows Delivery when the server has handled the message. It narrates a refused append
+// if it lowered the leader's next index. Other refusals are stale.
 func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
+	if s.Up {
+		n.keepRefusal(s, from, m)
+	}
 	r, ok := m.(*raft.AppendEntriesReply)
 	if !ok || r.Success || n.was.next == 0 {
 		return
@@ -71,15 +74,15 @@ func (n *Narrator) Tear(id raft.ID, asked, written int) {
 	case written == asked:
 		n.add(NoteOther, id, 0, "The disk of %s completed its write, but %s crashed before the confirmation", words.Name(id), words.Name(id))
 	default:
-		n.add(NoteOther, id, 0, "The disk of %s is torn: of %d records %d are intact, and the next is dropped because its checksum is wrong",
-			words.Name(id), asked, written)
+		n.add(NoteOther, id, 0, "The disk of %s is torn: of %s %d %s intact, and the next is dropped because its checksum is wrong",
+			words.Name(id), words.Count(asked, "record"), written, words.ByCount(written, "is", "are"))
 	}
 }
 
 // Compact narrates a log compaction. base is the last index of the previous snapshot.
 func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
-	n.add(NoteOther, s.ID, s.Status.Term, "%s compacts %s into a snapshot of %d bytes",
-		words.Name(s.ID), words.Span(base+1, c.Index), len(c.State))
+	n.add(NoteOther, s.ID, s.Status.Term, "%s compacts %s into a snapshot of %s",
+		words.Name(s.ID), words.Span(base+1, c.Index), words.Count(len(c.State), "byte"))
 }
 
 // Install narrates that a service restores its state from a snapshot. own means that this is the

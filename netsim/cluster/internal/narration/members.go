@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -87,7 +88,7 @@ func (n *Narrator) configText(c *raft.Config) string {
 	}
 	if len(c.Outgoing) > 0 {
 		text = "decisions need a majority of " + words.Names(c.Outgoing) + " and one of " + words.Names(c.Voters)
-		if n.lacks("both-majorities") || n.lacks("majority-to-commit") || n.lacks("majority-to-win") || n.run.SeededBug {
+		if n.lacks(rulename.BothMajorities) || n.lacks(rulename.MajorityToCommit) || n.lacks(rulename.MajorityToWin) || n.run.SeededBug {
 			text = "the old voters are " + words.Names(c.Outgoing) + ", and the new ones " + words.Names(c.Voters)
 		}
 	}

@@ -21,7 +21,8 @@ type Narrator struct {
 	was    before
 	action int // number of the note of the current action
 	// told has the last sentence about each membership change, by the event of its action.
-	told map[netsim.EventID]string
+	told    map[netsim.EventID]string
+	refused map[request]refused
 }
 
 // before is the state of a server before its current step.
@@ -38,12 +39,12 @@ type before struct {
 
 // New returns the narrator of a run that begins.
 func New(w World, run Run) *Narrator {
-	return &Narrator{w: w, run: run, told: map[netsim.EventID]string{}}
+	return &Narrator{w: w, run: run, told: map[netsim.EventID]string{}, refused: map[request]refused{}}
 }
 
 // Clone returns a narrator with the same notes for another world.
 func (n *Narrator) Clone(w World) *Narrator {
-	return &Narrator{w: w, run: n.run, notebook: n.notebook.clone(), told: maps.Clone(n.told)}
+	return &Narrator{w: w, run: n.run, notebook: n.notebook.clone(), told: maps.Clone(n.told), refused: maps.Clone(n.refused)}
 }
 
 // Emptied returns a narrator that continues the numbers of the notes, but has none of them.
@@ -130,7 +131,7 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 		}
 		would, why := "would", ""
 		if !m.Granted {
-			would, why = "would not", n.behind(s, from)
+			would, why = "would not", n.whyRefused(request{from, s.ID, true}, m.Asked)
 		}
 		n.add(NoteOther, s.ID, m.Asked, "%s %s vote for %s in term %d%s", words.Name(from), would, words.Name(s.ID), m.Asked+1, why)
 	case *raft.RequestVoteReply:
@@ -138,7 +139,7 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 			if m.Granted {
 				n.add(NoteOther, s.ID, m.Term, "%s receives the vote of %s in term %d", words.Name(s.ID), words.Name(from), m.Term)
 			} else {
-				n.add(NoteOther, s.ID, m.Term, "%s has refused %s its vote in term %d%s", words.Name(from), words.Name(s.ID), m.Term, n.whyNoVote(s, from))
+				n.add(NoteOther, s.ID, m.Term, "%s has refused %s its vote in term %d%s", words.Name(from), words.Name(s.ID), m.Term, n.whyRefused(request{from, s.ID, false}, m.Term))
 			}
 		}
 	case *raft.InstallSnapshot:

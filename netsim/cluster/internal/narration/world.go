@@ -8,6 +8,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/raft"
 )
 
@@ -29,7 +30,7 @@ type World interface {
 	// ConfigOnApply reports whether a node declares raft.ConfigOnApply.
 	ConfigOnApply(raft.ID) bool
 	// LogEnd returns the last index and term of a log, or of the snapshot if the log is empty.
-	LogEnd(raft.ID) (raft.Index, raft.Term)
+	LogEnd(raft.ID) proof.Position
 	// TermAt returns the term of an entry in a server's log, or 0 if there is none.
 	TermAt(raft.ID, raft.Index) raft.Term
 	// Stores reports whether the disk of a server has an entry. The ID may be invalid.

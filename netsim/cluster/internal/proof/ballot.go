@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -61,7 +62,7 @@ type Ballot struct {
 func (c *Cluster) Ballot(candidate raft.ID) (b Ballot) {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
-	stands := config.IsVoter(s.ID) || slices.Contains(c.Without, "only-voters-stand") && s.Joined
+	stands := config.IsVoter(s.ID) || slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
 	if !stands && !c.wasVoter(s) && s.Status.Role != raft.Candidate {
 		return Ballot{Text: words.Name(s.ID) + " is not a voter in its configuration, so it starts no election (§6)"}
 	}
@@ -69,7 +70,7 @@ func (c *Cluster) Ballot(candidate raft.ID) (b Ballot) {
 	for _, id := range among(config.Members(), config.IsVoter) {
 		v := Vote{id, true, "it is the candidate"}
 		if id != s.ID {
-			v.Granted, v.Reason = c.compareLogs(c.Log(id).End(), own)
+			v.Granted, v.Reason = CompareLogs(c.Log(id).End(), own, c.Without)
 		}
 		if b.Votes = append(b.Votes, v); v.Granted {
 			b.Granted = append(b.Granted, id)
@@ -77,20 +78,20 @@ func (c *Cluster) Ballot(candidate raft.ID) (b Ballot) {
 	}
 	b.Wins, b.Open, b.Text = stands, true, words.Name(s.ID)+" gets"
 	for i, voters := range [][]raft.ID{config.Voters, config.Outgoing} {
-		if len(voters) == 0 || i > 0 && slices.Contains(c.Without, "both-majorities") {
+		if len(voters) == 0 || i > 0 && slices.Contains(c.Without, rulename.BothMajorities) {
 			break
 		}
 		if i > 0 {
 			b.Text += "; in the old configuration, it gets"
 		}
 		need := raft.Quorum(len(voters))
-		if slices.Contains(c.Without, "majority-to-win") {
+		if slices.Contains(c.Without, rulename.MajorityToWin) {
 			need = max(len(voters)/2, 1)
 		}
 		got := among(voters, func(id raft.ID) bool { return slices.Contains(b.Granted, id) })
 		possible := among(voters, func(id raft.ID) bool { return slices.Contains(got, id) || mayHaveVoted(c.server(id), s) })
 		b.Wins, b.Open = b.Wins && len(got) >= need, b.Open && len(possible) >= need
-		b.Text += fmt.Sprintf(" %d of %d votes and needs %d", len(got), len(voters), need)
+		b.Text += fmt.Sprintf(" %d of %s and needs %d", len(got), words.Count(len(voters), "vote"), need)
 	}
 	if !stands {
 		b.Text += "; it is not a voter now"
@@ -144,17 +145,18 @@ func (c *Cluster) BallotDoubt(id raft.ID) string {
 	return c.CodeDoubt
 }
 
-// compareLogs applies the election restriction (§5.4.1) to the ends of two logs.
-func (c *Cluster) compareLogs(voter, candidate Position) (granted bool, reason string) {
+// CompareLogs applies the election restriction (§5.4.1) to the ends of two logs. off lists the rules
+// that are off.
+func CompareLogs(voter, candidate Position, off []string) (granted bool, reason string) {
 	reason = "same last term"
 	switch {
-	case slices.Contains(c.Without, "election-restriction"):
+	case slices.Contains(off, rulename.ElectionRestriction):
 		return true, "the election restriction is off"
 	case voter.Index == 0:
 		return true, "its log is empty"
 	case candidate.Index == 0:
 		return false, "it has entries, and the candidate has none"
-	case slices.Contains(c.Without, "compare-last-terms"):
+	case slices.Contains(off, rulename.CompareLastTerms):
 		reason = "terms are not compared"
 	case voter.Term > candidate.Term:
 		return false, fmt.Sprintf("its last term is later (%d > %d)", voter.Term, candidate.Term)

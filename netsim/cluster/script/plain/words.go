@@ -1,13 +1,10 @@
 package plain
 
-import "fmt"
+import "raftarium/internal/words"
 
 // Plural returns a number with its noun: "1 entry" or "5 entries".
 func Plural[N int | uint64](n N, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprint(n, " ", many)
+	return words.Plural(n, one, many)
 }
 
 // Distance is the number of letters to insert, remove, replace or swap with their

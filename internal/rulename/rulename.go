@@ -1,0 +1,30 @@
+// Package rulename has the names of the rules that code outside the machines depends on. Any Raft
+// may declare a rule with such a name. The tables of raft/core, kv/server and kv/client describe them.
+package rulename
+
+// The names.
+const (
+	AnswerAfterCommit   = "answer-after-commit"
+	Batching            = "batching"
+	BothMajorities      = "both-majorities"
+	CheckAppliedEntry   = "check-applied-entry"
+	CheckQuorum         = "check-quorum"
+	CompareLastTerms    = "compare-last-terms"
+	ConfirmBeforeRead   = "confirm-before-read"
+	CurrentTermCommit   = "current-term-commit"
+	ElectionRestriction = "election-restriction"
+	ExpireThroughLog    = "expire-through-log"
+	GatherSmallAppends  = "gather-small-appends"
+	LeaderNoop          = "leader-noop"
+	LeaderStickiness    = "leader-stickiness"
+	MajorityToCommit    = "majority-to-commit"
+	MajorityToWin       = "majority-to-win"
+	OneSequenceNumber   = "one-sequence-number"
+	OneVotePerTerm      = "one-vote-per-term"
+	OnlyVotersStand     = "only-voters-stand"
+	PreVote             = "pre-vote"
+	RegisterThroughLog  = "register-through-log"
+	ReplyWhileWriting   = "reply-while-writing"
+	SessionTable        = "session-table"
+	YieldWhenStalled    = "yield-when-stalled"
+)
