@@ -117,13 +117,13 @@ func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool
 	faults := slices.DeleteFunc(slices.Clone(s.ahead), func(st script.Step) bool { return !st.In(schedule) })
 	d := s.direct(faults, play)
 	if d != nil && d.replays(s, faults) {
-		sc := d.Scenario()
-		if length := d.Now().Duration(); sc.Config.Loss == 0 {
+		sc := d.session.Scenario()
+		if length := d.session.Now().Duration(); sc.Config.Loss == 0 {
 			sc.Config.For = length.Truncate(time.Millisecond) + time.Millisecond
 		} else {
 			sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound) // see HealAt
 		}
-		a.Demo = &Demo{title, d.steps, d.Stops()[len(s.Stops()):], sc, d.Digest()}
+		a.Demo = &Demo{title, d.steps, d.session.Stops()[len(s.Stops()):], sc, d.session.Digest()}
 	} else if d = nil; len(faults) > 0 {
 		d = s.direct(nil, play)
 	}

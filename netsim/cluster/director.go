@@ -24,7 +24,7 @@ const (
 
 // director steers a copy of a run with ordinary actions.
 type director struct {
-	*Session
+	session *Session
 	attempt int
 	budget  *int // events left for all attempts
 	failed  bool // an action was refused
@@ -38,8 +38,8 @@ type director struct {
 func (s *Session) direct(faults []script.Step, play func(*director) bool) *director {
 	budget := searchEvents
 	for attempt := 0; attempt < attempts && budget > 0; attempt++ {
-		d := &director{Session: s.Checkpoint(), attempt: attempt, budget: &budget}
-		if d.ahead = faults; play(d) && !d.failed {
+		d := &director{session: s.Checkpoint(), attempt: attempt, budget: &budget}
+		if d.session.ahead = faults; play(d) && !d.failed {
 			return d
 		}
 	}
@@ -50,14 +50,14 @@ func (s *Session) direct(faults []script.Step, play func(*director) bool) *direc
 func (d *director) replays(from *Session, faults []script.Step) bool {
 	s := from.Checkpoint()
 	s.ahead, _ = Plan(d.steps, faults)
-	for s.Events() < d.Events() && s.Step() {
+	for s.Events() < d.session.Events() && s.Step() {
 	}
-	return s.Digest() == d.Digest()
+	return s.Digest() == d.session.Digest()
 }
 
 func (d *director) act(a script.Action) {
-	d.steps = append(d.steps, script.Step{At: d.Now(), Event: d.Events(), Action: a})
-	if _, err := d.Act(a); err != nil {
+	d.steps = append(d.steps, script.Step{At: d.session.Now(), Event: d.session.Events(), Action: a})
+	if _, err := d.session.Act(a); err != nil {
 		d.failed = true
 	}
 }
@@ -83,12 +83,12 @@ func (d *director) note(format string, args ...any) {
 
 // until runs until a condition holds, for a limited time, and reports whether it holds.
 func (d *director) until(limit time.Duration, holds func() bool) bool {
-	for end := d.Now().Add(limit); !holds(); *d.budget-- {
+	for end := d.session.Now().Add(limit); !holds(); *d.budget-- {
 		if d.failed || *d.budget <= 0 {
 			return false
 		}
-		if !d.step(end) {
-			d.Wait(end)
+		if !d.session.step(end) {
+			d.session.Wait(end)
 			return false
 		}
 	}
@@ -96,10 +96,12 @@ func (d *director) until(limit time.Duration, holds func() bool) bool {
 }
 
 // roundTrip is the longest time for a request and its reply.
-func (d *director) roundTrip() time.Duration { return 2 * (d.sim.MaxLatency() + d.sim.MaxDisk()) }
+func (d *director) roundTrip() time.Duration {
+	return 2 * (d.session.sim.MaxLatency() + d.session.sim.MaxDisk())
+}
 
 func (d *director) those(meets func(*server) bool) []raft.ID {
-	return slices.DeleteFunc(d.serverIDs(), func(id raft.ID) bool { return !meets(d.serverByID(id)) })
+	return slices.DeleteFunc(d.session.serverIDs(), func(id raft.ID) bool { return !meets(d.session.serverByID(id)) })
 }
 
 // joinIDs returns servers as the arguments of an action.
@@ -120,7 +122,7 @@ func (d *director) affect(verb, one, many string, meets func(*server) bool) {
 }
 
 func (d *director) healLinks() {
-	if len(d.Cuts()) > 0 {
+	if len(d.session.Cuts()) > 0 {
 		d.do("heal")
 		d.tell("The network heals.")
 	}
@@ -128,37 +130,39 @@ func (d *director) healLinks() {
 
 // cutLinks separates all servers, which also drops the messages in flight.
 func (d *director) cutLinks() {
-	if len(d.serverIDs()) > 1 {
-		d.do("partition %s", joinIDs(d.serverIDs(), " | "))
+	if len(d.session.serverIDs()) > 1 {
+		d.do("partition %s", joinIDs(d.session.serverIDs(), " | "))
 		d.tell("The links between the servers fail.")
 	}
 }
 
-func (d *director) unsaved(s *server) bool { return d.presentLog(s).End() != d.durableLog(s).End() }
+func (d *director) unsaved(s *server) bool {
+	return d.session.presentLog(s).End() != d.session.durableLog(s).End()
+}
 
 // prepare brings the cluster to a state in which all servers are up and answer vote requests.
 func (d *director) prepare(candidate *server) bool {
-	if n := d.sim.Network(); n.Loss > 0 || n.Reorder > 0 {
+	if n := d.session.sim.Network(); n.Loss > 0 || n.Reorder > 0 {
 		d.do("loss 0%%")
 		d.do("reorder 0%%")
 		d.tell("Random loss and delay end.")
 	}
-	if fast := d.cfg.Timing.ElectionMin / 20; d.attempt >= isolatingFrom && d.roundTrip() > 10*fast {
+	if fast := d.session.cfg.Timing.ElectionMin / 20; d.attempt >= isolatingFrom && d.roundTrip() > 10*fast {
 		d.do("latency %v", fast)
 		d.do("disk %v", fast/10)
 		d.tell("Links and disks become fast.")
 	}
-	if d.attempt >= isolatingFrom && slices.ContainsFunc(d.servers, func(s server) bool { return !s.away && d.sim.Clock(s.node) != 0 }) {
+	if d.attempt >= isolatingFrom && slices.ContainsFunc(d.session.servers, func(s server) bool { return !s.away && d.session.sim.Clock(s.node) != 0 }) {
 		d.do("clock all 0%%")
 		d.tell("All clocks run at normal speed.")
 	}
-	d.affect("free", "The disk of %s has room again.", "The disks of %s have room again.", func(s *server) bool { return d.sim.Full(s.node) })
+	d.affect("free", "The disk of %s has room again.", "The disks of %s have room again.", func(s *server) bool { return d.session.sim.Full(s.node) })
 	if d.attempt >= isolatingFrom {
 		d.cutLinks()
 	}
-	stops := func(s *server) bool { return s.leading() || d.sim.Paused(s.node) }
-	if end := d.presentLog(candidate).End(); stops(candidate) {
-		d.until(d.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.durableLog(candidate).Has(end) })
+	stops := func(s *server) bool { return s.leading() || d.session.sim.Paused(s.node) }
+	if end := d.session.presentLog(candidate).End(); stops(candidate) {
+		d.until(d.session.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.session.durableLog(candidate).Has(end) })
 	}
 	d.affect("crash", "%s crashes.", "%s crash.", stops)
 	d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
@@ -166,15 +170,15 @@ func (d *director) prepare(candidate *server) bool {
 	if !ready() {
 		d.tell("After the minimum election timeout, the servers answer vote requests.")
 	}
-	ok := d.until(2*d.cfg.Timing.ElectionMin, ready)
+	ok := d.until(2*d.session.cfg.Timing.ElectionMin, ready)
 	d.until(time.Duration(max(d.attempt-isolatingFrom, 0)%forcingFrom)*d.roundTrip(), func() bool { return false })
 	return ok
 }
 
 // elect makes a server win an election with its present log.
 func (d *director) elect(id raft.ID) bool {
-	s := d.serverByID(id)
-	end, b := d.presentLog(s).End(), d.proofs().Ballot(id)
+	s := d.session.serverByID(id)
+	end, b := d.session.presentLog(s).End(), d.session.proofs().Ballot(id)
 	if d.votes = b.Votes; end.Index == 0 {
 		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.Granted), "vote", "votes"), names(b.Granted))
 	} else {
@@ -184,7 +188,7 @@ func (d *director) elect(id raft.ID) bool {
 		return false
 	}
 	others := d.those(func(o *server) bool { return o != s })
-	if voters := slices.DeleteFunc(b.Granted, func(id raft.ID) bool { return !d.has(id) }); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
+	if voters := slices.DeleteFunc(b.Granted, func(id raft.ID) bool { return !d.session.has(id) }); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
 		d.do("partition %s", joinIDs(voters, " "))
 		d.tell("The links between %s work again.", names(voters))
 	} else {
@@ -208,15 +212,15 @@ func (d *director) elect(id raft.ID) bool {
 
 // campaign lets a server time out until it leads. It fails if the end of its log changes before.
 func (d *director) campaign(s *server, end proof.Position) bool {
-	same := d.presentLog(s).End() == end
-	for try := 0; try < 3 && same && d.leader() == nil; try++ { // the first may only teach it the term
+	same := d.session.presentLog(s).End() == end
+	for try := 0; try < 3 && same && d.session.leader() == nil; try++ { // the first may only teach it the term
 		if try == 1 {
 			d.tell("One timeout was not enough.")
 		}
 		d.do("timeout %v", s.id)
 		d.until(2*d.roundTrip(), func() bool {
-			same = same && (s.leading() || d.presentLog(s).End() == end)
-			return d.leader() != nil
+			same = same && (s.leading() || d.session.presentLog(s).End() == end)
+			return d.session.leader() != nil
 		})
 	}
 	return same && s.leading()
@@ -224,26 +228,26 @@ func (d *director) campaign(s *server, end proof.Position) bool {
 
 // write makes a leader store an entry of its own term, unless it has one.
 func (d *director) write(s *server) bool {
-	if d.presentLog(s).End().Term != s.status.Term {
-		client := 1 + slices.IndexFunc(d.clients[:d.active], func(c client) bool { return !d.Busy(c.id) && !d.sim.IsCut(c.node, s.node) })
+	if d.session.presentLog(s).End().Term != s.status.Term {
+		client := 1 + slices.IndexFunc(d.session.clients[:d.session.active], func(c client) bool { return !d.session.Busy(c.id) && !d.session.sim.IsCut(c.node, s.node) })
 		if client == 0 {
-			client = d.active + 1
+			client = d.session.active + 1
 			d.do("clients %d", client)
 		}
 		d.do("put c%d y new via %v", client, s.id)
 		d.tell("C%d sends a command to %s.", client, name(s.id))
 	}
-	return d.until(4*d.roundTrip(), func() bool { return d.durableLog(s).End().Term == s.status.Term })
+	return d.until(4*d.roundTrip(), func() bool { return d.session.durableLog(s).End().Term == s.status.Term })
 }
 
 // rivals returns the servers that can win without an entry.
 func (d *director) rivals(e proof.Position) []raft.ID {
-	return d.those(func(s *server) bool { return !d.presentLog(s).Has(e) && d.proofs().Ballot(s.id).Wins })
+	return d.those(func(s *server) bool { return !d.session.presentLog(s).Has(e) && d.session.proofs().Ballot(s.id).Wins })
 }
 
 // makeRival tries to change the logs so that a server can win without an entry.
 func (d *director) makeRival(e proof.Position) {
-	stale := d.those(func(s *server) bool { return s.leading() && !d.presentLog(s).Has(e) })
+	stale := d.those(func(s *server) bool { return s.leading() && !d.session.presentLog(s).Has(e) })
 	switch way := d.attempt % 3; {
 	case way == 2:
 		d.tell("The messages in flight arrive.")
@@ -251,7 +255,7 @@ func (d *director) makeRival(e proof.Position) {
 	case way == 1 && len(stale) > 0:
 		d.cutLinks()
 		d.tell("%s still acts as leader.", name(stale[0]))
-		d.write(d.serverByID(stale[0]))
+		d.write(d.session.serverByID(stale[0]))
 	default:
 		d.affect("crash", "%s crashes before its log is saved.", "%s crash before their logs are saved.", d.unsaved)
 	}
@@ -259,9 +263,9 @@ func (d *director) makeRival(e proof.Position) {
 
 // lose lets a server without an entry lead, and remove it from all logs.
 func (d *director) lose(e proof.Position) bool {
-	holders := d.proofs().Holders(e)
+	holders := d.session.proofs().Holders(e)
 	d.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
-	if s := d.leader(); s != nil && d.attempt == 0 && !d.presentLog(s).Has(e) {
+	if s := d.session.leader(); s != nil && d.attempt == 0 && !d.session.presentLog(s).Has(e) {
 		d.tell("%s leads term %d without the entry.", name(s.id), s.status.Term)
 		d.reason = d.told[0] + " A leader overwrites entries that conflict with its log (§5.3)."
 		d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
@@ -276,7 +280,7 @@ func (d *director) lose(e proof.Position) bool {
 	if len(rivals) == 0 {
 		return false
 	}
-	s := d.serverByID(rivals[d.attempt/3%len(rivals)])
+	s := d.session.serverByID(rivals[d.attempt/3%len(rivals)])
 	d.tell("%s lacks the entry.", name(s.id))
 	d.reason = strings.Join(d.told, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
 	return d.elect(s.id) && d.overwrite(s, e)
@@ -286,8 +290,10 @@ func (d *director) lose(e proof.Position) bool {
 func (d *director) overwrite(s *server, e proof.Position) bool {
 	d.healLinks()
 	term := s.status.Term
-	lost := func() bool { return d.presentLog(s).TermAt(s.status.Commit) == term && len(d.proofs().Holders(e)) == 0 }
-	if !d.write(s) || !d.until(20*(d.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
+	lost := func() bool {
+		return d.session.presentLog(s).TermAt(s.status.Commit) == term && len(d.session.proofs().Holders(e)) == 0
+	}
+	if !d.write(s) || !d.until(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
 		return false
 	}
 	d.note("%s has replicated its log and committed it up to index %d. No server has %v any more.", name(s.id), s.status.Commit, e)

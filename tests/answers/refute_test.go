@@ -29,7 +29,7 @@ var (
 
 // hostileRun disturbs a run at random, and remembers each "no".
 type hostileRun struct {
-	*cluster.Session
+	session *cluster.Session
 	t       *testing.T
 	random  *rand.Rand
 	servers []raft.ID
@@ -42,14 +42,14 @@ func (r *hostileRun) disturb(actions []string) {
 	for strings.Contains(line, "%s") {
 		line = strings.Replace(line, "%s", r.servers[r.random.IntN(len(r.servers))].String(), 1)
 	}
-	_, _ = r.Do(line) // a refused action does no harm
+	_, _ = r.session.Do(line) // a refused action does no harm
 }
 
 func (r *hostileRun) refute(format string, args ...any) {
 	var file strings.Builder
-	_, err := r.Scenario().WriteTo(&file)
+	_, err := r.session.Scenario().WriteTo(&file)
 	must(r.t, err)
-	r.t.Fatalf("event %d: %s\n%s", r.Events(), fmt.Sprintf(format, args...), &file)
+	r.t.Fatalf("event %d: %s\n%s", r.session.Events(), fmt.Sprintf(format, args...), &file)
 }
 
 // termAt returns the term of an entry in a log, or 0.
@@ -63,7 +63,7 @@ func termAt(st *raft.Status, index raft.Index) int {
 // examine checks the earlier proofs, and collects new ones.
 func (r *hostileRun) examine(counts tally) {
 	var view cluster.View
-	r.View(&view)
+	r.session.View(&view)
 	logs := ""
 	for i := range view.Servers {
 		st := &view.Servers[i].Raft
@@ -71,15 +71,15 @@ func (r *hostileRun) examine(counts tally) {
 	}
 	for i := range view.Servers {
 		st := &view.Servers[i].Raft
-		if r.Glance(st.ID).Away {
+		if r.session.Glance(st.ID).Away {
 			continue
 		}
 		f := script.Fact{Kind: script.FactElectable, Server: st.ID}
-		wins, _ := r.Holds(f)
+		wins, _ := r.session.Holds(f)
 		if st.Role == raft.Leader && r.losers[st.ID] == logs {
 			r.refute("%v has won", st.ID)
 		}
-		if !wins && st.Role != raft.Leader && r.losers[st.ID] != logs && counts.ask(r.t, r.Session, f).Decision == cluster.No {
+		if !wins && st.Role != raft.Leader && r.losers[st.ID] != logs && counts.ask(r.t, r.session, f).Decision == cluster.No {
 			r.losers[st.ID] = logs
 		}
 		for e, proof := range r.safe {
@@ -89,8 +89,8 @@ func (r *hostileRun) examine(counts tally) {
 		}
 		for _, entry := range st.Log {
 			if e := [2]int{int(entry.Index), int(entry.Term)}; entry.Index > view.Stats.Committed && r.safe[e] == "" {
-				if proved, proof := r.Holds(script.Fact{Kind: script.FactSafe, N: e[0], Term: entry.Term}); proved {
-					r.safe[e] = fmt.Sprintf("At event %d, %s", r.Events(), proof)
+				if proved, proof := r.session.Holds(script.Fact{Kind: script.FactSafe, N: e[0], Term: entry.Term}); proved {
+					r.safe[e] = fmt.Sprintf("At event %d, %s", r.session.Events(), proof)
 					counts["proved before the commit"]++
 				}
 			}
@@ -100,12 +100,12 @@ func (r *hostileRun) examine(counts tally) {
 
 // disks returns the disks as given logs.
 func (r *hostileRun) disks() script.Given {
-	g := script.Given{Logs: make([][]raft.Term, len(r.servers)), Terms: map[raft.ID]raft.Term{}, Committed: r.Stats().Committed}
+	g := script.Given{Logs: make([][]raft.Term, len(r.servers)), Terms: map[raft.ID]raft.Term{}, Committed: r.session.Stats().Committed}
 	for k, id := range r.servers {
-		g.Terms[id] = r.Glance(id).Term
-		for i := range r.Glance(id).Stored {
-			term, _ := r.OnDisk(id, i+1)
-			g.Logs[k] = append(g.Logs[k], cmp.Or(term, r.Judge().CommittedTerm(i+1)))
+		g.Terms[id] = r.session.Glance(id).Term
+		for i := range r.session.Glance(id).Stored {
+			term, _ := r.session.OnDisk(id, i+1)
+			g.Logs[k] = append(g.Logs[k], cmp.Or(term, r.session.Judge().CommittedTerm(i+1)))
 		}
 	}
 	return g
@@ -127,10 +127,10 @@ func TestHostileRunsRefuteNoProof(t *testing.T) {
 			actions, r.servers = slices.Concat(actions, changes), script.FirstServers(n+1)
 		}
 		for range 1000 {
-			elections := r.Stats().Elections
-			if random.IntN(3*n) == 0 || len(r.InFlight(nil)) == 0 && random.IntN(2) == 0 {
+			elections := r.session.Stats().Elections
+			if random.IntN(3*n) == 0 || len(r.session.InFlight(nil)) == 0 && random.IntN(2) == 0 {
 				r.disturb(actions)
-			} else if r.AdvanceWithin(r.Now().Add(20*time.Millisecond), 1); r.Stats().Elections > elections {
+			} else if r.session.AdvanceWithin(r.session.Now().Add(20*time.Millisecond), 1); r.session.Stats().Elections > elections {
 				r.disturb(afterElection)
 			}
 			if r.examine(counts); len(r.servers) == n {

@@ -44,7 +44,7 @@ func figure8Futures(r *run) {
 		}
 		answered = append(answered, at)
 		expect("violations", f.end().Violations, "[]")
-		expect("term of the committed entry 4", f.Judge().CommittedTerm(4), term)
+		expect("term of the committed entry 4", f.session.Judge().CommittedTerm(4), term)
 	}
 	if answered[1] > answered[0] || r.seed == 0 && answered[1] == answered[0] || answered[2] < 2400*ms {
 		r.t.Errorf("C1 is answered at %v", answered)

@@ -91,7 +91,7 @@ func disruptive(r *run) {
 // fine checks that there was no violation.
 func (r *run) fine() {
 	r.t.Helper()
-	if v := r.Final(); !v.OK() {
+	if v := r.session.Final(); !v.OK() {
 		r.t.Errorf("%+v", v.Violations)
 	}
 }

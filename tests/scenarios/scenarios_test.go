@@ -62,11 +62,11 @@ func TestEveryScenarioKeepsItsPromise(t *testing.T) {
 
 // run is a scenario in progress.
 type run struct {
-	*cluster.Session
-	t    testing.TB
-	name string
-	seed uint64
-	view cluster.View
+	session *cluster.Session
+	t       testing.TB
+	name    string
+	seed    uint64
+	view    cluster.View
 }
 
 // open opens a scenario. Seed 0 selects the seed in the file. change modifies the scenario.
@@ -93,27 +93,27 @@ func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenari
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &run{Session: s, t: t, name: name, seed: seed}
+	return &run{session: s, t: t, name: name, seed: seed}
 }
 
 // to advances to the time d, ignores violations, and returns a view.
 func (r *run) to(d time.Duration) *cluster.View {
 	r.t.Helper()
-	for !r.AdvanceTo(netsim.Time(d)) {
+	for !r.session.AdvanceTo(netsim.Time(d)) {
 	}
-	for _, s := range r.Skipped() {
+	for _, s := range r.session.Skipped() {
 		r.t.Errorf("line %d was left out: %v", s.Step.Line, s.Err)
 	}
-	r.View(&r.view)
+	r.session.View(&r.view)
 	return &r.view
 }
 
 // end runs the scenario to its end and returns the verdict.
 func (r *run) end() check.Verdict {
 	r.t.Helper()
-	r.to(r.Config().For)
-	v := r.Final()
-	r.View(&r.view)
+	r.to(r.session.Config().For)
+	v := r.session.Final()
+	r.session.View(&r.view)
 	return v
 }
 
@@ -137,7 +137,7 @@ func (r *run) good() {
 
 // notes returns the sentences of a kind between two times.
 func (r *run) notes(kind cluster.NoteKind, from, to time.Duration) (list []cluster.Note) {
-	all, _ := r.Notes(0)
+	all, _ := r.session.Notes(0)
 	for _, n := range all {
 		if n.Kind == kind && n.At >= netsim.Time(from) && n.At <= netsim.Time(to) {
 			list = append(list, n)
@@ -180,7 +180,7 @@ func election(r *run) {
 	}
 	crashed, term := first.ID, first.Raft.Term
 	r.good()
-	won := r.notes(cluster.NoteLeader, 0, r.Config().For)
+	won := r.notes(cluster.NoteLeader, 0, r.session.Config().For)
 	if len(won) < 2 || slices.ContainsFunc(won, func(n cluster.Note) bool { return n.Term == 1 }) {
 		r.t.Errorf("the elections were won like this: %v", won)
 	}
@@ -241,7 +241,7 @@ func appends(r *run) {
 	if len(won) != 1 || won[0].Server != 3 || won[0].Term != 2 {
 		r.t.Errorf("after the crash the elections were won like this: %v", won)
 	}
-	if r.view.Stats.DuplicatesSuppressed < 2 || len(r.notes(cluster.NoteDuplicate, 0, r.Config().For)) < 2 {
+	if r.view.Stats.DuplicatesSuppressed < 2 || len(r.notes(cluster.NoteDuplicate, 0, r.session.Config().For)) < 2 {
 		r.t.Errorf("%d repetitions were swallowed", r.view.Stats.DuplicatesSuppressed)
 	}
 	if r.view.Stats.Retries < 4 {
@@ -300,18 +300,18 @@ func figure8(r *run) {
 // violated checks that there is a violation of a property between two times.
 func (r *run) violated(p check.Property, from, to time.Duration) {
 	r.t.Helper()
-	for _, v := range r.Judge().Violations() {
+	for _, v := range r.session.Judge().Violations() {
 		if v.Property == p && v.At >= netsim.Time(from) && v.At <= netsim.Time(to) {
 			return
 		}
 	}
-	r.t.Errorf("between %s and %s no violation of %s: %v", from, to, p, r.Judge().Violations())
+	r.t.Errorf("between %s and %s no violation of %s: %v", from, to, p, r.session.Judge().Violations())
 }
 
 // first checks the first violation, at which the visualizer pauses.
 func (r *run) first(p check.Property, from, to time.Duration) {
 	r.t.Helper()
-	v := r.Judge().Violations()
+	v := r.session.Judge().Violations()
 	if len(v) == 0 || v[0].Property != p || v[0].At < netsim.Time(from) || v[0].At > netsim.Time(to) {
 		r.t.Errorf("the first violation is not of %s between %s and %s: %v", p, from, to, v)
 	}

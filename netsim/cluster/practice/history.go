@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -41,7 +42,7 @@ func config(servers int) script.Config {
 
 // history is a random run from empty logs. It proves that its last logs are possible.
 type history struct {
-	*cluster.Session
+	session *cluster.Session
 	*random
 	err error
 }
@@ -55,7 +56,7 @@ func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &history{Session: s, random: r}
+	h := &history{session: s, random: r}
 	h.do("note All logs start empty. In this run, leaders append no no-op entry.")
 	for range 3 + r.below(3) {
 		h.term(servers)
@@ -65,13 +66,13 @@ func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
 }
 
 func (h *history) do(format string, args ...any) {
-	_, err := h.Do(fmt.Sprintf(format, args...))
+	_, err := h.session.Do(fmt.Sprintf(format, args...))
 	h.err = cmp.Or(h.err, err)
 }
 
 // connect separates a group from the other servers.
 func (h *history) connect(group []raft.ID) {
-	if len(group) == h.Config().Servers {
+	if len(group) == h.session.Config().Servers {
 		h.do("heal")
 	} else {
 		h.do("partition %s", strings.Trim(fmt.Sprint(group), "[]"))
@@ -82,24 +83,24 @@ func (h *history) connect(group []raft.ID) {
 func (h *history) term(servers int) {
 	group := h.servers(servers)
 	k := max(slices.IndexFunc(group, func(id raft.ID) bool {
-		wins, _ := h.Holds(script.Fact{Kind: script.FactElectable, Server: id})
+		wins, _ := h.session.Holds(script.Fact{Kind: script.FactElectable, Server: id})
 		return wins
 	}), 0)
 	group[0], group[k] = group[k], group[0]
 	leader := group[0]
 	h.do("heal")
 	h.do("timeout %v", leader)
-	h.Advance(5 * latency / 2)
-	if h.Glance(leader).Role != raft.Leader {
+	h.session.Advance(5 * latency / 2)
+	if h.session.Glance(leader).Role != raft.Leader {
 		h.err = cmp.Or(h.err, fmt.Errorf("this Raft does not elect S%d, although a majority should vote for it", leader))
 	}
-	term := h.Glance(leader).Term
+	term := h.session.Glance(leader).Term
 	text := fmt.Sprintf("S%d has won term %d.", leader, term)
 	if term > 1 {
 		group = group[:1+h.below(raft.Quorum(servers))]
 		if h.connect(group); len(group) > 1 && h.below(2) == 0 {
-			before := logsOf(h.Session)
-			if h.Advance(12 * latency); !slices.EqualFunc(before, logsOf(h.Session), slices.Equal) {
+			before := logsOf(h.session)
+			if h.session.Advance(12 * latency); !slices.EqualFunc(before, logsOf(h.session), slices.Equal) {
 				text += " Its older entries reach " + reached(group) + "."
 			}
 			group = group[:1]
@@ -108,11 +109,11 @@ func (h *history) term(servers int) {
 	for range 1 + h.below(2) {
 		h.connect(group)
 		h.do("put c1 x %d via %v", term, leader)
-		h.Advance(14 * latency)
-		for i := 0; i < 100 && h.Busy(1); i++ {
-			h.Advance(latency)
+		h.session.Advance(14 * latency)
+		for i := 0; i < 100 && h.session.Busy(1); i++ {
+			h.session.Advance(latency)
 		}
-		text += fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.Glance(leader).Stored, reached(group))
+		text += fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.session.Glance(leader).Stored, reached(group))
 		group = group[:1+h.below(len(group))]
 	}
 	h.do("note %s Then it crashes and restarts.", text)
@@ -123,14 +124,7 @@ func (h *history) term(servers int) {
 
 // reached names the followers in a leader's group.
 func reached(group []raft.ID) string {
-	var names []string
-	for _, id := range slices.Sorted(slices.Values(group[1:])) {
-		names = append(names, fmt.Sprintf("S%d", id))
-	}
-	if n := len(names); n > 1 {
-		return strings.Join(names[:n-1], ", ") + " and " + names[n-1]
-	}
-	return cmp.Or(strings.Join(names, ""), "no follower")
+	return cmp.Or(words.Names(slices.Sorted(slices.Values(group[1:]))), "no follower")
 }
 
 // logsOf returns the terms on all disks.

@@ -44,7 +44,7 @@ func New(code cluster.Code, number uint64) (*Question, error) {
 			return nil, fmt.Errorf("question %d: %w", number, err)
 		}
 		g.easy = easy || i >= histories*3/4
-		q := &Question{Number: number, Logs: logsOf(h.Session), Setting: "All servers are followers, no message is in flight, and no disk fails."}
+		q := &Question{Number: number, Logs: logsOf(h.session), Setting: "All servers are followers, no message is in flight, and no disk fails."}
 		if kind(q, h) {
 			return q, nil
 		}
@@ -70,15 +70,15 @@ type generator struct {
 
 func (g *generator) possible(q *Question, h *history) bool {
 	q.Answer = cluster.Answer{Question: "Can Raft produce these logs?", Decision: g.want}
-	term := h.Glance(1).Term
+	term := h.session.Glance(1).Term
 	q.Setting = fmt.Sprintf("No server has seen a term above %d. The membership is fixed, and no disk fails.", term)
 	if g.want == cluster.Yes {
 		var story []string
-		for _, stop := range h.Stops()[1 : len(h.Stops())-1] {
+		for _, stop := range h.session.Stops()[1 : len(h.session.Stops())-1] {
 			story = append(story, strings.TrimSuffix(stop.Text, " Then it crashes and restarts."))
 		}
 		q.Answer.Reason = strings.ReplaceAll(strings.Join(story, " "), "has won", "wins")
-		return q.write(h.Scenario())
+		return q.write(h.session.Scenario())
 	}
 	for range 20 {
 		logs, k := slices.Clone(q.Logs), g.below(len(q.Logs))
@@ -105,7 +105,7 @@ func (g *generator) electable(q *Question, h *history) bool {
 			}
 		}
 		fact := script.Fact{Kind: script.FactElectable, Server: id}
-		wins, _ := h.Holds(fact)
+		wins, _ := h.session.Holds(fact)
 		if wins == (g.want == cluster.Yes) && (g.easy || wins != (byLength >= raft.Quorum(len(q.Logs)))) {
 			ok := g.ask(q, fact)
 			q.Answer.Question = fmt.Sprintf("Can S%d be the next leader?", id)
@@ -130,7 +130,7 @@ func (g *generator) losable(q *Question, h *history) bool {
 				continue
 			}
 			fact := script.Fact{Kind: script.FactSafe, N: i + 1, Term: term}
-			if safe, _ := h.Holds(fact); safe == (g.want == cluster.No) {
+			if safe, _ := h.session.Holds(fact); safe == (g.want == cluster.No) {
 				return g.ask(q, fact)
 			}
 		}

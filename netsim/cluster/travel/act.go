@@ -35,7 +35,7 @@ func (r *Run) Show(d *cluster.Demo) error {
 func (r *Run) act(a script.Action, alone bool, then ...script.Step) (text string, err error) {
 	r.rest()
 	c, f, now := r.head, r.Current(), r.Now()
-	next := r.revise(c.Taken(), now, c.Pin(a))
+	next := r.revise(c.session.Taken(), now, c.session.Pin(a))
 	for n := len(next.steps) - 1; alone && !next.byUser[n]; n-- {
 		next.steps, next.byUser, next.alone = next.steps[:n], next.byUser[:n], true
 	}
@@ -44,28 +44,28 @@ func (r *Run) act(a script.Action, alone bool, then ...script.Step) (text string
 	}
 	// A file can have actions of the user after its end. The old future keeps them.
 	branch := r.Past() || next.alone || count(next.byUser) <= count(f.byUser) ||
-		slices.ContainsFunc(c.Ahead(), func(st script.Step) bool { return outdates(a, st) })
+		slices.ContainsFunc(c.session.Ahead(), func(st script.Step) bool { return outdates(a, st) })
 	if err := r.room(next, branch); err != nil {
 		return "", err
 	}
-	if text, err = c.Act(a); err != nil {
+	if text, err = c.session.Act(a); err != nil {
 		return "", err
 	}
 	notes := r.notes
 	r.changed()
 	if branch {
 		next.branchAt(f, now)
-		r.futures, f, c.trail = append(r.futures, next), next, newTrail(c.Events())
+		r.futures, f, c.trail = append(r.futures, next), next, newTrail(c.session.Events())
 	} else {
 		f.steps, f.byUser, f.goal, r.notes = next.steps, next.byUser, Moment{}, notes
 	}
 	c.future, c.plan = f, r.plan(f)
-	c.Follow(c.Taken()+1, c.plan[c.Taken()+1:])
+	c.session.Follow(c.session.Taken()+1, c.plan[c.session.Taken()+1:])
 	r.record(c, f)
 	r.observe(c, f)
 	if branch && c.copied && r.probed {
 		// Otherwise the checkpoints of this session would keep the new future alive: see reach.
-		c.Session, c.cloned = c.Clone(), true
+		c.session, c.cloned = c.session.Clone(), true
 	}
 	r.thin()
 	return text, nil
@@ -179,7 +179,7 @@ func (r *Run) revise(place int, m Moment, a script.Action) *Future {
 func (r *Run) Undo() bool {
 	r.rest()
 	origins := r.origins()
-	for place, st := range r.head.Performed() {
+	for place, st := range r.head.session.Performed() {
 		_, when := st.Action.(script.When)
 		if origins[place] == fromUser || !when && !script.Commentary(st.Action) && !r.head.plan[place].In(r.schedule) {
 			return r.omit(place, Moment{st.Event, st.At})

@@ -36,7 +36,7 @@ const (
 // checkpoint is a clone directly after an event. It never moves, and has no plan, trace or
 // notes. So it serves every future that shares the event.
 type checkpoint struct {
-	*cluster.Session
+	session     *cluster.Session
 	fingerprint uint64 // of the original
 	bytes       int    // estimate
 	trail       *trail
@@ -53,7 +53,7 @@ func (t *trail) bytes() int { return int(t.from * 2 / 3) }
 // reach estimates the last event whose entries a checkpoint keeps alive. It shares lists with its
 // original, which continues to fill their spare capacity.
 func (c *checkpoint) reach() netsim.EventID {
-	return min(c.trail.to, c.Events()*5/4+16*keepEvery)
+	return min(c.trail.to, c.session.Events()*5/4+16*keepEvery)
 }
 
 // store has the state of the checkpoints, apart from those that the futures hold.
@@ -66,13 +66,13 @@ type store struct {
 func (r *Run) latest(f *Future, ok func(*cluster.Session) bool) (best *checkpoint) {
 	for p, last := f.computed(), allEvents; p != nil && best == nil; p, last = p.parent, p.fork.Events {
 		list := p.checkpoints
-		if n := sort.Search(len(list), func(i int) bool { return list[i].Events() > last || !ok(list[i].Session) }); n > 0 {
+		if n := sort.Search(len(list), func(i int) bool { return list[i].session.Events() > last || !ok(list[i].session) }); n > 0 {
 			best = list[n-1]
 		}
 	}
 	if f == r.Current() {
 		for _, c := range r.near {
-			if (best == nil || c.Events() > best.Events()) && ok(c.Session) {
+			if (best == nil || c.session.Events() > best.session.Events()) && ok(c.session) {
 				best = c
 			}
 		}
@@ -83,12 +83,12 @@ func (r *Run) latest(f *Future, ok func(*cluster.Session) bool) (best *checkpoin
 // restore returns a cursor at a checkpoint, or at the start if from is nil or a wrong copy.
 func (r *Run) restore(f *Future, from *checkpoint) *cursor {
 	if from != nil {
-		if s := from.Clone(); fingerprint(s) == from.fingerprint {
+		if s := from.session.Clone(); fingerprint(s) == from.fingerprint {
 			c := r.newCursor(f, s)
 			c.cloned = true
 			return c
 		}
-		r.wrongClone(from.Events())
+		r.wrongClone(from.session.Events())
 	}
 	s, err := cluster.Open(r.code, &r.base, r.opt.Cluster)
 	if err != nil {
@@ -103,29 +103,29 @@ func (r *Run) keep(c *cursor, t *target) {
 	if r.journalOnly() {
 		return
 	}
-	event := c.Events()
+	event := c.session.Events()
 	c.trail.to = event
 	f := c.future.owner(event)
 	regular := event%keepEvery == 0
-	lasting := regular && (len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].Events() < event)
+	lasting := regular && (len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].session.Events() < event)
 	if !lasting {
 		wanted := regular
 		if r.seek != nil {
-			wanted = event+nearEvents > t.Events || t.At.Sub(c.Now()) < nearTime
+			wanted = event+nearEvents > t.Events || t.At.Sub(c.session.Now()) < nearTime
 		}
 		if c != r.head || !wanted {
 			return
 		}
-		if known := r.latest(c.future, func(s *cluster.Session) bool { return s.Events() <= event }); known != nil && known.Events() == event {
+		if known := r.latest(c.future, func(s *cluster.Session) bool { return s.Events() <= event }); known != nil && known.session.Events() == event {
 			return
 		}
 	}
 	c.copied = true
 	before := allocated()
-	cp := &checkpoint{Session: r.timedClone(c.Session), trail: c.trail}
+	cp := &checkpoint{session: r.timedClone(c.session), trail: c.trail}
 	cp.bytes = int(allocated()-before) + pinnedBytes
-	cp.fingerprint = fingerprint(c.Session)
-	cp.Follow(cp.Taken(), nil)
+	cp.fingerprint = fingerprint(c.session)
+	cp.session.Follow(cp.session.Taken(), nil)
 	switch {
 	case r.journalOnly():
 		return
@@ -190,8 +190,8 @@ func (r *Run) weigh(shared map[*Future]netsim.EventID) (own, foreign int, larges
 		if n := len(f.checkpoints); n > 0 {
 			newest := f.checkpoints[n-1]
 			last = max(last, min(newest.reach(), f.end.Events))
-			needed := newest.Events() <= shared[f] && (f.parent == nil || shared[f] == allEvents ||
-				distance(newest.Events(), r.head.Events()) < nearCount*keepEvery)
+			needed := newest.session.Events() <= shared[f] && (f.parent == nil || shared[f] == allEvents ||
+				distance(newest.session.Events(), r.head.session.Events()) < nearCount*keepEvery)
 			if bytes := int(last-min(from, last)) * eventBytes; bytes > most && !needed {
 				most, largest = bytes, f
 			}
@@ -212,13 +212,13 @@ func (r *Run) dropOne(shared map[*Future]netsim.EventID) bool {
 	for _, f := range r.futures {
 		before, current := f.checkpointAtFork(), shared[f]
 		for i, c := range f.checkpoints {
-			gap := max(f.end.Events, c.Events()) + keepEvery - before
+			gap := max(f.end.Events, c.session.Events()) + keepEvery - before
 			if i+1 < len(f.checkpoints) {
-				gap = f.checkpoints[i+1].Events() - before
+				gap = f.checkpoints[i+1].session.Events() - before
 			}
-			if before = c.Events(); before <= current {
+			if before = c.session.Events(); before <= current {
 				gap *= 4
-				if distance(before, r.head.Events()) < nearEvents {
+				if distance(before, r.head.session.Events()) < nearEvents {
 					gap *= 1024
 				}
 			}
@@ -237,8 +237,8 @@ func (r *Run) dropOne(shared map[*Future]netsim.EventID) bool {
 func (f *Future) checkpointAtFork() netsim.EventID {
 	for ; f.parent != nil; f = f.parent {
 		for _, c := range slices.Backward(f.parent.checkpoints) {
-			if c.Events() <= f.fork.Events {
-				return c.Events()
+			if c.session.Events() <= f.fork.Events {
+				return c.session.Events()
 			}
 		}
 	}

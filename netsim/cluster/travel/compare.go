@@ -89,27 +89,27 @@ func (r *Run) factsAt(f *Future, t netsim.Time, budget *int) (map[string]string,
 		if *budget <= 0 {
 			return nil, errTooFar
 		}
-		before := c.Events()
-		reached = c.AdvanceWithin(t, netsim.EventID(*budget))
-		*budget -= int(c.Events() - before)
+		before := c.session.Events()
+		reached = c.session.AdvanceWithin(t, netsim.EventID(*budget))
+		*budget -= int(c.session.Events() - before)
 	}
-	if err := c.Full(); err != nil && c.Now() < t {
+	if err := c.session.Full(); err != nil && c.session.Now() < t {
 		return nil, fmt.Errorf("future %d does not reach %v: %w", slices.Index(r.futures, f)+1, t, err)
 	}
-	return facts(c.Session), nil
+	return facts(c.session), nil
 }
 
 // firstDifference steps two futures from their parting until they differ. That is the next
 // event, unless the step at the parting is skipped.
 func (r *Run) firstDifference(a, b *Future, parting Moment, budget *int) *Difference {
 	ca, cb := r.private(a, eventTarget(parting.Events)), r.private(b, eventTarget(parting.Events))
-	for end := max(a.Until(), b.Until()); ca.Now() <= end && *budget > 0; {
-		event := ca.Events() + 1
+	for end := max(a.Until(), b.Until()); ca.session.Now() <= end && *budget > 0; {
+		event := ca.session.Events() + 1
 		if event > min(a.end.Events, b.end.Events) {
 			*budget -= 2
 		}
-		moreA, moreB := ca.Step(), cb.Step()
-		if ca.Digest() != cb.Digest() {
+		moreA, moreB := ca.session.Step(), cb.session.Step()
+		if ca.session.Digest() != cb.session.Digest() {
 			return &Difference{fmt.Sprintf("event %d", event), ca.describe(event), cb.describe(event)}
 		}
 		if !moreA && !moreB {
@@ -122,16 +122,16 @@ func (r *Run) firstDifference(a, b *Future, parting Moment, budget *int) *Differ
 // describe returns the time of the cursor's last event and a sentence about it, if the event has
 // this number.
 func (c *cursor) describe(event netsim.EventID) string {
-	if c.Events() != event {
+	if c.session.Events() != event {
 		return none
 	}
 	text := "an event without narration"
 	if notes := c.notesOf(event); notes != nil {
 		text = notes[0].Text
-	} else if rec, ok := c.Trace(event); ok {
+	} else if rec, ok := c.session.Trace(event); ok {
 		text = cluster.Describe(rec)
 	}
-	return fmt.Sprintf("%v: %s", c.Now(), text)
+	return fmt.Sprintf("%v: %s", c.session.Now(), text)
 }
 
 // facts returns the compared facts of a state. The values of keys are those of the running

@@ -20,7 +20,7 @@ const (
 
 // cursor is a session that moves forward through a future.
 type cursor struct {
-	*cluster.Session
+	session   *cluster.Session
 	future    *Future
 	plan      []script.Step
 	eventAt   netsim.Time // time of the last event
@@ -34,7 +34,7 @@ type cursor struct {
 
 // newCursor makes a session follow a future. The session is directly after an event.
 func (r *Run) newCursor(f *Future, s *cluster.Session) *cursor {
-	c := &cursor{Session: s, future: f, eventAt: s.Now(), trail: newTrail(s.Events())}
+	c := &cursor{session: s, future: f, eventAt: s.Now(), trail: newTrail(s.Events())}
 	if r.head != nil && r.head.future == f {
 		c.plan = r.head.plan
 	} else {
@@ -46,7 +46,7 @@ func (r *Run) newCursor(f *Future, s *cluster.Session) *cursor {
 	return c
 }
 
-func (c *cursor) moment() Moment { return Moment{c.Events(), c.Now()} }
+func (c *cursor) moment() Moment { return Moment{c.session.Events(), c.session.Now()} }
 
 // target is the destination of a cursor: the last instant that exceeds neither the events nor
 // the time of the moment.
@@ -84,9 +84,9 @@ func (r *Run) usable(c *cursor) bool {
 // approach returns the cursor with the shortest way to a target: c, which may be nil, or a new one.
 func (r *Run) approach(c *cursor, f *Future, t *target) *cursor {
 	from := r.latest(f, t.allows)
-	if c == nil || c.future != f || !r.usable(c) || !t.allows(c.Session) ||
-		t.atEvent && c.Events() == t.Events && c.Now() > c.eventAt ||
-		from != nil && from.Events() > c.Events()+restoreEvents {
+	if c == nil || c.future != f || !r.usable(c) || !t.allows(c.session) ||
+		t.atEvent && c.session.Events() == t.Events && c.session.Now() > c.eventAt ||
+		from != nil && from.session.Events() > c.session.Events()+restoreEvents {
 		return r.restore(f, from)
 	}
 	return c
@@ -122,58 +122,58 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 		}
 	}()
 	expected := r.expected(f)
-	violations := len(c.Judge().Violations())
+	violations := len(c.session.Judge().Violations())
 	for r.usable(c) {
-		last := c.Events() >= t.Events
-		if last && t.atEvent || t.fork && f == c.future || c.Now() > t.At || c.Full() != nil {
+		last := c.session.Events() >= t.Events
+		if last && t.atEvent || t.fork && f == c.future || c.session.Now() > t.At || c.session.Full() != nil {
 			return arrived
 		}
 		if *budget <= 0 && !last {
 			return paused
 		}
-		ahead := c.Ahead()
+		ahead := c.session.Ahead()
 		if last || len(ahead) > 0 || len(expected) > 0 {
-			c.Wait(min(t.At, nextFork(c, expected)))
+			c.session.Wait(min(t.At, nextFork(c, expected)))
 			if len(expected) > 0 && !c.moment().Before(f.end) && r.findForks(c, expected) {
 				f = c.future.computed()
 				expected = r.expected(f)
 				continue
 			}
 		}
-		transitions, triggered := c.Transitions(), c.Triggering()
-		action := len(ahead) > 0 && c.Due(&ahead[0])
+		transitions, triggered := c.session.Transitions(), c.session.Triggering()
+		action := len(ahead) > 0 && c.session.Due(&ahead[0])
 		switch {
-		case last && (!action || c.Now() == t.At):
+		case last && (!action || c.session.Now() == t.At):
 			return arrived
 		case action:
-			if !c.Perform() {
+			if !c.session.Perform() {
 				*budget--
 				continue
 			}
 			if last { // the moment ends at this action
-				t.At, c.spoiled = c.Now(), true
+				t.At, c.spoiled = c.session.Now(), true
 			}
-		case !c.World.Step(t.At):
+		case !c.session.World.Step(t.At):
 			return c.idle(t)
 		}
 		*budget--
 		m := r.record(c, f)
-		changed := action || triggered || c.Transitions() != transitions
-		if c.Events() > f.end.Events && (changed || c.Events() >= f.end.Events+observeEvents || c.Now().Sub(f.end.At) >= observeTime) {
+		changed := action || triggered || c.session.Transitions() != transitions
+		if c.session.Events() > f.end.Events && (changed || c.session.Events() >= f.end.Events+observeEvents || c.session.Now().Sub(f.end.At) >= observeTime) {
 			r.observe(c, f)
 		}
-		if c.Events()%nearEvery == 0 || c.Events()%stepEvery == 0 && r.seek != nil && t.Events-c.Events() < nearEvery {
+		if c.session.Events()%nearEvery == 0 || c.session.Events()%stepEvery == 0 && r.seek != nil && t.Events-c.session.Events() < nearEvery {
 			r.keep(c, t)
-			if c.Events() == keepEvery+nearEvery {
+			if c.session.Events() == keepEvery+nearEvery {
 				r.observe(c, f)
 				r.probe(f)
 			}
 		}
 		switch {
 		case !r.usable(c):
-		case t.notable != 0 && c.Events() >= t.notable && m&markNotable != 0:
+		case t.notable != 0 && c.session.Events() >= t.notable && m&markNotable != 0:
 			return arrived
-		case t.violation && len(c.Judge().Violations()) > violations:
+		case t.violation && len(c.session.Judge().Violations()) > violations:
 			return paused
 		}
 	}
@@ -183,7 +183,7 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 // idle ends a move that has no further event before its target.
 func (c *cursor) idle(t *target) outcome {
 	if !t.atEvent {
-		c.Wait(t.At)
+		c.session.Wait(t.At)
 		return arrived
 	}
 	// The search for an event has consumed the timers of paused servers ahead of the clock.
@@ -199,7 +199,7 @@ func (r *Run) observe(c *cursor, f *Future) {
 	}
 	f.end, f.observed = now, now
 	if r.opt.Observe != nil {
-		r.opt.Observe(f, c.Session, r.unseen)
+		r.opt.Observe(f, c.session, r.unseen)
 	}
 	r.unseen = r.unseen[:0]
 }

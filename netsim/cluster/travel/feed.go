@@ -50,7 +50,7 @@ func (r *Run) NotesInto(old []cluster.Note, before, after int) (notes []cluster.
 		lists, r.cutShort = append(lists, list), r.cutShort || !ok
 		return ok
 	}
-	f, now := r.Current(), r.head.Events()
+	f, now := r.Current(), r.head.session.Events()
 	for e := f.previous(now, markNoted); e != 0 && before > 0 && add(e); e = f.previous(e-1, markNoted) {
 		before, next = before-1, next+len(lists[len(lists)-1])
 	}
@@ -92,11 +92,11 @@ func (r *Run) notesOf(event netsim.EventID, budget *int) ([]cluster.Note, bool) 
 
 // notesOf returns the notes that a cursor has of an event, or nil.
 func (c *cursor) notesOf(event netsim.EventID) []cluster.Note {
-	all, _ := c.Notes(0)
+	all, _ := c.session.Notes(0)
 	from := sort.Search(len(all), func(i int) bool { return all[i].ID >= event })
 	to := sort.Search(len(all), func(i int) bool { return all[i].ID > event })
 	// A session drops its oldest notes, perhaps in the middle of an event.
-	if from == to || from == 0 && event != c.Events() && c.noted-len(all) > c.firstNote {
+	if from == to || from == 0 && event != c.session.Events() && c.noted-len(all) > c.firstNote {
 		return nil
 	}
 	return all[from:to]
@@ -112,7 +112,7 @@ func (r *Run) read(event netsim.EventID, budget *int) bool {
 // Record returns the record of any computed event of the current future. It recomputes one that
 // the trace of the playhead does not have.
 func (r *Run) Record(event netsim.EventID) (netsim.Record, bool) {
-	if rec, ok := r.head.Trace(event); ok {
+	if rec, ok := r.head.session.Trace(event); ok {
 		return *rec, true
 	}
 	if rec, ok := r.records[event]; ok || event == 0 || event > r.End().Events || r.opt.Cluster.Trace < 0 {
@@ -120,10 +120,10 @@ func (r *Run) Record(event netsim.EventID) (netsim.Record, bool) {
 	}
 	var rec *netsim.Record
 	if r.reader != nil && r.usable(r.reader) {
-		rec, _ = r.reader.Trace(event)
+		rec, _ = r.reader.session.Trace(event)
 	}
 	if budget := unlimited; rec == nil && r.read(event, &budget) {
-		rec, _ = r.reader.Trace(event)
+		rec, _ = r.reader.session.Trace(event)
 	}
 	if rec == nil {
 		return netsim.Record{}, false

@@ -47,7 +47,7 @@ func (r *Run) expected(f *Future) (list []*Future) {
 func nextFork(c *cursor, expected []*Future) netsim.Time {
 	t := lastTime
 	for _, f := range expected {
-		if f.pending.shared <= c.Taken() {
+		if f.pending.shared <= c.session.Taken() {
 			t = min(t, f.fork.At)
 		}
 	}
@@ -57,7 +57,7 @@ func nextFork(c *cursor, expected []*Future) netsim.Time {
 // findForks fixes the forks that are at the cursor, and reports whether there are any.
 func (r *Run) findForks(c *cursor, expected []*Future) (found bool) {
 	for _, f := range expected {
-		if f.pending.shared > c.Taken() || !slices.ContainsFunc(f.pending.next, func(st script.Step) bool { return c.Due(&st) }) {
+		if f.pending.shared > c.session.Taken() || !slices.ContainsFunc(f.pending.next, func(st script.Step) bool { return c.session.Due(&st) }) {
 			continue
 		}
 		parent := f.computed()

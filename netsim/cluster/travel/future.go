@@ -206,7 +206,7 @@ func (r *Run) inherit(heir, f *Future) {
 		}
 		shared := heir.fork.Events
 		heir.marks = slices.Concat(f.marks[:min(int(shared-f.fork.Events), len(f.marks))], heir.marks)
-		kept := slices.DeleteFunc(f.checkpoints, func(c *checkpoint) bool { return c.Events() > shared })
+		kept := slices.DeleteFunc(f.checkpoints, func(c *checkpoint) bool { return c.session.Events() > shared })
 		heir.checkpoints = append(kept, heir.checkpoints...)
 	}
 	heir.parent, heir.fork = f.parent, f.fork

@@ -58,7 +58,7 @@ func (r *Run) wrongClone(event netsim.EventID) {
 // mismatch handles an event that differs from its mark in f. It reports whether the event
 // replaces the mark. Only two runs without clones prove that a machine is not deterministic.
 func (r *Run) mismatch(c *cursor, f *Future) bool {
-	event := c.Events()
+	event := c.session.Events()
 	pure := !c.cloned && !c.copied
 	switch {
 	case pure && (f.fromClone == 0 || event < f.fromClone):
@@ -92,7 +92,7 @@ func (r *Run) probe(f *Future) {
 	}
 	r.probed = true
 	if c := r.restore(f, first); c.cloned {
-		t, budget := eventTarget(min(first.Events()+nearEvery, f.End().Events)), unlimited
+		t, budget := eventTarget(min(first.session.Events()+nearEvery, f.End().Events)), unlimited
 		r.drive(c, &t, &budget)
 	}
 }

@@ -15,17 +15,17 @@ const (
 // record handles the event that a cursor has just computed. It adds the mark of a new event to
 // f, and compares that of a known one.
 func (r *Run) record(c *cursor, f *Future) mark {
-	digest := c.Digest()
+	digest := c.session.Digest()
 	m := mark(digest^digest>>48) &^ markFlags
-	notes, next := c.Notes(c.noted)
-	c.noted, c.eventAt = next, c.Now()
+	notes, next := c.session.Notes(c.noted)
+	c.noted, c.eventAt = next, c.session.Now()
 	for i := range notes {
 		m |= markNoted
 		if notes[i].Notable() {
 			m |= markNotable
 		}
 	}
-	event := c.Events()
+	event := c.session.Events()
 	f = f.owner(event)
 	if i := int(event - f.fork.Events - 1); i < len(f.marks) {
 		if f.marks[i] != m && r.mismatch(c, f) {

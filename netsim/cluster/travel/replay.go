@@ -23,11 +23,11 @@ type Replay struct {
 func (r *Run) Replay(old *Replay, f *Future, before func(*cluster.Session) bool) *Replay {
 	from := r.latest(f, func(s *cluster.Session) bool { return s.Events()%ReplayUnit == 0 && before(s) })
 	if old != nil && old.follows(f) && !(old.cloned && r.journalOnly()) && before(old.Session) &&
-		(from == nil || from.Events() <= old.Events()+nearEvery) {
+		(from == nil || from.session.Events() <= old.Events()+nearEvery) {
 		return old
 	}
 	c := r.restore(f, from)
-	return &Replay{c.Session, f, f.steps, c.cloned}
+	return &Replay{c.session, f, f.steps, c.cloned}
 }
 
 // follows reports whether the replay has the present steps of f. An action replaces their list.

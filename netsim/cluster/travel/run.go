@@ -115,7 +115,7 @@ func Open(code cluster.Code, sc *script.Scenario, o Options) (*Run, error) {
 
 // Session returns the state at the playhead. It is read-only, and valid until the playhead
 // moves. Its trace and notes may begin shortly before the playhead: see Record and Notes.
-func (r *Run) Session() *cluster.Session { return r.head.Session }
+func (r *Run) Session() *cluster.Session { return r.head.session }
 
 // Now returns the position of the playhead.
 func (r *Run) Now() Moment { return r.head.moment() }
@@ -133,10 +133,10 @@ func (r *Run) Past() bool {
 // Step moves the playhead forward by one event, and reports whether there is one.
 func (r *Run) Step() bool {
 	r.rest()
-	next := r.head.Events() + 1
+	next := r.head.session.Events() + 1
 	r.SeekEvent(next)
 	r.finish()
-	return r.head.Events() == next
+	return r.head.session.Events() == next
 }
 
 // Advance plays up to a time: first the recorded events, then new ones. It stops early after
@@ -154,7 +154,7 @@ func (r *Run) AdvanceTo(to Moment, events int) (reached bool) {
 	}
 	result := r.drive(r.head, &target{Moment: r.within(to), violation: true}, &events)
 	if result == spoiled {
-		r.SeekEvent(r.head.Events())
+		r.SeekEvent(r.head.session.Events())
 		r.Work(compareUntil) // the probe finds most defects this early; the playhead then stays
 	}
 	return result == arrived
@@ -204,7 +204,7 @@ func (r *Run) complete(f *Future, budget *int) bool {
 		if !r.move(&r.survey, f, &target{Moment: f.goal}, budget) {
 			return false
 		}
-		if r.survey.Now() >= f.goal.At || f.goal.Events == allEvents {
+		if r.survey.session.Now() >= f.goal.At || f.goal.Events == allEvents {
 			break
 		}
 		f.goal.Events = allEvents // the saved number is that of another run
@@ -217,5 +217,5 @@ func (r *Run) complete(f *Future, budget *int) bool {
 // checkpoint for which before is true, or else at the start. before must not change its
 // argument, and must stay false once it is false.
 func (r *Run) Copy(before func(*cluster.Session) bool) *cluster.Session {
-	return r.restore(r.Current(), r.latest(r.Current(), before)).Session
+	return r.restore(r.Current(), r.latest(r.Current(), before)).session
 }

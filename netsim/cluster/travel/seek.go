@@ -35,12 +35,12 @@ const roughly = netsim.Time(time.Second)
 func (r *Run) DragTo(t netsim.Time, events int) {
 	checkpointBy := func(t netsim.Time) netsim.Time {
 		if c := r.latest(r.Current(), func(s *cluster.Session) bool { return s.Now() <= t }); c != nil {
-			return c.Now()
+			return c.session.Now()
 		}
 		return 0
 	}
 	end, from := r.End(), checkpointBy(t)
-	if now := r.head.Now(); now <= t {
+	if now := r.head.session.Now(); now <= t {
 		from = max(from, now)
 	}
 	if t >= end.At || t-from <= end.At/netsim.Time(end.Events)*netsim.Time(events) {
@@ -64,9 +64,9 @@ func (r *Run) SeekMoment(m Moment) {
 // 30 s after the end or at the start.
 func (r *Run) SeekNotable(forward bool) {
 	r.rest()
-	f, event := r.Current(), r.head.Events()
+	f, event := r.Current(), r.head.session.Events()
 	if !forward {
-		if r.head.Now() == r.head.eventAt {
+		if r.head.session.Now() == r.head.eventAt {
 			event--
 		}
 		r.SeekEvent(f.previous(event, markNotable))
@@ -95,7 +95,7 @@ func (r *Run) Work(events int) (done bool) {
 	r.seek.begun = true
 	left := events
 	done = r.proceed(&r.head, &r.seek.target, &left)
-	if done && r.head.Now() < r.seek.atLeast {
+	if done && r.head.session.Now() < r.seek.atLeast {
 		r.SeekTime(r.seek.atLeast)
 		done = r.proceed(&r.head, &r.seek.target, &left)
 	}
@@ -105,7 +105,7 @@ func (r *Run) Work(events int) (done bool) {
 	}
 	r.seek = nil
 	r.near = slices.DeleteFunc(r.near, func(c *checkpoint) bool {
-		return distance(c.Events(), r.head.Events()) > nearCount*keepEvery
+		return distance(c.session.Events(), r.head.session.Events()) > nearCount*keepEvery
 	})
 	return true
 }

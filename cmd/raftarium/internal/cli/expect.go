@@ -82,7 +82,7 @@ func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap
 		}
 		other := runner{s: r.s, sc: &script.Scenario{Config: r.sc.Config, Set: r.sc.Set, Steps: f.Steps}}
 		var err error
-		if other.Session, err = cluster.Open(r.code, other.sc, cluster.Options{Trace: -1, Memory: -1}); err != nil {
+		if other.session, err = cluster.Open(r.code, other.sc, cluster.Options{Trace: -1, Memory: -1}); err != nil {
 			return err
 		}
 		end := netsim.Time(r.sc.Config.For)
@@ -95,8 +95,8 @@ func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap
 			return fmt.Errorf("future %d: %w", i+1, err)
 		}
 		o.add(&other, i+1, true)
-		v := other.Final()
-		status, x := unexpected(&v, other.Expectations())
+		v := other.session.Final()
+		status, x := unexpected(&v, other.session.Expectations())
 		if x != nil {
 			o.worst = worseStatus(o.worst, status)
 			o.Elsewhere = append(o.Elsewhere, elsewhereJSON{i + 1, x.Property, x.At.Duration().Seconds(), x.Text})
@@ -120,14 +120,14 @@ func lectureStep(st script.Step) bool {
 func (o *outcomes) add(r *runner, future int, ended bool) {
 	plan, _ := cluster.Plan(r.sc.Steps, cluster.Schedule(r.sc.Config))
 	lines := map[netsim.EventID]int{}
-	for place, st := range r.Performed() {
+	for place, st := range r.session.Performed() {
 		lines[st.Event+1] = plan[place].Line
 	}
-	for _, e := range r.Expectations() {
+	for _, e := range r.session.Expectations() {
 		o.addExpectation(future, lines[e.Event], e)
 	}
-	task := ended && o.addStops(r.Session, future, lines)
-	for _, t := range r.Triggers() {
+	task := ended && o.addStops(r.session, future, lines)
+	for _, t := range r.session.Triggers() {
 		o.addWhen(future, t, task && t.Event == 0 && endsInStop(t.When))
 	}
 	missed := func(st script.Step, why string) {
@@ -138,12 +138,12 @@ func (o *outcomes) add(r *runner, future int, ended bool) {
 			o.addWhen(future, cluster.Trigger{When: a, Since: st.At}, false)
 		}
 	}
-	for _, sk := range r.Skipped() {
+	for _, sk := range r.session.Skipped() {
 		missed(sk.Step, sk.Err.Error())
 	}
 	if ended {
-		for _, st := range r.Ahead() {
-			missed(st, fmt.Sprintf("the run ends at %s; make `for` longer", r.Now()))
+		for _, st := range r.session.Ahead() {
+			missed(st, fmt.Sprintf("the run ends at %s; make `for` longer", r.session.Now()))
 		}
 	}
 }

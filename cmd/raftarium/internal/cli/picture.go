@@ -91,10 +91,10 @@ func checkSheetName(name string) error {
 func (r *runner) writePictures(ctx context.Context, p Pictures) error {
 	o := r.o.picture
 	d := Drawing{
-		Code: r.code, Scenario: r.sc, Events: r.Events(), At: r.Now(), Timed: r.stop != stop{},
+		Code: r.code, Scenario: r.sc, Events: r.session.Events(), At: r.session.Now(), Timed: r.stop != stop{},
 		View: slices.Index(p.Views, o.view), Dark: o.theme == "dark", PNG: extension(o.file) == ".png",
 	}
-	r.Session = nil // a drawing plays the run again, and needs the memory
+	r.session = nil // a drawing plays the run again, and needs the memory
 	write := func(flag, name string, draw func(context.Context, io.Writer, Drawing) (string, error)) error {
 		if name == "" || r.interrupted {
 			return nil

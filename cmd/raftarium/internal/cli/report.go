@@ -150,10 +150,10 @@ func tellChain(say func(format string, args ...any), causes, before []string) {
 func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 	r.explain()
 	r.narrate()
-	cfg, st := r.Config(), r.Stats()
+	cfg, st := r.session.Config(), r.session.Stats()
 	rep := &report{
 		Seed: cfg.Seed, Servers: cfg.Servers, Clients: cfg.Clients,
-		VirtualSeconds: r.Now().Duration().Seconds(), WallSeconds: wall.Seconds(),
+		VirtualSeconds: r.session.Now().Duration().Seconds(), WallSeconds: wall.Seconds(),
 		Events: st.Events, Messages: st.Messages, Elections: st.Elections,
 		Ops:       opsReport{st.Puts, st.Appends, st.Gets, st.Retries, st.DuplicatesSuppressed, st.AnsweredFromSession, st.Expired, st.Busy},
 		Committed: uint64(st.Committed),
@@ -161,10 +161,10 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 			Safety: v.Safety, ExactlyOnce: v.ExactlyOnce, Linearizable: v.Linearizable,
 			Progress: v.Progress != check.No, Violations: []violationJSON{}, Judged: v.Judged,
 		},
-		Digest: fmt.Sprintf("%016x", r.Digest()), Interrupted: r.interrupted,
+		Digest: fmt.Sprintf("%016x", r.session.Digest()), Interrupted: r.interrupted,
 		Bug:     cfg.Bug,
-		virtual: r.Now().Duration(), wall: wall, lost: st.Lost,
-		without: cfg.Without, obstacle: r.Obstacle(), replay: r.o.replay, verdict: v, results: r.Expectations(),
+		virtual: r.session.Now().Duration(), wall: wall, lost: st.Lost,
+		without: cfg.Without, obstacle: r.session.Obstacle(), replay: r.o.replay, verdict: v, results: r.session.Expectations(),
 	}
 	if v.Progress == check.Unknown && v.Judges(check.Progress) {
 		rep.Verdict.Unjudged = []check.Property{check.Progress}
@@ -173,7 +173,7 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 	for i, covered := range expected(v.Violations, rep.results) {
 		rep.Verdict.Violations[i].Expected = covered
 	}
-	rep.leaveOut(slices.Concat(r.Skipped(), r.Unfinished()))
+	rep.leaveOut(slices.Concat(r.session.Skipped(), r.session.Unfinished()))
 	return rep
 }
 

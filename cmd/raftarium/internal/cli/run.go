@@ -279,7 +279,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 		opt.Observe = w.Write
 		defer func() { err = errors.Join(err, w.close()) }()
 	}
-	if r.Session, err = cluster.Open(p.Code, sc, opt); err != nil {
+	if r.session, err = cluster.Open(p.Code, sc, opt); err != nil {
 		return misuse{err}
 	}
 	memory := guardMemory(ctx)
@@ -302,10 +302,10 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 			err = nil // one message is enough
 		}
 	} else {
-		rep := r.report(r.Final(), time.Since(start))
+		rep := r.report(r.session.Final(), time.Since(start))
 		rep.LinkDiffers = r.linkDiffers
 		interrupted = errors.Join(interrupted, r.addCauses(ctx, rep), r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))
-		if events := r.Events(); o.about != "" && !outOfMemory(interrupted) {
+		if events := r.session.Events(); o.about != "" && !outOfMemory(interrupted) {
 			rep.Story, err = guarded(ctx, func(ctx context.Context) ([]storyLine, error) { return tellStory(ctx, p.Code, sc, about, events) })
 		}
 		if err == nil {
@@ -314,7 +314,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 		status, err = rep.status(), errors.Join(err, r.printReport(rep))
 	}
 	if o.history != "" {
-		err = errors.Join(err, writeHistory(ctx, o.history, r.Judge().History()))
+		err = errors.Join(err, writeHistory(ctx, o.history, r.session.Judge().History()))
 	}
 	if !outOfMemory(interrupted) && !outOfMemory(err) {
 		err = errors.Join(err, r.writePictures(ctx, p.Pictures))
@@ -336,7 +336,7 @@ func (r *runner) printReport(rep *report) error {
 
 // runner is a run in progress.
 type runner struct {
-	*cluster.Session
+	session   *cluster.Session
 	o         runOptions
 	s         Streams
 	narration io.Writer
@@ -369,24 +369,24 @@ func (r *runner) advance(ctx context.Context, end netsim.Time, heap *spare, memo
 	r.chains = map[netsim.EventID][]netsim.Record{}
 	m := meter{w: r.s.Err, on: r.s.Terminal && !r.o.explain, start: time.Now()}
 	defer m.clear()
-	looked, events := r.Events(), netsim.EventID(chunkEvents)
+	looked, events := r.session.Events(), netsim.EventID(chunkEvents)
 	if r.o.explain {
 		events /= 20 // the world keeps only a few thousand sentences
 	}
 	for done := false; !done && !r.stopped(); {
 		if context.Cause(ctx) != nil {
 			m.clear()
-			return fmt.Errorf("interrupted at %s of %s", r.Now(), end)
+			return fmt.Errorf("interrupted at %s of %s", r.session.Now(), end)
 		}
-		if now := r.Events(); now-looked >= memoryEvents {
+		if now := r.session.Events(); now-looked >= memoryEvents {
 			looked = now
 			if err := memory.full(); err != nil {
 				m.clear()
-				return fmt.Errorf("stopped at %s of %s: %w", r.Now(), end, err)
+				return fmt.Errorf("stopped at %s of %s: %w", r.session.Now(), end, err)
 			}
 		}
-		next := min(r.Now().Add(chunk), end)
-		reached := r.AdvanceWithin(next, events)
+		next := min(r.session.Now().Add(chunk), end)
+		reached := r.session.AdvanceWithin(next, events)
 		if !reached {
 			r.explain()
 		}
@@ -394,7 +394,7 @@ func (r *runner) advance(ctx context.Context, end netsim.Time, heap *spare, memo
 		r.narrate()
 		heap.tend()
 		if m.on { // reading the clock costs a WebAssembly program a call of its host
-			m.show(time.Now(), r.Now(), end, r.Events())
+			m.show(time.Now(), r.session.Now(), end, r.session.Events())
 		}
 	}
 	return nil
@@ -406,7 +406,7 @@ func (r *runner) narrate() {
 		return
 	}
 	var notes []cluster.Note
-	notes, r.told = r.Notes(r.told)
+	notes, r.told = r.session.Notes(r.told)
 	for i := range notes {
 		fmt.Fprintf(r.narration, "%s  %s\n", clock(notes[i].At), notes[i].Text)
 	}
@@ -420,10 +420,10 @@ func (r *runner) explain() {
 	if !r.o.explain {
 		return
 	}
-	for _, v := range r.Judge().Violations() {
+	for _, v := range r.session.Judge().Violations() {
 		for _, e := range [2]netsim.EventID{v.Event, v.Against.Event} {
 			if _, ok := r.chains[e]; !ok && e != 0 {
-				r.chains[e] = r.Causes(e, story.ChainReach)
+				r.chains[e] = r.session.Causes(e, story.ChainReach)
 			}
 		}
 	}

@@ -46,14 +46,14 @@ func parseStop(o runOptions) (stop, error) {
 
 // stopped reports whether the run has reached the violation of --until.
 func (r *runner) stopped() bool {
-	return r.stop.violation > 0 && len(r.Judge().Violations()) >= r.stop.violation
+	return r.stop.violation > 0 && len(r.session.Judge().Violations()) >= r.stop.violation
 }
 
 // viewBytes estimates the memory of a view, which has a copy of each log.
 func (r *runner) viewBytes() (n uint64) {
 	const entryBytes = 64
 	for _, id := range script.FirstServers(script.MaxServers) {
-		entries := uint64(r.Glance(id).Stored)
+		entries := uint64(r.session.Glance(id).Stored)
 		if limit := uint64(r.sc.Config.Snapshot); limit > 0 {
 			entries = min(entries, limit/8) // no entry is smaller
 		}
@@ -65,27 +65,27 @@ func (r *runner) viewBytes() (n uint64) {
 // printState writes the present state. It returns the exit status for the run so far.
 func (r *runner) printState(ctx context.Context) (status int, err error) {
 	if err := guardMemory(ctx).room(r.viewBytes()); err != nil {
-		status, _ = unexpected(new(r.Judge().Quick()), r.Expectations())
+		status, _ = unexpected(new(r.session.Judge().Quick()), r.session.Expectations())
 		if status == StatusLinearUnsure { // no complete search was made
 			status = StatusOK
 		}
-		return status, fmt.Errorf("cannot show the state at %s: %w", r.Now(), err)
+		return status, fmt.Errorf("cannot show the state at %s: %w", r.session.Now(), err)
 	}
 	var skipped report
-	skipped.leaveOut(r.Skipped())
+	skipped.leaveOut(r.session.Skipped())
 	for _, line := range skipped.NotDone {
 		fmt.Fprintf(r.s.Err, "note: not done: %s\n", line)
 	}
 	var v cluster.View
-	shown := r.Session
-	r.View(&v)
+	shown := r.session
+	r.session.View(&v)
 	if !r.stop.timed && !r.stopped() { // some violations appear only in the final verdict
-		final := r.Final()
+		final := r.session.Final()
 		switch n := r.stop.violation; {
 		case r.interrupted:
 		case len(final.Violations) < n:
 			fmt.Fprintf(r.s.Err, "note: the run has %s; this is the state at its end\n", count(uint64(len(final.Violations)), "violation"))
-		case final.Violations[n-1].Event < r.Events():
+		case final.Violations[n-1].Event < r.session.Events():
 			s, err := guarded(ctx, func(ctx context.Context) (*cluster.Session, error) {
 				return failure.After(ctx, r.code, r.sc, final.Violations[n-1].Event)
 			})
@@ -97,7 +97,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 		}
 		v.Verdict = final
 	}
-	if status, _ = unexpected(&v.Verdict, r.Expectations()); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
+	if status, _ = unexpected(&v.Verdict, r.session.Expectations()); status == StatusLinearUnsure && (r.stop.timed || r.interrupted) {
 		status = StatusOK // no complete search was made
 	}
 	o := outcomes{LinkDiffers: r.linkDiffers}
