@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -36,7 +37,7 @@ func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
 		if n < 1 || n > 4 || start.State.Term != raft.Term(n) {
 			t.Fatalf("seed %d: S1 starts with %d entries in term %d", seed, n, start.State.Term)
 		}
-		want := fmt.Sprintf("The disk of S1 is torn: of 3 records %d are intact, and the next is dropped because its checksum is wrong", n-1)
+		want := fmt.Sprintf("The disk of S1 is torn: of 3 records %s intact, and the next is dropped because its checksum is wrong", words.Plural(n-1, "is", "are"))
 		if n == 4 {
 			want = "The disk of S1 completed its write, but S1 crashed before the confirmation"
 		}

@@ -107,6 +107,17 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		pass(s, 160)
 		tell(t, s, "S2 has refused S5 its vote in term 2: its log is more up to date and ends at 2, term 1, not 1, term 1")
 	})
+	t.Run("it votes for another before its refusal arrives", func(t *testing.T) {
+		s := open(t, quiet, cluster.Options{Narrate: true})
+		do(t, s, "without pre-vote leader-stickiness", "timeout s1")
+		pass(s, 100)
+		do(t, s, "isolate s5", "append c1 x a")
+		pass(s, 140)
+		do(t, s, "heal", "latency s3 s2 7ms", "cut s3 s1", "cut s3 s4", "cut s3 s5", "timeout s5 s3")
+		pass(s, 160)
+		tell(t, s, "S3 receives the vote of S2 in term 2",
+			"S2 has refused S5 its vote in term 2: its log is more up to date and ends at 2, term 1, not 1, term 1")
+	})
 	t.Run("it would not vote", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
 		do(t, s, "without leader-stickiness", "timeout s1")

@@ -196,3 +196,16 @@ func TestRepeatedFaultsDoNotHideAStall(t *testing.T) {
 	}
 	passes(t, fullDiskCounts(true), parse(t, text+"at 10s heal"), check.Unknown)
 }
+
+// S3 applies a Put at an index at which S1 has applied another one.
+func TestLostWriteAgreesWithTheRun(t *testing.T) {
+	var text string
+	for _, v := range play(t, builtin.Code(), load(t, "faults/false-message.txt")).Final().Violations {
+		text += v.Text + "\n"
+	}
+	for _, want := range []string{`put "x" "Y" is done, and S3 applied it`, `S2 holds "Y" for key "x" at index 1; performing each operation of the log once gives "X"`} {
+		if !strings.Contains(text, want) || strings.Contains(text, "no server") {
+			t.Errorf("want %q, and no claim that no server applied it:\n%s", want, text)
+		}
+	}
+}
