@@ -69,7 +69,7 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 		return Answer{}, fmt.Errorf("%s is not in the cluster, which has %s", name(id), names(s.serverIDs()))
 	}
 	b := s.proofs().Ballot(id)
-	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.Text), Votes: b.Votes}
+	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.Text), Votes: votesIn(&b)}
 	switch doubt := s.proofs().BallotDoubt(id); {
 	case b.Wins:
 		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {

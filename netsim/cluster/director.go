@@ -179,7 +179,7 @@ func (d *director) prepare(candidate *server) bool {
 func (d *director) elect(id raft.ID) bool {
 	s := d.session.serverByID(id)
 	end, b := d.session.presentLog(s).End(), d.session.proofs().Ballot(id)
-	if d.votes = b.Votes; end.Index == 0 {
+	if d.votes = votesIn(&b); end.Index == 0 {
 		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.Granted), "vote", "votes"), names(b.Granted))
 	} else {
 		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, byCount(len(b.Granted), "vote", "votes"), names(b.Granted))

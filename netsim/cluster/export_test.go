@@ -11,4 +11,4 @@ func Work(w *World) (applied uint64, copied int) {
 
 // Copied returns the number of records and notes that a world copied, of those that it had or
 // shares with another world.
-func Copied(w *World) (records, notes int) { return w.obs.trace.copied, w.obs.narrator.Copied() }
+func Copied(w *World) (records, notes int) { return w.obs.trace.copied, w.obs.notebook.copied }

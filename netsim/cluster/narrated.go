@@ -66,7 +66,7 @@ func newNarrator(w *World) *narration.Narrator {
 	return narration.New(narrated{w}, narration.Run{
 		SeededBug: w.hidden != "", Recorded: w.code.Playback != nil, Real: w.code.Playback.Real(),
 		Volatile: w.code.Judged != nil && !slices.Contains(w.code.Judged, check.AckDurable),
-	})
+	}, &w.obs.notebook)
 }
 
 // termAt returns the term of the entry at an index of a server's log, or 0 if there is none.

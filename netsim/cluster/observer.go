@@ -18,9 +18,10 @@ import (
 type observer struct {
 	w           *World
 	narrator    *narration.Narrator // nil without Options.Narrate
-	recording   bool                // the trace or Options.Observe needs a record of each event
-	violations  int                 // number of violations seen so far
-	transitions uint64              // changes of a role or a term
+	notebook    notebook
+	recording   bool   // the trace or Options.Observe needs a record of each event
+	violations  int    // number of violations seen so far
+	transitions uint64 // changes of a role or a term
 	stats       Stats
 	trace       records
 	completed   []Completion
@@ -59,7 +60,7 @@ func (o *observer) clone(w *World) observer {
 	c.service = o.service.clone()
 	c.untraced, c.flights, c.client = netsim.Record{}, nil, kv.ClientStatus{}
 	if o.narrator != nil {
-		c.narrator = o.narrator.Clone(narrated{w})
+		c.narrator, c.notebook = o.narrator.Clone(narrated{w}, &w.obs.notebook), o.notebook.clone()
 	}
 	return c
 }
@@ -69,14 +70,14 @@ func (o *observer) notes(from int) ([]Note, int) {
 	if o.narrator == nil {
 		return nil, 0
 	}
-	return o.narrator.Since(from), o.narrator.Next()
+	return o.notebook.Since(from), o.notebook.Next()
 }
 
 // keepLast implements World.KeepLast.
 func (o *observer) keepLast(events int) {
 	o.trace.keep(events)
 	if o.narrator != nil {
-		o.narrator.Keep(o.w.event + 1 - min(o.w.event, netsim.EventID(events)))
+		o.notebook.Keep(o.w.event + 1 - min(o.w.event, netsim.EventID(events)))
 	}
 }
 

@@ -8,9 +8,23 @@ import (
 	"raftarium/raft"
 )
 
-// Vote is the reply that a server's log gives to a candidate: its Server, whether it is Granted,
-// and the Reason.
-type Vote = proof.Vote
+// Vote is the reply that a server's log gives to a candidate.
+type Vote struct {
+	Server  raft.ID
+	Granted bool
+	Reason  string // such as "its last term is later (4 > 2)"
+}
+
+// String returns the vote with its reason.
+func (v Vote) String() string { return proof.Vote(v).String() }
+
+// votesIn returns the votes of a ballot.
+func votesIn(b *proof.Ballot) (votes []Vote) {
+	for _, v := range b.Votes {
+		votes = append(votes, Vote(v))
+	}
+	return votes
+}
 
 // proofs describes the world for package proof. The result is valid until the next event.
 func (w *World) proofs() *proof.Cluster {

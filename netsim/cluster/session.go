@@ -62,10 +62,9 @@ func (s *Session) Checkpoint() *Session {
 	trace := s.obs.trace
 	s.obs.trace = trace.emptied()
 	defer func() { s.obs.trace = trace }()
-	if n := s.obs.narrator; n != nil {
-		s.obs.narrator = n.Emptied()
-		defer func() { s.obs.narrator = n }()
-	}
+	notes := s.obs.notebook
+	s.obs.notebook = notebook{dropped: notes.Next()}
+	defer func() { s.obs.notebook = notes }()
 	return s.Clone()
 }
 

@@ -17,7 +17,7 @@ import (
 
 // Request narrates a client's request or retry.
 func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
-	defer n.about(n.Next(), c, snd.Req.Seq, snd.Req.Try)
+	defer n.book.About(n.book.Next(), c, snd.Req.Seq, snd.Req.Try)
 	op := OpText(snd.Req.Op)
 	if snd.Req.Op.Kind == kv.Register {
 		op = "register a session"
@@ -32,7 +32,7 @@ func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
 // Reply narrates a registration or a refusal. It ignores replies that the client no longer
 // waits for. st is the status of the client before the reply.
 func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
-	defer n.about(n.Next(), c, r.Seq, 0)
+	defer n.book.About(n.book.Next(), c, r.Seq, 0)
 	now := waitsFor(st, r.Seq)
 	switch {
 	case now == nil:
@@ -94,7 +94,7 @@ func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 	if !p.Duplicate {
 		return
 	}
-	defer n.about(n.Next(), p.Client, p.Seq, 0)
+	defer n.book.About(n.book.Next(), p.Client, p.Seq, 0)
 	first := n.w.FirstEntry(p.Client, p.Seq)
 	if first == p.Index || n.lacks(rulename.OneSequenceNumber) || n.lacks(rulename.AnswerAfterCommit) || n.lacks(rulename.CheckAppliedEntry) ||
 		gaveUp { // the client may have moved on without an effect
@@ -114,7 +114,7 @@ func inEntry(i raft.Index) string {
 
 // FromSession narrates a repeated request that gets its reply from the session table.
 func (n *Narrator) FromSession(s Server, r *kv.Reply) {
-	defer n.about(n.Next(), r.Client, r.Seq, 0)
+	defer n.book.About(n.book.Next(), r.Client, r.Seq, 0)
 	who := words.Name(s.ID)
 	if s.Status.Role != raft.Leader {
 		who += ", a " + s.Status.Role.String() + ","
@@ -124,7 +124,7 @@ func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 
 // LostReply narrates the loss of a result that a client waits for.
 func (n *Narrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
-	defer n.about(n.Next(), r.Client, r.Seq, 0)
+	defer n.book.About(n.book.Next(), r.Client, r.Seq, 0)
 	kind := NoteClient
 	if n.w.Event().Why() == netsim.LostDropped {
 		kind = NoteOther // a feed must not fold it into the tries of the operation
@@ -134,7 +134,7 @@ func (n *Narrator) LostReply(from raft.ID, r *kv.Reply, op kv.Op) {
 
 // Done narrates the result of an operation. outcome is a clause from a recording, or "".
 func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
-	defer n.about(n.Next(), c, r.Seq, 0)
+	defer n.book.About(n.book.Next(), c, r.Seq, 0)
 	if r.Expired {
 		n.add(NoteClient, raft.None, 0, "C%d's session has expired: %s may or may not have happened, and C%d does not ask again",
 			c, OpText(op), c)
@@ -162,7 +162,7 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 // GivenUp narrates the end of an operation with "via" that has no result. refusal is nil after
 // a timeout.
 func (n *Narrator) GivenUp(c kv.ClientID, op kv.Op, seq uint64, via raft.ID, refusal *kv.Reply) {
-	defer n.about(n.Next(), c, seq, 0)
+	defer n.book.About(n.book.Next(), c, seq, 0)
 	why := "has not replied in time"
 	switch {
 	case refusal == nil && n.w.Event().Kind == netsim.Delivery: // it would retry in a new session
@@ -216,6 +216,6 @@ func (n *Narrator) Served(s Server, r *kv.Reply, lease time.Duration) {
 	} else {
 		text += " by read index"
 	}
-	defer n.about(n.Next(), r.Client, r.Seq, 0)
+	defer n.book.About(n.book.Next(), r.Client, r.Seq, 0)
 	n.add(NoteClient, s.ID, s.Status.Term, "%s answers C%d's Get %s", words.Name(s.ID), r.Client, text)
 }

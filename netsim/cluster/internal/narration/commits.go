@@ -19,19 +19,7 @@ func (n *Narrator) noteCommit(s Server, role raft.Role, commit raft.Index) {
 		earlier = ". The earlier " + words.Span(commit+1, st.Commit-1) + words.ByCount(k, " commits", " commit") + " with it"
 	}
 	n.say(NoteCommit, s.ID, st.Term, words.Name(s.ID)+" commits entry "+words.Digits(st.Commit)+n.commitClause(s)+earlier)
-	n.precedeEffects(s)
-}
-
-// precedeEffects moves the newest note before the other notes about its server in this event. The
-// world reads a server's status after its service has applied the entries that it committed.
-func (n *Narrator) precedeEffects(s Server) {
-	for i := len(n.list) - 1; i > 0; i-- {
-		earlier := &n.list[i-1]
-		if earlier.ID != n.w.Events() || earlier.Server != s.ID || earlier.Kind == NoteCommit || earlier.Kind == NoteLeader {
-			return
-		}
-		*earlier, n.list[i] = n.list[i], *earlier
-	}
+	n.book.PrecedeEffects(n.w.Events(), s.ID)
 }
 
 // commitClause returns the reason for a commit. If the commit rule does not explain it, the clause

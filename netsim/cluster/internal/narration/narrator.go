@@ -12,12 +12,12 @@ import (
 	"raftarium/raft"
 )
 
-// Narrator keeps the narration of a run. Each of its methods for an event adds the sentences about
+// Narrator writes the narration of a run. Each of its methods for an event adds the sentences about
 // this event, if there are any.
 type Narrator struct {
-	w   World
-	run Run
-	notebook
+	w      World
+	run    Run
+	book   Notebook
 	was    before
 	action int // number of the note of the current action
 	// told has the last sentence about each membership change, by the event of its action.
@@ -38,20 +38,13 @@ type before struct {
 }
 
 // New returns the narrator of a run that begins.
-func New(w World, run Run) *Narrator {
-	return &Narrator{w: w, run: run, told: map[netsim.EventID]string{}, refused: map[request]refused{}}
+func New(w World, run Run, book Notebook) *Narrator {
+	return &Narrator{w: w, run: run, book: book, told: map[netsim.EventID]string{}, refused: map[request]refused{}}
 }
 
-// Clone returns a narrator with the same notes for another world.
-func (n *Narrator) Clone(w World) *Narrator {
-	return &Narrator{w: w, run: n.run, notebook: n.notebook.clone(), told: maps.Clone(n.told), refused: maps.Clone(n.refused)}
-}
-
-// Emptied returns a narrator that continues the numbers of the notes, but has none of them.
-func (n *Narrator) Emptied() *Narrator {
-	e := *n
-	e.notebook = notebook{dropped: n.Next()}
-	return &e
+// Clone returns a narrator in the same state for another world.
+func (n *Narrator) Clone(w World, book Notebook) *Narrator {
+	return &Narrator{w: w, run: n.run, book: book, told: maps.Clone(n.told), refused: maps.Clone(n.refused)}
 }
 
 // Remark adds a given sentence. id may be None.
@@ -65,7 +58,7 @@ func (n *Narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string,
 // say is add for a complete text. The sentences of each operation and each commit use it, because
 // formatting them would take a seventh of a narrated run.
 func (n *Narrator) say(kind NoteKind, id raft.ID, term raft.Term, text string) {
-	n.write(Note{ID: n.w.Events(), At: n.w.Now(), Kind: kind, Text: text, Server: id, Term: term})
+	n.book.Write(Note{ID: n.w.Events(), At: n.w.Now(), Kind: kind, Text: text, Server: id, Term: term})
 }
 
 // lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
@@ -81,18 +74,19 @@ func (n *Narrator) received(s Server) any {
 
 // ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *Narrator) ReserveAction() {
-	n.action = n.Next()
+	n.action = n.book.Next()
 	n.add(NoteAction, raft.None, 0, "")
 }
 
 // ReleaseAction removes the reserved note, which must be the last one.
-func (n *Narrator) ReleaseAction() { n.list, n.action = n.list[:len(n.list)-1], -1 }
+func (n *Narrator) ReleaseAction() {
+	n.book.DropLast()
+	n.action = -1
+}
 
 // Action fills in the reserved note.
 func (n *Narrator) Action(text string, fault bool) {
-	if i := n.action - n.dropped; i >= 0 {
-		n.list[i].Text, n.list[i].Fault = text, fault
-	}
+	n.book.Fill(n.action, text, fault)
 }
 
 // Remember keeps a server's status before the world reads the new one.
