@@ -57,7 +57,8 @@ type refused struct {
 func (n *Narrator) keepRefusal(s Server, from raft.ID, m raft.Message) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
-		if s.Status.Term != m.Term || s.Status.Vote != from {
+		// The reply to a stale request has a later term, so it must not replace an earlier reason.
+		if s.Status.Term == m.Term && s.Status.Vote != from {
 			n.refused[request{s.ID, from, false}] = refused{m.Term, Refusal(s.Status, n.w.LogEnd(s.ID), m, n.w.Without())}
 		}
 	case *raft.PreVote:
