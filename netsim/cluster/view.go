@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -193,14 +194,14 @@ type NoteKind uint8
 
 // The kinds of notes.
 const (
-	NoteOther     NoteKind = iota
-	NoteAction             // an action of a user or a scenario
-	NoteElection           // a server starts an election or a pre-vote
-	NoteLeader             // a server wins a term
-	NoteStepDown           // a leader or candidate steps down
-	NoteCommit             // an index is committed
-	NoteClient             // an operation starts, is tried again, or is answered
-	NoteDuplicate          // the session table skipped an entry or answered a retry
-	NoteViolation          // a checker fired
-	NoteConflict           // a follower refused an append or cut its log
+	NoteOther     = NoteKind(narration.NoteOther)
+	NoteAction    = NoteKind(narration.NoteAction)    // an action of a user or a scenario
+	NoteElection  = NoteKind(narration.NoteElection)  // a server starts an election or a pre-vote
+	NoteLeader    = NoteKind(narration.NoteLeader)    // a server wins a term
+	NoteStepDown  = NoteKind(narration.NoteStepDown)  // a leader or candidate steps down
+	NoteCommit    = NoteKind(narration.NoteCommit)    // an index is committed
+	NoteClient    = NoteKind(narration.NoteClient)    // an operation starts, is tried again, or is answered
+	NoteDuplicate = NoteKind(narration.NoteDuplicate) // the session table skipped an entry or answered a retry
+	NoteViolation = NoteKind(narration.NoteViolation) // a checker fired
+	NoteConflict  = NoteKind(narration.NoteConflict)  // a follower refused an append or cut its log
 )

@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -96,6 +96,7 @@ type Judge struct {
 	broken     assumptions
 	violations []Violation
 	unsafe     bool
+	diverged   bool // a server has applied an entry that is not in committed
 	notOnce    bool
 	notLinear  bool
 	kept       [1 + len(properties)]uint8
@@ -413,10 +414,10 @@ func named(arg any) any {
 	switch id := arg.(type) {
 	case raft.ID:
 		if id != raft.None {
-			return strings.ToUpper(id.String())
+			return words.Upper(id)
 		}
 	case kv.ClientID:
-		return strings.ToUpper(id.String())
+		return words.Upper(id)
 	}
 	return arg
 }

@@ -1,0 +1,87 @@
+package cluster
+
+import (
+	"slices"
+
+	"raftarium/internal/rulename"
+	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// ProgressBound is the time within which a connected majority without message loss must make
+// progress on outstanding operations.
+const ProgressBound = liveness.Bound
+
+// conditions describes the world for package liveness. The result is valid until the next call.
+func (w *World) conditions() *liveness.Cluster {
+	off := w.off()
+	on := func(name string) bool { return slices.Contains(w.rules, name) && !slices.Contains(off, name) }
+	c := &w.described
+	*c = liveness.Cluster{
+		Net: w.sim, Config: &w.cfg, Majority: w.judge.Majority, Servers: len(w.servers), Up: w.up(), Clients: c.Clients[:0],
+		Tolerant: on(rulename.PreVote) && on(rulename.LeaderStickiness) && on(rulename.CheckQuorum),
+		Costly:   w.code.costs(off), Overflowed: w.full, Recorded: w.code.Playback != nil,
+	}
+	c.SlowDisks = slices.Contains(w.rules, rulename.ReplyWhileWriting) && slices.Contains(w.rules, rulename.YieldWhenStalled)
+	if l := w.leader(); l != nil {
+		c.Leader, c.LeaderTerm = l.id, l.status.Term
+	}
+	for i := range w.servers {
+		s := &w.servers[i]
+		if c.Term = max(c.Term, s.status.Term); !s.away {
+			c.Present |= 1 << i
+		}
+		if s.up {
+			c.Voters |= votersOf(&s.status.Config)
+		}
+	}
+	if c.Voters = (c.Voters | votersOf(&w.latest)) & c.Present; !on(rulename.OnlyVotersStand) {
+		c.Voters = c.Present
+	}
+	for i := range w.clients {
+		from := &w.clients[i]
+		to := liveness.Client{ID: from.id, Node: from.node, Stopped: from.failed != ""}
+		if len(from.open) > 0 {
+			to.Waited = w.sim.Now().Sub(from.open[0].since)
+		}
+		c.Clients = append(c.Clients, to)
+	}
+	return c
+}
+
+// votersOf returns the set of the old and the new voters. A foreign machine may name any ID.
+func votersOf(c *raft.Config) (set uint32) {
+	for _, ids := range [...][]raft.ID{c.Voters, c.Outgoing} {
+		for _, id := range ids {
+			set |= 1 << (id - 1)
+		}
+	}
+	return set
+}
+
+// up returns the set of servers that are up. Bit 0 stands for S1.
+func (w *World) up() (set uint32) {
+	for i := range w.servers {
+		if w.servers[i].up {
+			set |= 1 << i
+		}
+	}
+	return set
+}
+
+// judgeCalm tells the judge which progress is required from now on.
+func (w *World) judgeCalm() { w.liveness.Update(w.conditions(), w.judge) }
+
+// faultOf returns the kind of disturbance of an action that restarts the bounds.
+func faultOf(a script.Action) liveness.Fault {
+	switch a.(type) {
+	case script.Crash, script.Cut, script.Isolate, script.Disk, script.SlowDisk:
+		return liveness.Decay
+	}
+	return liveness.Upset
+}
+
+// Obstacle names a present fault or setting that can keep a correct cluster from serving its
+// clients, or returns "". The judge then requires no progress, or allows more time.
+func (w *World) Obstacle() string { return w.liveness.Obstacle(w.conditions()) }
