@@ -177,3 +177,9 @@ func (s *Sim) Writing(n NodeID) (seq uint64, busy bool) {
 	d := &s.nodes[n].disk
 	return d.writing, d.busy
 }
+
+// WriteLasts reports whether a write is in progress that began at least d ago.
+func (s *Sim) WriteLasts(n NodeID, d time.Duration) bool {
+	disk := &s.nodes[n].disk
+	return disk.busy && s.now.Sub(disk.began) >= d
+}

@@ -104,6 +104,7 @@ type timer struct {
 type disk struct {
 	busy             bool
 	writing, pending uint64 // last sequence numbers
+	began            Time   // start of the write in progress
 	cause            EventID
 }
 
@@ -238,7 +239,7 @@ func (s *Sim) Write(n NodeID, seq uint64, cause EventID) {
 
 func (s *Sim) startWrite(n NodeID) {
 	nd := &s.nodes[n]
-	nd.disk.busy, nd.disk.writing = true, nd.disk.pending
+	nd.disk.busy, nd.disk.writing, nd.disk.began = true, nd.disk.pending, s.now
 	i, it := s.queue.place()
 	it.kind, it.node, it.number, it.epoch = Written, n, EventID(nd.disk.writing), nd.epoch
 	it.at, it.cause = s.now+Time(s.DiskTime(n)), nd.disk.cause

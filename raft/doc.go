@@ -46,7 +46,9 @@
 // the server. Never retry it: after a failed sync, the operating system may report
 // success for data that it has lost. Restart the server only from the data that the disk
 // really holds. If Saves are missing that were reported as durable, remove the server
-// from the cluster and add an empty one with a new ID.
+// from the cluster and add an empty one with a new ID. Keep handing over events during a
+// write, set [Deliver.DiskSlow], and let a Send pass earlier ones that wait for the disk.
+// Otherwise a slow disk looks like a crash.
 //
 // Election timeouts: an election takes two durable writes, one after the other (the
 // candidate's vote and the votes of others), and a round trip. [Timing.ElectionMax] must

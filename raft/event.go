@@ -35,6 +35,9 @@ type Deliver struct {
 	From     ID
 	Msg      Message
 	DiskFull bool // see [TimerFired]
+	// DiskSlow is true if the write in progress began at least [Timing.Heartbeat] ago. A
+	// machine may ignore it.
+	DiskSlow bool
 }
 
 // TimerFired reports that the timer with this key expired. A timer that was replaced or

@@ -58,6 +58,7 @@ type Feature string
 // The features, each with the event or the field of [Start] that requests it.
 const (
 	NeedsLimits     Feature = "limits"     // Start.Limits
+	NeedsSlowDisks  Feature = "slow disks" // Deliver.DiskSlow
 	NeedsReads      Feature = "reads"      // Read
 	NeedsSnapshots  Feature = "snapshots"  // Compact
 	NeedsMembership Feature = "membership" // ChangeMembership

@@ -144,6 +144,10 @@ type AppendEntriesReply struct {
 	// its log is shorter. ConflictIndex is the first index of that term in the follower's
 	// log, or the follower's last index plus 1. The leader uses them to skip a whole term
 	// at a time (end of section 5.3).
+	//
+	// On success both are 0, except in an early reply, which a follower sends during a slow
+	// write. It has the follower's last index plus 1 in ConflictIndex, and its Index may be
+	// less than the request asked for.
 	ConflictTerm  Term
 	ConflictIndex Index
 	Round         uint64 // Round of the AppendEntries that this reply belongs to

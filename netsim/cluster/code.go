@@ -30,7 +30,7 @@ type Code struct {
 
 // asked lists the features that a World uses. A rule for any other feature has no effect in a
 // World.
-var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits}
+var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks}
 
 // offered yields the rules that can have an effect in a World.
 func (c *Code) offered(yield func(*raft.Rule) bool) {

@@ -463,6 +463,7 @@ func (w *World) deliver(ev *netsim.Event) {
 // deliverRaft delivers a Raft message to a node.
 func (w *World) deliverRaft(s *server, from raft.ID, m raft.Message) {
 	w.evDeliver.From, w.evDeliver.Msg, w.evDeliver.DiskFull = from, m, w.sim.Full(s.node)
+	w.evDeliver.DiskSlow = w.sim.WriteLasts(s.node, w.cfg.Timing.Heartbeat)
 	w.obs.delivering(s, from, m)
 	w.driveRaft(s, &w.evDeliver)
 	w.obs.delivered(s, from, m)

@@ -109,7 +109,7 @@ func (n *Node) quorumReplies(c *raft.Config) bool {
 	majority := func(voters []raft.ID) bool {
 		replies := 0
 		for _, id := range voters {
-			if at, member := n.place(id); member && (at == n.self || n.peers[at].recentlyActive()) {
+			if at, member := n.place(id); member && n.stores(at) {
 				replies++
 			}
 		}

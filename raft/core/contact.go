@@ -68,6 +68,12 @@ func (n *Node) checkQuorum(diskFull bool, out *raft.Effects) {
 		return
 	}
 	n.setQuorumTimer(out)
+	if n.disk.done < n.disk.last {
+		n.disk.writing.grow()
+	}
+	if n.isQuorum(active) && !n.quorumStores() {
+		n.yield(out)
+	}
 }
 
 // withhold makes the replies of a follower with a full disk wait for all its Saves, so that

@@ -8,6 +8,7 @@
 //	election.go     leader election, §5.2 and §5.4.1
 //	prevote.go      pre-votes before an election, dissertation 9.6
 //	contact.go      contact between a leader and its followers, dissertation 4.2.3 and 6.2
+//	stall.go        slow and hanging disks
 //	transfer.go     leadership transfer, dissertation 3.10
 //	replication.go  log replication by the leader, §5.3
 //	batch.go        batching and pipelining, dissertation 10.2.2

@@ -16,7 +16,7 @@ func (n *Node) electionTimeout(out *raft.Effects) {
 		n.setElectionTimer(out)
 		return
 	}
-	if n.on(preVote) {
+	if n.usesPreVote() {
 		n.startPreVote(out)
 	} else {
 		n.startElection(false, out)

@@ -4,7 +4,7 @@ import "raftarium/raft"
 
 // handleAppendEntries implements the receiver of AppendEntries (Figure 2). The server has
 // already adopted a higher term of the request (observeTerm).
-func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, diskSlow bool, out *raft.Effects) {
 	if m.Term < n.term && n.on(refuseStaleAppends) {
 		// 1. Reply false if term < currentTerm (§5.1).
 		if n.role != raft.Leader && !n.on(staleAppendsKeepTimer) {
@@ -24,6 +24,12 @@ func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, out *r
 	n.save(out)
 	lastNew := m.PrevIndex + raft.Index(len(m.Entries))
 	n.followCommit(m.Commit, lastNew, out)
+	if diskSlow && n.on(replyWhileWriting) {
+		n.replyEarly(leader, lastNew, m.Round, out)
+		if len(m.Entries) == 0 {
+			return // a heartbeat needs no second reply
+		}
+	}
 	out.SendAppendEntriesReply(leader, n.afterEntries(lastNew), raft.AppendEntriesReply{
 		Term: n.term, Success: true, Index: lastNew, Round: m.Round,
 	})

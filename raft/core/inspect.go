@@ -74,6 +74,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.disk.durable))
 	num(uint64(n.disk.last))
 	num(uint64(n.disk.done))
+	num(uint64(n.disk.writing))
 	num(uint64(len(n.disk.pending.live())))
 	for _, w := range n.disk.pending.live() {
 		num(uint64(w.seq))
@@ -112,6 +113,7 @@ func (n *Node) AppendState(b []byte) []byte {
 		flag(p.level)
 		num(uint64(p.goal))
 		num(p.round)
+		num(uint64(p.writing))
 		num(uint64(p.inFlight))
 		for _, last := range p.flight[:p.inFlight] {
 			num(uint64(last))
@@ -126,6 +128,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	}
 	num(uint64(n.filled))
 	num(uint64(n.uncommitted))
+	num(uint64(n.yielding))
 	flag(n.change.open)
 	num(uint64(n.change.handle))
 	num(uint64(n.handover.to))
@@ -266,7 +269,7 @@ func (n *Node) inspectPeers(st *raft.Status) {
 		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.inFlight
 		to.Active, to.State, to.Sent = p.active, p.state, int(p.offset)
 		to.Silent, to.CaughtUp = false, true
-		if !p.active || !p.level { // rare in a healthy cluster
+		if !p.active || !p.level || p.writing > 0 { // rare in a healthy cluster
 			to.Silent, to.CaughtUp = !p.recentlyActive() && !p.fresh, p.caughtUp()
 		}
 		inspectSnapshot(&to.Snapshot, p.snapshot)

@@ -55,6 +55,7 @@ type Node struct {
 
 	filled      uint32 // followers that were sent entries since the last heartbeat, see postponeHeartbeat
 	uncommitted int    // size of the commands after the commit index, in bytes
+	yielding    int    // quorum intervals for which the leader still sends nothing, see stall.go
 
 	change   change   // membership change in progress
 	handover handover // leadership transfer in progress
@@ -136,7 +137,7 @@ func (n *Node) becomeFollower(leader raft.ID, out *raft.Effects) {
 		return
 	}
 	clear(n.peers)
-	n.uncommitted, n.filled = 0, 0
+	n.uncommitted, n.filled, n.yielding = 0, 0, 0
 	n.shared.forgetAppend()
 	n.disk.dirty = n.disk.dirty || n.disk.waiting
 	setTimer(out, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})

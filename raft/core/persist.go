@@ -16,6 +16,7 @@ type disk struct {
 	last    raft.SaveSeq // last Save requested
 	done    raft.SaveSeq // last Save known to be durable
 	pending queue[write] // the Saves in between
+	writing writeAge     // of the oldest of them, measured only by a leader
 }
 
 // write is a Save that may not be durable yet.
@@ -130,7 +131,7 @@ func (n *Node) saved(seq raft.SaveSeq, out *raft.Effects) {
 	if seq <= d.done {
 		return
 	}
-	d.done = seq
+	d.done, d.writing = seq, 0
 	landed, pending := 0, d.pending.live()
 	for landed < len(pending) && pending[landed].seq <= seq {
 		d.durable = max(d.durable, pending[landed].upTo)

@@ -6,6 +6,9 @@ import "raftarium/raft"
 // others whether it could win. So a server that was partitioned away does not return with
 // a higher term, which would depose a working leader.
 
+// usesPreVote reports whether servers ask before an election at all.
+func (n *Node) usesPreVote() bool { return n.on(preVote) }
+
 // startPreVote asks all voters whether they would vote for this server. The term does not
 // change.
 func (n *Node) startPreVote(out *raft.Effects) {

@@ -27,6 +27,8 @@ type progress struct {
 	fresh       bool   // the leader has made no quorum check in this term yet
 	round       uint64 // the last round of heartbeats that it acknowledged
 
+	writing writeAge // of its slow write, from its first early reply to its next acknowledgement
+
 	// goal is the leader's last index at the start of the current replication round;
 	// level is true if the follower reached the goal of the previous round in time. See
 	// caughtUp.
@@ -55,18 +57,24 @@ func newProgress(last raft.Index, voted bool) progress {
 // one election timeout after a reply, and for at most two.
 func (p *progress) recentlyActive() bool { return p.active || p.before }
 
+// stores reports whether the follower replies and its disk works.
+func (p *progress) stores() bool { return p.recentlyActive() && !p.writing.stalled() }
+
 // newRound starts a replication round. This happens at each quorum check, one election
 // timeout after the start of the previous round.
 func (p *progress) newRound(last raft.Index) {
 	p.level = p.match >= p.goal
 	p.goal = last
+	if p.writing > 0 {
+		p.writing.grow()
+	}
 	p.before, p.active, p.fresh = p.active, false, false
 }
 
 // caughtUp reports whether the follower replies, and received all entries of a round
 // within an election timeout (dissertation, 4.2.1). The number of entries in flight to it
 // does not count: it grows with the load and the latency.
-func (p *progress) caughtUp() bool { return p.recentlyActive() && (p.level || p.match >= p.goal) }
+func (p *progress) caughtUp() bool { return p.stores() && (p.level || p.match >= p.goal) }
 
 // ready reports whether the leader may send another append with entries.
 func (p *progress) ready() bool {
@@ -96,7 +104,7 @@ func (p *progress) become(state raft.PeerState) {
 
 // acknowledged records that the follower's log matches the leader's up to i.
 func (p *progress) acknowledged(i raft.Index) {
-	p.match = max(p.match, i)
+	p.match, p.writing = max(p.match, i), 0
 	p.next = max(p.next, p.match+1)
 	switch {
 	case p.state == raft.PeerSnapshot && p.match < p.snapshot.Index:

@@ -81,7 +81,7 @@ func (n *Node) appended(out *raft.Effects) {
 func (n *Node) replicate(to int, out *raft.Effects) {
 	p := &n.peers[to]
 	last := n.log.last()
-	if p.next > last {
+	if p.next > last || n.yielding > 0 {
 		return
 	}
 	if p.next <= n.log.floor && p.state == raft.PeerReplicate {
@@ -148,6 +148,9 @@ func (n *Node) heartbeatForReads(out *raft.Effects) { n.sendRound(true, out) }
 // During such a transfer it also lets the heartbeat timer run on: otherwise frequent reads
 // would postpone the repetition of a lost chunk forever.
 func (n *Node) sendRound(early bool, out *raft.Effects) {
+	if n.yielding > 0 {
+		return
+	}
 	n.beginRound(out)
 	n.filled = 0
 	n.saveWaiting(out)
@@ -184,6 +187,10 @@ func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, ou
 	n.answered(from, m.Term, m.Round, out)
 	p := &n.peers[from]
 	if n.isStale(m, p) && n.on(ignoreStaleReplies) {
+		return
+	}
+	if isEarly(m) {
+		p.writing = max(p.writing, 1)
 		return
 	}
 	if m.Success {

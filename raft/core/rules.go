@@ -162,7 +162,7 @@ var (
 		Summary: "A server sends a message only when the state that the message reveals is durable.",
 	})
 	preVote = table.Add(raft.Rule{
-		Name: "pre-vote", Kind: raft.Cost, Site: "raft/core/election.go:electionTimeout",
+		Name: "pre-vote", Kind: raft.Cost, Site: "raft/core/prevote.go:usesPreVote",
 		Defends: "a server that comes back deposes nobody", Section: "dissertation §9.6",
 		Summary: "A server starts an election only after a majority has replied that it would vote for it.",
 	})
@@ -182,6 +182,16 @@ var (
 		Name: "check-quorum", Kind: raft.Cost, Site: "raft/core/contact.go:checkQuorum",
 		Defends: "a leader without a quorum resigns within two election timeouts", Section: "dissertation §6.2",
 		Summary: "A leader that hears from no quorum for an election timeout steps down; without the rule, a leader that can send but not receive blocks the cluster.",
+	})
+	replyWhileWriting = table.Add(raft.Rule{
+		Name: "reply-while-writing", Kind: raft.Liveness, Site: "raft/core/follower.go:handleAppendEntries",
+		Defends: "progress", Section: "follows from dissertation §6.2", Needs: raft.NeedsSlowDisks,
+		Summary: "A follower answers heartbeats during a slow write, so that check-quorum does not depose its leader.",
+	})
+	yieldWhenStalled = table.Add(raft.Rule{
+		Name: "yield-when-stalled", Kind: raft.Liveness, Site: "raft/core/stall.go:mayYield",
+		Defends: "progress", Section: "extends dissertation §6.2", Needs: raft.NeedsSlowDisks,
+		Summary: "A leader that cannot commit because disks hang stops its heartbeats, so that a healthy majority can replace it.",
 	})
 	noProposalsInTransfer = table.Add(raft.Rule{
 		Name: "no-proposals-in-transfer", Kind: raft.Cost, Site: "raft/core/replication.go:propose",

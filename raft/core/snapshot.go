@@ -102,7 +102,7 @@ func (n *Node) chunk(s *raft.Snapshot) uint64 {
 // sendChunks sends chunks until the window is full.
 func (n *Node) sendChunks(to int, out *raft.Effects) {
 	p := &n.peers[to]
-	for p.ahead < uint64(len(p.snapshot.Data)) && p.ahead-p.offset < window*n.chunk(p.snapshot) {
+	for n.yielding == 0 && p.ahead < uint64(len(p.snapshot.Data)) && p.ahead-p.offset < window*n.chunk(p.snapshot) {
 		n.sendChunk(to, p.ahead, out)
 	}
 }

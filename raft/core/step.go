@@ -37,6 +37,9 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	if n.role == raft.Leader && n.concluding() {
 		n.concludeChange(out)
 	}
+	if n.yielding > 0 && n.quorumStores() {
+		n.resume(out)
+	}
 	n.save(out)
 }
 
@@ -47,6 +50,8 @@ func (n *Node) timeout(ev *raft.TimerFired, out *raft.Effects) {
 		n.electionTimeout(out)
 	case ev.Key == raft.TimerHeartbeat && n.role == raft.Leader:
 		n.heartbeat(out)
+	case ev.Key == raft.TimerQuorum && n.yielding > 0:
+		n.keepYielding(out)
 	case ev.Key == raft.TimerQuorum && n.role == raft.Leader:
 		n.checkQuorum(ev.DiskFull, out)
 	case ev.Key == raft.TimerStickiness:
@@ -60,7 +65,7 @@ func (n *Node) timeout(ev *raft.TimerFired, out *raft.Effects) {
 
 // deliver handles a message.
 func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
-	if ev.From == n.id || ev.From == raft.None {
+	if ev.From == n.id || ev.From == raft.None || ev.DiskSlow && n.ignoresWhileWriting(ev.Msg) {
 		return
 	}
 	sent := len(out.Sends)
@@ -70,7 +75,7 @@ func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
 			n.handleReply(from, ev.Msg, out)
 		}
 	default:
-		n.handleRequest(ev.From, ev.Msg, out)
+		n.handleRequest(ev.From, ev.Msg, ev.DiskSlow, out)
 	}
 	if ev.DiskFull {
 		n.withhold(out.Sends[sent:])
@@ -79,7 +84,7 @@ func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
 
 // handleRequest handles the request of an RPC. It accepts unknown senders, because the
 // latest configuration may not have arrived here yet (dissertation, 4.1).
-func (n *Node) handleRequest(from raft.ID, m raft.Message, out *raft.Effects) {
+func (n *Node) handleRequest(from raft.ID, m raft.Message, diskSlow bool, out *raft.Effects) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		if m.Transfer || !n.sticks() {
@@ -90,7 +95,7 @@ func (n *Node) handleRequest(from raft.ID, m raft.Message, out *raft.Effects) {
 	case *raft.AppendEntries:
 		if contiguous(m) {
 			n.observeTerm(m.Term, from, out)
-			n.handleAppendEntries(from, m, out)
+			n.handleAppendEntries(from, m, diskSlow, out)
 		}
 	case *raft.InstallSnapshot:
 		if m.LastIndex <= maxIndex {

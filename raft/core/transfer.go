@@ -41,12 +41,12 @@ func (n *Node) transferLeadership(ev *raft.TransferLeadership, out *raft.Effects
 }
 
 // bestTransferee returns the best target for a transfer: the follower with the highest match
-// index among those that reply and stay voters.
+// index among those that reply, can store entries and stay voters.
 func (n *Node) bestTransferee() raft.ID {
 	best := raft.None
 	var match raft.Index
 	for i, id := range n.servers {
-		if i != n.self && n.voters>>i&1 != 0 && n.peers[i].recentlyActive() && (best == raft.None || n.peers[i].match > match) {
+		if i != n.self && n.voters>>i&1 != 0 && n.peers[i].stores() && (best == raft.None || n.peers[i].match > match) {
 			best, match = id, n.peers[i].match
 		}
 	}

@@ -1,0 +1,105 @@
+package core
+
+import "raftarium/raft"
+
+// Slow and hanging disks. The paper knows only servers that work and servers that stop. A
+// server with a bad disk does neither: it sends messages, but stores entries late or never.
+//
+// A slow disk must not depose a leader, because an election needs two writes and may never
+// succeed. So followers reply while they write. A hanging disk must not keep a leader in
+// office, because other servers may be able to commit. So a leader without a quorum of
+// working disks yields: it stays leader, but lets the election timers of its followers expire.
+
+const (
+	// stallChecks is the number of quorum checks after which a write counts as hanging.
+	stallChecks = 10
+	// yieldChecks is the number of quorum intervals for which a leader yields. All election
+	// timers expire in the first one.
+	yieldChecks = 3
+)
+
+// writeAge is the age of an unfinished write in quorum checks, or 0 if there is none.
+type writeAge uint8
+
+func (a *writeAge) grow()         { *a = min(*a+1, stallChecks) }
+func (a *writeAge) stalled() bool { return *a == stallChecks }
+
+// replyEarly answers an accepted AppendEntries without waiting for the write in progress.
+// The log matches the leader's up to lastNew.
+//
+// The reply obeys Figure 2, because it reveals only durable state. It acknowledges no
+// entry that a crash can lose. It also waits for the term, because it confirms reads and
+// leases: after a restart, only a server that knows of a term abstains from voting.
+func (n *Node) replyEarly(leader raft.ID, lastNew raft.Index, round uint64, out *raft.Effects) {
+	out.SendAppendEntriesReply(leader, n.afterState(), raft.AppendEntriesReply{
+		Term: n.term, Success: true, Index: min(lastNew, n.disk.durable), Round: round,
+		ConflictIndex: n.log.last() + 1,
+	})
+}
+
+// isEarly reports whether a reply comes from replyEarly.
+func isEarly(m *raft.AppendEntriesReply) bool { return m.Success && m.ConflictIndex != 0 }
+
+// stores reports whether a leader expects the server at a place to store new entries.
+func (n *Node) stores(place int) bool {
+	if place == n.self {
+		return !n.disk.writing.stalled()
+	}
+	return n.peers[place].stores()
+}
+
+// quorumStores reports whether a leader expects to commit new entries.
+func (n *Node) quorumStores() bool {
+	var set uint32
+	for i := range n.peers {
+		if n.stores(i) {
+			set |= only(i)
+		}
+	}
+	return n.isQuorum(set)
+}
+
+// mayYield reports whether leaders yield at all. Pre-vote and stickiness ensure that only a
+// majority without the leader starts an election. Otherwise a single follower would depose
+// it, and the slow disks might never elect another one.
+func (n *Node) mayYield() bool {
+	return n.on(yieldWhenStalled) && n.usesPreVote() && n.usesStickiness()
+}
+
+// yield makes a leader send nothing to its followers, if the other servers can be a quorum.
+// To them, this is the same as lost messages, so it is safe. The leader's lease expires,
+// because only a new round of heartbeats extends it.
+func (n *Node) yield(out *raft.Effects) {
+	if n.mayYield() && n.isQuorum(n.others()) {
+		n.yielding = yieldChecks
+		setTimer(out, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})
+	}
+}
+
+// keepYielding replaces the quorum check, because no replies are due. In the end, the leader
+// resumes even if the disks seem to hang: a follower may have restarted, or its
+// acknowledgement may be lost. If they still hang, the next check makes it yield again.
+func (n *Node) keepYielding(out *raft.Effects) {
+	n.setQuorumTimer(out)
+	if n.yielding--; n.yielding == 0 {
+		n.resume(out)
+	}
+}
+
+// resume makes a leader send again. Its followers get a whole interval for their replies.
+func (n *Node) resume(out *raft.Effects) {
+	n.yielding = 0
+	n.setQuorumTimer(out)
+	n.heartbeat(out)
+}
+
+// ignoresWhileWriting reports whether a server ignores a message during a slow write. It
+// takes no part in pre-votes, because it cannot store a vote in time. Otherwise stalled
+// followers would depose a leader that yields, and could not replace it.
+func (n *Node) ignoresWhileWriting(m raft.Message) bool {
+	switch m.(type) {
+	case *raft.PreVote, *raft.PreVoteReply:
+		return n.mayYield()
+	}
+	return false
+}
