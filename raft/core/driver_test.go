@@ -47,6 +47,7 @@ type node struct {
 	out  raft.Effects
 	st   raft.Status
 	down bool
+	slow bool // its writes last longer than a heartbeat interval, and settle does not finish them
 
 	state  raft.HardState // on disk
 	snap   *raft.Snapshot
@@ -246,6 +247,12 @@ func (b *bench) sent(e envelope) {
 		}
 		b.leaderOf[m.Term] = e.from
 	}
+	if m, ok := e.msg.(*raft.AppendEntriesReply); ok && m.Success && len(b.off) == 0 {
+		n := b.nodes[e.from-1]
+		if last := n.base() + raft.Index(len(n.log)); m.Term > n.state.Term || m.Term == n.state.Term && m.Index > last {
+			b.fail("acknowledged means durable: %v sends %+v, but its disk has term %d and %d entries", n.id, m, n.state.Term, last)
+		}
+	}
 }
 
 func same(a, b raft.Entry) bool {
@@ -378,7 +385,7 @@ func (b *bench) deliver(i int, keep bool) {
 				n.heard.round = max(n.heard.round, m.Round)
 			}
 		}
-		b.step(n, &raft.Deliver{From: e.from, Msg: e.msg})
+		b.step(n, &raft.Deliver{From: e.from, Msg: e.msg, DiskSlow: n.slow && len(n.saves) > 0})
 	}
 }
 
@@ -456,7 +463,7 @@ func (b *bench) settle() {
 	for range 100_000 {
 		busy := false
 		for _, n := range b.nodes {
-			for !n.down && len(n.saves) > 0 {
+			for !n.down && !n.slow && len(n.saves) > 0 {
 				b.written(n)
 				busy = true
 			}

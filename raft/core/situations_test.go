@@ -228,6 +228,22 @@ var switches = []struct {
 		b.fire(n, raft.TimerQuorum)
 		return n.st.Role.String()
 	}},
+	{"reply-while-writing", "leader", "follower", func(off []string) string {
+		b := newBench(3, off...)
+		n := b.elect(1)
+		b.hang(2, 3)
+		b.propose(n, 1)
+		b.intervals(n, 3)
+		return n.st.Role.String()
+	}},
+	{"yield-when-stalled", "silent", "sends heartbeats", func(off []string) string {
+		b := newBench(3, off...)
+		n := b.elect(1)
+		b.hang(2, 3)
+		b.propose(n, 1)
+		b.intervals(n, 10)
+		return heartbeats(n)
+	}},
 	{"no-proposals-in-transfer", "busy", "accepted", func(off []string) string {
 		b := newBench(3, off...)
 		n := b.elect(1)

@@ -23,6 +23,10 @@ func (s *schedule) lasting(o *Options) {
 	timeout := s.cfg.Timing.ElectionMax
 	// The rest of the run must exceed the judge's bound for a client.
 	rest := 16*timeout + time.Duration(o.Servers)*500*time.Millisecond + time.Duration(o.Clients*s.cfg.Window)*timeout/4 + time.Second
+	badDisks := slices.Contains(o.Features, raft.NeedsSlowDisks) && s.seed/lastingEvery%badDisksEvery == 0
+	if badDisks {
+		rest += badDiskTimeouts * timeout
+	}
 	s.end = max(s.between(4*timeout, 8*timeout), (o.For-rest)/2)
 	s.cfg.For = max(o.For, (s.end + rest).Truncate(time.Second))
 
@@ -42,6 +46,10 @@ func (s *schedule) lasting(o *Options) {
 	tolerant := !slices.ContainsFunc(later, func(rule string) bool {
 		return !slices.Contains(o.Spared, rule) || slices.Contains(o.Without, rule)
 	})
+	if badDisks && len(out) > 0 && tolerant {
+		s.badDisks(out, majority)
+		return
+	}
 	if len(out) == 0 || s.once(3) {
 		s.unrepairedFaults(majority)
 	}
@@ -58,10 +66,8 @@ func (s *schedule) lasting(o *Options) {
 		for range 1 + s.below(2*len(ids)) {
 			s.lastingCut(endpoint(pick(s.dice, out...)), endpoint(s.server()))
 		}
-	default: // the first leader keeps a quorum only with all faulty servers
-		for _, id := range ids[raft.Quorum(len(ids)):] {
-			s.lastingCut(endpoint(out[0]), endpoint(id))
-		}
+	default:
+		s.bareQuorum(ids)
 	}
 	for _, id := range out {
 		if s.once(2) {
@@ -119,6 +125,14 @@ func (s *schedule) unrepairedFaults(majority []raft.ID) {
 		for c := range kv.ClientID(s.cfg.Clients) {
 			s.put(s.end, script.Mend{From: endpoint(id), To: script.Endpoint{Client: c + 1}})
 		}
+	}
+}
+
+// bareQuorum cuts links of the first server, so that it has a quorum only with the next ones in the
+// list, which include all faulty servers.
+func (s *schedule) bareQuorum(ids []raft.ID) {
+	for _, id := range ids[raft.Quorum(len(ids)):] {
+		s.lastingCut(endpoint(ids[0]), endpoint(id))
 	}
 }
 

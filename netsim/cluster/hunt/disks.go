@@ -1,0 +1,73 @@
+package hunt
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Slow and hanging disks as lasting faults. Only code with the feature raft.NeedsSlowDisks gets them.
+
+const (
+	// badDisksEvery selects the runs with bad disks among those with lasting faults.
+	badDisksEvery = 3
+	// badDiskTimeouts is the number of election timeouts by which these runs are longer: a leader
+	// takes a while to tell a hanging disk from a slow one.
+	badDiskTimeouts = 30
+	// hanging is a write time that outlasts any run.
+	hanging = 1000 * time.Hour
+)
+
+// badDisks draws the faults of a run with bad disks. The first leader is out[0].
+func (s *schedule) badDisks(out, majority []raft.ID) {
+	if s.once(3) {
+		s.slowQuorum(out, majority)
+		return
+	}
+	if s.once(3) {
+		s.slowWrites()
+		s.unrepairedFaults(majority)
+	}
+	if !s.once(4) {
+		s.bareQuorum(slices.Concat(out, majority))
+	}
+	timeout := s.cfg.Timing.ElectionMax
+	first := s.below(len(out)) // this disk is bad in any case
+	for i, id := range out {
+		if i != first && s.once(2) {
+			continue
+		}
+		t, at := servers(id), s.end-s.between(0, timeout)
+		s.put(at, script.SlowDisk{Servers: t, Write: pick(s.dice, hanging, hanging, s.between(s.cfg.Timing.Heartbeat, 20*timeout))})
+		switch s.below(6) {
+		case 0: // it returns far behind, and must store many entries or a snapshot
+			s.put(s.between(0, timeout), script.Crash{Servers: t})
+			s.put(at, script.Restart{Servers: t})
+		case 1: // it loses a write during which it has replied
+			at += s.between(0, 12*timeout)
+			s.put(at, script.Crash{Servers: t})
+			s.put(at+s.between(0, timeout), script.Restart{Servers: t})
+		}
+	}
+}
+
+// slowWrites makes some disks slow, and repairs them before the lasting faults begin.
+func (s *schedule) slowWrites() {
+	timeout := s.cfg.Timing.ElectionMax
+	for range 1 + s.below(s.cfg.Servers) {
+		s.put(s.between(timeout, 2*timeout), script.SlowDisk{Servers: servers(s.server()), Write: s.between(s.cfg.Timing.Heartbeat, timeout)})
+	}
+	s.put(s.end-timeout-time.Microsecond, script.Disk{Write: s.cfg.Disk})
+}
+
+// slowQuorum leaves a bare majority in which some followers write more slowly than any election
+// allows. The cluster serves only as long as it keeps its leader.
+func (s *schedule) slowQuorum(out, majority []raft.ID) {
+	timeout := s.cfg.Timing.ElectionMax
+	followers := slices.Concat(out[1:], majority)
+	needed := raft.Quorum(s.cfg.Servers) - 1
+	s.put(s.end, script.Crash{Servers: servers(followers[needed:]...)})
+	s.put(s.end, script.SlowDisk{Servers: servers(followers[:1+s.below(needed)]...), Write: s.between(2*timeout, 4*timeout)})
+}

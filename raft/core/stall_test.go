@@ -1,0 +1,177 @@
+package core_test
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"raftarium/raft"
+)
+
+// hang makes the disks of some servers hang.
+func (b *bench) hang(ids ...raft.ID) {
+	for _, id := range ids {
+		b.nodes[id-1].slow = true
+	}
+}
+
+// intervals lets k quorum intervals pass for a leader, each with a round of heartbeats.
+func (b *bench) intervals(n *node, k int) {
+	for range k {
+		b.settle()
+		b.fire(n, raft.TimerHeartbeat)
+		b.settle()
+		b.fire(n, raft.TimerQuorum)
+	}
+	b.settle()
+}
+
+func heartbeats(n *node) string {
+	if n.timers[raft.TimerHeartbeat] {
+		return "sends heartbeats"
+	}
+	return "silent"
+}
+
+// stalled returns a leader of three servers that has just begun to yield. The given disks hang.
+func stalled(t *testing.T, ids ...raft.ID) (*bench, *node) {
+	t.Helper()
+	b := newBench(3)
+	n := b.elect(1)
+	b.hang(ids...)
+	b.propose(n, 1)
+	for k := 0; heartbeats(n) != "silent"; k++ {
+		if k == 10 {
+			t.Fatal("the leader does not yield within ten election timeouts")
+		}
+		b.intervals(n, 1)
+	}
+	return b, n
+}
+
+func TestEarlyReplyRevealsOnlyDurableState(t *testing.T) {
+	b, n := holding(3, nil, 1, 1, 1)
+	give := func(m *raft.AppendEntries) (early raft.Send, index raft.Index) {
+		b.step(n, &raft.Deliver{From: 2, Msg: m, DiskSlow: true})
+		early = n.out.Sends[0]
+		return early, early.Msg.(*raft.AppendEntriesReply).Index
+	}
+	// The new leader has confirmed only entry 1, and its term is not durable.
+	if s, index := give(&raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1}); s.After != n.seq || index != 1 {
+		t.Errorf("the reply names index %d after Save %d, want 1 after %d", index, s.After, n.seq)
+	}
+	b.flush(n)
+	// The disk still has three entries, but the last of them is not the leader's.
+	s, index := give(&raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 2, 2)})
+	if s.After != 0 || index != 2 {
+		t.Errorf("the reply names index %d after Save %d, want 2 at once", index, s.After)
+	}
+	if ack := n.out.Sends[1]; ack.After != n.seq || ack.Msg.(*raft.AppendEntriesReply).Index != 4 {
+		t.Errorf("the acknowledgement is %+v after Save %d", ack.Msg, ack.After)
+	}
+}
+
+func TestLeaderWithAQuorumOfWorkingDisksNeverYields(t *testing.T) {
+	for id := raft.ID(1); id <= 3; id++ {
+		b := newBench(3)
+		n := b.elect(1)
+		b.hang(id)
+		b.propose(n, 1)
+		for range 30 {
+			if b.intervals(n, 1); heartbeats(n) == "silent" || n.st.Commit != 2 {
+				t.Fatalf("the disk of %v hangs: the leader is %s at commit index %d", id, heartbeats(n), n.st.Commit)
+			}
+		}
+	}
+}
+
+func TestYieldingLeaderSendsNothingUntilAWriteEnds(t *testing.T) {
+	b, n := stalled(t, 2, 3)
+	b.propose(n, 100)
+	read := b.read(n, true)
+	if len(b.net) != 0 || len(b.answers[read]) != 0 {
+		t.Fatalf("it sends %d messages, and answers a read with %+v", len(b.net), b.answers[read])
+	}
+	b.nodes[1].slow = false
+	b.settle()
+	if n.st.Role != raft.Leader || n.st.Commit != 102 || len(b.answers[read]) != 1 || b.violation != nil {
+		t.Errorf("%v at commit index %d, read %+v, violation %v", n.st.Role, n.st.Commit, b.answers[read], b.violation)
+	}
+}
+
+func TestYieldingLeaderFindsARestartedFollower(t *testing.T) {
+	b, n := stalled(t, 2, 3)
+	f := b.nodes[1]
+	b.crash(f, 0) // it never acknowledges the write
+	f.slow = false
+	b.start(f)
+	if b.intervals(n, 3); n.st.Role != raft.Leader || n.st.Commit != 2 {
+		t.Errorf("%v at commit index %d", n.st.Role, n.st.Commit)
+	}
+}
+
+func TestStalledFollowersDoNotDeposeAYieldingLeader(t *testing.T) {
+	b, n := stalled(t, 2, 3)
+	for range 2 {
+		for _, f := range b.nodes[1:] {
+			b.fire(f, raft.TimerElection)
+			if b.settle(); f.st.Term != n.st.Term {
+				t.Fatalf("%v starts an election", f.id)
+			}
+		}
+	}
+}
+
+// Without either rule, one follower could depose a leader that no other server can replace.
+func TestLeaderYieldsOnlyWithPreVoteAndStickiness(t *testing.T) {
+	for _, rule := range []string{"pre-vote", "leader-stickiness"} {
+		b := newBench(3, rule)
+		n := b.elect(1)
+		b.hang(2, 3)
+		b.propose(n, 1)
+		if b.intervals(n, 10); heartbeats(n) == "silent" {
+			t.Errorf("without %s, the leader yields", rule)
+		}
+	}
+}
+
+func TestChangeDoesNotRelyOnAHangingDisk(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	b.hang(2)
+	b.propose(n, 1)
+	b.intervals(n, 10)
+	if a := b.answers[b.change(n, []raft.ID{1, 2}, nil)]; a[0].Outcome != raft.NoQuorum {
+		t.Errorf("the removal of the last healthy follower is answered %v", a[0].Outcome)
+	}
+}
+
+func TestClustersWithSlowDisksKeepTheirPromisesUnderChaos(t *testing.T) {
+	yields := 0
+	for seed := range uint64(60) {
+		b, r := newBench(3+int(seed%3)), rand.New(rand.NewPCG(seed, 2))
+		for range 4 {
+			for _, n := range b.nodes {
+				n.slow = r.IntN(2) == 0
+			}
+			if l := b.leader(); l != nil {
+				b.propose(l, 1)
+				if b.intervals(l, 10); l.st.Role == raft.Leader && heartbeats(l) == "silent" {
+					yields++
+				}
+			}
+			b.chaos(r, 500)
+			for _, n := range b.nodes {
+				n.slow = false
+			}
+			if b.violation == nil && !b.heal() {
+				b.fail("progress: nothing new is committed by all after everything was healed")
+			}
+		}
+		if checkAnswers(b); b.violation != nil {
+			t.Fatalf("seed %d: %v", seed, b.violation)
+		}
+	}
+	if yields < 10 {
+		t.Errorf("only %d leaders yielded", yields)
+	}
+}
