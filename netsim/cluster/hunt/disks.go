@@ -12,7 +12,7 @@ import (
 
 const (
 	// badDisksEvery selects the runs with bad disks among those with lasting faults.
-	badDisksEvery = 3
+	badDisksEvery = 2
 	// badDiskTimeouts is the number of election timeouts by which these runs are longer: a leader
 	// takes a while to tell a hanging disk from a slow one.
 	badDiskTimeouts = 30
@@ -22,9 +22,13 @@ const (
 
 // badDisks draws the faults of a run with bad disks. The first leader is out[0].
 func (s *schedule) badDisks(out, majority []raft.ID) {
-	if s.once(3) {
+	if s.cfg.Timing == raft.DefaultTiming && s.once(2) { // with longer timeouts, the judge's bound outlasts the run
 		s.slowQuorum(out, majority)
 		return
+	}
+	timeout := s.cfg.Timing.ElectionMax
+	if s.leases() { // the run has no forced timeout
+		s.put(3*timeout, script.Transfer{To: out[0]})
 	}
 	if s.once(3) {
 		s.slowWrites()
@@ -33,7 +37,6 @@ func (s *schedule) badDisks(out, majority []raft.ID) {
 	if !s.once(4) {
 		s.bareQuorum(slices.Concat(out, majority))
 	}
-	timeout := s.cfg.Timing.ElectionMax
 	first := s.below(len(out)) // this disk is bad in any case
 	for i, id := range out {
 		if i != first && s.once(2) {
@@ -62,12 +65,18 @@ func (s *schedule) slowWrites() {
 	s.put(s.end-timeout-time.Microsecond, script.Disk{Write: s.cfg.Disk})
 }
 
-// slowQuorum leaves a bare majority in which some followers write more slowly than any election
-// allows. The cluster serves only as long as it keeps its leader.
+// slowQuorum makes so many disks slow that each commit needs a slow follower, whichever server
+// leads. No election can succeed then, so the cluster serves only while it keeps its leader.
 func (s *schedule) slowQuorum(out, majority []raft.ID) {
 	timeout := s.cfg.Timing.ElectionMax
-	followers := slices.Concat(out[1:], majority)
-	needed := raft.Quorum(s.cfg.Servers) - 1
-	s.put(s.end, script.Crash{Servers: servers(followers[needed:]...)})
-	s.put(s.end, script.SlowDisk{Servers: servers(followers[:1+s.below(needed)]...), Write: s.between(2*timeout, 4*timeout)})
+	slow := slices.Clone(majority[:2+s.below(len(majority)-1)])
+	for _, id := range out {
+		if s.once(2) {
+			s.put(0, script.Crash{Servers: servers(id)})
+		} else {
+			slow = append(slow, id)
+		}
+	}
+	// There must be a leader by then, even after many split votes.
+	s.put(s.end+12*timeout, script.SlowDisk{Servers: servers(slow...), Write: s.between(2*timeout, 4*timeout)})
 }
