@@ -72,6 +72,9 @@ type Status struct {
 	LeaseEnds TimerKey
 	// Transferee is the target of a leadership transfer, or None.
 	Transferee ID
+	// Yielding is true while a leader sends nothing because disks hang, so that another
+	// server can take over.
+	Yielding bool
 	// Config is the configuration in force, and ConfigIndex the index of its entry, or 0
 	// for the initial one. It is committed if ConfigIndex is at most Commit. Config has
 	// no voters if a machine does not support membership changes.

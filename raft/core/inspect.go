@@ -190,7 +190,7 @@ func (n *Node) Inspect(st *raft.Status) {
 	st.Sticky = n.sticks()
 	st.LastSave, st.DurableSave = n.disk.last, n.disk.done
 	st.Uncommitted, st.UncommittedLimit, st.Window = n.uncommitted, n.limits.Uncommitted, window
-	st.Transferee = n.handover.to
+	st.Transferee, st.Yielding = n.handover.to, n.yielding > 0
 	at := n.inForce()
 	st.ConfigIndex, st.Quorum = at.index, raft.Quorum(bits.OnesCount32(n.voters))
 	st.Config.Voters = at.config.Voters

@@ -1,6 +1,7 @@
 package liveness
 
 import (
+	"slices"
 	"strconv"
 	"testing"
 
@@ -43,6 +44,10 @@ type ignoresFullDisk struct {
 
 func (m ignoresFullDisk) Step(ev raft.Event, out *raft.Effects) {
 	switch ev := ev.(type) {
+	case *raft.Start:
+		if m.leader { // it would take the full disk for a hanging one
+			ev.Without = append(slices.Clip(ev.Without), "yield-when-stalled")
+		}
 	case *raft.TimerFired:
 		ev.DiskFull = ev.DiskFull && !m.leader
 	case *raft.Deliver:

@@ -11,14 +11,18 @@ import (
 // Slow and hanging disks as lasting faults. Only code with the feature raft.NeedsSlowDisks gets them.
 
 const (
-	// badDisksEvery selects the runs with bad disks among those with lasting faults.
-	badDisksEvery = 2
+	// badDisksEvery selects the runs with bad disks, as lastingEvery does.
+	badDisksEvery = 13
 	// badDiskTimeouts is the number of election timeouts by which these runs are longer: a leader
 	// takes a while to tell a hanging disk from a slow one.
 	badDiskTimeouts = 30
 	// hanging is a write time that outlasts any run.
 	hanging = 1000 * time.Hour
 )
+
+func drawsBadDisks(o *Options, seed uint64) bool {
+	return seed%badDisksEvery == 0 && seed%lastingEvery != 0 && slices.Contains(o.Features, raft.NeedsSlowDisks)
+}
 
 // badDisks draws the faults of a run with bad disks. The first leader is out[0].
 func (s *schedule) badDisks(out, majority []raft.ID) {
@@ -69,6 +73,7 @@ func (s *schedule) slowWrites() {
 // leads. No election can succeed then, so the cluster serves only while it keeps its leader.
 func (s *schedule) slowQuorum(out, majority []raft.ID) {
 	timeout := s.cfg.Timing.ElectionMax
+	s.cfg.Reorder = 0 // late replies could cost the leader its quorum
 	slow := slices.Clone(majority[:2+s.below(len(majority)-1)])
 	for _, id := range out {
 		if s.once(2) {

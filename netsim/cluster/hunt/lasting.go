@@ -23,7 +23,7 @@ func (s *schedule) lasting(o *Options) {
 	timeout := s.cfg.Timing.ElectionMax
 	// The rest of the run must exceed the judge's bound for a client.
 	rest := 16*timeout + time.Duration(o.Servers)*500*time.Millisecond + time.Duration(o.Clients*s.cfg.Window)*timeout/4 + time.Second
-	badDisks := slices.Contains(o.Features, raft.NeedsSlowDisks) && s.seed/lastingEvery%badDisksEvery == 0
+	badDisks := drawsBadDisks(o, s.seed)
 	if badDisks {
 		rest += badDiskTimeouts * timeout
 	}

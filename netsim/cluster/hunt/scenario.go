@@ -147,7 +147,7 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
 		cfg.Reads = kv.ReadsByIndex
 	}
-	if seed%lastingEvery == 0 {
+	if seed%lastingEvery == 0 || drawsBadDisks(&o, seed) {
 		s := schedule{dice: d, cfg: cfg}
 		s.lasting(&o)
 		return s.scenario(&o)

@@ -51,6 +51,16 @@ func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []ra
 	}
 }
 
+// noteYield narrates that a leader begins or ceases to yield.
+func (n *Narrator) noteYield(s Server, yielded bool) {
+	switch st := s.Status; {
+	case st.Yielding && !yielded:
+		n.add(NoteOther, s.ID, st.Term, "%s stops its heartbeats: it cannot commit while disks hang, and another leader might", words.Name(s.ID))
+	case yielded && !st.Yielding && st.Role == raft.Leader:
+		n.add(NoteOther, s.ID, st.Term, "%s sends heartbeats again", words.Name(s.ID))
+	}
+}
+
 // leadersTerm returns the term of a leader's message, which is lower than that of a server that
 // accepts stale appends. For other messages it returns own.
 func leadersTerm(message any, own raft.Term) raft.Term {

@@ -31,6 +31,7 @@ type before struct {
 	commit, config raft.Index
 	applied        raft.Index
 	preVoting      bool
+	yielding       bool
 	votes          []raft.ID
 	joint          raft.Config // the configuration, if it has Outgoing
 	next           raft.Index  // a leader's next index for the sender of the current message
@@ -97,7 +98,7 @@ func (n *Narrator) Action(text string, fault bool) {
 // Remember keeps a server's status before the world reads the new one.
 func (n *Narrator) Remember(st *raft.Status) {
 	was := &n.was
-	was.applied = st.Applied
+	was.applied, was.yielding = st.Applied, st.Yielding
 	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
 	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
 	if was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...); len(was.joint.Outgoing) > 0 {
@@ -111,6 +112,7 @@ func (n *Narrator) Status(s Server) {
 	n.notePreVote(s, was.preVoting)
 	n.noteConfig(s, was.config)
 	n.noteRole(s, was.role, was.term, was.votes)
+	n.noteYield(s, was.yielding)
 	n.noteCommit(s, was.role, was.commit)
 }
 
