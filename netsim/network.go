@@ -17,6 +17,8 @@ type Network struct {
 	Detour Range
 	// Disk is the duration of a durable write, except on the disks set by SetDisk.
 	Disk time.Duration
+	// Bandwidth limits each directed link, for the messages of SendSized.
+	Bandwidth Bandwidth
 }
 
 // Loss is the reason why a message did not arrive.
@@ -74,6 +76,9 @@ func (s *Sim) Cut(from, to NodeID, cut bool) {
 		return
 	}
 	s.cuts = slices.Insert(s.cuts, i, c)
+	if lines := s.nodes[from].lines; int(to) < len(lines) {
+		lines[to] = line{}
+	}
 	for j := range s.queue.slab {
 		if it := &s.queue.slab[j]; it.live && it.kind == Delivery && it.peer == from && it.node == to && !s.playback {
 			s.lose(uint32(j), LostCut, s.now)
@@ -116,8 +121,9 @@ func (s *Sim) SetNetwork(n Network) {
 // Network returns the properties of all links.
 func (s *Sim) Network() Network { return s.net }
 
-// MaxLatency returns the longest latency of any link. It includes Network.Detour, but not
-// the default delay of reordered messages.
+// MaxLatency returns the longest latency of any link. It includes Network.Detour and the
+// transmission of the largest message so far, but neither the default delay of reordered
+// messages nor the wait in a queue.
 func (s *Sim) MaxLatency() time.Duration {
 	return s.MaxLatencyOf(func(_, _ NodeID) bool { return true })
 }
@@ -133,7 +139,7 @@ func (s *Sim) MaxLatencyOf(selects func(from, to NodeID) bool) time.Duration {
 	if s.net.Reorder > 0 {
 		most += s.net.Detour.Max
 	}
-	return most
+	return most + s.net.Bandwidth.Time(s.largest)
 }
 
 func (s *Sim) latency(from, to NodeID) Range {
@@ -164,7 +170,7 @@ func (s *Sim) Send(from, to NodeID, payload any, digest uint64, cause EventID) E
 	} else {
 		fate := s.fate(from, to, digest)
 		if !smooth {
-			s.sendWithFaults(i, it, lat, fate)
+			s.sendWithFaults(i, it, s.now, lat, fate)
 			return number
 		}
 		it.due = s.now + Time(lat.at(fate))
@@ -185,9 +191,10 @@ func (s *Sim) isReliable() bool {
 	return len(s.cuts) == 0 && s.net.Loss|s.net.Duplicate|s.net.Reorder == 0
 }
 
-// sendWithFaults sends a message through a network with cuts, loss, duplication or reordering.
-func (s *Sim) sendWithFaults(i uint32, it *item, lat Range, fate uint64) {
-	it.due = s.now + Time(s.travel(lat, fate))
+// sendWithFaults sends a message through a network with cuts, loss, duplication or reordering. Its
+// latency counts from the time leaves.
+func (s *Sim) sendWithFaults(i uint32, it *item, leaves Time, lat Range, fate uint64) {
+	it.due = leaves + Time(s.travel(lat, fate))
 	it.at = it.due
 	switch {
 	case s.IsCut(it.peer, it.node):
@@ -204,7 +211,7 @@ func (s *Sim) sendWithFaults(i uint32, it *item, lat Range, fate uint64) {
 		second := *it
 		s.messages++
 		second.number, second.copy = s.messages, true
-		second.due = s.now + Time(s.travel(lat, Mix(fate, 4)))
+		second.due = leaves + Time(s.travel(lat, Mix(fate, 4)))
 		second.at = second.due
 		s.queue.push(second)
 	}

@@ -71,6 +71,7 @@ type Sim struct {
 	cuts     []Cut
 	cutRows  [][2]uint64
 	slow     []slowLink
+	largest  int // size of the largest message of SendSized, in bytes
 	echoes   echoes
 	messages EventID
 	playback bool // see PlayBack
@@ -85,6 +86,7 @@ type node struct {
 	disk   disk
 
 	hardware hardware
+	lines    []line // queues of its links by receiver, as far as SendSized has used them
 }
 
 // timer is updated lazily. Setting a running timer again usually changes only its
@@ -147,6 +149,7 @@ func (s *Sim) Clone() *Sim {
 	for i := range c.nodes {
 		c.nodes[i].timers = slices.Clone(c.nodes[i].timers)
 		c.nodes[i].held = slices.Clone(c.nodes[i].held)
+		c.nodes[i].lines = slices.Clone(c.nodes[i].lines)
 	}
 	c.cuts = slices.Clone(s.cuts)
 	c.cutRows = slices.Clone(s.cutRows)

@@ -65,6 +65,10 @@
 //     that is more.
 //   - All other fields of a message take less than 256 bytes.
 //
+// Order: messages may overtake each other. But package raft/core takes entries or a chunk
+// for lost if a later heartbeat arrives first, and sends them again. So keep the order on a
+// slow link.
+//
 // The memory that the decoders allocate is proportional to their input. Check the length
 // of a message before you read it from the network.
 package raft

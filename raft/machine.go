@@ -59,6 +59,7 @@ type Feature string
 const (
 	NeedsLimits     Feature = "limits"     // Start.Limits
 	NeedsSlowDisks  Feature = "slow disks" // Deliver.DiskSlow
+	NeedsBandwidth  Feature = "bandwidth"  // links on which messages queue up
 	NeedsReads      Feature = "reads"      // Read
 	NeedsSnapshots  Feature = "snapshots"  // Compact
 	NeedsMembership Feature = "membership" // ChangeMembership

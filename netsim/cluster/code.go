@@ -31,7 +31,7 @@ type Code struct {
 
 // asked lists the features that a World uses. A rule for any other feature has no effect in a
 // World.
-var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks}
+var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks, raft.NeedsBandwidth}
 
 // offered yields the rules that can have an effect in a World.
 func (c *Code) offered(yield func(*raft.Rule) bool) {

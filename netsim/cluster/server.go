@@ -75,7 +75,7 @@ func (w *World) start(s *server) {
 	}
 	w.startRaft(s, &raft.Start{
 		ID: s.id, Servers: script.FirstServers(w.cfg.Servers), Timing: w.cfg.Timing,
-		Limits: raft.Limits{Chunk: chunkOf(w.cfg.Snapshot), Uncommitted: w.cfg.Uncommitted},
+		Limits: raft.Limits{Batch: batchOf(&w.cfg), Chunk: chunkOf(w.cfg.Snapshot), Uncommitted: w.cfg.Uncommitted},
 		State:  s.disk.state, Snapshot: s.disk.snapshot, Without: w.off(),
 	})
 }
@@ -428,6 +428,10 @@ func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID
 		return
 	}
 	w.judge.Sent(s.id, to, m)
+	if w.cfg.Bandwidth != 0 {
+		w.sendLimited(s, to, m, cause)
+		return
+	}
 	w.sim.Send(s.node, serverNode(to), m, w.digestToSend(m), cause)
 }
 

@@ -130,6 +130,7 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 		code: code, rules: code.RuleNames(), cfg: cfg, opt: opt,
 		sim: netsim.New(cfg.Seed, script.MaxServers+script.MaxClients+1, netsim.Network{
 			Latency: cfg.Latency, Loss: cfg.Loss, Duplicate: cfg.Duplicate, Reorder: cfg.Reorder, Disk: cfg.Disk,
+			Bandwidth: cfg.Bandwidth,
 		}),
 		servers: make([]server, cfg.Servers),
 		shelf:   new(shelf),
@@ -464,7 +465,11 @@ func (w *World) deliverRaft(s *server, from raft.ID, m raft.Message) {
 	w.evDeliver.From, w.evDeliver.Msg, w.evDeliver.DiskFull = from, m, w.sim.Full(s.node)
 	w.evDeliver.DiskSlow = w.sim.WriteLasts(s.node, w.cfg.Timing.Heartbeat)
 	w.obs.delivering(s, from, m)
-	w.driveRaft(s, &w.evDeliver)
+	if w.cfg.Bandwidth != 0 {
+		w.receiveLimited(s)
+	} else {
+		w.driveRaft(s, &w.evDeliver)
+	}
 	w.obs.delivered(s, from, m)
 }
 

@@ -124,7 +124,8 @@ func (n *Node) AppendState(b []byte) []byte {
 		}
 		num(p.offset)
 		num(p.ahead)
-		num(uint64(p.idle))
+		num(p.overdue)
+		num(p.sentIn)
 	}
 	num(uint64(n.filled))
 	num(uint64(n.uncommitted))

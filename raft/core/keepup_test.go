@@ -103,9 +103,11 @@ func TestTheEntriesKeptBehindASnapshotAreBounded(t *testing.T) {
 
 func TestChunksOfASnapshotMayOvertakeEachOther(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
-	for range 3 { // no progress for an election timeout: all chunks count as lost
-		b.net = nil
-		b.fire(leader, raft.TimerHeartbeat)
+	state, first := b.states[4], *b.net[0].msg.(*raft.InstallSnapshot)
+	for offset := 16; offset < len(state); offset += 16 { // the lost chunks were only late
+		m := first
+		m.Offset, m.Data = uint64(offset), []byte(state[offset:min(offset+16, len(state))])
+		b.net = append(b.net, envelope{leader.id, far.id, &m})
 	}
 	rounds := 0
 	for ; far.applied == 0 && len(b.net) > 0; rounds++ {

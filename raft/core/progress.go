@@ -40,11 +40,11 @@ type progress struct {
 	inFlight int
 
 	// The snapshot in transfer, nil in other states. The follower has its first offset
-	// bytes, and the leader has sent the first ahead bytes. idle counts the heartbeats
-	// since offset last changed.
-	snapshot      *raft.Snapshot
-	offset, ahead uint64
-	idle          int
+	// bytes, and the leader has sent the first ahead bytes. The chunks before overdue are no
+	// longer in flight.
+	snapshot               *raft.Snapshot
+	offset, ahead, overdue uint64
+	sentIn                 uint64 // the round of heartbeats in which the last chunk left
 }
 
 // newProgress returns a new leader's view of a follower. last is the leader's last index. A
@@ -99,7 +99,7 @@ func (p *progress) sent(last raft.Index) {
 // become changes the state. Requests in flight no longer count.
 func (p *progress) become(state raft.PeerState) {
 	p.state, p.inFlight = state, 0
-	p.snapshot, p.offset, p.ahead, p.idle = nil, 0, 0, 0
+	p.snapshot, p.offset, p.ahead, p.overdue, p.sentIn = nil, 0, 0, 0, 0
 }
 
 // acknowledged records that the follower's log matches the leader's up to i.

@@ -51,7 +51,7 @@ func (n *Node) read(ev *raft.Read, out *raft.Effects) {
 	underWay := len(r.waiting.live()) > 0
 	r.waiting.push(read{handle: ev.Handle, index: n.readIndex(), round: r.round + 1})
 	if !underWay {
-		n.heartbeatForReads(out)
+		n.heartbeat(out)
 	}
 }
 
@@ -107,7 +107,7 @@ func (n *Node) confirmRounds(out *raft.Effects) {
 	}
 	r.waiting.drop(served)
 	if served > 0 && len(r.waiting.live()) > 0 && r.waiting.live()[0].round > r.round {
-		n.heartbeatForReads(out)
+		n.heartbeat(out)
 	}
 }
 

@@ -139,37 +139,24 @@ func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
 // election (§5.2). The replies also reveal the loss of an append or of its reply: either
 // the follower lacks the entry before next, or it has all of them. In addition, each
 // round of heartbeats confirms that this server still leads (§8).
-func (n *Node) heartbeat(out *raft.Effects) { n.sendRound(false, out) }
-
-// heartbeatForReads starts a round before the heartbeat interval has passed.
-func (n *Node) heartbeatForReads(out *raft.Effects) { n.sendRound(true, out) }
-
-// sendRound sends a round of heartbeats. An early round repeats no chunk of a snapshot.
-// During such a transfer it also lets the heartbeat timer run on: otherwise frequent reads
-// would postpone the repetition of a lost chunk forever.
-func (n *Node) sendRound(early bool, out *raft.Effects) {
+func (n *Node) heartbeat(out *raft.Effects) {
 	if n.yielding > 0 {
 		return
 	}
 	n.beginRound(out)
 	n.filled = 0
 	n.saveWaiting(out)
-	restart := true
 	for i := range n.peers {
 		if i == n.self {
 			continue
 		}
 		n.sendAppend(i, nil, out)
-		if !early {
-			n.repeatChunk(i, out)
-		} else if n.peers[i].state == raft.PeerSnapshot {
-			restart = false
+		if p := &n.peers[i]; p.state == raft.PeerSnapshot && !n.on(repeatOnlyLostChunks) {
+			n.sendChunk(i, p.offset, out)
 		}
 	}
 	n.remindTransferee(out)
-	if restart {
-		n.setHeartbeatTimer(out)
-	}
+	n.setHeartbeatTimer(out)
 	n.confirmRounds(out)
 }
 
@@ -203,6 +190,9 @@ func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, ou
 			n.handOver(from, out)
 		}
 		n.advanceCommit(out)
+		if p.state == raft.PeerSnapshot && m.Round > p.sentIn {
+			n.repeatChunk(from, out)
+		}
 	} else {
 		next := n.backUp(m)
 		if n.on(nextAboveMatch) {

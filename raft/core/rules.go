@@ -248,6 +248,11 @@ var (
 		Defends: "progress", Section: "§7", Needs: raft.NeedsSnapshots,
 		Summary: "A follower that needs compacted entries receives a snapshot.",
 	})
+	repeatOnlyLostChunks = table.Add(raft.Rule{
+		Name: "repeat-only-lost-chunks", Kind: raft.Liveness, Site: "raft/core/replication.go:heartbeat",
+		Defends: "progress", Section: "follows from §7", Needs: raft.NeedsBandwidth,
+		Summary: "A leader repeats a chunk of a snapshot only when it is lost; without the rule, at each heartbeat, so that the copies fill a slow link.",
+	})
 	chunksInOrder = table.Add(raft.Rule{
 		Name: "chunks-in-order", Kind: raft.Safety, Site: "raft/core/snapshot.go:receive",
 		Defends: "state machine safety", Section: "§7", Needs: raft.NeedsSnapshots,

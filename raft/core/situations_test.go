@@ -315,6 +315,20 @@ var switches = []struct {
 	{"send-snapshot", "s3 applied 4", "s3 applied 0", func(off []string) string {
 		return fmt.Sprintf("s3 applied %d", farBehind(off...).nodes[2].applied)
 	}},
+	{"repeat-only-lost-chunks", "0 chunks", "1 chunks", func(off []string) string {
+		b := newBench(3, off...)
+		n := b.elect(1)
+		b.crash(b.nodes[2], 0)
+		b.silence(n)
+		b.propose(n, 100)
+		b.settle()
+		b.propose(n, 1)
+		b.settle()
+		b.compact(n, n.applied)
+		b.propose(n, 1) // it starts the transfer
+		b.fire(n, raft.TimerHeartbeat)
+		return fmt.Sprintf("%d chunks", len(sends[*raft.InstallSnapshot](n)))
+	}},
 	{"chunks-in-order", "14 bytes", "16 bytes", func(off []string) string {
 		b := plain(3, off...)
 		n := b.nodes[0]

@@ -2,7 +2,6 @@ package core
 
 import (
 	"slices"
-	"time"
 
 	"raftarium/raft"
 )
@@ -25,9 +24,13 @@ func (n *Node) compact(ev *raft.Compact) {
 	n.disk.same = max(n.disk.same, ev.Index)
 }
 
-// maxKept is the maximum number of entries that a leader keeps in memory although a
-// snapshot covers them. Their limit in bytes is a full window of appends.
+// maxKept is the number of entries that a leader may keep in memory although a snapshot
+// covers them. Their limit in bytes is a full window of appends. For a large snapshot both
+// limits grow, so that entries stay as long as they are cheaper to send than the snapshot.
 const maxKept = window * maxBatch / 2
+
+// keptEntrySize is the assumed size of a small entry, in bytes.
+const keptEntrySize = 32
 
 // compactionFloor returns the index up to which a leader removes entries from memory after a
 // snapshot at index i. It keeps the entries that it must still send to followers that
@@ -49,7 +52,9 @@ func (n *Node) compactionFloor(i raft.Index) raft.Index {
 		}
 		lowest = min(lowest, has)
 	}
-	return n.log.fits(max(lowest, n.log.floor, i-min(i, maxKept)), i, window*n.limits.Batch)
+	size := len(n.snapshot.Data)
+	entries, bytes := raft.Index(max(maxKept, size/keptEntrySize)), max(window*n.limits.Batch, size)
+	return n.log.fits(max(lowest, n.log.floor, i-min(i, entries)), i, bytes)
 }
 
 // restore replaces the log and the service's state with a snapshot.
@@ -112,25 +117,26 @@ func (n *Node) sendChunk(to int, offset uint64, out *raft.Effects) {
 	p := &n.peers[to]
 	s := p.snapshot
 	end := min(offset+n.chunk(s), uint64(len(s.Data)))
-	p.ahead = max(p.ahead, end)
+	p.ahead, p.sentIn = max(p.ahead, end), n.reading.round
 	out.Send(n.servers[to], n.afterState(), &raft.InstallSnapshot{
 		Term: n.term, LastIndex: s.Index, LastTerm: s.Term, Config: s.Config,
 		Size: uint64(len(s.Data)), Offset: offset, Data: s.Data[offset:end:end],
 	})
 }
 
-// repeatChunk resends the first unacknowledged chunk in each heartbeat interval, because
-// the chunk or its reply may be lost. Without progress for the minimum election timeout, which
-// is longer than any round trip, all chunks in flight count as lost.
+// repeatChunk resends the first unacknowledged chunk. The follower has answered a heartbeat
+// that left after all chunks, so this chunk or its reply is lost. A timeout could not tell a
+// lost chunk from one that waits for a slow link, and each copy would slow the link further.
 func (n *Node) repeatChunk(to int, out *raft.Effects) {
 	p := &n.peers[to]
-	if p.state != raft.PeerSnapshot {
-		return
+	switch {
+	case n.yielding > 0:
+	case p.offset == 0 && p.snapshot.Index < n.log.floor:
+		n.startSnapshot(to, out) // after the old snapshot, it would need the latest one too
+	default:
+		p.overdue = p.ahead
+		n.sendChunk(to, p.offset, out)
 	}
-	if p.idle++; time.Duration(p.idle)*n.timing.Heartbeat > n.timing.ElectionMin {
-		p.ahead, p.idle = p.offset, 0
-	}
-	n.sendChunk(to, p.offset, out)
 }
 
 // handleInstallSnapshotReply records how much of the snapshot the follower has, and sends
@@ -147,9 +153,13 @@ func (n *Node) handleInstallSnapshotReply(from int, m *raft.InstallSnapshotReply
 	}
 	switch have := min(m.Have, uint64(len(p.snapshot.Data))); {
 	case have > p.offset:
-		p.offset, p.ahead, p.idle = have, max(p.ahead, have), 0
+		p.offset, p.ahead = have, max(p.ahead, have)
+		if have < p.overdue && n.yielding == 0 {
+			n.sendChunk(from, have, out) // it is lost too
+		}
 	case have < p.offset && m.Offset == p.offset:
-		p.offset, p.ahead = have, have
+		p.offset, p.ahead, p.overdue = have, have, 0
+		n.repeatChunk(from, out)
 	default:
 		return
 	}

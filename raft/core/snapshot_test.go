@@ -156,11 +156,9 @@ func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 		b.flush(far)
 	}
 	b.net = nil
-	b.fire(leader, raft.TimerHeartbeat)
-	for i := len(b.net) - 1; i >= 0; i-- {
-		if _, chunk := b.net[i].msg.(*raft.InstallSnapshot); !chunk {
-			b.net = append(b.net[:i], b.net[i+1:]...)
-		}
+	b.fire(leader, raft.TimerHeartbeat) // reveals that the chunks are lost
+	for len(b.net) > 0 && b.net[0].msg.Kind() != raft.KindInstallSnapshot {
+		b.deliver(0, false)
 	}
 	if len(b.net) != 1 || leader.st.Peers[1].State != raft.PeerSnapshot {
 		t.Fatalf("under way is %+v", b.net)
@@ -285,32 +283,66 @@ func TestSection7AFollowerThatWaitsForASnapshotConfirmsReads(t *testing.T) {
 	}
 }
 
-func TestReadsNeitherRepeatAChunkNorPostponeItsRepetition(t *testing.T) {
+func TestLeaderRepeatsNoChunkThatMayBeInFlight(t *testing.T) {
+	b, leader, far := sendingASnapshot(t)
+	for range 20 { // the link is slow
+		b.fire(leader, raft.TimerHeartbeat)
+		b.read(leader, false)
+	}
+	chunks := 0
+	for len(b.net) > 0 {
+		if b.net[0].msg.Kind() == raft.KindInstallSnapshot {
+			chunks++
+		}
+		b.deliver(0, false)
+		b.flush(far)
+	}
+	if want := (len(b.states[4]) + 15) / 16; chunks != want || far.applied != 4 {
+		t.Errorf("s3 applied %d after %d chunks, want %d chunks", far.applied, chunks, want)
+	}
+}
+
+func TestReadsDoNotPostponeTheRepetitionOfAChunk(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.net = nil // the chunk is lost
-	for range 20 {
-		first := b.read(leader, false)
-		for _, timer := range leader.out.Timers {
-			if timer.Key == raft.TimerHeartbeat {
-				t.Fatal("a read restarts the heartbeat timer")
-			}
-		}
-		second := b.read(leader, false) // it waits for the next round
-		for len(b.net) > 0 {
-			if _, chunk := b.net[0].msg.(*raft.InstallSnapshot); chunk {
-				t.Fatal("a read repeats a chunk")
-			}
-			b.deliver(0, false)
-		}
-		b.served(t, first, 4)
-		b.served(t, second, 4)
-	}
-	for range 20 {
-		b.fire(leader, raft.TimerHeartbeat)
-		b.settle()
-	}
-	if far.applied != 4 {
+	b.read(leader, false)
+	if b.settle(); far.applied != 4 {
 		t.Errorf("s3 applied %d", far.applied)
+	}
+}
+
+func TestFollowerThatHasNoChunkGetsTheLatestSnapshot(t *testing.T) {
+	b, leader, far := sendingASnapshot(t)
+	b.crash(far, 0)
+	b.silence(leader)
+	b.propose(leader, 1)
+	b.settle()
+	b.compact(leader, 5)
+	b.start(far)
+	b.fire(leader, raft.TimerHeartbeat)
+	for far.st.Have == 0 && len(b.net) > 0 {
+		b.deliver(0, false)
+	}
+	if far.st.Incoming.Index != 5 {
+		t.Errorf("s3 receives the snapshot at index %d", far.st.Incoming.Index)
+	}
+}
+
+// Otherwise a transfer under writes would be followed by the next one, forever.
+func TestLeaderKeepsEntriesUpToTheSizeOfItsSnapshot(t *testing.T) {
+	for size, want := range map[int]raft.PeerState{100: raft.PeerSnapshot, 1 << 20: raft.PeerReplicate} {
+		b := limited(raft.Limits{Batch: 1000})
+		n := b.elect(1)
+		for range 100 { // s3 replies, but its link is slow
+			b.propose(n, 100)
+			b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: n.last()})
+			b.flush(n)
+		}
+		b.step(n, &raft.Compact{Index: n.applied, State: make([]byte, size)})
+		b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+		if got := n.st.Peers[1].State; got != want {
+			t.Errorf("beside a snapshot of %d bytes, s3 is in state %v, want %v", size, got, want)
+		}
 	}
 }
 

@@ -61,18 +61,19 @@ func TestYieldingIsNarrated(t *testing.T) {
 }
 
 // Exercises and other Rafts owe nothing beside such faults.
-func TestOnlyCodeWithTheRulesGetsLastingBadDisks(t *testing.T) {
+func TestOnlyCodeWithTheRulesGetsBadDisksAndSlowLinks(t *testing.T) {
 	for name, code := range implementations() {
-		drawn := false
+		drawn, limited := false, false
 		for seed := range uint64(200) {
 			sc := hunt.Scenario(hunt.Default(code), seed)
 			for _, step := range sc.Steps {
 				d, ok := step.Action.(script.SlowDisk)
 				drawn = drawn || ok && d.Write > time.Hour
 			}
+			limited = limited || sc.Config.Bandwidth != 0
 		}
-		if drawn != (name == "builtin") {
-			t.Errorf("%s: bad disks are drawn: %t", name, drawn)
+		if want := name == "builtin"; drawn != want || limited != want {
+			t.Errorf("%s: bad disks are drawn: %t, slow links: %t", name, drawn, limited)
 		}
 	}
 }

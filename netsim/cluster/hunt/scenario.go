@@ -148,6 +148,11 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
 		cfg.Reads = kv.ReadsByIndex
 	}
+	if drawsSlowLinks(&o, seed) {
+		s := schedule{dice: d, cfg: cfg}
+		s.slowLinks()
+		return s.scenario(&o)
+	}
 	if seed%lastingEvery == 0 || drawsBadDisks(&o, seed) {
 		s := schedule{dice: d, cfg: cfg}
 		s.lasting(&o)

@@ -58,6 +58,10 @@ func (c *Config) Value(name string) string {
 		return c.Duplicate.String()
 	case "reorder":
 		return c.Reorder.String()
+	case "bandwidth":
+		if c.Bandwidth != 0 {
+			return c.Bandwidth.String()
+		}
 	case "disk":
 		return durationString(c.Disk)
 	case "for":
@@ -100,6 +104,7 @@ func (c *Config) Value(name string) string {
 
 // written is the value of a header line in a saved file. It also has the values that
 // [Config.Value] leaves out, so that the file keeps its meaning when a default changes.
+// An unlimited bandwidth stays out, because its line would need a newer format.
 func (c *Config) written(name string) string {
 	if value := c.Value(name); value != "" {
 		return value
@@ -183,6 +188,8 @@ func (p *parser) value(c *Config) (err *Error) {
 		c.Duplicate, err = p.ratio()
 	case "reorder":
 		c.Reorder, err = p.ratio()
+	case "bandwidth":
+		c.Bandwidth, err = p.bandwidth()
 	case "disk":
 		c.Disk, err = p.duration(p.next())
 	case "for":
@@ -218,6 +225,19 @@ func (p *parser) value(c *Config) (err *Error) {
 	}
 	return err
 }
+
+// bandwidth reads a bandwidth, or "unlimited".
+func (p *parser) bandwidth() (netsim.Bandwidth, *Error) {
+	t := p.next()
+	b, err := netsim.ParseBandwidth(t.lower())
+	if err != nil {
+		return 0, p.needs(t, bandwidths)
+	}
+	return b, nil
+}
+
+// bandwidths describes the valid values of the header line "bandwidth".
+const bandwidths = "bits per second from 1kbit to 1000Gbit, or `unlimited`"
 
 // bug reads the name of a seeded bug, or "none".
 func (p *parser) bug() (string, *Error) {

@@ -247,6 +247,9 @@ func (g generator) config() Config {
 		Reads: kv.Reads(g.IntN(3)),
 	}
 	if g.IntN(2) == 0 {
+		c.Bandwidth = max(netsim.Bandwidth(g.Int64N(int64(netsim.MaxBandwidth))>>g.IntN(32)), netsim.MinBandwidth)
+	}
+	if g.IntN(2) == 0 {
 		c.Snapshot = g.number(MinSnapshot, MaxSnapshot)
 	}
 	if g.IntN(2) == 0 {
@@ -266,6 +269,9 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 		got := g.config()
 		for _, h := range Headers() {
 			value := cmp.Or(want.written(h.Name), "none")
+			if h.Name == "bandwidth" {
+				value = want.Bandwidth.String()
+			}
 			if err := got.Set(h.Name, value); err != nil {
 				t.Fatalf("%s %s: %v", h.Name, value, err)
 			}

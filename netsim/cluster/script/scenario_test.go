@@ -39,7 +39,7 @@ sessions 3
 window 4
 uncommitted 500
 reads lease
-
+bandwidth 1.5 Mbps
 at 0 partition s1 s2 | s3 s4 s5 s6 s7
 	AT 1.5s event 8123 crash leader
 at 1500ms note S1 cannot reach anybody # really
@@ -59,7 +59,7 @@ func TestScenarioDescribesTheWholeRun(t *testing.T) {
 		Workload: Appends, Keys: 4, Faults: []Fault{FaultCrash, FaultPause},
 		Timing:   raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 100 * time.Millisecond, ElectionMax: 200 * time.Millisecond},
 		Snapshot: 1000, Sessions: 3, Window: 4, Uncommitted: 500,
-		Reads: kv.ReadsByLease,
+		Reads: kv.ReadsByLease, Bandwidth: 1_500_000,
 	}
 	if !reflect.DeepEqual(sc.Config, want) {
 		t.Errorf("configuration is\n%+v, want\n%+v", sc.Config, want)

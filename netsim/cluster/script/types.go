@@ -44,6 +44,8 @@ type Config struct {
 	Uncommitted int
 	Reads       kv.Reads // how servers answer Gets
 	Given       Given    // the disks at the start
+	// Bandwidth limits each link between servers, in each direction.
+	Bandwidth netsim.Bandwidth
 }
 
 // Limits of a Config.

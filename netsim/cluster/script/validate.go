@@ -104,6 +104,9 @@ func (c *Config) checkSettings(known *Known) errorList {
 	errs.add("loss", checkRatio(c.Loss))
 	errs.add("duplicate", checkRatio(c.Duplicate))
 	errs.add("reorder", checkRatio(c.Reorder))
+	if b := c.Bandwidth; b != 0 && (b < netsim.MinBandwidth || b > netsim.MaxBandwidth) {
+		errs.add("bandwidth", at(b.String(), 1, "a link carries %s", bandwidths))
+	}
 	errs.add("disk", checkDuration(c.Disk, 0))
 	errs.add("for", checkDuration(c.For, 0))
 	if len(c.Without) > 0 {

@@ -54,6 +54,8 @@ var settings = []VerbInfo{
 		Examples: []string{"duplicate 1%"}, meant: []string{"dup", "duplication"}},
 	{Name: "reorder", Usage: "reorder PERCENT", Help: "The percentage of messages that are delayed and overtaken.",
 		Examples: []string{"reorder 1%"}, meant: []string{"reordering"}},
+	{Name: "bandwidth", Usage: "bandwidth RATE|unlimited", Help: "The bits per second on each link between servers; further messages queue up.",
+		Examples: []string{"bandwidth 10Mbit", "bandwidth unlimited"}, meant: []string{"throughput", "rate"}},
 	{Name: "disk", Usage: "disk DURATION", Help: "How long a durable write takes.",
 		Examples: []string{"disk 200us"}, meant: []string{"fsync"}},
 	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts; 0 sets no end.",

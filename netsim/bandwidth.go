@@ -1,0 +1,103 @@
+package netsim
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Bandwidth is the capacity of a link in bits per second. 0 is unlimited.
+type Bandwidth int64
+
+// The limits of a bandwidth other than 0.
+const (
+	MinBandwidth Bandwidth = 1e3
+	MaxBandwidth Bandwidth = 1e12
+)
+
+// bandwidthUnits lists the units with their number of zeros, the largest first.
+var bandwidthUnits = [...]struct {
+	name  string
+	zeros int
+}{{"Gbit", 9}, {"Mbit", 6}, {"kbit", 3}}
+
+// ParseBandwidth parses "unlimited", or a bandwidth from 1kbit to 1000Gbit, such as "10Mbit"
+// or "1.5Mbit". It ignores case.
+func ParseBandwidth(s string) (Bandwidth, error) {
+	lower := strings.ToLower(s)
+	if lower == "unlimited" {
+		return 0, nil
+	}
+	for _, unit := range bandwidthUnits {
+		num, ok := strings.CutSuffix(lower, strings.ToLower(unit.name))
+		whole, frac, _ := strings.Cut(num, ".")
+		if !ok || whole == "" || len(frac) > unit.zeros {
+			continue
+		}
+		n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", unit.zeros-len(frac)), 10, 63)
+		if b := Bandwidth(n); err == nil && b >= MinBandwidth && b <= MaxBandwidth {
+			return b, nil
+		}
+	}
+	return 0, fmt.Errorf("%q is not a bandwidth from %v to %v: write it like 10Mbit", s, MinBandwidth, MaxBandwidth)
+}
+
+// String returns the bandwidth in the format of ParseBandwidth.
+func (b Bandwidth) String() string {
+	if b == 0 {
+		return "unlimited"
+	}
+	digits := strconv.FormatInt(int64(b), 10)
+	for _, unit := range bandwidthUnits {
+		if point := len(digits) - unit.zeros; point > 0 {
+			return strings.TrimSuffix(digits[:point]+"."+strings.TrimRight(digits[point:], "0"), ".") + unit.name
+		}
+	}
+	return digits + "bit"
+}
+
+// Time returns the time to transmit a number of bytes.
+func (b Bandwidth) Time(bytes int) time.Duration {
+	if b <= 0 {
+		return 0
+	}
+	return scaled(time.Duration(bytes), 8*uint64(time.Second), uint64(b))
+}
+
+// line is the queue of a directed link.
+type line struct {
+	free    Time // end of the last transmission
+	arrives Time // arrival of the last message, without the delay of reordering
+}
+
+func (s *Sim) line(from, to NodeID) *line {
+	nd := &s.nodes[from]
+	for len(nd.lines) <= int(to) {
+		nd.lines = append(nd.lines, line{})
+	}
+	return &nd.lines[to]
+}
+
+// SendSized is like Send, for a message of so many bytes that obeys Network.Bandwidth. The
+// message waits for the earlier ones on its link, is transmitted, and then has the link's
+// latency. Only Network.Reorder changes the order of such messages. The queue has no limit, as
+// the sender of a TCP connection sees it, and a cut empties it.
+func (s *Sim) SendSized(from, to NodeID, payload any, digest uint64, bytes int, cause EventID) EventID {
+	s.messages++
+	s.largest = max(s.largest, bytes)
+	number, lat, fate := s.messages, s.latency(from, to), s.fate(from, to, digest)
+	leaves := s.now
+	if !s.IsCut(from, to) {
+		l, way := s.line(from, to), Time(lat.at(fate))
+		l.free = min(max(l.free, s.now).Add(s.net.Bandwidth.Time(bytes)), horizon)
+		l.arrives = max(l.arrives, l.free+way)
+		leaves = l.arrives - way
+	}
+	i, it := s.queue.place()
+	it.kind, it.why, it.copy = Delivery, NotLost, false
+	it.node, it.peer, it.number, it.cause = to, from, number, cause
+	it.sent, it.digest, it.payload = s.now, digest, payload
+	s.sendWithFaults(i, it, leaves, lat, fate)
+	return number
+}

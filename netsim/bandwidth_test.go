@@ -1,0 +1,70 @@
+package netsim
+
+import (
+	"slices"
+	"testing"
+	"time"
+)
+
+// arrivals returns the times and the payloads of all deliveries.
+func arrivals(s *Sim) (times []time.Duration, payloads []int) {
+	for ev := (Event{}); s.Next(horizon, &ev); {
+		if ev.Kind == Delivery {
+			times, payloads = append(times, s.Now().Duration()), append(payloads, ev.Payload.(int))
+		}
+	}
+	return times, payloads
+}
+
+func TestMessagesQueueUpOnTheirOwnLink(t *testing.T) {
+	const ms = time.Millisecond
+	s := New(1, 3, Network{Latency: Exactly(5 * ms), Bandwidth: 8_000_000}) // 1,000 bytes in 1 ms
+	s.SendSized(1, 2, 0, 0, 10_000, 0)
+	clone := s.Clone()
+	for _, s := range []*Sim{s, clone} {
+		s.SendSized(1, 2, 1, 1, 1000, 0)
+		s.SendSized(2, 1, 2, 2, 1000, 0)
+		s.SendSized(1, 3, 3, 3, 2000, 0)
+		if got, _ := arrivals(s); !slices.Equal(got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms}) {
+			t.Errorf("the messages arrive at %v", got)
+		}
+	}
+	if got := s.MaxLatency(); got != 15*ms {
+		t.Errorf("the longest latency is %v", got)
+	}
+}
+
+func TestLinkWithABandwidthKeepsTheOrder(t *testing.T) {
+	s := New(1, 2, Network{Latency: Range{0, time.Second}, Bandwidth: MaxBandwidth})
+	for i := range 100 {
+		s.SendSized(1, 2, i, uint64(i), 10, 0)
+	}
+	if _, got := arrivals(s); len(got) != 100 || !slices.IsSorted(got) {
+		t.Errorf("the order is %v", got)
+	}
+}
+
+func TestCutEmptiesTheQueue(t *testing.T) {
+	s := New(1, 2, Network{Bandwidth: 8000})
+	s.SendSized(1, 2, 0, 0, 1_000_000, 0)
+	s.Cut(1, 2, true)
+	s.SendSized(1, 2, 1, 1, 1_000_000, 0)
+	s.MendAll()
+	s.SendSized(1, 2, 2, 2, 1000, 0)
+	if got, _ := arrivals(s); !slices.Equal(got, []time.Duration{time.Second}) {
+		t.Errorf("the messages arrive at %v", got)
+	}
+}
+
+func TestParseBandwidth(t *testing.T) {
+	for text, want := range map[string]Bandwidth{"unlimited": 0, "1kbit": 1e3, "10Mbit": 1e7, "1.5Mbit": 15e5, "1.001kbit": 1001, "1000Gbit": 1e12} {
+		if got, err := ParseBandwidth(text); got != want || err != nil || want.String() != text {
+			t.Errorf("%s: got %d, %v; it prints as %v", text, got, err, want)
+		}
+	}
+	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
+		if got, err := ParseBandwidth(text); err == nil {
+			t.Errorf("%q is read as %v", text, got)
+		}
+	}
+}

@@ -1,0 +1,51 @@
+package cluster
+
+import (
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Links between servers with a limited bandwidth. The size of a message is that of its encoding.
+
+// batchOf returns the limit of one append, or 0 for the default. On a slow link it is the amount
+// that takes half a heartbeat interval, so that appends do not starve heartbeats.
+func batchOf(cfg *script.Config) int {
+	batch := raft.DefaultLimits.Batch
+	full, allowed := cfg.Bandwidth.Time(batch), cfg.Timing.Heartbeat/2
+	if full <= allowed {
+		return 0
+	}
+	return max(int(time.Duration(batch)*allowed/full), 1)
+}
+
+// sendLimited puts a message into the queue of its link.
+func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
+	digest, before := w.digestToSend(m), w.sim.MaxLatency()
+	w.buf = m.AppendTo(w.buf[:0])
+	w.sim.SendSized(s.node, serverNode(to), m, digest, len(w.buf), cause)
+	if w.sim.MaxLatency() != before { // the largest message counts for the timing requirement
+		w.judgeCalm()
+	}
+}
+
+// receiveLimited delivers the message in w.evDeliver. No Raft is faster than its links. So if a
+// message has waited in a queue and brings new entries or a new part of a snapshot, the bounds of
+// progress start again. Copies of old data earn no time.
+func (w *World) receiveLimited(s *server) {
+	saves, have := s.lastSave, s.status.Have
+	waited := w.sim.Now().Sub(w.happening.Sent) > w.sim.MaxLatency()
+	w.driveRaft(s, &w.evDeliver)
+	if waited && carriesData(w.evDeliver.Msg) && (s.lastSave != saves || s.status.Have > have) {
+		w.liveness.Disturb(liveness.Upset)
+		w.judgeCalm()
+	}
+}
+
+func carriesData(m raft.Message) bool {
+	a, ok := m.(*raft.AppendEntries)
+	return ok && len(a.Entries) > 0 || m.Kind() == raft.KindInstallSnapshot
+}

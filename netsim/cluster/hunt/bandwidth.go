@@ -1,0 +1,49 @@
+package hunt
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// slowLinksEvery selects the runs with a bandwidth, as lastingEvery does.
+const slowLinksEvery = 37
+
+// drawsSlowLinks reports whether a run has a bandwidth. It needs code that expects one, and a
+// server that can be down.
+func drawsSlowLinks(o *Options, seed uint64) bool {
+	return seed%slowLinksEvery == 0 && seed%lastingEvery != 0 && o.Servers >= 3 &&
+		slices.Contains(o.Features, raft.NeedsBandwidth) && slices.Contains(o.Features, raft.NeedsSnapshots)
+}
+
+// slowLinks draws a run in which servers return far behind, and need a snapshot of many chunks. A
+// chunk occupies its link for longer than a heartbeat interval.
+func (s *schedule) slowLinks() {
+	cfg := &s.cfg
+	cfg.Timing = raft.Timing{Heartbeat: 10 * time.Millisecond, ElectionMin: 250 * time.Millisecond, ElectionMax: 500 * time.Millisecond}
+	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: pick(s.dice, time.Millisecond, 3*time.Millisecond)}
+	cfg.Disk, cfg.Reorder = min(cfg.Disk, time.Millisecond), min(cfg.Reorder, netsim.Percent(2))
+	cfg.Uncommitted, cfg.Sessions = 0, 0
+	cfg.Workload, cfg.Keys = script.Appends, script.MaxKeys // the store grows fast
+	cfg.Snapshot = pick(s.dice, 1000, 2000)                 // four chunks
+	cfg.Bandwidth = netsim.Bandwidth(cfg.Snapshot * (40 + s.below(30)))
+	s.end = s.between(4*time.Second, 8*time.Second)
+	cfg.For = max(cfg.For, 30*time.Second) // a queue takes a while to exceed the bound
+
+	out := s.roles()[:1+s.below(cfg.Servers-raft.Quorum(cfg.Servers))]
+	s.put(0, script.Crash{Servers: servers(out...)})
+	s.put(s.end, script.Restart{Servers: servers(out...)})
+	during := s.end + s.between(0, time.Second)
+	switch s.below(4) {
+	case 0:
+		s.put(during, script.Load{Workload: script.NoWorkload})
+	case 1: // another leader must send its own snapshot
+		s.put(during, script.Crash{Servers: leader})
+	case 2: // the chunks in the queue are lost
+		s.put(during, script.Isolate{Servers: servers(out[0])})
+		s.put(during+s.between(0, time.Second), script.Heal{})
+	}
+}
