@@ -12,8 +12,8 @@ type Bandwidth int64
 
 // The limits of a bandwidth other than 0.
 const (
-	MinBandwidth Bandwidth = 1e3
-	MaxBandwidth Bandwidth = 1e12
+	MinBandwidth Bandwidth = 1000
+	MaxBandwidth Bandwidth = 1_000_000_000_000
 )
 
 // bandwidthUnits lists the units with their number of zeros, the largest first.
