@@ -71,6 +71,7 @@ type Sim struct {
 	cuts     []Cut
 	cutRows  [][2]uint64
 	slow     []slowLink
+	largest  int // size of the largest message of SendSized, in bytes
 	echoes   echoes
 	messages EventID
 	playback bool // see PlayBack
@@ -85,6 +86,7 @@ type node struct {
 	disk   disk
 
 	hardware hardware
+	lines    []line // queues of its links by receiver, as far as SendSized has used them
 }
 
 // timer is updated lazily. Setting a running timer again usually changes only its
@@ -104,6 +106,7 @@ type timer struct {
 type disk struct {
 	busy             bool
 	writing, pending uint64 // last sequence numbers
+	began            Time   // start of the write in progress
 	cause            EventID
 }
 
@@ -146,6 +149,7 @@ func (s *Sim) Clone() *Sim {
 	for i := range c.nodes {
 		c.nodes[i].timers = slices.Clone(c.nodes[i].timers)
 		c.nodes[i].held = slices.Clone(c.nodes[i].held)
+		c.nodes[i].lines = slices.Clone(c.nodes[i].lines)
 	}
 	c.cuts = slices.Clone(s.cuts)
 	c.cutRows = slices.Clone(s.cutRows)
@@ -238,7 +242,7 @@ func (s *Sim) Write(n NodeID, seq uint64, cause EventID) {
 
 func (s *Sim) startWrite(n NodeID) {
 	nd := &s.nodes[n]
-	nd.disk.busy, nd.disk.writing = true, nd.disk.pending
+	nd.disk.busy, nd.disk.writing, nd.disk.began = true, nd.disk.pending, s.now
 	i, it := s.queue.place()
 	it.kind, it.node, it.number, it.epoch = Written, n, EventID(nd.disk.writing), nd.epoch
 	it.at, it.cause = s.now+Time(s.DiskTime(n)), nd.disk.cause

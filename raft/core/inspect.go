@@ -74,6 +74,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.disk.durable))
 	num(uint64(n.disk.last))
 	num(uint64(n.disk.done))
+	num(uint64(n.disk.writing))
 	num(uint64(len(n.disk.pending.live())))
 	for _, w := range n.disk.pending.live() {
 		num(uint64(w.seq))
@@ -112,6 +113,7 @@ func (n *Node) AppendState(b []byte) []byte {
 		flag(p.level)
 		num(uint64(p.goal))
 		num(p.round)
+		num(uint64(p.writing))
 		num(uint64(p.inFlight))
 		for _, last := range p.flight[:p.inFlight] {
 			num(uint64(last))
@@ -122,10 +124,12 @@ func (n *Node) AppendState(b []byte) []byte {
 		}
 		num(p.offset)
 		num(p.ahead)
-		num(uint64(p.idle))
+		num(p.overdue)
+		num(p.sentIn)
 	}
 	num(uint64(n.filled))
 	num(uint64(n.uncommitted))
+	num(uint64(n.yielding))
 	flag(n.change.open)
 	num(uint64(n.change.handle))
 	num(uint64(n.handover.to))
@@ -187,7 +191,7 @@ func (n *Node) Inspect(st *raft.Status) {
 	st.Sticky = n.sticks()
 	st.LastSave, st.DurableSave = n.disk.last, n.disk.done
 	st.Uncommitted, st.UncommittedLimit, st.Window = n.uncommitted, n.limits.Uncommitted, window
-	st.Transferee = n.handover.to
+	st.Transferee, st.Yielding = n.handover.to, n.yielding > 0
 	at := n.inForce()
 	st.ConfigIndex, st.Quorum = at.index, raft.Quorum(bits.OnesCount32(n.voters))
 	st.Config.Voters = at.config.Voters
@@ -266,7 +270,7 @@ func (n *Node) inspectPeers(st *raft.Status) {
 		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.inFlight
 		to.Active, to.State, to.Sent = p.active, p.state, int(p.offset)
 		to.Silent, to.CaughtUp = false, true
-		if !p.active || !p.level { // rare in a healthy cluster
+		if !p.active || !p.level || p.writing > 0 { // rare in a healthy cluster
 			to.Silent, to.CaughtUp = !p.recentlyActive() && !p.fresh, p.caughtUp()
 		}
 		inspectSnapshot(&to.Snapshot, p.snapshot)

@@ -27,6 +27,8 @@ type progress struct {
 	fresh       bool   // the leader has made no quorum check in this term yet
 	round       uint64 // the last round of heartbeats that it acknowledged
 
+	writing writeAge // of its slow write, from its first early reply to its next acknowledgement
+
 	// goal is the leader's last index at the start of the current replication round;
 	// level is true if the follower reached the goal of the previous round in time. See
 	// caughtUp.
@@ -38,11 +40,11 @@ type progress struct {
 	inFlight int
 
 	// The snapshot in transfer, nil in other states. The follower has its first offset
-	// bytes, and the leader has sent the first ahead bytes. idle counts the heartbeats
-	// since offset last changed.
-	snapshot      *raft.Snapshot
-	offset, ahead uint64
-	idle          int
+	// bytes, and the leader has sent the first ahead bytes. The chunks before overdue are no
+	// longer in flight.
+	snapshot               *raft.Snapshot
+	offset, ahead, overdue uint64
+	sentIn                 uint64 // the round of heartbeats in which the last chunk left
 }
 
 // newProgress returns a new leader's view of a follower. last is the leader's last index. A
@@ -55,18 +57,24 @@ func newProgress(last raft.Index, voted bool) progress {
 // one election timeout after a reply, and for at most two.
 func (p *progress) recentlyActive() bool { return p.active || p.before }
 
+// stores reports whether the follower replies and its disk works.
+func (p *progress) stores() bool { return p.recentlyActive() && !p.writing.stalled() }
+
 // newRound starts a replication round. This happens at each quorum check, one election
 // timeout after the start of the previous round.
 func (p *progress) newRound(last raft.Index) {
 	p.level = p.match >= p.goal
 	p.goal = last
+	if p.writing > 0 {
+		p.writing.grow()
+	}
 	p.before, p.active, p.fresh = p.active, false, false
 }
 
 // caughtUp reports whether the follower replies, and received all entries of a round
 // within an election timeout (dissertation, 4.2.1). The number of entries in flight to it
 // does not count: it grows with the load and the latency.
-func (p *progress) caughtUp() bool { return p.recentlyActive() && (p.level || p.match >= p.goal) }
+func (p *progress) caughtUp() bool { return p.stores() && (p.level || p.match >= p.goal) }
 
 // ready reports whether the leader may send another append with entries.
 func (p *progress) ready() bool {
@@ -91,12 +99,12 @@ func (p *progress) sent(last raft.Index) {
 // become changes the state. Requests in flight no longer count.
 func (p *progress) become(state raft.PeerState) {
 	p.state, p.inFlight = state, 0
-	p.snapshot, p.offset, p.ahead, p.idle = nil, 0, 0, 0
+	p.snapshot, p.offset, p.ahead, p.overdue, p.sentIn = nil, 0, 0, 0, 0
 }
 
 // acknowledged records that the follower's log matches the leader's up to i.
 func (p *progress) acknowledged(i raft.Index) {
-	p.match = max(p.match, i)
+	p.match, p.writing = max(p.match, i), 0
 	p.next = max(p.next, p.match+1)
 	switch {
 	case p.state == raft.PeerSnapshot && p.match < p.snapshot.Index:
