@@ -101,6 +101,61 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 	}
 }
 
+// The numbers of keys and the sizes of values lie around each limit of the encoding.
+func TestStoreEqualsAMapAtEachBoundary(t *testing.T) {
+	sizes := []int{0, 0, 1, 0x7f, 0x80, shortValue, blockSize - 40, blockSize}
+	for _, keys := range []int{0, 1, maxCells - 1, maxCells, maxCells + 1, 2*maxCells + 1} {
+		random := rand.New(rand.NewPCG(uint64(keys), 1))
+		s, model := new(machine), map[string]string{}
+		check := func(when string) {
+			got, size := map[string]string{}, 0
+			for _, e := range s.store.inspect(nil) {
+				got[e.Key] = string(e.Value)
+			}
+			for key, value := range model {
+				if size += entrySize([]byte(key), []byte(value)); got[key] != value || string(s.store.get([]byte(key))) != value {
+					t.Fatalf("%d keys, %s: %s has a wrong value", keys, when, key)
+				}
+			}
+			if StoreSize(s) != size || StoreSize(s.Clone()) != size || len(got) > len(model) {
+				t.Fatalf("%d keys, %s: %d keys of %d bytes, want %d bytes", keys, when, len(got), StoreSize(s), size)
+			}
+		}
+		for round := range 3 {
+			for _, n := range random.Perm(keys) {
+				key, value := userKey(n), strings.Repeat(string(rune('a'+round)), sizes[random.IntN(len(sizes))]+random.IntN(2)*random.IntN(20))
+				if random.IntN(3) == 0 {
+					s.store.append(key, []byte(value))
+					value = model[string(key)] + value
+				} else {
+					s.store.put(key, []byte(value))
+				}
+				model[string(key)] = value
+			}
+			check("after writes")
+			var err error
+			if s.store, _, err = readSnapshot(Snapshot(s).State); err != nil {
+				t.Fatal(err)
+			}
+			check("after a restore")
+		}
+	}
+}
+
+func TestEmptyValuesFreeTheirKeys(t *testing.T) {
+	const keys, size = 8 * maxCells, 2000
+	s := new(machine)
+	before := liveHeap()
+	for _, value := range [][]byte{make([]byte, size), nil} {
+		for i := range keys {
+			s.store.put(userKey(i), value)
+		}
+	}
+	if held := liveHeap() - before; held > keys*size/20 || StoreSize(s) != 0 || len(s.store.inspect(nil)) > maxCells {
+		t.Errorf("%d deleted keys hold %d bytes, and the size is %d", keys, held, StoreSize(s))
+	}
+}
+
 func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
 	const keys, size = 50_000, 100
 	var s store

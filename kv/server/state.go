@@ -76,3 +76,7 @@ func (s *machine) Inspect(st *kv.ServerStatus) {
 func ValueSize(server kv.Server, key string) int {
 	return len(server.(*machine).store.get([]byte(key)))
 }
+
+// StoreSize returns the bytes of all keys and values in a server of this package. A key
+// with the empty value does not count.
+func StoreSize(server kv.Server) int { return server.(*machine).store.size }

@@ -19,7 +19,11 @@ import (
 // The last written keys, up to maxCells, are in a hash table. That is all a simulation
 // usually needs. The others are in a tree, which clones share until they write.
 // So the cost of a clone has a limit, and that of an operation is logarithmic.
+//
+// An empty value equals a missing key. Such a key leaves the tree at once, and the hash
+// table at the next flush.
 type store struct {
+	size  int     // bytes of all values that are not empty, and of their keys
 	tree  tree    // a cell overrides its key
 	cells []cell  // in order of insertion
 	order []int32 // positions in cells, by increasing key
@@ -97,7 +101,7 @@ func (s *store) get(key []byte) []byte {
 // flush moves all cells into the tree. It copies their values, because a small value must
 // not keep a chunk of the log or a whole snapshot in memory.
 func (s *store) flush() {
-	s.tree.merge(s.cells, s.order)
+	s.tree.merge(s.cells, slices.DeleteFunc(s.order, func(i int32) bool { return len(s.cells[i].value) == 0 }))
 	clear(s.cells)
 	clear(s.index)
 	s.cells, s.order = s.cells[:0], s.order[:0]
@@ -110,7 +114,8 @@ func (s *store) each(flushed func(key, value []byte), recent func(*cell)) {
 		for ; len(order) > 0 && s.cells[order[0]].key < string(key); order = order[1:] {
 			recent(&s.cells[order[0]])
 		}
-		if len(order) == 0 || s.cells[order[0]].key != string(key) {
+		// Only a restored snapshot brings empty values into the tree.
+		if len(value) > 0 && (len(order) == 0 || s.cells[order[0]].key != string(key)) {
 			flushed(key, value)
 		}
 	})
@@ -122,10 +127,23 @@ func (s *store) each(flushed func(key, value []byte), recent func(*cell)) {
 // put sets the value of key. It keeps value, which must be immutable.
 func (s *store) put(key, value []byte) {
 	c := s.cell(key)
+	s.size += entrySize(key, value) - entrySize(key, c.value)
 	c.value = limited(value)
 	if c.text != nil {
 		c.text = nil
 	}
+	if len(value) == 0 {
+		c.value = nil // even an empty slice keeps its log entry in memory
+		s.tree.delete(c.key)
+	}
+}
+
+// entrySize returns the part of store.size that a key and its value take.
+func entrySize(key, value []byte) int {
+	if len(value) == 0 {
+		return 0
+	}
+	return len(key) + len(value)
 }
 
 // append appends to the value of key. Its average cost is proportional to the length of
@@ -134,8 +152,10 @@ func (s *store) append(key, value []byte) {
 	c := s.cell(key)
 	if len(c.value) == 0 {
 		c.value = limited(value)
+		s.size += entrySize(key, value)
 		return
 	}
+	s.size += len(value)
 	if c.text != nil && c.appendShared(value) {
 		return
 	}
@@ -190,7 +210,7 @@ func (s *store) cell(key []byte) *cell {
 }
 
 func (s *store) clone() store {
-	c := store{tree: s.tree.clone(), cells: slices.Clone(s.cells), order: slices.Clone(s.order), index: slices.Clone(s.index)}
+	c := store{size: s.size, tree: s.tree.clone(), cells: slices.Clone(s.cells), order: slices.Clone(s.order), index: slices.Clone(s.index)}
 	for i := range c.cells {
 		c.cells[i].value, c.cells[i].text = limited(c.cells[i].value), nil
 	}

@@ -97,6 +97,16 @@ func (t *tree) merge(cells []cell, order []int32) {
 	}
 }
 
+// delete removes a key, if the tree has it.
+func (t *tree) delete(key string) {
+	first, block := t.floor(key)
+	before, rest := seek(block, key)
+	if k, _, after := firstEntry(rest); len(rest) > 0 && string(k) == key {
+		t.blocks.Delete(first)
+		t.add(slices.Concat(before, after))
+	}
+}
+
 // add copies sorted entries into blocks of similar size. The first one may replace a block.
 func (t *tree) add(entries []byte) {
 	if t.blocks == nil {
