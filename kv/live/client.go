@@ -1,8 +1,7 @@
 // Package live runs the key-value service on real sockets and disks, with the same
 // machines as the simulation. [Serve] runs a server, and a [Client] uses a cluster.
 //
-// A key has 1 to 1,024 bytes, and a value at most 1 MiB. docs/serve.md describes the
-// commands, the HTTP interface and all limits.
+// docs/serve.md describes the commands, the HTTP interface and all limits.
 package live
 
 import (
@@ -15,10 +14,16 @@ import (
 	"raftarium/raft"
 )
 
+// The maximum sizes of a key and of a value, in bytes. A key has at least one byte.
+const (
+	MaxKey   = wire.MaxKey
+	MaxValue = wire.MaxValue
+)
+
 // ClientConfig configures a [Client].
 type ClientConfig struct {
 	// Cluster has the address of at least one server, such as "127.0.0.1:7001". The client
-	// learns the others.
+	// learns the others, and follows the changes of the membership.
 	Cluster []string
 	// TLS enables mutual TLS. It needs Certificates and RootCAs.
 	TLS *tls.Config
@@ -42,7 +47,7 @@ func NewClient(c ClientConfig) (*Client, error) {
 	return &Client{r}, nil
 }
 
-// Put sets the value of key.
+// Put sets the value of key. The empty value deletes the key.
 func (c *Client) Put(ctx context.Context, key, value string) error {
 	_, err := c.remote.Do(ctx, kv.Op{Kind: kv.Put, Key: key, Value: value})
 	return err
@@ -61,6 +66,12 @@ func (c *Client) Get(ctx context.Context, key string) (string, error) {
 		return "", err
 	}
 	return string(r.Value), nil
+}
+
+// Export calls visit for each key with a prefix, in increasing order. All values belong to one
+// linearizable state, and none is empty. Export ends at the first error, also at one of visit.
+func (c *Client) Export(ctx context.Context, prefix string, visit func(key, value string) error) error {
+	return c.remote.Export(ctx, prefix, visit)
 }
 
 // Close ends the client's sessions, operations and connections, within about a second. It
@@ -92,20 +103,30 @@ type ServerStatus struct {
 	Leader   raft.ID    `json:"leader"`
 	Commit   raft.Index `json:"commit"`
 	Snapshot raft.Index `json:"snapshot"` // last index in the snapshot
+	Store    int        `json:"store"`    // bytes of all keys and values
+	// Lag is the number of committed entries that the server has not acknowledged, by the
+	// leader's report. It is 0 if no leader replies.
+	Lag raft.Index `json:"lag"`
+	// Problem is the reason why a server that replies cannot do its work, or "".
+	Problem string `json:"problem,omitempty"`
 	// Error is the reason why the client cannot use the server, or "".
 	Error string `json:"error,omitempty"`
 }
 
 // Status asks each server once, and returns the results in the order of IDs. It needs no
-// leader. A silent server delays it until ctx ends, for about ten seconds at most.
+// leader. A silent server delays it by about a second. If all are silent, it waits until ctx
+// ends, for about ten seconds at most.
 func (c *Client) Status(ctx context.Context) []ServerStatus {
 	var list []ServerStatus
 	for _, r := range c.remote.Status(ctx) {
-		s := ServerStatus{ID: r.ID, Address: r.Address, Role: r.Role, Term: r.Term, Leader: r.Leader, Commit: r.Commit, Snapshot: r.Snapshot}
+		s := ServerStatus{
+			ID: r.ID, Address: r.Address, Role: r.Role, Term: r.Term, Leader: r.Leader, Commit: r.Commit, Snapshot: r.Snapshot,
+			Store: r.Store, Lag: r.Lag, Problem: r.Problem,
+		}
 		if r.Err != nil {
 			s.Error = r.Err.Error()
 			if r.Cluster != "" || r.Role == "" {
-				s = ServerStatus{ID: r.ID, Address: r.Address, Role: "unreachable", Error: s.Error}
+				s = ServerStatus{ID: r.ID, Address: r.Address, Role: "unreachable", Lag: r.Lag, Error: s.Error}
 			}
 		}
 		list = append(list, s)

@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/kv/live/internal/driver"
@@ -25,6 +26,9 @@ type ServerConfig struct {
 	// servers must all list each other. A later one lists itself and a running member, and
 	// waits for [Client.AddMember]. After that, the log determines the membership.
 	Cluster map[raft.ID]string
+	// Listen is the address at which this server listens, if that differs from the one in
+	// Cluster. Without a host, as in ":7001", it means all interfaces.
+	Listen string
 	// Data is the data folder. It is created if it is missing.
 	Data string
 	// ElectionMin and ElectionMax limit the election timeout. The defaults are 500 ms and
@@ -61,6 +65,14 @@ func (c *ServerConfig) Check() error {
 	case t.ElectionMin < 10*time.Millisecond || t.ElectionMax <= t.ElectionMin || t.ElectionMax > time.Hour:
 		return fmt.Errorf("the election timeout is %v..%v, but must be a range within 10ms..1h, such as 500ms..1s", t.ElectionMin, t.ElectionMax)
 	}
+	if listen := c.Listen; listen != "" {
+		if strings.HasPrefix(listen, ":") {
+			listen = "0.0.0.0" + listen
+		}
+		if err := c.security().Check(listen); err != nil {
+			return fmt.Errorf("--listen: %w", err)
+		}
+	}
 	owners := map[string]raft.ID{}
 	for _, id := range servers.Voters {
 		address := c.Cluster[id]
@@ -83,7 +95,12 @@ func Serve(ctx context.Context, c ServerConfig) error {
 		return err
 	}
 	return driver.Run(ctx, driver.Config{
-		ID: c.ID, Cluster: maps.Clone(c.Cluster), Data: c.Data, Timing: c.timing(), Security: c.security(), Record: c.Record,
+		ID: c.ID, Cluster: maps.Clone(c.Cluster), Listen: c.Listen, Data: c.Data, Timing: c.timing(), Security: c.security(), Record: c.Record,
 		Log: cmp.Or(c.Logger, slog.Default()).With("server", c.ID.String()),
 	})
 }
+
+// StoredCluster returns the members of a stopped cluster, with the addresses at which they
+// joined. It uses the newest log among the data folders, and ignores those that it cannot read.
+// The result is nil if no folder belongs to a cluster.
+func StoredCluster(folders ...string) map[raft.ID]string { return driver.StoredCluster(folders) }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
@@ -20,6 +21,9 @@ import (
 // maxSlots is the number of clients that the judge accepts.
 const maxSlots = 4096
 
+// retryTime is the time for which a refused Get keeps its slot, because its client may try again.
+const retryTime = time.Second
+
 type slot struct {
 	id    kv.ClientID
 	seq   uint64
@@ -33,6 +37,9 @@ type session struct {
 	seq        uint64 // the highest in its requests
 	single     bool   // it ends with any reply, and can have no entry
 	disordered bool   // some of its entries belong to other slots
+	// A named Get is single too, but outlasts a refusal. It may then lose its slot from expires on.
+	named   bool
+	expires time.Duration
 }
 
 type operation struct {
@@ -74,13 +81,16 @@ type clients struct {
 	sessions   map[raft.Index]*session
 	operations map[operationID]*operation
 	entries    map[entryID]entry
+	gets       map[string]*operation // by name
 	// The effects of the current input, for settle.
 	replied []try
 	ended   []*session
 }
 
 func newClients() clients {
-	return clients{sessions: map[raft.Index]*session{}, operations: map[operationID]*operation{}, entries: map[entryID]entry{}}
+	return clients{
+		sessions: map[raft.Index]*session{}, operations: map[operationID]*operation{}, entries: map[entryID]entry{}, gets: map[string]*operation{},
+	}
 }
 
 var (
@@ -129,7 +139,7 @@ func (m *merger) request(s *server, c *kv.Command) {
 	text := "session: none"
 	switch c.Op.Kind {
 	case kv.Get:
-		op = m.call(&session{single: true}, c)
+		op = m.get(*c)
 	case kv.Register: // its ClientID is the index of its entry
 		op = m.call(new(session), c)
 		m.operations[operationID{session: raft.Index(c.Client), term: s.status.Term}] = op
@@ -147,6 +157,33 @@ func (m *merger) request(s *server, c *kv.Command) {
 	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.tries}
 	m.emit(s, tape.Event{Kind: tape.Request, Op: o, Text: text})
 	m.emit(s, tape.Event{Kind: tape.RequestArrives, Op: o})
+}
+
+// get returns the operation of a Get. Its Value is the name that its tries share, or empty.
+func (m *merger) get(c kv.Command) *operation {
+	name := c.Op.Value
+	c.Op.Value = ""
+	op := m.gets[name]
+	if op != nil && op.session.slot.open == op && op.Op == c.Op {
+		op.session.expires = 0
+		return op
+	}
+	if op != nil { // a try after its end needs a new operation, but is no new Get
+		m.Operations--
+	}
+	if op = m.call(&session{single: true, named: name != ""}, &c); name != "" {
+		m.gets[name] = op
+	}
+	return op
+}
+
+// endTry ends a single request, unless another try may follow.
+func (m *merger) endTry(t try) {
+	if t.session.named && t.session.slot.open == t.operation {
+		t.session.expires = m.Length + retryTime
+	} else {
+		m.release(t.session)
+	}
 }
 
 // write returns the operation of a Put or an Append. Requests carry no clock, so those at different
@@ -189,8 +226,14 @@ func (m *merger) call(in *session, c *kv.Command) *operation {
 }
 
 func (m *merger) freeSlot() *slot {
-	if i := slices.IndexFunc(m.slots, func(s *slot) bool { return s.owner == nil }); i >= 0 {
-		return m.slots[i]
+	crowded := len(m.slots) >= script.MaxClients/4
+	for _, s := range m.slots {
+		if in := s.owner; in != nil && in.expires > 0 && (crowded || in.expires < m.Length) {
+			m.release(in)
+		}
+		if s.owner == nil {
+			return s
+		}
 	}
 	switch len(m.slots) {
 	case script.MaxClients:
@@ -230,7 +273,9 @@ func (m *merger) settle() {
 			}
 			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
 		}
-		if t.session.single || r.Status == kv.Expired || t.Op.Kind == kv.Register && !t.logged {
+		if t.session.single {
+			m.endTry(t)
+		} else if r.Status == kv.Expired || t.Op.Kind == kv.Register && !t.logged {
 			m.release(t.session)
 		} else if t.Op.Kind == kv.Register && at.open == t.operation {
 			m.giveUp(at)
@@ -246,7 +291,7 @@ func (m *merger) settle() {
 func (m *merger) disconnect(s *server) {
 	for _, client := range slices.Sorted(maps.Keys(s.waiting)) {
 		if t := s.waiting[client]; t.session.single {
-			m.release(t.session)
+			m.endTry(t)
 		} else if t.Op.Kind == kv.Register {
 			m.giveUp(t.session.slot)
 		}

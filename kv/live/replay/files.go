@@ -20,9 +20,10 @@ type file struct {
 	path string
 	size int64 // later bytes are ignored
 	record.Header
-	begins   int64
-	founders []raft.ID
-	sessions int
+	begins, ends int64 // on its own clock
+	offset       int64 // from its own clock to that of the run
+	founders     []raft.ID
+	sessions     int
 }
 
 // process plays a file on its own machines.

@@ -16,6 +16,7 @@ type server struct {
 	files   []file // not yet begun
 	number  int    // of the last one that was
 	process *process
+	offset  int64       // of that process; see file
 	next    record.Step // its machines have taken this step already
 	awaited messageID   // of next, if that is a Deliver
 	up      bool
@@ -65,9 +66,9 @@ type sentMessage []int
 
 func (s *server) due() int64 {
 	if s.process == nil {
-		return s.files[0].begins
+		return s.files[0].begins + s.files[0].offset
 	}
-	return s.next.Time
+	return s.next.Time + s.offset
 }
 
 func (s *server) advance() (err error) {

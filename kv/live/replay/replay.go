@@ -48,6 +48,7 @@ func Merge(ctx context.Context, folders ...string) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
+	alignClocks(files)
 	m := newMerger(files)
 	defer m.close()
 	for _, err := range unreadable {
@@ -74,7 +75,7 @@ type merger struct {
 	judge   *check.Judge
 	judged  bool // the verdict is final
 	event   netsim.EventID
-	clock   int64 // of the records, at Length
+	clock   int64 // of the run, at Length
 }
 
 func name(id raft.ID) string { return fmt.Sprintf("S%d", id) }
@@ -84,7 +85,7 @@ func newMerger(files []file) *merger {
 	judged := slices.DeleteFunc(check.Properties(), func(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds })
 	m := &merger{
 		Run: &Run{Processes: len(files)}, clients: newClients(), flying: map[messageID]sentMessage{},
-		servers: make([]server, raft.MaxServers), clock: files[0].begins, writer: writer{values: map[string]bool{}},
+		servers: make([]server, raft.MaxServers), clock: files[0].begins + files[0].offset, writer: writer{values: map[string]bool{}},
 		judge: check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged}),
 	}
 	m.judge.ReadsWithoutLog()
@@ -92,7 +93,7 @@ func newMerger(files []file) *merger {
 	m.emit(nil, tape.Event{Kind: tape.Sessions, N: sessions})
 	for _, f := range files {
 		s := &m.servers[f.Server-1]
-		s.files, m.clock = append(s.files, f), min(m.clock, f.begins)
+		s.files, m.clock = append(s.files, f), min(m.clock, f.begins+f.offset)
 	}
 	for i := range m.servers {
 		s := &m.servers[i]
@@ -175,6 +176,10 @@ func (m *merger) play(s *server) {
 	if s.process == nil {
 		err = m.begin(s)
 	}
+	if err == nil {
+		// A step that had to wait for its sender shows that this clock is slow, or has stopped.
+		s.offset += max(m.clock-s.due(), 0)
+	}
 	for first := true; err == nil && (first || !isInput(&s.next)); first = false {
 		if s.next.Event != nil {
 			m.stepNode(s, &s.next)
@@ -204,7 +209,7 @@ func isInput(s *record.Step) bool {
 // begin opens a server's next record.
 func (m *merger) begin(s *server) (err error) {
 	f := s.files[0]
-	s.files, s.number = s.files[1:], f.Number
+	s.files, s.number, s.offset = s.files[1:], f.Number, f.offset
 	if s.process, err = f.open(); err != nil {
 		return err
 	}

@@ -150,7 +150,7 @@ func (h *host) tick() {
 }
 
 func (h *host) add(s record.Step) {
-	h.clock = max(h.clock, int64(h.now)+h.skew, s.Sent) + 1
+	h.clock = max(h.clock, int64(h.now)+h.skew) + 1
 	s.Time = h.clock
 	h.record.Add(s)
 }

@@ -22,6 +22,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"syscall"
 
 	"github.com/gofrs/flock"
 	"go.etcd.io/bbolt"
@@ -86,8 +87,9 @@ type Disk struct {
 
 	mu       sync.Mutex
 	db       *bbolt.DB
-	file     *os.File // of db
-	reserved int64    // end of the zeros in file
+	file     *os.File    // of db
+	opened   fs.FileInfo // of file, once it has its final name
+	reserved int64       // end of the zeros in file
 	head     head
 	sums     []uint32   // the terms of head.LogSum
 	trimmed  raft.Index // the database has no entry up to this index
@@ -105,17 +107,17 @@ func Open(dir string) (*Disk, *Contents, error) {
 	if ok, err := d.lock.TryLock(); err != nil {
 		return nil, nil, err
 	} else if !ok {
-		return nil, nil, fmt.Errorf("another server is using the data folder %s", dir)
+		return nil, nil, fmt.Errorf("%w %s", errInUse, dir)
 	}
 	c, err := d.load()
 	if err == nil {
+		d.removeUnusedSnapshots() // the new database may need their space
 		err = d.rewrite(c)
 	}
 	if err != nil {
 		d.Close()
 		return nil, nil, err
 	}
-	d.removeUnusedSnapshots()
 	return d, c, nil
 }
 
@@ -177,7 +179,9 @@ func (d *Disk) rewrite(c *Contents) (err error) {
 	if err := errors.Join(os.Rename(temp, path), syncDir(d.dir)); err != nil {
 		return d.writeError(err)
 	}
-	d.db, err = bbolt.Open(path, 0o600, options)
+	if d.db, err = bbolt.Open(path, 0o600, options); err == nil {
+		d.opened, err = d.file.Stat()
+	}
 	return err
 }
 
@@ -277,10 +281,29 @@ func (d *Disk) update(change func(log *bbolt.Bucket) error) error {
 			return putJSON(log, headKey, &d.head)
 		})
 	})
+	if err == nil {
+		err = d.checkFiles()
+	}
 	if err != nil {
 		d.failed = d.writeError(err)
 	}
 	return d.failed
+}
+
+// checkFiles requires that a restart would find the files. Writes to a deleted file succeed.
+func (d *Disk) checkFiles() error {
+	if d.opened == nil {
+		return nil
+	}
+	path := filepath.Join(d.dir, dbName)
+	found, err := os.Stat(path)
+	if err == nil && !os.SameFile(found, d.opened) {
+		err = &fs.PathError{Op: "stat", Path: path, Err: fs.ErrNotExist}
+	}
+	if name := d.head.Snapshot.Name; err == nil && name != "" {
+		_, err = os.Stat(filepath.Join(d.dir, filepath.Base(name)))
+	}
+	return err
 }
 
 // reserve writes zeros after the used bytes of the database. bbolt leaves a hole there, and
@@ -300,7 +323,21 @@ func (d *Disk) reserve(used int64) error {
 }
 
 func (d *Disk) writeError(err error) error {
-	return fmt.Errorf("cannot write to the data folder %s: %w. Free some space or repair the disk, then restart the server", d.dir, err)
+	advice := "Free some space or repair the disk, then restart the server"
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		advice = "Its files were deleted, moved or replaced. Restart the server with the original files, or else replace it: see `raftarium kv member --help`"
+	case errors.Is(err, fs.ErrPermission):
+		advice = "Correct its permissions, then restart the server"
+	case lacksResources(err):
+		advice = "Raise the limits of open files and memory, then restart the server"
+	}
+	return fmt.Errorf("cannot write to the data folder %s: %w. %s", d.dir, err, advice)
+}
+
+// lacksResources reports whether an error is due to a limit of the process, and not to the disk.
+func lacksResources(err error) bool {
+	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) || errors.Is(err, syscall.ENOMEM)
 }
 
 func (d *Disk) putMeta(tx *bbolt.Tx, id *identity.Identity) error {

@@ -14,16 +14,34 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"time"
 
 	"go.etcd.io/bbolt"
+	bbolterrors "go.etcd.io/bbolt/errors"
 
 	"raftarium/raft"
 )
 
-var errFormat = errors.New("this version of raftarium reads format " + format)
+var (
+	errFormat = errors.New("this version of raftarium reads format " + format)
+	errInUse  = errors.New("another server is using the data folder")
+)
+
+// Peek returns the contents of a folder that no server uses, without the Data of the snapshot.
+// It changes nothing.
+func Peek(dir string) (*Contents, error) { return (&Disk{dir: dir}).loadDatabase() }
 
 // load reads and verifies the folder without changing it.
 func (d *Disk) load() (*Contents, error) {
+	c, err := d.loadDatabase()
+	if err == nil && c.Snapshot != nil {
+		c.Snapshot.Data, err = d.readSnapshot(d.head.Snapshot)
+		err = d.readError(err)
+	}
+	return c, err
+}
+
+func (d *Disk) loadDatabase() (*Contents, error) {
 	c := new(Contents)
 	file, err := os.Open(filepath.Join(d.dir, dbName))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -36,17 +54,24 @@ func (d *Disk) load() (*Contents, error) {
 		if err := checkMetaPages(file); err != nil {
 			return err
 		}
-		db, err := bbolt.Open(file.Name(), 0, &bbolt.Options{ReadOnly: true})
+		db, err := bbolt.Open(file.Name(), 0, &bbolt.Options{ReadOnly: true, Timeout: time.Millisecond})
 		if err != nil {
 			return err
 		}
 		defer db.Close()
 		return db.View(func(tx *bbolt.Tx) error { return d.read(file, tx, c) })
 	})
-	if err != nil && !errors.Is(err, errFormat) && !errors.Is(err, fs.ErrPermission) {
-		err = fmt.Errorf("the data folder %s is damaged: %w. Replace this server: see `raftarium kv member --help`", d.dir, err)
+	return c, d.readError(err)
+}
+
+func (d *Disk) readError(err error) error {
+	switch {
+	case errors.Is(err, bbolterrors.ErrTimeout): // the server's lock file is deleted
+		return fmt.Errorf("%w %s", errInUse, d.dir)
+	case err == nil, errors.Is(err, errFormat), errors.Is(err, fs.ErrPermission), lacksResources(err):
+		return err
 	}
-	return c, err
+	return fmt.Errorf("the data folder %s is damaged: %w. Replace this server: see `raftarium kv member --help`", d.dir, err)
 }
 
 func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
@@ -84,7 +109,10 @@ func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	if h.Tx != tx.ID() || h.LogSum != sum || h.IdentitySum != storedChecksum(meta.Get(identityKey)) {
 		return fmt.Errorf("%s refers to a page of an earlier transaction", dbName)
 	}
-	c.Snapshot, err = d.readSnapshot(h.Snapshot)
+	if s := h.Snapshot; s.Name != "" {
+		c.Snapshot = &raft.Snapshot{Index: s.Index, Term: s.Term}
+		c.Snapshot.Config, err = raft.DecodeConfig(s.Config)
+	}
 	return err
 }
 

@@ -81,10 +81,7 @@ func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
 	return file, err
 }
 
-func (d *Disk) readSnapshot(file snapshotFile) (*raft.Snapshot, error) {
-	if file.Name == "" {
-		return nil, nil
-	}
+func (d *Disk) readSnapshot(file snapshotFile) ([]byte, error) {
 	data, err := os.ReadFile(filepath.Join(d.dir, filepath.Base(file.Name)))
 	if err != nil {
 		return nil, err
@@ -92,8 +89,7 @@ func (d *Disk) readSnapshot(file snapshotFile) (*raft.Snapshot, error) {
 	if crc32.ChecksumIEEE(data) != file.Checksum {
 		return nil, fmt.Errorf("%s has a wrong checksum", file.Name)
 	}
-	config, err := raft.DecodeConfig(file.Config)
-	return &raft.Snapshot{Index: file.Index, Term: file.Term, Config: config, Data: data}, err
+	return data, nil
 }
 
 // remove deletes a file in the background. If that fails, the next Open tries again.
@@ -101,12 +97,18 @@ func (d *Disk) remove(name string) {
 	d.removing.Go(func() { os.Remove(filepath.Join(d.dir, filepath.Base(name))) })
 }
 
+// removeUnusedSnapshots ignores errors, because unused files only cost space.
 func (d *Disk) removeUnusedSnapshots() {
-	files, _ := os.ReadDir(d.dir) // unused files only cost space
+	files, _ := os.ReadDir(d.dir)
+	files = slices.DeleteFunc(files, func(f os.DirEntry) bool {
+		return !strings.HasPrefix(f.Name(), snapshotPrefix) || f.Name() == d.head.Snapshot.Name
+	})
+	// After a kill, the head may not be durable, and the previous one may name such a file.
+	if len(files) == 0 || syncPath(filepath.Join(d.dir, dbName), os.O_RDWR) != nil {
+		return
+	}
 	for _, f := range files {
-		if strings.HasPrefix(f.Name(), snapshotPrefix) && f.Name() != d.head.Snapshot.Name {
-			d.remove(f.Name())
-		}
+		os.Remove(filepath.Join(d.dir, f.Name()))
 	}
 }
 
@@ -115,7 +117,11 @@ func syncDir(dir string) error {
 	if runtime.GOOS == "windows" {
 		return nil
 	}
-	f, err := os.Open(dir)
+	return syncPath(dir, os.O_RDONLY)
+}
+
+func syncPath(path string, flag int) error {
+	f, err := os.OpenFile(path, flag, 0)
 	if err != nil {
 		return err
 	}

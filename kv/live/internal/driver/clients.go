@@ -10,6 +10,7 @@ import (
 	"crypto/subtle"
 	"encoding/binary"
 	"fmt"
+	"maps"
 	"net/http"
 	"strconv"
 
@@ -34,7 +35,8 @@ func clientOf(session raft.Index) kv.ClientID {
 // request is a request with its connection.
 type request struct {
 	wire.Request
-	conn *wire.Conn
+	conn   *wire.Conn
+	export *export // of the connection, if the request is an Export
 }
 
 type response struct {
@@ -92,19 +94,38 @@ func (c *clients) sign(session raft.Index) []byte {
 
 const overloaded = "the server has too many requests"
 
-// acceptClient queues the requests of a connection.
 func (s *server) acceptClient(w http.ResponseWriter, r *http.Request) {
 	defer s.metrics.clients.Add(-1)
-	if s.metrics.clients.Add(1) > maxClients {
-		http.Error(w, fmt.Sprintf("the server has reached its limit of %d clients", maxClients), http.StatusServiceUnavailable)
+	if limit := s.connections / 2; s.metrics.clients.Add(1) > int64(limit) {
+		http.Error(w, fmt.Sprintf("the server has reached its limit of %d clients", limit), http.StatusServiceUnavailable)
 		return
 	}
-	conn := wire.Accept(w, r, s.status.Load())
-	if conn == nil {
-		return
+	status := *s.status.Load()
+	status.Problem = s.problem()
+	if conn := wire.Accept(w, r, &status); conn != nil {
+		s.serveClient(conn, &status)
 	}
+}
+
+// connectLocally connects the gateway to its own server. The server's address may not work
+// here: a name can mean another interface, or differ from that of the certificate.
+func (s *server) connectLocally() (*wire.Conn, wire.Status) {
+	near, far := wire.Pipe()
+	status := s.status.Load()
+	s.running.Go(func() { s.serveClient(far, status) })
+	return near, *status
+}
+
+// serveClient queues the requests of a client that has received a status.
+func (s *server) serveClient(conn *wire.Conn, told *wire.Status) {
 	defer conn.Close()
 	defer context.AfterFunc(s.ctx, conn.Close)()
+	s.clientConns.Store(conn, nil)
+	defer s.clientConns.Delete(conn)
+	if !maps.Equal(told.Members, s.status.Load().Members) {
+		conn.Send(s.news())
+	}
+	e := export{clones: make(chan kv.Server, 1)}
 	for {
 		r := request{conn: conn}
 		b, err := conn.Receive(wire.MaxClientFrame)
@@ -115,8 +136,13 @@ func (s *server) acceptClient(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		s.metrics.requests.Add(1)
+		if r.Kind == wire.Export { // any Get proves that the state is current
+			r.Op, r.export = kv.Op{Kind: kv.Get, Key: "export"}, &e
+		}
 		if err := r.Check(); err != nil {
 			r.response(wire.Invalid, err.Error()).send()
+		} else if r.Kind == wire.NextPage {
+			e.nextPage(&r).send()
 		} else if !s.enqueue(r) {
 			r.response(kv.Busy, overloaded).send()
 		}
@@ -207,7 +233,11 @@ func (l *loop) get(r *request) {
 	client := l.idleReaders[last]
 	l.idleReaders = l.idleReaders[:last]
 	l.readSeq++
-	r.Session, r.Seq, r.Value = wire.Session{}, l.readSeq, ""
+	name := "" // the service ignores it, but a replay recognizes the tries of one Get
+	if l.Record && r.Session != (wire.Session{}) {
+		name = string(r.Session[:])
+	}
+	r.Session, r.Seq, r.Value = wire.Session{}, l.readSeq, name
 	l.forward(client, r)
 }
 
@@ -266,17 +296,26 @@ func (l *loop) update(r *request) {
 }
 
 // admit checks the limits of values and of the store. A leader knows all entries before
-// the new one, so the limit of a value holds on all servers.
+// the new one, so the limit of a value holds on all servers. The store can exceed its limit
+// by the writes in progress.
 func (l *loop) admit(r *request) (status kv.Status, reason string) {
-	full := l.state.Snapshot.Size >= l.maxStore
-	if l.state.Role != raft.Leader || r.Kind == kv.Put && !full {
+	free := max(l.maxStore-kvserver.StoreSize(l.service), 0)
+	if l.state.Role != raft.Leader || r.Value == "" || r.Kind == kv.Put && len(r.Key)+len(r.Value) <= free {
 		return kv.OK, ""
 	}
 	size := kvserver.ValueSize(l.service, r.Key)
 	room := wire.MaxValue - size - len(r.Value)
+	growth := len(r.Value)
+	if size == 0 {
+		growth += len(r.Key)
+	} else if r.Kind == kv.Put {
+		growth -= size
+	}
 	switch {
-	case full && (r.Kind == kv.Append || len(r.Value) > size || size == 0):
-		return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes", l.maxStore)
+	case growth > free && l.appliedTerm != l.state.Term:
+		return kv.Busy, "the new leader does not know the size of the store yet"
+	case growth > free:
+		return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", l.maxStore)
 	case r.Kind == kv.Put || l.state.Uncommitted+l.proposed <= room:
 		return kv.OK, ""
 	}
@@ -314,6 +353,9 @@ func (l *loop) route(out *kv.ServerEffects) {
 			l.respond(&r, kv.Busy, overloaded)
 		case reply.Status == kv.Expired:
 			l.respond(&r, kv.Expired, "the session has ended")
+		case reply.Status == kv.OK && r.export != nil:
+			r.export.offer(l.service)
+			l.respond(&r, kv.OK, "")
 		case reply.Status == kv.OK && r.Kind == kv.Register:
 			l.respond(&r, kv.OK, string(l.sign(reply.Index)))
 		default:

@@ -3,6 +3,7 @@
 package driver
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"maps"
@@ -37,6 +38,7 @@ type cluster struct {
 func startCluster(t testing.TB, servers raft.ID, base Config) *cluster {
 	c := &cluster{t: t, ctx: livetest.Context(t), log: livetest.NewLog(t), base: base, configs: map[raft.ID]*Config{}, stops: map[raft.ID]func() error{}}
 	c.base.Cluster, c.base.httpTimeout = map[raft.ID]string{}, livetest.Timeout
+	c.base.stallLimit = cmp.Or(base.stallLimit, livetest.Timeout)
 	// The wide range also elects a leader on a busy machine.
 	c.base.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 100 * time.Millisecond, ElectionMax: 400 * time.Millisecond}
 	for id := range servers {

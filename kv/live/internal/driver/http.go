@@ -30,7 +30,12 @@ const (
 	duplicateHeader = "Raftarium-Duplicate"
 
 	operationTimeout = 5 * time.Second
+	maxDiscarded     = 256 << 20 // bytes of a refused request
 )
+
+// unsupported lists the headers that restrict a write. A server that ignored one would
+// overwrite a value against the client's will.
+var unsupported = []string{"If-Match", "If-None-Match", "If-Unmodified-Since", "Content-Range"}
 
 // serveHTTP serves the listener in the background.
 func (s *server) serveHTTP(listener net.Listener) io.Closer {
@@ -38,7 +43,7 @@ func (s *server) serveHTTP(listener net.Listener) io.Closer {
 		Handler: s.handler(), MaxHeaderBytes: 16 << 10, ErrorLog: slog.NewLogLogger(s.Log.Handler(), slog.LevelDebug),
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 30 * time.Second, WriteTimeout: time.Minute,
 	}
-	l := s.Security.Protect(&limitedListener{listener, make(chan struct{}, maxConnections)})
+	l := s.Security.Protect(&limitedListener{listener, make(chan struct{}, s.connections)})
 	s.running.Go(func() {
 		if err := h.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 			s.stop(err)
@@ -65,8 +70,13 @@ func (s *server) handler() http.Handler {
 	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "unknown path or method: a key is at /kv/KEY", http.StatusNotFound)
 	})
-	kinds := map[string]kv.Kind{http.MethodGet: kv.Get, http.MethodHead: kv.Get, http.MethodPut: kv.Put, http.MethodPost: kv.Append}
+	kinds := map[string]kv.Kind{
+		http.MethodGet: kv.Get, http.MethodHead: kv.Get, http.MethodPut: kv.Put, http.MethodDelete: kv.Put, http.MethodPost: kv.Append,
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.ContentLength != 0 && r.Header.Get("Expect") == "" {
+			defer discard(r.Body)
+		}
 		// A browser must not run a stored value as a page or a script.
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
@@ -78,12 +88,18 @@ func (s *server) handler() http.Handler {
 		case !isKey:
 			mux.ServeHTTP(w, r)
 		case kinds[r.Method] == 0:
-			w.Header().Set("Allow", "GET, HEAD, PUT, POST")
-			http.Error(w, "use GET to read, PUT to set, or POST to append", http.StatusMethodNotAllowed)
+			w.Header().Set("Allow", "GET, HEAD, PUT, POST, DELETE")
+			http.Error(w, "use GET to read, PUT to set, POST to append, or DELETE to remove", http.StatusMethodNotAllowed)
 		default:
 			s.operate(w, r, kv.Op{Kind: kinds[r.Method], Key: key})
 		}
 	})
+}
+
+// discard reads the rest of a request. Many clients read the response only after they have
+// sent all, and a closed connection would hide the refusal.
+func discard(body io.Reader) {
+	_, _ = io.CopyN(io.Discard, body, maxDiscarded) // any end counts
 }
 
 // checkOrigin refuses requests of web pages. A page that rebinds its name to this address
@@ -94,7 +110,7 @@ func (s *server) checkOrigin(r *http.Request) error {
 	}
 	host := (&url.URL{Host: r.Host}).Hostname()
 	own := (&url.URL{Host: s.Cluster[s.ID]}).Hostname()
-	if _, err := netip.ParseAddr(host); err != nil && r.TLS == nil && !wire.Loopback(host) && !strings.EqualFold(host, own) {
+	if _, err := netip.ParseAddr(host); err != nil && r.Host != "" && r.TLS == nil && !wire.Loopback(host) && !strings.EqualFold(host, own) {
 		return fmt.Errorf("the host %q is not this server: use %s or an IP address", host, own)
 	}
 	return nil
@@ -112,6 +128,7 @@ func (s *server) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
 	case err != nil:
 		writeError(w, err)
 	case op.Kind == kv.Get:
+		w.Header().Set("Content-Length", strconv.Itoa(len(response.Value)))
 		w.Write(response.Value)
 	case op.Kind == kv.Register:
 		fmt.Fprintf(w, "%x\n", response.Value)
@@ -160,11 +177,20 @@ func parseRequest(r *http.Request, op kv.Op) (request wire.Request, err error) {
 	if !write {
 		return request, nil
 	}
+	for _, name := range unsupported {
+		if r.Header[name] != nil {
+			return request, refusal(wire.Invalid, "this server does not support the header %s in a write", name)
+		}
+	}
+	if r.Method == http.MethodDelete {
+		return request, nil
+	}
 	var value []byte
 	if r.ContentLength <= wire.MaxValue {
 		if value, err = io.ReadAll(io.LimitReader(r.Body, wire.MaxValue+1)); err != nil {
 			return request, refusal(wire.Invalid, "cannot read the value: %v", err)
 		}
+		discard(r.Body)
 	}
 	if max(r.ContentLength, int64(len(value))) > wire.MaxValue {
 		return request, refusal(wire.TooLarge, "the value exceeds the limit of %d bytes", wire.MaxValue)

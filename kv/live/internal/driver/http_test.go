@@ -74,7 +74,7 @@ func TestHTTPRefusals(t *testing.T) {
 	c.http(1, "PUT", "/kv/x", strings.Repeat("v", wire.MaxValue+1), 413, "Expect", "100-continue")
 	c.http(1, "PUT", "/kv/full", strings.Repeat("v", wire.MaxValue), 204)
 	c.http(1, "POST", "/kv/full", "!", 413)
-	c.http(1, "DELETE", "/kv/x", "", 405)
+	c.http(1, "PATCH", "/kv/x", "", 405)
 	c.http(1, "GET", wire.PeerPath, "", 426)
 	for _, path := range []string{"/kv/x", "/metrics", wire.PeerPath, wire.ClientPath} {
 		c.http(1, "POST", path, "!", 403, "Origin", "http://page.example")

@@ -21,6 +21,9 @@ import (
 // maxHeld limits the messages that wait for the disk. Further ones are lost.
 const maxHeld = 4096
 
+// snapshotPerStall is the number of bytes for which a snapshot may take one more stallLimit.
+const snapshotPerStall = 32 << 20
+
 // loop owns the machines. It works in rounds: it steps them with all waiting events, and
 // then releases their effects together.
 type loop struct {
@@ -32,6 +35,7 @@ type loop struct {
 	serviceOut kv.ServerEffects
 	record     *record.Writer
 
+	begun  time.Time
 	now    time.Time // start of the round
 	clock  int64     // time of the last step; see package record
 	timers map[raft.TimerKey]time.Time
@@ -48,6 +52,11 @@ type loop struct {
 	links    map[raft.ID]*link
 	greeting *identity.Identity // of the links
 	config   raft.Config        // of the links
+
+	leaderCommit raft.Index // the highest in a message
+	reached      position   // at the end of the last round
+	appliedTerm  raft.Term
+	lags         []wire.Lag // buffer for publish
 
 	logBytes   int // applied since the last snapshot, plus a head start
 	compacting bool
@@ -69,7 +78,7 @@ type send struct {
 
 func newLoop(s *server) *loop {
 	return &loop{
-		server: s, service: kvserver.New(), state: raft.Status{NoLog: true},
+		server: s, begun: time.Now(), service: kvserver.New(), state: raft.Status{NoLog: true},
 		timers: map[raft.TimerKey]time.Time{}, links: map[raft.ID]*link{},
 		writes: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1), compacted: make(chan raft.Compact, 1),
 		clients: newClients(s.identity.Load().Secret),
@@ -112,6 +121,7 @@ func (l *loop) round(alarm <-chan time.Time) {
 		saved   raft.SaveSeq
 		compact raft.Compact
 	)
+	l.health.round.end()
 	select {
 	case m = <-l.messages:
 	case r = <-l.requests:
@@ -130,15 +140,21 @@ func (l *loop) round(alarm <-chan time.Time) {
 		l.step(&raft.Saved{Seq: saved})
 	}
 	if m.Msg != nil {
-		l.deliver(m)
+		l.deliver(&m)
 	}
 	for range len(l.messages) {
-		l.deliver(<-l.messages)
+		m = <-l.messages
+		l.deliver(&m)
 	}
 	for len(l.timers) > 0 {
 		key := l.nextTimer()
 		if l.timers[key].After(l.now) {
 			break
+		}
+		if l.awaitsTransfer(key) {
+			// The random part keeps followers from starting their elections together.
+			l.timers[key] = l.now.Add(1 + rand.N(l.Timing.ElectionMin))
+			continue
 		}
 		delete(l.timers, key)
 		l.step(&raft.TimerFired{Key: key})
@@ -159,9 +175,11 @@ func (l *loop) round(alarm <-chan time.Time) {
 	l.compact()
 }
 
+// readClock begins a round.
 func (l *loop) readClock() {
 	l.now = time.Now()
-	l.clock = max(l.clock, l.now.UnixNano())
+	l.clock = max(l.clock, l.begun.UnixNano()+int64(l.now.Sub(l.begun)))
+	l.health.round.begin(l.now, l.stallLimit)
 }
 
 // nextTimer returns the key of the earliest timer, if there is one.
@@ -175,7 +193,21 @@ func (l *loop) nextTimer() (next raft.TimerKey) {
 	return next
 }
 
-func (l *loop) deliver(m message) { l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg}) }
+func (l *loop) deliver(m *message) {
+	acknowledged := l.acknowledged.Load()
+	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg})
+	switch msg := m.Msg.(type) {
+	case *raft.AppendEntriesReply:
+		l.remind(m, msg)
+	case *raft.AppendEntries:
+		l.leaderCommit = max(l.leaderCommit, msg.Commit)
+		for _, s := range l.out.Sends {
+			if reply, ok := s.Msg.(*raft.AppendEntriesReply); ok && acknowledged != nil && acknowledged.provesLoss(msg, reply) {
+				l.retire()
+			}
+		}
+	}
+}
 
 func (l *loop) step(ev raft.Event) { l.stepAfter(0, ev) }
 
@@ -184,7 +216,7 @@ func (l *loop) stepAfter(sent int64, ev raft.Event) {
 	out := &l.out
 	out.Reset()
 	l.node.Step(ev, out)
-	l.clock = max(l.clock, sent) + 1
+	l.clock++
 	l.record.Add(record.Step{Time: l.clock, Sent: sent, Event: ev, Effects: out})
 	if l.changeEffects != nil {
 		l.changeEffects(out)
@@ -228,7 +260,7 @@ func (l *loop) handOver() {
 			l.Log.Info("restored a snapshot", "index", s.Index, "bytes", len(s.Data))
 		}
 		if entries := r.apply.Entries; len(entries) > 0 {
-			l.logBytes += size(entries)
+			l.logBytes, l.appliedTerm = l.logBytes+size(entries), entries[len(entries)-1].Term
 			l.applyBindings(entries)
 			l.stepService(&kv.Applied{Entries: entries})
 		}
@@ -291,12 +323,18 @@ func (l *loop) release() {
 		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.unsaved>>20))
 	}
 	l.publish()
+	l.watchFollower()
 	l.sends = slices.DeleteFunc(l.sends, func(s send) bool {
 		if s.After > l.durable {
 			return false
 		}
 		if conn := l.link(s.To).conn.Load(); conn == nil || !conn.Send(&wire.Message{Sent: s.time, Msg: s.Msg}) {
 			l.metrics.dropped.Add(1)
+			if s.To == l.state.Leader {
+				l.health.reply.begin(l.now, l.stallLimit)
+			}
+		} else if s.To == l.state.Leader {
+			l.health.reply.end()
 		}
 		return true
 	})
@@ -319,6 +357,7 @@ func (l *loop) write() {
 	for saves := range l.writes {
 		var err error
 		begun := time.Now()
+		l.health.write.begin(begun, l.stallLimit)
 		if l.beforeWrite != nil {
 			err = l.beforeWrite()
 		}
@@ -329,6 +368,7 @@ func (l *loop) write() {
 			l.stop(err)
 			return
 		}
+		l.health.write.end()
 		l.metrics.writes.Add(1)
 		l.metrics.writeTime.Add(int64(time.Since(begun)))
 		l.written <- saves[len(saves)-1].Seq
@@ -336,17 +376,22 @@ func (l *loop) write() {
 }
 
 // compact encodes and stores a snapshot in the background, if the log is long enough. The
-// limit grows with the store, so that the cost for each entry stays constant.
+// limit grows with the store, so that the cost for each entry stays constant. A store
+// that has shrunk to less than half also gets a snapshot, which frees the old one.
 func (l *loop) compact() {
-	limit := max(l.minLog, l.state.Snapshot.Size/8)
-	if l.compacting || l.logBytes < limit {
+	last := l.state.Snapshot
+	limit := max(l.minLog, last.Size/8)
+	shrunk := (last.Size-l.minLog)/2 > kvserver.StoreSize(l.service) && l.state.Applied > last.Index
+	if l.compacting || l.logBytes < limit && !shrunk {
 		return
 	}
 	// A random head start keeps the servers from writing their snapshots at the same time.
-	l.compacting, l.logBytes = true, rand.N(limit/4+1)
+	l.compacting, l.logBytes = true, rand.N(min(limit, max(l.minLog, kvserver.StoreSize(l.service)/8))/4+1)
 	clone := l.service.Clone()
 	l.running.Go(func() {
 		c := kvserver.Snapshot(clone)
+		l.health.snapshot.begin(time.Now(), l.stallLimit*time.Duration(1+len(c.State)/snapshotPerStall))
+		defer l.health.snapshot.end()
 		if err := l.disk.Prepare(c.State); err != nil {
 			l.stop(err)
 			return

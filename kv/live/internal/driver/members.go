@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/identity"
@@ -71,8 +72,27 @@ func (l *loop) addMember(m identity.Member, cluster string) (kv.Status, string) 
 		return kv.Busy, behind
 	case !slices.Contains(c.Members(), m.ID):
 		return l.reconfigure(c.Voters, with(c.Learners, m.ID), behind)
+	case m.ID != l.ID && l.link(m.ID).conn.Load() == nil:
+		return l.unreachable(m)
 	}
 	return l.reconfigure(with(c.Voters, m.ID), without(c.Learners, m.ID), behind)
+}
+
+// unreachable refuses to confirm a member to which the leader has no connection.
+func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
+	known := l.address(m.ID)
+	if known == m.Address || !l.link(m.ID).failed.Load() {
+		return kv.Busy, fmt.Sprintf("the leader cannot reach %v at %s", m.ID, known)
+	}
+	var cluster []string
+	for _, id := range l.state.Config.Members() {
+		address := l.address(id)
+		if id == m.ID {
+			address = m.Address
+		}
+		cluster = append(cluster, fmt.Sprintf("%d=%s", id, address))
+	}
+	return wire.Invalid, fmt.Sprintf("the others look for %v at %s: restart them, one at a time, with --cluster %s", m.ID, known, strings.Join(cluster, ","))
 }
 
 // reconfigure requests a configuration, and returns OK if it is already committed.

@@ -20,6 +20,7 @@ const redialInterval = 50 * time.Millisecond
 // message is a message from another server.
 type message struct {
 	from raft.ID
+	back *wire.Conn // for notices, or nil
 	wire.Message
 }
 
@@ -78,17 +79,22 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 	}
 	defer conn.Close()
 	defer context.AfterFunc(s.ctx, conn.Close)()
-	var peer identity.Identity
+	var peer greeting
 	if me.Cluster == "" || conn.ReceiveJSON(&peer) != nil {
 		return
 	}
-	if err := me.Check(&peer); err != nil {
+	if err := me.Check(&peer.Identity); err != nil {
 		s.warn("refused a server", err.Error())
 		return
 	}
 	s.learn(peer.Members)
+	var back *wire.Conn
+	if peer.Notices {
+		back = conn
+	}
+	conn.OnProgress(s.reportProgress(peer.Server, back))
 	for {
-		m := message{from: peer.Server}
+		m := message{from: peer.Server, back: back}
 		b, err := conn.Receive(wire.MaxPeerFrame)
 		if err == nil {
 			m.Message, err = wire.DecodeMessage(b)
@@ -110,8 +116,9 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 // link is the outgoing connection to another server. While it is down, messages are lost,
 // and Raft repeats them.
 type link struct {
-	conn  atomic.Pointer[wire.Conn]
-	close context.CancelFunc
+	conn   atomic.Pointer[wire.Conn] // nil while it is down
+	failed atomic.Bool               // the last dial
+	close  context.CancelFunc
 }
 
 func (s *server) openLink(to raft.ID) *link {
@@ -120,6 +127,7 @@ func (s *server) openLink(to raft.ID) *link {
 	s.running.Go(func() {
 		for up := time.Now(); ; {
 			err := s.connect(ctx, to, k)
+			k.failed.Store(err != nil)
 			if !pause(ctx) {
 				return
 			}
@@ -149,8 +157,9 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	if peer.Server != to {
 		return fmt.Errorf("the server at %s is %v", s.address(to), peer.Server)
 	}
-	conn.Send(wire.JSON(me))
+	conn.Send(wire.JSON(greeting{*me, true}))
 	k.conn.Store(conn)
-	_, _ = conn.Receive(0) // only pings arrive, until the connection ends
+	defer k.conn.Store(nil)
+	s.readNotices(to, conn)
 	return nil
 }

@@ -26,8 +26,8 @@ import (
 
 const (
 	maxSessions    = 4096
-	maxConnections = 2048
-	maxClients     = 1024 // connections; the rest stays free for servers and HTTP
+	maxConnections = 2048 // half of them stay free for servers and HTTP
+	ownFiles       = 128  // for the data folder and outgoing connections
 	maxHTTP        = 256  // concurrent operations
 	maxRequests    = 4096 // in the queue, and again in progress
 	maxMessages    = 256  // in the queue
@@ -35,7 +35,7 @@ const (
 	// In bytes:
 	maxQueued  = 64 << 20  // requests in the queue
 	maxUnsaved = 256 << 20 // entries that wait for the disk
-	maxStore   = 1 << 30   // snapshot at which the store stops growing
+	maxStore   = 1 << 30   // keys and values
 	minLog     = 8 << 20   // log at which a snapshot begins
 )
 
@@ -43,6 +43,7 @@ const (
 type Config struct {
 	ID       raft.ID
 	Cluster  map[raft.ID]string
+	Listen   string
 	Data     string
 	Timing   raft.Timing
 	Security wire.Security
@@ -51,7 +52,7 @@ type Config struct {
 
 	// Tests use smaller limits, and inject faults.
 	sessions, minLog, maxStore int
-	httpTimeout                time.Duration
+	httpTimeout, stallLimit    time.Duration
 	beforeWrite                func() error
 	changeEffects              func(*raft.Effects)
 }
@@ -59,16 +60,21 @@ type Config struct {
 // server is the state that the goroutines of a server share.
 type server struct {
 	Config
-	ctx     context.Context
-	stop    context.CancelCauseFunc
-	running sync.WaitGroup
-	disk    *disk.Disk
+	ctx         context.Context
+	stop        context.CancelCauseFunc
+	running     sync.WaitGroup
+	disk        *disk.Disk
+	connections int // limit
 
-	identity   atomic.Pointer[identity.Identity] // always durable
-	identityMu sync.Mutex                        // serializes its changes
-	status     atomic.Pointer[wire.Status]
-	gateway    atomic.Pointer[remote.Client] // nil until the server has joined its cluster
-	metrics    metrics
+	identity     atomic.Pointer[identity.Identity] // always durable
+	identityMu   sync.Mutex                        // serializes its changes
+	status       atomic.Pointer[wire.Status]
+	gateway      atomic.Pointer[remote.Client] // nil until the server has joined its cluster
+	metrics      metrics
+	health       health
+	transfers    transfers
+	acknowledged atomic.Pointer[notice] // the last one with a Term
+	clientConns  sync.Map               // its keys are the *wire.Conn of all clients
 
 	messages chan message
 	requests chan request
@@ -82,6 +88,8 @@ type server struct {
 func Run(ctx context.Context, c Config) error {
 	c.sessions, c.minLog, c.maxStore = cmp.Or(c.sessions, maxSessions), cmp.Or(c.minLog, minLog), cmp.Or(c.maxStore, maxStore)
 	s := &server{Config: c, messages: make(chan message, maxMessages), requests: make(chan request, maxRequests), warned: map[string]time.Time{}}
+	s.stallLimit = cmp.Or(c.stallLimit, max(5*time.Second, 10*c.Timing.ElectionMin))
+	s.connections = connectionLimit(openFilesLimit())
 	d, contents, err := disk.Open(c.Data)
 	if err != nil {
 		return err
@@ -97,18 +105,21 @@ func Run(ctx context.Context, c Config) error {
 	return nil
 }
 
+// connectionLimit leaves room for the server's own files, without which a write would fail.
+func connectionLimit(files int) int { return min(maxConnections, max(files-ownFiles, files/4)) }
+
 func (s *server) run(contents *disk.Contents) error {
 	if err := s.adopt(contents.Identity); err != nil {
 		return err
 	}
 	me, address := s.identity.Load(), s.Cluster[s.ID]
 	s.status.Store(&wire.Status{ID: s.ID, Disk: me.Disk, Cluster: me.Cluster, Role: "waiting"})
-	listener, err := net.Listen("tcp", address)
+	listener, err := s.listen()
 	if err != nil {
 		return err
 	}
 	defer s.serveHTTP(listener).Close()
-	s.Log.Info("listening", "address", address, "data", s.Data)
+	s.running.Go(s.watchHealth)
 	if err := s.join(); err != nil {
 		return err
 	}
@@ -117,8 +128,25 @@ func (s *server) run(contents *disk.Contents) error {
 		return err
 	}
 	defer gateway.Abort()
+	gateway.Local = s.connectLocally
 	s.gateway.Store(gateway)
 	return newLoop(s).run(contents)
+}
+
+func (s *server) listen() (net.Listener, error) {
+	address := cmp.Or(s.Listen, s.Cluster[s.ID])
+	listener, err := net.Listen("tcp", address)
+	if err != nil {
+		return nil, err
+	}
+	s.Log.Info("listening", "address", address, "data", s.Data)
+	if host, port, _ := net.SplitHostPort(address); !wire.Loopback(host) && listener.Addr().(*net.TCPAddr).IP.IsLoopback() {
+		s.Log.Warn("other computers cannot reach this server", "reason", fmt.Sprintf("%s means %v here: add --listen :%s", address, listener.Addr(), port))
+	}
+	if s.connections < maxConnections {
+		s.Log.Warn("the limit of open files is low", "connections", s.connections)
+	}
+	return listener, nil
 }
 
 // adopt checks the stored identity against the configuration, or creates one.
@@ -133,7 +161,7 @@ func (s *server) adopt(stored *identity.Identity) error {
 		return fmt.Errorf("the data folder %s belongs to %v, not to %v", s.Data, stored.Server, s.ID)
 	}
 	s.identity.Store(stored) // a cluster keeps the settings of its first start
-	return nil
+	return stored.CheckFolder()
 }
 
 func (s *server) setIdentity(me *identity.Identity) error {

@@ -42,6 +42,8 @@ type Identity struct {
 	Founders []raft.ID `json:"founders"`
 	// Members has all servers that ever belonged to the cluster.
 	Members map[raft.ID]Member `json:"members"`
+	// Outdated marks a data folder that lacks entries which its server acknowledged.
+	Outdated bool `json:"outdated,omitempty"`
 }
 
 // New returns the identity of an empty data folder.
@@ -75,6 +77,15 @@ func (me *Identity) checkSettings(peer *Identity) error {
 func lostDisk(id raft.ID) error {
 	return fmt.Errorf("the cluster knows %v with another data folder, and a server that forgot its votes and entries must not vote. "+
 		"Use the original folder, or replace the server: run `raftarium kv member remove %d`, and add one with a new ID", id, id)
+}
+
+// CheckFolder returns an error if the data folder is outdated.
+func (me *Identity) CheckFolder() error {
+	if !me.Outdated {
+		return nil
+	}
+	return fmt.Errorf("the data folder lacks entries that %v has acknowledged: it is an old copy, or its disk has lost writes. "+
+		"Replace the server: run `raftarium kv member remove %d`, and add one with a new ID", me.Server, me.Server)
 }
 
 // With returns the identity with further committed bindings, or me if none is new. The

@@ -87,18 +87,33 @@ func (r *Reader) Next() (s Step, err error) {
 	return s, nil
 }
 
+// Skim visits the remaining steps without playing them. from is the sender of a step's message,
+// or raft.None. It ends at the first error, which Next would report.
+func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
+	for b, err := wire.ReadFrame(r.in, nil, FileLimit); err == nil && len(b) >= stepHeader; b, err = wire.ReadFrame(r.in, b, FileLimit) {
+		var from, sent uint64
+		if id, n := binary.Uvarint(b[stepHeader:]); b[0] == kindDeliver && n > 0 {
+			from = id
+			sent, _ = binary.Uvarint(b[stepHeader+n:])
+		}
+		visit(int64(order.Uint64(b[1:])), raft.ID(from), int64(sent))
+	}
+}
+
+// stepHeader is the size of a step's kind, time and digest.
+const stepHeader = 13
+
 var errShort = errors.New("it is cut short")
 
 func (r *Reader) play(b []byte, s *Step) (err error) {
-	const header = 13
-	if len(b) < header {
+	if len(b) < stepHeader {
 		return errShort
 	}
 	if (b[0] == kindServerStart) != (r.steps == 1) || (b[0] == kindStart) != (r.steps == 2) {
 		return errors.New("only the first two steps start the machines")
 	}
 	s.Time = int64(order.Uint64(b[1:]))
-	if err := r.decode(b[0], b[header:], s); err != nil {
+	if err := r.decode(b[0], b[stepHeader:], s); err != nil {
 		return err
 	}
 	// The machines trust their driver, but a file may contain anything.

@@ -5,9 +5,9 @@
 // package wire: the [Header] in JSON, and one for each step. A step has its kind (1 byte),
 // its time (8), a digest of its effects (4), and the fields of its event.
 //
-// Times are nanoseconds since 1970 on a hybrid logical clock: a step is later than the
-// previous step of its process, and later than the step that sent its message. Sorting the
-// steps of all servers by time therefore respects causality.
+// Times are nanoseconds since 1970: the computer's clock at the start of the process, plus
+// the time since then. Each step is later than the previous one, so the time of the step that
+// sent a message identifies it. The clocks of different processes need not agree.
 package record
 
 import (

@@ -2,6 +2,7 @@ package remote
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -17,6 +18,10 @@ import (
 
 // The timeout matters only for a silent server. A failed connection ends a try at once.
 var timing = kv.ClientTiming{Timeout: 500 * time.Millisecond, Backoff: 10 * time.Millisecond}
+
+// timePerByte lengthens the timeout of a large value, as for a link of 4 Mbit/s. An early
+// retry would send a copy over the same slow links.
+const timePerByte = 2 * time.Microsecond
 
 // resendInterval is the least time between two tries on one connection, unless the first
 // was answered. TCP loses no request, and a copy would only burden a slow server or link.
@@ -105,6 +110,11 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	start := &kv.ClientStart{ID: kv.ClientID(c.leader.Load()), Servers: c.numbers, Timing: timing}
 	c.mu.Unlock()
 	defer k.release()
+	start.Timing.Timeout += time.Duration(len(r.Value)) * timePerByte
+	if r.Kind == kv.Get {
+		binary.BigEndian.PutUint64(k.request.Session[:], c.name)
+		binary.BigEndian.PutUint64(k.request.Session[8:], k.request.Tag)
+	}
 	k.known = len(start.Servers)
 	k.step(start)
 	if ctx.Err() == nil {
@@ -228,10 +238,8 @@ func (k *call) send(to raft.ID) {
 		e.conn.Shared.Store(len(c.calls) > 1)
 	}
 	switch last := k.unanswered[e]; {
-	case e.dialing || c.ctx.Err() != nil:
-	case e.conn == nil:
-		e.dialing = true
-		c.running.Go(func() { c.connect(e) })
+	case e.conn == nil || c.ctx.Err() != nil:
+		c.open(e)
 	case e.conn == last.conn && time.Since(last.time) < resendInterval:
 	case e.conn.Send(&k.request):
 		k.unanswered[e] = sentTry{e.conn, time.Now()}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -22,12 +23,19 @@ const (
 	// maxOperations limits the concurrent operations of a client, and so its sessions.
 	maxOperations = 256
 	closeTimeout  = time.Second
+	// statusTimeout is the least time that Status waits for further servers after a reply.
+	statusTimeout = time.Second
 )
 
 var errClosed = errors.New("the client is closed")
 
 // Client is safe for concurrent use.
 type Client struct {
+	// Local, if set before the first call, replaces the network for the first address.
+	Local func() (*wire.Conn, wire.Status)
+
+	first    string // address
+	name     uint64 // random
 	security wire.Security
 	ctx      context.Context // ends with Close
 	cancel   context.CancelFunc
@@ -37,6 +45,8 @@ type Client struct {
 
 	mu        sync.Mutex
 	cluster   string
+	newest    wire.Status // with the highest commit index so far
+	following bool
 	endpoints []*endpoint
 	numbers   []raft.ID // of the endpoints
 	tag       uint64
@@ -57,7 +67,10 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 	if len(addresses) == 0 {
 		return nil, errors.New("a client needs the address of a server, such as 127.0.0.1:7001")
 	}
-	c := &Client{cluster: cluster, security: security, slots: make(chan struct{}, maxOperations), calls: map[uint64]*call{}}
+	c := &Client{
+		first: addresses[0], name: rand.Uint64(), cluster: cluster, security: security,
+		slots: make(chan struct{}, maxOperations), calls: map[uint64]*call{},
+	}
 	for _, address := range addresses {
 		if err := security.Check(address); err != nil {
 			return nil, err
@@ -165,6 +178,7 @@ func (c *Client) RemoveMember(ctx context.Context, id raft.ID) error {
 type Report struct {
 	wire.Status
 	Address string
+	Lag     raft.Index // by the leader's report
 	Err     error
 }
 
@@ -173,7 +187,11 @@ type Report struct {
 // it has all addresses.
 func (c *Client) Status(ctx context.Context) []Report {
 	var reports []Report
-	var newest wire.Status
+	var newest, leader wire.Status
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	begun, giveUp := time.Now(), time.AfterFunc(time.Hour, cancel)
+	defer giveUp.Stop()
 	results := make(chan Report)
 	for asked := 0; ; {
 		c.mu.Lock()
@@ -185,21 +203,34 @@ func (c *Client) Status(ctx context.Context) []Report {
 				if err == nil {
 					conn.Close()
 				}
-				results <- Report{status, e.address, err}
+				results <- Report{Status: status, Address: e.address, Err: err}
 			}()
 		}
 		if asked = len(endpoints); len(reports) == asked {
 			break
 		}
 		r := <-results
-		if reports = append(reports, r); r.Err == nil && r.Commit >= newest.Commit {
+		if reports = append(reports, r); r.Err != nil {
+			continue
+		}
+		giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network
+		if r.Commit >= newest.Commit {
 			newest = r.Status
+		}
+		if r.Leader == r.ID && r.Term > leader.Term {
+			leader = r.Status
 		}
 	}
 	for i := range reports {
+		r := &reports[i]
 		for id, address := range newest.Members {
-			if r := &reports[i]; r.ID == raft.None && r.Address == address {
+			if r.ID == raft.None && r.Address == address {
 				r.ID = id
+			}
+		}
+		for _, lag := range leader.Lags {
+			if lag.ID == r.ID {
+				r.Lag = lag.Entries
 			}
 		}
 	}

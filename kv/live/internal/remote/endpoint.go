@@ -2,15 +2,19 @@ package remote
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
 
-// maxEndpoints limits the addresses that a client learns.
-const maxEndpoints = 256
+const (
+	maxEndpoints   = 256 // limits the addresses that a client learns
+	followInterval = time.Second
+)
 
 // endpoint is the address of a server, with the connection that all calls share. Client.mu
 // guards its fields.
@@ -41,6 +45,50 @@ func (c *Client) learn(server raft.ID, address string) *endpoint {
 	return c.endpoints[i]
 }
 
+// learnMembers adds the endpoints of a server's members. The caller holds c.mu.
+func (c *Client) learnMembers(status wire.Status) {
+	for id, address := range status.Members {
+		if id != status.ID {
+			c.learn(id, address)
+		}
+	}
+	if status.Commit >= c.newest.Commit {
+		c.newest = status
+	}
+}
+
+// follow keeps a connection to each member, so that an idle client learns of new ones. One
+// connection is not enough: a removed server learns nothing more.
+func (c *Client) follow() {
+	for tick := time.Tick(followInterval); ; {
+		select {
+		case <-c.ctx.Done():
+			return
+		case <-tick:
+		}
+		c.mu.Lock()
+		for id, address := range c.newest.Members {
+			if e := c.learn(id, address); e != nil {
+				c.open(e)
+			}
+		}
+		c.mu.Unlock()
+	}
+}
+
+// open begins to connect to an endpoint, unless that has happened. The caller holds c.mu.
+func (c *Client) open(e *endpoint) {
+	if e.conn != nil || e.dialing || c.ctx.Err() != nil {
+		return
+	}
+	e.dialing = true
+	c.running.Go(func() { c.connect(e) })
+	if !c.following {
+		c.following = true
+		c.running.Go(c.follow)
+	}
+}
+
 // connect dials an endpoint, and delivers its responses until the connection fails.
 func (c *Client) connect(e *endpoint) {
 	conn, status, err := c.dial(c.ctx, e.address)
@@ -55,10 +103,10 @@ func (c *Client) connect(e *endpoint) {
 }
 
 // dial connects to a server of the client's cluster: the first one that it meets.
-func (c *Client) dial(ctx context.Context, address string) (*wire.Conn, wire.Status, error) {
-	var status wire.Status
-	conn, err := c.security.Dial(ctx, address, wire.ClientPath, &status)
-	if err != nil {
+func (c *Client) dial(ctx context.Context, address string) (conn *wire.Conn, status wire.Status, err error) {
+	if c.Local != nil && address == c.first {
+		conn, status = c.Local()
+	} else if conn, err = c.security.Dial(ctx, address, wire.ClientPath, &status); err != nil {
 		return nil, status, err
 	}
 	c.mu.Lock()
@@ -74,11 +122,7 @@ func (c *Client) dial(ctx context.Context, address string) (*wire.Conn, wire.Sta
 		return nil, status, err
 	}
 	c.cluster = status.Cluster
-	for id, address := range status.Members {
-		if id != status.ID {
-			c.learn(id, address)
-		}
-	}
+	c.learnMembers(status)
 	return conn, status, nil
 }
 
@@ -107,6 +151,8 @@ func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 		c.mu.Lock()
 		if k := c.calls[r.Tag]; k != nil {
 			k.notify(event{from: e, response: r})
+		} else if status := new(wire.Status); r.Tag == 0 && json.Unmarshal(r.Value, status) == nil {
+			c.learnMembers(*status)
 		}
 		c.mu.Unlock()
 	}

@@ -39,7 +39,8 @@ type Conn struct {
 	Shared atomic.Bool
 
 	socket net.Conn
-	reader *bufio.Reader
+	source *idleReader
+	reader *bufio.Reader // of source
 	frame  []byte
 	queue  chan Payload // nil wakes the writer after Close
 	closed atomic.Bool
@@ -48,7 +49,9 @@ type Conn struct {
 // idleReader fails if no byte arrives for about idleTimeout.
 type idleReader struct {
 	net.Conn
-	renewed time.Time // the deadline, which is too costly to set for each read
+	renewed  time.Time // the deadline, which is too costly to set for each read
+	midFrame bool
+	progress func()
 }
 
 func (r *idleReader) Read(b []byte) (int, error) {
@@ -56,12 +59,29 @@ func (r *idleReader) Read(b []byte) (int, error) {
 		r.renewed = time.Now()
 		_ = r.SetReadDeadline(r.renewed.Add(idleTimeout)) // Read reports a closed socket
 	}
-	return r.Conn.Read(b)
+	n, err := r.Conn.Read(b)
+	if n > 0 && r.midFrame && r.progress != nil {
+		r.progress()
+	}
+	return n, err
 }
 
 func newConn(socket net.Conn) *Conn {
-	return &Conn{socket: socket, reader: bufio.NewReaderSize(&idleReader{Conn: socket}, bufferSize), queue: make(chan Payload, queueLength)}
+	source := &idleReader{Conn: socket}
+	return &Conn{socket: socket, source: source, reader: bufio.NewReaderSize(source, bufferSize), queue: make(chan Payload, queueLength)}
 }
+
+// Pipe returns both ends of a connection within the process.
+func Pipe() (*Conn, *Conn) {
+	left, right := net.Pipe()
+	a, b := newConn(left), newConn(right)
+	go a.write()
+	go b.write()
+	return a, b
+}
+
+// OnProgress makes Receive call f each time that more bytes of an incomplete frame arrive.
+func (c *Conn) OnProgress(f func()) { c.source.progress = f }
 
 // Dial connects to a server and decodes its greeting. ctx limits only this call.
 func (s Security) Dial(ctx context.Context, address, path string, greeting any) (*Conn, error) {
@@ -78,6 +98,8 @@ func (s Security) Dial(ctx context.Context, address, path string, greeting any) 
 		return nil, fmt.Errorf("%s does not use TLS: omit --ca, --cert and --key", address)
 	} else if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		return nil, fmt.Errorf("%s: %w", address, err)
+	} else if err != nil && ctx.Err() != nil {
+		return nil, fmt.Errorf("%s does not reply", address)
 	} else if err != nil {
 		return nil, err
 	}
@@ -203,6 +225,11 @@ func (c *Conn) ping(done <-chan struct{}) {
 // Receive returns the next payload, which is valid until the next call.
 func (c *Conn) Receive(limit int) (b []byte, err error) {
 	for {
+		c.source.midFrame = false
+		if head, err := c.reader.Peek(frameHeader); len(head) == 0 {
+			return nil, err
+		}
+		c.source.midFrame = true
 		if c.frame, err = ReadFrame(c.reader, c.frame, limit); err != nil || len(c.frame) > 0 {
 			return c.frame, err
 		}

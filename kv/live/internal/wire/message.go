@@ -14,15 +14,45 @@ type Session [16]byte
 // Index returns the index of the entry that registered the session.
 func (s *Session) Index() raft.Index { return raft.Index(order.Uint64(s[:])) }
 
-// The kinds of requests beyond those of package kv. Their Value is an identity.Member in
-// JSON.
+// The kinds of requests beyond those of package kv.
 const (
-	AddMember kv.Kind = 64 + iota
-	RemoveMember
+	AddMember    kv.Kind = 64 + iota // its Value is an identity.Member in JSON
+	RemoveMember                     // likewise
+	// Export binds a linearizable state to the connection. Each NextPage then returns further
+	// entries whose keys begin with its Key. An empty Page is the end.
+	Export
+	NextPage
 )
 
+// Page is a list of keys with their values.
+type Page []byte
+
+// Add appends an entry.
+func (p Page) Add(key string, value []byte) Page {
+	p = order.AppendUint32(order.AppendUint16(p, uint16(len(key))), uint32(len(value)))
+	return append(append(p, key...), value...)
+}
+
+// Each visits the entries, up to the first error.
+func (p Page) Each(visit func(key, value string) error) error {
+	const header = 6
+	for len(p) > 0 {
+		if len(p) < header || uint64(len(p)) < header+uint64(order.Uint16(p))+uint64(order.Uint32(p[2:])) {
+			return fmt.Errorf("%w: the page is cut short", ErrFrame)
+		}
+		value := header + int(order.Uint16(p))
+		end := value + int(order.Uint32(p[2:]))
+		if err := visit(string(p[header:value]), string(p[value:end])); err != nil {
+			return err
+		}
+		p = p[end:]
+	}
+	return nil
+}
+
 // Request is a client's message. It has no ClientID: the server derives one from the
-// session. Put, Append and Expire need a session.
+// session. Put, Append and Expire need a session. In a Get, Session is a random name that all
+// its tries share.
 type Request struct {
 	Tag     uint64 // the response repeats it
 	Session Session
@@ -124,7 +154,8 @@ func DecodeMessage(b []byte) (Message, error) {
 	return Message{Sent: int64(order.Uint64(b)), Msg: m}, err
 }
 
-// Status describes a server. It is the first frame to a client, in JSON.
+// Status describes a server. It is the first frame to a client, in JSON. After a membership
+// change, it is also the Value of a Response with the Tag 0.
 type Status struct {
 	ID       raft.ID
 	Disk     string
@@ -135,4 +166,13 @@ type Status struct {
 	Commit   raft.Index
 	Snapshot raft.Index
 	Members  map[raft.ID]string // addresses of the voters and learners
+	Store    int                // bytes of all keys and values
+	Lags     []Lag              // a leader's view of the other members
+	Problem  string             // the reason why the server is not healthy, or ""
+}
+
+// Lag is the number of committed entries that a server has not acknowledged.
+type Lag struct {
+	ID      raft.ID
+	Entries raft.Index
 }

@@ -1,0 +1,108 @@
+//go:build !js
+
+package driver
+
+import (
+	"fmt"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"raftarium/raft"
+)
+
+// epoch is the origin of the monotonic times in this package.
+var epoch = time.Now()
+
+// deadline is the time by which a task must end. It is safe for concurrent use.
+type deadline struct{ at atomic.Int64 } // since epoch; 0 without a task
+
+// begin starts the task, unless it is in progress.
+func (d *deadline) begin(now time.Time, limit time.Duration) {
+	d.at.CompareAndSwap(0, int64(now.Sub(epoch)+limit))
+}
+
+func (d *deadline) end() { d.at.Store(0) }
+
+func (d *deadline) passed() bool {
+	at := d.at.Load()
+	return at != 0 && int64(time.Since(epoch)) > at
+}
+
+// health has a deadline for each task that can hang.
+type health struct {
+	write, snapshot deadline
+	round           deadline // of the loop, which also writes the record and the identity
+	reply           deadline // a message to the leader must find a connection
+	catchUp         deadline // a follower that is behind must advance
+}
+
+// problem returns the reason why a running server cannot do its work, or "".
+func (s *server) problem() string {
+	switch h := &s.health; {
+	case h.write.passed(), h.snapshot.passed():
+		return fmt.Sprintf("a write to the data folder hangs for more than %v", s.stallLimit)
+	case h.round.passed():
+		return fmt.Sprintf("the server has handled no event for more than %v", s.stallLimit)
+	case h.reply.passed():
+		return fmt.Sprintf("the server cannot reply to its leader at %s", s.address(s.status.Load().Leader))
+	case h.catchUp.passed():
+		return "the server is behind its leader, and does not catch up"
+	}
+	return ""
+}
+
+// watchHealth logs the start and the end of each problem.
+func (s *server) watchHealth() {
+	for last, tick := "", time.Tick(s.Timing.ElectionMin); ; {
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-tick:
+		}
+		problem := s.problem()
+		switch problem {
+		case last:
+		case "":
+			s.Log.Info("recovered", "from", last)
+		default:
+			s.Log.Warn("not healthy", "reason", problem)
+		}
+		last = problem
+	}
+}
+
+// watchFollower updates the deadlines of a follower at the end of a round.
+func (l *loop) watchFollower() {
+	st, h := &l.state, &l.health
+	follows := st.Leader != raft.None && st.Leader != l.ID
+	if !follows {
+		h.reply.end()
+	}
+	reached := position{st.Commit, st.Have}
+	behind := follows && st.Commit < l.leaderCommit
+	if !behind || reached != l.reached {
+		h.catchUp.end()
+	}
+	if l.reached = reached; behind {
+		h.catchUp.begin(l.now, l.stallLimit)
+	}
+}
+
+// position is the progress of a follower: its commit index, and the bytes of an incoming snapshot.
+type position struct {
+	commit raft.Index
+	have   int
+}
+
+func (s *server) serveHealth(w http.ResponseWriter, _ *http.Request) {
+	problem := s.problem()
+	if problem == "" && s.status.Load().Leader == raft.None {
+		problem = "no leader"
+	}
+	if problem != "" {
+		http.Error(w, problem, http.StatusServiceUnavailable)
+		return
+	}
+	fmt.Fprintln(w, "ok")
+}
