@@ -3,11 +3,14 @@
 package serve
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,7 +29,8 @@ type network struct {
 }
 
 func (n *network) register(f *pflag.FlagSet) {
-	f.StringVar(&n.cluster, "cluster", defaultCluster, "`addresses` of the servers, separated by commas")
+	f.StringVar(&n.cluster, "cluster", cmp.Or(os.Getenv("RAFTARIUM_CLUSTER"), defaultCluster),
+		"`addresses` of the servers, separated by commas; RAFTARIUM_CLUSTER sets the default")
 	f.StringVar(&n.ca, "ca", "", "mutual TLS: PEM `file` of the cluster's certificate authority")
 	f.StringVar(&n.cert, "cert", "", "mutual TLS: PEM `file` of this program's certificate")
 	f.StringVar(&n.key, "key", "", "mutual TLS: PEM `file` of its private key")
@@ -52,6 +56,15 @@ func (n *network) addresses() (map[raft.ID]string, error) {
 		addresses[id] = strings.TrimSpace(address)
 	}
 	return addresses, nil
+}
+
+// formatCluster returns a value for --cluster.
+func formatCluster(addresses map[raft.ID]string) string {
+	var list []string
+	for _, id := range slices.Sorted(maps.Keys(addresses)) {
+		list = append(list, fmt.Sprintf("%d=%s", id, addresses[id]))
+	}
+	return strings.Join(list, ",")
 }
 
 func parseID(text string) (raft.ID, error) {

@@ -9,11 +9,11 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -38,6 +38,7 @@ type result struct {
 	Value   *string             `json:"value,omitempty"`
 	Base64  []byte              `json:"base64,omitempty"` // a value that is not UTF-8
 	ID      raft.ID             `json:"id,omitempty"`
+	Count   *int                `json:"count,omitempty"` // of imported keys
 	Servers []live.ServerStatus `json:"servers,omitempty"`
 
 	text string // the output without --json
@@ -57,11 +58,14 @@ itself and any running member. Both commands are safe to repeat.`
 	member.Example = `  raftarium kv member remove 3
   raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`
-	cmd := group("kv", "Use the servers of \"serve\": put, append, get, status",
-		o.command("put KEY VALUE", "Set the value of a key", put),
+	cmd := group("kv", "Use the servers of \"serve\": put, append, get, delete, status",
+		o.putCommand(),
 		o.command("append KEY VALUE", "Append to the value of a key", appendValue),
 		o.command("get KEY", "Print the value of a key", get),
-		o.command("status", "Show the role, term and commit index of each server", status),
+		o.command("delete KEY", "Delete a key; this equals a put of the empty value", deleteKey),
+		o.exportCommand(),
+		o.importCommand(),
+		o.command("status", "Show the role, term, commit index, store size and lag of each server", status),
 		member)
 	cmd.Long = `kv is a client of the servers that "raftarium serve" runs. It finds the leader and
 retries until --timeout. A put or an append that succeeds took effect exactly once.
@@ -100,7 +104,17 @@ func group(name, short string, commands ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
+// command returns a subcommand with one operation.
 func (o *kvOptions) command(use, short string, act action) *cobra.Command {
+	return o.clientCommand(use, short, func(cmd *cobra.Command, c *live.Client, args []string) error {
+		ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
+		defer cancel()
+		r, err := act(ctx, c, args)
+		return o.report(cmd.OutOrStdout(), r, err)
+	})
+}
+
+func (o *kvOptions) clientCommand(use, short string, run func(*cobra.Command, *live.Client, []string) error) *cobra.Command {
 	return &cobra.Command{
 		Use: use, Short: short, Args: argsOfUse, ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -109,12 +123,46 @@ func (o *kvOptions) command(use, short string, act action) *cobra.Command {
 				return cli.Misuse(err)
 			}
 			defer client.Close()
-			ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
-			defer cancel()
-			r, err := act(ctx, client, args)
-			return o.report(cmd.OutOrStdout(), r, err)
+			return run(cmd, client, args)
 		},
 	}
+}
+
+func (o *kvOptions) putCommand() *cobra.Command {
+	cmd := o.command("put KEY VALUE", "Set the value of a key", put)
+	file, run := cmd.Flags().String("file", "", "read VALUE from this `file`; - is standard input"), cmd.RunE
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if !cmd.Flags().Changed("file") {
+			return argsOfUse(cmd, args)
+		} else if len(args) != 1 {
+			return fmt.Errorf("found the arguments %.40q, but with --file, %s takes only KEY", args, cmd.CommandPath())
+		}
+		return nil
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if len(args) == 1 {
+			value, err := readValue(cmd.InOrStdin(), *file)
+			if err != nil {
+				return cli.Misuse(fmt.Errorf("--file: %w", err))
+			}
+			args = append(args, string(value))
+		}
+		return run(cmd, args)
+	}
+	return cmd
+}
+
+// readValue reads a file, or in if its name is "-". It reads enough to exceed the limit.
+func readValue(in io.Reader, name string) ([]byte, error) {
+	if name != "-" {
+		file, err := os.Open(name)
+		if err != nil {
+			return nil, err
+		}
+		defer file.Close()
+		in = file
+	}
+	return io.ReadAll(io.LimitReader(in, live.MaxValue+1))
 }
 
 func (o *kvOptions) client() (*live.Client, error) {
@@ -160,6 +208,10 @@ func put(ctx context.Context, c *live.Client, args []string) (result, error) {
 	return result{}, c.Put(ctx, args[0], args[1])
 }
 
+func deleteKey(ctx context.Context, c *live.Client, args []string) (result, error) {
+	return result{}, c.Put(ctx, args[0], "")
+}
+
 func appendValue(ctx context.Context, c *live.Client, args []string) (result, error) {
 	return result{}, c.Append(ctx, args[0], args[1])
 }
@@ -169,10 +221,9 @@ func get(ctx context.Context, c *live.Client, args []string) (result, error) {
 	if err != nil {
 		return result{}, err
 	}
-	if !utf8.ValidString(value) {
-		return result{Base64: []byte(value), text: value + "\n"}, nil
-	}
-	return result{Value: &value, text: value + "\n"}, nil
+	r := result{text: value + "\n"}
+	r.Value, r.Base64 = forJSON(value)
+	return r, nil
 }
 
 func status(ctx context.Context, c *live.Client, _ []string) (result, error) {
@@ -180,19 +231,26 @@ func status(ctx context.Context, c *live.Client, _ []string) (result, error) {
 	err := errors.New("no server of a cluster replies: start one with `raftarium serve --data demo`, or check --cluster")
 	var text, problems strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "SERVER\tADDRESS\tROLE\tTERM\tCOMMIT\tSNAPSHOT")
+	fmt.Fprintln(table, "SERVER\tADDRESS\tROLE\tTERM\tCOMMIT\tSNAPSHOT\tSTORE\tLAG")
+	led := slices.ContainsFunc(servers, func(s live.ServerStatus) bool { return s.Role == "leader" })
 	for _, s := range servers {
-		name := "?"
+		name, lag := "?", "-"
+		if led && s.Role != "removed" && s.Role != "waiting" {
+			lag = fmt.Sprint(s.Lag)
+		}
 		if s.ID != raft.None {
 			name = s.ID.String()
 		}
 		if s.Error != "" {
-			fmt.Fprintf(table, "%s\t%s\t%s\t-\t-\t-\n", name, s.Address, s.Role)
+			fmt.Fprintf(table, "%s\t%s\t%s\t-\t-\t-\t-\t%s\n", name, s.Address, s.Role, lag)
 			fmt.Fprintln(&problems, s.Error)
 			continue
 		}
 		err = nil
-		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%d\t%d\n", name, s.Address, s.Role, s.Term, s.Commit, s.Snapshot)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%d\t%d\t%d\t%s\n", name, s.Address, s.Role, s.Term, s.Commit, s.Snapshot, s.Store, lag)
+		if s.Problem != "" {
+			fmt.Fprintf(&problems, "%s is not healthy: %s\n", name, s.Problem)
+		}
 	}
 	table.Flush()
 	if problems.Len() > 0 {

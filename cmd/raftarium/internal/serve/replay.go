@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -48,7 +50,7 @@ linearizable, 6 not checked to the end.`,
 			}
 			status := report(cmd.OutOrStdout(), run)
 			file := cmp.Or(out, filepath.Join(folders[0], "replay.rec.txt"))
-			if err := os.WriteFile(file, run.Recording, 0o666); err != nil {
+			if err := writeRecording(file, run.Recording, folders); err != nil {
 				return fmt.Errorf("cannot write the recording: %w; name another file with --out", err)
 			}
 			fmt.Fprintf(cmd.OutOrStdout(), "open     %s %s\n", cmd.Root().Name(), cli.Quote(file))
@@ -63,6 +65,24 @@ linearizable, 6 not checked to the end.`,
 	}
 	cmd.Flags().StringVar(&out, "out", "", "write the recording to this `file`, and do not open it")
 	return cmd
+}
+
+// writeRecording writes a file that only the readers of the data folders can read.
+func writeRecording(path string, recording []byte, folders []string) error {
+	mode := os.FileMode(0o666)
+	for _, folder := range folders {
+		for _, f := range append(slices.Collect(maps.Values(serverFolders(folder))), folder) {
+			if info, err := os.Stat(f); err == nil {
+				mode &= info.Mode() | 0o600
+			}
+		}
+	}
+	if old, err := os.Stat(path); err == nil && old.Mode().IsRegular() && old.Mode().Perm()&^mode != 0 {
+		if err := os.Chmod(path, old.Mode()&mode); err != nil {
+			return err
+		}
+	}
+	return os.WriteFile(path, recording, mode)
 }
 
 // report prints the verdict, and returns the exit status that `raftarium run` has for it.

@@ -25,8 +25,8 @@ import (
 
 type serveOptions struct {
 	network
-	id, data, election string
-	record             bool
+	id, listen, data, election string
+	record                     bool
 }
 
 // Command returns the command `raftarium serve`.
@@ -40,6 +40,7 @@ Use them with "raftarium kv" or with curl.
 
 Without --id, it starts one process for each address of --cluster, with the data
 folders DATA/s1, DATA/s2 and so on. Kill one, and the others go on. Ctrl+C ends all.
+Without --cluster, a later start has the members that these folders know.
 
 With --id, it runs that one server. The addresses belong to the servers 1, 2, 3 and
 so on; write 5=HOST:PORT for another ID. The first start needs all servers.
@@ -50,12 +51,13 @@ An address other than loopback needs mutual TLS or --insecure.`,
 		Args:              argsOfUse,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			ids := o.recall(cmd)
 			c, err := o.config()
 			if err != nil {
 				return cli.Misuse(err)
 			}
 			if o.id == "" {
-				return supervise(cmd, c)
+				return supervise(cmd, c, ids)
 			}
 			return serveOne(cmd, c)
 		},
@@ -64,6 +66,7 @@ An address other than loopback needs mutual TLS or --insecure.`,
 	o.register(f)
 	f.StringVar(&o.data, "data", "", "data `folder`; it is created if it is missing")
 	f.StringVar(&o.id, "id", "", "run only the server with this `ID`")
+	f.StringVar(&o.listen, "listen", "", "with --id: listen at this `address`, such as :7002, and not at the one in --cluster")
 	f.StringVar(&o.election, "election", "500ms..1s", "`range` of the election timeout")
 	f.BoolVar(&o.record, "record", false, `keep the inputs of each server, for "raftarium replay"`)
 	return cmd
@@ -71,7 +74,10 @@ An address other than loopback needs mutual TLS or --insecure.`,
 
 // config returns a checked configuration. Without --id, it is that of any server.
 func (o *serveOptions) config() (c live.ServerConfig, err error) {
-	c = live.ServerConfig{Data: o.data, Insecure: o.insecure, Record: o.record}
+	c = live.ServerConfig{Listen: o.listen, Data: o.data, Insecure: o.insecure, Record: o.record}
+	if o.listen != "" && o.id == "" {
+		return c, errors.New("--listen is the address of one server: add its --id")
+	}
 	if c.Cluster, err = o.addresses(); err != nil {
 		return c, err
 	}

@@ -32,19 +32,57 @@ const (
 	stopTimeout = 3 * time.Second
 )
 
-// supervise runs each server as a child process, until the command is interrupted or no
-// child is left.
-func supervise(cmd *cobra.Command, c live.ServerConfig) error {
+// recall sets a missing --cluster to the members that the data folders know, and returns those
+// with a folder. Without such folders it returns nil.
+func (o *serveOptions) recall(cmd *cobra.Command) (local []raft.ID) {
+	if o.id != "" || cmd.Flags().Changed("cluster") {
+		return nil
+	}
+	folders := serverFolders(o.data)
+	members := live.StoredCluster(slices.Collect(maps.Values(folders))...)
+	for _, id := range slices.Sorted(maps.Keys(members)) {
+		if folders[id] != "" {
+			local = append(local, id)
+		} else {
+			fmt.Fprintf(cmd.ErrOrStderr(), "note: %v is a member, but does not start: it has no data folder here\n", id)
+		}
+	}
+	if local != nil {
+		o.cluster = formatCluster(members)
+	}
+	// The children, and the commands that restart them, need the flag.
+	cmd.Flags().Lookup("cluster").Changed = o.cluster != defaultCluster
+	return local
+}
+
+// serverFolders returns the data folders of the servers below a folder.
+func serverFolders(data string) map[raft.ID]string {
+	folders := map[raft.ID]string{}
+	files, _ := os.ReadDir(data) // there are none before the first start
+	for _, f := range files {
+		if id, err := parseID(f.Name()); err == nil && f.Name() == id.String() && !f.Type().IsRegular() {
+			folders[id] = filepath.Join(data, f.Name())
+		}
+	}
+	return folders
+}
+
+// supervise runs servers as child processes, until the command is interrupted or no child is
+// left. Without ids, it runs all of the cluster.
+func supervise(cmd *cobra.Command, c live.ServerConfig, ids []raft.ID) error {
 	if _, err := os.Stat(filepath.Join(c.Data, "raft.db")); err == nil {
 		return cli.Misuse(fmt.Errorf("%s is the data folder of one server: add its --id", c.Data))
 	}
-	warnOfUnlisted(cmd.ErrOrStderr(), c)
+	if ids == nil {
+		ids = slices.Sorted(maps.Keys(c.Cluster))
+		warnOfUnlisted(cmd.ErrOrStderr(), c)
+	}
 	var children sync.WaitGroup
 	defer children.Wait()
 	ctx, cancel := context.WithCancel(cmd.Context())
 	defer cancel()
-	ended := make(chan string, len(c.Cluster))
-	for _, id := range slices.Sorted(maps.Keys(c.Cluster)) {
+	ended := make(chan string, len(ids))
+	for _, id := range ids {
 		args := childArgs(cmd, id, c.Data)
 		child, err := startChild(ctx, cmd, args)
 		if err != nil {
@@ -64,7 +102,7 @@ func supervise(cmd *cobra.Command, c live.ServerConfig) error {
 			ended <- fmt.Sprintf("%v has ended (%v). %s:\n  %s\n", id, child.ProcessState, advice, restart)
 		})
 	}
-	for range c.Cluster {
+	for range ids {
 		notice := <-ended
 		// Ctrl+C also reaches the children, and one may end before this process sees it.
 		select {
@@ -79,19 +117,18 @@ func supervise(cmd *cobra.Command, c live.ServerConfig) error {
 
 // warnOfUnlisted names the data folders of servers that --cluster omits, as after a replacement.
 func warnOfUnlisted(w io.Writer, c live.ServerConfig) {
-	folders, _ := os.ReadDir(c.Data) // there are none before the first start
-	for _, f := range folders {
-		if id, err := parseID(f.Name()); err == nil && f.IsDir() && c.Cluster[id] == "" {
-			fmt.Fprintf(w, "note: %v has a data folder, but does not start. If it is a member, list the present members in --cluster, with %d=HOST:PORT\n", id, id)
+	for _, id := range slices.Sorted(maps.Keys(serverFolders(c.Data))) {
+		if c.Cluster[id] == "" {
+			fmt.Fprintf(w, "note: %v has a data folder, but does not start. If it is a member, omit --cluster, or add %d=HOST:PORT\n", id, id)
 		}
 	}
 }
 
 func childArgs(cmd *cobra.Command, id raft.ID, data string) []string {
 	args := []string{"serve", "--id", strconv.Itoa(int(id)), "--data", filepath.Join(data, id.String())}
-	cmd.Flags().Visit(func(f *pflag.Flag) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		switch value := f.Value.String(); {
-		case f.Name == "data":
+		case !f.Changed || f.Name == "data":
 		case f.Value.Type() != "bool":
 			args = append(args, "--"+f.Name, value)
 		case value == "true":
