@@ -192,6 +192,7 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 			livetest.Must(t, err)
 			r, err := record.NewReader(bytes.NewReader(b), core.New(), server.New())
 			livetest.Must(t, err)
+			var last int64
 			for s, err := r.Next(); err != io.EOF; s, err = r.Next() {
 				livetest.Must(t, err)
 				if s.Event == nil {
@@ -203,9 +204,10 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 				if d, ok := s.Event.(*raft.Deliver); ok {
 					delivered = append(delivered, message{d.From, id, s.Sent, string(d.Msg.AppendTo(nil))})
 				}
-				if s.Sent >= s.Time {
-					t.Fatalf("a message arrives before it is sent: %+v", s)
+				if s.Time <= last { // otherwise a time would not identify a step
+					t.Fatalf("a step is not later than the previous one: %+v", s)
 				}
+				last = s.Time
 			}
 			if r.End != record.Cut || r.Server != id {
 				t.Errorf("%s: server %v, end %v", path, r.Server, r.End)

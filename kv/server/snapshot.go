@@ -142,11 +142,11 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 		if !ok {
 			return s, b, fmt.Errorf("snapshot: the value of key %q is cut short", key)
 		}
+		s.size += entrySize(key, value)
 		if i > 0 && string(key) <= string(previous) {
 			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, previous)
 		}
 		b, previous = more, key
-		s.size += entrySize(key, value)
 		if n <= maxCells {
 			s.cells, s.order = append(s.cells, cell{key: string(key), value: value}), append(s.order, int32(i))
 		}

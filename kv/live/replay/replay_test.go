@@ -122,6 +122,56 @@ func TestDaysWithoutAStepAreShortened(t *testing.T) {
 	}
 }
 
+func TestDifferentClocksKeepTheElapsedTimes(t *testing.T) {
+	for _, ahead := range [][3]time.Duration{{5 * time.Minute, 0, 0}, {0, 30 * time.Second, 72 * time.Hour}} {
+		s := (&simulation{t: t, limit: record.FileLimit, ahead: ahead}).begin(1)
+		for i := range s.hosts { // each is down for longer than the random skew
+			s.pass(500, nil)
+			s.pass(2100, &s.hosts[i])
+			s.hosts[i].start(true)
+		}
+		s.pass(500, nil)
+		run := must(Merge(t.Context(), s.folder))
+		if (run.Length-s.now).Abs() > time.Duration(maxLatency) || !run.Verdict.OK() || len(run.Gaps)+len(run.Notes) > 0 {
+			t.Errorf("%v ahead: %v instead of %v; %+v, %q, %q", ahead, run.Length, s.now, run.Verdict, run.Gaps, run.Notes)
+		}
+	}
+}
+
+func TestTheTriesOfAGetAreOneOperation(t *testing.T) {
+	operations := func(tries int) int {
+		s := simulate(t, 1, record.FileLimit).run(0)
+		s.now += 5 * time.Second
+		for get := range 3 {
+			for try := range tries {
+				s.readers++
+				op := kv.Op{Kind: kv.Get, Key: "x", Value: fmt.Sprint(get)}
+				s.hosts[try%3].serve(&kv.ServerDeliver{Req: &kv.Request{Command: kv.Command{Client: 1<<31 + s.readers, Seq: 1, Op: op}, Try: 1}})
+			}
+		}
+		s.pass(0, nil)
+		run, end, _ := s.staged()
+		if !run.Verdict.OK() || len(run.Gaps) > 0 || end.Judge().Operations() != run.Operations {
+			t.Errorf("%d operations, and %d on the stage; %+v, %q", run.Operations, end.Judge().Operations(), run.Verdict, run.Gaps)
+		}
+		return run.Operations
+	}
+	if none, many := operations(0), operations(7); many != none+3 {
+		t.Errorf("three Gets count as %d", many-none)
+	}
+}
+
+func TestEntriesWithOneIndexAndTermStayDifferent(t *testing.T) {
+	m := merger{Run: new(Run), clients: newClients(), judged: true}
+	translate := func(value string) string {
+		c := kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: value}}
+		return string(m.entry(&raft.Entry{Index: 1, Term: 1, Kind: raft.EntryCommand, Data: c.AppendTo(nil)}).Data)
+	}
+	if a, b := translate("a"), translate("b"); a == b || a != translate("a") {
+		t.Errorf("the judge gets %q and %q", a, b)
+	}
+}
+
 func TestWrongFoldersAreRefused(t *testing.T) {
 	a, b := simulate(t, 1, record.FileLimit).run(0).folder, simulate(t, 2, record.FileLimit).run(0).folder
 	for want, folders := range map[string][]string{

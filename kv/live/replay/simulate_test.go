@@ -26,6 +26,7 @@ type simulation struct {
 	hosts    [3]host
 	sessions []*kv.Command // with the next write of each
 	readers  kv.ClientID
+	ahead    [3]time.Duration // of each computer's clock, beyond the random skew
 }
 
 type host struct {
@@ -55,7 +56,11 @@ func must[T any](v T, err error) T {
 }
 
 func simulate(t *testing.T, seed uint64, limit int, without ...string) *simulation {
-	s := &simulation{Rand: rand.New(rand.NewPCG(seed, 0)), t: t, folder: t.TempDir(), without: without, limit: limit}
+	return (&simulation{t: t, without: without, limit: limit}).begin(seed)
+}
+
+func (s *simulation) begin(seed uint64) *simulation {
+	s.Rand, s.folder = rand.New(rand.NewPCG(seed, 0)), s.t.TempDir()
 	timing := raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 100 * time.Millisecond, ElectionMax: 200 * time.Millisecond}
 	for i := range s.hosts {
 		id := raft.ID(i + 1)
@@ -92,7 +97,7 @@ func (s *simulation) pass(ticks int, down *host) {
 }
 
 func (h *host) start(records bool) {
-	h.inbox, h.memory = nil, memory{node: core.New(), service: kvserver.New(), skew: h.Int64N(int64(2 * time.Second))}
+	h.inbox, h.memory = nil, memory{node: core.New(), service: kvserver.New(), skew: h.Int64N(int64(2*time.Second)) + int64(h.ahead[h.id-1])}
 	if records {
 		w := must(record.Create(filepath.Join(h.folder, h.id.String()), record.Header{Cluster: h.folder, Server: h.id}, h.limit))
 		h.t.Cleanup(func() { w.Close() })

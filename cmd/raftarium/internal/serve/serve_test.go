@@ -40,16 +40,18 @@ func TestMain(m *testing.M) {
 // These checks only parse, so that a mistake in them opens no socket.
 func TestInvalidOptions(t *testing.T) {
 	for message, change := range map[string]func(*serveOptions){
-		"needs a data folder":       func(o *serveOptions) { o.data = "" },
-		"no address for server 4":   func(o *serveOptions) { o.id = "s4" },
-		"expected a server ID":      func(o *serveOptions) { o.id = "0" },
-		"is not a loopback address": func(o *serveOptions) { o.cluster = "0.0.0.0:7001" },
-		"is not an address":         func(o *serveOptions) { o.cluster = "7001" },
-		"s2 has two addresses":      func(o *serveOptions) { o.cluster += ",2=localhost:1" },
-		"s1 and s9 have the same":   func(o *serveOptions) { o.cluster += ",9=127.0.0.1:7001" },
-		"expected a range":          func(o *serveOptions) { o.election = "1s" },
-		"must be a range within":    func(o *serveOptions) { o.election = "2s..1s" },
-		"needs all of --ca":         func(o *serveOptions) { o.ca = "ca.pem" },
+		"needs a data folder":                      func(o *serveOptions) { o.data = "" },
+		"no address for server 4":                  func(o *serveOptions) { o.id = "s4" },
+		"expected a server ID":                     func(o *serveOptions) { o.id = "0" },
+		"is not a loopback address":                func(o *serveOptions) { o.cluster = "0.0.0.0:7001" },
+		"is not an address":                        func(o *serveOptions) { o.cluster = "7001" },
+		"s2 has two addresses":                     func(o *serveOptions) { o.cluster += ",2=localhost:1" },
+		"s1 and s9 have the same":                  func(o *serveOptions) { o.cluster += ",9=127.0.0.1:7001" },
+		"expected a range":                         func(o *serveOptions) { o.election = "1s" },
+		"must be a range within":                   func(o *serveOptions) { o.election = "2s..1s" },
+		"needs all of --ca":                        func(o *serveOptions) { o.ca = "ca.pem" },
+		"add its --id":                             func(o *serveOptions) { o.listen = "127.0.0.1:7001" },
+		"--listen: 0.0.0.0:7001 is not a loopback": func(o *serveOptions) { o.id, o.listen = "1", ":7001" },
 	} {
 		o := serveOptions{network: network{cluster: defaultCluster}, data: "d", election: "1s..2s"}
 		change(&o)
@@ -145,7 +147,8 @@ func TestClassroomExercise(t *testing.T) {
 	}
 
 	// The cleanup kills this parent, and waits until its children have ended too.
-	start(os.Args[0], "serve", "--data", data, "--cluster", cluster)
+	t.Setenv("RAFTARIUM_CLUSTER", "invalid") // the folders know the addresses
+	start(os.Args[0], "serve", "--data", data)
 	if got := client("get", "x") + client("get", "y", "--json"); got != "abc\n"+`{"ok":true,"value":""}`+"\n" {
 		t.Error(got)
 	}

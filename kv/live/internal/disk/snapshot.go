@@ -61,7 +61,7 @@ func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
 }
 
 func (d *Disk) writeSnapshot(data []byte) (file snapshotFile, err error) {
-	f, err := os.CreateTemp(d.dir, snapshotPrefix)
+	f, err := observe(os.CreateTemp(d.dir, snapshotPrefix))
 	if err != nil {
 		return file, err
 	}
@@ -121,9 +121,21 @@ func syncDir(dir string) error {
 }
 
 func syncPath(path string, flag int) error {
-	f, err := os.OpenFile(path, flag, 0)
+	f, err := observe(os.OpenFile(path, flag, 0))
 	if err != nil {
 		return err
 	}
 	return errors.Join(f.Sync(), f.Close())
+}
+
+// synced lets tests simulate a power failure after each sync.
+var synced = func(path string) {}
+
+type observedFile struct{ *os.File }
+
+func observe(f *os.File, err error) (observedFile, error) { return observedFile{f}, err }
+
+func (f observedFile) Sync() error {
+	defer synced(f.Name())
+	return f.File.Sync()
 }

@@ -3,9 +3,11 @@
 package driver
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -111,14 +113,75 @@ func TestConcurrentAppendsStopAtTheLimitOfAValue(t *testing.T) {
 
 func TestFullStoreOnlyShrinks(t *testing.T) {
 	t.Parallel()
-	c := startCluster(t, 1, Config{minLog: 100, maxStore: 1000})
-	var err error
-	for i := 0; err == nil; i++ {
-		err = c.append(fmt.Sprint(i), strings.Repeat("v", 500))
+	c := startCluster(t, 1, Config{maxStore: 1000})
+	value := strings.Repeat("v", 499)
+	must(t, errors.Join(c.put("a", value), c.append("b", value)))
+	for _, err := range []error{c.put("c", "v"), c.put("a", value+"v"), c.append("a", "v")} {
+		wantError(t, err, "the store has reached its limit")
 	}
-	wantError(t, err, "the store has reached its limit")
-	_, err = c.Do(c.ctx, kv.Op{Kind: kv.Put, Key: "0"})
+	c.want("a", value)
+	c.want("c", "")
+	must(t, errors.Join(c.put("b", strings.ToUpper(value)), c.put("missing", ""), c.put("a", ""), c.put("c", value)))
+	c.awaitStatus("the size", func(r remote.Report) bool { return r.Store == 1000 })
+}
+
+func TestEmptiedStoreFreesItsSnapshot(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{minLog: 1000})
+	must(t, c.put("x", strings.Repeat("v", 100_000)))
+	full := c.awaitStatus("a snapshot", func(r remote.Report) bool { return r.Snapshot > 0 })
+	must(t, c.put("x", ""))
+	c.awaitStatus("a smaller snapshot", func(r remote.Report) bool { return r.Snapshot > full.Snapshot })
+}
+
+// A client repeats a refused write in a new session, so a write in the log must not be refused.
+func TestWriteInTheLogIsNotRefused(t *testing.T) {
+	t.Parallel()
+	var disk gate
+	c := startCluster(t, 1, Config{beforeWrite: disk.pass})
+	session := c.register()
+	conn, err := wire.Security{}.Dial(c.ctx, c.base.Cluster[1], wire.ClientPath, new(wire.Status))
 	must(t, err)
+	defer conn.Close()
+	open := disk.shut(t)
+	for tag, seq := range []uint64{1, 1, 2, 1} { // a retry, the next write, and a late retry
+		conn.Send(&wire.Request{Tag: uint64(tag + 1), Session: session, Seq: seq, Op: appendOp("x", fmt.Sprint(seq))})
+	}
+	for i, want := range []kv.Status{kv.Lost, kv.Lost, wire.Superseded, kv.OK} {
+		if want == kv.OK {
+			open()
+		}
+		var r wire.Response
+		for r.Tag == 0 {
+			b, err := conn.Receive(wire.MaxClientFrame)
+			must(t, err)
+			r, _ = wire.DecodeResponse(b)
+		}
+		if r.Status != want {
+			t.Errorf("response %d, to request %d, has the status %d, want %d", i+1, r.Tag, r.Status, want)
+		}
+	}
+	c.want("x", "12")
+}
+
+func TestExportHasOneState(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 3, Config{})
+	large := strings.Repeat("k", wire.MaxKey)
+	want := []string{"k1", "a", "k2", strings.Repeat("b", pageSize), large, strings.Repeat("c", wire.MaxValue), "k\xff", "d"}
+	for entry := range slices.Chunk(append([]string{"j", "before", "k0", "", "l", "after"}, want...), 2) {
+		must(t, c.put(entry[0], entry[1]))
+	}
+	var got []string
+	must(t, c.newClient().Export(c.ctx, "k", func(key, value string) error {
+		got = append(got, key, value)
+		return c.put("k\xff", "later")
+	}))
+	if !slices.Equal(got, want) {
+		t.Errorf("got %.10q, want %.10q", got, want)
+	}
+	err := c.Export(c.ctx, "", func(string, string) error { return errors.Join(c.stop(1), c.stop(2), c.stop(3)) })
+	wantError(t, err, "the export is incomplete")
 }
 
 func TestQueueOfRequestsIsBounded(t *testing.T) {

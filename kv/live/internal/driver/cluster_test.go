@@ -115,6 +115,31 @@ func (c *cluster) register() wire.Session {
 	return wire.Session(r.Value)
 }
 
+func (c *cluster) put(key, value string) error {
+	_, err := c.Do(c.ctx, kv.Op{Kind: kv.Put, Key: key, Value: value})
+	return err
+}
+
+// awaitStatus returns the first report with a property.
+func (c *cluster) awaitStatus(name string, has func(remote.Report) bool) (found remote.Report) {
+	c.t.Helper()
+	livetest.Await(c.t, name, func() bool {
+		return slices.ContainsFunc(c.Status(c.ctx), func(r remote.Report) bool { found = r; return has(r) })
+	})
+	return found
+}
+
+func (c *cluster) leader() remote.Report {
+	return c.awaitStatus("a leader", func(r remote.Report) bool { return r.Role == "leader" })
+}
+
+// restart stops a server, and starts it with a changed configuration.
+func (c *cluster) restart(id raft.ID, change func(*Config)) {
+	must(c.t, c.stop(id))
+	change(c.configs[id])
+	c.start(id)
+}
+
 func (c *cluster) awaitLog(text string) {
 	c.t.Helper()
 	livetest.Await(c.t, text, func() bool { return strings.Contains(c.log.String(), text) })

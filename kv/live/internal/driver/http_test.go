@@ -9,6 +9,7 @@ import (
 	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -81,7 +82,14 @@ func TestHTTPRefusals(t *testing.T) {
 		c.http(1, "GET", path, "", 403, "Host", "page.example:7001")
 		c.http(1, "GET", path, "", 403, "Sec-Fetch-Site", "cross-site")
 	}
+	for _, method := range []string{"PUT", "POST", "DELETE"} {
+		for _, header := range []string{"If-Match", "If-None-Match", "If-Unmodified-Since", "Content-Range"} {
+			c.http(1, method, "/kv/x", "", 400, header, "*")
+		}
+	}
 	c.want("x", "a")
+	c.http(1, "DELETE", "/kv/full", "ignored", 204)
+	c.want("full", "")
 	c.http(1, "GET", "/healthz", "", 200, "Host", "localhost:7001")
 	if got := c.http(1, "GET", "/metrics", "", 200); !strings.Contains(got, "\nraftarium_leader 1\n") {
 		t.Error(got)
@@ -92,6 +100,30 @@ func TestHTTPRefusals(t *testing.T) {
 	c.awaitLog("address=" + c.base.Cluster[2])
 	c.http(2, "GET", "/healthz", "", 503)
 	c.http(2, "GET", "/kv/x", "", 503)
+}
+
+// These clients send a whole request before they read.
+func TestSimpleHTTPClients(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	must(t, c.put("x", strings.Repeat("v", 100_000)))
+	large := strings.Repeat("v", 16<<20) // more than the buffers of the sockets
+	for _, try := range []struct{ head, body, want string }{
+		{"GET /healthz HTTP/1.0", "", " 200 OK"},
+		{"GET /kv/x HTTP/1.0", "", "Content-Length: 100000"},
+		{"HEAD /kv/x HTTP/1.0", "", "Content-Length: 100000"},
+		{"HEAD /kv/missing HTTP/1.0", "", "Content-Length: 0"},
+		{"PUT /kv/x HTTP/1.0", large, " 413 "},
+		{"PUT /unknown HTTP/1.0", large, " 404 "},
+	} {
+		conn, err := net.Dial("tcp", c.base.Cluster[1])
+		must(t, err)
+		defer conn.Close()
+		_, err = fmt.Fprintf(conn, "%s\r\nContent-Length: %d\r\n\r\n%s", try.head, len(try.body), try.body)
+		if response, _ := io.ReadAll(conn); err != nil || !strings.Contains(string(response), try.want) {
+			t.Errorf("%s: got %.300q and %v, want %q", try.head, response, err, try.want)
+		}
+	}
 }
 
 func TestHTTPTimeoutStatesItsDuration(t *testing.T) {

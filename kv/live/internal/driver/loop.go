@@ -40,12 +40,13 @@ type loop struct {
 	clock  int64     // time of the last step; see package record
 	timers map[raft.TimerKey]time.Time
 
-	saves   []raft.Save // they share the next transaction (group commit)
-	unsaved int         // bytes in saves
-	writing bool
-	writes  chan []raft.Save
-	written chan raft.SaveSeq
-	durable raft.SaveSeq
+	saves      []raft.Save // they share the next transaction (group commit)
+	unsaved    int         // bytes in saves
+	writing    bool
+	writeBegan time.Time
+	writes     chan []raft.Save
+	written    chan raft.SaveSeq
+	durable    raft.SaveSeq
 
 	results  []result
 	sends    []send
@@ -178,8 +179,13 @@ func (l *loop) round(alarm <-chan time.Time) {
 // readClock begins a round.
 func (l *loop) readClock() {
 	l.now = time.Now()
-	l.clock = max(l.clock, l.begun.UnixNano()+int64(l.now.Sub(l.begun)))
+	l.setClock(l.now)
 	l.health.round.begin(l.now, l.stallLimit)
+}
+
+// setClock advances the record's clock, which a change of the computer's clock does not affect.
+func (l *loop) setClock(now time.Time) {
+	l.clock = max(l.clock, l.begun.UnixNano()+int64(now.Sub(l.begun)))
 }
 
 // nextTimer returns the key of the earliest timer, if there is one.
@@ -194,8 +200,12 @@ func (l *loop) nextTimer() (next raft.TimerKey) {
 }
 
 func (l *loop) deliver(m *message) {
+	if l.Record {
+		l.setClock(time.Now()) // the message may be younger than the round
+	}
 	acknowledged := l.acknowledged.Load()
-	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg})
+	slow := l.writing && l.now.Sub(l.writeBegan) >= l.Timing.Heartbeat
+	l.stepAfter(m.Sent, &raft.Deliver{From: m.from, Msg: m.Msg, DiskSlow: slow})
 	switch msg := m.Msg.(type) {
 	case *raft.AppendEntriesReply:
 		l.remind(m, msg)
@@ -318,7 +328,7 @@ func (l *loop) release() {
 	}
 	if write {
 		l.writes <- l.saves
-		l.saves, l.unsaved, l.writing = nil, 0, true
+		l.saves, l.unsaved, l.writing, l.writeBegan = nil, 0, true, l.now
 	} else if l.unsaved > maxUnsaved {
 		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.unsaved>>20))
 	}

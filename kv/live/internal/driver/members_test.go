@@ -4,6 +4,8 @@ package driver
 
 import (
 	"errors"
+	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -82,4 +84,42 @@ func TestImpossibleMembershipChanges(t *testing.T) {
 	wantError(t, err, "another cluster")
 	_, err = c.AddMember(c.ctx, livetest.Address(t))
 	wantError(t, err, "start the new server first")
+}
+
+func TestClientsAndFoldersFollowTheMembership(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	idle := c.newClient()
+	_, err := idle.Do(c.ctx, appendOp("x", "a"))
+	must(t, err)
+	c.addMember(2)
+	must(t, c.RemoveMember(c.ctx, 1))
+	must(t, c.append("x", "b"))
+	must(t, c.stop(1))
+	_, err = idle.Do(c.ctx, appendOp("x", "c"))
+	must(t, err)
+	c.want("x", "abc")
+
+	must(t, c.stop(2))
+	got := StoredCluster([]string{t.TempDir(), c.configs[1].Data, c.configs[2].Data})
+	if want := map[raft.ID]string{2: c.configs[2].Cluster[2]}; !maps.Equal(got, want) {
+		t.Errorf("the folders have the members %v, want %v", got, want)
+	}
+}
+
+func TestMovedServerNeedsARestartOfTheOthers(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 3, Config{})
+	address := livetest.Address(t)
+	move := func(config *Config) { config.Cluster[3] = address }
+	c.restart(3, move)
+	c.awaitLog("address=" + address)
+	livetest.Await(t, "a refusal", func() bool { // the leader's connection may not have ended yet
+		_, err := c.AddMember(c.ctx, address)
+		return err != nil && strings.Contains(err.Error(), fmt.Sprintf("--cluster 1=%s,2=%s,3=%s", c.base.Cluster[1], c.base.Cluster[2], address))
+	})
+	c.restart(1, move)
+	c.restart(2, move)
+	_, err := c.AddMember(c.ctx, address)
+	must(t, err)
 }

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -51,5 +52,20 @@ func TestFoundersNeedTheSameList(t *testing.T) {
 	other.Founders = []raft.ID{1, 2, 3, 4}
 	if joined, wait, _ := join(fresh(1), fresh(2), other); joined != nil || !strings.Contains(wait, "same --cluster") {
 		t.Errorf("%+v, %q", joined, wait)
+	}
+}
+
+func TestLaterServerAdoptsTheCluster(t *testing.T) {
+	member, _, _ := join(fresh(1), fresh(2), fresh(3))
+	late := fresh(4)
+	late.Founders = []raft.ID{1, 4}
+	if joined, wait, _ := join(late, member); joined != nil || !strings.Contains(wait, "member add") {
+		t.Errorf("before its binding: %+v, %q", joined, wait)
+	}
+	member = member.With(map[raft.ID]Member{4: {ID: 4, Disk: late.Disk}})
+	want := *member
+	want.Server, want.Disk = 4, late.Disk
+	if joined, _, err := join(late, member); !reflect.DeepEqual(joined, &want) {
+		t.Errorf("got %+v and %v, want %+v", joined, err, want)
 	}
 }

@@ -92,7 +92,7 @@ func (r *Reader) Next() (s Step, err error) {
 func (r *Reader) Skim(visit func(time int64, from raft.ID, sent int64)) {
 	for b, err := wire.ReadFrame(r.in, nil, FileLimit); err == nil && len(b) >= stepHeader; b, err = wire.ReadFrame(r.in, b, FileLimit) {
 		var from, sent uint64
-		if id, n := binary.Uvarint(b[stepHeader:]); b[0] == kindDeliver && n > 0 {
+		if id, n := binary.Uvarint(b[stepHeader:]); n > 0 && (b[0] == kindDeliver || b[0] == kindDeliverSlow) {
 			from = id
 			sent, _ = binary.Uvarint(b[stepHeader+n:])
 		}
@@ -159,8 +159,8 @@ func (r *Reader) decode(kind byte, b []byte, s *Step) (err error) {
 	case kindStart:
 		s.Event = new(raft.Start)
 		err = json.Unmarshal(b, s.Event)
-	case kindDeliver:
-		ev := &raft.Deliver{From: raft.ID(next())}
+	case kindDeliver, kindDeliverSlow:
+		ev := &raft.Deliver{From: raft.ID(next()), DiskSlow: kind == kindDeliverSlow}
 		s.Event, s.Sent = ev, int64(next())
 		ev.Msg, err = raft.DecodeMessage(b)
 	case kindTimer:

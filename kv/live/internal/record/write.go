@@ -66,6 +66,7 @@ const (
 	kindRestored
 	kindAnswered
 	kindEnd
+	kindDeliverSlow // with DiskSlow
 )
 
 var order = binary.BigEndian
@@ -209,7 +210,11 @@ func (s *Step) AppendTo(b []byte) []byte {
 	case *raft.Start:
 		return append(begin(kindStart), wire.JSON(ev)...)
 	case *raft.Deliver:
-		return ev.Msg.AppendTo(begin(kindDeliver, uint64(ev.From), uint64(s.Sent)))
+		kind := kindDeliver
+		if ev.DiskSlow {
+			kind = kindDeliverSlow
+		}
+		return ev.Msg.AppendTo(begin(kind, uint64(ev.From), uint64(s.Sent)))
 	case *raft.TimerFired:
 		return begin(kindTimer, uint64(ev.Key))
 	case *raft.Saved:

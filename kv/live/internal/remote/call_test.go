@@ -2,6 +2,7 @@ package remote
 
 import (
 	"errors"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"sync/atomic"
@@ -11,6 +12,7 @@ import (
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
 )
 
 // hangUp makes a fake server close the connection instead of responding.
@@ -74,4 +76,48 @@ func TestWriteMovesToANewSessionOnlyIfEachTryWasRefused(t *testing.T) {
 			t.Errorf("status %d, then expired: got %v, want %v", first, err, want)
 		}
 	}
+}
+
+// member starts a server with a status. It counts its connections, and responds to no request.
+func member(t *testing.T, status wire.Status, connections *atomic.Int64) string {
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if conn := wire.Accept(w, r, status); conn != nil {
+			defer conn.Close()
+			connections.Add(1)
+			conn.Receive(0)
+		}
+	}))
+	t.Cleanup(s.Close)
+	return s.Listener.Addr().String()
+}
+
+func TestIdleClientConnectsToEachMember(t *testing.T) {
+	t.Parallel()
+	var connections atomic.Int64
+	second := member(t, wire.Status{ID: 2, Cluster: "fake"}, &connections)
+	first := member(t, wire.Status{ID: 1, Cluster: "fake", Commit: 1, Members: map[raft.ID]string{2: second}}, new(atomic.Int64))
+	c, err := New("", []string{first}, wire.Security{})
+	livetest.Must(t, err)
+	defer c.Abort()
+	c.mu.Lock()
+	c.open(c.endpoints[0])
+	c.mu.Unlock()
+	livetest.Await(t, "a connection", func() bool { return connections.Load() > 0 })
+}
+
+func TestStatusGivesUpOnASilentServer(t *testing.T) {
+	t.Parallel()
+	paused, err := net.Listen("tcp", "127.0.0.1:0")
+	livetest.Must(t, err)
+	defer paused.Close()
+	c, err := New("", []string{member(t, wire.Status{
+		ID: 1, Leader: 1, Term: 1, Cluster: "fake", Members: map[raft.ID]string{2: paused.Addr().String()}, Lags: []wire.Lag{{ID: 2, Entries: 7}},
+	}, new(atomic.Int64))}, wire.Security{})
+	livetest.Must(t, err)
+	defer c.Abort()
+	// On a busy machine, the connection's own timeout can come first.
+	livetest.Await(t, "an early result", func() bool {
+		r := c.Status(t.Context())
+		return len(r) == 2 && r[1].Lag == 7 && r[1].Err.Error() == r[1].Address+" does not reply"
+	})
 }

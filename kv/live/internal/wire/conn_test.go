@@ -43,3 +43,34 @@ func TestCloseEndsTheWriter(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyAnIncompleteFrameIsProgress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		left, right := net.Pipe()
+		c, calls := newConn(right), 0
+		defer c.Close()
+		c.OnProgress(func() { calls++ })
+		frame := AppendFrame(nil, Bytes("abcd"))
+		go func() {
+			for _, part := range [][]byte{AppendFrame(nil, Bytes{}), frame, frame[:frameHeader+1], frame[frameHeader+1 : frameHeader+2], frame[frameHeader+2:]} {
+				left.Write(part)
+			}
+		}()
+		for _, want := range []int{0, 2} {
+			if got, err := c.Receive(10); string(got) != "abcd" || calls != want {
+				t.Errorf("%q, %v after %d calls, want %d", got, err, calls, want)
+			}
+		}
+	})
+}
+
+func TestPageThatIsCutShortIsRefused(t *testing.T) {
+	page := Page{}.Add("key", []byte("value"))
+	for n := 1; n <= len(page); n++ {
+		var got string
+		err := page[:n].Each(func(key, value string) error { got = key + "=" + value; return nil })
+		if whole := n == len(page); whole != (got == "key=value") || whole == errors.Is(err, ErrFrame) {
+			t.Errorf("%d bytes: %q, %v", n, got, err)
+		}
+	}
+}

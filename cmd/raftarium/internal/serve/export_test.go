@@ -1,0 +1,129 @@
+//go:build unix
+
+package serve
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/live"
+	"raftarium/raft"
+)
+
+func writeFile(t *testing.T, text string) string {
+	path := filepath.Join(t.TempDir(), "file")
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func TestDataLeavesAndReturns(t *testing.T) {
+	address, _, _ := strings.Cut(freeCluster(t), ",")
+	t.Setenv("RAFTARIUM_CLUSTER", address)
+	config := live.ServerConfig{
+		ID: 1, Cluster: map[raft.ID]string{1: address}, Data: t.TempDir(), ElectionMin: 10 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	stopped := make(chan error)
+	go func() { stopped <- live.Serve(ctx, config) }()
+	defer func() { stop(); <-stopped }()
+	run := func(want int, args ...string) string {
+		t.Helper()
+		var out, errs strings.Builder
+		if status := execute(t.Context(), append([]string{"kv", "--timeout", "2m"}, args...), &out, &errs); status != want {
+			t.Fatalf("%q: status %d: %s", args, status, &errs)
+		}
+		return out.String()
+	}
+	run(0, "put", "a/text", "--file", writeFile(t, "<1>\n2\n"))
+	run(0, "put", "a/\xff", "\xfe")
+	run(0, "put", "b", "other")
+	run(1, "put", "b", "--file", writeFile(t, strings.Repeat("v", live.MaxValue+1)))
+	run(2, "put", "b", "v", "--file", "-")
+	const want = `{"key":"a/text","value":"<1>\n2\n"}
+{"keyBase64":"YS//","base64":"/g=="}
+{"count":2}
+`
+	if got := run(0, "export", "--prefix", "a/"); got != want {
+		t.Fatal(got)
+	}
+	run(0, "delete", "a/text")
+	run(0, "delete", "a/\xff")
+	run(2, "import", writeFile(t, want[:strings.Index(want, `{"count`)]))
+	if got := run(0, "export", "--prefix", "a/"); got != `{"count":0}`+"\n" {
+		t.Fatal(got)
+	}
+	got := run(0, "import", writeFile(t, want), "--json") + run(0, "export", "--prefix", "a/") + run(0, "get", "b")
+	if got != `{"ok":true,"count":2}`+"\n"+want+"other\n" {
+		t.Error(got)
+	}
+}
+
+func TestInvalidExportsAreRefused(t *testing.T) {
+	const entry, end = `{"key":"x","value":"a"}` + "\n", `{"count":1}`
+	read := func(text string) error {
+		_, err := readExport(strings.NewReader(text), func(string, string) error { return nil })
+		return err
+	}
+	for n := range len(entry + end) {
+		if err := read((entry + end)[:n]); err == nil || !strings.Contains(err.Error(), "cut short") {
+			t.Errorf("%d bytes: %v", n, err)
+		}
+	}
+	for text, want := range map[string]string{
+		entry + entry + end:                       "line 3: the count is 1, but should be 2",
+		entry + end + "\n" + entry:                "line 3 follows the count",
+		`{"key":"x"}`:                             "line 1 is invalid",
+		`{"key":"x","value":"a","base64":"YQ=="}`: "line 1 is invalid",
+		"{\"key\":\"x\",\"value\":\"\xff\"}":      "line 1 is invalid",
+		`{"key":"","value":"a"}`:                  "line 1: a key has",
+	} {
+		if err := read(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %q", text, err, want)
+		}
+	}
+}
+
+// refusing is a service that refuses the value "bad".
+type refusing struct{ kv.Service }
+
+func (refusing) Put(_ context.Context, _, value string) error {
+	if value == "bad" {
+		return io.ErrShortWrite
+	}
+	return nil
+}
+
+func TestFailedImportStatesItsEffect(t *testing.T) {
+	for first, maybe := range map[string]bool{"good": true, "bad": false} {
+		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: io.Discard}
+		err := im.run(strings.NewReader(`{"key":"x","value":"` + first + `"}` + "\n" + `{"key":"x","value":"bad"}` + "\n" + `{"count":2}`))
+		if !errors.Is(err, io.ErrShortWrite) || errors.Is(err, kv.ErrMaybe) != maybe {
+			t.Errorf("%s: %v", first, err)
+		}
+	}
+}
+
+func TestRecordingIsAsPrivateAsTheDataFolders(t *testing.T) {
+	data := t.TempDir()
+	if err := errors.Join(os.Chmod(data, 0o755), os.Mkdir(filepath.Join(data, "s1"), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range []string{filepath.Join(data, "new"), writeFile(t, "old")} {
+		if err := writeRecording(path, []byte("secret"), []string{data}); err != nil {
+			t.Fatal(err)
+		}
+		if info, err := os.Stat(path); err != nil || info.Mode() != 0o600 {
+			t.Errorf("%s: %v, %v", path, info.Mode(), err)
+		}
+	}
+}

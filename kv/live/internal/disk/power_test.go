@@ -1,0 +1,141 @@
+//go:build unix
+
+package disk
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/raft"
+)
+
+// cache knows the worst state in which a power failure can leave a folder: it has only the names
+// of its last sync, snapshots have only their synced bytes, and deleted ones are gone. bbolt
+// syncs the contents of the database itself.
+type cache struct {
+	t     *testing.T
+	dir   string
+	names string // a folder of hard links
+	sizes map[string]int64
+}
+
+func (c *cache) synced(path string) {
+	info, err := os.Stat(path)
+	if must(c.t, err); !info.IsDir() {
+		c.sizes[info.Name()] = info.Size()
+		return
+	}
+	c.names = c.t.TempDir()
+	files, err := os.ReadDir(c.dir)
+	must(c.t, err)
+	for _, f := range files {
+		if err := os.Link(filepath.Join(c.dir, f.Name()), filepath.Join(c.names, f.Name())); !errors.Is(err, fs.ErrNotExist) {
+			must(c.t, err)
+		}
+	}
+}
+
+// failPower requires that the folder would have one of some contents.
+func (c *cache) failPower(when string, allowed ...Contents) {
+	image := c.t.TempDir()
+	must(c.t, os.CopyFS(image, os.DirFS(c.names)))
+	snapshots, _ := filepath.Glob(filepath.Join(image, snapshotPrefix+"*"))
+	for _, path := range snapshots {
+		must(c.t, os.Truncate(path, c.sizes[filepath.Base(path)]))
+		if _, err := os.Stat(filepath.Join(c.dir, filepath.Base(path))); err != nil {
+			must(c.t, os.Remove(path))
+		}
+	}
+	got, err := (&Disk{dir: image}).load()
+	if err != nil || !slices.ContainsFunc(allowed, func(want Contents) bool { return reflect.DeepEqual(*got, want) }) {
+		c.t.Fatalf("a power failure %s leaves other contents; error: %v", when, err)
+	}
+}
+
+func TestPowerFailureAfterEachStep(t *testing.T) {
+	c := &cache{t: t, dir: t.TempDir(), names: t.TempDir(), sizes: map[string]int64{}}
+	var before, after Contents
+	defer func(old func(string)) { synced = old }(synced)
+	synced = func(path string) {
+		c.failPower("before a sync", before, after)
+		c.synced(path)
+	}
+	for i, size := range []int{1, syncInterval, syncInterval + 1, 8} {
+		d, _, err := Open(c.dir)
+		must(t, err)
+		s := snapshot(raft.Index(10 * (i + 1)))
+		s.Data = bytes.Repeat([]byte{byte(i)}, size)
+		switch i % 3 {
+		case 1:
+			must(t, d.Prepare(s.Data))
+		case 2: // the leader's snapshot overtakes the server's own
+			must(t, d.Prepare([]byte("own")))
+		}
+		after = Contents{State: raft.HardState{Term: raft.Term(i + 1)}, Snapshot: s, Log: entries(s.Index+1, 2, 1)}
+		must(t, d.Write([]raft.Save{{State: after.State, Snapshot: s, From: s.Index + 1, Entries: after.Log}}))
+		before = after
+		d.Close()
+		c.failPower("after a write", after)
+	}
+}
+
+func TestWriteFailsWithoutItsFiles(t *testing.T) {
+	for name, spoil := range map[string]func(*Disk) error{
+		"folder":   func(d *Disk) error { return os.RemoveAll(d.dir) },
+		"snapshot": func(d *Disk) error { return os.Remove(filepath.Join(d.dir, d.head.Snapshot.Name)) },
+		"copy": func(d *Disk) error {
+			moved := filepath.Join(t.TempDir(), "moved")
+			return errors.Join(os.Rename(d.dir, moved), os.CopyFS(d.dir, os.DirFS(moved)))
+		},
+	} {
+		d, _, err := Open(t.TempDir())
+		must(t, err)
+		must(t, d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
+		must(t, spoil(d))
+		if err := d.Write([]raft.Save{{From: 2, Entries: entries(2, 1, 1)}}); err == nil || !strings.Contains(err.Error(), "deleted, moved or replaced") {
+			t.Errorf("%s: %v", name, err)
+		}
+		d.Close()
+	}
+}
+
+func TestDeletedLockAdmitsNoSecondServer(t *testing.T) {
+	d, _, err := Open(t.TempDir())
+	must(t, err)
+	defer d.Close()
+	must(t, os.Remove(filepath.Join(d.dir, lockName)))
+	_, _, err = Open(d.dir)
+	livetest.WantError(t, err, "another server is using")
+}
+
+func TestUnusedSnapshotGoesBeforeTheStartNeedsSpace(t *testing.T) {
+	d, _, err := Open(t.TempDir())
+	must(t, err)
+	must(t, d.Prepare([]byte("unused")))
+	d.Close()
+	var unused []string
+	defer func(old func(string)) { synced = old }(synced)
+	synced = func(string) { unused, _ = filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*")) }
+	d, _, err = Open(d.dir) // its last sync is that of the new database
+	must(t, err)
+	if d.Close(); len(unused) > 0 {
+		t.Errorf("%q is still there", unused)
+	}
+}
+
+func TestLimitOfOpenFilesIsNoDamage(t *testing.T) {
+	d, cause := new(Disk), &fs.PathError{Op: "open", Err: syscall.EMFILE}
+	livetest.WantError(t, d.writeError(cause), "Raise the limits")
+	if err := d.readError(cause); strings.Contains(err.Error(), "damaged") {
+		t.Error(err)
+	}
+}

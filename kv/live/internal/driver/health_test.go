@@ -1,0 +1,240 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/remote"
+	"raftarium/kv/live/replay"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+)
+
+// gate lets writes hang.
+type gate struct{ mu sync.RWMutex }
+
+func (g *gate) pass() error {
+	g.mu.RLock()
+	defer g.mu.RUnlock()
+	return nil
+}
+
+func (g *gate) shut(t *testing.T) (open func()) {
+	g.mu.Lock()
+	open = sync.OnceFunc(g.mu.Unlock)
+	t.Cleanup(open)
+	return open
+}
+
+// awaitPage waits until a path has a status and contains a text.
+func (c *cluster) awaitPage(id raft.ID, path string, status int, text string) {
+	c.t.Helper()
+	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	livetest.Await(c.t, text, func() bool {
+		r, err := client.Get("http://" + c.base.Cluster[id] + path)
+		if err != nil {
+			return false
+		}
+		defer r.Body.Close()
+		body, _ := io.ReadAll(r.Body)
+		return r.StatusCode == status && strings.Contains(string(body), text)
+	})
+}
+
+func TestHangingWriteIsReported(t *testing.T) {
+	t.Parallel()
+	var disk gate
+	c := startCluster(t, 1, Config{beforeWrite: disk.pass, stallLimit: 50 * time.Millisecond})
+	open, result := disk.shut(t), make(chan error, 1)
+	go func() { result <- c.append("x", "a") }()
+	const problem = "a write to the data folder hangs"
+	c.awaitPage(1, "/healthz", 503, problem)
+	c.awaitLog(problem)
+	c.awaitStatus(problem, func(r remote.Report) bool { return strings.HasPrefix(r.Problem, problem) })
+	open()
+	must(t, <-result)
+	c.awaitPage(1, "/healthz", 200, "ok")
+	c.awaitLog("recovered")
+}
+
+func TestLeaderWithAHangingWriteIsReplaced(t *testing.T) {
+	slow.Test(t, "waits for ten election timeouts")
+	t.Parallel()
+	c := startCluster(t, 3, Config{Record: true})
+	var disks [4]gate
+	var folders []string
+	for id := range c.configs {
+		c.restart(id, func(config *Config) { config.beforeWrite, folders = disks[id].pass, append(folders, config.Data) })
+	}
+	must(t, c.append("x", "a"))
+	open := disks[c.leader().ID].shut(t)
+	must(t, c.append("x", "b"))
+	c.want("x", "ab")
+	open()
+	for id := range c.configs {
+		must(t, c.stop(id))
+	}
+	run, err := replay.Merge(c.ctx, folders...)
+	if must(t, err); !run.Verdict.OK() || len(run.Gaps) > 0 {
+		t.Errorf("the replay has the gaps %q and %+v", run.Gaps, run.Verdict)
+	}
+}
+
+func TestFollowerThatCannotReplyIsNotHealthy(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 3, Config{stallLimit: 50 * time.Millisecond})
+	c.restart(3, func(config *Config) { config.Cluster[1], config.Cluster[2] = livetest.Address(t), livetest.Address(t) })
+	must(t, c.append("x", "a"))
+	c.awaitPage(3, "/healthz", 503, "cannot reply to its leader")
+	c.awaitStatus("its lag", func(r remote.Report) bool { return r.ID == 3 && r.Lag > 0 })
+	livetest.Await(t, "its lag in the metrics", func() bool {
+		page := c.http(c.leader().ID, "GET", "/metrics", "", 200)
+		_, lag, found := strings.Cut(page, `raftarium_follower_lag{server="3"} `)
+		return found && lag[0] != '0' && strings.Contains(page, "\nraftarium_store_bytes 2\n")
+	})
+}
+
+func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
+	l := loop{server: &server{Config: Config{ID: 1, stallLimit: time.Hour}}, leaderCommit: 9}
+	for i, round := range []struct {
+		state   raft.Status
+		healthy bool
+	}{
+		{raft.Status{Leader: 2, Commit: 1}, false},
+		{raft.Status{Leader: 2, Commit: 2}, true},
+		{raft.Status{Leader: 2, Commit: 1, Have: 100}, true},
+		{raft.Status{Leader: 1, Commit: 1}, true},
+	} {
+		l.health.catchUp.end()
+		l.state, l.now = raft.Status{Leader: 2, Commit: 1}, time.Now().Add(-2*time.Hour)
+		l.watchFollower()
+		l.state, l.now = round.state, time.Now()
+		if l.watchFollower(); (l.problem() == "") != round.healthy {
+			t.Errorf("case %d: the problem is %q", i, l.problem())
+		}
+	}
+}
+
+// slowLink forwards connections to an address. While slow is set, it carries 100 kB/s.
+func slowLink(t *testing.T, to string, slow *atomic.Bool) string {
+	l, err := net.Listen("tcp", livetest.Address(t))
+	must(t, err)
+	t.Cleanup(func() { l.Close() })
+	forward := func(from, to net.Conn) {
+		defer to.Close()
+		for b := make([]byte, 1000); ; {
+			n, err := from.Read(b)
+			if slow.Load() {
+				time.Sleep(time.Duration(n) * 10 * time.Microsecond)
+			}
+			if _, unsent := to.Write(b[:n]); err != nil || unsent != nil {
+				return
+			}
+		}
+	}
+	go func() {
+		for in, err := l.Accept(); err == nil; in, err = l.Accept() {
+			if out, err := net.Dial("tcp", to); err != nil {
+				in.Close()
+			} else {
+				go forward(in, out)
+				go forward(out, in)
+			}
+		}
+	}()
+	return l.Addr().String()
+}
+
+func TestLargeValueOnASlowLinkKeepsTheLeader(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 2, Config{})
+	var slow atomic.Bool
+	for id := range c.configs {
+		c.restart(id, func(config *Config) { config.Cluster[3-id] = slowLink(t, config.Cluster[3-id], &slow) })
+	}
+	// The value takes three election timeouts. A busy machine can cause an election too.
+	livetest.Await(t, "a put without an election", func() bool {
+		must(t, c.put("x", "small"))
+		changes := strings.Count(c.log.String(), "state changed")
+		slow.Store(true)
+		defer slow.Store(false)
+		must(t, c.put("x", strings.Repeat("v", 120_000)))
+		return strings.Count(c.log.String(), "state changed") == changes
+	})
+}
+
+func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 3, Config{})
+	var err error
+	var config Config
+	// A new leader does not know the acknowledged entries, and repairs the log.
+	livetest.Await(t, "a restart under the same leader", func() bool {
+		id, old := c.leader().ID%3+1, t.TempDir()
+		c.restart(id, func(config *Config) { must(t, os.CopyFS(old, os.DirFS(config.Data))) })
+		must(t, c.append("x", "a"))
+		commit := c.leader().Commit
+		caughtUp := func(r remote.Report) bool { return r.ID == id && r.Commit >= commit && r.Lag == 0 }
+		c.awaitStatus("the acknowledgement", caughtUp)
+		must(t, c.stop(id))
+		config = *c.configs[id]
+		config.Data = old
+		ctx, cancel := context.WithTimeout(c.ctx, 5*time.Second)
+		defer cancel()
+		if err = Run(ctx, config); err == nil {
+			c.configs[id].Data = old
+			c.start(id)
+		}
+		return err != nil
+	})
+	wantError(t, err, "lacks entries that "+config.ID.String()+" has acknowledged")
+	for id := range c.configs {
+		must(t, c.stop(id))
+	}
+	wantError(t, Run(c.ctx, config), "Replace the server")
+}
+
+func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
+	acknowledged := notice{Term: 5, Match: 10}
+	for name, change := range map[string]func(*raft.AppendEntries, *raft.AppendEntriesReply){
+		"":               func(*raft.AppendEntries, *raft.AppendEntriesReply) {},
+		"a later entry":  func(m *raft.AppendEntries, _ *raft.AppendEntriesReply) { m.PrevIndex++ },
+		"a late request": func(m *raft.AppendEntries, _ *raft.AppendEntriesReply) { m.Term-- },
+		"a later term":   func(_ *raft.AppendEntries, r *raft.AppendEntriesReply) { r.Term++ },
+		"a later leader": func(m *raft.AppendEntries, r *raft.AppendEntriesReply) { m.Term, r.Term = 6, 6 },
+		"a success":      func(_ *raft.AppendEntries, r *raft.AppendEntriesReply) { r.Success = true },
+	} {
+		request, reply := raft.AppendEntries{Term: 5, PrevIndex: 10, PrevTerm: 4}, raft.AppendEntriesReply{Term: 5, Index: 10}
+		if change(&request, &reply); acknowledged.provesLoss(&request, &reply) != (name == "") {
+			t.Errorf("%q: wrong result", name)
+		}
+	}
+}
+
+func TestConnectionsLeaveFilesForTheDisk(t *testing.T) {
+	for files, want := range map[int]int{64: 16, 1024: 896, 1 << 20: maxConnections} {
+		if got := connectionLimit(files); got != want {
+			t.Errorf("%d files: %d connections, want %d", files, got, want)
+		}
+	}
+}
+
+func TestServerNeedsNoRouteToItsOwnAddress(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	c.restart(1, func(config *Config) { config.Listen, config.Cluster[1] = config.Cluster[1], livetest.Address(t) })
+	c.awaitPage(1, "/healthz", 200, "ok")
+	c.http(1, "PUT", "/kv/x", "a", 204)
+	c.want("x", "a")
+}
