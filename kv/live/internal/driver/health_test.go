@@ -190,9 +190,13 @@ func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
 		must(t, c.stop(id))
 		config = *c.configs[id]
 		config.Data = old
-		ctx, cancel := context.WithTimeout(c.ctx, 5*time.Second)
+		ctx, cancel := context.WithCancel(c.ctx)
 		defer cancel()
-		if err = Run(ctx, config); err == nil {
+		result := make(chan error, 1)
+		go func() { result <- Run(ctx, config) }()
+		c.awaitStatus("the end or the repair", func(r remote.Report) bool { return len(result) > 0 || caughtUp(r) })
+		cancel()
+		if err = <-result; err == nil {
 			c.configs[id].Data = old
 			c.start(id)
 		}
