@@ -3,6 +3,7 @@
 package driver
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"maps"
@@ -37,6 +38,7 @@ type cluster struct {
 func startCluster(t testing.TB, servers raft.ID, base Config) *cluster {
 	c := &cluster{t: t, ctx: livetest.Context(t), log: livetest.NewLog(t), base: base, configs: map[raft.ID]*Config{}, stops: map[raft.ID]func() error{}}
 	c.base.Cluster, c.base.httpTimeout = map[raft.ID]string{}, livetest.Timeout
+	c.base.stallLimit = cmp.Or(base.stallLimit, livetest.Timeout)
 	// The wide range also elects a leader on a busy machine.
 	c.base.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 100 * time.Millisecond, ElectionMax: 400 * time.Millisecond}
 	for id := range servers {
@@ -111,6 +113,31 @@ func (c *cluster) register() wire.Session {
 	r, err := c.Call(c.ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
 	must(c.t, err)
 	return wire.Session(r.Value)
+}
+
+func (c *cluster) put(key, value string) error {
+	_, err := c.Do(c.ctx, kv.Op{Kind: kv.Put, Key: key, Value: value})
+	return err
+}
+
+// awaitStatus returns the first report with a property.
+func (c *cluster) awaitStatus(name string, has func(remote.Report) bool) (found remote.Report) {
+	c.t.Helper()
+	livetest.Await(c.t, name, func() bool {
+		return slices.ContainsFunc(c.Status(c.ctx), func(r remote.Report) bool { found = r; return has(r) })
+	})
+	return found
+}
+
+func (c *cluster) leader() remote.Report {
+	return c.awaitStatus("a leader", func(r remote.Report) bool { return r.Role == "leader" })
+}
+
+// restart stops a server, and starts it with a changed configuration.
+func (c *cluster) restart(id raft.ID, change func(*Config)) {
+	must(c.t, c.stop(id))
+	change(c.configs[id])
+	c.start(id)
 }
 
 func (c *cluster) awaitLog(text string) {
