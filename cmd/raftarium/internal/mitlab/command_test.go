@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
 )
 
 func command(t *testing.T, args ...string) (status int, output string) {
@@ -39,6 +40,21 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 	} {
 		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
 			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
+		}
+	}
+}
+
+func TestSnapshotsNeedAllPartsOfTheirInterface(t *testing.T) {
+	for _, c := range []struct {
+		edits []string
+		want  string
+	}{
+		{nil, "2021 to 2024"},
+		{[]string{"SnapshotValid", "UseSnapshot"}, "2020 or earlier"},
+		{[]string{"Snapshot(index int, image []byte)", "Snapshot(image []byte, index int)"}, "2020 or earlier"},
+	} {
+		if tree := must(build.Find(edited(t, c.edits...))); tree.Version() != c.want || tree.Snapshots() != (c.edits == nil) {
+			t.Errorf("%q: interface of %s, snapshots %v", c.edits, tree.Version(), tree.Snapshots())
 		}
 	}
 }

@@ -44,7 +44,7 @@ func SkipReason(test string) string {
 	if test == restoreTest {
 		return "the service has no code for snapshots"
 	}
-	return "the method Snapshot is missing or empty"
+	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots"
 }
 
 // failedLayer returns the layer in which a run has failed, or "" if it was not judged.

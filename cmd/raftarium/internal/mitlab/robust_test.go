@@ -124,6 +124,10 @@ func TestAFailedBuildNamesItsCause(t *testing.T) {
 		expectOutput(t, []string{writeFiles(t, dir, c.file, c.text)}, c.status, c.want)
 		os.Remove(filepath.Join(dir, c.file))
 	}
+	writeFiles(t, dir, "go.mod", "module course\ngo 1.22", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
+	expectOutput(t, []string{dir}, 2, "run `go get example.com/x` in ")
+	os.Remove(filepath.Join(dir, "go.mod"))
+	expectOutput(t, []string{dir}, 2, "run `go mod init lab` and `go get example.com/x` in ")
 	writeFiles(t, dir, "go.mod", "module course\ngo 1.22\nrequire example.com/x v1.0.0", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
 	expectOutput(t, []string{dir}, 1, "raftarium downloads nothing")
 	expectOutput(t, []string{writeFiles(t, dir, "vendor/modules.txt", "")}, 1, "vendor does not match go.mod")

@@ -14,6 +14,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -208,6 +209,8 @@ func (t *Tree) explain(out string, backing map[string]string) error {
 		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
 	case strings.Contains(out, "GOPROXY=off") || strings.Contains(out, "missing go.sum entry"):
 		return fmt.Errorf("the lab needs a module that is not on this machine, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", t.Root, text)
+	case strings.Contains(out, "no required module provides"):
+		text += "\n" + t.downloadAdvice(out)
 	case strings.Contains(out, "inconsistent vendoring"):
 		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", t.Root)
 	case !ours && !theirs:
@@ -216,4 +219,18 @@ func (t *Tree) explain(out string, backing map[string]string) error {
 		text += "\nraftarium replaces labrpc, and needs the course's tester. If you changed labrpc, config.go or another file of the course, restore it."
 	}
 	return &CompileError{text}
+}
+
+// downloadAdvice returns the commands that add the modules which the output of a build misses.
+func (t *Tree) downloadAdvice(out string) string {
+	var missing []string
+	for _, m := range regexp.MustCompile(`no required module provides package ([\w./~+-]+)`).FindAllStringSubmatch(out, -1) {
+		missing = append(missing, m[1])
+	}
+	slices.Sort(missing)
+	commands := "`go get " + strings.Join(slices.Compact(missing), " ") + "`"
+	if t.modFile == "" {
+		commands = "`go mod init " + t.prefix + "` and " + commands
+	}
+	return fmt.Sprintf("raftarium downloads nothing: run %s in %s once", commands, t.Root)
 }

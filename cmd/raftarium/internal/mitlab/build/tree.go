@@ -10,6 +10,7 @@ import (
 	gobuild "go/build"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path"
@@ -33,6 +34,7 @@ type Tree struct {
 
 	prefix     string // import path of Root
 	importedAs string // the path before "labrpc" in the imports, such as that of a repository in GOPATH
+	bare       bool   // the Raft imports "labrpc", as in GOPATH
 	modFile    string // "" in a GOPATH tree
 	set        *token.FileSet
 	packages   map[string][]*file
@@ -127,7 +129,7 @@ func Find(dir string) (*Tree, error) {
 	return t, nil
 }
 
-// findImportPath sets importedAs, if the Raft imports labrpc by a full path.
+// findImportPath sets importedAs or bare from the path by which the Raft imports labrpc.
 func (t *Tree) findImportPath() {
 	for _, f := range t.files(t.Raft) {
 		for _, spec := range f.ast.Imports {
@@ -135,6 +137,7 @@ func (t *Tree) findImportPath() {
 			if dir, base := path.Split(name); base == "labrpc" && dir != "" && dir[0] != '.' {
 				t.importedAs = dir
 			}
+			t.bare = t.bare || name == "labrpc"
 		}
 	}
 }
@@ -253,10 +256,48 @@ func receiver(d *ast.FuncDecl) string {
 	return ""
 }
 
-// Snapshots reports whether the Raft has a method Snapshot that is not empty.
+// Snapshots reports whether the Raft has the course's interface for snapshots, and its method
+// Snapshot is not empty.
 func (t *Tree) Snapshots() bool {
+	return t.hasSnapshotInterface() && len(t.method("Snapshot").Body.List) > 0
+}
+
+// hasSnapshotInterface looks for all parts of the interface of 2021. Earlier solutions can have
+// one of them with another meaning.
+func (t *Tree) hasSnapshotInterface() bool {
 	d := t.method("Snapshot")
-	return d != nil && d.Type.Params.NumFields() == 2 && d.Type.Results == nil && len(d.Body.List) > 0
+	if d == nil || d.Type.Results != nil || !slices.Equal(fieldTypes(d.Type.Params), []string{"int", "[]byte"}) {
+		return false
+	}
+	for _, pkg := range t.closure(t.Raft) {
+		for _, f := range t.files(pkg) {
+			for n := range ast.Preorder(f.ast) {
+				if s, ok := n.(*ast.TypeSpec); ok && s.Name.Name == "ApplyMsg" && hasFields(s.Type, "SnapshotValid", "Snapshot", "SnapshotIndex") {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+func fieldTypes(list *ast.FieldList) (names []string) {
+	for _, f := range list.List {
+		names = append(names, slices.Repeat([]string{types.ExprString(f.Type)}, max(len(f.Names), 1))...)
+	}
+	return names
+}
+
+// hasFields reports whether a type is a struct with some fields.
+func hasFields(e ast.Expr, names ...string) bool {
+	if s, ok := e.(*ast.StructType); ok {
+		for _, f := range s.Fields.List {
+			for _, field := range f.Names {
+				names = slices.DeleteFunc(names, func(name string) bool { return name == field.Name })
+			}
+		}
+	}
+	return len(names) == 0
 }
 
 // processes reports whether the tester starts a process for each server.
@@ -269,7 +310,7 @@ func (t *Tree) Version() string {
 		return "2026"
 	case exists(t.Root, "raftapi"):
 		return "2025"
-	case t.method("Snapshot") != nil:
+	case t.hasSnapshotInterface():
 		return "2021 to 2024"
 	}
 	return "2020 or earlier"
@@ -287,7 +328,7 @@ func (t *Tree) local(from string, spec *ast.ImportSpec) string {
 	if rest, ok := strings.CutPrefix(name, t.importedAs); ok && t.importedAs != "" && len(t.files(rest)) > 0 {
 		return rest
 	}
-	if t.modFile == "" {
+	if t.modFile == "" || t.bare {
 		name = strings.TrimPrefix(strings.TrimPrefix(name, "6.824/"), "6.5840/")
 		if name != "" && len(t.files(name)) > 0 {
 			return name
