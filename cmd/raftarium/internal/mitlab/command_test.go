@@ -59,6 +59,26 @@ func TestSnapshotsNeedAllPartsOfTheirInterface(t *testing.T) {
 	}
 }
 
+func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
+	for _, written := range []bool{true, false} {
+		dir := edited(t)
+		if name := filepath.Join(dir, "kvraft", "server.go"); !written {
+			must(0, os.WriteFile(name, []byte(strings.ReplaceAll(string(must(os.ReadFile(name))), "s.node.Snapshot(", "println(")), 0o666))
+		}
+		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
+		if r.selectPackage(); r.skips(restoreTest) == written {
+			t.Errorf("with snapshots %v, skips is %v", written, written)
+		}
+	}
+}
+
+func TestTheComplaintsOfLabgobAreWarnings(t *testing.T) {
+	const complaint = "labgob error: lower-case field db of state in RPC or persist/snapshot will break your Raft"
+	if w := testerWarnings("=== RUN\n"+complaint+"\npanic: EOF\n", nil); len(w) != 1 || !slices.Equal(w[0].Lines, []string{complaint}) {
+		t.Errorf("warnings: %v", w)
+	}
+}
+
 func TestStepsSurviveTheirText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOfNDistinct(rapid.IntRange(1, 40), 1, 30, rapid.ID).Draw(t, "steps")

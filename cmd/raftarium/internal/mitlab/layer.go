@@ -7,6 +7,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // inServiceFolder reports whether the user has named the folder of the service, or that of its
@@ -78,10 +79,22 @@ func (r *runner) failedLayer(o *outcome) string {
 			layers = union(layers, []string{layer})
 		}
 	}
-	if len(layers) == 1 {
-		return layers[0]
+	if len(layers) != 1 || (f.Rule == job.Panic || f.Rule == job.Exit) && o.mayBeMisled(layers[0]) {
+		return judge.UnknownLayer
 	}
-	return judge.UnknownLayer
+	return layers[0]
+}
+
+// mayBeMisled reports whether the layer that has stopped a run may have got bad input from the other.
+// A panic can precede the record of that input, so the tape cannot rule it out.
+func (o *outcome) mayBeMisled(layer string) bool {
+	if layer == judge.ServiceLayer { // a server reads applyCh, and a restarted one also its snapshot
+		return o.Failure.Server != tape.None || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool { return e.Kind == tape.Crash })
+	}
+	// Raft encodes the commands of the service, and trusts the index of its snapshots.
+	return strings.Contains(o.Failure.Finding.Text, "gob") || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool {
+		return e.State != nil && e.State.Base > 0 || e.Message != nil && e.Message.RPC == tape.InstallSnapshot
+	})
 }
 
 // onlyInRaft reports whether all source lines in a text belong to the Raft.

@@ -158,7 +158,7 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	}
 	all := o.events
 	o.judgeGroups()
-	o.Warnings = append(o.Warnings, testerWarnings(all)...)
+	o.Warnings = append(o.Warnings, testerWarnings(string(output), all)...)
 	if o.Failure != nil && s.course {
 		o.transcript, err = readTranscript(dir, string(output), all)
 	}

@@ -54,8 +54,8 @@ func TestCorrectServicesPass(t *testing.T) {
 		if warnings != c.warning || !slices.Contains(s.report.Judged, judge.Linearizability) {
 			t.Errorf("%v: warnings %v, judged %v", c, s.report.Warnings, s.report.Judged)
 		}
-		if skipped := slices.ContainsFunc(s.report.Tests, func(r TestReport) bool { return r.Result == Skipped }); skipped != (c.pkg == "kvraft1") {
-			t.Errorf("%v: skipped is %v", c, skipped)
+		if slices.ContainsFunc(s.report.Tests, func(r TestReport) bool { return r.Result == Skipped }) {
+			t.Errorf("%v: a test is skipped", c)
 		}
 	}
 }
@@ -70,7 +70,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 		{"kvraft", "index-only", judge.Linearizability, judge.OtherCommand, "which is C2's Append"},
 		{"kvraft", "early-reply", judge.Linearizability, judge.EarlyReply, "Done: true"},
 		{"kvraft", "gives-up", judge.Linearizability, judge.NoEntry, "has not reached"},
-		{"kvraft", "shared-id", judge.Linearizability, judge.NoEffect, "C2's Append"},
+		{"kvraft", "shared-id", judge.Linearizability, judge.NoEffect, "sends the same identifiers {Clerk: 0, Number: 2, Attempt: 0}"},
 		{"kvraft", "late-waiter", job.Progress, judge.LateWaiter, "delays the handler"},
 		{"kvraft", "one-server", job.Progress, "", "has not reached"},
 		{"kvraft", "blocked-applier", job.Progress, "", "sending on a channel: raft/"},
@@ -78,6 +78,12 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 		{"kvraft1", "never-maybe", judge.Linearizability, judge.DefiniteError, "kvraft1/rsm/rsm.go"},
 		{"kvraft1", "maybe-only-after-loss", judge.Linearizability, judge.DefiniteError, `Err: ""`},
 		{"kvraft1", "maybe-only-after-loss-with-no-op", judge.Linearizability, judge.DefiniteError, `Err: ""`},
+		{"kvraft1", "version-check-in-handler", judge.ExactlyOnce, judge.BothEntries, `"[2]" with version 3, not "[2]" with version 2`},
+		{"kvraft1", "no-version-check", judge.Linearizability, judge.IgnoredVersion, "but the key had version 4"},
+		{"kvraft1", "no-restore", judge.Linearizability, judge.LostState, "restarts from a snapshot"},
+		{"kvraft1", "unsaved-versions", judge.Linearizability, judge.LostState, "restarts from a snapshot"},
+		{"kvraft1", "counted-tokens", judge.Linearizability, judge.OldResult, "applies entry 1 again"},
+		{"kvraft1", "missing-key-ok", job.Contract, "", "requires ErrNoKey"},
 		{"kvraft1", "no-retry", job.Contract, "", "the lab allows only"},
 	} {
 		t.Run(c.bug, func(t *testing.T) {
@@ -113,8 +119,13 @@ func TestTheLayerIsOpenIfBothCanBeAtFault(t *testing.T) {
 		"stale-saved-snapshot":       "Raft uses the snapshot of index",
 		"idle-leader":                "but its applyCh has got",
 		"blocked-applier-under-lock": "sending on a channel: kvraft/",
+		"restore-panics":             "bad snapshot",
 	} {
-		r := smallService(t, "kvraft", bug, 1)
+		pkg := "kvraft"
+		if bug == "restore-panics" {
+			pkg = "kvraft1"
+		}
+		r := smallService(t, pkg, bug, 1)
 		if _, o := searched(t, r); o == nil {
 			t.Errorf("%s is not found", bug)
 		} else if layer := r.failedLayer(o); layer != judge.UnknownLayer || !strings.Contains(fmt.Sprint(o.Failure.Finding), evidence) {

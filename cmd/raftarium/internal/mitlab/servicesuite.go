@@ -60,6 +60,7 @@ func (p *plan) reconnect() *plan { return p.reach(c1, everyone).complete(c1, job
 func basic(p *plan) {
 	p.do(job.Elect).complete(c1, job.Get, job.Append, job.Get, job.Put, job.Append, job.Get)
 	p.complete(c2, job.Get, job.Append, job.Fill).complete(c1, job.Get)
+	p.complete(c1, job.Stale, job.Get)
 }
 
 func retry(p *plan) {
@@ -113,6 +114,9 @@ func concurrent(p *plan) {
 func overtaken(p *plan) {
 	p.do(job.Elect).complete(c1, job.Put).set(job.Overtake, 1).complete(c1, job.Append, job.Get).set(job.Overtake, 0)
 	p.set(job.Stall, 30).set(job.Load, 60).wait(4000, 5000).set(job.Stall, 0).settle()
+	// The leader restarts and leads again. It applies its old entries only with the next one, whose
+	// handler already waits. That request needs another result than the first of the test.
+	p.on(job.Crash, leader).on(job.Restart, everyone).set(job.Hold, 0).do(job.Reelect).do(job.Release).complete(c1, job.Stale, job.Get)
 }
 
 func restore(p *plan) {

@@ -46,8 +46,14 @@ func testerMessages(output string, events []tape.Event) (lines []string) {
 var testerWarning = regexp.MustCompile(`^(warning: term changed|labgob (warning|error)|info: linearizability check timed out)`)
 
 // testerWarnings returns the warnings that the course's files print, also in a test that passes.
-func testerWarnings(events []tape.Event) []tape.Finding {
+// labgob has no hooks, so its lines are in the output of the process.
+func testerWarnings(output string, events []tape.Event) []tape.Finding {
 	var lines []string
+	for line := range strings.Lines(output) {
+		if testerWarning.MatchString(line) {
+			lines = union(lines, []string{script.Visible(strings.TrimSpace(line))})
+		}
+	}
 	for i := range events {
 		if e := &events[i]; e.Kind == tape.Print && testerWarning.MatchString(e.Text) {
 			lines = union(lines, []string{script.Visible(e.Text)})

@@ -71,6 +71,7 @@ const (
 	Reach       // from now on, clerk N reaches only Servers
 	Overtake    // with N of 1, handlers are delayed after Start until their entries are applied
 	Snapshotted // a server should have saved a snapshot
+	Stale       // clerk N writes Key with a wrong version, if the service has versions
 )
 
 // Step is one step of a test.

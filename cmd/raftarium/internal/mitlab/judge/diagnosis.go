@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -21,6 +22,7 @@ type diagnosis struct {
 	wrong      *operation
 	accesses   []access     // to its key
 	suspects   []*operation // the last writes to its key, newest first
+	log        []execution  // of the writes to its key
 }
 
 // maxSuspects limits the number of searches for one explanation.
@@ -36,22 +38,54 @@ func diagnose(h *history, end int) *diagnosis {
 			d.suspects = append(d.suspects, a.op)
 		}
 	}
-	for _, explains := range []func() bool{d.invalidError, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite, d.missingEffect} {
+	d.log = d.executions()
+	for _, explains := range []func() bool{
+		d.invalidError, d.oldResult, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite,
+		d.missingEffect, d.lostState, d.ignoredVersion,
+	} {
 		if explains() {
 			break
 		}
 	}
 	if d.text == "" {
 		d.text = "No order of the operations explains this result: " + d.symptom()
-		d.lastWrite()
-		d.story(d.wrong)
-		if t := d.wrong.answered; t != nil && t.start != nil && !t.prompt() {
-			d.outcome(t)
-		}
+		d.circumstances()
 	}
 	d.result(d.wrong)
 	d.disorder(d.wrong.answered)
 	return d
+}
+
+// circumstances adds the evidence for a result without a cause: the last write that has returned
+// before it, the writes that the log repeats after that one, and the snapshots restored since then.
+func (d *diagnosis) circumstances() {
+	since := 0
+	if i := slices.IndexFunc(d.suspects, func(op *operation) bool {
+		return (op.returned(tape.OK) || op.returned(tape.Maybe)) && op.to < d.wrong.from
+	}); i >= 0 {
+		d.story(d.suspects[i])
+		if entries := d.entries(d.suspects[i]); len(entries) > 0 {
+			since = entries[0].index()
+		}
+	}
+	for _, e := range d.before(d.wrong) {
+		if e.retry && e.index > since {
+			d.story(e.op)
+		}
+	}
+	d.story(d.wrong)
+	t := d.wrong.answered
+	if t == nil || t.life == nil {
+		return
+	}
+	for _, r := range t.life.restores {
+		if r.index >= since {
+			d.restored(t.life, r, since)
+		}
+	}
+	if t.start != nil && !t.prompt() {
+		d.outcome(t)
+	}
 }
 
 // legalIf reports whether the history is linearizable after an edit of some operations.
@@ -95,48 +129,15 @@ func (d *diagnosis) symptom() string {
 	if d.wrong.writes() {
 		return text + "."
 	}
-	want := d.replay()
+	want := register{}.replay(d.before(d.wrong))
 	if !d.legalIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: want.value, Version: want.version} }, d.wrong) {
 		return text + "."
 	}
 	got := d.wrong.result.Op
 	if got.Status == tape.OK {
-		text = fmt.Sprintf("%v returned %s", d.wrong, valueText(excerpt(got.Value, want.value), got.Version))
+		text = fmt.Sprintf("%v returned %s", d.wrong, valueText(excerpt(got.Value, want.value), got.Version, d.wrong.result.Text != ""))
 	}
-	return text + ", not " + valueText(excerpt(want.value, got.Value), want.version) + "."
-}
-
-// replay returns the state that the wrong operation finds if the writes take effect in the order of
-// the log: the repeated ones with each of their entries, and the others once. A write that has
-// returned without an entry comes last.
-func (d *diagnosis) replay(repeated ...*operation) (r register) {
-	type execution struct {
-		access
-		index int
-	}
-	end := never
-	if t := d.wrong.answered; t != nil && d.committed(t) {
-		end = t.index()
-	}
-	var list []execution
-	for _, a := range d.accesses {
-		entries := d.entries(a.op)
-		if len(entries) == 0 && a.to < d.wrong.from {
-			list = append(list, execution{a, never})
-		}
-		for i, t := range entries {
-			if t.index() < end && (i == 0 || slices.Contains(repeated, a.op)) {
-				list = append(list, execution{a, t.index()})
-			}
-		}
-	}
-	slices.SortStableFunc(list, func(a, b execution) int { return a.index - b.index })
-	for _, e := range list {
-		if next, ok := r.step(&e.access); ok {
-			r = next
-		}
-	}
-	return r
+	return text + ", not " + valueText(excerpt(want.value, got.Value), want.version, want.version > 0) + "."
 }
 
 // excerpt quotes the part of a value where it begins to differ from another.
@@ -171,6 +172,11 @@ func (d *diagnosis) lastWrite() {
 }
 
 func (d *diagnosis) invalidError() bool {
+	if d.wrong.findsMissingKey() && search(d.accesses) == porcupine.Ok {
+		d.rule, d.text = job.Contract, fmt.Sprintf("%v returned OK, but the key does not exist. The lab requires ErrNoKey.", d.wrong)
+		d.story(d.wrong)
+		return true
+	}
 	if !d.wrong.invalid() {
 		return false
 	}
@@ -204,11 +210,17 @@ func (d *diagnosis) repeatedValue() bool {
 
 // repeatedWrite finds a write with two entries whose second execution explains the result.
 func (d *diagnosis) repeatedWrite() bool {
-	if d.wrong.writes() || d.replay().value == d.wrong.result.Op.Value {
+	list := d.before(d.wrong)
+	if d.fits(register{}.replay(list)) {
 		return false
 	}
-	for _, op := range d.suspects {
-		if len(d.entries(op)) > 1 && d.replay(op).value == d.wrong.result.Op.Value {
+	explains := func(repeated ...*operation) bool {
+		states := replayTwice(list, repeated)
+		return slices.ContainsFunc(states[:], d.fits)
+	}
+	retried := slices.DeleteFunc(slices.Clone(d.suspects), func(op *operation) bool { return len(d.entries(op)) < 2 })
+	for i, op := range retried {
+		if explains(op) || explains(retried[:i+1]...) {
 			d.duplicate(op, 2)
 			return true
 		}
@@ -281,7 +293,9 @@ func (d *diagnosis) falseSuccess() bool {
 		return false
 	}
 	d.story(op)
-	if d.cause = d.unfounded(op); d.cause != NoEntry {
+	if d.cause = d.unfounded(op); d.cause == NoEntry {
+		d.arguments(op)
+	} else {
 		d.outcome(op.answered)
 	}
 	return true
@@ -330,23 +344,101 @@ func (d *diagnosis) definiteError() bool {
 	return true
 }
 
-// missingEffect finds a committed write without which the result of a Get is correct.
-func (d *diagnosis) missingEffect() bool {
+// fromState reports whether the wrong result comes from the state of a server. An empty one can also
+// be that of a refusal or a timeout, which the clerk has taken for a success.
+func (d *diagnosis) fromState() bool {
 	t := d.wrong.answered
-	// An empty result can also be that of a refusal or a timeout, which the clerk has taken for a success.
-	if d.wrong.writes() || t == nil || d.wrong.result.Op.Value == "" && !t.prompt() {
+	return t != nil && t.life != nil && (d.wrong.result.Op.Value != "" || t.prompt())
+}
+
+// missingEffect finds a committed write without which the result is correct.
+func (d *diagnosis) missingEffect() bool {
+	if !d.fromState() || d.wrong.call.Op.Method == tape.PutIf && !d.wrong.returned(tape.NoKey) {
 		return false
 	}
 	op := d.culprit(func(op *operation) bool {
-		return op.returned(tape.OK) && len(d.entries(op)) > 0 && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value)
+		return op != d.wrong && op.returned(tape.OK) && len(d.entries(op)) > 0 && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value)
 	})
 	if op == nil {
 		return false
 	}
-	index := d.entries(op)[0].index()
-	d.cause, d.text = NoEffect, fmt.Sprintf("%v is committed, but a later read lacks it: %s", op, d.symptom())
+	d.cause, d.text = NoEffect, fmt.Sprintf("%v is committed, but a later result lacks it: %s", op, d.symptom())
 	d.story(op)
-	d.restore(t.life, index, never)
+	if twin := d.arguments(op); d.restore(d.wrong.answered.life, d.entries(op)[0].index(), never) && !twin {
+		d.cause = LostState
+	}
 	d.story(d.wrong)
 	return true
+}
+
+// lostState finds a restored snapshot whose damage explains the result. Unlike missingEffect, it
+// allows that earlier results have confirmed the lost writes.
+func (d *diagnosis) lostState() bool {
+	list := d.before(d.wrong)
+	if !d.fromState() || d.fits(register{}.replay(list)) {
+		return false
+	}
+	l := d.wrong.answered.life
+	for _, r := range slices.Backward(l.restores) {
+		n := sort.Search(len(list), func(i int) bool { return list[i].index > r.index })
+		if n == 0 || !slices.ContainsFunc(damaged(list[:n]), func(s register) bool { return d.fits(s.replay(list[n:])) }) {
+			continue
+		}
+		last, state := list[0], register{}
+		for i, e := range list[:n] {
+			if next := state.replay(list[i : i+1]); next != state {
+				last, state = e, next
+			}
+		}
+		d.cause, d.text = LostState, fmt.Sprintf("%v is committed, but a later result lacks it: %s", last.op, d.symptom())
+		d.story(last.op)
+		d.restored(l, r, last.index)
+		d.story(d.wrong)
+		return true
+	}
+	return false
+}
+
+// ignoredVersion finds a Put that returns OK, although the key has another version at its entry.
+func (d *diagnosis) ignoredVersion() bool {
+	version := func(op *operation) int {
+		return register{}.replay(d.log[:slices.IndexFunc(d.log, func(e execution) bool { return e.op == op })]).version
+	}
+	op := d.culprit(func(op *operation) bool {
+		return op.call.Op.Method == tape.PutIf && op.returned(tape.OK) && len(d.entries(op)) > 0 && version(op) != op.call.Op.Version
+	})
+	if op == nil {
+		return false
+	}
+	d.cause, d.text = IgnoredVersion, fmt.Sprintf("%v returned OK, but the key had version %d.", op, version(op))
+	if i := slices.IndexFunc(d.log, func(e execution) bool { return e.call.Version+1 == version(op) }); i >= 0 {
+		d.story(d.log[i].op)
+	}
+	d.story(op)
+	return true
+}
+
+// oldResult finds a handler that replies like one from before a restart, after its server has applied
+// the entry of that one again. Both requests have the same number since a start of the server.
+func (d *diagnosis) oldResult() bool {
+	t := d.wrong.answered
+	if t == nil || t.start == nil {
+		return false
+	}
+	for _, op := range d.operations {
+		for _, old := range d.entries(op) {
+			apply := t.life.applies[old.index()]
+			if old.life == t.life || old.start.Server != t.start.Server || old.nthArrival != t.nthArrival && old.nthStart != t.nthStart ||
+				apply == nil || apply.At < t.start.At || apply.At > t.reply.At || old.reply == nil || old.reply.Text != t.reply.Text {
+				continue
+			}
+			d.cause, d.text = OldResult, fmt.Sprintf("An operation has the result of %v: %s", op, d.symptom())
+			d.story(op)
+			d.add(t.life.boot, "", "%s restarts", name(t.start))
+			d.add(apply, "", "%s applies entry %d again: its command is {%s}, and that of entry %d is {%s}", name(apply), apply.N, apply.Text, t.index(), t.start.Text)
+			d.story(d.wrong)
+			return true
+		}
+	}
+	return false
 }

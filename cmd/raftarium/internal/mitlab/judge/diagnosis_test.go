@@ -2,6 +2,8 @@ package judge
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -38,6 +40,62 @@ func (s *session) end(o tape.Operation, value string) {
 	o.Status, o.Value = tape.OK, value
 	for _, kind := range []tape.Kind{tape.Reply, tape.ReplyArrives, tape.Return} {
 		s.add(kind, o)
+	}
+}
+
+// putIf adds a Put with a version. Its first tries get entries, but no replies.
+func (s *session) putIf(value string, version, tries int, status tape.Status) {
+	o := tape.Operation{Client: s.index + 1, Seq: 1, Method: tape.PutIf, Key: "k", Value: value, Version: version}
+	s.add(tape.Call, o)
+	for o.Try = 1; o.Try <= tries; o.Try++ {
+		s.index++
+		o.Index = s.index
+		for _, kind := range []tape.Kind{tape.Request, tape.RequestArrives, tape.Propose, tape.Apply} {
+			s.add(kind, o)
+		}
+	}
+	o.Try, o.Status, o.Value, o.Version = tries, status, "", 0
+	for _, kind := range []tape.Kind{tape.Reply, tape.ReplyArrives, tape.Return} {
+		s.add(kind, o)
+	}
+}
+
+func (s *session) get(value string, version int) {
+	o := s.begin(tape.Get, "")
+	o.Version = version
+	s.end(o, value)
+}
+
+func (s *session) restore() {
+	s.events = append(s.events, tape.Event{Kind: tape.Restore, At: s.now, N: s.index})
+}
+
+func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
+	for name, c := range map[string]struct {
+		rest     func(*session)
+		cause    string
+		evidence []string
+	}{
+		"a Get reveals the repeated Put": {func(s *session) { s.putIf("b", 1, 1, tape.WrongVersion); s.get("a", 2) }, BothEntries, []string{"entry 1", "entry 2"}},
+		"ErrNoKey after a restore": {
+			func(s *session) { s.get("a", 1); s.restore(); s.putIf("b", 1, 1, tape.NoKey) }, LostState, []string{"up to index 3, which contains entry 1"},
+		},
+		"ErrNoKey without a restore": {func(s *session) { s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
+		"ErrVersion alone decides nothing": {
+			func(s *session) { s.restore(); s.putIf("b", 1, 1, tape.WrongVersion) }, "", []string{"): entry 1", "): entry 2", "from a snapshot up to index 2"},
+		},
+	} {
+		s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
+		s.putIf("a", 0, 2, tape.OK)
+		c.rest(s)
+		v := Check(s.events, false)
+		if v.CheckService(s.events); v.Failure == nil {
+			t.Fatalf("%s: no failure", name)
+		}
+		lines := strings.Join(v.Failure.Finding.Lines, "\n")
+		if v.Cause != c.cause || slices.ContainsFunc(c.evidence, func(text string) bool { return !strings.Contains(lines, text) }) {
+			t.Errorf("%s: cause %q of\n%s", name, v.Cause, lines)
+		}
 	}
 }
 

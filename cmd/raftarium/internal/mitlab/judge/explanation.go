@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,7 +54,9 @@ func place(site string) string {
 func (e *explanation) story(op *operation) {
 	e.add(op.call, "", "%v begins", op)
 	shown := e.entries(op)
-	shown = shown[:min(len(shown), 3)]
+	if op.result == nil { // it can have an entry for each second of a hang
+		shown = shown[:min(len(shown), 3)]
+	}
 	if op.answered != nil && op.result != nil {
 		shown = append(shown, op.answered)
 	}
@@ -104,6 +107,38 @@ func difference(first, retry string) string {
 	return fmt.Sprintf("{%s} instead of {%s}", only(retry, first), only(first, retry))
 }
 
+// arguments adds the arguments of a lost write, and the last earlier operation with equal
+// identifiers. It reports whether there is one.
+func (e *explanation) arguments(op *operation) (twin bool) {
+	t := op.tries[len(op.tries)-1]
+	if entries := e.entries(op); len(entries) > 0 {
+		t = entries[0]
+	}
+	e.add(t.request, "", "try %d has the arguments {%s}", t.request.Op.Try, t.request.Text)
+	own := identifiers(t)
+	for _, other := range slices.Backward(e.operations) {
+		for _, o := range slices.Backward(other.tries) {
+			if own != "" && other != op && o.arrival != nil && t.arrival != nil && o.arrival.At <= t.arrival.At && identifiers(o) == own {
+				e.add(o.request, "", "%v sends the same identifiers {%s}", other, own)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+var (
+	// field matches a field in the text of a request.
+	field = regexp.MustCompile(`\w+: (…?"([^"\\]|\\.)*"|[^,]*)`)
+	// operand matches the fields that describe an operation, and do not identify it.
+	operand = regexp.MustCompile(`(?i)^(\w*(key|val|value|version|op|operation|type|kind|method|write|append): |\w+: "(get|put|append)"$)`)
+)
+
+// identifiers returns the fields by which a server can recognize the retries of a try.
+func identifiers(t *try) string {
+	return strings.Join(slices.DeleteFunc(field.FindAllString(t.request.Text, -1), operand.MatchString), job.FieldSeparator)
+}
+
 // result adds the end of an operation, if it has one.
 func (e *explanation) result(op *operation) {
 	if !slices.Contains(e.calls, op.call) {
@@ -118,11 +153,11 @@ func (op *operation) resultText() string {
 	if op.writes() || !op.returned(tape.OK) {
 		return op.result.Text
 	}
-	return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version)
+	return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.result.Text != "")
 }
 
-func valueText(quoted string, version int) string {
-	if version == 0 {
+func valueText(quoted string, version int, versioned bool) string {
+	if !versioned {
 		return quoted
 	}
 	return fmt.Sprint(quoted, " with version ", version)
@@ -154,15 +189,23 @@ func (e *explanation) outcome(t *try) {
 func (e *explanation) restore(l *life, from, to int) bool {
 	for _, r := range l.restores {
 		if from <= r.index && r.index < to {
-			verb := "continues"
-			if r.event == l.boot {
-				verb = "restarts"
-			}
-			e.add(r.event, "", "%s %s from a snapshot up to index %d, which contains entry %d", name(r.event), verb, r.index, from)
+			e.restored(l, r, from)
 			return true
 		}
 	}
 	return false
+}
+
+// restored adds a snapshot, and names an entry in it unless that is 0.
+func (e *explanation) restored(l *life, r restored, entry int) {
+	verb, contents := "continues", ""
+	if r.event == l.boot {
+		verb = "restarts"
+	}
+	if entry > 0 {
+		contents = fmt.Sprint(", which contains entry ", entry)
+	}
+	e.add(r.event, "", "%s %s from a snapshot up to index %d%s", name(r.event), verb, r.index, contents)
 }
 
 // disorder adds a snapshot with the data of another index, and an irregular message on the applyCh

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -23,6 +24,7 @@ type operation struct {
 	from, to     int         // their positions on the tape, which also order the events of one instant
 	tries        []*try
 	answered     *try // the last one whose reply has arrived before the result
+	doubted      bool // the search ignores its result; see doubt
 }
 
 // try has the events of one request. Those that have not happened are nil.
@@ -31,6 +33,9 @@ type try struct {
 	delay, resume                  *tape.Event // of its handler after Start
 	life                           *life       // of its handler
 	delivered                      bool        // its reply
+	nthArrival, nthStart           int         // its numbers within that life
+	// aside marks another RPC of a write's clerk, such as a read or an acknowledgement.
+	aside bool
 }
 
 // life is a server from its start to its crash.
@@ -49,6 +54,8 @@ type life struct {
 	before     int
 	replicated *tape.Event // its last AppendEntries
 	started    *try        // the last one that has reached Start
+	// The numbers of tries that have arrived, and that have reached Start.
+	arrivals, starts int
 }
 
 // restored describes a service that continues from a snapshot.
@@ -106,20 +113,22 @@ func (h *history) follow(op *operation, e *tape.Event, l *life) {
 		return
 	}
 	if e.Kind == tape.Request {
-		op.tries = append(op.tries, &try{request: e})
+		op.tries = append(op.tries, &try{request: e, aside: op.writes() && len(op.tries) > 0 && op.sentBy(op.tries[0].request) && !op.sentBy(e)})
 	}
 	switch t := op.tries[e.Op.Try-1]; e.Kind {
 	case tape.RequestArrives:
-		t.arrival, t.life = e, l
+		l.arrivals++
+		t.arrival, t.life, t.nthArrival = e, l, l.arrivals
 	case tape.Propose:
 		if t.start != nil {
 			h.untraced = append(h.untraced, t.start)
 		}
-		t.start, l.started = e, t
+		l.starts++
+		t.start, t.nthStart, l.started = e, l.starts, t
 	case tape.Reply:
 		t.reply = e
 	case tape.ReplyArrives:
-		if t.delivered = true; op.result == nil && t.reply != nil {
+		if t.delivered = true; op.result == nil && t.reply != nil && !t.aside {
 			op.answered = t
 		}
 	}
@@ -163,6 +172,11 @@ func (op *operation) String() string { return job.Describe(op.call.Op) }
 
 func (op *operation) writes() bool { return op.call.Op.Method != tape.Get }
 
+// sentBy reports whether a request has the key and the value of the operation.
+func (op *operation) sentBy(request *tape.Event) bool {
+	return strings.Contains(request.Text, job.Quote(op.call.Op.Key)) && strings.Contains(request.Text, job.Quote(op.call.Op.Value))
+}
+
 func (op *operation) returned(s tape.Status) bool {
 	return op.result != nil && op.result.Op.Status == s
 }
@@ -184,7 +198,7 @@ func (h *history) committed(t *try) bool {
 // entries returns the committed tries of an operation, one for each index, in the order of the log.
 func (h *history) entries(op *operation) (list []*try) {
 	for _, t := range slices.Backward(op.tries) { // at one index, the later try has replaced the earlier
-		if h.committed(t) {
+		if h.committed(t) && !t.aside {
 			list = append(list, t)
 		}
 	}

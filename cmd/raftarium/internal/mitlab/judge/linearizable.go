@@ -29,7 +29,7 @@ type access struct {
 func accesses(operations []*operation, end int) (list []access) {
 	for _, op := range operations {
 		a := access{op: op, call: *op.call.Op, from: op.from, to: never}
-		if op.result != nil && op.to <= end && !op.returned(tape.Maybe) {
+		if op.result != nil && op.to <= end && !op.returned(tape.Maybe) && !op.doubted {
 			a.result, a.to = *op.result.Op, op.to
 		}
 		if op.from <= end && (op.writes() || a.to != never) {

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,6 +35,9 @@ const (
 	EarlyReply     = "success before the entry is applied"
 	NoEntry        = "success without an entry"
 	NoEffect       = "an applied entry is missing from the result"
+	LostState      = "an applied entry is missing from the result, after a snapshot with it is restored"
+	IgnoredVersion = "success, but the key has another version"
+	OldResult      = "the result of an entry from before the server's restart"
 	DefiniteError  = "a definite error where ErrMaybe is due"
 	LateWaiter     = "the entry is applied before its handler waits"
 	MissedApply    = "the index is applied, but its handler still waits"
@@ -56,8 +60,11 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	v.Judged = slices.Compact(v.Judged)
 	switch {
 	case wrong != nil:
-		v.Place = wrong.to + 1
-		d := diagnose(readHistory(events[:v.Place]), wrong.to)
+		d := diagnose(readHistory(events[:wrong.to+1]), wrong.to)
+		if d.cause == "" && d.rule == Linearizability && wrong.writes() {
+			d = cmp.Or(h.diagnoseLater(events, wrong), d)
+		}
+		wrong, v.Place = d.wrong, d.wrong.to+1
 		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: "§8", Text: d.text}}
 		if wrong.answered != nil {
 			v.Failure.Server = wrong.answered.reply.Server
@@ -73,6 +80,36 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	default:
 		v.Warnings = append(v.Warnings, h.lateWaiter()...)
 	}
+}
+
+// diagnoseLater looks for the cause of a write's wrong result in the next wrong result on its key.
+// ErrVersion fits nearly all states, but the Get that usually follows reveals one. It returns nil
+// if it finds no cause.
+func (h *history) diagnoseLater(events []tape.Event, first *operation) *diagnosis {
+	next, _ := firstWrong(h.doubt(first))
+	if next == nil || next == first {
+		return nil
+	}
+	h = readHistory(events[:next.to+1])
+	first = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.to == first.to })]
+	h.doubt(first)
+	d := diagnose(h, next.to)
+	if d.cause == "" {
+		return nil
+	}
+	d.result(first)
+	return d
+}
+
+// doubt ignores the refusals of the Puts on a key, from the result of first on. It returns the
+// operations on this key.
+func (h *history) doubt(first *operation) (list []*operation) {
+	for _, op := range h.operations {
+		if op.call.Op.Key == first.call.Op.Key {
+			op.doubted, list = op.writes() && op.to >= first.to && !op.returned(tape.OK), append(list, op)
+		}
+	}
+	return list
 }
 
 // explain puts an explanation before the lines of the failure.
@@ -93,7 +130,7 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	}
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
-		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() {
+		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() || op.findsMissingKey() {
 			consider(op)
 		}
 	}
@@ -112,6 +149,11 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 // invalid reports whether an operation returns an error that the lab does not allow for it.
 func (op *operation) invalid() bool {
 	return op.returned(tape.Uninterpreted) || !op.writes() && (op.returned(tape.WrongVersion) || op.returned(tape.Maybe))
+}
+
+// findsMissingKey reports whether a Get returns OK with the state of a key that has no version yet.
+func (op *operation) findsMissingKey() bool {
+	return !op.writes() && op.returned(tape.OK) && op.result.Text != "" && op.result.Op.Version == 0 && op.result.Op.Value == ""
 }
 
 // explainWait describes an operation that does not return.

@@ -153,7 +153,7 @@ func (d *driver) request(u *user, op job.Op) {
 		case op == job.Get:
 			d.get(u, key)
 		case versioned():
-			d.putVersion(u, key, value)
+			d.putVersion(u, key, value, op == job.Stale)
 		case op == job.Append:
 			u.call("Append", key, value)
 		default:
@@ -175,8 +175,13 @@ func (w *workload) get(u *user, key string) {
 	}
 }
 
-func (w *workload) putVersion(u *user, key, value string) {
+func (w *workload) putVersion(u *user, key, value string, stale bool) {
 	version := w.raiseVersion(key, 0)
+	if stale && version > 0 {
+		version--
+	} else if stale {
+		version++
+	}
 	if statuses[u.call("Put", key, value, version)[0].String()] == tape.OK {
 		w.raiseVersion(key, version+1)
 	} else {

@@ -1,39 +1,59 @@
-// Package rsm replicates a function. It takes no snapshots.
+// Package rsm replicates a state machine.
 package rsm
 
 import (
 	"encoding/gob"
 	"math/rand"
+	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"course/labrpc"
 	"course/raft"
 )
 
+var bug = os.Getenv("BUG")
+
 type Entry struct {
-	Token   int
-	Request interface{}
+	Server, Token int
+	Request       interface{}
+}
+
+type State interface {
+	Execute(request interface{}) interface{}
+	Snapshot() []byte
+	Restore([]byte)
 }
 
 type Machine struct {
-	Node    *raft.Raft
-	waiters sync.Map // by token
+	Node     *raft.Raft
+	self     int
+	requests atomic.Int32
+	waiters  sync.Map // by token
 }
 
-func New(ends []*labrpc.ClientEnd, self int, disk *raft.Persister, execute func(interface{}) interface{}) *Machine {
+func New(ends []*labrpc.ClientEnd, self int, disk *raft.Persister, limit int, state State) *Machine {
 	gob.Register(Entry{})
 	applied := make(chan raft.ApplyMsg)
-	m := &Machine{Node: raft.Make(ends, self, disk, applied)}
+	m := &Machine{Node: raft.Make(ends, self, disk, applied), self: self}
 	go func() {
 		for message := range applied {
+			if message.SnapshotValid {
+				state.Restore(message.Snapshot)
+			}
 			entry, ok := message.Command.(Entry)
 			if !ok {
-				continue // a no-op
+				continue // a snapshot or a no-op
 			}
-			result := execute(entry.Request)
-			if done, ok := m.waiters.Load(entry.Token); ok {
-				done.(chan interface{}) <- result
+			result := state.Execute(entry.Request)
+			if entry.Server == self {
+				if done, ok := m.waiters.LoadAndDelete(entry.Token); ok {
+					done.(chan interface{}) <- result
+				}
+			}
+			if limit > 0 && len(disk.ReadRaftState()) > limit {
+				m.Node.Snapshot(message.CommandIndex, state.Snapshot())
 			}
 		}
 	}()
@@ -42,7 +62,10 @@ func New(ends []*labrpc.ClientEnd, self int, disk *raft.Persister, execute func(
 
 // Submit returns nil if the server is not the leader, or no longer.
 func (m *Machine) Submit(request interface{}) interface{} {
-	entry, done := Entry{rand.Int(), request}, make(chan interface{}, 1)
+	entry, done := Entry{m.self, rand.Int(), request}, make(chan interface{}, 1)
+	if bug == "counted-tokens" {
+		entry.Token = int(m.requests.Add(1))
+	}
 	m.waiters.Store(entry.Token, done)
 	defer m.waiters.Delete(entry.Token)
 	_, term, leads := m.Node.Start(entry)

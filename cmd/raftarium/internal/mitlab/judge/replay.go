@@ -1,0 +1,97 @@
+package judge
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// A diagnosis replays the writes to a key in the order of the log, with one assumed mistake. The
+// mistake is a cause if the wrong result fits the state after this replay.
+
+// execution is an entry of a write.
+type execution struct {
+	access
+	index int
+	retry bool // the write has an earlier entry
+}
+
+// executions returns the entries of the writes in the order of the log. A write that has returned
+// without an entry comes last.
+func (d *diagnosis) executions() (list []execution) {
+	for _, a := range d.accesses {
+		if !a.op.writes() {
+			continue
+		}
+		entries := d.entries(a.op)
+		if len(entries) == 0 && a.to < d.wrong.from {
+			list = append(list, execution{a, never, false})
+		}
+		for i, t := range entries {
+			list = append(list, execution{a, t.index(), i > 0})
+		}
+	}
+	slices.SortStableFunc(list, func(a, b execution) int { return a.index - b.index })
+	return list
+}
+
+// before returns the executions that precede the result of an operation.
+func (d *diagnosis) before(op *operation) []execution {
+	if t := op.answered; t != nil && d.committed(t) {
+		return slices.DeleteFunc(slices.Clone(d.log), func(e execution) bool { return e.index >= t.index() && e.index != never })
+	}
+	return d.log
+}
+
+// replay returns the state after a correct service has executed some entries.
+func (r register) replay(list []execution) register {
+	for _, e := range list {
+		if next, ok := r.step(&e.access); ok && !e.retry {
+			r = next
+		}
+	}
+	return r
+}
+
+// replayTwice returns the states that can follow if the retries of some writes take effect again.
+// A repeated Put with a version either raises the current version, or sets its own again.
+func replayTwice(list []execution, repeated []*operation) (states [2]register) {
+	for i := range states {
+		r, took := &states[i], map[*operation]bool{}
+		for _, e := range list {
+			next, ok := r.step(&e.access)
+			if e.retry {
+				if ok = took[e.op] && slices.Contains(repeated, e.op); i == 0 && e.call.Method == tape.PutIf {
+					next.version = r.version + 1
+				}
+			}
+			if ok {
+				*r, took[e.op] = next, true
+			}
+		}
+	}
+	return states
+}
+
+// fits reports whether the wrong result reveals a state. ErrVersion reveals none: it fits nearly all.
+func (d *diagnosis) fits(r register) bool {
+	call, result := d.wrong.call.Op, d.wrong.result.Op
+	switch {
+	case call.Method != tape.PutIf:
+		return r == register{result.Value, result.Version}
+	case result.Status == tape.OK:
+		return r.version == call.Version
+	}
+	return result.Status == tape.NoKey && r.version == 0 && call.Version != 0
+}
+
+// damaged returns the states that a faulty snapshot can have in the place of that after some entries:
+// one without its value or its version, and earlier ones.
+func damaged(list []execution) []register {
+	var earlier []register
+	var r register
+	for i := range list {
+		earlier, r = append(earlier, r), r.replay(list[i:i+1])
+	}
+	return append(earlier[max(len(earlier)-maxSuspects, 0):], register{}, register{value: r.value}, register{version: r.version})
+}
