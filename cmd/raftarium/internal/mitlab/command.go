@@ -50,7 +50,8 @@ command that opens the run on the stage. It writes nothing into your folders.
 
 In the folder of your key-value service, it tests the service and the Raft under
 it. It follows each operation from the Clerk to the log and back, and shows the
-evidence for the cause of a wrong result.
+evidence for the cause of a wrong result. In the folders of the single server and
+of its lock, it tests these.
 
 It runs raftarium's tests, the lab's own with --run, or one run with random
 faults with --for, --loss or --faults.
@@ -78,7 +79,8 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringSliceVar(&o.Tests, "test", nil, "run only our tests of these `names`: "+strings.Join(Names(), ", ")+"; for the service: "+strings.Join(NamesOf(ServiceSuite()), ", "))
+	f.StringSliceVar(&o.Tests, "test", nil, "run only our tests of these `names`: "+strings.Join(Names(), ", ")+"; for the service: "+strings.Join(NamesOf(ServiceSuite()), ", ")+
+		"; for the single server and its lock: "+strings.Join(NamesOf(slices.Concat(singleSuite(), lockSuite())), ", "))
 	f.StringVar(&o.run, "run", "", "run the lab's own tests that match this `pattern`, like 3B")
 	f.String("seed", "1", "the first `seed`")
 	f.IntVar(&o.seeds, "seeds", 0, "run each test with this `number` of seeds; 3 for our tests without --seed, otherwise 1")
@@ -165,14 +167,15 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 	case random:
 		o.Tests = []string{randomTest}
 	default:
-		if o.Tests = union(nil, o.Tests); o.Tests == nil && o.inServiceFolder() {
-			o.Tests = NamesOf(ServiceSuite())
-		} else if o.Tests == nil {
-			o.Tests = Names()
+		if o.Tests = union(nil, o.Tests); o.Tests == nil {
+			o.Tests = o.defaultTests()
 		}
 		if !f.Changed("seed") {
 			o.seeds = cmp.Or(o.seeds, DefaultSeeds)
 		}
+	}
+	if err := o.checkSingle(f); err != nil {
+		return err
 	}
 	for i := range max(o.seeds, 1) {
 		o.Seeds = append(o.Seeds, o.Config.Seed+uint64(i))
@@ -190,6 +193,21 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 	o.Record, o.Program = o.open || o.Out != "", program(os.Args[0])
 	o.Out = cmp.Or(o.Out, exercise.Scratch("raftarium-lab", o.Tree.Root))
 	return err
+}
+
+// checkSingle checks the flags against the tests of the single server and of its lock.
+func (o *flags) checkSingle(f *pflag.FlagSet) error {
+	ours := slices.IndexFunc(o.Tests, isSingleTest)
+	other := slices.IndexFunc(o.Tests, func(name string) bool { return !isSingleTest(name) })
+	switch pkg := o.singlePackage(); {
+	case ours >= 0 && other >= 0:
+		return fmt.Errorf("--test: %s needs your Raft, and %s the single server: run them separately", o.Tests[other], o.Tests[ours])
+	case ours >= 0 && pkg == "":
+		return fmt.Errorf("--test: these tests need a package like kvsrv1 or kvsrv1/lock, but %s has none", o.Tree.Root)
+	case pkg != "" && (f.Changed("servers") || f.Changed("faults")):
+		return fmt.Errorf("--servers and --faults do not apply to %s, whose one server never fails: try --loss 10%%", pkg)
+	}
+	return nil
 }
 
 func (o *flags) checkNumbers(f *pflag.FlagSet) error {
@@ -242,6 +260,9 @@ func (o *flags) execute(cmd *cobra.Command) error {
 	diag := cmd.ErrOrStderr()
 	if o.CoursePackage != "" && o.CoursePackage != o.Tree.Given {
 		fmt.Fprintf(diag, "note: no test of %s matches %q; running those of %s\n", o.Tree.Given, o.run, o.CoursePackage)
+	}
+	if o.run == "" && !cmd.Flags().Changed("test") && o.Tree.Given != o.Tree.Raft && slices.Equal(o.defaultTests(), Names()) {
+		fmt.Fprintf(diag, "note: our tests do not cover the code in %s; testing only your Raft in %s\n", o.Tree.Given, o.Tree.Raft)
 	}
 	if cli.IsTerminal(diag) {
 		o.Progress = func(done, of int) {

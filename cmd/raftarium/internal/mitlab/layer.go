@@ -17,13 +17,55 @@ func (o *Options) inServiceFolder() bool {
 	return o.Tree.Given != o.Tree.Raft && (o.Tree.Given == s.Package || path.Dir(o.Tree.Given) == s.Package && s.Written)
 }
 
+// defaultTests returns our tests for the folder that the user has named.
+func (o *Options) defaultTests() []string {
+	switch server, lock := o.Tree.Single(); {
+	case o.Tree.Given == lock:
+		return NamesOf(lockSuite())
+	case o.Tree.Given == server || path.Dir(o.Tree.Given) == server:
+		return NamesOf(singleSuite())
+	case o.inServiceFolder():
+		return NamesOf(ServiceSuite())
+	}
+	return Names()
+}
+
+// singlePackage returns the package of the single server or of its lock if the tests need it, and otherwise "".
+func (o *Options) singlePackage() string {
+	server, lock := o.Tree.Single()
+	tests := o.Tests
+	if slices.Contains(tests, randomTest) {
+		tests = o.defaultTests()
+	}
+	switch {
+	case o.CoursePackage != "" && o.CoursePackage != server && o.CoursePackage != lock:
+	case o.CoursePackage != "":
+		return o.CoursePackage
+	case slices.ContainsFunc(tests, isLockTest):
+		return lock
+	case slices.ContainsFunc(tests, isSingleTest):
+		return server
+	}
+	return ""
+}
+
 // testsService reports whether a test runs the key-value service, and observes its clerks.
 func (r *runner) testsService(test string) bool {
-	return isServiceTest(test) || r.serviceSelected && !slices.Contains(Names(), test)
+	return r.single != "" || isServiceTest(test) || r.serviceSelected && !slices.Contains(Names(), test)
+}
+
+// testsLock reports whether a test uses the lock on the single server.
+func (r *runner) testsLock(test string) bool {
+	return isLockTest(test) || !isSingleTest(test) && r.single != "" && r.single != r.service.Package
 }
 
 // selectPackage returns the package that the tests need.
 func (r *runner) selectPackage() string {
+	if r.single = r.singlePackage(); r.single != "" {
+		r.service.Package, _ = r.Tree.Single()
+		r.Config.Servers = 1
+		return r.single
+	}
 	r.service = r.Tree.Service()
 	if r.CoursePackage != "" {
 		r.serviceSelected = r.Tree.IsService(r.CoursePackage)
@@ -35,17 +77,39 @@ func (r *runner) selectPackage() string {
 	return r.Tree.Raft
 }
 
-// skips reports whether a test needs snapshots that the student has not written.
+// memoryTests begins the names of the course's tests that measure the memory of the single server.
+const memoryTests = "TestMem"
+
+// skips reports whether a test needs snapshots that the student has not written, or measures memory.
 func (r *runner) skips(test string) bool {
-	return test == snapshotTest && !r.Tree.Snapshots() || test == restoreTest && !r.service.Snapshots
+	return test == snapshotTest && !r.Tree.Snapshots() || test == restoreTest && !r.service.Snapshots ||
+		r.single != "" && strings.HasPrefix(test, memoryTests)
 }
 
 // SkipReason explains the result Skipped of a test.
 func SkipReason(test string) string {
-	if test == restoreTest {
+	switch {
+	case test == restoreTest:
 		return "the service has no code for snapshots"
+	case strings.HasPrefix(test, memoryTests):
+		return "it would also measure the memory of our checks: use go test"
 	}
 	return "the method Snapshot is empty, or the Raft lacks the course's interface for snapshots"
+}
+
+// singleLayer returns the layer in which a run of the single server has failed, or "" if that is unknown.
+func (r *runner) singleLayer(o *outcome) string {
+	f := o.Failure.Finding
+	switch {
+	case o.Layer != "":
+		return o.Layer
+	case f.Rule == job.CourseTest && r.testsLock(o.test):
+		return ""
+	case f.Rule != job.Progress && f.Rule != job.Deadlock && r.single != r.service.Package &&
+		path.Dir(sourceLine.FindString(strings.Join(f.Lines, " "))) == r.single:
+		return judge.LockLayer
+	}
+	return judge.ServiceLayer
 }
 
 // failedLayer returns the layer in which a run has failed, or "" if it was not judged.
@@ -54,6 +118,8 @@ func (r *runner) failedLayer(o *outcome) string {
 	switch {
 	case status(f.Rule) == statusNotJudged:
 		return ""
+	case r.single != "":
+		return r.singleLayer(o)
 	case !o.service && (!o.course || r.CoursePackage == r.Tree.Raft):
 		return judge.RaftLayer
 	case o.Layer != "":
@@ -109,9 +175,18 @@ func (r *runner) withoutIdleRaft(lines []string) []string {
 	})
 }
 
+// single reports whether the runs have tested the single server.
+func (r *Report) single() bool { return !slices.Contains(r.Layers, judge.RaftLayer) }
+
 // layersText describes the tested layers, and names an untested service.
 func (r *Report) layersText() string {
 	switch {
+	case slices.Contains(r.Layers, judge.LockLayer):
+		return "tested layers: the lock in " + r.lock + ", and the single server under it"
+	case r.single() && r.lock != "":
+		return "tested layers: only the single server; for the lock, run lab in " + r.lock
+	case r.single():
+		return "tested layers: only the single server"
 	case slices.Contains(r.Layers, judge.ServiceLayer):
 		return "tested layers: the service in " + r.Service + ", and Raft under it"
 	case r.Service != "":

@@ -38,8 +38,9 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 	if err != nil || o == found {
 		return f, err
 	}
-	f.Reduced = fmt.Sprintf("from %.1fs, %d servers and %d steps to %.1fs, %d servers and %s", found.Failure.At.Seconds(),
-		found.config.Servers, len(steps(found.test, found.config)), f.At.Seconds(), o.config.Servers, plain.Plural(len(o.keep), "step", "steps"))
+	servers := func(o *outcome) string { return plain.Plural(o.config.Servers, "server", "servers") }
+	f.Reduced = fmt.Sprintf("from %.1fs, %s and %d steps to %.1fs, %s and %s", found.Failure.At.Seconds(),
+		servers(found), len(steps(found.test, found.config)), f.At.Seconds(), servers(o), plain.Plural(len(o.keep), "step", "steps"))
 	if f.Seed != found.config.Seed {
 		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)
 	}

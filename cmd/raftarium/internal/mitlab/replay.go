@@ -30,7 +30,7 @@ func (r *runner) replayCommand(s spec, rule string) string {
 	default:
 		flag("test", s.test)
 	}
-	if !s.course {
+	if !s.course && r.single == "" {
 		flag("servers", s.config.Value("servers"))
 	}
 	flag("seed", s.config.Value("seed"))

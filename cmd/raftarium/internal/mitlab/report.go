@@ -32,6 +32,8 @@ type Report struct {
 	Repeatable bool          `json:"repeatable"`
 	Recording  string        `json:"recording,omitempty"`
 	Real       time.Duration `json:"real_ns"`
+
+	lock string // the package of the lock on a tested single server, or ""
 }
 
 // Warning is a finding that does not fail a test.
@@ -102,7 +104,11 @@ func status(rule string) int {
 // text returns the report for a terminal. Failures come last, where the student looks first.
 func (r *Report) text() []byte {
 	b := new(bytes.Buffer)
-	fmt.Fprintf(b, "%s, lab interface of %s\n", r.Package, r.Interface)
+	tested := r.Package
+	if r.single() {
+		tested = r.Service
+	}
+	fmt.Fprintf(b, "%s, lab interface of %s\n", tested, r.Interface)
 	fmt.Fprintln(b, r.layersText())
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
 	var virtual time.Duration
@@ -152,7 +158,7 @@ func (r *Report) text() []byte {
 	}
 	for _, t := range r.Tests {
 		if t.Failure != nil {
-			t.Failure.write(b, strings.ToUpper(t.Result))
+			t.Failure.write(b, strings.ToUpper(t.Result), r.single())
 		}
 	}
 	if r.Status == 0 && r.Recording != "" {
@@ -172,7 +178,7 @@ func writeFinding(b *bytes.Buffer, f *tape.Finding, most int) {
 	}
 }
 
-func (f *Failure) write(b *bytes.Buffer, heading string) {
+func (f *Failure) write(b *bytes.Buffer, heading string, single bool) {
 	fmt.Fprintf(b, "\n%s %s, seed %d, at %s: %s", heading, f.Test, f.Seed, job.Time(f.At), f.Rule)
 	if f.Section != "" {
 		fmt.Fprintf(b, " (%s)", f.Section)
@@ -183,7 +189,7 @@ func (f *Failure) write(b *bytes.Buffer, heading string) {
 		most = len(f.Lines)
 	}
 	writeFinding(b, &f.Finding, most)
-	if regexp.MustCompile(`\bS\d`).MatchString(fmt.Sprint(f.Text, f.Lines)) {
+	if !single && regexp.MustCompile(`\bS\d`).MatchString(fmt.Sprint(f.Text, f.Lines)) {
 		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
 	}
 	if len(f.Tester) > 0 {
@@ -213,6 +219,6 @@ func (f *Failure) write(b *bytes.Buffer, heading string) {
 		fmt.Fprintf(b, "  page     %s\n", page)
 	}
 	if f.Shorter != nil {
-		f.Shorter.write(b, "A shorter run fails alike:")
+		f.Shorter.write(b, "A shorter run fails alike:", single)
 	}
 }

@@ -31,6 +31,9 @@ func (r *runner) save(o *outcome) (string, error) {
 		}
 	}
 	add(tape.Remark, o.test)
+	if r.single != "" {
+		add(tape.Remark, "This lab has one server and no Raft, so the server has no log.")
+	}
 	add(tape.Seed, o.config.Value("seed"))
 	add(tape.Judged, o.Judged...)
 	add(tape.Unread, o.Unread...)

@@ -19,7 +19,7 @@ import (
 // Options selects the runs.
 type Options struct {
 	Tree *build.Tree
-	// Tests are names from Suite and ServiceSuite, or those of the course's tests in CoursePackage.
+	// Tests are the names of our tests, or those of the course's tests in CoursePackage.
 	Tests         []string
 	CoursePackage string
 	Config        script.Config // Servers; for the random test also For, Loss and Faults
@@ -96,6 +96,12 @@ func newSearch(r *runner) *search {
 	}}
 	if r.service.Written || slices.ContainsFunc(r.Tests, r.testsService) {
 		s.report.Service = r.service.Package
+	}
+	if r.single != "" {
+		_, s.report.lock = r.Tree.Single()
+		if s.report.Layers = []string{judge.ServiceLayer}; r.single == s.report.lock {
+			s.report.Layers = append(s.report.Layers, judge.LockLayer)
+		}
 	}
 	for _, name := range r.Tests {
 		t := TestReport{Name: name, Result: NotRun}
@@ -183,7 +189,9 @@ func (s *search) add(test int, o *outcome) bool {
 		r.Layers = union(r.Layers, []string{judge.ServiceLayer})
 	}
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
-	r.Judged, r.Unread = union(r.Judged, o.Judged), union(r.Unread, o.Unread)
+	if r.Judged = union(r.Judged, o.Judged); !r.single() {
+		r.Unread = union(r.Unread, o.Unread)
+	}
 	r.Groups = max(r.Groups, o.groups)
 	for _, m := range o.inferred {
 		r.Inferred = union(r.Inferred, []string{script.Visible(m.String())})
@@ -215,8 +223,14 @@ func union(list, more []string) []string {
 func (s *search) conclude(ctx context.Context) (err error) {
 	r := s.report
 	properties := judge.Properties()
+	if r.single() {
+		properties = []string{job.Progress}
+	}
 	if slices.Contains(r.Layers, judge.ServiceLayer) {
 		properties = append(properties, judge.Linearizability, judge.ExactlyOnce)
+	}
+	if slices.Contains(r.Layers, judge.LockLayer) {
+		properties = append(properties, judge.MutualExclusion)
 	}
 	r.NotJudged = slices.DeleteFunc(slices.Clone(properties), func(p string) bool { return slices.Contains(r.Judged, p) })
 	r.Judged = slices.DeleteFunc(properties, func(p string) bool { return slices.Contains(r.NotJudged, p) })

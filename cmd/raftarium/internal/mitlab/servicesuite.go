@@ -100,12 +100,17 @@ func deposed(p *plan) {
 	p.reach(c3, everyone).complete(c3)
 }
 
-func concurrent(p *plan) {
-	p.do(job.Elect)
+func concurrent(p *plan) { p.do(job.Elect).crowd(job.Append, job.Get, job.Append) }
+
+// crowd lets all clerks start some operations at once, and then random ones: first without lost
+// messages, and then with them.
+func (p *plan) crowd(ops ...job.Op) {
 	for _, loss := range []int{0, 1e5} {
 		p.set(job.Loss, loss).set(job.Delay, loss/5000)
 		for clerk := range job.Clerks {
-			p.set(job.Append, clerk).set(job.Get, clerk).set(job.Append, clerk)
+			for _, op := range ops {
+				p.set(op, clerk)
+			}
 		}
 		p.set(job.Load, 30).wait(800, 1200).settle()
 	}

@@ -25,7 +25,12 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 	}
 	var ours, theirs []spec
 	names := Names()
-	if found.service && r.failedLayer(found) != judge.RaftLayer {
+	switch {
+	case r.testsLock(found.test):
+		names = NamesOf(slices.Concat(singleSuite(), lockSuite()))
+	case r.single != "":
+		names = NamesOf(singleSuite())
+	case found.service && r.failedLayer(found) != judge.RaftLayer:
 		names = NamesOf(ServiceSuite())
 	}
 	for i := range uint64(replaySeeds) {
@@ -34,7 +39,7 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 		theirs = append(theirs, s)
 		for _, name := range names {
 			if i < DefaultSeeds && found.rule() != job.CourseTest && !r.skips(name) {
-				ours = append(ours, spec{test: name, service: isServiceTest(name), config: s.config})
+				ours = append(ours, spec{test: name, service: isServiceTest(name) || isSingleTest(name), config: s.config})
 			}
 		}
 	}

@@ -24,7 +24,7 @@ const (
 	randomTest = "random"
 )
 
-func allTests() []Test { return slices.Concat(Suite(), ServiceSuite()) }
+func allTests() []Test { return slices.Concat(Suite(), ServiceSuite(), singleSuite(), lockSuite()) }
 
 // Suite returns our tests of Raft, in the order in which the course builds Raft.
 func Suite() []Test {

@@ -101,10 +101,7 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 	if t.modFile == "" {
 		files[filepath.Join(t.Root, "go.mod")] = "module " + t.prefix + "\n\ngo 1.21\n"
 	}
-	service := ""
-	if t.IsService(o.Package) {
-		service = o.Package
-	}
+	service := t.observed(o.Package)
 	for _, pkg := range t.closure(o.Package) {
 		if err := t.syntax(pkg); err != nil {
 			return nil, err
@@ -156,12 +153,18 @@ func withLanguage(text string) string {
 func (t *Tree) entryPoint(pkg string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "package %s\nimport \"testing\"\nimport %s %q\n", strings.TrimSuffix(t.files(pkg)[0].ast.Name.Name, "_test"), hook, t.prefix+"/labrpc")
-	server := t.function(pkg, func(d *ast.FuncDecl) bool {
+	owner := cmp.Or(t.observed(pkg), pkg) // the tests of the lock start the server of another package
+	server := t.function(owner, func(d *ast.FuncDecl) bool {
 		return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
 			strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
 	})
 	if server != nil && t.processes() {
-		fmt.Fprintf(&b, "import %stester %q\nfunc init() { %[1]stester.RaftariumServer = %[3]s }\n", job.Prefix, t.prefix+"/tester1", server.Name.Name)
+		name := server.Name.Name
+		if owner != pkg {
+			name = job.Prefix + "server." + name
+			fmt.Fprintf(&b, "import %sserver %q\n", job.Prefix, t.prefix+"/"+owner)
+		}
+		fmt.Fprintf(&b, "import %stester %q\nfunc init() { %[1]stester.RaftariumServer = %[3]s }\n", job.Prefix, t.prefix+"/tester1", name)
 	}
 	fmt.Fprintf(&b, "func %s(t *testing.T) {\n%s.Main(t, map[string]func(*testing.T){\n", EntryPoint, hook)
 	for _, name := range t.tests(pkg) {

@@ -52,6 +52,43 @@ func (t *Tree) IsService(pkg string) bool {
 	return t.declares(pkg, "StartKVServer", 4, 5) && t.declares(pkg, "MakeClerk", 1, 2) && slices.Contains(t.closure(pkg), t.Raft)
 }
 
+// Single returns the packages of the key-value server without Raft and of its lock, preferably
+// those of the given folder. A missing one is "".
+func (t *Tree) Single() (server, lock string) {
+	candidates := []string{t.Given, path.Dir(t.Given), "kvsrv1", "kvsrv"}
+	if i := slices.IndexFunc(candidates, t.isSingle); i >= 0 {
+		server = candidates[i]
+	}
+	if t.isLock(server + "/lock") {
+		lock = server + "/lock"
+	}
+	return server, lock
+}
+
+// isSingle reports whether a package has the course's interface of a key-value server without Raft.
+func (t *Tree) isSingle(pkg string) bool {
+	return t.declares(pkg, "StartKVServer", 0, 4, 5) && !slices.Contains(t.closure(pkg), t.Raft) && t.function(pkg, func(d *ast.FuncDecl) bool {
+		list := fieldTypes(d.Type.Params)
+		return d.Name.Name == "MakeClerk" && (len(list) == 1 || len(list) == 2) && !strings.HasPrefix(list[len(list)-1], "[]")
+	}) != nil
+}
+
+// isLock reports whether a package has the course's lock, with tests that use the single server.
+func (t *Tree) isLock(pkg string) bool {
+	return t.declares(pkg, job.MakeLock, 2) && t.isSingle(path.Dir(pkg)) && slices.Contains(t.closure(pkg), path.Dir(pkg))
+}
+
+// observed returns the package whose clerks the test program of a package observes, or "".
+func (t *Tree) observed(pkg string) string {
+	switch {
+	case t.IsService(pkg), t.isSingle(pkg):
+		return pkg
+	case t.isLock(pkg):
+		return path.Dir(pkg)
+	}
+	return ""
+}
+
 // declares reports whether a package has a function with one result and one of some numbers of parameters.
 func (t *Tree) declares(pkg, name string, parameters ...int) bool {
 	return t.function(pkg, func(d *ast.FuncDecl) bool {
@@ -60,7 +97,7 @@ func (t *Tree) declares(pkg, name string, parameters ...int) bool {
 }
 
 // observeService inserts the hooks for the service in a package: they report the calls of its
-// Clerk, of Start and of Snapshot, and give the probe its constructors.
+// Clerk and its Lock, of Start and of Snapshot, and give the probe its constructors.
 func (r *rewriter) observeService(service string) {
 	for _, d := range r.file.ast.Decls {
 		d, ok := d.(*ast.FuncDecl)
@@ -78,6 +115,11 @@ func (r *rewriter) observeService(service string) {
 			r.wrapMethod(d, "Snapshot")
 		case r.pkg == "tester1" && signature == "makeClntTo/2":
 			r.tail[fmt.Sprintf("func init() { %s.MakeClient = func(n *%[1]s.Network) interface{} { return makeClntTo(n, nil) } }", hook)] = true
+		case r.pkg == service+"/lock" && signature == "MakeLock/2":
+			r.wrapMethod(d, "LockMakeLock")
+			r.tail[fmt.Sprintf("func init() { %s.RegisterLock(MakeLock) }", hook)] = true
+		case r.pkg == service+"/lock" && (signature == "*Lock.Acquire/0" || signature == "*Lock.Release/0"):
+			r.wrapMethod(d, "Lock"+d.Name.Name)
 		case r.pkg != service:
 		case name == "MakeClerk":
 			r.tail[fmt.Sprintf("func init() { %s.RegisterService(StartKVServer, MakeClerk, %q) }", hook, service)] = true
@@ -87,7 +129,7 @@ func (r *rewriter) observeService(service string) {
 	}
 }
 
-// wrapMethod renames a method and adds one with its name. That passes the receiver and the arguments
+// wrapMethod renames a method or a function, and adds one with its name. That passes the receiver and the arguments
 // to a function of the probe, and the results to the function that this returns.
 func (r *rewriter) wrapMethod(d *ast.FuncDecl, observer string) {
 	list := func(fields *ast.FieldList, prefix string) (names, declarations string) {
@@ -102,11 +144,14 @@ func (r *rewriter) wrapMethod(d *ast.FuncDecl, observer string) {
 	}
 	args, parameters := list(d.Type.Params, "a")
 	results, declared := list(d.Type.Results, "r")
-	call := fmt.Sprintf("x.%s%s(%s)", job.Prefix, d.Name.Name, args)
+	call, receiver := fmt.Sprintf("%s%s(%s)", job.Prefix, d.Name.Name, args), ""
+	if d.Recv != nil {
+		call, receiver, args = "x."+call, "(x "+r.source(d.Recv.List[0].Type)+")", "x, "+args
+	}
 	if results != "" {
 		call = results + " = " + call
 	}
 	r.insert(d.Name.Pos(), job.Prefix)
-	r.tail[fmt.Sprintf("func (x %s) %s(%s) (%s) { done := %s.%s(x, %s); %s; done(%s); return }",
-		r.source(d.Recv.List[0].Type), d.Name.Name, parameters, declared, hook, observer, args, call, results)] = true
+	r.tail[fmt.Sprintf("func %s %s(%s) (%s) { done := %s.%s(%s); %s; done(%s); return }",
+		receiver, d.Name.Name, parameters, declared, hook, observer, args, call, results)] = true
 }

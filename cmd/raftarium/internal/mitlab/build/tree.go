@@ -365,16 +365,24 @@ func (t *Tree) tests(pkg string) (names []string) {
 }
 
 // CourseTests returns the matching tests of the given package. If it has none, it returns those
-// of another package that uses the Raft.
+// of another package that uses the Raft or the single server.
 func (t *Tree) CourseTests(pattern *regexp.Regexp) (pkg string, names []string, err error) {
-	for _, pkg := range append([]string{t.Given}, folders(t.Root)...) {
+	server, lock := t.Single()
+	single := slices.DeleteFunc([]string{server, lock}, func(pkg string) bool { return pkg == "" })
+	runs := func(pkg string) bool { return slices.Contains(single, pkg) || slices.Contains(t.closure(pkg), t.Raft) }
+	others := slices.DeleteFunc(folders(t.Root), func(pkg string) bool { return slices.Contains(single, pkg) })
+	candidates := slices.Concat([]string{t.Given}, others, single)
+	if slices.Contains(single, t.Given) {
+		candidates = slices.Concat([]string{t.Given}, single, others)
+	}
+	for _, pkg := range candidates {
 		names = slices.DeleteFunc(t.tests(pkg), func(name string) bool { return !pattern.MatchString(name) })
-		if len(names) > 0 && slices.Contains(t.closure(pkg), t.Raft) {
+		if len(names) > 0 && runs(pkg) {
 			return pkg, names, nil
 		}
 	}
-	if all := t.tests(t.Given); len(all) > 0 && slices.Contains(t.closure(t.Given), t.Raft) {
+	if all := t.tests(t.Given); len(all) > 0 && runs(t.Given) {
 		return "", nil, fmt.Errorf("no test matches %q; %s has %s", pattern, t.Given, strings.Join(all, ", "))
 	}
-	return "", nil, fmt.Errorf("%s has no tests that use your Raft; without --run, raftarium runs its own", t.Given)
+	return "", nil, fmt.Errorf("%s has no tests that use your Raft or your key-value server; without --run, raftarium runs its own", t.Given)
 }

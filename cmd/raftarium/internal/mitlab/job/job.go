@@ -18,6 +18,8 @@ type Job struct {
 	Test    string
 	Course  bool // Test is a test function of the course, and there are no Steps
 	Service bool // the test runs the student's key-value service
+	Single  bool // that service is the single server, without Raft
+	Lock    bool // the load of our test uses the lock on that server
 	Seed    uint64
 
 	Servers   int
@@ -72,6 +74,13 @@ const (
 	Overtake    // with N of 1, handlers are delayed after Start until their entries are applied
 	Snapshotted // a server should have saved a snapshot
 	Stale       // clerk N writes Key with a wrong version, if the service has versions
+
+	// The following operations are only for the single server. There, Started waits for the loss.
+
+	LoseRequest // clerk N loses its next request, and then reaches no server
+	LoseReply   // the same for its next reply
+	Acquire     // clerk N acquires the lock, unless it holds it
+	Unlock      // it releases the lock, if it holds it
 )
 
 // Step is one step of a test.
@@ -113,6 +122,8 @@ const (
 	ReplyRemark    = "reply "      // a field of the next message follows, as a Mapping
 	AppliedRemark  = "lastApplied" // N is its value after Make
 	SnapshotRemark = "snapshot"    // follows a Boot with a snapshot, or precedes a Restore; N is the index of its data, or 0
+	SingleRemark   = "single"      // follows the Boot of a server without Raft
+	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock
 )
 
 // Sending describes a goroutine that is blocked in a send.

@@ -16,6 +16,19 @@ const (
 	OtherKey = "other" // for operations that only make the log grow
 )
 
+// LockName is the name of the lock in our tests.
+const LockName = "lock"
+
+// The steps of a Lock. The first three begin a call of the function with this name.
+const (
+	MakeLock      = "MakeLock"
+	AcquireLock   = "Acquire"
+	ReleaseLock   = "Release"
+	LockOperation = "operation" // the next Call is a part of this call
+	LockReturns   = "returns"
+	LockHangs     = "hangs"
+)
+
 // AfterStart is the text of a stall that lets the apply of an entry overtake its handler.
 const AfterStart = "wait for its entry"
 

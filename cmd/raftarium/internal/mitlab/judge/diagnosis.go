@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"sort"
@@ -41,7 +42,7 @@ func diagnose(h *history, end int) *diagnosis {
 	d.log = d.executions()
 	for _, explains := range []func() bool{
 		d.invalidError, d.oldResult, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite,
-		d.missingEffect, d.lostState, d.ignoredVersion,
+		d.laterValue, d.missingEffect, d.lostState, d.ignoredVersion,
 	} {
 		if explains() {
 			break
@@ -50,6 +51,9 @@ func diagnose(h *history, end int) *diagnosis {
 	if d.text == "" {
 		d.text = "No order of the operations explains this result: " + d.symptom()
 		d.circumstances()
+	}
+	if h.single {
+		d.cause = cmp.Or(withoutLog[d.cause], d.cause)
 	}
 	d.result(d.wrong)
 	d.disorder(d.wrong.answered)
@@ -162,7 +166,7 @@ func excerpt(value, other string) string {
 func (d *diagnosis) lastWrite() {
 	for _, op := range d.suspects {
 		if op.returned(tape.OK) && op.to < d.wrong.from {
-			if t := op.answered; t != nil && t.start != nil {
+			if t := op.answered; t != nil && t.start != nil && !d.single {
 				d.add(t.start, "", "%v reaches Start on %s: entry %d", op, name(t.start), t.index())
 			}
 			d.result(op)
@@ -344,6 +348,25 @@ func (d *diagnosis) definiteError() bool {
 	return true
 }
 
+// laterValue finds an Append that returns the value at its retry, and not that before its first try.
+func (d *diagnosis) laterValue() bool {
+	if !d.wrong.returnsOld || len(d.entries(d.wrong)) < 2 || !d.fits(register{}.replay(d.before(d.wrong))) {
+		return false
+	}
+	d.cause, d.text = LaterValue, "An Append returns a value from after its first try: "+d.symptom()
+	d.story(d.wrong)
+	return true
+}
+
+// lacks describes a result without the effect of a write.
+func (d *diagnosis) lacks(op *operation) string {
+	state := "is committed"
+	if d.single {
+		state = "has returned"
+	}
+	return fmt.Sprintf("%v %s, but a later result lacks it: %s", op, state, d.symptom())
+}
+
 // fromState reports whether the wrong result comes from the state of a server. An empty one can also
 // be that of a refusal or a timeout, which the clerk has taken for a success.
 func (d *diagnosis) fromState() bool {
@@ -362,7 +385,7 @@ func (d *diagnosis) missingEffect() bool {
 	if op == nil {
 		return false
 	}
-	d.cause, d.text = NoEffect, fmt.Sprintf("%v is committed, but a later result lacks it: %s", op, d.symptom())
+	d.cause, d.text = NoEffect, d.lacks(op)
 	d.story(op)
 	if twin := d.arguments(op); d.restore(d.wrong.answered.life, d.entries(op)[0].index(), never) && !twin {
 		d.cause = LostState
@@ -390,7 +413,7 @@ func (d *diagnosis) lostState() bool {
 				last, state = e, next
 			}
 		}
-		d.cause, d.text = LostState, fmt.Sprintf("%v is committed, but a later result lacks it: %s", last.op, d.symptom())
+		d.cause, d.text = LostState, d.lacks(last.op)
 		d.story(last.op)
 		d.restored(l, r, last.index)
 		d.story(d.wrong)

@@ -79,6 +79,8 @@ func (e *explanation) try(t, first *try) {
 		subject += ", with " + difference(first.request.Text, t.request.Text) + ","
 	}
 	switch {
+	case e.single && t.arrival != nil:
+		e.add(t.arrival, t.arrival.Site, "%s reaches %s", subject, server)
 	case t.start != nil:
 		e.add(t.start, "", "%s reaches Start on %s (%s): entry %d", subject, server, place(t.start.Site), t.index())
 	case t.arrival == nil:
@@ -150,7 +152,7 @@ func (e *explanation) result(op *operation) {
 }
 
 func (op *operation) resultText() string {
-	if op.writes() || !op.returned(tape.OK) {
+	if op.writes() && !op.returnsOld || !op.returned(tape.OK) {
 		return op.result.Text
 	}
 	return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.result.Text != "")

@@ -17,6 +17,8 @@ type history struct {
 	untraced  []*tape.Event
 	misplaced []restored  // snapshots whose data belongs to another index
 	lastApply *tape.Event // of a new index
+	// single reports a server without Raft. Each reply then stands for an entry that it has applied.
+	single bool
 }
 
 type operation struct {
@@ -25,6 +27,7 @@ type operation struct {
 	tries        []*try
 	answered     *try // the last one whose reply has arrived before the result
 	doubted      bool // the search ignores its result; see doubt
+	returnsOld   bool // it is an Append that returns the value before it
 }
 
 // try has the events of one request. Those that have not happened are nil.
@@ -74,7 +77,7 @@ func readHistory(events []tape.Event) *history {
 			lives[e.Server] = &life{boot: e, applies: map[int]*tape.Event{}}
 			h.lives = append(h.lives, lives[e.Server])
 		case e.Kind == tape.Call:
-			op := &operation{call: e, from: i}
+			op := &operation{call: e, from: i, returnsOld: h.single && e.Op.Method == tape.Append}
 			h.operations, byID[[2]int{e.Op.Client, e.Op.Seq}] = append(h.operations, op), op
 		case e.Kind == tape.Return:
 			op := byID[[2]int{e.Op.Client, e.Op.Seq}]
@@ -93,6 +96,8 @@ func readHistory(events []tape.Event) *history {
 		case e.Kind == tape.Remark && e.Text == job.SnapshotRemark:
 			l := lives[e.Server]
 			l.saved, l.made = l.saved || e.At == l.boot.At, e.N
+		case e.Kind == tape.Remark && e.Text == job.SingleRemark:
+			h.single = true
 		case e.Kind == tape.Restore:
 			h.restore(lives[e.Server], e, e.N)
 		case e.Kind == tape.Stall && e.Text == job.AfterStart:
@@ -126,7 +131,10 @@ func (h *history) follow(op *operation, e *tape.Event, l *life) {
 		l.starts++
 		t.start, t.nthStart, l.started = e, l.starts, t
 	case tape.Reply:
-		t.reply = e
+		if t.reply = e; h.single {
+			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Op: &tape.Operation{Index: l.last + 1}}
+			h.apply(l, &tape.Event{Kind: tape.Apply, At: e.At, N: t.index()})
+		}
 	case tape.ReplyArrives:
 		if t.delivered = true; op.result == nil && t.reply != nil && !t.aside {
 			op.answered = t

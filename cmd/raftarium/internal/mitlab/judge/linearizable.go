@@ -23,14 +23,16 @@ type access struct {
 	// reader is the value of a later Get that must begin with the value after this Append, or nil.
 	// Without it, the search would try all orders of concurrent Appends.
 	reader *string
+	// returnsOld reports an Append whose result must be the value before it.
+	returnsOld bool
 }
 
 // accesses returns the operations on a key as they were known at a position of the tape.
 func accesses(operations []*operation, end int) (list []access) {
 	for _, op := range operations {
 		a := access{op: op, call: *op.call.Op, from: op.from, to: never}
-		if op.result != nil && op.to <= end && !op.returned(tape.Maybe) && !op.doubted {
-			a.result, a.to = *op.result.Op, op.to
+		if op.result != nil && op.to <= end && !op.returned(tape.Maybe) && (!op.doubted || op.returnsOld) {
+			a.result, a.to, a.returnsOld = *op.result.Op, op.to, op.returnsOld && !op.doubted
 		}
 		if op.from <= end && (op.writes() || a.to != never) {
 			list = append(list, a)
@@ -54,6 +56,8 @@ func (r register) step(a *access) (register, bool) {
 		return a.state(), a.call.Version == r.version
 	case a.call.Method == tape.Put:
 		return register{value: a.call.Value}, true
+	case a.returnsOld && a.result.Value != r.value:
+		return r, false
 	}
 	r.value += a.call.Value
 	return r, a.reader == nil || strings.HasPrefix(*a.reader, r.value)

@@ -23,6 +23,7 @@ func (d *diagnosis) executions() (list []execution) {
 		if !a.op.writes() {
 			continue
 		}
+		a.returnsOld = false
 		entries := d.entries(a.op)
 		if len(entries) == 0 && a.to < d.wrong.from {
 			list = append(list, execution{a, never, false})

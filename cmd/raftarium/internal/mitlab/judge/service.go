@@ -22,6 +22,7 @@ const (
 const (
 	RaftLayer    = "Raft"
 	ServiceLayer = "service"
+	LockLayer    = "lock"
 	UnknownLayer = "Raft or service"
 )
 
@@ -43,14 +44,28 @@ const (
 	MissedApply    = "the index is applied, but its handler still waits"
 )
 
+// The causes that only the single server has.
+const (
+	BothTries  = "two tries of one operation both took effect"
+	NoArrival  = "success, but no try has reached the server"
+	LostWrite  = "a completed write is missing from the result"
+	LaterValue = "a retry returns a later value than the first try"
+)
+
+// withoutLog has the names of some causes for the single server.
+var withoutLog = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
+
 // CheckService adds the verdict on the clerks' operations to that of Check. Only calls and results
 // decide it. The requests and entries, which can be traced wrongly, only explain a failure.
 func (v *Verdict) CheckService(events []tape.Event) {
 	h := readHistory(events[:v.Place])
+	wrong, decided := h.firstWrong()
+	if h.single && wrong == nil {
+		defer v.checkLocks(events, h)
+	}
 	if len(h.operations) == 0 {
 		return
 	}
-	wrong, decided := h.firstWrong()
 	if v.Judged = append(v.Judged, job.Progress); decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
@@ -61,7 +76,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	switch {
 	case wrong != nil:
 		d := diagnose(readHistory(events[:wrong.to+1]), wrong.to)
-		if d.cause == "" && d.rule == Linearizability && wrong.writes() {
+		if (d.cause == "" || d.cause == LaterValue) && d.rule == Linearizability && wrong.writes() {
 			d = cmp.Or(h.diagnoseLater(events, wrong), d)
 		}
 		wrong, v.Place = d.wrong, d.wrong.to+1
@@ -101,12 +116,12 @@ func (h *history) diagnoseLater(events []tape.Event, first *operation) *diagnosi
 	return d
 }
 
-// doubt ignores the refusals of the Puts on a key, from the result of first on. It returns the
-// operations on this key.
+// doubt ignores the refusals of the Puts on a key and the values of its Appends, from the result of
+// first on. It returns the operations on this key.
 func (h *history) doubt(first *operation) (list []*operation) {
 	for _, op := range h.operations {
 		if op.call.Op.Key == first.call.Op.Key {
-			op.doubted, list = op.writes() && op.to >= first.to && !op.returned(tape.OK), append(list, op)
+			op.doubted, list = op.writes() && op.to >= first.to && (!op.returned(tape.OK) || op.returnsOld), append(list, op)
 		}
 	}
 	return list
@@ -161,8 +176,8 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 	const recently = 10 * time.Second
 	e := &explanation{history: h}
 	e.story(op)
-	if failure.Finding.Rule == job.Deadlock {
-		return e // the holders of the locks decide the layer
+	if failure.Finding.Rule == job.Deadlock || h.single {
+		return e // the holders of the locks decide the layer, if there are two
 	}
 	e.layer = UnknownLayer
 	if len(op.tries) == 0 {

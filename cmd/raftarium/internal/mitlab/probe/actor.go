@@ -11,6 +11,7 @@ type actor struct {
 	try       *try // in the handler of a clerk's request
 	clerk     *clerk
 	operation *operation
+	lock      *lockCall
 }
 
 var tester actor

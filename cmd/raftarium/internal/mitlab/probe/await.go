@@ -39,6 +39,10 @@ func (d *driver) awaitStart(id int) {
 // await waits for the operations of a user. It requires progress only if the clerk reaches a
 // connected majority and no other server: the lab lets a clerk wait at a leader that is cut off.
 func (d *driver) await(u *user) {
+	if task.Single {
+		d.awaitSingle(u)
+		return
+	}
 	if !u.busy() {
 		return
 	}
@@ -93,8 +97,12 @@ func stuck(op *operation) {
 	if t := op.waitingTry(); t != nil {
 		server = t.server
 	}
+	reached := "a connected majority"
+	if task.Single {
+		reached = "its server"
+	}
 	f := tape.Finding{Rule: job.Progress, Section: "§8", Lines: heldLocks(stuckAfter/2, server),
-		Text: fmt.Sprintf("%s has not returned for %v, although the clerk reaches a connected majority.", call, stuckAfter)}
+		Text: fmt.Sprintf("%s has not returned for %v, although the clerk reaches %s.", call, stuckAfter, reached)}
 	if len(f.Lines) > 0 {
 		f.Rule, f.Section = job.Deadlock, ""
 	}

@@ -32,12 +32,15 @@ func (s site) ofService() bool { return strings.HasPrefix(s.String(), servicePac
 type clerk struct {
 	id, seq int
 	last    *operation
-	cut     int // in our tests, the set of servers that it cannot reach
+	cut     int    // in our tests, the set of servers that it cannot reach
+	trap    job.Op // LoseRequest, LoseReply, or else Wait
 }
 
 // operation is a call of a Clerk. It is guarded by mu.
 type operation struct {
 	call      tape.Operation
+	clerk     *clerk
+	lock      *lockCall // of which it is a part, or nil
 	began     time.Duration
 	cutOff    time.Duration // the last time at which a try had no way to its server
 	tries     int
@@ -101,7 +104,8 @@ func invoke(object any, call tape.Operation) func(...any) {
 	}
 	c.seq++
 	call.Client, call.Seq = c.id, c.seq
-	op := &operation{call: call, began: now()}
+	op := &operation{call: call, clerk: c, began: now()}
+	acting().lock.adopt(op)
 	c.last, pending = op, append(pending, op)
 	emit(tape.Event{Kind: tape.Call, Server: tape.None, Op: &call})
 	leave := (&actor{clerk: c, operation: op}).enter()
@@ -120,7 +124,7 @@ var statuses = map[string]tape.Status{"OK": tape.OK, "ErrNoKey": tape.NoKey, "Er
 func (op *operation) result(results []any) tape.Event {
 	o := &tape.Operation{Client: op.call.Client, Seq: op.call.Seq, Status: tape.OK}
 	e := tape.Event{Kind: tape.Return, Server: tape.None, Op: o}
-	if op.call.Method == tape.Get {
+	if op.call.Method == tape.Get || op.call.Method == tape.Append && task.Single && len(results) == 1 {
 		o.Value = reflect.ValueOf(results[0]).String()
 	}
 	if len(results) == 3 {

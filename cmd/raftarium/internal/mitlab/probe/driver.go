@@ -41,8 +41,12 @@ func drive() {
 		d.net.timeout = time.Second
 	}
 	for i := range n {
-		d.disks[i] = makePersister.Call(nil)[0]
-		d.restart(i)
+		if task.Single {
+			d.startSingle() // its node stays nil, so that no step treats it as a Raft
+		} else {
+			d.disks[i] = makePersister.Call(nil)[0]
+			d.restart(i)
+		}
 	}
 	for _, s := range task.Steps {
 		d.perform(s)

@@ -140,7 +140,12 @@ func (n *Network) Enable(end any, yes bool) {
 }
 
 // AddServer puts a server on the network.
-func (n *Network) AddServer(name any, s *Server) { defer locked()(); n.servers[name] = s }
+func (n *Network) AddServer(name any, s *Server) {
+	defer locked()()
+	if n.servers[name] = s; task.Single {
+		bootSingle(address{n, name})
+	}
+}
 
 // DeleteServer crashes a server.
 func (n *Network) DeleteServer(name any) {

@@ -27,5 +27,8 @@ func (e *ClientEnd) pace() time.Duration {
 	if e.owner != nil || !task.Course || strings.Contains(task.Test, "Speed") {
 		return 0
 	}
+	if task.Single { // its clients make thousands of requests in a second, and the tape has each value
+		return time.Duration(min(e.net.calls, 500)) * 10 * time.Microsecond
+	}
 	return time.Duration(min(highestApplied, 500)) * 100 * time.Microsecond
 }

@@ -206,6 +206,9 @@ func deadlock(server int, call string) {
 // patrol looks for a hanging test of the course, once in a virtual second.
 func patrol() {
 	after(time.Second, patrol)
+	if task.Single && !finished && oneHistory() {
+		patrolSingle()
+	}
 	if finished || !task.Course {
 		return
 	}

@@ -47,8 +47,11 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	if e.clerk, e.peer = acting().clerk, server; op == nil {
 		return nil
 	}
+	op.spring(job.LoseRequest)
 	if op.tries++; e.target() == nil {
-		op.cutOff = now()
+		if op.cutOff = now(); task.Single {
+			lastFault = now()
+		}
 	}
 	t := &try{op: op, number: op.tries, server: server}
 	t.record(tape.Request, fieldsText(args), at.String())
@@ -71,16 +74,20 @@ func (t *try) record(kind tape.Kind, text, at string) {
 // backoff returns the additional latency of a try. Many clerks retry without a pause, and would
 // fill the tape while there is no leader. The course's tests keep their timing until they hang.
 func (t *try) backoff() time.Duration {
-	if t == nil || task.Course && now()-t.op.began < progressBound {
+	switch {
+	case t == nil:
 		return 0
+	case task.Course && now()-t.op.began < progressBound:
+		return t.op.lock.backoff()
 	}
-	return time.Duration(min(t.number/4, 20)) * time.Millisecond
+	return t.op.lock.backoff() + time.Duration(min(t.number/4, 20))*time.Millisecond
 }
 
 func (t *try) arrive(l *life, method string) {
 	if t != nil && l.visible() {
 		t.handler, handlers = l, append(handlers, t)
 		t.record(tape.RequestArrives, "", handlerSites[method].String())
+		t.op.spring(job.LoseReply)
 	}
 }
 

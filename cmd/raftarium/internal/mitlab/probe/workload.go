@@ -29,6 +29,8 @@ type user struct {
 	object     reflect.Value
 	done       chan struct{} // closed after the last operation of its queue
 	unfinished atomic.Int32
+	lock       reflect.Value // made on first use
+	holds      bool          // its queue writes this with mu held
 }
 
 // startService starts a server of the service, and its Raft.
@@ -53,14 +55,19 @@ func startService(id int, peers []*ClientEnd, disk reflect.Value) *node {
 	if n.raft == nil {
 		Refuse("StartKVServer does not start a Raft with Make.")
 	}
+	n.objects = objectsOf(result)
+	return n
+}
+
+// objectsOf returns the objects with RPC handlers in the result of StartKVServer.
+func objectsOf(result reflect.Value) (objects []any) {
 	if result.Kind() != reflect.Slice {
-		n.objects = []any{result.Interface()}
-		return n
+		return []any{result.Interface()}
 	}
 	for _, object := range result.Seq2() {
-		n.objects = append(n.objects, object.Interface())
+		objects = append(objects, object.Interface())
 	}
-	return n
+	return objects
 }
 
 // callWith calls a function of the course's interface, and converts the arguments to its types.
@@ -98,6 +105,9 @@ func (d *driver) user(id int) *user {
 			Refuse("The tester has no function makeClntTo. Restore the course's tester1/clnts.go.")
 		}
 		args = []any{MakeClient(d.net), names}
+	}
+	if last := len(args) - 1; task.Single {
+		args[last] = reflect.ValueOf(args[last]).Index(0).Interface()
 	}
 	u := &user{clerk: &clerk{id: id}}
 	d.users[id] = u
@@ -194,10 +204,15 @@ func (d *driver) requestRandom() {
 	mix := []job.Op{job.Append, job.Append, job.Append, job.Append, job.Get, job.Get, job.Get, job.Put}
 	first := d.random.draw(job.Clerks)
 	for i := range job.Clerks {
-		if id := (first + i) % job.Clerks; !d.users[id].busy() {
-			d.request(d.user(id), mix[d.random.draw(len(mix))])
-			return
+		if id := (first + i) % job.Clerks; d.users[id].busy() {
+			continue
+		} else if u := d.user(id); task.Lock {
+			u.useLock(true)
+			u.useLock(false)
+		} else {
+			d.request(u, mix[d.random.draw(len(mix))])
 		}
+		return
 	}
 }
 
@@ -213,7 +228,17 @@ func (d *driver) performForService(s job.Step, set int) {
 	case job.Await:
 		d.await(d.users[s.N])
 	case job.Started:
-		d.awaitStart(s.N)
+		if task.Single {
+			d.awaitLoss(d.user(s.N))
+		} else {
+			d.awaitStart(s.N)
+		}
+	case job.LoseRequest, job.LoseReply:
+		u := d.user(s.N)
+		defer locked()()
+		u.trap = s.Op
+	case job.Acquire, job.Unlock:
+		d.user(s.N).useLock(s.Op == job.Acquire)
 	case job.Reach:
 		u := d.user(s.N)
 		defer locked()()

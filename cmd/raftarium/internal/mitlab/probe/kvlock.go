@@ -1,0 +1,144 @@
+package probe
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// makeLock is the student's MakeLock, as RegisterLock names it.
+var makeLock reflect.Value
+
+// RegisterLock names the function MakeLock.
+func RegisterLock(f any) { makeLock = reflect.ValueOf(f) }
+
+// kvLock is a Lock of the student. Those with one name exclude each other. It is guarded by mu.
+type kvLock struct {
+	id    int
+	name  string
+	holds bool
+	used  time.Duration // when it last began or ceased to hold
+}
+
+// lockCall is a call of MakeLock, Acquire or Release. It is guarded by mu.
+type lockCall struct {
+	*kvLock
+	method     string
+	began      time.Duration
+	operations int
+}
+
+// These variables are guarded by mu.
+var (
+	kvLocks   []*kvLock
+	byObject  = map[any]*kvLock{}
+	lockCalls []*lockCall // those that have not returned, oldest first
+)
+
+// LockMakeLock is called before MakeLock. Its result goes to the returned function.
+func LockMakeLock(_ any, name string) func(...any) {
+	mu.Lock()
+	k := &kvLock{id: len(kvLocks), name: name}
+	kvLocks = append(kvLocks, k)
+	mu.Unlock()
+	done := k.call(job.MakeLock)
+	return func(results ...any) {
+		done()
+		defer locked()()
+		byObject[results[0]] = k
+	}
+}
+
+// LockAcquire is called before Acquire, and the returned function after it.
+func LockAcquire(object any) func(...any) { return lockOf(object).call(job.AcquireLock) }
+
+// LockRelease is like LockAcquire.
+func LockRelease(object any) func(...any) { return lockOf(object).call(job.ReleaseLock) }
+
+func lockOf(object any) *kvLock { defer locked()(); return byObject[object] }
+
+func (k *kvLock) record(step string) {
+	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: k.id, Text: job.LockRemark + step + " " + k.name})
+}
+
+func (k *kvLock) call(method string) func(...any) {
+	defer locked()()
+	if k == nil || acting().lock != nil || !oneHistory() {
+		return ignoreResults // the call is a part of another one
+	}
+	c := &lockCall{kvLock: k, method: method, began: now()}
+	if lockCalls = append(lockCalls, c); method == job.ReleaseLock {
+		k.holds, k.used = false, now()
+	}
+	k.record(method)
+	leave := (&actor{lock: c}).enter()
+	return func(...any) {
+		leave()
+		defer locked()()
+		if lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c }); method == job.AcquireLock {
+			k.holds, k.used = true, now()
+		}
+		if oneHistory() {
+			k.record(job.LockReturns)
+		}
+	}
+}
+
+// adopt makes the next operation a part of the call, which may be nil. The caller holds mu.
+func (c *lockCall) adopt(op *operation) {
+	if slices.Contains(lockCalls, c) {
+		c.operations++
+		op.lock = c
+		c.record(job.LockOperation)
+	}
+}
+
+// backoff returns the additional latency of a request. Many locks poll without a pause.
+func (c *lockCall) backoff() time.Duration {
+	if c == nil {
+		return 0
+	}
+	return time.Duration(min(c.operations/4, 100)) * time.Millisecond
+}
+
+// patrolLocks reports a call that does not return although its lock has long had no holder. The
+// caller holds mu.
+func patrolLocks() {
+	for _, c := range lockCalls {
+		if now()-max(c.began, lastFault) <= stuckAfter || slices.ContainsFunc(kvLocks, func(k *kvLock) bool {
+			return k.name == c.name && (k.holds || now()-k.used <= stuckAfter)
+		}) {
+			continue
+		}
+		c.record(job.LockHangs)
+		fail(tape.None, tape.Finding{Rule: job.Progress, Lines: goroutines(false, tape.None),
+			Text: fmt.Sprintf("%s(%s) has not returned for %v, although no client holds the lock.", c.method, job.Quote(c.name), stuckAfter)})
+	}
+}
+
+// holdTime is the time for which a user of our tests keeps the lock at least.
+const holdTime = 10 * time.Millisecond
+
+// useLock lets a user acquire or release the lock, unless it has already done so.
+func (u *user) useLock(acquire bool) {
+	u.enqueue(func() {
+		set := func(holds bool) { defer locked()(); u.holds = holds }
+		if !u.lock.IsValid() {
+			u.lock = callWith(job.MakeLock, makeLock, u.object.Interface(), job.LockName)[0]
+		}
+		switch {
+		case acquire == u.holds:
+		case acquire:
+			callWith(job.AcquireLock, u.lock.MethodByName(job.AcquireLock))
+			set(true)
+			time.Sleep(holdTime)
+		default:
+			set(false)
+			callWith(job.ReleaseLock, u.lock.MethodByName(job.ReleaseLock))
+		}
+	})
+}

@@ -1,0 +1,77 @@
+package mitlab
+
+import (
+	"slices"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// singleSuite returns our tests of the key-value server without Raft.
+func singleSuite() []Test {
+	return []Test{
+		{"single-basic", "reads and writes a key without faults", "", singleBasic},
+		{"single-retry", "executes an operation once if a request or a reply is lost", "", singleRetry},
+		{"single-concurrent", "orders the operations of several clerks on one key", "", singleConcurrent},
+	}
+}
+
+// lockSuite returns our tests of the lock on that server.
+func lockSuite() []Test {
+	return []Test{
+		{"lock-basic", "lets a second client wait for the holder", "", lockBasic},
+		{"lock-retry", "has one holder, and becomes free, if a request or a reply is lost", "", lockRetry},
+		{"lock-concurrent", "has one holder among several clients", "", lockConcurrent},
+	}
+}
+
+func isLockTest(name string) bool { return slices.Contains(NamesOf(lockSuite()), name) }
+
+// isSingleTest reports whether one of our tests runs the single server, with or without the lock.
+func isSingleTest(name string) bool {
+	return isLockTest(name) || slices.Contains(NamesOf(singleSuite()), name)
+}
+
+// interrupt lets c1 start an operation, and cuts it off with the loss of a request or a reply.
+func (p *plan) interrupt(loss, op job.Op) *plan { return p.set(loss, c1).begin(op).wait(105, 120) }
+
+func singleBasic(p *plan) {
+	p.complete(c1, job.Get, job.Stale, job.Get, job.Append, job.Get, job.Put, job.Append, job.Stale, job.Get)
+	p.complete(c2, job.Get, job.Append, job.Fill).complete(c1, job.Get)
+}
+
+func singleRetry(p *plan) {
+	for _, op := range []job.Op{job.Append, job.Put, job.Get} {
+		for _, loss := range []job.Op{job.LoseReply, job.LoseRequest} {
+			p.interrupt(loss, op).reconnect()
+			p.interrupt(loss, op).complete(c2, job.Get, job.Append).reconnect()
+		}
+	}
+}
+
+func singleConcurrent(p *plan) {
+	p.crowd(job.Append, job.Get, job.Append)
+	p.set(job.Stall, 40).set(job.Load, 20).wait(3000, 4000).set(job.Stall, 0).settle()
+}
+
+func lockBasic(p *plan) {
+	p.complete(c1, job.Acquire).set(job.Acquire, c2).wait(500, 600).complete(c1, job.Unlock).complete(c2)
+	p.set(job.Acquire, c1).wait(500, 600).complete(c2, job.Unlock).complete(c1, job.Unlock).complete(c2, job.Acquire, job.Unlock)
+}
+
+func lockRetry(p *plan) {
+	// The first round interrupts the Put that creates the key, and the second a later one.
+	for range 2 {
+		p.interrupt(job.LoseReply, job.Acquire).reach(c1, everyone).complete(c1, job.Unlock)
+	}
+	// c1 gets ErrMaybe, but c2 has taken the lock.
+	p.interrupt(job.LoseRequest, job.Acquire).complete(c2, job.Acquire).reach(c1, everyone).wait(1000, 1200)
+	p.complete(c2, job.Unlock).complete(c1, job.Unlock)
+	// c1 gets ErrMaybe for its release when c2 holds the lock, and must leave it to c2.
+	p.complete(c1, job.Acquire).interrupt(job.LoseReply, job.Unlock).complete(c2, job.Acquire).reach(c1, everyone).wait(1000, 1200)
+	p.set(job.Acquire, c3).wait(1000, 1200).complete(c2, job.Unlock).complete(c3, job.Unlock).complete(c1)
+	for _, loss := range []job.Op{job.LoseReply, job.LoseRequest} {
+		p.complete(c1, job.Acquire).interrupt(loss, job.Unlock).reach(c1, everyone).complete(c1).complete(c2, job.Acquire, job.Unlock)
+	}
+}
+
+func lockConcurrent(p *plan) { p.crowd(job.Acquire, job.Unlock) }
