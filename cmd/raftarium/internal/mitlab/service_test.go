@@ -19,7 +19,7 @@ import (
 // builtService returns a function that builds a service of the small lab once.
 func builtService(pkg string) func() (*build.Tree, *build.Program) {
 	return sync.OnceValues(func() (*build.Tree, *build.Program) {
-		dir := filepath.Join(scratch, pkg)
+		dir := filepath.Join(scratch, filepath.Base(pkg))
 		for _, part := range []string{smallLab, smallLab + "/../versioned"} {
 			must(0, os.CopyFS(dir, os.DirFS(part)))
 		}
@@ -28,7 +28,9 @@ func builtService(pkg string) func() (*build.Tree, *build.Program) {
 	})
 }
 
-var services = map[string]func() (*build.Tree, *build.Program){"kvraft": builtService("kvraft"), "kvraft1": builtService("kvraft1")}
+var services = map[string]func() (*build.Tree, *build.Program){
+	"kvraft": builtService("kvraft"), "kvraft1": builtService("kvraft1"), "kvsrv": builtService("kvsrv"), lockPackage: builtService(lockPackage),
+}
 
 // smallService returns a runner of all service tests for a service with a bug.
 func smallService(t *testing.T, pkg, bug string, seeds int) *runner {

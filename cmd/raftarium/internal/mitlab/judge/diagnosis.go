@@ -127,13 +127,17 @@ func (d *diagnosis) lost(op *operation) bool {
 		!slices.ContainsFunc(d.accesses, func(a access) bool { return a.call.Method == tape.Put && a.to > op.from })
 }
 
-// symptom describes the wrong result. For a Get, it adds a correct one: that of the log's order.
+// symptom describes the wrong result. For a value, it adds a correct one: that of the log's order.
 func (d *diagnosis) symptom() string {
 	text := fmt.Sprintf("%v returned %s", d.wrong, d.wrong.resultText())
-	if d.wrong.writes() {
+	if d.wrong.writes() && !d.wrong.returnsOld {
 		return text + "."
 	}
-	want := register{}.replay(d.before(d.wrong))
+	list := d.before(d.wrong)
+	if own := slices.IndexFunc(list, func(e execution) bool { return e.op == d.wrong }); own >= 0 {
+		list = list[:own]
+	}
+	want := register{}.replay(list)
 	if !d.legalIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: want.value, Version: want.version} }, d.wrong) {
 		return text + "."
 	}

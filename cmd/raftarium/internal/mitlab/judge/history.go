@@ -132,8 +132,8 @@ func (h *history) follow(op *operation, e *tape.Event, l *life) {
 		t.start, t.nthStart, l.started = e, l.starts, t
 	case tape.Reply:
 		if t.reply = e; h.single {
-			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Op: &tape.Operation{Index: l.last + 1}}
-			h.apply(l, &tape.Event{Kind: tape.Apply, At: e.At, N: t.index()})
+			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: l.last + 1}}
+			h.apply(l, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.start.Text, N: t.index()})
 		}
 	case tape.ReplyArrives:
 		if t.delivered = true; op.result == nil && t.reply != nil && !t.aside {

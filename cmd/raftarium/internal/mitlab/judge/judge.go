@@ -96,6 +96,7 @@ type (
 
 type judge struct {
 	ordered       bool // the tape has all applies, in the order of their arrival
+	single        bool // the server has no Raft
 	size          int
 	servers       [tape.MaxServers]server
 	sent          []*tape.Event
@@ -173,7 +174,7 @@ func (j *judge) step(e *tape.Event) {
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
 		s.bootApplied, s.applies = 0, 0
 	case tape.Remark:
-		if e.Text == job.AppliedRemark {
+		if j.single = j.single || e.Text == job.SingleRemark; e.Text == job.AppliedRemark {
 			j.servers[e.Server].bootApplied = e.N
 		}
 	case tape.Crash:
@@ -194,7 +195,7 @@ func (j *judge) step(e *tape.Event) {
 	case tape.Stall:
 		j.stall(e)
 	case tape.Found:
-		if j.failure = e.Finding; e.Finding.Rule == job.Progress {
+		if j.failure = e.Finding; e.Finding.Rule == job.Progress && !j.single {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
 		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
 			log := &j.servers[e.Server].log

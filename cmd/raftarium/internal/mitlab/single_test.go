@@ -1,0 +1,152 @@
+package mitlab
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/tests/slow"
+)
+
+const lockPackage = "kvsrv1/lock"
+
+// smallSingle returns a runner of our tests for a single server with a bug, and for its lock.
+func smallSingle(t *testing.T, pkg, bug string) *runner {
+	r := small(t, bug, DefaultSeeds, NamesOf(singleSuite())...)
+	if pkg == lockPackage {
+		r.Tests = append(r.Tests, NamesOf(lockSuite())...)
+	}
+	r.Tree, r.program = services[pkg]()
+	r.selectPackage()
+	return r
+}
+
+func TestCorrectSingleServersPass(t *testing.T) {
+	const judged = "no violation found: progress, linearizability, exactly once"
+	for _, c := range []struct{ pkg, variant, want string }{
+		{"kvsrv", "", judged + "\n"}, {"kvsrv", "acknowledges", judged + "\n"}, {lockPackage, "", judged + ", mutual exclusion\n"},
+	} {
+		if report := expectReport(t, smallSingle(t, c.pkg, c.variant), 0, c.want); len(report.Warnings)+len(report.Unread)+len(report.NotJudged) > 0 {
+			t.Errorf("%v:\n%s", c, report.text())
+		}
+	}
+}
+
+func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
+	for _, c := range []struct{ pkg, bug, layer, rule, cause, evidence string }{
+		{"kvsrv", "no-sessions", judge.ServiceLayer, judge.ExactlyOnce, judge.BothTries, "with equal arguments"},
+		{"kvsrv", "new-sequence", judge.ServiceLayer, judge.ExactlyOnce, judge.ChangedRetry, "instead of {Number: 1}"},
+		{"kvsrv", "current-value", judge.ServiceLayer, judge.Linearizability, judge.LaterValue, `returned "[1]", not ""`},
+		{"kvsrv", "shared-id", judge.ServiceLayer, judge.Linearizability, judge.LostWrite, "the same identifiers {Clerk: 0, Number: 2}"},
+		{lockPackage, "never-maybe", judge.ServiceLayer, judge.Linearizability, judge.DefiniteError, "does not reach the clerk"},
+		{lockPackage, "hopeful", judge.ServiceLayer, judge.Linearizability, judge.IgnoredVersion, `Err: "ErrVersion"`},
+		{lockPackage, "gives-up", judge.ServiceLayer, judge.Linearizability, judge.NoArrival, "has not reached"},
+		{lockPackage, "fresh-version", judge.ServiceLayer, judge.ExactlyOnce, judge.ChangedRetry, "{Version: 1} instead of {Version: 0}"},
+		{lockPackage, "two-critical-sections", judge.ServiceLayer, judge.Linearizability, judge.IgnoredVersion, "but the key had version"},
+		{lockPackage, "missing-unlock", judge.ServiceLayer, job.Deadlock, "", "has held a lock"},
+		{lockPackage, "trusts-maybe", judge.LockLayer, judge.MutualExclusion, judge.NotAcquired, "returns ErrMaybe"},
+		{lockPackage, "one-id", judge.LockLayer, judge.MutualExclusion, judge.NotAcquired, `returns "taken"`},
+		{lockPackage, "releases-again", judge.LockLayer, judge.MutualExclusion, judge.Overwritten, `takes effect, in C1's Release("lock")`},
+		{lockPackage, "ignores-maybe", judge.LockLayer, job.Progress, judge.StillWaits, "returns ErrMaybe"},
+		{lockPackage, "old-version", judge.LockLayer, job.Progress, judge.NotReleased, "returns ErrVersion"},
+	} {
+		t.Run(c.bug, func(t *testing.T) {
+			r := smallSingle(t, c.pkg, c.bug)
+			_, o := searched(t, r)
+			if o == nil {
+				t.Fatal("the bug is not found")
+			}
+			f := o.Failure.Finding
+			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(f.Lines, "\n"))
+			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.failedLayer(o) != c.layer ||
+				strings.Contains(fmt.Sprint(f), "entry") || strings.Contains(fmt.Sprint(f), "last state") {
+				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))
+			}
+			expectPlayback(t, r, o)
+		})
+	}
+}
+
+func TestAnyStepsOfTheLockTestsAccuseNoCorrectLock(t *testing.T) {
+	r := smallSingle(t, lockPackage, "")
+	for seed := range uint64(10) {
+		s := spec{test: "lock-retry", service: true, config: r.Config}
+		s.config.Seed = seed
+		random := rand.New(rand.NewPCG(seed, 1))
+		for i := range steps(s.test, s.config) {
+			if random.IntN(3) > 0 {
+				s.keep = append(s.keep, i+1)
+			}
+		}
+		if o := must(r.run(t.Context(), s)); o.Failure != nil {
+			t.Errorf("steps %s: %+v", formatSteps(s.keep), o.Failure.Finding)
+		}
+	}
+}
+
+func TestTheLockIsObservedInTheTestsOfTheCourse(t *testing.T) {
+	for bug, cause := range map[string]string{"": "", "trusts-maybe": judge.NotAcquired, "ignores-maybe": judge.StillWaits} {
+		r := smallSingle(t, lockPackage, bug)
+		r.Tests, r.CoursePackage, r.Seeds = []string{"TestClients", "TestMemory"}, lockPackage, r.Seeds[:1]
+		if bug == "" {
+			expectReport(t, r, 0, "also measure the memory", "the lock in kvsrv1/lock", judge.MutualExclusion)
+		} else if _, o := searched(t, r); o == nil || o.Cause != cause {
+			t.Errorf("%s does not fail with the cause %q", bug, cause)
+		}
+	}
+}
+
+// withVersions returns a copy of the small lab with the packages of 2025.
+func withVersions(t *testing.T) string {
+	dir := edited(t)
+	must(0, os.CopyFS(dir, os.DirFS(smallLab+"/../versioned")))
+	return dir
+}
+
+func TestEachFolderSelectsItsTests(t *testing.T) {
+	dir := withVersions(t)
+	for folder, want := range map[string][]Test{
+		".": Suite(), "raft": Suite(), "counter": Suite(), "kvraft1": ServiceSuite(), "kvraft1/rsm": ServiceSuite(),
+		"kvsrv": singleSuite(), "kvsrv1": singleSuite(), lockPackage: lockSuite(),
+	} {
+		if got := (&Options{Tree: must(build.Find(dir + "/" + folder))}).defaultTests(); !slices.Equal(got, NamesOf(want)) {
+			t.Errorf("%s: %v", folder, got)
+		}
+	}
+	for want, args := range map[string][]string{
+		"run them separately":  {dir, "--test", "election,lock-basic"},
+		"need a package like":  {smallLab, "--test", "lock-basic"},
+		"server never fails":   {dir + "/kvsrv1", "--faults", "crash"},
+		"lock has TestClients": {dir + "/" + lockPackage, "--run", "9Z"},
+	} {
+		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
+			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
+		}
+	}
+}
+
+func TestTheCommandNamesThePartThatItTests(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	t.Setenv("BUG", "no-sessions")
+	for _, c := range []struct {
+		args   []string
+		status int
+		want   []string
+	}{
+		{[]string{smallLab + "/kvsrv"}, 3, []string{"only the single server", "FAILED single-retry", "1 server and", "--test single-retry --seed 1", "3 of 3 replays"}},
+		{[]string{smallLab + "/kvsrv", "--for", "10s", "--loss", "10%"}, 3, []string{"FAILED random", judge.BothTries}},
+		{[]string{smallLab + "/counter", "--for", "1s"}, 0, []string{"note: our tests do not cover the code in counter; testing only your Raft"}},
+	} {
+		status, out := command(t, c.args...)
+		if status != c.status || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(out, s) }) {
+			t.Errorf("%v: status %d:\n%s", c.args, status, out)
+		}
+	}
+}
