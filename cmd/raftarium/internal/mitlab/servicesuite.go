@@ -121,7 +121,9 @@ func overtaken(p *plan) {
 	p.set(job.Stall, 30).set(job.Load, 60).wait(4000, 5000).set(job.Stall, 0).settle()
 	// The leader restarts and leads again. It applies its old entries only with the next one, whose
 	// handler already waits. That request needs another result than the first of the test.
-	p.on(job.Crash, leader).on(job.Restart, everyone).set(job.Hold, 0).do(job.Reelect).do(job.Release).complete(c1, job.Stale, job.Get)
+	// While it is alone, its term gets ahead of the others'.
+	p.on(job.Crash, everyone).on(job.Restart, leader).set(job.Hold, 0).wait(3000, 3500).on(job.Restart, everyone)
+	p.do(job.Reelect).do(job.Release).complete(c1, job.Stale, job.Get)
 }
 
 func restore(p *plan) {
