@@ -303,12 +303,12 @@ func edited(t *testing.T, pairs ...string) string {
 
 func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	slow.Test(t, "builds a lab")
-	dir := edited(t, "course/labrpc", "../labrpc", "Log", "Diary", "\n", "\r\n")
+	dir := edited(t, "course/labrpc", "../labrpc", "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}", "\n", "\r\n")
 	os.Remove(filepath.Join(dir, "go.mod"))
 	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
 	before := files()
 	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")
-	if status != 0 || !strings.Contains(out, "not judged: log matching, leader completeness, persistence") || !slices.Equal(before, files()) {
+	if status != 0 || !strings.Contains(out, "not judged: persistence") || !slices.Equal(before, files()) {
 		t.Errorf("status %d, files %v:\n%s", status, files(), out)
 	}
 	dir = edited(t, "r.votes++", "r.vtoes++")

@@ -185,3 +185,29 @@ func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
 	}
 	expectBlame(t, "race", o.Failure.Finding)
 }
+
+func TestALogIsFoundByItsType(t *testing.T) {
+	if report := expectReport(t, variant(t, edited(t, "Log", "Diary"), "raft", "persistence"), 0, allJudged); len(report.Unread) > 0 {
+		t.Errorf("unread: %v", report.Unread)
+	}
+}
+
+func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
+	r := variant(t, edited(t, "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}"), "raft", Names()...)
+	for _, correct := range []string{"", "no-op", "slow-backup", "commit-if-everywhere"} {
+		t.Setenv("BUG", correct)
+		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "checks that need your log")
+	}
+	r.Seeds = []uint64{1, 2, 3}
+	for _, c := range []struct{ bug, test, rule string }{
+		{"minority", "agreement", judge.CommitRule}, {"longer-log", "backup", judge.LeaderCompleteness}, {"any-log", "partitions", judge.LeaderCompleteness},
+	} {
+		t.Setenv("BUG", c.bug)
+		r.Tests = []string{c.test}
+		if _, o := searched(t, r); o == nil {
+			t.Errorf("%s is not found", c.bug)
+		} else if f := o.Failure.Finding; f.Rule != c.rule || !strings.Contains(fmt.Sprint(f.Lines), "as leader of term") {
+			t.Errorf("%s: %+v", c.bug, f)
+		}
+	}
+}

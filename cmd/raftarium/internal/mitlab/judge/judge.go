@@ -121,6 +121,7 @@ type judge struct {
 	committed map[int]commitment
 	commit    int // highest commit index of any server
 	applies   map[int]*tape.Event
+	wire      *wire // nil if the struct shows the log, or the requests cannot be trusted
 }
 
 // Check judges the events of a run. It removes unconfirmed values from their states. ours reports
@@ -130,6 +131,9 @@ func Check(events []tape.Event, ours bool) Verdict {
 	j := &judge{
 		ordered: ours, facts: v.Facts, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
 		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
+	}
+	if slices.Contains(v.Unread, "log") {
+		j.wire = newWire(events)
 	}
 	for i := range events {
 		if m := events[i].Message; m != nil {
@@ -156,8 +160,8 @@ func Check(events []tape.Event, ours bool) Verdict {
 	}
 	judged := map[string]bool{
 		ElectionSafety:     len(j.leaders) > 0,
-		LogMatching:        read("log") && len(j.entries) > 0,
-		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0,
+		LogMatching:        read("log") && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
+		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
 		StateMachineSafety: len(j.applies) > 0,
 		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
 		job.Progress:       ours,
@@ -190,6 +194,7 @@ func (j *judge) step(e *tape.Event) {
 		j.change(e)
 	case tape.Apply:
 		j.apply(e)
+		j.appliesShown(e)
 	case tape.Restore:
 		j.servers[e.Server].applied, j.servers[e.Server].restored = e.N, true
 	case tape.Stall:
@@ -264,6 +269,7 @@ func (j *judge) send(e *tape.Event) {
 		j.unreadReplies = j.unreadReplies || request.RPC != tape.Other
 	case m == request && m.RPC != tape.RequestVote:
 		j.leads(e)
+		j.shows(e)
 	case !m.OK:
 	case m.RPC == tape.RequestVote:
 		j.grants(e, request.Term)

@@ -45,6 +45,9 @@ func layoutOf(t reflect.Type) *layout {
 			if l[f] == nil {
 				l[f] = find(t, f, f.Matches)
 			}
+			if l[f] == nil && f == job.Log && t.Name() == "Raft" { // its only slice of entries, under any name
+				l[f] = find(t, f, func(string) bool { return true })
+			}
 		}
 	}
 	return l
