@@ -386,7 +386,7 @@ func (d *diagnosis) missingEffect() bool {
 	op := d.culprit(func(op *operation) bool {
 		return op != d.wrong && op.returned(tape.OK) && len(d.entries(op)) > 0 && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value)
 	})
-	if op == nil {
+	if op = cmp.Or(op, d.skipped()); op == nil {
 		return false
 	}
 	d.cause, d.text = NoEffect, d.lacks(op)
@@ -396,6 +396,22 @@ func (d *diagnosis) missingEffect() bool {
 	}
 	d.story(d.wrong)
 	return true
+}
+
+// skipped returns a write whose entry the server of the wrong result has applied, and without which
+// this result fits. Another server may have shown its effect. It returns nil if there is none.
+func (d *diagnosis) skipped() *operation {
+	list := d.before(d.wrong)
+	if d.fits(register{}.replay(list)) {
+		return nil
+	}
+	for _, op := range d.suspects {
+		rest := slices.DeleteFunc(slices.Clone(list), func(e execution) bool { return e.op == op })
+		if e := d.entries(op); len(e) > 0 && d.wrong.answered.life.executed(e[0]) && d.fits(register{}.replay(rest)) {
+			return op
+		}
+	}
+	return nil
 }
 
 // lostState finds a restored snapshot whose damage explains the result. Unlike missingEffect, it

@@ -80,7 +80,8 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 		"ErrNoKey after a restore": {
 			func(s *session) { s.get("a", 1); s.restore(); s.putIf("b", 1, 1, tape.NoKey) }, LostState, []string{"up to index 3, which contains entry 1"},
 		},
-		"ErrNoKey without a restore": {func(s *session) { s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
+		"ErrNoKey without a restore":   {func(s *session) { s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
+		"ErrNoKey after a correct Get": {func(s *session) { s.get("a", 1); s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
 		"ErrVersion alone decides nothing": {
 			func(s *session) { s.restore(); s.putIf("b", 1, 1, tape.WrongVersion) }, "", []string{"): entry 1", "): entry 2", "from a snapshot up to index 2"},
 		},

@@ -189,6 +189,9 @@ func (op *operation) returned(s tape.Status) bool {
 	return op.result != nil && op.result.Op.Status == s
 }
 
+// executed reports whether the server has got the entry of a committed try on its applyCh.
+func (l *life) executed(t *try) bool { return l.applies[t.index()] != nil }
+
 func (t *try) index() int { return t.start.Op.Index }
 
 // mayHaveEntry reports whether the server of a try has appended an untraced entry during its handler.
