@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -51,7 +52,7 @@ command that opens the run on the stage. It writes nothing into your folders.
 In the folder of your key-value service, it tests the service and the Raft under
 it. It follows each operation from the Clerk to the log and back, and shows the
 evidence for the cause of a wrong result. In the folders of the single server and
-of its lock, it tests these.
+of its lock, it tests these. In that of the sharded service, it runs the lab's tests.
 
 It runs raftarium's tests, the lab's own with --run, or one run with random
 faults with --for, --loss or --faults.
@@ -149,6 +150,14 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 			return fmt.Errorf("--field: %w", err)
 		}
 		o.Fields = append(o.Fields, m)
+	}
+	// We have no tests of the sharded service, so its folders select those of the course.
+	if !random && !slices.ContainsFunc([]string{"run", "test", "servers", "steps"}, f.Changed) {
+		for _, pkg := range []string{o.Tree.Given, path.Dir(o.Tree.Given)} {
+			if o.Tree.IsSharded(pkg) {
+				o.Tree.Given, o.run = pkg, "^Test"
+			}
+		}
 	}
 	switch {
 	case o.run != "":

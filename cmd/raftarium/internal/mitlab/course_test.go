@@ -43,6 +43,24 @@ func TestTheServiceOfAKilledProcessStops(t *testing.T) {
 	}
 }
 
+func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
+	r := variant(t, smallLab+"/shardkv", "shardkv", "TestMove")
+	r.CoursePackage = "shardkv"
+	r.selectPackage()
+	expectReport(t, r, 0, "the service in shardkv", "checked 2 Raft groups", "linearizability, exactly once", "not judged: persistence, progress")
+	t.Setenv("BUG", "lost-reply")
+	f := expectReport(t, r, 3, `Append("key", "<2>") took effect twice`, judge.AcrossGroups, " of group 1 (kvraft/", " of group 2 (kvraft/",
+		`of group 1 answers FreezeShard with Num 2: "OK"`, "shard 3: ", "InstallShard with Num 2", "in Raft group 2 of 2").Tests[0].Failure
+	if moves := strings.Count(fmt.Sprint(f.Lines), "answers"); moves != 2 {
+		t.Errorf("the finding lists %d calls that move the shard: %q", moves, f.Lines)
+	}
+	_, o := searched(t, r)
+	expectPlayback(t, r, o)
+	if status, out := command(t, smallLab+"/shardkv/shardcfg"); status != 3 || !strings.Contains(out, "FAILED TestMove") {
+		t.Errorf("status %d:\n%s", status, out)
+	}
+}
+
 func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
 	for bug, want := range map[string]string{"match-from-log": "--steps", "duplicates": "--run TestCount4A"} {
 		r := small(t, bug, 10, "TestCount4A")

@@ -15,6 +15,8 @@ import (
 type group struct {
 	name     string // the tester's name for its server 0, or ""
 	events   []tape.Event
+	booted   bool
+	origins  []int // the position of each event on the tape of the run
 	messages int
 }
 
@@ -22,15 +24,19 @@ func isGroupRemark(e tape.Event) bool {
 	return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.GroupRemark)
 }
 
+func (g *group) add(e tape.Event, origin int) {
+	g.events, g.origins = append(g.events, e), append(g.origins, origin)
+}
+
 // splitGroups returns a tape for each group. Events without a server go to all groups that exist.
-func splitGroups(events []tape.Event) []*group {
-	if !slices.ContainsFunc(events, isGroupRemark) {
+func splitGroups(events []tape.Event, sharded bool) []*group {
+	if !sharded && !slices.ContainsFunc(events, isGroupRemark) {
 		return []*group{{events: events}}
 	}
 	g := new(group)
 	groups := []*group{g}
 	var numbers []int // of the messages, within their groups
-	for _, e := range events {
+	for i, e := range events {
 		switch {
 		case isGroupRemark(e):
 			for len(groups) <= e.N {
@@ -39,12 +45,14 @@ func splitGroups(events []tape.Event) []*group {
 			g = groups[e.N]
 			g.name = cmp.Or(g.name, strings.TrimPrefix(e.Text, job.GroupRemark))
 			continue
-		case e.Op != nil: // clerks are observed only in the first cluster
-			groups[0].events = append(groups[0].events, e)
+		case e.Op != nil && !sharded: // clerks are observed only in the first cluster
+			groups[0].add(e, i)
 			continue
 		case e.Server == tape.None:
 			for _, each := range groups {
-				each.events = append(each.events, e)
+				if e.Op == nil || each.booted { // a recording has no clients before its servers
+					each.add(e, i)
+				}
 			}
 			continue
 		case e.Kind == tape.Deliver:
@@ -56,7 +64,8 @@ func splitGroups(events []tape.Event) []*group {
 			numbers = append(numbers, g.messages)
 			g.messages++
 		}
-		g.events = append(g.events, e)
+		g.add(e, i)
+		g.booted = g.booted || e.Kind == tape.Boot
 	}
 	return groups
 }
@@ -64,18 +73,22 @@ func splitGroups(events []tape.Event) []*group {
 // judgeGroups judges each group of a run. The outcome keeps the events of the group that fails
 // first, or else those of the group with the most events.
 func (o *outcome) judgeGroups() {
-	groups := splitGroups(o.events)
+	whole, groups := o.events, splitGroups(o.events, o.sharded)
 	var all judge.Verdict
 	shown := 0
 	for i, g := range groups {
 		v := judge.Check(g.events, !o.course && !o.service)
-		if o.service {
+		if o.service && !o.sharded {
 			v.CheckService(g.events)
 		}
 		all.Judged, all.Unread, all.Warnings = union(all.Judged, v.Judged), union(all.Unread, v.Unread), append(all.Warnings, v.Warnings...)
 		if i == 0 || failsBefore(v.Failure, o.Failure) || !failsBefore(o.Failure, v.Failure) && len(g.events) > len(o.events) {
 			shown, o.Verdict, o.events = i, v, g.events
 		}
+	}
+	if o.sharded {
+		shown = o.judgeShards(whole, groups, shown)
+		all.Judged, all.Warnings = union(all.Judged, o.Judged), append(all.Warnings, o.Warnings...)
 	}
 	o.groups, o.Judged, o.Unread, o.Warnings = len(groups), all.Judged, all.Unread, all.Warnings
 	if f := o.Failure; f != nil && len(groups) > 1 {
@@ -88,6 +101,30 @@ func (o *outcome) judgeGroups() {
 		}
 		f.Finding.Lines = append(f.Finding.Lines, line)
 	}
+}
+
+// judgeShards judges the operations on all groups, up to the failure of the shown one. It returns the
+// group to show. The outcome gets only the warnings of this verdict.
+func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) int {
+	v := judge.Verdict{Place: len(whole), Facts: map[string]*tape.Event{}}
+	if o.Failure != nil {
+		v.Place = groups[shown].origins[o.Place-1] + 1
+	}
+	v.CheckService(whole)
+	v.Judged = slices.DeleteFunc(v.Judged, func(p string) bool { return p == job.Progress })
+	if o.Judged, o.Warnings = v.Judged, v.Warnings; v.Failure == nil {
+		return shown
+	}
+	g, copies := groups[v.Group], map[*tape.Event]*tape.Event{}
+	for i, origin := range g.origins {
+		copies[&whole[origin]] = &g.events[i]
+	}
+	for line, e := range v.Facts {
+		v.Facts[line] = copies[e]
+	}
+	v.Place, _ = slices.BinarySearch(g.origins, v.Place)
+	o.Verdict, o.events = v, g.events
+	return v.Group
 }
 
 // failsBefore orders failures, which may be nil. At one instant, that of a server precedes that of the test.

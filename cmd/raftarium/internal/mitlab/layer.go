@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
@@ -68,7 +69,10 @@ func (r *runner) selectPackage() string {
 	}
 	r.service = r.Tree.Service()
 	if r.CoursePackage != "" {
-		r.serviceSelected = r.Tree.IsService(r.CoursePackage)
+		if r.sharded = r.Tree.IsSharded(r.CoursePackage); r.sharded {
+			r.service = build.Service{Package: r.CoursePackage}
+		}
+		r.serviceSelected = r.sharded || r.Tree.IsService(r.CoursePackage)
 		return r.CoursePackage
 	}
 	if r.serviceSelected = r.inServiceFolder(); slices.ContainsFunc(r.Tests, r.testsService) {

@@ -35,6 +35,7 @@ type spec struct {
 	test     string
 	course   bool
 	service  bool // the test runs the key-value service
+	sharded  bool // that service is the sharded one
 	config   script.Config
 	keep     []int // the numbers of the steps to perform, from 1; nil for all
 	inferred []job.Mapping
@@ -67,6 +68,7 @@ type runner struct {
 	service build.Service
 	// serviceSelected means that the random test and those of the course run the service.
 	serviceSelected bool
+	sharded         bool         // that service is the sharded one
 	single          string       // the package of the single server or of its lock, if the tests run one of them
 	alone           sync.RWMutex // a run that needs all memory locks it
 	inference       inference
@@ -91,7 +93,7 @@ func (r *runner) runWithinMemory(ctx context.Context, s spec) (*outcome, error) 
 func (r *runner) job(s spec, memory uint64) job.Job {
 	j := job.Job{
 		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Service: s.service,
-		Single: r.single != "", Lock: r.testsLock(s.test),
+		Sharded: s.sharded, Single: r.single != "", Lock: r.testsLock(s.test),
 		Snapshots: s.test == snapshotTest || s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test),
 		Time:      r.Time, Memory: memory, Tree: r.files(), Fields: slices.Concat(r.Fields, s.inferred),
 	}

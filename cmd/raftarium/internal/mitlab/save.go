@@ -34,6 +34,9 @@ func (r *runner) save(o *outcome) (string, error) {
 	if r.single != "" {
 		add(tape.Remark, "This lab has one server and no Raft, so the server has no log.")
 	}
+	if o.sharded {
+		add(tape.Unordered, "This recording shows one group of a sharded service. The verdict covers all groups.")
+	}
 	add(tape.Seed, o.config.Value("seed"))
 	add(tape.Judged, o.Judged...)
 	add(tape.Unread, o.Unread...)

@@ -115,7 +115,7 @@ func newSearch(r *runner) *search {
 
 func (s *search) spec(test int, seed uint64) spec {
 	sp := spec{test: s.Tests[test], course: s.CoursePackage != "", service: s.testsService(s.Tests[test]), config: s.Config}
-	sp.config.Seed = seed
+	sp.config.Seed, sp.sharded = seed, sp.course && s.sharded
 	return sp
 }
 

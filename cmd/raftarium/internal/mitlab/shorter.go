@@ -28,6 +28,8 @@ func (r *runner) shorter(ctx context.Context, found *outcome) (*Failure, error) 
 	switch {
 	case r.testsLock(found.test):
 		names = NamesOf(slices.Concat(singleSuite(), lockSuite()))
+	case r.sharded && r.failedLayer(found) != judge.RaftLayer:
+		names = nil
 	case r.single != "":
 		names = NamesOf(singleSuite())
 	case found.service && r.failedLayer(found) != judge.RaftLayer:

@@ -153,24 +153,20 @@ func withLanguage(text string) string {
 func (t *Tree) entryPoint(pkg string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "package %s\nimport \"testing\"\nimport %s %q\n", strings.TrimSuffix(t.files(pkg)[0].ast.Name.Name, "_test"), hook, t.prefix+"/labrpc")
-	owner := cmp.Or(t.observed(pkg), pkg) // the tests of the lock start the server of another package
-	server := t.function(owner, func(d *ast.FuncDecl) bool {
-		return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
-			strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
-	})
-	if server != nil && t.processes() {
-		name := server.Name.Name
-		if owner != pkg {
-			name = job.Prefix + "server." + name
-			fmt.Fprintf(&b, "import %sserver %q\n", job.Prefix, t.prefix+"/"+owner)
-		}
-		fmt.Fprintf(&b, "import %stester %q\nfunc init() { %[1]stester.RaftariumServer = %[3]s }\n", job.Prefix, t.prefix+"/tester1", name)
+	if server := t.function(pkg, startsProgram); server != nil && t.processes() {
+		fmt.Fprintf(&b, "import %stester %q\nfunc init() { %[1]stester.RaftariumServer = %[3]s }\n", job.Prefix, t.prefix+"/tester1", server.Name.Name)
 	}
 	fmt.Fprintf(&b, "func %s(t *testing.T) {\n%s.Main(t, map[string]func(*testing.T){\n", EntryPoint, hook)
 	for _, name := range t.tests(pkg) {
 		fmt.Fprintf(&b, "%q: %[1]s,\n", name)
 	}
 	return b.String() + "})\n}\n"
+}
+
+// startsProgram reports whether a function starts the services of a process, since 2026.
+func startsProgram(d *ast.FuncDecl) bool {
+	return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
+		strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
 }
 
 // writeOverlay returns the file for -overlay, and the original path of each file that backs it.

@@ -98,6 +98,9 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 	} else if r.own() {
 		r.markServices()
 	}
+	if d := t.function(pkg, startsProgram); d != nil && slices.Contains(f.ast.Decls, ast.Decl(d)) {
+		r.tail[fmt.Sprintf("func init() { %s.Programs[%q] = %s }", hook, strings.TrimSuffix(path.Base(pkg), "1"), d.Name.Name)] = true
+	}
 	if service != "" {
 		r.observeService(service)
 	}

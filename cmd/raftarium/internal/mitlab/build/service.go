@@ -78,10 +78,15 @@ func (t *Tree) isLock(pkg string) bool {
 	return t.declares(pkg, job.MakeLock, 2) && t.isSingle(path.Dir(pkg)) && slices.Contains(t.closure(pkg), path.Dir(pkg))
 }
 
+// IsSharded reports whether a package has the Clerk and the tests of the course's sharded service.
+func (t *Tree) IsSharded(pkg string) bool {
+	return strings.HasPrefix(path.Base(pkg), "shardkv") && t.declares(pkg, "MakeClerk", 2) && slices.Contains(t.closure(pkg), t.Raft)
+}
+
 // observed returns the package whose clerks the test program of a package observes, or "".
 func (t *Tree) observed(pkg string) string {
 	switch {
-	case t.IsService(pkg), t.isSingle(pkg):
+	case t.IsService(pkg), t.isSingle(pkg), t.IsSharded(pkg):
 		return pkg
 	case t.isLock(pkg):
 		return path.Dir(pkg)
@@ -120,8 +125,10 @@ func (r *rewriter) observeService(service string) {
 			r.tail[fmt.Sprintf("func init() { %s.RegisterLock(MakeLock) }", hook)] = true
 		case r.pkg == service+"/lock" && (signature == "*Lock.Acquire/0" || signature == "*Lock.Release/0"):
 			r.wrapMethod(d, "Lock"+d.Name.Name)
+		case path.Base(r.pkg) == "shardcfg" && signature == "Key2Shard/1" && d.Type.Results.NumFields() == 1:
+			r.tail[fmt.Sprintf("func init() { %s.RegisterShards(Key2Shard) }", hook)] = true
 		case r.pkg != service:
-		case name == "MakeClerk":
+		case name == "MakeClerk" && !r.tree.IsSharded(service):
 			r.tail[fmt.Sprintf("func init() { %s.RegisterService(StartKVServer, MakeClerk, %q) }", hook, service)] = true
 		case slices.Contains([]string{"*Clerk.Get/1", "*Clerk.Put/2", "*Clerk.Put/3", "*Clerk.Append/2", "*Clerk.PutAppend/3"}, signature):
 			r.wrapMethod(d, "Clerk"+d.Name.Name)

@@ -19,6 +19,7 @@ type Job struct {
 	Course  bool // Test is a test function of the course, and there are no Steps
 	Service bool // the test runs the student's key-value service
 	Single  bool // that service is the single server, without Raft
+	Sharded bool // that service has several Raft groups
 	Lock    bool // the load of our test uses the lock on that server
 	Seed    uint64
 
@@ -123,6 +124,9 @@ const (
 	AppliedRemark  = "lastApplied" // N is its value after Make
 	SnapshotRemark = "snapshot"    // follows a Boot with a snapshot, or precedes a Restore; N is the index of its data, or 0
 	SingleRemark   = "single"      // follows the Boot of a server without Raft
+	ShardedRemark  = "sharded"     // begins the tape of a sharded service
+	KeyRemark      = "key"         // the key of the next Call is in shard N
+	MoveRemark     = "move "       // the server has answered a call that moves shard N; its description follows
 	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock
 )
 

@@ -56,6 +56,7 @@ func diagnose(h *history, end int) *diagnosis {
 		d.cause = cmp.Or(withoutLog[d.cause], d.cause)
 	}
 	d.result(d.wrong)
+	d.moves(d.wrong)
 	d.disorder(d.wrong.answered)
 	return d
 }
@@ -63,17 +64,18 @@ func diagnose(h *history, end int) *diagnosis {
 // circumstances adds the evidence for a result without a cause: the last write that has returned
 // before it, the writes that the log repeats after that one, and the snapshots restored since then.
 func (d *diagnosis) circumstances() {
+	var first *try // the first entry of that write
 	since := 0
 	if i := slices.IndexFunc(d.suspects, func(op *operation) bool {
 		return (op.returned(tape.OK) || op.returned(tape.Maybe)) && op.to < d.wrong.from
 	}); i >= 0 {
 		d.story(d.suspects[i])
 		if entries := d.entries(d.suspects[i]); len(entries) > 0 {
-			since = entries[0].index()
+			first, since = entries[0], entries[0].rank()
 		}
 	}
 	for _, e := range d.before(d.wrong) {
-		if e.retry && e.index > since {
+		if e.retry && e.rank > since {
 			d.story(e.op)
 		}
 	}
@@ -83,8 +85,8 @@ func (d *diagnosis) circumstances() {
 		return
 	}
 	for _, r := range t.life.restores {
-		if r.index >= since {
-			d.restored(t.life, r, since)
+		if t.life.rank(r.index) >= since {
+			d.restored(t.life, r, first.indexIn(t.life))
 		}
 	}
 	if t.start != nil && !t.prompt() {
@@ -171,7 +173,7 @@ func (d *diagnosis) lastWrite() {
 	for _, op := range d.suspects {
 		if op.returned(tape.OK) && op.to < d.wrong.from {
 			if t := op.answered; t != nil && t.start != nil && !d.single {
-				d.add(t.start, "", "%v reaches Start on %s: entry %d", op, name(t.start), t.index())
+				d.add(t.start, "", "%v reaches Start on %s: entry %d", op, d.name(t.start), t.index())
 			}
 			d.result(op)
 			return
@@ -243,7 +245,10 @@ func (d *diagnosis) duplicate(op *operation, count int) {
 	}
 	d.rule, d.text = ExactlyOnce, fmt.Sprintf("%v took effect %s: %s", op, times, d.symptom())
 	d.story(op)
-	entries := d.entries(op)
+	entries := d.accepted(op)
+	if len(entries) < 2 { // a group has both executed and refused an entry
+		entries = d.entries(op)
+	}
 	if len(entries) < 2 || d.wrong.answered == nil {
 		return
 	}
@@ -252,14 +257,18 @@ func (d *diagnosis) duplicate(op *operation, count int) {
 		d.cause = ChangedRetry
 		return
 	}
+	if first.indexIn(last.life) == 0 {
+		d.cause = AcrossGroups
+		return
+	}
 	// If the reader's server has both entries from a snapshot, any server may have executed them.
 	executors := []*life{d.wrong.answered.life}
-	if executors[0].applies[last.index()] == nil {
+	if !executors[0].executed(last) {
 		executors = d.lives
 	}
 	d.cause = BothEntries
 	for _, l := range executors {
-		if l.applies[last.index()] != nil && d.restore(l, first.index(), last.index()) {
+		if l.executed(last) && d.restore(l, first.index(), last.index()) {
 			d.cause = AcrossSnapshot
 			return
 		}
@@ -282,7 +291,7 @@ func (d *diagnosis) unfounded(op *operation) string {
 	switch apply := t.life.applies[t.index()]; {
 	case apply == nil && t.life.last < t.index(), apply != nil && apply.At > t.reply.At:
 		return EarlyReply
-	case d.applied[t.index()] != nil && !d.committed(t):
+	case t.life.applied[t.index()] != nil && !d.committed(t):
 		return OtherCommand
 	}
 	return ""
@@ -322,7 +331,7 @@ func (d *diagnosis) localRead() bool {
 			applied = max(applied, index)
 		}
 	}
-	lacks := func(op *operation) bool { e := d.entries(op); return len(e) > 0 && e[0].index() > applied }
+	lacks := func(op *operation) bool { e := d.entries(op); return len(e) > 0 && e[0].indexIn(t.life) > applied }
 	if !slices.ContainsFunc(d.suspects, lacks) || d.mayHaveEntry(t) && t.reply.At > t.arrival.At {
 		return false
 	}
@@ -330,7 +339,7 @@ func (d *diagnosis) localRead() bool {
 	d.lastWrite()
 	d.story(d.wrong)
 	if applied > 0 {
-		d.add(t.arrival, "", "the last entry that %s has applied is %d", name(t.reply), applied)
+		d.add(t.arrival, "", "the last entry that %s has applied is %d", d.name(t.reply), applied)
 	}
 	return true
 }
@@ -338,10 +347,10 @@ func (d *diagnosis) localRead() bool {
 // definiteError finds a Put that returns ErrVersion although an earlier try has taken effect.
 func (d *diagnosis) definiteError() bool {
 	op := d.culprit(func(op *operation) bool {
-		entries := d.entries(op)
+		entries := d.accepted(op)
 		return op.returned(tape.WrongVersion) && len(entries) > 0 && entries[0] != op.answered && !slices.ContainsFunc(d.suspects, func(rival *operation) bool {
 			e := d.entries(rival)
-			return rival.call.Op.Version == op.call.Op.Version && len(e) > 0 && e[0].index() < entries[0].index()
+			return rival.call.Op.Version == op.call.Op.Version && len(e) > 0 && e[0].rank() < entries[0].rank()
 		})
 	})
 	if op == nil {
@@ -391,7 +400,8 @@ func (d *diagnosis) missingEffect() bool {
 	}
 	d.cause, d.text = NoEffect, d.lacks(op)
 	d.story(op)
-	if twin := d.arguments(op); d.restore(d.wrong.answered.life, d.entries(op)[0].index(), never) && !twin {
+	l, twin := d.wrong.answered.life, d.arguments(op)
+	if index := d.accepted(op)[0].indexIn(l); index > 0 && d.restore(l, index, never) && !twin {
 		d.cause = LostState
 	}
 	d.story(d.wrong)
@@ -423,7 +433,7 @@ func (d *diagnosis) lostState() bool {
 	}
 	l := d.wrong.answered.life
 	for _, r := range slices.Backward(l.restores) {
-		n := sort.Search(len(list), func(i int) bool { return list[i].index > r.index })
+		n := sort.Search(len(list), func(i int) bool { return list[i].rank > l.rank(r.index) })
 		if n == 0 || !slices.ContainsFunc(damaged(list[:n]), func(s register) bool { return d.fits(s.replay(list[n:])) }) {
 			continue
 		}
@@ -435,7 +445,7 @@ func (d *diagnosis) lostState() bool {
 		}
 		d.cause, d.text = LostState, d.lacks(last.op)
 		d.story(last.op)
-		d.restored(l, r, last.index)
+		d.restored(l, r, last.entry.indexIn(l))
 		d.story(d.wrong)
 		return true
 	}
@@ -470,15 +480,15 @@ func (d *diagnosis) oldResult() bool {
 	}
 	for _, op := range d.operations {
 		for _, old := range d.entries(op) {
-			apply := t.life.applies[old.index()]
+			apply := t.life.applies[old.indexIn(t.life)]
 			if old.life == t.life || old.start.Server != t.start.Server || old.nthArrival != t.nthArrival && old.nthStart != t.nthStart ||
 				apply == nil || apply.At < t.start.At || apply.At > t.reply.At || old.reply == nil || old.reply.Text != t.reply.Text {
 				continue
 			}
 			d.cause, d.text = OldResult, fmt.Sprintf("An operation has the result of %v: %s", op, d.symptom())
 			d.story(op)
-			d.add(t.life.boot, "", "%s restarts", name(t.start))
-			d.add(apply, "", "%s applies entry %d again: its command is {%s}, and that of entry %d is {%s}", name(apply), apply.N, apply.Text, t.index(), t.start.Text)
+			d.add(t.life.boot, "", "%s restarts", d.name(t.start))
+			d.add(apply, "", "%s applies entry %d again: its command is {%s}, and that of entry %d is {%s}", d.name(apply), apply.N, apply.Text, t.index(), t.start.Text)
 			d.story(d.wrong)
 			return true
 		}

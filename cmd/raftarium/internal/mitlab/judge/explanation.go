@@ -73,7 +73,7 @@ func (e *explanation) story(op *operation) {
 
 // try adds the request and the reply of a try. It compares the arguments with those of first, unless that is nil.
 func (e *explanation) try(t, first *try) {
-	number, server := t.request.Op.Try, name(t.request)
+	number, server := t.request.Op.Try, e.name(t.request)
 	subject := fmt.Sprintf("try %d (%s)", number, place(t.request.Site))
 	if first != nil {
 		subject += ", with " + difference(first.request.Text, t.request.Text) + ","
@@ -174,15 +174,15 @@ func (e *explanation) outcome(t *try) {
 	case apply == nil:
 		e.restore(t.life, t.index(), never)
 	case apply.Text == t.start.Text:
-		e.add(apply, "", "%s applies entry %d", name(apply), apply.N)
+		e.add(apply, "", "%s applies entry %d", e.name(apply), apply.N)
 	default:
 		other := "another command"
 		for _, op := range e.operations {
-			if slices.ContainsFunc(e.entries(op), func(o *try) bool { return o.index() == apply.N }) {
+			if slices.ContainsFunc(e.entries(op), func(o *try) bool { return o.indexIn(t.life) == apply.N }) {
 				other = op.String()
 			}
 		}
-		e.add(apply, "", "%s applies entry %d, which is %s", name(apply), apply.N, other)
+		e.add(apply, "", "%s applies entry %d, which is %s", e.name(apply), apply.N, other)
 	}
 }
 
@@ -207,7 +207,7 @@ func (e *explanation) restored(l *life, r restored, entry int) {
 	if entry > 0 {
 		contents = fmt.Sprint(", which contains entry ", entry)
 	}
-	e.add(r.event, "", "%s %s from a snapshot up to index %d%s", name(r.event), verb, r.index, contents)
+	e.add(r.event, "", "%s %s from a snapshot up to index %d%s", e.name(r.event), verb, r.index, contents)
 }
 
 // disorder adds a snapshot with the data of another index, and an irregular message on the applyCh
@@ -216,7 +216,7 @@ func (e *explanation) disorder(t *try) {
 	if len(e.misplaced) > 0 { // later snapshots can carry its effect to any server
 		r := e.misplaced[0]
 		e.layer = UnknownLayer
-		e.add(r.event, r.event.Site, "on %s, Raft uses the snapshot of index %d as that of index %d", name(r.event), r.made, r.index)
+		e.add(r.event, r.event.Site, "on %s, Raft uses the snapshot of index %d as that of index %d", e.name(r.event), r.made, r.index)
 	}
 	if t == nil || t.life == nil || t.life.disorder == nil {
 		return
@@ -226,5 +226,5 @@ func (e *explanation) disorder(t *try) {
 		kind = "a snapshot up to index"
 	}
 	e.layer = UnknownLayer
-	e.add(m, m.Site, "Raft on %s sends %s %d on applyCh after index %d", name(m), kind, m.N, t.life.before)
+	e.add(m, m.Site, "Raft on %s sends %s %d on applyCh after index %d", e.name(m), kind, m.N, t.life.before)
 }

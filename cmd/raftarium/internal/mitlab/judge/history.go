@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,13 +13,15 @@ import (
 type history struct {
 	operations []*operation // in the order of their calls
 	lives      []*life
-	applied    map[int]*tape.Event // the first Apply of each index
 	// untraced has the entries that belong to no known try, such as batches.
 	untraced  []*tape.Event
 	misplaced []restored  // snapshots whose data belongs to another index
 	lastApply *tape.Event // of a new index
 	// single reports a server without Raft. Each reply then stands for an entry that it has applied.
 	single bool
+	// These fields are only for a sharded service.
+	groups map[*tape.Event]int // of the events of servers
+	moved  []*tape.Event       // the remarks on the calls that move shards
 }
 
 type operation struct {
@@ -27,6 +30,7 @@ type operation struct {
 	tries        []*try
 	answered     *try // the last one whose reply has arrived before the result
 	doubted      bool // the search ignores its result; see doubt
+	shard        int  // of its key, or None
 	returnsOld   bool // it is an Append that returns the value before it
 }
 
@@ -43,6 +47,7 @@ type try struct {
 
 // life is a server from its start to its crash.
 type life struct {
+	*groupLog
 	boot    *tape.Event
 	saved   bool // its Persister has a snapshot at its boot
 	made    int  // the index at which the service has made the next snapshot to restore, or 0
@@ -68,16 +73,37 @@ type restored struct {
 }
 
 func readHistory(events []tape.Event) *history {
-	h := &history{applied: map[int]*tape.Event{}}
-	var lives [tape.MaxServers]*life
-	byID := map[[2]int]*operation{}
+	type cluster struct {
+		lives [tape.MaxServers]*life
+		log   *groupLog
+	}
+	h, group, shard := new(history), 0, tape.None
+	clusters, byID := map[int]*cluster{0: {}}, map[[2]int]*operation{}
 	for i := range events {
-		switch e := &events[i]; {
+		e, c := &events[i], clusters[group]
+		if h.groups != nil && e.Server != tape.None && e.Kind != tape.Send && e.Kind != tape.Deliver && e.Kind != tape.Change {
+			h.groups[e] = group
+		}
+		switch lives := &c.lives; {
+		case e.Kind == tape.Remark && e.Text == job.ShardedRemark:
+			h.groups = map[*tape.Event]int{}
+		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.GroupRemark):
+			group = e.N
+			clusters[group] = cmp.Or(clusters[group], new(cluster))
+		case e.Kind == tape.Remark && e.Text == job.KeyRemark:
+			shard = e.N
+		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.MoveRemark):
+			h.moved = append(h.moved, e)
 		case e.Kind == tape.Boot:
-			lives[e.Server] = &life{boot: e, applies: map[int]*tape.Event{}}
+			if c.log == nil {
+				if c.log = (&groupLog{applied: map[int]*tape.Event{}}); h.groups != nil {
+					c.log.positions = map[int]int{}
+				}
+			}
+			lives[e.Server] = &life{groupLog: c.log, boot: e, applies: map[int]*tape.Event{}}
 			h.lives = append(h.lives, lives[e.Server])
 		case e.Kind == tape.Call:
-			op := &operation{call: e, from: i, returnsOld: h.single && e.Op.Method == tape.Append}
+			op := &operation{call: e, from: i, shard: shard, returnsOld: h.single && e.Op.Method == tape.Append}
 			h.operations, byID[[2]int{e.Op.Client, e.Op.Seq}] = append(h.operations, op), op
 		case e.Kind == tape.Return:
 			op := byID[[2]int{e.Op.Client, e.Op.Seq}]
@@ -92,6 +118,9 @@ func readHistory(events []tape.Event) *history {
 				lives[m.To].installed = true
 			}
 		case e.Kind == tape.Apply:
+			if c.log.positions != nil && c.log.applied[e.N] == nil {
+				c.log.positions[e.N] = i
+			}
 			h.apply(lives[e.Server], e)
 		case e.Kind == tape.Remark && e.Text == job.SnapshotRemark:
 			l := lives[e.Server]
@@ -143,11 +172,11 @@ func (h *history) follow(op *operation, e *tape.Event, l *life) {
 }
 
 func (h *history) apply(l *life, e *tape.Event) {
-	if h.applied[e.N] == nil {
-		h.applied[e.N], h.lastApply = e, e
+	if l.applied[e.N] == nil {
+		l.applied[e.N], h.lastApply = e, e
 	}
 	// Raft may keep its own entries from the service. So a gap counts only if another server has filled it.
-	switch gap := e.N > l.last+1 && h.applied[l.last+1] != nil; {
+	switch gap := e.N > l.last+1 && l.applied[l.last+1] != nil; {
 	case gap && l.installed:
 		l.made = 0
 		h.restore(l, e, e.N-1)
@@ -169,7 +198,7 @@ func (h *history) restore(l *life, e *tape.Event, index int) {
 	r := restored{e, index, l.made}
 	l.restores, l.last = append(l.restores, r), index
 	for i := min(r.made, index) + 1; r.made > 0 && i <= max(r.made, index); i++ {
-		if h.applied[i] != nil {
+		if l.applied[i] != nil {
 			h.misplaced = append(h.misplaced, r)
 			break
 		}
@@ -190,20 +219,20 @@ func (op *operation) returned(s tape.Status) bool {
 }
 
 // executed reports whether the server has got the entry of a committed try on its applyCh.
-func (l *life) executed(t *try) bool { return l.applies[t.index()] != nil }
+func (l *life) executed(t *try) bool { return l.applies[t.indexIn(l)] != nil }
 
 func (t *try) index() int { return t.start.Op.Index }
 
 // mayHaveEntry reports whether the server of a try has appended an untraced entry during its handler.
 func (h *history) mayHaveEntry(t *try) bool {
 	return t.arrival != nil && slices.ContainsFunc(h.untraced, func(e *tape.Event) bool {
-		return e.Server == t.arrival.Server && e.At >= t.arrival.At && (t.reply == nil || e.At <= t.reply.At)
+		return e.Server == t.arrival.Server && h.groups[e] == h.groups[t.arrival] && e.At >= t.arrival.At && (t.reply == nil || e.At <= t.reply.At)
 	})
 }
 
 // committed reports whether a try has an entry that a server has applied.
 func (h *history) committed(t *try) bool {
-	return t.start != nil && h.applied[t.index()] != nil && h.applied[t.index()].Text == t.start.Text
+	return t.start != nil && t.life.applied[t.index()] != nil && t.life.applied[t.index()].Text == t.start.Text
 }
 
 // entries returns the committed tries of an operation, one for each index, in the order of the log.
@@ -213,6 +242,6 @@ func (h *history) entries(op *operation) (list []*try) {
 			list = append(list, t)
 		}
 	}
-	slices.SortStableFunc(list, func(a, b *try) int { return a.index() - b.index() })
-	return slices.CompactFunc(list, func(a, b *try) bool { return a.index() == b.index() })
+	slices.SortStableFunc(list, func(a, b *try) int { return a.rank() - b.rank() })
+	return slices.CompactFunc(list, func(a, b *try) bool { return a.rank() == b.rank() })
 }

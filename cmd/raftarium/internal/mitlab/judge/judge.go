@@ -51,6 +51,7 @@ type Verdict struct {
 	// Calls of the operations that contradict each other, or of the one that does not return.
 	Cause, Layer string
 	Operations   []*tape.Event
+	Group        int // of a sharded service: the Raft group that has served the wrong result
 	// Facts has the event that a line of the failure describes.
 	Facts map[string]*tape.Event
 	// Judged has the properties that were checked in the whole run, and for which it had data.

@@ -73,7 +73,7 @@ func (h *history) fitsLog(operations []*operation) bool {
 		}
 		left[&a] = a.to != never
 		for _, t := range h.entries(a.op) {
-			byIndex[t.index()] = &a
+			byIndex[t.rank()] = &a
 		}
 	}
 	var state register

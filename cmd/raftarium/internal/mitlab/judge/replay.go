@@ -12,8 +12,18 @@ import (
 // execution is an entry of a write.
 type execution struct {
 	access
-	index int
+	entry *try // nil for a write that has returned without one
+	rank  int
 	retry bool // the write has an earlier entry
+}
+
+// accepted returns the entries of an operation without those that a group has refused, unless it has no others.
+func (h *history) accepted(op *operation) []*try {
+	all := h.entries(op)
+	if list := slices.DeleteFunc(slices.Clone(all), (*try).wrongGroup); len(list) > 0 {
+		return list
+	}
+	return all
 }
 
 // executions returns the entries of the writes in the order of the log. A write that has returned
@@ -24,22 +34,22 @@ func (d *diagnosis) executions() (list []execution) {
 			continue
 		}
 		a.returnsOld = false
-		entries := d.entries(a.op)
+		entries := d.accepted(a.op)
 		if len(entries) == 0 && a.to < d.wrong.from {
-			list = append(list, execution{a, never, false})
+			list = append(list, execution{a, nil, never, false})
 		}
 		for i, t := range entries {
-			list = append(list, execution{a, t.index(), i > 0})
+			list = append(list, execution{a, t, t.rank(), i > 0})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b execution) int { return a.index - b.index })
+	slices.SortStableFunc(list, func(a, b execution) int { return a.rank - b.rank })
 	return list
 }
 
 // before returns the executions that precede the result of an operation.
 func (d *diagnosis) before(op *operation) []execution {
 	if t := op.answered; t != nil && d.committed(t) {
-		return slices.DeleteFunc(slices.Clone(d.log), func(e execution) bool { return e.index >= t.index() && e.index != never })
+		return slices.DeleteFunc(slices.Clone(d.log), func(e execution) bool { return e.rank >= t.rank() && e.rank != never })
 	}
 	return d.log
 }

@@ -82,9 +82,10 @@ func (v *Verdict) CheckService(events []tape.Event) {
 		wrong, v.Place = d.wrong, d.wrong.to+1
 		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: "§8", Text: d.text}}
 		if wrong.answered != nil {
-			v.Failure.Server = wrong.answered.reply.Server
+			v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
 		}
 		v.explain(&d.explanation)
+	case h.groups != nil: // a clerk may wait for a group that is down, or for a shard
 	case v.Failure != nil:
 		for _, op := range h.operations {
 			if op.result == nil && strings.HasPrefix(v.Failure.Finding.Text, op.String()) {
@@ -219,7 +220,7 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 // of its server, which still leads after that time. Otherwise it returns nil.
 func (h *history) starved(op *operation, at time.Duration) *try {
 	for _, t := range op.tries {
-		if h.committed(t) && h.applied[t.index()].At < at && t.life.last < t.index() && t.life.replicated != nil && t.life.replicated.At > at {
+		if h.committed(t) && t.life.applied[t.index()].At < at && t.life.last < t.index() && t.life.replicated != nil && t.life.replicated.At > at {
 			return t
 		}
 	}
@@ -229,7 +230,7 @@ func (h *history) starved(op *operation, at time.Duration) *try {
 // uncommitted returns a try from before a time whose leader replicates after it without a commit, or nil.
 func (h *history) uncommitted(op *operation, at time.Duration) *try {
 	for _, t := range op.tries {
-		if t.start == nil || t.start.At > at || h.applied[t.index()] != nil {
+		if t.start == nil || t.start.At > at || t.life.applied[t.index()] != nil {
 			continue
 		}
 		if sent := t.life.replicated; sent != nil && sent.At > at && sent.Message.Term == t.start.Op.Term && sent.Message.Commit < t.index() {

@@ -123,10 +123,11 @@ func (op *operation) waitingTry() *try {
 // lastFault is the time of the last change of links or servers. It is guarded by mu.
 var lastFault time.Duration
 
-// patrolClerks looks for a stuck operation in a test of the course. The caller holds mu.
+// patrolClerks looks for a stuck operation in a test of the course. With shards, an operation may
+// also wait for a move. The caller holds mu.
 func patrolClerks() {
 	for _, op := range pending {
-		if !oneHistory() || now()-max(op.began, op.cutOff, lastFault) <= stuckAfter {
+		if task.Sharded || !oneHistory() || now()-max(op.began, op.cutOff, lastFault) <= stuckAfter {
 			continue
 		}
 		if t := op.waitingTry(); t != nil && 2*connectedTo(t.server) > len(current) || op.tries > 0 && connectedTo(0) == len(current) {

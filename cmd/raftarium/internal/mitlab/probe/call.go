@@ -145,6 +145,7 @@ func (c *call) handle(s *Server, l *life) {
 	if l.enter(); l != nil && c.try != nil {
 		(&actor{labels: l.actor.labels, life: l, try: c.try}).enter()
 	}
+	began := now()
 	reply, size := clone(s.dispatch(c.method, c.args))
 	defer locked()()
 	abandoned := c.handled
@@ -155,6 +156,7 @@ func (c *call) handle(s *Server, l *life) {
 	}
 	soon(func() {
 		c.try.reply(reply)
+		c.recordMove(l, reply, now() > began)
 		// The course cuts both directions of an end at once. Our tests also cut single ones.
 		cut := !task.Course && l != nil && c.owner != nil && !l.peers[c.owner.id].enabled
 		way := time.Duration(0)

@@ -93,6 +93,7 @@ func ClerkPutAppend(object, key, value, method any) func(...any) {
 func ignoreResults(...any) {}
 
 func invoke(object any, call tape.Operation) func(...any) {
+	shard := shardOf(call.Key)
 	defer locked()()
 	if a := acting(); a.life != nil || a.currentOperation() != nil || !oneHistory() {
 		return ignoreResults // the call is a part of another operation
@@ -105,7 +106,9 @@ func invoke(object any, call tape.Operation) func(...any) {
 	c.seq++
 	call.Client, call.Seq = c.id, c.seq
 	op := &operation{call: call, clerk: c, began: now()}
-	acting().lock.adopt(op)
+	if acting().lock.adopt(op); shard != tape.None {
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: shard, Text: job.KeyRemark})
+	}
 	c.last, pending = op, append(pending, op)
 	emit(tape.Event{Kind: tape.Call, Server: tape.None, Op: &call})
 	leave := (&actor{clerk: c, operation: op}).enter()

@@ -5,7 +5,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/turn"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // Package build makes the goroutines of the probe take turns, like those of the student. It leaves
@@ -18,7 +20,9 @@ func Main(t *testing.T, tests map[string]func(*testing.T)) {
 		kick = make(chan struct{}, 1)
 		turn.Start(mix(task.Seed))
 		started.Store(true)
-		after(time.Second, patrol)
+		if after(time.Second, patrol); task.Sharded {
+			emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.ShardedRemark})
+		}
 		go schedule()
 		defer func() {
 			if r := recover(); r != nil {

@@ -135,6 +135,10 @@ func warnOfLowerCase(t reflect.Type, depth int) {
 // The tester of 2026 starts a process for each server and calls it through sockets. The files in
 // build/tester replace both with the functions below.
 
+// Programs has the function that starts the services of each program, by the name of its package
+// without a final 1.
+var Programs = map[string]any{}
+
 // SetDispatch lets s use the handlers of another server.
 func (s *Server) SetDispatch(to *Server) { defer locked()(); s.handlers = to.handlers }
 

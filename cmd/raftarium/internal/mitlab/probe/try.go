@@ -41,10 +41,13 @@ func (e *ClientEnd) serverNumber() int {
 // beginTry records a request of the calling goroutine's operation, if it has one. The caller holds mu.
 func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	op, server := acting().currentOperation(), e.serverNumber()
+	if task.Sharded {
+		server = e.shardServer(op, args)
+	}
 	if server == tape.None {
 		return nil
 	}
-	if e.clerk, e.peer = acting().clerk, server; op == nil {
+	if e.clerk, e.peer = acting().clerk, server%tape.MaxServers; op == nil {
 		return nil
 	}
 	op.spring(job.LoseRequest)
@@ -107,7 +110,7 @@ func Propose(raft, command any) func(index, term int, leads bool) {
 	return func(index, term int, leads bool) {
 		found, _ := byRaft.Load(raft)
 		l, _ := found.(*life)
-		if !leads || !l.visible() || !task.Service || l.member >= tape.MaxServers { // only the first group has a history
+		if !leads || !l.visible() || !task.Service || l.member >= tape.MaxServers && !task.Sharded { // see oneHistory
 			return
 		}
 		at := caller(1)
@@ -115,7 +118,7 @@ func Propose(raft, command any) func(index, term int, leads bool) {
 		t := proposer(l, reflect.ValueOf(command))
 		o := t.identity()
 		o.Index, o.Term = index, term
-		emit(tape.Event{Kind: tape.Propose, Server: l.id, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
+		emit(tape.Event{Kind: tape.Propose, Server: l.member, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
 		if t != nil {
 			t.index, t.start, t.overtakable = index, at, overtaking
 		}

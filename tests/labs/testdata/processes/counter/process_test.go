@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"course/labrpc"
+	other "course/other1"
 	"course/raft"
 	tester "course/tester1"
 )
@@ -15,6 +16,9 @@ func TestRestart4B(t *testing.T) {
 		disks[i] = &tester.Persister{Persister: raft.MakePersister()}
 	}
 	for id := 1; id <= 3; id++ {
+		if tester.Start("other1d"); other.Limit != -1 {
+			t.Fatalf("the other program has the flag %d", other.Limit)
+		}
 		total := 0
 		tester.Run(network, disks, func(all []*tester.DaemonClnt) {
 			for try := 0; total == 0; try++ {

@@ -47,3 +47,9 @@ func Run(network *labrpc.Network, disks []*Persister, use func([]*DaemonClnt)) {
 		d.kill()
 	}
 }
+
+// Start starts a program without peers.
+func Start(program string, flags ...string) {
+	d, _ := runDaemon(nil, program, flags, "tester", 0, 0, nil)
+	d.init(&Persister{raft.MakePersister()})
+}

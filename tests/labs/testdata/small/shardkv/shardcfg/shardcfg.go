@@ -1,0 +1,4 @@
+// Package shardcfg maps keys to shards, as in the labs since 2025.
+package shardcfg
+
+func Key2Shard(key string) int { return len(key) }
