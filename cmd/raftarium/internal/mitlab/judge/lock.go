@@ -96,7 +96,7 @@ func (c *lockCall) String() string {
 // checkLocks adds the verdict on the lock. The results of the server in h are correct.
 func (v *Verdict) checkLocks(events []tape.Event, h *history) {
 	k := readLocks(events[:v.Place], h)
-	if len(k.calls) > 0 {
+	if slices.ContainsFunc(k.calls, func(c *lockCall) bool { return c.method == job.AcquireLock }) {
 		v.Judged = append(v.Judged, MutualExclusion)
 	}
 	switch {

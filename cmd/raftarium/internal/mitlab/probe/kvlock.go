@@ -61,6 +61,8 @@ func LockRelease(object any) func(...any) { return lockOf(object).call(job.Relea
 
 func lockOf(object any) *kvLock { defer locked()(); return byObject[object] }
 
+func (k *kvLock) acquired() bool { defer locked()(); return k.holds }
+
 func (k *kvLock) record(step string) {
 	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: k.id, Text: job.LockRemark + step + " " + k.name})
 }
@@ -134,6 +136,9 @@ func (u *user) useLock(acquire bool) {
 		case acquire == u.holds:
 		case acquire:
 			callWith(job.AcquireLock, u.lock.MethodByName(job.AcquireLock))
+			if k := lockOf(u.lock.Interface()); k == nil || !k.acquired() {
+				Refuse("Acquire cannot be observed, because it is not a method of *Lock.")
+			}
 			set(true)
 			time.Sleep(holdTime)
 		default:
