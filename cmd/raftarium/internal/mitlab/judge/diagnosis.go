@@ -389,7 +389,8 @@ func (d *diagnosis) fromState() bool {
 
 // missingEffect finds a committed write without which the result is correct.
 func (d *diagnosis) missingEffect() bool {
-	if !d.fromState() || d.wrong.call.Op.Method == tape.PutIf && !d.wrong.returned(tape.NoKey) {
+	// Another result of a write may be the saved one of an earlier request.
+	if !d.fromState() || d.wrong.writes() && !d.wrong.returned(tape.NoKey) {
 		return false
 	}
 	op := d.culprit(func(op *operation) bool {
