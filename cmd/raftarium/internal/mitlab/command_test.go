@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
 )
 
 func command(t *testing.T, args ...string) (status int, output string) {
@@ -40,6 +41,41 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 		if status, out := command(t, args...); status != cli.StatusMisuse || !strings.Contains(out, want) {
 			t.Errorf("%v: status %d, want %q in:\n%s", args, status, want, out)
 		}
+	}
+}
+
+func TestSnapshotsNeedAllPartsOfTheirInterface(t *testing.T) {
+	for _, c := range []struct {
+		edits []string
+		want  string
+	}{
+		{nil, "2021 to 2024"},
+		{[]string{"SnapshotValid", "UseSnapshot"}, "2020 or earlier"},
+		{[]string{"Snapshot(index int, image []byte)", "Snapshot(image []byte, index int)"}, "2020 or earlier"},
+	} {
+		if tree := must(build.Find(edited(t, c.edits...))); tree.Version() != c.want || tree.Snapshots() != (c.edits == nil) {
+			t.Errorf("%q: interface of %s, snapshots %v", c.edits, tree.Version(), tree.Snapshots())
+		}
+	}
+}
+
+func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
+	for _, written := range []bool{true, false} {
+		dir := edited(t)
+		if name := filepath.Join(dir, "kvraft", "server.go"); !written {
+			must(0, os.WriteFile(name, []byte(strings.ReplaceAll(string(must(os.ReadFile(name))), "s.node.Snapshot(", "println(")), 0o666))
+		}
+		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
+		if r.selectPackage(); r.skips(restoreTest) == written {
+			t.Errorf("with snapshots %v, skips is %v", written, written)
+		}
+	}
+}
+
+func TestTheComplaintsOfLabgobAreWarnings(t *testing.T) {
+	const complaint = "labgob error: lower-case field db of state in RPC or persist/snapshot will break your Raft"
+	if w := testerWarnings("=== RUN\n"+complaint+"\npanic: EOF\n", nil); len(w) != 1 || !slices.Equal(w[0].Lines, []string{complaint}) {
+		t.Errorf("warnings: %v", w)
 	}
 }
 

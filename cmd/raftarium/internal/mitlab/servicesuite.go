@@ -60,6 +60,7 @@ func (p *plan) reconnect() *plan { return p.reach(c1, everyone).complete(c1, job
 func basic(p *plan) {
 	p.do(job.Elect).complete(c1, job.Get, job.Append, job.Get, job.Put, job.Append, job.Get)
 	p.complete(c2, job.Get, job.Append, job.Fill).complete(c1, job.Get)
+	p.complete(c1, job.Stale, job.Get)
 }
 
 func retry(p *plan) {
@@ -99,12 +100,17 @@ func deposed(p *plan) {
 	p.reach(c3, everyone).complete(c3)
 }
 
-func concurrent(p *plan) {
-	p.do(job.Elect)
+func concurrent(p *plan) { p.do(job.Elect).crowd(job.Append, job.Get, job.Append) }
+
+// crowd lets all clerks start some operations at once, and then random ones: first without lost
+// messages, and then with them.
+func (p *plan) crowd(ops ...job.Op) {
 	for _, loss := range []int{0, 1e5} {
 		p.set(job.Loss, loss).set(job.Delay, loss/5000)
 		for clerk := range job.Clerks {
-			p.set(job.Append, clerk).set(job.Get, clerk).set(job.Append, clerk)
+			for _, op := range ops {
+				p.set(op, clerk)
+			}
 		}
 		p.set(job.Load, 30).wait(800, 1200).settle()
 	}
@@ -113,6 +119,11 @@ func concurrent(p *plan) {
 func overtaken(p *plan) {
 	p.do(job.Elect).complete(c1, job.Put).set(job.Overtake, 1).complete(c1, job.Append, job.Get).set(job.Overtake, 0)
 	p.set(job.Stall, 30).set(job.Load, 60).wait(4000, 5000).set(job.Stall, 0).settle()
+	// The leader restarts and leads again. It applies its old entries only with the next one, whose
+	// handler already waits. That request needs another result than the first of the test.
+	// While it is alone, its term gets ahead of the others'.
+	p.on(job.Crash, everyone).on(job.Restart, leader).set(job.Hold, 0).wait(3000, 3500).on(job.Restart, everyone)
+	p.do(job.Reelect).do(job.Release).complete(c1, job.Stale, job.Get)
 }
 
 func restore(p *plan) {

@@ -14,6 +14,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -100,10 +101,7 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 	if t.modFile == "" {
 		files[filepath.Join(t.Root, "go.mod")] = "module " + t.prefix + "\n\ngo 1.21\n"
 	}
-	service := ""
-	if t.IsService(o.Package) {
-		service = o.Package
-	}
+	service := t.observed(o.Package)
 	for _, pkg := range t.closure(o.Package) {
 		if err := t.syntax(pkg); err != nil {
 			return nil, err
@@ -155,11 +153,7 @@ func withLanguage(text string) string {
 func (t *Tree) entryPoint(pkg string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "package %s\nimport \"testing\"\nimport %s %q\n", strings.TrimSuffix(t.files(pkg)[0].ast.Name.Name, "_test"), hook, t.prefix+"/labrpc")
-	server := t.function(pkg, func(d *ast.FuncDecl) bool {
-		return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
-			strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
-	})
-	if server != nil && t.processes() {
+	if server := t.function(pkg, startsProgram); server != nil && t.processes() {
 		fmt.Fprintf(&b, "import %stester %q\nfunc init() { %[1]stester.RaftariumServer = %[3]s }\n", job.Prefix, t.prefix+"/tester1", server.Name.Name)
 	}
 	fmt.Fprintf(&b, "func %s(t *testing.T) {\n%s.Main(t, map[string]func(*testing.T){\n", EntryPoint, hook)
@@ -167,6 +161,12 @@ func (t *Tree) entryPoint(pkg string) string {
 		fmt.Fprintf(&b, "%q: %[1]s,\n", name)
 	}
 	return b.String() + "})\n}\n"
+}
+
+// startsProgram reports whether a function starts the services of a process, since 2026.
+func startsProgram(d *ast.FuncDecl) bool {
+	return d.Recv == nil && d.Name.IsExported() && d.Type.Params.NumFields() == 5 &&
+		strings.HasSuffix(types.ExprString(d.Type.Params.List[0].Type), ".TesterClnt")
 }
 
 // writeOverlay returns the file for -overlay, and the original path of each file that backs it.
@@ -208,6 +208,8 @@ func (t *Tree) explain(out string, backing map[string]string) error {
 		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
 	case strings.Contains(out, "GOPROXY=off") || strings.Contains(out, "missing go.sum entry"):
 		return fmt.Errorf("the lab needs a module that is not on this machine, and raftarium downloads nothing: run `go mod download all` in %s once\n%s", t.Root, text)
+	case strings.Contains(out, "no required module provides"):
+		text += "\n" + t.downloadAdvice(out)
 	case strings.Contains(out, "inconsistent vendoring"):
 		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", t.Root)
 	case !ours && !theirs:
@@ -216,4 +218,18 @@ func (t *Tree) explain(out string, backing map[string]string) error {
 		text += "\nraftarium replaces labrpc, and needs the course's tester. If you changed labrpc, config.go or another file of the course, restore it."
 	}
 	return &CompileError{text}
+}
+
+// downloadAdvice returns the commands that add the modules which the output of a build misses.
+func (t *Tree) downloadAdvice(out string) string {
+	var missing []string
+	for _, m := range regexp.MustCompile(`no required module provides package ([\w./~+-]+)`).FindAllStringSubmatch(out, -1) {
+		missing = append(missing, m[1])
+	}
+	slices.Sort(missing)
+	commands := "`go get " + strings.Join(slices.Compact(missing), " ") + "`"
+	if t.modFile == "" {
+		commands = "`go mod init " + t.prefix + "` and " + commands
+	}
+	return fmt.Sprintf("raftarium downloads nothing: run %s in %s once", commands, t.Root)
 }

@@ -51,6 +51,7 @@ type Verdict struct {
 	// Calls of the operations that contradict each other, or of the one that does not return.
 	Cause, Layer string
 	Operations   []*tape.Event
+	Group        int // of a sharded service: the Raft group that has served the wrong result
 	// Facts has the event that a line of the failure describes.
 	Facts map[string]*tape.Event
 	// Judged has the properties that were checked in the whole run, and for which it had data.
@@ -96,6 +97,7 @@ type (
 
 type judge struct {
 	ordered       bool // the tape has all applies, in the order of their arrival
+	single        bool // the server has no Raft
 	size          int
 	servers       [tape.MaxServers]server
 	sent          []*tape.Event
@@ -120,6 +122,7 @@ type judge struct {
 	committed map[int]commitment
 	commit    int // highest commit index of any server
 	applies   map[int]*tape.Event
+	wire      *wire // nil if the struct shows the log, or the requests cannot be trusted
 }
 
 // Check judges the events of a run. It removes unconfirmed values from their states. ours reports
@@ -129,6 +132,9 @@ func Check(events []tape.Event, ours bool) Verdict {
 	j := &judge{
 		ordered: ours, facts: v.Facts, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
 		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
+	}
+	if slices.Contains(v.Unread, "log") {
+		j.wire = newWire(events)
 	}
 	for i := range events {
 		if m := events[i].Message; m != nil {
@@ -155,8 +161,8 @@ func Check(events []tape.Event, ours bool) Verdict {
 	}
 	judged := map[string]bool{
 		ElectionSafety:     len(j.leaders) > 0,
-		LogMatching:        read("log") && len(j.entries) > 0,
-		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0,
+		LogMatching:        read("log") && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
+		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
 		StateMachineSafety: len(j.applies) > 0,
 		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
 		job.Progress:       ours,
@@ -173,7 +179,7 @@ func (j *judge) step(e *tape.Event) {
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
 		s.bootApplied, s.applies = 0, 0
 	case tape.Remark:
-		if e.Text == job.AppliedRemark {
+		if j.single = j.single || e.Text == job.SingleRemark; e.Text == job.AppliedRemark {
 			j.servers[e.Server].bootApplied = e.N
 		}
 	case tape.Crash:
@@ -189,12 +195,13 @@ func (j *judge) step(e *tape.Event) {
 		j.change(e)
 	case tape.Apply:
 		j.apply(e)
+		j.appliesShown(e)
 	case tape.Restore:
 		j.servers[e.Server].applied, j.servers[e.Server].restored = e.N, true
 	case tape.Stall:
 		j.stall(e)
 	case tape.Found:
-		if j.failure = e.Finding; e.Finding.Rule == job.Progress {
+		if j.failure = e.Finding; e.Finding.Rule == job.Progress && !j.single {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
 		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
 			log := &j.servers[e.Server].log
@@ -263,6 +270,7 @@ func (j *judge) send(e *tape.Event) {
 		j.unreadReplies = j.unreadReplies || request.RPC != tape.Other
 	case m == request && m.RPC != tape.RequestVote:
 		j.leads(e)
+		j.shows(e)
 	case !m.OK:
 	case m.RPC == tape.RequestVote:
 		j.grants(e, request.Term)

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,6 +22,7 @@ const (
 const (
 	RaftLayer    = "Raft"
 	ServiceLayer = "service"
+	LockLayer    = "lock"
 	UnknownLayer = "Raft or service"
 )
 
@@ -34,19 +36,36 @@ const (
 	EarlyReply     = "success before the entry is applied"
 	NoEntry        = "success without an entry"
 	NoEffect       = "an applied entry is missing from the result"
+	LostState      = "an applied entry is missing from the result, after a snapshot with it is restored"
+	IgnoredVersion = "success, but the key has another version"
+	OldResult      = "the result of an entry from before the server's restart"
 	DefiniteError  = "a definite error where ErrMaybe is due"
 	LateWaiter     = "the entry is applied before its handler waits"
 	MissedApply    = "the index is applied, but its handler still waits"
 )
 
+// The causes that only the single server has.
+const (
+	BothTries  = "two tries of one operation both took effect"
+	NoArrival  = "success, but no try has reached the server"
+	LostWrite  = "a completed write is missing from the result"
+	LaterValue = "a retry returns a later value than the first try"
+)
+
+// withoutLog has the names of some causes for the single server.
+var withoutLog = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
+
 // CheckService adds the verdict on the clerks' operations to that of Check. Only calls and results
 // decide it. The requests and entries, which can be traced wrongly, only explain a failure.
 func (v *Verdict) CheckService(events []tape.Event) {
 	h := readHistory(events[:v.Place])
+	wrong, decided := h.firstWrong()
+	if h.single && wrong == nil {
+		defer v.checkLocks(events, h)
+	}
 	if len(h.operations) == 0 {
 		return
 	}
-	wrong, decided := h.firstWrong()
 	if v.Judged = append(v.Judged, job.Progress); decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
@@ -56,13 +75,17 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	v.Judged = slices.Compact(v.Judged)
 	switch {
 	case wrong != nil:
-		v.Place = wrong.to + 1
-		d := diagnose(readHistory(events[:v.Place]), wrong.to)
+		d := diagnose(readHistory(events[:wrong.to+1]), wrong.to)
+		if (d.cause == "" || d.cause == LaterValue) && d.rule == Linearizability && wrong.writes() {
+			d = cmp.Or(h.diagnoseLater(events, wrong), d)
+		}
+		wrong, v.Place = d.wrong, d.wrong.to+1
 		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: "§8", Text: d.text}}
 		if wrong.answered != nil {
-			v.Failure.Server = wrong.answered.reply.Server
+			v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
 		}
 		v.explain(&d.explanation)
+	case h.groups != nil: // a clerk may wait for a group that is down, or for a shard
 	case v.Failure != nil:
 		for _, op := range h.operations {
 			if op.result == nil && strings.HasPrefix(v.Failure.Finding.Text, op.String()) {
@@ -73,6 +96,36 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	default:
 		v.Warnings = append(v.Warnings, h.lateWaiter()...)
 	}
+}
+
+// diagnoseLater looks for the cause of a write's wrong result in the next wrong result on its key.
+// ErrVersion fits nearly all states, but the Get that usually follows reveals one. It returns nil
+// if it finds no cause.
+func (h *history) diagnoseLater(events []tape.Event, first *operation) *diagnosis {
+	next, _ := firstWrong(h.doubt(first))
+	if next == nil || next == first {
+		return nil
+	}
+	h = readHistory(events[:next.to+1])
+	first = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.to == first.to })]
+	h.doubt(first)
+	d := diagnose(h, next.to)
+	if d.cause == "" {
+		return nil
+	}
+	d.result(first)
+	return d
+}
+
+// doubt ignores the refusals of the Puts on a key and the values of its Appends, from the result of
+// first on. It returns the operations on this key.
+func (h *history) doubt(first *operation) (list []*operation) {
+	for _, op := range h.operations {
+		if op.call.Op.Key == first.call.Op.Key {
+			op.doubted, list = op.writes() && op.to >= first.to && (!op.returned(tape.OK) || op.returnsOld), append(list, op)
+		}
+	}
+	return list
 }
 
 // explain puts an explanation before the lines of the failure.
@@ -93,7 +146,7 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	}
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
-		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() {
+		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() || op.findsMissingKey() {
 			consider(op)
 		}
 	}
@@ -114,13 +167,18 @@ func (op *operation) invalid() bool {
 	return op.returned(tape.Uninterpreted) || !op.writes() && (op.returned(tape.WrongVersion) || op.returned(tape.Maybe))
 }
 
+// findsMissingKey reports whether a Get returns OK with the state of a key that has no version yet.
+func (op *operation) findsMissingKey() bool {
+	return !op.writes() && op.returned(tape.OK) && op.result.Text != "" && op.result.Op.Version == 0 && op.result.Op.Value == ""
+}
+
 // explainWait describes an operation that does not return.
 func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 	const recently = 10 * time.Second
 	e := &explanation{history: h}
 	e.story(op)
-	if failure.Finding.Rule == job.Deadlock {
-		return e // the holders of the locks decide the layer
+	if failure.Finding.Rule == job.Deadlock || h.single {
+		return e // the holders of the locks decide the layer, if there are two
 	}
 	e.layer = UnknownLayer
 	if len(op.tries) == 0 {
@@ -162,7 +220,7 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 // of its server, which still leads after that time. Otherwise it returns nil.
 func (h *history) starved(op *operation, at time.Duration) *try {
 	for _, t := range op.tries {
-		if h.committed(t) && h.applied[t.index()].At < at && t.life.last < t.index() && t.life.replicated != nil && t.life.replicated.At > at {
+		if h.committed(t) && t.life.applied[t.index()].At < at && t.life.last < t.index() && t.life.replicated != nil && t.life.replicated.At > at {
 			return t
 		}
 	}
@@ -172,7 +230,7 @@ func (h *history) starved(op *operation, at time.Duration) *try {
 // uncommitted returns a try from before a time whose leader replicates after it without a commit, or nil.
 func (h *history) uncommitted(op *operation, at time.Duration) *try {
 	for _, t := range op.tries {
-		if t.start == nil || t.start.At > at || h.applied[t.index()] != nil {
+		if t.start == nil || t.start.At > at || t.life.applied[t.index()] != nil {
 			continue
 		}
 		if sent := t.life.replicated; sent != nil && sent.At > at && sent.Message.Term == t.start.Op.Term && sent.Message.Commit < t.index() {

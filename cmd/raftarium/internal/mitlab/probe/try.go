@@ -41,14 +41,20 @@ func (e *ClientEnd) serverNumber() int {
 // beginTry records a request of the calling goroutine's operation, if it has one. The caller holds mu.
 func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	op, server := acting().currentOperation(), e.serverNumber()
+	if task.Sharded {
+		server = e.shardServer(op, args)
+	}
 	if server == tape.None {
 		return nil
 	}
-	if e.clerk, e.peer = acting().clerk, server; op == nil {
+	if e.clerk, e.peer = acting().clerk, server%tape.MaxServers; op == nil {
 		return nil
 	}
+	op.spring(job.LoseRequest)
 	if op.tries++; e.target() == nil {
-		op.cutOff = now()
+		if op.cutOff = now(); task.Single {
+			lastFault = now()
+		}
 	}
 	t := &try{op: op, number: op.tries, server: server}
 	t.record(tape.Request, fieldsText(args), at.String())
@@ -71,16 +77,20 @@ func (t *try) record(kind tape.Kind, text, at string) {
 // backoff returns the additional latency of a try. Many clerks retry without a pause, and would
 // fill the tape while there is no leader. The course's tests keep their timing until they hang.
 func (t *try) backoff() time.Duration {
-	if t == nil || task.Course && now()-t.op.began < progressBound {
+	switch {
+	case t == nil:
 		return 0
+	case task.Course && now()-t.op.began < progressBound:
+		return t.op.lock.backoff()
 	}
-	return time.Duration(min(t.number/4, 20)) * time.Millisecond
+	return t.op.lock.backoff() + time.Duration(min(t.number/4, 20))*time.Millisecond
 }
 
 func (t *try) arrive(l *life, method string) {
 	if t != nil && l.visible() {
 		t.handler, handlers = l, append(handlers, t)
 		t.record(tape.RequestArrives, "", handlerSites[method].String())
+		t.op.spring(job.LoseReply)
 	}
 }
 
@@ -100,7 +110,7 @@ func Propose(raft, command any) func(index, term int, leads bool) {
 	return func(index, term int, leads bool) {
 		found, _ := byRaft.Load(raft)
 		l, _ := found.(*life)
-		if !leads || !l.visible() || !task.Service || l.member >= tape.MaxServers { // only the first group has a history
+		if !leads || !l.visible() || !task.Service || l.member >= tape.MaxServers && !task.Sharded { // see oneHistory
 			return
 		}
 		at := caller(1)
@@ -108,7 +118,7 @@ func Propose(raft, command any) func(index, term int, leads bool) {
 		t := proposer(l, reflect.ValueOf(command))
 		o := t.identity()
 		o.Index, o.Term = index, term
-		emit(tape.Event{Kind: tape.Propose, Server: l.id, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
+		emit(tape.Event{Kind: tape.Propose, Server: l.member, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
 		if t != nil {
 			t.index, t.start, t.overtakable = index, at, overtaking
 		}
