@@ -87,6 +87,7 @@ var directions = []struct {
 }{
 	{"", nil}, // the folder of go.mod
 	{"internal", []string{"raft"}},
+	{"internal/history", []string{"netsim", "netsim/cluster/check", "netsim/cluster/script/plain"}},
 	{"raft", nil},
 	{"raft/core", []string{"raft"}},
 	{"kv", []string{"raft", "kv/internal/varint"}},

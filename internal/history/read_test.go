@@ -1,0 +1,156 @@
+package history
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"unicode/utf16"
+)
+
+const example = "c1  0  4  put x 1\nc2  1  -  append x 2\nc3  5  6  get x -> 12\nc1  7  8  get x -> ?\n"
+
+func answer(t testing.TB, text string) *Answer {
+	t.Helper()
+	h, err := Read(text)
+	if err != nil {
+		t.Fatalf("%v in:\n%s", err, text)
+	}
+	return h.Check()
+}
+
+func said(a *Answer) string { return a.Verdict() + "\n" + strings.Join(a.Explanation(20), "\n") }
+
+func table(h *History) (text string) {
+	for _, o := range h.Ops {
+		text += fmt.Sprintln(o.Client, o.Start, o.End, &o)
+	}
+	return text
+}
+
+func TestTablesAsPeopleSaveThem(t *testing.T) {
+	wide := "\xff\xfe"
+	for _, u := range utf16.Encode([]rune(example)) {
+		wide += string([]byte{byte(u), byte(u >> 8)})
+	}
+	sample, err := os.ReadFile("testdata/table.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "c1 0 4 Put(x,1)\nc2 1 - Append(x,2)\nc3 5 6 Get(x)=12\nc1 7 8 Get(x)=?\n"
+	for _, text := range []string{
+		example, want, wide, string(sample), "\ufeff" + strings.ReplaceAll(example, "\n", "\r\n"), strings.ReplaceAll(example, " ", "\u00a0"),
+		"Question 3 (5 points)\n\n" + example + "Is this history linearizable?",
+		"Client;Start;End;Operation\nc1;0;4;put x 1;\n;;;\nc2;1;–;append x 2\nc3;5;6;\"get x -> \"\"12\"\"\"\nc1;7;8;get x → ?",
+		"client,start,end,op,key,value,result\nc1,0,4,put,x,1,ok\nc2,1,-,append,x,2,\nc3,5,6,get,x,,12\nc1,7,8,get,x,,?",
+		`"c1","0","4","put","x","1"` + "\n" + `"c2 1 - append x 2"` + "\n" + `"c3","5","6","get x -> 12"` + "\n" + `"c1","7","8","get","x","","?"`,
+		"| client | start | end | operation |\n|---|---|---|---|\n| c1 | 0 | 4 | `Wx1` |\n| c2 | 1 | - | Ax2 |\n| c3 | 5 | 6 | Rx12 |\n|c1|7|8|Rx?|",
+		"c1: [0, 4.0] WRITE(x, 1) # first\nc2: [1, ∞) Append(“x”, “2”)\nc3: [5, 6] R(x):12\nc1: [7, 8] read x returns ?",
+	} {
+		if got := table(answer(t, text).History); got != want || !Is(text) {
+			t.Errorf("%q is read as:\n%s", text, got)
+		}
+	}
+}
+
+func TestDiagramsTakeTheirTimesFromTheColumns(t *testing.T) {
+	for text, want := range map[string]string{
+		"C1: |-Wx1-|  |--Rx2--|":                               "C1 5 11 Put(x,1)\nC1 14 22 Get(x)=2\n",
+		"|-Wx1-||Rx?|\n  ├─Get(x) -> 1─┤ (a retry)":            "C1 1 7 Put(x,1)\nC1 8 12 Get(x)=?\nC2 3 17 Get(x)=1\n",
+		"A: |-Wx1-...  |-Rx\"\"-|\nB:  [--cas(x,1,2)-->":       "A 4 - Put(x,1)\nA 15 22 Get(x)=\"\"\nB 5 - CAS(x,1,2)\n",
+		"C1:\t|-put x a v0 -> ErrMaybe-|\nC2:\t |-Rx-… # lost": "C1 9 34 Put(x,a,v0)=ErrMaybe\nC2 10 - Get(x)\n",
+	} {
+		if got := table(answer(t, text).History); got != want || !Is(text) {
+			t.Errorf("%q is read as:\n%s", text, got)
+		}
+	}
+}
+
+func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
+	for text, want := range map[string]string{
+		"":                                              "there is no operation",
+		"c1 4 0 put x 1":                                "line 1: the end 0 is before the start 4",
+		"c1 0 4ms put x 1":                              `the end is "4ms"`,
+		example + "c1 9 put x 1":                        "line 5: found",
+		example + "c1 9ms 10ms put x 1":                 "line 5: found",
+		example + "History B\n" + example:               `line 5: found "History B"`,
+		"All keys start at 0.\n" + example:              "seems to state an initial value",
+		"client end start op\n" + example:               "columns must be in this order",
+		"initial X 0\n" + example:                       "no operation uses the key X",
+		example + "c1 9 9 put X 1":                      "differ only in case",
+		example + "C1: |-Wx1-|":                         "either a table or a diagram",
+		"c0,#DIV/0!,4,put x 1\n" + example:              "line 1: found",
+		"c1 0 4 put x 1\x00":                            "a control character",
+		"c1 0 4 apend x 1":                              `found "apend"`,
+		"c1 0 4 put x -> ok":                            "an argument is missing",
+		"c1 0 4 get x ->":                               "no result",
+		"c1 0 - get x -> 1":                             "has no end",
+		"c1 0 4 get x -> 1,2":                           "two parts",
+		"c1 0 4 get x -> timeout":                       "its end is -",
+		"c1 0 4 append x 1 -> 1":                        "cannot have the result",
+		"c1 0 4 cas x 0 1 -> 0":                         "cannot have the result",
+		"c1 0 4 put x 1 -> ErrMaybe":                    "needs the version",
+		"c1 0 4 put x \"1":                              "quote",
+		"initial x a\nc1 0 4 put x b v1 -> OK":          "`initial x a v1`",
+		"C1: |-Wx1-|-Rx1-|":                             "its own two bars",
+		"C1: |-Wfoo1-|":                                 `found "Wfoo1"`,
+		"C1: |-Wx1-|\nC1: |-Rx1-|":                      "already has line 1",
+		"C1: |-Wx1-|\nC2:\t\t|-Rx1-|":                   "width of a tab",
+		"C1: |—Wx1—|\nC2:         |-Rx1-|":              "a long dash",
+		"  Wx1\n|-----|":                                `line 1: found "Wx1"`,
+		strings.Repeat("c 0 1 put x 1\n", maxOps+1):     "at most 256 operations",
+		"c 0 1 put x " + strings.Repeat("1", maxLine+1): "a line has at most",
+	} {
+		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%.80q: got %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestLogsAndScenariosAreNoHistories(t *testing.T) {
+	for _, text := range []string{"S1: 1 1 2\nS2: 1 1", "| S1 | 1 | 2 |\n|---|---|", "S1 [1, 1, 2]", "at 1.6s append c1 x a\nat 2s partition s1 | s2", "# C1: |-Wx1-|", "a | 1 | 1\nb | 1"} {
+		if Is(text) {
+			t.Errorf("%q is taken for a history", text)
+		}
+	}
+}
+
+func TestAnswersGiveTheirReasons(t *testing.T) {
+	for _, c := range [][]string{
+		{example, "Yes", "c1's Get(x) must be 12", "2. At time 2, c2's Append(x,2): x is 12", "final value of x must be 12"},
+		{"c1 0 1 put x 1\nc2 2 - put x 2\nc1 3 4 get x -> ?", "can be 1 or 2", "it never takes effect"},
+		{"c1 0 1 put x 1\nc2 1 2 get x -> \"\"", "Yes"},
+		{"c1 0 1 put x 1\nc1 1 2 get x -> nil", "Yes", "overlap, although they have one client"},
+		{"C1: |-Wx1-| |-Wx2-|\nC2:                 |-Rx1-|", "No", "C1's Put(x,2) takes effect between C1's Put(x,1) and this Get", "can return only 2, not 1"},
+		{"c1 0 9 put x 1\nc2 1 2 get x 1\nc3 3 4 get x \"\"", "No", "c2's Get(x)=1 saw c1's Put(x,1), and returned before c3's", "Each of them is needed"},
+		{"c1 0 9 append x a\nc2 1 2 get x aa", "No", "contains c1's Append(x,a) more than once"},
+		{"c1 0 1 append x a\nc2 2 3 append x b\nc3 0 9 get x ba", "No", "opposite order"},
+		{"c1 0 1 get x 1\nc2 2 3 put x 1", "No", "cannot see that write"},
+		{"|-Rx0-| |-Wx1-|", "No", "add the line `initial x 0`. The history is then linearizable."},
+		{"Initially, x = 0.\n|-Rx0-| |-Wx1-|", "Yes"},
+		{"initial x 0\nc1 0 3 cas x 0 1 -> ok\nc2 1 2 cas x 0 2 -> true", "No", "can return only fail, not ok"},
+		{"c1 0 3 put x a v0 -> OK\nc2 1 2 put x b v0 -> OK", "No", "Only one Put can succeed with version 0"},
+		{"c1 0 3 put x a v0 -> ErrMaybe\nc2 1 2 Put(x, b, 0) -> ?\nc1 4 5 get x -> ?", "can be ErrVersion or OK", "can be a v1 or b v1", "answered alone", "MIT labs"},
+		{"Quiz\n" + example, "line 1 has no operation"},
+	} {
+		got := said(answer(t, c[0]))
+		for _, want := range c[1:] {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s\n%s\nwant %q", c[0], got, want)
+			}
+		}
+	}
+}
+
+func FuzzRead(f *testing.F) {
+	f.Add(example)
+	f.Add("initial x 0 v1\nC1: |-Wx1-…  |-cas(x,1,2)=?-|\n\t[-put x a v0 -> OK-] (a)")
+	f.Fuzz(func(t *testing.T, text string) {
+		Is(text)
+		if h, err := Read(text); err == nil {
+			if got := said(h.checkWithin(10_000)); strings.ContainsRune(got, '\x1b') {
+				t.Errorf("%q has an escape", got)
+			}
+		}
+	})
+}

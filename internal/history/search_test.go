@@ -1,0 +1,308 @@
+package history
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/tests/slow"
+)
+
+// plainOp is an operation of the plain enumeration, which shares no code with the search. The end -1 is
+// no reply.
+type plainOp struct {
+	start, end, version           int
+	verb, key, old, value, result string
+}
+
+type plainKey struct {
+	value   string
+	version int
+}
+
+type plainHistory struct {
+	ops      []plainOp
+	initial  map[string]plainKey
+	versions bool
+}
+
+func (p *plainHistory) show(k plainKey) string {
+	switch {
+	case p.versions && k.version == 0:
+		return "ErrNoKey"
+	case p.versions:
+		return fmt.Sprint(k.value, " v", k.version)
+	case k.value == "":
+		return `""`
+	}
+	return k.value
+}
+
+func (p *plainHistory) run(o plainOp, keys map[string]plainKey) (result string) {
+	k := keys[o.key]
+	switch o.verb {
+	case "get":
+		return p.show(k)
+	case "append":
+		o.value = k.value + o.value
+	case "cas":
+		if result = "ok"; k.value != o.old {
+			return "fail"
+		}
+	case "vput":
+		if result = "OK"; k.version == 0 && o.version > 0 {
+			return "ErrNoKey"
+		} else if k.version != o.version {
+			return "ErrVersion"
+		}
+	}
+	keys[o.key] = plainKey{o.value, k.version + 1}
+	return result
+}
+
+// valid replays an order. It returns the outcomes, or nil if the order breaks a result or real time.
+func (p *plainHistory) valid(order []int) (outcomes []string) {
+	keys := maps.Clone(p.initial)
+	for i, o := range p.ops {
+		if o.end >= 0 && !slices.Contains(order, i) {
+			return nil
+		}
+	}
+	for n, i := range order {
+		o := p.ops[i]
+		for _, later := range order[n+1:] {
+			if end := p.ops[later].end; end >= 0 && end < o.start {
+				return nil
+			}
+		}
+		if got := p.run(o, keys); o.result == "?" {
+			outcomes = append(outcomes, fmt.Sprint(i, "=", got))
+		} else if o.end >= 0 && o.result != "ErrMaybe" && got != o.result {
+			return nil
+		}
+	}
+	for _, o := range p.ops {
+		outcomes = append(outcomes, o.key+"="+p.show(keys[o.key]))
+	}
+	return outcomes
+}
+
+// enumerate tries each permutation of each subset, with all keys together.
+func (p *plainHistory) enumerate() []string {
+	all := map[string]bool{}
+	var try func(order []int)
+	try = func(order []int) {
+		for _, o := range p.valid(order) {
+			all[o] = true
+		}
+		for i := range p.ops {
+			if !slices.Contains(order, i) {
+				try(append(order, i))
+			}
+		}
+	}
+	try(make([]int, 0, len(p.ops)))
+	return slices.Sorted(maps.Keys(all))
+}
+
+func (p *plainHistory) String() string {
+	var b strings.Builder
+	for i, o := range p.ops {
+		end, verb, version := "-", o.verb, ""
+		if o.end >= 0 {
+			end = fmt.Sprint(o.end)
+		}
+		if verb == "vput" {
+			verb, version = "put", fmt.Sprint("v", o.version)
+		}
+		if o.verb == "cas" && o.old == "" {
+			o.old = `""`
+		}
+		if o.result != "" {
+			o.result = "-> " + o.result
+		}
+		fmt.Fprintln(&b, fmt.Sprint("c", i), o.start, end, verb, o.key, o.old, o.value, version, o.result)
+	}
+	for key, k := range p.initial {
+		fmt.Fprintln(&b, "initial", key, p.show(k))
+	}
+	return b.String()
+}
+
+// randomHistory takes its results from one order, which may break real time, and then changes some.
+func randomHistory(r *rand.Rand) *plainHistory {
+	verbs := [][]string{{"get", "put"}, {"get", "append"}, {"get", "get", "put", "append"}, {"get", "put", "cas", "cas", "append"}, {"get", "vput", "vput"}}[r.IntN(5)]
+	p := &plainHistory{initial: map[string]plainKey{}, versions: verbs[1] == "vput"}
+	if r.IntN(3) == 0 {
+		p.initial["x"] = plainKey{"1", 1}
+	}
+	keys, two, unique := maps.Clone(p.initial), !p.versions && r.IntN(4) == 0, r.IntN(2) == 0
+	for i := range 2 + r.IntN(5) {
+		o := plainOp{start: i + r.IntN(6), verb: verbs[r.IntN(len(verbs))], key: "x", version: r.IntN(3)}
+		if o.end = o.start + r.IntN(4); i == 0 && p.versions {
+			o.verb = "vput"
+		} else if i > 0 && two && r.IntN(2) == 0 {
+			o.key = "y"
+		}
+		if o.verb != "get" {
+			if o.value = fmt.Sprint(1 + r.IntN(2)); unique {
+				o.value = fmt.Sprint(i + 2)
+			}
+		}
+		if o.verb == "cas" {
+			o.old = []string{"", "1", "2", keys[o.key].value}[r.IntN(4)]
+		}
+		if r.IntN(12) == 0 { // it takes effect twice
+			p.run(o, keys)
+		}
+		switch o.result = p.run(o, keys); {
+		case r.IntN(6) == 0:
+			o.end, o.result = -1, ""
+		case o.result != "" && r.IntN(5) == 0:
+			o.result = "?"
+		case o.verb == "vput" && r.IntN(3) == 0:
+			o.result = []string{"ErrMaybe", "ErrMaybe", "OK"}[r.IntN(3)]
+		}
+		p.ops = append(p.ops, o)
+	}
+	return p
+}
+
+func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
+	counts := map[string]int{}
+	for seed := range uint64(slow.Count(400, 30_000)) {
+		p := randomHistory(rand.New(rand.NewPCG(seed, 43)))
+		a, want := answer(t, p.String()), p.enumerate()
+		fail := func(format string, args ...any) {
+			t.Helper()
+			t.Fatalf("seed %d: %s\n%v%s", seed, fmt.Sprintf(format, args...), p, said(a))
+		}
+		var got []string
+		for _, o := range a.Results {
+			for _, v := range o.Values {
+				got = append(got, fmt.Sprint(o.Op, "=", v))
+			}
+		}
+		for _, o := range a.Finals {
+			for _, v := range o.Values {
+				got = append(got, o.Key+"="+v)
+			}
+		}
+		if slices.Sort(got); !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) || !slices.Equal(got, want) {
+			fail("the outcomes are %v, want %v", got, want)
+		}
+		counts[fmt.Sprint(a.Linearizable, " ", a.trap)]++
+		if a.Linearizable == check.No {
+			if wrong := p.checkProof(a.Proof); wrong != "" || !a.Minimal || !strings.Contains(a.Reason, "can return only") {
+				fail("the proof %v is wrong: %s", a.Proof, wrong)
+			}
+			continue
+		}
+		var order []int
+		for n, s := range a.Order {
+			if order = append(order, s.Op); s.Point < a.Ops[s.Op].Start || s.Point > a.Ops[s.Op].End || n > 0 && s.Point < a.Order[n-1].Point {
+				fail("point %d is wrong", n+1)
+			}
+		}
+		if p.valid(order) == nil {
+			fail("the order is not valid")
+		}
+		_, index := a.on("x")
+		if text, _ := a.explain("x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].constrains() })); text != "" {
+			fail("an argument refutes a linearizable history: %s", text)
+		}
+	}
+	if t.Log(counts); len(counts) < 4 {
+		t.Error("the histories are too similar")
+	}
+}
+
+// checkProof returns the fault of a set of results, or "" if it is a minimal contradiction.
+func (p *plainHistory) checkProof(proof []int) string {
+	for _, spared := range append([]int{-1}, proof...) {
+		q := *p
+		q.ops = slices.Clone(p.ops)
+		for i, o := range q.ops {
+			if o.result != "" && (i == spared || !slices.Contains(proof, i)) {
+				q.ops[i].result = "?"
+			}
+		}
+		if explained := q.enumerate() != nil; explained != (spared >= 0) {
+			return fmt.Sprintf("without result %d, an order exists: %v", spared, explained)
+		}
+	}
+	return ""
+}
+
+// overlapping returns n concurrent operations, with the values 1 to n.
+func overlapping(n int, verb string) (text string) {
+	for i := range n {
+		text += fmt.Sprintf("c%d 0 9 %s x %d\n", i, verb, i+1)
+	}
+	return text
+}
+
+func TestASmallLimitNeverGivesAWrongAnswer(t *testing.T) {
+	unknown := 0
+	for seed := range uint64(300) {
+		full := answer(t, randomHistory(rand.New(rand.NewPCG(seed, 44))).String())
+		a := full.checkWithin(budget(seed * 4))
+		if a.Linearizable == check.Unknown {
+			unknown++
+			continue
+		}
+		if a.Linearizable != full.Linearizable || a.Minimal && !slices.Equal(a.Proof, full.Proof) {
+			t.Fatalf("%s%s", a.Text, said(a))
+		}
+		want := append(full.Results, full.Finals...)
+		for i, o := range append(a.Results, a.Finals...) {
+			if o.Complete && len(o.Values) != len(want[i].Values) || slices.ContainsFunc(o.Values, func(v string) bool { return !slices.Contains(want[i].Values, v) }) {
+				t.Fatalf("%s%s", a.Text, said(a))
+			}
+		}
+	}
+	if unknown == 0 || unknown == 300 {
+		t.Errorf("%d answers are unknown", unknown)
+	}
+}
+
+func TestGeneratedQuestionsHaveEachTrapAndTheRightAnswer(t *testing.T) {
+	counts := map[string]int{}
+	for number := range uint64(slow.Count(24, 600)) {
+		a := Generate(number)
+		p := &plainHistory{initial: map[string]plainKey{}}
+		for _, o := range a.Ops {
+			end := int(o.End / unit % 1000)
+			if o.Pending() {
+				end = -1
+			}
+			p.ops = append(p.ops, plainOp{start: int(o.Start / unit), end: end, verb: []string{"get", "put", "append"}[o.Kind], key: o.Key, value: o.Value, result: o.Result})
+		}
+		if (p.enumerate() != nil) != (a.Linearizable == check.Yes) || Generate(number).Text != a.Text {
+			t.Fatalf("question %d:\n%s%s", number, a.Text, said(a))
+		}
+		counts[fmt.Sprint(a.Linearizable, " ", a.trap)]++
+	}
+	if t.Log(counts); len(counts) != 5 {
+		t.Error("want a yes, and a no for each trap")
+	}
+}
+
+func BenchmarkCheck(b *testing.B) {
+	for _, c := range [][2]string{
+		{"exam", example},
+		{"all-results-beyond-the-limit", overlapping(12, "append") + "c 10 11 get x -> ?"},
+		{"unknown", overlapping(30, "put") + "c 10 11 get x -> 1\nc 12 13 get x -> 2"},
+		{"no-near-the-limit", overlapping(14, "put") + "c 10 11 get x -> 1\nc 12 13 get x -> 2\nc 14 15 get x -> 0"},
+	} {
+		b.Run(c[0], func(b *testing.B) {
+			for b.Loop() {
+				answer(b, c[1])
+			}
+		})
+	}
+}
