@@ -30,6 +30,8 @@ const DefaultPage = "http://127.0.0.1:8777/"
 type Start struct {
 	// Scenario is the text of a scenario file, or "".
 	Scenario string
+	// History is the text of a history of clients, or "". An address with it describes no run.
+	History string
 	// At is the virtual time at which the scenario opens.
 	At time.Duration
 	// Events, if not 0, is the number of events up to At. The run then opens paused at exactly this
@@ -63,6 +65,9 @@ func (s Start) Encode() string {
 	packed := pack(s.Scenario)
 	add("digest", s.Digest, s.Digest != "")
 	add("s", packed, s.Scenario != "" && s.Digest == "")
+	if s.History != "" {
+		add("history", pack(s.History), true)
+	}
 	add("open", s.Open, s.Open != "")
 	add("step", strconv.Itoa(s.Step), s.Step > 0)
 	add("present", "1", s.Present)
@@ -99,6 +104,10 @@ func Parse(fragment string) (Start, error) {
 		case "s":
 			s.Scenario, damaged = scenario(value)
 			err = damaged
+		case "history":
+			if s.History, err = scenario(value); err != nil {
+				err = errors.New("the history in the address is damaged or cut off: copy the whole address")
+			}
 		case "at":
 			s.At, err = at(value)
 		case "until":

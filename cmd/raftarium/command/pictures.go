@@ -27,16 +27,25 @@ func pictures() cli.Pictures {
 	return p
 }
 
-func writePicture(ctx context.Context, w io.Writer, d cli.Drawing) (warning string, err error) {
+func drawPicture(ctx context.Context, d cli.Drawing) (*picture.Picture, error) {
+	theme := &ui.Light
+	if d.Dark {
+		theme = &ui.Dark
+	}
+	if d.History != nil {
+		return picture.History(d.History, theme), nil
+	}
 	view := picture.Views()[d.View]
 	subject, err := view.Open(ctx, d.Code, d.Scenario, travel.Moment{Events: d.Events, At: d.At}, d.Timed)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	if d.Dark {
-		subject.Theme = &ui.Dark
-	}
-	p, err := view.Draw(ctx, subject)
+	subject.Theme = theme
+	return view.Draw(ctx, subject)
+}
+
+func writePicture(ctx context.Context, w io.Writer, d cli.Drawing) (warning string, err error) {
+	p, err := drawPicture(ctx, d)
 	if err != nil {
 		return "", err
 	}

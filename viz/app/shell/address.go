@@ -19,6 +19,10 @@ import (
 type copyLink struct{}
 
 func (copyLink) apply(m *model) {
+	if m.showsWritten() {
+		copyHistoryLink{}.apply(m)
+		return
+	}
 	host, ok := m.host.(Linker)
 	if !ok {
 		save{}.apply(m)
@@ -51,7 +55,13 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	if err == nil && l == (link.Start{}) {
 		return
 	}
+	if err == nil && l.History != "" {
+		s.known(l)
+		openHistory{l.History, true}.apply(&s.model)
+		return
+	}
 	if err == nil {
+		closeWritten{}.apply(&s.model)
 		if f := s.known(l); f != nil {
 			s.restore(l, f, nil)
 			return

@@ -32,6 +32,8 @@ func (s *Shell) fillBand() {
 // cardNow returns the open card with the highest priority, or else the sentence.
 func (s *Shell) cardNow() card {
 	switch {
+	case s.showsWritten():
+		return s.writtenCard()
 	case s.alarm && !s.explainsAlarm():
 		return s.alarmCard()
 	case s.lesson != nil:

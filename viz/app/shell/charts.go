@@ -15,6 +15,7 @@ import (
 type charts struct {
 	space     spacePanel
 	histories historiesPanel
+	written   writtenPanel
 	pair      pairPanel
 
 	// window is the range of time that space-time and histories share. If it is zero, the view picks one.
@@ -39,7 +40,7 @@ const plotNode = "plot"
 const chartEvents = 512
 
 // timed reports whether the view has a time axis.
-func (m *model) timed() bool { return m.tab == tabSpace || m.tab == tabHistories }
+func (m *model) timed() bool { return m.tab == tabSpace || m.tab == tabHistories && !m.showsWritten() }
 
 // chartBudget returns the number of events that the view may replay in this frame.
 func (m *model) chartBudget() int {

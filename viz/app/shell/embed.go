@@ -14,7 +14,7 @@ func (copyFrame) apply(m *model) {
 		m.say("This program has no page that a frame could load.", true)
 		return
 	}
-	l, err := m.withRun(m.here().link)
+	l, err := m.withRun(m.inRun().link)
 	if err != nil {
 		m.say("The run cannot be written: "+err.Error(), true)
 		return

@@ -71,7 +71,7 @@ func (s *Shell) drawLibraryTop(r draw.Rect) {
 		title = 72
 	}
 	c.Text(draw.Point{X: cutLeft(&r, title).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
-	quiz := ui.Button{ID: s.on("library/practice", nextQuestion{}), Label: "Practice", Value: "exam questions about logs"}
+	quiz := ui.Button{ID: s.on("library/practice", nextQuestion{}), Label: "Practice", Value: "exam questions about logs and histories"}
 	cutRight(&r, between)
 	quizAt := cutRight(&r, c.ButtonWidth(quiz))
 	r.W = min(r.W-8, 420)

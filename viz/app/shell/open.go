@@ -69,6 +69,10 @@ func (m *model) take(f File) {
 		m.showError(f.Name+" was not opened", f.Err.Error())
 		return
 	}
+	if isHistory(f.Text) {
+		openHistory{text: f.Text}.apply(m)
+		return
+	}
 	Open{f.Name, f.Text}.apply(m)
 }
 

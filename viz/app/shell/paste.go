@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Paste takes a text from the clipboard: into the open field, or else as logs into the editor.
+// Paste takes a text from the clipboard: into the open field, as a history, or else as logs into the editor.
 type Paste struct{ Text string }
 
 func (i Paste) apply(m *model) {
@@ -23,6 +23,10 @@ func (i Paste) apply(m *model) {
 	}
 	editing := m.dialog == dialogLogs
 	if !editing && (m.dialog != noDialog || m.presenting) {
+		return
+	}
+	if !editing && isHistory(i.Text) {
+		openHistory{text: i.Text}.apply(m)
 		return
 	}
 	switch g, err := pastedLogs(i.Text); {

@@ -31,6 +31,14 @@ const tellEvery = TicksPerSecond / 2
 
 // here returns the present place.
 func (m *model) here() place {
+	if m.showsWritten() {
+		return place{m.travel.Current(), m.acts, link.Start{History: m.charts.written.answer.Text}}
+	}
+	return m.inRun()
+}
+
+// inRun returns the present place in the run.
+func (m *model) inRun() place {
 	l := link.Start{
 		At: min(m.view.Now.Duration(), link.MaxAt), Events: uint64(m.view.Events), Digest: m.shortDigest(),
 		Select: m.selected.ID(), Play: m.playing,
@@ -65,6 +73,7 @@ func (r *run) byName() bool { return r.origin.listed && !r.origin.modified && r.
 // withRun adds the run to a link, unless its name and step are enough.
 func (m *model) withRun(l link.Start) (_ link.Start, err error) {
 	switch current := m.travel.Current(); {
+	case l.History != "":
 	case m.byName() && l.Step > 0 && m.talk.future(l.Step-1) == current:
 	case m.byName() && l.Step == 0 && m.travel.Futures()[m.base.Current] == current:
 	default:

@@ -44,6 +44,9 @@ func (s *Shell) savePicture() {
 // viewPicture draws the contents of the view without its controls, in a size that does not depend on
 // the window. It returns nil if the view is empty.
 func (s *Shell) viewPicture() *picture.Picture {
+	if s.showsWritten() {
+		return picture.History(s.charts.written.answer, s.ctx.Theme)
+	}
 	c, o := &s.charts, scene.Options{Theme: s.themeNow(), Asking: s.asking()}
 	if s.tab == tabCluster {
 		return picture.Slide(&s.view, o, "", picture.Width, picture.Height, 16)

@@ -22,7 +22,7 @@ func (m *model) shelve() {
 	if m.acts == 0 {
 		return
 	}
-	s, err := shelved{Start: m.here().link}, error(nil)
+	s, err := shelved{Start: m.inRun().link}, error(nil)
 	if s.Scenario, err = m.scenarioText(); err != nil {
 		return
 	}

@@ -35,7 +35,7 @@ var views = [...]struct {
 	tabCluster:   {"cluster", "Cluster", "tab", func(m *model) panel { return &m.stage }},
 	tabKeys:      {"keys", "Service", "tab", func(m *model) panel { return &m.values }},
 	tabSpace:     {"space-time", "Space-time", "spacetime", func(m *model) panel { return &m.charts.space }},
-	tabHistories: {"histories", "Histories", "histories", func(m *model) panel { return &m.charts.histories }},
+	tabHistories: {"histories", "Histories", "histories", historiesView},
 	tabFutures:   {"futures", "Two futures", "compare", func(m *model) panel { return &m.charts.pair }},
 }
 

@@ -23,7 +23,7 @@ const atUsage = "open at this `time` of the run, like 1.5s; \"violation\" is one
 // isAddress reports whether an argument is a link, or its part after the "#". The name of an
 // existing file is not.
 func isAddress(arg string) bool {
-	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(`^\s*(https?://|#)|(^|#)(s|at|digest|event|open)=`).MatchString(arg) {
+	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(`^\s*(https?://|#)|(^|#)(s|at|digest|event|open|history)=`).MatchString(arg) {
 		return false
 	}
 	_, err := os.Lstat(arg)
@@ -39,6 +39,9 @@ func parseAddress(arg string) (link.Start, error) {
 	start, err := link.Parse(fragment)
 	if err != nil {
 		return start, misuse{err}
+	}
+	if start.History != "" {
+		return start, misusef("the address contains a history, not a run: give it to the command `history`, or open it in a browser")
 	}
 	if start.Scenario == "" && start.Open == "" {
 		return start, misusef(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)

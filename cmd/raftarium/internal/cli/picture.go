@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/internal/history"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -38,6 +39,8 @@ type Drawing struct {
 	Timed     bool
 	View      int // an index in Pictures.Views
 	Dark, PNG bool
+	// History, if not nil, is drawn in place of a run.
+	History *history.Answer
 }
 
 // pictureOptions contains the flags of `run` for pictures.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/internal/history"
 	"raftarium/netsim/cluster/practice"
 )
 
@@ -22,19 +23,28 @@ const mostQuestions = 5000 // on all sheets together
 type practiceOptions struct {
 	seed                uint32
 	questions, students int
+	histories           int
 	sheet               string
+}
+
+// practiceSheet has the questions of one student: first those about logs, then those about histories.
+type practiceSheet struct {
+	logs      []*practice.Question
+	histories []*history.Answer
 }
 
 func newPractice(p Program, s Streams) *cobra.Command {
 	var o practiceOptions
 	cmd := &cobra.Command{
 		Use:   "practice",
-		Short: "Generate exam questions about logs, with a key",
+		Short: "Generate exam questions about logs and histories, with a key",
 		Long: `practice generates questions of three kinds: can Raft produce these logs, can
-this server be the next leader, can this entry still be lost? The key follows all
-sheets. It explains each answer, and names a run that shows each "yes".`,
+this server be the next leader, can this entry still be lost? --histories adds a
+fourth: is this history linearizable? The key follows all sheets. It explains each
+answer, and names a run that shows each "yes" about logs.`,
 		Example: `  raftarium practice
   raftarium practice --seed 7041 --students 30 --sheet class.html
+  raftarium practice --questions 3 --histories 3
   raftarium run practice:1 --explain`,
 		Args:              noArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -43,20 +53,24 @@ sheets. It explains each answer, and names a run that shows each "yes".`,
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.Uint32Var(&o.seed, "seed", 1, "the `number` of the first question; the others follow it")
-	f.IntVar(&o.questions, "questions", 6, "the `number` of questions on a sheet")
+	f.IntVar(&o.questions, "questions", 6, "the `number` of questions about logs on a sheet")
+	f.IntVar(&o.histories, "histories", 0, "the `number` of questions about histories on a sheet")
 	f.IntVar(&o.students, "students", 1, "the `number` of different sheets")
 	f.StringVar(&o.sheet, "sheet", "", "write the sheets and the key to this HTML `file`, for print")
 	return cmd
 }
 
 func (o *practiceOptions) run(ctx context.Context, p Program, s Streams) error {
-	if o.questions < 1 || o.students < 1 || o.questions > mostQuestions/o.students {
+	if o.histories < 0 || o.histories > mostQuestions/max(o.students, 1) {
+		return misusef("--histories: found %d, but expected 0 or more, with at most %d questions in all", o.histories, mostQuestions)
+	}
+	if o.questions < 1-min(o.histories, 1) || o.students < 1 || o.questions > mostQuestions/o.students-o.histories {
 		return misusef("found --students %d and --questions %d, but each must be at least 1, with at most %d questions in all", o.students, o.questions, mostQuestions)
 	}
 	if err := checkSheetName(o.sheet); err != nil {
 		return err
 	}
-	sheets := make([][]*practice.Question, o.students)
+	sheets := make([]practiceSheet, o.students)
 	for i := range o.students * o.questions {
 		if ctx.Err() != nil {
 			return fmt.Errorf("interrupted after %s", count(uint64(i), "question"))
@@ -65,7 +79,15 @@ func (o *practiceOptions) run(ctx context.Context, p Program, s Streams) error {
 		if err != nil {
 			return err
 		}
-		sheets[i/o.questions] = append(sheets[i/o.questions], q)
+		sheet := &sheets[i/o.questions]
+		sheet.logs = append(sheet.logs, q)
+	}
+	for i := range o.students * o.histories {
+		if ctx.Err() != nil {
+			return fmt.Errorf("interrupted after %s", count(uint64(o.students*o.questions+i), "question"))
+		}
+		sheet := &sheets[i/o.histories]
+		sheet.histories = append(sheet.histories, history.Generate(uint64(o.seed)+uint64(i)))
 	}
 	if o.sheet == "" {
 		_, err := io.WriteString(s.Out, practiceText(p, sheets))
@@ -87,7 +109,13 @@ func keyText(p Program, q *practice.Question) string {
 	return text
 }
 
-const practiceLegend = "A row is a log, and a number in it is the term of an entry. Answer yes or no, and give the reason."
+func (s *practiceSheet) legend() string {
+	const task = "Answer yes or no, and give the reason."
+	if len(s.logs) == 0 {
+		return task
+	}
+	return "A row is a log, and a number in it is the term of an entry. " + task
+}
 
 // logTable returns the rows of a question's picture: the indexes, and then each log after its name.
 func logTable(q *practice.Question) [][]string {
@@ -105,18 +133,27 @@ func logTable(q *practice.Question) [][]string {
 	return rows
 }
 
-func practiceText(p Program, sheets [][]*practice.Question) string {
+func practiceText(p Program, sheets []practiceSheet) string {
 	var front, key strings.Builder
 	for n, sheet := range sheets {
-		fmt.Fprintf(&front, "Sheet %d\n%s\n\n", n+1, practiceLegend)
+		fmt.Fprintf(&front, "Sheet %d\n%s\n\n", n+1, sheet.legend())
 		fmt.Fprintf(&key, "Key for sheet %d\n\n", n+1)
-		for i, q := range sheet {
+		for i, q := range sheet.logs {
 			fmt.Fprintf(&front, "%d. %s\n   %s\n", i+1, q.Answer.Question, q.Setting)
 			for _, row := range logTable(q) {
 				fmt.Fprintf(&front, "   %-6s %s\n", row[0], strings.Join(row[1:], " "))
 			}
 			front.WriteByte('\n')
 			fmt.Fprintf(&key, "%d. %s\n", i+1, keyText(p, q))
+		}
+		for i, a := range sheet.histories {
+			i += len(sheet.logs)
+			fmt.Fprintf(&front, "%d. %s\n   %s\n", i+1, history.Question, history.Legend)
+			for row := range strings.Lines(a.Text) {
+				front.WriteString("   " + row)
+			}
+			front.WriteByte('\n')
+			fmt.Fprintf(&key, "%d. %s\n", i+1, historyText(a))
 		}
 	}
 	return front.String() + key.String()
@@ -137,17 +174,18 @@ h1 span { width: 45%; font-weight: normal }
 table { border-collapse: collapse; justify-self: start }
 td { width: 5mm; border: .6pt solid; text-align: center; font-weight: bold }
 th { padding: 0 1mm; color: #5b6a7d; font-weight: normal }
+pre { margin: 0; font-size: 9pt; line-height: 1.8; font-variant-ligatures: none }
 .key { white-space: pre-wrap; break-inside: avoid }
 </style>
 `
 
 // practiceHTML uses no html/template, which would enlarge the program of every exercise.
-func practiceHTML(p Program, sheets [][]*practice.Question) string {
+func practiceHTML(p Program, sheets []practiceSheet) string {
 	var front, key strings.Builder
 	for n, sheet := range sheets {
-		fmt.Fprintf(&front, "<section><h1>Raft practice, sheet %d<span>Name:</span></h1>\n<p>%s</p>\n", n+1, practiceLegend)
+		fmt.Fprintf(&front, "<section><h1>Raft practice, sheet %d<span>Name:</span></h1>\n<p>%s</p>\n", n+1, sheet.legend())
 		fmt.Fprintf(&key, "<section><h1>Key for sheet %d</h1>\n", n+1)
-		for i, q := range sheet {
+		for i, q := range sheet.logs {
 			rows := logTable(q)
 			front.WriteString(`<div class="question"><table><tr><th>` + strings.Join(rows[0], "<th>"))
 			for _, row := range rows[1:] {
@@ -155,6 +193,11 @@ func practiceHTML(p Program, sheets [][]*practice.Question) string {
 			}
 			fmt.Fprintf(&front, "</table>\n<div><b>%d. %s</b><br>%s</div></div>\n", i+1, html.EscapeString(q.Answer.Question), html.EscapeString(q.Setting))
 			fmt.Fprintf(&key, "<p class=\"key\"><b>%d.</b> %s</p>\n", i+1, html.EscapeString(keyText(p, q)))
+		}
+		for i, a := range sheet.histories {
+			i += len(sheet.logs)
+			fmt.Fprintf(&front, "<div class=\"question\"><pre>%s</pre>\n<div><b>%d. %s</b><br>%s</div></div>\n", html.EscapeString(a.Text), i+1, history.Question, history.Legend)
+			fmt.Fprintf(&key, "<p class=\"key\"><b>%d.</b> %s</p>\n", i+1, html.EscapeString(historyText(a)))
 		}
 		front.WriteString("</section>\n")
 		key.WriteString("</section>\n")

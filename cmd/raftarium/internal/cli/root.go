@@ -83,7 +83,7 @@ expectation.`,
 
 // addAll adds all commands that the program supports.
 func addAll(root *cobra.Command, p Program, s Streams) {
-	root.AddCommand(newRun(p, s), newHunt(p, s))
+	root.AddCommand(newRun(p, s), newHunt(p, s), newHistory(p, s))
 	if p.offers("without") {
 		root.AddCommand(newRules(p, s), newPractice(p, s))
 	}

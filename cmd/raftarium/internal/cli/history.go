@@ -1,0 +1,243 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/internal/history"
+	"raftarium/netsim/cluster/check"
+	"raftarium/web/link"
+)
+
+type historyOptions struct {
+	file    string
+	json    bool
+	picture pictureOptions
+}
+
+// mostValues is the number of possible values that the text lists for a result or a key. JSON has all.
+const mostValues = 120
+
+func newHistory(p Program, s Streams) *cobra.Command {
+	var o historyOptions
+	cmd := &cobra.Command{
+		Use:   "history FILE",
+		Short: "Decide whether a written history is linearizable, and why",
+		Long: `history reads operations of clients from a file, a link, or "-" for standard
+input. It prints an order that explains them, or the results that contradict
+each other. A line is CLIENT START END OPERATION, and equal times overlap:
+
+  initial x 0                     otherwise a key starts empty
+  c1  0  4  put x 1
+  c2  1  -  append x 2            no reply: it takes effect later or never
+  c3  5  6  get x -> ?            lists all possible results
+  c1  7  8  cas x 12 3 -> ok      or fail
+  c3  7  9  put y a v0 -> OK      or ErrVersion, ErrNoKey, ErrMaybe
+  c1 10 11  get y -> a v1
+
+In a diagram, the columns are the times:
+
+  C1: |-Wx1-|  |--Rx2--|
+  C2:    |-Wx2-...
+
+Exit status: 0 linearizable, 4 not linearizable, 6 the search reached its limit,
+2 a mistake in the file.`,
+		Example: `  raftarium history exam.txt
+  raftarium history exam.txt --picture exam.svg`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 || args[0] == "" {
+				return misusef(`%s takes the name of one file, or "-" for standard input`, cmd.CommandPath())
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if o.file = args[0]; o.picture.file == "" && cmd.Flags().Changed("theme") {
+				return misusef("--theme applies to a picture: add its file, like --picture h.svg")
+			}
+			return o.run(cmd.Context(), p, s)
+		},
+	}
+	f := cmd.Flags()
+	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
+	f.StringVar(&o.picture.file, "picture", "", "draw the history and the answer in this SVG or PNG `file`")
+	f.StringVar(&o.picture.theme, "theme", "light", "with --picture, use this `theme`: light or dark")
+	return cmd
+}
+
+func (o *historyOptions) run(ctx context.Context, p Program, s Streams) error {
+	o.picture.view = first(p.Pictures.Views)
+	if err := o.picture.check(p.Pictures, func(string) bool { return false }); err != nil {
+		return err
+	}
+	if err := checkOutputs(runOptions{scenario: o.file, picture: o.picture}, s.Out); err != nil {
+		return err
+	}
+	h, err := o.read(ctx, s)
+	if err != nil {
+		return err
+	}
+	a := h.Check()
+	if o.json {
+		err = printJSON(s.Out, describeHistory(a))
+	} else {
+		_, err = io.WriteString(s.Out, historyText(a))
+	}
+	if o.picture.file != "" {
+		err = errors.Join(err, o.draw(ctx, p, s, a))
+	}
+	switch {
+	case a.Linearizable == check.No:
+		return errors.Join(err, Status(StatusNotLinear))
+	case !a.Decided():
+		return errors.Join(err, Status(StatusLinearUnsure))
+	}
+	return err
+}
+
+// read stops waiting for input when ctx ends.
+func (o *historyOptions) read(ctx context.Context, s Streams) (*history.History, error) {
+	var text, name string
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		text, name, err = o.text(s)
+		done <- err
+	}()
+	select {
+	case <-ctx.Done():
+		return nil, errors.New("interrupted while reading the history")
+	case err := <-done:
+		if err != nil {
+			return nil, err
+		}
+	}
+	h, err := history.Read(text)
+	if err != nil {
+		return nil, misusef("%s: %w", name, err)
+	}
+	return h, nil
+}
+
+// text returns the text of the history, and its name for errors.
+func (o *historyOptions) text(s Streams) (text, name string, err error) {
+	if isAddress(o.file) {
+		l, err := link.Parse(strings.TrimSpace(o.file[strings.IndexByte(o.file, '#')+1:]))
+		if err == nil && l.History == "" {
+			err = errors.New("the address contains no history")
+		}
+		if err != nil {
+			return "", "", misuse{err}
+		}
+		return l.History, addressName, nil
+	}
+	in, name := s.In, "standard input"
+	if o.file != "-" {
+		f, err := os.Open(onDisk(o.file))
+		if errors.Is(err, fs.ErrNotExist) {
+			return "", "", misusef("there is no file %q", o.file)
+		} else if err != nil {
+			return "", "", err
+		}
+		defer f.Close()
+		in, name = f, o.file
+	}
+	data, err := io.ReadAll(io.LimitReader(in, history.MaxText+1))
+	return string(data), name, err
+}
+
+func (o *historyOptions) draw(ctx context.Context, p Program, s Streams, a *history.Answer) error {
+	var b bytes.Buffer
+	name := o.picture.file
+	warning, err := p.Pictures.Picture(ctx, &b, Drawing{History: a, Dark: o.picture.theme == "dark", PNG: extension(name) == ".png"})
+	if err == nil {
+		err = os.WriteFile(name, b.Bytes(), 0o666)
+	}
+	if err != nil {
+		return fmt.Errorf("--picture: %w", err)
+	}
+	if warning != "" {
+		fmt.Fprintf(s.Err, "note: %s: %s\n", name, warning)
+	}
+	return nil
+}
+
+func historyText(a *history.Answer) string {
+	return a.Verdict() + "\n" + strings.Join(a.Explanation(mostValues), "\n") + "\n"
+}
+
+// historyJSON is the output of `history --json`. Order and Contradiction have indexes in Operations.
+type historyJSON struct {
+	Linearizable  check.Answer           `json:"linearizable"`
+	Reason        string                 `json:"reason"`
+	Operations    []historyOperationJSON `json:"operations"`
+	Order         []int                  `json:"order"`
+	Contradiction []int                  `json:"contradiction"`
+	Minimal       bool                   `json:"minimal"`
+	Final         map[string]*valuesJSON `json:"final"`
+	Notes         []string               `json:"notes"`
+	Link          string                 `json:"link"`
+}
+
+type historyOperationJSON struct {
+	Line      int          `json:"line"`
+	Client    string       `json:"client"`
+	Start     json.Number  `json:"start"`
+	End       *json.Number `json:"end"` // null without a reply
+	Operation string       `json:"operation"`
+	Point     json.Number  `json:"point,omitempty"`
+	Results   *valuesJSON  `json:"results,omitempty"` // of a "?"
+}
+
+// valuesJSON lists possible values. On a key with versions, each ends in its version: "a v1".
+type valuesJSON struct {
+	Values   []string `json:"values"`
+	Complete bool     `json:"complete"`
+}
+
+func describeValues(o history.Outcomes) *valuesJSON {
+	v := &valuesJSON{Values: []string{}, Complete: o.Complete}
+	for _, text := range o.Values {
+		if quoted, err := strconv.QuotedPrefix(text); err == nil {
+			value, _ := strconv.Unquote(quoted) // it is valid
+			text = value + text[len(quoted):]
+		}
+		v.Values = append(v.Values, text)
+	}
+	slices.Sort(v.Values)
+	return v
+}
+
+func describeHistory(a *history.Answer) *historyJSON {
+	j := &historyJSON{
+		Linearizable: a.Linearizable, Reason: a.Reason, Order: []int{}, Contradiction: append([]int{}, a.Proof...), Minimal: a.Minimal,
+		Final: map[string]*valuesJSON{}, Notes: append([]string{}, a.Notes...), Link: link.DefaultPage + "#" + link.Start{History: a.Text}.Encode(),
+	}
+	for _, o := range a.Ops {
+		op := historyOperationJSON{Line: o.Line, Client: o.Client, Start: json.Number(o.Start.String()), Operation: o.String()}
+		if !o.Pending() {
+			op.End = new(json.Number(o.End.String()))
+		}
+		j.Operations = append(j.Operations, op)
+	}
+	for _, s := range a.Order {
+		j.Order, j.Operations[s.Op].Point = append(j.Order, s.Op), json.Number(s.Point.String())
+	}
+	for _, o := range a.Results {
+		j.Operations[o.Op].Results = describeValues(o)
+	}
+	for _, o := range a.Finals {
+		j.Final[o.Key] = describeValues(o)
+	}
+	return j
+}

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
+	var crowd string
+	for i := range 40 {
+		crowd += fmt.Sprintf("c%d 0 9 put x %d\n", i, i)
+	}
+	for _, c := range []struct {
+		text, want string
+		status     int
+	}{
+		{"C1: |-Wx1-| |-Rx1-|", "Yes, this history", StatusOK},
+		{"C1: |-Wx1-| |-Rx0-|", "`initial x 0`", StatusNotLinear},
+		{crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", StatusLinearUnsure},
+		{"c1 0 4 put x", "standard input: line 1: an argument is missing", StatusMisuse},
+	} {
+		if status, out, errs := command(t.Context(), program(), c.text, false, "history", "-"); status != c.status || !strings.Contains(out+errs, c.want) {
+			t.Errorf("status %d, want %d and %q:\n%s%s", status, c.status, c.want, out, errs)
+		}
+	}
+}
+
+func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
+	_, out, errs := command(t.Context(), program(), "c1 0.5 - put x 1\nc2 2 3 get x -> ?\n", false, "history", "-", "--json")
+	var j historyJSON
+	if err := json.Unmarshal([]byte(out), &j); err != nil {
+		t.Fatal(err, errs)
+	}
+	if get := j.Operations[1]; j.Linearizable != "yes" || j.Operations[0].End != nil || get.Point != "2.5" ||
+		!slices.Equal(get.Results.Values, []string{"", "1"}) || !j.Final["x"].Complete {
+		t.Error(out)
+	}
+	if _, again, errs := command(t.Context(), program(), "", false, "history", j.Link, "--json"); again != out {
+		t.Errorf("the link gives %s%s", again, errs)
+	}
+}
+
+func TestHistoriesOnASheetKeepTheOtherQuestions(t *testing.T) {
+	_, before, _ := command(t.Context(), program(), "", false, "practice", "--questions", "1")
+	_, out, errs := command(t.Context(), program(), "", false, "practice", "--questions", "1", "--histories", "1")
+	logs, _, _ := strings.Cut(before, "Key for")
+	front, key, _ := strings.Cut(out, "Key for")
+	question, ok := strings.CutPrefix(front, logs)
+	if !ok || !strings.HasPrefix(question, "2. Is this history linearizable?") {
+		t.Fatal(out, errs)
+	}
+	diagram := strings.ReplaceAll(question[strings.Index(question, "   C1:"):], "   C", "C")
+	if _, answer, errs := command(t.Context(), program(), diagram, false, "history", "-"); answer == "" || !strings.Contains(key, "2. "+answer) {
+		t.Errorf("the key is %s, but the answer is %s%s", key, answer, errs)
+	}
+}

@@ -1,0 +1,76 @@
+package shell
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+)
+
+const staleRead = "C1: |-Wx1-| |-Wx2-|\nC2:                 |-Rx1-|\n"
+
+func TestAPastedHistoryOpensWithALink(t *testing.T) {
+	r := open(t, draw.Point{X: 390, Y: 664})
+	run := r.travel
+	r.Apply(Paste{staleRead})
+	r.tick(1)
+	if got := r.node("written/operation/3").Value; r.tab != tabHistories || r.travel != run || !strings.Contains(got, "part of the contradiction") {
+		t.Errorf("tab %d, and the Get is %q", r.tab, got)
+	}
+	r.click("written/link")
+	_, fragment, _ := strings.Cut(r.host.copied, "#")
+	sample, err := os.ReadFile("../../../web/link/testdata/history-address.txt")
+	r.must(err)
+	for _, address := range []string{fragment, strings.TrimSpace(string(sample))} {
+		other := open(t, draw.Point{X: 1280, Y: 720})
+		other.OpenAddress(address, true)
+		other.tick(1)
+		if got := other.node("written/line/1").Label; !strings.Contains(got, "can return only 2, not 1") {
+			t.Errorf("%s opens with %q", address, got)
+		}
+	}
+	if r.click("written/close"); r.showsWritten() || r.here().link.History != "" {
+		t.Error("the history stays")
+	}
+}
+
+func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
+	r := open(t, draw.Point{X: 1280, Y: 720})
+	if r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.dialog != dialogMessage || !strings.Contains(r.text, "line 2: the end 5") {
+		t.Errorf("dialog %d: %s", r.dialog, r.text)
+	}
+	r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
+	r.dirty = true
+	r.tick(1)
+	if got := r.node("written/line/1").Label; !strings.Contains(got, `can be "" or 1`) {
+		t.Errorf("the answer is %q", got)
+	}
+	if r.take(File{Name: "s.txt", Text: "servers 3\n# C1: |-Wx1-|\n"}); r.showsWritten() || len(r.view.Servers) != 3 {
+		t.Error("the scenario did not replace the history")
+	}
+}
+
+func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
+	r := open(t, draw.Point{X: 390, Y: 664})
+	r.host.Store(practiceKey, "2")
+	r.key(">")
+	r.click("library/practice")
+	r.click("practice/no")
+	r.click("practice/next")
+	if r.quiz.history == nil || r.quiz.history.Proof == nil && r.quiz.history.Order == nil {
+		t.Fatal("no history follows question 3")
+	}
+	for _, n := range r.tree.Nodes {
+		if strings.Contains(n.Value, "contradiction") || strings.HasPrefix(n.ID, "practice/reason") {
+			t.Errorf("%s reveals the answer", n.ID)
+		}
+	}
+	r.click("practice/" + string(r.quiz.history.Linearizable))
+	if got := r.node("practice/verdict").Label; !strings.HasPrefix(got, "Correct") || r.host.Load(historyKey) != "1" {
+		t.Errorf("the verdict is %q", got)
+	}
+	if r.click("practice/next"); r.quiz.history != nil || r.quiz.Number != 4 {
+		t.Errorf("question %d follows", r.quiz.Number)
+	}
+}
