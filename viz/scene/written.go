@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftarium/internal/history"
+	exam "raftarium/internal/history"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -13,7 +13,7 @@ import (
 // WrittenHistory is the input of the diagram of a history that a person wrote down. Such a history has no
 // clock, so the diagram gives all its times equal distances.
 type WrittenHistory struct {
-	*history.Answer
+	*exam.Answer
 	// Asking hides the answer.
 	Asking bool
 }
@@ -40,7 +40,7 @@ type writtenPlot struct {
 	*canvas
 	WrittenHistory
 	area       draw.Rect
-	times      []history.Time // the starts and the ends, in order
+	times      []exam.Time // the starts and the ends, in order
 	left, slot float32        // the place of the first time, and the distance to the next
 	bars       []writtenBar   // of each operation
 	owners     []string       // of each row
@@ -89,12 +89,12 @@ func (f *Frame) layWritten(area draw.Rect, in WrittenHistory) *writtenPlot {
 }
 
 // x returns the place of a time between the first start and the last end.
-func (p *writtenPlot) x(t history.Time) float32 {
+func (p *writtenPlot) x(t exam.Time) float32 {
 	i, exact := slices.BinarySearch(p.times, t)
 	switch {
 	case exact:
 		return p.left + p.slot*float32(i)
-	case i == len(p.times) || p.times[i] == history.Never:
+	case i == len(p.times) || p.times[i] == exam.Never:
 		return p.left + p.slot*(float32(i)-0.5)
 	}
 	return p.left + p.slot*(float32(i)-float32(p.times[i]-t)/float32(p.times[i]-p.times[i-1]))
@@ -138,7 +138,7 @@ func (f *Frame) Written(area draw.Rect, in WrittenHistory) {
 func (p *writtenPlot) axis() {
 	taken := p.area.X
 	for _, t := range p.times {
-		if t == history.Never {
+		if t == exam.Never {
 			break
 		}
 		at, label := draw.Point{X: p.x(t), Y: p.area.Y + p.pt(10)}, t.String()
@@ -158,7 +158,7 @@ func (p *writtenPlot) bar(i int) {
 	switch {
 	case !p.Asking && slices.Contains(p.Proof, i):
 		fill, line, ink, words = th.Background.Mix(th.Danger, 0.2), th.Danger, th.Danger, words+", part of the contradiction"
-	case o.Kind == history.Get:
+	case o.Kind == exam.Get:
 		fill = th.Background
 	}
 	if o.Pending() {
