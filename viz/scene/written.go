@@ -40,10 +40,10 @@ type writtenPlot struct {
 	*canvas
 	WrittenHistory
 	area       draw.Rect
-	times      []exam.Time // the starts and the ends, in order
-	left, slot float32        // the place of the first time, and the distance to the next
-	bars       []writtenBar   // of each operation
-	owners     []string       // of each row
+	times      []exam.Time  // the starts and the ends, in order
+	left, slot float32      // the place of the first time, and the distance to the next
+	bars       []writtenBar // of each operation
+	owners     []string     // of each row
 }
 
 type writtenBar struct {
