@@ -1,8 +1,8 @@
 package history
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 	"strings"
 
 	"raftarium/netsim/cluster/check"
@@ -58,7 +58,8 @@ func (h *History) on(key string) (ops []Op, index []int) {
 			index = append(index, i)
 		}
 	}
-	slices.SortStableFunc(index, func(a, b int) int { return cmp.Compare(h.Ops[a].Start, h.Ops[b].Start) })
+	// Each instance of the generic sort would add kilobytes to the page.
+	sort.SliceStable(index, func(a, b int) bool { return h.Ops[index[a]].Start < h.Ops[index[b]].Start })
 	for _, i := range index {
 		ops = append(ops, h.Ops[i])
 	}
@@ -124,7 +125,7 @@ func (a *Answer) addSteps(s *search, index []int, now state) {
 
 // place merges the orders of the keys, and spreads their points over round times.
 func (a *Answer) place() {
-	slices.SortStableFunc(a.Order, func(x, y Step) int { return cmp.Compare(x.Point, y.Point) })
+	sort.SliceStable(a.Order, func(i, k int) bool { return a.Order[i].Point < a.Order[k].Point })
 	last := Time(0)
 	for _, o := range a.Ops {
 		if last = max(last, o.Start+unit); !o.Pending() {

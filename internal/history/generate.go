@@ -1,9 +1,9 @@
 package history
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
 	"raftarium/netsim"
@@ -105,7 +105,7 @@ func (g *generator) diagram() string {
 		}
 	}
 	used := slices.DeleteFunc(rows[:], func(row string) bool { return row == "" })
-	slices.SortFunc(used, func(a, b string) int { return cmp.Compare(strings.Index(a, "|"), strings.Index(b, "|")) })
+	sort.SliceStable(used, func(i, k int) bool { return strings.Index(used[i], "|") < strings.Index(used[k], "|") })
 	var b strings.Builder
 	for c, row := range used {
 		fmt.Fprintf(&b, "C%d:%s\n", c+1, row[1:])

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"sort"
 	"strconv"
 
 	exam "raftarium/internal/history"
@@ -60,7 +61,7 @@ func (f *Frame) layWritten(area draw.Rect, in WrittenHistory) *writtenPlot {
 		p.times = append(p.times, o.Start, o.End)
 		p.left = max(p.left, min(p.width(o.Client, draw.SansBold, sizeBody), area.W/5))
 	}
-	slices.Sort(p.times)
+	sort.SliceStable(p.times, func(i, k int) bool { return p.times[i] < p.times[k] })
 	p.times, p.left = slices.Compact(p.times), area.X+p.left+p.pt(18)
 	right := area.X + area.W - p.pt(12)
 	p.slot = (right - p.left) / float32(max(len(p.times)-1, 1))
