@@ -214,6 +214,6 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 var notInlined = []string{
 	"go/...", "text/...", "net/...", "log/...", "regexp/...", "encoding/gob", "encoding/json", "math/big", "archive/zip",
 	"golang.org/x/text/...", "github.com/hajimehoshi/ebiten/v2/internal/shader...",
-	moduleName + "/viz/app/...", moduleName + "/viz/picture", moduleName + "/internal/history",
+	moduleName + "/viz/app/...", moduleName + "/viz/picture", moduleName + "/netsim/cluster/history",
 	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story",
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/words"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

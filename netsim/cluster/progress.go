@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

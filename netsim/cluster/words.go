@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftarium/internal/words"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

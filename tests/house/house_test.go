@@ -86,8 +86,7 @@ var directions = []struct {
 	allowed []string
 }{
 	{"", nil}, // the folder of go.mod
-	{"internal", []string{"raft"}},
-	{"internal/history", []string{"netsim", "netsim/cluster/check", "netsim/cluster/script/plain"}},
+	{"netsim/cluster/history", []string{"netsim", "netsim/cluster/check", "netsim/cluster/script/plain"}},
 	{"raft", nil},
 	{"raft/core", []string{"raft"}},
 	{"kv", []string{"raft", "kv/internal/varint"}},
@@ -99,9 +98,9 @@ var directions = []struct {
 	{"netsim/cluster", []string{"raft", "kv", "netsim", "netsim/cluster/..."}},
 	// These parts of the world get values, and have no way back.
 	{"netsim/cluster/internal", []string{"raft", "kv", "netsim", "netsim/cluster/check", "netsim/cluster/script", "netsim/cluster/internal/..."}},
-	{"netsim/cluster/check", []string{"raft", "kv", "netsim"}},
+	{"netsim/cluster/check", []string{"raft", "kv", "netsim", "netsim/cluster/internal/words"}},
 	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain"}},
-	{"netsim/cluster/script/plain", nil},
+	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
 	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
 	// The page, package web and the program share the formats of the address and of the state.
@@ -136,7 +135,7 @@ func TestImportsGoOneWay(t *testing.T) {
 		for _, imp := range f.ast.Imports {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			ours, ok := strings.CutPrefix(path, module)
-			if !ok || ours == f.dir || under(ours, "internal") && !under(f.dir, "raft") { // all layers share the helpers for words
+			if !ok || ours == f.dir {
 				continue
 			}
 			if !slices.ContainsFunc(directions[best].allowed, func(a string) bool {
@@ -184,7 +183,7 @@ func TestNothingBelowVizIsImpure(t *testing.T) {
 	set, all := files(t)
 	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/world.go", "netsim/cluster/check/progress.go"}
 	for _, f := range all {
-		if f.test || under(f.dir, "kv/live") || !under(f.dir, "internal", "raft", "kv", "netsim") {
+		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim") {
 			continue
 		}
 		at := func(n ast.Node) string { p := set.Position(n.Pos()); return f.path + ":" + strconv.Itoa(p.Line) }

@@ -5,8 +5,8 @@ import (
 	"sort"
 	"strconv"
 
-	exam "raftarium/internal/history"
 	"raftarium/netsim/cluster/check"
+	exam "raftarium/netsim/cluster/history"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sort"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"raftarium/internal/words"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"raftarium/internal/words"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -1,9 +1,9 @@
 package check
 
 import (
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/rulename"
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/rulename"
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

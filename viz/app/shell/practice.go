@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/internal/history"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/practice"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/internal/history"
+	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"

@@ -15,8 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftarium/internal/history"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/history"
 	"raftarium/web/link"
 )
 

@@ -14,9 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftarium/internal/history"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftarium/internal/history"
+	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/practice"
 )
 

@@ -23,7 +23,7 @@ import (
 // given contains the folders of the checkout that are handed out with their subfolders. "/*" at the
 // end excludes subfolders.
 var given = []string{
-	"internal", "raft/*", "kv/*", "kv/internal", "netsim", "viz", "web", "cmd/raftarium/command", "cmd/raftarium/command/bare", "cmd/raftarium/internal/cli",
+	"raft/*", "kv/*", "kv/internal", "netsim", "viz", "web", "cmd/raftarium/command", "cmd/raftarium/command/bare", "cmd/raftarium/internal/cli",
 	"docs/scenarios", "tests/suite/*", "tests/exercises/*", "tests/exercises/lab", "tests/exercises/plain", "tests/exercises/course/*",
 	"tests/exercises/syllabus", "tests/internal/driver", "cmd/raftarium/failure",
 }

@@ -6,10 +6,10 @@ import (
 	"math/bits"
 	"time"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/words"
 )
 
 // This file decides which clients must be served, and how soon. check/clients.go checks it.

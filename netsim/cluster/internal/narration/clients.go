@@ -7,11 +7,11 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"raftarium/internal/rulename"
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

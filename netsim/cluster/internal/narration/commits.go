@@ -3,7 +3,7 @@ package narration
 import (
 	"slices"
 
-	"raftarium/internal/words"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

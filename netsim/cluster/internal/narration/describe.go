@@ -5,10 +5,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

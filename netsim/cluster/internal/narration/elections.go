@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -3,8 +3,8 @@ package narration
 import (
 	"fmt"
 
-	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"maps"
 
-	"raftarium/internal/rulename"
-	"raftarium/internal/words"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

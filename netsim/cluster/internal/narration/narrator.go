@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/rulename"
-	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/proof"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 

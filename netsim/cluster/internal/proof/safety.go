@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
