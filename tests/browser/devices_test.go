@@ -150,6 +150,7 @@ func controlClick(t *testing.T, r *rig) {
 }
 
 func cancelledTouch(t *testing.T, r *rig) {
+	r.drawer("button/details", "inspector")
 	x, y := r.node("server/1").center()
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, y))
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchCancel))

@@ -44,6 +44,7 @@ func (r *rig) typed() (v typed) {
 
 // phoneKeyboard checks that a phone shows its keyboard for a text field.
 func phoneKeyboard(t *testing.T, r *rig) {
+	r.ok(r.Call("do", "heal"))
 	leader := r.leader()
 	_, err := Eval[bool](r.Page, watchFocus)
 	r.ok(err)

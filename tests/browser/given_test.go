@@ -33,8 +33,11 @@ func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 		t.Fatalf("the answer is %q", answer)
 	}
 	r.tap("outlook/show")
-	for _, caption := range []string{"S5 lacks the entry", "S5 times out", "S5 has won", "No server has entry 2 of term 2"} {
-		r.tap("stops/next")
+	for i, caption := range []string{"S5 has won", "No server has entry 2 of term 2"} {
+		if i > 0 { // Show me plays to the first stop
+			r.state("a stop", func(s State) bool { return !s.Playing })
+			r.tap("stops/next")
+		}
 		r.until("the caption "+caption, func() bool { return strings.Contains(r.node("caption/text").Label, caption) })
 	}
 }

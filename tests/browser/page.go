@@ -186,7 +186,8 @@ func (p *Page) Reload() error {
 // Ready waits until the first frame is drawn. If the start fails, it returns the message of the
 // page.
 func (p *Page) Ready() error {
-	said, err := Eval[string](p, `raftarium.ready.then(() => '', (e) => e.message || 'it failed')`)
+	said, err := Eval[string](p, `new Promise((done) => document.readyState !== 'loading' ? done() : addEventListener('DOMContentLoaded', done))
+		.then(() => raftarium.ready).then(() => '', (e) => e.message || 'it failed')`)
 	if err == nil && said != "" {
 		err = fmt.Errorf("the page says: %s", said)
 	}

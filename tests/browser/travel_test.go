@@ -96,8 +96,23 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
 		r.drawer("button/details", "narration")
-		r.click(r.saying("note/", "C1 tried"))
-		r.click(r.saying("note/", "try 5"))
+		fold := ""
+		r.until("the fold above the newest lines", func() bool {
+			list, err := r.Nodes()
+			r.ok(err)
+			feed := r.node("narration")
+			for _, n := range list {
+				if strings.Contains(n.Label, "C1 tried") && n.Y > feed.Y+40 {
+					fold = n.ID
+					return true
+				}
+			}
+			x, y := feed.center()
+			r.wheel(x, y, -40)
+			return false
+		})
+		r.click(fold)
+		r.click(r.saying("note/", "try 2"))
 		r.state("the retry", func(s State) bool { return s.Time < cut.Time })
 		r.ok(r.Call("seek", "1.8s"))
 	})
@@ -156,6 +171,6 @@ func TestTimeTravelByTouch(t *testing.T) {
 	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
 	r.tap("cell/1/2")
 	r.node("story/close")
-	r.tap(r.saying("story/", "applied on"))
+	r.tap(r.saying("story/", "applied on all"))
 	r.state("the instant of the line", func(s State) bool { return s.Time < 1.2 })
 }

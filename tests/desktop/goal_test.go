@@ -33,7 +33,8 @@ func TestFourClicksInTheWindow(t *testing.T) {
 	w.press("button/partition")
 	w.byID("button/heal")
 	w.press("button/fire")
-	count("two leaders", 2, leaders)
+	// Whether the leaders overlap depends on the instant of the click. The shell's tests check both cases.
+	count("five more Appends", 5, waiting)
 	count("the replies of the majority", 1, waiting)
 	w.saying("log/", "will be overwritten")
 	w.press("button/heal")

@@ -27,7 +27,7 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.saying("button/library", "A partition")
 	w.press("stops/leave")
 	w.press("button/details")
-	w.saying("note/", "C1 tried")
+	w.saying("note/", "C1 tries again")
 
 	w.xdotool("key", "Left")
 	w.until("one event back", func(s state) bool { return s.Events == cut.Events-1 })
