@@ -22,9 +22,9 @@ const (
 	animation      = "first-minute"
 	animationBytes = 3_000_000 // limit of the file
 	mostFrames     = 900
-	frameTicks     = 6 // ticks of the program between two frames
+	frameTicks     = 8 // ticks of the program between two frames
 	// Durations of a frame and of the last one, in hundredths of a second.
-	frameDelay, lastDelay = 10, 300
+	frameDelay, lastDelay = 13, 300
 )
 
 // host is a platform that stores nothing.

@@ -18,11 +18,11 @@ func window() *Tree {
 	tree.Add(Node{ID: "logs", Role: RoleGroup, Label: "Logs", Rect: draw.Rect{X: 200, Y: 380, W: 400, H: 100}})
 	tree.Add(Node{ID: "row", Role: RoleRow, Label: "S1", Rect: draw.Rect{X: 200, Y: 400, W: 400, H: 30}})
 	tree.Add(Node{ID: "cell/1/1", Role: RoleImage, Label: "Entry 1", Focusable: true, Rect: draw.Rect{X: 250, Y: 400, W: 60, H: 30}})
-	c.Panel(draw.Rect{Y: 40, W: 200, H: 440}, "panel", "Controls")
+	c.Panel(draw.Rect{Y: 40, W: 200, H: 440}, "bar", "Controls")
 	c.FoldHeading(draw.Rect{X: 10, Y: 50, W: 180, H: 20}, pt(10, 60), Button{ID: "fold/faults", Label: "Faults"})
 	c.Button(draw.Rect{X: 10, Y: 80, W: 80, H: 30}, Button{ID: "button/crash", Label: "Crash"})
 	c.Button(draw.Rect{X: 10, Y: 120, W: 80, H: 30}, Button{ID: "button/heal", Label: "Heal"})
-	c.Panel(draw.Rect{W: 600, H: 40}, "top", "Time")
+	c.Panel(draw.Rect{W: 600, H: 40}, "transport", "Time")
 	c.Button(draw.Rect{X: 500, W: 80, H: 30}, Button{ID: "button/help", Label: "Help"})
 	c.Button(draw.Rect{X: 200, W: 80, H: 30}, Button{ID: "button/rewind", Label: "Rewind"})
 	c.Button(draw.Rect{X: 300, W: 80, H: 30}, Button{ID: "button/play", Label: "Play"})
@@ -40,8 +40,8 @@ func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
 		nodes[n.ID] = n
 	}
 	if want := []string{
-		"top", "top/heading", "button/play", "button/rewind", "button/help",
-		"panel", "panel/heading", "heading/Faults", "fold/faults", "button/crash", "button/heal",
+		"transport", "transport/heading", "button/play", "button/rewind", "button/help",
+		"bar", "bar/heading", "heading/Faults", "fold/faults", "button/crash", "button/heal",
 		"views", "views/heading", "tabs", "tab/a", "tab/b",
 		"stage", "stage/heading", "server/1", "link/s1/s2",
 		"logs", "logs/heading", "row", "cell/1/1",
@@ -49,7 +49,7 @@ func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
 		t.Errorf("the order is %q, want %q", order, want)
 	}
 	for id, in := range map[string]string{
-		"button/play": "top", "button/crash": "panel", "fold/faults": "heading/Faults", "tab/b": "tabs", "tabs": "views",
+		"button/play": "transport", "button/crash": "bar", "fold/faults": "heading/Faults", "tab/b": "tabs", "tabs": "views",
 		"server/1": "stage", "cell/1/1": "row", "row": "logs", "logs": "",
 	} {
 		if nodes[id].In != in {
@@ -62,7 +62,7 @@ func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
 	if n := nodes["cell/1/1"]; n.Role != "cell" || n.Rect != [4]float32{500, 800, 120, 60} {
 		t.Errorf("a log entry is %+v", n)
 	}
-	if a, b := nodes["top/heading"], nodes["heading/Faults"]; a.Level != 2 || b.Level != 3 || a.Label != "Time" || b.Label != "" {
+	if a, b := nodes["transport/heading"], nodes["heading/Faults"]; a.Level != 2 || b.Level != 3 || a.Label != "Time" || b.Label != "" {
 		t.Errorf("the headings are %+v and %+v", a, b)
 	}
 }
@@ -150,7 +150,7 @@ func TestPlayComesFirstOnAPhone(t *testing.T) {
 	c.Panel(draw.Rect{Y: 350, W: 390, H: 50}, "transport", "Time")
 	c.Button(draw.Rect{X: 10, Y: 353, W: 44, H: 44}, Button{ID: "button/rewind", Label: "Rewind"})
 	c.Button(draw.Rect{X: 60, Y: 353, W: 70, H: 44}, Button{ID: "button/play", Label: "Play"})
-	c.Panel(draw.Rect{W: 390, H: 50}, "top", "Time and verdict")
+	c.Panel(draw.Rect{W: 390, H: 50}, "transport", "Time and verdict")
 	c.Button(draw.Rect{X: 340, W: 44, H: 44}, Button{ID: "button/keys", Label: "All actions"})
 	if got := NextStop(tree, "", false); got != "button/play" {
 		t.Errorf("Tab leads to %s first", got)

@@ -171,3 +171,15 @@ var searchForm = form{
 
 // browsing reports whether the library covers the window.
 func (d *dialogs) browsing() bool { return d.dialog == dialogLibrary || d.dialog == dialogSearch }
+
+// SetTour opens or closes the library, which leads a visitor to the first lesson.
+type SetTour struct{ On bool }
+
+func (i SetTour) apply(m *model) {
+	switch {
+	case i.On && len(m.library.lessons) > 0:
+		showDialog{dialogLibrary}.apply(m)
+	case !i.On && m.dialog == dialogLibrary:
+		showDialog{}.apply(m)
+	}
+}
