@@ -174,7 +174,7 @@ func (j *Judge) checkClients(now netsim.Time) {
 		if at.Sub(since) >= max(w.Bound, j.cfg.Bound) || p.excused.client == kv.ClientID(i+1) && p.excused.from == since {
 			p.excused.extend(kv.ClientID(i+1), since, at, &w.Access)
 		}
-		switch since = max(since, w.From, p.stepAt); {
+		switch since = max(since, w.From, p.nearer, p.heldAt); {
 		case w.Bound == 0 || p.stalled: // report only the first stall
 		case at.Sub(since) >= w.Bound:
 			j.unserved(kv.ClientID(i+1), w, w.Bound, "")

@@ -111,6 +111,10 @@ func (j *Judge) keepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, w
 	catchesUp := s.steps != k.steps || s.lastSeq != k.save && s.asked.len() < p.goal
 	if p.Slow && led != 0 && led == p.ledBy && catchesUp && p.lookedAt == j.committed.n {
 		j.stepped()
+		// Reordered messages cause steps between commits too. These must not excuse a client's wait.
+		if now.Sub(p.grewAt) >= p.Commit/2 {
+			p.heldAt = now
+		}
 	}
 	if waits {
 		k.since = max(k.since, p.stepAt)

@@ -43,6 +43,7 @@ type progress struct {
 	patient bool
 	nearer  netsim.Time // last step of a log repair, see Patient
 	stepAt  netsim.Time // last call of stepped
+	heldAt  netsim.Time // last step of a follower for which commits have long waited
 
 	lookAt   netsim.Time // time of the next call of look, or never
 	lookedAt int         // length of the committed log at the last one
