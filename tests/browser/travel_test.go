@@ -96,23 +96,23 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
 		r.drawer("button/details", "narration")
-		fold := ""
-		r.until("the fold above the newest lines", func() bool {
-			list, err := r.Nodes()
-			r.ok(err)
-			feed := r.node("narration")
-			for _, n := range list {
-				if strings.Contains(n.Label, "C1 tried") && n.Y > feed.Y+40 {
-					fold = n.ID
-					return true
+		// The newest line is first, and a fold has the place of its first event.
+		for _, text := range []string{"C1 tried", "C1 tries again"} {
+			r.until("the line "+text, func() bool {
+				list, err := r.Nodes()
+				r.ok(err)
+				feed := r.node("narration")
+				for _, n := range list {
+					if strings.HasPrefix(n.ID, "note/") && strings.Contains(n.Label, text) && n.H > 10 && n.Y > feed.Y+40 {
+						r.press(n.ID)
+						return true
+					}
 				}
-			}
-			x, y := feed.center()
-			r.wheel(x, y, -40)
-			return false
-		})
-		r.click(fold)
-		r.click(r.saying("note/", "try 2"))
+				x, y := feed.center()
+				r.wheel(x, y, 100)
+				return false
+			})
+		}
 		r.state("the retry", func(s State) bool { return s.Time < cut.Time })
 		r.ok(r.Call("seek", "1.8s"))
 	})
