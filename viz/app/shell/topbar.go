@@ -26,6 +26,11 @@ func (s *Shell) drawTop(f frame) {
 			c.Button(cutRight(&r, c.ButtonWidth(b)), b)
 		}
 	}
+	if s.settings.Large && !s.areas.narrow { // the way back to normal type
+		b := s.button("large", "Aa")
+		b.Key, b.Value, b.Selected = "", "large type", true
+		c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+	}
 	// The verdict changes its width. The views must not move with it.
 	f.Options.Type = c.Type
 	s.on("verdict", showVerdict{})

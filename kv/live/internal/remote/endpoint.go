@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -45,8 +46,9 @@ func (c *Client) learn(server raft.ID, address string) *endpoint {
 	return c.endpoints[i]
 }
 
-// learnMembers adds the endpoints of a server's members. The caller holds c.mu.
-func (c *Client) learnMembers(status wire.Status) {
+// learnMembers adds the endpoints of a server's members. The client keeps the address at which it
+// has reached that server, which may be a proxy or a tunnel. The caller holds c.mu.
+func (c *Client) learnMembers(status wire.Status, reached string) {
 	for id, address := range status.Members {
 		if id != status.ID {
 			c.learn(id, address)
@@ -54,6 +56,10 @@ func (c *Client) learnMembers(status wire.Status) {
 	}
 	if status.Commit >= c.newest.Commit {
 		c.newest = status
+		if _, member := status.Members[status.ID]; member {
+			c.newest.Members = maps.Clone(status.Members)
+			c.newest.Members[status.ID] = reached
+		}
 	}
 }
 
@@ -122,7 +128,7 @@ func (c *Client) dial(ctx context.Context, address string) (conn *wire.Conn, sta
 		return nil, status, err
 	}
 	c.cluster = status.Cluster
-	c.learnMembers(status)
+	c.learnMembers(status, address)
 	return conn, status, nil
 }
 
@@ -152,7 +158,7 @@ func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 		if k := c.calls[r.Tag]; k != nil {
 			k.notify(event{from: e, response: r})
 		} else if status := new(wire.Status); r.Tag == 0 && json.Unmarshal(r.Value, status) == nil {
-			c.learnMembers(*status)
+			c.learnMembers(*status, e.address)
 		}
 		c.mu.Unlock()
 	}
