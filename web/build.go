@@ -215,5 +215,8 @@ var notInlined = []string{
 	"go/...", "text/...", "net/...", "log/...", "regexp/...", "encoding/gob", "encoding/json", "math/big", "archive/zip",
 	"golang.org/x/text/...", "github.com/hajimehoshi/ebiten/v2/internal/shader...",
 	moduleName + "/viz/app/...", moduleName + "/viz/picture", moduleName + "/netsim/cluster/history",
-	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story",
+	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story", moduleName + "/netsim/cluster/internal/...",
+	moduleName + "/netsim/cluster/hunt", moduleName + "/netsim/cluster/lesson", moduleName + "/netsim/cluster/lecture",
+	moduleName + "/netsim/cluster/practice", moduleName + "/netsim/cluster/recording/...", moduleName + "/viz/internal/voice",
+	moduleName + "/web/...",
 }

@@ -31,7 +31,7 @@ type compressor func(data []byte, to form) ([]byte, error)
 type Effort int
 
 const (
-	// Quick is for a server on the machine that built the site. It takes about a second.
+	// Quick is for a server on the machine that built the site. It takes about three seconds.
 	Quick Effort = iota
 	// Thorough is for a site that is built once and downloaded often. It takes some seconds.
 	Thorough
@@ -46,7 +46,7 @@ func (e Effort) level(to form) int {
 	case e == Thorough:
 		return 9 // level 11 saves another tenth but takes ten times as long
 	}
-	return 5
+	return 7
 }
 
 // minGain is the minimum that compression must save: one part in minGain of the data.
