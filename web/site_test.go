@@ -471,7 +471,7 @@ func TestCompressionIsCachedByContentAndSurvivesABadCache(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept, err := filepath.Glob(filepath.Join(dir, "*.br5"))
+	kept, err := filepath.Glob(filepath.Join(dir, "*.br7"))
 	if err != nil || len(kept) != 1 {
 		t.Fatalf("kept %v, %v", kept, err)
 	}
