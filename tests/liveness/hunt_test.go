@@ -184,3 +184,11 @@ func TestRunsWithLastingFaultsAreJudged(t *testing.T) {
 		}
 	}
 }
+
+// In this run, a new leader repairs logs entry by entry, while the old one leads on behind slow links.
+func TestAStaleLeaderDoesNotTurnASlowRepairIntoAStall(t *testing.T) {
+	code := builtin.Code()
+	if v := play(t, code, hunt.Scenario(hunt.Default(code), 912130)).Final(); !v.OK() {
+		t.Errorf("%+v", v.Violations)
+	}
+}

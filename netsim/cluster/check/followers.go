@@ -132,14 +132,16 @@ func (j *Judge) keepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, w
 }
 
 // led returns the highest term that a connected server claims to lead, or 0. waits is true if
-// all such leaders still have to apply committed entries. This can happen while followers
+// the leaders of this term still have to apply committed entries. This can happen while followers
 // are repaired entry by entry (see Patient). Then all servers wait, including the leader.
 func (j *Judge) led() (led raft.Term, waits bool) {
 	waits = true
 	for i := range j.servers {
 		if s := &j.servers[i]; j.progress.Group>>i&1 != 0 && s.up && s.leading {
-			led = max(led, s.claims, 1)
-			waits = waits && int(s.applied) < j.committed.n
+			// A stale leader may have applied more than its successor.
+			if term := max(s.claims, 1); term >= led {
+				led, waits = term, (waits || term > led) && int(s.applied) < j.committed.n
+			}
 		}
 	}
 	return led, led != 0 && waits
