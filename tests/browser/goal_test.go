@@ -16,15 +16,18 @@ func TestFourClicksOnAFirstVisit(t *testing.T) {
 			}
 			completed := func(what string, want int) {
 				t.Helper()
-				for done := 0; done < want; { // each Append has its own time limit
-					before := done
-					r.state(what, func(s State) bool {
+				// A busy machine plays slowly, so the limit is in virtual time.
+				for limit, done := 0.0, 0; done < want; {
+					s := r.state(what, func(s State) bool {
 						done = 0
 						for _, c := range s.Clients {
 							done += int(c.Completed)
 						}
-						return done > before
+						return done >= want || s.Time > limit
 					})
+					if limit = s.Time + 0.02; limit > 10 {
+						t.Fatalf("after 10 virtual seconds still not: %s", what)
+					}
 				}
 			}
 			r.state("a first commit", func(s State) bool { return s.Servers[0].Commit > 0 })

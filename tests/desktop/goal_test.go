@@ -8,7 +8,15 @@ func TestFourClicksInTheWindow(t *testing.T) {
 	w := launch(t, build(t, command))
 	count := func(what string, want int, of func(state) int) {
 		t.Helper()
-		w.until(what, func(s state) bool { return of(s) == want })
+		// A busy machine plays slowly, so the limit is in virtual time.
+		for limit := 0.0; limit < 10; {
+			s := w.until(what, func(s state) bool { return of(s) == want || s.Time > limit })
+			if of(s) == want {
+				return
+			}
+			limit = s.Time + 0.02
+		}
+		t.Fatalf("after 10 virtual seconds still not: %s", what)
 	}
 	leaders := func(s state) (n int) {
 		for _, server := range s.Servers {
