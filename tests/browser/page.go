@@ -28,7 +28,7 @@ type View struct {
 	Settings string
 }
 
-// Visited contains the settings of a visitor who has been here before.
+// Visited contains the settings of a returning visitor.
 const Visited = `{"tourDone":true}`
 
 // Page is a tab with the program in it. Only one goroutine may use it.
