@@ -5,18 +5,15 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
-
-// ProgressBound is the time within which a connected majority without message loss must make
-// progress on outstanding operations.
-const ProgressBound = 2 * time.Second
 
 // never is later than any time of a run.
 const never netsim.Time = math.MaxInt64
@@ -24,9 +21,9 @@ const never netsim.Time = math.MaxInt64
 // Kinds of events beside those of netsim.
 const (
 	// KindAction is an action. The record's payload is the script.Action.
-	KindAction netsim.Kind = 32 + iota
+	KindAction = mark.KindAction
 	// KindStart is the start of the run.
-	KindStart
+	KindStart = mark.KindStart
 )
 
 // World is servers and clients on a simulated network. It must not be copied: use
@@ -66,9 +63,7 @@ type World struct {
 	latest   raft.Config // the configuration while there is no leader: see config
 	configs  int         // last seen value of judge.Reconfigured
 
-	healedAt    netsim.Time // start of the period with an undisturbed majority, or never
-	environment environment // see access.go
-	settledAt   netsim.Time // end of the last fault or change of the environment
+	liveness    liveness.Monitor
 	committedAt netsim.Time // time of the last commit or read without the log
 	full        bool        // the network has exceeded its capacity
 	spent       bool        // the run has reached its memory limit: see limit.go
@@ -101,6 +96,7 @@ type scratch struct {
 	measured  logLength     // cache of hasLog
 	storeKeys []kv.KeyValue // cache of committedKeys, as of index storeAt
 	storeAt   raft.Index
+	described liveness.Cluster // see conditions
 
 	evDeliver  raft.Deliver
 	evTimer    raft.TimerFired
@@ -412,6 +408,9 @@ func (w *World) dispatch(ev *netsim.Event) {
 			w.driveClient(w.client(ev.Node), &w.evRings)
 		}
 	case netsim.Written:
+		if w.liveness.Written(ev.Node) {
+			w.judgeCalm()
+		}
 		w.written(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
 	}
 }
