@@ -29,6 +29,10 @@ type Answer struct {
 	Votes    []Vote // of the election that the answer rests on, if any
 	// Demo shows a Yes. It is nil if the random faults of the run spoil every attempt.
 	Demo *Demo
+	// Down lists the servers that are down, if Decision is Yes. Decision lets them restart, and
+	// WhileDown is the decision if they stay down.
+	Down      []raft.ID
+	WhileDown Decision
 }
 
 // Demo is a future that shows an answer.
@@ -44,8 +48,16 @@ type Demo struct {
 
 func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
 
-// String returns the decision and its reason.
-func (a *Answer) String() string { return sentence(string(a.Decision)) + " " + a.Reason }
+// String returns the decisions and the reason.
+func (a *Answer) String() string {
+	switch {
+	case len(a.Down) == 0:
+		return sentence(string(a.Decision)) + " " + a.Reason
+	case a.WhileDown == a.Decision:
+		return fmt.Sprintf("Yes with the servers that are up, and also after a restart of %s. %s", names(a.Down), a.Reason)
+	}
+	return fmt.Sprintf("%s Yes after a restart of %s. %s", sentence(string(a.WhileDown)+" with the servers that are up"), names(a.Down), a.Reason)
+}
 
 // Answer answers the question about a fact, without an effect on the run:
 //
@@ -72,8 +84,16 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.Text), Votes: b.Votes}
 	switch doubt := s.proofs().BallotDoubt(id); {
 	case b.Wins:
-		if !s.demonstrate(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }) {
+		down := s.proofs().Down()
+		up := s.proofs().BallotWithout(id, down)
+		excluded := slices.Contains(down, id) || !up.Wins && !up.Open && doubt == ""
+		switch {
+		case !s.demonstrateBoth(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }, excluded):
 			a.Reason += " But no attempt to play this election succeeded."
+		case a.WhileDown == Yes:
+			a.Reason = strings.Replace(a.Reason, b.Text, up.Text, 1)
+		case len(down) > 0:
+			a.Reason = "Without the restart, " + up.Text + ". With it, " + a.Reason
 		}
 	case doubt != "":
 		a.Reason += " This is no proof: " + doubt + "."
@@ -91,13 +111,14 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 }
 
 func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
-	e, err := s.proofs().FindEntry(index, term)
+	e, err := s.proofs().FindEntry(index, term, string(script.FactSafe))
 	if err != nil {
 		return Answer{}, err
 	}
 	proved, text := s.proofs().Safe(e)
 	a := Answer{Question: fmt.Sprintf("Can %v still be lost?", e), Decision: No, Reason: sentence(text)}
-	if !proved && !s.demonstrate(&a, fmt.Sprintf("Entry %d of term %d is lost", e.Index, e.Term), func(d *director) bool { return d.lose(e) }) {
+	title, play := fmt.Sprintf("Entry %d of term %d is lost", e.Index, e.Term), func(d *director) bool { return d.lose(e) }
+	if !proved && !s.demonstrateBoth(&a, title, play, s.proofs().SafeWhileDown(e)) {
 		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
 	} else if doubt := s.proofs().Doubt(); doubt != "" {
 		a.Reason += " " + sentence(doubt)
@@ -105,6 +126,25 @@ func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
 		a.Reason += " The entry is on a majority, but that alone does not commit it (§5.4.2)."
 	}
 	return a, nil
+}
+
+// demonstrateBoth is demonstrate for both meanings of a crash. It prefers a demonstration in which
+// the servers that are down stay down, unless a proof has excluded it.
+func (s *Session) demonstrateBoth(a *Answer, title string, play func(*director) bool, excluded bool) bool {
+	down, whileDown := s.proofs().Down(), NotDecided
+	switch {
+	case len(down) == 0:
+		return s.demonstrate(a, title, play)
+	case excluded:
+		whileDown = No
+	case s.demonstrate(a, title, func(d *director) bool { d.stayDown = down; return play(d) }):
+		whileDown = Yes
+	}
+	if whileDown != Yes && !s.demonstrate(a, title, play) {
+		return false
+	}
+	a.Down, a.WhileDown = down, whileDown
+	return true
 }
 
 // demonstrate plays attempts on copies of the run, and completes the answer if one succeeds.

@@ -32,6 +32,8 @@ type director struct {
 	told    []string // sentences for the next note
 	reason  string
 	votes   []Vote
+	// stayDown lists the servers that must not restart.
+	stayDown []raft.ID
 }
 
 // direct returns the first attempt that succeeds, or nil.
@@ -121,6 +123,14 @@ func (d *director) affect(verb, one, many string, meets func(*server) bool) {
 	}
 }
 
+func (d *director) restartDown() {
+	d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up && !slices.Contains(d.stayDown, s.id) })
+}
+
+func (d *director) ballot(id raft.ID) proof.Ballot {
+	return d.session.proofs().BallotWithout(id, d.stayDown)
+}
+
 func (d *director) healLinks() {
 	if len(d.session.Cuts()) > 0 {
 		d.do("heal")
@@ -165,8 +175,8 @@ func (d *director) prepare(candidate *server) bool {
 		d.until(d.session.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.session.durableLog(candidate).Has(end) })
 	}
 	d.affect("crash", "%s crashes.", "%s crash.", stops)
-	d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
-	ready := func() bool { return len(d.those(func(s *server) bool { return s.status.Sticky })) == 0 }
+	d.restartDown()
+	ready := func() bool { return len(d.those(func(s *server) bool { return s.up && s.status.Sticky })) == 0 }
 	if !ready() {
 		d.tell("After the minimum election timeout, the servers answer vote requests.")
 	}
@@ -178,7 +188,10 @@ func (d *director) prepare(candidate *server) bool {
 // elect makes a server win an election with its present log.
 func (d *director) elect(id raft.ID) bool {
 	s := d.session.serverByID(id)
-	end, b := d.session.presentLog(s).End(), d.session.proofs().Ballot(id)
+	end, b := d.session.presentLog(s).End(), d.ballot(id)
+	if len(d.stayDown) > 0 && !b.Wins {
+		return false
+	}
 	if d.votes = b.Votes; end.Index == 0 {
 		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.Granted), "vote", "votes"), names(b.Granted))
 	} else {
@@ -242,7 +255,7 @@ func (d *director) write(s *server) bool {
 
 // rivals returns the servers that can win without an entry.
 func (d *director) rivals(e proof.Position) []raft.ID {
-	return d.those(func(s *server) bool { return !d.session.presentLog(s).Has(e) && d.session.proofs().Ballot(s.id).Wins })
+	return d.those(func(s *server) bool { return !d.session.presentLog(s).Has(e) && d.ballot(s.id).Wins })
 }
 
 // makeRival tries to change the logs so that a server can win without an entry.
@@ -268,7 +281,7 @@ func (d *director) lose(e proof.Position) bool {
 	if s := d.session.leader(); s != nil && d.attempt == 0 && !d.session.presentLog(s).Has(e) {
 		d.tell("%s leads term %d without the entry.", name(s.id), s.status.Term)
 		d.reason = d.told[0] + " A leader overwrites entries that conflict with its log (§5.3)."
-		d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up })
+		d.restartDown()
 		d.healLinks()
 		d.note("%s sends AppendEntries.", name(s.id))
 		return d.overwrite(s, e)
@@ -290,12 +303,18 @@ func (d *director) lose(e proof.Position) bool {
 func (d *director) overwrite(s *server, e proof.Position) bool {
 	d.healLinks()
 	term := s.status.Term
+	mayRestart := func(id raft.ID) bool { return !slices.Contains(d.stayDown, id) }
 	lost := func() bool {
-		return d.session.presentLog(s).TermAt(s.status.Commit) == term && len(d.session.proofs().Holders(e)) == 0
+		return d.session.presentLog(s).TermAt(s.status.Commit) == term && !slices.ContainsFunc(d.session.proofs().Holders(e), mayRestart)
 	}
 	if !d.write(s) || !d.until(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
 		return false
 	}
-	d.note("%s has replicated its log and committed it up to index %d. No server has %v any more.", name(s.id), s.status.Commit, e)
+	d.tell("%s has replicated its log and committed it up to index %d.", name(s.id), s.status.Commit)
+	if len(d.session.proofs().Holders(e)) > 0 {
+		d.note("No running server has %v, and no later leader can have it.", e)
+	} else {
+		d.note("No server has %v any more.", e)
+	}
 	return true
 }

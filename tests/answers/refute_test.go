@@ -35,6 +35,7 @@ type hostileRun struct {
 	servers []raft.ID
 	safe    map[[2]int]string  // the proof for an index and a term
 	losers  map[raft.ID]string // the logs with which a server cannot win
+	doomed  map[[2]int]string  // the proof for an index and a term
 }
 
 func (r *hostileRun) disturb(actions []string) {
@@ -87,7 +88,18 @@ func (r *hostileRun) examine(counts tally) {
 				r.refute("%v can win without the entry. %s", st.ID, proof)
 			}
 		}
+		for e, proof := range r.doomed {
+			if index := raft.Index(e[0]); wins && termAt(st, index) == e[1] || int(r.session.Judge().CommittedTerm(index)) == e[1] {
+				r.refute("%v can commit the entry. %s", st.ID, proof)
+			}
+		}
 		for _, entry := range st.Log {
+			if e := [2]int{int(entry.Index), int(entry.Term)}; !wins && entry.Index > view.Stats.Committed && r.doomed[e] == "" && r.session.Events()%16 == 0 {
+				if a, err := r.session.Committable(entry.Index, entry.Term); err == nil && a.Decision == cluster.No {
+					r.doomed[e] = a.Reason
+					counts["doomed"]++
+				}
+			}
 			if e := [2]int{int(entry.Index), int(entry.Term)}; entry.Index > view.Stats.Committed && r.safe[e] == "" {
 				if proved, proof := r.session.Holds(script.Fact{Kind: script.FactSafe, N: e[0], Term: entry.Term}); proved {
 					r.safe[e] = fmt.Sprintf("At event %d, %s", r.session.Events(), proof)
@@ -122,7 +134,7 @@ func TestHostileRunsRefuteNoProof(t *testing.T) {
 		n, actions := []int{3, 3, 4, 5, 5, 2}[seed%6], disturbances
 		text := fmt.Sprintf("servers %d\nclients 3\nseed %d\nworkload none\nelection 1h..2h\nlatency 1ms..20ms\nwindow 8\n", n, seed) +
 			"without pre-vote leader-stickiness gather-small-appends" + pick("", " leader-noop", " leader-noop batching") + pick("", "\nsnapshot 100")
-		r := hostileRun{start(t, parse(t, text)), t, random, script.FirstServers(n), map[[2]int]string{}, map[raft.ID]string{}}
+		r := hostileRun{start(t, parse(t, text)), t, random, script.FirstServers(n), map[[2]int]string{}, map[raft.ID]string{}, map[[2]int]string{}}
 		if random.IntN(3) == 0 {
 			actions, r.servers = slices.Concat(actions, changes), script.FirstServers(n+1)
 		}

@@ -138,6 +138,21 @@ func (s search) survivors(st state, terms int) string {
 	return common
 }
 
+// winners returns the logs that can lead in the next terms. Only their entries can be committed.
+func winners(st state, terms int) (logs string) {
+	for k, log := range strings.Split(st.logs, ",") {
+		if reign(st, k, 0) != nil {
+			logs += "," + log
+		}
+	}
+	if terms > 1 {
+		for next := range successors(st, 1) {
+			logs += winners(next, terms-1)
+		}
+	}
+	return logs
+}
+
 func TestAnswersAgreeWithAnExhaustiveSearch(t *testing.T) {
 	for _, c := range []struct {
 		servers int
@@ -188,6 +203,14 @@ func compare(t *testing.T, st state, survivors string, counts tally) {
 	for k, log := range logs {
 		check("server "+log, script.Fact{Kind: script.FactElectable, Server: raft.ID(k + 1)}, reign(st, k, 0) != nil)
 		for i, term := range termsOf(log) {
+			if !asked[log[:i+1]] {
+				a, err := s.Committable(raft.Index(i+1), term)
+				must(t, err)
+				counts["commit "+string(a.Decision)]++
+				if leads := func(terms int) bool { return strings.Contains(winners(st, terms), ","+log[:i+1]) }; a.Decision == cluster.No && leads(2) || a.Decision != cluster.No && (a.Decision == cluster.Yes) != leads(1) {
+					t.Fatalf("%v: %s %v", st, a.Question, &a)
+				}
+			}
 			check(log[:i+1], script.Fact{Kind: script.FactSafe, N: i + 1, Term: term}, !strings.HasPrefix(survivors, log[:i+1]))
 		}
 	}

@@ -74,6 +74,9 @@ func asRead(line string) (string, func(int) int) {
 	line = strings.TrimRight(line, "\n")
 	f := file{Scenario: Scenario{Config: DefaultConfig()}}
 	if f.parse(&reading{parser: parser{lexer: lexer{line: line}, full: true}}) != nil {
+		if row, _ := logLine(line); row != "" {
+			return row, func(col int) int { return min(col, 1) }
+		}
 		if form, _ := standard(line, inFile); form.changed() {
 			return string(form.text), func(col int) int {
 				if col == 0 {
@@ -105,6 +108,9 @@ func (s *Scenario) place(err *Error, step Step) {
 // placeHeader finds the position in the file of an error about the configuration. A value from a
 // flag has no position.
 func (s *Scenario) placeHeader(err *Error) {
+	if lookup(givenHeaders, err.header) != nil { // a picture of logs has no header lines
+		err.File = s.Source.Name
+	}
 	n := 0
 	for line := range strings.Lines(s.Source.Text) {
 		n++

@@ -37,6 +37,14 @@ const (
 // membership changes, cannot have these disks. It tests necessary conditions: nil means "no
 // contradiction found", and does not prove that the state is reachable.
 func (g Given) Contradiction(n int) *Contradiction {
+	c := g.contradiction(n)
+	if term := g.betterTerm(n, c); term != 0 {
+		c.Text += fmt.Sprintf(" The logs are possible if the current terms are %d.", term)
+	}
+	return c
+}
+
+func (g Given) contradiction(n int) *Contradiction {
 	p := newPicture(g, n)
 	for _, find := range []func() *Contradiction{p.fallingTerm, p.mismatch, p.secondLeader, p.unelected, p.unsafeCommit} {
 		if c := find(); c != nil {
@@ -238,9 +246,8 @@ func (p *picture) unelected() *Contradiction {
 			others = fmt.Sprintf(", and %s never reached term %d", serverList(behind), term)
 		}
 		return contradiction(ruleRestriction, cells,
-			"The leader of term %d needed %d of %d votes with %s. But %s had a more up-to-date log%s. "+
-				"The logs may be possible if the current terms are %d: the leader of that term may have sent these entries later.",
-			term, p.quorum, len(p.servers), log, serverList(refusing), others, slices.Max(p.current)+1)
+			"The leader of term %d needed %d of %d votes with %s. But %s had a more up-to-date log%s.",
+			term, p.quorum, len(p.servers), log, serverList(refusing), others)
 	}
 	return nil
 }

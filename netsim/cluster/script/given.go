@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/logrows"
 	"raftarium/raft"
 )
 
@@ -23,8 +24,8 @@ type Given struct {
 
 // Limits of a Given.
 const (
-	MaxGivenEntries = 100 // in one log
-	MaxGivenTerm    = 9999
+	MaxGivenEntries = logrows.MaxEntries // in one log
+	MaxGivenTerm    = logrows.MaxTerm
 )
 
 var givenHeaders = []VerbInfo{
@@ -148,8 +149,8 @@ func (p *parser) givenLog() (log []raft.Term, err *Error) {
 	return log, nil
 }
 
-// check returns the first error for a cluster of n servers, and the name of its header line.
-func (g Given) check(n int) (header string, err *Error) {
+// checkLimits returns the first error for a cluster of n servers, and the name of its header line.
+func (g Given) checkLimits(n int) (header string, err *Error) {
 	if g.IsZero() || n < 1 || n > MaxServers {
 		return "", nil
 	}
@@ -172,13 +173,23 @@ func (g Given) check(n int) (header string, err *Error) {
 			return "term", at(id.String(), 1, "a given term is at most %d", MaxGivenTerm)
 		}
 	}
-	c := g.Contradiction(n)
+	return "", nil
+}
+
+// check is checkLimits, and also refuses a contradiction.
+func (g Given) check(n int) (header string, err *Error) {
+	if header, err := g.checkLimits(n); err != nil || g.IsZero() || n < 1 || n > MaxServers {
+		return header, err
+	}
+	c := g.contradiction(n)
 	if c == nil {
 		return "", nil
 	}
 	err = &Error{Want: "these logs are impossible. " + c.String() + g.table(n, c.Cells), nth: 1}
-	if c.Rule == ruleRestriction {
-		err.Want += fmt.Sprintf("\n  To set the current terms, write a line like `term s1 %d` for each server.", slices.Max(newPicture(g, n).current)+1)
+	if hint := g.digitsHint(); hint != "" {
+		err.Want += "\n " + hint
+	} else if term := g.betterTerm(n, c); term != 0 {
+		err.Want += "\n  " + termAdvice(term)
 	}
 	if c.Rule == ruleCompleteness {
 		err.word = fmt.Sprint(g.Committed)

@@ -42,6 +42,9 @@ func parseFile(r io.Reader, name string, early *earlyCheck) (*Scenario, error) {
 		return nil, &Errors{List: []*Error{lost}}
 	}
 	source := Source{Name: name, Text: text}
+	if sc, err := source.readPicture(); sc != nil || err != nil {
+		return sc, err
+	}
 	if len(text) > largeFile {
 		if _, err := source.read(false, early); err != nil {
 			return nil, err
@@ -172,6 +175,13 @@ func (f *file) read(line string) *Error {
 	// form, or once the error list is full.
 	r := &f.reading
 	err := f.parseLine(line, true)
+	if err != nil && f.stepsAt == 0 && len(f.errs.List) < maxErrors {
+		if row, wrong := logLine(line); wrong != nil {
+			return wrong
+		} else if row != "" {
+			err = f.parseLine(row, false)
+		}
+	}
 	r.full = len(f.errs.List) == maxErrors
 	// Bytes of an unknown encoding do no harm in a comment.
 	unknown := notText(line)

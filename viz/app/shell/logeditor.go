@@ -3,7 +3,9 @@ package shell
 import (
 	"maps"
 	"slices"
+	"strings"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/ui"
@@ -21,7 +23,11 @@ type logEditor struct {
 	spaced   bool
 	inNumber bool   // the last input was a digit
 	problem  string // of the last paste
+	remark   string // on the last paste
 	found    *script.Contradiction
+	// origin says whether Raft can produce the logs. decided has the header lines that it is about.
+	origin  script.Origin
+	decided string
 }
 
 // termColumn is the column of the current terms.
@@ -75,7 +81,25 @@ func (e *logEditor) changed() {
 	if e.row == len(e.Logs) {
 		e.column = 0
 	}
-	e.moved, e.problem, e.found = true, "", e.Contradiction(len(e.Logs))
+	e.moved, e.problem, e.remark = true, "", ""
+	if lines := e.String(); lines != e.decided {
+		e.decided, e.found = lines, e.Contradiction(len(e.Logs))
+		e.origin, _ = e.scenario().Origin() // the draft is within the limits
+	}
+}
+
+func (e *logEditor) scenario() *script.Scenario {
+	sc := &script.Scenario{Config: script.DefaultConfig()}
+	sc.Config.Servers, sc.Config.Given = len(e.Logs), e.Given
+	return sc
+}
+
+// marked returns the cells that make the logs impossible.
+func (e *logEditor) marked() []script.Cell {
+	if e.found != nil && !e.origin.Impossible {
+		return e.found.Cells
+	}
+	return e.origin.Cells
 }
 
 func (e *logEditor) server() raft.ID { return raft.ID(e.row + 1) }
@@ -92,6 +116,8 @@ type (
 	clearLogs struct{}
 	// startFromLogs starts a paused run from the draft.
 	startFromLogs struct{}
+	// showOrigin opens a run from empty logs to the draft.
+	showOrigin struct{}
 )
 
 func (i moveCursor) apply(m *model) {
@@ -123,6 +149,32 @@ func (startFromLogs) apply(m *model) {
 	mark(sc, "servers")
 	m.restart(sc, freePlay, "A new run from your logs.", "")
 	m.dialog, m.drawer, m.playing = noDialog, noDrawer, false
+	m.warnOfLogs()
+}
+
+// warnOfLogs shows the warnings on the given logs of the run.
+func (m *model) warnOfLogs() {
+	if warnings := m.base.Warnings(); len(warnings) > 0 {
+		if m.toast == nil { // an existing one may offer Undo
+			m.toast = &toast{left: toastTicks}
+		}
+		m.toast.Text, m.toast.Bad = strings.Join(warnings, " "), true
+	}
+}
+
+func (showOrigin) apply(m *model) {
+	a, err := cluster.Possible(m.code, m.editor.scenario())
+	if err != nil || a.Demo == nil {
+		m.editor.problem = "The logs are possible, but their run cannot be shown."
+		return
+	}
+	before := m.travel
+	if m.restart(a.Demo.Scenario, a.Demo.Title, a.Demo.Title+".", ""); m.travel == before {
+		return
+	}
+	m.dialog, m.drawer, m.playing, m.toast.silent = noDialog, noDrawer, false, true
+	m.talk.demo = &demo{title: a.Demo.Title, last: menuItem{Label: "Edit logs", Intent: editLogs{}}}
+	m.startDemo()
 }
 
 func (k editorKey) apply(m *model) {

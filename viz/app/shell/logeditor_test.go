@@ -91,17 +91,17 @@ func TestPastedLogs(t *testing.T) {
 		"\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\nS3", "| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |",
 		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
 	} {
-		if g, err := pastedLogs(text); err != nil || g.String() != "log s1 1 1 2\nlog s2 1\nlog s3\n" {
+		if g, _, err := pastedLogs(text); err != nil || g.String() != "log s1 1 1 2\nlog s2 1\nlog s3\n" {
 			t.Errorf("%q gives %q, %v", text, g, err)
 		}
 	}
 	for _, text := range []string{"1 2\n1", "S1 1 2\nS2 1", "leader: 1 2\nfollower: 1"} {
-		if g, err := pastedLogs(text); err != nil || g.String() != "log s1 1 2\nlog s2 1\n" {
+		if g, _, err := pastedLogs(text); err != nil || g.String() != "log s1 1 2\nlog s2 1\n" {
 			t.Errorf("%q gives %q, %v: its first row is no heading", text, g, err)
 		}
 	}
 	for _, text := range []string{"", "hello", "1 x 2", "1 0", "1 -2", "1 - 2", "log s1 x", strings.Repeat("1\n", 26), strings.Repeat("1 ", 101)} {
-		if g, err := pastedLogs(text); err == nil {
+		if g, _, err := pastedLogs(text); err == nil {
 			t.Errorf("%q gives %q", text, g)
 		}
 	}
@@ -123,5 +123,38 @@ func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 		if i%20 == 0 {
 			r.tick(1)
 		}
+	}
+}
+
+func TestEditorAnswersWhetherLogsArePossible(t *testing.T) {
+	r := open(t, editorWindow)
+	for _, c := range [][2]string{
+		{"1 2\n1 4\n1 3 5", "Impossible. The leader of term 4"},
+		{"Question 3:\nS2: 1\nS1: 1 2", `Raft can produce these logs. Ignored: "Question 3:"`},
+		{"log s1 1,1,,2", "index 3 is empty"},
+		{"1 1\n1 1\n1 2", "possible if the current terms are 3"},
+	} {
+		r.Apply(Paste{c[0]})
+		if r.tick(1); !strings.Contains(r.node("editor/status").Label, c[1]) {
+			t.Errorf("%q: the editor says %q", c[0], r.node("editor/status").Label)
+		}
+	}
+	r.click("editor/show")
+	if text := r.toLastStop(); !strings.Contains(text, "These are the logs") || r.view.Servers[2].Raft.Entry(2).Term != 2 {
+		t.Errorf("the demonstration ends with %q", text)
+	}
+}
+
+func TestStageAndAnswersWarnOfImpossibleLogs(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Open{"i.txt", "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"})
+	if !r.toast.Bad || !strings.Contains(r.toast.Text, "Raft cannot produce") {
+		t.Errorf("the stage says %q", r.toast.Text)
+	}
+	r.Apply(askOutlook{about: &script.Fact{Kind: script.FactSafe, N: 2, Term: 2}})
+	r.tick(1)
+	r.click("outlook/commit")
+	if !strings.Contains(r.node("outlook/remark/1").Label, "Raft cannot produce") || !strings.HasPrefix(r.node("outlook/answer").Label, "No.") {
+		t.Errorf("the answer is %q", r.node("outlook/answer").Label)
 	}
 }

@@ -1,9 +1,11 @@
 package shell
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -23,16 +25,7 @@ const (
 func (s *Shell) drawEditor() {
 	c, e, whole := &s.ctx, &s.editor, s.areas.whole
 	width, button := min(860, whole.W-16), c.ControlHeight()
-	text, ink := "No contradiction found. Type the term of each entry and Enter for the next server, or paste rows of numbers. "+
-		"Click an index to mark the entries up to it as committed.", c.Theme.Dim
-	switch {
-	case e.problem != "":
-		text, ink = e.problem, c.Theme.Danger
-	case e.found != nil:
-		text, ink = "Impossible. "+e.found.String(), c.Theme.Danger
-	case c.Touch:
-		text = "No contradiction found. Enter the term of each entry. Tap an index to mark the entries up to it as committed."
-	}
+	text, ink := s.editorStatus()
 	textRoom, keyRows := float32(56), 0
 	if c.Touch {
 		keyRows = 1
@@ -45,6 +38,15 @@ func (s *Shell) drawEditor() {
 	delete(s.bound, "dialog/backdrop") // a stray click must not discard the draft
 	foot, keys := cutBottom(&in, button), cutBottom(&in, keypad+4)
 	status := cutBottom(&in, c.ParagraphHeight(in.W, text, draw.Sans, ui.SizeBody)+4)
+	if e.origin.Possible && len(e.origin.Run) > 0 {
+		b := ui.Button{ID: s.on("editor/show", showOrigin{}), Label: "Show me", Centered: true}
+		if width < 600 { // the foot is full
+			row := cutBottom(&in, button+4)
+			c.Button(draw.Rect{X: row.X, Y: row.Y, W: 96, H: button}, b)
+		} else {
+			c.Button(draw.Rect{X: foot.X + foot.W - 2*96 - 4, Y: foot.Y, W: 96, H: button}, b)
+		}
+	}
 	s.drawDraft(in)
 	c.Paragraph(status, text, draw.Sans, ui.SizeBody, ink)
 	c.Add(ui.Node{ID: "editor/status", Role: ui.RoleStatus, Label: text, Rect: status})
@@ -61,6 +63,33 @@ func (s *Shell) drawEditor() {
 	}
 	cutLeft(&foot, max(foot.W-96, 0))
 	c.Button(foot, ui.Button{ID: s.on("dialog/ok", startFromLogs{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: e.found != nil})
+}
+
+// editorStatus returns the answer to "Can Raft produce these logs?", and then the help.
+func (s *Shell) editorStatus() (text string, ink draw.Color) {
+	e, th := &s.editor, s.ctx.Theme
+	help := "Type the term of each entry and Enter for the next server, or paste rows of numbers. Click an index to mark the entries up to it as committed."
+	if s.ctx.Touch {
+		help = "Enter the term of each entry. Tap an index to mark the entries up to it as committed."
+	}
+	switch o := &e.origin; {
+	case e.problem != "":
+		return e.problem, th.Danger
+	case o.Impossible:
+		text, ink = "Impossible. "+o.Reason, th.Danger
+	case o.Possible && len(e.Terms) == 0 && o.Terms[0] > e.Term(1):
+		text, ink = fmt.Sprintf("Possible if the current terms are %d: set them at the left.", o.Terms[0]), th.Warning
+		if e.found != nil {
+			text = "Possible, but not with these current terms. " + e.found.String()
+		}
+	case e.found != nil:
+		text, ink = "Impossible with these current terms. "+e.found.String(), th.Danger
+	case o.Possible:
+		return "Raft can produce these logs. " + cmp.Or(e.remark, help), th.Dim
+	default:
+		text, ink = "Not decided. "+o.Reason, th.Dim
+	}
+	return strings.TrimSpace(text + " " + e.remark), ink
 }
 
 // drawKeypad draws the keys for a touch screen, whose own keyboard would cover the logs.
@@ -154,7 +183,7 @@ func (s *Shell) drawDraftRow(g draftGrid, row int, r draw.Rect, committed []raft
 		cell, color, term := g.cell(r, column), th.Term(log[column]), fmt.Sprint(log[column])
 		value, ink := "term "+term, th.Text
 		switch {
-		case e.found != nil && slices.Contains(e.found.Cells, script.Cell{Server: id, Index: raft.Index(column + 1)}):
+		case slices.Contains(e.marked(), script.Cell{Server: id, Index: raft.Index(column + 1)}):
 			value += ", part of the contradiction"
 			c.List.Box(cell.Inset(1), 4, th.Panel.Mix(th.Danger, 0.35), th.Danger, 3)
 		case e.found == nil && column < len(committed) && committed[column] == log[column]:

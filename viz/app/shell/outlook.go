@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -18,19 +19,22 @@ type outlook struct {
 	cluster.Answer
 	future *travel.Future
 	at     travel.Moment
+	// remarks are the warnings and the note on the given logs.
+	remarks []string
+	asked   askOutlook
 }
 
-// outlookItems returns the question about a server or a log entry, or nothing. It would reveal
+// outlookItems returns the questions about a server or a log entry, or nothing. It would reveal
 // the answer to an open question or task of a lesson.
 func (m *model) outlookItems(t scene.Thing) []menuItem {
 	praise, task := m.task()
 	switch s := m.server(t.Server); {
 	case s == nil || m.secret() || task && praise == "" || m.recording != nil:
 	case t.Kind == scene.Server:
-		return []menuItem{{Label: "Can it win an election?", Intent: askOutlook{&script.Fact{Kind: script.FactElectable, Server: t.Server}}}}
+		return []menuItem{{Label: "Can it win an election?", Intent: askOutlook{about: &script.Fact{Kind: script.FactElectable, Server: t.Server}}}}
 	case t.Kind == scene.Cell && s.Raft.Entry(t.Index) != nil:
 		f := &script.Fact{Kind: script.FactSafe, N: int(t.Index), Term: s.Raft.Entry(t.Index).Term}
-		return []menuItem{{Label: "Can this entry be lost?", Intent: askOutlook{f}}}
+		return []menuItem{{Label: "Can this entry be lost?", Intent: askOutlook{about: f}}, {Label: commitQuestion, Intent: askOutlook{f, true}}}
 	}
 	return nil
 }
@@ -44,18 +48,27 @@ func (s *Shell) outlookButton(id string) (ui.Button, bool) {
 	return ui.Button{ID: s.on(id, items[0].Intent), Label: items[0].Label, Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}, true
 }
 
+const commitQuestion = "Can it be committed?"
+
 // askOutlook pauses the run and answers a question.
-type askOutlook struct{ about *script.Fact }
+type askOutlook struct {
+	about  *script.Fact
+	commit bool // ask whether the entry of the fact can be committed
+}
 
 func (i askOutlook) apply(m *model) {
 	m.halt()
 	m.playing = false
-	a, err := m.world.Answer(*i.about)
+	ask := m.world.Answer
+	if i.commit {
+		ask = func(f script.Fact) (cluster.Answer, error) { return m.world.Committable(raft.Index(f.N), f.Term) }
+	}
+	a, err := ask(*i.about)
 	if err != nil {
 		m.say(err.Error(), true)
 		return
 	}
-	m.outlook = outlook{a, m.travel.Current(), m.travel.Now()}
+	m.outlook = outlook{a, m.travel.Current(), m.travel.Now(), append(m.base.Warnings(), m.base.AddedServers()), i}
 	showDialog{dialogOutlook}.apply(m)
 }
 
@@ -130,11 +143,20 @@ func (m *model) restoreTalk() bool {
 func (s *Shell) drawOutlook() {
 	a := &s.outlook.Answer
 	rows := append([]pageRow{s.textRow("outlook/question", a.Question, draw.SansBold, s.ctx.Theme.Text)}, s.decisionRows(a)...)
+	for i, text := range s.outlook.remarks {
+		if text != "" {
+			rows = slices.Insert(rows, 2+i, s.textRow("outlook/remark/"+strconv.Itoa(i+1), text, draw.Sans, s.ctx.Theme.Warning))
+		}
+	}
 	b := ui.Button{ID: s.on("outlook/close", showDialog{}), Label: "Close"}
 	if a.Demo != nil {
 		b = ui.Button{ID: s.on("outlook/show", closing{showDemo{}}), Label: "Show me", Kind: ui.Primary}
 	}
-	s.drawRows("What can happen?", rows, b)
+	buttons := []ui.Button{b}
+	if asked := s.outlook.asked; asked.about.Kind == script.FactSafe && !asked.commit {
+		buttons = append(buttons, ui.Button{ID: s.on("outlook/commit", askOutlook{asked.about, true}), Label: commitQuestion})
+	}
+	s.drawRows("What can happen?", rows, buttons...)
 }
 
 // rowsWidth returns the width of a dialog with rows, and the width of its texts.

@@ -155,6 +155,7 @@ func (m *model) describe(name, text string) {
 	if !m.base.Config.Given.IsZero() && len(m.base.Steps) == 0 {
 		m.playing = false // the first election would overwrite the given logs
 	}
+	m.warnOfLogs()
 	m.origin = origin{}
 	if i := slices.IndexFunc(m.library.all, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)

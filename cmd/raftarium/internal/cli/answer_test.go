@@ -58,3 +58,40 @@ func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
 		t.Errorf("%v\n%s", err, page)
 	}
 }
+
+func TestQuestionsOnGivenLogs(t *testing.T) {
+	const (
+		impossible = "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"
+		crashed    = "log s1 1 1\nlog s2 1 1\nlog s3 1\nlog s4 1\nlog s5 1\nat 0s crash s1 s5\n"
+		hole       = "log s1 1,1,,2,2\n"
+	)
+	for _, c := range []struct {
+		file, args string
+		status     int
+		want       string
+	}{
+		{"1 1\n1 1\n1 2\n", "--about possible", 0, "Yes. The logs are possible if all current terms are 3."},
+		{"1 1\n1 1\n1 2\n", "--at 0s", 2, "`term s1 3`"},
+		{figure8c, "--about possible", 0, "show me: "},
+		{figure8c, "--about possible --at 1s", 2, "leave out --at"},
+		{"servers 3\n", "--about possible", 2, "needs a file with given logs"},
+		{"servers 1\nlog s2 1\n", "--about possible", 2, "`servers 2`"},
+		{impossible, "--about possible", 0, "No. The leader of term 4 cannot have been elected."},
+		{impossible, "--at 0s --about electable:s1 --json", 0, `"Raft cannot produce these logs.`},
+		{hole, "--about possible", 0, "No. In the log of S1, index 3 is empty"},
+		{hole, "--at 0s", 0, "The run closes the hole."},
+		{"servers 3\nlog s1 124\nlog s2 1 2\nlog s3 1 2\n", "--at 0s", 2, "`log s1 1 2 4`"},
+		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s --about electable:s1", 0, "`servers 3`"},
+		{crashed, "--at 0s --about electable:s3", 0, "No with the servers that are up. Yes after a restart of S1 and S5."},
+		{crashed, "--at 0s --about electable:s2", 0, "Yes with the servers that are up, and also"},
+		{crashed, "--at 0s --about safe:2", 0, "No with the servers that are up. Yes after"},
+		{figure8c, "--at 0s --about committable:2:3", 0, "Yes. S5 has the entry"},
+		{"124\n124\n124\n1\n13\n", "--at 0s --about committable:2:3", 0, "No. No log can have both"},
+		{figure8c, "--at 0s --about committable:2", 2, "like committable:2:2"},
+	} {
+		status, stdout, stderr := command(t.Context(), program(), c.file, false, strings.Fields("run - "+c.args)...)
+		if status != c.status || !strings.Contains(stdout+stderr, c.want) {
+			t.Errorf("%q %s: status %d, %s%s", c.file, c.args, status, stderr, stdout)
+		}
+	}
+}

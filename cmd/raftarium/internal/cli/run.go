@@ -86,6 +86,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
   raftarium run figure8.txt --explain --about entry:2
   raftarium run figure8.txt --at 2.1s --json
   raftarium run figure8.txt --at 1s --about electable:s5
+  raftarium run logs.txt --about possible
   raftarium run figure-8 --at 1.6s --picture c.svg
   raftarium run lesson-6 --sheet s.html
   raftarium run failure.raft --until violation
@@ -110,7 +111,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
 	}
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.BoolVar(&o.explain, "explain", false, "describe the events and the causes of a violation")
-	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; with --at, answer electable:s3 or safe:INDEX:TERM")
+	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; with --at, answer electable:s3, safe:INDEX:TERM or committable:INDEX:TERM; for given logs, answer possible")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.StringVar(&o.trace, "trace", "", "write every event to this `file`, one JSON object a line")
@@ -248,6 +249,9 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if err := cmp.Or(checkOutputs(o, s.Out), o.picture.check(p.Pictures, changed)); err != nil {
 		return err
 	}
+	if strings.EqualFold(o.about, aboutPossible) {
+		return answerPossible(ctx, p, o, changed, s)
+	}
 	about, err := subject(o)
 	if err != nil {
 		return err
@@ -260,7 +264,10 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if err != nil {
 		return err
 	}
-	r := runner{o: o, s: s, narration: s.Out, sc: sc, code: p.Code, stop: until}
+	r := runner{o: o, s: s, narration: s.Out, sc: sc, code: p.Code, stop: until, warnings: sc.Warnings()}
+	for _, warning := range r.warnings {
+		fmt.Fprintf(s.Err, "warning: %s: %s\n", script.Visible(sc.Source.Name), warning)
+	}
 	if o.json {
 		r.narration = s.Err
 	}
@@ -349,7 +356,8 @@ type runner struct {
 	stop   stop
 	// interrupted reports that the run ended early.
 	interrupted bool
-	linkDiffers bool // see checkLink
+	linkDiffers bool     // see checkLink
+	warnings    []string // on the given logs
 }
 
 // chunk is the virtual time between two checks of the wall clock and of ctx. chunkEvents is the

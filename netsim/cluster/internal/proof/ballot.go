@@ -59,7 +59,9 @@ type Ballot struct {
 }
 
 // Ballot returns the ballot of a candidate.
-func (c *Cluster) Ballot(candidate raft.ID) (b Ballot) {
+func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.ballot(candidate, nil) }
+
+func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
 	stands := config.IsVoter(s.ID) || slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
@@ -69,7 +71,9 @@ func (c *Cluster) Ballot(candidate raft.ID) (b Ballot) {
 	own := c.Log(s.ID).End()
 	for _, id := range among(config.Members(), config.IsVoter) {
 		v := Vote{id, true, "it is the candidate"}
-		if id != s.ID {
+		if slices.Contains(down, id) {
+			v.Granted, v.Reason = false, "it is down"
+		} else if id != s.ID {
 			v.Granted, v.Reason = CompareLogs(c.Log(id).End(), own, c.Without)
 		}
 		if b.Votes = append(b.Votes, v); v.Granted {

@@ -183,7 +183,8 @@ func (c *Cluster) pendingTerms() (terms []raft.Term) {
 }
 
 // FindEntry returns the entry of some log at an index. A term of 0 selects the only one there.
-func (c *Cluster) FindEntry(index raft.Index, term raft.Term) (Position, error) {
+// question is the word for the example in an error.
+func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (Position, error) {
 	var terms []raft.Term
 	for _, id := range c.present() {
 		for _, l := range []Log{c.Log(id), c.DurableLog(id)} {
@@ -202,6 +203,6 @@ func (c *Cluster) FindEntry(index raft.Index, term raft.Term) (Position, error) 
 	for i, t := range terms {
 		list[i] = fmt.Sprint(t)
 	}
-	return Position{}, fmt.Errorf("the logs have %s %s at index %d: name the term, like safe:%[3]d:%d",
-		words.ByCount(len(terms), "only term", "the terms"), words.List(list), index, terms[0])
+	return Position{}, fmt.Errorf("the logs have %s %s at index %d: name the term, like %s:%[3]d:%[5]d",
+		words.ByCount(len(terms), "only term", "the terms"), words.List(list), index, question, terms[0])
 }

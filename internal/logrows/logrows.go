@@ -1,0 +1,241 @@
+// Package logrows reads Raft logs as people write them: a row of terms for each server, from an
+// exam, a spreadsheet or a table. It refuses ambiguous rows, and reports all text that it ignores.
+package logrows
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/raft"
+)
+
+// Limits of the input.
+const (
+	MaxEntries = 100 // in one log
+	MaxTerm    = 9999
+	MaxText    = 64 << 10 // in bytes
+)
+
+// Picture is the result of [Read].
+type Picture struct {
+	Logs [][]raft.Term // by server ID-1
+	// Only is the server in the label of a single row. Logs then has only this row.
+	Only    raft.ID
+	Named   bool     // the labels are arbitrary names
+	Remarks []string // sentences on ignored text, and on the reading of digits
+}
+
+// Error is a mistake in one line.
+type Error struct {
+	Line int
+	Err  error
+}
+
+func (e *Error) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e.Err) }
+func (e *Error) Unwrap() error { return e.Err }
+
+func (r *row) fail(format string, args ...any) error {
+	return &Error{r.line, fmt.Errorf(format, args...)}
+}
+
+// ErrNoRows is the error for a text without logs.
+var ErrNoRows = fmt.Errorf("logs are 1 to %d rows of terms, like `S1: 1 1 2`", raft.MaxServers)
+
+// Line reads one row with the number of its server, such as "S2: [1, 1]" or "log s2 1 1". For any
+// other line, the server is raft.None.
+func Line(line string) (id raft.ID, log []raft.Term, remarks []string, err error) {
+	if word, rest, ok := strings.Cut(strings.TrimSpace(line), " "); ok && strings.EqualFold(word, "log") {
+		line = rest
+	}
+	r := newRow(line)
+	if r.kind != numbered || r.number < 1 || r.number > raft.MaxServers || !hasLetter(strings.SplitN(r.typed, " ", 2)[0]) {
+		return raft.None, nil, nil, nil
+	}
+	words, err := r.entries(r.hasPairs())
+	if err == nil {
+		log, err = terms(words)
+	}
+	return raft.ID(r.number), log, ignored(r.remarks), err
+}
+
+func ignored(texts []string) []string {
+	if len(texts) == 0 {
+		return nil
+	}
+	quoted := fmt.Sprintf("%.40q", texts[0])
+	if len(texts) > 1 {
+		quoted += fmt.Sprintf(" and %d more", len(texts)-1)
+	}
+	return []string{"Ignored: " + quoted + "."}
+}
+
+// Read reads a picture of logs.
+func Read(text string) (p Picture, err error) {
+	if len(text) > MaxText || !strings.ContainsAny(strings.Map(narrow, text), "123456789") {
+		return p, ErrNoRows
+	}
+	rows, err := split(text)
+	var skipped []string
+	if err == nil {
+		rows, skipped, err = withoutText(rows)
+	}
+	if err != nil {
+		return p, err
+	}
+	if len(rows) == 0 || len(rows) > raft.MaxServers {
+		return p, ErrNoRows
+	}
+	if len(rows) == 1 && rows[0].kind == numbered && rows[0].number >= 1 && rows[0].number <= raft.MaxServers {
+		p.Only = raft.ID(rows[0].number)
+	} else if err := order(rows); err != nil {
+		return p, err
+	}
+	pairs := slices.ContainsFunc(rows, func(r row) bool { return r.hasPairs() })
+	// Without any separator, each digit is an entry.
+	compact := !slices.ContainsFunc(rows, func(r row) bool { return len(r.words()) > 1 || strings.ContainsAny(r.cells, "[(|") })
+	for _, r := range rows {
+		words, err := r.entries(pairs)
+		if compact && len(words) == 1 && len(words[0]) > 1 && !hasLetter(words[0]) {
+			words, p.Remarks = strings.Split(words[0], ""), []string{"Each digit is one entry."}
+		}
+		var log []raft.Term
+		if err == nil {
+			log, err = terms(words)
+		}
+		if err != nil {
+			return p, &Error{r.line, err}
+		}
+		p.Logs, p.Named, skipped = append(p.Logs, log), r.kind == other, append(skipped, r.remarks...)
+	}
+	p.Remarks = append(p.Remarks, ignored(skipped)...)
+	return p, nil
+}
+
+// split returns the rows of a text, without blank lines and the rules of tables.
+func split(text string) (rows []row, err error) {
+	dense := strings.Join(strings.Fields(strings.Map(narrow, text)), " ")
+	if inner, ok := strings.CutPrefix(dense, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
+		return nested(strings.TrimSuffix(inner, "]"))
+	}
+	n := 0
+	for line := range strings.Lines(text) {
+		n++
+		r := newRow(line)
+		switch bare := strings.Map(narrow, r.typed); {
+		case bare == "" || strings.HasPrefix(r.typed, "```"):
+		case strings.Trim(bare, "-=+|: \t┌┬┐├┼┤└┴┘") == "" && (strings.Contains(bare, "---") || strings.Contains(bare, "===")):
+			if len(rows) == 1 && strings.Contains(bare, "|") {
+				rows[0].ruled = true
+			}
+		default:
+			r.line = n
+			rows = append(rows, r)
+		}
+	}
+	return rows, nil
+}
+
+// nested returns the rows of a list of lists, without its outer brackets.
+func nested(text string) (rows []row, err error) {
+	var firsts []string
+	for text = strings.Trim(text, " ,"); text != ""; text = strings.Trim(text, " ,") {
+		cells, rest, closed := strings.Cut(text, "]")
+		r := row{line: 1, cells: cells}
+		if !closed || strings.LastIndex(cells, "[") != 0 {
+			return nil, r.fail("a list of logs is like `[[1,1,2],[1,1],[1]]`")
+		}
+		if words := r.words(); len(words) == 2 {
+			firsts = append(firsts, words[0])
+		}
+		rows, text = append(rows, r), rest
+	}
+	if len(rows) > 1 && len(firsts) == len(rows) && countsUp(firsts) {
+		return nil, rows[0].fail("these can be logs, or pairs of index and term: write a row of terms for each server, like `S1: 1 1 2`")
+	}
+	return rows, nil
+}
+
+// isHeading reports whether the first row has the indexes of the other rows.
+func isHeading(rows []row) bool {
+	if len(rows) < 2 {
+		return false
+	}
+	head, next := &rows[0], &rows[1]
+	if head.kind == numbered { // "Server 1 2 3"
+		again := slices.ContainsFunc(rows[1:], func(r row) bool { return r.kind == lettered || r.kind == numbered && r.number == 1 })
+		return again && !head.marked && strings.Contains(head.typed, " 1 ") && countsUp(append([]string{fmt.Sprint(head.number)}, head.words()...))
+	}
+	return countsUp(head.words()) && (head.ruled || strings.Contains(strings.ToLower(head.typed), "ind") ||
+		head.kind == unlabelled && next.kind != unlabelled || head.kind == other && next.kind != other)
+}
+
+// withoutText removes the heading, and the titles and questions around the logs.
+func withoutText(rows []row) (logs []row, skipped []string, err error) {
+	prose := func(r row) bool {
+		return len(slices.DeleteFunc(r.words(), func(w string) bool { return !hasLetter(w) })) > 2 && hasLetter(r.words()[0]) && (r.kind != numbered || !r.marked)
+	}
+	names := !slices.ContainsFunc(rows, func(r row) bool { return r.kind != other && !prose(r) })
+	isText := func(r row) bool {
+		words := r.words()
+		return prose(r) || r.kind == other && !names && (len(words) < 2 || slices.ContainsFunc(words, hasLetter))
+	}
+	var above []row
+	for ; len(rows) > 0 && isText(rows[0]); rows = rows[1:] {
+		above, skipped = append(above, rows[0]), append(skipped, rows[0].typed)
+	}
+	for ; len(rows) > 0 && isText(rows[len(rows)-1]); rows = rows[:len(rows)-1] {
+		skipped = append(skipped, rows[len(rows)-1].typed)
+	}
+	if isHeading(rows) {
+		above, rows = append(above, rows[0]), rows[1:]
+	}
+	if len(above) == 0 || len(rows) < 2 || rows[0].kind != unlabelled {
+		return rows, skipped, nil
+	}
+	head := &above[len(above)-1]
+	if words := head.words(); len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !hasLetter(w) || newRow(w).kind > lettered }) {
+		return nil, nil, head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
+	}
+	var firsts []string
+	for _, r := range rows {
+		firsts = append(firsts, append(r.words(), "")[0])
+	}
+	if countsUp(firsts) {
+		return nil, nil, rows[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
+	}
+	return rows, skipped, nil
+}
+
+// order sorts the rows by their labels. Rows without a server's number or letter keep their order.
+func order(rows []row) error {
+	first := rows[0].kind
+	uniform := !slices.ContainsFunc(rows, func(r row) bool { return r.kind != first })
+	for i, r := range rows {
+		switch {
+		case r.kind == other && (!uniform || !r.marked || strings.TrimSpace(r.cells) == ""):
+			return r.fail("%.30q is no row of a server, like `S1: 1 1 2` or `S2: -`", r.typed)
+		case (r.kind == unlabelled) != (first == unlabelled):
+			return r.fail("only some rows have a label: give one to each, like `S1: 1 1 2`")
+		case r.kind == role && !r.marked && slices.ContainsFunc(rows[:i], func(o row) bool { return o.kind == role && !o.marked && o.typed[0] == r.typed[0] }):
+			return r.fail("the first number can be a term or a part of the label: end the label with a colon, like `follower 1: 1 1 2`")
+		case r.kind == numbered && r.number == 0:
+			return r.fail("servers count from 1, like `S1: 1 1 2`")
+		case r.kind == numbered && !uniform && r.number != i+1:
+			return r.fail("row %d has the label of S%d: number all rows, like `S1: 1 1 2`", i+1, r.number)
+		}
+	}
+	if !uniform || first != numbered && first != lettered || len(rows) == 1 {
+		return nil
+	}
+	slices.SortStableFunc(rows, func(a, b row) int { return a.number - b.number })
+	for i, r := range rows {
+		if r.number <= i {
+			return &Error{r.line, errors.New("an earlier row has the same label")}
+		} else if r.number > i+1 {
+			return r.fail("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", i+1)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,219 @@
+package logrows
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"raftarium/raft"
+)
+
+// kind is the form of a row's label.
+type kind uint8
+
+const (
+	unlabelled kind = iota
+	numbered        // "S2", "Server 2", "2)"
+	lettered        // "(b)", "Node B"
+	role            // "leader", "follower 1"
+	other           // a name, a title or a heading
+)
+
+// row is a line, split into its label and its cells.
+type row struct {
+	line    int
+	typed   string
+	kind    kind
+	number  int  // of a numbered or lettered label
+	marked  bool // punctuation ends the label
+	cells   string
+	remarks []string
+	ruled   bool // it is the head of a Markdown table
+}
+
+var (
+	serverWords = []string{"", "s", "server", "n", "node", "p", "peer", "r", "replica", "log"}
+	roleWords   = []string{"leader", "follower", "candidate"}
+)
+
+// narrow maps the full-width forms, blanks and dashes of documents to ASCII.
+func narrow(r rune) rune {
+	switch {
+	case r >= '！' && r <= '～':
+		return unicode.ToLower(r - '！' + '!')
+	case r >= '₀' && r <= '₉':
+		return r - '₀' + '0'
+	case r == '、':
+		return ','
+	case r == '│':
+		return '|'
+	case strings.ContainsRune("–—−─∅", r):
+		return '-'
+	case r == '*' || r == '`' || r == '\ufeff':
+		return -1
+	case r != '\t' && unicode.IsSpace(r):
+		return ' '
+	}
+	return unicode.ToLower(r)
+}
+
+func hasLetter(text string) bool { return strings.ContainsFunc(text, unicode.IsLetter) }
+
+func number(text string) (int, bool) {
+	n, err := strconv.ParseUint(text, 10, 30)
+	return int(n), err == nil
+}
+
+// newRow splits a line.
+func newRow(line string) row {
+	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
+	r := row{typed: strings.TrimSpace(line)}
+	text := strings.TrimPrefix(strings.Trim(r.cutRemarks(strings.Map(narrow, line)), " "), "|")
+	label, rest := "", text
+	text = strings.TrimLeft(text, " \t")
+	end := strings.IndexAny(text, "|\t[")
+	first, after, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
+	switch colon := strings.IndexAny(text, ":="); {
+	case colon > 0:
+		label, rest, r.marked = text[:colon], text[colon+1:], true
+	case (strings.HasSuffix(first, ")") || strings.HasSuffix(first, ".")) && !strings.ContainsAny(first, ",;") && !strings.Contains(after, "("):
+		label, rest, r.marked = first, text[len(first):], true
+	case strings.IndexFunc(text, unicode.IsLetter) != 0:
+	case end > 0 && len(strings.Fields(text[:end])) <= 2:
+		label, rest, r.marked = text[:end], text[end:], true
+	default:
+		label = text[:strings.IndexAny(text+" ", " ,;")]
+		if next := strings.Fields(after); len(next) > 0 && len(label) > 1 && slices.Contains(serverWords, label) {
+			label = text[:len(label)+strings.Index(text[len(label):], next[0])+len(strings.TrimRight(next[0], ",;"))]
+		}
+		rest = text[len(label):]
+	}
+	if r.cells = rest; label != "" {
+		if rest = strings.TrimLeft(rest, " "); rest != "" && strings.Contains(",;|\t", rest[:1]) {
+			r.cells = rest[1:]
+		}
+		r.classify(label)
+	}
+	return r
+}
+
+// cutRemarks removes words in parentheses, such as "(leader)". A single letter is a label.
+func (r *row) cutRemarks(text string) string {
+	var kept strings.Builder
+	for {
+		before, rest, _ := strings.Cut(text, "(")
+		inside, after, closed := strings.Cut(rest, ")")
+		if !closed {
+			return kept.String() + text
+		}
+		kept.WriteString(before)
+		isLabel := strings.Trim(kept.String(), " \t|") == "" && !strings.Contains(inside, " ")
+		if text = after; strings.IndexFunc(inside, unicode.IsLetter) == 0 && !isLabel {
+			r.remarks = append(r.remarks, "("+inside+")")
+		} else {
+			kept.WriteString("(" + inside + ")")
+		}
+	}
+}
+
+func (r *row) classify(label string) {
+	label = strings.TrimPrefix(strings.Trim(label, " \t().|"), "log ")
+	word := strings.TrimRight(label, "0123456789")
+	n, counted := number(label[len(word):])
+	word = strings.TrimRight(word, " _-")
+	last := len(label) - 1
+	switch {
+	case counted && slices.Contains(serverWords, word):
+		r.kind, r.number = numbered, n
+	case last >= 0 && label[last] >= 'a' && label[last] <= 'z' && (last == 0 || label[last-1] == ' ' && slices.Contains(serverWords, label[:last-1])):
+		r.kind, r.number = lettered, int(label[last]-'a')+1
+	case slices.ContainsFunc(roleWords, func(w string) bool { return strings.HasPrefix(label, w) }):
+		r.kind = role
+	default:
+		r.kind = other
+	}
+}
+
+func separates(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[](){}", r) }
+
+func (r *row) words() []string { return strings.FieldsFunc(r.cells, separates) }
+
+// countsUp reports whether words count from 1.
+func countsUp(words []string) bool {
+	for i, word := range words {
+		if word != strconv.Itoa(i+1) {
+			return false
+		}
+	}
+	return len(words) > 0
+}
+
+// hasPairs reports whether the cells are several groups in parentheses.
+func (r *row) hasPairs() bool { return strings.Count(r.cells, "(") > 1 }
+
+// ErrHole is the error for an empty cell before an entry.
+var ErrHole = errors.New("a log has no holes (Log Matching, §5.3)")
+
+// entries returns the word of each entry. With pairs, parentheses hold an index and a term.
+func (r *row) entries(pairs bool) ([]string, error) {
+	words := r.words()
+	if groups := strings.Count(r.cells, "("); pairs && groups > 0 {
+		var columns [2][]string
+		for i, word := range words {
+			columns[i%2] = append(columns[i%2], word)
+		}
+		even := !slices.ContainsFunc(strings.Split(r.cells, "(")[1:], func(g string) bool { return len(strings.FieldsFunc(g, separates)) != 2 })
+		for i, indexes := range columns {
+			if even && len(words) == 2*groups && countsUp(indexes) {
+				return columns[1-i], nil
+			}
+		}
+		return nil, errors.New("pairs need indexes that count from 1, like `(1,1) (2,1) (3,2)`")
+	} else if groups == 1 && len(words) == 2 && slices.Contains(words, "1") {
+		return nil, errors.New("this can be two terms, or an index and a term: write only the terms, like `1 1`")
+	}
+	borders := ",;|"
+	if !strings.ContainsAny(r.cells, borders) {
+		borders = "\t"
+	}
+	cells := strings.Map(func(c rune) rune {
+		if strings.ContainsRune(borders, c) {
+			return ','
+		}
+		return c
+	}, r.cells)
+	words = nil
+	for cell := range strings.SplitSeq(cells, ",") {
+		in := strings.FieldsFunc(cell, separates)
+		if len(in) == 0 {
+			in = []string{"-"}
+		}
+		words = append(words, in...)
+	}
+	empty := func(word string) bool { return strings.Trim(word, "-_") == "" || word == "empty" }
+	for len(words) > 0 && empty(words[len(words)-1]) {
+		words = words[:len(words)-1]
+	}
+	if i := slices.IndexFunc(words, empty); i >= 0 {
+		return nil, fmt.Errorf("index %d is empty, but %w", i+1, ErrHole)
+	}
+	return words, nil
+}
+
+// terms converts the words of a log.
+func terms(words []string) (log []raft.Term, err error) {
+	if len(words) > MaxEntries {
+		return nil, fmt.Errorf("a given log has at most %d entries", MaxEntries)
+	}
+	for _, word := range words {
+		n, ok := number(word)
+		if !ok || n < 1 || n > MaxTerm {
+			return nil, fmt.Errorf("%.20q is no term: terms are numbers from 1 to %d, like `S1: 1 1 2`", word, MaxTerm)
+		}
+		log = append(log, raft.Term(n))
+	}
+	return log, nil
+}

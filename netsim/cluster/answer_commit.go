@@ -1,0 +1,61 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/internal/proof"
+	"raftarium/raft"
+)
+
+// Committable answers whether an entry can still be committed, under the assumptions of
+// [Session.Answer]. A term of 0 selects the only entry at the index.
+func (s *Session) Committable(index raft.Index, term raft.Term) (Answer, error) {
+	e, err := s.proofs().FindEntry(index, term, "committable")
+	if err != nil {
+		return Answer{}, err
+	}
+	a := Answer{Question: fmt.Sprintf("Can %v still be committed?", e), Decision: Yes}
+	if s.judge.CommittedTerm(e.Index) == e.Term {
+		a.Reason = sentence(fmt.Sprintf("%v is committed already", e))
+		return a, nil
+	}
+	doomed, text := s.proofs().Doomed(e)
+	if doomed {
+		a.Decision, a.Reason = No, sentence(text)
+		return a, nil
+	}
+	title, play := fmt.Sprintf("Entry %d of term %d is committed", e.Index, e.Term), func(d *director) bool { return d.commit(e) }
+	if !s.demonstrateBoth(&a, title, play, s.proofs().TooFewUp(e)) {
+		a.Decision, a.Reason = NotDecided, "No attempt to commit it succeeded. But there is no proof that it is doomed: "+text+"."
+	}
+	return a, nil
+}
+
+// commit lets a server with an entry lead, and commit it.
+func (d *director) commit(e proof.Position) bool {
+	const rule = "It replicates its log, and the commit of an entry of its own term also commits all entries before it (§5.4.2)."
+	holders := d.session.proofs().Holders(e)
+	d.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
+	s := d.session.leader()
+	if s != nil && d.attempt == 0 && d.session.presentLog(s).Has(e) {
+		d.reason = fmt.Sprintf("%s leads term %d, and has the entry. %s", name(s.id), s.status.Term, rule)
+		d.restartDown()
+	} else {
+		winners := slices.DeleteFunc(holders, func(id raft.ID) bool { return !d.ballot(id).Wins })
+		if len(winners) == 0 {
+			return false
+		}
+		s = d.session.serverByID(winners[d.attempt/3%len(winners)])
+		if d.reason = fmt.Sprintf("%s has the entry, and can win an election. %s", name(s.id), rule); !d.elect(s.id) {
+			return false
+		}
+	}
+	d.healLinks()
+	done := func() bool { return s.status.Commit >= e.Index && d.session.judge.CommittedTerm(e.Index) == e.Term }
+	if !d.write(s) || !d.until(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || done() }) || !done() {
+		return false
+	}
+	d.note("%s has committed its log up to index %d, and so %v.", name(s.id), s.status.Commit, e)
+	return true
+}

@@ -1,0 +1,143 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/internal/origin"
+	"raftarium/internal/words"
+	"raftarium/raft"
+)
+
+// Origin says whether Raft can produce given logs. If neither Possible nor Impossible is set, the
+// question is not decided.
+type Origin struct {
+	Possible, Impossible bool
+	Reason               string      // whole sentences
+	Cells                []Cell      // the entries that the reason for impossible logs is about
+	Terms                []raft.Term // current terms that make the logs possible, by server ID-1
+	Run                  []Round     // from empty logs to the given ones
+}
+
+// Round is a term of a run: its Term, its Leader, and the Logs of all servers after it.
+type Round = origin.Round
+
+// Origin answers whether Figure 2 of the paper can produce the given logs, with fixed membership
+// and intact disks. Without `term` lines, any current terms count. It also answers for logs that
+// [Scenario.Check] refuses as impossible. The error is an *[Errors], for logs beyond their limits.
+func (s *Scenario) Origin() (Origin, error) {
+	g, n := s.Config.Given, s.Config.Servers
+	if _, err := g.checkLimits(n); err != nil || n < 1 || n > MaxServers {
+		return Origin{}, s.Check(nil)
+	}
+	if hole, _ := s.Source.rowRemarks(); hole != "" {
+		return Origin{Impossible: true, Reason: hole}, nil
+	}
+	o := g.origin(n, len(g.Terms) == 0)
+	switch {
+	case o.Possible && len(g.Terms) == 0 && len(o.Run) > 0:
+		o.Reason = fmt.Sprintf("The logs are possible if all current terms are %d.", o.Terms[0])
+	case o.Possible:
+		o.Reason = "The logs are possible with these current terms."
+	case o.Impossible && len(g.Terms) > 0:
+		if free := g.origin(n, true); free.Possible {
+			o.Reason += fmt.Sprintf(" The logs are possible if all current terms are %d.", free.Terms[0])
+		}
+	}
+	if o.Impossible {
+		o.Reason += g.digitsHint()
+	}
+	return o, nil
+}
+
+// origin decides the logs of n servers with their current terms or, if free, with any.
+func (g Given) origin(n int, free bool) Origin {
+	p, servers := origin.Picture{Committed: g.CommittedLog()}, FirstServers(n)
+	if free {
+		// To the necessary conditions, all terms above those of the logs are alike.
+		above := Given{Logs: g.Logs}.Term(1) + 1
+		g.Terms = map[raft.ID]raft.Term{}
+		for _, id := range servers {
+			g.Terms[id] = above
+		}
+	}
+	if c := g.contradiction(n); c != nil {
+		return Origin{Impossible: true, Reason: c.String(), Cells: c.Cells}
+	}
+	for _, id := range servers {
+		if p.Logs = append(p.Logs, g.Log(id)); !free {
+			p.Terms = append(p.Terms, g.Term(id))
+		}
+	}
+	r := origin.Decide(p)
+	o := Origin{Possible: r.Possible, Impossible: r.Impossible, Reason: r.Reason, Terms: r.Terms, Run: r.Run}
+	if r.Unelected != 0 {
+		pic := newPicture(g, n)
+		o.Cells = pic.copies(pic.first[r.Unelected])
+	}
+	return o
+}
+
+// betterTerm returns a current term for all servers that resolves a contradiction, or 0.
+func (g Given) betterTerm(n int, c *Contradiction) raft.Term {
+	if c == nil || c.Rule != ruleRestriction {
+		return 0
+	}
+	if o := g.origin(n, true); o.Possible && o.Terms[0] <= MaxGivenTerm {
+		return o.Terms[0]
+	}
+	return 0
+}
+
+func termAdvice(term raft.Term) string {
+	return fmt.Sprintf("The logs are possible if the current terms are %d: write a line like `term s1 %[1]d` for each server.", term)
+}
+
+// digitsHint returns a blank and a sentence if a log may be several terms without blanks, or "".
+func (g Given) digitsHint() string {
+	for i, log := range g.Logs {
+		if len(log) != 1 {
+			continue
+		}
+		if digits := strings.Split(fmt.Sprint(log[0]), ""); len(digits) > 1 && slices.IsSorted(digits) {
+			return fmt.Sprintf(" S%d has one entry, of term %d. For %d entries, write `log s%[1]d %[4]s`.", i+1, log[0], len(digits), strings.Join(digits, " "))
+		}
+	}
+	return ""
+}
+
+// Warnings returns sentences on given logs that [Scenario.Check] accepts, but that Raft cannot
+// produce, or that the file states otherwise than the run has them.
+func (s *Scenario) Warnings() []string {
+	g, n := s.Config.Given, s.Config.Servers
+	if _, err := g.checkLimits(n); err != nil || g.IsZero() || n < 1 || n > MaxServers {
+		return nil
+	}
+	hole, warnings := s.Source.rowRemarks()
+	if hole != "" {
+		warnings = append(warnings, hole+" The run closes the hole.")
+	}
+	if o := g.origin(n, false); o.Impossible {
+		text := "Raft cannot produce these logs. " + o.Reason + g.digitsHint()
+		if free := g.origin(n, true); free.Possible && free.Terms[0] <= MaxGivenTerm {
+			text = "Raft cannot produce these logs with these current terms. " + termAdvice(free.Terms[0]) + g.digitsHint()
+		}
+		warnings = append(warnings, text)
+	}
+	return warnings
+}
+
+// AddedServers returns a sentence if the default number of servers adds some to the given logs,
+// or "". They change the majority, and so the answers.
+func (s *Scenario) AddedServers() string {
+	rows, n := len(s.Config.Given.Logs), s.Config.Servers
+	for id := range s.Config.Given.Terms {
+		rows = max(rows, int(id))
+	}
+	if s.Set["servers"] || len(s.Config.Given.Logs) == 0 || rows >= n {
+		return ""
+	}
+	return fmt.Sprintf("The cluster has %d servers: %s. For a cluster of %d, write the line `servers %[3]d`.", n,
+		words.Names(FirstServers(n)[rows:])+words.ByCount(n-rows, " starts with an empty log, and votes", " start with empty logs, and vote"), rows)
+}
