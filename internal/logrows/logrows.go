@@ -33,7 +33,10 @@ type Error struct {
 	Err  error
 }
 
+// Error returns the line and the cause.
 func (e *Error) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e.Err) }
+
+// Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
 func (r *row) fail(format string, args ...any) error {

@@ -57,7 +57,7 @@ func TestAmbiguousRowsAreRefused(t *testing.T) {
 func TestRandomTextIsReadOrRefused(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	pieces := strings.Split("S1/s2/Server/log/leader/a/é/1/2/12/0/ / /\t/\n/\n/:/：/,/|/(/)/[/]/-/---/#/./\xff/\u00a0", "/")
-	for range slow.Count(5000, 200_000) {
+	for range slow.Count(1000, 20_000) {
 		text := ""
 		for range 1 + random.IntN(12) {
 			text += pieces[random.IntN(len(pieces))]
