@@ -86,7 +86,7 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
   raftarium run figure8.txt --explain --about entry:2
   raftarium run figure8.txt --at 2.1s --json
   raftarium run figure8.txt --at 1s --about electable:s5
-  raftarium run logs.txt --about possible
+  raftarium run practice:1 --about possible
   raftarium run figure-8 --at 1.6s --picture c.svg
   raftarium run lesson-6 --sheet s.html
   raftarium run failure.raft --until violation
