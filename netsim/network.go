@@ -180,7 +180,8 @@ func (s *Sim) Send(from, to NodeID, payload any, digest uint64, cause EventID) E
 	return number
 }
 
-// fate draws the random bits for a message that is sent now.
+// fate draws the random bits for a message that is sent now. The instant tells equal messages
+// apart: a counter for each of them would grow with the run, and clones would copy it.
 func (s *Sim) fate(from, to NodeID, digest uint64) uint64 {
 	key := s.fates.key(uint64(from)<<32|uint64(to), digest)
 	return key.draw(uint64(s.now)<<8 + s.echoes.count(uint64(key), s.now))

@@ -15,6 +15,9 @@ type SaveSeq uint64
 // After are durable, and immediately if After is 0. A crash before that drops it together
 // with the Save.
 //
+// Each kind has its own list, because one list of an interface type would allocate for
+// each effect.
+//
 // An Effects can be reused: call Reset, pass it to Step, then read it.
 type Effects struct {
 	Saves   []Save

@@ -7,7 +7,8 @@ import (
 )
 
 // The digest of a message is a 64-bit hash of its contents. For speed, the most frequent types
-// are hashed field by field. The others are encoded first.
+// are hashed field by field: in WebAssembly, encoding them took a tenth of a run. The others are
+// encoded first.
 
 // The initial hash value for each type.
 const (

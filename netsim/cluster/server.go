@@ -213,7 +213,8 @@ func (w *World) carryOut(s *server) {
 }
 
 // The parts of carryOut are not inlined. In Go's WebAssembly output, the cost of a jump grows
-// with the size of its function.
+// with the size of its function, and engines optimise large functions late. The module has no
+// profile for the compiler, because it would inline the rare cases again.
 
 // saveAndTime asks for the saves and sets the timers of a step. It reports false if one
 // of them is impossible and the server was stopped for it.

@@ -99,11 +99,28 @@ func TestScenariosInTheTextParse(t *testing.T) {
 			}
 			if err != nil {
 				t.Errorf("%s has a scenario that cannot be opened: %v", page, err)
+			} else if strings.Contains(b[2], " expect ") {
+				file := filepath.Join(t.TempDir(), "scenario.txt")
+				if err := os.WriteFile(file, []byte(b[2]), 0o644); err != nil {
+					t.Fatal(err)
+				}
+				if out := run(t, "run", file); strings.Count(out, "✓") != strings.Count(b[2], " expect ") {
+					t.Errorf("%s has a scenario with a failed expectation:\n%s", page, out)
+				}
 			}
 		}
 	}
 	if found < 2 {
 		t.Errorf("%d scenarios found in the text", found)
+	}
+}
+
+// The program and its comments name these pages, also in released versions.
+func TestNamedPagesExist(t *testing.T) {
+	for _, name := range []string{"own-raft.md", "serve.md", "etcd.md", "divergences.md", "benchmarks.md"} {
+		if _, err := os.Stat(root + "/docs/" + name); err != nil {
+			t.Error(err)
+		}
 	}
 }
 

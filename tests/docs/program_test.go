@@ -57,6 +57,23 @@ func run(t *testing.T, args ...string) string {
 // the output (parts are separated by empty lines) and the number of lines from its start.
 var outputIn = regexp.MustCompile(`(?s)<!-- begin output: (raftarium [^\n]*), part (\d+), (\d+) lines -->\n(.*?)<!-- end output -->`)
 
+func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
+	const screen = 30 // lines of a terminal
+	data, err := os.ReadFile(root + "/README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	commands := regexp.MustCompile(`(?m)^(?:\$ )?(?:raftarium|go run \S+) ((?:run|hunt) [^#\n]*)`).FindAllStringSubmatch(string(data), -1)
+	if len(commands) == 0 {
+		t.Fatal("the README shows no run")
+	}
+	for _, c := range commands {
+		if n := strings.Count(run(t, strings.Fields(c[1])...), "\n"); n == 0 || n > screen {
+			t.Errorf("%q prints %d lines", c[0], n)
+		}
+	}
+}
+
 func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 	found := 0
 	for _, page := range pages(t) {
@@ -73,12 +90,12 @@ func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 			if part < 1 || part > len(parts) {
 				t.Fatalf("%s: the output of %q has %d parts", page, m[1], len(parts))
 			}
-			lines := strings.Split(strings.TrimSpace(parts[part-1]), "\n")
+			lines := strings.Split(strings.Trim(parts[part-1], "\n"), "\n")
 			want := "```\n$ " + m[1] + "\n...\n" + strings.Join(lines[:min(count, len(lines))], "\n") + "\n...\n```\n"
 			if m[4] != want && !*update {
 				t.Errorf("%s: the output of %q differs; renew it: go test ./tests/docs -update", page, m[1])
 			}
-			text = strings.Replace(text, m[4]+"<!-- end output -->", want+"<!-- end output -->", 1)
+			text = strings.Replace(text, m[0], strings.Replace(m[0], m[4]+"<!-- end", want+"<!-- end", 1), 1)
 		}
 		if *update && text != string(data) {
 			if err := os.WriteFile(page, []byte(text), 0o644); err != nil {

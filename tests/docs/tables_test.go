@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
@@ -29,7 +30,7 @@ func tables(t *testing.T) map[string]string {
 	own := builtin.Code()
 	return map[string]string{
 		"keys": keys(), "actions": actions(), "settings": settings(t), "rules": rules(&own),
-		"commands": commands(t), "limits": limitTable(t),
+		"commands": commands(t), "limits": limitTable(t), "scenarios": library(),
 	}
 }
 
@@ -51,6 +52,22 @@ func keys() string {
 			fmt.Fprintf(&b, "| **%s** | |\n", group)
 		}
 		fmt.Fprintf(&b, "| %s | %s |\n", code(c.KeyCap()), cell(c.Label))
+	}
+	return b.String()
+}
+
+// library returns the table of the lessons and scenarios. Those that open only by name come last.
+func library() string {
+	list := scenarios.Library()
+	for _, s := range scenarios.All() {
+		if !slices.Contains(list, s) {
+			list = append(list, s)
+		}
+	}
+	var b strings.Builder
+	b.WriteString("| name | topic | title |\n|---|---|---|\n")
+	for _, s := range list {
+		fmt.Fprintf(&b, "| [%s](scenarios/%s) | %s | %s |\n", s.Name, s.File(), cell(s.Topic()), cell(s.Title))
 	}
 	return b.String()
 }

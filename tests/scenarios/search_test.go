@@ -81,11 +81,11 @@ func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
 	}
 }
 
-func TestTheCoursePageLinksEveryScenario(t *testing.T) {
-	text := page(t, "course.md")
+func TestTheReferenceLinksEveryScenario(t *testing.T) {
+	text := page(t, "reference.md")
 	for _, s := range shipped.All() {
 		if !strings.Contains(text, "(scenarios/"+s.File()+")") {
-			t.Errorf("docs/course.md lacks %s", s.Name)
+			t.Errorf("docs/reference.md lacks %s", s.Name)
 		}
 	}
 }

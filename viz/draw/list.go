@@ -124,6 +124,8 @@ func (l *List) Reset() { l.Cmds, l.points = l.Cmds[:0], l.points[:0] }
 // Points returns the points of a line or polygon of this list.
 func (l *List) Points(c *Cmd) []Point { return l.points[c.first : c.first+c.n] }
 
+// The smallest drawing methods are not inlined: their hundreds of copies would add 5 % to the page.
+
 // Rect fills a rectangle with round corners.
 //
 //go:noinline
