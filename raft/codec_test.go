@@ -108,7 +108,7 @@ func TestAnErrorNamesTheFieldAndTheOffset(t *testing.T) {
 		{"a boolean of 2", "\x02\x01\x02", "granted at byte 2: is neither 0 nor 1"},
 		{"a long number", "\x02\x80\x00\x01", "term at byte 1: is not in its shortest encoding"},
 		{"a number over 64 bits", "\x02\xff\xff\xff\xff\xff\xff\xff\xff\xff\x7f\x01", "term at byte 1: does not fit"},
-		{"left over", "\x02\x01\x01zz", "end at byte 3: 2 bytes are left over"},
+		{"left over", "\x02\x01\x01zz", "end at byte 3: unread bytes: 2"},
 		{"too many entries", "\x03\x01\x01\x01\x01\x00\x7f\x00", "number of entries at byte 6: is more than"},
 		{"an entry of unknown kind", "\x03\x01\x01\x01\x01\x00\x01\x01\x01\x05\x00", "entry's kind at byte 9: 5 is not a known kind"},
 		{"data that is longer than the message", "\x03\x01\x01\x01\x01\x00\x01\x01\x01\x00\x05a", "entry's length at byte 10: is more than"},

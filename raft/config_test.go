@@ -39,7 +39,7 @@ func TestAnErrorInAConfigurationNamesTheFieldAndTheOffset(t *testing.T) {
 		"\x01\x01\x00":         "learners at byte 3",
 		"\x7f\x01":             "voters at byte 0: are more than",
 		"\x01\xff\xff\x07\x00": "voters at byte 1: there is no server 131071",
-		"\x00\x00\x00x":        "end at byte 3: 1 bytes are left over",
+		"\x00\x00\x00x":        "end at byte 3: unread bytes: 1",
 	} {
 		if _, err := raft.DecodeConfig([]byte(in)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: the error is %v, it does not say %q", in, err, want)

@@ -44,7 +44,7 @@ func (d *decoder) short(field string) string { return strings.TrimPrefix(field, 
 func (d *decoder) end() {
 	if d.err == nil && d.at != len(d.buf) {
 		d.field = d.at
-		d.fail("end", fmt.Sprintf("%d bytes are left over", len(d.buf)-d.at))
+		d.fail("end", fmt.Sprintf("unread bytes: %d", len(d.buf)-d.at))
 	}
 }
 

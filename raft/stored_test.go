@@ -139,7 +139,7 @@ func TestErrorsOfStoredValuesNameTheFieldAndTheOffset(t *testing.T) {
 		{"entry", "", "entry: term at byte 0: the data ends early"},
 		{"entry", "\x01\x01\x07\x00", "entry: kind at byte 2: 7 is not a known kind"},
 		{"entry", "\x01\x01\x00\x09ab", "entry: length at byte 3: is more than the 2 remaining bytes"},
-		{"entry", "\x01\x01\x00\x01ab", "entry: end at byte 5: 1 bytes are left over"},
+		{"entry", "\x01\x01\x00\x01ab", "entry: end at byte 5: unread bytes: 1"},
 		{"snapshot", "\x01\x80\x00", "snapshot: term at byte 1: is not in its shortest encoding"},
 		{"snapshot", "\x01\x01\x05\x01", "snapshot: voters at byte 2: are more than the 1 remaining bytes"},
 		{"snapshot", "\x01\x01\x00\x00\x00\xff\x01abc", "snapshot: length at byte 5: is more than the 3 remaining bytes"},

@@ -45,7 +45,7 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 		w.fail(s, "numbers a save %d; the next one is %d", sv.Seq, s.lastSave+1)
 		return 0, 0, false
 	case sv.From == 0 && len(sv.Entries) > 0:
-		w.fail(s, "saves %d entries without saying from where (Save.From is 0)", len(sv.Entries))
+		w.fail(s, "saves entries without saying from where (Save.From is 0)")
 		return 0, 0, false
 	case sv.Snapshot != nil && sv.Snapshot.Index == 0 && w.code.Playback == nil: // a recorded server can lose its snapshot
 		w.fail(s, "saves a snapshot of index 0, but a snapshot covers at least entry 1")

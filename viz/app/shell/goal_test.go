@@ -193,3 +193,29 @@ func TestTheGoalWithTheButtons(t *testing.T) {
 		checkGoal(l, l.now-2*time.Second)
 	}
 }
+
+// A user does not wait for the end of the first burst. Copies that are in flight then cross the
+// partition, so a stuck entry can survive.
+func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
+	for seed := range uint64(slow.Count(3, 24)) {
+		wait := time.Duration(1+seed%6) * time.Second
+		t.Run(fmt.Sprint(42+seed, " ", wait), func(t *testing.T) {
+			l := listenToSeed(t, 42+seed)
+			l.untilSaid("Fire Appends")
+			l.press(fire)
+			l.play(wait)
+			l.press(partition)
+			l.press(fire)
+			l.untilSaid("Press Heal")
+			l.press(heal)
+			l.until("results", l.idle)
+			l.play(10 * time.Second)
+			if l.read("cannot commit") == nil || l.read("takes effect once") == nil {
+				t.Fatalf("no entry is stuck and retried:\n%v", l)
+			}
+			if lost := l.read(`overwrites (\w+)`); lost != nil && l.read(lost[1]+" takes effect once") == nil {
+				t.Fatalf("%s is overwritten, and its retry is not told:\n%v", lost[1], l)
+			}
+		})
+	}
+}

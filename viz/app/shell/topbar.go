@@ -34,13 +34,17 @@ func (s *Shell) drawTop(f frame) {
 	// The verdict changes its width. The views must not move with it.
 	f.Options.Type = c.Type
 	s.on("verdict", showVerdict{})
+	pill := f.Pill
+	if s.showsWritten() { // the verdict of the run would seem to be about the history
+		pill = func(draw.Rect) {}
+	}
 	if tabs, w := s.viewTabs(); !s.areas.narrow && r.W-w-150 >= titleLeast {
 		s.drawTitle(cutLeft(&r, min((top.W-w)/2+50-r.X, r.W-w-150)))
 		c.Tabs(cutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
-		f.Pill(r)
+		pill(r)
 	} else {
 		b := ui.Button{ID: s.onFor(viewsMenu, listViews(nil), command("views")), Label: views[s.tab].label, Value: "view", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
-		f.Pill(cutRight(&r, min(max(r.W-2*titleLeast-20, ui.TouchLeast), 150)))
+		pill(cutRight(&r, min(max(r.W-2*titleLeast-20, ui.TouchLeast), 150)))
 		at := cutRight(&r, min(c.ButtonWidth(b), r.W-ui.TouchLeast))
 		s.drawTitle(r)
 		c.Button(at, b)

@@ -18,6 +18,9 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	if got := r.node("written/operation/3").Value; r.tab != tabHistories || r.travel != run || !strings.Contains(got, "part of the contradiction") {
 		t.Errorf("tab %d, and the Get is %q", r.tab, got)
 	}
+	if r.tree.Find("verdict") != nil {
+		t.Error("the verdict of the run is shown above the history")
+	}
 	r.click("written/link")
 	_, fragment, _ := strings.Cut(r.host.copied, "#")
 	sample, err := os.ReadFile("../../../web/link/testdata/history-address.txt")
