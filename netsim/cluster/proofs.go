@@ -12,7 +12,7 @@ import (
 type Vote struct {
 	Server  raft.ID
 	Granted bool
-	Reason  string // such as "its last term is later (4 > 2)"
+	Reason  string // such as "its log ends in a later term (4 > 2)"
 }
 
 // String returns the vote with its reason.

@@ -186,6 +186,9 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		return
 	}
 	lt.text(draw.Point{X: r.X + lt.pt(2) + room/2, Y: c.Y}, label, font, size, draw.Center, ink)
+	if x := r.X + r.W - termW - lt.pt(4.5); term != word { // a bare number would read as a part of the label
+		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + lt.pt(3)}, draw.Point{X: x, Y: r.Y + r.H - lt.pt(3)})
+	}
 	lt.text(draw.Point{X: r.X + r.W - lt.pt(3), Y: c.Y}, term, draw.Sans, sizeNote, draw.Right, ink)
 }
 

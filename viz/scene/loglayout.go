@@ -78,6 +78,7 @@ const (
 const (
 	wholeMost   = 16 // length of the longest log to which Options.Whole applies
 	lookBack    = 16 // number of entries at the end of a log that decide on the key and the cells' width
+	newest      = 5  // number of entries at the end of a log whose labels keep their room as it grows
 	pitchTerm   = 16 // of cells that show only their term
 	pitchLetter = 29 // of cells with a letter and a term
 	stackedHigh = 32 // minimum height of a cell with its term below its label
@@ -271,7 +272,7 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 				if e.Term > 9 && lt.high < lt.pt(stackedHigh) {
 					w += lt.pt(7) // a second digit
 				}
-				if lt.label = max(lt.label, w); e.Kind != raft.EntryConfig {
+				if lt.label = max(lt.label, w); e.Kind != raft.EntryConfig && k+newest > s.Raft.Last() {
 					commands = max(commands, w)
 				}
 			}

@@ -133,18 +133,21 @@ func nextAction(v *cluster.View, performed iter.Seq2[int, script.Step]) string {
 			busy++
 		}
 	}
-	count := 0
-	for _, st := range performed { // newest first
+	count, partitioned, stranded := 0, false, false // stranded: Appends were fired into the partition
+	for _, st := range performed {                  // newest first
 		_, fires := st.Action.(script.Fire)
 		_, heals := st.Action.(script.Heal)
+		_, parts := st.Action.(script.Partition)
+		stranded, partitioned = stranded || fires && !partitioned, partitioned || parts
 		if fired, healed, count = fired || fires && count == 0, healed || heals, count+1; count == 16 {
 			break
 		}
 	}
+	majority := slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.InQuorum })
 	switch cut := len(v.Network.Cuts) > 0; {
-	case fired && busy > 1 && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.InQuorum }):
+	case fired && busy > 1 && majority, !cut && !majority: // crashed servers have their own buttons
 		return ""
-	case cut && (fired || v.Active == 0):
+	case cut && (fired || stranded && partitioned || !majority || v.Active == 0):
 		return "heal"
 	case !cut && fired && !healed && len(v.Servers) > 1:
 		return "partition"

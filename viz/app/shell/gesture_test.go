@@ -314,12 +314,12 @@ func TestTheNumberOfServersStartsANewRunOnceItIsLetGo(t *testing.T) {
 	if r.world != old {
 		t.Fatal("the run was replaced while the slider was held")
 	}
-	if v := r.node("slider/servers").Value; v != "9" {
+	if v := r.node("slider/servers").Value; v != "25" {
 		t.Errorf("the held slider shows %s", v)
 	}
 	r.do(mouse(draw.Point{X: n.Rect.X + n.Rect.W - 9, Y: y}, false, false, true))
 	r.tick(1)
-	if len(r.view.Servers) != 9 {
+	if len(r.view.Servers) != 25 {
 		t.Fatalf("there are %d servers", len(r.view.Servers))
 	}
 	if !strings.Contains(r.toast.Text, "new run") {

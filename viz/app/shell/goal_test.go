@@ -219,3 +219,34 @@ func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
 		})
 	}
 }
+
+func TestTheHighlightedButtonHelps(t *testing.T) {
+	for actions, want := range map[string]string{
+		"crash s1 s2 s3; fire 5 x":                                   "",
+		"partition s1 s2 | s3 s4 s5":                                 "fire",
+		"partition s1 s2 | s3 s4 s5; crash s3":                       "heal",
+		"partition s1 s2 | s3 s4 s5; fire 5 x; crash s3; restart s3": "heal",
+	} {
+		l := listenToSeed(t, 42)
+		l.untilSaid("Fire Appends")
+		for line := range strings.SplitSeq(actions, "; ") {
+			l.must(l.Do(line))
+			l.play(tickTime)
+		}
+		if got := nextAction(&l.view, l.world.Performed()); got != want {
+			t.Errorf("after %s, the bar recommends %q, want %q", actions, got, want)
+		}
+	}
+}
+
+func TestFiveAppendsFitAfterALongValue(t *testing.T) {
+	r := open(t, laptop).lead()
+	for _, line := range []string{"put c1 greeting hello-wonderful-world-of-consensus", "fire 5 x"} {
+		r.must(r.Do(line))
+		r.Pass(300 * time.Millisecond)
+	}
+	r.tick(1)
+	for index := 3; index <= 7; index++ {
+		r.node(fmt.Sprint("cell/1/", index))
+	}
+}

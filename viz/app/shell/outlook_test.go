@@ -29,7 +29,7 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	first, asked := r.travel.Current(), r.travel.Now()
 	r.click("cell/2/2")
 	r.click("steps/outlook")
-	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its last term is later (4 > 3)" {
+	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its log ends in a later term (4 > 3)" {
 		t.Errorf("the vote is %q", vote)
 	}
 	if r.click("outlook/show"); !r.playing {

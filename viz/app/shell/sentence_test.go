@@ -58,7 +58,7 @@ var claims = func() (all []claim) {
 		all = append(all, claim{regexp.MustCompile(pattern), holds})
 	}
 	add(`S(\d+) wins term (\d+)`, func(v view, n []int, _ []string) bool {
-		return leadsTerm(v, n[1], n[2]) && !slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.Up && int(s.Raft.Term) > n[2] })
+		return leadsTerm(v, n[1], n[2]) && v.Server(raft.ID(n[1])).Quorum && !slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.Up && int(s.Raft.Term) > n[2] })
 	})
 	add(`S(\d+) (?:has not heard of it and )?(?:still )?leads (?:the majority in )?term (\d+)`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], n[2]) })
 	add(`^S(\d+) (?:is not the leader|.*steps down)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
@@ -72,12 +72,14 @@ var claims = func() (all []claim) {
 	add(`^S(\d+) commits ([A-Z][a-z]*) at index (\d+)`, func(v view, n []int, w []string) bool {
 		return letterAt(v, n[1], n[3]) == w[2] && int(v.Server(raft.ID(n[1])).Raft.Commit) >= n[3]
 	})
-	add(`commits ([A-Z][a-z]*) at index (\d+): (S.*) have stored it`, func(v view, n []int, w []string) bool {
-		ids := regexp.MustCompile(`\d+`).FindAllString(w[3], -1)
-		return 2*len(ids) > len(v.Servers) && (len(v.Without) > 0 || !slices.ContainsFunc(ids, func(id string) bool {
-			k, _ := strconv.Atoi(id)
-			return letterAt(v, k, n[2]) != w[1]
-		}))
+	add(`commits ([A-Z][a-z]*) at index (\d+): a majority`, func(v view, n []int, w []string) bool {
+		stored := 0
+		for i := range v.Servers {
+			if letterAt(v, int(v.Servers[i].ID), n[2]) == w[1] {
+				stored++
+			}
+		}
+		return 2*stored > len(v.Servers) || len(v.Without) > 0
 	})
 	add(`^S(\d+) (?:has|appends) ([A-Z][a-z]*) (?:to its log )?at index (\d+)`, func(v view, n []int, w []string) bool { return letterAt(v, n[1], n[3]) == w[2] })
 	add(`^S(\d+) has \w+ at index (\d+), but the cluster has committed another`, func(v view, n []int, _ []string) bool {
@@ -224,13 +226,14 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 	for _, c := range []struct{ header, actions, want string }{
 		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
 		{"", "append c1 x A", `^S1 is not the leader, so it redirects C1 with A to S4\.$`},
-		{"", "put c1 y 7", `^S4 commits C1's Put at index 2: S\d, S\d and S\d have stored it`},
+		{"", "put c1 y 7", `^S4 commits C1's Put at index 2: a majority \(at least 3 of 5\) has stored it`},
 		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
 		{"", "lose reply; append c4 x A", `session table.* A takes effect once\.$`},
 		{"without session-table", "lose reply; append c4 x A", `^This run violates the property .exactly once.: each operation`},
 		{"", "crash s4; append c4 x A", `^C4 gets no reply from S4 in time`},
 		{"", "crash s4; restart s4", `^S4 restarts as a follower`},
-		{"", "crash s4 s1 s2", `^No server leads, and none reaches a majority`},
+		{"", "crash s4 s1 s2", `^No server leads, and none reaches a majority.* Restart a server\.$`},
+		{"", "partition s4 s5 c4 | s1 s2 s3; append c4 x A; 15s; crash leader", `^No server leads, and none reaches a majority.* Press Heal\.$`},
 		{"", "partition s1 c1; append c1 x A", `^C1 still waits for the result of A: it is cut off from the leader, S4`},
 		{"", "add s6", `^Adding S6 is done`},
 		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},

@@ -86,7 +86,7 @@ var sliders = []Slider{
 	},
 	{
 		ID: "servers", Label: "Servers", Help: "their number; starts a new run",
-		stops: upTo(1, 9),
+		stops: append(upTo(1, 9), 15, script.MaxServers),
 		now:   func(m *model) int64 { return int64(len(m.view.Servers)) },
 		text:  number,
 		set:   func(m *model, v int64) intent { return SetServers{int(v)} },

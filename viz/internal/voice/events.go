@@ -179,7 +179,7 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 				return s != nil && s.Up && s.Quorum && (l == nil || l.Raft.Term < term-1)
 			})
 	case term != n.Term:
-		text = fmt.Sprintf("S%d's election timer runs out, so it tries to become the leader of term %d.", id, term)
+		text = fmt.Sprintf("S%d's timer runs out. In a pre-vote, it asks whether it can become the leader of term %d.", id, term)
 	}
 	return say(major, fmt.Sprint("election ", term), text).while(runs).with(lasts)
 }
@@ -190,7 +190,7 @@ func (in *Instant) win(i int) fact {
 	id, term, topic := n.Server, n.Term, fmt.Sprint("win ", n.ID)
 	current := func(in *Instant) bool {
 		s := in.Server(id)
-		return leads(s) && s.Raft.Term == term && !slices.ContainsFunc(in.Servers, func(o cluster.ServerView) bool {
+		return leads(s) && s.Raft.Term == term && (s.Quorum || in.Playback != nil) && !slices.ContainsFunc(in.Servers, func(o cluster.ServerView) bool {
 			return o.Up && (o.Raft.Term > term || o.Quorum && o.Raft.Term == term && len(o.Raft.PreVotes) > 0)
 		})
 	}
@@ -237,15 +237,18 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView) fact {
 	text := fmt.Sprintf("S%d commits %v at index %d", id, o, e.Index)
 	texts := []string{text + "."}
 	if voters := in.voters(s); has(n, "current term, and a majority") && e.Term == term {
-		var stored []string
+		stored := 0
 		for _, v := range voters {
 			acked := v == id || slices.ContainsFunc(s.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == v && p.Match >= e.Index })
 			if at := in.Server(v); acked && stores(at, e) && at.Durable >= e.Index {
-				stored = append(stored, server(v))
+				stored++
 			}
 		}
-		if reason := " have stored it, and it is from " + server(id) + "'s term."; len(stored) > 1 && 2*len(stored) > len(voters) {
-			texts = []string{text + ": " + list(stored) + reason, fmt.Sprintf("%s: %d of %d servers%s", text, len(stored), len(voters), reason), texts[0]}
+		if quorum := raft.Quorum(len(voters)); stored >= max(quorum, 2) {
+			texts = []string{
+				fmt.Sprintf("%s: a majority (at least %d of %d) has stored it, and it is from S%d's term.", text, quorum, len(voters), id),
+				text + ": a majority has stored it, and it is from this term.", texts[0],
+			}
 		}
 	}
 	f := say(routine, "commit", texts...).of(o)

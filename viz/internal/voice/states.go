@@ -15,8 +15,8 @@ import (
 // state returns the most important fact about the state. There always is one.
 func (in *Instant) state() fact {
 	for _, describe := range [...]func(*Instant) fact{
-		(*Instant).violation, (*Instant).healing, (*Instant).twoLeaders, (*Instant).stuck, (*Instant).conflict,
-		(*Instant).leaderless, (*Instant).replicating, (*Instant).stranded, (*Instant).rest,
+		(*Instant).violation, (*Instant).healing, (*Instant).twoLeaders, (*Instant).stuck, (*Instant).leaderless,
+		(*Instant).conflict, (*Instant).replicating, (*Instant).stranded, (*Instant).rest,
 	} {
 		if f := describe(in); f.Text != "" {
 			f.rank, f.topic = standing, ""
@@ -194,6 +194,11 @@ func (in *Instant) leaderless() fact {
 		text = "All servers are down."
 	case !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return s.Quorum }):
 		text = fmt.Sprintf("No server leads, and none reaches a majority. Servers that are up: %d of %d.", up, len(in.Servers))
+		if in.Invite && 2*up <= len(in.Servers) {
+			text += " Restart a server."
+		} else if in.Invite && len(in.Network.Cuts) > 0 {
+			text += " Press Heal."
+		}
 	case !started && in.Stats.Messages == 0:
 		return say(standing, "", "All servers start as followers. Each waits for a leader until its election timer runs out.").
 			while(func(in *Instant) bool {

@@ -14,7 +14,7 @@ import (
 type Vote struct {
 	Server  raft.ID
 	Granted bool
-	Reason  string // such as "its last term is later (4 > 2)"
+	Reason  string // such as "its log ends in a later term (4 > 2)"
 }
 
 // String returns the vote with its reason.
@@ -152,7 +152,7 @@ func (c *Cluster) BallotDoubt(id raft.ID) string {
 // CompareLogs applies the election restriction (§5.4.1) to the ends of two logs. off lists the rules
 // that are off.
 func CompareLogs(voter, candidate Position, off []string) (granted bool, reason string) {
-	reason = "same last term"
+	reason = "its last entry has the same term"
 	switch {
 	case slices.Contains(off, rulename.ElectionRestriction):
 		return true, "the election restriction is off"
@@ -163,9 +163,9 @@ func CompareLogs(voter, candidate Position, off []string) (granted bool, reason 
 	case slices.Contains(off, rulename.CompareLastTerms):
 		reason = "terms are not compared"
 	case voter.Term > candidate.Term:
-		return false, fmt.Sprintf("its last term is later (%d > %d)", voter.Term, candidate.Term)
+		return false, fmt.Sprintf("its log ends in a later term (%d > %d)", voter.Term, candidate.Term)
 	case voter.Term < candidate.Term:
-		return true, fmt.Sprintf("its last term is earlier (%d < %d)", voter.Term, candidate.Term)
+		return true, fmt.Sprintf("its log ends in an earlier term (%d < %d)", voter.Term, candidate.Term)
 	}
 	switch {
 	case voter.Index > candidate.Index:
@@ -173,5 +173,5 @@ func CompareLogs(voter, candidate Position, off []string) (granted bool, reason 
 	case voter.Index < candidate.Index:
 		return true, fmt.Sprintf("%s, and its log is shorter (%d < %d)", reason, voter.Index, candidate.Index)
 	}
-	return true, reason + ", and the same length"
+	return true, reason + ", and its log has the same length"
 }
