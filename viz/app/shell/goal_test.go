@@ -193,3 +193,60 @@ func TestTheGoalWithTheButtons(t *testing.T) {
 		checkGoal(l, l.now-2*time.Second)
 	}
 }
+
+// A user does not wait for the end of the first burst. Copies that are in flight then cross the
+// partition, so a stuck entry can survive.
+func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
+	for seed := range uint64(slow.Count(3, 24)) {
+		wait := time.Duration(1+seed%6) * time.Second
+		t.Run(fmt.Sprint(42+seed, " ", wait), func(t *testing.T) {
+			l := listenToSeed(t, 42+seed)
+			l.untilSaid("Fire Appends")
+			l.press(fire)
+			l.play(wait)
+			l.press(partition)
+			l.press(fire)
+			l.untilSaid("Press Heal")
+			l.press(heal)
+			l.until("results", l.idle)
+			l.play(10 * time.Second)
+			if l.read("cannot commit") == nil || l.read("takes effect once") == nil {
+				t.Fatalf("no entry is stuck and retried:\n%v", l)
+			}
+			if lost := l.read(`overwrites (\w+)`); lost != nil && l.read(lost[1]+" takes effect once") == nil {
+				t.Fatalf("%s is overwritten, and its retry is not told:\n%v", lost[1], l)
+			}
+		})
+	}
+}
+
+func TestTheHighlightedButtonHelps(t *testing.T) {
+	for actions, want := range map[string]string{
+		"crash s1 s2 s3; fire 5 x":                                   "",
+		"partition s1 s2 | s3 s4 s5":                                 "fire",
+		"partition s1 s2 | s3 s4 s5; crash s3":                       "heal",
+		"partition s1 s2 | s3 s4 s5; fire 5 x; crash s3; restart s3": "heal",
+	} {
+		l := listenToSeed(t, 42)
+		l.untilSaid("Fire Appends")
+		for line := range strings.SplitSeq(actions, "; ") {
+			l.must(l.Do(line))
+			l.play(tickTime)
+		}
+		if got := nextAction(&l.view, l.world.Performed()); got != want {
+			t.Errorf("after %s, the bar recommends %q, want %q", actions, got, want)
+		}
+	}
+}
+
+func TestFiveAppendsFitAfterALongValue(t *testing.T) {
+	r := open(t, laptop).lead()
+	for _, line := range []string{"put c1 greeting hello-wonderful-world-of-consensus", "fire 5 x"} {
+		r.must(r.Do(line))
+		r.Pass(300 * time.Millisecond)
+	}
+	r.tick(1)
+	for index := 3; index <= 7; index++ {
+		r.node(fmt.Sprint("cell/1/", index))
+	}
+}
