@@ -173,7 +173,10 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		}
 		label = short
 	}
-	if label == "" {
+	if label == "" && stacked && term == word { // the label has no room, and a bare number would read as a value
+		lt.text(c, term, draw.Sans, sizeNote, draw.Center, ink)
+		return
+	} else if label == "" {
 		if term = lt.termText(e.Term); lt.width(term, draw.Sans, sizeNote) <= r.W+lt.gap-1 {
 			lt.text(c, term, draw.Sans, lt.shrunk(term, draw.Sans, min(size, 20), r.W-lt.pt(4)), draw.Center, ink)
 		}
@@ -186,7 +189,7 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		return
 	}
 	lt.text(draw.Point{X: r.X + lt.pt(2) + room/2, Y: c.Y}, label, font, size, draw.Center, ink)
-	if x := r.X + r.W - termW - lt.pt(4.5); term != word { // a bare number would read as a part of the label
+	if x := r.X + r.W - termW - lt.pt(4.5); term != word && utf8.RuneCountInString(label) > 1 { // a bare number would read as a part of the label
 		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + lt.pt(3)}, draw.Point{X: x, Y: r.Y + r.H - lt.pt(3)})
 	}
 	lt.text(draw.Point{X: r.X + r.W - lt.pt(3), Y: c.Y}, term, draw.Sans, sizeNote, draw.Right, ink)

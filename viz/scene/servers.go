@@ -157,6 +157,8 @@ func (st *stage) remark(g *Geometry, s *cluster.ServerView) (string, draw.Color)
 		return "", 0
 	case starred(s) && !s.Quorum && !st.Options.Asking:
 		return "no quorum", th.Warning
+	case len(g.servers) > bentMost && g.Radius < st.pt(roomForTerm) && (asking(s) || stands(s)):
+		return "", 0 // a count would be wider than several discs
 	case standsJointly(s):
 		return t.jointVotes(s).end(), th.Text
 	case asking(s):

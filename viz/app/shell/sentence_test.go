@@ -98,6 +98,7 @@ var claims = func() (all []claim) {
 		}
 		return n == 1
 	})
+	add(`^C(\d+) (?:asks to append|begins its)`, func(v view, n []int, _ []string) bool { return v.Clients[n[1]-1].Busy })
 	add(`^S(\d+) crashes`, func(v view, n []int, _ []string) bool { return !v.Server(raft.ID(n[1])).Up })
 	add(`^S(\d+) restarts`, func(v view, n []int, _ []string) bool { return v.Server(raft.ID(n[1])).Up })
 	add(`^The network heals`, func(v view, _ []int, _ []string) bool { return len(v.Network.Cuts) == 0 })
@@ -235,6 +236,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 		{"", "crash s4 s1 s2", `^No server leads, and none reaches a majority.* Restart a server\.$`},
 		{"", "partition s4 s5 c4 | s1 s2 s3; append c4 x A; 15s; crash leader", `^No server leads, and none reaches a majority.* Press Heal\.$`},
 		{"", "partition s1 c1; append c1 x A", `^C1 still waits for the result of A: it is cut off from the leader, S4`},
+		{"", "partition s1 s2 | s3 s4 | s5; fire 5 x", `^No server leads, and none reaches a majority`},
 		{"", "add s6", `^Adding S6 is done`},
 		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},
 	} {

@@ -149,11 +149,12 @@ func (in *Instant) begin(n *cluster.Note, c *cluster.ClientView) fact {
 	}
 	o, key := named(c.ID, c.Seq, c.Op), script.Visible(c.Op.Key)
 	text := fmt.Sprintf("C%d begins %s", c.ID, o.own)
+	id, seq, long := c.ID, c.Seq, text+" on the key "+key
 	if o.own == o.name {
 		text = fmt.Sprintf("C%d asks to append %v", c.ID, o)
-		return say(major, topicAction, text+" to "+key+".", text+".").of(o)
+		long = text + " to " + key
 	}
-	return say(major, topicAction, text+" on the key "+key+".", text+".").of(o)
+	return say(major, topicAction, long+".", text+".").of(o).while(func(in *Instant) bool { _, open := in.outstanding(id, seq); return open })
 }
 
 // election returns the fact of a pre-vote or a candidacy.
