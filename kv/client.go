@@ -22,6 +22,9 @@ type ClientImplementation struct {
 	Name  string
 	New   func() Client
 	Rules []raft.Rule
+	// CompareAndSwap declares that the clients send Op.Old and report Result.Swapped.
+	// Otherwise a driver must not invoke a [CompareAndSwap].
+	CompareAndSwap bool
 }
 
 // ClientEvent is an event of a client: *[ClientStart], *[Invoke], *[ClientDeliver],
@@ -135,6 +138,7 @@ type Result struct {
 	// Expired is true if the session ended before a reply arrived. The operation may have
 	// taken effect, but at most once (dissertation 6.3).
 	Expired bool
+	Swapped bool // of a CompareAndSwap: see [Reply]
 }
 
 // ClientStatus describes the state of a client.

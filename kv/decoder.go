@@ -73,8 +73,8 @@ func (d *decoder) command() Command {
 	var c Command
 	c.Client = ClientID(d.uvarint("client", 32))
 	c.Seq = d.uvarint("sequence number", 64)
-	if len(d.buf) == 0 || Kind(d.buf[0]&^InSession) < Get || Kind(d.buf[0]&^InSession) > Expire {
-		d.fail("kind is none of get, put, append, register and expire")
+	if len(d.buf) == 0 || Kind(d.buf[0]&^InSession) < Get || Kind(d.buf[0]&^InSession) > CompareAndSwap {
+		d.fail("kind is none of get, put, append, register, expire and cas")
 		return Command{}
 	}
 	kind := d.buf[0]
@@ -88,6 +88,9 @@ func (d *decoder) command() Command {
 	}
 	c.Op.Key = string(d.take("key", "key's length"))
 	c.Op.Value = string(d.take("value", "value's length"))
+	if c.Op.Kind == CompareAndSwap {
+		c.Op.Old = string(d.take("old value", "old value's length"))
+	}
 	if d.err != nil {
 		return Command{}
 	}

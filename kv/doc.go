@@ -3,7 +3,7 @@
 // [Client]. They run on top of a consensus node (package raft).
 //
 // Like package raft, this package contains no algorithm. Package kv/server has the store,
-// the sessions that make each Put and Append take effect exactly once, and the server.
+// the sessions that make each write take effect exactly once, and the server.
 // Package kv/client has the client.
 //
 // # Writing a driver
@@ -32,8 +32,8 @@
 // each client only its own ones, and no [Expire], which is for operators.
 //
 // Message size: a request takes up to 61 bytes more than its key and value, its log entry
-// up to 56, and a reply up to 40 more than its value. The service limits neither keys nor
-// values, and each Append makes a value longer. A Get returns the whole value, and a
-// client repeats a Get until the reply arrives. Refuse requests that would make a value
-// too large for your network.
+// up to 56, and a reply up to 40 more than its value. A [CompareAndSwap] adds its old value
+// and up to 10 bytes. The service limits neither keys nor values, and each Append makes a
+// value longer. A Get returns the whole value, and a client repeats a Get until the reply
+// arrives. Refuse requests that would make a value too large for your network.
 package kv

@@ -17,7 +17,8 @@ type Request struct {
 type Status uint8
 
 const (
-	// OK: the operation took effect, in this try or an earlier one.
+	// OK: the operation took effect, in this try or an earlier one. This includes a
+	// CompareAndSwap whose comparison failed.
 	OK Status = iota
 	// NotLeader: this try had no effect. Leader is a hint for the next try.
 	NotLeader
@@ -70,7 +71,16 @@ type Reply struct {
 	// then changed nothing. If the server answered a repeated request without a new
 	// entry, Index is the entry that took effect.
 	Duplicate bool
+	// Swapped is the result of a CompareAndSwap: true if the value equalled Old. The reply
+	// to a duplicate has the result of the first execution (dissertation 6.3).
+	Swapped bool
 }
+
+// The last byte of an encoded Reply has these flags, and By in the two bits between them.
+const (
+	duplicateFlag = 1
+	swappedFlag   = 8
+)
 
 // AppendTo appends the canonical encoding, which [DecodeRequest] decodes: the command,
 // then the try.
@@ -90,7 +100,7 @@ func DecodeRequest(b []byte) (Request, error) {
 }
 
 // AppendTo appends the canonical encoding, which [DecodeReply] decodes: the fields in
-// their order, with the last two in one byte.
+// their order, with the last three in one byte.
 func (r *Reply) AppendTo(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(r.Client))
 	b = binary.AppendUvarint(b, r.Seq)
@@ -101,7 +111,10 @@ func (r *Reply) AppendTo(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(r.Index))
 	flags := byte(r.By) << 1
 	if r.Duplicate {
-		flags |= 1
+		flags |= duplicateFlag
+	}
+	if r.Swapped {
+		flags |= swappedFlag
 	}
 	return append(b, flags)
 }
@@ -118,8 +131,11 @@ func DecodeReply(b []byte) (Reply, error) {
 		Value:  append([]byte(nil), d.take("value", "value's length")...),
 		Index:  raft.Index(d.uvarint("index", 64)),
 	}
-	flags := d.byte("way to read", byte(ReadsByLease)<<1|1, "log, index and lease")
-	r.By, r.Duplicate = Reads(flags>>1), flags&1 != 0
+	flags := d.byte("way to read", 0xff, "log, index and lease")
+	r.By, r.Duplicate, r.Swapped = Reads(flags&^swappedFlag>>1), flags&duplicateFlag != 0, flags&swappedFlag != 0
+	if r.By > ReadsByLease {
+		d.fail("way to read is not one of log, index and lease")
+	}
 	if err := d.end(); err != nil {
 		return Reply{}, err
 	}

@@ -51,7 +51,10 @@ var (
 	command = rapid.Custom(func(t *rapid.T) kv.Command {
 		c := kv.Command{
 			Client: kv.ClientID(number.Draw(t, "client")), Seq: number.Draw(t, "seq"),
-			Op: kv.Op{Kind: kv.Kind(rapid.IntRange(int(kv.Get), int(kv.Expire)).Draw(t, "kind")), Key: text.Draw(t, "key"), Value: text.Draw(t, "value")},
+			Op: kv.Op{Kind: kv.Kind(rapid.IntRange(int(kv.Get), int(kv.CompareAndSwap)).Draw(t, "kind")), Key: text.Draw(t, "key"), Value: text.Draw(t, "value")},
+		}
+		if c.Op.Kind == kv.CompareAndSwap {
+			c.Op.Old = text.Draw(t, "old")
 		}
 		if rapid.Bool().Draw(t, "in a session") {
 			c.Session, c.Lowest = raft.Index(number.Draw(t, "session")), number.Draw(t, "lowest")
@@ -74,7 +77,7 @@ func draw(t *rapid.T, of string) encoder {
 		Status: kv.Status(rapid.IntRange(int(kv.OK), int(kv.Busy)).Draw(t, "status")),
 		Leader: raft.ID(rapid.Uint16().Draw(t, "leader")), Index: raft.Index(number.Draw(t, "index")),
 		By:        kv.Reads(rapid.IntRange(int(kv.ReadsByLog), int(kv.ReadsByLease)).Draw(t, "by")),
-		Duplicate: rapid.Bool().Draw(t, "duplicate"),
+		Duplicate: rapid.Bool().Draw(t, "duplicate"), Swapped: rapid.Bool().Draw(t, "swapped"),
 	}
 	if v := text.Draw(t, "value"); v != "" {
 		r.Value = []byte(v)

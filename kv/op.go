@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"strconv"
@@ -31,9 +32,16 @@ const (
 	// lets a leader propose it. No client sends it or waits for a reply, and its sequence
 	// number is 0. It changes no value. If clients do not register, it has no effect.
 	Expire
+	// CompareAndSwap sets the value of Key to Value if it equals Old. A missing key equals
+	// "". A failed comparison is a result: see [Reply].Swapped. Servers and clients opt in:
+	// see [ServerImplementation] and [ClientImplementation].
+	CompareAndSwap
 )
 
-// String returns "get", "put", "append", "register" or "expire".
+// Writes reports whether an operation of this kind can change a value.
+func (k Kind) Writes() bool { return k == Put || k == Append || k == CompareAndSwap }
+
+// String returns "get", "put", "append", "register", "expire" or "cas".
 func (k Kind) String() string {
 	switch k {
 	case Get:
@@ -46,6 +54,8 @@ func (k Kind) String() string {
 		return "register"
 	case Expire:
 		return "expire"
+	case CompareAndSwap:
+		return "cas"
 	}
 	return fmt.Sprintf("Kind(%d)", uint8(k))
 }
@@ -55,15 +65,20 @@ type Op struct {
 	Kind  Kind
 	Key   string
 	Value string // empty for Get
+	Old   string // the value that a CompareAndSwap expects; other kinds ignore it
 }
 
-// String returns the operation in the syntax of the action language, without quotes.
+// String returns the operation in the syntax of the action language. Only the empty
+// values of a CompareAndSwap have quotes.
 func (o Op) String() string {
 	if o.Kind == Register || o.Kind == Expire {
 		return o.Kind.String()
 	}
 	if o.Kind == Get {
 		return "get " + o.Key
+	}
+	if o.Kind == CompareAndSwap {
+		return "cas " + o.Key + " " + cmp.Or(o.Old, `""`) + " " + cmp.Or(o.Value, `""`)
 	}
 	return o.Kind.String() + " " + o.Key + " " + o.Value
 }
@@ -88,11 +103,11 @@ type Command struct {
 const InSession = 0x80
 
 // AppendTo appends the canonical encoding, which [DecodeCommand] decodes: client, seq,
-// kind, session and lowest (unless both are 0), key and value. Numbers are minimal
-// unsigned varints, and strings follow their length.
+// kind, session and lowest (unless both are 0), key, value, and Old (only for a
+// CompareAndSwap). Numbers are minimal unsigned varints, and strings follow their length.
 func (c *Command) AppendTo(b []byte) []byte {
 	key, value := len(c.Op.Key), len(c.Op.Value)
-	if uint64(c.Client) < 0x80 && c.Seq-0x80 < 1<<14-0x80 && c.Session|raft.Index(c.Lowest) == 0 && key|value < 0x80 {
+	if uint64(c.Client) < 0x80 && c.Seq-0x80 < 1<<14-0x80 && c.Session|raft.Index(c.Lowest) == 0 && key|value < 0x80 && c.Op.Kind != CompareAndSwap {
 		// Fast path for most commands: one append instead of one for each field, because
 		// each checks the capacity.
 		b = append(b, byte(c.Client), byte(c.Seq)|0x80, byte(c.Seq>>7), byte(c.Op.Kind), byte(key))
@@ -113,8 +128,11 @@ func (c *Command) appendAny(b []byte) []byte {
 	} else {
 		b = append(b, byte(c.Op.Kind))
 	}
-	b = appendString(b, c.Op.Key)
-	return appendString(b, c.Op.Value)
+	b = appendString(appendString(b, c.Op.Key), c.Op.Value)
+	if c.Op.Kind == CompareAndSwap {
+		b = appendString(b, c.Op.Old)
+	}
+	return b
 }
 
 // DecodeCommand decodes the result of [Command.AppendTo]. For all other input, it returns

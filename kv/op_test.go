@@ -16,6 +16,7 @@ var commands = []kv.Command{
 	{Client: 1, Seq: 9, Op: kv.Op{Kind: kv.Put, Key: "x", Value: "1"}, Session: 200},
 	{Client: 1, Seq: 9, Op: kv.Op{Kind: kv.Get, Key: "x"}, Session: 200, Lowest: 8},
 	{Client: 1, Seq: 9, Op: kv.Op{Kind: kv.Get, Key: "x"}, Lowest: 1<<64 - 1},
+	{Client: 1, Seq: 300, Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: "a", Value: "b"}},
 	{Client: 128, Seq: 300, Op: kv.Op{Kind: kv.Append, Key: strings.Repeat("k", 200), Value: "\x00\xff"}},
 }
 
@@ -50,8 +51,8 @@ func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
 		{"client too large", "\x80\x80\x80\x80\x10\x01\x01\x00\x00", "client"},
 		{"no number", "\x01", "sequence number"},
 		{"no kind", "\x01\x01", "kind"},
-		{"unknown kind", "\x01\x01\x06\x00\x00", "kind"},
-		{"unknown kind in a session", "\x01\x01\x86\x01\x00\x00\x00", "kind"},
+		{"unknown kind", "\x01\x01\x07\x00\x00", "kind"},
+		{"unknown kind in a session", "\x01\x01\x87\x01\x00\x00\x00", "kind"},
 		{"no session", "\x01\x01\x81", "session"},
 		{"no lowest number", "\x01\x01\x81\x07", "lowest"},
 		{"session that says nothing", "\x01\x01\x81\x00\x00\x00\x00", "left out"},
@@ -60,6 +61,7 @@ func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
 		{"huge key", "\x01\x01\x01\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01x", "key is cut short"},
 		{"no value", "\x01\x01\x01\x01x", "value's length"},
 		{"short value", "\x01\x01\x02\x01x\x02y", "value is cut short"},
+		{"no old value", "\x01\x01\x06\x01x\x01y", "old value's length"},
 		{"more behind", "\x01\x01\x02\x01x\x01yz", "1 bytes are left over"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

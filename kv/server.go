@@ -22,6 +22,9 @@ type ServerImplementation struct {
 	Name  string
 	New   func() Server
 	Rules []raft.Rule
+	// CompareAndSwap declares that the servers execute a [CompareAndSwap] and report
+	// Swapped in Reply and Performed. Otherwise a driver must not deliver one.
+	CompareAndSwap bool
 }
 
 // ServerEvent is an event of a server: *[ServerStart], *[ServerDeliver], *[Applied],
@@ -142,7 +145,7 @@ func (e *ServerEffects) NewPerformed() *Performed {
 	e.Performed = e.Performed[:n+1]
 	p := &e.Performed[n]
 	p.Index, p.Client, p.Seq, p.Kind = 0, 0, 0, 0
-	p.Duplicate, p.Expired, p.Ended, p.EndedOf = false, false, 0, 0
+	p.Duplicate, p.Expired, p.Swapped, p.Ended, p.EndedOf = false, false, false, 0, 0
 	return p
 }
 
@@ -177,6 +180,7 @@ type Performed struct {
 	Kind      Kind
 	Duplicate bool // the operation had already taken effect, so the store did not change
 	Expired   bool // the session has ended, so the store did not change
+	Swapped   bool // the result of a CompareAndSwap, as in the Reply
 	// Ended is the session that an Expire ended, or that a Register ended to make room.
 	// It is 0 if there was none. EndedOf is the client of that session.
 	Ended   raft.Index

@@ -18,6 +18,15 @@ type Service interface {
 	Get(ctx context.Context, key string) (string, error)
 }
 
-// ErrMaybe marks the error of a Put or an Append that may have taken effect, or may still
-// take effect. A second call would be a second operation. Test for it with [errors.Is].
+// Swapper is a [Service] with compare-and-swap.
+type Swapper interface {
+	Service
+	// CompareAndSwap sets the value of key to new if it equals old, in one step, and reports
+	// whether it did. A missing key equals "". A failed comparison is not an error. Errors
+	// mean the same as for a Put.
+	CompareAndSwap(ctx context.Context, key, old, new string) (swapped bool, err error)
+}
+
+// ErrMaybe marks the error of a write that may have taken effect, or may still take
+// effect. A second call would be a second operation. Test for it with [errors.Is].
 var ErrMaybe = errors.New("the operation may have taken effect")

@@ -59,12 +59,16 @@ type stream struct {
 	want []string // possible values of the key: more than one after an expired session
 }
 
-// mode sets how the service identifies clients.
-type mode struct{ sessions, window int }
+// mode sets how the service identifies clients, and whether they use compare-and-swap.
+type mode struct {
+	sessions, window int
+	swaps            bool
+}
 
 var (
 	implicit   = mode{window: 1}
 	registered = mode{sessions: 2, window: 2} // fewer sessions than clients
+	swapping   = mode{window: 1, swaps: true}
 )
 
 type request struct {
@@ -227,6 +231,9 @@ func (w *world) invoke(i, k int) {
 	switch {
 	case s.done%3 == 2:
 		s.op = kv.Op{Kind: kv.Get, Key: s.key}
+	case w.mode.swaps && s.done%3 == 0:
+		old := []string{s.want[0], "another value"}[w.rand.IntN(2)]
+		s.op = kv.Op{Kind: kv.CompareAndSwap, Key: s.key, Old: old, Value: fmt.Sprint("swap ", s.done, " ")}
 	case s.done == 6:
 		s.op = kv.Op{Kind: kv.Put, Key: s.key, Value: "put "}
 	default:
@@ -237,11 +244,22 @@ func (w *world) invoke(i, k int) {
 
 // finish checks the result of an operation, and returns the fault, if any.
 func (s *stream) finish(d *kv.Result) string {
+	if s.op.Kind == kv.CompareAndSwap && !d.Expired {
+		before := s.want
+		s.want = slices.DeleteFunc(slices.Clone(before), func(was string) bool { return (was == s.op.Old) != d.Swapped })
+		if len(s.want) == 0 {
+			return fmt.Sprintf("%v on one of %q gave %t", s.op, before, d.Swapped)
+		}
+	}
 	after := make([]string, len(s.want))
 	for i, was := range s.want {
 		switch s.op.Kind {
 		case kv.Put:
 			after[i] = s.op.Value
+		case kv.CompareAndSwap:
+			if after[i] = was; was == s.op.Old {
+				after[i] = s.op.Value
+			}
 		default:
 			after[i] = was + s.op.Value
 		}
@@ -395,7 +413,7 @@ func (w *world) run() string {
 }
 
 func TestEveryOperationTakesEffectExactlyOnceWhateverTheNetworkDoes(t *testing.T) {
-	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}} {
+	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}, swapping, {sessions: 2, window: 2, swaps: true}} {
 		for seed := range uint64(slow.Count(40, 300)) {
 			if wrong := newWorld(seed, m).run(); wrong != "" {
 				t.Fatalf("%+v, seed %d: %s", m, seed, wrong)
@@ -411,8 +429,11 @@ func TestWithoutASafetyRuleClientsSeeItSoonerOrLater(t *testing.T) {
 		}
 		t.Run(r.Name, func(t *testing.T) {
 			m := implicit
-			if r.Needs == raft.NeedsSessions {
+			switch r.Needs {
+			case raft.NeedsSessions:
 				m = registered
+			case raft.NeedsCompareAndSwap:
+				m = swapping
 			}
 			for seed := range uint64(300) {
 				if wrong := newWorld(seed, m, r.Name).run(); wrong != "" && !strings.Contains(wrong, "progress") {

@@ -66,4 +66,6 @@ const (
 	// NeedsSessions applies to services and clients: kv.ServerStart.Sessions and
 	// kv.ClientStart.Window.
 	NeedsSessions Feature = "sessions"
+	// NeedsCompareAndSwap applies to services and clients: the operation kv.CompareAndSwap.
+	NeedsCompareAndSwap Feature = "compare-and-swap"
 )

@@ -13,7 +13,7 @@ import (
 
 // Implementation returns the client of this package, for use by a driver.
 func Implementation() kv.ClientImplementation {
-	return kv.ClientImplementation{Name: "raftarium", New: New, Rules: Rules()}
+	return kv.ClientImplementation{Name: "raftarium", New: New, Rules: Rules(), CompareAndSwap: true}
 }
 
 // New returns a client that has not been started.
@@ -186,7 +186,7 @@ func (c *machine) send(k *call, out *kv.ClientEffects) {
 		k.asked = c.servers[c.guess]
 		r := out.NewRequest(k.asked)
 		r.Client, r.Seq, r.Session, r.Lowest, r.Try = c.id, k.seq, k.session, c.lowest(k), k.try
-		r.Op.Kind, r.Op.Key, r.Op.Value = k.op.Kind, k.op.Key, k.op.Value
+		r.Op = k.op
 	}
 	c.wait(k, c.timing.Timeout, out)
 }
@@ -288,7 +288,7 @@ func (c *machine) reply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 		c.registered(from, r, out)
 		return
 	case r.Status == kv.OK:
-		c.done(k, from, kv.Result{Seq: k.seq, Value: r.Value, Index: r.Index, Tries: k.try}, out)
+		c.done(k, from, kv.Result{Seq: k.seq, Value: r.Value, Swapped: r.Swapped, Index: r.Index, Tries: k.try}, out)
 		return
 	case r.Status == kv.Expired && c.registers:
 		c.expired(k, from, out)

@@ -43,6 +43,9 @@ func (k *call) appendState(b []byte) []byte {
 	b = append(b, flag(k.busy), flag(k.resting), flag(k.refused), byte(k.op.Kind))
 	b = appendString(b, k.op.Key)
 	b = appendString(b, k.op.Value)
+	if k.op.Kind == kv.CompareAndSwap {
+		b = appendString(b, k.op.Old)
+	}
 	b = binary.AppendUvarint(b, k.seq)
 	b = binary.AppendUvarint(b, uint64(k.session))
 	b = binary.AppendUvarint(b, uint64(k.try))

@@ -61,4 +61,9 @@ var (
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
 		Summary: "For a client with several outstanding operations, the session table keeps all that took effect, from the lowest one that the client waits for; without the rule, only the last one.",
 	})
+	keepSwapResult = table.Add(raft.Rule{
+		Name: "keep-swap-result", Kind: raft.Safety, Site: "kv/server/server.go:repeatedResult",
+		Defends: "linearizability", Section: "§8; dissertation §6.3", Needs: raft.NeedsCompareAndSwap,
+		Summary: "A server answers a retried compare-and-swap with its first result from the session table; without the rule, it compares again.",
+	})
 )

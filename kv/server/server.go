@@ -1,5 +1,5 @@
 // Package server implements the replicated key-value service on top of a consensus node:
-// the store, the sessions that make each Put and Append take effect exactly once, and the
+// the store, the sessions that make each write take effect exactly once, and the
 // server machine, which proposes, applies and replies.
 package server
 
@@ -13,7 +13,7 @@ import (
 
 // Implementation returns the service of this package, for use by a driver.
 func Implementation() kv.ServerImplementation {
-	return kv.ServerImplementation{Name: "raftarium", New: New, Rules: Rules()}
+	return kv.ServerImplementation{Name: "raftarium", New: New, Rules: Rules(), CompareAndSwap: true}
 }
 
 // New returns a server that has not been started.
@@ -51,6 +51,7 @@ type waiter struct {
 	kind   kv.Kind
 	seq    uint64
 	key    string
+	old    string     // of a CompareAndSwap
 	index  raft.Index // 0 until accepted
 	term   raft.Term
 }
@@ -106,11 +107,12 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	if s.sessions.limit > 0 && !s.admit(req, out) {
 		return
 	}
-	switch v, index := s.sessions.judge(s.rules, req.Client, req.Session, req.Seq); {
+	switch v, first := s.sessions.judge(s.rules, req.Client, req.Session, req.Seq); {
 	case v == stale:
 		return // a delayed duplicate: the client has already received its reply
 	case v == repeated && op.Kind != kv.Get:
-		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Index: index, Duplicate: true})
+		swapped := s.repeatedResult(first, op.Kind, []byte(op.Key), []byte(op.Old))
+		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Index: first.index, Duplicate: true, Swapped: swapped})
 		return
 	}
 	if !s.supersede(req) {
@@ -122,9 +124,18 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 		return
 	}
 	s.proposed = append(s.proposed, waiter{
-		handle: s.handle, client: req.Client, seq: req.Seq, kind: op.Kind, key: op.Key,
+		handle: s.handle, client: req.Client, seq: req.Seq, kind: op.Kind, key: op.Key, old: op.Old,
 	})
 	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.handle, Data: s.encode(req)})
+}
+
+// repeatedResult returns Reply.Swapped for a duplicate of a write. The first execution may
+// have changed the value, so a second comparison can have another result.
+func (s *machine) repeatedResult(first answer, kind kv.Kind, key, old []byte) (swapped bool) {
+	if kind == kv.CompareAndSwap && !s.rules.On(keepSwapResult) {
+		return s.store.equals(key, old)
+	}
+	return first.swapped
 }
 
 // admit handles the session of a request, and reports whether the request continues.
@@ -186,8 +197,8 @@ func (s *machine) supersedeBelow(req *kv.Request) bool {
 
 // encode returns the encoded command, which is immutable.
 func (s *machine) encode(req *kv.Request) []byte {
-	const numbers = 5 + 10 + 1 + 10 + 10 + 10 + 10 // client, seq, kind, session, lowest and two lengths, at most
-	if need := numbers + len(req.Op.Key) + len(req.Op.Value); cap(s.chunk)-len(s.chunk) < need {
+	const numbers = 5 + 10 + 1 + 10 + 10 + 3*10 // client, seq, kind, session, lowest and three lengths, at most
+	if need := numbers + len(req.Op.Key) + len(req.Op.Value) + len(req.Op.Old); cap(s.chunk)-len(s.chunk) < need {
 		s.chunk = make([]byte, 0, max(need, chunkSize))
 	}
 	from := len(s.chunk)
@@ -236,6 +247,7 @@ func (s *machine) accepted(w waiter, out *kv.ServerEffects) {
 		if w.kind == kv.Get {
 			r.Value = s.store.get([]byte(w.key))
 		}
+		r.Swapped = w.kind == kv.CompareAndSwap && s.store.equals([]byte(w.key), []byte(w.old))
 		out.Reply(r)
 		return
 	}
@@ -270,7 +282,7 @@ func (s *machine) apply(entries []raft.Entry, out *kv.ServerEffects) {
 			s.perform(command, e.Index, &res)
 			p := out.NewPerformed()
 			p.Index, p.Client, p.Seq, p.Kind = e.Index, c.client, c.seq, c.kind
-			p.Duplicate, p.Expired, p.Ended, p.EndedOf = res.duplicate, res.expired, res.ended, res.endedOf
+			p.Duplicate, p.Expired, p.Swapped, p.Ended, p.EndedOf = res.duplicate, res.expired, res.swapped, res.ended, res.endedOf
 		}
 		for ; done < len(s.waiting) && s.waiting[done].index <= e.Index; done++ {
 			if w := &s.waiting[done]; s.decides(w, e, command) {
@@ -313,6 +325,7 @@ func (s *machine) answerEarly(c *view, at raft.Index, res *result, out *kv.Serve
 // result is the result of executing a command.
 type result struct {
 	value     []byte     // of a Get
+	swapped   bool       // of a CompareAndSwap
 	session   raft.Index // of a Register
 	duplicate bool       // the operation had already taken effect
 	stale     bool       // in addition, the client no longer waits for it
@@ -329,13 +342,13 @@ func (r *result) reply(w *waiter, index raft.Index, out *kv.ServerEffects) {
 		out.Reply(kv.Reply{Client: w.client, Seq: w.seq, Status: kv.Expired})
 	} else if !r.stale {
 		reply := out.NewReply()
-		reply.Client, reply.Seq, reply.Value = w.client, w.seq, r.value
+		reply.Client, reply.Seq, reply.Value, reply.Swapped = w.client, w.seq, r.value, r.swapped
 		reply.Index, reply.Duplicate = cmp.Or(r.session, index), r.duplicate
 	}
 }
 
 func (r *result) clear() {
-	r.value, r.duplicate, r.stale, r.expired = nil, false, false, false
+	r.value, r.swapped, r.duplicate, r.stale, r.expired = nil, false, false, false, false
 	r.session, r.ended, r.endedOf = 0, 0, 0
 }
 
@@ -362,22 +375,28 @@ func (s *machine) perform(c *view, at raft.Index, res *result) {
 	if c.kind == kv.Expire {
 		return // without registered sessions, none can end
 	}
-	if !s.sessions.advance(c, at) {
-		v := fresh
+	executed := answer{seq: c.seq, index: at, swapped: c.kind == kv.CompareAndSwap && s.store.equals(c.key, c.old)}
+	if !s.sessions.advance(c, executed) {
+		v, first := fresh, answer{}
 		if s.rules.On(dedupAtApply) {
-			v, _ = s.sessions.judge(s.rules, c.client, c.session, c.seq)
+			v, first = s.sessions.judge(s.rules, c.client, c.session, c.seq)
 		}
 		if v == stale || v == repeated && c.kind != kv.Get {
 			res.duplicate, res.stale = true, v == stale
+			res.swapped = v == repeated && s.repeatedResult(first, c.kind, c.key, c.old)
 			return
 		}
-		s.sessions.record(s.rules, c, at)
+		s.sessions.record(s.rules, c, executed)
 	}
 	switch c.kind {
 	case kv.Put:
 		s.store.put(c.key, c.value)
 	case kv.Append:
 		s.store.append(c.key, c.value)
+	case kv.CompareAndSwap:
+		if res.swapped = executed.swapped; res.swapped {
+			s.store.put(c.key, c.value)
+		}
 	case kv.Get:
 		res.value = s.store.get(c.key)
 	}

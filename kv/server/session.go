@@ -10,7 +10,7 @@ import (
 	"raftarium/raft"
 )
 
-// sessions is the session table. It makes each Put and Append take effect exactly once
+// sessions is the session table. It makes each write take effect exactly once
 // (section 8; dissertation 6.3). For a client with one outstanding operation at a time, a
 // single sequence number is enough: all operations up to it are finished. For a client
 // with several, the table also keeps the finished operations above the lowest one that
@@ -28,9 +28,8 @@ type session struct {
 	// clients do not register.
 	key    uint64
 	client kv.ClientID
-	nonce  string     // of the registration
-	seq    uint64     // highest operation that took effect, 0 for none
-	index  raft.Index // log entry of that operation
+	nonce  string // of the registration
+	answer        // of the highest operation that took effect; its seq is 0 if there is none
 	// used is the index of the last entry that used the session. It is set only with a
 	// limit.
 	used raft.Index
@@ -44,8 +43,9 @@ type session struct {
 // answer records an operation that took effect. It does not keep the value of a Get: a
 // repeated Get is executed again while its client waits.
 type answer struct {
-	seq   uint64
-	index raft.Index
+	seq     uint64
+	index   raft.Index // its log entry
+	swapped bool       // it is a CompareAndSwap whose comparison succeeded
 }
 
 // verdict is the state of an operation in the session table.
@@ -74,56 +74,56 @@ func (t *sessions) find(key uint64) (at int, found bool) {
 	return at, at < len(t.list) && t.list[at].key == key
 }
 
-// judge returns the state of an operation. For a repeated one, it also returns the index
-// of the entry that took effect.
-func (t *sessions) judge(rules raft.RuleSet, client kv.ClientID, session raft.Index, seq uint64) (verdict, raft.Index) {
+// judge returns the state of an operation. For a repeated one, it also returns the
+// answer of its first execution.
+func (t *sessions) judge(rules raft.RuleSet, client kv.ClientID, session raft.Index, seq uint64) (verdict, answer) {
 	if !rules.On(sessionTable) {
-		return fresh, 0
+		return fresh, answer{}
 	}
 	at, found := t.find(t.keyOf(client, session))
 	switch {
 	case !found || t.list[at].client != client || seq > t.list[at].seq:
-		return fresh, 0
+		return fresh, answer{}
 	case seq == t.list[at].seq:
-		return repeated, t.list[at].index
+		return repeated, t.list[at].answer
 	case seq < t.list[at].lowest || t.list[at].lowest == 0:
-		return stale, 0
+		return stale, answer{}
 	}
 	kept := t.list[at].kept
 	if k, found := findAnswer(kept, seq); found {
-		return repeated, kept[k].index
+		return repeated, kept[k]
 	}
-	return fresh, 0
+	return fresh, answer{}
 }
 
 func findAnswer(kept []answer, seq uint64) (at int, found bool) {
 	return slices.BinarySearchFunc(kept, seq, func(a answer, seq uint64) int { return cmp.Compare(a.seq, seq) })
 }
 
-// record records that the operation at index took effect. It does so even if the rule
+// record records that the operation of c took effect. It does so even if the rule
 // sessionTable is off, so that the rule can be switched on again.
-func (t *sessions) record(rules raft.RuleSet, c *view, index raft.Index) {
+func (t *sessions) record(rules raft.RuleSet, c *view, a answer) {
 	key := t.keyOf(c.client, c.session)
 	at, found := t.find(key)
 	switch {
 	case !found && t.limit > 0:
 	case !found:
-		t.list = slices.Insert(t.list, at, session{key: key, client: c.client, seq: c.seq, index: index, lowest: c.lowest})
+		t.list = slices.Insert(t.list, at, session{key: key, client: c.client, answer: a, lowest: c.lowest})
 	case c.lowest != 0 || t.list[at].lowest != 0:
-		t.list[at].keep(rules, c, index)
+		t.list[at].keep(rules, c, a)
 	default:
 		if s := &t.list[at]; c.seq > s.seq {
-			s.seq, s.index = c.seq, index
+			s.answer = a
 		}
 	}
 }
 
 // advance records a new operation of a known client without a window or a registered
 // session. It returns false in all other cases, which need judge and record.
-func (t *sessions) advance(c *view, index raft.Index) bool {
+func (t *sessions) advance(c *view, a answer) bool {
 	if at := uint(c.client - 1); t.limit == 0 && at < uint(len(t.list)) {
 		if s := &t.list[at]; s.key == uint64(c.client) && c.seq > s.seq && c.lowest|s.lowest == 0 {
-			s.seq, s.index = c.seq, index
+			s.answer = a
 			return true
 		}
 	}
@@ -131,7 +131,7 @@ func (t *sessions) advance(c *view, index raft.Index) bool {
 }
 
 // keep implements record for a client with several outstanding operations.
-func (s *session) keep(rules raft.RuleSet, c *view, index raft.Index) {
+func (s *session) keep(rules raft.RuleSet, c *view, a answer) {
 	lowest := c.lowest
 	if lowest == 0 {
 		lowest = c.seq
@@ -141,11 +141,11 @@ func (s *session) keep(rules raft.RuleSet, c *view, index raft.Index) {
 	case c.seq == s.seq || found:
 	case c.seq > s.seq:
 		if s.seq > 0 {
-			s.kept = append(s.kept, answer{s.seq, s.index})
+			s.kept = append(s.kept, s.answer)
 		}
-		s.seq, s.index = c.seq, index
+		s.answer = a
 	default:
-		s.kept = slices.Insert(s.kept, at, answer{c.seq, index})
+		s.kept = slices.Insert(s.kept, at, a)
 	}
 	answered, _ := findAnswer(s.kept, s.lowest)
 	if !rules.On(keepAnswers) {
@@ -224,10 +224,12 @@ func (t *sessions) format() byte {
 	format := byte(shortSessions)
 	for i := range t.list {
 		switch s := &t.list[i]; {
+		case s.swapped || slices.ContainsFunc(s.kept, func(a answer) bool { return a.swapped }):
+			return swapSessions
 		case s.nonce != "":
-			return nonceSessions
+			format = nonceSessions
 		case s.lowest != 0 || s.used != 0 || s.key != uint64(s.client):
-			format = fullSessions
+			format = max(format, fullSessions)
 		}
 	}
 	return format
@@ -253,11 +255,25 @@ func (t *sessions) appendState(b []byte) []byte {
 			b = binary.AppendUvarint(b, a.seq)
 			b = binary.AppendUvarint(b, uint64(a.index))
 		}
-		if format == nonceSessions {
+		if format >= nonceSessions {
 			b = append(binary.AppendUvarint(b, uint64(len(s.nonce))), s.nonce...)
+		}
+		if format == swapSessions {
+			for _, a := range s.kept {
+				b = a.appendResult(b)
+			}
+			b = s.appendResult(b)
 		}
 	}
 	return b
+}
+
+// appendResult appends a byte: 1 for a swap, or else 0.
+func (a answer) appendResult(b []byte) []byte {
+	if a.swapped {
+		return append(b, 1)
+	}
+	return append(b, 0)
 }
 
 // inspect appends the sessions to a list. It reuses the memory of old elements after its

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/kv/internal/varint"
@@ -66,6 +67,7 @@ const (
 	shortSessions = 1 // one sequence number for each client
 	fullSessions  = 2 // also registered sessions and windows
 	nonceSessions = 3 // also nonces
+	swapSessions  = 4 // also the results of compare-and-swap
 	checksumSize  = 4 // at the end
 )
 
@@ -93,8 +95,8 @@ func readSnapshot(b []byte) (store, sessions, error) {
 	if got, want := crc32.ChecksumIEEE(body), binary.LittleEndian.Uint32(b[len(body):]); got != want {
 		return store{}, sessions{}, fmt.Errorf("snapshot: the checksum of its %d bytes is %08x, it says %08x: it is damaged", len(body), got, want)
 	}
-	if body[0] < shortSessions || body[0] > nonceSessions {
-		return store{}, sessions{}, fmt.Errorf("snapshot: it is of format %d, this server reads formats %d to %d", body[0], shortSessions, nonceSessions)
+	if body[0] < shortSessions || body[0] > swapSessions {
+		return store{}, sessions{}, fmt.Errorf("snapshot: it is of format %d, this server reads formats %d to %d", body[0], shortSessions, swapSessions)
 	}
 	st, rest, err := readStore(body[1:])
 	if err != nil {
@@ -183,7 +185,7 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 			return t, b, errors.New("snapshot: a session's client does not fit into 32 bits")
 		}
 		s := session{
-			key: f[0], client: kv.ClientID(f[3]), seq: f[1], index: raft.Index(f[2]), used: raft.Index(f[4]), lowest: f[5],
+			key: f[0], client: kv.ClientID(f[3]), answer: answer{seq: f[1], index: raft.Index(f[2])}, used: raft.Index(f[4]), lowest: f[5],
 		}
 		if i > 0 && s.key <= t.list[i-1].key {
 			return t, b, fmt.Errorf("snapshot: session %d follows session %d: sessions must be in increasing order", s.key, t.list[i-1].key)
@@ -191,16 +193,35 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 		if s.kept, b, err = readAnswers(b, f[6], &s); err != nil {
 			return t, b, err
 		}
-		if format == nonceSessions {
+		if format >= nonceSessions {
 			nonce, more, ok := varint.Bytes(b)
 			if !ok {
 				return t, b, fmt.Errorf("snapshot: the nonce of session %d is cut short", s.key)
 			}
 			s.nonce, b = string(nonce), more
 		}
+		if format == swapSessions {
+			if b, err = readResults(b, &s); err != nil {
+				return t, b, err
+			}
+		}
 		t.list[i] = s
 	}
 	return t, b, nil
+}
+
+// readResults reads whether the operations of a session swapped: first the kept ones, then
+// the highest one.
+func readResults(b []byte, s *session) (rest []byte, err error) {
+	n := len(s.kept)
+	if len(b) <= n || slices.Max(b[:n+1]) > 1 {
+		return b, fmt.Errorf("snapshot: the results of session %d are not %d bytes of 0 or 1", s.key, n+1)
+	}
+	for i := range s.kept {
+		s.kept[i].swapped = b[i] == 1
+	}
+	s.swapped = b[n] == 1
+	return b[n+1:], nil
 }
 
 // readAnswers reads the n kept operations of a session.

@@ -130,7 +130,10 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		}
 	}
 	for _, tc := range []struct{ name, body, want string }{
-		{"another format", "\x04\x00\x00", "format 4"},
+		{"another format", "\x05\x00\x00", "format 5"},
+		{"results without a swap", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x00", "short form"},
+		{"no result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00", "results of session 1"},
+		{"unknown result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x02", "results of session 1"},
 		{"full for nothing", "\x02\x00\x00", "short form"},
 		{"answers cut short", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x05", "can hold"},
 		{"answer below the lowest", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x02\x01", "out of order"},
@@ -168,11 +171,13 @@ func FuzzSnapshot(f *testing.F) {
 	f.Add(m.appendSnapshot(nil), false)
 	m.store.put([]byte("x"), []byte("abc"))
 	m.store.put([]byte("y"), nil)
-	m.sessions.record(raft.RuleSet{}, &view{client: 3, seq: 300}, 400)
+	m.sessions.record(raft.RuleSet{}, &view{client: 3, seq: 300}, answer{seq: 300, index: 400})
 	f.Add(m.appendSnapshot(nil), false)
 	for _, seq := range []uint64{7, 9, 8, 12} {
-		m.sessions.record(raft.RuleSet{}, &view{client: 4, seq: seq, lowest: 7}, raft.Index(seq))
+		m.sessions.record(raft.RuleSet{}, &view{client: 4, seq: seq, lowest: 7}, answer{seq: seq, index: raft.Index(seq)})
 	}
+	f.Add(m.appendSnapshot(nil), false)
+	m.sessions.list[1].kept[1].swapped = true
 	f.Add(m.appendSnapshot(nil), false)
 	m.sessions = sessions{limit: 2}
 	m.sessions.open(5, "nonce", 900)

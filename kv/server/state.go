@@ -47,6 +47,9 @@ func appendWaiters(b []byte, list []waiter) []byte {
 		b = binary.AppendUvarint(b, w.seq)
 		b = binary.AppendUvarint(b, uint64(len(w.key)))
 		b = append(b, w.key...)
+		if w.kind == kv.CompareAndSwap {
+			b = append(binary.AppendUvarint(b, uint64(len(w.old))), w.old...)
+		}
 		b = binary.AppendUvarint(b, uint64(w.index))
 		b = binary.AppendUvarint(b, uint64(w.term))
 	}

@@ -98,6 +98,9 @@ func (s *store) get(key []byte) []byte {
 	return limited(s.cells[i].value)
 }
 
+// equals reports whether key has this value.
+func (s *store) equals(key, value []byte) bool { return string(s.get(key)) == string(value) }
+
 // flush moves all cells into the tree. It copies their values, because a small value must
 // not keep a chunk of the log or a whole snapshot in memory.
 func (s *store) flush() {

@@ -15,6 +15,7 @@ type view struct {
 	session    raft.Index
 	lowest     uint64
 	key, value []byte
+	old        []byte // of a CompareAndSwap; otherwise undefined
 }
 
 // read decodes b into v. It accepts the same input as kv.DecodeCommand, but does not
@@ -57,7 +58,7 @@ func (v *view) readAny(b []byte) bool {
 	}
 	v.session, v.lowest = 0, 0
 	v.kind, b = kv.Kind(b[0]), b[1:]
-	if v.kind < kv.Get || v.kind > kv.Expire {
+	if v.kind < kv.Get || v.kind > kv.CompareAndSwap {
 		if b, ok = v.readSession(b); !ok {
 			return false
 		}
@@ -65,7 +66,9 @@ func (v *view) readAny(b []byte) bool {
 	if v.key, b, ok = varint.Bytes(b); !ok {
 		return false
 	}
-	v.value, b, ok = varint.Bytes(b)
+	if v.value, b, ok = varint.Bytes(b); ok && v.kind == kv.CompareAndSwap {
+		v.old, b, ok = varint.Bytes(b)
+	}
 	return ok && len(b) == 0
 }
 
@@ -73,7 +76,7 @@ func (v *view) readAny(b []byte) bool {
 // of some commands.
 func (v *view) readSession(b []byte) (rest []byte, ok bool) {
 	v.kind -= kv.InSession // turns an invalid kind into another invalid one
-	if v.kind < kv.Get || v.kind > kv.Expire {
+	if v.kind < kv.Get || v.kind > kv.CompareAndSwap {
 		return b, false
 	}
 	session, b, ok := varint.Number(b)

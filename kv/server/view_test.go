@@ -12,10 +12,13 @@ func FuzzView(f *testing.F) {
 		{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}},
 		{Client: 1<<32 - 1, Seq: 1<<64 - 1, Op: kv.Op{Kind: kv.Put, Value: "v"}},
 		{Client: 200, Seq: 300, Op: kv.Op{Kind: kv.Append, Key: "key", Value: "value"}},
+		{Client: 1, Seq: 1, Op: swap("x", "old", "new")},
+		{Client: 1, Seq: 2, Op: swap("x", "", ""), Session: 3, Lowest: 1},
 	} {
 		f.Add(c.AppendTo(nil))
 	}
 	f.Add([]byte(""))
+	f.Add([]byte("\x01\x01\x06\x01x\x01y"))
 	f.Add([]byte("\x81\x00\x01\x01\x00\x00"))
 	f.Add([]byte("\x80\x80\x80\x80\x10\x01\x01\x00\x00"))
 	f.Add([]byte("\x01\x01\x02\x01x\x01yz"))
@@ -28,6 +31,7 @@ func FuzzView(f *testing.F) {
 			return
 		}
 		got := kv.Command{Client: v.client, Seq: v.seq, Op: kv.Op{Kind: v.kind, Key: string(v.key), Value: string(v.value)}}
+		got.Session, got.Lowest, got.Op.Old = v.session, v.lowest, string(v.old)
 		if got != want {
 			t.Errorf("%x: read %+v, want %+v", b, got, want)
 		}

@@ -1,0 +1,81 @@
+package server
+
+import (
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+func swap(key, old, value string) kv.Op {
+	return kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: value}
+}
+
+func TestCompareAndSwapWritesOnlyIfTheValueIsEqual(t *testing.T) {
+	r := newRig(t)
+	for i, step := range []struct {
+		old, value string
+		swapped    bool
+		after      string
+	}{
+		{"a", "b", false, ""}, {"", "a", true, "a"}, {"", "b", false, "a"}, {"ab", "c", false, "a"},
+		{"a", "a", true, "a"}, {"a", "", true, ""}, {"", "", true, ""},
+	} {
+		seq, index := uint64(i+1), raft.Index(i+1)
+		out := r.apply(r.accept(command(1, seq, swap("x", step.old, step.value)), index, 1))
+		r.wantReplies(step.old+" to "+step.value, replies(out), kv.Reply{Client: 1, Seq: seq, Index: index, Swapped: step.swapped})
+		if out.Performed[0].Swapped != step.swapped {
+			t.Errorf("step %d: performed %+v", i, out.Performed[0])
+		}
+		r.wantValue("x", step.after)
+	}
+}
+
+// Client 1 takes a lock, and client 2 fails. Then the lock is released, so a second
+// comparison would succeed for both.
+func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
+	winner, loser := command(1, 1, swap("lock", "", "c1")), command(2, 1, swap("lock", "", "c2"))
+	bothWays(t, "keep-swap-result", func(t *testing.T, r *rig, off bool) {
+		r.apply(entry(1, 1, winner), entry(2, 1, loser))
+		r.wantReplies("winner", replies(r.request(winner)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true, Swapped: !off})
+		r.apply(entry(3, 1, command(3, 1, put("lock", ""))))
+		r.wantReplies("loser", replies(r.request(loser)), kv.Reply{Client: 2, Seq: 1, Index: 2, Duplicate: true, Swapped: off})
+		r.wantValue("lock", "")
+	})
+}
+
+func TestSecondEntryOfASwapGetsTheFirstResult(t *testing.T) {
+	c := command(1, 1, swap("lock", "", "c1"))
+	bothWays(t, "keep-swap-result", func(t *testing.T, r *rig, off bool) {
+		second := r.accept(c, 2, 2)
+		r.wantReplies("retry", replies(r.apply(entry(1, 1, c), second)), kv.Reply{Client: 1, Seq: 1, Index: 2, Duplicate: true, Swapped: !off})
+	})
+}
+
+func TestSnapshotKeepsTheResultsOfAWindow(t *testing.T) {
+	for results := range 8 { // one bit for each of three operations
+		a, b := newSessionRig(t, 2), newSessionRig(t, 2)
+		a.apply(entry(1, 1, registers(1, 1)))
+		commands := map[raft.Index]kv.Command{}
+		for i, seq := range []uint64{3, 4, 2} {
+			old := a.value("x")
+			if results>>i&1 == 0 {
+				old += "other"
+			}
+			index := raft.Index(i + 2)
+			commands[index] = in(1, from(2, command(1, seq, swap("x", old, old+"+"))))
+			a.apply(entry(index, 1, commands[index]))
+		}
+		snapshot := Snapshot(a.s)
+		if newFormat := snapshot.State[0] == swapSessions; newFormat != (results != 0) {
+			t.Errorf("results %03b: format %d", results, snapshot.State[0])
+		}
+		if out := b.step(&kv.Restored{Index: snapshot.Index, State: snapshot.State}); out.Refused != "" {
+			t.Fatal(out.Refused)
+		}
+		for index, c := range commands {
+			want := kv.Reply{Client: 1, Seq: c.Seq, Index: index, Duplicate: true, Swapped: results>>(index-2)&1 == 1}
+			b.wantReplies("after the snapshot", replies(b.request(c)), want)
+		}
+	}
+}
