@@ -99,7 +99,8 @@ var directions = []struct {
 	// These parts of the world get values, and have no way back.
 	{"netsim/cluster/internal", []string{"raft", "kv", "netsim", "netsim/cluster/check", "netsim/cluster/script", "netsim/cluster/internal/..."}},
 	{"netsim/cluster/check", []string{"raft", "kv", "netsim", "netsim/cluster/internal/words"}},
-	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain"}},
+	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain",
+		"netsim/cluster/internal/words", "netsim/cluster/internal/logrows", "netsim/cluster/internal/origin"}},
 	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
 	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
