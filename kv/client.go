@@ -22,9 +22,6 @@ type ClientImplementation struct {
 	Name  string
 	New   func() Client
 	Rules []raft.Rule
-	// CompareAndSwap declares that the clients send Op.Old and report Result.Swapped.
-	// Otherwise a driver must not invoke a [CompareAndSwap].
-	CompareAndSwap bool
 }
 
 // ClientEvent is an event of a client: *[ClientStart], *[Invoke], *[ClientDeliver],
@@ -160,6 +157,9 @@ type ClientStatus struct {
 	// Refused. The next Inspect overwrites the list.
 	Window      int
 	Outstanding []Outstanding
+	// CompareAndSwap declares that the client sends Op.Old and reports Result.Swapped.
+	// Otherwise a driver must not invoke a [CompareAndSwap]. The value is constant.
+	CompareAndSwap bool
 }
 
 // Outstanding is an operation without a result yet.

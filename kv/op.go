@@ -34,7 +34,7 @@ const (
 	Expire
 	// CompareAndSwap sets the value of Key to Value if it equals Old. A missing key equals
 	// "". A failed comparison is a result: see [Reply].Swapped. Servers and clients opt in:
-	// see [ServerImplementation] and [ClientImplementation].
+	// see [ServerStatus] and [ClientStatus].
 	CompareAndSwap
 )
 

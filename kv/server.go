@@ -22,9 +22,6 @@ type ServerImplementation struct {
 	Name  string
 	New   func() Server
 	Rules []raft.Rule
-	// CompareAndSwap declares that the servers execute a [CompareAndSwap] and report
-	// Swapped in Reply and Performed. Otherwise a driver must not deliver one.
-	CompareAndSwap bool
 }
 
 // ServerEvent is an event of a server: *[ServerStart], *[ServerDeliver], *[Applied],
@@ -205,6 +202,10 @@ type ServerStatus struct {
 	// LogBytes is the size of the entries applied since the last snapshot, in bytes. At
 	// LogLimit, the server requests a compaction, or never if that is 0.
 	LogBytes, LogLimit int
+	// CompareAndSwap declares that the server executes each [CompareAndSwap] as a log entry,
+	// and reports Swapped in Reply and Performed. Otherwise a driver must not deliver one.
+	// The value is constant.
+	CompareAndSwap bool
 }
 
 // Reset clears st and keeps the memory of its slices.

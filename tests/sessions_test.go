@@ -63,12 +63,20 @@ func choked(seed uint64) (script.Config, []script.Step) {
 	return cfg, steps
 }
 
+// lostLock loses the reply to the client that has taken a lock.
+var lostLock = story{servers: 3, clients: 2, workload: script.NoWorkload, length: 2 * time.Second, steps: `
+	at 1s lose reply c1
+	at 1s cas c1 lock "" c1
+	at 1.1s cas c2 lock "" c2
+`}
+
 // These runs show the absence of the rules of sessions.
 func init() {
 	maps.Copy(offences, map[string]offence{
 		"register-through-log": {by: forgetful, seeds: 3},
 		"expire-through-log":   {by: forgetful, seeds: 20},
 		"keep-answers":         {by: overlapping, seeds: 30},
+		"keep-swap-result":     {by: directed(lostLock), seeds: 1},
 		"give-up-expired":      {by: forgetful, seeds: 20},
 	})
 }

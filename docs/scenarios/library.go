@@ -18,7 +18,7 @@ const order = `
 	election split-vote election-restriction persistent-vote
 	partition two-leaders one-way-partition partitioned-change
 	four-servers all-crash rolling-restart torn-write
-	lost-answer appends session-expired lost-append
+	lost-answer lock appends session-expired lost-append
 	stale-read lease-holds lease-broken
 	grow replace remove-leader disruptive
 	heartbeat-deletes heartbeat-commits early-read late-vote`

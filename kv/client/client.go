@@ -13,7 +13,7 @@ import (
 
 // Implementation returns the client of this package, for use by a driver.
 func Implementation() kv.ClientImplementation {
-	return kv.ClientImplementation{Name: "raftarium", New: New, Rules: Rules(), CompareAndSwap: true}
+	return kv.ClientImplementation{Name: "raftarium", New: New, Rules: Rules()}
 }
 
 // New returns a client that has not been started.

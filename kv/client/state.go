@@ -84,7 +84,7 @@ func (c *machine) Inspect(st *kv.ClientStatus) {
 		}
 	}
 	slices.SortFunc(list, func(a, b kv.Outstanding) int { return cmp.Compare(a.Seq, b.Seq) })
-	*st = kv.ClientStatus{ID: c.id, Session: c.session, Window: len(c.more) + 1, Outstanding: list}
+	*st = kv.ClientStatus{ID: c.id, Session: c.session, Window: len(c.more) + 1, Outstanding: list, CompareAndSwap: true}
 	if c.register.busy {
 		st.Registration = c.register.status()
 	}

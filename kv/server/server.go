@@ -13,7 +13,7 @@ import (
 
 // Implementation returns the service of this package, for use by a driver.
 func Implementation() kv.ServerImplementation {
-	return kv.ServerImplementation{Name: "raftarium", New: New, Rules: Rules(), CompareAndSwap: true}
+	return kv.ServerImplementation{Name: "raftarium", New: New, Rules: Rules()}
 }
 
 // New returns a server that has not been started.

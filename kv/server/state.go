@@ -59,7 +59,7 @@ func appendWaiters(b []byte, list []waiter) []byte {
 // Inspect overwrites *st. See [kv.Server].
 func (s *machine) Inspect(st *kv.ServerStatus) {
 	st.Reset()
-	st.Applied, st.ReusesSessions = s.applied, true
+	st.Applied, st.ReusesSessions, st.CompareAndSwap = s.applied, true, true
 	st.LogBytes, st.LogLimit = s.log.bytes, s.log.limit
 	st.Keys = s.store.inspect(st.Keys)
 	st.Sessions, st.SessionLimit = s.sessions.inspect(st.Sessions), s.sessions.limit

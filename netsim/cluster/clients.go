@@ -19,6 +19,11 @@ func planDo(w *World, a script.Do) (effect, error) {
 	if c.failed != "" {
 		return nil, fmt.Errorf("%s was stopped: %s", c.id, c.failed)
 	}
+	if a.Op.Kind == kv.CompareAndSwap {
+		if err := w.code.CheckCompareAndSwap(); err != nil {
+			return nil, err
+		}
+	}
 	return func() string {
 		busy := len(c.open) >= w.window()
 		w.invoke(c, a.Op, a.Via)

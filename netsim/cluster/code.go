@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"raftarium/kv"
@@ -31,7 +32,7 @@ type Code struct {
 
 // asked lists the features that a World uses. A rule for any other feature has no effect in a
 // World.
-var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks, raft.NeedsBandwidth}
+var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks, raft.NeedsBandwidth, raft.NeedsCompareAndSwap}
 
 // offered yields the rules that can have an effect in a World.
 func (c *Code) offered(yield func(*raft.Rule) bool) {
@@ -52,6 +53,28 @@ func (c *Code) Rules() []raft.Rule {
 		all = append(all, *r)
 	}
 	return all
+}
+
+// CheckCompareAndSwap returns an error unless the servers and the clients have opted in to
+// compare-and-swap. It starts and inspects one machine of each kind.
+func (c *Code) CheckCompareAndSwap() error {
+	var server kv.ServerStatus
+	var client kv.ClientStatus
+	try("Inspect", func() { // a machine that panics declares nothing
+		s, k := c.Server.New(), c.Client.New()
+		s.Step(&kv.ServerStart{ID: 1}, new(kv.ServerEffects))
+		s.Inspect(&server)
+		k.Step(&kv.ClientStart{ID: 1, Servers: []raft.ID{1}, Timing: kv.DefaultClientTiming}, new(kv.ClientEffects))
+		k.Inspect(&client)
+	})
+	const lacks = "the %s %q has no compare-and-swap: to opt in, its Inspect sets CompareAndSwap in kv.%s"
+	switch {
+	case !server.CompareAndSwap:
+		return fmt.Errorf(lacks, "service", c.Server.Name, "ServerStatus")
+	case !client.CompareAndSwap:
+		return fmt.Errorf(lacks, "client", c.Client.Name, "ClientStatus")
+	}
+	return nil
 }
 
 // costs reports whether log repairs may be slow: a rule of kind Cost is off, or the Raft

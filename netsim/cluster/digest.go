@@ -73,12 +73,15 @@ func digestRequest(m *kv.Request) uint64 {
 	h := netsim.Fold(netsim.Fold(foldRequest, uint64(m.Client)), m.Seq)
 	h = netsim.Fold(netsim.Fold(h, uint64(m.Session)), m.Lowest)
 	h = netsim.Fold(h, uint64(m.Try)<<8|uint64(m.Op.Kind))
+	if m.Op.Kind == kv.CompareAndSwap {
+		h = foldString(h, m.Op.Old)
+	}
 	return foldString(foldString(h, m.Op.Key), m.Op.Value)
 }
 
 func digestReply(m *kv.Reply) uint64 {
 	h := netsim.Fold(netsim.Fold(foldReply, uint64(m.Client)), m.Seq)
-	h = netsim.Fold(h, uint64(m.Leader)<<24|uint64(m.Status)<<16|uint64(m.By)<<8|bit(m.Duplicate))
+	h = netsim.Fold(h, uint64(m.Leader)<<24|uint64(m.Status)<<16|uint64(m.By)<<8|bit(m.Swapped)<<1|bit(m.Duplicate))
 	return netsim.Fold(netsim.Fold(h, uint64(m.Index)), netsim.Digest(m.Value))
 }
 

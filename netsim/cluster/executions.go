@@ -14,13 +14,19 @@ type Execution struct {
 	kv.Command
 	Index raft.Index
 	Term  raft.Term
-	// First is the index of an earlier entry with the same Put or Append, or 0.
+	// First is the index of an earlier entry with the same write, or 0.
 	First raft.Index
 	// Skipped means that the command had no effect: it was a duplicate, or its session had ended.
 	Skipped bool
+	Swapped bool // the result of a CompareAndSwap
 }
 
-// Doubled reports whether a Put or an Append took effect again.
+// Wrote reports whether the command set or extended a value.
+func (e *Execution) Wrote() bool {
+	return e.Op.Kind.Writes() && !e.Skipped && (e.Op.Kind != kv.CompareAndSwap || e.Swapped)
+}
+
+// Doubled reports whether a write took effect again.
 func (e *Execution) Doubled() bool { return e.First != 0 && !e.Skipped }
 
 // ServiceView tells which operations made the values of the service. It needs Options.Narrate.
@@ -28,8 +34,10 @@ type ServiceView struct {
 	// Executions has at least the last 256 commands, by increasing index. Repeats is the same
 	// for commands whose First is set.
 	Executions, Repeats []*Execution
-	// Duplicate is the latest duplicate of a Put or an Append.
+	// Duplicate is the latest duplicate of a write.
 	Duplicate DuplicateView
+
+	hasSwaps bool // a CompareAndSwap was executed; spares other runs a search for each reply
 }
 
 // DuplicateView is a duplicate at a server.
@@ -72,9 +80,10 @@ func (o *observer) keepExecution(s *server, p *kv.Performed) {
 	if err != nil {
 		return // another service has its own encoding
 	}
-	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired}
+	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired, Swapped: p.Swapped}
 	o.service.Executions = appendRecent(o.service.Executions, e)
-	if e.Op.Kind != kv.Put && e.Op.Kind != kv.Append || p.Expired {
+	o.service.hasSwaps = o.service.hasSwaps || e.Op.Kind == kv.CompareAndSwap
+	if !e.Op.Kind.Writes() || p.Expired {
 		return
 	}
 	// The judge also recognizes a retry with a new sequence number.

@@ -383,6 +383,8 @@ func (o *observer) returned(c *client, call *opened, r *kv.Result) {
 		o.stats.Gets++
 	case call.op.Kind == kv.Put:
 		o.stats.Puts++
+	case call.op.Kind == kv.CompareAndSwap:
+		o.stats.CompareAndSwaps++
 	default:
 		o.stats.Appends++
 	}

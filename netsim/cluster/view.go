@@ -155,6 +155,7 @@ type CutView struct {
 type Stats struct {
 	Events, Messages, Lost, Elections uint64
 	Puts, Appends, Gets               uint64 // completed
+	CompareAndSwaps                   uint64 // completed, with either result
 	Retries                           uint64
 	// DuplicatesSuppressed counts the log entries that the session table skipped at apply.
 	// AnsweredFromSession counts the repeated requests that it answered without a new entry.

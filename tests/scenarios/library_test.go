@@ -107,7 +107,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 
 func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 	const longest = 130 // characters that fit a slide
-	hasFacts := regexp.MustCompile(`^"needs raftarium format [34]"`)
+	hasFacts := regexp.MustCompile(`^"needs raftarium format [345]"`)
 	var topics []string
 	for _, file := range shipped.Library() {
 		if i := slices.Index(topics, file.Topic()); i < 0 {

@@ -21,7 +21,7 @@ type Client struct {
 	inFlight, queued []*Call
 }
 
-var _ kv.Service = (*Client)(nil)
+var _ kv.Swapper = (*Client)(nil)
 
 // Client adds a client that reaches all servers. A cluster has at most 100.
 func (c *Cluster) Client() (*Client, error) {
@@ -39,40 +39,60 @@ func (ck *Client) String() string { return ck.id.String() }
 
 // Put sets the value of key. [Call.Wait] describes its errors.
 func (ck *Client) Put(ctx context.Context, key, value string) error {
-	_, err := ck.do(ctx, kv.Put, key, value)
+	_, err := ck.do(ctx, kv.Op{Kind: kv.Put, Key: key, Value: value})
 	return err
 }
 
 // Append adds value to the end of the value of key. [Call.Wait] describes its errors.
 func (ck *Client) Append(ctx context.Context, key, value string) error {
-	_, err := ck.do(ctx, kv.Append, key, value)
+	_, err := ck.do(ctx, kv.Op{Kind: kv.Append, Key: key, Value: value})
 	return err
 }
 
 // Get returns the value of key, or "" if there is none.
 func (ck *Client) Get(ctx context.Context, key string) (string, error) {
-	return ck.do(ctx, kv.Get, key, "")
+	return ck.do(ctx, kv.Op{Kind: kv.Get, Key: key})
+}
+
+// CompareAndSwap sets the value of key to new if it equals old, and reports whether it did. A missing
+// key equals "". A failed comparison is not an error. [Call.Wait] describes the errors.
+func (ck *Client) CompareAndSwap(ctx context.Context, key, old, new string) (swapped bool, err error) {
+	if err := ctx.Err(); err != nil {
+		return false, err
+	}
+	call := ck.StartCompareAndSwap(key, old, new)
+	_, err = call.Wait(ctx)
+	return call.Swapped(), err
 }
 
 // StartPut starts a Put and returns at once. The operation proceeds whenever time passes,
 // concurrently with those of other clients.
-func (ck *Client) StartPut(key, value string) *Call { return ck.start(kv.Put, key, value) }
+func (ck *Client) StartPut(key, value string) *Call {
+	return ck.start(kv.Op{Kind: kv.Put, Key: key, Value: value})
+}
 
 // StartAppend starts an Append and returns at once.
-func (ck *Client) StartAppend(key, value string) *Call { return ck.start(kv.Append, key, value) }
+func (ck *Client) StartAppend(key, value string) *Call {
+	return ck.start(kv.Op{Kind: kv.Append, Key: key, Value: value})
+}
 
 // StartGet starts a Get and returns at once.
-func (ck *Client) StartGet(key string) *Call { return ck.start(kv.Get, key, "") }
+func (ck *Client) StartGet(key string) *Call { return ck.start(kv.Op{Kind: kv.Get, Key: key}) }
 
-func (ck *Client) do(ctx context.Context, kind kv.Kind, key, value string) (string, error) {
+// StartCompareAndSwap starts a CompareAndSwap and returns at once. [Call.Swapped] has its result.
+func (ck *Client) StartCompareAndSwap(key, old, new string) *Call {
+	return ck.start(kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: new})
+}
+
+func (ck *Client) do(ctx context.Context, op kv.Op) (string, error) {
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	return ck.start(kind, key, value).Wait(ctx)
+	return ck.start(op).Wait(ctx)
 }
 
-func (ck *Client) start(kind kv.Kind, key, value string) *Call {
-	call := &Call{client: ck, op: kv.Op{Kind: kind, Key: key, Value: value}}
+func (ck *Client) start(op kv.Op) *Call {
+	call := &Call{client: ck, op: op}
 	ck.queued = append(ck.queued, call)
 	ck.send()
 	return call
@@ -104,7 +124,7 @@ func (c *Cluster) completed(done *cluster.Completion) {
 	// Of equal operations, the latest one that was sent by the time of the invocation is meant.
 	for i, call := range slices.Backward(ck.inFlight) {
 		if call.op == done.Op && call.sentAt <= done.Invoked {
-			call.done, call.value = true, string(done.Result.Value)
+			call.done, call.value, call.swapped = true, string(done.Result.Value), done.Result.Swapped
 			if done.Result.Expired {
 				call.err = errors.New("the session expired before the reply")
 			}
@@ -122,16 +142,20 @@ type Call struct {
 	sent, done bool
 	sentAt     netsim.Time
 	value      string
+	swapped    bool
 	err        error
 }
 
 // Done reports whether the operation has its result or its final error. No time passes.
 func (call *Call) Done() bool { return call.done }
 
+// Swapped reports whether the operation is a CompareAndSwap that is done, and has set the value.
+func (call *Call) Swapped() bool { return call.swapped }
+
 // Wait lets time pass until the operation is done, and returns the value of a Get. It fails after
 // the [Timeout], at the end of ctx, at a violation, or if the client's session expires.
 //
-// The error of a Put or an Append wraps [kv.ErrMaybe] if the operation was sent. After a timeout
+// The error of a write wraps [kv.ErrMaybe] if the operation was sent. After a timeout
 // or the end of ctx, the client continues to retry, and Wait can be called again. An operation
 // that is still queued is withdrawn, and never takes effect.
 func (call *Call) Wait(ctx context.Context) (string, error) {

@@ -162,6 +162,14 @@ func (ck *TestClient) Append(key, value string) { ck.c.t.Helper(); ck.StartAppen
 // Get returns the value of key, or "" if there is none.
 func (ck *TestClient) Get(key string) string { ck.c.t.Helper(); return ck.StartGet(key).Wait() }
 
+// CompareAndSwap sets the value of key to new if it equals old, and reports whether it did.
+func (ck *TestClient) CompareAndSwap(key, old, new string) bool {
+	ck.c.t.Helper()
+	call := ck.StartCompareAndSwap(key, old, new)
+	call.Wait()
+	return call.Swapped()
+}
+
 // StartPut starts a Put and returns at once. See [Client.StartPut].
 func (ck *TestClient) StartPut(key, value string) *TestCall {
 	return &TestCall{ck.Client.StartPut(key, value), ck.c}
@@ -174,6 +182,11 @@ func (ck *TestClient) StartAppend(key, value string) *TestCall {
 
 // StartGet starts a Get and returns at once.
 func (ck *TestClient) StartGet(key string) *TestCall { return &TestCall{ck.Client.StartGet(key), ck.c} }
+
+// StartCompareAndSwap starts a CompareAndSwap and returns at once. [Call.Swapped] has its result.
+func (ck *TestClient) StartCompareAndSwap(key, old, new string) *TestCall {
+	return &TestCall{ck.Client.StartCompareAndSwap(key, old, new), ck.c}
+}
 
 // TestCall is an operation whose error ends the test.
 type TestCall struct {

@@ -179,6 +179,8 @@ func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) (long, short
 	case c.LastOp.Kind == kv.Get:
 		long = t.str("reads ").str(tailBytes(c.Last.Value, 7)).end()
 		return long, long[len("reads "):], th.OK
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		return "", swapResult(c.Last.Swapped), th.Text
 	case st.View.Playback.Outcome(c.ID, c.Last.Seq) != "":
 		long = t.str("returns").str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
 		return long, strings.TrimLeft(long[len("returns"):], ": "), th.Text

@@ -165,10 +165,10 @@ func (h *History) finding(th *ui.Theme, now netsim.Time) (title, detail string, 
 	return t.str(" is linearizable up to ").clock(h.known()).str(" s").end(), detail, th.OK
 }
 
-// refuted returns the time at which the last Get of the proof returned.
+// refuted returns the time at which the last result of the proof returned.
 func (h *History) refuted() (at netsim.Time) {
 	for _, i := range h.Key.Proof {
-		if o := h.Key.Operation(i); (o.Op.Kind == kv.Get || h.Key.Adopted) && !o.Pending {
+		if o := h.Key.Operation(i); (o.Op.Kind == kv.Get || o.Op.Kind == kv.CompareAndSwap || h.Key.Adopted) && !o.Pending {
 			at = max(at, o.Return)
 		}
 	}
@@ -279,6 +279,8 @@ func (h *historyPlot) label(i int) string {
 	}
 	if o.Op.Kind == kv.Get && !o.Pending {
 		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).str(outcome).end()
+	} else if o.Op.Kind == kv.CompareAndSwap && !o.Pending {
+		outcome = " " + swapResult(o.Swapped)
 	}
 	return t.shortOp(&o.Op).str(outcome).end()
 }
@@ -445,7 +447,7 @@ func (h *historyPlot) valueRow() {
 		}
 	}
 	for _, i := range order {
-		if c := &h.Key.Calls[i]; h.Key.Operation(i).Op.Kind != kv.Get {
+		if c := &h.Key.Calls[i]; c.Writes() {
 			until(c.Point)
 			from, rank = c.Point, c.Rank
 		}

@@ -206,7 +206,7 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	}
 	st.causeRing(me, at.p, max(r, 8*u)+5)
 	if picked || st.Options.Labels && len(st.View.InFlight) <= labelledMost && at.near >= g.Radius && !st.selfEvident(&at) {
-		if text, priority := st.messageLabel(m); text != "" {
+		if text, priority := st.messageLabel(st.View, m); text != "" {
 			if picked {
 				priority = 0
 			}

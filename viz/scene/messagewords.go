@@ -7,7 +7,7 @@ import (
 )
 
 // messageLabel returns the label of a message, "" for none, and its priority.
-func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority uint8) {
+func (cv *canvas) messageLabel(v *cluster.View, m *cluster.MessageView) (text string, priority uint8) {
 	t := &cv.texts
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
@@ -46,6 +46,8 @@ func (cv *canvas) messageLabel(m *cluster.MessageView) (text string, priority ui
 		switch {
 		case q.Status == cluster.Uninterpreted:
 			return "reply", 2
+		case v.AnswersSwap(q):
+			return swapResult(q.Swapped), 0
 		case q.Duplicate:
 			return "saved ok", 0
 		case q.Status == kv.OK:
@@ -147,6 +149,8 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		switch {
 		case q.Status == cluster.Uninterpreted:
 			t.str(", ").str(string(q.Value))
+		case q.Swapped:
+			t.str(", swapped")
 		case q.Duplicate:
 			t.str(", done before, not repeated")
 		case q.Status == kv.OK && q.By != kv.ReadsByLog:

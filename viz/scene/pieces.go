@@ -26,7 +26,7 @@ type piece struct {
 func (sv *service) collectWrites(key string) {
 	sv.writes = sv.writes[:0]
 	for _, x := range sv.View.Service.Executions {
-		if (x.Op.Kind == kv.Append || x.Op.Kind == kv.Put) && !x.Skipped && x.Op.Key == key {
+		if x.Wrote() && x.Op.Key == key {
 			sv.writes = append(sv.writes, x)
 		}
 	}
@@ -112,7 +112,7 @@ func (sv *service) split(value []byte, writes []*cluster.Execution, applied raft
 		if missing {
 			continue
 		}
-		if value = value[:start]; x.Op.Kind == kv.Put {
+		if value = value[:start]; x.Op.Kind != kv.Append {
 			break
 		}
 	}
@@ -125,7 +125,7 @@ func (sv *service) measure(x *cluster.Execution, missing bool, w float32, stacke
 	t := sv.texts.begin().client(x.Client)
 	if x.Doubled() {
 		t.str(" again")
-	} else if missing && x.Op.Kind == kv.Put {
+	} else if missing && x.Op.Kind != kv.Append {
 		t.str(" put") // it will replace the pieces before it
 	}
 	p := piece{Execution: x, client: t.end(), missing: missing}

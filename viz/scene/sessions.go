@@ -41,6 +41,8 @@ func (ins *inspector) describeClient(c *cluster.ClientView) {
 	ins.add("sequence", t.begin().str("#").num(c.Last.Seq).end())
 	if c.LastOp.Kind == kv.Get && !c.Last.Expired {
 		ins.add("value", tailBytes(c.Last.Value, 60))
+	} else if c.LastOp.Kind == kv.CompareAndSwap && !c.Last.Expired {
+		ins.add("result", swapResult(c.Last.Swapped))
 	}
 	if c.Last.Index > 0 {
 		ins.add("index", t.begin().num(uint64(c.Last.Index)).end())

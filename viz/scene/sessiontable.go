@@ -41,6 +41,10 @@ func (sv *service) replyText(id operation) string {
 	case op == nil:
 	case op.Kind == kv.Get:
 		t.str(" get")
+	case op.Kind == kv.CompareAndSwap:
+		if x := sv.View.Service.Find(id.client, id.seq); x != nil && !sv.View.ComparesAgain(op) {
+			t.str(" → ").str(swapResult(x.Swapped))
+		}
 	case id.seq < 100:
 		t.str(" → ok")
 	default:

@@ -41,7 +41,7 @@ func (d *diagram) arrowLabels() {
 	}
 	named := map[sending]bool{}
 	for _, e := range d.drawn {
-		label, _ := d.messageLabel(&cluster.MessageView{Payload: e.Payload})
+		label, _ := d.messageLabel(d.View, &cluster.MessageView{Payload: e.Payload})
 		a, b, s := draw.Point{X: d.p.X(e.Sent), Y: d.y(e.Peer)}, d.place(e), sending{e.Peer, e.Sent, label}
 		for _, way := range [...]float32{0.42, 0.62} {
 			k := way * min(d.pitch/max(b.Y-a.Y, a.Y-b.Y, 1), 1)

@@ -130,7 +130,9 @@ func (t *texts) op(o *kv.Op) *texts {
 	if o.Kind == kv.Expire {
 		return t.str("end a session")
 	}
-	t.str(o.Kind.String()).str(" ").str(o.Key)
+	if t.str(o.Kind.String()).str(" ").str(o.Key); o.Kind == kv.CompareAndSwap {
+		t.str(" ").str(shown(end(o.Old, 24)))
+	}
 	if o.Kind != kv.Get {
 		t.str(" ").str(shown(end(o.Value, 24)))
 	}
@@ -144,6 +146,8 @@ func (t *texts) shortOp(o *kv.Op) *texts {
 		return t.str(o.Key).str("=").str(shown(end(o.Value, 12)))
 	case kv.Append:
 		return t.str(o.Key).str("+=").str(shown(end(o.Value, 12)))
+	case kv.CompareAndSwap:
+		return t.str(o.Key).str(":").str(shown(end(o.Old, 12))).str("→").str(shown(end(o.Value, 12)))
 	case kv.Register:
 		return t.str("register")
 	case kv.Expire:
@@ -151,6 +155,14 @@ func (t *texts) shortOp(o *kv.Op) *texts {
 	default:
 		return t.str("get ").str(o.Key)
 	}
+}
+
+// swapResult returns the word for the result of a compare-and-swap.
+func swapResult(swapped bool) string {
+	if swapped {
+		return "swapped"
+	}
+	return "failed"
 }
 
 // shown returns a value without the trailing space that separates appended values. It returns

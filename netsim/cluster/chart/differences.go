@@ -9,6 +9,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
@@ -91,7 +92,7 @@ func differences(list []Difference, v [2]*cluster.View, shared raft.Index) []Dif
 		return Value{Text: serversWith(v, func(s *cluster.ServerView) bool { return !s.Up })}
 	})
 	add("Answered", func(v *cluster.View) Value {
-		if n := v.Stats.Puts + v.Stats.Appends + v.Stats.Gets; n != 1 {
+		if n := v.Stats.Puts + v.Stats.Appends + v.Stats.Gets + v.Stats.CompareAndSwaps; n != 1 {
 			return Value{Text: fmt.Sprint(n, " operations")}
 		}
 		return Value{Text: "1 operation"}
@@ -184,6 +185,8 @@ func clientOf(v *cluster.View, i int) Value {
 		return Value{Text: "gave up " + opText(c.LastOp), About: last}
 	case c.LastOp.Kind == kv.Get:
 		return Value{Text: opText(c.LastOp) + " returned " + Quote(c.Last.Value), About: last}
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		return Value{Text: opText(c.LastOp) + " " + words.SwapResult(c.Last.Swapped), About: last}
 	}
 	return Value{Text: opText(c.LastOp) + " is done", About: last}
 }
@@ -245,6 +248,8 @@ func opText(op kv.Op) string {
 		return key + "=" + value
 	case kv.Append:
 		return key + "+=" + value
+	case kv.CompareAndSwap:
+		return key + ":" + Quote([]byte(op.Old)) + "→" + Quote([]byte(op.Value))
 	}
 	return strings.TrimSpace(op.Kind.String() + " " + key)
 }

@@ -25,7 +25,7 @@ func (j *Judge) Abandoned(id kv.ClientID, seq uint64) {
 // overtaken reports whether an entry has an abandoned operation that can no longer take effect.
 func (j *Judge) overtaken(e *raft.Entry) bool {
 	cmd, err := kv.DecodeCommand(e.Data)
-	if err != nil || cmd.Op.Kind > kv.Append || cmd.Client < 1 || uint64(cmd.Client) > uint64(len(j.clients)) ||
+	if err != nil || !invocable(cmd.Op.Kind) || cmd.Client < 1 || uint64(cmd.Client) > uint64(len(j.clients)) ||
 		j.cfg.Sessions > 0 && !j.sessions.has(cmd.Session) {
 		return false
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // Exactly once (section 8; dissertation 6.3): between its start and its crash, each
-// server executes each Put and Append of a client at most once and in the client's order.
+// server executes each write of a client at most once and in the client's order.
 // It must have executed every operation that it skips as a duplicate. Every operation
 // with a result must have been executed. The requests that a client sends between
 // invocation and return show to which operation a sequence number belongs. So the judge
@@ -62,6 +62,9 @@ type operation struct {
 	session raft.Index
 	key     int
 	value   string
+	// old is the value that a CompareAndSwap expects, and swapped its result in the model.
+	old     string
+	swapped bool
 	call    uint64
 	callAt  netsim.Time
 	// took and tookAt are the tick and the time of its first application, or 0.
@@ -196,12 +199,12 @@ func (c *client) name(seq uint64, number uint32) {
 
 // asks reports whether op equals an invoked operation.
 func (j *Judge) asks(o *operation, op *kv.Op) bool {
-	return op.Kind == o.kind && op.Value == o.value && op.Key == j.model.keys[o.key].name
+	return op.Kind == o.kind && op.Value == o.value && op.Old == o.old && op.Key == j.model.keys[o.key].name
 }
 
 // asked returns the invoked operation as a kv.Op.
 func (j *Judge) asked(o *operation) kv.Op {
-	return kv.Op{Kind: o.kind, Key: j.model.keys[o.key].name, Value: o.value}
+	return kv.Op{Kind: o.kind, Key: j.model.keys[o.key].name, Value: o.value, Old: o.old}
 }
 
 // numbered returns the operation with a number if it is still in ops, or nil.

@@ -79,6 +79,11 @@ func (v value) digest() digest {
 	return digest{seal(fold(fold(v.hash, v.tail), v.n)), v.n}
 }
 
+// equals reports whether v is the hash of s.
+func (v value) equals(s string) bool {
+	return v.n == uint64(len(s)) && v.digest() == valueOf(s).digest()
+}
+
 func (v *value) write(b []byte) {
 	k := v.n & 7
 	v.n += uint64(len(b))

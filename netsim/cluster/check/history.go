@@ -35,6 +35,7 @@ type Operation struct {
 	// whole result if that is short.
 	ResultLen  uint64
 	ResultTail string
+	Swapped    bool // the result of a CompareAndSwap; false if Pending
 }
 
 // History contains the operations of all clients and their results.
@@ -74,8 +75,8 @@ func (j *Judge) History() *History {
 	slices.SortFunc(h.records, func(a, b *record) int { return cmp.Compare(a.call, b.call) })
 	for _, r := range h.records {
 		o := Operation{
-			Client: r.client, Op: kv.Op{Kind: r.kind, Key: h.names[r.key], Value: r.value},
-			Call: r.callAt, Return: r.retAt, Pending: r.pending(),
+			Client: r.client, Op: r.op(h.names[r.key]),
+			Call: r.callAt, Return: r.retAt, Pending: r.pending(), Swapped: r.swapped && !r.pending(),
 		}
 		if r.kind == kv.Get && !o.Pending {
 			o.ResultLen, o.ResultTail = r.out.n, string(r.tail[:r.tails])
@@ -156,24 +157,24 @@ func (h *History) drawing() porcupine.Model {
 			}
 			*s.left--
 			ok, next := r.step(s.val)
-			s.val = next.(value)
-			switch r.kind {
-			case kv.Put:
-				s.tail = ending(r.value)
-			case kv.Append:
+			switch {
+			case r.kind == kv.Append:
 				s.tail = ending(s.tail + r.value)
+			case next != s.val:
+				s.tail = ending(r.value)
 			}
+			s.val = next.(value)
 			return ok, s
 		},
 		Equal: func(a, b any) bool { return a.(shown).val == b.(shown).val },
 		Hash:  func(s any) uint64 { return s.(shown).val.digest().hash },
 		DescribeOperation: func(input, _ any) string {
 			r := input.(*record)
-			op := quoted(kv.Op{Kind: r.kind, Key: h.names[r.key], Value: r.value})
+			op := quoted(r.op(h.names[r.key]))
 			switch {
 			case r.pending():
 				return op + " did not return"
-			case r.kind == kv.Get:
+			case r.kind == kv.Get, r.kind == kv.CompareAndSwap:
 				return op + " " + r.result()
 			}
 			return op

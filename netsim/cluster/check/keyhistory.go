@@ -50,6 +50,9 @@ func (c *Call) Client() kv.ClientID { return c.r.client }
 // the end of any run.
 func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
 
+// Writes reports whether the operation writes at its place in the linearization.
+func (c *Call) Writes() bool { return !c.r.reads() }
+
 // Precedes reports whether the operation returned before another was invoked, also within one instant.
 func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 
@@ -143,7 +146,7 @@ func (h *KeyHistory) insert(r *record) {
 	if late := h.judge.model.keys[h.key].belated; r.pending() {
 		if i := slices.IndexFunc(late, func(b belated) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
 			r = new(*r)
-			r.took, r.tookAt = late[i].tick, late[i].at
+			r.took, r.tookAt, r.swapped = late[i].tick, late[i].at, r.kind == kv.CompareAndSwap
 		}
 	}
 	if full := h.judge.model.keys[h.key].full; h.Truncated && r.ret > full {
@@ -188,7 +191,7 @@ func (h *KeyHistory) place(path []move) {
 		}
 		at = min(at, c.r.retAt)
 		h.Order[k], c.Rank, c.Point = m.call, k+1, min(at, cmp.Or(c.r.tookAt, middle))
-		if c.r.kind != kv.Get { // a Get moves behind the write that it has seen, in the next loop
+		if !c.r.reads() { // a read moves behind the write that it has seen, in the next loop
 			at = c.Point
 		}
 	}
@@ -204,8 +207,8 @@ func (h *KeyHistory) place(path []move) {
 func (h *KeyHistory) Operation(i int) Operation {
 	r := h.Calls[i].r
 	return Operation{
-		Client: r.client, Op: kv.Op{Kind: r.kind, Key: h.Key, Value: r.value}, Call: r.callAt, Return: r.retAt, Pending: r.pending(),
-		ResultLen: r.out.n, ResultTail: string(r.tail[:r.tails]),
+		Client: r.client, Op: r.op(h.Key), Call: r.callAt, Return: r.retAt, Pending: r.pending(),
+		ResultLen: r.out.n, ResultTail: string(r.tail[:r.tails]), Swapped: r.swapped && !r.pending(),
 	}
 }
 
@@ -237,7 +240,10 @@ func (h *KeyHistory) ValueAfter(rank int) (end string) {
 		if r.kind == kv.Get {
 			return ending(string(r.tail[:r.tails]) + end)
 		}
-		if end = ending(r.value) + end; r.kind == kv.Put || len(end) >= len(r.tail) {
+		if r.reads() {
+			continue
+		}
+		if end = ending(r.value) + end; r.replaces() || len(end) >= len(r.tail) {
 			break
 		}
 	}

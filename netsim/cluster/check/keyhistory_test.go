@@ -25,11 +25,15 @@ func checkOrder(t *testing.T, h *KeyHistory) {
 	state, latest := "", uint64(0)
 	for k, i := range h.Order {
 		c, r := &h.Calls[i], h.Calls[i].r
-		if r.kind == kv.Put {
-			state = ""
+		compares, equal := r.kind == kv.CompareAndSwap, state == r.old
+		switch {
+		case r.kind == kv.Put, compares && equal:
+			state = r.value
+		case r.kind == kv.Append:
+			state += r.value
 		}
-		state, latest = state+r.value, max(latest, r.call)
-		if r.ret < latest || r.kind == kv.Get && valueOf(state).digest() != r.out || h.ValueAfter(k+1) != ending(state) ||
+		latest = max(latest, r.call)
+		if r.ret < latest || compares && !r.pending() && equal != r.swapped || r.kind == kv.Get && valueOf(state).digest() != r.out || h.ValueAfter(k+1) != ending(state) ||
 			c.Rank != k+1 || c.Point < r.callAt || c.Point > r.retAt || k > 0 && c.Point < h.Calls[h.Order[k-1]].Point {
 			t.Fatalf("number %d is %+v at %v, with the value %q", k+1, h.Operation(i), c.Point, state)
 		}

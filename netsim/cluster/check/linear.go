@@ -12,6 +12,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -84,8 +85,8 @@ func (j *Judge) Final() Verdict {
 }
 
 // searchNow immediately checks whether an order other than that of the witness explains a
-// key's history. It is for Gets without a log entry, which can return stale data. The
-// violation then appears at the time of the fault.
+// key's history. It is for Gets without a log entry, which can return stale data, and for
+// the result of a CompareAndSwap. The violation then appears at the time of the fault.
 func (j *Judge) searchNow(key int) {
 	if j.searches >= searchesNow {
 		return
@@ -211,6 +212,12 @@ func (r *record) step(state any) (bool, any) {
 	switch r.kind {
 	case kv.Get:
 		return r.pending() || v.digest() == r.out, state
+	case kv.CompareAndSwap:
+		equal := v.equals(r.old)
+		if fits := r.pending() || equal == r.swapped; !fits || !equal {
+			return fits, state
+		}
+		v = value{}
 	case kv.Put:
 		v = value{}
 	}
@@ -257,7 +264,7 @@ func (j *Judge) culprit(key int, ops []*record) Violation {
 // nil.
 func lastBefore(ops []*record, r *record) (last *record) {
 	for _, o := range ops {
-		if o.kind != kv.Get && o.ret < r.call && (last == nil || o.ret > last.ret) {
+		if !o.reads() && o.ret < r.call && (last == nil || o.ret > last.ret) {
 			last = o
 		}
 	}
@@ -279,9 +286,7 @@ func until(ops []*record, n int) []*record {
 	return out
 }
 
-func (j *Judge) op(r *record) kv.Op {
-	return kv.Op{Kind: r.kind, Key: j.model.keys[r.key].name, Value: r.value}
-}
+func (j *Judge) op(r *record) kv.Op { return r.op(j.model.keys[r.key].name) }
 
 // result describes the result of an operation.
 func (r *record) result() string {
@@ -289,6 +294,8 @@ func (r *record) result() string {
 	switch {
 	case r.pending():
 		return "did not return"
+	case r.kind == kv.CompareAndSwap:
+		return words.SwapResult(r.swapped)
 	case r.kind != kv.Get:
 		return "returned"
 	case r.out.n > uint64(r.tails):
@@ -297,15 +304,23 @@ func (r *record) result() string {
 	return "returned " + tail
 }
 
-// quoted describes an operation, with a shortened value.
+// quoted describes an operation, with shortened values.
 func quoted(op kv.Op) string {
-	if op.Kind == kv.Get {
+	switch op.Kind {
+	case kv.Get:
 		return fmt.Sprintf("get %q", op.Key)
+	case kv.CompareAndSwap:
+		return fmt.Sprintf("cas %q %s %s", op.Key, shortened(op.Old), shortened(op.Value))
 	}
-	if len(op.Value) > 40 {
-		return fmt.Sprintf("%v %q %q... (%d bytes)", op.Kind, op.Key, op.Value[:40], len(op.Value))
+	return fmt.Sprintf("%v %q %s", op.Kind, op.Key, shortened(op.Value))
+}
+
+// shortened quotes a value, or its start.
+func shortened(value string) string {
+	if len(value) > 40 {
+		return fmt.Sprintf("%q... (%d bytes)", value[:40], len(value))
 	}
-	return fmt.Sprintf("%v %q %q", op.Kind, op.Key, op.Value)
+	return strconv.Quote(value)
 }
 
 // moment formats a time in whole milliseconds, rounded down like the clock in the

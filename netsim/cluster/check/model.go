@@ -112,7 +112,7 @@ func (j *Judge) perform(id raft.ID, e *raft.Entry, data uint64) {
 	if c, o := j.outstanding(e, data); o != nil {
 		if j.cfg.Sessions == 0 || j.sessions.use(o.session, e.Index) {
 			j.reach(c, o.number, e.Index)
-			j.take(c, o.number, o.kind, o.key, o.value)
+			j.take(c, o.number, o.kind, o.key, o.value, o.old)
 		}
 		return
 	}
@@ -155,7 +155,7 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 		return
 	}
 	j.reach(c, number, e.Index)
-	j.take(c, number, cmd.Op.Kind, j.model.key(cmd.Op.Key), cmd.Op.Value)
+	j.take(c, number, cmd.Op.Kind, j.model.key(cmd.Op.Key), cmd.Op.Value, cmd.Op.Old)
 }
 
 // outstanding returns the client and the operation of a command, if the command equals
@@ -174,8 +174,9 @@ func (j *Judge) outstanding(e *raft.Entry, data uint64) (*client, *operation) {
 	return c, nil
 }
 
-// take executes operation number of a client, unless it was executed before.
-func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text string) {
+// take executes operation number of a client, unless it was executed before. old is the value
+// that a CompareAndSwap expects.
+func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text, old string) {
 	k := &j.model.keys[key]
 	o := c.numbered(number)
 	if o != nil && o.took == 0 {
@@ -195,21 +196,29 @@ func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text strin
 		}
 		return
 	}
+	c.taken.add(number, j.cfg.Window > 1)
+	c.late(number)
+	if kind == kv.CompareAndSwap {
+		if !k.val.equals(old) {
+			return
+		}
+		if o != nil {
+			o.swapped = true
+		}
+	}
 	if o == nil || !o.open {
 		j.tookLate(k, c, number)
 	}
-	c.taken.add(number, j.cfg.Window > 1)
-	c.late(number)
 	j.write(kind, key, text)
 }
 
-// write executes a Put or an Append.
+// write executes a Put, an Append, or a CompareAndSwap whose comparison has succeeded.
 func (j *Judge) write(kind kv.Kind, key int, text string) {
 	k := &j.model.keys[key]
 	if j.model.versions != nil {
 		j.replaced(version{key, k.val.digest(), j.tick})
 	}
-	if kind == kv.Put {
+	if kind != kv.Append {
 		k.val = value{}
 	}
 	k.val.writeString(text)

@@ -56,7 +56,7 @@ func newOrdering(calls []Call) *ordering {
 func (s *ordering) priority(i int) uint64 {
 	r := s.calls[i].r
 	switch {
-	case r.took != 0:
+	case r.applied():
 		return r.took
 	case r.pending():
 		return 1<<63 + r.call
@@ -70,7 +70,7 @@ func (s *ordering) step() (answer Answer, cost int) {
 	s.steps += cost
 	state := fold(s.set, s.val.digest().hash)
 	switch {
-	case due < 0 && (choice < 0 || s.calls[choice].r.took == 0):
+	case due < 0 && (choice < 0 || !s.calls[choice].r.applied()):
 		return Yes, cost
 	case len(s.dead) >= mostDead || s.steps >= mostSteps:
 		return Unknown, cost
@@ -82,7 +82,7 @@ func (s *ordering) step() (answer Answer, cost int) {
 	}
 	s.dead[state] = true
 	for len(s.path) > 0 {
-		if s.pop(); s.calls[s.tried].r.kind != kv.Get {
+		if s.pop(); !s.calls[s.tried].r.reads() {
 			return "", cost
 		}
 	}
@@ -90,7 +90,8 @@ func (s *ordering) step() (answer Answer, cost int) {
 }
 
 // choose returns the next operation to try, and the remaining one that returns first. -1 is none. A
-// Get with the present value has no alternative, because it changes nothing.
+// read that agrees with the present value has no alternative, because it changes nothing. A
+// CompareAndSwap without a result is tried only where it swaps.
 func (s *ordering) choose() (choice, due, cost int) {
 	choice, due, cost = -1, -1, 2
 	head, limit, now := len(s.calls), uint64(unending), s.val.digest()
@@ -100,9 +101,10 @@ func (s *ordering) choose() (choice, due, cost int) {
 			due, limit = i, r.ret
 		}
 		switch {
-		case r.kind == kv.Get && r.out == now:
+		case r.kind == kv.Get && r.out == now, r.kind == kv.CompareAndSwap && r.reads() && !s.val.equals(r.old):
 			return i, due, cost
-		case r.kind == kv.Get, s.tried >= 0 && s.priority(i) <= s.priority(s.tried):
+		case r.reads(), r.kind == kv.CompareAndSwap && !s.val.equals(r.old):
+		case s.tried >= 0 && s.priority(i) <= s.priority(s.tried):
 		case s.starts != nil && r.pending() && !s.starts[s.after(r).digest()]:
 		case choice < 0 || s.priority(i) < s.priority(choice):
 			choice = i
@@ -119,10 +121,10 @@ func (s *ordering) push(i int) {
 
 // after returns the value that an operation would leave.
 func (s *ordering) after(r *record) (v value) {
-	if r.kind != kv.Put {
+	if !r.replaces() {
 		v = s.val
 	}
-	if r.kind != kv.Get {
+	if !r.reads() {
 		v.writeString(r.value)
 	}
 	return v

@@ -60,17 +60,24 @@ func (h *KeyHistory) conclude(calls []int, format string, args ...any) bool {
 // name returns words for an operation: `C1's Append of "a"`.
 func (h *KeyHistory) name(i int) string {
 	r := h.Calls[i].r
-	value := r.value
-	if short := ending(value); short != value {
-		value = "…" + strings.ToValidUTF8(short, "")
-	}
+	value := abridged(r.value)
 	switch r.kind {
+	case kv.CompareAndSwap:
+		return fmt.Sprintf("C%d's compare-and-swap from %q to %q", r.client, abridged(r.old), value)
 	case kv.Put:
 		return fmt.Sprintf("C%d's Put of %q", r.client, value)
 	case kv.Append:
 		return fmt.Sprintf("C%d's Append of %q", r.client, value)
 	}
 	return fmt.Sprintf("C%d's Get", r.client)
+}
+
+// abridged returns a short value, or the end of a long one.
+func abridged(value string) string {
+	if short := ending(value); short != value {
+		return "…" + strings.ToValidUTF8(short, "")
+	}
+	return value
 }
 
 // gap returns the times of one operation's return and of another's invocation.
@@ -83,11 +90,12 @@ func (h *KeyHistory) gap(first, second int) string {
 }
 
 // stale finds an operation that returned before a Get began, but whose value the result lacks. Only a
-// Put between the two could explain that, and the result would begin with its value.
+// Put between the two could explain that, and the result would begin with its value. A
+// CompareAndSwap counts as a Put, unless it has failed.
 func (h *KeyHistory) stale(get int, result string) bool {
 	g, base, baseRet := h.Calls[get].r, -1, uint64(0)
 	for i, c := range h.Calls {
-		if r := c.r; r.kind == kv.Put && r.call < g.ret && r.ret > baseRet && strings.HasPrefix(result, r.value) {
+		if r := c.r; r.replaces() && r.call < g.ret && r.ret > baseRet && strings.HasPrefix(result, r.value) {
 			base, baseRet = i, r.ret
 		}
 	}
@@ -95,7 +103,7 @@ func (h *KeyHistory) stale(get int, result string) bool {
 	for i := get - 1; i >= max(get-proofReach, 0) && h.Calls[i].r.call > baseRet; i-- {
 		switch r := h.Calls[i].r; {
 		case r.ret > g.call:
-		case r.kind == kv.Put, r.kind == kv.Append && !strings.Contains(result, r.value):
+		case r.replaces(), r.kind == kv.Append && !strings.Contains(result, r.value):
 			return h.conclude([]int{base, i, get}, "%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
 				h.name(i), h.name(get), h.gap(i, get), g.result())
 		case r.kind == kv.Get && read < 0 && (r.out.n > g.out.n || valueOf(result[:r.out.n]).digest() != r.out):
@@ -112,7 +120,7 @@ func (h *KeyHistory) garbled(get int, result string) bool {
 	g, writers := h.Calls[get].r, map[string][]int{}
 	var lengths []int
 	for i, c := range h.Calls {
-		if r := c.r; r.kind != kv.Get && r.call < g.ret && r.value != "" {
+		if r := c.r; !r.reads() && r.call < g.ret && r.value != "" {
 			if writers[r.value] = append(writers[r.value], i); !slices.Contains(lengths, len(r.value)) {
 				lengths = append(lengths, len(r.value))
 			}

@@ -13,7 +13,7 @@ import (
 type reduction struct {
 	get     int
 	results map[int]string  // of the Gets among the candidates
-	starts  map[digest]bool // the prefixes of these results
+	starts  map[digest]bool // the prefixes of these results; nil if the key has a CompareAndSwap
 	pool    []int           // the candidates, and the writes that one of these results may contain
 	kept    []int           // the smallest proof so far, or nil
 	needed  int             // the number of its first operations that stay
@@ -29,7 +29,7 @@ const (
 	trialSteps     = 1 << 17
 )
 
-// newReduction starts with the last operations up to the return of a Get that no order explains.
+// newReduction starts with the last operations up to the return of one that no order explains.
 func (h *KeyHistory) newReduction(get int) *reduction {
 	d := &reduction{get: get, results: map[int]string{}, starts: map[digest]bool{}}
 	last := h.Calls[get].r.ret
@@ -46,8 +46,15 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 		candidates = append(candidates, i)
 	}
 	slices.Reverse(candidates)
+	// A comparison can depend on a write that no Get sees.
+	compares := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
+	if compares {
+		d.starts = nil
+	}
 	for i, c := range h.Calls {
-		seen := func(k int) bool { return k == i || c.r.kind != kv.Get && strings.Contains(d.results[k], c.r.value) }
+		seen := func(k int) bool {
+			return k == i || c.r.kind != kv.Get && (compares || strings.Contains(d.results[k], c.r.value))
+		}
 		if c.r.call < last && slices.ContainsFunc(candidates, seen) {
 			d.pool = append(d.pool, i)
 		}

@@ -13,7 +13,8 @@ import (
 // model, executed in this order, gives the client's result. So a history that it accepts
 // is linearizable:
 //
-//   - a write: its command was applied for the first time while the write was outstanding;
+//   - a write: its command was applied for the first time while the write was outstanding. A
+//     CompareAndSwap must also return the result of that application;
 //   - a read: it returned the value of its key at the invocation, at the return, or when
 //     one of its own commands was applied while it was outstanding. For Gets without a log
 //     entry, any value of the key between invocation and return is correct. Reads change
@@ -55,19 +56,22 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 		return
 	}
 	o := c.room(j.cfg.Window)
-	if o.open || op.Kind < kv.Get || op.Kind > kv.Append {
+	if o.open || !invocable(op.Kind) {
 		j.checkInvalidInvocation(id, o, op)
 	}
 	j.tick++
 	j.operations++
 	c.operations++
 	key := j.model.key(op.Key)
-	*o = operation{number: c.operations, kind: op.Kind, open: true, key: key, value: op.Value, call: j.tick, callAt: j.now}
+	*o = operation{number: c.operations, kind: op.Kind, open: true, key: key, value: op.Value, old: op.Old, call: j.tick, callAt: j.now}
 	if op.Kind == kv.Get {
 		o.first = j.model.keys[key].val.digest()
 	}
 	j.count(c, 1)
 }
+
+// invocable reports whether the user of a client can invoke a kind of operation.
+func invocable(k kv.Kind) bool { return k == kv.Get || k.Writes() }
 
 // checkInvalidInvocation checks an invocation that exceeds the window, or has an invalid kind.
 func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
@@ -77,7 +81,7 @@ func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
 		}
 		j.leaveOpen(id, o)
 	}
-	if op.Kind < kv.Get || op.Kind > kv.Append {
+	if !invocable(op.Kind) {
 		j.fail(Contract, raft.None, "%v was asked for an operation of unknown kind %d", id, op.Kind)
 	}
 }
@@ -149,7 +153,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 	j.served(c)
 	j.tick++
 	var out digest
-	stale := false
+	suspect := false // the result may be stale, or a second comparison
 	if o.kind == kv.Get {
 		out = j.digest(o.key, r.Value)
 		ok := out == o.first || out == j.model.keys[o.key].val.digest()
@@ -157,13 +161,16 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 			ok = out == o.seen[k]
 		}
 		ok = ok || j.model.held(o.key, out, o.call)
-		stale = !ok && j.model.versions != nil
+		suspect = !ok && j.model.versions != nil
 		if !ok {
 			j.reject(o.key)
 			j.doubted(o, r.Value)
 		}
 	} else if !c.taken.has(o.number) {
 		j.notApplied(id, c, o)
+	} else if o.kind == kv.CompareAndSwap && r.Swapped != o.swapped {
+		j.reject(o.key)
+		suspect = true
 	}
 	o.open = false
 	if j.remembers(o, false) {
@@ -171,11 +178,14 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		rec.client, rec.number, rec.kind, rec.key, rec.value = id, o.number, o.kind, int32(o.key), o.value
 		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.call, j.tick, o.callAt, j.now, j.event
 		rec.out, rec.took, rec.tookAt = out, o.took, o.tookAt
+		if o.kind == kv.CompareAndSwap {
+			rec.old, rec.swapped = o.old, r.Swapped
+		}
 		if o.kind == kv.Get {
 			rec.preview(r.Value)
 		}
 	}
-	if j.cfg.KeepHistory && stale && !j.notLinear {
+	if j.cfg.KeepHistory && suspect && !j.notLinear {
 		j.searchNow(o.key)
 	}
 	if !o.stopped {
@@ -267,7 +277,7 @@ func (j *Judge) remembers(o *operation, pending bool) bool {
 
 func pendingRecord(id kv.ClientID, o *operation) record {
 	return record{
-		client: id, number: o.number, kind: o.kind, key: int32(o.key), value: o.value,
+		client: id, number: o.number, kind: o.kind, key: int32(o.key), value: o.value, old: o.old, swapped: o.swapped,
 		call: o.call, ret: unending, callAt: o.callAt, retAt: never, took: o.took, tookAt: o.tookAt,
 	}
 }
@@ -287,7 +297,9 @@ type record struct {
 	key    int32
 	kind   kv.Kind
 	tails  uint8 // number of bytes used in tail
-	value  string
+	// swapped is the result of a CompareAndSwap: the client's, or the model's if it is pending.
+	swapped    bool
+	value, old string
 	// call and ret are ticks of the judge, which order the events.
 	call, ret     uint64
 	callAt, retAt netsim.Time
@@ -302,6 +314,23 @@ type record struct {
 const unending = 1<<63 - 1
 
 func (r *record) pending() bool { return r.ret == unending }
+
+// reads reports whether the operation leaves the value unchanged in every order: it is a Get, or a
+// CompareAndSwap that has failed.
+func (r *record) reads() bool {
+	return r.kind == kv.Get || r.kind == kv.CompareAndSwap && !r.swapped && !r.pending()
+}
+
+// replaces reports whether the operation may replace the whole value.
+func (r *record) replaces() bool { return r.kind != kv.Append && !r.reads() }
+
+// applied reports whether the operation took effect in the log. A failed comparison does not count.
+func (r *record) applied() bool { return r.took != 0 && (r.kind != kv.CompareAndSwap || r.swapped) }
+
+// op returns the operation on a key of this name.
+func (r *record) op(key string) kv.Op {
+	return kv.Op{Kind: r.kind, Key: key, Value: r.value, Old: r.old}
+}
 
 func (r *record) preview(b []byte) {
 	if len(b) > len(r.tail) {

@@ -54,6 +54,9 @@ func Default(code cluster.Code) Options {
 			o.Spared = append(o.Spared, r.Name)
 		}
 	}
+	if !slices.Contains(o.Features, raft.NeedsCompareAndSwap) && code.CheckCompareAndSwap() == nil {
+		o.Features = append(o.Features, raft.NeedsCompareAndSwap)
+	}
 	o.Leaseless = !leases
 	return o
 }
@@ -190,6 +193,9 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 		s.delayLeader()
 	}
 	s.recovery(haunted)
+	if drawsLock(&o, seed) {
+		s.competeForLock()
+	}
 	return s.scenario(&o)
 }
 

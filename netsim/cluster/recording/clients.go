@@ -91,20 +91,25 @@ type clients struct {
 var (
 	kinds = [...]kv.Kind{
 		tape.Get: kv.Get, tape.Put: kv.Put, tape.Append: kv.Append, tape.PutIf: kv.Put, tape.Register: kv.Register, tape.Expire: kv.Expire,
+		tape.CompareAndSwap: kv.CompareAndSwap,
 	}
 	statuses = map[tape.Status]kv.Status{
 		tape.OK: kv.OK, tape.NotLeader: kv.NotLeader, tape.Maybe: kv.Lost, tape.Expired: kv.Expired, tape.Busy: kv.Busy,
+		tape.Mismatch: kv.OK,
 	}
 )
 
 func commandOf(o *tape.Operation) kv.Command {
-	op := kv.Op{Kind: kinds[o.Method], Key: o.Key, Value: o.Value}
+	op := kv.Op{Kind: kinds[o.Method], Key: o.Key, Value: o.Value, Old: o.Old}
 	return kv.Command{Client: kv.ClientID(o.Client + 1), Seq: uint64(o.Seq), Op: op, Session: index(o.Session)}
 }
 
+// swapped reports whether a result is that of a successful CompareAndSwap.
+func swapped(kind kv.Kind, s tape.Status) bool { return kind == kv.CompareAndSwap && s == tape.OK }
+
 // addClient handles an event of an operation. It ignores one whose earlier events are missing.
 func (b *builder) addClient(e *tape.Event) {
-	b.room -= 4 + (len(e.Op.Key)+len(e.Op.Value))/textPerEntry
+	b.room -= 4 + (len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old))/textPerEntry
 	id := operationID{e.Op.Client, e.Op.Seq}
 	switch op, try := b.operations[id], e.Op.Try; {
 	case op == nil:
@@ -213,6 +218,7 @@ func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
 	o := e.Op
 	status, known := statuses[o.Status]
 	r := &kv.Reply{Client: op.Client, Seq: op.Seq, Status: status, Value: []byte(o.Value), Index: index(o.Index), Leader: raft.ID(o.Leader), Duplicate: o.Duplicate}
+	r.Swapped = swapped(op.Op.Kind, o.Status)
 	if !known {
 		r.Status, r.Value = cluster.Uninterpreted, []byte(b.visible(e.Text))
 	} else if o.ReadIndex {
@@ -252,7 +258,8 @@ func (b *builder) result(op *operation, e *tape.Event) {
 	if op.Op.Kind != kv.Register {
 		s.Result = &kv.Result{
 			Seq: op.Seq, Value: []byte(e.Op.Value), Index: index(e.Op.Index), Tries: s.open[i].Try,
-			Expired: e.Op.Status != tape.OK && op.outcome == "",
+			Expired: e.Op.Status != tape.OK && e.Op.Status != tape.Mismatch && op.outcome == "",
+			Swapped: swapped(op.Op.Kind, e.Op.Status),
 		}
 	}
 	s.open = slices.Concat(s.open[:i], s.open[i+1:])

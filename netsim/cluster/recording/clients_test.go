@@ -102,6 +102,23 @@ func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	}
 }
 
+func TestVersion3HasCompareAndSwap(t *testing.T) {
+	text, err := os.ReadFile("testdata/version3-cas.rec.txt") // do not change this file
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, end := playAll(t, string(text))
+	wantInOrder(t, feed(end), `cas x "" a succeeded`, `is "a!bc"`, "cas x a z failed")
+	if h := history(end, "x"); h.Linearizable != check.Yes || h.ValueAfter(len(h.Order)) != "a!bc" || len(h.Order) != 7 {
+		t.Errorf("the history is %+v", h)
+	}
+	data, _ := unpack(string(text))
+	events, _ := tape.Decode(data)
+	if v := versionOf(string(Encode(events))); v != "3" {
+		t.Errorf("it is written as version %s", v)
+	}
+}
+
 func TestARefusedPutIsNoContradiction(t *testing.T) {
 	op := func(kind tape.Kind, text string, o tape.Operation) tape.Event {
 		return tape.Event{Kind: kind, Server: tape.None, Text: text, Op: &o}

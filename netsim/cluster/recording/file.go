@@ -4,7 +4,8 @@
 // A recording is a text file, so that it passes through mail, links and the page like a scenario.
 // Its first line is "raftarium recording" and the version of the format. The other lines are
 // base64 of a zlib stream, which contains events in the encoding of package tape. Version 2 adds
-// the kinds of events from tape.Call on. A run without them has version 1.
+// the kinds of events from tape.Call on. Version 3 adds compare-and-swap. A run has the
+// oldest version that can hold it.
 package recording
 
 import (
@@ -14,6 +15,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -60,10 +62,13 @@ func decoration(r rune) bool {
 func Encode(events []tape.Event) []byte {
 	var e tape.Encoder
 	var data []byte
-	version := "1"
+	version := 1
 	for i := range events {
 		if events[i].Kind >= tape.Call {
-			version = "2"
+			version = max(version, 2)
+		}
+		if o := events[i].Op; o != nil && (o.Method == tape.CompareAndSwap || o.Status == tape.Mismatch) {
+			version = 3
 		}
 		data = e.Append(data, &events[i])
 	}
@@ -71,7 +76,7 @@ func Encode(events []tape.Event) []byte {
 	z := zlib.NewWriter(&packed)
 	z.Write(data) // writes to a buffer do not fail
 	z.Close()
-	file := []byte(magic + version + "\n")
+	file := []byte(magic + strconv.Itoa(version) + "\n")
 	for line := range slices.Chunk(packed.Bytes(), 57) {
 		file = append(base64.StdEncoding.AppendEncode(file, line), '\n')
 	}
@@ -87,8 +92,8 @@ func versionOf(text string) string {
 // unpack returns the tape in a file.
 func unpack(text string) ([]byte, error) {
 	_, body, _ := strings.Cut(text, "\n")
-	if v := versionOf(text); v != "1" && v != "2" {
-		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads the versions 1 and 2", v)
+	if v := versionOf(text); v != "1" && v != "2" && v != "3" {
+		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads the versions 1 to 3", v)
 	}
 	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))
 	if err != nil {

@@ -76,7 +76,7 @@ func (b *builder) addProcess(s *server, e *tape.Event) error {
 	case tape.Execute:
 		at := executed{s.id, index(e.Op.Index), false}
 		b.executions[at] = []*tape.Operation{e.Op}
-		b.room -= 4 + len(e.Op.Value)/textPerEntry
+		b.room -= 4 + (len(e.Op.Value)+len(e.Op.Old))/textPerEntry
 	case tape.Holds:
 		b.executions[s.restored] = append(b.executions[s.restored], e.Op)
 		b.room -= 4 + len(e.Op.Value)/textPerEntry
@@ -154,6 +154,7 @@ func (s *service) session(id raft.Index) (int, bool) {
 func (s *service) execute(o *tape.Operation) kv.Performed {
 	c := commandOf(o)
 	p := kv.Performed{Index: index(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
+	p.Swapped = swapped(p.Kind, o.Status)
 	if i, ok := s.session(index(o.Ended)); ok {
 		p.Ended, p.EndedOf = s.sessions[i].ID, s.sessions[i].Client
 		s.sessions = slices.Delete(s.sessions, i, i+1)
@@ -166,8 +167,11 @@ func (s *service) execute(o *tape.Operation) kv.Performed {
 	case p.Duplicate || p.Expired:
 	case p.Kind == kv.Register && !known && c.Client != 0:
 		s.sessions = slices.Insert(s.sessions, i, kv.Session{Client: c.Client, Seq: c.Seq, ID: c.Session, Used: p.Index})
-	case p.Kind == kv.Put || p.Kind == kv.Append:
-		if s.write(c.Op); known && c.Client != 0 {
+	case p.Kind.Writes():
+		if o.Status != tape.Mismatch {
+			s.write(c.Op)
+		}
+		if known && c.Client != 0 {
 			s.sessions[i].Client, s.sessions[i].Seq = c.Client, c.Seq
 		}
 	}
@@ -179,7 +183,7 @@ func (s *service) write(op kv.Op) {
 	if !known {
 		s.keys = slices.Insert(s.keys, i, kv.KeyValue{Key: op.Key})
 	}
-	if op.Kind == kv.Put {
+	if op.Kind != kv.Append {
 		s.keys[i].Value = nil
 	}
 	s.keys[i].Value = append(s.keys[i].Value, op.Value...)

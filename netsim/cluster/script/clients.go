@@ -38,6 +38,14 @@ var clientVerbs = []VerbInfo{
 		standard: (*standardizer).get,
 	},
 	{
+		Name: "cas", Usage: "cas CLIENT KEY OLD NEW [via SERVER]",
+		Help:     `Have a client set a key's value to NEW if it is OLD (compare-and-swap). A missing key has the value "".`,
+		Examples: []string{`cas c1 lock "" c1`, "cas c1 x 1 2"},
+		meant:    []string{"swap", "compare-and-swap"},
+		read:     operation(kv.CompareAndSwap),
+		standard: (*standardizer).swap,
+	},
+	{
 		Name: "fire", Usage: "fire N [KEY [from TOKEN]]",
 		Help:     `Have N clients append to a key ("x" if none is given) at the same instant: numbers, or successive tokens (A to Z, Aa, Ab).`,
 		Examples: []string{"fire 5", "fire 5 y", "fire 5 x from A"},
@@ -66,8 +74,8 @@ var clientVerbs = []VerbInfo{
 	},
 }
 
-// Do starts an operation of a client: "append c1 x hello", "put c1 x 1", "get c1 x". A busy
-// client queues it.
+// Do starts an operation of a client: "append c1 x hello", "put c1 x 1", "get c1 x",
+// "cas c1 x 1 2". A busy client queues it.
 type Do struct {
 	Client kv.ClientID
 	Op     kv.Op
@@ -76,12 +84,15 @@ type Do struct {
 	Via raft.ID
 }
 
-// Verb returns "append", "put" or "get".
+// Verb returns "append", "put", "get" or "cas".
 func (a Do) Verb() string { return a.Op.Kind.String() }
 
 // String returns the action's line, with quotes around the key and the value if necessary.
 func (a Do) String() string {
 	s := a.Op.Kind.String() + " " + a.Client.String() + " " + word(a.Op.Key)
+	if a.Op.Kind == kv.CompareAndSwap {
+		s += " " + word(a.Op.Old)
+	}
 	if a.Op.Kind != kv.Get {
 		s += " " + word(a.Op.Value)
 	}
@@ -92,6 +103,9 @@ func (a Do) String() string {
 }
 
 func (a Do) format() int {
+	if a.Op.Kind == kv.CompareAndSwap {
+		return 5
+	}
 	if a.Via != 0 {
 		return 3
 	}
@@ -99,8 +113,11 @@ func (a Do) format() int {
 }
 
 func (a Do) check(run limits) *Error {
-	if a.Op.Kind < kv.Get || a.Op.Kind > kv.Append {
-		return &Error{Want: "an operation is one of get, put and append, not " + a.Op.Kind.String()}
+	if a.Op.Kind != kv.Get && !a.Op.Kind.Writes() {
+		return &Error{Want: "an operation is one of get, put, append and cas, not " + a.Op.Kind.String()}
+	}
+	if a.Op.Kind != kv.CompareAndSwap && a.Op.Old != "" {
+		return at(a.Op.Old, 1, "only a cas has an old value")
 	}
 	if a.Op.Kind == kv.Get && a.Op.Value != "" {
 		return at(a.Op.Value, 1, "a get has no value")
@@ -309,7 +326,9 @@ func (s *standardizer) get() *Error { return s.operation(1) }
 
 func (s *standardizer) update() *Error { return s.operation(2) }
 
-// operation reads a client and n texts: a key and perhaps a value.
+func (s *standardizer) swap() *Error { return s.operation(3) }
+
+// operation reads a client and n texts: a key and up to two values.
 func (s *standardizer) operation(n int) *Error {
 	if len(s.list) == 0 {
 		return nil
@@ -331,12 +350,15 @@ func operation(kind kv.Kind) func(*parser) (action, *Error) {
 	return func(p *parser) (action, *Error) { return p.operation(kind) }
 }
 
-// operation reads a client, a key and, unless it is a Get, a value.
+// operation reads a client, a key and the values of the kind.
 func (p *parser) operation(kind kv.Kind) (action, *Error) {
 	d := Do{Op: kv.Op{Kind: kind}}
 	what := "a client, a key and a value"
-	if kind == kv.Get {
+	switch kind {
+	case kv.Get:
 		what = "a client and a key"
+	case kv.CompareAndSwap:
+		what = "a client, a key, the old value and the new value"
 	}
 	t := p.next()
 	e, err := p.endpoint(t, what)
@@ -354,6 +376,11 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 		d.Via, err = p.via()
 		return d, err
 	}
+	if kind == kv.CompareAndSwap {
+		if d.Op.Old, err = p.text(what); err != nil {
+			return nil, err
+		}
+	}
 	p.blanks()
 	valueAt := p.pos
 	if d.Op.Value, err = p.text(what); err != nil {
@@ -364,6 +391,9 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 	}
 	if t := p.next(); t.kind != tokEnd {
 		if strings.EqualFold(d.Op.Value, "via") && isName(t.lower()) {
+			if kind == kv.CompareAndSwap {
+				return nil, p.fail(t, "a key and two values belong before `via`, like `cas c1 x a b via s1`")
+			}
 			return nil, p.fail(t, "a key and a value belong before `via`, like `"+p.verb.Name+" c1 x a via s1`")
 		}
 		l := lexer{line: p.line, pos: valueAt}

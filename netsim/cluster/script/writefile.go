@@ -51,7 +51,7 @@ func formatOf(a Action) int {
 }
 
 // Format returns the oldest file format that can hold the scenario: 2 adds futures, 3 adds expect,
-// when, ask and via, 5 adds bandwidth, and 4 all other syntax.
+// when, ask and via, 5 adds bandwidth and cas, and 4 all other syntax.
 func (s *Scenario) Format() int {
 	all := s.Branches()
 	format := min(len(all), 2)

@@ -301,7 +301,7 @@ func (e *entry) apply(t *Teller, r *netsim.Record) {
 // result adds the outcome of a write to the line of the first server that applies it.
 func (e *entry) result(t *Teller, l *Line, s *cluster.ServerView) {
 	t.s.View(&t.view)
-	if e.Op.Kind != kv.Put && e.Op.Kind != kv.Append {
+	if !e.Op.Kind.Writes() {
 		return
 	}
 	for _, k := range s.KV.Keys {
@@ -310,6 +310,9 @@ func (e *entry) result(t *Teller, l *Line, s *cluster.ServerView) {
 		}
 	}
 	v := &t.view
+	if x := v.Service.Find(e.Client, e.Seq); x != nil && x.Index == e.index && !x.Wrote() {
+		l.explain(fmt.Sprintf("The value is not %q, so the entry changes nothing.", tail(e.Op.Old)))
+	}
 	judge, ok := v.Ledger.(*check.Judge)
 	if !ok || v.Playback != nil {
 		return

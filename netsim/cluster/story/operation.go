@@ -173,10 +173,18 @@ func (o *operation) answer(t *Teller, r *netsim.Record, m *kv.Reply) {
 	if o.last.Seq != 0 && o.last.Op.Kind == kv.Get {
 		l.Text += fmt.Sprintf(": %s = %q", tail(script.Visible(o.last.Op.Key)), tail(string(m.Value)))
 	}
+	swap := o.last.Seq != 0 && o.last.Op.Kind == kv.CompareAndSwap
+	if swap {
+		l.Text += ": the compare-and-swap " + words.SwapResult(m.Swapped)
+	}
 	if o.last.Try > 1 && o.since >= 0 {
 		l.explain(fmt.Sprintf("It took %s and %d tries.", seconds(r.At-o.since), o.last.Try))
 	}
 	switch {
+	case m.Duplicate && swap && slices.Contains(t.view.Without, rulename.KeepSwapResult):
+		l.explain("The operation had already been executed. The rule keep-swap-result is off, so the server compares again.")
+	case m.Duplicate && swap:
+		l.explain("The operation had already been executed. The server repeats its first result.")
 	case m.Duplicate:
 		l.explain("The operation had already taken effect. The request did not repeat it.")
 	case m.By == kv.ReadsByLease:

@@ -33,6 +33,8 @@ func call(op kv.Op) string {
 		return fmt.Sprintf("Get(%s)", key)
 	case kv.Put:
 		return fmt.Sprintf("Put(%s, %q)", key, tail(op.Value))
+	case kv.CompareAndSwap:
+		return fmt.Sprintf("CompareAndSwap(%s, %q, %q)", key, tail(op.Old), tail(op.Value))
 	case kv.Append:
 		return fmt.Sprintf("Append(%s, %q)", key, tail(op.Value))
 	}

@@ -141,7 +141,7 @@ func facts(s *cluster.Session) map[string]string {
 	s.View(&v)
 	m := map[string]string{
 		"committed entries":   fmt.Sprint(v.Stats.Committed),
-		"answered operations": fmt.Sprint(v.Stats.Puts + v.Stats.Appends + v.Stats.Gets),
+		"answered operations": fmt.Sprint(v.Stats.Puts + v.Stats.Appends + v.Stats.Gets + v.Stats.CompareAndSwaps),
 	}
 	if l := v.Leader(); l != nil {
 		m["leader"] = fmt.Sprintf("S%d", l.ID)

@@ -43,7 +43,7 @@ func (m *model) retryTip() (t tip) {
 		return tip{}
 	case l.Op.Kind == kv.Get:
 		t.title, t.text = client+"'s reply is lost", "A Get changes nothing, so its retry simply reads again. Try it with an Append."
-	case l.Recognized != 0 && m.view.Verdict.ExactlyOnce:
+	case l.Recognized != 0 && m.view.Verdict.ExactlyOnce && !m.view.ComparesAgain(&l.Op):
 		return m.harmlessTip(&l, client, op)
 	case off && l.Repeated != 0:
 		t.title, t.tone = "The retry took effect again", toneViolated
@@ -91,8 +91,11 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 
 // operationName names a write in a sentence: "Append of A".
 func operationName(op kv.Op) string {
-	if op.Kind == kv.Put {
+	switch op.Kind {
+	case kv.Put:
 		return "Put of " + valueEnd([]byte(op.Value))
+	case kv.CompareAndSwap:
+		return "compare-and-swap"
 	}
 	return "Append of " + valueEnd([]byte(op.Value))
 }

@@ -334,7 +334,7 @@ func (in *Instant) once() bool { return in.Verdict.ExactlyOnce && in.Verdict.Jud
 // duplicate returns the fact of a retry that the session table has stopped.
 func (in *Instant) duplicate(n *cluster.Note) fact {
 	d := in.Service.Duplicate
-	if d.Of == nil || d.At != n.At || d.Of.Client != n.Client || d.Of.Seq != n.Seq || d.Of.Op.Kind == kv.Get || !d.Answered && !d.Of.Skipped {
+	if d.Of == nil || d.At != n.At || d.Of.Client != n.Client || d.Of.Seq != n.Seq || d.Of.Op.Kind == kv.Get || !d.Answered && !d.Of.Skipped || in.ComparesAgain(&d.Of.Op) {
 		return fact{}
 	}
 	o := named(n.Client, n.Seq, d.Of.Op)
@@ -354,6 +354,10 @@ func (in *Instant) result(n *cluster.Note) fact {
 	o := named(n.Client, n.Seq, c.LastOp)
 	if c.Last.Expired {
 		return say(major, fmt.Sprint("expired ", o.About), fmt.Sprintf("C%d's session has expired, so it does not learn whether %v took effect.", c.ID, o.own)).in(Warning).of(o)
+	}
+	if c.LastOp.Kind == kv.CompareAndSwap {
+		result := map[bool]string{true: "succeeded", false: "failed"}[c.Last.Swapped]
+		return say(major, fmt.Sprint("swap ", o.About), fmt.Sprintf("C%d is told that %v has %s.", c.ID, o.own, result)).of(o)
 	}
 	done := in.Service.Find(n.Client, n.Seq)
 	if done == nil || c.Last.Tries < 2 || c.LastOp.Kind == kv.Get || !in.Verdict.Safety {

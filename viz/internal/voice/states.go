@@ -254,7 +254,7 @@ func (in *Instant) rest() fact {
 		})
 	case len(keys) == 0 && in.Invite && in.Active > 0:
 		text += " Fire Appends, and follow their letters into the logs and back."
-	case len(keys) == 1 && len(keys[0].Key) <= longestLetter && script.Visible(keys[0].Key) == keys[0].Key && in.Stats.Appends > 1 && in.Stats.Puts == 0 && in.trusted() && l.Raft.Applied == l.Raft.Last():
+	case len(keys) == 1 && len(keys[0].Key) <= longestLetter && script.Visible(keys[0].Key) == keys[0].Key && in.Stats.Appends > 1 && in.Stats.Puts+in.Stats.CompareAndSwaps == 0 && in.trusted() && l.Raft.Applied == l.Raft.Last():
 		done := fmt.Sprintf("The clients are done: %s is %q, in the order of the log.", keys[0].Key, keys[0].Value)
 		if in.Invite && whole && in.Stats.Lost == 0 {
 			return say(standing, "", done+" Now try Partition.", done, text).in(Good)

@@ -68,7 +68,7 @@ func named(client kv.ClientID, seq uint64, op kv.Op) operation {
 	o := operation{About: story.Subject{Client: client, Seq: seq}}
 	letter := strings.TrimSpace(op.Value)
 	if op.Kind != kv.Append || letter == "" || len(letter) > longestLetter || script.Visible(letter) != letter {
-		kind := map[kv.Kind]string{kv.Get: "Get", kv.Put: "Put", kv.Append: "Append", kv.Register: "registration"}[op.Kind]
+		kind := map[kv.Kind]string{kv.Get: "Get", kv.Put: "Put", kv.Append: "Append", kv.CompareAndSwap: "compare-and-swap", kv.Register: "registration"}[op.Kind]
 		if kind == "" {
 			kind = "request"
 		}

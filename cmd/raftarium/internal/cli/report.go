@@ -71,8 +71,9 @@ type opsReport struct {
 	AnsweredFromSession  uint64 `json:"answered_from_session"`
 	// Expired is the number of operations that clients gave up because their session had expired.
 	// Busy is the number of refused requests.
-	Expired uint64 `json:"expired"`
-	Busy    uint64 `json:"busy"`
+	Expired        uint64 `json:"expired"`
+	Busy           uint64 `json:"busy"`
+	CompareAndSwap uint64 `json:"cas,omitempty"`
 }
 
 type verdictJSON struct {
@@ -155,7 +156,7 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		Seed: cfg.Seed, Servers: cfg.Servers, Clients: cfg.Clients,
 		VirtualSeconds: r.session.Now().Duration().Seconds(), WallSeconds: wall.Seconds(),
 		Events: st.Events, Messages: st.Messages, Elections: st.Elections,
-		Ops:       opsReport{st.Puts, st.Appends, st.Gets, st.Retries, st.DuplicatesSuppressed, st.AnsweredFromSession, st.Expired, st.Busy},
+		Ops:       opsReport{st.Puts, st.Appends, st.Gets, st.Retries, st.DuplicatesSuppressed, st.AnsweredFromSession, st.Expired, st.Busy, st.CompareAndSwaps},
 		Committed: uint64(st.Committed),
 		Verdict: verdictJSON{
 			Safety: v.Safety, ExactlyOnce: v.ExactlyOnce, Linearizable: v.Linearizable,
@@ -272,8 +273,12 @@ func (r *report) print(w io.Writer) error {
 	}
 	say("%s, %s (%d lost), %s, %s committed",
 		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plain.Plural(r.Committed, "entry", "entries"))
-	say("%d put, %d append, %d get; %s, %d answered from the session table, %s skipped",
-		r.Ops.Put, r.Ops.Append, r.Ops.Get, plain.Plural(r.Ops.Retries, "retry", "retries"), r.Ops.AnsweredFromSession,
+	swaps := ""
+	if r.Ops.CompareAndSwap > 0 {
+		swaps = fmt.Sprintf(", %d cas", r.Ops.CompareAndSwap)
+	}
+	say("%d put, %d append, %d get%s; %s, %d answered from the session table, %s skipped",
+		r.Ops.Put, r.Ops.Append, r.Ops.Get, swaps, plain.Plural(r.Ops.Retries, "retry", "retries"), r.Ops.AnsweredFromSession,
 		plain.Plural(r.Ops.DuplicatesSuppressed, "duplicate entry", "duplicate entries"))
 	if r.Ops.Expired > 0 {
 		say("%s may or may not have happened: their session expired", count(r.Ops.Expired, "operation"))

@@ -152,6 +152,9 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 		}
 		text += " is " + strconv.Quote(v)
 	}
+	if op.Kind == kv.CompareAndSwap {
+		text += " " + words.SwapResult(r.Swapped)
+	}
 	text += outcome
 	if r.Tries > 1 {
 		text += fmt.Sprintf(", after %d tries", r.Tries)

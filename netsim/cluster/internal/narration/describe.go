@@ -122,6 +122,9 @@ func DescribeMessage(payload any) string {
 		return fmt.Sprintf("%s (number %d, try %d)", OpText(m.Op), m.Seq, m.Try)
 	case *kv.Reply:
 		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
+		if m.Swapped {
+			text += ", swapped"
+		}
 		switch {
 		case m.Status == mark.Uninterpreted:
 			return fmt.Sprintf("{%s} (number %d)", m.Value, m.Seq)
@@ -145,7 +148,7 @@ func DescribeMessage(payload any) string {
 
 // OpText formats an operation for a sentence, in at most 40 bytes.
 func OpText(o kv.Op) string {
-	o.Key, o.Value = script.Visible(o.Key), script.Visible(o.Value)
+	o.Key, o.Value, o.Old = script.Visible(o.Key), script.Visible(o.Value), script.Visible(o.Old)
 	if o.Kind != kv.Get && o.Value == "" {
 		o.Value = `""`
 	}

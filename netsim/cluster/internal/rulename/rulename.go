@@ -15,6 +15,7 @@ const (
 	ElectionRestriction = "election-restriction"
 	ExpireThroughLog    = "expire-through-log"
 	GatherSmallAppends  = "gather-small-appends"
+	KeepSwapResult      = "keep-swap-result"
 	LeaderNoop          = "leader-noop"
 	LeaderStickiness    = "leader-stickiness"
 	MajorityToCommit    = "majority-to-commit"

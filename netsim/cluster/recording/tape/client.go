@@ -8,9 +8,10 @@ const (
 	Get Method = iota
 	Put
 	Append
-	PutIf    // a Put that takes effect only if the key has the given version, and then increments it
-	Register // opens a session
-	Expire   // ends a session; only in an Execute
+	PutIf          // a Put that takes effect only if the key has the given version, and then increments it
+	Register       // opens a session
+	Expire         // ends a session; only in an Execute
+	CompareAndSwap // a Put that takes effect only if the key has the value Old
 )
 
 // Status is the meaning of a result or of a reply.
@@ -26,6 +27,7 @@ const (
 	NotLeader
 	Expired // the session has ended
 	Busy
+	Mismatch // a CompareAndSwap had no effect; OK means that it swapped
 )
 
 // Operation has the data of an event about a client's operation. Each such event names its
@@ -38,7 +40,8 @@ type Operation struct {
 
 	Method     Method
 	Key, Value string
-	Version    int // of the key; 0 in a service without versions
+	Old        string // of a CompareAndSwap
+	Version    int    // of the key; 0 in a service without versions
 	Status     Status
 
 	Index, Term int // of a log entry; 0 if unknown
@@ -49,6 +52,15 @@ type Operation struct {
 	Leader    int  // the hint of a Reply, from 1; 0 for none
 	Duplicate bool // it had taken effect before
 	ReadIndex bool // the Get has no entry
+}
+
+// arguments codes the key and the values of an operation.
+func (c *codec) arguments(o *Operation) {
+	c.text(&o.Key)
+	c.text(&o.Value)
+	if o.Method == CompareAndSwap {
+		c.text(&o.Old)
+	}
 }
 
 func (c *codec) operation(e *Event) {
@@ -67,22 +79,21 @@ func (c *codec) operation(e *Event) {
 	c.text(&e.Site)
 	switch e.Kind {
 	case Call:
-		o.Method = Method(c.within(int(o.Method), 0, int(Register)))
-		c.text(&o.Key)
-		c.text(&o.Value)
+		o.Method = Method(c.within(int(o.Method), 0, int(CompareAndSwap)))
+		c.bad = c.bad || o.Method == Expire
+		c.arguments(o)
 		c.number(&o.Version)
 		c.number(&o.Session)
 	case Execute, Holds:
-		o.Method = Method(c.within(int(o.Method), 0, int(Expire)))
-		o.Status = Status(c.within(int(o.Status), 0, int(Busy)))
-		c.text(&o.Key)
-		c.text(&o.Value)
+		o.Method = Method(c.within(int(o.Method), 0, int(CompareAndSwap)))
+		o.Status = Status(c.within(int(o.Status), 0, int(Mismatch)))
+		c.arguments(o)
 		c.near(&o.Index)
 		c.number(&o.Session)
 		c.number(&o.Ended)
 		c.flag(&o.Duplicate)
 	case Reply, Return:
-		o.Status = Status(c.within(int(o.Status), 0, int(Busy)))
+		o.Status = Status(c.within(int(o.Status), 0, int(Mismatch)))
 		c.text(&o.Value)
 		c.number(&o.Version)
 		c.number(&o.Index)

@@ -15,6 +15,9 @@ func TestClientEventsSurviveEncoding(t *testing.T) {
 		{Kind: Reply, Server: 1, Op: &Operation{Client: 2, Seq: 7, Try: 3, Status: OK, Index: 9}},
 		{Kind: ReplyArrives, Server: 1, Op: try},
 		{Kind: Return, Server: None, Op: &Operation{Client: 2, Seq: 7, Status: Maybe, Value: "y", Version: 5}, Text: "ErrMaybe"},
+		{Kind: Call, Server: None, Op: &Operation{Client: 2, Seq: 8, Method: CompareAndSwap, Key: "k", Old: "x", Value: "y"}},
+		{Kind: Execute, Server: 1, Op: &Operation{Client: 2, Seq: 8, Method: CompareAndSwap, Key: "k", Old: "x", Value: "y", Status: Mismatch, Index: 10}},
+		{Kind: Return, Server: None, Op: &Operation{Client: 2, Seq: 8, Status: Mismatch}},
 	}
 	var data []byte
 	var encoder Encoder

@@ -46,7 +46,7 @@ const (
 	// The events of clients have Op, with Client and Seq. Those between Call and Return also have
 	// Op.Try, and Server is the receiver of that try. A message without an arrival is lost.
 
-	Call           // a client begins an operation: Method, Key, Value, Version
+	Call           // a client begins an operation: Method, Key, Value, Old, Version
 	Request        // it sends a try; Text has the arguments; Site
 	RequestArrives // the server's handler starts
 	Propose        // the leader appends an entry for the try: Index, Term; Text is its command, as in Apply; Site

@@ -1,0 +1,63 @@
+package check
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/anishathalye/porcupine"
+
+	"raftarium/kv"
+)
+
+// guessedSwaps returns a short history of one key with random results.
+func guessedSwaps(r *rand.Rand) *Judge {
+	p := led()
+	value := func() string { return []string{"", "", "a", "b", "ab"}[r.IntN(5)] }
+	var open [4]bool
+	for range 12 {
+		c := kv.ClientID(1 + r.IntN(3))
+		if open[c] = !open[c]; !open[c] {
+			p.j.Returned(c, &kv.Result{Value: []byte(value()), Swapped: r.IntN(2) == 0})
+			continue
+		}
+		swap := kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: value(), Value: value()}
+		p.invoke(c, []kv.Op{swap, swap, swap, get("x"), put("x", value()), app("x", "b")}[r.IntN(6)])
+	}
+	return p.j
+}
+
+func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
+	answers := map[Answer]int{}
+	for seed := range uint64(1500) {
+		j := guessedSwaps(rand.New(rand.NewPCG(seed, 3)))
+		h := keyHistory(j, "x")
+		found, _ := explain(j.byKey()[0], finalSteps)
+		want := found == porcupine.Ok
+		if h.Linearizable != map[bool]Answer{true: Yes, false: No}[want] {
+			t.Fatalf("seed %d: porcupine says %s, the ordering %s (%s)", seed, found, h.Linearizable, h.Reason)
+		}
+		if answers[h.Linearizable]++; want {
+			checkOrder(t, h)
+			continue
+		}
+		if !strings.Contains(h.Reason, "unmarked") {
+			continue
+		}
+		var relaxed []*record
+		for i, c := range h.Calls {
+			r := *c.r
+			if !slices.Contains(h.Proof, i) {
+				r.ret = unending
+			}
+			relaxed = append(relaxed, &r)
+		}
+		if got, _ := explain(relaxed, finalSteps); got != porcupine.Illegal {
+			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
+		}
+	}
+	if answers[Yes] < 100 || answers[No] < 100 {
+		t.Errorf("the answers are one-sided: %v", answers)
+	}
+}

@@ -1,0 +1,53 @@
+package sim
+
+import (
+	"strconv"
+	"testing"
+
+	"raftarium/kv/client"
+	"raftarium/kv/server"
+	"raftarium/tests/exercises/reference/service"
+)
+
+// A wrong result of a retry would make a client count twice, or not at all.
+func TestCounterOfCompareAndSwapsIsExact(t *testing.T) {
+	for seed := range uint64(3) {
+		c := Test(t, Seed(seed), Set("loss", "15%"), Set("duplicate", "20%"), Set("snapshot", "200"))
+		a, b := c.Client(), c.Client()
+		value := ""
+		for round := range 20 {
+			if round%5 == 4 {
+				c.Partition(c.Leader())
+			}
+			next := strconv.Itoa(round)
+			first := a.StartCompareAndSwap("n", value, next)
+			second := b.CompareAndSwap("n", value, next)
+			if first.Wait(); first.Swapped() == second {
+				t.Fatalf("seed %d, round %d: both clients got %t", seed, round, second)
+			}
+			c.Heal()
+			value = next
+		}
+		if got := a.Get("n"); got != value {
+			t.Errorf("seed %d: the value is %q, want %q", seed, got, value)
+		}
+	}
+}
+
+func TestCompareAndSwapNeedsAnOptIn(t *testing.T) {
+	for status, option := range map[string]Option{
+		"kv.ServerStatus": Service(service.Server(), client.Implementation()),
+		"kv.ClientStatus": Service(server.Implementation(), service.Client()),
+	} {
+		c, err := New(option)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ck, err := c.Client()
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = ck.CompareAndSwap(t.Context(), "x", "", "1")
+		contains(t, err, "has no compare-and-swap", status, "had no effect")
+	}
+}
