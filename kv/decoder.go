@@ -25,7 +25,7 @@ func (d *decoder) fail(format string, args ...any) {
 // end records an error if bytes remain, and returns the first error.
 func (d *decoder) end() error {
 	if len(d.buf) != 0 {
-		d.fail("%d bytes are left over", len(d.buf))
+		d.fail("unread bytes: %d", len(d.buf))
 	}
 	return d.err
 }

@@ -122,7 +122,7 @@ func TestErrorsOfRequestsAndRepliesNameTheField(t *testing.T) {
 		{"request", "\x01\x01\x01\x05x", "request: key is cut short"},
 		{"request", "\x01\x01\x01\x01x\x00", "request: try is not a canonical number"},
 		{"request", "\x01\x01\x01\x01x\x00\x80\x80\x80\x80\x10", "request: try does not fit into 32 bits"},
-		{"request", "\x01\x01\x01\x01x\x00\x01\x00", "request: 1 bytes are left over"},
+		{"request", "\x01\x01\x01\x01x\x00\x01\x00", "request: unread bytes: 1"},
 		{"reply", "\x01\x01\x05", "reply: status is not one of ok, not leader"},
 		{"reply", "\x01\x01\x00\xff\xff\x07", "reply: leader does not fit into 16 bits"},
 		{"reply", "\x01\x01\x00\x00\x7fa", "reply: value is cut short"},

@@ -62,7 +62,7 @@ func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
 		{"no value", "\x01\x01\x01\x01x", "value's length"},
 		{"short value", "\x01\x01\x02\x01x\x02y", "value is cut short"},
 		{"no old value", "\x01\x01\x06\x01x\x01y", "old value's length"},
-		{"more behind", "\x01\x01\x02\x01x\x01yz", "1 bytes are left over"},
+		{"more behind", "\x01\x01\x02\x01x\x01yz", "unread bytes: 1"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			_, err := kv.DecodeCommand([]byte(tc.data))

@@ -110,7 +110,7 @@ func readSnapshot(b []byte) (store, sessions, error) {
 		return store{}, sessions{}, errors.New("snapshot: its sessions are written in full, though they fit the short form")
 	}
 	if len(rest) > 0 {
-		return store{}, sessions{}, fmt.Errorf("snapshot: %d bytes are left over", len(rest))
+		return store{}, sessions{}, fmt.Errorf("snapshot: unread bytes: %d", len(rest))
 	}
 	return st, ss, nil
 }

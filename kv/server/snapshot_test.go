@@ -147,7 +147,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"session cut short", "\x01\x00\x01\x01\x80\x80", "3 canonical numbers"},
 		{"sessions twice", "\x01\x00\x02\x01\x01\x01\x01\x01\x01", "increasing order"},
 		{"large client", "\x01\x00\x01\xff\xff\xff\xff\x7f\x01\x01", "32 bits"},
-		{"more behind", "\x01\x00\x00\x00", "1 bytes are left over"},
+		{"more behind", "\x01\x00\x00\x00", "unread bytes: 1"},
 	} {
 		if _, _, err := readSnapshot(sealed(tc.body)); err == nil || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: got %v, want an error that says %q", tc.name, err, tc.want)

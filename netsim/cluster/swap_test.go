@@ -67,7 +67,7 @@ func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
 func TestSecondComparisonViolatesLinearizabilityAtOnce(t *testing.T) {
 	s, _, told := playLock(t, "keep-swap-result")
 	wantParts(t, told, "the compare-and-swap failed", "compares again")
-	v := s.Quick().Violations
+	v := s.Judge().Quick().Violations
 	if len(v) != 1 || v[0].Property != check.Linearizability {
 		t.Fatalf("the violations are %+v", v)
 	}

@@ -97,7 +97,7 @@ var saved = map[string]func(string) string{
 	"a fence":             func(s string) string { return "```raftarium\n" + s + "```\n" },
 	"a table with commas": func(s string) string { return table(s, ',') },
 	"a table with semicolons": func(s string) string {
-		return table(regexp.MustCompile(`(?m)( (?:put|append) c\d \S+) ([^\s"]+)$`).ReplaceAllString(s, `$1 "$2"`), ';')
+		return table(regexp.MustCompile(`(?m)( (?:put c\d|append c\d|cas c\d \S+) \S+) ([^\s"]+)$`).ReplaceAllString(s, `$1 "$2"`), ';')
 	},
 	"a table with tabs, in UTF-16": func(s string) string { return "\xff\xfe" + utf16Text(table(s, '\t'), false) },
 	"typographic quotes":           func(s string) string { return word.ReplaceAllString(s, "“$1”") },

@@ -16,7 +16,7 @@ func TestTheJudgeOfARunAgrees(t *testing.T) {
 	for seed := range uint64(1000) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		value := func() string { return []string{"", "", "a", "b", "ab"}[r.IntN(5)] }
-		j, h := check.New(check.Config{Servers: 1, KeepHistory: true}), &History{Keys: []string{"x"}}
+		j, h := check.New(check.Config{Servers: 1, KeepHistory: true}), &History{Keys: []string{"x"}, initial: map[string]state{}}
 		open := map[kv.ClientID]int{}
 		for at := range Time(12) {
 			c := kv.ClientID(1 + r.IntN(3))

@@ -120,7 +120,7 @@ func TestBadFilesNameTheirProblem(t *testing.T) {
 	for text, want := range map[string]string{
 		prints:                               "too large",
 		evidence:                             "too large",
-		strings.Replace(good, " 1", " 3", 1): `version "3"`,
+		strings.Replace(good, " 1", " 4", 1): `version "4"`,
 		good[:len(good)-9]:                   "damaged",
 		string(Encode(nil)):                  "damaged",
 	} {

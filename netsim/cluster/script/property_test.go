@@ -123,6 +123,8 @@ func (g generator) action(verb string) Action {
 		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Put, Key: g.text(), Value: g.text()}}
 	case "get":
 		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Get, Key: g.text()}}
+	case "cas":
+		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.CompareAndSwap, Key: g.text(), Old: g.text(), Value: g.text()}}
 	case "bridge":
 		return Bridge{named.IDs[0]}
 	case "clients":
