@@ -10,14 +10,14 @@ import (
 // decoder reads fields in order and keeps the first error. After an error, all fields are
 // zero.
 type decoder struct {
-	of  string // name of the decoded type, for errors: "command"
-	buf []byte // the rest of the data
-	err error
+	typeName string // name of the decoded type, for errors: "command"
+	buf      []byte // the rest of the data
+	err      error
 }
 
 func (d *decoder) fail(format string, args ...any) {
 	if d.err == nil {
-		d.err = fmt.Errorf(d.of+": "+format, args...)
+		d.err = fmt.Errorf(d.typeName+": "+format, args...)
 		d.buf = nil
 	}
 }
@@ -47,8 +47,8 @@ func (d *decoder) uvarint(field string, bits int) uint64 {
 
 // byte reads a byte of at most the given value. names lists the valid values for the
 // error.
-func (d *decoder) byte(field string, most byte, names string) byte {
-	if len(d.buf) == 0 || d.buf[0] > most {
+func (d *decoder) byte(field string, limit byte, names string) byte {
+	if len(d.buf) == 0 || d.buf[0] > limit {
 		d.fail("%s is not one of %s", field, names)
 		return 0
 	}
@@ -57,8 +57,8 @@ func (d *decoder) byte(field string, most byte, names string) byte {
 	return v
 }
 
-// take reads a length and a byte string. The result shares the memory of the data.
-func (d *decoder) take(field, length string) []byte {
+// bytes reads a length and a byte string. The result shares the memory of the data.
+func (d *decoder) bytes(field, length string) []byte {
 	n := d.uvarint(length, 64)
 	if n > uint64(len(d.buf)) {
 		d.fail("%s is cut short", field)
@@ -86,10 +86,10 @@ func (d *decoder) command() Command {
 			d.fail("session and lowest outstanding number are both 0 and should be left out")
 		}
 	}
-	c.Op.Key = string(d.take("key", "key's length"))
-	c.Op.Value = string(d.take("value", "value's length"))
+	c.Op.Key = string(d.bytes("key", "key's length"))
+	c.Op.Value = string(d.bytes("value", "value's length"))
 	if c.Op.Kind == CompareAndSwap {
-		c.Op.Old = string(d.take("old value", "old value's length"))
+		c.Op.Old = string(d.bytes("old value", "old value's length"))
 	}
 	if d.err != nil {
 		return Command{}

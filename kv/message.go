@@ -91,7 +91,7 @@ func (r *Request) AppendTo(b []byte) []byte {
 // DecodeRequest decodes the result of [Request.AppendTo]. For all other input, it returns
 // an error that names the field. The request shares no memory with b.
 func DecodeRequest(b []byte) (Request, error) {
-	d := decoder{of: "request", buf: b}
+	d := decoder{typeName: "request", buf: b}
 	r := Request{Command: d.command(), Try: uint32(d.uvarint("try", 32))}
 	if err := d.end(); err != nil {
 		return Request{}, err
@@ -122,13 +122,13 @@ func (r *Reply) AppendTo(b []byte) []byte {
 // DecodeReply decodes the result of [Reply.AppendTo]. For all other input, it returns an
 // error that names the field. The reply shares no memory with b. An empty Value is nil.
 func DecodeReply(b []byte) (Reply, error) {
-	d := decoder{of: "reply", buf: b}
+	d := decoder{typeName: "reply", buf: b}
 	r := Reply{
 		Client: ClientID(d.uvarint("client", 32)),
 		Seq:    d.uvarint("sequence number", 64),
 		Status: Status(d.byte("status", byte(Busy), "ok, not leader, lost, expired and busy")),
 		Leader: raft.ID(d.uvarint("leader", 16)),
-		Value:  append([]byte(nil), d.take("value", "value's length")...),
+		Value:  append([]byte(nil), d.bytes("value", "value's length")...),
 		Index:  raft.Index(d.uvarint("index", 64)),
 	}
 	flags := d.byte("way to read", 0xff, "log, index and lease")

@@ -138,7 +138,7 @@ func (c *Command) appendAny(b []byte) []byte {
 // DecodeCommand decodes the result of [Command.AppendTo]. For all other input, it returns
 // an error that names the field. The command shares no memory with b.
 func DecodeCommand(b []byte) (Command, error) {
-	d := decoder{of: "command", buf: b}
+	d := decoder{typeName: "command", buf: b}
 	c := d.command()
 	if err := d.end(); err != nil {
 		return Command{}, err

@@ -25,37 +25,37 @@ type machine struct {
 	timing  kv.ClientTiming
 	rules   raft.RuleSet
 
-	seq   uint64 // last sequence number used, 0 before the first
-	guess int    // position of the supposed leader in servers
-	first call   // the first operation of the window
-	more  []call // the others, if the window is larger than 1
+	seq        uint64 // last sequence number used, 0 before the first
+	leaderPos  int    // position of the supposed leader in servers
+	firstCall  call   // the first operation of the window
+	otherCalls []call // the others, if the window is larger than 1
 
 	// Registered sessions:
-	registers bool
-	nonce     string
-	session   raft.Index // 0 if there is none
-	register  call       // busy during a registration
+	needsSession bool
+	nonce        string
+	session      raft.Index // 0 if there is none
+	registration call       // outstanding during a registration
 }
 
 // call is an operation with its retry state. Each has its own timer.
 type call struct {
-	busy    bool
-	resting bool // waits before a retry after a refusal; otherwise waits for a reply, if busy and sent
-	refused bool // the refusal had the status Busy
-	op      kv.Op
-	seq     uint64     // sequence number of op
-	session raft.Index // session of the requests
-	try     uint32     // number of requests; 0 while it waits for a session
-	asked   raft.ID    // receiver of the last request
-	hops    int        // hints followed since the last wait
-	rests   int        // consecutive refusals with the status Busy
-	failed  []raft.ID  // servers that gave no result or new hint in this round; immutable
+	outstanding   bool
+	backingOff    bool // waits before a retry after a refusal; otherwise waits for a reply, if it was sent
+	leaderBusy    bool // the refusal had the status Busy
+	op            kv.Op
+	seq           uint64     // sequence number of op
+	session       raft.Index // session of the requests
+	try           uint32     // number of requests; 0 while it waits for a session
+	receiver      raft.ID    // receiver of the last request
+	redirects     int        // hints followed since the last wait
+	busyRefusals  int        // consecutive refusals with the status Busy
+	failedServers []raft.ID  // servers that gave no result or new hint in this round; immutable
 }
 
-// maxHops is the maximum number of hints that a client follows without a pause. Without
+// maxRedirects is the maximum number of hints that a client follows without a pause. Without
 // it, two servers that name each other as leader would keep a client busy at the speed of
 // the network.
-const maxHops = 3
+const maxRedirects = 3
 
 // Step handles one event. See [kv.Client].
 func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
@@ -65,10 +65,10 @@ func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	case *kv.Invoke:
 		c.invoke(ev.Op, out)
 	case *kv.ClientDeliver:
-		c.reply(ev.From, ev.Reply, out)
+		c.handleReply(ev.From, ev.Reply, out)
 	case *kv.ClientTimerFired:
-		if k := c.call(ev.Key); k != nil && k.busy && k.try > 0 {
-			c.fired(k, out)
+		if k := c.callOfTimer(ev.Key); k != nil && k.outstanding && k.try > 0 {
+			c.timerFired(k, out)
 		}
 	case *kv.SetServers:
 		c.setServers(ev.Servers)
@@ -81,15 +81,15 @@ func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 func (c *machine) start(ev *kv.ClientStart) {
 	*c = machine{
 		id: ev.ID, servers: slices.Clone(ev.Servers), timing: ev.Timing, rules: table.Without(ev.Without),
-		registers: ev.Sessions, nonce: ev.Nonce,
+		needsSession: ev.Sessions, nonce: ev.Nonce,
 	}
 	if ev.Window > 1 {
-		c.more = make([]call, ev.Window-1)
+		c.otherCalls = make([]call, ev.Window-1)
 	}
 	// Different clients start at different servers, so that not all of them begin at a
 	// crashed one.
 	if n := len(c.servers); n > 0 && c.id > 0 {
-		c.guess = int((uint64(c.id) - 1) % uint64(n))
+		c.leaderPos = int((uint64(c.id) - 1) % uint64(n))
 	}
 }
 
@@ -97,83 +97,83 @@ func (c *machine) start(ev *kv.ClientStart) {
 // the list. Otherwise the next server takes its place.
 func (c *machine) setServers(servers []raft.ID) {
 	guess := raft.None
-	if c.guess < len(c.servers) {
-		guess = c.servers[c.guess]
+	if c.leaderPos < len(c.servers) {
+		guess = c.servers[c.leaderPos]
 	}
 	c.servers = slices.Clone(servers)
-	c.guess, _ = slices.BinarySearch(c.servers, guess)
-	if c.guess == len(c.servers) {
-		c.guess = 0
+	c.leaderPos, _ = slices.BinarySearch(c.servers, guess)
+	if c.leaderPos == len(c.servers) {
+		c.leaderPos = 0
 	}
 }
 
-// call returns the call with this timer key, or nil.
-func (c *machine) call(key int) *call {
+// callOfTimer returns the call with this timer key, or nil.
+func (c *machine) callOfTimer(key int) *call {
 	switch {
 	case key == 0:
-		return &c.first
-	case key > 0 && key <= len(c.more):
-		return &c.more[key-1]
-	case key == len(c.more)+1:
-		return &c.register
+		return &c.firstCall
+	case key > 0 && key <= len(c.otherCalls):
+		return &c.otherCalls[key-1]
+	case key == len(c.otherCalls)+1:
+		return &c.registration
 	}
 	return nil
 }
 
-// key returns the timer key of a call.
-func (c *machine) key(k *call) int {
-	for i := range c.more {
-		if k == &c.more[i] {
+// timerKey returns the timer key of a call.
+func (c *machine) timerKey(k *call) int {
+	for i := range c.otherCalls {
+		if k == &c.otherCalls[i] {
 			return i + 1
 		}
 	}
-	if k == &c.register {
-		return len(c.more) + 1
+	if k == &c.registration {
+		return len(c.otherCalls) + 1
 	}
 	return 0
 }
 
 // invoke starts an operation if the window has room.
 func (c *machine) invoke(op kv.Op, out *kv.ClientEffects) {
-	k := &c.first
-	for i := 0; k.busy; i++ {
-		if i == len(c.more) {
+	k := &c.firstCall
+	for i := 0; k.outstanding; i++ {
+		if i == len(c.otherCalls) {
 			return
 		}
-		k = &c.more[i]
+		k = &c.otherCalls[i]
 	}
-	if c.registers && c.session == 0 {
+	if c.needsSession && c.session == 0 {
 		c.startRegistration(out)
 	}
 	c.seq++
-	k.busy, k.op, k.seq, k.try, k.hops, k.rests = true, op, c.seq, 0, 0, 0 // endCall has reset the flags
-	c.begin(k, out)
+	k.outstanding, k.op, k.seq, k.try, k.redirects, k.busyRefusals = true, op, c.seq, 0, 0, 0 // endCall has reset the flags
+	c.sendFirst(k, out)
 }
 
 // startRegistration registers a session, unless a registration is outstanding.
 func (c *machine) startRegistration(out *kv.ClientEffects) {
-	if !c.register.busy {
+	if !c.registration.outstanding {
 		c.seq++
-		c.register = call{busy: true, op: kv.Op{Kind: kv.Register, Value: c.nonce}, seq: c.seq}
-		c.send(&c.register, out)
+		c.registration = call{outstanding: true, op: kv.Op{Kind: kv.Register, Value: c.nonce}, seq: c.seq}
+		c.send(&c.registration, out)
 	}
 }
 
-// begin sends the first request of an operation, or lets it wait for a session.
-func (c *machine) begin(k *call, out *kv.ClientEffects) {
-	if k.session = c.session; !c.registers || c.session != 0 {
+// sendFirst sends the first request of an operation, or lets it wait for a session.
+func (c *machine) sendFirst(k *call, out *kv.ClientEffects) {
+	if k.session = c.session; !c.needsSession || c.session != 0 {
 		c.send(k, out)
 	}
 }
 
-// fired handles a timeout, or the end of the wait after a refusal.
-func (c *machine) fired(k *call, out *kv.ClientEffects) {
-	k.hops = 0
+// timerFired handles a timeout, or the end of the wait after a refusal.
+func (c *machine) timerFired(k *call, out *kv.ClientEffects) {
+	k.redirects = 0
 	// A Busy server is the leader. The client asks it again, until the wait has reached
 	// the timeout.
-	if !k.resting || !k.refused || c.backoff(k) >= c.timing.Timeout {
-		k.rests = 0
-		c.moveOn(k)
+	if !k.backingOff || !k.leaderBusy || c.backoff(k) >= c.timing.Timeout {
+		k.busyRefusals = 0
+		c.chooseNextServer(k)
 	}
 	c.retry(k, out)
 }
@@ -181,29 +181,29 @@ func (c *machine) fired(k *call, out *kv.ClientEffects) {
 // send sends a request to the supposed leader.
 func (c *machine) send(k *call, out *kv.ClientEffects) {
 	k.try++
-	k.resting, k.refused = false, false
+	k.backingOff, k.leaderBusy = false, false
 	if len(c.servers) > 0 {
-		k.asked = c.servers[c.guess]
-		r := out.NewRequest(k.asked)
-		r.Client, r.Seq, r.Session, r.Lowest, r.Try = c.id, k.seq, k.session, c.lowest(k), k.try
+		k.receiver = c.servers[c.leaderPos]
+		r := out.NewRequest(k.receiver)
+		r.Client, r.Seq, r.Session, r.Lowest, r.Try = c.id, k.seq, k.session, c.lowestOutstanding(k), k.try
 		r.Op = k.op
 	}
-	c.wait(k, c.timing.Timeout, out)
+	c.setTimer(k, c.timing.Timeout, out)
 }
 
-// lowest returns the lowest sequence number that the client waits for. All lower
+// lowestOutstanding returns the lowest sequence number that the client waits for. All lower
 // operations are finished. With a window of 1, the result is 0, which stands for the
 // number of the request.
-func (c *machine) lowest(k *call) uint64 {
-	if len(c.more) == 0 {
+func (c *machine) lowestOutstanding(k *call) uint64 {
+	if len(c.otherCalls) == 0 {
 		return 0
 	}
 	lowest := k.seq
-	if c.first.busy {
-		lowest = min(lowest, c.first.seq)
+	if c.firstCall.outstanding {
+		lowest = min(lowest, c.firstCall.seq)
 	}
-	for i := range c.more {
-		if m := &c.more[i]; m.busy {
+	for i := range c.otherCalls {
+		if m := &c.otherCalls[i]; m.outstanding {
 			lowest = min(lowest, m.seq)
 		}
 	}
@@ -219,110 +219,110 @@ func (c *machine) retry(k *call, out *kv.ClientEffects) {
 	c.send(k, out)
 }
 
-// wait sets a call's timer to a random duration from d to 5/4 d, so that clients that
+// setTimer sets a call's timer to a random duration from d to 5/4 d, so that clients that
 // were refused together do not retry together.
-func (c *machine) wait(k *call, d time.Duration, out *kv.ClientEffects) {
-	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Min: d, Max: d + d/4})
+func (c *machine) setTimer(k *call, d time.Duration, out *kv.ClientEffects) {
+	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.timerKey(k), Min: d, Max: d + d/4})
 }
 
-// moveOn chooses the supposed leader after a timeout or a refusal: the next server that
+// chooseNextServer chooses the supposed leader after a timeout or a refusal: the next server that
 // has not failed this call yet. After the last one, a new round starts. So hints that lead
 // back to a deposed leader cannot keep the client from any server: a round has at most
-// maxHops+1 requests for each server, apart from retries at a Busy leader.
-func (c *machine) moveOn(k *call) {
+// maxRedirects+1 requests for each server, apart from retries at a Busy leader.
+func (c *machine) chooseNextServer(k *call) {
 	if !c.rules.On(retryElsewhere) {
 		return
 	}
-	k.fail()
-	if !c.skip(k.failed) {
-		k.failed = []raft.ID{k.asked}
-		c.skip(k.failed)
+	k.markFailed()
+	if !c.skipServers(k.failedServers) {
+		k.failedServers = []raft.ID{k.receiver}
+		c.skipServers(k.failedServers)
 	}
 }
 
-// skip advances the supposed leader past the given servers. It returns false if there is
+// skipServers advances the supposed leader past the given servers. It returns false if there is
 // no other server.
-func (c *machine) skip(ids []raft.ID) bool {
+func (c *machine) skipServers(ids []raft.ID) bool {
 	for range c.servers {
-		if !slices.Contains(ids, c.servers[c.guess]) {
+		if !slices.Contains(ids, c.servers[c.leaderPos]) {
 			return true
 		}
-		c.guess = (c.guess + 1) % len(c.servers)
+		c.leaderPos = (c.leaderPos + 1) % len(c.servers)
 	}
 	return false
 }
 
-// fail adds the receiver of the last request to the failed servers.
-func (k *call) fail() {
-	if at, found := slices.BinarySearch(k.failed, k.asked); !found {
-		k.failed = slices.Insert(slices.Clip(k.failed), at, k.asked)
+// markFailed adds the receiver of the last request to the failed servers.
+func (k *call) markFailed() {
+	if at, found := slices.BinarySearch(k.failedServers, k.receiver); !found {
+		k.failedServers = slices.Insert(slices.Clip(k.failedServers), at, k.receiver)
 	}
 }
 
-// answered returns the call that a reply belongs to, or nil.
-func (c *machine) answered(r *kv.Reply) *call {
+// callOfReply returns the call that a reply belongs to, or nil.
+func (c *machine) callOfReply(r *kv.Reply) *call {
 	switch {
 	case r.Client != c.id:
 		return nil
-	case c.first.busy && c.first.seq == r.Seq:
-		return &c.first
-	case c.register.busy && c.register.seq == r.Seq:
-		return &c.register
+	case c.firstCall.outstanding && c.firstCall.seq == r.Seq:
+		return &c.firstCall
+	case c.registration.outstanding && c.registration.seq == r.Seq:
+		return &c.registration
 	}
-	for i := range c.more {
-		if k := &c.more[i]; k.busy && k.seq == r.Seq {
+	for i := range c.otherCalls {
+		if k := &c.otherCalls[i]; k.outstanding && k.seq == r.Seq {
 			return k
 		}
 	}
 	return nil
 }
 
-// reply handles a reply. It accepts results and expired sessions from any server at any
+// handleReply handles a reply. It accepts results and expired sessions from any server at any
 // time, but refusals only from the receiver of the last request.
-func (c *machine) reply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
-	k := c.answered(r)
+func (c *machine) handleReply(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
+	k := c.callOfReply(r)
 	switch {
 	case k == nil || k.try == 0:
 		return
-	case r.Status == kv.OK && k == &c.register:
+	case r.Status == kv.OK && k == &c.registration:
 		c.registered(from, r, out)
 		return
 	case r.Status == kv.OK:
-		c.done(k, from, kv.Result{Seq: k.seq, Value: r.Value, Swapped: r.Swapped, Index: r.Index, Tries: k.try}, out)
+		c.finish(k, from, kv.Result{Seq: k.seq, Value: r.Value, Swapped: r.Swapped, Index: r.Index, Tries: k.try}, out)
 		return
-	case r.Status == kv.Expired && c.registers:
+	case r.Status == kv.Expired && c.needsSession:
 		c.expired(k, from, out)
 		return
-	case k.resting || from != k.asked:
+	case k.backingOff || from != k.receiver:
 		return
 	}
-	if r.Status == kv.NotLeader && r.Leader != from && k.hops < maxHops && c.follow(r.Leader) {
-		k.hops++
-		if slices.Contains(k.failed, r.Leader) {
-			k.fail()
+	if r.Status == kv.NotLeader && r.Leader != from && k.redirects < maxRedirects && c.followHint(r.Leader) {
+		k.redirects++
+		if slices.Contains(k.failedServers, r.Leader) {
+			k.markFailed()
 		}
 		c.retry(k, out)
 		return
 	}
-	k.resting, k.refused = true, r.Status == kv.Busy
-	if !k.refused {
-		k.rests = 0
-		c.wait(k, c.timing.Backoff, out)
+	k.backingOff, k.leaderBusy = true, r.Status == kv.Busy
+	if !k.leaderBusy {
+		k.busyRefusals = 0
+		c.setTimer(k, c.timing.Backoff, out)
 		return
 	}
-	k.rests++
-	c.wait(k, c.backoff(k), out)
+	k.busyRefusals++
+	c.setTimer(k, c.backoff(k), out)
 }
 
 // backoff returns the delay of a retry after a refusal with the status Busy. The delay
 // doubles each time, up to the timeout of a request.
 func (c *machine) backoff(k *call) time.Duration {
-	return max(min(c.timing.Backoff<<min(max(k.rests-1, 0), 16), c.timing.Timeout), c.timing.Backoff)
+	return max(min(c.timing.Backoff<<min(max(k.busyRefusals-1, 0), 16), c.timing.Timeout), c.timing.Backoff)
 }
 
-// follow makes the server in a hint the supposed leader. It returns false if the hint is
+// followHint makes the server in a hint the supposed leader. It returns false if the hint is
 // useless.
-func (c *machine) follow(leader raft.ID) bool {
+func (c *machine) followHint(leader raft.ID) bool {
 	if leader == raft.None || !c.rules.On(leaderHint) {
 		return false
 	}
@@ -332,37 +332,37 @@ func (c *machine) follow(leader raft.ID) bool {
 // setLeader makes a server the supposed leader. It returns false if the server is not in
 // the list.
 func (c *machine) setLeader(id raft.ID) bool {
-	if c.guess < len(c.servers) && c.servers[c.guess] == id {
+	if c.leaderPos < len(c.servers) && c.servers[c.leaderPos] == id {
 		return true
 	}
 	at, found := slices.BinarySearch(c.servers, id)
 	if found {
-		c.guess = at
+		c.leaderPos = at
 	}
 	return found
 }
 
-// done reports the result of an operation. The sender of the reply becomes the supposed
+// finish reports the result of an operation. The sender of the reply becomes the supposed
 // leader.
-func (c *machine) done(k *call, from raft.ID, r kv.Result, out *kv.ClientEffects) {
+func (c *machine) finish(k *call, from raft.ID, r kv.Result, out *kv.ClientEffects) {
 	c.endCall(k, from, out)
 	out.Done = append(out.Done, r)
 }
 
 // endCall ends a call and cancels its timer.
 func (c *machine) endCall(k *call, from raft.ID, out *kv.ClientEffects) {
-	k.busy, k.resting, k.refused, k.failed = false, false, false, nil
+	k.outstanding, k.backingOff, k.leaderBusy, k.failedServers = false, false, false, nil
 	c.setLeader(from)
-	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Cancel: true})
+	out.Timers = append(out.Timers, kv.ClientTimer{Key: c.timerKey(k), Cancel: true})
 }
 
 // registered records a new session, and starts the operations that waited for it.
 func (c *machine) registered(from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
-	c.endCall(&c.register, from, out)
+	c.endCall(&c.registration, from, out)
 	c.session = r.Index
-	for key := range len(c.more) + 1 {
-		if k := c.call(key); k.busy && k.try == 0 {
-			c.begin(k, out)
+	for key := range len(c.otherCalls) + 1 {
+		if k := c.callOfTimer(key); k.outstanding && k.try == 0 {
+			c.sendFirst(k, out)
 		}
 	}
 }
@@ -377,12 +377,12 @@ func (c *machine) expired(k *call, from raft.ID, out *kv.ClientEffects) {
 		c.session = 0
 	}
 	if c.rules.On(giveUpExpired) {
-		c.done(k, from, kv.Result{Seq: k.seq, Tries: k.try, Expired: true}, out)
+		c.finish(k, from, kv.Result{Seq: k.seq, Tries: k.try, Expired: true}, out)
 		return
 	}
 	if c.session == 0 {
-		out.Timers = append(out.Timers, kv.ClientTimer{Key: c.key(k), Cancel: true})
-		k.try, k.resting, k.refused = 0, false, false
+		out.Timers = append(out.Timers, kv.ClientTimer{Key: c.timerKey(k), Cancel: true})
+		k.try, k.backingOff, k.leaderBusy = 0, false, false
 		c.startRegistration(out)
 	} else {
 		k.session = c.session

@@ -203,7 +203,7 @@ func TestHintsAreFollowedAgainAfterARest(t *testing.T) {
 	r.invoke()
 	for range 3 {
 		at := r.status().Server
-		for range maxHops {
+		for range maxRedirects {
 			to := at%3 + 1
 			out := r.reply(at, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: to})
 			if len(out.Sends) != 1 || out.Sends[0].To != to {

@@ -108,7 +108,7 @@ func endTwice(t *testing.T, random *rand.Rand, window int, again *int) string {
 			}
 		}
 		if st := r.status(); st.Session != session || (st.Registration.Seq != 0) != registering {
-			return fmt.Sprintf("step %d: after %s the client has the session %d and registers: %t; want %d and %t",
+			return fmt.Sprintf("step %d: after %s the client has the session %d and needsSession: %t; want %d and %t",
 				step, what, st.Session, st.Registration.Seq != 0, session, registering)
 		}
 	}

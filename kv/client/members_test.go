@@ -96,7 +96,7 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 		case n < 8 && !st.Resting:
 			hint := raft.ID(random.IntN(8))
 			what = fmt.Sprintf("%v names %v as the leader", asked, hint)
-			if hint != asked && hint != raft.None && hops < maxHops && m.setLeader(hint) {
+			if hint != asked && hint != raft.None && hops < maxRedirects && m.setLeader(hint) {
 				want, failed[asked] = hint, failed[asked] || failed[hint]
 				hops++
 			}

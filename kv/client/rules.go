@@ -17,12 +17,12 @@ var (
 		Summary: "All tries of an operation have the same sequence number, so that servers recognize duplicates.",
 	})
 	retryElsewhere = table.Add(raft.Rule{
-		Name: "retry-elsewhere", Kind: raft.Liveness, Site: "kv/client/client.go:moveOn",
+		Name: "retry-elsewhere", Kind: raft.Liveness, Site: "kv/client/client.go:chooseNextServer",
 		Defends: "progress", Section: "§8; dissertation §6.2",
 		Summary: "After a timeout, or a refusal without a hint, a client asks another server.",
 	})
 	leaderHint = table.Add(raft.Rule{
-		Name: "leader-hint", Kind: raft.Cost, Site: "kv/client/client.go:follow",
+		Name: "leader-hint", Kind: raft.Cost, Site: "kv/client/client.go:followHint",
 		Defends: "tries per operation", Section: "§8; dissertation §6.2",
 		Summary: "After a refusal by a follower, a client asks the leader that the follower names.",
 	})

@@ -12,7 +12,7 @@ import (
 // Clone returns a machine with the same state and behavior. See [kv.Client].
 func (c *machine) Clone() kv.Client {
 	d := *c
-	d.more = slices.Clone(c.more)
+	d.otherCalls = slices.Clone(c.otherCalls)
 	return &d
 }
 
@@ -23,24 +23,24 @@ func (c *machine) AppendState(b []byte) []byte {
 	b = appendIDs(b, c.servers)
 	b = binary.AppendVarint(b, int64(c.timing.Timeout))
 	b = binary.AppendVarint(b, int64(c.timing.Backoff))
-	b = append(c.rules.AppendState(b), flag(c.registers))
+	b = append(c.rules.AppendState(b), boolByte(c.needsSession))
 	b = binary.AppendUvarint(b, c.seq)
-	b = binary.AppendUvarint(b, uint64(c.guess))
-	b = c.first.appendState(b)
-	b = binary.AppendUvarint(b, uint64(len(c.more)))
-	for i := range c.more {
-		b = c.more[i].appendState(b)
+	b = binary.AppendUvarint(b, uint64(c.leaderPos))
+	b = c.firstCall.appendState(b)
+	b = binary.AppendUvarint(b, uint64(len(c.otherCalls)))
+	for i := range c.otherCalls {
+		b = c.otherCalls[i].appendState(b)
 	}
-	if c.registers {
+	if c.needsSession {
 		b = appendString(b, c.nonce)
 		b = binary.AppendUvarint(b, uint64(c.session))
-		b = c.register.appendState(b)
+		b = c.registration.appendState(b)
 	}
 	return b
 }
 
 func (k *call) appendState(b []byte) []byte {
-	b = append(b, flag(k.busy), flag(k.resting), flag(k.refused), byte(k.op.Kind))
+	b = append(b, boolByte(k.outstanding), boolByte(k.backingOff), boolByte(k.leaderBusy), byte(k.op.Kind))
 	b = appendString(b, k.op.Key)
 	b = appendString(b, k.op.Value)
 	if k.op.Kind == kv.CompareAndSwap {
@@ -49,10 +49,10 @@ func (k *call) appendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, k.seq)
 	b = binary.AppendUvarint(b, uint64(k.session))
 	b = binary.AppendUvarint(b, uint64(k.try))
-	b = binary.AppendUvarint(b, uint64(k.asked))
-	b = binary.AppendUvarint(b, uint64(k.hops))
-	b = binary.AppendUvarint(b, uint64(k.rests))
-	return appendIDs(b, k.failed)
+	b = binary.AppendUvarint(b, uint64(k.receiver))
+	b = binary.AppendUvarint(b, uint64(k.redirects))
+	b = binary.AppendUvarint(b, uint64(k.busyRefusals))
+	return appendIDs(b, k.failedServers)
 }
 
 func appendIDs(b []byte, ids []raft.ID) []byte {
@@ -68,7 +68,7 @@ func appendString(b []byte, s string) []byte {
 	return append(b, s...)
 }
 
-func flag(v bool) byte {
+func boolByte(v bool) byte {
 	if v {
 		return 1
 	}
@@ -78,17 +78,17 @@ func flag(v bool) byte {
 // Inspect overwrites *st. See [kv.Client].
 func (c *machine) Inspect(st *kv.ClientStatus) {
 	list := st.Outstanding[:0]
-	for key := range len(c.more) + 1 {
-		if k := c.call(key); k.busy {
+	for key := range len(c.otherCalls) + 1 {
+		if k := c.callOfTimer(key); k.outstanding {
 			list = append(list, k.status())
 		}
 	}
 	slices.SortFunc(list, func(a, b kv.Outstanding) int { return cmp.Compare(a.Seq, b.Seq) })
-	*st = kv.ClientStatus{ID: c.id, Session: c.session, Window: len(c.more) + 1, Outstanding: list, CompareAndSwap: true}
-	if c.register.busy {
-		st.Registration = c.register.status()
+	*st = kv.ClientStatus{ID: c.id, Session: c.session, Window: len(c.otherCalls) + 1, Outstanding: list, CompareAndSwap: true}
+	if c.registration.outstanding {
+		st.Registration = c.registration.status()
 	}
-	now := c.first.status() // without an outstanding operation, the last one
+	now := c.firstCall.status() // without an outstanding operation, the last one
 	if len(list) > 0 {
 		now = list[0]
 	}
@@ -98,9 +98,9 @@ func (c *machine) Inspect(st *kv.ClientStatus) {
 
 func (k *call) status() kv.Outstanding {
 	st := kv.Outstanding{
-		Op: k.op, Seq: k.seq, Try: k.try, Server: k.asked, Session: k.session, Resting: k.resting, Refused: k.refused,
+		Op: k.op, Seq: k.seq, Try: k.try, Server: k.receiver, Session: k.session, Resting: k.backingOff, Refused: k.leaderBusy,
 	}
-	if k.busy && k.try == 0 {
+	if k.outstanding && k.try == 0 {
 		st.Server = raft.None
 	}
 	return st

@@ -22,7 +22,7 @@ type checkpoint struct {
 // result from the log and the current rules alone, or if the service compacts its log,
 // which makes restarts cheap anyway.
 func (s *machine) Checkpoint() any {
-	if s.log.limit > 0 || s.mixed || s.sessions.seen {
+	if s.logSize.limit > 0 || s.rulesChanged || s.sessions.changedByRequest {
 		return nil
 	}
 	return &checkpoint{s.applied, s.rules, s.store.share(), s.sessions.clone()}
@@ -33,7 +33,7 @@ func (s *machine) Checkpoint() any {
 // settings, or has a pending request in that part of the log.
 func (s *machine) Resume(from any) bool {
 	c, ok := from.(*checkpoint)
-	if !ok || s.applied > 0 || s.log.limit > 0 || s.mixed || s.sessions.seen || s.rules != c.rules || s.sessions.limit != c.sessions.limit ||
+	if !ok || s.applied > 0 || s.logSize.limit > 0 || s.rulesChanged || s.sessions.changedByRequest || s.rules != c.rules || s.sessions.limit != c.sessions.limit ||
 		len(s.proposed) > 0 || len(s.waiting) > 0 && s.waiting[0].index <= c.applied {
 		return false
 	}
@@ -41,13 +41,13 @@ func (s *machine) Resume(from any) bool {
 	return true
 }
 
-// text is a long value that the stores of several servers share. It contains the longest
+// sharedValue is a long value that the stores of several servers share. It contains the longest
 // version among them. Each store uses the prefix that results from its own log.
-type text struct{ all []byte }
+type sharedValue struct{ all []byte }
 
 // appended returns the prefix of n bytes, extended by value. It returns nil if another
 // store has appended something else at this position.
-func (t *text) appended(n int, value []byte) []byte {
+func (t *sharedValue) appended(n int, value []byte) []byte {
 	end := n + len(value)
 	switch {
 	case n == len(t.all):
@@ -61,25 +61,25 @@ func (t *text) appended(n int, value []byte) []byte {
 // share returns a store with the same values for another server of the cluster. From then
 // on, both stores extend long values in shared memory.
 func (s *store) share() store {
-	for i := range s.cells {
-		if c := &s.cells[i]; c.text == nil && len(c.value) > shortValue {
-			c.text = &text{c.value}
+	for i := range s.recent {
+		if c := &s.recent[i]; c.shared == nil && len(c.value) > maxShortValue {
+			c.shared = &sharedValue{c.value}
 		}
 	}
 	c := s.clone()
-	for i := range c.cells {
-		c.cells[i].text = s.cells[i].text
+	for i := range c.recent {
+		c.recent[i].shared = s.recent[i].shared
 	}
 	return c
 }
 
 // appendShared appends to a shared value. It returns false if this store must continue
 // with a copy.
-func (c *cell) appendShared(value []byte) bool {
-	if all := c.text.appended(len(c.value), value); all != nil {
+func (c *recentKey) appendShared(value []byte) bool {
+	if all := c.shared.appended(len(c.value), value); all != nil {
 		c.value = all
 		return true
 	}
-	c.value, c.text = slices.Clip(c.value), nil
+	c.value, c.shared = slices.Clip(c.value), nil
 	return false
 }

@@ -19,8 +19,8 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 	s, model := new(machine), map[string]string{}
 	var snapshots sync.WaitGroup
 	defer snapshots.Wait()
-	for i := range 12 * maxCells {
-		key, value := userKey(random.IntN(3*maxCells)), fmt.Sprint(i)
+	for i := range 12 * maxRecent {
+		key, value := userKey(random.IntN(3*maxRecent)), fmt.Sprint(i)
 		if got := s.store.get(key); string(got) != model[string(key)] || ValueSize(s, string(key)) != len(got) {
 			t.Fatalf("step %d: %s is %q, want %q", i, key, got, model[string(key)])
 		}
@@ -48,13 +48,13 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 }
 
 func TestSmallValuesDoNotKeepTheirChunks(t *testing.T) {
-	const keys = 10 * maxCells
+	const keys = 10 * maxRecent
 	var s store
 	before := liveHeap()
 	for i := range keys {
-		s.put(userKey(i), make([]byte, chunkSize)[:1])
+		s.put(userKey(i), make([]byte, commandBufferSize)[:1])
 	}
-	if held := liveHeap() - before; held > keys*chunkSize/4 || len(s.get(userKey(0))) != 1 {
+	if held := liveHeap() - before; held > keys*commandBufferSize/4 || len(s.get(userKey(0))) != 1 {
 		t.Errorf("%d values of one byte hold %d bytes", keys, held)
 	}
 }
@@ -64,17 +64,17 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 	var tr tree
 	model := map[string]string{}
 	for i := range 100 {
-		var cells []cell
+		var cells []recentKey
 		var order []int32
 		for range 1 + random.IntN(100) {
 			size := []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
-			cells = append(cells, cell{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
+			cells = append(cells, recentKey{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
 		}
 		if i%7 == 3 {
-			cells = append(cells, cell{key: "", value: []byte{byte(i)}}, cell{key: strings.Repeat("k", 200)})
+			cells = append(cells, recentKey{key: "", value: []byte{byte(i)}}, recentKey{key: strings.Repeat("k", 200)})
 		}
-		slices.SortFunc(cells, func(a, b cell) int { return strings.Compare(a.key, b.key) })
-		for k, c := range slices.CompactFunc(cells, func(a, b cell) bool { return a.key == b.key }) {
+		slices.SortFunc(cells, func(a, b recentKey) int { return strings.Compare(a.key, b.key) })
+		for k, c := range slices.CompactFunc(cells, func(a, b recentKey) bool { return a.key == b.key }) {
 			order, model[c.key] = append(order, int32(k)), string(c.value)
 		}
 		tr.merge(cells, order)
@@ -103,8 +103,8 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 
 // The numbers of keys and the sizes of values lie around each limit of the encoding.
 func TestStoreEqualsAMapAtEachBoundary(t *testing.T) {
-	sizes := []int{0, 0, 1, 0x7f, 0x80, shortValue, blockSize - 40, blockSize}
-	for _, keys := range []int{0, 1, maxCells - 1, maxCells, maxCells + 1, 2*maxCells + 1} {
+	sizes := []int{0, 0, 1, 0x7f, 0x80, maxShortValue, blockSize - 40, blockSize}
+	for _, keys := range []int{0, 1, maxRecent - 1, maxRecent, maxRecent + 1, 2*maxRecent + 1} {
 		random := rand.New(rand.NewPCG(uint64(keys), 1))
 		s, model := new(machine), map[string]string{}
 		check := func(when string) {
@@ -143,7 +143,7 @@ func TestStoreEqualsAMapAtEachBoundary(t *testing.T) {
 }
 
 func TestEmptyValuesFreeTheirKeys(t *testing.T) {
-	const keys, size = 8 * maxCells, 2000
+	const keys, size = 8 * maxRecent, 2000
 	s := new(machine)
 	before := liveHeap()
 	for _, value := range [][]byte{make([]byte, size), nil} {
@@ -151,7 +151,7 @@ func TestEmptyValuesFreeTheirKeys(t *testing.T) {
 			s.store.put(userKey(i), value)
 		}
 	}
-	if held := liveHeap() - before; held > keys*size/20 || StoreSize(s) != 0 || len(s.store.inspect(nil)) > maxCells {
+	if held := liveHeap() - before; held > keys*size/20 || StoreSize(s) != 0 || len(s.store.inspect(nil)) > maxRecent {
 		t.Errorf("%d deleted keys hold %d bytes, and the size is %d", keys, held, StoreSize(s))
 	}
 }

@@ -14,9 +14,9 @@ import (
 // another server leads by then. Such a Get is not in the session table, because it can be
 // repeated.
 
-// reading holds the read mode and the pending Gets without a log entry.
-type reading struct {
-	by   kv.Reads
+// pendingReads holds the read mode and the pending Gets without a log entry.
+type pendingReads struct {
+	mode kv.Reads
 	list []reader // by increasing handle
 }
 
@@ -31,21 +31,22 @@ type reader struct {
 	index     raft.Index
 }
 
-// read requests an index for a Get from the node. The handle is the last one.
+// read requests an index for a Get from the node.
 func (s *machine) read(req *kv.Request, out *kv.ServerEffects) {
-	s.reading.list = append(s.reading.list, reader{handle: s.handle, client: req.Client, seq: req.Seq, key: req.Op.Key})
-	out.Reads = append(out.Reads, raft.Read{Handle: s.handle, Lease: s.reading.by == kv.ReadsByLease})
+	s.lastHandle++
+	s.reads.list = append(s.reads.list, reader{handle: s.lastHandle, client: req.Client, seq: req.Seq, key: req.Op.Key})
+	out.Reads = append(out.Reads, raft.Read{Handle: s.lastHandle, Lease: s.reads.mode == kv.ReadsByLease})
 }
 
 // setReads changes the read mode. After a change to ReadsByLog, Gets without an answer
 // from the node are refused, because the node may never answer. Their clients retry, now
 // by the log.
 func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
-	s.reading.by = by
+	s.reads.mode = by
 	if by != kv.ReadsByLog {
 		return
 	}
-	s.reading.list = slices.DeleteFunc(s.reading.list, func(q reader) bool {
+	s.reads.list = slices.DeleteFunc(s.reads.list, func(q reader) bool {
 		if !q.confirmed {
 			out.Reply(kv.Reply{Client: q.client, Seq: q.seq, Status: kv.NotLeader})
 		}
@@ -56,7 +57,7 @@ func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
 // supersede does the same as machine.supersede for pending Gets. A repeated Get that
 // already has an index starts again: if that leader was deposed, its log may never reach
 // the index.
-func (r *reading) supersede(req *kv.Request) bool {
+func (r *pendingReads) supersede(req *kv.Request) bool {
 	if slices.ContainsFunc(r.list, func(q reader) bool {
 		return q.client == req.Client && (q.seq == req.Seq && !q.confirmed || q.seq > req.Seq && req.Lowest == 0)
 	}) {
@@ -73,7 +74,7 @@ func (r *reading) supersede(req *kv.Request) bool {
 // it. All refusals lead to the same reply, because a read has no effect that could be in
 // doubt.
 func (s *machine) readAnswered(a *raft.Answer, out *kv.ServerEffects) bool {
-	r := &s.reading
+	r := &s.reads
 	i := slices.IndexFunc(r.list, func(q reader) bool { return q.handle == a.Handle })
 	if i < 0 {
 		return false
@@ -95,7 +96,7 @@ func (s *machine) readAnswered(a *raft.Answer, out *kv.ServerEffects) bool {
 
 // serveReads answers the Gets whose index has been applied.
 func (s *machine) serveReads(out *kv.ServerEffects) {
-	s.reading.list = slices.DeleteFunc(s.reading.list, func(q reader) bool {
+	s.reads.list = slices.DeleteFunc(s.reads.list, func(q reader) bool {
 		if !q.confirmed || q.index > s.applied {
 			return false
 		}
@@ -113,11 +114,11 @@ func (s *machine) serveRead(q *reader, out *kv.ServerEffects) {
 }
 
 // appendState appends nothing if the mode is ReadsByLog and no Get waits.
-func (r *reading) appendState(b []byte) []byte {
-	if r.by == kv.ReadsByLog && len(r.list) == 0 {
+func (r *pendingReads) appendState(b []byte) []byte {
+	if r.mode == kv.ReadsByLog && len(r.list) == 0 {
 		return b
 	}
-	b = append(b, 0, byte(r.by)) // 0 distinguishes this part from the log limit, which can precede it
+	b = append(b, 0, byte(r.mode)) // 0 distinguishes this part from the log limit, which can precede it
 	b = binary.AppendUvarint(b, uint64(len(r.list)))
 	for i := range r.list {
 		q := &r.list[i]

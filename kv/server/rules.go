@@ -12,17 +12,17 @@ func Rules() []raft.Rule { return table.Rules() }
 // verifies.
 var (
 	sessionTable = table.Add(raft.Rule{
-		Name: "session-table", Kind: raft.Safety, Site: "kv/server/session.go:judge",
+		Name: "session-table", Kind: raft.Safety, Site: "kv/server/session.go:lookUp",
 		Defends: "exactly once", Section: "§8; dissertation §6.3",
 		Summary: "A server records the last operation of each client that took effect, and does not execute it again.",
 	})
 	dedupAtApply = table.Add(raft.Rule{
-		Name: "dedup-at-apply", Kind: raft.Safety, Site: "kv/server/server.go:perform",
+		Name: "dedup-at-apply", Kind: raft.Safety, Site: "kv/server/server.go:execute",
 		Defends: "exactly once", Section: "dissertation §6.3",
 		Summary: "A server checks the session table when it applies an entry, not only when a request arrives, because the log can contain an operation twice.",
 	})
 	answerAfterCommit = table.Add(raft.Rule{
-		Name: "answer-after-commit", Kind: raft.Safety, Site: "kv/server/server.go:accepted",
+		Name: "answer-after-commit", Kind: raft.Safety, Site: "kv/server/waiters.go:accepted",
 		Defends: "acknowledged means durable", Section: "§5.3, §8",
 		Summary: "A server replies when the entry is committed and applied, not when the leader has appended it.",
 	})
@@ -32,7 +32,7 @@ var (
 		Summary: "A Get is a log entry like any other operation, so that a leader that was deposed without its knowledge cannot return stale data.",
 	})
 	checkAppliedEntry = table.Add(raft.Rule{
-		Name: "check-applied-entry", Kind: raft.Safety, Site: "kv/server/server.go:decides",
+		Name: "check-applied-entry", Kind: raft.Safety, Site: "kv/server/waiters.go:isOwnEntry",
 		Defends: "acknowledged means durable", Section: "§8; dissertation §6.3",
 		Summary: "A server confirms a request only if the entry applied at its index is the one proposed for it, and gives the request up when it loses its leadership.",
 	})
@@ -47,17 +47,17 @@ var (
 		Summary: "A Get without a log entry waits until the server has applied all entries that were committed when it arrived.",
 	})
 	registerThroughLog = table.Add(raft.Rule{
-		Name: "register-through-log", Kind: raft.Safety, Site: "kv/server/server.go:admit",
+		Name: "register-through-log", Kind: raft.Safety, Site: "kv/server/register.go:handleSessionRequest",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
 		Summary: "A log entry opens a session, so that all servers know it, and not only the one that received the request.",
 	})
 	expireThroughLog = table.Add(raft.Rule{
-		Name: "expire-through-log", Kind: raft.Safety, Site: "kv/server/session.go:use",
+		Name: "expire-through-log", Kind: raft.Safety, Site: "kv/server/register.go:markUsed",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
 		Summary: "The log determines which session ends, so that it is the same one on all servers.",
 	})
 	keepAnswers = table.Add(raft.Rule{
-		Name: "keep-answers", Kind: raft.Safety, Site: "kv/server/session.go:keep",
+		Name: "keep-answers", Kind: raft.Safety, Site: "kv/server/window.go:recordInWindow",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
 		Summary: "For a client with several outstanding operations, the session table keeps all that took effect, from the lowest one that the client waits for; without the rule, only the last one.",
 	})

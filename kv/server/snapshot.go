@@ -15,8 +15,8 @@ import (
 // Snapshots (section 7): the service's state replaces the log that led to it. The state
 // includes the sessions. Without them, a retried operation could take effect again.
 
-// log measures the applied part of the log.
-type log struct {
+// logSize measures the applied part of the log.
+type logSize struct {
 	limit int // in bytes; 0 for no limit
 	bytes int // size of the entries applied since the last snapshot
 }
@@ -25,10 +25,10 @@ type log struct {
 // limit.
 func (s *machine) compact(entries []raft.Entry, out *kv.ServerEffects) {
 	for i := range entries {
-		s.log.bytes += entries[i].Size()
+		s.logSize.bytes += entries[i].Size()
 	}
-	if s.log.bytes >= s.log.limit {
-		s.log.bytes = 0
+	if s.logSize.bytes >= s.logSize.limit {
+		s.logSize.bytes = 0
 		out.Compacts = append(out.Compacts, Snapshot(s))
 	}
 }
@@ -52,12 +52,12 @@ func (s *machine) restore(ev *kv.Restored, out *kv.ServerEffects) {
 	}
 	ss.limit = s.sessions.limit
 	s.store, s.sessions, s.applied = st, ss, ev.Index
-	s.log.bytes = 0
+	s.logSize.bytes = 0
 	// Only the session table knows the result of requests whose entry the snapshot
 	// covers. Their clients retry and then receive the reply.
 	n := 0
 	for ; n < len(s.waiting) && s.waiting[n].index <= ev.Index; n++ {
-		out.Reply(s.waiting[n].lost())
+		out.Reply(s.waiting[n].lostReply())
 	}
 	s.waiting = append([]waiter(nil), s.waiting[n:]...)
 }
@@ -82,6 +82,63 @@ func (s *machine) appendSnapshot(b []byte) []byte {
 	encoded := table.appendState(nil)
 	b = append(s.store.appendState(b, len(encoded)+checksumSize), encoded...)
 	return binary.LittleEndian.AppendUint32(b, crc32.ChecksumIEEE(b[at:]))
+}
+
+// format returns the shortest format of a snapshot that can hold the table.
+func (t *sessions) format() byte {
+	format := byte(shortSessions)
+	for i := range t.list {
+		switch s := &t.list[i]; {
+		case s.swapped || slices.ContainsFunc(s.kept, func(a savedResult) bool { return a.swapped }):
+			return swapSessions
+		case s.nonce != "":
+			format = nonceSessions
+		case s.lowest != 0 || s.lastUsed != 0 || s.key != uint64(s.client):
+			format = max(format, fullSessions)
+		}
+	}
+	return format
+}
+
+// appendState appends the table, in its shortest format.
+func (t *sessions) appendState(b []byte) []byte {
+	format := t.format()
+	b = binary.AppendUvarint(b, uint64(len(t.list)))
+	for i := range t.list {
+		s := &t.list[i]
+		b = binary.AppendUvarint(b, s.key)
+		b = binary.AppendUvarint(b, s.seq)
+		b = binary.AppendUvarint(b, uint64(s.index))
+		if format == shortSessions {
+			continue
+		}
+		b = binary.AppendUvarint(b, uint64(s.client))
+		b = binary.AppendUvarint(b, uint64(s.lastUsed))
+		b = binary.AppendUvarint(b, s.lowest)
+		b = binary.AppendUvarint(b, uint64(len(s.kept)))
+		for _, a := range s.kept {
+			b = binary.AppendUvarint(b, a.seq)
+			b = binary.AppendUvarint(b, uint64(a.index))
+		}
+		if format >= nonceSessions {
+			b = append(binary.AppendUvarint(b, uint64(len(s.nonce))), s.nonce...)
+		}
+		if format == swapSessions {
+			for _, a := range s.kept {
+				b = a.appendSwapped(b)
+			}
+			b = s.appendSwapped(b)
+		}
+	}
+	return b
+}
+
+// appendSwapped appends a byte: 1 for a swap, or else 0.
+func (a savedResult) appendSwapped(b []byte) []byte {
+	if a.swapped {
+		return append(b, 1)
+	}
+	return append(b, 0)
 }
 
 // readSnapshot decodes the result of appendSnapshot. For all other input, it returns an
@@ -149,11 +206,11 @@ func readStore(b []byte) (s store, rest []byte, err error) {
 			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, previous)
 		}
 		b, previous = more, key
-		if n <= maxCells {
-			s.cells, s.order = append(s.cells, cell{key: string(key), value: value}), append(s.order, int32(i))
+		if n <= maxRecent {
+			s.recent, s.order = append(s.recent, recentKey{key: string(key), value: value}), append(s.order, int32(i))
 		}
 	}
-	if n > maxCells {
+	if n > maxRecent {
 		s.tree.add(entries[:len(entries)-len(b)])
 	}
 	return s, b, nil
@@ -185,12 +242,12 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 			return t, b, errors.New("snapshot: a session's client does not fit into 32 bits")
 		}
 		s := session{
-			key: f[0], client: kv.ClientID(f[3]), answer: answer{seq: f[1], index: raft.Index(f[2])}, used: raft.Index(f[4]), lowest: f[5],
+			key: f[0], client: kv.ClientID(f[3]), savedResult: savedResult{seq: f[1], index: raft.Index(f[2])}, lastUsed: raft.Index(f[4]), lowest: f[5],
 		}
 		if i > 0 && s.key <= t.list[i-1].key {
 			return t, b, fmt.Errorf("snapshot: session %d follows session %d: sessions must be in increasing order", s.key, t.list[i-1].key)
 		}
-		if s.kept, b, err = readAnswers(b, f[6], &s); err != nil {
+		if s.kept, b, err = readKept(b, f[6], &s); err != nil {
 			return t, b, err
 		}
 		if format >= nonceSessions {
@@ -201,7 +258,7 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 			s.nonce, b = string(nonce), more
 		}
 		if format == swapSessions {
-			if b, err = readResults(b, &s); err != nil {
+			if b, err = readSwapped(b, &s); err != nil {
 				return t, b, err
 			}
 		}
@@ -210,9 +267,9 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 	return t, b, nil
 }
 
-// readResults reads whether the operations of a session swapped: first the kept ones, then
+// readSwapped reads whether the operations of a session swapped: first the kept ones, then
 // the highest one.
-func readResults(b []byte, s *session) (rest []byte, err error) {
+func readSwapped(b []byte, s *session) (rest []byte, err error) {
 	n := len(s.kept)
 	if len(b) <= n || slices.Max(b[:n+1]) > 1 {
 		return b, fmt.Errorf("snapshot: the results of session %d are not %d bytes of 0 or 1", s.key, n+1)
@@ -224,13 +281,13 @@ func readResults(b []byte, s *session) (rest []byte, err error) {
 	return b[n+1:], nil
 }
 
-// readAnswers reads the n kept operations of a session.
-func readAnswers(b []byte, n uint64, s *session) (kept []answer, rest []byte, err error) {
+// readKept reads the n kept operations of a session.
+func readKept(b []byte, n uint64, s *session) (kept []savedResult, rest []byte, err error) {
 	if n > uint64(len(b))/2 {
 		return nil, b, fmt.Errorf("snapshot: %d answers of session %d are more than %d bytes can hold", n, s.key, len(b))
 	}
 	for range n {
-		var a answer
+		var a savedResult
 		var index uint64
 		var ok bool
 		if a.seq, b, ok = varint.Number(b); ok {

@@ -171,16 +171,16 @@ func FuzzSnapshot(f *testing.F) {
 	f.Add(m.appendSnapshot(nil), false)
 	m.store.put([]byte("x"), []byte("abc"))
 	m.store.put([]byte("y"), nil)
-	m.sessions.record(raft.RuleSet{}, &view{client: 3, seq: 300}, answer{seq: 300, index: 400})
+	m.sessions.record(raft.RuleSet{}, &decodedCommand{client: 3, seq: 300}, savedResult{seq: 300, index: 400})
 	f.Add(m.appendSnapshot(nil), false)
 	for _, seq := range []uint64{7, 9, 8, 12} {
-		m.sessions.record(raft.RuleSet{}, &view{client: 4, seq: seq, lowest: 7}, answer{seq: seq, index: raft.Index(seq)})
+		m.sessions.record(raft.RuleSet{}, &decodedCommand{client: 4, seq: seq, lowest: 7}, savedResult{seq: seq, index: raft.Index(seq)})
 	}
 	f.Add(m.appendSnapshot(nil), false)
 	m.sessions.list[1].kept[1].swapped = true
 	f.Add(m.appendSnapshot(nil), false)
 	m.sessions = sessions{limit: 2}
-	m.sessions.open(5, "nonce", 900)
+	m.sessions.register(5, "nonce", 900)
 	f.Add(m.appendSnapshot(nil), false)
 	f.Add([]byte("\x01\x02\x01x\x00\x01y\x00\x01\x01\x01\x01"), true)
 	f.Fuzz(func(t *testing.T, b []byte, seal bool) {

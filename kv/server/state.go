@@ -14,8 +14,8 @@ func (s *machine) Clone() kv.Server {
 	c.sessions = s.sessions.clone()
 	c.proposed = slices.Clone(s.proposed)
 	c.waiting = slices.Clone(s.waiting)
-	c.reading.list = slices.Clone(s.reading.list)
-	c.chunk = nil // only the original may write to its spare capacity
+	c.reads.list = slices.Clone(s.reads.list)
+	c.commands = nil // only the original may write to its spare capacity
 	return &c
 }
 
@@ -27,14 +27,14 @@ func (s *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(s.applied))
 	b = s.store.appendState(b, 0)
 	b = s.sessions.appendState(binary.AppendUvarint(b, uint64(s.sessions.limit)))
-	b = binary.AppendUvarint(b, uint64(s.handle))
+	b = binary.AppendUvarint(b, uint64(s.lastHandle))
 	b = appendWaiters(b, s.proposed)
 	b = appendWaiters(b, s.waiting)
-	if s.log.limit > 0 {
-		b = binary.AppendUvarint(b, uint64(s.log.limit))
-		b = binary.AppendUvarint(b, uint64(s.log.bytes))
+	if s.logSize.limit > 0 {
+		b = binary.AppendUvarint(b, uint64(s.logSize.limit))
+		b = binary.AppendUvarint(b, uint64(s.logSize.bytes))
 	}
-	return s.reading.appendState(b)
+	return s.reads.appendState(b)
 }
 
 func appendWaiters(b []byte, list []waiter) []byte {
@@ -60,16 +60,16 @@ func appendWaiters(b []byte, list []waiter) []byte {
 func (s *machine) Inspect(st *kv.ServerStatus) {
 	st.Reset()
 	st.Applied, st.ReusesSessions, st.CompareAndSwap = s.applied, true, true
-	st.LogBytes, st.LogLimit = s.log.bytes, s.log.limit
+	st.LogBytes, st.LogLimit = s.logSize.bytes, s.logSize.limit
 	st.Keys = s.store.inspect(st.Keys)
 	st.Sessions, st.SessionLimit = s.sessions.inspect(st.Sessions), s.sessions.limit
 	for i := range s.waiting {
 		w := &s.waiting[i]
 		st.Waiting = append(st.Waiting, kv.Waiter{Client: w.client, Seq: w.seq, Index: w.index, Term: w.term})
 	}
-	st.Reads = s.reading.by
-	for i := range s.reading.list {
-		r := &s.reading.list[i]
+	st.Reads = s.reads.mode
+	for i := range s.reads.list {
+		r := &s.reads.list[i]
 		st.Reading = append(st.Reading, kv.Reader{Client: r.client, Seq: r.seq, Key: r.key, Confirmed: r.confirmed, Index: r.index})
 	}
 }

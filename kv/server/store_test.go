@@ -33,8 +33,8 @@ func (m *modelled) check(t *testing.T) {
 
 // seen is a value that a reader received, and a copy of it.
 type seen struct {
-	view []byte
-	then string
+	decodedCommand []byte
+	then           string
 }
 
 func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
@@ -65,7 +65,7 @@ func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 				if cap(got) != len(got) {
 					t.Fatalf("seed %d step %d: get gives a slice with %d bytes of room", seed, step, cap(got)-len(got))
 				}
-				views = append(views, seen{view: got, then: string(got)})
+				views = append(views, seen{decodedCommand: got, then: string(got)})
 			default:
 				m.store.append([]byte(key), []byte(value))
 				m.model[key] += value
@@ -75,8 +75,8 @@ func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 			m.check(t)
 		}
 		for _, v := range views {
-			if string(v.view) != v.then {
-				t.Fatalf("seed %d: a value that was read as %q became %q", seed, v.then, v.view)
+			if string(v.decodedCommand) != v.then {
+				t.Fatalf("seed %d: a value that was read as %q became %q", seed, v.then, v.decodedCommand)
 			}
 		}
 	}
@@ -98,7 +98,7 @@ func TestAppendDoesNotChangeAClone(t *testing.T) {
 		got  []byte
 		want string
 	}{
-		{"view from before", older, "ab"},
+		{"decodedCommand from before", older, "ab"},
 		{"original", s.get([]byte("k")), "aboriginal"},
 		{"clone", c.get([]byte("k")), "abclone?"},
 		{"clone of the clone", d.get([]byte("k")), "abclone!"},
@@ -129,7 +129,7 @@ func TestAppendCostsNoMoreForALongValue(t *testing.T) {
 	const n = 100_000
 	for range n {
 		s.append(key, piece)
-		if c := cap(s.cells[0].value); c != last {
+		if c := cap(s.recent[0].value); c != last {
 			copies, last = copies+1, c
 		}
 	}

@@ -71,18 +71,18 @@ func (t *tree) get(key string) []byte {
 	return nil
 }
 
-// merge copies cells into the tree. order lists them by increasing key.
-func (t *tree) merge(cells []cell, order []int32) {
+// merge copies recent keys into the tree. order lists them by increasing key.
+func (t *tree) merge(recent []recentKey, order []int32) {
 	var merged []byte
 	for len(order) > 0 {
-		c := &cells[order[0]]
+		c := &recent[order[0]]
 		first, block := t.floor(c.key)
 		if len(block) > blockSize && first != c.key {
 			block = nil // a large entry is not copied for its neighbor
 		}
-		// The cells up to the block's last key share one copy of it.
+		// The keys up to the block's last key share one copy of it.
 		for merged = merged[:0]; len(order) > 0; order = order[1:] {
-			c = &cells[order[0]]
+			c = &recent[order[0]]
 			before, rest := seek(block, c.key)
 			if len(rest) == 0 && len(merged) > 0 {
 				break

@@ -56,7 +56,7 @@ var (
 	amounts = regexp.MustCompile(`(\d)(ms|s|%)`)
 	verbAt  = regexp.MustCompile(`^(at +[0-9.]+m?s +[a-z]+|[a-z]+)`)
 	names   = regexp.MustCompile(`(s\d) (s\d)`)
-	hasText = regexp.MustCompile(` (put|append|get|note|fire) `)
+	hasText = regexp.MustCompile(` (put|append|get|cas|note|fire) `)
 	decimal = regexp.MustCompile(`^(at +\d+)\.(\d)`)
 	setting = regexp.MustCompile(`^([a-z]+) `)
 	word    = regexp.MustCompile(`"([^"]*)"`)

@@ -6,8 +6,8 @@ import (
 	"raftarium/kv"
 )
 
-// FuzzView compares view.read with kv.DecodeCommand.
-func FuzzView(f *testing.F) {
+// FuzzDecodedCommand compares decodedCommand.decode with kv.DecodeCommand.
+func FuzzDecodedCommand(f *testing.F) {
 	for _, c := range []kv.Command{
 		{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}},
 		{Client: 1<<32 - 1, Seq: 1<<64 - 1, Op: kv.Op{Kind: kv.Put, Value: "v"}},
@@ -24,16 +24,16 @@ func FuzzView(f *testing.F) {
 	f.Add([]byte("\x01\x01\x02\x01x\x01yz"))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		want, err := kv.DecodeCommand(b)
-		var v view
-		if ok := v.read(b); ok != (err == nil) {
-			t.Fatalf("%x: read says %v, DecodeCommand says %v", b, ok, err)
+		var c decodedCommand
+		if ok := c.decode(b); ok != (err == nil) {
+			t.Fatalf("%x: decode says %c, DecodeCommand says %v", b, ok, err)
 		} else if !ok {
 			return
 		}
-		got := kv.Command{Client: v.client, Seq: v.seq, Op: kv.Op{Kind: v.kind, Key: string(v.key), Value: string(v.value)}}
-		got.Session, got.Lowest, got.Op.Old = v.session, v.lowest, string(v.old)
+		got := kv.Command{Client: c.client, Seq: c.seq, Op: kv.Op{Kind: c.kind, Key: string(c.key), Value: string(c.value)}}
+		got.Session, got.Lowest, got.Op.Old = c.session, c.lowest, string(c.old)
 		if got != want {
-			t.Errorf("%x: read %+v, want %+v", b, got, want)
+			t.Errorf("%x: read %+c, want %+v", b, got, want)
 		}
 	})
 }

@@ -1,0 +1,58 @@
+package server
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// Clients with a window: they have several outstanding operations, which can take effect in any
+// order. Each command names the lowest one that its client still waits for (dissertation 6.3).
+
+// recordInWindow implements record for a client with several outstanding operations.
+func (s *session) recordInWindow(rules raft.RuleSet, c *decodedCommand, a savedResult) {
+	lowest := c.lowest
+	if lowest == 0 {
+		lowest = c.seq
+	}
+	s.lowest = max(s.lowest, lowest)
+	switch at, found := findResult(s.kept, c.seq); {
+	case c.seq == s.seq || found:
+	case c.seq > s.seq:
+		if s.seq > 0 {
+			s.kept = append(s.kept, s.savedResult)
+		}
+		s.savedResult = a
+	default:
+		s.kept = slices.Insert(s.kept, at, a)
+	}
+	answered, _ := findResult(s.kept, s.lowest)
+	if !rules.On(keepAnswers) {
+		answered = len(s.kept)
+	}
+	s.kept = slices.Delete(s.kept, 0, answered)
+}
+
+// findResult searches the results of a session for a sequence number.
+func findResult(kept []savedResult, seq uint64) (at int, found bool) {
+	return slices.BinarySearchFunc(kept, seq, func(a savedResult, seq uint64) int { return cmp.Compare(a.seq, seq) })
+}
+
+// supersedeInWindow implements supersede for a client with several outstanding operations.
+func (s *machine) supersedeInWindow(req *kv.Request) bool {
+	for _, list := range [...]*[]waiter{&s.proposed, &s.waiting} {
+		for i := 0; i < len(*list); i++ {
+			switch w := &(*list)[i]; {
+			case w.client != req.Client:
+			case w.seq == req.Seq:
+				return false
+			case w.seq < req.Lowest:
+				remove(list, i)
+				i--
+			}
+		}
+	}
+	return true
+}
