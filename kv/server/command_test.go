@@ -26,14 +26,14 @@ func FuzzDecodedCommand(f *testing.F) {
 		want, err := kv.DecodeCommand(b)
 		var c decodedCommand
 		if ok := c.decode(b); ok != (err == nil) {
-			t.Fatalf("%x: decode says %c, DecodeCommand says %v", b, ok, err)
+			t.Fatalf("%x: decode says %v, DecodeCommand says %v", b, ok, err)
 		} else if !ok {
 			return
 		}
 		got := kv.Command{Client: c.client, Seq: c.seq, Op: kv.Op{Kind: c.kind, Key: string(c.key), Value: string(c.value)}}
 		got.Session, got.Lowest, got.Op.Old = c.session, c.lowest, string(c.old)
 		if got != want {
-			t.Errorf("%x: read %+c, want %+v", b, got, want)
+			t.Errorf("%x: read %+v, want %+v", b, got, want)
 		}
 	})
 }

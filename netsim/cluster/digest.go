@@ -73,7 +73,7 @@ func digestRequest(m *kv.Request) uint64 {
 	h := netsim.Fold(netsim.Fold(foldRequest, uint64(m.Client)), m.Seq)
 	h = netsim.Fold(netsim.Fold(h, uint64(m.Session)), m.Lowest)
 	h = netsim.Fold(h, uint64(m.Try)<<8|uint64(m.Op.Kind))
-	if m.Op.Kind == kv.CompareAndSwap {
+	if m.Op.Old != "" {
 		h = foldString(h, m.Op.Old)
 	}
 	return foldString(foldString(h, m.Op.Key), m.Op.Value)

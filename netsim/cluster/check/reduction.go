@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -31,6 +32,14 @@ const (
 
 // newReduction starts with the last operations up to the return of one that no order explains.
 func (h *KeyHistory) newReduction(get int) *reduction {
+	// A CompareAndSwap that returns later can be the write that the operation lacks, until its result
+	// rules that out.
+	blocked := h.Calls[get].r.ret
+	for i, c := range h.Calls {
+		if r := c.r; r.kind == kv.CompareAndSwap && r.call < blocked && !r.pending() && r.ret > h.Calls[get].r.ret {
+			get = i
+		}
+	}
 	d := &reduction{get: get, results: map[int]string{}, starts: map[digest]bool{}}
 	last := h.Calls[get].r.ret
 	var candidates []int
@@ -111,6 +120,7 @@ func (h *KeyHistory) reduce() int {
 	if len(d.kept) == 1 {
 		what = "this"
 	}
-	h.conclude(d.kept, words, h.name(d.get), h.Calls[d.get].r.result(), what)
+	last := slices.MaxFunc(d.kept, func(a, b int) int { return cmp.Compare(h.Calls[a].r.ret, h.Calls[b].r.ret) })
+	h.conclude(d.kept, words, h.name(last), h.Calls[last].r.result(), what)
 	return cost
 }

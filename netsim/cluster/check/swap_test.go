@@ -42,6 +42,9 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 			checkOrder(t, h)
 			continue
 		}
+		if strings.Contains(h.Reason, "tried every") {
+			t.Fatalf("seed %d has no small proof: %s", seed, h.Reason)
+		}
 		if !strings.Contains(h.Reason, "unmarked") {
 			continue
 		}

@@ -114,6 +114,7 @@ var actions = []struct {
 	{`note "two\nlines"`, Note{"two\nlines"}, []string{`note "two\x0alines"`}},
 	{`note "a\u00a0b"`, Note{"a\u00a0b"}, []string{"note a\u00a0b"}},
 	{`put c1 "a\u00a0b" "\a"`, Do{Client: 1, Op: kv.Op{Kind: kv.Put, Key: "a\u00a0b", Value: "\a"}}, nil},
+	{`cas c1 lock "" c1`, Do{Client: 1, Op: kv.Op{Kind: kv.CompareAndSwap, Key: "lock", Value: "c1"}}, []string{`CAS client 1, lock, "", c1`, "cas c1 lock “” c1"}},
 }
 
 func TestActionsParseAndPrint(t *testing.T) {
