@@ -69,12 +69,12 @@ func (sv *service) duplicate(d *cluster.DuplicateView, r draw.Rect) {
 	color, outcome := th.OK, "the retry gets the saved reply"
 	if !d.Answered {
 		outcome = t.begin().str("entry ").num(uint64(x.Index)).str(" is ").repeat(x).end()
-	} else if sv.View.ComparesAgain(&x.Op) {
-		color, outcome = th.Warning, "no saved result: it compares again"
 	}
 	brief := "not applied again"
 	if !d.Answered && x.Doubled() {
 		color, brief = th.Danger, "applied again"
+	} else if sv.View.ComparesAgain(&x.Op) {
+		color, brief, outcome = th.Warning, "compared again", "no saved result: it compares again"
 	}
 	row := "off"
 	if !sv.tableOff() {

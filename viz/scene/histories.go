@@ -330,7 +330,7 @@ func (h *historyPlot) bar(i int, proves bool) {
 		b.fill, b.line = th.Background.Mix(th.Danger, 0.2), th.Danger
 	case faint:
 		b.fill, b.line, b.ink = th.Raised, th.Down, th.Dim
-	case o.Op.Kind == kv.Get:
+	case !h.Key.Calls[i].Writes():
 		b.fill = th.Background
 	}
 	if b.about == h.Hover || b.about == h.Open {
