@@ -51,6 +51,17 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 	return r
 }
 
+func TestTheServiceViewShowsTheResultsOfCompareAndSwap(t *testing.T) {
+	r := openService(t, pageSizes[0], "")
+	r.perform("cas c1 x A B", "100ms", "cas c2 x A C", "200ms")
+	r.wantValues("piece/1/3", "x:A→B of C1 #1, entry 3", "session/1/1", "#1 → swapped", "session/1/2", "#2 → failed")
+	if r.tree.Find("piece/1/2") != nil || r.tree.Find("piece/1/4") != nil {
+		t.Error("the replaced value or the failed comparison has a piece")
+	}
+	r.perform("without keep-swap-result")
+	r.wantValues("session/1/1", "#1")
+}
+
 func TestALaggingServerLacksPiecesAndSessions(t *testing.T) {
 	for _, size := range pageSizes {
 		for _, settings := range []string{"", "snapshot 100"} {
