@@ -135,6 +135,7 @@ type Result struct {
 	// Expired is true if the session ended before a reply arrived. The operation may have
 	// taken effect, but at most once (dissertation 6.3).
 	Expired bool
+	Swapped bool // of a CompareAndSwap: see [Reply]
 }
 
 // ClientStatus describes the state of a client.
@@ -156,6 +157,9 @@ type ClientStatus struct {
 	// Refused. The next Inspect overwrites the list.
 	Window      int
 	Outstanding []Outstanding
+	// CompareAndSwap declares that the client sends Op.Old and reports Result.Swapped.
+	// Otherwise a driver must not invoke a [CompareAndSwap]. The value is constant.
+	CompareAndSwap bool
 }
 
 // Outstanding is an operation without a result yet.

@@ -17,7 +17,8 @@ type Request struct {
 type Status uint8
 
 const (
-	// OK: the operation took effect, in this try or an earlier one.
+	// OK: the operation took effect, in this try or an earlier one. This includes a
+	// CompareAndSwap whose comparison failed.
 	OK Status = iota
 	// NotLeader: this try had no effect. Leader is a hint for the next try.
 	NotLeader
@@ -70,7 +71,16 @@ type Reply struct {
 	// then changed nothing. If the server answered a repeated request without a new
 	// entry, Index is the entry that took effect.
 	Duplicate bool
+	// Swapped is the result of a CompareAndSwap: true if the value equalled Old. The reply
+	// to a duplicate has the result of the first execution (dissertation 6.3).
+	Swapped bool
 }
+
+// The last byte of an encoded Reply has these flags, and By in the two bits between them.
+const (
+	duplicateFlag = 1
+	swappedFlag   = 8
+)
 
 // AppendTo appends the canonical encoding, which [DecodeRequest] decodes: the command,
 // then the try.
@@ -81,7 +91,7 @@ func (r *Request) AppendTo(b []byte) []byte {
 // DecodeRequest decodes the result of [Request.AppendTo]. For all other input, it returns
 // an error that names the field. The request shares no memory with b.
 func DecodeRequest(b []byte) (Request, error) {
-	d := decoder{of: "request", buf: b}
+	d := decoder{typeName: "request", buf: b}
 	r := Request{Command: d.command(), Try: uint32(d.uvarint("try", 32))}
 	if err := d.end(); err != nil {
 		return Request{}, err
@@ -90,7 +100,7 @@ func DecodeRequest(b []byte) (Request, error) {
 }
 
 // AppendTo appends the canonical encoding, which [DecodeReply] decodes: the fields in
-// their order, with the last two in one byte.
+// their order, with the last three in one byte.
 func (r *Reply) AppendTo(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(r.Client))
 	b = binary.AppendUvarint(b, r.Seq)
@@ -101,7 +111,10 @@ func (r *Reply) AppendTo(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(r.Index))
 	flags := byte(r.By) << 1
 	if r.Duplicate {
-		flags |= 1
+		flags |= duplicateFlag
+	}
+	if r.Swapped {
+		flags |= swappedFlag
 	}
 	return append(b, flags)
 }
@@ -109,17 +122,20 @@ func (r *Reply) AppendTo(b []byte) []byte {
 // DecodeReply decodes the result of [Reply.AppendTo]. For all other input, it returns an
 // error that names the field. The reply shares no memory with b. An empty Value is nil.
 func DecodeReply(b []byte) (Reply, error) {
-	d := decoder{of: "reply", buf: b}
+	d := decoder{typeName: "reply", buf: b}
 	r := Reply{
 		Client: ClientID(d.uvarint("client", 32)),
 		Seq:    d.uvarint("sequence number", 64),
 		Status: Status(d.byte("status", byte(Busy), "ok, not leader, lost, expired and busy")),
 		Leader: raft.ID(d.uvarint("leader", 16)),
-		Value:  append([]byte(nil), d.take("value", "value's length")...),
+		Value:  append([]byte(nil), d.bytes("value", "value's length")...),
 		Index:  raft.Index(d.uvarint("index", 64)),
 	}
-	flags := d.byte("way to read", byte(ReadsByLease)<<1|1, "log, index and lease")
-	r.By, r.Duplicate = Reads(flags>>1), flags&1 != 0
+	flags := d.byte("way to read", 0xff, "log, index and lease")
+	r.By, r.Duplicate, r.Swapped = Reads(flags&^swappedFlag>>1), flags&duplicateFlag != 0, flags&swappedFlag != 0
+	if r.By > ReadsByLease {
+		d.fail("way to read is not one of log, index and lease")
+	}
 	if err := d.end(); err != nil {
 		return Reply{}, err
 	}

@@ -142,7 +142,7 @@ func (e *ServerEffects) NewPerformed() *Performed {
 	e.Performed = e.Performed[:n+1]
 	p := &e.Performed[n]
 	p.Index, p.Client, p.Seq, p.Kind = 0, 0, 0, 0
-	p.Duplicate, p.Expired, p.Ended, p.EndedOf = false, false, 0, 0
+	p.Duplicate, p.Expired, p.Swapped, p.Ended, p.EndedOf = false, false, false, 0, 0
 	return p
 }
 
@@ -177,6 +177,7 @@ type Performed struct {
 	Kind      Kind
 	Duplicate bool // the operation had already taken effect, so the store did not change
 	Expired   bool // the session has ended, so the store did not change
+	Swapped   bool // the result of a CompareAndSwap, as in the Reply
 	// Ended is the session that an Expire ended, or that a Register ended to make room.
 	// It is 0 if there was none. EndedOf is the client of that session.
 	Ended   raft.Index
@@ -201,6 +202,10 @@ type ServerStatus struct {
 	// LogBytes is the size of the entries applied since the last snapshot, in bytes. At
 	// LogLimit, the server requests a compaction, or never if that is 0.
 	LogBytes, LogLimit int
+	// CompareAndSwap declares that the server executes each [CompareAndSwap] as a log entry,
+	// and reports Swapped in Reply and Performed. Otherwise a driver must not deliver one.
+	// The value is constant.
+	CompareAndSwap bool
 }
 
 // Reset clears st and keeps the memory of its slices.

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 type reduction struct {
 	get     int
 	results map[int]string  // of the Gets among the candidates
-	starts  map[digest]bool // the prefixes of these results
+	starts  map[digest]bool // the prefixes of these results; nil if the key has a CompareAndSwap
 	pool    []int           // the candidates, and the writes that one of these results may contain
 	kept    []int           // the smallest proof so far, or nil
 	needed  int             // the number of its first operations that stay
@@ -29,8 +30,16 @@ const (
 	trialSteps     = 1 << 17
 )
 
-// newReduction starts with the last operations up to the return of a Get that no order explains.
+// newReduction starts with the last operations up to the return of one that no order explains.
 func (h *KeyHistory) newReduction(get int) *reduction {
+	// A CompareAndSwap that returns later can be the write that the operation lacks, until its result
+	// rules that out.
+	blocked := h.Calls[get].r.ret
+	for i, c := range h.Calls {
+		if r := c.r; r.kind == kv.CompareAndSwap && r.call < blocked && !r.pending() && r.ret > h.Calls[get].r.ret {
+			get = i
+		}
+	}
 	d := &reduction{get: get, results: map[int]string{}, starts: map[digest]bool{}}
 	last := h.Calls[get].r.ret
 	var candidates []int
@@ -46,8 +55,15 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 		candidates = append(candidates, i)
 	}
 	slices.Reverse(candidates)
+	// A comparison can depend on a write that no Get sees.
+	compares := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
+	if compares {
+		d.starts = nil
+	}
 	for i, c := range h.Calls {
-		seen := func(k int) bool { return k == i || c.r.kind != kv.Get && strings.Contains(d.results[k], c.r.value) }
+		seen := func(k int) bool {
+			return k == i || c.r.kind != kv.Get && (compares || strings.Contains(d.results[k], c.r.value))
+		}
 		if c.r.call < last && slices.ContainsFunc(candidates, seen) {
 			d.pool = append(d.pool, i)
 		}
@@ -104,6 +120,7 @@ func (h *KeyHistory) reduce() int {
 	if len(d.kept) == 1 {
 		what = "this"
 	}
-	h.conclude(d.kept, words, h.name(d.get), h.Calls[d.get].r.result(), what)
+	last := slices.MaxFunc(d.kept, func(a, b int) int { return cmp.Compare(h.Calls[a].r.ret, h.Calls[b].r.ret) })
+	h.conclude(d.kept, words, h.name(last), h.Calls[last].r.result(), what)
 	return cost
 }

@@ -6,28 +6,32 @@ import (
 	"raftarium/kv"
 )
 
-// FuzzView compares view.read with kv.DecodeCommand.
-func FuzzView(f *testing.F) {
+// FuzzDecodedCommand compares decodedCommand.decode with kv.DecodeCommand.
+func FuzzDecodedCommand(f *testing.F) {
 	for _, c := range []kv.Command{
 		{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}},
 		{Client: 1<<32 - 1, Seq: 1<<64 - 1, Op: kv.Op{Kind: kv.Put, Value: "v"}},
 		{Client: 200, Seq: 300, Op: kv.Op{Kind: kv.Append, Key: "key", Value: "value"}},
+		{Client: 1, Seq: 1, Op: swap("x", "old", "new")},
+		{Client: 1, Seq: 2, Op: swap("x", "", ""), Session: 3, Lowest: 1},
 	} {
 		f.Add(c.AppendTo(nil))
 	}
 	f.Add([]byte(""))
+	f.Add([]byte("\x01\x01\x06\x01x\x01y"))
 	f.Add([]byte("\x81\x00\x01\x01\x00\x00"))
 	f.Add([]byte("\x80\x80\x80\x80\x10\x01\x01\x00\x00"))
 	f.Add([]byte("\x01\x01\x02\x01x\x01yz"))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		want, err := kv.DecodeCommand(b)
-		var v view
-		if ok := v.read(b); ok != (err == nil) {
-			t.Fatalf("%x: read says %v, DecodeCommand says %v", b, ok, err)
+		var c decodedCommand
+		if ok := c.decode(b); ok != (err == nil) {
+			t.Fatalf("%x: decode says %v, DecodeCommand says %v", b, ok, err)
 		} else if !ok {
 			return
 		}
-		got := kv.Command{Client: v.client, Seq: v.seq, Op: kv.Op{Kind: v.kind, Key: string(v.key), Value: string(v.value)}}
+		got := kv.Command{Client: c.client, Seq: c.seq, Op: kv.Op{Kind: c.kind, Key: string(c.key), Value: string(c.value)}}
+		got.Session, got.Lowest, got.Op.Old = c.session, c.lowest, string(c.old)
 		if got != want {
 			t.Errorf("%x: read %+v, want %+v", b, got, want)
 		}
