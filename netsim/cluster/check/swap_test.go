@@ -33,7 +33,7 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 	for seed := range uint64(1500) {
 		j := guessedSwaps(rand.New(rand.NewPCG(seed, 3)))
 		h := keyHistory(j, "x")
-		found, _ := explain(j.byKey()[0], finalSteps)
+		found, _ := linearize(j.byKey()[0], finalSteps)
 		want := found == porcupine.Ok
 		if h.Linearizable != map[bool]Answer{true: Yes, false: No}[want] {
 			t.Fatalf("seed %d: porcupine says %s, the ordering %s (%s)", seed, found, h.Linearizable, h.Reason)
@@ -52,11 +52,11 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 		for i, c := range h.Calls {
 			r := *c.r
 			if !slices.Contains(h.Proof, i) {
-				r.ret = unending
+				r.ret = noReturn
 			}
 			relaxed = append(relaxed, &r)
 		}
-		if got, _ := explain(relaxed, finalSteps); got != porcupine.Illegal {
+		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
 			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
 		}
 	}

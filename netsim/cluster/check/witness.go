@@ -35,17 +35,17 @@ const longResult = 4096
 
 // digest returns the hash of a value of a key.
 func (j *Judge) digest(key int, b []byte) digest {
-	var v value
+	var v valueHash
 	if len(b) < longResult {
 		v.write(b)
 		return v.digest()
 	}
 	k := &j.model.keys[key]
-	if k.start == &b[0] && k.seen.n <= uint64(len(b)) {
-		v = k.seen
+	if k.longResultStart == &b[0] && k.longResultHash.n <= uint64(len(b)) {
+		v = k.longResultHash
 	}
 	v.write(b[v.n:])
-	k.start, k.seen = &b[0], v
+	k.longResultStart, k.longResultHash = &b[0], v
 	return v.digest()
 }
 
@@ -55,7 +55,7 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	if c == nil {
 		return
 	}
-	o := c.room(j.cfg.Window)
+	o := c.freeOperation(j.cfg.Window)
 	if o.open || !invocable(op.Kind) {
 		j.checkInvalidInvocation(id, o, op)
 	}
@@ -63,11 +63,11 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	j.operations++
 	c.operations++
 	key := j.model.key(op.Key)
-	*o = operation{number: c.operations, kind: op.Kind, open: true, key: key, value: op.Value, old: op.Old, call: j.tick, callAt: j.now}
+	*o = operation{number: c.operations, kind: op.Kind, open: true, key: key, value: op.Value, old: op.Old, callTick: j.tick, callAt: j.now}
 	if op.Kind == kv.Get {
-		o.first = j.model.keys[key].val.digest()
+		o.valueAtCall = j.model.keys[key].val.digest()
 	}
-	j.count(c, 1)
+	j.addOutstanding(c, 1)
 }
 
 // invocable reports whether the user of a client can invoke a kind of operation.
@@ -77,7 +77,7 @@ func invocable(k kv.Kind) bool { return k == kv.Get || k.Writes() }
 func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
 	if o.open {
 		if !o.stopped {
-			j.fail(Contract, raft.None, "%v was asked for %q while %q is outstanding", id, op, j.asked(o))
+			j.fail(Contract, raft.None, "%v was asked for %q while %q is outstanding", id, op, j.opOf(o))
 		}
 		j.leaveOpen(id, o)
 	}
@@ -86,9 +86,9 @@ func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
 	}
 }
 
-// room returns the place for a client's next operation: that of a finished one, a new
+// freeOperation returns the place for a client's next operation: that of a finished one, a new
 // one, or that of the oldest one if the window is full.
-func (c *client) room(window int) *operation {
+func (c *client) freeOperation(window int) *operation {
 	var oldest *operation
 	for k := range c.ops {
 		o := &c.ops[k]
@@ -106,8 +106,8 @@ func (c *client) room(window int) *operation {
 	return oldest
 }
 
-// returned returns the operation that a result belongs to, or nil.
-func (j *Judge) returned(c *client, r *kv.Result) *operation {
+// operationOfResult returns the operation that a result belongs to, or nil.
+func (j *Judge) operationOfResult(c *client, r *kv.Result) *operation {
 	for k := range c.ops {
 		if o := &c.ops[k]; o.open && (j.cfg.Window == 1 || o.number == c.numberOf(r.Seq)) {
 			return o
@@ -124,14 +124,14 @@ func (j *Judge) ReadsWithoutLog() {
 	}
 }
 
-// saw records the value of a read's key when a command of the read was applied.
-func (o *operation) saw(d digest) {
-	if int(o.seens) == len(o.seen) {
-		o.seen[o.seens-1] = d
+// recordValueAtApply records the value of a read's key when a command of the read was applied.
+func (o *operation) recordValueAtApply(d digest) {
+	if int(o.applyCount) == len(o.valuesAtApply) {
+		o.valuesAtApply[o.applyCount-1] = d
 		return
 	}
-	o.seen[o.seens] = d
-	o.seens++
+	o.valuesAtApply[o.applyCount] = d
+	o.applyCount++
 }
 
 // Returned records that a client received the result of an operation.
@@ -140,57 +140,57 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 	if c == nil || r == nil {
 		return
 	}
-	o := j.returned(c, r)
+	o := j.operationOfResult(c, r)
 	if o == nil {
 		j.fail(Contract, raft.None, "%v reported a result with no operation outstanding", id)
 		return
 	}
 	if r.Expired {
-		c.waiting.expired(o, j.now)
+		c.wait.expired(o, j.now)
 		j.expired(id, o)
 		return
 	}
-	j.served(c)
+	j.recordServed(c)
 	j.tick++
 	var out digest
 	suspect := false // the result may be stale, or a second comparison
 	if o.kind == kv.Get {
 		out = j.digest(o.key, r.Value)
-		ok := out == o.first || out == j.model.keys[o.key].val.digest()
-		for k := 0; k < int(o.seens) && !ok; k++ {
-			ok = out == o.seen[k]
+		ok := out == o.valueAtCall || out == j.model.keys[o.key].val.digest()
+		for k := 0; k < int(o.applyCount) && !ok; k++ {
+			ok = out == o.valuesAtApply[k]
 		}
-		ok = ok || j.model.held(o.key, out, o.call)
+		ok = ok || j.model.hadValue(o.key, out, o.callTick)
 		suspect = !ok && j.model.versions != nil
 		if !ok {
-			j.reject(o.key)
-			j.doubted(o, r.Value)
+			j.rejectKey(o.key)
+			j.keepRejectedResult(o, r.Value)
 		}
-	} else if !c.taken.has(o.number) {
+	} else if !c.executed.has(o.number) {
 		j.notApplied(id, c, o)
 	} else if o.kind == kv.CompareAndSwap && r.Swapped != o.swapped {
-		j.reject(o.key)
+		j.rejectKey(o.key)
 		suspect = true
 	}
 	o.open = false
-	if j.remembers(o, false) {
+	if j.keepsInHistory(o, false) {
 		rec := j.history.next() // its memory is new, because the history only grows
 		rec.client, rec.number, rec.kind, rec.key, rec.value = id, o.number, o.kind, int32(o.key), o.value
-		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.call, j.tick, o.callAt, j.now, j.event
-		rec.out, rec.took, rec.tookAt = out, o.took, o.tookAt
+		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.callTick, j.tick, o.callAt, j.now, j.event
+		rec.resultDigest, rec.appliedTick, rec.appliedAt = out, o.appliedTick, o.appliedAt
 		if o.kind == kv.CompareAndSwap {
 			rec.old, rec.swapped = o.old, r.Swapped
 		}
 		if o.kind == kv.Get {
-			rec.preview(r.Value)
+			rec.setTail(r.Value)
 		}
 	}
-	if j.cfg.KeepHistory && suspect && !j.notLinear {
-		j.searchNow(o.key)
+	if j.cfg.KeepHistory && suspect && !j.notLinearizable {
+		j.searchEarly(o.key)
 	}
 	if !o.stopped {
-		j.advanced()
-		j.count(c, -1)
+		j.recordProgress()
+		j.addOutstanding(c, -1)
 	}
 }
 
@@ -202,16 +202,16 @@ func (j *Judge) notApplied(id kv.ClientID, c *client, o *operation) {
 			by |= 1 << i
 		}
 	}
-	c.missed = append(c.missed, missed{o.number, j.asked(o), j.now, j.event, by})
-	j.reject(o.key)
-	if !j.model.blind {
-		j.fail(AckDurable, raft.None, "%v was told that %s is done, %s", id, quoted(j.asked(o)), j.lacking(by, "no server has applied it"))
+	c.unappliedWrites = append(c.unappliedWrites, unappliedWrite{o.number, j.opOf(o), j.now, j.event, by})
+	j.rejectKey(o.key)
+	if !j.model.unknownEffect {
+		j.fail(AckDurable, raft.None, "%v was told that %s is done, %s", id, opText(j.opOf(o)), j.missingWriteText(by, "no server has applied it"))
 	}
 }
 
-// lacking returns the clause for a write that the model lacks. by is the set of servers that are
+// missingWriteText returns the clause for a write that the model lacks. by is the set of servers that are
 // known to have applied it. never is the clause if no server can have done so.
-func (j *Judge) lacking(by uint32, never string) string {
+func (j *Judge) missingWriteText(by uint32, never string) string {
 	const lacks = "but it has no effect in the entries that were applied first"
 	switch {
 	case by != 0:
@@ -226,12 +226,12 @@ func (j *Judge) lacking(by uint32, never string) string {
 // effect is unknown, so it stays pending.
 func (j *Judge) expired(id kv.ClientID, o *operation) {
 	if j.cfg.Sessions == 0 || j.sessions.has(o.session) {
-		j.fail(Contract, raft.None, "%v reported that the session of %s has expired, but it has not", id, quoted(j.asked(o)))
+		j.fail(Contract, raft.None, "%v reported that the session of %s has expired, but it has not", id, opText(j.opOf(o)))
 	}
 	o.open = false
 	j.leaveOpen(id, o)
 	if !o.stopped {
-		j.advanced()
+		j.recordProgress()
 	}
 }
 
@@ -244,32 +244,32 @@ func (j *Judge) Stopped(id kv.ClientID) {
 	for k := range c.ops {
 		if o := &c.ops[k]; o.open && !o.stopped {
 			o.stopped = true
-			j.count(c, -1)
+			j.addOutstanding(c, -1)
 		}
 	}
 }
 
 // leaveOpen records an operation that will not return.
 func (j *Judge) leaveOpen(id kv.ClientID, o *operation) {
-	if j.remembers(o, true) {
+	if j.keepsInHistory(o, true) {
 		j.history.add(pendingRecord(id, o))
 	}
 	if !o.stopped {
-		j.count(&j.clients[id-1], -1)
+		j.addOutstanding(&j.clients[id-1], -1)
 	}
 }
 
-// remembers reports whether the history stores a finished or pending operation. If a key
+// keepsInHistory reports whether the history stores a finished or pending operation. If a key
 // has more operations than a search accepts, later ones cannot change the verdict,
 // because the second check covers only the first ones.
-func (j *Judge) remembers(o *operation, pending bool) bool {
+func (j *Judge) keepsInHistory(o *operation, pending bool) bool {
 	k := &j.model.keys[o.key]
-	if !j.cfg.KeepHistory || k.full > 0 && o.call > k.full {
+	if !j.cfg.KeepHistory || k.fullAtTick > 0 && o.callTick > k.fullAtTick {
 		return false
 	}
 	if !pending || o.kind != kv.Get {
-		if k.kept++; k.kept > maxKeyOperations && k.full == 0 {
-			k.full = j.tick
+		if k.records++; k.records > maxKeyOperations && k.fullAtTick == 0 {
+			k.fullAtTick = j.tick
 		}
 	}
 	return true
@@ -278,25 +278,25 @@ func (j *Judge) remembers(o *operation, pending bool) bool {
 func pendingRecord(id kv.ClientID, o *operation) record {
 	return record{
 		client: id, number: o.number, kind: o.kind, key: int32(o.key), value: o.value, old: o.old, swapped: o.swapped,
-		call: o.call, ret: unending, callAt: o.callAt, retAt: never, took: o.took, tookAt: o.tookAt,
+		call: o.callTick, ret: noReturn, callAt: o.callAt, retAt: never, appliedTick: o.appliedTick, appliedAt: o.appliedAt,
 	}
 }
 
-// reject records that the witness does not accept a key.
-func (j *Judge) reject(key int) {
-	if k := &j.model.keys[key]; !k.open {
-		k.open = true
-		j.model.openKeys++
+// rejectKey records that the witness does not accept a key.
+func (j *Judge) rejectKey(key int) {
+	if k := &j.model.keys[key]; !k.rejected {
+		k.rejected = true
+		j.model.rejectedKeys++
 	}
 }
 
 // record is an operation in the history.
 type record struct {
-	client kv.ClientID
-	number uint32
-	key    int32
-	kind   kv.Kind
-	tails  uint8 // number of bytes used in tail
+	client  kv.ClientID
+	number  uint32
+	key     int32
+	kind    kv.Kind
+	tailLen uint8 // number of bytes used in tail
 	// swapped is the result of a CompareAndSwap: the client's, or the model's if it is pending.
 	swapped    bool
 	value, old string
@@ -304,16 +304,16 @@ type record struct {
 	call, ret     uint64
 	callAt, retAt netsim.Time
 	event         netsim.EventID // event of the return
-	out           digest         // result of a read
+	resultDigest  digest         // result of a read
 	tail          [24]byte       // end of a read's result
-	took          uint64         // see operation
-	tookAt        netsim.Time
+	appliedTick   uint64         // see operation
+	appliedAt     netsim.Time
 }
 
-// unending is the ret of an operation without a result.
-const unending = 1<<63 - 1
+// noReturn is the ret of an operation without a result.
+const noReturn = 1<<63 - 1
 
-func (r *record) pending() bool { return r.ret == unending }
+func (r *record) pending() bool { return r.ret == noReturn }
 
 // reads reports whether the operation leaves the value unchanged in every order: it is a Get, or a
 // CompareAndSwap that has failed.
@@ -325,16 +325,18 @@ func (r *record) reads() bool {
 func (r *record) replaces() bool { return r.kind != kv.Append && !r.reads() }
 
 // applied reports whether the operation took effect in the log. A failed comparison does not count.
-func (r *record) applied() bool { return r.took != 0 && (r.kind != kv.CompareAndSwap || r.swapped) }
+func (r *record) applied() bool {
+	return r.appliedTick != 0 && (r.kind != kv.CompareAndSwap || r.swapped)
+}
 
 // op returns the operation on a key of this name.
 func (r *record) op(key string) kv.Op {
 	return kv.Op{Kind: r.kind, Key: key, Value: r.value, Old: r.old}
 }
 
-func (r *record) preview(b []byte) {
+func (r *record) setTail(b []byte) {
 	if len(b) > len(r.tail) {
 		b = b[len(b)-len(r.tail):]
 	}
-	r.tails = uint8(copy(r.tail[:], b))
+	r.tailLen = uint8(copy(r.tail[:], b))
 }
