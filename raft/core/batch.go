@@ -5,11 +5,11 @@ import "raftarium/raft"
 // Batching and pipelining (dissertation, 10.2.2) save messages and writes. Safety does not
 // depend on them.
 
-// gathers reports whether the waiting entries for a follower should wait longer, because
+// waitsForBatch reports whether the waiting entries for a follower should wait longer, because
 // an append is in flight and they are few. They then share a message, a write and a reply
 // with later entries. If they fill an append, the leader sends them before the reply
 // arrives (pipelining, dissertation, 10.2.2).
-func (n *Node) gathers(p *progress) bool {
+func (n *Node) waitsForBatch(p *progress) bool {
 	last := n.log.last()
 	if p.state != raft.PeerReplicate || p.next <= n.log.floor || last-p.next >= minBatch-1 {
 		return false
@@ -18,22 +18,22 @@ func (n *Node) gathers(p *progress) bool {
 	return fits && n.on(gatherSmallAppends)
 }
 
-// allGather reports whether new entries wait for every follower. Then they also wait for
+// allWaitForBatch reports whether new entries wait for every follower. Then they also wait for
 // the leader's disk, and share one write when the next append leaves. This delays no
 // commit, because a commit needs a follower, unless this server alone is a majority.
-func (n *Node) allGather() bool {
+func (n *Node) allWaitForBatch() bool {
 	var checked raft.Index // followers with the same next index wait for the same entries
 	for i := range n.peers {
 		if i == n.self {
 			continue
 		}
 		p := &n.peers[i]
-		if p.inFlight == 0 || p.state != raft.PeerReplicate || p.next != checked && !n.gathers(p) {
+		if p.inFlight == 0 || p.state != raft.PeerReplicate || p.next != checked && !n.waitsForBatch(p) {
 			return false
 		}
 		checked = p.next
 	}
-	return !n.isQuorum(only(n.self))
+	return !n.isQuorum(setOf(n.self))
 }
 
 // fitsOneAppend reports whether the bytes of all entries from lo on certainly fit into one

@@ -11,11 +11,11 @@ import (
 // (dissertation, 4.1). Otherwise there are two entries, with joint consensus in between
 // (§6).
 
-// change is a leader's membership change until its final answer. It ends when the leader
+// membershipChange is a leader's membership change until its final answer. It ends when the leader
 // steps down.
-type change struct {
-	open   bool
-	handle raft.Handle
+type membershipChange struct {
+	inProgress bool
+	handle     raft.Handle
 }
 
 // changeMembership handles a request to change the membership. The leader accepts it only
@@ -24,7 +24,7 @@ func (n *Node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
 	answer := raft.Answer{Handle: ev.Handle, Leader: n.leader}
 	latest := &n.configs[len(n.configs)-1]
 	next := raft.Config{Voters: ev.Voters, Learners: ev.Learners}
-	if differ(latest.config.Voters, next.Voters) > 1 && n.on(jointConsensus) || ev.Joint {
+	if countChanged(latest.config.Voters, next.Voters) > 1 && n.on(jointConsensus) || ev.Joint {
 		next.Outgoing = latest.config.Voters
 	}
 	switch {
@@ -32,16 +32,16 @@ func (n *Node) changeMembership(ev *raft.ChangeMembership, out *raft.Effects) {
 		answer.Outcome = raft.NotLeader
 	case next.Check() != nil:
 		answer.Outcome = raft.Invalid
-	case n.handover.to != raft.None || n.changing() && n.on(oneChangeAtATime):
+	case n.transfer.to != raft.None || n.changing() && n.on(oneChangeAtATime):
 		answer.Outcome = raft.Busy
 	case n.log.term(n.commit) != n.term && n.on(changeInOwnTerm):
 		answer.Outcome = raft.Busy
 	case slices.Equal(next.Voters, latest.config.Voters) && slices.Equal(next.Learners, latest.config.Learners):
 		answer.Outcome = raft.Done
-	case !n.isSafe(&next, ev.Force, &answer):
+	case !n.staysAvailable(&next, ev.Force, &answer):
 	default:
 		n.endChange(n.id, out) // a change can be open here only without oneChangeAtATime
-		n.change = change{open: true, handle: ev.Handle}
+		n.change = membershipChange{inProgress: true, handle: ev.Handle}
 		answer.Outcome, answer.Leader = raft.Accepted, raft.None
 		answer.Index, answer.Term = n.log.last()+1, n.term
 		out.Answers = append(out.Answers, answer)
@@ -58,8 +58,8 @@ func (n *Node) changing() bool {
 	return latest.index > n.commit || len(latest.config.Outgoing) > 0
 }
 
-// differ returns the number of servers that are in only one of two lists.
-func differ(a, b []raft.ID) int {
+// countChanged returns the number of servers that are in only one of two lists.
+func countChanged(a, b []raft.ID) int {
 	count := 0
 	for _, id := range a {
 		if !slices.Contains(b, id) {
@@ -74,13 +74,13 @@ func differ(a, b []raft.ID) int {
 	return count
 }
 
-// isSafe reports whether the cluster can still commit entries with configuration c. If
+// staysAvailable reports whether the cluster can still commit entries with configuration c. If
 // not, it sets the outcome of the answer. All new voters must be learners that have
 // caught up: "Raft introduces an additional phase before the configuration change, in
 // which a new server joins the cluster as a non-voting member" (dissertation, 4.2.1). A
 // quorum of c must also reply. A forced change only requires that the new voters are
 // learners.
-func (n *Node) isSafe(c *raft.Config, forced bool, answer *raft.Answer) bool {
+func (n *Node) staysAvailable(c *raft.Config, forced bool, answer *raft.Answer) bool {
 	outcome := raft.Done
 	if !slices.Equal(c.Voters, n.configs[len(n.configs)-1].config.Voters) && !n.quorumReplies(c) {
 		outcome = raft.NoQuorum
@@ -109,7 +109,7 @@ func (n *Node) quorumReplies(c *raft.Config) bool {
 	majority := func(voters []raft.ID) bool {
 		replies := 0
 		for _, id := range voters {
-			if at, member := n.place(id); member && n.stores(at) {
+			if at, member := n.place(id); member && n.canStore(at) {
 				replies++
 			}
 		}
@@ -120,15 +120,17 @@ func (n *Node) quorumReplies(c *raft.Config) bool {
 
 // appendConfig appends a configuration to the log, which puts it in force.
 func (n *Node) appendConfig(c *raft.Config, out *raft.Effects) {
-	n.add(raft.EntryConfig, c.AppendTo(nil))
+	n.appendEntry(raft.EntryConfig, c.AppendTo(nil))
 	n.noteConfigs(n.log.between(n.log.last(), n.log.last()))
-	n.refresh()
-	n.disk.dirty = true
-	n.appended(out)
+	n.adoptLatestConfig()
+	n.disk.logDirty = true
+	n.saveAndReplicate(out)
 }
 
-// concluding reports whether a leader has a membership change to conclude.
-func (n *Node) concluding() bool { return n.outgoing != 0 || n.change.open || !n.isVoter(n.self) }
+// hasChangeToConclude reports whether a leader has a membership change to conclude.
+func (n *Node) hasChangeToConclude() bool {
+	return n.outgoing != 0 || n.change.inProgress || !n.isVoter(n.self)
+}
 
 // concludeChange takes the next step of a change once the latest configuration is
 // committed. After a joint configuration, the leader appends the new one. After the new
@@ -144,11 +146,11 @@ func (n *Node) concludeChange(out *raft.Effects) {
 		}
 		return
 	}
-	if n.change.open {
+	if n.change.inProgress {
 		out.Answers = append(out.Answers, raft.Answer{
 			Handle: n.change.handle, Outcome: raft.Done, Index: latest.index, Term: n.term, Leader: n.id,
 		})
-		n.change = change{}
+		n.change = membershipChange{}
 	}
 	// "A leader that is removed from the configuration steps down once the Cnew entry is
 	// committed" (dissertation, 4.2.2). Its last heartbeat announces that commit.
@@ -161,8 +163,8 @@ func (n *Node) concludeChange(out *raft.Effects) {
 // endChange answers an open change with Lost, because this server no longer learns its
 // result.
 func (n *Node) endChange(leader raft.ID, out *raft.Effects) {
-	if n.change.open {
+	if n.change.inProgress {
 		out.Answers = append(out.Answers, raft.Answer{Handle: n.change.handle, Outcome: raft.Lost, Leader: leader})
-		n.change = change{}
+		n.change = membershipChange{}
 	}
 }

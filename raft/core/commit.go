@@ -28,7 +28,7 @@ func (n *Node) advanceCommit(out *raft.Effects) {
 // form the majority (dissertation, 10.2.1).
 func (n *Node) ownMatch() raft.Index {
 	if n.on(leaderCountsOwnDisk) {
-		return n.disk.durable
+		return n.disk.durableUpTo
 	}
 	return n.log.last()
 }
@@ -50,7 +50,7 @@ func (n *Node) followCommit(leaderCommit, lastNew raft.Index, out *raft.Effects)
 
 // apply applies the newly committed entries: "If commitIndex > lastApplied: increment
 // lastApplied, apply log[lastApplied] to state machine" (Figure 2, rules for all
-// servers). It also drops the committed proposals from n.open, because they can no longer
+// servers). It also drops the committed proposals from n.proposals, because they can no longer
 // be overwritten.
 func (n *Node) apply(out *raft.Effects) {
 	for n.applied < n.commit {
@@ -65,9 +65,9 @@ func (n *Node) apply(out *raft.Effects) {
 	if n.role != raft.Leader {
 		return
 	}
-	settled, open := 0, n.open.live()
+	settled, open := 0, n.proposals.all()
 	for settled < len(open) && open[settled].index <= n.commit {
 		settled++
 	}
-	n.open.drop(settled)
+	n.proposals.drop(settled)
 }

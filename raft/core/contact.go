@@ -8,38 +8,38 @@ import "raftarium/raft"
 
 // heardFromLeader records a message from the current leader.
 func (n *Node) heardFromLeader(out *raft.Effects) {
-	n.heard = true
-	setTimer(out, exactly(raft.TimerStickiness, n.timing.ElectionMin))
+	n.heardLeader = true
+	setTimer(out, fixedTimer(raft.TimerStickiness, n.timing.ElectionMin))
 }
 
-// sticks reports whether this server ignores vote requests: "if a server receives a
+// ignoresVoteRequests reports whether this server ignores vote requests: "if a server receives a
 // RequestVote request within the minimum election timeout of hearing from a current
 // leader, it does not update its term or grant its vote" (dissertation, 4.2.3). A leader
 // always hears from itself.
-func (n *Node) sticks() bool {
-	return (n.heard || n.role == raft.Leader) && n.usesStickiness()
+func (n *Node) ignoresVoteRequests() bool {
+	return (n.heardLeader || n.role == raft.Leader) && n.usesStickiness()
 }
 
 // usesStickiness reports whether servers stick to their leader at all. Leases depend on this too.
 func (n *Node) usesStickiness() bool { return n.on(leaderStickiness) }
 
-// abstain makes a restarted server behave as if it had just heard from a leader, because
+// abstainFromVoting makes a restarted server behave as if it had just heard from a leader, because
 // it cannot know whether it did before the crash. Its vote could otherwise depose a
 // leader that still holds a lease. A server in term 0 has never heard from one.
-func (n *Node) abstain(out *raft.Effects) {
+func (n *Node) abstainFromVoting(out *raft.Effects) {
 	if n.term > 0 && n.on(abstainAfterRestart) {
 		n.heardFromLeader(out)
 	}
 }
 
-// answered records a reply from a follower in this leader's term.
-func (n *Node) answered(from int, term raft.Term, round uint64, out *raft.Effects) {
+// recordReply records a reply from a follower in this leader's term.
+func (n *Node) recordReply(from int, term raft.Term, round uint64, out *raft.Effects) {
 	if term != n.term {
 		return
 	}
 	p := &n.peers[from]
 	p.active = true
-	if round > p.round && round <= n.reading.round {
+	if round > p.round && round <= n.reads.round {
 		p.round = round
 		n.confirmRounds(out)
 	}
@@ -52,41 +52,41 @@ func (n *Node) answered(from int, term raft.Term, round uint64, out *raft.Effect
 // Only servers that can store entries count. Otherwise a leader that cannot commit would
 // keep its followers from electing one that can. A single voter has no such successor.
 func (n *Node) checkQuorum(diskFull bool, out *raft.Effects) {
-	active := only(n.self)
-	if diskFull && n.disk.done < n.disk.last && !n.isQuorum(active) {
+	active := setOf(n.self)
+	if diskFull && n.disk.durableSeq < n.disk.lastSeq && !n.isQuorum(active) {
 		active = 0
 	}
 	for i := range n.peers {
 		p := &n.peers[i]
 		if p.active {
-			active |= only(i)
+			active |= setOf(i)
 		}
-		p.newRound(n.log.last())
+		p.newCatchUpRound(n.log.last())
 	}
 	if !n.isQuorum(active) && n.on(checkQuorum) {
 		n.becomeFollower(raft.None, out)
 		return
 	}
 	n.setQuorumTimer(out)
-	if n.disk.done < n.disk.last {
-		n.disk.writing.grow()
+	if n.disk.durableSeq < n.disk.lastSeq {
+		n.disk.writeAge.grow()
 	}
-	if n.isQuorum(active) && !n.quorumStores() {
+	if n.isQuorum(active) && !n.quorumCanStore() {
 		n.yield(out)
 	}
 }
 
-// withhold makes the replies of a follower with a full disk wait for all its Saves, so that
+// holdRepliesUntilSaved makes the replies of a follower with a full disk wait for all its Saves, so that
 // its leader does not count it towards a quorum.
-func (n *Node) withhold(replies []raft.Send) {
+func (n *Node) holdRepliesUntilSaved(replies []raft.Send) {
 	if n.role != raft.Follower {
 		return
 	}
 	for i := range replies {
-		replies[i].After = n.after(n.disk.last)
+		replies[i].After = n.afterSave(n.disk.lastSeq)
 	}
 }
 
 func (n *Node) setQuorumTimer(out *raft.Effects) {
-	setTimer(out, exactly(raft.TimerQuorum, n.timing.ElectionMax))
+	setTimer(out, fixedTimer(raft.TimerQuorum, n.timing.ElectionMax))
 }

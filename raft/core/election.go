@@ -29,7 +29,7 @@ func (n *Node) electionTimeout(out *raft.Effects) {
 func (n *Node) startElection(transfer bool, out *raft.Effects) {
 	n.term++
 	n.role, n.leader = raft.Candidate, raft.None
-	n.vote, n.votes, n.preVotes = n.id, only(n.self), 0
+	n.vote, n.votes, n.preVotes = n.id, setOf(n.self), 0
 	n.setElectionTimer(out)
 	n.save(out)
 	for i, to := range n.servers {
@@ -93,7 +93,7 @@ func (n *Node) handleRequestVoteReply(from int, m *raft.RequestVoteReply, out *r
 	if m.Term != n.term && n.on(votesCountForTheirTerm) {
 		return
 	}
-	n.votes |= only(from)
+	n.votes |= setOf(from)
 	n.countVotes(out)
 }
 
@@ -109,20 +109,20 @@ func (n *Node) countVotes(out *raft.Effects) {
 // each follower to the index after its own log and the match index to 0. It sends the first
 // messages immediately, which prevents new elections.
 func (n *Node) becomeLeader(out *raft.Effects) {
-	n.reading.start = n.log.last()
+	n.reads.lastAtElection = n.log.last()
 	n.uncommitted = n.log.bytesAfter(n.commit)
 	for i := range n.peers {
-		n.peers[i] = newProgress(n.log.last(), n.votes&only(i) != 0)
+		n.peers[i] = newProgress(n.log.last(), n.votes&setOf(i) != 0)
 	}
-	n.role, n.leader, n.votes, n.preVotes, n.filled = raft.Leader, n.id, 0, 0, 0
+	n.role, n.leader, n.votes, n.preVotes, n.sentEntries = raft.Leader, n.id, 0, 0, 0
 	setTimer(out, raft.Timer{Key: raft.TimerElection, Cancel: true})
 	n.setQuorumTimer(out)
 	if !n.on(leaderNoop) {
 		n.heartbeat(out)
 		return
 	}
-	n.add(raft.EntryNoOp, nil)
-	n.disk.dirty = true
+	n.appendEntry(raft.EntryNoOp, nil)
+	n.disk.logDirty = true
 	n.setHeartbeatTimer(out)
-	n.appended(out)
+	n.saveAndReplicate(out)
 }

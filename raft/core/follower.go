@@ -10,17 +10,17 @@ func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, diskSl
 		if n.role != raft.Leader && !n.on(staleAppendsKeepTimer) {
 			n.setElectionTimer(out)
 		}
-		n.refuse(leader, m, out)
+		n.rejectAppend(leader, m, out)
 		return
 	}
-	n.recognize(leader, out)
-	if !n.holdsPrevious(m) {
+	n.followLeader(leader, out)
+	if !n.matchesPrevEntry(m) {
 		// 2. Reply false if log doesn't contain an entry at prevLogIndex whose term
 		// matches prevLogTerm (§5.3).
-		n.refuse(leader, m, out)
+		n.rejectAppend(leader, m, out)
 		return
 	}
-	n.store(m)
+	n.storeEntries(m)
 	n.save(out)
 	lastNew := m.PrevIndex + raft.Index(len(m.Entries))
 	n.followCommit(m.Commit, lastNew, out)
@@ -35,9 +35,9 @@ func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, diskSl
 	})
 }
 
-// recognize accepts the sender as the leader of this term: "If AppendEntries RPC received
+// followLeader accepts the sender as the leader of this term: "If AppendEntries RPC received
 // from new leader: convert to follower" (Figure 2, rules for candidates).
-func (n *Node) recognize(leader raft.ID, out *raft.Effects) {
+func (n *Node) followLeader(leader raft.ID, out *raft.Effects) {
 	if n.role != raft.Follower {
 		n.becomeFollower(leader, out)
 	}
@@ -49,21 +49,21 @@ func (n *Node) recognize(leader raft.ID, out *raft.Effects) {
 	}
 }
 
-// holdsPrevious implements the consistency check (§5.3). It is the induction step of log
+// matchesPrevEntry implements the consistency check (§5.3). It is the induction step of log
 // matching: if the logs match up to PrevIndex, they still match after the new entries are
 // stored.
-func (n *Node) holdsPrevious(m *raft.AppendEntries) bool {
+func (n *Node) matchesPrevEntry(m *raft.AppendEntries) bool {
 	if !n.on(appendConsistencyCheck) {
 		// Even without the check, a log must have no gap.
 		return len(m.Entries) == 0 || m.PrevIndex <= n.log.last()
 	}
 	// A snapshot covers only committed entries, which are equal on all servers.
-	return m.PrevIndex < n.log.base || n.log.holds(m.PrevIndex, m.PrevTerm)
+	return m.PrevIndex < n.log.base || n.log.hasEntry(m.PrevIndex, m.PrevTerm)
 }
 
-// refuse rejects an AppendEntries. The reply describes this server's log at PrevIndex, so
+// rejectAppend rejects an AppendEntries. The reply describes this server's log at PrevIndex, so
 // that the leader can skip a whole term (end of §5.3).
-func (n *Node) refuse(leader raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+func (n *Node) rejectAppend(leader raft.ID, m *raft.AppendEntries, out *raft.Effects) {
 	n.save(out)
 	reply := raft.AppendEntriesReply{
 		Term: n.term, Index: m.PrevIndex, Round: m.Round,
@@ -75,18 +75,18 @@ func (n *Node) refuse(leader raft.ID, m *raft.AppendEntries, out *raft.Effects) 
 	out.SendAppendEntriesReply(leader, n.afterState(), reply)
 }
 
-// store adds the entries of a message to the log: "3. If an existing entry conflicts with
+// storeEntries adds the entries of a message to the log: "3. If an existing entry conflicts with
 // a new one (same index but different terms), delete the existing entry and all that
 // follow it (§5.3). 4. Append any new entries not already in the log."
-func (n *Node) store(m *raft.AppendEntries) {
+func (n *Node) storeEntries(m *raft.AppendEntries) {
 	at, entries := m.PrevIndex+1, m.Entries
 	if at > n.log.last() {
-		n.extend(entries)
+		n.extendLog(entries)
 		return
 	}
 	if n.on(truncateOnlyOnConflict) {
 		// A delayed message may end before the log does. The later entries must stay.
-		known := n.present(entries)
+		known := n.countKnown(entries)
 		if known == len(entries) {
 			return
 		}
@@ -105,28 +105,28 @@ func (n *Node) store(m *raft.AppendEntries) {
 			entries = entries[min(int(last-at)+1, len(entries)):]
 		}
 	}
-	n.extend(entries)
+	n.extendLog(entries)
 }
 
-// extend appends entries after the end of the log.
-func (n *Node) extend(entries []raft.Entry) {
+// extendLog appends entries after the end of the log.
+func (n *Node) extendLog(entries []raft.Entry) {
 	if len(entries) > 0 {
 		n.log.append(entries...)
 		n.noteConfigs(entries)
-		n.disk.dirty = true
+		n.disk.logDirty = true
 	}
 }
 
-// present returns how many of the entries, from the first on, the log already contains,
+// countKnown returns how many of the entries, from the first on, the log already contains,
 // with the same index and term. The log also contains all entries that its snapshot
 // covers.
-func (n *Node) present(entries []raft.Entry) int {
+func (n *Node) countKnown(entries []raft.Entry) int {
 	for k := range entries {
 		i := entries[k].Index
 		if i < n.log.base && n.on(compactedPrefixMatches) {
 			continue
 		}
-		if !n.log.holds(i, entries[k].Term) {
+		if !n.log.hasEntry(i, entries[k].Term) {
 			return k
 		}
 	}

@@ -15,11 +15,11 @@ func (n *Node) Clone() raft.Machine {
 	c.log = n.log.clone()
 	c.disk.pending = n.disk.pending.clone()
 	c.peers = slices.Clone(n.peers)
-	c.open = n.open.clone()
+	c.proposals = n.proposals.clone()
 	c.configs = slices.Clip(n.configs)
 	c.incoming.data = slices.Clip(n.incoming.data)
 	c.incoming.early = slices.Clone(n.incoming.early)
-	c.reading.waiting = n.reading.waiting.clone()
+	c.reads.waiting = n.reads.waiting.clone()
 	return &c
 }
 
@@ -48,7 +48,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.limits.Batch))
 	num(uint64(n.limits.Uncommitted))
 	num(uint64(n.limits.Chunk))
-	b = n.off.AppendState(b)
+	b = n.rulesOff.AppendState(b)
 
 	num(uint64(n.term))
 	num(uint64(n.vote))
@@ -66,17 +66,17 @@ func (n *Node) AppendState(b []byte) []byte {
 
 	num(uint64(n.disk.state.Term))
 	num(uint64(n.disk.state.Vote))
-	num(uint64(n.disk.stateIn))
-	flag(n.disk.behind)
-	flag(n.disk.dirty)
-	flag(n.disk.waiting)
-	num(uint64(n.disk.same))
-	num(uint64(n.disk.durable))
-	num(uint64(n.disk.last))
-	num(uint64(n.disk.done))
-	num(uint64(n.disk.writing))
-	num(uint64(len(n.disk.pending.live())))
-	for _, w := range n.disk.pending.live() {
+	num(uint64(n.disk.stateSeq))
+	flag(n.disk.snapshotDirty)
+	flag(n.disk.logDirty)
+	flag(n.disk.logDeferred)
+	num(uint64(n.disk.requestedUpTo))
+	num(uint64(n.disk.durableUpTo))
+	num(uint64(n.disk.lastSeq))
+	num(uint64(n.disk.durableSeq))
+	num(uint64(n.disk.writeAge))
+	num(uint64(len(n.disk.pending.all())))
+	for _, w := range n.disk.pending.all() {
 		num(uint64(w.seq))
 		num(uint64(w.upTo))
 		flag(w.quiet)
@@ -86,7 +86,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.leader))
 	num(uint64(n.commit))
 	num(uint64(n.applied))
-	num(uint64(n.incoming.from))
+	num(uint64(n.incoming.senderTerm))
 	num(uint64(n.incoming.index))
 	num(uint64(n.incoming.term))
 	b = n.incoming.config.AppendTo(b)
@@ -101,56 +101,56 @@ func (n *Node) AppendState(b []byte) []byte {
 	}
 	num(uint64(n.votes))
 	num(uint64(n.preVotes))
-	flag(n.heard)
+	flag(n.heardLeader)
 	for i := range n.peers {
 		p := &n.peers[i]
 		num(uint64(p.match))
 		num(uint64(p.next))
 		num(uint64(p.state))
 		flag(p.active)
-		flag(p.before)
-		flag(p.fresh)
-		flag(p.level)
-		num(uint64(p.goal))
+		flag(p.activeLastInterval)
+		flag(p.firstInterval)
+		flag(p.reachedLastGoal)
+		num(uint64(p.catchUpGoal))
 		num(p.round)
-		num(uint64(p.writing))
+		num(uint64(p.writeAge))
 		num(uint64(p.inFlight))
-		for _, last := range p.flight[:p.inFlight] {
+		for _, last := range p.inFlightEnds[:p.inFlight] {
 			num(uint64(last))
 		}
 		flag(p.snapshot == n.snapshot)
 		if p.snapshot != n.snapshot {
 			b = appendSnapshot(b, p.snapshot)
 		}
-		num(p.offset)
-		num(p.ahead)
-		num(p.overdue)
-		num(p.sentIn)
+		num(p.ackedBytes)
+		num(p.sentBytes)
+		num(p.overdueBytes)
+		num(p.chunkRound)
 	}
-	num(uint64(n.filled))
+	num(uint64(n.sentEntries))
 	num(uint64(n.uncommitted))
-	num(uint64(n.yielding))
-	flag(n.change.open)
+	num(uint64(n.yieldsLeft))
+	flag(n.change.inProgress)
 	num(uint64(n.change.handle))
-	num(uint64(n.handover.to))
-	num(uint64(n.handover.handle))
-	flag(n.handover.asked)
-	num(uint64(n.reading.start))
-	num(n.reading.round)
-	num(n.reading.confirmed)
-	flag(n.reading.leasing)
-	flag(n.reading.ended)
-	for _, round := range n.reading.leases {
+	num(uint64(n.transfer.to))
+	num(uint64(n.transfer.handle))
+	flag(n.transfer.sentTimeoutNow)
+	num(uint64(n.reads.lastAtElection))
+	num(n.reads.round)
+	num(n.reads.confirmed)
+	flag(n.reads.measuresLeases)
+	flag(n.reads.leasesRevoked)
+	for _, round := range n.reads.leaseRounds {
 		num(round)
 	}
-	num(uint64(len(n.reading.waiting.live())))
-	for _, r := range n.reading.waiting.live() {
+	num(uint64(len(n.reads.waiting.all())))
+	for _, r := range n.reads.waiting.all() {
 		num(uint64(r.handle))
 		num(uint64(r.index))
 		num(r.round)
 	}
-	num(uint64(len(n.open.live())))
-	for _, p := range n.open.live() {
+	num(uint64(len(n.proposals.all())))
+	for _, p := range n.proposals.all() {
 		num(uint64(p.index))
 		num(uint64(p.handle))
 	}
@@ -188,11 +188,11 @@ func (n *Node) Inspect(st *raft.Status) {
 	}
 	st.Snapshot.Index, st.Snapshot.Term, st.Snapshot.Size = 0, 0, 0
 	st.Incoming.Index, st.Incoming.Term, st.Incoming.Size, st.Have = 0, 0, 0, 0
-	st.Sticky = n.sticks()
-	st.LastSave, st.DurableSave = n.disk.last, n.disk.done
+	st.Sticky = n.ignoresVoteRequests()
+	st.LastSave, st.DurableSave = n.disk.lastSeq, n.disk.durableSeq
 	st.Uncommitted, st.UncommittedLimit, st.Window = n.uncommitted, n.limits.Uncommitted, window
-	st.Transferee, st.Yielding = n.handover.to, n.yielding > 0
-	at := n.inForce()
+	st.Transferee, st.Yielding = n.transfer.to, n.yieldsLeft > 0
+	at := n.configInForce()
 	st.ConfigIndex, st.Quorum = at.index, raft.Quorum(bits.OnesCount32(n.voters))
 	st.Config.Voters = at.config.Voters
 	st.Config.Outgoing = at.config.Outgoing
@@ -205,14 +205,14 @@ func (n *Node) Inspect(st *raft.Status) {
 	if n.role == raft.Leader {
 		n.inspectLeader(st)
 	}
-	if uint64(n.votes|n.preVotes)|uint64(n.incoming.index) != 0 || !n.off.AllOn() || n.snapshot != nil || n.id == raft.None {
+	if uint64(n.votes|n.preVotes)|uint64(n.incoming.index) != 0 || !n.rulesOff.AllOn() || n.snapshot != nil || n.id == raft.None {
 		n.inspectOptional(st)
 	}
 }
 
 func (n *Node) inspectLeader(st *raft.Status) {
 	n.inspectPeers(st)
-	st.Reads = len(n.reading.waiting.live())
+	st.Reads = len(n.reads.waiting.all())
 	st.LeaseEnds, st.Lease = n.lease()
 }
 
@@ -227,20 +227,20 @@ func (n *Node) inspectOptional(st *raft.Status) {
 		st.Have = len(in.data)
 	}
 	n.inspectVotes(st)
-	st.Without = table.AppendOff(st.Without, n.off)
+	st.Without = ruleTable.AppendOff(st.Without, n.rulesOff)
 }
 
-// inForce returns the configuration in force, or an empty one before the start.
-func (n *Node) inForce() *configAt {
-	if k := len(n.configs) - 1; k >= 0 && n.configs[k].index == n.using {
+// configInForce returns the configuration in force, or an empty one before the start.
+func (n *Node) configInForce() *configAt {
+	if k := len(n.configs) - 1; k >= 0 && n.configs[k].index == n.configIndex {
 		return &n.configs[k]
 	}
-	return n.earlierInForce()
+	return n.earlierConfigInForce()
 }
 
-func (n *Node) earlierInForce() *configAt {
+func (n *Node) earlierConfigInForce() *configAt {
 	for i := range n.configs {
-		if n.configs[i].index == n.using {
+		if n.configs[i].index == n.configIndex {
 			return &n.configs[i]
 		}
 	}
@@ -268,10 +268,10 @@ func (n *Node) inspectPeers(st *raft.Status) {
 		p, to := &peers[i], &list[k]
 		k++
 		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.inFlight
-		to.Active, to.State, to.Sent = p.active, p.state, int(p.offset)
+		to.Active, to.State, to.Sent = p.active, p.state, int(p.ackedBytes)
 		to.Silent, to.CaughtUp = false, true
-		if !p.active || !p.level || p.writing > 0 { // rare in a healthy cluster
-			to.Silent, to.CaughtUp = !p.recentlyActive() && !p.fresh, p.caughtUp()
+		if !p.active || !p.reachedLastGoal || p.writeAge > 0 { // rare in a healthy cluster
+			to.Silent, to.CaughtUp = !p.recentlyActive() && !p.firstInterval, p.caughtUp()
 		}
 		inspectSnapshot(&to.Snapshot, p.snapshot)
 	}

@@ -31,23 +31,23 @@ type entryLog struct {
 	floor     raft.Index
 	floorTerm raft.Term // of the entry at floor
 
-	older  []piece // pieces before tail, none of them empty
-	tail   piece   // the last piece, empty only if the log is
-	own    bool    // this log may write to the spare capacity of tail
-	joined []raft.Entry
+	older    []piece // pieces before tail, none of them empty
+	tail     piece   // the last piece, empty only if the log is
+	ownsTail bool    // this log may write to the spare capacity of tail
+	joined   []raft.Entry
 }
 
 // piece is a part of the log in contiguous memory.
 type piece struct {
-	before  raft.Index // the index before entries[0]
-	entries []raft.Entry
+	prevIndex raft.Index // the index before entries[0]
+	entries   []raft.Entry
 }
 
 // end returns the last index of a piece.
-func (p *piece) end() raft.Index { return p.before + raft.Index(len(p.entries)) }
+func (p *piece) end() raft.Index { return p.prevIndex + raft.Index(len(p.entries)) }
 
 // from returns the entries of a piece from index i on. The piece must contain i.
-func (p *piece) from(i raft.Index) []raft.Entry { return p.entries[i-p.before-1:] }
+func (p *piece) from(i raft.Index) []raft.Entry { return p.entries[i-p.prevIndex-1:] }
 
 // The capacity of a leader's pieces, in entries. Each new piece has twice the capacity of
 // the previous one, within these limits.
@@ -63,9 +63,9 @@ func newLog(base raft.Index, term raft.Term, entries []raft.Entry) entryLog {
 	for n < len(entries) && entries[n].Index == base+raft.Index(n+1) {
 		n++
 	}
-	l := entryLog{base: base, baseTerm: term, floor: base, floorTerm: term, tail: piece{before: base}}
+	l := entryLog{base: base, baseTerm: term, floor: base, floorTerm: term, tail: piece{prevIndex: base}}
 	for part := range slices.Chunk(entries[:n], maxPiece) {
-		l.begin(slices.Clone(part))
+		l.beginPiece(slices.Clone(part))
 	}
 	return l
 }
@@ -78,7 +78,7 @@ func (l *entryLog) len() int { return int(l.last() - l.base) }
 
 // term returns the term of the entry at i, or 0 if it is unknown.
 func (l *entryLog) term(i raft.Index) raft.Term {
-	if k := i - l.tail.before - 1; k < raft.Index(len(l.tail.entries)) { // a smaller i wraps around to a large k
+	if k := i - l.tail.prevIndex - 1; k < raft.Index(len(l.tail.entries)) { // a smaller i wraps around to a large k
 		return l.tail.entries[k].Term
 	}
 	return l.earlierTerm(i)
@@ -99,7 +99,7 @@ func (l *entryLog) earlierTerm(i raft.Index) raft.Term {
 
 // piece returns the piece that contains the entry at i. The log must have this entry.
 func (l *entryLog) piece(i raft.Index) *piece {
-	if i > l.tail.before {
+	if i > l.tail.prevIndex {
 		return &l.tail
 	}
 	return &l.older[sort.Search(len(l.older), func(k int) bool { return l.older[k].end() >= i })]
@@ -117,8 +117,8 @@ func (l *entryLog) toSend(lo, hi raft.Index) []raft.Entry {
 	if hi < lo {
 		return nil
 	}
-	if lo > l.tail.before {
-		return l.tail.entries[lo-l.tail.before-1 : hi-l.tail.before]
+	if lo > l.tail.prevIndex {
+		return l.tail.entries[lo-l.tail.prevIndex-1 : hi-l.tail.prevIndex]
 	}
 	return l.join(lo, hi)
 }
@@ -145,12 +145,12 @@ func (l *entryLog) join(lo, hi raft.Index) []raft.Entry {
 func (l *entryLog) after(i raft.Index) iter.Seq[[]raft.Entry] {
 	return func(yield func([]raft.Entry) bool) {
 		for k := range l.older {
-			if p := &l.older[k]; p.end() > i && !yield(p.from(max(i, p.before)+1)) {
+			if p := &l.older[k]; p.end() > i && !yield(p.from(max(i, p.prevIndex)+1)) {
 				return
 			}
 		}
 		if l.last() > i {
-			yield(l.tail.from(max(i, l.tail.before) + 1))
+			yield(l.tail.from(max(i, l.tail.prevIndex) + 1))
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (l *entryLog) after(i raft.Index) iter.Seq[[]raft.Entry] {
 // whole returns all entries in one read-only slice. It keeps a joined copy, so that the
 // next call copies only the new entries.
 func (l *entryLog) whole() []raft.Entry {
-	if l.tail.before <= l.base {
+	if l.tail.prevIndex <= l.base {
 		return slices.Clip(l.tail.from(l.base + 1))
 	}
 	if next := l.base + 1 + raft.Index(len(l.joined)); next <= l.last() {
@@ -180,18 +180,18 @@ func (l *entryLog) compact(i, floor raft.Index) {
 	gone := sort.Search(len(l.older), func(k int) bool { return l.older[k].end() > floor })
 	l.older = slices.Clone(l.older[gone:]) // clones still read the old slice
 	if len(l.older) > 0 {
-		l.older[0].forget(floor)
+		l.older[0].dropUpTo(floor)
 	} else {
-		l.tail.forget(floor)
+		l.tail.dropUpTo(floor)
 	}
 }
 
-// fits returns the lowest index, but at least floor, for which the entries after it up to
+// floorWithinSize returns the lowest index, but at least floor, for which the entries after it up to
 // i take at most size bytes.
-func (l *entryLog) fits(floor, i raft.Index, size int) raft.Index {
+func (l *entryLog) floorWithinSize(floor, i raft.Index, size int) raft.Index {
 	for i > floor {
 		p := l.piece(i)
-		for ; i > max(floor, p.before); i-- {
+		for ; i > max(floor, p.prevIndex); i-- {
 			if size -= len(p.from(i)[0].Data); size < 0 {
 				return i
 			}
@@ -200,10 +200,10 @@ func (l *entryLog) fits(floor, i raft.Index, size int) raft.Index {
 	return i
 }
 
-// forget removes the entries up to i from a piece. Their memory is freed with the whole
+// dropUpTo removes the entries up to i from a piece. Their memory is freed with the whole
 // piece.
-func (p *piece) forget(i raft.Index) {
-	if i > p.before {
+func (p *piece) dropUpTo(i raft.Index) {
+	if i > p.prevIndex {
 		*p = piece{i, p.from(i + 1)}
 	}
 }
@@ -218,12 +218,12 @@ func (l *entryLog) append(e ...raft.Entry) {
 		l.tail.entries = t[:n+len(e)] // they follow the last entry in the same memory
 		return
 	}
-	l.begin(e)
-	l.own = false
+	l.beginPiece(e)
+	l.ownsTail = false
 }
 
-// begin starts a new last piece with these entries.
-func (l *entryLog) begin(entries []raft.Entry) {
+// beginPiece starts a new last piece with these entries.
+func (l *entryLog) beginPiece(entries []raft.Entry) {
 	before := l.last()
 	if len(l.tail.entries) > 0 {
 		l.older = append(l.older, l.tail)
@@ -231,17 +231,17 @@ func (l *entryLog) begin(entries []raft.Entry) {
 	l.tail = piece{before, entries}
 }
 
-// next appends an empty entry and returns a pointer to it. The caller fills it in
+// appendEmpty appends an empty entry and returns a pointer to it. The caller fills it in
 // immediately.
-func (l *entryLog) next() *raft.Entry {
+func (l *entryLog) appendEmpty() *raft.Entry {
 	n := len(l.tail.entries)
-	if room := cap(l.tail.entries); !l.own || n == room {
+	if room := cap(l.tail.entries); !l.ownsTail || n == room {
 		size := minPiece
-		if l.own {
+		if l.ownsTail {
 			size = min(max(2*room, minPiece), maxPiece)
 		}
-		l.begin(make([]raft.Entry, 0, size))
-		l.own, n = true, 0
+		l.beginPiece(make([]raft.Entry, 0, size))
+		l.ownsTail, n = true, 0
 	}
 	l.tail.entries = l.tail.entries[:n+1]
 	return &l.tail.entries[n]
@@ -249,24 +249,24 @@ func (l *entryLog) next() *raft.Entry {
 
 // truncate removes the entries at from and above. from must be above base.
 func (l *entryLog) truncate(from raft.Index) {
-	l.own = false
+	l.ownsTail = false
 	if from > l.last() {
 		return
 	}
-	for from <= l.tail.before+1 && len(l.older) > 0 {
+	for from <= l.tail.prevIndex+1 && len(l.older) > 0 {
 		k := len(l.older) - 1
 		l.tail = l.older[k]
 		l.older = l.older[:k:k] // clones still read the elements after k
 	}
-	l.tail.entries = l.tail.entries[:from-l.tail.before-1]
+	l.tail.entries = l.tail.entries[:from-l.tail.prevIndex-1]
 	if keep := int(from - l.base - 1); keep < len(l.joined) {
 		l.joined = l.joined[:keep:keep]
 	}
 }
 
-// holds reports whether the entry at i has this term. It also knows the last entry that
+// hasEntry reports whether the entry at i has this term. It also knows the last entry that
 // the snapshot covers.
-func (l *entryLog) holds(i raft.Index, term raft.Term) bool {
+func (l *entryLog) hasEntry(i raft.Index, term raft.Term) bool {
 	return i >= l.base && i <= l.last() && l.term(i) == term
 }
 
@@ -306,7 +306,7 @@ func bytesOf(entries []raft.Entry) int {
 func (l *entryLog) clone() entryLog {
 	c := *l
 	c.older, c.joined = slices.Clip(l.older), nil // a kept clone must not keep the joined copy alive
-	c.own = false
+	c.ownsTail = false
 	return c
 }
 

@@ -38,7 +38,7 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 			"propose": func(t *rapid.T) {
 				term += raft.Term(rapid.IntRange(0, 2).Draw(t, "later term"))
 				for range rapid.IntRange(1, 40).Draw(t, "entries") {
-					e := log.next()
+					e := log.appendEmpty()
 					e.Term, e.Index = term, log.last()
 					naive.terms = append(naive.terms, term)
 				}
@@ -46,11 +46,11 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 			"append": func(t *rapid.T) {
 				term += raft.Term(rapid.IntRange(0, 2).Draw(t, "later term"))
 				first := log.last() + 1
-				if leader.last() < first || !leader.holds(first-1, log.term(first-1)) || rapid.IntRange(0, 9).Draw(t, "leader") == 0 {
+				if leader.last() < first || !leader.hasEntry(first-1, log.term(first-1)) || rapid.IntRange(0, 9).Draw(t, "leader") == 0 {
 					leader = newLog(first-1, log.term(first-1), nil)
 				}
 				for range rapid.IntRange(1, 40).Draw(t, "entries") {
-					e := leader.next()
+					e := leader.appendEmpty()
 					e.Term, e.Index = term, leader.last()
 				}
 				for first <= leader.last() {
@@ -75,10 +75,10 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 			"clone": func(t *rapid.T) {
 				old := log
 				log = log.clone()
-				old.next().Term = 1 << 40 // diverges
+				old.appendEmpty().Term = 1 << 40 // diverges
 				old.append(raft.Entry{Term: 1 << 40, Index: old.last() + 1})
 				old.truncate(rapid.SampledFrom([]raft.Index{old.base + 1, old.last()}).Draw(t, "cut"))
-				old.next().Term = 1 << 40
+				old.appendEmpty().Term = 1 << 40
 			},
 			"hand out": func(t *rapid.T) {
 				list := log.between(log.base+1, log.last())
@@ -148,7 +148,7 @@ func TestReachedByQuorumEqualsANaiveCount(t *testing.T) {
 			outgoing: rapid.Uint32Range(0, all).Draw(t, "outgoing"),
 		}
 		if rapid.Bool().Draw(t, "without both majorities") {
-			n.off = table.Without([]string{"both-majorities"})
+			n.rulesOff = ruleTable.Without([]string{"both-majorities"})
 		}
 		majority := rapid.Bool().Draw(t, "majority")
 		needed := func(voters int) int {

@@ -38,7 +38,7 @@ func (n *Node) forgetConfigs(i raft.Index) {
 	}
 	if k < len(n.configs) {
 		n.configs = slices.Clip(n.configs[:k]) // clones still read the elements after k
-		n.using = noConfig
+		n.configIndex = noConfig
 	}
 }
 
@@ -60,33 +60,33 @@ func (n *Node) restoreConfigs(s *raft.Snapshot) {
 		at = configAt{s.Index, s.Config}
 	}
 	n.configs = []configAt{at}
-	n.using = noConfig
+	n.configIndex = noConfig
 }
 
-// noConfig is a value of Node.using that matches no entry. It forces the next refresh to
-// apply the configuration.
+// noConfig is a value of Node.configIndex that matches no entry. It forces
+// adoptLatestConfig to adopt a configuration again.
 const noConfig = ^raft.Index(0)
 
 // hasOneConfig reports whether the configuration in force is the only one known. Then
-// refresh has nothing to do.
-func (n *Node) hasOneConfig() bool { return len(n.configs) == 1 && n.configs[0].index == n.using }
+// adoptLatestConfig has nothing to do.
+func (n *Node) hasOneConfig() bool { return len(n.configs) == 1 && n.configs[0].index == n.configIndex }
 
-// refresh puts the latest configuration in force, if it is not yet.
-func (n *Node) refresh() {
+// adoptLatestConfig puts the latest configuration in force, if it is not yet.
+func (n *Node) adoptLatestConfig() {
 	k := len(n.configs) - 1
 	if !n.on(adoptAtOnce) {
 		for k > 0 && n.configs[k].index > n.commit {
 			k--
 		}
 	}
-	if at := &n.configs[k]; n.using != at.index || n.servers == nil {
-		n.use(at)
+	if at := &n.configs[k]; n.configIndex != at.index || n.servers == nil {
+		n.adoptConfig(at)
 	}
 }
 
-// use puts a configuration in force and gives each member its place. Members that stay
+// adoptConfig puts a configuration in force and gives each member its place. Members that stay
 // keep their progress and their votes.
-func (n *Node) use(at *configAt) {
+func (n *Node) adoptConfig(at *configAt) {
 	servers := at.config.Members()
 	self, member := slices.BinarySearch(servers, n.id)
 	if !member {
@@ -100,17 +100,17 @@ func (n *Node) use(at *configAt) {
 			votes |= n.votes >> was & 1 << i
 			preVotes |= n.preVotes >> was & 1 << i
 		} else if n.role == raft.Leader {
-			peers[i] = progress{next: max(n.log.last(), 1), goal: n.log.last()}
+			peers[i] = progress{next: max(n.log.last(), 1), catchUpGoal: n.log.last()}
 		}
 	}
-	n.using = at.index
+	n.configIndex = at.index
 	n.servers, n.self, n.peers = servers, self, peers
-	n.votes, n.preVotes, n.filled = votes, preVotes, 0
-	n.voters, n.outgoing = n.places(at.config.Voters), n.places(at.config.Outgoing)
+	n.votes, n.preVotes, n.sentEntries = votes, preVotes, 0
+	n.voters, n.outgoing = n.placeSet(at.config.Voters), n.placeSet(at.config.Outgoing)
 }
 
-// places returns the places of the given servers as a set, one bit for each place.
-func (n *Node) places(ids []raft.ID) uint32 {
+// placeSet returns the places of the given servers as a set, one bit for each place.
+func (n *Node) placeSet(ids []raft.ID) uint32 {
 	var set uint32
 	for _, id := range ids {
 		i, _ := n.place(id)
@@ -120,7 +120,7 @@ func (n *Node) places(ids []raft.ID) uint32 {
 }
 
 // isVoter reports whether the server at a place is a voter.
-func (n *Node) isVoter(place int) bool { return (n.voters|n.outgoing)&only(place) != 0 }
+func (n *Node) isVoter(place int) bool { return (n.voters|n.outgoing)&setOf(place) != 0 }
 
 // mayCampaign reports whether this server may start an election. A removed voter may do so
 // until its removal is committed: without its help, that might never happen

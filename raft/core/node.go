@@ -13,16 +13,16 @@ type Node struct {
 
 	// The membership: see membership.go. A server's place is its position in servers, and
 	// a set of servers has one bit for each place.
-	configs  []configAt
-	using    raft.Index // index of the configuration in force, from which the fields below follow
-	servers  []raft.ID  // all members and this server, in increasing order; immutable
-	self     int        // place of this server
-	voters   uint32     // set of the voters
-	outgoing uint32     // set of the old voters in joint consensus
+	configs     []configAt
+	configIndex raft.Index // index of the configuration in force, from which the fields below follow
+	servers     []raft.ID  // all members and this server, in increasing order; immutable
+	self        int        // place of this server
+	voters      uint32     // set of the voters
+	outgoing    uint32     // set of the old voters in joint consensus
 
-	timing raft.Timing
-	limits raft.Limits
-	off    raft.RuleSet // rules that are switched off
+	timing   raft.Timing
+	limits   raft.Limits
+	rulesOff raft.RuleSet // rules that are switched off
 
 	// Persistent state: saved to disk before a message reveals it.
 	term raft.Term
@@ -40,26 +40,26 @@ type Node struct {
 	commit  raft.Index
 	applied raft.Index
 
-	incoming incoming // a snapshot in transfer to this server
+	incoming incomingSnapshot // a snapshot in transfer to this server
 
 	// The servers that voted for this candidate, and those that granted it a pre-vote.
 	votes, preVotes uint32
 
 	// Whether a leader was heard from within the minimum election timeout.
-	heard bool
+	heardLeader bool
 
 	// As a leader: the progress of the followers by place, with the own place unused, and
 	// the uncommitted proposals by increasing index.
-	peers []progress
-	open  queue[proposal]
+	peers     []progress
+	proposals queue[proposal]
 
-	filled      uint32 // followers that were sent entries since the last heartbeat, see postponeHeartbeat
+	sentEntries uint32 // followers that were sent entries since the last heartbeat, see postponeHeartbeat
 	uncommitted int    // size of the commands after the commit index, in bytes
-	yielding    int    // quorum intervals for which the leader still sends nothing, see stall.go
+	yieldsLeft  int    // quorum intervals for which the leader still sends nothing, see stall.go
 
-	change   change   // membership change in progress
-	handover handover // leadership transfer in progress
-	reading  reading  // pending reads and leases
+	change   membershipChange   // membership change in progress
+	transfer leadershipTransfer // leadership transfer in progress
+	reads    readState          // pending reads and leases
 
 	shared sharing // no state of Raft: see shared.go
 }
@@ -90,17 +90,17 @@ func (n *Node) start(ev *raft.Start, out *raft.Effects) {
 	n.id = ev.ID
 	n.configs = []configAt{{config: first}}
 	n.timing, n.limits = ev.Timing, ev.Limits.OrDefault()
-	n.off = table.Without(ev.Without)
+	n.rulesOff = ruleTable.Without(ev.Without)
 	n.term, n.vote = ev.State.Term, ev.State.Vote
 	if ev.Snapshot != nil {
-		n.restore(ev.Snapshot, out)
+		n.restoreSnapshot(ev.Snapshot, out)
 	}
 	n.log = newLog(n.log.base, n.log.baseTerm, ev.Log)
 	n.noteConfigs(ev.Log[:n.log.len()])
-	n.refresh()
-	n.disk = disk{state: ev.State, same: n.log.last(), durable: n.log.last()}
+	n.adoptLatestConfig()
+	n.disk = disk{state: ev.State, requestedUpTo: n.log.last(), durableUpTo: n.log.last()}
 	n.setElectionTimer(out)
-	n.abstain(out)
+	n.abstainFromVoting(out)
 }
 
 // place returns the position of a server in n.servers, and whether it is there.
@@ -137,16 +137,16 @@ func (n *Node) becomeFollower(leader raft.ID, out *raft.Effects) {
 		return
 	}
 	clear(n.peers)
-	n.uncommitted, n.filled, n.yielding = 0, 0, 0
+	n.uncommitted, n.sentEntries, n.yieldsLeft = 0, 0, 0
 	n.shared.forgetAppend()
-	n.disk.dirty = n.disk.dirty || n.disk.waiting
+	n.disk.logDirty = n.disk.logDirty || n.disk.logDeferred
 	setTimer(out, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})
 	setTimer(out, raft.Timer{Key: raft.TimerQuorum, Cancel: true})
 	n.setElectionTimer(out) // a leader runs no election timer
-	for _, p := range n.open.live() {
+	for _, p := range n.proposals.all() {
 		out.Answers = append(out.Answers, raft.Answer{Handle: p.handle, Outcome: raft.Lost, Leader: leader})
 	}
-	n.open.drop(len(n.open.live()))
+	n.proposals.drop(len(n.proposals.all()))
 	n.endTransfer(raft.Lost, leader, out)
 	n.endReads(leader, out)
 	n.endChange(leader, out)
@@ -158,8 +158,8 @@ func (n *Node) setElectionTimer(out *raft.Effects) {
 	setTimer(out, raft.Timer{Key: raft.TimerElection, Min: n.timing.ElectionMin, Max: n.timing.ElectionMax})
 }
 
-// exactly returns a timer with a fixed duration.
-func exactly(key raft.TimerKey, length time.Duration) raft.Timer {
+// fixedTimer returns a timer with a fixed duration.
+func fixedTimer(key raft.TimerKey, length time.Duration) raft.Timer {
 	return raft.Timer{Key: key, Min: length, Max: length}
 }
 

@@ -5,22 +5,22 @@ import "raftarium/raft"
 // disk records the state that the server asked its disk to save, and the durable part of
 // it.
 type disk struct {
-	state   raft.HardState // hard state in the last Save
-	stateIn raft.SaveSeq   // the Save that wrote this state
-	behind  bool           // the snapshot changed since the last Save
-	dirty   bool           // the log changed since the last Save, and the next Save must include it
-	waiting bool           // new entries wait and are saved when the next append leaves
-	same    raft.Index     // last index up to which the log equals the saved one
-	durable raft.Index     // last index up to which the log is durable
+	state         raft.HardState // hard state in the last Save
+	stateSeq      raft.SaveSeq   // the Save that wrote this state
+	snapshotDirty bool           // the snapshot changed since the last Save
+	logDirty      bool           // the log changed since the last Save, and the next Save must include it
+	logDeferred   bool           // new entries wait and are saved when the next append leaves
+	requestedUpTo raft.Index     // last index up to which the log equals the saved one
+	durableUpTo   raft.Index     // last index up to which the log is durable
 
-	last    raft.SaveSeq // last Save requested
-	done    raft.SaveSeq // last Save known to be durable
-	pending queue[write] // the Saves in between
-	writing writeAge     // of the oldest of them, measured only by a leader
+	lastSeq    raft.SaveSeq       // last Save requested
+	durableSeq raft.SaveSeq       // last Save known to be durable
+	pending    queue[pendingSave] // the Saves in between
+	writeAge   writeAge           // of the oldest of them, measured only by a leader
 }
 
-// write is a Save that may not be durable yet.
-type write struct {
+// pendingSave is a Save that may not be durable yet.
+type pendingSave struct {
 	seq raft.SaveSeq
 	// upTo is the last index of the log that is durable with this Save. If the log is
 	// truncated later, upTo decreases.
@@ -30,41 +30,41 @@ type write struct {
 
 // truncated records that the entries at index i and above were removed.
 func (d *disk) truncated(i raft.Index) {
-	d.dirty = true
-	d.same = min(d.same, i-1)
-	d.durable = min(d.durable, i-1)
-	pending := d.pending.live()
+	d.logDirty = true
+	d.requestedUpTo = min(d.requestedUpTo, i-1)
+	d.durableUpTo = min(d.durableUpTo, i-1)
+	pending := d.pending.all()
 	for k := range pending {
 		pending[k].upTo = min(pending[k].upTo, i-1)
 	}
 }
 
-// replaced records that a snapshot replaced the log. The committed entries still count as
+// replacedBySnapshot records that a snapshot replaced the log. The committed entries still count as
 // saved, because the snapshot covers them.
-func (d *disk) replaced(committed, snapshot raft.Index) {
+func (d *disk) replacedBySnapshot(committed, snapshot raft.Index) {
 	d.truncated(committed + 1)
-	d.same = snapshot
+	d.requestedUpTo = snapshot
 }
 
 // save requests a write of all persistent state that changed since the last Save. It runs
 // before each message and at the end of each step.
 func (n *Node) save(out *raft.Effects) {
-	if n.disk.dirty || n.disk.behind || n.disk.state != (raft.HardState{Term: n.term, Vote: n.vote}) {
-		n.write(out)
+	if n.disk.logDirty || n.disk.snapshotDirty || n.disk.state != (raft.HardState{Term: n.term, Vote: n.vote}) {
+		n.requestSave(out)
 	}
 }
 
-// saveWaiting saves the waiting entries, either because they leave for a follower now, or
+// saveDeferred saves the waiting entries, either because they leave for a follower now, or
 // at a heartbeat.
-func (n *Node) saveWaiting(out *raft.Effects) {
-	if n.disk.waiting {
-		n.disk.dirty = true
-		n.write(out)
+func (n *Node) saveDeferred(out *raft.Effects) {
+	if n.disk.logDeferred {
+		n.disk.logDirty = true
+		n.requestSave(out)
 	}
 }
 
-// write requests a Save with the parts of the persistent state that changed.
-func (n *Node) write(out *raft.Effects) {
+// requestSave requests a Save with the parts of the persistent state that changed.
+func (n *Node) requestSave(out *raft.Effects) {
 	d := &n.disk
 	var (
 		from     raft.Index
@@ -72,41 +72,41 @@ func (n *Node) write(out *raft.Effects) {
 		snapshot *raft.Snapshot
 	)
 	state := n.stateToSave()
-	if d.dirty {
+	if d.logDirty {
 		if n.on(persistentLog) {
-			from = d.same + 1
+			from = d.requestedUpTo + 1
 			entries = n.log.between(from, n.log.last())
-			d.same, d.dirty, d.waiting = n.log.last(), false, false
+			d.requestedUpTo, d.logDirty, d.logDeferred = n.log.last(), false, false
 		} else {
-			d.durable = n.log.last() // wrong on purpose: nothing was written
+			d.durableUpTo = n.log.last() // wrong on purpose: nothing was written
 		}
 	}
-	if d.behind {
+	if d.snapshotDirty {
 		snapshot = n.snapshotToSave(out)
-		d.behind = false
+		d.snapshotDirty = false
 	}
 	if from == 0 && snapshot == nil && state == d.state {
 		return
 	}
-	d.last++
-	w := write{seq: d.last}
+	d.lastSeq++
+	w := pendingSave{seq: d.lastSeq}
 	if from != 0 || snapshot != nil {
-		w.upTo = d.same
+		w.upTo = d.requestedUpTo
 	}
 	// A follower needs no report of a Save that contains only entries: the driver holds
 	// back the reply until the Save is durable. The follower's own copy counts only once
 	// it leads, and the Save of its vote for itself comes before that.
 	w.quiet = n.role == raft.Follower && snapshot == nil && state == d.state
 	if state != d.state {
-		d.state, d.stateIn = state, d.last
+		d.state, d.stateSeq = state, d.lastSeq
 	}
-	if live := d.pending.live(); w.quiet && len(live) > 0 && live[len(live)-1].quiet {
+	if live := d.pending.all(); w.quiet && len(live) > 0 && live[len(live)-1].quiet {
 		live[len(live)-1] = w // it replaces a quiet predecessor, because Saves become durable in order
 	} else {
 		d.pending.push(w)
 	}
 	s := out.NewSave()
-	s.Seq, s.State, s.From = d.last, state, from
+	s.Seq, s.State, s.From = d.lastSeq, state, from
 	s.Entries, s.Snapshot, s.Quiet = entries, snapshot, w.quiet
 }
 
@@ -123,18 +123,18 @@ func (n *Node) stateToSave() raft.HardState {
 	return s
 }
 
-// saved handles the report that all Saves up to seq are durable. From now on, the server
+// handleSaved handles the report that all Saves up to seq are durable. From now on, the server
 // counts its own vote and its own copy of the entries in them.
-func (n *Node) saved(seq raft.SaveSeq, out *raft.Effects) {
+func (n *Node) handleSaved(seq raft.SaveSeq, out *raft.Effects) {
 	d := &n.disk
-	seq = min(seq, d.last)
-	if seq <= d.done {
+	seq = min(seq, d.lastSeq)
+	if seq <= d.durableSeq {
 		return
 	}
-	d.done, d.writing = seq, 0
-	landed, pending := 0, d.pending.live()
+	d.durableSeq, d.writeAge = seq, 0
+	landed, pending := 0, d.pending.all()
 	for landed < len(pending) && pending[landed].seq <= seq {
-		d.durable = max(d.durable, pending[landed].upTo)
+		d.durableUpTo = max(d.durableUpTo, pending[landed].upTo)
 		landed++
 	}
 	d.pending.drop(landed)
@@ -148,27 +148,27 @@ func (n *Node) saved(seq raft.SaveSeq, out *raft.Effects) {
 
 // afterState returns the Save that a message must wait for because it reveals the term or
 // the vote.
-func (n *Node) afterState() raft.SaveSeq { return n.after(n.disk.stateIn) }
+func (n *Node) afterState() raft.SaveSeq { return n.afterSave(n.disk.stateSeq) }
 
 // afterEntries returns the Save that a message must wait for because it also acknowledges
 // the entries up to i. They may be in the log while their Save is still in progress.
 func (n *Node) afterEntries(i raft.Index) raft.SaveSeq {
-	seq := n.disk.stateIn
-	if i > n.disk.durable {
-		for _, w := range n.disk.pending.live() {
+	seq := n.disk.stateSeq
+	if i > n.disk.durableUpTo {
+		for _, w := range n.disk.pending.all() {
 			if w.upTo >= i {
 				seq = max(seq, w.seq)
 				break
 			}
 		}
 	}
-	return n.after(seq)
+	return n.afterSave(seq)
 }
 
-// after returns seq if a message must wait for this Save, and 0 if it may leave
+// afterSave returns seq if a message must wait for this Save, and 0 if it may leave
 // immediately.
-func (n *Node) after(seq raft.SaveSeq) raft.SaveSeq {
-	if seq <= n.disk.done || !n.off.On(saveBeforeSend) { // with n.on, afterEntries is too large to inline
+func (n *Node) afterSave(seq raft.SaveSeq) raft.SaveSeq {
+	if seq <= n.disk.durableSeq || !n.rulesOff.On(saveBeforeSend) { // with n.on, afterEntries is too large to inline
 		return 0
 	}
 	return seq

@@ -12,7 +12,7 @@ func (n *Node) usesPreVote() bool { return n.on(preVote) }
 // startPreVote asks all voters whether they would vote for this server. The term does not
 // change.
 func (n *Node) startPreVote(out *raft.Effects) {
-	n.leader, n.preVotes = raft.None, only(n.self)
+	n.leader, n.preVotes = raft.None, setOf(n.self)
 	n.setElectionTimer(out)
 	for i, to := range n.servers {
 		if i != n.self && n.isVoter(i) {
@@ -37,7 +37,7 @@ func (n *Node) handlePreVoteReply(from int, m *raft.PreVoteReply, out *raft.Effe
 	if n.preVotes == 0 || !m.Granted || m.Asked != n.term {
 		return
 	}
-	n.preVotes |= only(from)
+	n.preVotes |= setOf(from)
 	n.countPreVotes(out)
 }
 

@@ -20,64 +20,66 @@ const (
 // advances before the acknowledgements arrive. A follower that needs compacted entries
 // receives a snapshot first.
 type progress struct {
-	match, next raft.Index
-	state       raft.PeerState
-	active      bool   // it replied since the last quorum check
-	before      bool   // it replied in the interval before the last quorum check, or voted for the leader
-	fresh       bool   // the leader has made no quorum check in this term yet
-	round       uint64 // the last round of heartbeats that it acknowledged
+	match, next        raft.Index
+	state              raft.PeerState
+	active             bool   // it replied since the last quorum check
+	activeLastInterval bool   // it replied in the interval before the last quorum check, or voted for the leader
+	firstInterval      bool   // the leader has made no quorum check in this term yet
+	round              uint64 // the last round of heartbeats that it acknowledged
 
-	writing writeAge // of its slow write, from its first early reply to its next acknowledgement
+	writeAge writeAge // of its slow write, from its first early reply to its next acknowledgement
 
-	// goal is the leader's last index at the start of the current replication round;
-	// level is true if the follower reached the goal of the previous round in time. See
-	// caughtUp.
-	goal  raft.Index
-	level bool
+	// catchUpGoal is the leader's last index at the start of the current replication
+	// round. reachedLastGoal is true if the follower reached the goal of the previous round
+	// in time. See caughtUp.
+	catchUpGoal     raft.Index
+	reachedLastGoal bool
 
 	// The last index of each append with entries in flight, the oldest first.
-	flight   [window]raft.Index
-	inFlight int
+	inFlightEnds [window]raft.Index
+	inFlight     int
 
-	// The snapshot in transfer, nil in other states. The follower has its first offset
-	// bytes, and the leader has sent the first ahead bytes. The chunks before overdue are no
-	// longer in flight.
-	snapshot               *raft.Snapshot
-	offset, ahead, overdue uint64
-	sentIn                 uint64 // the round of heartbeats in which the last chunk left
+	// The snapshot in transfer, nil in other states. The follower has its first
+	// ackedBytes, and the leader has sent its first sentBytes. The chunks before overdueBytes
+	// are no longer in flight.
+	snapshot                            *raft.Snapshot
+	ackedBytes, sentBytes, overdueBytes uint64
+	chunkRound                          uint64 // the round of heartbeats in which the last chunk left
 }
 
 // newProgress returns a new leader's view of a follower. last is the leader's last index. A
 // vote for the leader counts as a recent reply.
 func newProgress(last raft.Index, voted bool) progress {
-	return progress{match: 0, next: last + 1, goal: last, before: voted, fresh: true}
+	return progress{match: 0, next: last + 1, catchUpGoal: last, activeLastInterval: voted, firstInterval: true}
 }
 
 // recentlyActive reports whether the follower replied recently. The result is true for at least
 // one election timeout after a reply, and for at most two.
-func (p *progress) recentlyActive() bool { return p.active || p.before }
+func (p *progress) recentlyActive() bool { return p.active || p.activeLastInterval }
 
-// stores reports whether the follower replies and its disk works.
-func (p *progress) stores() bool { return p.recentlyActive() && !p.writing.stalled() }
+// canStore reports whether the follower replies and its disk works.
+func (p *progress) canStore() bool { return p.recentlyActive() && !p.writeAge.stalled() }
 
-// newRound starts a replication round. This happens at each quorum check, one election
+// newCatchUpRound starts a replication round. This happens at each quorum check, one election
 // timeout after the start of the previous round.
-func (p *progress) newRound(last raft.Index) {
-	p.level = p.match >= p.goal
-	p.goal = last
-	if p.writing > 0 {
-		p.writing.grow()
+func (p *progress) newCatchUpRound(last raft.Index) {
+	p.reachedLastGoal = p.match >= p.catchUpGoal
+	p.catchUpGoal = last
+	if p.writeAge > 0 {
+		p.writeAge.grow()
 	}
-	p.before, p.active, p.fresh = p.active, false, false
+	p.activeLastInterval, p.active, p.firstInterval = p.active, false, false
 }
 
 // caughtUp reports whether the follower replies, and received all entries of a round
 // within an election timeout (dissertation, 4.2.1). The number of entries in flight to it
 // does not count: it grows with the load and the latency.
-func (p *progress) caughtUp() bool { return p.stores() && (p.level || p.match >= p.goal) }
+func (p *progress) caughtUp() bool {
+	return p.canStore() && (p.reachedLastGoal || p.match >= p.catchUpGoal)
+}
 
-// ready reports whether the leader may send another append with entries.
-func (p *progress) ready() bool {
+// canSend reports whether the leader may send another append with entries.
+func (p *progress) canSend() bool {
 	switch p.state {
 	case raft.PeerProbe:
 		return p.inFlight == 0
@@ -89,7 +91,7 @@ func (p *progress) ready() bool {
 
 // sent records an append in flight with entries up to last.
 func (p *progress) sent(last raft.Index) {
-	p.flight[p.inFlight] = last
+	p.inFlightEnds[p.inFlight] = last
 	p.inFlight++
 	if p.state == raft.PeerReplicate {
 		p.next = last + 1
@@ -99,12 +101,12 @@ func (p *progress) sent(last raft.Index) {
 // become changes the state. Requests in flight no longer count.
 func (p *progress) become(state raft.PeerState) {
 	p.state, p.inFlight = state, 0
-	p.snapshot, p.offset, p.ahead, p.overdue, p.sentIn = nil, 0, 0, 0, 0
+	p.snapshot, p.ackedBytes, p.sentBytes, p.overdueBytes, p.chunkRound = nil, 0, 0, 0, 0
 }
 
 // acknowledged records that the follower's log matches the leader's up to i.
 func (p *progress) acknowledged(i raft.Index) {
-	p.match, p.writing = max(p.match, i), 0
+	p.match, p.writeAge = max(p.match, i), 0
 	p.next = max(p.next, p.match+1)
 	switch {
 	case p.state == raft.PeerSnapshot && p.match < p.snapshot.Index:
@@ -115,7 +117,7 @@ func (p *progress) acknowledged(i raft.Index) {
 		return
 	}
 	landed := 0
-	for landed < p.inFlight && p.flight[landed] <= i {
+	for landed < p.inFlight && p.inFlightEnds[landed] <= i {
 		landed++
 	}
 	switch landed {
@@ -123,21 +125,21 @@ func (p *progress) acknowledged(i raft.Index) {
 	case p.inFlight:
 		p.inFlight = 0
 	default:
-		p.inFlight = copy(p.flight[:], p.flight[landed:p.inFlight])
+		p.inFlight = copy(p.inFlightEnds[:], p.inFlightEnds[landed:p.inFlight])
 	}
 }
 
-// refused returns to the probe state at next, to find the last index at which the logs
+// rejected returns to the probe state at next, to find the last index at which the logs
 // match.
-func (p *progress) refused(next raft.Index) {
+func (p *progress) rejected(next raft.Index) {
 	p.become(raft.PeerProbe)
 	p.next = next
 }
 
-// awaits reports whether a rejection at prev can belong to an open request. While the
+// expectsRejection reports whether a rejection at prev can belong to an open request. While the
 // leader replicates, these are all indices without an acknowledgement. While it probes,
 // there is only one.
-func (p *progress) awaits(prev raft.Index) bool {
+func (p *progress) expectsRejection(prev raft.Index) bool {
 	switch p.state {
 	case raft.PeerProbe:
 		return prev > p.match && prev == p.next-1

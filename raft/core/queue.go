@@ -6,9 +6,9 @@ type queue[T any] struct {
 	head  int // position of the oldest item
 }
 
-// live returns the items in the queue, the oldest first. The result is valid until the
+// all returns the items in the queue, the oldest first. The result is valid until the
 // next push.
-func (q *queue[T]) live() []T { return q.items[q.head:] }
+func (q *queue[T]) all() []T { return q.items[q.head:] }
 
 func (q *queue[T]) push(v T) {
 	if len(q.items) == cap(q.items) && q.head > len(q.items)/2 {
@@ -27,5 +27,5 @@ func (q *queue[T]) drop(k int) {
 }
 
 func (q *queue[T]) clone() queue[T] {
-	return queue[T]{items: append([]T(nil), q.live()...)}
+	return queue[T]{items: append([]T(nil), q.all()...)}
 }

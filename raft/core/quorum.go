@@ -13,27 +13,27 @@ import (
 // member.
 const maxPlaces = raft.MaxServers + 1
 
-// only returns the set with one place. The mask spares the shift its range checks.
-func only(place int) uint32 { return 1 << (place & 31) }
+// setOf returns the set with one place. The mask spares the shift its range checks.
+func setOf(place int) uint32 { return 1 << (place & 31) }
 
 // wins reports whether these votes elect a leader (§5.2).
-func (n *Node) wins(votes uint32) bool { return n.suffices(votes, n.on(majorityToWin)) }
+func (n *Node) wins(votes uint32) bool { return n.reachesQuorum(votes, n.on(majorityToWin)) }
 
 // isQuorum reports whether a set of servers is a quorum.
-func (n *Node) isQuorum(set uint32) bool { return n.suffices(set, true) }
+func (n *Node) isQuorum(set uint32) bool { return n.reachesQuorum(set, true) }
 
-// suffices reports whether a set of servers is large enough for a decision. If majority is
+// reachesQuorum reports whether a set of servers is large enough for a decision. If majority is
 // false, half of the voters is enough, which is unsafe. In joint consensus "agreement
 // (for elections and entry commitment) requires separate majorities from both the old and
 // new configurations" (§6).
-func (n *Node) suffices(set uint32, majority bool) bool {
-	return enough(set, n.voters, majority) &&
-		(n.outgoing == 0 || enough(set, n.outgoing, majority) || !n.on(bothMajorities))
+func (n *Node) reachesQuorum(set uint32, majority bool) bool {
+	return hasEnoughVoters(set, n.voters, majority) &&
+		(n.outgoing == 0 || hasEnoughVoters(set, n.outgoing, majority) || !n.on(bothMajorities))
 }
 
-// enough reports whether set contains a majority of voters, or half of them if majority
+// hasEnoughVoters reports whether set contains a majority of voters, or half of them if majority
 // is false.
-func enough(set, voters uint32, majority bool) bool {
+func hasEnoughVoters(set, voters uint32, majority bool) bool {
 	in, of := bits.OnesCount32(set&voters), bits.OnesCount32(voters)
 	if majority {
 		return 2*in > of
@@ -49,13 +49,13 @@ func reachedByQuorum[T ~uint64](n *Node, numbers []T, floor T, majority bool) T 
 		lowest := ^T(0)
 		for i, v := range numbers {
 			if v > floor {
-				above |= only(i)
+				above |= setOf(i)
 				if n.isVoter(i) {
 					lowest = min(lowest, v)
 				}
 			}
 		}
-		if !n.suffices(above, majority) {
+		if !n.reachesQuorum(above, majority) {
 			return floor
 		}
 		floor = lowest // all of them have reached it

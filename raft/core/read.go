@@ -10,22 +10,22 @@ import (
 // state, it must know which entries are committed, and that no other server has replaced
 // it.
 
-// reading is a leader's state for reads. Each round of heartbeats has a number.
-type reading struct {
-	start     raft.Index // last log index at its election
-	round     uint64     // the last round that began
-	confirmed uint64     // the last round that a majority acknowledged
-	waiting   queue[read]
+// readState is a leader's state for reads. Each round of heartbeats has a number.
+type readState struct {
+	lastAtElection raft.Index // last log index at its election
+	round          uint64     // the last round that began
+	confirmed      uint64     // the last round that a majority acknowledged
+	waiting        queue[pendingRead]
 
 	// The rounds whose lease timers run, 0 for none. A lease is valid once its round is
 	// confirmed. The leader measures leases only after the first read that allows one.
-	leases  [2]uint64
-	leasing bool
-	ended   bool // there is no further lease in this term
+	leaseRounds    [2]uint64
+	measuresLeases bool
+	leasesRevoked  bool // there is no further lease in this term
 }
 
-// read is a pending read. It waits for a round that begins after its arrival.
-type read struct {
+// pendingRead is a pending read. It waits for a round that begins after its arrival.
+type pendingRead struct {
 	handle raft.Handle
 	index  raft.Index
 	round  uint64
@@ -38,18 +38,18 @@ func (n *Node) read(ev *raft.Read, out *raft.Effects) {
 		out.Answers = append(out.Answers, raft.Answer{Handle: ev.Handle, Outcome: raft.NotLeader, Leader: n.leader})
 		return
 	}
-	r := &n.reading
+	r := &n.reads
 	_, leased := n.lease()
 	leased = leased && ev.Lease
 	if leased || !n.on(confirmBeforeRead) {
-		n.serve(ev.Handle, n.readIndex(), leased, out)
+		n.answerRead(ev.Handle, n.readIndex(), leased, out)
 		return
 	}
-	r.leasing = r.leasing || ev.Lease
+	r.measuresLeases = r.measuresLeases || ev.Lease
 	// If a round is in progress, the read waits for the next one. All reads that arrive
 	// until then share it. It begins as soon as the current round is confirmed.
-	underWay := len(r.waiting.live()) > 0
-	r.waiting.push(read{handle: ev.Handle, index: n.readIndex(), round: r.round + 1})
+	underWay := len(r.waiting.all()) > 0
+	r.waiting.push(pendingRead{handle: ev.Handle, index: n.readIndex(), round: r.round + 1})
 	if !underWay {
 		n.heartbeat(out)
 	}
@@ -61,22 +61,22 @@ func (n *Node) read(ev *raft.Read, out *raft.Effects) {
 // committed" (§8).
 func (n *Node) readIndex() raft.Index {
 	if n.on(readFromOwnTerm) {
-		return max(n.commit, n.reading.start)
+		return max(n.commit, n.reads.lastAtElection)
 	}
 	return n.commit
 }
 
-// serve answers a read.
-func (n *Node) serve(handle raft.Handle, index raft.Index, lease bool, out *raft.Effects) {
+// answerRead answers a read.
+func (n *Node) answerRead(handle raft.Handle, index raft.Index, lease bool, out *raft.Effects) {
 	out.Answers = append(out.Answers, raft.Answer{
 		Handle: handle, Outcome: raft.Done, Index: index, Term: n.term, Leader: n.id, Lease: lease,
 	})
 }
 
-// beginRound starts a round. The caller sends its heartbeats next.
-func (n *Node) beginRound(out *raft.Effects) {
-	n.reading.round++
-	if n.reading.leasing {
+// beginHeartbeatRound starts a round. The caller sends its heartbeats next.
+func (n *Node) beginHeartbeatRound(out *raft.Effects) {
+	n.reads.round++
+	if n.reads.measuresLeases {
 		n.measureLease(out)
 	}
 }
@@ -85,7 +85,7 @@ func (n *Node) beginRound(out *raft.Effects) {
 // must check whether it has been deposed before processing a read-only request: exchange
 // heartbeat messages with a majority of the cluster" (§8).
 func (n *Node) confirmRounds(out *raft.Effects) {
-	r := &n.reading
+	r := &n.reads
 	var rounds [maxPlaces]uint64
 	for i := range n.peers {
 		rounds[i] = n.peers[i].round
@@ -98,29 +98,29 @@ func (n *Node) confirmRounds(out *raft.Effects) {
 	n.extendLease(confirmed, out)
 	r.confirmed = confirmed
 	served := 0
-	for _, q := range r.waiting.live() {
+	for _, q := range r.waiting.all() {
 		if q.round > confirmed {
 			break
 		}
-		n.serve(q.handle, q.index, false, out)
+		n.answerRead(q.handle, q.index, false, out)
 		served++
 	}
 	r.waiting.drop(served)
-	if served > 0 && len(r.waiting.live()) > 0 && r.waiting.live()[0].round > r.round {
+	if served > 0 && len(r.waiting.all()) > 0 && r.waiting.all()[0].round > r.round {
 		n.heartbeat(out)
 	}
 }
 
 // endReads answers all pending reads with Lost, because this server no longer leads.
 func (n *Node) endReads(leader raft.ID, out *raft.Effects) {
-	for _, q := range n.reading.waiting.live() {
+	for _, q := range n.reads.waiting.all() {
 		out.Answers = append(out.Answers, raft.Answer{Handle: q.handle, Outcome: raft.Lost, Leader: leader})
 	}
-	if n.reading.leasing {
+	if n.reads.measuresLeases {
 		setTimer(out, raft.Timer{Key: raft.TimerLeaseA, Cancel: true})
 		setTimer(out, raft.Timer{Key: raft.TimerLeaseB, Cancel: true})
 	}
-	n.reading = reading{}
+	n.reads = readState{}
 }
 
 // Leases (dissertation, 6.4.1): a server that acknowledged a heartbeat votes for no other
@@ -132,20 +132,20 @@ func (n *Node) endReads(leader raft.ID, out *raft.Effects) {
 // It does nothing while the newer timer's round is not confirmed, because a reply to a
 // later round confirms that round too.
 func (n *Node) measureLease(out *raft.Effects) {
-	r := &n.reading
+	r := &n.reads
 	older := 0
-	if r.leases[1] < r.leases[0] {
+	if r.leaseRounds[1] < r.leaseRounds[0] {
 		older = 1
 	}
-	if r.leases[1-older] > r.confirmed {
+	if r.leaseRounds[1-older] > r.confirmed {
 		return
 	}
-	r.leases[older] = r.round
+	r.leaseRounds[older] = r.round
 	n.setLeaseTimer(older, out)
 }
 
 func (n *Node) setLeaseTimer(i int, out *raft.Effects) {
-	setTimer(out, exactly(raft.TimerLeaseA+raft.TimerKey(i), n.leaseLength()))
+	setTimer(out, fixedTimer(raft.TimerLeaseA+raft.TimerKey(i), n.leaseLength()))
 }
 
 // leaseLength returns the duration of a lease. It is shorter than the minimum election
@@ -165,11 +165,11 @@ func (n *Node) leaseLength() time.Duration {
 // to their leader.
 func (n *Node) lease() (ends raft.TimerKey, held bool) {
 	best := uint64(0)
-	if !n.reading.leasing || !n.usesStickiness() {
+	if !n.reads.measuresLeases || !n.usesStickiness() {
 		return ends, false
 	}
-	for i, round := range n.reading.leases {
-		if round > best && round <= n.reading.confirmed && !n.reading.ended {
+	for i, round := range n.reads.leaseRounds {
+		if round > best && round <= n.reads.confirmed && !n.reads.leasesRevoked {
 			best, ends = round, raft.TimerLeaseA+raft.TimerKey(i)
 		}
 	}
@@ -180,8 +180,8 @@ func (n *Node) lease() (ends raft.TimerKey, held bool) {
 // already run since the rounds began. Only without leaseFromSending do they start again
 // here, which is unsafe.
 func (n *Node) extendLease(confirmed uint64, out *raft.Effects) {
-	for i, round := range n.reading.leases {
-		if round > n.reading.confirmed && round <= confirmed && !n.on(leaseFromSending) {
+	for i, round := range n.reads.leaseRounds {
+		if round > n.reads.confirmed && round <= confirmed && !n.on(leaseFromSending) {
 			n.setLeaseTimer(i, out)
 		}
 	}
@@ -191,6 +191,6 @@ func (n *Node) extendLease(confirmed uint64, out *raft.Effects) {
 // starts its election without an election timeout, as soon as the request arrives.
 func (n *Node) endLease() {
 	if n.on(transferEndsLease) {
-		n.reading.ended = true
+		n.reads.leasesRevoked = true
 	}
 }

@@ -10,8 +10,8 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		refuseAll(proposals, raft.NotLeader, n.leader, out)
 		return
 	}
-	if n.handover.to != raft.None && n.on(noProposalsInTransfer) {
-		refuseAll(proposals, raft.Busy, n.handover.to, out)
+	if n.transfer.to != raft.None && n.on(noProposalsInTransfer) {
+		refuseAll(proposals, raft.Busy, n.transfer.to, out)
 		return
 	}
 	if len(proposals) == 0 {
@@ -20,37 +20,37 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 	taken := n.log.last()
 	for i := range proposals {
 		p := &proposals[i]
-		if n.isFull() {
+		if n.uncommittedFull() {
 			refuseAll(proposals[i:i+1], raft.Busy, raft.None, out)
 			continue
 		}
-		index := n.add(raft.EntryCommand, p.Data)
-		n.open.push(proposal{index: index, handle: p.Handle})
+		index := n.appendEntry(raft.EntryCommand, p.Data)
+		n.proposals.push(proposal{index: index, handle: p.Handle})
 		out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term})
 	}
 	switch {
 	case n.log.last() == taken: // all were refused
-	case n.allGather(): // the entries leave, and are saved, with the next batch
-		n.disk.waiting = true
+	case n.allWaitForBatch(): // the entries leave, and are saved, with the next batch
+		n.disk.logDeferred = true
 	default:
-		n.disk.dirty = true
-		n.appended(out)
+		n.disk.logDirty = true
+		n.saveAndReplicate(out)
 	}
 }
 
-// add appends a new entry to a leader's log and returns its index.
-func (n *Node) add(kind raft.EntryKind, data []byte) raft.Index {
-	e := n.log.next()
+// appendEntry appends a new entry to a leader's log and returns its index.
+func (n *Node) appendEntry(kind raft.EntryKind, data []byte) raft.Index {
+	e := n.log.appendEmpty()
 	e.Term, e.Index, e.Kind, e.Data = n.term, n.log.last(), kind, data
 	n.uncommitted += len(data)
 	return e.Index
 }
 
-// isFull reports whether new proposals must wait until others are committed. This limits
+// uncommittedFull reports whether new proposals must wait until others are committed. This limits
 // the uncommitted part of the log. The size of the new command does not count: otherwise
 // small commands could keep out a large one forever. A leader without an entry of its own
 // term always accepts one, because entries of earlier terms commit only with it (§5.4.2).
-func (n *Node) isFull() bool {
+func (n *Node) uncommittedFull() bool {
 	return n.uncommitted >= n.limits.Uncommitted && n.log.term(n.log.last()) == n.term && n.on(boundUncommitted)
 }
 
@@ -61,9 +61,9 @@ func refuseAll(proposals []raft.Proposal, why raft.Outcome, leader raft.ID, out 
 	}
 }
 
-// appended saves the new entries of a leader's log, and sends them at the same time
+// saveAndReplicate saves the new entries of a leader's log, and sends them at the same time
 // (dissertation, 10.2.1).
-func (n *Node) appended(out *raft.Effects) {
+func (n *Node) saveAndReplicate(out *raft.Effects) {
 	n.save(out)
 	n.advanceCommit(out)
 	for i := range n.peers {
@@ -81,17 +81,17 @@ func (n *Node) appended(out *raft.Effects) {
 func (n *Node) replicate(to int, out *raft.Effects) {
 	p := &n.peers[to]
 	last := n.log.last()
-	if p.next > last || n.yielding > 0 {
+	if p.next > last || n.yieldsLeft > 0 {
 		return
 	}
 	if p.next <= n.log.floor && p.state == raft.PeerReplicate {
 		n.startSnapshot(to, out)
 		return
 	}
-	if p.inFlight > 0 && n.gathers(p) {
+	if p.inFlight > 0 && n.waitsForBatch(p) {
 		return
 	}
-	for p.next <= last && p.ready() {
+	for p.next <= last && p.canSend() {
 		if p.next <= n.log.floor {
 			n.startSnapshot(to, out)
 			return
@@ -100,12 +100,12 @@ func (n *Node) replicate(to int, out *raft.Effects) {
 		if hi < last && n.on(batching) {
 			hi = n.batchEnd(hi, last)
 		}
-		n.saveWaiting(out)
+		n.saveDeferred(out)
 		n.sendAppend(to, n.log.toSend(p.next, hi), out)
 		p.sent(hi)
-		n.filled |= only(to)
+		n.sentEntries |= setOf(to)
 	}
-	if n.filled == n.others() {
+	if n.sentEntries == n.otherServers() {
 		n.postponeHeartbeat(out)
 	}
 }
@@ -114,14 +114,14 @@ func (n *Node) replicate(to int, out *raft.Effects) {
 // entries: heartbeats are only necessary in idle periods (§5.2). It does not do so while
 // the leader measures leases, because heartbeats extend them.
 func (n *Node) postponeHeartbeat(out *raft.Effects) {
-	n.filled = 0
-	if !n.reading.leasing {
+	n.sentEntries = 0
+	if !n.reads.measuresLeases {
 		n.setHeartbeatTimer(out)
 	}
 }
 
-// others returns the set of all servers but this one.
-func (n *Node) others() uint32 { return (only(len(n.servers)) - 1) &^ only(n.self) }
+// otherServers returns the set of all servers but this one.
+func (n *Node) otherServers() uint32 { return (setOf(len(n.servers)) - 1) &^ setOf(n.self) }
 
 // sendAppend sends entries from the next index on, or a heartbeat if there are none. Both
 // contain the index and term of the previous entry, and the commit index.
@@ -130,8 +130,8 @@ func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
 	if prev < n.log.floor {
 		prev = 0 // the follower needs a snapshot, so there is no entry to check
 	}
-	n.send(n.servers[to], &raft.AppendEntries{
-		Term: n.term, PrevIndex: prev, PrevTerm: n.log.term(prev), Entries: entries, Commit: n.commit, Round: n.reading.round,
+	n.sendShared(n.servers[to], &raft.AppendEntries{
+		Term: n.term, PrevIndex: prev, PrevTerm: n.log.term(prev), Entries: entries, Commit: n.commit, Round: n.reads.round,
 	}, out)
 }
 
@@ -140,28 +140,28 @@ func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
 // the follower lacks the entry before next, or it has all of them. In addition, each
 // round of heartbeats confirms that this server still leads (§8).
 func (n *Node) heartbeat(out *raft.Effects) {
-	if n.yielding > 0 {
+	if n.yieldsLeft > 0 {
 		return
 	}
-	n.beginRound(out)
-	n.filled = 0
-	n.saveWaiting(out)
+	n.beginHeartbeatRound(out)
+	n.sentEntries = 0
+	n.saveDeferred(out)
 	for i := range n.peers {
 		if i == n.self {
 			continue
 		}
 		n.sendAppend(i, nil, out)
 		if p := &n.peers[i]; p.state == raft.PeerSnapshot && !n.on(repeatOnlyLostChunks) {
-			n.sendChunk(i, p.offset, out)
+			n.sendChunk(i, p.ackedBytes, out)
 		}
 	}
-	n.remindTransferee(out)
+	n.resendTimeoutNow(out)
 	n.setHeartbeatTimer(out)
 	n.confirmRounds(out)
 }
 
 func (n *Node) setHeartbeatTimer(out *raft.Effects) {
-	setTimer(out, exactly(raft.TimerHeartbeat, n.timing.Heartbeat))
+	setTimer(out, fixedTimer(raft.TimerHeartbeat, n.timing.Heartbeat))
 }
 
 // handleAppendEntriesReply updates the progress of a follower: "If successful: update
@@ -171,13 +171,13 @@ func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, ou
 	if n.role != raft.Leader {
 		return
 	}
-	n.answered(from, m.Term, m.Round, out)
+	n.recordReply(from, m.Term, m.Round, out)
 	p := &n.peers[from]
 	if n.isStale(m, p) && n.on(ignoreStaleReplies) {
 		return
 	}
-	if isEarly(m) {
-		p.writing = max(p.writing, 1)
+	if isEarlyReply(m) {
+		p.writeAge = max(p.writeAge, 1)
 		return
 	}
 	if m.Success {
@@ -186,11 +186,11 @@ func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, ou
 			match = n.log.last()
 		}
 		p.acknowledged(match)
-		if n.handover.to != raft.None {
-			n.handOver(from, out)
+		if n.transfer.to != raft.None {
+			n.transferIfCaughtUp(from, out)
 		}
 		n.advanceCommit(out)
-		if p.state == raft.PeerSnapshot && m.Round > p.sentIn {
+		if p.state == raft.PeerSnapshot && m.Round > p.chunkRound {
 			n.repeatChunk(from, out)
 		}
 	} else {
@@ -198,7 +198,7 @@ func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, ou
 		if n.on(nextAboveMatch) {
 			next = max(next, p.match+1)
 		}
-		p.refused(next)
+		p.rejected(next)
 	}
 	n.replicate(from, out)
 }
@@ -212,7 +212,7 @@ func (n *Node) isStale(m *raft.AppendEntriesReply, p *progress) bool {
 	if m.Success {
 		return m.Index > n.log.last()
 	}
-	return !p.awaits(m.Index)
+	return !p.expectsRejection(m.Index)
 }
 
 // backUp returns the next index to try after a rejection. It skips a whole conflicting

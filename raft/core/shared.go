@@ -8,11 +8,11 @@ import (
 
 // sharing lets servers in one process share memory. It has no effect on their behavior.
 type sharing struct {
-	logEnd raft.Index          // end of the log's shared part, see StartShared
-	append *raft.AppendEntries // the last one that this leader sent
+	logEnd     raft.Index          // end of the log's shared part, see StartShared
+	lastAppend *raft.AppendEntries // the last one that this leader sent
 }
 
-func (s *sharing) forgetAppend() { s.append = nil }
+func (s *sharing) forgetAppend() { s.lastAppend = nil }
 
 // StartShared handles a Start without a Snapshot. The log consists of ev.Log and rest
 // after it. The node keeps both slices without a copy, and several servers share the
@@ -27,13 +27,13 @@ func (n *Node) StartShared(ev *raft.Start, rest, configs []raft.Entry, out *raft
 	}
 	for _, entries := range [...][]raft.Entry{ev.Log, rest} {
 		if len(entries) > 0 {
-			n.log.begin(slices.Clip(entries))
+			n.log.beginPiece(slices.Clip(entries))
 		}
 	}
 	n.shared.logEnd = raft.Index(len(ev.Log))
 	n.noteConfigs(configs)
-	n.refresh()
-	n.disk.same, n.disk.durable = n.log.last(), n.log.last()
+	n.adoptLatestConfig()
+	n.disk.requestedUpTo, n.disk.durableUpTo = n.log.last(), n.log.last()
 }
 
 // nextApply returns the last index of the next Apply. One slice across the end of the
@@ -45,15 +45,15 @@ func (n *Node) nextApply() raft.Index {
 	return n.commit
 }
 
-// send sends a copy of m. Followers share equal messages, which are immutable.
-func (n *Node) send(to raft.ID, m *raft.AppendEntries, out *raft.Effects) {
-	if last := n.shared.append; last != nil && last.Term == m.Term && last.PrevIndex == m.PrevIndex &&
+// sendShared sends a copy of m. Followers share equal messages, which are immutable.
+func (n *Node) sendShared(to raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+	if last := n.shared.lastAppend; last != nil && last.Term == m.Term && last.PrevIndex == m.PrevIndex &&
 		last.Commit == m.Commit && last.Round == m.Round && sameEntries(last.Entries, m.Entries) {
 		out.Send(to, n.afterState(), last)
 		return
 	}
-	n.shared.append = out.NewAppendEntries(to, n.afterState())
-	*n.shared.append = *m
+	n.shared.lastAppend = out.NewAppendEntries(to, n.afterState())
+	*n.shared.lastAppend = *m
 }
 
 // sameEntries reports whether two slices contain the same entries in the same memory.

@@ -20,14 +20,14 @@ func (n *Node) compact(ev *raft.Compact) {
 		Index: ev.Index, Term: n.log.term(ev.Index), Config: n.compactConfigs(ev.Index), Data: ev.State,
 	}
 	n.log.compact(ev.Index, n.compactionFloor(ev.Index))
-	n.disk.behind = true
-	n.disk.same = max(n.disk.same, ev.Index)
+	n.disk.snapshotDirty = true
+	n.disk.requestedUpTo = max(n.disk.requestedUpTo, ev.Index)
 }
 
-// maxKept is the number of entries that a leader may keep in memory although a snapshot
+// maxKeptEntries is the number of entries that a leader may keep in memory although a snapshot
 // covers them. Their limit in bytes is a full window of appends. For a large snapshot both
 // limits grow, so that entries stay as long as they are cheaper to send than the snapshot.
-const maxKept = window * maxBatch / 2
+const maxKeptEntries = window * maxBatch / 2
 
 // keptEntrySize is the assumed size of a small entry, in bytes.
 const keptEntrySize = 32
@@ -43,7 +43,7 @@ func (n *Node) compactionFloor(i raft.Index) raft.Index {
 	lowest := i
 	for k := range n.peers {
 		p := &n.peers[k]
-		if k == n.self || !p.recentlyActive() && !p.fresh {
+		if k == n.self || !p.recentlyActive() && !p.firstInterval {
 			continue
 		}
 		has := p.match
@@ -53,12 +53,12 @@ func (n *Node) compactionFloor(i raft.Index) raft.Index {
 		lowest = min(lowest, has)
 	}
 	size := len(n.snapshot.Data)
-	entries, bytes := raft.Index(max(maxKept, size/keptEntrySize)), max(window*n.limits.Batch, size)
-	return n.log.fits(max(lowest, n.log.floor, i-min(i, entries)), i, bytes)
+	entries, bytes := raft.Index(max(maxKeptEntries, size/keptEntrySize)), max(window*n.limits.Batch, size)
+	return n.log.floorWithinSize(max(lowest, n.log.floor, i-min(i, entries)), i, bytes)
 }
 
-// restore replaces the log and the service's state with a snapshot.
-func (n *Node) restore(s *raft.Snapshot, out *raft.Effects) {
+// restoreSnapshot replaces the log and the service's state with a snapshot.
+func (n *Node) restoreSnapshot(s *raft.Snapshot, out *raft.Effects) {
 	n.snapshot = s
 	n.log = newLog(s.Index, s.Term, nil)
 	n.commit, n.applied = s.Index, s.Index
@@ -71,10 +71,10 @@ func (n *Node) restore(s *raft.Snapshot, out *raft.Effects) {
 // between, their effect is lost.
 func (n *Node) snapshotToSave(out *raft.Effects) *raft.Snapshot {
 	if !n.on(snapshotWithState) {
-		n.disk.last++
-		n.disk.pending.push(write{seq: n.disk.last})
+		n.disk.lastSeq++
+		n.disk.pending.push(pendingSave{seq: n.disk.lastSeq})
 		out.Saves = append(out.Saves, raft.Save{
-			Seq: n.disk.last, State: n.disk.state,
+			Seq: n.disk.lastSeq, State: n.disk.state,
 			Snapshot: &raft.Snapshot{Index: n.snapshot.Index, Term: n.snapshot.Term, Config: n.snapshot.Config},
 		})
 	}
@@ -97,18 +97,18 @@ func (n *Node) startSnapshot(to int, out *raft.Effects) {
 // maxChunks is the maximum number of chunks of a snapshot.
 const maxChunks = 64
 
-// chunk returns the size of a snapshot's chunks, in bytes. It exceeds the limit for a
+// chunkSize returns the size of a snapshot's chunks, in bytes. It exceeds the limit for a
 // very large snapshot. Otherwise the transfer would take too long, and the follower would
 // need another snapshot after it.
-func (n *Node) chunk(s *raft.Snapshot) uint64 {
+func (n *Node) chunkSize(s *raft.Snapshot) uint64 {
 	return uint64(max(n.limits.Chunk, (len(s.Data)+maxChunks-1)/maxChunks))
 }
 
 // sendChunks sends chunks until the window is full.
 func (n *Node) sendChunks(to int, out *raft.Effects) {
 	p := &n.peers[to]
-	for n.yielding == 0 && p.ahead < uint64(len(p.snapshot.Data)) && p.ahead-p.offset < window*n.chunk(p.snapshot) {
-		n.sendChunk(to, p.ahead, out)
+	for n.yieldsLeft == 0 && p.sentBytes < uint64(len(p.snapshot.Data)) && p.sentBytes-p.ackedBytes < window*n.chunkSize(p.snapshot) {
+		n.sendChunk(to, p.sentBytes, out)
 	}
 }
 
@@ -116,8 +116,8 @@ func (n *Node) sendChunks(to int, out *raft.Effects) {
 func (n *Node) sendChunk(to int, offset uint64, out *raft.Effects) {
 	p := &n.peers[to]
 	s := p.snapshot
-	end := min(offset+n.chunk(s), uint64(len(s.Data)))
-	p.ahead, p.sentIn = max(p.ahead, end), n.reading.round
+	end := min(offset+n.chunkSize(s), uint64(len(s.Data)))
+	p.sentBytes, p.chunkRound = max(p.sentBytes, end), n.reads.round
 	out.Send(n.servers[to], n.afterState(), &raft.InstallSnapshot{
 		Term: n.term, LastIndex: s.Index, LastTerm: s.Term, Config: s.Config,
 		Size: uint64(len(s.Data)), Offset: offset, Data: s.Data[offset:end:end],
@@ -130,12 +130,12 @@ func (n *Node) sendChunk(to int, offset uint64, out *raft.Effects) {
 func (n *Node) repeatChunk(to int, out *raft.Effects) {
 	p := &n.peers[to]
 	switch {
-	case n.yielding > 0:
-	case p.offset == 0 && p.snapshot.Index < n.log.floor:
+	case n.yieldsLeft > 0:
+	case p.ackedBytes == 0 && p.snapshot.Index < n.log.floor:
 		n.startSnapshot(to, out) // after the old snapshot, it would need the latest one too
 	default:
-		p.overdue = p.ahead
-		n.sendChunk(to, p.offset, out)
+		p.overdueBytes = p.sentBytes
+		n.sendChunk(to, p.ackedBytes, out)
 	}
 }
 
@@ -146,19 +146,19 @@ func (n *Node) handleInstallSnapshotReply(from int, m *raft.InstallSnapshotReply
 	if n.role != raft.Leader {
 		return
 	}
-	n.answered(from, m.Term, 0, out)
+	n.recordReply(from, m.Term, 0, out)
 	p := &n.peers[from]
 	if m.Term != n.term || p.state != raft.PeerSnapshot || m.LastIndex != p.snapshot.Index {
 		return
 	}
 	switch have := min(m.Have, uint64(len(p.snapshot.Data))); {
-	case have > p.offset:
-		p.offset, p.ahead = have, max(p.ahead, have)
-		if have < p.overdue && n.yielding == 0 {
+	case have > p.ackedBytes:
+		p.ackedBytes, p.sentBytes = have, max(p.sentBytes, have)
+		if have < p.overdueBytes && n.yieldsLeft == 0 {
 			n.sendChunk(from, have, out) // it is lost too
 		}
-	case have < p.offset && m.Offset == p.offset:
-		p.offset, p.ahead, p.overdue = have, have, 0
+	case have < p.ackedBytes && m.Offset == p.ackedBytes:
+		p.ackedBytes, p.sentBytes, p.overdueBytes = have, have, 0
 		n.repeatChunk(from, out)
 	default:
 		return
@@ -166,20 +166,20 @@ func (n *Node) handleInstallSnapshotReply(from int, m *raft.InstallSnapshotReply
 	n.sendChunks(from, out)
 }
 
-// incoming is the received part of a snapshot.
-type incoming struct {
-	from   raft.Term // term of the sender, because another leader may have a different snapshot
-	index  raft.Index
-	term   raft.Term
-	config raft.Config
-	size   uint64
-	data   []byte // without a gap; clones share it, and none writes to memory that another reads
-	early  []chunk
+// incomingSnapshot is the received part of a snapshot.
+type incomingSnapshot struct {
+	senderTerm raft.Term // term of the sender, because another leader may have a different snapshot
+	index      raft.Index
+	term       raft.Term
+	config     raft.Config
+	size       uint64
+	data       []byte // without a gap; clones share it, and none writes to memory that another reads
+	early      []earlyChunk
 }
 
-// chunk is a part of a snapshot that arrived before its predecessor, because the network
+// earlyChunk is a part of a snapshot that arrived before its predecessor, because the network
 // can reorder messages.
-type chunk struct {
+type earlyChunk struct {
 	offset uint64
 	data   []byte // shared with the message
 }
@@ -189,16 +189,16 @@ type chunk struct {
 // of bytes received.
 func (n *Node) handleInstallSnapshot(leader raft.ID, m *raft.InstallSnapshot, out *raft.Effects) {
 	if m.Term >= n.term {
-		n.recognize(leader, out)
+		n.followLeader(leader, out)
 		if m.LastIndex <= n.commit && n.on(refuseOlderSnapshot) {
 			if n.incoming.index <= n.commit {
-				n.incoming = incoming{}
+				n.incoming = incomingSnapshot{}
 			}
 			n.acknowledge(leader, m.LastIndex, out)
 			return
 		}
-		if n.receive(m) {
-			n.install(out)
+		if n.receiveChunk(m) {
+			n.installSnapshot(out)
 			n.acknowledge(leader, m.LastIndex, out)
 			return
 		}
@@ -217,35 +217,35 @@ func (n *Node) acknowledge(leader raft.ID, i raft.Index, out *raft.Effects) {
 	})
 }
 
-// receive adds a chunk to the snapshot, and reports whether the snapshot is complete. A
+// receiveChunk adds a chunk to the snapshot, and reports whether the snapshot is complete. A
 // delayed or repeated chunk changes nothing.
-func (n *Node) receive(m *raft.InstallSnapshot) bool {
+func (n *Node) receiveChunk(m *raft.InstallSnapshot) bool {
 	in := &n.incoming
-	if in.from == m.Term && in.index > m.LastIndex {
+	if in.senderTerm == m.Term && in.index > m.LastIndex {
 		return false // the leader sends a newer one by now
 	}
-	if in.from != m.Term || in.index != m.LastIndex || in.term != m.LastTerm || in.size != m.Size {
-		*in = incoming{from: m.Term, index: m.LastIndex, term: m.LastTerm, config: m.Config, size: m.Size}
+	if in.senderTerm != m.Term || in.index != m.LastIndex || in.term != m.LastTerm || in.size != m.Size {
+		*in = incomingSnapshot{senderTerm: m.Term, index: m.LastIndex, term: m.LastTerm, config: m.Config, size: m.Size}
 	}
 	have := uint64(len(in.data))
 	switch {
 	case m.Offset == have && uint64(len(m.Data)) <= m.Size-have || !n.on(chunksInOrder):
 		in.data = append(in.data, m.Data...)
-		in.join()
-	case m.Offset > have && !in.has(m.Offset):
-		in.keep(chunk{m.Offset, m.Data})
+		in.appendEarly()
+	case m.Offset > have && !in.hasEarly(m.Offset):
+		in.keepEarly(earlyChunk{m.Offset, m.Data})
 	}
 	return uint64(len(in.data)) >= m.Size
 }
 
-// has reports whether the chunk at an offset has already arrived early.
-func (in *incoming) has(offset uint64) bool {
-	return slices.ContainsFunc(in.early, func(c chunk) bool { return c.offset == offset })
+// hasEarly reports whether the chunk at an offset has already arrived early.
+func (in *incomingSnapshot) hasEarly(offset uint64) bool {
+	return slices.ContainsFunc(in.early, func(c earlyChunk) bool { return c.offset == offset })
 }
 
-// keep stores an early chunk. If there are too many, it drops the one with the highest
+// keepEarly stores an early chunk. If there are too many, it drops the one with the highest
 // offset: chunks that were in flight before a restart of the follower may be far ahead.
-func (in *incoming) keep(c chunk) {
+func (in *incomingSnapshot) keepEarly(c earlyChunk) {
 	if len(in.early) < window {
 		in.early = append(in.early, c)
 		return
@@ -261,9 +261,9 @@ func (in *incoming) keep(c chunk) {
 	}
 }
 
-// join appends the early chunks that now follow without a gap, and drops the obsolete
+// appendEarly appends the early chunks that now follow without a gap, and drops the obsolete
 // ones.
-func (in *incoming) join() {
+func (in *incomingSnapshot) appendEarly() {
 	for k := 0; k < len(in.early); {
 		have, c := uint64(len(in.data)), in.early[k]
 		if c.offset > have {
@@ -278,27 +278,27 @@ func (in *incoming) join() {
 	}
 }
 
-// install replaces the state with the received snapshot: "If existing log entry has same
+// installSnapshot replaces the state with the received snapshot: "If existing log entry has same
 // index and term as snapshot's last included entry, retain log entries following it and
 // reply. Discard the entire log. Reset state machine using snapshot contents" (Figure
 // 13).
-func (n *Node) install(out *raft.Effects) {
+func (n *Node) installSnapshot(out *raft.Effects) {
 	in := &n.incoming
 	s := &raft.Snapshot{Index: in.index, Term: in.term, Config: in.config, Data: slices.Clip(in.data)}
 	committed := n.commit
 	kept := n.log
-	agrees := kept.holds(s.Index, s.Term)
-	n.restore(s, out)
+	agrees := kept.hasEntry(s.Index, s.Term)
+	n.restoreSnapshot(s, out)
 	if agrees && n.on(snapshotKeepsLaterEntries) {
 		kept.compact(s.Index, s.Index)
 		n.log = kept
 		for part := range kept.after(s.Index) {
 			n.noteConfigs(part)
 		}
-		n.disk.same = max(n.disk.same, s.Index)
+		n.disk.requestedUpTo = max(n.disk.requestedUpTo, s.Index)
 	} else {
-		n.disk.replaced(min(committed, s.Index), s.Index)
+		n.disk.replacedBySnapshot(min(committed, s.Index), s.Index)
 	}
-	n.disk.behind = true
-	n.incoming = incoming{}
+	n.disk.snapshotDirty = true
+	n.incoming = incomingSnapshot{}
 }

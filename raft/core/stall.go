@@ -32,28 +32,28 @@ func (a *writeAge) stalled() bool { return *a == stallChecks }
 // leases: after a restart, only a server that knows of a term abstains from voting.
 func (n *Node) replyEarly(leader raft.ID, lastNew raft.Index, round uint64, out *raft.Effects) {
 	out.SendAppendEntriesReply(leader, n.afterState(), raft.AppendEntriesReply{
-		Term: n.term, Success: true, Index: min(lastNew, n.disk.durable), Round: round,
+		Term: n.term, Success: true, Index: min(lastNew, n.disk.durableUpTo), Round: round,
 		ConflictIndex: n.log.last() + 1,
 	})
 }
 
-// isEarly reports whether a reply comes from replyEarly.
-func isEarly(m *raft.AppendEntriesReply) bool { return m.Success && m.ConflictIndex != 0 }
+// isEarlyReply reports whether a reply comes from replyEarly.
+func isEarlyReply(m *raft.AppendEntriesReply) bool { return m.Success && m.ConflictIndex != 0 }
 
-// stores reports whether a leader expects the server at a place to store new entries.
-func (n *Node) stores(place int) bool {
+// canStore reports whether a leader expects the server at a place to store new entries.
+func (n *Node) canStore(place int) bool {
 	if place == n.self {
-		return !n.disk.writing.stalled()
+		return !n.disk.writeAge.stalled()
 	}
-	return n.peers[place].stores()
+	return n.peers[place].canStore()
 }
 
-// quorumStores reports whether a leader expects to commit new entries.
-func (n *Node) quorumStores() bool {
+// quorumCanStore reports whether a leader expects to commit new entries.
+func (n *Node) quorumCanStore() bool {
 	var set uint32
 	for i := range n.peers {
-		if n.stores(i) {
-			set |= only(i)
+		if n.canStore(i) {
+			set |= setOf(i)
 		}
 	}
 	return n.isQuorum(set)
@@ -70,8 +70,8 @@ func (n *Node) mayYield() bool {
 // To them, this is the same as lost messages, so it is safe. The leader's lease expires,
 // because only a new round of heartbeats extends it.
 func (n *Node) yield(out *raft.Effects) {
-	if n.mayYield() && n.isQuorum(n.others()) {
-		n.yielding = yieldChecks
+	if n.mayYield() && n.isQuorum(n.otherServers()) {
+		n.yieldsLeft = yieldChecks
 		setTimer(out, raft.Timer{Key: raft.TimerHeartbeat, Cancel: true})
 	}
 }
@@ -81,14 +81,14 @@ func (n *Node) yield(out *raft.Effects) {
 // acknowledgement may be lost. If they still hang, the next check makes it yield again.
 func (n *Node) keepYielding(out *raft.Effects) {
 	n.setQuorumTimer(out)
-	if n.yielding--; n.yielding == 0 {
+	if n.yieldsLeft--; n.yieldsLeft == 0 {
 		n.resume(out)
 	}
 }
 
 // resume makes a leader send again. Its followers get a whole interval for their replies.
 func (n *Node) resume(out *raft.Effects) {
-	n.yielding = 0
+	n.yieldsLeft = 0
 	n.setQuorumTimer(out)
 	n.heartbeat(out)
 }

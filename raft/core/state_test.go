@@ -21,18 +21,18 @@ func busy() *Node {
 	n.Step(&raft.Saved{Seq: 2}, &out)
 	n.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1}}, &out)
 	n.Step(&raft.TransferLeadership{Handle: 9, To: 3}, &out)
-	n.handover.asked = true
+	n.transfer.sentTimeoutNow = true
 	n.Step(&raft.Read{Handle: 8, Lease: true}, &out)
 	n.peers[1].snapshot = &raft.Snapshot{Index: 1, Term: 1, Data: []byte("on its way")}
 	n.snapshot = &raft.Snapshot{Index: 1, Term: 1, Data: []byte("here")}
 	n.incoming.data = []byte("coming")
-	n.incoming.early = []chunk{{20, []byte("early")}}
+	n.incoming.early = []earlyChunk{{20, []byte("early")}}
 	for range 3 {
 		n.Step(&raft.Propose{Proposals: []raft.Proposal{{Handle: 7, Data: []byte("x")}}}, &out)
 	}
 	entries := n.log.between(1, n.log.last())
 	n.log.older, n.log.tail = []piece{{0, entries[:2:2]}}, piece{2, entries[2:]}
-	n.change = change{open: true, handle: 3}
+	n.change = membershipChange{inProgress: true, handle: 3}
 	for _, c := range []*raft.Config{&n.configs[0].config, &n.incoming.config, &n.snapshot.Config, &n.peers[1].snapshot.Config} {
 		*c = raft.Config{Voters: []raft.ID{1, 2, 3}, Outgoing: []raft.ID{1, 2, 4}, Learners: []raft.ID{7, 9}}
 	}
@@ -43,14 +43,14 @@ func busy() *Node {
 // omits a new field.
 func TestStateEncodingCoversEachField(t *testing.T) {
 	derived := map[string]bool{
-		".self": true, ".servers": true, ".using": true, ".voters": true, ".outgoing": true, // derived from configs
+		".self": true, ".servers": true, ".configIndex": true, ".voters": true, ".outgoing": true, // derived from configs
 		// The position of entries in memory, and the message that carried them, do not
 		// affect later steps.
-		".shared":              true,
-		".log.older[0].before": true, ".log.tail.before": true, ".log.own": true, ".log.joined": true,
+		".shared":                 true,
+		".log.older[0].prevIndex": true, ".log.tail.prevIndex": true, ".log.ownsTail": true, ".log.joined": true,
 	}
 	n := busy()
-	if n.role != raft.Leader || len(n.disk.pending.live()) != 3 || len(n.open.live()) != 3 || n.peers[1].inFlight != 3 {
+	if n.role != raft.Leader || len(n.disk.pending.all()) != 3 || len(n.proposals.all()) != 3 || n.peers[1].inFlight != 3 {
 		t.Fatalf("the server is not busy: %+v", n)
 	}
 	before := n.AppendState(nil)
@@ -68,10 +68,10 @@ func TestStateEncodingCoversEachField(t *testing.T) {
 			return
 		case reflect.Struct:
 			switch x := v.Addr().Interface().(type) {
-			case *queue[write]:
+			case *queue[pendingSave]:
 				visit(reflect.ValueOf(&x.items[x.head:][0]).Elem(), path+"[0]")
 				return
-			case *queue[read]:
+			case *queue[pendingRead]:
 				visit(reflect.ValueOf(&x.items[x.head:][0]).Elem(), path+"[0]")
 				return
 			case *queue[proposal]:

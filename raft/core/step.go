@@ -19,7 +19,7 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	case *raft.Propose:
 		n.propose(ev.Proposals, out)
 	case *raft.Saved:
-		n.saved(ev.Seq, out)
+		n.handleSaved(ev.Seq, out)
 	case *raft.ChangeMembership: // §6
 		n.changeMembership(ev, out)
 	case *raft.Compact: // §7
@@ -29,15 +29,15 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	case *raft.TransferLeadership: // dissertation, 3.10
 		n.transferLeadership(ev, out)
 	case *raft.SetRules:
-		n.off = table.Without(ev.Without)
+		n.rulesOff = ruleTable.Without(ev.Without)
 	}
 	if !n.hasOneConfig() {
-		n.refresh()
+		n.adoptLatestConfig()
 	}
-	if n.role == raft.Leader && n.concluding() {
+	if n.role == raft.Leader && n.hasChangeToConclude() {
 		n.concludeChange(out)
 	}
-	if n.yielding > 0 && n.quorumStores() {
+	if n.yieldsLeft > 0 && n.quorumCanStore() {
 		n.resume(out)
 	}
 	n.save(out)
@@ -50,15 +50,15 @@ func (n *Node) timeout(ev *raft.TimerFired, out *raft.Effects) {
 		n.electionTimeout(out)
 	case ev.Key == raft.TimerHeartbeat && n.role == raft.Leader:
 		n.heartbeat(out)
-	case ev.Key == raft.TimerQuorum && n.yielding > 0:
+	case ev.Key == raft.TimerQuorum && n.yieldsLeft > 0:
 		n.keepYielding(out)
 	case ev.Key == raft.TimerQuorum && n.role == raft.Leader:
 		n.checkQuorum(ev.DiskFull, out)
 	case ev.Key == raft.TimerStickiness:
-		n.heard = false
+		n.heardLeader = false
 	case ev.Key == raft.TimerLeaseA || ev.Key == raft.TimerLeaseB:
-		n.reading.leases[ev.Key-raft.TimerLeaseA] = 0
-	case ev.Key == raft.TimerTransfer && n.handover.to != raft.None:
+		n.reads.leaseRounds[ev.Key-raft.TimerLeaseA] = 0
+	case ev.Key == raft.TimerTransfer && n.transfer.to != raft.None:
 		n.abortTransfer(out)
 	}
 }
@@ -78,7 +78,7 @@ func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
 		n.handleRequest(ev.From, ev.Msg, ev.DiskSlow, out)
 	}
 	if ev.DiskFull {
-		n.withhold(out.Sends[sent:])
+		n.holdRepliesUntilSaved(out.Sends[sent:])
 	}
 }
 
@@ -87,7 +87,7 @@ func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
 func (n *Node) handleRequest(from raft.ID, m raft.Message, diskSlow bool, out *raft.Effects) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
-		if m.Transfer || !n.sticks() {
+		if m.Transfer || !n.ignoresVoteRequests() {
 			n.completeTransfer(from, m, out)
 			n.observeTerm(m.Term, raft.None, out)
 			n.handleRequestVote(from, m, out)
@@ -104,7 +104,7 @@ func (n *Node) handleRequest(from raft.ID, m raft.Message, diskSlow bool, out *r
 		}
 	case *raft.PreVote:
 		// Ignore its term: a pre-vote must not change the state of the receiver.
-		if !n.sticks() {
+		if !n.ignoresVoteRequests() {
 			n.handlePreVote(from, m, out)
 		}
 	case *raft.TimeoutNow:

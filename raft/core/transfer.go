@@ -7,11 +7,11 @@ import "raftarium/raft"
 // sends a TimeoutNow request to the target server". The target then starts an election as
 // if its election timer had expired.
 
-// handover is a leadership transfer in progress. It ends when the leader steps down.
-type handover struct {
-	to     raft.ID // the target, or None without a transfer
-	handle raft.Handle
-	asked  bool // TimeoutNow was sent
+// leadershipTransfer is a leadership transfer in progress. It ends when the leader steps down.
+type leadershipTransfer struct {
+	to             raft.ID // the target, or None without a transfer
+	handle         raft.Handle
+	sentTimeoutNow bool // TimeoutNow was sent
 }
 
 // transferLeadership handles a request to hand over to another server.
@@ -29,12 +29,12 @@ func (n *Node) transferLeadership(ev *raft.TransferLeadership, out *raft.Effects
 		answer.Outcome = raft.Done
 	case !member || !n.isVoter(at):
 		answer.Outcome = raft.Invalid
-	case n.handover.to != raft.None:
-		answer.Outcome, answer.Leader = raft.Busy, n.handover.to
+	case n.transfer.to != raft.None:
+		answer.Outcome, answer.Leader = raft.Busy, n.transfer.to
 	default:
-		n.handover = handover{to: to, handle: ev.Handle}
-		setTimer(out, exactly(raft.TimerTransfer, n.timing.ElectionMax))
-		n.handOver(at, out)
+		n.transfer = leadershipTransfer{to: to, handle: ev.Handle}
+		setTimer(out, fixedTimer(raft.TimerTransfer, n.timing.ElectionMax))
+		n.transferIfCaughtUp(at, out)
 		return
 	}
 	out.Answers = append(out.Answers, answer)
@@ -46,22 +46,22 @@ func (n *Node) bestTransferee() raft.ID {
 	best := raft.None
 	var match raft.Index
 	for i, id := range n.servers {
-		if i != n.self && n.voters>>i&1 != 0 && n.peers[i].stores() && (best == raft.None || n.peers[i].match > match) {
+		if i != n.self && n.voters>>i&1 != 0 && n.peers[i].canStore() && (best == raft.None || n.peers[i].match > match) {
 			best, match = id, n.peers[i].match
 		}
 	}
 	return best
 }
 
-// handOver asks a follower to start an election, if it is the target of the transfer and
+// transferIfCaughtUp asks a follower to start an election, if it is the target of the transfer and
 // has the complete log.
-func (n *Node) handOver(to int, out *raft.Effects) {
-	h := &n.handover
-	if h.to != n.servers[to] || h.asked {
+func (n *Node) transferIfCaughtUp(to int, out *raft.Effects) {
+	h := &n.transfer
+	if h.to != n.servers[to] || h.sentTimeoutNow {
 		return
 	}
 	if n.peers[to].match == n.log.last() || !n.on(transferAfterCatchUp) {
-		h.asked = true
+		h.sentTimeoutNow = true
 		n.sendTimeoutNow(out)
 	}
 }
@@ -69,12 +69,12 @@ func (n *Node) handOver(to int, out *raft.Effects) {
 // sendTimeoutNow asks the target to start an election.
 func (n *Node) sendTimeoutNow(out *raft.Effects) {
 	n.endLease()
-	out.Send(n.handover.to, n.afterState(), &raft.TimeoutNow{Term: n.term})
+	out.Send(n.transfer.to, n.afterState(), &raft.TimeoutNow{Term: n.term})
 }
 
-// remindTransferee resends the TimeoutNow with each heartbeat, because it may be lost.
-func (n *Node) remindTransferee(out *raft.Effects) {
-	if n.handover.asked {
+// resendTimeoutNow resends the TimeoutNow with each heartbeat, because it may be lost.
+func (n *Node) resendTimeoutNow(out *raft.Effects) {
+	if n.transfer.sentTimeoutNow {
 		n.sendTimeoutNow(out)
 	}
 }
@@ -89,7 +89,7 @@ func (n *Node) handleTimeoutNow(m *raft.TimeoutNow, out *raft.Effects) {
 
 // completeTransfer ends the transfer successfully when the target starts its election.
 func (n *Node) completeTransfer(candidate raft.ID, m *raft.RequestVote, out *raft.Effects) {
-	if m.Transfer && m.Term > n.term && candidate == n.handover.to {
+	if m.Transfer && m.Term > n.term && candidate == n.transfer.to {
 		n.endTransfer(raft.Done, candidate, out)
 	}
 }
@@ -101,19 +101,19 @@ func (n *Node) abortTransfer(out *raft.Effects) {
 	if n.on(giveUpTransfer) {
 		n.endTransfer(raft.Aborted, n.id, out)
 	} else {
-		setTimer(out, exactly(raft.TimerTransfer, n.timing.ElectionMax))
+		setTimer(out, fixedTimer(raft.TimerTransfer, n.timing.ElectionMax))
 	}
 }
 
 // endTransfer answers the request for a transfer, if one is in progress.
 func (n *Node) endTransfer(outcome raft.Outcome, leader raft.ID, out *raft.Effects) {
-	if n.handover.to == raft.None {
+	if n.transfer.to == raft.None {
 		return
 	}
-	if leader == n.handover.to {
+	if leader == n.transfer.to {
 		outcome = raft.Done // the target already leads; its vote request was lost
 	}
-	out.Answers = append(out.Answers, raft.Answer{Handle: n.handover.handle, Outcome: outcome, Leader: leader})
-	n.handover = handover{}
+	out.Answers = append(out.Answers, raft.Answer{Handle: n.transfer.handle, Outcome: outcome, Leader: leader})
+	n.transfer = leadershipTransfer{}
 	setTimer(out, raft.Timer{Key: raft.TimerTransfer, Cancel: true})
 }
