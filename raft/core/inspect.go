@@ -227,7 +227,7 @@ func (n *Node) inspectOptional(st *raft.Status) {
 		st.Have = len(in.data)
 	}
 	n.inspectVotes(st)
-	st.Without = ruleTable.AppendOff(st.Without, n.rulesOff)
+	st.Without = table.AppendOff(st.Without, n.rulesOff)
 }
 
 // configInForce returns the configuration in force, or an empty one before the start.

@@ -148,7 +148,7 @@ func TestReachedByQuorumEqualsANaiveCount(t *testing.T) {
 			outgoing: rapid.Uint32Range(0, all).Draw(t, "outgoing"),
 		}
 		if rapid.Bool().Draw(t, "without both majorities") {
-			n.rulesOff = ruleTable.Without([]string{"both-majorities"})
+			n.rulesOff = table.Without([]string{"both-majorities"})
 		}
 		majority := rapid.Bool().Draw(t, "majority")
 		needed := func(voters int) int {

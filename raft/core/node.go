@@ -90,7 +90,7 @@ func (n *Node) start(ev *raft.Start, out *raft.Effects) {
 	n.id = ev.ID
 	n.configs = []configAt{{config: first}}
 	n.timing, n.limits = ev.Timing, ev.Limits.OrDefault()
-	n.rulesOff = ruleTable.Without(ev.Without)
+	n.rulesOff = table.Without(ev.Without)
 	n.term, n.vote = ev.State.Term, ev.State.Vote
 	if ev.Snapshot != nil {
 		n.restoreSnapshot(ev.Snapshot, out)

@@ -15,15 +15,15 @@ func (j *Judge) Abandoned(id kv.ClientID, seq uint64) {
 	if c == nil {
 		return
 	}
-	if o := j.returned(c, &kv.Result{Seq: seq}); o != nil {
-		o.open, j.model.abandons = false, true
+	if o := j.operationOfResult(c, &kv.Result{Seq: seq}); o != nil {
+		o.open, j.model.hasAbandoned = false, true
 		c.abandoned = append(c.abandoned, o.number)
 		j.leaveOpen(id, o)
 	}
 }
 
-// overtaken reports whether an entry has an abandoned operation that can no longer take effect.
-func (j *Judge) overtaken(e *raft.Entry) bool {
+// isObsolete reports whether an entry has an abandoned operation that can no longer take effect.
+func (j *Judge) isObsolete(e *raft.Entry) bool {
 	cmd, err := kv.DecodeCommand(e.Data)
 	if err != nil || cmd.Op.Kind > kv.Append || cmd.Client < 1 || uint64(cmd.Client) > uint64(len(j.clients)) ||
 		j.cfg.Sessions > 0 && !j.sessions.has(cmd.Session) {
@@ -33,7 +33,7 @@ func (j *Judge) overtaken(e *raft.Entry) bool {
 	if cmd.Lowest == 0 {
 		cmd.Lowest = cmd.Seq
 	}
-	if c.lowest = max(c.lowest, cmd.Lowest); cmd.Seq >= c.lowest || !slices.Contains(c.abandoned, c.numberOf(cmd.Seq)) {
+	if c.lowestAwaited = max(c.lowestAwaited, cmd.Lowest); cmd.Seq >= c.lowestAwaited || !slices.Contains(c.abandoned, c.numberOf(cmd.Seq)) {
 		return false
 	}
 	if j.cfg.Sessions > 0 {

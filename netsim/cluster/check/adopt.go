@@ -9,7 +9,7 @@ import (
 // Defer makes the judge report no violations of its own. A recording has its own verdict, and its
 // machines do not keep the contract.
 func (j *Judge) Defer() {
-	j.adopted.recorded = true
+	j.recordedVerdict.recorded = true
 	for i := range j.unjudged {
 		j.unjudged[i] = true
 	}
@@ -17,13 +17,13 @@ func (j *Judge) Defer() {
 
 // Adopt adds a violation of a recording at the current event.
 func (j *Judge) Adopt(v Violation) {
-	j.unjudged[place(v.Property)] = false
+	j.unjudged[propertyIndex(v.Property)] = false
 	j.Report(v)
 	j.Defer()
 }
 
-// adopted has the findings of a recording about its histories.
-type adopted struct {
+// recordedVerdict has the findings of a recording about its histories.
+type recordedVerdict struct {
 	recorded          bool
 	proof             []kv.Command
 	reason, unordered string
@@ -32,23 +32,23 @@ type adopted struct {
 // AdoptProof makes the KeyHistory of some operations show them as a contradiction, without a search.
 // The last operation selects the key.
 func (j *Judge) AdoptProof(operations []kv.Command, reason string) {
-	j.adopted.proof, j.adopted.reason = operations, reason
+	j.recordedVerdict.proof, j.recordedVerdict.reason = operations, reason
 }
 
 // OmitOrders makes each KeyHistory end with Unknown and a reason, unless that is empty.
-func (j *Judge) OmitOrders(reason string) { j.adopted.unordered = reason }
+func (j *Judge) OmitOrders(reason string) { j.recordedVerdict.unordered = reason }
 
 // hides reports whether a record is a Get that ended without a result. A real run has one for each
 // redirection, and it says nothing about the key.
-func (a *adopted) hides(r *record) bool { return a.recorded && r.kind == kv.Get && r.pending() }
+func (a *recordedVerdict) hides(r *record) bool { return a.recorded && r.kind == kv.Get && r.pending() }
 
-func (a *adopted) refutes(key string) bool {
+func (a *recordedVerdict) refutes(key string) bool {
 	return len(a.proof) > 0 && a.proof[len(a.proof)-1].Op.Key == key
 }
 
-// adopt completes a history if the recording decides it.
-func (h *KeyHistory) adopt() {
-	a := &h.judge.adopted
+// useRecordedVerdict completes a history if the recording decides it.
+func (h *KeyHistory) useRecordedVerdict() {
+	a := &h.judge.recordedVerdict
 	if a.unordered != "" {
 		h.Linearizable, h.Reason = Unknown, a.unordered
 	}

@@ -9,14 +9,14 @@ import "raftarium/raft"
 // Not detected: a leader that changes its log only in memory, or in the step in which it
 // becomes leader, before any sign that it leads.
 
-// appendedOnly checks a Save that starts at or below the log's last index. It runs after
+// checkAppendOnly checks a Save that starts at or below the log's last index. It runs after
 // the change. end is the chain hash at the old last index.
-func (j *Judge) appendedOnly(id raft.ID, s *server, save *raft.Save, last int, end uint64) {
+func (j *Judge) checkAppendOnly(id raft.ID, s *server, save *raft.Save, last int, end uint64) {
 	term := save.State.Term
-	if term == 0 || s.leads != term && s.claims != term {
+	if term == 0 || s.leaderTerm != term && s.statusLeaderTerm != term {
 		return
 	}
-	if s.asked.len() < last || j.chain(&s.asked, last) != end {
+	if s.requested.len() < last || j.chain(&s.requested, last) != end {
 		j.fail(LeaderAppendOnly, id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
 			id, term, save.From, last)
 	}

@@ -17,30 +17,30 @@ type assumptions struct{ storage, failStop string }
 // LostData records that the disk of a crashed server now has this state, and its log only up to
 // index last. event describes the fault, such as "S2 lost its disk".
 func (j *Judge) LostData(id raft.ID, state raft.HardState, last raft.Index, event string) {
-	j.broken.storage = fmt.Sprintf(". Raft assumes stable storage, but %s at %v", event, j.now)
+	j.brokenAssumptions.storage = fmt.Sprintf(". Raft assumes stable storage, but %s at %v", event, j.now)
 	if s := j.server(id); s != nil {
 		s.state = state
-		s.durable.cut(min(int(last), s.durable.len()))
-		s.asked.cut(min(int(last), s.asked.len()))
+		s.durable.truncate(min(int(last), s.durable.len()))
+		s.requested.truncate(min(int(last), s.requested.len()))
 	}
 }
 
 // Corrupted records that a fault overwrote a leader's indices for a follower, and left this match
 // index. event describes the fault.
 func (j *Judge) Corrupted(leader, follower raft.ID, match raft.Index, event string) {
-	j.broken.failStop = fmt.Sprintf(". Raft assumes that servers fail only by stopping, but %s at %v", event, j.now)
-	if s := j.server(leader); s != nil && follower >= 1 && int(follower) <= len(s.matched) {
-		s.matched[follower-1] = match
+	j.brokenAssumptions.failStop = fmt.Sprintf(". Raft assumes that servers fail only by stopping, but %s at %v", event, j.now)
+	if s := j.server(leader); s != nil && follower >= 1 && int(follower) <= len(s.checkedMatch) {
+		s.checkedMatch[follower-1] = match
 	}
 }
 
 // BrokenAssumptions describes the assumptions of Raft that faults have broken so far, or returns "".
 func (j *Judge) BrokenAssumptions() string {
-	return strings.TrimPrefix(j.broken.storage+j.broken.failStop, ". ")
+	return strings.TrimPrefix(j.brokenAssumptions.storage+j.brokenAssumptions.failStop, ". ")
 }
 
-// explained adds the broken assumptions to the text of a violation.
-func (j *Judge) explained(v Violation) Violation {
-	v.Text += j.broken.storage + j.broken.failStop
+// withBrokenAssumptions adds the broken assumptions to the text of a violation.
+func (j *Judge) withBrokenAssumptions(v Violation) Violation {
+	v.Text += j.brokenAssumptions.storage + j.brokenAssumptions.failStop
 	return v
 }

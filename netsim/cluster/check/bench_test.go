@@ -150,7 +150,7 @@ func BenchmarkOperation(b *testing.B) {
 		s.turn(manyKeys)
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(s.events), "ns/event")
-	if s.j.unsafe || s.j.notOnce {
+	if s.j.unsafe || s.j.notExactlyOnce {
 		b.Fatal(s.j.violations)
 	}
 }

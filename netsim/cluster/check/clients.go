@@ -60,10 +60,10 @@ func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, a *Access) {
 
 // longestWait returns Verdict.Stall.
 func (j *Judge) longestWait() string {
-	l := j.progress.excused
+	l := j.progress.longestWait
 	for i := range j.clients {
 		if c := &j.clients[i]; j.now.Sub(c.waitsSince()) >= j.cfg.Bound {
-			l.extend(kv.ClientID(i+1), c.waitsSince(), j.now, &c.waiting.Access)
+			l.extend(kv.ClientID(i+1), c.waitsSince(), j.now, &c.wait.Access)
 		}
 	}
 	if l.length == 0 {
@@ -80,10 +80,10 @@ func (j *Judge) longestWait() string {
 	return text
 }
 
-// waiting is the state of this check for one client.
-type waiting struct {
+// clientWait is the state of this check for one client.
+type clientWait struct {
 	Access
-	reachedAt netsim.Time // the client has reached some majority since then
+	majoritySince netsim.Time // the client has reached some majority since then
 	// expiring means that all of its operations from expiringFrom to expiredAt have expired.
 	expiring                bool
 	expiringFrom, expiredAt netsim.Time
@@ -95,41 +95,41 @@ func (j *Judge) SetAccess(id kv.ClientID, a Access) {
 	if c == nil {
 		return
 	}
-	if c.waiting.Majority == 0 {
-		c.waiting.reachedAt = j.now
+	if c.wait.Majority == 0 {
+		c.wait.majoritySince = j.now
 	}
-	if a.Distant != c.waiting.Distant {
-		c.waiting.Distant = false
+	if a.Distant != c.wait.Distant {
+		c.wait.Distant = false
 		for k := range c.ops {
 			if o := &c.ops[k]; o.open && !o.stopped && a.Distant {
-				j.count(c, -1)
+				j.addOutstanding(c, -1)
 			} else if o.open && !o.stopped {
-				j.count(c, 1)
+				j.addOutstanding(c, 1)
 			}
 		}
 	}
-	c.waiting.Access = a
-	if j.progress.clientsAt == never {
-		j.progress.clientsAt = j.now
+	c.wait.Access = a
+	if j.progress.nextClientCheckAt == never {
+		j.progress.nextClientCheckAt = j.now
 		j.setDeadline()
 	}
 }
 
-// served records that a client received a result.
-func (j *Judge) served(c *client) {
-	c.waiting.expiring = false
-	j.progress.moved = j.progress.moved || c.waiting.Bound > 0
+// recordServed records that a client received a result.
+func (j *Judge) recordServed(c *client) {
+	c.wait.expiring = false
+	j.progress.moved = j.progress.moved || c.wait.Bound > 0
 }
 
 // expired records that an operation ended with its session.
-func (w *waiting) expired(o *operation, now netsim.Time) {
+func (w *clientWait) expired(o *operation, now netsim.Time) {
 	w.expiringFrom = w.start(o)
 	w.expiring, w.expiredAt = true, now
 }
 
 // start returns the start of the wait for an operation. An operation that directly follows an
 // expired one continues its wait.
-func (w *waiting) start(o *operation) netsim.Time {
+func (w *clientWait) start(o *operation) netsim.Time {
 	if w.expiring && o.callAt <= w.expiredAt {
 		return min(o.callAt, w.expiringFrom)
 	}
@@ -141,7 +141,7 @@ func (c *client) waitsSince() netsim.Time {
 	since := never
 	for k := range c.ops {
 		if o := &c.ops[k]; o.open && !o.stopped {
-			since = min(since, c.waiting.start(o))
+			since = min(since, c.wait.start(o))
 		}
 	}
 	return since
@@ -155,10 +155,10 @@ func (j *Judge) clientStalls() bool {
 // checkClients checks the waits of all clients. It uses fixed instants, so that an additional call
 // of At does not move later checks.
 func (j *Judge) checkClients(now netsim.Time) {
-	period := netsim.Time(max(j.cfg.Bound/looks, 1))
+	period := netsim.Time(max(j.cfg.Bound/checksPerBound, 1))
 	at := (now - 1) / period * period
 	p := &j.progress
-	p.clientsAt = at + period
+	p.nextClientCheckAt = at + period
 	if at-p.grewAt > 2*period {
 		p.steadyFrom = at
 	}
@@ -166,26 +166,26 @@ func (j *Judge) checkClients(now netsim.Time) {
 		p.grewTo, p.grewAt = j.committed.n, at
 	}
 	for i := range j.clients {
-		w := &j.clients[i].waiting
+		w := &j.clients[i].wait
 		if w.Majority == 0 {
 			continue
 		}
-		since := max(j.clients[i].waitsSince(), w.reachedAt)
-		if at.Sub(since) >= max(w.Bound, j.cfg.Bound) || p.excused.client == kv.ClientID(i+1) && p.excused.from == since {
-			p.excused.extend(kv.ClientID(i+1), since, at, &w.Access)
+		since := max(j.clients[i].waitsSince(), w.majoritySince)
+		if at.Sub(since) >= max(w.Bound, j.cfg.Bound) || p.longestWait.client == kv.ClientID(i+1) && p.longestWait.from == since {
+			p.longestWait.extend(kv.ClientID(i+1), since, at, &w.Access)
 		}
-		switch since = max(since, w.From, p.nearer, p.heldAt); {
+		switch since = max(since, w.From, p.repairStepAt, p.awaitedStepAt); {
 		case w.Bound == 0 || p.stalled: // report only the first stall
 		case at.Sub(since) >= w.Bound:
-			j.unserved(kv.ClientID(i+1), w, w.Bound, "")
+			j.failUnserved(kv.ClientID(i+1), w, w.Bound, "")
 		case w.SteadyBound > 0 && at.Sub(max(since, p.steadyFrom)) >= w.SteadyBound:
-			j.unserved(kv.ClientID(i+1), w, w.SteadyBound, " and entries were committed")
+			j.failUnserved(kv.ClientID(i+1), w, w.SteadyBound, " and entries were committed")
 		}
 	}
 }
 
-// unserved reports that a client has waited for its bound.
-func (j *Judge) unserved(id kv.ClientID, w *waiting, bound time.Duration, detail string) {
+// failUnserved reports that a client has waited for its bound.
+func (j *Judge) failUnserved(id kv.ClientID, w *clientWait, bound time.Duration, detail string) {
 	if w.expiring {
 		detail += "; its session expired, though there is room for all clients"
 	}

@@ -30,8 +30,8 @@ import (
 // Not detected: a disk that loses data which it reported as durable, before the next
 // start. An After that is higher than necessary does no harm and is not reported.
 
-// acknowledged checks a successful AppendEntriesReply from id.
-func (j *Judge) acknowledged(id raft.ID, s *server, to raft.ID, m *raft.AppendEntriesReply) {
+// checkAckIsDurable checks a successful AppendEntriesReply from id.
+func (j *Judge) checkAckIsDurable(id raft.ID, s *server, to raft.ID, m *raft.AppendEntriesReply) {
 	if s.state.Term > m.Term || m.Index == 0 {
 		return
 	}
@@ -46,27 +46,27 @@ func (j *Judge) acknowledged(id raft.ID, s *server, to raft.ID, m *raft.AppendEn
 		return
 	}
 	l := &j.servers[to-1]
-	if l.leads != m.Term || l.term > m.Term {
+	if l.leaderTerm != m.Term || l.term > m.Term {
 		return // it no longer leads, and its log may have changed
 	}
 	at := int(m.Index)
-	if !j.leadersLog(l, at, &s.durable) {
+	if !j.matchesLeaderLog(l, at, &s.durable) {
 		j.fail(AckDurable, id, "%v acknowledged index %d to %v in term %d, but its log up to there is not that of the leader", id, at, to, m.Term)
 	}
 }
 
-// leadersLog reports whether a log equals that of a leader up to index at. A leader may
+// matchesLeaderLog reports whether a log equals that of a leader up to index at. A leader may
 // send entries before it requests their Save (dissertation 10.2.1). Log matching checks
 // those that it has sent.
-func (j *Judge) leadersLog(l *server, at int, log *mirror) bool {
-	if n := l.asked.len(); n < at && at <= l.told {
+func (j *Judge) matchesLeaderLog(l *server, at int, log *hashedLog) bool {
+	if n := l.requested.len(); n < at && at <= l.sentUpTo {
 		at = n
 	}
-	return at <= min(l.asked.len(), log.len()) && j.chain(&l.asked, at) == j.chain(log, at)
+	return at <= min(l.requested.len(), log.len()) && j.chain(&l.requested, at) == j.chain(log, at)
 }
 
-// voteIsDurable checks a granted vote from id.
-func (j *Judge) voteIsDurable(id raft.ID, s *server, to raft.ID, m *raft.RequestVoteReply) {
+// checkVoteIsDurable checks a granted vote from id.
+func (j *Judge) checkVoteIsDurable(id raft.ID, s *server, to raft.ID, m *raft.RequestVoteReply) {
 	if s.state.Term > m.Term || s.state.Term == m.Term && s.state.Vote == to {
 		return
 	}
@@ -74,43 +74,43 @@ func (j *Judge) voteIsDurable(id raft.ID, s *server, to raft.ID, m *raft.Request
 		id, to, m.Term, s.state.Term, s.state.Vote)
 }
 
-// onMajority checks the first application, by id, of the entries up to index at.
-func (j *Judge) onMajority(id raft.ID, at int) {
+// checkOnMajority checks the first application, by id, of the entries up to index at.
+func (j *Judge) checkOnMajority(id raft.ID, at int) {
 	set := j.durableOn(at)
 	if c, ok := j.committable(id, at, set); !ok {
-		if own := &j.servers[id-1].asked; own.len() >= at && !j.holds(own, at) { // the entry itself may be on all disks
+		if own := &j.servers[id-1].requested; own.len() >= at && !j.hasCommitted(own, at) { // the entry itself may be on all disks
 			j.fail(AckDurable, id, "%v applied index %d (term %d), but the committed log up to there is complete on %s, fewer than a majority",
-				id, at, j.appliedFirst(at).term, c.count(set))
+				id, at, j.appliedFirst(at).term, c.countText(set))
 			return
 		}
 		j.fail(AckDurable, id, "%v applied index %d (term %d), which is durable on %s, fewer than a majority",
-			id, at, j.appliedFirst(at).term, c.count(set))
+			id, at, j.appliedFirst(at).term, c.countText(set))
 	}
 }
 
 // durableOn returns the set of servers whose disks hold the first at committed entries.
 func (j *Judge) durableOn(at int) (set uint32) {
 	for k := range j.servers {
-		if j.holds(&j.servers[k].durable, at) {
+		if j.hasCommitted(&j.servers[k].durable, at) {
 			set |= 1 << k
 		}
 	}
 	return set
 }
 
-// heldCommitted returns the number of committed entries on a server's disk.
-func (j *Judge) heldCommitted(s *server) int {
+// committedOnDisk returns the number of committed entries on a server's disk.
+func (j *Judge) committedOnDisk(s *server) int {
 	n := min(s.durable.len(), j.committed.n)
-	if j.holds(&s.durable, n) {
+	if j.hasCommitted(&s.durable, n) {
 		return n
 	}
-	return sort.Search(n, func(k int) bool { return !j.holds(&s.durable, k+1) })
+	return sort.Search(n, func(k int) bool { return !j.hasCommitted(&s.durable, k+1) })
 }
 
-// stillHeld checks a change of a disk. Before the change, in the given term, the disk
+// checkDiskKeepsCommitted checks a change of a disk. Before the change, in the given term, the disk
 // held the first held committed entries.
-func (j *Judge) stillHeld(id raft.ID, s *server, term raft.Term, held int) {
-	if j.holds(&s.durable, held) {
+func (j *Judge) checkDiskKeepsCommitted(id raft.ID, s *server, term raft.Term, held int) {
+	if j.hasCommitted(&s.durable, held) {
 		return
 	}
 	what, miss := "overwrote", j.firstMissing(&s.durable, held)
@@ -118,22 +118,22 @@ func (j *Judge) stillHeld(id raft.ID, s *server, term raft.Term, held int) {
 		what = "dropped"
 	}
 	set := j.durableOn(held)
-	switch c, kept := j.keeps(held, set); {
-	case term >= j.committedBy(miss):
-		j.againstFirst(miss, j.fail(AckDurable, id, "%v %s the committed entry at index %d (applied first: %v) on its disk",
+	switch c, kept := j.survivesElections(held, set); {
+	case term >= j.latestCommitTerm(miss):
+		j.citeFirstApply(miss, j.fail(AckDurable, id, "%v %s the committed entry at index %d (applied first: %v) on its disk",
 			id, what, miss, j.appliedFirst(miss)))
 	case !kept:
-		j.againstFirst(miss, j.fail(AckDurable, id, "%v %s the committed entries from index %d on, on its disk, and index %d is left on %s, fewer than a majority",
-			id, what, miss, held, c.count(set)))
+		j.citeFirstApply(miss, j.fail(AckDurable, id, "%v %s the committed entries from index %d on, on its disk, and index %d is left on %s, fewer than a majority",
+			id, what, miss, held, c.countText(set)))
 	}
 }
 
-// committedBy returns the highest term that can have committed the entry at index at: the
+// latestCommitTerm returns the highest term that can have committed the entry at index at: the
 // last term with a leader when the entry was first applied.
-func (j *Judge) committedBy(at int) raft.Term {
-	k := sort.Search(len(j.reigns), func(k int) bool { return j.reigns[k].before >= at })
+func (j *Judge) latestCommitTerm(at int) raft.Term {
+	k := sort.Search(len(j.leaderships), func(k int) bool { return j.leaderships[k].committedBefore >= at })
 	if k == 0 {
 		return 0
 	}
-	return j.reigns[k-1].term
+	return j.leaderships[k-1].term
 }

@@ -44,21 +44,21 @@ func (j *Judge) Require(d *Duties) {
 	}
 	restarts := !p.Judged || d.From != p.From
 	for i := range j.servers {
-		k := &j.servers[i].keeping
-		k.seen = k.seen && p.Group&d.Group>>i&1 != 0
+		k := &j.servers[i].keepUp
+		k.checked = k.checked && p.Group&d.Group>>i&1 != 0
 		k.judged = k.judged && !restarts && d.Commit == p.Commit && d.KeepUp[i] == p.KeepUp[i]
-		if k.seen && max(d.Commit, d.KeepUp[i]) < max(p.Commit, p.KeepUp[i]) {
+		if k.checked && max(d.Commit, d.KeepUp[i]) < max(p.Commit, p.KeepUp[i]) {
 			p.shortenedAt = j.now
 		}
 	}
-	if p.Duties = *d; restarts || p.lookAt == never {
-		p.lookAt = j.now
+	if p.Duties = *d; restarts || p.nextCheckAt == never {
+		p.nextCheckAt = j.now
 	}
-	if !p.owed || !j.owesCommit() {
-		j.rebase()
+	if !p.commitOwed || !j.owesCommit() {
+		j.restartBound()
 	}
-	j.armJoint()
-	j.arm()
+	j.setJointDeadline()
+	j.setCommitDeadline()
 }
 
 // Calm records the start of a calm period at time at: a majority is up and connected
@@ -83,29 +83,29 @@ func (j *Judge) Disturbed() { j.Require(&Duties{}) }
 // IsCalm reports whether the duties are judged.
 func (j *Judge) IsCalm() bool { return j.progress.Judged }
 
-// delay is a duty that has taken long. The zero value is none.
-type delay struct {
+// lateDuty is a duty that has taken long. The zero value is none.
+type lateDuty struct {
 	duty     string // a sentence without its times
 	from, to netsim.Time
 	cause    string
 }
 
 // String describes the delay for Verdict.Stall.
-func (d *delay) String() string {
+func (d *lateDuty) String() string {
 	if d.duty == "" {
 		return ""
 	}
 	return fmt.Sprintf("%s from %v to %v: %s", d.duty, d.from.Duration().Round(time.Millisecond), d.to.Duration().Round(time.Millisecond), d.cause)
 }
 
-// watch records a duty that has been outstanding since a time. After the time usual, it rules out
+// watchDuty records a duty that has been outstanding since a time. After the time usual, it rules out
 // the verdict Yes until it is kept. After its bound, it does so for good.
-func (j *Judge) watch(since, now netsim.Time, usual, bound time.Duration, format string, args ...any) {
+func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, format string, args ...any) {
 	p := &j.progress
 	if now.Sub(since) <= usual || p.stalled {
 		return
 	}
-	p.pending = delay{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
+	p.pending = lateDuty{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
 	if now.Sub(max(since, p.shortenedAt)) <= bound {
 		p.pending.cause = fmt.Sprintf("it may take %v after the last change of links and disks", bound)
 	} else if p.overdue.duty == "" || p.overdue.from == since && p.overdue.duty == p.pending.duty {
@@ -116,8 +116,8 @@ func (j *Judge) watch(since, now netsim.Time, usual, bound time.Duration, format
 // watchMajority watches the duties to commit and to end joint consensus.
 func (j *Judge) watchMajority(now netsim.Time) {
 	p := &j.progress
-	if p.Group == 0 || !j.hasUncommitted() || p.lookedAt != j.committed.n {
-		p.idleSince = p.lookAt // the next look may be the first one to see a new entry
+	if p.Group == 0 || !j.hasUncommitted() || p.checkedCommit != j.committed.n {
+		p.idleSince = p.nextCheckAt // the next look may be the first one to see a new entry
 	}
 	if p.Group == 0 {
 		p.jointSince = now
@@ -129,8 +129,8 @@ func (j *Judge) watchMajority(now netsim.Time) {
 			usual = min(usual, p.KeepUp[i])
 		}
 	}
-	j.watch(max(p.idleSince, p.stepAt), now, usual, p.Commit, "the leader did not commit and apply the entries in its log")
+	j.watchDuty(max(p.idleSince, p.catchUpStepAt), now, usual, p.Commit, "the leader did not commit and apply the entries in its log")
 	if p.inJoint {
-		j.watch(max(p.jointSince, p.stepAt), now, usual, p.Commit, "the cluster stayed in joint consensus")
+		j.watchDuty(max(p.jointSince, p.catchUpStepAt), now, usual, p.Commit, "the cluster stayed in joint consensus")
 	}
 }

@@ -17,14 +17,14 @@ import (
 // Not detected: a leader that sends nothing and does not report its role, and a vote that
 // is counted although it has not arrived.
 
-// reign is a term with its leader.
-type reign struct {
-	term   raft.Term
-	leader raft.ID
-	sent   bool   // it has sent messages as leader, not only reported its role
-	since  Moment // first sign of its leadership
-	// before is the number of committed entries at that moment.
-	before int
+// leadership is a term with its leader.
+type leadership struct {
+	term         raft.Term
+	leader       raft.ID
+	sentAsLeader bool   // it has sent messages as leader, not only reported its role
+	since        Moment // first sign of its leadership
+	// committedBefore is the number of committed entries at that moment.
+	committedBefore int
 }
 
 type vote struct {
@@ -33,87 +33,87 @@ type vote struct {
 	cast Moment
 }
 
-// leads records that id sent AppendEntries in another term than before.
-func (j *Judge) leads(id raft.ID, s *server, term raft.Term) {
-	if s.leads < term {
-		s.leads, s.told = term, 0
+// recordLeader records that id sent AppendEntries in another term than before.
+func (j *Judge) recordLeader(id raft.ID, s *server, term raft.Term) {
+	if s.leaderTerm < term {
+		s.leaderTerm, s.sentUpTo = term, 0
 	} // a delayed message that waited for the disk
-	j.newLeader()
+	j.recordNewLeader()
 	if term == 0 {
 		j.fail(ElectionSafety, id, "%v sent AppendEntries in term 0, in which there is no leader", id)
 		return
 	}
-	r := j.reign(id, term, "sent AppendEntries")
-	if !r.sent || r.leader != id {
-		if r.sent = true; r.leader == id {
-			j.wasElected(r)
+	r := j.leadershipOf(id, term, "sent AppendEntries")
+	if !r.sentAsLeader || r.leader != id {
+		if r.sentAsLeader = true; r.leader == id {
+			j.checkElected(r)
 		}
-		j.holdsCommitted(id, s, r)
+		j.checkLeaderComplete(id, s, r)
 	}
 }
 
-// wasElected checks at a leader's first AppendEntries that a majority sent it their
+// checkElected checks at a leader's first AppendEntries that a majority sent it their
 // votes. Its own vote counts.
-func (j *Judge) wasElected(r *reign) {
+func (j *Judge) checkElected(r *leadership) {
 	id, term := r.leader, r.term
 	set := bit(id)
 	for k := range j.servers {
-		if at, found := find(j.servers[k].votes, term); found && j.servers[k].votes[at].to == id {
+		if at, found := findVote(j.servers[k].votes, term); found && j.servers[k].votes[at].to == id {
 			set |= 1 << k
 		}
 	}
-	if c := j.elects(r); !c.decides(set) {
-		j.fail(ElectionSafety, id, "%v sent AppendEntries in term %d, as only its leader may, with the votes of %s, fewer than a majority", id, term, c.count(set))
+	if c := j.electionConfig(r); !c.isQuorum(set) {
+		j.fail(ElectionSafety, id, "%v sent AppendEntries in term %d, as only its leader may, with the votes of %s, fewer than a majority", id, term, c.countText(set))
 	}
 }
 
-func find(votes []vote, term raft.Term) (int, bool) {
+func findVote(votes []vote, term raft.Term) (int, bool) {
 	return slices.BinarySearchFunc(votes, term, func(v vote, t raft.Term) int { return cmp.Compare(v.term, t) })
 }
 
-// claimsToLead records that id's status reports the leadership of a term.
-func (j *Judge) claimsToLead(id raft.ID, s *server, term raft.Term) {
-	s.claims = term
-	clear(s.matched)
-	j.reign(id, term, "says that it is leader")
+// recordLeaderStatus records that id's status reports the leadership of a term.
+func (j *Judge) recordLeaderStatus(id raft.ID, s *server, term raft.Term) {
+	s.statusLeaderTerm = term
+	clear(s.checkedMatch)
+	j.leadershipOf(id, term, "says that it is leader")
 }
 
-// reign returns the reign of a term. If there is none, it adds one with id as leader. did
+// leadershipOf returns the reign of a term. If there is none, it adds one with id as leader. did
 // describes the sign of id's leadership.
-func (j *Judge) reign(id raft.ID, term raft.Term, did string) *reign {
-	at := len(j.reigns)
-	if at > 0 && j.reigns[at-1].term >= term {
+func (j *Judge) leadershipOf(id raft.ID, term raft.Term, did string) *leadership {
+	at := len(j.leaderships)
+	if at > 0 && j.leaderships[at-1].term >= term {
 		var found bool
-		at, found = slices.BinarySearchFunc(j.reigns, term, func(r reign, t raft.Term) int { return cmp.Compare(r.term, t) })
+		at, found = slices.BinarySearchFunc(j.leaderships, term, func(r leadership, t raft.Term) int { return cmp.Compare(r.term, t) })
 		if found {
-			r := &j.reigns[at]
+			r := &j.leaderships[at]
 			if r.leader != id {
 				j.fail(ElectionSafety, id, "%v %s in term %d, which %v leads already", id, did, term, r.leader).
-					against(r.since, "%v began to lead term %d", r.leader, term)
+					cite(r.since, "%v began to lead term %d", r.leader, term)
 			}
 			return r
 		}
 	}
 	before := j.committed.n
-	if at < len(j.reigns) {
-		before = j.reigns[at].before
+	if at < len(j.leaderships) {
+		before = j.leaderships[at].committedBefore
 	}
-	j.reigns = slices.Insert(j.reigns, at, reign{term: term, leader: id, since: j.moment(), before: before})
-	return &j.reigns[at]
+	j.leaderships = slices.Insert(j.leaderships, at, leadership{term: term, leader: id, since: j.moment(), committedBefore: before})
+	return &j.leaderships[at]
 }
 
-// voted records a vote of id.
-func (j *Judge) voted(id raft.ID, s *server, term raft.Term, to raft.ID) {
+// recordVote records a vote of id.
+func (j *Judge) recordVote(id raft.ID, s *server, term raft.Term, to raft.ID) {
 	at := len(s.votes)
 	if at > 0 && s.votes[at-1].term >= term {
 		if last := s.votes[at-1]; last.term == term && last.to == to {
 			return
 		}
 		var found bool
-		if at, found = find(s.votes, term); found {
+		if at, found = findVote(s.votes, term); found {
 			if first := &s.votes[at]; first.to != to {
 				j.fail(ElectionSafety, id, "%v voted for %v in term %d, in which it had voted for %v", id, to, term, first.to).
-					against(first.cast, "%v voted for %v in term %d", id, first.to, term)
+					cite(first.cast, "%v voted for %v in term %d", id, first.to, term)
 			}
 			return
 		}

@@ -31,21 +31,21 @@ type client struct {
 	operations uint32 // number of invoked operations; they are numbered from 1
 	// ops contains the outstanding operations, and finished ones in unused places. Its
 	// length is at most the window. It has no order.
-	ops   []operation
-	seqs  table[sequence] // the operation of each sequence number, in increasing order of seq
-	plain uint64          // the sequence numbers from 1 to plain equal the numbers of their operations
-	taken doneSet         // operations that the model has executed
-	// reached contains the index of the first command of each operation, in increasing
+	ops          []operation
+	seqs         table[sequence] // the operation of each sequence number, in increasing order of seq
+	identityUpTo uint64          // the sequence numbers from 1 to this one equal the numbers of their operations
+	executed     doneSet         // operations that the model has executed
+	// firstCommands contains the index of the first command of each operation, in increasing
 	// order. It shows which operations the state at an index includes.
-	reached table[reached]
-	arrived doneSet // the operations in reached
-	missed  []missed
-	// abandoned has the operations that the client gave up; it only grows. lowest is the sequence
+	firstCommands   table[firstCommand]
+	inFirstCommands doneSet // the operations in firstCommands
+	unappliedWrites []unappliedWrite
+	// abandoned has the operations that the client gave up; it only grows. lowestAwaited is the sequence
 	// number below which the client waits for no operation, as of the applied commands.
-	abandoned []uint32
-	lowest    uint64
+	abandoned     []uint32
+	lowestAwaited uint64
 
-	waiting waiting // see clients.go
+	wait clientWait // see clients.go
 }
 
 // operation is an invoked operation.
@@ -54,29 +54,29 @@ type operation struct {
 	kind    kv.Kind
 	open    bool // it has no result yet
 	stopped bool // in addition, its client has stopped
-	// asked is true once the client has sent a request. The latest one has the number
+	// requested is true once the client has sent a request. The latest one has the number
 	// seq. command is the hash of its encoded command, and session its session.
-	asked   bool
-	seq     uint64
-	command uint64
-	session raft.Index
-	key     int
-	value   string
-	call    uint64
-	callAt  netsim.Time
-	// took and tookAt are the tick and the time of its first application, or 0.
-	took   uint64
-	tookAt netsim.Time
-	// first is the value of a read's key at the invocation. seen contains its value when
+	requested bool
+	seq       uint64
+	command   uint64
+	session   raft.Index
+	key       int
+	value     string
+	callTick  uint64
+	callAt    netsim.Time
+	// appliedTick and appliedAt are the tick and the time of its first application, or 0.
+	appliedTick uint64
+	appliedAt   netsim.Time
+	// valueAtCall is the value of a read's key at the invocation. valuesAtApply contains its value when
 	// commands of this read were applied.
-	first digest
-	seen  [3]digest
-	seens uint8
+	valueAtCall   digest
+	valuesAtApply [3]digest
+	applyCount    uint8
 }
 
-// reached records that the first command of an operation is at an index. For clients with
+// firstCommand records that the first command of an operation is at an index. For clients with
 // one outstanding operation at a time, no command of a later operation precedes it.
-type reached struct {
+type firstCommand struct {
 	at     int
 	number uint32
 }
@@ -87,31 +87,31 @@ type sequence struct {
 	number uint32
 }
 
-// missed is a write that returned before the model executed it.
-type missed struct {
-	number uint32
-	op     kv.Op
-	at     netsim.Time
-	event  netsim.EventID
-	by     uint32 // set of the servers that had applied it
+// unappliedWrite is a write that returned before the model executed it.
+type unappliedWrite struct {
+	number    uint32
+	op        kv.Op
+	at        netsim.Time
+	event     netsim.EventID
+	appliedBy uint32 // set of the servers that had applied it
 }
 
 func (c *client) clone() client {
 	d := *c
 	d.ops = append([]operation(nil), c.ops...)
-	d.taken, d.arrived = c.taken.clone(), c.arrived.clone()
+	d.executed, d.inFirstCommands = c.executed.clone(), c.inFirstCommands.clone()
 	d.seqs = c.seqs.clone()
-	d.reached = c.reached.clone()
+	d.firstCommands = c.firstCommands.clone()
 	d.abandoned = slices.Clip(c.abandoned)
-	d.missed = append([]missed(nil), c.missed...)
+	d.unappliedWrites = append([]unappliedWrite(nil), c.unappliedWrites...)
 	return d
 }
 
-// late removes an operation from missed, and reports whether it was there.
-func (c *client) late(number uint32) bool {
-	for k := range c.missed {
-		if c.missed[k].number == number {
-			c.missed = append(c.missed[:k], c.missed[k+1:]...)
+// removeUnapplied removes an operation from unappliedWrites, and reports whether it was there.
+func (c *client) removeUnapplied(number uint32) bool {
+	for k := range c.unappliedWrites {
+		if c.unappliedWrites[k].number == number {
+			c.unappliedWrites = append(c.unappliedWrites[:k], c.unappliedWrites[k+1:]...)
 			return true
 		}
 	}
@@ -120,14 +120,14 @@ func (c *client) late(number uint32) bool {
 
 // numberOf returns the number of the operation with a sequence number, or 0.
 func (c *client) numberOf(seq uint64) uint32 {
-	if seq-1 < c.plain { // 0 wraps around
+	if seq-1 < c.identityUpTo { // 0 wraps around
 		return uint32(seq)
 	}
-	return c.lookUp(seq)
+	return c.lookUpNumber(seq)
 }
 
-// lookUp implements numberOf for sequence numbers that differ from the number of their operation.
-func (c *client) lookUp(seq uint64) uint32 {
+// lookUpNumber implements numberOf for sequence numbers that differ from the number of their operation.
+func (c *client) lookUpNumber(seq uint64) uint32 {
 	n := c.seqs.n
 	if n == 0 {
 		return 0
@@ -149,43 +149,43 @@ func (c *client) lookUp(seq uint64) uint32 {
 	if k := seq - c.seqs.ref(0).seq; k < uint64(n) && c.seqs.ref(int(k)).seq == seq {
 		return c.seqs.ref(int(k)).number
 	}
-	if k, ok := c.find(seq); ok {
+	if k, ok := c.findSeq(seq); ok {
 		return c.seqs.ref(k).number
 	}
 	return 0
 }
 
-func (c *client) find(seq uint64) (int, bool) {
+func (c *client) findSeq(seq uint64) (int, bool) {
 	return sort.Find(c.seqs.n, func(k int) int { return cmp.Compare(seq, c.seqs.ref(k).seq) })
 }
 
-// mention names an operation in a violation by its client and its content: C2's append "z" "2.7 ".
+// operationName names an operation in a violation by its client and its content: C2's append "z" "2.7 ".
 // It has no number: registrations take sequence numbers too, so these differ from the count in the
 // values of a workload. The search for the operation runs only if the text is needed.
-type mention struct {
+type operationName struct {
 	judge  *Judge
 	client kv.ClientID
 	number uint32
 }
 
-func (m mention) String() string {
-	j, owner := m.judge, fmt.Sprintf("%v's ", named(m.client))
-	if o := j.clients[m.client-1].numbered(m.number); o != nil {
-		return owner + quoted(j.asked(o))
+func (m operationName) String() string {
+	j, owner := m.judge, fmt.Sprintf("%v's ", displayName(m.client))
+	if o := j.clients[m.client-1].operationByNumber(m.number); o != nil {
+		return owner + opText(j.opOf(o))
 	}
 	for k := j.history.n - 1; k >= 0; k-- {
 		if r := j.history.ref(k); r.client == m.client && r.number == m.number {
-			return owner + quoted(j.op(r))
+			return owner + opText(j.op(r))
 		}
 	}
 	return owner + "earlier operation"
 }
 
-// name assigns a new sequence number to an operation.
-func (c *client) name(seq uint64, number uint32) {
+// assignSeq assigns a new sequence number to an operation.
+func (c *client) assignSeq(seq uint64, number uint32) {
 	at := c.seqs.n
 	if at > 0 && c.seqs.ref(at-1).seq > seq {
-		at, _ = c.find(seq)
+		at, _ = c.findSeq(seq)
 	}
 	c.seqs.add(sequence{seq, number})
 	for k := c.seqs.n - 1; k > at; k-- {
@@ -194,18 +194,18 @@ func (c *client) name(seq uint64, number uint32) {
 	}
 }
 
-// asks reports whether op equals an invoked operation.
-func (j *Judge) asks(o *operation, op *kv.Op) bool {
+// equalsOp reports whether op equals an invoked operation.
+func (j *Judge) equalsOp(o *operation, op *kv.Op) bool {
 	return op.Kind == o.kind && op.Value == o.value && op.Key == j.model.keys[o.key].name
 }
 
-// asked returns the invoked operation as a kv.Op.
-func (j *Judge) asked(o *operation) kv.Op {
+// opOf returns the invoked operation as a kv.Op.
+func (j *Judge) opOf(o *operation) kv.Op {
 	return kv.Op{Kind: o.kind, Key: j.model.keys[o.key].name, Value: o.value}
 }
 
-// numbered returns the operation with a number if it is still in ops, or nil.
-func (c *client) numbered(number uint32) *operation {
+// operationByNumber returns the operation with a number if it is still in ops, or nil.
+func (c *client) operationByNumber(number uint32) *operation {
 	for k := range c.ops {
 		if o := &c.ops[k]; o.number == number {
 			return o
@@ -215,10 +215,10 @@ func (c *client) numbered(number uint32) *operation {
 }
 
 // last returns the latest operation.
-func (c *client) last() *operation { return c.numbered(c.operations) }
+func (c *client) last() *operation { return c.operationByNumber(c.operations) }
 
-// open reports whether the client has an outstanding operation.
-func (c *client) open() bool {
+// hasOutstanding reports whether the client has an outstanding operation.
+func (c *client) hasOutstanding() bool {
 	return slices.ContainsFunc(c.ops, func(o operation) bool { return o.open })
 }
 
@@ -228,8 +228,8 @@ func (j *Judge) matchingOperation(c *client, op *kv.Op) (found *operation) {
 	for k := range c.ops {
 		o := &c.ops[k]
 		switch {
-		case !o.open || !j.asks(o, op):
-		case found == nil, !o.asked && found.asked, o.asked == found.asked && o.number < found.number:
+		case !o.open || !j.equalsOp(o, op):
+		case found == nil, !o.requested && found.requested, o.requested == found.requested && o.number < found.number:
 			found = o
 		}
 	}
@@ -242,29 +242,29 @@ func (j *Judge) Requested(id kv.ClientID, to raft.ID, r *kv.Request) {
 	if c == nil || r == nil {
 		return
 	}
-	if len(c.ops) == 1 && r.Client == id && j.isFirst(c, r) {
+	if len(c.ops) == 1 && r.Client == id && j.isFirstRequest(c, r) {
 		o := &c.ops[0]
 		c.seqs.add(sequence{r.Seq, o.number})
-		if r.Seq == c.plain+1 && r.Seq == uint64(o.number) {
-			c.plain++
+		if r.Seq == c.identityUpTo+1 && r.Seq == uint64(o.number) {
+			c.identityUpTo++
 		}
-		j.requested(o, r)
+		j.recordRequest(o, r)
 		return
 	}
 	j.requestedAgain(c, id, to, r)
 }
 
-// isFirst reports whether a request is the first one of the client's only operation, with
+// isFirstRequest reports whether a request is the first one of the client's only operation, with
 // a new sequence number. This is the most common case.
-func (j *Judge) isFirst(c *client, r *kv.Request) bool {
+func (j *Judge) isFirstRequest(c *client, r *kv.Request) bool {
 	o, n := &c.ops[0], c.seqs.n
-	return o.open && !o.asked && (n == 0 || c.seqs.ref(n-1).seq < r.Seq) && j.asks(o, &r.Op)
+	return o.open && !o.requested && (n == 0 || c.seqs.ref(n-1).seq < r.Seq) && j.equalsOp(o, &r.Op)
 }
 
-// requested records the latest request of an operation.
-func (j *Judge) requested(o *operation, r *kv.Request) {
+// recordRequest records the latest request of an operation.
+func (j *Judge) recordRequest(o *operation, r *kv.Request) {
 	j.scratch = r.Command.AppendTo(j.scratch[:0])
-	o.asked, o.seq, o.session, o.command = true, r.Seq, r.Session, hashBytes(j.scratch)
+	o.requested, o.seq, o.session, o.command = true, r.Seq, r.Session, hashBytes(j.scratch)
 }
 
 // requestedAgain implements Requested for all other requests.
@@ -274,7 +274,7 @@ func (j *Judge) requestedAgain(c *client, id kv.ClientID, to raft.ID, r *kv.Requ
 			return // an internal operation of the client, which changes no value
 		}
 		for k := range c.ops {
-			if o := &c.ops[k]; o.asked && o.seq == r.Seq && j.asks(o, &r.Op) {
+			if o := &c.ops[k]; o.requested && o.seq == r.Seq && j.equalsOp(o, &r.Op) {
 				return
 			}
 		}
@@ -297,37 +297,37 @@ func (j *Judge) checkChangedRequest(c *client, id kv.ClientID, to raft.ID, r *kv
 		return // an internal operation of the client, which changes no value
 	}
 	for k := range c.ops {
-		if o := &c.ops[k]; o.asked && o.seq == r.Seq {
-			if !j.asks(o, &r.Op) {
-				j.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", id, r.Op, r.Seq, j.asked(o))
+		if o := &c.ops[k]; o.requested && o.seq == r.Seq {
+			if !j.equalsOp(o, &r.Op) {
+				j.fail(ExactlyOnce, raft.None, "%v sent %q under sequence number %d, which stands for %q", id, r.Op, r.Seq, j.opOf(o))
 			}
 			return
 		}
 	}
 	number := c.numberOf(r.Seq)
-	o := c.numbered(number)
+	o := c.operationByNumber(number)
 	if number == 0 {
 		o = j.matchingOperation(c, &r.Op)
 	}
 	switch {
 	case number != 0 && o == nil:
 		if again := j.matchingOperation(c, &r.Op); again != nil {
-			j.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s", id, r.Seq, quoted(j.asked(again)))
+			j.fail(ExactlyOnce, raft.None, "%v uses sequence number %d of an earlier operation again for %s", id, r.Seq, opText(j.opOf(again)))
 		}
 		return
-	case number == 0 && !c.open():
+	case number == 0 && !c.hasOutstanding():
 		j.fail(Contract, raft.None, "%v sent a new request, sequence number %d, with no operation outstanding", id, r.Seq)
 		return
-	case o == nil || !j.asks(o, &r.Op):
+	case o == nil || !j.equalsOp(o, &r.Op):
 		if o == nil {
 			o = c.last()
 		}
-		j.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", id, r.Op, j.asked(o))
+		j.fail(ExactlyOnce, raft.None, "%v sent %q, but it was asked for %q", id, r.Op, j.opOf(o))
 		return
 	case number == 0:
-		c.name(r.Seq, o.number)
+		c.assignSeq(r.Seq, o.number)
 	}
-	j.requested(o, r)
+	j.recordRequest(o, r)
 }
 
 // Performed records a server's report that it applied a command.
@@ -348,11 +348,11 @@ func (j *Judge) Performed(id raft.ID, p *kv.Performed) {
 		s.performed[p.Client-1].max = number // the next operation, as in most cases
 		return
 	}
-	j.performedOther(id, s, c, number, p)
+	j.checkPerformedOutOfOrder(id, s, c, number, p)
 }
 
-// performedOther checks a performed command that is not the client's next one.
-func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, p *kv.Performed) {
+// checkPerformedOutOfOrder checks a performed command that is not the client's next one.
+func (j *Judge) checkPerformedOutOfOrder(id raft.ID, s *server, c *client, number uint32, p *kv.Performed) {
 	if number == 0 {
 		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, which it never sent", id, p.Index, p.Client, p.Seq)
 		return
@@ -362,10 +362,10 @@ func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, 
 	}
 	done := &s.performed[p.Client-1]
 	kind := p.Kind
-	if o := c.numbered(number); o != nil {
+	if o := c.operationByNumber(number); o != nil {
 		kind = o.kind
 	}
-	op, latest := mention{j, p.Client, number}, mention{j, p.Client, done.max}
+	op, latest := operationName{j, p.Client, number}, operationName{j, p.Client, done.max}
 	switch {
 	case p.Duplicate && !done.has(number) && !slices.Contains(c.abandoned, number):
 		j.fail(ExactlyOnce, id, "%v skipped %v at index %d as a duplicate, but it never performed it", id, op, p.Index)
@@ -374,22 +374,22 @@ func (j *Judge) performedOther(id raft.ID, s *server, c *client, number uint32, 
 		done.add(number, j.cfg.Window > 1)
 	case kind == kv.Get:
 	case number == done.max || j.cfg.Window > 1:
-		j.againstCommand(op, j.fail(ExactlyOnce, id, "%v performed %v again at index %d", id, op, p.Index))
+		j.citeFirstCommand(op, j.fail(ExactlyOnce, id, "%v performed %v again at index %d", id, op, p.Index))
 	default:
-		j.againstCommand(latest, j.fail(ExactlyOnce, id, "%v performed %v at index %d, after %v", id, op, p.Index, latest))
+		j.citeFirstCommand(latest, j.fail(ExactlyOnce, id, "%v performed %v at index %d, after %v", id, op, p.Index, latest))
 	}
 }
 
-// againstCommand adds the first application of an operation to a violation, if there was
+// citeFirstCommand adds the first application of an operation to a violation, if there was
 // one.
-func (j *Judge) againstCommand(op mention, v *Violation) {
+func (j *Judge) citeFirstCommand(op operationName, v *Violation) {
 	if v == nil {
 		return
 	}
 	c := &j.clients[op.client-1]
-	for k := range c.reached.n {
-		if r := c.reached.ref(k); r.number == op.number {
-			v.against(j.since.get(r.at-1), "%v was the first to apply the entry at index %d, which holds %v", j.appliedFirst(r.at).by, r.at, op)
+	for k := range c.firstCommands.n {
+		if r := c.firstCommands.ref(k); r.number == op.number {
+			v.cite(j.firstAppliedAt.get(r.at-1), "%v was the first to apply the entry at index %d, which holds %v", j.appliedFirst(r.at).by, r.at, op)
 		}
 	}
 }
@@ -402,8 +402,8 @@ func (j *Judge) FirstEntry(id kv.ClientID, seq uint64) raft.Index {
 	}
 	c := &j.clients[id-1]
 	number := c.numberOf(seq)
-	for k := c.reached.n - 1; k >= 0 && number != 0; k-- {
-		if r := c.reached.ref(k); r.number == number {
+	for k := c.firstCommands.n - 1; k >= 0 && number != 0; k-- {
+		if r := c.firstCommands.ref(k); r.number == number {
 			return raft.Index(r.at)
 		}
 	}
@@ -414,7 +414,7 @@ func (j *Judge) FirstEntry(id kv.ClientID, seq uint64) raft.Index {
 // entries. Its cost is proportional to the size of the store.
 func (j *Judge) Store(id raft.ID, st *kv.ServerStatus) {
 	if s := j.server(id); s == nil || st == nil || !s.up ||
-		st.Applied != raft.Index(j.committed.n) || s.applied != st.Applied || j.model.blind || j.model.skewed {
+		st.Applied != raft.Index(j.committed.n) || s.applied != st.Applied || j.model.unknownEffect || j.model.storesMayDiffer {
 		return
 	}
 	filled := 0
@@ -460,19 +460,19 @@ func valueText(end []byte, size uint64) string {
 	return fmt.Sprintf("a value of %s that ends in %q", words.Count(size, "byte"), end)
 }
 
-// lost appends a violation for each acknowledged write that no server ever applied.
-func (j *Judge) lost(vs []Violation) []Violation {
-	if j.model.blind {
+// appendLostWrites appends a violation for each acknowledged write that no server ever applied.
+func (j *Judge) appendLostWrites(vs []Violation) []Violation {
+	if j.model.unknownEffect {
 		return vs
 	}
 	for k := range j.clients {
-		for _, m := range j.clients[k].missed {
+		for _, m := range j.clients[k].unappliedWrites {
 			if len(vs) >= MaxViolations {
 				return vs
 			}
-			vs = append(vs, j.explained(Violation{
+			vs = append(vs, j.withBrokenAssumptions(Violation{
 				Property: ExactlyOnce, At: m.at, Event: m.event,
-				Text: fmt.Sprintf("%v was told that %s is done, %s", named(kv.ClientID(k+1)), quoted(m.op), j.lacking(m.by, "no server ever applied it")),
+				Text: fmt.Sprintf("%v was told that %s is done, %s", displayName(kv.ClientID(k+1)), opText(m.op), j.missingWriteText(m.appliedBy, "no server ever applied it")),
 			}))
 		}
 	}

@@ -14,15 +14,15 @@ import (
 // The check runs several times in each bound, so a violation is detected slightly late.
 // Not detected: a follower that always receives slightly less than it lacks.
 
-// looks is the number of checks in each bound.
-const looks = 4
+// checksPerBound is the number of checks in each bound.
+const checksPerBound = 4
 
-// keeping is the state of a server at the last check.
-type keeping struct {
-	seen   bool        // a check has run since the server started and joined the group
-	since  netsim.Time // time of its last progress, or at which it had applied everything
-	knew   raft.Index  // index that it knew to be committed and had not applied; 0 for none
-	knewAt netsim.Time
+// keepUpState is the state of a server at the last check.
+type keepUpState struct {
+	checked       bool        // a check has run since the server started and joined the group
+	since         netsim.Time // time of its last progress, or at which it had applied everything
+	knownCommit   raft.Index  // index that it knew to be committed and had not applied; 0 for none
+	knownCommitAt netsim.Time
 	// judged means that the bound of a violation runs, since judgedAt.
 	judged   bool
 	judgedAt netsim.Time
@@ -31,66 +31,66 @@ type keeping struct {
 	steps    uint64
 }
 
-// refused and holds record progress that needs no Save: a rejection at a new index, or
+// recordRejection and recordSnapshotData record progress that needs no Save: a rejection at a new index, or
 // more data of a snapshot.
-func (s *server) refused(m *raft.AppendEntriesReply) {
+func (s *server) recordRejection(m *raft.AppendEntriesReply) {
 	if m.Index != s.refusedAt {
 		s.refusedAt = m.Index
-		s.steps++
+		s.catchUpSteps++
 	}
 }
 
-func (s *server) holds(m *raft.InstallSnapshotReply) {
+func (s *server) recordSnapshotData(m *raft.InstallSnapshotReply) {
 	// Another leader may have a different snapshot at the same index. Its transfer starts
 	// again.
-	if m.Have > s.have || m.LastIndex != s.incoming || m.Term != s.sender {
-		s.have, s.incoming, s.sender = m.Have, m.LastIndex, m.Term
-		s.steps++
+	if m.Have > s.snapshotBytes || m.LastIndex != s.snapshotIndex || m.Term != s.snapshotSenderTerm {
+		s.snapshotBytes, s.snapshotIndex, s.snapshotSenderTerm = m.Have, m.LastIndex, m.Term
+		s.catchUpSteps++
 	}
 }
 
-// look checks that all members keep up, and watches the other duties of the majority.
-func (j *Judge) look(now netsim.Time) {
+// checkDuties checks that all members keep up, and watches the other duties of the majority.
+func (j *Judge) checkDuties(now netsim.Time) {
 	p := &j.progress
-	if p.lookAt = now.Add(j.cfg.Bound / looks); p.From > now {
-		p.lookAt = min(p.lookAt, p.From)
+	if p.nextCheckAt = now.Add(j.cfg.Bound / checksPerBound); p.From > now {
+		p.nextCheckAt = min(p.nextCheckAt, p.From)
 	}
-	c := &j.inForce[len(j.inForce)-1]
+	c := &j.committedConfigs[len(j.committedConfigs)-1]
 	should := p.Group & (c.voters | c.outgoing | c.learners)
-	led, waits := j.led()
-	p.pending = delay{}
-	if led != p.ledBy || p.lookedAt != j.committed.n {
-		p.goal = j.longestLog()
+	led, waits := j.leaderTerm()
+	p.pending = lateDuty{}
+	if led != p.checkedLeaderTerm || p.checkedCommit != j.committed.n {
+		p.catchUpGoal = j.longestLog()
 	}
 	for i := range j.servers {
 		if s := &j.servers[i]; should>>i&1 == 0 || !s.up {
-			s.keeping.seen = false
+			s.keepUp.checked = false
 		} else {
-			j.keepsUp(raft.ID(i+1), s, now, led, waits)
+			j.checkKeepsUp(raft.ID(i+1), s, now, led, waits)
 		}
 	}
-	if p.owed != j.owesCommit() && !p.stalled { // an entry of a distant client has arrived or is gone
-		j.rebase()
+	if p.commitOwed != j.owesCommit() && !p.stalled { // an entry of a distant client has arrived or is gone
+		j.restartBound()
 	}
 	j.watchMajority(now)
-	p.lookedAt, p.ledBy = j.committed.n, led
+	p.checkedCommit, p.checkedLeaderTerm = j.committed.n, led
 }
 
 // longestLog returns the last index of the longest log in the group.
 func (j *Judge) longestLog() (last int) {
 	for i := range j.servers {
 		if j.progress.Group>>i&1 != 0 {
-			last = max(last, j.servers[i].asked.len())
+			last = max(last, j.servers[i].requested.len())
 		}
 	}
 	return last
 }
 
-// keepsUp checks one member. led and waits are the results of Judge.led.
-func (j *Judge) keepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, waits bool) {
-	p, k := &j.progress, &s.keeping
-	if !k.seen {
-		*k = keeping{seen: true, since: now, applied: s.applied, save: s.lastSeq, steps: s.steps}
+// checkKeepsUp checks one member. led and waits are the results of leaderTerm.
+func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, waits bool) {
+	p, k := &j.progress, &s.keepUp
+	if !k.checked {
+		*k = keepUpState{checked: true, since: now, applied: s.applied, save: s.lastSeq, steps: s.catchUpSteps}
 	}
 	if !k.judged {
 		k.judged, k.judgedAt = p.Judged && now >= p.From, now
@@ -98,48 +98,48 @@ func (j *Judge) keepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, w
 	bound := max(p.KeepUp[id-1], p.Commit)
 	expired := func(since netsim.Time) bool { return k.judged && now > max(since, k.judgedAt).Add(bound) }
 	switch {
-	case k.knew <= s.applied:
-		k.knew, k.knewAt = s.commit, now
-	case expired(k.knewAt):
+	case k.knownCommit <= s.applied:
+		k.knownCommit, k.knownCommitAt = s.commit, now
+	case expired(k.knownCommitAt):
 		j.fail(Progress, id, "for %v, while a majority was up and connected, %v did not apply the entries up to %d, which it knew to be committed",
-			bound, id, k.knew)
-		k.knewAt = now
+			bound, id, k.knownCommit)
+		k.knownCommitAt = now
 	default:
-		j.watch(k.knewAt, now, p.KeepUp[id-1], bound, "%v did not apply committed entries", id)
+		j.watchDuty(k.knownCommitAt, now, p.KeepUp[id-1], bound, "%v did not apply committed entries", id)
 	}
 	// New entries of the leader do not count, so that the steps of a follower end.
-	catchesUp := s.steps != k.steps || s.lastSeq != k.save && s.asked.len() < p.goal
-	if p.Slow && led != 0 && led == p.ledBy && catchesUp && p.lookedAt == j.committed.n {
-		j.stepped()
+	catchesUp := s.catchUpSteps != k.steps || s.lastSeq != k.save && s.requested.len() < p.catchUpGoal
+	if p.Slow && led != 0 && led == p.checkedLeaderTerm && catchesUp && p.checkedCommit == j.committed.n {
+		j.recordCatchUpStep()
 		// Reordered messages cause steps between commits too. These must not excuse a client's wait.
 		if now.Sub(p.grewAt) >= p.Commit/2 {
-			p.heldAt = now
+			p.awaitedStepAt = now
 		}
 	}
 	if waits {
-		k.since = max(k.since, p.stepAt)
+		k.since = max(k.since, p.catchUpStepAt)
 	}
 	switch {
-	case led == 0 || int(s.applied) >= j.committed.n || s.applied != k.applied || s.lastSeq != k.save || s.steps != k.steps:
-		k.since, k.applied, k.save, k.steps = now, s.applied, s.lastSeq, s.steps
+	case led == 0 || int(s.applied) >= j.committed.n || s.applied != k.applied || s.lastSeq != k.save || s.catchUpSteps != k.steps:
+		k.since, k.applied, k.save, k.steps = now, s.applied, s.lastSeq, s.catchUpSteps
 	case expired(k.since):
 		j.fail(Progress, id, "for %v, while a majority was up and connected and %v with it, %v got no further than to entry %d, though those up to %d are committed",
 			bound, id, id, s.applied, j.committed.n)
 		k.since = now
 	default:
-		j.watch(k.since, now, p.KeepUp[id-1], bound, "%v did not catch up", id)
+		j.watchDuty(k.since, now, p.KeepUp[id-1], bound, "%v did not catch up", id)
 	}
 }
 
-// led returns the highest term that a connected server claims to lead, or 0. waits is true if
+// leaderTerm returns the highest term that a connected server claims to lead, or 0. waits is true if
 // the leaders of this term still have to apply committed entries. This can happen while followers
 // are repaired entry by entry (see Patient). Then all servers wait, including the leader.
-func (j *Judge) led() (led raft.Term, waits bool) {
+func (j *Judge) leaderTerm() (led raft.Term, waits bool) {
 	waits = true
 	for i := range j.servers {
 		if s := &j.servers[i]; j.progress.Group>>i&1 != 0 && s.up && s.leading {
 			// A stale leader may have applied more than its successor.
-			if term := max(s.claims, 1); term >= led {
+			if term := max(s.statusLeaderTerm, 1); term >= led {
 				led, waits = term, (waits || term > led) && int(s.applied) < j.committed.n
 			}
 		}

@@ -270,7 +270,7 @@ func TestARunMayEndJustWhenTheJudgeLooks(t *testing.T) {
 	p := led()
 	p.j.Calm(p.j.now, all)
 	wantOnly(t, p.j)
-	p.pass(DefaultBound / looks)
-	p.pass(DefaultBound / looks)
+	p.pass(DefaultBound / checksPerBound)
+	p.pass(DefaultBound / checksPerBound)
 	wantOnly(t, p.j)
 }

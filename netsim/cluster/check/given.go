@@ -24,11 +24,11 @@ func (j *Judge) performGiven(cmd *kv.Command, index raft.Index) {
 	}
 	o := operation{
 		number: uint32(cmd.Seq), kind: cmd.Op.Kind, key: j.model.key(cmd.Op.Key), value: cmd.Op.Value,
-		call: j.tick, callAt: j.now, took: j.tick + 1, tookAt: j.now,
+		callTick: j.tick, callAt: j.now, appliedTick: j.tick + 1, appliedAt: j.now,
 	}
 	j.tick += 2
 	j.write(o.kind, o.key, o.value)
-	if j.remembers(&o, false) {
+	if j.keepsInHistory(&o, false) {
 		r := pendingRecord(cmd.Client, &o)
 		r.ret, r.retAt, r.event = j.tick, j.now, j.event
 		j.history.add(r)

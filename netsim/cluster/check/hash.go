@@ -17,14 +17,14 @@ const (
 	rootChain = 0x6a09e667f3bcc909
 )
 
-// fold mixes w into h. The result depends on the order of the calls.
-func fold(h, w uint64) uint64 {
+// mixHash mixes w into h. The result depends on the order of the calls.
+func mixHash(h, w uint64) uint64 {
 	h = (bits.RotateLeft64(h, 23) ^ w) * mulA
 	return h ^ h>>29
 }
 
-// seal spreads the last folded word over all bits.
-func seal(h uint64) uint64 {
+// finishHash spreads the last folded word over all bits.
+func finishHash(h uint64) uint64 {
 	h = (h ^ h>>30) * mulB
 	return h ^ h>>31
 }
@@ -37,33 +37,33 @@ func hashBytes(b []byte) uint64 {
 	case n >= 8:
 		last := binary.LittleEndian.Uint64(b[n-8:])
 		for len(b) > 8 {
-			h = fold(h, binary.LittleEndian.Uint64(b))
+			h = mixHash(h, binary.LittleEndian.Uint64(b))
 			b = b[8:]
 		}
-		h = fold(h, last)
+		h = mixHash(h, last)
 	case n >= 4:
-		h = fold(h, uint64(binary.LittleEndian.Uint32(b))|uint64(binary.LittleEndian.Uint32(b[n-4:]))<<32)
+		h = mixHash(h, uint64(binary.LittleEndian.Uint32(b))|uint64(binary.LittleEndian.Uint32(b[n-4:]))<<32)
 	case n > 0:
-		h = fold(h, uint64(b[0])|uint64(b[n/2])<<8|uint64(b[n-1])<<16)
+		h = mixHash(h, uint64(b[0])|uint64(b[n/2])<<8|uint64(b[n-1])<<16)
 	}
 	return h
 }
 
 // hashEntry hashes all fields of an entry. data is the hash of its Data.
 func hashEntry(e *raft.Entry, data uint64) uint64 {
-	h := fold(data, uint64(e.Term))
-	h = fold(h, uint64(e.Index))
-	return fold(h, uint64(e.Kind))
+	h := mixHash(data, uint64(e.Term))
+	h = mixHash(h, uint64(e.Index))
+	return mixHash(h, uint64(e.Kind))
 }
 
-// link extends the chain hash of a log by the hash of an entry. Logs with equal chain
+// extendChain extends the chain hash of a log by the hash of an entry. Logs with equal chain
 // hashes at an index count as equal up to there.
-func link(chain, entry uint64) uint64 { return seal(fold(chain, entry)) }
+func extendChain(chain, entry uint64) uint64 { return finishHash(mixHash(chain, entry)) }
 
-// value is the hash of a byte string that can grow. The cost of an append does not depend
+// valueHash is the hash of a byte string that can grow. The cost of an append does not depend
 // on its length. hash covers the complete words, and tail holds the bytes of the last,
 // incomplete one.
-type value struct {
+type valueHash struct {
 	hash uint64
 	tail uint64
 	n    uint64
@@ -75,11 +75,11 @@ type digest struct {
 	n    uint64
 }
 
-func (v value) digest() digest {
-	return digest{seal(fold(fold(v.hash, v.tail), v.n)), v.n}
+func (v valueHash) digest() digest {
+	return digest{finishHash(mixHash(mixHash(v.hash, v.tail), v.n)), v.n}
 }
 
-func (v *value) write(b []byte) {
+func (v *valueHash) write(b []byte) {
 	k := v.n & 7
 	v.n += uint64(len(b))
 	if k != 0 {
@@ -91,11 +91,11 @@ func (v *value) write(b []byte) {
 		if k < 8 {
 			return
 		}
-		v.hash, v.tail = fold(v.hash, v.tail), 0
+		v.hash, v.tail = mixHash(v.hash, v.tail), 0
 	}
 	h := v.hash
 	for len(b) >= 8 {
-		h = fold(h, binary.LittleEndian.Uint64(b))
+		h = mixHash(h, binary.LittleEndian.Uint64(b))
 		b = b[8:]
 	}
 	v.hash = h
@@ -105,7 +105,7 @@ func (v *value) write(b []byte) {
 }
 
 // writeString implements write for a string, without an allocation.
-func (v *value) writeString(s string) {
+func (v *valueHash) writeString(s string) {
 	var buf [64]byte
 	for len(s) > 0 {
 		n := copy(buf[:], s)
@@ -114,8 +114,8 @@ func (v *value) writeString(s string) {
 	}
 }
 
-func valueOf(s string) value {
-	var v value
+func valueOf(s string) valueHash {
+	var v valueHash
 	v.writeString(s)
 	return v
 }

@@ -78,19 +78,19 @@ func (j *Judge) History() *History {
 			Call: r.callAt, Return: r.retAt, Pending: r.pending(),
 		}
 		if r.kind == kv.Get && !o.Pending {
-			o.ResultLen, o.ResultTail = r.out.n, string(r.tail[:r.tails])
+			o.ResultLen, o.ResultTail = r.resultDigest.n, string(r.tail[:r.tailLen])
 		}
 		h.Operations = append(h.Operations, o)
 	}
 	return h
 }
 
-// shown is a state in the drawing: a value and its end. left is the remaining number of
+// drawnState is a state in the drawing: a value and its end. stepsLeft is the remaining number of
 // steps of the search.
-type shown struct {
-	val  value
-	tail string
-	left *int
+type drawnState struct {
+	val       valueHash
+	tail      string
+	stepsLeft *int
 }
 
 // WriteHTML writes an HTML page that shows the history of each key, and the order of
@@ -117,7 +117,7 @@ func (h *History) WriteHTML(w io.Writer) error {
 		_, err := io.WriteString(w, emptyHistory)
 		return err
 	}
-	m := h.drawing()
+	m := h.drawingModel()
 	_, info := porcupine.CheckOperationsVerbose(m, ops, 0)
 	if err := porcupine.Visualize(m, info, w); err != nil {
 		return fmt.Errorf("cannot draw the history: %w", err)
@@ -134,8 +134,8 @@ const emptyHistory = `<!DOCTYPE html>
 </html>
 `
 
-// drawing returns a model of all keys with descriptions for the page.
-func (h *History) drawing() porcupine.Model {
+// drawingModel returns a model of all keys with descriptions for the page.
+func (h *History) drawingModel() porcupine.Model {
 	return porcupine.Model{
 		Partition: func(ops []porcupine.Operation) [][]porcupine.Operation {
 			keys := make([][]porcupine.Operation, len(h.names))
@@ -147,29 +147,29 @@ func (h *History) drawing() porcupine.Model {
 		},
 		Init: func() any {
 			left := htmlSteps
-			return shown{left: &left}
+			return drawnState{stepsLeft: &left}
 		},
 		Step: func(state, input, _ any) (bool, any) {
-			s, r := state.(shown), input.(*record)
-			if *s.left <= 0 {
+			s, r := state.(drawnState), input.(*record)
+			if *s.stepsLeft <= 0 {
 				return false, s
 			}
-			*s.left--
+			*s.stepsLeft--
 			ok, next := r.step(s.val)
-			s.val = next.(value)
+			s.val = next.(valueHash)
 			switch r.kind {
 			case kv.Put:
-				s.tail = ending(r.value)
+				s.tail = tailOf(r.value)
 			case kv.Append:
-				s.tail = ending(s.tail + r.value)
+				s.tail = tailOf(s.tail + r.value)
 			}
 			return ok, s
 		},
-		Equal: func(a, b any) bool { return a.(shown).val == b.(shown).val },
-		Hash:  func(s any) uint64 { return s.(shown).val.digest().hash },
+		Equal: func(a, b any) bool { return a.(drawnState).val == b.(drawnState).val },
+		Hash:  func(s any) uint64 { return s.(drawnState).val.digest().hash },
 		DescribeOperation: func(input, _ any) string {
 			r := input.(*record)
-			op := quoted(kv.Op{Kind: r.kind, Key: h.names[r.key], Value: r.value})
+			op := opText(kv.Op{Kind: r.kind, Key: h.names[r.key], Value: r.value})
 			switch {
 			case r.pending():
 				return op + " did not return"
@@ -180,7 +180,7 @@ func (h *History) drawing() porcupine.Model {
 		},
 		// The page inserts a state as HTML, but an operation as text.
 		DescribeState: func(state any) string {
-			s := state.(shown)
+			s := state.(drawnState)
 			if uint64(len(s.tail)) < s.val.n {
 				return html.EscapeString(fmt.Sprintf("%d bytes that end in %q", s.val.n, s.tail))
 			}
@@ -189,8 +189,8 @@ func (h *History) drawing() porcupine.Model {
 	}
 }
 
-// ending returns the last bytes of s.
-func ending(s string) string {
+// tailOf returns the last bytes of s.
+func tailOf(s string) string {
 	if n := len(record{}.tail); len(s) > n {
 		return s[len(s)-n:]
 	}

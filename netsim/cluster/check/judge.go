@@ -17,9 +17,9 @@ const DefaultBound = 2 * time.Second
 // maxClients is the highest client ID that the judge accepts.
 const maxClients = 1 << 12
 
-// perProperty is the maximum number of violations stored for each property, so that many
+// maxPerProperty is the maximum number of violations stored for each property, so that many
 // of one kind do not hide the others.
-const perProperty = 8
+const maxPerProperty = 8
 
 // Config describes the run that a judge checks.
 type Config struct {
@@ -50,98 +50,98 @@ type Judge struct {
 	event    netsim.EventID
 	deadline netsim.Time // see progress.go
 
-	// inForce contains the committed configurations, beginning with the initial one: see
+	// committedConfigs contains the committed configurations, beginning with the initial one: see
 	// members.go.
-	inForce      []electorate
-	reconfigured int
-	// onApply selects the majorities of onapply.go. oldMajority is the highest index that a
+	committedConfigs []configuration
+	configChanges    int
+	// configOnApply selects the majorities of onapply.go. oldMajorityIndex is the highest index that a
 	// leader could commit before it applied the last configuration in its log.
-	onApply     bool
-	oldMajority int
+	configOnApply    bool
+	oldMajorityIndex int
 
 	servers []server
 	clients []client
 	// givenClient is the client of the commands in given logs, or 0: see given.go.
 	givenClient kv.ClientID
 
-	// reigns contains the leaders, by increasing term: see election.go and
+	// leaderships contains the leaders, by increasing term: see election.go and
 	// completeness.go.
-	reigns []reign
-	// cells and spare are the log matching table: see matching.go.
-	cells table[cell]
-	spare []cell
+	leaderships []leadership
+	// matchTable and matchOverflow are the log matching table: see matching.go.
+	matchTable    table[matchRecord]
+	matchOverflow []matchRecord
 	// committed contains the chain hash of the committed log at each index, from the
 	// first application.
 	committed table[uint64]
-	// firsts contains the term and the first server to apply, for ranges of indices.
-	firsts []applier
-	// since contains the time of the first application of each index.
-	since    table[Moment]
-	knownLog knownLog
-	// states contains the digest of the model's store at each index. made contains the
+	// firstAppliers contains the term and the first server to apply, for ranges of indices.
+	firstAppliers []applier
+	// firstAppliedAt contains the time of the first application of each index.
+	firstAppliedAt table[Moment]
+	knownLog       knownLog
+	// storeDigests contains the digest of the model's store at each index. snapshots contains the
 	// snapshots of the servers, by increasing index: see snapshots.go.
-	states table[uint64]
-	made   []madeSnapshot
+	storeDigests table[uint64]
+	snapshots    []firstSnapshot
 
 	model    model
 	sessions sessions
 	history  table[record]
 	progress progress
 	// tick orders invocations, first applications and returns.
-	tick       uint64
-	operations int
-	commands   int // size of the applied commands, in bytes
-	searches   int // number of searches before the end, see searchNow
+	tick         uint64
+	operations   int
+	commandBytes int // size of the applied commands, in bytes
+	searches     int // number of searches before the end, see searchEarly
 
-	broken     assumptions
-	violations []Violation
-	unsafe     bool
-	diverged   bool // a server has applied an entry that is not in committed
-	notOnce    bool
-	notLinear  bool
-	kept       [1 + len(properties)]uint8
-	unjudged   [1 + len(properties)]bool // indexed like kept
-	scratch    []byte
-	adopted    adopted
+	brokenAssumptions assumptions
+	violations        []Violation
+	unsafe            bool
+	diverged          bool // a server has applied an entry that is not in committed
+	notExactlyOnce    bool
+	notLinearizable   bool
+	violationCounts   [1 + len(properties)]uint8
+	unjudged          [1 + len(properties)]bool // indexed like violationCounts
+	scratch           []byte
+	recordedVerdict   recordedVerdict
 }
 
 // server is the judge's record of a server. It contains only observations.
 type server struct {
 	up bool
-	// asked contains the chain hashes of the log that the machine requested to save, by
+	// requested contains the chain hashes of the log that the machine requested to save, by
 	// index. durable contains those of the log on disk.
-	asked, durable mirror
-	term           raft.Term      // latest term that it requested to save
-	state          raft.HardState // hard state on disk
-	saves          []pendingSave  // requested Saves that are not durable, in order
-	chains         []uint64       // chain hashes of the entries in saves
-	configs        []electorate   // configurations in the requested log, at least one
-	lastSeq        raft.SaveSeq
+	requested, durable hashedLog
+	term               raft.Term       // latest term that it requested to save
+	state              raft.HardState  // hard state on disk
+	saves              []pendingSave   // requested Saves that are not durable, in order
+	chains             []uint64        // chain hashes of the entries in saves
+	configs            []configuration // configurations in the requested log, at least one
+	lastSeq            raft.SaveSeq
 
-	leads   raft.Term // latest term in which it sent AppendEntries since its start
-	told    int       // last index covered by these messages
-	claims  raft.Term // latest term whose leadership its status reported
-	leading bool      // its status says that it leads
-	votes   []vote    // by increasing term, across restarts
-	commit  raft.Index
-	applied raft.Index
-	matched []raft.Index // the last Match of each peer that was checked
+	leaderTerm       raft.Term // latest term in which it sent AppendEntries since its start
+	sentUpTo         int       // last index covered by these messages
+	statusLeaderTerm raft.Term // latest term whose leadership its status reported
+	leading          bool      // its status says that it leads
+	votes            []vote    // by increasing term, across restarts
+	commit           raft.Index
+	applied          raft.Index
+	checkedMatch     []raft.Index // the last Match of each peer that was checked
 	// acceptedTerm and accepted are the term and index of its last Answer that accepted a
 	// proposal.
 	acceptedTerm raft.Term
 	accepted     raft.Index
 	performed    []doneSet // operations executed here, by client
-	aligned      alignment // progress of the repair of its log by the latest leader: see progress.go
-	// keeping and the following fields belong to followers.go.
-	keeping   keeping
-	refusedAt raft.Index // index of the last append that it rejected
-	incoming  raft.Index // index of the last snapshot of which it received data,
-	sender    raft.Term  // the term of its sender,
-	have      uint64     // and the number of bytes received
-	steps     uint64
-	// invited contains the terms in which a leader sent this server a TimeoutNow: see
+	repair       logRepair // progress of the repair of its log by the latest leader: see progress.go
+	// keepUp and the following fields belong to followers.go.
+	keepUp             keepUpState
+	refusedAt          raft.Index // index of the last append that it rejected
+	snapshotIndex      raft.Index // index of the last snapshot of which it received data,
+	snapshotSenderTerm raft.Term  // the term of its sender,
+	snapshotBytes      uint64     // and the number of bytes received
+	catchUpSteps       uint64
+	// timeoutNowTerms contains the terms in which a leader sent this server a TimeoutNow: see
 	// transfer.go. The list only grows.
-	invited []raft.Term
+	timeoutNowTerms []raft.Term
 }
 
 // New returns a judge for a run of cfg.Servers servers that have not started.
@@ -152,15 +152,15 @@ func New(cfg Config) *Judge {
 	cfg.Window = max(cfg.Window, 1)
 	cfg.Servers = max(0, min(cfg.Servers, raft.MaxServers))
 	j := &Judge{cfg: cfg, deadline: never}
-	j.progress.by, j.progress.jointBy, j.progress.lookAt, j.progress.clientsAt = never, never, never, never
+	j.progress.commitDeadline, j.progress.jointDeadline, j.progress.nextCheckAt, j.progress.nextClientCheckAt = never, never, never, never
 	for _, p := range properties {
-		j.unjudged[place(p)] = cfg.Judged != nil && p != Contract && !slices.Contains(cfg.Judged, p)
+		j.unjudged[propertyIndex(p)] = cfg.Judged != nil && p != Contract && !slices.Contains(cfg.Judged, p)
 	}
-	j.inForce = []electorate{{voters: 1<<cfg.Servers - 1}}
+	j.committedConfigs = []configuration{{voters: 1<<cfg.Servers - 1}}
 	j.servers = make([]server, cfg.Servers)
 	for i := range j.servers {
-		j.servers[i].matched = make([]raft.Index, cfg.Servers)
-		j.servers[i].configs = []electorate{j.first()}
+		j.servers[i].checkedMatch = make([]raft.Index, cfg.Servers)
+		j.servers[i].configs = []configuration{j.initialConfig()}
 	}
 	j.model.init()
 	return j
@@ -177,18 +177,18 @@ func (j *Judge) Clone() *Judge {
 	for i := range j.clients {
 		c.clients[i] = j.clients[i].clone()
 	}
-	c.reigns = append([]reign(nil), j.reigns...)
-	c.cells = j.cells.clone()
+	c.leaderships = append([]leadership(nil), j.leaderships...)
+	c.matchTable = j.matchTable.clone()
 	// Lists that only grow can be shared. Without spare capacity, the clone's next append
 	// copies them.
-	c.spare = j.spare[:len(j.spare):len(j.spare)]
+	c.matchOverflow = j.matchOverflow[:len(j.matchOverflow):len(j.matchOverflow)]
 	c.violations = j.violations[:len(j.violations):len(j.violations)]
 	c.committed = j.committed.clone()
-	c.firsts = j.firsts[:len(j.firsts):len(j.firsts)]
-	c.since = j.since.clone()
+	c.firstAppliers = j.firstAppliers[:len(j.firstAppliers):len(j.firstAppliers)]
+	c.firstAppliedAt = j.firstAppliedAt.clone()
 	c.knownLog.configs = slices.Clip(j.knownLog.configs)
-	c.states = j.states.clone()
-	c.made = slices.Clone(j.made) // not shared: a slow server can add a snapshot before existing ones
+	c.storeDigests = j.storeDigests.clone()
+	c.snapshots = slices.Clone(j.snapshots) // not shared: a slow server can add a snapshot before existing ones
 	c.history = j.history.clone()
 	c.model = j.model.clone()
 	c.sessions = j.sessions.clone()
@@ -198,13 +198,13 @@ func (j *Judge) Clone() *Judge {
 
 func (s *server) clone() server {
 	c := *s
-	c.asked, c.durable = s.asked.clone(), s.durable.clone()
+	c.requested, c.durable = s.requested.clone(), s.durable.clone()
 	c.saves = append([]pendingSave(nil), s.saves...)
 	c.chains = append([]uint64(nil), s.chains...)
-	c.configs = append([]electorate(nil), s.configs...)
+	c.configs = append([]configuration(nil), s.configs...)
 	c.votes = append([]vote(nil), s.votes...)
-	c.matched = append([]raft.Index(nil), s.matched...)
-	c.invited = s.invited[:len(s.invited):len(s.invited)]
+	c.checkedMatch = append([]raft.Index(nil), s.checkedMatch...)
+	c.timeoutNowTerms = s.timeoutNowTerms[:len(s.timeoutNowTerms):len(s.timeoutNowTerms)]
 	c.performed = cloneSets(s.performed)
 	return c
 }
@@ -213,7 +213,7 @@ func (s *server) clone() server {
 // decrease.
 func (j *Judge) At(now netsim.Time, ev netsim.EventID) {
 	if now > j.deadline {
-		j.stalled(now)
+		j.handleDeadline(now)
 	}
 	j.now, j.event = now, ev
 }
@@ -248,13 +248,13 @@ func (j *Judge) StartedFrom(id raft.ID, state raft.HardState, snapshot *raft.Sna
 	if s == nil {
 		return
 	}
-	s.forget()
+	s.clearVolatile()
 	s.up = true
 	base := 0
-	s.configs = append(s.configs[:0], j.first())
+	s.configs = append(s.configs[:0], j.initialConfig())
 	if snapshot != nil {
 		base = int(snapshot.Index)
-		j.coverConfigs(s, snapshot, true)
+		j.compactConfigs(s, snapshot, true)
 	}
 	j.restore(id, s, state, base, nil, log)
 }
@@ -263,19 +263,19 @@ func (j *Judge) StartedFrom(id raft.ID, state raft.HardState, snapshot *raft.Sna
 // next Started shows otherwise.
 func (j *Judge) Crashed(id raft.ID) {
 	if s := j.server(id); s != nil {
-		s.forget()
+		s.clearVolatile()
 	}
 }
 
-// forget clears the records of a server's memory.
-func (s *server) forget() {
+// clearVolatile clears the records of a server's memory.
+func (s *server) clearVolatile() {
 	s.up = false
 	s.saves, s.chains, s.lastSeq = s.saves[:0], s.chains[:0], 0
-	s.leads, s.claims, s.leading = 0, 0, false
+	s.leaderTerm, s.statusLeaderTerm, s.leading = 0, 0, false
 	s.commit, s.applied = 0, 0
 	s.acceptedTerm, s.accepted = 0, 0
-	s.keeping.seen, s.have = false, 0
-	clear(s.matched)
+	s.keepUp.checked, s.snapshotBytes = false, 0
+	clear(s.checkedMatch)
 	clear(s.performed)
 }
 
@@ -288,31 +288,31 @@ func (j *Judge) Sent(id, to raft.ID, m raft.Message) {
 	}
 	switch m := m.(type) {
 	case *raft.AppendEntries:
-		if m != nil && m.Term != s.leads {
-			j.leads(id, s, m.Term)
+		if m != nil && m.Term != s.leaderTerm {
+			j.recordLeader(id, s, m.Term)
 		}
-		if m != nil && m.Term == s.leads {
-			s.told = max(s.told, int(m.PrevIndex)+len(m.Entries))
+		if m != nil && m.Term == s.leaderTerm {
+			s.sentUpTo = max(s.sentUpTo, int(m.PrevIndex)+len(m.Entries))
 		}
-		if m != nil && j.progress.patient {
-			j.probes(to, m)
+		if m != nil && j.progress.allowsSlowRepair {
+			j.recordProbe(to, m)
 		}
 	case *raft.InstallSnapshot:
-		if m != nil && m.Term != s.leads {
-			j.leads(id, s, m.Term)
+		if m != nil && m.Term != s.leaderTerm {
+			j.recordLeader(id, s, m.Term)
 		}
 	case *raft.AppendEntriesReply:
-		if m != nil && j.progress.patient {
-			j.stores(s, m)
+		if m != nil && j.progress.allowsSlowRepair {
+			j.recordRepairedPrefix(s, m)
 		}
 		if m != nil && m.Success {
-			j.acknowledged(id, s, to, m)
+			j.checkAckIsDurable(id, s, to, m)
 		} else if m != nil {
-			s.refused(m)
+			s.recordRejection(m)
 		}
 	case *raft.InstallSnapshotReply:
 		if m != nil {
-			s.holds(m)
+			s.recordSnapshotData(m)
 		}
 	case *raft.TimeoutNow:
 		if m != nil {
@@ -320,13 +320,13 @@ func (j *Judge) Sent(id, to raft.ID, m raft.Message) {
 		}
 	case *raft.RequestVote:
 		if m != nil {
-			j.voted(id, s, m.Term, id)
+			j.recordVote(id, s, m.Term, id)
 			j.checkTransferCandidate(id, s, m)
 		}
 	case *raft.RequestVoteReply:
 		if m != nil && m.Granted {
-			j.voted(id, s, m.Term, to)
-			j.voteIsDurable(id, s, to, m)
+			j.recordVote(id, s, m.Term, to)
+			j.checkVoteIsDurable(id, s, to, m)
 		}
 	}
 }
@@ -339,13 +339,13 @@ func (j *Judge) Answered(id raft.ID, a *raft.Answer) {
 		return
 	}
 	if a.Term < s.acceptedTerm || a.Term == s.acceptedTerm && a.Index <= s.accepted {
-		j.acceptedBefore(id, s, a)
+		j.failAcceptedOutOfOrder(id, s, a)
 	}
 	s.acceptedTerm, s.accepted = a.Term, a.Index
 }
 
 //go:noinline
-func (j *Judge) acceptedBefore(id raft.ID, s *server, a *raft.Answer) {
+func (j *Judge) failAcceptedOutOfOrder(id raft.ID, s *server, a *raft.Answer) {
 	j.fail(Contract, id, "%v accepted a proposal at index %d of term %d after one at index %d of term %d",
 		id, a.Index, a.Term, s.accepted, s.acceptedTerm)
 }
@@ -361,8 +361,8 @@ func (j *Judge) Status(id raft.ID, st *raft.Status) {
 		j.checkConfig(id, s, st)
 	}
 	if s.leading = st.Role == raft.Leader; s.leading {
-		if st.Term != s.claims {
-			j.claimsToLead(id, s, st.Term)
+		if st.Term != s.statusLeaderTerm {
+			j.recordLeaderStatus(id, s, st.Term)
 		}
 		j.checkMatchIndices(id, s, st)
 	}
@@ -374,25 +374,25 @@ func (j *Judge) Report(v Violation) {
 	if v.Event == 0 {
 		v.At, v.Event = j.now, j.event
 	}
-	if j.note(v.Property) {
-		j.violations = append(j.violations, j.explained(v))
+	if j.countViolation(v.Property) {
+		j.violations = append(j.violations, j.withBrokenAssumptions(v))
 	}
 }
 
 // fail reports a violation at the current event. It formats the text only if the
 // violation is stored, and otherwise returns nil.
 func (j *Judge) fail(p Property, id raft.ID, format string, args ...any) *Violation {
-	if !j.note(p) {
+	if !j.countViolation(p) {
 		return nil
 	}
-	j.violations = append(j.violations, j.explained(Violation{
+	j.violations = append(j.violations, j.withBrokenAssumptions(Violation{
 		Property: p, At: j.now, Event: j.event, Server: id, Text: sentence(format, args),
 	}))
 	return &j.violations[len(j.violations)-1]
 }
 
-// against adds the earlier event that contradicts the violation.
-func (v *Violation) against(m Moment, format string, args ...any) {
+// cite adds the earlier event that contradicts the violation.
+func (v *Violation) cite(m Moment, format string, args ...any) {
 	if v != nil {
 		v.Against = Against{m, sentence(format, args)}
 	}
@@ -403,14 +403,14 @@ func (j *Judge) moment() Moment { return Moment{j.now, j.event} }
 
 func sentence(format string, args []any) string {
 	for i, arg := range args {
-		args[i] = named(arg)
+		args[i] = displayName(arg)
 	}
 	return fmt.Sprintf(format, args...)
 }
 
-// named returns the name of a server or client in the interface, such as S3 (the action
+// displayName returns the name of a server or client in the interface, such as S3 (the action
 // language has s3). It returns other values unchanged.
-func named(arg any) any {
+func displayName(arg any) any {
 	switch id := arg.(type) {
 	case raft.ID:
 		if id != raft.None {
@@ -422,33 +422,33 @@ func named(arg any) any {
 	return arg
 }
 
-// note updates the verdict after a violation, and reports whether there is room to store
+// countViolation updates the verdict after a violation, and reports whether there is room to store
 // it.
-func (j *Judge) note(p Property) bool {
-	k := place(p)
+func (j *Judge) countViolation(p Property) bool {
+	k := propertyIndex(p)
 	if j.unjudged[k] {
 		return false
 	}
 	switch p {
 	case ExactlyOnce:
-		j.notOnce = true
+		j.notExactlyOnce = true
 	case Linearizability:
-		j.notLinear = true
+		j.notLinearizable = true
 	case Progress, ChangeEnds:
 		j.progress.stalled = true
 	default:
 		j.unsafe = true
 	}
-	if j.kept[k] >= perProperty || len(j.violations) >= MaxViolations {
+	if j.violationCounts[k] >= maxPerProperty || len(j.violations) >= MaxViolations {
 		return false
 	}
-	j.kept[k]++
+	j.violationCounts[k]++
 	return true
 }
 
-// place returns the position of a property in lists. 0 is for the properties of other
+// propertyIndex returns the position of a property in lists. 0 is for the properties of other
 // checkers.
-func place(p Property) int { return 1 + slices.Index(properties[:], p) }
+func propertyIndex(p Property) int { return 1 + slices.Index(properties[:], p) }
 
 // Violations returns the violations so far, in order: the first few of each property, and
 // at most MaxViolations. The slice is read-only.
@@ -464,19 +464,19 @@ func (j *Judge) Operations() int { return j.operations }
 func (j *Judge) Quick() Verdict {
 	v := Verdict{
 		Safety:       !j.unsafe,
-		ExactlyOnce:  !j.notOnce,
+		ExactlyOnce:  !j.notExactlyOnce,
 		Linearizable: Yes,
 		Progress:     j.progressSoFar(),
 		Violations:   j.Violations(),
 		Judged:       j.cfg.Judged,
 	}
-	if j.model.blind || j.model.openKeys > 0 {
+	if j.model.unknownEffect || j.model.rejectedKeys > 0 {
 		v.Linearizable = Unknown
 	}
-	if j.notLinear {
+	if j.notLinearizable {
 		v.Linearizable = No
 	}
-	if j.unjudged[place(Linearizability)] {
+	if j.unjudged[propertyIndex(Linearizability)] {
 		v.Linearizable = Unknown
 	}
 	return v

@@ -166,7 +166,7 @@ func TestHashOfAValueDoesNotDependOnHowItGrew(t *testing.T) {
 			b[k] = byte(r.IntN(3))
 		}
 		want := valueOf(string(b))
-		var got value
+		var got valueHash
 		for rest := b; len(rest) > 0; {
 			n := 1 + r.IntN(len(rest))
 			got.write(rest[:n])
@@ -206,13 +206,13 @@ func TestHashesAreTheSameOnEveryPlatform(t *testing.T) {
 
 func TestViolationsOfOneKindLeaveRoomForOthers(t *testing.T) {
 	p := led()
-	for k := range 3 * perProperty {
+	for k := range 3 * maxPerProperty {
 		p.j.Status(2, &raft.Status{Commit: raft.Index(100 - k)})
 	}
 	p.send(2, 3, &raft.AppendEntries{Term: 1})
 	wantOnly(t, p.j, CommitMonotonic, ElectionSafety)
-	if n := len(p.j.Violations()); n != perProperty+1 {
-		t.Errorf("%d violations are kept, want %d", n, perProperty+1)
+	if n := len(p.j.Violations()); n != maxPerProperty+1 {
+		t.Errorf("%d violations are kept, want %d", n, maxPerProperty+1)
 	}
 }
 

@@ -27,11 +27,11 @@ type KeyHistory struct {
 	// Adopted means that the proof is the failure at the end of a recording.
 	Adopted bool
 
-	judge     *Judge
-	key       int
-	read      int // number of the judge's records that were looked at
-	search    *ordering
-	reduction *reduction
+	judge       *Judge
+	key         int
+	recordsRead int // number of the judge's records that were looked at
+	search      *ordering
+	reduction   *reduction
 }
 
 // Call is an operation in a KeyHistory.
@@ -58,9 +58,9 @@ func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 func (j *Judge) Keys() (all, suspect []string) {
 	for i := range j.model.keys {
 		k := &j.model.keys[i]
-		if all = append(all, k.name); j.adopted.refutes(k.name) {
+		if all = append(all, k.name); j.recordedVerdict.refutes(k.name) {
 			suspect = slices.Insert(suspect, 0, k.name)
-		} else if k.open {
+		} else if k.rejected {
 			suspect = append(suspect, k.name)
 		}
 	}
@@ -75,7 +75,7 @@ func (j *Judge) KeyHistory(key string) *KeyHistory {
 		return &KeyHistory{Key: key, Linearizable: Yes}
 	}
 	state := &j.model.keys[k]
-	return &KeyHistory{Key: key, Truncated: state.full > 0, Calls: make([]Call, 0, state.kept+len(j.clients)), judge: j, key: k}
+	return &KeyHistory{Key: key, Truncated: state.fullAtTick > 0, Calls: make([]Call, 0, state.records+len(j.clients)), judge: j, key: k}
 }
 
 // Work continues for about so many steps, and reports whether the history is complete.
@@ -99,56 +99,56 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 // collect takes the next record of the judge, or starts the search. It returns its cost.
 func (h *KeyHistory) collect() int {
 	j := h.judge
-	if h.read < j.history.n {
-		if r := j.history.ref(h.read); int(r.key) == h.key && !j.adopted.hides(r) {
+	if h.recordsRead < j.history.n {
+		if r := j.history.ref(h.recordsRead); int(r.key) == h.key && !j.recordedVerdict.hides(r) {
 			h.insert(r)
 		}
-		h.read++
+		h.recordsRead++
 		return 1
 	}
 	for k := range j.clients {
 		for i := range j.clients[k].ops {
-			if o := &j.clients[k].ops[i]; o.open && o.key == h.key && (!h.Truncated || o.call < j.model.keys[h.key].full) {
+			if o := &j.clients[k].ops[i]; o.open && o.key == h.key && (!h.Truncated || o.callTick < j.model.keys[h.key].fullAtTick) {
 				r := pendingRecord(kv.ClientID(k+1), o)
 				h.insert(&r)
 			}
 		}
 	}
 	h.search = newOrdering(h.Calls)
-	h.adopt()
+	h.useRecordedVerdict()
 	return len(h.Calls)
 }
 
-// belated is the first application of a write whose client no longer waited for it.
-type belated struct {
+// lateWrite is the first application of a write whose client no longer waited for it.
+type lateWrite struct {
 	client kv.ClientID
 	number uint32
 	tick   uint64
 	at     netsim.Time
 }
 
-// mostBelated is the number of such writes that a key keeps.
-const mostBelated = 256
+// maxLateWrites is the number of such writes that a key keeps.
+const maxLateWrites = 256
 
-func (j *Judge) tookLate(k *keyState, c *client, number uint32) {
+func (j *Judge) recordLateWrite(k *keyState, c *client, number uint32) {
 	for i := range j.clients {
-		if &j.clients[i] == c && j.cfg.KeepHistory && len(k.belated) < mostBelated {
-			k.belated = append(slices.Clip(k.belated), belated{kv.ClientID(i + 1), number, j.tick, j.now})
+		if &j.clients[i] == c && j.cfg.KeepHistory && len(k.lateWrites) < maxLateWrites {
+			k.lateWrites = append(slices.Clip(k.lateWrites), lateWrite{kv.ClientID(i + 1), number, j.tick, j.now})
 		}
 	}
 }
 
 // insert adds a record at its place, which is near the end.
 func (h *KeyHistory) insert(r *record) {
-	if late := h.judge.model.keys[h.key].belated; r.pending() {
-		if i := slices.IndexFunc(late, func(b belated) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
+	if late := h.judge.model.keys[h.key].lateWrites; r.pending() {
+		if i := slices.IndexFunc(late, func(b lateWrite) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
 			r = new(*r)
-			r.took, r.tookAt = late[i].tick, late[i].at
+			r.appliedTick, r.appliedAt = late[i].tick, late[i].at
 		}
 	}
-	if full := h.judge.model.keys[h.key].full; h.Truncated && r.ret > full {
+	if full := h.judge.model.keys[h.key].fullAtTick; h.Truncated && r.ret > full {
 		cut := *r // its result may depend on operations that were not kept
-		cut.ret, cut.retAt, r = unending, never, &cut
+		cut.ret, cut.retAt, r = noReturn, never, &cut
 	}
 	i := len(h.Calls)
 	for i > 0 && h.Calls[i-1].r.call > r.call {
@@ -162,22 +162,22 @@ func (h *KeyHistory) advance() int {
 	s := h.search
 	blocked := s.blocked
 	answer, cost := s.step()
-	if s.blocked != blocked && s.proofs < mostProofs {
+	if s.blocked != blocked && s.proofs < maxProofs {
 		if s.proofs, cost = s.proofs+1, cost+len(h.Calls); h.prove(s.blocked) {
 			answer = No
 		}
 	}
 	switch h.Linearizable = answer; {
 	case answer == Yes:
-		h.place(s.path)
+		h.setOrder(s.path)
 	case answer == No && h.Proof == nil && !h.prove(s.blocked):
 		h.Linearizable, h.reduction, cost = "", h.newReduction(s.blocked), cost+len(h.Calls)
 	}
 	return cost
 }
 
-// place sets the order, and chooses points that increase along it.
-func (h *KeyHistory) place(path []move) {
+// setOrder sets the order, and chooses points that increase along it.
+func (h *KeyHistory) setOrder(path []move) {
 	h.Order = make([]int, len(path))
 	at := never
 	for k, m := range slices.Backward(path) {
@@ -187,7 +187,7 @@ func (h *KeyHistory) place(path []move) {
 			middle += (c.r.retAt - c.r.callAt) / 2
 		}
 		at = min(at, c.r.retAt)
-		h.Order[k], c.Rank, c.Point = m.call, k+1, min(at, cmp.Or(c.r.tookAt, middle))
+		h.Order[k], c.Rank, c.Point = m.call, k+1, min(at, cmp.Or(c.r.appliedAt, middle))
 		if c.r.kind != kv.Get { // a Get moves behind the write that it has seen, in the next loop
 			at = c.Point
 		}
@@ -205,7 +205,7 @@ func (h *KeyHistory) Operation(i int) Operation {
 	r := h.Calls[i].r
 	return Operation{
 		Client: r.client, Op: kv.Op{Kind: r.kind, Key: h.Key, Value: r.value}, Call: r.callAt, Return: r.retAt, Pending: r.pending(),
-		ResultLen: r.out.n, ResultTail: string(r.tail[:r.tails]),
+		ResultLen: r.resultDigest.n, ResultTail: string(r.tail[:r.tailLen]),
 	}
 }
 
@@ -235,11 +235,11 @@ func (h *KeyHistory) ValueAfter(rank int) (end string) {
 	for _, i := range slices.Backward(h.Order[:rank]) {
 		r := h.Calls[i].r
 		if r.kind == kv.Get {
-			return ending(string(r.tail[:r.tails]) + end)
+			return tailOf(string(r.tail[:r.tailLen]) + end)
 		}
-		if end = ending(r.value) + end; r.kind == kv.Put || len(end) >= len(r.tail) {
+		if end = tailOf(r.value) + end; r.kind == kv.Put || len(end) >= len(r.tail) {
 			break
 		}
 	}
-	return ending(end)
+	return tailOf(end)
 }

@@ -29,7 +29,7 @@ func checkOrder(t *testing.T, h *KeyHistory) {
 			state = ""
 		}
 		state, latest = state+r.value, max(latest, r.call)
-		if r.ret < latest || r.kind == kv.Get && valueOf(state).digest() != r.out || h.ValueAfter(k+1) != ending(state) ||
+		if r.ret < latest || r.kind == kv.Get && valueOf(state).digest() != r.resultDigest || h.ValueAfter(k+1) != tailOf(state) ||
 			c.Rank != k+1 || c.Point < r.callAt || c.Point > r.retAt || k > 0 && c.Point < h.Calls[h.Order[k-1]].Point {
 			t.Fatalf("number %d is %+v at %v, with the value %q", k+1, h.Operation(i), c.Point, state)
 		}
@@ -99,7 +99,7 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 	for seed := range uint64(800) {
 		j := guesses(rand.New(rand.NewPCG(seed, 2)))
 		h := keyHistory(j, "x")
-		want, _ := explain(j.byKey()[0], finalSteps)
+		want, _ := linearize(j.byKey()[0], finalSteps)
 		if h.Linearizable != map[porcupine.CheckResult]Answer{porcupine.Ok: Yes, porcupine.Illegal: No}[want] {
 			t.Fatalf("seed %d: %s (%s), but porcupine says %s", seed, h.Linearizable, h.Reason, want)
 		}
@@ -118,11 +118,11 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 		for i, c := range h.Calls {
 			r := *c.r
 			if !slices.Contains(h.Proof, i) && (reduced || r.kind != kv.Put) {
-				r.ret = unending
+				r.ret = noReturn
 			}
 			relaxed = append(relaxed, &r)
 		}
-		if got, _ := explain(relaxed, finalSteps); strings.Contains(h.Reason, "tried every") || got != porcupine.Illegal || len(h.Proof) > most {
+		if got, _ := linearize(relaxed, finalSteps); strings.Contains(h.Reason, "tried every") || got != porcupine.Illegal || len(h.Proof) > most {
 			t.Fatalf("seed %d: %v is no proof: %s", seed, h.Proof, h.Reason)
 		}
 	}

@@ -21,9 +21,9 @@ type knownLog struct {
 	former []raft.Entry
 }
 
-// known returns the number of entries, from index 1 on, that are in the known log.
-func (j *Judge) known(entries []raft.Entry) int {
-	if len(entries) == 0 || !j.clean() {
+// knownPrefix returns the number of entries, from index 1 on, that are in the known log.
+func (j *Judge) knownPrefix(entries []raft.Entry) int {
+	if len(entries) == 0 || !j.isFlawless() {
 		return 0
 	}
 	for _, known := range [...][]raft.Entry{j.knownLog.entries, j.knownLog.former} {
@@ -34,15 +34,15 @@ func (j *Judge) known(entries []raft.Entry) int {
 	return 0
 }
 
-// clean reports whether there is no violation so far, and all properties are checked.
-func (j *Judge) clean() bool {
-	return len(j.violations) == 0 && !j.unsafe && !j.notOnce && j.cfg.Judged == nil
+// isFlawless reports whether there is no violation so far, and all properties are checked.
+func (j *Judge) isFlawless() bool {
+	return len(j.violations) == 0 && !j.unsafe && !j.notExactlyOnce && j.cfg.Judged == nil
 }
 
-// learn records that entries, from index 1 on, match the committed log.
-func (j *Judge) learn(entries []raft.Entry) {
+// extendKnownLog records that entries, from index 1 on, match the committed log.
+func (j *Judge) extendKnownLog(entries []raft.Entry) {
 	k := &j.knownLog
-	if len(entries) <= len(k.entries) || !j.clean() {
+	if len(entries) <= len(k.entries) || !j.isFlawless() {
 		return
 	}
 	if len(k.entries) > 0 && &entries[0] != &k.entries[0] {
@@ -59,13 +59,13 @@ func (j *Judge) learn(entries []raft.Entry) {
 // skipKnown processes the known part of the log on a server's disk, and returns its
 // length. The disk must have had the same content before.
 func (j *Judge) skipKnown(s *server, log []raft.Entry) int {
-	n := min(j.known(log), s.asked.len(), s.durable.len())
-	if n == 0 || s.asked.base > 0 || s.durable.base > 0 || j.chain(&s.asked, n) != j.chainOf(n) || j.chain(&s.durable, n) != j.chainOf(n) {
+	n := min(j.knownPrefix(log), s.requested.len(), s.durable.len())
+	if n == 0 || s.requested.base > 0 || s.durable.base > 0 || j.chain(&s.requested, n) != j.committedChain(n) || j.chain(&s.durable, n) != j.committedChain(n) {
 		return 0
 	}
 	for _, i := range j.knownLog.configs {
 		if i < n {
-			j.takesConfig(s, &log[i])
+			j.recordConfig(s, &log[i])
 		}
 	}
 	return n
@@ -79,11 +79,11 @@ func (j *Judge) StartedShared(id raft.ID, state raft.HardState, shared, rest []r
 	if s == nil {
 		return 0
 	}
-	s.forget()
+	s.clearVolatile()
 	s.up = true
-	s.configs = append(s.configs[:0], j.first())
+	s.configs = append(s.configs[:0], j.initialConfig())
 	known := j.restore(id, s, state, 0, shared, rest)
-	j.learn(shared[:min(known, len(shared))])
+	j.extendKnownLog(shared[:min(known, len(shared))])
 	return known
 }
 
@@ -97,7 +97,7 @@ type Reported struct {
 // after a violation: then Resumed cannot use them.
 func (j *Judge) Reported(id raft.ID) (r Reported, ok bool) {
 	s := j.server(id)
-	if s == nil || !j.clean() {
+	if s == nil || !j.isFlawless() {
 		return r, false
 	}
 	r.performed = cloneSets(s.performed)
@@ -106,7 +106,7 @@ func (j *Judge) Reported(id raft.ID) (r Reported, ok bool) {
 
 // Known returns the number of entries, from index 1 on, that the judge has already
 // compared with the committed log, in the same memory. It is 0 after a violation.
-func (j *Judge) Known(entries []raft.Entry) int { return j.known(entries) }
+func (j *Judge) Known(entries []raft.Entry) int { return j.knownPrefix(entries) }
 
 // Resumed records that a service adopted the state of another one instead of executing
 // its log. r contains the reports of that service.

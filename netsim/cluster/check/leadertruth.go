@@ -17,7 +17,7 @@ import "raftarium/raft"
 func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
 	for k := range st.Peers {
 		p := &st.Peers[k]
-		if i := int(p.ID) - 1; i >= 0 && i < len(s.matched) && s.matched[i] == p.Match {
+		if i := int(p.ID) - 1; i >= 0 && i < len(s.checkedMatch) && s.checkedMatch[i] == p.Match {
 			continue
 		}
 		j.checkMatchIndex(id, s, st.Term, p)
@@ -29,19 +29,19 @@ func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.P
 	if p.ID < 1 || int(p.ID) > len(j.servers) || p.ID == id {
 		return
 	}
-	for int(p.ID) > len(s.matched) {
-		s.matched = append(s.matched, 0)
+	for int(p.ID) > len(s.checkedMatch) {
+		s.checkedMatch = append(s.checkedMatch, 0)
 	}
-	if p.Match == s.matched[p.ID-1] {
+	if p.Match == s.checkedMatch[p.ID-1] {
 		return
 	}
-	s.matched[p.ID-1] = p.Match
+	s.checkedMatch[p.ID-1] = p.Match
 	f := &j.servers[p.ID-1]
 	if p.Match == 0 || f.state.Term > term {
 		return
 	}
 	at := int(p.Match)
-	if p.Match > raft.Index(f.durable.len()) || !j.leadersLog(s, at, &f.durable) {
+	if p.Match > raft.Index(f.durable.len()) || !j.matchesLeaderLog(s, at, &f.durable) {
 		j.failMatchIndex(id, term, p, f)
 	}
 }

@@ -36,17 +36,17 @@ const (
 	stepBytes   = 256
 	// finalSteps is the maximum number of steps of Final, for all keys together.
 	finalSteps = 1_000_000
-	// searchesNow is the maximum number of searches before the end of a run. Each covers
-	// one key, with at most operationsNow operations and stepsNow steps.
-	searchesNow   = 32
-	operationsNow = 2_000
-	stepsNow      = 20_000
-	// A key that the witness accepts is also checked by a search, at a limited cost. secondOpinion
+	// maxEarlySearches is the maximum number of searches before the end of a run. Each covers
+	// one key, with at most earlySearchOperations operations and earlySearchSteps steps.
+	maxEarlySearches      = 32
+	earlySearchOperations = 2_000
+	earlySearchSteps      = 20_000
+	// A key that the witness accepts is also checked by a search, at a limited cost. recheckOperations
 	// is the number of operations in this search: those that return first. A history is
-	// linearizable only if its prefixes are. secondSteps is the number of search steps per
+	// linearizable only if its prefixes are. recheckSteps is the number of search steps per
 	// operation.
-	secondOpinion = 250
-	secondSteps   = 100
+	recheckOperations = 250
+	recheckSteps      = 100
 )
 
 // Final returns the verdict for all events up to the time of the last At. To include a
@@ -55,24 +55,24 @@ const (
 func (j *Judge) Final() Verdict {
 	v := j.Quick()
 	if v.Judges(ExactlyOnce) {
-		if lost := j.lost(slices.Clone(v.Violations)); len(lost) > len(v.Violations) {
+		if lost := j.appendLostWrites(slices.Clone(v.Violations)); len(lost) > len(v.Violations) {
 			v.Violations, v.ExactlyOnce = lost, false
 		}
 	}
-	j.overdue(&v)
+	j.addOverdue(&v)
 	if !j.cfg.KeepHistory || v.Linearizable == No || !v.Judges(Linearizability) {
 		return v
 	}
 	v.Linearizable = Yes
 	budget := finalSteps
 	for key, ops := range j.byKey() {
-		accepted := !j.model.blind && !j.model.keys[key].open
+		accepted := !j.model.unknownEffect && !j.model.keys[key].rejected
 		switch j.search(ops, accepted, &budget) {
 		case porcupine.Ok:
 		case porcupine.Illegal:
 			v.Linearizable = No
 			if len(v.Violations) < MaxViolations {
-				v.Violations = append(slices.Clip(v.Violations), j.explained(j.culprit(key, ops)))
+				v.Violations = append(slices.Clip(v.Violations), j.withBrokenAssumptions(j.firstNonLinearizable(key, ops)))
 			}
 		default:
 			if !accepted && v.Linearizable == Yes {
@@ -83,17 +83,17 @@ func (j *Judge) Final() Verdict {
 	return v
 }
 
-// searchNow immediately checks whether an order other than that of the witness explains a
+// searchEarly immediately checks whether an order other than that of the witness explains a
 // key's history. It is for Gets without a log entry, which can return stale data. The
 // violation then appears at the time of the fault.
-func (j *Judge) searchNow(key int) {
-	if j.searches >= searchesNow {
+func (j *Judge) searchEarly(key int) {
+	if j.searches >= maxEarlySearches {
 		return
 	}
 	j.searches++
-	ops, budget := j.byKey()[key], stepsNow
-	if len(ops) <= operationsNow && j.search(ops, false, &budget) == porcupine.Illegal {
-		j.Report(j.culprit(key, ops))
+	ops, budget := j.byKey()[key], earlySearchSteps
+	if len(ops) <= earlySearchOperations && j.search(ops, false, &budget) == porcupine.Illegal {
+		j.Report(j.firstNonLinearizable(key, ops))
 	}
 }
 
@@ -146,26 +146,26 @@ func (j *Judge) search(ops []*record, accepted bool, budget *int) porcupine.Chec
 	if len(ops) == 0 {
 		return porcupine.Ok
 	}
-	if accepted && len(ops) > secondOpinion {
-		ops = until(ops, secondOpinion)
+	if accepted && len(ops) > recheckOperations {
+		ops = historyUpTo(ops, recheckOperations)
 	}
 	if len(ops) > maxKeyOperations {
 		return porcupine.Unknown
 	}
 	steps := maxSteps(ops)
 	if accepted {
-		steps = secondSteps*len(ops) + 1000
+		steps = recheckSteps*len(ops) + 1000
 	}
 	few := make([]*record, 0, len(ops))
 	for _, r := range ops {
-		if !r.pending() || j.clients[r.client-1].taken.has(r.number) {
+		if !r.pending() || j.clients[r.client-1].executed.has(r.number) {
 			few = append(few, r)
 		}
 	}
-	res, used := explain(few, min(steps, *budget))
+	res, used := linearize(few, min(steps, *budget))
 	*budget -= used
 	if res != porcupine.Ok && len(few) < len(ops) {
-		res, used = explain(ops, min(steps, *budget))
+		res, used = linearize(ops, min(steps, *budget))
 		*budget -= used
 	}
 	return res
@@ -173,12 +173,12 @@ func (j *Judge) search(ops []*record, accepted bool, budget *int) porcupine.Chec
 
 func maxSteps(ops []*record) int { return searchBytes / (len(ops)/8 + stepBytes) }
 
-// explain searches for a linearization of ops within a limit of steps. It returns the result and
+// linearize searches for a linearization of ops within a limit of steps. It returns the result and
 // the number of steps used.
-func explain(ops []*record, steps int) (res porcupine.CheckResult, used int) {
+func linearize(ops []*record, steps int) (res porcupine.CheckResult, used int) {
 	left := steps
 	m := porcupine.Model{
-		Init: func() any { return value{} },
+		Init: func() any { return valueHash{} },
 		Step: func(state, input, _ any) (bool, any) {
 			if left <= 0 {
 				// Reject everything from here on, so that the search ends soon.
@@ -187,8 +187,8 @@ func explain(ops []*record, steps int) (res porcupine.CheckResult, used int) {
 			left--
 			return input.(*record).step(state)
 		},
-		Equal: func(a, b any) bool { return a.(value) == b.(value) },
-		Hash:  func(s any) uint64 { return s.(value).digest().hash },
+		Equal: func(a, b any) bool { return a.(valueHash) == b.(valueHash) },
+		Hash:  func(s any) uint64 { return s.(valueHash).digest().hash },
 	}
 	history := make([]porcupine.Operation, len(ops))
 	for k, r := range ops {
@@ -207,24 +207,24 @@ func explain(ops []*record, steps int) (res porcupine.CheckResult, used int) {
 // step executes the operation on a state of type value, and reports whether its result
 // matches.
 func (r *record) step(state any) (bool, any) {
-	v := state.(value)
+	v := state.(valueHash)
 	switch r.kind {
 	case kv.Get:
-		return r.pending() || v.digest() == r.out, state
+		return r.pending() || v.digest() == r.resultDigest, state
 	case kv.Put:
-		v = value{}
+		v = valueHash{}
 	}
 	v.writeString(r.value)
 	return true, v
 }
 
-// culprit returns a violation for the first operation at whose return the history is no
+// firstNonLinearizable returns a violation for the first operation at whose return the history is no
 // longer linearizable.
-func (j *Judge) culprit(key int, ops []*record) Violation {
+func (j *Judge) firstNonLinearizable(key int, ops []*record) Violation {
 	lo, hi := 0, len(ops) // the history is linearizable up to return lo, but not up to return hi
 	for hi-lo > 1 {
 		mid := (lo + hi) / 2
-		if res, _ := explain(until(ops, mid), maxSteps(ops)); res == porcupine.Illegal {
+		if res, _ := linearize(historyUpTo(ops, mid), maxSteps(ops)); res == porcupine.Illegal {
 			hi = mid
 		} else {
 			lo = mid
@@ -238,24 +238,24 @@ func (j *Judge) culprit(key int, ops []*record) Violation {
 				near[3] = "and others"
 				break
 			}
-			near = append(near, fmt.Sprintf("%s's %s", named(o.client), quoted(j.op(o))))
+			near = append(near, fmt.Sprintf("%s's %s", displayName(o.client), opText(j.op(o))))
 		}
 	}
 	text := fmt.Sprintf("key %q: no order of the operations explains %v's %s, which %s at %s",
-		j.model.keys[key].name, named(r.client), quoted(j.op(r)), r.result(), moment(r.retAt))
+		j.model.keys[key].name, displayName(r.client), opText(j.op(r)), r.result(), timeText(r.retAt))
 	if len(near) > 0 {
 		text += "; at the same time: " + strings.Join(near, ", ")
 	}
 	v := Violation{Property: Linearizability, At: r.retAt, Event: r.event, Server: raft.None, Text: text}
-	if last := lastBefore(ops, r); last != nil {
-		v.against(Moment{last.retAt, last.event}, "%v's %s had returned before that operation began", last.client, quoted(j.op(last)))
+	if last := lastWriteBefore(ops, r); last != nil {
+		v.cite(Moment{last.retAt, last.event}, "%v's %s had returned before that operation began", last.client, opText(j.op(last)))
 	}
 	return v
 }
 
-// lastBefore returns the last write that returned before an operation was invoked, or
+// lastWriteBefore returns the last write that returned before an operation was invoked, or
 // nil.
-func lastBefore(ops []*record, r *record) (last *record) {
+func lastWriteBefore(ops []*record, r *record) (last *record) {
 	for _, o := range ops {
 		if o.kind != kv.Get && o.ret < r.call && (last == nil || o.ret > last.ret) {
 			last = o
@@ -264,15 +264,15 @@ func lastBefore(ops []*record, r *record) (last *record) {
 	return last
 }
 
-// until returns the history of a key up to its nth return. Operations with a later return
+// historyUpTo returns the history of a key up to its nth return. Operations with a later return
 // are pending, and later ones are omitted.
-func until(ops []*record, n int) []*record {
+func historyUpTo(ops []*record, n int) []*record {
 	end := ops[n-1].ret
 	out := slices.Clone(ops[:n])
 	for _, o := range ops[n:] {
 		if o.call < end && o.kind != kv.Get {
 			p := *o
-			p.ret = unending
+			p.ret = noReturn
 			out = append(out, &p)
 		}
 	}
@@ -285,20 +285,20 @@ func (j *Judge) op(r *record) kv.Op {
 
 // result describes the result of an operation.
 func (r *record) result() string {
-	tail := strconv.Quote(string(r.tail[:r.tails]))
+	tail := strconv.Quote(string(r.tail[:r.tailLen]))
 	switch {
 	case r.pending():
 		return "did not return"
 	case r.kind != kv.Get:
 		return "returned"
-	case r.out.n > uint64(r.tails):
-		return fmt.Sprintf("returned %d bytes that end in %s", r.out.n, tail)
+	case r.resultDigest.n > uint64(r.tailLen):
+		return fmt.Sprintf("returned %d bytes that end in %s", r.resultDigest.n, tail)
 	}
 	return "returned " + tail
 }
 
-// quoted describes an operation, with a shortened value.
-func quoted(op kv.Op) string {
+// opText describes an operation, with a shortened value.
+func opText(op kv.Op) string {
 	if op.Kind == kv.Get {
 		return fmt.Sprintf("get %q", op.Key)
 	}
@@ -308,9 +308,9 @@ func quoted(op kv.Op) string {
 	return fmt.Sprintf("%v %q %q", op.Kind, op.Key, op.Value)
 }
 
-// moment formats a time in whole milliseconds, rounded down like the clock in the
+// timeText formats a time in whole milliseconds, rounded down like the clock in the
 // interface. Violation.At is exact.
-func moment(t netsim.Time) string {
+func timeText(t netsim.Time) string {
 	ms := int64(t.Duration() / time.Millisecond)
 	return fmt.Sprintf("%d.%03d s", ms/1000, ms%1000)
 }

@@ -78,7 +78,7 @@ func register(r *rand.Rand, clients, keys, operations int, log, lie bool) *Judge
 // bare returns a copy of a judge without a witness, so that only the search can decide.
 func bare(j *Judge) *Judge {
 	c := j.Clone()
-	c.model.blind = true
+	c.model.unknownEffect = true
 	return c
 }
 
@@ -132,10 +132,10 @@ func TestWitnessAndSearchRejectALie(t *testing.T) {
 // TestPorcupineChecksThePrefixOfEachKey makes the witness accept a wrong
 // result.
 func TestPorcupineChecksThePrefixOfEachKey(t *testing.T) {
-	for lie, want := range map[int]Answer{1: No, secondOpinion - 1: No, secondOpinion: Yes} {
+	for lie, want := range map[int]Answer{1: No, recheckOperations - 1: No, recheckOperations: Yes} {
 		p := led()
 		p.do(1, 1, put("x", "a"), "")
-		for k := range 2 * secondOpinion {
+		for k := range 2 * recheckOperations {
 			result := []byte("a")
 			if k+1 == lie {
 				result = []byte("b")
@@ -143,10 +143,10 @@ func TestPorcupineChecksThePrefixOfEachKey(t *testing.T) {
 			p.j.Invoked(2, get("x"))
 			p.j.Returned(2, &kv.Result{Value: result})
 		}
-		if !p.j.model.keys[0].open {
+		if !p.j.model.keys[0].rejected {
 			t.Fatal("the witness accepts a lie")
 		}
-		p.j.model.keys[0].open, p.j.model.openKeys = false, 0
+		p.j.model.keys[0].rejected, p.j.model.rejectedKeys = false, 0
 		if got := p.j.Final().Linearizable; got != want {
 			t.Errorf("with a lie in read %d Final says %q, want %q", lie, got, want)
 		}
@@ -339,7 +339,7 @@ func TestMomentIsAsTheClockShowsIt(t *testing.T) {
 	for at, want := range map[time.Duration]string{
 		0: "0.000 s", 999 * time.Microsecond: "0.000 s", 2309999174: "2.309 s", 61 * time.Second: "61.000 s",
 	} {
-		if got := moment(netsim.Time(at)); got != want {
+		if got := timeText(netsim.Time(at)); got != want {
 			t.Errorf("moment(%v) = %q, want %q", at, got, want)
 		}
 	}

@@ -9,34 +9,34 @@ import "raftarium/raft"
 //
 // Not detected: logs that a machine never saves.
 
-// cell is the table's record for an index and a term. The cells of one index form a list.
-// Its head is in Judge.cells.
-type cell struct {
+// matchRecord is the table's record for an index and a term. The records of one index form a list.
+// Its head is in Judge.matchTable.
+type matchRecord struct {
 	term  raft.Term
 	chain uint64
-	next  int32 // position in Judge.spare plus 1, or 0
+	next  int32 // position in Judge.matchOverflow plus 1, or 0
 	by    raft.ID
 	seen  Moment
 }
 
-// matches compares an entry and its chain hash with the table.
-func (j *Judge) matches(id raft.ID, index int, term raft.Term, chain uint64) {
-	if index > j.cells.n {
-		if index > j.committed.n+j.cells.n+1 {
+// checkLogMatching compares an entry and its chain hash with the table.
+func (j *Judge) checkLogMatching(id raft.ID, index int, term raft.Term, chain uint64) {
+	if index > j.matchTable.n {
+		if index > j.committed.n+j.matchTable.n+1 {
 			return // after a snapshot at an index that no server has applied
 		}
-		for index > j.cells.n+1 {
-			j.cells.add(cell{}) // applied but never saved
+		for index > j.matchTable.n+1 {
+			j.matchTable.add(matchRecord{}) // applied but never saved
 		}
-		j.cells.add(cell{term: term, chain: chain, by: id, seen: j.moment()})
+		j.matchTable.add(matchRecord{term: term, chain: chain, by: id, seen: j.moment()})
 		return
 	}
-	head := j.cells.ref(index - 1)
-	for c := head; ; c = &j.spare[c.next-1] {
+	head := j.matchTable.ref(index - 1)
+	for c := head; ; c = &j.matchOverflow[c.next-1] {
 		if c.term == term {
 			if c.chain != chain {
 				j.fail(LogMatching, id, "%v has an entry of term %d at index %d, and its log up to there differs from another log with an entry of that term there",
-					id, term, index).against(c.seen, "%v was the first to have an entry of term %d at index %d", c.by, term, index)
+					id, term, index).cite(c.seen, "%v was the first to have an entry of term %d at index %d", c.by, term, index)
 			}
 			return
 		}
@@ -44,17 +44,17 @@ func (j *Judge) matches(id raft.ID, index int, term raft.Term, chain uint64) {
 			break
 		}
 	}
-	j.spare = append(j.spare, *head)
-	j.cells.set(index-1, cell{term: term, chain: chain, next: int32(len(j.spare)), by: id, seen: j.moment()})
+	j.matchOverflow = append(j.matchOverflow, *head)
+	j.matchTable.set(index-1, matchRecord{term: term, chain: chain, next: int32(len(j.matchOverflow)), by: id, seen: j.moment()})
 }
 
 // termAt returns the term of the entry at index in the log with this chain hash, or 0 if
 // no server had it.
 func (j *Judge) termAt(index int, chain uint64) raft.Term {
-	if index < 1 || index > j.cells.n {
+	if index < 1 || index > j.matchTable.n {
 		return 0
 	}
-	for c := j.cells.ref(index - 1); ; c = &j.spare[c.next-1] {
+	for c := j.matchTable.ref(index - 1); ; c = &j.matchOverflow[c.next-1] {
 		if c.chain == chain {
 			return c.term
 		}
@@ -68,8 +68,8 @@ func (j *Judge) termAt(index int, chain uint64) raft.Term {
 // save, or 0 if it is unknown.
 func (j *Judge) TermAt(id raft.ID, i raft.Index) raft.Term {
 	s := j.server(id)
-	if s == nil || i < 1 || i > raft.Index(s.asked.len()) {
+	if s == nil || i < 1 || i > raft.Index(s.requested.len()) {
 		return 0
 	}
-	return j.termAt(int(i), j.chain(&s.asked, int(i)))
+	return j.termAt(int(i), j.chain(&s.requested, int(i)))
 }

@@ -27,9 +27,9 @@ import (
 // it also has the majority of the latest one, and has no snapshot or does not report its
 // configuration.
 
-// electorate is a configuration in a log. Sets of servers have one bit for each,
+// configuration is a configuration in a log. Sets of servers have one bit for each,
 // beginning with s1.
-type electorate struct {
+type configuration struct {
 	index            int // of the entry, 0 for the initial configuration
 	term             raft.Term
 	voters, outgoing uint32
@@ -50,26 +50,26 @@ func setOf(ids []raft.ID) (set uint32) {
 	return set
 }
 
-func electorateOf(index int, term raft.Term, c *raft.Config) electorate {
-	return electorate{index: index, term: term, voters: setOf(c.Voters), outgoing: setOf(c.Outgoing), learners: setOf(c.Learners)}
+func configurationOf(index int, term raft.Term, c *raft.Config) configuration {
+	return configuration{index: index, term: term, voters: setOf(c.Voters), outgoing: setOf(c.Outgoing), learners: setOf(c.Learners)}
 }
 
-// is reports whether c is the same configuration, including the learners.
-func (e *electorate) is(c *raft.Config) bool {
+// equals reports whether c is the same configuration, including the learners.
+func (e *configuration) equals(c *raft.Config) bool {
 	return setOf(c.Voters) == e.voters && setOf(c.Outgoing) == e.outgoing && setOf(c.Learners) == e.learners
 }
 
-// decides reports whether a set of servers can elect a leader and commit entries.
-func (e *electorate) decides(set uint32) bool {
-	return most(e.voters, set) && (e.outgoing == 0 || most(e.outgoing, set))
+// isQuorum reports whether a set of servers can elect a leader and commit entries.
+func (e *configuration) isQuorum(set uint32) bool {
+	return isMajority(e.voters, set) && (e.outgoing == 0 || isMajority(e.outgoing, set))
 }
 
-func most(voters, set uint32) bool {
+func isMajority(voters, set uint32) bool {
 	return bits.OnesCount32(set&voters) >= raft.Quorum(bits.OnesCount32(voters))
 }
 
-// count describes how many of the voters are in a set.
-func (e *electorate) count(set uint32) string {
+// countText describes how many of the voters are in a set.
+func (e *configuration) countText(set uint32) string {
 	if e.outgoing == 0 {
 		return fmt.Sprintf("%d of %s", bits.OnesCount32(set&e.voters), words.Count(bits.OnesCount32(e.voters), "server"))
 	}
@@ -80,22 +80,22 @@ func (e *electorate) count(set uint32) string {
 // Joined records a new server. The configurations determine whether it votes.
 func (j *Judge) Joined(id raft.ID) {
 	for bit(id) != 0 && int(id) > len(j.servers) {
-		j.servers = append(j.servers, server{configs: []electorate{j.first()}})
+		j.servers = append(j.servers, server{configs: []configuration{j.initialConfig()}})
 	}
 }
 
-// first returns the initial configuration.
-func (j *Judge) first() electorate { return j.inForce[0] }
+// initialConfig returns the initial configuration.
+func (j *Judge) initialConfig() configuration { return j.committedConfigs[0] }
 
 // Reconfigured returns the number of changes of configurations in the logs.
-func (j *Judge) Reconfigured() int { return j.reconfigured }
+func (j *Judge) Reconfigured() int { return j.configChanges }
 
 // Majority reports whether a set of servers, with bit 0 for s1, can make progress without
 // the others: it needs a majority by the committed configuration, and by each later one
 // in the logs of these servers.
 func (j *Judge) Majority(set uint32) bool {
-	last := &j.inForce[len(j.inForce)-1]
-	if !last.decides(set) {
+	last := &j.committedConfigs[len(j.committedConfigs)-1]
+	if !last.isQuorum(set) {
 		return false
 	}
 	for k := range j.servers {
@@ -103,7 +103,7 @@ func (j *Judge) Majority(set uint32) bool {
 			continue
 		}
 		for i := range j.servers[k].configs {
-			if c := &j.servers[k].configs[i]; c.index > last.index && !c.decides(set) {
+			if c := &j.servers[k].configs[i]; c.index > last.index && !c.isQuorum(set) {
 				return false
 			}
 		}
@@ -114,7 +114,7 @@ func (j *Judge) Majority(set uint32) bool {
 // Members returns the set of servers in the committed configuration and in all later ones
 // in any log, including learners.
 func (j *Judge) Members() uint32 {
-	last := j.inForce[len(j.inForce)-1]
+	last := j.committedConfigs[len(j.committedConfigs)-1]
 	set := last.voters | last.outgoing | last.learners
 	for k := range j.servers {
 		for _, c := range j.servers[k].configs {
@@ -126,12 +126,12 @@ func (j *Judge) Members() uint32 {
 	return set
 }
 
-// takesConfig records the configuration in an entry that a server requested to save. It
+// recordConfig records the configuration in an entry that a server requested to save. It
 // ignores an invalid one.
-func (j *Judge) takesConfig(s *server, e *raft.Entry) {
+func (j *Judge) recordConfig(s *server, e *raft.Entry) {
 	if c, err := raft.DecodeConfig(e.Data); err == nil && c.Check() == nil {
-		s.configs = append(s.configs, electorateOf(j.saneIndex(e.Index), e.Term, &c))
-		j.reconfigured++
+		s.configs = append(s.configs, configurationOf(j.clampIndex(e.Index), e.Term, &c))
+		j.configChanges++
 	}
 }
 
@@ -143,14 +143,14 @@ func (j *Judge) cutConfigs(s *server, from int) {
 	}
 	if n < len(s.configs) {
 		s.configs = s.configs[:n]
-		j.reconfigured++
+		j.configChanges++
 	}
 }
 
-// coverConfigs replaces the configurations up to a snapshot's index by that of the
+// compactConfigs replaces the configurations up to a snapshot's index by that of the
 // snapshot. whole means that the snapshot replaces the complete log.
-func (j *Judge) coverConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
-	at, n := j.saneIndex(snapshot.Index), 0
+func (j *Judge) compactConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
+	at, n := j.clampIndex(snapshot.Index), 0
 	for n+1 < len(s.configs) && s.configs[n+1].index <= at {
 		n++
 	}
@@ -160,12 +160,12 @@ func (j *Judge) coverConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
 	}
 	base := s.configs[n]
 	if snapshot.Config.Check() == nil {
-		base = electorateOf(at, snapshot.Term, &snapshot.Config)
+		base = configurationOf(at, snapshot.Term, &snapshot.Config)
 	}
 	if was := &s.configs[0]; len(s.configs) > 1 || was.voters != base.voters || was.outgoing != base.outgoing || was.learners != base.learners {
-		j.reconfigured++
+		j.configChanges++
 	}
-	s.configs = append(append(make([]electorate, 0, 1+len(rest)), base), rest...)
+	s.configs = append(append(make([]configuration, 0, 1+len(rest)), base), rest...)
 }
 
 // checkConfig checks the configuration in a server's status, if the server has a snapshot
@@ -177,59 +177,59 @@ func (j *Judge) checkConfig(id raft.ID, s *server, st *raft.Status) {
 		return
 	}
 	due := st.Commit
-	if j.onApply {
+	if j.configOnApply {
 		due = s.applied
 	}
 	for n > 0 && raft.Index(s.configs[n].index) > due {
 		n--
 	}
 	// The configuration in force may be later than the last committed one.
-	if latest := &s.configs[n]; n > 0 && st.ConfigIndex <= raft.Index(latest.index) && !latest.is(&st.Config) {
-		j.outdated(id, latest.index, st)
+	if latest := &s.configs[n]; n > 0 && st.ConfigIndex <= raft.Index(latest.index) && !latest.equals(&st.Config) {
+		j.failOutdatedConfig(id, latest.index, st)
 	}
 }
 
 //go:noinline
-func (j *Judge) outdated(id raft.ID, at int, st *raft.Status) {
+func (j *Judge) failOutdatedConfig(id raft.ID, at int, st *raft.Status) {
 	j.fail(Contract, id, "%v goes by the configuration %v of index %d, but the latest that it knows to be committed is another one, at index %d",
 		id, &st.Config, st.ConfigIndex, at)
 }
 
-// commitsConfig records the configuration in an entry that is applied for the first time.
-func (j *Judge) commitsConfig(e *raft.Entry) {
+// recordCommittedConfig records the configuration in an entry that is applied for the first time.
+func (j *Judge) recordCommittedConfig(e *raft.Entry) {
 	c, err := raft.DecodeConfig(e.Data)
 	if err != nil || c.Check() != nil {
 		return
 	}
 	// Clones share the existing elements.
-	j.inForce = append(slices.Clip(j.inForce), electorateOf(int(e.Index), e.Term, &c))
-	j.reconfigured++
-	j.joint(len(c.Outgoing) > 0)
+	j.committedConfigs = append(slices.Clip(j.committedConfigs), configurationOf(int(e.Index), e.Term, &c))
+	j.configChanges++
+	j.recordJoint(len(c.Outgoing) > 0)
 }
 
-// names reports whether a snapshot contains the configuration that was committed at its
+// hasCommittedConfig reports whether a snapshot contains the configuration that was committed at its
 // index. It accepts a snapshot without a configuration.
-func (j *Judge) names(snapshot *raft.Snapshot) bool {
+func (j *Judge) hasCommittedConfig(snapshot *raft.Snapshot) bool {
 	if len(snapshot.Config.Voters) == 0 {
 		return true
 	}
-	n := len(j.inForce) - 1
-	for n > 0 && raft.Index(j.inForce[n].index) > snapshot.Index {
+	n := len(j.committedConfigs) - 1
+	for n > 0 && raft.Index(j.committedConfigs[n].index) > snapshot.Index {
 		n--
 	}
-	return j.inForce[n].is(&snapshot.Config)
+	return j.committedConfigs[n].equals(&snapshot.Config)
 }
 
-// elects returns the configuration for the election of a leader: the latest one of an
+// electionConfig returns the configuration for the election of a leader: the latest one of an
 // earlier term in its log.
-func (j *Judge) elects(r *reign) *electorate {
+func (j *Judge) electionConfig(r *leadership) *configuration {
 	s := &j.servers[r.leader-1]
 	n := len(s.configs) - 1
 	for n > 0 && s.configs[n].term >= r.term {
 		n--
 	}
 	// A single voter can apply further entries before its first message.
-	if j.onApply && n > 0 && s.configs[n].index > min(j.saneIndex(s.applied), r.before) {
+	if j.configOnApply && n > 0 && s.configs[n].index > min(j.clampIndex(s.applied), r.committedBefore) {
 		n--
 	}
 	return &s.configs[n]
@@ -240,13 +240,13 @@ func (j *Judge) elects(r *reign) *electorate {
 // error. The leader may have used any configuration from the one in force at that index
 // to the last one in its log. A configuration that it appended after the entry is in
 // force immediately, and can allow the commit.
-func (j *Judge) committable(id raft.ID, at int, set uint32) (*electorate, bool) {
-	if j.onApply {
+func (j *Judge) committable(id raft.ID, at int, set uint32) (*configuration, bool) {
+	if j.configOnApply {
 		return j.committableOnApply(at, set)
 	}
 	s := &j.servers[id-1]
 	configs := s.configs
-	if s.leads == 0 || s.leads != s.term {
+	if s.leaderTerm == 0 || s.leaderTerm != s.term {
 		if l := j.highestLeader(); l != nil {
 			configs = l.configs
 		}
@@ -255,7 +255,7 @@ func (j *Judge) committable(id raft.ID, at int, set uint32) (*electorate, bool) 
 	last := &configs[n]
 	for {
 		c := &configs[n]
-		if c.decides(set) {
+		if c.isQuorum(set) {
 			return last, true
 		}
 		if n == 0 || c.index <= at {
@@ -268,26 +268,26 @@ func (j *Judge) committable(id raft.ID, at int, set uint32) (*electorate, bool) 
 // highestLeader returns the leader of the highest term, or nil if there was no leader
 // yet.
 func (j *Judge) highestLeader() *server {
-	for k := len(j.reigns) - 1; k >= 0; k-- {
-		if r := &j.reigns[k]; r.sent {
+	for k := len(j.leaderships) - 1; k >= 0; k-- {
+		if r := &j.leaderships[k]; r.sentAsLeader {
 			return &j.servers[r.leader-1]
 		}
 	}
 	return nil
 }
 
-// keeps reports whether every elected leader has the entries up to index at, which a set of
+// survivesElections reports whether every elected leader has the entries up to index at, which a set of
 // disks holds. The set must be a majority by the committed configuration, or by the latest
 // one in the log of the leader of the highest term.
-func (j *Judge) keeps(at int, set uint32) (*electorate, bool) {
-	last := &j.inForce[len(j.inForce)-1]
-	if last.decides(set) {
+func (j *Judge) survivesElections(at int, set uint32) (*configuration, bool) {
+	last := &j.committedConfigs[len(j.committedConfigs)-1]
+	if last.isQuorum(set) {
 		return last, true
 	}
-	if j.onApply {
+	if j.configOnApply {
 		return j.committableOnApply(at, set)
 	}
-	if l := j.highestLeader(); l != nil && l.configs[len(l.configs)-1].decides(set) {
+	if l := j.highestLeader(); l != nil && l.configs[len(l.configs)-1].isQuorum(set) {
 		return last, true
 	}
 	return last, false

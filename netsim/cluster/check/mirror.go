@@ -2,43 +2,43 @@ package check
 
 import "raftarium/raft"
 
-// mirror represents the log of a server by chain hashes: one for each entry after a
+// hashedLog represents the log of a server by chain hashes: one for each entry after a
 // snapshot. The entries up to base are covered by the snapshot and committed. The cost
 // does not depend on their number.
-type mirror struct {
-	base int
-	tail table[uint64] // hashes of the entries after index off, which is at most base
-	off  int
+type hashedLog struct {
+	base   int
+	tail   table[uint64] // hashes of the entries after index offset, which is at most base
+	offset int
 }
 
 // len returns the index of the last entry.
-func (m *mirror) len() int { return max(m.base, m.off+m.tail.n) }
+func (m *hashedLog) len() int { return max(m.base, m.offset+m.tail.n) }
 
-// cover replaces the entries up to index n by a snapshot. Later entries stay, if the log
+// compact replaces the entries up to index n by a snapshot. Later entries stay, if the log
 // contains index n.
-func (m *mirror) cover(n int) {
+func (m *hashedLog) compact(n int) {
 	if n < m.base || n > m.len() {
-		*m = mirror{base: n, off: n}
+		*m = hashedLog{base: n, offset: n}
 		return
 	}
 	m.base = n
 }
 
-// reach implements cover for a log that will be compared entry by entry. If the snapshot
+// restartAt implements compact for a log that will be compared entry by entry. If the snapshot
 // is older than the last known one, the log starts again.
-func (m *mirror) reach(n int) {
+func (m *hashedLog) restartAt(n int) {
 	if n != m.base {
-		m.cover(n)
+		m.compact(n)
 	}
 }
 
-// cut truncates the log after index n.
-func (m *mirror) cut(n int) {
+// truncate truncates the log after index n.
+func (m *hashedLog) truncate(n int) {
 	if n < m.base {
-		*m = mirror{base: n, off: n}
+		*m = hashedLog{base: n, offset: n}
 		return
 	}
-	m.tail.cut(n - m.off)
+	m.tail.truncate(n - m.offset)
 }
 
 // shareCommitted lets logs share the memory of their committed part, whenever another
@@ -49,8 +49,8 @@ func (j *Judge) shareCommitted() {
 	for k := max(last-1, 0); k <= last; k++ {
 		for i := range j.servers {
 			s := &j.servers[i]
-			for _, m := range [...]*mirror{&s.asked, &s.durable} {
-				if skip := m.off >> chunkBits; m.off&(chunkLen-1) == 0 && k >= skip {
+			for _, m := range [...]*hashedLog{&s.requested, &s.durable} {
+				if skip := m.offset >> chunkBits; m.offset&(chunkLen-1) == 0 && k >= skip {
 					share(&m.tail, k-skip, &j.committed, k)
 				}
 			}
@@ -58,19 +58,19 @@ func (j *Judge) shareCommitted() {
 	}
 }
 
-func (m *mirror) clone() mirror { return mirror{m.base, m.tail.clone(), m.off} }
+func (m *hashedLog) clone() hashedLog { return hashedLog{m.base, m.tail.clone(), m.offset} }
 
 // chain returns the chain hash of a log at index at, which is at most its length.
-func (j *Judge) chain(m *mirror, at int) uint64 {
+func (j *Judge) chain(m *hashedLog, at int) uint64 {
 	if at <= m.base {
-		return j.chainOf(at)
+		return j.committedChain(at)
 	}
-	return m.tail.get(at - 1 - m.off)
+	return m.tail.get(at - 1 - m.offset)
 }
 
-// chainOf returns the chain hash of the committed log at index at, or 0 if no server has
+// committedChain returns the chain hash of the committed log at index at, or 0 if no server has
 // applied that index.
-func (j *Judge) chainOf(at int) uint64 {
+func (j *Judge) committedChain(at int) uint64 {
 	switch {
 	case at == 0:
 		return rootChain
@@ -83,8 +83,8 @@ func (j *Judge) chainOf(at int) uint64 {
 // maxIndex is larger than the indices of any run.
 const maxIndex = 1 << 30
 
-// saneIndex limits the index in a snapshot to maxIndex.
-func (j *Judge) saneIndex(i raft.Index) int { return int(min(i, maxIndex)) }
+// clampIndex limits the index in a snapshot to maxIndex.
+func (j *Judge) clampIndex(i raft.Index) int { return int(min(i, maxIndex)) }
 
 // CommittedTerm returns the term of the entry that was applied first at an index, 0 if none
 // was.
@@ -92,5 +92,5 @@ func (j *Judge) CommittedTerm(i raft.Index) raft.Term {
 	if i < 1 || i > raft.Index(j.committed.n) {
 		return 0
 	}
-	return j.termAt(int(i), j.chainOf(int(i)))
+	return j.termAt(int(i), j.committedChain(int(i)))
 }

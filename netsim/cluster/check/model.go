@@ -16,14 +16,14 @@ type model struct {
 	// recent contains the positions of recently used keys, by the last byte of the key.
 	recent [32]int
 	keys   []keyState
-	// blind is set when the log contains a command with an unknown effect on the store.
-	blind bool
-	// abandons is set once a client has given up an operation: see Abandoned.
-	abandons bool
-	// skewed is set when servers may differ about the effect of a delayed command. Their
+	// unknownEffect is set when the log contains a command with an unknown effect on the store.
+	unknownEffect bool
+	// hasAbandoned is set once a client has given up an operation: see Abandoned.
+	hasAbandoned bool
+	// storesMayDiffer is set when servers may differ about the effect of a delayed command. Their
 	// stores can then no longer be compared with the model.
-	skewed   bool
-	openKeys int // number of keys that the witness does not accept
+	storesMayDiffer bool
+	rejectedKeys    int // number of keys that the witness does not accept
 	// digest covers all keys and values, independent of their order.
 	digest uint64
 	// versions is a ring of the values that were replaced last. The oldest is at position
@@ -49,24 +49,24 @@ const (
 
 // keyState is a key with its value in the model.
 type keyState struct {
-	name string
-	hash uint64 // of the name
-	val  value
-	last string // the end of val: the argument of its last write
-	part uint64 // of the model's digest
-	// open means that the witness did not accept an operation of this key. Only a search
+	name       string
+	hash       uint64 // of the name
+	val        valueHash
+	last       string // the end of val: the argument of its last write
+	digestPart uint64 // of the model's digest
+	// rejected means that the witness did not accept an operation of this key. Only a search
 	// can decide then.
-	open bool
-	// doubts and belated serve only a KeyHistory.
-	doubts  []doubt
-	belated []belated
-	// kept is the number of records of this key. After tick full, no more records are
-	// kept: see remembers.
-	kept int
-	full uint64
-	// seen is the hash of a long result for this key. Its bytes begin at start.
-	start *byte
-	seen  value
+	rejected bool
+	// rejectedResults and lateWrites serve only a KeyHistory.
+	rejectedResults []rejectedResult
+	lateWrites      []lateWrite
+	// records is the number of records of this key. After fullAtTick, no more records are
+	// kept: see keepsInHistory.
+	records    int
+	fullAtTick uint64
+	// The first byte and the hash of a long result for this key.
+	longResultStart *byte
+	longResultHash  valueHash
 }
 
 func (m *model) init() { m.names = make(map[string]int) }
@@ -105,14 +105,14 @@ func (m *model) lookUp(name string) int {
 // perform executes an entry at its first application, by server id. data is the hash of
 // the entry's Data.
 func (j *Judge) perform(id raft.ID, e *raft.Entry, data uint64) {
-	if e.Kind != raft.EntryCommand || j.model.abandons && j.overtaken(e) {
+	if e.Kind != raft.EntryCommand || j.model.hasAbandoned && j.isObsolete(e) {
 		return
 	}
 	j.tick++
 	if c, o := j.outstanding(e, data); o != nil {
 		if j.cfg.Sessions == 0 || j.sessions.use(o.session, e.Index) {
-			j.reach(c, o.number, e.Index)
-			j.take(c, o.number, o.kind, o.key, o.value)
+			j.recordFirstCommand(c, o.number, e.Index)
+			j.executeOnce(c, o.number, o.kind, o.key, o.value)
 		}
 		return
 	}
@@ -136,26 +136,26 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 		return
 	}
 	if err != nil || cmd.Client < 1 || uint64(cmd.Client) > uint64(len(j.clients)) || j.clients[cmd.Client-1].operations == 0 {
-		j.model.blind = true
+		j.model.unknownEffect = true
 		return
 	}
 	c := &j.clients[cmd.Client-1]
 	number := c.numberOf(cmd.Seq)
 	if number == 0 {
-		j.model.blind = true
+		j.model.unknownEffect = true
 		j.fail(ExactlyOnce, id, "index %d holds a command of %v with sequence number %d, which it never sent", e.Index, cmd.Client, cmd.Seq)
 		return
 	}
-	if o := c.numbered(number); o != nil && !j.asks(o, &cmd.Op) {
-		j.model.blind = true
-		j.fail(ExactlyOnce, id, "index %d holds %q under sequence number %d of %v, which asked for %q", e.Index, cmd.Op, cmd.Seq, cmd.Client, j.asked(o))
+	if o := c.operationByNumber(number); o != nil && !j.equalsOp(o, &cmd.Op) {
+		j.model.unknownEffect = true
+		j.fail(ExactlyOnce, id, "index %d holds %q under sequence number %d of %v, which asked for %q", e.Index, cmd.Op, cmd.Seq, cmd.Client, j.opOf(o))
 		return
 	}
 	if j.cfg.Sessions > 0 && !j.sessions.use(cmd.Session, e.Index) {
 		return
 	}
-	j.reach(c, number, e.Index)
-	j.take(c, number, cmd.Op.Kind, j.model.key(cmd.Op.Key), cmd.Op.Value)
+	j.recordFirstCommand(c, number, e.Index)
+	j.executeOnce(c, number, cmd.Op.Kind, j.model.key(cmd.Op.Key), cmd.Op.Value)
 }
 
 // outstanding returns the client and the operation of a command, if the command equals
@@ -167,39 +167,39 @@ func (j *Judge) outstanding(e *raft.Entry, data uint64) (*client, *operation) {
 	}
 	c := &j.clients[v-1]
 	for k := range c.ops {
-		if o := &c.ops[k]; o.asked && o.command == data {
+		if o := &c.ops[k]; o.requested && o.command == data {
 			return c, o
 		}
 	}
 	return c, nil
 }
 
-// take executes operation number of a client, unless it was executed before.
-func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text string) {
+// executeOnce executes operation number of a client, unless it was executed before.
+func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, text string) {
 	k := &j.model.keys[key]
-	o := c.numbered(number)
-	if o != nil && o.took == 0 {
-		o.took, o.tookAt = j.tick, j.now
+	o := c.operationByNumber(number)
+	if o != nil && o.appliedTick == 0 {
+		o.appliedTick, o.appliedAt = j.tick, j.now
 	}
 	if kind == kv.Get {
 		if o != nil && o.open {
-			o.saw(k.val.digest())
+			o.recordValueAtApply(k.val.digest())
 		}
 		return
 	}
-	if c.taken.has(number) {
-		if c.late(number) {
+	if c.executed.has(number) {
+		if c.removeUnapplied(number) {
 			// It would take effect after a later operation of its client.
-			j.model.skewed = true
-			j.reject(key)
+			j.model.storesMayDiffer = true
+			j.rejectKey(key)
 		}
 		return
 	}
 	if o == nil || !o.open {
-		j.tookLate(k, c, number)
+		j.recordLateWrite(k, c, number)
 	}
-	c.taken.add(number, j.cfg.Window > 1)
-	c.late(number)
+	c.executed.add(number, j.cfg.Window > 1)
+	c.removeUnapplied(number)
 	j.write(kind, key, text)
 }
 
@@ -207,21 +207,21 @@ func (j *Judge) take(c *client, number uint32, kind kv.Kind, key int, text strin
 func (j *Judge) write(kind kv.Kind, key int, text string) {
 	k := &j.model.keys[key]
 	if j.model.versions != nil {
-		j.replaced(version{key, k.val.digest(), j.tick})
+		j.recordVersion(version{key, k.val.digest(), j.tick})
 	}
 	if kind == kv.Put {
-		k.val = value{}
+		k.val = valueHash{}
 	}
 	k.val.writeString(text)
 	k.last = text
-	part := partOf(k.hash, k.val.digest())
-	j.model.digest += part - k.part
-	k.part = part
+	part := digestPartOf(k.hash, k.val.digest())
+	j.model.digest += part - k.digestPart
+	k.digestPart = part
 }
 
-// replaced stores a replaced value. It overwrites the oldest one, unless an outstanding
+// recordVersion stores a replaced value. It overwrites the oldest one, unless an outstanding
 // Get may have read that.
-func (j *Judge) replaced(v version) {
+func (j *Judge) recordVersion(v version) {
 	m := &j.model
 	if n := len(m.versions); n < maxVersions && m.versions[m.oldest].until > j.oldestGet() {
 		grown := make([]version, 2*n)
@@ -239,16 +239,16 @@ func (j *Judge) oldestGet() uint64 {
 	for i := range j.clients {
 		for k := range j.clients[i].ops {
 			if o := &j.clients[i].ops[k]; o.open && !o.stopped && o.kind == kv.Get {
-				oldest = min(oldest, o.call)
+				oldest = min(oldest, o.callTick)
 			}
 		}
 	}
 	return oldest
 }
 
-// held reports whether a key had a value that was replaced after the given tick, as far
+// hadValue reports whether a key had a value that was replaced after the given tick, as far
 // as the versions go back.
-func (m *model) held(key int, val digest, since uint64) bool {
+func (m *model) hadValue(key int, val digest, since uint64) bool {
 	for i := range m.versions {
 		v := &m.versions[(m.oldest+len(m.versions)-1-i)%len(m.versions)] // from the latest to the oldest
 		if v.until <= since {

@@ -21,29 +21,29 @@ import (
 // has not applied yet. This is safe.
 
 // ConfigOnApply makes the judge count majorities as a [raft.ConfigOnApply] does.
-func (j *Judge) ConfigOnApply() { j.onApply = true }
+func (j *Judge) ConfigOnApply() { j.configOnApply = true }
 
-// noteOldMajority updates oldMajority after a write. The first application of an entry is too
+// noteOldMajority updates oldMajorityIndex after a write. The first application of an entry is too
 // late for this: by then, its leader may have applied the change, or crashed.
 func (j *Judge) noteOldMajority() {
 	for k := range j.servers {
 		l := &j.servers[k]
 		n := len(l.configs) - 1
-		if n == 0 || max(l.leads, l.claims) != l.term || l.applied >= raft.Index(l.configs[n].index) {
+		if n == 0 || max(l.leaderTerm, l.statusLeaderTerm) != l.term || l.applied >= raft.Index(l.configs[n].index) {
 			continue
 		}
-		from := max(l.configs[n].index, j.oldMajority)
-		at := from + sort.Search(max(l.asked.len()-from, 0), func(i int) bool {
-			return !l.configs[n-1].decides(j.copies(&l.asked, from+i+1))
+		from := max(l.configs[n].index, j.oldMajorityIndex)
+		at := from + sort.Search(max(l.requested.len()-from, 0), func(i int) bool {
+			return !l.configs[n-1].isQuorum(j.disksWithLog(&l.requested, from+i+1))
 		})
-		if at > from && j.termAt(at, j.chain(&l.asked, at)) == l.term { // section 5.4.2
-			j.oldMajority = at
+		if at > from && j.termAt(at, j.chain(&l.requested, at)) == l.term { // section 5.4.2
+			j.oldMajorityIndex = at
 		}
 	}
 }
 
-// copies returns the set of servers whose disks hold a log up to index at.
-func (j *Judge) copies(log *mirror, at int) (set uint32) {
+// disksWithLog returns the set of servers whose disks hold a log up to index at.
+func (j *Judge) disksWithLog(log *hashedLog, at int) (set uint32) {
 	for k := range j.servers {
 		if disk := &j.servers[k].durable; disk.len() >= at && j.chain(disk, at) == j.chain(log, at) {
 			set |= 1 << k
@@ -52,28 +52,28 @@ func (j *Judge) copies(log *mirror, at int) (set uint32) {
 	return set
 }
 
-// inForceBefore returns the position in inForce of the last configuration before index at.
-func (j *Judge) inForceBefore(at int) int {
-	n := len(j.inForce) - 1
-	for n > 0 && j.inForce[n].index >= at {
+// configBefore returns the position in committedConfigs of the last configuration before index at.
+func (j *Judge) configBefore(at int) int {
+	n := len(j.committedConfigs) - 1
+	for n > 0 && j.committedConfigs[n].index >= at {
 		n--
 	}
 	return n
 }
 
 // committableOnApply implements committable.
-func (j *Judge) committableOnApply(at int, set uint32) (*electorate, bool) {
-	n := j.inForceBefore(at)
-	c := &j.inForce[n]
-	return c, c.decides(set) || n > 0 && at <= j.oldMajority && j.inForce[n-1].decides(set)
+func (j *Judge) committableOnApply(at int, set uint32) (*configuration, bool) {
+	n := j.configBefore(at)
+	c := &j.committedConfigs[n]
+	return c, c.isQuorum(set) || n > 0 && at <= j.oldMajorityIndex && j.committedConfigs[n-1].isQuorum(set)
 }
 
-// changesOnMajority checks the configurations within a batch of entries after index known, which
+// checkChangesOnMajority checks the configurations within a batch of entries after index known, which
 // id applies first. They need another majority than the last entry of the batch.
-func (j *Judge) changesOnMajority(id raft.ID, known int) {
-	for _, c := range j.inForce[j.inForceBefore(known+1)+1:] {
+func (j *Judge) checkChangesOnMajority(id raft.ID, known int) {
+	for _, c := range j.committedConfigs[j.configBefore(known+1)+1:] {
 		if c.index < j.committed.n {
-			j.onMajority(id, c.index)
+			j.checkOnMajority(id, c.index)
 		}
 	}
 }

@@ -8,40 +8,40 @@ import "raftarium/kv"
 type ordering struct {
 	calls []Call
 	// next and prev link the calls that are not in path. The index len(calls) is the head.
-	next, prev []int32
-	path       []move
-	val        value
-	set        uint64 // hash of the calls in path
-	tried      int    // the last write that failed after path, or -1
-	dead       map[uint64]bool
-	steps      int
+	next, prev   []int32
+	path         []move
+	val          valueHash
+	pathHash     uint64 // hash of the calls in path
+	lastFailed   int    // the last write that failed after path, or -1
+	failedStates map[uint64]bool
+	steps        int
 	// blocked is the latest operation whose return no order has passed, or -1.
 	blocked int
 	proofs  int // attempts to explain blocked
-	// starts, if not nil, has all prefixes of the results. A write without a return is tried only if it
+	// resultPrefixes, if not nil, has all prefixes of the results. A write without a return is tried only if it
 	// leads to one of them: otherwise no Get sees it, and the order holds without it.
-	starts map[digest]bool
+	resultPrefixes map[digest]bool
 }
 
 // move is an operation in a partial order, with the value before it.
 type move struct {
 	call   int
-	before value
+	before valueHash
 }
 
 // The limits of an ordering: the states that it remembers as failed, its steps, and its attempts to
 // end early with a proof.
 const (
-	mostDead   = 1 << 18
-	mostSteps  = 1 << 24
-	mostProofs = 8
+	maxFailedStates  = 1 << 18
+	maxOrderingSteps = 1 << 24
+	maxProofs        = 8
 )
 
 func newOrdering(calls []Call) *ordering {
 	n := len(calls)
 	s := &ordering{
 		calls: calls, next: make([]int32, n+1), prev: make([]int32, n+1), path: make([]move, 0, n),
-		dead: map[uint64]bool{}, tried: -1, blocked: -1,
+		failedStates: map[uint64]bool{}, lastFailed: -1, blocked: -1,
 	}
 	last := n
 	for i := range n + 1 {
@@ -56,8 +56,8 @@ func newOrdering(calls []Call) *ordering {
 func (s *ordering) priority(i int) uint64 {
 	r := s.calls[i].r
 	switch {
-	case r.took != 0:
-		return r.took
+	case r.appliedTick != 0:
+		return r.appliedTick
 	case r.pending():
 		return 1<<63 + r.call
 	}
@@ -68,21 +68,21 @@ func (s *ordering) priority(i int) uint64 {
 func (s *ordering) step() (answer Answer, cost int) {
 	choice, due, cost := s.choose()
 	s.steps += cost
-	state := fold(s.set, s.val.digest().hash)
+	state := mixHash(s.pathHash, s.val.digest().hash)
 	switch {
-	case due < 0 && (choice < 0 || s.calls[choice].r.took == 0):
+	case due < 0 && (choice < 0 || s.calls[choice].r.appliedTick == 0):
 		return Yes, cost
-	case len(s.dead) >= mostDead || s.steps >= mostSteps:
+	case len(s.failedStates) >= maxFailedStates || s.steps >= maxOrderingSteps:
 		return Unknown, cost
-	case choice >= 0 && !s.dead[state]:
+	case choice >= 0 && !s.failedStates[state]:
 		s.push(choice)
 		return "", cost
 	case choice < 0 && (s.blocked < 0 || s.calls[due].r.ret > s.calls[s.blocked].r.ret):
 		s.blocked = due
 	}
-	s.dead[state] = true
+	s.failedStates[state] = true
 	for len(s.path) > 0 {
-		if s.pop(); s.calls[s.tried].r.kind != kv.Get {
+		if s.pop(); s.calls[s.lastFailed].r.kind != kv.Get {
 			return "", cost
 		}
 	}
@@ -93,17 +93,17 @@ func (s *ordering) step() (answer Answer, cost int) {
 // Get with the present value has no alternative, because it changes nothing.
 func (s *ordering) choose() (choice, due, cost int) {
 	choice, due, cost = -1, -1, 2
-	head, limit, now := len(s.calls), uint64(unending), s.val.digest()
+	head, limit, now := len(s.calls), uint64(noReturn), s.val.digest()
 	for i := int(s.next[head]); i != head && s.calls[i].r.call < limit; i, cost = int(s.next[i]), cost+1 {
 		r := s.calls[i].r
 		if r.ret < limit {
 			due, limit = i, r.ret
 		}
 		switch {
-		case r.kind == kv.Get && r.out == now:
+		case r.kind == kv.Get && r.resultDigest == now:
 			return i, due, cost
-		case r.kind == kv.Get, s.tried >= 0 && s.priority(i) <= s.priority(s.tried):
-		case s.starts != nil && r.pending() && !s.starts[s.after(r).digest()]:
+		case r.kind == kv.Get, s.lastFailed >= 0 && s.priority(i) <= s.priority(s.lastFailed):
+		case s.resultPrefixes != nil && r.pending() && !s.resultPrefixes[s.valueAfter(r).digest()]:
 		case choice < 0 || s.priority(i) < s.priority(choice):
 			choice = i
 		}
@@ -112,13 +112,13 @@ func (s *ordering) choose() (choice, due, cost int) {
 }
 
 func (s *ordering) push(i int) {
-	s.path, s.tried, s.set = append(s.path, move{i, s.val}), -1, s.set^seal(fold(rootChain, uint64(i)))
+	s.path, s.lastFailed, s.pathHash = append(s.path, move{i, s.val}), -1, s.pathHash^finishHash(mixHash(rootChain, uint64(i)))
 	s.next[s.prev[i]], s.prev[s.next[i]] = s.next[i], s.prev[i]
-	s.val = s.after(s.calls[i].r)
+	s.val = s.valueAfter(s.calls[i].r)
 }
 
-// after returns the value that an operation would leave.
-func (s *ordering) after(r *record) (v value) {
+// valueAfter returns the value that an operation would leave.
+func (s *ordering) valueAfter(r *record) (v valueHash) {
 	if r.kind != kv.Put {
 		v = s.val
 	}
@@ -130,6 +130,6 @@ func (s *ordering) after(r *record) (v value) {
 
 func (s *ordering) pop() {
 	m := s.path[len(s.path)-1]
-	s.path, s.tried, s.set, s.val = s.path[:len(s.path)-1], m.call, s.set^seal(fold(rootChain, uint64(m.call))), m.before
+	s.path, s.lastFailed, s.pathHash, s.val = s.path[:len(s.path)-1], m.call, s.pathHash^finishHash(mixHash(rootChain, uint64(m.call))), m.before
 	s.next[s.prev[m.call]], s.prev[s.next[m.call]] = int32(m.call), int32(m.call)
 }

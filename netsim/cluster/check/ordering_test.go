@@ -51,7 +51,7 @@ func anyOrder(state string, rest []record) bool {
 		if r.kind == kv.Put {
 			next = r.value
 		}
-		if (r.kind != kv.Get || !r.pending() && string(r.tail[:r.tails]) == state) &&
+		if (r.kind != kv.Get || !r.pending() && string(r.tail[:r.tailLen]) == state) &&
 			!slices.ContainsFunc(rest, func(o record) bool { return o.ret < r.call }) && anyOrder(next, slices.Concat(rest[:i], rest[i+1:])) {
 			return true
 		}
@@ -68,7 +68,7 @@ func TestAnswersAndProofsAgreeWithAllPermutations(t *testing.T) {
 			all := make([]record, len(h.Calls))
 			for i, c := range h.Calls {
 				if all[i] = *c.r; !keeps(i, c.r) {
-					all[i].ret = unending
+					all[i].ret = noReturn
 				}
 			}
 			return anyOrder("", all)
@@ -110,8 +110,8 @@ func TestASlowGetDoesNotMoveThePointOfAWrite(t *testing.T) {
 	p.result(1, "a")
 	h := keyHistory(p.j, "x")
 	checkOrder(t, h)
-	if c := h.Calls[1]; c.Point != c.r.tookAt {
-		t.Errorf("the Put was applied at %v, but has its point at %v", c.r.tookAt, c.Point)
+	if c := h.Calls[1]; c.Point != c.r.appliedAt {
+		t.Errorf("the Put was applied at %v, but has its point at %v", c.r.appliedAt, c.Point)
 	}
 }
 
@@ -143,8 +143,8 @@ func TestAReductionSkipsLongResults(t *testing.T) {
 	}
 	h := p.j.KeyHistory("x")
 	for !h.Work(1) {
-		if d := h.reduction; d != nil && len(d.starts) > len(long) {
-			t.Fatalf("one step has stored %d prefixes", len(d.starts))
+		if d := h.reduction; d != nil && len(d.resultPrefixes) > len(long) {
+			t.Fatalf("one step has stored %d prefixes", len(d.resultPrefixes))
 		}
 	}
 	if h.Linearizable != No || !slices.Contains(h.Proof, 4) {

@@ -26,133 +26,133 @@ const never = netsim.Time(math.MaxInt64)
 
 type progress struct {
 	Duties
-	moved   bool // there was progress while it was required
-	stalled bool
-	open    int // outstanding operations of clients that are not distant
-	// owed means that a commit is owed since the time base.
-	owed bool
-	base netsim.Time
+	moved       bool // there was progress while it was required
+	stalled     bool
+	outstanding int // outstanding operations of clients that are not distant
+	// commitOwed means that a commit is owed since owedSince.
+	commitOwed bool
+	owedSince  netsim.Time
 	// inJoint means that the last committed configuration is a joint one. The bound for its end
-	// begins at jointBase.
-	inJoint   bool
-	jointBase netsim.Time
-	// by is the deadline for progress, and jointBy the one for the end of joint
+	// begins at jointOwedSince.
+	inJoint        bool
+	jointOwedSince netsim.Time
+	// commitDeadline is the deadline for progress, and jointDeadline the one for the end of joint
 	// consensus, or never.
-	by, jointBy netsim.Time
+	commitDeadline, jointDeadline netsim.Time
 
-	patient bool
-	nearer  netsim.Time // last step of a log repair, see Patient
-	stepAt  netsim.Time // last call of stepped
-	heldAt  netsim.Time // last step of a follower for which commits have long waited
+	allowsSlowRepair bool
+	repairStepAt     netsim.Time // last step of a log repair, see Patient
+	catchUpStepAt    netsim.Time // last call of recordCatchUpStep
+	awaitedStepAt    netsim.Time // last step of a follower for which commits have long waited
 
-	lookAt   netsim.Time // time of the next call of look, or never
-	lookedAt int         // length of the committed log at the last one
-	ledBy    raft.Term   // term of the leader at the last one, or 0
-	goal     int         // the longest log when the last commit was seen: see Duties.Slow
+	nextCheckAt       netsim.Time // time of the next call of checkDuties, or never
+	checkedCommit     int         // length of the committed log at the last one
+	checkedLeaderTerm raft.Term   // term of the leader at the last one, or 0
+	catchUpGoal       int         // the longest log when the last commit was seen: see Duties.Slow
 	// These times are those of duties.go, which no fault restarts.
 	idleSince, jointSince netsim.Time
 	shortenedAt           netsim.Time // a bound became shorter then
-	// pending is a duty that took unusually long at the last look. overdue is the first one that
+	// pending is a duty that took unusually long at the last check. overdue is the first one that
 	// exceeded its bound without a violation.
-	pending, overdue delay
+	pending, overdue lateDuty
 
-	clientsAt netsim.Time // time of the next check of clients.go, or never
-	excused   longWait    // the longest stall of a client beside a majority
+	nextClientCheckAt netsim.Time // time of the next check of clients.go, or never
+	longestWait       longWait    // the longest stall of a client beside a majority
 	// At grewAt, that check saw the committed log grow to the length grewTo. It has grown without
 	// a long pause since steadyFrom.
 	grewTo             int
 	grewAt, steadyFrom netsim.Time
 }
 
-// alignment is the progress of a leader's repair of a follower's log. First the index of
+// logRepair is the progress of a leader's repair of a follower's log. First the index of
 // its probes decreases until one succeeds. Then the matching part grows up to the end of
 // the leader's initial log.
-type alignment struct {
+type logRepair struct {
 	term                  raft.Term
 	began, probed, stored raft.Index
 }
 
 // Patient sets whether the servers run without a rule that avoids slow log repairs.
-func (j *Judge) Patient(patient bool) { j.progress.patient = patient }
+func (j *Judge) Patient(patient bool) { j.progress.allowsSlowRepair = patient }
 
 // Nearer returns the time of the last step of a log repair: see Patient.
-func (j *Judge) Nearer() netsim.Time { return j.progress.nearer }
+func (j *Judge) Nearer() netsim.Time { return j.progress.repairStepAt }
 
-// probes records that a leader probes a follower at a lower index than before in this
+// recordProbe records that a leader probes a follower at a lower index than before in this
 // term. The first probe of a term does not count, and neither does the first success. So
 // mere changes of the leader are no progress.
-func (j *Judge) probes(to raft.ID, m *raft.AppendEntries) {
+func (j *Judge) recordProbe(to raft.ID, m *raft.AppendEntries) {
 	f := j.server(to)
 	switch {
 	case f == nil:
-	case m.Term > f.aligned.term:
-		f.aligned = alignment{term: m.Term, began: m.PrevIndex, probed: m.PrevIndex}
-	case m.Term == f.aligned.term && m.PrevIndex < f.aligned.probed:
-		f.aligned.probed = m.PrevIndex
-		j.nearer()
+	case m.Term > f.repair.term:
+		f.repair = logRepair{term: m.Term, began: m.PrevIndex, probed: m.PrevIndex}
+	case m.Term == f.repair.term && m.PrevIndex < f.repair.probed:
+		f.repair.probed = m.PrevIndex
+		j.recordRepairStep()
 	}
 }
 
-// stores records that a longer part of a follower's log matches the leader's initial log.
+// recordRepairedPrefix records that a longer part of a follower's log matches the leader's initial log.
 // New entries that never commit do not count.
-func (j *Judge) stores(s *server, m *raft.AppendEntriesReply) {
-	if a := &s.aligned; m.Success && m.Term == a.term && m.Index > a.stored && m.Index <= a.began {
+func (j *Judge) recordRepairedPrefix(s *server, m *raft.AppendEntriesReply) {
+	if a := &s.repair; m.Success && m.Term == a.term && m.Index > a.stored && m.Index <= a.began {
 		if a.stored > 0 {
-			j.nearer()
+			j.recordRepairStep()
 		}
 		a.stored = m.Index
 	}
 }
 
-// nearer records a step of a log repair.
-func (j *Judge) nearer() {
-	j.progress.nearer = j.now
-	j.stepped()
+// recordRepairStep records a step of a log repair.
+func (j *Judge) recordRepairStep() {
+	j.progress.repairStepAt = j.now
+	j.recordCatchUpStep()
 }
 
-// stepped restarts the bounds, because a follower catches up.
-func (j *Judge) stepped() {
-	j.progress.stepAt, j.progress.jointBase = j.now, j.now
-	j.armJoint()
-	j.rebase()
+// recordCatchUpStep restarts the bounds, because a follower catches up.
+func (j *Judge) recordCatchUpStep() {
+	j.progress.catchUpStepAt, j.progress.jointOwedSince = j.now, j.now
+	j.setJointDeadline()
+	j.restartBound()
 }
 
-// joint records whether the last committed configuration is a joint one.
-func (j *Judge) joint(joint bool) {
+// recordJoint records whether the last committed configuration is a joint one.
+func (j *Judge) recordJoint(joint bool) {
 	p := &j.progress
-	p.inJoint, p.jointBase, p.jointSince = joint, j.now, j.now
-	j.armJoint()
+	p.inJoint, p.jointOwedSince, p.jointSince = joint, j.now, j.now
+	j.setJointDeadline()
 }
 
-// armJoint sets the deadline for the end of joint consensus.
-func (j *Judge) armJoint() {
+// setJointDeadline sets the deadline for the end of joint consensus.
+func (j *Judge) setJointDeadline() {
 	p := &j.progress
-	if p.jointBy = never; p.inJoint && p.Judged {
-		p.jointBy = max(p.jointBase, p.From).Add(p.Commit)
+	if p.jointDeadline = never; p.inJoint && p.Judged {
+		p.jointDeadline = max(p.jointOwedSince, p.From).Add(p.Commit)
 	}
 }
 
 // owesCommit reports whether the cluster has work.
-func (j *Judge) owesCommit() bool { return j.progress.open > 0 || j.hasUncommitted() }
+func (j *Judge) owesCommit() bool { return j.progress.outstanding > 0 || j.hasUncommitted() }
 
-// rebase restarts the bound now.
-func (j *Judge) rebase() {
-	j.progress.base, j.progress.owed = j.now, j.owesCommit()
-	j.arm()
+// restartBound restarts the bound now.
+func (j *Judge) restartBound() {
+	j.progress.owedSince, j.progress.commitOwed = j.now, j.owesCommit()
+	j.setCommitDeadline()
 }
 
-// arm sets the deadline for progress.
-func (j *Judge) arm() {
+// setCommitDeadline sets the deadline for progress.
+func (j *Judge) setCommitDeadline() {
 	p := &j.progress
-	if p.by = never; p.owed && p.Judged {
-		p.by = max(p.base, p.From).Add(p.Commit)
+	if p.commitDeadline = never; p.commitOwed && p.Judged {
+		p.commitDeadline = max(p.owedSince, p.From).Add(p.Commit)
 	}
 	j.setDeadline()
 }
 
-// setDeadline sets the time of the next call of stalled.
+// setDeadline sets the time of the next call of handleDeadline.
 func (j *Judge) setDeadline() {
-	j.deadline = min(j.progress.by, j.progress.jointBy, j.progress.lookAt, j.progress.clientsAt)
+	j.deadline = min(j.progress.commitDeadline, j.progress.jointDeadline, j.progress.nextCheckAt, j.progress.nextClientCheckAt)
 }
 
 // hasUncommitted reports whether the leader of the latest term has uncommitted entries in its log,
@@ -164,77 +164,77 @@ func (j *Judge) hasUncommitted() bool {
 		last raft.Term
 	)
 	for i := range j.servers {
-		if s := &j.servers[i]; s.up && max(s.leads, s.claims) > last {
-			l, last = s, max(s.leads, s.claims)
+		if s := &j.servers[i]; s.up && max(s.leaderTerm, s.statusLeaderTerm) > last {
+			l, last = s, max(s.leaderTerm, s.statusLeaderTerm)
 		}
 	}
-	return l != nil && (l.asked.len() > j.committed.n || int(l.applied) < j.committed.n)
+	return l != nil && (l.requested.len() > j.committed.n || int(l.applied) < j.committed.n)
 }
 
-// newLeader records a new leader. If operations are outstanding, this alone is no
+// recordNewLeader records a new leader. If operations are outstanding, this alone is no
 // progress.
-func (j *Judge) newLeader() {
-	if j.progress.open == 0 {
-		j.rebase()
+func (j *Judge) recordNewLeader() {
+	if j.progress.outstanding == 0 {
+		j.restartBound()
 	}
 }
 
-// advanced records progress.
-func (j *Judge) advanced() {
-	j.progress.moved = j.progress.moved || j.progress.Judged && j.progress.open > 0
-	j.rebase()
+// recordProgress records progress.
+func (j *Judge) recordProgress() {
+	j.progress.moved = j.progress.moved || j.progress.Judged && j.progress.outstanding > 0
+	j.restartBound()
 }
 
-// count adds to the number of outstanding operations of a client.
-func (j *Judge) count(c *client, n int) {
-	if c.waiting.Distant {
+// addOutstanding adds to the number of outstanding operations of a client.
+func (j *Judge) addOutstanding(c *client, n int) {
+	if c.wait.Distant {
 		return
 	}
-	if j.progress.open += n; j.progress.open == n || j.progress.open == 0 {
-		j.rebase()
+	if j.progress.outstanding += n; j.progress.outstanding == n || j.progress.outstanding == 0 {
+		j.restartBound()
 	}
 }
 
-// stalled handles an expired deadline: it checks that all servers keep up, or reports a
+// handleDeadline handles an expired deadline: it checks that all servers keep up, or reports a
 // violation. After a violation, the next bound begins with the next progress.
-func (j *Judge) stalled(now netsim.Time) {
-	if now > j.progress.lookAt {
-		j.look(now)
+func (j *Judge) handleDeadline(now netsim.Time) {
+	if now > j.progress.nextCheckAt {
+		j.checkDuties(now)
 	}
-	if now > j.progress.jointBy {
-		v := j.stall(now)
-		if j.progress.jointBy, j.progress.jointBase = never, now; j.note(v.Property) {
-			j.violations = append(j.violations, j.explained(v))
+	if now > j.progress.jointDeadline {
+		v := j.stallViolation(now)
+		if j.progress.jointDeadline, j.progress.jointOwedSince = never, now; j.countViolation(v.Property) {
+			j.violations = append(j.violations, j.withBrokenAssumptions(v))
 		}
 	}
-	if now > j.progress.by {
-		v, due := j.stall(now), j.owesCommit()
-		if j.progress.by, j.progress.owed = never, false; due && j.note(v.Property) {
-			j.violations = append(j.violations, j.explained(v))
+	if now > j.progress.commitDeadline {
+		v, due := j.stallViolation(now), j.owesCommit()
+		if j.progress.commitDeadline, j.progress.commitOwed = never, false; due && j.countViolation(v.Property) {
+			j.violations = append(j.violations, j.withBrokenAssumptions(v))
 		}
 	}
-	if now > j.progress.clientsAt {
+	if now > j.progress.nextClientCheckAt {
 		j.checkClients(now)
 	}
 	j.setDeadline()
 }
 
-// stall returns the violation for the deadline that has expired.
-func (j *Judge) stall(now netsim.Time) Violation {
-	if now >= j.progress.jointBy {
+// stallViolation returns the violation for the deadline that has expired.
+func (j *Judge) stallViolation(now netsim.Time) Violation {
+	if now >= j.progress.jointDeadline {
 		return Violation{
-			Property: ChangeEnds, At: j.progress.jointBy, Event: j.event, Server: raft.None,
+			Property: ChangeEnds, At: j.progress.jointDeadline, Event: j.event, Server: raft.None,
 			Text: "for " + j.progress.Commit.String() + ", while a majority was up and connected, the cluster stayed in joint consensus",
 		}
 	}
-	if j.progress.open == 0 {
+	if j.progress.outstanding == 0 {
 		return Violation{
-			Property: Progress, At: j.progress.by, Event: j.event, Server: raft.None,
+			Property: Progress, At: j.progress.commitDeadline, Event: j.event, Server: raft.None,
 			Text: "for " + j.progress.Commit.String() + ", while a majority was up and connected, its leader did not commit and apply the entries in its log",
 		}
 	}
 	return Violation{
-		Property: Progress, At: j.progress.by, Event: j.event, Server: raft.None,
+		Property: Progress, At: j.progress.commitDeadline, Event: j.event, Server: raft.None,
 		Text: "nothing new was applied for " + j.progress.Commit.String() + " while a majority was up and connected and operations were outstanding",
 	}
 }
@@ -242,21 +242,21 @@ func (j *Judge) stall(now netsim.Time) Violation {
 // progressSoFar returns Verdict.Progress for a run that continues.
 func (j *Judge) progressSoFar() Answer {
 	switch {
-	case j.unjudged[place(Progress)]:
+	case j.unjudged[propertyIndex(Progress)]:
 	case j.progress.stalled:
 		return No
-	case j.progress.moved && j.progress.excused.length == 0 && j.progress.pending.duty == "" && j.progress.overdue.duty == "" && !j.clientStalls():
+	case j.progress.moved && j.progress.longestWait.length == 0 && j.progress.pending.duty == "" && j.progress.overdue.duty == "" && !j.clientStalls():
 		return Yes
 	}
 	return Unknown
 }
 
-// overdue adds a violation to a final verdict if a deadline expires with the end of the run.
-func (j *Judge) overdue(v *Verdict) {
-	if j.now >= min(j.progress.by, j.progress.jointBy) && v.Judges(Progress) {
+// addOverdue adds a violation to a final verdict if a deadline expires with the end of the run.
+func (j *Judge) addOverdue(v *Verdict) {
+	if j.now >= min(j.progress.commitDeadline, j.progress.jointDeadline) && v.Judges(Progress) {
 		v.Progress = No
 		if len(v.Violations) < MaxViolations {
-			v.Violations = append(slices.Clip(v.Violations), j.explained(j.stall(j.now)))
+			v.Violations = append(slices.Clip(v.Violations), j.withBrokenAssumptions(j.stallViolation(j.now)))
 		}
 	}
 }
@@ -286,7 +286,7 @@ func (j *Judge) FinalWith(e Ending) Verdict {
 	v := j.Final()
 	covered := j.progress.Judged && j.progress.moved && e.Slow == "" // by the deadlines
 	if v.Judges(Progress) && v.Progress != No && e.Healed && !covered {
-		j.stalledAtEnd(&v, &e)
+		j.addStallAtEnd(&v, &e)
 	}
 	if v.Judges(Progress) && v.Progress == Unknown {
 		v.Stall = cmp.Or(j.longestWait(), j.progress.overdue.String(), j.progress.pending.String())
@@ -294,15 +294,15 @@ func (j *Judge) FinalWith(e Ending) Verdict {
 	return v
 }
 
-// stalledAtEnd adds a violation if a healed cluster does not serve its clients, even if the
+// addStallAtEnd adds a violation if a healed cluster does not serve its clients, even if the
 // network is too slow for its timeouts.
-func (j *Judge) stalledAtEnd(v *Verdict, e *Ending) {
+func (j *Judge) addStallAtEnd(v *Verdict, e *Ending) {
 	bound := j.cfg.Bound
 	if e.Served > 0 {
 		bound += 4 * e.Delay // a cluster that served before may only have become slow
 	}
 	bound = max(bound, e.Bound)
-	idle := j.now.Sub(max(e.HealedAt, e.Served, j.progress.nearer))
+	idle := j.now.Sub(max(e.HealedAt, e.Served, j.progress.repairStepAt))
 	if min(idle, e.Waited) < bound {
 		return
 	}
@@ -311,5 +311,5 @@ func (j *Judge) stalledAtEnd(v *Verdict, e *Ending) {
 		text += "; " + e.Slow
 	}
 	v.Progress = No
-	v.Violations = append(slices.Clip(v.Violations), j.explained(Violation{Property: Progress, At: j.now, Event: j.event, Text: text}))
+	v.Violations = append(slices.Clip(v.Violations), j.withBrokenAssumptions(Violation{Property: Progress, At: j.now, Event: j.event, Text: text}))
 }

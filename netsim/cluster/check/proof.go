@@ -12,46 +12,46 @@ import (
 // find a subset without a linearization: each correct Get is one, without its writes. So each rule
 // here considers all writes of the key.
 
-// doubt is the whole result of a Get that the witness did not accept.
-type doubt struct {
+// rejectedResult is the whole result of a Get that the witness did not accept.
+type rejectedResult struct {
 	call   uint64
 	result string
 }
 
 const (
-	// mostDoubts is the number of such results that a key keeps.
-	mostDoubts = 8
+	// maxRejectedResults is the number of such results that a key keeps.
+	maxRejectedResults = 8
 	// proofReach is the number of operations before a Get that are compared with its result.
 	proofReach = 256
 )
 
-// doubted keeps the result of a Get for a proof.
-func (j *Judge) doubted(o *operation, result []byte) {
-	if k := &j.model.keys[o.key]; j.cfg.KeepHistory && len(k.doubts) < mostDoubts {
-		k.doubts = append(slices.Clip(k.doubts), doubt{o.call, string(result)})
+// keepRejectedResult keeps the result of a Get for a proof.
+func (j *Judge) keepRejectedResult(o *operation, result []byte) {
+	if k := &j.model.keys[o.key]; j.cfg.KeepHistory && len(k.rejectedResults) < maxRejectedResults {
+		k.rejectedResults = append(slices.Clip(k.rejectedResults), rejectedResult{o.callTick, string(result)})
 	}
 }
 
 // prove looks for a proof that no order explains an operation, and reports whether it has set one.
 func (h *KeyHistory) prove(get int) bool {
 	result, known := h.wholeResult(get)
-	return known && (h.stale(get, result) || h.garbled(get, result))
+	return known && (h.proveStale(get, result) || h.proveGarbled(get, result))
 }
 
 // wholeResult returns the result of an operation, if it is a Get and the judge has kept all of it.
 func (h *KeyHistory) wholeResult(i int) (result string, known bool) {
 	g := h.Calls[i].r
-	result = string(g.tail[:g.tails])
-	for _, d := range h.judge.model.keys[h.key].doubts {
+	result = string(g.tail[:g.tailLen])
+	for _, d := range h.judge.model.keys[h.key].rejectedResults {
 		if d.call == g.call {
 			result = d.result
 		}
 	}
-	return result, g.kind == kv.Get && uint64(len(result)) == g.out.n
+	return result, g.kind == kv.Get && uint64(len(result)) == g.resultDigest.n
 }
 
-// conclude sets the proof. It ignores the index -1.
-func (h *KeyHistory) conclude(calls []int, format string, args ...any) bool {
+// setProof sets the proof. It ignores the index -1.
+func (h *KeyHistory) setProof(calls []int, format string, args ...any) bool {
 	h.Proof, h.Reason = slices.DeleteFunc(calls, func(i int) bool { return i < 0 }), fmt.Sprintf(format, args...)
 	slices.Sort(h.Proof)
 	return true
@@ -61,7 +61,7 @@ func (h *KeyHistory) conclude(calls []int, format string, args ...any) bool {
 func (h *KeyHistory) name(i int) string {
 	r := h.Calls[i].r
 	value := r.value
-	if short := ending(value); short != value {
+	if short := tailOf(value); short != value {
 		value = "…" + strings.ToValidUTF8(short, "")
 	}
 	switch r.kind {
@@ -73,8 +73,8 @@ func (h *KeyHistory) name(i int) string {
 	return fmt.Sprintf("C%d's Get", r.client)
 }
 
-// gap returns the times of one operation's return and of another's invocation.
-func (h *KeyHistory) gap(first, second int) string {
+// gapText returns the times of one operation's return and of another's invocation.
+func (h *KeyHistory) gapText(first, second int) string {
 	a, b := h.Calls[first].r.retAt.Duration().Milliseconds(), h.Calls[second].r.callAt.Duration().Milliseconds()
 	if a == b {
 		return fmt.Sprintf("both at %d.%03d s", a/1000, a%1000)
@@ -82,9 +82,9 @@ func (h *KeyHistory) gap(first, second int) string {
 	return fmt.Sprintf("at %d.%03d s and %d.%03d s", a/1000, a%1000, b/1000, b%1000)
 }
 
-// stale finds an operation that returned before a Get began, but whose value the result lacks. Only a
+// proveStale finds an operation that returned before a Get began, but whose value the result lacks. Only a
 // Put between the two could explain that, and the result would begin with its value.
-func (h *KeyHistory) stale(get int, result string) bool {
+func (h *KeyHistory) proveStale(get int, result string) bool {
 	g, base, baseRet := h.Calls[get].r, -1, uint64(0)
 	for i, c := range h.Calls {
 		if r := c.r; r.kind == kv.Put && r.call < g.ret && r.ret > baseRet && strings.HasPrefix(result, r.value) {
@@ -96,19 +96,19 @@ func (h *KeyHistory) stale(get int, result string) bool {
 		switch r := h.Calls[i].r; {
 		case r.ret > g.call:
 		case r.kind == kv.Put, r.kind == kv.Append && !strings.Contains(result, r.value):
-			return h.conclude([]int{base, i, get}, "%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
-				h.name(i), h.name(get), h.gap(i, get), g.result())
-		case r.kind == kv.Get && read < 0 && (r.out.n > g.out.n || valueOf(result[:r.out.n]).digest() != r.out):
+			return h.setProof([]int{base, i, get}, "%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
+				h.name(i), h.name(get), h.gapText(i, get), g.result())
+		case r.kind == kv.Get && read < 0 && (r.resultDigest.n > g.resultDigest.n || valueOf(result[:r.resultDigest.n]).digest() != r.resultDigest):
 			read = i
 		}
 	}
-	return read >= 0 && h.conclude([]int{base, read, get}, "%s %s. %s began after that (%s) and %s. No write can lead from the first value to the second.",
-		h.name(read), h.Calls[read].r.result(), h.name(get), h.gap(read, get), g.result())
+	return read >= 0 && h.setProof([]int{base, read, get}, "%s %s. %s began after that (%s) and %s. No write can lead from the first value to the second.",
+		h.name(read), h.Calls[read].r.result(), h.name(get), h.gapText(read, get), g.result())
 }
 
-// garbled splits the result of a Get into the values of writes. It finds an unwritten part, a
+// proveGarbled splits the result of a Get into the values of writes. It finds an unwritten part, a
 // repeated write, and writes in an impossible order. It gives up where the split is ambiguous.
-func (h *KeyHistory) garbled(get int, result string) bool {
+func (h *KeyHistory) proveGarbled(get int, result string) bool {
 	g, writers := h.Calls[get].r, map[string][]int{}
 	var lengths []int
 	for i, c := range h.Calls {
@@ -127,15 +127,15 @@ func (h *KeyHistory) garbled(get int, result string) bool {
 			}
 		}
 		if len(found) != 1 {
-			return len(found) == 0 && h.conclude([]int{get}, "%s %s. The writes that began before its return cannot make this value.", h.name(get), g.result())
+			return len(found) == 0 && h.setProof([]int{get}, "%s %s. The writes that began before its return cannot make this value.", h.name(get), g.result())
 		}
 		w := h.Calls[found[0]].r
 		switch i := found[0]; {
 		case used[i]:
-			return h.conclude([]int{i, get}, "%s %s. This contains %s twice, but an operation takes effect once.", h.name(get), g.result(), h.name(i))
+			return h.setProof([]int{i, get}, "%s %s. This contains %s twice, but an operation takes effect once.", h.name(get), g.result(), h.name(i))
 		case latest >= 0 && w.ret < h.Calls[latest].r.call:
-			return h.conclude([]int{i, latest, get}, "%s returned before %s began (%s). But the result of %s has them in the opposite order.",
-				h.name(i), h.name(latest), h.gap(i, latest), h.name(get))
+			return h.setProof([]int{i, latest, get}, "%s returned before %s began (%s). But the result of %s has them in the opposite order.",
+				h.name(i), h.name(latest), h.gapText(i, latest), h.name(get))
 		case latest < 0 || w.call > h.Calls[latest].r.call:
 			latest = i
 		}
@@ -144,9 +144,9 @@ func (h *KeyHistory) garbled(get int, result string) bool {
 	return false
 }
 
-// surround describes a failed search without a small proof: the first operation that no order
+// describeNeighbors describes a failed search without a small proof: the first operation that no order
 // explains, and the nearest ones before its return.
-func (h *KeyHistory) surround(get int) {
+func (h *KeyHistory) describeNeighbors(get int) {
 	const neighbours = 6
 	g, calls := h.Calls[get].r, []int{get}
 	for i, c := range slices.Backward(h.Calls) {
@@ -154,6 +154,6 @@ func (h *KeyHistory) surround(get int) {
 			calls = append(calls, i)
 		}
 	}
-	h.conclude(calls, "%s %s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.",
+	h.setProof(calls, "%s %s. The search tried every order of the operations up to there, and none explains this. The nearest ones are marked.",
 		h.name(get), g.result())
 }

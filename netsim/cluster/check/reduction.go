@@ -11,31 +11,31 @@ import (
 // after another, as long as the search still fails. A Get without a return demands nothing, and such a
 // write may take effect late or never. This only adds possible orders, so the rest is a proof.
 type reduction struct {
-	get     int
-	results map[int]string  // of the Gets among the candidates
-	starts  map[digest]bool // the prefixes of these results
-	pool    []int           // the candidates, and the writes that one of these results may contain
-	kept    []int           // the smallest proof so far, or nil
-	needed  int             // the number of its first operations that stay
-	trial   []int           // the operations that have a return in search
-	search  *ordering
+	get            int
+	results        map[int]string  // of the Gets among the candidates
+	resultPrefixes map[digest]bool // the prefixes of these results
+	pool           []int           // the candidates, and the writes that one of these results may contain
+	kept           []int           // the smallest proof so far, or nil
+	needed         int             // the number of its first operations that stay
+	trial          []int           // the operations that have a return in search
+	search         *ordering
 }
 
 // The limits of a reduction: the operations that may be in its proof, the bytes of their results, and
 // the steps of each search.
 const (
-	mostCandidates = 48
-	longestResult  = 4096
-	trialSteps     = 1 << 17
+	maxCandidates = 48
+	longestResult = 4096
+	trialSteps    = 1 << 17
 )
 
 // newReduction starts with the last operations up to the return of a Get that no order explains.
 func (h *KeyHistory) newReduction(get int) *reduction {
-	d := &reduction{get: get, results: map[int]string{}, starts: map[digest]bool{}}
+	d := &reduction{get: get, results: map[int]string{}, resultPrefixes: map[digest]bool{}}
 	last := h.Calls[get].r.ret
 	var candidates []int
 	for i, c := range slices.Backward(h.Calls) {
-		if c.r.ret > last || len(candidates) >= mostCandidates && i != get {
+		if c.r.ret > last || len(candidates) >= maxCandidates && i != get {
 			continue
 		}
 		if result, known := h.wholeResult(i); known && len(result) <= longestResult {
@@ -57,11 +57,11 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 }
 
 func (d *reduction) addResult(get int, result string) {
-	var v value
-	d.results[get], d.starts[v.digest()] = result, true
+	var v valueHash
+	d.results[get], d.resultPrefixes[v.digest()] = result, true
 	for k := range len(result) {
 		v.writeString(result[k : k+1])
-		d.starts[v.digest()] = true
+		d.resultPrefixes[v.digest()] = true
 	}
 }
 
@@ -71,12 +71,12 @@ func (d *reduction) try(all []Call, returned []int) {
 	for k, i := range d.pool {
 		r := *all[i].r
 		if !slices.Contains(returned, i) {
-			r.ret, r.took = unending, 0
+			r.ret, r.appliedTick = noReturn, 0
 		}
 		calls[k].r = &r
 	}
 	d.trial, d.search = returned, newOrdering(calls)
-	d.search.starts = d.starts
+	d.search.resultPrefixes = d.resultPrefixes
 }
 
 // reduce makes one step of the reduction, and returns its cost.
@@ -96,7 +96,7 @@ func (h *KeyHistory) reduce() int {
 		return cost + len(d.pool)
 	}
 	if h.Linearizable = No; d.kept == nil {
-		h.surround(d.get)
+		h.describeNeighbors(d.get)
 		return cost
 	}
 	const words = "%s %s. No order explains %s, even if each unmarked write may take effect late or never."
@@ -104,6 +104,6 @@ func (h *KeyHistory) reduce() int {
 	if len(d.kept) == 1 {
 		what = "this"
 	}
-	h.conclude(d.kept, words, h.name(d.get), h.Calls[d.get].r.result(), what)
+	h.setProof(d.kept, words, h.name(d.get), h.Calls[d.get].r.result(), what)
 	return cost
 }

@@ -25,10 +25,10 @@ func (j *Judge) Saving(id raft.ID, save *raft.Save) {
 	if s == nil || save == nil {
 		return
 	}
-	if save.Seq == s.lastSeq+1 && save.Snapshot == nil && save.From == raft.Index(s.asked.len())+1 {
+	if save.Seq == s.lastSeq+1 && save.Snapshot == nil && save.From == raft.Index(s.requested.len())+1 {
 		// Fast path: the entries follow the end of the log.
 		s.lastSeq, s.term = save.Seq, save.State.Term
-		j.rewrite(id, s, save)
+		j.rewriteLog(id, s, save)
 		s.saves = slices.Grow(s.saves, 1)[:len(s.saves)+1]
 		p := &s.saves[len(s.saves)-1] // filling it in place is faster than a copy
 		p.seq, p.state, p.snapshot, p.from, p.entries = save.Seq, save.State, 0, int(save.From), len(save.Entries)
@@ -45,55 +45,55 @@ func (j *Judge) savingOther(id raft.ID, s *server, save *raft.Save) {
 	s.lastSeq = max(s.lastSeq, save.Seq)
 	s.term = save.State.Term
 	p := pendingSave{seq: save.Seq, state: save.State}
-	last := s.asked.len()
-	end := j.chain(&s.asked, last)
+	last := s.requested.len()
+	end := j.chain(&s.requested, last)
 	if save.Snapshot != nil {
-		p.snapshot = j.saneIndex(save.Snapshot.Index)
-		j.coverConfigs(s, save.Snapshot, p.snapshot < s.asked.base || p.snapshot > last)
-		s.asked.cover(p.snapshot)
+		p.snapshot = j.clampIndex(save.Snapshot.Index)
+		j.compactConfigs(s, save.Snapshot, p.snapshot < s.requested.base || p.snapshot > last)
+		s.requested.compact(p.snapshot)
 	}
 	switch {
 	case save.From == 0 && len(save.Entries) > 0:
 		j.fail(Contract, id, "%v asked to save %s from index 0: a save with entries names the index of the first", id, words.Plural(len(save.Entries), "entry", "entries"))
-	case save.From > raft.Index(s.asked.len())+1:
-		j.fail(Contract, id, "%v asked to save entries from index %d on, but its log ends at index %d", id, save.From, s.asked.len())
-	case save.From != 0 && save.From <= raft.Index(s.asked.base):
-		j.fail(Contract, id, "%v asked to save entries from index %d on, but its snapshot covers the log up to index %d", id, save.From, s.asked.base)
+	case save.From > raft.Index(s.requested.len())+1:
+		j.fail(Contract, id, "%v asked to save entries from index %d on, but its log ends at index %d", id, save.From, s.requested.len())
+	case save.From != 0 && save.From <= raft.Index(s.requested.base):
+		j.fail(Contract, id, "%v asked to save entries from index %d on, but its snapshot covers the log up to index %d", id, save.From, s.requested.base)
 	case save.From != 0:
 		p.from, p.entries = int(save.From), len(save.Entries)
-		j.rewrite(id, s, save)
+		j.rewriteLog(id, s, save)
 	}
-	if s.asked.len() < last || p.from > 0 && p.from <= last {
-		j.appendedOnly(id, s, save, last, end)
+	if s.requested.len() < last || p.from > 0 && p.from <= last {
+		j.checkAppendOnly(id, s, save, last, end)
 	}
 	s.saves = append(s.saves, p)
 }
 
-// rewrite applies the log part of a Save to the requested log.
-func (j *Judge) rewrite(id raft.ID, s *server, save *raft.Save) {
+// rewriteLog applies the log part of a Save to the requested log.
+func (j *Judge) rewriteLog(id raft.ID, s *server, save *raft.Save) {
 	from := int(save.From)
-	s.asked.cut(from - 1)
+	s.requested.truncate(from - 1)
 	if s.configs[len(s.configs)-1].index >= from {
 		j.cutConfigs(s, from)
 	}
-	chain := j.chain(&s.asked, from-1)
+	chain := j.chain(&s.requested, from-1)
 	for k := range save.Entries {
 		e := &save.Entries[k]
 		if e.Index != raft.Index(from+k) {
-			j.misplaced(id, e.Index, from+k)
+			j.failMisplacedEntry(id, e.Index, from+k)
 		}
-		chain = link(chain, hashEntry(e, hashBytes(e.Data)))
-		j.matches(id, from+k, e.Term, chain)
+		chain = extendChain(chain, hashEntry(e, hashBytes(e.Data)))
+		j.checkLogMatching(id, from+k, e.Term, chain)
 		if e.Kind == raft.EntryConfig {
-			j.takesConfig(s, e)
+			j.recordConfig(s, e)
 		}
-		s.asked.tail.add(chain)
+		s.requested.tail.add(chain)
 		s.chains = append(s.chains, chain)
 	}
 }
 
 //go:noinline
-func (j *Judge) misplaced(id raft.ID, says raft.Index, at int) {
+func (j *Judge) failMisplacedEntry(id raft.ID, says raft.Index, at int) {
 	j.fail(Contract, id, "%v asked to save an entry that says index %d at index %d", id, says, at)
 }
 
@@ -103,7 +103,7 @@ func (j *Judge) Saved(id raft.ID, seq raft.SaveSeq) {
 	if s == nil {
 		return
 	}
-	if len(s.saves) == 1 && !j.onApply {
+	if len(s.saves) == 1 && !j.configOnApply {
 		if p := &s.saves[0]; p.seq == seq && p.snapshot == 0 && p.from == s.durable.len()+1 && p.entries == len(s.chains) {
 			// Fast path: a single Save whose entries follow the end of the log.
 			s.state = p.state
@@ -126,20 +126,20 @@ func (j *Judge) savedOther(id raft.ID, s *server, seq raft.SaveSeq) {
 		s.state = p.state
 		held := 0
 		if p.snapshot > 0 || p.from > 0 && p.from <= min(s.durable.len(), j.committed.n) {
-			held = j.heldCommitted(s)
+			held = j.committedOnDisk(s)
 		}
 		if p.snapshot > 0 {
-			s.durable.cover(p.snapshot)
+			s.durable.compact(p.snapshot)
 		}
 		if p.from > 0 {
-			s.durable.cut(p.from - 1)
+			s.durable.truncate(p.from - 1)
 			for _, chain := range chains[:p.entries] {
 				s.durable.tail.add(chain)
 			}
 			chains = chains[p.entries:]
 		}
 		if held > 0 {
-			j.stillHeld(id, s, term, held)
+			j.checkDiskKeepsCommitted(id, s, term, held)
 		}
 		done++
 	}
@@ -152,7 +152,7 @@ func (j *Judge) savedOther(id raft.ID, s *server, seq raft.SaveSeq) {
 		s.saves = s.saves[:copy(s.saves, s.saves[done:])]
 		s.chains = s.chains[:copy(s.chains, chains)]
 	}
-	if j.onApply {
+	if j.configOnApply {
 		j.noteOldMajority()
 	}
 }
@@ -161,11 +161,11 @@ func (j *Judge) savedOther(id raft.ID, s *server, seq raft.SaveSeq) {
 // parts. The first one may be known (see known.go). It returns the last index up to which
 // this log matches the committed one, including the part up to base.
 func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, shared, rest []raft.Entry) (known int) {
-	term, held := s.state.Term, j.heldCommitted(s)
+	term, held := s.state.Term, j.committedOnDisk(s)
 	s.state, s.term = state, state.Term
-	base = j.saneIndex(raft.Index(base))
-	s.asked.reach(base)
-	s.durable.reach(base)
+	base = j.clampIndex(raft.Index(base))
+	s.requested.restartAt(base)
+	s.durable.restartAt(base)
 	skip := j.skipKnown(s, shared)
 	at := base + skip
 	chain, known := j.chain(&s.durable, at), at
@@ -177,28 +177,28 @@ func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, s
 			if e.Index != raft.Index(at) {
 				j.fail(Contract, id, "the disk of %v holds an entry that says index %d at index %d", id, e.Index, at)
 			}
-			chain = link(chain, hashEntry(e, hashBytes(e.Data)))
-			if known == at-1 && chain == j.chainOf(at) {
+			chain = extendChain(chain, hashEntry(e, hashBytes(e.Data)))
+			if known == at-1 && chain == j.committedChain(at) {
 				known = at
 			}
-			j.matches(id, at, e.Term, chain)
+			j.checkLogMatching(id, at, e.Term, chain)
 			if e.Kind == raft.EntryConfig {
-				j.takesConfig(s, e)
+				j.recordConfig(s, e)
 			}
-			j.replace(&s.asked, at, chain)
-			j.replace(&s.durable, at, chain)
+			j.replaceChain(&s.requested, at, chain)
+			j.replaceChain(&s.durable, at, chain)
 		}
 	}
-	s.asked.cut(at)
-	s.durable.cut(at)
-	j.stillHeld(id, s, term, held)
+	s.requested.truncate(at)
+	s.durable.truncate(at)
+	j.checkDiskKeepsCommitted(id, s, term, held)
 	return known
 }
 
-func (j *Judge) replace(m *mirror, at int, chain uint64) {
+func (j *Judge) replaceChain(m *hashedLog, at int, chain uint64) {
 	if at <= m.len() && j.chain(m, at) == chain {
 		return
 	}
-	m.cut(at - 1)
+	m.truncate(at - 1)
 	m.tail.add(chain)
 }

@@ -13,5 +13,5 @@ func (j *Judge) Size() (own, commands, values int) {
 	for i := range j.model.keys {
 		values += int(j.model.keys[i].val.n)
 	}
-	return j.committed.n*appliedBytes + j.history.n*recordBytes, j.commands, values
+	return j.committed.n*appliedBytes + j.history.n*recordBytes, j.commandBytes, values
 }

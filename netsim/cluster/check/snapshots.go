@@ -17,8 +17,8 @@ import (
 //
 // Not detected: a fault in a snapshot that all servers create alike and none restores.
 
-// madeSnapshot is the first snapshot at an index.
-type madeSnapshot struct {
+// firstSnapshot is the first snapshot at an index.
+type firstSnapshot struct {
 	index raft.Index
 	hash  uint64
 	by    raft.ID
@@ -40,27 +40,27 @@ func (j *Judge) Compacted(id raft.ID, index raft.Index, state []byte) {
 
 // CompactedEarlier is Compacted for a driver that encodes a state while the service goes on.
 func (j *Judge) CompactedEarlier(id raft.ID, index raft.Index, state []byte) {
-	at, found := j.madeAt(index)
+	at, found := j.findSnapshot(index)
 	h := hashBytes(state)
 	switch {
 	case !found:
-		j.made = slices.Insert(j.made, at, madeSnapshot{index, h, id, j.moment()})
-	case j.made[at].hash != h:
-		first := &j.made[at]
+		j.snapshots = slices.Insert(j.snapshots, at, firstSnapshot{index, h, id, j.moment()})
+	case j.snapshots[at].hash != h:
+		first := &j.snapshots[at]
 		j.fail(StateMachineSafety, id, "the state of %v as of index %d is not that of the first server that made a snapshot there", id, index).
-			against(first.when, "%v was the first to make a snapshot of index %d", first.by, index)
+			cite(first.when, "%v was the first to make a snapshot of index %d", first.by, index)
 	}
 }
 
-// madeAt returns the position of the snapshot at an index, or the position at which to
+// findSnapshot returns the position of the snapshot at an index, or the position at which to
 // insert it.
-func (j *Judge) madeAt(index raft.Index) (at int, found bool) {
-	at = len(j.made)
-	if at == 0 || j.made[at-1].index < index {
+func (j *Judge) findSnapshot(index raft.Index) (at int, found bool) {
+	at = len(j.snapshots)
+	if at == 0 || j.snapshots[at-1].index < index {
 		return at, false
 	}
-	at = sort.Search(at, func(k int) bool { return j.made[k].index >= index })
-	return at, j.made[at].index == index
+	at = sort.Search(at, func(k int) bool { return j.snapshots[k].index >= index })
+	return at, j.snapshots[at].index == index
 }
 
 // Installed records that a server hands a snapshot to its service.
@@ -78,17 +78,17 @@ func (j *Judge) Installed(id raft.ID, snapshot *raft.Snapshot) {
 		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, but no server has applied more than index %d", id, i, j.committed.n)
 		return
 	}
-	if t := j.termAt(int(i), j.chainOf(int(i))); t != 0 && t != snapshot.Term {
+	if t := j.termAt(int(i), j.committedChain(int(i))); t != 0 && t != snapshot.Term {
 		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d in term %d, but the entry applied there is of term %d", id, i, snapshot.Term, t)
 	}
-	if !j.names(snapshot) {
+	if !j.hasCommittedConfig(snapshot) {
 		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d that names the configuration %v, which is not the one that was committed there", id, i, &snapshot.Config)
 	}
-	at, found := j.madeAt(i)
+	at, found := j.findSnapshot(i)
 	switch {
 	case !found:
 		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, which no server made", id, i)
-	case j.made[at].hash != hashBytes(snapshot.Data):
+	case j.snapshots[at].hash != hashBytes(snapshot.Data):
 		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d whose %s not the state that was made there", id, i, words.Plural(len(snapshot.Data), "byte is", "bytes are"))
 	}
 }
@@ -102,7 +102,7 @@ func (j *Judge) Restored(id raft.ID, st *kv.ServerStatus) {
 	}
 	clear(s.performed)
 	for k := range j.clients {
-		done := j.reachedBy(&j.clients[k], int(s.applied))
+		done := j.operationsUpTo(&j.clients[k], int(s.applied))
 		if done.max == 0 {
 			continue
 		}
@@ -111,51 +111,51 @@ func (j *Judge) Restored(id raft.ID, st *kv.ServerStatus) {
 		}
 		s.performed[k] = done
 	}
-	if s.applied < 1 || s.applied > raft.Index(j.states.n) || j.model.blind || j.model.skewed {
+	if s.applied < 1 || s.applied > raft.Index(j.storeDigests.n) || j.model.unknownEffect || j.model.storesMayDiffer {
 		return
 	}
 	var sum uint64
 	for k := range st.Keys {
-		var v value
+		var v valueHash
 		v.write(st.Keys[k].Value)
-		sum += partOf(hashName(st.Keys[k].Key), v.digest())
+		sum += digestPartOf(hashName(st.Keys[k].Key), v.digest())
 	}
-	if sum != j.states.get(int(s.applied)-1) {
+	if sum != j.storeDigests.get(int(s.applied)-1) {
 		j.fail(ExactlyOnce, id, "%v restored a snapshot of index %d with other values than performing each operation of the log up to there once gives",
 			id, s.applied)
 	}
 }
 
-// reach records the first application of a command of operation number, at index at.
-func (j *Judge) reach(c *client, number uint32, at raft.Index) {
-	if !c.arrived.has(number) {
-		c.arrived.add(number, j.cfg.Window > 1)
-		c.reached.add(reached{int(at), number})
+// recordFirstCommand records the first application of a command of operation number, at index at.
+func (j *Judge) recordFirstCommand(c *client, number uint32, at raft.Index) {
+	if !c.inFirstCommands.has(number) {
+		c.inFirstCommands.add(number, j.cfg.Window > 1)
+		c.firstCommands.add(firstCommand{int(at), number})
 	}
 }
 
-// reachedBy returns the operations of a client that the state at index at includes.
-func (j *Judge) reachedBy(c *client, at int) (done doneSet) {
-	n := sort.Search(c.reached.n, func(k int) bool { return c.reached.ref(k).at > at })
+// operationsUpTo returns the operations of a client that the state at index at includes.
+func (j *Judge) operationsUpTo(c *client, at int) (done doneSet) {
+	n := sort.Search(c.firstCommands.n, func(k int) bool { return c.firstCommands.ref(k).at > at })
 	if j.cfg.Window <= 1 {
 		if n > 0 {
-			done.max = c.reached.ref(n - 1).number
+			done.max = c.firstCommands.ref(n - 1).number
 		}
 		return done
 	}
 	for k := range n {
-		done.add(c.reached.ref(k).number, true)
+		done.add(c.firstCommands.ref(k).number, true)
 	}
 	return done
 }
 
-// partOf returns a key's contribution to the digest of a store. A key without a value
+// digestPartOf returns a key's contribution to the digest of a store. A key without a value
 // contributes nothing, like an absent key.
-func partOf(name uint64, d digest) uint64 {
+func digestPartOf(name uint64, d digest) uint64 {
 	if d.n == 0 {
 		return 0
 	}
-	return seal(fold(fold(name, d.hash), d.n))
+	return finishHash(mixHash(mixHash(name, d.hash), d.n))
 }
 
 func hashName(name string) uint64 {

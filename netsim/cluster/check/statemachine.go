@@ -27,24 +27,24 @@ func (a applier) String() string {
 	if a.by == raft.None {
 		return fmt.Sprintf("term %d, before the run", a.term)
 	}
-	return fmt.Sprintf("term %d, by %v", a.term, named(a.by))
+	return fmt.Sprintf("term %d, by %v", a.term, displayName(a.by))
 }
 
 // appliedFirst returns the first application of an index. There must be one.
 func (j *Judge) appliedFirst(at int) applier {
-	k := sort.Search(len(j.firsts), func(k int) bool { return j.firsts[k].from > at })
-	return j.firsts[k-1]
+	k := sort.Search(len(j.firstAppliers), func(k int) bool { return j.firstAppliers[k].from > at })
+	return j.firstAppliers[k-1]
 }
 
-// againstFirst adds the first application of an index to a violation.
-func (j *Judge) againstFirst(at int, v *Violation) {
+// citeFirstApply adds the first application of an index to a violation.
+func (j *Judge) citeFirstApply(at int, v *Violation) {
 	if v != nil {
 		first := j.appliedFirst(at)
 		if first.by == raft.None {
-			v.against(j.since.get(at-1), "the entry at index %d, of term %d, was given as committed", at, first.term)
+			v.cite(j.firstAppliedAt.get(at-1), "the entry at index %d, of term %d, was given as committed", at, first.term)
 			return
 		}
-		v.against(j.since.get(at-1), "%v was the first to apply the entry at index %d, of term %d", first.by, at, first.term)
+		v.cite(j.firstAppliedAt.get(at-1), "%v was the first to apply the entry at index %d, of term %d", first.by, at, first.term)
 	}
 }
 
@@ -56,7 +56,7 @@ func (j *Judge) Applied(id raft.ID, entries []raft.Entry) {
 	}
 	known := j.committed.n
 	if s.applied == 0 && len(entries) > 0 && entries[0].Index == 1 {
-		skip := j.known(entries)
+		skip := j.knownPrefix(entries)
 		s.applied, entries = raft.Index(skip), entries[skip:]
 	}
 	for k := range entries {
@@ -68,12 +68,12 @@ func (j *Judge) Applied(id raft.ID, entries []raft.Entry) {
 		if j.committed.n>>chunkBits > known>>chunkBits {
 			j.shareCommitted()
 		}
-		j.highestLeaderHas(j.committed.n)
-		if j.onApply {
-			j.changesOnMajority(id, known)
+		j.checkHighestLeader(j.committed.n)
+		if j.configOnApply {
+			j.checkChangesOnMajority(id, known)
 		}
-		j.onMajority(id, j.committed.n)
-		j.advanced()
+		j.checkOnMajority(id, j.committed.n)
+		j.recordProgress()
 	}
 }
 
@@ -85,7 +85,7 @@ func (j *Judge) appliesKnown(s *server, e *raft.Entry) bool {
 		return false
 	}
 	data := hashBytes(e.Data)
-	if j.committed.get(at-1) != link(j.committed.get(at-2), hashEntry(e, data)) {
+	if j.committed.get(at-1) != extendChain(j.committed.get(at-2), hashEntry(e, data)) {
 		return false
 	}
 	s.applied = e.Index
@@ -109,25 +109,25 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 	if at > 1 {
 		before = j.committed.get(at - 2)
 	}
-	chain := link(before, hashEntry(e, data))
+	chain := extendChain(before, hashEntry(e, data))
 	if at <= j.committed.n {
 		if j.committed.get(at-1) != chain {
 			j.diverged = true
-			j.againstFirst(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which differs from the entry that was applied there first: %v",
+			j.citeFirstApply(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which differs from the entry that was applied there first: %v",
 				id, e.Term, at, j.appliedFirst(at)))
 		}
 		return true
 	}
 	j.committed.add(chain)
-	j.commands += len(e.Data)
-	j.since.add(j.moment())
-	if n := len(j.firsts); n == 0 || j.firsts[n-1].by != id || j.firsts[n-1].term != e.Term {
-		j.firsts = append(j.firsts, applier{from: at, term: e.Term, by: id})
+	j.commandBytes += len(e.Data)
+	j.firstAppliedAt.add(j.moment())
+	if n := len(j.firstAppliers); n == 0 || j.firstAppliers[n-1].by != id || j.firstAppliers[n-1].term != e.Term {
+		j.firstAppliers = append(j.firstAppliers, applier{from: at, term: e.Term, by: id})
 	}
 	if e.Kind == raft.EntryConfig {
-		j.commitsConfig(e)
+		j.recordCommittedConfig(e)
 	}
 	j.perform(id, e, data)
-	j.states.add(j.model.digest)
+	j.storeDigests.add(j.model.digest)
 	return true
 }

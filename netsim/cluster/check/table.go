@@ -5,8 +5,8 @@ import "slices"
 const (
 	chunkBits = 7
 	chunkLen  = 1 << chunkBits
-	// aheadMost is the maximum number of chunks in one allocation.
-	aheadMost = 16
+	// maxChunksAhead is the maximum number of chunks in one allocation.
+	maxChunksAhead = 16
 	// recentChunks is the number of last chunks that a clone expects to be written.
 	recentChunks = 3
 )
@@ -41,7 +41,7 @@ func (t *table[T]) ref(i int) *T {
 	return &t.chunks[k-len(t.old)].at[i&(chunkLen-1)]
 }
 
-func (t *table[T]) set(i int, x T) { *t.own(i) = x }
+func (t *table[T]) set(i int, x T) { *t.writable(i) = x }
 
 func (t *table[T]) add(x T) { *t.next() = x }
 
@@ -50,32 +50,32 @@ func (t *table[T]) add(x T) { *t.next() = x }
 func (t *table[T]) next() *T {
 	i := t.n & (chunkLen - 1)
 	if i == 0 || t.last == nil {
-		t.room()
+		t.ensureRoom()
 	}
 	t.n++
 	return &t.last[i]
 }
 
-// room ensures that the next element has memory that no other table uses.
-func (t *table[T]) room() {
+// ensureRoom ensures that the next element has memory that no other table uses.
+func (t *table[T]) ensureRoom() {
 	full := t.n>>chunkBits == len(t.old)+len(t.chunks)
 	if full && t.spare != nil {
 		t.chunks = append(t.chunks, tableChunk[T]{at: t.spare})
 		t.spare = nil
 	} else if full {
 		if len(t.ahead) == 0 {
-			t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, aheadMost)))
+			t.ahead = make([][chunkLen]T, max(1, min(len(t.chunks)/4, maxChunksAhead)))
 		}
 		t.chunks = append(t.chunks, tableChunk[T]{at: t.ahead[0][:]})
 		t.ahead = t.ahead[1:]
 	}
-	t.own(t.n)
+	t.writable(t.n)
 	t.last = t.chunks[t.n>>chunkBits-len(t.old)].at
 }
 
-// own returns a pointer to an element for writing. It copies the chunk if another table
+// writable returns a pointer to an element for writing. It copies the chunk if another table
 // uses it.
-func (t *table[T]) own(i int) *T {
+func (t *table[T]) writable(i int) *T {
 	if i>>chunkBits < len(t.old) {
 		t.reopen(i >> chunkBits)
 	}
@@ -116,8 +116,8 @@ func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
 	*c = *kept
 }
 
-// cut truncates the table to n elements.
-func (t *table[T]) cut(n int) {
+// truncate truncates the table to n elements.
+func (t *table[T]) truncate(n int) {
 	if n < t.n {
 		t.n, t.last = n, nil
 	}

@@ -16,7 +16,7 @@ func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
 			tables[k], models[k] = tables[from].clone(), slices.Clone(models[from])
 		case 1:
 			n = random.IntN(n + 1)
-			tables[k].cut(n)
+			tables[k].truncate(n)
 			models[k] = models[k][:n]
 		case 2:
 			if i := random.IntN(n + 1); i < n {
@@ -52,7 +52,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	if b.chunks[0].array() != a.chunks[0].array() || b.chunks[1].array() == a.chunks[1].array() || b.chunks[2].array() != a.chunks[2].array() {
 		t.Error("chunks that are equal are to be one, and others not")
 	}
-	b.cut(10)
+	b.truncate(10)
 	for range 2 * chunkLen {
 		b.add(1000)
 	}

@@ -15,15 +15,15 @@ import (
 
 // sentTimeoutNow records that the leader of a term sends a TimeoutNow to a server.
 func (j *Judge) sentTimeoutNow(to raft.ID, term raft.Term) {
-	if s := j.server(to); s != nil && (len(s.invited) == 0 || s.invited[len(s.invited)-1] != term) {
-		s.invited = append(s.invited, term)
+	if s := j.server(to); s != nil && (len(s.timeoutNowTerms) == 0 || s.timeoutNowTerms[len(s.timeoutNowTerms)-1] != term) {
+		s.timeoutNowTerms = append(s.timeoutNowTerms, term)
 	}
 }
 
 // checkTransferCandidate checks a candidate that claims the consent of its leader: the leader of
 // the previous term must have sent it a TimeoutNow.
 func (j *Judge) checkTransferCandidate(id raft.ID, s *server, m *raft.RequestVote) {
-	if m.Transfer && !slices.Contains(s.invited, m.Term-1) {
+	if m.Transfer && !slices.Contains(s.timeoutNowTerms, m.Term-1) {
 		j.fail(Contract, id, "%v asks for votes in term %d as if its leader had asked it to take over, but no leader of term %d did",
 			id, m.Term, m.Term-1)
 	}
@@ -62,7 +62,7 @@ func (j *Judge) ChangeDone(id raft.ID, voters, learners []raft.ID) {
 		if n > 0 && raft.Index(c.index) > s.commit {
 			break
 		}
-		if last = c.index; c.is(&raft.Config{Voters: voters, Learners: learners}) {
+		if last = c.index; c.equals(&raft.Config{Voters: voters, Learners: learners}) {
 			return
 		}
 	}

@@ -34,17 +34,17 @@ const longResult = 4096
 
 // digest returns the hash of a value of a key.
 func (j *Judge) digest(key int, b []byte) digest {
-	var v value
+	var v valueHash
 	if len(b) < longResult {
 		v.write(b)
 		return v.digest()
 	}
 	k := &j.model.keys[key]
-	if k.start == &b[0] && k.seen.n <= uint64(len(b)) {
-		v = k.seen
+	if k.longResultStart == &b[0] && k.longResultHash.n <= uint64(len(b)) {
+		v = k.longResultHash
 	}
 	v.write(b[v.n:])
-	k.start, k.seen = &b[0], v
+	k.longResultStart, k.longResultHash = &b[0], v
 	return v.digest()
 }
 
@@ -54,7 +54,7 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	if c == nil {
 		return
 	}
-	o := c.room(j.cfg.Window)
+	o := c.freeOperation(j.cfg.Window)
 	if o.open || op.Kind < kv.Get || op.Kind > kv.Append {
 		j.checkInvalidInvocation(id, o, op)
 	}
@@ -62,18 +62,18 @@ func (j *Judge) Invoked(id kv.ClientID, op kv.Op) {
 	j.operations++
 	c.operations++
 	key := j.model.key(op.Key)
-	*o = operation{number: c.operations, kind: op.Kind, open: true, key: key, value: op.Value, call: j.tick, callAt: j.now}
+	*o = operation{number: c.operations, kind: op.Kind, open: true, key: key, value: op.Value, callTick: j.tick, callAt: j.now}
 	if op.Kind == kv.Get {
-		o.first = j.model.keys[key].val.digest()
+		o.valueAtCall = j.model.keys[key].val.digest()
 	}
-	j.count(c, 1)
+	j.addOutstanding(c, 1)
 }
 
 // checkInvalidInvocation checks an invocation that exceeds the window, or has an invalid kind.
 func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
 	if o.open {
 		if !o.stopped {
-			j.fail(Contract, raft.None, "%v was asked for %q while %q is outstanding", id, op, j.asked(o))
+			j.fail(Contract, raft.None, "%v was asked for %q while %q is outstanding", id, op, j.opOf(o))
 		}
 		j.leaveOpen(id, o)
 	}
@@ -82,9 +82,9 @@ func (j *Judge) checkInvalidInvocation(id kv.ClientID, o *operation, op kv.Op) {
 	}
 }
 
-// room returns the place for a client's next operation: that of a finished one, a new
+// freeOperation returns the place for a client's next operation: that of a finished one, a new
 // one, or that of the oldest one if the window is full.
-func (c *client) room(window int) *operation {
+func (c *client) freeOperation(window int) *operation {
 	var oldest *operation
 	for k := range c.ops {
 		o := &c.ops[k]
@@ -102,8 +102,8 @@ func (c *client) room(window int) *operation {
 	return oldest
 }
 
-// returned returns the operation that a result belongs to, or nil.
-func (j *Judge) returned(c *client, r *kv.Result) *operation {
+// operationOfResult returns the operation that a result belongs to, or nil.
+func (j *Judge) operationOfResult(c *client, r *kv.Result) *operation {
 	for k := range c.ops {
 		if o := &c.ops[k]; o.open && (j.cfg.Window == 1 || o.number == c.numberOf(r.Seq)) {
 			return o
@@ -120,14 +120,14 @@ func (j *Judge) ReadsWithoutLog() {
 	}
 }
 
-// saw records the value of a read's key when a command of the read was applied.
-func (o *operation) saw(d digest) {
-	if int(o.seens) == len(o.seen) {
-		o.seen[o.seens-1] = d
+// recordValueAtApply records the value of a read's key when a command of the read was applied.
+func (o *operation) recordValueAtApply(d digest) {
+	if int(o.applyCount) == len(o.valuesAtApply) {
+		o.valuesAtApply[o.applyCount-1] = d
 		return
 	}
-	o.seen[o.seens] = d
-	o.seens++
+	o.valuesAtApply[o.applyCount] = d
+	o.applyCount++
 }
 
 // Returned records that a client received the result of an operation.
@@ -136,51 +136,51 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 	if c == nil || r == nil {
 		return
 	}
-	o := j.returned(c, r)
+	o := j.operationOfResult(c, r)
 	if o == nil {
 		j.fail(Contract, raft.None, "%v reported a result with no operation outstanding", id)
 		return
 	}
 	if r.Expired {
-		c.waiting.expired(o, j.now)
+		c.wait.expired(o, j.now)
 		j.expired(id, o)
 		return
 	}
-	j.served(c)
+	j.recordServed(c)
 	j.tick++
 	var out digest
 	stale := false
 	if o.kind == kv.Get {
 		out = j.digest(o.key, r.Value)
-		ok := out == o.first || out == j.model.keys[o.key].val.digest()
-		for k := 0; k < int(o.seens) && !ok; k++ {
-			ok = out == o.seen[k]
+		ok := out == o.valueAtCall || out == j.model.keys[o.key].val.digest()
+		for k := 0; k < int(o.applyCount) && !ok; k++ {
+			ok = out == o.valuesAtApply[k]
 		}
-		ok = ok || j.model.held(o.key, out, o.call)
+		ok = ok || j.model.hadValue(o.key, out, o.callTick)
 		stale = !ok && j.model.versions != nil
 		if !ok {
-			j.reject(o.key)
-			j.doubted(o, r.Value)
+			j.rejectKey(o.key)
+			j.keepRejectedResult(o, r.Value)
 		}
-	} else if !c.taken.has(o.number) {
+	} else if !c.executed.has(o.number) {
 		j.notApplied(id, c, o)
 	}
 	o.open = false
-	if j.remembers(o, false) {
+	if j.keepsInHistory(o, false) {
 		rec := j.history.next() // its memory is new, because the history only grows
 		rec.client, rec.number, rec.kind, rec.key, rec.value = id, o.number, o.kind, int32(o.key), o.value
-		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.call, j.tick, o.callAt, j.now, j.event
-		rec.out, rec.took, rec.tookAt = out, o.took, o.tookAt
+		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.callTick, j.tick, o.callAt, j.now, j.event
+		rec.resultDigest, rec.appliedTick, rec.appliedAt = out, o.appliedTick, o.appliedAt
 		if o.kind == kv.Get {
-			rec.preview(r.Value)
+			rec.setTail(r.Value)
 		}
 	}
-	if j.cfg.KeepHistory && stale && !j.notLinear {
-		j.searchNow(o.key)
+	if j.cfg.KeepHistory && stale && !j.notLinearizable {
+		j.searchEarly(o.key)
 	}
 	if !o.stopped {
-		j.advanced()
-		j.count(c, -1)
+		j.recordProgress()
+		j.addOutstanding(c, -1)
 	}
 }
 
@@ -192,16 +192,16 @@ func (j *Judge) notApplied(id kv.ClientID, c *client, o *operation) {
 			by |= 1 << i
 		}
 	}
-	c.missed = append(c.missed, missed{o.number, j.asked(o), j.now, j.event, by})
-	j.reject(o.key)
-	if !j.model.blind {
-		j.fail(AckDurable, raft.None, "%v was told that %s is done, %s", id, quoted(j.asked(o)), j.lacking(by, "no server has applied it"))
+	c.unappliedWrites = append(c.unappliedWrites, unappliedWrite{o.number, j.opOf(o), j.now, j.event, by})
+	j.rejectKey(o.key)
+	if !j.model.unknownEffect {
+		j.fail(AckDurable, raft.None, "%v was told that %s is done, %s", id, opText(j.opOf(o)), j.missingWriteText(by, "no server has applied it"))
 	}
 }
 
-// lacking returns the clause for a write that the model lacks. by is the set of servers that are
+// missingWriteText returns the clause for a write that the model lacks. by is the set of servers that are
 // known to have applied it. never is the clause if no server can have done so.
-func (j *Judge) lacking(by uint32, never string) string {
+func (j *Judge) missingWriteText(by uint32, never string) string {
 	const lacks = "but it has no effect in the entries that were applied first"
 	switch {
 	case by != 0:
@@ -216,12 +216,12 @@ func (j *Judge) lacking(by uint32, never string) string {
 // effect is unknown, so it stays pending.
 func (j *Judge) expired(id kv.ClientID, o *operation) {
 	if j.cfg.Sessions == 0 || j.sessions.has(o.session) {
-		j.fail(Contract, raft.None, "%v reported that the session of %s has expired, but it has not", id, quoted(j.asked(o)))
+		j.fail(Contract, raft.None, "%v reported that the session of %s has expired, but it has not", id, opText(j.opOf(o)))
 	}
 	o.open = false
 	j.leaveOpen(id, o)
 	if !o.stopped {
-		j.advanced()
+		j.recordProgress()
 	}
 }
 
@@ -234,32 +234,32 @@ func (j *Judge) Stopped(id kv.ClientID) {
 	for k := range c.ops {
 		if o := &c.ops[k]; o.open && !o.stopped {
 			o.stopped = true
-			j.count(c, -1)
+			j.addOutstanding(c, -1)
 		}
 	}
 }
 
 // leaveOpen records an operation that will not return.
 func (j *Judge) leaveOpen(id kv.ClientID, o *operation) {
-	if j.remembers(o, true) {
+	if j.keepsInHistory(o, true) {
 		j.history.add(pendingRecord(id, o))
 	}
 	if !o.stopped {
-		j.count(&j.clients[id-1], -1)
+		j.addOutstanding(&j.clients[id-1], -1)
 	}
 }
 
-// remembers reports whether the history stores a finished or pending operation. If a key
+// keepsInHistory reports whether the history stores a finished or pending operation. If a key
 // has more operations than a search accepts, later ones cannot change the verdict,
 // because the second check covers only the first ones.
-func (j *Judge) remembers(o *operation, pending bool) bool {
+func (j *Judge) keepsInHistory(o *operation, pending bool) bool {
 	k := &j.model.keys[o.key]
-	if !j.cfg.KeepHistory || k.full > 0 && o.call > k.full {
+	if !j.cfg.KeepHistory || k.fullAtTick > 0 && o.callTick > k.fullAtTick {
 		return false
 	}
 	if !pending || o.kind != kv.Get {
-		if k.kept++; k.kept > maxKeyOperations && k.full == 0 {
-			k.full = j.tick
+		if k.records++; k.records > maxKeyOperations && k.fullAtTick == 0 {
+			k.fullAtTick = j.tick
 		}
 	}
 	return true
@@ -268,44 +268,44 @@ func (j *Judge) remembers(o *operation, pending bool) bool {
 func pendingRecord(id kv.ClientID, o *operation) record {
 	return record{
 		client: id, number: o.number, kind: o.kind, key: int32(o.key), value: o.value,
-		call: o.call, ret: unending, callAt: o.callAt, retAt: never, took: o.took, tookAt: o.tookAt,
+		call: o.callTick, ret: noReturn, callAt: o.callAt, retAt: never, appliedTick: o.appliedTick, appliedAt: o.appliedAt,
 	}
 }
 
-// reject records that the witness does not accept a key.
-func (j *Judge) reject(key int) {
-	if k := &j.model.keys[key]; !k.open {
-		k.open = true
-		j.model.openKeys++
+// rejectKey records that the witness does not accept a key.
+func (j *Judge) rejectKey(key int) {
+	if k := &j.model.keys[key]; !k.rejected {
+		k.rejected = true
+		j.model.rejectedKeys++
 	}
 }
 
 // record is an operation in the history.
 type record struct {
-	client kv.ClientID
-	number uint32
-	key    int32
-	kind   kv.Kind
-	tails  uint8 // number of bytes used in tail
-	value  string
+	client  kv.ClientID
+	number  uint32
+	key     int32
+	kind    kv.Kind
+	tailLen uint8 // number of bytes used in tail
+	value   string
 	// call and ret are ticks of the judge, which order the events.
 	call, ret     uint64
 	callAt, retAt netsim.Time
 	event         netsim.EventID // event of the return
-	out           digest         // result of a read
+	resultDigest  digest         // result of a read
 	tail          [24]byte       // end of a read's result
-	took          uint64         // see operation
-	tookAt        netsim.Time
+	appliedTick   uint64         // see operation
+	appliedAt     netsim.Time
 }
 
-// unending is the ret of an operation without a result.
-const unending = 1<<63 - 1
+// noReturn is the ret of an operation without a result.
+const noReturn = 1<<63 - 1
 
-func (r *record) pending() bool { return r.ret == unending }
+func (r *record) pending() bool { return r.ret == noReturn }
 
-func (r *record) preview(b []byte) {
+func (r *record) setTail(b []byte) {
 	if len(b) > len(r.tail) {
 		b = b[len(b)-len(r.tail):]
 	}
-	r.tails = uint8(copy(r.tail[:], b))
+	r.tailLen = uint8(copy(r.tail[:], b))
 }
