@@ -13,12 +13,12 @@ import (
 // verb is the implementation of one type of action. The file of each subject, such as
 // servers.go, lists its verbs. The file of the same name in package script has their syntax.
 type verb struct {
-	of reflect.Type
+	actionType reflect.Type
 	// plan checks the preconditions of an action and returns its effect. It changes nothing.
 	// With an error, the effect is not called.
-	plan     func(*World, script.Action) (effect, error)
-	disturbs bool // the cluster gets time to recover before progress is required again
-	former   bool // the action may name servers that have left the cluster
+	plan                func(*World, script.Action) (effect, error)
+	disturbs            bool // the cluster gets time to recover before progress is required again
+	allowsFormerMembers bool // the action may name servers that have left the cluster
 }
 
 // effect carries out an action and returns a sentence that describes it.
@@ -29,8 +29,8 @@ var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assum
 // harmless returns the verb for an action that does not disturb the cluster.
 func harmless[A script.Action](plan func(*World, A) (effect, error)) verb {
 	return verb{
-		of:   reflect.TypeFor[A](),
-		plan: func(w *World, a script.Action) (effect, error) { return plan(w, a.(A)) },
+		actionType: reflect.TypeFor[A](),
+		plan:       func(w *World, a script.Action) (effect, error) { return plan(w, a.(A)) },
 	}
 }
 
@@ -42,7 +42,7 @@ func fault[A script.Action](plan func(*World, A) (effect, error)) verb {
 }
 
 func (v verb) withFormerMembers() verb {
-	v.former = true
+	v.allowsFormerMembers = true
 	return v
 }
 
@@ -50,7 +50,7 @@ func (v verb) withFormerMembers() verb {
 func verbOf(a script.Action) verb {
 	t := reflect.TypeOf(a)
 	for _, v := range verbs {
-		if v.of == t {
+		if v.actionType == t {
 			return v
 		}
 	}
@@ -67,10 +67,10 @@ func (w *World) Act(a script.Action) (string, error) {
 	// The messages in flight must not depend on the steps in which time advanced.
 	w.sim.AdvanceTo(w.sim.Now())
 	v, ids := verbOf(a), w.serverIDs()
-	if v.former {
-		ids = w.known()
+	if v.allowsFormerMembers {
+		ids = w.allServerIDs()
 	}
-	if err := script.Check(a, ids, w.active, w.rules); err != nil {
+	if err := script.Check(a, ids, w.activeClients, w.rules); err != nil {
 		return "", err
 	}
 	do, err := v.plan(w, a)
@@ -79,23 +79,23 @@ func (w *World) Act(a script.Action) (string, error) {
 	}
 	a = unpinned(a)
 	violations := len(w.judge.Violations())
-	w.count(w.sim.Now(), KindAction, 0, 0, netsim.Digest([]byte(a.String())))
+	w.beginEvent(w.sim.Now(), KindAction, 0, 0, netsim.Digest([]byte(a.String())))
 	w.obs.acting(a)
 	text := do()
 	w.obs.acted(text, v.disturbs)
 	if v.disturbs {
 		w.liveness.Disturb(faultOf(a))
 	}
-	w.judgeCalm()
+	w.updateLiveness()
 	w.finishChanges()
-	if w.configs != w.judge.Reconfigured() {
-		w.reconfigured()
+	if w.seenConfigChanges != w.judge.Reconfigured() {
+		w.handleNewConfig()
 	} else {
-		w.dismiss()
+		w.removeFormerMembers()
 	}
 	w.obs.judged()
 	if _, arms := a.(script.When); !arms && !script.Commentary(a) || len(w.judge.Violations()) > violations {
-		w.watch()
+		w.checkTriggers()
 	}
 	return text, nil
 }
@@ -126,10 +126,10 @@ func (w *World) targets(t script.Target, fits precondition) ([]raft.ID, error) {
 	var ids []raft.ID
 	for _, id := range t.Resolve(w.serverIDs(), leader) {
 		var why string
-		if w.has(id) {
+		if w.hasServer(id) {
 			why = fits(&w.servers[id-1])
 		} else {
-			why = fits(&server{id: id, away: true}) // it has never joined
+			why = fits(&server{id: id, offNetwork: true}) // it has never joined
 		}
 		if why == "" {
 			ids = append(ids, id)
@@ -147,10 +147,10 @@ func (w *World) each(ids []raft.ID, do func(*server)) {
 	}
 }
 
-// done returns the sentence for an action on servers, or fallback if there are none.
+// actionText returns the sentence for an action on servers, or fallback if there are none.
 // one and many are formats for their names. A sentence does not name the actor, which may be the
 // user, the scenario or a random fault.
-func done(one, many string, targets []raft.ID, fallback string) string {
+func actionText(one, many string, targets []raft.ID, fallback string) string {
 	if len(targets) == 0 {
 		return fallback
 	}

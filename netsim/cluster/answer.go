@@ -80,12 +80,12 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 	if !slices.Contains(s.serverIDs(), id) {
 		return Answer{}, fmt.Errorf("%s is not in the cluster, which has %s", name(id), names(s.serverIDs()))
 	}
-	b := s.proofs().Ballot(id)
+	b := s.proofCluster().Ballot(id)
 	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.Text), Votes: votesIn(&b)}
-	switch doubt := s.proofs().BallotDoubt(id); {
+	switch doubt := s.proofCluster().BallotDoubt(id); {
 	case b.Wins:
-		down := s.proofs().Down()
-		up := s.proofs().BallotWithout(id, down)
+		down := s.proofCluster().Down()
+		up := s.proofCluster().BallotWithout(id, down)
 		excluded := slices.Contains(down, id) || !up.Wins && !up.Open && doubt == ""
 		switch {
 		case !s.demonstrateBoth(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }, excluded):
@@ -111,18 +111,18 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 }
 
 func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
-	e, err := s.proofs().FindEntry(index, term, string(script.FactSafe))
+	e, err := s.proofCluster().FindEntry(index, term, string(script.FactSafe))
 	if err != nil {
 		return Answer{}, err
 	}
-	proved, text := s.proofs().Safe(e)
+	proved, text := s.proofCluster().Safe(e)
 	a := Answer{Question: fmt.Sprintf("Can %v still be lost?", e), Decision: No, Reason: sentence(text)}
-	title, play := fmt.Sprintf("Entry %d of term %d is lost", e.Index, e.Term), func(d *director) bool { return d.lose(e) }
-	if !proved && !s.demonstrateBoth(&a, title, play, s.proofs().SafeWhileDown(e)) {
+	title, play := fmt.Sprintf("Entry %d of term %d is lost", e.Index, e.Term), func(d *director) bool { return d.loseEntry(e) }
+	if !proved && !s.demonstrateBoth(&a, title, play, s.proofCluster().SafeWhileDown(e)) {
 		a.Decision, a.Reason = NotDecided, "No attempt to lose it succeeded. But there is no proof that it is safe: "+text+"."
-	} else if doubt := s.proofs().Doubt(); doubt != "" {
+	} else if doubt := s.proofCluster().Doubt(); doubt != "" {
 		a.Reason += " " + sentence(doubt)
-	} else if !proved && s.judge.CommittedTerm(e.Index) == 0 && len(s.proofs().Keepers(e, s.latest.Voters)) >= raft.Quorum(len(s.latest.Voters)) {
+	} else if !proved && s.judge.CommittedTerm(e.Index) == 0 && len(s.proofCluster().Keepers(e, s.leaderlessConfig.Voters)) >= raft.Quorum(len(s.leaderlessConfig.Voters)) {
 		a.Reason += " The entry is on a majority, but that alone does not commit it (§5.4.2)."
 	}
 	return a, nil
@@ -131,7 +131,7 @@ func (s *Session) canLose(index raft.Index, term raft.Term) (Answer, error) {
 // demonstrateBoth is demonstrate for both meanings of a crash. It prefers a demonstration in which
 // the servers that are down stay down, unless a proof has excluded it.
 func (s *Session) demonstrateBoth(a *Answer, title string, play func(*director) bool, excluded bool) bool {
-	down, whileDown := s.proofs().Down(), NotDecided
+	down, whileDown := s.proofCluster().Down(), NotDecided
 	switch {
 	case len(down) == 0:
 		return s.demonstrate(a, title, play)
@@ -154,7 +154,7 @@ func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool
 	}
 	// Random faults belong to every future of a run.
 	_, schedule := Plan(nil, Schedule(s.cfg))
-	faults := slices.DeleteFunc(slices.Clone(s.ahead), func(st script.Step) bool { return !st.In(schedule) })
+	faults := slices.DeleteFunc(slices.Clone(s.pendingSteps), func(st script.Step) bool { return !st.In(schedule) })
 	d := s.direct(faults, play)
 	if d != nil && d.replays(s, faults) {
 		sc := d.session.Scenario()

@@ -11,7 +11,7 @@ import (
 // Committable answers whether an entry can still be committed, under the assumptions of
 // [Session.Answer]. A term of 0 selects the only entry at the index.
 func (s *Session) Committable(index raft.Index, term raft.Term) (Answer, error) {
-	e, err := s.proofs().FindEntry(index, term, "committable")
+	e, err := s.proofCluster().FindEntry(index, term, "committable")
 	if err != nil {
 		return Answer{}, err
 	}
@@ -20,13 +20,13 @@ func (s *Session) Committable(index raft.Index, term raft.Term) (Answer, error) 
 		a.Reason = sentence(fmt.Sprintf("%v is committed already", e))
 		return a, nil
 	}
-	doomed, text := s.proofs().Doomed(e)
+	doomed, text := s.proofCluster().Doomed(e)
 	if doomed {
 		a.Decision, a.Reason = No, sentence(text)
 		return a, nil
 	}
 	title, play := fmt.Sprintf("Entry %d of term %d is committed", e.Index, e.Term), func(d *director) bool { return d.commit(e) }
-	if !s.demonstrateBoth(&a, title, play, s.proofs().TooFewUp(e)) {
+	if !s.demonstrateBoth(&a, title, play, s.proofCluster().TooFewUp(e)) {
 		a.Decision, a.Reason = NotDecided, "No attempt to commit it succeeded. But there is no proof that it is doomed: "+text+"."
 	}
 	return a, nil
@@ -35,10 +35,10 @@ func (s *Session) Committable(index raft.Index, term raft.Term) (Answer, error) 
 // commit lets a server with an entry lead, and commit it.
 func (d *director) commit(e proof.Position) bool {
 	const rule = "It replicates its log, and the commit of an entry of its own term also commits all entries before it (§5.4.2)."
-	holders := d.session.proofs().Holders(e)
+	holders := d.session.proofCluster().Holders(e)
 	d.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
 	s := d.session.leader()
-	if s != nil && d.attempt == 0 && d.session.presentLog(s).Has(e) {
+	if s != nil && d.attempt == 0 && d.session.currentLog(s).Has(e) {
 		d.reason = fmt.Sprintf("%s leads term %d, and has the entry. %s", name(s.id), s.status.Term, rule)
 		d.restartDown()
 	} else {
@@ -53,7 +53,7 @@ func (d *director) commit(e proof.Position) bool {
 	}
 	d.healLinks()
 	done := func() bool { return s.status.Commit >= e.Index && d.session.judge.CommittedTerm(e.Index) == e.Term }
-	if !d.write(s) || !d.until(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || done() }) || !done() {
+	if !d.storeOwnEntry(s) || !d.runUntil(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || done() }) || !done() {
 		return false
 	}
 	d.note("%s has committed its log up to index %d, and so %v.", name(s.id), s.status.Commit, e)

@@ -64,7 +64,7 @@ func produce(code Code, o *script.Origin, story [][2]string) *Demo {
 	for i, term := range o.Terms {
 		if server := &s.servers[i]; server.status.Term < term {
 			d.raiseTerm(server, term)
-			d.tell("%s times out until it is in term %d.", name(server.id), term)
+			d.addToNote("%s times out until it is in term %d.", name(server.id), term)
 		}
 	}
 	d.wait(d.roundTrip())
@@ -78,12 +78,12 @@ func produce(code Code, o *script.Origin, story [][2]string) *Demo {
 
 // must is until for a condition that the demonstration needs.
 func (d *director) must(limit time.Duration, holds func() bool) {
-	if !d.until(limit, holds) {
+	if !d.runUntil(limit, holds) {
 		d.failed = true
 	}
 }
 
-func (d *director) wait(length time.Duration) { d.until(length, func() bool { return false }) }
+func (d *director) wait(length time.Duration) { d.runUntil(length, func() bool { return false }) }
 
 // separate connects only the servers of a group.
 func (d *director) separate(group []raft.ID) {
@@ -91,7 +91,7 @@ func (d *director) separate(group []raft.ID) {
 	if len(group) > 0 {
 		parts = append(parts, joinIDs(group, " "))
 	}
-	for _, id := range d.those(func(s *server) bool { return !slices.Contains(group, s.id) }) {
+	for _, id := range d.serversThat(func(s *server) bool { return !slices.Contains(group, s.id) }) {
 		parts = append(parts, id.String())
 	}
 	if len(parts) > 1 {
@@ -121,23 +121,23 @@ func (d *director) depose(s *server) {
 func (d *director) playRound(r script.Round, terms []raft.Term, story [2]string) {
 	leader := d.session.serverByID(r.Leader)
 	if leader.status.Term+1 < r.Term {
-		d.tell("%s times out without a majority until it is in term %d.", name(leader.id), r.Term-1)
+		d.addToNote("%s times out without a majority until it is in term %d.", name(leader.id), r.Term-1)
 		d.raiseTerm(leader, r.Term-1)
 	}
-	d.separate(d.those(func(s *server) bool { return terms[s.id-1] >= r.Term }))
+	d.separate(d.serversThat(func(s *server) bool { return terms[s.id-1] >= r.Term }))
 	d.do("timeout %v", leader.id)
 	d.must(2*d.roundTrip(), func() bool { return leader.leading() && leader.status.Term == r.Term })
 	d.separate(nil)
 	d.note("%s", story[0])
-	for range len(r.Logs[leader.id-1]) - int(d.session.presentLog(leader).Last) {
+	for range len(r.Logs[leader.id-1]) - int(d.session.currentLog(leader).Last) {
 		d.do("put c1 x %d via %v", r.Term, leader.id)
 		d.must(time.Minute, func() bool { return !d.session.Busy(1) })
 	}
 	complete := func(s *server) bool {
-		log, want := d.session.presentLog(s), r.Logs[s.id-1]
+		log, want := d.session.currentLog(s), r.Logs[s.id-1]
 		return int(log.Last) == len(want) && (len(want) == 0 || log.End().Term == want[len(want)-1])
 	}
-	waiting := func() []raft.ID { return d.those(func(s *server) bool { return !complete(s) }) }
+	waiting := func() []raft.ID { return d.serversThat(func(s *server) bool { return !complete(s) }) }
 	followers := waiting()
 	if len(followers) > 0 {
 		d.separate(append(slices.Clone(followers), leader.id))

@@ -18,9 +18,9 @@ func planWipe(w *World, a script.Wipe) (effect, error) {
 	return func() string {
 		w.each(ids, func(s *server) {
 			s.disk = disk{}
-			w.loseData(s, done("%s lost its disk", "%s lost their disks", ids, ""))
+			w.loseData(s, actionText("%s lost its disk", "%s lost their disks", ids, ""))
 		})
-		return done("%s is down with an empty disk", "%s are down with empty disks", ids, "There is no server")
+		return actionText("%s is down with an empty disk", "%s are down with empty disks", ids, "There is no server")
 	}, err
 }
 
@@ -43,7 +43,7 @@ func (w *World) loseData(s *server, event string) {
 	if s.up {
 		w.crash(s)
 	}
-	s.showDisk()
+	s.statusFromDisk()
 	w.judge.LostData(s.id, s.disk.state, s.disk.last(), event)
 }
 
@@ -61,7 +61,7 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 	if !ok {
 		return nil, errors.New("this Raft cannot overwrite its indices: it needs the method CorruptProgress(follower raft.ID, match, next raft.Index)")
 	}
-	st := leader.statusOf()
+	st := leader.readStatus()
 	i := slices.IndexFunc(st.Peers, func(p raft.PeerStatus) bool { return p.ID == a.Follower })
 	if i < 0 || a.Follower == leader.id {
 		return nil, fmt.Errorf("%s is no follower of the leader %s: name another server", a.Follower, leader.id)

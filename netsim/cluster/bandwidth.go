@@ -11,9 +11,9 @@ import (
 
 // Links between servers with a limited bandwidth. The size of a message is that of its encoding.
 
-// batchOf returns the limit of one append, or 0 for the default. On a slow link it is the amount
+// batchLimitOf returns the limit of one append, or 0 for the default. On a slow link it is the amount
 // that takes half a heartbeat interval, so that appends do not starve heartbeats.
-func batchOf(cfg *script.Config) int {
+func batchLimitOf(cfg *script.Config) int {
 	batch := raft.DefaultLimits.Batch
 	full, allowed := cfg.Bandwidth.Time(batch), cfg.Timing.Heartbeat/2
 	if full <= allowed {
@@ -28,7 +28,7 @@ func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.
 	w.buf = m.AppendTo(w.buf[:0])
 	w.sim.SendSized(s.node, serverNode(to), m, digest, len(w.buf), cause)
 	if w.sim.MaxLatency() != before { // the largest message counts for the timing requirement
-		w.judgeCalm()
+		w.updateLiveness()
 	}
 }
 
@@ -37,11 +37,11 @@ func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.
 // progress start again. Copies of old data earn no time.
 func (w *World) receiveLimited(s *server) {
 	saves, have := s.lastSave, s.status.Have
-	waited := w.sim.Now().Sub(w.happening.Sent) > w.sim.MaxLatency()
+	waited := w.sim.Now().Sub(w.currentEvent.Sent) > w.sim.MaxLatency()
 	w.driveRaft(s, &w.evDeliver)
 	if waited && carriesData(w.evDeliver.Msg) && (s.lastSave != saves || s.status.Have > have) {
 		w.liveness.Disturb(liveness.Upset)
-		w.judgeCalm()
+		w.updateLiveness()
 	}
 }
 

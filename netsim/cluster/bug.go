@@ -43,17 +43,17 @@ func (c *Code) Bug(name string) (*Bug, bool) {
 	return nil, false
 }
 
-// off returns all rules that are switched off, including that of the seeded bug.
-func (w *World) off() []string {
-	if w.hidden == "" {
+// rulesOff returns all rules that are switched off, including that of the seeded bug.
+func (w *World) rulesOff() []string {
+	if w.bugRule == "" {
 		return w.without
 	}
-	return append(slices.Clip(w.without), w.hidden)
+	return append(slices.Clip(w.without), w.bugRule)
 }
 
 // Departures returns the events, in order, in which the seeded bug changed a machine's
 // behaviour. It needs Options.Twins. The slice is read-only.
-func (w *World) Departures() []netsim.EventID { return w.parted }
+func (w *World) Departures() []netsim.EventID { return w.departures }
 
 // Difference is an event in which a machine would have behaved differently with a rule that is
 // switched off.
@@ -64,17 +64,17 @@ type Difference struct {
 
 // Differences returns the results of Options.Compare, in order of events. The slice is
 // read-only.
-func (w *World) Differences() []Difference { return w.differ }
+func (w *World) Differences() []Difference { return w.differences }
 
-// depart records that a machine differs from its twin for a rule in the current event.
-func (w *World) depart(rule string) {
-	if rule == w.hidden {
-		if n := len(w.parted); n == 0 || w.parted[n-1] != w.event {
-			w.parted = append(w.parted, w.event)
+// recordDifference records that a machine differs from its twin for a rule in the current event.
+func (w *World) recordDifference(rule string) {
+	if rule == w.bugRule {
+		if n := len(w.departures); n == 0 || w.departures[n-1] != w.event {
+			w.departures = append(w.departures, w.event)
 		}
 		return
 	}
-	if d := (Difference{w.event, rule}); !slices.Contains(w.differ[max(0, len(w.differ)-len(w.without)):], d) {
-		w.differ = append(w.differ, d)
+	if d := (Difference{w.event, rule}); !slices.Contains(w.differences[max(0, len(w.differences)-len(w.without)):], d) {
+		w.differences = append(w.differences, d)
 	}
 }

@@ -27,17 +27,17 @@ type checkpoint struct {
 type checkpoints struct {
 	list []checkpoint
 	next raft.Index // index of the next checkpoint; 0 before the first restart
-	// applied counts the entries that services applied one by one.
-	applied uint64
+	// appliedEntries counts the entries that services applied one by one.
+	appliedEntries uint64
 }
 
 const (
 	// checkpointEvery is the number of entries from one checkpoint to the next. A
 	// checkpoint costs as much as some hundred entries, and more with many keys.
 	checkpointEvery = 1024
-	// mostCheckpoints limits the list. Older checkpoints are dropped first, because most servers
+	// maxCheckpoints limits the list. Older checkpoints are dropped first, because most servers
 	// restart with a recent log.
-	mostCheckpoints = 32
+	maxCheckpoints = 32
 )
 
 // keep takes a checkpoint of a server that has just applied more than any other.
@@ -52,7 +52,7 @@ func (p *checkpoints) keep(w *World, s *server, at raft.Index) {
 		return
 	}
 	if state := service.Checkpoint(); state != nil {
-		if len(p.list) == mostCheckpoints {
+		if len(p.list) == maxCheckpoints {
 			p.thin()
 		}
 		p.list = append(p.list, checkpoint{at, state, reported})
@@ -72,13 +72,13 @@ func (p *checkpoints) thin() {
 	p.list = p.list[:n]
 }
 
-// takeOver lets a service that has just started take over the state of the newest checkpoint
+// resumeFromCheckpoint lets a service that has just started take over the state of the newest checkpoint
 // within these entries, which begin at index 1. It returns the entries that are left to
 // apply, at least one.
-func (w *World) takeOver(s *server, entries []raft.Entry) []raft.Entry {
-	w.restarted()
+func (w *World) resumeFromCheckpoint(s *server, entries []raft.Entry) []raft.Entry {
+	w.enableCheckpoints()
 	service, ok := s.kv.(resumer)
-	if !ok || w.compares() {
+	if !ok || w.usesTwins() {
 		return entries
 	}
 	list := w.checkpoints.list
@@ -91,8 +91,8 @@ func (w *World) takeOver(s *server, entries []raft.Entry) []raft.Entry {
 	return entries[list[i-1].at:]
 }
 
-// restarted enables checkpoints. A run without restarts needs none.
-func (w *World) restarted() {
+// enableCheckpoints enables checkpoints. A run without restarts needs none.
+func (w *World) enableCheckpoints() {
 	if w.checkpoints.next == 0 {
 		w.checkpoints.next = 1
 	}

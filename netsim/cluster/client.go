@@ -15,29 +15,29 @@ import (
 
 // client is a client machine with its operations.
 type client struct {
-	id     kv.ClientID
-	node   netsim.NodeID
-	m      kv.Client
-	open   []opened                 // operations outstanding, oldest first
-	queue  []opened                 // operations that have not started
-	ops    uint64                   // number of workload operations so far
-	values string                   // the values of the valuesAtOnce operations before number valued
-	ends   [valuesAtOnce + 1]uint16 // their offsets in values
-	valued uint64
-	done   int
-	last   kv.Result
-	lastOp kv.Op
-	failed string // why the machine was stopped, "" if it was not
+	id          kv.ClientID
+	node        netsim.NodeID
+	m           kv.Client
+	outstanding []operation                // operations outstanding, oldest first
+	queue       []operation                // operations that have not started
+	workloadOps uint64                     // number of workload operations so far
+	values      string                     // the values of the valuesPerBatch operations before number valuesUpTo
+	valueEnds   [valuesPerBatch + 1]uint16 // their offsets in values
+	valuesUpTo  uint64
+	completed   int
+	last        kv.Result
+	lastOp      kv.Op
+	failed      string // why the machine was stopped, "" if it was not
 
-	pausing uint32 // set of the timer keys that were set without a request
+	backoffTimers uint32 // set of the timer keys that were set without a request
 
-	givingUp bool // see giveUp
-	gaveUp   bool // it has given up an operation
-	doneThen int  // value of done when it last gave up
+	givingUp          bool // see giveUp
+	gaveUp            bool // it has given up an operation
+	completedAtGiveUp int  // value of completed when it last gave up
 }
 
-// opened is an outstanding operation.
-type opened struct {
+// operation is an outstanding operation.
+type operation struct {
 	op    kv.Op
 	seq   uint64 // of its last request; 0 before the first
 	since netsim.Time
@@ -46,17 +46,17 @@ type opened struct {
 	timedOut bool // one of its requests had no reply in time
 }
 
-func (o *opened) appendState(b []byte) []byte {
+func (o *operation) appendState(b []byte) []byte {
 	return append((&kv.Command{Op: o.op, Seq: o.seq}).AppendTo(b), byte(o.via), byte(o.chosen))
 }
 
-// requested finds the operation of a request and records its sequence number. The machine does
-// not name the operation. So requested prefers one with the same number, then the oldest equal
+// recordRequest finds the operation of a request and records its sequence number. The machine does
+// not name the operation. So recordRequest prefers one with the same number, then the oldest equal
 // one without a number, then any equal one.
-func (c *client) requested(r *kv.Request) *opened {
-	var found *opened
-	for i := range c.open {
-		o := &c.open[i]
+func (c *client) recordRequest(r *kv.Request) *operation {
+	var found *operation
+	for i := range c.outstanding {
+		o := &c.outstanding[i]
 		if o.seq == r.Seq {
 			return o
 		}
@@ -70,11 +70,11 @@ func (c *client) requested(r *kv.Request) *opened {
 	return found
 }
 
-// finished removes and returns the outstanding operation with a sequence number.
-func (c *client) finished(seq uint64, window int) (o opened, ok bool) {
-	for i := range c.open {
-		if o = c.open[i]; o.seq == seq || window == 1 {
-			c.open = slices.Delete(c.open, i, i+1)
+// takeFinished removes and returns the outstanding operation with a sequence number.
+func (c *client) takeFinished(seq uint64, window int) (o operation, ok bool) {
+	for i := range c.outstanding {
+		if o = c.outstanding[i]; o.seq == seq || window == 1 {
+			c.outstanding = slices.Delete(c.outstanding, i, i+1)
 			return o, true
 		}
 	}
@@ -85,12 +85,12 @@ func (c *client) finished(seq uint64, window int) (o opened, ok bool) {
 func (c *client) clone() (d client, failure string) {
 	d = *c
 	d.queue = slices.Clone(c.queue)
-	d.open = slices.Clone(c.open)
+	d.outstanding = slices.Clone(c.outstanding)
 	if c.failed != "" {
 		return d, ""
 	}
 	d.m = nil
-	return d, try("Clone", func() { d.m = c.m.Clone() })
+	return d, callMachine("Clone", func() { d.m = c.m.Clone() })
 }
 
 // appendState appends all of the client that affects later steps.
@@ -98,15 +98,15 @@ func (c *client) appendState(b []byte) []byte {
 	if c.failed != "" {
 		return binary.AppendUvarint(b, 0)
 	}
-	b = framed(binary.AppendUvarint(b, 1), c.m)
-	b = binary.AppendUvarint(b, c.ops)
+	b = appendFramed(binary.AppendUvarint(b, 1), c.m)
+	b = binary.AppendUvarint(b, c.workloadOps)
 	b = binary.AppendUvarint(b, uint64(len(c.queue)))
 	for i := range c.queue {
 		b = c.queue[i].appendState(b)
 	}
-	b = binary.AppendUvarint(b, uint64(len(c.open)))
-	for i := range c.open {
-		b = c.open[i].appendState(b)
+	b = binary.AppendUvarint(b, uint64(len(c.outstanding)))
+	for i := range c.outstanding {
+		b = c.outstanding[i].appendState(b)
 	}
 	return b
 }
@@ -127,7 +127,7 @@ func (w *World) setClients(n int) {
 	for i := n; i < len(w.clients); i++ {
 		w.clients[i].queue = nil
 	}
-	w.active = n
+	w.activeClients = n
 	w.wakeClients()
 }
 
@@ -135,7 +135,7 @@ func (w *World) startClient(c *client) {
 	defer w.recoverClient(c)
 	c.m = w.code.Client.New()
 	w.stepClient(c, &kv.ClientStart{
-		ID: c.id, Servers: w.serverIDs(), Timing: kv.DefaultClientTiming, Without: w.off(),
+		ID: c.id, Servers: w.serverIDs(), Timing: kv.DefaultClientTiming, Without: w.rulesOff(),
 		Sessions: w.cfg.Sessions > 0, Window: w.window(),
 		Nonce: "1", // an ID has only one client in a run
 	})
@@ -153,52 +153,52 @@ func (w *World) failClient(c *client, format string, args ...any) {
 	})
 	c.failed, c.m, c.queue = text, nil, nil
 	w.sim.Crash(c.node)
-	w.obs.stopped(c.node, text)
-	w.judgeCalm()
+	w.obs.machineStopped(c.node, text)
+	w.updateLiveness()
 }
 
 func (w *World) recoverClient(c *client) {
 	if r := recover(); r != nil {
-		w.failClient(c, "%s", panicked(r))
+		w.failClient(c, "%s", panicText(r))
 	}
 }
 
 // wakeClients starts the next operations of all active clients.
 func (w *World) wakeClients() {
-	for i := range w.clients[:w.active] {
-		w.wake(&w.clients[i])
+	for i := range w.clients[:w.activeClients] {
+		w.wakeClient(&w.clients[i])
 	}
 }
 
 // invoke queues an operation for a client, and starts it if the window has room.
 func (w *World) invoke(c *client, op kv.Op, via raft.ID) {
-	c.queue = append(c.queue, opened{op: op, route: route{via: via}})
-	w.wake(c)
+	c.queue = append(c.queue, operation{op: op, route: route{via: via}})
+	w.wakeClient(c)
 }
 
-// wake calls idle and recovers from a panic of the machine.
-func (w *World) wake(c *client) {
+// wakeClient calls startOperations and recovers from a panic of the machine.
+func (w *World) wakeClient(c *client) {
 	defer w.recoverClient(c)
-	w.idle(c)
+	w.startOperations(c)
 }
 
-// idleRounds bounds how many operations a client may finish within one event.
-const idleRounds = 1000
+// maxOpsPerEvent bounds how many operations a client may finish within one event.
+const maxOpsPerEvent = 1000
 
-// idle starts operations until the client's window is full. The caller must recover from a panic
+// startOperations starts operations until the client's window is full. The caller must recover from a panic
 // of the machine.
-func (w *World) idle(c *client) {
-	for round := 0; len(c.open) < w.window() && c.failed == ""; round++ {
-		if round == idleRounds {
+func (w *World) startOperations(c *client) {
+	for round := 0; len(c.outstanding) < w.window() && c.failed == ""; round++ {
+		if round == maxOpsPerEvent {
 			w.failClient(c, "finishes operations without end within one event")
 			return
 		}
 		queued := len(c.queue) > 0
-		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.active) {
+		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.activeClients) {
 			return
 		}
-		c.open = extendByOne(c.open)
-		o := &c.open[len(c.open)-1]
+		c.outstanding = extendByOne(c.outstanding)
+		o := &c.outstanding[len(c.outstanding)-1]
 		o.op, o.seq, o.since, o.byAction = kv.Op{}, 0, w.sim.Now(), queued
 		if queued {
 			o.op, o.route = c.queue[0].op, c.queue[0].route
@@ -215,35 +215,35 @@ func (w *World) idle(c *client) {
 // nextOp writes the client's next workload operation to op. All values are unique, so the result
 // of a Get identifies the writes.
 func (w *World) nextOp(c *client, op *kv.Op) {
-	c.ops++
-	u := netsim.Draw(w.cfg.Seed, domainWorkload, uint64(c.id), c.ops, 0)
+	c.workloadOps++
+	u := netsim.Draw(w.cfg.Seed, domainWorkload, uint64(c.id), c.workloadOps, 0)
 	op.Kind = kv.Append
 	op.Key = KeyName(int(netsim.Below(netsim.Mix(u, 1), uint64(max(w.load.Keys, 1)))))
 	if w.load.Workload == script.Mixed {
 		op.Kind = kv.Get + kv.Kind(netsim.Below(netsim.Mix(u, 2), 3))
 	}
 	if op.Kind != kv.Get {
-		if c.ops >= c.valued {
+		if c.workloadOps >= c.valuesUpTo {
 			c.makeValues()
 		}
-		k := valuesAtOnce - (c.valued - c.ops)
-		op.Value = c.values[c.ends[k]:c.ends[k+1]]
+		k := valuesPerBatch - (c.valuesUpTo - c.workloadOps)
+		op.Value = c.values[c.valueEnds[k]:c.valueEnds[k+1]]
 	}
 }
 
-// valuesAtOnce is the number of values that share one allocation.
-const valuesAtOnce = 64
+// valuesPerBatch is the number of values that share one allocation.
+const valuesPerBatch = 64
 
 // makeValues makes the values of the client's operations from this one on.
 func (c *client) makeValues() {
-	c.valued = c.ops + valuesAtOnce
-	b := make([]byte, 0, valuesAtOnce*16)
-	for i := range uint64(valuesAtOnce) {
+	c.valuesUpTo = c.workloadOps + valuesPerBatch
+	b := make([]byte, 0, valuesPerBatch*16)
+	for i := range uint64(valuesPerBatch) {
 		b = strconv.AppendUint(b, uint64(c.id), 10)
 		b = append(b, '.')
-		b = strconv.AppendUint(b, c.ops+i, 10)
+		b = strconv.AppendUint(b, c.workloadOps+i, 10)
 		b = append(b, ' ')
-		c.ends[i+1] = uint16(len(b))
+		c.valueEnds[i+1] = uint16(len(b))
 	}
 	c.values = string(b)
 }
@@ -269,14 +269,14 @@ func (w *World) runClient(c *client, ev kv.ClientEvent) {
 func (w *World) driveClient(c *client, ev kv.ClientEvent) {
 	if c.failed == "" {
 		w.stepClient(c, ev)
-		w.idle(c)
+		w.startOperations(c)
 	}
 }
 
 func (w *World) stepClient(c *client, ev kv.ClientEvent) {
-	out := &w.cout
+	out := &w.clientOut
 	out.Reset()
-	if w.compares() {
+	if w.usesTwins() {
 		w.stepClientTwin(c, ev, out)
 	} else if w.code.Playback != nil {
 		w.stepClientPlayer(c, ev)
@@ -284,7 +284,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		c.m.Step(ev, out)
 	}
 	fired, _ := ev.(*kv.ClientTimerFired)
-	timeout := fired != nil && c.pausing>>fired.Key&1 == 0
+	timeout := fired != nil && c.backoffTimers>>fired.Key&1 == 0
 	for i := range out.Timers {
 		switch t := &out.Timers[i]; {
 		case t.Key < 0 || t.Key > w.window() || !t.Cancel && (t.Min < 0 || t.Max < t.Min || t.Max < minTimer):
@@ -294,8 +294,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 			w.sim.CancelTimer(c.node, t.Key)
 		default:
 			w.sim.SetTimer(c.node, t.Key, netsim.Range{Min: t.Min, Max: t.Max}, w.event)
-			if c.pausing &^= 1 << t.Key; len(out.Sends) == 0 {
-				c.pausing |= 1 << t.Key
+			if c.backoffTimers &^= 1 << t.Key; len(out.Sends) == 0 {
+				c.backoffTimers |= 1 << t.Key
 			}
 		}
 	}
@@ -305,7 +305,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
 			continue // a request without a valid receiver is lost
 		}
-		if o := c.requested(snd.Req); o != nil {
+		if o := c.recordRequest(snd.Req); o != nil {
 			if o.timedOut = o.timedOut || timeout; o.via != raft.None && !o.redirect(snd) {
 				withheld = true
 				continue
@@ -316,7 +316,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		w.sim.Send(c.node, serverNode(snd.To), snd.Req, digestRequest(snd.Req), w.event)
 	}
 	for i := 0; i < len(out.Done) && c.failed == ""; i++ {
-		w.finish(c, &out.Done[i])
+		w.finishOperation(c, &out.Done[i])
 	}
 	if withheld {
 		w.giveUp(c, nil)
@@ -335,33 +335,35 @@ func (w *World) refuseClientTimer(c *client, t *kv.ClientTimer) {
 		t.Min, t.Max, minTimer)
 }
 
-func (w *World) finish(c *client, r *kv.Result) {
-	o, ok := c.finished(r.Seq, w.window())
+func (w *World) finishOperation(c *client, r *kv.Result) {
+	o, ok := c.takeFinished(r.Seq, w.window())
 	if !ok {
 		w.failClient(c, "finishes an operation that is not outstanding")
 		return
 	}
 	if o.givenUp {
-		c.gaveUp, c.doneThen = true, c.done
+		c.gaveUp, c.completedAtGiveUp = true, c.completed
 		w.judge.Abandoned(c.id, o.sent)
 		return
 	}
-	c.done++
+	c.completed++
 	c.last = *r
 	c.lastOp = o.op
 	w.judge.Returned(c.id, r)
 	w.obs.returned(c, &o, r)
 }
 
-// knows reports whether a client exists. A foreign machine may name any ID, even one that
+// hasClient reports whether a client exists. A foreign machine may name any ID, even one that
 // overflows a 32-bit int.
-func (w *World) knows(id kv.ClientID) bool { return id >= 1 && uint64(id) <= uint64(len(w.clients)) }
+func (w *World) hasClient(id kv.ClientID) bool {
+	return id >= 1 && uint64(id) <= uint64(len(w.clients))
+}
 
 // Busy reports whether a client has an operation outstanding or waiting.
 func (w *World) Busy(id kv.ClientID) bool {
-	if !w.knows(id) {
+	if !w.hasClient(id) {
 		return false
 	}
 	c := &w.clients[id-1]
-	return len(c.open) > 0 || len(c.queue) > 0
+	return len(c.outstanding) > 0 || len(c.queue) > 0
 }

@@ -20,7 +20,7 @@ func planDo(w *World, a script.Do) (effect, error) {
 		return nil, fmt.Errorf("%s was stopped: %s", c.id, c.failed)
 	}
 	return func() string {
-		busy := len(c.open) >= w.window()
+		busy := len(c.outstanding) >= w.window()
 		w.invoke(c, a.Op, a.Via)
 		if busy {
 			return fmt.Sprintf("C%d will %s when it is free", a.Client, narration.OpText(a.Op))
@@ -42,8 +42,8 @@ func planFire(w *World, a script.Fire) (effect, error) {
 				n++
 				value := a.Token(i)
 				if value == "" {
-					w.fired++
-					value = strconv.FormatUint(w.fired, 10) + " "
+					w.firedAppends++
+					value = strconv.FormatUint(w.firedAppends, 10) + " "
 				}
 				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: value}, raft.None)
 			}
@@ -81,8 +81,8 @@ func planExpire(w *World, a script.Expire) (effect, error) {
 	return func() string {
 		leader := w.leader()
 		cmd := kv.Command{Client: a.Client, Op: kv.Op{Kind: kv.Expire}, Session: session}
-		w.asked++
-		w.runRaft(leader, &raft.Propose{Proposals: []raft.Proposal{{Handle: expireHandle + w.asked, Data: cmd.AppendTo(nil)}}})
+		w.operatorRequests++
+		w.runRaft(leader, &raft.Propose{Proposals: []raft.Proposal{{Handle: expireHandle + w.operatorRequests, Data: cmd.AppendTo(nil)}}})
 		return fmt.Sprintf("%s is asked to propose that session %d, of C%d, ends", name(leader.id), session, a.Client)
 	}, err
 }
@@ -101,7 +101,7 @@ func sessionToEnd(w *World, id kv.ClientID) (raft.Index, error) {
 		return 0, fmt.Errorf("%s, which leads, is paused: resume it first", leader.id)
 	}
 	var st kv.ServerStatus
-	if broken := try("Inspect", func() { leader.kv.Inspect(&st) }); broken != "" {
+	if broken := callMachine("Inspect", func() { leader.kv.Inspect(&st) }); broken != "" {
 		return 0, fmt.Errorf("%s does not say which sessions it has: %s", leader.id, broken)
 	}
 	newest := raft.Index(0)

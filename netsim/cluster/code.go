@@ -29,15 +29,15 @@ type Code struct {
 	Playback *Playback
 }
 
-// asked lists the features that a World uses. A rule for any other feature has no effect in a
+// usedFeatures lists the features that a World uses. A rule for any other feature has no effect in a
 // World.
-var asked = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks, raft.NeedsBandwidth}
+var usedFeatures = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsSessions, raft.NeedsLimits, raft.NeedsSlowDisks, raft.NeedsBandwidth}
 
-// offered yields the rules that can have an effect in a World.
-func (c *Code) offered(yield func(*raft.Rule) bool) {
+// offeredRules yields the rules that can have an effect in a World.
+func (c *Code) offeredRules(yield func(*raft.Rule) bool) {
 	for _, rules := range [...][]raft.Rule{c.Raft.Rules, c.Server.Rules, c.Client.Rules} {
 		for i := range rules {
-			if need := rules[i].Needs; (need == "" || slices.Contains(asked, need)) && !yield(&rules[i]) {
+			if need := rules[i].Needs; (need == "" || slices.Contains(usedFeatures, need)) && !yield(&rules[i]) {
 				return
 			}
 		}
@@ -48,22 +48,22 @@ func (c *Code) offered(yield func(*raft.Rule) bool) {
 // order of their tables. The caller owns the slice.
 func (c *Code) Rules() []raft.Rule {
 	var all []raft.Rule
-	for r := range c.offered {
+	for r := range c.offeredRules {
 		all = append(all, *r)
 	}
 	return all
 }
 
-// costs reports whether log repairs may be slow: a rule of kind Cost is off, or the Raft
+// allowsSlowRepair reports whether log repairs may be slow: a rule of kind Cost is off, or the Raft
 // declares none.
-func (c *Code) costs(off []string) bool {
+func (c *Code) allowsSlowRepair(off []string) bool {
 	if !slices.ContainsFunc(c.Raft.Rules, func(r raft.Rule) bool { return r.Kind == raft.Cost }) {
 		return true
 	}
 	if len(off) == 0 {
 		return false
 	}
-	for r := range c.offered {
+	for r := range c.offeredRules {
 		if r.Kind == raft.Cost && slices.Contains(off, r.Name) {
 			return true
 		}
@@ -74,7 +74,7 @@ func (c *Code) costs(off []string) bool {
 // RuleNames lists the names of Rules. The slice is the caller's.
 func (c *Code) RuleNames() []string {
 	names := make([]string, 0, len(c.Raft.Rules)+len(c.Server.Rules)+len(c.Client.Rules))
-	for r := range c.offered {
+	for r := range c.offeredRules {
 		names = append(names, r.Name)
 	}
 	return names

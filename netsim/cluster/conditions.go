@@ -32,9 +32,9 @@ type Trigger struct {
 	cause netsim.EventID // the event after which the fact held
 }
 
-// commentary is the state of the verbs note, ask, expect and when. Clones share the lists, so
+// scriptState is the state of the verbs note, ask, expect and when. Clones share the lists, so
 // their elements never change.
-type commentary struct {
+type scriptState struct {
 	stops        []Stop
 	expectations []Expectation
 	armed        []Trigger // the fact has not held yet
@@ -43,15 +43,15 @@ type commentary struct {
 	cause        netsim.EventID // of the current action if a "when" triggered it, else 0
 }
 
-func (c *commentary) clone() commentary {
-	return commentary{
+func (c *scriptState) clone() scriptState {
+	return scriptState{
 		stops: slices.Clip(c.stops), expectations: slices.Clip(c.expectations),
 		armed: slices.Clip(c.armed), ready: slices.Clip(c.ready), triggered: slices.Clip(c.triggered),
 	}
 }
 
 // appendState appends each "when" that has yet to perform its action.
-func (c *commentary) appendState(b []byte) []byte {
+func (c *scriptState) appendState(b []byte) []byte {
 	for i := range c.ready {
 		b = fmt.Appendln(b, c.ready[i].When.Action)
 	}
@@ -61,15 +61,15 @@ func (c *commentary) appendState(b []byte) []byte {
 	return b
 }
 
-// watching reports whether a "when" has yet to perform its action.
-func (c *commentary) watching() bool { return len(c.armed)+len(c.ready) > 0 }
+// hasPendingTrigger reports whether a "when" has yet to perform its action.
+func (c *scriptState) hasPendingTrigger() bool { return len(c.armed)+len(c.ready) > 0 }
 
 // Expectations returns the result of each "expect" so far. The slice is read-only.
-func (w *World) Expectations() []Expectation { return slices.Clip(w.commentary.expectations) }
+func (w *World) Expectations() []Expectation { return slices.Clip(w.scriptState.expectations) }
 
 // Waiting returns each "when" that is armed and has not performed its action.
 func (w *World) Waiting() (list []script.When) {
-	for _, t := range slices.Concat(w.commentary.ready, w.commentary.armed) {
+	for _, t := range slices.Concat(w.scriptState.ready, w.scriptState.armed) {
 		list = append(list, t.When)
 	}
 	return list
@@ -78,44 +78,44 @@ func (w *World) Waiting() (list []script.When) {
 // Triggers returns each "when" so far: the triggered ones in the order of their actions, then
 // the waiting ones.
 func (w *World) Triggers() []Trigger {
-	return slices.Concat(w.commentary.triggered, w.commentary.ready, w.commentary.armed)
+	return slices.Concat(w.scriptState.triggered, w.scriptState.ready, w.scriptState.armed)
 }
 
 // Triggering reports whether the next event is the action of a "when". The clock stands still
 // until then.
-func (w *World) Triggering() bool { return len(w.commentary.ready) > 0 && !w.spent }
+func (w *World) Triggering() bool { return len(w.scriptState.ready) > 0 && !w.outOfMemory }
 
 func planExpect(w *World, a script.Expect) (effect, error) {
 	return func() string {
 		ok, actual := w.Holds(a.Fact)
-		w.commentary.expectations = append(w.commentary.expectations, Expectation{w.event, w.Now(), a.Fact, ok, actual})
+		w.scriptState.expectations = append(w.scriptState.expectations, Expectation{w.event, w.Now(), a.Fact, ok, actual})
 		if !ok {
 			return fmt.Sprintf("Expected `%v`, but %s", a.Fact, actual)
 		}
-		w.obs.silent()
+		w.obs.omitNarration()
 		return "As expected, " + actual
 	}, nil
 }
 
 func planWhen(w *World, a script.When) (effect, error) {
 	return func() string {
-		c, t := &w.commentary, Trigger{When: a, Since: w.Now(), cause: w.event}
-		if w.holds(&a.Fact) {
+		c, t := &w.scriptState, Trigger{When: a, Since: w.Now(), cause: w.event}
+		if w.factHolds(&a.Fact) {
 			c.ready = append(c.ready, t)
 		} else {
 			c.armed = append(c.armed, t)
 		}
-		w.obs.silent()
+		w.obs.omitNarration()
 		return fmt.Sprintf("The action waits for `%v`", a.Fact)
 	}, nil
 }
 
-// watch finds the facts that hold after an event. Their actions follow in the order of arming,
+// checkTriggers finds the facts that hold after an event. Their actions follow in the order of arming,
 // even if one of them undoes the fact of another.
-func (w *World) watch() {
-	c := &w.commentary
+func (w *World) checkTriggers() {
+	c := &w.scriptState
 	first := 0
-	for first < len(c.armed) && !w.holds(&c.armed[first].When.Fact) {
+	for first < len(c.armed) && !w.factHolds(&c.armed[first].When.Fact) {
 		first++
 	}
 	if first == len(c.armed) {
@@ -123,7 +123,7 @@ func (w *World) watch() {
 	}
 	left := slices.Clone(c.armed[:first])
 	for _, t := range c.armed[first:] {
-		if t.cause = w.event; w.holds(&t.When.Fact) {
+		if t.cause = w.event; w.factHolds(&t.When.Fact) {
 			c.ready = append(c.ready, t)
 		} else {
 			left = append(left, t)
@@ -132,14 +132,14 @@ func (w *World) watch() {
 	c.armed = left
 }
 
-// trigger performs the next triggered action. A refusal is an event too, so that Triggering
+// runTrigger performs the next triggered action. A refusal is an event too, so that Triggering
 // always announces one.
-func (w *World) trigger() {
-	c := &w.commentary
+func (w *World) runTrigger() {
+	c := &w.scriptState
 	t := c.ready[0]
 	c.ready, c.cause = c.ready[1:], t.cause
 	if _, t.Err = w.Act(t.When.Action); t.Err != nil {
-		w.count(w.Now(), KindAction, 0, 0, 0)
+		w.beginEvent(w.Now(), KindAction, 0, 0, 0)
 		w.obs.acting(t.When)
 		w.obs.acted(fmt.Sprintf("`%v` is skipped: %v", script.Concealed(t.When.Action), t.Err), false)
 		w.obs.judged()

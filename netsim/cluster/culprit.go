@@ -11,8 +11,8 @@ import (
 // module is the path of the module that this package belongs to. A copy may have another.
 var module = strings.TrimSuffix(reflect.TypeFor[World]().PkgPath(), "/netsim/cluster")
 
-// ofWorld is the beginning of the names of World's methods.
-var ofWorld = module + "/netsim/cluster.(*World)"
+// worldMethodPrefix is the beginning of the names of World's methods.
+var worldMethodPrefix = module + "/netsim/cluster.(*World)"
 
 // OfMachine reports whether a function, given by its runtime name, may belong to a machine.
 // Functions of the standard library, the contracts, the world and the test harness do not.
@@ -42,15 +42,15 @@ func Place(function, file string, line int) string {
 	return fmt.Sprintf("%s:%d, in %s", filepath.Base(file), line, name)
 }
 
-// panicked describes a machine's panic and its position. Call it from the function that
+// panicText describes a machine's panic and its position. Call it from the function that
 // recovers, while the stack is still that of the panic.
-func panicked(with any) string {
+func panicText(with any) string {
 	text := fmt.Sprintf("panic: %v", with)
 	var pcs [64]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs[:])])
 	for inside := false; ; {
 		f, more := frames.Next()
-		if inside && strings.HasPrefix(f.Function, ofWorld) {
+		if inside && strings.HasPrefix(f.Function, worldMethodPrefix) {
 			return text // the panic is not in a machine
 		}
 		if inside && OfMachine(f.Function) {

@@ -51,10 +51,10 @@ func (w *World) digestToSend(m raft.Message) uint64 {
 	if !ok {
 		return w.digestMessage(m)
 	}
-	if a != w.said {
-		w.said, w.saidHash = a, digestAppend(a)
+	if a != w.lastAppend {
+		w.lastAppend, w.lastAppendDigest = a, digestAppend(a)
 	}
-	return w.saidHash
+	return w.lastAppendDigest
 }
 
 func digestAppend(m *raft.AppendEntries) uint64 {

@@ -24,14 +24,14 @@ const (
 
 // director steers a copy of a run with ordinary actions.
 type director struct {
-	session *Session
-	attempt int
-	budget  *int // events left for all attempts
-	failed  bool // an action was refused
-	steps   []script.Step
-	told    []string // sentences for the next note
-	reason  string
-	votes   []Vote
+	session  *Session
+	attempt  int
+	budget   *int // events left for all attempts
+	failed   bool // an action was refused
+	steps    []script.Step
+	nextNote []string // sentences for the next note
+	reason   string
+	votes    []Vote
 	// stayDown lists the servers that must not restart.
 	stayDown []raft.ID
 }
@@ -41,7 +41,7 @@ func (s *Session) direct(faults []script.Step, play func(*director) bool) *direc
 	budget := searchEvents
 	for attempt := 0; attempt < attempts && budget > 0; attempt++ {
 		d := &director{session: s.Checkpoint(), attempt: attempt, budget: &budget}
-		if d.session.ahead = faults; play(d) && !d.failed {
+		if d.session.pendingSteps = faults; play(d) && !d.failed {
 			return d
 		}
 	}
@@ -51,7 +51,7 @@ func (s *Session) direct(faults []script.Step, play func(*director) bool) *direc
 // replays reports whether the steps, as the plan of a scenario, give the same run.
 func (d *director) replays(from *Session, faults []script.Step) bool {
 	s := from.Checkpoint()
-	s.ahead, _ = Plan(d.steps, faults)
+	s.pendingSteps, _ = Plan(d.steps, faults)
 	for s.Events() < d.session.Events() && s.Step() {
 	}
 	return s.Digest() == d.session.Digest()
@@ -72,19 +72,19 @@ func (d *director) do(format string, args ...any) {
 	}
 }
 
-func (d *director) tell(format string, args ...any) {
-	d.told = append(d.told, fmt.Sprintf(format, args...))
+func (d *director) addToNote(format string, args ...any) {
+	d.nextNote = append(d.nextNote, fmt.Sprintf(format, args...))
 }
 
 // note adds a caption, which begins with the sentences that were told since the last one.
 func (d *director) note(format string, args ...any) {
-	d.tell(format, args...)
-	d.act(script.Note{Text: strings.Join(d.told, " ")})
-	d.told = nil
+	d.addToNote(format, args...)
+	d.act(script.Note{Text: strings.Join(d.nextNote, " ")})
+	d.nextNote = nil
 }
 
-// until runs until a condition holds, for a limited time, and reports whether it holds.
-func (d *director) until(limit time.Duration, holds func() bool) bool {
+// runUntil runs until a condition holds, for a limited time, and reports whether it holds.
+func (d *director) runUntil(limit time.Duration, holds func() bool) bool {
 	for end := d.session.Now().Add(limit); !holds(); *d.budget-- {
 		if d.failed || *d.budget <= 0 {
 			return false
@@ -102,7 +102,7 @@ func (d *director) roundTrip() time.Duration {
 	return 2 * (d.session.sim.MaxLatency() + d.session.sim.MaxDisk())
 }
 
-func (d *director) those(meets func(*server) bool) []raft.ID {
+func (d *director) serversThat(meets func(*server) bool) []raft.ID {
 	return slices.DeleteFunc(d.session.serverIDs(), func(id raft.ID) bool { return !meets(d.session.serverByID(id)) })
 }
 
@@ -115,26 +115,26 @@ func joinIDs(ids []raft.ID, separator string) string {
 	return strings.Join(words, separator)
 }
 
-// affect applies a verb to the servers that meet a condition. one and many are formats for their names.
-func (d *director) affect(verb, one, many string, meets func(*server) bool) {
-	if ids := d.those(meets); len(ids) > 0 {
+// applyVerb applies a verb to the servers that meet a condition. one and many are formats for their names.
+func (d *director) applyVerb(verb, one, many string, meets func(*server) bool) {
+	if ids := d.serversThat(meets); len(ids) > 0 {
 		d.do("%s %s", verb, joinIDs(ids, " "))
-		d.tell(byCount(len(ids), one, many), names(ids))
+		d.addToNote(byCount(len(ids), one, many), names(ids))
 	}
 }
 
 func (d *director) restartDown() {
-	d.affect("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up && !slices.Contains(d.stayDown, s.id) })
+	d.applyVerb("restart", "%s restarts.", "%s restart.", func(s *server) bool { return !s.up && !slices.Contains(d.stayDown, s.id) })
 }
 
 func (d *director) ballot(id raft.ID) proof.Ballot {
-	return d.session.proofs().BallotWithout(id, d.stayDown)
+	return d.session.proofCluster().BallotWithout(id, d.stayDown)
 }
 
 func (d *director) healLinks() {
 	if len(d.session.Cuts()) > 0 {
 		d.do("heal")
-		d.tell("The network heals.")
+		d.addToNote("The network heals.")
 	}
 }
 
@@ -142,12 +142,12 @@ func (d *director) healLinks() {
 func (d *director) cutLinks() {
 	if len(d.session.serverIDs()) > 1 {
 		d.do("partition %s", joinIDs(d.session.serverIDs(), " | "))
-		d.tell("The links between the servers fail.")
+		d.addToNote("The links between the servers fail.")
 	}
 }
 
 func (d *director) unsaved(s *server) bool {
-	return d.session.presentLog(s).End() != d.session.durableLog(s).End()
+	return d.session.currentLog(s).End() != d.session.durableLog(s).End()
 }
 
 // prepare brings the cluster to a state in which all servers are up and answer vote requests.
@@ -155,40 +155,40 @@ func (d *director) prepare(candidate *server) bool {
 	if n := d.session.sim.Network(); n.Loss > 0 || n.Reorder > 0 {
 		d.do("loss 0%%")
 		d.do("reorder 0%%")
-		d.tell("Random loss and delay end.")
+		d.addToNote("Random loss and delay end.")
 	}
 	if fast := d.session.cfg.Timing.ElectionMin / 20; d.attempt >= isolatingFrom && d.roundTrip() > 10*fast {
 		d.do("latency %v", fast)
 		d.do("disk %v", fast/10)
-		d.tell("Links and disks become fast.")
+		d.addToNote("Links and disks become fast.")
 	}
-	if d.attempt >= isolatingFrom && slices.ContainsFunc(d.session.servers, func(s server) bool { return !s.away && d.session.sim.Clock(s.node) != 0 }) {
+	if d.attempt >= isolatingFrom && slices.ContainsFunc(d.session.servers, func(s server) bool { return !s.offNetwork && d.session.sim.Clock(s.node) != 0 }) {
 		d.do("clock all 0%%")
-		d.tell("All clocks run at normal speed.")
+		d.addToNote("All clocks run at normal speed.")
 	}
-	d.affect("free", "The disk of %s has room again.", "The disks of %s have room again.", func(s *server) bool { return d.session.sim.Full(s.node) })
+	d.applyVerb("free", "The disk of %s has room again.", "The disks of %s have room again.", func(s *server) bool { return d.session.sim.Full(s.node) })
 	if d.attempt >= isolatingFrom {
 		d.cutLinks()
 	}
 	stops := func(s *server) bool { return s.leading() || d.session.sim.Paused(s.node) }
-	if end := d.session.presentLog(candidate).End(); stops(candidate) {
-		d.until(d.session.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.session.durableLog(candidate).Has(end) })
+	if end := d.session.currentLog(candidate).End(); stops(candidate) {
+		d.runUntil(d.session.cfg.Timing.Heartbeat+d.roundTrip(), func() bool { return d.session.durableLog(candidate).Has(end) })
 	}
-	d.affect("crash", "%s crashes.", "%s crash.", stops)
+	d.applyVerb("crash", "%s crashes.", "%s crash.", stops)
 	d.restartDown()
-	ready := func() bool { return len(d.those(func(s *server) bool { return s.up && s.status.Sticky })) == 0 }
+	ready := func() bool { return len(d.serversThat(func(s *server) bool { return s.up && s.status.Sticky })) == 0 }
 	if !ready() {
-		d.tell("After the minimum election timeout, the servers answer vote requests.")
+		d.addToNote("After the minimum election timeout, the servers answer vote requests.")
 	}
-	ok := d.until(2*d.session.cfg.Timing.ElectionMin, ready)
-	d.until(time.Duration(max(d.attempt-isolatingFrom, 0)%forcingFrom)*d.roundTrip(), func() bool { return false })
+	ok := d.runUntil(2*d.session.cfg.Timing.ElectionMin, ready)
+	d.runUntil(time.Duration(max(d.attempt-isolatingFrom, 0)%forcingFrom)*d.roundTrip(), func() bool { return false })
 	return ok
 }
 
 // elect makes a server win an election with its present log.
 func (d *director) elect(id raft.ID) bool {
 	s := d.session.serverByID(id)
-	end, b := d.session.presentLog(s).End(), d.ballot(id)
+	end, b := d.session.currentLog(s).End(), d.ballot(id)
 	if len(d.stayDown) > 0 && !b.Wins {
 		return false
 	}
@@ -200,17 +200,17 @@ func (d *director) elect(id raft.ID) bool {
 	if !d.prepare(s) || s.leading() {
 		return false
 	}
-	others := d.those(func(o *server) bool { return o != s })
-	if voters := slices.DeleteFunc(b.Granted, func(id raft.ID) bool { return !d.session.has(id) }); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
+	others := d.serversThat(func(o *server) bool { return o != s })
+	if voters := slices.DeleteFunc(b.Granted, func(id raft.ID) bool { return !d.session.hasServer(id) }); d.attempt >= votersOnlyFrom && len(voters) <= len(others) {
 		d.do("partition %s", joinIDs(voters, " "))
-		d.tell("The links between %s work again.", names(voters))
+		d.addToNote("The links between %s work again.", names(voters))
 	} else {
 		d.healLinks()
 	}
 	slows := d.attempt >= forcingFrom && len(others) > 0
 	if slows {
 		d.do("clock %s %v", joinIDs(others, " "), netsim.MinDrift)
-		d.tell("The other timers are slow.")
+		d.addToNote("The other timers are slow.")
 	}
 	d.note("%s times out and asks for votes.", name(id))
 	if !d.campaign(s, end) {
@@ -225,62 +225,62 @@ func (d *director) elect(id raft.ID) bool {
 
 // campaign lets a server time out until it leads. It fails if the end of its log changes before.
 func (d *director) campaign(s *server, end proof.Position) bool {
-	same := d.session.presentLog(s).End() == end
+	same := d.session.currentLog(s).End() == end
 	for try := 0; try < 3 && same && d.session.leader() == nil; try++ { // the first may only teach it the term
 		if try == 1 {
-			d.tell("One timeout was not enough.")
+			d.addToNote("One timeout was not enough.")
 		}
 		d.do("timeout %v", s.id)
-		d.until(2*d.roundTrip(), func() bool {
-			same = same && (s.leading() || d.session.presentLog(s).End() == end)
+		d.runUntil(2*d.roundTrip(), func() bool {
+			same = same && (s.leading() || d.session.currentLog(s).End() == end)
 			return d.session.leader() != nil
 		})
 	}
 	return same && s.leading()
 }
 
-// write makes a leader store an entry of its own term, unless it has one.
-func (d *director) write(s *server) bool {
-	if d.session.presentLog(s).End().Term != s.status.Term {
-		client := 1 + slices.IndexFunc(d.session.clients[:d.session.active], func(c client) bool { return !d.session.Busy(c.id) && !d.session.sim.IsCut(c.node, s.node) })
+// storeOwnEntry makes a leader store an entry of its own term, unless it has one.
+func (d *director) storeOwnEntry(s *server) bool {
+	if d.session.currentLog(s).End().Term != s.status.Term {
+		client := 1 + slices.IndexFunc(d.session.clients[:d.session.activeClients], func(c client) bool { return !d.session.Busy(c.id) && !d.session.sim.IsCut(c.node, s.node) })
 		if client == 0 {
-			client = d.session.active + 1
+			client = d.session.activeClients + 1
 			d.do("clients %d", client)
 		}
 		d.do("put c%d y new via %v", client, s.id)
-		d.tell("C%d sends a command to %s.", client, name(s.id))
+		d.addToNote("C%d sends a command to %s.", client, name(s.id))
 	}
-	return d.until(4*d.roundTrip(), func() bool { return d.session.durableLog(s).End().Term == s.status.Term })
+	return d.runUntil(4*d.roundTrip(), func() bool { return d.session.durableLog(s).End().Term == s.status.Term })
 }
 
 // rivals returns the servers that can win without an entry.
 func (d *director) rivals(e proof.Position) []raft.ID {
-	return d.those(func(s *server) bool { return !d.session.presentLog(s).Has(e) && d.ballot(s.id).Wins })
+	return d.serversThat(func(s *server) bool { return !d.session.currentLog(s).Has(e) && d.ballot(s.id).Wins })
 }
 
 // makeRival tries to change the logs so that a server can win without an entry.
 func (d *director) makeRival(e proof.Position) {
-	stale := d.those(func(s *server) bool { return s.leading() && !d.session.presentLog(s).Has(e) })
+	stale := d.serversThat(func(s *server) bool { return s.leading() && !d.session.currentLog(s).Has(e) })
 	switch way := d.attempt % 3; {
 	case way == 2:
-		d.tell("The messages in flight arrive.")
-		d.until(d.roundTrip(), func() bool { return len(d.rivals(e)) > 0 })
+		d.addToNote("The messages in flight arrive.")
+		d.runUntil(d.roundTrip(), func() bool { return len(d.rivals(e)) > 0 })
 	case way == 1 && len(stale) > 0:
 		d.cutLinks()
-		d.tell("%s still acts as leader.", name(stale[0]))
-		d.write(d.session.serverByID(stale[0]))
+		d.addToNote("%s still acts as leader.", name(stale[0]))
+		d.storeOwnEntry(d.session.serverByID(stale[0]))
 	default:
-		d.affect("crash", "%s crashes before its log is saved.", "%s crash before their logs are saved.", d.unsaved)
+		d.applyVerb("crash", "%s crashes before its log is saved.", "%s crash before their logs are saved.", d.unsaved)
 	}
 }
 
-// lose lets a server without an entry lead, and remove it from all logs.
-func (d *director) lose(e proof.Position) bool {
-	holders := d.session.proofs().Holders(e)
+// loseEntry lets a server without an entry lead, and remove it from all logs.
+func (d *director) loseEntry(e proof.Position) bool {
+	holders := d.session.proofCluster().Holders(e)
 	d.note("%s %s %v.", names(holders), byCount(len(holders), "has", "have"), e)
-	if s := d.session.leader(); s != nil && d.attempt == 0 && !d.session.presentLog(s).Has(e) {
-		d.tell("%s leads term %d without the entry.", name(s.id), s.status.Term)
-		d.reason = d.told[0] + " A leader overwrites entries that conflict with its log (§5.3)."
+	if s := d.session.leader(); s != nil && d.attempt == 0 && !d.session.currentLog(s).Has(e) {
+		d.addToNote("%s leads term %d without the entry.", name(s.id), s.status.Term)
+		d.reason = d.nextNote[0] + " A leader overwrites entries that conflict with its log (§5.3)."
 		d.restartDown()
 		d.healLinks()
 		d.note("%s sends AppendEntries.", name(s.id))
@@ -294,8 +294,8 @@ func (d *director) lose(e proof.Position) bool {
 		return false
 	}
 	s := d.session.serverByID(rivals[d.attempt/3%len(rivals)])
-	d.tell("%s lacks the entry.", name(s.id))
-	d.reason = strings.Join(d.told, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
+	d.addToNote("%s lacks the entry.", name(s.id))
+	d.reason = strings.Join(d.nextNote, " ") + " It can win an election, and a leader overwrites entries that conflict with its log (§5.3)."
 	return d.elect(s.id) && d.overwrite(s, e)
 }
 
@@ -305,13 +305,13 @@ func (d *director) overwrite(s *server, e proof.Position) bool {
 	term := s.status.Term
 	mayRestart := func(id raft.ID) bool { return !slices.Contains(d.stayDown, id) }
 	lost := func() bool {
-		return d.session.presentLog(s).TermAt(s.status.Commit) == term && !slices.ContainsFunc(d.session.proofs().Holders(e), mayRestart)
+		return d.session.currentLog(s).TermAt(s.status.Commit) == term && !slices.ContainsFunc(d.session.proofCluster().Holders(e), mayRestart)
 	}
-	if !d.write(s) || !d.until(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
+	if !d.storeOwnEntry(s) || !d.runUntil(20*(d.session.cfg.Timing.Heartbeat+d.roundTrip()), func() bool { return !s.leading() || lost() }) || !lost() {
 		return false
 	}
-	d.tell("%s has replicated its log and committed it up to index %d.", name(s.id), s.status.Commit)
-	if len(d.session.proofs().Holders(e)) > 0 {
+	d.addToNote("%s has replicated its log and committed it up to index %d.", name(s.id), s.status.Commit)
+	if len(d.session.proofCluster().Holders(e)) > 0 {
 		d.note("No running server has %v, and no later leader can have it.", e)
 	} else {
 		d.note("No server has %v any more.", e)

@@ -32,8 +32,8 @@ func (d *disk) entry(i raft.Index) *raft.Entry {
 	return d.log.at(int(i - d.base() - 1))
 }
 
-// store carries out a validated save. The shelf provides the memory for the entries.
-func (d *disk) store(sh *shelf, sv *raft.Save) {
+// store carries out a validated save. The pool provides the memory for the entries.
+func (d *disk) store(pool *chunkPool, sv *raft.Save) {
 	d.state = sv.State
 	if snap := sv.Snapshot; snap != nil {
 		rest := diskLog{base: snap.Index}
@@ -41,13 +41,13 @@ func (d *disk) store(sh *shelf, sv *raft.Save) {
 			rest = d.log.from(int(snap.Index - base))
 		}
 		d.snapshot, d.log = snap, rest
-		sh.forget(snap.Index)
+		pool.dropUpTo(snap.Index)
 	}
 	if sv.From == 0 {
 		return
 	}
 	d.log.truncate(int(sv.From - d.base() - 1))
-	d.log.append(sh, sv.Entries)
+	d.log.append(pool, sv.Entries)
 }
 
 // store carries out a save and adds it to the digest. It omits the entries' data, which the
@@ -62,20 +62,20 @@ func (w *World) store(s *server, sv *raft.Save) {
 	}
 	w.digest = netsim.Fold(h, uint64(sv.From)<<8^uint64(s.id))
 	w.obs.storing(s, sv)
-	s.disk.store(w.shelf, sv)
+	s.disk.store(w.chunkPool, sv)
 }
 
-// chunkOf returns the chunk size for snapshots of a log that is compacted at limit bytes. It is
+// chunkLimitOf returns the chunk size for snapshots of a log that is compacted at limit bytes. It is
 // small, so that faults can hit single chunks. 0 selects the node's default.
-func chunkOf(limit int) int {
+func chunkLimitOf(limit int) int {
 	if limit == 0 {
 		return 0
 	}
 	return min(max(limit/4, 64), raft.DefaultLimits.Chunk)
 }
 
-// compacted reports a service's snapshots to the judge and queues them for its node.
-func (w *World) compacted(s *server, out *kv.ServerEffects) {
+// queueCompactions reports a service's snapshots to the judge and queues them for its node.
+func (w *World) queueCompactions(s *server, out *kv.ServerEffects) {
 	for i := range out.Compacts {
 		c := &out.Compacts[i]
 		w.judge.Compacted(s.id, c.Index, c.State)
@@ -83,8 +83,8 @@ func (w *World) compacted(s *server, out *kv.ServerEffects) {
 	w.compacts = append(w.compacts, out.Compacts...)
 }
 
-// install passes a snapshot to the service, at a start or after a transfer from the leader.
-func (w *World) install(s *server, snapshot *raft.Snapshot) {
+// installSnapshot passes a snapshot to the service, at a start or after a transfer from the leader.
+func (w *World) installSnapshot(s *server, snapshot *raft.Snapshot) {
 	if !s.up {
 		return
 	}

@@ -21,68 +21,68 @@ type diskLog struct {
 
 // diskChunk holds the entries of indexes that follow a multiple of chunkLength, one by one.
 type diskChunk struct {
-	shelf   *shelf // identifies the world that may append to this chunk
+	pool    *chunkPool // identifies the world that may append to this chunk
 	number  raft.Index
 	from, n int // entries[from:n] are written
 	entries []raft.Entry
 }
 
-// shelf holds the newest chunks of a world, so that its disks can share them.
-type shelf struct {
-	chunks [4]*diskChunk
-	first  sharedLog
+// chunkPool holds the newest chunks of a world, so that its disks can share them.
+type chunkPool struct {
+	chunks    [4]*diskChunk
+	sharedLog sharedLog
 }
 
-// forget drops the chunks up to index i, after a snapshot. Disks that write there later get
+// dropUpTo drops the chunks up to index i, after a snapshot. Disks that write there later get
 // their own chunks.
-func (sh *shelf) forget(i raft.Index) {
-	for k, c := range sh.chunks {
+func (pool *chunkPool) dropUpTo(i raft.Index) {
+	for k, c := range pool.chunks {
 		if c != nil && (c.number+1)*chunkLength <= i {
-			sh.chunks[k] = nil
+			pool.chunks[k] = nil
 		}
 	}
 }
 
 // chunk returns the shared chunk with a number if a log can continue at its position k, and
 // otherwise a new chunk.
-func (sh *shelf) chunk(number raft.Index, k int) *diskChunk {
-	if c := sh.chunks[number%raft.Index(len(sh.chunks))]; c != nil && c.number == number && c.from <= k && k <= c.n {
+func (pool *chunkPool) chunk(number raft.Index, k int) *diskChunk {
+	if c := pool.chunks[number%raft.Index(len(pool.chunks))]; c != nil && c.number == number && c.from <= k && k <= c.n {
 		return c
 	}
-	return sh.add(&diskChunk{number: number, from: k, n: k})
+	return pool.add(&diskChunk{number: number, from: k, n: k})
 }
 
-func (sh *shelf) add(c *diskChunk) *diskChunk {
-	c.shelf, c.entries = sh, make([]raft.Entry, chunkLength)
-	sh.chunks[c.number%raft.Index(len(sh.chunks))] = c
+func (pool *chunkPool) add(c *diskChunk) *diskChunk {
+	c.pool, c.entries = pool, make([]raft.Entry, chunkLength)
+	pool.chunks[c.number%raft.Index(len(pool.chunks))] = c
 	return c
 }
 
 // fork returns a new chunk with a copy of c.entries[lo:k].
-func (sh *shelf) fork(c *diskChunk, lo, k int) *diskChunk {
-	own := sh.add(&diskChunk{number: c.number, from: lo, n: k})
+func (pool *chunkPool) fork(c *diskChunk, lo, k int) *diskChunk {
+	own := pool.add(&diskChunk{number: c.number, from: lo, n: k})
 	copy(own.entries[lo:k], c.entries[lo:k])
 	return own
 }
 
 func (l *diskLog) len() int { return l.n }
 
-// append adds copies of the entries at the end, which the shelf keeps.
-func (l *diskLog) append(sh *shelf, entries []raft.Entry) {
+// append adds copies of the entries at the end, which the pool keeps.
+func (l *diskLog) append(pool *chunkPool, entries []raft.Entry) {
 	for i := range entries {
 		e := &entries[i]
 		at := l.base + raft.Index(l.n)
 		k := int(at % chunkLength)
 		if k == 0 || l.n == 0 {
-			l.chunks = append(l.chunks, sh.chunk(at/chunkLength, k))
+			l.chunks = append(l.chunks, pool.chunk(at/chunkLength, k))
 		}
 		c := l.chunks[len(l.chunks)-1]
-		if c.shelf != sh || k != c.n {
-			if c.shelf == sh && k < c.n && same(&c.entries[k], e) {
+		if c.pool != pool || k != c.n {
+			if c.pool == pool && k < c.n && sameEntry(&c.entries[k], e) {
 				l.n++
 				continue
 			}
-			c = sh.fork(c, int((max(at-raft.Index(k), l.base))%chunkLength), k)
+			c = pool.fork(c, int((max(at-raft.Index(k), l.base))%chunkLength), k)
 			l.chunks[len(l.chunks)-1] = c
 		}
 		c.entries[k] = *e
@@ -91,8 +91,8 @@ func (l *diskLog) append(sh *shelf, entries []raft.Entry) {
 	}
 }
 
-// same reports whether two entries are equal.
-func same(a, b *raft.Entry) bool {
+// sameEntry reports whether two entries are equal.
+func sameEntry(a, b *raft.Entry) bool {
 	return a.Term == b.Term && a.Index == b.Index && a.Kind == b.Kind && bytes.Equal(a.Data, b.Data)
 }
 
@@ -102,14 +102,14 @@ func (l *diskLog) truncate(n int) {
 		return
 	}
 	l.n = n
-	l.chunks = l.chunks[:l.place(n+chunkLength-1)]
+	l.chunks = l.chunks[:l.chunkIndex(n+chunkLength-1)]
 	if n == 0 {
 		l.chunks = nil
 	}
 }
 
-// place returns the position in l.chunks of entry n, counted from 0.
-func (l *diskLog) place(n int) int {
+// chunkIndex returns the position in l.chunks of entry n, counted from 0.
+func (l *diskLog) chunkIndex(n int) int {
 	return int((l.base+raft.Index(n))/chunkLength - l.base/chunkLength)
 }
 
@@ -118,7 +118,7 @@ func (l *diskLog) from(n int) diskLog {
 	if n >= l.n {
 		return diskLog{base: l.base + raft.Index(n)}
 	}
-	return diskLog{l.base + raft.Index(n), l.n - n, slices.Clone(l.chunks[l.place(n):])}
+	return diskLog{l.base + raft.Index(n), l.n - n, slices.Clone(l.chunks[l.chunkIndex(n):])}
 }
 
 // clone returns a log of the same entries, for another world.
@@ -126,7 +126,7 @@ func (l *diskLog) clone() diskLog { return diskLog{l.base, l.n, slices.Clone(l.c
 
 // at returns entry n, counted from 0.
 func (l *diskLog) at(n int) *raft.Entry {
-	return &l.chunks[l.place(n)].entries[(l.base+raft.Index(n))%chunkLength]
+	return &l.chunks[l.chunkIndex(n)].entries[(l.base+raft.Index(n))%chunkLength]
 }
 
 // each yields the entries in order.

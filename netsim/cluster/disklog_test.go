@@ -15,9 +15,9 @@ func TestDiskLogsAreIndependent(t *testing.T) {
 	for seed := range uint64(8) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		logs, models := make([]diskLog, 6), make([][]raft.Entry, 6)
-		shelves := make([]*shelf, len(logs)) // one of three logs, at first
+		shelves := make([]*chunkPool, len(logs)) // one of three logs, at first
 		for i := range shelves {
-			shelves[i] = new(shelf)
+			shelves[i] = new(chunkPool)
 			if i%3 != 0 {
 				shelves[i] = shelves[i-1]
 			}
@@ -54,7 +54,7 @@ func TestDiskLogsAreIndependent(t *testing.T) {
 				*m = slices.Clone((*m)[n:])
 			case 6:
 				to := rng.IntN(len(logs))
-				logs[to], models[to], shelves[to] = l.clone(), slices.Clone(*m), new(shelf)
+				logs[to], models[to], shelves[to] = l.clone(), slices.Clone(*m), new(chunkPool)
 				if other := rng.IntN(len(logs)); other != to && other != k {
 					logs[other], models[other], shelves[other] = l.clone(), slices.Clone(*m), shelves[to]
 				}
@@ -77,7 +77,7 @@ func TestDiskLogsAreIndependent(t *testing.T) {
 // TestDisksShareEqualRecords counts the chunks of three disks.
 func TestDisksShareEqualRecords(t *testing.T) {
 	var logs [3]diskLog
-	sh := new(shelf)
+	sh := new(chunkPool)
 	for i := range raft.Index(3 * chunkLength) {
 		for k := range logs {
 			logs[k].append(sh, []raft.Entry{{Term: 1, Index: i + 1, Data: []byte{byte(i)}}})

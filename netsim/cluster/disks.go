@@ -30,8 +30,8 @@ func planTear(w *World, a script.Tear) (effect, error) {
 	ids, err := w.targets(a.Servers, mustBeUp)
 	return func() string {
 		w.each(ids, func(s *server) {
-			asked, written := w.tear(s)
-			w.obs.torn(s.id, asked, written)
+			asked, written := w.tearWrite(s)
+			w.obs.writeTorn(s.id, asked, written)
 		})
 		if len(ids) == 0 {
 			return "Every server is down already"
@@ -44,7 +44,7 @@ func planFill(w *World, a script.Fill) (effect, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(!w.sim.Full(s.node), "has a full disk already") })
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, true) })
-		return done("The disk of %s is full", "The disks of %s are full", ids, "Every disk is full already")
+		return actionText("The disk of %s is full", "The disks of %s are full", ids, "Every disk is full already")
 	}, err
 }
 
@@ -52,6 +52,6 @@ func planFree(w *World, a script.Free) (effect, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Full(s.node), "has room on its disk") })
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, false) })
-		return done("The disk of %s has room again", "The disks of %s have room again", ids, "No disk is full")
+		return actionText("The disk of %s has room again", "The disks of %s have room again", ids, "No disk is full")
 	}, err
 }

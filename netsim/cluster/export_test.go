@@ -6,7 +6,7 @@ func Size(w *World) int { return w.size() }
 // Work returns the cost of restarts: the number of entries that services applied one by one, and
 // the number that were copied into the servers' shared log.
 func Work(w *World) (applied uint64, copied int) {
-	return w.checkpoints.applied, w.shelf.first.copied
+	return w.checkpoints.appliedEntries, w.chunkPool.sharedLog.copied
 }
 
 // Copied returns the number of records and notes that a world copied, of those that it had or

@@ -18,7 +18,7 @@ import (
 // follower in term 3". It has no effect on the run.
 func (w *World) Holds(f script.Fact) (ok bool, actual string) {
 	if f.Kind != script.FactViolation {
-		return w.holds(&f), w.actual(&f)
+		return w.factHolds(&f), w.stateText(&f)
 	}
 	list := w.judge.Violations()
 	if f.Property == string(check.Linearizability) && !violates(list, f.Property) {
@@ -27,8 +27,8 @@ func (w *World) Holds(f script.Fact) (ok bool, actual string) {
 	return violates(list, f.Property) != f.Not, violationsText(list)
 }
 
-// holds evaluates a fact. It is cheap enough for every event.
-func (w *World) holds(f *script.Fact) bool {
+// factHolds evaluates a fact. It is cheap enough for every event.
+func (w *World) factHolds(f *script.Fact) bool {
 	var is bool
 	switch f.Kind {
 	case script.FactLeaders:
@@ -40,16 +40,16 @@ func (w *World) holds(f *script.Fact) bool {
 		}
 		is = n == f.N
 	case script.FactLeads:
-		is = w.subject(f).leading()
+		is = w.serverOfFact(f).leading()
 	case script.FactLog:
-		is = w.hasLog(w.subject(f), f.Terms)
+		is = w.hasLog(w.serverOfFact(f), f.Terms)
 	case script.FactCommits:
-		commit := w.subject(f).status.Commit
+		commit := w.serverOfFact(f).status.Commit
 		is = commit >= raft.Index(f.N) && (f.N > 0 || commit == 0)
 	case script.FactElectable:
-		is = w.proofs().Ballot(f.Server).Wins
+		is = w.proofCluster().Ballot(f.Server).Wins
 	case script.FactSafe:
-		is, _ = w.proofs().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
+		is, _ = w.proofCluster().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
 	case script.FactWaits:
 		is = w.Busy(f.Client)
 	case script.FactValue:
@@ -60,10 +60,10 @@ func (w *World) holds(f *script.Fact) bool {
 	return is != f.Not
 }
 
-// subject returns the server of a fact. A server that never joined is down and has no log.
-func (w *World) subject(f *script.Fact) *server {
+// serverOfFact returns the server of a fact. A server that never joined is down and has no log.
+func (w *World) serverOfFact(f *script.Fact) *server {
 	if f.Server < 1 || uint64(f.Server) > uint64(len(w.servers)) {
-		return &server{id: f.Server, away: true}
+		return &server{id: f.Server, offNetwork: true}
 	}
 	return &w.servers[f.Server-1]
 }
@@ -82,14 +82,14 @@ type logLength struct {
 }
 
 func (w *World) hasLog(s *server, terms []raft.Term) bool {
-	if s.disk.last() > raft.Index(len(terms)+longLog) && (!s.up || s.lastLog > raft.Index(len(terms))) {
+	if s.disk.last() > raft.Index(len(terms)+minJoinedLog) && (!s.up || s.lastLog > raft.Index(len(terms))) {
 		return false // without joining the pieces of a long log
 	}
-	if m := &w.measured; m.event == w.event && m.server == s.id && m.last != raft.Index(len(terms)) {
+	if m := &w.cachedLogLength; m.event == w.event && m.server == s.id && m.last != raft.Index(len(terms)) {
 		return false
 	}
 	last, termAt := w.logOf(s)
-	w.measured = logLength{w.event, s.id, last}
+	w.cachedLogLength = logLength{w.event, s.id, last}
 	if last != raft.Index(len(terms)) {
 		return false
 	}
@@ -105,7 +105,7 @@ func (w *World) hasLog(s *server, terms []raft.Term) bool {
 // the committed entries that it covers.
 func (w *World) logOf(s *server) (last raft.Index, termAt func(raft.Index) raft.Term) {
 	last, entry := s.disk.last(), s.disk.entry
-	if st := new(raft.Status); s.up && try("Inspect", func() { s.raft.Inspect(st) }) == "" {
+	if st := new(raft.Status); s.up && callMachine("Inspect", func() { s.raft.Inspect(st) }) == "" {
 		last, entry = st.Last(), st.Entry
 	}
 	return last, func(i raft.Index) raft.Term {
@@ -125,13 +125,13 @@ type newestStore struct {
 
 // committedKeys returns the store after all committed entries.
 func (w *World) committedKeys() []kv.KeyValue {
-	if w.newest.server == raft.None {
-		return w.newest.keys
+	if w.newestStore.server == raft.None {
+		return w.newestStore.keys
 	}
 	if w.storeAt != w.committed {
 		var st kv.ServerStatus
-		if s := &w.servers[w.newest.server-1]; !s.up || try("Inspect", func() { s.kv.Inspect(&st) }) != "" {
-			return w.newest.keys
+		if s := &w.servers[w.newestStore.server-1]; !s.up || callMachine("Inspect", func() { s.kv.Inspect(&st) }) != "" {
+			return w.newestStore.keys
 		}
 		w.storeAt, w.storeKeys = w.committed, st.Keys
 	}
@@ -140,8 +140,8 @@ func (w *World) committedKeys() []kv.KeyValue {
 
 // keepStore keeps the committed values before a server crashes.
 func (w *World) keepStore(s *server) {
-	if w.newest.server == s.id {
-		w.newest = newestStore{keys: w.committedKeys()}
+	if w.newestStore.server == s.id {
+		w.newestStore = newestStore{keys: w.committedKeys()}
 	}
 }
 
@@ -153,24 +153,24 @@ func (w *World) committedValue(key string) []byte {
 	return nil
 }
 
-// shownOfFact limits the terms of a log and the characters of a value in a description.
-const shownOfFact = 60
+// maxShownInFact limits the terms of a log and the characters of a value in a description.
+const maxShownInFact = 60
 
-// actual describes the part of the state that a fact is about.
-func (w *World) actual(f *script.Fact) string {
+// stateText describes the part of the state that a fact is about.
+func (w *World) stateText(f *script.Fact) string {
 	switch f.Kind {
 	case script.FactLeaders:
 		return w.leadersText()
 	case script.FactElectable:
-		return w.proofs().Ballot(f.Server).Text
+		return w.proofCluster().Ballot(f.Server).Text
 	case script.FactSafe:
-		proved, text := w.proofs().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
+		proved, text := w.proofCluster().Safe(proof.Position{Index: raft.Index(f.N), Term: f.Term})
 		if !proved {
 			return "safety is not proved: " + text
 		}
 		return text
 	case script.FactLog:
-		return w.logText(w.subject(f))
+		return w.logText(w.serverOfFact(f))
 	case script.FactWaits:
 		if w.Busy(f.Client) {
 			return fmt.Sprintf("C%d waits for a reply", f.Client)
@@ -178,13 +178,13 @@ func (w *World) actual(f *script.Fact) string {
 		return fmt.Sprintf("C%d is idle", f.Client)
 	case script.FactValue:
 		value := w.committedValue(f.Key)
-		if len(value) > shownOfFact {
-			return fmt.Sprintf("%s has %d bytes and begins with %.*q", script.Visible(f.Key), len(value), shownOfFact, value)
+		if len(value) > maxShownInFact {
+			return fmt.Sprintf("%s has %d bytes and begins with %.*q", script.Visible(f.Key), len(value), maxShownInFact, value)
 		}
 		return fmt.Sprintf("%s is %q", script.Visible(f.Key), value)
 	}
-	switch s := w.subject(f); {
-	case s.away:
+	switch s := w.serverOfFact(f); {
+	case s.offNetwork:
 		return name(s.id) + " is not in the cluster"
 	case !s.up:
 		return name(s.id) + " is down"
@@ -216,10 +216,10 @@ func (w *World) logText(s *server) string {
 		return name(s.id) + " has an empty log"
 	}
 	text := name(s.id) + " has the log"
-	for i := range min(last, shownOfFact) {
+	for i := range min(last, maxShownInFact) {
 		text += " " + strconv.FormatUint(uint64(termAt(i+1)), 10)
 	}
-	if last > shownOfFact {
+	if last > maxShownInFact {
 		text += fmt.Sprintf(" ... (%d entries)", last)
 	}
 	return text

@@ -32,11 +32,11 @@ func (o *observer) view(v *View) {
 	o.viewMembers(v)
 	v.Servers = v.Servers[:0]
 	for i := range w.servers {
-		if s := &w.servers[i]; !s.away {
+		if s := &w.servers[i]; !s.offNetwork {
 			v.Servers = grow(v.Servers, len(v.Servers)+1)
 			at := &v.Servers[len(v.Servers)-1]
 			o.viewServer(s, at)
-			if w.hidden != "" {
+			if w.bugRule != "" {
 				at.Raft.Without = slices.Clone(w.without) // the node's list would reveal the seeded bug
 			}
 			at.Standing = standing(&v.Config, s.id)
@@ -44,9 +44,9 @@ func (o *observer) view(v *View) {
 	}
 	o.viewQuorum(v)
 	// Show an inactive client until its operations return.
-	v.Clients, v.Active = v.Clients[:0], w.active
+	v.Clients, v.Active = v.Clients[:0], w.activeClients
 	for i := range w.clients {
-		if c := &w.clients[i]; i < w.active || len(c.open) > 0 {
+		if c := &w.clients[i]; i < w.activeClients || len(c.outstanding) > 0 {
 			v.Clients = grow(v.Clients, len(v.Clients)+1)
 			o.viewClient(c, &v.Clients[len(v.Clients)-1])
 		}
@@ -92,7 +92,7 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	pieces := w.piecesOf(s)
 	if s.up {
 		v.Raft.NoLog = pieces != nil
-		if v.Failed = try("Inspect", func() { s.raft.Inspect(&v.Raft); s.kv.Inspect(&v.KV) }); v.Failed != "" {
+		if v.Failed = callMachine("Inspect", func() { s.raft.Inspect(&v.Raft); s.kv.Inspect(&v.KV) }); v.Failed != "" {
 			v.Raft.Reset()
 			v.KV.Reset()
 		} else if pieces != nil {
@@ -106,19 +106,19 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 		v.Raft = s.status
 		v.Raft.Log, v.Raft.NoLog = v.log.join(pieces), false
 	} else {
-		v.Raft = *s.logged()
+		v.Raft = *s.statusWithLog()
 	}
 	v.Raft.Votes, v.Raft.Peers = append(votes, s.status.Votes...), append(peers, s.status.Peers...)
 	v.Raft.PreVotes = append(preVotes, s.status.PreVotes...)
 	v.KV.Reset()
 }
 
-// quorate reports whether a server that reaches a set of servers has a quorum of the
+// hasQuorum reports whether a server that reaches a set of servers has a quorum of the
 // configuration that it uses.
-func (o *observer) quorate(s *server, set uint32) bool {
+func (o *observer) hasQuorum(s *server, set uint32) bool {
 	c := &s.status.Config
 	if len(c.Voters) == 0 {
-		c = &o.w.latest
+		c = &o.w.leaderlessConfig
 	}
 	most := func(ids []raft.ID) bool {
 		n := 0
@@ -134,7 +134,7 @@ func (o *observer) quorate(s *server, set uint32) bool {
 // reaches all of its members; they need not reach each other.
 func (o *observer) viewQuorum(v *View) {
 	w := o.w
-	links := liveness.Links(w.sim, w.up())
+	links := liveness.Links(w.sim, w.upSet())
 	var group uint32
 	most, leader := 0, v.Leader()
 	for i := range v.Servers {
@@ -142,7 +142,7 @@ func (o *observer) viewQuorum(v *View) {
 		s := &w.servers[at.ID-1]
 		set := links[at.ID-1]
 		// A server without a vote cannot lead, even if it reaches all others.
-		if at.Quorum = s.up && o.quorate(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
+		if at.Quorum = s.up && o.hasQuorum(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
 			continue
 		}
 		n := bits.OnesCount32(set)
@@ -166,9 +166,9 @@ func (o *observer) viewMembers(v *View) {
 	if l := w.leader(); l != nil {
 		v.Settled = l.status.ConfigIndex <= l.status.Commit && len(v.Config.Outgoing) == 0
 	}
-	for i := range w.requests {
-		if r := &w.requests[i]; !r.over {
-			v.Changes = append(v.Changes, ChangeView{Verb: r.action.Verb(), Servers: r.ids, Taken: r.taken})
+	for i := range w.changeRequests {
+		if r := &w.changeRequests[i]; !r.closed {
+			v.Changes = append(v.Changes, ChangeView{Verb: r.action.Verb(), Servers: r.ids, Taken: r.appended})
 		}
 	}
 }
@@ -179,18 +179,18 @@ func viewTimer(sim *netsim.Sim, s *server, key raft.TimerKey) TimerView {
 }
 
 func (o *observer) viewClient(c *client, v *ClientView) {
-	now := opened{op: c.lastOp}
-	if len(c.open) > 0 {
-		now = c.open[0]
+	now := operation{op: c.lastOp}
+	if len(c.outstanding) > 0 {
+		now = c.outstanding[0]
 	}
-	v.ClientStatus = kv.ClientStatus{ID: c.id, Busy: len(c.open) > 0, Op: now.op, Outstanding: v.Outstanding[:0]}
+	v.ClientStatus = kv.ClientStatus{ID: c.id, Busy: len(c.outstanding) > 0, Op: now.op, Outstanding: v.Outstanding[:0]}
 	if v.Failed = c.failed; v.Failed == "" {
-		v.Failed = try("Inspect", func() { c.m.Inspect(&v.ClientStatus) })
+		v.Failed = callMachine("Inspect", func() { c.m.Inspect(&v.ClientStatus) })
 	}
-	v.GaveUp, v.TimedOut = c.gaveUp && c.doneThen == c.done, now.timedOut
+	v.GaveUp, v.TimedOut = c.gaveUp && c.completedAtGiveUp == c.completed, now.timedOut
 	c.showRoutes(&v.ClientStatus)
-	v.Since, v.Queued, v.Completed = now.since, len(c.queue), c.done
-	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.done > 0 && o.duplicate[c.id-1] == c.last.Seq
+	v.Since, v.Queued, v.Completed = now.since, len(c.queue), c.completed
+	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.completed > 0 && o.duplicate[c.id-1] == c.last.Seq
 }
 
 // messageView returns the view of a message. It does not reveal a future loss.

@@ -10,7 +10,7 @@ import (
 func (s *Session) Final() check.Verdict {
 	s.judge.At(s.Now(), s.Events()) // a stall may last up to now
 	s.reportStores()
-	return s.judge.FinalWith(s.liveness.Ending(s.conditions(), s.committedAt))
+	return s.judge.FinalWith(s.liveness.Ending(s.livenessCluster(), s.committedAt))
 }
 
 // reportStores passes each running server's key-value store to the judge.
@@ -21,7 +21,7 @@ func (w *World) reportStores() {
 			continue
 		}
 		var st kv.ServerStatus
-		if failure := try("Inspect", func() { s.kv.Inspect(&st) }); failure != "" {
+		if failure := callMachine("Inspect", func() { s.kv.Inspect(&st) }); failure != "" {
 			w.fail(s, "%s", failure)
 			continue
 		}

@@ -19,7 +19,7 @@ type Glance struct {
 
 // Glance returns the state of a server without calling its machine.
 func (w *World) Glance(id raft.ID) Glance {
-	if id == raft.None || int(id) > len(w.servers) || w.servers[id-1].away {
+	if id == raft.None || int(id) > len(w.servers) || w.servers[id-1].offNetwork {
 		return Glance{Away: true}
 	}
 	s := &w.servers[id-1]
@@ -44,7 +44,7 @@ func (w *World) KeepCompletions() {
 // Outstanding appends the operations without a result to buf. Of their results, only Seq is set.
 func (w *World) Outstanding(buf []Completion) []Completion {
 	for i := range w.clients {
-		for _, o := range w.clients[i].open {
+		for _, o := range w.clients[i].outstanding {
 			c := Completion{Client: w.clients[i].id, Op: o.op, Invoked: o.since}
 			c.Result.Seq = o.seq
 			buf = append(buf, c)

@@ -11,8 +11,8 @@ import (
 // memory runs out, because the interface is in the same process. The size is an estimate that
 // depends only on the run, so the run ends at the same event on every computer.
 
-// memoryOf is the limit of a run's memory, in bytes, 0 if there is none.
-func (o *Options) memoryOf() int {
+// memoryLimit is the limit of a run's memory, in bytes, 0 if there is none.
+func (o *Options) memoryLimit() int {
 	switch {
 	case o.Memory < 0 || o.Memory == 0 && !o.Narrate:
 		return 0
@@ -23,12 +23,12 @@ func (o *Options) memoryOf() int {
 }
 
 const (
-	// weighEvery is the number of committed entries between two estimates.
-	weighEvery = 1024
+	// memoryCheckEvery is the number of committed entries between two estimates.
+	memoryCheckEvery = 1024
 	// entryBytes is the size of an entry in the logs and on the disks, without its command.
-	// shownBytes is its additional size in the view of one server.
-	entryBytes = 112
-	shownBytes = 64
+	// viewEntryBytes is its additional size in the view of one server.
+	entryBytes     = 112
+	viewEntryBytes = 64
 	// commandCopies is the number of places that hold the bytes of a command.
 	commandCopies = 2
 )
@@ -42,7 +42,7 @@ func (w *World) size() int {
 	}
 	each := entryBytes
 	if w.opt.Narrate {
-		each += shownBytes * len(w.servers)
+		each += viewEntryBytes * len(w.servers)
 	}
 	if n := int(w.committed); entries < n {
 		commands = commands / n * entries // a snapshot stands for the others
@@ -52,13 +52,13 @@ func (w *World) size() int {
 
 // limitMemory ends the run if it takes too much memory. last is the last index committed.
 func (w *World) limitMemory(last raft.Index) {
-	w.weighAt = last + weighEvery
-	limit := w.opt.memoryOf()
-	if limit == 0 || w.spent || w.size() < limit {
+	w.nextMemoryCheck = last + memoryCheckEvery
+	limit := w.opt.memoryLimit()
+	if limit == 0 || w.outOfMemory || w.size() < limit {
 		return
 	}
-	w.spent = true
-	w.obs.ended(w.Full())
+	w.outOfMemory = true
+	w.obs.runEnded(w.Full())
 }
 
 // ErrFull is the cause of the error of [World.Full].
@@ -68,9 +68,9 @@ var ErrFull = errors.New("the run has ended")
 // Options.Memory allows. Then no event happens any more, and an action is refused with this
 // error. It is nil as long as the run can go on.
 func (w *World) Full() error {
-	if !w.spent {
+	if !w.outOfMemory {
 		return nil
 	}
 	return fmt.Errorf("%w: with %d committed entries it takes %d MB of memory, its limit. Start a new one; with `snapshot 100000` the log stays short",
-		ErrFull, w.committed, w.opt.memoryOf()>>20)
+		ErrFull, w.committed, w.opt.memoryLimit()>>20)
 }

@@ -33,11 +33,11 @@ func partition(w *World, groups [][]script.Endpoint) {
 	}
 	for i := range w.servers {
 		a := w.servers[i].node
-		if w.servers[i].away {
+		if w.servers[i].offNetwork {
 			continue
 		}
 		for j := range w.servers {
-			if b := w.servers[j].node; a != b && !w.servers[j].away {
+			if b := w.servers[j].node; a != b && !w.servers[j].offNetwork {
 				w.sim.Cut(a, b, group[a] != group[b])
 			}
 		}
@@ -83,7 +83,7 @@ func planIsolate(w *World, a script.Isolate) (effect, error) {
 func separate(w *World, ids []raft.ID) {
 	for i := range w.servers {
 		for _, id := range ids {
-			if other := w.servers[i].id; !w.servers[i].away && !slices.Contains(ids, other) {
+			if other := w.servers[i].id; !w.servers[i].offNetwork && !slices.Contains(ids, other) {
 				w.sim.Cut(serverNode(id), serverNode(other), true)
 				w.sim.Cut(serverNode(other), serverNode(id), true)
 			}
@@ -114,19 +114,19 @@ func bridge(w *World, id raft.ID) {
 
 func planCut(w *World, a script.Cut) (effect, error) {
 	return func() string {
-		link(w, a.From, a.To, a.OneWay, true)
+		setLink(w, a.From, a.To, a.OneWay, true)
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is cut"
 	}, nil
 }
 
 func planMend(w *World, a script.Mend) (effect, error) {
 	return func() string {
-		link(w, a.From, a.To, a.OneWay, false)
+		setLink(w, a.From, a.To, a.OneWay, false)
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is mended"
 	}, nil
 }
 
-func link(w *World, from, to script.Endpoint, oneWay, cut bool) {
+func setLink(w *World, from, to script.Endpoint, oneWay, cut bool) {
 	w.sim.Cut(nodeOf(from), nodeOf(to), cut)
 	if !oneWay {
 		w.sim.Cut(nodeOf(to), nodeOf(from), cut)

@@ -13,8 +13,8 @@ import (
 // operator: see operator.go.
 var memberVerbs = []verb{fault(planAdd), fault(planPromote), fault(planDemote), fault(planRemove)}
 
-// change describes one kind of membership change.
-type change struct {
+// changeKind describes one kind of membership change.
+type changeKind struct {
 	noun    string   // its name in the narration
 	cancels []string // verbs whose waiting requests for the same servers it cancels
 	// addsVoters and removesVoters select the reasons for which the change may have to wait.
@@ -23,7 +23,7 @@ type change struct {
 	edit func(c *raft.Config, id raft.ID) string
 }
 
-var adding = change{
+var adding = changeKind{
 	noun: "Adding", cancels: []string{"remove"},
 	edit: func(c *raft.Config, id raft.ID) string {
 		if standing(c, id) == Outside {
@@ -35,19 +35,19 @@ var adding = change{
 
 func planAdd(w *World, a script.Add) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		if w.pending("remove", id) {
+		if w.hasPendingChange("remove", id) {
 			return ""
 		}
 		return cmp.Or(require(is != Learner, "is a learner already: promote it"), require(is != Voter, "votes already"))
 	})
 	return func() string {
 		w.join(ids)
-		w.submit(request{change: &adding, action: a, ids: ids, joint: a.Joint})
+		w.submitChange(changeRequest{changeKind: &adding, action: a, ids: ids, joint: a.Joint})
 		return "The operator adds " + names(ids) + " to the cluster"
 	}, err
 }
 
-var promoting = change{
+var promoting = changeKind{
 	noun: "Promoting", cancels: []string{"demote"}, addsVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		if standing(c, id) == Learner {
@@ -59,21 +59,21 @@ var promoting = change{
 
 func planPromote(w *World, a script.Promote) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		if w.pending("demote", id) {
+		if w.hasPendingChange("demote", id) {
 			return ""
 		}
-		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.pending("add", id), "is not a learner: add it first"))
+		return cmp.Or(require(is != Voter, "votes already"), require(is == Learner || w.hasPendingChange("add", id), "is not a learner: add it first"))
 	})
 	return func() string {
 		if len(ids) == 0 {
 			return "There is no learner"
 		}
-		w.submit(request{change: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
+		w.submitChange(changeRequest{changeKind: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "The operator asks that " + names(ids) + " become " + byCount(len(ids), "a voter", "voters")
 	}, err
 }
 
-var demoting = change{
+var demoting = changeKind{
 	noun: "Demoting", cancels: []string{"promote"}, removesVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		if standing(c, id) == Voter {
@@ -85,18 +85,18 @@ var demoting = change{
 
 func planDemote(w *World, a script.Demote) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		return require(is == Voter || w.pending("promote", id), "is not a voter: the voters are "+names(w.config().Voters))
+		return require(is == Voter || w.hasPendingChange("promote", id), "is not a voter: the voters are "+names(w.config().Voters))
 	})
 	if err != nil {
 		return nil, err
 	}
 	return func() string {
-		w.submit(request{change: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
+		w.submitChange(changeRequest{changeKind: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "The operator asks that " + names(ids) + " become " + byCount(len(ids), "a learner", "learners")
 	}, keepsAVoter(w.config(), ids)
 }
 
-var removing = change{
+var removing = changeKind{
 	noun: "Removing", cancels: []string{"add", "promote", "demote"}, removesVoters: true,
 	edit: func(c *raft.Config, id raft.ID) string {
 		c.Voters, c.Learners = except(c.Voters, id), except(c.Learners, id)
@@ -106,13 +106,13 @@ var removing = change{
 
 func planRemove(w *World, a script.Remove) (effect, error) {
 	ids, err := memberTargets(w, a, a.Servers, func(id raft.ID, is Standing) string {
-		return require(is != Outside || w.pending("add", id), "is not a member: name a voter or a learner")
+		return require(is != Outside || w.hasPendingChange("add", id), "is not a member: name a voter or a learner")
 	})
 	if err != nil {
 		return nil, err
 	}
 	return func() string {
-		w.submit(request{change: &removing, action: a, ids: ids, joint: a.Joint, force: a.Force})
+		w.submitChange(changeRequest{changeKind: &removing, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "The operator removes " + names(ids) + " from the cluster"
 	}, keepsAVoter(w.config(), ids)
 }
@@ -121,7 +121,7 @@ func planRemove(w *World, a script.Remove) (effect, error) {
 // same change is in progress.
 func memberTargets(w *World, a script.Action, t script.Target, fits func(raft.ID, Standing) string) ([]raft.ID, error) {
 	return w.targets(t, func(s *server) string {
-		if w.pending(a.Verb(), s.id) {
+		if w.hasPendingChange(a.Verb(), s.id) {
 			return "already has this change in progress: wait until it completes or times out"
 		}
 		return fits(s.id, standing(w.config(), s.id))

@@ -44,30 +44,30 @@ func (w *World) config() *raft.Config {
 	if l := w.leader(); l != nil && len(l.status.Config.Voters) > 0 {
 		return &l.status.Config
 	}
-	return &w.latest
+	return &w.leaderlessConfig
 }
 
 // join adds servers to the network and starts them.
 func (w *World) join(ids []raft.ID) {
 	for _, id := range ids {
 		for int(id) > len(w.servers) {
-			w.servers = append(w.servers, server{away: true})
+			w.servers = append(w.servers, server{offNetwork: true})
 		}
 		s := &w.servers[id-1]
 		if s.id == raft.None {
 			s.id, s.node = id, serverNode(id)
 			w.judge.Joined(id)
 		}
-		if s.away {
-			s.away = false
+		if s.offNetwork {
+			s.offNetwork = false
 			w.start(s)
 		}
 	}
 	w.announceServers()
 }
 
-// known returns the IDs of all servers, including those that have left.
-func (w *World) known() []raft.ID {
+// allServerIDs returns the IDs of all servers, including those that have left.
+func (w *World) allServerIDs() []raft.ID {
 	var ids []raft.ID
 	for i := range w.servers {
 		if id := w.servers[i].id; id != raft.None {
@@ -84,21 +84,21 @@ func (w *World) announceServers() {
 	}
 }
 
-// reconfigured updates the world after the judge has seen a new configuration.
-func (w *World) reconfigured() {
-	w.configs = w.judge.Reconfigured()
+// handleNewConfig updates the world after the judge has seen a new configuration.
+func (w *World) handleNewConfig() {
+	w.seenConfigChanges = w.judge.Reconfigured()
 	best := w.leader()
 	if best == nil {
 		best = w.mostUpToDate()
 	}
 	if best != nil && len(best.status.Config.Voters) > 0 {
-		// Copy the slices: a node may reuse them, and clones of the world share w.latest.
+		// Copy the slices: a node may reuse them, and clones of the world share w.leaderlessConfig.
 		c := &best.status.Config
-		w.latest = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
+		w.leaderlessConfig = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
 	}
 	w.liveness.Disturb(liveness.Upset)
-	w.judgeCalm()
-	w.dismiss()
+	w.updateLiveness()
+	w.removeFormerMembers()
 }
 
 // mostUpToDate returns the running server with the most up-to-date log, or nil.
@@ -109,15 +109,15 @@ func (w *World) mostUpToDate() (best *server) {
 		if !s.up {
 			continue
 		}
-		if st := s.statusOf(); best == nil || newer(&st, &most) {
+		if st := s.readStatus(); best == nil || isMoreUpToDate(&st, &most) {
 			best, most = s, st
 		}
 	}
 	return best
 }
 
-// newer reports whether one log is more up to date than another (section 5.4.1).
-func newer(a, b *raft.Status) bool {
+// isMoreUpToDate reports whether one log is more up to date than another (section 5.4.1).
+func isMoreUpToDate(a, b *raft.Status) bool {
 	x, y := lastTerm(a), lastTerm(b)
 	return x > y || x == y && a.Last() > b.Last()
 }
@@ -129,24 +129,24 @@ func lastTerm(st *raft.Status) raft.Term {
 	return st.Snapshot.Term
 }
 
-// dismiss takes crashed servers off the network if no current or pending configuration contains
+// removeFormerMembers takes crashed servers off the network if no current or pending configuration contains
 // them. They keep their disks.
-func (w *World) dismiss() {
+func (w *World) removeFormerMembers() {
 	members, left := w.judge.Members(), false
 	for i := range w.servers {
 		s := &w.servers[i]
-		if s.away || s.up || s.failed != "" || members>>i&1 != 0 || w.pending("add", s.id) {
+		if s.offNetwork || s.up || s.failed != "" || members>>i&1 != 0 || w.hasPendingChange("add", s.id) {
 			continue
 		}
-		s.away, left = true, true
+		s.offNetwork, left = true, true
 		for n := netsim.NodeID(1); n < operator; n++ {
 			w.sim.Cut(s.node, n, false)
 			w.sim.Cut(n, s.node, false)
 		}
-		w.obs.left(s)
+		w.obs.serverLeft(s)
 	}
 	if left {
 		w.announceServers()
-		w.judgeCalm()
+		w.updateLiveness()
 	}
 }

@@ -15,7 +15,7 @@ func planDrop(w *World, a script.Drop) (effect, error) {
 	if !w.sim.InTransit(a.Message) {
 		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
-	if a.Checksum != 0 && a.Checksum != w.checksum(a.Message) {
+	if a.Checksum != 0 && a.Checksum != w.messageChecksum(a.Message) {
 		return nil, fmt.Errorf("message %d is not the one that was dropped when the run was saved", a.Message)
 	}
 	return func() string {
@@ -24,9 +24,9 @@ func planDrop(w *World, a script.Drop) (effect, error) {
 	}, nil
 }
 
-// checksum identifies a message in flight in any run, or is 0 if there is none. It has at most
+// messageChecksum identifies a message in flight in any run, or is 0 if there is none. It has at most
 // five digits, to keep links short.
-func (w *World) checksum(number netsim.EventID) uint32 {
+func (w *World) messageChecksum(number netsim.EventID) uint32 {
 	for f := range w.sim.Flights {
 		if f.Number == number {
 			h := netsim.Mix(uint64(f.From)<<8|uint64(f.To), uint64(f.Sent))
@@ -39,7 +39,7 @@ func (w *World) checksum(number netsim.EventID) uint32 {
 // Pin returns an action as a journal records it now: a [script.Drop] gets its checksum.
 func (w *World) Pin(a script.Action) script.Action {
 	if drop, ok := a.(script.Drop); ok && drop.Checksum == 0 {
-		drop.Checksum = w.checksum(drop.Message)
+		drop.Checksum = w.messageChecksum(drop.Message)
 		return drop
 	}
 	return a

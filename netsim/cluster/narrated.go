@@ -12,41 +12,41 @@ import (
 	"raftarium/raft"
 )
 
-// narrated implements narration.World.
-type narrated struct{ w *World }
+// narratedWorld implements narration.World.
+type narratedWorld struct{ w *World }
 
-func (n narrated) Now() netsim.Time                   { return n.w.sim.Now() }
-func (n narrated) Events() netsim.EventID             { return n.w.event }
-func (n narrated) Event() *netsim.Event               { return &n.w.happening }
-func (n narrated) Without() []string                  { return n.w.without }
-func (n narrated) Servers() []raft.ID                 { return n.w.serverIDs() }
-func (n narrated) Server(id raft.ID) narration.Server { return n.w.servers[id-1].narrated() }
-func (n narrated) Waited(id raft.ID) time.Duration    { return n.w.servers[id-1].waited }
-func (n narrated) DiskFull(id raft.ID) bool           { return n.w.sim.Full(serverNode(id)) }
+func (n narratedWorld) Now() netsim.Time                   { return n.w.sim.Now() }
+func (n narratedWorld) Events() netsim.EventID             { return n.w.event }
+func (n narratedWorld) Event() *netsim.Event               { return &n.w.currentEvent }
+func (n narratedWorld) Without() []string                  { return n.w.without }
+func (n narratedWorld) Servers() []raft.ID                 { return n.w.serverIDs() }
+func (n narratedWorld) Server(id raft.ID) narration.Server { return n.w.servers[id-1].forNarration() }
+func (n narratedWorld) Waited(id raft.ID) time.Duration    { return n.w.servers[id-1].lastTimeout }
+func (n narratedWorld) DiskFull(id raft.ID) bool           { return n.w.sim.Full(serverNode(id)) }
 
-func (n narrated) ConfigOnApply(id raft.ID) bool {
+func (n narratedWorld) ConfigOnApply(id raft.ID) bool {
 	_, late := n.w.servers[id-1].raft.(raft.ConfigOnApply)
 	return late
 }
 
-func (n narrated) LogEnd(id raft.ID) proof.Position {
+func (n narratedWorld) LogEnd(id raft.ID) proof.Position {
 	s := &n.w.servers[id-1]
-	if e := s.disk.entry(s.disk.last()); s.shares && len(s.saves) == 0 && e != nil {
+	if e := s.disk.entry(s.disk.last()); s.sharesLog && len(s.saves) == 0 && e != nil {
 		return proof.Position{Index: e.Index, Term: e.Term} // our node saves each entry as it appends it
 	}
-	st := s.logged()
+	st := s.statusWithLog()
 	if n := len(st.Log); n > 0 {
 		return proof.Position{Index: st.Log[n-1].Index, Term: st.Log[n-1].Term}
 	}
 	return proof.Position{Index: st.Snapshot.Index, Term: st.Snapshot.Term}
 }
 
-func (n narrated) TermAt(id raft.ID, i raft.Index) raft.Term {
+func (n narratedWorld) TermAt(id raft.ID, i raft.Index) raft.Term {
 	return n.w.termAt(&n.w.servers[id-1], i)
 }
 
-func (n narrated) Stores(id raft.ID, i raft.Index, term raft.Term) bool {
-	if !n.w.has(id) {
+func (n narratedWorld) Stores(id raft.ID, i raft.Index, term raft.Term) bool {
+	if !n.w.hasServer(id) {
 		return false
 	}
 	d := &n.w.servers[id-1].disk
@@ -54,17 +54,17 @@ func (n narrated) Stores(id raft.ID, i raft.Index, term raft.Term) bool {
 	return held != nil && held.Term == term || d.base() >= i
 }
 
-func (n narrated) FirstEntry(c kv.ClientID, seq uint64) raft.Index {
+func (n narratedWorld) FirstEntry(c kv.ClientID, seq uint64) raft.Index {
 	return n.w.judge.FirstEntry(c, seq)
 }
 
-func (s *server) narrated() narration.Server {
+func (s *server) forNarration() narration.Server {
 	return narration.Server{Status: &s.status, ID: s.id, Up: s.up}
 }
 
 func newNarrator(w *World) *narration.Narrator {
-	return narration.New(narrated{w}, narration.Run{
-		SeededBug: w.hidden != "", Recorded: w.code.Playback != nil, Real: w.code.Playback.Real(),
+	return narration.New(narratedWorld{w}, narration.Run{
+		SeededBug: w.bugRule != "", Recorded: w.code.Playback != nil, Real: w.code.Playback.Real(),
 		Volatile: w.code.Judged != nil && !slices.Contains(w.code.Judged, check.AckDurable),
 	}, &w.obs.notebook)
 }
@@ -74,7 +74,7 @@ func (w *World) termAt(s *server, i raft.Index) raft.Term {
 	if term := w.judge.TermAt(s.id, i); term != 0 {
 		return term
 	}
-	if e := s.logged().Entry(i); e != nil { // it has not asked to save the entry
+	if e := s.statusWithLog().Entry(i); e != nil { // it has not asked to save the entry
 		return e.Term
 	}
 	return 0
@@ -84,8 +84,8 @@ func (w *World) termAt(s *server, i raft.Index) raft.Term {
 // the commit: "it is from S1's current term, and a majority (S1 and S3) has acknowledged it". It
 // returns "" if the state of the server does not show that reason.
 func (w *World) CommitReason(leader raft.ID) string {
-	if !w.has(leader) || w.hidden != "" {
+	if !w.hasServer(leader) || w.bugRule != "" {
 		return ""
 	}
-	return narration.CommitReason(narrated{w}, w.servers[leader-1].narrated())
+	return narration.CommitReason(narratedWorld{w}, w.servers[leader-1].forNarration())
 }

@@ -20,7 +20,7 @@ type Stop struct {
 }
 
 // Stops returns the notes and questions so far, with any Options. The slice is read-only.
-func (w *World) Stops() []Stop { return slices.Clip(w.commentary.stops) }
+func (w *World) Stops() []Stop { return slices.Clip(w.scriptState.stops) }
 
 func planNote(w *World, a script.Note) (effect, error) {
 	return func() string { return w.addStop(a.Text, nil) }, nil
@@ -32,7 +32,7 @@ func planAsk(w *World, a script.Ask) (effect, error) {
 
 // addStop records the current action as a stop, and returns its caption.
 func (w *World) addStop(text string, ask *script.Ask) string {
-	c := &w.commentary
+	c := &w.scriptState
 	text = script.Caption(text)
 	c.stops = append(c.stops, Stop{Event: w.event, At: w.Now(), Text: text, Ask: ask, Triggered: c.cause != 0})
 	return text

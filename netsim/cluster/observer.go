@@ -60,7 +60,7 @@ func (o *observer) clone(w *World) observer {
 	c.service = o.service.clone()
 	c.untraced, c.flights, c.client = netsim.Record{}, nil, kv.ClientStatus{}
 	if o.narrator != nil {
-		c.narrator, c.notebook = o.narrator.Clone(narrated{w}, &w.obs.notebook), o.notebook.clone()
+		c.narrator, c.notebook = o.narrator.Clone(narratedWorld{w}, &w.obs.notebook), o.notebook.clone()
 	}
 	return c
 }
@@ -98,7 +98,7 @@ func (o *observer) record(ev *netsim.Event) {
 	// Assign each field, because the compiler would build and then copy a literal.
 	r.ID, r.Cause, r.At, r.Kind, r.Why, r.Node, r.Peer = w.event, ev.Cause, w.sim.Now(), ev.Kind, ev.Why(), ev.Node, ev.Peer
 	r.Key, r.Payload, r.Sent, r.Number = ev.Key, ev.Payload, ev.Sent, ev.Number
-	if ev.Kind == netsim.Timer && ev.Node > script.MaxServers && ev.Node != operator && w.client(ev.Node).pausing>>ev.Key&1 != 0 {
+	if ev.Kind == netsim.Timer && ev.Node > script.MaxServers && ev.Node != operator && w.client(ev.Node).backoffTimers>>ev.Key&1 != 0 {
 		r.Payload = mark.Pause{}
 	}
 	if w.opt.Observe != nil {
@@ -111,14 +111,14 @@ func (o *observer) started() { o.event(&netsim.Event{Kind: KindStart}) }
 
 // acting reports an action before its effect.
 func (o *observer) acting(a script.Action) {
-	o.event(&netsim.Event{Kind: KindAction, Cause: o.w.commentary.cause, Payload: a})
+	o.event(&netsim.Event{Kind: KindAction, Cause: o.w.scriptState.cause, Payload: a})
 	if o.narrator != nil {
 		o.narrator.ReserveAction()
 	}
 }
 
-// silent reports that the current action has no effect and needs no sentence.
-func (o *observer) silent() {
+// omitNarration reports that the current action has no effect and needs no sentence.
+func (o *observer) omitNarration() {
 	if o.narrator != nil {
 		o.narrator.ReleaseAction()
 	}
@@ -155,25 +155,25 @@ func (o *observer) messageLost(ev *netsim.Event) {
 	o.lost = append(o.lost, ev.Flight())
 }
 
-// discarded reports a message that a full network did not accept.
-func (o *observer) discarded() { o.stats.Lost++ }
+// messageDiscarded reports a message that a full network did not accept.
+func (o *observer) messageDiscarded() { o.stats.Lost++ }
 
-// overflowed reports that the network is full for the first time.
-func (o *observer) overflowed() {
+// networkOverflowed reports that the network is full for the first time.
+func (o *observer) networkOverflowed() {
 	if o.narrator != nil {
-		o.narrator.Overflow(brim)
+		o.narrator.Overflow(networkCapacity)
 	}
 }
 
-// stopped reports that the world stopped a faulty server or client.
-func (o *observer) stopped(node netsim.NodeID, reason string) {
+// machineStopped reports that the world stopped a faulty server or client.
+func (o *observer) machineStopped(node netsim.NodeID, reason string) {
 	if o.narrator != nil {
 		o.narrator.Stop(endpoint(node), reason)
 	}
 }
 
-// ended reports that the run cannot continue.
-func (o *observer) ended(reason error) {
+// runEnded reports that the run cannot continue.
+func (o *observer) runEnded(reason error) {
 	if o.narrator != nil {
 		o.narrator.Remark(raft.None, reason.Error())
 	}
@@ -184,14 +184,14 @@ func (o *observer) ended(reason error) {
 // delivering reports a message before its receiver handles it.
 func (o *observer) delivering(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
-		o.narrator.Delivery(s.narrated(), from, m)
+		o.narrator.Delivery(s.forNarration(), from, m)
 	}
 }
 
 // delivered reports the same message afterwards.
 func (o *observer) delivered(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
-		o.narrator.Delivered(s.narrated(), from, m)
+		o.narrator.Delivered(s.forNarration(), from, m)
 	}
 }
 
@@ -205,7 +205,7 @@ func (o *observer) inspecting(st *raft.Status) {
 // status reports a node's status after a step.
 func (o *observer) status(s *server) {
 	if o.narrator != nil {
-		o.narrator.Status(s.narrated())
+		o.narrator.Status(s.forNarration())
 	}
 }
 
@@ -221,7 +221,7 @@ func (o *observer) roleChanged(st *raft.Status, role raft.Role, term raft.Term) 
 // saving reports that a node requests a save.
 func (o *observer) saving(s *server, sv *raft.Save) {
 	if o.narrator != nil {
-		o.narrator.Save(s.narrated(), sv, s.lastLog)
+		o.narrator.Save(s.forNarration(), sv, s.lastLog)
 	}
 }
 
@@ -236,8 +236,8 @@ func (o *observer) keepOverwritten(s *server, sv *raft.Save) {
 	o.overwritten[s.id-1] = o.overwritten[s.id-1].after(&s.disk, sv)
 }
 
-// torn reports a crash during a write: see World.tear.
-func (o *observer) torn(id raft.ID, asked, written int) {
+// writeTorn reports a crash during a write: see World.tearWrite.
+func (o *observer) writeTorn(id raft.ID, asked, written int) {
 	if o.narrator != nil {
 		o.narrator.Tear(id, asked, written)
 	}
@@ -246,14 +246,14 @@ func (o *observer) torn(id raft.ID, asked, written int) {
 // compacting reports that a service passes a snapshot to its node.
 func (o *observer) compacting(s *server, c *raft.Compact) {
 	if o.narrator != nil {
-		o.narrator.Compact(s.narrated(), c, s.disk.base())
+		o.narrator.Compact(s.forNarration(), c, s.disk.base())
 	}
 }
 
 // installing reports that a node passes a snapshot to its service.
 func (o *observer) installing(s *server, snapshot *raft.Snapshot) {
 	if o.narrator != nil {
-		o.narrator.Install(s.narrated(), snapshot, snapshot == s.disk.snapshot)
+		o.narrator.Install(s.forNarration(), snapshot, snapshot == s.disk.snapshot)
 	}
 }
 
@@ -273,17 +273,17 @@ func (o *observer) requested(c *client, snd *kv.ClientSend) {
 func (o *observer) readAsked(s *server, waiting int) {
 	if o.narrator != nil && s.up && s.status.Reads > waiting {
 		var st kv.ServerStatus
-		if try("Inspect", func() { s.kv.Inspect(&st) }) != "" {
+		if callMachine("Inspect", func() { s.kv.Inspect(&st) }) != "" {
 			st.Reading = nil
 		}
-		o.narrator.AsksForRead(s.narrated(), waiting > 0, &st)
+		o.narrator.AsksForRead(s.forNarration(), waiting > 0, &st)
 	}
 }
 
-// served reports that a server answers a Get without the log.
-func (o *observer) served(s *server, r *kv.Reply) {
+// readServed reports that a server answers a Get without the log.
+func (o *observer) readServed(s *server, r *kv.Reply) {
 	if o.narrator != nil {
-		o.narrator.Served(s.narrated(), r, viewTimer(o.w.sim, s, s.status.LeaseEnds).Left)
+		o.narrator.Served(s.forNarration(), r, viewTimer(o.w.sim, s, s.status.LeaseEnds).Left)
 	}
 }
 
@@ -308,28 +308,28 @@ func (o *observer) sessionDecided(s *server, p *kv.Performed) {
 	}
 	if p.Duplicate {
 		o.stats.DuplicatesSuppressed++
-		o.recognized(s, p.Client, p.Seq, p.Index)
+		o.recordDuplicate(s, p.Client, p.Seq, p.Index)
 	} else if l := &o.lostReply; l.Client == p.Client && l.Seq == p.Seq && l.Index != p.Index && l.Repeated == 0 && p.Kind != kv.Get && !p.Expired {
 		l.Repeated = o.w.event
 	}
 	if o.narrator != nil {
-		o.narrator.Performed(s.narrated(), p, o.w.knows(p.Client) && o.w.clients[p.Client-1].gaveUp)
+		o.narrator.Performed(s.forNarration(), p, o.w.hasClient(p.Client) && o.w.clients[p.Client-1].gaveUp)
 	}
 }
 
 // answeredFromSession reports that a server answers a repeated request from its session table.
 func (o *observer) answeredFromSession(s *server, r *kv.Reply) {
 	o.stats.AnsweredFromSession++
-	o.recognized(s, r.Client, r.Seq, 0)
+	o.recordDuplicate(s, r.Client, r.Seq, 0)
 	if o.narrator != nil {
 		o.keepAnswer(s, r)
-		o.narrator.FromSession(s.narrated(), r)
+		o.narrator.FromSession(s.forNarration(), r)
 	}
 }
 
-// recognized records a duplicate of either kind. skipped is its log entry, or 0.
-func (o *observer) recognized(s *server, c kv.ClientID, seq uint64, skipped raft.Index) {
-	if !o.w.knows(c) {
+// recordDuplicate records a duplicate of either kind. skipped is its log entry, or 0.
+func (o *observer) recordDuplicate(s *server, c kv.ClientID, seq uint64, skipped raft.Index) {
+	if !o.w.hasClient(c) {
 		return
 	}
 	o.duplicate[c-1] = seq
@@ -362,20 +362,20 @@ func (o *observer) replied(c *client, from raft.ID, r *kv.Reply) {
 func (o *observer) narrateReply(c *client, from raft.ID, r *kv.Reply) {
 	st := &o.client
 	*st = kv.ClientStatus{Outstanding: st.Outstanding[:0]}
-	if try("Inspect", func() { c.m.Inspect(st) }) == "" {
+	if callMachine("Inspect", func() { c.m.Inspect(st) }) == "" {
 		o.narrator.Reply(c.id, st, from, r)
 	}
 }
 
 // gaveUp reports that a client ends an operation with "via". refusal is nil after a timeout.
-func (o *observer) gaveUp(c *client, call *opened, refusal *kv.Reply) {
+func (o *observer) gaveUp(c *client, call *operation, refusal *kv.Reply) {
 	if o.narrator != nil {
 		o.narrator.GivenUp(c.id, call.op, call.seq, call.via, refusal)
 	}
 }
 
 // returned reports that a client has completed an operation.
-func (o *observer) returned(c *client, call *opened, r *kv.Result) {
+func (o *observer) returned(c *client, call *operation, r *kv.Result) {
 	switch {
 	case r.Expired:
 		o.stats.Expired++
@@ -399,44 +399,44 @@ func (o *observer) returned(c *client, call *opened, r *kv.Result) {
 
 // Events of the operator.
 
-// change reports the stage of a membership change. leader may be nil.
-func (o *observer) change(r *request, leader *server, at narration.Stage) {
+// changeStage reports the stage of a membership change. leader may be nil.
+func (o *observer) changeStage(r *changeRequest, leader *server, at narration.Stage) {
 	if o.narrator == nil {
 		return
 	}
 	w := o.w
-	c := narration.Change{Event: r.event, Noun: r.noun, IDs: r.ids, Stage: at, Reason: r.lost, Index: r.index, Config: w.config()}
+	c := narration.Change{Event: r.event, Noun: r.noun, IDs: r.ids, Stage: at, Reason: r.timeoutReason, Index: r.index, Config: w.config()}
 	if leader != nil {
 		c.Leader, c.Term = leader.id, leader.status.Term
 	}
 	switch at {
 	case narration.Blocked:
-		c.Reason = w.obstacle(leader, r)
+		c.Reason = w.changeObstacle(leader, r)
 	case narration.Impossible:
 		_, c.Reason = r.apply(w.config())
 	}
 	o.narrator.Change(&c, func(event netsim.EventID) bool {
-		return slices.ContainsFunc(w.requests, func(open request) bool { return open.event == event && !open.over })
+		return slices.ContainsFunc(w.changeRequests, func(open changeRequest) bool { return open.event == event && !open.closed })
 	})
 }
 
-// left reports that a removed server has left the network.
-func (o *observer) left(s *server) {
+// serverLeft reports that a removed server has left the network.
+func (o *observer) serverLeft(s *server) {
 	if o.narrator != nil {
-		o.narrator.Left(s.narrated())
+		o.narrator.Left(s.forNarration())
 	}
 }
 
 // transferAnswered reports the outcome of a leadership transfer.
 func (o *observer) transferAnswered(s *server, a *raft.Answer) {
 	if o.narrator != nil {
-		o.narrator.Transfer(s.narrated(), a)
+		o.narrator.Transfer(s.forNarration(), a)
 	}
 }
 
 // expiryAnswered reports the outcome of a proposal to end a session.
 func (o *observer) expiryAnswered(s *server, a *raft.Answer) {
 	if o.narrator != nil {
-		o.narrator.Expiry(s.narrated(), a)
+		o.narrator.Expiry(s.forNarration(), a)
 	}
 }

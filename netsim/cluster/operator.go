@@ -34,9 +34,9 @@ const (
 	transferHandle raft.Handle = 1 << 63       // a leader has at most one transfer
 )
 
-// request is a pending membership change.
-type request struct {
-	*change
+// changeRequest is a pending membership change.
+type changeRequest struct {
+	*changeKind
 	action script.Action
 	ids    []raft.ID // its servers; immutable
 	joint  bool
@@ -44,29 +44,29 @@ type request struct {
 	at     netsim.Time    // of the action
 	event  netsim.EventID // of the action
 
-	tries  int         // attempts so far
-	handle raft.Handle // of the attempt that awaits an answer, or 0
-	leader raft.ID     // the leader of term, which received the last attempt
-	term   raft.Term
-	want   raft.Config  // the requested configuration; immutable
-	taken  bool         // its entry is in the leader's log
-	done   bool         // the leader reported success: see finishChanges
-	over   bool         // closed; pursue deletes it
-	lost   string       // the reason for a timeout; such a request stays, for Unfinished
-	why    raft.Outcome // of the last refusal
-	index  raft.Index   // of its entry, if taken
+	tries         int         // attempts so far
+	handle        raft.Handle // of the attempt that awaits an answer, or 0
+	leader        raft.ID     // the leader of term, which received the last attempt
+	term          raft.Term
+	want          raft.Config  // the requested configuration; immutable
+	appended      bool         // its entry is in the leader's log
+	succeeded     bool         // the leader reported success: see finishChanges
+	closed        bool         // retryRequests deletes it, unless it timed out
+	timeoutReason string       // the reason for a timeout; such a request stays, for Unfinished
+	refusal       raft.Outcome // of the last refusal
+	index         raft.Index   // of its entry, if appended
 }
 
 // end reports the last stage of the request and closes it.
-func (r *request) end(w *World, leader *server, last narration.Stage) {
-	w.obs.change(r, leader, last)
-	r.over, r.handle, r.taken = true, 0, false
+func (r *changeRequest) end(w *World, leader *server, last narration.Stage) {
+	w.obs.changeStage(r, leader, last)
+	r.closed, r.handle, r.appended = true, 0, false
 }
 
-func (r *request) names(id raft.ID) bool { return slices.Contains(r.ids, id) }
+func (r *changeRequest) names(id raft.ID) bool { return slices.Contains(r.ids, id) }
 
 // appendState appends all of the request that affects later steps.
-func (r *request) appendState(b []byte) []byte {
+func (r *changeRequest) appendState(b []byte) []byte {
 	b = append(append(b, r.action.Verb()...), 0)
 	for _, id := range r.ids {
 		b = append(b, byte(id))
@@ -77,7 +77,7 @@ func (r *request) appendState(b []byte) []byte {
 	if r.joint {
 		b = append(b, 1)
 	}
-	if r.taken {
+	if r.appended {
 		b = append(b, 2)
 	}
 	if r.force {
@@ -87,7 +87,7 @@ func (r *request) appendState(b []byte) []byte {
 }
 
 // apply returns the configuration after the change, or the reason why there is none.
-func (r *request) apply(now *raft.Config) (next raft.Config, why string) {
+func (r *changeRequest) apply(now *raft.Config) (next raft.Config, why string) {
 	next = raft.Config{Voters: slices.Clone(now.Voters), Learners: slices.Clone(now.Learners)}
 	for _, id := range r.ids {
 		if why := r.edit(&next, id); why != "" {
@@ -99,61 +99,61 @@ func (r *request) apply(now *raft.Config) (next raft.Config, why string) {
 	return next, require(next.Check() == nil, "no voter would remain")
 }
 
-// submit starts a membership change. It cancels contrary requests for the same servers, unless
+// submitChange starts a membership change. It cancels contrary requests for the same servers, unless
 // the leader has appended them to its log.
-func (w *World) submit(r request) {
-	for i := range w.requests {
-		if old := &w.requests[i]; slices.Contains(r.cancels, old.action.Verb()) && !old.taken && !old.over {
+func (w *World) submitChange(r changeRequest) {
+	for i := range w.changeRequests {
+		if old := &w.changeRequests[i]; slices.Contains(r.cancels, old.action.Verb()) && !old.appended && !old.closed {
 			old.ids = except(old.ids, r.ids...)
-			old.over = len(old.ids) == 0
+			old.closed = len(old.ids) == 0
 		}
 	}
 	r.at, r.event = w.Now(), w.event
-	w.requests = append(w.requests, r)
+	w.changeRequests = append(w.changeRequests, r)
 	w.retryRequests()
 }
 
-// pending reports whether an open request with a verb names a server.
-func (w *World) pending(verb string, id raft.ID) bool {
-	return slices.ContainsFunc(w.requests, func(r request) bool { return !r.over && r.action.Verb() == verb && r.names(id) })
+// hasPendingChange reports whether an open request with a verb names a server.
+func (w *World) hasPendingChange(verb string, id raft.ID) bool {
+	return slices.ContainsFunc(w.changeRequests, func(r changeRequest) bool { return !r.closed && r.action.Verb() == verb && r.names(id) })
 }
 
 // retryRequests retries all open requests, and sets the timer for the next retry.
 func (w *World) retryRequests() {
-	for i := range w.requests {
-		if r := &w.requests[i]; !r.over {
-			w.advance(r)
+	for i := range w.changeRequests {
+		if r := &w.changeRequests[i]; !r.closed {
+			w.attemptChange(r)
 		}
 	}
-	w.requests = slices.DeleteFunc(w.requests, func(r request) bool { return r.over && r.lost == "" })
-	if slices.ContainsFunc(w.requests, func(r request) bool { return !r.over }) {
+	w.changeRequests = slices.DeleteFunc(w.changeRequests, func(r changeRequest) bool { return r.closed && r.timeoutReason == "" })
+	if slices.ContainsFunc(w.changeRequests, func(r changeRequest) bool { return !r.closed }) {
 		w.sim.SetTimer(operator, 0, netsim.Exactly(operatorPause), w.event)
 	}
 }
 
-// advance makes one attempt at a request.
-func (w *World) advance(r *request) {
+// attemptChange makes one attempt at a request.
+func (w *World) attemptChange(r *changeRequest) {
 	r.tries++
 	leader := w.leader()
 	if r.tries > operatorTries {
-		r.lost = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, w.obstacle(leader, r))
+		r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, w.changeObstacle(leader, r))
 		r.end(w, nil, narration.TimedOut)
 		return
 	}
 	if leader == nil || w.sim.Paused(leader.node) {
-		w.obs.change(r, nil, narration.AwaitsLeader)
+		w.obs.changeStage(r, nil, narration.AwaitsLeader)
 		return
 	}
 	st := &leader.status
 	if r.handle != 0 && r.leader == leader.id && r.term == st.Term {
 		return // the leader's answer is pending
 	}
-	r.handle, r.taken = 0, false
+	r.handle, r.appended = 0, false
 	now := w.config()
 	next, why := r.apply(now)
 	switch {
-	case why != "" && slices.ContainsFunc(r.ids, func(id raft.ID) bool { return w.pending("add", id) }):
-		w.obs.change(r, leader, narration.AwaitsJoin)
+	case why != "" && slices.ContainsFunc(r.ids, func(id raft.ID) bool { return w.hasPendingChange("add", id) }):
+		w.obs.changeStage(r, leader, narration.AwaitsJoin)
 		return
 	case why != "":
 		r.end(w, leader, narration.Impossible)
@@ -165,21 +165,21 @@ func (w *World) advance(r *request) {
 		return // done, or appended and not yet committed
 	}
 	r.want = next
-	if len(w.missing(r)) > 0 {
-		w.obs.change(r, leader, narration.Blocked)
+	if len(w.stoppedVoters(r)) > 0 {
+		w.obs.changeStage(r, leader, narration.Blocked)
 		return
 	}
-	w.asked++
-	r.handle, r.leader, r.term = changeHandle+w.asked, leader.id, st.Term
+	w.operatorRequests++
+	r.handle, r.leader, r.term = changeHandle+w.operatorRequests, leader.id, st.Term
 	w.runRaft(leader, &raft.ChangeMembership{
 		Handle: r.handle, Voters: slices.Clone(next.Voters), Learners: slices.Clone(next.Learners), Joint: r.joint, Force: r.force,
 	})
 }
 
-// missing returns the crashed and paused voters, if a change that removes voters would leave no
+// stoppedVoters returns the crashed and paused voters, if a change that removes voters would leave no
 // quorum. The leader detects a silent server only after an election timeout; the operator sees
-// it at once. missing returns nil for a forced change.
-func (w *World) missing(r *request) (stopped []raft.ID) {
+// it at once. It returns nil for a forced change.
+func (w *World) stoppedVoters(r *changeRequest) (stopped []raft.ID) {
 	if !r.removesVoters || r.force {
 		return nil
 	}
@@ -199,50 +199,50 @@ func lostQuorumReason(silent, voters []raft.ID) string {
 	return fmt.Sprintf("%s %s not reply, and %s would vote", names(silent), byCount(len(silent), "does", "do"), names(voters))
 }
 
-// operated handles a node's answer to the operator.
-func (w *World) operated(s *server, a *raft.Answer) {
+// handleOperatorAnswer handles a node's answer to the operator.
+func (w *World) handleOperatorAnswer(s *server, a *raft.Answer) {
 	switch {
 	case a.Handle == transferHandle:
 		if a.Outcome == raft.Done {
-			w.judge.HandedOver(s.id, s.handsTo, a.Leader, s.handsOver)
+			w.judge.HandedOver(s.id, s.transferTarget, a.Leader, s.transferTerm)
 		}
 		w.obs.transferAnswered(s, a)
 	case a.Handle >= expireHandle:
 		w.obs.expiryAnswered(s, a)
 	default:
-		w.changed(s, a)
+		w.handleChangeAnswer(s, a)
 	}
 }
 
-// changed handles a node's answer to a membership change.
-func (w *World) changed(s *server, a *raft.Answer) {
-	i := slices.IndexFunc(w.requests, func(r request) bool { return r.handle == a.Handle })
+// handleChangeAnswer handles a node's answer to a membership change.
+func (w *World) handleChangeAnswer(s *server, a *raft.Answer) {
+	i := slices.IndexFunc(w.changeRequests, func(r changeRequest) bool { return r.handle == a.Handle })
 	if i < 0 {
 		return // a later attempt replaced this one, or the request is closed
 	}
-	r := &w.requests[i]
+	r := &w.changeRequests[i]
 	switch a.Outcome {
 	case raft.Accepted:
-		r.taken, r.index = true, a.Index
-		w.obs.change(r, s, narration.Appended)
+		r.appended, r.index = true, a.Index
+		w.obs.changeStage(r, s, narration.Appended)
 	case raft.Done:
 		// finishChanges closes it, so that the narration has the commit first.
-		r.handle, r.taken, r.done = 0, false, true
+		r.handle, r.appended, r.succeeded = 0, false, true
 	case raft.Lost:
-		r.handle, r.taken = 0, false
-		w.obs.change(r, s, narration.Uncertain)
+		r.handle, r.appended = 0, false
+		w.obs.changeStage(r, s, narration.Uncertain)
 	case raft.Invalid:
 		r.end(w, s, narration.Rejected)
 	default:
-		r.handle, r.why = 0, a.Outcome
-		w.obs.change(r, s, narration.Blocked)
+		r.handle, r.refusal = 0, a.Outcome
+		w.obs.changeStage(r, s, narration.Blocked)
 	}
 }
 
 // finishChanges reports completed changes to the judge and closes them.
 func (w *World) finishChanges() {
-	for i := range w.requests {
-		if r := &w.requests[i]; r.done && !r.over {
+	for i := range w.changeRequests {
+		if r := &w.changeRequests[i]; r.succeeded && !r.closed {
 			w.judge.ChangeDone(r.leader, r.want.Voters, r.want.Learners)
 			r.end(w, w.leader(), narration.Completed)
 		}
@@ -253,11 +253,11 @@ func (w *World) finishChanges() {
 // given up, and those that still wait.
 func (w *World) Unfinished() []Skipped {
 	var all []Skipped
-	for i := range w.requests {
-		r := &w.requests[i]
-		why := r.lost
-		if !r.over && !r.done && !r.taken {
-			why = "still has to wait: " + w.obstacle(w.leader(), r)
+	for i := range w.changeRequests {
+		r := &w.changeRequests[i]
+		why := r.timeoutReason
+		if !r.closed && !r.succeeded && !r.appended {
+			why = "still has to wait: " + w.changeObstacle(w.leader(), r)
 		}
 		if why != "" {
 			all = append(all, Skipped{Step: script.Step{At: r.at, Action: r.action}, Err: errors.New("it " + why)})
@@ -266,15 +266,15 @@ func (w *World) Unfinished() []Skipped {
 	return all
 }
 
-// obstacle returns the reason for which a leader does not carry out a change now.
-func (w *World) obstacle(s *server, r *request) string {
+// changeObstacle returns the reason for which a leader does not carry out a change now.
+func (w *World) changeObstacle(s *server, r *changeRequest) string {
 	if now := w.config(); len(r.want.Voters) > 0 && slices.Equal(now.Voters, r.want.Voters) && slices.Equal(now.Learners, r.want.Learners) {
 		return "it is in the log and is not committed, because too few of " + names(now.Voters) + " reply"
 	}
 	if s == nil {
 		return "there is no leader"
 	}
-	if away := w.missing(r); len(away) > 0 {
+	if away := w.stoppedVoters(r); len(away) > 0 {
 		return lostQuorumReason(away, r.want.Voters)
 	}
 	st := &s.status
@@ -296,7 +296,7 @@ func (w *World) obstacle(s *server, r *request) string {
 			return name(p.ID) + " has not caught up"
 		}
 	}
-	if len(silent) > 0 && (r.why == raft.NoQuorum || slices.ContainsFunc(silent, r.names)) {
+	if len(silent) > 0 && (r.refusal == raft.NoQuorum || slices.ContainsFunc(silent, r.names)) {
 		return lostQuorumReason(silent, r.want.Voters)
 	}
 	if w.termAt(s, st.Commit) != st.Term { // without no-ops, this lasts until a client writes

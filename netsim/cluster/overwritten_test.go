@@ -12,7 +12,7 @@ func TestOtherDataOverwritesAnEntryOfTheSameTerm(t *testing.T) {
 		return &raft.Save{From: 1, Entries: []raft.Entry{{Term: 1, Index: 1, Data: []byte(data)}}}
 	}
 	var d disk
-	d.store(new(shelf), save("a"))
+	d.store(new(chunkPool), save("a"))
 	for data, want := range map[string]int{"a": 0, "b": 1} {
 		if got := overwritten(nil).after(&d, save(data)); len(got) != want {
 			t.Errorf("%q overwrites %v, want %d entries", data, got, want)

@@ -26,15 +26,15 @@ func Plan(steps, schedule []script.Step) (plan, random []script.Step) {
 
 // Follow replaces the steps that are ahead, and sets the number of steps before them in their
 // plan.
-func (s *Session) Follow(taken int, ahead []script.Step) { s.taken, s.ahead = taken, ahead }
+func (s *Session) Follow(taken int, ahead []script.Step) { s.stepsTaken, s.pendingSteps = taken, ahead }
 
 // Taken returns the number of steps of the plan that were done or skipped.
-func (s *Session) Taken() int { return s.taken }
+func (s *Session) Taken() int { return s.stepsTaken }
 
 // Wait advances the clock to t, but not beyond the next event or the time of the next step.
 func (s *Session) Wait(t netsim.Time) {
-	if len(s.ahead) > 0 {
-		t = min(t, s.ahead[0].At)
+	if len(s.pendingSteps) > 0 {
+		t = min(t, s.pendingSteps[0].At)
 	}
 	s.passTime(max(t, s.Now()))
 }
@@ -55,12 +55,12 @@ func (s *Session) Due(st *script.Step) bool {
 
 // Perform takes the next step now; there must be one. It returns false if the step is skipped.
 func (s *Session) Perform() bool {
-	st := s.ahead[0]
+	st := s.pendingSteps[0]
 	_, err := s.Act(st.Action)
 	if err != nil {
-		s.skipped = append(s.skipped, Skipped{Step: st, Err: err, Random: st.In(s.random), place: s.taken})
+		s.skipped = append(s.skipped, Skipped{Step: st, Err: err, Random: st.In(s.randomSteps), place: s.stepsTaken})
 	}
-	s.taken, s.ahead = s.taken+1, s.ahead[1:]
+	s.stepsTaken, s.pendingSteps = s.stepsTaken+1, s.pendingSteps[1:]
 	return err == nil
 }
 
@@ -68,7 +68,7 @@ func (s *Session) Perform() bool {
 // exact place. All actions of the session must be in its plan.
 func (s *Session) Performed() iter.Seq2[int, script.Step] {
 	return func(yield func(int, script.Step) bool) {
-		place, k := s.taken-1, len(s.skipped)-1
+		place, k := s.stepsTaken-1, len(s.skipped)-1
 		for _, st := range slices.Backward(s.journal) {
 			for ; k >= 0 && s.skipped[k].place == place; k-- {
 				place--

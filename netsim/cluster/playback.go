@@ -145,11 +145,11 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	}
 	out.Sends = out.Sends[:0]
 	if r.Synced > s.durable {
-		if !w.saveAndTime(s, out) {
+		if !w.saveAndSetTimers(s, out) {
 			return
 		}
 		out.Saves, out.Timers = out.Saves[:0], out.Timers[:0]
-		w.written(s, r.Synced)
+		w.makeDurable(s, r.Synced)
 	}
 	for _, t := range r.Replies {
 		w.sendRecordedReply(s, t)

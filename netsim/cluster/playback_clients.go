@@ -40,10 +40,10 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 	if _, unrecorded := ev.(*kv.SetServers); unrecorded {
 		return
 	}
-	c.m.Step(ev, &w.cout)
+	c.m.Step(ev, &w.clientOut)
 	step := c.m.(ClientPlayer).Played()
 	if call := step.Call; call != nil {
-		c.open = append(c.open, opened{op: call.Op, seq: call.Seq, since: w.sim.Now()})
+		c.outstanding = append(c.outstanding, operation{op: call.Op, seq: call.Seq, since: w.sim.Now()})
 		w.judge.Invoked(c.id, call.Op)
 		w.judge.Requested(c.id, raft.None, &kv.Request{Command: *call})
 	}
@@ -53,11 +53,11 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 		w.sim.SendRecorded(c.node, serverNode(t.Server), r, r.Seq, w.event, t.Latency, t.LostAfter)
 	}
 	if r := step.Result; r != nil && r.Expired {
-		c.finished(r.Seq, w.window())
-		c.gaveUp, c.doneThen = true, c.done
+		c.takeFinished(r.Seq, w.window())
+		c.gaveUp, c.completedAtGiveUp = true, c.completed
 		w.judge.Abandoned(c.id, r.Seq)
 	} else if r != nil {
-		w.finish(c, r)
+		w.finishOperation(c, r)
 	}
 	if step.Wait > 0 {
 		w.sim.SetTimer(c.node, mark.TimerClientPlayback, netsim.Range{Min: step.Wait, Max: step.Wait}, w.event)
@@ -67,10 +67,10 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 // sendRecordedReply sends a reply of a server in a recording.
 func (w *World) sendRecordedReply(s *server, t *Transit) {
 	r := t.Payload.(*kv.Reply)
-	if _, asked := w.happening.Payload.(*kv.Request); asked && r.Duplicate && w.happening.Kind == netsim.Delivery {
+	if _, asked := w.currentEvent.Payload.(*kv.Request); asked && r.Duplicate && w.currentEvent.Kind == netsim.Delivery {
 		w.obs.answeredFromSession(s, r)
 	} else if r.By != kv.ReadsByLog {
-		w.obs.served(s, r)
+		w.obs.readServed(s, r)
 	}
 	w.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
 }

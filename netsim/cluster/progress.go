@@ -13,15 +13,15 @@ import (
 // progress on outstanding operations.
 const ProgressBound = liveness.Bound
 
-// conditions describes the world for package liveness. The result is valid until the next call.
-func (w *World) conditions() *liveness.Cluster {
-	off := w.off()
+// livenessCluster describes the world for package liveness. The result is valid until the next call.
+func (w *World) livenessCluster() *liveness.Cluster {
+	off := w.rulesOff()
 	on := func(name string) bool { return slices.Contains(w.rules, name) && !slices.Contains(off, name) }
-	c := &w.described
+	c := &w.livenessScratch
 	*c = liveness.Cluster{
-		Net: w.sim, Config: &w.cfg, Majority: w.judge.Majority, Servers: len(w.servers), Up: w.up(), Clients: c.Clients[:0],
+		Net: w.sim, Config: &w.cfg, Majority: w.judge.Majority, Servers: len(w.servers), Up: w.upSet(), Clients: c.Clients[:0],
 		Tolerant: on(rulename.PreVote) && on(rulename.LeaderStickiness) && on(rulename.CheckQuorum),
-		Costly:   w.code.costs(off), Overflowed: w.full, Recorded: w.code.Playback != nil,
+		Costly:   w.code.allowsSlowRepair(off), Overflowed: w.networkFull, Recorded: w.code.Playback != nil,
 	}
 	c.SlowDisks = slices.Contains(w.rules, rulename.ReplyWhileWriting) && slices.Contains(w.rules, rulename.YieldWhenStalled)
 	if l := w.leader(); l != nil {
@@ -29,21 +29,21 @@ func (w *World) conditions() *liveness.Cluster {
 	}
 	for i := range w.servers {
 		s := &w.servers[i]
-		if c.Term = max(c.Term, s.status.Term); !s.away {
+		if c.Term = max(c.Term, s.status.Term); !s.offNetwork {
 			c.Present |= 1 << i
 		}
 		if s.up {
 			c.Voters |= votersOf(&s.status.Config)
 		}
 	}
-	if c.Voters = (c.Voters | votersOf(&w.latest)) & c.Present; !on(rulename.OnlyVotersStand) {
+	if c.Voters = (c.Voters | votersOf(&w.leaderlessConfig)) & c.Present; !on(rulename.OnlyVotersStand) {
 		c.Voters = c.Present
 	}
 	for i := range w.clients {
 		from := &w.clients[i]
 		to := liveness.Client{ID: from.id, Node: from.node, Stopped: from.failed != ""}
-		if len(from.open) > 0 {
-			to.Waited = w.sim.Now().Sub(from.open[0].since)
+		if len(from.outstanding) > 0 {
+			to.Waited = w.sim.Now().Sub(from.outstanding[0].since)
 		}
 		c.Clients = append(c.Clients, to)
 	}
@@ -60,8 +60,8 @@ func votersOf(c *raft.Config) (set uint32) {
 	return set
 }
 
-// up returns the set of servers that are up. Bit 0 stands for S1.
-func (w *World) up() (set uint32) {
+// upSet returns the set of servers that are up. Bit 0 stands for S1.
+func (w *World) upSet() (set uint32) {
 	for i := range w.servers {
 		if w.servers[i].up {
 			set |= 1 << i
@@ -70,8 +70,8 @@ func (w *World) up() (set uint32) {
 	return set
 }
 
-// judgeCalm tells the judge which progress is required from now on.
-func (w *World) judgeCalm() { w.liveness.Update(w.conditions(), w.judge) }
+// updateLiveness tells the judge which progress is required from now on.
+func (w *World) updateLiveness() { w.liveness.Update(w.livenessCluster(), w.judge) }
 
 // faultOf returns the kind of disturbance of an action that restarts the bounds.
 func faultOf(a script.Action) liveness.Fault {
@@ -84,4 +84,4 @@ func faultOf(a script.Action) liveness.Fault {
 
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its
 // clients, or returns "". The judge then requires no progress, or allows more time.
-func (w *World) Obstacle() string { return w.liveness.Obstacle(w.conditions()) }
+func (w *World) Obstacle() string { return w.liveness.Obstacle(w.livenessCluster()) }

@@ -26,19 +26,19 @@ func votesIn(b *proof.Ballot) (votes []Vote) {
 	return votes
 }
 
-// proofs describes the world for package proof. The result is valid until the next event.
-func (w *World) proofs() *proof.Cluster {
+// proofCluster describes the world for package proof. The result is valid until the next event.
+func (w *World) proofCluster() *proof.Cluster {
 	c := &proof.Cluster{
 		Now: w.Now(), Servers: make([]proof.Server, len(w.servers)), Founders: w.cfg.Servers, Without: w.without,
-		CodeDoubt: w.codeDoubt(), Judge: w.judge, Undelivered: w.undelivered,
-		Log:        func(id raft.ID) proof.Log { return w.presentLog(w.serverByID(id)) },
+		CodeDoubt: w.whyNotStandardRaft(), Judge: w.judge, Undelivered: w.undelivered,
+		Log:        func(id raft.ID) proof.Log { return w.currentLog(w.serverByID(id)) },
 		DurableLog: func(id raft.ID) proof.Log { return w.durableLog(w.serverByID(id)) },
 	}
 	for i := range w.servers {
 		s := &w.servers[i]
 		_, late := s.raft.(raft.ConfigOnApply)
 		c.Servers[i] = proof.Server{
-			ID: raft.ID(i + 1), Joined: s.id != raft.None, Away: s.away, Up: s.up, ConfigOnApply: late, Status: &s.status,
+			ID: raft.ID(i + 1), Joined: s.id != raft.None, Away: s.offNetwork, Up: s.up, ConfigOnApply: late, Status: &s.status,
 			Snapshot: s.disk.snapshot, Stored: s.disk.last(), Disk: diskReader{&s.disk}, Saves: s.saves,
 		}
 	}
@@ -50,16 +50,16 @@ type diskReader struct{ disk *disk }
 
 func (d diskReader) Entry(i raft.Index) *raft.Entry { return d.disk.entry(i) }
 
-func (w *World) serverByID(id raft.ID) *server { return w.subject(&script.Fact{Server: id}) }
+func (w *World) serverByID(id raft.ID) *server { return w.serverOfFact(&script.Fact{Server: id}) }
 
-// presentLog returns the log in memory or, if the server is down, on disk.
-func (w *World) presentLog(s *server) proof.Log {
+// currentLog returns the log in memory or, if the server is down, on disk.
+func (w *World) currentLog(s *server) proof.Log {
 	last, termAt := w.logOf(s)
 	return proof.Log{Last: last, TermAt: termAt}
 }
 
 // durableLog returns the log that a crash would leave.
-func (w *World) durableLog(s *server) proof.Log { return w.presentLog(&server{disk: s.disk}) }
+func (w *World) durableLog(s *server) proof.Log { return w.currentLog(&server{disk: s.disk}) }
 
 // noteRulesOff remembers a rule that the proofs need and that is off. Its effects can outlast the
 // switch.
@@ -71,12 +71,12 @@ func (w *World) noteRulesOff() {
 	}
 }
 
-// codeDoubt returns the reason why the machines may not follow the paper, or "".
-func (w *World) codeDoubt() string {
+// whyNotStandardRaft returns the reason why the machines may not follow the paper, or "".
+func (w *World) whyNotStandardRaft() string {
 	switch {
 	case w.code.Playback != nil:
 		return "a recording has no other futures"
-	case w.hidden != "":
+	case w.bugRule != "":
 		return "this code has a seeded bug"
 	case w.ruleWasOff != "":
 		return "the rule " + w.ruleWasOff + " has been off in this run"
@@ -87,7 +87,7 @@ func (w *World) codeDoubt() string {
 // undelivered yields the messages that are in flight, or that wait for a disk or a paused server.
 func (w *World) undelivered(yield func(any) bool) {
 	for i := range w.servers {
-		for _, held := range w.servers[i].sends {
+		for _, held := range w.servers[i].heldSends {
 			if !yield(held.Msg) {
 				return
 			}

@@ -45,8 +45,8 @@ func readsText(by kv.Reads) string {
 
 // askRead hands the service's first read to its node.
 func (w *World) askRead(s *server) {
-	w.evRead = w.asking[0]
-	w.asking = slices.Delete(w.asking, 0, 1)
+	w.evRead = w.queuedReads[0]
+	w.queuedReads = slices.Delete(w.queuedReads, 0, 1)
 	waiting := s.status.Reads
 	w.stepRaft(s, &w.evRead)
 	w.obs.readAsked(s, waiting)

@@ -16,11 +16,11 @@ type records struct {
 	limit int           // number of records that are kept, a power of two
 	last  netsim.EventID
 	from  netsim.EventID // earlier records were dropped
-	// current is the chunk of the last record. With foreign, another world writes the next
+	// current is the chunk of the last record. With currentIsShared, another world writes the next
 	// records in it.
-	current *[recordsInChunk]netsim.Record
-	foreign bool
-	copied  int // records that this world copied from others
+	current         *[recordsInChunk]netsim.Record
+	currentIsShared bool
+	copied          int // records that this world copied from others
 }
 
 type recordChunk struct {
@@ -45,15 +45,15 @@ func (t *records) chunks() int { return (t.limit+recordsInChunk-1)/recordsInChun
 // an old record. The pointer is valid until the next call.
 func (t *records) next() *netsim.Record {
 	i := t.last % recordsInChunk
-	if i == 0 || t.foreign {
-		t.turn(int(i))
+	if i == 0 || t.currentIsShared {
+		t.nextChunk(int(i))
 	}
 	t.last++
 	return &t.current[i]
 }
 
-// turn provides a chunk in which this world may write from place i on.
-func (t *records) turn(i int) {
+// nextChunk provides a chunk in which this world may write from place i on.
+func (t *records) nextChunk(i int) {
 	k := int(t.last/recordsInChunk) % t.chunks()
 	if k >= len(t.ring) {
 		t.ring = append(t.ring, make([]recordChunk, k+1-len(t.ring))...)
@@ -65,7 +65,7 @@ func (t *records) turn(i int) {
 	if i > 0 {
 		t.copied += copy(c.at[:i], t.current[:i])
 	}
-	t.current, t.foreign = c.at, false
+	t.current, t.currentIsShared = c.at, false
 }
 
 // get returns the record of an event, if it is kept. The pointer is valid until the next call
@@ -94,10 +94,10 @@ func (t *records) keep(n int) {
 
 // emptied returns a list that continues the numbers of t, without its records and its memory.
 func (t *records) emptied() records {
-	c := records{limit: t.limit, last: t.last, from: t.last + 1, foreign: true}
+	c := records{limit: t.limit, last: t.last, from: t.last + 1, currentIsShared: true}
 	if t.last%recordsInChunk != 0 {
 		c.current = new([recordsInChunk]netsim.Record)
-		c.turn(int(t.last % recordsInChunk))
+		c.nextChunk(int(t.last % recordsInChunk))
 	}
 	return c
 }
@@ -109,6 +109,6 @@ func (t *records) clone() records {
 	}
 	c := *t
 	c.ring = append([]recordChunk(nil), t.ring...)
-	c.foreign, c.copied = true, 0
+	c.currentIsShared, c.copied = true, 0
 	return c
 }

@@ -22,8 +22,8 @@ func (w *World) refreshNode(v *View, n netsim.NodeID) bool {
 			if !s.up {
 				return !at.Up
 			}
-			failure := try("Inspect", func() { s.raft.Inspect(&at.Raft) })
-			if w.hidden != "" {
+			failure := callMachine("Inspect", func() { s.raft.Inspect(&at.Raft) })
+			if w.bugRule != "" {
 				at.Raft.Without = nil // the node's list would reveal the seeded bug
 			}
 			return failure == ""

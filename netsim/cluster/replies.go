@@ -18,7 +18,7 @@ func planLoseReply(w *World, a script.LoseReply) (effect, error) {
 		var first netsim.Flight
 		for _, f := range w.sim.InFlight(nil) {
 			r, ok := f.Payload.(*kv.Reply)
-			if ok && f.Lost == netsim.NotLost && w.concerns(a, r) && (first.Number == 0 || f.Due < first.Due) {
+			if ok && f.Lost == netsim.NotLost && w.matchesReply(a, r) && (first.Number == 0 || f.Due < first.Due) {
 				first = f
 			}
 		}
@@ -26,7 +26,7 @@ func planLoseReply(w *World, a script.LoseReply) (effect, error) {
 			w.sim.DropOnTheWay(first.Payload)
 			return fmt.Sprintf("%s's reply to %s will be lost", name(raft.ID(first.From)), endpointName(endpoint(first.To)))
 		}
-		w.losing = append(slices.Clip(w.losing), a)
+		w.repliesToLose = append(slices.Clip(w.repliesToLose), a)
 		if a.Client != 0 {
 			return fmt.Sprintf("The next reply to C%d will be lost", a.Client)
 		}
@@ -34,14 +34,14 @@ func planLoseReply(w *World, a script.LoseReply) (effect, error) {
 	}, nil
 }
 
-// concerns reports whether an action applies to a reply.
-func (w *World) concerns(a script.LoseReply, r *kv.Reply) bool {
+// matchesReply reports whether an action applies to a reply.
+func (w *World) matchesReply(a script.LoseReply, r *kv.Reply) bool {
 	return (a.Client == 0 || a.Client == r.Client) && w.completedBy(r) != nil
 }
 
 // completedBy returns the outstanding operation that a reply would complete, or nil.
-func (w *World) completedBy(r *kv.Reply) *opened {
-	open := w.clients[r.Client-1].open
+func (w *World) completedBy(r *kv.Reply) *operation {
+	open := w.clients[r.Client-1].outstanding
 	for i := range open {
 		if open[i].seq == r.Seq && r.Status == kv.OK {
 			return &open[i]
@@ -52,11 +52,11 @@ func (w *World) completedBy(r *kv.Reply) *opened {
 
 // loseReply loses a reply that was just sent, if an action waits for it.
 func (w *World) loseReply(r *kv.Reply) {
-	i := slices.IndexFunc(w.losing, func(a script.LoseReply) bool { return w.concerns(a, r) })
+	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return w.matchesReply(a, r) })
 	if i >= 0 && w.sim.DropOnTheWay(r) {
-		w.losing = slices.Concat(w.losing[:i], w.losing[i+1:])
+		w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
 		w.liveness.Disturb(liveness.Upset)
-		w.judgeCalm()
+		w.updateLiveness()
 	}
 }
 
@@ -67,7 +67,7 @@ func (w *World) LosesReply() bool {
 			return true
 		}
 	}
-	return len(w.losing) > 0
+	return len(w.repliesToLose) > 0
 }
 
 // LostReply describes a result that an action dropped, and the fate of the client's retry.

@@ -37,8 +37,8 @@ func setRules(w *World, rules []string, off bool) {
 		}
 	}
 	w.noteRulesOff()
-	now := w.off()
-	w.judge.Patient(w.code.costs(now))
+	now := w.rulesOff()
+	w.judge.Patient(w.code.allowsSlowRepair(now))
 	for i := range w.servers {
 		if s := &w.servers[i]; s.up {
 			w.runRaft(s, &raft.SetRules{Without: now})

@@ -73,22 +73,22 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 	return base, last, true
 }
 
-// written makes saves durable, up to seq.
-func (w *World) written(s *server, seq raft.SaveSeq) {
+// makeDurable makes saves durable, up to seq.
+func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
 	n, quiet := 0, true
 	for n < len(s.saves) && s.saves[n].Seq <= seq {
 		w.store(s, &s.saves[n])
 		quiet = quiet && s.saves[n].Quiet
 		n++
 	}
-	s.saves = without(s.saves, n)
+	s.saves = dropFirst(s.saves, n)
 	s.durable = seq
 	w.judge.Saved(s.id, seq)
 	switch {
 	case w.sim.Paused(s.node):
 	case quiet:
-		s.told = seq
-		w.release(s)
+		s.reportedSave = seq
+		w.releaseEffects(s)
 	default:
 		w.reportSaved(s)
 	}
@@ -97,52 +97,52 @@ func (w *World) written(s *server, seq raft.SaveSeq) {
 // reportSaved releases the effects that waited for the disk, and informs the node. The caller must
 // recover from a panic of the machine.
 func (w *World) reportSaved(s *server) {
-	s.told = s.durable
-	w.release(s)
+	s.reportedSave = s.durable
+	w.releaseEffects(s)
 	if s.up {
-		w.evSaved.Seq = s.told
+		w.evSaved.Seq = s.reportedSave
 		w.driveRaft(s, &w.evSaved)
 	}
 }
 
-// release carries out the effects whose saves are durable. If one of them stops the server, the
+// releaseEffects carries out the effects whose saves are durable. If one of them stops the server, the
 // rest is lost.
-func (w *World) release(s *server) {
-	if len(s.applies) > 0 {
+func (w *World) releaseEffects(s *server) {
+	if len(s.heldApplies) > 0 {
 		n := 0
-		for ; s.up && n < len(s.applies) && s.applies[n].after <= s.durable; n++ {
-			w.apply(s, s.applies[n].snapshot, s.applies[n].entries)
+		for ; s.up && n < len(s.heldApplies) && s.heldApplies[n].after <= s.durable; n++ {
+			w.apply(s, s.heldApplies[n].snapshot, s.heldApplies[n].entries)
 		}
 		if s.up {
-			s.applies = without(s.applies, n)
+			s.heldApplies = dropFirst(s.heldApplies, n)
 		}
 	}
-	if len(s.answers) > 0 {
+	if len(s.heldAnswers) > 0 {
 		w.releaseAnswers(s)
 	}
 	n := 0 // number of messages that still wait
-	for i := 0; s.up && i < len(s.sends); i++ {
-		if h := &s.sends[i]; h.After <= s.durable {
+	for i := 0; s.up && i < len(s.heldSends); i++ {
+		if h := &s.heldSends[i]; h.After <= s.durable {
 			w.send(s, h.To, h.Msg, h.cause)
 		} else {
-			s.sends[n] = *h
+			s.heldSends[n] = *h
 			n++
 		}
 	}
 	if s.up {
-		s.sends = s.sends[:n]
+		s.heldSends = s.heldSends[:n]
 	}
 	w.propose(s)
 }
 
 func (w *World) releaseAnswers(s *server) {
-	for i := 0; i < len(s.answers); {
-		a := s.answers[i]
+	for i := 0; i < len(s.heldAnswers); {
+		a := s.heldAnswers[i]
 		if a.After > s.durable {
 			i++
 			continue
 		}
-		s.answers = slices.Delete(s.answers, i, i+1)
+		s.heldAnswers = slices.Delete(s.heldAnswers, i, i+1)
 		w.answer(s, &a)
 	}
 }

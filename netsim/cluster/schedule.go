@@ -28,7 +28,7 @@ func Schedule(cfg script.Config) []script.Step {
 	heal := netsim.Time(HealAt(cfg.For))
 	var steps []script.Step
 	for i, f := range cfg.Faults {
-		steps = append(steps, family(cfg, f, uint64(i), heal)...)
+		steps = append(steps, drawFamily(cfg, f, uint64(i), heal)...)
 	}
 	add := func(a script.Action) { steps = append(steps, script.Step{At: heal, Action: a}) }
 	if len(cfg.Faults) > 0 {
@@ -36,7 +36,7 @@ func Schedule(cfg script.Config) []script.Step {
 		add(script.Resume{Servers: script.Target{All: true}})
 		add(script.Restart{Servers: script.Target{All: true}})
 	}
-	for _, a := range mending(cfg) {
+	for _, a := range repairActions(cfg) {
 		add(a)
 	}
 	if cfg.Loss > 0 {
@@ -45,8 +45,8 @@ func Schedule(cfg script.Config) []script.Step {
 	return steps
 }
 
-// mending returns the actions that end the faults of disks and clocks.
-func mending(cfg script.Config) (list []script.Action) {
+// repairActions returns the actions that end the faults of disks and clocks.
+func repairActions(cfg script.Config) (list []script.Action) {
 	all := script.Target{All: true}
 	if slices.Contains(cfg.Faults, script.FaultDisk) {
 		list = append(list, script.Free{Servers: all}, script.Disk{Write: cfg.Disk})
@@ -57,8 +57,8 @@ func mending(cfg script.Config) (list []script.Action) {
 	return list
 }
 
-// family draws the faults of one family. Faults alternate with short calm periods.
-func family(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []script.Step {
+// drawFamily draws the faults of one family. Faults alternate with short calm periods.
+func drawFamily(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []script.Step {
 	var steps []script.Step
 	var at netsim.Time
 	for i := uint64(0); ; i++ {

@@ -13,35 +13,35 @@ import (
 
 // server is a consensus node and the service on it, with their disk.
 type server struct {
-	id     raft.ID
-	node   netsim.NodeID
-	up     bool
-	shares bool   // its node started with a log that servers share
-	away   bool   // not on the network: it has left, or never joined
-	failed string // why a machine was stopped, "" if none was
-	raft   raft.Machine
-	kv     kv.Server
-	status raft.Status   // the node's status after its last step
-	waited time.Duration // duration of the timer that expired last
+	id          raft.ID
+	node        netsim.NodeID
+	up          bool
+	sharesLog   bool   // its node started with a log that servers share
+	offNetwork  bool   // not on the network: it has left, or never joined
+	failed      string // why a machine was stopped, "" if none was
+	raft        raft.Machine
+	kv          kv.Server
+	status      raft.Status   // the node's status after its last step
+	lastTimeout time.Duration // duration of the timer that expired last
 	// The target and the term of the last requested leadership transfer.
-	handsTo   raft.ID
-	handsOver raft.Term
+	transferTarget raft.ID
+	transferTerm   raft.Term
 
-	disk     disk         // durable state
-	saves    []raft.Save  // requested and not yet durable, oldest first
-	lastSave raft.SaveSeq // the last requested save
-	lastLog  raft.Index   // last log index, once all saves are durable
-	lastBase raft.Index   // snapshot index, once all saves are durable
-	durable  raft.SaveSeq
-	torn     uint64       // number of torn writes
-	told     raft.SaveSeq // the last save reported to the node; lags behind durable during a pause
+	disk         disk         // durable state
+	saves        []raft.Save  // requested and not yet durable, oldest first
+	lastSave     raft.SaveSeq // the last requested save
+	lastLog      raft.Index   // last log index, once all saves are durable
+	lastBase     raft.Index   // snapshot index, once all saves are durable
+	durable      raft.SaveSeq
+	tornWrites   uint64       // number of torn writes
+	reportedSave raft.SaveSeq // the last save reported to the node; lags behind durable during a pause
 	// Effects that wait for a save.
-	applies []heldApply
-	answers []raft.Answer
-	sends   []heldSend
+	heldApplies []heldApply
+	heldAnswers []raft.Answer
+	heldSends   []heldSend
 	// The number of messages sent into a crowded network since a time: see limitFlood.
-	counted     int
-	countedFrom netsim.Time
+	floodCount     int
+	floodCountFrom netsim.Time
 }
 
 type heldApply struct {
@@ -58,15 +58,15 @@ type heldSend struct {
 // start creates a server's machines and starts them from its disk.
 func (w *World) start(s *server) {
 	defer w.recoverServer(s)
-	s.up, s.shares, s.failed = true, false, ""
+	s.up, s.sharesLog, s.failed = true, false, ""
 	s.raft, s.kv = w.code.Raft.New(), w.code.Server.New()
 	if _, ok := s.raft.(raft.ConfigOnApply); ok {
 		w.judge.ConfigOnApply()
 	}
 	s.status = raft.Status{}
-	s.lastSave, s.durable, s.told = 0, 0, 0
+	s.lastSave, s.durable, s.reportedSave = 0, 0, 0
 	s.lastBase, s.lastLog = s.disk.base(), s.disk.last()
-	w.runServer(s, &kv.ServerStart{ID: s.id, Without: w.off(), LogLimit: w.cfg.Snapshot, Reads: w.reads, Sessions: w.cfg.Sessions})
+	w.runServer(s, &kv.ServerStart{ID: s.id, Without: w.rulesOff(), LogLimit: w.cfg.Snapshot, Reads: w.reads, Sessions: w.cfg.Sessions})
 	if w.cfg.Sessions > 0 && s.up {
 		var st kv.ServerStatus
 		if s.kv.Inspect(&st); st.ReusesSessions {
@@ -75,8 +75,8 @@ func (w *World) start(s *server) {
 	}
 	w.startRaft(s, &raft.Start{
 		ID: s.id, Servers: script.FirstServers(w.cfg.Servers), Timing: w.cfg.Timing,
-		Limits: raft.Limits{Batch: batchOf(&w.cfg), Chunk: chunkOf(w.cfg.Snapshot), Uncommitted: w.cfg.Uncommitted},
-		State:  s.disk.state, Snapshot: s.disk.snapshot, Without: w.off(),
+		Limits: raft.Limits{Batch: batchLimitOf(&w.cfg), Chunk: chunkLimitOf(w.cfg.Snapshot), Uncommitted: w.cfg.Uncommitted},
+		State:  s.disk.state, Snapshot: s.disk.snapshot, Without: w.rulesOff(),
 	})
 }
 
@@ -86,13 +86,13 @@ func (w *World) crash(s *server) {
 	w.sim.Crash(s.node)
 	s.up = false
 	s.raft, s.kv = nil, nil
-	s.saves, s.applies, s.answers, s.sends = nil, nil, nil, nil
-	s.showDisk()
+	s.saves, s.heldApplies, s.heldAnswers, s.heldSends = nil, nil, nil, nil
+	s.statusFromDisk()
 	w.judge.Crashed(s.id)
 }
 
-// showDisk sets the status of a crashed server to the contents of its disk.
-func (s *server) showDisk() {
+// statusFromDisk sets the status of a crashed server to the contents of its disk.
+func (s *server) statusFromDisk() {
 	s.status = raft.Status{ID: s.id, Term: s.disk.state.Term, Vote: s.disk.state.Vote, Quorum: s.status.Quorum, NoLog: true}
 	if snap := s.disk.snapshot; snap != nil {
 		s.status.First = snap.Index + 1
@@ -111,11 +111,11 @@ func (w *World) stop(s *server, broken check.Property, text string) {
 		Property: broken, At: w.sim.Now(), Event: w.event, Server: s.id,
 		Text: fmt.Sprintf("%s: %s", name(s.id), text),
 	})
-	w.proposals, w.compacts, w.asking = w.proposals[:0], w.compacts[:0], w.asking[:0]
+	w.proposals, w.compacts, w.queuedReads = w.proposals[:0], w.compacts[:0], w.queuedReads[:0]
 	w.crash(s)
 	s.failed = text
-	w.obs.stopped(s.node, text)
-	w.judgeCalm()
+	w.obs.machineStopped(s.node, text)
+	w.updateLiveness()
 }
 
 // driveRaft passes an event to the node, and handles the resulting steps of service and node. The
@@ -145,24 +145,24 @@ func (w *World) runServer(s *server, ev kv.ServerEvent) {
 
 func (w *World) recoverServer(s *server) {
 	if r := recover(); r != nil {
-		w.fail(s, "%s", panicked(r))
+		w.fail(s, "%s", panicText(r))
 	}
 }
 
-// proposeRounds bounds how often node and service may answer each other within
+// maxProposeRounds bounds how often node and service may answer each other within
 // one event.
-const proposeRounds = 1000
+const maxProposeRounds = 1000
 
 // propose passes the service's proposals, reads and snapshots to its node.
 func (w *World) propose(s *server) {
-	if len(w.proposals)+len(w.compacts)+len(w.asking) > 0 {
+	if len(w.proposals)+len(w.compacts)+len(w.queuedReads) > 0 {
 		w.proposeAll(s)
 	}
 }
 
 func (w *World) proposeAll(s *server) {
-	for round := 0; len(w.proposals)+len(w.compacts)+len(w.asking) > 0 && s.up; round++ {
-		if round == proposeRounds {
+	for round := 0; len(w.proposals)+len(w.compacts)+len(w.queuedReads) > 0 && s.up; round++ {
+		if round == maxProposeRounds {
 			w.fail(s, "the service proposes without end within one event")
 			return
 		}
@@ -175,7 +175,7 @@ func (w *World) proposeAll(s *server) {
 			w.stepRaft(s, &c)
 			continue
 		}
-		if len(w.asking) > 0 {
+		if len(w.queuedReads) > 0 {
 			w.askRead(s)
 			continue
 		}
@@ -187,9 +187,9 @@ func (w *World) proposeAll(s *server) {
 }
 
 func (w *World) stepRaft(s *server, ev raft.Event) {
-	out := &w.rout
+	out := &w.raftOut
 	out.Reset()
-	if w.compares() {
+	if w.usesTwins() {
 		w.stepTwin(s, ev, out)
 	} else if w.code.Playback != nil {
 		w.stepPlayer(s, ev, out)
@@ -201,8 +201,8 @@ func (w *World) stepRaft(s *server, ev raft.Event) {
 
 // carryOut carries out the effects of a node's step, and reads its new status.
 func (w *World) carryOut(s *server) {
-	out := &w.rout
-	if len(out.Saves)+len(out.Timers) > 0 && !w.saveAndTime(s, out) ||
+	out := &w.raftOut
+	if len(out.Saves)+len(out.Timers) > 0 && !w.saveAndSetTimers(s, out) ||
 		len(out.Applies)+len(out.Answers) > 0 && !w.passToService(s, out) ||
 		len(out.Sends) > 0 && !w.sendAll(s, out) {
 		return
@@ -215,11 +215,11 @@ func (w *World) carryOut(s *server) {
 // The parts of carryOut are not inlined. In Go's WebAssembly output, the cost of a jump grows
 // with the size of its function.
 
-// saveAndTime asks for the saves and sets the timers of a step. It reports false if one
+// saveAndSetTimers asks for the saves and sets the timers of a step. It reports false if one
 // of them is impossible and the server was stopped for it.
 //
 //go:noinline
-func (w *World) saveAndTime(s *server, out *raft.Effects) bool {
+func (w *World) saveAndSetTimers(s *server, out *raft.Effects) bool {
 	for i := range out.Saves {
 		if !w.save(s, &out.Saves[i]) {
 			return false
@@ -241,7 +241,7 @@ func (w *World) saveAndTime(s *server, out *raft.Effects) bool {
 func (w *World) sendAll(s *server, out *raft.Effects) bool {
 	for i := range out.Sends {
 		snd := &out.Sends[i]
-		if !s.up || snd.After > s.lastSave || snd.Msg == nil || snd.To == s.id || !w.has(snd.To) {
+		if !s.up || snd.After > s.lastSave || snd.Msg == nil || snd.To == s.id || !w.hasServer(snd.To) {
 			w.refuseSend(s, snd)
 			return false
 		}
@@ -249,8 +249,8 @@ func (w *World) sendAll(s *server, out *raft.Effects) bool {
 			w.send(s, snd.To, snd.Msg, w.event)
 			continue
 		}
-		s.sends = extendByOne(s.sends)
-		h := &s.sends[len(s.sends)-1]
+		s.heldSends = extendByOne(s.heldSends)
+		h := &s.heldSends[len(s.heldSends)-1]
 		h.After, h.To, h.Msg, h.cause = snd.After, snd.To, snd.Msg, w.event
 	}
 	return true
@@ -262,11 +262,11 @@ func (w *World) sendAll(s *server, out *raft.Effects) bool {
 //go:noinline
 func (w *World) passToService(s *server, out *raft.Effects) bool {
 	applies := out.Applies
-	if len(applies) > 1 && s.shares {
+	if len(applies) > 1 && s.sharesLog {
 		applies = w.applyShared(s, applies)
 	}
 	for i := range applies {
-		if a := &applies[i]; s.up && a.After <= s.durable && len(s.applies) == 0 {
+		if a := &applies[i]; s.up && a.After <= s.durable && len(s.heldApplies) == 0 {
 			w.apply(s, a.Snapshot, a.Entries)
 		} else if !w.holdApply(s, a) {
 			return false
@@ -282,8 +282,8 @@ func (w *World) passToService(s *server, out *raft.Effects) bool {
 	return true
 }
 
-// has reports whether there is a server of that number.
-func (w *World) has(id raft.ID) bool {
+// hasServer reports whether there is a server of that number.
+func (w *World) hasServer(id raft.ID) bool {
 	return id-1 < raft.ID(len(w.servers)) && w.servers[id-1].id != raft.None
 }
 
@@ -293,7 +293,7 @@ func (w *World) holdApply(s *server, a *raft.Apply) bool {
 	if !w.mayWait(s, a.After) {
 		return false
 	}
-	s.applies = append(s.applies, heldApply{a.After, a.Snapshot, a.Entries})
+	s.heldApplies = append(s.heldApplies, heldApply{a.After, a.Snapshot, a.Entries})
 	return true
 }
 
@@ -302,7 +302,7 @@ func (w *World) holdAnswer(s *server, a *raft.Answer) bool {
 	if !w.mayWait(s, a.After) {
 		return false
 	}
-	s.answers = append(s.answers, *a)
+	s.heldAnswers = append(s.heldAnswers, *a)
 	return true
 }
 
@@ -337,8 +337,8 @@ func extendByOne[T any](list []T) []T {
 	return append(list, zero)
 }
 
-// without is a list without its first n elements.
-func without[T any](list []T, n int) []T {
+// dropFirst is a list without its first n elements.
+func dropFirst[T any](list []T, n int) []T {
 	if n == len(list) {
 		return list[:0] // the common case
 	}
@@ -372,14 +372,14 @@ func (w *World) refuseTimer(s *server, t *raft.Timer) {
 // apply passes a snapshot and committed entries to the service.
 func (w *World) apply(s *server, snapshot *raft.Snapshot, entries []raft.Entry) {
 	if snapshot != nil {
-		w.install(s, snapshot)
+		w.installSnapshot(s, snapshot)
 	}
 	if len(entries) == 0 || !s.up {
 		return
 	}
 	w.judge.Applied(s.id, entries)
 	if entries[0].Index == 1 && w.committed > 0 {
-		entries = w.takeOver(s, entries)
+		entries = w.resumeFromCheckpoint(s, entries)
 	}
 	w.perform(s, entries)
 }
@@ -387,12 +387,12 @@ func (w *World) apply(s *server, snapshot *raft.Snapshot, entries []raft.Entry) 
 // perform lets the service apply entries that the judge knows of.
 func (w *World) perform(s *server, entries []raft.Entry) {
 	last := entries[len(entries)-1].Index
-	w.checkpoints.applied += uint64(len(entries))
+	w.checkpoints.appliedEntries += uint64(len(entries))
 	w.evApplied.Entries = entries
 	w.stepServer(s, &w.evApplied)
 	if last > w.committed {
-		w.committed, w.committedAt, w.newest.server = last, w.sim.Now(), s.id
-		if last >= w.weighAt {
+		w.committed, w.committedAt, w.newestStore.server = last, w.sim.Now(), s.id
+		if last >= w.nextMemoryCheck {
 			w.limitMemory(last)
 		}
 		if next := w.checkpoints.next; next > 0 && last >= next {
@@ -403,7 +403,7 @@ func (w *World) perform(s *server, entries []raft.Entry) {
 
 func (w *World) answer(s *server, a *raft.Answer) {
 	if a.Handle >= changeHandle {
-		w.operated(s, a)
+		w.handleOperatorAnswer(s, a)
 		return
 	}
 	w.judge.Answered(s.id, a)
@@ -414,17 +414,17 @@ func (w *World) answer(s *server, a *raft.Answer) {
 // If each message causes several others, a run never ends and exhausts memory. But many messages
 // in flight do not prove a bug: high latency, short timeouts and duplicates also cause them.
 const (
-	// crowd is the number of pending events above which the messages of each node are counted.
+	// crowdedEvents is the number of pending events above which the messages of each node are counted.
 	// Most runs with 25 servers and high latency stay below it.
-	crowd = 1 << 17
-	// flood is the limit of one node's messages within a time window: see limitFlood.
-	flood = 1 << 16
-	// brim is the capacity of the network. Further messages are lost.
-	brim = 1 << 20
+	crowdedEvents = 1 << 17
+	// maxFloodMessages is the limit of one node's messages within a time window: see limitFlood.
+	maxFloodMessages = 1 << 16
+	// networkCapacity is the capacity of the network. Further messages are lost.
+	networkCapacity = 1 << 20
 )
 
 func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
-	if w.sim.Pending() > crowd && !w.limitFlood(s) {
+	if w.sim.Pending() > crowdedEvents && !w.limitFlood(s) {
 		return
 	}
 	w.judge.Sent(s.id, to, m)
@@ -436,26 +436,26 @@ func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID
 }
 
 // limitFlood counts a message that a node sends into a crowded network, and stops a node that
-// exceeds flood. It returns false if the node was stopped or the network is full.
+// exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
 //
 //go:noinline
 func (w *World) limitFlood(s *server) bool {
 	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
-	if now := w.sim.Now(); s.counted == 0 || now.Sub(s.countedFrom) >= window {
-		s.counted, s.countedFrom = 0, now
+	if now := w.sim.Now(); s.floodCount == 0 || now.Sub(s.floodCountFrom) >= window {
+		s.floodCount, s.floodCountFrom = 0, now
 	}
-	if s.counted++; s.counted > flood {
-		w.fail(s, "floods the network: it sent more than %d messages within %v", flood, window)
+	if s.floodCount++; s.floodCount > maxFloodMessages {
+		w.fail(s, "floods the network: it sent more than %d messages within %v", maxFloodMessages, window)
 		return false
 	}
-	if w.sim.Pending() <= brim {
+	if w.sim.Pending() <= networkCapacity {
 		return true
 	}
-	w.obs.discarded()
-	if !w.full {
-		w.full = true
-		w.obs.overflowed()
-		w.judgeCalm() // progress is no longer required
+	w.obs.messageDiscarded()
+	if !w.networkFull {
+		w.networkFull = true
+		w.obs.networkOverflowed()
+		w.updateLiveness() // progress is no longer required
 	}
 	return false
 }
@@ -464,9 +464,9 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 	if !s.up {
 		return // stopped earlier in this event
 	}
-	out := &w.kout
+	out := &w.serviceOut
 	out.Reset()
-	if w.compares() {
+	if w.usesTwins() {
 		w.stepServerTwin(s, ev, out)
 	} else {
 		s.kv.Step(ev, out)
@@ -477,14 +477,14 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 		w.obs.performed(s, p)
 	}
 	if len(out.Compacts) > 0 || out.Refused != "" {
-		w.compacted(s, out)
+		w.queueCompactions(s, out)
 		if out.Refused != "" {
 			w.stop(s, check.StateMachineSafety, "cannot restore its state: "+out.Refused)
 			return
 		}
 	}
 	for _, r := range out.Replies {
-		if r == nil || !w.knows(r.Client) {
+		if r == nil || !w.hasClient(r.Client) {
 			w.fail(s, "answers a client that does not exist")
 			return
 		}
@@ -492,12 +492,12 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 			w.obs.refusedAsBusy()
 		} else if r.By != kv.ReadsByLog {
 			w.committedAt = w.sim.Now()
-			w.obs.served(s, r)
+			w.obs.readServed(s, r)
 		} else if r.Duplicate && ev == &w.evRequest {
 			w.obs.answeredFromSession(s, r)
 		}
 		w.sim.Send(s.node, clientNode(r.Client), r, digestReply(r), w.event)
-		if len(w.losing) > 0 {
+		if len(w.repliesToLose) > 0 {
 			w.loseReply(r)
 		}
 	}
@@ -505,20 +505,20 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 		w.proposals = append(w.proposals, out.Proposals...)
 	}
 	if len(out.Reads) > 0 {
-		w.asking = append(w.asking, out.Reads...)
+		w.queuedReads = append(w.queuedReads, out.Reads...)
 	}
 }
 
-// statusOf returns the status of a running server, including its log. It ignores a panic, which the
+// readStatus returns the status of a running server, including its log. It ignores a panic, which the
 // next step reports.
-func (s *server) statusOf() (st raft.Status) {
-	try("Inspect", func() { s.raft.Inspect(&st) })
+func (s *server) readStatus() (st raft.Status) {
+	callMachine("Inspect", func() { s.raft.Inspect(&st) })
 	return st
 }
 
-// logged returns a server's last status with its log. Call it only if the log is needed: after a
+// statusWithLog returns a server's last status with its log. Call it only if the log is needed: after a
 // restart, assembling it takes linear time.
-func (s *server) logged() *raft.Status {
+func (s *server) statusWithLog() *raft.Status {
 	switch {
 	case !s.status.NoLog:
 	case s.up:
@@ -535,13 +535,13 @@ func (w *World) inspect(s *server) {
 	st := &s.status
 	role, term := st.Role, st.Term
 	w.obs.inspecting(st)
-	st.NoLog = true // see logged
+	st.NoLog = true // see statusWithLog
 	s.raft.Inspect(st)
 	w.judge.Status(s.id, st)
 	if st.Role != role || st.Term != term {
 		w.obs.roleChanged(st, role, term)
 		if role == raft.Leader || st.Role == raft.Leader {
-			w.judgeCalm()
+			w.updateLiveness()
 		}
 	}
 	w.obs.status(s)

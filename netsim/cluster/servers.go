@@ -22,7 +22,7 @@ func planCrash(w *World, a script.Crash) (effect, error) {
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return names(ids) + " " + p.Transition(ids[0], w.Now(), false)
 		}
-		return done("%s crashes", "%s crash", ids, "Every server is down already")
+		return actionText("%s crashes", "%s crash", ids, "Every server is down already")
 	}, err
 }
 
@@ -33,8 +33,8 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 	return func() string {
 		back := false
 		w.each(ids, func(s *server) {
-			back = back || s.away
-			s.away = false
+			back = back || s.offNetwork
+			s.offNetwork = false
 			w.start(s)
 		})
 		if back {
@@ -43,7 +43,7 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
 			return names(ids) + " " + p.Transition(ids[0], w.Now(), true)
 		}
-		return done("%s restarts", "%s restart", ids, "Every server is up already")
+		return actionText("%s restarts", "%s restart", ids, "Every server is up already")
 	}, err
 }
 
@@ -55,7 +55,7 @@ func planPause(w *World, a script.Pause) (effect, error) {
 	})
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.Pause(s.node) })
-		return done("%s is paused", "%s are paused", ids, "Every server is down or paused already")
+		return actionText("%s is paused", "%s are paused", ids, "Every server is down or paused already")
 	}, err
 }
 
@@ -65,11 +65,11 @@ func planResume(w *World, a script.Resume) (effect, error) {
 		w.each(ids, func(s *server) {
 			defer w.recoverServer(s)
 			w.sim.Resume(s.node)
-			if s.told < s.durable {
+			if s.reportedSave < s.durable {
 				w.reportSaved(s)
 			}
 		})
-		return done("%s resumes", "%s resume", ids, "No server is paused")
+		return actionText("%s resumes", "%s resume", ids, "No server is paused")
 	}, err
 }
 
@@ -90,7 +90,7 @@ func planTimeout(w *World, a script.Timeout) (effect, error) {
 func planTransfer(w *World, a script.Transfer) (effect, error) {
 	return func() string {
 		leader := w.leader()
-		leader.handsTo, leader.handsOver = a.To, leader.status.Term
+		leader.transferTarget, leader.transferTerm = a.To, leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
 		return name(leader.id) + " is asked to transfer leadership to " + name(a.To)
 	}, refuseTransfer(w, a.To)

@@ -13,11 +13,11 @@ import (
 // that the run can be replayed exactly.
 type Session struct {
 	*World
-	journal []script.Step
-	ahead   []script.Step // pending steps
-	skipped []Skipped
-	random  []script.Step // steps from the fault schedule, not from the scenario
-	taken   int           // number of planned steps that were done or skipped
+	journal      []script.Step
+	pendingSteps []script.Step // pending steps
+	skipped      []Skipped
+	randomSteps  []script.Step // steps from the fault schedule, not from the scenario
+	stepsTaken   int           // number of planned steps that were done or skipped
 }
 
 // Skipped is a step of a scenario that could not be performed at its time.
@@ -44,7 +44,7 @@ func Open(code Code, sc *script.Scenario, opt Options) (*Session, error) {
 		return nil, err
 	}
 	steps, random := Plan(sc.Steps, Schedule(w.cfg))
-	return &Session{World: w, ahead: steps, random: random}, nil
+	return &Session{World: w, pendingSteps: steps, randomSteps: random}, nil
 }
 
 // Clone returns an independent session that continues in the same way.
@@ -98,7 +98,7 @@ func (s *Session) Scenario() *script.Scenario {
 }
 
 // Ahead returns the pending steps.
-func (s *Session) Ahead() []script.Step { return s.ahead }
+func (s *Session) Ahead() []script.Step { return s.pendingSteps }
 
 // Skipped returns the steps that could not be performed at their times.
 func (s *Session) Skipped() []Skipped { return s.skipped }
@@ -108,8 +108,8 @@ func (s *Session) Step() bool { return s.step(never) }
 
 // step is Step for events and steps up to a time.
 func (s *Session) step(limit netsim.Time) bool {
-	for len(s.ahead) > 0 && s.Now() <= limit {
-		next := &s.ahead[0]
+	for len(s.pendingSteps) > 0 && s.Now() <= limit {
+		next := &s.pendingSteps[0]
 		if s.World.Step(min(limit, next.At-1)) {
 			return true
 		}
@@ -125,17 +125,17 @@ func (s *Session) step(limit netsim.Time) bool {
 
 // AdvanceTo runs until the time t. It stops early, after the event during which a
 // checker fired, and reports whether t was reached.
-func (s *Session) AdvanceTo(t netsim.Time) bool { return s.AdvanceWithin(t, endless) }
+func (s *Session) AdvanceTo(t netsim.Time) bool { return s.AdvanceWithin(t, noEventLimit) }
 
-// endless is an event count that no run reaches.
-const endless = ^netsim.EventID(0) >> 1
+// noEventLimit is an event count that no run reaches.
+const noEventLimit = ^netsim.EventID(0) >> 1
 
 // AdvanceWithin is like AdvanceTo, but also stops after the given number of events. This bounds the
 // work of a call, because many events may have the same virtual time.
 func (s *Session) AdvanceWithin(t netsim.Time, events netsim.EventID) bool {
 	before, last := len(s.judge.Violations()), s.event+events
 	for more := true; more; {
-		if len(s.ahead) == 0 && !s.commentary.watching() {
+		if len(s.pendingSteps) == 0 && !s.scriptState.hasPendingTrigger() {
 			more = !s.World.run(t, before, last)
 		} else {
 			more = s.step(t)

@@ -21,7 +21,7 @@ type startLog struct{ shared, rest, configs []raft.Entry }
 
 // split divides a disk's log, which must begin at index 1, into the shared prefix and the rest.
 func (h *sharedLog) split(l *diskLog) startLog {
-	n := h.common(l)
+	n := h.commonPrefix(l)
 	log := startLog{shared: h.entries[:n:n], rest: make([]raft.Entry, 0, l.n-n)}
 	for _, e := range h.configs {
 		if e.Index <= raft.Index(n) {
@@ -38,9 +38,9 @@ func (h *sharedLog) split(l *diskLog) startLog {
 	return log
 }
 
-// common is the number of entries with which both logs begin. A full chunk with the same
+// commonPrefix is the number of entries with which both logs begin. A full chunk with the same
 // entries takes the place of that of the disk: the next comparison is one of pointers.
-func (h *sharedLog) common(l *diskLog) int {
+func (h *sharedLog) commonPrefix(l *diskLog) int {
 	end := min(l.n, len(h.entries))
 	for n := 0; n < end; n += chunkLength {
 		i := n / chunkLength
@@ -48,7 +48,7 @@ func (h *sharedLog) common(l *diskLog) int {
 			continue
 		}
 		for k := n; k < min(n+chunkLength, end); k++ {
-			if !same(&h.entries[k], l.at(k)) {
+			if !sameEntry(&h.entries[k], l.at(k)) {
 				return k
 			}
 		}
@@ -59,8 +59,8 @@ func (h *sharedLog) common(l *diskLog) int {
 	return end
 }
 
-// learn extends the shared log with a disk's log, whose first n entries are committed.
-func (h *sharedLog) learn(l *diskLog, log startLog, n int) {
+// extend extends the shared log with a disk's log, whose first n entries are committed.
+func (h *sharedLog) extend(l *diskLog, log startLog, n int) {
 	old := len(h.entries)
 	if n <= old || len(log.shared) < old {
 		return
@@ -80,10 +80,10 @@ func (h *sharedLog) learn(l *diskLog, log startLog, n int) {
 	h.chunks = append(h.chunks[:from], l.chunks[from:(n+chunkLength-1)/chunkLength]...)
 }
 
-// sharer is a node that can start with a shared log. StartShared acts like a Step with a Start
+// logSharer is a node that can start with a shared log. StartShared acts like a Step with a Start
 // whose log is ev.Log followed by rest. The node may apply the two parts in separate effects.
 // configs has the configuration entries of both.
-type sharer interface {
+type logSharer interface {
 	StartShared(ev *raft.Start, rest, configs []raft.Entry, out *raft.Effects)
 }
 
@@ -96,21 +96,21 @@ func (w *World) startRaft(s *server, ev *raft.Start) {
 		w.runRaft(s, ev)
 		return
 	}
-	log := w.shelf.first.split(&s.disk.log)
+	log := w.chunkPool.sharedLog.split(&s.disk.log)
 	known := w.judge.StartedShared(s.id, s.disk.state, log.shared, log.rest)
-	w.shelf.first.learn(&s.disk.log, log, known)
-	node, ok := s.raft.(sharer)
-	if !ok || w.compares() {
+	w.chunkPool.sharedLog.extend(&s.disk.log, log, known)
+	node, ok := s.raft.(logSharer)
+	if !ok || w.usesTwins() {
 		// Pass a copy, because a faulty node may modify its log.
 		ev.Log = slices.Concat(log.shared, log.rest)
 		w.runRaft(s, ev)
 		return
 	}
 	defer w.recoverServer(s)
-	s.shares = true
+	s.sharesLog = true
 	ev.Log = log.shared
-	w.rout.Reset()
-	node.StartShared(ev, log.rest, log.configs, &w.rout)
+	w.raftOut.Reset()
+	node.StartShared(ev, log.rest, log.configs, &w.raftOut)
 	w.carryOut(s)
 	w.propose(s)
 }
@@ -120,11 +120,11 @@ func (w *World) startRaft(s *server, ev *raft.Start) {
 func (w *World) applyShared(s *server, applies []raft.Apply) []raft.Apply {
 	first, more := &applies[0], &applies[1]
 	if len(first.Entries) == 0 || first.Entries[0].Index != 1 || more.Snapshot != nil || len(more.Entries) == 0 ||
-		max(first.After, more.After) > s.durable || len(s.applies) > 0 || !s.up {
+		max(first.After, more.After) > s.durable || len(s.heldApplies) > 0 || !s.up {
 		return applies
 	}
 	w.judge.Applied(s.id, first.Entries)
 	w.judge.Applied(s.id, more.Entries)
-	w.perform(s, slices.Concat(w.takeOver(s, first.Entries), more.Entries))
+	w.perform(s, slices.Concat(w.resumeFromCheckpoint(s, first.Entries), more.Entries))
 	return applies[2:]
 }

@@ -14,26 +14,26 @@ func (s *server) clone() (c server, failure string) {
 	c.raft, c.kv = nil, nil
 	c.disk.log = s.disk.log.clone()
 	c.saves = slices.Clone(s.saves)
-	c.applies = slices.Clone(s.applies)
-	c.answers = slices.Clone(s.answers)
-	c.sends = slices.Clone(s.sends)
+	c.heldApplies = slices.Clone(s.heldApplies)
+	c.heldAnswers = slices.Clone(s.heldAnswers)
+	c.heldSends = slices.Clone(s.heldSends)
 	c.status.Votes = slices.Clone(s.status.Votes)
 	c.status.PreVotes = slices.Clone(s.status.PreVotes)
 	c.status.Peers = slices.Clone(s.status.Peers)
 	c.status.Without = slices.Clone(s.status.Without)
 	if !s.up {
-		c.status.Log, c.status.NoLog = nil, true // see logged
+		c.status.Log, c.status.NoLog = nil, true // see statusWithLog
 		return c, ""
 	}
 	c.status = raft.Status{NoLog: true}
-	return c, try("Clone", func() {
+	return c, callMachine("Clone", func() {
 		c.raft, c.kv = s.raft.Clone(), s.kv.Clone()
 		c.raft.Inspect(&c.status)
 	})
 }
 
-// try calls a method of a machine. It returns a description of its panic, or "".
-func try(method string, call func()) (failure string) {
+// callMachine calls a method of a machine. It returns a description of its panic, or "".
+func callMachine(method string, call func()) (failure string) {
 	defer func() {
 		if r := recover(); r != nil {
 			failure = fmt.Sprintf("panic in %s: %v", method, r)
@@ -49,8 +49,8 @@ func (s *server) appendState(b []byte) []byte {
 	num := func(v uint64) { b = binary.AppendUvarint(b, v) }
 	if s.up {
 		num(1)
-		b = framed(b, s.raft)
-		b = framed(b, s.kv)
+		b = appendFramed(b, s.raft)
+		b = appendFramed(b, s.kv)
 	} else {
 		num(0)
 	}
@@ -78,7 +78,7 @@ func (s *server) appendState(b []byte) []byte {
 	for e := range s.disk.log.each() {
 		b = e.AppendTo(b)
 	}
-	num(uint64(s.durable - s.told))
+	num(uint64(s.durable - s.reportedSave))
 	num(uint64(len(s.saves)))
 	for i := range s.saves {
 		sv := &s.saves[i]
@@ -89,36 +89,36 @@ func (s *server) appendState(b []byte) []byte {
 		entries(sv.Entries)
 		num(bit(sv.Quiet))
 	}
-	num(uint64(len(s.applies)))
-	for i := range s.applies {
-		num(uint64(s.applies[i].after))
-		snapshot(s.applies[i].snapshot)
-		entries(s.applies[i].entries)
+	num(uint64(len(s.heldApplies)))
+	for i := range s.heldApplies {
+		num(uint64(s.heldApplies[i].after))
+		snapshot(s.heldApplies[i].snapshot)
+		entries(s.heldApplies[i].entries)
 	}
-	num(uint64(len(s.answers)))
-	for i := range s.answers {
-		a := &s.answers[i]
+	num(uint64(len(s.heldAnswers)))
+	for i := range s.heldAnswers {
+		a := &s.heldAnswers[i]
 		for _, v := range [...]uint64{
 			uint64(a.After), uint64(a.Handle), uint64(a.Outcome), uint64(a.Index), uint64(a.Term), uint64(a.Leader),
 		} {
 			num(v)
 		}
 	}
-	num(uint64(len(s.sends)))
-	for i := range s.sends {
-		num(uint64(s.sends[i].After))
-		num(uint64(s.sends[i].To))
-		b = s.sends[i].Msg.AppendTo(b)
+	num(uint64(len(s.heldSends)))
+	for i := range s.heldSends {
+		num(uint64(s.heldSends[i].After))
+		num(uint64(s.heldSends[i].To))
+		b = s.heldSends[i].Msg.AppendTo(b)
 	}
 	return b
 }
 
-// framed appends the state of a machine with its length in front.
-func framed(b []byte, m interface{ AppendState([]byte) []byte }) []byte {
+// appendFramed appends the state of a machine with its length in front.
+func appendFramed(b []byte, m interface{ AppendState([]byte) []byte }) []byte {
 	at := len(b)
 	b = append(b, 0, 0, 0, 0)
 	state := b
-	if failure := try("AppendState", func() { state = m.AppendState(b) }); failure != "" {
+	if failure := callMachine("AppendState", func() { state = m.AppendState(b) }); failure != "" {
 		state = append(b, failure...)
 	}
 	binary.LittleEndian.PutUint32(state[at:], uint32(len(state)-at-4))

@@ -10,17 +10,17 @@ import (
 // domainTear separates the random numbers of torn writes from all others.
 const domainTear = netsim.DomainUser + 2
 
-// tear crashes a server during a write. It returns the number of records in the write, and the
+// tearWrite crashes a server during a write. It returns the number of records in the write, and the
 // number that became durable.
-func (w *World) tear(s *server) (asked, written int) {
+func (w *World) tearWrite(s *server) (asked, written int) {
 	seq, busy := w.sim.Writing(s.node)
 	for busy && asked < len(s.saves) && uint64(s.saves[asked].Seq) <= seq {
 		asked++
 	}
 	if asked > 0 {
-		s.torn++
-		draw := netsim.Draw(w.cfg.Seed, domainTear, uint64(s.id), s.torn, 0)
-		written = wholeRecords(s.saves[:asked], draw)
+		s.tornWrites++
+		draw := netsim.Draw(w.cfg.Seed, domainTear, uint64(s.id), s.tornWrites, 0)
+		written = intactRecords(s.saves[:asked], draw)
 	}
 	for i := range s.saves[:written] {
 		w.store(s, &s.saves[i])
@@ -29,9 +29,9 @@ func (w *World) tear(s *server) (asked, written int) {
 	return asked, written
 }
 
-// wholeRecords simulates a power failure. It encodes saves as records, overwrites a random tail
+// intactRecords simulates a power failure. It encodes saves as records, overwrites a random tail
 // with zeros or garbage, and returns the number of intact records.
-func wholeRecords(saves []raft.Save, draw uint64) int {
+func intactRecords(saves []raft.Save, draw uint64) int {
 	var file []byte
 	for i := range saves {
 		file = appendRecord(file, &saves[i])
@@ -57,14 +57,14 @@ func wholeRecords(saves []raft.Save, draw uint64) int {
 	return n
 }
 
-// recordHead is the size of a record's header: the length of the body, and its checksum, which
+// recordHeaderSize is the size of a record's header: the length of the body, and its checksum, which
 // is never 0.
-const recordHead = 4 + 8
+const recordHeaderSize = 4 + 8
 
 // appendRecord appends a save as a record.
 func appendRecord(file []byte, sv *raft.Save) []byte {
 	at := len(file)
-	file = append(file, make([]byte, recordHead)...)
+	file = append(file, make([]byte, recordHeaderSize)...)
 	for _, v := range [...]uint64{uint64(sv.Seq), uint64(sv.State.Term), uint64(sv.State.Vote), uint64(sv.From), uint64(len(sv.Entries))} {
 		file = binary.AppendUvarint(file, v)
 	}
@@ -76,7 +76,7 @@ func appendRecord(file []byte, sv *raft.Save) []byte {
 		file = binary.AppendUvarint(file, uint64(snap.Term))
 		file = append(snap.Config.AppendTo(file), snap.Data...)
 	}
-	body := file[at+recordHead:]
+	body := file[at+recordHeaderSize:]
 	binary.LittleEndian.PutUint32(file[at:], uint32(len(body)))
 	binary.LittleEndian.PutUint64(file[at+4:], netsim.Digest(body)|1)
 	return file
@@ -85,12 +85,12 @@ func appendRecord(file []byte, sv *raft.Save) []byte {
 // readRecord skips the first record. It returns false if the record is incomplete or has a wrong
 // checksum.
 func readRecord(file []byte) (rest []byte, ok bool) {
-	if len(file) < recordHead {
+	if len(file) < recordHeaderSize {
 		return nil, false
 	}
 	n := uint64(binary.LittleEndian.Uint32(file))
 	sum := binary.LittleEndian.Uint64(file[4:])
-	body := file[recordHead:]
+	body := file[recordHeaderSize:]
 	if n > uint64(len(body)) || netsim.Digest(body[:n])|1 != sum {
 		return nil, false
 	}

@@ -12,38 +12,38 @@ import (
 // A twin is a copy of a machine in which one switched-off rule is on again. Both handle the same
 // event. If their effects or states differ, that rule made the difference.
 
-// compares reports whether machines may have twins.
-func (w *World) compares() bool { return w.opt.Twins && w.hidden != "" || w.opt.Compare != nil }
+// usesTwins reports whether machines may have twins.
+func (w *World) usesTwins() bool { return w.opt.Twins && w.bugRule != "" || w.opt.Compare != nil }
 
-// twinned returns the disabled rules whose effect on the current event is tested with a twin.
-func (w *World) twinned() []string {
+// twinRules returns the disabled rules whose effect on the current event is tested with a twin.
+func (w *World) twinRules() []string {
 	switch {
-	case w.opt.Twins && w.hidden != "":
-		return []string{w.hidden}
+	case w.opt.Twins && w.bugRule != "":
+		return []string{w.bugRule}
 	case w.opt.Compare != nil && w.opt.Compare(w.event):
 		return w.without
 	}
 	return nil
 }
 
-// offExcept returns the switched-off rules except one.
-func (w *World) offExcept(rule string) []string {
-	return slices.DeleteFunc(slices.Clone(w.off()), func(name string) bool { return name == rule })
+// rulesOffExcept returns the switched-off rules except one.
+func (w *World) rulesOffExcept(rule string) []string {
+	return slices.DeleteFunc(slices.Clone(w.rulesOff()), func(name string) bool { return name == rule })
 }
 
 // stepWithTwins steps a machine and its twins, and records the differences. twin creates and steps a
 // twin with the rules in but switched off. step steps the machine. same resets a twin's rules to
 // those of the machine and compares the two.
 func stepWithTwins[M, E any](w *World, twin func(but []string, want *E) M, step func(), same func(t M, want *E) bool) {
-	rules := w.twinned()
+	rules := w.twinRules()
 	twins, wants := make([]M, len(rules)), make([]E, len(rules))
 	for i, rule := range rules {
-		twins[i] = twin(w.offExcept(rule), &wants[i])
+		twins[i] = twin(w.rulesOffExcept(rule), &wants[i])
 	}
 	step()
 	for i, rule := range rules {
 		if !same(twins[i], &wants[i]) {
-			w.depart(rule)
+			w.recordDifference(rule)
 		}
 	}
 }
@@ -68,7 +68,7 @@ func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
 		t.Step(ev, want)
 		return t
 	}, func() { s.raft.Step(ev, out) }, func(t raft.Machine, want *raft.Effects) bool {
-		t.Step(&raft.SetRules{Without: w.off()}, new(raft.Effects))
+		t.Step(&raft.SetRules{Without: w.rulesOff()}, new(raft.Effects))
 		return w.sameEffects(want, out) && bytes.Equal(t.AppendState(nil), s.raft.AppendState(nil))
 	})
 }
@@ -100,7 +100,7 @@ func (w *World) stepServerTwin(s *server, ev kv.ServerEvent, out *kv.ServerEffec
 		t.Step(ev, want)
 		return t
 	}, func() { s.kv.Step(ev, out) }, func(t kv.Server, want *kv.ServerEffects) bool {
-		t.Step(&kv.SetRules{Without: w.off()}, new(kv.ServerEffects))
+		t.Step(&kv.SetRules{Without: w.rulesOff()}, new(kv.ServerEffects))
 		return equalEffects(want.Proposals, out.Proposals) && equalEffects(want.Reads, out.Reads) && equalEffects(want.Replies, out.Replies) &&
 			equalEffects(want.Performed, out.Performed) && equalEffects(want.Compacts, out.Compacts) && want.Refused == out.Refused &&
 			bytes.Equal(t.AppendState(nil), s.kv.AppendState(nil))
@@ -125,7 +125,7 @@ func (w *World) stepClientTwin(c *client, ev kv.ClientEvent, out *kv.ClientEffec
 		t.Step(ev, want)
 		return t
 	}, func() { c.m.Step(ev, out) }, func(t kv.Client, want *kv.ClientEffects) bool {
-		t.Step(&kv.SetRules{Without: w.off()}, new(kv.ClientEffects))
+		t.Step(&kv.SetRules{Without: w.rulesOff()}, new(kv.ClientEffects))
 		return equalEffects(want.Timers, out.Timers) && equalEffects(want.Sends, out.Sends) && equalEffects(want.Done, out.Done) &&
 			bytes.Equal(t.AppendState(nil), c.m.AppendState(nil))
 	})

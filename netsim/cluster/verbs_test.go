@@ -18,7 +18,7 @@ func TestEveryActionOfTheLanguageHasAVerb(t *testing.T) {
 			if v.plan == nil {
 				t.Fatalf("%q: the table of verbs lacks %T", line, a)
 			}
-			used[v.of.Name()] = true
+			used[v.actionType.Name()] = true
 		}
 	}
 	if len(used) != len(verbs) {

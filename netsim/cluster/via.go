@@ -30,9 +30,9 @@ func (r *route) redirect(snd *kv.ClientSend) bool {
 }
 
 // routed returns the outstanding operation with "via" that has a sequence number, or nil.
-func (c *client) routed(seq uint64) *opened {
-	for i := range c.open {
-		if o := &c.open[i]; o.seq == seq && o.chosen != raft.None {
+func (c *client) routed(seq uint64) *operation {
+	for i := range c.outstanding {
+		if o := &c.outstanding[i]; o.seq == seq && o.chosen != raft.None {
 			return o
 		}
 	}
@@ -47,7 +47,7 @@ func (w *World) refusedVia(c *client, r *kv.Reply) bool {
 	}
 	o.givenUp = true
 	w.giveUp(c, r)
-	w.idle(c)
+	w.startOperations(c)
 	return true
 }
 
@@ -57,7 +57,7 @@ func (w *World) giveUp(c *client, refusal *kv.Reply) {
 		return
 	}
 	c.givingUp = true
-	for _, o := range slices.Clone(c.open) {
+	for _, o := range slices.Clone(c.outstanding) {
 		if o.givenUp && c.failed == "" {
 			w.obs.gaveUp(c, &o, refusal)
 			w.stepClient(c, &kv.ClientDeliver{From: o.chosen, Reply: &kv.Reply{Client: c.id, Seq: o.seq, Status: kv.OK}})

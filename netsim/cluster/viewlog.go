@@ -6,13 +6,13 @@ import (
 	"raftarium/raft"
 )
 
-// longLog is the number of entries from which the view of a cloned world holds its own copy of a
+// minJoinedLog is the number of entries from which the view of a cloned world holds its own copy of a
 // log. Otherwise each clone would join the pieces of its logs again, in new memory.
-const longLog = 256
+const minJoinedLog = 256
 
-// piecewise is a node whose log consists of pieces that are never written again. AppendLog
+// piecewiseLog is a node whose log consists of pieces that are never written again. AppendLog
 // appends them in order; together they equal Status.Log.
-type piecewise interface {
+type piecewiseLog interface {
 	AppendLog(pieces [][]raft.Entry) [][]raft.Entry
 }
 
@@ -21,18 +21,18 @@ type piecewise interface {
 type joinedLog struct {
 	// entries may be longer than the log, so that a return to a later instant finds its pieces.
 	entries        []raft.Entry
-	sources, spare []source // of entries, by offset, and memory for the next list
+	sources, spare []copiedPiece // of entries, by offset, and memory for the next list
 	pieces         [][]raft.Entry
 }
 
-// source is a piece that was copied to an offset of a joinedLog.
-type source struct {
+// copiedPiece is a piece that was copied to an offset of a joinedLog.
+type copiedPiece struct {
 	at    int
 	piece []raft.Entry
 }
 
 // join returns the entries of a log. They are valid until the next call.
-func (j *joinedLog) join(log piecewise) []raft.Entry {
+func (j *joinedLog) join(log piecewiseLog) []raft.Entry {
 	j.pieces = log.AppendLog(j.pieces[:0])
 	missing := -len(j.entries)
 	for _, p := range j.pieces {
@@ -50,7 +50,7 @@ func (j *joinedLog) join(log piecewise) []raft.Entry {
 		}
 		known += copy(j.entries[n+known:], p[known:])
 		j.entries = append(j.entries, p[known:]...)
-		sources, n = append(sources, source{n, p}), n+len(p)
+		sources, n = append(sources, copiedPiece{n, p}), n+len(p)
 		for len(old) > 0 && old[0].at < n {
 			old = old[1:]
 		}
@@ -62,24 +62,24 @@ func (j *joinedLog) join(log piecewise) []raft.Entry {
 	return j.entries[:n:n]
 }
 
-// AppendLog implements piecewise.
+// AppendLog implements piecewiseLog.
 func (l *diskLog) AppendLog(pieces [][]raft.Entry) [][]raft.Entry {
 	for n := 0; n < l.n; {
 		from := int((l.base + raft.Index(n)) % chunkLength)
-		p := l.chunks[l.place(n)].entries[from:min(chunkLength, from+l.n-n)]
+		p := l.chunks[l.chunkIndex(n)].entries[from:min(chunkLength, from+l.n-n)]
 		pieces, n = append(pieces, p), n+len(p)
 	}
 	return pieces
 }
 
 // piecesOf returns the log of a server if the view is to join it, or nil.
-func (w *World) piecesOf(s *server) piecewise {
-	if !w.cloned || s.disk.log.len() < longLog {
+func (w *World) piecesOf(s *server) piecewiseLog {
+	if !w.cloned || s.disk.log.len() < minJoinedLog {
 		return nil
 	}
 	if !s.up {
 		return &s.disk.log
 	}
-	log, _ := s.raft.(piecewise)
+	log, _ := s.raft.(piecewiseLog)
 	return log
 }

@@ -34,21 +34,21 @@ type World struct {
 	cfg   script.Config
 	opt   Options
 
-	sim     *netsim.Sim
-	servers []server // by ID-1, including servers that have left
-	shelf   *shelf   // log chunks that their disks share
+	sim       *netsim.Sim
+	servers   []server   // by ID-1, including servers that have left
+	chunkPool *chunkPool // log chunks that their disks share
 	// checkpoints are states of the service, for servers that restart.
-	checkpoints checkpoints
-	clients     []client // by ID-1
-	active      int      // number of active clients
-	load        script.Load
-	reads       kv.Reads // how Gets are answered from now on
-	fired       uint64   // number of Appends by "fire"; makes their values unique
-	without     []string
-	hidden      string // the rule that the seeded bug switches off, or ""
-	parted      []netsim.EventID
-	evidence    []Note // of a recording; shared with clones
-	differ      []Difference
+	checkpoints   checkpoints
+	clients       []client // by ID-1
+	activeClients int      // number of active clients
+	load          script.Load
+	reads         kv.Reads // how Gets are answered from now on
+	firedAppends  uint64   // number of Appends by "fire"; makes their values unique
+	without       []string
+	bugRule       string // the rule that the seeded bug switches off, or ""
+	departures    []netsim.EventID
+	evidence      []Note // of a recording; shared with clones
+	differences   []Difference
 
 	event  netsim.EventID // number of the last event
 	digest uint64
@@ -58,22 +58,22 @@ type World struct {
 
 	committed raft.Index // highest index that any server has applied
 
-	requests []request   // pending membership changes
-	asked    raft.Handle // number of the operator's requests to leaders
-	latest   raft.Config // the configuration while there is no leader: see config
-	configs  int         // last seen value of judge.Reconfigured
+	changeRequests    []changeRequest // pending membership changes
+	operatorRequests  raft.Handle     // number of the operator's requests to leaders
+	leaderlessConfig  raft.Config     // the configuration while there is no leader: see config
+	seenConfigChanges int             // last seen value of judge.Reconfigured
 
-	liveness    liveness.Monitor
-	committedAt netsim.Time // time of the last commit or read without the log
-	full        bool        // the network has exceeded its capacity
-	spent       bool        // the run has reached its memory limit: see limit.go
-	weighAt     raft.Index  // commit index of the next check of that limit
+	liveness        liveness.Monitor
+	committedAt     netsim.Time // time of the last commit or read without the log
+	networkFull     bool        // the network has exceeded its capacity
+	outOfMemory     bool        // the run has reached its memory limit: see limit.go
+	nextMemoryCheck raft.Index  // commit index of the next check of that limit
 
-	losing []script.LoseReply // these actions wait for a reply; shared with clones
+	repliesToLose []script.LoseReply // these actions wait for a reply; shared with clones
 
-	ruleWasOff string // see noteRulesOff
-	commentary commentary
-	newest     newestStore
+	ruleWasOff  string // see noteRulesOff
+	scriptState scriptState
+	newestStore newestStore
 
 	scratch
 }
@@ -81,34 +81,34 @@ type World struct {
 // scratch is memory that is reused from step to step and means nothing between
 // steps: a clone gets its own.
 type scratch struct {
-	rout      raft.Effects
-	kout      kv.ServerEffects
-	cout      kv.ClientEffects
-	buf       []byte
-	happening netsim.Event
-	proposals []raft.Proposal
-	proposing []raft.Proposal
-	compacts  []raft.Compact
-	asking    []raft.Read
-	restored  kv.ServerStatus
-	said      *raft.AppendEntries // cache of digestToSend
-	saidHash  uint64
-	measured  logLength     // cache of hasLog
-	storeKeys []kv.KeyValue // cache of committedKeys, as of index storeAt
-	storeAt   raft.Index
-	described liveness.Cluster // see conditions
+	raftOut          raft.Effects
+	serviceOut       kv.ServerEffects
+	clientOut        kv.ClientEffects
+	buf              []byte
+	currentEvent     netsim.Event
+	proposals        []raft.Proposal
+	proposing        []raft.Proposal
+	compacts         []raft.Compact
+	queuedReads      []raft.Read
+	restored         kv.ServerStatus
+	lastAppend       *raft.AppendEntries // cache of digestToSend
+	lastAppendDigest uint64
+	cachedLogLength  logLength     // cache of hasLog
+	storeKeys        []kv.KeyValue // cache of committedKeys, as of index storeAt
+	storeAt          raft.Index
+	livenessScratch  liveness.Cluster // see livenessCluster
 
-	evDeliver  raft.Deliver
-	evTimer    raft.TimerFired
-	evSaved    raft.Saved
-	evPropose  raft.Propose
-	evRead     raft.Read
-	evRequest  kv.ServerDeliver
-	evApplied  kv.Applied
-	evAnswered kv.Answered
-	evInvoke   kv.Invoke
-	evReply    kv.ClientDeliver
-	evRings    kv.ClientTimerFired
+	evDeliver     raft.Deliver
+	evTimer       raft.TimerFired
+	evSaved       raft.Saved
+	evPropose     raft.Propose
+	evRead        raft.Read
+	evRequest     kv.ServerDeliver
+	evApplied     kv.Applied
+	evAnswered    kv.Answered
+	evInvoke      kv.Invoke
+	evReply       kv.ClientDeliver
+	evClientTimer kv.ClientTimerFired
 }
 
 // New makes a world and starts its servers and clients. It returns an error if
@@ -132,16 +132,16 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 			Latency: cfg.Latency, Loss: cfg.Loss, Duplicate: cfg.Duplicate, Reorder: cfg.Reorder, Disk: cfg.Disk,
 			Bandwidth: cfg.Bandwidth,
 		}),
-		servers: make([]server, cfg.Servers),
-		shelf:   new(shelf),
-		load:    script.Load{Workload: cfg.Workload, Keys: cfg.Keys},
-		without: slices.Clone(cfg.Without),
-		hidden:  hidden,
+		servers:   make([]server, cfg.Servers),
+		chunkPool: new(chunkPool),
+		load:      script.Load{Workload: cfg.Workload, Keys: cfg.Keys},
+		without:   slices.Clone(cfg.Without),
+		bugRule:   hidden,
 		judge: check.New(check.Config{
 			Servers: cfg.Servers, Bound: ProgressBound, KeepHistory: !opt.NoHistory, Sessions: cfg.Sessions, Window: cfg.Window,
 			Judged: code.Judged,
 		}),
-		latest: raft.Config{Voters: script.FirstServers(cfg.Servers)},
+		leaderlessConfig: raft.Config{Voters: script.FirstServers(cfg.Servers)},
 	}
 	if code.Playback != nil {
 		w.sim.PlayBack()
@@ -149,11 +149,11 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 		w.judge.OmitOrders(code.Playback.Unordered)
 	}
 	w.obs = newObserver(w)
-	w.judge.Patient(code.costs(w.off()))
+	w.judge.Patient(code.allowsSlowRepair(w.rulesOff()))
 	w.noteRulesOff()
 	w.setReads(cfg.Reads)
 	w.digest = netsim.Mix(cfg.Seed, uint64(cfg.Servers))
-	w.count(0, KindStart, 0, 0, 0)
+	w.beginEvent(0, KindStart, 0, 0, 0)
 	w.obs.started()
 	for i := range w.servers {
 		id := raft.ID(i + 1)
@@ -162,15 +162,15 @@ func New(code Code, cfg script.Config, opt Options) (*World, error) {
 	w.writeGiven()
 	for i := range w.servers {
 		if s := &w.servers[i]; code.Playback.Real() { // each process has its own start
-			w.latest.Voters = code.Playback.Founders
-			s.status.ID, s.away = s.id, standing(&w.latest, s.id) == Outside
+			w.leaderlessConfig.Voters = code.Playback.Founders
+			s.status.ID, s.offNetwork = s.id, standing(&w.leaderlessConfig, s.id) == Outside
 		} else {
 			w.start(s)
 			w.endStickiness(s)
 		}
 	}
 	w.setClients(cfg.Clients)
-	w.judgeCalm()
+	w.updateLiveness()
 	return w, nil
 }
 
@@ -186,15 +186,15 @@ func (w *World) Clone() *World {
 	c.scratch = scratch{}
 	c.opt.Observe = nil
 	c.sim = w.sim.Clone()
-	c.shelf = new(shelf) // only the original may append to the old chunks
-	c.checkpoints = checkpoints{applied: w.checkpoints.applied, next: min(w.checkpoints.next, 1)}
+	c.chunkPool = new(chunkPool) // only the original may append to the old chunks
+	c.checkpoints = checkpoints{appliedEntries: w.checkpoints.appliedEntries, next: min(w.checkpoints.next, 1)}
 	c.judge = w.judge.Clone()
 	c.obs = w.obs.clone(&c)
-	c.commentary = w.commentary.clone()
+	c.scriptState = w.scriptState.clone()
 	c.without = slices.Clone(w.without)
-	c.parted = slices.Clone(w.parted)
-	c.differ = slices.Clone(w.differ)
-	c.requests = slices.Clone(w.requests)
+	c.departures = slices.Clone(w.departures)
+	c.differences = slices.Clone(w.differences)
+	c.changeRequests = slices.Clone(w.changeRequests)
 	c.servers = make([]server, len(w.servers))
 	c.clients = make([]client, len(w.clients))
 	failures := make([]string, len(w.servers)+len(w.clients))
@@ -245,15 +245,15 @@ func (w *World) Step(limit netsim.Time) bool {
 		if limit < w.Now() {
 			return false
 		}
-		w.trigger()
+		w.runTrigger()
 		return true
 	}
-	if w.spent || !w.sim.Next(limit, &w.happening) {
+	if w.outOfMemory || !w.sim.Next(limit, &w.currentEvent) {
 		return false
 	}
 	w.execute()
-	if len(w.commentary.armed) > 0 {
-		w.watch()
+	if len(w.scriptState.armed) > 0 {
+		w.checkTriggers()
 	}
 	return true
 }
@@ -271,10 +271,10 @@ func (w *World) Choices(buf []netsim.Choice) []netsim.Choice { return w.sim.Choi
 
 // Take makes one of the Choices happen now, without moving time. Triggered actions follow at once.
 func (w *World) Take(c netsim.Choice) {
-	w.sim.Take(c, &w.happening)
+	w.sim.Take(c, &w.currentEvent)
 	w.execute()
-	for w.watch(); w.Triggering(); {
-		w.trigger()
+	for w.checkTriggers(); w.Triggering(); {
+		w.runTrigger()
 	}
 }
 
@@ -288,27 +288,27 @@ func (w *World) AppendState(b []byte) []byte {
 	for i := range w.clients {
 		b = w.clients[i].appendState(b)
 	}
-	b = binary.AppendUvarint(b, uint64(w.active))
-	b = binary.AppendUvarint(b, w.fired)
+	b = binary.AppendUvarint(b, uint64(w.activeClients))
+	b = binary.AppendUvarint(b, w.firedAppends)
 	b = binary.AppendUvarint(b, uint64(w.load.Keys))
 	b = append(append(b, w.load.Workload...), byte(w.reads)) // this byte is not a letter, so it ends the name
 	b = w.sim.AppendState(b)
-	if len(w.requests) > 0 || w.asked > 0 {
-		b = binary.AppendUvarint(b, uint64(w.asked))
-		for i := range w.requests {
-			if r := &w.requests[i]; !r.over {
+	if len(w.changeRequests) > 0 || w.operatorRequests > 0 {
+		b = binary.AppendUvarint(b, uint64(w.operatorRequests))
+		for i := range w.changeRequests {
+			if r := &w.changeRequests[i]; !r.closed {
 				b = r.appendState(b)
 			}
 		}
 	}
-	for _, a := range w.losing {
+	for _, a := range w.repliesToLose {
 		b = fmt.Appendln(b, a)
 	}
-	return w.commentary.appendState(b)
+	return w.scriptState.appendState(b)
 }
 
-// count begins an event: it numbers the event, informs the judge and updates the digest.
-func (w *World) count(at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, what uint64) {
+// beginEvent begins an event: it numbers the event, informs the judge and updates the digest.
+func (w *World) beginEvent(at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, what uint64) {
 	w.event++
 	w.judge.At(at, w.event)
 	h := netsim.Fold(w.digest, uint64(at)^uint64(kind)<<56)
@@ -327,7 +327,7 @@ func (w *World) execute() {
 // Steps, because it defers only one call. It does not watch the facts of "when".
 func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool {
 	defer w.recoverEvent()
-	for !w.spent && w.sim.Next(limit, &w.happening) {
+	for !w.outOfMemory && w.sim.Next(limit, &w.currentEvent) {
 		w.executeCurrent()
 		if len(w.judge.Violations()) > violations || w.event >= last {
 			return false
@@ -342,41 +342,41 @@ func (w *World) recoverEvent() {
 	if r == nil {
 		return
 	}
-	if n := w.happening.Node; n <= script.MaxServers {
-		w.fail(&w.servers[n-1], "%s", panicked(r))
+	if n := w.currentEvent.Node; n <= script.MaxServers {
+		w.fail(&w.servers[n-1], "%s", panicText(r))
 	} else {
-		w.failClient(w.client(n), "%s", panicked(r))
+		w.failClient(w.client(n), "%s", panicText(r))
 	}
-	w.conclude()
+	w.concludeEvent()
 }
 
 // executeCurrent carries out the current event. The caller must defer recoverEvent.
 func (w *World) executeCurrent() {
-	ev := &w.happening
+	ev := &w.currentEvent
 	if ev.Kind == netsim.Delivery && ev.Node <= script.MaxServers && !w.servers[ev.Node-1].up {
 		ev.Lose(netsim.LostDown, w.sim.Now())
 	}
 	if w.cloned && w.event%recordsInChunk == 0 && w.opt.Trace >= 0 {
 		w.renewEffects()
 	}
-	w.count(w.sim.Now(), ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest)
+	w.beginEvent(w.sim.Now(), ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest)
 	w.obs.event(ev)
 	if w.opt.VerifyMessages && ev.Kind == netsim.Delivery {
-		w.verify(ev)
+		w.verifyMessage(ev)
 	}
 	w.dispatch(ev)
-	if len(w.requests) > 0 || w.configs != w.judge.Reconfigured() || w.obs.violations < len(w.judge.Violations()) {
-		w.conclude()
+	if len(w.changeRequests) > 0 || w.seenConfigChanges != w.judge.Reconfigured() || w.obs.violations < len(w.judge.Violations()) {
+		w.concludeEvent()
 	}
 }
 
-// conclude handles the membership changes and violations that an event caused.
-func (w *World) conclude() {
-	if len(w.requests) > 0 {
+// concludeEvent handles the membership changes and violations that an event caused.
+func (w *World) concludeEvent() {
+	if len(w.changeRequests) > 0 {
 		w.finishChanges()
 	}
-	if w.configs != w.judge.Reconfigured() {
-		w.reconfigured()
+	if w.seenConfigChanges != w.judge.Reconfigured() {
+		w.handleNewConfig()
 	}
 	w.obs.judged()
 }
@@ -385,7 +385,7 @@ func (w *World) conclude() {
 // thousand messages into one, and each message that a clone refers to keeps all of them in
 // memory.
 func (w *World) renewEffects() {
-	w.rout, w.kout, w.cout = raft.Effects{}, kv.ServerEffects{}, kv.ClientEffects{}
+	w.raftOut, w.serviceOut, w.clientOut = raft.Effects{}, kv.ServerEffects{}, kv.ClientEffects{}
 }
 
 // dispatch passes an event to its machine.
@@ -400,24 +400,24 @@ func (w *World) dispatch(ev *netsim.Event) {
 		case ev.Node <= script.MaxServers:
 			s := &w.servers[ev.Node-1]
 			w.evTimer.Key, w.evTimer.DiskFull = raft.TimerKey(ev.Key), w.sim.Full(s.node)
-			s.waited = ev.Waited
+			s.lastTimeout = ev.Waited
 			w.driveRaft(s, &w.evTimer)
 		case ev.Node == operator:
 			w.retryRequests()
 		default:
-			w.evRings.Key = int(ev.Key)
-			w.driveClient(w.client(ev.Node), &w.evRings)
+			w.evClientTimer.Key = int(ev.Key)
+			w.driveClient(w.client(ev.Node), &w.evClientTimer)
 		}
 	case netsim.Written:
 		if w.liveness.Written(ev.Node) {
-			w.judgeCalm()
+			w.updateLiveness()
 		}
-		w.written(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
+		w.makeDurable(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
 	}
 }
 
-// verify reports a violation if a message was modified after it was sent.
-func (w *World) verify(ev *netsim.Event) {
+// verifyMessage reports a violation if a message was modified after it was sent.
+func (w *World) verifyMessage(ev *netsim.Event) {
 	if w.digestOf(ev.Payload) != ev.Digest {
 		w.judge.Report(check.Violation{
 			Property: check.Contract, At: w.sim.Now(), Event: w.event, Server: endpoint(ev.Peer).Server,
@@ -477,7 +477,7 @@ func (w *World) deliverRaft(s *server, from raft.ID, m raft.Message) {
 func (w *World) serverIDs() []raft.ID {
 	ids := make([]raft.ID, 0, len(w.servers))
 	for i := range w.servers {
-		if s := &w.servers[i]; !s.away {
+		if s := &w.servers[i]; !s.offNetwork {
 			ids = append(ids, s.id)
 		}
 	}

@@ -117,7 +117,7 @@ func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, fo
 func (j *Judge) watchMajority(now netsim.Time) {
 	p := &j.progress
 	if p.Group == 0 || !j.hasUncommitted() || p.checkedCommit != j.committed.n {
-		p.idleSince = p.nextCheckAt // the next look may be the first one to see a new entry
+		p.idleSince = p.nextCheckAt // the next check may be the first one to see a new entry
 	}
 	if p.Group == 0 {
 		p.jointSince = now

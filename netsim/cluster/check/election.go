@@ -78,7 +78,7 @@ func (j *Judge) recordLeaderStatus(id raft.ID, s *server, term raft.Term) {
 	j.leadershipOf(id, term, "says that it is leader")
 }
 
-// leadershipOf returns the reign of a term. If there is none, it adds one with id as leader. did
+// leadershipOf returns the leadership of a term. If there is none, it adds one with id as leader. did
 // describes the sign of id's leadership.
 func (j *Judge) leadershipOf(id raft.ID, term raft.Term, did string) *leadership {
 	at := len(j.leaderships)
