@@ -147,3 +147,33 @@ func ruleSource(t *testing.T, dir string) (variables []string, sites map[string]
 	}
 	return variables, sites
 }
+
+// The proofs, the narration and the bounds of progress know some rules by name. A wrong name would
+// look like a rule that is always on.
+func TestTheWorldNamesOnlyDeclaredRules(t *testing.T) {
+	var declared []string
+	for _, l := range layers {
+		for _, r := range l.rules() {
+			declared = append(declared, r.Name)
+		}
+	}
+	f, err := parser.ParseFile(token.NewFileSet(), "../netsim/cluster/internal/rulename/rulename.go", nil, parser.SkipObjectResolution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	constants := 0
+	for n := range ast.Preorder(f) {
+		if spec, ok := n.(*ast.ValueSpec); ok {
+			constants++
+			constant, name := spec.Names[0].Name, strings.Trim(types.ExprString(spec.Values[0]), `"`)
+			if !slices.Contains(declared, name) {
+				t.Errorf("rulename.%s is %q, which no table of rules has", constant, name)
+			} else if !strings.EqualFold(constant, strings.ReplaceAll(name, "-", "")) {
+				t.Errorf("rulename.%s is the name of another rule, %q", constant, name)
+			}
+		}
+	}
+	if constants == 0 {
+		t.Error("package rulename has no constants")
+	}
+}

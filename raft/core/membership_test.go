@@ -2,9 +2,11 @@ package core_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"raftarium/raft"
+	"raftarium/raft/core"
 )
 
 // Section 6 of the paper and chapter 4 of the dissertation: cluster membership.
@@ -406,5 +408,39 @@ func TestAServerThatIsNoMemberWaits(t *testing.T) {
 	}
 	if got := fmt.Sprint(n.st.Config.Voters, n.st.Quorum); got != "[s1 s2 s3] 2" {
 		t.Errorf("voters and quorum %s", got)
+	}
+}
+
+// The commit of its removal is enough: no later entry needs to follow it.
+func TestARemovedLeaderStopsCampaigningAtTheCommitOfItsRemoval(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	h := b.change(n, ids(2, 3), nil)
+	b.settle()
+	b.done(t, h)
+	if n.st.Role != raft.Follower || n.st.Commit != n.st.ConfigIndex {
+		t.Fatalf("s1 is %v with commit index %d, and its removal is at %d", n.st.Role, n.st.Commit, n.st.ConfigIndex)
+	}
+	b.forget()
+	b.fire(n, raft.TimerElection)
+	if len(b.net) > 0 || n.st.Role != raft.Follower {
+		t.Errorf("s1 is %v, and sends %d messages", n.st.Role, len(b.net))
+	}
+}
+
+// A start drops the entries after a gap in the log, and so their configurations.
+func TestAConfigurationAfterAGapInTheLogDoesNotCount(t *testing.T) {
+	config := func(i raft.Index, voters ...raft.ID) raft.Entry {
+		return raft.Entry{Term: 1, Index: i, Kind: raft.EntryConfig, Data: (&raft.Config{Voters: voters}).AppendTo(nil)}
+	}
+	m := core.New()
+	m.Step(&raft.Start{
+		ID: 1, Servers: ids(1, 2, 3), Timing: raft.DefaultTiming, State: raft.HardState{Term: 1},
+		Log: []raft.Entry{config(1, 1, 2), config(3, 1)},
+	}, new(raft.Effects))
+	var st raft.Status
+	m.Inspect(&st)
+	if len(st.Log) != 1 || st.ConfigIndex != 1 || !slices.Equal(st.Config.Voters, ids(1, 2)) {
+		t.Errorf("the log has %d entries, and the configuration is %v of index %d", len(st.Log), &st.Config, st.ConfigIndex)
 	}
 }

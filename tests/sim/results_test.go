@@ -1,0 +1,37 @@
+package sim
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/check"
+)
+
+func TestEqualCallsInFlightGetTheirOwnResults(t *testing.T) {
+	c := Test(t, Set("window", "2"))
+	reader, writer := c.Client(), c.Client()
+	writer.Put("x", "old")
+	reader.Get("x") // finds the leader
+	c.Do("latency %v %v 20ms", reader, c.Leader())
+	first := reader.StartGet("x")
+	c.Wait(25 * time.Millisecond) // the reply is in flight
+	writer.Put("x", "new")
+	if first.Done() {
+		t.Fatal("the first Get has ended before the second one began")
+	}
+	second := reader.StartGet("x")
+	if a, b := first.Wait(), second.Wait(); a != "old" || b != "new" {
+		t.Errorf("the Gets before and after the Put return %q and %q", a, b)
+	}
+}
+
+func TestCheckFailsWithoutAVerdictOnLinearizability(t *testing.T) {
+	c, err := New(func(s *settings) error {
+		s.code.Judged = []check.Property{check.ElectionSafety}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	contains(t, c.Check(), "could not show that the history is linearizable")
+}
