@@ -1,14 +1,16 @@
-package raft
+package raft_test
 
 import (
 	"reflect"
 	"testing"
+
+	"raftarium/raft"
 )
 
 func TestRepliesThatDifferInAnyFieldShareNoCopy(t *testing.T) {
-	for i := range reflect.TypeFor[AppendEntriesReply]().NumField() {
-		var m AppendEntriesReply
-		var out Effects
+	for i := range reflect.TypeFor[raft.AppendEntriesReply]().NumField() {
+		var m raft.AppendEntriesReply
+		var out raft.Effects
 		out.SendAppendEntriesReply(1, 0, m)
 		if field := reflect.ValueOf(&m).Elem().Field(i); field.CanUint() {
 			field.SetUint(1)
@@ -16,7 +18,7 @@ func TestRepliesThatDifferInAnyFieldShareNoCopy(t *testing.T) {
 			field.SetBool(true)
 		}
 		out.SendAppendEntriesReply(1, 0, m)
-		if got := *out.Sends[1].Msg.(*AppendEntriesReply); got != m {
+		if got := *out.Sends[1].Msg.(*raft.AppendEntriesReply); got != m {
 			t.Errorf("sent %+v, want %+v", got, m)
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build slow
+
 package web
 
 import (
@@ -17,8 +19,6 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
-
-	"raftarium/tests/slow"
 )
 
 // page is the site around testdata/page, built once for all tests.
@@ -31,9 +31,6 @@ func browser(t *testing.T, flags ...chromedp.ExecAllocatorOption) context.Contex
 	t.Helper()
 	if testing.Short() {
 		t.Skip("needs a browser; not in short mode")
-	}
-	if os.Getenv("RAFTARIUM_REQUIRE_BROWSER") != "1" {
-		slow.Test(t, "compiles a page to WebAssembly and opens it in a browser")
 	}
 	found := false
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {

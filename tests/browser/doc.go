@@ -6,4 +6,8 @@
 // No test waits for a fixed time. A gesture waits for some frames between its parts, because the
 // program reads the input devices once per frame. Then the test polls for the effect of the
 // gesture.
+//
+// The package needs the build tag "slow", because its library takes long to compile:
+//
+//	go test -tags slow ./tests/browser
 package browser

@@ -1,3 +1,5 @@
+//go:build slow
+
 package browser
 
 import (
@@ -8,8 +10,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"raftarium/tests/slow"
 )
 
 // All tests share two browsers: one with normal settings, and a faster one for tests that need only
@@ -68,9 +68,6 @@ func open(t *testing.T, v View, fragment string) *rig {
 func openIn(t *testing.T, in *shared, v View, fragment string) *rig {
 	t.Helper()
 	required := os.Getenv("RAFTARIUM_REQUIRE_BROWSER") == "1"
-	if !required {
-		slow.Test(t, "compiles the page to WebAssembly and operates it in a browser")
-	}
 	if err := Find(); err != nil {
 		if required {
 			t.Fatalf("RAFTARIUM_REQUIRE_BROWSER=1, but %v", err)

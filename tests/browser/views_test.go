@@ -1,3 +1,5 @@
+//go:build slow
+
 package browser
 
 import (
@@ -5,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
-
-	"raftarium/tests/slow"
 )
 
 // changes performs a gesture, and waits until the range of time in the view differs.
@@ -18,7 +18,6 @@ func (r *rig) changes(what string, gesture func() error) {
 }
 
 func TestViewsByMouseAndKeys(t *testing.T) {
-	slow.Test(t, "opens one more page")
 	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "#open=figure-8")
 	r.click("stops/leave")
 	r.ok(r.Call("seek", "1.3s"))
@@ -52,7 +51,6 @@ func TestViewsByMouseAndKeys(t *testing.T) {
 }
 
 func TestViewsByTouch(t *testing.T) {
-	slow.Test(t, "opens one more page")
 	r := open(t, phone, start("servers 3\nworkload none\nfor 4s\nat 1s append c1 x a\n"))
 	r.ok(r.Call("seek", "1s"))
 	r.tap("views/more")

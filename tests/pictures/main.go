@@ -1,8 +1,10 @@
+//go:build slow
+
 // Command pictures makes the pictures of the documentation. It plays scenarios of docs/scenarios in
 // the real page, in a headless Chromium, and saves the picture at chosen times. Run it in the root
 // folder of the checkout:
 //
-//	go run ./tests/pictures [-out docs/pictures] [NAME...]
+//	go run -tags slow ./tests/pictures [-out docs/pictures] [NAME...]
 //
 // The name first-minute is the animation of the README, which needs no browser.
 package main

@@ -1,5 +1,8 @@
 // Package slow marks tests with long compile or run times, which `go test ./...` skips. `.ci/run`
 // runs all of them.
+//
+// A test that is slow even to build has the build constraint "slow". `go test -tags slow` runs both
+// kinds.
 package slow
 
 import (
@@ -10,8 +13,11 @@ import (
 // Variable is the environment variable that adds the slow tests when its value is 1.
 const Variable = "RAFTARIUM_SLOW"
 
+// tagged is true in a build with the tag "slow".
+var tagged bool
+
 // On reports whether the slow tests run.
-func On() bool { return os.Getenv(Variable) == "1" }
+func On() bool { return tagged || os.Getenv(Variable) == "1" }
 
 // Test skips the test unless the slow tests run. The reason completes the sentence
 // "This test ...", for example "builds nine programs".

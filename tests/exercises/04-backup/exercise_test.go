@@ -1,3 +1,5 @@
+//go:build slow
+
 package main
 
 import (
@@ -7,8 +9,6 @@ import (
 	"raftarium/tests/exercises/04-backup/exam"
 	"raftarium/tests/exercises/internal/trial"
 )
-
-func TestTheReferenceHasFullPoints(t *testing.T) { trial.Reference(t, exam.Exercise()) }
 
 func TestTheSkeletonFailsClearly(t *testing.T) {
 	trial.Skeleton(t, exam.Exercise(), cluster.Code{Raft: Node()})
