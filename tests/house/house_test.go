@@ -29,8 +29,17 @@ type file struct {
 	size int // in lines
 }
 
+// parsed has the result of files, which all tests share and none changes.
+var parsed struct {
+	set *token.FileSet
+	all []file
+}
+
 func files(t *testing.T) (*token.FileSet, []file) {
 	t.Helper()
+	if parsed.all != nil {
+		return parsed.set, parsed.all
+	}
 	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +65,7 @@ func files(t *testing.T) (*token.FileSet, []file) {
 		if !strings.HasSuffix(rel, ".go") {
 			return nil
 		}
-		f, err := parser.ParseFile(set, path, nil, parser.ParseComments)
+		f, err := parser.ParseFile(set, path, nil, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
@@ -72,6 +81,7 @@ func files(t *testing.T) (*token.FileSet, []file) {
 	if len(all) < 50 {
 		t.Fatalf("only %d Go files found under %s", len(all), root)
 	}
+	parsed.set, parsed.all = set, all
 	return set, all
 }
 
