@@ -21,7 +21,7 @@ type client struct {
 	outstanding []operation                // operations outstanding, oldest first
 	queue       []operation                // operations that have not started
 	workloadOps uint64                     // number of workload operations so far
-	values      string                     // the values of the valuesPerBatch operations before number valued
+	values      string                     // the values of the valuesPerBatch operations before number valuesUpTo
 	valueEnds   [valuesPerBatch + 1]uint16 // their offsets in values
 	valuesUpTo  uint64
 	completed   int
@@ -33,7 +33,7 @@ type client struct {
 
 	givingUp          bool // see giveUp
 	gaveUp            bool // it has given up an operation
-	completedAtGiveUp int  // value of done when it last gave up
+	completedAtGiveUp int  // value of completed when it last gave up
 }
 
 // operation is an outstanding operation.
@@ -51,7 +51,7 @@ func (o *operation) appendState(b []byte) []byte {
 }
 
 // recordRequest finds the operation of a request and records its sequence number. The machine does
-// not name the operation. So requested prefers one with the same number, then the oldest equal
+// not name the operation. So recordRequest prefers one with the same number, then the oldest equal
 // one without a number, then any equal one.
 func (c *client) recordRequest(r *kv.Request) *operation {
 	var found *operation
@@ -176,7 +176,7 @@ func (w *World) invoke(c *client, op kv.Op, via raft.ID) {
 	w.wakeClient(c)
 }
 
-// wakeClient calls idle and recovers from a panic of the machine.
+// wakeClient calls startOperations and recovers from a panic of the machine.
 func (w *World) wakeClient(c *client) {
 	defer w.recoverClient(c)
 	w.startOperations(c)

@@ -32,8 +32,8 @@ func (d *disk) entry(i raft.Index) *raft.Entry {
 	return d.log.at(int(i - d.base() - 1))
 }
 
-// store carries out a validated save. The shelf provides the memory for the entries.
-func (d *disk) store(sh *chunkPool, sv *raft.Save) {
+// store carries out a validated save. The pool provides the memory for the entries.
+func (d *disk) store(pool *chunkPool, sv *raft.Save) {
 	d.state = sv.State
 	if snap := sv.Snapshot; snap != nil {
 		rest := diskLog{base: snap.Index}
@@ -41,13 +41,13 @@ func (d *disk) store(sh *chunkPool, sv *raft.Save) {
 			rest = d.log.from(int(snap.Index - base))
 		}
 		d.snapshot, d.log = snap, rest
-		sh.dropUpTo(snap.Index)
+		pool.dropUpTo(snap.Index)
 	}
 	if sv.From == 0 {
 		return
 	}
 	d.log.truncate(int(sv.From - d.base() - 1))
-	d.log.append(sh, sv.Entries)
+	d.log.append(pool, sv.Entries)
 }
 
 // store carries out a save and adds it to the digest. It omits the entries' data, which the

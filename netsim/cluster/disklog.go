@@ -35,54 +35,54 @@ type chunkPool struct {
 
 // dropUpTo drops the chunks up to index i, after a snapshot. Disks that write there later get
 // their own chunks.
-func (sh *chunkPool) dropUpTo(i raft.Index) {
-	for k, c := range sh.chunks {
+func (pool *chunkPool) dropUpTo(i raft.Index) {
+	for k, c := range pool.chunks {
 		if c != nil && (c.number+1)*chunkLength <= i {
-			sh.chunks[k] = nil
+			pool.chunks[k] = nil
 		}
 	}
 }
 
 // chunk returns the shared chunk with a number if a log can continue at its position k, and
 // otherwise a new chunk.
-func (sh *chunkPool) chunk(number raft.Index, k int) *diskChunk {
-	if c := sh.chunks[number%raft.Index(len(sh.chunks))]; c != nil && c.number == number && c.from <= k && k <= c.n {
+func (pool *chunkPool) chunk(number raft.Index, k int) *diskChunk {
+	if c := pool.chunks[number%raft.Index(len(pool.chunks))]; c != nil && c.number == number && c.from <= k && k <= c.n {
 		return c
 	}
-	return sh.add(&diskChunk{number: number, from: k, n: k})
+	return pool.add(&diskChunk{number: number, from: k, n: k})
 }
 
-func (sh *chunkPool) add(c *diskChunk) *diskChunk {
-	c.pool, c.entries = sh, make([]raft.Entry, chunkLength)
-	sh.chunks[c.number%raft.Index(len(sh.chunks))] = c
+func (pool *chunkPool) add(c *diskChunk) *diskChunk {
+	c.pool, c.entries = pool, make([]raft.Entry, chunkLength)
+	pool.chunks[c.number%raft.Index(len(pool.chunks))] = c
 	return c
 }
 
 // fork returns a new chunk with a copy of c.entries[lo:k].
-func (sh *chunkPool) fork(c *diskChunk, lo, k int) *diskChunk {
-	own := sh.add(&diskChunk{number: c.number, from: lo, n: k})
+func (pool *chunkPool) fork(c *diskChunk, lo, k int) *diskChunk {
+	own := pool.add(&diskChunk{number: c.number, from: lo, n: k})
 	copy(own.entries[lo:k], c.entries[lo:k])
 	return own
 }
 
 func (l *diskLog) len() int { return l.n }
 
-// append adds copies of the entries at the end, which the shelf keeps.
-func (l *diskLog) append(sh *chunkPool, entries []raft.Entry) {
+// append adds copies of the entries at the end, which the pool keeps.
+func (l *diskLog) append(pool *chunkPool, entries []raft.Entry) {
 	for i := range entries {
 		e := &entries[i]
 		at := l.base + raft.Index(l.n)
 		k := int(at % chunkLength)
 		if k == 0 || l.n == 0 {
-			l.chunks = append(l.chunks, sh.chunk(at/chunkLength, k))
+			l.chunks = append(l.chunks, pool.chunk(at/chunkLength, k))
 		}
 		c := l.chunks[len(l.chunks)-1]
-		if c.pool != sh || k != c.n {
-			if c.pool == sh && k < c.n && sameEntry(&c.entries[k], e) {
+		if c.pool != pool || k != c.n {
+			if c.pool == pool && k < c.n && sameEntry(&c.entries[k], e) {
 				l.n++
 				continue
 			}
-			c = sh.fork(c, int((max(at-raft.Index(k), l.base))%chunkLength), k)
+			c = pool.fork(c, int((max(at-raft.Index(k), l.base))%chunkLength), k)
 			l.chunks[len(l.chunks)-1] = c
 		}
 		c.entries[k] = *e

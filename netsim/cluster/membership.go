@@ -92,7 +92,7 @@ func (w *World) handleNewConfig() {
 		best = w.mostUpToDate()
 	}
 	if best != nil && len(best.status.Config.Voters) > 0 {
-		// Copy the slices: a node may reuse them, and clones of the world share w.latest.
+		// Copy the slices: a node may reuse them, and clones of the world share w.leaderlessConfig.
 		c := &best.status.Config
 		w.leaderlessConfig = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
 	}

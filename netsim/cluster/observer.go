@@ -236,7 +236,7 @@ func (o *observer) keepOverwritten(s *server, sv *raft.Save) {
 	o.overwritten[s.id-1] = o.overwritten[s.id-1].after(&s.disk, sv)
 }
 
-// writeTorn reports a crash during a write: see World.tear.
+// writeTorn reports a crash during a write: see World.tearWrite.
 func (o *observer) writeTorn(id raft.ID, asked, written int) {
 	if o.narrator != nil {
 		o.narrator.Tear(id, asked, written)

@@ -51,10 +51,10 @@ type changeRequest struct {
 	want          raft.Config  // the requested configuration; immutable
 	appended      bool         // its entry is in the leader's log
 	succeeded     bool         // the leader reported success: see finishChanges
-	closed        bool         // closed; pursue deletes it
+	closed        bool         // retryRequests deletes it, unless it timed out
 	timeoutReason string       // the reason for a timeout; such a request stays, for Unfinished
 	refusal       raft.Outcome // of the last refusal
-	index         raft.Index   // of its entry, if taken
+	index         raft.Index   // of its entry, if appended
 }
 
 // end reports the last stage of the request and closes it.
@@ -178,7 +178,7 @@ func (w *World) attemptChange(r *changeRequest) {
 
 // stoppedVoters returns the crashed and paused voters, if a change that removes voters would leave no
 // quorum. The leader detects a silent server only after an election timeout; the operator sees
-// it at once. missing returns nil for a forced change.
+// it at once. It returns nil for a forced change.
 func (w *World) stoppedVoters(r *changeRequest) (stopped []raft.ID) {
 	if !r.removesVoters || r.force {
 		return nil

@@ -16,7 +16,7 @@ type records struct {
 	limit int           // number of records that are kept, a power of two
 	last  netsim.EventID
 	from  netsim.EventID // earlier records were dropped
-	// current is the chunk of the last record. With foreign, another world writes the next
+	// current is the chunk of the last record. With currentIsShared, another world writes the next
 	// records in it.
 	current         *[recordsInChunk]netsim.Record
 	currentIsShared bool

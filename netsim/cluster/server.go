@@ -436,7 +436,7 @@ func (w *World) send(s *server, to raft.ID, m raft.Message, cause netsim.EventID
 }
 
 // limitFlood counts a message that a node sends into a crowded network, and stops a node that
-// exceeds flood. It returns false if the node was stopped or the network is full.
+// exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
 //
 //go:noinline
 func (w *World) limitFlood(s *server) bool {
@@ -535,7 +535,7 @@ func (w *World) inspect(s *server) {
 	st := &s.status
 	role, term := st.Role, st.Term
 	w.obs.inspecting(st)
-	st.NoLog = true // see logged
+	st.NoLog = true // see statusWithLog
 	s.raft.Inspect(st)
 	w.judge.Status(s.id, st)
 	if st.Role != role || st.Term != term {

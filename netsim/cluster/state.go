@@ -22,7 +22,7 @@ func (s *server) clone() (c server, failure string) {
 	c.status.Peers = slices.Clone(s.status.Peers)
 	c.status.Without = slices.Clone(s.status.Without)
 	if !s.up {
-		c.status.Log, c.status.NoLog = nil, true // see logged
+		c.status.Log, c.status.NoLog = nil, true // see statusWithLog
 		return c, ""
 	}
 	c.status = raft.Status{NoLog: true}

@@ -62,7 +62,7 @@ func (j *joinedLog) join(log piecewiseLog) []raft.Entry {
 	return j.entries[:n:n]
 }
 
-// AppendLog implements piecewise.
+// AppendLog implements piecewiseLog.
 func (l *diskLog) AppendLog(pieces [][]raft.Entry) [][]raft.Entry {
 	for n := 0; n < l.n; {
 		from := int((l.base + raft.Index(n)) % chunkLength)

@@ -96,7 +96,7 @@ type scratch struct {
 	cachedLogLength  logLength     // cache of hasLog
 	storeKeys        []kv.KeyValue // cache of committedKeys, as of index storeAt
 	storeAt          raft.Index
-	livenessScratch  liveness.Cluster // see conditions
+	livenessScratch  liveness.Cluster // see livenessCluster
 
 	evDeliver     raft.Deliver
 	evTimer       raft.TimerFired

@@ -9,7 +9,7 @@ var table = raft.RuleTable{Layer: "raft"}
 func Rules() []raft.Rule { return table.Rules() }
 
 // on reports whether a rule is in force.
-func (n *Node) on(r raft.RuleID) bool { return n.off.On(r) }
+func (n *Node) on(r raft.RuleID) bool { return n.rulesOff.On(r) }
 
 // The rules. The code checks each one only at its Site, which a test of package raft
 // verifies.
@@ -30,7 +30,7 @@ var (
 		Summary: "A server votes for at most one candidate in a term.",
 	})
 	keepVoteWithinTerm = table.Add(raft.Rule{
-		Name: "keep-vote-within-term", Kind: raft.Safety, Site: "raft/core/follower.go:recognize",
+		Name: "keep-vote-within-term", Kind: raft.Safety, Site: "raft/core/follower.go:followLeader",
 		Defends: "election safety", Section: "§5.2",
 		Summary: "A server keeps its vote until the next term, even if it hears from a leader of the same term.",
 	})
@@ -70,17 +70,17 @@ var (
 		Summary: "A server rejects AppendEntries of an old term.",
 	})
 	appendConsistencyCheck = table.Add(raft.Rule{
-		Name: "append-consistency-check", Kind: raft.Safety, Site: "raft/core/follower.go:holdsPrevious",
+		Name: "append-consistency-check", Kind: raft.Safety, Site: "raft/core/follower.go:matchesPrevEntry",
 		Defends: "log matching", Section: "§5.3",
 		Summary: "A follower accepts AppendEntries only if its log contains the previous entry, with the same term.",
 	})
 	truncateOnConflict = table.Add(raft.Rule{
-		Name: "truncate-on-conflict", Kind: raft.Safety, Site: "raft/core/follower.go:store",
+		Name: "truncate-on-conflict", Kind: raft.Safety, Site: "raft/core/follower.go:storeEntries",
 		Defends: "log matching", Section: "§5.3",
 		Summary: "A follower removes an entry that conflicts with a new one, and all entries after it.",
 	})
 	truncateOnlyOnConflict = table.Add(raft.Rule{
-		Name: "truncate-only-on-conflict", Kind: raft.Safety, Site: "raft/core/follower.go:store",
+		Name: "truncate-only-on-conflict", Kind: raft.Safety, Site: "raft/core/follower.go:storeEntries",
 		Defends: "acknowledged means durable", Section: "§5.3",
 		Summary: "A follower removes entries only on a conflict, so that a delayed AppendEntries removes none.",
 	})
@@ -110,7 +110,7 @@ var (
 		Summary: "One AppendEntries carries all waiting entries; without the rule, only one.",
 	})
 	gatherSmallAppends = table.Add(raft.Rule{
-		Name: "gather-small-appends", Kind: raft.Cost, Site: "raft/core/batch.go:gathers",
+		Name: "gather-small-appends", Kind: raft.Cost, Site: "raft/core/batch.go:waitsForBatch",
 		Defends: "messages per commit", Section: "dissertation §10.2.2",
 		Summary: "While an append is in flight to a follower, a few new entries wait and then share a message; without the rule, each is sent immediately if the window has room.",
 	})
@@ -152,12 +152,12 @@ var (
 		Summary: "A server saves its vote to disk before it replies to the candidate.",
 	})
 	persistentLog = table.Add(raft.Rule{
-		Name: "persistent-log", Kind: raft.Safety, Site: "raft/core/persist.go:write",
+		Name: "persistent-log", Kind: raft.Safety, Site: "raft/core/persist.go:requestSave",
 		Defends: "acknowledged means durable", Section: "Figure 2; dissertation §3.8",
 		Summary: "A server saves its log entries to disk.",
 	})
 	saveBeforeSend = table.Add(raft.Rule{
-		Name: "save-before-send", Kind: raft.Safety, Site: "raft/core/persist.go:after",
+		Name: "save-before-send", Kind: raft.Safety, Site: "raft/core/persist.go:afterSave",
 		Defends: "acknowledged means durable", Section: "Figure 2; dissertation §3.8",
 		Summary: "A server sends a message only when the state that the message reveals is durable.",
 	})
@@ -174,7 +174,7 @@ var (
 		Summary: "A server ignores vote requests for the minimum election timeout after it heard from a leader.",
 	})
 	abstainAfterRestart = table.Add(raft.Rule{
-		Name: "abstain-after-restart", Kind: raft.Safety, Site: "raft/core/contact.go:abstain",
+		Name: "abstain-after-restart", Kind: raft.Safety, Site: "raft/core/contact.go:abstainFromVoting",
 		Defends: "linearizability", Section: "follows from dissertation §6.4.1", Needs: raft.NeedsReads,
 		Summary: "A restarted server ignores vote requests for the minimum election timeout, because a leader's lease may rely on its last reply before the crash.",
 	})
@@ -199,7 +199,7 @@ var (
 		Summary: "A leader accepts no proposals during a leadership transfer, so that the target's log can catch up.",
 	})
 	transferAfterCatchUp = table.Add(raft.Rule{
-		Name: "transfer-after-catch-up", Kind: raft.Cost, Site: "raft/core/transfer.go:handOver",
+		Name: "transfer-after-catch-up", Kind: raft.Cost, Site: "raft/core/transfer.go:transferIfCaughtUp",
 		Defends: "a transfer takes one election", Section: "dissertation §3.10",
 		Summary: "A leader asks the target of a transfer to start an election only when their logs are equal, because the election could fail otherwise.",
 	})
@@ -239,7 +239,7 @@ var (
 		Summary: "The entries of one AppendEntries have a size limit in bytes; without the rule, only their number is limited.",
 	})
 	boundUncommitted = table.Add(raft.Rule{
-		Name: "bound-uncommitted", Kind: raft.Cost, Site: "raft/core/replication.go:isFull",
+		Name: "bound-uncommitted", Kind: raft.Cost, Site: "raft/core/replication.go:uncommittedFull",
 		Defends: "bytes that a leader cannot commit", Section: "as in etcd; limits dissertation §10.2.2", Needs: raft.NeedsLimits,
 		Summary: "A leader refuses proposals when its uncommitted entries have reached a size limit in bytes.",
 	})
@@ -254,7 +254,7 @@ var (
 		Summary: "A leader repeats a chunk of a snapshot only when it is lost; without the rule, at each heartbeat, so that the copies fill a slow link.",
 	})
 	chunksInOrder = table.Add(raft.Rule{
-		Name: "chunks-in-order", Kind: raft.Safety, Site: "raft/core/snapshot.go:receive",
+		Name: "chunks-in-order", Kind: raft.Safety, Site: "raft/core/snapshot.go:receiveChunk",
 		Defends: "state machine safety", Section: "§7", Needs: raft.NeedsSnapshots,
 		Summary: "A server adds a chunk only at its own position, and only to the snapshot that it belongs to.",
 	})
@@ -264,12 +264,12 @@ var (
 		Summary: "A server does not install a snapshot whose entries it has already committed.",
 	})
 	snapshotKeepsLaterEntries = table.Add(raft.Rule{
-		Name: "snapshot-keeps-later-entries", Kind: raft.Safety, Site: "raft/core/snapshot.go:install",
+		Name: "snapshot-keeps-later-entries", Kind: raft.Safety, Site: "raft/core/snapshot.go:installSnapshot",
 		Defends: "acknowledged means durable", Section: "§7", Needs: raft.NeedsSnapshots,
 		Summary: "If the log contains the last entry of a snapshot, the entries after it stay.",
 	})
 	compactedPrefixMatches = table.Add(raft.Rule{
-		Name: "compacted-prefix-matches", Kind: raft.Safety, Site: "raft/core/follower.go:present",
+		Name: "compacted-prefix-matches", Kind: raft.Safety, Site: "raft/core/follower.go:countKnown",
 		Defends: "acknowledged means durable", Section: "§7", Needs: raft.NeedsSnapshots,
 		Summary: "Entries that a snapshot covers never conflict with those of a request.",
 	})
@@ -279,7 +279,7 @@ var (
 		Summary: "A server saves a snapshot and the log after it in one atomic write.",
 	})
 	adoptAtOnce = table.Add(raft.Rule{
-		Name: "adopt-at-once", Kind: raft.Safety, Site: "raft/core/membership.go:refresh",
+		Name: "adopt-at-once", Kind: raft.Safety, Site: "raft/core/membership.go:adoptLatestConfig",
 		Defends: "election safety", Section: "§6", Needs: raft.NeedsMembership,
 		Summary: "A server uses the latest configuration in its log, committed or not.",
 	})
@@ -289,7 +289,7 @@ var (
 		Summary: "A change of more than one voter uses joint consensus, in which the old and the new voters must agree.",
 	})
 	bothMajorities = table.Add(raft.Rule{
-		Name: "both-majorities", Kind: raft.Safety, Site: "raft/core/quorum.go:suffices",
+		Name: "both-majorities", Kind: raft.Safety, Site: "raft/core/quorum.go:reachesQuorum",
 		Defends: "election safety", Section: "§6", Needs: raft.NeedsMembership,
 		Summary: "In joint consensus, elections and commits need a majority of the old voters and a majority of the new ones.",
 	})
@@ -309,7 +309,7 @@ var (
 		Summary: "A leader starts a membership change only after it has committed an entry of its term.",
 	})
 	learnersCatchUp = table.Add(raft.Rule{
-		Name: "learners-catch-up", Kind: raft.Cost, Site: "raft/core/change.go:isSafe",
+		Name: "learners-catch-up", Kind: raft.Cost, Site: "raft/core/change.go:staysAvailable",
 		Defends: "commits go on while a server is added", Section: "§6; dissertation §4.2.1", Needs: raft.NeedsMembership,
 		Summary: "A new server becomes a voter only after it has caught up as a learner, and no change costs the cluster its quorum.",
 	})

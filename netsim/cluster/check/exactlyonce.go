@@ -33,14 +33,14 @@ type client struct {
 	// length is at most the window. It has no order.
 	ops          []operation
 	seqs         table[sequence] // the operation of each sequence number, in increasing order of seq
-	identityUpTo uint64          // the sequence numbers from 1 to plain equal the numbers of their operations
+	identityUpTo uint64          // the sequence numbers from 1 to this one equal the numbers of their operations
 	executed     doneSet         // operations that the model has executed
 	// firstCommands contains the index of the first command of each operation, in increasing
 	// order. It shows which operations the state at an index includes.
 	firstCommands   table[firstCommand]
-	inFirstCommands doneSet // the operations in reached
+	inFirstCommands doneSet // the operations in firstCommands
 	unappliedWrites []unappliedWrite
-	// abandoned has the operations that the client gave up; it only grows. lowest is the sequence
+	// abandoned has the operations that the client gave up; it only grows. lowestAwaited is the sequence
 	// number below which the client waits for no operation, as of the applied commands.
 	abandoned     []uint32
 	lowestAwaited uint64
@@ -67,10 +67,10 @@ type operation struct {
 	swapped  bool
 	callTick uint64
 	callAt   netsim.Time
-	// appliedTick and tookAt are the tick and the time of its first application, or 0.
+	// appliedTick and appliedAt are the tick and the time of its first application, or 0.
 	appliedTick uint64
 	appliedAt   netsim.Time
-	// valueAtCall is the value of a read's key at the invocation. seen contains its value when
+	// valueAtCall is the value of a read's key at the invocation. valuesAtApply contains its value when
 	// commands of this read were applied.
 	valueAtCall   digest
 	valuesAtApply [3]digest
@@ -110,7 +110,7 @@ func (c *client) clone() client {
 	return d
 }
 
-// removeUnapplied removes an operation from missed, and reports whether it was there.
+// removeUnapplied removes an operation from unappliedWrites, and reports whether it was there.
 func (c *client) removeUnapplied(number uint32) bool {
 	for k := range c.unappliedWrites {
 		if c.unappliedWrites[k].number == number {

@@ -31,7 +31,7 @@ type keepUpState struct {
 	steps    uint64
 }
 
-// recordRejection and holds record progress that needs no Save: a rejection at a new index, or
+// recordRejection and recordSnapshotData record progress that needs no Save: a rejection at a new index, or
 // more data of a snapshot.
 func (s *server) recordRejection(m *raft.AppendEntriesReply) {
 	if m.Index != s.refusedAt {
@@ -86,7 +86,7 @@ func (j *Judge) longestLog() (last int) {
 	return last
 }
 
-// checkKeepsUp checks one member. led and waits are the results of Judge.led.
+// checkKeepsUp checks one member. led and waits are the results of leaderTerm.
 func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, waits bool) {
 	p, k := &j.progress, &s.keepUp
 	if !k.checked {

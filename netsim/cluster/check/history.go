@@ -86,7 +86,7 @@ func (j *Judge) History() *History {
 	return h
 }
 
-// drawnState is a state in the drawing: a value and its end. left is the remaining number of
+// drawnState is a state in the drawing: a value and its end. stepsLeft is the remaining number of
 // steps of the search.
 type drawnState struct {
 	val       valueHash

@@ -67,7 +67,7 @@ type Judge struct {
 	// leaderships contains the leaders, by increasing term: see election.go and
 	// completeness.go.
 	leaderships []leadership
-	// matchTable and spare are the log matching table: see matching.go.
+	// matchTable and matchOverflow are the log matching table: see matching.go.
 	matchTable    table[matchRecord]
 	matchOverflow []matchRecord
 	// committed contains the chain hash of the committed log at each index, from the
@@ -78,7 +78,7 @@ type Judge struct {
 	// firstAppliedAt contains the time of the first application of each index.
 	firstAppliedAt table[Moment]
 	knownLog       knownLog
-	// storeDigests contains the digest of the model's store at each index. made contains the
+	// storeDigests contains the digest of the model's store at each index. snapshots contains the
 	// snapshots of the servers, by increasing index: see snapshots.go.
 	storeDigests table[uint64]
 	snapshots    []firstSnapshot
@@ -100,7 +100,7 @@ type Judge struct {
 	notExactlyOnce    bool
 	notLinearizable   bool
 	violationCounts   [1 + len(properties)]uint8
-	unjudged          [1 + len(properties)]bool // indexed like kept
+	unjudged          [1 + len(properties)]bool // indexed like violationCounts
 	scratch           []byte
 	recordedVerdict   recordedVerdict
 }

@@ -9,12 +9,12 @@ import "raftarium/raft"
 //
 // Not detected: logs that a machine never saves.
 
-// matchRecord is the table's record for an index and a term. The cells of one index form a list.
-// Its head is in Judge.cells.
+// matchRecord is the table's record for an index and a term. The records of one index form a list.
+// Its head is in Judge.matchTable.
 type matchRecord struct {
 	term  raft.Term
 	chain uint64
-	next  int32 // position in Judge.spare plus 1, or 0
+	next  int32 // position in Judge.matchOverflow plus 1, or 0
 	by    raft.ID
 	seen  Moment
 }

@@ -7,7 +7,7 @@ import "raftarium/raft"
 // does not depend on their number.
 type hashedLog struct {
 	base   int
-	tail   table[uint64] // hashes of the entries after index off, which is at most base
+	tail   table[uint64] // hashes of the entries after index offset, which is at most base
 	offset int
 }
 
@@ -24,7 +24,7 @@ func (m *hashedLog) compact(n int) {
 	m.base = n
 }
 
-// restartAt implements cover for a log that will be compared entry by entry. If the snapshot
+// restartAt implements compact for a log that will be compared entry by entry. If the snapshot
 // is older than the last known one, the log starts again.
 func (m *hashedLog) restartAt(n int) {
 	if n != m.base {

@@ -57,14 +57,14 @@ type keyState struct {
 	// rejected means that the witness did not accept an operation of this key. Only a search
 	// can decide then.
 	rejected bool
-	// rejectedResults and belated serve only a KeyHistory.
+	// rejectedResults and lateWrites serve only a KeyHistory.
 	rejectedResults []rejectedResult
 	lateWrites      []lateWrite
-	// records is the number of records of this key. After tick full, no more records are
-	// kept: see remembers.
+	// records is the number of records of this key. After fullAtTick, no more records are
+	// kept: see keepsInHistory.
 	records    int
 	fullAtTick uint64
-	// seen is the hash of a long result for this key. Its bytes begin at start.
+	// The first byte and the hash of a long result for this key.
 	longResultStart *byte
 	longResultHash  valueHash
 }

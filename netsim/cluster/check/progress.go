@@ -29,7 +29,7 @@ type progress struct {
 	moved       bool // there was progress while it was required
 	stalled     bool
 	outstanding int // outstanding operations of clients that are not distant
-	// commitOwed means that a commit is owed since the time base.
+	// commitOwed means that a commit is owed since owedSince.
 	commitOwed bool
 	owedSince  netsim.Time
 	// inJoint means that the last committed configuration is a joint one. The bound for its end
@@ -42,17 +42,17 @@ type progress struct {
 
 	allowsSlowRepair bool
 	repairStepAt     netsim.Time // last step of a log repair, see Patient
-	catchUpStepAt    netsim.Time // last call of stepped
+	catchUpStepAt    netsim.Time // last call of recordCatchUpStep
 	awaitedStepAt    netsim.Time // last step of a follower for which commits have long waited
 
-	nextCheckAt       netsim.Time // time of the next call of look, or never
+	nextCheckAt       netsim.Time // time of the next call of checkDuties, or never
 	checkedCommit     int         // length of the committed log at the last one
 	checkedLeaderTerm raft.Term   // term of the leader at the last one, or 0
 	catchUpGoal       int         // the longest log when the last commit was seen: see Duties.Slow
 	// These times are those of duties.go, which no fault restarts.
 	idleSince, jointSince netsim.Time
 	shortenedAt           netsim.Time // a bound became shorter then
-	// pending is a duty that took unusually long at the last look. overdue is the first one that
+	// pending is a duty that took unusually long at the last check. overdue is the first one that
 	// exceeded its bound without a violation.
 	pending, overdue lateDuty
 
@@ -150,7 +150,7 @@ func (j *Judge) setCommitDeadline() {
 	j.setDeadline()
 }
 
-// setDeadline sets the time of the next call of stalled.
+// setDeadline sets the time of the next call of handleDeadline.
 func (j *Judge) setDeadline() {
 	j.deadline = min(j.progress.commitDeadline, j.progress.jointDeadline, j.progress.nextCheckAt, j.progress.nextClientCheckAt)
 }
