@@ -32,7 +32,10 @@ import (
 )
 
 const (
-	format   = "1"
+	// Format 2 has the layout of format 1. Its log may contain compare-and-swap, which a server
+	// of format 1 would skip without an error. Open migrates a folder with one rename: see rewrite.
+	format, oldFormat = "2", "1"
+
 	lockName = "lock"
 	dbName   = "raft.db"
 	tempName = "raft.db.new"
@@ -80,6 +83,9 @@ type Contents struct {
 // Disk is an open data folder. Its methods are safe for concurrent use, and return when
 // their data is durable. After a failed transaction, all further ones fail.
 type Disk struct {
+	// Migrated states that Open has found the old format.
+	Migrated bool
+
 	dir      string
 	lock     *flock.Flock
 	prepared atomic.Pointer[preparedSnapshot]

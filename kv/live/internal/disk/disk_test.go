@@ -144,8 +144,8 @@ func TestFlippedBit(t *testing.T) {
 
 func TestUnusableFolders(t *testing.T) {
 	for message, spoil := range map[string]func(d *Disk) error{
-		`has format "2"`: func(d *Disk) error {
-			return d.update(func(log *bbolt.Bucket) error { return put(log.Tx().Bucket(metaBucket), formatKey, []byte("2")) })
+		`has format "3"`: func(d *Disk) error {
+			return d.update(func(log *bbolt.Bucket) error { return put(log.Tx().Bucket(metaBucket), formatKey, []byte("3")) })
 		},
 		"but no raft.db": func(d *Disk) error { d.Close(); return os.Remove(filepath.Join(d.dir, dbName)) },
 		"meta page 0":    func(d *Disk) error { d.Close(); return os.Truncate(filepath.Join(d.dir, dbName), 0) },

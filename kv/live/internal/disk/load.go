@@ -23,7 +23,7 @@ import (
 )
 
 var (
-	errFormat = errors.New("this version of raftarium reads format " + format)
+	errFormat = errors.New("this version of raftarium reads the formats " + oldFormat + " and " + format)
 	errInUse  = errors.New("another server is using the data folder")
 )
 
@@ -79,9 +79,11 @@ func (d *Disk) read(file io.ReaderAt, tx *bbolt.Tx, c *Contents) error {
 	if err != nil {
 		return err
 	}
-	if found, err := get(meta, formatKey); err != nil {
+	found, err := get(meta, formatKey)
+	if err != nil {
 		return fmt.Errorf("its format %w", err)
-	} else if string(found) != format {
+	}
+	if d.Migrated = string(found) == oldFormat; !d.Migrated && string(found) != format {
 		return fmt.Errorf("the data folder %s has format %q, but %w", d.dir, found, errFormat)
 	}
 	log, err := openBucket(file, tx, logBucket)

@@ -88,6 +88,50 @@ func TestPowerFailureAfterEachStep(t *testing.T) {
 	}
 }
 
+func copyOfFormat1(t *testing.T) string {
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS("../driver/testdata/format1")))
+	must(t, os.RemoveAll(filepath.Join(dir, "records")))
+	return dir
+}
+
+func TestCrashAtEachStepOfTheMigration(t *testing.T) {
+	c := &cache{t: t, dir: copyOfFormat1(t), sizes: map[string]int64{}}
+	old := &Disk{dir: c.dir}
+	want, err := old.load()
+	must(t, err)
+	restart := func(dir string, migrates bool) {
+		t.Helper()
+		d, got, err := Open(dir)
+		must(t, err)
+		if d.Close(); d.Migrated != migrates || !reflect.DeepEqual(got, want) {
+			t.Fatalf("migrated: %v; got %+v, want %+v", d.Migrated, got, want)
+		}
+	}
+	c.synced(filepath.Join(c.dir, old.head.Snapshot.Name))
+	c.synced(c.dir)
+	unobserved := synced
+	defer func() { synced = unobserved }()
+	synced = func(path string) {
+		c.failPower("before a sync", *want)
+		c.synced(path)
+	}
+	restart(c.dir, true)
+	synced = unobserved
+	c.failPower("after the migration", *want)
+	restart(c.names, false) // the new format is durable before the server's first write
+
+	// Before the rename, a crash leaves any part of the new database.
+	db, err := os.ReadFile(filepath.Join(c.dir, dbName))
+	must(t, err)
+	for _, size := range []int{0, 512, pageSize, 2 * pageSize, 4 * pageSize, len(db) - 1, len(db)} {
+		dir := copyOfFormat1(t)
+		must(t, os.WriteFile(filepath.Join(dir, tempName), db[:size], 0o600))
+		restart(dir, true)
+		restart(dir, false)
+	}
+}
+
 func TestWriteFailsWithoutItsFiles(t *testing.T) {
 	for name, spoil := range map[string]func(*Disk) error{
 		"folder":   func(d *Disk) error { return os.RemoveAll(d.dir) },

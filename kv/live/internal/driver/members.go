@@ -81,8 +81,10 @@ func (l *loop) addMember(m identity.Member, cluster string) (kv.Status, string) 
 // unreachable refuses to confirm a member to which the leader has no connection.
 func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
 	known := l.address(m.ID)
-	if known == m.Address || !l.link(m.ID).failed.Load() {
-		return kv.Busy, fmt.Sprintf("the leader cannot reach %v at %s", m.ID, known)
+	if err := l.link(m.ID).failed.Load(); err == nil {
+		return kv.Busy, fmt.Sprintf("the leader has no connection to %v at %s yet", m.ID, known)
+	} else if known == m.Address {
+		return kv.Busy, fmt.Sprintf("the leader cannot reach %v: %v", m.ID, *err)
 	}
 	var cluster []string
 	for _, id := range l.state.Config.Members() {

@@ -3,9 +3,13 @@
 package driver
 
 import (
+	"bufio"
 	"errors"
 	"fmt"
 	"maps"
+	"net"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -48,6 +52,33 @@ func TestServersCheckEachOthersIdentity(t *testing.T) {
 	different := c.configure(4)
 	different.sessions = 7
 	wantError(t, Run(c.ctx, *different), "their stores would differ")
+}
+
+// A server of protocol 1 would skip the entries of compare-and-swap.
+func TestOlderServersAreRefusedButNotTheirClients(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	const advice = "run the same version of raftarium on all servers"
+	if got := c.http(1, "GET", wire.PeerPath, "", 426, "Connection", "Upgrade", "Upgrade", "raftarium/1"); !strings.Contains(got, advice) {
+		t.Error(got)
+	}
+	conn, err := net.Dial("tcp", c.base.Cluster[1])
+	must(t, err)
+	defer conn.Close()
+	fmt.Fprint(conn, "GET /client HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: raftarium/1\r\n\r\n")
+	if r, err := http.ReadResponse(bufio.NewReader(conn), nil); err != nil || r.StatusCode != http.StatusSwitchingProtocols {
+		t.Error(r, err)
+	}
+
+	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Upgrade") != "raftarium/1" {
+			http.Error(w, "this path needs the protocol raftarium/1", http.StatusUpgradeRequired)
+		}
+	}))
+	defer older.Close()
+	c.configure(2).Cluster[1] = older.Listener.Addr().String()
+	c.start(2)
+	c.awaitLog("does not support the protocol raftarium/2: " + advice)
 }
 
 func (c *cluster) addMember(id raft.ID) {

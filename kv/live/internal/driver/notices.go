@@ -8,16 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
-
-// greeting is the first frame of a server that dials another.
-type greeting struct {
-	identity.Identity
-	Notices bool `json:"notices"` // it reads them; an older server would close the connection
-}
 
 // notice is a fact for the driver of another server. It travels against the direction of the
 // messages on their connection. An empty notice means that a message is still arriving.
@@ -53,7 +46,7 @@ func (t *transfers) advancedAfter(peer raft.ID, since time.Time) bool {
 	return t.last[peer].After(since)
 }
 
-// reportProgress returns the function for Conn.OnProgress. back is nil for an older server.
+// reportProgress returns the function for Conn.OnProgress.
 func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func() {
 	var last time.Time
 	return func() {
@@ -65,9 +58,7 @@ func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func() {
 		if peer == s.status.Load().Leader {
 			s.health.catchUp.end()
 		}
-		if back != nil {
-			back.Send(wire.JSON(notice{}))
-		}
+		back.Send(wire.JSON(notice{}))
 	}
 }
 
@@ -101,7 +92,7 @@ func (l *loop) awaitsTransfer(key raft.TimerKey) bool {
 // remind tells a follower which entries it has acknowledged, if it refuses one of them. The
 // refusal may be late, so it proves nothing to the leader.
 func (l *loop) remind(m *message, reply *raft.AppendEntriesReply) {
-	if reply.Success || reply.Term != l.state.Term || m.back == nil {
+	if reply.Success || reply.Term != l.state.Term {
 		return
 	}
 	for _, p := range l.state.Peers {

@@ -20,7 +20,7 @@ const redialInterval = 50 * time.Millisecond
 // message is a message from another server.
 type message struct {
 	from raft.ID
-	back *wire.Conn // for notices, or nil
+	back *wire.Conn // for notices
 	wire.Message
 }
 
@@ -79,22 +79,18 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 	}
 	defer conn.Close()
 	defer context.AfterFunc(s.ctx, conn.Close)()
-	var peer greeting
+	var peer identity.Identity
 	if me.Cluster == "" || conn.ReceiveJSON(&peer) != nil {
 		return
 	}
-	if err := me.Check(&peer.Identity); err != nil {
+	if err := me.Check(&peer); err != nil {
 		s.warn("refused a server", err.Error())
 		return
 	}
 	s.learn(peer.Members)
-	var back *wire.Conn
-	if peer.Notices {
-		back = conn
-	}
-	conn.OnProgress(s.reportProgress(peer.Server, back))
+	conn.OnProgress(s.reportProgress(peer.Server, conn))
 	for {
-		m := message{from: peer.Server, back: back}
+		m := message{from: peer.Server, back: conn}
 		b, err := conn.Receive(wire.MaxPeerFrame)
 		if err == nil {
 			m.Message, err = wire.DecodeMessage(b)
@@ -117,7 +113,7 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 // and Raft repeats them.
 type link struct {
 	conn   atomic.Pointer[wire.Conn] // nil while it is down
-	failed atomic.Bool               // the last dial
+	failed atomic.Pointer[error]     // of the last dial, or nil
 	close  context.CancelFunc
 }
 
@@ -127,7 +123,11 @@ func (s *server) openLink(to raft.ID) *link {
 	s.running.Go(func() {
 		for up := time.Now(); ; {
 			err := s.connect(ctx, to, k)
-			k.failed.Store(err != nil)
+			if err != nil {
+				k.failed.Store(&err)
+			} else {
+				k.failed.Store(nil)
+			}
 			if !pause(ctx) {
 				return
 			}
@@ -157,7 +157,7 @@ func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	if peer.Server != to {
 		return fmt.Errorf("the server at %s is %v", s.address(to), peer.Server)
 	}
-	conn.Send(wire.JSON(greeting{*me, true}))
+	conn.Send(wire.JSON(me))
 	k.conn.Store(conn)
 	defer k.conn.Store(nil)
 	s.readNotices(to, conn)

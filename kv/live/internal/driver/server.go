@@ -95,7 +95,9 @@ func Run(ctx context.Context, c Config) error {
 		return err
 	}
 	defer d.Close()
-	s.disk = d
+	if s.disk = d; d.Migrated {
+		s.Log.Info("upgraded the data folder; older versions of raftarium refuse it", "data", c.Data)
+	}
 	s.ctx, s.stop = context.WithCancelCause(ctx)
 	s.stop(s.run(contents))
 	s.running.Wait()

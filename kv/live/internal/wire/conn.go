@@ -22,8 +22,18 @@ const (
 	ClientPath = "/client"
 )
 
+// protocol returns the name and the version of the protocol at a path. Servers of version 1
+// skip the entries of compare-and-swap, so their stores would differ. Its clients still work.
+func protocol(path string) string {
+	if path == PeerPath {
+		return "raftarium/2"
+	}
+	return "raftarium/1"
+}
+
+const upgradeAdvice = "run the same version of raftarium on all servers"
+
 const (
-	protocol = "raftarium/1"
 	// Each side sends an empty frame every pingInterval, and closes a connection that is
 	// silent for idleTimeout. TCP alone needs minutes to recover from a partition.
 	pingInterval = time.Second
@@ -120,7 +130,7 @@ func (s Security) Dial(ctx context.Context, address, path string, greeting any) 
 }
 
 func (c *Conn) upgrade(address, path string) error {
-	if _, err := fmt.Fprintf(c.socket, "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: Upgrade\r\nUpgrade: %s\r\n\r\n", path, address, protocol); err != nil {
+	if _, err := fmt.Fprintf(c.socket, "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: Upgrade\r\nUpgrade: %s\r\n\r\n", path, address, protocol(path)); err != nil {
 		return err
 	}
 	r, err := http.ReadResponse(c.reader, nil)
@@ -133,6 +143,9 @@ func (c *Conn) upgrade(address, path string) error {
 		if strings.Contains(string(reason), "HTTPS server") {
 			return errors.New("the server requires mutual TLS: add --ca, --cert and --key")
 		}
+		if r.StatusCode == http.StatusUpgradeRequired {
+			return fmt.Errorf("the server does not support the protocol %s: %s", protocol(path), upgradeAdvice)
+		}
 		return fmt.Errorf("refused with status %d: %q", r.StatusCode, strings.TrimSpace(string(reason)))
 	}
 	return nil
@@ -141,8 +154,9 @@ func (c *Conn) upgrade(address, path string) error {
 // Accept upgrades the request of Dial and sends a greeting. If that fails, it answers the
 // request and returns nil.
 func Accept(w http.ResponseWriter, r *http.Request, greeting any) *Conn {
-	if r.Header.Get("Upgrade") != protocol {
-		http.Error(w, "this path needs the protocol "+protocol, http.StatusUpgradeRequired)
+	name := protocol(r.URL.Path)
+	if r.Header.Get("Upgrade") != name {
+		http.Error(w, "this path needs the protocol "+name+": "+upgradeAdvice, http.StatusUpgradeRequired)
 		return nil
 	}
 	socket, _, err := http.NewResponseController(w).Hijack()
@@ -150,7 +164,7 @@ func Accept(w http.ResponseWriter, r *http.Request, greeting any) *Conn {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return nil
 	}
-	head := "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + protocol + "\r\n\r\n"
+	head := "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: " + name + "\r\n\r\n"
 	if _, err := socket.Write(AppendFrame([]byte(head), JSON(greeting))); err != nil {
 		socket.Close()
 		return nil
