@@ -31,12 +31,12 @@ type ClientConfig struct {
 	Insecure bool
 }
 
-// Client implements [kv.Service] for a real cluster. It is safe for concurrent use. It
+// Client implements [kv.Swapper] for a real cluster. It is safe for concurrent use. It
 // finds the leader, and retries each operation until its context ends. An error wraps
 // [kv.ErrMaybe] if the operation may have taken effect.
 type Client struct{ remote *remote.Client }
 
-var _ kv.Service = (*Client)(nil)
+var _ kv.Swapper = (*Client)(nil)
 
 // NewClient checks the configuration and returns a client, which connects on demand.
 func NewClient(c ClientConfig) (*Client, error) {
@@ -57,6 +57,13 @@ func (c *Client) Put(ctx context.Context, key, value string) error {
 func (c *Client) Append(ctx context.Context, key, value string) error {
 	_, err := c.remote.Do(ctx, kv.Op{Kind: kv.Append, Key: key, Value: value})
 	return err
+}
+
+// CompareAndSwap sets the value of key to new if it equals old, and reports whether it did.
+// A missing key has the empty value.
+func (c *Client) CompareAndSwap(ctx context.Context, key, old, new string) (swapped bool, err error) {
+	r, err := c.remote.Do(ctx, kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: new})
+	return r.Swapped, err
 }
 
 // Get returns the value of key, or "" if there is none. It is linearizable.

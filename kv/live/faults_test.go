@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -26,7 +27,7 @@ import (
 var kills = flag.Int("kills", 12, "number of processes that TestKills kills")
 
 func TestKills(t *testing.T) {
-	slow.Test(t, "kills, pauses and partitions processes")
+	slow.Test(t, "kills, pauses, partitions and replaces processes")
 	c := newCluster(t)
 	c.start(founders...)
 	h := livetest.Run(t, 8, c.do)
@@ -42,13 +43,16 @@ func TestKills(t *testing.T) {
 		}
 	}
 	for ; killed < *kills; rounds++ {
-		h.Progress(t, 20)
-		victim := c.leader()
-		if rand.N(3) == 0 {
-			victim = founders[rand.N(3)]
+		if c.rate.Store(100e6); rounds%7 == 3 {
+			c.rate.Store(10e6)
 		}
-		other := victim%3 + 1
-		switch rounds % 5 {
+		h.Progress(t, 20)
+		at := slices.Index(c.members, c.leader())
+		if rand.N(3) == 0 {
+			at = rand.N(3)
+		}
+		victim, other := c.members[at], c.members[(at+1)%3]
+		switch rounds % 6 {
 		case 0:
 			kill(victim)
 			grow()
@@ -58,8 +62,8 @@ func TestKills(t *testing.T) {
 			c.start(victim)
 		case 1:
 			grow()
-			kill(founders...)
-			c.start(founders...)
+			kill(c.members...)
+			c.start(c.members...)
 		case 2:
 			livetest.Must(t, c.servers[victim].cmd.Process.Signal(syscall.SIGSTOP))
 			h.Progress(t, 20)
@@ -68,9 +72,9 @@ func TestKills(t *testing.T) {
 			c.start(other)
 		case 3:
 			isolate := func(out, in bool) {
-				for _, id := range founders {
-					c.cut[victim][id].Store(out)
-					c.cut[id][victim].Store(in)
+				for i := range c.members {
+					c.cut[at][i].Store(out)
+					c.cut[i][at].Store(in)
 				}
 			}
 			directions := rand.N(3)
@@ -82,10 +86,13 @@ func TestKills(t *testing.T) {
 		case 4:
 			kill(victim, other)
 			c.start(victim, other)
+		case 5:
+			kill(victim)
+			c.replace(victim)
 		}
 	}
 	h.Progress(t, 20)
-	t.Logf("%d kills in %d rounds, %d snapshots", killed, rounds, strings.Count(c.log.String(), "wrote a snapshot"))
+	t.Logf("%d kills in %d rounds, %d replacements, %d snapshots", killed, rounds, len(c.servers)-3, strings.Count(c.log.String(), "wrote a snapshot"))
 	livetest.Must(t, h.Check(t))
 }
 

@@ -10,6 +10,8 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"slices"
+	"strconv"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -64,13 +66,15 @@ type cluster struct {
 	t       *testing.T
 	log     *livetest.Log
 	servers map[raft.ID]*process
-	cut     [4][4]atomic.Bool // by sender and receiver
+	members []raft.ID         // a replacement takes the position of its predecessor
+	cut     [3][3]atomic.Bool // by the positions of sender and receiver
+	rate    atomic.Int64      // of each connection in bits per second, or 0 for no limit
 }
 
 var founders = []raft.ID{1, 2, 3}
 
 func newCluster(t *testing.T) *cluster {
-	c := &cluster{t: t, log: livetest.NewLog(t), servers: map[raft.ID]*process{}}
+	c := &cluster{t: t, log: livetest.NewLog(t), servers: map[raft.ID]*process{}, members: slices.Clone(founders)}
 	var addresses []string
 	for _, id := range founders {
 		addresses = append(addresses, c.add(id))
@@ -78,7 +82,7 @@ func newCluster(t *testing.T) *cluster {
 	for from, p := range c.servers {
 		for _, to := range founders {
 			if to != from {
-				p.Config.Cluster[to] = proxy(t, addresses[to-1], &c.cut[from][to])
+				p.Config.Cluster[to] = c.proxy(addresses[to-1], &c.cut[from-1][to-1])
 			}
 		}
 	}
@@ -100,6 +104,29 @@ func (c *cluster) add(id raft.ID) string {
 		}
 	})
 	return p.Config.Cluster[id]
+}
+
+// replace removes a server that has ended, and adds one with a new ID at its address.
+func (c *cluster) replace(old raft.ID) {
+	ctx, id := livetest.Context(c.t), raft.ID(len(c.servers)+1)
+	livetest.Must(c.t, c.RemoveMember(ctx, old))
+	livetest.Must(c.t, os.RemoveAll(c.servers[old].Config.Data))
+	c.add(id)
+	c.servers[id].Config.Cluster = c.servers[old].Config.Cluster
+	c.members[slices.Index(c.members, old)] = id
+	for _, member := range c.members {
+		addresses := c.servers[member].Config.Cluster
+		addresses[id] = addresses[old]
+		delete(addresses, old)
+	}
+	c.start(id)
+	livetest.Await(c.t, "the new member", func() bool {
+		_, err := c.AddMember(ctx, c.servers[id].Config.Cluster[id])
+		if err != nil { // it may not listen yet
+			livetest.WantError(c.t, err, "start the new server first")
+		}
+		return err == nil
+	})
 }
 
 func (c *cluster) start(ids ...raft.ID) {
@@ -156,15 +183,20 @@ func (c *cluster) leader() (id raft.ID) {
 }
 
 func (c *cluster) do(ctx context.Context, op kv.Op) (string, error) {
-	if op.Kind == kv.Get {
+	switch op.Kind {
+	case kv.Get:
 		return c.Get(ctx, op.Key)
+	case kv.CompareAndSwap:
+		swapped, err := c.CompareAndSwap(ctx, op.Key, op.Old, op.Value)
+		return strconv.FormatBool(swapped), err
 	}
 	return "", c.Append(ctx, op.Key, op.Value)
 }
 
 // proxy forwards connections to an address. While cut is set, it holds their data back, as
 // TCP does in a partition.
-func proxy(t *testing.T, to string, cut *atomic.Bool) string {
+func (c *cluster) proxy(to string, cut *atomic.Bool) string {
+	t := c.t
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	livetest.Must(t, err)
 	t.Cleanup(func() { l.Close(); cut.Store(false) })
@@ -172,6 +204,9 @@ func proxy(t *testing.T, to string, cut *atomic.Bool) string {
 		defer to.Close()
 		for b := make([]byte, 16<<10); ; {
 			n, err := from.Read(b)
+			if rate := c.rate.Load(); rate > 0 {
+				time.Sleep(time.Duration(8*n) * time.Second / time.Duration(rate))
+			}
 			for cut.Load() {
 				time.Sleep(5 * time.Millisecond)
 			}

@@ -143,7 +143,7 @@ func (m *merger) request(s *server, c *kv.Command) {
 	case kv.Register: // its ClientID is the index of its entry
 		op = m.call(new(session), c)
 		m.operations[operationID{session: raft.Index(c.Client), term: s.status.Term}] = op
-	case kv.Put, kv.Append:
+	case kv.Put, kv.Append, kv.CompareAndSwap:
 		op, text = m.write(c, s.status.Role == raft.Leader), fmt.Sprintf("session: %d, sent as: #%d", c.Session, c.Seq)
 	}
 	if op == nil {
@@ -186,7 +186,7 @@ func (m *merger) endTry(t try) {
 	}
 }
 
-// write returns the operation of a Put or an Append. Requests carry no clock, so those at different
+// write returns the operation of a write. Requests carry no clock, so those at different
 // servers can appear out of order. Such a request gets a slot of its own.
 func (m *merger) write(c *kv.Command, atLeader bool) *operation {
 	if m.sessions[c.Session] == nil {
@@ -269,7 +269,7 @@ func (m *merger) settle() {
 		m.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: o})
 		if at.open == t.operation && r.Status == kv.OK {
 			if at.open = nil; t.Op.Kind != kv.Register {
-				m.judge.Returned(at.id, &kv.Result{Seq: t.Seq, Value: r.Value, Index: r.Index})
+				m.judge.Returned(at.id, &kv.Result{Seq: t.Seq, Value: r.Value, Index: r.Index, Swapped: r.Swapped})
 			}
 			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
 		}

@@ -149,6 +149,10 @@ func (h *host) tick() {
 		if c.Seq == 0 || h.IntN(3) == 0 {
 			c.Seq++
 			c.Op = kv.Op{Kind: kv.Append, Key: "x", Value: fmt.Sprintf("%d.%d ", c.Session, c.Seq)}
+			if h.IntN(3) == 0 { // a server's value is often outdated
+				old := string(kvserver.Value(h.service, "x"))
+				c.Op = kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: old, Value: old + c.Op.Value}
+			}
 		}
 		ask(*c)
 	}

@@ -26,7 +26,8 @@ func writeFile(t *testing.T, text string) string {
 	return path
 }
 
-func TestDataLeavesAndReturns(t *testing.T) {
+// startServer returns a function that runs kv, requires an exit status, and returns the output.
+func startServer(t *testing.T) (run func(want int, args ...string) string) {
 	address, _, _ := strings.Cut(freeCluster(t), ",")
 	t.Setenv("RAFTARIUM_CLUSTER", address)
 	config := live.ServerConfig{
@@ -35,8 +36,8 @@ func TestDataLeavesAndReturns(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	stopped := make(chan error)
 	go func() { stopped <- live.Serve(ctx, config) }()
-	defer func() { stop(); <-stopped }()
-	run := func(want int, args ...string) string {
+	t.Cleanup(func() { stop(); <-stopped })
+	return func(want int, args ...string) string {
 		t.Helper()
 		var out, errs strings.Builder
 		if status := execute(t.Context(), append([]string{"kv", "--timeout", "2m"}, args...), &out, &errs); status != want {
@@ -44,6 +45,35 @@ func TestDataLeavesAndReturns(t *testing.T) {
 		}
 		return out.String()
 	}
+}
+
+func TestFailedComparisonHasItsOwnExitStatus(t *testing.T) {
+	run := startServer(t)
+	got := run(0, "cas", "lock", "", "alice") + run(10, "cas", "lock", "", "bob") + run(0, "get", "lock") +
+		run(10, "cas", "lock", "bob", "", "--json") + run(0, "cas", "lock", "alice", "", "--json") + run(1, "cas", "", "a", "b", "--json")
+	const want = `alice
+{"ok":false,"error":"the value of \"lock\" is not \"bob\"; the operation had no effect","swapped":false}
+{"ok":true,"swapped":true}
+{"ok":false,"error":"the key is empty; a key has 1 to 1024 bytes; the operation had no effect"}
+`
+	if got != want {
+		t.Error(got)
+	}
+	run(2, "cas", "lock", "alice")
+}
+
+// Never write the sample again: it stands for the exports of users.
+func TestSampleExportOpens(t *testing.T) {
+	const path = "testdata/export1.jsonl"
+	want, err := os.ReadFile(path)
+	run := startServer(t)
+	if run(0, "import", path); err != nil || run(0, "export") != string(want) || run(0, "get", "größe") != "<1>\n2\n\n" {
+		t.Error(err, run(0, "export"))
+	}
+}
+
+func TestDataLeavesAndReturns(t *testing.T) {
+	run := startServer(t)
 	run(0, "put", "a/text", "--file", writeFile(t, "<1>\n2\n"))
 	run(0, "put", "a/\xff", "\xfe")
 	run(0, "put", "b", "other")

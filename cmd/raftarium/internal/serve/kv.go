@@ -35,6 +35,7 @@ type result struct {
 	OK      bool                `json:"ok"`
 	Error   string              `json:"error,omitempty"`
 	Maybe   bool                `json:"maybe,omitempty"`
+	Swapped *bool               `json:"swapped,omitempty"`
 	Value   *string             `json:"value,omitempty"`
 	Base64  []byte              `json:"base64,omitempty"` // a value that is not UTF-8
 	ID      raft.ID             `json:"id,omitempty"`
@@ -58,22 +59,24 @@ itself and any running member. Both commands are safe to repeat.`
 	member.Example = `  raftarium kv member remove 3
   raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`
-	cmd := group("kv", "Use the servers of \"serve\": put, append, get, delete, status",
+	cmd := group("kv", "Use the servers of \"serve\": put, append, get, cas, status",
 		o.putCommand(),
 		o.command("append KEY VALUE", "Append to the value of a key", appendValue),
 		o.command("get KEY", "Print the value of a key", get),
+		o.command("cas KEY OLD NEW", "Set the value of a key to NEW if it is OLD; a missing key has the value \"\"", compareAndSwap),
 		o.command("delete KEY", "Delete a key; this equals a put of the empty value", deleteKey),
 		o.exportCommand(),
 		o.importCommand(),
 		o.command("status", "Show the role, term, commit index, store size and lag of each server", status),
 		member)
 	cmd.Long = `kv is a client of the servers that "raftarium serve" runs. It finds the leader and
-retries until --timeout. A put or an append that succeeds took effect exactly once.
+retries until --timeout. A write that succeeds took effect exactly once.
 
 Exit status: 0 success, 1 the operation had no effect, 2 misuse, 9 the operation
-may have taken effect.`
+may have taken effect, 10 cas found another value.`
 	cmd.Example = `  raftarium kv append x hello
   raftarium kv get x
+  raftarium kv cas lock "" alice
   raftarium kv put -- temperature -5
   raftarium kv status --cluster 127.0.0.1:8001 --json`
 	cmd.SetFlagErrorFunc(func(failed *cobra.Command, err error) error {
@@ -200,8 +203,21 @@ func (o *kvOptions) report(out io.Writer, r result, err error) error {
 	// Status 1 would tell a script that it may repeat a successful operation.
 	if r.Maybe || r.OK && unwritten != nil {
 		return errors.Join(err, unwritten, cli.Status(cli.StatusMaybe))
+	} else if r.Swapped != nil && !*r.Swapped {
+		return errors.Join(err, unwritten, cli.Status(cli.StatusMismatch))
 	}
 	return errors.Join(err, unwritten)
+}
+
+func compareAndSwap(ctx context.Context, c *live.Client, args []string) (result, error) {
+	swapped, err := c.CompareAndSwap(ctx, args[0], args[1], args[2])
+	if err != nil {
+		return result{}, err
+	}
+	if !swapped {
+		err = fmt.Errorf("the value of %.40q is not %.40q; the operation had no effect", args[0], args[1])
+	}
+	return result{Swapped: &swapped}, err
 }
 
 func put(ctx context.Context, c *live.Client, args []string) (result, error) {

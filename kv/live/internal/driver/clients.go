@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"sort"
 	"strconv"
 
 	"raftarium/kv"
@@ -69,6 +70,7 @@ type clients struct {
 	reads     []raft.Read
 	proposals []raft.Proposal
 	proposed  int // bytes of the values in proposals
+	examined  int // see maxExamined
 
 	// The driver's last own request to the node, and its answer.
 	ownHandle  raft.Handle
@@ -150,14 +152,14 @@ func (s *server) serveClient(conn *wire.Conn, told *wire.Status) {
 }
 
 func (s *server) enqueue(r request) bool {
-	if s.queued.Add(int64(len(r.Value))) <= maxQueued {
+	if s.queued.Add(int64(r.Size())) <= maxQueued {
 		select {
 		case s.requests <- r:
 			return true
 		default:
 		}
 	}
-	s.queued.Add(-int64(len(r.Value)))
+	s.queued.Add(-int64(r.Size()))
 	return false
 }
 
@@ -172,8 +174,8 @@ func (l *loop) redirect(r *request, leader raft.ID) {
 }
 
 func (l *loop) request(r *request) {
-	l.queued.Add(-int64(len(r.Value)))
-	write := r.Kind == kv.Put || r.Kind == kv.Append
+	l.queued.Add(-int64(r.Size()))
+	write := r.Kind.Writes()
 	session := r.Session.Index()
 	switch {
 	case len(l.pending) >= maxRequests:
@@ -184,6 +186,8 @@ func (l *loop) request(r *request) {
 		l.respond(r, wire.Invalid, "this cluster did not issue the session token")
 	case write && r.Seq == 0:
 		l.respond(r, wire.Invalid, "sequence numbers begin at 1")
+	case write && r.Condition != "":
+		l.conditionalUpdate(r)
 	case write:
 		l.update(r)
 	case l.state.Role != raft.Leader:
@@ -217,7 +221,7 @@ func (l *loop) propose(data []byte) raft.Outcome {
 // forward hands a request to the service.
 func (l *loop) forward(client kv.ClientID, r *request) {
 	waiting := *r
-	waiting.Key, waiting.Value = "", ""
+	waiting.Op, waiting.Condition = kv.Op{Kind: r.Kind}, ""
 	l.pending[client] = waiting
 	l.stepService(&kv.ServerDeliver{Req: &kv.Request{
 		Command: kv.Command{Client: client, Seq: r.Seq, Op: r.Op, Session: r.Session.Index()}, Try: 1,
@@ -260,7 +264,7 @@ func (l *loop) register(r *request) {
 
 const superseded = "the session has already used a higher sequence number"
 
-// update handles a Put or an Append.
+// update handles a write.
 func (l *loop) update(r *request) {
 	client := clientOf(r.Session.Index())
 	status, reason := l.admit(r)
@@ -300,7 +304,10 @@ func (l *loop) update(r *request) {
 // by the writes in progress.
 func (l *loop) admit(r *request) (status kv.Status, reason string) {
 	free := max(l.maxStore-kvserver.StoreSize(l.service), 0)
-	if l.state.Role != raft.Leader || r.Value == "" || r.Kind == kv.Put && len(r.Key)+len(r.Value) <= free {
+	replaces := r.Kind != kv.Append
+	if len(r.Value) > wire.MaxValue { // a conditional Append
+		return wire.TooLarge, valueTooLarge(len(r.Value))
+	} else if l.state.Role != raft.Leader || r.Value == "" || replaces && len(r.Key)+len(r.Value) <= free {
 		return kv.OK, ""
 	}
 	size := kvserver.ValueSize(l.service, r.Key)
@@ -308,7 +315,7 @@ func (l *loop) admit(r *request) (status kv.Status, reason string) {
 	growth := len(r.Value)
 	if size == 0 {
 		growth += len(r.Key)
-	} else if r.Kind == kv.Put {
+	} else if replaces {
 		growth -= size
 	}
 	switch {
@@ -316,29 +323,39 @@ func (l *loop) admit(r *request) (status kv.Status, reason string) {
 		return kv.Busy, "the new leader does not know the size of the store yet"
 	case growth > free:
 		return wire.TooLarge, fmt.Sprintf("the store has reached its limit of %d bytes: delete keys to make room", l.maxStore)
-	case r.Kind == kv.Put || l.state.Uncommitted+l.proposed <= room:
+	case replaces || l.state.Uncommitted+l.proposed <= room:
 		return kv.OK, ""
 	}
-	switch bytes, writes := l.unapplied(r.Key); {
-	case bytes <= room:
+	_, writes := l.unapplied(r.Key)
+	for _, w := range writes {
+		room -= len(w.Op.Value)
+	}
+	switch {
+	case room >= 0:
 		return kv.OK, ""
-	case writes > 0:
+	case len(writes) > 0:
 		return kv.Busy, "the value is near its limit, and other writes to it are in progress"
 	}
-	return wire.TooLarge, fmt.Sprintf("the value would have %d bytes; the limit is %d", size+len(r.Value), wire.MaxValue)
+	return wire.TooLarge, valueTooLarge(size + len(r.Value))
 }
 
-// unapplied measures the writes to a key that are proposed but not applied.
-func (l *loop) unapplied(key string) (bytes, writes int) {
+func valueTooLarge(size int) string {
+	return fmt.Sprintf("the value would have %d bytes; the limit is %d", size, wire.MaxValue)
+}
+
+// unapplied returns the entries that are proposed but not applied, and their writes to a key.
+func (l *loop) unapplied(key string) (entries []raft.Entry, writes []kv.Command) {
 	l.submit()
 	for _, piece := range l.node.AppendLog(nil) {
-		for i := len(piece) - 1; i >= 0 && piece[i].Index > l.state.Applied; i-- {
-			if c, err := kv.DecodeCommand(piece[i].Data); err == nil && c.Op.Key == key {
-				bytes, writes = bytes+len(c.Op.Value), writes+1
-			}
+		first := sort.Search(len(piece), func(i int) bool { return piece[i].Index > l.applied })
+		entries = append(entries, piece[first:]...)
+	}
+	for i := range entries {
+		if c, err := kv.DecodeCommand(entries[i].Data); err == nil && c.Op.Key == key {
+			writes = append(writes, c)
 		}
 	}
-	return bytes, writes
+	return entries, writes
 }
 
 // route turns the service's replies into responses.
@@ -360,7 +377,7 @@ func (l *loop) route(out *kv.ServerEffects) {
 			l.respond(&r, kv.OK, string(l.sign(reply.Index)))
 		default:
 			response := l.respond(&r, reply.Status, "")
-			response.Value, response.Duplicate = reply.Value, reply.Duplicate
+			response.Value, response.Duplicate, response.Swapped = reply.Value, reply.Duplicate, reply.Swapped
 		}
 	}
 	// The service does not reply to a request that became stale in the log. A retry learns

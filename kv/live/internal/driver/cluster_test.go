@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -92,6 +93,9 @@ func (c *cluster) newClient() *remote.Client {
 
 func (c *cluster) do(ctx context.Context, op kv.Op) (string, error) {
 	r, err := c.Do(ctx, op)
+	if op.Kind == kv.CompareAndSwap {
+		return strconv.FormatBool(r.Swapped), err
+	}
 	return string(r.Value), err
 }
 

@@ -70,17 +70,22 @@ func failPower(t *testing.T, rounds int, config Config) error {
 	h.Progress(t, 20)
 	err := h.Check(t)
 	if config.Record {
-		var folders []string
-		for id, config := range c.configs {
-			must(t, c.stop(id))
-			folders = append(folders, config.Data)
-		}
-		run, err := replay.Merge(c.ctx, folders...)
-		if must(t, err); !run.Verdict.OK() || len(run.Gaps) > 0 {
-			t.Errorf("the replay has the gaps %q and %+v", run.Gaps, run.Verdict)
-		}
+		c.checkReplay()
 	}
 	return err
+}
+
+// checkReplay stops the servers, and requires a complete replay without a violation.
+func (c *cluster) checkReplay() {
+	var folders []string
+	for id, config := range c.configs {
+		must(c.t, c.stop(id))
+		folders = append(folders, config.Data)
+	}
+	run, err := replay.Merge(c.ctx, folders...)
+	if must(c.t, err); !run.Verdict.OK() || len(run.Gaps) > 0 {
+		c.t.Errorf("the replay has the gaps %q and %+v", run.Gaps, run.Verdict)
+	}
 }
 
 func TestPowerFailureLosesNoAcknowledgedWrite(t *testing.T) {

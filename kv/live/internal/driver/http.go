@@ -33,9 +33,9 @@ const (
 	maxDiscarded     = 256 << 20 // bytes of a refused request
 )
 
-// unsupported lists the headers that restrict a write. A server that ignored one would
-// overwrite a value against the client's will.
-var unsupported = []string{"If-Match", "If-None-Match", "If-Unmodified-Since", "Content-Range"}
+// unsupported lists further headers that restrict a write; If is that of WebDAV. A server that
+// ignored one would overwrite a value against the client's will.
+var unsupported = []string{"If-Unmodified-Since", "If", "Content-Range"}
 
 // serveHTTP serves the listener in the background.
 func (s *server) serveHTTP(listener net.Listener) io.Closer {
@@ -123,43 +123,67 @@ func (s *server) operate(w http.ResponseWriter, r *http.Request, op kv.Op) {
 		writeError(w, refusal(kv.Busy, overloaded))
 		return
 	}
-	response, err := s.execute(r, op)
+	var request wire.Request
+	var response wire.Response
+	c, err := parseCondition(r.Header)
+	if err == nil {
+		request, err = parseRequest(r, op, c)
+	}
+	if err == nil {
+		response, err = s.execute(r.Context(), request)
+	}
+	if response.Duplicate && request.Seq != 0 {
+		w.Header().Set(duplicateHeader, "true")
+	}
 	switch {
 	case err != nil:
 		writeError(w, err)
 	case op.Kind == kv.Get:
-		w.Header().Set("Content-Length", strconv.Itoa(len(response.Value)))
-		w.Write(response.Value)
+		writeValue(w, response.Value, c)
 	case op.Kind == kv.Register:
 		fmt.Fprintf(w, "%x\n", response.Value)
+	case c.present() && !response.Swapped:
+		http.Error(w, conditionFailed+"; the operation had no effect", http.StatusPreconditionFailed)
 	default:
-		if response.Duplicate && r.Header.Get(sessionHeader) != "" {
-			w.Header().Set(duplicateHeader, "true")
+		if r.Method == http.MethodPut {
+			w.Header().Set("ETag", etag([]byte(request.Value)))
 		}
 		w.WriteHeader(http.StatusNoContent)
 	}
 }
 
-func (s *server) execute(r *http.Request, op kv.Op) (wire.Response, error) {
-	request, err := parseRequest(r, op)
-	if err != nil {
-		return wire.Response{}, err
+const conditionFailed = "the value does not satisfy the condition"
+
+func writeValue(w http.ResponseWriter, value []byte, c condition) {
+	match, noneMatch := c.evaluate(value)
+	if !match {
+		http.Error(w, conditionFailed, http.StatusPreconditionFailed)
+		return
 	}
+	if w.Header().Set("ETag", etag(value)); !noneMatch {
+		w.WriteHeader(http.StatusNotModified)
+		return
+	}
+	w.Header().Set("Content-Length", strconv.Itoa(len(value)))
+	w.Write(value)
+}
+
+func (s *server) execute(ctx context.Context, request wire.Request) (wire.Response, error) {
 	gateway := s.gateway.Load()
 	if gateway == nil {
 		return wire.Response{}, refusal(kv.Busy, "the server has not joined a cluster yet")
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), cmp.Or(s.httpTimeout, operationTimeout))
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(s.httpTimeout, operationTimeout))
 	defer cancel()
-	if request.Seq == 0 && op.Kind <= kv.Append {
-		return gateway.Do(ctx, request.Op)
+	if request.Seq == 0 && (request.Kind == kv.Get || request.Kind.Writes()) {
+		return gateway.DoIf(ctx, request.Op, request.Condition)
 	}
 	return gateway.Call(ctx, request)
 }
 
-func parseRequest(r *http.Request, op kv.Op) (request wire.Request, err error) {
+func parseRequest(r *http.Request, op kv.Op, c condition) (request wire.Request, err error) {
 	request.Op = op
-	write := op.Kind == kv.Put || op.Kind == kv.Append
+	write := op.Kind.Writes()
 	// An empty header counts, so that an unset shell variable does not disable deduplication.
 	inSession := write && (r.Header[sessionHeader] != nil || r.Header[seqHeader] != nil)
 	if inSession || op.Kind == kv.Expire {
@@ -175,12 +199,19 @@ func parseRequest(r *http.Request, op kv.Op) (request wire.Request, err error) {
 		}
 	}
 	if !write {
-		return request, nil
+		if c.present() && op.Kind != kv.Get {
+			err = refusal(wire.Invalid, "a session has no ETag: omit If-Match and If-None-Match")
+		}
+		return request, err
 	}
 	for _, name := range unsupported {
-		if r.Header[name] != nil {
-			return request, refusal(wire.Invalid, "this server does not support the header %s in a write", name)
+		// If-Match overrides the date (RFC 9110, 13.1.4).
+		if r.Header[name] != nil && (name != "If-Unmodified-Since" || c.Match == nil) {
+			return request, refusal(wire.Invalid, "this server does not support the header %s in a write; it supports If-Match and If-None-Match", name)
 		}
+	}
+	if c.present() {
+		request.Condition = string(wire.JSON(c))
 	}
 	if r.Method == http.MethodDelete {
 		return request, nil

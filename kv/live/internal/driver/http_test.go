@@ -28,20 +28,27 @@ import (
 // http requires a status and returns the body. header has names and values in turn.
 func (c *cluster) http(id raft.ID, method, path, body string, status int, header ...string) string {
 	c.t.Helper()
+	response, text := c.exchange(id, method, path, body, header...)
+	if response.StatusCode != status {
+		c.t.Fatalf("%s %.30s %q: %s %.200q, want %d", method, path, header, response.Status, text, status)
+	}
+	return text
+}
+
+func (c *cluster) exchange(id raft.ID, method, path, body string, header ...string) (*http.Response, string) {
+	c.t.Helper()
 	r, err := http.NewRequestWithContext(c.ctx, method, "http://"+c.base.Cluster[id]+path, strings.NewReader(body))
 	must(c.t, err)
 	for i := 0; i < len(header); i += 2 {
-		r.Header.Set(header[i], header[i+1])
+		r.Header.Add(header[i], header[i+1])
 	}
 	r.Host = cmp.Or(r.Header.Get("Host"), r.Host)
 	response, err := (&http.Transport{DisableKeepAlives: true, ExpectContinueTimeout: livetest.Timeout}).RoundTrip(r)
 	must(c.t, err)
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	if err != nil || response.StatusCode != status {
-		c.t.Fatalf("%s %.30s %q: %s %q %v, want %d", method, path, header, response.Status, text, err, status)
-	}
-	return string(text)
+	must(c.t, err)
+	return response, string(text)
 }
 
 func TestEachServerAnswersHTTP(t *testing.T) {
@@ -83,7 +90,7 @@ func TestHTTPRefusals(t *testing.T) {
 		c.http(1, "GET", path, "", 403, "Sec-Fetch-Site", "cross-site")
 	}
 	for _, method := range []string{"PUT", "POST", "DELETE"} {
-		for _, header := range []string{"If-Match", "If-None-Match", "If-Unmodified-Since", "Content-Range"} {
+		for _, header := range []string{"If", "If-Unmodified-Since", "Content-Range"} {
 			c.http(1, method, "/kv/x", "", 400, header, "*")
 		}
 	}

@@ -56,6 +56,7 @@ type loop struct {
 
 	leaderCommit raft.Index // the highest in a message
 	reached      position   // at the end of the last round
+	applied      raft.Index // by the service, which may lag behind the node
 	appliedTerm  raft.Term
 	lags         []wire.Lag // buffer for publish
 
@@ -165,6 +166,7 @@ func (l *loop) round(alarm <-chan time.Time) {
 		l.step(&raft.Compact{Index: compact.Index, State: compact.State})
 	}
 	l.node.Inspect(&l.state)
+	l.examined = 0
 	if r.conn != nil {
 		l.request(&r)
 	}
@@ -265,12 +267,13 @@ func (l *loop) handOver() {
 			break
 		}
 		if s := r.apply.Snapshot; s != nil {
-			l.logBytes = 0
+			l.logBytes, l.applied = 0, s.Index
 			l.stepService(&kv.Restored{Index: s.Index, State: s.Data})
 			l.Log.Info("restored a snapshot", "index", s.Index, "bytes", len(s.Data))
 		}
 		if entries := r.apply.Entries; len(entries) > 0 {
-			l.logBytes, l.appliedTerm = l.logBytes+size(entries), entries[len(entries)-1].Term
+			last := &entries[len(entries)-1]
+			l.logBytes, l.applied, l.appliedTerm = l.logBytes+size(entries), last.Index, last.Term
 			l.applyBindings(entries)
 			l.stepService(&kv.Applied{Entries: entries})
 		}

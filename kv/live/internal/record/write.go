@@ -277,6 +277,9 @@ func (s *Step) digest() uint32 {
 		add(uint64(len(out.Proposals)), uint64(len(out.Reads)))
 		for _, v := range out.Replies {
 			add(uint64(v.Client), v.Seq, uint64(v.Status), uint64(v.Index), uint64(len(v.Value)))
+			if v.Swapped { // older records keep their digests
+				add(1)
+			}
 		}
 	}
 	return uint32(h >> 32)

@@ -110,7 +110,7 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	start := &kv.ClientStart{ID: kv.ClientID(c.leader.Load()), Servers: c.numbers, Timing: timing}
 	c.mu.Unlock()
 	defer k.release()
-	start.Timing.Timeout += time.Duration(len(r.Value)) * timePerByte
+	start.Timing.Timeout += time.Duration(r.Size()) * timePerByte
 	if r.Kind == kv.Get {
 		binary.BigEndian.PutUint64(k.request.Session[:], c.name)
 		binary.BigEndian.PutUint64(k.request.Session[8:], k.request.Tag)

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"context"
 	"errors"
 	"net"
 	"net/http"
@@ -78,6 +79,86 @@ func TestWriteMovesToANewSessionOnlyIfEachTryWasRefused(t *testing.T) {
 	}
 }
 
+func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
+	const giveUp kv.Status = 254 // the caller does, during this try
+	defer func(old kv.ClientTiming) { timing = old }(timing)
+	timing = kv.ClientTiming{Timeout: time.Hour, Backoff: time.Microsecond}
+	maybe := func(kind kv.Kind, script ...kv.Status) bool {
+		ctx, cancel := context.WithCancel(livetest.Context(t))
+		defer cancel()
+		var requests atomic.Int64
+		c, err := New("", []string{fakeServer(t, func(wire.Request) kv.Status {
+			status := script[min(int(requests.Add(1)), len(script))-1]
+			if status == giveUp {
+				cancel()
+				return hangUp
+			}
+			return status
+		})}, wire.Security{})
+		livetest.Must(t, err)
+		defer c.Abort()
+		if _, err = c.Call(ctx, wire.Request{Op: kv.Op{Kind: kind, Key: "x"}}); err == nil {
+			t.Fatalf("%v %d: no error", kind, script)
+		}
+		return errors.Is(err, kv.ErrMaybe)
+	}
+	for first, open := range map[kv.Status]bool{kv.NotLeader: false, kv.Busy: false, kv.Lost: true, hangUp: true} {
+		for last, unknown := range map[kv.Status]bool{wire.Invalid: false, wire.TooLarge: false, kv.Expired: false, wire.Superseded: true, giveUp: true} {
+			for kind, want := range map[kv.Kind]bool{
+				kv.Put: open || unknown, kv.CompareAndSwap: open || unknown, kv.Get: false, kv.Register: false,
+				wire.AddMember: open || unknown || first == kv.Busy, // it advances with each try
+			} {
+				if maybe(kind, first, last) != want {
+					t.Errorf("%v with the statuses %d and %d: maybe is %v", kind, first, last, !want)
+				}
+			}
+		}
+	}
+}
+
+func TestWriteThatNeverLeavesHasNoEffect(t *testing.T) {
+	ctx, cancel := context.WithCancel(livetest.Context(t))
+	c, err := New("", []string{fakeServer(t, func(r wire.Request) kv.Status {
+		if cancel(); r.Kind != kv.Register {
+			t.Errorf("%v has left", r.Op)
+		}
+		return hangUp
+	})}, wire.Security{})
+	livetest.Must(t, err)
+	defer c.Abort()
+	write := func(key, want string) {
+		_, err := c.Do(ctx, kv.Op{Kind: kv.CompareAndSwap, Key: key})
+		livetest.WantError(t, err, want)
+		livetest.WantError(t, err, "had no effect")
+	}
+	write("", "the key is empty")
+	write("x", "canceled") // during the registration
+	for range maxOperations {
+		c.slots <- struct{}{}
+	}
+	write("x", "canceled")
+}
+
+// The server names its own address, which a client behind a proxy may not reach.
+func TestIdleClientFollowsTheMembersAndKeepsItsProxy(t *testing.T) {
+	t.Parallel()
+	var bypassed, second atomic.Int64
+	status := wire.Status{ID: 1, Cluster: "fake", Commit: 1}
+	status.Members = map[raft.ID]string{1: member(t, status, &bypassed), 2: member(t, wire.Status{ID: 2, Cluster: "fake"}, &second)}
+	c, err := New("", []string{member(t, status, new(atomic.Int64))}, wire.Security{})
+	livetest.Must(t, err)
+	defer c.Abort()
+	c.mu.Lock()
+	c.open(c.endpoints[0])
+	c.mu.Unlock()
+	livetest.Await(t, "a connection to each member", func() bool { return second.Load() > 0 })
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.endpoints) != 2 || bypassed.Load() > 0 || c.newest.Members[1] != c.first {
+		t.Errorf("the client has %d addresses, and follows %v", len(c.endpoints), c.newest.Members)
+	}
+}
+
 // member starts a server with a status. It counts its connections, and responds to no request.
 func member(t *testing.T, status wire.Status, connections *atomic.Int64) string {
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -89,20 +170,6 @@ func member(t *testing.T, status wire.Status, connections *atomic.Int64) string 
 	}))
 	t.Cleanup(s.Close)
 	return s.Listener.Addr().String()
-}
-
-func TestIdleClientConnectsToEachMember(t *testing.T) {
-	t.Parallel()
-	var connections atomic.Int64
-	second := member(t, wire.Status{ID: 2, Cluster: "fake"}, &connections)
-	first := member(t, wire.Status{ID: 1, Cluster: "fake", Commit: 1, Members: map[raft.ID]string{2: second}}, new(atomic.Int64))
-	c, err := New("", []string{first}, wire.Security{})
-	livetest.Must(t, err)
-	defer c.Abort()
-	c.mu.Lock()
-	c.open(c.endpoints[0])
-	c.mu.Unlock()
-	livetest.Await(t, "a connection", func() bool { return connections.Load() > 0 })
 }
 
 func TestStatusGivesUpOnASilentServer(t *testing.T) {

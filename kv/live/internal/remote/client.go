@@ -82,9 +82,14 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 	return c, nil
 }
 
-// Do executes a Get, a Put or an Append.
+// Do executes a Get or a write.
 func (c *Client) Do(ctx context.Context, op kv.Op) (wire.Response, error) {
-	r := wire.Request{Op: op}
+	return c.DoIf(ctx, op, "")
+}
+
+// DoIf is Do with a condition: see wire.Request.
+func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Response, error) {
+	r := wire.Request{Op: op, Condition: condition}
 	if err := r.Check(); err != nil {
 		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
 	}

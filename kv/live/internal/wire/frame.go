@@ -16,8 +16,8 @@ import (
 const (
 	MaxKey   = 1 << 10
 	MaxValue = 1 << 20
-	// MaxClientFrame holds any request, response or greeting.
-	MaxClientFrame = MaxKey + MaxValue + 64
+	// MaxClientFrame holds any request, response or greeting. A compare-and-swap has two values.
+	MaxClientFrame = MaxKey + 2*MaxValue + 64
 	// MaxPeerFrame holds a 64th of the largest snapshot (see package raft).
 	MaxPeerFrame = 32 << 20
 )

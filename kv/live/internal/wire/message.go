@@ -51,47 +51,82 @@ func (p Page) Each(visit func(key, value string) error) error {
 }
 
 // Request is a client's message. It has no ClientID: the server derives one from the
-// session. Put, Append and Expire need a session. In a Get, Session is a random name that all
+// session. A write and an Expire need a session. In a Get, Session is a random name that all
 // its tries share.
 type Request struct {
 	Tag     uint64 // the response repeats it
 	Session Session
 	Seq     uint64
 	kv.Op
+	// Condition restricts a Put or an Append, which then has the result of a compare-and-swap.
+	// The gateway encodes it for the leader.
+	Condition string
 }
+
+// conditional is a flag in the byte of the kind. An older server refuses such a kind.
+const conditional = 0x80
 
 // Check returns an error if the key or the value exceeds its limits.
 func (r *Request) Check() error {
 	switch {
-	case r.Key == "" && r.Kind <= kv.Append:
+	case r.Key == "" && (r.Kind == kv.Get || r.Kind.Writes()):
 		return fmt.Errorf("the key is empty; a key has 1 to %d bytes", MaxKey)
 	case len(r.Key) > MaxKey:
 		return fmt.Errorf("the key has %d bytes; the limit is %d", len(r.Key), MaxKey)
-	case len(r.Value) > MaxValue:
+	case max(len(r.Value), len(r.Old)) > MaxValue:
 		return fmt.Errorf("the value exceeds the limit of %d bytes", MaxValue)
 	}
 	return nil
 }
 
+// Size returns the bytes of the values and the condition.
+func (r *Request) Size() int { return len(r.Value) + len(r.Old) + len(r.Condition) }
+
 // AppendTo appends the encoding.
 func (r *Request) AppendTo(b []byte) []byte {
 	b = append(order.AppendUint64(b, r.Tag), r.Session[:]...)
-	b = append(order.AppendUint64(b, r.Seq), byte(r.Kind))
-	b = order.AppendUint16(b, uint16(len(r.Key)))
-	return append(append(b, r.Key...), r.Value...)
+	kind, extra := r.Kind, r.Old
+	if r.Condition != "" {
+		kind, extra = kind|conditional, r.Condition
+	}
+	b = append(order.AppendUint64(b, r.Seq), byte(kind))
+	b = append(order.AppendUint16(b, uint16(len(r.Key))), r.Key...)
+	if hasExtra(kind) {
+		b = append(order.AppendUint32(b, uint32(len(extra))), extra...)
+	}
+	return append(b, r.Value...)
 }
+
+// hasExtra reports whether an old value or a condition follows the key.
+func hasExtra(kind kv.Kind) bool { return kind == kv.CompareAndSwap || kind&conditional != 0 }
+
+var errShortRequest = fmt.Errorf("%w: the request is cut short", ErrFrame)
 
 // DecodeRequest decodes a request, which shares no memory with b.
 func DecodeRequest(b []byte) (Request, error) {
 	const header = 35
 	if len(b) < header || len(b) < header+int(order.Uint16(b[33:])) {
-		return Request{}, fmt.Errorf("%w: the request is cut short", ErrFrame)
+		return Request{}, errShortRequest
 	}
-	text, key := string(b[header:]), order.Uint16(b[33:])
-	return Request{
+	text, key := string(b[header:]), int(order.Uint16(b[33:]))
+	r := Request{
 		Tag: order.Uint64(b), Session: Session(b[8:24]), Seq: order.Uint64(b[24:]),
 		Op: kv.Op{Kind: kv.Kind(b[32]), Key: text[:key], Value: text[key:]},
-	}, nil
+	}
+	if !hasExtra(r.Kind) {
+		return r, nil
+	}
+	if len(r.Value) < 4 || uint64(len(r.Value)) < 4+uint64(order.Uint32(b[header+key:])) {
+		return Request{}, errShortRequest
+	}
+	end := 4 + order.Uint32(b[header+key:])
+	extra := r.Value[4:end]
+	if r.Value = r.Value[end:]; r.Kind == kv.CompareAndSwap {
+		r.Old = extra
+	} else if r.Kind, r.Condition = r.Kind&^conditional, extra; extra == "" {
+		return Request{}, errShortRequest
+	}
+	return r, nil
 }
 
 // The statuses beyond those of package kv. The request had no effect, and a retry is
@@ -107,6 +142,7 @@ type Response struct {
 	Tag       uint64
 	Status    kv.Status
 	Duplicate bool
+	Swapped   bool // only for a compare-and-swap, so that older clients never meet this flag
 	Leader    raft.ID
 	// Value is the result of a Get or the Session of a Register. With NotLeader it is the
 	// leader's address, and with other refusals their reason.
@@ -117,18 +153,21 @@ type Response struct {
 func (r *Response) AppendTo(b []byte) []byte {
 	b = append(order.AppendUint64(b, r.Tag), byte(r.Status), 0)
 	if r.Duplicate {
-		b[len(b)-1] = 1
+		b[len(b)-1] |= 1
+	}
+	if r.Swapped {
+		b[len(b)-1] |= 2
 	}
 	return append(order.AppendUint16(b, uint16(r.Leader)), r.Value...)
 }
 
 // DecodeResponse decodes a response, which shares no memory with b.
 func DecodeResponse(b []byte) (Response, error) {
-	if len(b) < 12 || b[9] > 1 {
+	if len(b) < 12 || b[9] > 3 {
 		return Response{}, fmt.Errorf("%w: it is no response", ErrFrame)
 	}
 	return Response{
-		Tag: order.Uint64(b), Status: kv.Status(b[8]), Duplicate: b[9] == 1,
+		Tag: order.Uint64(b), Status: kv.Status(b[8]), Duplicate: b[9]&1 != 0, Swapped: b[9]&2 != 0,
 		Leader: raft.ID(order.Uint16(b[10:])), Value: bytes.Clone(b[12:]),
 	}, nil
 }

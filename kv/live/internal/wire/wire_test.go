@@ -14,6 +14,9 @@ import (
 func FuzzDecoders(f *testing.F) {
 	for _, p := range []Payload{
 		&Request{Tag: 1, Session: Session{7: 2, 9: 3}, Seq: 4, Op: kv.Op{Kind: kv.Put, Key: "k", Value: "v"}},
+		&Request{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "k", Old: "old", Value: "new"}},
+		&Request{Op: kv.Op{Kind: kv.Append, Key: "k", Value: "v"}, Condition: "{}"},
+		&Response{Tag: 1, Swapped: true},
 		&Response{Tag: 1, Status: kv.Busy, Duplicate: true, Leader: 2, Value: []byte("v")},
 		&Message{Sent: 1, Msg: &raft.AppendEntries{Term: 2, Entries: []raft.Entry{{Term: 2, Index: 1, Data: []byte("d")}}}},
 	} {
@@ -36,6 +39,24 @@ func FuzzDecoders(f *testing.F) {
 			t.Errorf("%x is read as the frame %x", b, body)
 		}
 	})
+}
+
+func TestRequestsKeepTheirFields(t *testing.T) {
+	for _, want := range []Request{
+		{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "k"}},
+		{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "k", Old: "old", Value: "new"}},
+		{Op: kv.Op{Kind: kv.Put, Key: "k", Value: "v"}, Condition: "{}"},
+	} {
+		b := want.AppendTo(nil)
+		if got, err := DecodeRequest(b); got != want || err != nil {
+			t.Errorf("got %+v and %v, want %+v", got, err, want)
+		}
+		for n := range len(b) - len(want.Value) {
+			if _, err := DecodeRequest(b[:n]); !errors.Is(err, ErrFrame) {
+				t.Errorf("%d bytes of %+v: %v", n, want, err)
+			}
+		}
+	}
 }
 
 func TestInvalidFrames(t *testing.T) {

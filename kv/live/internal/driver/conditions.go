@@ -1,0 +1,119 @@
+//go:build !js
+
+package driver
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/wire"
+	kvserver "raftarium/kv/server"
+	"raftarium/raft"
+)
+
+// maxExamined limits the bytes that conditions copy and hash in one round, so that they do
+// not delay heartbeats. A clone of the service counts as cloneCost bytes.
+const maxExamined, cloneCost = 16 << 20, 128 << 10
+
+// etag returns the entity tag of a value, with its quotes.
+func etag(value []byte) string { return fmt.Sprintf(`"%x"`, sha256.Sum256(value)) }
+
+// condition has the tags of If-Match and If-None-Match (RFC 9110, 13.1). A list is empty without
+// its header, and may be "*".
+type condition struct{ Match, NoneMatch []string }
+
+// firstTag matches the beginning of a list. A tag may contain commas.
+var firstTag = regexp.MustCompile(`^((?:W/)?"[^\x00-\x20"\x7f]*")[ \t]*(?:,[, \t]*|$)`)
+
+func parseCondition(h http.Header) (c condition, err error) {
+	if c.Match, err = parseTags(h, "If-Match"); err == nil {
+		c.NoneMatch, err = parseTags(h, "If-None-Match")
+	}
+	return c, err
+}
+
+// parseTags refuses an empty list, so that an unset shell variable does not disable a condition.
+func parseTags(h http.Header, name string) (tags []string, err error) {
+	text := strings.Join(h[name], ",")
+	if h[name] == nil || text == "*" {
+		return h[name], nil
+	}
+	for rest := strings.TrimLeft(text, ", \t"); rest != "" || tags == nil; {
+		found := firstTag.FindStringSubmatch(rest)
+		if found == nil {
+			return nil, refusal(wire.Invalid, `the header %s has %.80q, but needs * or ETags with their quotes, such as "2d71"`, name, text)
+		}
+		tags, rest = append(tags, found[1]), rest[len(found[0]):]
+	}
+	return tags, nil
+}
+
+func (c condition) present() bool { return len(c.Match)+len(c.NoneMatch) > 0 }
+
+// evaluate reports whether a value satisfies each header. Only If-None-Match accepts weak tags.
+func (c condition) evaluate(value []byte) (match, noneMatch bool) {
+	var tag string
+	names := func(tags []string, weak bool) bool {
+		if len(tags) == 0 {
+			return false
+		} else if tags[0] == "*" {
+			return len(value) > 0
+		} else if tag == "" {
+			tag = etag(value)
+		}
+		return slices.Contains(tags, tag) || weak && slices.Contains(tags, "W/"+tag)
+	}
+	return len(c.Match) == 0 || names(c.Match, false), !names(c.NoneMatch, true)
+}
+
+// conditionalUpdate turns a Put or an Append with a condition into a compare-and-swap.
+//
+// The leader's log determines the value that the next entry will meet. If that entry commits,
+// so do all entries before it (Log Matching). So the leader's decision is atomic with the write.
+// A false condition gets an entry too, whose comparison fails: the session must keep that result,
+// and must return the first one if this request is a retry.
+func (l *loop) conditionalUpdate(r *request) {
+	var c condition
+	if err := json.Unmarshal([]byte(r.Condition), &c); err != nil || r.Kind == kv.CompareAndSwap {
+		l.respond(r, wire.Invalid, "the request has an invalid condition")
+		return
+	} else if l.state.Role != raft.Leader {
+		l.redirect(r, l.state.Leader)
+		return
+	} else if l.examined > maxExamined {
+		l.respond(r, kv.Busy, overloaded)
+		return
+	}
+	entries, writes := l.unapplied(r.Key)
+	l.examined += size(entries)
+	// An earlier try keeps its decision, so that a replay finds one operation for one number.
+	if i := slices.IndexFunc(writes, func(w kv.Command) bool { return w.Session == r.Session.Index() && w.Seq == r.Seq }); i >= 0 {
+		r.Op = writes[i].Op
+		l.update(r)
+		return
+	}
+	future := l.service
+	if len(writes) > 0 { // only the service knows which of them take effect
+		future = future.Clone()
+		future.Step(&kv.Applied{Entries: entries}, new(kv.ServerEffects))
+		l.examined += cloneCost
+	}
+	value := kvserver.Value(future, r.Key)
+	l.examined += len(value)
+	swap := kv.Op{Kind: kv.CompareAndSwap, Key: r.Key}
+	if match, noneMatch := c.evaluate(value); match && noneMatch {
+		if swap.Old, swap.Value = string(value), r.Value; r.Kind == kv.Append {
+			swap.Value = swap.Old + r.Value
+		}
+	} else if len(value) == 0 {
+		swap.Old = "*" // any other value
+	}
+	r.Op = swap
+	l.update(r)
+}

@@ -1,0 +1,211 @@
+//go:build !js
+
+package driver
+
+import (
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/identity"
+	"raftarium/kv/live/internal/wire"
+	kvserver "raftarium/kv/server"
+	"raftarium/raft"
+)
+
+// rig steps the loop of a single leader, without sockets, a disk or a clock. Nothing commits
+// before the test calls sync.
+type rig struct {
+	*loop
+	tag uint64
+}
+
+func newRig() *rig {
+	s := &server{Config: Config{ID: 1, maxStore: maxStore}}
+	s.identity.Store(identity.New(identity.Settings{}))
+	r := &rig{loop: newLoop(s)}
+	r.stepService(&kv.ServerStart{ID: 1, Reads: kv.ReadsByIndex, Sessions: maxSessions})
+	r.step(&raft.Start{ID: 1, Servers: []raft.ID{1}, Timing: raft.DefaultTiming})
+	r.step(&raft.TimerFired{Key: raft.TimerElection})
+	r.sync()
+	return r
+}
+
+func (r *rig) sync() {
+	for len(r.saves) > 0 {
+		r.durable, r.saves = r.saves[len(r.saves)-1].Seq, nil
+		r.step(&raft.Saved{Seq: r.durable})
+	}
+	r.submit()
+}
+
+// ask returns a function for the response to a request, which is nil until there is one.
+func (r *rig) ask(q wire.Request) func() *wire.Response {
+	r.tag++
+	q.Tag = r.tag
+	r.request(&request{Request: q})
+	r.submit()
+	return func() *wire.Response {
+		for _, response := range r.responses {
+			if response.Tag == q.Tag {
+				return response.Response
+			}
+		}
+		return nil
+	}
+}
+
+// first returns the first write of a new session.
+func (r *rig) first(op kv.Op) wire.Request {
+	response := r.ask(wire.Request{Op: kv.Op{Kind: kv.Register}})
+	r.sync()
+	return wire.Request{Session: wire.Session(response().Value), Seq: 1, Op: op}
+}
+
+func (r *rig) commit(op kv.Op) {
+	r.ask(r.first(op))
+	r.sync()
+}
+
+func (r *rig) value(key string) string { return string(kvserver.Value(r.service, key)) }
+
+func (r *rig) depose() {
+	r.step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 9}})
+	r.sync()
+}
+
+// fillLog reaches the limit of uncommitted entries.
+func (r *rig) fillLog() { r.propose(make([]byte, raft.DefaultLimits.Uncommitted)) }
+
+// A client may repeat a refused write in another session, so it must leave no trace.
+func TestRefusedWriteHasNoEffect(t *testing.T) {
+	const always = `{"NoneMatch":["\"other\""]}`
+	almostFull := kv.Op{Kind: kv.Put, Key: "x", Value: strings.Repeat("v", wire.MaxValue-1)}
+	for name, test := range map[string]struct {
+		status kv.Status
+		reason string
+		cause  func(r *rig, q *wire.Request)
+	}{
+		"follower":            {kv.NotLeader, "", func(r *rig, _ *wire.Request) { r.depose() }},
+		"follower, condition": {kv.NotLeader, "", func(r *rig, q *wire.Request) { r.depose(); q.Condition = always }},
+		"follower, Expire":    {kv.NotLeader, "", func(r *rig, q *wire.Request) { r.depose(); q.Kind = kv.Expire }},
+		"token":               {wire.Invalid, "did not issue", func(_ *rig, q *wire.Request) { q.Session[15]++ }},
+		"number":              {wire.Invalid, "begin at 1", func(_ *rig, q *wire.Request) { q.Seq = 0 }},
+		"kind":                {wire.Invalid, "not a known", func(_ *rig, q *wire.Request) { q.Kind = 40 }},
+		"condition":           {wire.Invalid, "invalid condition", func(_ *rig, q *wire.Request) { q.Condition = "*" }},
+		"full log":            {kv.Busy, overloaded, func(r *rig, _ *wire.Request) { r.fillLog() }},
+		"full log, Expire":    {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.fillLog(); q.Kind = kv.Expire }},
+		"full store":          {wire.TooLarge, "the store has", func(r *rig, _ *wire.Request) { r.maxStore = 2 }},
+		"full store, swap":    {wire.TooLarge, "the store has", func(r *rig, q *wire.Request) { r.maxStore, q.Kind = 2, kv.CompareAndSwap }},
+		"new leader":          {kv.Busy, "does not know the size", func(r *rig, _ *wire.Request) { r.maxStore, r.appliedTerm = 2, 0 }},
+		"full value":          {wire.TooLarge, "1048577 bytes", func(r *rig, _ *wire.Request) { r.commit(almostFull) }},
+		"full value, condition": {wire.TooLarge, "1048577 bytes", func(r *rig, q *wire.Request) {
+			r.commit(almostFull)
+			q.Condition = always
+		}},
+		"full value in the log": {kv.Busy, "near its limit", func(r *rig, _ *wire.Request) { r.ask(r.first(almostFull)) }},
+		"many conditions": {kv.Busy, overloaded, func(r *rig, q *wire.Request) {
+			r.commit(almostFull)
+			other := r.first(appendOp("x", ""))
+			for other.Condition = `{"Match":["\"other\""]}`; r.examined <= maxExamined; other.Seq++ {
+				r.ask(other)
+			}
+			q.Condition = always
+		}},
+		"many requests": {kv.Busy, overloaded, func(r *rig, _ *wire.Request) {
+			for i := range kv.ClientID(maxRequests) {
+				r.pending[firstReader+i] = request{}
+			}
+		}},
+		"ClientID in use": {kv.Busy, overloaded, func(r *rig, q *wire.Request) { r.pending[clientOf(q.Session.Index())] = request{} }},
+	} {
+		r := newRig()
+		q := r.first(appendOp("x", "!!"))
+		test.cause(r, &q)
+		got := r.ask(q)()
+		if got == nil || got.Status != test.status || !strings.Contains(string(got.Value), test.reason) {
+			t.Errorf("%s: got %+v, want status %d and %q", name, got, test.status, test.reason)
+		}
+		r.sync()
+		var st kv.ServerStatus
+		if r.service.Inspect(&st); strings.Contains(r.value("x"), "!") || len(st.Waiting) > 0 || st.Sessions[0].ID != 2 || st.Sessions[0].Seq != 0 {
+			t.Errorf("%s: x is %.10q, with the sessions %+v and the requests %+v", name, r.value("x"), st.Sessions, st.Waiting)
+		}
+	}
+}
+
+func TestRefusedWriteCanBeRepeated(t *testing.T) {
+	r := newRig()
+	q := r.first(appendOp("x", "a"))
+	r.maxStore = 1
+	r.ask(q)
+	r.maxStore = 2
+	got := r.ask(q)
+	if r.sync(); got() == nil || got().Status != kv.OK || got().Duplicate || r.value("x") != "a" {
+		t.Errorf("got %+v, and x is %q", got(), r.value("x"))
+	}
+}
+
+// The first try is in the log, so its retry must not be refused for the room that it takes.
+func TestRetryOfAWriteInTheLogNeedsNoRoom(t *testing.T) {
+	for _, condition := range []string{"", `{"NoneMatch":["\"other\""]}`} {
+		r := newRig()
+		q := r.first(appendOp("x", strings.Repeat("v", wire.MaxValue)))
+		q.Condition = condition
+		first, second := r.ask(q), r.ask(q)
+		if r.sync(); first().Status != kv.Lost || second().Status != kv.OK || r.value("x") != q.Value {
+			t.Errorf("%q: got %+v and %+v", condition, first(), second())
+		}
+	}
+}
+
+func TestWriteAfterTheEndOfItsSessionHasNoEffect(t *testing.T) {
+	r := newRig()
+	q := r.first(appendOp("x", "!"))
+	r.ask(wire.Request{Session: q.Session, Op: kv.Op{Kind: kv.Expire}})
+	got := r.ask(q)
+	if r.sync(); got().Status != kv.Expired || r.value("x") != "" {
+		t.Errorf("got %+v, and x is %q", got(), r.value("x"))
+	}
+}
+
+func TestDeposedLeaderDoesNotRefuseAWriteInItsLog(t *testing.T) {
+	r := newRig()
+	got := r.ask(r.first(appendOp("x", "a")))
+	if r.depose(); got() == nil || got().Status != kv.Lost {
+		t.Errorf("got %+v", got())
+	}
+}
+
+func TestRequestsThatMissTheQueueAreRefused(t *testing.T) {
+	s := &server{ctx: t.Context(), requests: make(chan request)} // always full
+	s.status.Store(new(wire.Status))
+	conn, _ := s.connectLocally()
+	defer s.running.Wait()
+	defer conn.Close()
+	for want, ops := range map[kv.Status][]kv.Op{
+		kv.Busy: {appendOp("x", "a")},
+		wire.Invalid: {
+			appendOp("", "a"), {Kind: kv.CompareAndSwap}, {Kind: wire.NextPage},
+			{Kind: kv.CompareAndSwap, Key: "x", Old: strings.Repeat("v", wire.MaxValue+1)},
+		},
+	} {
+		for _, op := range ops {
+			conn.Send(&wire.Request{Tag: 1, Op: op})
+			b, err := conn.Receive(wire.MaxClientFrame)
+			must(t, err)
+			if got, _ := wire.DecodeResponse(b); got.Status != want || s.queued.Load() != 0 {
+				t.Errorf("%.20v: got %+v, want status %d", op, got, want)
+			}
+		}
+	}
+	for running, want := range map[int64]string{0: "has not joined", maxHTTP: overloaded} {
+		s.metrics.http.Store(running)
+		w := httptest.NewRecorder()
+		s.operate(w, httptest.NewRequest("POST", "/kv/x", nil), appendOp("x", ""))
+		if text := w.Body.String(); w.Code != 503 || !strings.Contains(text, want) || !strings.Contains(text, "no effect") {
+			t.Error(w.Code, text)
+		}
+	}
+}
