@@ -34,7 +34,7 @@ const (
 	Expire
 	// CompareAndSwap sets the value of Key to Value if it equals Old. A missing key equals
 	// "". A failed comparison is a result: see [Reply].Swapped. Servers and clients opt in:
-	// see [ServerImplementation] and [ClientImplementation].
+	// see [ServerStatus] and [ClientStatus].
 	CompareAndSwap
 )
 
@@ -138,7 +138,7 @@ func (c *Command) appendAny(b []byte) []byte {
 // DecodeCommand decodes the result of [Command.AppendTo]. For all other input, it returns
 // an error that names the field. The command shares no memory with b.
 func DecodeCommand(b []byte) (Command, error) {
-	d := decoder{of: "command", buf: b}
+	d := decoder{typeName: "command", buf: b}
 	c := d.command()
 	if err := d.end(); err != nil {
 		return Command{}, err
