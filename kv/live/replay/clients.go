@@ -94,13 +94,16 @@ func newClients() clients {
 }
 
 var (
-	methods  = map[kv.Kind]tape.Method{kv.Get: tape.Get, kv.Put: tape.Put, kv.Append: tape.Append, kv.Register: tape.Register, kv.Expire: tape.Expire}
+	methods = map[kv.Kind]tape.Method{
+		kv.Get: tape.Get, kv.Put: tape.Put, kv.Append: tape.Append, kv.CompareAndSwap: tape.CompareAndSwap, kv.Register: tape.Register, kv.Expire: tape.Expire,
+	}
 	statuses = map[kv.Status]tape.Status{kv.OK: tape.OK, kv.NotLeader: tape.NotLeader, kv.Lost: tape.Maybe, kv.Expired: tape.Expired, kv.Busy: tape.Busy}
 )
 
 func onTape(c *kv.Command, try int) *tape.Operation {
 	return &tape.Operation{
-		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Method: methods[c.Op.Kind], Key: c.Op.Key, Value: c.Op.Value, Session: int(c.Session),
+		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Session: int(c.Session),
+		Method: methods[c.Op.Kind], Key: c.Op.Key, Old: c.Op.Old, Value: c.Op.Value,
 	}
 }
 
@@ -131,6 +134,9 @@ func (t try) result() *tape.Operation {
 	o, r := onTape(&t.Command, t.number), t.reply
 	o.Status, o.Value, o.Index, o.Leader = statuses[r.Status], string(r.Value), int(r.Index), int(r.Leader)
 	o.Duplicate, o.ReadIndex = r.Duplicate, r.By == kv.ReadsByIndex
+	if o.Old = ""; r.Status == kv.OK && t.Op.Kind == kv.CompareAndSwap && !r.Swapped {
+		o.Status = tape.Mismatch
+	}
 	return o
 }
 
@@ -360,6 +366,8 @@ func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
 	o := onTape(&c, 0)
 	if o.Index, o.Duplicate, o.Ended = int(p.Index), p.Duplicate, int(p.Ended); p.Expired {
 		o.Status = tape.Expired
+	} else if c.Op.Kind == kv.CompareAndSwap && !p.Swapped {
+		o.Status = tape.Mismatch
 	}
 	m.emit(s, tape.Event{Kind: tape.Execute, Op: o})
 	m.ended = append(m.ended, m.sessions[p.Ended])

@@ -85,7 +85,7 @@ func TestGapsAreStatedAndAccuseNobody(t *testing.T) {
 			return os.WriteFile(s.folder+first, b, 0o600)
 		},
 		"record 3 of S1 reaches its size limit": func(s *simulation) error {
-			s.limit = 8000
+			s.limit = 24000
 			s.run(1).pass(1000, nil)
 			return nil
 		},

@@ -48,6 +48,7 @@ func (m *merger) emit(s *server, e tape.Event) *tape.Event {
 	if m.count(e.Text); e.Op != nil {
 		m.count(e.Op.Key)
 		m.count(e.Op.Value)
+		m.count(e.Op.Old)
 	}
 	if m.size > maxSize || m.Length > maxLength {
 		m.dropInput()

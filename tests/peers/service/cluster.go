@@ -150,6 +150,7 @@ func proc(pid int, name string) string {
 type client interface {
 	Put(ctx context.Context, key, value string) error
 	Get(ctx context.Context, key string) (string, error)
+	CompareAndSwap(ctx context.Context, key, old, new string) (bool, error)
 	Close() error
 }
 
@@ -168,6 +169,11 @@ type etcdClient struct{ *clientv3.Client }
 func (c etcdClient) Put(ctx context.Context, key, value string) error {
 	_, err := c.Client.Put(ctx, key, value)
 	return err
+}
+
+func (c etcdClient) CompareAndSwap(ctx context.Context, key, old, new string) (bool, error) {
+	r, err := c.Txn(ctx).If(clientv3.Compare(clientv3.Value(key), "=", old)).Then(clientv3.OpPut(key, new)).Commit()
+	return err == nil && r.Succeeded, err
 }
 
 func (c etcdClient) Get(ctx context.Context, key string) (string, error) {

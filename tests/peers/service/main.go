@@ -20,6 +20,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"raftarium/kv"
 )
 
 var (
@@ -34,7 +36,7 @@ var (
 
 type workload struct {
 	name                 string
-	get                  bool
+	kind                 kv.Kind
 	clients, connections int
 }
 
@@ -52,11 +54,12 @@ func main() {
 	}
 	selected := regexp.MustCompile(*only).MatchString
 	for _, w := range []workload{
-		{"put, 1 client", false, 1, 1},
-		{"put, 64 clients", false, 64, 64},
-		{"put, 64 clients on one connection", false, 64, 1},
-		{"get, 64 clients", true, 64, 64},
-		{"get, 64 clients on one connection", true, 64, 1},
+		{"put, 1 client", kv.Put, 1, 1},
+		{"put, 64 clients", kv.Put, 64, 64},
+		{"put, 64 clients on one connection", kv.Put, 64, 1},
+		{"get, 64 clients", kv.Get, 64, 64},
+		{"get, 64 clients on one connection", kv.Get, 64, 1},
+		{"compare-and-swap, 64 clients", kv.CompareAndSwap, 64, 64},
 	} {
 		if selected(w.name) {
 			compare(w.name, *rounds, []string{etcd, ours, recording}, w.run, "operations/s", "µs of processor time each")
@@ -133,17 +136,29 @@ func (w workload) run(c *cluster) []float64 {
 	parallel(w.clients, func(ctx context.Context, i int) { check(clients[i%len(clients)].Put(ctx, fmt.Sprint("key", i), value)) })
 	var done atomic.Int64
 	limit := int64(maxPuts)
-	if w.get {
+	switch w.kind {
+	case kv.Get:
 		limit = maxGets
+	case kv.CompareAndSwap: // it has two values
+		limit /= 2
 	}
 	begun, used := time.Now(), c.processorTime()
 	parallel(w.clients, func(ctx context.Context, i int) {
 		client, key := clients[i%len(clients)], fmt.Sprint("key", i)
+		old, next := value, strings.ToUpper(value)
 		for n := int64(0); n < limit && time.Since(begun) < *duration; n = done.Add(1) {
-			if !w.get {
+			switch w.kind {
+			case kv.Put:
 				check(client.Put(ctx, key, value))
-			} else if must(client.Get(ctx, key)) != value {
-				panic("a get returned a wrong value")
+			case kv.Get:
+				if must(client.Get(ctx, key)) != value {
+					panic("a get returned a wrong value")
+				}
+			case kv.CompareAndSwap:
+				if !must(client.CompareAndSwap(ctx, key, old, next)) {
+					panic("a comparison failed")
+				}
+				old, next = next, old
 			}
 		}
 	})

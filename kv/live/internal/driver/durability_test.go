@@ -5,6 +5,7 @@ package driver
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"os"
 	"sync"
 	"sync/atomic"
@@ -138,17 +139,45 @@ func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
 	wantError(t, c.append("x", "e"), "closed; the operation had no effect")
 }
 
-// The folder has a snapshot, later entries and a session. Never write it again: it stands
-// for the folders of users.
-func TestDataFolderOfFormat1(t *testing.T) {
-	t.Parallel()
+// startSample starts a server with a copy of a folder. Never write a sample again: it stands for
+// the folders of users.
+func startSample(t *testing.T, name string) *cluster {
 	c := startCluster(t, 1, Config{})
 	must(t, c.stop(1))
-	must(t, os.CopyFS(c.configure(1).Data, os.DirFS("testdata/format1")))
+	must(t, os.CopyFS(c.configure(1).Data, os.DirFS("testdata/"+name)))
 	c.start(1)
 	c.Client = c.newClient()
+	return c
+}
+
+// The folder has a snapshot, later entries and a session.
+func TestDataFolderOfFormat1(t *testing.T) {
+	t.Parallel()
+	c := startSample(t, "format1")
+	c.awaitLog("upgraded the data folder")
 	c.want("greeting", "hello, world")
 	c.http(1, "POST", "/kv/greeting", "world", 204, sessionHeader, "000000000000000206ebe9b58c521bf0", seqHeader, "2")
 	must(t, c.append("greeting", "!"))
 	c.want("greeting", "hello, world!")
+}
+
+// Its snapshot has the results of two conditional writes, and its log has a third.
+func TestDataFolderOfFormat2(t *testing.T) {
+	t.Parallel()
+	c := startSample(t, "format2")
+	c.want("lock", "carol")
+	must(t, c.put("lock", ""))
+	for session, status := range map[string]int{
+		"00000000000000022c4562c2aa655dbc": 204, "0000000000000003f237f1b265868463": 412, "00000000000000042eeb096ab973e3c5": 204,
+	} {
+		c.http(1, "PUT", "/kv/lock", "again", status, sessionHeader, session, seqHeader, "1", "If-None-Match", "*")
+	}
+	c.want("lock", "")
+}
+
+func TestOutdatedDataFolderOfFormat2(t *testing.T) {
+	data := t.TempDir()
+	must(t, os.CopyFS(data, os.DirFS("testdata/format2-outdated")))
+	err := Run(livetest.Context(t), Config{ID: 1, Data: data, Cluster: map[raft.ID]string{1: livetest.Address(t)}, Log: slog.New(slog.DiscardHandler)})
+	wantError(t, err, "lacks entries that s1 has acknowledged")
 }

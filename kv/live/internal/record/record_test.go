@@ -2,6 +2,7 @@ package record
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -38,6 +39,36 @@ func TestRecordsOfFormat1(t *testing.T) {
 		var st kv.ServerStatus
 		if service.Inspect(&st); err != nil || end != Stopped || string(st.Keys[1].Value) != want {
 			t.Errorf("%s: end %v, error %v, keys %q", name, end, err, st.Keys)
+		}
+	}
+}
+
+func TestRecordsWithSwapsAndASlowDisk(t *testing.T) {
+	for path, want := range map[string]string{
+		"../driver/testdata/format2/records/00000001.rec": "requests: 3, swaps: [true false true], slow: false",
+		"testdata/slow-follower.rec":                      "requests: 0, swaps: [true false], slow: true",
+	} {
+		b, err := os.ReadFile(path)
+		livetest.Must(t, err)
+		r, err := NewReader(bytes.NewReader(b), core.New(), server.New())
+		livetest.Must(t, err)
+		requests, swaps, slow := 0, []bool{}, false
+		for s, err := r.Next(); err != io.EOF; s, err = r.Next() {
+			livetest.Must(t, err)
+			if d, ok := s.Event.(*raft.Deliver); ok {
+				slow = slow || d.DiskSlow
+			} else if d, ok := s.ServerEvent.(*kv.ServerDeliver); ok && d.Req.Op.Kind == kv.CompareAndSwap {
+				requests++
+			} else if s.ServerEffects != nil {
+				for _, p := range s.ServerEffects.Performed {
+					if p.Kind == kv.CompareAndSwap {
+						swaps = append(swaps, p.Swapped)
+					}
+				}
+			}
+		}
+		if got := fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow); got != want || r.End != Stopped {
+			t.Errorf("%s: %s; end %v", path, got, r.End)
 		}
 	}
 }
