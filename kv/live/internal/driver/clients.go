@@ -206,7 +206,7 @@ func (l *loop) request(r *request) {
 		status, reason := l.changeMember(r)
 		l.respond(r, status, reason)
 	default:
-		l.respond(r, wire.Invalid, fmt.Sprintf("%d is not a known operation", r.Kind))
+		l.respond(r, wire.Invalid, strconv.Itoa(int(r.Kind))+wire.UnknownKind)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -194,7 +195,11 @@ func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error)
 		if r.Status != wire.Superseded { // such a request may have taken effect before
 			k.open--
 		}
-		return true, k.fail(r.Status, errors.New(string(r.Value)))
+		reason := string(r.Value)
+		if strings.HasSuffix(reason, wire.UnknownKind) {
+			reason = fmt.Sprintf("the leader at %s does not know %v: it needs a newer version of raftarium", from.address, k.request.Kind)
+		}
+		return true, k.fail(r.Status, errors.New(reason))
 	}
 	k.refuse(from, r.Status, hint)
 	return false, nil

@@ -32,7 +32,11 @@ func fakeServer(t *testing.T, answer func(wire.Request) kv.Status) string {
 			if status == hangUp {
 				return
 			}
-			conn.Send(&wire.Response{Tag: request.Tag, Status: status})
+			response := &wire.Response{Tag: request.Tag, Status: status}
+			if status == wire.Invalid {
+				response.Value = []byte("6 is not a known operation")
+			}
+			conn.Send(response)
 		}
 	}))
 	t.Cleanup(s.Close)
@@ -114,6 +118,14 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestOlderLeaderIsNamed(t *testing.T) {
+	c, err := New("", []string{fakeServer(t, func(wire.Request) kv.Status { return wire.Invalid })}, wire.Security{})
+	livetest.Must(t, err)
+	defer c.Abort()
+	_, err = c.Call(livetest.Context(t), wire.Request{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x"}})
+	livetest.WantError(t, err, "does not know cas: it needs a newer version of raftarium; the operation had no effect")
 }
 
 func TestWriteThatNeverLeavesHasNoEffect(t *testing.T) {

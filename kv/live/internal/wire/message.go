@@ -137,6 +137,9 @@ const (
 	Superseded           // the session has a request with a higher sequence number
 )
 
+// UnknownKind ends the reason for an Invalid kind, in all versions.
+const UnknownKind = " is not a known operation"
+
 // Response answers a request. Each request gets at most one.
 type Response struct {
 	Tag       uint64
