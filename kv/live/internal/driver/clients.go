@@ -343,7 +343,9 @@ func valueTooLarge(size int) string {
 	return fmt.Sprintf("the value would have %d bytes; the limit is %d", size, wire.MaxValue)
 }
 
-// unapplied returns the entries that are proposed but not applied, and their writes to a key.
+// unapplied returns the entries of the log that are not applied, and their writes to a key. It
+// first submits the round's proposals, which the node may refuse. So the next proposal gets the
+// index right after these entries, or none.
 func (l *loop) unapplied(key string) (entries []raft.Entry, writes []kv.Command) {
 	l.submit()
 	for _, piece := range l.node.AppendLog(nil) {

@@ -72,6 +72,9 @@ func (c condition) evaluate(value []byte) (match, noneMatch bool) {
 	return len(c.Match) == 0 || names(c.Match, false), !names(c.NoneMatch, true)
 }
 
+// falseCondition is the old value of a compare-and-swap that must fail.
+const falseCondition = "(false condition)"
+
 // conditionalUpdate turns a Put or an Append with a condition into a compare-and-swap.
 //
 // The leader's log determines the value that the next entry will meet. If that entry commits,
@@ -106,13 +109,13 @@ func (l *loop) conditionalUpdate(r *request) {
 	}
 	value := kvserver.Value(future, r.Key)
 	l.examined += len(value)
-	swap := kv.Op{Kind: kv.CompareAndSwap, Key: r.Key}
+	swap := kv.Op{Kind: kv.CompareAndSwap, Key: r.Key, Old: falseCondition}
 	if match, noneMatch := c.evaluate(value); match && noneMatch {
 		if swap.Old, swap.Value = string(value), r.Value; r.Kind == kv.Append {
 			swap.Value = swap.Old + r.Value
 		}
-	} else if len(value) == 0 {
-		swap.Old = "*" // any other value
+	} else if string(value) == falseCondition {
+		swap.Old = ""
 	}
 	r.Op = swap
 	l.update(r)

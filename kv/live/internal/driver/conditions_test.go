@@ -42,7 +42,7 @@ func TestConditionsOfEachMethod(t *testing.T) {
 		{"a", []string{none, `"x", W/` + tagOfA}, 304},
 		{"b", []string{none, tagOfA}, 200},
 		{"a", []string{none, "*"}, 304},
-		{"*", []string{none, "*"}, 304},
+		{falseCondition, []string{none, "*"}, 304},
 		{"", []string{none, "*"}, 200},
 		{"a", []string{match, "*", none, tagOfA}, 304},
 		{"a", []string{match, `"x"`, none, tagOfA}, 412},
@@ -112,6 +112,27 @@ func TestConditionsSeeTheEntriesThatAreNotApplied(t *testing.T) {
 	}
 	if got := r.value("x"); got != "135" {
 		t.Errorf("x is %q", got)
+	}
+}
+
+func TestConditionSeesOnlyTheAcceptedProposalsOfItsRound(t *testing.T) {
+	for _, refused := range []bool{false, true} {
+		r := newRig()
+		plain, conditional := r.first(appendOp("x", "a")), r.first(appendOp("x", "b"))
+		conditional.Condition = string(wire.JSON(condition{NoneMatch: []string{"*"}}))
+		if refused {
+			r.fillLog()
+		}
+		r.request(&request{Request: plain}) // its proposal waits for the end of the round
+		got := r.ask(conditional)
+		r.sync()
+		if refused && got().Status == kv.Busy {
+			got = r.ask(conditional)
+			r.sync()
+		}
+		if want := map[bool]string{false: "a", true: "b"}[refused]; got().Status != kv.OK || got().Swapped != refused || r.value("x") != want {
+			t.Errorf("got %+v, and x is %q, want %q", got(), r.value("x"), want)
+		}
 	}
 }
 
