@@ -127,6 +127,7 @@ func TestConditionSeesOnlyTheAcceptedProposalsOfItsRound(t *testing.T) {
 		got := r.ask(conditional)
 		r.sync()
 		if refused && got().Status == kv.Busy {
+			r.examined = 0 // the next round
 			got = r.ask(conditional)
 			r.sync()
 		}
