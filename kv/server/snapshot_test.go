@@ -130,7 +130,10 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		}
 	}
 	for _, tc := range []struct{ name, body, want string }{
-		{"another format", "\x04\x00\x00", "format 4"},
+		{"another format", "\x05\x00\x00", "format 5"},
+		{"results without a swap", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x00", "short form"},
+		{"no result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00", "results of session 1"},
+		{"unknown result", "\x04\x00\x01\x01\x01\x01\x01\x00\x00\x00\x00\x02", "results of session 1"},
 		{"full for nothing", "\x02\x00\x00", "short form"},
 		{"answers cut short", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x05", "can hold"},
 		{"answer below the lowest", "\x02\x00\x01\x07\x09\x01\x01\x01\x03\x01\x02\x01", "out of order"},
@@ -144,7 +147,7 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"session cut short", "\x01\x00\x01\x01\x80\x80", "3 canonical numbers"},
 		{"sessions twice", "\x01\x00\x02\x01\x01\x01\x01\x01\x01", "increasing order"},
 		{"large client", "\x01\x00\x01\xff\xff\xff\xff\x7f\x01\x01", "32 bits"},
-		{"more behind", "\x01\x00\x00\x00", "1 bytes are left over"},
+		{"more behind", "\x01\x00\x00\x00", "unread bytes: 1"},
 	} {
 		if _, _, err := readSnapshot(sealed(tc.body)); err == nil || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: got %v, want an error that says %q", tc.name, err, tc.want)
@@ -168,14 +171,16 @@ func FuzzSnapshot(f *testing.F) {
 	f.Add(m.appendSnapshot(nil), false)
 	m.store.put([]byte("x"), []byte("abc"))
 	m.store.put([]byte("y"), nil)
-	m.sessions.record(raft.RuleSet{}, &view{client: 3, seq: 300}, 400)
+	m.sessions.record(raft.RuleSet{}, &decodedCommand{client: 3, seq: 300}, savedResult{seq: 300, index: 400})
 	f.Add(m.appendSnapshot(nil), false)
 	for _, seq := range []uint64{7, 9, 8, 12} {
-		m.sessions.record(raft.RuleSet{}, &view{client: 4, seq: seq, lowest: 7}, raft.Index(seq))
+		m.sessions.record(raft.RuleSet{}, &decodedCommand{client: 4, seq: seq, lowest: 7}, savedResult{seq: seq, index: raft.Index(seq)})
 	}
 	f.Add(m.appendSnapshot(nil), false)
+	m.sessions.list[1].kept[1].swapped = true
+	f.Add(m.appendSnapshot(nil), false)
 	m.sessions = sessions{limit: 2}
-	m.sessions.open(5, "nonce", 900)
+	m.sessions.register(5, "nonce", 900)
 	f.Add(m.appendSnapshot(nil), false)
 	f.Add([]byte("\x01\x02\x01x\x00\x01y\x00\x01\x01\x01\x01"), true)
 	f.Fuzz(func(t *testing.T, b []byte, seal bool) {

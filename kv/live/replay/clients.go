@@ -94,13 +94,16 @@ func newClients() clients {
 }
 
 var (
-	methods  = map[kv.Kind]tape.Method{kv.Get: tape.Get, kv.Put: tape.Put, kv.Append: tape.Append, kv.Register: tape.Register, kv.Expire: tape.Expire}
+	methods = map[kv.Kind]tape.Method{
+		kv.Get: tape.Get, kv.Put: tape.Put, kv.Append: tape.Append, kv.CompareAndSwap: tape.CompareAndSwap, kv.Register: tape.Register, kv.Expire: tape.Expire,
+	}
 	statuses = map[kv.Status]tape.Status{kv.OK: tape.OK, kv.NotLeader: tape.NotLeader, kv.Lost: tape.Maybe, kv.Expired: tape.Expired, kv.Busy: tape.Busy}
 )
 
 func onTape(c *kv.Command, try int) *tape.Operation {
 	return &tape.Operation{
-		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Method: methods[c.Op.Kind], Key: c.Op.Key, Value: c.Op.Value, Session: int(c.Session),
+		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: try, Session: int(c.Session),
+		Method: methods[c.Op.Kind], Key: c.Op.Key, Old: c.Op.Old, Value: c.Op.Value,
 	}
 }
 
@@ -131,6 +134,9 @@ func (t try) result() *tape.Operation {
 	o, r := onTape(&t.Command, t.number), t.reply
 	o.Status, o.Value, o.Index, o.Leader = statuses[r.Status], string(r.Value), int(r.Index), int(r.Leader)
 	o.Duplicate, o.ReadIndex = r.Duplicate, r.By == kv.ReadsByIndex
+	if o.Old = ""; r.Status == kv.OK && t.Op.Kind == kv.CompareAndSwap && !r.Swapped {
+		o.Status = tape.Mismatch
+	}
 	return o
 }
 
@@ -143,7 +149,7 @@ func (m *merger) request(s *server, c *kv.Command) {
 	case kv.Register: // its ClientID is the index of its entry
 		op = m.call(new(session), c)
 		m.operations[operationID{session: raft.Index(c.Client), term: s.status.Term}] = op
-	case kv.Put, kv.Append:
+	case kv.Put, kv.Append, kv.CompareAndSwap:
 		op, text = m.write(c, s.status.Role == raft.Leader), fmt.Sprintf("session: %d, sent as: #%d", c.Session, c.Seq)
 	}
 	if op == nil {
@@ -186,7 +192,7 @@ func (m *merger) endTry(t try) {
 	}
 }
 
-// write returns the operation of a Put or an Append. Requests carry no clock, so those at different
+// write returns the operation of a write. Requests carry no clock, so those at different
 // servers can appear out of order. Such a request gets a slot of its own.
 func (m *merger) write(c *kv.Command, atLeader bool) *operation {
 	if m.sessions[c.Session] == nil {
@@ -269,7 +275,7 @@ func (m *merger) settle() {
 		m.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: o})
 		if at.open == t.operation && r.Status == kv.OK {
 			if at.open = nil; t.Op.Kind != kv.Register {
-				m.judge.Returned(at.id, &kv.Result{Seq: t.Seq, Value: r.Value, Index: r.Index})
+				m.judge.Returned(at.id, &kv.Result{Seq: t.Seq, Value: r.Value, Index: r.Index, Swapped: r.Swapped})
 			}
 			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
 		}
@@ -360,6 +366,8 @@ func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
 	o := onTape(&c, 0)
 	if o.Index, o.Duplicate, o.Ended = int(p.Index), p.Duplicate, int(p.Ended); p.Expired {
 		o.Status = tape.Expired
+	} else if c.Op.Kind == kv.CompareAndSwap && !p.Swapped {
+		o.Status = tape.Mismatch
 	}
 	m.emit(s, tape.Event{Kind: tape.Execute, Op: o})
 	m.ended = append(m.ended, m.sessions[p.Ended])
