@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -133,7 +134,7 @@ func (s *source) statuses() []string {
 	if len(list) < 7 {
 		s.t.Fatalf("only %d exit statuses found in %s", len(list), cli)
 	}
-	slices.Sort(list)
+	slices.SortFunc(list, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return list
 }
 
