@@ -20,7 +20,7 @@ const (
 var bandwidthUnits = [...]struct {
 	name  string
 	zeros int
-}{{"Gbit", 9}, {"Mbit", 6}, {"kbit", 3}}
+}{{"Gbit", 9}, {"Mbit", 6}, {"kbit", 3}, {"bit", 0}}
 
 // ParseBandwidth parses "unlimited", or a bandwidth from 1kbit to 1000Gbit, such as "10Mbit"
 // or "1.5Mbit". It ignores case.
@@ -49,12 +49,12 @@ func (b Bandwidth) String() string {
 		return "unlimited"
 	}
 	digits := strconv.FormatInt(int64(b), 10)
-	for _, unit := range bandwidthUnits {
-		if point := len(digits) - unit.zeros; point > 0 {
-			return strings.TrimSuffix(digits[:point]+"."+strings.TrimRight(digits[point:], "0"), ".") + unit.name
-		}
+	units := bandwidthUnits[:]
+	for len(digits) <= units[0].zeros {
+		units = units[1:]
 	}
-	return digits + "bit"
+	point := len(digits) - units[0].zeros
+	return strings.TrimSuffix(digits[:point]+"."+strings.TrimRight(digits[point:], "0"), ".") + units[0].name
 }
 
 // Time returns the time to transmit a number of bytes.
@@ -77,6 +77,14 @@ func (s *Sim) line(from, to NodeID) *line {
 		nd.lines = append(nd.lines, line{})
 	}
 	return &nd.lines[to]
+}
+
+// Backlog returns the time that a link needs to transmit the messages in its queue.
+func (s *Sim) Backlog(from, to NodeID) time.Duration {
+	if lines := s.nodes[from].lines; int(to) < len(lines) {
+		return max(lines[to].free.Sub(s.now), 0)
+	}
+	return 0
 }
 
 // SendSized is like Send, for a message of so many bytes that obeys Network.Bandwidth. The

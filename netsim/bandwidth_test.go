@@ -16,6 +16,12 @@ func arrivals(s *Sim) (times []time.Duration, payloads []int) {
 	return times, payloads
 }
 
+func TestBandwidthInBits(t *testing.T) {
+	if b, err := ParseBandwidth("9600bit"); err != nil || b.String() != "9.6kbit" {
+		t.Errorf("got %v, %v", b, err)
+	}
+}
+
 func TestMessagesQueueUpOnTheirOwnLink(t *testing.T) {
 	const ms = time.Millisecond
 	s := New(1, 3, Network{Latency: Exactly(5 * ms), Bandwidth: 8_000_000}) // 1,000 bytes in 1 ms
@@ -62,7 +68,7 @@ func TestParseBandwidth(t *testing.T) {
 			t.Errorf("%s: got %d, %v; it prints as %v", text, got, err, want)
 		}
 	}
-	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
+	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "999bit", "9600.5bit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
 		if got, err := ParseBandwidth(text); err == nil {
 			t.Errorf("%q is read as %v", text, got)
 		}

@@ -34,13 +34,14 @@ func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.
 
 // receiveLimited delivers the message in w.evDeliver. No Raft is faster than its links. So if a
 // message has waited in a queue and brings new entries or a new part of a snapshot, the bounds of
-// progress start again. Copies of old data earn no time.
+// progress start again. So they do while the queue is long. Copies of old data earn no time.
 func (w *World) receiveLimited(s *server) {
 	saves, have := s.lastSave, s.status.Have
 	waited := w.sim.Now().Sub(w.currentEvent.Sent) > w.sim.MaxLatency()
 	w.driveRaft(s, &w.evDeliver)
-	if waited && carriesData(w.evDeliver.Msg) && (s.lastSave != saves || s.status.Have > have) {
-		w.liveness.Disturb(liveness.Upset)
+	news := waited && carriesData(w.evDeliver.Msg) && (s.lastSave != saves || s.status.Have > have)
+	if news || w.liveness.Congested(w.sim, w.cfg.Timing, serverNode(w.evDeliver.From), s.node) {
+		w.liveness.Disturb(liveness.Queue)
 		w.updateLiveness()
 	}
 }

@@ -136,7 +136,9 @@ func (w *World) attemptChange(r *changeRequest) {
 	r.tries++
 	leader := w.leader()
 	if r.tries > operatorTries {
-		r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, w.changeObstacle(leader, r))
+		why := w.changeObstacle(leader, r)
+		r.timeoutReason = fmt.Sprintf("is given up after %v: %s", operatorPause*operatorTries, why)
+		w.judge.ChangeGivenUp(r.at, why)
 		r.end(w, nil, narration.TimedOut)
 		return
 	}
@@ -269,7 +271,7 @@ func (w *World) Unfinished() []Skipped {
 // changeObstacle returns the reason for which a leader does not carry out a change now.
 func (w *World) changeObstacle(s *server, r *changeRequest) string {
 	if now := w.config(); len(r.want.Voters) > 0 && slices.Equal(now.Voters, r.want.Voters) && slices.Equal(now.Learners, r.want.Learners) {
-		return "it is in the log and is not committed, because too few of " + names(now.Voters) + " reply"
+		return appendedObstacle(s)
 	}
 	if s == nil {
 		return "there is no leader"
@@ -283,8 +285,10 @@ func (w *World) changeObstacle(s *server, r *changeRequest) string {
 		return name(s.id) + " does not lead"
 	case st.Transferee != raft.None:
 		return name(s.id) + " is handing over to " + name(st.Transferee)
-	case st.ConfigIndex > st.Commit || len(st.Config.Outgoing) > 0:
+	case st.ConfigIndex > st.Commit:
 		return "another change is not committed yet"
+	case len(st.Config.Outgoing) > 0:
+		return "another change is still in joint consensus"
 	}
 	var silent []raft.ID
 	for i := range st.Peers {
@@ -302,5 +306,40 @@ func (w *World) changeObstacle(s *server, r *changeRequest) string {
 	if w.termAt(s, st.Commit) != st.Term { // without no-ops, this lasts until a client writes
 		return name(s.id) + " has not committed an entry of its current term"
 	}
-	return name(s.id) + " has only just been elected"
+	if r.refusal != raft.NoQuorum {
+		return name(s.id) + " has not accepted it"
+	}
+	hanging := slices.DeleteFunc(slices.Clone(r.want.Voters), func(id raft.ID) bool {
+		return !w.sim.Full(serverNode(id)) && !w.sim.WriteLasts(serverNode(id), 4*w.cfg.Timing.ElectionMax)
+	})
+	if len(hanging) > 0 {
+		return fmt.Sprintf("%s %s no write, and %s would vote", names(hanging), byCount(len(hanging), "completes", "complete"), names(r.want.Voters))
+	}
+	return name(s.id) + " has no recent replies from a majority of the new voters"
+}
+
+// appendedObstacle returns the reason for which a change in the log of a leader has not ended.
+// The leader is nil if there is none.
+func appendedObstacle(leader *server) string {
+	if leader == nil {
+		return "it is in the log, and there is no leader to complete it"
+	}
+	st := &leader.status
+	if st.ConfigIndex <= st.Commit && len(st.Config.Outgoing) > 0 {
+		return "its joint configuration is committed, but " + name(leader.id) + " has not appended the new one"
+	}
+	if st.ConfigIndex <= st.Commit {
+		return name(leader.id) + " has not reported its end"
+	}
+	var lacking []raft.ID
+	for i := range st.Peers {
+		if p := &st.Peers[i]; p.Match < st.ConfigIndex && votersOf(&st.Config)>>(p.ID-1)&1 != 0 {
+			lacking = append(lacking, p.ID)
+		}
+	}
+	text := "it is in the log and is not committed"
+	if len(lacking) > 0 {
+		text += "; " + names(lacking) + byCount(len(lacking), " has", " have") + " not acknowledged it"
+	}
+	return text
 }

@@ -49,6 +49,7 @@ type bystanders struct {
 	down, cutOff []raft.ID
 	spare        []raft.ID // they follow a lasting leader, which has a majority without them
 	busy         []raft.ID // a message between them and a client is in flight
+	cuts         int       // number of cut links
 }
 
 func findBystanders(t *testing.T, sc *script.Scenario) (b bystanders) {
@@ -67,6 +68,7 @@ func findBystanders(t *testing.T, sc *script.Scenario) (b bystanders) {
 			b.busy = append(b.busy, m.From.Server, m.To.Server)
 		}
 	}
+	b.cuts = len(after.Network.Cuts)
 	var team uint32
 	for _, at := range after.Servers {
 		linked := func(other cluster.ServerView) bool {
@@ -161,6 +163,51 @@ func TestIdleFaultsDoNotHideAStall(t *testing.T) {
 	}
 }
 
+// harmlessFaults adds faults that restart or extend the bounds, from the last step of a scenario to
+// its end. None of them ends a stall of testdata/stalls.
+func harmlessFaults(t *testing.T, r *rand.Rand, sc *script.Scenario, b *bystanders) {
+	const rare = "reorder 0.001% 10s..20s"
+	choices := [][]string{{rare}, {rare, "reorder 0%"}, {"clock all +1%"}}
+	if len(b.down)+len(b.cutOff)+b.cuts == 0 {
+		link := pick(r, "s1 s2", "s1 s3", "s2 s3")
+		choices = append(choices, []string{"transfer s1", "transfer s2"}, []string{"cut " + link + ";mend " + link}, []string{"pause s3;resume s3"})
+	}
+	faults, period := pick(r, choices...), pick[time.Duration](r, 400, 1000, 1500)*time.Millisecond
+	for i, at := 0, sc.Steps[len(sc.Steps)-1].At.Add(period); at.Duration() < sc.Config.For; i, at = i+1, at.Add(period) {
+		for line := range strings.SplitSeq(faults[i%len(faults)], ";") {
+			a, err := script.ParseAction(line)
+			if err != nil {
+				t.Fatal(err)
+			}
+			sc.Steps = append(sc.Steps, script.Step{At: at, Action: a})
+		}
+	}
+	sc.Config.Bandwidth = pick[netsim.Bandwidth](r, 0, 0, 50_000, 1_000_000)
+}
+
+func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
+	for name, base := range stalls(t) {
+		if !strings.HasSuffix(name, ".txt") {
+			continue // an election ends the stalls of some rules
+		}
+		t.Run(name, func(t *testing.T) {
+			b := findBystanders(t, base)
+			for seed := range uint64(slow.Count(2, 20)) {
+				sc := *base
+				sc.Steps, sc.Config.For = slices.Clone(base.Steps), base.Steps[len(base.Steps)-1].At.Duration()+6*time.Second
+				harmlessFaults(t, rand.New(rand.NewPCG(seed, uint64(len(name)))), &sc, &b)
+				added := sc.Steps[len(base.Steps):][:2]
+				if v := firstViolation(t, builtin.Code(), &sc); v.Progress == check.Yes || !v.Safety {
+					t.Errorf("with %v at %v: got %+v", added, sc.Config.Bandwidth, v)
+				}
+				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
+					t.Errorf("with all rules and %v at %v: got %+v", added, sc.Config.Bandwidth, v)
+				}
+			}
+		})
+	}
+}
+
 // firstViolation returns the verdict at the first violation, or at the end.
 func firstViolation(t *testing.T, code cluster.Code, sc *script.Scenario) check.Verdict {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
@@ -213,6 +260,17 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
+	for seed := range uint64(slow.Count(8, 300)) {
+		r := rand.New(rand.NewPCG(seed, 1))
+		text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
+		v := play(t, builtin.Code(), parse(t, text)).Final()
+		if !v.OK() && !strings.Contains(v.Violations[0].Text, "longer ones help") {
+			t.Errorf("%s%v", text, v.Violations[0])
+		}
 	}
 }
 

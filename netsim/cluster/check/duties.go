@@ -15,13 +15,16 @@ import (
 // A duty is kept, violated or not judged. The judge watches all of them at all times. A duty that
 // is overdue without a violation is not judged, and rules out the verdict Yes. That happens if Raft
 // promises nothing in the present network, or if faults keep restarting the bound.
+//
+// Leadership transfers and requested changes of membership must end too. They are watched, and
+// never violated, because a leader may have reasons to refuse them.
 
 // Duties describes the progress that a cluster owes. The zero value requires nothing.
 type Duties struct {
 	// Group is a connected majority with the other servers that its leader reaches, with bit 0 for
 	// s1. It is 0 if there is none.
 	Group uint32
-	// Judged means that an overdue duty is a violation. Otherwise Obstacle may give the reason.
+	// Judged means that an overdue duty is a violation. Obstacle may give the reason for a delay.
 	Judged   bool
 	Obstacle string
 	// From is the earliest start of the bounds. It may be in the future.
@@ -105,11 +108,34 @@ func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, fo
 	if now.Sub(since) <= usual || p.stalled {
 		return
 	}
-	p.pending = lateDuty{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
-	if now.Sub(max(since, p.shortenedAt)) <= bound {
-		p.pending.cause = fmt.Sprintf("it may take %v after the last change of links and disks", bound)
-	} else if p.overdue.duty == "" || p.overdue.from == since && p.overdue.duty == p.pending.duty {
-		p.overdue = p.pending
+	late := lateDuty{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
+	if now.Sub(max(since, p.shortenedAt)) > bound {
+		p.recordOverdue(late)
+	} else if !p.Judged || p.Obstacle == "" {
+		late.cause = fmt.Sprintf("it may take %v after the last change of links and disks", bound)
+	}
+	p.pending = late
+}
+
+// recordOverdue rules out the verdict Yes for good. The first such duty gives the reason. Its start
+// moves if the judge has not counted a part of its time.
+func (p *progress) recordOverdue(late lateDuty) {
+	if p.overdue.duty == "" || p.overdue.duty == late.duty && late.from <= p.overdue.to {
+		p.overdue = late
+	}
+}
+
+// usualTime returns the time after which an outstanding duty of a server rules out the verdict Yes.
+// Long bounds do not extend it. Only a server that is slower than the majority gets more time.
+func (j *Judge) usualTime(id raft.ID) time.Duration {
+	return j.cfg.Bound + max(j.progress.KeepUp[id-1]-j.progress.Commit, 0)
+}
+
+// ChangeGivenUp records that a change of membership has not ended since its request. Beside a
+// connected majority, this rules out the verdict Yes.
+func (j *Judge) ChangeGivenUp(requested netsim.Time, reason string) {
+	if p := &j.progress; p.Group != 0 {
+		p.recordOverdue(lateDuty{duty: "a change of membership waited", from: requested, to: j.now, cause: reason})
 	}
 }
 
@@ -123,14 +149,8 @@ func (j *Judge) watchMajority(now netsim.Time) {
 		p.jointSince = now
 		return
 	}
-	usual := p.Commit
-	for i := range j.servers {
-		if p.Group>>i&1 != 0 {
-			usual = min(usual, p.KeepUp[i])
-		}
-	}
-	j.watchDuty(max(p.idleSince, p.catchUpStepAt), now, usual, p.Commit, "the leader did not commit and apply the entries in its log")
+	j.watchDuty(max(p.idleSince, p.catchUpStepAt), now, j.cfg.Bound, p.Commit, "the leader did not commit and apply the entries in its log")
 	if p.inJoint {
-		j.watchDuty(max(p.jointSince, p.catchUpStepAt), now, usual, p.Commit, "the cluster stayed in joint consensus")
+		j.watchDuty(max(p.jointSince, p.catchUpStepAt), now, j.cfg.Bound, p.Commit, "the cluster stayed in joint consensus")
 	}
 }

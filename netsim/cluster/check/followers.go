@@ -12,7 +12,7 @@ import (
 // a long snapshot, and the step-by-step repair of a log, count as progress.
 //
 // The check runs several times in each bound, so a violation is detected slightly late.
-// Not detected: a follower that always receives slightly less than it lacks.
+// A follower that always receives less than it lacks is no violation: see lag.go.
 
 // checksPerBound is the number of checks in each bound.
 const checksPerBound = 4
@@ -64,8 +64,9 @@ func (j *Judge) checkDuties(now netsim.Time) {
 	}
 	for i := range j.servers {
 		if s := &j.servers[i]; should>>i&1 == 0 || !s.up {
-			s.keepUp.checked = false
+			s.keepUp.checked, s.lag.counting = false, false
 		} else {
+			j.watchLag(raft.ID(i+1), s, now, led != 0, waits)
 			j.checkKeepsUp(raft.ID(i+1), s, now, led, waits)
 		}
 	}
@@ -105,7 +106,7 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 			bound, id, k.knownCommit)
 		k.knownCommitAt = now
 	default:
-		j.watchDuty(k.knownCommitAt, now, p.KeepUp[id-1], bound, "%v did not apply committed entries", id)
+		j.watchDuty(k.knownCommitAt, now, j.usualTime(id), bound, "%v did not apply committed entries", id)
 	}
 	// New entries of the leader do not count, so that the steps of a follower end.
 	catchesUp := s.catchUpSteps != k.steps || s.lastSeq != k.save && s.requested.len() < p.catchUpGoal
@@ -126,8 +127,6 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 		j.fail(Progress, id, "for %v, while a majority was up and connected and %v with it, %v got no further than to entry %d, though those up to %d are committed",
 			bound, id, id, s.applied, j.committed.n)
 		k.since = now
-	default:
-		j.watchDuty(k.since, now, p.KeepUp[id-1], bound, "%v did not catch up", id)
 	}
 }
 

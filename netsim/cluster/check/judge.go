@@ -134,6 +134,7 @@ type server struct {
 	repair       logRepair // progress of the repair of its log by the latest leader: see progress.go
 	// keepUp and the following fields belong to followers.go.
 	keepUp             keepUpState
+	lag                lag
 	refusedAt          raft.Index // index of the last append that it rejected
 	snapshotIndex      raft.Index // index of the last snapshot of which it received data,
 	snapshotSenderTerm raft.Term  // the term of its sender,
@@ -142,6 +143,9 @@ type server struct {
 	// timeoutNowTerms contains the terms in which a leader sent this server a TimeoutNow: see
 	// transfer.go. The list only grows.
 	timeoutNowTerms []raft.Term
+	// transferee is the target of its last transfer as leader, or None, since transferSince.
+	transferee    raft.ID
+	transferSince netsim.Time
 }
 
 // New returns a judge for a run of cfg.Servers servers that have not started.
@@ -361,6 +365,9 @@ func (j *Judge) Status(id raft.ID, st *raft.Status) {
 		j.checkConfig(id, s, st)
 	}
 	if s.leading = st.Role == raft.Leader; s.leading {
+		if st.Transferee != s.transferee || st.Term != s.statusLeaderTerm {
+			s.transferee, s.transferSince = st.Transferee, j.now
+		}
 		if st.Term != s.statusLeaderTerm {
 			j.recordLeaderStatus(id, s, st.Term)
 		}

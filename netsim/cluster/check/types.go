@@ -39,6 +39,15 @@ const (
 	ChangeEnds Property = "a change of membership comes to its end"
 )
 
+// InSentence returns the name for use after "violation of". The name of ChangeEnds gets quotes,
+// because it would read as a part of the sentence.
+func (p Property) InSentence() string {
+	if p == ChangeEnds {
+		return `"` + string(p) + `"`
+	}
+	return string(p)
+}
+
 // Violation is an event that violates a property.
 type Violation struct {
 	Property Property

@@ -180,7 +180,7 @@ var units = map[string]string{
 	"m": "m", "min": "m", "mins": "m", "minute": "m", "minutes": "m",
 	"h": "h", "hr": "h", "hrs": "h", "hour": "h", "hours": "h",
 	"%": "%", "percent": "%", "pct": "%",
-	"kbit": "kbit", "kbps": "kbit", "mbit": "Mbit", "mbps": "Mbit", "gbit": "Gbit", "gbps": "Gbit",
+	"bit": "bit", "bps": "bit", "kbit": "kbit", "kbps": "kbit", "mbit": "Mbit", "mbps": "Mbit", "gbit": "Gbit", "gbps": "Gbit",
 }
 
 // amount is a number with its unit.

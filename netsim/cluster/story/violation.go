@@ -190,7 +190,7 @@ func (q *inquiry) finish(t *Teller) {
 	}
 	slices.SortStableFunc(t.lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
 	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,
-		Text: fmt.Sprintf(title, v.Property), Detail: v.Text})
+		Text: fmt.Sprintf(title, v.Property.InSentence()), Detail: v.Text})
 	*q = inquiry{violation: *v}
 }
 

@@ -211,7 +211,7 @@ func (o *outcomes) tell(say func(format string, args ...any)) {
 		}
 	}
 	for _, x := range o.Elsewhere {
-		lines = append(lines, fmt.Sprintf("%sviolation of %s at %gs: %s", inFuture(x.Future), x.Property, x.Seconds, x.Text))
+		lines = append(lines, fmt.Sprintf("%sviolation of %s at %gs: %s", inFuture(x.Future), x.Property.InSentence(), x.Seconds, x.Text))
 	}
 	for i, line := range append(lines, o.lesson.lines()...) {
 		say("%s%s", words(i == 0, "\n", ""), line)

@@ -211,7 +211,7 @@ func (m *mergedHunt) conclude() error {
 func (m *mergedHunt) words() string {
 	var b strings.Builder
 	if f := m.Failure; f != nil {
-		fmt.Fprintf(&b, "seed %d violates %s: %s\nrun it again: %s\nsmall:\n", f.Seed, f.Property, f.Text, f.Replay)
+		fmt.Fprintf(&b, "seed %d violates %s: %s\nrun it again: %s\nsmall:\n", f.Seed, f.Property.InSentence(), f.Text, f.Replay)
 		for line := range strings.Lines(f.Scenario) {
 			b.WriteString("    " + line)
 		}

@@ -264,7 +264,7 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 		return
 	}
 	say := func(format string, args ...any) { fmt.Fprintf(b, format+"\n", args...) }
-	say("seed %d violates %s", f.Seed, f.Property)
+	say("seed %d violates %s", f.Seed, f.Property.InSentence())
 	for _, rule := range without {
 		say("rule off: %s", rule)
 	}
@@ -286,7 +286,7 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 		say("    %s", strings.TrimRight(line, "\n"))
 	}
 	say("")
-	say("violation of %s at %s: %s", f.Property, f.first.At, f.Text)
+	say("violation of %s at %s: %s", f.Property.InSentence(), f.first.At, f.Text)
 	tellChain(say, f.Causes, nil)
 	f.Against.tell(say, f.Causes, nil)
 	if marked(f.Causes) || f.Against != nil && marked(f.Against.Causes) {

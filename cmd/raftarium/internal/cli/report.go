@@ -320,7 +320,7 @@ func (r *report) print(w io.Writer) error {
 			say("and %d more; the first ones matter (--json has all that were kept)", len(r.Verdict.Violations)-i)
 			break
 		}
-		say("%sviolation of %s at %s, in event %d: %s", words(x.Expected, "expected ", ""), x.Property, v.Violations[i].At, x.Event, x.Text)
+		say("%sviolation of %s at %s, in event %d: %s", words(x.Expected, "expected ", ""), x.Property.InSentence(), v.Violations[i].At, x.Event, x.Text)
 		var before violationJSON
 		if i > 0 {
 			before = r.Verdict.Violations[i-1]

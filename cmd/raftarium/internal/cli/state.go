@@ -153,7 +153,7 @@ func stateText(st *state.State, now netsim.Time) string {
 	}
 	b.WriteString(words(len(st.Verdict.Violations) == 0, "\nno violation so far\n", "\n"))
 	for _, v := range st.Verdict.Violations {
-		fmt.Fprintf(&b, "violation of %s at %.6fs: %s\n", v.Property, v.Time, v.Text)
+		fmt.Fprintf(&b, "violation of %s at %.6fs: %s\n", v.Property.InSentence(), v.Time, v.Text)
 		if v.Against != nil {
 			fmt.Fprintf(&b, "it contradicts the event at %.6fs: %s\n", v.Against.Time, v.Against.Text)
 		}

@@ -40,6 +40,7 @@ func (m *Monitor) judgeAccess(s *survey, j Judge, limitation string) {
 				access.Bound, access.SteadyBound = s.clientBounds(s.latencyTo(cl.Node, leaders))
 			}
 			m.throughLeader(s, cl, reached, &access)
+			access.Obstacle = m.withQueue(s, access.Obstacle)
 		}
 		a := access
 		if a.Distant = !s.near(cl); cl.Stopped {

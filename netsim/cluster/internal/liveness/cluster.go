@@ -29,6 +29,7 @@ type Network interface {
 	Paused(netsim.NodeID) bool
 	Full(netsim.NodeID) bool
 	MaxLatencyOf(selects func(from, to netsim.NodeID) bool) time.Duration
+	Backlog(from, to netsim.NodeID) time.Duration
 	DiskTime(netsim.NodeID) time.Duration
 	Writing(netsim.NodeID) (seq uint64, busy bool)
 	Clock(netsim.NodeID) netsim.Drift

@@ -26,6 +26,9 @@ type Monitor struct {
 	lateAt      netsim.Time // see survey.late
 	calm        calm
 	office      office
+
+	queuedAt         netsim.Time // time of the last fault of the kind Queue, or 0
+	nextQueueCheckAt netsim.Time // see Congested
 }
 
 // Fault is the kind of a disturbance.
@@ -37,6 +40,8 @@ const (
 	Decay Fault = iota + 1
 	// Upset is any other fault. It may start an election.
 	Upset
+	// Queue is an Upset by messages that wait for the bandwidth of their link.
+	Queue
 )
 
 // environment contains the circumstances of a wait. Each change restarts the bounds.
@@ -128,6 +133,9 @@ func (m *Monitor) Update(c *Cluster, j Judge) {
 		now.bound, _ = s.clientBounds(0)
 	}
 	change := m.fault
+	if change == Queue {
+		m.queuedAt = s.now
+	}
 	if now != m.environment {
 		// Messages and writes in progress keep their old delay.
 		change, m.settledAt = max(change, Decay), max(m.settledAt, s.now.Add(min(m.environment.delay, s.pace.longestTimeout())))
@@ -168,6 +176,7 @@ func (m *Monitor) duties(s *survey, limitation string) *check.Duties {
 	if !d.Judged {
 		d.Obstacle = cmp.Or(limitation, "there is no lasting leader, and servers outside the majority can disturb its elections")
 	}
+	d.Obstacle = m.withQueue(s, d.Obstacle)
 	d.Group, d.Slow = s.links[leader], !m.calm.timely || m.calm.votes > 0
 	p = p.with(s.nearLatency(), 0)
 	// A client may try each other server before it finds the leader.
@@ -188,7 +197,7 @@ func (s *survey) reliable() bool { return s.pace.net.Loss == 0 && !s.Overflowed 
 func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
 	s := m.survey(c)
 	p := s.paceOf(s.electors).with(s.nearLatency(), 0)
-	e := check.Ending{Healed: m.calm.healed, HealedAt: m.calm.healedAt, Served: served, Delay: p.latency + p.disk}
+	e := check.Ending{Healed: m.calm.healed, HealedAt: max(m.calm.healedAt, m.queuedAt), Served: served, Delay: p.latency + p.disk}
 	if m.office.held() && s.now.Sub(m.office.since) >= Bound {
 		e.Healed = false // the deadlines apply, and the election timeouts are not to blame
 	}

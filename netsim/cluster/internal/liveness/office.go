@@ -48,7 +48,7 @@ func (o *office) update(s *survey, fault Fault) {
 		o.since = s.now
 	}
 	whole := s.paceOf(team)
-	if replaced && !owed || fault == Upset || team&^o.team != 0 || fault != 0 && s.now < o.secureAt {
+	if replaced && !owed || fault >= Upset || team&^o.team != 0 || fault != 0 && s.now < o.secureAt {
 		o.secureAt = s.now.Add(3*whole.longestTimeout() + 2*whole.disk)
 	}
 	o.leader, o.term, o.team = s.Leader, s.LeaderTerm, team

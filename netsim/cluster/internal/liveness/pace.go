@@ -141,6 +141,9 @@ func (p pace) slowness() string {
 // String describes the slowest link, the slowest disk and the fastest clock.
 func (p pace) String() string {
 	text := fmt.Sprintf("messages take up to %v", p.latency)
+	if p.net.Bandwidth > 0 {
+		text += fmt.Sprintf(" at a bandwidth of %v", p.net.Bandwidth)
+	}
 	if p.net.Reorder > 0 {
 		text += fmt.Sprintf(", with an extra delay for %v of them", p.net.Reorder)
 	}

@@ -172,6 +172,6 @@ func (n *Narrator) Violations(list []check.Violation) {
 			n.add(NoteViolation, v.Server, 0, "Failed (%s): %s", v.Property, v.Text)
 			continue
 		}
-		n.add(NoteViolation, v.Server, 0, "Violation of %s: %s", v.Property, v.Text)
+		n.add(NoteViolation, v.Server, 0, "Violation of %s: %s", v.Property.InSentence(), v.Text)
 	}
 }
