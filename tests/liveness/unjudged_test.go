@@ -36,7 +36,6 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 		"frequent heartbeats":         {three + "for 11s\nheartbeat 1ms\nbandwidth 50kbit", queue + "50kbit"},
 		"bandwidth in bits":           {three + "for 11s\nheartbeat 5ms\nbandwidth 9600bit", queue + "9.6kbit"},
 		"reads starve a learner":      {"servers 1\nfor 8s\nreads index\nbandwidth 5kbit\nat 1s add s2", queue + "5kbit"},
-		"reads starve a voter":        {"servers 3\nfor 15s\nreads index\nbandwidth 5kbit\nat 0s timeout s1\nat 1s demote s2 s3", queue + "5kbit"},
 		"learner falls behind":        {"servers 1\nfor 6s\nreads index\nbandwidth 10kbit\nat 1s add s2", "S2 was behind from 1"},
 		"learner is never promoted":   {"servers 1\nfor 13s\nbandwidth 20kbit\nat 1s add s2\nat 2s promote s2", "S2 has not caught up"},
 		"value outlasts the timeouts": {idle + "bandwidth 10kbit\n" + written + "at 1s put c1 x " + strings.Repeat("a", 2000), "at a bandwidth of 10kbit"},
@@ -93,5 +92,11 @@ func TestUnfinishedChangeNamesItsReason(t *testing.T) {
 		if len(left) != 1 || !strings.Contains(left[0].Err.Error(), want) {
 			t.Errorf("%s\ngot %v, want %q", scenario, left, want)
 		}
+	}
+}
+
+func TestReadsThatFillALinkAreNoViolation(t *testing.T) {
+	for _, name := range []string{"reads-fill-a-link.txt", "reads-starve-a-follower.txt"} {
+		passes(t, builtin.Code(), load(t, "faults/"+name), check.Unknown)
 	}
 }
