@@ -126,6 +126,15 @@ func (a *Answer) addSteps(s *search, index []int, now state) {
 // place merges the orders of the keys, and spreads their points over round times.
 func (a *Answer) place() {
 	sort.SliceStable(a.Order, func(i, k int) bool { return a.Order[i].Point < a.Order[k].Point })
+	for i := range a.Order { // equal points must not reorder the operations of a client
+		for k := i; k < len(a.Order); k++ {
+			if step := a.Order[k]; !a.waits(a.Order[i:], k-i) {
+				copy(a.Order[i+1:], a.Order[i:k])
+				a.Order[i] = step
+				break
+			}
+		}
+	}
 	last := Time(0)
 	for _, o := range a.Ops {
 		if last = max(last, o.Start+unit); !o.Pending() {
@@ -147,6 +156,17 @@ func (a *Answer) place() {
 		}
 		a.Order[i].Point = at
 	}
+}
+
+// waits reports whether another step must come before steps[n].
+func (a *Answer) waits(steps []Step, n int) bool {
+	o := &a.Ops[steps[n].Op]
+	for i, s := range steps {
+		if other := &a.Ops[s.Op]; other.precedes(o) || i < n && other.Key == o.Key {
+			return true
+		}
+	}
+	return false
 }
 
 func (a *Answer) listOutcomes(limit budget) {

@@ -27,6 +27,34 @@ func isDiagram(line string) bool {
 	return len(rest) > 0 && isStroke(rest[0]) || len(words) > 0 && isVerb(words[0])
 }
 
+// bare returns the words of a text without its strokes, arrows and brackets.
+func bare(text string) []word {
+	words, _ := split(strings.Map(func(r rune) rune {
+		if alphanumeric(r) || r == '?' {
+			return r
+		}
+		return ' '
+	}, text))
+	return words
+}
+
+// isShort reports whether a word is a short form that no sentence has, such as "Wx1".
+func isShort(w word) bool {
+	return expand(w) != nil && strings.ContainsAny(w.text, "0123456789?") && len(w.text) > 2
+}
+
+// isDrawn reports whether a text has an operation next to strokes or arrows.
+func isDrawn(text string) bool {
+	return slices.ContainsFunc(strings.Fields("-- <- -> (- {- __ == ─ —— ← →"), func(s string) bool { return strings.Contains(text, s) }) &&
+		slices.ContainsFunc(bare(text), isVerb)
+}
+
+// hasOperation reports whether a label or a remark has something like an operation.
+func hasOperation(text string) bool {
+	words := bare(text)
+	return isDrawn(text) || slices.ContainsFunc(words, isShort) || slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1
+}
+
 // widths describes how an editor shows the characters that have no fixed width.
 type widths struct {
 	tab  int
@@ -90,7 +118,8 @@ func (h *History) readBars(number int, line string, width widths) error {
 	if i := slices.IndexFunc(h.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
 		return fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", excerpt(client), h.Ops[i].Line)
 	}
-	if label := (word{text: client}); expand(label) != nil && !strings.Contains(parts[0], ":") && strings.ContainsAny(client, "0123456789?") {
+	if label := (word{text: client}); expand(label) != nil && !strings.Contains(parts[0], ":") && strings.ContainsAny(client, "0123456789?") ||
+		strings.Contains(client, ":") && hasOperation(client) || isDrawn(client) {
 		return fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", excerpt(client))
 	}
 	for i := 0; i < len(bars); i++ {
@@ -114,7 +143,7 @@ func (h *History) readBars(number int, line string, width widths) error {
 			return fmt.Errorf("column %v: %w", o.Start, err)
 		}
 		rest = strings.TrimSpace(rest)
-		if remark := i+1 == len(bars) && strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")"); rest != "" && !remark {
+		if remark := i+1 == len(bars) && strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")") && !hasOperation(rest); rest != "" && !remark {
 			return errors.New("found " + excerpt(rest) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
 		}
 		h.Ops = append(h.Ops, o)

@@ -75,8 +75,14 @@ type Op struct {
 // Pending reports whether the operation has no reply. It takes effect at any later time, or never.
 func (o *Op) Pending() bool { return o.End == Never }
 
-// precedes reports whether o returned before next began. Equal times overlap.
-func (o *Op) precedes(next *Op) bool { return o.End < next.Start }
+// precedes reports whether o returned before next began. Equal times of different clients overlap.
+func (o *Op) precedes(next *Op) bool { return o.End < next.Start || o.meets(next) }
+
+// meets reports whether the client of o begins next at the instant at which o returns. The lines order
+// two operations without a duration.
+func (o *Op) meets(next *Op) bool {
+	return o.End == next.Start && o.Client == next.Client && (o.Start < next.End || o.Line < next.Line)
+}
 
 // constrains reports whether the operation has a result that an order must explain.
 func (o *Op) constrains() bool {

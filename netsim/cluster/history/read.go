@@ -84,6 +84,9 @@ func Read(text string) (*History, error) {
 	if err == nil {
 		err = h.checkKeys()
 	}
+	if err == nil {
+		err = h.checkInstants()
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +112,49 @@ func read(all []string, width widths) (*History, error) {
 		return nil, errors.New("there is no operation: write each like " + bothForms)
 	}
 	h.nameClients()
+	for _, n := range h.ignored {
+		if h.hasClient(all[n-1]) {
+			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
+		}
+	}
 	return h, nil
+}
+
+// hasClient reports whether a line begins with the name of a client, or a name like those of the clients.
+func (h *History) hasClient(line string) bool {
+	words := bare(line)
+	if len(words) == 0 {
+		return false
+	}
+	name := words[0].text
+	if len(words) > 1 && digits(words[1].text) {
+		name += words[1].text
+	}
+	stem := func(name string) string { return strings.ToLower(strings.TrimRight(name, "0123456789 ")) }
+	labelled := strings.HasPrefix(strings.TrimSpace(line), name+":")
+	return slices.ContainsFunc(append([]string{"c", "client"}, h.Clients...), func(c string) bool {
+		return stem(c) == stem(name) && (len(stem(name)) < len(name) || labelled || len(name) > 1 && name == c) || labelled && len(c) == 1 && len(name) == 1 && c != "c"
+	})
+}
+
+// checkInstants refuses two clients that both turn to another key at one instant. Their operations can
+// then form a cycle, which a search of each key alone does not find.
+func (h *History) checkInstants() error {
+	var turns []*Op
+	for i := range h.Ops {
+		o := &h.Ops[i]
+		if !slices.ContainsFunc(h.Ops, func(p Op) bool { return p.meets(o) && p.Key != o.Key }) {
+			continue
+		}
+		for _, p := range turns {
+			if p.Start == o.Start && p.Client != o.Client {
+				return fmt.Errorf("line %d: at time %v, both %s and %s get a reply and begin on another key: start one operation later, like %v",
+					o.Line, o.Start, p.Client, o.Client, o.Start+unit/10)
+			}
+		}
+		turns = append(turns, o)
+	}
+	return nil
 }
 
 func notAnOperation(line string) error {
@@ -183,33 +228,49 @@ func (h *History) readInitial(words []word) error {
 
 // columns has the headings of a table's columns, in their order.
 var columns = [...]string{
-	"client process thread", "start begin call invoke invocation from", "end finish return response to",
-	"operation op", "key", "old expected", "value new argument", "version", "result output reply",
+	"client process thread", "start begin call invoke invoked invocation sent from", "end finish return returned response received to",
+	"operation op type action request", "key", "old expected", "value new argument arguments", "version", "result output reply",
+}
+
+const columnOrder = "the columns must be in this order: client, start, end, operation, key, value, result"
+
+// readHeading reports whether a line without numbers is the heading of a table, and checks its words.
+func readHeading(line string, words []word) (is bool, err error) {
+	words = slices.DeleteFunc(slices.Clone(words), func(w word) bool { return w.is("time id at s ms") })
+	last, known := 0, 0
+	for n, w := range words {
+		name, _, _ := strings.Cut(w.text, "_")
+		i := slices.IndexFunc(columns[:], func(names string) bool { return oneOf(strings.TrimSuffix(strings.ToLower(name), "time"), names) })
+		if i >= 0 {
+			known++
+		}
+		if err == nil && (n > 0 && n < 3 && i != n || n >= 3 && i < last || n == 0 && i > 0) {
+			err = fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", excerpt(w.text), columnOrder)
+		}
+		last = i
+	}
+	separated := len(strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;|\t", r) }))
+	return known >= 3 && 2*known > len(words) || separated > 3 && len(words) <= separated+1 ||
+		len(words) < 8 && slices.ContainsFunc(words, func(w word) bool { return w.is("duration latency elapsed") }), err
 }
 
 // readOther skips the heading of a table, and text such as a title or the question. It refuses text that
 // could change the answer.
 func (h *History) readOther(number int, line string, words []word) error {
-	var order []int
-	for _, w := range words {
-		if i := slices.IndexFunc(columns[:], func(names string) bool { return oneOf(w.text, names) }); i >= 0 {
-			order = append(order, i)
-		}
-	}
 	numbers := strings.ContainsFunc(line, unicode.IsDigit)
-	if !numbers && len(order) >= 3 && 2*len(order) > len(words) {
-		if !slices.IsSorted(order) {
-			return errors.New("the columns must be in this order: client, start, end, operation, key, value, result")
-		}
-		return nil
+	if is, err := readHeading(line, words); is && !numbers {
+		return err
 	}
+	if isDrawn(line) {
+		return notAnOperation(line)
+	}
+	words = bare(line)
 	for i, w := range words {
 		_, verb := verbs[strings.ToLower(w.text)]
-		short := expand(w) != nil && strings.ContainsAny(w.text, "0123456789?") && len(w.text) > 2
 		switch starts := w.is("start starts begin begins") && i+1 < len(words) && words[i+1].is("at as with out"); {
 		case (starts || w.is(initialWords+" initialized initialised")) && (numbers || strings.Contains(line, "zero")):
 			return fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", excerpt(strings.TrimSpace(line)))
-		case i < 6 && len(words) < 12 && (short || verb && len(w.text) > 1 && (numbers || i < 2 && len(words) < 6)):
+		case i < 6 && len(words) < 12 && (isShort(w) || verb && len(w.text) > 1 && (numbers || i < 2 && len(words) < 6)):
 			return notAnOperation(line)
 		}
 	}

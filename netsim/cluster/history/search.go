@@ -48,6 +48,7 @@ type search struct {
 	all       bool // continue after the first order
 	left      *budget
 	required  set   // the operations with a reply
+	earlier   []set // of each operation: those that precede it
 	sources   []set // of each Get: the writes that can replace the value with the beginning of its result
 	completes map[node]bool
 	path      []int
@@ -69,7 +70,7 @@ type outcome struct {
 // reports whether the search ended within its budget.
 func (h *History) explore(key string, ops []Op, all bool, left *budget) (s *search, complete bool) {
 	s = &search{
-		ops: ops, versioned: h.versioned(key), all: all, left: left, sources: make([]set, len(ops)),
+		ops: ops, versioned: h.versioned(key), all: all, left: left, earlier: make([]set, len(ops)), sources: make([]set, len(ops)),
 		completes: map[node]bool{}, results: make([][]string, len(ops)), listed: map[outcome]bool{},
 	}
 	for i := range ops {
@@ -77,6 +78,9 @@ func (h *History) explore(key string, ops []Op, all bool, left *budget) (s *sear
 			s.required = s.required.with(i)
 		}
 		for k := range ops {
+			if ops[k].precedes(&ops[i]) {
+				s.earlier[i] = s.earlier[i].with(k)
+			}
 			if w := &ops[k]; w.Kind != Get && w.Kind != Append && strings.HasPrefix(ops[i].Result, w.Value) && !ops[i].precedes(w) {
 				s.sources[i] = s.sources[i].with(k)
 			}
@@ -140,19 +144,17 @@ func (s *search) list(to *[]string, o outcome) {
 
 // choices returns the operations that can follow a node. Those without a reply come last.
 func (s *search) choices(n node) []int {
-	due := Never // no operation that starts later can be next
 	for i := range s.ops {
 		if o := &s.ops[i]; !n.done.has(i) {
 			if o.Kind == Get && o.constrains() && !strings.HasPrefix(o.Result, n.value) && n.done.contains(s.sources[i]) {
 				return nil // Appends alone cannot lead to its result
 			}
-			due = min(due, o.End)
 		}
 	}
 	var replied, pending []int
 	for i := range s.ops {
 		o := &s.ops[i]
-		if n.done.has(i) || o.Start > due || o.Kind == Get && o.Pending() {
+		if n.done.has(i) || !n.done.contains(s.earlier[i]) || o.Kind == Get && o.Pending() {
 			continue
 		}
 		_, reply := o.apply(n.state)

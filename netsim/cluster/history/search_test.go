@@ -15,7 +15,7 @@ import (
 // plainOp is an operation of the plain enumeration, which shares no code with the search. The end -1 is
 // no reply.
 type plainOp struct {
-	start, end, version           int
+	client, start, end, version   int
 	verb, key, old, value, result string
 }
 
@@ -75,7 +75,9 @@ func (p *plainHistory) valid(order []int) (outcomes []string) {
 	for n, i := range order {
 		o := p.ops[i]
 		for _, later := range order[n+1:] {
-			if end := p.ops[later].end; end >= 0 && end < o.start {
+			l := p.ops[later]
+			instant := l.start == l.end && o.start == o.end // then the lines give the client's order
+			if l.end >= 0 && l.end < o.start || l.client == o.client && l.end == o.start && (!instant || later < i) {
 				return nil
 			}
 		}
@@ -111,7 +113,7 @@ func (p *plainHistory) enumerate() []string {
 
 func (p *plainHistory) String() string {
 	var b strings.Builder
-	for i, o := range p.ops {
+	for _, o := range p.ops {
 		end, verb, version := "-", o.verb, ""
 		if o.end >= 0 {
 			end = fmt.Sprint(o.end)
@@ -125,7 +127,7 @@ func (p *plainHistory) String() string {
 		if o.result != "" {
 			o.result = "-> " + o.result
 		}
-		fmt.Fprintln(&b, fmt.Sprint("c", i), o.start, end, verb, o.key, o.old, o.value, version, o.result)
+		fmt.Fprintln(&b, fmt.Sprint("c", o.client), o.start, end, verb, o.key, o.old, o.value, version, o.result)
 	}
 	for key, k := range p.initial {
 		fmt.Fprintln(&b, "initial", key, p.show(k))
@@ -142,7 +144,7 @@ func randomHistory(r *rand.Rand) *plainHistory {
 	}
 	keys, two, unique := maps.Clone(p.initial), !p.versions && r.IntN(4) == 0, r.IntN(2) == 0
 	for i := range 2 + r.IntN(5) {
-		o := plainOp{start: i + r.IntN(6), verb: verbs[r.IntN(len(verbs))], key: "x", version: r.IntN(3)}
+		o := plainOp{client: r.IntN(3), start: i + r.IntN(6), verb: verbs[r.IntN(len(verbs))], key: "x", version: r.IntN(3)}
 		if o.end = o.start + r.IntN(4); i == 0 && p.versions {
 			o.verb = "vput"
 		} else if i > 0 && two && r.IntN(2) == 0 {
@@ -168,6 +170,9 @@ func randomHistory(r *rand.Rand) *plainHistory {
 			o.result = []string{"ErrMaybe", "ErrMaybe", "OK"}[r.IntN(3)]
 		}
 		p.ops = append(p.ops, o)
+	}
+	if _, err := Read(p.String()); err != nil && strings.Contains(err.Error(), "begin on another key") {
+		return randomHistory(r)
 	}
 	return p
 }

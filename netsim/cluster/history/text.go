@@ -109,7 +109,7 @@ func (a *Answer) addNotes(limit budget) {
 			"For a Put that may be lost or late, write the end -.")
 	}
 	if i, k := a.overlapOfOneClient(); i != k {
-		add("%s and %s overlap, although they have one client. Equal times overlap too.", a.name(i), a.name(k))
+		add("%s and %s overlap, although they have one client.", a.name(i), a.name(k))
 	}
 	var numbers []string
 	for _, n := range a.ignored {

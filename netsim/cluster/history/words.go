@@ -209,7 +209,7 @@ func (o *Op) parseResult(words []word) error {
 	case plain && w.is("ok done ack"):
 	case w.is("?") && !plain:
 		o.Asked = true
-	case o.Kind == Get && !w.is(errorWords):
+	case o.Kind == Get && !w.is(errorWords) && (w.quoted || w.value() == "" || strings.ContainsFunc(w.text, alphanumeric)):
 		o.Result = w.value()
 		if o.Version, rest = parseVersion(rest); len(rest) == 1 && rest[0].is("ok") {
 			rest = nil

@@ -36,7 +36,8 @@ func newHistory(p Program, s Streams) *cobra.Command {
 		Short: "Decide whether a written history is linearizable, and why",
 		Long: `history reads operations of clients from a file, a link, or "-" for standard
 input. It prints an order that explains them, or the results that contradict
-each other. A line is CLIENT START END OPERATION, and equal times overlap:
+each other. A line is CLIENT START END OPERATION, and equal times of different
+clients overlap:
 
   initial x 0                     otherwise a key starts empty
   c1  0  4  put x 1
