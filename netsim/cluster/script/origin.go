@@ -107,6 +107,13 @@ func (g Given) digitsHint() string {
 	return ""
 }
 
+// Remarks returns sentences on the reading of the given logs: the servers of labels such as "Leader",
+// and ignored text. [Scenario.Warnings] includes them.
+func (s *Scenario) Remarks() []string {
+	_, remarks := s.Source.rowRemarks()
+	return remarks
+}
+
 // Warnings returns sentences on given logs that [Scenario.Check] accepts, but that Raft cannot
 // produce, or that the file states otherwise than the run has them.
 func (s *Scenario) Warnings() []string {
@@ -122,6 +129,8 @@ func (s *Scenario) Warnings() []string {
 		text := "Raft cannot produce these logs. " + o.Reason + g.digitsHint()
 		if free := g.origin(n, true); free.Possible && free.Terms[0] <= MaxGivenTerm {
 			text = "Raft cannot produce these logs with these current terms. " + termAdvice(free.Terms[0]) + g.digitsHint()
+		} else if !free.Impossible {
+			text = "Raft cannot produce these logs with these current terms. " + o.Reason + g.digitsHint()
 		}
 		warnings = append(warnings, text)
 	}

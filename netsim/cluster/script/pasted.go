@@ -14,7 +14,7 @@ import (
 type PastedLogs struct {
 	Given   Given    // one log for each server, or the only row
 	Only    raft.ID  // the server in the label of the only row, or raft.None
-	Remarks []string // sentences on ignored text, and on the reading of digits
+	Remarks []string // sentences on the labels, on ignored text, and on the reading of digits and terms
 }
 
 // ReadLogs reads the header lines of a scenario, or a row of terms for each server. Unlike [Parse],
@@ -22,7 +22,7 @@ type PastedLogs struct {
 func ReadLogs(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText || !hasHeaders(text) {
 		p, err := logrows.Read(text)
-		return PastedLogs{Given{Logs: p.Logs}, p.Only, p.Remarks}, err
+		return PastedLogs{Given{Logs: p.Logs, Terms: p.Terms}, p.Only, p.Remarks}, err
 	}
 	sc, err := Parse(strings.NewReader(text), "")
 	if first, ok := errors.AsType[*Error](err); ok {
@@ -33,11 +33,11 @@ func ReadLogs(text string) (PastedLogs, error) {
 	p, n := PastedLogs{Given: sc.Config.Given}, 0
 	for line := range strings.Lines(text) {
 		n++
-		_, _, remarks, err := logrows.Line(line)
+		row, err := logrows.Line(line)
 		if errors.Is(err, logrows.ErrHole) {
 			return PastedLogs{}, &logrows.Error{Line: n, Err: err}
 		}
-		p.Remarks = append(p.Remarks, remarks...)
+		p.Remarks = append(p.Remarks, row.Remarks...)
 	}
 	for sc.Set["servers"] && len(p.Given.Logs) < sc.Config.Servers {
 		p.Given.Logs = append(p.Given.Logs, nil)

@@ -22,16 +22,54 @@ func isHeader(line string) bool {
 // logLine returns the header line for a row such as "S1: [1,1,2]". For a valid header line and for
 // a line that is no row, it returns "".
 func logLine(line string) (string, *Error) {
-	id, log, _, err := logrows.Line(line)
+	row, err := logrows.Line(line)
 	switch {
-	case id == raft.None || isHeader(line):
+	case row.ID == raft.None && err == nil || isHeader(line):
 		return "", nil
 	case err == nil:
-		return fmt.Sprintf("log %v %s", id, strings.Trim(fmt.Sprint(log), "[]")), nil
+		return fmt.Sprintf("log %v %s", row.ID, strings.Trim(fmt.Sprint(row.Log), "[]")), nil
+	case errors.Is(err, logrows.ErrLabel):
 	case !strings.ContainsAny(line, "[(|") && !errors.Is(err, logrows.ErrHole) && !strings.Contains(line, ":") || strings.HasPrefix(line, "log ") && !strings.ContainsAny(line, "[("):
 		return "", nil // the parser has the better error
 	}
 	return "", &Error{Column: 1, Want: err.Error()}
+}
+
+// readRow reads the header line for a row, and the row's current term.
+func (f *file) readRow(line, header string) *Error {
+	if words := strings.Fields(line); !strings.EqualFold(words[0], "log") {
+		f.rows += strings.Repeat("\n", f.line-1-strings.Count(f.rows, "\n")) + line + "\n"
+	}
+	err := f.read(header)
+	if row, _ := logrows.Line(line); err == nil && row.HasTerm {
+		err = f.read(fmt.Sprintf("term %v %d", row.ID, row.Term))
+	}
+	if err != nil {
+		err.Column = 1
+	}
+	return err
+}
+
+// endRows refuses rows such as "S1: 1 1" that have another meaning without the other lines of the file.
+func (f *file) endRows() {
+	if f.rows == "" || len(f.errs.List) > 0 {
+		return
+	}
+	err := &Error{File: f.Source.Name, Line: strings.Count(f.rows, "\n"), Column: 1}
+	p, wrong := logrows.Read(f.rows)
+	if e, ok := errors.AsType[*logrows.Error](wrong); ok && errors.Is(e, logrows.ErrHole) {
+		err.Line, err.Want = e.Line, e.Err.Error()
+	} else if p.Digits {
+		err.Want = "digits without blanks can be one term or several: write `S1: 1 2`, or `S1: [12]`"
+	}
+	for _, id := range FirstServers(len(f.Config.Given.Logs)) {
+		if !f.Set["servers"] && f.headerAt["log "+id.String()] == 0 && err.Want == "" {
+			err.Want = fmt.Sprintf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", id)
+		}
+	}
+	if f.Set["servers"] = true; err.Want != "" {
+		f.errs.add(err)
+	}
 }
 
 // maxPictureLines leaves room for the rules of a table, and for a question.
@@ -63,13 +101,7 @@ func (s Source) picture() (p logrows.Picture, ok bool, err error) {
 		return p, false, nil
 	}
 	p, err = logrows.Read(s.Text)
-	rows := 0
-	for line := range strings.Lines(s.Text) {
-		if id, _, _, _ := logrows.Line(line); id != raft.None && strings.ContainsAny(line, ":|") {
-			rows++
-		}
-	}
-	return p, err == nil && len(p.Logs) > 1 && !p.Named || err != nil && rows > 1, err
+	return p, err == nil && len(p.Logs) > 1 && !p.Named || (err != nil || p.Named) && logrows.Resembles(s.Text), err
 }
 
 // readPicture reads a file that has only rows of terms, as a cluster of these servers. It returns
@@ -85,8 +117,8 @@ func (s Source) readPicture() (*Scenario, error) {
 		return nil, &Errors{List: []*Error{{File: s.Name, Line: 1, Column: 1, Want: err.Error()}}}
 	}
 	s.Text = strings.ToValidUTF8(s.Text, "\ufffd")
-	sc := &Scenario{Config: DefaultConfig(), Set: map[string]bool{"servers": true, "log": true}, Source: s}
-	sc.Config.Servers, sc.Config.Given.Logs = len(p.Logs), p.Logs
+	sc := &Scenario{Config: DefaultConfig(), Set: map[string]bool{"servers": true, "log": true, "term": p.Terms != nil}, Source: s}
+	sc.Config.Servers, sc.Config.Given = len(p.Logs), Given{Logs: p.Logs, Terms: p.Terms}
 	return sc, nil
 }
 
@@ -100,11 +132,11 @@ func (s Source) rowRemarks() (hole string, remarks []string) {
 			break
 		}
 		line = strings.TrimRight(line, "\n")
-		id, _, ignored, err := logrows.Line(line)
+		row, err := logrows.Line(line)
 		if errors.Is(err, logrows.ErrHole) && hole == "" {
-			hole = fmt.Sprintf("In the log of S%d, %v.", id, err)
+			hole = fmt.Sprintf("In the log of S%d, %v.", row.ID, err)
 		} else if err == nil && len(remarks) == 0 {
-			remarks = ignored
+			remarks = row.Remarks
 		}
 	}
 	return hole, remarks

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -75,6 +76,7 @@ func (s Source) read(keep bool, early *earlyCheck) (*Scenario, error) {
 	}
 	f.readLines(s.Text)
 	f.endFutures()
+	f.endRows()
 	if err := f.errs.or(); err != nil {
 		return nil, err
 	}
@@ -143,6 +145,7 @@ type file struct {
 	early     *earlyCheck    // nil if only the syntax is checked
 	form      standardizer   // of the current line, reused like reading
 	headerAt  map[string]int // line number of each header line, by name and subject
+	rows      string         // the lines like "S1: 1 1", at their line numbers; they also give the number of servers
 	stepsAt   int            // line number of the first step, 0 before it
 	lastAt    Step           // the last step with a valid time
 	wentBack  Step           // the last step whose time was too early
@@ -177,9 +180,13 @@ func (f *file) read(line string) *Error {
 	err := f.parseLine(line, true)
 	if err != nil && f.stepsAt == 0 && len(f.errs.List) < maxErrors {
 		if row, wrong := logLine(line); wrong != nil {
+			f.hopeless = wrong.Want == logrows.ErrLabel.Error()
 			return wrong
 		} else if row != "" {
-			err = f.parseLine(row, false)
+			if unknown := notText(strings.Split(line, "#")[0]); unknown != nil {
+				return unknown
+			}
+			return f.readRow(line, row)
 		}
 	}
 	r.full = len(f.errs.List) == maxErrors
@@ -270,7 +277,9 @@ func (f *file) take(r *reading) *Error {
 		}
 		f.headerAt[key] = f.line
 		f.Set[r.name] = true
-		f.Config = r.config
+		if f.Config = r.config; f.rows != "" && !f.Set["servers"] {
+			f.Config.Servers = len(f.Config.Given.Logs)
+		}
 	}
 	if !r.timed {
 		return nil

@@ -126,11 +126,20 @@ func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 	}
 }
 
+func TestAPastedRowSetsItsCurrentTerm(t *testing.T) {
+	r := open(t, editorWindow)
+	if r.Apply(Paste{"S2 (term 4): 1"}); r.editor.String() != "log s1\nlog s2 1\nterm s2 4\n" {
+		t.Error(r.editor.String())
+	}
+}
+
 func TestEditorAnswersWhetherLogsArePossible(t *testing.T) {
 	r := open(t, editorWindow)
 	for _, c := range [][2]string{
 		{"1 2\n1 4\n1 3 5", "Impossible. The leader of term 4"},
 		{"Question 3:\nS2: 1\nS1: 1 2", `Raft can produce these logs. Ignored: "Question 3:"`},
+		{"Leader: 1 1\nFollower: 1", "Leader is S1, Follower is S2."},
+		{"S1 (term 2): 1 1\nS2 (term 2): 1 1\nS3 (term 2): 1 2", "Impossible. "},
 		{"log s1 1,1,,2", "index 3 is empty"},
 		{"1 1\n1 1\n1 2", "possible if the current terms are 3"},
 	} {

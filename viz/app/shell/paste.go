@@ -40,6 +40,9 @@ func (i Paste) apply(m *model) {
 			e.Logs = append(e.Logs, nil)
 		}
 		e.Logs[row] = g.Logs[0]
+		if term, stated := g.Terms[1]; stated {
+			e.Terms[raft.ID(row+1)] = term
+		}
 		moveCursor{row, len(g.Logs[0])}.apply(m)
 	} else {
 		m.openEditor(g, len(g.Logs))

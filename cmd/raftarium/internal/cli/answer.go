@@ -113,11 +113,7 @@ func answerPossible(ctx context.Context, p Program, o runOptions, changed func(s
 	if err != nil {
 		return misuse{flagged(err)}
 	}
-	var warnings []string
-	if a.Decision != cluster.No {
-		warnings = sc.Warnings()
-	}
-	out, err := o.reply(&a, warnings, sc.AddedServers(), 0)
+	out, err := o.reply(&a, sc.Remarks(), sc.AddedServers(), 0)
 	if err != nil {
 		return err
 	}

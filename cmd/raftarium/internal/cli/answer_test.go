@@ -59,6 +59,13 @@ func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
 	}
 }
 
+func TestPossibleLogsGetNoWarningOnTheDefaultTerms(t *testing.T) {
+	_, stdout, stderr := command(t.Context(), program(), "1 1\n1 1\n1 2\n", false, "run", "-", "--about", "possible")
+	if !strings.Contains(stdout, "Yes.") || strings.Contains(stdout+stderr, "warning") {
+		t.Error(stderr, stdout)
+	}
+}
+
 func TestQuestionsOnGivenLogs(t *testing.T) {
 	const (
 		impossible = "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"
@@ -72,6 +79,9 @@ func TestQuestionsOnGivenLogs(t *testing.T) {
 	}{
 		{"1 1\n1 1\n1 2\n", "--about possible", 0, "Yes. The logs are possible if all current terms are 3."},
 		{"1 1\n1 1\n1 2\n", "--at 0s", 2, "`term s1 3`"},
+		{"S1 (term 2): 1 1\nS2 (term 2): 1 1\nS3 (term 2): 1 2\n", "--about possible", 0, "No. "},
+		{"Leader: 1 2\nFollower 1: 1 4\n(a) 1 3 5\n", "--about possible", 0, "Leader is S1, Follower 1 is S2, (a) is S3."},
+		{"Leader: 1 1\nFollower: 1\n", "--at 0s --about electable:s1 --json", 0, `"Leader is S1, Follower is S2."`},
 		{figure8c, "--about possible", 0, "show me: "},
 		{figure8c, "--about possible --at 1s", 2, "leave out --at"},
 		{"servers 3\n", "--about possible", 2, "needs a file with given logs"},

@@ -3,6 +3,7 @@
 package logrows
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -21,10 +22,13 @@ const (
 // Picture is the result of [Read].
 type Picture struct {
 	Logs [][]raft.Term // by server ID-1
+	// Terms has the stated current terms. Its keys count the rows of Logs.
+	Terms map[raft.ID]raft.Term
 	// Only is the server in the label of a single row. Logs then has only this row.
 	Only    raft.ID
 	Named   bool     // the labels are arbitrary names
-	Remarks []string // sentences on ignored text, and on the reading of digits
+	Digits  bool     // each digit was read as one entry
+	Remarks []string // sentences on the labels, on ignored text, and on the reading of digits and terms
 }
 
 // Error is a mistake in one line.
@@ -46,21 +50,50 @@ func (r *row) fail(format string, args ...any) error {
 // ErrNoRows is the error for a text without logs.
 var ErrNoRows = fmt.Errorf("logs are 1 to %d rows of terms, like `S1: 1 1 2`", raft.MaxServers)
 
+// Row is the result of [Line].
+type Row struct {
+	ID      raft.ID
+	Log     []raft.Term
+	Term    raft.Term // the current term, if HasTerm is set
+	HasTerm bool
+	Remarks []string
+}
+
+// ErrLabel is the error of [Line] for a row of a picture that has no number of a server.
+var ErrLabel = errors.New("beside the lines of a scenario, logs have no heading, and each row names one server, like `S1: 1 1 2`")
+
 // Line reads one row with the number of its server, such as "S2: [1, 1]" or "log s2 1 1". For any
 // other line, the server is raft.None.
-func Line(line string) (id raft.ID, log []raft.Term, remarks []string, err error) {
+func Line(line string) (Row, error) {
 	if word, rest, ok := strings.Cut(strings.TrimSpace(line), " "); ok && strings.EqualFold(word, "log") {
 		line = rest
 	}
 	r := newRow(line)
-	if r.kind != numbered || r.number < 1 || r.number > raft.MaxServers || !hasLetter(strings.SplitN(r.typed, " ", 2)[0]) {
-		return raft.None, nil, nil, nil
+	if r.kind != numbered || r.number < 1 || r.number > raft.MaxServers || !hasLetter(strings.Fields(strings.TrimLeft(r.typed, "| ") + " 0")[0]) {
+		if (r.kind == role || r.kind == lettered || r.kind == other && (highestServer(r.name) > 0 || hasAny(r.name, "index", "|") || strings.HasPrefix(r.typed, "|"))) &&
+			(r.numeric(2) || r.marked && r.numeric(1)) {
+			return Row{}, ErrLabel
+		}
+		return Row{}, nil
 	}
 	words, err := r.entries(r.hasPairs())
+	var log []raft.Term
 	if err == nil {
 		log, err = terms(words)
 	}
-	return raft.ID(r.number), log, ignored(r.remarks), err
+	return Row{raft.ID(r.number), log, r.term, r.hasTerm, ignored(r.remarks)}, err
+}
+
+// Resembles reports whether a text is meant as a picture of logs. It may still have mistakes.
+func Resembles(text string) bool {
+	rows, err := split(text)
+	numeric, sure := 0, false
+	for _, r := range rows {
+		if server := r.kind != other && r.kind != unlabelled && r.marked; server || r.numeric(1) {
+			numeric, sure = numeric+1, sure || server || r.numeric(2) || r.kind == numbered
+		}
+	}
+	return err != nil || numeric > 1 && sure
 }
 
 func ignored(texts []string) []string {
@@ -80,9 +113,10 @@ func Read(text string) (p Picture, err error) {
 		return p, ErrNoRows
 	}
 	rows, err := split(text)
-	var skipped []string
+	var around []row
+	var heading *row
 	if err == nil {
-		rows, skipped, err = withoutText(rows)
+		rows, around, heading, err = withoutText(rows)
 	}
 	if err != nil {
 		return p, err
@@ -95,13 +129,20 @@ func Read(text string) (p Picture, err error) {
 	} else if err := order(rows); err != nil {
 		return p, err
 	}
+	if err := cmp.Or(checkSkipped(around, rows), checkColumns(rows, heading)); err != nil {
+		return p, err
+	}
+	var skipped []string
+	for _, r := range around {
+		skipped = append(skipped, r.typed)
+	}
 	pairs := slices.ContainsFunc(rows, func(r row) bool { return r.hasPairs() })
 	// Without any separator, each digit is an entry.
 	compact := !slices.ContainsFunc(rows, func(r row) bool { return len(r.words()) > 1 || strings.ContainsAny(r.cells, "[(|") })
 	for _, r := range rows {
 		words, err := r.entries(pairs)
 		if compact && len(words) == 1 && len(words[0]) > 1 && !hasLetter(words[0]) {
-			words, p.Remarks = strings.Split(words[0], ""), []string{"Each digit is one entry."}
+			words, p.Digits = strings.Split(words[0], ""), true
 		}
 		var log []raft.Term
 		if err == nil {
@@ -111,6 +152,18 @@ func Read(text string) (p Picture, err error) {
 			return p, &Error{r.line, err}
 		}
 		p.Logs, p.Named, skipped = append(p.Logs, log), r.kind == other, append(skipped, r.remarks...)
+		if r.hasTerm {
+			if p.Terms == nil {
+				p.Terms = map[raft.ID]raft.Term{}
+			}
+			p.Terms[raft.ID(len(p.Logs))] = r.term
+		}
+	}
+	if p.Remarks = renamed(rows); p.Digits {
+		p.Remarks = append(p.Remarks, "Each digit is one entry.")
+	}
+	if p.Terms != nil && len(p.Terms) < len(rows) {
+		p.Remarks = append(p.Remarks, "A server without a stated term has the highest term of the logs.")
 	}
 	p.Remarks = append(p.Remarks, ignored(skipped)...)
 	return p, nil
@@ -175,40 +228,49 @@ func isHeading(rows []row) bool {
 }
 
 // withoutText removes the heading, and the titles and questions around the logs.
-func withoutText(rows []row) (logs []row, skipped []string, err error) {
+func withoutText(rows []row) (logs, skipped []row, heading *row, err error) {
 	prose := func(r row) bool {
 		return len(slices.DeleteFunc(r.words(), func(w string) bool { return !hasLetter(w) })) > 2 && hasLetter(r.words()[0]) && (r.kind != numbered || !r.marked)
 	}
 	names := !slices.ContainsFunc(rows, func(r row) bool { return r.kind != other && !prose(r) })
 	isText := func(r row) bool {
 		words := r.words()
+		switch {
+		case r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":"): // "S1 S2 S3"
+			return true
+		case r.marked && r.numeric(1) && !hasAny(r.name, "commit", "question", "points"): // "Others: 1"
+			return false
+		}
 		return prose(r) || r.kind == other && !names && (len(words) < 2 || slices.ContainsFunc(words, hasLetter))
 	}
 	var above []row
 	for ; len(rows) > 0 && isText(rows[0]); rows = rows[1:] {
-		above, skipped = append(above, rows[0]), append(skipped, rows[0].typed)
+		above, skipped = append(above, rows[0]), append(skipped, rows[0])
 	}
 	for ; len(rows) > 0 && isText(rows[len(rows)-1]); rows = rows[:len(rows)-1] {
-		skipped = append(skipped, rows[len(rows)-1].typed)
+		skipped = append(skipped, rows[len(rows)-1])
 	}
 	if isHeading(rows) {
-		above, rows = append(above, rows[0]), rows[1:]
+		heading, above, rows = &rows[0], append(above, rows[0]), rows[1:]
 	}
-	if len(above) == 0 || len(rows) < 2 || rows[0].kind != unlabelled {
-		return rows, skipped, nil
+	if len(above) == 0 || len(rows) == 0 {
+		return rows, skipped, nil, nil
 	}
 	head := &above[len(above)-1]
+	if err = checkHeading(head, &rows[0], heading != nil); rows[0].kind != unlabelled {
+		return rows, skipped, heading, err
+	}
 	if words := head.words(); len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !hasLetter(w) || newRow(w).kind > lettered }) {
-		return nil, nil, head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
+		return nil, nil, nil, head.fail("the servers are in columns: write a row for each server, like `S1: 1 1 2`")
 	}
 	var firsts []string
 	for _, r := range rows {
 		firsts = append(firsts, append(r.words(), "")[0])
 	}
-	if countsUp(firsts) {
-		return nil, nil, rows[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
+	if len(rows) > 1 && countsUp(firsts) {
+		return nil, nil, nil, rows[0].fail("the first column can be terms or the numbers of the servers: write labels like `S1:`")
 	}
-	return rows, skipped, nil
+	return rows, skipped, heading, err
 }
 
 // order sorts the rows by their labels. Rows without a server's number or letter keep their order.
@@ -217,8 +279,10 @@ func order(rows []row) error {
 	uniform := !slices.ContainsFunc(rows, func(r row) bool { return r.kind != first })
 	for i, r := range rows {
 		switch {
+		case r.kind == other && highestServer(r.name) > 0:
+			return &Error{r.line, errOneServer}
 		case r.kind == other && (!uniform || !r.marked || strings.TrimSpace(r.cells) == ""):
-			return r.fail("%.30q is no row of a server, like `S1: 1 1 2` or `S2: -`", r.typed)
+			return r.fail("%.30q is no row of a server, like `S1: 1 1 2` or `S2: -`. Begin a remark with #", r.typed)
 		case (r.kind == unlabelled) != (first == unlabelled):
 			return r.fail("only some rows have a label: give one to each, like `S1: 1 1 2`")
 		case r.kind == role && !r.marked && slices.ContainsFunc(rows[:i], func(o row) bool { return o.kind == role && !o.marked && o.typed[0] == r.typed[0] }):

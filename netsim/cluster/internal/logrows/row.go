@@ -25,13 +25,19 @@ const (
 // row is a line, split into its label and its cells.
 type row struct {
 	line    int
-	typed   string
+	whole   string // without its comment
+	typed   string // also without its outer blanks
+	text    string // whole in ASCII and lower case, with blanks for its remarks
+	name    string // the label
 	kind    kind
 	number  int  // of a numbered or lettered label
 	marked  bool // punctuation ends the label
 	cells   string
 	remarks []string
-	ruled   bool // it is the head of a Markdown table
+	ruled   bool      // it is the head of a Markdown table
+	term    raft.Term // the current term, if hasTerm is set
+	hasTerm bool
+	err     error // in a remark
 }
 
 var (
@@ -70,13 +76,18 @@ func number(text string) (int, bool) {
 // newRow splits a line.
 func newRow(line string) row {
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
-	r := row{typed: strings.TrimSpace(line)}
-	text := strings.TrimPrefix(strings.Trim(r.cutRemarks(strings.Map(narrow, line)), " "), "|")
+	r := row{whole: line, typed: strings.TrimSpace(line)}
+	var remarks []string
+	r.text, remarks = cutRemarks(strings.Map(narrow, line))
+	text := strings.TrimPrefix(strings.Trim(r.text, " "), "|")
 	label, rest := "", text
 	text = strings.TrimLeft(text, " \t")
 	end := strings.IndexAny(text, "|\t[")
 	first, after, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
+	beforeTerm, afterTerm, hasTerm := r.cutTerm(text)
 	switch colon := strings.IndexAny(text, ":="); {
+	case hasTerm:
+		label, rest, r.marked = beforeTerm, afterTerm, true
 	case colon > 0:
 		label, rest, r.marked = text[:colon], text[colon+1:], true
 	case (strings.HasSuffix(first, ")") || strings.HasSuffix(first, ".")) && !strings.ContainsAny(first, ",;") && !strings.Contains(after, "("):
@@ -95,45 +106,32 @@ func newRow(line string) row {
 		if rest = strings.TrimLeft(rest, " "); rest != "" && strings.Contains(",;|\t", rest[:1]) {
 			r.cells = rest[1:]
 		}
-		r.classify(label)
+		r.name = strings.Join(strings.Fields(label), " ")
+		r.kind, r.number = kindOf(r.name)
+	}
+	for _, remark := range remarks {
+		r.readRemark(remark)
 	}
 	return r
 }
 
-// cutRemarks removes words in parentheses, such as "(leader)". A single letter is a label.
-func (r *row) cutRemarks(text string) string {
+// cutRemarks replaces words in parentheses, such as "(leader)", with blanks. A first word is a label.
+func cutRemarks(text string) (without string, remarks []string) {
 	var kept strings.Builder
 	for {
 		before, rest, _ := strings.Cut(text, "(")
 		inside, after, closed := strings.Cut(rest, ")")
 		if !closed {
-			return kept.String() + text
+			return kept.String() + text, remarks
 		}
 		kept.WriteString(before)
 		isLabel := strings.Trim(kept.String(), " \t|") == "" && !strings.Contains(inside, " ")
 		if text = after; strings.IndexFunc(inside, unicode.IsLetter) == 0 && !isLabel {
-			r.remarks = append(r.remarks, "("+inside+")")
+			remarks = append(remarks, inside)
+			kept.WriteString(strings.Repeat(" ", len([]rune(inside))+2))
 		} else {
 			kept.WriteString("(" + inside + ")")
 		}
-	}
-}
-
-func (r *row) classify(label string) {
-	label = strings.TrimPrefix(strings.Trim(label, " \t().|"), "log ")
-	word := strings.TrimRight(label, "0123456789")
-	n, counted := number(label[len(word):])
-	word = strings.TrimRight(word, " _-")
-	last := len(label) - 1
-	switch {
-	case counted && slices.Contains(serverWords, word):
-		r.kind, r.number = numbered, n
-	case last >= 0 && label[last] >= 'a' && label[last] <= 'z' && (last == 0 || label[last-1] == ' ' && slices.Contains(serverWords, label[:last-1])):
-		r.kind, r.number = lettered, int(label[last]-'a')+1
-	case slices.ContainsFunc(roleWords, func(w string) bool { return strings.HasPrefix(label, w) }):
-		r.kind = role
-	default:
-		r.kind = other
 	}
 }
 
@@ -151,6 +149,11 @@ func countsUp(words []string) bool {
 	return len(words) > 0
 }
 
+// numeric reports whether the cells are at least so many numbers, and no words.
+func (r *row) numeric(least int) bool {
+	return len(tokens(r.cells)) >= least && !hasLetter(r.cells)
+}
+
 // hasPairs reports whether the cells are several groups in parentheses.
 func (r *row) hasPairs() bool { return strings.Count(r.cells, "(") > 1 }
 
@@ -159,6 +162,9 @@ var ErrHole = errors.New("a log has no holes (Log Matching, §5.3)")
 
 // entries returns the word of each entry. With pairs, parentheses hold an index and a term.
 func (r *row) entries(pairs bool) ([]string, error) {
+	if r.err != nil {
+		return nil, r.err
+	}
 	words := r.words()
 	if groups := strings.Count(r.cells, "("); pairs && groups > 0 {
 		var columns [2][]string
@@ -186,10 +192,13 @@ func (r *row) entries(pairs bool) ([]string, error) {
 		return c
 	}, r.cells)
 	words = nil
+	filled := 0
 	for cell := range strings.SplitSeq(cells, ",") {
 		in := strings.FieldsFunc(cell, separates)
 		if len(in) == 0 {
 			in = []string{"-"}
+		} else if hasDigit(cell) {
+			filled++
 		}
 		words = append(words, in...)
 	}
@@ -199,6 +208,9 @@ func (r *row) entries(pairs bool) ([]string, error) {
 	}
 	if i := slices.IndexFunc(words, empty); i >= 0 {
 		return nil, fmt.Errorf("index %d is empty, but %w", i+1, ErrHole)
+	}
+	if filled > 1 && len(words) > filled && borders != "\t" && !slices.ContainsFunc(words, hasLetter) {
+		return nil, errors.New("a cell with several terms seems to be the log, and the others seem to be no entries: write only the terms, like `S1: 1 1 2`")
 	}
 	return words, nil
 }

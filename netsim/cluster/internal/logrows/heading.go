@@ -1,0 +1,101 @@
+package logrows
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// checkHeading refuses a heading with a column that has no entries, such as currentTerm. head is the
+// line above the first row, and may also be a title.
+func checkHeading(head, first *row, indexed bool) error {
+	words := tokens(head.text)
+	border := strings.IndexAny(head.text, "|\t,;")
+	table := border >= 0 && strings.Contains(first.text, head.text[border:border+1]) && !hasAny(head.text, ".", "?", ":")
+	if !table && !indexed && (len(words) > 6 || !slices.ContainsFunc(words, func(w string) bool { return oneOf(w, "server node log") })) {
+		return nil
+	}
+	corner := len(words) // the words above the labels
+	if table {
+		text := strings.TrimPrefix(strings.TrimLeft(head.text, " "), "|")
+		corner = len(tokens(text[:strings.IndexAny(text+"|", "|\t,;")]))
+	}
+	var indexes []string
+	for i, word := range words {
+		name := strings.TrimRight(word, "0123456789")
+		if name != word && i >= corner {
+			indexes = append(indexes, word[len(name):])
+		}
+		if name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match") && (table || indexed || !hasDigit(head.text) || i < len(words)-2) ||
+			i >= corner && name != "" && !oneOf(name, "log logs entry entries terms index idx i of") {
+			return head.fail("the column %.20q has no entries: remove it. Write a current term %s", word, termExample)
+		}
+	}
+	if indexes != nil && !countsUp(indexes) {
+		return head.fail("the indexes count from 1: write whole logs, like `S1: 1 1 2`")
+	}
+	return nil
+}
+
+// span is the columns of a word, from its first to the one after it.
+type span struct{ from, to int }
+
+// spans returns the places of the words in a row that has only blanks between them, or nil.
+func (r *row) spans() (spans []span) {
+	if strings.ContainsAny(r.cells, ",;|([") || strings.Contains(r.text, "\t") {
+		return nil
+	}
+	text := []rune(r.text)
+	end := len(text)
+	for _, word := range slices.Backward(r.words()) {
+		for end > 0 && separates(text[end-1]) {
+			end--
+		}
+		from := max(end-len([]rune(word)), 0)
+		spans, end = append(spans, span{from, end}), from
+	}
+	slices.Reverse(spans)
+	return spans
+}
+
+// checkColumns refuses a row with more entries than indexes, and blanks in the place of an entry. Without
+// a heading with indexes, the longest row shows the columns.
+func checkColumns(rows []row, heading *row) error {
+	var ruler []span
+	for _, r := range rows {
+		if spans := r.spans(); len(spans) > len(ruler) {
+			ruler = spans
+		}
+	}
+	indexes := MaxText
+	if heading != nil {
+		if indexes = len(heading.words()); heading.kind == numbered { // "Server 1 2 3"
+			indexes++
+		} else if spans := heading.spans(); spans != nil {
+			ruler = spans
+		}
+	}
+	for _, r := range rows {
+		if words, _ := r.entries(r.hasPairs()); len(words) > indexes {
+			return r.fail("the row has %d entries, but the heading ends at index %d: write only a label and terms, like `S1: 1 1 2`", len(words), indexes)
+		}
+		spans := r.spans()
+		if len(spans) == 0 || len(ruler) == 0 {
+			continue
+		}
+		end := len([]rune(strings.TrimRight(string([]rune(strings.Map(narrow, r.whole))[:spans[0].from]), " "))) // of the label
+		if end == 0 {
+			end = -1
+		}
+		for i, s := range spans {
+			if i == 0 && end >= ruler[0].from {
+				break // the label covers the first column, so the row is not aligned
+			}
+			if i+1 < len(ruler) && s.from-end >= 3 && s.to > ruler[i+1].from && hasDigit(r.words()[i]) {
+				return &Error{r.line, fmt.Errorf("index %d is empty, but %w: align the terms, like `S1: 1 1 2`", i+1, ErrHole)}
+			}
+			end = s.to
+		}
+	}
+	return nil
+}

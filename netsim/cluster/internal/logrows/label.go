@@ -1,0 +1,151 @@
+package logrows
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"raftarium/raft"
+)
+
+const termExample = "like `S1 (term 2): 1 1 2`"
+
+func oneOf(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
+
+func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
+
+func hasAny(text string, parts ...string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
+}
+
+// tokens returns the words and numbers of a text, in lower case.
+func tokens(text string) []string {
+	return strings.FieldsFunc(strings.Map(narrow, text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+}
+
+// highestServer returns the highest number in the names of servers in a text, or 0.
+func highestServer(text string) (highest int) {
+	before := ""
+	for _, token := range tokens(text) {
+		word := strings.TrimRight(token, "0123456789")
+		if n, ok := number(token[len(word):]); ok && (oneOf(word, "s n server node") || word == "" && oneOf(before, "server node")) {
+			highest = max(highest, n)
+		}
+		before = token
+	}
+	return highest
+}
+
+// kindOf returns the form of a label, and the number of its server.
+func kindOf(label string) (kind, int) {
+	label = strings.TrimPrefix(strings.Trim(label, " \t().|,"), "log ")
+	word := strings.TrimRight(label, "0123456789")
+	n, counted := number(label[len(word):])
+	last := len(label) - 1
+	switch {
+	case counted && slices.Contains(serverWords, strings.TrimRight(word, " _-")):
+		return numbered, n
+	case last >= 0 && label[last] >= 'a' && label[last] <= 'z' && (last == 0 || label[last-1] == ' ' && slices.Contains(serverWords, label[:last-1])):
+		return lettered, int(label[last]-'a') + 1
+	}
+	for _, w := range roleWords {
+		if rest, ok := strings.CutPrefix(label, w); ok && highestServer(rest) > 0 { // "leader S3"
+			return kindOf(rest)
+		} else if ok && !strings.HasPrefix(rest, "s") && !hasAny(strings.TrimPrefix(rest, "-"), "-", ",", "&", "/", " and ", " to ") {
+			return role, 0
+		}
+	}
+	return other, 0
+}
+
+// setTerm records the current term of the row's server.
+func (r *row) setTerm(text string) {
+	n, ok := number(text)
+	if !ok || n > MaxTerm || r.hasTerm {
+		r.err = fmt.Errorf("a server has one current term, up to %d, %s", MaxTerm, termExample)
+	}
+	r.term, r.hasTerm = raft.Term(n), true
+}
+
+// cutTerm splits a row such as "leader for term 8  1 1" or "S1, term 2: 1 1", and records its term.
+func (r *row) cutTerm(text string) (label, rest string, ok bool) {
+	label, after, _ := strings.Cut(text, "term")
+	label = strings.TrimRight(strings.TrimSuffix(strings.TrimRight(label, " "), "current"), " ")
+	if blank := strings.LastIndex(label, " "); blank > 0 && oneOf(label[blank+1:], "for of in") {
+		label, ok = label[:blank], true
+	}
+	after = strings.TrimLeft(after, " =")
+	rest = strings.TrimLeft(after, "0123456789")
+	term := after[:len(after)-len(rest)]
+	rest, colon := strings.CutPrefix(strings.TrimLeft(rest, " "), ":")
+	if k, _ := kindOf(label); k == other || strings.Contains(label, ":") || term == "" || !ok && !colon {
+		return "", "", false
+	}
+	r.setTerm(term)
+	return strings.TrimRight(label, " ,"), rest, true
+}
+
+// readRemark takes the name of the server and its current term from a remark in parentheses.
+func (r *row) readRemark(remark string) {
+	for part := range strings.SplitSeq(strings.ReplaceAll(remark, ";", ","), ",") {
+		part = strings.TrimSpace(part)
+		before, after, isTerm := strings.Cut(part, "term")
+		current := !slices.ContainsFunc(tokens(before), func(w string) bool { return !oneOf(w, "current for of in leader follower candidate") })
+		switch k, n := kindOf(part); {
+		case isTerm && current && hasDigit(after):
+			r.setTerm(strings.Trim(after, " :="))
+		case hasDigit(part) && (isTerm || oneOf(strings.TrimRight(part, "0123456789 :="), "t ct")):
+			r.err = fmt.Errorf("%.30q may be a current term: write it %s, or remove it", part, termExample)
+		case r.kind != numbered && k == numbered && hasLetter(part), r.kind == role && k == lettered:
+			r.kind, r.number = k, n
+			r.name += " (" + part + ")"
+		case r.kind != numbered && highestServer(part) > 0:
+			r.err = errOneServer
+		default:
+			r.remarks = append(r.remarks, "("+part+")")
+		}
+	}
+}
+
+var errOneServer = errors.New("a row has the label of one server: write rows like `S4: 1 1` and `S5: 1 1`")
+
+// renamed returns a sentence with the servers of the labels that have no number, or nil.
+func renamed(rows []row) []string {
+	var parts []string
+	for i, r := range rows {
+		if r.kind == unlabelled || r.kind == numbered || len(rows) == 1 {
+			continue
+		}
+		name := r.name
+		if at := strings.Index(strings.ToLower(r.typed), name); at >= 0 && len(strings.ToLower(r.typed)) == len(r.typed) {
+			name = r.typed[at : at+len(name)]
+		}
+		if quoted := fmt.Sprintf("%.30q", name); quoted != `"`+name+`"` {
+			name = quoted
+		}
+		parts = append(parts, name+" is S"+strconv.Itoa(i+1))
+	}
+	if parts == nil {
+		return nil
+	}
+	return []string{strings.Join(parts, ", ") + "."}
+}
+
+// checkSkipped refuses ignored text that describes a further server, or states current terms.
+func checkSkipped(skipped, rows []row) error {
+	for _, r := range skipped {
+		text := strings.Map(narrow, r.typed)
+		if hasDigit(text) && hasAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
+			return r.fail("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.typed, termExample)
+		}
+	}
+	for _, r := range slices.Concat(skipped, rows) {
+		if n := highestServer(r.typed); n > max(len(rows), rows[0].number) {
+			return r.fail("S%d has no row of its own: write one like `S%[1]d: 1 1`, or `S%[1]d: -` for an empty log", n)
+		}
+	}
+	return nil
+}
