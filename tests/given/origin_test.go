@@ -9,8 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/builtin"
 	"raftarium/tests/slow"
 )
 
@@ -233,6 +235,21 @@ func TestRandomRunsAreNeverImpossible(t *testing.T) {
 	}
 	if t.Logf("%d of %d are not decided", undecided, runs); undecided > runs/20 {
 		t.Error("too many are not decided")
+	}
+}
+
+// hardPictures have five servers, and use up the steps of the search.
+var hardPictures = []string{"1/1/222/333/344", "1/1/22/333/344", "/2/111/113/144"}
+
+func BenchmarkPossible(b *testing.B) {
+	for _, picture := range append(figures[:1:1], hardPictures...) {
+		b.Run(strings.ReplaceAll(picture, "/", ","), func(b *testing.B) {
+			for b.Loop() {
+				if _, err := cluster.Possible(builtin.Code(), scenarioOf(strings.Split(picture, "/"))); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
 	}
 }
 
