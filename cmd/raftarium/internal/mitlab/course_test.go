@@ -47,11 +47,11 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	r := variant(t, smallLab+"/shardkv", "shardkv", "TestMove")
 	r.CoursePackage = "shardkv"
 	r.selectPackage()
-	expectReport(t, r, 0, "the service in shardkv", "checked 2 Raft groups", "linearizability, exactly once", "not judged: persistence, progress")
+	expectReport(t, r, 0, "the service in shardkv", "checked 2 Raft groups", "linearizability, exactly once", "not judged: persistence, progress", "add --seeds 20")
 	t.Setenv("BUG", "lost-reply")
-	f := expectReport(t, r, 3, `Append("key", "<2>") took effect twice`, judge.AcrossGroups, " of group 1 (kvraft/", " of group 2 (kvraft/",
-		`of group 1 answers FreezeShard with Num 2: "OK"`, "shard 3: ", "InstallShard with Num 2", "in Raft group 2 of 2").Tests[0].Failure
-	if moves := strings.Count(fmt.Sprint(f.Lines), "answers"); moves != 2 {
+	f := expectReport(t, r, 3, `Append("key", "<2>") took effect twice`, judge.AcrossGroups, " of group 4 (kvraft/", " of group 7 (kvraft/",
+		`of group 4 answers FreezeShard with Num 2: "OK"`, "shard 3: ", "InstallShard with Num 2", "DeleteShard with Num 2", "in group 7, ").Tests[0].Failure
+	if moves := strings.Count(fmt.Sprint(f.Lines), "answers"); moves != 3 {
 		t.Errorf("the finding lists %d calls that move the shard: %q", moves, f.Lines)
 	}
 	_, o := searched(t, r)
@@ -59,6 +59,20 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	if status, out := command(t, smallLab+"/shardkv/shardcfg"); status != 3 || !strings.Contains(out, "FAILED TestMove") {
 		t.Errorf("status %d:\n%s", status, out)
 	}
+	t.Setenv("BUG", "early-copy")
+	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing in group 7, although group 4 has acknowledged it`)
+	t.Setenv("BUG", "old-configuration")
+	expectReport(t, r, 8, `C1's Append("key", "<3>") has not returned`, "C1 calls only group 4", "the test stops the last server of group 4")
+}
+
+func TestAGroupWithTheGIDOfARemovedOneIsNew(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	r := variant(t, withVersions(t)+"/shardkv", "shardkv", "TestRejoin")
+	r.CoursePackage = "shardkv"
+	r.selectPackage()
+	expectReport(t, r, 0, "checked 3 Raft groups", "linearizability")
+	t.Setenv("BUG", "restart")
+	expectReport(t, r, 3, "persistence", "in group 7, ")
 }
 
 func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {

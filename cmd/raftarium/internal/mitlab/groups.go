@@ -90,16 +90,23 @@ func (o *outcome) judgeGroups() {
 		shown = o.judgeShards(whole, groups, shown)
 		all.Judged, all.Warnings = union(all.Judged, o.Judged), append(all.Warnings, o.Warnings...)
 	}
+	if f := o.Failure; f != nil && o.service && (o.sharded || len(groups) == 1) && unfinished(f.Finding) {
+		f.Finding.Lines = append(judge.Overdue(whole, f.At), f.Finding.Lines...)
+	}
 	o.groups, o.Judged, o.Unread, o.Warnings = len(groups), all.Judged, all.Unread, all.Warnings
 	if f := o.Failure; f != nil && len(groups) > 1 {
-		line := fmt.Sprintf("the recording shows Raft group %d of %d", shown+1, len(groups))
+		where, name := "the recording shows ", groups[shown].name
 		if f.Server != tape.None {
-			line = fmt.Sprintf("in Raft group %d of %d", shown+1, len(groups))
+			where = "in "
 		}
-		if name := groups[shown].name; name != "" {
+		line := fmt.Sprintf("Raft group %d of %d", shown+1, len(groups))
+		if gid, ok := job.GID(name); ok && o.sharded {
+			line = fmt.Sprint("group ", gid)
+		}
+		if name != "" {
 			line += fmt.Sprintf(", whose S1 the tester calls %q", name)
 		}
-		f.Finding.Lines = append(f.Finding.Lines, line)
+		f.Finding.Lines = append(f.Finding.Lines, where+line)
 	}
 }
 
@@ -125,6 +132,11 @@ func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) in
 	v.Place, _ = slices.BinarySearch(g.origins, v.Place)
 	o.Verdict, o.events = v, g.events
 	return v.Group
+}
+
+// unfinished reports whether a limit of virtual time, real time or events has ended a run.
+func unfinished(f *tape.Finding) bool {
+	return f.Rule == job.CourseTest && f.Text != courseFails || f.Rule == job.TimeLimit || f.Rule == job.EventLimit
 }
 
 // failsBefore orders failures, which may be nil. At one instant, that of a server precedes that of the test.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -33,7 +34,8 @@ type Report struct {
 	Recording  string        `json:"recording,omitempty"`
 	Real       time.Duration `json:"real_ns"`
 
-	lock string // the package of the lock on a tested single server, or ""
+	course bool   // the tests are the course's
+	lock   string // the package of the lock on a tested single server, or ""
 }
 
 // Warning is a finding that does not fail a test.
@@ -101,6 +103,9 @@ func status(rule string) int {
 	return cli.StatusUnsafe
 }
 
+// enoughSeeds is the number of runs below which a report of the course's tests suggests more.
+const enoughSeeds = 20
+
 // text returns the report for a terminal. Failures come last, where the student looks first.
 func (r *Report) text() []byte {
 	b := new(bytes.Buffer)
@@ -142,6 +147,9 @@ func (r *Report) text() []byte {
 	if r.Status == 0 {
 		list("no violation found: %s", r.Judged)
 		list("not judged: %s (no data in these runs)", r.NotJudged)
+		if r.course && !slices.ContainsFunc(r.Tests, func(t TestReport) bool { return t.Runs >= enoughSeeds }) {
+			fmt.Fprintf(b, "a rare failure needs more runs: add --seeds %d\n", enoughSeeds)
+		}
 	}
 	list("not judged in some or all runs: checks that need your %s (not readable, or not confirmed by messages; see --field)", r.Unread)
 	for _, reason := range r.Reasons {

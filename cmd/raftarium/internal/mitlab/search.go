@@ -91,7 +91,7 @@ type search struct {
 
 func newSearch(r *runner) *search {
 	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
-		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true,
+		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true, course: r.CoursePackage != "",
 		Layers: []string{judge.RaftLayer}, Judged: []string{}, Unread: []string{}, Reasons: []string{}, Inferred: []string{}, Warnings: []Warning{},
 	}}
 	if r.service.Written || slices.ContainsFunc(r.Tests, r.testsService) {

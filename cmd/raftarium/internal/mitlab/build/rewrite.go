@@ -101,6 +101,11 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 	if d := t.function(pkg, startsProgram); d != nil && slices.Contains(f.ast.Decls, ast.Decl(d)) {
 		r.tail[fmt.Sprintf("func init() { %s.Programs[%q] = %s }", hook, strings.TrimSuffix(path.Base(pkg), "1"), d.Name.Name)] = true
 	}
+	for _, d := range f.ast.Decls {
+		if d, ok := d.(*ast.FuncDecl); ok && pkg == "tester1" && d.Name.Name == "MakeGroup" && d.Recv != nil && d.Body != nil {
+			r.wrapMethod(d, "MakeGroup")
+		}
+	}
 	if service != "" {
 		r.observeService(service)
 	}

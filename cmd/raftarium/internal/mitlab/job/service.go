@@ -29,6 +29,15 @@ const (
 	LockHangs     = "hangs"
 )
 
+// FirstServer is the format of the tester's name for server 0 of the group with a gid.
+const FirstServer = "server-%d-0"
+
+// GID returns the gid in such a name, and reports whether it has one.
+func GID(server string) (gid int, ok bool) {
+	_, err := fmt.Sscanf(server, FirstServer, &gid)
+	return gid, err == nil
+}
+
 // AfterStart is the text of a stall that lets the apply of an entry overtake its handler.
 const AfterStart = "wait for its entry"
 

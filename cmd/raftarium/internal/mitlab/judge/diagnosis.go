@@ -42,7 +42,7 @@ func diagnose(h *history, end int) *diagnosis {
 	d.log = d.executions()
 	for _, explains := range []func() bool{
 		d.invalidError, d.oldResult, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite,
-		d.laterValue, d.missingEffect, d.lostState, d.ignoredVersion,
+		d.changedVersion, d.clerkSuccess, d.laterValue, d.lostInMove, d.missingEffect, d.lostState, d.ignoredVersion,
 	} {
 		if explains() {
 			break
@@ -61,17 +61,22 @@ func diagnose(h *history, end int) *diagnosis {
 	return d
 }
 
-// circumstances adds the evidence for a result without a cause: the last write that has returned
-// before it, the writes that the log repeats after that one, and the snapshots restored since then.
+// circumstances adds the evidence for a result without a cause: the last successful write before it,
+// a later one with ErrMaybe, the writes that the log repeats, and the snapshots restored since then.
 func (d *diagnosis) circumstances() {
 	var first *try // the first entry of that write
 	since := 0
-	if i := slices.IndexFunc(d.suspects, func(op *operation) bool {
-		return (op.returned(tape.OK) || op.returned(tape.Maybe)) && op.to < d.wrong.from
-	}); i >= 0 {
-		d.story(d.suspects[i])
-		if entries := d.entries(d.suspects[i]); len(entries) > 0 {
+	undecided := false
+	for _, op := range d.suspects {
+		if op.to > d.wrong.from || !op.returned(tape.OK) && (undecided || !op.returned(tape.Maybe)) {
+			continue
+		}
+		d.story(op)
+		if entries := d.entries(op); len(entries) > 0 {
 			first, since = entries[0], entries[0].rank()
+		}
+		if undecided = true; op.returned(tape.OK) {
+			break
 		}
 	}
 	for _, e := range d.before(d.wrong) {
@@ -129,7 +134,8 @@ func (d *diagnosis) lost(op *operation) bool {
 		!slices.ContainsFunc(d.accesses, func(a access) bool { return a.call.Method == tape.Put && a.to > op.from })
 }
 
-// symptom describes the wrong result. For a value, it adds a correct one: that of the log's order.
+// symptom describes the wrong result. For a value, it adds a correct one: that of the log's order,
+// if possible up to the last Put with a version that is known to have succeeded.
 func (d *diagnosis) symptom() string {
 	text := fmt.Sprintf("%v returned %s", d.wrong, d.wrong.resultText())
 	if d.wrong.writes() && !d.wrong.returnsOld {
@@ -139,11 +145,18 @@ func (d *diagnosis) symptom() string {
 	if own := slices.IndexFunc(list, func(e execution) bool { return e.op == d.wrong }); own >= 0 {
 		list = list[:own]
 	}
-	want := register{}.replay(list)
-	if !d.legalIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: want.value, Version: want.version} }, d.wrong) {
+	n := len(list)
+	for n > 0 && list[n-1].call.Method == tape.PutIf && !list[n-1].succeeded() {
+		n--
+	}
+	states := []register{register{}.replay(list[:n]), register{}.replay(list)}
+	i := slices.IndexFunc(states, func(r register) bool {
+		return d.legalIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: r.value, Version: r.version} }, d.wrong)
+	})
+	if i < 0 {
 		return text + "."
 	}
-	got := d.wrong.result.Op
+	got, want := d.wrong.result.Op, states[i]
 	if got.Status == tape.OK {
 		text = fmt.Sprintf("%v returned %s", d.wrong, valueText(excerpt(got.Value, want.value), got.Version, d.wrong.result.Text != ""))
 	}
@@ -187,6 +200,12 @@ func (d *diagnosis) invalidError() bool {
 		d.story(d.wrong)
 		return true
 	}
+	if d.needlessMaybe(d.wrong) {
+		d.rule, d.cause = job.Contract, NeedlessMaybe
+		d.text = fmt.Sprintf("%v returned ErrMaybe, but its only try got ErrVersion. The lab requires ErrVersion.", d.wrong)
+		d.story(d.wrong)
+		return true
+	}
 	if !d.wrong.invalid() {
 		return false
 	}
@@ -221,12 +240,17 @@ func (d *diagnosis) repeatedValue() bool {
 // repeatedWrite finds a write with two entries whose second execution explains the result.
 func (d *diagnosis) repeatedWrite() bool {
 	list := d.before(d.wrong)
-	if d.fits(register{}.replay(list)) {
+	if d.wrong.fits(register{}.replay(list)) {
 		return false
 	}
+	fits := func(repeats func(execution) bool) bool {
+		states := replayTwice(list, repeats)
+		return slices.ContainsFunc(states[:], d.wrong.fits)
+	}
+	// Either all retries take effect, or only the one that the clerk has accepted.
 	explains := func(repeated ...*operation) bool {
-		states := replayTwice(list, repeated)
-		return slices.ContainsFunc(states[:], d.fits)
+		all := func(e execution) bool { return slices.Contains(repeated, e.op) && !e.entry.refused() }
+		return fits(all) || fits(func(e execution) bool { return all(e) && e.entry == e.op.answered })
 	}
 	retried := slices.DeleteFunc(slices.Clone(d.suspects), func(op *operation) bool { return len(d.entries(op)) < 2 })
 	for i, op := range retried {
@@ -344,26 +368,9 @@ func (d *diagnosis) localRead() bool {
 	return true
 }
 
-// definiteError finds a Put that returns ErrVersion although an earlier try has taken effect.
-func (d *diagnosis) definiteError() bool {
-	op := d.culprit(func(op *operation) bool {
-		entries := d.accepted(op)
-		return op.returned(tape.WrongVersion) && len(entries) > 0 && entries[0] != op.answered && !slices.ContainsFunc(d.suspects, func(rival *operation) bool {
-			e := d.entries(rival)
-			return rival.call.Op.Version == op.call.Op.Version && len(e) > 0 && e[0].rank() < entries[0].rank()
-		})
-	})
-	if op == nil {
-		return false
-	}
-	d.cause, d.text = DefiniteError, fmt.Sprintf("%v returned ErrVersion, which means that it had no effect. But an earlier try took effect.", op)
-	d.story(op)
-	return true
-}
-
 // laterValue finds an Append that returns the value at its retry, and not that before its first try.
 func (d *diagnosis) laterValue() bool {
-	if !d.wrong.returnsOld || len(d.entries(d.wrong)) < 2 || !d.fits(register{}.replay(d.before(d.wrong))) {
+	if !d.wrong.returnsOld || len(d.entries(d.wrong)) < 2 || !d.wrong.fits(register{}.replay(d.before(d.wrong))) {
 		return false
 	}
 	d.cause, d.text = LaterValue, "An Append returns a value from after its first try: "+d.symptom()
@@ -377,20 +384,24 @@ func (d *diagnosis) lacks(op *operation) string {
 	if d.single {
 		state = "has returned"
 	}
-	return fmt.Sprintf("%v %s, but a later result lacks it: %s", op, state, d.symptom())
+	part := "it"
+	if call := op.call.Op; call.Method == tape.PutIf && call.Value == d.wrong.result.Op.Value && call.Value != "" {
+		part = "its version"
+	}
+	return fmt.Sprintf("%v %s, but a later result lacks %s: %s", op, state, part, d.symptom())
 }
 
-// fromState reports whether the wrong result comes from the state of a server. An empty one can also
+// fromState reports whether the result of an operation comes from the state of a server. An empty one can also
 // be that of a refusal or a timeout, which the clerk has taken for a success.
-func (d *diagnosis) fromState() bool {
-	t := d.wrong.answered
-	return t != nil && t.life != nil && (d.wrong.result.Op.Value != "" || t.prompt())
+func (op *operation) fromState() bool {
+	t := op.answered
+	return t != nil && t.life != nil && (op.result.Op.Value != "" || t.prompt())
 }
 
 // missingEffect finds a committed write without which the result is correct.
 func (d *diagnosis) missingEffect() bool {
 	// Another result of a write may be the saved one of an earlier request.
-	if !d.fromState() || d.wrong.writes() && !d.wrong.returned(tape.NoKey) {
+	if !d.wrong.fromState() || d.wrong.writes() && !d.wrong.returned(tape.NoKey) {
 		return false
 	}
 	op := d.culprit(func(op *operation) bool {
@@ -413,12 +424,12 @@ func (d *diagnosis) missingEffect() bool {
 // this result fits. Another server may have shown its effect. It returns nil if there is none.
 func (d *diagnosis) skipped() *operation {
 	list := d.before(d.wrong)
-	if d.fits(register{}.replay(list)) {
+	if d.wrong.fits(register{}.replay(list)) {
 		return nil
 	}
 	for _, op := range d.suspects {
 		rest := slices.DeleteFunc(slices.Clone(list), func(e execution) bool { return e.op == op })
-		if e := d.entries(op); len(e) > 0 && d.wrong.answered.life.executed(e[0]) && d.fits(register{}.replay(rest)) {
+		if e := d.entries(op); len(e) > 0 && d.wrong.answered.life.executed(e[0]) && d.wrong.fits(register{}.replay(rest)) {
 			return op
 		}
 	}
@@ -429,20 +440,18 @@ func (d *diagnosis) skipped() *operation {
 // allows that earlier results have confirmed the lost writes.
 func (d *diagnosis) lostState() bool {
 	list := d.before(d.wrong)
-	if !d.fromState() || d.fits(register{}.replay(list)) {
+	if !d.wrong.fromState() || d.wrong.fits(register{}.replay(list)) {
 		return false
 	}
 	l := d.wrong.answered.life
 	for _, r := range slices.Backward(l.restores) {
 		n := sort.Search(len(list), func(i int) bool { return list[i].rank > l.rank(r.index) })
-		if n == 0 || !slices.ContainsFunc(damaged(list[:n]), func(s register) bool { return d.fits(s.replay(list[n:])) }) {
+		if n == 0 || !slices.ContainsFunc(damaged(list[:n]), func(s register) bool { return d.wrong.fits(s.replay(list[n:])) }) {
 			continue
 		}
-		last, state := list[0], register{}
-		for i, e := range list[:n] {
-			if next := state.replay(list[i : i+1]); next != state {
-				last, state = e, next
-			}
+		last, ok := lastEffective(list[:n])
+		if !ok {
+			continue
 		}
 		d.cause, d.text = LostState, d.lacks(last.op)
 		d.story(last.op)
@@ -451,25 +460,6 @@ func (d *diagnosis) lostState() bool {
 		return true
 	}
 	return false
-}
-
-// ignoredVersion finds a Put that returns OK, although the key has another version at its entry.
-func (d *diagnosis) ignoredVersion() bool {
-	version := func(op *operation) int {
-		return register{}.replay(d.log[:slices.IndexFunc(d.log, func(e execution) bool { return e.op == op })]).version
-	}
-	op := d.culprit(func(op *operation) bool {
-		return op.call.Op.Method == tape.PutIf && op.returned(tape.OK) && len(d.entries(op)) > 0 && version(op) != op.call.Op.Version
-	})
-	if op == nil {
-		return false
-	}
-	d.cause, d.text = IgnoredVersion, fmt.Sprintf("%v returned OK, but the key had version %d.", op, version(op))
-	if i := slices.IndexFunc(d.log, func(e execution) bool { return e.call.Version+1 == version(op) }); i >= 0 {
-		d.story(d.log[i].op)
-	}
-	d.story(op)
-	return true
 }
 
 // oldResult finds a handler that replies like one from before a restart, after its server has applied

@@ -73,8 +73,8 @@ func (e *explanation) story(op *operation) {
 
 // try adds the request and the reply of a try. It compares the arguments with those of first, unless that is nil.
 func (e *explanation) try(t, first *try) {
-	number, server := t.request.Op.Try, e.name(t.request)
-	subject := fmt.Sprintf("try %d (%s)", number, place(t.request.Site))
+	server := e.name(t.request)
+	subject := fmt.Sprintf("%v (%s)", t, place(t.request.Site))
 	if first != nil {
 		subject += ", with " + difference(first.request.Text, t.request.Text) + ","
 	}
@@ -91,9 +91,9 @@ func (e *explanation) try(t, first *try) {
 		e.add(t.arrival, t.arrival.Site, "%s reaches %s, and gets no entry from Start", subject, server)
 	}
 	if t.delivered && t.reply != nil {
-		e.add(t.reply, "", "%s replies to try %d with {%s}", server, number, t.reply.Text)
+		e.add(t.reply, "", "%s replies to %v with {%s}", server, t, t.reply.Text)
 	} else if t.reply != nil {
-		e.add(t.reply, "", "the reply to try %d does not reach the clerk", number)
+		e.add(t.reply, "", "the reply to %v does not reach the clerk", t)
 	}
 }
 
@@ -116,17 +116,25 @@ func (e *explanation) arguments(op *operation) (twin bool) {
 	if entries := e.entries(op); len(entries) > 0 {
 		t = entries[0]
 	}
-	e.add(t.request, "", "try %d has the arguments {%s}", t.request.Op.Try, t.request.Text)
+	e.add(t.request, "", "%v has the arguments {%s}", t, t.request.Text)
+	other, o := e.twin(op, t)
+	if other != nil {
+		e.add(o.request, "", "%v sends the same identifiers {%s}", other, identifiers(t))
+	}
+	return other != nil
+}
+
+// twin returns the last earlier try of another operation with the identifiers of t, or nil.
+func (h *history) twin(op *operation, t *try) (*operation, *try) {
 	own := identifiers(t)
-	for _, other := range slices.Backward(e.operations) {
+	for _, other := range slices.Backward(h.operations) {
 		for _, o := range slices.Backward(other.tries) {
 			if own != "" && other != op && o.arrival != nil && t.arrival != nil && o.arrival.At <= t.arrival.At && identifiers(o) == own {
-				e.add(o.request, "", "%v sends the same identifiers {%s}", other, own)
-				return true
+				return other, o
 			}
 		}
 	}
-	return false
+	return nil, nil
 }
 
 var (

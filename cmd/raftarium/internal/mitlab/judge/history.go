@@ -2,6 +2,7 @@ package judge
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -21,6 +22,7 @@ type history struct {
 	single bool
 	// These fields are only for a sharded service.
 	groups map[*tape.Event]int // of the events of servers
+	gids   map[int]int         // the tester's numbers of the groups
 	moved  []*tape.Event       // the remarks on the calls that move shards
 }
 
@@ -49,8 +51,9 @@ type try struct {
 type life struct {
 	*groupLog
 	boot    *tape.Event
-	saved   bool // its Persister has a snapshot at its boot
-	made    int  // the index at which the service has made the next snapshot to restore, or 0
+	crash   *tape.Event // or nil
+	saved   bool        // its Persister has a snapshot at its boot
+	made    int         // the index at which the service has made the next snapshot to restore, or 0
 	applies map[int]*tape.Event
 	last    int // the last index on applyCh
 	// installed reports that Raft may have got a snapshot from a leader. Up to 2020, each solution
@@ -77,7 +80,7 @@ func readHistory(events []tape.Event) *history {
 		lives [tape.MaxServers]*life
 		log   *groupLog
 	}
-	h, group, shard := new(history), 0, tape.None
+	h, group, shard := &history{gids: map[int]int{}}, 0, tape.None
 	clusters, byID := map[int]*cluster{0: {}}, map[[2]int]*operation{}
 	for i := range events {
 		e, c := &events[i], clusters[group]
@@ -90,6 +93,9 @@ func readHistory(events []tape.Event) *history {
 		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.GroupRemark):
 			group = e.N
 			clusters[group] = cmp.Or(clusters[group], new(cluster))
+			if gid, ok := job.GID(strings.TrimPrefix(e.Text, job.GroupRemark)); ok {
+				h.gids[group] = gid
+			}
 		case e.Kind == tape.Remark && e.Text == job.KeyRemark:
 			shard = e.N
 		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.MoveRemark):
@@ -102,6 +108,8 @@ func readHistory(events []tape.Event) *history {
 			}
 			lives[e.Server] = &life{groupLog: c.log, boot: e, applies: map[int]*tape.Event{}}
 			h.lives = append(h.lives, lives[e.Server])
+		case e.Kind == tape.Crash:
+			lives[e.Server].crash = e
 		case e.Kind == tape.Call:
 			op := &operation{call: e, from: i, shard: shard, returnsOld: h.single && e.Op.Method == tape.Append}
 			h.operations, byID[[2]int{e.Op.Client, e.Op.Seq}] = append(h.operations, op), op
@@ -221,7 +229,19 @@ func (op *operation) returned(s tape.Status) bool {
 // executed reports whether the server has got the entry of a committed try on its applyCh.
 func (l *life) executed(t *try) bool { return l.applies[t.indexIn(l)] != nil }
 
+func (t *try) String() string {
+	return fmt.Sprintf("C%d's try %d", t.request.Op.Client+1, t.request.Op.Try)
+}
+
 func (t *try) index() int { return t.start.Op.Index }
+
+// replied reports whether the reply to a try has an Err of the labs since 2025.
+func (t *try) replied(err string) bool {
+	return t.reply != nil && strings.Contains(t.reply.Text, job.Quote(err))
+}
+
+// refused reports whether the reply to a try says that its Put has had no effect.
+func (t *try) refused() bool { return t.replied("ErrVersion") || t.replied("ErrNoKey") }
 
 // mayHaveEntry reports whether the server of a try has appended an untraced entry during its handler.
 func (h *history) mayHaveEntry(t *try) bool {

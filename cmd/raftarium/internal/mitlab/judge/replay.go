@@ -17,6 +17,11 @@ type execution struct {
 	retry bool // the write has an earlier entry
 }
 
+// succeeded reports whether the Clerk or the server has confirmed the write.
+func (e *execution) succeeded() bool {
+	return e.op.returned(tape.OK) || e.entry != nil && e.entry.replied("OK")
+}
+
 // accepted returns the entries of an operation without those that a group has refused, unless it has no others.
 func (h *history) accepted(op *operation) []*try {
 	all := h.entries(op)
@@ -64,15 +69,15 @@ func (r register) replay(list []execution) register {
 	return r
 }
 
-// replayTwice returns the states that can follow if the retries of some writes take effect again.
+// replayTwice returns the states that can follow if some retries take effect again.
 // A repeated Put with a version either raises the current version, or sets its own again.
-func replayTwice(list []execution, repeated []*operation) (states [2]register) {
+func replayTwice(list []execution, repeats func(execution) bool) (states [2]register) {
 	for i := range states {
 		r, took := &states[i], map[*operation]bool{}
 		for _, e := range list {
 			next, ok := r.step(&e.access)
 			if e.retry {
-				if ok = took[e.op] && slices.Contains(repeated, e.op); i == 0 && e.call.Method == tape.PutIf {
+				if ok = took[e.op] && repeats(e); i == 0 && e.call.Method == tape.PutIf {
 					next.version = r.version + 1
 				}
 			}
@@ -84,9 +89,9 @@ func replayTwice(list []execution, repeated []*operation) (states [2]register) {
 	return states
 }
 
-// fits reports whether the wrong result reveals a state. ErrVersion reveals none: it fits nearly all.
-func (d *diagnosis) fits(r register) bool {
-	call, result := d.wrong.call.Op, d.wrong.result.Op
+// fits reports whether the result of an operation reveals a state. ErrVersion reveals none: it fits nearly all.
+func (op *operation) fits(r register) bool {
+	call, result := op.call.Op, op.result.Op
 	switch {
 	case call.Method != tape.PutIf:
 		return r == register{result.Value, result.Version}
@@ -96,13 +101,34 @@ func (d *diagnosis) fits(r register) bool {
 	return result.Status == tape.NoKey && r.version == 0 && call.Version != 0
 }
 
-// damaged returns the states that a faulty snapshot can have in the place of that after some entries:
-// one without its value or its version, and earlier ones.
-func damaged(list []execution) []register {
-	var earlier []register
+// earlier returns the first state, and those before the last of some entries.
+func earlier(list []execution) []register {
+	var states []register
 	var r register
 	for i := range list {
-		earlier, r = append(earlier, r), r.replay(list[i:i+1])
+		states, r = append(states, r), r.replay(list[i:i+1])
 	}
-	return append(earlier[max(len(earlier)-maxSuspects, 0):], register{}, register{value: r.value}, register{version: r.version})
+	return append(states[max(len(states)-maxSuspects, 0):], register{})
+}
+
+// damaged returns the states that a faulty snapshot can have in the place of that after some entries:
+// earlier ones, one without its value, and ones with a lower version.
+func damaged(list []execution) []register {
+	r := register{}.replay(list)
+	states := append(earlier(list), register{version: r.version})
+	for version := range max(r.version, 1) {
+		states = append(states, register{r.value, version})
+	}
+	return states
+}
+
+// lastEffective returns the last of some entries that changes the state, and reports whether there is one.
+func lastEffective(list []execution) (last execution, ok bool) {
+	var state register
+	for i, e := range list {
+		if next := state.replay(list[i : i+1]); next != state {
+			last, state, ok = e, next, true
+		}
+	}
+	return last, ok
 }

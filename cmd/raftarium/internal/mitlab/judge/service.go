@@ -38,6 +38,8 @@ const (
 	NoEffect       = "an applied entry is missing from the result"
 	LostState      = "an applied entry is missing from the result, after a snapshot with it is restored"
 	IgnoredVersion = "success, but the key has another version"
+	ClerkSuccess   = "the Clerk returns OK, but no reply has said OK"
+	NeedlessMaybe  = "ErrMaybe after the ErrVersion of a first try"
 	OldResult      = "the result of an entry from before the server's restart"
 	DefiniteError  = "a definite error where ErrMaybe is due"
 	LateWaiter     = "the entry is applied before its handler waits"
@@ -56,7 +58,7 @@ const (
 var withoutLog = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
 
 // CheckService adds the verdict on the clerks' operations to that of Check. Only calls and results
-// decide it. The requests and entries, which can be traced wrongly, only explain a failure.
+// decide it, except in needlessMaybe. The entries, which can be traced wrongly, only explain a failure.
 func (v *Verdict) CheckService(events []tape.Event) {
 	h := readHistory(events[:v.Place])
 	wrong, decided := h.firstWrong()
@@ -146,7 +148,7 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	}
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
-		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() || op.findsMissingKey() {
+		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() || op.findsMissingKey() || h.needlessMaybe(op) {
 			consider(op)
 		}
 	}
@@ -170,6 +172,33 @@ func (op *operation) invalid() bool {
 // findsMissingKey reports whether a Get returns OK with the state of a key that has no version yet.
 func (op *operation) findsMissingKey() bool {
 	return !op.writes() && op.returned(tape.OK) && op.result.Text != "" && op.result.Op.Version == 0 && op.result.Op.Value == ""
+}
+
+// needlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. With
+// shards, the tape lacks the tries to groups that have not started.
+func (h *history) needlessMaybe(op *operation) bool {
+	return h.groups == nil && op.returned(tape.Maybe) && len(op.tries) == 1 && op.answered != nil && op.answered.replied("ErrVersion")
+}
+
+// Overdue describes the oldest operation that has not returned for a long time at the end of a run.
+// It judges nothing: a test of the course can make a clerk wait.
+func Overdue(events []tape.Event, end time.Duration) []string {
+	const long = 20 * time.Second
+	h := readHistory(events)
+	list := slices.DeleteFunc(slices.Clone(h.operations), func(op *operation) bool { return op.result != nil || end-op.call.At < long })
+	if len(list) == 0 {
+		return nil
+	}
+	e, op := &explanation{history: h}, list[0]
+	if e.story(op); h.groups != nil && len(op.tries) > 0 {
+		e.destination(op)
+	}
+	e.moves(op)
+	line := fmt.Sprintf("%s %v has not returned", job.Time(end), op)
+	if len(list) > 1 {
+		line += fmt.Sprintf(", as the oldest of %d operations", len(list))
+	}
+	return append(e.lines(), line)
 }
 
 // explainWait describes an operation that does not return.

@@ -11,8 +11,11 @@ import (
 
 // A sharded service has one history of operations, but a log in each Raft group.
 
-// AcrossGroups is the cause that only a sharded service has.
-const AcrossGroups = "two entries of one operation both took effect, in different groups"
+// The causes that only a sharded service has.
+const (
+	AcrossGroups = "two entries of one operation both took effect, in different groups"
+	LostInMove   = "a group lacks a write that another group has acknowledged"
+)
 
 // groupLog has the entries that the servers of one group have applied.
 type groupLog struct {
@@ -52,10 +55,99 @@ func (t *try) wrongGroup() bool {
 
 // name names the server of an event, with its group if the service is sharded.
 func (h *history) name(e *tape.Event) string {
-	if g, ok := h.groups[e]; ok {
-		return fmt.Sprintf("%s of group %d", name(e), g+1)
+	if h.groups != nil {
+		return name(e) + " of " + h.groupName(e)
 	}
 	return name(e)
+}
+
+// groupName names the group of an event by its gid, or else by the order of the starts.
+func (h *history) groupName(e *tape.Event) string {
+	gid, ok := h.gids[h.groups[e]]
+	if !ok {
+		gid = h.groups[e] + 1
+	}
+	return fmt.Sprint("group ", gid)
+}
+
+// movesBetween reports whether the shard of an operation may have moved between two committed tries.
+func (h *history) movesBetween(op *operation, first, second *try) bool {
+	return first.indexIn(second.life) == 0 || slices.ContainsFunc(h.moved, func(m *tape.Event) bool {
+		return m.N == op.shard && m.At >= first.start.At && m.At <= second.life.applied[second.index()].At
+	})
+}
+
+// lostInMove finds a result that fits the state before the last writes of another group. Of two
+// concurrent Puts, the one with this result can return first.
+func (d *diagnosis) lostInMove() bool {
+	if d.groups == nil {
+		return false
+	}
+	for _, reader := range []*operation{d.wrong, d.misversioned()} {
+		// Without any ErrVersion, the group may ignore versions. A snapshot can lose the write too.
+		if reader == nil || !reader.fromState() || len(reader.answered.life.restores) > 0 || reader.writes() && !d.checksVersions() {
+			continue
+		}
+		list := slices.DeleteFunc(slices.Clone(d.before(reader)), func(e execution) bool { return e.entry == nil || e.entry.wrongGroup() })
+		n := len(list)
+		for n > 0 && list[n-1].entry.indexIn(reader.answered.life) > 0 {
+			n--
+		}
+		last, ok := lastEffective(list[:n])
+		if !ok || reader.fits(register{}.replay(list)) || last.entry.indexIn(reader.answered.life) > 0 || !last.succeeded() ||
+			!slices.ContainsFunc(earlier(list[:n]), func(s register) bool { return reader.fits(s.replay(list[n:])) }) {
+			continue
+		}
+		// A server may have taken one of the two for a duplicate.
+		if other, _ := d.twin(last.op, last.entry); other != nil {
+			continue
+		}
+		if other, _ := d.twin(reader, reader.answered); other != nil && reader.writes() {
+			continue
+		}
+		symptom := d.symptom()
+		if reader.call.Op.Method == tape.PutIf && reader.returned(tape.OK) {
+			symptom = fmt.Sprintf("%v returned OK, but the key had version %d.", reader, register{}.replay(list).version)
+		}
+		d.cause, d.text = LostInMove, fmt.Sprintf("%v is missing in %s, although %s has acknowledged it: %s",
+			last.op, d.groupName(reader.answered.reply), d.groupName(last.entry.start), symptom)
+		d.story(last.op)
+		d.story(reader)
+		return true
+	}
+	return false
+}
+
+// checksVersions reports whether a server has refused a Put for its version.
+func (h *history) checksVersions() bool {
+	return slices.ContainsFunc(h.operations, func(op *operation) bool {
+		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.replied("ErrVersion") })
+	})
+}
+
+// destination adds the group to which the last tries of an operation go, and says if it is down.
+func (e *explanation) destination(op *operation) {
+	last, n := op.tries[len(op.tries)-1].request, 1
+	for n < len(op.tries) && e.groups[op.tries[len(op.tries)-n-1].request] == e.groups[last] {
+		n++
+	}
+	first := op.tries[len(op.tries)-n].request
+	e.add(first, "", "from try %d on, C%d calls only %s", first.Op.Try, first.Op.Client+1, e.groupName(first))
+	var crash *tape.Event
+	for _, l := range e.lives {
+		if e.groups[l.boot] != e.groups[last] {
+			continue
+		}
+		if l.crash == nil {
+			return
+		}
+		if crash == nil || l.crash.At > crash.At {
+			crash = l.crash
+		}
+	}
+	if crash != nil {
+		e.add(crash, "", "the test stops the last server of %s", e.groupName(crash))
+	}
 }
 
 // maxMoves is the number of calls in two moves of a shard.

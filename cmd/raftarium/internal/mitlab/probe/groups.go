@@ -2,6 +2,7 @@ package probe
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -15,6 +16,8 @@ import (
 type raftGroup struct {
 	first address // of its server 0
 	size  int
+	// replaced reports that the tester has made a new group with its names, and with empty Persisters.
+	replaced bool
 }
 
 // These variables are guarded by mu.
@@ -25,12 +28,31 @@ var (
 
 // join returns the member number of a server, and makes room for it in current.
 func join(peers []*ClientEnd, id int) int {
-	g := raftGroup{peers[0].address(), len(peers)}
+	g := raftGroup{first: peers[0].address(), size: len(peers)}
+	if len(groups) == 0 && task.Sharded {
+		groupOnTape = tape.None // so that the tape also has the name of the first group
+	}
 	if !slices.Contains(groups, g) {
 		current = append(current, make([]*life, len(groups)*tape.MaxServers+g.size-len(current))...)
 		groups = append(groups, g)
 	}
 	return slices.Index(groups, g)*tape.MaxServers + id
+}
+
+// MakeGroup is called before the tester's method with this name, whose parameters differ between the years.
+func MakeGroup(args ...any) func(...any) {
+	defer locked()()
+	for _, a := range args {
+		if t := reflect.TypeOf(a); t == nil || t.Name() != "Tgid" {
+			continue
+		}
+		for i, g := range groups {
+			if g.first.name == fmt.Sprintf(job.FirstServer, a) {
+				groups[i].replaced = true
+			}
+		}
+	}
+	return ignoreResults
 }
 
 // selectGroup prepares the tape for an event of a member, and returns its id. None stays None.

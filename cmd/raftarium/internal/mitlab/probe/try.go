@@ -88,7 +88,9 @@ func (t *try) backoff() time.Duration {
 
 func (t *try) arrive(l *life, method string) {
 	if t != nil && l.visible() {
-		t.handler, handlers = l, append(handlers, t)
+		if t.handler, handlers = l, append(handlers, t); task.Sharded {
+			t.server = l.member // a new group may have got the name
+		}
 		t.record(tape.RequestArrives, "", handlerSites[method].String())
 		t.op.spring(job.LoseReply)
 	}

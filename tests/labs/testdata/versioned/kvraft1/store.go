@@ -84,6 +84,8 @@ func (t *table) Restore(image []byte) {
 	for key, r := range t.values {
 		if bug == "unsaved-versions" {
 			t.values[key] = Result{r.Value, 0, r.Err}
+		} else if bug == "first-versions" {
+			t.values[key] = Result{r.Value, 1, r.Err}
 		}
 	}
 }
@@ -132,7 +134,13 @@ func (c *Clerk) send(r Request) Result {
 	for uncertain := false; ; c.target = (c.target + 1) % len(c.servers) {
 		var result Result
 		ok := c.client.Call(c.servers[c.target], "Store.Execute", r, &result)
-		if uncertain && result.Err == "ErrVersion" && bug != "never-maybe" {
+		switch {
+		case result.Err != "ErrVersion" || !uncertain && bug != "always-maybe" || bug == "never-maybe":
+		case bug == "hopeful":
+			result.Err = "OK"
+		case bug == "fresh-version":
+			r.Version, result.Err = c.send(Request{Key: r.Key}).Version, ""
+		default:
 			result.Err = "ErrMaybe"
 		}
 		if result.Err != "" || bug == "no-retry" {

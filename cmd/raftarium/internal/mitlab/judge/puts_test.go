@@ -1,0 +1,95 @@
+package judge
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// attempt is a try with an entry. It has no reply if err is "".
+type attempt struct {
+	version int
+	err     string
+}
+
+// put adds a Put with the version of its first try.
+func (s *session) put(value string, status tape.Status, tries ...attempt) {
+	o := tape.Operation{Client: s.index + 1, Seq: 1, Method: tape.PutIf, Key: "k", Value: value, Version: tries[0].version}
+	s.add(tape.Call, o)
+	for _, t := range tries {
+		s.index++
+		o.Index, o.Try = s.index, o.Try+1
+		for _, kind := range []tape.Kind{tape.Request, tape.RequestArrives, tape.Propose, tape.Apply} {
+			s.add(kind, o)
+			s.events[len(s.events)-1].Text = fmt.Sprintf(`Key: "k", Value: %q, Version: %d`, value, t.version)
+		}
+		if t.err != "" {
+			s.add(tape.Reply, o)
+			s.events[len(s.events)-1].Text = fmt.Sprintf("Err: %q", t.err)
+			s.add(tape.ReplyArrives, o)
+		}
+	}
+	o.Status, o.Value, o.Version = status, "", 0
+	s.add(tape.Return, o)
+}
+
+func (s *session) remark(text string, n int) {
+	s.events = append(s.events, tape.Event{Kind: tape.Remark, At: s.now, Server: tape.None, N: n, Text: text})
+}
+
+func (s *session) startGroup(group, gid int) {
+	s.remark(job.GroupRemark+fmt.Sprintf(job.FirstServer, gid), group)
+	s.events = append(s.events, tape.Event{Kind: tape.Boot, At: s.now, N: 1})
+}
+
+func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
+	const refusal = "ErrVersion"
+	for name, c := range map[string]struct {
+		sharded     bool
+		rest        func(*session)
+		cause, text string // text is "" without a failure
+	}{
+		"the server accepts an old version": {false, func(s *session) { s.put("c", tape.OK, attempt{1, "OK"}) }, IgnoredVersion, "had version 2"},
+		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, attempt{1, refusal}) }, ClerkSuccess, "has refused it"},
+		"only the changed retry succeeds": {
+			false, func(s *session) { s.put("c", tape.OK, attempt{1, refusal}, attempt{2, "OK"}) }, ChangedRetry, "a retry with version 2",
+		},
+		"the first and the last try succeed": {false, func(s *session) {
+			s.put("c", tape.OK, attempt{2, ""}, attempt{2, ""}, attempt{3, "OK"})
+			s.get("c", 4)
+		}, ChangedRetry, "took effect twice"},
+		"ErrMaybe after the first try":  {false, func(s *session) { s.put("c", tape.Maybe, attempt{1, refusal}) }, NeedlessMaybe, "requires ErrVersion"},
+		"ErrMaybe after a wrong leader": {false, func(s *session) { s.put("c", tape.Maybe, attempt{1, "ErrWrongLeader"}, attempt{1, refusal}) }, "", ""},
+		"ErrMaybe with shards":          {true, func(s *session) { s.put("c", tape.Maybe, attempt{1, refusal}) }, "", ""},
+		"a snapshot lowers the version": {false, func(s *session) {
+			s.restore()
+			s.put("c", tape.Maybe, attempt{2, ""}, attempt{2, refusal})
+			s.get("b", 1)
+		}, LostState, `not "b"`},
+		"the next group accepts an old version": {true, func(s *session) {
+			s.put("c", tape.WrongVersion, attempt{0, refusal})
+			s.startGroup(1, 7)
+			s.put("d", tape.OK, attempt{1, "OK"})
+		}, LostInMove, `"b", version 1) is missing in group 7, although group 4`},
+		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, attempt{1, "OK"}) }, "", "had version 2"},
+	} {
+		s := new(session)
+		if c.sharded {
+			s.remark(job.ShardedRemark, 0)
+		}
+		s.startGroup(0, 4)
+		s.put("a", tape.OK, attempt{0, "OK"})
+		s.put("b", tape.OK, attempt{1, "OK"})
+		c.rest(s)
+		v, text := Verdict{Place: len(s.events), Facts: map[string]*tape.Event{}}, ""
+		if v.CheckService(s.events); v.Failure != nil {
+			text = v.Failure.Finding.Text
+		}
+		if v.Cause != c.cause || !strings.Contains(text, c.text) || (text == "") != (c.text == "") {
+			t.Errorf("%s: cause %q of %q", name, v.Cause, text)
+		}
+	}
+}
