@@ -456,6 +456,9 @@ func (d *diagnosis) lostState() bool {
 		d.cause, d.text = LostState, d.lacks(last.op)
 		d.story(last.op)
 		d.restored(l, r, last.entry.indexIn(l))
+		if slices.ContainsFunc(list[n:], func(e execution) bool { return e.op != last.op && e.op.returned(tape.OK) }) {
+			d.lastWrite() // the damage can undo a write after the snapshot
+		}
 		d.story(d.wrong)
 		return true
 	}

@@ -69,6 +69,11 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 			s.put("c", tape.Maybe, attempt{2, ""}, attempt{2, refusal})
 			s.get("b", 1)
 		}, LostState, `not "b"`},
+		"the lower version undoes a later write": {false, func(s *session) {
+			s.restore()
+			s.put("c", tape.OK, attempt{2, "OK"})
+			s.get("b", 1)
+		}, LostState, `"c", version 2) returns`},
 		"the next group accepts an old version": {true, func(s *session) {
 			s.put("c", tape.WrongVersion, attempt{0, refusal})
 			s.startGroup(1, 7)
@@ -86,7 +91,7 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		c.rest(s)
 		v, text := Verdict{Place: len(s.events), Facts: map[string]*tape.Event{}}, ""
 		if v.CheckService(s.events); v.Failure != nil {
-			text = v.Failure.Finding.Text
+			text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
 		}
 		if v.Cause != c.cause || !strings.Contains(text, c.text) || (text == "") != (c.text == "") {
 			t.Errorf("%s: cause %q of %q", name, v.Cause, text)
