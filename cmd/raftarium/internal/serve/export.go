@@ -87,6 +87,9 @@ func (o *kvOptions) exportCommand() *cobra.Command {
 
 func (o *kvOptions) importCommand() *cobra.Command {
 	cmd := o.clientCommand("import FILE", "Put the keys and values of an export", func(cmd *cobra.Command, c *live.Client, args []string) error {
+		if args[0] == "-" {
+			return cli.Misuse(errors.New("import reads its file twice, so it cannot read standard input: save it in a file first"))
+		}
 		file, err := os.Open(args[0])
 		if err != nil {
 			return cli.Misuse(err)

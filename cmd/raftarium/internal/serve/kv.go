@@ -201,7 +201,8 @@ func (o *kvOptions) report(out io.Writer, r result, err error) error {
 		_, unwritten = io.WriteString(out, r.text)
 	}
 	// Status 1 would tell a script that it may repeat a successful operation.
-	if r.Maybe || r.OK && unwritten != nil {
+	read := r.Value != nil || r.Base64 != nil || r.Servers != nil
+	if r.Maybe || r.OK && !read && unwritten != nil {
 		return errors.Join(err, unwritten, cli.Status(cli.StatusMaybe))
 	} else if r.Swapped != nil && !*r.Swapped {
 		return errors.Join(err, unwritten, cli.Status(cli.StatusMismatch))
@@ -251,7 +252,7 @@ func status(ctx context.Context, c *live.Client, _ []string) (result, error) {
 	led := slices.ContainsFunc(servers, func(s live.ServerStatus) bool { return s.Role == "leader" })
 	for _, s := range servers {
 		name, lag := "?", "-"
-		if led && s.Role != "removed" && s.Role != "waiting" {
+		if led && s.Role != "removed" && s.Role != "waiting" && (s.Error != "" || s.Leader != raft.None) {
 			lag = fmt.Sprint(s.Lag)
 		}
 		if s.ID != raft.None {

@@ -35,6 +35,8 @@ type health struct {
 	round           deadline // of the loop, which also writes the record and the identity
 	reply           deadline // a message to the leader must find a connection
 	catchUp         deadline // a follower that is behind must advance
+
+	otherVersion atomic.Pointer[error] // the last refusal of a server's version, until a connection succeeds
 }
 
 // problem returns the reason why a running server cannot do its work, or "".
@@ -48,6 +50,9 @@ func (s *server) problem() string {
 		return fmt.Sprintf("the server cannot reply to its leader at %s", s.address(s.status.Load().Leader))
 	case h.catchUp.passed():
 		return "the server is behind its leader, and does not catch up"
+	}
+	if err := s.health.otherVersion.Load(); err != nil && s.status.Load().Leader == raft.None {
+		return "no leader; " + (*err).Error()
 	}
 	return ""
 }

@@ -15,6 +15,7 @@ import (
 
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"
+	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 	"raftarium/tests/slow"
@@ -79,6 +80,11 @@ func TestOlderServersAreRefusedButNotTheirClients(t *testing.T) {
 	c.configure(2).Cluster[1] = older.Listener.Addr().String()
 	c.start(2)
 	c.awaitLog("does not support the protocol raftarium/2: " + advice)
+
+	pair := startCluster(t, 2, Config{})
+	must(t, pair.stop(2))
+	pair.restart(1, func(config *Config) { config.Cluster[2] = older.Listener.Addr().String() })
+	pair.awaitStatus("the cause of the missing leader", func(r remote.Report) bool { return strings.HasSuffix(r.Problem, advice) })
 }
 
 func (c *cluster) addMember(id raft.ID) {
@@ -153,4 +159,25 @@ func TestMovedServerNeedsARestartOfTheOthers(t *testing.T) {
 	c.restart(2, move)
 	_, err := c.AddMember(c.ctx, address)
 	must(t, err)
+}
+
+func TestNewMembersAndFoldersLearnAMove(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 2, Config{})
+	first, moved := c.base.Cluster[1], livetest.Address(t)
+	for id := range raft.ID(2) {
+		c.restart(id+1, func(config *Config) { config.Cluster[2] = moved })
+	}
+	must(t, c.append("x", "a"))
+	delete(c.base.Cluster, 2) // s3 names only itself and s1
+	c.addMember(3)
+	must(t, c.append("x", "b"))
+	must(t, c.stop(1))
+	must(t, c.append("x", "c"))
+	must(t, errors.Join(c.stop(2), c.stop(3)))
+	for id, config := range c.configs {
+		if got := StoredCluster([]string{config.Data}); got[1] != first || got[2] != moved {
+			t.Errorf("the folder of %v has the addresses %v", id, got)
+		}
+	}
 }

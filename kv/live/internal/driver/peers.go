@@ -145,9 +145,13 @@ func (s *server) openLink(to raft.ID) *link {
 func (s *server) connect(ctx context.Context, to raft.ID, k *link) error {
 	var peer identity.Identity
 	conn, err := s.Security.Dial(ctx, s.address(to), wire.PeerPath, &peer)
+	if errors.Is(err, wire.ErrVersion) {
+		s.health.otherVersion.Store(new(fmt.Errorf("%v: %w", to, err)))
+	}
 	if err != nil {
 		return err
 	}
+	s.health.otherVersion.Store(nil)
 	defer conn.Close()
 	defer context.AfterFunc(ctx, conn.Close)()
 	me := s.identity.Load()

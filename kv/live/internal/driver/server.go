@@ -158,12 +158,16 @@ func (s *server) adopt(stored *identity.Identity) error {
 	case stored == nil || stored.Cluster == "":
 		me := *cmp.Or(stored, identity.New(settings))
 		me.Server, me.Settings, me.Founders = s.ID, settings, slices.Sorted(maps.Keys(s.Cluster))
+		me.Address = s.Cluster[s.ID]
 		return s.setIdentity(&me)
 	case stored.Server != s.ID:
 		return fmt.Errorf("the data folder %s belongs to %v, not to %v", s.Data, stored.Server, s.ID)
 	}
 	s.identity.Store(stored) // a cluster keeps the settings of its first start
-	return stored.CheckFolder()
+	if err := stored.CheckFolder(); err != nil || stored.Address == s.Cluster[s.ID] {
+		return err
+	}
+	return s.setIdentity(stored.StartedAt(s.Cluster[s.ID]))
 }
 
 func (s *server) setIdentity(me *identity.Identity) error {

@@ -22,6 +22,7 @@ type Member struct {
 	ID      raft.ID `json:"id"`
 	Disk    string  `json:"disk"`
 	Address string  `json:"address"`
+	Moves   int     `json:"moves,omitempty"` // changes of Address; only the server itself makes them
 }
 
 // Settings affect the result of applying the log, so all servers must agree on them.
@@ -35,7 +36,8 @@ type Identity struct {
 	Server   raft.ID  `json:"server"`
 	Disk     string   `json:"disk"` // random name of the data folder
 	Settings Settings `json:"settings"`
-	Cluster  string   `json:"cluster"` // "" until the server has joined one
+	Address  string   `json:"address,omitempty"` // its own one in the configuration of its last start
+	Cluster  string   `json:"cluster"`           // "" until the server has joined one
 	// Secret signs session tokens, and Founders are the first voters. Both are proposals
 	// until the server has joined a cluster.
 	Secret   string    `json:"secret"`
@@ -88,17 +90,33 @@ func (me *Identity) CheckFolder() error {
 		"Replace the server: run `raftarium kv member remove %d`, and add one with a new ID", me.Server, me.Server)
 }
 
-// With returns the identity with further committed bindings, or me if none is new. The
-// first binding of an ID stays.
+// With returns the identity with further committed bindings and newer addresses, or me if
+// none is new. The first binding of an ID stays.
 func (me *Identity) With(members map[raft.ID]Member) *Identity {
 	next := *me
 	next.Members = map[raft.ID]Member{}
-	maps.Copy(next.Members, members)
 	maps.Copy(next.Members, me.Members)
-	if len(next.Members) == len(me.Members) {
+	for id, m := range members {
+		if known, ok := me.Members[id]; !ok || m.Disk == known.Disk && m.Moves > known.Moves {
+			next.Members[id] = m
+		}
+	}
+	if maps.Equal(next.Members, me.Members) {
 		return me
 	}
 	return &next
+}
+
+// StartedAt returns the identity of a member that starts at an address. If its last start had
+// another one, it has moved. The address of its binding proves no move: it may be that of a proxy.
+func (me *Identity) StartedAt(address string) *Identity {
+	next := *me
+	if next.Address = address; me.Address == "" || me.Address == address {
+		return &next
+	}
+	moved := me.Members[me.Server]
+	moved.Address, moved.Moves = address, moved.Moves+1
+	return next.With(map[raft.ID]Member{me.Server: moved})
 }
 
 // Join decides on the cluster of a server that has none. peers has the greetings of the

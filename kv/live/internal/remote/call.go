@@ -197,7 +197,11 @@ func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error)
 		}
 		reason := string(r.Value)
 		if strings.HasSuffix(reason, wire.UnknownKind) {
-			reason = fmt.Sprintf("the leader at %s does not know %v: it needs a newer version of raftarium", from.address, k.request.Kind)
+			unknown := k.request.Kind.String()
+			if k.request.Condition != "" {
+				unknown = "conditional writes"
+			}
+			reason = fmt.Sprintf("the leader at %s does not know %s: it needs a newer version of raftarium", from.address, unknown)
 		}
 		return true, k.fail(r.Status, errors.New(reason))
 	}

@@ -31,7 +31,8 @@ func protocol(path string) string {
 	return "raftarium/1"
 }
 
-const upgradeAdvice = "run the same version of raftarium on all servers"
+// ErrVersion marks the refusal of a protocol.
+var ErrVersion = errors.New("run the same version of raftarium on all servers")
 
 const (
 	// Each side sends an empty frame every pingInterval, and closes a connection that is
@@ -144,7 +145,7 @@ func (c *Conn) upgrade(address, path string) error {
 			return errors.New("the server requires mutual TLS: add --ca, --cert and --key")
 		}
 		if r.StatusCode == http.StatusUpgradeRequired {
-			return fmt.Errorf("the server does not support the protocol %s: %s", protocol(path), upgradeAdvice)
+			return fmt.Errorf("the server does not support the protocol %s: %w", protocol(path), ErrVersion)
 		}
 		return fmt.Errorf("refused with status %d: %q", r.StatusCode, strings.TrimSpace(string(reason)))
 	}
@@ -156,7 +157,7 @@ func (c *Conn) upgrade(address, path string) error {
 func Accept(w http.ResponseWriter, r *http.Request, greeting any) *Conn {
 	name := protocol(r.URL.Path)
 	if r.Header.Get("Upgrade") != name {
-		http.Error(w, "this path needs the protocol "+name+": "+upgradeAdvice, http.StatusUpgradeRequired)
+		http.Error(w, "this path needs the protocol "+name+": "+ErrVersion.Error(), http.StatusUpgradeRequired)
 		return nil
 	}
 	socket, _, err := http.NewResponseController(w).Hijack()
