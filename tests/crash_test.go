@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // betweenSaves branches off a busy run at each time at which a save became durable. In one branch
@@ -66,6 +67,7 @@ func TestCrashesBetweenAnyTwoSavesLoseNothing(t *testing.T) {
 // TestCrashesBetweenSavesShowASnapshotThatIsSavedApart checks that these crashes reveal a snapshot
 // that is not saved in one piece.
 func TestCrashesBetweenSavesShowASnapshotThatIsSavedApart(t *testing.T) {
+	slow.Test(t, "repeats a run with a crash after each save")
 	t.Parallel()
 	if branches, err := betweenSaves(t, ours(), "snapshot-with-state", "gather-small-appends"); err == nil {
 		t.Errorf("%d crashes showed nothing", branches)

@@ -183,6 +183,7 @@ const staleSeeds = 20
 // The same run is correct with accurate clocks, and also with the inaccurate ones if reads do not
 // use leases.
 func TestBeyondTheBoundOnClocksAStaleReadIsCaught(t *testing.T) {
+	slow.Test(t, "searches many seeds")
 	const beyond = netsim.Drift(400_000)
 	caught := 0
 	for seed := uint64(1); seed <= staleSeeds; seed++ {

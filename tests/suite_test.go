@@ -18,7 +18,7 @@ import (
 var (
 	seeds     = flag.Int("seeds", slow.Count(1, 3), "how many seeds each of the twelve tests runs on")
 	firstSeed = flag.Uint64("seed", 1, "the first seed")
-	whose     = flag.String("node", "", "whose Raft runs the twelve tests: core, second or both; unless told, core on all seeds and second on the first")
+	whose     = flag.String("node", "", "whose Raft runs the twelve tests: core, second or both; unless told, core on all seeds, and with the slow tests second on the first")
 
 	onlyTwelve = flag.Bool("twelve", false, "run only the twelve tests, in order, and with core unless -node is set")
 )
@@ -77,7 +77,7 @@ func course(t *testing.T) {
 	n, m := *seeds, 0
 	switch *whose {
 	case "":
-		m = min(n, 1)
+		m = min(n, slow.Count(0, 1))
 	case "core":
 	case "second":
 		n, m = 0, n

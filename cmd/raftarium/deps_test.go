@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/tests/slow"
 	"raftarium/web/gotool"
 )
 
@@ -75,6 +76,7 @@ func TestThePageLinksNoCommandLineAndNoServer(t *testing.T) {
 // Students build these programs often, and `raftarium grade` builds them for each student. Linking
 // the interface would take twice as long, so the window is built only when it is opened.
 func TestTheProgramsOfExercisesLinkNoInterfaceButForTheirWindow(t *testing.T) {
+	slow.Test(t, "lists the packages of four builds")
 	for tags, window := range map[string]bool{"": false, "headless": false, "headless,noweb": false, "window": true} {
 		cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", "-tags="+tags, module+"/tests/exercises/01-election", module+"/tests/exercises/06-service")
 		cmd.Env = append(os.Environ(), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0")

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -18,14 +19,17 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"raftarium": main})
 }
 
+// slowScripts run only with the slow tests.
+var slowScripts = []string{"grade", "hunt", "output"}
+
 // TestScripts runs the command as users do. `status N command...` checks its exit status. `only
 // WORD FILE...` keeps the lines of files that contain a word.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata",
 		Setup: func(e *testscript.Env) error {
-			if !slow.On() && filepath.Base(e.WorkDir) == "script-hunt" {
-				e.T().Skip("this script hunts many seeds; " + slow.Variable + "=1 runs it, as .ci/run does")
+			if !slow.On() && slices.Contains(slowScripts, strings.TrimPrefix(filepath.Base(e.WorkDir), "script-")) {
+				e.T().Skip("this script takes long; " + slow.Variable + "=1 runs it, as .ci/run does")
 			}
 			// Without a display, no test can open a window by accident.
 			e.Setenv("DISPLAY", "")

@@ -6,13 +6,14 @@ import (
 	"testing"
 
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // TestDiskLogsAreIndependent compares disk logs with plain slices. An append or
 // truncation on one disk must not change other disks, in the same world or in a clone.
 func TestDiskLogsAreIndependent(t *testing.T) {
 	equal := func(a, b raft.Entry) bool { return a.Term == b.Term && a.Index == b.Index }
-	for seed := range uint64(8) {
+	for seed := range uint64(slow.Count(2, 8)) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		logs, models := make([]diskLog, 6), make([][]raft.Entry, 6)
 		shelves := make([]*chunkPool, len(logs)) // one of three logs, at first

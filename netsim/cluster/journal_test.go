@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // replay writes the journal of a run, parses it and repeats the run.
@@ -50,7 +51,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 		"crash all", "restart all", "loss 0%", "latency 1ms..3ms", "note done",
 	}
 	// Perform each action after a random number of steps or a random time.
-	for seed := uint64(1); seed <= 30; seed++ {
+	for seed := uint64(1); seed <= uint64(slow.Count(6, 30)); seed++ {
 		s := open(t, config(func(c *script.Config) {
 			c.Seed, c.For = seed, 10*time.Second
 			c.Reorder, c.Duplicate = netsim.Percent(10), netsim.Percent(10)

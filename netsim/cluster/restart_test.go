@@ -97,6 +97,7 @@ func applied(s *cluster.Session) uint64 {
 // A run that takes ten times as long costs at most twelve times as much, though servers
 // restart with ever longer logs.
 func TestTheCostOfRestartsDoesNotGrowWithTheLog(t *testing.T) {
+	slow.Test(t, "simulates ten minutes with faults")
 	work := func(length time.Duration) (n, copied, committed int) {
 		s := open(t, config(func(c *script.Config) {
 			c.For, c.Loss = length, 0

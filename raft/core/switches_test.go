@@ -6,6 +6,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/raft/core"
+	"raftarium/tests/slow"
 )
 
 func TestEachSwitchHasItsDocumentedEffect(t *testing.T) {
@@ -48,6 +49,7 @@ func TestWithoutARuleOfReadsChaosFindsAStaleRead(t *testing.T) {
 // TestWithoutASafetyRuleChaosFindsAViolation shows that the checks of the bench can fail.
 // It omits the rules whose violation is too rare in random runs.
 func TestWithoutASafetyRuleChaosFindsAViolation(t *testing.T) {
+	slow.Test(t, "searches many seeds for each rule")
 	for _, rule := range []string{
 		"election-restriction", "compare-last-terms", "one-vote-per-term", "majority-to-win",
 		"step-down-on-higher-term", "append-consistency-check", "truncate-on-conflict",
@@ -70,6 +72,7 @@ func TestWithoutASafetyRuleChaosFindsAViolation(t *testing.T) {
 }
 
 func TestWithoutARuleOfMembershipChaosFindsAViolation(t *testing.T) {
+	slow.Test(t, "searches many seeds for each rule")
 	for _, rule := range []string{"adopt-at-once", "joint-consensus", "both-majorities", "one-change-at-a-time"} {
 		t.Run(rule, func(t *testing.T) {
 			for seed := range uint64(2000) {

@@ -10,6 +10,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // wild returns a random observation, often one that no correct run would cause.
@@ -116,7 +117,7 @@ func outcome(j *Judge) any {
 }
 
 func TestJudgeClonesAreIndependentOnRandomEvents(t *testing.T) {
-	for seed := range uint64(50) {
+	for seed := range uint64(slow.Count(10, 50)) {
 		r := rand.New(rand.NewPCG(seed, 9))
 		var past, future, other []func(j *Judge)
 		for range 600 {

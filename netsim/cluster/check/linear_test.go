@@ -11,6 +11,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // register runs clients against a correct store, which replies in random order, and
@@ -110,7 +111,7 @@ func TestSearchAcceptsOrdersOtherThanTheLogs(t *testing.T) {
 }
 
 func TestWitnessAndSearchRejectALie(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range uint64(slow.Count(5, 20)) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		j := register(r, 1+r.IntN(6), 1+r.IntN(4), 200, true, true)
 		if got := j.Quick().Linearizable; got != Unknown {
@@ -298,6 +299,7 @@ func TestHTMLOfNoOperationsSaysSo(t *testing.T) {
 }
 
 func TestHTMLOfManyOperationsStaysSmall(t *testing.T) {
+	slow.Test(t, "draws thousands of operations")
 	j := register(rand.New(rand.NewPCG(5, 5)), 5, 1, 3*htmlOperations, true, false)
 	var b bytes.Buffer
 	if err := j.History().WriteHTML(&b); err != nil {

@@ -12,9 +12,10 @@ import (
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/reference/service"
+	"raftarium/tests/slow"
 )
 
-var seeds = flag.Int("seeds", 0, "the number of seeds for each test of an exercise; 0 uses the students' default")
+var seeds = flag.Int("seeds", slow.Count(1, 0), "the number of seeds for each test of an exercise; 0 uses the students' default")
 
 func options() lab.Options {
 	var o lab.Options
