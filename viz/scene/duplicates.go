@@ -73,6 +73,8 @@ func (sv *service) duplicate(d *cluster.DuplicateView, r draw.Rect) {
 	brief := "not applied again"
 	if !d.Answered && x.Doubled() {
 		color, brief = th.Danger, "applied again"
+	} else if sv.View.ComparesAgain(&x.Op) {
+		color, brief, outcome = th.Warning, "compared again", "no saved result: it compares again"
 	}
 	row := "off"
 	if !sv.tableOff() {

@@ -79,6 +79,11 @@ func (v valueHash) digest() digest {
 	return digest{finishHash(mixHash(mixHash(v.hash, v.tail), v.n)), v.n}
 }
 
+// equals reports whether v is the hash of s.
+func (v valueHash) equals(s string) bool {
+	return v.n == uint64(len(s)) && v.digest() == valueOf(s).digest()
+}
+
 func (v *valueHash) write(b []byte) {
 	k := v.n & 7
 	v.n += uint64(len(b))

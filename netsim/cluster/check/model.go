@@ -112,7 +112,7 @@ func (j *Judge) perform(id raft.ID, e *raft.Entry, data uint64) {
 	if c, o := j.outstanding(e, data); o != nil {
 		if j.cfg.Sessions == 0 || j.sessions.use(o.session, e.Index) {
 			j.recordFirstCommand(c, o.number, e.Index)
-			j.executeOnce(c, o.number, o.kind, o.key, o.value)
+			j.executeOnce(c, o.number, o.kind, o.key, o.value, o.old)
 		}
 		return
 	}
@@ -155,7 +155,7 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 		return
 	}
 	j.recordFirstCommand(c, number, e.Index)
-	j.executeOnce(c, number, cmd.Op.Kind, j.model.key(cmd.Op.Key), cmd.Op.Value)
+	j.executeOnce(c, number, cmd.Op.Kind, j.model.key(cmd.Op.Key), cmd.Op.Value, cmd.Op.Old)
 }
 
 // outstanding returns the client and the operation of a command, if the command equals
@@ -174,8 +174,9 @@ func (j *Judge) outstanding(e *raft.Entry, data uint64) (*client, *operation) {
 	return c, nil
 }
 
-// executeOnce executes operation number of a client, unless it was executed before.
-func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, text string) {
+// executeOnce executes operation number of a client, unless it was executed before. old is the value
+// that a CompareAndSwap expects.
+func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, text, old string) {
 	k := &j.model.keys[key]
 	o := c.operationByNumber(number)
 	if o != nil && o.appliedTick == 0 {
@@ -195,21 +196,29 @@ func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, tex
 		}
 		return
 	}
+	c.executed.add(number, j.cfg.Window > 1)
+	c.removeUnapplied(number)
+	if kind == kv.CompareAndSwap {
+		if !k.val.equals(old) {
+			return
+		}
+		if o != nil {
+			o.swapped = true
+		}
+	}
 	if o == nil || !o.open {
 		j.recordLateWrite(k, c, number)
 	}
-	c.executed.add(number, j.cfg.Window > 1)
-	c.removeUnapplied(number)
 	j.write(kind, key, text)
 }
 
-// write executes a Put or an Append.
+// write executes a Put, an Append, or a CompareAndSwap whose comparison has succeeded.
 func (j *Judge) write(kind kv.Kind, key int, text string) {
 	k := &j.model.keys[key]
 	if j.model.versions != nil {
 		j.recordVersion(version{key, k.val.digest(), j.tick})
 	}
-	if kind == kv.Put {
+	if kind != kv.Append {
 		k.val = valueHash{}
 	}
 	k.val.writeString(text)

@@ -149,11 +149,12 @@ func (in *Instant) begin(n *cluster.Note, c *cluster.ClientView) fact {
 	}
 	o, key := named(c.ID, c.Seq, c.Op), script.Visible(c.Op.Key)
 	text := fmt.Sprintf("C%d begins %s", c.ID, o.own)
+	id, seq, long := c.ID, c.Seq, text+" on the key "+key
 	if o.own == o.name {
 		text = fmt.Sprintf("C%d asks to append %v", c.ID, o)
-		return say(major, topicAction, text+" to "+key+".", text+".").of(o)
+		long = text + " to " + key
 	}
-	return say(major, topicAction, text+" on the key "+key+".", text+".").of(o)
+	return say(major, topicAction, long+".", text+".").of(o).while(func(in *Instant) bool { _, open := in.outstanding(id, seq); return open })
 }
 
 // election returns the fact of a pre-vote or a candidacy.
@@ -337,7 +338,7 @@ func (in *Instant) once() bool { return in.Verdict.ExactlyOnce && in.Verdict.Jud
 // duplicate returns the fact of a retry that the session table has stopped.
 func (in *Instant) duplicate(n *cluster.Note) fact {
 	d := in.Service.Duplicate
-	if d.Of == nil || d.At != n.At || d.Of.Client != n.Client || d.Of.Seq != n.Seq || d.Of.Op.Kind == kv.Get || !d.Answered && !d.Of.Skipped {
+	if d.Of == nil || d.At != n.At || d.Of.Client != n.Client || d.Of.Seq != n.Seq || d.Of.Op.Kind == kv.Get || !d.Answered && !d.Of.Skipped || in.ComparesAgain(&d.Of.Op) {
 		return fact{}
 	}
 	o := named(n.Client, n.Seq, d.Of.Op)
@@ -357,6 +358,10 @@ func (in *Instant) result(n *cluster.Note) fact {
 	o := named(n.Client, n.Seq, c.LastOp)
 	if c.Last.Expired {
 		return say(major, fmt.Sprint("expired ", o.About), fmt.Sprintf("C%d's session has expired, so it does not learn whether %v took effect.", c.ID, o.own)).in(Warning).of(o)
+	}
+	if c.LastOp.Kind == kv.CompareAndSwap {
+		result := map[bool]string{true: "succeeded", false: "failed"}[c.Last.Swapped]
+		return say(major, fmt.Sprint("swap ", o.About), fmt.Sprintf("C%d is told that %v has %s.", c.ID, o.own, result)).of(o)
 	}
 	done := in.Service.Find(n.Client, n.Seq)
 	if done == nil || c.Last.Tries < 2 || c.LastOp.Kind == kv.Get || !in.Verdict.Safety {
