@@ -142,6 +142,7 @@ func originOf(t *testing.T, sc *script.Scenario) script.Origin {
 }
 
 func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
+	slow.Test(t, "searches all small clusters")
 	for n := 1; n <= slow.Count(3, 5); n++ {
 		reachable := []map[string]bool{{key(make([]string, n)): true}}
 		for term := 1; term <= 4+min(2, 5-n); term++ {

@@ -132,6 +132,7 @@ func withAllRules(sc *script.Scenario) *script.Scenario {
 }
 
 func TestIdleFaultsDoNotHideAStall(t *testing.T) {
+	slow.Test(t, "simulates many long runs")
 	for name, base := range stalls(t) {
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)

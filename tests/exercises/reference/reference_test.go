@@ -19,6 +19,7 @@ func code() cluster.Code {
 
 // The reference solution must pass the hunt, because students use it.
 func TestTheReferenceStandsTheHunt(t *testing.T) {
+	slow.Test(t, "hunts many seeds")
 	o := hunt.Default(code())
 	o.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
 	for seed := range uint64(slow.Count(20, 60)) {

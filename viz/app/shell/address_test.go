@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/web/link"
 )
 
@@ -123,6 +124,7 @@ func TestAFileReplacesALongLink(t *testing.T) {
 }
 
 func TestAHundredActionsFitALink(t *testing.T) {
+	slow.Test(t, "plays a hundred actions")
 	for seed := range uint64(3) {
 		r, rng := open(t, wide).lead(), rand.New(rand.NewPCG(seed, 2))
 		for r.acts < 100 {

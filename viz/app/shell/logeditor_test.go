@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -108,6 +109,7 @@ func TestPastedLogs(t *testing.T) {
 }
 
 func TestRandomEditsKeepTheDraftValid(t *testing.T) {
+	slow.Test(t, "makes many random edits")
 	r, random := open(t, editorWindow), rand.New(rand.NewPCG(1, 1))
 	keys := append(strings.Split("0111223 +-c", ""), editingKeys...)
 	for i := range 3000 {
