@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"slices"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
 )
@@ -10,7 +12,12 @@ import (
 func (s *Session) Final() check.Verdict {
 	s.judge.At(s.Now(), s.Events()) // a stall may last up to now
 	s.reportStores()
-	return s.judge.FinalWith(s.liveness.Ending(s.livenessCluster(), s.committedAt))
+	e := s.liveness.Ending(s.livenessCluster(), s.committedAt)
+	if i := slices.IndexFunc(s.changeRequests, func(r changeRequest) bool { return !r.closed && !r.succeeded }); i >= 0 {
+		r := &s.changeRequests[i]
+		e.ChangeWaited, e.ChangeObstacle = s.Now().Sub(r.at), s.changeObstacle(s.leader(), r)
+	}
+	return s.judge.FinalWith(e)
 }
 
 // reportStores passes each running server's key-value store to the judge.

@@ -53,6 +53,7 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 		"endless transfer":               {transfer, handover},
 		"endless transfer, and reads":    {"reads index\n" + transfer + "at 2s add s4\nat 9s get c1 x", handover},
 		"endless transfer, and refusals": {transfer + repeated(time.Second, "put c1 x 2 via s1"), handover},
+		"change still waits":             {idle + "without leader-noop\n" + written + "at 1s transfer s2\nat 9s add s4", "a change of membership waited from 9s to 13s"},
 		"change never starts": {
 			idle + "without leader-noop\n" + written + "at 1s transfer s2\nat 2s add s4",
 			"a change of membership waited from 2s to 12s: S2 has not committed an entry of its current term",

@@ -131,11 +131,13 @@ func (j *Judge) usualTime(id raft.ID) time.Duration {
 	return j.cfg.Bound + max(j.progress.KeepUp[id-1]-j.progress.Commit, 0)
 }
 
+const changeWaited = "a change of membership waited"
+
 // ChangeGivenUp records that a change of membership has not ended since its request. Beside a
 // connected majority, this rules out the verdict Yes.
 func (j *Judge) ChangeGivenUp(requested netsim.Time, reason string) {
 	if p := &j.progress; p.Group != 0 {
-		p.recordOverdue(lateDuty{duty: "a change of membership waited", from: requested, to: j.now, cause: reason})
+		p.recordOverdue(lateDuty{duty: changeWaited, from: requested, to: j.now, cause: reason})
 	}
 }
 

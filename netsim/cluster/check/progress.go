@@ -278,6 +278,10 @@ type Ending struct {
 	Served netsim.Time
 	// Waited is the age of the oldest outstanding operation, or 0.
 	Waited time.Duration
+	// ChangeWaited is the age of the oldest open request to change the membership, or 0.
+	// ChangeObstacle is the reason for its wait.
+	ChangeWaited   time.Duration
+	ChangeObstacle string
 }
 
 // FinalWith is like Final, but also judges a stall that lasts to the end of the run outside a
@@ -290,6 +294,10 @@ func (j *Judge) FinalWith(e Ending) Verdict {
 	}
 	if v.Judges(Progress) && v.Progress == Unknown {
 		v.Stall = cmp.Or(j.longestWait(), j.progress.overdue.String(), j.progress.pending.String())
+	}
+	if v.Progress == Yes && j.progress.Group != 0 && e.ChangeWaited > j.cfg.Bound {
+		late := lateDuty{duty: changeWaited, from: j.now.Add(-e.ChangeWaited), to: j.now, cause: e.ChangeObstacle}
+		v.Progress, v.Stall = Unknown, late.String()
 	}
 	return v
 }

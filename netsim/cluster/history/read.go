@@ -157,6 +157,12 @@ func (h *History) checkInstants() error {
 	return nil
 }
 
+// isHalfOpen reports whether the first brackets of a row are like [0,2) or (0,2].
+func isHalfOpen(line string) bool {
+	from, to := strings.IndexAny(line, "[("), strings.IndexAny(line, "])")
+	return from >= 0 && to > from && (line[from] == '[') != (line[to] == ']') && strings.Trim(line[from+1:to], "0123456789.,; ") == ""
+}
+
 func notAnOperation(line string) error {
 	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", excerpt(strings.TrimSpace(line)), bothForms)
 }
@@ -172,6 +178,8 @@ func (h *History) readLine(number int, line string, width widths) error {
 		return nil
 	case strings.ContainsFunc(line, func(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }):
 		return fmt.Errorf("%s has a control character: save the file as plain text", excerpt(line))
+	case row && isHalfOpen(line):
+		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.9 put x 1`")
 	case len(words) > 0 && words[0].is(initialWords) && closed:
 		return h.readInitial(words[1:])
 	case !row && !diagram:

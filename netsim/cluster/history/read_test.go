@@ -89,6 +89,7 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"C1: <-Wx2-> |-Wx1-|":                         "outside its bars",
 		"C1: Wx2 |-Wx1-|":                             "outside its bars",
 		example + "c4 reads x at time 5 and gets 1":   "line 5: found",
+		"c1 [0,2) put x 1\nc2 [2,4) get x -> 1":       "line 1: an interval must include both ends",
 		"Client,Start,Duration,Operation\n" + example: `line 1: found the column "Duration"`,
 		"Who\tWhen\tLength\tWhat\n" + example:         `the column "When"`,
 		"who start duration what\n" + example:         `the column "duration"`,

@@ -19,6 +19,8 @@ func checkHeading(head, first *row, indexed bool) error {
 	if table {
 		text := strings.TrimPrefix(strings.TrimLeft(head.text, " "), "|")
 		corner = len(tokens(text[:strings.IndexAny(text+"|", "|\t,;")]))
+	} else if label, _, ok := strings.Cut(strings.TrimSpace(head.text), "  "); ok && !indexed {
+		corner = len(tokens(label)) // blanks align the columns
 	}
 	var indexes []string
 	for i, word := range words {

@@ -41,7 +41,8 @@ func highestServer(text string) (highest int) {
 
 // kindOf returns the form of a label, and the number of its server.
 func kindOf(label string) (kind, int) {
-	label = strings.TrimPrefix(strings.Trim(label, " \t().|,"), "log ")
+	label = strings.TrimPrefix(strings.Trim(label, " \t().|,-•"), "log ")
+	label = strings.TrimSuffix(strings.TrimSuffix(label, " log"), "'s")
 	word := strings.TrimRight(label, "0123456789")
 	n, counted := number(label[len(word):])
 	last := len(label) - 1
@@ -141,6 +142,9 @@ func checkSkipped(skipped, rows []row) error {
 		if hasDigit(text) && hasAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
 			return r.fail("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.typed, termExample)
 		}
+		if n := statedSize(tokens(text)); n != 0 && n != len(rows) {
+			return r.fail("%.30q seems to state %d servers: write a row for each, like `S%d: -` for an empty log", r.typed, n, n)
+		}
 	}
 	for _, r := range slices.Concat(skipped, rows) {
 		if n := highestServer(r.typed); n > max(len(rows), rows[0].number) {
@@ -148,4 +152,18 @@ func checkSkipped(skipped, rows []row) error {
 		}
 	}
 	return nil
+}
+
+// statedSize returns the number in words such as "N = 5" or "five servers", or 0.
+func statedSize(words []string) int {
+	for i, word := range words {
+		n, ok := number(word)
+		if !ok {
+			n = slices.Index(strings.Fields("one two three four five six seven eight nine"), word) + 1
+		}
+		if n > 0 && (i > 0 && words[i-1] == "n" || i+1 < len(words) && oneOf(words[i+1], "servers nodes replicas peers server node") && n > 1) {
+			return n
+		}
+	}
+	return 0
 }

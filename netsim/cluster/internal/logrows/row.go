@@ -78,7 +78,7 @@ func newRow(line string) row {
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
 	r := row{whole: line, typed: strings.TrimSpace(line)}
 	var remarks []string
-	r.text, remarks = cutRemarks(strings.Map(narrow, line))
+	r.text, remarks = cutRemarks(bracketTerm(strings.Map(narrow, line)))
 	text := strings.TrimPrefix(strings.Trim(r.text, " "), "|")
 	label, rest := "", text
 	text = strings.TrimLeft(text, " \t")
@@ -112,7 +112,30 @@ func newRow(line string) row {
 	for _, remark := range remarks {
 		r.readRemark(remark)
 	}
+	if hasSubscript(line) {
+		r.err = errors.New("a number with a subscript can be a term or an index: write only the terms, like `S1: 1 1 2`")
+	}
 	return r
+}
+
+// hasSubscript reports whether a digit has a subscript.
+func hasSubscript(line string) bool {
+	var before rune
+	for _, r := range line {
+		if before >= '0' && before <= '9' && r >= '₀' && r <= '₉' {
+			return true
+		}
+		before = r
+	}
+	return false
+}
+
+// bracketTerm makes a remark of a current term that follows the entries.
+func bracketTerm(text string) string {
+	if at := strings.Index(text, " current"); at > 0 && hasAny(text[:at], ":") && !hasAny(text, "(", "|") && hasAny(text[at:], "term") {
+		return text[:at] + "(" + text[at+1:] + ")"
+	}
+	return text
 }
 
 // cutRemarks replaces words in parentheses, such as "(leader)", with blanks. A first word is a label.
@@ -180,6 +203,8 @@ func (r *row) entries(pairs bool) ([]string, error) {
 		return nil, errors.New("pairs need indexes that count from 1, like `(1,1) (2,1) (3,2)`")
 	} else if groups == 1 && len(words) == 2 && slices.Contains(words, "1") {
 		return nil, errors.New("this can be two terms, or an index and a term: write only the terms, like `1 1`")
+	} else if _, inside, ok := strings.Cut(r.cells, "("); ok && len(words) > len(strings.FieldsFunc(strings.Split(inside, ")")[0], separates)) {
+		return nil, errors.New("a number in brackets may be no entry: remove it, or write a current term " + termExample)
 	}
 	borders := ",;|"
 	if !strings.ContainsAny(r.cells, borders) {
