@@ -1,6 +1,7 @@
 package given
 
 import (
+	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -141,18 +142,20 @@ func originOf(t *testing.T, sc *script.Scenario) script.Origin {
 	return o
 }
 
+var oneIn = flag.Int("one-in", 20, "check one in so many of the 575,757 pictures of five servers")
+
 func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 	for n := 1; n <= slow.Count(3, 5); n++ {
 		reachable := []map[string]bool{{key(make([]string, n)): true}}
 		for term := 1; term <= 4+min(2, 5-n); term++ {
 			reachable = append(reachable, nextTerm(reachable[term-1], term, 3))
 		}
-		var pictures, withDefault, withAny, undecided int
+		var pictures, withDefault, withAny int
 		var longest time.Duration
 		var slowest string
 		random := rand.New(rand.NewPCG(1, 1))
 		eachPicture(n, func(logs []string) {
-			if n == 5 && random.IntN(20) > 0 { // all 575,757 take too long
+			if n == 5 && random.IntN(*oneIn) > 0 {
 				return
 			}
 			sc, start := scenarioOf(logs), time.Now()
@@ -167,7 +170,7 @@ func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 			}
 			// A "yes" has a checked run, so it may need more terms than the exhaustive search has.
 			if want := reachable[highest][key(logs)]; fixed.Possible != want || fixed.Impossible == want ||
-				free.Possible == free.Impossible && n < 5 || !free.Possible && reachable[len(reachable)-1][key(logs)] {
+				free.Possible == free.Impossible || !free.Possible && reachable[len(reachable)-1][key(logs)] {
 				t.Errorf("%s: the search says %v. With the default terms: %+v. With any: %+v", key(logs), want, fixed, free)
 			}
 			if pictures++; fixed.Possible {
@@ -175,15 +178,10 @@ func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 			}
 			if free.Possible {
 				withAny++
-			} else if !free.Impossible {
-				undecided++
 			}
 		})
-		t.Logf("%d servers: %d pictures, %d possible with the default terms, %d with any, %d not decided; slowest: %s in %v",
-			n, pictures, withDefault, withAny, undecided, slowest, longest)
-		if undecided > pictures/200 {
-			t.Error("too many are not decided")
-		}
+		t.Logf("%d servers: %d pictures, %d possible with the default terms, %d with any; slowest: %s in %v",
+			n, pictures, withDefault, withAny, slowest, longest)
 	}
 }
 
@@ -238,8 +236,16 @@ func TestRandomRunsAreNeverImpossible(t *testing.T) {
 	}
 }
 
-// hardPictures have five servers, and use up the steps of the search.
-var hardPictures = []string{"1/1/222/333/344", "1/1/22/333/344", "/2/111/113/144"}
+// hardPictures have five servers, and need the most steps of the search.
+var hardPictures = []string{"1/2/111/113/144", "111/113/14/144/222", "111/111/122/333/344"}
+
+func TestHardPicturesAreDecided(t *testing.T) {
+	for _, picture := range hardPictures {
+		if o := originOf(t, scenarioOf(strings.Split(picture, "/"))); !o.Impossible {
+			t.Errorf("%s: %s", picture, o.Reason)
+		}
+	}
+}
 
 func BenchmarkPossible(b *testing.B) {
 	for _, picture := range append(figures[:1:1], hardPictures...) {

@@ -46,7 +46,7 @@ type Result struct {
 // Limits of one search, in steps.
 const (
 	quickSteps = 300_000
-	fullSteps  = 6_000_000
+	fullSteps  = 8_000_000 // enough for five servers with terms up to 4 and three entries
 )
 
 // Decide answers whether Raft can produce a picture. Without current terms, it prefers low ones.

@@ -20,9 +20,10 @@ const (
 // interchangeable until the end.
 type state struct {
 	logs      []set
-	any       set // the union of logs
-	written   set // the hidden nodes that leaders have created
+	shared    [5]set // shared[k] has the logs that more than k servers can have
+	written   set    // the hidden nodes that leaders have created
 	committed bool
+	replaced  bool // a later state covers it, and continues its search
 }
 
 // election is one era of a run.
@@ -39,9 +40,10 @@ type search struct {
 	mode   mode
 	nodes  []node
 	goal   []int // the node of each server in the picture
+	tips   set   // the nodes of the picture that are no prefix of another one
 	eras   []era
-	seen   [][]state // by era
-	budget int       // steps left
+	seen   [][]*state // by era
+	budget int        // steps left
 	run    []election
 
 	reached     int   // the number of eras that some run has passed
@@ -57,17 +59,14 @@ func explore(p Picture, m mode, budget int) (*search, bool) {
 		s.budget = 0
 		return s, false
 	}
-	s.seen = make([][]state, len(s.eras))
+	s.seen = make([][]*state, len(s.eras))
 	return s, s.visit(0, state{logs: slices.Repeat([]set{only(0)}, len(p.Logs)), committed: len(p.Committed) == 0})
 }
 
 // visit reports whether the picture can follow a state at the start of an era.
 func (s *search) visit(at int, st state) bool {
-	st.any = 0
-	for _, logs := range st.logs {
-		st.any |= logs
-	}
-	if s.budget -= len(st.logs) + at; s.budget <= 0 || s.hasLost(at, st.any) {
+	st.count()
+	if s.budget -= len(st.logs) + at; s.budget <= 0 || s.hasLost(at, st.shared[0]) {
 		return false
 	}
 	if s.reached = max(s.reached, at); at == len(s.eras) {
@@ -75,7 +74,14 @@ func (s *search) visit(at int, st state) bool {
 		s.uncommitted = s.uncommitted || ok
 		return ok && st.committed
 	}
+	if s.isOpenEnd(at) {
+		st.written = ^set(0)
+	}
 	if s.covered(at, &st) {
+		return false
+	}
+	if s.isHopeless(at, &st) {
+		s.reached = len(s.eras) // the remaining terms need no leader
 		return false
 	}
 	e := &s.eras[at]
@@ -89,12 +95,12 @@ func (s *search) visit(at int, st state) bool {
 		if e.visible {
 			bases &= only(e.base)
 		}
-		for ; bases != 0; bases &= bases - 1 {
+		for ; bases != 0 && !st.replaced; bases &= bases - 1 {
 			el := election{e.term, leader, bases.first(), bases.first(), st.logs}
 			if e.visible {
 				el.end = e.end
 			}
-			if s.elect(at, st, el) {
+			if !s.isOpenEnd(at) && s.elect(at, st, el) {
 				return true
 			}
 			if s.mode == plain || s.mode == lossy && s.nodes[el.base].hidden {
@@ -122,20 +128,6 @@ func (s *search) hasTwin(logs []set, server int) bool {
 			return true
 		}
 	}
-	return false
-}
-
-// covered reports whether an earlier state of the era has all the choices of st. If not, it
-// records st.
-func (s *search) covered(at int, st *state) bool {
-	for i := len(s.seen[at]) - 1; i >= 0; i-- {
-		s.budget--
-		if old := &s.seen[at][i]; st.any&^old.any == 0 && st.written&^old.written == 0 && (old.committed || !st.committed) &&
-			s.match(func(server, slot int) bool { return st.logs[server]&^old.logs[slot] == 0 }) {
-			return true
-		}
-	}
-	s.seen[at] = append(s.seen[at], *st)
 	return false
 }
 
@@ -205,10 +197,15 @@ func (s *search) elect(at int, st state, el election) bool {
 			free[i], bound[i] = s.receive(logs, offered), s.receive(logs&voters, offered)
 		}
 	}
-	free[el.leader] = only(el.end)
+	if free[el.leader] = only(el.end); s.isOpenEnd(at) {
+		free[el.leader] |= only(el.base)
+	}
 	next := at + 1
 	if e.repeats {
 		next = at
+	}
+	if s.isOpenEnd(at) && slices.EqualFunc(free, st.logs, func(after, before set) bool { return after&^before == 0 }) {
+		return false // no server gains a log
 	}
 	return s.majorities(free, bound, func(logs []set, chosen set) bool {
 		el.before = slices.Clone(st.logs)
@@ -302,3 +299,8 @@ func (s *search) rounds() (run []Round) {
 	slices.Reverse(run)
 	return run
 }
+
+// isOpenEnd reports whether an era stands for all terms after the picture's entries. To keep its
+// states few, the search allows more runs there: any hidden entry may have been written, and each
+// leader offers a hidden entry, whether it keeps it or not.
+func (s *search) isOpenEnd(at int) bool { return at == len(s.eras)-1 && s.eras[at].repeats }

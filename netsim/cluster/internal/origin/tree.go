@@ -110,6 +110,11 @@ func (s *search) plant() bool {
 			}
 		}
 	}
+	for _, i := range s.goal {
+		if !slices.ContainsFunc(s.goal, func(k int) bool { return k != i && s.nodes[i].below.has(k) }) {
+			s.tips |= only(i)
+		}
+	}
 	return true
 }
 
