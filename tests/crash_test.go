@@ -55,6 +55,7 @@ func betweenSaves(t *testing.T, code cluster.Code, without ...string) (int, erro
 }
 
 func TestCrashesBetweenAnyTwoSavesLoseNothing(t *testing.T) {
+	slow.Test(t, "repeats a run with a crash after each save")
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		if branches, err := betweenSaves(t, code); err != nil {
 			t.Error(err)

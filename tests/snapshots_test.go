@@ -27,7 +27,6 @@ func TestSnapshotUnreliableRecoverPartitions(t *testing.T) { withSnapshots(t) }
 func TestSnapshotRPC(t *testing.T)                                     { withSnapshots(t) }
 func TestSnapshotSize(t *testing.T)                                    { withSnapshots(t) }
 func TestSnapshotSpeed(t *testing.T)                                   { withSnapshots(t) }
-func TestSnapshotRecoverManyClients(t *testing.T)                      { withSnapshots(t) }
 func TestSnapshotUnreliableRecover(t *testing.T)                       { withSnapshots(t) }
 func TestSnapshotUnreliableRecoverPartitionsLinearizable(t *testing.T) { withSnapshots(t) }
 func TestSnapshotBasic(t *testing.T)                                   { withSnapshots(t) }
@@ -193,4 +192,9 @@ func TestRunsWithSnapshotsAreFunctionsOfTheirSeed(t *testing.T) {
 			t.Errorf("seed %d: the journal makes another run\n%s\n%s", seed, state(s), state(again))
 		}
 	}
+}
+
+func TestSnapshotRecoverManyClients(t *testing.T) {
+	slow.Test(t, "executes 67,000 operations")
+	withSnapshots(t)
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // pages returns the files of the documentation.
@@ -82,6 +83,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 }
 
 func TestScenariosInTheTextParse(t *testing.T) {
+	slow.Test(t, "plays each scenario of the manual")
 	found := 0
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)

@@ -1,3 +1,5 @@
+//go:build slow
+
 // Package install tests the program as users get it: installed by the go command, from a checkout
 // that no longer exists or from a git repository, and as the archive of a release.
 package install

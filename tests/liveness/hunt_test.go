@@ -156,6 +156,7 @@ func TestReducedStallNeedsTheFault(t *testing.T) {
 }
 
 func TestCorrectCodePassesLastingFaults(t *testing.T) {
+	slow.Test(t, "hunts many seeds")
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
 			for i := range uint64(slow.Count(3, 40)) {

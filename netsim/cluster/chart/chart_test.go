@@ -15,6 +15,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
 )
 
 const second = netsim.Time(time.Second)
@@ -79,6 +80,7 @@ func checkRange(t *testing.T, r Range, records []netsim.Record, from, to netsim.
 }
 
 func TestATapeHasTheEventsOfAnyRangeInBoundedMemory(t *testing.T) {
+	slow.Test(t, "replays a long run")
 	run := open("loss 1%\nfor 50s\nat 3s crash leader", 50*second, travel.Options{})
 	records, _ := straight(run)
 	rng, full := rand.New(rand.NewPCG(1, 1)), false

@@ -16,6 +16,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 const full = "\ufeff# A stale leader.\r\n" + `Servers 7
@@ -404,6 +405,7 @@ func long(n int) string {
 }
 
 func TestHundredThousandLines(t *testing.T) {
+	slow.Test(t, "reads a very long file")
 	sc, err := Parse(strings.NewReader(long(100_000)), "long.txt")
 	if err != nil || len(sc.Steps) != 100_000 {
 		t.Fatal(err)

@@ -114,6 +114,7 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 }
 
 func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
+	slow.Test(t, "tells a story for each rule")
 	for _, rule := range []string{"current-term-commit", "one-vote-per-term", "session-table", "election-restriction"} {
 		text, _ := lesson.For(rule)
 		teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)

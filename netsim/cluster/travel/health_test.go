@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // faulty is our node with defects.
@@ -41,6 +42,7 @@ func faultyCode(clone func(*faulty), deaf *bool) cluster.Code {
 }
 
 func TestABadCloneFallsBackToTheJournal(t *testing.T) {
+	slow.Test(t, "replays long runs")
 	var clock time.Duration
 	for _, c := range []struct {
 		name, want string

@@ -41,6 +41,7 @@ type walk struct {
 }
 
 func TestEveryFutureEqualsItsUninterruptedRun(t *testing.T) {
+	slow.Test(t, "replays many futures")
 	n := *seeds
 	if testing.Short() {
 		n = 3

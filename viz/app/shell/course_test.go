@@ -81,6 +81,7 @@ func (r *rig) solve(task int) {
 }
 
 func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
+	slow.Test(t, "draws each stop of each lesson")
 	for _, sc := range scenarios.Library() {
 		r := open(t, projector)
 		r.Apply(present{true})

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
@@ -396,6 +397,7 @@ func TestAnActionOfThePageIsLikeAnyOther(t *testing.T) {
 
 // The keyboard reaches every control of a dialog, at every scroll position.
 func TestDialogsAreUsedByKeyboardAlone(t *testing.T) {
+	slow.Test(t, "tries each control of each dialog")
 	for _, tt := range []struct {
 		dialog Dialog
 		prefix string

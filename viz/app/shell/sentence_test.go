@@ -169,6 +169,7 @@ func (a *auditor) disturb(r *rand.Rand) {
 }
 
 func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
+	slow.Test(t, "plays long runs frame by frame")
 	used := make([]int, len(claims))
 	for seed := range uint64(slow.Count(8, 60)) {
 		r, sc := rand.New(rand.NewPCG(seed, 39)), initial()

@@ -5,11 +5,14 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftarium/tests/slow"
 )
 
 const lectureHeader = "\"needs raftarium format 3\"\nservers 3\nworkload none\nfor 1s\n"
 
 func TestRunReportsExpectations(t *testing.T) {
+	slow.Test(t, "plays many scenarios")
 	const (
 		start  = "at 0s timeout s1\n"
 		broken = "at 0.1s without majority-to-commit\nat 0.1s put c1 x 1\n"
