@@ -42,7 +42,7 @@ func diagnose(h *history, end int) *diagnosis {
 	d.log = d.executions()
 	for _, explains := range []func() bool{
 		d.invalidError, d.oldResult, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite,
-		d.changedVersion, d.clerkSuccess, d.laterValue, d.lostInMove, d.missingEffect, d.lostState, d.ignoredVersion,
+		d.changedVersion, d.clerkSuccess, d.hiddenWrongGroup, d.laterValue, d.lostInMove, d.missingEffect, d.lostState, d.ignoredVersion,
 	} {
 		if explains() {
 			break

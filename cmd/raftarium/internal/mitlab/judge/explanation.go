@@ -56,6 +56,8 @@ func (e *explanation) story(op *operation) {
 	shown := e.entries(op)
 	if op.result == nil { // it can have an entry for each second of a hang
 		shown = shown[:min(len(shown), 3)]
+	} else if len(shown) > 1 && shown[1].wrongGroup() && shown[0].wrongGroup() { // likewise during a move
+		shown = append(shown[:1:1], slices.DeleteFunc(slices.Clone(shown[1:]), (*try).wrongGroup)...)
 	}
 	if op.answered != nil && op.result != nil {
 		shown = append(shown, op.answered)

@@ -79,6 +79,10 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 			s.startGroup(1, 7)
 			s.put("d", tape.OK, attempt{1, "OK"})
 		}, LostInMove, `"b", version 1) is missing in group 7, although group 4`},
+		"the Clerk hides ErrWrongGroup": {true, func(s *session) {
+			s.put("c", tape.OK, attempt{2, "ErrWrongGroup"})
+			s.get("b", 2)
+		}, ClerkSuccess, "has replied ErrWrongGroup"},
 		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, attempt{1, "OK"}) }, "", "had version 2"},
 	} {
 		s := new(session)

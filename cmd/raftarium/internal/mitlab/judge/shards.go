@@ -53,6 +53,20 @@ func (t *try) wrongGroup() bool {
 	return t.reply != nil && strings.Contains(t.reply.Text, "WrongGroup")
 }
 
+// hiddenWrongGroup finds a write that returns OK, although its last group has refused it.
+func (d *diagnosis) hiddenWrongGroup() bool {
+	op := d.culprit(func(op *operation) bool {
+		return op.returned(tape.OK) && op.answered != nil && op.answered.wrongGroup() &&
+			!slices.ContainsFunc(op.tries, func(t *try) bool { return !t.aside && t.replied("OK") })
+	})
+	if op == nil {
+		return false
+	}
+	d.cause, d.text = ClerkSuccess, fmt.Sprintf("%v returned OK, but %s has replied ErrWrongGroup: %s", op, d.name(op.answered.reply), d.symptom())
+	d.story(op)
+	return true
+}
+
 // name names the server of an event, with its group if the service is sharded.
 func (h *history) name(e *tape.Event) string {
 	if h.groups != nil {
