@@ -1,6 +1,7 @@
 // Package client implements the client of the key-value service. It has one or more
 // operations outstanding, guesses the leader, and retries until a reply arrives (section
-// 8; dissertation 6.2 and 6.3).
+// 8; dissertation 6.2 and 6.3). Its window is the number of operations that may be
+// outstanding. A driver, simulated or real, carries its messages and runs its timers.
 package client
 
 import (

@@ -26,7 +26,7 @@ var allServers = script.Target{All: true}
 // Generic returns t with the scenario of ten of the twelve tests. In each of three rounds, new
 // clients append to their own keys and read them, under the faults that t selects. Afterwards each
 // key must have each Append exactly once, in order.
-func Generic(t Test) Test { return t.with(generic, rounds*(round+t.troubles()+rest)) }
+func Generic(t Test) Test { return t.with(generic, rounds*(round+t.faultTime()+rest)) }
 
 func generic(r *run) {
 	reader := r.newUsers(1)[0]

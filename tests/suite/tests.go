@@ -126,9 +126,9 @@ func (t Test) with(play func(*run), least time.Duration) Test {
 	return t
 }
 
-// troubles returns the time that the faults of a round take in addition to its work: a pause before
+// faultTime returns the time that the faults of a round take in addition to its work: a pause before
 // the first partition and one after the heal, and a pause while all servers are crashed.
-func (t *Test) troubles() time.Duration {
+func (t *Test) faultTime() time.Duration {
 	var d time.Duration
 	if t.Partitions {
 		d += 2 * electionTimeout
