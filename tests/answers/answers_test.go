@@ -80,11 +80,16 @@ func replay(t *testing.T, sc *script.Scenario, d *cluster.Demo, f script.Fact) {
 	s := start(t, parse(t, file.String()))
 	for s.Events() < d.Stops[len(d.Stops)-1].Event && s.Step() {
 	}
+	// A server that stays down may keep the entry, if a later term has committed an entry up to its index.
+	superseded := false
+	for i := range raft.Index(f.N) {
+		superseded = superseded || s.Judge().CommittedTerm(i+1) > f.Term
+	}
 	shown := f.Kind == script.FactSafe || s.Glance(f.Server).Role == raft.Leader
 	for _, id := range script.FirstServers(sc.Config.Servers) {
 		if f.Kind == script.FactSafe && !s.Glance(id).Away {
 			term, _ := s.OnDisk(id, raft.Index(f.N))
-			shown = shown && term != f.Term && s.Judge().CommittedTerm(raft.Index(f.N)) != f.Term
+			shown = shown && (term != f.Term || !s.Glance(id).Up && superseded) && s.Judge().CommittedTerm(raft.Index(f.N)) != f.Term
 		}
 	}
 	if !shown || s.Digest() != d.Digest {
