@@ -218,5 +218,7 @@ var notInlined = []string{
 	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story", moduleName + "/netsim/cluster/internal/...",
 	moduleName + "/netsim/cluster/hunt", moduleName + "/netsim/cluster/lesson", moduleName + "/netsim/cluster/lecture",
 	moduleName + "/netsim/cluster/practice", moduleName + "/netsim/cluster/recording/...", moduleName + "/viz/internal/voice",
-	moduleName + "/web/...",
+	moduleName + "/web/...", moduleName + "/netsim/cluster/chart", moduleName + "/netsim/cluster/travel", moduleName + "/viz/ui",
+	moduleName + "/tests/...", "html", "image/png", "github.com/anishathalye/porcupine", "github.com/tidwall/btree",
+	"github.com/hajimehoshi/ebiten/v2", "github.com/hajimehoshi/ebiten/v2/internal/png", "github.com/hajimehoshi/ebiten/v2/internal/ui",
 }
