@@ -193,3 +193,11 @@ func TestAStaleLeaderDoesNotTurnASlowRepairIntoAStall(t *testing.T) {
 		t.Errorf("%+v", v.Violations)
 	}
 }
+
+// In this run, a leader needs a follower with writes of 4 s, and yields to a majority with quick disks.
+func TestASuccessorDoesNotInheritTheWaitForASlowDisk(t *testing.T) {
+	code := builtin.Code()
+	if v := play(t, code, hunt.Scenario(hunt.Default(code), 2028052)).Final(); !v.OK() {
+		t.Errorf("%+v", v.Violations)
+	}
+}

@@ -55,7 +55,8 @@ func (o *office) update(s *survey, fault Fault) {
 	o.pace = s.fastestMajority(o.bit(), team)
 
 	// A leader yields to others if the writes of its majority take about ten election timeouts.
-	slow := !o.pace.timingHolds() && o.pace.disk < 7*whole.fastest.True(whole.ElectionMax)
+	// It may do so earlier beside a majority with quick disks, which then takes over.
+	slow := !o.pace.timingHolds() && !s.pace.timingHolds() && o.pace.disk < 7*whole.fastest.True(whole.ElectionMax)
 	whole.disk = 0
 	o.secure = s.Tolerant && s.SlowDisks && slow && s.reliable() && whole.net.Reorder == 0 && whole.timingHolds() &&
 		3*whole.slowest.True(whole.Heartbeat)+whole.voting() < whole.fastest.True(whole.ElectionMax)
