@@ -192,8 +192,14 @@ func FuzzSnapshot(f *testing.F) {
 			return
 		}
 		again := machine{store: st, sessions: ss}
-		if got := again.appendSnapshot(nil); !bytes.Equal(got, b) {
+		got := again.appendSnapshot(nil)
+		// Only keys with empty values, which released servers wrote, may be missing.
+		keys, _ := binary.Uvarint(b[1:])
+		if int(keys) == len(st.inspect(nil)) && !bytes.Equal(got, b) {
 			t.Errorf("%x is written as %x", b, got)
+		}
+		if _, _, err := readSnapshot(got); err != nil {
+			t.Errorf("%x is written as %x: %v", b, got, err)
 		}
 	})
 }

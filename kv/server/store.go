@@ -111,12 +111,19 @@ func (s *store) flush() {
 	s.recent, s.order = s.recent[:0], s.order[:0]
 }
 
-// each visits the entries of the tree and the recent keys, in increasing order of keys.
+// each visits the entries of the tree and the recent keys, in increasing order of keys. It
+// skips empty values: whether such a key is still in memory depends on the flushes and
+// restores of this server, and equal states must have equal encodings.
 func (s *store) each(visitTree func(key, value []byte), visitRecent func(*recentKey)) {
+	visitPosition := func(i int32) {
+		if len(s.recent[i].value) > 0 {
+			visitRecent(&s.recent[i])
+		}
+	}
 	order := s.order
 	s.tree.each(func(key, value []byte) {
 		for ; len(order) > 0 && s.recent[order[0]].key < string(key); order = order[1:] {
-			visitRecent(&s.recent[order[0]])
+			visitPosition(order[0])
 		}
 		// Only a restored snapshot brings empty values into the tree.
 		if len(value) > 0 && (len(order) == 0 || s.recent[order[0]].key != string(key)) {
@@ -124,7 +131,7 @@ func (s *store) each(visitTree func(key, value []byte), visitRecent func(*recent
 		}
 	})
 	for _, i := range order {
-		visitRecent(&s.recent[i])
+		visitPosition(i)
 	}
 }
 
@@ -248,7 +255,8 @@ func (s *store) inspect(to []kv.KeyValue) []kv.KeyValue {
 	s.each(func(key, value []byte) {
 		to = slices.Grow(to, 1)[:len(to)+1]
 		last := &to[len(to)-1]
-		if last.Value = value; last.Key != string(key) {
+		last.Value = value
+		if last.Key != string(key) {
 			last.Key = string(key)
 		}
 	}, func(c *recentKey) { to = append(to, kv.KeyValue{Key: c.key, Value: slices.Clip(c.value)}) })

@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -21,7 +22,9 @@ func (m *modelled) check(t *testing.T) {
 	t.Helper()
 	var want []kv.KeyValue
 	for _, k := range slices.Sorted(maps.Keys(m.model)) {
-		want = append(want, kv.KeyValue{Key: k, Value: []byte(m.model[k])})
+		if m.model[k] != "" {
+			want = append(want, kv.KeyValue{Key: k, Value: []byte(m.model[k])})
+		}
 	}
 	got := m.store.inspect(nil)
 	if !slices.EqualFunc(got, want, func(a, b kv.KeyValue) bool {
@@ -147,4 +150,65 @@ func TestEqualContentsHaveEqualStateWhateverTheOrder(t *testing.T) {
 	if !bytes.Equal(a.appendState(nil, 0), b.appendState(nil, 0)) {
 		t.Error("the same keys and values, put in another order, give other state bytes")
 	}
+}
+
+// Servers flush and restore at different indices. The judge and the snapshots compare their bytes.
+func TestEqualContentsHaveEqualStateWhateverTheFlushesAndRestores(t *testing.T) {
+	for seed := range uint64(12) {
+		r := rand.New(rand.NewPCG(seed, 2))
+		keys := []int{5, maxRecent, 3 * maxRecent}[seed%3]
+		var stores [3]store
+		for step := range 4 * keys {
+			key := fmt.Append(nil, "k", r.IntN(keys))
+			value := []byte("abc"[:r.IntN(3)])
+			appends := r.IntN(2) == 0
+			for i := range stores {
+				if appends {
+					stores[i].append(key, value)
+				} else {
+					stores[i].put(key, value)
+				}
+			}
+			if r.IntN(keys) >= 3 {
+				continue
+			}
+			if r.IntN(2) == 0 {
+				stores[1].flush()
+			} else {
+				stores[2] = restored(t, stores[2].appendState(nil, 0))
+			}
+			want := stores[0].appendState(nil, 0)
+			for i := range stores {
+				if !bytes.Equal(stores[i].appendState(nil, 0), want) {
+					t.Fatalf("seed %d, step %d: store %d has another encoding than store 0", seed, step, i)
+				}
+			}
+		}
+	}
+}
+
+// Snapshots of the releases up to 41563ed can have keys with empty values.
+func TestEncodingWithEmptyValuesOpens(t *testing.T) {
+	for _, keys := range []int{4, 2 * maxRecent} {
+		var want store
+		encoded := binary.AppendUvarint(nil, uint64(keys))
+		for i := range keys {
+			key, value := fmt.Appendf(nil, "k%05d", i), []byte("v"[:i%2])
+			encoded = appendEntry(encoded, key, value)
+			want.put(key, value)
+		}
+		got := restored(t, encoded)
+		if !bytes.Equal(got.appendState(nil, 0), want.appendState(nil, 0)) {
+			t.Errorf("%d keys: the restored store differs from one that had the same Puts", keys)
+		}
+	}
+}
+
+func restored(t *testing.T, encoded []byte) store {
+	t.Helper()
+	s, rest, err := readStore(encoded)
+	if err != nil || len(rest) > 0 {
+		t.Fatalf("error %v, %d unread bytes", err, len(rest))
+	}
+	return s
 }
