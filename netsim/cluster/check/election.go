@@ -14,6 +14,8 @@ import (
 // have received the votes of a majority, its own included, by the configuration in its
 // log.
 //
+// A sole voter wins without any message. It counts as the leader from its first commit.
+//
 // Not detected: a leader that sends nothing and does not report its role, and a vote that
 // is counted although it has not arrived.
 
@@ -21,7 +23,7 @@ import (
 type leadership struct {
 	term         raft.Term
 	leader       raft.ID
-	sentAsLeader bool   // it has sent messages as leader, not only reported its role
+	sentAsLeader bool   // it has sent messages or committed as leader, not only reported its role
 	since        Moment // first sign of its leadership
 	// committedBefore is the number of committed entries at that moment.
 	committedBefore int
@@ -45,10 +47,24 @@ func (j *Judge) recordLeader(id raft.ID, s *server, term raft.Term) {
 	}
 	r := j.leadershipOf(id, term, "sent AppendEntries")
 	if !r.sentAsLeader || r.leader != id {
-		if r.sentAsLeader = true; r.leader == id {
+		r.sentAsLeader = true
+		if r.leader == id {
 			j.checkElected(r)
 		}
 		j.checkLeaderComplete(id, s, r)
+	}
+}
+
+// recordSoleVoter records the leadership of a server that commits before it has sent anything
+// in its term. Its own vote, which is on its disk, must be a majority.
+func (j *Judge) recordSoleVoter(id raft.ID, s *server) {
+	votedForItself := s.state.Vote == id && s.state.Term == s.term
+	if !votedForItself || s.leaderTerm == s.term {
+		return
+	}
+	candidacy := leadership{term: s.term, leader: id, committedBefore: j.committed.n}
+	if j.electionConfig(&candidacy).isQuorum(bit(id)) {
+		j.recordLeader(id, s, s.term)
 	}
 }
 

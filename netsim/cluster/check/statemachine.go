@@ -55,6 +55,9 @@ func (j *Judge) Applied(id raft.ID, entries []raft.Entry) {
 		return
 	}
 	known := j.committed.n
+	if n := len(entries); n > 0 && entries[n-1].Index > raft.Index(known) {
+		j.recordSoleVoter(id, s)
+	}
 	if s.applied == 0 && len(entries) > 0 && entries[0].Index == 1 {
 		skip := j.knownPrefix(entries)
 		s.applied, entries = raft.Index(skip), entries[skip:]

@@ -30,7 +30,7 @@ func (j *Judge) checkTransferCandidate(id raft.ID, s *server, m *raft.RequestVot
 }
 
 // HandedOver checks a leader's answer that a leadership transfer in a term is done: the
-// target must have requested votes in a later term. asked is the requested target, or
+// target must have requested votes in a later term, or won one as the sole voter. asked is the requested target, or
 // None if the leader chose it.
 func (j *Judge) HandedOver(id, asked, to raft.ID, term raft.Term) {
 	if asked != raft.None && to != asked {
@@ -40,6 +40,11 @@ func (j *Judge) HandedOver(id, asked, to raft.ID, term raft.Term) {
 	s := j.server(to)
 	if s == nil || id == to {
 		return
+	}
+	for _, r := range j.leaderships {
+		if r.term > term && r.leader == to {
+			return
+		}
 	}
 	for _, v := range s.votes {
 		if v.term > term && v.to == to {
@@ -62,7 +67,8 @@ func (j *Judge) ChangeDone(id raft.ID, voters, learners []raft.ID) {
 		if n > 0 && raft.Index(c.index) > s.commit {
 			break
 		}
-		if last = c.index; c.equals(&raft.Config{Voters: voters, Learners: learners}) {
+		last = c.index
+		if c.equals(&raft.Config{Voters: voters, Learners: learners}) {
 			return
 		}
 	}
