@@ -108,7 +108,7 @@ type InstallSnapshot struct {
 // InstallSnapshotReply answers an InstallSnapshot while the snapshot is incomplete, or if
 // the request has an old term. A follower that has the complete snapshot, or does not
 // need it, sends an [AppendEntriesReply] with the snapshot's LastIndex, once that state
-// is durable.
+// is durable. The refusal of an old term has only Term: see [AppendEntriesReply].
 type InstallSnapshotReply struct {
 	Term      Term
 	LastIndex Index  // as in the request
@@ -133,12 +133,15 @@ type AppendEntries struct {
 }
 
 // AppendEntriesReply answers an AppendEntries.
+//
+// The refusal of a request of an old term has only Term. Its receiver may lead that term by
+// now, and would apply the Index or Round of the old request to its new ones.
 type AppendEntriesReply struct {
 	Term    Term
 	Success bool
 	// Index is, on success, the last index at which the follower's durable log is known
-	// to match the leader's: PrevIndex plus the number of entries. On failure it echoes
-	// PrevIndex, so that the leader can tell which probe failed.
+	// to match the leader's: PrevIndex plus the number of entries. After a failed consistency
+	// check it echoes PrevIndex, so that the leader can tell which probe failed.
 	Index Index
 	// ConflictTerm is, on failure, the term of the follower's entry at PrevIndex, or 0 if
 	// its log is shorter. ConflictIndex is the first index of that term in the follower's
@@ -152,6 +155,13 @@ type AppendEntriesReply struct {
 	ConflictIndex Index
 	Round         uint64 // Round of the AppendEntries that this reply belongs to
 }
+
+// RefusesTerm reports whether the reply refuses a request because of its old term. No other
+// refusal has the Index 0, because all logs match there.
+func (m *AppendEntriesReply) RefusesTerm() bool { return !m.Success && m.Index == 0 }
+
+// RefusesTerm reports whether the reply refuses a request because of its old term.
+func (m *InstallSnapshotReply) RefusesTerm() bool { return m.LastIndex == 0 }
 
 // Kind returns KindRequestVote.
 func (*RequestVote) Kind() MessageKind { return KindRequestVote }

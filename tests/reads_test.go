@@ -52,6 +52,36 @@ func leased(drift netsim.Drift) func(seed uint64) (script.Config, []script.Step)
 	}
 }
 
+// reelected returns a run in which heartbeats of a leader's first term are refused in its second
+// term. The refusals arrive when another server has replaced it.
+func reelected(seed uint64) (script.Config, []script.Step) {
+	sc, err := script.Parse(strings.NewReader(`
+		servers 3
+		clients 2
+		workload none
+		latency 5ms
+		reads index
+		for 5s
+
+		at 0s     timeout s1
+		at 100ms  put c1 x old
+		at 500ms  latency s1 s2 1s
+		at 2s     latency s1 s2 5ms
+		at 2s     transfer s3
+		at 2.1s   transfer s1
+		at 2.2s   latency s1 s2 1.2s
+		at 3.05s  cut s1 s3
+		at 3.05s  cut s1 -> s2
+		at 3.05s  cut c1 s1
+		at 3.06s  put c1 x new
+		at 3.8s   get c2 x via s1`), "reelected")
+	if err != nil {
+		panic(err)
+	}
+	sc.Config.Seed = seed
+	return sc.Config, sc.Steps
+}
+
 // leases builds a run for leased.
 type leases struct {
 	seed, n uint64
@@ -152,6 +182,7 @@ const safeDrift = netsim.Drift(47_000)
 func init() {
 	maps.Copy(offences, map[string]offence{
 		"confirm-before-read":        {by: leased(safeDrift), seeds: 10},
+		"refusal-omits-round":        {by: reelected, seeds: 20},
 		"read-from-own-term":         {by: indexed, seeds: 40},
 		"wait-for-read-index":        {by: indexed, seeds: 40},
 		"abstain-after-restart":      {by: leased(safeDrift), seeds: 20},
@@ -162,7 +193,7 @@ func init() {
 }
 
 func TestReadsWithoutTheLogBreakNothingWhileAllRulesHold(t *testing.T) {
-	for name, by := range map[string]func(uint64) (script.Config, []script.Step){"index": indexed, "lease": leased(safeDrift)} {
+	for name, by := range map[string]func(uint64) (script.Config, []script.Step){"index": indexed, "lease": leased(safeDrift), "reelected": reelected} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for i := range uint64(*hunt) {

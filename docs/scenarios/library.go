@@ -21,7 +21,7 @@ const order = `
 	lost-answer lock appends session-expired lost-append
 	stale-read lease-holds lease-broken
 	grow replace remove-leader disruptive
-	heartbeat-deletes heartbeat-commits early-read late-vote`
+	heartbeat-deletes heartbeat-commits early-read late-vote old-round`
 
 // Library returns the lessons, and then the other scenarios by topic. The slice is the caller's.
 func Library() (list []Scenario) {

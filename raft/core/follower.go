@@ -10,7 +10,7 @@ func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, diskSl
 		if n.role != raft.Leader && !n.on(staleAppendsKeepTimer) {
 			n.setElectionTimer(out)
 		}
-		n.rejectAppend(leader, m, out)
+		n.rejectTerm(leader, m, out)
 		return
 	}
 	n.followLeader(leader, out)
@@ -61,8 +61,21 @@ func (n *Node) matchesPrevEntry(m *raft.AppendEntries) bool {
 	return m.PrevIndex < n.log.base || n.log.hasEntry(m.PrevIndex, m.PrevTerm)
 }
 
-// rejectAppend rejects an AppendEntries. The reply describes this server's log at PrevIndex, so
-// that the leader can skip a whole term (end of §5.3).
+// rejectTerm rejects an AppendEntries of an earlier term. The reply has the current term, and
+// nothing from the request. The sender may lead the current term by now, and would take the
+// reply for the answer to one of its new requests. Rounds start again in each term, so an old
+// round would confirm reads that arrive much later.
+func (n *Node) rejectTerm(sender raft.ID, m *raft.AppendEntries, out *raft.Effects) {
+	n.save(out)
+	reply := raft.AppendEntriesReply{Term: n.term}
+	if !n.on(refusalOmitsRound) {
+		reply.Round = m.Round
+	}
+	out.SendAppendEntriesReply(sender, n.afterState(), reply)
+}
+
+// rejectAppend rejects an AppendEntries that fails the consistency check. The reply describes
+// this server's log at PrevIndex, so that the leader can skip a whole term (end of §5.3).
 func (n *Node) rejectAppend(leader raft.ID, m *raft.AppendEntries, out *raft.Effects) {
 	n.save(out)
 	reply := raft.AppendEntriesReply{

@@ -427,6 +427,8 @@ func describe(m raft.Message) string {
 		switch {
 		case m.Success:
 			text += fmt.Sprintf(": yes, up to %d", m.Index)
+		case m.RefusesTerm():
+			text += ": no, the request's term is old"
 		case m.ConflictTerm > 0:
 			text += fmt.Sprintf(": no, term %d at %d, from %d on", m.ConflictTerm, m.Index, m.ConflictIndex)
 		default:

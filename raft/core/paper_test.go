@@ -66,7 +66,7 @@ func TestSection51RequestsOfAnOldTermAreRefusedWithTheNewOne(t *testing.T) {
 		t.Errorf("a vote request of an old term got %+v", m)
 	}
 	b.give(n, 3, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 4})
-	if m := n.out.Sends[0].Msg.(*raft.AppendEntriesReply); m.Success || m.Term != 4 || m.Index != 1 {
+	if m := n.out.Sends[0].Msg.(*raft.AppendEntriesReply); !m.RefusesTerm() || m.Term != 4 {
 		t.Errorf("AppendEntries of an old term got %+v", m)
 	}
 	if n.st.Leader != 2 {

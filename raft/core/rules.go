@@ -213,6 +213,11 @@ var (
 		Defends: "linearizability", Section: "§8", Needs: raft.NeedsReads,
 		Summary: "Before a leader answers a read, it confirms by a round of heartbeats or a lease that it still leads.",
 	})
+	refusalOmitsRound = table.Add(raft.Rule{
+		Name: "refusal-omits-round", Kind: raft.Safety, Site: "raft/core/follower.go:rejectTerm",
+		Defends: "linearizability", Section: "follows from §8", Needs: raft.NeedsReads,
+		Summary: "A refusal of a heartbeat of an old term does not repeat its round, because the sender may lead again and would take it for a confirmation.",
+	})
 	readFromOwnTerm = table.Add(raft.Rule{
 		Name: "read-from-own-term", Kind: raft.Safety, Site: "raft/core/read.go:readIndex",
 		Defends: "linearizability", Section: "§8", Needs: raft.NeedsReads,

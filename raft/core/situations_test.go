@@ -293,6 +293,22 @@ var switches = []struct {
 		}
 		return "none"
 	}},
+	{"refusal-omits-round", "the read waits", "the read is answered", func(off []string) string {
+		b := plain(3, off...)
+		n, follower := b.elect(1), b.nodes[1]
+		b.fire(n, raft.TimerHeartbeat)
+		old := sends[*raft.AppendEntries](n)[0].Msg
+		b.settle()
+		b.elect(3)
+		b.elect(1)
+		read := b.read(n, false)
+		b.give(follower, 1, old)
+		b.give(n, 2, follower.out.Sends[0].Msg)
+		if len(b.answers[read]) == 0 {
+			return "the read waits"
+		}
+		return "the read is answered"
+	}},
 	{"transfer-ends-lease", "lease false", "lease true", func(off []string) string {
 		b := newBench(3, off...)
 		n := b.elect(1)

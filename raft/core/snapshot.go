@@ -188,20 +188,24 @@ type earlyChunk struct {
 // chunks may be in flight and arrive in any order, so the reply also contains the number
 // of bytes received.
 func (n *Node) handleInstallSnapshot(leader raft.ID, m *raft.InstallSnapshot, out *raft.Effects) {
-	if m.Term >= n.term {
-		n.followLeader(leader, out)
-		if m.LastIndex <= n.commit && n.on(refuseOlderSnapshot) {
-			if n.incoming.index <= n.commit {
-				n.incoming = incomingSnapshot{}
-			}
-			n.acknowledge(leader, m.LastIndex, out)
-			return
+	if m.Term < n.term {
+		// As in rejectTerm, the reply has nothing from the request.
+		n.save(out)
+		out.Send(leader, n.afterState(), &raft.InstallSnapshotReply{Term: n.term})
+		return
+	}
+	n.followLeader(leader, out)
+	if m.LastIndex <= n.commit && n.on(refuseOlderSnapshot) {
+		if n.incoming.index <= n.commit {
+			n.incoming = incomingSnapshot{}
 		}
-		if n.receiveChunk(m) {
-			n.installSnapshot(out)
-			n.acknowledge(leader, m.LastIndex, out)
-			return
-		}
+		n.acknowledge(leader, m.LastIndex, out)
+		return
+	}
+	if n.receiveChunk(m) {
+		n.installSnapshot(out)
+		n.acknowledge(leader, m.LastIndex, out)
+		return
 	}
 	n.save(out)
 	out.Send(leader, n.afterState(), &raft.InstallSnapshotReply{

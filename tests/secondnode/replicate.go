@@ -41,8 +41,10 @@ func (n *node) sendTo(i int, out *raft.Effects) {
 
 // appendEntries handles AppendEntries (receiver implementation, Figure 2).
 func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
-	reply := raft.AppendEntriesReply{Term: n.state.Term, Index: m.PrevIndex}
+	// The refusal of an old term has nothing from the request: its sender may lead this term by now.
+	reply := raft.AppendEntriesReply{Term: n.state.Term}
 	if m.Term == n.state.Term {
+		reply.Index = m.PrevIndex
 		n.follow(m.Term, from, out)
 		n.resetElectionTimer(out)
 		switch {

@@ -358,11 +358,17 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 	case *raft.AppendEntriesReply:
 		ins.add("type", "AppendEntries reply")
 		num("term", uint64(q.Term))
-		if q.Success {
+		switch {
+		case q.Success:
 			ins.add("success", t.begin().str("has all up to ").num(uint64(q.Index)).end())
-		} else {
+		case q.RefusesTerm():
+			ins.add("refused", "the request is of an earlier term")
+		default:
 			ins.add("refused", t.begin().str("at ").num(uint64(q.Index)).end())
 			ins.add("conflict", t.begin().str("from ").num(uint64(q.ConflictIndex)).str(", term ").num(uint64(q.ConflictTerm)).end())
+		}
+		if v.Reads != kv.ReadsByLog && q.Round != 0 {
+			num("round", q.Round)
 		}
 	case *raft.InstallSnapshot:
 		ins.describeChunk(q)

@@ -133,15 +133,23 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		t.str(", commit ").num(uint64(q.Commit))
 	case *raft.AppendEntriesReply:
 		t.str("term ").num(uint64(q.Term))
-		if q.Success {
+		switch {
+		case q.Success:
 			t.str(", has all up to ").num(uint64(q.Index))
-		} else {
+		case q.RefusesTerm():
+			t.str(", refuses a request of an earlier term")
+		default:
 			t.str(", refuses at ").num(uint64(q.Index)).str(", suggests index ").num(uint64(q.ConflictIndex))
 		}
 	case *raft.InstallSnapshot:
 		chunkWords(t, q)
 	case *raft.InstallSnapshotReply:
-		t.str("term ").num(uint64(q.Term)).str(", has ").num(q.Have).str(" bytes of the snapshot up to ").num(uint64(q.LastIndex))
+		t.str("term ").num(uint64(q.Term))
+		if q.RefusesTerm() {
+			t.str(", refuses a request of an earlier term")
+			break
+		}
+		t.str(", has ").num(q.Have).str(" bytes of the snapshot up to ").num(uint64(q.LastIndex))
 	case *kv.Request:
 		t.op(&q.Op).str(", number ").num(q.Seq).str(", try ").num(uint64(q.Try))
 	case *kv.Reply:

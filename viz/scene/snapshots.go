@@ -90,6 +90,10 @@ func (ins *inspector) describeChunk(m *raft.InstallSnapshot) {
 func (ins *inspector) describeChunkReply(m *raft.InstallSnapshotReply) {
 	ins.add("type", "InstallSnapshot reply")
 	ins.add("term", ins.texts.begin().num(uint64(m.Term)).end())
+	if m.RefusesTerm() {
+		ins.add("refused", "the request is of an earlier term")
+		return
+	}
 	ins.add("snapshot", ins.texts.begin().str("through ").num(uint64(m.LastIndex)).end())
 	ins.add("has", ins.texts.begin().num(m.Have).str(" bytes").end())
 }

@@ -96,8 +96,17 @@ func DescribeMessage(payload any) string {
 		if m.Round == mark.Recorded {
 			return fmt.Sprintf("refused the append after %d, my term is %d", m.Index, m.Term)
 		}
+		if m.RefusesTerm() && m.Round != 0 { // the round is the cause of a stale read
+			return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
+		}
+		if m.RefusesTerm() {
+			return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)
+		}
+		if m.ConflictIndex == 0 && m.ConflictTerm == 0 { // without a hint, the reply gives no reason
+			return fmt.Sprintf("refused the append after %d, my term is %d", m.Index, m.Term)
+		}
 		from := ""
-		if m.ConflictIndex != 0 { // without this hint, the leader goes back one entry
+		if m.ConflictIndex != 0 {
 			from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
 		}
 		if m.ConflictTerm != 0 {
@@ -113,6 +122,9 @@ func DescribeMessage(payload any) string {
 	case *raft.InstallSnapshotReply:
 		if m.Offset == mark.Recorded {
 			return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)
+		}
+		if m.RefusesTerm() {
+			return fmt.Sprintf("refused: the snapshot is from the leader of an earlier term, my term is %d", m.Term)
 		}
 		return fmt.Sprintf("I have %s of the snapshot up to %d, my term is %d", words.Count(m.Have, "byte"), m.LastIndex, m.Term)
 	case *kv.Request:

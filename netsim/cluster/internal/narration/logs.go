@@ -57,11 +57,13 @@ func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
 	if m.Round == mark.Recorded {
 		return fmt.Sprintf("prevLogIndex was %d", m.Index)
 	}
+	// Another Raft may refuse an old term with the request's index. Then the entries can match.
+	entriesMatch := m.ConflictTerm != 0 && m.ConflictTerm == term
+	if m.RefusesTerm() || entriesMatch {
+		return "the request was from an earlier term"
+	}
 	if m.ConflictTerm == 0 {
 		return fmt.Sprintf("it has no entry %d", m.Index)
-	}
-	if term == m.ConflictTerm {
-		return "the request was from an earlier term"
 	}
 	return fmt.Sprintf("its entry %d is of term %d, which conflicts with the leader's", m.Index, m.ConflictTerm)
 }

@@ -101,8 +101,10 @@ func (n *node) sendTo(p *peer, out *raft.Effects) {
 
 // appendEntries handles AppendEntries (receiver implementation, Figure 2).
 func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries, out *raft.Effects) {
-	reply := raft.AppendEntriesReply{Term: n.term, Index: m.PrevIndex, Round: m.Round}
+	// The refusal of an old term has nothing from the request: its sender may lead this term by now.
+	reply := raft.AppendEntriesReply{Term: n.term}
 	if m.Term == n.term {
+		reply.Index, reply.Round = m.PrevIndex, m.Round
 		n.follow(m.Term, from, out)
 		n.resetElectionTimer(out)
 		if n.matches(m) {

@@ -84,11 +84,13 @@ func (n *node) sendSnapshot(to raft.ID, out *raft.Effects) {
 // installSnapshot handles InstallSnapshot (receiver implementation, Figure 13). Its reply contains
 // the index up to which the logs match.
 func (n *node) installSnapshot(from raft.ID, m *raft.InstallSnapshot, out *raft.Effects) {
-	if m.Term == n.term {
-		n.follow(m.Term, from, out)
-		n.resetElectionTimer(out)
+	if m.Term != n.term {
+		out.Send(from, 0, &raft.InstallSnapshotReply{Term: n.term})
+		return
 	}
-	if m.Term != n.term || m.Size != uint64(len(m.Data)) {
+	n.follow(m.Term, from, out)
+	n.resetElectionTimer(out)
+	if m.Size != uint64(len(m.Data)) {
 		out.Send(from, 0, &raft.InstallSnapshotReply{Term: n.term, LastIndex: m.LastIndex, Offset: m.Offset})
 		return
 	}
