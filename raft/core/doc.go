@@ -1,7 +1,9 @@
 // Package core implements Raft: the algorithm of Figure 2 of the extended Raft paper
 // (Ongaro and Ousterhout, 2014) as a deterministic [raft.Machine].
 //
-// Read it beside the paper, one file for each part:
+// For a first reading, take election.go, replication.go, follower.go and commit.go, beside
+// Figure 2. These four files are the core of Raft. Skip their calls into the other files, and
+// read n.on(rule) as true. Each part has one file:
 //
 //	node.go         the state of a server, and the rules for all servers
 //	step.go         the dispatch of events and messages

@@ -191,7 +191,7 @@ func (n *Node) Inspect(st *raft.Status) {
 	st.Sticky = n.ignoresVoteRequests()
 	st.LastSave, st.DurableSave = n.disk.lastSeq, n.disk.durableSeq
 	st.Uncommitted, st.UncommittedLimit, st.Window = n.uncommitted, n.limits.Uncommitted, window
-	st.Transferee, st.Yielding = n.transfer.to, n.yieldsLeft > 0
+	st.Transferee, st.Yielding = n.transfer.to, n.isYielding()
 	at := n.configInForce()
 	st.ConfigIndex, st.Quorum = at.index, raft.Quorum(bits.OnesCount32(n.voters))
 	st.Config.Voters = at.config.Voters

@@ -148,3 +148,9 @@ func (p *progress) expectsRejection(prev raft.Index) bool {
 	}
 	return false
 }
+
+// lostChunkBefore reports whether the follower's reply to a round of heartbeats proves the loss of
+// a chunk: the round began after the last chunk left, and the snapshot is still incomplete.
+func (p *progress) lostChunkBefore(round uint64) bool {
+	return p.state == raft.PeerSnapshot && round > p.chunkRound
+}

@@ -81,7 +81,7 @@ func (n *Node) saveAndReplicate(out *raft.Effects) {
 func (n *Node) replicate(to int, out *raft.Effects) {
 	p := &n.peers[to]
 	last := n.log.last()
-	if p.next > last || n.yieldsLeft > 0 {
+	if p.next > last || n.isYielding() {
 		return
 	}
 	if p.next <= n.log.floor && p.state == raft.PeerReplicate {
@@ -140,7 +140,7 @@ func (n *Node) sendAppend(to int, entries []raft.Entry, out *raft.Effects) {
 // the follower lacks the entry before next, or it has all of them. In addition, each
 // round of heartbeats confirms that this server still leads (§8).
 func (n *Node) heartbeat(out *raft.Effects) {
-	if n.yieldsLeft > 0 {
+	if n.isYielding() {
 		return
 	}
 	n.beginHeartbeatRound(out)
@@ -164,9 +164,7 @@ func (n *Node) setHeartbeatTimer(out *raft.Effects) {
 	setTimer(out, fixedTimer(raft.TimerHeartbeat, n.timing.Heartbeat))
 }
 
-// handleAppendEntriesReply updates the progress of a follower: "If successful: update
-// nextIndex and matchIndex for follower. If AppendEntries fails because of log
-// inconsistency: decrement nextIndex and retry" (Figure 2, rules for leaders).
+// handleAppendEntriesReply updates the progress of a follower, and sends it the next entries.
 func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, out *raft.Effects) {
 	if n.role != raft.Leader {
 		return
@@ -177,30 +175,40 @@ func (n *Node) handleAppendEntriesReply(from int, m *raft.AppendEntriesReply, ou
 		return
 	}
 	if isEarlyReply(m) {
-		p.writeAge = max(p.writeAge, 1)
+		p.writeAge.begin()
 		return
 	}
 	if m.Success {
-		match := min(m.Index, n.log.last())
-		if !n.on(matchOnlyWhatWasSent) {
-			match = n.log.last()
-		}
-		p.acknowledged(match)
-		if n.transfer.to != raft.None {
-			n.transferIfCaughtUp(from, out)
-		}
-		n.advanceCommit(out)
-		if p.state == raft.PeerSnapshot && m.Round > p.chunkRound {
-			n.repeatChunk(from, out)
-		}
+		n.handleSuccess(from, m, out)
 	} else {
-		next := n.backUp(m)
-		if n.on(nextAboveMatch) {
-			next = max(next, p.match+1)
-		}
-		p.rejected(next)
+		n.handleRejection(p, m)
 	}
 	n.replicate(from, out)
+}
+
+// handleSuccess handles an acknowledgement: "If successful: update nextIndex and matchIndex for
+// follower" (Figure 2, rules for leaders).
+func (n *Node) handleSuccess(from int, m *raft.AppendEntriesReply, out *raft.Effects) {
+	match := min(m.Index, n.log.last())
+	if !n.on(matchOnlyWhatWasSent) {
+		match = n.log.last()
+	}
+	n.peers[from].acknowledged(match)
+	n.transferIfCaughtUp(from, out)
+	n.advanceCommit(out)
+	if n.peers[from].lostChunkBefore(m.Round) {
+		n.repeatChunk(from, out)
+	}
+}
+
+// handleRejection handles a refusal: "If AppendEntries fails because of log inconsistency:
+// decrement nextIndex and retry" (Figure 2, rules for leaders).
+func (n *Node) handleRejection(p *progress, m *raft.AppendEntriesReply) {
+	next := n.backUp(m)
+	if n.on(nextAboveMatch) {
+		next = max(next, p.match+1)
+	}
+	p.rejected(next)
 }
 
 // isStale reports whether a reply belongs to no open request of this leader in this term.

@@ -90,12 +90,12 @@ var (
 		Summary: "A leader ignores replies to requests of an earlier term, and to probes that are no longer open.",
 	})
 	matchOnlyWhatWasSent = table.Add(raft.Rule{
-		Name: "match-only-what-was-sent", Kind: raft.Safety, Site: "raft/core/replication.go:handleAppendEntriesReply",
+		Name: "match-only-what-was-sent", Kind: raft.Safety, Site: "raft/core/replication.go:handleSuccess",
 		Defends: "match index is true", Section: "§5.3",
 		Summary: "A successful reply acknowledges the entries of its request, not the leader's current log.",
 	})
 	nextAboveMatch = table.Add(raft.Rule{
-		Name: "next-above-match", Kind: raft.Cost, Site: "raft/core/replication.go:handleAppendEntriesReply",
+		Name: "next-above-match", Kind: raft.Cost, Site: "raft/core/replication.go:handleRejection",
 		Defends: "next index is above match index", Section: "§5.3",
 		Summary: "A leader does not resend acknowledged entries because of a delayed rejection.",
 	})

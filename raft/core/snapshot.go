@@ -107,7 +107,11 @@ func (n *Node) chunkSize(s *raft.Snapshot) uint64 {
 // sendChunks sends chunks until the window is full.
 func (n *Node) sendChunks(to int, out *raft.Effects) {
 	p := &n.peers[to]
-	for n.yieldsLeft == 0 && p.sentBytes < uint64(len(p.snapshot.Data)) && p.sentBytes-p.ackedBytes < window*n.chunkSize(p.snapshot) {
+	if n.isYielding() {
+		return
+	}
+	size, maxInFlight := uint64(len(p.snapshot.Data)), window*n.chunkSize(p.snapshot)
+	for p.sentBytes < size && p.sentBytes-p.ackedBytes < maxInFlight {
 		n.sendChunk(to, p.sentBytes, out)
 	}
 }
@@ -130,7 +134,7 @@ func (n *Node) sendChunk(to int, offset uint64, out *raft.Effects) {
 func (n *Node) repeatChunk(to int, out *raft.Effects) {
 	p := &n.peers[to]
 	switch {
-	case n.yieldsLeft > 0:
+	case n.isYielding():
 	case p.ackedBytes == 0 && p.snapshot.Index < n.log.floor:
 		n.startSnapshot(to, out) // after the old snapshot, it would need the latest one too
 	default:
@@ -154,7 +158,7 @@ func (n *Node) handleInstallSnapshotReply(from int, m *raft.InstallSnapshotReply
 	switch have := min(m.Have, uint64(len(p.snapshot.Data))); {
 	case have > p.ackedBytes:
 		p.ackedBytes, p.sentBytes = have, max(p.sentBytes, have)
-		if have < p.overdueBytes && n.yieldsLeft == 0 {
+		if have < p.overdueBytes && !n.isYielding() {
 			n.sendChunk(from, have, out) // it is lost too
 		}
 	case have < p.ackedBytes && m.Offset == p.ackedBytes:

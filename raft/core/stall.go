@@ -21,6 +21,7 @@ const (
 // writeAge is the age of an unfinished write in quorum checks, or 0 if there is none.
 type writeAge uint8
 
+func (a *writeAge) begin()        { *a = max(*a, 1) }
 func (a *writeAge) grow()         { *a = min(*a+1, stallChecks) }
 func (a *writeAge) stalled() bool { return *a == stallChecks }
 
@@ -76,12 +77,16 @@ func (n *Node) yield(out *raft.Effects) {
 	}
 }
 
+// isYielding reports whether this leader sends nothing, so that another server can replace it.
+func (n *Node) isYielding() bool { return n.yieldsLeft > 0 }
+
 // keepYielding replaces the quorum check, because no replies are due. In the end, the leader
 // resumes even if the disks seem to hang: a follower may have restarted, or its
 // acknowledgement may be lost. If they still hang, the next check makes it yield again.
 func (n *Node) keepYielding(out *raft.Effects) {
 	n.setQuorumTimer(out)
-	if n.yieldsLeft--; n.yieldsLeft == 0 {
+	n.yieldsLeft--
+	if !n.isYielding() {
 		n.resume(out)
 	}
 }

@@ -37,7 +37,7 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	if n.role == raft.Leader && n.hasChangeToConclude() {
 		n.concludeChange(out)
 	}
-	if n.yieldsLeft > 0 && n.quorumCanStore() {
+	if n.isYielding() && n.quorumCanStore() {
 		n.resume(out)
 	}
 	n.save(out)
@@ -50,7 +50,7 @@ func (n *Node) timeout(ev *raft.TimerFired, out *raft.Effects) {
 		n.electionTimeout(out)
 	case ev.Key == raft.TimerHeartbeat && n.role == raft.Leader:
 		n.heartbeat(out)
-	case ev.Key == raft.TimerQuorum && n.yieldsLeft > 0:
+	case ev.Key == raft.TimerQuorum && n.isYielding():
 		n.keepYielding(out)
 	case ev.Key == raft.TimerQuorum && n.role == raft.Leader:
 		n.checkQuorum(ev.DiskFull, out)
