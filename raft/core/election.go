@@ -30,6 +30,7 @@ func (n *Node) startElection(transfer bool, out *raft.Effects) {
 	n.term++
 	n.role, n.leader = raft.Candidate, raft.None
 	n.vote, n.votes, n.preVotes = n.id, setOf(n.self), 0
+	n.repliedEarly = false
 	n.setElectionTimer(out)
 	n.save(out)
 	for i, to := range n.servers {

@@ -24,7 +24,8 @@ func (n *Node) handleAppendEntries(leader raft.ID, m *raft.AppendEntries, diskSl
 	n.save(out)
 	lastNew := m.PrevIndex + raft.Index(len(m.Entries))
 	n.followCommit(m.Commit, lastNew, out)
-	if diskSlow && n.on(replyWhileWriting) {
+	n.repliedEarly = diskSlow && n.on(replyWhileWriting)
+	if n.repliedEarly {
 		n.replyEarly(leader, lastNew, m.Round, out)
 		if len(m.Entries) == 0 {
 			return // a heartbeat needs no second reply

@@ -102,6 +102,7 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.votes))
 	num(uint64(n.preVotes))
 	flag(n.heardLeader)
+	flag(n.repliedEarly)
 	for i := range n.peers {
 		p := &n.peers[i]
 		num(uint64(p.match))

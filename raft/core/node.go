@@ -47,6 +47,8 @@ type Node struct {
 
 	// Whether a leader was heard from within the minimum election timeout.
 	heardLeader bool
+	// Whether the last reply to the leader of this term reported a slow write, see stall.go.
+	repliedEarly bool
 
 	// As a leader: the progress of the followers by place, with the own place unused, and
 	// the uncommitted proposals by increasing index.
@@ -123,6 +125,7 @@ func (n *Node) observeTerm(t raft.Term, leader raft.ID, out *raft.Effects) {
 // enterTerm starts a later term, in which this server has not voted yet.
 func (n *Node) enterTerm(t raft.Term, leader raft.ID, out *raft.Effects) {
 	n.term, n.vote, n.preVotes = t, raft.None, 0
+	n.repliedEarly = false
 	if n.on(stepDownOnHigherTerm) {
 		n.becomeFollower(leader, out)
 	}

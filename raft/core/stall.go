@@ -98,13 +98,33 @@ func (n *Node) resume(out *raft.Effects) {
 	n.heartbeat(out)
 }
 
-// ignoresWhileWriting reports whether a server ignores a message during a slow write. It
-// takes no part in pre-votes, because it cannot store a vote in time. Otherwise stalled
-// followers would depose a leader that yields, and could not replace it.
-func (n *Node) ignoresWhileWriting(m raft.Message) bool {
+// skipsPreVote reports whether a follower ignores a message of a pre-vote because of a slow write.
+//
+// During the write, it cannot store a vote in time. Stalled followers would depose a leader that
+// yields, and could not replace it.
+//
+// At the end of the write, its acknowledgement leaves, and a leader that yields may resume. If all
+// disks are slow, the writes end together, and a pre-vote could succeed before the heartbeats
+// arrive. So the follower waits for its leader once more. No event reports the end of a quiet
+// Save: the first pre-vote after it starts the wait.
+func (n *Node) skipsPreVote(ev *raft.Deliver, out *raft.Effects) bool {
+	slowWrite := ev.DiskSlow || n.repliedEarly
+	if !slowWrite || !isPreVote(ev.Msg) || !n.mayYield() {
+		return false
+	}
+	if !ev.DiskSlow {
+		n.repliedEarly, n.preVotes = false, 0
+		n.heardFromLeader(out)
+		n.setElectionTimer(out)
+	}
+	return true
+}
+
+// isPreVote reports whether a message is the request or the reply of a pre-vote.
+func isPreVote(m raft.Message) bool {
 	switch m.(type) {
 	case *raft.PreVote, *raft.PreVoteReply:
-		return n.mayYield()
+		return true
 	}
 	return false
 }

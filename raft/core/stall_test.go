@@ -121,6 +121,65 @@ func TestStalledFollowersDoNotDeposeAYieldingLeader(t *testing.T) {
 	}
 }
 
+func TestFollowersWhoseWritesEndTogetherWaitForTheirLeader(t *testing.T) {
+	b, n := stalled(t, 1, 2, 3)
+	for _, f := range b.nodes[1:] {
+		b.fire(f, raft.TimerStickiness)
+		f.slow = false
+		b.flush(f)
+	}
+	// The pre-vote is faster than the acknowledgements.
+	b.fire(b.nodes[1], raft.TimerElection)
+	b.settleOnly(3)
+	b.settleOnly(2)
+	b.settle()
+	if n.st.Role != raft.Leader || n.st.Commit != 2 {
+		t.Errorf("S1 is %v in term %d, at commit index %d", n.st.Role, n.st.Term, n.st.Commit)
+	}
+}
+
+func TestFollowersReplaceACrashedLeaderAfterTheirSlowWrites(t *testing.T) {
+	b, n := stalled(t, 2, 3)
+	b.crash(n, 0)
+	for _, f := range b.nodes[1:] {
+		f.slow = false
+		b.flush(f)
+	}
+	// Each follower waits for the leader once.
+	b.elect(2)
+	b.elect(3)
+	b.elect(2)
+	if b.leader() == nil {
+		t.Error("there is no leader")
+	}
+}
+
+// A leader yields exactly if the working disks are no majority, and the other servers are one.
+func TestLeaderYieldsOnlyIfTheOthersCanReplaceIt(t *testing.T) {
+	for size := 1; size <= 6; size++ {
+		for hanging := range 1 << size {
+			b := newBench(size)
+			n := b.elect(1)
+			working := 0
+			for i, server := range b.nodes {
+				server.slow = hanging>>i&1 != 0
+				if !server.slow {
+					working++
+				}
+			}
+			b.propose(n, 1)
+			yielded := false
+			for range 12 {
+				b.intervals(n, 1)
+				yielded = yielded || n.st.Yielding
+			}
+			if want := 2*working <= size && 2*(size-1) > size; yielded != want {
+				t.Errorf("%d servers, hanging disks %b: the leader yields: %v, want %v", size, hanging, yielded, want)
+			}
+		}
+	}
+}
+
 // Without either rule, one follower could depose a leader that no other server can replace.
 func TestLeaderYieldsOnlyWithPreVoteAndStickiness(t *testing.T) {
 	for _, rule := range []string{"pre-vote", "leader-stickiness"} {

@@ -65,7 +65,7 @@ func (n *Node) timeout(ev *raft.TimerFired, out *raft.Effects) {
 
 // deliver handles a message.
 func (n *Node) deliver(ev *raft.Deliver, out *raft.Effects) {
-	if ev.From == n.id || ev.From == raft.None || ev.DiskSlow && n.ignoresWhileWriting(ev.Msg) {
+	if ev.From == n.id || ev.From == raft.None || n.skipsPreVote(ev, out) {
 		return
 	}
 	sent := len(out.Sends)
