@@ -54,25 +54,34 @@ func selectTwelve() error {
 	return flag.Set("test.run", "^("+strings.Join(names, "|")+")$")
 }
 
-// twelve runs one of the twelve tests. Other implementations get them from [suite.Tests], so the
-// scenario that the test states must equal the one there.
+// twelve runs the scenario that one of the twelve tests states. If a student has changed the
+// scenario, the output no longer has the course's line for it.
 func twelve(t *testing.T, stated suite.Test) {
 	listed, _ := suite.Named(t.Name())
-	stated.Name, stated.What = listed.Name, listed.What
+	stated.Name, stated.What = t.Name(), listed.What
 	if fmt.Sprint(stated) != fmt.Sprint(listed) { // the text has the address of the scenario's function
-		t.Fatalf("the test states %+v, but suite.Tests has %+v", stated, listed)
+		stated.What = fmt.Sprintf("changed scenario, %d servers and %d clients", stated.Servers, stated.Clients)
+		// Other implementations get the twelve from suite.Tests, so the slow run needs both equal.
+		if slow.On() {
+			t.Errorf("%s differs from its scenario in suite.Tests", t.Name())
+		}
 	}
-	course(t)
+	judge(t, stated)
 }
 
-// course runs the test with t's name on each seed.
+// course runs the test with t's name.
 func course(t *testing.T) {
-	if !*onlyTwelve {
-		t.Parallel()
-	}
 	test, ok := suite.Named(t.Name())
 	if !ok {
 		t.Fatalf("the suite has no test %s", t.Name())
+	}
+	judge(t, test)
+}
+
+// judge runs a test on each seed.
+func judge(t *testing.T, test suite.Test) {
+	if !*onlyTwelve {
+		t.Parallel()
 	}
 	n, m := *seeds, 0
 	switch *whose {

@@ -141,19 +141,26 @@ const (
 	afterHeal  = "Completion after heal"
 )
 
-// OnePartition returns t with a scenario that isolates the leader and one other of five servers. The
+// OnePartition returns t with a scenario that isolates the leader in the largest minority. The
 // majority must continue, and the minority must not. The waiting operations must complete after the
 // heal.
 func OnePartition(t Test) Test { return t.with(onePartition, 5*time.Second) }
 
 func onePartition(r *run) {
 	const key = "1"
+	if r.test.Servers < 3 {
+		failf("this scenario needs at least 3 servers, so that a majority remains without the leader")
+	}
 	r.begin(inMajority)
 	users := r.newUsers(4)
 	all, major, minorPut, minorGet := users[0], users[1], users[2], users[3]
 	all.put(key, "13")
 	leader := r.leader()
-	r.split([]raft.ID{leader, r.after(leader, 1)}, []*user{minorPut, minorGet}, major)
+	minority := []raft.ID{leader}
+	for 2*(len(minority)+1) < r.test.Servers {
+		minority = append(minority, r.after(leader, len(minority)))
+	}
+	r.split(minority, []*user{minorPut, minorGet}, major)
 	major.put(key, "14")
 	major.expect(key, "14")
 

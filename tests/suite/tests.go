@@ -98,7 +98,8 @@ func SnapshotTests() []Test {
 		},
 	}
 	for i := range tests {
-		if tests[i].Snapshot = snapshotLimit; tests[i].Clients == 0 {
+		tests[i].Snapshot = snapshotLimit
+		if tests[i].Clients == 0 {
 			tests[i].Clients = 5
 		}
 	}
