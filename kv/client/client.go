@@ -162,7 +162,9 @@ func (c *machine) startRegistration(out *kv.ClientEffects) {
 
 // sendFirst sends the first request of an operation, or lets it wait for a session.
 func (c *machine) sendFirst(k *call, out *kv.ClientEffects) {
-	if k.session = c.session; !c.needsSession || c.session != 0 {
+	k.session = c.session
+	waitsForSession := c.needsSession && c.session == 0
+	if !waitsForSession {
 		c.send(k, out)
 	}
 }

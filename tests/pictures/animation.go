@@ -74,7 +74,8 @@ func animate(path string) error {
 		}
 		play(click.waiting, click.seconds)
 	}
-	if delays[len(delays)-1] = lastDelay; len(frames) >= mostFrames {
+	delays[len(delays)-1] = lastDelay
+	if len(frames) >= mostFrames {
 		return errors.New("the animation does not reach its end")
 	}
 	var file bytes.Buffer

@@ -61,7 +61,8 @@ func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 func (j *Judge) Keys() (all, suspect []string) {
 	for i := range j.model.keys {
 		k := &j.model.keys[i]
-		if all = append(all, k.name); j.recordedVerdict.refutes(k.name) {
+		all = append(all, k.name)
+		if j.recordedVerdict.refutes(k.name) {
 			suspect = slices.Insert(suspect, 0, k.name)
 		} else if k.rejected {
 			suspect = append(suspect, k.name)
@@ -166,11 +167,14 @@ func (h *KeyHistory) advance() int {
 	blocked := s.blocked
 	answer, cost := s.step()
 	if s.blocked != blocked && s.proofs < maxProofs {
-		if s.proofs, cost = s.proofs+1, cost+len(h.Calls); h.prove(s.blocked) {
+		s.proofs++
+		cost += len(h.Calls)
+		if h.prove(s.blocked) {
 			answer = No
 		}
 	}
-	switch h.Linearizable = answer; {
+	h.Linearizable = answer
+	switch {
 	case answer == Yes:
 		h.setOrder(s.path)
 	case answer == No && h.Proof == nil && !h.prove(s.blocked):

@@ -121,7 +121,8 @@ func (h *KeyHistory) proveGarbled(get int, result string) bool {
 	var lengths []int
 	for i, c := range h.Calls {
 		if r := c.r; !r.reads() && r.call < g.ret && r.value != "" {
-			if writers[r.value] = append(writers[r.value], i); !slices.Contains(lengths, len(r.value)) {
+			writers[r.value] = append(writers[r.value], i)
+			if !slices.Contains(lengths, len(r.value)) {
 				lengths = append(lengths, len(r.value))
 			}
 		}

@@ -111,7 +111,8 @@ func (h *KeyHistory) reduce() int {
 		d.try(h.Calls, slices.Concat(d.kept[:d.needed], d.kept[d.needed+1:]))
 		return cost + len(d.pool)
 	}
-	if h.Linearizable = No; d.kept == nil {
+	h.Linearizable = No
+	if d.kept == nil {
 		h.describeNeighbors(d.get)
 		return cost
 	}

@@ -62,7 +62,8 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 		}
 		return e
 	case ok:
-		if e.Command = c; t.view.Playback.Lab() {
+		e.Command = c
+		if t.view.Playback.Lab() {
 			l.explain("Its command is " + t.view.Playback.Texts[&made.Data[0]] + ".")
 		}
 	case made.Kind == raft.EntryConfig:

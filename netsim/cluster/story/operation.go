@@ -93,7 +93,8 @@ func (o *operation) returned(t *Teller, r *netsim.Record, c *cluster.ClientView)
 	if c.LastOp.Kind == kv.Get {
 		l.Text += fmt.Sprintf(" %q", tail(string(c.Last.Value)))
 	}
-	if l.Text += t.view.Playback.Outcome(o.client, o.seq); c.Last.Tries > 1 && o.since >= 0 {
+	l.Text += t.view.Playback.Outcome(o.client, o.seq)
+	if c.Last.Tries > 1 && o.since >= 0 {
 		l.explain(fmt.Sprintf("It took %s and %d tries.", seconds(r.At-o.since), c.Last.Tries))
 	}
 }
