@@ -148,7 +148,9 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 		want  string
 	}{
 		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4}, "refused: I have no entry 9 (try from 4), my term is 7"},
-		{raft.AppendEntriesReply{Term: 7, Index: 9}, "refused: I have no entry 9, my term is 7"},
+		{raft.AppendEntriesReply{Term: 7, Index: 9}, "refused the append after 9, my term is 7"},
+		{raft.AppendEntriesReply{Term: 7}, "refused: the request is of an earlier term, my term is 7"},
+		{raft.AppendEntriesReply{Term: 7, Round: 3}, "refused: the request of round 3 is of an earlier term, my term is 7"},
 		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4, ConflictTerm: 2}, "refused: my entry 9 is of term 2 (try from 4), my term is 7"},
 	} {
 		if got := cluster.DescribeMessage(&c.reply); got != c.want {

@@ -37,8 +37,8 @@ func (Judge) Bugs() []string {
 // handedOut contains the first wrong events of runs that differ in the handouts of earlier
 // releases. Students still submit answers about those runs.
 var handedOut = map[string][]netsim.EventID{
-	"barbel": {55}, "bream": {429}, "cod": {71}, "flounder": {622}, "grayling": {494}, "ide": {145},
-	"pike": {394}, "salmon": {121}, "sole": {560}, "tuna": {608}, "zander": {2204},
+	"barbel": {55}, "bream": {429}, "cod": {71}, "flounder": {622}, "grayling": {494, 463}, "ide": {145},
+	"minnow": {9488}, "pike": {394, 383}, "salmon": {121}, "sole": {560, 1229}, "tuna": {608}, "zander": {2204},
 }
 
 // Mark grades an answer and describes its mistakes.
