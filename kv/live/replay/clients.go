@@ -134,7 +134,9 @@ func (t try) result() *tape.Operation {
 	o, r := onTape(&t.Command, t.number), t.reply
 	o.Status, o.Value, o.Index, o.Leader = statuses[r.Status], string(r.Value), int(r.Index), int(r.Leader)
 	o.Duplicate, o.ReadIndex = r.Duplicate, r.By == kv.ReadsByIndex
-	if o.Old = ""; r.Status == kv.OK && t.Op.Kind == kv.CompareAndSwap && !r.Swapped {
+	o.Old = ""
+	comparisonFailed := r.Status == kv.OK && t.Op.Kind == kv.CompareAndSwap && !r.Swapped
+	if comparisonFailed {
 		o.Status = tape.Mismatch
 	}
 	return o
@@ -177,7 +179,8 @@ func (m *merger) get(c kv.Command) *operation {
 	if op != nil { // a try after its end needs a new operation, but is no new Get
 		m.Operations--
 	}
-	if op = m.call(&session{single: true, named: name != ""}, &c); name != "" {
+	op = m.call(&session{single: true, named: name != ""}, &c)
+	if name != "" {
 		m.gets[name] = op
 	}
 	return op
@@ -274,7 +277,8 @@ func (m *merger) settle() {
 		o, at, r := t.result(), m.slots[t.Client-1], t.reply
 		m.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: o})
 		if at.open == t.operation && r.Status == kv.OK {
-			if at.open = nil; t.Op.Kind != kv.Register {
+			at.open = nil
+			if t.Op.Kind != kv.Register {
 				m.judge.Returned(at.id, &kv.Result{Seq: t.Seq, Value: r.Value, Index: r.Index, Swapped: r.Swapped})
 			}
 			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
@@ -364,7 +368,10 @@ func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
 		c.Session, c.Seq = e.Index, 0
 	}
 	o := onTape(&c, 0)
-	if o.Index, o.Duplicate, o.Ended = int(p.Index), p.Duplicate, int(p.Ended); p.Expired {
+	o.Index = int(p.Index)
+	o.Duplicate = p.Duplicate
+	o.Ended = int(p.Ended)
+	if p.Expired {
 		o.Status = tape.Expired
 	} else if c.Op.Kind == kv.CompareAndSwap && !p.Swapped {
 		o.Status = tape.Mismatch

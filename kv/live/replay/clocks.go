@@ -44,7 +44,8 @@ func alignClocks(files []file) {
 		f := &files[next]
 		for i := range files {
 			if aligned[i] && files[i].Server == f.Server { // a computer usually keeps its clock
-				if f.offset = files[i].offset; i >= next-1 {
+				f.offset = files[i].offset
+				if i >= next-1 {
 					break
 				}
 			}

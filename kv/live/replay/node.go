@@ -165,10 +165,12 @@ func (m *merger) deliver(s *server, from raft.ID) {
 		}
 		return
 	}
-	if m.flying[s.awaited] = numbers[1:]; len(numbers) == 1 {
+	m.flying[s.awaited] = numbers[1:]
+	if len(numbers) == 1 {
 		delete(m.flying, s.awaited)
 	}
-	if m.emit(s, tape.Event{Kind: tape.Deliver, N: numbers[0]}); !m.full {
+	m.emit(s, tape.Event{Kind: tape.Deliver, N: numbers[0]})
+	if !m.full {
 		// The messages of one link arrive in order, so the earlier ones are lost.
 		s.unheard = slices.DeleteFunc(s.unheard, func(e *tape.Event) bool { return e.Server == int(from-1) && e.N <= numbers[0] })
 	}

@@ -109,7 +109,8 @@ func newMerger(files []file) *merger {
 		default:
 			continue
 		}
-		if m.highest = s.id; !founder {
+		m.highest = s.id
+		if !founder {
 			m.judge.Joined(s.id)
 		}
 	}
@@ -164,7 +165,8 @@ const longestSilence = time.Minute
 // play handles a server's next input, and the steps between its two machines that follow from it.
 func (m *merger) play(s *server) {
 	passed := time.Duration(max(s.due()-m.clock, 0))
-	if m.clock += int64(passed); passed > longestSilence {
+	m.clock += int64(passed)
+	if passed > longestSilence {
 		m.note("At %s, %v without any step are shortened to 1 s.", seconds(m.Length), passed.Round(time.Second))
 		passed = time.Second
 	}
@@ -239,7 +241,11 @@ func (m *merger) end(s *server, err error) {
 		s.ending.N = tape.Stopped
 	}
 	m.disconnect(s)
-	if s.process, s.up, s.next, s.held = nil, false, (record.Step{}), nil; p != nil {
+	s.process = nil
+	s.up = false
+	s.next = record.Step{}
+	s.held = nil
+	if p != nil {
 		p.Close()
 	}
 }

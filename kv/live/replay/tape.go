@@ -38,7 +38,9 @@ type writer struct {
 
 // emit adds an event of a server, or of none, unless the recording has ended.
 func (m *merger) emit(s *server, e tape.Event) *tape.Event {
-	if e.At, e.Server = m.Length.Truncate(time.Microsecond), tape.None; s != nil {
+	e.At = m.Length.Truncate(time.Microsecond)
+	e.Server = tape.None
+	if s != nil {
 		e.Server = int(s.id - 1)
 	}
 	if m.full {
@@ -58,8 +60,10 @@ func (m *merger) emit(s *server, e tape.Event) *tape.Event {
 
 // count adds the size of a text. A repetition still costs the reader some work.
 func (w *writer) count(text string) {
-	if w.size += len(text) / 8; !w.values[text] {
-		w.values[text], w.size = true, w.size+len(text)
+	w.size += len(text) / 8
+	if !w.values[text] {
+		w.values[text] = true
+		w.size += len(text)
 	}
 }
 
@@ -114,7 +118,8 @@ func (m *merger) writeState(s *server, save *raft.Save) {
 		state.Next[p.ID-1], state.Match[p.ID-1] = int(p.Next), int(p.Match)
 	}
 	var added []raft.Entry
-	if s.last = max(s.last, disk.base); save == nil {
+	s.last = max(s.last, disk.base)
+	if save == nil {
 		added = m.translate(s.unsaved())
 	} else if save.From > 0 {
 		s.last, added = save.From-1, save.Entries

@@ -134,7 +134,8 @@ func readExport(in io.Reader, visit func(key, value string) error) (count int, e
 		case ended:
 			return count, fmt.Errorf("line %d follows the count, which must be the last line", number)
 		case valid && l.Count != nil && !hasKey:
-			if ended = true; *l.Count != count {
+			ended = true
+			if *l.Count != count {
 				return count, fmt.Errorf("line %d: the count is %d, but should be %d", number, *l.Count, count)
 			}
 			continue

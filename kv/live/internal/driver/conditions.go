@@ -111,7 +111,9 @@ func (l *loop) conditionalUpdate(r *request) {
 	l.examined += len(value)
 	swap := kv.Op{Kind: kv.CompareAndSwap, Key: r.Key, Old: falseCondition}
 	if match, noneMatch := c.evaluate(value); match && noneMatch {
-		if swap.Old, swap.Value = string(value), r.Value; r.Kind == kv.Append {
+		swap.Old = string(value)
+		swap.Value = r.Value
+		if r.Kind == kv.Append {
 			swap.Value = swap.Old + r.Value
 		}
 	} else if string(value) == falseCondition {

@@ -89,7 +89,8 @@ func (l *loop) watchFollower() {
 	if !behind || reached != l.reached {
 		h.catchUp.end()
 	}
-	if l.reached = reached; behind {
+	l.reached = reached
+	if behind {
 		h.catchUp.begin(l.now, l.stallLimit)
 	}
 }

@@ -141,7 +141,8 @@ func (l *loop) relink(me *identity.Identity) map[raft.ID]string {
 	l.greeting, l.config = me, l.state.Config
 	addresses := map[raft.ID]string{}
 	for _, id := range members {
-		if addresses[id] = l.address(id); id != l.ID {
+		addresses[id] = l.address(id)
+		if id != l.ID {
 			l.link(id)
 		}
 	}

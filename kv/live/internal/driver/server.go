@@ -95,7 +95,8 @@ func Run(ctx context.Context, c Config) error {
 		return err
 	}
 	defer d.Close()
-	if s.disk = d; d.Migrated {
+	s.disk = d
+	if d.Migrated {
 		s.Log.Info("upgraded the data folder; older versions of raftarium refuse it", "data", c.Data)
 	}
 	s.ctx, s.stop = context.WithCancelCause(ctx)

@@ -111,7 +111,9 @@ func (me *Identity) With(members map[raft.ID]Member) *Identity {
 // another one, it has moved. The address of its binding proves no move: it may be that of a proxy.
 func (me *Identity) StartedAt(address string) *Identity {
 	next := *me
-	if next.Address = address; me.Address == "" || me.Address == address {
+	next.Address = address
+	hasMoved := me.Address != "" && me.Address != address
+	if !hasMoved {
 		return &next
 	}
 	moved := me.Members[me.Server]

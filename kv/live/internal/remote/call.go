@@ -243,7 +243,8 @@ func (k *call) send(to raft.ID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e := c.endpoints[to-1]
-	if k.target = e; e.conn != nil {
+	k.target = e
+	if e.conn != nil {
 		e.conn.Shared.Store(len(c.calls) > 1)
 	}
 	switch last := k.unanswered[e]; {

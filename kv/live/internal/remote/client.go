@@ -215,7 +215,8 @@ func (c *Client) Status(ctx context.Context) []Report {
 			break
 		}
 		r := <-results
-		if reports = append(reports, r); r.Err != nil {
+		reports = append(reports, r)
+		if r.Err != nil {
 			continue
 		}
 		giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network

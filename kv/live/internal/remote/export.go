@@ -55,7 +55,8 @@ func (c *Client) beginExport(ctx context.Context) (*wire.Conn, error) {
 		if err == nil && r.Status == kv.OK {
 			return conn, nil
 		}
-		if conn.Close(); r.Status == wire.Invalid {
+		conn.Close()
+		if r.Status == wire.Invalid {
 			return nil, fmt.Errorf("the server at %s cannot export: it needs a newer version of raftarium", address)
 		}
 	}

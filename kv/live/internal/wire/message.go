@@ -121,11 +121,16 @@ func DecodeRequest(b []byte) (Request, error) {
 	}
 	end := 4 + order.Uint32(b[header+key:])
 	extra := r.Value[4:end]
-	if r.Value = r.Value[end:]; r.Kind == kv.CompareAndSwap {
+	r.Value = r.Value[end:]
+	if r.Kind == kv.CompareAndSwap {
 		r.Old = extra
-	} else if r.Kind, r.Condition = r.Kind&^conditional, extra; extra == "" {
+		return r, nil
+	}
+	if extra == "" {
 		return Request{}, errShortRequest
 	}
+	r.Kind &^= conditional
+	r.Condition = extra
 	return r, nil
 }
 
