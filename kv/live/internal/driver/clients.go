@@ -178,7 +178,7 @@ func (l *loop) request(r *request) {
 	write := r.Kind.Writes()
 	session := r.Session.Index()
 	switch {
-	case len(l.pending) >= maxRequests:
+	case len(l.pending)+len(l.changes.unconfirmed) >= maxRequests:
 		l.respond(r, kv.Busy, overloaded)
 	case r.Kind == kv.Get:
 		l.get(r)
@@ -203,8 +203,7 @@ func (l *loop) request(r *request) {
 			l.respond(r, kv.Busy, overloaded)
 		}
 	case r.Kind == wire.AddMember || r.Kind == wire.RemoveMember:
-		status, reason := l.changeMember(r)
-		l.respond(r, status, reason)
+		l.requestChange(r)
 	default:
 		l.respond(r, wire.Invalid, strconv.Itoa(int(r.Kind))+wire.UnknownKind)
 	}

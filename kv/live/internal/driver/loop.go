@@ -64,6 +64,7 @@ type loop struct {
 	compacting bool
 	compacted  chan raft.Compact
 
+	changes memberChanges
 	clients
 }
 
@@ -83,6 +84,7 @@ func newLoop(s *server) *loop {
 		server: s, begun: time.Now(), service: kvserver.New(), state: raft.Status{NoLog: true},
 		timers: map[raft.TimerKey]time.Time{}, links: map[raft.ID]*link{},
 		writes: make(chan []raft.Save, 1), written: make(chan raft.SaveSeq, 1), compacted: make(chan raft.Compact, 1),
+		changes: memberChanges{unconfirmed: map[raft.Handle]request{}},
 		clients: newClients(s.identity.Load().Secret),
 	}
 }
@@ -174,6 +176,7 @@ func (l *loop) round(alarm <-chan time.Time) {
 		r = <-l.requests
 		l.request(&r)
 	}
+	l.changeMembers()
 	l.submit()
 	l.compact()
 }
@@ -277,13 +280,21 @@ func (l *loop) handOver() {
 			l.applyBindings(entries)
 			l.stepService(&kv.Applied{Entries: entries})
 		}
-		if h := r.answer.Handle; h == l.ownHandle {
-			l.ownOutcome = r.answer.Outcome
-		} else if h != 0 && h < firstOwnHandle {
+		if h := r.answer.Handle; h >= firstOwnHandle {
+			l.handleOwnAnswer(r.answer)
+		} else if h != 0 {
 			l.stepService(&kv.Answered{Answer: r.answer})
 		}
 	}
 	l.results = slices.Delete(l.results, 0, done)
+}
+
+// handleOwnAnswer handles the node's answer to a request of the driver.
+func (l *loop) handleOwnAnswer(answer raft.Answer) {
+	if answer.Handle == l.ownHandle {
+		l.ownOutcome = answer.Outcome
+	}
+	l.changes.noteAnswer(answer)
 }
 
 func size(entries []raft.Entry) (bytes int) {

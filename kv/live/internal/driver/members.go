@@ -30,7 +30,57 @@ func (l *loop) applyBindings(entries []raft.Entry) {
 	}
 }
 
-// changeMember takes the next step of a membership change on the leader. It answers Busy
+// memberChanges has the requests to add or remove a server.
+//
+// The final reply to such a request needs no new entry: "s4 is a voter", "s3 is removed" and "s5
+// was never a member" come from the leader's own state. A deposed leader may not know of a later
+// change. So each request first waits for a read, which confirms the leadership (§8).
+type memberChanges struct {
+	unconfirmed map[raft.Handle]request // by the handle of the read
+	answered    []answeredChange
+}
+
+// answeredChange is a request with the node's answer to its read.
+type answeredChange struct {
+	request request
+	read    raft.Answer
+}
+
+// noteAnswer ends the wait of a request, if the answer belongs to its read.
+func (c *memberChanges) noteAnswer(answer raft.Answer) {
+	if r, waits := c.unconfirmed[answer.Handle]; waits {
+		delete(c.unconfirmed, answer.Handle)
+		c.answered = append(c.answered, answeredChange{r, answer})
+	}
+}
+
+// requestChange starts the read of a request to add or remove a server.
+func (l *loop) requestChange(r *request) {
+	l.ownHandle++
+	l.changes.unconfirmed[l.ownHandle] = *r
+	l.step(&raft.Read{Handle: l.ownHandle})
+}
+
+// changeMembers responds to the requests whose reads have an answer.
+func (l *loop) changeMembers() {
+	for len(l.changes.answered) > 0 {
+		c := l.changes.answered[0]
+		l.changes.answered = l.changes.answered[1:]
+		l.node.Inspect(&l.state)
+		stillLeads := l.state.Role == raft.Leader && l.state.Term == c.read.Term
+		switch {
+		case c.read.Outcome != raft.Done || !stillLeads:
+			l.redirect(&c.request, l.state.Leader)
+		case l.applied < c.read.Index: // it may lack the binding of a server
+			l.respond(&c.request, kv.Busy, "the new leader does not know all members yet")
+		default:
+			status, reason := l.changeMember(&c.request)
+			l.respond(&c.request, status, reason)
+		}
+	}
+}
+
+// changeMember takes the next step of a membership change on a confirmed leader. It answers Busy
 // until the change is committed. The client's retries thus drive the change, and any
 // later leader continues it.
 func (l *loop) changeMember(r *request) (kv.Status, string) {

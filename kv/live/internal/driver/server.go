@@ -138,7 +138,7 @@ func (s *server) run(contents *disk.Contents) error {
 
 func (s *server) listen() (net.Listener, error) {
 	address := cmp.Or(s.Listen, s.Cluster[s.ID])
-	listener, err := net.Listen("tcp", address)
+	listener, err := s.Security.Listen(address)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"raftarium/kv"
@@ -71,9 +70,9 @@ type sentTry struct {
 	time time.Time
 }
 
-var drivers = sync.Pool{New: func() any {
+func newDriver() any {
 	return &driver{machine: client.New(), timer: time.NewTimer(time.Hour), events: make(chan event, 8), unanswered: map[*endpoint]sentTry{}}
-}}
+}
 
 // call drives a client machine for one request. The machine chooses the servers and the
 // times of the tries.
@@ -103,7 +102,7 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	if err := r.Check(); err != nil {
 		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
 	}
-	k := &call{driver: drivers.Get().(*driver), client: c, request: r}
+	k := &call{driver: c.drivers.Get().(*driver), client: c, request: r}
 	c.mu.Lock()
 	c.tag++
 	k.request.Tag, c.calls[c.tag] = c.tag, k
@@ -146,7 +145,7 @@ func (k *call) release() {
 	for len(k.events) > 0 {
 		<-k.events
 	}
-	drivers.Put(k.driver)
+	k.client.drivers.Put(k.driver)
 }
 
 func (k *call) handle(ev *event) (done bool, err error) {

@@ -42,6 +42,7 @@ type Client struct {
 	running  sync.WaitGroup
 	slots    chan struct{} // one element for each running operation
 	leader   atomic.Uint32 // number of the endpoint to try first
+	drivers  sync.Pool     // of *driver
 
 	mu        sync.Mutex
 	cluster   string
@@ -78,6 +79,7 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 		c.learn(raft.None, address)
 	}
 	c.leader.Store(1)
+	c.drivers.New = newDriver
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	return c, nil
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"net/netip"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Security decides which addresses a server or a client may use. The zero value allows
@@ -15,6 +17,32 @@ import (
 type Security struct {
 	TLS      *tls.Config // has Certificates and RootCAs, which serve both directions
 	Insecure bool
+	Network  Network // nil means TCP
+}
+
+// Network replaces TCP, so that a test can run in virtual time.
+type Network interface {
+	Dial(ctx context.Context, address string) (net.Conn, error)
+	Listen(address string) (net.Listener, error)
+}
+
+// Listen opens a listener without TLS: see Protect.
+func (s Security) Listen(address string) (net.Listener, error) {
+	if s.Network != nil {
+		return s.Network.Listen(address)
+	}
+	return net.Listen("tcp", address)
+}
+
+func (s Security) dial(ctx context.Context, address string) (net.Conn, error) {
+	plain := &net.Dialer{Timeout: 3 * time.Second}
+	switch {
+	case s.Network != nil:
+		return s.Network.Dial(ctx, address)
+	case s.TLS != nil:
+		return (&tls.Dialer{NetDialer: plain, Config: s.TLS}).DialContext(ctx, "tcp", address)
+	}
+	return plain.DialContext(ctx, "tcp", address)
 }
 
 // Check returns an error if an address is malformed or not allowed. It resolves no name

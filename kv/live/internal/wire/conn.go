@@ -99,12 +99,7 @@ func (s Security) Dial(ctx context.Context, address, path string, greeting any) 
 	if err := s.Check(address); err != nil {
 		return nil, err
 	}
-	plain := &net.Dialer{Timeout: 3 * time.Second}
-	dial := plain.DialContext
-	if s.TLS != nil {
-		dial = (&tls.Dialer{NetDialer: plain, Config: s.TLS}).DialContext
-	}
-	socket, err := dial(ctx, "tcp", address)
+	socket, err := s.dial(ctx, address)
 	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
 		return nil, fmt.Errorf("%s does not use TLS: omit --ca, --cert and --key", address)
 	} else if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
