@@ -32,9 +32,10 @@ func (d *deadline) passed() bool {
 // health has a deadline for each task that can hang.
 type health struct {
 	write, snapshot deadline
-	round           deadline // of the loop, which also writes the record and the identity
-	reply           deadline // a message to the leader must find a connection
-	catchUp         deadline // a follower that is behind must advance
+	round           deadline    // of the loop, which also writes the record and the identity
+	reply           deadline    // a message to the leader must find a connection
+	catchUp         deadline    // a follower that is behind must advance
+	lagGrows        atomic.Bool // see lagTrend
 
 	otherVersion atomic.Pointer[error] // the last refusal of a server's version, until a connection succeeds
 }
@@ -50,6 +51,8 @@ func (s *server) problem() string {
 		return fmt.Sprintf("the server cannot reply to its leader at %s", s.address(s.status.Load().Leader))
 	case h.catchUp.passed():
 		return "the server is behind its leader, and does not catch up"
+	case h.lagGrows.Load():
+		return fmt.Sprintf("the server falls ever further behind its leader: its lag has grown over the last %v", s.stallLimit)
 	}
 	if err := s.health.otherVersion.Load(); err != nil && s.status.Load().Leader == raft.None {
 		return "no leader; " + (*err).Error()
@@ -93,6 +96,7 @@ func (l *loop) watchFollower() {
 	if behind {
 		h.catchUp.begin(l.now, l.stallLimit)
 	}
+	l.watchLag()
 }
 
 // position is the progress of a follower: its commit index, and the bytes of an incoming snapshot.

@@ -59,6 +59,8 @@ type loop struct {
 	applied      raft.Index // by the service, which may lag behind the node
 	appliedTerm  raft.Term
 	lags         []wire.Lag // buffer for publish
+	lag          lagTrend
+	leaderRate   leaderRate
 
 	logBytes   int // applied since the last snapshot, plus a head start
 	compacting bool

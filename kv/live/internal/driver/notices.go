@@ -3,9 +3,8 @@
 package driver
 
 import (
+	"context"
 	"errors"
-	"slices"
-	"sync"
 	"time"
 
 	"raftarium/kv/live/internal/wire"
@@ -18,48 +17,8 @@ type notice struct {
 	// The receiver has acknowledged the entries up to Match to the leader of Term.
 	Term  raft.Term  `json:"term,omitempty"`
 	Match raft.Index `json:"match,omitempty"`
-}
-
-// transfers has the last time at which each server was in the middle of a message with this one.
-//
-// On a slow link, a large message delays the heartbeats behind it, and so their replies. They
-// must not overtake it: the follower would refuse them, and the leader would send the entries
-// again. Instead, each arriving part counts as a sign of life, and postpones the timers that
-// detect a silent server. A late timer is always safe.
-type transfers struct {
-	mu   sync.Mutex
-	last map[raft.ID]time.Time
-}
-
-func (t *transfers) advanced(peer raft.ID) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.last == nil {
-		t.last = map[raft.ID]time.Time{}
-	}
-	t.last[peer] = time.Now()
-}
-
-func (t *transfers) advancedAfter(peer raft.ID, since time.Time) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.last[peer].After(since)
-}
-
-// reportProgress returns the function for Conn.OnProgress.
-func (s *server) reportProgress(peer raft.ID, back *wire.Conn) func() {
-	var last time.Time
-	return func() {
-		if time.Since(last) < s.Timing.Heartbeat {
-			return
-		}
-		last = time.Now()
-		s.transfers.advanced(peer)
-		if peer == s.status.Load().Leader {
-			s.health.catchUp.end()
-		}
-		back.Send(wire.JSON(notice{}))
-	}
+	// Commit is the commit index of the leader of Term. Such a notice has no Match.
+	Commit raft.Index `json:"commit,omitempty"`
 }
 
 // readNotices returns when the connection ends.
@@ -70,23 +29,28 @@ func (s *server) readNotices(peer raft.ID, conn *wire.Conn) {
 		case conn.ReceiveJSON(&n) != nil:
 			return
 		case n.Term == 0:
-			s.transfers.advanced(peer)
+			s.transfers.advanced(peer, traffic{})
+		case n.Commit != 0:
+			s.announced.Store(&n)
 		default:
 			s.acknowledged.Store(&n)
 		}
 	}
 }
 
-// awaitsTransfer reports whether a timer would mistake a large message for silence.
-func (l *loop) awaitsTransfer(key raft.TimerKey) bool {
-	switch since := l.now.Add(-l.Timing.ElectionMin); key {
-	case raft.TimerElection, raft.TimerStickiness:
-		return l.transfers.advancedAfter(l.state.Leader, since)
-	case raft.TimerQuorum:
-		l.node.Inspect(&l.state)
-		return slices.ContainsFunc(l.state.Peers, func(p raft.PeerStatus) bool { return !p.Active && l.transfers.advancedAfter(p.ID, since) })
+// announceCommit tells another server the commit index at regular times, while this one leads. The
+// index in a message is too old to measure the lag: on a slow link, it waits behind the entries.
+func (s *server) announceCommit(ctx context.Context, back *wire.Conn) {
+	for tick := time.Tick(s.Timing.ElectionMin); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick:
+		}
+		if status := s.status.Load(); status.Leader == s.ID && status.Commit > 0 {
+			back.Send(wire.JSON(notice{Term: status.Term, Commit: status.Commit}))
+		}
 	}
-	return false
 }
 
 // remind tells a follower which entries it has acknowledged, if it refuses one of them. The

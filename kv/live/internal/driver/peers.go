@@ -89,6 +89,9 @@ func (s *server) acceptPeer(w http.ResponseWriter, r *http.Request) {
 	}
 	s.learn(peer.Members)
 	conn.OnProgress(s.reportProgress(peer.Server, conn))
+	ctx, cancel := context.WithCancel(s.ctx)
+	defer cancel()
+	s.running.Go(func() { s.announceCommit(ctx, conn) })
 	for {
 		m := message{from: peer.Server, back: conn}
 		b, err := conn.Receive(wire.MaxPeerFrame)

@@ -73,8 +73,10 @@ type server struct {
 	metrics      metrics
 	health       health
 	transfers    transfers
-	acknowledged atomic.Pointer[notice] // the last one with a Term
-	clientConns  sync.Map               // its keys are the *wire.Conn of all clients
+	acknowledged atomic.Pointer[notice]    // the last one with a Match
+	announced    atomic.Pointer[notice]    // the last one with a Commit
+	lastWait     atomic.Pointer[time.Time] // at which a timer last waited for a message of the leader
+	clientConns  sync.Map                  // its keys are the *wire.Conn of all clients
 
 	messages chan message
 	requests chan request

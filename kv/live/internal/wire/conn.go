@@ -16,10 +16,11 @@ import (
 	"time"
 )
 
-// The paths at which servers and clients connect.
+// The paths at which servers and clients connect. At ProbePath, a server measures its link.
 const (
 	PeerPath   = "/peer"
 	ClientPath = "/client"
+	ProbePath  = "/probe"
 )
 
 // protocol returns the name and the version of the protocol at a path. Servers of version 1
@@ -62,7 +63,7 @@ type idleReader struct {
 	net.Conn
 	renewed  time.Time // the deadline, which is too costly to set for each read
 	midFrame bool
-	progress func()
+	progress func(bytes int)
 }
 
 func (r *idleReader) Read(b []byte) (int, error) {
@@ -72,7 +73,7 @@ func (r *idleReader) Read(b []byte) (int, error) {
 	}
 	n, err := r.Conn.Read(b)
 	if n > 0 && r.midFrame && r.progress != nil {
-		r.progress()
+		r.progress(n)
 	}
 	return n, err
 }
@@ -92,7 +93,7 @@ func Pipe() (*Conn, *Conn) {
 }
 
 // OnProgress makes Receive call f each time that more bytes of an incomplete frame arrive.
-func (c *Conn) OnProgress(f func()) { c.source.progress = f }
+func (c *Conn) OnProgress(f func(bytes int)) { c.source.progress = f }
 
 // Dial connects to a server and decodes its greeting. ctx limits only this call.
 func (s Security) Dial(ctx context.Context, address, path string, greeting any) (*Conn, error) {

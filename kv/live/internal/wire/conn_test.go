@@ -49,7 +49,7 @@ func TestOnlyAnIncompleteFrameIsProgress(t *testing.T) {
 		left, right := net.Pipe()
 		c, calls := newConn(right), 0
 		defer c.Close()
-		c.OnProgress(func() { calls++ })
+		c.OnProgress(func(int) { calls++ })
 		frame := AppendFrame(nil, Bytes("abcd"))
 		go func() {
 			for _, part := range [][]byte{AppendFrame(nil, Bytes{}), frame, frame[:frameHeader+1], frame[frameHeader+1 : frameHeader+2], frame[frameHeader+2:]} {

@@ -1,0 +1,65 @@
+//go:build !js
+
+package driver
+
+import (
+	"time"
+
+	"raftarium/raft"
+)
+
+// lagTrend decides whether a follower falls ever further behind.
+//
+// Under load, the lag of a healthy follower rises and falls all the time. So a lag counts only if
+// the follower still lacks entries that were committed a whole period ago.
+type lagTrend struct {
+	last    *notice     // of the newest sample
+	samples []lagSample // of the last period, and one before it
+	grows   bool
+	// installed is the time of the last snapshot from the leader. The lag drops then, even if the
+	// follower will never catch up. So the result stays until a period has passed without one.
+	installed time.Time
+}
+
+type lagSample struct {
+	time         time.Time
+	leaderCommit raft.Index
+	commit       raft.Index
+	snapshot     raft.Index
+}
+
+func (s lagSample) lag() raft.Index { return s.leaderCommit - min(s.commit, s.leaderCommit) }
+
+func (t *lagTrend) add(now lagSample, period time.Duration) {
+	if n := len(t.samples); n > 0 && now.snapshot > t.samples[n-1].commit {
+		t.installed = now.time
+	}
+	t.samples = append(t.samples, now)
+	for len(t.samples) > 1 && now.time.Sub(t.samples[1].time) >= period {
+		t.samples = t.samples[1:]
+	}
+	before := t.samples[0]
+	hasWholePeriod := now.time.Sub(before.time) >= period && !before.time.Before(t.installed)
+	keepsUp := now.commit >= before.leaderCommit
+	leaderIsIdle := now.leaderCommit == before.leaderCommit
+	if keepsUp || leaderIsIdle {
+		t.grows = false
+	} else if hasWholePeriod {
+		t.grows = now.lag() > before.lag()
+	}
+}
+
+// watchLag takes a sample for each commit index that the leader announces.
+func (l *loop) watchLag() {
+	t, announced := &l.lag, l.announced.Load()
+	if t.last != nil && t.last.Term != l.state.Term {
+		*t = lagTrend{}
+		l.health.lagGrows.Store(false)
+	}
+	if announced == t.last || announced.Term != l.state.Term {
+		return
+	}
+	t.last = announced
+	t.add(lagSample{l.now, announced.Commit, l.state.Commit, l.state.Snapshot.Index}, l.stallLimit)
+	l.health.lagGrows.Store(t.grows)
+}

@@ -1,0 +1,139 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"raftarium/kv/live/internal/wire"
+	"raftarium/raft"
+)
+
+// A follower that waits for a large message cannot tell which link is slow. If only the leader's
+// is, the followers should elect another leader. If all links are, an election would lose the
+// message, and the next leader would need as long for it.
+//
+// So a follower with a slow leader sends probes to the other voters. It stops waiting if it has
+// fast links to a majority, of which each server waits for the leader too. Its timers then expire
+// as usual, and Raft decides on the election. A wrong measurement cannot affect safety.
+
+const (
+	// slowRate is the rate below which a leader is slow, in bytes per second (2 Mbit/s).
+	slowRate = 250_000
+	// speedup is the factor by which a probe must be faster than the leader. A factor of 2 means
+	// nothing: of three equal uplinks, the leader's serves two servers, and a probe only one.
+	speedup = 4
+	// The first measurement of the leader's rate takes firstInterval. After each probe the interval
+	// doubles, up to lastInterval, so that probes take little from a slow network.
+	firstInterval = 2 * time.Second
+	lastInterval  = 32 * time.Second
+)
+
+// leaderRate measures the leader during one period in which the timers of a follower wait for it.
+type leaderRate struct {
+	leader   raft.ID
+	before   traffic // from the leader, at the start of the interval
+	interval time.Duration
+	replace  *atomic.Bool // the result of the probes
+}
+
+// waitForLeader reports whether a timer should go on waiting for a message of the leader.
+func (l *loop) waitForLeader() bool {
+	m := &l.leaderRate
+	received := l.transfers.with(l.state.Leader).received
+	if m.leader != l.state.Leader || !l.waitedRecently() {
+		*m = leaderRate{leader: l.state.Leader, before: received, interval: firstInterval, replace: new(atomic.Bool)}
+	}
+	l.lastWait.Store(new(l.now))
+	if m.replace.Load() {
+		return false
+	}
+	duration := received.duration - m.before.duration
+	if duration < m.interval {
+		return true
+	}
+	rate := int(float64(received.bytes-m.before.bytes) / duration.Seconds())
+	m.before = received
+	if rate < slowRate && l.state.Config.IsVoter(l.ID) {
+		m.interval = min(2*m.interval, lastInterval)
+		l.startProbes(rate, m.replace)
+	}
+	return true
+}
+
+// waitedRecently reports whether the server is in a period of waiting. The period outlasts the
+// gap between two large messages, in which the timers run again.
+func (s *server) waitedRecently() bool {
+	last := s.lastWait.Load()
+	return last != nil && time.Since(*last) < 3*s.Timing.ElectionMin
+}
+
+// startProbes sets replace as soon as a majority without the leader has passed its probes.
+func (l *loop) startProbes(leaderRate int, replace *atomic.Bool) {
+	leader, voters := l.state.Leader, l.state.Config.Voters
+	needed := int32(raft.Quorum(len(voters)) - 1) // besides this server
+	var passed atomic.Int32
+	for _, id := range without(without(voters, leader), l.ID) {
+		l.running.Go(func() {
+			if l.probe(id, max(speedup*leaderRate, slowRate)) && passed.Add(1) == needed {
+				l.Log.Warn("the leader is too slow; a majority has faster links", "leader", leader.String(), "kbit/s", 8*leaderRate/1000)
+				replace.Store(true)
+			}
+		})
+	}
+}
+
+// probeGreeting is the first frame on the connection of a probe.
+type probeGreeting struct {
+	Server  raft.ID `json:"server"`
+	Cluster string  `json:"cluster"`
+	Waits   bool    `json:"waits"` // the server has no leader, or waits for its message
+}
+
+// probe reports whether another server waits for the leader too, and its link carries a rate, in
+// bytes per second. It has its own connection, so that it delays no vote.
+func (s *server) probe(id raft.ID, rate int) bool {
+	ctx, cancel := context.WithTimeout(s.ctx, firstInterval)
+	defer cancel()
+	var peer probeGreeting
+	conn, err := s.Security.Dial(ctx, s.address(id), wire.ProbePath, &peer)
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+	if peer != (probeGreeting{Server: id, Cluster: s.identity.Load().Cluster, Waits: true}) {
+		return false
+	}
+	// Each frame has one second. A slow link fails early, before the large frame burdens it.
+	for _, size := range []int{rate / 16, rate / 4, rate} {
+		timeout := time.AfterFunc(time.Second, conn.Close)
+		conn.Send(make(wire.Bytes, size))
+		_, err := conn.Receive(wire.MaxClientFrame)
+		timeout.Stop()
+		if err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// acceptProbe acknowledges each frame of a probe.
+func (s *server) acceptProbe(w http.ResponseWriter, r *http.Request) {
+	status := s.status.Load()
+	waits := status.Leader == raft.None || s.waitedRecently()
+	conn := wire.Accept(w, r, probeGreeting{Server: s.ID, Cluster: status.Cluster, Waits: waits})
+	if conn == nil {
+		return
+	}
+	defer conn.Close()
+	defer context.AfterFunc(s.ctx, conn.Close)()
+	for {
+		if _, err := conn.Receive(speedup * slowRate); err != nil {
+			return
+		}
+		conn.Send(wire.Bytes("received"))
+	}
+}
