@@ -92,6 +92,19 @@ func Run(ctx context.Context, c Config) error {
 	s := &server{Config: c, messages: make(chan message, maxMessages), requests: make(chan request, maxRequests), warned: map[string]time.Time{}}
 	s.stallLimit = cmp.Or(c.stallLimit, max(5*time.Second, 10*c.Timing.ElectionMin))
 	s.connections = connectionLimit(openFilesLimit())
+	// Open rewrites the folder, and migrates it. So all reasons to refuse the start come first.
+	stored, err := disk.Peek(c.Data)
+	if err != nil {
+		return err
+	}
+	if err := s.checkOwner(stored.Identity); err != nil {
+		return err
+	}
+	listener, err := s.listen()
+	if err != nil {
+		return err
+	}
+	defer listener.Close()
 	d, contents, err := disk.Open(c.Data)
 	if err != nil {
 		return err
@@ -102,7 +115,7 @@ func Run(ctx context.Context, c Config) error {
 		s.Log.Info("upgraded the data folder; older versions of raftarium refuse it", "data", c.Data)
 	}
 	s.ctx, s.stop = context.WithCancelCause(ctx)
-	s.stop(s.run(contents))
+	s.stop(s.run(contents, listener))
 	s.running.Wait()
 	if err := context.Cause(s.ctx); !errors.Is(err, context.Cause(ctx)) {
 		return err
@@ -113,16 +126,12 @@ func Run(ctx context.Context, c Config) error {
 // connectionLimit leaves room for the server's own files, without which a write would fail.
 func connectionLimit(files int) int { return min(maxConnections, max(files-ownFiles, files/4)) }
 
-func (s *server) run(contents *disk.Contents) error {
+func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	if err := s.adopt(contents.Identity); err != nil {
 		return err
 	}
 	me, address := s.identity.Load(), s.Cluster[s.ID]
 	s.status.Store(&wire.Status{ID: s.ID, Disk: me.Disk, Cluster: me.Cluster, Role: "waiting"})
-	listener, err := s.listen()
-	if err != nil {
-		return err
-	}
 	defer s.serveHTTP(listener).Close()
 	s.running.Go(s.watchHealth)
 	if err := s.join(); err != nil {
@@ -154,23 +163,37 @@ func (s *server) listen() (net.Listener, error) {
 	return listener, nil
 }
 
-// adopt checks the stored identity against the configuration, or creates one.
-func (s *server) adopt(stored *identity.Identity) error {
-	settings := identity.Settings{Sessions: s.sessions}
-	switch {
-	case stored == nil || stored.Cluster == "":
-		me := *cmp.Or(stored, identity.New(settings))
-		me.Server, me.Settings, me.Founders = s.ID, settings, slices.Sorted(maps.Keys(s.Cluster))
-		me.Address = s.Cluster[s.ID]
-		return s.setIdentity(&me)
-	case stored.Server != s.ID:
+// checkOwner returns an error unless this server may use the folder with an identity.
+func (s *server) checkOwner(stored *identity.Identity) error {
+	if stored == nil || stored.Cluster == "" {
+		return nil
+	}
+	if stored.Server != s.ID {
 		return fmt.Errorf("the data folder %s belongs to %v, not to %v", s.Data, stored.Server, s.ID)
 	}
-	s.identity.Store(stored) // a cluster keeps the settings of its first start
-	if err := stored.CheckFolder(); err != nil || stored.Address == s.Cluster[s.ID] {
+	return stored.CheckFolder()
+}
+
+// adopt takes over the stored identity, or creates one.
+func (s *server) adopt(stored *identity.Identity) error {
+	if err := s.checkOwner(stored); err != nil { // Peek had no lock
 		return err
 	}
-	return s.setIdentity(stored.StartedAt(s.Cluster[s.ID]))
+	address := s.Cluster[s.ID]
+	if stored == nil || stored.Cluster == "" {
+		settings := identity.Settings{Sessions: s.sessions}
+		me := *cmp.Or(stored, identity.New(settings))
+		me.Server = s.ID
+		me.Settings = settings
+		me.Founders = slices.Sorted(maps.Keys(s.Cluster))
+		me.Address = address
+		return s.setIdentity(&me)
+	}
+	s.identity.Store(stored) // a cluster keeps the settings of its first start
+	if stored.Address == address {
+		return nil
+	}
+	return s.setIdentity(stored.StartedAt(address))
 }
 
 func (s *server) setIdentity(me *identity.Identity) error {

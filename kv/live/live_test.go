@@ -1,0 +1,85 @@
+//go:build !js
+
+package live_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/live"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/raft"
+)
+
+// serveInProcess starts a server, and returns the function that stops it.
+func serveInProcess(t *testing.T, c live.ServerConfig) (stop func()) {
+	c.ElectionMin = 50 * time.Millisecond
+	c.ElectionMax = 400 * time.Millisecond
+	c.Logger = slog.New(slog.NewTextHandler(livetest.NewLog(t), nil))
+	ctx, cancel := context.WithCancel(t.Context())
+	result := make(chan error)
+	go func() { result <- live.Serve(ctx, c) }()
+	stop = sync.OnceFunc(func() {
+		cancel()
+		livetest.Must(t, <-result)
+	})
+	t.Cleanup(stop)
+	return stop
+}
+
+func TestClientUsesEachOperationOfAServer(t *testing.T) {
+	ctx := livetest.Context(t)
+	addresses := map[raft.ID]string{1: livetest.Address(t), 2: livetest.Address(t)}
+	first := live.ServerConfig{ID: 1, Cluster: map[raft.ID]string{1: addresses[1]}, Data: t.TempDir()}
+	second := live.ServerConfig{ID: 2, Cluster: addresses, Data: t.TempDir()}
+	stopFirst := serveInProcess(t, first)
+	client, err := live.NewClient(live.ClientConfig{Cluster: []string{addresses[1]}})
+	livetest.Must(t, err)
+	defer client.Close()
+
+	livetest.Must(t, errors.Join(client.Put(ctx, "x", "a"), client.Append(ctx, "x", "b"), client.Put(ctx, "y", "other")))
+	for _, want := range []bool{true, false} {
+		if swapped, err := client.CompareAndSwap(ctx, "x", "ab", "c"); swapped != want || err != nil {
+			t.Fatalf("swapped: %v, want %v; error: %v", swapped, want, err)
+		}
+	}
+	if err := client.Put(ctx, strings.Repeat("k", live.MaxKey+1), "v"); err == nil || errors.Is(err, kv.ErrMaybe) {
+		t.Errorf("a key that is too long: %v", err)
+	}
+
+	stopSecond := serveInProcess(t, second)
+	livetest.Await(t, "the second server", func() bool {
+		id, err := client.AddMember(ctx, addresses[2]) // it may not listen yet
+		return err == nil && id == 2
+	})
+	livetest.Must(t, client.RemoveMember(ctx, 1))
+	stopFirst()
+	if got, err := client.Get(ctx, "x"); got != "c" || err != nil {
+		t.Errorf("x is %q; error: %v", got, err)
+	}
+	var exported []string
+	livetest.Must(t, client.Export(ctx, "y", func(key, value string) error {
+		exported = append(exported, key, value)
+		return nil
+	}))
+	if !slices.Equal(exported, []string{"y", "other"}) {
+		t.Errorf("the export has %q", exported)
+	}
+	if status := client.Status(ctx); len(status) != 1 || status[0].ID != 2 || status[0].Role != "leader" || status[0].Store != len("xcyother") {
+		t.Errorf("the status is %+v", status)
+	}
+
+	livetest.Must(t, client.Close())
+	stopSecond()
+	if got := live.StoredCluster(first.Data, second.Data); !maps.Equal(got, map[raft.ID]string{2: addresses[2]}) {
+		t.Errorf("the folders have the members %v", got)
+	}
+}
