@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -52,6 +53,37 @@ func parseTags(h http.Header, name string) (tags []string, err error) {
 		tags, rest = append(tags, found[1]), rest[len(found[0]):]
 	}
 	return tags, nil
+}
+
+// Other systems restrict a write with these headers and query parameters. A server that ignored
+// one would overwrite a value against the client's will.
+var (
+	foreignHeaders = []string{"If-Unmodified-Since", "If", "Content-Range"} // If belongs to WebDAV
+
+	foreignParameters = map[string]string{ // in lower case, with their system
+		"cas": "Consul", "acquire": "Consul", "release": "Consul",
+		"prevexist": "etcd", "prevvalue": "etcd", "previndex": "etcd",
+	}
+)
+
+// refuseForeignConditions returns an error if a write has a condition besides c.
+func refuseForeignConditions(r *http.Request, c condition) error {
+	for _, name := range foreignHeaders {
+		overridden := name == "If-Unmodified-Since" && c.Match != nil // RFC 9110, 13.1.4
+		if r.Header[name] != nil && !overridden {
+			return refusal(wire.Invalid, "this server does not support the header %s in a write; it supports If-Match and If-None-Match", name)
+		}
+	}
+	// URL.Query would drop a parameter whose value has a semicolon or a bad escape.
+	for parameter := range strings.FieldsFuncSeq(r.URL.RawQuery, func(c rune) bool { return c == '&' || c == ';' }) {
+		name, _, _ := strings.Cut(parameter, "=")
+		name, _ = url.QueryUnescape(name) // a name with a bad escape is no condition
+		if system := foreignParameters[strings.ToLower(name)]; system != "" {
+			return refusal(wire.Invalid, "?%s is a condition of %s, which this server does not support: "+
+				"send the header If-None-Match: * to create a key, or If-Match with the ETag of a GET to change it", name, system)
+		}
+	}
+	return nil
 }
 
 func (c condition) present() bool { return len(c.Match)+len(c.NoneMatch) > 0 }
