@@ -29,6 +29,10 @@ type ClientConfig struct {
 	TLS *tls.Config
 	// Insecure allows addresses other than loopback without TLS.
 	Insecure bool
+	// OnProgress, if set, is called several times a second while a server is receiving requests
+	// over a slow link. A program can extend its own deadline then. Endless retries do not
+	// count as progress. The function must not block, and must be safe for concurrent use.
+	OnProgress func()
 }
 
 // Client implements [kv.Swapper] for a real cluster. It is safe for concurrent use. It
@@ -44,6 +48,7 @@ func NewClient(c ClientConfig) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.OnProgress = c.OnProgress
 	return &Client{r}, nil
 }
 

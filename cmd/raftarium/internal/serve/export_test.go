@@ -135,7 +135,7 @@ func (refusing) Put(_ context.Context, _, value string) error {
 
 func TestFailedImportStatesItsEffect(t *testing.T) {
 	for first, maybe := range map[string]bool{"good": true, "bad": false} {
-		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: io.Discard}
+		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: new(progress), messages: io.Discard}
 		err := im.run(strings.NewReader(`{"key":"x","value":"` + first + `"}` + "\n" + `{"key":"x","value":"bad"}` + "\n" + `{"count":2}`))
 		if !errors.Is(err, io.ErrShortWrite) || errors.Is(err, kv.ErrMaybe) != maybe {
 			t.Errorf("%s: %v", first, err)

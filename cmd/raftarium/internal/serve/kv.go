@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -26,8 +25,10 @@ import (
 
 type kvOptions struct {
 	network
-	timeout time.Duration
-	json    bool
+	timeout  time.Duration
+	json     bool
+	raw      bool
+	progress progress // of an import
 }
 
 // result is the output of a subcommand.
@@ -60,10 +61,11 @@ itself and any running member. Both commands are safe to repeat.`
   raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`
 	cmd := group("kv", "Use the servers of \"serve\": put, append, get, cas, status",
-		o.putCommand(),
+		withValueFiles(o.command("put KEY VALUE", "Set the value of a key", put), valueFile{"VALUE", "file"}),
 		o.command("append KEY VALUE", "Append to the value of a key", appendValue),
-		o.command("get KEY", "Print the value of a key", get),
-		o.command("cas KEY OLD NEW", "Set the value of a key to NEW if it is OLD; a missing key has the value \"\"", compareAndSwap),
+		o.getCommand(),
+		withValueFiles(o.command("cas KEY OLD NEW", "Set the value of a key to NEW if it is OLD; a missing key has the value \"\"", compareAndSwap),
+			valueFile{"OLD", "old-file"}, valueFile{"NEW", "new-file"}),
 		o.command("delete KEY", "Delete a key; this equals a put of the empty value", deleteKey),
 		o.exportCommand(),
 		o.importCommand(),
@@ -77,6 +79,8 @@ may have taken effect, 10 cas found another value.`
 	cmd.Example = `  raftarium kv append x hello
   raftarium kv get x
   raftarium kv cas lock "" alice
+  raftarium kv get --raw config > old
+  raftarium kv cas config --old-file old --new-file new
   raftarium kv put -- temperature -5
   raftarium kv status --cluster 127.0.0.1:8001 --json`
 	cmd.SetFlagErrorFunc(func(failed *cobra.Command, err error) error {
@@ -110,7 +114,7 @@ func group(name, short string, commands ...*cobra.Command) *cobra.Command {
 // command returns a subcommand with one operation.
 func (o *kvOptions) command(use, short string, act action) *cobra.Command {
 	return o.clientCommand(use, short, func(cmd *cobra.Command, c *live.Client, args []string) error {
-		ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
+		ctx, cancel := context.WithTimeoutCause(cmd.Context(), o.timeout, fmt.Errorf("no result within %v", o.timeout))
 		defer cancel()
 		r, err := act(ctx, c, args)
 		return o.report(cmd.OutOrStdout(), r, err)
@@ -131,41 +135,16 @@ func (o *kvOptions) clientCommand(use, short string, run func(*cobra.Command, *l
 	}
 }
 
-func (o *kvOptions) putCommand() *cobra.Command {
-	cmd := o.command("put KEY VALUE", "Set the value of a key", put)
-	file, run := cmd.Flags().String("file", "", "read VALUE from this `file`; - is standard input"), cmd.RunE
+func (o *kvOptions) getCommand() *cobra.Command {
+	cmd := o.command("get KEY", "Print the value of a key", o.get)
+	cmd.Flags().BoolVar(&o.raw, "raw", false, "print exactly the bytes of the value, without a newline after them")
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if !cmd.Flags().Changed("file") {
-			return argsOfUse(cmd, args)
-		} else if len(args) != 1 {
-			return fmt.Errorf("found the arguments %.40q, but with --file, %s takes only KEY", args, cmd.CommandPath())
+		if o.raw && o.json {
+			return errors.New("--raw and --json are two formats: omit one; both keep the exact value")
 		}
-		return nil
-	}
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if len(args) == 1 {
-			value, err := readValue(cmd.InOrStdin(), *file)
-			if err != nil {
-				return cli.Misuse(fmt.Errorf("--file: %w", err))
-			}
-			args = append(args, string(value))
-		}
-		return run(cmd, args)
+		return argsOfUse(cmd, args)
 	}
 	return cmd
-}
-
-// readValue reads a file, or in if its name is "-". It reads enough to exceed the limit.
-func readValue(in io.Reader, name string) ([]byte, error) {
-	if name != "-" {
-		file, err := os.Open(name)
-		if err != nil {
-			return nil, err
-		}
-		defer file.Close()
-		in = file
-	}
-	return io.ReadAll(io.LimitReader(in, live.MaxValue+1))
 }
 
 func (o *kvOptions) client() (*live.Client, error) {
@@ -176,7 +155,7 @@ func (o *kvOptions) client() (*live.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := live.ClientConfig{Insecure: o.insecure}
+	c := live.ClientConfig{Insecure: o.insecure, OnProgress: o.progress.note}
 	for _, id := range slices.Sorted(maps.Keys(addresses)) {
 		c.Cluster = append(c.Cluster, addresses[id])
 	}
@@ -188,9 +167,6 @@ func (o *kvOptions) client() (*live.Client, error) {
 
 func (o *kvOptions) report(out io.Writer, r result, err error) error {
 	r.OK, r.Maybe = err == nil, errors.Is(err, kv.ErrMaybe)
-	if errors.Is(err, context.DeadlineExceeded) {
-		err = errors.New(strings.Replace(err.Error(), context.DeadlineExceeded.Error(), fmt.Sprintf("no result within %v", o.timeout), 1))
-	}
 	if err != nil {
 		r.Error = err.Error()
 	}
@@ -233,12 +209,15 @@ func appendValue(ctx context.Context, c *live.Client, args []string) (result, er
 	return result{}, c.Append(ctx, args[0], args[1])
 }
 
-func get(ctx context.Context, c *live.Client, args []string) (result, error) {
+func (o *kvOptions) get(ctx context.Context, c *live.Client, args []string) (result, error) {
 	value, err := c.Get(ctx, args[0])
 	if err != nil {
 		return result{}, err
 	}
-	r := result{text: value + "\n"}
+	r := result{text: value}
+	if !o.raw {
+		r.text += "\n"
+	}
 	r.Value, r.Base64 = forJSON(value)
 	return r, nil
 }

@@ -18,9 +18,11 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/kv"
+	"raftarium/kv/live"
 	"raftarium/tests/slow"
 )
 
@@ -34,6 +36,8 @@ func TestMain(m *testing.M) {
 		ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
 		os.Exit(execute(ctx, os.Args[1:], os.Stdout, os.Stderr))
 	}
+	// A test without --cluster must fail, and not reach the servers of a user at the default addresses.
+	os.Setenv("RAFTARIUM_CLUSTER", "no address in a test")
 	os.Exit(m.Run())
 }
 
@@ -73,7 +77,14 @@ func TestExitStatusStatesTheEffect(t *testing.T) {
 	}
 }
 
-// The command fails before it opens a socket.
+func TestCommandsInTestsHaveNoDefaultAddress(t *testing.T) {
+	for cmd, flags := range map[string]*pflag.FlagSet{"kv": KVCommand().PersistentFlags(), "serve": Command().Flags()} {
+		if _, err := live.NewClient(live.ClientConfig{Cluster: strings.Split(flags.Lookup("cluster").DefValue, ",")}); err == nil {
+			t.Errorf("%s has a valid default for --cluster", cmd)
+		}
+	}
+}
+
 func TestNegativeValueShowsAnExample(t *testing.T) {
 	for flag, want := range map[string]string{"-5": "put -- temperature -5", "--timeuot": "--timeout"} {
 		var out strings.Builder

@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"sort"
 	"strconv"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/kv/live/internal/wire"
@@ -105,7 +106,24 @@ func (s *server) acceptClient(w http.ResponseWriter, r *http.Request) {
 	status := *s.status.Load()
 	status.Problem = s.problem()
 	if conn := wire.Accept(w, r, &status); conn != nil {
+		conn.OnProgress(reportArrival(conn))
 		s.serveClient(conn, &status)
+	}
+}
+
+// arrivalInterval is the least time between two reports to a client. It is well below the
+// client's timeout.
+const arrivalInterval = 100 * time.Millisecond
+
+// reportArrival returns the function for Conn.OnProgress. Its reports keep a client from sending
+// copies of requests that only wait for a slow link.
+func reportArrival(conn *wire.Conn) func(int) {
+	last := time.Now()
+	return func(int) {
+		if time.Since(last) >= arrivalInterval {
+			last = time.Now()
+			conn.Send(wire.Arrival(conn.Received()))
+		}
 	}
 }
 

@@ -4,7 +4,6 @@ package driver
 
 import (
 	"cmp"
-	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/tls"
@@ -13,14 +12,11 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
-	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
-	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
@@ -134,11 +130,15 @@ func TestSimpleHTTPClients(t *testing.T) {
 }
 
 func TestHTTPTimeoutStatesItsDuration(t *testing.T) {
-	w := httptest.NewRecorder()
-	writeError(w, &remote.Error{Status: kv.Lost, Maybe: true, Cause: context.DeadlineExceeded})
-	if w.Code != 504 || w.Body.String() != "no result within 5s; the operation may have taken effect\n" {
-		t.Error(w.Code, w.Body)
-	}
+	runVirtual(t, 2, Config{}, func(t *testing.T, c *virtualCluster) {
+		leader, follower := c.leader().ID, c.followers()[0]
+		c.request(leader, "PUT", "/kv/x", "opens a session")
+		must(t, c.stop(follower))
+		status, text := c.request(leader, "PUT", "/kv/x", "a")
+		if status != 504 || !strings.HasPrefix(text, "no result within 5s (") || !strings.HasSuffix(text, "; the operation may have taken effect") {
+			t.Error(status, text)
+		}
+	})
 }
 
 func TestConnectionsAreLimited(t *testing.T) {

@@ -23,6 +23,9 @@ var timing = kv.ClientTiming{Timeout: 500 * time.Millisecond, Backoff: 10 * time
 // retry would send a copy over the same slow links.
 const timePerByte = 2 * time.Microsecond
 
+// uploadTimeout is the time for which a call waits after a report that its request is still arriving.
+const uploadTimeout = 2 * time.Second
+
 // resendInterval is the least time between two tries on one connection, unless the first
 // was answered. TCP loses no request, and a copy would only burden a slow server or link.
 const resendInterval = 5 * time.Second
@@ -87,6 +90,24 @@ type call struct {
 	// open counts the tries that left and were not refused. Each may take effect.
 	open            int
 	refusal, broken error // the last ones, for the message
+
+	// Client.mu guards these fields.
+	tries  int // that left
+	upload upload
+}
+
+// upload is the way of a call's last request to its server.
+type upload struct {
+	conn     *wire.Conn
+	position uint64    // among the requests on conn, from 1
+	advanced time.Time // of the last report that it is still on its way
+}
+
+// isUploading reports whether the request to the target only waits for a slow link.
+func (k *call) isUploading() bool {
+	k.client.mu.Lock()
+	defer k.client.mu.Unlock()
+	return k.target != nil && k.target.conn == k.upload.conn && time.Since(k.upload.advanced) < uploadTimeout
 }
 
 // notify drops an event if too many wait. The call then times out and retries.
@@ -123,11 +144,15 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	for {
 		select {
 		case <-ctx.Done():
-			return wire.Response{}, k.giveUp(ctx.Err())
+			return wire.Response{}, k.giveUp(contextError(ctx))
 		case <-c.ctx.Done():
 			return wire.Response{}, k.fail(kv.Lost, errClosed)
 		case <-k.timer.C:
-			k.retry(&kv.ClientTimerFired{})
+			if k.unanswered[k.target].conn != nil && k.isUploading() {
+				k.timer.Reset(timing.Timeout)
+			} else {
+				k.retry(&kv.ClientTimerFired{})
+			}
 		case ev := <-k.events:
 			if done, err := k.handle(&ev); done {
 				return ev.response, err
@@ -246,15 +271,33 @@ func (k *call) send(to raft.ID) {
 	if e.conn != nil {
 		e.conn.Shared.Store(len(c.calls) > 1)
 	}
-	switch last := k.unanswered[e]; {
+	last := k.unanswered[e]
+	if last.conn == k.upload.conn && k.upload.advanced.After(last.time) {
+		last.time = k.upload.advanced
+	}
+	switch {
 	case e.conn == nil || c.ctx.Err() != nil:
 		c.open(e)
 	case e.conn == last.conn && time.Since(last.time) < resendInterval:
 	case e.conn.Send(&k.request):
 		k.unanswered[e] = sentTry{e.conn, time.Now()}
 		k.open++
+		k.tries++
+		e.sent++
+		k.upload = upload{conn: e.conn, position: e.sent}
 	}
 }
+
+// endedContext is the error of a context, with the text of its cause.
+type endedContext struct{ cause, err error }
+
+// Error returns the text of the cause.
+func (e endedContext) Error() string { return e.cause.Error() }
+
+// Unwrap lets errors.Is find both errors.
+func (e endedContext) Unwrap() []error { return []error{e.cause, e.err} }
+
+func contextError(ctx context.Context) error { return endedContext{context.Cause(ctx), ctx.Err()} }
 
 func (k *call) giveUp(cause error) error {
 	switch {

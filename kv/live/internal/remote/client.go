@@ -33,6 +33,8 @@ var errClosed = errors.New("the client is closed")
 type Client struct {
 	// Local, if set before the first call, replaces the network for the first address.
 	Local func() (*wire.Conn, wire.Status)
+	// OnProgress may be set before the first call: see live.ClientConfig.
+	OnProgress func()
 
 	first    string // address
 	name     uint64 // random
@@ -99,7 +101,7 @@ func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Res
 	case c.slots <- struct{}{}:
 		defer func() { <-c.slots }()
 	case <-ctx.Done():
-		return wire.Response{}, &Error{Status: kv.Lost, Cause: ctx.Err()}
+		return wire.Response{}, &Error{Status: kv.Lost, Cause: contextError(ctx)}
 	}
 	if op.Kind == kv.Get {
 		return c.Call(ctx, r)

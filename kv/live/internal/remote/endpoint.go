@@ -27,6 +27,7 @@ type endpoint struct {
 	server  raft.ID
 	conn    *wire.Conn
 	dialing bool
+	sent    uint64 // requests on conn
 }
 
 // learn returns the endpoint of a server, and adds it if it is new. It returns nil if
@@ -136,7 +137,10 @@ func (c *Client) dial(ctx context.Context, address string) (conn *wire.Conn, sta
 func (c *Client) announce(e *endpoint, conn *wire.Conn, server raft.ID, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	e.conn, e.server, e.dialing = conn, server, false
+	e.conn = conn
+	e.server = server
+	e.dialing = false
+	e.sent = 0
 	for _, k := range c.calls {
 		if k.target == e {
 			k.notify(event{from: e, connected: err == nil, err: err})
@@ -154,6 +158,10 @@ func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 		if err != nil {
 			return err
 		}
+		if arrived, ok := r.Arrived(); ok {
+			c.noteArrival(conn, arrived)
+			continue
+		}
 		c.mu.Lock()
 		if k := c.calls[r.Tag]; k != nil {
 			k.notify(event{from: e, response: r})
@@ -161,5 +169,25 @@ func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 			c.learnMembers(*status, e.address)
 		}
 		c.mu.Unlock()
+	}
+}
+
+// maxProgressTries is the number of tries that count as progress of a call: one to a follower, one
+// to the leader, and one to its successor. Without a leader, the tries would never end.
+const maxProgressTries = 3
+
+// noteArrival tells the calls whose requests are still on their way that the connection works.
+func (c *Client) noteArrival(conn *wire.Conn, arrived uint64) {
+	progress := false
+	c.mu.Lock()
+	for _, k := range c.calls {
+		if u := &k.upload; u.conn == conn && u.position > arrived {
+			u.advanced = time.Now()
+			progress = progress || k.tries <= maxProgressTries
+		}
+	}
+	c.mu.Unlock()
+	if progress && c.OnProgress != nil {
+		c.OnProgress()
 	}
 }

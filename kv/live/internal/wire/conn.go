@@ -50,12 +50,13 @@ type Conn struct {
 	// a moment for the others.
 	Shared atomic.Bool
 
-	socket net.Conn
-	source *idleReader
-	reader *bufio.Reader // of source
-	frame  []byte
-	queue  chan Payload // nil wakes the writer after Close
-	closed atomic.Bool
+	socket   net.Conn
+	source   *idleReader
+	reader   *bufio.Reader // of source
+	frame    []byte
+	received uint64       // payloads
+	queue    chan Payload // nil wakes the writer after Close
+	closed   atomic.Bool
 }
 
 // idleReader fails if no byte arrives for about idleTimeout.
@@ -241,12 +242,19 @@ func (c *Conn) Receive(limit int) (b []byte, err error) {
 			return nil, err
 		}
 		c.source.midFrame = true
-		if c.frame, err = ReadFrame(c.reader, c.frame, limit); err != nil || len(c.frame) > 0 {
-			return c.frame, err
+		if c.frame, err = ReadFrame(c.reader, c.frame, limit); err != nil {
+			return nil, err
+		}
+		if len(c.frame) > 0 {
+			c.received++
+			return c.frame, nil
 		}
 		c.frame = nil // a ping releases a large buffer
 	}
 }
+
+// Received returns the number of payloads so far. Only the receiving goroutine may call it.
+func (c *Conn) Received() uint64 { return c.received }
 
 // ReceiveJSON decodes the next payload into v.
 func (c *Conn) ReceiveJSON(v any) error {

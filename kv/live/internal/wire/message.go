@@ -142,6 +142,23 @@ const (
 	Superseded           // the session has a request with a higher sequence number
 )
 
+// arriving is the status of an Arrival.
+const arriving kv.Status = 96
+
+// Arrival returns the response that tells a client that its requests are still arriving. The
+// server has received a number of them on this connection. Its Tag is 0, so older clients skip it.
+func Arrival(requests uint64) *Response {
+	return &Response{Status: arriving, Value: order.AppendUint64(nil, requests)}
+}
+
+// Arrived returns the number of requests, if the response is an Arrival.
+func (r *Response) Arrived() (requests uint64, ok bool) {
+	if r.Tag != 0 || r.Status != arriving || len(r.Value) != 8 {
+		return 0, false
+	}
+	return order.Uint64(r.Value), true
+}
+
 // UnknownKind ends the reason for an Invalid kind, in all versions.
 const UnknownKind = " is not a known operation"
 

@@ -1,0 +1,170 @@
+//go:build !js
+
+package serve
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/kv"
+	"raftarium/kv/live"
+)
+
+// An import writes a batch of keys concurrently.
+const (
+	batchKeys     = 8192
+	batchBytes    = 2 << 20
+	importWorkers = 256
+)
+
+func (o *kvOptions) importCommand() *cobra.Command {
+	cmd := o.clientCommand("import FILE", "Put the keys and values of an export", func(cmd *cobra.Command, c *live.Client, args []string) error {
+		if args[0] == "-" {
+			return cli.Misuse(errors.New("import reads its file twice, so it cannot read standard input: save it in a file first"))
+		}
+		file, err := os.Open(args[0])
+		if err != nil {
+			return cli.Misuse(err)
+		}
+		defer file.Close()
+		if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
+			return cli.Misuse(fmt.Errorf("%q is not a regular file; import reads its file twice", args[0]))
+		}
+		total, err := readExport(file, func(string, string) error { return cmd.Context().Err() })
+		if err != nil {
+			return cmp.Or(cmd.Context().Err(), cli.Misuse(fmt.Errorf("%q: %w", args[0], err)))
+		}
+		im := importer{ctx: cmd.Context(), service: c, timeout: o.timeout, progress: &o.progress, messages: cmd.ErrOrStderr(), total: total}
+		if _, err = file.Seek(0, io.SeekStart); err == nil {
+			err = im.run(file)
+		}
+		r := result{Count: new(int(im.done.Load()))}
+		if err == nil {
+			r.text = fmt.Sprintf("imported keys: %d\n", *r.Count)
+		}
+		return o.report(cmd.OutOrStdout(), r, err)
+	})
+	cmd.Long = `import checks the whole file, and then puts its keys. It leaves other keys alone.
+It is not atomic, and it is safe to repeat. It gives up after --timeout without
+progress. The file may be in UTF-8 or UTF-16, sorted, or indented by jq.`
+	cmd.ValidArgsFunction = nil
+	return cmd
+}
+
+// progress is the time at which an import last advanced: a put succeeded, or a server received
+// more of one. It is safe for concurrent use.
+type progress struct{ last atomic.Pointer[time.Time] }
+
+func (p *progress) note() { p.last.Store(new(time.Now())) }
+
+// watch calls stop after a timeout without progress. It returns early if ctx ends.
+func (p *progress) watch(ctx context.Context, timeout time.Duration, stop func()) {
+	p.note()
+	for wait := timeout; wait > 0; wait = timeout - time.Since(*p.last.Load()) {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+	}
+	stop()
+}
+
+// importer puts the keys of an export.
+type importer struct {
+	ctx      context.Context
+	service  kv.Service
+	timeout  time.Duration // without progress
+	progress *progress
+	messages io.Writer
+	total    int
+
+	done  atomic.Int64
+	maybe atomic.Bool // a put that failed may have taken effect
+}
+
+// run returns an error that wraps kv.ErrMaybe if any key may have been put.
+func (im *importer) run(in io.Reader) error {
+	batch, size, shown := map[string]string{}, 0, time.Now()
+	if cli.IsTerminal(im.messages) {
+		defer cli.ClearProgress(im.messages)
+	}
+	_, err := readExport(in, func(key, value string) error {
+		if _, repeated := batch[key]; repeated || len(batch) == batchKeys || size >= batchBytes {
+			if err := im.put(batch); err != nil {
+				return err
+			}
+			batch, size = map[string]string{}, 0
+			if time.Since(shown) > time.Second {
+				shown = time.Now()
+				im.showProgress()
+			}
+		}
+		batch[key], size = value, size+len(value)
+		return nil
+	})
+	if err == nil {
+		err = im.put(batch)
+	}
+	if err != nil && (im.done.Load() > 0 || im.maybe.Load()) {
+		return partialImport{fmt.Errorf("the import stops after %d of %d keys, and is safe to repeat: %w", im.done.Load(), im.total, err)}
+	}
+	return err
+}
+
+// partialImport is the error of an import that may have put some keys.
+type partialImport struct{ error }
+
+func (e partialImport) Unwrap() []error { return []error{e.error, kv.ErrMaybe} }
+
+func (im *importer) showProgress() {
+	if text := fmt.Sprintf("%d of %d keys", im.done.Load(), im.total); cli.IsTerminal(im.messages) {
+		cli.ShowProgress(im.messages, text)
+	} else {
+		fmt.Fprintln(im.messages, text)
+	}
+}
+
+// put writes a batch, and returns its first error.
+func (im *importer) put(batch map[string]string) error {
+	keys := make(chan string, len(batch))
+	for key := range batch {
+		keys <- key
+	}
+	close(keys)
+	ctx, stop := context.WithCancelCause(im.ctx)
+	defer stop(nil)
+	go im.progress.watch(ctx, im.timeout, func() { stop(fmt.Errorf("no progress within %v", im.timeout)) })
+	var first atomic.Pointer[error]
+	var workers sync.WaitGroup
+	for range min(importWorkers, len(batch)) {
+		workers.Go(func() {
+			for key := range keys {
+				err := im.service.Put(ctx, key, batch[key])
+				if err != nil {
+					im.maybe.CompareAndSwap(false, errors.Is(err, kv.ErrMaybe))
+					first.CompareAndSwap(nil, new(fmt.Errorf("the key %.40q: %w", key, err)))
+					stop(nil)
+					return
+				}
+				im.done.Add(1)
+				im.progress.note()
+			}
+		})
+	}
+	workers.Wait()
+	if err := first.Load(); err != nil {
+		return *err
+	}
+	return nil
+}

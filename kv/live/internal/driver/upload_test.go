@@ -1,0 +1,67 @@
+//go:build !js
+
+package driver
+
+import (
+	"context"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/kv/live/internal/livetest"
+	"raftarium/raft"
+)
+
+// slowClient replaces the cluster's client by one with a slow uplink. The result counts its reports of progress.
+func (c *virtualCluster) slowClient(rate int) *atomic.Int64 {
+	const host = "slow client"
+	c.network.SetRoute(func(from, _ string) livetest.Link {
+		if from == host {
+			return livetest.Link{Name: host, Rate: rate}
+		}
+		return livetest.Link{}
+	})
+	reports := new(atomic.Int64)
+	c.Client = c.clientAt(host, virtualAddress(1))
+	c.OnProgress = func() { reports.Add(1) }
+	return reports
+}
+
+func TestSlowClientSendsEachValueOnce(t *testing.T) {
+	rates := []int{2 * mbit, 256 * kbit, 5 * mbit}
+	loads := []load{{100, 20_000}, {2, 1000_000}, {256, 1000}}
+	runGrid(t, []raft.ID{3, 1}, []string{"client"}, rates, loads, func(t *testing.T, c *virtualCluster, p gridPoint) {
+		reports := c.slowClient(p.rate)
+		must(t, c.put("x", "finds the leader"))
+		begun := time.Now()
+		c.startPuts(p.load)()
+		ideal := time.Duration(8*p.puts*p.size) * time.Second / time.Duration(p.rate)
+		if got := time.Since(begun); got > ideal+ideal/8+time.Second/4 {
+			t.Errorf("the puts take %v, but their bytes only %v", got, ideal)
+		}
+		if got := reports.Load(); got < int64(ideal/time.Second) {
+			t.Errorf("%d reports of progress in %v", got, ideal)
+		}
+	})
+}
+
+func TestRetriesWithoutALeaderAreNoProgress(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+		reports := c.slowClient(256 * kbit)
+		must(t, c.put("x", "opens a session"))
+		must(t, c.stop(2))
+		must(t, c.stop(3))
+		time.Sleep(5 * time.Second)
+		ctx, cancel := context.WithTimeout(c.ctx, 30*time.Second)
+		defer cancel()
+		var early atomic.Int64
+		time.AfterFunc(10*time.Second, func() { early.Store(reports.Load()) })
+		_, err := c.Do(ctx, kv.Op{Kind: kv.Put, Key: "x", Value: strings.Repeat("v", 50_000)})
+		if err == nil || early.Load() == 0 || reports.Load() != early.Load() {
+			t.Errorf("%d reports after 10 s, and %d after 30 s; error: %v", early.Load(), reports.Load(), err)
+		}
+	})
+}
