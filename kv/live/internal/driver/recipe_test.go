@@ -1,0 +1,129 @@
+//go:build unix
+
+package driver
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/tests/slow"
+)
+
+// lockRecipe returns the manual's script for locks, with another address.
+func lockRecipe(t *testing.T, address string) string {
+	manual, err := os.ReadFile("../../../../docs/serve.md")
+	must(t, err)
+	found := regexp.MustCompile("(?s)### Take a lock.*?```sh\nSERVER=[^\n]*\n(.*?)```").FindSubmatch(manual)
+	if found == nil || regexp.MustCompile(`127\.0|localhost|:700`).Match(found[1]) {
+		t.Fatal("the manual needs a script whose only address is in its first line")
+	}
+	return "SERVER=" + address + "\n" + string(found[1])
+}
+
+// lockTrial is a server behind a proxy, which calls a test's hooks around each PUT of the script.
+type lockTrial struct {
+	*cluster
+	disk     gate
+	openDisk func()
+}
+
+func (l *lockTrial) owner() string {
+	value, err := l.do(l.ctx, kv.Op{Kind: kv.Get, Key: "lock"})
+	if err != nil {
+		l.t.Error(err)
+	}
+	return value
+}
+
+// endSessions displaces all sessions. Its entries follow all earlier ones in the log.
+func (l *lockTrial) endSessions() {
+	for range l.base.sessions {
+		l.register()
+	}
+}
+
+func TestLockRecipeOfTheManual(t *testing.T) {
+	slow.Test(t, "runs a shell script with curl, which sleeps between its tries")
+	t.Parallel()
+	nothing := func(*lockTrial) {}
+	hang := func(l *lockTrial) { l.openDisk = l.disk.shut(l.t.(*testing.T)) }
+	resume := func(l *lockTrial) { l.openDisk() }
+	for name, test := range map[string]struct {
+		before, after func(*lockTrial) // the first PUT
+		first, last   int              // statuses of the PUTs
+		holds         bool
+		finalOwner    string
+	}{
+		"free":                {nothing, nothing, 204, 204, true, ""},
+		"taken":               {func(l *lockTrial) { l.put("lock", "bob") }, nothing, 412, 412, false, "bob"},
+		"late commit":         {hang, resume, 504, 204, true, ""},
+		"late failure":        {func(l *lockTrial) { l.put("lock", "bob"); hang(l) }, resume, 504, 412, false, "bob"},
+		"session ends before": {(*lockTrial).endSessions, nothing, 410, 410, false, ""},
+		"session ends after":  {hang, func(l *lockTrial) { resume(l); l.endSessions() }, 504, 410, true, ""},
+		"full store": {
+			func(l *lockTrial) { l.put("full", strings.Repeat("v", 90)) }, func(l *lockTrial) { l.put("full", "") }, 413, 204, true, "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			l := new(lockTrial)
+			l.cluster = startCluster(t, 1, Config{beforeWrite: l.disk.pass, sessions: 4, maxStore: 100})
+			if test.first == 504 {
+				l.restart(1, func(config *Config) { config.httpTimeout = time.Second })
+			}
+			must(t, l.put("ready", "1"))
+
+			var mu sync.Mutex
+			var statuses []int
+			var released string // the owner before the first DELETE
+			proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: l.base.Cluster[1]})
+			proxy.ModifyResponse = func(r *http.Response) error {
+				if r.Request.Method == "PUT" {
+					statuses = append(statuses, r.StatusCode)
+					if len(statuses) == 1 {
+						test.after(l)
+					}
+				}
+				return nil
+			}
+			front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				mu.Lock()
+				defer mu.Unlock()
+				if r.Method == "PUT" && len(statuses) == 0 {
+					test.before(l)
+				}
+				if r.Method == "DELETE" && released == "" {
+					released = l.owner()
+				}
+				proxy.ServeHTTP(w, r)
+			}))
+			defer front.Close()
+
+			script := exec.CommandContext(l.ctx, "sh", "-c", lockRecipe(t, front.Listener.Addr().String()))
+			script.Env = append(os.Environ(), "no_proxy=*")
+			output, err := script.Output()
+			must(t, err)
+			mu.Lock()
+			defer mu.Unlock()
+			if ends := []int{statuses[0], statuses[len(statuses)-1]}; !slices.Equal(ends, []int{test.first, test.last}) {
+				t.Errorf("the PUTs got %v", statuses)
+			}
+			claims := string(output) == "I hold the lock\n"
+			if claims != test.holds || strings.HasPrefix(released, "alice") != test.holds {
+				t.Errorf("the script prints %q, and the owner is %q", output, released)
+			}
+			l.want("lock", test.finalOwner)
+		})
+	}
+}
