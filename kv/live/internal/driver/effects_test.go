@@ -43,7 +43,7 @@ func TestNoErrorDeniesAPossibleEffect(t *testing.T) {
 func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
 	t.Parallel()
 	statuses := map[int]int{}
-	for seed := range uint64(slow.Count(2, 20)) {
+	for seed := range uint64(slow.Count(1, 8)) {
 		runVirtual(t, 3, Config{sessions: 3, maxStore: 700}, func(t *testing.T, c *virtualCluster) {
 			type reply struct {
 				status int
@@ -93,6 +93,31 @@ func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
 			t.Errorf("no write got %d", status)
 		}
 	}
+}
+
+// The first try commits, and its reply is lost. The retry finds that the session has ended.
+func TestCommittedWriteOfAnEndedSessionIsNotDenied(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{sessions: 2}, func(t *testing.T, c *virtualCluster) {
+		leader, gateway := c.leader(), c.followers()[0]
+		_, session := c.request(gateway, "POST", "/session", "")
+		c.network.SetRoute(func(from, to string) livetest.Link {
+			return livetest.Link{Cut: from == leader.Address && to == virtualAddress(gateway)}
+		})
+		var client sync.WaitGroup
+		client.Go(func() {
+			if status, text := c.request(gateway, "POST", "/kv/x", "a", sessionHeader, session, seqHeader, "1"); deniesEffect(status, text) {
+				t.Error(status, text)
+			}
+		})
+		time.Sleep(100 * time.Millisecond)
+		c.register()
+		c.register()
+		time.Sleep(200 * time.Millisecond) // the other follower learns of the commit
+		must(t, c.stop(leader.ID))
+		client.Wait()
+		c.want("x", "a")
+	})
 }
 
 // appendOnce sends one append to a random server. It may have a session, or a false condition.

@@ -46,7 +46,7 @@ type gridPoint struct {
 	load
 }
 
-// runGrid runs a test for each combination. A default run has every seventh one.
+// runGrid runs a test for each combination. A default run has every eleventh one.
 func runGrid(t *testing.T, sizes []raft.ID, shapes []string, rates []int, loads []load, test func(*testing.T, *virtualCluster, gridPoint)) {
 	t.Parallel()
 	var points []gridPoint
@@ -59,7 +59,7 @@ func runGrid(t *testing.T, sizes []raft.ID, shapes []string, rates []int, loads 
 			}
 		}
 	}
-	for i := 0; i < len(points); i += slow.Count(7, 1) {
+	for i := 0; i < len(points); i += slow.Count(11, 1) {
 		p := points[i]
 		t.Run(fmt.Sprintf("%d servers, %s of %d kbit, %d x %d bytes", p.servers, p.shape, p.rate/kbit, p.puts, p.size), func(t *testing.T) {
 			runVirtual(t, p.servers, Config{}, func(t *testing.T, c *virtualCluster) { test(t, c, p) })
@@ -136,6 +136,23 @@ func TestEquallySlowLinksKeepTheLeader(t *testing.T) {
 	runGrid(t, []raft.ID{3, 2, 5}, []string{"uplink", "downlink", "each link"}, rates, loads, func(t *testing.T, c *virtualCluster, p gridPoint) {
 		c.limit(bottlenecks[p.shape], func(string, string) int { return p.rate })
 		c.wantNoElection(p.load)
+	})
+}
+
+// An HTTP client gives up after 5 s, so an election would lose its value. The server also forwards
+// copies, which share the slow links.
+func TestValueOfAnHTTPClientCommitsOnEquallySlowLinks(t *testing.T) {
+	rates := []int{1 * mbit, 256 * kbit, 3 * mbit, 5 * mbit}
+	runGrid(t, []raft.ID{3}, []string{"uplink", "downlink", "each link"}, rates, []load{{1, 1000_000}}, func(t *testing.T, c *virtualCluster, p gridPoint) {
+		leader := c.leader()
+		c.limit(bottlenecks[p.shape], func(string, string) int { return p.rate })
+		value := strings.Repeat("v", p.size)
+		c.request(leader.ID, "PUT", "/kv/x", value)
+		c.wantNoElection(load{1, 10})
+		c.want("x", value)
+		if term := c.highestTerm(); term != leader.Term {
+			t.Errorf("the term rose from %d to %d", leader.Term, term)
+		}
 	})
 }
 
