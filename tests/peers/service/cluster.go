@@ -24,6 +24,7 @@ import (
 const (
 	ours      = "raftarium"
 	recording = "raftarium --record"
+	other     = "baseline"
 	etcd      = "etcd"
 	// etcd counts its timeout in heartbeat intervals, of which the first has already begun.
 	// With 100 ms, it waits 400 to 900 ms. With 10 ms, it waits 490 to 990 ms.
@@ -64,7 +65,11 @@ func start(system string) *cluster {
 	for i, address := range c.addresses {
 		id := strconv.Itoa(i + 1)
 		data, peer := filepath.Join(c.dir, id), "http://"+free[3+i]
-		cmd := exec.Command(filepath.Join(*bin, ours), "serve", "--id", id, "--data", data, "--election", "500ms..1s",
+		program := filepath.Join(*bin, ours)
+		if system == other {
+			program = *baseline
+		}
+		cmd := exec.Command(program, "serve", "--id", id, "--data", data, "--election", "500ms..1s",
 			"--cluster", strings.Join(c.addresses, ","), fmt.Sprint("--record=", system == recording))
 		if strings.HasPrefix(system, etcd) {
 			tick, level := "100", "error"

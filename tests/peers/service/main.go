@@ -29,6 +29,7 @@ var (
 	duration = flag.Duration("for", 2*time.Second, "length of a run")
 	only     = flag.String("run", "", "regular expression that selects the measurements")
 	bin      = flag.String("bin", "", "folder that keeps the programs; an etcd in it is not built again")
+	baseline = flag.String("baseline", "", "another raftarium program, such as a release, to measure beside this one")
 
 	temp  string
 	value = strings.Repeat("v", 256)
@@ -83,6 +84,9 @@ func build(dir, name string) {
 // compare prints the median and the range of each figure. Each run has a new cluster.
 func compare(name string, rounds int, systems []string, measure func(*cluster) []float64, units ...string) {
 	fmt.Println(name)
+	if *baseline != "" {
+		systems = append(systems, other)
+	}
 	figures := map[[2]string][]float64{}
 	for range rounds {
 		for _, system := range systems {
