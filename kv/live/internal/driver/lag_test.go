@@ -16,11 +16,12 @@ import (
 // second: "+" for 200, and "-" for 503.
 func (c *virtualCluster) healthUnderWrites(id raft.ID, rate, size, seconds int) (health string) {
 	value := strings.Repeat("v", size)
-	bits := 0
+	bits, puts := 0, 0
 	for range seconds {
 		for range 10 {
 			for bits += rate / 10; bits >= 8*size; bits -= 8 * size {
-				must(c.t, c.put(fmt.Sprint("k", bits%4), value))
+				must(c.t, c.put(fmt.Sprint("k", puts%12), value)) // a snapshot takes more than 5 s
+				puts++
 			}
 			time.Sleep(100 * time.Millisecond)
 		}
