@@ -85,7 +85,7 @@ func build(dir, name string) {
 func compare(name string, rounds int, systems []string, measure func(*cluster) []float64, units ...string) {
 	fmt.Println(name)
 	if *baseline != "" {
-		systems = append(systems, other)
+		systems = slices.Insert(systems, slices.Index(systems, ours), other) // a ratio refers to the row above
 	}
 	figures := map[[2]string][]float64{}
 	for range rounds {
