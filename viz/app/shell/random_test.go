@@ -1,0 +1,285 @@
+package shell
+
+import (
+	"fmt"
+	"hash/crc32"
+	"math/rand/v2"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// Seeded random input through the exported methods causes no panic, from every kind of start.
+func TestRandomInputCausesNoPanic(t *testing.T) {
+	seeds := slow.Count(len(starts), 4*len(starts))
+	fmt.Sscan(os.Getenv("SEEDS"), &seeds)
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			u := newRandomUser(t, seed)
+			starts[seed%len(starts)](u)
+			for range slow.Count(40, 150) {
+				u.act()
+			}
+			if name := os.Getenv("FRAMES"); name != "" {
+				if err := os.WriteFile(fmt.Sprint(name, "/", seed), []byte(u.frames.String()), 0o666); err != nil {
+					t.Fatal(err)
+				}
+			}
+		})
+	}
+}
+
+// starts bring a new shell into states that random input alone seldom reaches.
+var starts = []func(u *randomUser){
+	func(u *randomUser) { u.press("button/more") },
+	(*randomUser).openLesson,
+	func(u *randomUser) { u.busyRun(); u.press("button/details") },
+	func(u *randomUser) { u.busyRun(); u.press("button/spacetime") },
+	func(u *randomUser) { u.openLesson(); u.press("button/present") },
+	func(u *randomUser) { u.press("button/bugs"); u.pressAny("bug/"); u.press("answer/banner") },
+	func(u *randomUser) { u.press("button/logs") },
+	func(u *randomUser) { u.press("button/rules"); u.pressAny("watch/"); u.wait(200) },
+	func(u *randomUser) { u.press("button/library"); u.press("library/practice") },
+	func(u *randomUser) { u.tick(Tick{Files: []File{{Name: "a.rec.txt", Text: recordedText()}}}) },
+	func(u *randomUser) { u.busyRun(); u.secondFuture(); u.press("button/compare") },
+	func(u *randomUser) { u.shell.OpenAddress("open="+oneOf(u, scenarios.Library()).Name, true) },
+	func(u *randomUser) { u.busyRun(); u.press("button/histories") },
+	func(u *randomUser) {
+		u.busyRun()
+		u.pressAny("cell/")
+		u.pressAny("steps/outlook")
+		u.press("outlook/show")
+	},
+	func(u *randomUser) {
+		u.busyRun()
+		u.press("button/lose")
+		u.press("button/fire")
+		u.press("button/play")
+	},
+	func(u *randomUser) { u.shell.OpenAddress("embed=1&step=1&open="+u.lesson().Name, true) },
+	(*randomUser).openLesson,
+}
+
+// randomUser gives a shell random input. It uses only exported methods.
+type randomUser struct {
+	shell  *Shell
+	host   *memory
+	random *rand.Rand
+	size   draw.Point
+	frames strings.Builder
+}
+
+func newRandomUser(t *testing.T, seed int) *randomUser {
+	sizes := []draw.Point{laptop, handset, wide, {X: 844, Y: 390}, {X: 1024, Y: 768}}
+	u := &randomUser{host: new(memory), random: rand.New(rand.NewPCG(uint64(seed), 2)), size: sizes[seed%len(sizes)]}
+	var err error
+	u.shell, err = New(Options{Code: code, Host: u.host, Budget: 300, Lesson: lesson.For, Desktop: seed%2 == 0})
+	if err != nil {
+		t.Fatal(err)
+	}
+	u.wait(1)
+	return u
+}
+
+func oneOf[T any](u *randomUser, list []T) T { return list[u.random.IntN(len(list))] }
+
+func (u *randomUser) tick(t Tick) {
+	t.Size = u.size
+	if !u.shell.Update(t) {
+		u.frames.WriteString("same\n")
+		return
+	}
+	changed := u.shell.Layout()
+	sum, list := crc32.NewIEEE(), u.shell.List()
+	for i := range list.Cmds {
+		hashValue(sum, &list.Cmds[i])
+		for _, p := range list.Points(&list.Cmds[i]) {
+			hashValue(sum, &p)
+		}
+	}
+	drawn := sum.Sum32()
+	for i := range u.shell.Tree().Nodes {
+		hashValue(sum, &u.shell.Tree().Nodes[i])
+	}
+	h, state := u.host, u.shell.State()
+	fmt.Fprint(sum, h.values, h.name, len(h.saved), h.copied, len(h.history), h.history[max(len(h.history)-1, 0):])
+	fmt.Fprintf(&u.frames, "%v %08x %08x %v %v %v %q\n", changed, drawn, sum.Sum32(), state.Digest, state.Playing, u.shell.Arriving(), u.shell.Focus())
+}
+
+func (u *randomUser) wait(ticks int) {
+	for range ticks {
+		u.tick(Tick{})
+	}
+}
+
+func (u *randomUser) press(id string) {
+	fmt.Fprintln(&u.frames, "press", id, u.shell.Press(id, false))
+	u.wait(2)
+}
+
+// pressAny presses one of the nodes whose IDs have a prefix, if there is one.
+func (u *randomUser) pressAny(prefix string) {
+	if n, ok := u.node(func(n *ui.Node) bool { return strings.HasPrefix(n.ID, prefix) }); ok {
+		u.press(n.ID)
+	}
+}
+
+// node returns a random node that matches. It ignores the nodes that a dialog or a menu covers.
+func (u *randomUser) node(matches func(*ui.Node) bool) (ui.Node, bool) {
+	var found []ui.Node
+	for _, n := range u.shell.Tree().Nodes {
+		if n.Role == ui.RoleDialog || n.Role == ui.RoleMenu {
+			found = nil
+		}
+		if matches(&n) {
+			found = append(found, n)
+		}
+	}
+	if len(found) == 0 {
+		return ui.Node{}, false
+	}
+	return oneOf(u, found), true
+}
+
+// place returns a point on a node with a role or, if there is none, anywhere in the window.
+func (u *randomUser) place(role ui.Role) draw.Point {
+	n, ok := u.node(func(n *ui.Node) bool { return n.Role == role })
+	if !ok {
+		n.Rect = draw.Rect{W: u.size.X, H: u.size.Y}
+	}
+	return draw.Point{X: n.Rect.X + u.random.Float32()*n.Rect.W, Y: n.Rect.Y + u.random.Float32()*n.Rect.H}
+}
+
+func (u *randomUser) anywhere() draw.Point { return u.place("") }
+
+func (u *randomUser) lesson() scenarios.Scenario {
+	for {
+		if sc := oneOf(u, scenarios.Library()); sc.Lesson() {
+			return sc
+		}
+	}
+}
+
+func (u *randomUser) openLesson() {
+	u.shell.OpenAddress(fmt.Sprint("step=", 1+u.random.IntN(8), "&open=", u.lesson().Name), false)
+	u.wait(2)
+}
+
+// busyRun elects a leader and commits some entries.
+func (u *randomUser) busyRun() {
+	u.report(u.shell.Advance("600ms"))
+	u.press("button/fire")
+	u.report(u.shell.Advance("200ms"))
+	u.wait(2)
+}
+
+func (u *randomUser) secondFuture() {
+	u.report(u.shell.Seek("650ms"))
+	u.report(u.shell.Do("crash leader"))
+}
+
+// report takes the result of a call. An error is valid, because the input is random.
+func (u *randomUser) report(result any) { fmt.Fprintln(&u.frames, result) }
+
+func (u *randomUser) key(name string) {
+	key, shift := strings.CutPrefix(name, "Shift+")
+	t := Tick{Shift: shift}
+	t.Keys = []ui.Key{{Name: key, Shift: shift}}
+	if len(key) == 1 {
+		t.Runes = []rune(strings.ToLower(key))
+	}
+	u.report(name)
+	u.tick(t)
+}
+
+// drag presses the mouse button at the first point, and releases it at the last.
+func (u *randomUser) drag(points ...draw.Point) {
+	shift := u.random.IntN(4) == 0
+	u.tick(mouse(points[0], false, false, false))
+	for i, p := range points {
+		t := mouse(p, true, i == 0, false)
+		t.Shift = shift
+		u.tick(t)
+	}
+	u.tick(mouse(points[len(points)-1], false, false, true))
+}
+
+func (u *randomUser) touch(fingers ...ui.Finger) {
+	u.tick(Tick{Devices: ui.Devices{Fingers: fingers}})
+}
+
+var (
+	randomKeys = []string{
+		"Tab", "Shift+Tab", "Enter", "Space", "Escape", "Escape", "Backspace", "Home", "End", "1", "2", "3",
+		"ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "PageUp", "PageDown", "PageDown",
+	}
+	randomLines = []string{
+		"crash leader", "restart all", "timeout s2", "partition s1 s2 | s3 s4 s5", "heal", "put c1 x 1",
+		"without majority-to-commit", "without session-table", "load mixed 3", "no such action",
+	}
+	randomTexts = []string{"1 1 2\n1 1\n1 3 3\n", "1 2 2", staleRead, "vote", "#40", "1.5s", "crash s2", "7"}
+)
+
+// act gives one random input, which may take several ticks.
+func (u *randomUser) act() {
+	switch u.random.IntN(28) {
+	case 0, 1, 2, 3, 4:
+		u.drag(u.place(ui.RoleButton))
+	case 5:
+		u.drag(u.place(ui.RoleImage))
+	case 6:
+		u.drag(u.place(ui.RoleTab))
+	case 7:
+		u.tick(Tick{Devices: ui.Devices{Mouse: u.place(ui.RoleImage), MouseOver: true, RightPressed: true}})
+		u.drag(u.place(ui.RoleMenuItem))
+	case 8:
+		u.drag(u.place(oneOf(u, []ui.Role{ui.RoleImage, ui.RoleGroup})), u.anywhere(), u.anywhere(), u.anywhere())
+	case 9:
+		from := u.place(ui.RoleSlider)
+		u.drag(from, draw.Point{X: u.anywhere().X, Y: from.Y})
+	case 10, 11, 12:
+		u.key(oneOf(u, Commands()).Key)
+	case 13, 14, 15, 16:
+		u.key(oneOf(u, randomKeys))
+	case 17:
+		at := u.place(ui.RoleButton)
+		u.touch(ui.Finger{ID: 1, At: at})
+		u.touch(ui.Finger{ID: 1, At: at, End: true})
+	case 18:
+		at := u.anywhere()
+		u.touch(ui.Finger{ID: 1, At: at}, ui.Finger{ID: 2, At: u.anywhere()})
+		u.touch(ui.Finger{ID: 1, At: at}, ui.Finger{ID: 2, At: u.anywhere()})
+		u.touch(ui.Finger{ID: 1, At: at, End: true}, ui.Finger{ID: 2, At: at, End: true})
+	case 19:
+		u.tick(Tick{Devices: ui.Devices{Mouse: u.anywhere(), MouseOver: true, Wheel: draw.Point{Y: u.random.Float32()*400 - 200}}})
+	case 20:
+		u.report(u.shell.Do(oneOf(u, randomLines)))
+	case 21:
+		u.report(u.shell.Pass(time.Duration(u.random.IntN(400)) * time.Millisecond))
+	case 22:
+		u.report(u.shell.SeekEvent(float64(u.random.IntN(300))))
+	case 23:
+		u.shell.Apply(Paste{oneOf(u, randomTexts)})
+		u.shell.Enter()
+	case 24:
+		if history := u.host.history; len(history) > 0 {
+			u.shell.OpenAddress(oneOf(u, history).Encode(), false)
+		}
+	case 25:
+		u.pressAny(oneOf(u, []string{"stops/next", "stops/", "choice/", "tip/", "violation/"}))
+	default:
+		at := u.place(ui.RoleButton)
+		for range u.random.IntN(30) {
+			u.tick(mouse(at, false, false, false))
+		}
+	}
+	u.wait(1)
+	u.report(crc32.ChecksumIEEE([]byte(u.shell.Mirror(1) + u.shell.TextAt(u.place(ui.RoleButton)))))
+}
