@@ -10,10 +10,12 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
+	"raftarium/web/link"
 )
 
 // Seeded random input through the exported methods causes no panic, from every kind of start.
@@ -43,10 +45,18 @@ var starts = []func(u *randomUser){
 	func(u *randomUser) { u.busyRun(); u.press("button/details") },
 	func(u *randomUser) { u.busyRun(); u.press("button/spacetime") },
 	func(u *randomUser) { u.openLesson(); u.press("button/present") },
-	func(u *randomUser) { u.press("button/bugs"); u.pressAny("bug/"); u.press("answer/banner") },
+	func(u *randomUser) {
+		u.press("button/bugs", "bug/perch", "answer/banner", "answer/part/1")
+		u.pressAny("answer/property/")
+		u.press("answer/part/2", "answer/digit/7", "answer/part/3", "answer/check")
+	},
+	func(u *randomUser) {
+		u.shell.OpenAddress(link.Start{Scenario: twoLeaders, At: 2 * time.Second, About: "violation:1", View: "space-time"}.Encode(), true)
+		u.wait(20)
+	},
 	func(u *randomUser) { u.press("button/logs") },
 	func(u *randomUser) { u.press("button/rules"); u.pressAny("watch/"); u.wait(200) },
-	func(u *randomUser) { u.press("button/library"); u.press("library/practice") },
+	func(u *randomUser) { u.press("button/library", "library/practice") },
 	func(u *randomUser) { u.tick(Tick{Files: []File{{Name: "a.rec.txt", Text: recordedText()}}}) },
 	func(u *randomUser) { u.busyRun(); u.secondFuture(); u.press("button/compare") },
 	func(u *randomUser) { u.shell.OpenAddress("open="+oneOf(u, scenarios.Library()).Name, true) },
@@ -59,9 +69,7 @@ var starts = []func(u *randomUser){
 	},
 	func(u *randomUser) {
 		u.busyRun()
-		u.press("button/lose")
-		u.press("button/fire")
-		u.press("button/play")
+		u.press("button/lose", "button/fire", "button/play")
 	},
 	func(u *randomUser) { u.shell.OpenAddress("embed=1&step=1&open="+u.lesson().Name, true) },
 	(*randomUser).openLesson,
@@ -79,8 +87,10 @@ type randomUser struct {
 func newRandomUser(t *testing.T, seed int) *randomUser {
 	sizes := []draw.Point{laptop, handset, wide, {X: 844, Y: 390}, {X: 1024, Y: 768}}
 	u := &randomUser{host: new(memory), random: rand.New(rand.NewPCG(uint64(seed), 2)), size: sizes[seed%len(sizes)]}
+	withBug := code
+	withBug.Bugs = []cluster.Bug{{Name: "perch", Rule: "majority-to-win", Noticed: "Two leaders.", Scenario: twoLeaders}}
 	var err error
-	u.shell, err = New(Options{Code: code, Host: u.host, Budget: 300, Lesson: lesson.For, Desktop: seed%2 == 0})
+	u.shell, err = New(Options{Code: withBug, Host: u.host, Budget: 300, Lesson: lesson.For, Desktop: seed%2 == 0})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,9 +129,11 @@ func (u *randomUser) wait(ticks int) {
 	}
 }
 
-func (u *randomUser) press(id string) {
-	fmt.Fprintln(&u.frames, "press", id, u.shell.Press(id, false))
-	u.wait(2)
+func (u *randomUser) press(ids ...string) {
+	for _, id := range ids {
+		fmt.Fprintln(&u.frames, "press", id, u.shell.Press(id, false))
+		u.wait(2)
+	}
 }
 
 // pressAny presses one of the nodes whose IDs have a prefix, if there is one.
