@@ -1,0 +1,76 @@
+package widget
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// Input is the input of one tick.
+type Input struct {
+	*ui.Input
+	Shift bool // the Shift key is held
+}
+
+// Scroller is a panel that the wheel, a drag and the arrow keys scroll.
+type Scroller interface {
+	// Scroll moves the contents by a distance in points, positive down and to the right.
+	Scroll(by draw.Point)
+}
+
+// Wheeler is a panel that gives the wheel another meaning.
+type Wheeler interface {
+	// Wheel handles a turn of the wheel. It may return nil.
+	Wheel(in Input) Intent
+}
+
+// Grabber is a panel with its own gestures.
+type Grabber interface {
+	// Grab returns the gesture that a press starts. n is the node under the pointer, or nil.
+	Grab(in Input, n *ui.Node) Gesture
+}
+
+// Gesture is a press in progress. The zero Gesture has no effect.
+type Gesture struct {
+	// Move receives each tick of a drag, including the release. It may return nil.
+	Move func(in Input) Intent
+	// Holds sends every tick of the press to Move. The press is then no click and opens no menu.
+	Holds bool
+	// End runs when the press ends or is cancelled. It may be nil.
+	End func()
+}
+
+// Scrolling returns the gesture that drags the contents of a panel up and down.
+func Scrolling(p Scroller, from draw.Point) Gesture {
+	return Gesture{Move: func(in Input) Intent {
+		p.Scroll(draw.Point{Y: from.Y - in.Pointer.Y})
+		from = in.Pointer
+		return nil
+	}}
+}
+
+// IsControl reports whether a node is a button or another control. n may be nil.
+func IsControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
+
+// Distance returns the sum of the horizontal and the vertical distance of two points.
+func Distance(a, b draw.Point) float32 {
+	dx, dy := a.X-b.X, a.Y-b.Y
+	return max(dx, -dx) + max(dy, -dy)
+}
+
+// ScrollRow is the distance that scrolls a list by one row, in points.
+const ScrollRow = 24
+
+// ScrollEnd is a scroll position beyond all contents.
+const ScrollEnd = 1e6
+
+// RowCounter converts scrolled distances to whole rows. It keeps the remainder, because a touchpad
+// scrolls by less than a row at a time.
+type RowCounter float32
+
+// Add adds a distance, and returns the number of rows of a height that are now complete.
+func (c *RowCounter) Add(by, height float32) int {
+	*c += RowCounter(by / height)
+	rows := int(*c)
+	*c -= RowCounter(rows)
+	return rows
+}

@@ -1,0 +1,41 @@
+package widget
+
+import "raftarium/viz/draw"
+
+// Gap is the space between two buttons of a row, in points.
+const Gap = 6
+
+// CutTop cuts a strip of height h from the top of r and returns it.
+func CutTop(r *draw.Rect, h float32) draw.Rect {
+	h = min(max(h, 0), r.H)
+	out := draw.Rect{X: r.X, Y: r.Y, W: r.W, H: h}
+	r.Y, r.H = r.Y+h, r.H-h
+	return out
+}
+
+// CutBottom cuts a strip of height h from the bottom of r and returns it.
+func CutBottom(r *draw.Rect, h float32) draw.Rect {
+	h = min(max(h, 0), r.H)
+	r.H -= h
+	return draw.Rect{X: r.X, Y: r.Y + r.H, W: r.W, H: h}
+}
+
+// CutLeft cuts a strip of width w from the left of r and returns it.
+func CutLeft(r *draw.Rect, w float32) draw.Rect {
+	w = min(max(w, 0), r.W)
+	out := draw.Rect{X: r.X, Y: r.Y, W: w, H: r.H}
+	r.X, r.W = r.X+w, r.W-w
+	return out
+}
+
+// CutRight cuts a strip of width w from the right of r and returns it.
+func CutRight(r *draw.Rect, w float32) draw.Rect {
+	w = min(max(w, 0), r.W)
+	r.W -= w
+	return draw.Rect{X: r.X + r.W, Y: r.Y, W: w, H: r.H}
+}
+
+// MiddleRow returns a row of height h in the middle of r, with a margin at both ends.
+func MiddleRow(r draw.Rect, h, margin float32) draw.Rect {
+	return draw.Rect{X: r.X + margin, Y: r.Y + (r.H-h)/2, W: r.W - 2*margin, H: h}
+}
