@@ -1,0 +1,123 @@
+package guide
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+)
+
+// Caption is the text for the playhead, with the stop that it describes.
+type Caption struct {
+	widget.Caption
+	Stop    int             // NoStop before the first
+	Choices []script.Choice // of an open question
+	Asked   int             // the stop of the question to which the caption replies
+}
+
+// Caption returns the caption at the playhead. The guide must be active.
+func (g *Guide) Caption() Caption {
+	setting, stop := g.owner.Setting(), g.Current()
+	praise, inTask := g.Task()
+	if g.OnTheWay() {
+		stop = g.destination - 1
+		inTask = false
+	}
+	c := Caption{Stop: stop}
+	switch {
+	case inTask && praise != "":
+		c.Caption = widget.Caption{Lead: "Done", Tone: widget.Right, Text: praise}
+	case inTask:
+		hints := setting.File.Hints()
+		c.Lead, c.Tone = g.taskLead(stop)
+		c.Text = g.stops[stop].Text
+		c.More = hints[:min(g.hints, len(hints))]
+	case g.Strayed():
+		c.Lead = "What if"
+		c.Text = "This is another future. The notes of the scenario do not describe it."
+	case stop == NoStop:
+		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
+	case g.OnTheWay() && g.question(stop) == nil && !g.leadsTo(stop): // the last note is false here
+		fork := g.player.Travel.Parting(g.Future(stop), g.player.Travel.Current())
+		c.Lead = "Another future"
+		c.Text = "The run continues from " + names.Clock(fork.At.Duration()) + "."
+	case g.stops[stop].Failed != "":
+		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: g.stops[stop].Failed}
+		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
+	default:
+		g.describeStop(&c)
+	}
+	return c
+}
+
+// effectsWithin is the virtual time in which the effects of an action usually end.
+const effectsWithin = 250 * time.Millisecond
+
+// taskLead returns the state of an open task.
+func (g *Guide) taskLead(task int) (string, widget.Tone) {
+	p, acted := g.player, g.stops[task].At
+	for _, st := range p.World.Performed() {
+		acted = max(acted, st.At)
+	}
+	switch {
+	case g.switchedRule(g.stops[task].Event, p.View.Events):
+		return "The task needs its own rules. Try again.", widget.Wrong
+	case p.View.Now.Sub(acted) >= effectsWithin:
+		return "Not solved yet. Go on, or try again.", widget.Wrong
+	case g.Strayed() && !p.Playing:
+		return "Your turn: press Play to see the effect", widget.Neutral
+	}
+	return "Your turn", widget.Neutral
+}
+
+// describeStop fills the caption of a note or a question.
+func (g *Guide) describeStop(c *Caption) {
+	stop, question := &g.stops[c.Stop], g.question(c.Stop)
+	c.Text = stop.Text
+	c.Stale = g.player.View.Now != stop.At
+	if c.Stale {
+		c.Lead = "At " + names.Clock(stop.At.Duration())
+	}
+	switch choice, passed := g.answers[c.Stop]; {
+	case question == nil:
+		if g.question(c.Stop-1) != nil {
+			g.addReply(c, c.Stop-1)
+		}
+	case !passed:
+		c.Lead = "Predict"
+		if g.ChoicesShown() {
+			c.Choices = question.Choices
+		}
+	case !g.explained(c.Stop):
+		g.addReply(c, c.Stop)
+	default:
+		c.Lead = "Watch the run"
+		c.Stale = false
+		if choice != unanswered {
+			c.More = []string{"Your answer: " + script.Caption(question.Choices[choice].Text)}
+		}
+	}
+}
+
+// addReply adds the answer to a question, and the reply to the user's choice.
+func (g *Guide) addReply(c *Caption, asked int) {
+	choices := g.question(asked).Choices
+	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
+	c.Replies = true
+	c.Asked = asked
+	c.Tone = widget.Right
+	c.More = []string{script.Caption(right.Reply)}
+	switch choice, passed := g.answers[asked]; {
+	case !passed || choice == unanswered:
+		c.Lead = "Answer: " + script.Caption(right.Text)
+	case choices[choice].Right:
+		c.Lead = "Correct: " + script.Caption(right.Text)
+	default:
+		c.Lead = "Not correct: " + script.Caption(choices[choice].Text)
+		c.Tone = widget.Wrong
+		c.More = []string{script.Caption(choices[choice].Reply), "The correct answer: " + script.Caption(right.Text)}
+	}
+}

@@ -1,0 +1,124 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+)
+
+// unanswered is the answer to a question that the user has passed without a choice.
+const unanswered = -1
+
+// Asks reports whether the scenario has a question.
+func (g *Guide) Asks() bool { return g.asks }
+
+// question returns the question of a stop, or nil. A run that contradicts the answer has none.
+func (g *Guide) question(stop int) *script.Ask {
+	if stop < 0 || g.stops[stop].Failed != "" {
+		return nil
+	}
+	return g.stops[stop].Ask
+}
+
+// awaitsAnswer reports whether a stop has a question that the user has not passed.
+func (g *Guide) awaitsAnswer(stop int) bool {
+	_, passed := g.answers[stop]
+	return !passed && g.question(stop) != nil
+}
+
+// firstOpenQuestion returns the first stop that awaits an answer, or NoStop.
+func (g *Guide) firstOpenQuestion() int {
+	if !g.Active() || !g.asks {
+		return NoStop
+	}
+	for stop := range g.stops {
+		if g.awaitsAnswer(stop) {
+			return stop
+		}
+	}
+	return NoStop
+}
+
+// conceal hides the events after the first open question, by a limit of all seeks.
+func (g *Guide) conceal() {
+	open := g.firstOpenQuestion()
+	if open == g.openQuestion {
+		return
+	}
+	g.openQuestion = open
+	if open == NoStop {
+		g.player.Travel.Limit(nil, travel.Moment{})
+	} else {
+		g.player.Travel.Limit(g.Future(open), g.moment(open))
+	}
+	g.owner.LimitChanged()
+}
+
+// Conceals reports whether a question waits for its answer, at the playhead or later. Other futures
+// would reveal the answer.
+func (g *Guide) Conceals() bool { return g.Active() && g.openQuestion != NoStop }
+
+// Reveals reports whether a future may show the answer to the open question.
+func (g *Guide) Reveals(f *travel.Future) bool {
+	open := g.openQuestion
+	if !g.Conceals() || f == g.Future(open) {
+		return false
+	}
+	forksEarlier := g.player.Travel.Parting(f, g.Future(open)).Before(g.moment(open))
+	return g.player.AtQuestion() || g.firstIn(f) > open || !forksEarlier
+}
+
+// ChoicesShown reports whether an open question lists its choices. A presentation shows them one
+// key press later.
+func (g *Guide) ChoicesShown() bool {
+	s := g.owner.Setting()
+	return !s.Presenting || s.Embedded || g.choicesListed
+}
+
+// skipQuestions closes the open questions that lie before the destination of a jump.
+func (g *Guide) skipQuestions(before func(stop int) bool) {
+	for stop := range g.stops {
+		if g.awaitsAnswer(stop) && before(stop) {
+			g.answers[stop] = unanswered
+		}
+	}
+	g.conceal()
+}
+
+// SkipQuestionsBefore closes the open questions before a stop.
+func (g *Guide) SkipQuestionsBefore(end int) {
+	g.skipQuestions(func(stop int) bool { return stop < end })
+}
+
+// SkipQuestionsTo closes the open questions before an instant in a future. events is 0 if only the
+// time is known.
+func (g *Guide) SkipQuestionsTo(f *travel.Future, at netsim.Time, events netsim.EventID) {
+	g.skipQuestions(func(stop int) bool {
+		s := &g.stops[stop]
+		earlier := s.At < at || s.At == at && s.Event < events
+		return stop < g.firstIn(f) || s.Future == slices.Index(g.futures, f) && earlier
+	})
+}
+
+// Answer answers the question at the playhead with the index of a choice. The run then shows the
+// result.
+func (g *Guide) Answer(choice int) {
+	asked := g.openQuestion
+	if !g.player.AtQuestion() || choice >= len(g.question(asked).Choices) {
+		return
+	}
+	g.answers[asked] = choice
+	g.owner.Answered()
+	g.conceal()
+	if g.explained(asked) {
+		g.PlayTo(asked + 1)
+	}
+}
+
+// explained reports whether a note other than a task follows a question. Otherwise the reply comes
+// at once.
+func (g *Guide) explained(stop int) bool {
+	return stop+1 < len(g.stops) && g.stops[stop+1].Ask == nil && !g.stops[stop+1].Task
+}

@@ -1,0 +1,50 @@
+package playback
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/scene"
+)
+
+// lanes has the timeline of each future.
+type lanes struct {
+	of      map[*travel.Future]*scene.Timeline
+	view    cluster.View
+	changes int // the number of observed parts
+}
+
+// observe records a new part of a future.
+func (l *lanes) observe(f *travel.Future, s *cluster.Session, notes []cluster.Note) {
+	t := l.timeline(f)
+	l.of[f] = t
+	l.changes++
+	for i := range notes {
+		t.Add(notes[i])
+	}
+	s.View(&l.view)
+	t.Observe(&l.view)
+}
+
+// timeline returns the timeline of a future. Before its first own event, a future has the past of
+// its parent.
+func (l *lanes) timeline(f *travel.Future) *scene.Timeline {
+	switch {
+	case l.of[f] != nil:
+		return l.of[f]
+	case f.Parent() == nil:
+		return new(scene.Timeline)
+	}
+	return l.timeline(f.Parent()).Until(f.Fork().Events, f.Fork().At)
+}
+
+// Timeline returns the lanes of a future, as far as they are computed.
+func (r *Run) Timeline(f *travel.Future) *scene.Timeline { return r.lanes.timeline(f) }
+
+// DeleteFuture deletes a future with its lanes. If it is the current one, the playhead jumps to another.
+func (p *Player) DeleteFuture(f *travel.Future) (err error) {
+	p.Jump(func() { err = p.Travel.Delete(f) }, Arrival{})
+	if err == nil {
+		delete(p.lanes.of, f)
+	}
+	return err
+}

@@ -1,0 +1,92 @@
+// Package playback moves the playhead of a run through time and among its futures.
+//
+// A [Run] is a run with all its futures, seen at the playhead. A [Player] plays it, steps it and
+// seeks in it, within a budget of events per tick. It stops time at a violation, at an open question
+// and at the limit of memory. It draws nothing, and tells its [Owner] of each change that concerns
+// the rest of the interface.
+package playback
+
+import (
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/scene"
+)
+
+// Run is a run of the cluster with all its futures, and its state at the playhead.
+type Run struct {
+	Travel *travel.Run
+	// World and View show the run at the playhead. Only Travel moves the world. A seek may replace
+	// World, but View keeps its address.
+	World *cluster.Session
+	View  cluster.View
+	// Base is the scenario that a restart opens: the run without the user's actions.
+	Base *script.Scenario
+	// Recording is the recording that the run plays back, or nil.
+	Recording *recording.Recording
+	// Violations is the number of violations up to the playhead.
+	Violations int
+	// AlarmIndex is the index of the violation that stopped the run last.
+	AlarmIndex int
+
+	lanes    *lanes
+	notes    noteCache
+	final    finalVerdict
+	lesson   *lessonVerdict // nil unless the run is the lesson of a rule
+	skipped  int            // the number of skipped steps up to the playhead
+	toldFull bool           // the user was told that the run has ended: see checkFull
+	trouble  string         // the last problem with the machines that the user was told about
+}
+
+// Open starts the run of a scenario. It sets the observer of the options itself.
+func Open(code cluster.Code, sc *script.Scenario, o travel.Options) (*Run, error) {
+	l := &lanes{of: map[*travel.Future]*scene.Timeline{}}
+	o.Observe = l.observe
+	t, err := travel.Open(code, sc, o)
+	if err != nil {
+		return nil, err
+	}
+	return &Run{Travel: t, Base: sc, lanes: l}, nil
+}
+
+// OpenRecording starts the run that plays a recording back.
+func OpenRecording(rec *recording.Recording) (*Run, error) {
+	r, err := Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End})
+	if err != nil {
+		return nil, err
+	}
+	r.Recording = rec
+	return r, nil
+}
+
+// longestPreview is the longest part of a scenario that is computed ahead of the playhead.
+const longestPreview = 10 * time.Minute
+
+// Preview lets the timeline show a scenario with a length as a whole, before it is played.
+func (r *Run) Preview() {
+	if r.Base.Set["for"] {
+		r.Travel.Preview(netsim.Time(min(r.Base.Config.For, longestPreview)))
+	}
+}
+
+// Full reports whether the run has ended because it reached its limit of memory.
+func (r *Run) Full() bool { return r.World.Full() != nil }
+
+// AtQuestion reports whether the playhead is at an open question, which limits all seeks.
+func (r *Run) AtQuestion() bool {
+	horizon, limited := r.Travel.Horizon()
+	return limited && r.View.Events >= horizon.Events
+}
+
+// Playhead identifies an instant among all runs and futures.
+type Playhead struct {
+	Future *travel.Future
+	At     travel.Moment
+}
+
+// Playhead returns the present instant.
+func (r *Run) Playhead() Playhead { return Playhead{r.Travel.Current(), r.Travel.Now()} }

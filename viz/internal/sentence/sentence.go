@@ -1,0 +1,100 @@
+// Package sentence keeps the sentence above the stage in step with the playhead, and paces the speed
+// Auto.
+//
+// Package voice chooses the words. It must know whether playing has led to an instant, or a jump, a
+// step or an action. A [Speaker] finds that out, and lets Auto wait for the user after a partition.
+package sentence
+
+import (
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/voice"
+)
+
+// In has all that a speaker may read.
+type In struct {
+	Player *playback.Player
+	// Foreign means that the machines are not raftarium's own. They may break any rule.
+	Foreign bool
+	Invite  bool // the sentence may propose the user's next action
+}
+
+// Speaker has the state of the sentence and of the speed Auto. The zero value is ready for use.
+type Speaker struct {
+	voice   voice.Voice
+	told    situation         // of the present sentence
+	partial bool              // some notes were missing for it
+	waitsAt playback.Playhead // the instant at which Auto waits; zero if it does not
+}
+
+// situation has the inputs of the sentence. A change that playing did not cause needs a new one.
+type situation struct {
+	playhead      playback.Playhead
+	waits, invite bool
+	violations    int // the judge finds some of them later
+}
+
+func (s *Speaker) situation(in In) situation {
+	p := in.Player
+	return situation{p.Playhead(), s.Waits(p), in.Invite, len(p.View.Verdict.Violations)}
+}
+
+// instant returns the input of the voice.
+func (s *Speaker) instant(in In, notes []cluster.Note) *voice.Instant {
+	p := in.Player
+	return &voice.Instant{View: &p.View, Notes: notes, Stops: p.World.Stops(), Foreign: in.Foreign, Invite: in.Invite, Waits: s.Waits(p)}
+}
+
+// Sentence returns the sentence at the playhead.
+func (s *Speaker) Sentence(in In) voice.Sentence {
+	s.Follow(in)
+	return s.voice.Sentence()
+}
+
+// Follow chooses the sentence anew if anything but playing has changed the run.
+func (s *Speaker) Follow(in In) {
+	p := in.Player
+	if !s.Waits(p) {
+		s.CancelWait()
+	}
+	now := s.situation(in)
+	if now == s.told && (!s.partial || p.Playing) {
+		return
+	}
+	past, _ := p.Notes()
+	s.voice.Arrive(s.instant(in, past))
+	s.told = now
+	s.partial = p.NotesPending()
+}
+
+// tickTime is the real time of a tick.
+const tickTime = time.Second / playback.TicksPerSecond
+
+// Played updates the sentence after a tick of playing.
+func (s *Speaker) Played(in In) {
+	if in.Player.Seeking() {
+		return
+	}
+	notes, _ := in.Player.World.Notes(0)
+	s.voice.Play(s.instant(in, notes), tickTime)
+	s.told = s.situation(in)
+	s.partial = false
+}
+
+// AutoTick returns the virtual time of the next tick at the speed Auto.
+func (s *Speaker) AutoTick(in In) time.Duration {
+	p := in.Player
+	var untilStep, untilNote time.Duration
+	if ahead := p.World.Ahead(); len(ahead) > 0 {
+		untilStep = ahead[0].At.Sub(p.View.Now)
+	}
+	if p.Recording != nil {
+		untilNote = p.Recording.End.At.Sub(p.View.Now)
+		if _, ahead := p.Notes(); len(ahead) > 0 {
+			untilNote = ahead[0].At.Sub(p.View.Now)
+		}
+	}
+	return s.voice.Pace(s.instant(in, nil), tickTime, untilStep, untilNote)
+}
