@@ -1,0 +1,75 @@
+package charts
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/chart"
+	"raftarium/netsim/cluster/check"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// histories is the state of the view of the operations on one key.
+type histories struct {
+	key  string // "" selects one that is not linearizable, or else the first
+	data chart.Histories
+	in   scene.History
+}
+
+const (
+	// fewCalls is the number of operations up to which the window adapts to each change of the history.
+	fewCalls = 12
+	// longestKey is the limit of a key in a label, in bytes.
+	longestKey = 24
+)
+
+// ShowKey selects the key of the histories.
+func (p *Panel) ShowKey(key string) {
+	p.histories.key = key
+	if !p.chosen {
+		p.window = scene.Window{}
+	}
+}
+
+func (p *Panel) drawHistories(l *layout, r draw.Rect) {
+	tools := l.cutTools(&r)
+	h, now := &p.histories, l.frame.View.Now
+	before := h.in.Key
+	l.incomplete = !h.data.Load(l.Run, l.Run.End(), h.key, p.budget(l))
+	h.in.Key = h.data.Shown
+	h.in.End = h.data.End.At
+	if key := h.in.Key; key != nil {
+		newlyRefuted := key.Linearizable == check.No && (before == nil || before.Linearizable != check.No)
+		adapts := len(key.Calls) <= fewCalls && !p.chosen
+		if p.window == (scene.Window{}) || newlyRefuted && !p.linked || adapts {
+			p.window = h.in.Fitted(now, r.W/l.frame.Options.Type)
+			p.chosen = false
+			p.followed = now
+		}
+		p.followPlayhead(l)
+	}
+	h.in.Window = p.window
+	h.in.Top = p.top
+	h.in.Hover = p.highlighted(l.c.Focus)
+	h.in.Open = l.Story
+	h.in.Client = l.Filter.Client
+	l.frame.Histories(r, &h.in, &p.plot)
+	p.top = h.in.Top
+	p.bindPlot(l.c)
+	if h.in.Key != nil && len(h.data.Keys) > 0 {
+		l.drawGestures(l.drawTools(tools, l.Zoom[:], p.keyChooser(l)))
+	}
+}
+
+// keyChooser returns the button that selects the key.
+func (p *Panel) keyChooser(l *layout) ui.Button {
+	keys, shown := p.histories.data.Keys, p.histories.in.Key.Key
+	label := "Key " + names.Printable(shown, longestKey)
+	return l.chooser("history/key", "Key", label, len(keys), slices.Index(keys, shown), func(i int) widget.Item {
+		key := keys[i]
+		return widget.Item{Label: names.Printable(key, longestKey), Intent: func() { p.ShowKey(key) }}
+	})
+}

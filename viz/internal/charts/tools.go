@@ -1,0 +1,68 @@
+package charts
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// cutTools takes the room for the tools from the bottom of r. A presentation and a low view have none.
+func (l *layout) cutTools(r *draw.Rect) draw.Rect {
+	if l.HallType > 0 || r.H <= 5*l.c.ControlHeight() {
+		return draw.Rect{}
+	}
+	return widget.CutBottom(r, l.c.ControlHeight()+4).Inset(2)
+}
+
+// drawTools draws buttons from the right and from the left of r. It returns the room between them.
+func (l *layout) drawTools(r draw.Rect, right []ui.Button, left ...ui.Button) draw.Rect {
+	c := l.c
+	if r.Empty() {
+		return r
+	}
+	c.Add(ui.Node{ID: "tools", Role: ui.RoleGroup, Label: "Tools of the view", Rect: r})
+	for _, b := range right {
+		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
+	}
+	for _, b := range left {
+		c.Button(widget.CutLeft(&r, c.ButtonWidth(b)), b)
+	}
+	widget.CutLeft(&r, 10)
+	return r
+}
+
+// chooser returns a button that opens a menu of n choices. The menu has those around the chosen one.
+func (l *layout) chooser(id, title, label string, n, chosen int, choice func(i int) widget.Item) ui.Button {
+	const most = 11
+	list := func() (items []widget.Item) {
+		for i := max(min(chosen-most/2, n-most), 0); i < n && len(items) < most; i++ {
+			item := choice(i)
+			item.Chosen = i == chosen
+			items = append(items, item)
+		}
+		return items
+	}
+	l.c.On(id, OpenMenu{Button: id, Title: title, Items: list})
+	return ui.Button{ID: id, Label: label, Kind: ui.Link, Icon: draw.IconChevronDown, IconAfter: true}
+}
+
+// drawHint writes a text at the left of r if it has room, after a sample of a colour unless that is 0.
+func (l *layout) drawHint(r *draw.Rect, sample draw.Color, text string) {
+	const size = ui.SizeSmall
+	c, y := l.c, r.Center().Y
+	if w := c.Width(draw.Sans, size, text) + 16; w+8 <= r.W {
+		if sample != 0 {
+			c.List.Rect(draw.Rect{X: widget.CutLeft(r, 20).X, Y: y - 6, W: 15, H: 12}, 3, sample)
+		}
+		c.Text(draw.Point{X: widget.CutLeft(r, w).X, Y: y}, text, draw.Sans, size, draw.Left, 0, c.Theme.Dim)
+	}
+}
+
+// drawGestures names the gestures of a plot.
+func (l *layout) drawGestures(r draw.Rect) {
+	if l.c.Touch {
+		l.drawHint(&r, 0, "pinch, drag or tap")
+		return
+	}
+	l.drawHint(&r, 0, "wheel zooms · drag moves · click opens a story")
+}

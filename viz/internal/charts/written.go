@@ -1,0 +1,74 @@
+package charts
+
+import (
+	"strconv"
+	"strings"
+
+	"raftarium/netsim/cluster/history"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// written is a history that the user pasted, dropped or opened by a link. It takes the place of the
+// run's histories until the user closes it.
+type written struct {
+	answer *history.Answer // nil for none
+	lines  []string        // its explanation
+	top    float32         // the scroll position
+}
+
+// ShowWritten puts a written history in the place of the run's histories.
+func (p *Panel) ShowWritten(a *history.Answer) {
+	p.written = written{answer: a, lines: a.Explanation(names.MaxValues)}
+}
+
+// CloseWritten returns to the histories of the run.
+func (p *Panel) CloseWritten() { p.written = written{} }
+
+// Written returns the written history, or nil.
+func (p *Panel) Written() *history.Answer { return p.written.answer }
+
+// ShowsWritten reports whether a view shows a written history.
+func (p *Panel) ShowsWritten(v View) bool { return v == Histories && p.written.answer != nil }
+
+func (w *written) Scroll(by draw.Point) { w.top += by.Y }
+
+func (w *written) draw(l *layout, r draw.Rect) {
+	c, frame := l.c, l.frame
+	c.Add(ui.Node{ID: "stage", Role: ui.RoleGroup, Label: "Histories", Rect: r})
+	tools := l.cutTools(&r)
+	r = r.Inset(12)
+	diagram, width := scene.WrittenHistory{Answer: w.answer}, r.W-10
+	rows := []widget.Row{{Height: frame.WrittenHeight(width, diagram) + 12, Draw: func(r draw.Rect) {
+		r.W = width
+		frame.Written(r, diagram)
+	}}}
+	for i, line := range w.lines {
+		rows = append(rows, explanationRow(c, "written/line/"+strconv.Itoa(i+1), line, width, (ui.SizeBody+1)*frame.Options.Type))
+	}
+	heights, _ := widget.Heights(rows)
+	area := ui.ScrollArea{ID: "written", Label: "The history and its answer", Offset: w.top, Heights: heights}
+	most := c.Scroll(r, area, func(i int, r draw.Rect) { rows[i].Draw(r) })
+	w.top = min(max(w.top, 0), most)
+	l.drawTools(tools, nil,
+		ui.Button{ID: c.On("written/link", widget.Command("link")), Label: "Copy link", Kind: ui.Link},
+		ui.Button{ID: c.On("written/close", func() { *w = written{} }), Label: "Back to the run", Kind: ui.Link})
+}
+
+// explanationRow returns the row for a line of the explanation, which may be an indented item.
+func explanationRow(c widget.Surface, id, line string, width, size float32) widget.Row {
+	text, isItem := strings.CutPrefix(line, "  ")
+	var indent float32
+	if isItem {
+		indent = 16
+	}
+	return widget.Row{Height: c.ParagraphHeight(width-indent, text, draw.Sans, size) + 4, Draw: func(r draw.Rect) {
+		r.X += indent
+		r.W = width - indent
+		c.Paragraph(r, text, draw.Sans, size, c.Theme.Text)
+		c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text, Rect: r})
+	}}
+}

@@ -1,0 +1,81 @@
+// Package choices determines the actions that are possible in a view: the targets of commands, and
+// the entries of menus.
+//
+// It has no state and draws nothing. An impossible command gives a [widget.Say] with the reason.
+package choices
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/raft"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+)
+
+// In has all that a choice depends on.
+type In struct {
+	View     *cluster.View
+	Selected scene.Thing
+	Hover    scene.Thing // the thing under the pointer
+	// FirstServers is the number of servers with which the run began.
+	FirstServers int
+	// Appends is the number of Appends per click that the user has set.
+	Appends int
+}
+
+// Only returns the target that consists of one server.
+func Only(id raft.ID) script.Target { return script.Target{IDs: []raft.ID{id}} }
+
+// Leader returns the running leader with the highest term, or None.
+func (in In) Leader() raft.ID {
+	if s := in.View.Leader(); s != nil {
+		return s.ID
+	}
+	return raft.None
+}
+
+// CrashOrRestart returns the action that crashes a running server, or restarts a crashed one.
+func (in In) CrashOrRestart(id raft.ID) widget.Intent {
+	if s := in.View.Server(id); s != nil && !s.Up {
+		return script.Restart{Servers: Only(id)}
+	}
+	return script.Crash{Servers: Only(id)}
+}
+
+// PauseOrResume returns the action that pauses a running server, or resumes a paused one.
+func (in In) PauseOrResume(id raft.ID) widget.Intent {
+	switch s := in.View.Server(id); {
+	case s != nil && !s.Up:
+		return widget.Say{Text: names.Server(id) + " is down: restart it first."}
+	case s != nil && s.Paused:
+		return script.Resume{Servers: Only(id)}
+	}
+	return script.Pause{Servers: Only(id)}
+}
+
+// MayLead reports whether the leader can transfer its leadership to a server.
+func (in In) MayLead(id raft.ID) bool {
+	s, leader := in.View.Server(id), in.View.Leader()
+	if s == nil || leader == nil || s == leader {
+		return false
+	}
+	eligible := s.Standing == cluster.Voter && s.Up && !s.Paused
+	return eligible && !leader.Paused && leader.Raft.Transferee == raft.None
+}
+
+// Firing returns the number of Appends per click: at most one for each client.
+func (in In) Firing() int { return min(in.Appends, max(in.View.Active, 1)) }
+
+// FireLabel returns the label of the button that sends Appends.
+func (in In) FireLabel() string {
+	if in.View.Active == 0 {
+		return "Fire Appends: no clients"
+	}
+	return "Fire " + plain.Plural(in.Firing(), "Append", "Appends")
+}
+
+// NextReads returns the read mode after the present one, in rotation.
+func (in In) NextReads() kv.Reads { return (in.View.Reads + 1) % (kv.ReadsByLease + 1) }

@@ -1,0 +1,59 @@
+package choices
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+)
+
+// AddServer returns the action that adds a server to the cluster.
+func (in In) AddServer() widget.Intent {
+	if id := in.NextServer(); id != raft.None {
+		return script.Add{Servers: Only(id)}
+	}
+	return widget.Say{Text: "There are as many servers as there can be."}
+}
+
+// AddLabel returns the label of the button for [In.AddServer].
+func (in In) AddLabel() string {
+	if id := in.NextServer(); id != raft.None {
+		return "Add " + names.Server(id)
+	}
+	return "Add a server"
+}
+
+// NextServer returns the ID of the next server to join, or None if the cluster has its maximum
+// size.
+func (in In) NextServer() raft.ID {
+	id := raft.ID(in.FirstServers)
+	for i := range in.View.Servers {
+		id = max(id, in.View.Servers[i].ID)
+	}
+	id++
+	if id <= script.MaxServers {
+		return id
+	}
+	for id = 1; id <= script.MaxServers; id++ {
+		if in.View.Server(id) == nil {
+			return id
+		}
+	}
+	return raft.None
+}
+
+// memberItems returns the possible membership changes for a server.
+func (in In) memberItems(s *cluster.ServerView) []widget.Item {
+	name, t := names.Server(s.ID), Only(s.ID)
+	remove := do("Remove "+name+" from the cluster", "", script.Remove{Servers: t})
+	switch {
+	case s.Standing == cluster.Outside:
+		return []widget.Item{do("Add "+name+" to the cluster", "", script.Add{Servers: t})}
+	case s.Standing == cluster.Learner:
+		return []widget.Item{do("Promote "+name+" to a voter", "", script.Promote{Servers: t}), remove}
+	case len(in.View.Config.Voters) > 1:
+		return []widget.Item{remove}
+	}
+	return nil
+}

@@ -1,0 +1,127 @@
+// Package headline draws the text above the stage: the sentence, or a card in its place.
+//
+// It has no access to the run. The shell writes the texts and binds the buttons.
+package headline
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// Panel is the area above the stage.
+type Panel struct {
+	top float32 // the scroll position
+}
+
+// In has the contents of the panel.
+type In struct {
+	Card
+	// Toast takes the place of the sentence, or of the first line of a card, unless its text is "".
+	Toast  Toast
+	Links  []ui.Button // at the right of the foot line, or of the first line of a card
+	Notice ui.Node     // at the left of the foot line; its Value is a shorter text
+
+	Narrow bool    // the layout of a phone
+	Low    bool    // a phone in landscape orientation
+	Hall   bool    // the text is for a lecture hall
+	Scale  float32 // at least 1
+}
+
+// Card is a text with the buttons that belong to it.
+type Card struct {
+	ID string // of its node, and the prefix of the nodes of its texts
+	widget.Caption
+	Options []ui.Button // the choices of a question
+	Buttons []ui.Button // from the right
+	Inline  ui.Button   // a link after the text, if it has room
+}
+
+// SentenceID is the ID of the card that has only the sentence.
+const SentenceID = "sentence"
+
+// Toast is the answer to the user's last command.
+type Toast struct {
+	Text string
+	Bad  bool // it reports an error
+}
+
+// Scroll implements [widget.Scroller].
+func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
+
+// ScrollTo sets the scroll position, in points.
+func (p *Panel) ScrollTo(top float32) { p.top = top }
+
+// Draw draws the panel in r. If r is lower than [In.Height], the text scrolls.
+func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
+	k := in.measures()
+	if in.Tone == widget.Violated {
+		c.List.Rect(r, 0, c.Theme.Danger.Fade(0.1))
+	}
+	c.Add(ui.Node{ID: in.ID, Role: ui.RoleGroup, Label: in.Title, Rect: r})
+	text := draw.Rect{X: r.X + k.margin, Y: r.Y + 2*k.gap, W: r.W - 2*k.margin, H: r.H - 2*k.gap}
+	buttonsHeight, footHeight := in.rowsBelow(c)
+	buttons := widget.CutBottom(&text, buttonsHeight)
+	buttons = widget.CutTop(&buttons, c.ControlHeight())
+	foot := widget.CutBottom(&text, footHeight)
+	if !in.stacked() {
+		beside := widget.CutRight(&text, in.widthBeside(c))
+		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), 38), 0)
+	}
+	height := in.body(c, text, false)
+	p.top = min(max(p.top, 0), max(height-text.H-1, 0))
+	if buttonsHeight > 0 && text.H < c.RowHeight() {
+		in.Links = nil // their targets would cover the buttons
+	}
+	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.top, func(top float32) {
+		in.body(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, true)
+	})
+	for _, b := range in.Buttons {
+		if w := c.ButtonWidth(b); w <= buttons.W+1 {
+			c.Button(widget.CutRight(&buttons, w), b)
+			widget.CutRight(&buttons, widget.Gap)
+		}
+	}
+	if in.onlySentence() {
+		foot.W -= in.links(c, foot, true)
+	}
+	in.drawNotice(c, foot)
+}
+
+// links returns the width of the links that have room at the right of a line. With paint, it draws
+// them.
+func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
+	r.W += 11 // the padding of a link
+	for _, link := range in.Links {
+		w := c.ButtonWidth(link)
+		if width+w > r.W*0.65 {
+			continue
+		}
+		width += w
+		if !paint {
+			continue
+		}
+		at := draw.Rect{X: r.X + r.W - width, Y: r.Center().Y - 10, W: w, H: 20}
+		c.Button(at, link)
+		target := &c.Tree.Find(link.ID).Rect // it grows towards the text
+		target.H = c.RowHeight()
+		if in.onlySentence() {
+			target.Y = at.Y + at.H - target.H
+		}
+	}
+	return width
+}
+
+// drawNotice draws the longest text of the notice that has room.
+func (in *In) drawNotice(c widget.Surface, r draw.Rect) {
+	n := in.Notice
+	for _, text := range [...]string{n.Label, n.Value} {
+		if text != "" && c.Width(draw.Sans, ui.SizeBody, text) <= r.W {
+			c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Accent)
+			break
+		}
+	}
+	if n.ID != "" {
+		c.Add(ui.Node{ID: n.ID, Role: ui.RoleText, Label: n.Label, Rect: r})
+	}
+}

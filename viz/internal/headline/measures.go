@@ -1,0 +1,69 @@
+package headline
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+)
+
+// measures has the sizes of the panel, in points.
+type measures struct {
+	margin, gap float32
+	big, small  float32 // the range of the font size of the text
+	room        float32 // the height that the text fills before it shrinks
+	body        float32 // the font size of other paragraphs
+	foot        float32 // the height of the foot line
+}
+
+func (in *In) measures() measures {
+	k := in.Scale
+	switch phone := in.Narrow && k == 1; {
+	case phone && in.onlySentence():
+		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 44, body: 13, foot: 16}
+	case phone:
+		return measures{margin: 14, gap: 3, big: 15, small: 13, room: 62, body: 13, foot: 16}
+	case in.Hall:
+		return measures{margin: 16 * k, gap: 3 * k, big: 22 * k, small: 14 * k, room: 63 * k, body: 13 * k, foot: 14 * k}
+	case in.onlySentence():
+		return measures{margin: 24, gap: 4 * k, big: 24 * k, small: 16 * k, room: 45 * k, body: 15 * k, foot: 16}
+	}
+	return measures{margin: 24, gap: 4 * k, big: 21 * k, small: 16 * k, room: 54 * k, body: 15 * k, foot: 16}
+}
+
+// Margin returns the distance of the text from the sides of the window, in points.
+func (in *In) Margin() float32 { return in.measures().margin }
+
+// Height returns the height that the contents need at a width.
+func (in *In) Height(c widget.Surface, width float32) float32 {
+	k := in.measures()
+	buttons, foot := in.rowsBelow(c)
+	text := in.body(c, draw.Rect{W: width - 2*k.margin - in.widthBeside(c)}, false)
+	return float32(int(2*k.gap + text + buttons + foot))
+}
+
+func (in *In) onlySentence() bool { return in.ID == SentenceID }
+
+// stacked reports whether the buttons are below the text, and not beside it.
+func (in *In) stacked() bool { return in.Narrow && !in.Low }
+
+// widthBeside returns the width of the buttons at the right of the text.
+func (in *In) widthBeside(c widget.Surface) (width float32) {
+	if in.stacked() {
+		return 0
+	}
+	for _, b := range in.Buttons {
+		width += c.ButtonWidth(b) + 2*widget.Gap
+	}
+	return width
+}
+
+// rowsBelow returns the heights of the rows below the text. Free play always has the foot line, so
+// that the cluster stays in its place.
+func (in *In) rowsBelow(c widget.Surface) (buttons, foot float32) {
+	if in.stacked() && len(in.Buttons) > 0 {
+		buttons = c.ControlHeight() + 4
+	}
+	if in.onlySentence() || in.Notice.ID != "" {
+		foot = in.measures().foot
+	}
+	return buttons, foot
+}

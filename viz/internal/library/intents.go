@@ -1,0 +1,19 @@
+package library
+
+import "raftarium/docs/scenarios"
+
+// The intents of the library.
+type (
+	// Open opens a scenario at its start.
+	Open struct{ Scenario *scenarios.Scenario }
+	// Continue opens a lesson at the step of its bookmark.
+	Continue struct{ Lesson *scenarios.Scenario }
+	// Search opens the search field.
+	Search struct{}
+	// Practice opens the exam questions.
+	Practice struct{}
+	// FreePlay starts the run of a first start.
+	FreePlay struct{}
+	// ChooseFile asks for a scenario file.
+	ChooseFile struct{}
+)

@@ -1,0 +1,106 @@
+// Package library is the page that lists the lessons and scenarios, with the user's progress in them.
+package library
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/viz/internal/names"
+)
+
+// Library has the scenarios that the user can open by name.
+type Library struct {
+	All     []scenarios.Scenario
+	Lessons []scenarios.Scenario // those of All that form the course, in order
+	Custom  bool                 // they come from a lecturer's folder
+
+	course   string // identifies a custom library in the saved progress
+	pictures thumbnails
+	query    string
+	topics   []Topic // the scenarios that match query; nil if not computed
+}
+
+// Topic is a group of scenarios in the library.
+type Topic struct {
+	Title     string
+	Scenarios []scenarios.Scenario
+}
+
+// New returns a library of scenarios, or the built-in one if there are none. course identifies the
+// scenarios in the saved progress. If it is "", the first scenario does.
+func New(all []scenarios.Scenario, course string) Library {
+	l := Library{All: all, Custom: len(all) > 0, course: course}
+	if !l.Custom {
+		l.All = scenarios.Library()
+	}
+	for i := range l.All {
+		if l.All[i].Lesson() {
+			l.Lessons = append(l.Lessons, l.All[i])
+		}
+	}
+	return l
+}
+
+// LessonNumber returns the position of a lesson in the course, from 1. It is 0 for another name.
+func (l *Library) LessonNumber(name string) int {
+	return 1 + slices.IndexFunc(l.Lessons, func(s scenarios.Scenario) bool { return s.Name == name })
+}
+
+// ComputePictures does the work of one tick for the pictures of the last layout, and reports whether
+// one is new.
+func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.work(code) }
+
+// Search returns the scenarios that match a query. Without one, neighbours with the same topic form
+// a group, and the built-in lessons come first.
+func (l *Library) Search(query string) []Topic {
+	query = strings.TrimSpace(query)
+	if l.topics != nil && query == l.query {
+		return l.topics
+	}
+	l.query, l.topics = query, nil
+	if query != "" {
+		found := scenarios.Search(query, l.All)
+		if i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, query) }); i > 0 {
+			found = slices.Concat(found[i:i+1], found[:i], found[i+1:]) // a complete name comes first
+		}
+		l.topics = []Topic{{plain.Plural(len(found), "result", "results"), found}}
+		return l.topics
+	}
+	if !l.Custom {
+		l.topics = []Topic{{"The course", l.Lessons}}
+	}
+	for _, sc := range l.All {
+		if sc.Lesson() && !l.Custom {
+			continue
+		}
+		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || !strings.EqualFold(l.topics[len(l.topics)-1].Title, title) {
+			l.topics = append(l.topics, Topic{Title: title})
+		}
+		last := &l.topics[len(l.topics)-1]
+		last.Scenarios = append(last.Scenarios, sc)
+	}
+	return l.topics
+}
+
+// Find returns the scenario with a name. A lecturer's file has precedence over a built-in one.
+func (l *Library) Find(name string) (*scenarios.Scenario, error) {
+	name = norm.NFC.String(name)
+	if i := slices.IndexFunc(l.All, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, name) }); i >= 0 {
+		return &l.All[i], nil
+	}
+	if own, ok := scenarios.Find(name); ok {
+		return &own, nil
+	}
+	text := "There is no scenario " + names.Quoted(name) + "."
+	if near := scenarios.Nearest(name, l.All); len(near) > 0 {
+		text += " Did you mean " + strings.Join(near, " or ") + "?"
+	}
+	return nil, errors.New(text)
+}

@@ -1,0 +1,137 @@
+package library
+
+import (
+	"cmp"
+	"strconv"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// In has all that the page may read beside the library.
+type In struct {
+	Progress *Progress
+	RunName  string // of the open run
+	Open     string // the name of its scenario, if the library has it
+	Earlier  []EarlierRun
+	// Field is the search field, with its ID, text, caret and error. Without an ID, it is closed.
+	Field  ui.TextField
+	Narrow bool // the layout of a phone
+}
+
+// EarlierRun is a run with actions of the user that another run has replaced.
+type EarlierRun struct {
+	widget.Item
+	About string
+}
+
+// page has the values of one layout.
+type page struct {
+	In
+	c       widget.Surface
+	library *Library
+	window  draw.Rect
+}
+
+// Draw fills the window with the cards of the lessons and of the other scenarios.
+func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
+	p, r := &page{In: in, c: c, library: l, window: d.Window}, d.Window
+	c.Add(ui.Node{ID: "dialog", Role: ui.RoleDialog, Label: "Library", Rect: r})
+	p.drawTop(widget.CutTop(&r, 56))
+	widget.CutLeft(&r, 16)
+	topics, width := l.Search(in.Field.Text), r.W-20
+	var rows []widget.Row
+	if in.Field.Text == "" {
+		rows = p.startRows(width)
+	}
+	for i := range topics {
+		rows = append(rows, p.topicRows(i, &topics[i], width)...)
+	}
+	heights, _ := widget.Heights(rows)
+	l.pictures.wanted = nil
+	d.List(c, r, "scenarios", "Scenarios", heights, func(i int, r draw.Rect) {
+		r.W = width
+		rows[i].Draw(r)
+	})
+	// The visible tiles have requested their pictures. The others follow.
+	for _, t := range topics {
+		for i := range t.Scenarios {
+			l.pictures.view(&t.Scenarios[i])
+		}
+	}
+}
+
+// startButtons returns the buttons that continue the course, start a run, or return to an earlier one.
+func (p *page) startButtons() (list []ui.Button) {
+	if due := p.library.DueLesson(p.Progress); due != nil {
+		n := strconv.Itoa(p.library.LessonNumber(due.Name))
+		label := "Start lesson " + n
+		if mark := p.Progress.Lessons[due.Name]; mark.Step > 1 {
+			label = "Continue lesson " + n + " at step " + strconv.Itoa(mark.Step)
+		}
+		list = append(list, ui.Button{ID: p.c.On("library/continue", Continue{due}), Label: label, Kind: ui.Primary})
+	}
+	list = append(list,
+		ui.Button{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"},
+		ui.Button{ID: p.c.On("library/file", ChooseFile{}), Label: "Open a file"})
+	for i, run := range p.Earlier {
+		list = append(list, ui.Button{ID: p.c.On("earlier/"+strconv.Itoa(i), run.Intent), Label: run.Label, Value: run.About, Kind: ui.Link})
+	}
+	return list
+}
+
+// startRows wraps the start buttons into rows of a width.
+func (p *page) startRows(width float32) []widget.Row {
+	c := p.c
+	rows := []widget.Row{{Height: 12, Draw: func(draw.Rect) {}}}
+	for list := p.startButtons(); len(list) > 0; {
+		n, used := 1, c.ButtonWidth(list[0])
+		for ; n < len(list) && used+widget.Gap+c.ButtonWidth(list[n]) <= width; n++ {
+			used += widget.Gap + c.ButtonWidth(list[n])
+		}
+		line := list[:n]
+		list = list[n:]
+		rows = append(rows, widget.Row{Height: c.ControlHeight() + widget.Gap, Draw: func(r draw.Rect) {
+			r.H -= widget.Gap
+			for _, b := range line {
+				c.Button(widget.CutLeft(&r, c.ButtonWidth(b)), b)
+				widget.CutLeft(&r, widget.Gap)
+			}
+		}})
+	}
+	return rows
+}
+
+// drawTop draws the search field and the way back.
+func (p *page) drawTop(r draw.Rect) {
+	c := p.c
+	c.List.Rect(r, 0, c.Theme.Panel)
+	c.List.Rect(widget.CutBottom(&r, 1), 0, c.Theme.Line)
+	r = draw.Rect{X: r.X + 16, Y: r.Center().Y - c.ControlHeight()/2, W: r.W - 28, H: c.ControlHeight()}
+	back := ui.Button{ID: "dialog/close", Label: "Back to " + p.RunName, Icon: draw.IconCross, IconOnly: p.Narrow}
+	closeAt, title := widget.CutRight(&r, min(c.ButtonWidth(back), r.W/3)), float32(96)
+	if p.Narrow {
+		title = 72
+	}
+	c.Text(draw.Point{X: widget.CutLeft(&r, title).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
+	quiz := ui.Button{ID: c.On("library/practice", Practice{}), Label: "Practice", Value: "exam questions about logs and histories"}
+	widget.CutRight(&r, widget.Gap)
+	quizAt := widget.CutRight(&r, c.ButtonWidth(quiz))
+	r.W = min(r.W-8, 420)
+	const label = "Search scenarios"
+	if p.Field.ID != "" {
+		c.Focus = cmp.Or(c.Focus, p.Field.ID)
+		p.Field.Label = label
+		p.Field.Placeholder = label
+		c.TextField(r, p.Field)
+	} else { // a field would open the keyboard of a phone at once
+		b := ui.Button{ID: c.On("library/search", Search{}), Label: label}
+		if !c.Touch {
+			b.Key = "/"
+		}
+		c.Button(r, b)
+	}
+	c.Button(quizAt, quiz)
+	c.Button(closeAt, back)
+}

@@ -1,0 +1,128 @@
+package library
+
+import (
+	"cmp"
+	"encoding/json"
+	"hash/crc32"
+	"slices"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+)
+
+// Progress is the user's way through the lessons. The store has it as JSON.
+type Progress struct {
+	Last    string              `json:"last"` // the name of the last lesson that was open
+	Lessons map[string]Bookmark `json:"lessons"`
+}
+
+// merge adds the bookmarks that another window or tab may have stored. A lesson stays done.
+func (p *Progress) merge(stored Progress) {
+	for name, b := range stored.Lessons {
+		b.Done = b.Done || p.Lessons[name].Done
+		p.Lessons[name] = b
+	}
+}
+
+// Bookmark is the user's place in a lesson.
+type Bookmark struct {
+	Step  int `json:"step"` // from 1
+	Steps int `json:"steps"`
+	// Text is the checksum of the step's text. It finds the step after the lesson was edited.
+	Text uint32 `json:"text"`
+	Done bool   `json:"done,omitempty"`
+}
+
+// Resume returns the stop at which a lesson continues. A reworded stop keeps its place. A lesson
+// that is done, or that no longer has the step, starts again.
+func (b Bookmark) Resume(stops []lecture.Stop) int {
+	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
+	reworded := b.Steps == len(stops) && !slices.ContainsFunc(stops, same)
+	switch {
+	case b.Done:
+		return 0
+	case b.Step >= 1 && b.Step <= len(stops) && (reworded || same(stops[b.Step-1])):
+		return b.Step - 1
+	}
+	return max(slices.IndexFunc(stops, same), 0)
+}
+
+// progressKey is the key in the store for the progress in the built-in course.
+const progressKey = "course"
+
+// progressKey returns the key in the store for the progress in the library's course.
+func (l *Library) progressKey() string {
+	if !l.Custom {
+		return progressKey
+	}
+	return progressKey + ":" + cmp.Or(l.course, l.All[0].Name+":"+l.All[0].Heading())
+}
+
+// parseProgress decodes stored progress. It returns none for a damaged text.
+func parseProgress(text string) Progress {
+	var p Progress
+	if json.Unmarshal([]byte(text), &p) != nil || p.Lessons == nil {
+		return Progress{Lessons: map[string]Bookmark{}}
+	}
+	return p
+}
+
+func checksum(text string) uint32 { return crc32.ChecksumIEEE([]byte(text)) }
+
+// Store keeps values beyond the end of the program.
+type Store interface {
+	// Load returns the value stored under key, or "" if there is none.
+	Load(key string) string
+	// Store saves value under key.
+	Store(key, value string)
+}
+
+// LoadProgress returns the stored progress in the library's course.
+func (l *Library) LoadProgress(store Store) Progress {
+	stored := store.Load(l.progressKey())
+	p := parseProgress(stored)
+	if stored != "" || !l.Custom {
+		return p
+	}
+	// Older settings have all courses under one key.
+	shared := parseProgress(store.Load(progressKey))
+	for name, b := range shared.Lessons {
+		if _, builtIn := scenarios.Find(name); builtIn {
+			continue
+		}
+		if file, err := l.Find(name); err == nil {
+			p.Lessons[file.Name] = b
+			if name == shared.Last {
+				p.Last = file.Name
+			}
+		}
+	}
+	return p
+}
+
+// SaveProgress records in p and in the store that the user is at a stop of a lesson. The lesson is
+// done at its last stop, unless that is an open task. It then stays done.
+func (l *Library) SaveProgress(store Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool) {
+	finished := stop+1 == len(stops) && !taskOpen
+	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished || p.Lessons[lesson].Done}
+	if p.Last == lesson && p.Lessons[lesson] == b {
+		return
+	}
+	p.merge(l.LoadProgress(store))
+	b.Done = b.Done || p.Lessons[lesson].Done
+	p.Last = lesson
+	p.Lessons[lesson] = b
+	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
+	store.Store(l.progressKey(), string(text))
+}
+
+// DueLesson returns the first unfinished lesson from the last open one on, or nil.
+func (l *Library) DueLesson(p *Progress) *scenarios.Scenario {
+	from := max(l.LessonNumber(p.Last)-1, 0)
+	for i := range l.Lessons {
+		if lesson := &l.Lessons[(from+i)%len(l.Lessons)]; !p.Lessons[lesson.Name].Done {
+			return lesson
+		}
+	}
+	return nil
+}

@@ -1,0 +1,78 @@
+package library
+
+import (
+	"strings"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+)
+
+// thumbnails computes the pictures of the library from the runs of its scenarios.
+type thumbnails struct {
+	views  map[string]*cluster.View // by name; nil for a scenario that does not open
+	wanted []*scenarios.Scenario    // missing in the last layout, the visible ones first
+
+	name    string // of the scenario in progress
+	session *cluster.Session
+	until   netsim.Time
+}
+
+// view returns the state for the picture of a scenario. It returns nil and requests the state if
+// that is not computed yet.
+func (t *thumbnails) view(sc *scenarios.Scenario) *cluster.View {
+	v, ok := t.views[sc.Name]
+	if !ok {
+		t.wanted = append(t.wanted, sc)
+	}
+	return v
+}
+
+// work does the work of one tick, and reports whether a picture is new.
+func (t *thumbnails) work(code cluster.Code) (changed bool) {
+	for left := thumbnailTick; left > 0 && (t.session != nil || len(t.wanted) > 0); {
+		if t.session == nil {
+			if _, known := t.views[t.wanted[0].Name]; !known {
+				t.open(code, t.wanted[0])
+				left -= thumbnailOpen
+			}
+			t.wanted = t.wanted[1:]
+			continue
+		}
+		s, before := t.session, t.session.Events()
+		if s.AdvanceWithin(t.until, netsim.EventID(left)) || s.Events() >= thumbnailMost || s.Full() != nil {
+			t.views[t.name] = new(cluster.View)
+			t.session = nil
+			changed = true
+			s.View(t.views[t.name])
+		}
+		left -= int(s.Events() - before)
+	}
+	return changed
+}
+
+func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
+	if t.views == nil {
+		t.views = map[string]*cluster.View{}
+	}
+	t.name, t.views[file.Name] = file.Name, nil
+	sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
+	if err != nil {
+		return // a click on its card shows the error
+	}
+	t.until = lecture.PictureAt(sc)
+	if at, ok := file.Picture(); ok {
+		t.until = netsim.Time(at)
+	}
+	t.session, _ = cluster.Open(code, sc, cluster.Options{Trace: 16})
+}
+
+// The limits of the work for pictures, in events. Parsing and opening a scenario counts as
+// thumbnailOpen events.
+const (
+	thumbnailTick = 350
+	thumbnailOpen = 350
+	thumbnailMost = 100_000 // a longer run shows the state after so many
+)

@@ -1,0 +1,111 @@
+package logeditor
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// CursorID is the node of the cursor.
+const CursorID = "editor/cursor"
+
+// Draw draws the dialog over the logs. Its height leaves room for seven servers and an explanation,
+// so that cells do not move during typing.
+func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
+	width, button := min(860, d.Window.W-16), c.ControlHeight()
+	narrow := width < 600
+	text, ink := e.status(c)
+	textRoom, keyRows := float32(56), 0
+	if c.Touch {
+		keyRows = 1
+	}
+	if narrow {
+		textRoom = 116
+		keyRows *= 2
+	}
+	keypad := float32(keyRows) * (button + 4)
+	height := rowHeight*float32(max(len(e.Logs), 7)+2) + textRoom + keypad + 2*button + 58
+	in := c.DialogAt(d.Window, 0.98, "dialog", "Edit the logs", width, height)
+	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
+	foot := widget.CutBottom(&in, button)
+	keys := widget.CutBottom(&in, keypad+4)
+	status := widget.CutBottom(&in, c.ParagraphHeight(in.W, text, draw.Sans, ui.SizeBody)+4)
+	if e.origin.Possible && len(e.origin.Run) > 0 {
+		at := draw.Rect{X: foot.X + foot.W - 2*96 - 4, Y: foot.Y}
+		if narrow { // the foot is full
+			at = widget.CutBottom(&in, button+4)
+		}
+		c.Button(draw.Rect{X: at.X, Y: at.Y, W: 96, H: button}, ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true})
+	}
+	e.drawGrid(c, d, in)
+	c.Paragraph(status, text, draw.Sans, ui.SizeBody, ink)
+	c.Add(ui.Node{ID: "editor/status", Role: ui.RoleStatus, Label: text, Rect: status})
+	if keyRows > 0 {
+		drawKeypad(c, keys, keyRows)
+	}
+	e.drawButtons(c, foot)
+}
+
+func (e *Editor) drawButtons(c widget.Surface, foot draw.Rect) {
+	for _, b := range []ui.Button{
+		{ID: c.On("editor/clear", Clear{}), Label: "Clear"},
+		{ID: c.On("editor/fewer", Key("-")), Label: "− Server", Disabled: len(e.Logs) == 1},
+		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: len(e.Logs) == script.MaxServers},
+	} {
+		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
+		widget.CutLeft(&foot, 4)
+	}
+	widget.CutLeft(&foot, max(foot.W-96, 0))
+	c.Button(foot, ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: !e.Valid()})
+}
+
+// status returns the answer to "Can Raft produce these logs?", and then the help.
+func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
+	th := c.Theme
+	help := "Type the term of each entry and Enter for the next server, or paste rows of numbers. Click an index to mark the entries up to it as committed."
+	if c.Touch {
+		help = "Enter the term of each entry. Tap an index to mark the entries up to it as committed."
+	}
+	switch o := &e.origin; {
+	case e.problem != "":
+		return e.problem, th.Danger
+	case o.Impossible:
+		text, ink = "Impossible. "+o.Reason, th.Danger
+	case o.Possible && len(e.Terms) == 0 && o.Terms[0] > e.Term(1):
+		text, ink = fmt.Sprintf("Possible if the current terms are %d: set them at the left.", o.Terms[0]), th.Warning
+		if e.contradiction != nil {
+			text = "Possible, but not with these current terms. " + e.contradiction.String()
+		}
+	case e.contradiction != nil:
+		text, ink = "Impossible with these current terms. "+e.contradiction.String(), th.Danger
+	case o.Possible:
+		return "Raft can produce these logs. " + cmp.Or(e.remark, help), th.Dim
+	default:
+		text, ink = "Not decided. "+o.Reason, th.Dim
+	}
+	return strings.TrimSpace(text + " " + e.remark), ink
+}
+
+// drawKeypad draws the keys for a touch screen, whose own keyboard would cover the logs.
+func drawKeypad(c widget.Surface, r draw.Rect, rows int) {
+	keys := [...]string{"1", "2", "3", "4", "5", "Backspace", "6", "7", "8", "9", "0", "Enter"}
+	columns, high := len(keys)/rows, c.ControlHeight()
+	pitch := (r.W + 4) / float32(columns)
+	for i, key := range keys {
+		b := ui.Button{ID: c.On("editor/key/"+key, Key(key)), Label: key, Centered: true}
+		switch key {
+		case "Backspace":
+			b.Label = "Del"
+		case "Enter":
+			b.Label = "Next server"
+			b.Icon = draw.IconChevronDown
+			b.IconOnly = true
+		}
+		c.Button(draw.Rect{X: r.X + pitch*float32(i%columns), Y: r.Y + (high+4)*float32(i/columns), W: pitch - 4, H: high}, b)
+	}
+}

@@ -1,0 +1,143 @@
+package logeditor
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/widget"
+)
+
+// Edits reports whether a key that types no character has a meaning for [Editor.Press].
+func Edits(name string) bool { return slices.Contains(editingKeys, name) }
+
+var editingKeys = []string{"Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End"}
+
+// Press handles a key. It returns [Start] for Enter below the last log, and otherwise nil.
+func (e *Editor) Press(k Key) widget.Intent {
+	length := len(e.Log(e.server()))
+	isDigit := len(k) == 1 && k[0] >= '0' && k[0] <= '9'
+	if isDigit {
+		e.typeDigit(raft.Term(k[0] - '0'))
+	}
+	switch k {
+	case " ", ",":
+		e.spaced = true
+	case "+":
+		if len(e.Logs) < script.MaxServers {
+			e.Logs = append(e.Logs, nil)
+		}
+	case "-":
+		e.Logs = e.Logs[:max(len(e.Logs)-1, 1)]
+	case "c", "C":
+		e.toggleCommitted(raft.Index(min(e.column+1, length)))
+	case "Enter":
+		if e.row == len(e.Logs) {
+			return Start{}
+		}
+		e.row++
+		e.column = min(e.column, 0)
+	case "Backspace", "Delete":
+		e.erase(k == "Backspace")
+	case "ArrowUp":
+		e.row--
+	case "ArrowDown":
+		e.row++
+	case "ArrowLeft":
+		e.column--
+	case "ArrowRight":
+		e.column++
+	case "Home":
+		e.column = 0
+	case "End":
+		e.column = length
+	}
+	e.inNumber = isDigit && e.inNumber
+	e.changed()
+	return nil
+}
+
+// moveCursor puts the cursor on a cell.
+func (e *Editor) moveCursor(row, column int) {
+	e.row = row
+	e.column = column
+	e.inNumber = false
+	e.changed()
+}
+
+// toggleCommitted sets the committed index, or clears it if it has this value.
+func (e *Editor) toggleCommitted(index raft.Index) {
+	if e.Committed == index {
+		index = 0
+	}
+	e.Committed = index
+	e.changed()
+	e.moved = false // the view stays at the index
+}
+
+// PasteLog replaces one log with the first one of g. If server is None, it replaces the log at the
+// cursor. remark appears below the logs.
+func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
+	server = cmp.Or(server, e.server())
+	row := int(server) - 1
+	for len(e.Logs) <= row {
+		e.Logs = append(e.Logs, nil)
+	}
+	e.Logs[row] = g.Logs[0]
+	if term, stated := g.Terms[1]; stated {
+		e.Terms[server] = term
+	}
+	e.moveCursor(row, len(g.Logs[0]))
+	e.remark = remark
+}
+
+// PasteLogs replaces all logs. remark appears below them.
+func (e *Editor) PasteLogs(g script.Given, remark string) {
+	*e = New(g, len(g.Logs))
+	e.moveCursor(len(g.Logs), 0)
+	e.remark = remark
+}
+
+// typeDigit continues the last number, or replaces the cell under the cursor.
+func (e *Editor) typeDigit(d raft.Term) {
+	extended := func(t raft.Term) raft.Term {
+		if 10*t+d > script.MaxGivenTerm {
+			return t
+		}
+		return 10*t + d
+	}
+	switch log := e.Log(e.server()); {
+	case e.column == termColumn && e.inNumber:
+		e.Terms[e.server()] = extended(e.Terms[e.server()])
+	case e.column == termColumn:
+		e.Terms[e.server()] = d
+	case e.inNumber && (e.spaced || d == 0):
+		log[e.column-1] = extended(log[e.column-1])
+	case d == 0 || e.column == script.MaxGivenEntries:
+		return
+	default:
+		if e.row == len(e.Logs) {
+			e.Logs = append(e.Logs, nil)
+		}
+		e.Logs[e.row] = slices.Replace(log, e.column, min(e.column+1, len(log)), d)
+		e.column++
+	}
+	e.inNumber = true
+}
+
+// erase removes the entry under the cursor. With back, it removes the entry that was just typed, or
+// the last one if the cursor is after it. A current term returns to its default.
+func (e *Editor) erase(back bool) {
+	if e.column == termColumn {
+		delete(e.Terms, e.server())
+		return
+	}
+	log := e.Log(e.server())
+	if back && e.column > 0 && (e.inNumber || e.column == len(log)) {
+		e.column--
+	}
+	if e.column < len(log) {
+		e.Logs[e.row] = slices.Delete(log, e.column, e.column+1)
+	}
+}

@@ -1,0 +1,110 @@
+// Package logeditor is the dialog in which the user types or pastes a log for each server.
+//
+// After each change, it says whether Raft can produce these logs.
+package logeditor
+
+import (
+	"maps"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Editor is a draft of given logs, with one log for each server.
+type Editor struct {
+	script.Given
+	// row and column are the cursor, from 0. It can be one place after the last server or entry:
+	// typing there adds one.
+	row, column int
+	first       int  // the first visible column
+	moved       bool // the next layout scrolls to the cursor
+	// spaced is set once the user has typed a separator. Until then, each digit is an entry.
+	spaced   bool
+	inNumber bool   // the last input was a digit
+	problem  string // of the last paste or request
+	remark   string // on the last paste
+
+	checked       string                // the header lines of the draft that the following fields describe
+	contradiction *script.Contradiction // nil if a run can start from the draft
+	origin        script.Origin         // says whether Raft can produce the logs
+}
+
+// termColumn is the column of the current terms.
+const termColumn = -1
+
+// New returns an editor with a copy of the given logs of a number of servers.
+func New(g script.Given, servers int) Editor {
+	e := Editor{Given: script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}}
+	maps.Copy(e.Terms, g.Terms)
+	for _, id := range script.FirstServers(servers) {
+		e.Logs = append(e.Logs, slices.Clone(g.Log(id)))
+	}
+	e.changed()
+	return e
+}
+
+// LogsOf returns the logs of a view. They are empty if a log is compacted or beyond the limits of
+// given logs.
+func LogsOf(v *cluster.View) script.Given {
+	g := script.Given{Logs: make([][]raft.Term, len(v.Servers))}
+	terms := map[raft.ID]raft.Term{}
+	for i := range v.Servers {
+		st := &v.Servers[i].Raft
+		if st.FirstIndex() > 1 || st.Last() > script.MaxGivenEntries || st.Term > script.MaxGivenTerm {
+			return script.Given{}
+		}
+		for _, e := range st.Log {
+			g.Logs[i] = append(g.Logs[i], e.Term)
+		}
+		terms[raft.ID(i+1)] = st.Term
+	}
+	if g.Contradiction(len(v.Servers)) != nil { // otherwise the default terms are better: they follow the typing
+		g.Terms = terms
+	}
+	return g
+}
+
+// changed keeps the cursor within the logs, and checks them.
+func (e *Editor) changed() {
+	maps.DeleteFunc(e.Terms, func(id raft.ID, _ raft.Term) bool { return int(id) > len(e.Logs) })
+	e.row = min(max(e.row, 0), len(e.Logs), script.MaxServers-1)
+	e.column = min(max(e.column, termColumn), len(e.Log(e.server())))
+	if e.row == len(e.Logs) {
+		e.column = 0
+	}
+	e.moved = true
+	e.problem = ""
+	e.remark = ""
+	if lines := e.String(); lines != e.checked {
+		e.checked = lines
+		e.contradiction = e.Contradiction(len(e.Logs))
+		e.origin, _ = e.Scenario().Origin() // the draft is within the limits
+	}
+}
+
+// Valid reports whether a run can start from the draft.
+func (e *Editor) Valid() bool { return e.contradiction == nil }
+
+// Scenario returns a scenario with the draft and the default settings.
+func (e *Editor) Scenario() *script.Scenario {
+	sc := &script.Scenario{Config: script.DefaultConfig()}
+	sc.Config.Servers = len(e.Logs)
+	sc.Config.Given = e.Given
+	return sc
+}
+
+// ShowProblem shows an error below the logs, until the next change.
+func (e *Editor) ShowProblem(text string) { e.problem = text }
+
+// marked returns the cells that make the logs impossible.
+func (e *Editor) marked() []script.Cell {
+	if e.contradiction != nil && !e.origin.Impossible {
+		return e.contradiction.Cells
+	}
+	return e.origin.Cells
+}
+
+// server returns the server of the cursor's row.
+func (e *Editor) server() raft.ID { return raft.ID(e.row + 1) }

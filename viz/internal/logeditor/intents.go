@@ -1,0 +1,13 @@
+package logeditor
+
+// The intents of the editor.
+type (
+	// Key is a typed character or the name of a key, for [Editor.Press].
+	Key string
+	// Clear opens the editor again with empty logs.
+	Clear struct{}
+	// Start starts a paused run from the draft.
+	Start struct{}
+	// ShowOrigin opens a run that leads from empty logs to the draft.
+	ShowOrigin struct{}
+)

@@ -1,0 +1,80 @@
+// Package logs is the panel below the stage that shows the log of each server.
+package logs
+
+import (
+	"cmp"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// Panel has the scroll position of the logs.
+type Panel struct {
+	at   scene.LogScroll
+	rows widget.RowCounter
+
+	// Input refers to the last layout.
+	grid    scene.LogGrid
+	servers int
+}
+
+// In has all that the panel may read beside the frame.
+type In struct {
+	Whole    bool // narrow the cells, so that short logs show from index 1
+	Progress bool // show the leader's matchIndex and nextIndex
+}
+
+// Draw draws the logs in r.
+func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
+	own := *f
+	own.Options.Whole = own.Options.Whole || in.Whole
+	own.Options.Progress = own.Options.Progress || in.Progress
+	p.grid = own.Logs(r, p.at)
+	p.servers = len(f.View.Servers)
+	p.at.First = p.grid.First
+	p.at.FirstRow = min(max(p.at.FirstRow, 0), p.servers-p.grid.Rows)
+	p.at.Follow = p.at.Follow || p.at.First >= p.grid.MaxFirst()
+}
+
+// Grid returns the geometry of the last layout.
+func (p *Panel) Grid() scene.LogGrid { return p.grid }
+
+// Position returns the scroll position.
+func (p *Panel) Position() scene.LogScroll { return p.at }
+
+// Follow keeps the newest entries in view, until the user scrolls.
+func (p *Panel) Follow() { p.at.Follow = true }
+
+// Move scrolls the logs by a number of indices.
+func (p *Panel) Move(by int) {
+	p.at.Follow = false
+	p.at.First += float32(by) // the layout limits it to the logs
+}
+
+// scrollColumn is the distance that scrolls the logs by one index, in points.
+const scrollColumn = 20
+
+// Scroll moves through the servers if not all have room, and otherwise through the entries.
+func (p *Panel) Scroll(by draw.Point) {
+	if by.X == 0 && p.grid.Rows < p.servers {
+		p.at.FirstRow += p.rows.Add(by.Y, widget.ScrollRow)
+		return
+	}
+	p.Move(p.rows.Add(cmp.Or(by.X, by.Y), scrollColumn))
+}
+
+// Grab lets a drag move the logs in both directions.
+func (p *Panel) Grab(_ widget.Input, n *ui.Node) widget.Gesture {
+	if widget.IsControl(n) {
+		return widget.Gesture{}
+	}
+	first, firstRow := p.grid.First, p.at.FirstRow
+	return widget.Gesture{Move: func(in widget.Input) widget.Intent {
+		p.at.Follow = false
+		p.at.First = first - (in.Pointer.X-in.Start.X)/max(p.grid.Pitch, 1)
+		p.at.FirstRow = firstRow + int((in.Start.Y-in.Pointer.Y)/widget.ScrollRow)
+		return nil
+	}}
+}

@@ -1,0 +1,91 @@
+// Package stage is the view of the cluster, with the gestures that cut its network.
+//
+// A line across links cuts them, a lasso isolates the servers in it, and a drag moves a server or a
+// client to another side of a partition. A [Tool] offers the same cuts for the keyboard.
+package stage
+
+import (
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+)
+
+// Panel has the armed tool and the drag in progress.
+type Panel struct {
+	tool   Tool
+	chosen []raft.ID    // the servers that the user has chosen for the tool
+	stroke []draw.Point // the points of the drag in progress
+	lasso  bool         // the drag in progress is a lasso
+	glide  scene.Glide
+
+	// Input refers to the last layout.
+	geometry *scene.Geometry
+	view     *cluster.View
+	scratch  *scene.Scratch
+}
+
+// In has all that the panel may read beside the frame.
+type In struct {
+	Labels   bool          // time is so slow that the labels of messages are readable
+	Fade     time.Duration // the virtual time for which a lost message stays visible
+	Recorded bool          // the run is a recording
+}
+
+// Draw draws the cluster in r.
+func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
+	p.view = f.View
+	p.scratch = f.Scratch
+	p.glide.Instant = c.ReducedMotion
+	f.Options.Glide = &p.glide
+	f.Options.Hint = p.hint(in)
+	f.Options.Live = f.View.Playback == nil && !f.Options.Asking
+	f.Options.Labels = in.Labels
+	f.Options.Fade = in.Fade
+	for i := range f.View.Servers {
+		if s := &f.View.Servers[i]; !s.Up {
+			c.On(scene.RestartID(s.ID), script.Restart{Servers: script.Target{IDs: []raft.ID{s.ID}}})
+		}
+	}
+	p.geometry = f.Stage(r)
+	if p.lasso {
+		f.Lasso(p.geometry, p.stroke, p.chosen)
+		return
+	}
+	f.Lasso(p.geometry, nil, p.chosen)
+	if len(p.stroke) > 1 {
+		f.Slice(p.geometry, p.stroke)
+	}
+}
+
+// Tick moves the servers that glide to new places, and reports whether the picture has changed.
+func (p *Panel) Tick() bool { return p.glide.Tick() }
+
+// Geometry returns the places of the last layout, or nil before the first.
+func (p *Panel) Geometry() *scene.Geometry { return p.geometry }
+
+// hint describes the use of the armed tool, or the source of a recording. It is "" otherwise.
+func (p *Panel) hint(in In) string {
+	switch chosen := names.Servers(p.chosen); {
+	case p.tool == OneWay && len(p.chosen) > 0:
+		return "Choose the server that " + chosen + " will not reach"
+	case p.tool == OneWay:
+		return "Choose the server that sends"
+	case p.tool != NoTool && len(p.chosen) > 0:
+		return "Enter isolates " + chosen
+	case p.tool == Slice:
+		return "Drag across the stage, or choose servers and press Enter"
+	case p.tool == Lasso:
+		return "Draw around servers, or choose them and press Enter"
+	case p.view.Playback.Real():
+		return "From the records of the servers"
+	case in.Recorded:
+		return "Inferred from your fields"
+	}
+	return ""
+}
