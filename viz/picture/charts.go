@@ -93,7 +93,8 @@ func spaceTime(ctx context.Context, s *Subject, violation int) (_ *Picture, err 
 	in := &scene.SpaceTime{Window: scene.Window{To: max(end.At+end.At/64, 1)}, Events: chart.Range{End: end}}
 	file := scenarios.New(s.Scenario.Source.Name, s.Scenario.Source.Text)
 	in.Title = script.Visible(cmp.Or(file.Heading(), "Space-time"))
-	if in.Outline, err = s.outline(ctx); err != nil {
+	in.Outline, err = s.outline(ctx)
+	if err != nil {
 		return nil, err
 	}
 	if about := (story.Subject{Violation: violation}); violation != 0 {

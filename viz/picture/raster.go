@@ -30,7 +30,8 @@ func (p *Picture) Image(scale float32) *image.RGBA {
 	for i := range p.List.Cmds {
 		switch c := &p.List.Cmds[i]; c.Op {
 		case draw.OpClip:
-			if r.clip = r.dst.Rect; !c.Rect.Empty() {
+			r.clip = r.dst.Rect
+			if !c.Rect.Empty() {
 				r.clip = r.clip.Intersect(r.pixels(c.Rect))
 			}
 		case draw.OpText:
@@ -66,7 +67,8 @@ func (r *raster) fill(c draw.Color, polygons ...path) {
 			box = box.Union(image.Rect(x, y, x+1, y+1))
 		}
 	}
-	if box = box.Intersect(r.clip); box.Empty() || c&0xff == 0 {
+	box = box.Intersect(r.clip)
+	if box.Empty() || c&0xff == 0 {
 		return
 	}
 	r.shapes.Reset(box.Dx(), box.Dy())

@@ -83,7 +83,9 @@ func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32)
 
 // page returns a picture with a caption, a frame that draws into it, and the area below the caption.
 func page(v *cluster.View, o scene.Options, caption string, w, h, size float32) (*Picture, *scene.Frame, draw.Rect) {
-	o.Labels, o.Whole, o.Type = true, true, size/12
+	o.Labels = true
+	o.Whole = true
+	o.Type = size / 12
 	p := &Picture{Width: w, Height: h, Background: o.Theme.Background}
 	r := draw.Rect{W: w, H: h}.Inset(size * 0.8)
 	if caption != "" {

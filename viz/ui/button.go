@@ -45,19 +45,25 @@ const (
 // colors returns the colours of a button's surface, outline and text.
 func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	t := c.Theme
-	fill, line, ink = t.Raised, t.Line, t.Text
+	fill = t.Raised
+	line = t.Line
+	ink = t.Text
 	if b.Strong {
 		fill = t.Panel
 	}
 	switch b.Kind {
 	case Primary:
-		fill, line, ink = t.Accent, 0, t.OnAccent
+		fill = t.Accent
+		line = 0
+		ink = t.OnAccent
 	case Danger:
 		line, ink = t.Danger, t.Danger
 	case Quiet:
 		fill, line = 0, 0
 	case Link:
-		fill, line, ink = 0, 0, t.Accent
+		fill = 0
+		line = 0
+		ink = t.Accent
 	}
 	if b.Disabled && fill == 0 {
 		return 0, 0, t.Dim
@@ -68,7 +74,9 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	over := c.Pressed == b.ID || c.Hover == b.ID
 	switch {
 	case b.filled():
-		fill, line, ink = c.primarySurface(b.ID), 0, t.OnAccent
+		fill = c.primarySurface(b.ID)
+		line = 0
+		ink = t.OnAccent
 	case fill != 0:
 		fill = c.Surface(b.ID, fill, false)
 	case over:

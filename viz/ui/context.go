@@ -40,7 +40,9 @@ type Context struct {
 // Begin starts a frame with its list and tree and resets the clip rectangle. It records the focused
 // node in the tree.
 func (c *Context) Begin(l *draw.List, t *Tree) {
-	c.List, c.Tree, c.clip = l, t, draw.Rect{}
+	c.List = l
+	c.Tree = t
+	c.clip = draw.Rect{}
 	t.visit(c.Focus)
 }
 

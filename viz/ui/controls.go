@@ -43,7 +43,9 @@ func (c *Context) Slider(r draw.Rect, s Slider) {
 	y := r.Y + r.H/2
 	ink, filled, knob := t.Text, t.Accent, t.Text
 	if s.Disabled {
-		ink, filled, knob = t.Dim, t.Down, t.Down
+		ink = t.Dim
+		filled = t.Down
+		knob = t.Down
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, s.Label, draw.Sans, SizeBody, draw.Left, labelW-4, t.Dim)
 	c.Text(draw.Point{X: r.X + r.W, Y: y}, s.Value, draw.Sans, SizeBody, draw.Right, valueW, ink)
@@ -93,10 +95,15 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 	fill, knob, x := t.Raised, t.Dim, track.X+h/2
 	edge := t.Dim
 	if s.On {
-		fill, edge, knob, x = t.Accent, t.Accent, t.OnAccent, track.X+w-h/2
+		fill = t.Accent
+		edge = t.Accent
+		knob = t.OnAccent
+		x = track.X + w - h/2
 	}
 	if s.Disabled {
-		fill, edge, knob = t.Panel, t.Line, t.Down
+		fill = t.Panel
+		edge = t.Line
+		knob = t.Down
 	}
 	end := track.X - iconGap
 	if s.Key != "" {

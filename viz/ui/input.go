@@ -178,13 +178,19 @@ func (t *Tracker) interrupt(fs []Finger, in *Input) {
 func (t *Tracker) cancel(in *Input) {
 	if t.down {
 		in.Cancelled, in.Released = true, true
-		in.Pointer, in.Start, in.Dragging = t.at, t.start, t.moved
+		in.Pointer = t.at
+		in.Start = t.start
+		in.Dragging = t.moved
 		t.down, t.finger = false, 0
 	}
 }
 
 func (t *Tracker) press(p draw.Point, finger int, in *Input) {
-	t.down, t.finger, t.start, t.at, t.began = true, finger, p, p, t.tick
+	t.down = true
+	t.finger = finger
+	t.start = p
+	t.at = p
+	t.began = t.tick
 	t.moved, t.spent = false, false
 	in.Pressed = true
 }
@@ -194,7 +200,9 @@ func (t *Tracker) move(p draw.Point, in *Input) {
 	if !near(p, t.start) {
 		t.moved = true
 	}
-	in.Pointer, in.Start, in.Down = p, t.start, true
+	in.Pointer = p
+	in.Start = t.start
+	in.Down = true
 	in.Dragging = t.moved && !t.spent
 }
 
@@ -211,7 +219,9 @@ func (t *Tracker) release(in *Input) {
 		in.Double, t.hasClicked = true, false
 		return
 	}
-	t.hasClicked, t.lastClick, t.lastAt = true, t.tick, t.at
+	t.hasClicked = true
+	t.lastClick = t.tick
+	t.lastAt = t.at
 }
 
 // straight keeps only the larger component of a turn of the wheel, because fingers on a touchpad

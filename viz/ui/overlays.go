@@ -231,7 +231,9 @@ func (c *Context) Toast(bounds draw.Rect, t Toast) draw.Rect {
 	w, left, right := bounds.W-16, float32(18), float32(14)
 	switch {
 	case t.Compact:
-		w, left, right = bounds.W-2*compactMargin, compactLeft, compactRight
+		w = bounds.W - 2*compactMargin
+		left = compactLeft
+		right = compactRight
 	case !t.Fill:
 		w = min(c.ToastWidth(t), w)
 	}

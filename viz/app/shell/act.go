@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/playback"
 )
 
 // act performs an action. A non-empty Group names a control: successive actions of the same
@@ -48,14 +49,14 @@ type undo struct{}
 func (undo) apply(m *model) {
 	actions := 1
 	if t := m.toast; t != nil && t.swap != nil {
-		m.halt()
+		m.player.Halt()
 		m.replace(*t.swap)
 		m.say("The run from before is back.", false)
 		return
 	} else if t != nil {
 		actions = max(t.Undo, 1)
 	}
-	if m.seek != nil || m.asking() && m.refuse() {
+	if m.player.Seeking() || m.player.AtQuestion() && m.player.Refuses() {
 		return
 	}
 	old := m.travel.Current()
@@ -68,7 +69,7 @@ func (undo) apply(m *model) {
 	}
 	m.acts++
 	m.tips = tips{}
-	m.jump(func() {}, seeking{})
+	m.player.Jump(func() {}, playback.Arrival{})
 	text := "Undone. The action stays in another future"
 	if slices.Contains(m.travel.Futures(), old) {
 		text = "Undone. Kept as a future: " + m.travel.Name(old)
@@ -79,28 +80,28 @@ func (undo) apply(m *model) {
 // act performs an action and reports it in a toast. Successive actions with the same key, such as
 // the moves of a slider, are undone together.
 func (m *model) act(a script.Action, key string) error {
-	if m.seek != nil && !m.seek.goes {
-		m.halt()
+	if m.player.Jumping() {
+		m.player.Halt()
 	}
-	if m.asking() {
-		m.say(chooseFirst, true)
+	if m.player.AtQuestion() {
+		m.say(playback.ChooseFirst, true)
 		return errQuestion
 	}
-	m.keepStops()
-	future, waited := m.travel.Current(), m.waits()
+	m.guide.ProtectStops()
+	future, waited := m.travel.Current(), m.speaker.Waits(m.player)
 	perform := m.travel.Act
-	if m.whatIf(a) {
+	if m.guide.EndsScript(a) {
 		perform = m.travel.ActAlone
 	}
 	text, err := perform(a)
-	m.refresh()
+	m.player.Refresh()
 	if err != nil {
 		m.toast = &toast{Text: err.Error(), Line: a.String(), Bad: true, left: toastTicks}
 		return err
 	}
 	m.acts++
-	m.talk.bound = noStop
-	if _, task := m.task(); m.travel.Current() != future && !task {
+	m.guide.Interrupt()
+	if _, task := m.guide.Task(); m.travel.Current() != future && !task {
 		text = "New future: " + text
 	}
 	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1, silent: true}
@@ -109,7 +110,13 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	m.toast = t
 	m.followAction(a)
-	m.waitAfter(a, waited)
+	m.speaker.CancelWait()
+	if waited && !m.player.Alarm {
+		m.player.Playing = true
+	}
+	if m.settings.Speed == auto && !m.guide.Active() {
+		m.speaker.WaitAfter(m.player, a)
+	}
 	return nil
 }
 
@@ -119,7 +126,8 @@ func (m *model) actLine(line string) error {
 	if err != nil {
 		return err
 	}
-	if err = m.act(a, ""); err != nil {
+	err = m.act(a, "")
+	if err != nil {
 		m.toast = nil
 	}
 	return err

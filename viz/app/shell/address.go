@@ -11,6 +11,9 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )
@@ -29,7 +32,8 @@ func (copyLink) apply(m *model) {
 		return
 	}
 	l, err := m.withRun(m.here().link)
-	if l.Play = false; err != nil {
+	l.Play = false
+	if err != nil {
 		m.say("The run cannot be written: "+err.Error(), true)
 		return
 	}
@@ -44,7 +48,7 @@ func (copyLink) apply(m *model) {
 		m.offer("The link was not copied", err.Error(), "Save the link as a file", saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"})
 		return
 	}
-	m.say("Copied the link to "+clockText(m.view.Now.Duration())+".", false)
+	m.say("Copied the link to "+names.Clock(m.view.Now.Duration())+".", false)
 }
 
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
@@ -61,14 +65,14 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		return
 	}
 	if err == nil {
-		closeWritten{}.apply(&s.model)
+		s.charts.CloseWritten()
 		if f := s.known(l); f != nil {
 			s.restore(l, f, nil)
 			return
 		}
 	}
 	if !first {
-		s.halt()
+		s.player.Halt()
 	}
 	old := s.run
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
@@ -89,17 +93,17 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		back = nil
 	}
 	f := s.travel.Current()
-	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.talk.stops) {
-		f = s.talk.future(l.Step - 1)
+	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
+		f = s.guide.Future(l.Step - 1)
 	}
 	s.restore(l, f, back)
 }
 
 // startLink opens the scenario that an address contains or names.
 func (m *model) startLink(l link.Start) error {
-	text, name, from := l.Scenario, printable(l.Name, maxField), origin{}
+	text, name, from := l.Scenario, names.Printable(l.Name, maxField), origin{}
 	if l.Open != "" {
-		file, err := m.library.find(l.Open)
+		file, err := m.library.Find(l.Open)
 		if err == nil {
 			text, name, from = cmp.Or(text, file.Text), file.Heading(), origin{*file, true, text != ""}
 		} else if text == "" {
@@ -116,11 +120,12 @@ func (m *model) startLink(l link.Start) error {
 	if err != nil {
 		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)
 	}
-	if m.describe(name, text); from.listed {
+	m.describe(name, text)
+	if from.listed {
 		m.origin = from
 	}
 	if m.origin.listed {
-		m.preview()
+		m.player.Preview()
 	}
 	if m.browsing() {
 		m.dialog = noDialog
@@ -134,20 +139,21 @@ func (m *model) startLink(l link.Start) error {
 func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	at := netsim.Time(l.At)
 	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
-	if l.Events == 0 && at == 0 && (l.Step > 0 || m.guided()) {
-		m.preview()
+	if l.Events == 0 && at == 0 && (l.Step > 0 || m.guide.Pauses()) {
+		m.player.Preview()
 		m.enterAt(l.Step)
 		m.show(l)
-		if m.embedded && m.talk.on() && m.talk.bound == noStop && !m.asking() && m.following() != noStop {
+		rests := m.guide.Active() && !m.guide.OnTheWay() && !m.player.AtQuestion()
+		if m.embedded && rests && m.guide.Following() != guide.NoStop {
 			nextStop{}.apply(m) // the visitor has pressed Play on the poster
 		}
 		return
 	}
-	m.passQuestions(func(stop int) bool { return stop < l.Step-1 })
-	m.passQuestionsTo(f, at, netsim.EventID(l.Events))
+	m.guide.SkipQuestionsBefore(l.Step - 1)
+	m.guide.SkipQuestionsTo(f, at, netsim.EventID(l.Events))
 	if l.Events == 0 && at >= m.view.Now { // an address with only a time plays from there
-		m.playing = true
-		m.preview()
+		m.player.Playing = true
+		m.player.Preview()
 		m.show(l)
 		if at > 0 {
 			GoTo{At: at, Hold: l.Open != "" && !l.Play}.apply(m)
@@ -157,24 +163,23 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	matches := func() bool { return l.Digest == "" || l.Digest == m.shortDigest() }
 	arrived := func() {
 		m.travel.Extend(netsim.Time(l.Until))
-		if m.show(l); !matches() {
+		m.show(l)
+		if !matches() {
 			m.differs(l, back)
 		}
 	}
 	toTime := func() {
-		m.jump(func() {
+		m.player.Jump(func() {
 			m.travel.Switch(f)
 			m.travel.SeekTime(at)
-		}, seeking{plays: l.Play, cancelled: back, arrived: arrived})
+		}, playback.Arrival{Plays: l.Play, Cancelled: back, Arrived: arrived})
 	}
 	if l.Events == 0 {
 		toTime()
 		return
 	}
-	m.jump(func() {
-		m.travel.Switch(f)
-		m.travel.SeekMoment(travel.Moment{Events: netsim.EventID(l.Events), At: at})
-	}, seeking{plays: l.Play, cancelled: back, arrived: func() {
+	moment := travel.Moment{Events: netsim.EventID(l.Events), At: at}
+	m.player.JumpTo(playback.Playhead{Future: f, At: moment}, playback.Arrival{Plays: l.Play, Cancelled: back, Arrived: func() {
 		if m.view.Now == at && matches() {
 			arrived()
 		} else {
@@ -185,13 +190,14 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 
 // show restores the view, the selection and the story of a link.
 func (m *model) show(l link.Start) {
-	m.selected, m.story = scene.ParseThing(l.Select), storyPanel{}
+	m.selected = scene.ParseThing(l.Select)
+	m.story.Close()
 	m.openView(l.View)
 	m.forget()
 	if about, err := story.ParseSubject(l.About); err == nil {
 		showStory{about}.apply(m)
-		if about.Violation != 0 && m.final.future == nil {
-			m.final.future = m.travel.Current()
+		if about.Violation != 0 {
+			m.player.ExpectViolation()
 		}
 	}
 }
@@ -202,8 +208,8 @@ func (m *model) differs(l link.Start, back func()) {
 	text := fmt.Sprintf("At %s, the link has the digest %s, but this program computes %s. "+
 		"The link comes from another version or from other code, or it was edited.\n\n"+
 		"The stage shows the run of this program, with the same actions and at the same time.",
-		clockText(l.At), printable(l.Digest, 16), m.shortDigest())
-	m.playing, m.places.kept = false, m.travel
+		names.Clock(l.At), names.Printable(l.Digest, 16), m.shortDigest())
+	m.player.Playing, m.places.kept = false, m.travel
 	if back == nil {
 		m.showError(title, text)
 		return
@@ -215,14 +221,3 @@ func (m *model) differs(l link.Start, back func()) {
 type leaveLink struct{ back func() }
 
 func (i leaveLink) apply(*model) { i.back() }
-
-// reportSkippedDrop tells the user when the playhead passes a "drop" that has no effect in this run.
-func (m *model) reportSkippedDrop() {
-	all := m.world.Skipped()
-	for _, sk := range all[min(m.skipped, len(all)):] {
-		if _, ok := sk.Step.Action.(script.Drop); ok {
-			m.say("The drop at "+clockText(sk.Step.At.Duration())+" is skipped: "+sk.Err.Error()+".", true)
-		}
-	}
-	m.skipped = len(all)
-}

@@ -33,7 +33,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	r.key("V")
 	r.click("inspector/story")
 	other := openWith(t, phone, Options{})
-	other.playing = true
+	other.player.Playing = true
 	other.OpenAddress(r.copied(), true)
 	other.settle()
 	if got, want := other.here().link, r.here().link; got != want || other.Futures() != r.Futures() || want.About == "" {
@@ -85,7 +85,7 @@ func TestALongWayToALinkCanBeCancelled(t *testing.T) {
 	r := openWith(t, wide, Options{Budget: 200}).lead()
 	before := r.view.Digest
 	r.OpenAddress(link.Start{Scenario: "servers 3\n", At: time.Hour, Events: 1e7}.Encode(), false)
-	r.tick(longWay)
+	r.tick(TicksPerSecond / 6)
 	if r.click("seek/cancel"); r.Arriving() || r.view.Digest != before {
 		t.Errorf("at %v with %d servers", r.view.Now, len(r.view.Servers))
 	}
@@ -130,7 +130,7 @@ func TestAHundredActionsFitALink(t *testing.T) {
 		for r.acts < 100 {
 			r.must(r.Pass(time.Duration(rng.Int64N(2e9))))
 			if rng.IntN(20) == 0 {
-				r.scrub(netsim.Time(rng.Int64N(int64(r.view.Now))))
+				r.Apply(scrub(netsim.Time(rng.Int64N(int64(r.view.Now)))))
 				r.settle()
 			}
 			r.key(strconv.Itoa(1 + rng.IntN(5)))
@@ -151,10 +151,10 @@ func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	start, _ := failure.First(code, sc, check.Progress)
 	r := open(t, wide)
 	r.OpenAddress(start.Encode(), true)
-	if r.settle(); r.seen != 0 || len(r.story.lines) == 0 {
-		t.Fatalf("before the violation: %v, with the story %v", r.view.Verdict, r.story.lines)
+	if r.settle(); r.player.Violations != 0 || len(r.story.Job().Lines) == 0 {
+		t.Fatalf("before the violation: %v, with the story %v", r.view.Verdict, r.story.Job().Lines)
 	}
-	if r.key("ArrowRight"); !r.alarm || r.State().Verdict.Progress != check.No {
+	if r.key("ArrowRight"); !r.player.Alarm || r.State().Verdict.Progress != check.No {
 		t.Errorf("one event later: %v", r.view.Verdict)
 	}
 }

@@ -56,7 +56,7 @@ func TestABugIsAnsweredInTheInterface(t *testing.T) {
 				if n != nil && area.Rect.Contains(n.Rect.Center()) {
 					return
 				}
-				r.dialogScroll += 40
+				r.dialogFrame.Top += 40
 				r.dirty = true
 				r.tick(1)
 			}
@@ -116,8 +116,8 @@ func TestABugIsAnsweredInTheInterface(t *testing.T) {
 		if n := r.node("answer/part/2"); !strings.HasSuffix(n.Label, ": "+strconv.FormatUint(uint64(sol.First.ID), 10)) {
 			t.Errorf("%v: the event is forgotten: %q", size, n.Label)
 		}
-		for part, id := range map[answerPart]string{partProperty: "property/" + string(sol.Violation.Property), partRule: "rule/" + sol.Rule.Name} {
-			press("answer/part/" + strconv.Itoa(int(part)))
+		for part, id := range map[string]string{"1": "property/" + string(sol.Violation.Property), "3": "rule/" + sol.Rule.Name} {
+			press("answer/part/" + part)
 			r.tick(1)
 			see("answer/" + id)
 			press("answer/" + id)
@@ -128,7 +128,7 @@ func TestABugIsAnsweredInTheInterface(t *testing.T) {
 		if r.Tree().Find("answer/solution") != nil {
 			t.Error("one can give up when all is right")
 		}
-		if all := r.answer.report; !slices.ContainsFunc(all, func(l bug.Told) bool { return l.Text == "4 of 4 points" }) {
+		if all := r.told(); !slices.Contains(all, "4 of 4 points") {
 			t.Errorf("%v: the right answer is worth %v", size, all)
 		}
 	}
@@ -142,8 +142,7 @@ func TestGivingUpExplainsABug(t *testing.T) {
 	if r.Tree().Find("answer/solution") != nil {
 		t.Error("one can give up before one has answered")
 	}
-	r.Apply(pick{partProperty, string(check.LogMatching)})
-	r.Apply(checkAnswer{})
+	r.pressNodes("answer/part/1", "answer/property/"+string(check.LogMatching), "answer/check")
 	r.tick(1)
 	if all := strings.Join(r.told(), "\n"); strings.Contains(all, sol.Rule.Name) || strings.Contains(all, string(sol.Violation.Property)) {
 		t.Errorf("a wrong answer is told the right one:\n%s", all)
@@ -159,14 +158,14 @@ func TestGivingUpExplainsABug(t *testing.T) {
 func TestAnAnswerBelongsToABug(t *testing.T) {
 	r, _ := looking(t, wide)
 	r.Apply(openAnswer{})
-	r.Apply(typeEvent{'0'})
-	r.Apply(typeEvent{'4'})
-	if r.answer.given.Event != 4 {
-		t.Errorf("event %d", r.answer.given.Event)
+	r.typeText("04")
+	if r.answer.Given().Event != 4 {
+		t.Errorf("event %d", r.answer.Given().Event)
 	}
-	r.answer.bug = "tench"
+	r.code.Bugs = append(r.code.Bugs, cluster.Bug{Name: "tench", Rule: "majority-to-win", Scenario: "bug tench\n"})
+	r.Apply(openBug{"tench"})
 	r.Apply(openAnswer{})
-	if r.answer.given != (bug.Answer{}) || r.answer.event != "" {
+	if r.answer.Given() != (bug.Answer{}) || r.view.Bug != "tench" {
 		t.Errorf("the answer of another: %+v", r.answer)
 	}
 	r = open(t, wide)
@@ -181,7 +180,7 @@ func TestTheChoicesOfARuleStateItsEffect(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone} {
 		r, _ := looking(t, size)
 		r.Apply(openAnswer{})
-		r.Apply(openPart{partRule})
+		r.pressNodes("answer/part/3")
 		r.tick(1)
 		read := map[string]string{}
 		for range 400 {
@@ -190,7 +189,7 @@ func TestTheChoicesOfARuleStateItsEffect(t *testing.T) {
 					read[n.ID] = n.Value
 				}
 			}
-			r.dialogScroll += 60
+			r.dialogFrame.Top += 60
 			r.dirty = true
 			r.tick(1)
 		}

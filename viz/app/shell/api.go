@@ -12,12 +12,14 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 )
 
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed.
 func (s *Shell) Do(line string) error {
 	s.dirty = true
-	defer s.endWait() // Auto waits for a user, not for a program
+	defer s.speaker.Resume(s.player) // Auto waits for a user, not for a program
 	return s.actLine(line)
 }
 
@@ -25,34 +27,25 @@ func (s *Shell) Do(line string) error {
 // the user cannot stop it.
 const longestPass = 24 * time.Hour
 
-// mostEvents is the maximum number of events of one call. Each event of a busy cluster takes about
-// 800 bytes, so a day could exceed the memory of a page.
-const mostEvents = 1_000_000
-
 // Pass advances virtual time by d in one call. It stops early if a checker reports a violation. It
 // refuses more than a day. If the duration contains too many events, the error reports the time
 // that was reached.
-func (s *Shell) Pass(d time.Duration) error { return s.pass(d, mostEvents) }
+func (s *Shell) Pass(d time.Duration) error { return s.pass(d, playback.MaxEvents) }
 
 func (s *Shell) pass(d time.Duration, events int) error {
 	if d > longestPass {
 		return fmt.Errorf("%v is too much at once: at most %v", d, longestPass)
 	}
 	s.dirty = true
-	if s.seek != nil && !s.seek.goes {
-		s.halt()
+	if s.player.Jumping() {
+		s.player.Halt()
 	}
-	if to := s.world.Now().Add(d); !s.passTo(to, events) {
-		return errors.New(unreachedTimeError(to.Duration(), s.world.Now()))
-	} else if s.asking() && s.view.Now < to {
+	if to := s.player.World.Now().Add(d); !s.player.PassTo(to, events) {
+		return errors.New(playback.Unreached(to, s.player.World.Now()))
+	} else if s.player.AtQuestion() && s.view.Now < to {
 		return errQuestion
 	}
 	return nil
-}
-
-// unreachedTimeError returns the error text for a run that did not reach a time.
-func unreachedTimeError(to time.Duration, now netsim.Time) string {
-	return fmt.Sprintf("Too much happens on the way to %v for once: it came to %v.", to, now.Duration())
 }
 
 // durations describes the valid arguments of Advance and AdvanceBy.
@@ -62,7 +55,7 @@ var durations = fmt.Sprintf("write it like \"1.5s\", or as a number of nanosecon
 func (s *Shell) Advance(text string) error {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		return fmt.Errorf("%s is not a duration: %s", quoted(text), durations)
+		return fmt.Errorf("%s is not a duration: %s", names.Quoted(text), durations)
 	}
 	return s.Pass(d)
 }
@@ -76,7 +69,7 @@ func (s *Shell) AdvanceBy(ns float64) error {
 }
 
 // Arriving reports whether the playhead is still on its way to the destination of a jump.
-func (s *Shell) Arriving() bool { return s.seek != nil }
+func (s *Shell) Arriving() bool { return s.player.Seeking() }
 
 // Seek pauses the run and moves the playhead to an instant, such as "2.1s", in one call.
 func (s *Shell) Seek(text string) error {
@@ -100,12 +93,13 @@ func (s *Shell) SeekEvent(n float64) error {
 
 func (s *Shell) seekNow(to visit) error {
 	s.dirty = true
-	s.jump(func() {
+	s.player.Jump(func() {
 		to.aim(s.travel)
-		s.travel.Work(mostEvents)
-	}, seeking{})
-	if s.seek != nil || s.view.Events < to.event || s.view.Now < to.at {
-		if s.halt(); s.asking() {
+		s.travel.Work(playback.MaxEvents)
+	}, playback.Arrival{})
+	if s.player.Seeking() || s.view.Events < to.event || s.view.Now < to.at {
+		s.player.Halt()
+		if s.player.AtQuestion() {
 			return errQuestion
 		}
 		return fmt.Errorf("the instant is too far ahead: the run came to %v, event %d", s.view.Now.Duration(), s.view.Events)
@@ -147,7 +141,7 @@ func (s *Shell) Compare(a, b string) string {
 	if err := cmp.Or(errA, errB); err != nil {
 		return jsonText(nil, err)
 	}
-	if s.secret() {
+	if s.guide.Conceals() {
 		return jsonText(nil, errQuestion)
 	}
 	return jsonText(s.travel.Compare(x, y))
@@ -162,7 +156,7 @@ func (r *run) future(name string) (*travel.Future, error) {
 	if i := slices.IndexFunc(all, func(f *travel.Future) bool { return r.travel.Name(f) == name }); i >= 0 {
 		return all[i], nil
 	}
-	return nil, fmt.Errorf("there is no future %s: use a name from futures(), or a number from 1 to %d", quoted(name), len(all))
+	return nil, fmt.Errorf("there is no future %s: use a name from futures(), or a number from 1 to %d", names.Quoted(name), len(all))
 }
 
 func jsonText(v any, problem error) string {

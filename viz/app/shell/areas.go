@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -9,7 +10,7 @@ import (
 // shown.
 type areas struct {
 	whole, top, bar draw.Rect
-	band            draw.Rect // the sentence
+	headline        draw.Rect // the sentence
 	stage, logs     draw.Rect // only the view of the cluster has logs
 	panel           draw.Rect // the controls under More
 	inspector, feed draw.Rect
@@ -53,7 +54,7 @@ type needs struct {
 	presenting bool
 	inspects   bool                        // the inspector has a subject of the user's choice
 	timeline   float32                     // the preferred height of the lanes
-	band       func(width float32) float32 // its preferred height
+	headline   func(width float32) float32 // its preferred height
 }
 
 // stageScale returns the scale of a window's contents. A presentation is read from a distance.
@@ -71,77 +72,48 @@ func arrange(size draw.Point, n *needs) areas {
 	upright := a.narrow && !isLandscape(size)
 	switch {
 	case n.presenting:
-		a.bar = cutBottom(&r, barRow)
+		a.bar = widget.CutBottom(&r, barRow)
 	case upright:
-		a.top, a.bar = cutTop(&r, topHeight), cutBottom(&r, 2*barRow+4)
+		a.top, a.bar = widget.CutTop(&r, topHeight), widget.CutBottom(&r, 2*barRow+4)
 	case a.narrow:
-		a.top, a.bar = cutTop(&r, topHeight), cutBottom(&r, barRow+4)
+		a.top, a.bar = widget.CutTop(&r, topHeight), widget.CutBottom(&r, barRow+4)
 	default:
-		a.top, a.bar = cutTop(&r, topHeight), cutBottom(&r, barHeight)
+		a.top, a.bar = widget.CutTop(&r, topHeight), widget.CutBottom(&r, barHeight)
 	}
 	var side draw.Rect
 	if n.drawer != noDrawer && !upright {
-		side = cutRight(&r, min(sideWidth, r.W*0.45))
+		side = widget.CutRight(&r, min(sideWidth, r.W*0.45))
 		if n.drawer != drawerMore && !a.narrow {
-			a.timeline = cutBottom(&r, min(n.timeline, r.H*0.25))
+			a.timeline = widget.CutBottom(&r, min(n.timeline, r.H*0.25))
 		}
 	}
-	a.band = cutTop(&r, min(n.band(r.W), r.H*0.5))
+	a.headline = widget.CutTop(&r, min(n.headline(r.W), r.H*0.5))
 	if n.drawer != noDrawer && upright { // in the place of the logs
-		side = cutBottom(&r, r.H*0.55)
+		side = widget.CutBottom(&r, r.H*0.55)
 		if n.drawer != drawerMore && !n.inspects {
-			a.timeline = cutBottom(&side, min(n.timeline, side.H*0.4))
+			a.timeline = widget.CutBottom(&side, min(n.timeline, side.H*0.4))
 		}
 	}
 	switch {
 	case n.drawer == drawerMore:
 		a.panel = side
 	case side.H >= 3*partLeast:
-		a.inspector = cutTop(&side, side.H*0.48)
+		a.inspector = widget.CutTop(&side, side.H*0.48)
 		a.feed = side
 	case n.inspects:
 		a.inspector = side
 	default:
 		a.feed = side
 	}
-	if a.stage = r; n.view == tabCluster && (side.Empty() || !upright) {
+	a.stage = r
+	if n.view == tabCluster && (side.Empty() || !upright) {
 		if !upright {
-			r.X, r.W, r.H = r.X+8, r.W-16, r.H-4
+			r.X = r.X + 8
+			r.W = r.W - 16
+			r.H = r.H - 4
 		}
 		o := scene.Options{Type: a.scale, Narrow: a.narrow}
 		a.stage, a.logs = o.Split(r, n.servers)
 	}
 	return a
-}
-
-// cutTop cuts a strip of height h from the top of r and returns it.
-func cutTop(r *draw.Rect, h float32) draw.Rect {
-	h = min(max(h, 0), r.H)
-	out := draw.Rect{X: r.X, Y: r.Y, W: r.W, H: h}
-	r.Y, r.H = r.Y+h, r.H-h
-	return out
-}
-
-func cutBottom(r *draw.Rect, h float32) draw.Rect {
-	h = min(max(h, 0), r.H)
-	r.H -= h
-	return draw.Rect{X: r.X, Y: r.Y + r.H, W: r.W, H: h}
-}
-
-func cutLeft(r *draw.Rect, w float32) draw.Rect {
-	w = min(max(w, 0), r.W)
-	out := draw.Rect{X: r.X, Y: r.Y, W: w, H: r.H}
-	r.X, r.W = r.X+w, r.W-w
-	return out
-}
-
-func cutRight(r *draw.Rect, w float32) draw.Rect {
-	w = min(max(w, 0), r.W)
-	r.W -= w
-	return draw.Rect{X: r.X + r.W, Y: r.Y, W: w, H: r.H}
-}
-
-// middleRow returns a row of height h in the middle of r, with a margin at both ends.
-func middleRow(r draw.Rect, h, margin float32) draw.Rect {
-	return draw.Rect{X: r.X + margin, Y: r.Y + (r.H-h)/2, W: r.W - 2*margin, H: h}
 }

@@ -9,6 +9,8 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -28,37 +30,40 @@ type slot struct {
 func (s *Shell) drawBar(f frame) {
 	c, r := &s.ctx, s.areas.bar
 	c.List.Rect(r, 0, c.Theme.Panel)
-	list, want := s.actions(r.W >= fullBar), float32(-between)
+	list, want := s.actions(r.W >= fullBar), float32(-widget.Gap)
 	for _, b := range list {
-		want += b.width + between
+		want += b.width + widget.Gap
 	}
 	var row draw.Rect
 	switch {
 	case r.H > 2*barRow:
-		cutTop(&r, 3)
-		row, r = middleRow(cutTop(&r, barRow), ui.TouchLeast, 8), middleRow(r, ui.TouchLeast, 8)
+		widget.CutTop(&r, 3)
+		row, r = widget.MiddleRow(widget.CutTop(&r, barRow), ui.TouchLeast, 8), widget.MiddleRow(r, ui.TouchLeast, 8)
 	case s.areas.narrow:
-		r = middleRow(r, ui.TouchLeast, 8)
-		row = cutLeft(&r, min(want, r.W*0.55))
+		r = widget.MiddleRow(r, ui.TouchLeast, 8)
+		row = widget.CutLeft(&r, min(want, r.W*0.55))
 	default:
-		r = middleRow(r, ui.TouchLeast, 24)
-		row = cutLeft(&r, min(want, r.W*0.5))
-		cutLeft(&r, max(r.W-630, 8))
+		r = widget.MiddleRow(r, ui.TouchLeast, 24)
+		row = widget.CutLeft(&r, min(want, r.W*0.5))
+		widget.CutLeft(&r, max(r.W-630, 8))
 	}
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Actions", Rect: row})
-	gaps := between * float32(len(list)-1)
+	gaps := widget.Gap * float32(len(list)-1)
 	stretch := (row.W - gaps) / (want - gaps)
 	c.Type = min(barType, barType*stretch)
 	c.Type = max(c.Type, 1)
 	for _, b := range list {
-		at := cutLeft(&row, b.width*stretch)
-		cutLeft(&row, between)
-		if b.Key, b.Centered, b.Strong = "", true, true; b.ID == "stops/count" {
+		at := widget.CutLeft(&row, b.width*stretch)
+		widget.CutLeft(&row, widget.Gap)
+		b.Key = ""
+		b.Centered = true
+		b.Strong = true
+		if b.ID == "stops/count" {
 			c.Label(at.Center(), b.ID, b.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim, false)
 			continue
 		}
 		if b.ID == command("fire").node && c.ButtonWidth(b.Button) > at.W {
-			b.Label = "Fire " + strconv.Itoa(s.firing())
+			b.Label = "Fire " + strconv.Itoa(s.choices().Firing())
 		}
 		c.Button(at, b.Button)
 	}
@@ -70,34 +75,39 @@ func (s *Shell) drawBar(f frame) {
 func (s *Shell) actions(long bool) []slot {
 	more := slot{s.button("more", "More"), 72}
 	more.Selected = s.drawer == drawerMore
-	if s.recording != nil {
+	if s.player.Recording != nil {
 		end := ui.Button{ID: s.on("recording/failure", toRecordingEnd{}), Label: "Go to the end"}
-		if s.recording.Failure != nil {
-			if end.Label = "Go to the failure"; !s.alarm {
+		if s.player.Recording.Failure != nil {
+			end.Label = "Go to the failure"
+			if !s.player.Alarm {
 				end.Kind = ui.Primary
 			}
 		}
 		return []slot{{end, 160}, more}
 	}
 	if s.reading() {
-		now := s.captionNow()
-		way, count := s.stopButtons(&now), ui.Button{ID: "stops/count", Label: s.stopCount(now.stop)}
+		now := s.guide.Caption()
+		way, count := s.stopButtons(&now), ui.Button{ID: "stops/count", Label: s.stopCount(now.Stop)}
 		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 60}}
 	}
-	fire, cut, crash, lose := s.button("fire", fireLabel(&s.model)), s.button("partition", "Partition"), s.crashButton(long), s.button("lose", "Lose a reply")
+	fire, cut, crash, lose := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long), s.button("lose", "Lose a reply")
 	if s.view.Active == 0 {
-		fire.Label, fire.Value, fire.Disabled, lose.Disabled = "No clients", noClients, true, true
+		fire.Label = "No clients"
+		fire.Value = noClients
+		fire.Disabled = true
+		lose.Disabled = true
 	}
-	if cut.Disabled = len(s.view.Servers) < 2; len(s.view.Network.Cuts) > 0 {
+	cut.Disabled = len(s.view.Servers) < 2
+	if len(s.view.Network.Cuts) > 0 {
 		cut = s.button("heal", "Heal")
 	}
 	list := []slot{{fire, 150}, {cut, 96}, {crash, 88}, more}
 	if long {
 		list = []slot{{fire, 150}, {cut, 108}, {crash, 130}, {lose, 128}, more}
 	}
-	_, task := s.task()
-	if !task && !slices.ContainsFunc(s.band.buttons, func(b ui.Button) bool { return b.Kind == ui.Primary }) {
-		if next := nextAction(&s.view, s.world.Performed()); next != "" {
+	_, task := s.guide.Task()
+	if !task && !slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary }) {
+		if next := nextAction(s.view, s.player.World.Performed()); next != "" {
 			list[slices.IndexFunc(list, func(b slot) bool { return b.ID == command(next).node })].Kind = ui.Primary
 		}
 	}
@@ -106,17 +116,18 @@ func (s *Shell) actions(long bool) []slot {
 
 // crashButton returns the button that crashes or restarts the selected server, or crashes the leader.
 func (s *Shell) crashButton(long bool) ui.Button {
-	b, v := s.button("crash", "Crash"), s.server(s.subject())
+	b, v := s.button("crash", "Crash"), s.view.Server(s.choices().Server())
 	switch {
 	case v == nil:
 		b.Disabled = true
 	case !v.Up:
 		b.Label = "Restart"
 	}
-	if b.Value = "leader"; s.selected.Server != raft.None {
-		b.Value = serverName(s.selected.Server)
+	b.Value = "leader"
+	if s.selected.Server != raft.None {
+		b.Value = names.Server(s.selected.Server)
 	} else {
-		b.Label, b.Disabled = "Crash", s.leader() == raft.None // a server under the pointer changes no label
+		b.Label, b.Disabled = "Crash", s.choices().Leader() == raft.None // a server under the pointer changes no label
 	}
 	if long {
 		b.Label, b.Value = b.Label+" "+b.Value, ""
@@ -139,7 +150,10 @@ func nextAction(v *cluster.View, performed iter.Seq2[int, script.Step]) string {
 		_, heals := st.Action.(script.Heal)
 		_, parts := st.Action.(script.Partition)
 		stranded, partitioned = stranded || fires && !partitioned, partitioned || parts
-		if fired, healed, count = fired || fires && count == 0, healed || heals, count+1; count == 16 {
+		fired = fired || fires && count == 0
+		healed = healed || heals
+		count = count + 1
+		if count == 16 {
 			break
 		}
 	}

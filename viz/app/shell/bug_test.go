@@ -8,6 +8,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/ui"
 )
 
@@ -27,9 +30,9 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	if st := r.State(); st.Bug != "perch" || len(st.Without) != 0 {
 		t.Errorf("the state says bug %q, without %v", st.Bug, st.Without)
 	}
-	r.Apply(act{Action: script.Timeout{Servers: only(1)}})
+	r.Apply(act{Action: script.Timeout{Servers: choices.Only(1)}})
 	r.tick(1)
-	if n := r.node("note/0"); !strings.HasSuffix(n.Value, " (event "+eventName(r.past()[0].ID)+")") {
+	if n := r.node("note/0"); !strings.HasSuffix(n.Value, " (event "+names.Event(r.past()[0].ID)+")") {
 		t.Errorf("what just happened does not number its events: %q", n.Value)
 	}
 	r.click(r.more("button/rules"))
@@ -125,8 +128,8 @@ func TestBugReportsAreReproducible(t *testing.T) {
 		r := open(t, size)
 		r.Apply(openBug{aBug.Name})
 		r.tick(2)
-		if n := r.node("clue/text"); n.Label != noticed(&aBug) || !r.areas.band.Contains(n.Rect.Center()) {
-			t.Errorf("%v: the card %v says %q at %v", size, r.areas.band, n.Label, n.Rect)
+		if n := r.node("clue/text"); n.Label != bugreport.Text(&code, aBug.Name) || !r.areas.headline.Contains(n.Rect.Center()) {
+			t.Errorf("%v: the card %v says %q at %v", size, r.areas.headline, n.Label, n.Rect)
 		}
 		r.click("clue/close")
 		r.tick(2)
@@ -135,7 +138,7 @@ func TestBugReportsAreReproducible(t *testing.T) {
 		}
 		r.click("answer/banner")
 		r.tick(1)
-		if n := r.node("noticed/answer"); !strings.Contains(n.Label, noticed(&aBug)) {
+		if n := r.node("noticed/answer"); !strings.Contains(n.Label, bugreport.Text(&code, aBug.Name)) {
 			t.Errorf("%v: where one answers stands %q", size, n.Label)
 		}
 		r.key("Escape")

@@ -1,11 +1,9 @@
 package shell
 
 import (
-	"slices"
-	"strings"
-
-	"raftarium/netsim/cluster"
-	"raftarium/viz/draw"
+	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -19,6 +17,8 @@ type (
 	findBugs struct{}
 	// openBug opens the run of a seeded bug.
 	openBug struct{ name string }
+	// openAnswer shows the answer in its present state.
+	openAnswer struct{}
 	// closeClue closes the card with the bug report.
 	closeClue struct{}
 )
@@ -43,92 +43,52 @@ func (i openBug) apply(m *model) {
 
 func (closeClue) apply(m *model) { m.clue = false }
 
-// noticed returns the report of the named bug, or "" if there is no such bug.
-func (m *model) noticed(name string) string {
-	b, ok := m.code.Bug(name)
-	if !ok {
-		return ""
+func (openAnswer) apply(m *model) {
+	if _, ok := m.code.Bug(m.view.Bug); !ok {
+		m.say("This run has no seeded bug.", true)
+		return
 	}
-	return noticed(b)
+	showDialog{dialogAnswer}.apply(m)
+	m.answer.Begin(&m.code, m.view.Bug)
 }
 
 // clueCard returns the card with the bug report.
-func (s *Shell) clueCard() card {
+func (s *Shell) clueCard() headline.Card {
 	title := "Bug report for " + s.view.Bug
-	return card{
-		id: "clue", caption: caption{title: title, lead: title, tone: toneWrong, text: s.noticed(s.view.Bug)},
-		buttons: []ui.Button{closeButton(s.on("clue/close", closeClue{}))},
+	return headline.Card{
+		ID:      "clue",
+		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(&s.code, s.view.Bug)},
+		Buttons: []ui.Button{closeButton(s.on("clue/close", closeClue{}))},
 	}
 }
 
-// noticed returns the report of a bug as one paragraph.
-func noticed(b *cluster.Bug) string { return strings.Join(strings.Fields(b.Noticed), " ") }
-
-// The texts of the list of bugs. No text of this package may reveal which rule a bug disables.
-const (
-	bugsHelp = "Each is a whole Raft and service with one rule off, and has the report of a user. " +
-		"Open one, and find the property that is violated first, the first wrong event, and the missing rule."
-	bugHelp = "This run has the bug that is first in the list. Inspect servers, messages and log entries: " +
-		"each says the number of its last event."
-)
-
-// listedBugs returns all seeded bugs. The bug of this run comes first.
-func (m *model) listedBugs() []*cluster.Bug {
-	list := make([]*cluster.Bug, 0, len(m.code.Bugs))
-	for i := range m.code.Bugs {
-		list = append(list, &m.code.Bugs[i])
-	}
-	if at := slices.IndexFunc(list, func(b *cluster.Bug) bool { return b.Name == m.view.Bug }); at > 0 {
-		b := list[at]
-		copy(list[1:], list[:at])
-		list[0] = b
-	}
-	return list
-}
-
-// drawBugs lists the seeded bugs with their reports.
 func (s *Shell) drawBugs() {
-	c, a := &s.ctx, &s.areas
-	width := min(680, a.whole.W-16) - 36 - 18
-	list := s.listedBugs()
-	high := make([]float32, len(list))
-	for i, b := range list {
-		high[i] = c.RowHeight() + c.ParagraphHeight(width, noticed(b), draw.Sans, ui.SizeBody) + c.ControlHeight() + 22
-	}
-	help := bugsHelp
-	if s.view.Bug != "" {
-		help = bugHelp
-	}
-	in := c.Dialog(a.whole, "dialog", "Find the bug", 680, a.whole.H-40)
-	h := c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
-	c.Add(ui.Node{ID: "bugs/help", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: h}})
-	cutTop(&in, h+8)
-	s.scrolledList(in, "bugs", "Seeded bugs", high, func(i int, r draw.Rect) {
-		s.drawBug(r, list[i])
-	})
+	bugreport.DrawList(s.surface(), &s.dialogFrame, bugreport.ListIn{Bugs: s.code.Bugs, Current: s.view.Bug})
 }
 
-// drawBug draws the report of a bug and its buttons.
-func (s *Shell) drawBug(r draw.Rect, b *cluster.Bug) {
-	c := &s.ctx
-	here := b.Name == s.view.Bug
-	ink := c.Theme.Text
-	if here {
-		ink = c.Theme.Warning
+func (s *Shell) drawAnswer() {
+	var groups []bugreport.RuleGroup
+	for _, row := range s.ruleRows() {
+		if row.rule == nil {
+			groups = append(groups, bugreport.RuleGroup{Heading: row.name})
+			continue
+		}
+		last := &groups[len(groups)-1]
+		last.Rules = append(last.Rules, row.rule)
 	}
-	c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, "name/"+b.Name, b.Name, draw.SansBold, ui.SizeBody, draw.Left, ink, false)
-	y := r.Y + c.RowHeight()
-	text := noticed(b)
-	h := c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, text, draw.Sans, ui.SizeBody, c.Theme.Text)
-	c.Add(ui.Node{ID: "noticed/" + b.Name, Role: ui.RoleText, Label: text, Rect: draw.Rect{X: r.X, Y: y, W: r.W, H: h}})
-	y += h + 6
-	button := ui.Button{ID: s.on("bug/"+b.Name, openBug{b.Name}), Label: "Look for it", Icon: draw.IconPlay}
-	if here {
-		answer := ui.Button{ID: s.on("answer/open", openAnswer{}), Label: "Answer", Kind: ui.Primary}
-		w := c.ButtonWidth(answer)
-		c.Button(draw.Rect{X: r.X, Y: y, W: w, H: c.ControlHeight()}, answer)
-		r.X += w + 8
-		button.Label, button.Icon = "From the start", draw.IconRestart
+	s.answer.Draw(s.surface(), &s.dialogFrame, bugreport.AnswerIn{Rules: groups})
+}
+
+// answerKeys reads the digits of the event number from the keyboard.
+func (s *Shell) answerKeys(in *ui.Input) {
+	for _, r := range in.Runes {
+		if r >= '0' && r <= '9' {
+			s.request(func() { s.answer.TypeDigit(r) })
+		}
 	}
-	c.Button(draw.Rect{X: r.X, Y: y, W: c.ButtonWidth(button), H: c.ControlHeight()}, button)
+	for _, k := range in.Keys {
+		if k.Name == "Backspace" {
+			s.request(s.answer.EraseDigit)
+		}
+	}
 }

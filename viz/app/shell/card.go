@@ -8,33 +8,55 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
-// fillBand gives the band its contents for this layout.
-func (s *Shell) fillBand() {
-	b, now := &s.band, s.cardNow()
-	if b.toast = nil; s.toast.speaks() {
-		b.toast = s.toast
-	}
-	now.text = s.forDevice(now.text)
-	now.more = slices.Clone(now.more)
-	for i := range now.more {
-		now.more[i] = s.forDevice(now.more[i])
+// fillHeadline collects the contents of the area above the stage for this layout.
+func (s *Shell) fillHeadline() {
+	s.cardStop = 0
+	card := s.cardNow()
+	card.Text = s.forDevice(card.Text)
+	card.More = slices.Clone(card.More)
+	for i := range card.More {
+		card.More[i] = s.forDevice(card.More[i])
 	}
 	if s.presenting {
-		now.buttons, now.inline = nil, ui.Button{}
+		card.Buttons = nil
+		card.Inline = ui.Button{}
 	}
-	b.card, b.links, b.notice = now, s.links(b.links[:0]), s.notice()
-	b.narrow, b.low, b.hall, b.scale = narrow(s.size), isLandscape(s.size), s.presenting, stageScale(s.size, s.presenting)
+	s.headlineIn = headline.In{
+		Card:   card,
+		Links:  s.links(s.headlineIn.Links[:0]),
+		Notice: s.notice(),
+		Narrow: narrow(s.size),
+		Low:    isLandscape(s.size),
+		Hall:   s.presenting,
+		Scale:  stageScale(s.size, s.presenting),
+	}
+	if s.toast.speaks() {
+		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
+	}
+}
+
+var touchWords = strings.NewReplacer("right-click", "long-press", "Right-click", "Long-press", "double-click", "double-tap", "Double-click", "Double-tap")
+
+// forDevice replaces the gestures of a mouse in a caption with those of a finger, on a touch screen.
+func (s *Shell) forDevice(text string) string {
+	if s.ctx.Touch && strings.Contains(text, "-click") {
+		return touchWords.Replace(text)
+	}
+	return text
 }
 
 // cardNow returns the open card with the highest priority, or else the sentence.
-func (s *Shell) cardNow() card {
+func (s *Shell) cardNow() headline.Card {
 	switch {
 	case s.showsWritten():
 		return s.writtenCard()
-	case s.alarm && !s.explainsAlarm():
+	case s.player.Alarm && !s.explainsAlarm():
 		return s.alarmCard()
 	case s.lesson != nil:
 		return s.lessonCard()
@@ -42,13 +64,23 @@ func (s *Shell) cardNow() card {
 		return s.clueCard()
 	case s.tipNow().title != "":
 		return s.tipCard()
-	case s.guided() || s.talk.on() && !narrow(s.size): // a phone has no room for the buttons
+	case s.guide.Pauses() || s.guide.Active() && !narrow(s.size): // a phone has no room for the buttons
 		return s.stopCard()
 	}
+	return s.sentenceCard()
+}
+
+// sentenceTones has the tone of a caption for each tone of the sentence.
+var sentenceTones = [...]widget.Tone{
+	voice.Neutral: widget.Neutral, voice.Good: widget.Right, voice.Warning: widget.Wrong, voice.Violated: widget.Violated,
+}
+
+// sentenceCard returns the card that has only the sentence.
+func (s *Shell) sentenceCard() headline.Card {
 	now := s.sentenceNow()
-	c := card{id: sentenceID, caption: caption{title: "Now", text: now.text, tone: now.tone}}
-	if now.link != "" && !narrow(s.size) && s.acts > 0 {
-		c.inline = ui.Button{ID: s.on("sentence/story", showStory{now.about}), Label: now.link, Kind: ui.Link}
+	c := headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: sentenceTones[now.Tone]}}
+	if now.Link != "" && !narrow(s.size) && s.acts > 0 {
+		c.Inline = ui.Button{ID: s.on("sentence/story", showStory{now.About}), Label: now.Link, Kind: ui.Link}
 	}
 	return c
 }
@@ -58,7 +90,7 @@ func closeButton(id string) ui.Button {
 	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 }
 
-// links appends the links of the band's foot line, from the right.
+// links appends the links of the headline's foot line, from the right.
 func (s *Shell) links(list []ui.Button) []ui.Button {
 	add := func(id string, i intent, label, value string) {
 		list = append(list, ui.Button{ID: s.on(id, i), Label: label, Value: value, Kind: ui.Link})
@@ -66,7 +98,7 @@ func (s *Shell) links(list []ui.Button) []ui.Button {
 	if s.presenting {
 		return list
 	}
-	if s.longJump() {
+	if s.player.SeekIsLong() {
 		add("seek/cancel", cancelSeek{}, "Cancel", "")
 		return list
 	}
@@ -85,19 +117,17 @@ func (s *Shell) links(list []ui.Button) []ui.Button {
 	return list
 }
 
-// notice returns the text of the band's foot line, or the zero Node.
+// notice returns the text of the headline's foot line, or the zero Node.
 func (s *Shell) notice() ui.Node {
-	_, task := s.task()
+	_, task := s.guide.Task()
+	followsStops := s.guide.Pauses() && (!s.guide.Strayed() || task)
 	switch {
-	case s.longJump():
-		return ui.Node{ID: "seek/progress", Label: "Computing: " + strconv.Itoa(int(min(s.progress(), 1)*100)) + " %"}
-	case !s.travel.Past() || s.recording != nil || s.presenting || s.guided() && (!s.strayed() || task):
+	case s.player.SeekIsLong():
+		return ui.Node{ID: "seek/progress", Label: "Computing: " + strconv.Itoa(int(min(s.player.Progress(), 1)*100)) + " %"}
+	case !s.travel.Past() || s.player.Recording != nil || s.presenting || followsStops:
 		return ui.Node{}
 	case len(s.travel.Futures()) > 1:
 		return ui.Node{ID: "past", Label: "You are in the past. An action here starts another future.", Value: "An action here starts another future."}
 	}
 	return ui.Node{ID: "past", Label: "You are in the past. An action here starts a second future.", Value: "An action here starts a second future."}
 }
-
-// longJump reports whether a jump takes long enough to show its progress.
-func (m *model) longJump() bool { return m.seek != nil && m.seek.ticks >= longWay && !m.timeline.held }

@@ -39,8 +39,8 @@ func TestATipCoversNoLaneOfAPhone(t *testing.T) {
 	r := charted(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
 	r.written("past, future")
-	if at := r.written(" · S"); at.Y > r.charts.plot.Area.Y {
-		t.Errorf("the tip is at %v, in %v", at, r.charts.plot.Area)
+	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
+		t.Errorf("the tip is at %v, in %v", at, r.charts.Plot().Area)
 	}
 }
 

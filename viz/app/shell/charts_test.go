@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/charts"
 	"raftarium/viz/ui"
 )
 
@@ -49,7 +50,7 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 		t.Errorf("the request is lost at %v, not between %v and %v", at, above, below)
 	}
 	r.move(at)
-	if cone := &r.charts.space.in.Cone; cone.Of == 0 || cone.Until[1] != 16872e5 || cone.Since[4] >= 0 {
+	if cone := &r.charts.SpaceTime().Cone; cone.Of == 0 || cone.Until[1] != 16872e5 || cone.Since[4] >= 0 {
 		t.Errorf("the cone of event %d has the past %v and the future %v", cone.Of, cone.Until[:6], cone.Since[:6])
 	}
 	r.clickAt(at)
@@ -57,28 +58,30 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 	r.find("story/", "This event: lost on the way from S1 to S4")
 	r.find("story/", "wins its pre-vote")
 	stored := r.find("space/event/", "S3 gets from S1: append entry 4").Rect.Center()
-	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.story.about != (story.Subject{Index: 4, Term: 2}) {
-		t.Errorf("the stored entry opens %v", r.story.about)
+	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.story.About() != (story.Subject{Index: 4, Term: 2}) {
+		t.Errorf("the stored entry opens %v", r.story.About())
 	}
 }
 
 func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 	r := charted(t, wide, "figure8-futures", "1.755s", "#")
 	r.click("server/2")
-	r.Apply(filter{kind: 1})
-	at, before := r.node(plotNode).Rect.Center(), r.charts.plot
-	r.do(Tick{Devices: ui.Devices{Mouse: at, MouseOver: true, Wheel: draw.Point{Y: -wheelOctave}}})
-	if p := &r.charts.plot; (p.Length()-before.Length()/2)/100 != 0 || (p.TimeAt(at.X)-before.TimeAt(at.X))/100 != 0 {
+	r.Apply(showDialog{dialogFilter})
+	r.pressNodes("filter/kind/elections", "dialog/ok")
+	r.tick(1)
+	at, before := r.node(charts.PlotID).Rect.Center(), *r.charts.Plot()
+	r.do(Tick{Devices: ui.Devices{Mouse: at, MouseOver: true, Wheel: draw.Point{Y: -160}}})
+	if p := r.charts.Plot(); (p.Length()-before.Length()/2)/100 != 0 || (p.TimeAt(at.X)-before.TimeAt(at.X))/100 != 0 {
 		t.Errorf("the wheel leads from %v to %v", before.Window, p.Window)
 	}
 	if text := r.Mirror(1); strings.Contains(text, "S1 gets from C1") || !strings.Contains(text, "vote for me") {
 		t.Errorf("the filter for elections leaves %s", text)
 	}
-	window, now := r.charts.window, r.travel.Now()
-	r.Apply(showKey("y"))
-	r.Apply(compareWith{r.travel.Futures()[2]})
+	window, now := r.charts.Window(), r.travel.Now()
+	r.charts.ShowKey("y")
+	r.charts.CompareWith(r.travel.Futures()[2])
 	for _, key := range []string{"$", "%", "#"} {
-		if r.shows(key); r.charts.window != window || r.travel.Now() != now || r.selected != server2() || r.feed.filter.kind != 1 {
+		if r.shows(key); r.charts.Window() != window || r.travel.Now() != now || r.selected != server2() || r.feed.Filter().String() != "Elections" {
 			t.Errorf("%s changes the window, the playhead, the selection or the filter", key)
 		}
 		r.key("=")
@@ -102,9 +105,9 @@ func TestLanesMoveOnlyWhenThePlayheadRests(t *testing.T) {
 	}
 	r := charted(t, draw.Point{X: 360, Y: 740}, text, "1.01s", "#")
 	r.Apply(setWindow{From: 9e8, To: 13e8})
-	lowest := func() netsim.NodeID { return r.charts.space.in.Rows.Nodes[17] }
+	lowest := func() netsim.NodeID { return r.charts.SpaceTime().Rows.Nodes[17] }
 	for at := netsim.Time(101e7); at <= 119e7; at += 4e6 {
-		r.scrub(at)
+		r.Apply(scrub(at))
 		if r.tick(1); lowest() != 2 {
 			t.Fatalf("S%d moves down at %v", lowest(), at)
 		}
@@ -125,10 +128,10 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 	r.settle()
 	r.find("space/violation", "linearizability")
 	r.find("space/violation", "would have had another result")
-	if v := r.view.Verdict.Violations[0]; !r.charts.window.Contains(v.At) || !r.charts.window.Contains(v.Against.At) {
-		t.Errorf("the window %v lacks a part of %+v", r.charts.window, v)
+	if v := r.view.Verdict.Violations[0]; !r.charts.Window().Contains(v.At) || !r.charts.Window().Contains(v.Against.At) {
+		t.Errorf("the window %v lacks a part of %+v", r.charts.Window(), v)
 	}
-	if r.click("space/all"); len(r.charts.space.in.Chain) > 0 {
+	if r.click("space/all"); len(r.charts.SpaceTime().Chain) > 0 {
 		t.Error("the other events stay faint")
 	}
 }
@@ -145,8 +148,8 @@ func TestFigure8SideBySide(t *testing.T) {
 	r.click("pair/B/cell/2/2")
 	r.settle()
 	r.find("pair/B/name", "(e)")
-	if !slices.ContainsFunc(r.story.lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
-		t.Errorf("the story of entry 2 in (e) is %v", r.story.lines)
+	if !slices.ContainsFunc(r.story.Job().Lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
+		t.Errorf("the story of entry 2 in (e) is %v", r.story.Job().Lines)
 	}
 	r.shows("$").find("history/operation/", `no result, number 2 in the order, then the value is "a"`)
 }
@@ -158,11 +161,11 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 	for i, rest := range []string{"at 1.2s get c2 x", "at 1001ms crash all\nat 1.5s clients 9\nat 2s put c9 y b"} {
 		r := open(t, wide)
 		r.Apply(Open{"test", start + rest})
-		for n := 0; !r.asking() && n < 2000; n++ {
-			r.playing = true
+		for n := 0; !r.player.AtQuestion() && n < 2000; n++ {
+			r.player.Playing = true
 			r.tick(1)
 		}
-		if rigs[i] = r; !r.asking() {
+		if rigs[i] = r; !r.player.AtQuestion() {
 			t.Fatalf("there is no question: %s", r.text)
 		}
 	}
@@ -239,7 +242,7 @@ func TestEveryViewComesToRestAtEveryStop(t *testing.T) {
 			for step, steps := 1, 1; step <= steps; step++ {
 				r := open(t, wide)
 				r.Apply(openListed{&sc, step})
-				steps = len(r.talk.stops)
+				steps = len(r.guide.Stops())
 				r.shows("#").shows("$").shows("%")
 			}
 		})

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -14,21 +15,19 @@ type column struct {
 // heading draws the heading of a section, which folds it, and reports whether the section is open.
 func (c *column) heading(sec *section) (open bool) {
 	s, icon, value := c.s, draw.IconChevronDown, "open"
-	if open = !s.settings.folded(sec.id); !open {
+	open = !s.settings.folded(sec.id)
+	if !open {
 		icon, value = draw.IconChevronRight, "folded"
 	}
 	r := draw.Rect{X: c.x - 6, Y: c.y + 2, W: c.w + 12, H: s.ctx.RowHeight()}
 	s.ctx.FoldHeading(r, draw.Point{X: c.x, Y: r.Center().Y}, ui.Button{ID: s.on(sec.node, fold{sec.id}), Label: sec.title, Value: value, Icon: icon, Selected: open})
-	c.y += r.H + between
+	c.y += r.H + widget.Gap
 	return open
 }
 
-// between is the space between two buttons of a row.
-const between = 6
-
 // spare returns the width that a row of buttons leaves free. It is negative if they do not fit.
 func (c *column) spare(list []ui.Button) float32 {
-	spare := c.w - between*float32(len(list)-1)
+	spare := c.w - widget.Gap*float32(len(list)-1)
 	for i := range list {
 		spare -= c.s.ctx.ButtonWidth(list[i])
 	}
@@ -51,16 +50,16 @@ func (c *column) choices(list ...ui.Button) {
 	for i := range list {
 		w := c.s.ctx.ButtonWidth(list[i]) + spare/float32(len(list))
 		c.s.ctx.Button(draw.Rect{X: x, Y: c.y, W: w, H: c.s.ctx.ControlHeight()}, list[i])
-		x += w + between
+		x += w + widget.Gap
 	}
-	c.y += c.s.ctx.ControlHeight() + between
+	c.y += c.s.ctx.ControlHeight() + widget.Gap
 }
 
 func (c *column) sliders(ids ...string) {
 	for _, id := range ids {
 		c.slider(id)
 	}
-	c.y += between
+	c.y += widget.Gap
 }
 
 func (c *column) slider(id string) {
@@ -78,5 +77,5 @@ func (c *column) slider(id string) {
 
 // note draws a text at the right of the last heading.
 func (c *column) note(text string) {
-	c.s.ctx.Text(draw.Point{X: c.x + c.w, Y: c.y - between + 2 - c.s.ctx.RowHeight()/2}, text, draw.Sans, ui.SizeSmall, draw.Right, 0, c.s.ctx.Theme.Dim)
+	c.s.ctx.Text(draw.Point{X: c.x + c.w, Y: c.y - widget.Gap + 2 - c.s.ctx.RowHeight()/2}, text, draw.Sans, ui.SizeSmall, draw.Right, 0, c.s.ctx.Theme.Dim)
 }

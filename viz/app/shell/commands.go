@@ -7,6 +7,9 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -55,29 +58,29 @@ func init() {
 		{"previousfuture", "Previous future", "ArrowUp", groupFutures, otherFuture(-1), false, ""},
 		{"futures", "List, rename or delete futures", "*", groupFutures, listFutures, false, ""},
 
-		{"partition", "Cut off the leader", "|", groupFaults, partition, false, ""},
-		{"slice", "Cut the network", "P", groupFaults, always(setTool{toolSlice}), false, ""},
-		{"lasso", "Lasso a group", "G", groupFaults, always(setTool{toolLasso}), false, ""},
+		{"partition", "Cut off the leader", "|", groupFaults, chosen(choices.In.Partition), false, ""},
+		{"slice", "Cut the network", "P", groupFaults, always(setTool{stage.Slice}), false, ""},
+		{"lasso", "Lasso a group", "G", groupFaults, always(setTool{stage.Lasso}), false, ""},
 		{"oneway", "Cut one way", "X", groupFaults, cutOneWay, false, ""},
-		{"isolate", "Isolate server", "I", groupFaults, onServer(func(m *model, id raft.ID) intent {
-			return act{Action: script.Isolate{Servers: only(id)}}
+		{"isolate", "Isolate server", "I", groupFaults, onServer(func(_ choices.In, id raft.ID) widget.Intent {
+			return script.Isolate{Servers: choices.Only(id)}
 		}), false, ""},
-		{"bridge", "Bridge through server", "B", groupFaults, onServer(func(m *model, id raft.ID) intent {
-			return act{Action: script.Bridge{Server: id}}
+		{"bridge", "Bridge through server", "B", groupFaults, onServer(func(_ choices.In, id raft.ID) widget.Intent {
+			return script.Bridge{Server: id}
 		}), false, ""},
-		{"crash", "Crash / restart", "C", groupFaults, onServer(crashOrRestart), false, ""},
-		{"pause", "Pause / resume server", "Z", groupFaults, onServer(pauseOrResume), false, ""},
+		{"crash", "Crash / restart", "C", groupFaults, onServer(choices.In.CrashOrRestart), false, ""},
+		{"pause", "Pause / resume server", "Z", groupFaults, onServer(choices.In.PauseOrResume), false, ""},
 		{"drop", "Drop message", "D", groupFaults, func(m *model) intent {
-			if id := m.target(); id != 0 {
+			if id := m.choices().Message(); id != 0 {
 				return act{Action: script.Drop{Message: id}}
 			}
 			return Say{"No message is on its way."}
 		}, false, ""},
-		{"transfer", "Transfer leadership here", "F", groupFaults, onServer(func(m *model, id raft.ID) intent {
-			return act{Action: script.Transfer{To: id}}
+		{"transfer", "Transfer leadership here", "F", groupFaults, onServer(func(_ choices.In, id raft.ID) widget.Intent {
+			return script.Transfer{To: id}
 		}), false, ""},
-		{"add", "Add a server", "+", groupFaults, addServer, false, ""},
-		{"timeout", "Time out server", "T", groupFaults, timeOut, false, ""},
+		{"add", "Add a server", "+", groupFaults, chosen(choices.In.AddServer), false, ""},
+		{"timeout", "Time out server", "T", groupFaults, chosen(choices.In.Timeout), false, ""},
 		{"heal", "Heal the network", "H", groupFaults, always(act{Action: script.Heal{}}), false, ""},
 		{"restart", "Restart all", "R", groupFaults, always(act{Action: script.Restart{Servers: script.Target{All: true}}}), false, ""},
 
@@ -89,7 +92,7 @@ func init() {
 		{"key", "Key to write to", "K", groupClients, always(nextKey{}), false, ""},
 		{"load", "Continuous load", "O", groupClients, func(m *model) intent { return loadIntent(nextLoad(m.view.Load.Workload)) }, false, ""},
 		{"reads", "Get by log, index or lease", "Q", groupClients, func(m *model) intent {
-			return act{Action: script.Reads{By: m.nextReads()}}
+			return act{Action: script.Reads{By: m.choices().NextReads()}}
 		}, false, ""},
 
 		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
@@ -146,48 +149,33 @@ type pressCommand string
 
 func (id pressCommand) apply(m *model) { command(string(id)).intent(m).apply(m) }
 
-// onServer returns a function that makes an intent for the subject: see subject.
-func onServer(make func(*model, raft.ID) intent) func(*model) intent {
+// chosen returns a function that makes an intent from the view and the selection.
+func chosen(choose func(choices.In) widget.Intent) func(*model) intent {
+	return func(m *model) intent { return translate(choose(m.choices())) }
+}
+
+// onServer is like chosen, for the server that the user points at, or else the leader.
+func onServer(choose func(choices.In, raft.ID) widget.Intent) func(*model) intent {
 	return func(m *model) intent {
-		if id := m.subject(); id != raft.None {
-			return make(m, id)
+		if id := m.choices().Server(); id != raft.None {
+			return translate(choose(m.choices(), id))
 		}
 		return Say{"Select a server first: click it or press its number."}
 	}
 }
 
-func only(id raft.ID) script.Target { return script.Target{IDs: []raft.ID{id}} }
-
 // cutOneWay cuts the selected link in one direction. Without a selected link, it lets the user
 // choose the two ends.
 func cutOneWay(m *model) intent {
-	if t := m.selected; t.Kind == scene.Link && m.stage.tool == noTool {
+	if t := m.selected; t.Kind == scene.Link && !m.armed() {
 		return act{Action: script.Cut{From: t.From, To: t.To, OneWay: true}}
 	}
-	return setTool{toolOneWay}
-}
-
-func crashOrRestart(m *model, id raft.ID) intent {
-	if s := m.server(id); s != nil && !s.Up {
-		return act{Action: script.Restart{Servers: only(id)}}
-	}
-	return act{Action: script.Crash{Servers: only(id)}}
-}
-
-func pauseOrResume(m *model, id raft.ID) intent {
-	s := m.server(id)
-	switch {
-	case s != nil && !s.Up:
-		return Say{serverName(id) + " is down: restart it first."}
-	case s != nil && s.Paused:
-		return act{Action: script.Resume{Servers: only(id)}}
-	}
-	return act{Action: script.Pause{Servers: only(id)}}
+	return setTool{stage.OneWay}
 }
 
 // enter performs the armed tool. Without one, it opens the menu of the selection.
 func enter(m *model) intent {
-	if m.stage.tool != noTool {
+	if m.armed() {
 		return finish{}
 	}
 	return showMenu{menu{Of: m.selected, Centered: true}}
@@ -265,7 +253,9 @@ func (s *Shell) button(id, label string) ui.Button {
 // iconButton returns the button of a command with an icon in place of the label.
 func (s *Shell) iconButton(id string, icon draw.Icon) ui.Button {
 	b := s.button(id, "")
-	b.Icon, b.IconOnly, b.Kind = icon, true, ui.Quiet
+	b.Icon = icon
+	b.IconOnly = true
+	b.Kind = ui.Quiet
 	return b
 }
 

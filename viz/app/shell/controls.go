@@ -7,9 +7,10 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/stage"
 	"raftarium/viz/ui"
 )
 
@@ -21,10 +22,10 @@ type controlsPanel struct {
 	held     *heldSlider
 }
 
-func (p *controlsPanel) draw(s *Shell, _ frame, r draw.Rect) {
+func (p *controlsPanel) draw(s *Shell, r draw.Rect) {
 	s.ctx.Panel(r, "panel", "More")
 	before, shown := p.height, sections[:]
-	if s.recording != nil { // it has no actions
+	if s.player.Recording != nil { // it has no actions
 		shown = []section{{"file", "This recording", "fold/file", (*Shell).fileControls}}
 	}
 	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
@@ -42,12 +43,13 @@ func (p *controlsPanel) draw(s *Shell, _ frame, r draw.Rect) {
 		}
 		p.height = col.y - top + 8
 	})
-	if s.dirty = s.dirty || p.height != before; !s.dirty {
+	s.dirty = s.dirty || p.height != before
+	if !s.dirty {
 		p.top = min(max(p.top, 0), most)
 	}
 }
 
-func (p *controlsPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
+func (p *controlsPanel) Scroll(by draw.Point) { p.top += by.Y }
 
 // section is a part of the controls that can be folded.
 type section struct {
@@ -77,14 +79,6 @@ func (i fold) apply(m *model) {
 	if !folded {
 		m.sidebar.unfolded = i.Section // the next layout scrolls to it if it is below the window's edge
 	}
-}
-
-// fireLabel returns the label of the button that sends Appends.
-func fireLabel(m *model) string {
-	if m.view.Active == 0 {
-		return "Fire Appends: no clients"
-	}
-	return "Fire " + plain.Plural(m.firing(), "Append", "Appends")
 }
 
 func readsLabel(by kv.Reads) string {
@@ -135,27 +129,31 @@ func (s *Shell) fileControls(col *column) {
 }
 
 func (s *Shell) faultControls(col *column) {
-	if id := s.subject(); id != raft.None {
-		col.note("acts on " + serverName(id))
+	if id := s.choices().Server(); id != raft.None {
+		col.note("acts on " + names.Server(id))
 	} else {
 		col.note("select a server")
 	}
 	slice, lasso, oneway := s.button("slice", "Cut"), s.button("lasso", "Lasso"), s.button("oneway", "One way")
-	slice.Armed, lasso.Armed, oneway.Armed = s.stage.tool == toolSlice, s.stage.tool == toolLasso, s.stage.tool == toolOneWay
+	slice.Armed = s.stage.Tool() == stage.Slice
+	lasso.Armed = s.stage.Tool() == stage.Lasso
+	oneway.Armed = s.stage.Tool() == stage.OneWay
 	pause, isolate, bridge := s.button("pause", "Pause"), s.button("isolate", "Isolate"), s.button("bridge", "Bridge")
-	v, n := s.server(s.subject()), len(s.view.Servers)
-	pause.Disabled, isolate.Disabled, bridge.Disabled = v == nil || !v.Up, v == nil || n < 2, v == nil || n < 3
+	v, n := s.view.Server(s.choices().Server()), len(s.view.Servers)
+	pause.Disabled = v == nil || !v.Up
+	isolate.Disabled = v == nil || n < 2
+	bridge.Disabled = v == nil || n < 3
 	if v != nil && v.Paused {
 		pause.Label = "Resume"
 	}
 	restart, transfer := s.button("restart", "Restart all"), s.button("transfer", "Transfer")
 	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
-	transfer.Disabled = !s.mayLead(s.subject())
+	transfer.Disabled = !s.choices().MayLead(s.choices().Server())
 	col.choices(s.button("command", ""), s.button("undo", ""))
 	col.choices(slice, lasso, oneway)
 	col.choices(pause, isolate, bridge)
-	col.choices(s.button("timeout", timeoutLabel(&s.model)), restart, s.button("drop", "Drop"))
-	col.choices(transfer, s.button("add", addLabel(&s.model)))
+	col.choices(s.button("timeout", s.choices().TimeoutLabel()), restart, s.button("drop", "Drop"))
+	col.choices(transfer, s.button("add", s.choices().AddLabel()))
 }
 
 func (s *Shell) clientControls(col *column) {

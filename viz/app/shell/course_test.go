@@ -22,7 +22,7 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 			r := open(t, wide)
 			r.Apply(setSpeed{fastest})
 			r.OpenAddress("open="+sc.Name, true)
-			for i, stop := range r.talk.stops {
+			for i, stop := range r.guide.Stops() {
 				r.restsAt(i)
 				r.find("caption/text", stop.Text)
 				if stop.Task {
@@ -72,8 +72,8 @@ func (r *rig) solve(task int) {
 			}
 			r.must(r.Do(action))
 		}
-		praise, _ := r.task()
-		r.playing = praise == ""
+		praise, _ := r.guide.Task()
+		r.player.Playing = praise == ""
 		r.playOn()
 		r.tick(tellEvery)
 		r.find("caption/lead", "Done")
@@ -86,13 +86,15 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 		r := open(t, projector)
 		r.Apply(present{true})
 		r.Apply(openListed{Scenario: &sc})
-		for i, stop := range r.talk.stops {
+		for i, stop := range r.guide.Stops() {
 			r.Apply(toStop(i))
-			r.talk.listed = true
-			r.restsAt(i)
+			if r.restsAt(i); r.player.AtQuestion() {
+				r.Apply(nextStop{}) // it lists the choices
+				r.restsAt(i)
+			}
 			sentence := ""
 			for _, c := range r.List().Cmds {
-				if c.Op == draw.OpText && c.Size >= 36 && r.areas.band.Contains(c.Center) {
+				if c.Op == draw.OpText && c.Size >= 36 && r.areas.headline.Contains(c.Center) {
 					sentence += c.Text + " "
 				}
 				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
@@ -106,17 +108,13 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 	}
 }
 
-func TestTheLibraryDrawsAndSearchesItsScenarios(t *testing.T) {
+func TestTheLibraryPausesTheRunAndSearchesItsScenarios(t *testing.T) {
 	r := open(t, wide)
-	r.playing = true
+	r.player.Playing = true
 	r.key(">")
 	at := r.view.Now
-	r.tick(TicksPerSecond * 5 / 4)
-	for _, sc := range scenarios.Library() {
-		if v := r.library.pictures.views[sc.Name]; !sc.Lesson() && (v == nil || v.Now == 0) {
-			t.Errorf("%s has no picture after 1.25 s", sc.Name)
-		}
-	}
+	r.tick(10)
+
 	if r.view.Now != at {
 		t.Error("the run plays behind the library")
 	}
@@ -127,28 +125,6 @@ func TestTheLibraryDrawsAndSearchesItsScenarios(t *testing.T) {
 	if r.key("Enter"); r.origin.file.Name != "torn-write" || r.dialog != noDialog {
 		t.Errorf("Enter opens %q", r.origin.file.Name)
 	}
-}
-
-// BenchmarkLibrary reports the frames from the opening of the library to its last picture.
-func BenchmarkLibrary(b *testing.B) {
-	var first, all, longest time.Duration
-	for b.Loop() {
-		r := open(b, wide)
-		r.Apply(showDialog{dialogLibrary})
-		first, all = 0, 0
-		for p := &r.library.pictures; all == 0 || len(p.wanted) > 0 || p.session != nil; {
-			begun := time.Now()
-			r.tick(1)
-			took := time.Since(begun)
-			all, longest = all+max(took, time.Second/TicksPerSecond), max(longest, took)
-			if first == 0 && len(p.views) > 4 {
-				first = all
-			}
-		}
-	}
-	b.ReportMetric(first.Seconds()*1e3, "ms/first-row")
-	b.ReportMetric(all.Seconds()*1e3, "ms/all")
-	b.ReportMetric(longest.Seconds()*1e3, "ms/longest-frame")
 }
 
 func TestASideCountsByItsOwnMembers(t *testing.T) {

@@ -3,6 +3,11 @@ package shell
 import (
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/exam"
+	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -62,32 +67,36 @@ func init() {
 	}
 }
 
-// dialogs is the state of the open dialog. It is a panel that covers the window.
+// dialogs is the state of the open dialog.
 type dialogs struct {
 	dialog       Dialog
-	dialogScroll float32
+	dialogFrame  widget.Dialog
 	field        field
-	titled, text string         // of dialogMessage
-	remedy       menuItem       // the button of dialogMessage; without an intent, it closes the dialog
-	renamed      *travel.Future // of dialogRename
-	answer       answering      // kept while other dialogs are open
-	outlook      outlook        // of dialogOutlook
-	quiz         practicing     // of dialogPractice; kept
+	titled, text string            // of dialogMessage
+	remedy       menuItem          // the button of dialogMessage; without an intent, it closes the dialog
+	renamed      *travel.Future    // of dialogRename
+	answer       bugreport.Answer  // kept while other dialogs are open
+	outlook      exam.Outlook      // of dialogOutlook
+	askedAt      playback.Playhead // the instant for which it holds
+	quiz         exam.Practice     // of dialogPractice; kept
 	openable     openable
-	editor       logEditor
+	editor       logeditor.Editor
 }
 
-func (d *dialogs) draw(s *Shell, _ frame, _ draw.Rect) {
+// drawDialog draws the open dialog, which receives all input.
+func (s *Shell) drawDialog() {
+	if s.dialog == noDialog || !s.place(&s.dialogFrame, s.areas.whole) {
+		return
+	}
+	s.dialogFrame.Window = s.areas.whole
 	s.on("dialog/close", showDialog{})
 	s.on("dialog/backdrop", showDialog{})
-	if k := &dialogKinds[d.dialog]; k.draw == nil {
+	if k := &dialogKinds[s.dialog]; k.draw == nil {
 		s.drawField(k.form)
 	} else {
 		k.draw(s)
 	}
 }
-
-func (d *dialogs) scroll(_ *Shell, by draw.Point) { d.dialogScroll += by.Y }
 
 // showDialog opens a dialog; noDialog closes it.
 type showDialog struct{ Dialog Dialog }
@@ -95,7 +104,7 @@ type showDialog struct{ Dialog Dialog }
 func (i showDialog) apply(m *model) {
 	m.menu = nil
 	m.dialog = i.Dialog
-	m.dialogScroll = 0
+	m.dialogFrame.Top = 0
 	m.field = field{}
 	if f := dialogKinds[i.Dialog].form; f != nil && f.initial != nil {
 		m.field.Text = f.initial(m)
@@ -104,11 +113,15 @@ func (i showDialog) apply(m *model) {
 
 // showError shows an error in a dialog, because it is too long for a toast.
 func (m *model) showError(title, text string) {
-	m.dialog, m.titled, m.text, m.menu, m.dialogScroll = dialogMessage, title, text, nil, 0
+	m.dialog = dialogMessage
+	m.titled = title
+	m.text = text
+	m.menu = nil
+	m.dialogFrame.Top = 0
 	m.remedy = menuItem{Label: "Close"}
 }
 
-// offer is complain with a button that applies a remedy.
+// offer is like showError, with a button that applies a remedy.
 func (m *model) offer(title, text, label string, remedy intent) {
 	m.showError(title, text)
 	m.remedy = menuItem{Label: label, Intent: closing{remedy}}
@@ -128,36 +141,15 @@ func (s *Shell) drawMessage() {
 	w := min(560, a.whole.W-16)
 	h := c.ParagraphHeight(w-36, s.text, draw.Mono, ui.SizeSmall)
 	in := c.Dialog(a.whole, "dialog", s.titled, w, h+c.ControlHeight()+110)
-	foot := cutBottom(&in, c.ControlHeight())
-	s.scrolled(in, h, func(top float32) {
+	foot := widget.CutBottom(&in, c.ControlHeight())
+	s.dialogFrame.Content(s.surface(), in, h, func(top float32) {
 		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, draw.Mono, ui.SizeSmall, c.Theme.Text)
 	})
 	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: s.text, Rect: in})
-	s.dialogButton(foot, s.remedy.Label)
+	s.surface().SubmitButton(foot, s.remedy.Label)
 	if s.remedy.Intent != nil {
 		s.on("dialog/ok", s.remedy.Intent)
 		b := ui.Button{ID: s.on("dialog/cancel", showDialog{}), Label: "Close", Kind: ui.Quiet}
-		c.Button(cutLeft(&foot, c.ButtonWidth(b)), b)
+		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
 	}
-}
-
-// scrolled draws content in a scrollable area of the dialog.
-func (s *Shell) scrolled(r draw.Rect, height float32, body func(top float32)) {
-	r.H = max(r.H-10, 0)
-	most := s.ctx.ScrollContent(r, height, s.dialogScroll, body)
-	s.dialogScroll = min(max(s.dialogScroll, 0), most)
-}
-
-// dialogButton draws the button at the end of a dialog.
-func (s *Shell) dialogButton(foot draw.Rect, label string) {
-	c := &s.ctx
-	b := ui.Button{ID: s.on("dialog/ok", submit{}), Label: label, Kind: ui.Primary, Centered: true}
-	w := max(c.ButtonWidth(b), 96)
-	c.Button(draw.Rect{X: foot.X + foot.W - w, Y: foot.Y, W: w, H: foot.H}, b)
-}
-
-// scrolledList draws rows of the given heights in a scrollable area of the dialog.
-func (s *Shell) scrolledList(r draw.Rect, id, label string, heights []float32, row func(i int, r draw.Rect)) {
-	most := s.ctx.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: s.dialogScroll, Heights: heights}, row)
-	s.dialogScroll = min(max(s.dialogScroll, 0), most)
 }

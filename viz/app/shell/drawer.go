@@ -1,7 +1,12 @@
 package shell
 
 import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/feed"
+	"raftarium/viz/internal/inspector"
+	"raftarium/viz/internal/storypanel"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // Drawer is the panel beside the stage. A phone shows it in the place of the logs.
@@ -17,17 +22,23 @@ const (
 
 // inspects reports whether the user has chosen a subject for Details.
 func (m *model) inspects() bool {
-	return m.story.open() || m.selected.Kind != scene.Nothing && !m.byMenu
+	return m.story.IsOpen() || m.selected.Kind != scene.Nothing && !m.byMenu
 }
 
-// shownDrawer returns the drawer of this layout. A selection opens Details.
+// showsDetails reports whether Details is open in a layout. A selection opens it.
+func (m *model) showsDetails(phone bool) bool {
+	requested := m.drawer == drawerDetails || m.drawer == drawerIfWide && !phone
+	return m.drawer != drawerMore && (requested || m.inspects())
+}
+
+// shownDrawer returns the drawer of this layout.
 func (s *Shell) shownDrawer() Drawer {
 	switch {
 	case s.presenting:
 		return noDrawer
 	case s.drawer == drawerMore:
 		return drawerMore
-	case s.drawer == drawerDetails || s.drawer == drawerIfWide && !narrow(s.size) || s.inspects():
+	case s.showsDetails(narrow(s.size)):
 		return drawerDetails
 	}
 	return noDrawer
@@ -38,7 +49,7 @@ type showDrawer struct{ Drawer Drawer }
 
 func (i showDrawer) apply(m *model) {
 	switch {
-	case i.Drawer == drawerDetails && m.drawer != drawerMore && (m.drawer == drawerDetails || m.drawer == drawerIfWide && !m.phone || m.inspects()):
+	case i.Drawer == drawerDetails && m.showsDetails(m.phone):
 		m.drawer = noDrawer
 		Select{}.apply(m)
 	case m.drawer == i.Drawer:
@@ -51,15 +62,56 @@ func (i showDrawer) apply(m *model) {
 // drawDrawer draws the panels of the open drawer.
 func (s *Shell) drawDrawer(f frame) {
 	a := &s.areas
-	var detail panel = &s.inspector
-	if s.story.open() {
-		detail = &s.story
-	} else if s.recording != nil && !s.inspects() {
-		detail = &s.about
+	if s.place(&s.timeline, a.timeline) {
+		s.timeline.draw(s, f, a.timeline)
+		s.markWindow()
 	}
-	s.place(&s.timeline, f, a.timeline)
-	s.markWindow()
-	s.place(&s.sidebar, f, a.panel)
-	s.place(detail, f, a.inspector)
-	s.place(&s.feed, f, a.feed)
+	if s.place(&s.sidebar, a.panel) {
+		s.sidebar.draw(s, a.panel)
+	}
+	switch {
+	case s.story.IsOpen():
+		s.drawStory(f, a.inspector)
+	case s.player.Recording != nil && !s.inspects():
+		s.drawRecording(a.inspector)
+	default:
+		s.drawInspector(f, a.inspector)
+	}
+	s.drawFeed(f, a.feed)
 }
+
+func (s *Shell) drawStory(f frame, r draw.Rect) {
+	if !s.place(&s.story, r) {
+		return
+	}
+	in := storypanel.In{Question: s.firstQuestion()}
+	if violation := s.story.About().Violation; violation != 0 {
+		in.Causes = []ui.Button{s.causesButton("steps/", violation, tabSpace), s.causesButton("steps/", violation, tabHistories)}
+	}
+	s.story.Draw(s.surface(), f, r, in)
+}
+
+func (s *Shell) drawRecording(r draw.Rect) {
+	if s.place(&s.about, r) && s.about.draw(&s.ctx, r, s.player.Recording) {
+		s.dirty = true
+	}
+}
+
+func (s *Shell) drawInspector(f frame, r draw.Rect) {
+	if s.place(&s.inspector, r) {
+		s.inspector.Draw(s.surface(), f, r, inspector.In{Trace: s.player.World, Question: s.firstQuestion()})
+	}
+}
+
+func (s *Shell) drawFeed(f frame, r draw.Rect) {
+	if !s.place(&s.feed, r) {
+		return
+	}
+	past, ahead := s.player.Notes()
+	if s.guide.Conceals() {
+		ahead = nil
+	}
+	s.feed.Draw(s.surface(), f, r, feed.In{Past: past, Ahead: ahead})
+}
+
+func (s *Shell) drawFilter() { s.feed.DrawFilter(s.surface(), &s.dialogFrame, s.view) }

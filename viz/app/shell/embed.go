@@ -19,8 +19,13 @@ func (copyFrame) apply(m *model) {
 		m.say("The run cannot be written: "+err.Error(), true)
 		return
 	}
-	l.Embed, l.Play, l.Present, l.View, l.About, l.Select = true, true, false, "", "", ""
-	frame := picture.Frame(&m.view, scene.Options{Theme: m.themeNow(), Asking: m.asking()}, m.name, m.slideCaption().text, host.Address(l))
+	l.Embed = true
+	l.Play = true
+	l.Present = false
+	l.View = ""
+	l.About = ""
+	l.Select = ""
+	frame := picture.Frame(m.view, scene.Options{Theme: m.themeNow(), Asking: m.player.AtQuestion()}, m.name, m.slideCaption().Text, host.Address(l))
 	if err := host.Copy(frame); err != nil {
 		m.offer("The frame was not copied", err.Error(), "Save it as a file", saveText{"raftarium-frame.html", frame + "\n"})
 		return

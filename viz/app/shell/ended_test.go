@@ -28,7 +28,7 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 		"play": func(r *rig) {
 			r.Apply(setSpeed{fastest})
 			r.Apply(playPause{})
-			for i := 0; r.playing && i < 2000; i++ {
+			for i := 0; r.player.Playing && i < 2000; i++ {
 				r.tick(1)
 			}
 		},
@@ -39,8 +39,8 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 		for _, size := range []draw.Point{wide, phone} {
 			r := small(t, size)
 			way(r)
-			if !r.full() || r.playing || r.seek != nil {
-				t.Fatalf("%s: at %v the run goes on: playing %v", name, r.view.Now, r.playing)
+			if !r.player.Full() || r.player.Playing || r.player.Seeking() {
+				t.Fatalf("%s: at %v the run goes on: playing %v", name, r.view.Now, r.player.Playing)
 			}
 			text := r.node("dialog/text").Label
 			for _, part := range []string{"3 MB", "Save", "New seed", "Snapshot"} {
@@ -58,8 +58,8 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 			for _, key := range []string{"Space", "ArrowRight", "Shift+ArrowRight"} {
 				r.toast = nil
 				r.key(key)
-				if r.dialog != noDialog || r.playing || r.toast == nil || !strings.Contains(r.toast.Text, "memory") || r.view.Now != now {
-					t.Errorf("%s, then %s: dialog %d, playing %v, toast %+v", name, key, r.dialog, r.playing, r.toast)
+				if r.dialog != noDialog || r.player.Playing || r.toast == nil || !strings.Contains(r.toast.Text, "memory") || r.view.Now != now {
+					t.Errorf("%s, then %s: dialog %d, playing %v, toast %+v", name, key, r.dialog, r.player.Playing, r.toast)
 				}
 			}
 			r.key("S")
@@ -69,7 +69,7 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 			r.key("N")
 			r.Apply(playPause{})
 			r.tick(30)
-			if r.full() || !r.playing || r.view.Now == 0 {
+			if r.player.Full() || !r.player.Playing || r.view.Now == 0 {
 				t.Errorf("%s: the next run does not begin", name)
 			}
 		}

@@ -48,7 +48,7 @@ func TestTheInspectorNumbersTheLastEvent(t *testing.T) {
 	seen := map[scene.Kind]bool{}
 	for range 300 {
 		r.Apply(stepEvent{})
-		rec, ok := r.world.Trace(r.view.Events)
+		rec, ok := r.player.World.Trace(r.view.Events)
 		if !ok {
 			t.Fatal("the newest event is not traced")
 		}
@@ -102,7 +102,7 @@ func TestTheInspectorSaysWithWhichEventAnEntryCame(t *testing.T) {
 	for _, s := range r.view.Servers {
 		r.Apply(Select{scene.ThingCell(s.ID, last)})
 		r.tick(1)
-		rec, ok := r.world.Trace(r.numbered("added in"))
+		rec, ok := r.player.World.Trace(r.numbered("added in"))
 		want := "Append from S" + strconv.Itoa(int(leader))
 		if s.ID == leader {
 			want = "Request from C1"

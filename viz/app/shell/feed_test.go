@@ -2,13 +2,10 @@ package shell
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/story"
 )
 
@@ -23,8 +20,8 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 		t.Error("opening a folded line moves the playhead")
 	}
 	r.click(r.find("note/", fmt.Sprintf("try %d", tries-1)).ID)
-	if r.settle(); r.client(1).Try != tries-1 || r.story.about != (story.Subject{Client: 1, Seq: 1}) {
-		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.story.about)
+	if r.settle(); r.client(1).Try != tries-1 || r.story.About() != (story.Subject{Client: 1, Seq: 1}) {
+		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.story.About())
 	}
 	r.click("feed/filter")
 	checkLayout(t, r)
@@ -32,17 +29,6 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 	r.click("dialog/ok")
 	if n := r.find("note/", ""); !strings.Contains(n.Value, "term 1") || !n.Selected {
 		t.Errorf("the newest line about elections is %+v", n)
-	}
-}
-
-func TestFiltersCombine(t *testing.T) {
-	n := cluster.Note{Kind: cluster.NoteClient, Text: "S12 sends C2 to S3", Server: 12, Client: 2}
-	for f, want := range map[filter]bool{
-		{}: true, {server: 12}: true, {server: 3, client: 2}: true, {server: 1}: false, {server: 3, client: 1}: false, {kind: 1, client: 2}: false,
-	} {
-		if f.passes(&n) != want {
-			t.Errorf("%v passes the note: %v", f, !want)
-		}
 	}
 }
 
@@ -56,25 +42,6 @@ func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	}
 	if r.must(r.Seek("1.8s")); len(r.server(1).Overwritten) != 0 {
 		t.Error("entries are overwritten before the network heals")
-	}
-}
-
-// The retries and pre-votes of a long partition stay below the election that the partition causes.
-func TestRetriesDoNotBuryAnElection(t *testing.T) {
-	r := open(t, wide).lead()
-	r.must(r.Do("partition s4 s5 c4"))
-	r.Apply(fire(&r.model))
-	r.must(r.Pass(5 * time.Second))
-	var texts []string
-	for _, l := range slices.Backward(r.feed.folding.fold(r.past(), &filter{}, nil)) {
-		if texts = append(texts, l.Text); l.Kind == cluster.NoteLeader {
-			break
-		} else if len(texts) > 1 && (l.Try > 0 || l.Kind == cluster.NoteOther) {
-			t.Errorf("%q is above the election", l.Text)
-		}
-	}
-	if len(texts) > 16 || r.client(4).Try < 20 {
-		t.Errorf("after %d tries, the lines down to the election are %q", r.client(4).Try, texts)
 	}
 }
 

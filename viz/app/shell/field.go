@@ -1,11 +1,8 @@
 package shell
 
 import (
-	"strings"
-	"unicode"
-	"unicode/utf8"
-
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/ui"
 )
 
@@ -72,7 +69,7 @@ func (s *Shell) Type(before, after string) {
 	if !s.dialogHasField() {
 		return
 	}
-	before, after = printable(before, maxField), printable(after, maxField-len(before))
+	before, after = names.Printable(before, maxField), names.Printable(after, maxField-len(before))
 	if text := before + after; text != s.field.Text || len(after) != s.field.after {
 		if text != s.field.Text {
 			s.Apply(edit{text})
@@ -94,20 +91,4 @@ func (s *Shell) Leave() {
 		s.focus = ""
 		s.Apply(back{})
 	}
-}
-
-// printable returns the printable characters of a text, at most most bytes.
-func printable(text string, most int) string {
-	text = strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return -1
-		}
-		return r
-	}, text)
-	most = max(most, 0)
-	for len(text) > most {
-		_, n := utf8.DecodeLastRuneInString(text)
-		text = text[:len(text)-n]
-	}
-	return text
 }

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -46,7 +47,8 @@ type submit struct{}
 func (submit) apply(m *model) {
 	open := m.dialog
 	if f := dialogKinds[open].form; f != nil {
-		if m.field.Error = f.submit(m, strings.TrimSpace(m.field.Text)); m.field.Error != "" {
+		m.field.Error = f.submit(m, strings.TrimSpace(m.field.Text))
+		if m.field.Error != "" {
 			return
 		}
 	}
@@ -96,7 +98,7 @@ func (s *Shell) drawField(f *form) {
 			c.Add(ui.Node{ID: "dialog/hints", Role: ui.RoleText, Label: text, Rect: r})
 		}
 	}
-	s.dialogButton(cutBottom(&in, c.ControlHeight()), ok)
+	s.surface().SubmitButton(widget.CutBottom(&in, c.ControlHeight()), ok)
 }
 
 // typing handles the keyboard while a text field is open.

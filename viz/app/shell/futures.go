@@ -6,6 +6,9 @@ import (
 
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -16,7 +19,7 @@ func (i switchFuture) apply(m *model) {
 	if i.to == m.travel.Current() {
 		return
 	}
-	if m.reveals(i.to) {
+	if m.guide.Reveals(i.to) {
 		m.say(futuresHidden, false)
 		return
 	}
@@ -25,9 +28,19 @@ func (i switchFuture) apply(m *model) {
 	}
 	name := m.travel.Name(i.to)
 	m.leave()
-	m.jump(func() { m.enterFuture(i.to) }, seeking{arrived: m.visited})
-	if !m.secret() { // the name may describe a later action
+	m.player.Jump(func() { m.enterFuture(i.to) }, playback.Arrival{Arrived: m.visited})
+	if !m.guide.Conceals() { // the name may describe a later action
 		m.say("Future: "+name, false)
+	}
+}
+
+// enterFuture starts the seek to another future. Two futures side by side keep their time, even if the
+// other one has ended earlier.
+func (m *model) enterFuture(f *travel.Future) {
+	now := m.view.Now
+	m.travel.Switch(f)
+	if m.tab == tabFutures && now > f.Until() {
+		m.travel.SeekTime(now)
 	}
 }
 
@@ -75,18 +88,11 @@ func (i deleteFuture) apply(m *model) {
 		m.offer("Delete this future?", m.travel.Name(i.future)+"\n\nUndo does not bring it back. The other futures stay.", "Delete", deleteFuture{i.future, true})
 		return
 	}
-	var err error
-	m.jump(func() { err = m.travel.Delete(i.future) }, seeking{})
-	if err != nil {
+	if err := m.player.DeleteFuture(i.future); err != nil {
 		m.say(err.Error(), true)
 		return
 	}
-	delete(m.lanes.of, i.future)
-	for m.restoreTalk() { // a demonstration may lead back to the deleted future
-	}
-	if m.talk.firstIn(i.future) != noStop || slices.Index(m.talk.futures, i.future) == 0 {
-		m.talk = talk{open: noStop, bound: noStop}
-	}
+	m.guide.ForgetFuture(i.future)
 	m.acts++
 	m.say("The future is deleted.", false)
 }
@@ -98,21 +104,21 @@ func (s *Shell) drawFutures() {
 	row := 2*c.ControlHeight() + 10
 	helpH := c.ParagraphHeight(min(560, s.areas.whole.W-16)-36, help, draw.Sans, ui.SizeBody)
 	in := c.Dialog(s.areas.whole, "dialog", "Futures", 560, helpH+row*float32(len(all))+90)
-	c.Paragraph(cutTop(&in, helpH+8), help, draw.Sans, ui.SizeBody, c.Theme.Dim)
-	s.scrolledList(in, "futures", "Futures", slices.Repeat([]float32{row}, len(all)), func(i int, r draw.Rect) {
+	c.Paragraph(widget.CutTop(&in, helpH+8), help, draw.Sans, ui.SizeBody, c.Theme.Dim)
+	s.dialogFrame.List(s.surface(), in, "futures", "Futures", slices.Repeat([]float32{row}, len(all)), func(i int, r draw.Rect) {
 		f, n := all[i], strconv.Itoa(i+1)
 		name, current := s.travel.Name(f), f == s.travel.Current()
 		about := "current"
 		if !current {
-			about = "from " + clockText(s.travel.Parting(f, s.travel.Current()).At.Duration())
+			about = "from " + names.Clock(s.travel.Parting(f, s.travel.Current()).At.Duration())
 		}
-		c.Button(cutTop(&r, c.ControlHeight()), ui.Button{ID: s.on("switch/"+n, closing{switchFuture{f}}), Label: n + "  " + name, Value: about, Selected: current})
+		c.Button(widget.CutTop(&r, c.ControlHeight()), ui.Button{ID: s.on("switch/"+n, closing{switchFuture{f}}), Label: n + "  " + name, Value: about, Selected: current})
 		r.H = c.ControlHeight()
 		for _, b := range [...]ui.Button{
 			{ID: s.on("delete/"+n, deleteFuture{future: f}), Label: "Delete", Value: name, Kind: ui.Link, Disabled: len(all) == 1},
 			{ID: s.on("rename/"+n, renameFuture{f}), Label: "Rename", Value: name, Kind: ui.Link},
 		} {
-			c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+			c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 		}
 		c.Text(draw.Point{X: r.X + 11, Y: r.Y + r.H/2}, about, draw.Sans, ui.SizeSmall, draw.Left, r.W-11, c.Theme.Dim)
 	})
@@ -120,7 +126,7 @@ func (s *Shell) drawFutures() {
 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {
-	if m.secret() {
+	if m.guide.Conceals() {
 		return Say{futuresHidden}
 	}
 	return showDialog{dialogFutures}

@@ -92,7 +92,7 @@ func TestOpeningScenariosKeepsTheUsersRun(t *testing.T) {
 		r.click("button/library")
 		r.click(id)
 	}
-	if r.settle(); r.view.Digest != digest || len(r.travel.Futures()) != 3 || r.playing {
+	if r.settle(); r.view.Digest != digest || len(r.travel.Futures()) != 3 || r.player.Playing {
 		t.Errorf("%s is at %v, with %d futures", r.name, r.view.Now, len(r.travel.Futures()))
 	}
 }
@@ -111,7 +111,7 @@ func TestTheFutureOfFigure8WithoutItsRule(t *testing.T) {
 	if r.click("verdict"); strings.Contains(r.text, "which is durable on 0") {
 		t.Errorf("the verdict denies the copies of a new entry: %s", r.text)
 	}
-	if r.click("dialog/ok"); r.view.Events != first.Event || !r.alarm {
+	if r.click("dialog/ok"); r.view.Events != first.Event || !r.player.Alarm {
 		t.Errorf("the verdict leads to event %d, want %d", r.view.Events, first.Event)
 	}
 	r.key("Home")

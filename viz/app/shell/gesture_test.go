@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/stage"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -61,12 +62,12 @@ func TestLassoIsolatesEnclosedServers(t *testing.T) {
 	r.did("isolate s2")
 	r.key("H")
 	r.key("G")
-	if r.stage.tool != toolLasso {
+	if r.stage.Tool() != stage.Lasso {
 		t.Fatal("G does not take the lasso")
 	}
 	r.drag(false, around(r.position(3), 70)...)
 	r.did("isolate s2", "heal", "isolate s3")
-	if r.stage.tool != noTool {
+	if r.armed() {
 		t.Error("the lasso stays in the hand")
 	}
 }
@@ -163,8 +164,8 @@ func thingOf(r *rig, kind scene.Kind) scene.Thing {
 		return scene.ThingClient(1)
 	case scene.Message:
 		for len(r.view.InFlight) == 0 {
-			r.world.Step()
-			r.refresh()
+			r.player.World.Step()
+			r.player.Refresh()
 		}
 		return scene.ThingMessage(r.view.InFlight[0].ID)
 	case scene.Link:
@@ -187,8 +188,8 @@ func TestAMessageSlowsTimeAndStopsIt(t *testing.T) {
 		t.Errorf("under the pointer time runs at %v", got)
 	}
 	r.Apply(r.intentOf(msg.ID()))
-	if r.playing || r.selected != msg || r.frozen != msg.Message {
-		t.Errorf("a click leaves playing %v, selected %+v, frozen %d", r.playing, r.selected, r.frozen)
+	if r.player.Playing || r.selected != msg || r.frozen != msg.Message {
+		t.Errorf("a click leaves playing %v, selected %+v, frozen %d", r.player.Playing, r.selected, r.frozen)
 	}
 }
 
@@ -228,7 +229,7 @@ func TestASecondFingerCancelsALine(t *testing.T) {
 	r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 2, At: draw.Point{X: m.X - 5, Y: m.Y + 8}}, {ID: 3, At: a}}}})
 	r.tick(2)
 	r.did()
-	if len(r.stage.stroke) != 0 {
+	if r.stage.Cancel() {
 		t.Error("the line is still being drawn")
 	}
 }
@@ -282,7 +283,7 @@ func TestTheMenuOfAClientEndsItsSession(t *testing.T) {
 	r.Apply(setHeader{"sessions", 4, func(c *script.Config) *int { return &c.Sessions }})
 	r.lead()
 	has := func() bool {
-		return slices.ContainsFunc(r.clientItems(1), func(i menuItem) bool { return i.Line == "expire c1" })
+		return slices.ContainsFunc(r.items(scene.Thing{Kind: scene.Client, Client: 1}), func(i menuItem) bool { return i.Line == "expire c1" })
 	}
 	if has() {
 		t.Error("there is no session, and the menu offers to end it")
@@ -305,13 +306,13 @@ func TestTheMenuOfAClientEndsItsSession(t *testing.T) {
 
 func TestTheNumberOfServersStartsANewRunOnceItIsLetGo(t *testing.T) {
 	r := open(t, wide).lead().unfold()
-	old := r.world
+	old := r.player.World
 	n := *r.node("slider/servers")
 	y := n.Rect.Center().Y
 	r.move(draw.Point{X: n.Rect.X + 30, Y: y})
 	r.do(mouse(draw.Point{X: n.Rect.X + 30, Y: y}, true, true, false))
 	r.do(mouse(draw.Point{X: n.Rect.X + n.Rect.W - 9, Y: y}, true, false, false))
-	if r.world != old {
+	if r.player.World != old {
 		t.Fatal("the run was replaced while the slider was held")
 	}
 	if v := r.node("slider/servers").Value; v != "25" {
@@ -326,7 +327,7 @@ func TestTheNumberOfServersStartsANewRunOnceItIsLetGo(t *testing.T) {
 		t.Errorf("the toast says %q", r.toast.Text)
 	}
 	r.click("toast/undo")
-	if r.world != old {
+	if r.player.World != old {
 		t.Error("Undo does not bring the old run back")
 	}
 }
@@ -336,18 +337,18 @@ func TestTheLogsCanBeDraggedAndFollowTheirEndAgain(t *testing.T) {
 	_ = r.Do("load append 3")
 	r.Pass(20e9)
 	r.tick(1)
-	if !r.logs.at.Follow || r.logs.grid.First == 0 {
-		t.Fatalf("the logs are at %v of %v", r.logs.grid.First, r.logs.grid.Last)
+	if !r.logs.Position().Follow || r.logs.Grid().First == 0 {
+		t.Fatalf("the logs are at %v of %v", r.logs.Grid().First, r.logs.Grid().Last)
 	}
-	end := r.logs.grid.First
+	end := r.logs.Grid().First
 	c := r.areas.logs.Center()
 	r.drag(false, c, draw.Point{X: c.X + 100, Y: c.Y}, draw.Point{X: c.X + 300, Y: c.Y})
-	if r.logs.at.Follow || r.logs.grid.First >= end {
-		t.Errorf("after a drag the logs are at %v, follow %v", r.logs.grid.First, r.logs.at.Follow)
+	if r.logs.Position().Follow || r.logs.Grid().First >= end {
+		t.Errorf("after a drag the logs are at %v, follow %v", r.logs.Grid().First, r.logs.Position().Follow)
 	}
 	r.key("End")
-	if !r.logs.at.Follow || r.logs.grid.First < end {
-		t.Errorf("after End the logs are at %v", r.logs.grid.First)
+	if !r.logs.Position().Follow || r.logs.Grid().First < end {
+		t.Errorf("after End the logs are at %v", r.logs.Grid().First)
 	}
 }
 
@@ -355,8 +356,8 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 	r := open(t, draw.Point{X: 700, Y: 500})
 	r.Apply(SetServers{25})
 	r.tick(1)
-	if r.logs.grid.Rows >= 25 {
-		t.Fatalf("all %d rows have room", r.logs.grid.Rows)
+	if r.logs.Grid().Rows >= 25 {
+		t.Fatalf("all %d rows have room", r.logs.Grid().Rows)
 	}
 	wheel := func(y float32) {
 		m := mouse(r.areas.logs.Center(), false, false, false)
@@ -365,11 +366,11 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 		r.tick(1)
 	}
 	wheel(1000)
-	if want := 25 - r.logs.grid.Rows; r.logs.at.FirstRow != want {
-		t.Errorf("scrolled down by %d rows, want %d", r.logs.at.FirstRow, want)
+	if want := 25 - r.logs.Grid().Rows; r.logs.Position().FirstRow != want {
+		t.Errorf("scrolled down by %d rows, want %d", r.logs.Position().FirstRow, want)
 	}
 	wheel(-1000)
-	if r.logs.at.FirstRow != 0 {
-		t.Errorf("scrolled up again to %d", r.logs.at.FirstRow)
+	if r.logs.Position().FirstRow != 0 {
+		t.Errorf("scrolled up again to %d", r.logs.Position().FirstRow)
 	}
 }

@@ -25,7 +25,7 @@ type spoken struct {
 
 func listen(t testing.TB, sc *script.Scenario) *listener {
 	l := &listener{rig: openWith(t, wide, Options{Scenario: sc})}
-	l.playing = true
+	l.player.Playing = true
 	l.note()
 	return l
 }
@@ -38,7 +38,7 @@ func listenToSeed(t testing.TB, seed uint64) *listener {
 
 // note records the sentence if it is new.
 func (l *listener) note() {
-	if text := l.sentenceNow().text; len(l.lines) == 0 || text != l.lines[len(l.lines)-1].text {
+	if text := l.sentenceNow().Text; len(l.lines) == 0 || text != l.lines[len(l.lines)-1].text {
 		l.lines = append(l.lines, spoken{l.now, l.view.Now.Duration(), text})
 	}
 }
@@ -129,8 +129,8 @@ func playGoal(l *listener, pause time.Duration) (playing time.Duration) {
 	l.play(pause)
 	l.press(partition)
 	before := l.view.Now
-	if l.play(pause); !l.waits() || l.view.Now != before || !strings.Contains(l.sentenceNow().text, "Time waits") {
-		l.t.Errorf("after the partition, %v pass, and the sentence is %q", l.view.Now.Sub(before), l.sentenceNow().text)
+	if l.play(pause); !l.speaker.Waits(l.player) || l.view.Now != before || !strings.Contains(l.sentenceNow().Text, "Time waits") {
+		l.t.Errorf("after the partition, %v pass, and the sentence is %q", l.view.Now.Sub(before), l.sentenceNow().Text)
 	}
 	l.press(fire)
 	playing += l.untilSaid("Press Heal")
@@ -233,7 +233,7 @@ func TestTheHighlightedButtonHelps(t *testing.T) {
 			l.must(l.Do(line))
 			l.play(tickTime)
 		}
-		if got := nextAction(&l.view, l.world.Performed()); got != want {
+		if got := nextAction(l.view, l.player.World.Performed()); got != want {
 			t.Errorf("after %s, the bar recommends %q, want %q", actions, got, want)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/viz/internal/names"
 	"raftarium/web/link"
 )
 
@@ -26,7 +27,7 @@ var timeForm = form{
 // the number of an event ("#1820", "event 1820").
 func parseInstant(text string) (visit, error) {
 	t := strings.ToLower(strings.Join(strings.Fields(text), ""))
-	wrong := fmt.Errorf("%s is not an instant: write a time such as 2.1s or 1:30.5, or an event such as #1820", quoted(text))
+	wrong := fmt.Errorf("%s is not an instant: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.Quoted(text))
 	if digits := strings.TrimPrefix(strings.TrimPrefix(t, "event"), "#"); digits != t {
 		n, err := strconv.ParseUint(digits, 10, 53)
 		if err != nil {
@@ -49,7 +50,7 @@ func parseInstant(text string) (visit, error) {
 	case err != nil || d < 0:
 		return visit{}, wrong
 	case d > link.MaxAt:
-		return visit{}, fmt.Errorf("%s is too late: the limit is %v", quoted(text), link.MaxAt)
+		return visit{}, fmt.Errorf("%s is too late: the limit is %v", names.Quoted(text), link.MaxAt)
 	}
 	return visit{at: netsim.Time(d)}, nil
 }

@@ -29,7 +29,7 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 		}
 		jump(r)
 		r.tick(1)
-		if _, noted := r.world.Notes(0); r.view.Now != end || noted <= 4096 {
+		if _, noted := r.player.World.Notes(0); r.view.Now != end || noted <= 4096 {
 			t.Fatalf("%s ended at %v, over %d notes: the test needs more", name, r.view.Now, noted)
 		}
 		n := r.tree.Find("timeline")
@@ -42,8 +42,8 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 func TestMoreThanADayAtOnceIsRefused(t *testing.T) {
 	r := open(t, wide)
 	err := r.Pass(24*time.Hour + 1)
-	if err == nil || !strings.Contains(err.Error(), "24h") || r.world.Now() != 0 {
-		t.Errorf("a day and more: %v, and it is %v", err, r.world.Now())
+	if err == nil || !strings.Contains(err.Error(), "24h") || r.player.World.Now() != 0 {
+		t.Errorf("a day and more: %v, and it is %v", err, r.player.World.Now())
 	}
 }
 
@@ -60,25 +60,25 @@ func busy(t *testing.T) *script.Scenario {
 func TestBusyRunsAdvanceByEvents(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	const most = 20_000
-	ended := r.passTo(netsim.Time(24*time.Hour), most)
-	if got := r.world.Events(); ended || got < most || got > most+most/2 {
-		t.Errorf("%d events later it is %v, and that is the end: %v; want about %d", got, r.world.Now().Duration(), ended, most)
+	ended := r.player.PassTo(netsim.Time(24*time.Hour), most)
+	if got := r.player.World.Events(); ended || got < most || got > most+most/2 {
+		t.Errorf("%d events later it is %v, and that is the end: %v; want about %d", got, r.player.World.Now().Duration(), ended, most)
 	}
-	if r.view.Now != r.world.Now() {
-		t.Errorf("it is %v, and the picture says %v", r.world.Now(), r.view.Now)
+	if r.view.Now != r.player.World.Now() {
+		t.Errorf("it is %v, and the picture says %v", r.player.World.Now(), r.view.Now)
 	}
 	// A jump to a given time ends exactly there.
-	if at := r.world.Now().Add(time.Millisecond + 1); !r.passTo(at, most) || r.world.Now() != at {
-		t.Errorf("it is %v, want %v", r.world.Now(), at)
+	if at := r.player.World.Now().Add(time.Millisecond + 1); !r.player.PassTo(at, most) || r.player.World.Now() != at {
+		t.Errorf("it is %v, want %v", r.player.World.Now(), at)
 	}
 }
 
 func TestOversizedRunReportsTheTimeReached(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	err := r.pass(24*time.Hour, 20_000) // Pass has a higher limit and takes longer
-	now := r.world.Now().Duration()
+	now := r.player.World.Now().Duration()
 	if err == nil || !strings.Contains(err.Error(), now.String()) || now == 0 {
-		t.Errorf("at %v, after %d events: %v", now, r.world.Events(), err)
+		t.Errorf("at %v, after %d events: %v", now, r.player.World.Events(), err)
 	}
 }
 
@@ -86,33 +86,21 @@ func TestOversizedRunReportsTheTimeReached(t *testing.T) {
 func TestAGoToCanBeStopped(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busy(t), Budget: 100})
 	r.Apply(GoTo{At: netsim.Time(24 * time.Hour), Hold: true})
-	if r.world.Now() != 0 {
-		t.Fatalf("it is %v before the first tick", r.world.Now())
+	if r.player.World.Now() != 0 {
+		t.Fatalf("it is %v before the first tick", r.player.World.Now())
 	}
 	r.tick(60)
-	if now := r.world.Now(); !r.Arriving() || now == 0 || r.host.run != "" {
+	if now := r.player.World.Now(); !r.Arriving() || now == 0 || r.host.run != "" {
 		t.Errorf("after 60 ticks it is %v, on the way: %v; the host was told %q", now, r.Arriving(), r.host.run)
 	}
 	if r.tree.Find("seek/progress") == nil || r.tree.Find("seek/cancel") == nil {
 		t.Error("a long jump shows no progress or no Cancel button")
 	}
 	r.key("Space")
-	now := r.world.Now()
+	now := r.player.World.Now()
 	r.tick(60)
-	if r.Arriving() || r.world.Now() != now || r.host.at != now.Duration() {
-		t.Errorf("stopped at %v, it is %v, and the host was told %v", now, r.world.Now(), r.host.at)
-	}
-}
-
-func TestGoToStopsAtTheEventLimit(t *testing.T) {
-	r := openWith(t, wide, Options{Scenario: busy(t)})
-	r.Apply(GoTo{At: netsim.Time(24 * time.Hour)})
-	r.seek.stop = 30_000
-	for n := 0; r.Arriving() && n < 100; n++ {
-		r.tick(1)
-	}
-	if r.Arriving() || r.playing || r.toast == nil || !strings.Contains(r.toast.Text, r.world.Now().Duration().String()) {
-		t.Errorf("at %v, on the way: %v, the toast says %+v", r.world.Now(), r.Arriving(), r.toast)
+	if r.Arriving() || r.player.World.Now() != now || r.host.at != now.Duration() {
+		t.Errorf("stopped at %v, it is %v, and the host was told %v", now, r.player.World.Now(), r.host.at)
 	}
 }
 
@@ -131,11 +119,11 @@ func TestInvalidDurationShowsAnExample(t *testing.T) {
 			t.Errorf("want %s and what would be right in %.300s", tt.found, text)
 		}
 	}
-	if r.world.Now() != 0 {
-		t.Errorf("time went on to %v", r.world.Now())
+	if r.player.World.Now() != 0 {
+		t.Errorf("time went on to %v", r.player.World.Now())
 	}
-	if err := r.AdvanceBy(1.5e9); err != nil || r.world.Now() != 1.5e9 {
-		t.Errorf("%v, and it is %v", err, r.world.Now())
+	if err := r.AdvanceBy(1.5e9); err != nil || r.player.World.Now() != 1.5e9 {
+		t.Errorf("%v, and it is %v", err, r.player.World.Now())
 	}
 }
 
@@ -167,7 +155,7 @@ func TestTheHostKeepsARunThatWasNotOpenedUntilSomethingIsDone(t *testing.T) {
 
 func TestTheHostKeepsARunThatCannotStart(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: fourServers("no-such-rule")})
-	r.playing = true
+	r.player.Playing = true
 	r.tick(120)
 	if r.dialog == noDialog || r.host.run != "" {
 		t.Errorf("dialog %v, and the host was told\n%s", r.dialog, r.host.run)

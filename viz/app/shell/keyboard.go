@@ -8,6 +8,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -23,7 +24,8 @@ func (s *Shell) keys(in *ui.Input) {
 	}
 	if s.dialog == dialogLibrary && len(in.Runes) > 0 && in.Runes[0] != ' ' { // typing searches
 		s.Apply(showDialog{dialogSearch})
-		if s.focus = ""; in.Runes[0] == '/' {
+		s.focus = ""
+		if in.Runes[0] == '/' {
 			in.Runes = in.Runes[1:]
 		}
 	}
@@ -128,11 +130,11 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 		return false
 	}
 	if len(name) == 1 && name[0] >= '1' && name[0] <= '9' {
-		if id := raft.ID(name[0] - '0'); s.asking() && s.choicesShown() {
+		if id := raft.ID(name[0] - '0'); s.player.AtQuestion() && s.guide.ChoicesShown() {
 			s.Apply(predict(id - 1))
-		} else if s.server(id) != nil && !repeat {
-			if s.stage.tool != noTool {
-				s.Apply(choose{int(id)})
+		} else if s.view.Server(id) != nil && !repeat {
+			if s.armed() {
+				s.Apply(choose{id})
 			} else {
 				s.Apply(Select{scene.ThingServer(id)})
 			}
@@ -170,8 +172,8 @@ func (s *Shell) follow() {
 	}
 	if s.dialog == noDialog {
 		for _, p := range s.placed {
-			if list, ok := p.panel.(scroller); ok && (n.Role == ui.RoleButton || n.Role == ui.RoleSlider) && p.area.Contains(n.Rect.Center()) {
-				list.scroll(s, draw.Point{Y: outside(n.Rect, p.area, 110)})
+			if list, ok := p.panel.(widget.Scroller); ok && (n.Role == ui.RoleButton || n.Role == ui.RoleSlider) && p.area.Contains(n.Rect.Center()) {
+				list.Scroll(draw.Point{Y: outside(n.Rect, p.area, 110)})
 			}
 		}
 		return
@@ -185,7 +187,7 @@ func (s *Shell) follow() {
 			area = m.Rect
 		}
 	}
-	s.dialogScroll += outside(n.Rect, area, 170)
+	s.dialogFrame.Top += outside(n.Rect, area, 170)
 }
 
 // outside returns the distance to scroll an area so that r is in view with some margin on both
@@ -207,10 +209,11 @@ func (s *Shell) panelKey(k ui.Key) {
 	n := s.tree.Find(s.focus)
 	if n == nil {
 		s.focus = ui.NextFocus(&s.tree, "", ui.FocusNext)
-		if n = s.tree.Find(s.focus); s.menu != nil {
+		n = s.tree.Find(s.focus)
+		if s.menu != nil {
 			return // the first key highlights the first entry
 		}
-	} else if p, ok := s.panelAt(n.Rect.Center()).(keyer); ok && p.key(s, n, k) || s.scrollPanel(n, k.Name) {
+	} else if p, ok := s.panelAt(n.Rect.Center()).(control); ok && p.key(s, n, k) || s.scrollPanel(n, k.Name) {
 		return
 	}
 	defer s.follow()
@@ -248,10 +251,10 @@ func (s *Shell) scrollPanel(n *ui.Node, key string) bool {
 	case "PageDown":
 		rows = 6
 	}
-	p, ok := s.panelAt(n.Rect.Center()).(scroller)
+	p, ok := s.panelAt(n.Rect.Center()).(widget.Scroller)
 	if !ok || rows == 0 || n.Role != ui.RoleGroup && n.Role != ui.RoleTable {
 		return false
 	}
-	p.scroll(s, draw.Point{Y: scrollRow * float32(rows)})
+	p.Scroll(draw.Point{Y: widget.ScrollRow * float32(rows)})
 	return true
 }

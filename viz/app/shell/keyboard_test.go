@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/stage"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -22,11 +23,11 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		given func(r *rig) // beyond a cluster with a leader and S2 selected
 		then  func(r *rig) bool
 	}{
-		{"Space", nil, func(r *rig) bool { return r.playing }},
+		{"Space", nil, func(r *rig) bool { return r.player.Playing }},
 		{"ArrowRight", nil, func(r *rig) bool { return r.view.Events == r.was+1 }},
 		{"Shift+ArrowRight", func(r *rig) { _ = r.Do("crash leader") }, func(r *rig) bool {
 			r.tick(600)
-			return r.seek == nil && r.leader() != 0
+			return !r.player.Seeking() && r.leader() != 0
 		}},
 		{"[", nil, func(r *rig) bool { return r.settings.Speed == initialSpeed-1 }},
 		{"]", nil, func(r *rig) bool { return r.settings.Speed == initialSpeed+1 }},
@@ -40,9 +41,9 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"ArrowDown", threeFutures, func(r *rig) bool { return r.travel.Current() == r.travel.Futures()[0] }},
 		{"ArrowUp", threeFutures, func(r *rig) bool { return r.travel.Current() == r.travel.Futures()[1] }},
 		{"Shift+Home", nil, func(r *rig) bool { return r.view.Now == 0 && r.toast.swap != nil }},
-		{"P", nil, func(r *rig) bool { return r.stage.tool == toolSlice }},
-		{"G", nil, func(r *rig) bool { return r.stage.tool == toolLasso }},
-		{"X", nil, func(r *rig) bool { return r.stage.tool == toolOneWay && len(r.stage.chosen) == 1 }},
+		{"P", nil, func(r *rig) bool { return r.stage.Tool() == stage.Slice }},
+		{"G", nil, func(r *rig) bool { return r.stage.Tool() == stage.Lasso }},
+		{"X", nil, func(r *rig) bool { return r.stage.Tool() == stage.OneWay && len(r.stage.Chosen()) == 1 }},
 		{"I", nil, line("isolate s2")},
 		{"B", nil, line("bridge s2")},
 		{"C", nil, line("crash s2")},
@@ -78,16 +79,16 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{")", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:550ms" }},
 		{"{", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:350ms:550ms" }},
 		{"}", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:650ms" }},
-		{"0", zoomed, func(r *rig) bool { return r.charts.window.From == 0 && r.charts.window.Contains(r.view.Now) }},
+		{"0", zoomed, func(r *rig) bool { return r.charts.Window().From == 0 && r.charts.Window().Contains(r.view.Now) }},
 		{"V", nil, func(r *rig) bool { return r.tab == tabKeys }},
 		{"Enter", nil, func(r *rig) bool { return r.menu != nil && r.menu.Of == server2() }},
 		{"End", func(r *rig) { r.key("Home") }, func(r *rig) bool { return r.view.Now == 1e9 }},
-		{"PageUp", longLogs, func(r *rig) bool { return !r.logs.at.Follow }},
-		{"PageDown", func(r *rig) { longLogs(r); r.key("PageUp"); r.key("PageUp") }, func(r *rig) bool { return r.logs.grid.First == r.logs.grid.MaxFirst()-8 }},
+		{"PageUp", longLogs, func(r *rig) bool { return !r.logs.Position().Follow }},
+		{"PageDown", func(r *rig) { longLogs(r); r.key("PageUp"); r.key("PageUp") }, func(r *rig) bool { return r.logs.Grid().First == new(r.logs.Grid()).MaxFirst()-8 }},
 		{",", nil, func(r *rig) bool { return r.settings.Theme == dark }},
 		{"W", nil, func(r *rig) bool { return r.settings.Large && r.Zoom(1920, 1080) > 1.5 }},
 		{".", nil, func(r *rig) bool { return r.settings.Motion == reduced }},
-		{"J", nil, func(r *rig) bool { return r.inLesson() }},
+		{"J", nil, func(r *rig) bool { return r.guide.InLesson() }},
 		{"&", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "<iframe") }},
 		{"|", nil, func(r *rig) bool { return strings.HasPrefix(r.last(), "partition ") }},
 		{"_", nil, func(r *rig) bool { return r.areas.inspector.Empty() }}, // the selection has opened it
@@ -269,7 +270,7 @@ func TestAFocusedPanelKeepsTheKeysToItself(t *testing.T) {
 	r.focus = "button/fire"
 	r.key("Space")
 	r.did("fire 5 x from A")
-	if r.playing {
+	if r.player.Playing {
 		t.Error("Space pressed a button and started time as well")
 	}
 	r.focus = r.more("slider/loss")
@@ -356,7 +357,7 @@ func TestHeldKeysRepeatOnlyWhereThatMakesSense(t *testing.T) {
 		r.do(Tick{Devices: ui.Devices{Keys: []ui.Key{{Name: "Space", Repeat: true}}, Runes: []rune{' '}}})
 	}
 	r.did()
-	if r.playing {
+	if r.player.Playing {
 		t.Error("a held Space switches time on and off")
 	}
 	was := r.view.Events

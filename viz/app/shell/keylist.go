@@ -29,12 +29,15 @@ func (s *Shell) drawKeys() {
 	}
 	height := float32(per+1) * row
 	in := c.Dialog(a.whole, "dialog", "All actions and their keys", 760, height+90)
-	s.scrolled(in, height, func(top float32) {
+	s.dialogFrame.Content(s.surface(), in, height, func(top float32) {
 		w := (in.W - 12 - float32(columns-1)*32) / float32(columns)
 		x, y, n, group := in.X, top, 0, ""
 		for _, cmd := range rows {
 			if columns > 1 && x == in.X && (n >= per || cmd.Group != group && n >= per-2) {
-				x, y, n, group = in.X+w+32, top, 0, "" // a group that continues in this column repeats its heading
+				x = in.X + w + 32
+				y = top
+				n = 0
+				group = "" // a group that continues in this column repeats its heading
 			}
 			if cmd.Group != group {
 				group = cmd.Group

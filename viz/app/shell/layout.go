@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -23,22 +24,27 @@ func (s *Shell) Layout() bool {
 	s.scratch.Begin()
 	c, a := &s.ctx, &s.areas
 	c.Theme = s.themeNow()
-	c.Hover, c.Focus, c.Pressed, c.FocusVisible = s.under, s.focus, s.pressed, s.visible
+	c.Hover = s.under
+	c.Focus = s.focus
+	c.Pressed = s.pressed
+	c.FocusVisible = s.visible
 	c.ReducedMotion = s.calm()
 	c.Tick = s.tick
 	c.Begin(s.list, &s.tree)
 
-	f := scene.Frame{View: &s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
-		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under, Whole: s.guided(), Asking: s.asking(),
+	f := scene.Frame{View: s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
+		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under, Whole: s.guide.Pauses(), Asking: s.player.AtQuestion(),
 	}}
 	c.Touch = narrow(s.size) || s.touch
-	f.Options.Narrow, f.Options.Touch, f.Options.Causes = narrow(s.size), c.Touch, s.story.causes(&s.view)
+	f.Options.Narrow = narrow(s.size)
+	f.Options.Touch = c.Touch
+	f.Options.Causes = s.story.Causes(s.view)
 	s.phone = f.Options.Narrow
-	s.fillBand()
+	s.fillHeadline()
 	*a = arrange(s.size, &needs{
 		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting,
-		inspects: s.inspects() || s.recording != nil, timeline: s.timeline.height(s, &f.Options),
-		band: func(width float32) float32 { return s.band.height(c, width) },
+		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, &f.Options),
+		headline: func(width float32) float32 { return s.headlineIn.Height(s.surface(), width) },
 	})
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
@@ -50,10 +56,8 @@ func (s *Shell) Layout() bool {
 		s.drawWindow(&f)
 	}
 	s.drawMenu()
-	if s.dialog != noDialog {
-		s.place(&s.dialogs, &f, a.whole)
-	}
-	if s.charts.saving != "" {
+	s.drawDialog()
+	if s.saving != "" {
 		s.savePicture()
 	}
 	if s.tree.Find(s.focus) == nil {
@@ -66,16 +70,19 @@ func (s *Shell) Layout() bool {
 // differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame) {
 	a := &s.areas
-	s.place(&s.band, f, a.band)
+	if s.place(&s.headline, a.headline) {
+		s.headline.Draw(s.surface(), a.headline, s.headlineIn)
+	}
 	if s.presenting {
 		f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
 	}
 	if s.tab < tabSpace {
 		f.Options.Type = a.scale
 	}
-	s.place(views[s.tab].panel(&s.model), f, a.stage)
-	s.place(&s.logs, f, a.logs)
-	if f.Options.Type = 0; s.presenting {
+	s.drawView(f, a.stage)
+	s.drawLogs(f, a.logs)
+	f.Options.Type = 0
+	if s.presenting {
 		s.drawSlideBar(a.bar)
 	} else {
 		s.drawDrawer(f)
@@ -90,12 +97,13 @@ func (s *Shell) drawWindow(f frame) {
 // drawLines draws the lines between the parts of the window.
 func (s *Shell) drawLines() {
 	a, col := &s.areas, s.ctx.Theme.Line
-	for _, r := range [...]draw.Rect{a.band, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
+	for _, r := range [...]draw.Rect{a.headline, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
 		if r.Empty() {
 			continue
 		}
-		if s.list.Rect(cutTop(&r, 1), 0, col); r.X > 0 {
-			s.list.Rect(cutLeft(&r, 1), 0, col)
+		s.list.Rect(widget.CutTop(&r, 1), 0, col)
+		if r.X > 0 {
+			s.list.Rect(widget.CutLeft(&r, 1), 0, col)
 		}
 	}
 }

@@ -189,7 +189,7 @@ func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
 		staging{"an answer", func(r *rig) {
 			r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario})
 			r.Apply(openAnswer{})
-			r.Apply(openPart{partEvent})
+			r.pressNodes("answer/part/2")
 		}})
 	before := code
 	defer func() { code = before }()
@@ -285,8 +285,8 @@ func TestTheFirstScreenIsCalm(t *testing.T) {
 		if got := r.controls(); len(got)+1 > 20 { // the verdict is a control too
 			t.Errorf("%v: %d controls: %v", size, len(got)+1, slices.Sorted(maps.Keys(got)))
 		}
-		if r.areas.logs.Empty() || r.logs.grid.Rows != 5 || size != handset && r.stage.geom.Radius < 45 {
-			t.Errorf("%v: %d logs in %v, and servers of radius %v", size, r.logs.grid.Rows, r.areas.logs, r.stage.geom.Radius)
+		if r.areas.logs.Empty() || r.logs.Grid().Rows != 5 || size != handset && r.stage.Geometry().Radius < 45 {
+			t.Errorf("%v: %d logs in %v, and servers of radius %v", size, r.logs.Grid().Rows, r.areas.logs, r.stage.Geometry().Radius)
 		}
 	}
 }
@@ -435,16 +435,16 @@ func TestLargeTypeKeepsServersLarge(t *testing.T) {
 	for _, window := range []draw.Point{wide, {X: 1920, Y: 1080}, {X: 1280, Y: 720}, {X: 1366, Y: 768}, {X: 1024, Y: 768}, {X: 2560, Y: 1440}} {
 		r := open(t, window).lead()
 		r.tick(1)
-		before := r.stage.geom.Radius
+		before := r.stage.Geometry().Radius
 		r.Apply(setLarge{true})
 		z := float32(r.Zoom(float64(window.X), float64(window.Y)))
 		r.size = draw.Point{X: window.X / z, Y: window.Y / z}
 		r.tick(3)
-		if after := r.stage.geom.Radius * z; after < before*0.8 { // the bars take more room
+		if after := r.stage.Geometry().Radius * z; after < before*0.8 { // the bars take more room
 			t.Errorf("%v: servers have a radius of %v with large type and of %v without", window, after, before)
 		}
-		if r.logs.grid.Rows < 5 {
-			t.Errorf("%v: the logs are %v high of %v, and show %d rows", window, r.areas.logs.H, r.size.Y, r.logs.grid.Rows)
+		if r.logs.Grid().Rows < 5 {
+			t.Errorf("%v: the logs are %v high of %v, and show %d rows", window, r.areas.logs.H, r.size.Y, r.logs.Grid().Rows)
 		}
 		for _, d := range []Drawer{noDrawer, drawerMore} {
 			r.Apply(showDrawer{d})
@@ -477,8 +477,8 @@ func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 				}
 			}
 		}
-		if r.logs.grid.Rows != 5 {
-			t.Errorf("%v: %d logs are shown", size, r.logs.grid.Rows)
+		if r.logs.Grid().Rows != 5 {
+			t.Errorf("%v: %d logs are shown", size, r.logs.Grid().Rows)
 		}
 	}
 }

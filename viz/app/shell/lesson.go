@@ -10,6 +10,9 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -20,9 +23,6 @@ type ruleLesson struct {
 	sc   *script.Scenario // the scenario with the rule off
 	from netsim.Time      // the start of the lesson, shortly before the violation
 	end  netsim.Time
-	// found is the verdict at the end of the scenario, and nil before. Some violations are found
-	// only there.
-	found *check.Verdict
 }
 
 // The intents of lessons.
@@ -93,13 +93,21 @@ func (m *model) teach(l *ruleLesson, off bool) {
 	if m.travel == before {
 		return // the run could not be opened, and the toast contains the reason
 	}
-	fresh := *l
-	fresh.found = nil
-	m.lesson = &fresh
+	m.beginLesson(l)
 	leaveStops{}.apply(m)
-	m.dialog, m.menu, m.drawer, m.tab, m.toast = noDialog, nil, noDrawer, tabCluster, nil
-	m.passTo(fresh.from, mostEvents)
-	m.playing = true
+	m.dialog = noDialog
+	m.menu = nil
+	m.drawer = noDrawer
+	m.tab = tabCluster
+	m.toast = nil
+	m.player.PassTo(l.from, playback.MaxEvents)
+	m.player.Playing = true
+}
+
+// beginLesson makes the open run the run of a lesson.
+func (m *model) beginLesson(l *ruleLesson) {
+	m.lesson = l
+	m.player.BeginLesson(l.end)
 }
 
 func (switchLesson) apply(m *model) {
@@ -108,59 +116,27 @@ func (switchLesson) apply(m *model) {
 	}
 }
 
-func (endLesson) apply(m *model) { m.lesson = nil }
+func (endLesson) apply(m *model) {
+	m.lesson = nil
+	m.player.EndLesson()
+}
 
 // lessonOff reports whether the rule of the lesson is off now.
 func (m *model) lessonOff() bool { return slices.Contains(m.view.Without, m.lesson.rule.Name) }
-
-// lessonLeft returns the remaining time of the lesson's scenario. ok is false if no scenario is in
-// progress.
-func (m *model) lessonLeft() (left time.Duration, ok bool) {
-	if m.lesson == nil || m.lesson.found != nil {
-		return 0, false
-	}
-	return m.lesson.end.Sub(m.world.Now()), true
-}
-
-// concludeLesson computes the final verdict at the end of the lesson's scenario. Some violations
-// are found only then. It judges a copy, so that the run itself can continue.
-func (m *model) concludeLesson() {
-	if left, ok := m.lessonLeft(); !ok || left > 0 {
-		return
-	}
-	v := m.world.Clone().Final()
-	m.lesson.found = &v
-	m.playing, m.seek = false, nil
-	if len(v.Violations) > 0 && m.seen == 0 {
-		m.alarm = true
-	}
-}
-
-// broken returns the violation that stopped the run last, or the first one in the final verdict of
-// a lesson. It returns nil if there is none.
-func (m *model) broken() *check.Violation {
-	if v := m.view.Verdict.Violations; len(v) > 0 {
-		return &v[min(m.fired, len(v)-1)]
-	}
-	if m.lesson != nil && m.lesson.found != nil && len(m.lesson.found.Violations) > 0 {
-		return &m.lesson.found.Violations[0]
-	}
-	return nil
-}
 
 // lessonState describes the result of the lesson so far in one sentence. held reports whether the
 // property held to the end.
 func (m *model) lessonState() (text string, held bool) {
 	l := m.lesson
-	broke := m.broken()
+	broke, ended := m.player.Violation(), m.player.LessonVerdict() != nil
 	switch {
 	case broke != nil && m.lessonOff():
 		return "It broke: " + string(broke.Property) + ".", false
 	case broke != nil:
 		return "It broke with the rule on: something else was changed.", false
-	case l.found != nil && m.lessonOff():
+	case ended && m.lessonOff():
 		return "Nothing broke: something else was changed.", false
-	case l.found != nil:
+	case ended:
 		return "It held: the same servers, seed and faults, and nothing was violated.", true
 	case m.lessonOff():
 		return "The rule is off. Watch: " + l.rule.Defends + " is about to break.", false
@@ -178,17 +154,18 @@ func (s *Shell) lessonSwitch(id string) ui.Button {
 }
 
 // lessonCard returns the card of the lesson.
-func (s *Shell) lessonCard() card {
+func (s *Shell) lessonCard() headline.Card {
 	r := &s.lesson.rule
-	c := card{
-		id: "lesson", caption: caption{title: "Lesson about a rule", lead: r.Name, more: []string{r.Summary + " It defends " + r.Defends + " (" + r.Section + ")."}},
-		buttons: []ui.Button{closeButton(s.on("lesson/end", endLesson{})), s.lessonSwitch("lesson/switch")},
+	c := headline.Card{
+		ID: "lesson", Caption: widget.Caption{Title: "Lesson about a rule", Lead: r.Name, More: []string{r.Summary + " It defends " + r.Defends + " (" + r.Section + ")."}},
+		Buttons: []ui.Button{closeButton(s.on("lesson/end", endLesson{})), s.lessonSwitch("lesson/switch")},
 	}
 	var held bool
-	if c.text, held = s.lessonState(); held {
-		c.tone = toneRight
-	} else if s.broken() != nil {
-		c.tone = toneViolated
+	c.Text, held = s.lessonState()
+	if held {
+		c.Tone = widget.Right
+	} else if s.player.Violation() != nil {
+		c.Tone = widget.Violated
 	}
 	return c
 }

@@ -36,7 +36,7 @@ func (r *rig) through() {
 	r.t.Helper()
 	r.Apply(setSpeed{fastest})
 	for range 2000 {
-		if !r.playing {
+		if !r.player.Playing {
 			return
 		}
 		r.tick(1)
@@ -52,7 +52,7 @@ func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
 			t.Errorf("%s is on", rule)
 		}
 		r.through()
-		if v := r.broken(); v == nil || !r.alarm {
+		if v := r.player.Violation(); v == nil || !r.player.Alarm {
 			t.Errorf("without %s nothing breaks", rule)
 		}
 		// Another property may be violated a moment earlier.
@@ -71,11 +71,11 @@ func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
 		r.tick(2)
 		r.Apply(setSpeed{slowest})
 		r.click("lesson/switch")
-		if r.lesson == nil || r.lessonOff() || !r.playing || r.alarm {
-			t.Fatalf("%s: lesson %+v, off %v, playing %v", rule, r.lesson, r.lessonOff(), r.playing)
+		if r.lesson == nil || r.lessonOff() || !r.player.Playing || r.player.Alarm {
+			t.Fatalf("%s: lesson %+v, off %v, playing %v", rule, r.lesson, r.lessonOff(), r.player.Playing)
 		}
 		r.through()
-		if text, held := r.lessonState(); !held || r.alarm {
+		if text, held := r.lessonState(); !held || r.player.Alarm {
 			t.Errorf("with %s the card says %q", rule, text)
 		}
 	}
@@ -136,7 +136,7 @@ func TestTheCardOfALessonHidesNothing(t *testing.T) {
 		r.tick(1)
 		r.through()
 		state, button := r.node("lesson/text").Rect, r.node("lesson/switch").Rect
-		if !state.Intersect(button).Empty() || r.band.height(&r.ctx, r.areas.band.W) > r.areas.band.H {
+		if !state.Intersect(button).Empty() || r.headlineIn.Height(r.surface(), r.areas.headline.W) > r.areas.headline.H {
 			t.Errorf("%v: the button at %v covers the text at %v", size, button, state)
 		}
 	}

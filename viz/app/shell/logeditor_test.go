@@ -31,7 +31,7 @@ func TestTypedLogsStartAPausedRun(t *testing.T) {
 		r.Apply(pressCommand("logs"))
 		r.tick(1)
 		r.enterKeys(keys)
-		if got := r.base.Config.Given.String(); got != want || r.playing || r.view.Now != 0 || r.dialog != noDialog {
+		if got := r.player.Base.Config.Given.String(); got != want || r.player.Playing || r.view.Now != 0 || r.dialog != noDialog {
 			t.Errorf("%q gives %q at %v, want %q in a paused run", keys, got, r.view.Now, want)
 		}
 	}
@@ -52,13 +52,13 @@ func TestEditorMarksAContradictionUntilItIsRepaired(t *testing.T) {
 	const want = "log s1 1 1\nlog s2 1 1\nlog s3 1 2\nterm s1 3\nterm s2 3\ncommitted 1\n"
 	r.enterKeys("@77")
 	r.key("Escape")
-	if got := r.base.Config.Given.String(); got != want {
+	if got := r.player.Base.Config.Given.String(); got != want {
 		t.Errorf("after a cancelled edit, the run has %q, want %q", got, want)
 	}
 	if r.Apply(SetServers{2}); len(r.view.Servers) != 2 {
 		t.Error("the given logs prevent another number of servers")
 	}
-	if r.key("Backspace"); r.base.Config.Given.String() != want {
+	if r.key("Backspace"); r.player.Base.Config.Given.String() != want {
 		t.Error("Undo does not return to the typed logs")
 	}
 }
@@ -80,8 +80,8 @@ func TestGivenLogsWorkInFuturesViewsAndLinks(t *testing.T) {
 	other := open(t, editorWindow)
 	other.OpenAddress(fragment, true)
 	other.settle()
-	if other.view.Digest != r.view.Digest || len(other.base.Futures) != 2 || other.base.Config.Given.IsZero() {
-		t.Errorf("the link opens another run, with %d futures: %s", len(other.base.Futures), other.text)
+	if other.view.Digest != r.view.Digest || len(other.player.Base.Futures) != 2 || other.player.Base.Config.Given.IsZero() {
+		t.Errorf("the link opens another run, with %d futures: %s", len(other.player.Base.Futures), other.text)
 	}
 }
 
@@ -111,7 +111,7 @@ func TestPastedLogs(t *testing.T) {
 func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 	slow.Test(t, "makes many random edits")
 	r, random := open(t, editorWindow), rand.New(rand.NewPCG(1, 1))
-	keys := append(strings.Split("0111223 +-c", ""), editingKeys...)
+	keys := append(strings.Split("0111223 +-c", ""), "Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End")
 	for i := range 3000 {
 		if r.dialog != dialogLogs || i%100 == 0 {
 			r.Apply(editLogs{})
@@ -119,8 +119,8 @@ func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 		r.Apply(editorKey(keys[random.IntN(len(keys))]))
 		c := script.DefaultConfig()
 		c.Servers, c.Given = len(r.editor.Logs), r.editor.Given
-		if err := c.Check(nil); (err == nil) != (r.editor.found == nil) {
-			t.Fatalf("%s: the editor finds %v, the check %v", c.Given, r.editor.found, err)
+		if err := c.Check(nil); (err == nil) != r.editor.Valid() {
+			t.Fatalf("%s: the editor accepts it: %v, the check finds %v", c.Given, r.editor.Valid(), err)
 		}
 		if i%20 == 0 {
 			r.tick(1)
@@ -162,7 +162,7 @@ func TestStageAndAnswersWarnOfImpossibleLogs(t *testing.T) {
 	if !r.toast.Bad || !strings.Contains(r.toast.Text, "Raft cannot produce") {
 		t.Errorf("the stage says %q", r.toast.Text)
 	}
-	r.Apply(askOutlook{about: &script.Fact{Kind: script.FactSafe, N: 2, Term: 2}})
+	r.Apply(askOutlook{About: script.Fact{Kind: script.FactSafe, N: 2, Term: 2}})
 	r.tick(1)
 	r.click("outlook/commit")
 	if !strings.Contains(r.node("outlook/remark/1").Label, "Raft cannot produce") || !strings.HasPrefix(r.node("outlook/answer").Label, "No.") {

@@ -23,7 +23,7 @@ func TestTheRingReformsWhenAServerJoinsOrLeaves(t *testing.T) {
 	if on == before || after == on || before < on != (on < after) {
 		t.Errorf("S5 stands at %v, then %v, then %v", before, on, after)
 	}
-	if r.stage.glide.Tick() {
+	if r.stage.Tick() {
 		t.Error("the ring moves still after two seconds")
 	}
 	r.Pass(time.Second)
@@ -54,7 +54,7 @@ func TestReducedMotionPutsServersAtOnceWhereTheyBelong(t *testing.T) {
 	r := open(t, wide).lead()
 	r.Apply(setMotion{reduced})
 	r.key("+")
-	if r.node("server/6"); r.stage.glide.Tick() {
+	if r.node("server/6"); r.stage.Tick() {
 		t.Error("the servers glide")
 	}
 }
@@ -64,13 +64,13 @@ func TestTheNextServerHasANewNumber(t *testing.T) {
 	if err := r.Do("add s9"); err != nil {
 		t.Fatal(err)
 	}
-	if id := r.nextServer(); id != 10 {
+	if id := r.choices().NextServer(); id != 10 {
 		t.Errorf("the next server is %v", id)
 	}
 	if err := r.Do("add s25"); err != nil {
 		t.Fatal(err)
 	}
-	if id := r.nextServer(); id != 6 {
+	if id := r.choices().NextServer(); id != 6 {
 		t.Errorf("the next server is %v", id)
 	}
 }
@@ -117,7 +117,7 @@ func TestTheServersSliderCountsThoseThatJoined(t *testing.T) {
 func TestALearnerIsNotOfferedToLead(t *testing.T) {
 	r := open(t, wide).lead()
 	offered := func(id raft.ID) bool {
-		return slices.ContainsFunc(r.serverItems(id), func(i menuItem) bool { return strings.HasPrefix(i.Line, "transfer ") })
+		return slices.ContainsFunc(r.items(scene.ThingServer(id)), func(i menuItem) bool { return strings.HasPrefix(i.Line, "transfer ") })
 	}
 	if err := r.Do("add s6"); err != nil {
 		t.Fatal(err)

@@ -3,6 +3,7 @@ package shell
 import (
 	"strings"
 
+	"raftarium/viz/internal/names"
 	"raftarium/viz/ui"
 )
 
@@ -34,28 +35,28 @@ func (s *Shell) Mirror(scale float64) string {
 // status returns the sentence for a screen reader to announce: the last action or the last event.
 func (s *Shell) status() string {
 	switch {
-	case s.seek != nil || s.timeline.held:
+	case s.player.Seeking() || s.player.Dragging:
 		return "" // one announcement follows, on arrival
-	case s.alarm:
-		v := s.broken()
+	case s.player.Alarm:
+		v := s.player.Violation()
 		return "Violated: " + string(v.Property) + ". " + v.Text
-	case s.waits():
-		return s.sentenceNow().text
+	case s.speaker.Waits(s.player):
+		return s.sentenceNow().Text
 	case s.toast != nil:
 		return s.toast.Text
 	}
-	if s.guided() && !s.playing {
-		praise, _ := s.task()
-		if c := s.captionNow(); s.atStop(c.stop) || praise != "" {
-			return strings.TrimPrefix(c.lead+". ", ". ") + strings.Join(append([]string{c.text}, c.more...), " ")
+	if s.guide.Pauses() && !s.player.Playing {
+		praise, _ := s.guide.Task()
+		if c := s.guide.Caption(); s.guide.At(c.Stop) || praise != "" {
+			return strings.TrimPrefix(c.Lead+". ", ". ") + strings.Join(append([]string{c.Text}, c.More...), " ")
 		}
 	}
-	if s.playing && !s.guided() { // single events follow each other too fast
-		return s.sentenceNow().text
+	if s.player.Playing && !s.guide.Pauses() { // single events follow each other too fast
+		return s.sentenceNow().Text
 	}
 	text := ""
-	if s.arrival == s.travel.Now() {
-		text = "At " + clockText(s.view.Now.Duration()) + ", event " + eventName(s.view.Events) + ". "
+	if s.player.Arrived() {
+		text = "At " + names.Clock(s.view.Now.Duration()) + ", event " + names.Event(s.view.Events) + ". "
 	}
 	if notes, next := s.travel.Notes(1, 0); next > 0 {
 		text += notes[next-1].Text

@@ -5,6 +5,16 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/feed"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/inspector"
+	"raftarium/viz/internal/library"
+	"raftarium/viz/internal/logs"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/sentence"
+	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/storypanel"
 	"raftarium/viz/scene"
 )
 
@@ -18,36 +28,38 @@ type model struct {
 	realTime func() time.Duration // see Options.Clock
 	settings Settings
 
+	player  *playback.Player
+	speaker sentence.Speaker
 	run
-	clock
 	selection
 	operations
 	presentation
-	library library
-	course  progress
+	library library.Library
+	course  library.Progress
 	places  places
 	shelf   []shelved // the newest first
 
-	tab       tab
-	drawer    Drawer
-	stage     stagePanel
-	values    valuesPanel
-	charts    charts
-	logs      logsPanel
-	timeline  timelinePanel
-	inspector inspectorPanel
-	story     storyPanel
-	feed      feedPanel
-	about     recordingPanel
-	band      band
-	sidebar   controlsPanel
+	tab        tab
+	enteredTab tab // the tab of the last tick
+	drawer     Drawer
+	headline   headline.Panel
+	stage      stage.Panel
+	values     valuesPanel
+	charts     charts.Panel
+	logs       logs.Panel
+	timeline   timelinePanel
+	inspector  inspector.Panel
+	story      storypanel.Panel
+	feed       feed.Panel
+	about      recordingPanel
+	sidebar    controlsPanel
 
 	dialogs
-	menu  *menu
-	toast *toast
-	phone bool // the last layout was that of a phone
-	alarm bool // a checker reported a violation, and its card is open
-	shot  bool // a picture of the window was requested
+	menu   *menu
+	toast  *toast
+	phone  bool   // the last layout was that of a phone
+	saving string // the extension of a requested picture of the view
+	shot   bool   // a picture of the window was requested
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce
@@ -63,22 +75,19 @@ func (back) apply(m *model) {
 		m.menu = nil
 	case m.dialog != noDialog:
 		m.dialog = noDialog
-	case len(m.stage.stroke) > 0:
-		m.stage.stroke = nil
-	case m.stage.tool != noTool:
-		m.stage.tool, m.stage.chosen = noTool, nil
-	case m.seek != nil:
+	case m.stage.Cancel():
+	case m.player.Seeking():
 		cancelSeek{}.apply(m)
-	case m.alarm:
-		m.alarm = false
+	case m.player.Alarm:
+		m.player.Alarm = false
 	case m.drawer == drawerMore:
 		m.drawer = noDrawer
 	case m.toast.speaks():
 		m.toast = nil
 	case m.tipNow().title != "":
 		m.tips = tips{}
-	case m.story.open():
-		m.story = storyPanel{}
+	case m.story.IsOpen():
+		m.story.Close()
 	case m.selected.Kind != scene.Nothing:
 		m.selected, m.frozen = scene.Thing{}, 0
 	default:

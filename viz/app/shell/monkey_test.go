@@ -22,7 +22,7 @@ func TestAMonkeyBreaksNothing(t *testing.T) {
 		for range 400 {
 			monkey(r, rng)
 		}
-		r.halt()
+		r.player.Halt()
 		r.tick(1)
 		checkLayout(t, r)
 		var b writer

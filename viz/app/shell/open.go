@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -103,11 +104,11 @@ func (s *Shell) drawOpen() {
 	in := c.Dialog(a.whole, "dialog", "Open a scenario", width, min(helpH+height+90, a.whole.H-40))
 	c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	c.Add(ui.Node{ID: "files/help", Role: ui.RoleText, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
-	cutTop(&in, helpH+8)
+	widget.CutTop(&in, helpH+8)
 	if len(list) == 0 {
 		return
 	}
-	s.scrolledList(in, "files", "Scenario files", high, func(i int, r draw.Rect) {
+	s.dialogFrame.List(s.surface(), in, "files", "Scenario files", high, func(i int, r draw.Rect) {
 		r.H -= 4
 		c.Button(r, ui.Button{ID: s.on("file/"+strconv.Itoa(i), openFile{i}), Label: list[i]})
 	})

@@ -98,9 +98,9 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 	h := &page{memory: new(memory)}
 	r := on(t, wide, h)
 	r.click(r.more("button/open"))
-	world := r.world
+	world := r.player.World
 	r.tick(5)
-	if h.asked != 1 || r.dialog != noDialog || r.world != world {
+	if h.asked != 1 || r.dialog != noDialog || r.player.World != world {
 		t.Errorf("asked %d times, dialog %d", h.asked, r.dialog)
 	}
 	h.chosen = []File{{Name: "mine.txt", Text: "servers 4\n"}}

@@ -32,7 +32,7 @@ const noClients = "There are no clients: add some with the slider Clients."
 // operation returns a function that makes the subject client send an operation on the chosen key.
 func operation(kind kv.Kind) func(*model) intent {
 	return func(m *model) intent {
-		c := m.asker()
+		c := m.choices().Client()
 		if c == 0 {
 			return Say{noClients}
 		}
@@ -49,12 +49,12 @@ func fire(m *model) intent {
 	if m.view.Active == 0 {
 		return Say{noClients}
 	}
-	return act{Action: script.Fire{N: m.firing(), Key: m.keyName(), From: m.freeTokens(m.firing())}}
+	return act{Action: script.Fire{N: m.choices().Firing(), Key: m.keyName(), From: m.freeTokens(m.choices().Firing())}}
 }
 
 // freeTokens returns the first of n successive tokens that no action of the current future writes.
 // They follow from the run, so they stay unique after time travel and in a file that is opened again.
-func (r *run) freeTokens(n int) string {
+func (m *model) freeTokens(n int) string {
 	used := map[string]bool{}
 	note := func(a script.Action) {
 		switch a := script.Final(a).(type) {
@@ -66,10 +66,10 @@ func (r *run) freeTokens(n int) string {
 			}
 		}
 	}
-	for _, st := range r.world.Performed() {
+	for _, st := range m.player.World.Performed() {
 		note(st.Action)
 	}
-	for _, st := range r.world.Ahead() {
+	for _, st := range m.player.World.Ahead() {
 		note(st.Action)
 	}
 	first := 1
@@ -83,9 +83,6 @@ func (r *run) freeTokens(n int) string {
 
 func (m *model) keyName() string { return keyNames[m.key] }
 
-// firing returns the number of Appends per click: at most one for each client.
-func (m *model) firing() int { return min(m.fireN, max(m.view.Active, 1)) }
-
 func nextLoad(w script.Workload) script.Workload {
 	switch w {
 	case script.NoWorkload:
@@ -95,9 +92,6 @@ func nextLoad(w script.Workload) script.Workload {
 	}
 	return script.NoWorkload
 }
-
-// nextReads returns the read mode after the present one, in rotation.
-func (m *model) nextReads() kv.Reads { return (m.view.Reads + 1) % (kv.ReadsByLease + 1) }
 
 func loadIntent(w script.Workload) intent {
 	if w == script.NoWorkload {

@@ -5,15 +5,17 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/exam"
+	"raftarium/viz/internal/guide"
 )
 
 // toLastStop presses Next until the last stop, and returns its caption.
 func (r *rig) toLastStop() string {
-	for first := true; first || r.following() != noStop; first = false {
-		if r.settle(); r.talk.bound == noStop {
+	for first := true; first || r.guide.Following() != guide.NoStop; first = false {
+		if r.settle(); !r.guide.OnTheWay() {
 			r.click("stops/next")
 		}
-		for i := 0; r.talk.bound != noStop && i < 2*longestWay; i++ {
+		for i := 0; r.guide.OnTheWay() && i < 10*TicksPerSecond; i++ {
 			r.tick(1)
 		}
 		r.settle()
@@ -32,23 +34,23 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its log ends in a later term (4 > 3)" {
 		t.Errorf("the vote is %q", vote)
 	}
-	if r.click("outlook/show"); !r.playing {
+	if r.click("outlook/show"); !r.player.Playing {
 		t.Error("Show me does not play")
 	}
-	if text := r.toLastStop(); !strings.Contains(text, "No server has entry 2 of term 2") || r.world.Digest() != r.outlook.Demo.Digest {
+	if text := r.toLastStop(); !strings.Contains(text, "No server has entry 2 of term 2") || r.player.World.Digest() != r.outlook.Answer.Demo.Digest {
 		t.Errorf("the demonstration ends with %q", text)
 	}
 	r.click("stops/next")
 	r.settle()
-	if r.travel.Current() != first || r.travel.Now() != asked || len(r.travel.Futures()) != 2 || r.captionNow().text != "Mine" {
-		t.Errorf("Return leads to %v, with %q", r.travel.Now(), r.captionNow().text)
+	if r.travel.Current() != first || r.travel.Now() != asked || len(r.travel.Futures()) != 2 || r.guide.Caption().Text != "Mine" {
+		t.Errorf("Return leads to %v, with %q", r.travel.Now(), r.guide.Caption().Text)
 	}
 }
 
 func TestAnOpenQuestionHidesTheOutlook(t *testing.T) {
 	r := open(t, draw.Point{X: 1366, Y: 657})
 	r.Apply(Open{"q.txt", `at 1ms ask "Can S2 win?" right "Yes" "a" | "No" "b"`})
-	if items := r.outlookItems(server2()); items != nil {
+	if items := r.questions(server2()); items != nil {
 		t.Errorf("the menu offers %v", items)
 	}
 }
@@ -66,8 +68,8 @@ func TestPracticeExplainsShowsAndContinues(t *testing.T) {
 	if text := r.toLastStop(); !strings.Contains(text, "has won the election") {
 		t.Errorf("the demonstration ends with %q", text)
 	}
-	r.quiz = practicing{} // as on a later visit
-	if r.click("stops/next"); r.dialog != dialogPractice || r.quiz.Number != 2 {
+	r.quiz = exam.NewPractice(r.host) // as on a later visit
+	if r.click("stops/next"); r.dialog != dialogPractice || r.quiz.Logs.Number != 2 {
 		t.Errorf("dialog %d, want question 2", r.dialog)
 	}
 }

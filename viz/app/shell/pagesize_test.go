@@ -24,10 +24,10 @@ func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
 func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
-		for i := range r.library.lessons {
-			r.Apply(openListed{Scenario: &r.library.lessons[i]})
+		for i := range r.library.Lessons {
+			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			var next draw.Rect
-			for stop := range r.talk.stops {
+			for stop := range r.guide.Stops() {
 				r.Apply(toStop(stop))
 				r.settle()
 				for _, n := range r.tree.Nodes {
@@ -43,7 +43,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 
 func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 	r := open(t, handset)
-	for _, lesson := range r.library.lessons {
+	for _, lesson := range r.library.Lessons {
 		r.Apply(openListed{&lesson, lastStep})
 		r.settle()
 		for range lesson.Hints() {
@@ -69,18 +69,4 @@ func TestANewLessonClosesTheDrawer(t *testing.T) {
 	r.Apply(Open{lesson.File(), lesson.Text})
 	r.settle()
 	r.node("logs")
-}
-
-func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {
-	l := newLibrary(nil)
-	for query, want := range map[string]string{"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "split brain": "lesson-3", "InstallSnapshot": "lagging-snapshot"} {
-		if found := l.search(query)[0].list; len(found) == 0 || found[0].Name != want {
-			t.Errorf("%q has %d results, and the first is not %s", query, len(found), want)
-		}
-	}
-	for _, sc := range l.all {
-		if !strings.Contains(sc.Text, "\n# keywords: ") {
-			t.Errorf("%s has no keywords", sc.Name)
-		}
-	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/choices"
 )
 
 // clusterOf returns a shell with a new run.
@@ -82,7 +83,7 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 func TestPartitionLeavesTheRunningServersToTheMajority(t *testing.T) {
 	r := clusterOf(t, 5, 42).lead()
 	old := r.leader()
-	r.Apply(act{Action: script.Crash{Servers: only(old%5 + 1)}})
+	r.Apply(act{Action: script.Crash{Servers: choices.Only(old%5 + 1)}})
 	r.Apply(partition(&r.model))
 	if r.Pass(2 * time.Second); r.leader() == old || r.leader() == raft.None {
 		t.Errorf("the majority elects no leader after %q", r.lines())

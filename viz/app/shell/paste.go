@@ -1,12 +1,12 @@
 package shell
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/ui"
 )
 
@@ -15,7 +15,7 @@ type Paste struct{ Text string }
 
 func (i Paste) apply(m *model) {
 	if m.dialogHasField() {
-		edit{printable(m.field.Text+i.Text[:min(len(i.Text), maxPaste)], maxField)}.apply(m)
+		edit{names.Printable(m.field.Text+i.Text[:min(len(i.Text), maxPaste)], maxField)}.apply(m)
 		return
 	}
 	editing := m.dialog == dialogLogs
@@ -31,24 +31,15 @@ func (i Paste) apply(m *model) {
 		m.refusePaste(err)
 		return
 	}
-	if e, g := &m.editor, p.Given; p.Only != raft.None || editing && len(g.Logs) == 1 { // one row replaces one log
-		if !editing {
-			m.openEditor(script.Given{}, 1)
-		}
-		row := cmp.Or(int(p.Only), e.row+1) - 1
-		for len(e.Logs) <= row {
-			e.Logs = append(e.Logs, nil)
-		}
-		e.Logs[row] = g.Logs[0]
-		if term, stated := g.Terms[1]; stated {
-			e.Terms[raft.ID(row+1)] = term
-		}
-		moveCursor{row, len(g.Logs[0])}.apply(m)
-	} else {
-		m.openEditor(g, len(g.Logs))
-		moveCursor{len(g.Logs), 0}.apply(m)
+	if !editing {
+		m.openEditor(script.Given{}, 1)
 	}
-	m.editor.remark = strings.Join(p.Remarks, " ")
+	remark := strings.Join(p.Remarks, " ")
+	if oneLog := p.Only != raft.None || editing && len(p.Given.Logs) == 1; oneLog {
+		m.editor.PasteLog(p.Only, p.Given, remark)
+	} else {
+		m.editor.PasteLogs(p.Given, remark)
+	}
 }
 
 // pasteKey handles Ctrl+V for a host that can read the clipboard. A page sends [Paste] instead.
@@ -68,7 +59,7 @@ func (s *Shell) pasteKey(in *ui.Input) {
 
 func (m *model) refusePaste(err error) {
 	if text := "Not pasted: " + err.Error() + "."; m.dialog == dialogLogs {
-		m.editor.problem = text
+		m.editor.ShowProblem(text)
 	} else {
 		m.say(text, true)
 	}

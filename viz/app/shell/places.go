@@ -32,7 +32,7 @@ const tellEvery = TicksPerSecond / 2
 // here returns the present place.
 func (m *model) here() place {
 	if m.showsWritten() {
-		return place{m.travel.Current(), m.acts, link.Start{History: m.charts.written.answer.Text}}
+		return place{m.travel.Current(), m.acts, link.Start{History: m.charts.Written().Text}}
 	}
 	return m.inRun()
 }
@@ -41,14 +41,14 @@ func (m *model) here() place {
 func (m *model) inRun() place {
 	l := link.Start{
 		At: min(m.view.Now.Duration(), link.MaxAt), Events: uint64(m.view.Events), Digest: m.shortDigest(),
-		Select: m.selected.ID(), Play: m.playing,
+		Select: m.selected.ID(), Play: m.player.Playing,
 	}
 	if m.travel.Past() {
 		l.Until = min(m.travel.Current().Until().Duration(), link.MaxAt)
 	}
 	l.View = m.viewLink()
-	if m.story.open() {
-		l.About = m.story.about.String()
+	if m.story.IsOpen() {
+		l.About = m.story.About().String()
 	}
 	if m.name != freePlay {
 		l.Name = m.name
@@ -57,11 +57,15 @@ func (m *model) inRun() place {
 	if m.origin.listed {
 		l.Open = m.origin.file.Name
 	}
-	if at, _ := m.currentStop(); m.guided() {
+	if at := m.guide.Current(); m.guide.Pauses() {
 		l.Step = at + 1
-		if m.byName() && m.atStop(at) && !m.playing && m.talk.future(at) == m.travel.Current() {
+		if m.byName() && m.guide.At(at) && !m.player.Playing && m.guide.Future(at) == m.travel.Current() {
 			// The address of a step stays valid when the run of its scenario changes.
-			l.At, l.Events, l.Digest, l.Until, l.Name = 0, 0, "", 0, ""
+			l.At = 0
+			l.Events = 0
+			l.Digest = ""
+			l.Until = 0
+			l.Name = ""
 		}
 	}
 	return place{m.travel.Current(), m.acts, l}
@@ -74,8 +78,8 @@ func (r *run) byName() bool { return r.origin.listed && !r.origin.modified && r.
 func (m *model) withRun(l link.Start) (_ link.Start, err error) {
 	switch current := m.travel.Current(); {
 	case l.History != "":
-	case m.byName() && l.Step > 0 && m.talk.future(l.Step-1) == current:
-	case m.byName() && l.Step == 0 && m.travel.Futures()[m.base.Current] == current:
+	case m.byName() && l.Step > 0 && m.guide.Future(l.Step-1) == current:
+	case m.byName() && l.Step == 0 && m.travel.Futures()[m.player.Base.Current] == current:
 	default:
 		l.Scenario, err = m.scenarioText()
 	}
@@ -88,14 +92,14 @@ func (r *run) shortDigest() string { return fmt.Sprintf("%08x", r.view.Digest>>3
 // tell updates the address. During a jump the host keeps the old one, so that a reload repeats the
 // jump of a link.
 func (m *model) tell() {
-	if m.seek == nil && !m.browsing() && !m.timeline.held && (m.places.kept != m.travel || m.acts > 0) {
+	if !m.player.Seeking() && !m.browsing() && !m.player.Dragging && (m.places.kept != m.travel || m.acts > 0) {
 		m.record(m.here(), false)
 	}
 }
 
 // leave pauses the run, and records the place to which Back returns.
 func (m *model) leave() {
-	m.halt()
+	m.player.Halt()
 	m.tell()
 }
 
@@ -117,7 +121,7 @@ func (m *model) record(here place, visit bool) {
 	}
 	p.kept = nil
 	host, ok := m.host.(Linker)
-	if l, err := m.withRun(here.link); ok && err == nil && m.recording == nil { // a recording is too long for an address
+	if l, err := m.withRun(here.link); ok && err == nil && m.player.Recording == nil { // a recording is too long for an address
 		host.SetAddress(l, visit)
 	}
 }

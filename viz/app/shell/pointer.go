@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -31,12 +32,14 @@ func (s *Shell) pointer(in *ui.Input) {
 		s.openMenu(in)
 	case in.Cancelled:
 		s.drop()
-	case g.holds:
-		g.move(in)
+	case g.Holds:
+		s.request(g.Move(s.input(in)))
 		s.dirty = true
 	case in.Dragging:
-		if s.pressed, s.dirty = "", true; g.move != nil {
-			g.move(in)
+		s.pressed = ""
+		s.dirty = true
+		if g.Move != nil {
+			s.request(g.Move(s.input(in)))
 		}
 	case in.Click:
 		s.click(in)
@@ -44,15 +47,18 @@ func (s *Shell) pointer(in *ui.Input) {
 	if in.Released {
 		s.drop()
 	}
-	if p, ok := s.panelAt(in.Pointer).(wheeler); ok && in.Wheel != (draw.Point{}) {
-		p.wheel(s, in)
+	if p, ok := s.panelAt(in.Pointer).(widget.Wheeler); ok && in.Wheel != (draw.Point{}) {
+		s.request(p.Wheel(s.input(in)))
 		s.dirty = true
 	}
-	if p, ok := s.panelAt(in.Pointer).(scroller); ok && in.Wheel != (draw.Point{}) {
-		p.scroll(s, in.Wheel)
+	if p, ok := s.panelAt(in.Pointer).(widget.Scroller); ok && in.Wheel != (draw.Point{}) {
+		p.Scroll(in.Wheel)
 		s.dirty = true
 	}
 }
+
+// input returns the input of a tick for a panel.
+func (s *Shell) input(in *ui.Input) widget.Input { return widget.Input{Input: in, Shift: s.shift} }
 
 // point finds the node under the pointer.
 func (s *Shell) point(in *ui.Input) {
@@ -67,6 +73,7 @@ func (s *Shell) point(in *ui.Input) {
 		over = scene.Thing{}
 	}
 	s.ctx.Pointer = in.Pointer
+	s.charts.Point(in.Pointer, s.touch)
 	// If the pointer moves from one control to the next, the new tooltip appears without a delay.
 	if text, _ := s.tooltip(id); id != s.under && (text == "" || s.rested < tooltipDelay) {
 		s.rested = 0
@@ -75,7 +82,9 @@ func (s *Shell) point(in *ui.Input) {
 		s.used, s.rested = false, 0
 	}
 	if id != s.under || over != s.hover {
-		s.under, s.hover, s.dirty = id, over, true
+		s.under = id
+		s.hover = over
+		s.dirty = true
 	}
 }
 
@@ -91,25 +100,26 @@ func (s *Shell) press(in *ui.Input) {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
-	case grabber:
+	case control:
 		s.gesture = p.grab(s, in, n)
-	case scroller:
-		s.gesture = s.scrolling(p, in.Start)
+	case widget.Grabber:
+		s.gesture = p.Grab(s.input(in), n)
+	case widget.Scroller:
+		s.gesture = widget.Scrolling(p, in.Start)
 	}
-	if s.gesture.holds {
+	if s.gesture.Holds {
 		s.tracker.Hold()
 	}
 }
 
-// isControl reports whether a node is a button or another control.
-func isControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
-
 // drop ends a press without a further effect.
 func (s *Shell) drop() {
-	if s.gesture.end != nil {
-		s.gesture.end()
+	if s.gesture.End != nil {
+		s.gesture.End()
 	}
-	s.gesture, s.pressed, s.dirty = gesture{}, "", true
+	s.gesture = widget.Gesture{}
+	s.pressed = ""
+	s.dirty = true
 }
 
 // click handles a press and release in one place.
@@ -147,7 +157,7 @@ func (s *Shell) openMenu(in *ui.Input) {
 	t := scene.Thing{}
 	if n := s.tree.At(in.Pointer); n != nil {
 		t = s.scratch.Thing(n.ID)
-		if t.Kind == scene.Nothing && isControl(n) {
+		if t.Kind == scene.Nothing && widget.IsControl(n) {
 			return
 		}
 	}

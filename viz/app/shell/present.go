@@ -4,6 +4,9 @@ import (
 	"slices"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -32,7 +35,10 @@ func (i present) apply(m *model) {
 	starts := i.on && !m.presenting
 	m.presenting, m.blank = i.on, false
 	if starts {
-		m.dialog, m.menu, m.toast, m.selection = noDialog, nil, nil, selection{}
+		m.dialog = noDialog
+		m.menu = nil
+		m.toast = nil
+		m.selection = selection{}
 		resumeStops{}.apply(m)
 	}
 	m.tell() // the page must know at once that F5 is no reload
@@ -52,7 +58,8 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 		if k.Ctrl || !slices.Contains([]string{"B", "Period", "PageDown", "PageUp", "F5", "Escape"}, k.Name) {
 			continue
 		}
-		switch used = true; {
+		used = true
+		switch {
 		case k.Repeat:
 			blanks = false
 		case k.Name == "B" || k.Name == "Period":
@@ -64,7 +71,7 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 		case k.Name != "Escape":
 			s.menu = nil
 			s.Apply(pageKey(k.Name == "PageDown")(&s.model))
-		case s.menu != nil || s.stage.tool != noTool:
+		case s.menu != nil || s.armed():
 			s.Apply(back{})
 		case !s.embedded:
 			s.say("F2 ends the presentation.", false)
@@ -82,15 +89,16 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 
 // slideCaption returns the caption of a presentation. Where no stop describes the run, the sentence
 // does.
-func (m *model) slideCaption() caption {
-	if !m.talk.on() {
-		return caption{stop: noStop, text: m.sentenceNow().text}
+func (m *model) slideCaption() guide.Caption {
+	if !m.guide.Active() {
+		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: m.sentenceNow().Text}}
 	}
-	c := m.captionNow()
-	if _, task := m.task(); task {
-		c.more = c.more[max(len(c.more)-1, 0):] // one hint at a time
-	} else if m.strayed() {
-		c.text, c.more = m.sentenceNow().text, []string{"Page Down returns to the lecture."}
+	c := m.guide.Caption()
+	if _, task := m.guide.Task(); task {
+		c.More = c.More[max(len(c.More)-1, 0):] // one hint at a time
+	} else if m.guide.Strayed() {
+		c.Text = m.sentenceNow().Text
+		c.More = []string{"Page Down returns to the lecture."}
 	}
 	return c
 }
@@ -99,37 +107,44 @@ func (m *model) slideCaption() caption {
 func (s *Shell) drawSlideBar(r draw.Rect) {
 	c := &s.ctx
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
-	r = middleRow(r, c.ControlHeight(), s.band.measures().margin)
+	r = widget.MiddleRow(r, c.ControlHeight(), s.headlineIn.Margin())
 	play := s.iconButton("play", draw.IconPlay)
-	if play.Label = "Play"; s.playing {
+	play.Label = "Play"
+	if s.player.Playing {
 		play.Label, play.Icon = "Pause", draw.IconPause
 	}
 	end := s.iconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
 	buttons := []ui.Button{end, s.iconButton("theme", draw.IconTheme), s.iconButton("later", draw.IconStep), play, s.iconButton("earlier", draw.IconStepBack)}
-	praise, task := s.task()
+	praise, task := s.guide.Task()
 	if s.embedded {
-		play.IconOnly, play.Kind, play.Key, play.Disabled = false, ui.Primary, "", s.asking()
-		if s.talk.on() && !s.playing && !s.strayed() && !task {
-			if play.ID = s.on("stops/next", nextStop{}); s.following() == noStop && !s.asking() {
-				play.ID, play.Label, play.Icon = s.on("stops/next", toStop(0)), "Again", draw.IconRestart
+		play.IconOnly = false
+		play.Kind = ui.Primary
+		play.Key = ""
+		play.Disabled = s.player.AtQuestion()
+		if s.guide.Active() && !s.player.Playing && !s.guide.Strayed() && !task {
+			play.ID = s.on("stops/next", nextStop{})
+			if s.guide.Following() == guide.NoStop && !s.player.AtQuestion() {
+				play.ID = s.on("stops/next", toStop(0))
+				play.Label = "Again"
+				play.Icon = draw.IconRestart
 			}
 		}
 		buttons = []ui.Button{play, buttons[len(buttons)-1]}
-		if s.hintDue() {
+		if s.guide.HintDue() {
 			buttons = append(buttons, ui.Button{ID: s.on("stops/hint", showHint{}), Label: "Hint"})
 		}
 	} else if s.areas.narrow {
 		buttons = slices.Delete(buttons, 1, 2)
 	}
 	for _, b := range buttons {
-		c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
-	clock, size := clockText(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
-	if stop := s.band.stop; s.talk.on() && stop != noStop {
+	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
+	if stop := s.cardStop; s.guide.Active() && stop != guide.NoStop {
 		clock += "   " + s.stopCount(stop)
 	}
-	c.Label(draw.Point{X: cutLeft(&r, 11*size).X, Y: r.Center().Y}, "clock", clock, draw.Sans, size, draw.Left, c.Theme.Dim, false)
+	c.Label(draw.Point{X: widget.CutLeft(&r, 11*size).X, Y: r.Center().Y}, "clock", clock, draw.Sans, size, draw.Left, c.Theme.Dim, false)
 	text, color := "", c.Theme.Dim
 	if broken := s.view.Verdict.Violations; len(broken) > 0 {
 		text, color = "Violated: "+string(broken[0].Property), c.Theme.Danger

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -21,18 +22,12 @@ func (s *Shell) Press(id string, _ bool) bool {
 	return true
 }
 
-// binding is the meaning of a node in the last layout.
-type binding struct {
-	intent  intent
-	command *Command // explains the node in its tooltip; may be nil
-}
-
 // on makes a press on a node apply an intent, until the next layout. It returns the node's ID.
-func (s *Shell) on(id string, i intent) string { return s.onFor(id, i, nil) }
+func (s *Shell) on(id string, i intent) string { return s.surface().On(id, i) }
 
 // onFor is like on, for one of several nodes that share a command.
 func (s *Shell) onFor(id string, i intent, c *Command) string {
-	s.bound[id] = binding{i, c}
+	s.bound[id] = widget.Binding{Intent: i, Command: c.ID}
 	return id
 }
 
@@ -47,7 +42,7 @@ func (s *Shell) intentOf(id string) intent {
 	if c := byNode(id); c != nil {
 		return c.intent(&s.model)
 	}
-	return s.bound[id].intent
+	return translate(s.bound[id].Intent)
 }
 
 // pressThing returns the intent for a click on a thing on the stage or in the logs. It
@@ -55,8 +50,8 @@ func (s *Shell) intentOf(id string) intent {
 func (s *Shell) pressThing(t scene.Thing) intent {
 	switch t.Kind {
 	case scene.Server:
-		if s.stage.tool != noTool {
-			return choose{int(t.Server)}
+		if s.armed() {
+			return choose{t.Server}
 		}
 	case scene.Cell:
 		return followCell{t}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/scene"
 )
 
@@ -24,7 +25,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 			}
 		}
 		if offered == (v.ID == r.leader()) {
-			t.Errorf("%s, the leader being %s: offered %v", serverName(v.ID), serverName(r.leader()), offered)
+			t.Errorf("%s, the leader being %s: offered %v", names.Server(v.ID), names.Server(r.leader()), offered)
 		}
 	}
 }
@@ -35,7 +36,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 		r := open(t, size).lead()
 		violated(r)
 		r.tick(2)
-		r.find("violation/more", scene.Defence(r.broken().Property))
+		r.find("violation/more", scene.Defence(r.player.Violation().Property))
 		r.node("logs")
 		if r.click("violation/close"); r.tree.Find("violation") != nil {
 			t.Errorf("%v: the card stays", size)
@@ -75,7 +76,7 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 		r.Apply(fold{"run"})
 		r.Apply(showDrawer{drawerMore})
 		r.tick(1)
-		if r.drawn(c.want) || !r.drawn("acts on "+serverName(r.leader())) {
+		if r.drawn(c.want) || !r.drawn("acts on "+names.Server(r.leader())) {
 			t.Errorf("%v: who leads is not what crashes", c.size)
 		}
 		_ = r.Do("crash leader")

@@ -9,9 +9,9 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/ui"
 )
 
@@ -25,33 +25,34 @@ func (m *model) startRecording(text, name string) error {
 }
 
 func (m *model) playBack(rec *recording.Recording) error {
-	l := &lanes{of: map[*travel.Future]*scene.Timeline{}}
-	t, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Observe: l.observe, Recording: rec.End})
+	played, err := playback.OpenRecording(rec)
 	if err != nil {
 		return err
 	}
-	m.replace(run{travel: t, lanes: l, name: printable(cmp.Or(rec.Title, "Recording"), maxField), base: rec.Scenario, recording: rec})
-	m.beginTalk()
+	m.replace(m.newRun(played, names.Printable(cmp.Or(rec.Title, "Recording"), maxField)))
+	m.guide.Begin(m.code)
 	if t := m.firstTab(); t != tabCluster {
 		m.tab = t
 	}
-	m.dialog, m.drawer, m.toast = noDialog, drawerIfWide, nil
+	m.dialog = noDialog
+	m.drawer = drawerIfWide
+	m.toast = nil
 	return nil
 }
 
 // restartRecording starts the open recording again. It refuses a scenario with other settings.
 func (m *model) restartRecording(sc *script.Scenario) error {
-	if m.recording == nil || sc != m.recording.Scenario {
+	if m.player.Recording == nil || sc != m.player.Recording.Scenario {
 		return errors.New("a recording has fixed settings: `raftarium lab` records another run")
 	}
-	return m.playBack(m.recording)
+	return m.playBack(m.player.Recording)
 }
 
 // openRecording opens a file that is a recording.
 type openRecording Open
 
 func (i openRecording) apply(m *model) {
-	m.halt()
+	m.player.Halt()
 	if err := m.startRecording(i.Text, i.Name); err != nil {
 		m.showError(i.Name+" was not opened", err.Error())
 	}
@@ -62,22 +63,24 @@ type toRecordingEnd struct{}
 
 func (toRecordingEnd) apply(m *model) {
 	// A seek uses the checkpoints, and playing the last instant raises the alarm.
-	end := m.recording.End.At
-	m.jump(func() { m.travel.SeekTime(end - 1) }, seeking{arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})
+	end := m.player.Recording.End.At
+	m.player.JumpToTime(end-1, playback.Arrival{Arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})
 }
 
 // recordingPanel describes a recording in Details, while nothing is selected.
 type recordingPanel struct{ top, height float32 }
 
-func (p *recordingPanel) scroll(_ *Shell, by draw.Point) { p.top += by.Y }
+func (p *recordingPanel) Scroll(by draw.Point) { p.top += by.Y }
 
-func (p *recordingPanel) draw(s *Shell, _ frame, r draw.Rect) {
-	c, before := &s.ctx, p.height
+// draw reports whether the panel needs another layout, because its height has changed.
+func (p *recordingPanel) draw(c *ui.Context, r draw.Rect, rec *recording.Recording) bool {
+	before := p.height
 	c.Panel(r, "recording", "Recording")
 	most := c.ScrollContent(r, p.height, p.top, func(top float32) {
-		p.height = describeRecording(c, s.recording, draw.Rect{X: r.X + 14, Y: top + 12, W: r.W - 28}) - top
+		p.height = describeRecording(c, rec, draw.Rect{X: r.X + 14, Y: top + 12, W: r.W - 28}) - top
 	})
-	p.top, s.dirty = min(max(p.top, 0), most), s.dirty || p.height != before
+	p.top = min(max(p.top, 0), most)
+	return p.height != before
 }
 
 // describeRecording writes the failure and the remarks from the top of r, and returns their end.
@@ -118,7 +121,7 @@ func recordedVerdict(rec *recording.Recording) string {
 		text = "Judged: " + check.List(rec.Code.Judged) + ". Other properties are not judged."
 	}
 	if f := rec.Failure; f != nil {
-		text += "\n\n" + clockText(rec.End.At.Duration()) + "  " + f.Rule + "\n" + f.Text
+		text += "\n\n" + names.Clock(rec.End.At.Duration()) + "  " + f.Rule + "\n" + f.Text
 	}
 	return text
 }

@@ -31,8 +31,8 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	r.find("recording/text/", "not judged: votedFor")
 	r.click("recording/failure")
 	r.settle()
-	if !r.alarm || r.leader() != 1 || r.view.Now.Duration() != 2*time.Second {
-		t.Fatalf("alarm %v, leader %v at %v", r.alarm, r.leader(), r.view.Now)
+	if !r.player.Alarm || r.leader() != 1 || r.view.Now.Duration() != 2*time.Second {
+		t.Fatalf("alarm %v, leader %v at %v", r.player.Alarm, r.leader(), r.view.Now)
 	}
 	r.find("cell/1/1", "101")
 	run := r.travel
@@ -42,7 +42,7 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	if text, _ := r.scenarioText(); text != recordedText() {
 		t.Errorf("the run is saved as %q", text)
 	}
-	if r.Apply(Open{"b.txt", "servers 4\n"}); r.recording != nil || r.view.Playback != nil {
+	if r.Apply(Open{"b.txt", "servers 4\n"}); r.player.Recording != nil || r.view.Playback != nil {
 		t.Error("a scenario still plays the recording")
 	}
 }
@@ -51,9 +51,9 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 	r := open(t, draw.Point{X: 390, Y: 844})
 	r.OpenAddress(link.Start{Scenario: recordedText(), At: 2 * time.Second}.Encode(), true)
 	r.settle()
-	r.playing = true
-	if r.tick(5); r.playing || r.view.Now.Duration() != 2*time.Second {
-		t.Errorf("playing %v at %v", r.playing, r.view.Now)
+	r.player.Playing = true
+	if r.tick(5); r.player.Playing || r.view.Now.Duration() != 2*time.Second {
+		t.Errorf("playing %v at %v", r.player.Playing, r.view.Now)
 	}
 }
 
@@ -82,11 +82,11 @@ func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 800})
 	r.Apply(Open{"a.rec.txt", string(recording.Encode(events))})
 	r.travel.Survey(2 * len(events))
-	r.budget = 20
+	r.player.Budget = 20
 	for range 2 { // from the start, and from the failure
-		r.alarm = false
+		r.player.Alarm = false
 		r.Apply(toRecordingEnd{})
-		if r.tick(3); !r.alarm {
+		if r.tick(3); !r.player.Alarm {
 			t.Fatalf("no alarm at %v", r.view.Now)
 		}
 	}
@@ -102,7 +102,7 @@ func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
 		if r.Apply(Open{"a.rec.txt", string(text)}); r.tab != first {
 			t.Errorf("%s opens in view %d", kind, r.tab)
 		}
-		end := r.recording.End.At
+		end := r.player.Recording.End.At
 		for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
 			r.Apply(GoTo{At: at, Hold: true})
 			for view := range tab(len(views)) {

@@ -139,7 +139,7 @@ func TestTheAddressFollowsEveryChange(t *testing.T) {
 	for name, change := range changes {
 		for _, playing := range []bool{false, true} {
 			r := open(t, wide).lead()
-			r.playing = playing
+			r.player.Playing = playing
 			r.tick(40)
 			before := r.host.run
 			change(r)
@@ -151,7 +151,7 @@ func TestTheAddressFollowsEveryChange(t *testing.T) {
 			if r.host.run != want {
 				t.Errorf("%s, playing %v: the address has\n%s\nand the run is\n%s", name, playing, r.host.run, want)
 			}
-			if late := r.view.Now.Duration() - r.host.at; late < 0 || late > 1_000_000_000 || !r.playing && late != 0 {
+			if late := r.view.Now.Duration() - r.host.at; late < 0 || late > 1_000_000_000 || !r.player.Playing && late != 0 {
 				t.Errorf("%s, playing %v: the address is %v late", name, playing, late)
 			}
 			if want != before {

@@ -13,12 +13,10 @@ type rewind struct{}
 
 func (rewind) apply(m *model) {
 	l, clue := m.lesson, m.clue
-	m.restart(m.base, m.name, "The same run starts again, without your actions.", seedLine(m.base))
+	m.restart(m.player.Base, m.name, "The same run starts again, without your actions.", seedLine(m.player.Base))
 	m.clue = m.clue && clue
 	if l != nil {
-		again := *l
-		again.found = nil
-		m.lesson = &again
+		m.beginLesson(l)
 	}
 }
 
@@ -26,7 +24,7 @@ func (rewind) apply(m *model) {
 type newSeed struct{ Seed uint64 }
 
 func (i newSeed) apply(m *model) {
-	sc := clone(m.base)
+	sc := clone(m.player.Base)
 	sc.Config.Seed = i.Seed
 	mark(sc, "seed")
 	m.restart(sc, m.name, "A new run: "+seedLine(sc)+".", seedLine(sc))
@@ -56,7 +54,7 @@ type setHeader struct {
 
 func (i setHeader) apply(m *model) {
 	// The steps of the scenario are still valid, so the new run keeps them.
-	sc := clone(m.base)
+	sc := clone(m.player.Base)
 	n := i.field(&sc.Config)
 	if *n == i.N {
 		return
@@ -77,8 +75,8 @@ var headerNone = map[string]string{"snapshot": "none", "sessions": "implicit", "
 // restart starts sc and offers to return to the old run. line is the changed header line, or "" if
 // more than one line changed.
 func (m *model) restart(sc *script.Scenario, name, text, line string) {
-	if m.seek != nil {
-		m.halt()
+	if m.player.Seeking() {
+		m.player.Halt()
 	}
 	old := m.run
 	if err := m.start(sc, name); err != nil {
@@ -87,10 +85,10 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 	}
 	if name == old.name {
 		m.origin = old.origin
-		m.origin.modified = old.origin.modified || sc != old.base
+		m.origin.modified = old.origin.modified || sc != old.played.Base
 	}
 	m.toast = &toast{Text: text, Line: line, left: toastTicks}
-	if old.travel.End().At > 0 || old.acts > 0 || !old.base.Config.Given.IsZero() {
+	if old.travel.End().At > 0 || old.acts > 0 || !old.played.Base.Config.Given.IsZero() {
 		m.toast.swap = &old
 	}
 }

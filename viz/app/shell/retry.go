@@ -10,6 +10,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 )
 
 // sessionTable is the rule that makes a retry harmless.
@@ -20,7 +23,7 @@ func loseReply(m *model) intent {
 	switch {
 	case m.view.Active == 0:
 		return Say{noClients}
-	case m.world.LosesReply():
+	case m.player.World.LosesReply():
 		return Say{"The next reply will be lost already."}
 	}
 	return act{Action: script.LoseReply{}}
@@ -28,16 +31,16 @@ func loseReply(m *model) intent {
 
 // retryTip follows a lost reply from the action to the result of the retry.
 func (m *model) retryTip() (t tip) {
-	l := m.world.LostReply()
-	client, op := clientName(l.Client), operationName(l.Op)
-	if !m.playing {
+	l := m.player.World.LostReply()
+	client, op := names.Client(l.Client), operationName(l.Op)
+	if !m.player.Playing {
 		t.next = menuItem{Label: "Play", Intent: playPause{}}
 	}
 	switch off := slices.Contains(m.view.Without, sessionTable); {
-	case m.world.LosesReply():
+	case m.player.World.LosesReply():
 		t.title, t.text = "The next reply will be lost", "The servers will carry out the operation, but its client will not hear of it."
 		if !slices.ContainsFunc(m.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
-			t.text, t.next = "No client waits for a reply now. Send some Appends, and watch the replies.", menuItem{Label: fireLabel(m), Intent: andPlay{pressCommand("fire")}}
+			t.text, t.next = "No client waits for a reply now. Send some Appends, and watch the replies.", menuItem{Label: m.choices().FireLabel(), Intent: andPlay{pressCommand("fire")}}
 		}
 	case l.Event < m.tips.since:
 		return tip{}
@@ -46,7 +49,7 @@ func (m *model) retryTip() (t tip) {
 	case l.Recognized != 0 && m.view.Verdict.ExactlyOnce && !m.view.ComparesAgain(&l.Op):
 		return m.harmlessTip(&l, client, op)
 	case off && l.Repeated != 0:
-		t.title, t.tone = "The retry took effect again", toneViolated
+		t.title, t.tone = "The retry took effect again", widget.Violated
 		t.text = fmt.Sprintf("Without the session table, %s's %s was applied twice. This violates exactly once.%s", client, op, m.valueText(l.Op.Key))
 		if len(m.travel.Futures()) > 1 {
 			t.next = menuItem{Label: "Compare the two futures", Intent: compareFutures{}}
@@ -55,10 +58,10 @@ func (m *model) retryTip() (t tip) {
 			t.other = menuItem{Label: "Show the values", Intent: showTab{tabKeys}}
 		}
 	case off && l.Waits:
-		t.title, t.tone = "Without the session table", toneWrong
+		t.title, t.tone = "Without the session table", widget.Wrong
 		t.text = fmt.Sprintf("No server can tell %s's retry from a new %s.%s", client, op, m.valueText(l.Op.Key))
 	case l.Waits:
-		t.title, t.tone = client+"'s reply is lost", toneWrong
+		t.title, t.tone = client+"'s reply is lost", widget.Wrong
 		t.text = fmt.Sprintf("%s cannot know whether its %s took effect, so it retries after a timeout.%s", client, op, m.valueText(l.Op.Key))
 	default:
 		return tip{}
@@ -73,11 +76,11 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 		did = fmt.Sprintf("skipped entry %d", l.Skipped)
 	}
 	t := tip{
-		title: "The retry did no harm", tone: toneRight,
+		title: "The retry did no harm", tone: widget.Right,
 		text: fmt.Sprintf("%s found %s's request #%d in its session table, and %s. The %s took effect once.%s",
-			serverName(l.By), client, l.Seq, did, op, m.valueText(l.Op.Key)),
+			names.Server(l.By), client, l.Seq, did, op, m.valueText(l.Op.Key)),
 	}
-	if s := m.server(l.By); l.Skipped == 0 && s != nil && s.Raft.Role != raft.Leader {
+	if s := m.view.Server(l.By); l.Skipped == 0 && s != nil && s.Raft.Role != raft.Leader {
 		t.more = "Even a follower can answer: every server builds the table from the log."
 	}
 	if m.hasRule(sessionTable) && !slices.Contains(m.view.Without, sessionTable) {
@@ -135,9 +138,11 @@ type withoutSessions struct{ event netsim.EventID }
 func (i withoutSessions) apply(m *model) {
 	tips := m.tips
 	m.leave()
-	m.jump(func() { m.travel.SeekEvent(i.event - 1) }, seeking{arrived: func() {
+	m.player.JumpToEvent(i.event-1, playback.Arrival{Arrived: func() {
 		if m.act(script.Without{Rules: []string{sessionTable}}, "") == nil {
-			m.tips, m.playing, m.toast = tips, true, nil
+			m.tips = tips
+			m.player.Playing = true
+			m.toast = nil
 			m.nameFutures()
 		}
 		m.visited()
@@ -147,7 +152,7 @@ func (i withoutSessions) apply(m *model) {
 // nameFutures names the future without the session table, and its parent if that has no name.
 func (m *model) nameFutures() {
 	f := m.travel.Current()
-	m.charts.pair.other = f.Parent()
+	m.charts.CompareWith(f.Parent())
 	_ = m.travel.Rename(f, "without the session table") // both names are valid
 	if sc := m.travel.Scenario(); len(m.travel.Futures()) == 2 && sc.Futures[0].Name == "" {
 		_ = m.travel.Rename(f.Parent(), "with the session table")
@@ -156,7 +161,7 @@ func (m *model) nameFutures() {
 
 // explainsAlarm reports whether the tip describes the violation that stopped the run.
 func (m *model) explainsAlarm() bool {
-	return m.tipNow().tone == toneViolated && m.broken().Event == m.world.LostReply().Repeated
+	return m.tipNow().tone == widget.Violated && m.player.Violation().Event == m.player.World.LostReply().Repeated
 }
 
 // compareFutures closes the tip, and shows the futures with and without the session table.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/headline"
 )
 
 // awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
@@ -37,18 +38,18 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			r.click("button/lose")
 			r.click("tip/next")
 			r.awaitTip("reply is lost")
-			token := r.world.LostReply().Op.Value
+			token := r.player.World.LostReply().Op.Value
 			if text := r.awaitTip("no harm"); !strings.Contains(text, "Append of "+token) || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
 				t.Fatalf("seed %d: x is %s, and the tip says %q", seed, r.x(), text)
 			}
 			checkLayout(t, r)
 			once := r.x()
 			r.click("tip/next")
-			if text := r.awaitTip("again"); r.x() != once+token || !strings.Contains(text, r.x()) || r.playing {
+			if text := r.awaitTip("again"); r.x() != once+token || !strings.Contains(text, r.x()) || r.player.Playing {
 				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
 			}
 			checkLayout(t, r)
-			if r.click("tip/next"); r.tab != tabFutures || r.cardNow().id != sentenceID {
+			if r.click("tip/next"); r.tab != tabFutures || r.cardNow().ID != headline.SentenceID {
 				t.Errorf("seed %d: the comparison does not open", seed)
 			}
 			r.key("ArrowUp")
@@ -76,7 +77,7 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	r.find("note/", "reply to C1 is lost")
 	r.awaitTip("no harm")
 	r.find("note/", "from its session table")
-	if r.key("L"); r.cardNow().id != sentenceID {
+	if r.key("L"); r.cardNow().ID != headline.SentenceID {
 		t.Error("the tip outlives the next action")
 	}
 }
@@ -88,7 +89,7 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 	for _, line := range []string{"lose reply", "append c1 x A", "when value x A crash s1", "when value x A timeout s2"} {
 		r.must(r.Do(line))
 	}
-	r.playing, r.settings.Speed = true, initialSpeed
+	r.player.Playing, r.settings.Speed = true, initialSpeed
 	if text := r.awaitTip("no harm"); !strings.Contains(text, "skipped entry 2") {
 		t.Error(text)
 	}

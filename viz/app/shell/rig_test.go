@@ -6,9 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
@@ -89,7 +91,7 @@ func openWith(t testing.TB, size draw.Point, o Options) *rig {
 		t.Fatal(err)
 	}
 	r := &rig{Shell: s, t: t, host: h, size: size}
-	r.playing = false
+	r.player.Playing = false
 	r.tick(1)
 	return r
 }
@@ -220,7 +222,7 @@ func (r *rig) tapOn(id string) {
 // lines returns the action lines of the user's actions.
 func (r *rig) lines() []string {
 	var out []string
-	for _, s := range r.world.Scenario().Steps {
+	for _, s := range r.player.World.Scenario().Steps {
 		out = append(out, s.Action.String())
 	}
 	return out
@@ -240,7 +242,7 @@ func (r *rig) did(want ...string) {
 
 func (r *rig) position(id int) draw.Point {
 	r.t.Helper()
-	p, ok := r.stage.geom.ServerPos(r.view.Servers[id-1].ID)
+	p, ok := r.stage.Geometry().ServerPos(r.view.Servers[id-1].ID)
 	if !ok {
 		r.t.Fatalf("s%d is not on stage", id)
 	}
@@ -264,13 +266,13 @@ func (r *rig) must(err error) {
 
 // past returns the notes up to the playhead.
 func (r *rig) past() []cluster.Note {
-	past, _ := r.notes()
+	past, _ := r.player.Notes()
 	return past
 }
 
 // settle lets ticks pass until jumps and stories are complete.
 func (r *rig) settle() {
-	for r.tick(3); r.Arriving() || r.story.teller != nil || r.heard.pending; {
+	for r.tick(3); r.Arriving() || r.story.Job().Telling() || r.player.NotesPending(); {
 		r.tick(1)
 	}
 }
@@ -323,3 +325,30 @@ func (r *rig) details() *rig {
 	r.tick(1)
 	return r
 }
+
+func (r *rig) leader() raft.ID                           { return r.choices().Leader() }
+func (r *rig) server(id raft.ID) *cluster.ServerView     { return r.view.Server(id) }
+func (r *rig) client(id kv.ClientID) *cluster.ClientView { return r.view.Client(id) }
+
+// pressNodes presses nodes by their IDs, with a layout before each.
+func (r *rig) pressNodes(ids ...string) {
+	r.t.Helper()
+	for _, id := range ids {
+		if r.tick(1); !r.Press(id, false) {
+			r.t.Fatalf("%s cannot be pressed", id)
+		}
+	}
+}
+
+// partition returns the intent of the button Partition.
+func partition(m *model) intent { return command("partition").intent(m) }
+
+// tickTime is the real time of a tick.
+const tickTime = time.Second / TicksPerSecond
+
+// The host's keys of the progress. Stored settings depend on them.
+const (
+	progressKey = "course"
+	practiceKey = "practice"
+	historyKey  = "practice-history"
+)

@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -79,19 +80,19 @@ func (s *Shell) drawRules() {
 	if s.view.Bug != "" {
 		c.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	}
-	cutTop(&in, helpH+8)
+	widget.CutTop(&in, helpH+8)
 	if off := s.beyondFigure2(); off != nil {
-		row := cutTop(&in, c.ControlHeight())
+		row := widget.CutTop(&in, c.ControlHeight())
 		for _, b := range [...]ui.Button{s.presetButton("preset/all", "All rules", "All rules are on", nil), s.presetButton("preset/figure2", "Figure 2 only", figure2Text, off)} {
-			c.Button(cutLeft(&row, c.ButtonWidth(b)), b)
-			cutLeft(&row, between)
+			c.Button(widget.CutLeft(&row, c.ButtonWidth(b)), b)
+			widget.CutLeft(&row, widget.Gap)
 		}
-		if about := "Figure 2 has no pre-vote, stickiness, check-quorum or no-op."; c.Width(draw.Sans, ui.SizeSmall, about) < row.W-between {
-			c.Text(draw.Point{X: row.X + between, Y: row.Center().Y}, about, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
+		if about := "Figure 2 has no pre-vote, stickiness, check-quorum or no-op."; c.Width(draw.Sans, ui.SizeSmall, about) < row.W-widget.Gap {
+			c.Text(draw.Point{X: row.X + widget.Gap, Y: row.Center().Y}, about, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 		}
-		cutTop(&in, 8)
+		widget.CutTop(&in, 8)
 	}
-	s.scrolledList(in, "rules", "Rules", high, func(i int, r draw.Rect) {
+	s.dialogFrame.List(s.surface(), in, "rules", "Rules", high, func(i int, r draw.Rect) {
 		if rows[i].rule == nil {
 			s.drawRuleHead(r, &rows[i], i)
 		} else {
@@ -117,7 +118,7 @@ func (s *Shell) drawRuleHead(r draw.Rect, row *ruleRow, i int) {
 	c := &s.ctx
 	if i > 0 {
 		c.List.Line(c.Theme.Line, 1, draw.Point{X: r.X, Y: r.Y + 2}, draw.Point{X: r.X + r.W - 4, Y: r.Y + 2})
-		cutTop(&r, ruleHeadGap)
+		widget.CutTop(&r, ruleHeadGap)
 	}
 	c.Label(draw.Point{X: r.X, Y: r.Y + c.Size(11)}, "rules/"+row.name, row.name, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Accent, false)
 	c.Paragraph(draw.Rect{X: r.X, Y: r.Y + c.Size(22), W: r.W - 8}, row.about, draw.Sans, ui.SizeSmall, c.Theme.Dim)
@@ -161,10 +162,10 @@ func (s *Shell) switchRule(name string) intent {
 }
 
 // switchedOff returns the rules that the user has switched off, and not the scenario.
-func (r *run) switchedOff() []string {
-	off := except(r.view.Without, r.base.Config.Without)
-	for i := 0; i < len(r.base.Steps) && len(off) > 0; i++ {
-		if w, ok := r.base.Steps[i].Action.(script.Without); ok {
+func (m *model) switchedOff() []string {
+	off := except(m.view.Without, m.player.Base.Config.Without)
+	for i := 0; i < len(m.player.Base.Steps) && len(off) > 0; i++ {
+		if w, ok := m.player.Base.Steps[i].Action.(script.Without); ok {
 			off = except(off, w.Rules)
 		}
 	}

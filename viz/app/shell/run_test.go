@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/scene"
 )
 
@@ -119,7 +120,7 @@ func TestASavedRunHasItsLength(t *testing.T) {
 
 func TestAFileThatIsNoScenarioIsRefusedAndTheRunStays(t *testing.T) {
 	r := open(t, wide).lead()
-	world := r.world
+	world := r.player.World
 	for _, f := range []File{
 		{Name: "a.txt", Text: "servers 5\nat 1s fly s1\n"},
 		{Name: "b.txt", Text: "servers 3\nat 1s crash s5\n"},
@@ -128,7 +129,7 @@ func TestAFileThatIsNoScenarioIsRefusedAndTheRunStays(t *testing.T) {
 	} {
 		r.do(Tick{Files: []File{f}})
 		r.tick(1)
-		if r.world != world || r.dialog != dialogMessage || !strings.Contains(r.titled, f.Name) || r.text == "" {
+		if r.player.World != world || r.dialog != dialogMessage || !strings.Contains(r.titled, f.Name) || r.text == "" {
 			t.Errorf("%s: dialog %d %q says %q", f.Name, r.dialog, r.titled, r.text)
 		}
 		r.click("dialog/ok")
@@ -172,12 +173,12 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	}
 	r.Apply(setSpeed{fastest})
 	r.Apply(playPause{})
-	for i := 0; r.playing && i < 600; i++ {
+	for i := 0; r.player.Playing && i < 600; i++ {
 		r.tick(1)
 	}
 	seen := len(r.view.Verdict.Violations)
-	if r.playing || seen == 0 {
-		t.Fatalf("playing %v, violations %v", r.playing, r.view.Verdict.Violations)
+	if r.player.Playing || seen == 0 {
+		t.Fatalf("playing %v, violations %v", r.player.Playing, r.view.Verdict.Violations)
 	}
 	if n := r.node("violation"); !strings.Contains(n.Label, "election safety") {
 		t.Errorf("the banner says %q", n.Label)
@@ -195,7 +196,7 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	// The user can continue after the end.
 	r.key("Space")
 	r.tick(3)
-	if !r.playing && len(r.view.Verdict.Violations) == seen {
+	if !r.player.Playing && len(r.view.Verdict.Violations) == seen {
 		t.Error("time cannot go on after a violation")
 	}
 }
@@ -234,7 +235,7 @@ func TestASearchThatFindsNothingEnds(t *testing.T) {
 	r := open(t, wide).lead()
 	r.key("Shift+ArrowRight")
 	r.tick(4000)
-	if r.seek != nil || r.view.Now.Duration() < 30*time.Second {
+	if r.player.Seeking() || r.view.Now.Duration() < 30*time.Second {
 		t.Errorf("still searching at %v", r.view.Now)
 	}
 	if !strings.Contains(r.status(), "No election") && r.toast != nil {
@@ -304,7 +305,7 @@ func TestClocksAreWrittenForPeople(t *testing.T) {
 	for d, want := range map[time.Duration]string{
 		0: "0:00.000", 1500 * time.Microsecond: "0:00.001", 12483 * time.Millisecond: "0:12.483", 61*time.Minute + 5*time.Millisecond: "61:00.005",
 	} {
-		if got := clockText(d); got != want {
+		if got := names.Clock(d); got != want {
 			t.Errorf("%v is written %s, want %s", d, got, want)
 		}
 	}
@@ -394,8 +395,8 @@ func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 		t.Errorf("it stands at %q", got)
 	}
 	r.Apply(s.set(&r.model, 500))
-	if r.view.Now != 0 || r.view.Seed != before || r.world.Config().Snapshot != 500 || s.text(500) != "at 500 B" || s.text(2000) != "at 2 kB" {
-		t.Fatalf("at %v, seed %d, limit %d", r.view.Now, r.view.Seed, r.world.Config().Snapshot)
+	if r.view.Now != 0 || r.view.Seed != before || r.player.World.Config().Snapshot != 500 || s.text(500) != "at 500 B" || s.text(2000) != "at 2 kB" {
+		t.Fatalf("at %v, seed %d, limit %d", r.view.Now, r.view.Seed, r.player.World.Config().Snapshot)
 	}
 	_ = r.Do("load append 1")
 	r.Pass(3 * time.Second)
@@ -407,7 +408,7 @@ func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 	}
 	r.Apply(undo{}) // the toast belongs to the load
 	r.Apply(s.set(&r.model, 0))
-	if r.world.Config().Snapshot != 0 {
+	if r.player.World.Config().Snapshot != 0 {
 		t.Error("it cannot be switched off")
 	}
 }

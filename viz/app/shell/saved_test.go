@@ -74,7 +74,7 @@ func TestNamesMatchInBothUnicodeForms(t *testing.T) {
 	for i, file := range forms {
 		r := openWith(t, wide, Options{Library: []scenarios.Scenario{scenarios.New(file, quiz)}})
 		r.OpenAddress("open="+url.QueryEscape(forms[1-i]), true)
-		if found := r.library.search(forms[1-i])[0].list; r.name != "Quiz" || len(found) != 1 {
+		if found := r.library.Search(forms[1-i])[0].Scenarios; r.name != "Quiz" || len(found) != 1 {
 			t.Errorf("%+q: %q is open, and the search has %d results", file, r.name, len(found))
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // saveView requests a picture of the view. Its value is the extension of the file: ".png" or ".svg".
 type saveView string
 
-func (i saveView) apply(m *model) { m.charts.saving, m.menu = string(i), nil }
+func (i saveView) apply(m *model) { m.saving, m.menu = string(i), nil }
 
 // saveItems are the menu entries that save the view.
 var saveItems = []menuItem{{Label: "Save this view as PNG", Intent: saveView(".png")}, {Label: "Save this view as SVG", Intent: saveView(".svg")}}
@@ -22,16 +22,17 @@ func (s *Shell) savePicture() {
 	const pixelsPerPoint = 2
 	var file strings.Builder
 	var err error
-	p, name := s.viewPicture(), "raftarium-"+views[s.tab].name+s.charts.saving
+	p, name := s.viewPicture(), "raftarium-"+views[s.tab].name+s.saving
 	switch {
 	case p == nil:
 		err = errors.New("there are no two futures to show")
-	case s.charts.saving == ".png":
+	case s.saving == ".png":
 		err = p.WritePNG(&file, pixelsPerPoint)
 	default:
 		err = p.WriteSVG(&file)
 	}
-	if s.charts.saving = ""; err == nil {
+	s.saving = ""
+	if err == nil {
 		name, err = s.host.Save(name, file.String())
 	}
 	if err != nil {
@@ -44,29 +45,15 @@ func (s *Shell) savePicture() {
 // viewPicture draws the contents of the view without its controls, in a size that does not depend on
 // the window. It returns nil if the view is empty.
 func (s *Shell) viewPicture() *picture.Picture {
-	if s.showsWritten() {
-		return picture.History(s.charts.written.answer, s.ctx.Theme)
-	}
-	c, o := &s.charts, scene.Options{Theme: s.themeNow(), Asking: s.asking()}
-	if s.tab == tabCluster {
-		return picture.Slide(&s.view, o, "", picture.Width, picture.Height, 16)
-	}
-	if s.tab == tabFutures && c.pair.in == nil {
-		return nil
-	}
-	return picture.Chart(&s.view, o, func(f *scene.Frame, r draw.Rect, p *scene.Plot) {
-		switch s.tab {
-		case tabSpace:
-			in := c.space.in
-			in.Title = views[tabSpace].label
-			f.SpaceTime(r, &in, p)
-		case tabHistories:
-			f.Histories(r, &c.histories.in, p)
-		case tabFutures:
-			f.Futures(r, c.pair.in, p)
-		default:
+	o := scene.Options{Theme: s.themeNow(), Asking: s.player.AtQuestion()}
+	switch s.tab {
+	case tabCluster:
+		return picture.Slide(s.view, o, "", picture.Width, picture.Height, 16)
+	case tabKeys:
+		return picture.Chart(s.view, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) {
 			f.Options.Labels = true
 			f.Service(r, s.values.top)
-		}
-	})
+		})
+	}
+	return s.charts.Picture(s.chart(), s.view, o, views[s.tab].label)
 }

@@ -51,9 +51,13 @@ func mark(sc *script.Scenario, header string) {
 // configuration returns the present configuration of the run: the initial one with the current
 // values of the sliders and switches.
 func (m *model) configuration() script.Config {
-	c := clone(m.base).Config
+	c := clone(m.player.Base).Config
 	n := &m.view.Network
-	c.Latency, c.Loss, c.Duplicate, c.Reorder, c.Disk = n.Latency, n.Loss, n.Duplicate, n.Reorder, n.Disk
+	c.Latency = n.Latency
+	c.Loss = n.Loss
+	c.Duplicate = n.Duplicate
+	c.Reorder = n.Reorder
+	c.Disk = n.Disk
 	c.Clients = m.view.Active
 	c.Workload = m.view.Load.Workload
 	if m.view.Load.Keys > 0 {
@@ -66,19 +70,19 @@ func (m *model) configuration() script.Config {
 
 // scenarioText returns the run so far as a scenario file for a link.
 func (m *model) scenarioText() (string, error) {
-	if m.recording != nil {
-		return m.base.Source.Text, nil
+	if m.player.Recording != nil {
+		return m.player.Base.Source.Text, nil
 	}
 	text, err := written(m.travel.Scenario())
-	if err != nil || m.origin.listed && !m.library.custom { // the name in the link leads to the header
+	if err != nil || m.origin.listed && !m.library.Custom { // the name in the link leads to the header
 		return text, err
 	}
 	return m.sourceFile().Annotate(text, false), nil
 }
 
 // sourceFile returns the file that has the title and the hints of the run.
-func (r *run) sourceFile() *scenarios.Scenario {
-	return &scenarios.Scenario{Text: cmp.Or(r.origin.file.Text, r.base.Source.Text)}
+func (m *model) sourceFile() *scenarios.Scenario {
+	return &scenarios.Scenario{Text: cmp.Or(m.origin.file.Text, m.player.Base.Source.Text)}
 }
 
 func written(sc *script.Scenario) (string, error) {
@@ -93,8 +97,8 @@ func written(sc *script.Scenario) (string, error) {
 type save struct{}
 
 func (save) apply(m *model) {
-	if m.recording != nil {
-		saveText{"raftarium.rec.txt", m.base.Source.Text}.apply(m)
+	if m.player.Recording != nil {
+		saveText{"raftarium.rec.txt", m.player.Base.Source.Text}.apply(m)
 		return
 	}
 	text, err := written(m.travel.Saved())
@@ -139,28 +143,29 @@ func (i Open) apply(m *model) {
 		return
 	}
 	before := m.travel
-	if m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", ""); m.travel != before {
+	m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", "")
+	if m.travel != before {
 		m.describe(i.Name, i.Text)
 		if warning := m.origin.file.Warning(); warning != "" {
 			m.say("In "+i.Name+", "+warning+".", true)
 		}
 	}
-	m.preview()
+	m.player.Preview()
 	m.dialog = noDialog
 }
 
 // describe recognizes a file of the library by its text. Another lesson gets its title and its
 // hints from its comments.
 func (m *model) describe(name, text string) {
-	if !m.base.Config.Given.IsZero() && len(m.base.Steps) == 0 {
-		m.playing = false // the first election would overwrite the given logs
+	if !m.player.Base.Config.Given.IsZero() && len(m.player.Base.Steps) == 0 {
+		m.player.Playing = false // the first election would overwrite the given logs
 	}
 	m.warnOfLogs()
 	m.origin = origin{}
-	if i := slices.IndexFunc(m.library.all, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
+	if i := slices.IndexFunc(m.library.All, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
-		m.origin = origin{m.library.all[i], true, err != nil || !reflect.DeepEqual(own.Config, m.base.Config)} // flags may change it
-	} else if file := scenarios.New(name, m.base.Source.Text); file.Lesson() || m.talk.asks || len(file.Hints()) > 0 { // the decoded text
+		m.origin = origin{m.library.All[i], true, err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config)} // flags may change it
+	} else if file := scenarios.New(name, m.player.Base.Source.Text); file.Lesson() || m.guide.Asks() || len(file.Hints()) > 0 { // the decoded text
 		m.origin.file = file
 	}
 	if t := m.firstTab(); t != tabCluster {

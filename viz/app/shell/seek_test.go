@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -40,10 +41,10 @@ func (r *rig) onTimeline(at time.Duration) draw.Point {
 
 func TestADragOfTheTimelineKeepsTheRun(t *testing.T) {
 	r, straight := eventful(t, wide), eventful(t, wide)
-	r.playing = true
+	r.player.Playing = true
 	r.drag(false, r.onTimeline(2500*time.Millisecond), r.onTimeline(2*time.Second), r.onTimeline(1200*time.Millisecond))
-	if off := r.view.Now.Duration() - 1200*time.Millisecond; r.playing || off.Abs() > 500*time.Millisecond || r.tree.Find("past") == nil {
-		t.Fatalf("at %v, playing %v", r.view.Now, r.playing)
+	if off := r.view.Now.Duration() - 1200*time.Millisecond; r.player.Playing || off.Abs() > 500*time.Millisecond || r.tree.Find("past") == nil {
+		t.Fatalf("at %v, playing %v", r.view.Now, r.player.Playing)
 	}
 	r.clickAt(r.onTimeline(1700 * time.Millisecond))
 	if off := r.view.Now.Duration() - 1700*time.Millisecond; off.Abs() > time.Millisecond || r.allUp() {
@@ -70,7 +71,7 @@ func TestAFingerAboveTheTimelineDragsFiner(t *testing.T) {
 		if finger(false); r.status() != "" {
 			t.Errorf("the drag announces %q", r.status())
 		}
-		if finger(true); !strings.HasPrefix(r.status(), "At "+clockText(r.view.Now.Duration())) {
+		if finger(true); !strings.HasPrefix(r.status(), "At "+names.Clock(r.view.Now.Duration())) {
 			t.Errorf("the arrival announces %q", r.status())
 		}
 		return r.view.Now.Duration() - time.Second
@@ -144,8 +145,8 @@ func TestTheTimelineIsTheSameAfterAJumpAndAfterSingleSteps(t *testing.T) {
 			r.Apply(stepEvent{})
 		}
 		r.must(r.Seek("3s"))
-		f := scene.Frame{View: &r.view, List: &pictures[i], Tree: new(ui.Tree)}
-		f.Timeline(draw.Rect{W: 800, H: 100}, r.lanes.timeline(r.travel.Current()), 0)
+		f := scene.Frame{View: r.view, List: &pictures[i], Tree: new(ui.Tree)}
+		f.Timeline(draw.Rect{W: 800, H: 100}, r.player.Timeline(r.travel.Current()), 0)
 	}
 	if !same(&pictures[0], &pictures[1]) {
 		t.Error("a jump shifts terms or commits on the timeline")

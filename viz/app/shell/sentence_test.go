@@ -120,7 +120,7 @@ type auditor struct {
 
 func (a *auditor) check() {
 	a.t.Helper()
-	if text := a.sentenceNow().text; text != a.text || a.matches == nil {
+	if text := a.sentenceNow().Text; text != a.text || a.matches == nil {
 		a.text, a.matches = text, a.matches[:0]
 		for _, c := range claims {
 			a.matches = append(a.matches, c.FindStringSubmatch(text))
@@ -134,7 +134,7 @@ func (a *auditor) check() {
 		if words == nil {
 			continue
 		}
-		if a.used[i]++; !claims[i].holds(&a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
+		if a.used[i]++; !claims[i].holds(a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
 			a.t.Fatalf("at %v, %q fails %v:\n%s\n%v", a.view.Now, a.text, claims[i], strings.Join(a.listener.rig.lines(), "; "), a.listener)
 		}
 	}
@@ -187,7 +187,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 			}
 			a.disturb(r)
 			a.note()
-			if a.check(); !a.playing && a.seek == nil && r.IntN(4) > 0 {
+			if a.check(); !a.player.Playing && !a.player.Seeking() && r.IntN(4) > 0 {
 				a.Apply(playPause{})
 			}
 		}
@@ -210,8 +210,8 @@ func TestCannotCommitIsATruePrediction(t *testing.T) {
 		l.press(partition)
 		l.Apply(playPause{})
 		commit := raft.Index(0)
-		for leadsTerm(&l.view, int(id), 0) {
-			if s := l.server(id); commit == 0 && strings.Contains(l.sentenceNow().text, "cannot commit") {
+		for leadsTerm(l.view, int(id), 0) {
+			if s := l.server(id); commit == 0 && strings.Contains(l.sentenceNow().Text, "cannot commit") {
 				commit, said = s.Raft.Commit, said+1
 			} else if commit != 0 && s.Raft.Commit > commit {
 				t.Fatalf("seed %d: S%d commits entry %d:\n%v", seed, id, s.Raft.Commit, l)
@@ -288,8 +288,8 @@ func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
 func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
 	l := listenToSeed(t, 42)
 	playGoal(l, 0)
-	end, seen := l.view.Events, map[netsim.EventID]sentence{}
-	at := func(event netsim.EventID) sentence {
+	end, seen := l.view.Events, map[netsim.EventID]voice.Sentence{}
+	at := func(event netsim.EventID) voice.Sentence {
 		l.must(l.SeekEvent(float64(event)))
 		l.settle()
 		return l.sentenceNow()
@@ -330,8 +330,8 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 		l.press(partition)
 		c.then(l)
 		l.play(time.Second)
-		if says := strings.Contains(l.sentenceNow().text, "Time waits"); l.waits() != c.waits || says != c.waits || l.playing != c.plays {
-			t.Errorf("after %s: waits %v, plays %v, %q", name, l.waits(), l.playing, l.sentenceNow().text)
+		if says := strings.Contains(l.sentenceNow().Text, "Time waits"); l.speaker.Waits(l.player) != c.waits || says != c.waits || l.player.Playing != c.plays {
+			t.Errorf("after %s: waits %v, plays %v, %q", name, l.speaker.Waits(l.player), l.player.Playing, l.sentenceNow().Text)
 		}
 	}
 }
@@ -354,7 +354,7 @@ func TestStoredSpeeds(t *testing.T) {
 func TestAutoPlaysARecording(t *testing.T) {
 	l := listenToSeed(t, 42)
 	l.Apply(Open{"a.rec.txt", recordedText()})
-	l.playing = true
+	l.player.Playing = true
 	took := l.untilSaid(`^S1 becomes leader of term 4\.$`) + l.untilSaid(`^This run violates the property .commit rule.\.$`)
 	if took > 30*time.Second {
 		t.Errorf("2 s take %v:\n%v", took, l)

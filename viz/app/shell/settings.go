@@ -67,7 +67,8 @@ func parseSettings(text string) Settings {
 	if s.Motion != full && s.Motion != reduced {
 		s.Motion = system
 	}
-	if s.Speed = max(s.Speed.Clamp(), slowest); s.Speed == initialSpeed && !stored.Fixed {
+	s.Speed = max(s.Speed.Clamp(), slowest)
+	if s.Speed == initialSpeed && !stored.Fixed {
 		s.Speed = auto
 	}
 	s.Folds = foldsOnly(s.Folds)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster/script/plain"
+	"raftarium/viz/internal/names"
 	"raftarium/web/link"
 )
 
@@ -23,17 +24,18 @@ func (m *model) shelve() {
 		return
 	}
 	s, err := shelved{Start: m.inRun().link}, error(nil)
-	if s.Scenario, err = m.scenarioText(); err != nil {
+	s.Scenario, err = m.scenarioText()
+	if err != nil {
 		return
 	}
 	s.Play, s.Present = false, false
-	s.about = "At " + clockText(s.At) + ", with " + plain.Plural(m.acts, "change", "changes") + " and " + plain.Plural(len(m.travel.Futures()), "future", "futures") + "."
+	s.about = "At " + names.Clock(s.At) + ", with " + plain.Plural(m.acts, "change", "changes") + " and " + plain.Plural(len(m.travel.Futures()), "future", "futures") + "."
 	others := slices.DeleteFunc(m.shelf, func(o shelved) bool { return o.Scenario == s.Scenario })
 	m.shelf = slices.Insert(others[:min(len(others), mostShelved-1)], 0, s)
 }
 
 func (s shelved) apply(m *model) {
-	m.halt()
+	m.player.Halt()
 	if err := m.startLink(s.Start); err != nil {
 		m.showError("The run was not opened", err.Error())
 		return

@@ -8,6 +8,11 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/exam"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/library"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -55,8 +60,11 @@ type Shell struct {
 	ctx     ui.Context
 	scratch scene.Scratch
 	areas   areas
-	placed  []placed           // the panels of the last layout, in the order of drawing
-	bound   map[string]binding // by the ID of the node
+	placed  []placed // the panels of the last layout, in the order of drawing
+	bound   widget.Bindings
+
+	headlineIn headline.In // of the last layout
+	cardStop   int
 
 	focus   string    // the node with the keyboard's focus; "" is the stage
 	visible bool      // the focus ring is shown
@@ -65,7 +73,7 @@ type Shell struct {
 	rested  int       // ticks since the pointer reached it, up to tooltipDelay
 	tip     draw.Rect // the tooltip of the last layout
 	pressed string    // the node that is held down
-	gesture gesture
+	gesture widget.Gesture
 	shift   bool // the Shift key is held
 }
 
@@ -89,24 +97,25 @@ type File struct {
 // New returns a shell with the run of o, playing. If the scenario has an error, the shell shows the
 // initial run and the error.
 func New(o Options) (*Shell, error) {
-	s := &Shell{desktop: o.Desktop, dirty: true, bound: map[string]binding{}}
-	s.code, s.rules, s.host = o.Code, o.Code.Rules(), o.Host
-	if s.whose = customCode(&o.Code); s.whose != "" { // a slow device must not put our own Clone in doubt
+	s := &Shell{desktop: o.Desktop, dirty: true, bound: widget.Bindings{}}
+	s.code = o.Code
+	s.rules = o.Code.Rules()
+	s.host = o.Host
+	s.whose = customCode(&o.Code)
+	if s.whose != "" { // a slow device must not put our own Clone in doubt
 		s.realTime = o.Clock
 	}
 	s.settings = parseSettings(o.Host.Load(settingsKey))
-	s.library = newLibrary(o.Library)
-	s.library.course = o.Course
-	s.course = s.loadProgress()
+	s.library = library.New(o.Library, o.Course)
+	s.course = s.library.LoadProgress(o.Host)
+	s.quiz = exam.NewPractice(o.Host)
 	s.lessonOf = o.Lesson
 	if s.lessonOf == nil {
 		s.lessonOf = func(string) (string, bool) { return "", false }
 	}
-	s.budget = o.Budget
-	if s.budget == 0 {
-		s.budget = 4000
-	}
-	s.fireN, s.playing = 5, true
+	s.player = playback.NewPlayer(owner{&s.model}, cmp.Or(o.Budget, 4000))
+	s.player.Playing = true
+	s.fireN = 5
 	name := titleOf(o.Name, o.Scenario)
 	sc := o.Scenario
 	if sc == nil {
@@ -124,10 +133,11 @@ func New(o Options) (*Shell, error) {
 	} else {
 		s.describe(o.Name, o.Text)
 	}
-	if s.preview(); s.guided() {
+	s.player.Preview()
+	if s.guide.Pauses() {
 		s.enterAt(0)
 	}
-	if o.Scenario == nil && s.library.custom {
+	if o.Scenario == nil && s.library.Custom {
 		s.dialog = dialogLibrary
 	}
 	s.list = &s.lists[0]
@@ -181,7 +191,9 @@ func (s *Shell) Update(t Tick) bool {
 	}
 	s.handle(&in, &t)
 	if s.byMenu && s.menu == nil {
-		s.selected, s.byMenu, s.dirty = scene.Thing{}, false, true
+		s.selected = scene.Thing{}
+		s.byMenu = false
+		s.dirty = true
 	}
 	s.sidebar.slideRest(s)
 	s.countHover()
@@ -190,7 +202,7 @@ func (s *Shell) Update(t Tick) bool {
 		s.dirty = true
 	}
 	s.updateCharts(t.Fingers)
-	if s.stage.glide.Tick() {
+	if s.stage.Tick() {
 		s.dirty = true
 	}
 	if s.dialogHasField() && s.tick%30 == 0 {

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -35,10 +36,11 @@ func (p *controlsPanel) slideTo(s *Shell, sl *Slider, n *ui.Node, x float32) {
 
 // slideRest counts the ticks for which a slider is held in one place.
 func (p *controlsPanel) slideRest(s *Shell) {
-	if p.held == nil || !s.playing && s.seek == nil {
+	if p.held == nil || !s.player.Playing && !s.player.Seeking() {
 		return
 	}
-	if p.held.rest++; p.held.rest == restTicks {
+	p.held.rest++
+	if p.held.rest == restTicks {
 		p.slide(s, p.held)
 	}
 }
@@ -76,13 +78,13 @@ func (p *controlsPanel) key(s *Shell, n *ui.Node, k ui.Key) bool {
 }
 
 // grab starts the drag of a slider, or else scrolls the panel.
-func (p *controlsPanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
+func (p *controlsPanel) grab(s *Shell, in *ui.Input, n *ui.Node) widget.Gesture {
 	sl := sliderOf(n)
 	if sl == nil || n.Disabled {
-		return s.scrolling(p, in.Start)
+		return widget.Scrolling(p, in.Start)
 	}
 	track := *n
-	return gesture{holds: true, end: func() { p.held = nil }, move: func(in *ui.Input) {
+	return widget.Gesture{Holds: true, End: func() { p.held = nil }, Move: func(in widget.Input) widget.Intent {
 		p.slideTo(s, sl, &track, in.Pointer.X)
 		switch {
 		case !in.Released || p.held == nil:
@@ -91,6 +93,7 @@ func (p *controlsPanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
 		default:
 			p.slide(s, p.held)
 		}
+		return nil
 	}}
 }
 

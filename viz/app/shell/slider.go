@@ -141,7 +141,7 @@ func header(id, label, help string, stops []int64, none string, field func(*scri
 	return Slider{
 		ID: id, Label: label, Help: help, stops: stops, late: true,
 		now: func(m *model) int64 {
-			c := m.world.Config()
+			c := m.player.World.Config()
 			return max(int64(*field(&c)), stops[0])
 		},
 		text: func(v int64) string {

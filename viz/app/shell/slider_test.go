@@ -55,7 +55,7 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 
 	// While time passes, the value takes effect when the slider is held in one place.
 	r = open(t, wide).lead().unfold()
-	r.playing = true
+	r.player.Playing = true
 	h = r.hold("slider/loss", 0.1)
 	h.to(0.3, 3)
 	r.did()
@@ -87,13 +87,13 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 	for _, id := range []string{"slider/servers", "slider/loss"} {
 		r := open(t, wide).lead().unfold()
-		was, world := r.node(id).Value, r.world
+		was, world := r.node(id).Value, r.player.World
 		h := r.hold(id, 1)
 		r.drop()
 		r.do(mouse(h.x(1), true, false, false))
 		r.do(mouse(h.x(1), false, false, true))
 		r.tick(1)
-		if got := r.node(id).Value; got != was || r.world != world || len(r.lines()) != 0 {
+		if got := r.node(id).Value; got != was || r.player.World != world || len(r.lines()) != 0 {
 			t.Errorf("%s: after it was cancelled it says %s, was %s; did %q", id, got, was, r.lines())
 		}
 	}

@@ -3,10 +3,12 @@ package shell
 import (
 	"strconv"
 	"time"
+
+	"raftarium/viz/internal/playback"
 )
 
 // TicksPerSecond is the rate of Update. Ticks drive time, not the clock.
-const TicksPerSecond = 60
+const TicksPerSecond = playback.TicksPerSecond
 
 // speed is the ratio of virtual to real time, as a step of a logarithmic scale. 0 is the slowest.
 type speed int
@@ -20,11 +22,12 @@ var speeds = [...][2]int64{
 
 // The speeds that have a name.
 const (
-	auto         speed = -1 // follows the events: see voice.Voice.Pace
-	slowest      speed = 0
-	initialSpeed speed = 5 // 1/20: stands for auto on the scale
-	fastest      speed = speed(len(speeds) - 1)
-	hoverSpeed   speed = 2 // while the pointer rests on a message
+	auto            speed = -1 // follows the events: see voice.Voice.Pace
+	slowest         speed = 0
+	initialSpeed    speed = 5 // 1/20: stands for auto on the scale
+	fastest         speed = speed(len(speeds) - 1)
+	hoverSpeed      speed = 2 // while the pointer rests on a message
+	fastestLabelled speed = 7 // 1/5: the labels of messages are still readable
 )
 
 // String returns the speed in the format of the button.

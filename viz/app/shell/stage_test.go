@@ -1,12 +1,9 @@
 package shell
 
 import (
-	"fmt"
 	"testing"
 	"time"
 
-	"raftarium/netsim/cluster"
-	"raftarium/raft"
 	"raftarium/viz/draw"
 )
 
@@ -35,7 +32,7 @@ func TestADragMovesServersAndClientsBetweenTheSides(t *testing.T) {
 		r := parted(t, first)
 		r.carryTo(c.id, c.to)
 		r.did(first, c.want)
-		if g := r.stage.geom; g.SideAt(r.node(c.id).Rect.Center()) != g.SideAt(r.node(c.to).Rect.Center()) {
+		if g := r.stage.Geometry(); g.SideAt(r.node(c.id).Rect.Center()) != g.SideAt(r.node(c.to).Rect.Center()) {
 			t.Errorf("%s is not drawn beside %s", c.id, c.to)
 		}
 	}
@@ -89,19 +86,6 @@ func TestOnlyATimeoutMarksAClient(t *testing.T) {
 	r.Apply(fire(&r.model))
 	if _, timedOut := marked(300 * time.Millisecond); timedOut {
 		t.Error("the timeout marks the next operation too")
-	}
-}
-
-func TestOnlyALineAcrossAllLinksOfAGroupIsAPartition(t *testing.T) {
-	v := &cluster.View{Servers: []cluster.ServerView{{ID: 1}, {ID: 2}, {ID: 4}, {ID: 7}}} // others have left
-	for want, crossed := range map[string][][2]raft.ID{
-		"{partition s1 s2 | s4 s7 }":                   {{1, 4}, {1, 7}, {2, 4}, {2, 7}},
-		"{[cut s1 s4 cut s1 s7 cut s2 s4] }":           {{1, 4}, {1, 7}, {2, 4}},
-		"{[cut s1 s4 cut s1 s7 cut s2 s4 cut s4 s7] }": {{1, 4}, {1, 7}, {2, 4}, {4, 7}},
-	} {
-		if got := fmt.Sprint(slicing(v, crossed)); got != want {
-			t.Errorf("got %s, want %s", got, want)
-		}
 	}
 }
 

@@ -5,25 +5,30 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/headline"
 	"raftarium/viz/ui"
 )
 
 // stopCard returns the card of a scenario with stops: the caption, the choices of a question, and
 // the way to the next stop.
-func (s *Shell) stopCard() card {
-	c := card{id: "caption", caption: s.captionNow()}
+func (s *Shell) stopCard() headline.Card {
+	now := s.guide.Caption()
 	if s.presenting {
-		c.caption = s.slideCaption()
+		now = s.slideCaption()
 	}
-	if c.title = s.talkTitle(); c.stop != noStop && !s.reading() && !s.presenting {
-		c.title += " · " + s.stopCount(c.stop)
+	s.cardStop = now.Stop
+	c := headline.Card{ID: "caption", Caption: now.Caption}
+	c.Title = s.stopsTitle()
+	if now.Stop != guide.NoStop && !s.reading() && !s.presenting {
+		c.Title += " · " + s.stopCount(now.Stop)
 	}
-	for i, choice := range c.choices {
+	for i, choice := range now.Choices {
 		number := strconv.Itoa(i + 1)
-		c.options = append(c.options, ui.Button{ID: s.on("choice/"+number, predict(i)), Label: script.Caption(choice.Text), Key: number, IconOnly: true})
+		c.Options = append(c.Options, ui.Button{ID: s.on("choice/"+number, predict(i)), Label: script.Caption(choice.Text), Key: number, IconOnly: true})
 	}
 	if !s.reading() {
-		c.buttons = append([]ui.Button{s.leaveButton()}, s.stopButtons(&c.caption)...)
+		c.Buttons = append([]ui.Button{s.leaveButton()}, s.stopButtons(&now)...)
 	}
 	return c
 }
@@ -31,8 +36,9 @@ func (s *Shell) stopCard() card {
 // reading reports whether the user only follows the stops. Their buttons then replace the actions in
 // the bar, far from the choices, so that a second click on Next answers no question.
 func (s *Shell) reading() bool {
-	praise, task := s.task()
-	return s.guided() && (s.inLesson() || narrow(s.size)) && (task && praise != "" || !task && !s.strayed())
+	praise, task := s.guide.Task()
+	needsNoActions := task && praise != "" || !task && !s.guide.Strayed()
+	return s.guide.Pauses() && (s.guide.InLesson() || narrow(s.size)) && needsNoActions
 }
 
 func (s *Shell) leaveButton() ui.Button {
@@ -42,46 +48,48 @@ func (s *Shell) leaveButton() ui.Button {
 }
 
 func (m *model) stopCount(stop int) string {
-	return strconv.Itoa(stop+1) + " of " + strconv.Itoa(len(m.talk.stops))
+	return strconv.Itoa(stop+1) + " of " + strconv.Itoa(len(m.guide.Stops()))
 }
 
 // stopButtons returns the buttons that move through the stops, the most important first.
-func (s *Shell) stopButtons(now *caption) []ui.Button {
+func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	next := ui.Button{ID: s.onFor("stops/next", nextStop{}, command("later")), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
 	back := ui.Button{ID: s.onFor("stops/back", previousStop{}, command("earlier")), Label: "Back"}
-	back.Disabled = now.stop == noStop || now.stop == 0 && s.atStop(0)
-	if now.replies {
+	back.Disabled = now.Stop == guide.NoStop || now.Stop == 0 && s.guide.At(0)
+	if now.Replies {
 		back.Label, back.Disabled = "Look again", false
-		s.on(back.ID, toStop(now.asked))
+		s.on(back.ID, toStop(now.Asked))
 	}
-	praise, task := s.task()
+	praise, task := s.guide.Task()
 	switch {
-	case s.talk.bound != noStop:
+	case s.guide.OnTheWay():
 		next.Label = "Skip"
 		return []ui.Button{next, back}
-	case s.strayed() && !task:
+	case s.guide.Strayed() && !task:
 		return []ui.Button{{ID: next.ID, Label: "Back to the scenario", Kind: ui.Primary}}
-	case s.asking():
+	case s.player.AtQuestion():
 		next.Disabled = true
-	case s.following() != noStop:
-	case s.talk.demo != nil:
-		next.Label = s.talk.demo.last.Label
+	case s.guide.Following() != guide.NoStop:
+	case s.guide.Demo() != nil:
+		next.Label = s.guide.Demo().Last.Label
 	case s.neighbour(1) != nil:
 		next.Label = "Next lesson"
 	default:
 		next.Label = "Library"
 		s.on(next.ID, showDialog{dialogLibrary})
 	}
-	if task && !s.atStop(now.stop) {
+	if task && !s.guide.At(now.Stop) {
 		back.Label = "Try again"
-		s.on(back.ID, toStop(now.stop))
+		s.on(back.ID, toStop(now.Stop))
 	}
 	if !task || praise != "" {
 		return []ui.Button{next, back}
 	}
-	next.Label, next.Kind, next.Icon = "Skip", ui.Quiet, draw.NoIcon
-	if hints := len(s.origin.file.Hints()); hints > 0 {
-		return []ui.Button{{ID: s.on("stops/hint", showHint{}), Label: "Hint", Disabled: s.talk.hints >= hints}, next, back}
+	next.Label = "Skip"
+	next.Kind = ui.Quiet
+	next.Icon = draw.NoIcon
+	if len(s.origin.file.Hints()) > 0 {
+		return []ui.Button{{ID: s.on("stops/hint", showHint{}), Label: "Hint", Disabled: !s.guide.HintDue()}, next, back}
 	}
 	return []ui.Button{next, back}
 }

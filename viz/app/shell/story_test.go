@@ -7,6 +7,8 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/story"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 )
 
 func TestALogCellTellsItsStory(t *testing.T) {
@@ -16,7 +18,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	if r.settle(); r.travel.Now() != before {
 		t.Fatalf("the selection moves time from %v to %v", before, r.travel.Now())
 	}
-	r.story.top, r.dirty = 0, true
+	r.request(func() { r.story.Scroll(draw.Point{Y: -widget.ScrollEnd}) })
 	r.tick(1)
 	r.click(r.find("story/", "stored on S2").ID)
 	r.settle()
@@ -31,7 +33,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	if r.click(line.ID); r.view.Leader().Raft.Commit != 2 {
 		t.Error("the line does not lead to the commit")
 	}
-	if r.key("ArrowLeft"); r.view.Leader().Raft.Commit != 1 || !r.story.open() {
+	if r.key("ArrowLeft"); r.view.Leader().Raft.Commit != 1 || !r.story.IsOpen() {
 		t.Error("the entry was committed before its line")
 	}
 }
@@ -42,8 +44,8 @@ func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
 	r.click("client/1")
 	r.click("inspector/story")
 	answered := func() bool {
-		r.tick(2 * retellAfter)
-		return slices.ContainsFunc(r.story.lines, func(l story.Line) bool { return l.Kind == story.Answered })
+		r.tick(TicksPerSecond / 2)
+		return slices.ContainsFunc(r.story.Job().Lines, func(l story.Line) bool { return l.Kind == story.Answered })
 	}
 	if answered() {
 		t.Error("the story tells more than has happened")
@@ -69,11 +71,11 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	r.OpenAddress("open=figure8", false)
 	r.must(r.Do("without current-term-commit"))
 	r.goTo(60e9)
-	violation := r.broken().Event
+	violation := r.player.Violation().Event
 	r.click("violation/why")
 	r.settle()
 	r.key("ArrowLeft")
-	if l := r.story.lines; len(l) < 3 || l[len(l)-1].Event != violation || r.seen != 0 || len(r.story.causes(&r.view)) == 0 {
+	if l := r.story.Job().Lines; len(l) < 3 || l[len(l)-1].Event != violation || r.player.Violations != 0 || len(r.story.Causes(r.view)) == 0 {
 		t.Errorf("the story of event %d is %+v", violation, l)
 	}
 	for _, sc := range scenarios.All() {

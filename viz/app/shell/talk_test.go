@@ -11,6 +11,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
+	"raftarium/viz/internal/library"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )
@@ -49,8 +50,8 @@ const (
 const quizAskAt = netsim.Time(200 * time.Millisecond)
 
 func (r *rig) quizAt(stop int) *rig {
-	r.library = newLibrary([]scenarios.Scenario{scenarios.New("quiz", quiz)})
-	r.Apply(openListed{&r.library.all[0], stop + 1})
+	r.library = library.New([]scenarios.Scenario{scenarios.New("quiz", quiz)}, "")
+	r.Apply(openListed{&r.library.All[0], stop + 1})
 	r.settle()
 	return r
 }
@@ -58,7 +59,7 @@ func (r *rig) quizAt(stop int) *rig {
 // playOn lets the run play until it pauses.
 func (r *rig) playOn() {
 	r.t.Helper()
-	for n := 0; r.playing || r.Arriving(); n++ {
+	for n := 0; r.player.Playing || r.Arriving(); n++ {
 		if r.Update(Tick{Size: r.size}); n > 10_000 {
 			r.t.Fatalf("the run does not pause: it is at %v", r.view.Now.Duration())
 		}
@@ -69,8 +70,8 @@ func (r *rig) playOn() {
 func (r *rig) restsAt(want int) {
 	r.t.Helper()
 	r.playOn()
-	if at, _ := r.currentStop(); at != want || !r.atStop(at) || r.strayed() {
-		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.strayed(), want)
+	if at := r.guide.Current(); at != want || !r.guide.At(at) || r.guide.Strayed() {
+		r.t.Fatalf("%s is at %+v, after stop %d, strayed %v; want stop %d", r.name, r.travel.Now(), at, r.guide.Strayed(), want)
 	}
 }
 
@@ -79,7 +80,7 @@ func TestAPredictionHasItsOwnReply(t *testing.T) {
 	r.click("stops/next")
 	r.restsAt(quizAsk)
 	r.click("choice/1")
-	if r.tree.Find("caption/more/2") != nil || !r.playing {
+	if r.tree.Find("caption/more/2") != nil || !r.player.Playing {
 		t.Error("the verdict comes before the run has shown it")
 	}
 	r.restsAt(quizAnswer)
@@ -161,14 +162,14 @@ func TestEveryWayCompletesATask(t *testing.T) {
 			t.Fatal("waiting completes the task")
 		}
 		r.must(r.Do(line))
-		r.playing = true
+		r.player.Playing = true
 		r.playOn()
 		r.find("caption/text", "Two of three commit.")
-		if !r.loadProgress().Lessons["quiz"].Done {
+		if !r.library.LoadProgress(r.host).Lessons["quiz"].Done {
 			t.Errorf("%s: the progress is %s", line, r.host.values[progressKey])
 		}
 		r.tell()
-		again := openWith(t, wide, Options{Library: r.library.all})
+		again := openWith(t, wide, Options{Library: r.library.All})
 		again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
 		again.playOn()
 		again.find("caption/lead", "Done")
@@ -204,10 +205,10 @@ func TestEachStepHasAnAddress(t *testing.T) {
 		if want := (link.Start{Open: "quiz", Step: stop + 1}).Encode(); fragment != want {
 			t.Fatalf("the address is %s, want %s", fragment, want)
 		}
-		other := openWith(t, wide, Options{Library: r.library.all})
+		other := openWith(t, wide, Options{Library: r.library.All})
 		other.OpenAddress(fragment, true)
-		if other.restsAt(stop); other.asking() != (stop == quizAsk) {
-			t.Errorf("stop %d: asking is %v", stop, other.asking())
+		if other.restsAt(stop); other.player.AtQuestion() != (stop == quizAsk) {
+			t.Errorf("stop %d: asking is %v", stop, other.player.AtQuestion())
 		}
 	}
 	r := open(t, wide)
@@ -261,8 +262,8 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	r.key("PageDown")
 	r.restsAt(quizAnswer)
 	r.key("PageUp")
-	if r.restsAt(quizAsk); !r.asking() || len(r.travel.Futures()) != 2 {
-		t.Errorf("asking %v, %d futures", r.asking(), len(r.travel.Futures()))
+	if r.restsAt(quizAsk); !r.player.AtQuestion() || len(r.travel.Futures()) != 2 {
+		t.Errorf("asking %v, %d futures", r.player.AtQuestion(), len(r.travel.Futures()))
 	}
 }
 
@@ -274,9 +275,9 @@ func TestAWhatIfHasNoLaterFaults(t *testing.T) {
 		t.Errorf("the script continues: %q", lines)
 	}
 	r.tell()
-	again := openWith(t, wide, Options{Library: r.library.all})
+	again := openWith(t, wide, Options{Library: r.library.All})
 	again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
-	if again.playOn(); again.view.Digest != r.view.Digest || !again.strayed() {
+	if again.playOn(); again.view.Digest != r.view.Digest || !again.guide.Strayed() {
 		t.Errorf("after a reload, the run is at %v", again.travel.Now())
 	}
 	r.key("Backspace")
@@ -344,7 +345,7 @@ func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
 	for _, text := range []string{utf16, "Here it is:\n```\n" + quiz + "```\n"} {
 		r := open(t, wide)
 		r.do(Tick{Files: []File{{Name: "mine.txt", Text: text}}})
-		if hints := r.origin.file.Hints(); r.name != "Quiz" || !r.inLesson() || len(hints) != 1 {
+		if hints := r.origin.file.Hints(); r.name != "Quiz" || !r.guide.InLesson() || len(hints) != 1 {
 			t.Errorf("%.12q has the title %q and the hints %q", text, r.name, hints)
 		}
 	}

@@ -99,9 +99,9 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 			}
 		}
 		r := open(t, size)
-		for i := range r.library.lessons {
-			r.Apply(openListed{Scenario: &r.library.lessons[i]})
-			for stop := range r.talk.stops {
+		for i := range r.library.Lessons {
+			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
+			for stop := range r.guide.Stops() {
 				r.Apply(toStop(stop))
 				r.checkText(fmt.Sprintf("lesson %d, stop %d", i+1, stop+1))
 			}

@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -17,28 +18,20 @@ import (
 // future. A drag moves the playhead.
 type timelinePanel struct {
 	scale, track scene.TimeStrip // of the lanes and of the track in the last layout
-	held         bool            // the user drags the playhead
-}
 
-// trackPanel is the timeline in the bar. It shares the gestures of the lanes.
-type trackPanel struct{ *timelinePanel }
-
-func (p trackPanel) draw(s *Shell, f frame, r draw.Rect) {
-	t, end := s.shownLanes()
-	p.track = f.Track(r, t, end)
 }
 
 // shownLanes returns the visible part of the current future, and the end of the scale. A lesson hides
 // the events after the playhead, and a question those after it.
 func (m *model) shownLanes() (*scene.Timeline, netsim.Time) {
-	t, end := m.lanes.timeline(m.travel.Current()), m.travel.Current().Until()
+	t, end := m.player.Timeline(m.travel.Current()), m.travel.Current().Until()
 	for _, o := range m.others() {
 		end = max(end, o.Until())
 	}
-	if m.inLesson() {
+	if m.guide.InLesson() {
 		return t.Until(m.view.Events, m.view.Now), end
 	}
-	if h, ok := m.horizon(); ok {
+	if h, ok := m.travel.Horizon(); ok {
 		return t.Until(h.Events, h.At), end
 	}
 	return t, end
@@ -50,7 +43,7 @@ const mostStrips = 3
 // others returns the futures that have a strip: the neighbours of the current one.
 func (r *run) others() []*travel.Future {
 	all := r.travel.Futures()
-	if len(all) == 1 || r.secret() {
+	if len(all) == 1 || r.guide.Conceals() {
 		return nil
 	}
 	at := slices.Index(all, r.travel.Current())
@@ -72,24 +65,24 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 	if len(others) > 0 {
 		b := s.iconButton("futures", draw.IconBranch)
 		b.Value = plain.Plural(len(s.travel.Futures()), "future", "futures")
-		side, w := cutRight(&r, c.ControlHeight()+6), c.ControlHeight()
+		side, w := widget.CutRight(&r, c.ControlHeight()+6), c.ControlHeight()
 		c.Button(draw.Rect{X: side.X, Y: side.Y + max(side.H-w-6, 0), W: w, H: min(w, side.H)}, b)
 	}
 	row := f.Options.FutureHeight()
 	others = others[:min(len(others), int(max(r.H-leastLanes, 0)/row))]
-	below := cutBottom(&r, row*float32(len(others)))
+	below := widget.CutBottom(&r, row*float32(len(others)))
 	t, end := s.shownLanes()
 	p.scale = f.Timeline(r, t, end)
-	if h, ok := s.horizon(); ok {
+	if h, ok := s.travel.Horizon(); ok {
 		p.drawConcealed(c, h.At)
 	}
 	for _, o := range others {
-		at, name := cutTop(&below, row), s.travel.Name(o)
+		at, name := widget.CutTop(&below, row), s.travel.Name(o)
 		id := s.on("future/"+strconv.Itoa(slices.Index(s.travel.Futures(), o)+1), switchFuture{o})
 		if c.Hover == id {
 			c.List.Rect(at, 0, c.Theme.Raised)
 		}
-		f.Future(at, &p.scale, s.lanes.timeline(o), s.travel.Parting(current, o).At, name)
+		f.Future(at, &p.scale, s.player.Timeline(o), s.travel.Parting(current, o).At, name)
 		n := ui.Node{ID: id, Role: ui.RoleButton, Label: name, Value: "another future", Rect: at, Focusable: true}
 		if c.Touch { // too low for a finger, which has the button
 			n.Role, n.Focusable = ui.RoleImage, false
@@ -100,8 +93,9 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 
 // drawConcealed marks the part of the lanes after a question.
 func (p *timelinePanel) drawConcealed(c *ui.Context, from netsim.Time) {
+	const concealed = "hidden until you have chosen"
 	r := p.scale.Strip
-	cutLeft(&r, p.scale.X(from)-r.X+6)
+	widget.CutLeft(&r, p.scale.X(from)-r.X+6)
 	if c.Width(draw.Sans, ui.SizeBody, concealed) < r.W {
 		c.List.DashedBox(r, 4, 0, c.Theme.Line, 1, 3, 5)
 		c.Text(r.Center(), concealed, draw.Sans, ui.SizeBody, draw.Center, 0, c.Theme.Dim)
@@ -112,49 +106,33 @@ func (p *timelinePanel) drawConcealed(c *ui.Context, from netsim.Time) {
 const fineStep = 40
 
 // grab moves the playhead to the pointer, and then with it. Above the timeline, the drag is finer.
-func (p *timelinePanel) grab(s *Shell, in *ui.Input, n *ui.Node) gesture {
+func (p *timelinePanel) grab(s *Shell, in *ui.Input, n *ui.Node) widget.Gesture {
 	if n == nil || n.Role != ui.RoleSlider {
-		return gesture{}
+		return widget.Gesture{}
 	}
 	s.leave()
-	p.held = true
+	s.player.Dragging = true
 	scale, top, last, aimed := p.scale, n.Rect.Y, in.Start.X, netsim.Time(-1)
 	if n.ID == scene.TrackID {
 		scale = p.track
 	}
-	at := float64(scale.Snap(s.lanes.timeline(s.travel.Current()), last))
-	return gesture{
-		holds: true,
-		move: func(in *ui.Input) {
+	at := float64(scale.Snap(s.player.Timeline(s.travel.Current()), last))
+	return widget.Gesture{
+		Holds: true,
+		Move: func(in widget.Input) widget.Intent {
 			gain := math.Exp2(-float64(max(top-in.Pointer.Y, 0)) / fineStep)
 			at += float64(in.Pointer.X-last) * gain * float64(scale.End) / float64(max(scale.Strip.W, 1))
 			last = in.Pointer.X
 			if to := netsim.Time(max(at, 0)); to != aimed {
 				aimed = to
-				s.scrub(to)
+				s.Apply(scrub(to))
 			}
+			return nil
 		},
-		end: func() {
-			if p.held = false; s.seek != nil {
-				s.seek.arrived = s.visited
-			} else {
-				s.visited()
-			}
+		End: func() {
+			s.player.Dragging = false
+			s.player.OnArrival(s.visited)
 		},
-	}
-}
-
-// scrub moves the playhead to a time within the recorded part of the run.
-func (m *model) scrub(to netsim.Time) {
-	switch end := m.travel.End(); {
-	case to <= 0:
-		toStart{}.apply(m)
-	case to >= end.At:
-		toEnd{}.apply(m)
-	case m.timeline.held:
-		m.jump(func() { m.travel.DragTo(to, m.dragBudget()) }, seeking{})
-	default:
-		m.jump(func() { m.travel.SeekTime(to) }, seeking{})
 	}
 }
 
@@ -164,9 +142,9 @@ func (p *timelinePanel) key(s *Shell, n *ui.Node, k ui.Key) bool {
 	case n.Role != ui.RoleSlider:
 		return false
 	case k.Name == "PageUp":
-		s.scrub(s.view.Now + s.travel.End().At/10)
+		s.Apply(scrub(s.view.Now + s.travel.End().At/10))
 	case k.Name == "PageDown":
-		s.scrub(s.view.Now - s.travel.End().At/10)
+		s.Apply(scrub(s.view.Now - s.travel.End().At/10))
 	case c != nil && c.Group == groupTime:
 		s.Apply(c.intent(&s.model))
 	default:

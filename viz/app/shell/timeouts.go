@@ -4,47 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/ui"
 )
-
-// timeoutSubject returns the server that the user points at, or else the first voter that can
-// time out. It returns nil if there is none.
-func (m *model) timeoutSubject() *cluster.ServerView {
-	if id := m.pointed(); id != raft.None {
-		return m.server(id)
-	}
-	for i := range m.view.Servers {
-		if s := &m.view.Servers[i]; s.Election.Running && !s.Paused && s.Standing == cluster.Voter {
-			return s
-		}
-	}
-	return nil
-}
-
-// timeOut returns the intent that lets the election timer of one server run out.
-func timeOut(m *model) intent {
-	switch s := m.timeoutSubject(); {
-	case s == nil:
-		return Say{"No server has a running election timer."}
-	case !s.Up || s.Paused:
-		return Say{serverName(s.ID) + " does not run, so it cannot time out. Select a running follower."}
-	case s.Raft.Role == raft.Leader:
-		return Say{serverName(s.ID) + " leads, so it has no election timer. Select a follower."}
-	default:
-		return act{Action: script.Timeout{Servers: only(s.ID)}}
-	}
-}
-
-// timeoutLabel returns the label of the button for timeOut.
-func timeoutLabel(m *model) string {
-	if s := m.timeoutSubject(); s != nil {
-		return "Time out " + serverName(s.ID)
-	}
-	return "Time out"
-}
 
 // ignoredTip explains a timeout if so many voters ignore vote requests that the other running ones
 // are no majority. Otherwise it returns nil.
@@ -52,7 +16,7 @@ func (m *model) ignoredTip(a script.Timeout) *tip {
 	voters, asking := m.view.Config.Voters, a.Servers.IDs
 	willing, sticky := 0, 0
 	for _, id := range voters {
-		switch s := m.server(id); {
+		switch s := m.view.Server(id); {
 		case s == nil || !s.Up || s.Paused:
 		case !s.Raft.Sticky || slices.Contains(asking, id):
 			willing++
@@ -66,7 +30,7 @@ func (m *model) ignoredTip(a script.Timeout) *tip {
 		return nil
 	}
 	t := &tip{
-		title: "Other servers ignore " + names(asking),
+		title: "Other servers ignore " + names.Servers(asking),
 		text:  "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2 of the paper.",
 	}
 	if off := m.beyondFigure2(); off != nil {
@@ -109,7 +73,7 @@ func except(list, other []string) []string {
 
 // election returns the shortest election timeout and the width of its range, in nanoseconds.
 func (m *model) election() (least, spread int64) {
-	t := m.base.Config.Timing
+	t := m.player.Base.Config.Timing
 	return int64(t.ElectionMin), int64(t.ElectionMax - t.ElectionMin)
 }
 
@@ -120,7 +84,7 @@ func (i setElection) apply(m *model) {
 	if least, spread := m.election(); i == (setElection{least, spread}) {
 		return
 	}
-	sc := clone(m.base)
+	sc := clone(m.player.Base)
 	if len(sc.Steps) == 0 { // free play keeps its preset and its network
 		sc.Config = m.configuration()
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftarium/viz/internal/headline"
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
@@ -24,8 +26,8 @@ func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
 		t.Fatal("the tip is wrong: S3 started an election")
 	}
 	r.click("tip/next")
-	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.cardNow().id != sentenceID {
-		t.Errorf("S%d leads with %d entries; card %v", r.leader(), r.server(3).Raft.Last(), r.cardNow().id)
+	if r.lead(); r.leader() != 3 || r.server(3).Raft.Last() != 1 || r.cardNow().ID != headline.SentenceID {
+		t.Errorf("S%d leads with %d entries; card %v", r.leader(), r.server(3).Raft.Last(), r.cardNow().ID)
 	}
 }
 
@@ -56,7 +58,7 @@ func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
 func TestAfterTheCrashOfALeaderTheTipLastsAsLongAsStickiness(t *testing.T) {
 	r := open(t, wide)
 	r.Apply(Open{"a.txt", "servers 3\nlatency 10ms\nworkload none\nelection 1s..1h\nat 0s timeout s1"})
-	r.playing = false
+	r.player.Playing = false
 	r.perform("200ms", "crash s1", "20ms", "timeout s2")
 	r.find("tip", "ignore S2")
 	if r.perform("100ms"); r.leader() != 0 {

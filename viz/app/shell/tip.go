@@ -1,18 +1,21 @@
 package shell
 
 import (
+	"strings"
+
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
-	"strings"
 )
 
 // tip is a card that explains the effect of the user's action, and offers a next step.
 type tip struct {
 	title, text string
 	more        string // a remark for wide screens
-	tone        tone
+	tone        widget.Tone
 	next, other menuItem // its buttons; each may be empty
 }
 
@@ -25,23 +28,24 @@ type tips struct {
 // closeTip closes the card of a tip.
 type closeTip struct{}
 
-func (closeTip) apply(m *model) { m.tips, m.alarm = tips{}, false }
+func (closeTip) apply(m *model) { m.tips, m.player.Alarm = tips{}, false }
 
 // followAction opens or closes the tip after an action. The tip of a lost reply survives further
 // actions until the fate of the retry is known.
 func (m *model) followAction(a script.Action) {
-	l := m.world.LostReply()
-	pending := m.world.LosesReply() || l.Waits && l.Recognized == 0 && l.Repeated == 0
+	l := m.player.World.LostReply()
+	pending := m.player.World.LosesReply() || l.Waits && l.Recognized == 0 && l.Repeated == 0
 	if !pending || m.tips.timeout != nil {
 		m.tips = tips{}
 	}
 	switch a := a.(type) {
 	case script.LoseReply:
-		if m.tips = (tips{since: m.view.Events}); m.phone {
+		m.tips = (tips{since: m.view.Events})
+		if m.phone {
 			m.drawer = noDrawer // the tip refers to the logs
 		}
 	case script.Drop:
-		if msg := m.message(a.Message); msg != nil && pending {
+		if msg := m.view.Message(a.Message); msg != nil && pending {
 			if _, reply := msg.Payload.(*kv.Reply); reply {
 				m.tips = tips{since: m.view.Events}
 			}
@@ -57,8 +61,8 @@ func (m *model) followAction(a script.Action) {
 
 // showsTips reports whether no lesson, presentation or bug report needs the place of the card.
 func (m *model) showsTips() bool {
-	_, task := m.task()
-	return !task && !m.inLesson() && !m.asking() && !m.presenting && m.lesson == nil && m.view.Bug == ""
+	_, task := m.guide.Task()
+	return !task && !m.guide.InLesson() && !m.player.AtQuestion() && !m.presenting && m.lesson == nil && m.view.Bug == ""
 }
 
 // tipNow returns the tip at the playhead. Its title is empty if there is none.
@@ -73,17 +77,18 @@ func (m *model) tipNow() tip {
 }
 
 // tipCard returns the card of the tip.
-func (s *Shell) tipCard() card {
+func (s *Shell) tipCard() headline.Card {
 	t, wide := s.tipNow(), !narrow(s.size)
-	c := card{id: "tip", caption: caption{title: t.title, lead: t.title, tone: t.tone, text: strings.ReplaceAll(t.text, "\n", " ")}}
-	if c.buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}; t.next.Intent != nil {
-		c.buttons = append(c.buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
+	c := headline.Card{ID: "tip", Caption: widget.Caption{Title: t.title, Lead: t.title, Tone: t.tone, Text: strings.ReplaceAll(t.text, "\n", " ")}}
+	c.Buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}
+	if t.next.Intent != nil {
+		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
 	}
 	if t.other.Intent != nil && wide {
-		c.buttons = append(c.buttons, ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link})
+		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link})
 	}
 	if t.more != "" && wide {
-		c.more = []string{t.more}
+		c.More = []string{t.more}
 	}
 	return c
 }
@@ -92,7 +97,8 @@ func (s *Shell) tipCard() card {
 type andPlay struct{ intent }
 
 func (i andPlay) apply(m *model) {
-	if i.intent.apply(m); !m.playing && !m.alarm {
+	i.intent.apply(m)
+	if !m.player.Playing && !m.player.Alarm {
 		playPause{}.apply(m)
 	}
 }

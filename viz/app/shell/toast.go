@@ -1,10 +1,5 @@
 package shell
 
-import (
-	"raftarium/viz/draw"
-	"raftarium/viz/ui"
-)
-
 // toast is the answer to the last command. For a moment, it takes the place of the sentence.
 type toast struct {
 	Text string
@@ -26,17 +21,23 @@ func (m *model) say(text string, bad bool) {
 	m.toast = &toast{Text: text, Bad: bad, left: toastTicks}
 }
 
+// ageToast counts one tick of the toast, and reports whether it has disappeared.
+func (m *model) ageToast() bool {
+	if m.toast == nil {
+		return false
+	}
+	m.toast.left--
+	if m.toast.left > 0 {
+		return false
+	}
+	m.toast = nil
+	return true
+}
+
 // Say shows a sentence, such as the reason why an action is impossible now.
 type Say struct{ Text string }
 
 func (i Say) apply(m *model) { m.say(i.Text, false) }
 
-// speaks reports whether the band shows the text. Undo stays longer, and so does an error.
+// speaks reports whether the headline shows the text. Undo stays longer, and so does an error.
 func (t *toast) speaks() bool { return t != nil && !t.silent && (t.Bad || t.left > toastTicks/2) }
-
-func (t *toast) ink(th *ui.Theme) draw.Color {
-	if t.Bad {
-		return th.Warning
-	}
-	return th.Text
-}

@@ -19,7 +19,7 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	if node == scene.LanesID {
 		return "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.", ""
 	}
-	if cmd := cmp.Or(byNode(node), s.bound[node].command); cmd != nil {
+	if cmd := cmp.Or(byNode(node), command(s.bound[node].Command)); cmd != nil {
 		return cmd.Label, keyCap(cmd.Key)
 	}
 	return "", ""
@@ -37,7 +37,7 @@ func (s *Shell) drawTooltip() {
 	if n == nil || text == "" {
 		return
 	}
-	room, keep := a.whole, []draw.Rect{a.top, a.band.Inset(-4)}
+	room, keep := a.whole, []draw.Rect{a.top, a.headline.Inset(-4)}
 	room.H -= a.bar.H + a.timeline.H
 	if a.panel.W < room.W {
 		room.W -= a.panel.W
@@ -48,7 +48,8 @@ func (s *Shell) drawTooltip() {
 // countHover counts the ticks for which the pointer has been on one control.
 func (s *Shell) countHover() {
 	if s.rested < tooltipDelay {
-		if s.rested++; s.rested == tooltipDelay && s.under != "" {
+		s.rested++
+		if s.rested == tooltipDelay && s.under != "" {
 			s.dirty = true
 		}
 	}

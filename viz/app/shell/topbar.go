@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -12,24 +13,26 @@ const titleLeast = 100
 func (s *Shell) drawTop(f frame) {
 	c, top := &s.ctx, s.areas.top
 	c.Panel(top, "top", "Run, views and verdict")
-	r := middleRow(top, c.ControlHeight(), 4)
+	r := widget.MiddleRow(top, c.ControlHeight(), 4)
 	if !s.areas.narrow {
-		r, c.Type = middleRow(top, c.ControlHeight(), 24), barType
+		r, c.Type = widget.MiddleRow(top, c.ControlHeight(), 24), barType
 		r.W += 8
 	}
-	c.Button(cutRight(&r, r.H), ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet})
+	c.Button(widget.CutRight(&r, r.H), ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet})
 	if !s.areas.narrow {
 		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
 		share.Kind, lessons.Kind = ui.Quiet, ui.Link
 		for _, b := range [...]ui.Button{share, lessons} {
 			b.Key, b.Strong = "", true
-			c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+			c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 		}
 	}
 	if s.settings.Large && !s.areas.narrow { // the way back to normal type
 		b := s.button("large", "Aa")
-		b.Key, b.Value, b.Selected = "", "large type", true
-		c.Button(cutRight(&r, c.ButtonWidth(b)), b)
+		b.Key = ""
+		b.Value = "large type"
+		b.Selected = true
+		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
 	// The verdict changes its width. The views must not move with it.
 	f.Options.Type = c.Type
@@ -39,13 +42,13 @@ func (s *Shell) drawTop(f frame) {
 		pill = func(draw.Rect) {}
 	}
 	if tabs, w := s.viewTabs(); !s.areas.narrow && r.W-w-150 >= titleLeast {
-		s.drawTitle(cutLeft(&r, min((top.W-w)/2+50-r.X, r.W-w-150)))
-		c.Tabs(cutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
+		s.drawTitle(widget.CutLeft(&r, min((top.W-w)/2+50-r.X, r.W-w-150)))
+		c.Tabs(widget.CutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
 		pill(r)
 	} else {
 		b := ui.Button{ID: s.onFor(viewsMenu, listViews(nil), command("views")), Label: views[s.tab].label, Value: "view", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
-		pill(cutRight(&r, min(max(r.W-2*titleLeast-20, ui.TouchLeast), 150)))
-		at := cutRight(&r, min(c.ButtonWidth(b), r.W-ui.TouchLeast))
+		pill(widget.CutRight(&r, min(max(r.W-2*titleLeast-20, ui.TouchLeast), 150)))
+		at := widget.CutRight(&r, min(c.ButtonWidth(b), r.W-ui.TouchLeast))
 		s.drawTitle(r)
 		c.Button(at, b)
 	}
@@ -57,11 +60,12 @@ func (s *Shell) drawTop(f frame) {
 func (s *Shell) drawTitle(r draw.Rect) {
 	c := &s.ctx
 	if s.whose != "" || r.W > 2.4*titleLeast {
-		cutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, ui.TouchLeast), r.Y+r.H/2)-r.X)
+		widget.CutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, ui.TouchLeast), r.Y+r.H/2)-r.X)
 	}
 	title := ui.Button{ID: command("library").node, Label: s.name, Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true, Kind: ui.Quiet, Strong: true}
-	if title.IconOnly = r.W < titleLeast*0.7; r.W >= c.ControlHeight() {
-		c.Button(cutLeft(&r, c.ButtonWidth(title)+1), title)
+	title.IconOnly = r.W < titleLeast*0.7
+	if r.W >= c.ControlHeight() {
+		c.Button(widget.CutLeft(&r, c.ButtonWidth(title)+1), title)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -45,7 +46,7 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 	if r.name != "test" {
 		t.Fatalf("the settings %q do not open", settings)
 	}
-	r.playing = false
+	r.player.Playing = false
 	r.Apply(showTab{tabKeys})
 	r.perform("timeout s1", "100ms", "append c2 x A", "200ms")
 	return r
@@ -94,8 +95,8 @@ func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
 	now := r.view.Now
 	r.click("piece/2/2")
 	r.tick(10)
-	if r.story.about != (story.Subject{Client: 2, Seq: 1}) || len(r.story.lines) == 0 || r.view.Now != now {
-		t.Errorf("story %+v with %d lines at %v", r.story.about, len(r.story.lines), r.view.Now)
+	if r.story.About() != (story.Subject{Client: 2, Seq: 1}) || len(r.story.Job().Lines) == 0 || r.view.Now != now {
+		t.Errorf("story %+v with %d lines at %v", r.story.About(), len(r.story.Job().Lines), r.view.Now)
 	}
 	if got := scene.ParseThing(r.selected.ID()); got != scene.ThingOperation(2, 1) {
 		t.Errorf("a link selects %+v", got)
@@ -106,7 +107,7 @@ func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
 func (r *rig) outlined(id string) bool {
 	at := r.node(id).Rect.Center()
 	return slices.ContainsFunc(r.List().Cmds, func(c draw.Cmd) bool {
-		return c.Stroke == r.Theme().Text && c.Fill == 0 && (c.Op == draw.OpRect && c.Rect.Contains(at) || c.Op == draw.OpCircle && distance(c.Center, at) < 1)
+		return c.Stroke == r.Theme().Text && c.Fill == 0 && (c.Op == draw.OpRect && c.Rect.Contains(at) || c.Op == draw.OpCircle && widget.Distance(c.Center, at) < 1)
 	})
 }
 
@@ -208,7 +209,7 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 				}
 			}
 			last = r.values.top
-			r.values.scroll(r.Shell, draw.Point{Y: 100})
+			r.values.Scroll(draw.Point{Y: 100})
 		}
 		if len(seen) != 9*100+9 {
 			t.Errorf("%v: %d sessions and long pieces, want 909", size, len(seen))
@@ -223,12 +224,12 @@ func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 	r.settle()
 	r.find("caption/text", "x is abb")
 	r.key("PageDown")
-	for r.tick(1); r.talk.bound != noStop; r.tick(1) {
-		if text := r.captionNow().text; strings.Contains(text, "abb") {
+	for r.tick(1); r.guide.OnTheWay(); r.tick(1) {
+		if text := r.guide.Caption().Text; strings.Contains(text, "abb") {
 			t.Fatalf("x is %s, and the caption says %q", r.x(), text)
 		}
 	}
-	if _, task := r.task(); !task || r.tree.Find("stage/duplicate") != nil {
+	if _, task := r.guide.Task(); !task || r.tree.Find("stage/duplicate") != nil {
 		t.Error("the task about request 3 must not show the duplicate of request 2")
 	}
 }

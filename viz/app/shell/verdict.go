@@ -5,31 +5,39 @@ import (
 
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/story"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
 // alarmCard returns the card of a violation: the property, the event, its meaning and the next steps.
-func (s *Shell) alarmCard() card {
-	v := s.broken()
-	c := card{id: "violation", caption: caption{lead: "Violated: " + string(v.Property), tone: toneViolated, text: v.Text, more: []string{scene.Defence(v.Property)}}}
-	if s.recording == nil {
-		c.more[0] += contradiction(" ", &v.Against)
-	} else if c.lead = "Failed: " + string(v.Property); s.view.Playback.Contradiction != nil {
-		c.more[0] = "Select an operation in Histories for its tries and entries."
+func (s *Shell) alarmCard() headline.Card {
+	v := s.player.Violation()
+	c := headline.Card{ID: "violation", Caption: widget.Caption{Lead: "Violated: " + string(v.Property), Tone: widget.Violated, Text: v.Text, More: []string{scene.Defence(v.Property)}}}
+	if s.player.Recording == nil {
+		c.More[0] += contradiction(" ", &v.Against)
+	} else {
+		c.Lead = "Failed: " + string(v.Property)
+		if s.view.Playback.Contradiction != nil {
+			c.More[0] = "Select an operation in Histories for its tries and entries."
+		}
 	}
-	c.title, c.buttons = c.lead, []ui.Button{closeButton(s.on("violation/close", hideAlarm{}))}
-	why := ui.Button{ID: s.on("violation/why", showStory{story.Subject{Violation: s.fired + 1}}), Label: "Show the causes", Kind: ui.Primary}
+	c.Title, c.Buttons = c.Lead, []ui.Button{closeButton(s.on("violation/close", hideAlarm{}))}
+	why := ui.Button{ID: s.on("violation/why", showStory{story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
 	if s.lesson != nil {
-		c.buttons = append(c.buttons, s.lessonSwitch("lesson/switch"))
+		c.Buttons = append(c.Buttons, s.lessonSwitch("lesson/switch"))
 		why.Label, why.Kind = "Causes", ui.Link
 	}
-	if in := tabSpace; s.seen > 0 {
+	if s.player.Violations > 0 {
+		in := tabSpace
 		if v.Property == check.Linearizability {
 			in = tabHistories
 		}
-		if c.buttons = append(c.buttons, why); !isLandscape(s.size) {
-			c.buttons = append(c.buttons, s.causesButton("violation/", s.fired+1, in))
+		c.Buttons = append(c.Buttons, why)
+		if !isLandscape(s.size) {
+			c.Buttons = append(c.Buttons, s.causesButton("violation/", s.player.AlarmIndex+1, in))
 		}
 	}
 	return c
@@ -41,7 +49,7 @@ func contradiction(before string, a *check.Against) string {
 	if a.Event == 0 {
 		return ""
 	}
-	return before + "This contradicts the event at " + clockText(a.At.Duration()) + ": " + a.Text
+	return before + "This contradicts the event at " + names.Clock(a.At.Duration()) + ": " + a.Text
 }
 
 // causesButton returns a button that opens a view on a violation. prefix begins its ID.
@@ -52,14 +60,14 @@ func (s *Shell) causesButton(prefix string, violation int, in tab) ui.Button {
 // hideAlarm closes the card of a violation. The verdict stays.
 type hideAlarm struct{}
 
-func (hideAlarm) apply(m *model) { m.alarm = false }
+func (hideAlarm) apply(m *model) { m.player.Alarm = false }
 
 // showVerdict shows the whole verdict of the checkers.
 type showVerdict struct{}
 
 func (showVerdict) apply(m *model) {
-	if m.recording != nil {
-		m.showError("Verdict", recordedVerdict(m.recording))
+	if m.player.Recording != nil {
+		m.showError("Verdict", recordedVerdict(m.player.Recording))
 		return
 	}
 	v := &m.view.Verdict
@@ -88,7 +96,7 @@ func (showVerdict) apply(m *model) {
 	}
 	for i := range v.Violations {
 		x := &v.Violations[i]
-		b.WriteString("\n" + clockText(x.At.Duration()) + "  " + string(x.Property) + "\n" + x.Text + contradiction("\n", &x.Against) + "\n" + scene.Defence(x.Property) + "\n")
+		b.WriteString("\n" + names.Clock(x.At.Duration()) + "  " + string(x.Property) + "\n" + x.Text + contradiction("\n", &x.Against) + "\n" + scene.Defence(x.Property) + "\n")
 	}
 	const title = "Verdict"
 	if text := strings.TrimSpace(b.String()); len(v.Violations) == 0 {

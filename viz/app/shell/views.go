@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/charts"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -29,14 +30,28 @@ const (
 var views = [...]struct {
 	name    string // in links, and in the ID of its tab
 	label   string
-	command string             // the command with its key
-	panel   func(*model) panel // its layout and input
+	command string // the command with its key
+	chart   charts.View
 }{
-	tabCluster:   {"cluster", "Cluster", "tab", func(m *model) panel { return &m.stage }},
-	tabKeys:      {"keys", "Service", "tab", func(m *model) panel { return &m.values }},
-	tabSpace:     {"space-time", "Space-time", "spacetime", func(m *model) panel { return &m.charts.space }},
-	tabHistories: {"histories", "Histories", "histories", historiesView},
-	tabFutures:   {"futures", "Two futures", "compare", func(m *model) panel { return &m.charts.pair }},
+	tabCluster:   {"cluster", "Cluster", "tab", charts.None},
+	tabKeys:      {"keys", "Service", "tab", charts.None},
+	tabSpace:     {"space-time", "Space-time", "spacetime", charts.SpaceTime},
+	tabHistories: {"histories", "Histories", "histories", charts.Histories},
+	tabFutures:   {"futures", "Two futures", "compare", charts.Futures},
+}
+
+// drawView draws the view of the open tab.
+func (s *Shell) drawView(f frame, r draw.Rect) {
+	switch s.tab {
+	case tabCluster:
+		s.drawStage(f, r)
+	case tabKeys:
+		if s.place(&s.values, r) {
+			s.values.draw(f, r, s.labels())
+		}
+	default:
+		s.drawChart(f, r)
+	}
 }
 
 // nextTab returns the intent that shows the next view, in rotation.
@@ -57,7 +72,7 @@ const viewsMenu = "views/more"
 
 // offered reports whether a view has a tab. Two futures appears with the second future.
 func (m *model) offered(t tab) bool {
-	return t != tabFutures || m.tab == t || len(m.travel.Futures()) > 1 && !m.secret()
+	return t != tabFutures || m.tab == t || len(m.travel.Futures()) > 1 && !m.guide.Conceals()
 }
 
 // viewTabs returns the tabs, and a width that has room for all views.
@@ -93,42 +108,55 @@ func (i showTab) apply(m *model) {
 	m.tab, m.menu = i.Tab, nil
 }
 
+// firstTab returns the view in which the open scenario starts.
+func (m *model) firstTab() tab {
+	if m.player.Recording != nil && m.player.Recording.Code.Playback.Contradiction != nil {
+		return tabHistories
+	}
+	if m.origin.file.View() == "service" {
+		return tabKeys
+	}
+	return tabCluster
+}
+
 // viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
 // future, or "histories:1.5s:2s:x" with the window and the key. It omits the parts that the user has
 // not chosen.
 func (m *model) viewLink() string {
-	c, parts := &m.charts, []string{views[m.tab].name}
-	switch other := slices.Index(m.travel.Futures(), c.pair.other); {
+	chosen, parts := m.charts.Choices(), []string{views[m.tab].name}
+	switch other := slices.Index(m.travel.Futures(), chosen.Other); {
 	case m.tab == m.firstTab():
 		return ""
 	case m.tab == tabFutures && other >= 0:
 		parts = append(parts, strconv.Itoa(other+1))
-	case m.timed() && c.chosen:
-		for _, at := range [...]netsim.Time{c.window.From, c.window.To} {
+	case m.timed() && chosen.Window != nil:
+		for _, at := range [...]netsim.Time{chosen.Window.From, chosen.Window.To} {
 			parts = append(parts, strings.Replace(at.Duration().Round(time.Microsecond).String(), "µ", "u", 1))
 		}
 	}
-	if m.tab == tabHistories && c.histories.key != "" {
-		parts = append(append(parts, "", "")[:3], c.histories.key)
+	if m.tab == tabHistories && chosen.Key != "" {
+		parts = append(append(parts, "", "")[:3], chosen.Key)
 	}
 	return strings.Join(parts, ":")
 }
 
 // openView shows the result of viewLink. It ignores parts that it cannot read.
 func (m *model) openView(text string) {
-	c, parts := &m.charts, append(strings.SplitN(text, ":", 4), "", "", "")
-	m.tab, c.window, c.chosen, c.histories.key = m.firstTab(), scene.Window{}, false, parts[3]
+	parts := append(strings.SplitN(text, ":", 4), "", "", "")
+	m.tab = m.firstTab()
 	for i := range views {
 		if views[i].name == parts[0] {
 			m.tab = tab(i)
 		}
 	}
+	chosen := charts.Choices{Key: parts[3]}
 	if n, err := strconv.Atoi(parts[1]); err == nil && n >= 1 && n <= len(m.travel.Futures()) {
-		c.pair.other = m.travel.Futures()[n-1]
+		chosen.Other = m.travel.Futures()[n-1]
 	}
 	from, errFrom := time.ParseDuration(parts[1])
 	to, errTo := time.ParseDuration(parts[2])
 	if errFrom == nil && errTo == nil && from >= 0 && from < to && to <= script.MaxDuration {
-		c.window, c.chosen, c.linked, c.followed = scene.Window{From: netsim.Time(from), To: netsim.Time(to)}, true, true, m.view.Now
+		chosen.Window = &scene.Window{From: netsim.Time(from), To: netsim.Time(to)}
 	}
+	m.charts.Restore(chosen, m.view.Now)
 }

@@ -61,7 +61,7 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 	r.click("library/practice")
 	r.click("practice/no")
 	r.click("practice/next")
-	if r.quiz.history == nil || r.quiz.history.Proof == nil && r.quiz.history.Order == nil {
+	if r.quiz.History == nil || r.quiz.History.Proof == nil && r.quiz.History.Order == nil {
 		t.Fatal("no history follows question 3")
 	}
 	for _, n := range r.tree.Nodes {
@@ -69,11 +69,11 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 			t.Errorf("%s reveals the answer", n.ID)
 		}
 	}
-	r.click("practice/" + string(r.quiz.history.Linearizable))
+	r.click("practice/" + string(r.quiz.History.Linearizable))
 	if got := r.node("practice/verdict").Label; !strings.HasPrefix(got, "Correct") || r.host.Load(historyKey) != "1" {
 		t.Errorf("the verdict is %q", got)
 	}
-	if r.click("practice/next"); r.quiz.history != nil || r.quiz.Number != 4 {
-		t.Errorf("question %d follows", r.quiz.Number)
+	if r.click("practice/next"); r.quiz.History != nil || r.quiz.Logs.Number != 4 {
+		t.Errorf("question %d follows", r.quiz.Logs.Number)
 	}
 }

@@ -130,7 +130,9 @@ func illustrate(v *cluster.View, header string, asking, progress bool) template.
 	const width, height, size = 1070, 400, 16
 	p := &picture.Picture{Width: width, Height: height, Background: paper.Background}
 	if header == "service" {
-		f.List, f.Tree, f.Options.Labels = &p.List, new(ui.Tree), true
+		f.List = &p.List
+		f.Tree = new(ui.Tree)
+		f.Options.Labels = true
 		f.Options.Type, f.Options.Whole = size/12.0, true
 		f.Service(draw.Rect{W: width, H: height}, 0)
 	} else {

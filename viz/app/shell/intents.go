@@ -1,0 +1,129 @@
+package shell
+
+import (
+	"fmt"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/exam"
+	"raftarium/viz/internal/feed"
+	"raftarium/viz/internal/library"
+	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/storypanel"
+	"raftarium/viz/internal/widget"
+)
+
+// translate turns the intent of a panel into the shell's own. It returns nil for nil.
+func translate(i widget.Intent) intent {
+	switch i := i.(type) {
+	case nil:
+		return nil
+	case intent:
+		return i
+	case func():
+		return panelChange(i)
+	case script.Action:
+		return act{Action: i}
+
+	case widget.Say:
+		return Say(i)
+	case widget.Actions:
+		return acts{Actions: i}
+	case widget.Command:
+		return pressCommand(i)
+	case widget.ShowStory:
+		return showStory{i.About}
+	case widget.OpenFilter:
+		return showDialog{dialogFilter}
+	case widget.CloseDialog:
+		return showDialog{}
+	case widget.Submit:
+		return submit{}
+
+	case bugreport.Open:
+		return openBug{i.Name}
+	case bugreport.OpenList:
+		return findBugs{}
+	case bugreport.OpenAnswer:
+		return openAnswer{}
+
+	case charts.SetWindow:
+		return setWindow(i)
+	case charts.Scrub:
+		return scrub(i)
+	case charts.PressPlot:
+		return pressPlot{}
+	case charts.StoryIn:
+		return storyIn(i)
+	case charts.HideCauses:
+		return hideCauses{}
+	case charts.SkipQuestions:
+		return leaveStops{}
+	case charts.OpenMenu:
+		return buttonMenu(i.Button, i.Title, func(s *Shell) []menuItem { return s.menuItems(i.Items()) })
+
+	case choices.Freeze:
+		return freeze{i.Message}
+	case choices.OpenOtherActions:
+		return otherActionsMenu(i.Server)
+
+	case exam.Ask:
+		return askOutlook(i)
+	case exam.ShowDemo:
+		return closing{showDemo{}}
+	case exam.NextQuestion:
+		return nextQuestion{}
+	case exam.StageQuestion:
+		return stageQuestion{}
+
+	case *feed.Visit:
+		return visitNote(i.Note)
+
+	case library.Open:
+		return openListed{Scenario: i.Scenario}
+	case library.Continue:
+		return openListed{i.Lesson, savedStep}
+	case library.Search:
+		return showDialog{dialogSearch}
+	case library.Practice:
+		return nextQuestion{}
+	case library.FreePlay:
+		return closing{startFreePlay{}}
+	case library.ChooseFile:
+		return closing{chooseFile{}}
+
+	case logeditor.Key:
+		return editorKey(i)
+	case logeditor.Clear:
+		return clearLogs{}
+	case logeditor.Start:
+		return startFromLogs{}
+	case logeditor.ShowOrigin:
+		return showOrigin{}
+
+	case storypanel.Visit:
+		return visit{event: i.Event}
+	}
+	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
+}
+
+// panelChange is a function with which a panel changes its own state.
+type panelChange func()
+
+func (change panelChange) apply(*model) { change() }
+
+// perform applies the intent of a panel, unless it is nil.
+func (m *model) perform(i widget.Intent) {
+	if i != nil {
+		translate(i).apply(m)
+	}
+}
+
+// request is like perform, for the input of a tick. It also asks for a new layout.
+func (s *Shell) request(i widget.Intent) {
+	if i != nil {
+		s.Apply(translate(i))
+	}
+}

@@ -1,0 +1,49 @@
+package shell
+
+import (
+	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/widget"
+)
+
+// owner connects the player and the guide to the rest of the model. It is a type of its own, so that
+// its methods are no part of the API of Shell.
+type owner struct{ m *model }
+
+// The methods of playback.Owner.
+
+func (o owner) Halted()                      { o.m.guide.Interrupt() }
+func (o owner) Settled()                     { o.m.forget() }
+func (o owner) Say(text string, bad bool)    { o.m.say(text, bad) }
+func (o owner) ShowError(title, text string) { o.m.showError(title, text) }
+func (o owner) ExplainsViolations() bool     { return o.m.guide.ExplainsViolations() }
+func (o owner) ShowsStory() bool             { return o.m.story.IsOpen() }
+
+func (o owner) Jumped() {
+	m := o.m
+	if m.toast != nil && m.toast.swap == nil {
+		m.toast = nil // it belongs to another instant
+	}
+	m.frozen = 0
+	m.feed.ShowNewest()
+}
+
+// The methods of guide.Owner.
+
+func (o owner) Departed()     { o.m.frozen = 0 }
+func (o owner) Hinted()       { o.m.headline.ScrollTo(widget.ScrollEnd) }
+func (o owner) LimitChanged() { o.m.story.Job().Invalidate() }
+
+func (o owner) Setting() guide.Setting {
+	m := o.m
+	return guide.Setting{File: &m.origin.file, Name: m.name, Listed: m.origin.listed, Presenting: m.presenting, Embedded: m.embedded}
+}
+
+func (o owner) Reached() {
+	o.m.headline.ScrollTo(0)
+	o.m.saveProgress()
+}
+
+func (o owner) Answered() {
+	o.m.toast = nil
+	o.m.headline.ScrollTo(0)
+}
