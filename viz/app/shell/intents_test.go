@@ -1,0 +1,55 @@
+package shell
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+)
+
+func parseGo(t *testing.T, path string) *ast.File {
+	t.Helper()
+	f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+// Each type in the file intents.go of a panel has a case in translate.
+func TestEveryIntentOfAPanelIsTranslated(t *testing.T) {
+	translated := map[string]bool{"widget.Intent": true} // the type of all of them
+	for n := range ast.Preorder(parseGo(t, "intents.go")) {
+		if clause, ok := n.(*ast.CaseClause); ok {
+			for _, e := range clause.List {
+				translated[strings.TrimPrefix(types.ExprString(e), "*")] = true
+			}
+		}
+	}
+	paths, err := filepath.Glob("../../internal/*/intents.go")
+	if err != nil || len(paths) == 0 {
+		t.Fatalf("found no file with intents: %v", err)
+	}
+	for _, path := range paths {
+		f := parseGo(t, path)
+		for n := range ast.Preorder(f) {
+			if spec, ok := n.(*ast.TypeSpec); ok && !translated[f.Name.Name+"."+spec.Name.Name] {
+				t.Errorf("translate has no case for %s.%s", f.Name, spec.Name)
+			}
+		}
+	}
+}
+
+// An embedded type of another package would add its methods to the API of Shell, and hide their source.
+func TestTheShellEmbedsOnlyItsOwnTypes(t *testing.T) {
+	shell := reflect.TypeFor[Shell]()
+	for _, field := range reflect.VisibleFields(shell) {
+		if field.Anonymous && field.Type.PkgPath() != shell.PkgPath() {
+			t.Errorf("Shell embeds %v", field.Type)
+		}
+	}
+}
