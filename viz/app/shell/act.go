@@ -150,7 +150,8 @@ func usages(line string) []string {
 	var found []string
 	help := ""
 	for _, v := range script.Verbs() {
-		if word != "" && (v.Name == word || !whole && strings.HasPrefix(v.Name, word)) {
+		completes := !whole && strings.HasPrefix(v.Name, word)
+		if word != "" && (v.Name == word || completes) {
 			found, help = append(found, v.Usage), v.Help
 		}
 	}

@@ -76,7 +76,8 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	}
 	old := s.run
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
-	if (l.Scenario != "" || l.Open != "") && (err == nil || first) {
+	hasRun := l.Scenario != "" || l.Open != ""
+	if hasRun && (err == nil || first) {
 		err = errors.Join(err, s.startLink(l))
 	}
 	if err != nil {
@@ -105,7 +106,9 @@ func (m *model) startLink(l link.Start) error {
 	if l.Open != "" {
 		file, err := m.library.Find(l.Open)
 		if err == nil {
-			text, name, from = cmp.Or(text, file.Text), file.Heading(), origin{*file, true, text != ""}
+			from = origin{file: *file, listed: true, modified: text != ""}
+			text = cmp.Or(text, file.Text)
+			name = file.Heading()
 		} else if text == "" {
 			return err
 		}
@@ -139,7 +142,8 @@ func (m *model) startLink(l link.Start) error {
 func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	at := netsim.Time(l.At)
 	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
-	if l.Events == 0 && at == 0 && (l.Step > 0 || m.guide.Pauses()) {
+	hasInstant := l.Events != 0 || at != 0
+	if !hasInstant && (l.Step > 0 || m.guide.Pauses()) {
 		m.player.Preview()
 		m.enterAt(l.Step)
 		m.show(l)
@@ -209,7 +213,8 @@ func (m *model) differs(l link.Start, back func()) {
 		"The link comes from another version or from other code, or it was edited.\n\n"+
 		"The stage shows the run of this program, with the same actions and at the same time.",
 		names.Clock(l.At), names.Printable(l.Digest, 16), m.shortDigest())
-	m.player.Playing, m.places.kept = false, m.travel
+	m.player.Playing = false
+	m.places.kept = m.travel
 	if back == nil {
 		m.showError(title, text)
 		return

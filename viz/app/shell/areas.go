@@ -29,7 +29,8 @@ const (
 
 // narrow reports whether a window gets the layout of a phone.
 func narrow(size draw.Point) bool {
-	return size.X < narrowBelow || size.X < uprightBelow && (size.X < size.Y || size.Y < lowBelow)
+	uprightOrLow := size.X < size.Y || size.Y < lowBelow
+	return size.X < narrowBelow || size.X < uprightBelow && uprightOrLow
 }
 
 // isLandscape reports whether a window is a phone in landscape orientation.
@@ -74,11 +75,14 @@ func arrange(size draw.Point, n *needs) areas {
 	case n.presenting:
 		a.bar = widget.CutBottom(&r, barRow)
 	case upright:
-		a.top, a.bar = widget.CutTop(&r, topHeight), widget.CutBottom(&r, 2*barRow+4)
+		a.top = widget.CutTop(&r, topHeight)
+		a.bar = widget.CutBottom(&r, 2*barRow+4)
 	case a.narrow:
-		a.top, a.bar = widget.CutTop(&r, topHeight), widget.CutBottom(&r, barRow+4)
+		a.top = widget.CutTop(&r, topHeight)
+		a.bar = widget.CutBottom(&r, barRow+4)
 	default:
-		a.top, a.bar = widget.CutTop(&r, topHeight), widget.CutBottom(&r, barHeight)
+		a.top = widget.CutTop(&r, topHeight)
+		a.bar = widget.CutBottom(&r, barHeight)
 	}
 	var side draw.Rect
 	if n.drawer != noDrawer && !upright {

@@ -20,6 +20,9 @@ const barType = 15.0 / ui.SizeBody
 // fullBar is the width from which the bar has all actions, with their long labels.
 const fullBar = 1220
 
+// stopCounter is the node with the number of the stop. It has a slot, but is no button.
+const stopCounter = "stops/count"
+
 // slot is a button of the bar with its width, which does not depend on its label: no button moves.
 type slot struct {
 	ui.Button
@@ -58,7 +61,7 @@ func (s *Shell) drawBar(f frame) {
 		b.Key = ""
 		b.Centered = true
 		b.Strong = true
-		if b.ID == "stops/count" {
+		if b.ID == stopCounter {
 			c.Label(at.Center(), b.ID, b.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim, false)
 			continue
 		}
@@ -87,7 +90,7 @@ func (s *Shell) actions(long bool) []slot {
 	}
 	if s.reading() {
 		now := s.guide.Caption()
-		way, count := s.stopButtons(&now), ui.Button{ID: "stops/count", Label: s.stopCount(now.Stop)}
+		way, count := s.stopButtons(&now), ui.Button{ID: stopCounter, Label: s.stopCount(now.Stop)}
 		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 60}}
 	}
 	fire, cut, crash, lose := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long), s.button("lose", "Lose a reply")
@@ -127,43 +130,69 @@ func (s *Shell) crashButton(long bool) ui.Button {
 	if s.selected.Server != raft.None {
 		b.Value = names.Server(s.selected.Server)
 	} else {
-		b.Label, b.Disabled = "Crash", s.choices().Leader() == raft.None // a server under the pointer changes no label
+		b.Label = "Crash"
+		b.Disabled = s.choices().Leader() == raft.None // a server under the pointer changes no label
 	}
 	if long {
-		b.Label, b.Value = b.Label+" "+b.Value, ""
+		b.Label = b.Label + " " + b.Value
+		b.Value = ""
 	}
 	return b
+}
+
+// recentActions summarises the last actions of a run.
+type recentActions struct {
+	justFired bool // the last one fired Appends
+	healed    bool // one healed the network
+	stranded  bool // Appends were fired after the last partition
+}
+
+func summarise(newestFirst iter.Seq2[int, script.Step]) (r recentActions) {
+	const most = 16
+	count, fired, partitioned := 0, false, false
+	for _, st := range newestFirst {
+		switch st.Action.(type) {
+		case script.Fire:
+			fired = true
+			r.justFired = r.justFired || count == 0
+		case script.Heal:
+			r.healed = true
+		case script.Partition:
+			if !partitioned {
+				r.stranded = fired
+			}
+			partitioned = true
+		}
+		count++
+		if count == most {
+			break
+		}
+	}
+	return r
 }
 
 // nextAction returns the command that the bar recommends: Fire, Partition, Fire, Heal. It returns ""
 // while the effect of the last action is still to come.
 func nextAction(v *cluster.View, performed iter.Seq2[int, script.Step]) string {
-	busy, fired, healed := 0, false, false
+	busy := 0
 	for i := range v.Clients {
 		if v.Clients[i].Busy {
 			busy++
 		}
 	}
-	count, partitioned, stranded := 0, false, false // stranded: Appends were fired into the partition
-	for _, st := range performed {                  // newest first
-		_, fires := st.Action.(script.Fire)
-		_, heals := st.Action.(script.Heal)
-		_, parts := st.Action.(script.Partition)
-		stranded, partitioned = stranded || fires && !partitioned, partitioned || parts
-		fired = fired || fires && count == 0
-		healed = healed || heals
-		count = count + 1
-		if count == 16 {
-			break
-		}
-	}
+	recent, cut := summarise(performed), len(v.Network.Cuts) > 0
 	majority := slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.InQuorum })
-	switch cut := len(v.Network.Cuts) > 0; {
-	case fired && busy > 1 && majority, !cut && !majority: // crashed servers have their own buttons
+	appendsInFlight := recent.justFired && busy > 1 && majority
+	firingIsDone := recent.justFired || recent.stranded
+	firingIsUseless := !majority || v.Active == 0
+	switch {
+	case appendsInFlight:
 		return ""
-	case cut && (fired || stranded && partitioned || !majority || v.Active == 0):
+	case !cut && !majority: // crashed servers have their own buttons
+		return ""
+	case cut && (firingIsDone || firingIsUseless):
 		return "heal"
-	case !cut && fired && !healed && len(v.Servers) > 1:
+	case !cut && recent.justFired && !recent.healed && len(v.Servers) > 1:
 		return "partition"
 	}
 	return "fire"

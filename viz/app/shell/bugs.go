@@ -38,7 +38,8 @@ func (i openBug) apply(m *model) {
 		return
 	}
 	Open{Name: "bug:" + b.Name, Text: b.Scenario}.apply(m)
-	m.drawer, m.tab = drawerIfWide, tabCluster
+	m.drawer = drawerIfWide
+	m.tab = tabCluster
 }
 
 func (closeClue) apply(m *model) { m.clue = false }

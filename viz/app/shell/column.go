@@ -38,7 +38,8 @@ func (c *column) spare(list []ui.Button) float32 {
 // remaining width. Buttons without room go to the next row.
 func (c *column) choices(list ...ui.Button) {
 	for i := range list {
-		list[i].Key, list[i].Centered = "", true // the tooltip names the key
+		list[i].Key = ""
+		list[i].Centered = true // the tooltip names the key
 	}
 	spare := c.spare(list)
 	if spare < 0 && len(list) > 1 {

@@ -38,7 +38,8 @@ func (p *controlsPanel) draw(s *Shell, r draw.Rect) {
 			if p.unfolded == sec.id {
 				// Scroll as much as possible of the newly unfolded section into view.
 				p.top = max(p.top, min(col.y-top-r.H+12, from-top))
-				p.unfolded, s.dirty = "", true
+				p.unfolded = ""
+				s.dirty = true
 			}
 		}
 		p.height = col.y - top + 8
@@ -166,7 +167,8 @@ func (s *Shell) clientControls(col *column) {
 	}
 	col.choices(row...)
 	reads := s.button("reads", readsLabel(s.view.Reads))
-	reads.Selected, reads.Value = s.view.Reads != kv.ReadsByLog, "the way of a Get"
+	reads.Selected = s.view.Reads != kv.ReadsByLog
+	reads.Value = "the way of a Get"
 	col.choices(s.button("key", "Key "+s.keyName()), reads)
 	col.sliders("fire")
 }

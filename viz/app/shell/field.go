@@ -41,7 +41,10 @@ func (s *Shell) Typing() (t Typing, ok bool) {
 // there is none.
 func (s *Shell) TextAt(p draw.Point) string {
 	n := s.tree.At(p)
-	if n == nil || n.Disabled || s.menu != nil && n.Role != ui.RoleMenuItem {
+	if n == nil || n.Disabled {
+		return ""
+	}
+	if s.menu != nil && n.Role != ui.RoleMenuItem { // the tap only closes the menu
 		return ""
 	}
 	if n.Role == ui.RoleTextBox {
@@ -74,7 +77,8 @@ func (s *Shell) Type(before, after string) {
 		if text != s.field.Text {
 			s.Apply(edit{text})
 		}
-		s.field.after, s.dirty = len(after), true
+		s.field.after = len(after)
+		s.dirty = true
 	}
 }
 

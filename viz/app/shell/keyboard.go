@@ -50,7 +50,8 @@ func (s *Shell) keys(in *ui.Input) {
 			continue
 		}
 		s.dirty = true
-		if letter := len(k.Name) == 1; letter && (typed || len(in.Runes) > 0 && in.Runes[0] < utf8.RuneSelf) {
+		hasASCII := len(in.Runes) > 0 && in.Runes[0] < utf8.RuneSelf
+		if letter := len(k.Name) == 1; letter && (typed || hasASCII) {
 			continue // the character decides, not the key
 		}
 		s.key(k)
@@ -76,7 +77,7 @@ func (s *Shell) typedKey(r rune, in *ui.Input) bool {
 // key handles a key by its name.
 func (s *Shell) key(k ui.Key) {
 	s.visible = true
-	modal := s.menu != nil || s.dialog != noDialog
+	modal := s.modal()
 	switch k.Name {
 	case "Tab":
 		s.moveFocus(k.Shift)
@@ -95,7 +96,8 @@ func (s *Shell) key(k ui.Key) {
 		s.Apply(back{})
 		return
 	}
-	if s.menu != nil && s.focus == "" && (k.Name == "Space" || k.Name == "Enter") {
+	presses := k.Name == "Space" || k.Name == "Enter"
+	if s.menu != nil && s.focus == "" && presses {
 		if n := s.tree.Find(s.under); !k.Repeat && n != nil && n.Role == ui.RoleMenuItem {
 			s.Press(n.ID, false) // the pointer highlights it
 		} else if !k.Repeat {
@@ -103,7 +105,8 @@ func (s *Shell) key(k ui.Key) {
 		}
 		return
 	}
-	if s.menu != nil && !k.Repeat && !strings.HasPrefix(k.Name, "Arrow") && k.Name != "Space" && s.menuKey(k.Name) {
+	navigates := strings.HasPrefix(k.Name, "Arrow") || k.Name == "Space"
+	if s.menu != nil && !k.Repeat && !navigates && s.menuKey(k.Name) {
 		return
 	}
 	if modal || s.focus != "" {
@@ -171,8 +174,9 @@ func (s *Shell) follow() {
 		return
 	}
 	if s.dialog == noDialog {
+		isControl := n.Role == ui.RoleButton || n.Role == ui.RoleSlider
 		for _, p := range s.placed {
-			if list, ok := p.panel.(widget.Scroller); ok && (n.Role == ui.RoleButton || n.Role == ui.RoleSlider) && p.area.Contains(n.Rect.Center()) {
+			if list, ok := p.panel.(widget.Scroller); ok && isControl && p.area.Contains(n.Rect.Center()) {
 				list.Scroll(draw.Point{Y: outside(n.Rect, p.area, 110)})
 			}
 		}
@@ -252,7 +256,8 @@ func (s *Shell) scrollPanel(n *ui.Node, key string) bool {
 		rows = 6
 	}
 	p, ok := s.panelAt(n.Rect.Center()).(widget.Scroller)
-	if !ok || rows == 0 || n.Role != ui.RoleGroup && n.Role != ui.RoleTable {
+	isPanel := n.Role == ui.RoleGroup || n.Role == ui.RoleTable
+	if !ok || rows == 0 || !isPanel {
 		return false
 	}
 	p.Scroll(draw.Point{Y: widget.ScrollRow * float32(rows)})

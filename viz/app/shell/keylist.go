@@ -33,7 +33,8 @@ func (s *Shell) drawKeys() {
 		w := (in.W - 12 - float32(columns-1)*32) / float32(columns)
 		x, y, n, group := in.X, top, 0, ""
 		for _, cmd := range rows {
-			if columns > 1 && x == in.X && (n >= per || cmd.Group != group && n >= per-2) {
+			columnFull := n >= per || cmd.Group != group && n >= per-2
+			if columns > 1 && x == in.X && columnFull {
 				x = in.X + w + 32
 				y = top
 				n = 0

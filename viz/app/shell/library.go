@@ -17,9 +17,12 @@ import (
 // titleOf returns the title of a run: the heading of a shipped scenario, or else its name. A user's
 // own file may have the name of a shipped one, but has other steps. A link may have no name.
 func titleOf(name string, sc *script.Scenario) string {
+	if sc == nil || len(sc.Steps) == 0 {
+		return cmp.Or(name, freePlay)
+	}
 	named, _ := scenarios.Find(name)
 	for _, own := range scenarios.All() {
-		if sc == nil || len(sc.Steps) == 0 || name != "" && own.Name != named.Name {
+		if name != "" && own.Name != named.Name {
 			continue
 		}
 		parsed, err := script.Parse(strings.NewReader(own.Text), name)
@@ -52,7 +55,8 @@ func (i openListed) apply(m *model) {
 	m.origin = origin{file: *i.Scenario, listed: true}
 	m.drawer = noDrawer
 	m.tab = m.firstTab()
-	if old := m.toast.swap; old == nil || old.acts == 0 || m.presenting || i.Lesson() {
+	replacesActions := m.toast.swap != nil && m.toast.swap.acts > 0
+	if !replacesActions || m.presenting || i.Lesson() {
 		m.toast = nil
 	}
 	m.enterAt(i.step)

@@ -53,7 +53,8 @@ func (startFromLogs) apply(m *model) {
 	}
 	sc := &script.Scenario{Config: m.configuration()}
 	c := &sc.Config
-	c.Servers, c.Given = len(m.editor.Logs), m.editor.Given
+	c.Servers = len(m.editor.Logs)
+	c.Given = m.editor.Given
 	c.For = 0
 	c.Faults = nil
 	c.Workload = script.NoWorkload
@@ -71,7 +72,8 @@ func (m *model) warnOfLogs() {
 		if m.toast == nil { // an existing one may offer Undo
 			m.toast = &toast{left: toastTicks}
 		}
-		m.toast.Text, m.toast.Bad = strings.Join(warnings, " "), true
+		m.toast.Text = strings.Join(warnings, " ")
+		m.toast.Bad = true
 	}
 }
 

@@ -86,7 +86,8 @@ func (i showMenu) apply(m *model) {
 	menu := i.Menu
 	m.menu = &menu
 	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
-		m.selected, m.byMenu = menu.Of, !m.inspects()
+		m.byMenu = !m.inspects() // before the selection changes
+		m.selected = menu.Of
 	}
 }
 

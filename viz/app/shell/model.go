@@ -63,8 +63,11 @@ type model struct {
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce
-// intents. Only apply changes the model.
+// intents, and translate makes them from those of the panels.
 type intent interface{ apply(m *model) }
+
+// modal reports whether a menu or a dialog receives all input.
+func (m *model) modal() bool { return m.menu != nil || m.dialog != noDialog }
 
 // back closes the innermost open element.
 type back struct{}
@@ -89,9 +92,11 @@ func (back) apply(m *model) {
 	case m.story.IsOpen():
 		m.story.Close()
 	case m.selected.Kind != scene.Nothing:
-		m.selected, m.frozen = scene.Thing{}, 0
+		m.selected = scene.Thing{}
+		m.frozen = 0
 	default:
-		m.drawer, m.toast = noDrawer, nil
+		m.drawer = noDrawer
+		m.toast = nil
 	}
 }
 

@@ -53,13 +53,15 @@ func (m *model) inRun() place {
 	if m.name != freePlay {
 		l.Name = m.name
 	}
-	l.Present, l.Embed = m.presenting && !m.embedded, m.embedded
+	l.Present = m.presenting && !m.embedded
+	l.Embed = m.embedded
 	if m.origin.listed {
 		l.Open = m.origin.file.Name
 	}
 	if at := m.guide.Current(); m.guide.Pauses() {
 		l.Step = at + 1
-		if m.byName() && m.guide.At(at) && !m.player.Playing && m.guide.Future(at) == m.travel.Current() {
+		restsAtStop := m.guide.At(at) && !m.player.Playing && m.guide.Future(at) == m.travel.Current()
+		if m.byName() && restsAtStop {
 			// The address of a step stays valid when the run of its scenario changes.
 			l.At = 0
 			l.Events = 0
@@ -92,7 +94,9 @@ func (r *run) shortDigest() string { return fmt.Sprintf("%08x", r.view.Digest>>3
 // tell updates the address. During a jump the host keeps the old one, so that a reload repeats the
 // jump of a link.
 func (m *model) tell() {
-	if !m.player.Seeking() && !m.browsing() && !m.player.Dragging && (m.places.kept != m.travel || m.acts > 0) {
+	moving := m.player.Seeking() || m.player.Dragging
+	withheld := m.places.kept == m.travel && m.acts == 0
+	if !moving && !withheld && !m.browsing() {
 		m.record(m.here(), false)
 	}
 }

@@ -79,7 +79,8 @@ func (s *Shell) point(in *ui.Input) {
 		s.rested = 0
 	}
 	if id != s.under && s.used {
-		s.used, s.rested = false, 0
+		s.used = false
+		s.rested = 0
 	}
 	if id != s.under || over != s.hover {
 		s.under = id
@@ -94,7 +95,8 @@ func (s *Shell) press(in *ui.Input) {
 	s.visible = false
 	n := s.tree.At(in.Start)
 	if n != nil {
-		s.pressed, s.used = n.ID, true
+		s.pressed = n.ID
+		s.used = true
 	}
 	if s.menu != nil {
 		return

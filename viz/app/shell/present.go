@@ -33,7 +33,8 @@ func (i present) apply(m *model) {
 		h.Fullscreen(i.on)
 	}
 	starts := i.on && !m.presenting
-	m.presenting, m.blank = i.on, false
+	m.presenting = i.on
+	m.blank = false
 	if starts {
 		m.dialog = noDialog
 		m.menu = nil
@@ -81,7 +82,8 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 	case blanks && !s.embedded:
 		s.blank = !s.blank
 	case s.blank && !used && len(in.Keys) > 0: // no key acts on a cluster that the lecturer cannot see
-		s.blank, used = false, true
+		s.blank = false
+		used = true
 	}
 	s.dirty = s.dirty || used
 	return used
@@ -111,7 +113,8 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	play := s.iconButton("play", draw.IconPlay)
 	play.Label = "Play"
 	if s.player.Playing {
-		play.Label, play.Icon = "Pause", draw.IconPause
+		play.Label = "Pause"
+		play.Icon = draw.IconPause
 	}
 	end := s.iconButton("present", draw.IconCross)
 	end.Label = "End the presentation"

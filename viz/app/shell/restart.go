@@ -40,7 +40,8 @@ func (i SetServers) apply(m *model) {
 	// Steps of a scenario may name servers that no longer exist. The new run therefore keeps only
 	// the present configuration.
 	sc := &script.Scenario{Config: m.configuration(), Set: map[string]bool{}}
-	sc.Config.Servers, sc.Config.Given = i.N, script.Given{}
+	sc.Config.Servers = i.N
+	sc.Config.Given = script.Given{}
 	mark(sc, "servers")
 	m.restart(sc, freePlay, "A new run with "+plain.Plural(i.N, "server", "servers")+".", "servers "+sc.Config.Value("servers"))
 }

@@ -38,18 +38,22 @@ func (m *model) retryTip() (t tip) {
 	}
 	switch off := slices.Contains(m.view.Without, sessionTable); {
 	case m.player.World.LosesReply():
-		t.title, t.text = "The next reply will be lost", "The servers will carry out the operation, but its client will not hear of it."
+		t.title = "The next reply will be lost"
+		t.text = "The servers will carry out the operation, but its client will not hear of it."
 		if !slices.ContainsFunc(m.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
-			t.text, t.next = "No client waits for a reply now. Send some Appends, and watch the replies.", menuItem{Label: m.choices().FireLabel(), Intent: andPlay{pressCommand("fire")}}
+			t.text = "No client waits for a reply now. Send some Appends, and watch the replies."
+			t.next = menuItem{Label: m.choices().FireLabel(), Intent: andPlay{pressCommand("fire")}}
 		}
 	case l.Event < m.tips.since:
 		return tip{}
 	case l.Op.Kind == kv.Get:
-		t.title, t.text = client+"'s reply is lost", "A Get changes nothing, so its retry simply reads again. Try it with an Append."
+		t.title = client + "'s reply is lost"
+		t.text = "A Get changes nothing, so its retry simply reads again. Try it with an Append."
 	case l.Recognized != 0 && m.view.Verdict.ExactlyOnce && !m.view.ComparesAgain(&l.Op):
 		return m.harmlessTip(&l, client, op)
 	case off && l.Repeated != 0:
-		t.title, t.tone = "The retry took effect again", widget.Violated
+		t.title = "The retry took effect again"
+		t.tone = widget.Violated
 		t.text = fmt.Sprintf("Without the session table, %s's %s was applied twice. This violates exactly once.%s", client, op, m.valueText(l.Op.Key))
 		if len(m.travel.Futures()) > 1 {
 			t.next = menuItem{Label: "Compare the two futures", Intent: compareFutures{}}
@@ -58,10 +62,12 @@ func (m *model) retryTip() (t tip) {
 			t.other = menuItem{Label: "Show the values", Intent: showTab{tabKeys}}
 		}
 	case off && l.Waits:
-		t.title, t.tone = "Without the session table", widget.Wrong
+		t.title = "Without the session table"
+		t.tone = widget.Wrong
 		t.text = fmt.Sprintf("No server can tell %s's retry from a new %s.%s", client, op, m.valueText(l.Op.Key))
 	case l.Waits:
-		t.title, t.tone = client+"'s reply is lost", widget.Wrong
+		t.title = client + "'s reply is lost"
+		t.tone = widget.Wrong
 		t.text = fmt.Sprintf("%s cannot know whether its %s took effect, so it retries after a timeout.%s", client, op, m.valueText(l.Op.Key))
 	default:
 		return tip{}

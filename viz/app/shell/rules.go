@@ -171,3 +171,35 @@ func (m *model) switchedOff() []string {
 	}
 	return off
 }
+
+// extensions are the rules that make elections and logs differ from Figure 2 of the paper.
+var extensions = []string{"pre-vote", "leader-stickiness", "check-quorum", "leader-noop"}
+
+const figure2Text = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
+
+// beyondFigure2 returns the extensions that the code can switch off.
+func (m *model) beyondFigure2() (rules []string) {
+	for _, rule := range extensions {
+		if m.hasRule(rule) {
+			rules = append(rules, rule)
+		}
+	}
+	return rules
+}
+
+// presetButton returns a button that leaves exactly the given rules off.
+func (s *Shell) presetButton(id, label, text string, off []string) ui.Button {
+	var list []script.Action
+	if on := except(s.view.Without, off); len(on) > 0 {
+		list = append(list, script.With{Rules: on})
+	}
+	if more := except(off, s.view.Without); len(more) > 0 {
+		list = append(list, script.Without{Rules: more})
+	}
+	return ui.Button{ID: s.on(id, acts{list, text}), Label: label, Value: text, Selected: list == nil}
+}
+
+// except returns the names of a list that another list lacks.
+func except(list, other []string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return slices.Contains(other, name) })
+}

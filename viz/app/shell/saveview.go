@@ -12,7 +12,10 @@ import (
 // saveView requests a picture of the view. Its value is the extension of the file: ".png" or ".svg".
 type saveView string
 
-func (i saveView) apply(m *model) { m.saving, m.menu = string(i), nil }
+func (i saveView) apply(m *model) {
+	m.saving = string(i)
+	m.menu = nil
+}
 
 // saveItems are the menu entries that save the view.
 var saveItems = []menuItem{{Label: "Save this view as PNG", Intent: saveView(".png")}, {Label: "Save this view as SVG", Intent: saveView(".svg")}}

@@ -23,7 +23,8 @@ func (m *model) choices() choices.In {
 type Select struct{ Thing scene.Thing }
 
 func (i Select) apply(m *model) {
-	m.selected, m.byMenu = i.Thing, false
+	m.selected = i.Thing
+	m.byMenu = false
 	m.menu = nil
 	m.story.Close()
 	if i.Thing.Kind != scene.Message {
@@ -35,7 +36,8 @@ func (i Select) apply(m *model) {
 type freeze struct{ Thing scene.Thing }
 
 func (i freeze) apply(m *model) {
-	m.selected, m.byMenu = i.Thing, false
+	m.selected = i.Thing
+	m.byMenu = false
 	m.player.Halt()
 	m.frozen = i.Thing.Message
 	m.story.Close()

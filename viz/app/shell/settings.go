@@ -73,7 +73,8 @@ func parseSettings(text string) Settings {
 	}
 	s.Folds = foldsOnly(s.Folds)
 	if s.Width < 200 || s.Height < 200 || s.Width > 16384 || s.Height > 16384 {
-		s.Width, s.Height = 0, 0
+		s.Width = 0
+		s.Height = 0
 	}
 	return s
 }

@@ -28,7 +28,8 @@ func (m *model) shelve() {
 	if err != nil {
 		return
 	}
-	s.Play, s.Present = false, false
+	s.Play = false
+	s.Present = false
 	s.about = "At " + names.Clock(s.At) + ", with " + plain.Plural(m.acts, "change", "changes") + " and " + plain.Plural(len(m.travel.Futures()), "future", "futures") + "."
 	others := slices.DeleteFunc(m.shelf, func(o shelved) bool { return o.Scenario == s.Scenario })
 	m.shelf = slices.Insert(others[:min(len(others), mostShelved-1)], 0, s)

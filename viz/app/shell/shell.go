@@ -163,7 +163,8 @@ func (s *Shell) Settings() Settings { return s.settings }
 // SetWindow saves the size of the desktop window.
 func (s *Shell) SetWindow(w, h int) {
 	if s.settings.Width != w || s.settings.Height != h {
-		s.settings.Width, s.settings.Height = w, h
+		s.settings.Width = w
+		s.settings.Height = h
 		s.remember()
 	}
 }
@@ -183,7 +184,8 @@ func (s *Shell) Say(text string, bad bool) { s.say(text, bad); s.dirty = true }
 func (s *Shell) Update(t Tick) bool {
 	s.tick++
 	if t.Size != s.size {
-		s.size, s.dirty = t.Size, true
+		s.size = t.Size
+		s.dirty = true
 	}
 	in := s.tracker.Step(t.Devices)
 	if in.Pressed || in.Menu {

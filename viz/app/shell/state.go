@@ -8,6 +8,7 @@ type State = state.State
 // State returns the present state of the run.
 func (m *model) State() State {
 	s := state.Of(m.view)
-	s.Playing, s.Speed = m.player.Playing || m.player.Seeking(), m.settings.Speed.String()
+	s.Playing = m.player.Playing || m.player.Seeking()
+	s.Speed = m.settings.Speed.String()
 	return s
 }

@@ -37,13 +37,17 @@ func (s *Shell) stopCard() headline.Card {
 // the bar, far from the choices, so that a second click on Next answers no question.
 func (s *Shell) reading() bool {
 	praise, task := s.guide.Task()
-	needsNoActions := task && praise != "" || !task && !s.guide.Strayed()
-	return s.guide.Pauses() && (s.guide.InLesson() || narrow(s.size)) && needsNoActions
+	onlyReads := !s.guide.Strayed()
+	if task {
+		onlyReads = praise != ""
+	}
+	return s.guide.Pauses() && onlyReads && (s.guide.InLesson() || narrow(s.size))
 }
 
 func (s *Shell) leaveButton() ui.Button {
 	b := closeButton(s.on("stops/leave", leaveStops{}))
-	b.Label, b.Value = "Leave", "keeps the run"
+	b.Label = "Leave"
+	b.Value = "keeps the run"
 	return b
 }
 
@@ -57,7 +61,8 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	back := ui.Button{ID: s.onFor("stops/back", previousStop{}, command("earlier")), Label: "Back"}
 	back.Disabled = now.Stop == guide.NoStop || now.Stop == 0 && s.guide.At(0)
 	if now.Replies {
-		back.Label, back.Disabled = "Look again", false
+		back.Label = "Look again"
+		back.Disabled = false
 		s.on(back.ID, toStop(now.Asked))
 	}
 	praise, task := s.guide.Task()

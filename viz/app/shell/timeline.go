@@ -85,7 +85,8 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 		f.Future(at, &p.scale, s.player.Timeline(o), s.travel.Parting(current, o).At, name)
 		n := ui.Node{ID: id, Role: ui.RoleButton, Label: name, Value: "another future", Rect: at, Focusable: true}
 		if c.Touch { // too low for a finger, which has the button
-			n.Role, n.Focusable = ui.RoleImage, false
+			n.Role = ui.RoleImage
+			n.Focusable = false
 		}
 		c.Add(n)
 	}

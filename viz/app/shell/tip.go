@@ -1,12 +1,15 @@
 package shell
 
 import (
+	"slices"
 	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -28,13 +31,17 @@ type tips struct {
 // closeTip closes the card of a tip.
 type closeTip struct{}
 
-func (closeTip) apply(m *model) { m.tips, m.player.Alarm = tips{}, false }
+func (closeTip) apply(m *model) {
+	m.tips = tips{}
+	m.player.Alarm = false
+}
 
 // followAction opens or closes the tip after an action. The tip of a lost reply survives further
 // actions until the fate of the retry is known.
 func (m *model) followAction(a script.Action) {
 	l := m.player.World.LostReply()
-	pending := m.player.World.LosesReply() || l.Waits && l.Recognized == 0 && l.Repeated == 0
+	awaitsRetry := l.Waits && l.Recognized == 0 && l.Repeated == 0
+	pending := m.player.World.LosesReply() || awaitsRetry
 	if !pending || m.tips.timeout != nil {
 		m.tips = tips{}
 	}
@@ -54,7 +61,8 @@ func (m *model) followAction(a script.Action) {
 		if t := m.ignoredTip(a); t != nil && m.showsTips() {
 			m.tips = tips{m.view.Events, t}
 		} else if t != nil {
-			m.toast.Text, m.toast.silent = t.title+": they have heard from a leader recently", false
+			m.toast.Text = t.title + ": they have heard from a leader recently"
+			m.toast.silent = false
 		}
 	}
 }
@@ -62,7 +70,8 @@ func (m *model) followAction(a script.Action) {
 // showsTips reports whether no lesson, presentation or bug report needs the place of the card.
 func (m *model) showsTips() bool {
 	_, task := m.guide.Task()
-	return !task && !m.guide.InLesson() && !m.player.AtQuestion() && !m.presenting && m.lesson == nil && m.view.Bug == ""
+	teaches := task || m.guide.InLesson() || m.player.AtQuestion() || m.lesson != nil
+	return !teaches && !m.presenting && m.view.Bug == ""
 }
 
 // tipNow returns the tip at the playhead. Its title is empty if there is none.
@@ -101,4 +110,33 @@ func (i andPlay) apply(m *model) {
 	if !m.player.Playing && !m.player.Alarm {
 		playPause{}.apply(m)
 	}
+}
+
+// ignoredTip explains a timeout if so many voters ignore vote requests that the other running ones
+// are no majority. Otherwise it returns nil.
+func (m *model) ignoredTip(a script.Timeout) *tip {
+	voters, asking := m.view.Config.Voters, a.Servers.IDs
+	willing, sticky := 0, 0
+	for _, id := range voters {
+		switch s := m.view.Server(id); {
+		case s == nil || !s.Up || s.Paused:
+		case !s.Raft.Sticky || slices.Contains(asking, id):
+			willing++
+		case m.view.Leader() == nil && s.Sticky.Left <= m.view.Network.Latency.Max:
+			willing++ // its stickiness may end before the request arrives
+		default:
+			sticky++
+		}
+	}
+	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
+		return nil
+	}
+	t := &tip{
+		title: "Other servers ignore " + names.Servers(asking),
+		text:  "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2 of the paper.",
+	}
+	if off := m.beyondFigure2(); off != nil {
+		t.next = menuItem{Label: "Try it with Figure 2 only", Intent: andPlay{acts{[]script.Action{script.Without{Rules: off}, a}, figure2Text}}}
+	}
+	return t
 }

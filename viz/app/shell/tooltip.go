@@ -29,7 +29,8 @@ func (s *Shell) tooltip(node string) (text, key string) {
 func (s *Shell) drawTooltip() {
 	c, a := &s.ctx, &s.areas
 	s.tip = draw.Rect{}
-	if c.Touch || s.menu != nil || s.dialog != noDialog || s.pressed != "" || s.used || s.rested < tooltipDelay {
+	rests := s.pressed == "" && !s.used && s.rested >= tooltipDelay
+	if c.Touch || s.modal() || !rests {
 		return
 	}
 	text, key := s.tooltip(s.under)

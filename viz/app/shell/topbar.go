@@ -15,15 +15,18 @@ func (s *Shell) drawTop(f frame) {
 	c.Panel(top, "top", "Run, views and verdict")
 	r := widget.MiddleRow(top, c.ControlHeight(), 4)
 	if !s.areas.narrow {
-		r, c.Type = widget.MiddleRow(top, c.ControlHeight(), 24), barType
+		r = widget.MiddleRow(top, c.ControlHeight(), 24)
+		c.Type = barType
 		r.W += 8
 	}
 	c.Button(widget.CutRight(&r, r.H), ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet})
 	if !s.areas.narrow {
 		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
-		share.Kind, lessons.Kind = ui.Quiet, ui.Link
+		share.Kind = ui.Quiet
+		lessons.Kind = ui.Link
 		for _, b := range [...]ui.Button{share, lessons} {
-			b.Key, b.Strong = "", true
+			b.Key = ""
+			b.Strong = true
 			c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 		}
 	}
@@ -52,7 +55,8 @@ func (s *Shell) drawTop(f frame) {
 		s.drawTitle(r)
 		c.Button(at, b)
 	}
-	f.Options.Type, c.Type = 0, 0
+	f.Options.Type = 0
+	c.Type = 0
 }
 
 // drawTitle draws the name of the program and the title of the run, as far as they have room. The

@@ -53,7 +53,8 @@ func (s *Shell) drawPlay(r draw.Rect) {
 	b.Label = "Play"
 	b.Disabled = s.player.Full() || s.player.AtQuestion()
 	if s.player.Playing || s.player.SeekIsLong() {
-		b.Label, icon = "Pause", draw.IconPause
+		b.Label = "Pause"
+		icon = draw.IconPause
 	}
 	c.Button(r, b)
 	fill := c.Theme.Text

@@ -24,11 +24,13 @@ func (s *Shell) alarmCard() headline.Card {
 			c.More[0] = "Select an operation in Histories for its tries and entries."
 		}
 	}
-	c.Title, c.Buttons = c.Lead, []ui.Button{closeButton(s.on("violation/close", hideAlarm{}))}
+	c.Title = c.Lead
+	c.Buttons = []ui.Button{closeButton(s.on("violation/close", hideAlarm{}))}
 	why := ui.Button{ID: s.on("violation/why", showStory{story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
 	if s.lesson != nil {
 		c.Buttons = append(c.Buttons, s.lessonSwitch("lesson/switch"))
-		why.Label, why.Kind = "Causes", ui.Link
+		why.Label = "Causes"
+		why.Kind = ui.Link
 	}
 	if s.player.Violations > 0 {
 		in := tabSpace

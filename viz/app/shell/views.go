@@ -105,7 +105,8 @@ func listViews(*model) intent {
 type showTab struct{ Tab tab }
 
 func (i showTab) apply(m *model) {
-	m.tab, m.menu = i.Tab, nil
+	m.tab = i.Tab
+	m.menu = nil
 }
 
 // firstTab returns the view in which the open scenario starts.
@@ -155,7 +156,8 @@ func (m *model) openView(text string) {
 	}
 	from, errFrom := time.ParseDuration(parts[1])
 	to, errTo := time.ParseDuration(parts[2])
-	if errFrom == nil && errTo == nil && from >= 0 && from < to && to <= script.MaxDuration {
+	isRange := from >= 0 && from < to && to <= script.MaxDuration
+	if errFrom == nil && errTo == nil && isRange {
 		chosen.Window = &scene.Window{From: netsim.Time(from), To: netsim.Time(to)}
 	}
 	m.charts.Restore(chosen, m.view.Now)

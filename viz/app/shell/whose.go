@@ -66,7 +66,8 @@ func (s *Shell) drawName(x, end, mid float32) float32 {
 		_, own, _ := strings.Cut(first, ": ")
 		for _, less := range []string{first, own} {
 			if c.BadgeWidth(badge) > w {
-				badge.Label, badge.Value = less, s.whose
+				badge.Label = less
+				badge.Value = s.whose
 			}
 		}
 		w = min(w, c.BadgeWidth(badge))

@@ -164,13 +164,15 @@ func (a *Answer) drawRow(c widget.Surface, r draw.Rect, i int, row *answerRow) {
 		r.H = c.ControlHeight()
 		switch {
 		case row.part:
-			b.Icon, b.IconEnd = draw.IconChevronDown, true
+			b.Icon = draw.IconChevronDown
+			b.IconEnd = true
 			if row.chosen {
 				b.Icon = draw.IconChevronUp
 			}
 			b.Selected = false
 		case row.id == "answer/solution":
-			b.Kind, r.W = ui.Link, c.ButtonWidth(b)
+			b.Kind = ui.Link
+			r.W = c.ButtonWidth(b)
 		default:
 			b.Kind = ui.Quiet
 		}

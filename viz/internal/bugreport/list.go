@@ -91,7 +91,8 @@ func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 		w := c.ButtonWidth(answer)
 		c.Button(draw.Rect{X: r.X, Y: y, W: w, H: c.ControlHeight()}, answer)
 		r.X += w + 8
-		button.Label, button.Icon = "From the start", draw.IconRestart
+		button.Label = "From the start"
+		button.Icon = draw.IconRestart
 	}
 	c.Button(draw.Rect{X: r.X, Y: y, W: c.ButtonWidth(button), H: c.ControlHeight()}, button)
 }

@@ -8,15 +8,8 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/practice"
+	"raftarium/viz/internal/widget"
 )
-
-// Store keeps values beyond the end of the program.
-type Store interface {
-	// Load returns the value stored under key, or "" if there is none.
-	Load(key string) string
-	// Store saves value under key.
-	Store(key, value string)
-}
 
 // The keys in the store for the numbers of the last questions that the user has answered, about logs
 // and about histories.
@@ -35,14 +28,14 @@ type Practice struct {
 	// History, if not nil, is the present question in place of Logs.
 	History *history.Answer
 
-	store           Store
+	store           widget.Store
 	historyNumber   uint64           // of the last question about a history
 	chosen          cluster.Decision // "" while the question is open
 	answered, right int
 }
 
 // NewPractice returns a practice that continues after the questions in the store.
-func NewPractice(store Store) Practice { return Practice{store: store} }
+func NewPractice(store widget.Store) Practice { return Practice{store: store} }
 
 // Next moves to the first question that the user has not answered. It needs the code of a
 // complete Raft.

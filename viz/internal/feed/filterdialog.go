@@ -55,7 +55,8 @@ func (p *Panel) DrawFilter(c widget.Surface, d *widget.Dialog, v *cluster.View) 
 	foot := widget.CutBottom(&in, h)
 	d.Content(c, in, y+h, func(top float32) {
 		for i, b := range chips {
-			b.at.X, b.at.Y = b.at.X+in.X, b.at.Y+top
+			b.at.X = b.at.X + in.X
+			b.at.Y = b.at.Y + top
 			if i == 0 || b.Value != chips[i-1].Value {
 				c.Text(draw.Point{X: in.X, Y: b.at.Y + h/2}, b.Value, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Dim)
 			}

@@ -44,8 +44,8 @@ func isVote(text string) bool {
 	return ok && (strings.HasPrefix(after, "for ") || strings.HasSuffix(before, " the ") || strings.HasSuffix(before, " its "))
 }
 
-// leastFolded is the smallest number of notes in a folded line.
-const leastFolded = 3
+// minFolded is the smallest number of notes in a folded line.
+const minFolded = 3
 
 // folding folds repeated notes. It reuses its memory from frame to frame.
 type folding struct {
@@ -60,11 +60,13 @@ type folding struct {
 // group sorts the notes into groups.
 func (f *folding) group(notes []cluster.Note, only *Filter) {
 	if f.operations == nil {
-		f.operations, f.sentences = map[uint64]int{}, map[string]int{}
+		f.operations = map[uint64]int{}
+		f.sentences = map[string]int{}
 	}
 	clear(f.operations)
 	clear(f.sentences)
-	f.groups, f.of = append(f.groups[:0], group{}), f.of[:0]
+	f.groups = append(f.groups[:0], group{})
+	f.of = f.of[:0]
 	for i := range notes {
 		k := 0
 		if key := foldKeyOf(&notes[i]); key.client != 0 || key.text == votesLine {
@@ -98,13 +100,14 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 		n := &notes[i]
 		switch g := &f.groups[f.of[i]]; {
 		case !only.passes(n):
-		case g.notes < leastFolded || n.Kind == cluster.NoteClient && (g.try == 0 || notes[g.try-1].Try < 2):
+		case !g.folds(notes):
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		case g.first == i:
 			head := scene.FeedLine{Note: *n, Folds: g.notes, Open: slices.Contains(opened, foldKeyOf(n))}
 			head.Try = 0
 			if g.try > 0 {
-				head.Try, head.Text = notes[g.try-1].Try, notes[g.try-1].Text
+				head.Try = notes[g.try-1].Try
+				head.Text = notes[g.try-1].Text
 			} else if n.Kind == cluster.NoteOther && isVote(n.Text) {
 				head.Title = votesLine
 			}
@@ -127,11 +130,21 @@ type group struct {
 	try          int // the index of the newest request plus 1, or 0
 }
 
+// folds reports whether a group gets one line. The notes of an operation fold only after a retry.
+func (g *group) folds(notes []cluster.Note) bool {
+	if g.notes < minFolded {
+		return false
+	}
+	retried := g.try > 0 && notes[g.try-1].Try >= 2
+	return retried || notes[g.first].Kind != cluster.NoteClient
+}
+
 // groupOf returns the index of the group of a key. It adds a missing group.
 func groupOf[K comparable](f *folding, index map[K]int, key K) int {
 	k := index[key]
 	if k == 0 {
-		k, f.groups = len(f.groups), append(f.groups, group{})
+		k = len(f.groups)
+		f.groups = append(f.groups, group{})
 		index[key] = k
 	}
 	return k

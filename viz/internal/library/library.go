@@ -64,7 +64,8 @@ func (l *Library) Search(query string) []Topic {
 	if l.topics != nil && query == l.query {
 		return l.topics
 	}
-	l.query, l.topics = query, nil
+	l.query = query
+	l.topics = nil
 	if query != "" {
 		found := scenarios.Search(query, l.All)
 		if i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, query) }); i > 0 {

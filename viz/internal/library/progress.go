@@ -8,6 +8,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
+	"raftarium/viz/internal/widget"
 )
 
 // Progress is the user's way through the lessons. The store has it as JSON.
@@ -38,10 +39,11 @@ type Bookmark struct {
 func (b Bookmark) Resume(stops []lecture.Stop) int {
 	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
 	reworded := b.Steps == len(stops) && !slices.ContainsFunc(stops, same)
+	stepExists := b.Step >= 1 && b.Step <= len(stops)
 	switch {
 	case b.Done:
 		return 0
-	case b.Step >= 1 && b.Step <= len(stops) && (reworded || same(stops[b.Step-1])):
+	case stepExists && (reworded || same(stops[b.Step-1])):
 		return b.Step - 1
 	}
 	return max(slices.IndexFunc(stops, same), 0)
@@ -69,16 +71,8 @@ func parseProgress(text string) Progress {
 
 func checksum(text string) uint32 { return crc32.ChecksumIEEE([]byte(text)) }
 
-// Store keeps values beyond the end of the program.
-type Store interface {
-	// Load returns the value stored under key, or "" if there is none.
-	Load(key string) string
-	// Store saves value under key.
-	Store(key, value string)
-}
-
 // LoadProgress returns the stored progress in the library's course.
-func (l *Library) LoadProgress(store Store) Progress {
+func (l *Library) LoadProgress(store widget.Store) Progress {
 	stored := store.Load(l.progressKey())
 	p := parseProgress(stored)
 	if stored != "" || !l.Custom {
@@ -102,7 +96,7 @@ func (l *Library) LoadProgress(store Store) Progress {
 
 // SaveProgress records in p and in the store that the user is at a stop of a lesson. The lesson is
 // done at its last stop, unless that is an open task. It then stays done.
-func (l *Library) SaveProgress(store Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool) {
+func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool) {
 	finished := stop+1 == len(stops) && !taskOpen
 	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished || p.Lessons[lesson].Done}
 	if p.Last == lesson && p.Lessons[lesson] == b {

@@ -32,17 +32,17 @@ func (t *thumbnails) view(sc *scenarios.Scenario) *cluster.View {
 
 // work does the work of one tick, and reports whether a picture is new.
 func (t *thumbnails) work(code cluster.Code) (changed bool) {
-	for left := thumbnailTick; left > 0 && (t.session != nil || len(t.wanted) > 0); {
+	for left := eventsPerTick; left > 0 && (t.session != nil || len(t.wanted) > 0); {
 		if t.session == nil {
 			if _, known := t.views[t.wanted[0].Name]; !known {
 				t.open(code, t.wanted[0])
-				left -= thumbnailOpen
+				left -= eventsPerOpen
 			}
 			t.wanted = t.wanted[1:]
 			continue
 		}
 		s, before := t.session, t.session.Events()
-		if s.AdvanceWithin(t.until, netsim.EventID(left)) || s.Events() >= thumbnailMost || s.Full() != nil {
+		if s.AdvanceWithin(t.until, netsim.EventID(left)) || s.Events() >= eventsPerPicture || s.Full() != nil {
 			t.views[t.name] = new(cluster.View)
 			t.session = nil
 			changed = true
@@ -57,7 +57,8 @@ func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 	if t.views == nil {
 		t.views = map[string]*cluster.View{}
 	}
-	t.name, t.views[file.Name] = file.Name, nil
+	t.name = file.Name
+	t.views[file.Name] = nil
 	sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
 	if err != nil {
 		return // a click on its card shows the error
@@ -70,9 +71,9 @@ func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 }
 
 // The limits of the work for pictures, in events. Parsing and opening a scenario counts as
-// thumbnailOpen events.
+// eventsPerOpen events.
 const (
-	thumbnailTick = 350
-	thumbnailOpen = 350
-	thumbnailMost = 100_000 // a longer run shows the state after so many
+	eventsPerTick    = 350
+	eventsPerOpen    = 350
+	eventsPerPicture = 100_000 // a longer run shows the state after so many
 )

@@ -12,9 +12,9 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The sizes of the library, in points.
+// The sizes of a tile, in points.
 const (
-	tileLeast     = 250 // the minimum width of a scenario's tile
+	minTileWidth  = 250
 	tileGap       = 14
 	tilePad       = 12
 	pictureHeight = 104
@@ -22,8 +22,8 @@ const (
 
 // topicRows returns the heading of a topic and the rows of its tiles.
 func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
-	const mostSummary = 72
-	columns := max(int((width+tileGap)/(tileLeast+tileGap)), 1)
+	const maxSummaryHeight = 72
+	columns := max(int((width+tileGap)/(minTileWidth+tileGap)), 1)
 	w := (width+tileGap)/float32(columns) - tileGap
 	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
 	for list := range slices.Chunk(t.Scenarios, columns) {
@@ -31,7 +31,7 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 		for i := range list {
 			summary = max(summary, p.c.ParagraphHeight(w-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
 		}
-		rows = append(rows, widget.Row{Height: pictureHeight + 42 + min(summary, mostSummary) + tileGap, Draw: func(r draw.Rect) {
+		rows = append(rows, widget.Row{Height: pictureHeight + 42 + min(summary, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
 			for i := range list {
 				p.drawTile(draw.Rect{X: r.X + float32(i)*(w+tileGap), Y: r.Y, W: w, H: r.H - tileGap}, &list[i])
 			}

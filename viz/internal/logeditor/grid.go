@@ -46,8 +46,10 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 		e.first = min(max(e.first, e.column+2-columns), e.column-1)
 		d.Top = min(max(d.Top, float32(e.row+2)*rowHeight-r.H), float32(e.row-1)*rowHeight)
 	}
-	e.first, e.moved = max(min(e.first, longest+1-columns), 0), false
-	g.first, g.end = e.first, e.first+columns
+	e.first = max(min(e.first, longest+1-columns), 0)
+	e.moved = false
+	g.first = e.first
+	g.end = e.first + columns
 	c.List.Text(g.cell(head, termColumn).Center(), "term", draw.Sans, ui.SizeSmall, draw.Center, c.Theme.Dim)
 	for column := g.first; column < min(g.end, max(longest+1, int(e.Committed))); column++ {
 		cell, index, label := g.cell(head, column), raft.Index(column+1), strconv.Itoa(column+1)
@@ -70,7 +72,8 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 	node := func(column int, cell draw.Rect, label, value string) {
 		n := ui.Node{ID: fmt.Sprintf("editor/%d/%d", id, column+1), Role: ui.RoleImage, Label: label + " of " + name, Value: value, Rect: cell}
 		if row == e.row && column == e.column {
-			n.ID, n.Focusable = CursorID, true
+			n.ID = CursorID
+			n.Focusable = true
 			c.List.Box(g.cell(r, column), 5, 0, th.Text, 2)
 		}
 		c.On(n.ID, func() { e.moveCursor(row, column) })

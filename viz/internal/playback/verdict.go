@@ -66,7 +66,8 @@ func (r *Run) showLateViolations() {
 		case check.Progress:
 			now.Progress = check.No
 		default:
-			now.Safety, now.ExactlyOnce = f.verdict.Safety, f.verdict.ExactlyOnce
+			now.Safety = f.verdict.Safety
+			now.ExactlyOnce = f.verdict.ExactlyOnce
 		}
 	}
 }

@@ -38,12 +38,12 @@ func slicing(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 		groups[side] = append(groups[side], script.Endpoint{Server: id})
 	}
 	var cuts widget.Actions
-	clean := len(v.Network.Cuts) == 0 && len(crossed) == len(groups[0])*len(groups[1])
+	isPartition := len(v.Network.Cuts) == 0 && len(crossed) == len(groups[0])*len(groups[1])
 	for _, link := range crossed {
-		clean = clean && far[link[0]] != far[link[1]]
+		isPartition = isPartition && far[link[0]] != far[link[1]]
 		cuts = append(cuts, script.Cut{From: script.Endpoint{Server: link[0]}, To: script.Endpoint{Server: link[1]}})
 	}
-	if clean {
+	if isPartition {
 		return script.Partition{Groups: groups}
 	}
 	return cuts
