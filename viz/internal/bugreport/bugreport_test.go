@@ -1,0 +1,44 @@
+package bugreport
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+const missingRule = "majority-to-win"
+
+func codeWithBugs() *cluster.Code {
+	const twoLeaders = "servers 3\nseed 1\nbug perch\nworkload none\nfor 2s\nat 1s partition s1 | s2 s3\nat 1.1s timeout s1 s2\n"
+	code := builtin.Code()
+	code.Bugs = []cluster.Bug{{Name: "tench"}, {Name: "perch", Rule: missingRule, Noticed: "Two\nleaders.", Scenario: twoLeaders}}
+	return &code
+}
+
+func TestTheListStartsWithTheBugOfTheRun(t *testing.T) {
+	in := ListIn{Bugs: codeWithBugs().Bugs, Current: "perch"}
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { DrawList(s.Surface, s.Dialog, in) })
+	first := s.Node("noticed/perch")
+	if first.Label != "Two leaders." || first.Rect.Y > s.Node("name/tench").Rect.Y || s.Press("bug/tench") != (Open{"tench"}) {
+		t.Errorf("the list is:\n%s", s.Text())
+	}
+}
+
+func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
+	var a Answer
+	a.Begin(codeWithBugs(), "perch")
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { a.Draw(s.Surface, s.Dialog, AnswerIn{}) })
+	for _, id := range []string{"part/2", "digit/0", "digit/4", "digit/2", "erase", "check"} {
+		s.Press("answer/" + id)
+	}
+	if a.Given().Event != 4 || strings.Contains(s.Text(), missingRule) {
+		t.Errorf("the answer %+v gives:\n%s", a.Given(), s.Text())
+	}
+	s.Press("answer/solution")
+	if !strings.Contains(s.Text(), missingRule) {
+		t.Errorf("the solution is:\n%s", s.Text())
+	}
+}

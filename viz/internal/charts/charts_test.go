@@ -1,0 +1,68 @@
+package charts
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/tests/builtin"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// complete draws a chart until it needs no further layout.
+func complete(t *testing.T, p *Panel, view View) *widgettest.Screen {
+	t.Helper()
+	const text = widgettest.Led + "at 300ms put c2 y B\n"
+	run, v := widgettest.Run(t, builtin.Code(), text, 500*time.Millisecond)
+	incomplete := true
+	s := widgettest.New(t, v, func(s *widgettest.Screen) { incomplete = p.Draw(s.Surface, s.Frame, s.Area, In{View: view, Run: run}) })
+	for i := 0; incomplete; i++ {
+		if i == 100 {
+			t.Fatal("the chart stays incomplete")
+		}
+		s.Layout()
+	}
+	return s
+}
+
+func TestTheWheelZoomsAtThePointer(t *testing.T) {
+	var p Panel
+	at := complete(t, &p, Histories).Node(PlotID).Rect.Center()
+	wheel := widget.Input{Input: &ui.Input{Pointer: at, Wheel: draw.Point{Y: -wheelOctave}}}
+	zoomed := scene.Window(p.Receiver(Histories).(widget.Wheeler).Wheel(wheel).(SetWindow))
+	if (zoomed.Length()-p.Window().Length()/2)/100 != 0 || !zoomed.Contains(p.Plot().TimeAt(at.X)) {
+		t.Errorf("the wheel leads from %v to %v", p.Window(), zoomed)
+	}
+}
+
+func TestTheMenuOfKeysChangesTheHistory(t *testing.T) {
+	var p Panel
+	s := complete(t, &p, Histories)
+	items := s.Press("history/key").(OpenMenu).Items()
+	if len(items) != 2 || !items[0].Chosen {
+		t.Fatalf("the menu is %v", items)
+	}
+	items[1].Intent.(func())()
+	s.Layout()
+	if got := s.Node("history/key").Label; got != "Key y" || p.Choices().Key != "y" {
+		t.Errorf("the view shows %q", got)
+	}
+}
+
+func TestOnlyAChosenWindowOutlastsAChangeOfTheView(t *testing.T) {
+	var p Panel
+	complete(t, &p, Histories)
+	p.Enter(false)
+	if p.Window() != (scene.Window{}) || p.Choices().Window != nil {
+		t.Errorf("the view's own window %v stays", p.Window())
+	}
+	chosen := scene.Window{From: 1e8, To: 2e8}
+	p.SetWindow(chosen, 5e8)
+	p.Enter(false)
+	if p.Window() != chosen {
+		t.Errorf("the window %v becomes %v", chosen, p.Window())
+	}
+}

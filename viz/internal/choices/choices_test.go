@@ -1,0 +1,54 @@
+package choices
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/scene"
+)
+
+func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	for want, in := range map[raft.ID]In{
+		1: {View: v},
+		2: {View: v, Hover: scene.ThingServer(2), Selected: scene.ThingClient(1)},
+		3: {View: v, Hover: scene.ThingServer(2), Selected: scene.ThingCell(3, 1)},
+	} {
+		if got := in.Server(); got != want {
+			t.Errorf("got S%d, want S%d", got, want)
+		}
+	}
+}
+
+func TestThePartitionLeavesTheLeaderInAMinorityWithAClient(t *testing.T) {
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	if got, want := fmt.Sprint(In{View: v}.Partition()), "partition s1 s5 c1 | s2 s3 s4 c2"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestTheClusterAcceptsEveryActionOfAMenu(t *testing.T) {
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 300ms crash s5\n", 500*time.Millisecond)
+	link := scene.ThingLink(script.Endpoint{Server: 1}, script.Endpoint{Server: 2})
+	for _, thing := range []scene.Thing{scene.ThingServer(1), scene.ThingServer(4), scene.ThingServer(5), scene.ThingClient(1), scene.ThingCell(2, 2), link} {
+		actions := 0
+		for _, item := range (In{View: v}).Menu(thing, nil) {
+			action, ok := item.Intent.(script.Action)
+			if !ok {
+				continue
+			}
+			actions++
+			if _, err := run.Session().Clone().Act(action); err != nil {
+				t.Errorf("%s: %v", item.Label, err)
+			}
+		}
+		if actions == 0 {
+			t.Errorf("the menu of %s has no action", thing.ID())
+		}
+	}
+}

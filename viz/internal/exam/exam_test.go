@@ -1,0 +1,59 @@
+package exam
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/scene"
+)
+
+func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
+	store := widgettest.Store{}
+	q := NewPractice(store)
+	var titles []string
+	for n := 1; n <= logsPerHistory+1; n++ {
+		if err := q.Next(builtin.Code()); err != nil {
+			t.Fatal(err)
+		}
+		titles = append(titles, q.Title())
+		s := widgettest.New(t, new(cluster.View), func(s *widgettest.Screen) { q.Draw(s.Surface, s.Dialog, s.Frame) })
+		if s.Has("practice/verdict") {
+			t.Fatalf("%s opens with its answer", q.Title())
+		}
+		s.Press("practice/" + string(q.Solution()))
+		if got, want := s.Node("practice/verdict").Label, fmt.Sprintf("Correct. Your score: %d of %[1]d.", n); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	later := NewPractice(store)
+	if err := later.Next(builtin.Code()); err != nil {
+		t.Fatal(err)
+	}
+	got := strings.ReplaceAll(strings.Join(append(titles, later.Title()), ", "), "Practice ", "")
+	if want := "question 1, question 2, question 3, history 1, question 4"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	questions := Questions(v, scene.ThingCell(1, 2))
+	o := Outlook{Asked: questions[0].Intent.(Ask)}
+	var err error
+	if o.Answer, err = run.Session().Answer(o.Asked.About); err != nil {
+		t.Fatal(err)
+	}
+	s := widgettest.New(t, v, func(s *widgettest.Screen) { o.Draw(s.Surface, s.Dialog) })
+	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
+		t.Errorf("the button gives %+v, want %+v", got, questions[1].Intent)
+	}
+	if missing := Questions(v, scene.ThingCell(1, 99)); missing != nil {
+		t.Errorf("a missing entry has the questions %v", missing)
+	}
+}

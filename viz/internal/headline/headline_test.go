@@ -1,0 +1,39 @@
+package headline
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/ui"
+)
+
+func TestAToastReplacesTheSentenceButOnlyTheFirstLineOfACard(t *testing.T) {
+	for id, keepsText := range map[string]bool{SentenceID: false, "tip": true} {
+		in := In{Card: Card{ID: id, Caption: widget.Caption{Lead: "Lead", Text: "Text"}}, Toast: Toast{Text: "Saved"}, Scale: 1}
+		s := widgettest.New(t, nil, func(s *widgettest.Screen) { new(Panel).Draw(s.Surface, s.Area, in) })
+		if s.Node("toast").Label != "Saved" || s.Has(id+"/lead") || s.Has(id+"/text") != keepsText {
+			t.Errorf("%s has the nodes:\n%s", id, s.Text())
+		}
+	}
+}
+
+func TestTheHeightHasRoomForAllParts(t *testing.T) {
+	long := strings.Repeat("A long text. ", 12)
+	for _, width := range []float32{320, 700, 1280} {
+		in := In{Narrow: width < 800, Scale: 1, Card: Card{
+			ID: "question", Caption: widget.Caption{Title: "Title", Text: long, More: []string{long}},
+			Options: []ui.Button{{ID: "yes", Label: long}, {ID: "no", Label: "No"}},
+			Buttons: []ui.Button{{ID: "next", Label: "Next"}},
+		}}
+		s := widgettest.New(t, nil, func(s *widgettest.Screen) {
+			new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
+		})
+		last, button := s.Node("no").Rect, s.Node("next").Rect
+		if last.H < ui.TouchLeast || !last.Intersect(button).Empty() {
+			t.Errorf("at a width of %v, the last choice is %v and the button %v", width, last, button)
+		}
+	}
+}

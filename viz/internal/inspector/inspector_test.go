@@ -1,0 +1,45 @@
+package inspector
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/story"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/scene"
+)
+
+func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	in := In{Trace: run.Session(), Question: widget.Item{Label: "Why?", Intent: widget.Say{Text: "Because."}}}
+	s := widgettest.New(t, v, func(s *widgettest.Screen) {
+		s.Frame.Options.Selected = scene.ThingCell(3, 2)
+		new(Panel).Draw(s.Surface, s.Frame, s.Area, in)
+	})
+	if got, want := s.Press("inspector/story"), (widget.ShowStory{About: story.Subject{Index: 2, Term: 1}}); got != want {
+		t.Errorf("the story is %v, want %v", got, want)
+	}
+	if got := s.Press("inspector/outlook"); got != in.Question.Intent {
+		t.Errorf("the question gives %v", got)
+	}
+}
+
+func TestTheCacheOfEventsFindsTheSameAsANewSearch(t *testing.T) {
+	for _, thing := range []scene.Thing{scene.ThingServer(2), scene.ThingClient(1), scene.ThingCell(3, 2)} {
+		run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 0)
+		var cache lastEvent
+		for range 200 {
+			run.Step()
+			run.Session().View(v)
+			got, want := cache.find(run.Session(), v, thing), new(lastEvent).find(run.Session(), v, thing)
+			if got.ID != want.ID {
+				t.Fatalf("%s after event %d: the cache has event %d, want %d", thing.ID(), v.Events, got.ID, want.ID)
+			}
+		}
+		if cache.found.ID == 0 {
+			t.Errorf("%s has no event", thing.ID())
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package library
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {
+	l := New(nil, "")
+	for query, want := range map[string]string{"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "split brain": "lesson-3", "InstallSnapshot": "lagging-snapshot"} {
+		if found := l.Search(query)[0].Scenarios; len(found) == 0 || found[0].Name != want {
+			t.Errorf("%q has %d results, and the first is not %s", query, len(found), want)
+		}
+	}
+	for _, sc := range l.All {
+		if !strings.Contains(sc.Text, "\n# keywords: ") {
+			t.Errorf("%s has no keywords", sc.Name)
+		}
+	}
+}
+
+func TestThePageContinuesAtTheSavedStep(t *testing.T) {
+	l, store := New(nil, ""), widgettest.Store{}
+	stops := make([]lecture.Stop, 3)
+	first, second := l.LoadProgress(store), l.LoadProgress(store) // two windows
+	l.SaveProgress(store, &first, l.Lessons[0].Name, stops, 2, false)
+	l.SaveProgress(store, &second, l.Lessons[1].Name, stops, 2, true)
+	s := show(t, &l, store)
+	if got := s.Node("library/continue").Label; got != "Continue lesson 2 at step 3" {
+		t.Errorf("the button says %q", got)
+	}
+	if got := s.Node("course/" + l.Lessons[0].Name).Value; got != "done" {
+		t.Errorf("the first lesson is %q", got)
+	}
+}
+
+func show(t testing.TB, l *Library, store widget.Store) *widgettest.Screen {
+	progress := l.LoadProgress(store)
+	return widgettest.New(t, nil, func(s *widgettest.Screen) { l.Draw(s.Surface, s.Dialog, In{Progress: &progress}) })
+}
+
+// frameTime is the real time of a tick.
+const frameTime = time.Second / 60
+
+func TestThePicturesAreReadyWithin75Ticks(t *testing.T) {
+	l, code := New(nil, ""), builtin.Code()
+	s := show(t, &l, widgettest.Store{})
+	for range 75 {
+		if l.ComputePictures(code) {
+			s.Layout()
+		}
+	}
+	for _, sc := range l.All {
+		if v := l.pictures.views[sc.Name]; !sc.Lesson() && (v == nil || v.Now == 0) {
+			t.Errorf("%s has no picture", sc.Name)
+		}
+	}
+}
+
+// BenchmarkLibrary reports the frames from the opening of the library to its last picture.
+func BenchmarkLibrary(b *testing.B) {
+	var first, all, longest time.Duration
+	code := builtin.Code()
+	for b.Loop() {
+		l := New(nil, "")
+		s := show(b, &l, widgettest.Store{})
+		first, all = 0, 0
+		for p := &l.pictures; len(p.wanted) > 0 || p.session != nil; {
+			begun := time.Now()
+			if l.ComputePictures(code) {
+				s.Layout()
+			}
+			took := time.Since(begun)
+			all += max(took, frameTime)
+			longest = max(longest, took)
+			if first == 0 && len(p.views) > 4 {
+				first = all
+			}
+		}
+	}
+	b.ReportMetric(first.Seconds()*1e3, "ms/first-row")
+	b.ReportMetric(all.Seconds()*1e3, "ms/all")
+	b.ReportMetric(longest.Seconds()*1e3, "ms/longest-frame")
+}

@@ -1,0 +1,51 @@
+package logeditor
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+// typed returns an editor of two servers after some keys.
+func typed(keys string) *Editor {
+	e := New(script.Given{}, 2)
+	for key := range strings.SplitSeq(keys, "/") {
+		e.Press(Key(key))
+	}
+	return &e
+}
+
+func TestKeysEditTheLogs(t *testing.T) {
+	for keys, want := range map[string]string{
+		"1/1/2/Enter/1":   "[[1 1 2] [1]]",
+		"1/ /1/2":         "[[1 12] []]",
+		"1/2/Backspace/3": "[[1 3] []]",
+		"1/2/Home/Delete": "[[2] []]",
+		"Enter/Enter/4":   "[[] [] [4]]",
+		"1/-/-":           "[[1]]",
+	} {
+		if got := fmt.Sprint(typed(keys).Logs); got != want {
+			t.Errorf("%s gives %s, want %s", keys, got, want)
+		}
+	}
+	if got := typed("1/Enter/Enter").Press("Enter"); got != (Start{}) {
+		t.Errorf("Enter below the last log gives %v", got)
+	}
+}
+
+func TestImpossibleLogsCannotStart(t *testing.T) {
+	e := typed("2/1")
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { e.Draw(s.Surface, s.Dialog) })
+	if !s.Node("dialog/ok").Disabled || !strings.HasPrefix(s.Node("editor/status").Label, "Impossible") {
+		t.Errorf("falling terms give:\n%s", s.Text())
+	}
+	s.Press("editor/1/2")
+	e.Press("2")
+	s.Layout()
+	if s.Node("dialog/ok").Disabled {
+		t.Errorf("the logs %v cannot start", e.Logs)
+	}
+}

@@ -1,0 +1,45 @@
+package widgettest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+)
+
+// Led is a scenario in which S1 leads five servers, and has committed an Append of C1 at index 2
+// after 500 ms. No other server times out in the first seconds. Tests may append further steps.
+const Led = `servers 5
+clients 2
+workload none
+election 5s..6s
+at 10ms timeout s1
+at 200ms append c1 x A
+`
+
+// Parse returns the scenario of a text.
+func Parse(t testing.TB, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), t.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+// Run plays a scenario up to a time, and returns the run with its view there.
+func Run(t testing.TB, code cluster.Code, text string, until time.Duration) (*travel.Run, *cluster.View) {
+	t.Helper()
+	run, err := travel.Open(code, Parse(t, text), travel.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	run.Advance(netsim.Time(until), 1_000_000)
+	v := new(cluster.View)
+	run.Session().View(v)
+	return run, v
+}
