@@ -140,8 +140,9 @@ func (w *World) targets(t script.Target, fits precondition) ([]raft.ID, error) {
 	return ids, nil
 }
 
-// each calls do for each of the servers.
+// each calls do for each server of the current action.
 func (w *World) each(ids []raft.ID, do func(*server)) {
+	w.obs.actsOn(ids)
 	for _, id := range ids {
 		do(&w.servers[id-1])
 	}

@@ -26,6 +26,7 @@ func planDo(w *World, a script.Do) (effect, error) {
 	}
 	return func() string {
 		busy := len(c.outstanding) >= w.window()
+		w.obs.invoking(c, a.Op, busy)
 		w.invoke(c, a.Op, a.Via)
 		if busy {
 			return fmt.Sprintf("C%d will %s when it is free", a.Client, narration.OpText(a.Op))
@@ -50,7 +51,9 @@ func planFire(w *World, a script.Fire) (effect, error) {
 					w.firedAppends++
 					value = strconv.FormatUint(w.firedAppends, 10) + " "
 				}
-				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: value}, raft.None)
+				op := kv.Op{Kind: kv.Append, Key: key, Value: value}
+				w.obs.invoking(c, op, len(c.outstanding) >= w.window())
+				w.invoke(c, op, raft.None)
 			}
 		}
 		return words.Plural(n, "client appends", "clients append") + " to " + key + byCount(n, "", " at once")

@@ -74,6 +74,7 @@ func planIsolate(w *World, a script.Isolate) (effect, error) {
 		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", names(ids))
 	}
 	return func() string {
+		w.obs.actsOn(ids)
 		separate(w, ids)
 		return names(ids) + byCount(len(ids), " is", " are") + " isolated"
 	}, err

@@ -42,6 +42,7 @@ func planAdd(w *World, a script.Add) (effect, error) {
 	})
 	return func() string {
 		w.join(ids)
+		w.obs.actsOn(ids)
 		w.submitChange(changeRequest{changeKind: &adding, action: a, ids: ids, joint: a.Joint})
 		return "The operator adds " + names(ids) + " to the cluster"
 	}, err
@@ -68,6 +69,7 @@ func planPromote(w *World, a script.Promote) (effect, error) {
 		if len(ids) == 0 {
 			return "There is no learner"
 		}
+		w.obs.actsOn(ids)
 		w.submitChange(changeRequest{changeKind: &promoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "The operator asks that " + names(ids) + " become " + byCount(len(ids), "a voter", "voters")
 	}, err
@@ -91,6 +93,7 @@ func planDemote(w *World, a script.Demote) (effect, error) {
 		return nil, err
 	}
 	return func() string {
+		w.obs.actsOn(ids)
 		w.submitChange(changeRequest{changeKind: &demoting, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "The operator asks that " + names(ids) + " become " + byCount(len(ids), "a learner", "learners")
 	}, keepsAVoter(w.config(), ids)
@@ -112,6 +115,7 @@ func planRemove(w *World, a script.Remove) (effect, error) {
 		return nil, err
 	}
 	return func() string {
+		w.obs.actsOn(ids)
 		w.submitChange(changeRequest{changeKind: &removing, action: a, ids: ids, joint: a.Joint, force: a.Force})
 		return "The operator removes " + names(ids) + " from the cluster"
 	}, keepsAVoter(w.config(), ids)

@@ -58,6 +58,15 @@ func (n narratedWorld) FirstEntry(c kv.ClientID, seq uint64) raft.Index {
 	return n.w.judge.FirstEntry(c, seq)
 }
 
+func (n narratedWorld) Swapped(c kv.ClientID, seq uint64, entry raft.Index) (swapped, known bool) {
+	for _, e := range slices.Backward(n.w.obs.service.Executions) {
+		if e.Index == entry && e.Client == c && e.Seq == seq && !e.Skipped {
+			return e.Swapped, true
+		}
+	}
+	return false, false
+}
+
 func (s *server) forNarration() narration.Server {
 	return narration.Server{Status: &s.status, ID: s.id, Up: s.up}
 }

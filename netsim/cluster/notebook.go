@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/raft"
@@ -50,9 +49,7 @@ func (n *notebook) Write(note narration.Note) {
 		n.copied += len(n.list)
 		n.shared = false
 	}
-	n.list = append(n.list, Note{
-		ID: note.ID, At: note.At, Kind: NoteKind(note.Kind), Text: note.Text, Server: note.Server, Term: note.Term,
-	})
+	n.list = append(n.list, publicNote(&note))
 }
 
 // dropOldest drops a quarter of the notes.
@@ -68,13 +65,6 @@ func (n *notebook) dropOldest() {
 
 // Next returns the number of the next note.
 func (n *notebook) Next() int { return n.dropped + len(n.list) }
-
-// About names the operation in the notes from the given number on.
-func (n *notebook) About(from int, client kv.ClientID, seq uint64, try uint32) {
-	for i := max(from-n.dropped, 0); i < len(n.list); i++ {
-		n.list[i].Client, n.list[i].Seq, n.list[i].Try = client, seq, try
-	}
-}
 
 // Since returns the kept notes from the given number on.
 func (n *notebook) Since(from int) []Note {
@@ -99,9 +89,9 @@ func (n *notebook) PrecedeEffects(event netsim.EventID, id raft.ID) {
 // DropLast removes the newest note.
 func (n *notebook) DropLast() { n.list = n.list[:len(n.list)-1] }
 
-// Fill completes the note with a number, if it is kept.
-func (n *notebook) Fill(number int, text string, fault bool) {
+// Replace replaces the note with a number, if it is kept.
+func (n *notebook) Replace(number int, note narration.Note) {
 	if i := number - n.dropped; i >= 0 {
-		n.list[i].Text, n.list[i].Fault = text, fault
+		n.list[i] = publicNote(&note)
 	}
 }

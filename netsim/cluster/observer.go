@@ -19,9 +19,10 @@ type observer struct {
 	w           *World
 	narrator    *narration.Narrator // nil without Options.Narrate
 	notebook    notebook
-	recording   bool   // the trace or Options.Observe needs a record of each event
-	violations  int    // number of violations seen so far
-	transitions uint64 // changes of a role or a term
+	action      narration.Note // of the current action, while it takes effect
+	recording   bool           // the trace or Options.Observe needs a record of each event
+	violations  int            // number of violations seen so far
+	transitions uint64         // changes of a role or a term
 	stats       Stats
 	trace       records
 	completed   []Completion
@@ -113,7 +114,32 @@ func (o *observer) started() { o.event(&netsim.Event{Kind: KindStart}) }
 func (o *observer) acting(a script.Action) {
 	o.event(&netsim.Event{Kind: KindAction, Cause: o.w.scriptState.cause, Payload: a})
 	if o.narrator != nil {
+		o.action = actionNote(a)
 		o.narrator.ReserveAction()
+	}
+}
+
+// actsOn reports the servers to which the target of the current action resolves.
+func (o *observer) actsOn(ids []raft.ID) {
+	for _, id := range ids {
+		o.action.Named.Add(script.Endpoint{Server: id})
+	}
+}
+
+// restarting reports a server's disk before the current action starts it.
+func (o *observer) restarting(s *server) {
+	o.action.Says, o.action.Term, o.action.Index = narration.SaysRestart, s.disk.state.Term, s.disk.last()
+}
+
+// invoking reports that the current action gives an operation to a client. busy means that it has to
+// wait.
+func (o *observer) invoking(c *client, op kv.Op, busy bool) {
+	o.action.Named.Add(script.Endpoint{Client: c.id})
+	o.action.Op = op
+	if busy {
+		o.action.Says = narration.SaysOperationWaits
+	} else if o.action.Says != narration.SaysOperationWaits {
+		o.action.Says = narration.SaysOperationBegins
 	}
 }
 
@@ -127,7 +153,8 @@ func (o *observer) omitNarration() {
 // acted reports the result of the current action.
 func (o *observer) acted(text string, fault bool) {
 	if o.narrator != nil {
-		o.narrator.Action(text, fault)
+		o.action.Text, o.action.Fault = text, fault
+		o.narrator.Action(o.action)
 	}
 }
 

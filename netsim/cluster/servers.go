@@ -35,6 +35,7 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 		w.each(ids, func(s *server) {
 			back = back || s.offNetwork
 			s.offNetwork = false
+			w.obs.restarting(s)
 			w.start(s)
 		})
 		if back {
@@ -90,6 +91,7 @@ func planTimeout(w *World, a script.Timeout) (effect, error) {
 func planTransfer(w *World, a script.Transfer) (effect, error) {
 	return func() string {
 		leader := w.leader()
+		w.obs.actsOn([]raft.ID{leader.id})
 		leader.transferTarget, leader.transferTerm = a.To, leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
 		return name(leader.id) + " is asked to transfer leadership to " + name(a.To)

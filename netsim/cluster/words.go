@@ -1,10 +1,24 @@
 package cluster
 
 import (
+	"raftarium/kv"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
+
+// AppendOperation appends the long form of an operation, which sentences use: "append x A". It
+// shortens long keys and values, and does not escape them.
+func AppendOperation(b []byte, op *kv.Op) []byte { return words.AppendOperation(b, op) }
+
+// AppendShortOperation is AppendOperation for the short form, which labels use: "x+=A". It also
+// returns the position of the value in the result, which is its length if there is none.
+func AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
+	return words.AppendShortOperation(b, op)
+}
+
+// SwapResult returns the result of a compare-and-swap: "succeeded" or "failed".
+func SwapResult(swapped bool) string { return words.SwapResult(swapped) }
 
 // Short names for the most frequent functions of package words.
 

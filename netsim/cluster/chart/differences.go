@@ -9,6 +9,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -240,16 +241,9 @@ func Quote(value []byte) string {
 	return strconv.Quote(string(value))
 }
 
-// opText writes an operation as in a log cell: "x+=b".
+// opText returns the short form of an operation.
 func opText(op kv.Op) string {
-	key, value := script.Visible(op.Key), Quote([]byte(strings.TrimRight(op.Value, " ")))
-	switch value = value[1 : len(value)-1]; op.Kind {
-	case kv.Put:
-		return key + "=" + value
-	case kv.Append:
-		return key + "+=" + value
-	case kv.CompareAndSwap:
-		return key + ":" + Quote([]byte(op.Old)) + "→" + Quote([]byte(op.Value))
-	}
-	return strings.TrimSpace(op.Kind.String() + " " + key)
+	op = narration.Escaped(op)
+	text, _ := words.AppendShortOperation(nil, &op)
+	return string(text)
 }

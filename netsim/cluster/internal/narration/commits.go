@@ -18,13 +18,16 @@ func (n *Narrator) noteCommit(s Server, role raft.Role, commit raft.Index) {
 	if k := int(st.Commit - commit - 1); k > 0 {
 		earlier = ". The earlier " + words.Span(commit+1, st.Commit-1) + words.ByCount(k, " commits", " commit") + " with it"
 	}
-	n.say(NoteCommit, s.ID, st.Term, words.Name(s.ID)+" commits entry "+words.Digits(st.Commit)+n.commitClause(s)+earlier)
+	note := Note{Kind: NoteCommit, Says: SaysCommit, Server: s.ID, Term: st.Term, Index: st.Commit}
+	note.Brief = words.Name(note.Server) + " commits entry " + words.Digits(note.Index)
+	clause := n.explainCommit(s, &note)
+	n.say(note, note.Brief+clause+earlier)
 	n.book.PrecedeEffects(n.w.Events(), s.ID)
 }
 
-// commitClause returns the reason for a commit. If the commit rule does not explain it, the clause
-// has only facts.
-func (n *Narrator) commitClause(s Server) string {
+// explainCommit returns a clause with the reason for a commit, and records the reason in its note.
+// If the commit rule does not explain it, the clause has only facts.
+func (n *Narrator) explainCommit(s Server, note *Note) string {
 	w, st := n.w, s.Status
 	if n.run.Volatile {
 		return "" // these machines need not use their disks
@@ -36,8 +39,12 @@ func (n *Narrator) commitClause(s Server) string {
 	if len(n.was.joint.Outgoing) > 0 { // the commit may have ended joint consensus
 		config = &n.was.joint
 	}
-	if why := commitReason(w, s, config); why != "" && !n.run.SeededBug {
-		return ": " + why
+	if m := findMajority(w, s, config); m.voters != nil && !n.run.SeededBug {
+		note.Because, note.Named = BecauseMajorityStored, serverSet(m.voters, m.outgoing)
+		if m.outgoing != nil {
+			note.Because = BecauseJointMajorities
+		}
+		return ": " + m.clause(s.ID)
 	}
 	term := w.TermAt(s.ID, st.Commit)
 	if term == 0 {
@@ -46,6 +53,7 @@ func (n *Narrator) commitClause(s Server) string {
 	disks := "no disk"
 	if ids := slices.DeleteFunc(w.Servers(), func(id raft.ID) bool { return !w.Stores(id, st.Commit, term) }); len(ids) > 0 {
 		disks = words.ByCount(len(ids), "the disk of ", "the disks of ") + words.Names(ids)
+		note.Named = serverSet(ids)
 	}
 	return " of term " + words.Digits(term) + " as leader of term " + words.Digits(st.Term) + ". It is on " + disks
 }
@@ -56,31 +64,45 @@ func CommitReason(w World, s Server) string {
 	if st := s.Status; st.Role != raft.Leader || st.ConfigIndex > st.Commit || st.ConfigIndex > 0 && w.ConfigOnApply(s.ID) {
 		return "" // another configuration may have decided
 	}
-	return commitReason(w, s, &s.Status.Config)
+	return findMajority(w, s, &s.Status.Config).clause(s.ID)
 }
 
-// commitReason implements CommitReason for a configuration. With a seeded bug, callers must not
-// give the reason, because the one commit without it would reveal the solution.
-func commitReason(w World, s Server, c *raft.Config) string {
+// majority has the servers whose acknowledgements commit an entry. outgoing has those of the old
+// voters during joint consensus. The zero value means that the commit rule does not hold.
+type majority struct{ voters, outgoing []raft.ID }
+
+// findMajority applies the commit rule to the entry at a leader's commit index. With a seeded bug,
+// callers must not give the reason, because the one commit without it would reveal the solution.
+func findMajority(w World, s Server, c *raft.Config) majority {
 	if w.TermAt(s.ID, s.Status.Commit) != s.Status.Term {
-		return ""
+		return majority{}
 	}
 	voters := c.Voters
 	if len(voters) == 0 {
 		voters = w.Servers()
 	}
-	switch now, old := acknowledgers(w, s, voters), acknowledgers(w, s, c.Outgoing); {
-	case now != "" && len(c.Outgoing) == 0:
-		return "it is from " + words.Name(s.ID) + "'s current term, and a majority (" + now + ") has acknowledged it"
-	case now != "" && old != "":
-		return "it is from " + words.Name(s.ID) + "'s current term, and majorities of the old voters (" + old + ") and the new (" + now + ") have acknowledged it"
+	m := majority{acknowledgers(w, s, voters), acknowledgers(w, s, c.Outgoing)}
+	if m.voters == nil || len(c.Outgoing) > 0 && m.outgoing == nil {
+		return majority{}
 	}
-	return ""
+	return m
 }
 
-// acknowledgers names the voters of which a leader knows that they store the entry at its commit
-// index. It returns "" if they are no majority.
-func acknowledgers(w World, s Server, voters []raft.ID) string {
+// clause returns the reason for a leader's commit, or "" for the zero majority.
+func (m majority) clause(leader raft.ID) string {
+	switch {
+	case m.voters == nil:
+		return ""
+	case m.outgoing == nil:
+		return "it is from " + words.Name(leader) + "'s current term, and a majority (" + words.Names(m.voters) + ") has acknowledged it"
+	}
+	return "it is from " + words.Name(leader) + "'s current term, and majorities of the old voters (" + words.Names(m.outgoing) +
+		") and the new (" + words.Names(m.voters) + ") have acknowledged it"
+}
+
+// acknowledgers returns the voters of which a leader knows that they store the entry at its commit
+// index, or nil if they are no majority.
+func acknowledgers(w World, s Server, voters []raft.ID) []raft.ID {
 	st, ids := s.Status, make([]raft.ID, 0, 8)
 	for _, id := range voters {
 		known := id == s.ID
@@ -92,7 +114,7 @@ func acknowledgers(w World, s Server, voters []raft.ID) string {
 		}
 	}
 	if len(ids) < raft.Quorum(len(voters)) {
-		return ""
+		return nil
 	}
-	return words.Names(ids)
+	return ids
 }

@@ -3,7 +3,6 @@ package narration
 import (
 	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -116,14 +115,11 @@ func DescribeMessage(payload any) string {
 		}
 		return fmt.Sprintf("I have %s of the snapshot up to %d, my term is %d", words.Count(m.Have, "byte"), m.LastIndex, m.Term)
 	case *kv.Request:
-		if m.Op.Kind == kv.Register {
-			return fmt.Sprintf("register a session (number %d, try %d)", m.Seq, m.Try)
-		}
 		return fmt.Sprintf("%s (number %d, try %d)", OpText(m.Op), m.Seq, m.Try)
 	case *kv.Reply:
 		text := fmt.Sprintf("%s (number %d)", m.Status, m.Seq)
 		if m.Swapped {
-			text += ", swapped"
+			text += ", " + words.SwapResult(true)
 		}
 		switch {
 		case m.Status == mark.Uninterpreted:
@@ -146,19 +142,15 @@ func DescribeMessage(payload any) string {
 	return strings.TrimPrefix(fmt.Sprintf("%T", payload), "*")
 }
 
-// OpText formats an operation for a sentence, in at most 40 bytes.
+// OpText returns the long form of an operation. It escapes the characters that a terminal must not get.
 func OpText(o kv.Op) string {
+	o = Escaped(o)
+	var memory [64]byte
+	return string(words.AppendOperation(memory[:0], &o))
+}
+
+// Escaped returns an operation whose key and values have only visible characters.
+func Escaped(o kv.Op) kv.Op {
 	o.Key, o.Value, o.Old = script.Visible(o.Key), script.Visible(o.Value), script.Visible(o.Old)
-	if o.Kind != kv.Get && o.Value == "" {
-		o.Value = `""`
-	}
-	s := strings.TrimRight(o.String(), " ")
-	if len(s) > 40 {
-		end := 37
-		for !utf8.RuneStart(s[end]) {
-			end--
-		}
-		s = s[:end] + "..."
-	}
-	return s
+	return o
 }

@@ -19,45 +19,62 @@ func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []ra
 	case n.run.Recorded:
 		n.noteRecordedRole(s, role, term)
 	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
-		n.add(NoteOther, s.ID, st.Term, "%s sees term %d but does not step down", words.Name(s.ID), st.Term)
+		n.add(Note{Server: s.ID, Term: st.Term}, "%s sees term %d but does not step down", words.Name(s.ID), st.Term)
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
-		n.add(NoteElection, s.ID, st.Term, "%s asks for votes in term %d", n.electionReason(s, role, term), st.Term)
+		n.noteCandidacy(s, role, term)
 	case st.Role == raft.Leader && role != raft.Leader:
-		text := fmt.Sprintf("%s wins term %d", words.Name(s.ID), st.Term)
-		text += n.votesText(s, votes)
+		voters := n.votersFor(s, votes)
+		note := Note{Kind: NoteLeader, Says: SaysWin, Server: s.ID, Term: st.Term, Named: serverSet(voters)}
+		note.Brief = fmt.Sprintf("%s wins term %d", words.Name(note.Server), note.Term)
+		text := note.Brief + votesText(s, voters)
 		if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != st.Term && !n.run.SeededBug {
 			text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(raft.ID(n.w.Event().Peer)), m.Term)
 		}
-		n.add(NoteLeader, s.ID, st.Term, "%s", text)
+		n.say(note, text)
 	case st.Role == raft.Follower && role != raft.Follower:
-		switch {
+		switch says := stepDown(role); {
 		case st.Term != term:
 			was := "leader"
 			if role == raft.Candidate {
 				was = "candidate"
 			}
-			n.add(NoteStepDown, s.ID, st.Term, "%s steps down as %s of term %d: it has seen term %d", words.Name(s.ID), was, term, st.Term)
+			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseHigherTerm, Server: s.ID, Term: st.Term},
+				"%s steps down as %s of term %d: it has seen term %d", words.Name(s.ID), was, term, st.Term)
 		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit:
-			n.add(NoteStepDown, s.ID, st.Term, "%s steps down because it is no longer a voter", words.Name(s.ID))
+			n.add(Note{Kind: NoteStepDown, Says: says, Server: s.ID, Term: st.Term},
+				"%s steps down because it is no longer a voter", words.Name(s.ID))
 		case st.Leader == raft.None && n.w.DiskFull(s.ID):
-			n.add(NoteStepDown, s.ID, st.Term, "%s steps down: its disk is full, and the servers that reply are no majority", words.Name(s.ID))
+			n.add(Note{Kind: NoteStepDown, Says: says, Server: s.ID, Term: st.Term},
+				"%s steps down: its disk is full, and the servers that reply are no majority", words.Name(s.ID))
 		case st.Leader == raft.None && raft.TimerKey(n.w.Event().Key) == raft.TimerHeartbeat: // it counts heartbeats
-			n.add(NoteStepDown, s.ID, st.Term, "%s has not heard from a majority and steps down", words.Name(s.ID))
+			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseNoQuorum, Server: s.ID, Term: st.Term},
+				"%s has not heard from a majority and steps down", words.Name(s.ID))
 		case st.Leader == raft.None:
-			n.add(NoteStepDown, s.ID, st.Term, "%s has not heard from a majority in the last %d ms and steps down", words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond)
+			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseNoQuorum, Server: s.ID, Term: st.Term},
+				"%s has not heard from a majority in the last %d ms and steps down", words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond)
 		default:
-			n.add(NoteStepDown, s.ID, st.Term, "%s steps down and follows %s, the leader of term %d", words.Name(s.ID), words.Name(st.Leader), leadersTerm(n.received(s), st.Term))
+			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseLeaderFound, Server: s.ID, Peer: st.Leader, Term: st.Term},
+				"%s steps down and follows %s, the leader of term %d", words.Name(s.ID), words.Name(st.Leader), leadersTerm(n.received(s), st.Term))
 		}
 	}
+}
+
+// stepDown returns the statement for a server that gives up a role.
+func stepDown(role raft.Role) Statement {
+	if role == raft.Candidate {
+		return SaysCandidateStepsDown
+	}
+	return SaysLeaderStepsDown
 }
 
 // noteYield narrates that a leader begins or ceases to yield.
 func (n *Narrator) noteYield(s Server, yielded bool) {
 	switch st := s.Status; {
 	case st.Yielding && !yielded:
-		n.add(NoteOther, s.ID, st.Term, "%s stops its heartbeats: it cannot commit while disks hang, and another leader might", words.Name(s.ID))
+		n.add(Note{Server: s.ID, Term: st.Term},
+			"%s stops its heartbeats: it cannot commit while disks hang, and another leader might", words.Name(s.ID))
 	case yielded && !st.Yielding && st.Role == raft.Leader:
-		n.add(NoteOther, s.ID, st.Term, "%s sends heartbeats again", words.Name(s.ID))
+		n.add(Note{Server: s.ID, Term: st.Term}, "%s sends heartbeats again", words.Name(s.ID))
 	}
 }
 
@@ -85,20 +102,34 @@ func startsElection(message any) bool {
 	return false
 }
 
-// electionReason names a new candidate and the cause of its election. role and term are those before
+// noteCandidacy narrates the start of an election, with its cause. role and term are those before
 // the step.
-func (n *Narrator) electionReason(s Server, role raft.Role, term raft.Term) string {
-	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
-		if _, ok := ev.Payload.(*raft.TimeoutNow); ok {
-			return fmt.Sprintf("%s gets a leadership transfer from %s and", words.Name(s.ID), words.Name(raft.ID(ev.Peer)))
-		}
-		return words.Name(s.ID) + " wins its pre-vote and"
+func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
+	note := Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: s.Status.Term}
+	var cause string
+	switch n.received(s).(type) {
+	case nil:
+		note.Because = timeoutReason(role)
+		cause = n.timeoutText(s, role, term)
+	case *raft.TimeoutNow:
+		note.Peer = raft.ID(n.w.Event().Peer)
+		cause = words.Name(s.ID) + " gets a leadership transfer from " + words.Name(note.Peer)
+	default:
+		cause = words.Name(s.ID) + " wins its pre-vote"
 	}
-	return n.timeoutReason(s, role, term) + " and"
+	n.add(note, "%s and asks for votes in term %d", cause, note.Term)
 }
 
-// timeoutReason describes a server's election timeout.
-func (n *Narrator) timeoutReason(s Server, role raft.Role, term raft.Term) string {
+// timeoutReason returns the meaning of an election timeout for a server in a role.
+func timeoutReason(role raft.Role) Reason {
+	if role == raft.Candidate {
+		return BecauseElectionFailed
+	}
+	return BecauseNoLeader
+}
+
+// timeoutText describes a server's election timeout.
+func (n *Narrator) timeoutText(s Server, role raft.Role, term raft.Term) string {
 	if role == raft.Candidate {
 		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", words.Name(s.ID), term, n.w.Waited(s.ID)/time.Millisecond)
 	}
@@ -113,16 +144,17 @@ func (n *Narrator) notePreVote(s Server, again bool) {
 		return
 	}
 	if again {
-		n.add(NoteOther, s.ID, st.Term, "%s did not get a majority within %d ms and starts another pre-vote for term %d",
+		n.add(Note{Says: SaysPreVote, Because: BecausePreVoteFailed, Server: s.ID, Term: st.Term},
+			"%s did not get a majority within %d ms and starts another pre-vote for term %d",
 			words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond, st.Term+1)
 		return
 	}
-	n.add(NoteElection, s.ID, st.Term, "%s and starts a pre-vote for term %d", n.timeoutReason(s, st.Role, st.Term), st.Term+1)
+	n.add(Note{Kind: NoteElection, Says: SaysPreVote, Because: timeoutReason(st.Role), Server: s.ID, Term: st.Term},
+		"%s and starts a pre-vote for term %d", n.timeoutText(s, st.Role, st.Term), st.Term+1)
 }
 
 // votesText names the votes with which s wins, including its own.
-func (n *Narrator) votesText(s Server, before []raft.ID) string {
-	voters := n.votersFor(s, before)
+func votesText(s Server, voters []raft.ID) string {
 	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == s.ID })
 	those := "those of "
 	if len(others) == 1 {
@@ -159,11 +191,14 @@ func (n *Narrator) noteSticky(s Server, from raft.ID) {
 	switch {
 	case !st.Sticky:
 	case st.Role == raft.Leader:
-		n.add(NoteOther, s.ID, st.Term, "%s leads term %d and ignores the vote request of %s", words.Name(s.ID), st.Term, words.Name(from))
+		n.add(Note{Says: SaysVoteIgnored, Because: BecauseLeading, Server: s.ID, Peer: from, Term: st.Term},
+			"%s leads term %d and ignores the vote request of %s", words.Name(s.ID), st.Term, words.Name(from))
 	case st.Leader != raft.None:
-		n.add(NoteOther, s.ID, st.Term, "%s recently got a message from %s as leader, and ignores the vote request of %s", words.Name(s.ID), words.Name(st.Leader), words.Name(from))
+		n.add(Note{Says: SaysVoteIgnored, Server: s.ID, Peer: from, Term: st.Term, Named: serverSet([]raft.ID{st.Leader})},
+			"%s recently got a message from %s as leader, and ignores the vote request of %s", words.Name(s.ID), words.Name(st.Leader), words.Name(from))
 	default: // after a restart or a forced timeout
-		n.add(NoteOther, s.ID, st.Term, "%s may have heard from a leader recently and ignores the vote request of %s", words.Name(s.ID), words.Name(from))
+		n.add(Note{Says: SaysVoteIgnored, Server: s.ID, Peer: from, Term: st.Term},
+			"%s may have heard from a leader recently and ignores the vote request of %s", words.Name(s.ID), words.Name(from))
 	}
 }
 
@@ -173,13 +208,17 @@ func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 	heir := s.Status.Transferee
 	switch a.Outcome {
 	case raft.Done:
-		n.add(NoteOther, s.ID, s.Status.Term, "%s has handed over: %s has started an election", words.Name(s.ID), words.Name(a.Leader))
+		n.add(Note{Server: s.ID, Peer: a.Leader, Term: s.Status.Term},
+			"%s has handed over: %s has started an election", words.Name(s.ID), words.Name(a.Leader))
 	case raft.Aborted:
-		n.add(NoteOther, s.ID, s.Status.Term, "%s aborts the transfer to %s and stays leader", words.Name(s.ID), words.Name(heir))
+		n.add(Note{Server: s.ID, Peer: heir, Term: s.Status.Term},
+			"%s aborts the transfer to %s and stays leader", words.Name(s.ID), words.Name(heir))
 	case raft.Lost:
-		n.add(NoteOther, s.ID, s.Status.Term, "The transfer to %s fails: %s is no longer the leader", words.Name(heir), words.Name(s.ID))
+		n.add(Note{Server: s.ID, Peer: heir, Term: s.Status.Term},
+			"The transfer to %s fails: %s is no longer the leader", words.Name(heir), words.Name(s.ID))
 	default: // s is not the leader or is busy, or the target is not a voter
-		n.add(NoteOther, s.ID, s.Status.Term, "%s refuses the leadership transfer: %s", words.Name(s.ID), a.Outcome)
+		n.add(Note{Says: SaysTransferRefused, Server: s.ID, Term: s.Status.Term},
+			"%s refuses the leadership transfer: %s", words.Name(s.ID), a.Outcome)
 	}
 }
 
@@ -187,13 +226,17 @@ func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 func (n *Narrator) noteRecordedRole(s Server, role raft.Role, term raft.Term) {
 	switch st, ev := s.Status, n.w.Event(); {
 	case len(st.PreVotes) > 0 && ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection:
-		n.add(NoteElection, s.ID, st.Term, "%s times out and starts a pre-vote for term %d", words.Name(s.ID), st.Term+1)
+		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term},
+			"%s times out and starts a pre-vote for term %d", words.Name(s.ID), st.Term+1)
 	case st.Role == role && (st.Term == term || role == raft.Follower):
 	case st.Role == raft.Candidate:
-		n.add(NoteElection, s.ID, st.Term, "%s is a candidate in term %d", words.Name(s.ID), st.Term)
+		n.add(Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: st.Term},
+			"%s is a candidate in term %d", words.Name(s.ID), st.Term)
 	case st.Role == raft.Leader:
-		n.add(NoteLeader, s.ID, st.Term, "%s becomes leader of term %d", words.Name(s.ID), st.Term)
+		n.add(Note{Kind: NoteLeader, Says: SaysWin, Server: s.ID, Term: st.Term},
+			"%s becomes leader of term %d", words.Name(s.ID), st.Term)
 	default:
-		n.add(NoteStepDown, s.ID, st.Term, "%s steps down and is a follower in term %d", words.Name(s.ID), st.Term)
+		n.add(Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term},
+			"%s steps down and is a follower in term %d", words.Name(s.ID), st.Term)
 	}
 }

@@ -20,7 +20,7 @@ func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
 	} else {
 		text += " from its log"
 	}
-	n.add(NoteConflict, s.ID, sv.State.Term, "%s", text)
+	n.say(Note{Kind: NoteConflict, Says: SaysEntriesRemoved, Server: s.ID, Term: sv.State.Term, Index: sv.From}, text)
 }
 
 // nextFor returns the next index of s for a follower, or 0 if s is not a leader.
@@ -46,7 +46,9 @@ func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 		return
 	}
 	if now := nextFor(s, from); now != 0 && now < n.was.next {
-		n.add(NoteConflict, s.ID, r.Term, "%s refuses an append of %s: %s; %s goes back to %d",
+		brief := words.Name(from) + " refuses an append of " + words.Name(s.ID)
+		n.add(Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: now, Brief: brief},
+			"%s refuses an append of %s: %s; %s goes back to %d",
 			words.Name(from), words.Name(s.ID), refusal(r, n.w.TermAt(s.ID, r.Index)), words.Name(s.ID), now)
 	}
 }
@@ -70,18 +72,21 @@ func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
 func (n *Narrator) Tear(id raft.ID, asked, written int) {
 	switch {
 	case asked == 0:
-		n.add(NoteOther, id, 0, "The disk of %s was not writing: nothing is torn", words.Name(id))
+		n.add(Note{Server: id}, "The disk of %s was not writing: nothing is torn", words.Name(id))
 	case written == asked:
-		n.add(NoteOther, id, 0, "The disk of %s completed its write, but %s crashed before the confirmation", words.Name(id), words.Name(id))
+		n.add(Note{Server: id},
+			"The disk of %s completed its write, but %s crashed before the confirmation", words.Name(id), words.Name(id))
 	default:
-		n.add(NoteOther, id, 0, "The disk of %s is torn: of %s %d %s intact, and the next is dropped because its checksum is wrong",
+		n.add(Note{Says: SaysTornWrite, Server: id, Brief: "The disk of " + words.Name(id) + " is torn"},
+			"The disk of %s is torn: of %s %d %s intact, and the next is dropped because its checksum is wrong",
 			words.Name(id), words.Count(asked, "record"), written, words.ByCount(written, "is", "are"))
 	}
 }
 
 // Compact narrates a log compaction. base is the last index of the previous snapshot.
 func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
-	n.add(NoteOther, s.ID, s.Status.Term, "%s compacts %s into a snapshot of %s",
+	n.add(Note{Says: SaysCompaction, Server: s.ID, Term: s.Status.Term, Index: c.Index},
+		"%s compacts %s into a snapshot of %s",
 		words.Name(s.ID), words.Span(base+1, c.Index), words.Count(len(c.State), "byte"))
 }
 
@@ -89,14 +94,17 @@ func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
 // snapshot on its disk.
 func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
 	if n.run.Recorded {
-		n.add(NoteOther, s.ID, 0, "%s has a snapshot of %s", words.Name(s.ID), words.Span(1, snapshot.Index))
+		n.add(Note{Server: s.ID, Index: snapshot.Index},
+			"%s has a snapshot of %s", words.Name(s.ID), words.Span(1, snapshot.Index))
 		return
 	}
 	if own {
-		n.add(NoteOther, s.ID, 0, "%s starts from its snapshot, which covers %s", words.Name(s.ID), words.Span(1, snapshot.Index))
+		n.add(Note{Server: s.ID, Index: snapshot.Index},
+			"%s starts from its snapshot, which covers %s", words.Name(s.ID), words.Span(1, snapshot.Index))
 		return
 	}
-	n.add(NoteOther, s.ID, s.Status.Term, "%s installs a snapshot of %s",
+	n.add(Note{Says: SaysSnapshotInstalled, Server: s.ID, Term: s.Status.Term, Index: snapshot.Index},
+		"%s installs a snapshot of %s",
 		words.Name(s.ID), words.Span(1, snapshot.Index))
 }
 
@@ -106,11 +114,13 @@ func (n *Narrator) noteChunk(s Server, from raft.ID, m *raft.InstallSnapshot) {
 		return
 	}
 	if m.Offset == 0 {
-		n.add(NoteOther, s.ID, m.Term, "%s is too far behind: %s sends it a snapshot up to entry %d, %s",
+		n.add(Note{Says: SaysSnapshotBegins, Server: s.ID, Peer: from, Term: m.Term, Index: m.LastIndex},
+			"%s is too far behind: %s sends it a snapshot up to entry %d, %s",
 			words.Name(s.ID), words.Name(from), m.LastIndex, chunkText(m))
 		return
 	}
-	n.add(NoteOther, s.ID, m.Term, "%s gets %s of the snapshot up to entry %d from %s",
+	n.add(Note{Server: s.ID, Peer: from, Term: m.Term, Index: m.LastIndex},
+		"%s gets %s of the snapshot up to entry %d from %s",
 		words.Name(s.ID), chunkText(m), m.LastIndex, words.Name(from))
 }
 

@@ -48,7 +48,17 @@ func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 	}
 	maps.DeleteFunc(n.told, func(event netsim.EventID, _ string) bool { return !open(event) })
 	n.told[c.Event] = text
-	n.add(NoteOther, c.Leader, c.Term, "%s %s %s", c.Noun, words.Names(c.IDs), text)
+	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Named: serverSet(c.IDs)}
+	subject := c.Noun + " " + words.Names(c.IDs) + " "
+	if brief := briefStages[c.Stage]; brief != "" {
+		note.Brief = subject + brief
+	}
+	n.say(note, subject+text)
+}
+
+// briefStages has the short forms of the stages whose sentence can be long.
+var briefStages = map[Stage]string{
+	Blocked: "has to wait", Uncertain: "is uncertain", Impossible: "fails", TimedOut: "has timed out", Completed: "is done",
 }
 
 func (n *Narrator) stageText(c *Change) string {
@@ -76,9 +86,13 @@ func (n *Narrator) stageText(c *Change) string {
 // noteConfig narrates a leader's switch to a new configuration (§6).
 func (n *Narrator) noteConfig(s Server, before raft.Index) {
 	if st := s.Status; st.Role == raft.Leader && st.ConfigIndex > before {
-		n.add(NoteOther, s.ID, st.Term, "%s uses the configuration of entry %d from now on: %s", words.Name(s.ID), st.ConfigIndex, n.configText(&st.Config))
+		n.add(Note{Server: s.ID, Term: st.Term, Index: st.ConfigIndex, Named: members(&st.Config)},
+			"%s uses the configuration of entry %d from now on: %s", words.Name(s.ID), st.ConfigIndex, n.configText(&st.Config))
 	}
 }
+
+// members returns the servers of a configuration.
+func members(c *raft.Config) Endpoints { return serverSet(c.Voters, c.Outgoing, c.Learners) }
 
 // configText lists the members of a configuration.
 func (n *Narrator) configText(c *raft.Config) string {
@@ -100,5 +114,5 @@ func (n *Narrator) configText(c *raft.Config) string {
 
 // Left narrates that a removed server leaves the network.
 func (n *Narrator) Left(s Server) {
-	n.add(NoteOther, s.ID, 0, "%s is down and belongs to no configuration: it leaves", words.Name(s.ID))
+	n.add(Note{Server: s.ID}, "%s is down and belongs to no configuration: it leaves", words.Name(s.ID))
 }

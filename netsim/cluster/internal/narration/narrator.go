@@ -49,17 +49,18 @@ func (n *Narrator) Clone(w World, book Notebook) *Narrator {
 }
 
 // Remark adds a given sentence. id may be None.
-func (n *Narrator) Remark(id raft.ID, text string) { n.say(NoteOther, id, 0, text) }
+func (n *Narrator) Remark(id raft.ID, text string) { n.say(Note{Server: id}, text) }
 
-// add writes a sentence about the current event.
-func (n *Narrator) add(kind NoteKind, id raft.ID, term raft.Term, format string, args ...any) {
-	n.say(kind, id, term, fmt.Sprintf(format, args...))
+// add writes a note about the current event, with its sentence.
+func (n *Narrator) add(note Note, format string, args ...any) {
+	n.say(note, fmt.Sprintf(format, args...))
 }
 
 // say is add for a complete text. The sentences of each operation and each commit use it, because
 // formatting them would take a seventh of a narrated run.
-func (n *Narrator) say(kind NoteKind, id raft.ID, term raft.Term, text string) {
-	n.book.Write(Note{ID: n.w.Events(), At: n.w.Now(), Kind: kind, Text: text, Server: id, Term: term})
+func (n *Narrator) say(note Note, text string) {
+	note.ID, note.At, note.Text = n.w.Events(), n.w.Now(), text
+	n.book.Write(note)
 }
 
 // lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
@@ -76,7 +77,7 @@ func (n *Narrator) received(s Server) any {
 // ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *Narrator) ReserveAction() {
 	n.action = n.book.Next()
-	n.add(NoteAction, raft.None, 0, "")
+	n.say(Note{Kind: NoteAction}, "")
 }
 
 // ReleaseAction removes the reserved note, which must be the last one.
@@ -86,8 +87,9 @@ func (n *Narrator) ReleaseAction() {
 }
 
 // Action fills in the reserved note.
-func (n *Narrator) Action(text string, fault bool) {
-	n.book.Fill(n.action, text, fault)
+func (n *Narrator) Action(note Note) {
+	note.ID, note.At, note.Kind = n.w.Events(), n.w.Now(), NoteAction
+	n.book.Replace(n.action, note)
 }
 
 // Remember keeps a server's status before the world reads the new one.
@@ -96,7 +98,8 @@ func (n *Narrator) Remember(st *raft.Status) {
 	was.applied, was.yielding = st.Applied, st.Yielding
 	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
 	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
-	if was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...); len(was.joint.Outgoing) > 0 {
+	was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...)
+	if len(was.joint.Outgoing) > 0 {
 		was.joint.Voters = append(was.joint.Voters[:0], st.Config.Voters...)
 	}
 }
@@ -125,17 +128,20 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 		if len(s.Status.PreVotes) == 0 || m.Asked != s.Status.Term {
 			return
 		}
-		would, why := "would", ""
+		says, would, why := SaysVote, "would", ""
 		if !m.Granted {
-			would, why = "would not", n.whyRefused(request{from, s.ID, true}, m.Asked)
+			says, would, why = SaysVoteRefused, "would not", n.whyRefused(request{from, s.ID, true}, m.Asked)
 		}
-		n.add(NoteOther, s.ID, m.Asked, "%s %s vote for %s in term %d%s", words.Name(from), would, words.Name(s.ID), m.Asked+1, why)
+		n.add(Note{Says: says, Server: s.ID, Peer: from, Term: m.Asked},
+			"%s %s vote for %s in term %d%s", words.Name(from), would, words.Name(s.ID), m.Asked+1, why)
 	case *raft.RequestVoteReply:
 		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
 			if m.Granted {
-				n.add(NoteOther, s.ID, m.Term, "%s receives the vote of %s in term %d", words.Name(s.ID), words.Name(from), m.Term)
+				n.add(Note{Says: SaysVote, Server: s.ID, Peer: from, Term: m.Term},
+					"%s receives the vote of %s in term %d", words.Name(s.ID), words.Name(from), m.Term)
 			} else {
-				n.add(NoteOther, s.ID, m.Term, "%s has refused %s its vote in term %d%s", words.Name(from), words.Name(s.ID), m.Term, n.whyRefused(request{from, s.ID, false}, m.Term))
+				n.add(Note{Says: SaysVoteRefused, Server: s.ID, Peer: from, Term: m.Term},
+					"%s has refused %s its vote in term %d%s", words.Name(from), words.Name(s.ID), m.Term, n.whyRefused(request{from, s.ID, false}, m.Term))
 			}
 		}
 	case *raft.InstallSnapshot:
@@ -146,9 +152,11 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 		}
 		// The sender may have stepped down since it sent the message.
 		if l := n.w.Server(from); l.Up && l.Status.Role == raft.Leader && l.Status.Term == m.Term {
-			n.add(NoteOther, s.ID, m.Term, "%s hears from %s, which still believes it leads term %d", words.Name(s.ID), words.Name(from), m.Term)
+			n.add(Note{Server: s.ID, Peer: from, Term: m.Term},
+				"%s hears from %s, which still believes it leads term %d", words.Name(s.ID), words.Name(from), m.Term)
 		} else {
-			n.add(NoteOther, s.ID, m.Term, "%s, in term %d, gets a late append that %s sent as leader of term %d",
+			n.add(Note{Server: s.ID, Peer: from, Term: m.Term},
+				"%s, in term %d, gets a late append that %s sent as leader of term %d",
 				words.Name(s.ID), s.Status.Term, words.Name(from), m.Term)
 		}
 	}
@@ -156,12 +164,13 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 
 // Stop narrates that the world stopped a faulty machine.
 func (n *Narrator) Stop(e script.Endpoint, reason string) {
-	n.add(NoteOther, e.Server, 0, "%s stops: %s", words.Upper(e), reason)
+	n.add(Note{Says: SaysMachineStopped, Server: e.Server, Named: clientSet(e.Client), Brief: words.Upper(e) + " stops"},
+		"%s stops: %s", words.Upper(e), reason)
 }
 
 // Overflow narrates that the network has reached its capacity.
 func (n *Narrator) Overflow(capacity int) {
-	n.add(NoteOther, raft.None, 0, "The network is full: %d messages are in flight, and further ones are lost", capacity)
+	n.add(Note{}, "The network is full: %d messages are in flight, and further ones are lost", capacity)
 }
 
 // Violations narrates new violations.
@@ -169,9 +178,9 @@ func (n *Narrator) Violations(list []check.Violation) {
 	for i := range list {
 		v := &list[i]
 		if n.run.Recorded {
-			n.add(NoteViolation, v.Server, 0, "Failed (%s): %s", v.Property, v.Text)
+			n.add(Note{Kind: NoteViolation, Server: v.Server}, "Failed (%s): %s", v.Property, v.Text)
 			continue
 		}
-		n.add(NoteViolation, v.Server, 0, "Violation of %s: %s", v.Property.InSentence(), v.Text)
+		n.add(Note{Kind: NoteViolation, Server: v.Server}, "Violation of %s: %s", v.Property.InSentence(), v.Text)
 	}
 }

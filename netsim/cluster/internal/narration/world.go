@@ -37,6 +37,9 @@ type World interface {
 	Stores(raft.ID, raft.Index, raft.Term) bool
 	// FirstEntry returns the entry in which an operation took effect, or 0.
 	FirstEntry(c kv.ClientID, seq uint64) raft.Index
+	// Swapped returns the result of a compare-and-swap that was executed in an entry, if the run
+	// still remembers it.
+	Swapped(c kv.ClientID, seq uint64, entry raft.Index) (swapped, known bool)
 }
 
 // Server is a server with its status after its last step. The status is read-only and has no log.
