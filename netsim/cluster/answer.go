@@ -91,7 +91,10 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 		case !s.demonstrateBoth(&a, name(id)+" wins an election", func(d *director) bool { return d.elect(id) }, excluded):
 			a.Reason += " But no attempt to play this election succeeded."
 		case a.WhileDown == Yes:
-			a.Reason = strings.Replace(a.Reason, b.Text, up.Text, 1)
+			a.Reason = sentence(up.Text)
+			if a.Demo == nil {
+				a.Reason += withoutDemo
+			}
 		case len(down) > 0:
 			a.Reason = "Without the restart, " + up.Text + ". With it, " + a.Reason
 		}
@@ -147,6 +150,9 @@ func (s *Session) demonstrateBoth(a *Answer, title string, play func(*director) 
 	return true
 }
 
+// withoutDemo ends the reason of an answer whose demonstration cannot be part of the run.
+const withoutDemo = " It cannot be shown here, because the later random faults of this run interfere."
+
 // demonstrate plays attempts on copies of the run, and completes the answer if one succeeds.
 func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool) bool {
 	if s.code.Playback != nil {
@@ -164,13 +170,15 @@ func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool
 			sc.Config.For = 2 * (length.Truncate(time.Second) + ProgressBound) // see HealAt
 		}
 		a.Demo = &Demo{title, d.steps, d.session.Stops()[len(s.Stops()):], sc, d.session.Digest()}
-	} else if d = nil; len(faults) > 0 {
+	} else if len(faults) > 0 {
 		d = s.direct(nil, play)
+	} else {
+		d = nil
 	}
 	if d != nil {
 		a.Decision, a.Reason, a.Votes = Yes, cmp.Or(d.reason, a.Reason), d.votes
 		if a.Demo == nil {
-			a.Reason += " It cannot be shown here, because the later random faults of this run interfere."
+			a.Reason += withoutDemo
 		}
 	}
 	return d != nil

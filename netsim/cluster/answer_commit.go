@@ -47,7 +47,8 @@ func (d *director) commit(e proof.Position) bool {
 			return false
 		}
 		s = d.session.serverByID(winners[d.attempt/3%len(winners)])
-		if d.reason = fmt.Sprintf("%s has the entry, and can win an election. %s", name(s.id), rule); !d.elect(s.id) {
+		d.reason = fmt.Sprintf("%s has the entry, and can win an election. %s", name(s.id), rule)
+		if !d.elect(s.id) {
 			return false
 		}
 	}

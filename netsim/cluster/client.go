@@ -294,7 +294,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 			w.sim.CancelTimer(c.node, t.Key)
 		default:
 			w.sim.SetTimer(c.node, t.Key, netsim.Range{Min: t.Min, Max: t.Max}, w.event)
-			if c.backoffTimers &^= 1 << t.Key; len(out.Sends) == 0 {
+			c.backoffTimers &^= 1 << t.Key
+			if len(out.Sends) == 0 {
 				c.backoffTimers |= 1 << t.Key
 			}
 		}
@@ -306,7 +307,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 			continue // a request without a valid receiver is lost
 		}
 		if o := c.recordRequest(snd.Req); o != nil {
-			if o.timedOut = o.timedOut || timeout; o.via != raft.None && !o.redirect(snd) {
+			o.timedOut = o.timedOut || timeout
+			if o.via != raft.None && !o.redirect(snd) {
 				withheld = true
 				continue
 			}

@@ -123,7 +123,8 @@ func (w *World) checkTriggers() {
 	}
 	left := slices.Clone(c.armed[:first])
 	for _, t := range c.armed[first:] {
-		if t.cause = w.event; w.factHolds(&t.When.Fact) {
+		t.cause = w.event
+		if w.factHolds(&t.When.Fact) {
 			c.ready = append(c.ready, t)
 		} else {
 			left = append(left, t)

@@ -41,7 +41,8 @@ func (s *Session) direct(faults []script.Step, play func(*director) bool) *direc
 	budget := searchEvents
 	for attempt := 0; attempt < attempts && budget > 0; attempt++ {
 		d := &director{session: s.Checkpoint(), attempt: attempt, budget: &budget}
-		if d.session.pendingSteps = faults; play(d) && !d.failed {
+		d.session.pendingSteps = faults
+		if play(d) && !d.failed {
 			return d
 		}
 	}
@@ -192,7 +193,8 @@ func (d *director) elect(id raft.ID) bool {
 	if len(d.stayDown) > 0 && !b.Wins {
 		return false
 	}
-	if d.votes = votesIn(&b); end.Index == 0 {
+	d.votes = votesIn(&b)
+	if end.Index == 0 {
 		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.Granted), "vote", "votes"), names(b.Granted))
 	} else {
 		d.note("The log of %s ends with %v. It can get the %s of %s.", name(id), end, byCount(len(b.Granted), "vote", "votes"), names(b.Granted))

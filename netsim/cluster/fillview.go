@@ -78,7 +78,8 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	w := o.w
 	v.ID, v.Up, v.Paused, v.Failed = s.id, s.up, w.sim.Paused(s.node), s.failed
 	v.Durable, v.Writing = s.disk.last(), len(s.saves)
-	if v.Absence = w.code.Playback.Absence(s.id, w.Now()); w.code.Playback.Lab() && s.up { // its recording says nothing about disks
+	v.Absence = w.code.Playback.Absence(s.id, w.Now())
+	if w.code.Playback.Lab() && s.up { // its recording says nothing about disks
 		v.Durable, v.Writing = s.lastLog, 0
 	}
 	v.Overwritten = o.overwritten[s.id-1]

@@ -58,7 +58,9 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 			w.fail(s, "saves a snapshot of index %d in place of one of index %d, and leaves a gap behind it", i, base)
 			return 0, 0, false
 		}
-		if base, last = i, max(last, i); i < s.lastBase {
+		base = i
+		last = max(last, i)
+		if i < s.lastBase {
 			last = i
 		}
 	}

@@ -41,7 +41,8 @@ func intactRecords(saves []raft.Save, draw uint64) int {
 		end = netsim.Below(netsim.Mix(draw, 2), end)
 	}
 	for i := end; i < uint64(len(file)); i++ {
-		if file[i] = 0; draw&1 == 0 {
+		file[i] = 0
+		if draw&1 == 0 {
 			file[i] = byte(netsim.Mix(draw, i))
 		}
 	}

@@ -55,7 +55,8 @@ func (g *Geometry) arrangeIslands(o *Options, box draw.Rect, most float32) {
 	gap, others := min(o.pt(28), box.H*0.06), len(g.sides)-1
 	divide := func(share float32, columns int, left bool) (worth float32) {
 		first, rest := box, box
-		if worth = 1; left {
+		worth = 1
+		if left {
 			first.W, worth = (box.W-gap)*share, 0.85
 			rest.X, rest.W = box.X+first.W+gap, box.W-first.W-gap
 		} else {

@@ -113,8 +113,11 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 		}
 		st.drawBead(&b, size)
 		cutLeft(&r, 2*size+pad*0.8)
-	} else if letter = ""; wide {
-		cutLeft(&r, st.pt(3))
+	} else {
+		letter = ""
+		if wide {
+			cutLeft(&r, st.pt(3))
+		}
 	}
 	if !wide {
 		if c.Busy && color == th.Dim {

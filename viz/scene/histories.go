@@ -250,7 +250,8 @@ func (h *historyPlot) arrange() {
 		foot = h.pt(40)
 	}
 	h.pitch = min(max((a.H-foot)/rows, h.pt(24)), h.pt(tallestRow))
-	if h.high = min(max(h.pitch*0.38, h.pt(17)), h.pt(32)); foot > 0 {
+	h.high = min(max(h.pitch*0.38, h.pt(17)), h.pt(32))
+	if foot > 0 {
 		a.H = min(a.H-foot, h.pitch*rows)
 		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.pt(10)}
 	}

@@ -44,7 +44,8 @@ func (lt *logTable) cellBox(s *cluster.ServerView, i raft.Index, conflicts bool,
 		ink, lt.marks = th.Dim, lt.marks|markDashed
 	}
 	if i > s.Durable {
-		if lt.marks |= markHatched; solid {
+		lt.marks |= markHatched
+		if solid {
 			lt.hatch(r.Inset(stroke), th.OnTerm)
 		} else {
 			lt.hatch(r.Inset(stroke), color.Mix(th.Text, 0.3))

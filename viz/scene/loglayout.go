@@ -111,12 +111,15 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 		if longest == nil || s.Raft.Last() > longest.Raft.Last() {
 			longest = s
 		}
-		if lt.Last = max(lt.Last, rowEnd(s), s.Raft.Incoming.Index); s.Up {
+		lt.Last = max(lt.Last, rowEnd(s), s.Raft.Incoming.Index)
+		if s.Up {
 			lt.committed = max(lt.committed, s.Raft.Commit)
 		}
 	}
 	head := min(max((area.H-lt.pt(22)*n)/4, lt.pt(19)), lt.pt(36))
-	if lt.Pitch = 1; n == 0 || area.W < lt.pt(140) || area.H < head+lt.pt(14) {
+	lt.Pitch = 1
+	tooSmall := area.W < lt.pt(140) || area.H < head+lt.pt(14)
+	if n == 0 || tooSmall {
 		return
 	}
 	foot := lt.pt(legendLine) * float32(min(max(int((area.H-head-lt.pt(27)*n)/lt.pt(legendLine)), 0), 2))
@@ -244,7 +247,8 @@ func (lt *logTable) arrangeColumns(entries float32) {
 	lt.Cells.W = room()
 	x := lt.Cells.X + lt.Cells.W + gap
 	for i := range c {
-		if c[i].x = x; c[i].w > 0 {
+		c[i].x = x
+		if c[i].w > 0 {
 			x += c[i].w + gap
 		}
 	}
@@ -272,7 +276,8 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 				if e.Term > 9 && lt.high < lt.pt(stackedHigh) {
 					w += lt.pt(7) // a second digit
 				}
-				if lt.label = max(lt.label, w); e.Kind != raft.EntryConfig && k+newest > s.Raft.Last() {
+				lt.label = max(lt.label, w)
+				if e.Kind != raft.EntryConfig && k+newest > s.Raft.Last() {
 					commands = max(commands, w)
 				}
 			}
@@ -304,7 +309,8 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	} else {
 		lt.Pitch = float32(int(lt.Pitch)) // whole points keep edges sharp
 	}
-	if lt.First = lt.MaxFirst(); !scroll.Follow {
+	lt.First = lt.MaxFirst()
+	if !scroll.Follow {
 		lt.First = min(float32(int(max(scroll.First, 0)+0.5)), lt.First)
 	}
 	if scroll.Follow || lt.shared > 0 {

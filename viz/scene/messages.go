@@ -239,7 +239,8 @@ func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) 
 		}
 		st.arrow(shifted(at.p, at.d, r*1.2, 0), at.d, r*1.3, r*1.5, tip)
 	}
-	if st.inMessage = st.inMessage[:0]; len(st.pointed) > 0 {
+	st.inMessage = st.inMessage[:0]
+	if len(st.pointed) > 0 {
 		st.inMessage = st.carried(st.inMessage, at.m)
 	}
 	for i, b := range beads {

@@ -119,7 +119,9 @@ func (d *pairPlot) side(i int, r draw.Rect) {
 	d.wrapped(draw.Rect{X: r.X + 12 + d.pt(24), Y: r.Y + 10, W: r.W - 18 - d.pt(24)}, name, draw.SansBold, size, 2, d.theme.Text)
 	d.Tree.Add(ui.Node{ID: "pair/" + pairLetters[i], Role: ui.RoleGroup, Label: "Future " + pairLetters[i], Rect: clip})
 	d.node(i, story.Subject{}, ui.Node{ID: "name", Label: name, Selected: i == d.in.Current, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: head}})
-	if r.Y, r.H = r.Y+head, r.H-head-6; v == nil || len(v.Servers) == 0 {
+	r.Y += head
+	r.H = r.H - head - 6
+	if v == nil || len(v.Servers) == 0 {
 		return
 	}
 	d.in.tree.Reset()
@@ -258,7 +260,8 @@ func (d *pairPlot) differences(r *draw.Rect) {
 		r.H = d.wrapped(draw.Rect{X: r.X, Y: r.Y + pad, W: names - 4}, diff.What, draw.Sans, sizeNote, 2, d.theme.Dim) + 2*pad
 		for side, v := range diff.Values {
 			at, c := cell(side), d.theme.Text
-			if at.Y += pad; v.About.Violation != 0 {
+			at.Y += pad
+			if v.About.Violation != 0 {
 				c = d.theme.Danger
 			} else if v.Term != 0 {
 				c = d.theme.Readable(d.theme.Term(v.Term), d.theme.Panel)

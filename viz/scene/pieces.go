@@ -68,7 +68,8 @@ func (sv *service) value(prefix string, s *cluster.ServerView, value []byte, lat
 			room /= 3
 		}
 		for range 2 { // the text takes room from the pieces, which may leave more text
-			if start = text.Ellipsis; !full {
+			start = text.Ellipsis
+			if !full {
 				start = sv.valueEnd(rest, draw.Sans, room*sizeNote/sv.size)
 			}
 			rest, used, full = sv.split(value, writes, s.KV.Applied, r.W-sv.width(start, draw.Sans, sv.size)-gap, lines, stacked)
@@ -112,7 +113,8 @@ func (sv *service) split(value []byte, writes []*cluster.Execution, applied raft
 		if missing {
 			continue
 		}
-		if value = value[:start]; x.Op.Kind != kv.Append {
+		value = value[:start]
+		if x.Op.Kind != kv.Append {
 			break
 		}
 	}
@@ -217,7 +219,8 @@ func (cv *canvas) valueEnd(value []byte, font draw.Font, w float32) string {
 		if used += text.Advance(font, size, r); used > w {
 			return cv.texts.begin().str(text.Ellipsis).bytes(value[wordStart(value, kept):]).end()
 		}
-		if from -= n; used+dots <= w {
+		from -= n
+		if used+dots <= w {
 			kept = from
 		}
 	}

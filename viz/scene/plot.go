@@ -176,7 +176,8 @@ func (pl *plotter) plotPlayhead(p *Plot, veil bool) {
 // plotLabel writes a text around a point, unless another one is there. It reports whether it did.
 func (pl *plotter) plotLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
 	r := pl.textRect(at, pl.width(s, font, sizeNote)+6, sizeNote, draw.Center)
-	if r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X); !inside(r, p.Area.Inset(-0.5)) || !pl.free(r) {
+	r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X)
+	if !inside(r, p.Area.Inset(-0.5)) || !pl.free(r) {
 		return false
 	}
 	pl.take(r)

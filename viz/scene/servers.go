@@ -110,7 +110,8 @@ func (st *stage) inDisc(s *cluster.ServerView, c draw.Point, r float32, ink, dim
 	name, size, y := t.begin().server(s.ID).end(), max(r*0.45/st.pt(1), min(r*0.6/st.pt(1), 15), sizeNote), c.Y
 	if r >= st.pt(roomForTerm) {
 		termY, room := c.Y+st.pt(small*0.62), 1.5*r
-		if y -= st.pt(size * 0.5); st.showsRole(s, r) {
+		y -= st.pt(size * 0.5)
+		if st.showsRole(s, r) {
 			font := draw.Sans
 			if starred(s) {
 				font = draw.SansBold
@@ -225,7 +226,8 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 	// The hit area grows away from the disc, so that a click on the server still selects it.
 	hit := t.rect
 	hit.W, hit.H = max(hit.W, st.Options.hit()), max(hit.H, st.Options.hit())
-	if hit.X -= (hit.W - t.rect.W) / 2; hit.Y < g.servers[i].at.Y {
+	hit.X -= (hit.W - t.rect.W) / 2
+	if hit.Y < g.servers[i].at.Y {
 		hit.Y -= hit.H - t.rect.H
 	}
 	if hit = centred(hit, hit.Center(), g.Area); slices.ContainsFunc(tags[:i], func(o tag) bool { return !hit.Intersect(o.hit).Empty() }) {

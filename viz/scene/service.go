@@ -101,7 +101,8 @@ func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
 	sv.List.Clip(sv.clip)
 	r := draw.Rect{X: table.X, Y: table.Y - top, W: table.W}
 	for i, b := range sv.bands {
-		if r.H = sv.headHeight(b) + row*n; !r.Intersect(table).Empty() {
+		r.H = sv.headHeight(b) + row*n
+		if !r.Intersect(table).Empty() {
 			sv.band(i, latest, r, names, row)
 		}
 		r.Y += r.H + sv.pt(bandGap)

@@ -20,7 +20,9 @@ func (d *diagram) spans(visit func(n netsim.NodeID, s span, to netsim.Time)) {
 	}
 	change := func(id int, next span) {
 		if s := open[id]; s.role != next.role || s.term != next.term {
-			if open[id] = next; s.role != laneAway && s.from <= d.end && next.from >= d.Window.From {
+			open[id] = next
+			inWindow := s.from <= d.end && next.from >= d.Window.From
+			if s.role != laneAway && inWindow {
 				visit(netsim.NodeID(id), s, min(next.from, d.Events.End.At))
 			}
 		}

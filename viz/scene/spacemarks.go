@@ -83,7 +83,8 @@ func (d *diagram) markShape(m *chart.Mark, roomy bool) {
 		}
 		index := d.texts.begin().num(uint64(m.Index)).end()
 		box := d.textRect(at, d.width(index, draw.SansBold, sizeNote)+d.pt(9), sizeNote+1, draw.Center)
-		if box.X += box.W / 2; !inside(box, d.p.Area) || !d.free(box) { // after the point, where it hides no arrowhead
+		box.X += box.W / 2
+		if !inside(box, d.p.Area) || !d.free(box) { // after the point, where it hides no arrowhead
 			return
 		}
 		d.take(box)

@@ -90,7 +90,9 @@ func (t *Timeline) Rows(sides chart.Sides) (r Rows) {
 func (r *Rows) Approach(to *Rows) (moved bool) {
 	step := func(at *float32, goal float32) {
 		d := goal - *at
-		if moved, *at = moved || d != 0, goal; max(d, -d) > 0.01 {
+		moved = moved || d != 0
+		*at = goal
+		if max(d, -d) > 0.01 {
 			*at -= d * 0.75
 		}
 	}

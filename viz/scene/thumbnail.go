@@ -30,7 +30,8 @@ func Thumbnail(list *draw.List, theme *ui.Theme, v *cluster.View, r draw.Rect) {
 		}
 		last = max(last, v.Servers[i].Raft.Last())
 	}
-	if first = max(max(first, 3)-2, last+1-min(last, thumbnailColumns)); last > 0 {
+	first = max(max(first, 3)-2, last+1-min(last, thumbnailColumns))
+	if last > 0 {
 		g.Area.W = min(r.W*0.46, r.H*1.3)
 		gap := r.W * 0.05
 		w := min(r.W-g.Area.W-gap, float32(last+1-first)*r.H*0.2)

@@ -46,7 +46,10 @@ func (c *Cone) Relation(id netsim.EventID) Relation {
 func (c *Cone) Find(r *Range, id netsim.EventID) {
 	first, last := r.Bounds()
 	e, n := r.Event(id), int(last+1-first)
-	if c.Of, c.first, c.relations = 0, first, c.relations[:0]; e == nil {
+	c.Of = 0
+	c.first = first
+	c.relations = c.relations[:0]
+	if e == nil {
 		return
 	}
 	c.Of, c.relations = id, slices.Grow(c.relations, n)[:n]

@@ -114,7 +114,8 @@ func (p *Pair) follow(run *travel.Run, budget *int) (done bool) {
 		*budget -= max(int(p.replay.Events()-before), 1)
 	}
 	p.replay.View(&p.view)
-	if p.Views[other] = &p.view; done {
+	p.Views[other] = &p.view
+	if done {
 		p.shown = now
 	}
 	return done

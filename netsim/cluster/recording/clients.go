@@ -53,8 +53,11 @@ func (p *clientPlayer) Inspect(st *kv.ClientStatus) {
 	for _, o := range s.open {
 		if o.Op.Kind == kv.Register {
 			st.Registration = o
-		} else if st.Outstanding = append(st.Outstanding, o); !st.Busy {
-			st.Busy, st.Op, st.Seq, st.Try, st.Server, st.Resting = true, o.Op, o.Seq, o.Try, o.Server, o.Resting
+		} else {
+			st.Outstanding = append(st.Outstanding, o)
+			if !st.Busy {
+				st.Busy, st.Op, st.Seq, st.Try, st.Server, st.Resting = true, o.Op, o.Seq, o.Try, o.Server, o.Resting
+			}
 		}
 	}
 }

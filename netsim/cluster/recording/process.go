@@ -61,7 +61,8 @@ func (b *builder) addProcess(s *server, e *tape.Event) error {
 		b.step(s).timer = cluster.TimerRecorded + raft.TimerKey(uint(e.N)%uint(cluster.TimerPlayback))
 	case tape.Synced:
 		b.open = raft.None
-		if b.step(s).timer = cluster.TimerSynced; e.N >= 1 && e.N <= len(s.saveCounts) {
+		b.step(s).timer = cluster.TimerSynced
+		if e.N >= 1 && e.N <= len(s.saveCounts) {
 			*b.remarks.add() = remark{kind: tape.Synced, synced: s.saveCounts[e.N-1]}
 		}
 	case tape.Details:

@@ -327,7 +327,8 @@ func (b *builder) annotate(e *tape.Event) {
 		for i := range f.Lines {
 			f.Lines[i] = b.visible(f.Lines[i])
 		}
-		if b.Failure = f; text != "" {
+		b.Failure = f
+		if text != "" {
 			b.remark(e, &check.Violation{Property: check.Property(text), Server: raft.ID(e.Server + 1), Text: strings.TrimSuffix(f.Text, ".")})
 		}
 	case e.Kind == tape.Evidence, e.Kind == tape.Gap:

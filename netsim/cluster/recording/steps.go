@@ -39,7 +39,8 @@ func (b *builder) change(s *server, to *tape.State) {
 	} else if st.leader == s.id {
 		st.leader = raft.None
 	}
-	if st.vote = raft.None; to.Vote >= 0 && to.Vote < len(b.servers) {
+	st.vote = raft.None
+	if to.Vote >= 0 && to.Vote < len(b.servers) {
 		st.vote = raft.ID(to.Vote + 1)
 	}
 	// The tape can have a compaction before the applies of the same instant. The first snapshot of
@@ -90,7 +91,8 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	for len(added) > 0 && keep < len(kept) && kept[keep].Term == term(added[0].Term) && bytes.Equal(kept[keep].Data, b.entry(added[0], kept[keep].Index).Data) {
 		keep, added = keep+1, added[1:]
 	}
-	if st.log = kept; keep < len(kept) {
+	st.log = kept
+	if keep < len(kept) {
 		st.log, b.room = slices.Clip(kept[:keep]), b.room-keep
 	}
 	for _, e := range added {
@@ -195,7 +197,8 @@ func (b *builder) send(s *server, m *tape.Message, duplicate bool) {
 			f.index += uint32(len(*b.batches.at(request.batch)))
 		}
 	}
-	if f.copy = duplicate; duplicate {
+	f.copy = duplicate
+	if duplicate {
 		return // it says nothing about the present state of its sender
 	}
 	if s.noTerm && f.term > s.state.term {
@@ -248,7 +251,8 @@ func (b *builder) entries(st *state, m *tape.Message) (list []raft.Entry) {
 }
 
 func (b *builder) deliver(s *server, f *flight) {
-	if b.open = raft.None; raft.ID(f.to) != s.id || f.arrives {
+	b.open = raft.None
+	if raft.ID(f.to) != s.id || f.arrives {
 		return
 	}
 	b.step(s).delivered = true

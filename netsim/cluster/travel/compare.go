@@ -61,7 +61,8 @@ func (r *Run) Compare(a, b *Future) (Comparison, error) {
 	if err != nil {
 		return Comparison{}, err
 	}
-	if c.First = r.firstDifference(a, b, c.Parting, &budget); budget <= 0 {
+	c.First = r.firstDifference(a, b, c.Parting, &budget)
+	if budget <= 0 {
 		return Comparison{}, errTooFar
 	}
 	all := maps.Clone(inA)

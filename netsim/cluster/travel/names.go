@@ -39,7 +39,8 @@ func (r *Run) Name(f *Future) string {
 // label computes the names of all futures.
 func (r *Run) label() {
 	for _, f := range r.futures {
-		if f.label = f.name; f.name == "" {
+		f.label = f.name
+		if f.name == "" {
 			f.label = r.difference(f, r.Current())
 		}
 	}
