@@ -71,6 +71,10 @@ func (w *World) Full() error {
 	if !w.outOfMemory {
 		return nil
 	}
-	return fmt.Errorf("%w: with %d committed entries it takes %d MB of memory, its limit. Start a new one; with `snapshot 100000` the log stays short",
-		ErrFull, w.committed, w.opt.memoryLimit()>>20)
+	return fmt.Errorf("%w: %s. Start a new one; with `snapshot 100000` the log stays short", ErrFull, w.FullReason())
+}
+
+// FullReason returns the clause that follows ErrFull in the error of Full, without its advice.
+func (w *World) FullReason() string {
+	return fmt.Sprintf("with %d committed entries it takes %d MB of memory, its limit", w.committed, w.opt.memoryLimit()>>20)
 }

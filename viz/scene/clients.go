@@ -22,11 +22,7 @@ func letterOf(op *kv.Op) string {
 	if op == nil || op.Kind != kv.Append {
 		return ""
 	}
-	return asLetter(op.Value)
-}
-
-func asLetter(value string) string {
-	if value = strings.TrimRight(value, " "); len(value) <= 2 {
+	if value := strings.TrimRight(op.Value, " "); len(value) <= 2 {
 		return value
 	}
 	return ""
@@ -183,7 +179,7 @@ func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) (long, short
 		long = t.str("reads ").str(tailBytes(c.Last.Value, 7)).end()
 		return long, long[len("reads "):], th.OK
 	case c.LastOp.Kind == kv.CompareAndSwap:
-		return "", swapResult(c.Last.Swapped), th.Text
+		return "", cluster.SwapResult(c.Last.Swapped), th.Text
 	case st.View.Playback.Outcome(c.ID, c.Last.Seq) != "":
 		long = t.str("returns").str(st.View.Playback.Outcome(c.ID, c.Last.Seq)).end()
 		return long, strings.TrimLeft(long[len("returns"):], ": "), th.Text

@@ -85,7 +85,7 @@ func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
 		{"averylongkey+=1.2", 60, "aver…=1.2"},
 		{"get averylongname41", 60, "get …me41"},
 	} {
-		got := fr.canvas().fitCell(c.op, draw.Sans, 11, c.w)
+		got := fr.canvas().fitCell(cellText{c.op, strings.IndexByte(c.op, '=') + 1}, draw.Sans, 11, c.w)
 		if got != c.want || fr.canvas().width(got, draw.Sans, 11) > c.w {
 			t.Errorf("fitCell(%q, %v) = %q, want %q", c.op, c.w, got, c.want)
 		}

@@ -281,7 +281,7 @@ func (h *historyPlot) label(i int) string {
 	if o.Op.Kind == kv.Get && !o.Pending {
 		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).str(outcome).end()
 	} else if o.Op.Kind == kv.CompareAndSwap && !o.Pending {
-		outcome = " " + swapResult(o.Swapped)
+		outcome = " " + cluster.SwapResult(o.Swapped)
 	}
 	return t.shortOp(&o.Op).str(outcome).end()
 }

@@ -389,7 +389,7 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 		if len(q.Value) > 0 {
 			ins.add("value", tailBytes(q.Value, 60))
 		} else if ins.View.AnswersSwap(q) {
-			ins.add("result", swapResult(q.Swapped))
+			ins.add("result", cluster.SwapResult(q.Swapped))
 		}
 		if q.Duplicate {
 			ins.addIn("repeat", "a duplicate: not applied again", th.OK)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -21,10 +22,31 @@ func (lt *logTable) cellLabel(e *raft.Entry) string {
 	if d.op.client == cluster.GivenClient {
 		return ""
 	}
-	if rest, ok := strings.CutPrefix(d.text, lt.key); ok && lt.key != "" && strings.HasPrefix(rest, "+=") {
-		return rest[2:]
+	if lt.writesKeyInUse(&d, kv.Append) {
+		return d.text[d.value:]
 	}
 	return d.text
+}
+
+// writesKeyInUse reports whether an entry has an operation of a kind on the key that the table shows.
+func (lt *logTable) writesKeyInUse(d *decodedEntry, kind kv.Kind) bool {
+	return lt.key != "" && d.command.Kind == kind && d.command.Key == lt.key
+}
+
+// narrowLabel returns the label of a cell that has no room for cellLabel. A Put to the key in use
+// loses its key too.
+func (lt *logTable) narrowLabel(e *raft.Entry) cellText {
+	switch d := lt.decoded(e); {
+	case lt.writesKeyInUse(&d, kv.Append):
+		return cellText{text: d.text[d.value:]}
+	case lt.writesKeyInUse(&d, kv.Put):
+		const sign = len("=")
+		return cellText{d.text[d.value-sign:], sign}
+	case d.command.Kind == kv.Append || d.command.Kind == kv.Put:
+		return d.cellText
+	default:
+		return cellText{text: d.text}
+	}
 }
 
 // cellBox draws the shape of one or more entries, and returns the colour for their text.
@@ -164,12 +186,10 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		label = "config"
 	default:
 		font, size = draw.Sans, sizeNote
-		if rest, ok := strings.CutPrefix(label, lt.key); ok && strings.HasPrefix(rest, "=") {
-			label = rest
-		}
+		narrow := lt.narrowLabel(e)
 		// A label without its end, or with only a few letters, would tell nothing.
-		short := lt.fitCell(label, font, sizeNote, room)
-		if short != label && (room < lt.pt(34) || strings.HasSuffix(short, text.Ellipsis)) {
+		short := lt.fitCell(narrow, font, sizeNote, room)
+		if short != narrow.text && (room < lt.pt(34) || strings.HasSuffix(short, text.Ellipsis)) {
 			short = ""
 		}
 		label = short
@@ -205,11 +225,12 @@ func (cv *canvas) termText(term raft.Term) string {
 
 // fitCell shortens the text of a cell to the width w. It cuts the start of an operation's value,
 // because successive appended values differ at the end.
-func (cv *canvas) fitCell(s string, font draw.Font, size, w float32) string {
+func (cv *canvas) fitCell(label cellText, font draw.Font, size, w float32) string {
+	s := label.text
 	if cv.width(s, font, size) <= w {
 		return s
 	}
-	if op := strings.IndexByte(s, '=') + 1; op > 0 {
+	if op := label.value; op > 0 {
 		left := w - cv.width(s[:op], font, size) - text.Advance(font, cv.pt(size), '…')
 		at := len(s)
 		for at > op {

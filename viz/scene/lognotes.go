@@ -3,9 +3,9 @@ package scene
 import (
 	"slices"
 	"sort"
-	"strings"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -182,7 +182,8 @@ func (lt *logTable) legend(r draw.Rect) {
 		line := lt.texts.begin().str("Violation: ").str(string(list[0].Property)).end()
 		for i := 1; i < min(len(list), 8); i++ {
 			name := string(list[i].Property)
-			if !strings.Contains(line, name) && lt.width(line, draw.SansBold, sizeNote)+lt.width(name, draw.SansBold, sizeNote) < r.W-30*k {
+			listed := slices.ContainsFunc(list[:i], func(v check.Violation) bool { return v.Property == list[i].Property })
+			if !listed && lt.width(line, draw.SansBold, sizeNote)+lt.width(name, draw.SansBold, sizeNote) < r.W-30*k {
 				line = lt.texts.str(", ").str(name).end()
 			}
 		}

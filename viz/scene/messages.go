@@ -3,7 +3,6 @@ package scene
 import (
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"raftarium/kv"
@@ -149,8 +148,8 @@ func (st *stage) train(list []bead, m *cluster.MessageView) []bead {
 		return append(list, b)
 	case *raft.AppendEntries:
 		for i := range q.Entries[:min(len(q.Entries), trainMost)] {
-			_, value, _ := strings.Cut(st.cell(&q.Entries[i]), "+=")
-			list = append(list, bead{letter: asLetter(value), fill: th.Term(q.Entries[i].Term), ink: th.OnTerm})
+			command := st.decoded(&q.Entries[i]).command
+			list = append(list, bead{letter: letterOf(&command), fill: th.Term(q.Entries[i].Term), ink: th.OnTerm})
 		}
 		if len(q.Entries) > trainMost && list[trainMost-1].letter != "" {
 			list[trainMost-1].letter = "…"

@@ -47,7 +47,7 @@ func (cv *canvas) messageLabel(v *cluster.View, m *cluster.MessageView) (text st
 		case q.Status == cluster.Uninterpreted:
 			return "reply", 2
 		case v.AnswersSwap(q):
-			return swapResult(q.Swapped), 0
+			return cluster.SwapResult(q.Swapped), 0
 		case q.Duplicate:
 			return "saved ok", 0
 		case q.Status == kv.OK:
@@ -150,7 +150,7 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		case q.Status == cluster.Uninterpreted:
 			t.str(", ").str(string(q.Value))
 		case q.Swapped:
-			t.str(", swapped")
+			t.str(", ").str(cluster.SwapResult(true))
 		case q.Duplicate:
 			t.str(", done before, not repeated")
 		case q.Status == kv.OK && q.By != kv.ReadsByLog:

@@ -3,6 +3,7 @@ package scene
 import (
 	"strings"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -23,7 +24,7 @@ type feed struct {
 type FeedLine struct {
 	cluster.Note
 	// Folds is the number of notes that the line stands for, 0 for a single note. Note is then the
-	// oldest of them, with the Try and the Text of their newest request.
+	// oldest of them, with the Try, the Op and the Text of their newest request.
 	Folds int
 	Title string // names folded notes that differ and are no tries
 	Open  bool   // the folded notes follow
@@ -128,7 +129,7 @@ func (fd *feed) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	switch {
 	case n.Folds > 0 && n.Try > 0:
 		t := fd.texts.begin().endpoint(script.Endpoint{Client: n.Client}).str(" tried ").num(uint64(n.Try)).str(" times")
-		if _, _, letter, _ := appended(n.Text); letter != "" {
+		if letter := appendedWord(&n.Op); letter != "" {
 			l.words = t.str(" to append ").str(letter).end()
 		} else {
 			l.words = t.str(": request number ").num(n.Seq).end()
@@ -140,37 +141,30 @@ func (fd *feed) noteLayout(area draw.Rect, n *FeedLine) noteLayout {
 	case n.Ahead:
 		l.words = fd.texts.begin().str("Next: ").str(n.Text).end()
 	default:
-		l.words = fd.withEvent(fd.plain(&n.Note), n.ID)
+		l.words = fd.withEvent(feedText(&n.Note), n.ID)
 	}
 	fd.lines = text.AppendWrap(fd.lines[:0], draw.Sans, fd.pt(sizeBody), l.words, area.X+area.W-fd.pt(12)-l.left)
 	l.tall = max(float32(max(len(fd.lines), 1))*fd.pt(noteLine)+fd.pt(7), fd.Options.hit())
 	return l
 }
 
-// plain returns the text of a note for a line of the feed. It omits the usual reason for a commit,
-// and words an Append as a phrase.
-func (fd *feed) plain(n *cluster.Note) string {
-	if commit, _, ok := strings.Cut(n.Text, ": it is from "); ok && n.Kind == cluster.NoteCommit {
-		return commit
-	}
-	if before, key, value, after := appended(n.Text); value != "" && n.Kind == cluster.NoteClient {
-		return fd.texts.begin().str(before).str(": append ").str(value).str(" to ").str(key).str(after).end()
+// feedText returns the text of a note for a line of the feed. It omits the usual reason for a commit.
+func feedText(n *cluster.Note) string {
+	if n.Because == cluster.BecauseMajorityStored || n.Because == cluster.BecauseJointMajorities {
+		return n.Brief
 	}
 	return n.Text
 }
 
-// appended splits a note around the key and the value of its Append. value is "" unless both are
-// single words.
-func appended(note string) (before, key, value, after string) {
-	before, op, _ := strings.Cut(note, ": append ")
-	key, value, _ = strings.Cut(op, " ")
-	if i := strings.IndexAny(value, " ,"); i >= 0 {
-		value, after = value[:i], value[i:]
+// appendedWord returns the value of an Append if it is a short, visible word, and otherwise "".
+func appendedWord(op *kv.Op) string {
+	const longest = 24
+	word := strings.TrimRight(op.Value, " ")
+	readable := len(word) <= longest && !strings.Contains(word, " ") && script.Visible(word) == word
+	if op.Kind != kv.Append || !readable {
+		return ""
 	}
-	if after != "" && !strings.HasPrefix(after, " (number ") && !strings.HasPrefix(after, ", after ") {
-		value = ""
-	}
-	return before, key, value, after
+	return word
 }
 
 // wordsIndent returns the room for the time and the mark before the words of a line.

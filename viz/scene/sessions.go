@@ -42,7 +42,7 @@ func (ins *inspector) describeClient(c *cluster.ClientView) {
 	if c.LastOp.Kind == kv.Get && !c.Last.Expired {
 		ins.add("value", tailBytes(c.Last.Value, 60))
 	} else if c.LastOp.Kind == kv.CompareAndSwap && !c.Last.Expired {
-		ins.add("result", swapResult(c.Last.Swapped))
+		ins.add("result", cluster.SwapResult(c.Last.Swapped))
 	}
 	if c.Last.Index > 0 {
 		ins.add("index", t.begin().num(uint64(c.Last.Index)).end())
@@ -51,7 +51,10 @@ func (ins *inspector) describeClient(c *cluster.ClientView) {
 		ins.addIn("expired", "may or may not have happened: its session had ended; no retry", th.Warning)
 	}
 	ins.add("tries", t.begin().num(uint64(c.Last.Tries)).end())
-	if c.Swallowed {
+	failedSwap := c.LastOp.Kind == kv.CompareAndSwap && !c.Last.Swapped
+	if c.Swallowed && failedSwap {
+		ins.addIn("repeat", "ignored by the session table: it was executed once", th.OK)
+	} else if c.Swallowed {
 		ins.addIn("repeat", "ignored by the session table: it took effect once", th.OK)
 	}
 }

@@ -43,7 +43,7 @@ func (sv *service) replyText(id operation) string {
 		t.str(" get")
 	case op.Kind == kv.CompareAndSwap:
 		if x := sv.View.Service.Find(id.client, id.seq); x != nil && !sv.View.ComparesAgain(op) {
-			t.str(" → ").str(swapResult(x.Swapped))
+			t.str(" → ").str(cluster.SwapResult(x.Swapped))
 		}
 	case id.seq < 100:
 		t.str(" → ok")

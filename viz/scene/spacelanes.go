@@ -251,7 +251,7 @@ func (d *diagram) operations() {
 			if c.Op.Kind == kv.Get && !b.open {
 				t.str(" → ").str(chart.Quote(c.Result.Value))
 			} else if c.Op.Kind == kv.CompareAndSwap && !b.open {
-				t.str(" ").str(swapResult(c.Result.Swapped))
+				t.str(" ").str(cluster.SwapResult(c.Result.Swapped))
 			} else if note := " · given up"; b.open && !open && d.width(t.end()+note, draw.Sans, sizeNote)+10 <= b.Intersect(d.p.Area).W {
 				t.str(note)
 			}

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -133,7 +132,7 @@ func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
 	pl.List.Clip(area)
 	area.Y, area.H = area.Y+4, area.H-4
 	if n := len(in.Chain); n > 0 {
-		pl.plotHeading(&area, "space/violation", "Causes of the "+strings.Replace(in.Chain[n-1].Text, " of ", ": ", 1), d.chainDetail(), d.theme.Danger)
+		pl.plotHeading(&area, "space/violation", "Causes of the "+in.Chain[n-1].Text, d.chainDetail(), d.theme.Danger)
 	} else if in.Title != "" {
 		title := pl.texts.begin().str(in.Title).str(" · ").clock(in.Window.From).str(" s to ").clock(max(d.end, in.Window.From)).str(" s").end()
 		pl.plotHeading(&area, "space/title", title, "", d.theme.Text)

@@ -122,47 +122,19 @@ func (t *texts) digits(n uint64, width int) *texts {
 	return t.num(n)
 }
 
-// op writes an operation in words: "append x 41".
+// op writes the long form of an operation: "append x 41".
 func (t *texts) op(o *kv.Op) *texts {
-	if o.Kind == kv.Register {
-		return t.str("register a session")
-	}
-	if o.Kind == kv.Expire {
-		return t.str("end a session")
-	}
-	if t.str(o.Kind.String()).str(" ").str(o.Key); o.Kind == kv.CompareAndSwap {
-		t.str(" ").str(shown(end(o.Old, 24)))
-	}
-	if o.Kind != kv.Get {
-		t.str(" ").str(shown(end(o.Value, 24)))
-	}
+	var buf [96]byte
+	t.sb.Write(cluster.AppendOperation(buf[:0], o))
 	return t
 }
 
-// shortOp writes an operation in the form of a log cell: "x+=41", "y=7", "get x".
+// shortOp writes the short form of an operation, as in a log cell: "x+=41".
 func (t *texts) shortOp(o *kv.Op) *texts {
-	switch o.Kind {
-	case kv.Put:
-		return t.str(o.Key).str("=").str(shown(end(o.Value, 12)))
-	case kv.Append:
-		return t.str(o.Key).str("+=").str(shown(end(o.Value, 12)))
-	case kv.CompareAndSwap:
-		return t.str(o.Key).str(":").str(shown(end(o.Old, 12))).str("→").str(shown(end(o.Value, 12)))
-	case kv.Register:
-		return t.str("register")
-	case kv.Expire:
-		return t.str("expire")
-	default:
-		return t.str("get ").str(o.Key)
-	}
-}
-
-// swapResult returns the word for the result of a compare-and-swap.
-func swapResult(swapped bool) string {
-	if swapped {
-		return "swapped"
-	}
-	return "failed"
+	var buf [96]byte
+	short, _ := cluster.AppendShortOperation(buf[:0], o)
+	t.sb.Write(short)
+	return t
 }
 
 // shown returns a value without the trailing space that separates appended values. It returns
@@ -196,8 +168,15 @@ func tail(s string, n int) string {
 
 // decodedEntry has the short text of a log entry, and its operation.
 type decodedEntry struct {
-	text string
-	op   operation
+	cellText
+	op      operation
+	command kv.Op // zero for an entry without a command of this service
+}
+
+// cellText is the label of a log cell.
+type cellText struct {
+	text  string
+	value int // the position of an operation's value in text, or 0
 }
 
 // cell returns the short text of a log entry.
@@ -207,10 +186,10 @@ func (cv *canvas) cell(e *raft.Entry) string { return cv.decoded(e).text }
 // of the data is the key of the cache.
 func (cv *canvas) decoded(e *raft.Entry) decodedEntry {
 	if e.Kind == raft.EntryNoOp {
-		return decodedEntry{text: "no-op"}
+		return decodedEntry{cellText: cellText{text: "no-op"}}
 	}
 	if len(e.Data) == 0 {
-		return decodedEntry{text: "empty"}
+		return decodedEntry{cellText: cellText{text: "empty"}}
 	}
 	if d, ok := cv.cells[&e.Data[0]]; ok {
 		return d
@@ -218,13 +197,15 @@ func (cv *canvas) decoded(e *raft.Entry) decodedEntry {
 	if cv.cells == nil || len(cv.cells) >= cellsKept {
 		cv.cells = make(map[*byte]decodedEntry, cellsKept)
 	}
-	d := decodedEntry{text: "?"} // not a command of this service
+	d := decodedEntry{cellText: cellText{text: "?"}} // not a command of this service
 	if e.Kind == raft.EntryConfig {
 		d.text = configCell(e.Data)
 	} else if label, ok := cluster.Label(e.Data); ok {
 		d.text = label
 	} else if cmd, err := kv.DecodeCommand(e.Data); err == nil {
-		d = decodedEntry{strings.Clone(cv.kept.begin().shortOp(&cmd.Op).end()), operation{cmd.Client, cmd.Seq}}
+		var buf [96]byte
+		short, value := cluster.AppendShortOperation(buf[:0], &cmd.Op)
+		d = decodedEntry{cellText{string(short), value}, operation{cmd.Client, cmd.Seq}, cmd.Op}
 	}
 	cv.cells[&e.Data[0]] = d
 	return d

@@ -6,7 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // Rename sets the name of a future. An empty name restores the automatic one.
@@ -107,56 +110,81 @@ func whatIf(a script.Action, had string) string {
 	return string(name)
 }
 
-// participles describes the actions whose only arguments are their servers or clients.
-var participles = map[string]string{
-	"crash": "crashed", "restart": "restarted", "pause": "paused", "resume": "resumed", "timeout": "timed out",
-	"isolate": "been cut off", "bridge": "been the only bridge", "transfer": "been asked to lead",
-	"add": "been added", "promote": "been promoted", "demote": "been demoted",
-	"remove": "been removed", "expire": "lost its session", "wipe": "been wiped",
-}
-
 // clause returns the subject and the past participle that describe an action.
 func clause(a script.Action) (subject, participle string) {
-	verb, rest, _ := strings.Cut(a.String(), " ")
-	if participle, ok := participles[verb]; ok {
-		switch rest {
-		case "leader":
-			return "the leader", participle
-		case "all":
-			return "all servers", participle
-		}
-		return enumerate(strings.ToUpper(rest)), participle
-	}
-	switch verb {
-	case "partition":
+	switch a := a.(type) {
+	case script.Crash:
+		return targetName(a.Servers), "crashed"
+	case script.Restart:
+		return targetName(a.Servers), "restarted"
+	case script.Pause:
+		return targetName(a.Servers), "paused"
+	case script.Resume:
+		return targetName(a.Servers), "resumed"
+	case script.Timeout:
+		return targetName(a.Servers), "timed out"
+	case script.Isolate:
+		return targetName(a.Servers), "been cut off"
+	case script.Wipe:
+		return targetName(a.Servers), "been wiped"
+	case script.Add:
+		return targetName(a.Servers), "been added"
+	case script.Promote:
+		return targetName(a.Servers), "been promoted"
+	case script.Demote:
+		return targetName(a.Servers), "been demoted"
+	case script.Remove:
+		return targetName(a.Servers), "been removed"
+	case script.Bridge:
+		return words.Name(a.Server), "been the only bridge"
+	case script.Transfer:
+		return words.Name(a.To), "been asked to lead"
+	case script.Expire:
+		return words.Upper(a.Client), "lost its session"
+	case script.Partition:
 		return "the network", "been partitioned"
-	case "heal":
+	case script.Heal:
 		return "the network", "healed"
-	case "cut":
-		return "the link " + strings.ToUpper(rest), "been cut"
-	case "mend":
-		return "the link " + strings.ToUpper(rest), "healed"
-	case "drop":
-		number, _, _ := strings.Cut(rest, " ")
-		return "message " + number, "been lost"
-	case "without":
-		return enumerate(rest), "been off"
-	case "with":
-		return enumerate(rest), "been on"
-	case "append", "put", "get":
-		client, operands, _ := strings.Cut(rest, " ")
-		return strings.ToUpper(client), "sent " + verb + " " + operands
-	case "fire":
+	case script.Cut:
+		return linkName(a.From, a.To, a.OneWay), "been cut"
+	case script.Mend:
+		return linkName(a.From, a.To, a.OneWay), "healed"
+	case script.Drop:
+		return "message " + words.Digits(a.Message), "been lost"
+	case script.Without:
+		return words.List(a.Rules), "been off"
+	case script.With:
+		return words.List(a.Rules), "been on"
+	case script.Do:
+		participle = "sent " + narration.OpText(a.Op)
+		if a.Via != raft.None {
+			participle += " via " + a.Via.String()
+		}
+		return words.Upper(a.Client), participle
+	case script.Fire:
 		return "the clients", "appended"
 	}
 	return `"` + script.Concealed(a) + `"`, "happened"
 }
 
-// enumerate turns "a b c" into "a, b and c".
-func enumerate(words string) string {
-	i := strings.LastIndexByte(words, ' ')
-	if i < 0 {
-		return words
+// targetName names the servers of an action: "the leader and S2".
+func targetName(t script.Target) string {
+	if t.All {
+		return "all servers"
 	}
-	return strings.ReplaceAll(words[:i], " ", ", ") + " and" + words[i:]
+	var list []string
+	if t.Leader {
+		list = append(list, "the leader")
+	}
+	for _, id := range t.IDs {
+		list = append(list, words.Name(id))
+	}
+	return words.List(list)
+}
+
+func linkName(from, to script.Endpoint, oneWay bool) string {
+	if oneWay {
+		return "the link " + words.Upper(from) + " -> " + words.Upper(to)
+	}
+	return "the link " + words.Upper(from) + " " + words.Upper(to)
 }

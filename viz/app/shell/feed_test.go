@@ -83,7 +83,7 @@ func TestTheFeedWordsAnAppend(t *testing.T) {
 	r.details()
 	r.must(r.Do("append c1 x A"))
 	r.goTo(2e9)
-	for _, want := range []string{"C1 tried 2 times to append A", "C1 is done: append A to x, after 2 tries", "S4 commits entry 2"} {
+	for _, want := range []string{"C1 tried 2 times to append A", "C1 is done: append x A, after 2 tries", "S4 commits entry 2"} {
 		r.find("note/", want)
 	}
 }

@@ -54,7 +54,7 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 func TestTheServiceViewShowsTheResultsOfCompareAndSwap(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	r.perform("cas c1 x A B", "100ms", "cas c2 x A C", "200ms")
-	r.wantValues("piece/1/3", "x:A→B of C1 #1, entry 3", "session/1/1", "#1 → swapped", "session/1/2", "#2 → failed")
+	r.wantValues("piece/1/3", "x:A→B of C1 #1, entry 3", "session/1/1", "#1 → succeeded", "session/1/2", "#2 → failed")
 	if r.tree.Find("piece/1/2") != nil || r.tree.Find("piece/1/4") != nil {
 		t.Error("the replaced value or the failed comparison has a piece")
 	}
