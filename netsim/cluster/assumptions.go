@@ -44,6 +44,7 @@ func (w *World) loseData(s *server, event string) {
 		w.crash(s)
 	}
 	s.statusFromDisk()
+	w.obs.assumptionBroken()
 	w.judge.LostData(s.id, s.disk.state, s.disk.last(), event)
 }
 
@@ -76,6 +77,7 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 	return func() (event string) {
 		defer w.recoverServer(leader)
 		event = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
+		w.obs.assumptionBroken()
 		w.judge.Corrupted(leader.id, a.Follower, match, event)
 		node.CorruptProgress(a.Follower, match, next)
 		w.inspect(leader)

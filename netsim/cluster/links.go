@@ -18,7 +18,7 @@ var linkVerbs = []verb{
 func planPartition(w *World, a script.Partition) (effect, error) {
 	return func() string {
 		partition(w, a.Groups)
-		return "A partition " + partitionText(a.Groups)
+		return "A partition " + partitionText(a.Groups, w.serverIDs())
 	}, nil
 }
 
@@ -50,7 +50,8 @@ func partition(w *World, groups [][]script.Endpoint) {
 	}
 }
 
-func partitionText(groups [][]script.Endpoint) string {
+// partitionText returns the predicate for a partition of the given servers.
+func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	parts := make([]string, len(groups))
 	for i, g := range groups {
 		words := make([]string, len(g))
@@ -65,7 +66,12 @@ func partitionText(groups [][]script.Endpoint) string {
 	case 2:
 		return "cuts " + parts[0] + " from " + parts[1]
 	}
-	return fmt.Sprintf("cuts the network into %d parts: %s", len(parts), strings.Join(parts, " | "))
+	named := slices.Concat(groups...)
+	unnamed := slices.DeleteFunc(servers, func(id raft.ID) bool { return slices.Contains(named, script.Endpoint{Server: id}) })
+	if len(unnamed) > 0 {
+		parts = append(parts, names(unnamed))
+	}
+	return fmt.Sprintf("cuts the network into %d parts: %s", len(parts), strings.Join(parts, "; "))
 }
 
 func planIsolate(w *World, a script.Isolate) (effect, error) {
@@ -139,6 +145,7 @@ func planHeal(w *World, _ script.Heal) (effect, error) {
 		if len(w.sim.Cuts()) == 0 {
 			return "No link is cut"
 		}
+		w.obs.mending(w.sim.Cuts())
 		w.sim.MendAll()
 		return "The network heals"
 	}, nil

@@ -56,10 +56,14 @@ func unpinned(a script.Action) script.Action {
 func planLatency(w *World, a script.Latency) (effect, error) {
 	return func() string {
 		if a.From == a.To {
+			if a.Range != w.sim.Network().Latency { // otherwise the links keep their own latencies
+				w.obs.latencySet(false)
+			}
 			setNetwork(w, func(n *netsim.Network) { n.Latency = a.Range })
 			return "Every link takes " + a.Range.String()
 		}
 		from, to := nodeOf(a.From), nodeOf(a.To)
+		w.obs.latencySet(true)
 		w.sim.SetLatency(from, to, a.Range)
 		w.sim.SetLatency(to, from, a.Range)
 		return fmt.Sprintf("On the %s messages take %v", linkText(a.From, a.To, false), a.Range)

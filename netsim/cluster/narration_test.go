@@ -135,7 +135,7 @@ func TestMultiwayPartitionIsNarrated(t *testing.T) {
 	do(t, s, "partition s1 s2 | s3 s4 s5 c2 | c1", `put c1 x ""`)
 	pass(s, 10)
 	text, _ := told(s, 0)
-	for _, want := range []string{"A partition cuts the network into 3 parts: S1 and S2 | S3, S4, S5 and C2 | C1\n", `C1 begins: put x ""`} {
+	for _, want := range []string{"A partition cuts the network into 3 parts: S1 and S2; S3, S4, S5 and C2; C1\n", `C1 begins: put x ""`} {
 		if !strings.Contains(text, want) {
 			t.Errorf("nothing is told of %q in\n%s", want, text)
 		}

@@ -27,7 +27,7 @@ type Note struct {
 	Term   raft.Term
 	Index  raft.Index
 	// Named has further servers and clients, such as the voters of a winner or the targets of an
-	// action.
+	// action. For "heal", it has the ends of the links that were cut.
 	Named Endpoints
 
 	// Client and Seq name the operation that the note is about; 0 if there is none. Try is the

@@ -34,6 +34,9 @@ type observer struct {
 	overwritten [script.MaxServers]overwritten // by ID-1
 	duplicate   [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
 
+	unevenLatency     bool // see NetworkView.Uneven
+	brokenAssumptions bool // see View.BrokenAssumptions
+
 	// Reused memory.
 	untraced netsim.Record
 	flights  []netsim.Flight
@@ -125,6 +128,20 @@ func (o *observer) actsOn(ids []raft.ID) {
 		o.action.Named.Add(script.Endpoint{Server: id})
 	}
 }
+
+// mending reports the links that the current action restores.
+func (o *observer) mending(cuts []netsim.Cut) {
+	for _, c := range cuts {
+		o.action.Named.Add(endpoint(c.From))
+		o.action.Named.Add(endpoint(c.To))
+	}
+}
+
+// latencySet reports a new latency, of one link or of all.
+func (o *observer) latencySet(oneLink bool) { o.unevenLatency = oneLink }
+
+// assumptionBroken reports a fault outside Raft's model.
+func (o *observer) assumptionBroken() { o.brokenAssumptions = true }
 
 // restarting reports a server's disk before the current action starts it.
 func (o *observer) restarting(s *server) {

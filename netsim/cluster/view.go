@@ -42,8 +42,11 @@ type View struct {
 	Reads   kv.Reads // how servers answer Gets
 	Without []string // rules that are switched off
 	Bug     string   // the seeded bug that the code has, "" for none; its rule is not in Without
-	Verdict check.Verdict
-	Stats   Stats
+	Timing  raft.Timing
+	// BrokenAssumptions means that a fault outside Raft's model has happened, such as a wiped disk.
+	BrokenAssumptions bool
+	Verdict           check.Verdict
+	Stats             Stats
 	// Ledger tells which entries are committed. It follows the world.
 	Ledger Ledger
 	// Service describes the commands that servers applied.
@@ -68,6 +71,9 @@ type ServerView struct {
 	// not durable yet.
 	Durable raft.Index
 	Writing int
+	// DiskTime is the duration of a durable write. DiskFull means that no write completes.
+	DiskTime time.Duration
+	DiskFull bool
 	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
 	// latest one for each index after the snapshot. They are kept with Options.Narrate.
 	Overwritten []raft.Entry
@@ -140,6 +146,8 @@ type NetworkView struct {
 	Loss, Duplicate, Reorder netsim.Ratio
 	Detour                   netsim.Range // extra delay of reordered messages; zero for the default
 	Disk                     time.Duration
+	// Uneven means that some links have their own latency.
+	Uneven bool
 	// Cuts are the directed links that are cut, servers first, in order.
 	Cuts []CutView
 }

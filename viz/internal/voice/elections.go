@@ -1,0 +1,173 @@
+package voice
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// election returns the fact of the pre-vote or the candidacy in the note at an index.
+func (in *Instant) election(i int, s *cluster.ServerView) fact {
+	n := &in.Notes[i]
+	if n.Because == cluster.BecausePreVoteFailed {
+		return fact{} // it repeats the first one
+	}
+	id, term := s.ID, n.Term
+	if n.Says == cluster.SaysPreVote {
+		term++
+	}
+	if r := in.reach(s); !s.Quorum && !isMajority(r.twoWay, r.voters) && in.Playback == nil {
+		return say(minor, topic{kind: topicMinority}, fmt.Sprintf("S%d tries to become leader, but %v.", id, r)).while(func(in *Instant) bool {
+			return in.campaigns(id, term) && in.reach(in.Server(id)) == r && !in.losesEverything()
+		})
+	}
+	// The next two facts stay until an election has a winner. If no election can have one, they would
+	// hide the obstacle for ever.
+	if n.Because == cluster.BecauseElectionFailed && !in.timeoutWasForced(i) {
+		failed := term - 1
+		text := fmt.Sprintf("S%d got no majority of the votes in term %d, so it tries again after its random timeout.", id, failed)
+		return say(major, splitVoteTopic, text).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
+			s := in.Server(id)
+			return s != nil && s.Up && s.Quorum && !in.hasLeaderSince(failed) && !in.isBlocked()
+		})
+	}
+	text := fmt.Sprintf("S%d asks the other servers for their votes in term %d.", id, term)
+	if n.Says == cluster.SaysPreVote {
+		text = fmt.Sprintf("S%d's timer runs out. In a pre-vote, it asks whether it can become the leader of term %d.", id, term)
+	}
+	return say(major, topic{kind: topicElection, term: term}, text).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
+		return in.campaigns(id, term) && !in.isBlocked()
+	})
+}
+
+// timeoutWasForced reports whether the action "timeout" caused the election in the note at an index.
+func (in *Instant) timeoutWasForced(i int) bool {
+	election := &in.Notes[i]
+	for k := i - 1; k >= 0 && in.Notes[k].At == election.At; k-- {
+		n := &in.Notes[k]
+		if n.Action == (script.Timeout{}).Verb() && n.Involves(script.Endpoint{Server: election.Server}) {
+			return true
+		}
+	}
+	return false
+}
+
+// campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.
+func (in *Instant) campaigns(id raft.ID, term raft.Term) bool {
+	s := in.Server(id)
+	if s == nil || !isRunning(s) || in.hasLeaderSince(term) {
+		return false
+	}
+	inPreVote := len(s.Raft.PreVotes) > 0 && s.Raft.Term+1 == term
+	inElection := s.Raft.Role == raft.Candidate && s.Raft.Term == term
+	return inPreVote || inElection
+}
+
+// hasLeaderSince reports whether a server leads a term or a later one.
+func (in *Instant) hasLeaderSince(term raft.Term) bool {
+	l := in.Leader()
+	return l != nil && l.Raft.Term >= term
+}
+
+// win returns the fact of the won election in the note at an index.
+func (in *Instant) win(i int) fact {
+	n := &in.Notes[i]
+	id, term := n.Server, n.Term
+	unchallenged := func(in *Instant) bool { return in.leadsUnchallenged(id, term) }
+	wins := fmt.Sprintf("S%d wins term %d", id, term)
+	if old := in.oldLeader(); old != nil && old.Raft.Term < term {
+		oldID, oldTerm := old.ID, old.Raft.Term
+		// A faulty leader may have heard of the new term and ignored it.
+		text := fmt.Sprintf("Two leaders: %s, but S%d still leads term %d.", wins, oldID, oldTerm)
+		if in.followsRaft() {
+			text = fmt.Sprintf("Two leaders: %s, but S%d has not heard of it and still leads term %d.", wins, oldID, oldTerm)
+		}
+		return say(major, eventTopic(n), text).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
+			return unchallenged(in) && leadsTerm(in.Server(oldID), oldTerm)
+		})
+	}
+	text := n.Text + "."
+	if down := in.stepDownJustAfter(i); down != nil {
+		text = fmt.Sprintf("Two leaders for a moment: %s, just before S%d gives up term %d.", wins, down.Server, down.Term)
+	} else if down := in.predecessorsStepDown(i); down != nil {
+		text = fmt.Sprintf("%s. The leaders did not overlap: S%d heard from no majority, and stepped down first.", wins, down.Server)
+	}
+	return say(major, eventTopic(n), text, wins+".").aboutTerm(term).while(unchallenged)
+}
+
+// leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
+func (in *Instant) leadsUnchallenged(id raft.ID, term raft.Term) bool {
+	s := in.Server(id)
+	if !leadsTerm(s, term) || !s.Quorum && in.Playback == nil { // a recording does not show its links
+		return false
+	}
+	for i := range in.Servers {
+		other := &in.Servers[i]
+		challenges := other.Quorum && other.Raft.Term == term && len(other.Raft.PreVotes) > 0
+		if other.Up && (other.Raft.Term > term || challenges) {
+			return false
+		}
+	}
+	return true
+}
+
+// lostQuorum reports whether a note says that check-quorum has deposed another, older leader than
+// the winner of an election.
+func lostQuorum(n, win *cluster.Note) bool {
+	return n.Says == cluster.SaysLeaderStepsDown && n.Because == cluster.BecauseNoQuorum && n.Server != win.Server && n.Term < win.Term
+}
+
+// stepDownJustAfter returns the note of an old leader that has lost its quorum so soon after the win
+// at an index that the stage never shows both leaders, or nil.
+func (in *Instant) stepDownJustAfter(i int) *cluster.Note {
+	win := &in.Notes[i]
+	for k := i + 1; k < len(in.Notes) && in.Notes[k].At.Sub(win.At) < time.Millisecond; k++ {
+		if lostQuorum(&in.Notes[k], win) {
+			return &in.Notes[k]
+		}
+	}
+	return nil
+}
+
+// predecessorsStepDown returns the note in which the previous winner has lost its quorum, before the
+// win at an index, or nil. The step-down of a still older leader does not explain this election: if
+// S1 wins term 2, S4 gives up term 1, and S1 crashes, then the crash is the reason for term 3.
+func (in *Instant) predecessorsStepDown(i int) *cluster.Note {
+	const maxNotes = 1024
+	win, before := &in.Notes[i], in.Notes[max(i-maxNotes, 0):i]
+	for k := range slices.Backward(before) {
+		previous := &before[k]
+		if previous.Says != cluster.SaysWin {
+			continue
+		}
+		for later := k + 1; later < len(before); later++ {
+			if n := &before[later]; lostQuorum(n, win) && n.Server == previous.Server && n.Term == previous.Term {
+				return n
+			}
+		}
+		break
+	}
+	return nil
+}
+
+// stepDown returns the fact of a leader that steps down.
+func stepDown(n *cluster.Note) fact {
+	if n.Because == cluster.BecauseLeaderFound {
+		return fact{} // two leaders in one term are a violation, which has its own sentence
+	}
+	id := n.Server
+	return quote(major, eventTopic(n), n).while(func(in *Instant) bool { return !leads(in.Server(id)) })
+}
+
+// ignoredVote returns the fact of a vote request that a server ignores because of leader stickiness.
+func ignoredVote(n *cluster.Note) fact {
+	id, term, wasLeader := n.Server, n.Term, n.Because == cluster.BecauseLeading
+	return quote(minor, topic{kind: topicStickiness}, n).while(func(in *Instant) bool {
+		s := in.Server(id)
+		return s != nil && s.Up && s.Raft.Term == term && leads(s) == wasLeader
+	})
+}

@@ -1,0 +1,162 @@
+package voice
+
+import (
+	"fmt"
+	"time"
+	"unicode/utf8"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+)
+
+// fact is a sentence with a test of its truth. The zero value means that there is nothing to say.
+type fact struct {
+	Sentence
+	rank    rank
+	topic   topic
+	display display
+	at      netsim.Time         // of its event
+	holds   func(*Instant) bool // nil if the sentence cannot become false
+}
+
+// rank is the importance of a fact.
+type rank uint8
+
+const (
+	background rank = iota // it describes the state, and shows only for lack of news
+	minor                  // it shows if there is time, and its topic is not repeated
+	routine                // like minor, but its topic is repeated
+	major                  // Auto slows down until it has been shown
+	urgent                 // it replaces any other fact at once
+)
+
+// display decides between a fact and the facts about the state.
+type display uint8
+
+const (
+	displayUntilRead  display = iota // the state replaces it after its reading time
+	displayUntilFalse                // only news replaces it, because it explains a wait better than the state
+	displayAsFallback                // a state that says too little to replace true news
+)
+
+// topic identifies the facts that repeat each other. A newer fact replaces an older one of its topic,
+// and most topics are told once. A topic that has only a kind covers all events of this kind.
+type topic struct {
+	kind    topicKind
+	event   netsim.EventID
+	server  raft.ID
+	term    raft.Term
+	index   raft.Index
+	subject story.Subject
+}
+
+type topicKind uint8
+
+const (
+	topicAction topicKind = iota + 1
+	topicMembership
+	topicEvent // a single event, which never counts as a repetition
+	topicViolation
+
+	topicElection
+	topicSplitVote
+	topicMinority
+	topicStickiness
+
+	topicCommit
+	topicNoOp
+	topicCannotCommit
+	topicConflict
+	topicAppendRefused
+	topicOverwrite
+	topicCompaction
+	topicSnapshot
+
+	topicRedirect
+	topicTimeout
+	topicLostReply
+	topicAnswer
+	topicResult
+	topicExactlyOnce
+	topicWorkload
+)
+
+// The topics with a special schedule.
+var (
+	// An action can undo the previous one, so each fact of this topic ends the one before.
+	actionTopic = topic{kind: topicAction}
+	// Likewise, each stage of a membership change ends the one before.
+	membershipTopic = topic{kind: topicMembership}
+	// After a split vote, further elections are repetitions until one has a winner.
+	splitVoteTopic = topic{kind: topicSplitVote}
+)
+
+// eventTopic returns the topic of a note that is news each time.
+func eventTopic(n *cluster.Note) topic { return topic{kind: topicEvent, event: n.ID, server: n.Server} }
+
+// Longest is the maximum length of a sentence, in characters.
+const Longest = 104
+
+// say returns a fact with the first of the texts that fits. It shortens the last one if necessary.
+func say(r rank, t topic, texts ...string) fact {
+	f := fact{rank: r, topic: t}
+	for _, f.Text = range texts {
+		if utf8.RuneCountInString(f.Text) <= Longest {
+			return f
+		}
+	}
+	f.Text = string([]rune(f.Text)[:Longest-1]) + "\u2026"
+	return f
+}
+
+// describe is say for a fact about the state.
+func describe(texts ...string) fact { return say(background, topic{}, texts...) }
+
+// quote returns a fact with the text of a note, or with its short form if that is too long.
+func quote(r rank, t topic, n *cluster.Note) fact {
+	if n.Brief == "" {
+		return say(r, t, n.Text+".")
+	}
+	return say(r, t, n.Text+".", n.Brief+".")
+}
+
+func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
+
+// readingTime returns the real time for which a true fact stays.
+func (f *fact) readingTime() time.Duration {
+	const perCharacter, shortest = time.Second / 32, 2 * time.Second
+	return max(time.Duration(len(f.Text))*perCharacter, shortest)
+}
+
+// while sets the test of a fact's truth. The test must not keep pointers into a view, whose memory
+// is reused.
+func (f fact) while(holds func(*Instant) bool) fact {
+	f.holds = holds
+	return f
+}
+
+func (f fact) withDisplay(d display) fact {
+	f.display = d
+	return f
+}
+
+func (f fact) withTone(t Tone) fact {
+	f.Tone = t
+	return f
+}
+
+// about links a fact to the story of an operation or an entry.
+func (f fact) about(n noun) fact {
+	if n.subject != (story.Subject{}) {
+		f.About, f.Link = n.subject, n.link
+	}
+	return f
+}
+
+// aboutTerm links a fact to the story of an election.
+func (f fact) aboutTerm(t raft.Term) fact {
+	f.About, f.Link = story.Subject{Elected: t}, fmt.Sprintf("Story of term %d", t)
+	return f
+}
