@@ -131,6 +131,7 @@ const (
 	BecauseMajorityStored  = Reason(narration.BecauseMajorityStored)  // the entry is from the leader's term, and a majority has acknowledged it
 	BecauseJointMajorities = Reason(narration.BecauseJointMajorities) // likewise for both majorities of a joint configuration
 	BecauseDropped         = Reason(narration.BecauseDropped)         // an action has dropped the message
+	BecauseRetry           = Reason(narration.BecauseRetry)           // the answered request is a retry, not a late or duplicated first try
 )
 
 // Endpoints is a set of servers and clients. The zero value is empty.

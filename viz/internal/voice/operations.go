@@ -122,7 +122,11 @@ func (in *Instant) duplicate(n *cluster.Note) fact {
 	op := operationNoun(n.Client, n.Seq, d.Of.Op)
 	text := fmt.Sprintf("The session table skips the second copy of %v, at index %d", op, d.Of.Index)
 	if d.Answered {
-		text = fmt.Sprintf("S%d answers the retry of %v from its session table, without a new entry", d.Server, op)
+		request := "the retry"
+		if n.Because != cluster.BecauseRetry { // the network has delayed or duplicated the first try
+			request = "a late copy"
+		}
+		text = fmt.Sprintf("S%d answers %s of %v from its session table, without a new entry", d.Server, request, op)
 	}
 	texts := []string{text + "."}
 	// A compare-and-swap that has failed takes no effect at all.

@@ -133,14 +133,18 @@ func (n *Narrator) firstOutcome(c kv.ClientID, seq uint64, kind kv.Kind, entry r
 // FromSession narrates a repeated request that gets its reply from the session table.
 func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 	var kind kv.Kind
+	because := BecauseUnstated
 	if request, ok := n.received(s).(*kv.Request); ok {
 		kind = request.Op.Kind
+		if request.Try > 1 {
+			because = BecauseRetry
+		}
 	}
 	who := words.Name(s.ID)
 	if s.Status.Role != raft.Leader {
 		who += ", a " + s.Status.Role.String() + ","
 	}
-	n.add(Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq},
+	n.add(Note{Kind: NoteDuplicate, Says: SaysDuplicate, Because: because, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq},
 		"%s answers C%d from its session table: request number %d %s, and gets no new entry", who, r.Client, r.Seq, n.firstOutcome(r.Client, r.Seq, kind, r.Index))
 }
 

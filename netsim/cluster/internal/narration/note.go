@@ -107,6 +107,7 @@ const (
 	BecauseMajorityStored
 	BecauseJointMajorities
 	BecauseDropped
+	BecauseRetry
 )
 
 // Endpoints is a set of servers and clients. It is no slice, so that notes can be compared.

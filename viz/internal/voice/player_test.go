@@ -1,0 +1,226 @@
+package voice_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/voice"
+)
+
+// figure2 is the header line that leaves Figure 2, with the no-op.
+const figure2 = "without pre-vote leader-stickiness check-quorum\n"
+
+// tickTime is the real time of a tick. It is longer than on the stage, to keep the tests quick.
+const tickTime = 100 * time.Millisecond
+
+// player plays a run as the stage does, and checks the sentence after every tick. It keeps its own
+// history of the events for this, and never reads a note.
+type player struct {
+	t       *testing.T
+	header  string
+	session *cluster.Session
+	view    cluster.View
+	voice   voice.Voice
+	invite  bool
+
+	records     []netsim.Record
+	servers     map[raft.ID]cluster.Glance // after the last event
+	leaderships []*leadership              // in the order of the elections
+	action      action                     // the last one
+	lastCommit  netsim.Time
+	// stuck has the entries that a sentence has declared unable to commit, until the next action.
+	stuck map[raft.ID]raft.Entry
+
+	text     string      // the sentence
+	shownAt  netsim.Time // when it appeared
+	claim    *claim
+	match    match
+	used     map[string]int // the number of sentences, by claim
+	protocol []string       // actions and sentences
+}
+
+// leadership is the time in which a server has led a term.
+type leadership struct {
+	server  raft.ID
+	term    raft.Term
+	won     netsim.Record
+	ended   netsim.Record // zero while it lasts
+	endTerm raft.Term     // the server's term after the end
+}
+
+// action is an action with its circumstances.
+type action struct {
+	script.Action
+	at     netsim.Time
+	text   string                     // the result of Session.Act
+	before map[raft.ID]cluster.Glance // the servers before it
+	busy   []bool                     // the clients before it, by ID-1
+}
+
+func newPlayer(t *testing.T, header string) *player {
+	t.Helper()
+	p := &player{t: t, header: header, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
+	sc, err := script.Parse(strings.NewReader("workload none\n"+header), "header")
+	if err != nil {
+		t.Fatal(err)
+	}
+	record := func(r *netsim.Record) { p.records = append(p.records, *r) }
+	p.session, err = cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true, Trace: -1, Observe: record})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.observe()
+	p.voice.Arrive(p.instant())
+	p.check()
+	return p
+}
+
+func (p *player) instant() *voice.Instant {
+	p.session.View(&p.view)
+	notes, _ := p.session.Notes(0)
+	return &voice.Instant{View: &p.view, Notes: notes, Invite: p.invite}
+}
+
+// observe records the changes of the servers in the last event.
+func (p *player) observe() {
+	event := p.records[len(p.records)-1]
+	for id := raft.ID(1); !p.session.Glance(id).Away; id++ {
+		was, now := p.servers[id], p.session.Glance(id)
+		led, leads := was.Up && was.Role == raft.Leader, now.Up && now.Role == raft.Leader
+		if led && (!leads || now.Term != was.Term) {
+			l := p.lastLeadership(id)
+			l.ended, l.endTerm = event, now.Term
+		}
+		if leads && (!led || now.Term != was.Term) {
+			p.leaderships = append(p.leaderships, &leadership{server: id, term: now.Term, won: event})
+		}
+		if leads && now.Commit > was.Commit {
+			p.lastCommit = event.At
+		}
+		if e, ok := p.stuck[id]; ok && leads && now.Term == was.Term && now.Commit >= e.Index {
+			p.fail("S%d commits entry %d, although a sentence has said that it cannot", id, e.Index)
+		}
+		if !leads {
+			delete(p.stuck, id)
+		}
+		p.servers[id] = now
+	}
+}
+
+func (p *player) lastLeadership(id raft.ID) *leadership {
+	for _, l := range slices.Backward(p.leaderships) {
+		if l.server == id {
+			return l
+		}
+	}
+	return &leadership{}
+}
+
+// try performs an action, and reports whether it fits the run.
+func (p *player) try(line string) bool {
+	p.t.Helper()
+	a, err := script.ParseAction(line)
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	done := action{Action: a, at: p.session.Now(), before: map[raft.ID]cluster.Glance{}}
+	for id, g := range p.servers {
+		done.before[id] = g
+	}
+	for _, c := range p.view.Clients {
+		done.busy = append(done.busy, c.Busy)
+	}
+	done.text, err = p.session.Act(a)
+	if err != nil {
+		return false
+	}
+	p.action, p.text = done, ""
+	p.protocol = append(p.protocol, fmt.Sprintf("at %v %s", done.at, line))
+	clear(p.stuck)
+	p.observe()
+	p.voice.Arrive(p.instant())
+	p.check()
+	return true
+}
+
+// do performs actions and pauses, which "; " separates. A pause is a virtual duration.
+func (p *player) do(steps string) {
+	p.t.Helper()
+	for line := range strings.SplitSeq(steps, "; ") {
+		if d, err := time.ParseDuration(line); err == nil {
+			p.play(d, 10*time.Millisecond)
+		} else if !p.try(line) {
+			p.fail("%q does not fit", line)
+		}
+	}
+}
+
+// play plays a virtual time, in ticks of a virtual length. With 0, Auto chooses their length.
+func (p *player) play(d, tick time.Duration) {
+	for end := p.session.Now().Add(d); p.session.Now() < end; {
+		length := tick
+		if tick == 0 {
+			length = p.voice.Pace(p.instant(), tickTime, 0, 0)
+		}
+		until := min(p.session.Now().Add(length), end)
+		for reached := false; !reached; {
+			before := p.session.Events()
+			reached = p.session.AdvanceWithin(until, 1)
+			if p.session.Events() != before {
+				p.observe()
+			}
+		}
+		p.voice.Play(p.instant(), tickTime)
+		p.check()
+	}
+}
+
+// jump chooses the sentence as after a seek to the present instant.
+func (p *player) jump() {
+	p.text = ""
+	p.voice.Arrive(p.instant())
+	p.check()
+}
+
+// check checks the sentence against its claim.
+func (p *player) check() {
+	if text := p.voice.Sentence().Text; text != p.text || text == "" {
+		p.text, p.shownAt = text, p.view.Now
+		p.protocol = append(p.protocol, fmt.Sprintf("    %v %s", p.view.Now, text))
+		p.claim, p.match = claimOf(p, text)
+		if p.claim == nil || len([]rune(text)) > voice.Longest {
+			p.fail("the sentence is too long, or no claim covers it")
+		}
+		p.used[p.claim.name]++
+		if p.claim.happened != nil && !p.claim.happened(p, p.match) {
+			p.fail("the events contradict the claim %q", p.claim.name)
+		}
+	}
+	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
+		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
+	}
+}
+
+// said reports whether a sentence so far has a text as a part.
+func (p *player) said(text string) bool {
+	return slices.ContainsFunc(p.protocol, func(line string) bool { return strings.HasPrefix(line, " ") && strings.Contains(line, text) })
+}
+
+func (p *player) fail(format string, args ...any) {
+	p.t.Helper()
+	var lines []string
+	for i, line := range p.protocol {
+		if recent := i >= len(p.protocol)-8; recent || !strings.HasPrefix(line, " ") {
+			lines = append(lines, line)
+		}
+	}
+	p.t.Fatalf("%s:\n%s%s", fmt.Sprintf(format, args...), p.header, strings.Join(lines, "\n"))
+}

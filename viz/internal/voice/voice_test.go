@@ -1,0 +1,229 @@
+package voice_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/tests/slow"
+)
+
+// settings has the header lines for the default rules and for Figure 2.
+var settings = map[string]string{"default": "", "figure2": figure2}
+
+// randomActions returns the next actions of a random user.
+func randomActions(r *rand.Rand, servers int, step int) []string {
+	order := r.Perm(servers)
+	name := func(i int) string { return fmt.Sprint("s", order[i%servers]+1) }
+	group := func(from, to int) (list string) {
+		for i := from; i < to; i++ {
+			list += " " + name(i)
+		}
+		return list
+	}
+	client := fmt.Sprint("c", 1+r.IntN(3))
+	letter := string(rune('A'+step%26)) + string(rune('a'+step/26))
+	var deafen, mute []string // one-way cuts of all links of a server
+	for i := 1; i < servers; i++ {
+		deafen = append(deafen, "cut "+name(i)+" -> "+name(0))
+		mute = append(mute, "cut "+name(0)+" -> "+name(i))
+	}
+	choices := [][]string{
+		{"append " + client + " x " + letter}, {"append " + client + " x " + letter}, {"fire 3 x"}, {fmt.Sprintf("fire 3 x from %c", 'A'+step)},
+		{"put " + client + ` x "a | b"`}, {"get " + client + " x"}, {"cas " + client + ` y "" ` + letter},
+		{"lose reply", "append " + client + " x " + letter}, {"lose reply", "cas " + client + " y other new"},
+		{"partition" + group(0, servers/2) + " " + client + " |" + group(servers/2, servers), "fire 3 x"},
+		{"partition" + group(0, servers/2) + " |" + group(servers/2, servers)},
+		{"isolate leader", "fire 3 x"}, {"bridge " + name(0)}, {"cut " + name(0) + " " + name(1)}, {"cut " + name(0) + " -> " + name(1)},
+		deafen, mute,
+		{"crash leader"}, {"crash " + name(0)}, {"crash" + group(0, (servers+1)/2)}, {"restart " + name(0)},
+		{"pause leader"}, {"pause" + group(0, (servers+1)/2)}, {"timeout " + name(0)},
+		{"wipe " + name(0), "restart " + name(0)},
+		{"loss 100%"}, {"loss 10%"}, {"latency 400ms"},
+		{"heal"}, {"heal"}, {"heal"}, {"restart all"}, {"resume all"}, {"loss 0%"}, {"latency 10ms"},
+	}
+	if r.IntN(4) == 0 {
+		return []string{"loss 0%", "latency 10ms", "resume all", "restart all", "heal"}
+	}
+	return choices[r.IntN(len(choices))]
+}
+
+// expectObstacle plays on without actions. If an operation then waits and nothing commits, the sentence
+// must name an obstacle. The claim of that sentence checks that it is real.
+func (p *player) expectObstacle() (stalled bool) {
+	const tick, ticks = 20 * time.Millisecond, 50
+	p.play(4*time.Second, tick)
+	named := 0
+	for range ticks {
+		p.play(tick, tick)
+		if p.claim.obstacle {
+			named++
+		}
+	}
+	stalled = !isIdle(p) && p.view.Now.Sub(p.lastCommit) >= 4*time.Second
+	if stalled && 2*named < ticks {
+		p.fail("nothing has committed since %v, and the sentence names no obstacle", p.lastCommit)
+	}
+	return stalled
+}
+
+// rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
+var rareClaims = []string{"win just before a step-down", "brief successful retry", "minority entry", "leader without disks", "no disks"}
+
+func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
+	used, stalls := map[string]int{}, 0
+	for seed := range uint64(slow.Count(40, 600)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
+			p := newPlayer(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\n%s", seed, servers, []string{"", figure2}[seed%2]))
+			p.invite, p.used = r.IntN(4) > 0, used
+			p.jump()
+			p.play(500*time.Millisecond, 10*time.Millisecond)
+			for step := range 20 {
+				for _, line := range randomActions(r, servers, step) {
+					p.try(line)
+				}
+				pause := time.Duration(r.Int64N(int64(time.Second))) >> r.IntN(5)
+				p.play(pause, []time.Duration{0, 3 * time.Millisecond, 10 * time.Millisecond, 50 * time.Millisecond}[r.IntN(4)])
+				switch r.IntN(8) {
+				case 0:
+					p.jump()
+				case 1:
+					if p.expectObstacle() {
+						stalls++
+					}
+				}
+			}
+		})
+	}
+	t.Logf("%d stalls, sentences by claim: %v", stalls, used)
+	for _, c := range claims {
+		if used[c.name] == 0 && slow.On() && !slices.Contains(rareClaims, c.name) {
+			t.Errorf("no sentence has the claim %q", c.name)
+		}
+	}
+}
+
+// The step-down of the leader of term 1 is not the reason for term 3.
+func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
+	for seed := range 12 {
+		p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
+		p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
+		p.play(time.Second, 0)
+		if len(p.leaderships) < 3 || !p.said(fmt.Sprintf("wins term %d", p.view.Leader().Raft.Term)) {
+			p.fail("no sentence tells the election after the crash")
+		}
+	}
+}
+
+func TestSentencesOfActions(t *testing.T) {
+	for steps, want := range map[string]string{
+		`put c1 x "a | b"`:               "C1 begins its Put on the key x.",
+		`put c1 x "will be lost"`:        "C1 begins its Put on the key x.",
+		"put c1 x `":                     "C1 begins its Put on the key x.",
+		"wipe s2; 100ms; restart s2":     "S2 restarts as a follower. Its disk is empty, so it has no term, no vote and no log.",
+		"crash s2; 100ms; restart s2":    "S2 restarts as a follower, with the term, the vote and the log from its disk.",
+		"fire 3 x from A":                "3 clients append A, B and C to x at the same time.",
+		"fire 1 x from A":                "1 client appends A to x.",
+		"heal":                           "No link is cut.",
+		"partition s1 | s2 | s3":         "A partition cuts the network into 4 parts: S1; S2; S3; S4 and S5.",
+		"cut s1 s2; heal":                "The network heals: no link is cut any more.",
+		"append c1 x A; append c1 x B":   "C1 is busy, so its new operation waits.",
+		"append c1 x A; fire 2 x from B": "The clients get new Appends. A busy client finishes its present operation first.",
+	} {
+		p := newPlayer(t, "")
+		p.do("1s; " + steps)
+		if p.text != want {
+			p.fail("want %q", want)
+		}
+	}
+}
+
+func TestFailedSwapTakesNoEffect(t *testing.T) {
+	for old, effect := range map[string]bool{"other": false, `""`: true} {
+		p := newPlayer(t, "")
+		p.do("1s; lose reply c1; cas c1 x " + old + " new")
+		p.play(2*time.Second, 0)
+		if !p.said("from its session table") {
+			p.fail("no sentence tells the retry")
+		}
+		if p.used["answered retry"] != 1 || p.said("takes effect") && !effect {
+			p.fail("the retry has a wrong sentence")
+		}
+	}
+}
+
+// S1 leads in each case, before the steps.
+func TestSentenceNamesTheObstacle(t *testing.T) {
+	const deaf = "cut s2 -> s1; cut s3 -> s1; cut s4 -> s1; cut s5 -> s1"
+	for _, c := range []struct{ header, steps, want string }{
+		{"", "loss 100%", "No server leads, and the network loses every message."},
+		{figure2, "loss 100%", "S1 still leads term 1, but the network loses every message."},
+		{"", "crash s1; loss 95%", "No server leads, and the network loses 95% of all messages."},
+		{"", "crash s1; latency 400ms", "No server leads. A vote needs a round trip of about 800 ms, but an election times out within 300 ms."},
+		{figure2, "latency 400ms", "No server leads. A vote needs a round trip of about 800 ms, but an election times out within 300 ms."},
+		{figure2, deaf, "S1 cannot commit A: it hears from only 1 of 5 servers, which is no majority."},
+		{"", "pause s2 s3 s4", "No server leads, and none reaches a majority. Servers that are paused: 3 of 5. Resume a server."},
+		{figure2, "crash s1 s2 s3", "No server leads, and none reaches a majority. Servers that are up: 2 of 5. Restart a server."},
+		{figure2, "crash s4 s5; wipe s3; restart s3", "S1 still leads term 1, but it needs a follower that has lost acknowledged entries."},
+		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
+		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full."},
+		{"", "crash all", "All servers are down."},
+		{figure2, "isolate s5; put c2 y 1; 1s; crash s1 s2; heal; cut s3 s4", "No server leads. Each server that reaches a majority has a log that is too far behind to win."},
+	} {
+		p := newPlayer(t, c.header)
+		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
+		if !p.expectObstacle() || !p.said(c.want) {
+			p.fail("want a stall with %q", c.want)
+		}
+	}
+}
+
+// Half of the servers are no majority, and one more are. S1 leads a side of each size.
+func TestMajoritiesOfEachClusterSize(t *testing.T) {
+	for name, setting := range settings {
+		for servers := 2; servers <= 6; servers++ {
+			for side := 1; side < servers; side++ {
+				t.Run(fmt.Sprintf("%s/%d of %d", name, side, servers), func(t *testing.T) {
+					var others []string
+					for id := side + 1; id <= servers; id++ {
+						others = append(others, fmt.Sprint("s", id))
+					}
+					p := newPlayer(t, fmt.Sprintf("servers %d\n%s", servers, setting))
+					p.do("timeout s1; 1s; append c1 x A")
+					p.play(200*time.Millisecond, 0)
+					p.do("crash " + strings.Join(others, " ") + "; append c1 x B")
+					p.play(time.Second, 0)
+					want := []string{fmt.Sprintf("S1 commits A at index 2: a majority (at least %d of %d)", servers/2+1, servers)}
+					switch {
+					case 2*side > servers:
+						want = append(want, "S1 commits B at index 3: a majority")
+					case setting == figure2:
+						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
+					default:
+						p.expectObstacle()
+						want = append(want, "S1 cannot commit B", fmt.Sprintf("Servers that are up: %d of %d. Restart a server.", side, servers))
+					}
+					for _, text := range want {
+						if !p.said(text) {
+							p.fail("no sentence says %q", text)
+						}
+					}
+				})
+			}
+		}
+	}
+}
+
+func TestCandidateInAnEvenSplitIsInAMinority(t *testing.T) {
+	p := newPlayer(t, "servers 4\n"+figure2)
+	p.do("partition s1 s2 | s3 s4; 1ms; timeout s1; 1ms")
+	p.play(20*time.Millisecond, 100*time.Microsecond)
+	if !p.said("S1 tries to become leader, but it reaches only 2 of 4 servers.") {
+		p.fail("no sentence names the minority")
+	}
+}
