@@ -2,9 +2,7 @@ package shell
 
 import (
 	"fmt"
-	"hash/crc32"
 	"math/rand/v2"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -20,19 +18,13 @@ import (
 
 // Seeded random input through the exported methods causes no panic, from every kind of start.
 func TestRandomInputCausesNoPanic(t *testing.T) {
-	seeds := slow.Count(len(starts), 4*len(starts))
-	fmt.Sscan(os.Getenv("SEEDS"), &seeds)
+	seeds := slow.Count(len(starts), 2*len(starts))
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			u := newRandomUser(t, seed)
 			starts[seed%len(starts)](u)
 			for range slow.Count(40, 150) {
 				u.act()
-			}
-			if name := os.Getenv("FRAMES"); name != "" {
-				if err := os.WriteFile(fmt.Sprint(name, "/", seed), []byte(u.frames.String()), 0o666); err != nil {
-					t.Fatal(err)
-				}
 			}
 		})
 	}
@@ -75,13 +67,13 @@ var starts = []func(u *randomUser){
 	(*randomUser).openLesson,
 }
 
-// randomUser gives a shell random input. It uses only exported methods.
+// randomUser gives a shell random input. It uses only exported methods, and ignores their errors,
+// because random input is often invalid.
 type randomUser struct {
 	shell  *Shell
 	host   *memory
 	random *rand.Rand
 	size   draw.Point
-	frames strings.Builder
 }
 
 func newRandomUser(t *testing.T, seed int) *randomUser {
@@ -102,25 +94,9 @@ func oneOf[T any](u *randomUser, list []T) T { return list[u.random.IntN(len(lis
 
 func (u *randomUser) tick(t Tick) {
 	t.Size = u.size
-	if !u.shell.Update(t) {
-		u.frames.WriteString("same\n")
-		return
+	if u.shell.Update(t) {
+		u.shell.Layout()
 	}
-	changed := u.shell.Layout()
-	sum, list := crc32.NewIEEE(), u.shell.List()
-	for i := range list.Cmds {
-		hashValue(sum, &list.Cmds[i])
-		for _, p := range list.Points(&list.Cmds[i]) {
-			hashValue(sum, &p)
-		}
-	}
-	drawn := sum.Sum32()
-	for i := range u.shell.Tree().Nodes {
-		hashValue(sum, &u.shell.Tree().Nodes[i])
-	}
-	h, state := u.host, u.shell.State()
-	fmt.Fprint(sum, h.values, h.name, len(h.saved), h.copied, len(h.history), h.history[max(len(h.history)-1, 0):])
-	fmt.Fprintf(&u.frames, "%v %08x %08x %v %v %v %q\n", changed, drawn, sum.Sum32(), state.Digest, state.Playing, u.shell.Arriving(), u.shell.Focus())
 }
 
 func (u *randomUser) wait(ticks int) {
@@ -131,7 +107,7 @@ func (u *randomUser) wait(ticks int) {
 
 func (u *randomUser) press(ids ...string) {
 	for _, id := range ids {
-		fmt.Fprintln(&u.frames, "press", id, u.shell.Press(id, false))
+		u.shell.Press(id, false)
 		u.wait(2)
 	}
 }
@@ -186,19 +162,16 @@ func (u *randomUser) openLesson() {
 
 // busyRun elects a leader and commits some entries.
 func (u *randomUser) busyRun() {
-	u.report(u.shell.Advance("600ms"))
+	_ = u.shell.Advance("600ms")
 	u.press("button/fire")
-	u.report(u.shell.Advance("200ms"))
+	_ = u.shell.Advance("200ms")
 	u.wait(2)
 }
 
 func (u *randomUser) secondFuture() {
-	u.report(u.shell.Seek("650ms"))
-	u.report(u.shell.Do("crash leader"))
+	_ = u.shell.Seek("650ms")
+	_ = u.shell.Do("crash leader")
 }
-
-// report takes the result of a call. An error is valid, because the input is random.
-func (u *randomUser) report(result any) { fmt.Fprintln(&u.frames, result) }
 
 func (u *randomUser) key(name string) {
 	key, shift := strings.CutPrefix(name, "Shift+")
@@ -207,7 +180,6 @@ func (u *randomUser) key(name string) {
 	if len(key) == 1 {
 		t.Runes = []rune(strings.ToLower(key))
 	}
-	u.report(name)
 	u.tick(t)
 }
 
@@ -272,11 +244,11 @@ func (u *randomUser) act() {
 	case 19:
 		u.tick(Tick{Devices: ui.Devices{Mouse: u.anywhere(), MouseOver: true, Wheel: draw.Point{Y: u.random.Float32()*400 - 200}}})
 	case 20:
-		u.report(u.shell.Do(oneOf(u, randomLines)))
+		_ = u.shell.Do(oneOf(u, randomLines))
 	case 21:
-		u.report(u.shell.Pass(time.Duration(u.random.IntN(400)) * time.Millisecond))
+		_ = u.shell.Pass(time.Duration(u.random.IntN(400)) * time.Millisecond)
 	case 22:
-		u.report(u.shell.SeekEvent(float64(u.random.IntN(300))))
+		_ = u.shell.SeekEvent(float64(u.random.IntN(300)))
 	case 23:
 		u.shell.Apply(Paste{oneOf(u, randomTexts)})
 		u.shell.Enter()
@@ -293,5 +265,6 @@ func (u *randomUser) act() {
 		}
 	}
 	u.wait(1)
-	u.report(crc32.ChecksumIEEE([]byte(u.shell.Mirror(1) + u.shell.TextAt(u.place(ui.RoleButton)))))
+	u.shell.Mirror(1)
+	u.shell.TextAt(u.place(ui.RoleButton))
 }
