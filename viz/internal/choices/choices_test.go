@@ -33,7 +33,7 @@ func TestThePartitionLeavesTheLeaderInAMinorityWithAClient(t *testing.T) {
 }
 
 func TestTheClusterAcceptsEveryActionOfAMenu(t *testing.T) {
-	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 300ms crash s5\n", 500*time.Millisecond)
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 300ms crash s5\nat 300ms pause s4\n", 500*time.Millisecond)
 	link := scene.ThingLink(script.Endpoint{Server: 1}, script.Endpoint{Server: 2})
 	for _, thing := range []scene.Thing{scene.ThingServer(1), scene.ThingServer(4), scene.ThingServer(5), scene.ThingClient(1), scene.ThingCell(2, 2), link} {
 		actions := 0

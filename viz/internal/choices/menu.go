@@ -95,7 +95,7 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		pause = do("Resume "+names.Server(id), "pause", script.Resume{Servers: Only(id)})
 	}
 	items := []widget.Item{do("Crash "+names.Server(id), "crash", script.Crash{Servers: Only(id)}), pause}
-	if s.Election.Running { // a leader has no election timer
+	if s.Election.Running && !s.Paused { // a leader has no election timer
 		items = append(items, do("Let it time out", "timeout", script.Timeout{Servers: Only(id)}))
 	}
 	if in.MayLead(id) {
