@@ -16,7 +16,6 @@ import (
 
 // fillHeadline collects the contents of the area above the stage for this layout.
 func (s *Shell) fillHeadline() {
-	s.cardStop = 0
 	card := s.cardNow()
 	card.Text = s.forDevice(card.Text)
 	card.More = slices.Clone(card.More)

@@ -144,8 +144,10 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
 	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
-	if stop := s.cardStop; s.guide.Active() && stop != guide.NoStop {
-		clock += "   " + s.stopCount(stop)
+	if s.guide.Active() {
+		if stop := s.guide.Caption().Stop; stop != guide.NoStop {
+			clock += "   " + s.stopCount(stop)
+		}
 	}
 	c.Label(draw.Point{X: widget.CutLeft(&r, 11*size).X, Y: r.Center().Y}, "clock", clock, draw.Sans, size, draw.Left, c.Theme.Dim, false)
 	text, color := "", c.Theme.Dim

@@ -64,7 +64,6 @@ type Shell struct {
 	bound   widget.Bindings
 
 	headlineIn headline.In // of the last layout
-	cardStop   int
 
 	focus   string    // the node with the keyboard's focus; "" is the stage
 	visible bool      // the focus ring is shown

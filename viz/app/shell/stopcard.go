@@ -17,7 +17,6 @@ func (s *Shell) stopCard() headline.Card {
 	if s.presenting {
 		now = s.slideCaption()
 	}
-	s.cardStop = now.Stop
 	c := headline.Card{ID: "caption", Caption: now.Caption}
 	c.Title = s.stopsTitle()
 	if now.Stop != guide.NoStop && !s.reading() && !s.presenting {
