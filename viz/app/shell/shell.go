@@ -48,7 +48,7 @@ type Shell struct {
 	model
 	tracker ui.Tracker
 	desktop bool
-	whose   string // the parts of the code that are not raftarium's own: see whose
+	whose   string // the parts of the code that are not raftarium's own: see customCode
 
 	size    draw.Point
 	touch   bool

@@ -11,26 +11,37 @@ import (
 // ours is the name of raftarium's own implementations.
 const ours = "raftarium"
 
-// customCode lists the parts of the code that are not raftarium's own, with their names: "Raft: mine".
-// It returns "" if there are none.
+// customPart names parts of the code that are not raftarium's own, and have the same name.
+type customPart struct {
+	kinds string // "Raft", or "server + client"
+	name  string
+}
+
+func (p customPart) String() string { return p.kinds + ": " + p.name }
+
+// customParts returns the parts of the code that are not raftarium's own.
+func customParts(code *cluster.Code) (parts []customPart) {
+	previous := ours
+	for _, p := range [...]customPart{{"Raft", code.Raft.Name}, {"server", code.Server.Name}, {"client", code.Client.Name}} {
+		switch p.name {
+		case ours:
+		case previous:
+			parts[len(parts)-1].kinds += " + " + p.kinds
+		default:
+			parts = append(parts, p)
+		}
+		previous = p.name
+	}
+	return parts
+}
+
+// customCode lists the custom parts of the code: "Raft: mine". It returns "" if there are none.
 func customCode(code *cluster.Code) string {
-	parts := [...]struct{ what, name string }{
-		{"Raft", code.Raft.Name}, {"server", code.Server.Name}, {"client", code.Client.Name},
-	}
 	var words []string
-	for i := 0; i < len(parts); i++ {
-		if parts[i].name == ours {
-			continue
-		}
-		what, last := parts[i].what, i
-		for last+1 < len(parts) && parts[last+1].name == parts[i].name {
-			last++
-			what += " + " + parts[last].what
-		}
-		words = append(words, what+": "+parts[i].name)
-		i = last
+	for _, p := range customParts(code) {
+		words = append(words, p.String())
 	}
-	return strings.Join(words, " \u00b7 ")
+	return strings.Join(words, " · ")
 }
 
 // Title returns the title of the window. It includes the name of foreign code.
@@ -62,9 +73,8 @@ func (s *Shell) drawName(x, end, mid float32) float32 {
 	if s.whose != "" {
 		w := min(want, end-x)
 		// Shorten a text that is too long: first to its first part, then to the name in that part.
-		first, _, _ := strings.Cut(s.whose, " \u00b7 ")
-		_, own, _ := strings.Cut(first, ": ")
-		for _, less := range []string{first, own} {
+		first := customParts(&s.code)[0]
+		for _, less := range []string{first.String(), first.name} {
 			if c.BadgeWidth(badge) > w {
 				badge.Label = less
 				badge.Value = s.whose

@@ -13,7 +13,7 @@ import (
 )
 
 func TestFiltersCombine(t *testing.T) {
-	n := cluster.Note{Kind: cluster.NoteClient, Text: "S12 sends C2 to S3", Server: 12, Client: 2}
+	n := cluster.Note{Kind: cluster.NoteClient, Says: cluster.SaysRedirect, Server: 12, Peer: 3, Client: 2}
 	for f, want := range map[Filter]bool{
 		{}: true, {server: 12}: true, {server: 3, client: 2}: true, {server: 1}: false, {server: 3, client: 1}: false, {kind: 1, client: 2}: false,
 	} {

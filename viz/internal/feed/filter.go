@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/names"
 )
@@ -28,8 +29,8 @@ func (f *Filter) passesKind(kind cluster.NoteKind) bool {
 }
 
 func (f *Filter) passes(n *cluster.Note) bool {
-	server := f.server == raft.None || n.Server == f.server || mentions(n.Text, names.Server(f.server))
-	client := f.client == 0 || n.Client == f.client || mentions(n.Text, names.Client(f.client))
+	server := f.server == raft.None || n.Involves(script.Endpoint{Server: f.server})
+	client := f.client == 0 || n.Involves(script.Endpoint{Client: f.client})
 	return f.passesKind(n.Kind) && server && client
 }
 
@@ -56,17 +57,6 @@ var noteKinds = [...]struct {
 
 // topicNotes has a kind of note for each topic that a filter can select.
 var topicNotes = [...]cluster.NoteKind{chart.Replication: cluster.NoteCommit, chart.Service: cluster.NoteClient, chart.Election: cluster.NoteElection}
-
-// mentions reports whether a sentence contains a name: S1, but not S12.
-func mentions(text, name string) bool {
-	for {
-		var found bool
-		_, text, found = strings.Cut(text, name)
-		if !found || text == "" || text[0] < '0' || text[0] > '9' {
-			return found
-		}
-	}
-}
 
 // String returns the label of the filter's button.
 func (f Filter) String() string {

@@ -2,7 +2,6 @@ package feed
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -15,6 +14,7 @@ import (
 type foldKey struct {
 	client kv.ClientID
 	seq    uint64 // of the operation, or the term of the votes
+	votes  bool
 	text   string
 }
 
@@ -25,8 +25,8 @@ func foldKeyOf(n *cluster.Note) foldKey {
 			return foldKey{client: n.Client, seq: n.Seq}
 		}
 	case cluster.NoteOther:
-		if isVote(n.Text) {
-			return foldKey{seq: uint64(n.Term), text: votesLine}
+		if isVote(n) {
+			return foldKey{seq: uint64(n.Term), votes: true}
 		}
 		fallthrough
 	case cluster.NoteElection, cluster.NoteStepDown, cluster.NoteConflict:
@@ -39,9 +39,12 @@ func foldKeyOf(n *cluster.Note) foldKey {
 const votesLine = "Votes and pre-votes"
 
 // isVote reports whether a note tells of a single vote, or of a repeated pre-vote.
-func isVote(text string) bool {
-	before, after, ok := strings.Cut(text, "vote ")
-	return ok && (strings.HasPrefix(after, "for ") || strings.HasSuffix(before, " the ") || strings.HasSuffix(before, " its "))
+func isVote(n *cluster.Note) bool {
+	switch n.Says {
+	case cluster.SaysVote, cluster.SaysVoteRefused, cluster.SaysVoteIgnored, cluster.SaysPreVote:
+		return n.Kind == cluster.NoteOther // the first pre-vote of a server is a NoteElection
+	}
+	return false
 }
 
 // minFolded is the smallest number of notes in a folded line.
@@ -69,7 +72,7 @@ func (f *folding) group(notes []cluster.Note, only *Filter) {
 	f.of = f.of[:0]
 	for i := range notes {
 		k := 0
-		if key := foldKeyOf(&notes[i]); key.client != 0 || key.text == votesLine {
+		if key := foldKeyOf(&notes[i]); key.client != 0 || key.votes {
 			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq)
 		} else if key.text != "" {
 			k = groupOf(f, f.sentences, key.text)
@@ -108,7 +111,8 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 			if g.try > 0 {
 				head.Try = notes[g.try-1].Try
 				head.Text = notes[g.try-1].Text
-			} else if n.Kind == cluster.NoteOther && isVote(n.Text) {
+				head.Op = notes[g.try-1].Op
+			} else if isVote(n) {
 				head.Title = votesLine
 			}
 			for k := i; head.Open && k < len(notes); k++ {

@@ -2,7 +2,6 @@ package playback
 
 import (
 	"fmt"
-	"strings"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
@@ -35,8 +34,7 @@ func (p *Player) Refuses() bool {
 
 // checkFull stops time at the end of the run, and explains the end once.
 func (p *Player) checkFull() {
-	err := p.World.Full()
-	if err == nil {
+	if !p.Full() {
 		return
 	}
 	p.Playing = false
@@ -44,9 +42,8 @@ func (p *Player) checkFull() {
 		return
 	}
 	p.toldFull = true
-	// The first sentence contains the reason and the limit. The rest is for the command line.
-	reason, _, _ := strings.Cut(err.Error(), ". ")
-	p.owner.ShowError("The run has ended", strings.ToUpper(reason[:1])+reason[1:]+".\n\n"+endedHelp)
+
+	p.owner.ShowError("The run has ended", "The run has ended: "+p.World.FullReason()+".\n\n"+endedHelp)
 }
 
 // reportTrouble tells the user of each new problem with the machines, such as a wrong Clone.
