@@ -32,7 +32,7 @@ func loseReply(m *model) intent {
 // retryTip follows a lost reply from the action to the result of the retry.
 func (m *model) retryTip() (t tip) {
 	l := m.player.World.LostReply()
-	client, op := names.Client(l.Client), operationName(l.Op)
+	client, op := names.Client(l.Client), script.Visible(string(cluster.AppendOperation(nil, &l.Op)))
 	if !m.player.Playing {
 		t.next = menuItem{Label: "Play", Intent: playPause{}}
 	}
@@ -81,10 +81,17 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 	if l.Skipped != 0 {
 		did = fmt.Sprintf("skipped entry %d", l.Skipped)
 	}
+	outcome := "took effect once"
+	if l.Op.Kind == kv.CompareAndSwap {
+		outcome = "was executed once" // a failed comparison has no effect
+		if x := m.view.Service.Find(l.Client, l.Seq); x != nil {
+			outcome += ", and " + cluster.SwapResult(x.Swapped)
+		}
+	}
 	t := tip{
 		title: "The retry did no harm", tone: widget.Right,
-		text: fmt.Sprintf("%s found %s's request #%d in its session table, and %s. The %s took effect once.%s",
-			names.Server(l.By), client, l.Seq, did, op, m.valueText(l.Op.Key)),
+		text: fmt.Sprintf("%s found %s's request #%d in its session table, and %s. The %s %s.%s",
+			names.Server(l.By), client, l.Seq, did, op, outcome, m.valueText(l.Op.Key)),
 	}
 	if s := m.view.Server(l.By); l.Skipped == 0 && s != nil && s.Raft.Role != raft.Leader {
 		t.more = "Even a follower can answer: every server builds the table from the log."
@@ -96,17 +103,6 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 		t.other = menuItem{Label: "Show the session tables", Intent: showTab{tabKeys}}
 	}
 	return t
-}
-
-// operationName names a write in a sentence: "Append of A".
-func operationName(op kv.Op) string {
-	switch op.Kind {
-	case kv.Put:
-		return "Put of " + valueEnd([]byte(op.Value))
-	case kv.CompareAndSwap:
-		return "compare-and-swap"
-	}
-	return "Append of " + valueEnd([]byte(op.Value))
 }
 
 // valueText returns a sentence with the newest value of a key on any server, on a new line.

@@ -39,7 +39,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			r.click("tip/next")
 			r.awaitTip("reply is lost")
 			token := r.player.World.LostReply().Op.Value
-			if text := r.awaitTip("no harm"); !strings.Contains(text, "Append of "+token) || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
+			if text := r.awaitTip("no harm"); !strings.Contains(text, "append x "+token+" took effect once") || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
 				t.Fatalf("seed %d: x is %s, and the tip says %q", seed, r.x(), text)
 			}
 			checkLayout(t, r)
@@ -114,5 +114,16 @@ func TestButtonsWriteUniqueTokens(t *testing.T) {
 	again.did("fire 5 x from A", "append c1 x F", "fire 5 x from G", "append c1 x L", "put c1 x M")
 	if !strings.Contains(r.host.saved, "format 4") {
 		t.Errorf("the file does not name its format:\n%s", r.host.saved)
+	}
+}
+
+func TestTheTipOfARetriedSwapStatesItsResult(t *testing.T) {
+	for line, want := range map[string]string{"cas c1 x other new": "failed", "cas c1 x old new": "succeeded"} {
+		r := open(t, wide).lead()
+		r.perform("put c1 x old", "500ms", "lose reply c1", line)
+		r.player.Playing = true
+		if text := r.awaitTip("no harm"); !strings.Contains(text, "executed once, and "+want) || strings.Contains(text, "took effect") {
+			t.Errorf("after %s, the tip says %q", line, text)
+		}
 	}
 }
