@@ -114,7 +114,7 @@ func (m *model) act(a script.Action, key string) error {
 	if waited && !m.player.Alarm {
 		m.player.Playing = true
 	}
-	if m.settings.Speed == auto && !m.guide.Active() {
+	if m.settings.Speed == playback.Auto && !m.guide.Active() {
 		m.speaker.WaitAfter(m.player, a)
 	}
 	return nil

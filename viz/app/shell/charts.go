@@ -37,7 +37,7 @@ func (s *Shell) chartsIn() charts.In {
 		StoryBudget: p.Budget,
 		Filter:      charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
 		Zoom:        [...]ui.Button{whole, s.iconButton("zoomin", draw.IconPlus), s.iconButton("zoomout", draw.IconMinus)},
-		Fade:        s.settings.Speed.lasting(lostShown),
+		Fade:        s.settings.Speed.Lasting(lostShown),
 	}
 	if in.View == charts.SpaceTime {
 		in.Outline = p.Timeline(s.travel.Current())

@@ -4,9 +4,18 @@ import (
 	"cmp"
 	"time"
 
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/sentence"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/scene"
+)
+
+// TicksPerSecond is the rate of Update. Ticks drive time, not the clock.
+const TicksPerSecond = playback.TicksPerSecond
+
+const (
+	hoverSpeed      playback.Speed = 2 // 1/200, while the pointer rests on a message
+	fastestLabelled playback.Speed = 7 // 1/5: the labels of messages are still readable
 )
 
 // playPause starts or stops time.
@@ -25,11 +34,11 @@ type stepEvent struct{}
 func (stepEvent) apply(m *model) { m.player.Step() }
 
 // setSpeed sets the speed of virtual time.
-type setSpeed struct{ Speed speed }
+type setSpeed struct{ Speed playback.Speed }
 
 func (i setSpeed) apply(m *model) {
 	m.settings.Speed = i.Speed.Clamp()
-	if i.Speed != auto {
+	if i.Speed != playback.Auto {
 		m.speaker.Resume(m.player)
 	}
 	m.remember()
@@ -37,8 +46,8 @@ func (i setSpeed) apply(m *model) {
 
 // speed returns the speed of virtual time. Time passes more slowly while the pointer is on a
 // message.
-func (m *model) speed() speed {
-	if m.player.Playing && m.hover.Kind == scene.Message && m.settings.Speed.fixed() > hoverSpeed {
+func (m *model) speed() playback.Speed {
+	if m.player.Playing && m.hover.Kind == scene.Message && m.settings.Speed.Fixed() > hoverSpeed {
 		return hoverSpeed
 	}
 	return m.settings.Speed
@@ -72,8 +81,8 @@ const longestTick = time.Minute
 
 // pass advances virtual time by one tick, but not beyond the end of a lesson.
 func (m *model) pass() {
-	p, d := m.player, m.speed().perTick()
-	if m.speed() == auto {
+	p, d := m.player, m.speed().PerTick()
+	if m.speed() == playback.Auto {
 		d = m.speaker.AutoTick(m.sentenceIn())
 	}
 	if left, ok := p.LessonLeft(); ok && (d == 0 || d > left) {

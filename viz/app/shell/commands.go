@@ -51,8 +51,8 @@ func init() {
 		{"start", "Go to the start", "Home", groupTime, always(toStart{}), false, ""},
 		{"newest", "Go to the newest instant", "End", groupTime, always(toEnd{}), false, ""},
 		{"time", "Go to a time", ":", groupTime, always(showDialog{dialogTime}), false, ""},
-		{"slower", "Slower", "[", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed.step(-1)} }, true, ""},
-		{"faster", "Faster", "]", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed.step(1)} }, true, ""},
+		{"slower", "Slower", "[", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed.Step(-1)} }, true, ""},
+		{"faster", "Faster", "]", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed.Step(1)} }, true, ""},
 
 		{"nextfuture", "Next future", "ArrowDown", groupFutures, otherFuture(1), false, ""},
 		{"previousfuture", "Previous future", "ArrowUp", groupFutures, otherFuture(-1), false, ""},

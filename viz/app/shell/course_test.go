@@ -11,6 +11,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 )
 
 var projector = draw.Point{X: 1280, Y: 720}
@@ -20,7 +21,7 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 	for _, sc := range scenarios.Library() {
 		t.Run(sc.Name, func(t *testing.T) {
 			r := open(t, wide)
-			r.Apply(setSpeed{fastest})
+			r.Apply(setSpeed{playback.Fastest})
 			r.OpenAddress("open="+sc.Name, true)
 			for i, stop := range r.guide.Stops() {
 				r.restsAt(i)

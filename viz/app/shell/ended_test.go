@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 )
 
 // small opens a busy run with a low memory limit.
@@ -26,7 +27,7 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 	slow.Test(t, "fills the memory of six runs")
 	ways := map[string]func(*rig){
 		"play": func(r *rig) {
-			r.Apply(setSpeed{fastest})
+			r.Apply(setSpeed{playback.Fastest})
 			r.Apply(playPause{})
 			for i := 0; r.player.Playing && i < 2000; i++ {
 				r.tick(1)

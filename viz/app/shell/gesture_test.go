@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -182,7 +183,7 @@ func TestAMessageSlowsTimeAndStopsIt(t *testing.T) {
 	r := open(t, wide).lead()
 	msg := thingOf(r, scene.Message)
 	r.Apply(playPause{})
-	r.settings.Speed = fastest
+	r.settings.Speed = playback.Fastest
 	r.hover = msg
 	if got := r.speed(); got != hoverSpeed {
 		t.Errorf("under the pointer time runs at %v", got)

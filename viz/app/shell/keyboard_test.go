@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
@@ -29,8 +30,8 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 			r.tick(600)
 			return !r.player.Seeking() && r.leader() != 0
 		}},
-		{"[", nil, func(r *rig) bool { return r.settings.Speed == initialSpeed-1 }},
-		{"]", nil, func(r *rig) bool { return r.settings.Speed == initialSpeed+1 }},
+		{"[", nil, func(r *rig) bool { return r.settings.Speed == playback.InitialSpeed-1 }},
+		{"]", nil, func(r *rig) bool { return r.settings.Speed == playback.InitialSpeed+1 }},
 		{"ArrowLeft", nil, func(r *rig) bool { return r.view.Events == r.was-1 }},
 		{"Shift+ArrowLeft", nil, func(r *rig) bool { return r.view.Events < r.was && r.atNotable() }},
 		{"Home", nil, func(r *rig) bool { return r.view.Now == 0 && r.travel.End().Events == r.was }},

@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 )
 
 // watch opens the lesson of a rule with its button.
@@ -34,7 +35,7 @@ func watch(t *testing.T, rule string) *rig {
 // through plays the lesson to its end.
 func (r *rig) through() {
 	r.t.Helper()
-	r.Apply(setSpeed{fastest})
+	r.Apply(setSpeed{playback.Fastest})
 	for range 2000 {
 		if !r.player.Playing {
 			return
@@ -69,7 +70,7 @@ func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
 		r.node("lesson/switch")
 		r.size = wide
 		r.tick(2)
-		r.Apply(setSpeed{slowest})
+		r.Apply(setSpeed{playback.Slowest})
 		r.click("lesson/switch")
 		if r.lesson == nil || r.lessonOff() || !r.player.Playing || r.player.Alarm {
 			t.Fatalf("%s: lesson %+v, off %v, playing %v", rule, r.lesson, r.lessonOff(), r.player.Playing)

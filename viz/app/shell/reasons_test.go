@@ -7,6 +7,7 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
 )
 
@@ -60,8 +61,8 @@ func TestRulesThatAreOffHaveALink(t *testing.T) {
 func TestTheSpeedIsTheOneThatWasSetWhileTimeStandsStill(t *testing.T) {
 	r := open(t, wide).lead()
 	r.hover = thingOf(r, scene.Message)
-	r.settings.Speed = fastest
-	if got := r.speed(); got != fastest {
+	r.settings.Speed = playback.Fastest
+	if got := r.speed(); got != playback.Fastest {
 		t.Errorf("time stands still, and the speed is %v", got)
 	}
 }

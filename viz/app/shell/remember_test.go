@@ -10,13 +10,14 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 )
 
 // settingValues returns test values for each field of Settings, by name. It returns all values of a
 // field with a finite set.
 func settingValues() map[string][]any {
-	speeds := make([]any, 0, fastest+1)
-	for s := auto; s <= fastest; s++ {
+	speeds := make([]any, 0, playback.Fastest+1)
+	for s := playback.Auto; s <= playback.Fastest; s++ {
 		speeds = append(speeds, s)
 	}
 	folds := []any{""}
@@ -65,7 +66,7 @@ func TestEveryControlOfASettingIsRemembered(t *testing.T) {
 	for _, c := range []struct {
 		command string
 		values  int
-	}{{"theme", 3}, {"motion", 3}, {"large", 2}, {"faster", int(fastest - initialSpeed)}, {"slower", int(initialSpeed)}} {
+	}{{"theme", 3}, {"motion", 3}, {"large", 2}, {"faster", int(playback.Fastest - playback.InitialSpeed)}, {"slower", int(playback.InitialSpeed)}} {
 		r := open(t, wide)
 		seen := map[Settings]bool{}
 		for range c.values {

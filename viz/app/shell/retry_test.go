@@ -7,6 +7,7 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/playback"
 )
 
 // awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
@@ -89,7 +90,7 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 	for _, line := range []string{"lose reply", "append c1 x A", "when value x A crash s1", "when value x A timeout s2"} {
 		r.must(r.Do(line))
 	}
-	r.player.Playing, r.settings.Speed = true, initialSpeed
+	r.player.Playing, r.settings.Speed = true, playback.InitialSpeed
 	if text := r.awaitTip("no harm"); !strings.Contains(text, "skipped entry 2") {
 		t.Error(text)
 	}

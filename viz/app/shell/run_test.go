@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
 )
 
@@ -20,7 +21,7 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 	}
 	r := &rig{Shell: s, t: t, size: wide}
 	r.tick(TicksPerSecond)
-	if got := r.view.Now.Duration(); r.speed() != auto || got < time.Second/20 || got > time.Second/10 {
+	if got := r.view.Now.Duration(); r.speed() != playback.Auto || got < time.Second/20 || got > time.Second/10 {
 		t.Errorf("after a second of ticks at %v, the virtual time is %v", r.speed(), got)
 	}
 	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 {
@@ -47,7 +48,7 @@ func TestBadSettingsAreDefaults(t *testing.T) {
 		}
 	}
 	got := parseSettings(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
-	if want := (Settings{Theme: system, Motion: system, Speed: fastest}); got != want {
+	if want := (Settings{Theme: system, Motion: system, Speed: playback.Fastest}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
@@ -171,7 +172,7 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	r.Apply(setSpeed{fastest})
+	r.Apply(setSpeed{playback.Fastest})
 	r.Apply(playPause{})
 	for i := 0; r.player.Playing && i < 600; i++ {
 		r.tick(1)
@@ -207,7 +208,7 @@ func TestTheFastestSpeedKeepsToItsBudget(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Pass(time.Second)
-	r.Apply(setSpeed{fastest})
+	r.Apply(setSpeed{playback.Fastest})
 	r.Apply(playPause{})
 	for range 5 {
 		was := r.view.Events
@@ -219,12 +220,12 @@ func TestTheFastestSpeedKeepsToItsBudget(t *testing.T) {
 }
 
 func TestSpeedsMatchTheirLabels(t *testing.T) {
-	for s := slowest; s < fastest; s++ {
+	for s := playback.Slowest; s < playback.Fastest; s++ {
 		r := open(t, wide)
 		r.Apply(setSpeed{s})
 		r.Apply(playPause{})
 		r.tick(6)
-		want := 6 * s.perTick()
+		want := 6 * s.PerTick()
 		if got := r.view.Now.Duration(); got < want || got > want+time.Millisecond {
 			t.Errorf("at %v six ticks take %v, want %v", s, got, want)
 		}

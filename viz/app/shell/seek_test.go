@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -122,7 +123,7 @@ func TestInstantsAreReadAsPeopleTypeThem(t *testing.T) {
 func TestSeekWorksAtFullSpeedAndBehindADialog(t *testing.T) {
 	r := eventful(t, wide)
 	events, digest := r.view.Events, r.view.Digest
-	r.Apply(setSpeed{fastest})
+	r.Apply(setSpeed{playback.Fastest})
 	r.key("Space")
 	r.key("M")
 	r.must(r.SeekEvent(float64(events)))

@@ -17,6 +17,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/voice"
 )
 
@@ -179,7 +180,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 			sc.Config.Without = slices.Compact(sc.Config.Without)
 		}
 		a := &auditor{listener: listen(t, sc), used: used}
-		a.Apply(setSpeed{[]speed{auto, auto, initialSpeed + 2, initialSpeed + 5}[seed%4]})
+		a.Apply(setSpeed{[]playback.Speed{playback.Auto, playback.Auto, playback.InitialSpeed + 2, playback.InitialSpeed + 5}[seed%4]})
 		for range 25 {
 			for range r.IntN(12 * TicksPerSecond >> (seed % 4 / 3 * 5)) {
 				a.play(tickTime)
@@ -320,7 +321,7 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 		"Fire":              {func(l *listener) { l.press(fire) }, false, true},
 		"Play":              {func(l *listener) { l.Apply(playPause{}) }, false, true},
 		"Play and Pause":    {func(l *listener) { l.Apply(playPause{}); l.Apply(playPause{}) }, false, false},
-		"a fixed speed":     {func(l *listener) { l.Apply(setSpeed{initialSpeed}) }, false, true},
+		"a fixed speed":     {func(l *listener) { l.Apply(setSpeed{playback.InitialSpeed}) }, false, true},
 		"a step":            {func(l *listener) { l.Apply(stepEvent{}) }, false, false},
 		"Undo":              {func(l *listener) { l.Apply(undo{}) }, false, false},
 		"a program":         {func(l *listener) { l.must(l.Do("partition s1 s4")) }, false, true},
@@ -338,8 +339,8 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 
 // Earlier versions stored 1/20 even if the user never chose a speed.
 func TestStoredSpeeds(t *testing.T) {
-	for text, want := range map[string]speed{
-		`{}`: auto, `{"speed":5}`: auto, `{"speed":5,"fixedSpeed":true}`: initialSpeed, `{"speed":9}`: 9, `{"speed":0}`: slowest, `{"speed":-1}`: slowest,
+	for text, want := range map[string]playback.Speed{
+		`{}`: playback.Auto, `{"speed":5}`: playback.Auto, `{"speed":5,"fixedSpeed":true}`: playback.InitialSpeed, `{"speed":9}`: 9, `{"speed":0}`: playback.Slowest, `{"speed":-1}`: playback.Slowest,
 	} {
 		if got := parseSettings(text).Speed; got != want {
 			t.Errorf("%s has the speed %v, want %v", text, got, want)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/ui"
 )
 
@@ -27,8 +28,8 @@ type Settings struct {
 	Motion   choice `json:"motion"`
 	TourDone bool   `json:"tourDone"`
 	// Large selects large type, for a projector: see Shell.Zoom.
-	Large bool  `json:"large,omitempty"`
-	Speed speed `json:"speed"`
+	Large bool           `json:"large,omitempty"`
+	Speed playback.Speed `json:"speed"`
 	// Folds contains the sections that the user folded (-network) or unfolded (+settings).
 	Folds string `json:"folds,omitempty"`
 	// Width and Height are the size of the desktop window in points. 0 is unset.
@@ -49,14 +50,14 @@ const settingsKey = "settings"
 
 // defaultSettings returns the settings of a first start.
 func defaultSettings() Settings {
-	return Settings{Theme: system, Motion: system, Speed: auto}
+	return Settings{Theme: system, Motion: system, Speed: playback.Auto}
 }
 
 // parseSettings decodes the output of Encode. A missing value, one of the wrong type or one out of
 // range gets its default, because settings of another version must not prevent the start.
 func parseSettings(text string) Settings {
 	stored := storedSettings{Settings: defaultSettings()}
-	stored.Speed = initialSpeed
+	stored.Speed = playback.InitialSpeed
 	if text == "" || json.Unmarshal([]byte(text), &stored) != nil {
 		return defaultSettings()
 	}
@@ -67,9 +68,9 @@ func parseSettings(text string) Settings {
 	if s.Motion != full && s.Motion != reduced {
 		s.Motion = system
 	}
-	s.Speed = max(s.Speed.Clamp(), slowest)
-	if s.Speed == initialSpeed && !stored.Fixed {
-		s.Speed = auto
+	s.Speed = max(s.Speed.Clamp(), playback.Slowest)
+	if s.Speed == playback.InitialSpeed && !stored.Fixed {
+		s.Speed = playback.Auto
 	}
 	s.Folds = foldsOnly(s.Folds)
 	if s.Width < 200 || s.Height < 200 || s.Width > 16384 || s.Height > 16384 {
@@ -81,8 +82,8 @@ func parseSettings(text string) Settings {
 
 // Encode returns the settings as JSON.
 func (s Settings) Encode() string {
-	stored := storedSettings{s, s.Speed == initialSpeed}
-	stored.Speed = s.Speed.fixed()
+	stored := storedSettings{s, s.Speed == playback.InitialSpeed}
+	stored.Speed = s.Speed.Fixed()
 	b, err := json.Marshal(stored)
 	if err != nil {
 		return "" // cannot happen: strings, numbers and booleans only

@@ -18,7 +18,7 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 	if !s.place(&s.stage, r) {
 		return
 	}
-	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.lasting(lostShown), Recorded: s.player.Recording != nil}
+	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}

@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -66,7 +67,7 @@ func (s *Shell) drawPlay(r draw.Rect) {
 }
 
 // menuSpeeds are the speeds in the menu. The keys also reach those in between.
-var menuSpeeds = [...]speed{auto, slowest, 3, 5, 7, 9, 12, fastest}
+var menuSpeeds = [...]playback.Speed{playback.Auto, playback.Slowest, 3, 5, 7, 9, 12, playback.Fastest}
 
 // speedMenu returns the intent that opens the menu of speeds.
 func speedMenu() intent {
