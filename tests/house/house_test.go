@@ -117,15 +117,15 @@ var directions = []struct {
 	// The page, package web and the program share the formats of the address and of the state.
 	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/...", "web/link", "web/state"}},
 	// A new package in viz/internal is a panel. It knows neither other panels, nor the player, nor the shell.
-{"viz/internal", panelMayImport()},
-{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
-{"viz/internal/widget", belowPanels("viz/internal/widget")},
-{"viz/internal/storyjob", belowPanels()},
-{"viz/internal/playback", belowPanels("viz/internal/names")},
-{"viz/internal/guide", panelMayImport("viz/internal/playback")},
-{"viz/internal/sentence", belowPanels("viz/internal/playback", "viz/internal/voice")},
-{"viz/internal/voice", belowPanels("viz/internal/voice/...")},
-{"viz/internal/face", nil},
+	{"viz/internal", panelMayImport()},
+	{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
+	{"viz/internal/widget", belowPanels("viz/internal/widget")},
+	{"viz/internal/storyjob", belowPanels()},
+	{"viz/internal/playback", belowPanels("viz/internal/names")},
+	{"viz/internal/guide", panelMayImport("viz/internal/playback")},
+	{"viz/internal/sentence", belowPanels("viz/internal/playback", "viz/internal/voice")},
+	{"viz/internal/voice", belowPanels("viz/internal/voice/...")},
+	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},
 	{"viz/paint", []string{"viz/draw", "viz/text", "viz/internal/face"}},
@@ -138,13 +138,13 @@ var directions = []struct {
 
 // belowPanels returns the simulator and the packages that draw, with further packages.
 func belowPanels(more ...string) []string {
-return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios",
-"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture")
+	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios",
+		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture")
 }
 
 // panelMayImport returns the packages that every panel may import, with further packages.
 func panelMayImport(more ...string) []string {
-return belowPanels(append(more, "viz/internal/names", "viz/internal/widget", "viz/internal/storyjob")...)
+	return belowPanels(append(more, "viz/internal/names", "viz/internal/widget", "viz/internal/storyjob")...)
 }
 
 func TestImportsGoOneWay(t *testing.T) {

@@ -34,8 +34,8 @@ func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, 
 	s := &Subject{Code: code, Scenario: sc, Run: run, Timed: timed, Theme: &ui.Light}
 	// A caption describes its own instant, before further actions at the same time.
 	stops := run.Session().Stops()
-endsAtStop := len(stops) > 0 && stops[len(stops)-1].At == end.At
-if endsAtStop && (timed || !v.Whole) {
+	endsAtStop := len(stops) > 0 && stops[len(stops)-1].At == end.At
+	if endsAtStop && (timed || !v.Whole) {
 		stop, violations := stops[len(stops)-1], run.Session().Judge().Violations()
 		if n := len(violations); n == 0 || violations[n-1].Event <= stop.Event {
 			s.Caption, s.Asking = stop.Text, stop.Ask != nil
