@@ -192,6 +192,7 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 	for _, pattern := range notInlined {
 		args = append(args, "-gcflags="+pattern+"=-l")
 	}
+	args = append(args, "-gcflags="+moduleName+"/viz/internal/face=") // the last match wins, and every frame measures text
 	if overlay := os.Getenv(OverlayVariable); overlay != "" && g.dir == os.Getenv(SourceVariable) {
 		args = append(args, "-overlay="+overlay)
 	}
@@ -217,7 +218,7 @@ var notInlined = []string{
 	moduleName + "/viz/app/...", moduleName + "/viz/picture", moduleName + "/netsim/cluster/history",
 	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story", moduleName + "/netsim/cluster/internal/...",
 	moduleName + "/netsim/cluster/hunt", moduleName + "/netsim/cluster/lesson", moduleName + "/netsim/cluster/lecture",
-	moduleName + "/netsim/cluster/practice", moduleName + "/netsim/cluster/recording/...", moduleName + "/viz/internal/voice",
+	moduleName + "/netsim/cluster/practice", moduleName + "/netsim/cluster/recording/...", moduleName + "/viz/internal/...",
 	moduleName + "/web/...", moduleName + "/netsim/cluster/chart", moduleName + "/netsim/cluster/travel", moduleName + "/viz/ui",
 	moduleName + "/tests/...", "html", "image/png", "github.com/anishathalye/porcupine", "github.com/tidwall/btree",
 	"github.com/hajimehoshi/ebiten/v2", "github.com/hajimehoshi/ebiten/v2/internal/png", "github.com/hajimehoshi/ebiten/v2/internal/ui",
