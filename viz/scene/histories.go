@@ -250,7 +250,8 @@ func (h *historyPlot) arrange() {
 		foot = h.pt(40)
 	}
 	h.pitch = min(max((a.H-foot)/rows, h.pt(24)), h.pt(tallestRow))
-	if h.high = min(max(h.pitch*0.38, h.pt(17)), h.pt(32)); foot > 0 {
+	h.high = min(max(h.pitch*0.38, h.pt(17)), h.pt(32))
+	if foot > 0 {
 		a.H = min(a.H-foot, h.pitch*rows)
 		h.values = draw.Rect{X: a.X, Y: a.Y + a.H, W: a.W, H: foot - h.pt(10)}
 	}
@@ -280,7 +281,7 @@ func (h *historyPlot) label(i int) string {
 	if o.Op.Kind == kv.Get && !o.Pending {
 		return t.str("get → ").str(chart.Quote([]byte(o.ResultTail))).str(outcome).end()
 	} else if o.Op.Kind == kv.CompareAndSwap && !o.Pending {
-		outcome = " " + swapResult(o.Swapped)
+		outcome = " " + cluster.SwapResult(o.Swapped)
 	}
 	return t.shortOp(&o.Op).str(outcome).end()
 }

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
 )
 
@@ -24,7 +26,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 			}
 		}
 		if offered == (v.ID == r.leader()) {
-			t.Errorf("%s, the leader being %s: offered %v", serverName(v.ID), serverName(r.leader()), offered)
+			t.Errorf("%s, the leader being %s: offered %v", names.Server(v.ID), names.Server(r.leader()), offered)
 		}
 	}
 }
@@ -35,7 +37,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 		r := open(t, size).lead()
 		violated(r)
 		r.tick(2)
-		r.find("violation/more", scene.Defence(r.broken().Property))
+		r.find("violation/more", scene.Defence(r.player.Violation().Property))
 		r.node("logs")
 		if r.click("violation/close"); r.tree.Find("violation") != nil {
 			t.Errorf("%v: the card stays", size)
@@ -59,8 +61,8 @@ func TestRulesThatAreOffHaveALink(t *testing.T) {
 func TestTheSpeedIsTheOneThatWasSetWhileTimeStandsStill(t *testing.T) {
 	r := open(t, wide).lead()
 	r.hover = thingOf(r, scene.Message)
-	r.settings.Speed = fastest
-	if got := r.speed(); got != fastest {
+	r.settings.Speed = playback.Fastest
+	if got := r.speed(); got != playback.Fastest {
 		t.Errorf("time stands still, and the speed is %v", got)
 	}
 }
@@ -75,7 +77,7 @@ func TestDisabledControlsGiveAReason(t *testing.T) {
 		r.Apply(fold{"run"})
 		r.Apply(showDrawer{drawerMore})
 		r.tick(1)
-		if r.drawn(c.want) || !r.drawn("acts on "+serverName(r.leader())) {
+		if r.drawn(c.want) || !r.drawn("acts on "+names.Server(r.leader())) {
 			t.Errorf("%v: who leads is not what crashes", c.size)
 		}
 		_ = r.Do("crash leader")
