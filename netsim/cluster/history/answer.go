@@ -24,7 +24,7 @@ type Answer struct {
 	// Notes state the assumptions on which the answer may depend.
 	Notes []string
 
-	trap trap
+	anomaly anomaly // of a "no"
 }
 
 // Step is an operation in a linearization.
@@ -51,8 +51,8 @@ func (a *Answer) Decided() bool {
 	return a.Linearizable != check.Unknown && !slices.ContainsFunc(a.Results, func(o Outcomes) bool { return !o.Complete })
 }
 
-// on returns the operations on a key in the order of their starts, and their indexes in Ops.
-func (h *History) on(key string) (ops []Op, index []int) {
+// opsOn returns the operations on a key in the order of their starts, and their indexes in Ops.
+func (h *History) opsOn(key string) (ops []Op, index []int) {
 	for i := range h.Ops {
 		if h.Ops[i].Key == key {
 			index = append(index, i)
@@ -73,12 +73,13 @@ func (h *History) checkWithin(limit budget) *Answer {
 	a, key := h.decide(limit)
 	switch a.Linearizable {
 	case check.Yes:
-		a.place()
+		a.mergeOrders()
+		a.spreadPoints()
 		a.listOutcomes(limit)
 	case check.No:
 		a.refute(key, limit)
 	default:
-		a.Reason = "Too many operations on " + show(key) + " overlap. The search reached its limit before it found an order or a contradiction."
+		a.Reason = "Too many operations on " + quoteIfNeeded(key) + " overlap. The search reached its limit before it found an order or a contradiction."
 	}
 	a.addNotes(limit)
 	return a
@@ -89,11 +90,13 @@ func (h *History) checkWithin(limit budget) *Answer {
 func (h *History) decide(limit budget) (a *Answer, key string) {
 	a = &Answer{History: h, Linearizable: check.Yes}
 	for n, k := range h.Keys {
-		ops, index := h.on(k)
+		ops, index := h.opsOn(k)
+		// One hard key must not use up the budget, because a later key may have a contradiction.
 		share := limit / budget(min(len(h.Keys)-n, 4))
-		left := share
-		s, complete := h.explore(k, ops, false, &left)
-		switch limit -= share - max(left, 0); {
+		remaining := share
+		s, complete := h.searchKey(k, ops, firstOrder, &remaining)
+		limit -= share - max(remaining, 0)
+		switch {
 		case !complete:
 			a.Linearizable, key = check.Unknown, k
 		case !s.found:
@@ -116,93 +119,110 @@ func (a *Answer) addSteps(s *search, index []int, now state) {
 		next, reply := o.apply(now)
 		at = max(at, o.Start)
 		step := Step{Op: index[i], Point: at, Value: next.text(s.versioned)}
-		if !o.constrains() {
+		if !o.hasStatedResult() {
 			step.Result = o.replyText(now, reply, s.versioned)
 		}
-		a.Order, now = append(a.Order, step), next
+		a.Order = append(a.Order, step)
+		now = next
 	}
 }
 
-// place merges the orders of the keys, and spreads their points over round times.
-func (a *Answer) place() {
+// mergeOrders turns the orders of the keys into one linearization.
+func (a *Answer) mergeOrders() {
 	sort.SliceStable(a.Order, func(i, k int) bool { return a.Order[i].Point < a.Order[k].Point })
-	for i := range a.Order { // equal points must not reorder the operations of a client
+	// Steps with equal points may now be in the wrong order, such as two operations of one client on
+	// different keys. So each place gets the first remaining step that waits for no other.
+	for i := range a.Order {
 		for k := i; k < len(a.Order); k++ {
-			if step := a.Order[k]; !a.waits(a.Order[i:], k-i) {
+			if !a.hasPredecessor(a.Order[i:], k-i) {
+				step := a.Order[k]
 				copy(a.Order[i+1:], a.Order[i:k])
 				a.Order[i] = step
 				break
 			}
 		}
 	}
-	last := Time(0)
-	for _, o := range a.Ops {
-		if last = max(last, o.Start+unit); !o.Pending() {
-			last = max(last, o.End)
-		}
-	}
-	at := Time(0)
-	for i := range a.Order {
-		at = max(at, a.Ops[a.Order[i].Op].Start)
-		room := Never // for this step, if it shares the time up to each later end with the steps before that end
-		for k, later := range a.Order[i:] {
-			room = min(room, (min(a.Ops[later.Op].End, last)-at)/Time(k+2))
-		}
-		for grain := unit; grain > 0; grain /= 10 {
-			if round := (at + room) / grain * grain; round > at {
-				at = round
-				break
-			}
-		}
-		a.Order[i].Point = at
-	}
 }
 
-// waits reports whether another step must come before steps[n].
-func (a *Answer) waits(steps []Step, n int) bool {
+// hasPredecessor reports whether another step must come before steps[n].
+func (a *Answer) hasPredecessor(steps []Step, n int) bool {
 	o := &a.Ops[steps[n].Op]
 	for i, s := range steps {
-		if other := &a.Ops[s.Op]; other.precedes(o) || i < n && other.Key == o.Key {
+		other := &a.Ops[s.Op]
+		earlierOnKey := i < n && other.Key == o.Key
+		if other.precedes(o) || earlierOnKey {
 			return true
 		}
 	}
 	return false
 }
 
+// spreadPoints moves the linearization points to distinct, round times, so that a picture shows their order.
+func (a *Answer) spreadPoints() {
+	historyEnd := Time(0)
+	for _, o := range a.Ops {
+		historyEnd = max(historyEnd, o.Start+unit)
+		if !o.Pending() {
+			historyEnd = max(historyEnd, o.End)
+		}
+	}
+	point := Time(0)
+	for i := range a.Order {
+		point = max(point, a.Ops[a.Order[i].Op].Start)
+		// Each later step needs a point before its own end. So this step takes at most an equal share
+		// of the time up to that end.
+		maxDelay := Never
+		for k, later := range a.Order[i:] {
+			deadline := min(a.Ops[later.Op].End, historyEnd)
+			maxDelay = min(maxDelay, (deadline-point)/Time(k+2))
+		}
+		for precision := unit; precision > 0; precision /= 10 {
+			if rounded := (point + maxDelay) / precision * precision; rounded > point {
+				point = rounded
+				break
+			}
+		}
+		a.Order[i].Point = point
+	}
+}
+
+// listOutcomes computes Results and Finals.
 func (a *Answer) listOutcomes(limit budget) {
 	for _, key := range a.Keys {
-		ops, index := a.on(key)
-		left := limit / budget(len(a.Keys))
-		s, complete := a.explore(key, ops, true, &left)
-		final := Outcomes{Key: key, Values: s.finals, Complete: complete}
+		ops, index := a.opsOn(key)
+		remaining := limit / budget(len(a.Keys))
+		s, complete := a.searchKey(key, ops, allOutcomes, &remaining)
 		for i, o := range ops {
 			if o.Asked {
 				a.Results = append(a.Results, Outcomes{index[i], key, s.results[i], complete})
 			}
 		}
-		a.Finals = append(a.Finals, final)
+		a.Finals = append(a.Finals, Outcomes{Key: key, Values: s.finalValues, Complete: complete})
 	}
 }
 
-// refute reduces the results on a key to a minimal contradiction: it replaces each with "?", and keeps it
-// only if an order then exists. All writes stay.
+// refute reduces the results on a key to a minimal contradiction, and explains it. It replaces each
+// result with "?", and restores it only if an order then exists. All writes stay, because a missing write
+// would cause contradictions that the history does not have.
 func (a *Answer) refute(key string, limit budget) {
-	ops, index := a.on(key)
+	ops, index := a.opsOn(key)
 	a.Minimal = true
-	left, last := limit, 0
-	var proof []int
+	remaining := limit
+	last := 0 // in ops, the last operation of the proof
 	for i := range slices.Backward(ops) {
-		if !ops[i].constrains() {
+		if !ops[i].hasStatedResult() {
 			continue
 		}
 		ops[i].Asked = true
-		if s, complete := a.explore(key, ops, false, &left); s.found || !complete {
-			ops[i].Asked, a.Minimal = false, a.Minimal && complete
-			proof, last = slices.Insert(proof, 0, index[i]), max(last, i)
+		s, complete := a.searchKey(key, ops, firstOrder, &remaining)
+		if s.found || !complete {
+			ops[i].Asked = false
+			a.Minimal = a.Minimal && complete
+			a.Proof = slices.Insert(a.Proof, 0, index[i])
+			last = max(last, i)
 		}
 	}
-	a.Proof = proof
-	a.Reason, a.trap = a.explain(key, proof)
+	a.Reason, a.anomaly = a.explain(key, a.Proof)
 
 	// The other Gets change nothing, and only enlarge the search for the results of the last operation.
 	ops[last].Asked = true
@@ -211,9 +231,9 @@ func (a *Answer) refute(key string, limit budget) {
 			ops[i].End = Never
 		}
 	}
-	left = limit / 4
-	if s, complete := a.explore(key, ops, true, &left); complete && s.found {
-		a.Reason += a.alternatives(index[last], s.results[last])
+	remaining = limit / 4
+	if s, complete := a.searchKey(key, ops, allOutcomes, &remaining); complete && s.found {
+		a.Reason += a.possibleResults(index[last], s.results[last])
 	}
 	if a.Reason == "" {
 		a.Reason = "No order of the writes explains these results together."

@@ -116,11 +116,11 @@ func (h *History) readBars(number int, line string, width widths) error {
 	parts = append(parts, line[from:])
 	client := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(parts[0]), ":"))
 	if i := slices.IndexFunc(h.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
-		return fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", excerpt(client), h.Ops[i].Line)
+		return fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteStart(client), h.Ops[i].Line)
 	}
 	if label := (word{text: client}); expand(label) != nil && !strings.Contains(parts[0], ":") && strings.ContainsAny(client, "0123456789?") ||
 		strings.Contains(client, ":") && hasOperation(client) || isDrawn(client) {
-		return fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", excerpt(client))
+		return fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteStart(client))
 	}
 	for i := 0; i < len(bars); i++ {
 		o, text := Op{Line: number, Client: client, Start: bars[i], End: Never}, parts[i+1]
@@ -144,7 +144,7 @@ func (h *History) readBars(number int, line string, width widths) error {
 		}
 		rest = strings.TrimSpace(rest)
 		if remark := i+1 == len(bars) && strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")") && !hasOperation(rest); rest != "" && !remark {
-			return errors.New("found " + excerpt(rest) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
+			return errors.New("found " + quoteStart(rest) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
 		}
 		h.Ops = append(h.Ops, o)
 	}

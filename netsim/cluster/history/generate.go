@@ -17,9 +17,10 @@ const (
 )
 
 // Generate returns the practice question with a number, as a diagram with its answer. Yes and no are
-// equally likely. Successive numbers take the traps in turn, and a "yes" resembles its trap.
+// equally likely. Successive numbers take the anomalies in turn, and a "yes" has the same kinds of
+// operations as a "no", so that they do not reveal the answer.
 func Generate(number uint64) *Answer {
-	g := generator{seed: number, trap: [...]trap{wrongOrder, staleAfterNewer, doubledAppend, staleRead}[number%4]}
+	g := generator{seed: number, anomaly: [...]anomaly{wrongOrder, staleAfterNewer, doubledAppend, staleRead}[number%4]}
 	want := [...]check.Answer{check.Yes, check.No}[g.below(2)]
 	for {
 		h, err := Read(g.diagram())
@@ -29,29 +30,33 @@ func Generate(number uint64) *Answer {
 		if a, _ := h.decide(fullBudget); a.Linearizable != want {
 			continue
 		}
-		if a := h.Check(); want == check.No && a.trap == g.trap || want == check.Yes && surprises(a) {
+		if a := h.Check(); want == check.No && a.anomaly == g.anomaly || want == check.Yes && needsReordering(a) {
 			return a
 		}
 	}
 }
 
+// generator draws random diagrams that may have an anomaly.
 type generator struct {
-	seed, count uint64
-	trap        trap
+	seed, draws uint64
+	anomaly     anomaly
 }
 
+// below returns the next random number from 0 to n-1.
 func (g *generator) below(n int) int {
-	g.count++
-	return int(netsim.Below(netsim.Mix(netsim.Mix(g.seed, 0xd1b54a32d192ed03)^g.count, 0x8ebc6af09c88c6e3), uint64(n)))
+	g.draws++
+	return int(netsim.Below(netsim.Mix(netsim.Mix(g.seed, 0xd1b54a32d192ed03)^g.draws, 0x8ebc6af09c88c6e3), uint64(n)))
 }
 
-// surprises reports whether the order of the starts does not explain the results.
-func surprises(a *Answer) bool {
-	ops, _ := a.on("x")
+// needsReordering reports whether the order of the starts does not explain the results. Otherwise a "yes"
+// would be too easy.
+func needsReordering(a *Answer) bool {
+	ops, _ := a.opsOn("x")
 	var s state
 	for _, o := range ops {
 		var reply string
-		if s, reply = o.apply(s); o.Kind == Get && reply != o.Result {
+		s, reply = o.apply(s)
+		if o.Kind == Get && reply != o.Result {
 			return true
 		}
 	}
@@ -62,20 +67,26 @@ func surprises(a *Answer) bool {
 // some of the writes in a random order.
 func (g *generator) labels() []string {
 	values := []string{"1", "2", "3"}[:2+g.below(2)]
-	appends := g.trap == doubledAppend || g.trap == wrongOrder
-	if g.trap == doubledAppend && g.below(2) == 0 {
+	appends := g.anomaly == doubledAppend || g.anomaly == wrongOrder
+	if g.anomaly == doubledAppend && g.below(2) == 0 {
 		values[len(values)-1] = "1" // two Appends of one value are legal
+	}
+	write := "Wx"
+	if appends {
+		write = "Ax"
 	}
 	var labels []string
 	for _, v := range values {
-		labels = append(labels, map[bool]string{false: "Wx", true: "Ax"}[appends]+v)
+		labels = append(labels, write+v)
 	}
 	for range 2 + g.below(2) {
-		result, left := "", slices.Clone(values)
+		result, unused := "", slices.Clone(values)
 		for n := 1 + g.below(len(values)); n > 0 && (appends || result == ""); n-- {
-			k := g.below(len(left))
-			if result += left[k]; g.trap != doubledAppend || g.below(3) > 0 {
-				left = slices.Delete(left, k, k+1)
+			k := g.below(len(unused))
+			result += unused[k]
+			mayRepeat := g.anomaly == doubledAppend && g.below(3) == 0
+			if !mayRepeat {
+				unused = slices.Delete(unused, k, k+1)
 			}
 		}
 		labels = slices.Insert(labels, 2+g.below(len(labels)-1), "Rx"+result)
@@ -85,23 +96,29 @@ func (g *generator) labels() []string {
 
 // diagram draws random intervals for three clients. No two bars share a column.
 func (g *generator) diagram() string {
-	var rows, open [3]string
-	var since [3]int
-	labels, column, silent := g.labels(), 0, -1
-	for len(labels) > 0 || open != [3]string{} {
+	var rows, inFlight [3]string // inFlight has the label of each client's current operation
+	var start [3]int             // the column of its first bar
+	labels := g.labels()
+	column := 0
+	unanswered := -1 // the client whose write got no reply; it starts no further operation
+	for len(labels) > 0 || inFlight != [3]string{} {
 		switch c := g.below(3); {
-		case open[c] != "":
-			column = max(column+2, since[c]+len(open[c])+3)
-			dashes, end := column-since[c]-1-len(open[c]), "|"
-			if silent < 0 && open[c][0] != 'R' && g.below(8) == 0 {
-				silent, end = c, "..."
+		case inFlight[c] != "":
+			column = max(column+2, start[c]+len(inFlight[c])+3)
+			dashes := column - start[c] - 1 - len(inFlight[c])
+			end := "|"
+			if unanswered < 0 && inFlight[c][0] != 'R' && g.below(8) == 0 {
+				unanswered = c
+				end = "..."
 			}
-			rows[c] += strings.Repeat("-", dashes/2) + open[c] + strings.Repeat("-", dashes-dashes/2) + end
-			open[c] = ""
-		case len(labels) > 0 && c != silent:
+			rows[c] += strings.Repeat("-", dashes/2) + inFlight[c] + strings.Repeat("-", dashes-dashes/2) + end
+			inFlight[c] = ""
+		case len(labels) > 0 && c != unanswered:
 			column += 2
 			rows[c] += strings.Repeat(" ", column-len(rows[c])) + "|"
-			open[c], since[c], labels = labels[0], column, labels[1:]
+			inFlight[c] = labels[0]
+			start[c] = column
+			labels = labels[1:]
 		}
 	}
 	used := slices.DeleteFunc(rows[:], func(row string) bool { return row == "" })

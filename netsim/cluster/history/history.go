@@ -76,18 +76,26 @@ type Op struct {
 func (o *Op) Pending() bool { return o.End == Never }
 
 // precedes reports whether o returned before next began. Equal times of different clients overlap.
-func (o *Op) precedes(next *Op) bool { return o.End < next.Start || o.meets(next) }
+func (o *Op) precedes(next *Op) bool { return o.End < next.Start || o.touches(next) }
 
-// meets reports whether the client of o begins next at the instant at which o returns. The lines order
-// two operations without a duration.
-func (o *Op) meets(next *Op) bool {
-	return o.End == next.Start && o.Client == next.Client && (o.Start < next.End || o.Line < next.Line)
+// touches reports whether the client of o begins next at the instant at which o returns. A client waits
+// for its reply, so the two do not overlap.
+func (o *Op) touches(next *Op) bool {
+	// Two operations without a duration have the same times, so only their lines can order them.
+	comesFirst := o.Start < next.End || o.Line < next.Line
+	return o.End == next.Start && o.Client == next.Client && comesFirst
 }
 
-// constrains reports whether the operation has a result that an order must explain.
-func (o *Op) constrains() bool {
-	return !o.Pending() && !o.Asked && (o.Kind == Get || o.Kind >= CAS && o.Result != errMaybe)
+// hasStatedResult reports whether the operation has a result that an order must explain.
+func (o *Op) hasStatedResult() bool {
+	if o.Pending() || o.Asked {
+		return false
+	}
+	return o.Kind == Get || o.isConditional() && o.Result != errMaybe
 }
+
+// isConditional reports whether the operation is a write that can fail.
+func (o *Op) isConditional() bool { return o.Kind == CAS || o.Kind == VersionedPut }
 
 // state is the state of a key. Each write raises its version, which is 0 for a missing key.
 type state struct {
@@ -116,22 +124,22 @@ func (o *Op) apply(s state) (next state, reply string) {
 	return state{o.Value, s.version + 1}, reply
 }
 
-// call returns the operation without its result, such as "Put(x,1)".
-func (o *Op) call() string {
-	args := show(o.Key)
+// invocation returns the operation without its result, such as "Put(x,1)".
+func (o *Op) invocation() string {
+	args := quoteIfNeeded(o.Key)
 	switch o.Kind {
 	case Put, Append:
-		args += "," + show(o.Value)
+		args += "," + quoteIfNeeded(o.Value)
 	case CAS:
-		args += "," + show(o.Old) + "," + show(o.Value)
+		args += "," + quoteIfNeeded(o.Old) + "," + quoteIfNeeded(o.Value)
 	case VersionedPut:
-		args += "," + show(o.Value) + ",v" + strconv.Itoa(o.Version)
+		args += "," + quoteIfNeeded(o.Value) + ",v" + strconv.Itoa(o.Version)
 	}
 	return [...]string{"Get", "Put", "Append", "CAS", "Put"}[o.Kind] + "(" + args + ")"
 }
 
-// result returns the stated result, or "" if there is none.
-func (o *Op) result() string {
+// statedResult returns the result as the history states it, or "" if there is none.
+func (o *Op) statedResult() string {
 	switch {
 	case o.Asked:
 		return "?"
@@ -143,24 +151,26 @@ func (o *Op) result() string {
 
 // String returns the operation with its result, such as "Get(x)=12". [Read] accepts this form.
 func (o *Op) String() string {
-	if r := o.result(); r != "" {
-		return o.call() + "=" + r
+	if r := o.statedResult(); r != "" {
+		return o.invocation() + "=" + r
 	}
-	return o.call()
+	return o.invocation()
 }
 
+// text returns the value for a sentence, and with versioned also the version.
 func (s state) text(versioned bool) string {
 	switch {
 	case !versioned:
-		return show(s.value)
+		return quoteIfNeeded(s.value)
 	case s == state{}:
 		return errNoKey
 	}
-	return show(s.value) + " v" + strconv.Itoa(s.version)
+	return quoteIfNeeded(s.value) + " v" + strconv.Itoa(s.version)
 }
 
-// show quotes a value unless it is a plain word.
-func show(value string) string {
+// quoteIfNeeded quotes a value unless it is a plain word. A word such as nil needs quotes too, because
+// it would be read as the empty value.
+func quoteIfNeeded(value string) string {
 	if value == "" || oneOf(value, emptyWords) || strings.ContainsFunc(value, func(r rune) bool { return !alphanumeric(r) }) {
 		return strconv.Quote(value)
 	}
@@ -179,8 +189,8 @@ type History struct {
 	// Diagram reports that the times are the columns of a diagram.
 	Diagram bool
 
-	initial map[string]state
-	ignored []int // the numbers of the lines with other text
+	initial      map[string]state
+	ignoredLines []int // the numbers of the lines with other text
 }
 
 // versioned reports whether an operation on the key states a version.
@@ -202,13 +212,14 @@ func (h *History) nameAs(i int, form func(*Op) string) string {
 	name := o.Client + "'s " + form(o)
 	for k := range h.Ops {
 		if k != i && h.Ops[k].Client == o.Client && form(&h.Ops[k]) == form(o) {
-			return name + " from " + h.instant(o.Start)
+			return name + " from " + h.timeText(o.Start)
 		}
 	}
 	return name
 }
 
-func (h *History) instant(t Time) string {
+// timeText names an instant in a sentence.
+func (h *History) timeText(t Time) string {
 	if h.Diagram {
 		return "column " + t.String()
 	}

@@ -78,7 +78,8 @@ func Read(text string) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	if h.Text = strings.Join(all, "\n"); h.Diagram {
+	h.Text = strings.Join(all, "\n")
+	if h.Diagram {
 		err = h.checkColumns(all)
 	}
 	if err == nil {
@@ -104,15 +105,15 @@ func read(all []string, width widths) (*History, error) {
 			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, maxOps)
 		}
 		// Such a line may be a damaged operation, or the title of a second history.
-		if n := len(h.ignored); before > 0 && len(h.Ops) > before && n > 0 && h.ignored[n-1] > h.Ops[0].Line {
-			return nil, fmt.Errorf("line %d: %w", h.ignored[n-1], notAnOperation(all[h.ignored[n-1]-1]))
+		if n := len(h.ignoredLines); before > 0 && len(h.Ops) > before && n > 0 && h.ignoredLines[n-1] > h.Ops[0].Line {
+			return nil, fmt.Errorf("line %d: %w", h.ignoredLines[n-1], notAnOperation(all[h.ignoredLines[n-1]-1]))
 		}
 	}
 	if len(h.Ops) == 0 {
 		return nil, errors.New("there is no operation: write each like " + bothForms)
 	}
 	h.nameClients()
-	for _, n := range h.ignored {
+	for _, n := range h.ignoredLines {
 		if h.hasClient(all[n-1]) {
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
@@ -143,7 +144,7 @@ func (h *History) checkInstants() error {
 	var turns []*Op
 	for i := range h.Ops {
 		o := &h.Ops[i]
-		if !slices.ContainsFunc(h.Ops, func(p Op) bool { return p.meets(o) && p.Key != o.Key }) {
+		if !slices.ContainsFunc(h.Ops, func(p Op) bool { return p.touches(o) && p.Key != o.Key }) {
 			continue
 		}
 		for _, p := range turns {
@@ -164,7 +165,7 @@ func isHalfOpen(line string) bool {
 }
 
 func notAnOperation(line string) error {
-	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", excerpt(strings.TrimSpace(line)), bothForms)
+	return fmt.Errorf("found %s, but expected an operation like %s. Begin a remark with #", quoteStart(strings.TrimSpace(line)), bothForms)
 }
 
 func (h *History) readLine(number int, line string, width widths) error {
@@ -177,7 +178,7 @@ func (h *History) readLine(number int, line string, width widths) error {
 	case len(words) == 0 && closed, !strings.ContainsFunc(line, alphanumeric), strings.HasPrefix(strings.TrimSpace(line), "//"):
 		return nil
 	case strings.ContainsFunc(line, func(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }):
-		return fmt.Errorf("%s has a control character: save the file as plain text", excerpt(line))
+		return fmt.Errorf("%s has a control character: save the file as plain text", quoteStart(line))
 	case row && isHalfOpen(line):
 		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.9 put x 1`")
 	case len(words) > 0 && words[0].is(initialWords) && closed:
@@ -196,11 +197,11 @@ func (h *History) readLine(number int, line string, width widths) error {
 	o := Op{Line: number, Client: words[0].text, End: Never}
 	var ok bool
 	if o.Start, ok = parseTime(words[1]); !ok {
-		return fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", excerpt(words[1].text))
+		return fmt.Errorf("the start is %s, but expected a number without a unit, like 4 or 4.5", quoteStart(words[1].text))
 	}
 	if !oneOf(words[2].text, neverWords) {
 		if o.End, ok = parseTime(words[2]); !ok {
-			return fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", excerpt(words[2].text))
+			return fmt.Errorf("the end is %s, but expected a number like 4 or 4.5, or - for no reply", quoteStart(words[2].text))
 		}
 	}
 	if o.End < o.Start {
@@ -227,7 +228,7 @@ func (h *History) readInitial(words []word) error {
 			s.version, words = parseVersion(words)
 		}
 		if _, twice := h.initial[key]; twice {
-			return fmt.Errorf("the key %s already has an initial value", show(key))
+			return fmt.Errorf("the key %s already has an initial value", quoteIfNeeded(key))
 		}
 		h.initial[key] = s
 	}
@@ -253,7 +254,7 @@ func readHeading(line string, words []word) (is bool, err error) {
 			known++
 		}
 		if err == nil && (n > 0 && n < 3 && i != n || n >= 3 && i < last || n == 0 && i > 0) {
-			err = fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", excerpt(w.text), columnOrder)
+			err = fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", quoteStart(w.text), columnOrder)
 		}
 		last = i
 	}
@@ -277,12 +278,12 @@ func (h *History) readOther(number int, line string, words []word) error {
 		_, verb := verbs[strings.ToLower(w.text)]
 		switch starts := w.is("start starts begin begins") && i+1 < len(words) && words[i+1].is("at as with out"); {
 		case (starts || w.is(initialWords+" initialized initialised")) && (numbers || strings.Contains(line, "zero")):
-			return fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", excerpt(strings.TrimSpace(line)))
+			return fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteStart(strings.TrimSpace(line)))
 		case i < 6 && len(words) < 12 && (isShort(w) || verb && len(w.text) > 1 && (numbers || i < 2 && len(words) < 6)):
 			return notAnOperation(line)
 		}
 	}
-	h.ignored = append(h.ignored, number)
+	h.ignoredLines = append(h.ignoredLines, number)
 	return nil
 }
 
@@ -302,7 +303,7 @@ func (h *History) nameClients() {
 			}
 		}
 		if strings.ContainsFunc(o.Client, func(r rune) bool { return !unicode.IsPrint(r) }) {
-			o.Client = excerpt(o.Client)
+			o.Client = quoteStart(o.Client)
 		}
 		if !slices.Contains(h.Clients, o.Client) {
 			h.Clients = append(h.Clients, o.Client)
@@ -317,7 +318,7 @@ func (h *History) nameClients() {
 func (h *History) checkKeys() error {
 	for _, o := range h.Ops {
 		if k := slices.IndexFunc(h.Keys, func(key string) bool { return strings.EqualFold(key, o.Key) }); h.Keys[k] != o.Key {
-			return fmt.Errorf("line %d: the keys %s and %s differ only in case: use one spelling, or two names", o.Line, show(h.Keys[k]), show(o.Key))
+			return fmt.Errorf("line %d: the keys %s and %s differ only in case: use one spelling, or two names", o.Line, quoteIfNeeded(h.Keys[k]), quoteIfNeeded(o.Key))
 		}
 		hasPut := slices.ContainsFunc(h.Ops, func(p Op) bool { return p.Kind == VersionedPut })
 		if o.Kind == Get && o.Version != noVersion && o.Result != "" && !hasPut && h.initial[o.Key].version <= 0 {
@@ -332,10 +333,10 @@ func (h *History) checkKeys() error {
 	for _, key := range keys {
 		switch s := h.initial[key]; {
 		case !slices.Contains(h.Keys, key):
-			return fmt.Errorf("no operation uses the key %s, which has an initial value: write it like `initial %s 0`", show(key), show(h.Keys[0]))
+			return fmt.Errorf("no operation uses the key %s, which has an initial value: write it like `initial %s 0`", quoteIfNeeded(key), quoteIfNeeded(h.Keys[0]))
 		case s.version != noVersion:
 		case s.value != "" && h.versioned(key):
-			return fmt.Errorf("the key %[1]s has versions, so its initial value needs one: write it like `initial %[1]s %s v1`", show(key), show(s.value))
+			return fmt.Errorf("the key %[1]s has versions, so its initial value needs one: write it like `initial %[1]s %s v1`", quoteIfNeeded(key), quoteIfNeeded(s.value))
 		default:
 			h.initial[key] = state{value: s.value}
 		}

@@ -6,169 +6,205 @@ import (
 	"strings"
 )
 
-// trap is the kind of a contradiction.
-type trap uint8
+// anomaly is the kind of a contradiction. The generator of questions selects histories by it.
+type anomaly uint8
 
 const (
-	otherTrap       trap = iota
-	staleRead            // a Get misses a write that has returned
-	staleAfterNewer      // a Get misses a write that an earlier Get has seen
-	doubledAppend
-	wrongOrder // of two Appends
+	otherAnomaly    anomaly = iota
+	staleRead               // a Get misses a write that has returned
+	staleAfterNewer         // a Get misses a write that an earlier Get has seen
+	doubledAppend           // a Get has the value of one Append twice
+	wrongOrder              // a Get has two Appends in an impossible order
 )
 
 // initialWrite stands for the initial value in a chain.
 const initialWrite = -1
 
-// explainer finds the usual argument against some results. It knows Put and Append, and values that
-// name their writes.
+// chain lists the writes that compose the value of a Get: a Put or initialWrite, and then Appends. For
+// the value "ab", it may be Put(x,a) and Append(x,b). No other write can take effect between the first
+// of them and the Get, because it would change the value.
+type chain []int
+
+// explainer finds the argument that a teacher would give against some results. The search has already
+// decided the answer, so an explainer may fail. It knows only Put and Append, and needs values that
+// identify their writes.
 type explainer struct {
 	*History
 	writes []int
 	gets   []int
-	// chains has for each Get the only writes that can compose its value: a Put or initialWrite, and then
-	// Appends. So exactly these lie between that Put and the Get.
-	chains map[int][]int
+	chains map[int]chain // of each Get whose value has exactly one chain
 }
 
 // explain returns the argument against results on a key, or "" if it knows none.
-func (h *History) explain(key string, results []int) (string, trap) {
-	e := explainer{History: h, gets: results, chains: map[int][]int{}}
-	for k, i := range results {
-		for _, j := range results[:k] {
-			if a, b := &h.Ops[j], &h.Ops[i]; a.Kind == VersionedPut && a.Result == written && b.Kind == VersionedPut && b.Result == written && a.Version == b.Version {
-				return fmt.Sprintf("Only one Put can succeed with version %d, because it raises the version.", a.Version), otherTrap
-			}
-		}
+func (h *History) explain(key string, results []int) (string, anomaly) {
+	if version, found := h.versionUsedTwice(results); found {
+		return fmt.Sprintf("Only one Put can succeed with version %d, because it raises the version.", version), otherAnomaly
 	}
+	e := explainer{History: h, gets: results, chains: map[int]chain{}}
 	for i, o := range h.Ops {
-		switch {
-		case o.Key != key || o.Kind == Get:
-		case o.Kind >= CAS || o.Kind == Append && o.Value == "":
-			return "", otherTrap
-		default:
-			e.writes = append(e.writes, i)
+		if o.Key != key || o.Kind == Get {
+			continue
 		}
+		leavesNoTrace := o.Kind == Append && o.Value == ""
+		if o.isConditional() || leavesNoTrace {
+			return "", otherAnomaly
+		}
+		e.writes = append(e.writes, i)
 	}
-	for _, g := range results {
-		once, sure := e.compose(g, false)
-		if !sure {
-			continue
+	for _, get := range results {
+		chains, complete := e.findChains(get, false)
+		if complete && len(chains) == 1 {
+			e.chains[get] = chains[0]
 		}
-		if len(once) == 1 {
-			e.chains[g] = once[0]
-		}
-		if len(once) > 0 {
-			continue
-		}
-		repeated, sure := e.compose(g, true)
-		if len(repeated) > 0 {
-			for k, w := range repeated[0] {
-				if slices.Contains(repeated[0][:k], w) {
-					return fmt.Sprintf("%s contains %s more than once, but an operation takes effect at most once.", e.name(g), e.name(w)), doubledAppend
-				}
+		if complete && len(chains) == 0 {
+			if text, kind := e.explainImpossibleValue(get); text != "" {
+				return text, kind
 			}
 		}
-		if sure {
-			return fmt.Sprintf("No sequence of the writes produces the value of %s.", e.name(g)), otherTrap
+	}
+	for _, get := range results {
+		if text, kind := e.explainChain(get); text != "" {
+			return text, kind
 		}
 	}
-	for _, g := range results {
-		if text, t := e.against(g); text != "" {
-			return text, t
-		}
-	}
-	return "", otherTrap
+	return "", otherAnomaly
 }
 
-// compose returns up to two chains that give the value of a Get. With repeat, they may use an Append
-// several times. It reports whether it had enough steps.
-func (e *explainer) compose(g int, repeat bool) (chains [][]int, sure bool) {
-	steps := 2000
-	var extend func(chain []int, part, rest string)
-	extend = func(chain []int, part, rest string) {
-		rest, ok := strings.CutPrefix(rest, part)
-		if !ok || len(chains) == 2 {
+// versionUsedTwice returns a version with which two of the operations have succeeded.
+func (h *History) versionUsedTwice(ops []int) (version int, found bool) {
+	var used []int
+	for _, i := range ops {
+		o := &h.Ops[i]
+		if o.Kind != VersionedPut || o.Result != written {
+			continue
+		}
+		if slices.Contains(used, o.Version) {
+			return o.Version, true
+		}
+		used = append(used, o.Version)
+	}
+	return 0, false
+}
+
+// maxChainSteps limits the search for chains. Appends of equal values have very many of them.
+const maxChainSteps = 2000
+
+// findChains returns up to two chains that give the value of a Get, which suffices to tell whether one is
+// unique. With repeat, they may use an Append several times. complete is false at maxChainSteps.
+func (e *explainer) findChains(get int, repeat bool) (chains []chain, complete bool) {
+	steps := maxChainSteps
+	// The last write of c has the value part, which must be the next part of the result.
+	var extend func(c chain, part, rest string)
+	extend = func(c chain, part, rest string) {
+		rest, fits := strings.CutPrefix(rest, part)
+		if !fits || len(chains) == 2 {
 			return
 		}
-		if steps--; rest == "" {
-			chains = append(chains, slices.Clone(chain))
+		steps--
+		if rest == "" {
+			chains = append(chains, slices.Clone(c))
 		}
 		for _, w := range e.writes {
-			if o := &e.Ops[w]; steps > 0 && o.Kind == Append && (repeat || !slices.Contains(chain, w)) {
-				extend(append(chain, w), o.Value, rest)
+			available := repeat || !slices.Contains(c, w)
+			if steps > 0 && e.Ops[w].Kind == Append && available {
+				extend(append(c, w), e.Ops[w].Value, rest)
 			}
 		}
 	}
-	get := &e.Ops[g]
-	extend([]int{initialWrite}, e.initial[get.Key].value, get.Result)
+	o := &e.Ops[get]
+	extend(chain{initialWrite}, e.initial[o.Key].value, o.Result)
 	for _, w := range e.writes {
 		if e.Ops[w].Kind == Put {
-			extend([]int{w}, e.Ops[w].Value, get.Result)
+			extend(chain{w}, e.Ops[w].Value, o.Result)
 		}
 	}
 	return chains, steps > 0
 }
 
-// against returns the contradiction between the chain of a Get and the order of other operations.
-func (e *explainer) against(g int) (string, trap) {
-	chain := e.chains[g]
-	if chain == nil {
-		return "", otherTrap
-	}
-	for k, w := range chain {
-		if w == initialWrite {
-			continue
-		}
-		if e.Ops[g].precedes(&e.Ops[w]) {
-			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.name(g), e.name(w)), otherTrap
-		}
-		for _, later := range chain[k+1:] {
-			if why := e.before(later, w, g); why != "" {
-				return fmt.Sprintf("%s But %s has these writes in the opposite order.", why, e.name(g)), wrongOrder
+// explainImpossibleValue returns the argument against a Get whose value has no chain, or "".
+func (e *explainer) explainImpossibleValue(get int) (string, anomaly) {
+	chains, complete := e.findChains(get, true)
+	if len(chains) > 0 {
+		for k, w := range chains[0] {
+			if slices.Contains(chains[0][:k], w) {
+				return fmt.Sprintf("%s contains %s more than once, but an operation takes effect at most once.", e.name(get), e.name(w)), doubledAppend
 			}
 		}
 	}
-	for _, w := range e.writes {
-		why, t := e.before(w, g, g), staleRead
-		if why == "" || slices.Contains(chain, w) {
-			continue
-		}
-		if !e.Ops[w].precedes(&e.Ops[g]) {
-			t = staleAfterNewer
-		}
-		if chain[0] == initialWrite {
-			return why + " So the later Get must see this write, but its value lacks it.", t
-		}
-		if first := e.before(chain[0], w, g); first != "" {
-			return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.", first, why, e.name(w), e.name(chain[0])), t
-		}
+	if complete {
+		return fmt.Sprintf("No sequence of the writes produces the value of %s.", e.name(get)), otherAnomaly
 	}
-	return "", otherTrap
+	return "", otherAnomaly
 }
 
-// before returns the reason why write a takes effect before operation b, or "". It does not use the
-// result of the Get without.
-func (e *explainer) before(a, b, without int) string {
+// explainChain returns the contradiction between the chain of a Get and the order of other operations, or "".
+func (e *explainer) explainChain(get int) (string, anomaly) {
+	c := e.chains[get]
+	if c == nil {
+		return "", otherAnomaly
+	}
+	// The writes of the chain must take effect in its order, and before the Get.
+	for k, w := range c {
+		if w == initialWrite {
+			continue
+		}
+		if e.Ops[get].precedes(&e.Ops[w]) {
+			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.name(get), e.name(w)), otherAnomaly
+		}
+		for _, later := range c[k+1:] {
+			if why := e.whyBefore(later, w, get); why != "" {
+				return fmt.Sprintf("%s But %s has these writes in the opposite order.", why, e.name(get)), wrongOrder
+			}
+		}
+	}
+	// No other write may take effect between the start of the chain and the Get.
+	for _, w := range e.writes {
+		beforeGet := e.whyBefore(w, get, get)
+		if beforeGet == "" || slices.Contains(c, w) {
+			continue
+		}
+		kind := staleRead
+		if !e.Ops[w].precedes(&e.Ops[get]) {
+			kind = staleAfterNewer
+		}
+		if c[0] == initialWrite {
+			return beforeGet + " So the later Get must see this write, but its value lacks it.", kind
+		}
+		if afterPut := e.whyBefore(c[0], w, get); afterPut != "" {
+			return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.", afterPut, beforeGet, e.name(w), e.name(c[0])), kind
+		}
+	}
+	return "", otherAnomaly
+}
+
+// whyBefore returns the reason why write a takes effect before operation b, or "". It does not use the
+// result of the disputed Get, because the argument would be circular.
+func (e *explainer) whyBefore(a, b, disputed int) string {
 	if e.Ops[a].precedes(&e.Ops[b]) {
 		return fmt.Sprintf("%s returned before %s began.", e.name(a), e.name(b))
 	}
-	for _, g := range e.gets {
-		switch i, k := slices.Index(e.chains[g], a), slices.Index(e.chains[g], b); {
-		case g == without:
-		case i >= 0 && e.Ops[g].precedes(&e.Ops[b]):
-			return fmt.Sprintf("%s saw %s, and returned before %s began.", e.name(g), e.name(a), e.name(b))
-		case i >= 0 && k > i:
-			return fmt.Sprintf("%s shows %s before %s.", e.name(g), e.name(a), e.name(b))
-		case i < 0 && k >= 0 && e.Ops[a].precedes(&e.Ops[g]):
-			return fmt.Sprintf("%s began after %s had returned, so %s is the later of these writes.", e.name(g), e.name(a), e.name(b))
+	for _, get := range e.gets {
+		if get == disputed {
+			continue
+		}
+		placeOfA := slices.Index(e.chains[get], a)
+		placeOfB := slices.Index(e.chains[get], b)
+		sawA := placeOfA >= 0
+		sawB := placeOfB >= 0
+		switch {
+		case sawA && e.Ops[get].precedes(&e.Ops[b]):
+			return fmt.Sprintf("%s saw %s, and returned before %s began.", e.name(get), e.name(a), e.name(b))
+		case sawA && placeOfB > placeOfA:
+			return fmt.Sprintf("%s shows %s before %s.", e.name(get), e.name(a), e.name(b))
+		case !sawA && sawB && e.Ops[a].precedes(&e.Ops[get]):
+			return fmt.Sprintf("%s began after %s had returned, so %s is the later of these writes.", e.name(get), e.name(a), e.name(b))
 		}
 	}
 	return ""
 }
 
-// alternatives names the results that the last operation of the proof could have.
-func (a *Answer) alternatives(last int, results []string) string {
+// possibleResults returns a sentence with the results that the last operation of the proof could have.
+func (a *Answer) possibleResults(last int, results []string) string {
 	var others []string
 	for _, i := range a.Proof {
 		if i != last {
@@ -177,7 +213,7 @@ func (a *Answer) alternatives(last int, results []string) string {
 	}
 	given := "any order"
 	if len(others) > 0 {
-		given = "an order that explains " + list(others, "and", 6)
+		given = "an order that explains " + joinWords(others, "and", 6)
 	}
-	return fmt.Sprintf(" In %s, %s can return only %s, not %s.", given, a.nameAs(last, (*Op).call), list(results, "or", 6), a.Ops[last].result())
+	return fmt.Sprintf(" In %s, %s can return only %s, not %s.", given, a.nameAs(last, (*Op).invocation), joinWords(results, "or", 6), a.Ops[last].statedResult())
 }

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// set is a set of operations, by their index in a search.
-type set [maxOps / 64]uint64
+// opSet is a set of operations, by their index in a search.
+type opSet [maxOps / 64]uint64
 
-func (s set) has(i int) bool { return s[i/64]>>(i%64)&1 != 0 }
+func (s opSet) has(i int) bool { return s[i/64]>>(i%64)&1 != 0 }
 
-func (s set) with(i int) set {
+func (s opSet) with(i int) opSet {
 	s[i/64] |= 1 << (i % 64)
 	return s
 }
 
-func (s set) contains(t set) bool {
+func (s opSet) contains(t opSet) bool {
 	for i := range s {
 		if t[i]&^s[i] != 0 {
 			return false
@@ -24,14 +24,15 @@ func (s set) contains(t set) bool {
 	return true
 }
 
-// node is the beginning of an order: its operations, and the state after them.
+// node stands for all prefixes of a linearization that have the same operations and lead to the same
+// state. They have the same continuations, so the search visits only one of them.
 type node struct {
-	done set
+	linearized opSet
 	state
 }
 
-// budget is the remaining work of some searches. A node costs nodeCost, and one for each operation and
-// for each byte of its value.
+// budget is the remaining work of some searches. It counts work, not time, so that an answer is the
+// same on every machine. A node costs nodeCost, and one for each operation and for each byte of its value.
 type budget int
 
 const (
@@ -40,95 +41,134 @@ const (
 	fullBudget budget = 10_000_000
 )
 
+// searchGoal selects the point at which a search ends.
+type searchGoal uint8
+
+const (
+	firstOrder  searchGoal = iota // one linearization suffices
+	allOutcomes                   // list each result and final value that any linearization has
+)
+
 // search is a depth-first search through the orders of the operations on one key, after Wing and Gong.
-// It visits each node once.
 type search struct {
 	ops       []Op
 	versioned bool
-	all       bool // continue after the first order
-	left      *budget
-	required  set   // the operations with a reply
-	earlier   []set // of each operation: those that precede it
-	sources   []set // of each Get: the writes that can replace the value with the beginning of its result
-	completes map[node]bool
-	path      []int
+	goal      searchGoal
+	budget    *budget
 
-	found   bool
-	order   []int      // the first order
-	results [][]string // of each operation with a "?", in all orders
-	finals  []string
-	listed  map[outcome]bool
+	required     opSet   // the operations with a reply, which every linearization contains
+	predecessors []opSet // of each operation: those that returned before it began
+	// overwrites has for each Get the writes that can set the key to a prefix of its result.
+	overwrites []opSet
+
+	solvable map[node]bool // for each visited node, whether a linearization begins with it
+	path     []int         // the operations that lead to the current node
+
+	found       bool
+	order       []int      // the first linearization
+	results     [][]string // of each operation with a "?", in all linearizations
+	finalValues []string
+	recorded    map[outcome]bool
 }
 
-// outcome is a possible result of an operation. The index -1 stands for the final value.
+// outcome is a possible result of an operation, or a possible final value.
 type outcome struct {
-	op   int
+	op   int // or finalValue
 	text string
 }
 
-// explore searches for an order of operations on a key. With all, it also lists their outcomes. It
-// reports whether the search ended within its budget.
-func (h *History) explore(key string, ops []Op, all bool, left *budget) (s *search, complete bool) {
+const finalValue = -1
+
+// searchKey searches for a linearization of operations on a key. It reports whether the search reached
+// its goal within the budget, from which it subtracts its work.
+func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
 	s = &search{
-		ops: ops, versioned: h.versioned(key), all: all, left: left, earlier: make([]set, len(ops)), sources: make([]set, len(ops)),
-		completes: map[node]bool{}, results: make([][]string, len(ops)), listed: map[outcome]bool{},
+		ops:          ops,
+		versioned:    h.versioned(key),
+		goal:         goal,
+		budget:       remaining,
+		predecessors: make([]opSet, len(ops)),
+		overwrites:   make([]opSet, len(ops)),
+		solvable:     map[node]bool{},
+		results:      make([][]string, len(ops)),
+		recorded:     map[outcome]bool{},
 	}
-	for i := range ops {
-		if !ops[i].Pending() {
-			s.required = s.required.with(i)
-		}
-		for k := range ops {
-			if ops[k].precedes(&ops[i]) {
-				s.earlier[i] = s.earlier[i].with(k)
-			}
-			if w := &ops[k]; w.Kind != Get && w.Kind != Append && strings.HasPrefix(ops[i].Result, w.Value) && !ops[i].precedes(w) {
-				s.sources[i] = s.sources[i].with(k)
-			}
-		}
-	}
-	*left -= budget(len(ops) * len(ops) / 8)
+	s.relateOperations()
 	s.visit(node{state: h.initial[key]})
-	for _, list := range append(s.results, s.finals) {
+	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
 	}
-	return s, *left >= 0 || s.found && !all
+	return s, *remaining >= 0 || s.found && goal == firstOrder
 }
 
-// visit reports whether an order that begins with a node explains all results.
-func (s *search) visit(n node) (completes bool) {
-	if completes, seen := s.completes[n]; seen {
-		return completes
-	}
-	if *s.left -= budget(nodeCost + len(s.ops) + len(n.value)); *s.left < 0 {
-		return false
-	}
-	if completes = n.done.contains(s.required); completes {
-		if !s.found {
-			s.found, s.order = true, slices.Clone(s.path)
-		}
-		s.list(&s.finals, outcome{-1, n.text(s.versioned)})
-	}
-	for _, i := range s.choices(n) {
-		if completes && !s.all {
-			break
-		}
+// relateOperations computes required, predecessors and overwrites.
+func (s *search) relateOperations() {
+	for i := range s.ops {
 		o := &s.ops[i]
-		next, reply := o.apply(n.state)
-		if !s.versioned {
-			next.version = 0 // equal values are equal states
+		if !o.Pending() {
+			s.required = s.required.with(i)
 		}
-		s.path = append(s.path, i)
-		if s.visit(node{n.done.with(i), next}) {
-			if completes = true; o.Asked {
-				s.list(&s.results[i], outcome{i, o.replyText(n.state, reply, s.versioned)})
+		for k := range s.ops {
+			other := &s.ops[k]
+			if other.precedes(o) {
+				s.predecessors[i] = s.predecessors[i].with(k)
+			}
+			replacesValue := other.Kind != Get && other.Kind != Append
+			if replacesValue && strings.HasPrefix(o.Result, other.Value) && !o.precedes(other) {
+				s.overwrites[i] = s.overwrites[i].with(k)
 			}
 		}
-		s.path = s.path[:len(s.path)-1]
 	}
-	s.completes[n] = completes
-	return completes
+	*s.budget -= budget(len(s.ops) * len(s.ops) / 8)
 }
 
+// visit reports whether a linearization that begins with a node explains all results.
+func (s *search) visit(n node) (solvable bool) {
+	if known, visited := s.solvable[n]; visited {
+		return known
+	}
+	*s.budget -= budget(nodeCost + len(s.ops) + len(n.value))
+	if *s.budget < 0 {
+		return false
+	}
+	solvable = n.linearized.contains(s.required)
+	if solvable {
+		if !s.found {
+			s.found = true
+			s.order = slices.Clone(s.path)
+		}
+		s.record(&s.finalValues, outcome{finalValue, n.text(s.versioned)})
+	}
+	// A complete order can still grow by operations without a reply, which give further final values.
+	for _, i := range s.candidates(n) {
+		if solvable && s.goal == firstOrder {
+			break
+		}
+		if s.visitAfter(n, i) {
+			solvable = true
+		}
+	}
+	s.solvable[n] = solvable
+	return solvable
+}
+
+// visitAfter visits the node that follows n by one operation, and records the result of a "?".
+func (s *search) visitAfter(n node, i int) (solvable bool) {
+	o := &s.ops[i]
+	next, reply := o.apply(n.state)
+	if !s.versioned {
+		next.version = 0 // no operation sees the version, so equal values are equal states
+	}
+	s.path = append(s.path, i)
+	solvable = s.visit(node{n.linearized.with(i), next})
+	s.path = s.path[:len(s.path)-1]
+	if solvable && o.Asked {
+		s.record(&s.results[i], outcome{i, o.replyText(n.state, reply, s.versioned)})
+	}
+	return solvable
+}
+
+// replyText returns the reply of an operation for a sentence. A Get also shows the version that it read.
 func (o *Op) replyText(before state, reply string, versioned bool) string {
 	if o.Kind == Get {
 		return before.text(versioned)
@@ -136,32 +176,54 @@ func (o *Op) replyText(before state, reply string, versioned bool) string {
 	return reply
 }
 
-func (s *search) list(to *[]string, o outcome) {
-	if !s.listed[o] {
-		s.listed[o], *to = true, append(*to, o.text)
+// record adds an outcome to a list, once.
+func (s *search) record(list *[]string, o outcome) {
+	if !s.recorded[o] {
+		s.recorded[o] = true
+		*list = append(*list, o.text)
 	}
 }
 
-// choices returns the operations that can follow a node. Those without a reply come last.
-func (s *search) choices(n node) []int {
+// isDeadEnd reports whether a remaining Get can no longer return its result. After the last of its
+// overwrites, only Appends can lead there, so the value must already be a prefix of the result. Without
+// this test, the search would try all orders of n concurrent Appends before it reaches the Get.
+func (s *search) isDeadEnd(n node) bool {
 	for i := range s.ops {
-		if o := &s.ops[i]; !n.done.has(i) {
-			if o.Kind == Get && o.constrains() && !strings.HasPrefix(o.Result, n.value) && n.done.contains(s.sources[i]) {
-				return nil // Appends alone cannot lead to its result
-			}
+		o := &s.ops[i]
+		remainingGet := !n.linearized.has(i) && o.Kind == Get && o.hasStatedResult()
+		if remainingGet && !strings.HasPrefix(o.Result, n.value) && n.linearized.contains(s.overwrites[i]) {
+			return true
 		}
+	}
+	return false
+}
+
+// candidates returns the operations that can follow a node. Those without a reply come last, so that
+// the first linearization omits them if it can.
+func (s *search) candidates(n node) []int {
+	if s.isDeadEnd(n) {
+		return nil
 	}
 	var replied, pending []int
 	for i := range s.ops {
 		o := &s.ops[i]
-		if n.done.has(i) || !n.done.contains(s.earlier[i]) || o.Kind == Get && o.Pending() {
+		ready := !n.linearized.has(i) && n.linearized.contains(s.predecessors[i])
+		irrelevant := o.Kind == Get && o.Pending() // it has neither an effect nor a result
+		if !ready || irrelevant {
 			continue
 		}
 		_, reply := o.apply(n.state)
+		wrongVersion := o.Kind == Get && o.Version != noVersion && o.Version != n.version
+		if o.hasStatedResult() && (reply != o.Result || wrongVersion) {
+			continue
+		}
+		listsResults := o.Asked && s.goal == allOutcomes
+		failedWrite := o.hasStatedResult() && reply != swapped && reply != written
 		switch {
-		case o.constrains() && (reply != o.Result || o.Kind == Get && o.Version != noVersion && o.Version != n.version):
-		case o.Kind == Get && !(o.Asked && s.all), o.constrains() && reply != swapped && reply != written:
-			return []int{i} // it writes nothing, so any order stays valid if it moves here
+		case o.Kind == Get && !listsResults, failedWrite:
+			// It changes nothing, so any linearization stays valid if the operation moves here.
+			// The search therefore needs no other branch.
+			return []int{i}
 		case o.Pending():
 			pending = append(pending, i)
 		default:

@@ -30,7 +30,7 @@ type plainHistory struct {
 	versions bool
 }
 
-func (p *plainHistory) show(k plainKey) string {
+func (p *plainHistory) quoteIfNeeded(k plainKey) string {
 	switch {
 	case p.versions && k.version == 0:
 		return "ErrNoKey"
@@ -46,7 +46,7 @@ func (p *plainHistory) run(o plainOp, keys map[string]plainKey) (result string) 
 	k := keys[o.key]
 	switch o.verb {
 	case "get":
-		return p.show(k)
+		return p.quoteIfNeeded(k)
 	case "append":
 		o.value = k.value + o.value
 	case "cas":
@@ -88,7 +88,7 @@ func (p *plainHistory) valid(order []int) (outcomes []string) {
 		}
 	}
 	for _, o := range p.ops {
-		outcomes = append(outcomes, o.key+"="+p.show(keys[o.key]))
+		outcomes = append(outcomes, o.key+"="+p.quoteIfNeeded(keys[o.key]))
 	}
 	return outcomes
 }
@@ -130,7 +130,7 @@ func (p *plainHistory) String() string {
 		fmt.Fprintln(&b, fmt.Sprint("c", o.client), o.start, end, verb, o.key, o.old, o.value, version, o.result)
 	}
 	for key, k := range p.initial {
-		fmt.Fprintln(&b, "initial", key, p.show(k))
+		fmt.Fprintln(&b, "initial", key, p.quoteIfNeeded(k))
 	}
 	return b.String()
 }
@@ -200,7 +200,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		if slices.Sort(got); !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) || !slices.Equal(got, want) {
 			fail("the outcomes are %v, want %v", got, want)
 		}
-		counts[fmt.Sprint(a.Linearizable, " ", a.trap)]++
+		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
 		if a.Linearizable == check.No {
 			if wrong := p.checkProof(a.Proof); wrong != "" || !a.Minimal || !strings.Contains(a.Reason, "can return only") {
 				fail("the proof %v is wrong: %s", a.Proof, wrong)
@@ -216,8 +216,8 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		if p.valid(order) == nil {
 			fail("the order is not valid")
 		}
-		_, index := a.on("x")
-		if text, _ := a.explain("x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].constrains() })); text != "" {
+		_, index := a.opsOn("x")
+		if text, _ := a.explain("x", slices.DeleteFunc(index, func(i int) bool { return !a.Ops[i].hasStatedResult() })); text != "" {
 			fail("an argument refutes a linearizable history: %s", text)
 		}
 	}
@@ -290,7 +290,7 @@ func TestGeneratedQuestionsHaveEachTrapAndTheRightAnswer(t *testing.T) {
 		if (p.enumerate() != nil) != (a.Linearizable == check.Yes) || Generate(number).Text != a.Text {
 			t.Fatalf("question %d:\n%s%s", number, a.Text, said(a))
 		}
-		counts[fmt.Sprint(a.Linearizable, " ", a.trap)]++
+		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
 	}
 	if t.Log(counts); len(counts) != 5 {
 		t.Error("want a yes, and a no for each trap")

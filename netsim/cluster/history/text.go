@@ -10,8 +10,8 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// list joins at most so many items, and counts the others.
-func list(items []string, conjunction string, most int) string {
+// joinWords joins items as in "a, b and c". Above the limit most, it counts the others, but never a single one.
+func joinWords(items []string, conjunction string, most int) string {
 	if len(items) > most+1 {
 		items = append(slices.Clone(items[:most]), fmt.Sprint(len(items)-most, " others"))
 	}
@@ -41,15 +41,15 @@ func (a *Answer) Explanation(most int) (lines []string) {
 		case len(o.Values) == 0:
 			add("%s is unknown: the search reached its limit.", subject)
 		case !o.Complete:
-			add("%s can %s %s. The search reached its limit, so this list may be incomplete.", subject, verb, list(o.Values, "or", min(most, 6)))
+			add("%s can %s %s. The search reached its limit, so this list may be incomplete.", subject, verb, joinWords(o.Values, "or", min(most, 6)))
 		case len(o.Values) == 1:
 			add("%s must %s %s.", subject, verb, o.Values[0])
 		default:
-			add("%s can %s %s.", subject, verb, list(o.Values, "or", most))
+			add("%s can %s %s.", subject, verb, joinWords(o.Values, "or", most))
 		}
 	}
 	for _, o := range a.Results {
-		outcomes("The result of "+a.nameAs(o.Op, (*Op).call), "be", o)
+		outcomes("The result of "+a.nameAs(o.Op, (*Op).invocation), "be", o)
 	}
 	if a.Reason != "" {
 		add("%s", a.Reason)
@@ -66,7 +66,7 @@ func (a *Answer) Explanation(most int) (lines []string) {
 	}
 	for _, i := range a.Proof {
 		o := &a.Ops[i]
-		add("  %s's %s, from %s to %v", o.Client, o, a.instant(o.Start), o.End)
+		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), o.End)
 	}
 	for n, s := range a.Order {
 		o, effect := &a.Ops[s.Op], ""
@@ -74,9 +74,9 @@ func (a *Answer) Explanation(most int) (lines []string) {
 			effect = ", here " + s.Result
 		}
 		if o.Kind != Get {
-			effect += fmt.Sprintf(": %s is %s", show(o.Key), s.Value)
+			effect += fmt.Sprintf(": %s is %s", quoteIfNeeded(o.Key), s.Value)
 		}
-		add("  %d. At %s, %s's %s%s", n+1, a.instant(s.Point), o.Client, o, effect)
+		add("  %d. At %s, %s's %s%s", n+1, a.timeText(s.Point), o.Client, o, effect)
 	}
 	for i := range a.Ops {
 		if a.Linearizable == check.Yes && a.Rank(i) == 0 {
@@ -84,7 +84,7 @@ func (a *Answer) Explanation(most int) (lines []string) {
 		}
 	}
 	for _, o := range a.Finals {
-		outcomes("The final value of "+show(o.Key), "be", o)
+		outcomes("The final value of "+quoteIfNeeded(o.Key), "be", o)
 	}
 	return append(lines, a.Notes...)
 }
@@ -98,7 +98,7 @@ func (a *Answer) addNotes(limit budget) {
 	add := func(format string, args ...any) { a.Notes = append(a.Notes, "Note: "+fmt.Sprintf(format, args...)) }
 	if lines, h := a.guessInitial(); a.Linearizable == check.No && lines != nil {
 		other, _ := h.decide(limit / 4)
-		add("keys start empty. If the question assumes another value, add the line %s.%s", list(lines, "and the line", maxOps),
+		add("keys start empty. If the question assumes another value, add the line %s.%s", joinWords(lines, "and the line", maxOps),
 			map[check.Answer]string{check.Yes: " The history is then linearizable.", check.No: " The answer is then still no."}[other.Linearizable])
 	}
 	if len(a.Results) > 1 {
@@ -112,13 +112,13 @@ func (a *Answer) addNotes(limit budget) {
 		add("%s and %s overlap, although they have one client.", a.name(i), a.name(k))
 	}
 	var numbers []string
-	for _, n := range a.ignored {
+	for _, n := range a.ignoredLines {
 		numbers = append(numbers, strconv.Itoa(n))
 	}
 	if len(numbers) == 1 {
 		add("line %s has no operation, and was ignored.", numbers[0])
 	} else if numbers != nil {
-		add("lines %s have no operation, and were ignored.", list(numbers, "and", 8))
+		add("lines %s have no operation, and were ignored.", joinWords(numbers, "and", 8))
 	}
 }
 
@@ -134,7 +134,7 @@ func (h *History) guessInitial() (lines []string, with *History) {
 		}
 		if g.Kind == Get && g.Result != "" && !stated && !h.versioned(g.Key) && !slices.ContainsFunc(h.Ops, writes) {
 			with.initial[g.Key] = state{value: g.Result}
-			lines = append(lines, "`initial "+show(g.Key)+" "+show(g.Result)+"`")
+			lines = append(lines, "`initial "+quoteIfNeeded(g.Key)+" "+quoteIfNeeded(g.Result)+"`")
 		}
 	}
 	return lines, with

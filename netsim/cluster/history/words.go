@@ -165,7 +165,7 @@ func (o *Op) parse(words []word) error {
 	}
 	kind, ok := verbs[strings.ToLower(words[0].text)]
 	if !ok {
-		return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", excerpt(words[0].text))
+		return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(words[0].text))
 	}
 	o.Kind, o.Version = kind, noVersion
 	isArrow := func(w word) bool { return w.is(arrow + " returns returned") }
@@ -177,7 +177,8 @@ func (o *Op) parse(words []word) error {
 	if slices.ContainsFunc(args, func(w word) bool { return w.is("?") }) {
 		return fmt.Errorf("only a result can be ?: write it like %s", examples[kind])
 	}
-	if o.Key = args[0].text; kind != Get {
+	o.Key = args[0].text
+	if kind != Get {
 		o.Value = args[n-1].value()
 	}
 	if kind == CAS {
@@ -200,9 +201,9 @@ func (o *Op) parseResult(words []word) error {
 	case len(words) == 0 && (plain || o.Pending()):
 		return nil
 	case len(words) == 0:
-		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.call(), examples[o.Kind])
+		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), examples[o.Kind])
 	case o.Pending():
-		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.call(), excerpt(words[0].text))
+		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteStart(words[0].text))
 	}
 	w, rest := words[0], words[1:]
 	switch w.quoted = w.quoted && o.Kind == Get; {
@@ -227,10 +228,10 @@ func (o *Op) parseResult(words []word) error {
 	case o.Kind == Put && w.is("errversion errnokey errmaybe"):
 		return fmt.Errorf("%s needs the version of the Put: write it like %s", w.text, examples[VersionedPut])
 	default:
-		return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, its end is -", o.call(), excerpt(w.text), examples[o.Kind])
+		return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, its end is -", o.invocation(), quoteStart(w.text), examples[o.Kind])
 	}
 	if len(rest) > 0 {
-		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", excerpt(rest[0].text), o)
+		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteStart(rest[0].text), o)
 	}
 	if o.Kind == Get && w.is("errnokey") {
 		o.Version = 0
@@ -238,8 +239,8 @@ func (o *Op) parseResult(words []word) error {
 	return nil
 }
 
-// excerpt quotes the beginning of a user's text.
-func excerpt(s string) string {
+// quoteStart quotes the beginning of a user's text.
+func quoteStart(s string) string {
 	if r := []rune(s); len(r) > 40 {
 		s = string(r[:40]) + "…"
 	}

@@ -157,7 +157,8 @@ func (g *generator) ask(q *Question, about script.Fact) bool {
 
 // write sets the scenario file, and reports whether it could.
 func (q *Question) write(sc *script.Scenario) bool {
-	if sc.Config.For = time.Second; len(sc.Steps) > 0 {
+	sc.Config.For = time.Second
+	if len(sc.Steps) > 0 {
 		sc.Config.For = sc.Steps[len(sc.Steps)-1].At.Duration().Truncate(time.Millisecond) + 10*latency
 	}
 	var b strings.Builder

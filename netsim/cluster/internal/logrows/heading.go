@@ -71,7 +71,8 @@ func checkColumns(rows []row, heading *row) error {
 	}
 	indexes := MaxText
 	if heading != nil {
-		if indexes = len(heading.words()); heading.kind == numbered { // "Server 1 2 3"
+		indexes = len(heading.words())
+		if heading.kind == numbered { // "Server 1 2 3"
 			indexes++
 		} else if spans := heading.spans(); spans != nil {
 			ruler = spans

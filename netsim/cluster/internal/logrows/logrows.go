@@ -159,7 +159,8 @@ func Read(text string) (p Picture, err error) {
 			p.Terms[raft.ID(len(p.Logs))] = r.term
 		}
 	}
-	if p.Remarks = renamed(rows); p.Digits {
+	p.Remarks = renamed(rows)
+	if p.Digits {
 		p.Remarks = append(p.Remarks, "Each digit is one entry.")
 	}
 	if p.Terms != nil && len(p.Terms) < len(rows) {
@@ -257,7 +258,8 @@ func withoutText(rows []row) (logs, skipped []row, heading *row, err error) {
 		return rows, skipped, nil, nil
 	}
 	head := &above[len(above)-1]
-	if err = checkHeading(head, &rows[0], heading != nil); rows[0].kind != unlabelled {
+	err = checkHeading(head, &rows[0], heading != nil)
+	if rows[0].kind != unlabelled {
 		return rows, skipped, heading, err
 	}
 	if words := head.words(); len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !hasLetter(w) || newRow(w).kind > lettered }) {

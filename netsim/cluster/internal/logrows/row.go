@@ -102,7 +102,8 @@ func newRow(line string) row {
 		}
 		rest = text[len(label):]
 	}
-	if r.cells = rest; label != "" {
+	r.cells = rest
+	if label != "" {
 		if rest = strings.TrimLeft(rest, " "); rest != "" && strings.Contains(",;|\t", rest[:1]) {
 			r.cells = rest[1:]
 		}
@@ -149,7 +150,9 @@ func cutRemarks(text string) (without string, remarks []string) {
 		}
 		kept.WriteString(before)
 		isLabel := strings.Trim(kept.String(), " \t|") == "" && !strings.Contains(inside, " ")
-		if text = after; strings.IndexFunc(inside, unicode.IsLetter) == 0 && !isLabel {
+		startsWithLetter := strings.IndexFunc(inside, unicode.IsLetter) == 0
+		text = after
+		if startsWithLetter && !isLabel {
 			remarks = append(remarks, inside)
 			kept.WriteString(strings.Repeat(" ", len([]rune(inside))+2))
 		} else {

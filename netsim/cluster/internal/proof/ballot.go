@@ -76,7 +76,8 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 		} else if id != s.ID {
 			v.Granted, v.Reason = CompareLogs(c.Log(id).End(), own, c.Without)
 		}
-		if b.Votes = append(b.Votes, v); v.Granted {
+		b.Votes = append(b.Votes, v)
+		if v.Granted {
 			b.Granted = append(b.Granted, id)
 		}
 	}
