@@ -14,7 +14,8 @@ type Answer struct {
 	Linearizable check.Answer
 	// Order is a linearization. It omits operations without a reply, unless it needs them.
 	Order []Step
-	// Results has the possible results of each "?", and Finals the possible final values of each key.
+	// Results has the possible results of each "?", and the possible values of each Put(x,?). Finals has
+	// the possible final values of each key. "<unknown>" stands for any value that the history does not have.
 	Results, Finals []Outcomes
 	// Proof has results that no order of the writes explains. If Minimal is set, each of them is needed.
 	Proof   []int
@@ -79,7 +80,7 @@ func (h *History) checkWithin(limit budget) *Answer {
 	case check.No:
 		a.refute(key, limit)
 	default:
-		a.Reason = "Too many operations on " + quoteIfNeeded(key) + " overlap. The search reached its limit before it found an order or a contradiction."
+		a.Reason = "Too many operations on " + valueName(key) + " overlap. The search reached its limit before it found an order or a contradiction."
 	}
 	a.addNotes(limit)
 	return a
@@ -114,11 +115,11 @@ func (h *History) decide(limit budget) (a *Answer, key string) {
 // addSteps adds the order of a key, with the earliest possible points.
 func (a *Answer) addSteps(s *search, index []int, now state) {
 	at := Time(0)
-	for _, i := range s.order {
-		o := &s.ops[i]
+	for _, m := range s.order {
+		o := s.ops[m.op].writing(m.value)
 		next, reply := o.apply(now)
 		at = max(at, o.Start)
-		step := Step{Op: index[i], Point: at, Value: next.text(s.versioned)}
+		step := Step{Op: index[m.op], Point: at, Value: next.text(s.versioned)}
 		if !o.hasStatedResult() {
 			step.Result = o.replyText(now, reply, s.versioned)
 		}
@@ -193,7 +194,7 @@ func (a *Answer) listOutcomes(limit budget) {
 		remaining := limit / budget(len(a.Keys))
 		s, complete := a.searchKey(key, ops, allOutcomes, &remaining)
 		for i, o := range ops {
-			if o.Asked {
+			if o.Asked || o.writesUnknown {
 				a.Results = append(a.Results, Outcomes{index[i], key, s.results[i], complete})
 			}
 		}

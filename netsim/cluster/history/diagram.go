@@ -11,48 +11,15 @@ import (
 func isBar(r rune) bool    { return strings.ContainsRune("|│├┤[]", r) }
 func isStroke(r rune) bool { return strings.ContainsRune("-–—−─_=", r) }
 
-// isDiagram reports whether a line has a bar that begins an operation, after a short label at most.
-func isDiagram(line string) bool {
+// isDiagramRow reports whether a line has a bar that begins an operation, after a short label at most.
+func isDiagramRow(line string) bool {
 	i := strings.IndexFunc(line, isBar)
 	if i < 0 || len(strings.Fields(line[:i])) > 2 || strings.Contains(line[:i], "#") {
 		return false
 	}
-	rest := []rune(line[i:])[1:]
-	words, _ := split(strings.Map(func(r rune) rune {
-		if isStroke(r) {
-			return ' '
-		}
-		return r
-	}, string(rest)))
-	return len(rest) > 0 && isStroke(rest[0]) || len(words) > 0 && isVerb(words[0])
-}
-
-// bare returns the words of a text without its strokes, arrows and brackets.
-func bare(text string) []word {
-	words, _ := split(strings.Map(func(r rune) rune {
-		if alphanumeric(r) || r == '?' {
-			return r
-		}
-		return ' '
-	}, text))
-	return words
-}
-
-// isShort reports whether a word is a short form that no sentence has, such as "Wx1".
-func isShort(w word) bool {
-	return expand(w) != nil && strings.ContainsAny(w.text, "0123456789?") && len(w.text) > 2
-}
-
-// isDrawn reports whether a text has an operation next to strokes or arrows.
-func isDrawn(text string) bool {
-	return slices.ContainsFunc(strings.Fields("-- <- -> (- {- __ == ─ —— ← →"), func(s string) bool { return strings.Contains(text, s) }) &&
-		slices.ContainsFunc(bare(text), isVerb)
-}
-
-// hasOperation reports whether a label or a remark has something like an operation.
-func hasOperation(text string) bool {
-	words := bare(text)
-	return isDrawn(text) || slices.ContainsFunc(words, isShort) || slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1
+	afterBar := []rune(line[i:])[1:]
+	words, _ := split(blankOut(string(afterBar), isStroke))
+	return len(afterBar) > 0 && isStroke(afterBar[0]) || len(words) > 0 && isVerb(words[0])
 }
 
 // widths describes how an editor shows the characters that have no fixed width.
@@ -61,7 +28,7 @@ type widths struct {
 	wide bool // an Asian letter has two columns, and a dash or an ellipsis stands for the typed characters
 }
 
-var narrow = widths{tab: 8}
+var plainWidths = widths{tab: 8}
 
 // after returns the column after a character. The first column is 0.
 func (w widths) after(column int, r rune) int {
@@ -72,16 +39,19 @@ func (w widths) after(column int, r rune) int {
 		return column
 	case w.wide && r == '…':
 		return column + 3
-	case w.wide && (r == '–' || r == '—' || r >= 0x2e80 && r <= 0xd7af || r >= 0xff00 && r <= 0xff60):
+	case w.wide && (r == '–' || r == '—' || isEastAsian(r)):
 		return column + 2
 	}
 	return column + 1
 }
 
+func isEastAsian(r rune) bool { return r >= 0x2e80 && r <= 0xd7af || r >= 0xff00 && r <= 0xff60 }
+
 // checkColumns refuses a diagram in which the order of two operations depends on the editor.
-func (h *History) checkColumns(all []string) error {
+func (how reading) checkColumns(h *History, all []string) error {
 	for _, w := range [...]widths{{tab: 4}, {tab: 2}, {tab: 8, wide: true}} {
-		other, err := read(all, w)
+		how.widths = w
+		other, err := how.readOperations(all)
 		if err != nil {
 			return err
 		}
@@ -97,56 +67,83 @@ func (h *History) checkColumns(all []string) error {
 	return nil
 }
 
-// readBars reads a row of a diagram. An operation lies between two bars. One without a reply lacks the
-// second bar, and ends in "..." if another one follows.
-func (h *History) readBars(number int, line string, width widths) error {
-	var parts []string // the text before, between and after the bars
-	var bars []Time
+// splitAtBars returns the times of the bars in a line, and the texts before, between and after them.
+func (w widths) splitAtBars(line string) (bars []Time, texts []string) {
+	line, _, _ = strings.Cut(line, " #")
 	from, column := 0, 0
 	for i, r := range line {
-		if r == '#' && i > 0 && line[i-1] == ' ' {
-			line = line[:i]
-			break
-		}
 		if isBar(r) {
-			parts, bars, from = append(parts, line[from:i]), append(bars, Time(column+1)*unit), i+len(string(r))
+			bars = append(bars, Time(column+1)*unit)
+			texts = append(texts, line[from:i])
+			from = i + len(string(r))
 		}
-		column = width.after(column, r)
+		column = w.after(column, r)
 	}
-	parts = append(parts, line[from:])
-	client := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(parts[0]), ":"))
-	if i := slices.IndexFunc(h.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
-		return fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteStart(client), h.Ops[i].Line)
+	return bars, append(texts, line[from:])
+}
+
+// readLabel returns the client in the text before the first bar, or "".
+func (r *reader) readLabel(text string) (client string, err error) {
+	client = strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(text), ":"))
+	if i := slices.IndexFunc(r.Ops, func(o Op) bool { return o.Client == client }); i >= 0 && client != "" {
+		return "", fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteStart(client), r.Ops[i].Line)
 	}
-	if label := (word{text: client}); expand(label) != nil && !strings.Contains(parts[0], ":") && strings.ContainsAny(client, "0123456789?") ||
-		strings.Contains(client, ":") && hasOperation(client) || isDrawn(client) {
-		return fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteStart(client))
+	isOperation := isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":")
+	operationAfterLabel := strings.Contains(client, ":") && hasOperation(client)
+	if isOperation || operationAfterLabel || hasDrawnOperation(client) {
+		return "", fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteStart(client))
+	}
+	return client, nil
+}
+
+// readDiagramRow reads the operations of one client. An operation lies between two bars. One without a
+// reply lacks the second bar, and ends in "..." if another one follows.
+func (r *reader) readDiagramRow(number int, line string) error {
+	bars, texts := r.widths.splitAtBars(line)
+	client, err := r.readLabel(texts[0])
+	if err != nil {
+		return err
 	}
 	for i := 0; i < len(bars); i++ {
-		o, text := Op{Line: number, Client: client, Start: bars[i], End: Never}, parts[i+1]
-		dotted, _, _ := strings.Cut(strings.ReplaceAll(text, "…", "..."), "...")
-		rest := ""
-		switch last := i+1 == len(bars); {
-		case len(dotted) < len(text) && (last || strings.HasSuffix(text, " ")):
-			text, rest = dotted, strings.TrimLeft(strings.ReplaceAll(text, "…", "...")[len(dotted):], ".-")
-		case last:
-			text = strings.TrimSuffix(strings.TrimSpace(text), ">")
+		o := Op{Line: number, Client: client, Start: bars[i], End: Never}
+		inside := texts[i+1]
+		outside := "" // the text between this operation and the next
+		beforeDots, afterDots, hasDots := strings.Cut(strings.ReplaceAll(inside, "…", "..."), "...")
+		isLastBar := i+1 == len(bars)
+		switch {
+		case hasDots && (isLastBar || strings.HasSuffix(inside, " ")):
+			inside = beforeDots
+			outside = strings.TrimLeft(afterDots, ".-")
+		case isLastBar:
+			inside = strings.TrimSuffix(strings.TrimSpace(inside), ">")
 		default:
 			i++
-			o.End, rest = bars[i], parts[i+1]
+			o.End = bars[i]
+			outside = texts[i+1]
 		}
-		words, closed := split(strings.TrimFunc(text, func(r rune) bool { return isStroke(r) || unicode.IsSpace(r) }))
+		words, closed := split(strings.TrimFunc(inside, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
 		if !closed {
 			return errQuote
 		}
-		if err := o.parse(words); err != nil {
+		if err := r.addOperation(o, words); err != nil {
 			return fmt.Errorf("column %v: %w", o.Start, err)
 		}
-		rest = strings.TrimSpace(rest)
-		if remark := i+1 == len(bars) && strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")") && !hasOperation(rest); rest != "" && !remark {
-			return errors.New("found " + quoteStart(rest) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
+		if err := r.skipRemark(number, strings.TrimSpace(outside), i+1 == len(bars)); err != nil {
+			return err
 		}
-		h.Ops = append(h.Ops, o)
 	}
+	return nil
+}
+
+// skipRemark accepts text outside the bars only as a remark in parentheses at the end of a row.
+func (r *reader) skipRemark(number int, text string, endsRow bool) error {
+	if text == "" {
+		return nil
+	}
+	inParentheses := strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")")
+	if !endsRow || !inParentheses || hasOperation(text) {
+		return errors.New("found " + quoteStart(text) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
+	}
+	r.noteReading("the remark %s in line %d was ignored.", quoteStart(text), number)
 	return nil
 }

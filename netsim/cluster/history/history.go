@@ -55,13 +55,17 @@ const (
 // noVersion stands for a version that the history does not state.
 const noVersion = -1
 
+// noKey is the key of all operations in a history without keys.
+const noKey = ""
+
 // Op is an operation of a client.
 type Op struct {
 	Line       int
 	Client     string
 	Start, End Time
 	Kind       Kind
-	Key        string
+	// Key is "" in a history without keys.
+	Key string
 	// Value is the value that a write writes, and Old the one that a CAS expects.
 	Value, Old string
 	// Version is the version that a VersionedPut expects or a Get returns, or noVersion.
@@ -70,6 +74,8 @@ type Op struct {
 	Result string
 	// Asked marks the result "?".
 	Asked bool
+
+	writesUnknown bool // a Put with the value "?"
 }
 
 // Pending reports whether the operation has no reply. It takes effect at any later time, or never.
@@ -126,16 +132,22 @@ func (o *Op) apply(s state) (next state, reply string) {
 
 // invocation returns the operation without its result, such as "Put(x,1)".
 func (o *Op) invocation() string {
-	args := quoteIfNeeded(o.Key)
-	switch o.Kind {
-	case Put, Append:
-		args += "," + quoteIfNeeded(o.Value)
-	case CAS:
-		args += "," + quoteIfNeeded(o.Old) + "," + quoteIfNeeded(o.Value)
-	case VersionedPut:
-		args += "," + quoteIfNeeded(o.Value) + ",v" + strconv.Itoa(o.Version)
+	var args []string
+	if o.Key != noKey {
+		args = append(args, quoteIfNeeded(o.Key))
 	}
-	return [...]string{"Get", "Put", "Append", "CAS", "Put"}[o.Kind] + "(" + args + ")"
+	if o.Kind == CAS {
+		args = append(args, quoteIfNeeded(o.Old))
+	}
+	if o.writesUnknown {
+		args = append(args, "?")
+	} else if o.Kind != Get {
+		args = append(args, quoteIfNeeded(o.Value))
+	}
+	if o.Kind == VersionedPut {
+		args = append(args, "v"+strconv.Itoa(o.Version))
+	}
+	return [...]string{"Get", "Put", "Append", "CAS", "Put"}[o.Kind] + "(" + strings.Join(args, ",") + ")"
 }
 
 // statedResult returns the result as the history states it, or "" if there is none.
@@ -171,6 +183,12 @@ func (s state) text(versioned bool) string {
 // quoteIfNeeded quotes a value unless it is a plain word. A word such as nil needs quotes too, because
 // it would be read as the empty value.
 func quoteIfNeeded(value string) string {
+	if value == unknownValue {
+		return unknownText
+	}
+	if appended, ok := strings.CutPrefix(value, unknownValue); ok {
+		return unknownText + quoteIfNeeded(appended)
+	}
 	if value == "" || oneOf(value, emptyWords) || strings.ContainsFunc(value, func(r rune) bool { return !alphanumeric(r) }) {
 		return strconv.Quote(value)
 	}
@@ -189,8 +207,26 @@ type History struct {
 	// Diagram reports that the times are the columns of a diagram.
 	Diagram bool
 
-	initial      map[string]state
-	ignoredLines []int // the numbers of the lines with other text
+	initial map[string]state
+
+	// The reader's assumptions, which become notes of the answer:
+	readingNotes  []string
+	alternatives  []alternative
+	punctuated    excerpt // the first word with punctuation at one of its ends
+	wordlikeForms []wordlikeForm
+	ignoredLines  []int // the numbers of the lines with other text
+}
+
+// excerpt is a part of a line.
+type excerpt struct {
+	line int
+	text string
+}
+
+// wordlikeForm is a short form with a value of several small letters, such as "Rxab".
+type wordlikeForm struct {
+	op   int
+	text string
 }
 
 // versioned reports whether an operation on the key states a version.
@@ -201,6 +237,14 @@ func (h *History) versioned(key string) bool {
 		}
 	}
 	return false
+}
+
+// valueName names the value of a key in a sentence.
+func valueName(key string) string {
+	if key == noKey {
+		return "the value"
+	}
+	return quoteIfNeeded(key)
 }
 
 // name identifies an operation in a sentence.

@@ -95,6 +95,12 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"who start duration what\n" + example:         `the column "duration"`,
 		"c1 0 1 put x 1\nc1 1 2 get y nil\nc2 0 1 put y 1\nc2 1 2 get x nil": "line 4: at time 1, both c1 and c2",
 		"c1 0 4 put x 1\x00":                            "a control character",
+		"c1 7 0 4 put x 1":                              "more than two numbers",
+		"c1 0 4 append x ?":                             "the value of a Put without a version",
+		"|-Wx1-| |-Abort-|":                             `found "Abort"`,
+		"|-Ap-| |-Aq-| |-R-|":                           "column 15: Get() has a reply, but no result: write it like `R1`",
+		"c1 0 1 put x\nc2 2 3 get x -> 1":               "line 1: an argument is missing",
+		"keys none\nc1 0 4 put x 1":                     "line 2: Put(x) cannot have the result",
 		"c1 0 4 apend x 1":                              `found "apend"`,
 		"c1 0 4 put x -> ok":                            "an argument is missing",
 		"c1 0 4 get x -> ___":                           "`get x -> ?`",
@@ -123,7 +129,7 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 }
 
 func TestLogsAndScenariosAreNoHistories(t *testing.T) {
-	for _, text := range []string{"S1: 1 1 2\nS2: 1 1", "| S1 | 1 | 2 |\n|---|---|", "S1 [1, 1, 2]", "at 1.6s append c1 x a\nat 2s partition s1 | s2", "# C1: |-Wx1-|", "a | 1 | 1\nb | 1"} {
+	for _, text := range []string{"S1: 1 1 2\nS2: 1 1", "| S1 | 1 | 2 |\n|---|---|", "S1 [1, 1, 2]", "at 1.6s append c1 x a\nat 2s partition s1 | s2", "# C1: |-Wx1-|", "a | 1 | 1\nb | 1", "| R1 | 1 | 2 |\n| R2 | 1 | |"} {
 		if Is(text) {
 			t.Errorf("%q is taken for a history", text)
 		}
@@ -151,6 +157,20 @@ func TestAnswersGiveTheirReasons(t *testing.T) {
 		{"initial x 0\nc1 0 3 cas x 0 1 -> ok\nc2 1 2 cas x 0 2 -> true", "No", "can return only fail, not ok"},
 		{"c1 0 3 put x a v0 -> OK\nc2 1 2 put x b v0 -> OK", "No", "Only one Put can succeed with version 0"},
 		{"c1 0 3 put x a v0 -> ErrMaybe\nc2 1 2 Put(x, b, 0) -> ?\nc1 4 5 get x -> ?", "can be ErrVersion or OK", "can be a v1 or b v1", "answered alone", "MIT labs"},
+		{"C1: |--Ap--|\nC2:    |--Aq--|\nC3:            |--R?--|", "C3's Get() can be pq or qp", "The final value can be pq or qp", "without keys"},
+		{"|--Aab--| |--Acd--| |--Rcd--|", "Yes", "takes a and c for keys", "the history is not linearizable", "`keys none`"},
+		{"keys none\n|--Aab--| |--Acd--| |--Rcd--|", "No", "can return only abcd, not cd"},
+		{"|-R0-| |-W1-|", "No", "add the line `initial 0`. The history is then linearizable."},
+		{"C1: |--Rx?--|   |--Wx?--|\nC2:    |--Wx5--|", `can be "" or 5`, "do not determine the value of C1's Put(x,?)", "x must be <unknown>"},
+		{"|-Wx?-| |-Axb-| |-Rxab-|", "Yes", "The value of C1's Put(x,?) must be a", "Rxab is Get(x)=ab"},
+		{"|-Wx?-| |-Rx1-| |-Rx2-|", "No", "can return only 1, not 2"},
+		{"c1 0 2 put x 1\nc2 3 5 get x -> 1.", "Yes", `"1." in line 2 is read without its punctuation`},
+		{"c1 0 2 put x 1.\nc2 3 5 get x -> 1", "No", "read with its punctuation", "the history is linearizable"},
+		{"x = 0\nc1 0 2 get x -> ?", "must be 0", "line 1 is read as the initial state"},
+		{"N = 3\nc1 0 2 get x -> ?\nx = 1", `must be ""`, "lines 1 and 3 have no operation"},
+		{"C1: |-Wx1-| (timed out)", `the remark "(timed out)" in line 1 was ignored`},
+		{"w1 0 9 put k a\nw2 0 9 put k b\nr1 1 2 get k a\nr1 3 4 get k b\nr2 1 2 get k b\nr2 3 4 get k a", "No", "opposite orders of the writes",
+			"r1's Get(k)=a returned before r1's Get(k)=b began, so w1's Put(k,a) must take effect before w2's Put(k,b)."},
 		{"Quiz\n" + example, "line 1 has no operation"},
 	} {
 		got := said(answer(t, c[0]))
@@ -164,6 +184,7 @@ func TestAnswersGiveTheirReasons(t *testing.T) {
 
 func FuzzRead(f *testing.F) {
 	f.Add(example)
+	f.Add("x = 0\n|-W?-| |-Ab-| |-Rab-| (c)")
 	f.Add("initial x 0 v1\nC1: |-Wx1-…  |-cas(x,1,2)=?-|\n\t[-put x a v0 -> OK-] (a)")
 	f.Fuzz(func(t *testing.T, text string) {
 		Is(text)

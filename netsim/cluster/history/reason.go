@@ -46,7 +46,7 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 			continue
 		}
 		leavesNoTrace := o.Kind == Append && o.Value == ""
-		if o.isConditional() || leavesNoTrace {
+		if o.isConditional() || o.writesUnknown || leavesNoTrace {
 			return "", otherAnomaly
 		}
 		e.writes = append(e.writes, i)
@@ -67,7 +67,7 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 			return text, kind
 		}
 	}
-	return "", otherAnomaly
+	return e.explainOppositeOrders(), otherAnomaly
 }
 
 // versionUsedTwice returns a version with which two of the operations have succeeded.
@@ -198,6 +198,48 @@ func (e *explainer) whyBefore(a, b, disputed int) string {
 			return fmt.Sprintf("%s shows %s before %s.", e.name(get), e.name(a), e.name(b))
 		case !sawA && sawB && e.Ops[a].precedes(&e.Ops[get]):
 			return fmt.Sprintf("%s began after %s had returned, so %s is the later of these writes.", e.name(get), e.name(a), e.name(b))
+		}
+	}
+	return ""
+}
+
+// observedOrder is evidence for the order of two writes: the first Get saw one, and a later Get the other.
+type observedOrder struct {
+	firstGet, laterGet     int
+	firstWrite, laterWrite int
+}
+
+// observedOrders returns the orders of writes that pairs of successive Gets prove. A write that the first
+// Get saw has taken effect before the later Get. If that Get's chain lacks it, the Put at the start of
+// this chain has overwritten it.
+func (e *explainer) observedOrders() (orders []observedOrder) {
+	for _, first := range e.gets {
+		for _, later := range e.gets {
+			seen, seenLater := e.chains[first], e.chains[later]
+			if seen == nil || seenLater == nil || !e.Ops[first].precedes(&e.Ops[later]) {
+				continue
+			}
+			bothPuts := seen[0] != initialWrite && seenLater[0] != initialWrite
+			if bothPuts && seen[0] != seenLater[0] {
+				orders = append(orders, observedOrder{first, later, seen[0], seenLater[0]})
+			}
+		}
+	}
+	return orders
+}
+
+// explainOppositeOrders returns the argument that Gets see two Puts in both orders, or "".
+func (e *explainer) explainOppositeOrders() string {
+	because := func(o observedOrder) string {
+		return fmt.Sprintf("%s returned before %s began, so %s must take effect before %s.",
+			e.name(o.firstGet), e.name(o.laterGet), e.name(o.firstWrite), e.name(o.laterWrite))
+	}
+	orders := e.observedOrders()
+	for i, a := range orders {
+		for _, b := range orders[i+1:] {
+			if a.firstWrite == b.laterWrite && a.laterWrite == b.firstWrite {
+				return "The readers need opposite orders of the writes. " + because(a) + " But " + because(b)
+			}
 		}
 	}
 	return ""

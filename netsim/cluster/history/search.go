@@ -60,18 +60,26 @@ type search struct {
 	predecessors []opSet // of each operation: those that returned before it began
 	// overwrites has for each Get the writes that can set the key to a prefix of its result.
 	overwrites []opSet
+	// unknownValues has the values to try for a Put(x,?), or nil if there is no such Put.
+	unknownValues []string
 
 	solvable map[node]bool // for each visited node, whether a linearization begins with it
-	path     []int         // the operations that lead to the current node
+	path     []move        // the operations that lead to the current node
 
 	found       bool
-	order       []int      // the first linearization
+	order       []move     // the first linearization
 	results     [][]string // of each operation with a "?", in all linearizations
 	finalValues []string
 	recorded    map[outcome]bool
 }
 
-// outcome is a possible result of an operation, or a possible final value.
+// move is an operation in an order, with the value that it writes there.
+type move struct {
+	op    int
+	value string
+}
+
+// outcome is a possible result of an operation, a possible value of a Put(x,?), or a possible final value.
 type outcome struct {
 	op   int // or finalValue
 	text string
@@ -94,6 +102,10 @@ func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *bu
 		recorded:     map[outcome]bool{},
 	}
 	s.relateOperations()
+	if slices.ContainsFunc(ops, func(o Op) bool { return o.writesUnknown }) {
+		s.unknownValues = candidateValues(ops)
+		*remaining -= budget(len(s.unknownValues) * nodeCost)
+	}
 	s.visit(node{state: h.initial[key]})
 	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
@@ -114,7 +126,8 @@ func (s *search) relateOperations() {
 				s.predecessors[i] = s.predecessors[i].with(k)
 			}
 			replacesValue := other.Kind != Get && other.Kind != Append
-			if replacesValue && strings.HasPrefix(o.Result, other.Value) && !o.precedes(other) {
+			fitsResult := other.writesUnknown || strings.HasPrefix(o.Result, other.Value)
+			if replacesValue && fitsResult && !o.precedes(other) {
 				s.overwrites[i] = s.overwrites[i].with(k)
 			}
 		}
@@ -141,11 +154,19 @@ func (s *search) visit(n node) (solvable bool) {
 	}
 	// A complete order can still grow by operations without a reply, which give further final values.
 	for _, i := range s.candidates(n) {
-		if solvable && s.goal == firstOrder {
-			break
+		values := []string{s.ops[i].Value}
+		if s.ops[i].writesUnknown {
+			values = s.unknownValues
+			*s.budget -= budget(len(values)) // also those that lead to visited nodes take time
 		}
-		if s.visitAfter(n, i) {
-			solvable = true
+		for _, value := range values {
+			finished := solvable && s.goal == firstOrder || *s.budget < 0
+			if finished {
+				break
+			}
+			if s.visitAfter(n, move{i, value}) {
+				solvable = true
+			}
 		}
 	}
 	s.solvable[n] = solvable
@@ -153,17 +174,24 @@ func (s *search) visit(n node) (solvable bool) {
 }
 
 // visitAfter visits the node that follows n by one operation, and records the result of a "?".
-func (s *search) visitAfter(n node, i int) (solvable bool) {
+func (s *search) visitAfter(n node, m move) (solvable bool) {
+	i := m.op
 	o := &s.ops[i]
+	if o.writesUnknown {
+		o = o.writing(m.value)
+	}
 	next, reply := o.apply(n.state)
 	if !s.versioned {
 		next.version = 0 // no operation sees the version, so equal values are equal states
 	}
-	s.path = append(s.path, i)
+	s.path = append(s.path, m)
 	solvable = s.visit(node{n.linearized.with(i), next})
 	s.path = s.path[:len(s.path)-1]
 	if solvable && o.Asked {
 		s.record(&s.results[i], outcome{i, o.replyText(n.state, reply, s.versioned)})
+	}
+	if solvable && o.writesUnknown {
+		s.record(&s.results[i], outcome{i, quoteIfNeeded(m.value)})
 	}
 	return solvable
 }

@@ -52,6 +52,9 @@ In a diagram, the columns are the times:
   C1: |-Wx1-|  |--Rx2--|
   C2:    |-Wx2-...
 
+Wx? writes an unknown value. Without keys, Ax appends x, Ryx reads yx, and R?
+asks. If both readings fit, the line "keys none" selects the one without keys.
+
 Exit status: 0 linearizable, 4 not linearizable, 6 the search reached its limit,
 2 a mistake in the file.`,
 		Example: `  raftarium history exam.txt

@@ -1,0 +1,129 @@
+package history
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// alternative is another reading of the same text. An answer mentions it if its verdict differs.
+type alternative struct {
+	history *History
+	// The note is: difference, the other verdict, and advice.
+	difference, advice string
+}
+
+// declaresKeyless reports whether a line is `keys none`.
+func declaresKeyless(line string) bool {
+	words, _ := split(line)
+	return len(words) == 2 && words[0].is("key keys") && words[1].is("none")
+}
+
+// readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
+func readWithOrWithoutKeys(all []string) (*History, reading, error) {
+	withKeys := reading{widths: plainWidths}
+	withoutKeys := reading{widths: plainWidths, keyless: true}
+	if slices.ContainsFunc(all, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) }) {
+		withoutKeys.declared = true
+		h, err := withoutKeys.read(all)
+		return h, withoutKeys, err
+	}
+	keyed, keyedErr := withKeys.read(all)
+	keyless, keylessErr := withoutKeys.read(all)
+	if keyedErr == nil {
+		if keylessErr == nil {
+			keyed.addKeylessAlternative(keyless)
+		}
+		return keyed, withKeys, nil
+	}
+	if keylessErr != nil {
+		// The reading that understands more operations is the intended one, so its error is the true cause.
+		if withoutKeys.countOperations(all) > withKeys.countOperations(all) {
+			return nil, withoutKeys, keylessErr
+		}
+		return nil, withKeys, keyedErr
+	}
+	// A table with only rows like `put x` more likely lacks its values than its keys.
+	hasGet := slices.ContainsFunc(keyless.Ops, func(o Op) bool { return o.Kind == Get })
+	if !hasGet && !keyless.Diagram {
+		return nil, withKeys, keyedErr
+	}
+	keyless.noteReading("the operations are read without keys, so all use one value. The first is %s.", &keyless.Ops[0])
+	return keyless, withoutKeys, nil
+}
+
+// countOperations returns the number of operations that a reading understands, in lines with mistakes too.
+func (how reading) countOperations(all []string) (count int) {
+	for _, line := range all[:min(len(all), 2*maxOps)] {
+		r := how.newReader()
+		_ = r.readLine(1, line) // the operations before a mistake count
+		count += len(r.Ops)
+	}
+	return count
+}
+
+func (h *History) addKeylessAlternative(keyless *History) {
+	var keys []string
+	for _, key := range h.Keys {
+		keys = append(keys, quoteIfNeeded(key))
+	}
+	noun := "keys"
+	if len(keys) == 1 {
+		noun = "a key"
+	}
+	h.alternatives = append(h.alternatives, alternative{
+		history: keyless,
+		difference: fmt.Sprintf("this answer takes %s for %s, as in %s. With one value and no keys, as in %s,",
+			joinWords(keys, "and", 6), noun, &h.Ops[0], &keyless.Ops[0]),
+		advice: "For that reading, add the line `keys none`.",
+	})
+}
+
+// resolvePunctuation decides whether punctuation at the end of a word, as in `get x -> 1.`, belongs to
+// the value. h is the history in which it does.
+func resolvePunctuation(h *History, all []string, how reading) *History {
+	if h.punctuated.line == 0 {
+		return h
+	}
+	place := h.punctuated
+	how.dropsPunctuation = true
+	without, err := how.read(all)
+	if err == nil && !h.writesPunctuation() {
+		// No write can have produced such a result, so the punctuation belongs to a sentence.
+		without.noteReading("%s in line %d is read without its punctuation.", quoteStart(place.text), place.line)
+		return without
+	}
+	h.noteReading("%s in line %d is read with its punctuation. If that is intended, put it in quotes.", quoteStart(place.text), place.line)
+	if err == nil {
+		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "For that reading, remove it."})
+	}
+	return h
+}
+
+// writesPunctuation reports whether a key, a written value or an initial value has more than letters and digits.
+func (h *History) writesPunctuation() bool {
+	return slices.ContainsFunc(h.Ops, func(o Op) bool {
+		return strings.ContainsFunc(o.Key+o.Value+h.initial[o.Key].value, func(r rune) bool { return !alphanumeric(r) })
+	})
+}
+
+// checkWordlikeForms examines the short forms whose value has several small letters, such as "Rxab". A
+// word such as "Abort" has the same shape, so the key must also occur in another operation.
+func (h *History) checkWordlikeForms() error {
+	for _, form := range h.wordlikeForms {
+		o := &h.Ops[form.op]
+		if ops, _ := h.opsOn(o.Key); len(ops) == 1 {
+			return fmt.Errorf("line %d: %w", o.Line, unknownVerb(form.text))
+		}
+	}
+	if len(h.wordlikeForms) > 0 {
+		first := h.wordlikeForms[0]
+		h.noteReading("a key in a short form has one letter, so %s is %s.", first.text, &h.Ops[first.op])
+	}
+	return nil
+}
+
+// noteReading adds a note on the meaning that the reader has given to the text.
+func (h *History) noteReading(format string, args ...any) {
+	h.readingNotes = append(h.readingNotes, fmt.Sprintf(format, args...))
+}

@@ -1,0 +1,104 @@
+package history
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"raftarium/netsim/cluster/check"
+)
+
+// otherVerdicts completes the note on an alternative reading.
+var otherVerdicts = map[check.Answer]string{
+	check.Yes:     "the history is linearizable",
+	check.No:      "the history is not linearizable",
+	check.Unknown: "the answer is unknown",
+}
+
+// addNotes states the assumptions on which the answer may depend.
+func (a *Answer) addNotes(limit budget) {
+	add := func(format string, args ...any) { a.Notes = append(a.Notes, "Note: "+fmt.Sprintf(format, args...)) }
+	for _, other := range a.alternatives {
+		answer, _ := other.history.decide(limit / 4)
+		if answer.Linearizable != a.Linearizable {
+			add("%s %s. %s", other.difference, otherVerdicts[answer.Linearizable], other.advice)
+		}
+	}
+	for _, note := range a.readingNotes {
+		add("%s", note)
+	}
+	if lines, h := a.guessInitial(); a.Linearizable == check.No && lines != nil {
+		subject := "keys start"
+		if a.Keys[0] == noKey {
+			subject = "the value starts"
+		}
+		other, _ := h.decide(limit / 4)
+		add("%s empty. If the question assumes another value, add the line %s.%s", subject, joinWords(lines, "and the line", maxOps),
+			map[check.Answer]string{check.Yes: " The history is then linearizable.", check.No: " The answer is then still no."}[other.Linearizable])
+	}
+	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.writesUnknown }) {
+		add("a Put with ? writes an unknown value, which need not depend on an earlier Get. The history is linearizable if any value makes it so. "+
+			"%s stands for that value where no stated result shows it.", unknownText)
+	}
+	if len(a.Results) > 1 {
+		add("each ? is answered alone. To test a combination, write the results in.")
+	}
+	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.Kind == VersionedPut && (o.Asked || o.Result == errMaybe) }) {
+		add("as in the MIT labs, ErrMaybe hides the reply to a Put that ran before its end, and wrote if its version matched. " +
+			"For a Put that may be lost or late, write the end -.")
+	}
+	if i, k := a.overlapOfOneClient(); i != k {
+		add("%s and %s overlap, although they have one client.", a.name(i), a.name(k))
+	}
+	var numbers []string
+	for _, n := range a.ignoredLines {
+		numbers = append(numbers, strconv.Itoa(n))
+	}
+	if len(numbers) == 1 {
+		add("line %s has no operation, and was ignored.", numbers[0])
+	} else if numbers != nil {
+		add("lines %s have no operation, and were ignored.", joinWords(numbers, "and", 8))
+	}
+}
+
+// guessInitial returns "initial" lines for the values that Gets return and no operation writes, and the
+// history with these lines.
+func (h *History) guessInitial() (lines []string, with *History) {
+	with = new(*h)
+	with.initial = maps.Clone(h.initial)
+	for _, g := range h.Ops {
+		_, stated := with.initial[g.Key]
+		// Appends can compose many values, but a 0 is the usual initial value of an exam.
+		mayProduce := func(w Op) bool {
+			composes := w.Kind == Append && g.Result != "0"
+			return w.Key == g.Key && w.Kind != Get && (w.Value == g.Result || w.writesUnknown || composes)
+		}
+		readsValue := g.Kind == Get && g.Result != ""
+		if !readsValue || stated || h.versioned(g.Key) || slices.ContainsFunc(h.Ops, mayProduce) {
+			continue
+		}
+		with.initial[g.Key] = state{value: g.Result}
+		line := "`initial "
+		if g.Key != noKey {
+			line += quoteIfNeeded(g.Key) + " "
+		}
+		lines = append(lines, line+quoteIfNeeded(g.Result)+"`")
+	}
+	return lines, with
+}
+
+// overlapOfOneClient returns two operations with replies that one client has at once, or 0 and 0.
+func (h *History) overlapOfOneClient() (int, int) {
+	for k := range h.Ops {
+		for i := range k {
+			a, b := &h.Ops[i], &h.Ops[k]
+			bothReplied := !a.Pending() && !b.Pending()
+			overlap := !a.precedes(b) && !b.precedes(a)
+			if a.Client == b.Client && bothReplied && overlap {
+				return i, k
+			}
+		}
+	}
+	return 0, 0
+}

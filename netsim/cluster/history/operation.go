@@ -1,0 +1,243 @@
+package history
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+var verbs = map[string]Kind{
+	"get": Get, "read": Get, "r": Get, "put": Put, "write": Put, "set": Put, "w": Put, "append": Append, "a": Append,
+	"cas": CAS, "compare-and-swap": CAS, "compareandswap": CAS, "compare-and-set": CAS, "compareandset": CAS,
+}
+
+// isVerb reports whether a word is a verb, or a short form with a key.
+func isVerb(w word) bool {
+	_, ok := verbs[strings.ToLower(w.text)]
+	return ok || expandShortForm(w) != nil
+}
+
+// cutInitial splits a word that begins with W, R or A into this verb and the rest. ok is false for other
+// words, and for whole verbs such as "Read".
+func cutInitial(w word) (verb word, rest []rune, ok bool) {
+	text := []rune(w.text)
+	_, wholeVerb := verbs[strings.ToLower(w.text)]
+	if wholeVerb || len(text) < 2 || !strings.ContainsRune("WRAwra", text[0]) {
+		return word{}, nil, false
+	}
+	return word{text: string(text[0])}, text[1:], true
+}
+
+// expandShortForm divides a short form such as "Wx1" into its verb, its key and its value. It returns nil
+// for another word. A value of several small letters does not count, because any misspelt verb has that
+// shape, such as "Apend".
+func expandShortForm(w word) []word {
+	verb, rest, ok := cutInitial(w)
+	if !ok || !unicode.IsLetter(rest[0]) {
+		return nil
+	}
+	words := []word{verb, {text: string(rest[0])}}
+	value := string(rest[1:])
+	unlikeWord := isLettersOnly(value) && (len(rest) == 2 || strings.ToUpper(value) == value)
+	switch {
+	case value == "":
+		return words
+	case isDigits(value), value == "?", oneOf(value, emptyWords), unlikeWord:
+		return append(words, word{text: value})
+	}
+	return nil
+}
+
+// isUnmistakableShortForm reports whether a word is a short form that no sentence has, such as "Wx1".
+func isUnmistakableShortForm(w word) bool {
+	return expandShortForm(w) != nil && strings.ContainsAny(w.text, "0123456789?") && len(w.text) > 2
+}
+
+// isKeylessShortForm reports whether a word is like "W1", "Ryx" or "R?". A mix of letters and digits, such
+// as "Wx1", has a key.
+func isKeylessShortForm(w word) bool {
+	verb, rest, ok := cutInitial(w)
+	value := string(rest)
+	capital := strings.ToUpper(verb.text) == verb.text // unlike "wait"
+	return ok && (isDigits(value) || value == "?" || oneOf(value, emptyWords) || capital && isLettersOnly(value))
+}
+
+// expand replaces a short form at the start of an operation with separate words.
+func (r *reader) expand(words []word) []word {
+	first := words[0]
+	verb, rest, ok := cutInitial(first)
+	switch {
+	case !ok:
+		return words
+	case r.keyless && (r.declared || isKeylessShortForm(first)):
+		return append([]word{verb, {text: string(rest)}}, words[1:]...)
+	case r.keyless:
+		return words
+	}
+	if short := expandShortForm(first); short != nil {
+		return append(short, words[1:]...)
+	}
+	// Alone, "Rxab" is no misspelt verb, because a verb has arguments.
+	if len(words) == 1 && isKeylessShortForm(first) && isLettersOnly(first.text) {
+		r.wordlikeForms = append(r.wordlikeForms, wordlikeForm{len(r.Ops), first.text})
+		return []word{verb, {text: string(rest[0])}, {text: string(rest[1:])}}
+	}
+	return words
+}
+
+func unknownVerb(text string) error {
+	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(text))
+}
+
+// example returns correct forms of a kind of operation, for an error.
+func (r *reader) example(kind Kind) string {
+	if r.keyless {
+		return [...]string{
+			Get: "`R1`, `R?` or `read -> \"\"`", Put: "`W1` or `write 1`", Append: "`A1` or `append 1`", CAS: "`cas OLD NEW -> ok`, with ok, fail or ?",
+			VersionedPut: "`put x 1 v0 -> OK`, with a key in each operation",
+		}[kind]
+	}
+	return [...]string{
+		Get: "`get x -> 1`, `get x -> \"\"` or `get x -> ?`", Put: "`put x 1`", Append: "`append x 1`",
+		CAS: "`cas x OLD NEW -> ok`, with ok, fail or ?", VersionedPut: "`put x 1 v0 -> OK`, with OK, ErrVersion, ErrNoKey, ErrMaybe or ?",
+	}[kind]
+}
+
+func isArrow(w word) bool { return w.is(arrow + " returns returned") }
+
+// addOperation reads the kind, the arguments and the result of an operation whose times are set.
+func (r *reader) addOperation(o Op, words []word) error {
+	if len(words) == 0 {
+		return errors.New("the operation is missing: write it like `put x 1` or `Wx1`")
+	}
+	words = r.expand(words)
+	kind, ok := verbs[strings.ToLower(words[0].text)]
+	if !ok {
+		return unknownVerb(words[0].text)
+	}
+	o.Kind = kind
+	o.Version = noVersion
+	rest, err := r.readArguments(&o, r.handlePunctuation(o.Line, words[1:]))
+	if err != nil {
+		return err
+	}
+	if len(rest) > 0 && isArrow(rest[0]) {
+		rest = rest[1:]
+	}
+	if err := r.readResult(&o, rest); err != nil {
+		return err
+	}
+	r.Ops = append(r.Ops, o)
+	return nil
+}
+
+// handlePunctuation records the first word with punctuation at one of its ends. It returns the words
+// without such punctuation if the reading drops it.
+func (r *reader) handlePunctuation(line int, words []word) []word {
+	words = slices.Clone(words)
+	for i, w := range words {
+		trimmed := trimPunctuation(w.text)
+		if w.quoted || trimmed == w.text {
+			continue
+		}
+		if r.punctuated.line == 0 {
+			r.punctuated = excerpt{line, w.text}
+		}
+		if r.dropsPunctuation {
+			words[i].text = trimmed
+		}
+	}
+	return words
+}
+
+// readArguments reads the key, the values and the version of an operation, and returns the other words.
+func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
+	count := [...]int{Get: 0, Put: 1, Append: 1, CAS: 2}[o.Kind]
+	if !r.keyless {
+		count++
+	}
+	if len(words) < count || slices.ContainsFunc(words[:count], isArrow) {
+		return nil, fmt.Errorf("an argument is missing: write it like %s", r.example(o.Kind))
+	}
+	args, rest := words[:count], words[count:]
+	if o.Kind == Put && !r.keyless {
+		o.Version, rest = parseVersion(rest)
+		if o.Version != noVersion {
+			o.Kind = VersionedPut
+		}
+	}
+	for i, w := range args {
+		isValueOfPut := o.Kind == Put && i == count-1
+		if w.is("?") && !isValueOfPut {
+			return nil, fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
+		}
+	}
+	if !r.keyless {
+		o.Key = args[0].text
+	}
+	if o.Kind == CAS {
+		o.Old = args[count-2].value()
+	}
+	switch {
+	case o.Kind == Get:
+	case args[count-1].is("?"):
+		o.writesUnknown = true
+	default:
+		o.Value = args[count-1].value()
+	}
+	return rest, nil
+}
+
+// readResult reads the words after the arguments of an operation.
+func (r *reader) readResult(o *Op, words []word) error {
+	hasResult := o.Kind != Put && o.Kind != Append
+	switch {
+	case len(words) == 0 && (!hasResult || o.Pending()):
+		return nil
+	case len(words) == 0:
+		return fmt.Errorf("%s has a reply, but no result: write it like %s", o.invocation(), r.example(o.Kind))
+	case o.Pending():
+		return fmt.Errorf("%s has no end, so it cannot have the result %s: give it an end, or remove the result", o.invocation(), quoteStart(words[0].text))
+	}
+	w, rest := words[0], words[1:]
+	if o.Kind != Get {
+		w.quoted = false // only a value differs from the same word in quotes
+	}
+	isValue := !w.is(errorWords) && (w.quoted || w.value() == "" || strings.ContainsFunc(w.text, alphanumeric))
+	switch {
+	case !hasResult && w.is("ok done ack"):
+	case hasResult && w.is("?"):
+		o.Asked = true
+	case o.Kind == Get && isValue:
+		o.Result = w.value()
+		if !r.keyless {
+			o.Version, rest = parseVersion(rest)
+		}
+		if len(rest) == 1 && rest[0].is("ok") {
+			rest = nil
+		}
+	case o.Kind == CAS && w.is("ok true success succeeded yes"):
+		o.Result = swapped
+	case o.Kind == CAS && w.is("fail false failure failed no"):
+		o.Result = notSwapped
+	case o.Kind == VersionedPut && w.is("ok errversion errnokey errmaybe"):
+		for _, result := range [...]string{written, errVersion, errNoKey, errMaybe} {
+			if strings.EqualFold(result, w.text) {
+				o.Result = result
+			}
+		}
+	case o.Kind == Put && w.is("errversion errnokey errmaybe"):
+		return fmt.Errorf("%s needs the version of the Put: write it like %s", w.text, r.example(VersionedPut))
+	default:
+		return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, its end is -", o.invocation(), quoteStart(w.text), r.example(o.Kind))
+	}
+	if len(rest) > 0 {
+		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteStart(rest[0].text), o)
+	}
+	if o.Kind == Get && w.is("errnokey") {
+		o.Version = 0
+	}
+	return nil
+}

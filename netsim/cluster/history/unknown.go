@@ -1,0 +1,47 @@
+package history
+
+import "slices"
+
+// unknownValue stands for a value that occurs nowhere in the history. No text can contain it, because the
+// reader refuses control characters. Sentences show it as unknownText.
+const (
+	unknownValue = "\x00"
+	unknownText  = "<unknown>"
+)
+
+// candidateValues returns the values that the search tries for a Put(x,?) among ops.
+//
+// A written value matters only if a later Get returns it or a later CAS expects it, perhaps after some
+// Appends. So it matters only as a prefix of such a value. All other values have the same effect on the
+// stated results, and unknownValue represents them.
+func candidateValues(ops []Op) []string {
+	hasAppend := slices.ContainsFunc(ops, func(o Op) bool { return o.Kind == Append })
+	values := []string{unknownValue}
+	listed := map[string]bool{}
+	for _, o := range ops {
+		var observed string
+		switch {
+		case o.Kind == CAS:
+			observed = o.Old
+		case o.Kind == Get && o.hasStatedResult():
+			observed = o.Result
+		default:
+			continue
+		}
+		for end := range observed + " " { // each boundary between characters, and the end
+			prefix := observed[:end]
+			if (hasAppend || prefix == observed) && !listed[prefix] {
+				listed[prefix] = true
+				values = append(values, prefix)
+			}
+		}
+	}
+	return values
+}
+
+// writing returns the operation with a value in the place of its "?".
+func (o *Op) writing(value string) *Op {
+	known := *o
+	known.Value = value
+	return &known
+}
