@@ -16,7 +16,10 @@ func rejoined(text string) (string, *Error) {
 		if !strings.Contains(text, sep+"\n") && !strings.HasSuffix(text, sep) {
 			continue
 		}
-		if joined, lost, ok := rejoin(text, sep); ok && misread(text) {
+		if joined, lost, ok := rejoin(text, sep, false); ok && misread(text) {
+			if _, ok, _ := (Source{Text: joined}).picture(); ok { // an empty row can be an empty log
+				joined, _, _ = rejoin(text, sep, true)
+			}
 			return joined, lost
 		}
 	}
@@ -26,7 +29,7 @@ func rejoined(text string) (string, *Error) {
 // rejoin reads a table whose rows have the same number of cells, and at least two. Between
 // empty cells, a semicolon at the end of a value is lost without a trace, and values such
 // as "paid;" are common: then the error asks for quotes.
-func rejoin(text, sep string) (joined string, lost *Error, ok bool) {
+func rejoin(text, sep string, keepEmptyRows bool) (joined string, lost *Error, ok bool) {
 	r := csv.NewReader(strings.NewReader(text))
 	r.Comma = rune(sep[0])
 	r.ReuseRecord = true
@@ -50,6 +53,9 @@ func rejoin(text, sep string) (joined string, lost *Error, ok bool) {
 			row = row[:len(row)-1]
 		}
 		whole := strings.Join(row, sep)
+		if whole == "" && keepEmptyRows {
+			whole = sep
+		}
 		b.WriteString(whole + "\n")
 		if sep == ";" && lost == nil && len(row) < cells && !strings.HasSuffix(whole, `"`) {
 			if s, err := ParseStep(whole); err == nil {

@@ -31,7 +31,7 @@ func (s *Scenario) Origin() (Origin, error) {
 	if _, err := g.checkLimits(n); err != nil || n < 1 || n > MaxServers {
 		return Origin{}, s.Check(nil)
 	}
-	if hole, _ := s.Source.rowRemarks(); hole != "" {
+	if hole, _ := s.rowRemarks(); hole != "" {
 		return Origin{Impossible: true, Reason: hole}, nil
 	}
 	o := g.origin(n, len(g.Terms) == 0)
@@ -48,7 +48,7 @@ func (s *Scenario) Origin() (Origin, error) {
 	if o.Impossible {
 		o.Reason += g.digitsHint()
 	}
-	return o, nil
+	return s.withLeaders(o), nil
 }
 
 // origin decides the logs of n servers with their current terms or, if free, with any.
@@ -110,7 +110,7 @@ func (g Given) digitsHint() string {
 // Remarks returns sentences on the reading of the given logs: the servers of labels such as "Leader",
 // and ignored text. [Scenario.Warnings] includes them.
 func (s *Scenario) Remarks() []string {
-	_, remarks := s.Source.rowRemarks()
+	_, remarks := s.rowRemarks()
 	return remarks
 }
 
@@ -121,7 +121,7 @@ func (s *Scenario) Warnings() []string {
 	if _, err := g.checkLimits(n); err != nil || g.IsZero() || n < 1 || n > MaxServers {
 		return nil
 	}
-	hole, warnings := s.Source.rowRemarks()
+	hole, warnings := s.rowRemarks()
 	if hole != "" {
 		warnings = append(warnings, hole+" The run closes the hole.")
 	}
@@ -134,7 +134,7 @@ func (s *Scenario) Warnings() []string {
 		}
 		warnings = append(warnings, text)
 	}
-	return warnings
+	return append(warnings, g.leaderWarnings(n, s.Source.readRows().leaders)...)
 }
 
 // AddedServers returns a sentence if the default number of servers adds some to the given logs,

@@ -18,11 +18,10 @@ type PastedLogs struct {
 }
 
 // ReadLogs reads the header lines of a scenario, or a row of terms for each server. Unlike [Parse],
-// it accepts a single row and arbitrary labels, and refuses every hole.
+// it accepts a single row and arbitrary labels, and refuses a hole unless tabs may only align a `log` line.
 func ReadLogs(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText || !hasHeaders(text) {
-		p, err := logrows.Read(text)
-		return PastedLogs{Given{Logs: p.Logs, Terms: p.Terms}, p.Only, p.Remarks}, err
+		return readPastedPicture(text)
 	}
 	sc, err := Parse(strings.NewReader(text), "")
 	if first, ok := errors.AsType[*Error](err); ok {
@@ -30,26 +29,51 @@ func ReadLogs(text string) (PastedLogs, error) {
 	} else if err != nil || len(sc.Config.Given.Logs) == 0 {
 		return PastedLogs{}, logrows.ErrNoRows
 	}
-	p, n := PastedLogs{Given: sc.Config.Given}, 0
+	n := 0
 	for line := range strings.Lines(text) {
 		n++
-		row, err := logrows.Line(line)
-		if errors.Is(err, logrows.ErrHole) {
+		_, err := logrows.Line(line)
+		if errors.Is(err, logrows.ErrHole) && !strings.Contains(line, "\t\t") {
 			return PastedLogs{}, &logrows.Error{Line: n, Err: err}
 		}
-		p.Remarks = append(p.Remarks, row.Remarks...)
+	}
+	p := PastedLogs{Given: sc.Config.Given}
+	hole, remarks := sc.rowRemarks()
+	if hole != "" {
+		p.Remarks = []string{hole + " The hole is closed."}
 	}
 	for sc.Set["servers"] && len(p.Given.Logs) < sc.Config.Servers {
 		p.Given.Logs = append(p.Given.Logs, nil)
 	}
+	p.Remarks = slices.Concat(p.Remarks, p.Given.leaderWarnings(len(p.Given.Logs), sc.Source.readRows().leaders), remarks)
 	return p, nil
+}
+
+// readPastedPicture reads rows of terms. A [Given] has no roles and no crashes, so such labels become remarks.
+func readPastedPicture(text string) (PastedLogs, error) {
+	p, err := logrows.Read(text)
+	if err != nil {
+		return PastedLogs{}, err
+	}
+	g := Given{Logs: p.Logs, Terms: p.Terms}
+	remarks := slices.Concat(downRemarks(p.Down), p.Remarks)
+	if len(p.Logs) > 1 { // a single row is only a part of the cluster
+		remarks = slices.Concat(g.leaderWarnings(len(p.Logs), p.Leaders), remarks, g.leaderRemarks(p.Leaders))
+	}
+	return PastedLogs{g, p.Only, remarks}, nil
 }
 
 // hasHeaders reports whether a text has a header line of a scenario that describes the logs.
 func hasHeaders(text string) bool {
 	for line := range strings.Lines(strings.ToLower(text)) {
-		if f := strings.Fields(line); len(f) > 1 && (slices.Contains([]string{"servers", "committed"}, f[0]) && len(f[1]) < 4 && f[1][0] <= '9' ||
-			slices.Contains([]string{"log", "term"}, f[0]) && f[1][0] == 's') {
+		words := strings.Fields(line)
+		if len(words) < 2 {
+			continue
+		}
+		name, value := words[0], words[1]
+		hasCount := (name == "servers" || name == "committed") && len(value) < 4 && value[0] <= '9'
+		hasServer := (name == "log" || name == "term") && value[0] == 's'
+		if hasCount || hasServer {
 			return true
 		}
 	}

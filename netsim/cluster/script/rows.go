@@ -23,13 +23,15 @@ func isHeader(line string) bool {
 // a line that is no row, it returns "".
 func logLine(line string) (string, *Error) {
 	row, err := logrows.Line(line)
+	hasRowPunctuation := strings.ContainsAny(line, "[(|:")
+	plainLogLine := (strings.HasPrefix(line, "log ") || strings.HasPrefix(line, "log\t")) && !strings.ContainsAny(line, "[(")
 	switch {
 	case row.ID == raft.None && err == nil || isHeader(line):
 		return "", nil
 	case err == nil:
 		return fmt.Sprintf("log %v %s", row.ID, strings.Trim(fmt.Sprint(row.Log), "[]")), nil
 	case errors.Is(err, logrows.ErrLabel):
-	case !strings.ContainsAny(line, "[(|") && !errors.Is(err, logrows.ErrHole) && !strings.Contains(line, ":") || strings.HasPrefix(line, "log ") && !strings.ContainsAny(line, "[("):
+	case plainLogLine, !hasRowPunctuation && !errors.Is(err, logrows.ErrHole):
 		return "", nil // the parser has the better error
 	}
 	return "", &Error{Column: 1, Want: err.Error()}
@@ -102,7 +104,10 @@ func (s Source) picture() (p logrows.Picture, ok bool, err error) {
 		return p, false, nil
 	}
 	p, err = logrows.Read(s.Text)
-	return p, err == nil && len(p.Logs) > 1 && !p.Named || (err != nil || p.Named) && logrows.Resembles(s.Text), err
+	if err != nil || p.Named { // a scenario with a misspelt first word has such rows too
+		return p, logrows.Resembles(s.Text), err
+	}
+	return p, len(p.Logs) > 1, nil
 }
 
 // readPicture reads a file that has only rows of terms, as a cluster of these servers. It returns
@@ -120,25 +125,55 @@ func (s Source) readPicture() (*Scenario, error) {
 	s.Text = strings.ToValidUTF8(s.Text, "\ufffd")
 	sc := &Scenario{Config: DefaultConfig(), Set: map[string]bool{"servers": true, "log": true, "term": p.Terms != nil}, Source: s}
 	sc.Config.Servers, sc.Config.Given = len(p.Logs), Given{Logs: p.Logs, Terms: p.Terms}
+	if len(p.Down) > 0 {
+		sc.Steps = []Step{{Action: crashOf(p.Down)}}
+	}
 	return sc, nil
 }
 
-// rowRemarks returns the first hole in the logs of a file, or "", and sentences on ignored text.
-func (s Source) rowRemarks() (hole string, remarks []string) {
+// crashOf returns the action that stops some servers.
+func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }
+
+// rowFacts has the parts of a file's rows that a [Given] cannot hold.
+type rowFacts struct {
+	hole    string    // a sentence on the first hole in a log, or ""
+	leaders []raft.ID // the servers with this label
+	remarks []string  // sentences on the reading of the rows
+}
+
+// readRows returns the facts of a picture, or of the rows among the header lines of a scenario.
+func (s Source) readRows() (facts rowFacts) {
 	if p, ok, _ := s.picture(); ok {
-		return "", p.Remarks
+		facts = rowFacts{leaders: p.Leaders, remarks: p.Remarks}
+		if len(p.Down) > 0 {
+			facts.remarks = append(facts.remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
+		}
+		return facts
 	}
+	var down []raft.ID
 	for line := range strings.Lines(s.Text) {
 		if strings.HasPrefix(line, "at ") {
 			break
 		}
-		line = strings.TrimRight(line, "\n")
-		row, err := logrows.Line(line)
-		if errors.Is(err, logrows.ErrHole) && hole == "" {
-			hole = fmt.Sprintf("In the log of S%d, %v.", row.ID, err)
-		} else if err == nil && len(remarks) == 0 {
-			remarks = row.Remarks
+		row, err := logrows.Line(strings.TrimRight(line, "\n"))
+		if errors.Is(err, logrows.ErrHole) && facts.hole == "" {
+			facts.hole = fmt.Sprintf("In the log of S%d, %v.", row.ID, err)
 		}
+		if row.Leader {
+			facts.leaders = append(facts.leaders, row.ID)
+		}
+		if row.Down {
+			down = append(down, row.ID)
+		}
+		facts.remarks = append(facts.remarks, row.Remarks...)
 	}
-	return hole, remarks
+	// The steps of a scenario are the author's, and may have futures. So a label adds none.
+	facts.remarks = append(facts.remarks, downRemarks(down)...)
+	return facts
+}
+
+// rowRemarks returns the first hole in the given logs, or "", and sentences on the reading of their rows.
+func (s *Scenario) rowRemarks() (hole string, remarks []string) {
+	facts := s.Source.readRows()
+	return facts.hole, append(facts.remarks, s.Config.Given.leaderRemarks(facts.leaders)...)
 }

@@ -11,12 +11,16 @@ import (
 func checkHeading(head, first *row, indexed bool) error {
 	words := tokens(head.text)
 	border := strings.IndexAny(head.text, "|\t,;")
-	table := border >= 0 && strings.Contains(first.text, head.text[border:border+1]) && !hasAny(head.text, ".", "?", ":")
-	if !table && !indexed && (len(words) > 6 || !slices.ContainsFunc(words, func(w string) bool { return oneOf(w, "server node log") })) {
+	isSentence := hasAny(head.text, ".", "?", ":")
+	table := border >= 0 && strings.Contains(first.text, head.text[border:border+1]) && !isSentence
+	namesColumns := len(words) <= 6 && slices.ContainsFunc(words, func(w string) bool { return oneOf(w, "server node log") })
+	if !table && !indexed && !namesColumns {
 		return nil
 	}
 	corner := len(words) // the words above the labels
-	if table {
+	if table && head.kind == unlabelled {
+		corner = 0
+	} else if table {
 		text := strings.TrimPrefix(strings.TrimLeft(head.text, " "), "|")
 		corner = len(tokens(text[:strings.IndexAny(text+"|", "|\t,;")]))
 	} else if label, _, ok := strings.Cut(strings.TrimSpace(head.text), "  "); ok && !indexed {
@@ -28,8 +32,10 @@ func checkHeading(head, first *row, indexed bool) error {
 		if name != word && i >= corner {
 			indexes = append(indexes, word[len(name):])
 		}
-		if name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match") && (table || indexed || !hasDigit(head.text) || i < len(words)-2) ||
-			i >= corner && name != "" && !oneOf(name, "log logs entry entries terms index idx i of") {
+		endsTitle := !table && !indexed && hasDigit(head.text) && i >= len(words)-2 // "Logs after term 3"
+		namesState := name != "terms" && hasAny(name, "term", "commit", "vote", "applied", "next", "match") && !endsTitle
+		unknownColumn := i >= corner && name != "" && !oneOf(name, "log logs entry entries terms index idx i of")
+		if namesState || unknownColumn {
 			return head.fail("the column %.20q has no entries: remove it. Write a current term %s", word, termExample)
 		}
 	}
@@ -37,6 +43,48 @@ func checkHeading(head, first *row, indexed bool) error {
 		return head.fail("the indexes count from 1: write whole logs, like `S1: 1 1 2`")
 	}
 	return nil
+}
+
+// isSequence reports whether words are at least two successive numbers, and returns the first.
+func isSequence(words []string) (first int, ok bool) {
+	if len(words) < 2 {
+		return 0, false
+	}
+	first, _ = number(words[0])
+	for i, word := range words {
+		if n, isNumber := number(word); !isNumber || n != first+i {
+			return 0, false
+		}
+	}
+	return first, true
+}
+
+// checkFirstIndex refuses a heading whose indexes do not start at 1. The earlier entries decide whether
+// the logs are possible, and a guess of them would change the answer.
+func checkFirstIndex(rows []row) error {
+	if len(rows) < 2 {
+		return nil
+	}
+	head, next := &rows[0], &rows[1]
+	bothNames := head.kind == other && next.kind == other && !strings.Contains(head.name, "index") // "Linda: 2 3"
+	if first, ok := isSequence(head.words()); ok && differsFromLogs(head, next) && !bothNames {
+		return head.fail("this heading starts at index %d, but the indexes count from 1: write whole logs, like `S1: 1 1 2`", first)
+	}
+	return nil
+}
+
+// headingRemarks returns a sentence if the first log could also be a heading, or nil. Without labels,
+// nothing else distinguishes the indexes 1 2 3 from the terms 1 2 3.
+func headingRemarks(rows []row, heading *row) []string {
+	if heading != nil || len(rows) < 2 || rows[0].kind != unlabelled {
+		return nil
+	}
+	words := rows[0].words()
+	hasLongerRow := slices.ContainsFunc(rows, func(r row) bool { return len(r.words()) > len(words) })
+	if _, ok := isSequence(words); !ok || hasLongerRow {
+		return nil
+	}
+	return []string{"The first row is the log of S1. If it has the indexes, remove it."}
 }
 
 // span is the columns of a word, from its first to the one after it.

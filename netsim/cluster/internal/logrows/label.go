@@ -89,7 +89,18 @@ func (r *row) cutTerm(text string) (label, rest string, ok bool) {
 	return strings.TrimRight(label, " ,"), rest, true
 }
 
-// readRemark takes the name of the server and its current term from a remark in parentheses.
+// isLeaderLabel reports whether a text calls its server the present leader, unlike "old leader" or "leader
+// until the crash".
+func isLeaderLabel(text string) bool {
+	words := tokens(text)
+	describesRole := func(word string) bool {
+		name := strings.TrimRight(word, "0123456789")
+		return slices.Contains(serverWords, name) || oneOf(name, "leader current new the")
+	}
+	return slices.Contains(words, "leader") && !slices.ContainsFunc(words, func(word string) bool { return !describesRole(word) })
+}
+
+// readRemark takes the name of the server, its current term and its state from a remark in parentheses.
 func (r *row) readRemark(remark string) {
 	for part := range strings.SplitSeq(strings.ReplaceAll(remark, ";", ","), ",") {
 		part = strings.TrimSpace(part)
@@ -98,6 +109,11 @@ func (r *row) readRemark(remark string) {
 		switch k, n := kindOf(part); {
 		case isTerm && current && hasDigit(after):
 			r.setTerm(strings.Trim(after, " :="))
+			r.leader = r.leader || slices.Contains(tokens(before), "leader")
+		case isLeaderLabel(part) && k != numbered:
+			r.leader = true
+		case oneOf(part, "crashed down dead failed offline stopped"):
+			r.down = true
 		case hasDigit(part) && (isTerm || oneOf(strings.TrimRight(part, "0123456789 :="), "t ct")):
 			r.err = fmt.Errorf("%.30q may be a current term: write it %s, or remove it", part, termExample)
 		case r.kind != numbered && k == numbered && hasLetter(part), r.kind == role && k == lettered:

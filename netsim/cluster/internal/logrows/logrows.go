@@ -25,10 +25,12 @@ type Picture struct {
 	// Terms has the stated current terms. Its keys count the rows of Logs.
 	Terms map[raft.ID]raft.Term
 	// Only is the server in the label of a single row. Logs then has only this row.
-	Only    raft.ID
-	Named   bool     // the labels are arbitrary names
-	Digits  bool     // each digit was read as one entry
-	Remarks []string // sentences on the labels, on ignored text, and on the reading of digits and terms
+	Only raft.ID
+	// Leaders and Down have the servers with the label "leader", and with one such as "(crashed)".
+	Leaders, Down []raft.ID
+	Named         bool     // the labels are arbitrary names
+	Digits        bool     // each digit was read as one entry
+	Remarks       []string // sentences on the labels, on ignored text, and on the reading of digits and terms
 }
 
 // Error is a mistake in one line.
@@ -52,11 +54,12 @@ var ErrNoRows = fmt.Errorf("logs are 1 to %d rows of terms, like `S1: 1 1 2`", r
 
 // Row is the result of [Line].
 type Row struct {
-	ID      raft.ID
-	Log     []raft.Term
-	Term    raft.Term // the current term, if HasTerm is set
-	HasTerm bool
-	Remarks []string
+	ID           raft.ID
+	Log          []raft.Term
+	Term         raft.Term // the current term, if HasTerm is set
+	HasTerm      bool
+	Leader, Down bool // by its label
+	Remarks      []string
 }
 
 // ErrLabel is the error of [Line] for a row of a picture that has no number of a server.
@@ -65,13 +68,15 @@ var ErrLabel = errors.New("beside the lines of a scenario, logs have no heading,
 // Line reads one row with the number of its server, such as "S2: [1, 1]" or "log s2 1 1". For any
 // other line, the server is raft.None.
 func Line(line string) (Row, error) {
-	if word, rest, ok := strings.Cut(strings.TrimSpace(line), " "); ok && strings.EqualFold(word, "log") {
-		line = rest
+	trimmed := strings.TrimSpace(line)
+	if end := strings.IndexAny(trimmed, " \t"); end >= 0 && strings.EqualFold(trimmed[:end], "log") {
+		line = trimmed[end+1:]
 	}
 	r := newRow(line)
-	if r.kind != numbered || r.number < 1 || r.number > raft.MaxServers || !hasLetter(strings.Fields(strings.TrimLeft(r.typed, "| ") + " 0")[0]) {
-		if (r.kind == role || r.kind == lettered || r.kind == other && (highestServer(r.name) > 0 || hasAny(r.name, "index", "|") || strings.HasPrefix(r.typed, "|"))) &&
-			(r.numeric(2) || r.marked && r.numeric(1)) {
+	// A label such as "2)" has a number too, but may be anything in a scenario.
+	firstWord := strings.Fields(strings.TrimLeft(r.typed, "| ") + " 0")[0]
+	if !r.hasServerNumber() || !hasLetter(firstWord) {
+		if r.belongsToPicture() {
 			return Row{}, ErrLabel
 		}
 		return Row{}, nil
@@ -81,21 +86,37 @@ func Line(line string) (Row, error) {
 	if err == nil {
 		log, err = terms(words)
 	}
-	return Row{raft.ID(r.number), log, r.term, r.hasTerm, ignored(r.remarks)}, err
+	return Row{raft.ID(r.number), log, r.term, r.hasTerm, r.leader, r.down, ignored(r.remarks)}, err
 }
 
 // Resembles reports whether a text is meant as a picture of logs. It may still have mistakes.
 func Resembles(text string) bool {
-	rows, err := split(text)
-	numeric, sure := 0, false
+	rows, _, err := split(text)
+	logs := 0
+	certain := false // a single number without a label could be anything
 	for _, r := range rows {
-		if server := r.kind != other && r.kind != unlabelled && r.marked; server || r.numeric(1) {
-			numeric, sure = numeric+1, sure || server || r.numeric(2) || r.kind == numbered
+		namesServer := r.kind != other && r.kind != unlabelled && r.marked
+		if namesServer || r.numeric(1) {
+			logs++
+			certain = certain || namesServer || r.numeric(2) || r.kind == numbered
 		}
 	}
-	return err != nil || numeric > 1 && sure
+	return err != nil || logs > 1 && certain
 }
 
+// hasServerNumber reports whether the label is like "S2", with a possible number.
+func (r *row) hasServerNumber() bool {
+	return r.kind == numbered && r.number >= 1 && r.number <= raft.MaxServers
+}
+
+// belongsToPicture reports whether a row without the number of a server is a log or a heading.
+func (r *row) belongsToPicture() bool {
+	inTable := hasAny(r.name, "index", "|") || strings.HasPrefix(r.typed, "|")
+	hasLabel := r.kind == role || r.kind == lettered || r.kind == other && (highestServer(r.name) > 0 || inTable)
+	return hasLabel && (r.numeric(2) || r.marked && r.numeric(1))
+}
+
+// ignored returns a sentence on text without an effect, or nil.
 func ignored(texts []string) []string {
 	if len(texts) == 0 {
 		return nil
@@ -112,19 +133,19 @@ func Read(text string) (p Picture, err error) {
 	if len(text) > MaxText || !strings.ContainsAny(strings.Map(narrow, text), "123456789") {
 		return p, ErrNoRows
 	}
-	rows, err := split(text)
-	var around []row
-	var heading *row
-	if err == nil {
-		rows, around, heading, err = withoutText(rows)
-	}
+	rows, empty, err := split(text)
 	if err != nil {
 		return p, err
 	}
+	rows, around, heading, err := withoutText(rows)
+	if err != nil {
+		return p, err
+	}
+	rows, emptyRemarks := placeEmptyRows(rows, empty)
 	if len(rows) == 0 || len(rows) > raft.MaxServers {
 		return p, ErrNoRows
 	}
-	if len(rows) == 1 && rows[0].kind == numbered && rows[0].number >= 1 && rows[0].number <= raft.MaxServers {
+	if len(rows) == 1 && rows[0].hasServerNumber() {
 		p.Only = raft.ID(rows[0].number)
 	} else if err := order(rows); err != nil {
 		return p, err
@@ -132,66 +153,120 @@ func Read(text string) (p Picture, err error) {
 	if err := cmp.Or(checkSkipped(around, rows), checkColumns(rows, heading)); err != nil {
 		return p, err
 	}
+	p.Remarks = renamed(rows)
+	if err := p.readLogs(rows); err != nil {
+		return p, err
+	}
+	p.readLabels(rows)
+	p.Remarks = slices.Concat(p.Remarks, emptyRemarks, headingRemarks(rows, heading))
+
 	var skipped []string
 	for _, r := range around {
 		skipped = append(skipped, r.typed)
 	}
-	pairs := slices.ContainsFunc(rows, func(r row) bool { return r.hasPairs() })
-	// Without any separator, each digit is an entry.
-	compact := !slices.ContainsFunc(rows, func(r row) bool { return len(r.words()) > 1 || strings.ContainsAny(r.cells, "[(|") })
 	for _, r := range rows {
-		words, err := r.entries(pairs)
-		if compact && len(words) == 1 && len(words[0]) > 1 && !hasLetter(words[0]) {
-			words, p.Digits = strings.Split(words[0], ""), true
+		skipped = append(skipped, r.remarks...)
+	}
+	p.Remarks = append(p.Remarks, ignored(skipped)...)
+	// Clusters usually have an odd size. So these rows are probably a part of one, with another majority.
+	if len(rows)%2 == 0 {
+		p.Remarks = append(p.Remarks, fmt.Sprintf("This assumes a cluster of %d servers, one for each row. If it has more, add their rows.", len(rows)))
+	}
+	return p, nil
+}
+
+// readLogs sets Logs and Digits. The notation of the entries must be the same in all rows.
+func (p *Picture) readLogs(rows []row) error {
+	pairs := slices.ContainsFunc(rows, func(r row) bool { return r.hasPairs() })
+	words := make([][]string, len(rows))
+	for i, r := range rows {
+		var err error
+		if words[i], err = r.entries(pairs); err != nil {
+			return &Error{r.line, err}
 		}
-		var log []raft.Term
-		if err == nil {
-			log, err = terms(words)
-		}
+	}
+	separated := slices.ContainsFunc(rows, func(r row) bool { return len(r.words()) > 1 || strings.ContainsAny(r.cells, "[(|") })
+	if logs, dotted := parseDotted(words); dotted {
+		terms, remark, err := readDotted(rows, logs)
 		if err != nil {
-			return p, &Error{r.line, err}
+			return err
 		}
-		p.Logs, p.Named, skipped = append(p.Logs, log), r.kind == other, append(skipped, r.remarks...)
+		words = terms
+		p.Remarks = append(p.Remarks, remark)
+	} else if !separated {
+		p.splitDigits(words)
+	}
+	for i, r := range rows {
+		log, err := terms(words[i])
+		if err != nil {
+			return &Error{r.line, err}
+		}
+		p.Logs = append(p.Logs, log)
+	}
+	return nil
+}
+
+// splitDigits makes an entry of each digit in rows such as "112".
+func (p *Picture) splitDigits(words [][]string) {
+	for i, row := range words {
+		if len(row) == 1 && len(row[0]) > 1 && !hasLetter(row[0]) {
+			words[i] = strings.Split(row[0], "")
+			p.Digits = true
+		}
+	}
+	if p.Digits {
+		p.Remarks = append(p.Remarks, "Each digit is one entry.")
+	}
+}
+
+// readLabels sets the fields that come from the labels and their remarks.
+func (p *Picture) readLabels(rows []row) {
+	for i, r := range rows {
+		p.Named = r.kind == other
 		if r.hasTerm {
 			if p.Terms == nil {
 				p.Terms = map[raft.ID]raft.Term{}
 			}
-			p.Terms[raft.ID(len(p.Logs))] = r.term
+			p.Terms[raft.ID(i+1)] = r.term
 		}
-	}
-	p.Remarks = renamed(rows)
-	if p.Digits {
-		p.Remarks = append(p.Remarks, "Each digit is one entry.")
+		id := cmp.Or(p.Only, raft.ID(i+1))
+		if r.leader {
+			p.Leaders = append(p.Leaders, id)
+		}
+		if r.down {
+			p.Down = append(p.Down, id)
+		}
 	}
 	if p.Terms != nil && len(p.Terms) < len(rows) {
 		p.Remarks = append(p.Remarks, "A server without a stated term has the highest term of the logs.")
 	}
-	p.Remarks = append(p.Remarks, ignored(skipped)...)
-	return p, nil
 }
 
-// split returns the rows of a text, without blank lines and the rules of tables.
-func split(text string) (rows []row, err error) {
+// split returns the rows of a text and its empty lines. It drops comments and the rules of tables.
+func split(text string) (rows, empty []row, err error) {
 	dense := strings.Join(strings.Fields(strings.Map(narrow, text)), " ")
 	if inner, ok := strings.CutPrefix(dense, "["); ok && strings.HasPrefix(strings.TrimSpace(inner), "[") {
-		return nested(strings.TrimSuffix(inner, "]"))
+		rows, err = nested(strings.TrimSuffix(inner, "]"))
+		return rows, nil, err
 	}
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
 		r := newRow(line)
-		switch bare := strings.Map(narrow, r.typed); {
-		case bare == "" || strings.HasPrefix(r.typed, "```"):
-		case strings.Trim(bare, "-=+|: \t┌┬┐├┼┤└┴┘") == "" && (strings.Contains(bare, "---") || strings.Contains(bare, "===")):
-			if len(rows) == 1 && strings.Contains(bare, "|") {
+		r.line = n
+		switch {
+		case isEmpty(line):
+			empty = append(empty, r)
+		case isEmpty(r.typed) || strings.HasPrefix(r.typed, "```"):
+		case isRule(r.typed, len(rows)):
+			if len(rows) == 1 && strings.ContainsAny(r.typed, "|│") {
 				rows[0].ruled = true
 			}
 		default:
-			r.line = n
 			rows = append(rows, r)
 		}
 	}
-	return rows, nil
+	return rows, empty, nil
 }
 
 // nested returns the rows of a list of lists, without its outer brackets.
@@ -224,8 +299,14 @@ func isHeading(rows []row) bool {
 		again := slices.ContainsFunc(rows[1:], func(r row) bool { return r.kind == lettered || r.kind == numbered && r.number == 1 })
 		return again && !head.marked && strings.Contains(head.typed, " 1 ") && countsUp(append([]string{fmt.Sprint(head.number)}, head.words()...))
 	}
-	return countsUp(head.words()) && (head.ruled || strings.Contains(strings.ToLower(head.typed), "ind") ||
-		head.kind == unlabelled && next.kind != unlabelled || head.kind == other && next.kind != other)
+	return countsUp(head.words()) && (head.ruled || differsFromLogs(head, next))
+}
+
+// differsFromLogs reports whether the label of the first row sets it apart from the next one.
+func differsFromLogs(head, next *row) bool {
+	saysIndex := strings.Contains(strings.ToLower(head.typed), "ind")
+	namesNoServer := head.kind == unlabelled || head.kind == other
+	return saysIndex || namesNoServer && next.kind != head.kind
 }
 
 // withoutText removes the heading, and the titles and questions around the logs.
@@ -246,13 +327,18 @@ func withoutText(rows []row) (logs, skipped []row, heading *row, err error) {
 	}
 	var above []row
 	for ; len(rows) > 0 && isText(rows[0]); rows = rows[1:] {
-		above, skipped = append(above, rows[0]), append(skipped, rows[0])
+		above = append(above, rows[0])
+		skipped = append(skipped, rows[0])
 	}
 	for ; len(rows) > 0 && isText(rows[len(rows)-1]); rows = rows[:len(rows)-1] {
 		skipped = append(skipped, rows[len(rows)-1])
 	}
 	if isHeading(rows) {
-		heading, above, rows = &rows[0], append(above, rows[0]), rows[1:]
+		heading = &rows[0]
+		above = append(above, rows[0])
+		rows = rows[1:]
+	} else if err := checkFirstIndex(rows); err != nil {
+		return nil, nil, nil, err
 	}
 	if len(above) == 0 || len(rows) == 0 {
 		return rows, skipped, nil, nil

@@ -37,6 +37,8 @@ type row struct {
 	ruled   bool      // it is the head of a Markdown table
 	term    raft.Term // the current term, if hasTerm is set
 	hasTerm bool
+	leader  bool  // the label or a remark says so
+	down    bool  // a remark says that the server has crashed
 	err     error // in a remark
 }
 
@@ -109,6 +111,7 @@ func newRow(line string) row {
 		}
 		r.name = strings.Join(strings.Fields(label), " ")
 		r.kind, r.number = kindOf(r.name)
+		r.leader = isLeaderLabel(r.name)
 	}
 	for _, remark := range remarks {
 		r.readRemark(remark)
@@ -213,12 +216,16 @@ func (r *row) entries(pairs bool) ([]string, error) {
 	if !strings.ContainsAny(r.cells, borders) {
 		borders = "\t"
 	}
+	text := r.cells
+	if log := strings.TrimSpace(text); borders == "\t" && strings.Contains(log, " ") && !strings.Contains(log, "\t") {
+		text = log // blanks separate the terms, so the tabs before them only align the row
+	}
 	cells := strings.Map(func(c rune) rune {
 		if strings.ContainsRune(borders, c) {
 			return ','
 		}
 		return c
-	}, r.cells)
+	}, text)
 	words = nil
 	filled := 0
 	for cell := range strings.SplitSeq(cells, ",") {

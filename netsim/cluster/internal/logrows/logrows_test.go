@@ -1,0 +1,90 @@
+package logrows
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
+	for _, c := range []struct{ text, logs, remark string }{
+		{"S2: 1\nS1: 1 2\nS3: -", "[[1 2] [1] []]", ""},
+		{"S1:\t\t1 2\nS2:\t\t1 1\nS3: 1", "[[1 2] [1 1] [1]]", ""},
+		{"| | 1 | 2 |\n|--|--|--|\n| S1 | 1 | 2 |\n| S2 | 1 | |\n| S3 | 1 | |", "[[1 2] [1] [1]]", ""},
+		{"|1|2|\n|-|-|\n|1|1|\n|-|-|\n|1||", "[[1 1] [] [1]]", ""},
+		{"S1,1,2\n,,\nS2,1,\n\nS3,1,", "[[1 2] [1] [1]]", ""},
+		{"112\n11\n1", "[[1 1 2] [1 1] [1]]", "Each digit is one entry"},
+		{"1\t1\n\t\n1\t2", "[[1 1] [] [1 2]]", "as in line 2, is a server with an empty log"},
+		{"1,1\n1,2\n1,\n,", "[[1 1] [1 2] [1]]", "The empty line 4 is no server"},
+		{"1 1\n\n1 2\n1", "[[1 1] [1 2] [1]]", "The empty line 2 is no server"},
+		{"1 2 3\n1 1 2\n1", "[[1 2 3] [1 1 2] [1]]", "The first row is the log of S1"},
+		{"S1: 2.1 2.2\nS2: 2.1 3.1\nS3: 2.1", "[[2 2] [2 3] [2]]", "TERM.NUMBER"},
+		{"S1: 2.1 3.2\nS2: 2.1\nS3: -", "[[2 3] [2] []]", "TERM.INDEX"},
+		{"S1: 1.2 2.2\nS2: 1.2\nS3: -", "[[2 2] [2] []]", "INDEX.TERM"},
+		{"Leader: 1 1\n(a) 1", "[[1 1] [1]]", "a cluster of 2 servers"},
+		{"S1 (old leader): 1\nS2: 1\nS3: 1", "[[1] [1] [1]]", `Ignored: "(old leader)"`},
+	} {
+		p, err := Read(c.text)
+		remarks := strings.Join(p.Remarks, " ")
+		if err != nil || fmt.Sprint(p.Logs) != c.logs || !strings.Contains(remarks, c.remark) || c.remark == "" && remarks != "" {
+			t.Errorf("%q gives %v, %q, %v; want %s, %q", c.text, p.Logs, remarks, err, c.logs, c.remark)
+		}
+	}
+}
+
+func TestLabelsNameLeadersAndCrashedServers(t *testing.T) {
+	for text, want := range map[string]string{
+		"leader for term 3: 1\n(a) 1\n(b) (crashed) 1":      "[s1] [s3] map[s1:3]",
+		"S2 (leader, term 2): 1\nS1 (down): 1\nS3: 1":       "[s2] [s1] map[s2:2]",
+		"S1: 1\nS2 (leader in term 4): 1\nLeader S3: 1":     "[s2 s3] [] map[s2:4]",
+		"S1 (former leader): 1\nS2 (not crashed): 1":        "[] [] map[]",
+		"Leader before the crash: 1\nCandidate (term 2): 1": "[] [] map[s2:2]",
+		"S3 (crashed): 1": "[] [s3] map[]",
+	} {
+		p, err := Read(text)
+		if got := fmt.Sprint(p.Leaders, p.Down, p.Terms); err != nil || got != want {
+			t.Errorf("%q gives %s, %v; want %s", text, got, err, want)
+		}
+	}
+}
+
+func TestARefusalNamesTheLineAndTheCause(t *testing.T) {
+	for text, want := range map[string]string{
+		"     7 8 9\nS1:  2\nS2:  2 2 3": "line 1: this heading starts at index 7",
+		"index 0 1\nS1: 1 1\nS2: 1":      "line 1: this heading starts at index 0",
+		"S1: 2.1 2.2\nS2: 2.2":           "line 2: the entry 2.2 at index 1 does not fit TERM.NUMBER",
+		"S1: 2.1 2\nS2: 2.1":             `line 1: "2.1" is no term`,
+		"S1: 1\nS2: 1,,2":                "line 2: index 2 is empty",
+		"S1: 1\n1 1":                     "line 2: only some rows have a label",
+	} {
+		if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%q gives %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestLineReadsOneRowOfAScenario(t *testing.T) {
+	for _, c := range []struct {
+		line, row string
+		err       error
+	}{
+		{"log s2 1 1", "s2 [1 1]", nil},
+		{"log\ts2\t1\t1", "s2 [1 1]", nil},
+		{"log\ts2\t\t1 1", "s2 [1 1]", nil},
+		{"S2: [1, 1]", "s2 [1 1]", nil},
+		{"log\ts2\t1\t\t2", "s2 []", ErrHole},
+		{"log s2 1,,2", "s2 []", ErrHole},
+		{"Leader: 1 1", "", ErrLabel},
+		{"servers 3", "", nil},
+	} {
+		row, err := Line(c.line)
+		got := ""
+		if row.ID != 0 {
+			got = fmt.Sprint(row.ID, " ", row.Log)
+		}
+		if got != c.row || !errors.Is(err, c.err) {
+			t.Errorf("%q gives %q, %v; want %q, %v", c.line, got, err, c.row, c.err)
+		}
+	}
+}
