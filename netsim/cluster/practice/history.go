@@ -44,7 +44,8 @@ func config(servers int) script.Config {
 type history struct {
 	session *cluster.Session
 	*random
-	err error
+	story []string // the events of each term, for the answer
+	err   error
 }
 
 func newHistory(code cluster.Code, r *random, servers int) (*history, error) {
@@ -95,12 +96,14 @@ func (h *history) term(servers int) {
 		h.err = cmp.Or(h.err, fmt.Errorf("this Raft does not elect S%d, although a majority should vote for it", leader))
 	}
 	term := h.session.Glance(leader).Term
-	text := fmt.Sprintf("S%d has won term %d.", leader, term)
+	text := "" // the events after the election
 	if term > 1 {
 		group = group[:1+h.below(raft.Quorum(servers))]
-		if h.connect(group); len(group) > 1 && h.below(2) == 0 {
+		h.connect(group)
+		if len(group) > 1 && h.below(2) == 0 {
 			before := logsOf(h.session)
-			if h.session.Advance(12 * latency); !slices.EqualFunc(before, logsOf(h.session), slices.Equal) {
+			h.session.Advance(12 * latency)
+			if !slices.EqualFunc(before, logsOf(h.session), slices.Equal) {
 				text += " Its older entries reach " + reached(group) + "."
 			}
 			group = group[:1]
@@ -116,7 +119,8 @@ func (h *history) term(servers int) {
 		text += fmt.Sprintf(" It appends entry %d, and sends its log up to there to %s.", h.session.Glance(leader).Stored, reached(group))
 		group = group[:1+h.below(len(group))]
 	}
-	h.do("note %s Then it crashes and restarts.", text)
+	h.story = append(h.story, fmt.Sprintf("S%d wins term %d.%s", leader, term, text))
+	h.do("note S%d has won term %d.%s Then it crashes and restarts.", leader, term, text)
 	h.connect(group[:1])
 	h.do("crash %v", leader)
 	h.do("restart %v", leader)

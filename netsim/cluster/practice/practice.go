@@ -73,16 +73,13 @@ func (g *generator) possible(q *Question, h *history) bool {
 	term := h.session.Glance(1).Term
 	q.Setting = fmt.Sprintf("No server has seen a term above %d. The membership is fixed, and no disk fails.", term)
 	if g.want == cluster.Yes {
-		var story []string
-		for _, stop := range h.session.Stops()[1 : len(h.session.Stops())-1] {
-			story = append(story, strings.TrimSuffix(stop.Text, " Then it crashes and restarts."))
-		}
-		q.Answer.Reason = strings.ReplaceAll(strings.Join(story, " "), "has won", "wins")
+		q.Answer.Reason = strings.Join(h.story, " ")
 		return q.write(h.session.Scenario())
 	}
 	for range 20 {
 		logs, k := slices.Clone(q.Logs), g.below(len(q.Logs))
-		if logs[k] = slices.Clone(logs[k]); len(logs[k]) < 2 {
+		logs[k] = slices.Clone(logs[k])
+		if len(logs[k]) < 2 {
 			continue
 		}
 		logs[k][1+g.below(len(logs[k])-1)] = raft.Term(1 + g.below(int(term)))
