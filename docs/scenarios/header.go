@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"iter"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +19,7 @@ const (
 	keyPicture = "picture"
 	keyHint    = "hint"
 	keyWords   = "keywords"
+	keyTeaches = "teaches"
 )
 
 const (
@@ -48,6 +50,9 @@ func (s *Scenario) Topic() string {
 
 // Lesson reports whether the topic is Course.
 func (s *Scenario) Lesson() bool { return s.Topic() == Course }
+
+// Teaches returns the sentence that a student should remember, or "" if the header has none.
+func (s *Scenario) Teaches() string { return s.first(keyTeaches) }
 
 // Hints returns the hints for the task, in the order in which a student gets them.
 func (s *Scenario) Hints() (hints []string) {
@@ -145,7 +150,7 @@ func cutColon(text, colon string) (before, after string, found bool) {
 func field(comment string) (key, value string) {
 	key, value, found := cutColon(comment, ":")
 	key = strings.ToLower(strings.TrimSpace(key))
-	if found && (key == keyTopic || key == keyView || key == keyPicture || key == keyHint || key == keyWords) {
+	if found && slices.Contains([]string{keyTopic, keyView, keyPicture, keyHint, keyWords, keyTeaches}, key) {
 		return key, strings.TrimSpace(value)
 	}
 	return "", comment

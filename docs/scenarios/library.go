@@ -15,11 +15,12 @@ import (
 const order = `
 	lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10 lesson-11 lesson-12 lesson-13 lesson-14
 	figure-8 figure8-futures figure-7 lagging-snapshot
-	election split-vote election-restriction persistent-vote
-	partition two-leaders one-way-partition partitioned-change
+	election split-vote election-restriction persistent-vote term-and-vote
+	partition two-leaders one-way-partition broken-link partitioned-change
 	four-servers all-crash rolling-restart torn-write
+	find-leader late-write
 	lost-answer lock appends session-expired lost-append
-	stale-read lease-holds lease-broken
+	stale-read follower-read lease-holds lease-broken
 	grow replace remove-leader disruptive
 	heartbeat-deletes heartbeat-commits early-read late-vote`
 

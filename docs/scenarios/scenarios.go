@@ -5,6 +5,7 @@
 //	# Heading: one sentence
 //	# topic: Elections
 //	# keywords: failover, RequestVote
+//	# teaches: A leader needs the votes of a majority.
 //	# picture: 1.6s
 //	# hint: Crash the leader.
 package scenarios

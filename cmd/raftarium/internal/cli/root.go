@@ -85,7 +85,7 @@ expectation.`,
 func addAll(root *cobra.Command, p Program, s Streams) {
 	root.AddCommand(newRun(p, s), newHunt(p, s), newHistory(p, s))
 	if p.offers("without") {
-		root.AddCommand(newRules(p, s), newPractice(p, s))
+		root.AddCommand(newRules(p, s), newPractice(p, s), newSearch(p, s))
 	}
 	if p.offers("bug") {
 		root.AddCommand(newBug(p, s))

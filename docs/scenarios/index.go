@@ -1,0 +1,313 @@
+package scenarios
+
+import (
+	"maps"
+	"math"
+	"slices"
+	"sort"
+	"strings"
+
+	"raftarium/netsim/cluster/script/plain"
+)
+
+// Index ranks scenarios and [Questions] by a query in everyday words. Unlike [Search], it does not need
+// each word to match.
+type Index struct {
+	scenarios []Scenario
+	documents []document
+	// rarity weighs each form of a term. A rare one, such as "lease", says more than "leader".
+	rarity map[string]float64
+	// vocabulary has the words of all texts and synonyms, in order, to complete and correct a query.
+	vocabulary []string
+}
+
+// Match is a result of [Index.Rank]. At least one of its fields is set.
+type Match struct {
+	// Scenario is nil for a question outside the model of the simulation.
+	Scenario *Scenario
+	// Question is nil if the query is not about one of the scenario's questions.
+	Question *Question
+}
+
+// document is a scenario alone, or a question with its scenario.
+type document struct {
+	Match
+	// weights has for each form of a term the sum of the weights of the fields that contain it. Repeats
+	// within a field do not count, so that a long text has no advantage.
+	weights map[string]float64
+	// own is the part of weights that comes from the question.
+	own map[string]float64
+}
+
+// The weights of the fields of a document.
+const (
+	headingWeight = 3.0 // a name, a title, a question, or keywords
+	answerWeight  = 1.0
+	proseWeight   = 0.6 // the description and the topic
+	stopWeight    = 0.3 // the notes and predictions
+	// scenarioShare is the factor for the fields of a question's scenario, which also covers other topics.
+	scenarioShare = 0.5
+)
+
+// saturate maps a weight to the range from 0 to 1, as in BM25. A second field with a term adds less than
+// the first, so that two different terms count more than one term twice.
+func saturate(weight float64) float64 { return weight / (weight + 2) }
+
+// NewIndex returns the index of some scenarios. It includes the questions whose built-in scenario is among
+// them, and those without a scenario.
+func NewIndex(among []Scenario) *Index {
+	x := &Index{scenarios: slices.Clone(among), rarity: map[string]float64{}}
+	seen := map[string]bool{}
+	add := func(weights map[string]float64, weight float64, text string) {
+		list := words(splitNames(text))
+		for _, word := range list {
+			seen[word] = true
+		}
+		for form := range formsOf(list) {
+			weights[form] += weight
+		}
+	}
+	for i := range x.scenarios {
+		s := &x.scenarios[i]
+		d := document{Match: Match{Scenario: s}, weights: map[string]float64{}}
+		add(d.weights, headingWeight, s.Name+" "+s.Title)
+		add(d.weights, headingWeight, s.first(keyWords))
+		add(d.weights, proseWeight, s.prose())
+		add(d.weights, stopWeight, s.stops())
+		x.documents = append(x.documents, d)
+	}
+	for _, q := range questions {
+		d := document{Match: Match{Question: &q}, own: map[string]float64{}}
+		add(d.own, headingWeight, q.Text)
+		add(d.own, headingWeight, q.keywords)
+		add(d.own, answerWeight, q.Answer)
+		d.weights = maps.Clone(d.own)
+		if q.Scenario != "" {
+			// A lecturer's file may have the same name, and show something else.
+			builtIn, _ := Find(q.Scenario)
+			i := slices.Index(x.scenarios, builtIn)
+			if i < 0 {
+				continue
+			}
+			d.Scenario = &x.scenarios[i]
+			for form, weight := range x.documents[i].weights {
+				d.weights[form] += scenarioShare * weight
+			}
+		}
+		x.documents = append(x.documents, d)
+	}
+	x.weighRarity()
+	x.vocabulary = slices.AppendSeq(words(synonyms), maps.Keys(seen))
+	slices.Sort(x.vocabulary)
+	return x
+}
+
+// formsOf returns the set of all forms and pairs in a text.
+func formsOf(words []string) map[string]bool {
+	single, phrases, pairs := termsOf(words)
+	set := map[string]bool{}
+	for _, t := range append(single, phrases...) {
+		for _, form := range t.forms() {
+			set[form] = true
+		}
+	}
+	for _, pair := range pairs {
+		set[pair] = true
+	}
+	return set
+}
+
+// weighRarity computes the inverse document frequencies. A passing mention counts as a fraction of a
+// document, or "term" would be worthless because almost every note has it.
+func (x *Index) weighRarity() {
+	for _, d := range x.documents {
+		for form, weight := range d.weights {
+			x.rarity[form] += saturate(weight)
+		}
+	}
+	for form, frequency := range x.rarity {
+		x.rarity[form] = math.Log(1 + float64(len(x.documents))/(frequency+1))
+	}
+}
+
+// prose returns the topic and the description.
+func (s *Scenario) prose() string {
+	var b strings.Builder
+	for key, value := range s.header() {
+		if key == "" || key == keyTopic || key == keyTeaches {
+			b.WriteString(value + " ")
+		}
+	}
+	return b.String()
+}
+
+// stops returns the texts of the notes and predictions.
+func (s *Scenario) stops() string {
+	var b strings.Builder
+	for line := range strings.Lines(s.Text) {
+		for _, verb := range []string{" note ", " ask "} {
+			if _, text, ok := strings.Cut(line, verb); ok && strings.HasPrefix(line, "at ") {
+				b.WriteString(text)
+			}
+		}
+	}
+	return b.String()
+}
+
+// The parameters of a ranking.
+const (
+	maxQueryWords = 60
+	synonymShare  = 0.85 // of the score of the word itself
+	pairShare     = 0.5
+	// questionBonus is the factor for a question, whose answer helps more than a title.
+	questionBonus = 1.15
+	// allWordsBonus is the factor for a scenario that Search finds too.
+	allWordsBonus = 1.25
+	// leastShare is the part of the best score below which a result is noise.
+	leastShare = 0.45
+)
+
+// Rank returns the scenarios and questions that fit a query, the best first, and each scenario once. It
+// compares the stems of words and their synonyms, and gives rare words more weight. The result includes
+// all that [Search] finds. It is empty for a query without words, or about another subject.
+func (x *Index) Rank(text string) []Match {
+	if len(words(text)) == 0 {
+		return nil
+	}
+	q := x.parse(text)
+	allWords := Search(text, x.scenarios)
+	type result struct {
+		Match
+		score float64
+		keep  bool
+	}
+	var results []result
+	onTopic := false
+	best := 0.0
+	for _, d := range x.documents {
+		r := result{Match: d.Match, score: x.score(q, d.weights)}
+		if d.Scenario != nil && x.score(q, d.own) < r.score/2 {
+			r.Question = nil
+		}
+		if r.Question != nil {
+			r.score *= questionBonus
+		}
+		if d.Scenario != nil && slices.Contains(allWords, *d.Scenario) {
+			r.score *= allWordsBonus
+			r.keep = true
+		}
+		onTopic = onTopic || q.isAbout(d)
+		best = max(best, r.score)
+		if d.Scenario != nil && strings.EqualFold(d.Scenario.Name, strings.TrimSpace(text)) {
+			r.score = math.MaxFloat64
+		}
+		results = append(results, r)
+	}
+	sort.SliceStable(results, func(i, k int) bool { return results[i].score > results[k].score })
+
+	var matches []Match
+	for _, r := range results {
+		relevant := onTopic && r.score >= leastShare*best
+		listed := r.Scenario != nil && slices.ContainsFunc(matches, func(m Match) bool { return m.Scenario == r.Scenario })
+		if (relevant || r.keep) && !listed {
+			matches = append(matches, r.Match)
+		}
+	}
+	return matches
+}
+
+// query is a parsed text of a search.
+type query struct {
+	single, phrases []term
+	pairs           []string
+	namesRaft       bool
+}
+
+func (x *Index) parse(text string) (q query) {
+	list := words(splitNames(text))
+	list = list[:min(len(list), maxQueryWords)]
+	// Every text is about Raft, so the word does not help to rank them.
+	q.namesRaft = slices.Contains(list, "raft")
+	list = slices.DeleteFunc(list, func(word string) bool { return word == "raft" })
+	for i, word := range list {
+		list[i] = x.correct(word, i == len(list)-1)
+	}
+	q.single, q.phrases, q.pairs = termsOf(list)
+	return q
+}
+
+// correct returns the known word that an unknown one stands for, or the word itself. The last word of a
+// query may be incomplete, because the library searches while the user types.
+func (x *Index) correct(word string, last bool) string {
+	// A shorter word is too often one edit away from an unrelated one.
+	const shortestPrefix, shortestTypo = 3, 7
+	if isStopWord()[word] || x.rarity[stem(word)] > 0 || concepts()[stem(word)] != nil {
+		return word
+	}
+	next, _ := slices.BinarySearch(x.vocabulary, word)
+	if last && len(word) >= shortestPrefix && next < len(x.vocabulary) && strings.HasPrefix(x.vocabulary[next], word) {
+		return x.vocabulary[next]
+	}
+	if len(word) < shortestTypo {
+		return word
+	}
+	for _, known := range x.vocabulary {
+		similarLength := len(known) >= len(word)-1 && len(known) <= len(word)+1
+		if known[0] == word[0] && similarLength && plain.Distance(word, known) == 1 {
+			return known
+		}
+	}
+	return word
+}
+
+// score returns the relevance of a document with these weights.
+func (x *Index) score(q query, weights map[string]float64) (sum float64) {
+	counted := map[string]bool{} // a repeated word adds nothing
+	value := func(form string) float64 {
+		if counted[form] {
+			return 0
+		}
+		counted[form] = true
+		return x.rarity[form] * saturate(weights[form])
+	}
+	for _, t := range slices.Concat(q.single, q.phrases) {
+		best := value(t.stem)
+		for _, concept := range t.concepts {
+			best = max(best, synonymShare*value(concept))
+		}
+		sum += best
+	}
+	for _, pair := range q.pairs {
+		sum += pairShare * value(pair)
+	}
+	return sum
+}
+
+// isAbout reports whether a query has enough in common with a document to be about its subject. One word
+// in a heading can be chance: "How do I change a flat tyre?" is not about membership changes.
+func (q query) isAbout(d document) bool {
+	weightOf := func(t term) (weight float64) {
+		for _, form := range t.forms() {
+			weight = max(weight, d.weights[form])
+		}
+		return weight
+	}
+	count := func(terms []term, least float64) (n int) {
+		for _, t := range terms {
+			if weightOf(t) >= least {
+				n++
+			}
+		}
+		return n
+	}
+	// The words of a phrase are among the single ones too, so the two counts do not add up.
+	anywhere := max(count(q.single, stopWeight*scenarioShare), count(q.phrases, stopWeight*scenarioShare))
+	inHeadings := max(count(q.single, headingWeight), count(q.phrases, headingWeight))
+	switch {
+	case inHeadings == 0:
+		return anywhere > 0 && anywhere >= len(q.single)
+	case inHeadings == 1:
+		return q.namesRaft || 2*anywhere > len(q.single)
+	}
+	return true
+}

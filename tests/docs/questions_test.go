@@ -1,0 +1,66 @@
+package docs
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+)
+
+func scenarioLink(name string) string {
+	if name == "" {
+		return "none"
+	}
+	return fmt.Sprintf("[%s](scenarios/%[1]s.txt)", name)
+}
+
+func questionTable() string {
+	table := "| question | answer | scenario |\n|---|---|---|\n"
+	for _, q := range scenarios.Questions() {
+		table += fmt.Sprintf("| %s | %s | %s |\n", cell(q.Text), cell(q.Answer), scenarioLink(q.Scenario))
+	}
+	return table
+}
+
+func lessonTable(t *testing.T) string {
+	table := "| lesson | subject | it teaches |\n|---|---|---|\n"
+	for _, s := range scenarios.Library() {
+		if !s.Lesson() {
+			continue
+		}
+		if s.Teaches() == "" {
+			t.Errorf("%s lacks a line like `# teaches: A commit needs a majority.`", s.File())
+		}
+		table += fmt.Sprintf("| %s | %s | %s |\n", scenarioLink(s.Name), cell(s.Heading()), cell(s.Teaches()))
+	}
+	return table
+}
+
+func TestThePageOfQuestionsIsCurrent(t *testing.T) {
+	const page = root + "/docs/questions.md"
+	data, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := string(data)
+	for name, table := range map[string]string{"questions": questionTable(), "lessons": lessonTable(t)} {
+		begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
+		before, rest, _ := strings.Cut(text, begin)
+		_, after, found := strings.Cut(rest, end)
+		if !found {
+			t.Fatalf("%s lacks %q or %q", page, begin, end)
+		}
+		text = before + begin + table + end + after
+	}
+	if text == string(data) {
+		return
+	}
+	if !*update {
+		t.Fatal("docs/questions.md differs from the program; renew it: go test ./tests/docs -update")
+	}
+	if err := os.WriteFile(page, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}

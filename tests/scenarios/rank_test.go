@@ -1,0 +1,122 @@
+package scenarios
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	shipped "raftarium/docs/scenarios"
+)
+
+// firstThree names the best results: by the scenario, or else by the question.
+func firstThree(x *shipped.Index, query string) (names []string) {
+	matches := x.Rank(query)
+	for _, m := range matches[:min(len(matches), 3)] {
+		if m.Scenario != nil {
+			names = append(names, m.Scenario.Name)
+		} else {
+			names = append(names, m.Question.Text)
+		}
+	}
+	return names
+}
+
+func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
+	x := shipped.NewIndex(shipped.Library())
+	for _, q := range shipped.Questions() {
+		matches := x.Rank(q.Text)
+		if len(matches) == 0 || matches[0].Question == nil || *matches[0].Question != q {
+			t.Errorf("%q finds %q", q.Text, firstThree(x, q.Text))
+			continue
+		}
+		sentences := 1
+		if q.Scenario == "" {
+			sentences = 2
+		} else if matches[0].Scenario.Name != q.Scenario {
+			t.Errorf("%q leads to %s", q.Text, matches[0].Scenario.Name)
+		}
+		if strings.Count(q.Answer+" ", ". ") != sentences {
+			t.Errorf("the answer to %q does not have %d sentences", q.Text, sentences)
+		}
+	}
+}
+
+func TestMostRewordingsFindTheirAnswer(t *testing.T) {
+	data, err := os.ReadFile("testdata/rewordings.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	x := shipped.NewIndex(shipped.Library())
+	found, all := 0, 0
+	for line := range strings.Lines(string(data)) {
+		query, want, ok := strings.Cut(strings.TrimSpace(line), " | ")
+		if !ok {
+			continue
+		}
+		all++
+		names := firstThree(x, query)
+		if slices.ContainsFunc(names, func(name string) bool { return name == want || strings.Contains(name, " "+want) }) {
+			found++
+		} else {
+			t.Logf("%q finds %q, want %s", query, names, want)
+		}
+	}
+	t.Logf("%d of %d find their answer", found, all)
+	if all == 0 || found*5 < all*4 {
+		t.Error("want four of five")
+	}
+}
+
+func TestOtherSubjectsFindNothing(t *testing.T) {
+	x := shipped.NewIndex(shipped.Library())
+	for _, query := range []string{
+		"asdf qwerty", "xyzzy", "banana", "How do I bake a chocolate cake?", "How do I change a flat tyre?", "best time to visit Paris",
+		"What is the capital of France?", "why is the sky blue", "colourless green ideas sleep furiously", "cheap flights to Rome next week",
+		"my cat is stuck in a tree", "lorem ipsum dolor sit amet", "how many legs does a spider have", "who wrote Hamlet", "12345", "?!", "\xff\x00",
+		strings.Repeat("z", 100_000),
+	} {
+		if names := firstThree(x, query); names != nil {
+			t.Errorf("%.40q finds %q", query, names)
+		}
+	}
+}
+
+func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
+	x := shipped.NewIndex(shipped.Library())
+	cases := map[string]string{
+		"lesson 1": "lesson-1", "Lesson 12": "lesson-12", "figure 7": "figure-7", "asymm": "one-way-partition", "odd number": "four-servers",
+		"lastApplied": "lesson-11", "lastapplied": "lesson-11", "snapshott contents": "lesson-12", "split brain": "lesson-3",
+		"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "InstallSnapshot": "lagging-snapshot", "torn": "torn-write",
+	}
+	for _, s := range shipped.Library() {
+		cases[s.Name] = s.Name
+	}
+	for query, want := range cases {
+		if names := firstThree(x, query); names == nil || names[0] != want {
+			t.Errorf("%q finds %q, want %s", query, names, want)
+		}
+	}
+}
+
+func TestAnIndexOfOwnFilesHasNoAnswersOfTheBuiltInOnes(t *testing.T) {
+	x := shipped.NewIndex([]shipped.Scenario{shipped.New("four-servers", "# Quiz: an odd case"), shipped.New("b", "# 选举：谁赢？")})
+	for _, query := range []string{"odd nodes", "选"} {
+		if matches := x.Rank(query); len(matches) == 0 || matches[0].Scenario == nil || matches[0].Question != nil {
+			t.Errorf("%q finds %v", query, matches)
+		}
+	}
+}
+
+func BenchmarkNewIndex(b *testing.B) {
+	for b.Loop() {
+		shipped.NewIndex(shipped.Library())
+	}
+}
+
+func BenchmarkRank(b *testing.B) {
+	x := shipped.NewIndex(shipped.Library())
+	for b.Loop() {
+		x.Rank("why does a node coming back from a partition force a new election")
+	}
+}
