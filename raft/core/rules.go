@@ -90,12 +90,12 @@ var (
 		Summary: "A leader ignores replies to requests of an earlier term, and to probes that are no longer open.",
 	})
 	matchOnlyWhatWasSent = table.Add(raft.Rule{
-		Name: "match-only-what-was-sent", Kind: raft.Safety, Site: "raft/core/replication.go:handleAppendEntriesReply",
+		Name: "match-only-what-was-sent", Kind: raft.Safety, Site: "raft/core/replication.go:handleSuccess",
 		Defends: "match index is true", Section: "§5.3",
 		Summary: "A successful reply acknowledges the entries of its request, not the leader's current log.",
 	})
 	nextAboveMatch = table.Add(raft.Rule{
-		Name: "next-above-match", Kind: raft.Cost, Site: "raft/core/replication.go:handleAppendEntriesReply",
+		Name: "next-above-match", Kind: raft.Cost, Site: "raft/core/replication.go:handleRejection",
 		Defends: "next index is above match index", Section: "§5.3",
 		Summary: "A leader does not resend acknowledged entries because of a delayed rejection.",
 	})
@@ -212,6 +212,11 @@ var (
 		Name: "confirm-before-read", Kind: raft.Safety, Site: "raft/core/read.go:read",
 		Defends: "linearizability", Section: "§8", Needs: raft.NeedsReads,
 		Summary: "Before a leader answers a read, it confirms by a round of heartbeats or a lease that it still leads.",
+	})
+	refusalOmitsRound = table.Add(raft.Rule{
+		Name: "refusal-omits-round", Kind: raft.Safety, Site: "raft/core/follower.go:rejectTerm",
+		Defends: "linearizability", Section: "follows from §8", Needs: raft.NeedsReads,
+		Summary: "A refusal of a heartbeat of an old term does not repeat its round, because the sender may lead again and would take it for a confirmation.",
 	})
 	readFromOwnTerm = table.Add(raft.Rule{
 		Name: "read-from-own-term", Kind: raft.Safety, Site: "raft/core/read.go:readIndex",
