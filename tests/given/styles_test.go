@@ -142,6 +142,7 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 		{figure7, true, "also possible that S1 leads term 8"},
 		{"leader for term 3: 1\n(a) 1 2\n(b) 1", true, "also possible that S1 leads term 3"},
 		{"S1 (leader, term 1): 1 1\nS2 (leader, term 2): 1 2\nS3: 1", true, "S1 leads term 1 and S2 leads term 2"},
+		{"leader for term 3: 1 1\n(a) 1 1\n(b) 1 2", true, "without a stated term are in term 3"},
 		{"leader for term 3: 1\n(a) 1 2\n(b) 1 2", false, "S2 and S3 had a more up-to-date log"},
 		{"S1 (leader): 1\nS2: 1 2\nS3: 1 2\nterm s1 3", false, "impossible that S1 leads term 3"},
 		{"S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry of this term that S2 has at index 3"},

@@ -99,12 +99,23 @@ func (g Given) withLeadersEntries(n int, leaders []raft.ID) (extended Given, lat
 
 // withLeaders corrects an answer about the logs alone by the labels of the leaders.
 func (s *Scenario) withLeaders(o Origin) Origin {
-	if o.Impossible {
+	g, n, leaders := s.Config.Given, s.Config.Servers, s.Source.readRows().leaders
+	labels, checked := g.leadersOrigin(n, leaders)
+	switch {
+	case !checked, o.Impossible && !labels.Possible:
 		return o
-	}
-	labels, checked := s.Config.Given.leadersOrigin(s.Config.Servers, s.Source.readRows().leaders)
-	if checked && !labels.Possible {
+	case !labels.Possible:
 		return labels
+	case o.Impossible:
+		// The default terms may be too low: the label says that a majority has reached the leader's term.
+		extended, latest := g.withLeadersEntries(n, leaders)
+		g.Terms = extended.Terms
+		raised := g.origin(n, false)
+		if !raised.Possible {
+			return o
+		}
+		o = raised
+		o.Reason = fmt.Sprintf("The logs are possible if the servers without a stated term are in term %d.", latest)
 	}
 	o.Reason = strings.TrimSpace(o.Reason + " " + labels.Reason)
 	return o

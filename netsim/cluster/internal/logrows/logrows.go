@@ -255,9 +255,9 @@ func split(text string) (rows, empty []row, err error) {
 		r := newRow(line)
 		r.line = n
 		switch {
-		case isEmpty(line):
+		case r.typed == "" && !isEmpty(line), strings.HasPrefix(r.typed, "```"): // a comment or a fence
+		case isEmpty(r.typed):
 			empty = append(empty, r)
-		case isEmpty(r.typed) || strings.HasPrefix(r.typed, "```"):
 		case isRule(r.typed, len(rows)):
 			if len(rows) == 1 && strings.ContainsAny(r.typed, "|│") {
 				rows[0].ruled = true
