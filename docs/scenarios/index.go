@@ -220,14 +220,15 @@ func (x *Index) Rank(text string) []Match {
 type query struct {
 	single, phrases []term
 	pairs           []string
-	namesRaft       bool
+	hasJargon       bool
 }
 
 func (x *Index) parse(text string) (q query) {
 	list := words(splitNames(text))
 	list = list[:min(len(list), maxQueryWords)]
+	known := stems(words(jargon))
+	q.hasJargon = slices.ContainsFunc(stems(list), func(s string) bool { return slices.Contains(known, s) })
 	// Every text is about Raft, so the word does not help to rank them.
-	q.namesRaft = slices.Contains(list, "raft")
 	list = slices.DeleteFunc(list, func(word string) bool { return word == "raft" })
 	for i, word := range list {
 		list[i] = x.correct(word, i == len(list)-1)
@@ -307,7 +308,7 @@ func (q query) isAbout(d document) bool {
 	case inHeadings == 0:
 		return anywhere > 0 && anywhere >= len(q.single)
 	case inHeadings == 1:
-		return q.namesRaft || 2*anywhere > len(q.single)
+		return q.hasJargon || 2*anywhere > len(q.single)
 	}
 	return true
 }

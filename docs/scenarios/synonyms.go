@@ -9,11 +9,15 @@ const stopWords = `a about actually after all also always am an and any anybody 
 	tell than that the their them then there these they thing things this those though through to too under until up upon us use used uses using ve
 	very want was wasn way we were what whatever when whenever where whether which while who whom whose why will with within work works would wouldn yet you your`
 
+// jargon has words that alone show that a query is about our subject.
+const jargon = `raft consensus paxos byzantine quorum snapshot compaction linearizable idempotent semantics cluster node server leader follower
+	replica commit lease timeout partition rpc`
+
 // synonyms has a line for each concept, with the words that people use for it. A hyphen joins the words
 // of a phrase. Regular endings need no entry, and a word may have several concepts.
 const synonyms = `
 	server node peer machine replica host instance member process box participant
-	leader master primary coordinator leadership
+	leader master primary coordinator leadership in-charge
 	follower secondary slave standby backup replica non-leader
 	client user caller application app clerk
 	majority quorum most more-than-half
@@ -74,7 +78,7 @@ const synonyms = `
 	depend rely require assume assumption
 	tolerate tolerance survive withstand handle resist cope protect
 	disrupt depose dethrone step-down steps-down disturb unseat
-	byzantine malicious lie lying liar evil dishonest attacker attack adversary adversarial hacker hacked compromise rogue traitor untrusted cheat forge tamper misbehave bft pbft
+	byzantine malicious lie lying liar evil dishonest attacker attack adversary adversarial hacker hacked compromise rogue traitor untrusted untrustworthy secure cheat forge tamper misbehave bft pbft
 	paxos multi-paxos multipaxos lamport zab viewstamped
 	up-to-date freshest newest longest most-recent most-complete
 	lose lost loss vanish disappear

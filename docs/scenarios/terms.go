@@ -114,7 +114,7 @@ func stem(word string) string {
 		word = cutEnding(word, 3, "ing", "ed")
 	}
 	// These endings need a longer stem, or "reply" and "current" would lose theirs.
-	word = cutEnding(word, 5, "ment", "ion", "ence", "ent", "ly", "ility", "le")
+	word = cutEnding(word, 5, "ment", "ion", "ence", "ent", "ly", "ility", "ity", "le")
 	word = cutEnding(word, 3, "e")
 	if before, ok := strings.CutSuffix(word, "y"); ok {
 		word = before + "i" // as in "applied"
