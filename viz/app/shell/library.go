@@ -86,7 +86,7 @@ var searchForm = form{
 	submit: func(m *model, text string) string {
 		found := m.library.Search(text)[0].Scenarios
 		if text == "" || len(found) == 0 {
-			return "Type a word of a title, such as vote."
+			return "No scenario fits. Type a question, or a word such as vote."
 		}
 		openListed{Scenario: &found[0]}.apply(m)
 		return ""

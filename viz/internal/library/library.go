@@ -11,7 +11,6 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/internal/names"
 )
 
@@ -23,6 +22,7 @@ type Library struct {
 
 	course   string // identifies a custom library in the saved progress
 	pictures thumbnails
+	index    *scenarios.Index // nil before the first search
 	query    string
 	topics   []Topic // the scenarios that match query; nil if not computed
 }
@@ -31,6 +31,7 @@ type Library struct {
 type Topic struct {
 	Title     string
 	Scenarios []scenarios.Scenario
+	Answers   []scenarios.Match // only in the results of a search
 }
 
 // New returns a library of scenarios, or the built-in one if there are none. course identifies the
@@ -66,15 +67,11 @@ func (l *Library) Search(query string) []Topic {
 	}
 	l.query, l.topics = query, nil
 	if query != "" {
-		found := scenarios.Search(query, l.All)
-		if i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, query) }); i > 0 {
-			found = slices.Concat(found[i:i+1], found[:i], found[i+1:]) // a complete name comes first
-		}
-		l.topics = []Topic{{plain.Plural(len(found), "result", "results"), found}}
+		l.topics = []Topic{l.results(query)}
 		return l.topics
 	}
 	if !l.Custom {
-		l.topics = []Topic{{"The course", l.Lessons}}
+		l.topics = []Topic{{Title: "The course", Scenarios: l.Lessons}}
 	}
 	for _, sc := range l.All {
 		if sc.Lesson() && !l.Custom {

@@ -26,6 +26,7 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	columns := max(int((width+tileGap)/(tileLeast+tileGap)), 1)
 	w := (width+tileGap)/float32(columns) - tileGap
 	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
+	rows = append(rows, p.answerRows(t.Answers, width)...)
 	for list := range slices.Chunk(t.Scenarios, columns) {
 		summary := float32(0)
 		for i := range list {

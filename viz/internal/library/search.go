@@ -1,0 +1,55 @@
+package library
+
+import (
+	"strconv"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// answeredMatches is the number of best matches whose answers stand above the tiles.
+const answeredMatches = 3
+
+// results returns the scenarios and the answers that fit a query, the best first.
+func (l *Library) results(query string) Topic {
+	if l.index == nil { // most visitors never search, so the start does not pay for it
+		l.index = scenarios.NewIndex(l.All)
+	}
+	matches := l.index.Rank(query)
+	t := Topic{Title: plain.Plural(len(matches), "result", "results")}
+	for i, m := range matches {
+		if m.Scenario != nil {
+			t.Scenarios = append(t.Scenarios, *m.Scenario)
+		}
+		// A question without a scenario has no tile, so only its answer can show it.
+		if m.Question != nil && (i < answeredMatches || m.Scenario == nil) {
+			t.Answers = append(t.Answers, m)
+		}
+	}
+	return t
+}
+
+// answerRows returns a row for each answer, with its question and the name of its tile.
+func (p *page) answerRows(answers []scenarios.Match, width float32) (rows []widget.Row) {
+	const longestLine = 760 // in points
+	c := p.c
+	width = min(width, longestLine)
+	for i, m := range answers {
+		question, answer := m.Question.Text, m.Question.Answer
+		if m.Scenario != nil {
+			answer += " See “" + m.Scenario.Heading() + "” below."
+		}
+		questionHeight := c.ParagraphHeight(width, question, draw.SansBold, ui.SizeBody)
+		height := questionHeight + c.ParagraphHeight(width, answer, draw.Sans, ui.SizeBody) + tileGap
+		rows = append(rows, widget.Row{Height: height, Draw: func(r draw.Rect) {
+			r.W = width
+			c.Add(ui.Node{ID: "library/answer/" + strconv.Itoa(i+1), Role: ui.RoleText, Label: question + " " + answer, Rect: r})
+			c.Paragraph(widget.CutTop(&r, questionHeight), question, draw.SansBold, ui.SizeBody, c.Theme.Text)
+			c.Paragraph(r, answer, draw.Sans, ui.SizeBody, c.Theme.Text)
+		}})
+	}
+	return rows
+}
