@@ -73,16 +73,13 @@ func (g *generator) possible(q *Question, h *history) bool {
 	term := h.session.Glance(1).Term
 	q.Setting = fmt.Sprintf("No server has seen a term above %d. The membership is fixed, and no disk fails.", term)
 	if g.want == cluster.Yes {
-		var story []string
-		for _, stop := range h.session.Stops()[1 : len(h.session.Stops())-1] {
-			story = append(story, strings.TrimSuffix(stop.Text, " Then it crashes and restarts."))
-		}
-		q.Answer.Reason = strings.ReplaceAll(strings.Join(story, " "), "has won", "wins")
+		q.Answer.Reason = strings.Join(h.story, " ")
 		return q.write(h.session.Scenario())
 	}
 	for range 20 {
 		logs, k := slices.Clone(q.Logs), g.below(len(q.Logs))
-		if logs[k] = slices.Clone(logs[k]); len(logs[k]) < 2 {
+		logs[k] = slices.Clone(logs[k])
+		if len(logs[k]) < 2 {
 			continue
 		}
 		logs[k][1+g.below(len(logs[k])-1)] = raft.Term(1 + g.below(int(term)))
@@ -157,7 +154,8 @@ func (g *generator) ask(q *Question, about script.Fact) bool {
 
 // write sets the scenario file, and reports whether it could.
 func (q *Question) write(sc *script.Scenario) bool {
-	if sc.Config.For = time.Second; len(sc.Steps) > 0 {
+	sc.Config.For = time.Second
+	if len(sc.Steps) > 0 {
 		sc.Config.For = sc.Steps[len(sc.Steps)-1].At.Duration().Truncate(time.Millisecond) + 10*latency
 	}
 	var b strings.Builder

@@ -37,6 +37,8 @@ type row struct {
 	ruled   bool      // it is the head of a Markdown table
 	term    raft.Term // the current term, if hasTerm is set
 	hasTerm bool
+	leader  bool  // the label or a remark says so
+	down    bool  // a remark says that the server has crashed
 	err     error // in a remark
 }
 
@@ -102,12 +104,14 @@ func newRow(line string) row {
 		}
 		rest = text[len(label):]
 	}
-	if r.cells = rest; label != "" {
+	r.cells = rest
+	if label != "" {
 		if rest = strings.TrimLeft(rest, " "); rest != "" && strings.Contains(",;|\t", rest[:1]) {
 			r.cells = rest[1:]
 		}
 		r.name = strings.Join(strings.Fields(label), " ")
 		r.kind, r.number = kindOf(r.name)
+		r.leader = isLeaderLabel(r.name)
 	}
 	for _, remark := range remarks {
 		r.readRemark(remark)
@@ -149,7 +153,9 @@ func cutRemarks(text string) (without string, remarks []string) {
 		}
 		kept.WriteString(before)
 		isLabel := strings.Trim(kept.String(), " \t|") == "" && !strings.Contains(inside, " ")
-		if text = after; strings.IndexFunc(inside, unicode.IsLetter) == 0 && !isLabel {
+		startsWithLetter := strings.IndexFunc(inside, unicode.IsLetter) == 0
+		text = after
+		if startsWithLetter && !isLabel {
 			remarks = append(remarks, inside)
 			kept.WriteString(strings.Repeat(" ", len([]rune(inside))+2))
 		} else {
@@ -210,12 +216,16 @@ func (r *row) entries(pairs bool) ([]string, error) {
 	if !strings.ContainsAny(r.cells, borders) {
 		borders = "\t"
 	}
+	text := r.cells
+	if log := strings.TrimSpace(text); borders == "\t" && strings.Contains(log, " ") && !strings.Contains(log, "\t") {
+		text = log // blanks separate the terms, so the tabs before them only align the row
+	}
 	cells := strings.Map(func(c rune) rune {
 		if strings.ContainsRune(borders, c) {
 			return ','
 		}
 		return c
-	}, r.cells)
+	}, text)
 	words = nil
 	filled := 0
 	for cell := range strings.SplitSeq(cells, ",") {
