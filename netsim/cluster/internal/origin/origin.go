@@ -8,6 +8,11 @@
 //
 // A "yes" is such a run. A "no" is a complete search of a finite model that contains all such runs.
 // The work is limited by a number of steps, so the answer is the same on every machine.
+//
+// An entry survives if some log of the picture has it. The others were overwritten, but they still
+// matter: with one of them, a server can win an election that it would otherwise lose. There are
+// infinitely many logs with such entries, so tree.go merges them into a few classes. search.go tries
+// the elections term by term, and prune.go ends the branches that cannot succeed.
 package origin
 
 import (
@@ -51,28 +56,22 @@ const (
 
 // Decide answers whether Raft can produce a picture. Without current terms, it prefers low ones.
 func Decide(p Picture) Result {
-	tries := []Picture{p}
-	if p.Terms == nil {
-		var highest raft.Term
-		for _, log := range p.Logs {
-			highest = max(highest, lastTerm(log))
-		}
-		tries = nil
-		for extra := range raft.Term(longestGap + 2) { // the last one stands for all higher terms
-			p.Terms = slices.Repeat([]raft.Term{highest + extra}, len(p.Logs))
-			tries = append(tries, p)
-		}
-		tries = tries[:longestGap+1]
-	}
-	if s, ok := explore(tries[0], plain, quickSteps); ok {
+	candidates := withCurrentTerms(p)
+	// Most pictures have a simple run, which a short search finds.
+	if s, found := runSearch(candidates[0], noOverwrites, quickSteps); found {
 		return s.possible()
 	}
-	if s, ok := explore(p, relaxed, fullSteps); !ok && s.budget > 0 {
+	// Higher current terms only add runs, so one search with high terms refutes all candidates.
+	general := p
+	if p.Terms == nil {
+		general.Terms = slices.Repeat([]raft.Term{highestTerm(p) + longestGap + 1}, len(p.Logs))
+	}
+	if s, found := runSearch(general, superset, fullSteps); !found && s.budget > 0 {
 		return s.impossible()
 	}
-	for _, try := range tries {
-		for _, m := range []mode{plain, lossy} {
-			if s, ok := explore(try, m, fullSteps/2/len(tries)); ok {
+	for _, candidate := range candidates {
+		for _, m := range []mode{noOverwrites, singleOverwrites} {
+			if s, found := runSearch(candidate, m, fullSteps/2/len(candidates)); found {
 				return s.possible()
 			}
 		}
@@ -80,20 +79,42 @@ func Decide(p Picture) Result {
 	return Result{Reason: "No rule of Raft was found that excludes these logs, and the limited search found no run that produces them."}
 }
 
+// withCurrentTerms returns p if it has current terms. Otherwise it returns copies in which all servers
+// have the same one, from the lowest possible term upwards.
+func withCurrentTerms(p Picture) (candidates []Picture) {
+	if p.Terms != nil {
+		return []Picture{p}
+	}
+	for extra := range raft.Term(longestGap + 1) {
+		p.Terms = slices.Repeat([]raft.Term{highestTerm(p) + extra}, len(p.Logs))
+		candidates = append(candidates, p)
+	}
+	return candidates
+}
+
+// highestTerm returns the highest term of an entry.
+func highestTerm(p Picture) (highest raft.Term) {
+	for _, log := range p.Logs {
+		highest = max(highest, lastTerm(log))
+	}
+	return highest
+}
+
 func (s *search) possible() Result { return Result{Possible: true, Run: s.rounds(), Terms: s.Terms} }
 
+// impossible explains a complete search without a run, by the furthest point that it has reached.
 func (s *search) impossible() Result {
 	r := Result{Impossible: true}
 	switch {
-	case s.uncommitted:
+	case s.matchedLogs:
 		r.Reason = fmt.Sprintf("No leader can have committed index %d. No run that ends with these logs has an entry at or after "+
 			"this index on a majority during the entry's own term (§5.4.2).", len(s.Committed))
-	case s.reached < len(s.eras):
-		e := s.eras[s.reached]
-		r.Unelected = e.term
+	case s.furthest < len(s.spans):
+		span := s.spans[s.furthest]
+		r.Unelected = span.term
 		r.Reason = fmt.Sprintf("The leader of term %d cannot have been elected. It needed %s, and %d of %d votes from servers whose logs were "+
 			"not more up-to-date (§5.4.1). No run allows this and also keeps the entries of the earlier terms.",
-			e.term, Describe(s.nodes[e.base].log), raft.Quorum(len(s.Logs)), len(s.Logs))
+			span.term, Describe(s.tree[span.electedWith].log), raft.Quorum(len(s.Logs)), len(s.Logs))
 	default:
 		r.Reason = "Each term can have had its leader, but no order of elections and AppendEntries leaves exactly these logs. " +
 			"A leader keeps its entries until a later leader overwrites them, and each later leader needs a majority (§5.3, §5.4.1)."
@@ -113,21 +134,21 @@ func Describe(log []raft.Term) string {
 func (r *Result) Story() (story [][2]string) {
 	before := make([][]raft.Term, len(r.Terms))
 	for _, round := range r.Run {
-		base, end := before[round.Leader-1], round.Logs[round.Leader-1]
+		electedWith, end := before[round.Leader-1], round.Logs[round.Leader-1]
 		var voters []raft.ID
 		receivers := make([][]raft.ID, len(end)+1) // by last index
 		for i, log := range round.Logs {
 			id := raft.ID(i + 1)
-			if r.Terms[i] >= round.Term && mayVote(before[i], base) {
+			if r.Terms[i] >= round.Term && mayVote(before[i], electedWith) {
 				voters = append(voters, id)
 			}
 			if id != round.Leader && !slices.Equal(log, before[i]) {
 				receivers[len(log)] = append(receivers[len(log)], id)
 			}
 		}
-		var deeds, sends []string
-		if len(end) > len(base) {
-			deeds = append(deeds, "appends "+words.Span(raft.Index(len(base)+1), raft.Index(len(end))))
+		var actions, sends []string
+		if len(end) > len(electedWith) {
+			actions = append(actions, "appends "+words.Span(raft.Index(len(electedWith)+1), raft.Index(len(end))))
 		}
 		for index, ids := range slices.Backward(receivers) {
 			if ids != nil {
@@ -135,11 +156,11 @@ func (r *Result) Story() (story [][2]string) {
 			}
 		}
 		if sends != nil {
-			deeds = append(deeds, "sends its log "+strings.Join(sends, ", and "))
+			actions = append(actions, "sends its log "+strings.Join(sends, ", and "))
 		}
 		story = append(story, [2]string{
 			fmt.Sprintf("%s wins term %d with the %s of %s.", words.Name(round.Leader), round.Term, words.ByCount(len(voters), "vote", "votes"), words.Names(voters)),
-			words.Name(round.Leader) + " " + strings.Join(deeds, ", and ") + ".",
+			words.Name(round.Leader) + " " + strings.Join(actions, ", and ") + ".",
 		})
 		before = round.Logs
 	}

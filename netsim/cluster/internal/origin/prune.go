@@ -1,86 +1,129 @@
 package origin
 
 import (
-	"math/bits"
 	"slices"
 
 	"raftarium/raft"
 )
 
-// This file ends parts of a search that cannot find a new run.
+// This file ends the branches of a search that cannot find a new run.
 
-// count computes st.shared.
-func (st *state) count() {
-	clear(st.shared[:])
-	for _, logs := range st.logs {
-		for k := range st.shared {
-			st.shared[k], logs = st.shared[k]|logs, st.shared[k]&logs
+// countHolders computes st.heldByMoreThan.
+func (st *state) countHolders() {
+	clear(st.heldByMoreThan[:])
+	for _, carry := range st.logs {
+		// This adds 1 to a unary counter for each log at once.
+		for k, held := range st.heldByMoreThan {
+			st.heldByMoreThan[k] = held | carry
+			carry &= held
 		}
 	}
 }
 
-// covered reports whether an earlier state of the era has all the choices of st. If not, st
-// replaces the states that it covers. The state that was useful last is tried first.
-func (s *search) covered(at int, st *state) bool {
-	seen := s.seen[at]
+// hasLostEntry reports whether no server can have the surviving entries of some span before a level.
+// Only their leader creates them, so they cannot come back.
+func (s *search) hasLostEntry(level int, held set) bool {
+	return slices.ContainsFunc(s.spans[:level], func(span termSpan) bool {
+		return span.survives && held&s.tree[span.appendedTo].extensions == 0
+	})
+}
+
+// hasEquivalentServer reports whether an earlier server has the same choices as one. Electing the
+// later one would only repeat the search with other names.
+func (s *search) hasEquivalentServer(logs []set, server int) bool {
+	for i := range server {
+		if logs[i] == logs[server] && s.Terms[i] == s.Terms[server] {
+			return true
+		}
+	}
+	return false
+}
+
+// isDominated reports whether an earlier state of a level has all the choices of st. If not, st
+// replaces the states that it dominates. The state that was useful last is tried first, because
+// successive states are similar.
+func (s *search) isDominated(level int, st *state) bool {
+	seen := s.seen[level]
 	for i, old := range slices.Backward(seen) {
-		if s.covers(old, st) {
+		if s.dominates(old, st) {
 			copy(seen[i:], seen[i+1:])
 			seen[len(seen)-1] = old
 			return true
 		}
 	}
-	s.seen[at] = append(slices.DeleteFunc(seen, func(old *state) bool {
-		old.replaced = s.covers(st, old)
-		return old.replaced
-	}), st)
+	seen = slices.DeleteFunc(seen, func(old *state) bool {
+		old.dominated = s.dominates(st, old)
+		return old.dominated
+	})
+	s.seen[level] = append(seen, st)
 	return false
 }
 
-// covers reports whether a has all the choices of b.
-func (s *search) covers(a, b *state) bool {
+// dominates reports whether a has all the choices of b, possibly after renaming servers.
+func (s *search) dominates(a, b *state) bool {
 	s.budget--
-	lacking := b.written &^ a.written
-	for k := range a.shared {
-		lacking |= b.shared[k] &^ a.shared[k]
+	if !b.created.subsetOf(a.created) || b.committed && !a.committed {
+		return false
 	}
-	return lacking == 0 && (a.committed || !b.committed) &&
-		s.match(func(server, slot int) bool { return b.logs[server]&^a.logs[slot] == 0 })
+	// The counts refute most pairs, and cost much less than a matching.
+	for k := range a.heldByMoreThan {
+		if !b.heldByMoreThan[k].subsetOf(a.heldByMoreThan[k]) {
+			return false
+		}
+	}
+	return s.match(func(server, slot int) bool { return b.logs[server].subsetOf(a.logs[slot]) })
 }
 
-// isHopeless reports whether the picture cannot follow a state after the last visible era, even if
-// each server could vote and lead with all of its possible logs at once. Each tip needs a server
-// of its own to survive, and that server refuses its vote to a less up-to-date log.
-func (s *search) isHopeless(at int, st *state) bool {
-	if slices.ContainsFunc(s.eras[at:], func(e era) bool { return e.visible }) {
+// isDeadEnd reports whether the picture cannot follow a state after the last surviving term, even if
+// each server could vote and lead with all of its possible logs at once.
+func (s *search) isDeadEnd(level int, st *state) bool {
+	if slices.ContainsFunc(s.spans[level:], func(span termSpan) bool { return span.survives }) {
 		return false
 	}
 	logs := slices.Clone(st.logs)
-	var elected, offered set
+	var elected, sent set // the logs with which a server can win, and those that these leaders can send
 	for grown := true; grown; {
-		for rest := (st.shared[0] | offered) &^ elected; rest != 0; rest &= rest - 1 {
-			base, votes := &s.nodes[rest.first()], 0
-			for _, l := range logs {
-				if l&base.voters != 0 {
-					votes++
-				}
+		for candidate := range ((st.heldByMoreThan[0] | sent) &^ elected).all() {
+			if s.mayBeElected(candidate, logs) {
+				elected |= only(candidate)
+				sent |= s.maySend(level, candidate, st.created)
 			}
-			if s.budget -= len(logs); min(votes, len(logs)-bits.OnesCount64(uint64(s.tips&^base.voters))) < raft.Quorum(len(logs)) {
-				continue
-			}
-			elected, offered = elected|only(rest.first()), offered|base.path
-			for i := range s.nodes {
-				if n := &s.nodes[i]; n.hidden && n.stem == base.stem && (st.written.has(i) || n.term() >= s.eras[at].term) {
-					offered |= only(i)
-				}
-			}
-			s.budget -= len(s.nodes)
 		}
 		grown = false
 		for i, before := range logs {
-			logs[i] = s.receive(before, offered)
+			logs[i] = s.receive(before, sent)
 			grown = grown || logs[i] != before
 		}
 	}
-	return !s.match(func(server, slot int) bool { return logs[slot].has(s.goal[server]) })
+	return !s.matchesPicture(logs)
+}
+
+// mayBeElected reports whether a candidate's log may get a majority after the last surviving term.
+// Nobody can create a leaf of the picture again. So each leaf needs a server of its own that keeps it,
+// and that server refuses its vote to a less up-to-date log.
+func (s *search) mayBeElected(candidate int, logs []set) bool {
+	s.budget -= len(logs)
+	voterLogs, votes := s.tree[candidate].voterLogs, 0
+	for _, possible := range logs {
+		if possible&voterLogs != 0 {
+			votes++
+		}
+	}
+	refusals := (s.leaves &^ voterLogs).size()
+	return min(votes, len(logs)-refusals) >= raft.Quorum(len(logs))
+}
+
+// maySend returns the logs that a leader with a log may send from a level on: its prefixes, and the
+// overwritten logs that exist or that it can still create.
+func (s *search) maySend(level, leaderLog int, created set) set {
+	s.budget -= len(s.tree)
+	sent := s.tree[leaderLog].prefixes
+	for i := range s.tree {
+		l := &s.tree[i]
+		sameBranch := l.overwritten && l.survivingPrefix == s.tree[leaderLog].survivingPrefix
+		if sameBranch && (created.has(i) || l.lastTerm() >= s.spans[level].term) {
+			sent |= only(i)
+		}
+	}
+	return sent
 }

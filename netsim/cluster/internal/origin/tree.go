@@ -1,36 +1,27 @@
 package origin
 
 import (
-	"math/bits"
 	"slices"
 
 	"raftarium/raft"
 )
 
-// set is a set of nodes.
-type set uint64
-
-const maxNodes = 64
-
-func only(node int) set { return 1 << node }
-
-func (s set) has(node int) bool { return s&only(node) != 0 }
-func (s set) first() int        { return bits.TrailingZeros64(uint64(s)) }
-
-// node is a log. By Log Matching, the logs of a run form a tree.
+// treeLog is a log that a server can have during a run. By Log Matching, the logs of a run form a
+// tree. The search refers to a log by its position in search.tree, and the empty log is the first.
 //
-// A visible node is a prefix of a log in the picture. A hidden node ends with entries that the
-// picture does not have. It stands for all such logs with the same visible prefix and last era.
-type node struct {
-	log    []raft.Term
-	hidden bool
-	stem   int // the longest visible prefix
-	path   set // its prefixes, with itself
-	below  set // the nodes that have it as a prefix
-	voters set // the nodes that are not more up-to-date
+// A surviving log is a prefix of a log in the picture. An overwritten log ends with entries that the
+// picture does not have. It stands for all logs with the same surviving prefix and the same last term:
+// if the picture has only "1", then "1 2" also stands for "1 2 2" and "1 1 2".
+type treeLog struct {
+	log             []raft.Term
+	overwritten     bool
+	survivingPrefix int // the longest one
+	prefixes        set // including itself
+	extensions      set // the logs that have it as a prefix, including itself
+	voterLogs       set // the logs that are not more up-to-date, so that their servers can vote for it
 }
 
-func (n *node) term() raft.Term { return lastTerm(n.log) }
+func (l *treeLog) lastTerm() raft.Term { return lastTerm(l.log) }
 
 func lastTerm(log []raft.Term) raft.Term {
 	if len(log) == 0 {
@@ -49,119 +40,165 @@ func isPrefix(prefix, log []raft.Term) bool {
 	return len(prefix) <= len(log) && slices.Equal(prefix, log[:len(prefix)])
 }
 
-// era is a term of the run.
-type era struct {
+// termSpan is one level of the search. It is a single term, unless it is unbounded.
+type termSpan struct {
 	term raft.Term
-	// visible is set if the picture has entries of this term. Its leader then won with the log
-	// base, and appended at least up to end.
-	visible   bool
-	base, end int
-	anchor    int  // the first entry whose commit also commits Picture.Committed, or 0
-	repeats   bool // it stands for any number of terms without visible entries
+	// survives means that the picture has entries of this term. Its leader then won with the log
+	// electedWith, and appended at least up to appendedTo.
+	survives                bool
+	electedWith, appendedTo int
+	// commitPoint is the shortest log that ends in this term and contains Picture.Committed, or 0.
+	// The leader commits that prefix once a majority has this log (§5.4.2).
+	commitPoint int
+	unbounded   bool // it stands for any number of terms without surviving entries
 }
 
-// find returns the visible node of a log, or -1.
-func (s *search) find(log []raft.Term) int {
-	return slices.IndexFunc(s.nodes, func(n node) bool { return !n.hidden && slices.Equal(n.log, log) })
+// findSurviving returns the position of a surviving log, or -1.
+func (s *search) findSurviving(log []raft.Term) int {
+	return slices.IndexFunc(s.tree, func(l treeLog) bool { return !l.overwritten && slices.Equal(l.log, log) })
 }
 
-// findHidden returns the hidden node of a stem and a term, or -1.
-func (s *search) findHidden(stem int, term raft.Term) int {
-	return slices.IndexFunc(s.nodes, func(n node) bool { return n.hidden && n.stem == stem && n.term() == term })
+// findOverwritten returns the position of the overwritten log with a surviving prefix and a last term,
+// or -1.
+func (s *search) findOverwritten(prefix int, term raft.Term) int {
+	return slices.IndexFunc(s.tree, func(l treeLog) bool { return l.overwritten && l.survivingPrefix == prefix && l.lastTerm() == term })
 }
 
-// plant builds the eras and the tree, and reports whether the tree is small enough.
-func (s *search) plant() bool {
-	s.nodes = []node{{}}
-	for _, log := range s.Logs {
-		for i := 1; i <= len(log); i++ {
-			// A plain run needs no log that ends in the middle of a term.
-			inner := i > 1 && i < len(log) && log[i-2] == log[i] && i != len(s.Committed)
-			if (s.mode != plain || !inner) && s.find(log[:i]) < 0 {
-				s.nodes = append(s.nodes, node{log: log[:i], stem: len(s.nodes)})
-			}
-			if len(s.nodes) > maxNodes {
-				return false
-			}
-		}
-		s.goal = append(s.goal, s.find(log))
+// buildModel builds the tree and the spans, and reports whether the tree fits into a set.
+func (s *search) buildModel() bool {
+	if !s.addSurvivingLogs() {
+		return false
 	}
-	s.divideTerms()
-	for _, e := range s.eras {
-		for stem := 0; s.mode != plain && stem < len(s.nodes) && !s.nodes[stem].hidden; stem++ {
-			if n := s.nodes[stem]; e.visible && stem == e.end || !e.visible && n.term() < e.term {
-				s.nodes = append(s.nodes, node{log: append(slices.Clone(n.log), e.term), hidden: true, stem: stem})
-			}
-		}
-		if len(s.nodes) > maxNodes {
-			return false
-		}
+	s.buildSpans()
+	if s.mode != noOverwrites && !s.addOverwrittenLogs() {
+		return false
 	}
-	for i := range s.nodes {
-		a := &s.nodes[i]
-		for k := range s.nodes {
-			b := &s.nodes[k]
-			if isPrefix(b.log, a.log) {
-				a.path, b.below = a.path|only(k), b.below|only(i)
-			}
-			// The order of the hidden nodes of one era is unknown.
-			if mayVote(b.log, a.log) || a.hidden && a.term() == b.term() {
-				a.voters |= only(k)
-			}
-		}
-	}
-	for _, i := range s.goal {
-		if !slices.ContainsFunc(s.goal, func(k int) bool { return k != i && s.nodes[i].below.has(k) }) {
-			s.tips |= only(i)
+	s.relateLogs()
+	for _, i := range s.finalLogs {
+		extended := slices.ContainsFunc(s.finalLogs, func(k int) bool { return k != i && s.tree[i].extensions.has(k) })
+		if !extended {
+			s.leaves |= only(i)
 		}
 	}
 	return true
 }
 
-// longestGap is the number of successive terms without visible entries that get an era each.
-const longestGap = 3
-
-// divideTerms lists the eras.
-func (s *search) divideTerms() {
-	ends := slices.Clone(s.Terms)
-	for i := range s.nodes {
-		ends = append(ends, s.nodes[i].term())
-	}
-	slices.Sort(ends)
-	next := raft.Term(1)
-	for _, end := range slices.Compact(ends) {
-		if end == 0 {
-			continue
-		}
-		e, after := s.visibleEra(end), end+1
-		if e.visible {
-			after = end
-		}
-		if s.mode == relaxed && after-next > longestGap {
-			s.eras = append(s.eras, era{term: next, repeats: true})
-		} else {
-			for t := next; t < min(after, next+longestGap); t++ {
-				s.eras = append(s.eras, era{term: t})
+// addSurvivingLogs adds the prefixes of the picture's logs, and reports whether they fit.
+func (s *search) addSurvivingLogs() bool {
+	s.tree = []treeLog{{}}
+	for _, log := range s.Logs {
+		for length := 1; length <= len(log); length++ {
+			// A simple run needs no log that ends in the middle of a term. Omitting those lets long logs fit.
+			midTerm := length > 1 && length < len(log) && log[length-2] == log[length]
+			omitted := s.mode == noOverwrites && midTerm && length != len(s.Committed)
+			if !omitted && s.findSurviving(log[:length]) < 0 {
+				s.tree = append(s.tree, treeLog{log: log[:length], survivingPrefix: len(s.tree)})
+			}
+			if len(s.tree) > setCapacity {
+				return false
 			}
 		}
-		if next = end + 1; e.visible {
-			s.eras = append(s.eras, e)
+		s.finalLogs = append(s.finalLogs, s.findSurviving(log))
+	}
+	return true
+}
+
+// addOverwrittenLogs adds the logs that the leader of each span can create and lose again, and reports
+// whether they fit. A leader with surviving entries can only append further ones after those.
+func (s *search) addOverwrittenLogs() bool {
+	surviving := len(s.tree)
+	for _, span := range s.spans {
+		for prefix := range surviving {
+			possible := s.tree[prefix].lastTerm() < span.term
+			if span.survives {
+				possible = prefix == span.appendedTo
+			}
+			if possible {
+				log := append(slices.Clone(s.tree[prefix].log), span.term)
+				s.tree = append(s.tree, treeLog{log: log, overwritten: true, survivingPrefix: prefix})
+			}
+		}
+		if len(s.tree) > setCapacity {
+			return false
+		}
+	}
+	return true
+}
+
+// relateLogs computes the sets of each log.
+func (s *search) relateLogs() {
+	for i := range s.tree {
+		a := &s.tree[i]
+		for k := range s.tree {
+			b := &s.tree[k]
+			if isPrefix(b.log, a.log) {
+				a.prefixes |= only(k)
+				b.extensions |= only(i)
+			}
+			// An overwritten log has any length, so it can be as long as each log of its last term.
+			mayBeLonger := a.overwritten && a.lastTerm() == b.lastTerm()
+			if mayVote(b.log, a.log) || mayBeLonger {
+				a.voterLogs |= only(k)
+			}
 		}
 	}
 }
 
-func (s *search) visibleEra(term raft.Term) era {
-	e := era{term: term}
-	for i, n := range s.nodes {
-		if n.term() == term && len(n.log) > len(s.nodes[e.end].log) {
-			e.visible, e.end = true, i
+// longestGap is the number of successive terms without surviving entries that get a span each. A search
+// for a real run leaves out further ones, and the mode superset makes one unbounded span of them all.
+const longestGap = 3
+
+// buildSpans divides the terms up to the highest current term into spans. A gap also ends at each
+// current term, because that server takes no part in later terms.
+func (s *search) buildSpans() {
+	boundaries := slices.Clone(s.Terms)
+	for i := range s.tree {
+		boundaries = append(boundaries, s.tree[i].lastTerm())
+	}
+	slices.Sort(boundaries)
+	gapStart := raft.Term(1)
+	for _, boundary := range slices.Compact(boundaries) {
+		if boundary == 0 {
+			continue
+		}
+		span := s.spanOf(boundary)
+		if span.survives {
+			s.addGap(gapStart, boundary)
+			s.spans = append(s.spans, span)
+		} else {
+			s.addGap(gapStart, boundary+1)
+		}
+		gapStart = boundary + 1
+	}
+}
+
+// addGap adds the spans for the terms from first to before end, which have no surviving entries.
+func (s *search) addGap(first, end raft.Term) {
+	if s.mode == superset && end-first > longestGap {
+		s.spans = append(s.spans, termSpan{term: first, unbounded: true})
+		return
+	}
+	for term := first; term < min(end, first+longestGap); term++ {
+		s.spans = append(s.spans, termSpan{term: term})
+	}
+}
+
+// spanOf returns the span of a single term, with the facts that the picture reveals about its leader.
+func (s *search) spanOf(term raft.Term) termSpan {
+	span := termSpan{term: term}
+	for i, l := range s.tree {
+		if l.lastTerm() == term && len(l.log) > len(s.tree[span.appendedTo].log) {
+			span.survives, span.appendedTo = true, i
 		}
 	}
-	if log := s.nodes[e.end].log; e.visible {
-		first := slices.Index(log, term)
-		if e.base = s.find(log[:first]); len(s.Committed) > 0 && isPrefix(s.Committed, log) {
-			e.anchor = s.find(log[:max(first+1, len(s.Committed))])
-		}
+	if !span.survives {
+		return span
 	}
-	return e
+	log := s.tree[span.appendedTo].log
+	inherited := slices.Index(log, term) // the number of entries from earlier terms
+	span.electedWith = s.findSurviving(log[:inherited])
+	if len(s.Committed) > 0 && isPrefix(s.Committed, log) {
+		span.commitPoint = s.findSurviving(log[:max(inherited+1, len(s.Committed))])
+	}
+	return span
 }

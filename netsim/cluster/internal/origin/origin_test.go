@@ -1,0 +1,191 @@
+package origin
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/raft"
+)
+
+// picture reads logs such as "1 1 | 1 | ", without current terms.
+func picture(text string) (p Picture) {
+	for row := range strings.SplitSeq(text, "|") {
+		var log []raft.Term
+		for _, word := range strings.Fields(row) {
+			log = append(log, raft.Term(word[0]-'0'))
+		}
+		p.Logs = append(p.Logs, log)
+	}
+	return p
+}
+
+// upToDate is the election restriction, written apart from mayVote.
+func upToDate(candidate, voter []raft.Term) bool {
+	end := func(log []raft.Term) []int {
+		if len(log) == 0 {
+			return nil
+		}
+		return []int{int(log[len(log)-1]), len(log)}
+	}
+	return slices.Compare(end(candidate), end(voter)) >= 0
+}
+
+func startsWith(log, prefix []raft.Term) bool {
+	return slices.Equal(log[:min(len(log), len(prefix))], prefix)
+}
+
+// checkRun returns an error unless the run of a result follows Figure 2 and ends with a picture.
+func checkRun(p Picture, r Result) error {
+	logs, term := make([][]raft.Term, len(p.Logs)), raft.Term(0)
+	for _, round := range r.Run {
+		before, after := logs[round.Leader-1], round.Logs[round.Leader-1]
+		appendsOwn := startsWith(after, before) && !slices.ContainsFunc(after[len(before):], func(t raft.Term) bool { return t != round.Term })
+		if round.Term <= term || r.Terms[round.Leader-1] < round.Term || !appendsOwn {
+			return fmt.Errorf("the leader of term %d breaks a rule", round.Term)
+		}
+		votes := 0
+		for i, log := range round.Logs {
+			takesPart := r.Terms[i] >= round.Term
+			if takesPart && upToDate(before, logs[i]) {
+				votes++
+			}
+			received := takesPart && startsWith(after, log) && !startsWith(logs[i], log)
+			if !slices.Equal(log, logs[i]) && !received {
+				return fmt.Errorf("S%d cannot get %v in term %d", i+1, log, round.Term)
+			}
+		}
+		if 2*votes <= len(logs) {
+			return fmt.Errorf("term %d has only %d votes", round.Term, votes)
+		}
+		logs, term = round.Logs, round.Term
+	}
+	if !slices.EqualFunc(logs, p.Logs, slices.Equal) {
+		return fmt.Errorf("the run ends with %v", logs)
+	}
+	return nil
+}
+
+// randomRun plays some terms of Figure 2, and returns the disks at the end.
+func randomRun(r *rand.Rand, servers int, terms raft.Term) Picture {
+	logs := make([][]raft.Term, servers)
+	var committed []raft.Term
+	for term := raft.Term(1); term <= terms; term++ {
+		leader, votes := r.IntN(servers), 0
+		for _, log := range logs {
+			if upToDate(logs[leader], log) {
+				votes++
+			}
+		}
+		if 2*votes <= servers {
+			continue
+		}
+		own := slices.Concat(logs[leader], slices.Repeat([]raft.Term{term}, r.IntN(3)))
+		logs[leader] = own
+		complete := 0
+		for i := range logs {
+			if sent := own[:r.IntN(len(own)+1)]; !startsWith(logs[i], sent) {
+				logs[i] = sent
+			}
+			if slices.Equal(logs[i], own) {
+				complete++
+			}
+		}
+		if 2*complete > servers && lastTerm(own) == term {
+			committed = own
+		}
+	}
+	return Picture{Logs: logs, Terms: slices.Repeat([]raft.Term{terms}, servers), Committed: committed}
+}
+
+func TestLogsOfARunAreNeverImpossible(t *testing.T) {
+	const runs = 400
+	decided := 0
+	for seed := range uint64(runs) {
+		r := rand.New(rand.NewPCG(seed, 1))
+		p := randomRun(r, 2+r.IntN(4), raft.Term(1+r.IntN(5)))
+		if seed%2 == 0 {
+			p.Terms = nil
+		}
+		result := Decide(p)
+		if result.Impossible {
+			t.Fatalf("seed %d: %v: %s", seed, p, result.Reason)
+		}
+		if !result.Possible {
+			continue
+		}
+		decided++
+		if err := checkRun(p, result); err != nil {
+			t.Fatalf("seed %d: %v: %v: %v", seed, p, result.Run, err)
+		}
+	}
+	if decided < runs*99/100 {
+		t.Errorf("only %d of %d pictures are decided", decided, runs)
+	}
+}
+
+func TestImpossibleLogsHaveTheirReason(t *testing.T) {
+	// S3 has won term 2 without the entry. A later leader commits it only with an entry of its own.
+	figure8 := picture("1 | 1 | 2")
+	figure8.Committed = []raft.Term{1}
+	// S2 and S3 have never been in term 2, so they have not voted in it.
+	lowTerms := picture("1 2 | 1 | 1")
+	lowTerms.Terms = []raft.Term{2, 1, 1}
+	// Without a later term, S1 and S2 have had their entries when S3 asked for votes.
+	noLaterTerm := picture("1 1 | 1 1 | 1 2")
+	noLaterTerm.Terms = []raft.Term{2, 2, 2}
+	for _, c := range []struct {
+		Picture
+		reason    string
+		unelected raft.Term
+	}{
+		{figure8, "No leader can have committed index 1.", 0},
+		{lowTerms, "The leader of term 2 cannot have been elected. It needed the log 1, and 2 of 3 votes", 2},
+		{noLaterTerm, "no order of elections and AppendEntries", 0},
+		{picture("1 | 2"), "The leader of term 2 cannot have been elected. It needed an empty log, and 2 of 2 votes", 2},
+	} {
+		if r := Decide(c.Picture); !r.Impossible || r.Possible || !strings.Contains(r.Reason, c.reason) || r.Unelected != c.unelected {
+			t.Errorf("%v: got %+v", c.Picture, r)
+		}
+	}
+}
+
+func TestLowestCurrentTermIsPreferred(t *testing.T) {
+	for text, want := range map[string]raft.Term{
+		"1 1 2 | 1 1 | 1": 2,
+		// S3 wins term 2 with the vote of a server that gets the second entry only from a later leader.
+		"1 1 | 1 1 | 1 2": 3,
+	} {
+		p := picture(text)
+		r := Decide(p)
+		if !r.Possible || r.Terms[0] != want || checkRun(p, r) != nil {
+			t.Errorf("%s: got %+v, want a run up to term %d", text, r, want)
+		}
+	}
+}
+
+func TestTooManyLogsAreNotDecided(t *testing.T) {
+	var log []raft.Term
+	for term := range raft.Term(setCapacity + 1) {
+		log = append(log, term+1)
+	}
+	if r := Decide(Picture{Logs: [][]raft.Term{log, log, log}}); r.Possible || r.Impossible || r.Reason == "" {
+		t.Errorf("got %+v", r)
+	}
+}
+
+func TestStoryNamesVotersAndReceivers(t *testing.T) {
+	r := Result{Terms: []raft.Term{2, 2, 2}, Run: []Round{
+		{Term: 1, Leader: 1, Logs: picture("1 1 | 1 | ").Logs},
+		{Term: 2, Leader: 2, Logs: picture("1 1 | 1 2 | 1 2").Logs},
+	}}
+	want := [][2]string{
+		{"S1 wins term 1 with the votes of S1, S2 and S3.", "S1 appends entries 1-2, and sends its log up to index 1 to S2."},
+		{"S2 wins term 2 with the votes of S2 and S3.", "S2 appends entry 2, and sends its log up to index 2 to S3."},
+	}
+	if got := r.Story(); !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
+}

@@ -1,0 +1,32 @@
+package origin
+
+import (
+	"iter"
+	"math/bits"
+)
+
+// set is a set of small numbers: positions in the tree of logs, or servers.
+type set uint64
+
+// setCapacity limits the size of the tree.
+const setCapacity = 64
+
+func only(i int) set { return 1 << i }
+
+func (s set) has(i int) bool          { return s&only(i) != 0 }
+func (s set) subsetOf(other set) bool { return s&^other == 0 }
+func (s set) size() int               { return bits.OnesCount64(uint64(s)) }
+
+// first returns the lowest element.
+func (s set) first() int { return bits.TrailingZeros64(uint64(s)) }
+
+// all returns the elements in increasing order.
+func (s set) all() iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for rest := s; rest != 0; rest &= rest - 1 {
+			if !yield(rest.first()) {
+				return
+			}
+		}
+	}
+}
