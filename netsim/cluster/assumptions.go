@@ -77,6 +77,7 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 	return func() (event string) {
 		defer w.recoverServer(leader)
 		event = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
+		w.obs.actsOn([]raft.ID{leader.id})
 		w.obs.assumptionBroken()
 		w.judge.Corrupted(leader.id, a.Follower, match, event)
 		node.CorruptProgress(a.Follower, match, next)

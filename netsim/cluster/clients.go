@@ -89,6 +89,7 @@ func planExpire(w *World, a script.Expire) (effect, error) {
 	return func() string {
 		leader := w.leader()
 		cmd := kv.Command{Client: a.Client, Op: kv.Op{Kind: kv.Expire}, Session: session}
+		w.obs.actsOn([]raft.ID{leader.id})
 		w.operatorRequests++
 		w.runRaft(leader, &raft.Propose{Proposals: []raft.Proposal{{Handle: expireHandle + w.operatorRequests, Data: cmd.AppendTo(nil)}}})
 		return fmt.Sprintf("%s is asked to propose that session %d, of C%d, ends", name(leader.id), session, a.Client)

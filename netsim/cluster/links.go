@@ -17,6 +17,7 @@ var linkVerbs = []verb{
 
 func planPartition(w *World, a script.Partition) (effect, error) {
 	return func() string {
+		w.obs.actsOn(w.serverIDs()) // the unnamed ones form a group too
 		partition(w, a.Groups)
 		return "A partition " + partitionText(a.Groups, w.serverIDs())
 	}, nil
@@ -145,7 +146,9 @@ func planHeal(w *World, _ script.Heal) (effect, error) {
 		if len(w.sim.Cuts()) == 0 {
 			return "No link is cut"
 		}
-		w.obs.mending(w.sim.Cuts())
+		for _, c := range w.sim.Cuts() {
+			w.obs.actsOnLink(c.From, c.To)
+		}
 		w.sim.MendAll()
 		return "The network heals"
 	}, nil

@@ -129,12 +129,10 @@ func (o *observer) actsOn(ids []raft.ID) {
 	}
 }
 
-// mending reports the links that the current action restores.
-func (o *observer) mending(cuts []netsim.Cut) {
-	for _, c := range cuts {
-		o.action.Named.Add(endpoint(c.From))
-		o.action.Named.Add(endpoint(c.To))
-	}
+// actsOnLink reports a link that the current action has chosen.
+func (o *observer) actsOnLink(from, to netsim.NodeID) {
+	o.action.Named.Add(endpoint(from))
+	o.action.Named.Add(endpoint(to))
 }
 
 // latencySet reports a new latency, of one link or of all.

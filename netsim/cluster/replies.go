@@ -23,6 +23,7 @@ func planLoseReply(w *World, a script.LoseReply) (effect, error) {
 			}
 		}
 		if first.Number != 0 {
+			w.obs.actsOnLink(first.From, first.To)
 			w.sim.DropOnTheWay(first.Payload)
 			return fmt.Sprintf("%s's reply to %s will be lost", name(raft.ID(first.From)), endpointName(endpoint(first.To)))
 		}

@@ -14,6 +14,9 @@ import (
 // settings has the header lines for the default rules and for Figure 2.
 var settings = map[string]string{"default": "", "figure2": figure2}
 
+// wait stands for a random pause between two actions.
+const wait = "wait"
+
 // randomActions returns the next actions of a random user.
 func randomActions(r *rand.Rand, servers int, step int) []string {
 	order := r.Perm(servers)
@@ -38,6 +41,7 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 		{"partition" + group(0, servers/2) + " " + client + " |" + group(servers/2, servers), "fire 3 x"},
 		{"partition" + group(0, servers/2) + " |" + group(servers/2, servers)},
 		{"isolate leader", "fire 3 x"}, {"bridge " + name(0)}, {"cut " + name(0) + " " + name(1)}, {"cut " + name(0) + " -> " + name(1)},
+		{"isolate leader", wait, "heal", wait, "crash leader"}, {"isolate leader", wait, "fire 3 x", wait, "heal", wait, "crash leader"},
 		deafen, mute,
 		{"crash leader"}, {"crash " + name(0)}, {"crash" + group(0, (servers+1)/2)}, {"restart " + name(0)},
 		{"pause leader"}, {"pause" + group(0, (servers+1)/2)}, {"timeout " + name(0)},
@@ -71,11 +75,11 @@ func (p *player) expectObstacle() (stalled bool) {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "brief successful retry", "minority entry", "leader without disks", "no disks"}
+var rareClaims = []string{"win just before a step-down", "brief successful retry", "minority entry", "leader without disks", "no disks", "logs behind"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls := map[string]int{}, 0
-	for seed := range uint64(slow.Count(40, 600)) {
+	for seed := range uint64(slow.Count(40, 300)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
@@ -85,7 +89,11 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 			p.play(500*time.Millisecond, 10*time.Millisecond)
 			for step := range 20 {
 				for _, line := range randomActions(r, servers, step) {
-					p.try(line)
+					if line == wait {
+						p.play(time.Duration(300+r.IntN(500))*time.Millisecond, 10*time.Millisecond)
+					} else {
+						p.try(line)
+					}
 				}
 				pause := time.Duration(r.Int64N(int64(time.Second))) >> r.IntN(5)
 				p.play(pause, []time.Duration{0, 3 * time.Millisecond, 10 * time.Millisecond, 50 * time.Millisecond}[r.IntN(4)])

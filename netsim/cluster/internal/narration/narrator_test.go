@@ -1,0 +1,184 @@
+package narration_test
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
+)
+
+// narrate returns all notes of a scenario.
+func narrate(t *testing.T, text string) (all []cluster.Note) {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for done := false; !done; {
+		done = s.AdvanceWithin(netsim.Time(sc.Config.For), 500)
+		notes, _ := s.Notes(len(all))
+		all = append(all, notes...)
+	}
+	return all
+}
+
+// statements has the pattern of each statement's text. Its placeholders stand for the note's fields.
+var statements = map[cluster.Statement]string{
+	cluster.SaysOperationBegins:    `^(C\d+ begins: OP$|\d+ clients? append)`,
+	cluster.SaysOperationWaits:     `^(C\d+ will OP when it is free$|\d+ clients? append)`,
+	cluster.SaysRestart:            ` restarts?$`,
+	cluster.SaysPreVote:            `^SERVER .* pre-vote for term NEXT$`,
+	cluster.SaysCandidacy:          `^SERVER .* asks for votes in term TERM$`,
+	cluster.SaysVote:               `^(SERVER receives the vote of PEER in term TERM|PEER would vote for SERVER in term NEXT)$`,
+	cluster.SaysVoteRefused:        `^PEER (has refused SERVER its vote in term TERM|would not vote for SERVER in term NEXT)\b`,
+	cluster.SaysVoteIgnored:        `^SERVER .* ignores the vote request of PEER$`,
+	cluster.SaysWin:                `^SERVER wins term TERM `,
+	cluster.SaysLeaderStepsDown:    `^SERVER (steps down as leader .* term TERM$|has not heard from a majority|steps down[: ][^a])`,
+	cluster.SaysCandidateStepsDown: `^SERVER steps down (as candidate .*|and follows PEER, the leader of) term TERM$`,
+	cluster.SaysCommit:             `^SERVER commits entry INDEX\b`,
+	cluster.SaysAppendRefused:      `^PEER refuses an append of SERVER: .* goes back to INDEX$`,
+	cluster.SaysEntriesRemoved:     `^SERVER removes entr(y|ies) INDEX\b`,
+	cluster.SaysCompaction:         `^SERVER compacts entr.*\bINDEX into`,
+	cluster.SaysSnapshotBegins:     `^SERVER is too far behind: PEER sends it a snapshot up to entry INDEX,`,
+	cluster.SaysSnapshotInstalled:  `^SERVER installs a snapshot of .*\bINDEX$`,
+	cluster.SaysMembershipChange:   `^(Adding|Promoting|Demoting|Removing) S`,
+	cluster.SaysRequest:            `^CLIENT (asks|tries again, at) SERVER: OP \(number SEQ\b`,
+	cluster.SaysRedirect:           `^SERVER (is not the leader and sends CLIENT to PEER$|is handing over to PEER )`,
+	cluster.SaysRequestRefused:     `^SERVER .* CLIENT will try again$`,
+	cluster.SaysReplyLost:          `^SERVER's reply to CLIENT is lost: .* OP \(number SEQ\)$`,
+	cluster.SaysRead:               `^SERVER answers CLIENT's Get as of entry INDEX `,
+	cluster.SaysDuplicate:          `session table.* CLIENT\b.*number SEQ\b.* (in entry INDEX|before|or a later one)$|^SERVER\b.* CLIENT from its session table: request number SEQ `,
+	cluster.SaysResult:             `^CLIENT( is done: |'s session has expired: )OP`,
+	cluster.SaysGivenUp:            `^SERVER .* CLIENT does not retry: OP has no result$`,
+}
+
+// reasons has the words of each reason. A text has them if and only if its note has the reason.
+var reasons = map[cluster.Reason]*regexp.Regexp{
+	cluster.BecauseNoLeader:        regexp.MustCompile(`has not heard from a leader`),
+	cluster.BecauseElectionFailed:  regexp.MustCompile(`did not get a majority in term`),
+	cluster.BecausePreVoteFailed:   regexp.MustCompile(`another pre-vote`),
+	cluster.BecauseHigherTerm:      regexp.MustCompile(`it has seen term`),
+	cluster.BecauseLeaderFound:     regexp.MustCompile(`steps down and follows`),
+	cluster.BecauseNoQuorum:        regexp.MustCompile(`has not heard from a majority`),
+	cluster.BecauseLeading:         regexp.MustCompile(`leads term \d+ and ignores|is handing over`),
+	cluster.BecauseMajorityStored:  regexp.MustCompile(`current term, and a majority`),
+	cluster.BecauseJointMajorities: regexp.MustCompile(`current term, and majorities`),
+}
+
+var endpointName = regexp.MustCompile(`\b([SC])(\d+)\b`)
+
+// contradiction returns the field of a note that does not fit its text, or "".
+func contradiction(n *cluster.Note, patterns map[string]*regexp.Regexp) string {
+	fields := strings.NewReplacer(
+		"SERVER", fmt.Sprint("S", int(n.Server)), "PEER", fmt.Sprint("S", int(n.Peer)), "CLIENT", fmt.Sprint("C", int(n.Client)),
+		"TERM", fmt.Sprint(n.Term), "NEXT", fmt.Sprint(n.Term+1), "INDEX", fmt.Sprint(n.Index), "SEQ", fmt.Sprint(n.Seq),
+		"OP", regexp.QuoteMeta(narration.OpText(n.Op)))
+	pattern := fields.Replace(statements[n.Says])
+	if patterns[pattern] == nil {
+		patterns[pattern] = regexp.MustCompile(pattern)
+	}
+	if !patterns[pattern].MatchString(n.Text) {
+		return "Says, with " + pattern
+	}
+	for reason, words := range reasons {
+		if words.MatchString(n.Text) != (n.Because == reason) {
+			return "Because"
+		}
+	}
+	if (n.Action != "") != (n.Kind == cluster.NoteAction) {
+		return "Action"
+	}
+	// These notes quote the reason of another part of the program, which can name further servers.
+	quotes := n.Says == cluster.SaysVoteRefused || n.Says == cluster.SaysMembershipChange || n.Kind == cluster.NoteViolation
+	for _, name := range endpointName.FindAllStringSubmatch(n.Text, -1) {
+		id, _ := strconv.Atoi(name[2])
+		e := script.Endpoint{Server: raft.ID(id)}
+		if name[1] == "C" {
+			e = script.Endpoint{Client: kv.ClientID(id)}
+		}
+		if !n.Involves(e) && !quotes {
+			return "Named"
+		}
+	}
+	return ""
+}
+
+func TestFieldsAgreeWithTheText(t *testing.T) {
+	const common = `clients 2
+for 6s
+loss 3%
+faults crash,partition,pause
+workload none
+at 0s put c1 x 1 via s1
+at 100ms load mixed
+at 500ms fire 2 x
+at 1s lose reply
+at 1s transfer s2
+at 2s add s6
+at 3s promote s6 joint
+at 4s cas c1 x old new
+`
+	headers := []string{"", "without pre-vote leader-stickiness check-quorum\n", "snapshot 300\nreads index\n", "sessions 1\n"}
+	seen, patterns := map[cluster.Statement]bool{}, map[string]*regexp.Regexp{}
+	for seed := range slow.Count(8, 60) {
+		for _, n := range narrate(t, fmt.Sprintf("seed %d\n%s%s", seed, headers[seed%len(headers)], common)) {
+			seen[n.Says] = true
+			if field := contradiction(&n, patterns); field != "" {
+				t.Fatalf("seed %d: the field %s does not fit: %+v", seed, field, n)
+			}
+		}
+	}
+	for says, pattern := range statements {
+		if !seen[says] && slow.On() {
+			t.Errorf("no note has the statement %s", pattern)
+		}
+	}
+}
+
+func TestRetryOfASwapStatesItsResult(t *testing.T) {
+	const scenario = "servers 3\nclients 1\nworkload none\nfor 2s\nat 0s timeout s1\nat 500ms lose reply c1\nat 500ms %s\n"
+	for action, want := range map[string]string{
+		"cas c1 x other new": "request number 1 failed in entry 2,",
+		`cas c1 x "" new`:    "request number 1 succeeded in entry 2,",
+		"put c1 x new":       "request number 1 took effect in entry 2,",
+	} {
+		var retry string
+		for _, n := range narrate(t, fmt.Sprintf(scenario, action)) {
+			if n.Says == cluster.SaysDuplicate && n.Because == cluster.BecauseRetry {
+				retry = n.Text
+			}
+		}
+		if !strings.Contains(retry, want) {
+			t.Errorf("%s: got %q, want %q", action, retry, want)
+		}
+	}
+}
+
+func TestActionNamesTheServerThatLeaderStandsFor(t *testing.T) {
+	for _, n := range narrate(t, "workload none\nfor 2s\nat 0s timeout s3\nat 1s crash leader\n") {
+		if n.Action == "crash" && n.Fault && fmt.Sprint(n.Named.Servers()) == "[s3]" {
+			return
+		}
+	}
+	t.Error("no note says that S3 crashes")
+}
+
+func TestOperationTextEscapesControlCharacters(t *testing.T) {
+	if got, want := narration.OpText(kv.Op{Kind: kv.Put, Key: "a\x1b", Value: "1\n2"}), `put "a\x1b" "1\n2"`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
