@@ -9,7 +9,6 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -243,7 +242,6 @@ func Quote(value []byte) string {
 
 // opText returns the short form of an operation.
 func opText(op kv.Op) string {
-	op = narration.Escaped(op)
-	text, _ := words.AppendShortOperation(nil, &op)
+	text, _ := words.Escape(script.Visible).AppendShortOperation(nil, &op)
 	return string(text)
 }

@@ -156,13 +156,6 @@ func DescribeMessage(payload any) string {
 
 // OpText returns the long form of an operation. It escapes the characters that a terminal must not get.
 func OpText(o kv.Op) string {
-	o = Escaped(o)
 	var memory [64]byte
-	return string(words.AppendOperation(memory[:0], &o))
-}
-
-// Escaped returns an operation whose key and values have only visible characters.
-func Escaped(o kv.Op) kv.Op {
-	o.Key, o.Value, o.Old = script.Visible(o.Key), script.Visible(o.Value), script.Visible(o.Old)
-	return o
+	return string(words.Escape(script.Visible).AppendOperation(memory[:0], &o))
 }

@@ -7,8 +7,20 @@ import (
 	"raftarium/kv"
 )
 
-// An operation has a long form for sentences, and a short one for labels. Neither escapes its key
-// or its values. Both append to a buffer, because a frame of the stage spells hundreds of them.
+// An operation has a long form for sentences, and a short one for labels. Both append to a buffer,
+// because a frame of the stage spells hundreds of them.
+
+// Escape makes a key or a value safe for its medium, such as a terminal. It gets the shortened text,
+// so that no quote or escape sequence is cut. nil changes nothing.
+type Escape func(string) string
+
+// AppendOperation is [Escape.AppendOperation] without escapes.
+func AppendOperation(b []byte, op *kv.Op) []byte { return Escape(nil).AppendOperation(b, op) }
+
+// AppendShortOperation is [Escape.AppendShortOperation] without escapes.
+func AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
+	return Escape(nil).AppendShortOperation(b, op)
+}
 
 // The most bytes of a key or a value that a form shows.
 const (
@@ -17,7 +29,7 @@ const (
 )
 
 // AppendOperation appends the long form of an operation: "append x A", "get x" or "cas x old new".
-func AppendOperation(b []byte, op *kv.Op) []byte {
+func (e Escape) AppendOperation(b []byte, op *kv.Op) []byte {
 	switch op.Kind {
 	case kv.Register:
 		return append(b, "register a session"...)
@@ -25,58 +37,62 @@ func AppendOperation(b []byte, op *kv.Op) []byte {
 		return append(b, "end a session"...)
 	}
 	b = append(b, op.Kind.String()...)
-	b = appendEnd(append(b, ' '), op.Key, longText)
+	b = e.appendEnd(append(b, ' '), op.Key, longText)
 	if op.Kind == kv.CompareAndSwap {
-		b = appendValue(append(b, ' '), op.Old, longText)
+		b = e.appendValue(append(b, ' '), op.Old, longText)
 	}
 	if op.Kind != kv.Get {
-		b = appendValue(append(b, ' '), op.Value, longText)
+		b = e.appendValue(append(b, ' '), op.Value, longText)
 	}
 	return b
 }
 
 // AppendShortOperation appends the short form of an operation: "x+=A", "x=7", "get x" or "x:old→new".
 // It returns the position of the value in the result, which is its length if there is none.
-func AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
+func (e Escape) AppendShortOperation(b []byte, op *kv.Op) (text []byte, value int) {
 	switch op.Kind {
 	case kv.Put:
-		b = append(appendEnd(b, op.Key, longText), '=')
+		b = append(e.appendEnd(b, op.Key, longText), '=')
 	case kv.Append:
-		b = append(appendEnd(b, op.Key, longText), "+="...)
+		b = append(e.appendEnd(b, op.Key, longText), "+="...)
 	case kv.CompareAndSwap:
-		b = append(appendEnd(b, op.Key, longText), ':')
-		b = append(appendValue(b, op.Old, shortText), "→"...)
+		b = append(e.appendEnd(b, op.Key, longText), ':')
+		b = append(e.appendValue(b, op.Old, shortText), "→"...)
 	case kv.Register, kv.Expire:
 		b = append(b, op.Kind.String()...)
 		return b, len(b)
 	default:
-		b = appendEnd(append(b, "get "...), op.Key, longText)
+		b = e.appendEnd(append(b, "get "...), op.Key, longText)
 		return b, len(b)
 	}
-	return appendValue(b, op.Value, shortText), len(b)
+	return e.appendValue(b, op.Value, shortText), len(b)
 }
 
 // appendValue appends the end of a value, without the space that separates appended values. It
 // appends quotes for an empty value.
-func appendValue(b []byte, value string, limit int) []byte {
+func (e Escape) appendValue(b []byte, value string, limit int) []byte {
 	value = strings.TrimRight(value, " ")
 	if value == "" {
 		return append(b, `""`...)
 	}
-	return appendEnd(b, value, limit)
+	return e.appendEnd(b, value, limit)
 }
 
 // appendEnd appends s, or an ellipsis and at most the last limit bytes of a longer s. It keeps the
 // end, because successive values differ there.
-func appendEnd(b []byte, s string, limit int) []byte {
-	if len(s) <= limit {
-		return append(b, s...)
+func (e Escape) appendEnd(b []byte, s string, limit int) []byte {
+	if len(s) > limit {
+		from := len(s) - limit
+		for from < len(s) && !utf8.RuneStart(s[from]) {
+			from++
+		}
+		s = s[from:]
+		b = append(b, "…"...)
 	}
-	from := len(s) - limit
-	for from < len(s) && !utf8.RuneStart(s[from]) {
-		from++
+	if e != nil {
+		s = e(s)
 	}
-	return append(append(b, "…"...), s[from:]...)
+	return append(b, s...)
 }
 
 // SwapResult returns the verb for the result of a compare-and-swap.
