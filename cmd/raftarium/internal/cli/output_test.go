@@ -59,7 +59,7 @@ func TestTextsOfAUserAreNotTakenForTheProgramsOwn(t *testing.T) {
 	if strings.ContainsAny(stdout, "\x1b\a\u202e") || strings.Contains(stdout, "\nViolation") {
 		t.Errorf("control characters go to the terminal: %q", stdout)
 	}
-	if !strings.Contains(stdout, `append x "a\nViolation of log matchin...`) || !strings.Contains(stdout, `"a\nViolation of log matching\x1b]0;p\a\u202e"`) {
+	if !strings.Contains(stdout, `append x …"of log matching\x1b]0;p\a\u202e"`) || !strings.Contains(stdout, `"a\nViolation of log matching\x1b]0;p\a\u202e"`) {
 		t.Errorf("%s%s", stdout, stderr)
 	}
 	name := filepath.Join(t.TempDir(), "a\x1b[31mb\n.txt")
