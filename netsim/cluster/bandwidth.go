@@ -41,7 +41,7 @@ func (w *World) receiveLimited(s *server) {
 	w.driveRaft(s, &w.evDeliver)
 	news := waited && carriesData(w.evDeliver.Msg) && (s.lastSave != saves || s.status.Have > have)
 	if news || w.liveness.Congested(w.sim, w.cfg.Timing, serverNode(w.evDeliver.From), s.node) {
-		w.liveness.Disturb(liveness.Queue)
+		w.liveness.Disturb(liveness.Congestion)
 		w.updateLiveness()
 	}
 }

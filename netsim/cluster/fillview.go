@@ -140,7 +140,7 @@ func (o *observer) viewQuorum(v *View) {
 	for i := range v.Servers {
 		at := &v.Servers[i]
 		s := &w.servers[at.ID-1]
-		set := links[at.ID-1]
+		set := uint32(links.Of(at.ID))
 		// A server without a vote cannot lead, even if it reaches all others.
 		if at.Quorum = s.up && o.hasQuorum(s, set); !at.Quorum || at.Standing != Voter && at.Standing != Leaving {
 			continue

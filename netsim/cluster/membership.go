@@ -96,7 +96,7 @@ func (w *World) handleNewConfig() {
 		c := &best.status.Config
 		w.leaderlessConfig = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)}
 	}
-	w.liveness.Disturb(liveness.Upset)
+	w.liveness.Disturb(liveness.Disruption)
 	w.updateLiveness()
 	w.removeFormerMembers()
 }

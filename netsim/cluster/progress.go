@@ -16,27 +16,40 @@ const ProgressBound = liveness.Bound
 // livenessCluster describes the world for package liveness. The result is valid until the next call.
 func (w *World) livenessCluster() *liveness.Cluster {
 	off := w.rulesOff()
-	on := func(name string) bool { return slices.Contains(w.rules, name) && !slices.Contains(off, name) }
+	declared := func(name string) bool { return slices.Contains(w.rules, name) }
+	on := func(name string) bool { return declared(name) && !slices.Contains(off, name) }
 	c := &w.livenessScratch
 	*c = liveness.Cluster{
-		Net: w.sim, Config: &w.cfg, Majority: w.judge.Majority, Servers: len(w.servers), Up: w.upSet(), Clients: c.Clients[:0],
-		Tolerant: on(rulename.PreVote) && on(rulename.LeaderStickiness) && on(rulename.CheckQuorum),
-		Costly:   w.code.allowsSlowRepair(off), Overflowed: w.networkFull, Recorded: w.code.Playback != nil,
+		Net:      w.sim,
+		Config:   &w.cfg,
+		Majority: w.judge.Majority,
+		Servers:  len(w.servers),
+		Up:       w.upSet(),
+		Voters:   votersOf(&w.leaderlessConfig),
+		Clients:  c.Clients[:0],
+
+		ResistsDisruption: on(rulename.PreVote) && on(rulename.LeaderStickiness) && on(rulename.CheckQuorum),
+		HandlesSlowDisks:  declared(rulename.ReplyWhileWriting) && declared(rulename.YieldWhenStalled),
+		Unoptimized:       w.code.allowsSlowRepair(off),
+		Overflowed:        w.networkFull,
+		Recorded:          w.code.Playback != nil,
 	}
-	c.SlowDisks = slices.Contains(w.rules, rulename.ReplyWhileWriting) && slices.Contains(w.rules, rulename.YieldWhenStalled)
 	if l := w.leader(); l != nil {
-		c.Leader, c.LeaderTerm = l.id, l.status.Term
+		c.Leader = l.id
+		c.LeaderTerm = l.status.Term
 	}
 	for i := range w.servers {
 		s := &w.servers[i]
-		if c.Term = max(c.Term, s.status.Term); !s.offNetwork {
-			c.Present |= 1 << i
+		c.Term = max(c.Term, s.status.Term)
+		if !s.offNetwork {
+			c.Present = c.Present.With(s.id)
 		}
 		if s.up {
 			c.Voters |= votersOf(&s.status.Config)
 		}
 	}
-	if c.Voters = (c.Voters | votersOf(&w.leaderlessConfig)) & c.Present; !on(rulename.OnlyVotersStand) {
+	c.Voters &= c.Present
+	if !on(rulename.OnlyVotersStand) {
 		c.Voters = c.Present
 	}
 	for i := range w.clients {
@@ -50,24 +63,20 @@ func (w *World) livenessCluster() *liveness.Cluster {
 	return c
 }
 
-// votersOf returns the set of the old and the new voters. A foreign machine may name any ID.
-func votersOf(c *raft.Config) (set uint32) {
-	for _, ids := range [...][]raft.ID{c.Voters, c.Outgoing} {
-		for _, id := range ids {
-			set |= 1 << (id - 1)
-		}
-	}
-	return set
+// votersOf returns the old and the new voters.
+func votersOf(c *raft.Config) liveness.Set {
+	return liveness.SetOf(c.Voters...) | liveness.SetOf(c.Outgoing...)
 }
 
-// upSet returns the set of servers that are up. Bit 0 stands for S1.
-func (w *World) upSet() (set uint32) {
+// upSet returns the servers that are up.
+func (w *World) upSet() liveness.Set {
+	var up liveness.Set
 	for i := range w.servers {
-		if w.servers[i].up {
-			set |= 1 << i
+		if s := &w.servers[i]; s.up {
+			up = up.With(s.id)
 		}
 	}
-	return set
+	return up
 }
 
 // updateLiveness tells the judge which progress is required from now on.
@@ -77,9 +86,9 @@ func (w *World) updateLiveness() { w.liveness.Update(w.livenessCluster(), w.judg
 func faultOf(a script.Action) liveness.Fault {
 	switch a.(type) {
 	case script.Crash, script.Cut, script.Isolate, script.Disk, script.SlowDisk:
-		return liveness.Decay
+		return liveness.Degradation
 	}
-	return liveness.Upset
+	return liveness.Disruption
 }
 
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its

@@ -55,7 +55,7 @@ func (w *World) loseReply(r *kv.Reply) {
 	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return w.matchesReply(a, r) })
 	if i >= 0 && w.sim.DropOnTheWay(r) {
 		w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
-		w.liveness.Disturb(liveness.Upset)
+		w.liveness.Disturb(liveness.Disruption)
 		w.updateLiveness()
 	}
 }

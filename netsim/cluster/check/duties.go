@@ -54,7 +54,8 @@ func (j *Judge) Require(d *Duties) {
 			p.shortenedAt = j.now
 		}
 	}
-	if p.Duties = *d; restarts || p.nextCheckAt == never {
+	p.Duties = *d
+	if restarts || p.nextCheckAt == never {
 		p.nextCheckAt = j.now
 	}
 	if !p.commitOwed || !j.owesCommit() {

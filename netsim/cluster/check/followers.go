@@ -52,7 +52,8 @@ func (s *server) recordSnapshotData(m *raft.InstallSnapshotReply) {
 // checkDuties checks that all members keep up, and watches the other duties of the majority.
 func (j *Judge) checkDuties(now netsim.Time) {
 	p := &j.progress
-	if p.nextCheckAt = now.Add(j.cfg.Bound / checksPerBound); p.From > now {
+	p.nextCheckAt = now.Add(j.cfg.Bound / checksPerBound)
+	if p.From > now {
 		p.nextCheckAt = min(p.nextCheckAt, p.From)
 	}
 	c := &j.committedConfigs[len(j.committedConfigs)-1]

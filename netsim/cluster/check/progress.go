@@ -127,7 +127,8 @@ func (j *Judge) recordJoint(joint bool) {
 // setJointDeadline sets the deadline for the end of joint consensus.
 func (j *Judge) setJointDeadline() {
 	p := &j.progress
-	if p.jointDeadline = never; p.inJoint && p.Judged {
+	p.jointDeadline = never
+	if p.inJoint && p.Judged {
 		p.jointDeadline = max(p.jointOwedSince, p.From).Add(p.Commit)
 	}
 }
@@ -144,7 +145,8 @@ func (j *Judge) restartBound() {
 // setCommitDeadline sets the deadline for progress.
 func (j *Judge) setCommitDeadline() {
 	p := &j.progress
-	if p.commitDeadline = never; p.commitOwed && p.Judged {
+	p.commitDeadline = never
+	if p.commitOwed && p.Judged {
 		p.commitDeadline = max(p.owedSince, p.From).Add(p.Commit)
 	}
 	j.setDeadline()
@@ -190,7 +192,8 @@ func (j *Judge) addOutstanding(c *client, n int) {
 	if c.wait.Distant {
 		return
 	}
-	if j.progress.outstanding += n; j.progress.outstanding == n || j.progress.outstanding == 0 {
+	j.progress.outstanding += n
+	if j.progress.outstanding == n || j.progress.outstanding == 0 {
 		j.restartBound()
 	}
 }
@@ -203,13 +206,17 @@ func (j *Judge) handleDeadline(now netsim.Time) {
 	}
 	if now > j.progress.jointDeadline {
 		v := j.stallViolation(now)
-		if j.progress.jointDeadline, j.progress.jointOwedSince = never, now; j.countViolation(v.Property) {
+		j.progress.jointDeadline = never
+		j.progress.jointOwedSince = now
+		if j.countViolation(v.Property) {
 			j.violations = append(j.violations, j.withBrokenAssumptions(v))
 		}
 	}
 	if now > j.progress.commitDeadline {
 		v, due := j.stallViolation(now), j.owesCommit()
-		if j.progress.commitDeadline, j.progress.commitOwed = never, false; due && j.countViolation(v.Property) {
+		j.progress.commitDeadline = never
+		j.progress.commitOwed = false
+		if due && j.countViolation(v.Property) {
 			j.violations = append(j.violations, j.withBrokenAssumptions(v))
 		}
 	}

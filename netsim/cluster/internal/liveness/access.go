@@ -2,170 +2,134 @@ package liveness
 
 import (
 	"cmp"
-	"fmt"
-	"math/bits"
 	"time"
 
 	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
 )
 
 // This file decides which clients must be served, and how soon. check/clients.go checks it.
 
-// judgeAccess tells the judge which majority each client reaches, and whether it must be served.
-func (m *Monitor) judgeAccess(s *survey, j Judge, limitation string) {
-	// Servers do not forward requests, so a client must reach every server that can stay leader.
-	leaders := where(s.Voters, func(n netsim.NodeID) bool { return s.Majority(s.links[n-1]) })
-	var reached uint32
-	var access check.Access
-	for i := range s.Clients {
-		cl := &s.Clients[i]
-		// Most clients have the same links.
-		if set := s.reachedBy(cl); i == 0 || set != reached || s.uniform == 0 {
-			reached, access = set, check.Access{Majority: s.connectedMajority(&s.links, set&s.sound), From: m.settledAt}
-			switch {
-			case access.Majority == 0:
-				access.Majority = s.connectedMajority(&s.links, set&s.healthy)
-				access.Obstacle = cmp.Or(s.noMajority(), "it reaches no healthy, connected majority")
-			case leaders&^reached != 0:
-				access.Obstacle = "it does not reach " + words.Set(leaders&^reached) + ", which may lead"
-			case s.isolated == 0 && !s.Tolerant:
-				access.Obstacle = "without pre-vote, leader-stickiness and check-quorum, other servers can disturb a majority"
-			case limitation != "":
-				access.Obstacle = limitation
-			case s.reliable():
-				access.From = max(access.From, m.lateAt)
-				access.Bound, access.SteadyBound = s.clientBounds(s.latencyTo(cl.Node, leaders))
-			}
-			m.throughLeader(s, cl, reached, &access)
-			access.Obstacle = m.withQueue(s, access.Obstacle)
+const (
+	// electionTimeouts is the number of election timeouts in which an old leader steps down and
+	// several elections fail.
+	electionTimeouts = 10
+	// takeoverTimeouts is the number of election timeouts in which a leader notices that its writes
+	// hang (ten), and lets other servers elect a successor (three).
+	takeoverTimeouts = 13
+)
+
+// setAccess tells the judge which majority each client reaches, and how soon it must be served.
+// obstacle is the result of settingsObstacle.
+func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
+	possibleLeaders := o.Voters.where(func(id raft.ID) bool { return o.isMajority(o.links.Of(id)) })
+	var previous Set
+	var shared check.Access
+	for i := range o.Clients {
+		c := &o.Clients[i]
+		reached := linkedTo(o.Net, c.Node, firstServers(o.Servers))
+		// Most clients have the same links, and the search for a majority is costly.
+		sameAsPrevious := i > 0 && reached == previous && o.uniformLatency > 0
+		if !sameAsPrevious {
+			shared = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
+			m.applyLeaderBound(o, c, reached, &shared)
+			shared.Obstacle = m.withCongestion(o, shared.Obstacle)
+			previous = reached
 		}
-		a := access
-		if a.Distant = !s.near(cl); cl.Stopped {
-			a.Bound, a.SteadyBound = 0, 0
+		a := shared
+		a.Distant = !o.isNear(c)
+		if c.Stopped {
+			a.Bound = 0
+			a.SteadyBound = 0
 		}
-		j.SetAccess(cl.ID, a)
+		j.SetAccess(c.ID, a)
 	}
 }
 
-// throughLeader gives a client the bound of the leader in office, if it has none or a much longer
-// one.
-func (m *Monitor) throughLeader(s *survey, cl *Client, reached uint32, a *check.Access) {
-	o := &m.office
-	if !o.held() || reached>>o.bit()&1 == 0 || !s.reliable() || s.competition() != "" {
-		return
-	}
-	p := o.pace.with(s.latencyTo(cl.Node, 1<<o.bit()), 0)
-	from, bound := max(o.since, m.settledAt), roundUp(p.timers()+s.service(p))
-	if p.disk == forever || a.Bound > 0 && a.From.Add(a.Bound) < from.Add(2*bound) {
-		return
-	}
-	a.Majority, a.From, a.Bound = cmp.Or(a.Majority, o.team&s.healthy), from, bound
-	if p.timingHolds() {
-		a.Obstacle = ""
-	} else if o.since <= m.changedAt { // no election has delayed the client
-		a.Obstacle = p.String()
-	}
-}
-
-// nearest is the latency up to which a client counts as near in any network.
-const nearest = 100 * time.Millisecond
-
-// near reports whether the isolated majority must commit soon after an operation of a client: the
-// client reaches all of its servers, over links that are not much slower than theirs.
-func (s *survey) near(cl *Client) bool {
-	return s.isolated != 0 && !cl.Stopped && linked(s.Net, cl.Node, s.isolated) == s.isolated &&
-		s.latencyTo(cl.Node, s.isolated) <= max(s.pace.latency, nearest)
-}
-
-// nearLatency returns the longest latency of a near client.
-func (s *survey) nearLatency() (most time.Duration) {
-	if s.uniform > 0 {
-		return s.uniform
-	}
-	for i := range s.Clients {
-		if cl := &s.Clients[i]; s.near(cl) {
-			most = max(most, s.latencyTo(cl.Node, s.isolated))
-		}
-	}
-	return most
-}
-
-// limitation names the property of the network or the setting that keeps a majority from electing
-// a leader and serving every client, or returns "".
-func (s *survey) limitation() string {
-	if text := s.pace.misfit(s.Servers); text != "" {
-		return text
-	}
-	if loss := s.pace.net.Loss; loss > 0 {
-		return loss.String() + " of messages are lost"
-	}
-	return s.competition()
-}
-
-// competition names the setting with which a client can lose against others every time, or
-// returns "".
-func (c *Cluster) competition() string {
+// accessToMajority returns the bounds of a client that may have to wait for an election, or the
+// obstacle to such bounds. reached are the servers that are linked to the client.
+func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleLeaders Set, obstacle string) check.Access {
+	majority := o.majorityAmong(reached.intersect(o.responsive))
+	a := check.Access{Majority: uint32(majority), From: m.settledAt}
 	switch {
-	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
-		return "there are more clients than sessions, so that they evict each other"
-	case c.Config.Uncommitted != 0:
-		return "clients compete for the leader's limit of uncommitted bytes"
+	case majority.isEmpty():
+		a.Majority = uint32(o.majorityAmong(reached.intersect(o.healthy)))
+		a.Obstacle = cmp.Or(o.majorityObstacle(), "it reaches no healthy, connected majority")
+	case !possibleLeaders.subsetOf(reached): // servers do not forward requests
+		a.Obstacle = "it does not reach " + possibleLeaders.minus(reached).String() + ", which may lead"
+	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
+		a.Obstacle = "without pre-vote, leader-stickiness and check-quorum, other servers can disturb a majority"
+	case obstacle != "":
+		a.Obstacle = obstacle
+	case o.isReliable():
+		a.From = max(a.From, m.staleHeartbeatsUntil)
+		a.Bound, a.SteadyBound = o.clientBounds(o.latencyBetween(c.Node, possibleLeaders))
 	}
-	return ""
+	return a
 }
 
-// service returns the time in which a client finds a leader and gets its result.
-func (c *Cluster) service(p pace) time.Duration {
-	const requests = 3 // to each server, until the client finds the leader
-	roundTrips := 12   // the leader repairs a log or sends a snapshot, and commits
-	if c.Costly {
-		roundTrips += len(c.Clients) * max(c.Config.Window, 1)
+// applyLeaderBound gives a client that reaches the stable leader a bound without elections, if it
+// has no bound or a much longer one.
+func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *check.Access) {
+	l := &m.leader
+	reachesLeader := l.exists() && reached.has(l.id)
+	if !reachesLeader || !o.isReliable() || o.starvationObstacle() != "" {
+		return
 	}
-	// The limit prevents an overflow.
-	return time.Duration(requests*c.Servers)*kv.DefaultClientTiming.Timeout + time.Duration(roundTrips)*min(p.voting(), 100*time.Hour)
+	t := l.timing.withLatency(o.latencyBetween(c.Node, SetOf(l.id)))
+	needsFullDisk := t.disk == forever
+	from := max(l.since, m.settledAt)
+	bound := roundUp(t.timeoutAllowance() + o.serviceTime(t))
+	// Each new leader restarts this bound, so it would miss a cluster that keeps changing leaders.
+	// The bound with elections does not, and stays unless it is much longer.
+	hasSimilarBound := a.Bound > 0 && a.From.Add(a.Bound) < from.Add(2*bound)
+	if needsFullDisk || hasSimilarBound {
+		return
+	}
+	a.Majority = cmp.Or(a.Majority, uint32(l.group.intersect(o.healthy)))
+	a.From = from
+	a.Bound = bound
+	electedSinceLastFault := l.since > m.changedAt
+	switch {
+	case t.meetsRequirement():
+		a.Obstacle = ""
+	case !electedSinceLastFault: // otherwise the obstacle to the election explains the wait better
+		a.Obstacle = t.String()
+	}
 }
 
-// clientBounds returns the time within which a majority must serve a client, with and without
-// elections. latency is that of the client's links.
-func (s *survey) clientBounds(latency time.Duration) (bound, steady time.Duration) {
-	const (
-		timeouts = 10 // an old leader steps down, and several elections fail
-		yielding = 13 // a leader notices that writes hang, and lets others take over
-	)
-	p := s.pace.with(latency, 0)
-	timeout := p.longestTimeout()
-	wait := max(Bound, timeouts*timeout)
-	slow := s.electors & s.healthy &^ s.sound
-	if slow == 0 {
-		return roundUp(wait + s.service(p)), roundUp(Bound + s.service(p))
+// clientBounds returns the time within which a majority must serve a client whose links have the
+// given latency. bound allows for elections. steady applies while entries are committed, and is 0
+// if a slow leader may commit them.
+func (o *observation) clientBounds(latency time.Duration) (bound, steady time.Duration) {
+	t := o.election.withLatency(latency)
+	leaderless := max(Bound, electionTimeouts*t.longestTimeout())
+	slowServers := o.electors.intersect(o.healthy).minus(o.responsive)
+	if slowServers.isEmpty() {
+		return roundUp(leaderless + o.serviceTime(t)), roundUp(Bound + o.serviceTime(t))
 	}
-	wait += yielding * timeout
-	for i := range members(slow) {
-		if s.disks[i] < wait { // a leader may go on with this disk
-			p = p.with(0, s.disks[i])
+	// Any slow server may be the leader, or be needed by it. The leader then either yields, or goes
+	// on at the speed of this disk.
+	leaderless += takeoverTimeouts * t.longestTimeout()
+	for id := range slowServers.all() {
+		mustYield := o.disks.of(id) >= leaderless
+		if !mustYield {
+			t = t.withDisk(o.disks.of(id))
 		}
 	}
-	return roundUp(wait + s.service(p)), 0
+	return roundUp(leaderless + o.serviceTime(t)), 0
 }
 
-// Obstacle names a present fault or setting that can keep a correct cluster from serving its
-// clients, or returns "".
-func (m *Monitor) Obstacle(c *Cluster) string {
-	s := m.survey(c)
-	return cmp.Or(s.noMajority(), s.limitation())
-}
+// serviceTime returns the time in which a client finds an existing leader and gets its result.
+func (c *Cluster) serviceTime(t timing) time.Duration {
+	const requestsPerServer = 3 // stale hints can lead the client to a server again
+	search := time.Duration(requestsPerServer*c.Servers) * kv.DefaultClientTiming.Timeout
 
-// noMajority describes the lack of a healthy, connected majority, or returns "".
-func (s *survey) noMajority() string {
-	if s.connectedMajority(&s.links, s.healthy) != 0 {
-		return ""
+	roundTrips := 12 // the leader repairs a log or sends a snapshot, and commits
+	if c.Unoptimized {
+		roundTrips += len(c.Clients) * max(c.Config.Window, 1) // all other operations may come first
 	}
-	text := "no majority is healthy and connected"
-	if full := where(s.Up, s.Net.Full); full != 0 {
-		text += fmt.Sprintf(words.ByCount(bits.OnesCount32(full), "; the disk of %s is full", "; the disks of %s are full"), words.Set(full))
-	}
-	return text
+	const longestRoundTrip = 100 * time.Hour // prevents an overflow
+	return search + time.Duration(roundTrips)*min(t.roundTrip(), longestRoundTrip)
 }

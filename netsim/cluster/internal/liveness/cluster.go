@@ -1,11 +1,3 @@
-// Package liveness decides when a cluster must make progress, and how soon. It reads a description
-// of the cluster and sets the deadlines of the judge, which checks them.
-//
-// Progress is due for two reasons. An undisturbed majority with suitable timing must elect a leader
-// and work (calm.go). A leader that is linked to a majority must work, whatever the timing and the
-// other servers (office.go). Each rule looks only at the links, disks and clocks that it depends on.
-//
-// A set of servers is a uint32 in which bit 0 stands for S1. The node of a server is its ID.
 package liveness
 
 import (
@@ -19,6 +11,7 @@ import (
 )
 
 // Bound is the time within which a connected majority without message loss must make progress.
+// Slow links, slow disks and long timeouts extend it. No bound of this package is shorter.
 const Bound = 2 * time.Second
 
 // Network is the read-only part of a [netsim.Sim].
@@ -40,29 +33,33 @@ type Network interface {
 type Cluster struct {
 	Net    Network
 	Config *script.Config // read-only
-	// Majority reports whether a set is a majority in every configuration that may be in force.
+	// Majority reports whether the bits of a Set are a majority in every configuration that may be
+	// in force.
 	Majority func(set uint32) bool
 
 	Servers int       // the highest ID
-	Up      uint32    // set of the servers that have not crashed
-	Present uint32    // set of the servers on the network
-	Voters  uint32    // set of the servers that may vote or campaign
+	Up      Set       // the servers that have not crashed
+	Present Set       // the servers on the network, which excludes former members
+	Voters  Set       // the servers that may vote or campaign
 	Term    raft.Term // the highest term
 	// Leader leads the highest term that has a leader, LeaderTerm. It is None if no server leads.
 	Leader     raft.ID
 	LeaderTerm raft.Term
 	Clients    []Client
 
-	// Tolerant means that the Raft has the rules that keep a server outside the majority from
-	// blocking it (dissertation 4.2.3, 6.2 and 9.6). The Raft of Figure 2 has none.
-	Tolerant bool
-	// SlowDisks means that the Raft claims to keep a leader beside slow disks, and to replace one
-	// whose disks hang. It does so by declaring these rules, even if they are off.
-	SlowDisks bool
-	// Costly means that the Raft may replicate one operation at a time.
-	Costly     bool
-	Overflowed bool // the network has exceeded its capacity
-	Recorded   bool // the run is a recording
+	// ResistsDisruption means that pre-vote, leader stickiness and check-quorum are on, so that a
+	// server outside the majority cannot block it (dissertation 4.2.3, 6.2 and 9.6). The Raft of
+	// Figure 2 has none of them.
+	ResistsDisruption bool
+	// HandlesSlowDisks means that the Raft claims to keep a leader beside slow disks, and to replace
+	// one whose writes hang. It does so by declaring these rules. The claim stands if they are
+	// switched off, because a hunt must find that they are missing.
+	HandlesSlowDisks bool
+	// Unoptimized means that the Raft may lack a rule of the kind cost. For example, it may
+	// replicate one operation at a time.
+	Unoptimized bool
+	Overflowed  bool // the network has exceeded its capacity, and drops messages
+	Recorded    bool // the run is a recording, whose links and disks are unknown
 }
 
 // Client describes a client.
@@ -73,8 +70,12 @@ type Client struct {
 	Waited  time.Duration // age of its oldest outstanding operation, or 0
 }
 
-// Judge receives the conditions of progress. [check.Judge] implements it.
+// Judge receives the bounds of progress. [check.Judge] implements it.
 type Judge interface {
 	Require(*check.Duties)
 	SetAccess(kv.ClientID, check.Access)
 }
+
+func (c *Cluster) isMajority(s Set) bool { return c.Majority(uint32(s)) }
+
+func (c *Cluster) hasFullDisk(id raft.ID) bool { return c.Net.Full(nodeOf(id)) }

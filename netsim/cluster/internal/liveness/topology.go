@@ -1,109 +1,84 @@
 package liveness
 
 import (
-	"iter"
-	"math/bits"
-
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
-// Topology contains, for each running server, the set of running servers that are linked to it in
-// both directions, including itself. A server runs if it is up and not paused.
-type Topology [script.MaxServers]uint32
+// Topology contains the links between running servers. A server runs if it is up and not paused.
+// Two servers are linked if neither direction between them is cut.
+type Topology [raft.MaxServers]Set
 
 // Links returns the topology of the servers that are up.
-func Links(net Network, up uint32) (t Topology) {
-	running := where(up, func(n netsim.NodeID) bool { return !net.Paused(n) })
-	for i := range members(running) {
-		t[i] = linked(net, node(i), running) | 1<<i
+func Links(net Network, up Set) Topology {
+	var t Topology
+	running := runningServers(net, up)
+	for id := range running.all() {
+		t[id-1] = linkedTo(net, nodeOf(id), running).With(id)
 	}
 	return t
 }
 
-// node returns the node of the server with a bit.
-func node(bit int) netsim.NodeID { return netsim.NodeID(bit + 1) }
+// Of returns a server and those that are linked to it. The set is empty if the server does not run.
+func (t *Topology) Of(id raft.ID) Set { return t[id-1] }
 
-// has reports whether a node is a server of a set.
-func has(set uint32, n netsim.NodeID) bool {
-	return n >= 1 && n <= script.MaxServers && set>>(n-1)&1 != 0
+// runningServers returns the servers that are up and not paused.
+func runningServers(net Network, up Set) Set {
+	return up.where(func(id raft.ID) bool { return !net.Paused(nodeOf(id)) })
 }
 
-// members yields the bits of a set.
-func members(set uint32) iter.Seq[int] {
-	return func(yield func(int) bool) {
-		for rest := set; rest != 0 && yield(bits.TrailingZeros32(rest)); rest &= rest - 1 {
-		}
-	}
+// linkedTo returns the servers of a set that are linked to a server or a client.
+func linkedTo(net Network, n netsim.NodeID, servers Set) Set {
+	return servers.where(func(id raft.ID) bool {
+		return !net.IsCut(n, nodeOf(id)) && !net.IsCut(nodeOf(id), n)
+	})
 }
 
-// where returns the servers of a set that meet a condition.
-func where(set uint32, meets func(netsim.NodeID) bool) uint32 {
-	for i := range members(set) {
-		if !meets(node(i)) {
-			set &^= 1 << i
-		}
-	}
-	return set
-}
-
-// linked returns the servers of a set that are linked to a node in both directions.
-func linked(net Network, to netsim.NodeID, set uint32) uint32 {
-	return where(set, func(n netsim.NodeID) bool { return !net.IsCut(to, n) && !net.IsCut(n, to) })
-}
-
-// reachedBy returns the set of servers that are linked to a client in both directions.
-func (c *Cluster) reachedBy(cl *Client) uint32 { return linked(c.Net, cl.Node, 1<<c.Servers-1) }
-
-// running returns the set of servers that are up and not paused.
-func (c *Cluster) running() uint32 {
-	return where(c.Up, func(n netsim.NodeID) bool { return !c.Net.Paused(n) })
-}
-
-// healthy returns the set of servers that run and can write.
-func (c *Cluster) healthy() uint32 {
-	return where(c.running(), func(n netsim.NodeID) bool { return !c.Net.Full(n) })
-}
-
-// connectedMajority returns a majority within set whose servers are all connected to each other,
-// or 0. Each level of the search removes a server, so its depth is the size of a minority.
-func (c *Cluster) connectedMajority(links *Topology, set uint32) uint32 {
-	if !c.Majority(set) {
+// connectedMajority returns a majority among the candidates whose servers are all linked to each
+// other, or the empty set. This is a search for a clique. It stays small because each level removes
+// a server, so that its depth is the size of a minority.
+func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
+	if !c.isMajority(candidates) {
 		return 0
 	}
-	for i := range members(set) {
-		if set&^links[i] == 0 {
+	for id := range candidates.all() {
+		if candidates.subsetOf(links.Of(id)) {
 			continue
 		}
-		// Either the servers that i cannot reach are no members, or i is none.
-		if group := c.connectedMajority(links, set&links[i]); group != 0 {
-			return group
+		// The majority lacks either this server, or all those that it cannot reach.
+		withServer := c.connectedMajority(links, candidates.intersect(links.Of(id)))
+		if !withServer.isEmpty() {
+			return withServer
 		}
-		return c.connectedMajority(links, set&^(1<<i))
+		return c.connectedMajority(links, candidates.without(id))
 	}
-	return set
+	return candidates
 }
 
-// isolatedMajority returns a majority of voters that no other server can disturb, or 0. Its servers
-// are healthy, connected to each other, and cut off from all other running voters.
-func (s *survey) isolatedMajority() uint32 {
-	for i := range members(s.Voters) {
-		if group := s.links[i] & s.Voters; group&^s.healthy == 0 && s.Majority(group) && s.isolates(group) {
+// findIsolatedMajority returns a majority of voters that no other server can disrupt, or the empty
+// set. Its servers are healthy, linked to each other, and cut off from all other running voters.
+// In a cluster without faults, these are all voters.
+func (o *observation) findIsolatedMajority() Set {
+	for id := range o.Voters.all() {
+		group := o.links.Of(id).intersect(o.Voters)
+		if group.subsetOf(o.healthy) && o.isMajority(group) && o.isIsolated(group) {
 			return group
 		}
 	}
 	return 0
 }
 
-// isolates reports whether the servers of a group have all links to each other, and none to or
-// from another running voter.
-func (s *survey) isolates(group uint32) bool {
-	for i := range members(group) {
-		if s.links[i]&s.Voters != group {
+// isIsolated reports whether the servers of a group have all links to each other, and none to or
+// from another running voter. One direction is enough for a disruption: it can carry a higher term.
+func (o *observation) isIsolated(group Set) bool {
+	outsiders := o.Voters.intersect(o.running).minus(group)
+	for id := range group.all() {
+		if o.links.Of(id).intersect(o.Voters) != group {
 			return false
 		}
-		for k := range members(s.Voters &^ group) {
-			if s.links[k] != 0 && !(s.Net.IsCut(node(i), node(k)) && s.Net.IsCut(node(k), node(i))) {
+		for outsider := range outsiders.all() {
+			a, b := nodeOf(id), nodeOf(outsider)
+			if !o.Net.IsCut(a, b) || !o.Net.IsCut(b, a) {
 				return false
 			}
 		}

@@ -1,0 +1,63 @@
+package liveness
+
+import (
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// A long queue on a link delays every message, and may grow without limit: heartbeats alone can
+// need more than the bandwidth. Raft promises nothing then, so the queue acts like a repeated
+// fault. It is no excuse if the sender fills it with copies of snapshot chunks.
+
+// Congested reports whether the queue of a link must restart the bounds. It does so at most eight
+// times in each Bound, because it reads all messages in flight.
+func (m *Monitor) Congested(net Network, timeouts raft.Timing, from, to netsim.NodeID) bool {
+	backlog := net.Backlog(from, to)
+	harmless := min(timeouts.ElectionMin/2, Bound/16)
+	if backlog <= harmless || net.Now() < m.nextCongestionCheckAt {
+		return false
+	}
+	m.nextCongestionCheckAt = net.Now().Add(Bound / 8)
+	mostlyCopies := 2*repeatedChunksTime(net, from, to) >= backlog
+	return !mostlyCopies
+}
+
+// repeatedChunksTime returns the transmission time of the repeated snapshot chunks on a link.
+// Duplicates that the network has made do not count, because the sender is not to blame for them.
+func repeatedChunksTime(net Network, from, to netsim.NodeID) time.Duration {
+	type chunk struct {
+		term   raft.Term
+		index  raft.Index
+		offset uint64
+	}
+	seen := map[chunk]bool{}
+	bytes := 0
+	for f := range net.Flights {
+		m, isChunk := f.Payload.(*raft.InstallSnapshot)
+		onLink := f.From == from && f.To == to
+		if !isChunk || !onLink || f.Copy {
+			continue
+		}
+		c := chunk{m.Term, m.LastIndex, m.Offset}
+		if seen[c] {
+			bytes += len(m.AppendTo(nil))
+		}
+		seen[c] = true
+	}
+	return net.Network().Bandwidth.Time(bytes)
+}
+
+// withCongestion adds the bandwidth to an obstacle, which may be "", if a queue has restarted the
+// bounds recently.
+func (m *Monitor) withCongestion(o *observation, obstacle string) string {
+	recent := m.congestedAt != 0 && o.now.Sub(m.congestedAt) < Bound
+	if !recent {
+		return obstacle
+	}
+	if obstacle != "" {
+		obstacle += "; "
+	}
+	return obstacle + "messages queue up on a link with a bandwidth of " + o.network.Bandwidth.String()
+}

@@ -1,0 +1,112 @@
+package liveness
+
+import (
+	"cmp"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
+)
+
+// This file sets the commit bound and the follower bounds. check/duties.go checks them.
+
+// duties returns the bounds of the majority. obstacle is the result of settingsObstacle. The judge
+// gets bounds even if no progress is required, because a long delay still rules out the verdict Yes.
+func (m *Monitor) duties(o *observation, obstacle string) *check.Duties {
+	leader, t := m.expectedLeader(o)
+	if leader == raft.None {
+		return new(check.Duties)
+	}
+	if m.majority.mustElect {
+		t = m.majority.timing
+	}
+	t = t.withLatency(o.nearClientLatency())
+	group := o.links.Of(leader)
+
+	d := &check.Duties{
+		Group:  uint32(group),
+		Commit: o.commitBound(t, group),
+		Slow:   !m.majority.mustElect || m.majority.splitVoteTime > 0,
+	}
+	for id := range group.all() {
+		follower := o.replicationTiming(leader, id)
+		d.KeepUp[id-1] = max(t.timeoutAllowance(), roundUp(follower.commitTime()))
+	}
+	d.From, d.Judged = m.progressRequiredFrom(o)
+	if !d.Judged {
+		d.Obstacle = cmp.Or(obstacle, "there is no lasting leader, and servers outside the majority can disturb its elections")
+	}
+	d.Obstacle = m.withCongestion(o, d.Obstacle)
+	return d
+}
+
+// expectedLeader returns the stable leader and the timing of its commits. Without one, any server
+// of a healthy, connected majority stands for the next leader. Without such a majority, the result
+// is None.
+func (m *Monitor) expectedLeader(o *observation) (raft.ID, timing) {
+	if m.leader.exists() {
+		return m.leader.id, m.leader.timing
+	}
+	majority := cmp.Or(o.isolatedMajority, o.majorityAmong(o.healthy))
+	if majority.isEmpty() {
+		return raft.None, timing{}
+	}
+	return majority.first(), o.timingOf(majority)
+}
+
+// progressRequiredFrom returns the start of the bounds, and whether progress is required at all. A
+// stable leader and a stable majority each require it, so the earlier of their starts counts.
+func (m *Monitor) progressRequiredFrom(o *observation) (from netsim.Time, required bool) {
+	leaderMustCommit := m.leader.exists() && o.isReliable()
+	leaderFrom := max(m.leader.since, m.changedAt)
+	majorityFrom := m.majority.mustElectFrom.Add(m.majority.splitVoteTime)
+	switch {
+	case leaderMustCommit && m.majority.mustElect:
+		return min(leaderFrom, majorityFrom), true
+	case leaderMustCommit:
+		return leaderFrom, true
+	case m.majority.mustElect:
+		return majorityFrom, true
+	}
+	return 0, false
+}
+
+// commitBound returns the time within which a leader and the servers that are linked to it, the
+// group, must commit an outstanding operation.
+func (o *observation) commitBound(t timing, group Set) time.Duration {
+	// A client may try each other server before it finds the leader.
+	search := time.Duration(o.Present.minus(group).size()) * kv.DefaultClientTiming.Timeout
+	return max(t.timeoutAllowance(), roundUp(search+t.commitTime()))
+}
+
+// nearLatency is the latency up to which a client counts as near in any network.
+const nearLatency = 100 * time.Millisecond
+
+// isNear reports whether the operations of a client count for the commit bound. The client must
+// reach all servers of the isolated majority, over links that are not much slower than theirs.
+// Otherwise one distant client would extend the commit bound of the whole cluster.
+func (o *observation) isNear(c *Client) bool {
+	majority := o.isolatedMajority
+	if majority.isEmpty() || c.Stopped {
+		return false
+	}
+	reachesAll := linkedTo(o.Net, c.Node, majority) == majority
+	return reachesAll && o.latencyBetween(c.Node, majority) <= max(o.election.latency, nearLatency)
+}
+
+// nearClientLatency returns the longest latency between a near client and the isolated majority.
+func (o *observation) nearClientLatency() time.Duration {
+	if o.uniformLatency > 0 {
+		return o.uniformLatency
+	}
+	var longest time.Duration
+	for i := range o.Clients {
+		c := &o.Clients[i]
+		if o.isNear(c) {
+			longest = max(longest, o.latencyBetween(c.Node, o.isolatedMajority))
+		}
+	}
+	return longest
+}

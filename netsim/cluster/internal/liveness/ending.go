@@ -1,0 +1,40 @@
+package liveness
+
+import (
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+)
+
+// Ending describes the network and the clients for the judge's last check of progress. This check
+// finds a cluster that never works, although it has a connected majority without message loss.
+// served is the time of the last commit or read without the log.
+func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
+	o := observe(c, &m.disks.times)
+	electors := o.timingOf(o.electors)
+	withClients := electors.withLatency(o.nearClientLatency())
+	// The commit bound covers a leader that has lasted. If it stalls, the election timeouts are not
+	// to blame.
+	hasLastingLeader := m.leader.exists() && o.now.Sub(m.leader.since) >= Bound
+
+	e := check.Ending{
+		Healed:   m.majority.exists && !hasLastingLeader,
+		HealedAt: max(m.majority.unchangedSince, m.congestedAt),
+		Served:   served,
+		Delay:    withClients.latency + withClients.disk,
+	}
+	if withClients.hasLongTimeouts() {
+		e.Bound, _ = o.clientBounds(withClients.latency)
+	}
+	if electors.meetsRequirement() {
+		e.Bound = max(e.Bound, electors.electionTime())
+	} else {
+		e.Slow = electors.timeoutAdvice()
+	}
+	for i := range c.Clients {
+		client := &c.Clients[i]
+		if o.isNear(client) {
+			e.Waited = max(e.Waited, client.Waited)
+		}
+	}
+	return e
+}

@@ -1,0 +1,173 @@
+package liveness
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+func TestExamplesOfThePackageComment(t *testing.T) {
+	expect := func(name string, got, want time.Duration) {
+		t.Helper()
+		if got != want {
+			t.Errorf("%s: got %v, want %v", name, got, want)
+		}
+	}
+	r := newRig(5)
+	expect("commit bound", r.duties.Commit, 2*time.Second)
+	expect("client bound", r.access.Bound, 5500*ms)
+	expect("client bound during commits", r.access.SteadyBound, 4500*ms)
+	expect("election time", r.monitor.majority.timing.electionTime(), 1200*ms)
+
+	r.setDisks(time.Hour, 3)
+	r.update(Degradation)
+	expect("client bound beside a hanging disk", r.access.Bound, 9400*ms)
+
+	r.setDisks(time.Second, 3)
+	r.elect(1)
+	expect("client bound under a leader", r.access.Bound, 4500*ms)
+	expect("bound of the slow follower", r.duties.KeepUp[2], 5200*ms)
+	expect("bound of another follower", r.duties.KeepUp[1], 2*time.Second)
+
+	r.setDisks(700*ms, 1, 2, 3, 4, 5)
+	r.update(Degradation)
+	expect("commit bound with slow disks", r.duties.Commit, 3700*ms)
+}
+
+func TestWhenProgressIsRequired(t *testing.T) {
+	slowDisks := func(r *rig) { r.setDisks(700*ms, 1, 2, 3) }
+	loss := func(r *rig) { r.changeNetwork(func(n *netsim.Network) { n.Loss = netsim.Percent(1) }) }
+	for name, test := range map[string]struct {
+		leader raft.ID
+		fault  func(*rig)
+		want   bool
+	}{
+		"stable majority":             {raft.None, func(r *rig) { r.crash(1) }, true},
+		"no majority":                 {1, func(r *rig) { r.crash(2, 3) }, false},
+		"bridge without a leader":     {raft.None, func(r *rig) { r.cut(1, 3) }, false},
+		"bridge with a leader":        {1, func(r *rig) { r.cut(1, 3) }, true},
+		"slow disks without a leader": {raft.None, slowDisks, false},
+		"slow disks with a leader":    {1, slowDisks, true},
+		"message loss":                {1, loss, false},
+	} {
+		r := newRig(3)
+		r.elect(test.leader)
+		test.fault(r)
+		r.update(Disruption)
+		if r.duties.Judged != test.want {
+			t.Errorf("%s: progress is required: %t", name, r.duties.Judged)
+		}
+	}
+}
+
+func TestFaultsRestartTheBoundsAndElectionsDoNot(t *testing.T) {
+	r := newRig(3)
+	r.update(Disruption)
+	faultAt := r.sim.Now()
+	r.wait(time.Second)
+	r.elect(2)
+	if r.duties.From != faultAt || r.access.From != faultAt {
+		t.Errorf("the bounds start at %v and %v, want %v", r.duties.From, r.access.From, faultAt)
+	}
+}
+
+func TestStaleHeartbeatsPostponeTheElection(t *testing.T) {
+	r := newRig(3)
+	r.setLatency(1, 2, 5*time.Second)
+	r.sim.Send(1, 2, &raft.AppendEntries{Term: r.Term}, 0, 0)
+	r.crash(1)
+	r.update(Degradation)
+	if want := r.sim.Now().Add(5 * time.Second); r.duties.From != want {
+		t.Errorf("the bound starts at %v, want %v", r.duties.From, want)
+	}
+}
+
+func TestDiskIsSlowUntilItsSlowWriteEnds(t *testing.T) {
+	r := newRig(3)
+	r.elect(1)
+	r.setDisks(time.Second, 3)
+	r.update(Degradation)
+	r.sim.Write(3, 1, 0)
+	r.sim.ResetDisks()
+	r.update(Degradation)
+	if r.duties.KeepUp[2] <= Bound {
+		t.Errorf("during the write, the bound is %v", r.duties.KeepUp[2])
+	}
+	r.wait(time.Second)
+	if r.monitor.Written(2) || !r.monitor.Written(3) {
+		t.Error("only the write of S3 needs an update")
+	}
+	r.update(noFault)
+	if r.duties.KeepUp[2] != Bound {
+		t.Errorf("after the write, the bound is %v", r.duties.KeepUp[2])
+	}
+}
+
+func TestIrreplaceableLeaderMustStay(t *testing.T) {
+	for _, fault := range []Fault{noFault, Disruption} {
+		r := newRig(3)
+		r.elect(1)
+		r.wait(time.Second)
+		r.crash(3)
+		r.setDisks(700*ms, 2)
+		r.update(Degradation)
+		r.Leader = raft.None
+		r.update(fault)
+		if r.duties.Judged != (fault == noFault) {
+			t.Errorf("after a step-down with fault %d, progress is required: %t", fault, r.duties.Judged)
+		}
+	}
+}
+
+func TestClientWithoutABoundHasAnObstacle(t *testing.T) {
+	for want, fault := range map[string]func(*rig){
+		"it does not reach S2, which may lead":      func(r *rig) { r.cut(clientNode, 2) },
+		"it reaches no healthy, connected majority": func(r *rig) { r.cut(clientNode, 1); r.cut(clientNode, 2) },
+		"the disk of S2 is full":                    func(r *rig) { r.crash(1); r.sim.SetFull(2, true) },
+		"other servers can disturb a majority":      func(r *rig) { r.cut(1, 3); r.ResistsDisruption = false },
+		"too tight while messages take up to 1s":    func(r *rig) { r.setLatency(1, 2, time.Second) },
+		"heartbeats every 1s are too rare":          func(r *rig) { r.Config.Timing.Heartbeat = time.Second },
+		"limit of uncommitted bytes":                func(r *rig) { r.Config.Uncommitted = 100 },
+	} {
+		r := newRig(3)
+		fault(r)
+		r.update(Disruption)
+		if r.access.Bound != 0 || !strings.Contains(r.access.Obstacle, want) {
+			t.Errorf("got %+v, want the obstacle %q", r.access, want)
+		}
+	}
+}
+
+func TestRepeatedChunksAreNoCongestion(t *testing.T) {
+	for _, repeated := range []bool{false, true} {
+		r := newRig(3)
+		r.changeNetwork(func(n *netsim.Network) { n.Bandwidth = 8000 })
+		for i := range uint64(10) {
+			chunk := &raft.InstallSnapshot{Term: 1, Data: make([]byte, 100)}
+			if !repeated {
+				chunk.Offset = 100 * i
+			}
+			r.sim.SendSized(1, 2, chunk, i, len(chunk.AppendTo(nil)), 0)
+		}
+		if got := r.monitor.Congested(r.sim, r.Config.Timing, 1, 2); got == repeated {
+			t.Errorf("repeated chunks: %t, congested: %t", repeated, got)
+		}
+	}
+}
+
+func TestEndingSuggestsTimeoutsThatFit(t *testing.T) {
+	r := newRig(5)
+	r.changeNetwork(func(n *netsim.Network) { n.Latency.Max = 200 * ms })
+	r.update(Disruption)
+	if e := r.monitor.Ending(&r.Cluster, 0); !e.Healed || !strings.HasSuffix(e.Slow, "election 810ms..1.62s") {
+		t.Errorf("got %+v", e)
+	}
+	r.Config.Timing.ElectionMin = 810 * ms
+	r.Config.Timing.ElectionMax = 1620 * ms
+	if e := r.monitor.Ending(&r.Cluster, 0); e.Slow != "" {
+		t.Errorf("with the suggested timeouts: %s", e.Slow)
+	}
+}

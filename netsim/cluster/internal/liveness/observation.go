@@ -1,0 +1,128 @@
+package liveness
+
+import (
+	"cmp"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// observation is a cluster at one instant, with the derived facts that several bounds need.
+type observation struct {
+	*Cluster
+	now     netsim.Time
+	network netsim.Network
+	links   Topology
+	disks   writeTimes
+	// uniformLatency is the latency of all links, or 0 if some are slower. It saves a search of the
+	// links for each client.
+	uniformLatency time.Duration
+
+	running Set // the servers that are up and not paused
+	healthy Set // the running servers with room on their disks
+	// responsive are the healthy servers, without those whose slow disks the Raft must work around.
+	responsive Set
+	// isolatedMajority is the result of findIsolatedMajority.
+	isolatedMajority Set
+	// electors are the servers that can take part in an election: the isolated majority, or else
+	// all running voters.
+	electors Set
+	// election is the timing of the electors. Only the disks of responsive ones count.
+	election timing
+}
+
+// observe derives the facts of a cluster whose writes take the given times.
+func observe(c *Cluster, disks *writeTimes) *observation {
+	o := &observation{
+		Cluster: c,
+		now:     c.Net.Now(),
+		network: c.Net.Network(),
+		links:   Links(c.Net, c.Up),
+		disks:   *disks,
+		running: runningServers(c.Net, c.Up),
+	}
+	ordinary := o.maxLatency(func(_, _ netsim.NodeID) bool { return false })
+	slowest := o.maxLatency(func(_, _ netsim.NodeID) bool { return true })
+	if ordinary == slowest {
+		o.uniformLatency = ordinary
+	}
+	o.healthy = o.running.minus(o.running.where(c.hasFullDisk))
+	o.isolatedMajority = o.findIsolatedMajority()
+	o.electors = cmp.Or(o.isolatedMajority, o.running.intersect(c.Voters))
+	o.election = o.timingOf(o.electors)
+	o.responsive = o.findResponsive()
+	o.election.disk = o.disks.slowest(o.electors.intersect(o.responsive))
+	return o
+}
+
+// findResponsive returns the healthy servers whose disks are quick enough for an election, if the
+// Raft must work around the others. It must if it has the rules for that, and if the quick servers
+// contain a connected majority. Otherwise all healthy servers count.
+func (o *observation) findResponsive() Set {
+	if !o.ResistsDisruption || !o.HandlesSlowDisks {
+		return o.healthy
+	}
+	quick := o.healthy.where(func(id raft.ID) bool {
+		t := o.election
+		t.disk = o.disks.of(id)
+		return t.electionsFitWell(o.Servers)
+	})
+	if o.majorityAmong(quick).isEmpty() {
+		return o.healthy
+	}
+	return quick
+}
+
+// majorityAmong returns a connected majority among some servers, or the empty set.
+func (o *observation) majorityAmong(servers Set) Set { return o.connectedMajority(&o.links, servers) }
+
+// isReliable reports whether all messages on intact links arrive.
+func (o *observation) isReliable() bool {
+	return o.network.Loss == 0 && !o.Overflowed && !o.Recorded
+}
+
+// maxLatency returns the longest latency of the selected links. It is never below the latency of
+// an ordinary link.
+func (o *observation) maxLatency(selects func(from, to netsim.NodeID) bool) time.Duration {
+	return min(o.Net.MaxLatencyOf(selects), forever)
+}
+
+// latencyBetween returns the longest latency between a node and some servers, in either direction.
+func (o *observation) latencyBetween(n netsim.NodeID, servers Set) time.Duration {
+	if o.uniformLatency > 0 {
+		return o.uniformLatency
+	}
+	return o.maxLatency(func(from, to netsim.NodeID) bool {
+		outgoing := from == n && servers.hasNode(to)
+		incoming := to == n && servers.hasNode(from)
+		return outgoing || incoming
+	})
+}
+
+// timingOf returns the timing of the links between some servers, and of their disks and clocks.
+func (o *observation) timingOf(servers Set) timing {
+	t := timing{Timing: o.Config.Timing, network: o.network, disk: o.disks.slowest(servers)}
+	t.latency = o.maxLatency(func(from, to netsim.NodeID) bool {
+		return servers.hasNode(from) && servers.hasNode(to)
+	})
+	for id := range servers.all() {
+		t = t.withClock(o.Net.Clock(nodeOf(id)))
+	}
+	return t
+}
+
+// replicationTiming returns the timing with which a leader makes a server store an entry. Only the
+// leader's clock counts, because replication uses no timer of the follower.
+func (o *observation) replicationTiming(leader, follower raft.ID) timing {
+	t := timing{
+		Timing:  o.Config.Timing,
+		network: o.network,
+		latency: o.latencyBetween(nodeOf(leader), SetOf(follower)),
+		disk:    forever,
+	}
+	if o.healthy.has(follower) {
+		t.disk = o.disks.of(follower)
+	}
+	return t.withClock(o.Net.Clock(nodeOf(leader)))
+}

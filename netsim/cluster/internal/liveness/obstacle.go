@@ -1,0 +1,75 @@
+package liveness
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
+)
+
+// An obstacle is a fault or a setting that can keep a correct cluster from serving its clients. The
+// verdict "not judged" prints it. Each function that names one returns "" if there is none.
+
+// Obstacle names a present fault or setting that can keep a correct cluster from serving its
+// clients, or returns "".
+func (m *Monitor) Obstacle(c *Cluster) string {
+	o := observe(c, &m.disks.times)
+	return cmp.Or(o.majorityObstacle(), o.settingsObstacle())
+}
+
+// majorityObstacle describes the lack of a healthy, connected majority.
+func (o *observation) majorityObstacle() string {
+	if !o.majorityAmong(o.healthy).isEmpty() {
+		return ""
+	}
+	text := "no majority is healthy and connected"
+	full := o.Up.where(o.hasFullDisk)
+	if !full.isEmpty() {
+		text += fmt.Sprintf(words.ByCount(full.size(), "; the disk of %s is full", "; the disks of %s are full"), full)
+	}
+	return text
+}
+
+// settingsObstacle names the property of the network or the setting that keeps a majority from
+// electing a lasting leader soon, or from serving every client.
+func (o *observation) settingsObstacle() string {
+	t := o.election
+	switch {
+	case !t.electionsFitWell(o.Servers):
+		return fmt.Sprintf("election timeouts of %v..%v are too tight while %v (§5.6)", t.ElectionMin, t.ElectionMax, t)
+	case !t.heartbeatsFit():
+		return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v (§5.6)", t.Heartbeat, t.ElectionMin)
+	case o.network.Loss > 0:
+		return o.network.Loss.String() + " of messages are lost"
+	}
+	return o.starvationObstacle()
+}
+
+// starvationObstacle names the setting with which one client can lose against the others every time.
+func (c *Cluster) starvationObstacle() string {
+	switch {
+	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
+		return "there are more clients than sessions, so that they evict each other"
+	case c.Config.Uncommitted != 0:
+		return "clients compete for the leader's limit of uncommitted bytes"
+	}
+	return ""
+}
+
+// timeoutAdvice explains why the timing requirement does not hold, and suggests election timeouts.
+func (t timing) timeoutAdvice() string {
+	voteTime := t.roundTrip()
+	needed := max(2*voteTime, t.onSlowestClock(t.Heartbeat)+voteTime)
+	percentFast := time.Duration(t.fastestClock / netsim.Drift(netsim.Percent(1)))
+	needed += needed / 100 * percentFast // as the fastest clock counts it
+	suggested := max(t.ElectionMin, roundUp(needed))
+
+	cause := fmt.Sprintf("An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that",
+		voteTime, t.ElectionMin, t.ElectionMax)
+	if t.electionsFit(voteTime) {
+		cause = fmt.Sprintf("Election timeouts of %v..%v are too short for heartbeats every %v", t.ElectionMin, t.ElectionMax, t.Heartbeat)
+	}
+	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
+}

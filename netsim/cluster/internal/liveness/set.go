@@ -1,0 +1,77 @@
+package liveness
+
+import (
+	"iter"
+	"math/bits"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// Set is a set of servers. Bit 0 stands for S1, as in the sets of package check.
+type Set uint32
+
+// SetOf returns the set of some servers. It ignores IDs that do not fit, because a foreign machine
+// may name any ID.
+func SetOf(ids ...raft.ID) Set {
+	var s Set
+	for _, id := range ids {
+		s = s.With(id)
+	}
+	return s
+}
+
+// firstServers returns the set of the servers with the IDs 1 to n.
+func firstServers(n int) Set { return 1<<n - 1 }
+
+// With returns the set with a further server.
+func (s Set) With(id raft.ID) Set { return s | 1<<(id-1) }
+
+func (s Set) without(id raft.ID) Set { return s.minus(SetOf(id)) }
+
+func (s Set) intersect(other Set) Set { return s & other }
+
+func (s Set) minus(other Set) Set { return s &^ other }
+
+func (s Set) has(id raft.ID) bool { return s>>(id-1)&1 != 0 }
+
+// hasNode reports whether a node of the network is a server of the set. The node may be a client.
+func (s Set) hasNode(n netsim.NodeID) bool { return n <= raft.MaxServers && s.has(raft.ID(n)) }
+
+func (s Set) subsetOf(other Set) bool { return s.minus(other).isEmpty() }
+
+func (s Set) isEmpty() bool { return s == 0 }
+
+func (s Set) size() int { return bits.OnesCount32(uint32(s)) }
+
+// first returns the lowest ID. The set must not be empty.
+func (s Set) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s)) + 1) }
+
+// all yields the servers in the order of their IDs.
+func (s Set) all() iter.Seq[raft.ID] {
+	return func(yield func(raft.ID) bool) {
+		for rest := s; !rest.isEmpty(); rest = rest.without(rest.first()) {
+			if !yield(rest.first()) {
+				return
+			}
+		}
+	}
+}
+
+// where returns the servers of the set that meet a condition.
+func (s Set) where(meets func(raft.ID) bool) Set {
+	var result Set
+	for id := range s.all() {
+		if meets(id) {
+			result = result.With(id)
+		}
+	}
+	return result
+}
+
+// String lists the servers for a sentence: "S1, S2 and S3".
+func (s Set) String() string { return words.Set(uint32(s)) }
+
+// nodeOf returns the node of a server in the network.
+func nodeOf(id raft.ID) netsim.NodeID { return netsim.NodeID(id) }

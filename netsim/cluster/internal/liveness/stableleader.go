@@ -1,0 +1,115 @@
+package liveness
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// stableLeader follows the period in which a leader is linked to a majority. The cluster needs no
+// election then, so its bounds depend only on the leader's links and on its fastest majority.
+type stableLeader struct {
+	id     raft.ID // None if there is no such leader
+	term   raft.Term
+	group  Set // the leader and the servers that are linked to it
+	since  netsim.Time
+	timing timing // of the leader's fastest majority
+
+	// mustStay means that the cluster must keep this leader, because its disks are too slow to
+	// elect another one. If the leader steps down without a new fault, its bounds keep running, so
+	// that the stall is a violation. Example: S3 is down, and the writes of S2 take 700 ms. If S2
+	// does not reply while it writes, check-quorum deposes S1, and no election ever succeeds.
+	mustStay bool
+	// mustStayFrom is the time at which the effects of earlier faults have ended, and the group has
+	// stored the term. Before it, a correct leader may still be deposed.
+	mustStayFrom netsim.Time
+}
+
+func (l *stableLeader) exists() bool { return l.id != raft.None }
+
+// update follows the leader. fault is the fault or the change of the environment since the last call.
+func (l *stableLeader) update(o *observation, fault Fault) {
+	keepsBounds := l.mustStay && fault == noFault && o.now >= l.mustStayFrom
+	var group Set
+	if o.Leader != raft.None && !o.Recorded {
+		group = o.links.Of(o.Leader)
+	}
+	if !o.isMajority(group) {
+		if !keepsBounds {
+			*l = stableLeader{}
+		}
+		return
+	}
+
+	replaced := o.Leader != l.id || o.LeaderTerm != l.term
+	newPeriod := replaced && !keepsBounds
+	if newPeriod {
+		l.since = o.now
+	}
+	groupTiming := o.timingOf(group)
+	gainedServer := !group.subsetOf(l.group) // it may bring a higher term
+	faultWhileSettling := fault != noFault && o.now < l.mustStayFrom
+	if newPeriod || fault >= Disruption || gainedServer || faultWhileSettling {
+		l.mustStayFrom = o.now.Add(3*groupTiming.longestTimeout() + 2*groupTiming.disk)
+	}
+	l.id = o.Leader
+	l.term = o.LeaderTerm
+	l.group = group
+	l.timing = o.fastestMajority(l.id, group)
+	l.mustStay = l.isIrreplaceable(o, groupTiming) && o.canKeepLeader(groupTiming)
+}
+
+// isIrreplaceable reports whether the cluster is too slow for an election, while the leader's
+// writes are not so slow that it may yield.
+func (l *stableLeader) isIrreplaceable(o *observation, group timing) bool {
+	// A leader yields if the writes of its majority take about ten election timeouts. This limit
+	// leaves a margin.
+	const timeoutsWithoutYielding = 7
+	mayYield := l.timing.disk >= timeoutsWithoutYielding*group.onFastestClock(group.ElectionMax)
+	// If the election timing holds, a majority with quick disks may take over at any time.
+	return !mayYield && !l.timing.meetsRequirement() && !o.election.meetsRequirement()
+}
+
+// canKeepLeader reports whether a correct Raft keeps its leader however slow the disks are. It
+// needs the rules for that, and links on which heartbeats and their replies always arrive in time.
+func (o *observation) canKeepLeader(group timing) bool {
+	links := group
+	links.disk = 0
+	hasRules := o.ResistsDisruption && o.HandlesSlowDisks
+	deliversInOrder := o.isReliable() && o.network.Reorder == 0
+	threeHeartbeats := 3*links.onSlowestClock(links.Heartbeat) + links.roundTrip()
+	passesQuorumChecks := threeHeartbeats < links.onFastestClock(links.ElectionMax)
+	return hasRules && deliversInOrder && links.meetsRequirement() && passesQuorumChecks
+}
+
+// fastestMajority returns the timing of the first majority that stores an entry of a leader.
+func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
+	type replica struct {
+		id     raft.ID
+		timing timing
+	}
+	var replicas []replica
+	for id := range group.intersect(o.Voters).all() {
+		replicas = append(replicas, replica{id, o.replicationTiming(leader, id)})
+	}
+	slices.SortStableFunc(replicas, func(a, b replica) int {
+		return cmp.Compare(a.timing.commitTime(), b.timing.commitTime())
+	})
+
+	t := o.replicationTiming(leader, leader)
+	if o.HandlesSlowDisks {
+		t.disk = 0 // only such a Raft must commit without the leader's own write
+	}
+	var stored Set
+	for _, r := range replicas {
+		t = t.withLatency(r.timing.latency).withDisk(r.timing.disk)
+		stored = stored.With(r.id)
+		// The leader's log may have a configuration that the others lack, and that needs more servers.
+		if o.isMajority(stored) && o.isMajority(stored.With(leader)) {
+			break
+		}
+	}
+	return t
+}

@@ -1,0 +1,158 @@
+package liveness
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// forever is the longest duration of a message or a write. The limit prevents overflows.
+const forever = 10_000 * time.Hour
+
+// timing contains both sides of the timing requirement (§5.6) for some servers: their timeouts, and
+// the speeds of their links, disks and clocks.
+type timing struct {
+	raft.Timing
+	network                    netsim.Network
+	latency                    time.Duration // of the slowest link
+	disk                       time.Duration // of a write on the slowest disk
+	slowestClock, fastestClock netsim.Drift
+}
+
+// withLatency returns the timing with a further link.
+func (t timing) withLatency(latency time.Duration) timing {
+	t.latency = max(t.latency, latency)
+	return t
+}
+
+// withDisk returns the timing with a further disk.
+func (t timing) withDisk(write time.Duration) timing {
+	t.disk = max(t.disk, write)
+	return t
+}
+
+// withClock returns the timing with a further clock.
+func (t timing) withClock(drift netsim.Drift) timing {
+	t.slowestClock = min(t.slowestClock, drift)
+	t.fastestClock = max(t.fastestClock, drift)
+	return t
+}
+
+// onSlowestClock returns the longest true duration of a timer.
+func (t timing) onSlowestClock(d time.Duration) time.Duration { return t.slowestClock.True(d) }
+
+// onFastestClock returns the shortest true duration of a timer.
+func (t timing) onFastestClock(d time.Duration) time.Duration { return t.fastestClock.True(d) }
+
+// longestTimeout returns the maximum election timeout on the slowest clock.
+func (t timing) longestTimeout() time.Duration { return min(t.onSlowestClock(t.ElectionMax), forever) }
+
+// shortestTimeout returns the minimum election timeout on the fastest clock.
+func (t timing) shortestTimeout() time.Duration { return t.onFastestClock(t.ElectionMin) }
+
+// timeoutSpread returns the width of the range of election timeouts on the fastest clock.
+func (t timing) timeoutSpread() time.Duration { return t.onFastestClock(t.ElectionMax - t.ElectionMin) }
+
+// hasLongTimeouts reports whether Bound is too short for four elections.
+func (t timing) hasLongTimeouts() bool { return 4*t.longestTimeout() > Bound }
+
+// oneWay estimates the one-way latency that matters for a majority. Reordering delays a message by
+// up to four times the latency. The estimate weights this delay by its probability, because a
+// majority still replies in time if few messages are delayed.
+func (t timing) oneWay() time.Duration {
+	if t.network.Detour != (netsim.Range{}) {
+		return t.latency // it includes an explicit delay
+	}
+	permille := time.Duration(t.network.Reorder / (netsim.Always / 1000))
+	weighted := min(t.latency, time.Hour) * permille / 1000
+	return t.latency + weighted + 4*weighted*permille/1000
+}
+
+// roundTrip returns the time of a request and its reply, with a durable write on each side. A
+// candidate needs this time to collect votes.
+func (t timing) roundTrip() time.Duration { return 2 * (t.oneWay() + t.disk) }
+
+// commitTime returns the time for the messages and writes of one commit, with a margin. A write may
+// wait for an earlier one, and a follower's write for the leader's.
+func (t timing) commitTime() time.Duration { return 16*t.oneWay() + 5*t.disk }
+
+// timeoutAllowance returns the part of a bound that timers can use up under one leader. It gives
+// up a transfer after an election timeout, and may repeat a message only with its heartbeats.
+func (t timing) timeoutAllowance() time.Duration {
+	heartbeat := min(t.onSlowestClock(t.Heartbeat), forever)
+	return max(Bound, 4*t.longestTimeout(), 4*heartbeat)
+}
+
+// meetsRequirement reports whether the timing requirement holds (§5.6), allowing for clock drift.
+func (t timing) meetsRequirement() bool { return t.electionsFit(t.roundTrip()) && t.heartbeatsFit() }
+
+// electionsFit reports whether an election can succeed if its votes take the given time.
+func (t timing) electionsFit(voteTime time.Duration) bool {
+	arriveBeforeTimeout := voteTime <= t.shortestTimeout()
+	// Otherwise a second candidate starts before the first has its votes, and the votes split.
+	timeoutsDifferEnough := voteTime+voteTime/8 < t.timeoutSpread()
+	return arriveBeforeTimeout && timeoutsDifferEnough
+}
+
+// electionsFitWell is electionsFit with a margin, because votes split often at the limit. The
+// margin grows with the cluster, which has more timers that can expire together.
+func (t timing) electionsFitWell(servers int) bool {
+	margin := time.Duration(max(raft.Quorum(servers), 3))
+	return t.electionsFit(t.roundTrip() / 2 * margin)
+}
+
+// heartbeatsFit reports whether heartbeats arrive within the minimum election timeout.
+func (t timing) heartbeatsFit() bool {
+	return t.onSlowestClock(t.Heartbeat)+t.oneWay() <= t.shortestTimeout()
+}
+
+// electionTime returns the time within which a correct Raft elects a leader, except in one of
+// 10,000 cases. The timing requirement must hold.
+//
+// Votes split if two timers expire within one round trip. The measured probability is up to 0.7
+// times the ratio of the round trip to the spread of the timeouts. Each split vote costs a timeout.
+// Example: a round trip of 20 ms and timeouts of 150 to 300 ms give 9.3 %. Four split votes in a
+// row are rare enough, so the result is 1.2 s.
+func (t timing) electionTime() time.Duration {
+	const (
+		cases     = 10_000_000
+		tolerated = cases / 10_000
+	)
+	splitPermille := int64(t.roundTrip() / (t.timeoutSpread()/700 + 1))
+	var total time.Duration
+	for leaderless := int64(cases); leaderless > tolerated; leaderless = leaderless * splitPermille / 1000 {
+		total += t.longestTimeout()
+	}
+	return total
+}
+
+// String describes the slowest link, the slowest disk and the fastest clock.
+func (t timing) String() string {
+	text := fmt.Sprintf("messages take up to %v", t.latency)
+	if t.network.Bandwidth > 0 {
+		text += fmt.Sprintf(" at a bandwidth of %v", t.network.Bandwidth)
+	}
+	if t.network.Reorder > 0 {
+		text += fmt.Sprintf(", with an extra delay for %v of them", t.network.Reorder)
+	}
+	if t.disk < forever {
+		text += fmt.Sprintf(", and durable writes up to %v", t.disk)
+	} else {
+		text += ", and a disk is full"
+	}
+	if t.fastestClock > 0 {
+		text += fmt.Sprintf(", with a clock at %v", t.fastestClock)
+	}
+	return text
+}
+
+// roundUp rounds a duration up to two significant digits, because verdicts print the bounds.
+func roundUp(d time.Duration) time.Duration {
+	unit := time.Duration(1)
+	for d > 100*unit {
+		unit *= 10
+	}
+	return (d + unit - 1) / unit * unit
+}
