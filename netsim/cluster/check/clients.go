@@ -1,7 +1,7 @@
 package check
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"time"
 
@@ -15,8 +15,8 @@ import (
 // each operation within a bound, even if faults outside that majority last forever. The report
 // that a session has expired is no result.
 //
-// Raft cannot promise this in every network. A long wait without that promise is no violation,
-// but it makes the verdict on progress Unknown.
+// Raft cannot promise this in every network. A long wait without that promise, or within a generous
+// bound, is no violation. It makes the verdict on progress Unknown: see longwait.go.
 //
 // The check runs several times in each Config.Bound, so a violation is detected slightly late.
 
@@ -30,8 +30,14 @@ type Access struct {
 	// SteadyBound is a shorter bound, without time for elections. It applies while the cluster
 	// keeps committing entries. 0 means that only Bound applies.
 	SteadyBound time.Duration
-	// From is the earliest start of the bounds, usually the time of the last fault.
+	// From is the earliest start of these two bounds, usually the time of the last fault.
 	From netsim.Time
+	// UsualBound is the longest wait beside a majority that allows the verdict Yes. Faults do not
+	// restart it. 0 stands for the longer one of Bound and Config.Bound.
+	UsualBound time.Duration
+	// Takeover is the time to replace the leader if its writes hang now, and otherwise 0. Up to this
+	// much of such time in each wait does not count for UsualBound.
+	Takeover time.Duration
 	// Obstacle is the reason why Bound is 0 or long, for Verdict.Stall. It may be empty.
 	Obstacle string
 	// Distant means that the client's operations do not count for Duties.Commit, because they may
@@ -39,51 +45,11 @@ type Access struct {
 	Distant bool
 }
 
-// longWait is a wait of a client that rules out the verdict Yes. The zero value is none.
-type longWait struct {
-	client kv.ClientID
-	from   netsim.Time
-	length time.Duration
-	access Access
-}
-
-// extend replaces l by a longer wait. A wait keeps its obstacle after the obstacle has ended.
-func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, a *Access) {
-	if to.Sub(from) <= l.length {
-		return
-	}
-	if l.client != id || l.from != from || a.Obstacle != "" || l.access.Obstacle == "" {
-		l.access = *a
-	}
-	l.client, l.from, l.length = id, from, to.Sub(from)
-}
-
-// longestWait returns Verdict.Stall.
-func (j *Judge) longestWait() string {
-	l := j.progress.longestWait
-	for i := range j.clients {
-		if c := &j.clients[i]; j.now.Sub(c.waitsSince()) >= j.cfg.Bound {
-			l.extend(kv.ClientID(i+1), c.waitsSince(), j.now, &c.wait.Access)
-		}
-	}
-	if l.length == 0 {
-		return ""
-	}
-	text := fmt.Sprintf("C%d waited for a result from %v to %v", l.client,
-		l.from.Duration().Round(time.Millisecond), l.from.Add(l.length).Duration().Round(time.Millisecond))
-	switch a := &l.access; {
-	case a.Obstacle != "":
-		text += ": " + a.Obstacle
-	case a.Bound > 0:
-		text += fmt.Sprintf(": with these settings it may wait %v after the last fault", a.Bound)
-	}
-	return text
-}
-
 // clientWait is the state of this check for one client.
 type clientWait struct {
 	Access
 	majoritySince netsim.Time // the client has reached some majority since then
+	meter         waitMeter
 	// expiring means that all of its operations from expiringFrom to expiredAt have expired.
 	expiring                bool
 	expiringFrom, expiredAt netsim.Time
@@ -95,6 +61,8 @@ func (j *Judge) SetAccess(id kv.ClientID, a Access) {
 	if c == nil {
 		return
 	}
+	c.wait.meter.measure(c.waitsSince(), j.now, &c.wait.Access)
+	a.UsualBound = cmp.Or(a.UsualBound, max(a.Bound, j.cfg.Bound))
 	if c.wait.Majority == 0 {
 		c.wait.majoritySince = j.now
 	}
@@ -166,22 +134,33 @@ func (j *Judge) checkClients(now netsim.Time) {
 		p.grewTo, p.grewAt = j.committed.n, at
 	}
 	for i := range j.clients {
-		w := &j.clients[i].wait
-		if w.Majority == 0 {
-			continue
-		}
-		since := max(j.clients[i].waitsSince(), w.majoritySince)
-		if at.Sub(since) >= max(w.Bound, j.cfg.Bound) || p.longestWait.client == kv.ClientID(i+1) && p.longestWait.from == since {
-			p.longestWait.extend(kv.ClientID(i+1), since, at, &w.Access)
-		}
-		switch since = max(since, w.From, p.repairStepAt, p.awaitedStepAt); {
-		case w.Bound == 0 || p.stalled: // report only the first stall
-		case at.Sub(since) >= w.Bound:
-			j.failUnserved(kv.ClientID(i+1), w, w.Bound, "")
-		case w.SteadyBound > 0 && at.Sub(max(since, p.steadyFrom)) >= w.SteadyBound:
-			j.failUnserved(kv.ClientID(i+1), w, w.SteadyBound, " and entries were committed")
-		}
+		j.checkClient(kv.ClientID(i+1), &j.clients[i], at)
 	}
+}
+
+// checkClient checks the wait of one client against both of its bounds.
+func (j *Judge) checkClient(id kv.ClientID, c *client, now netsim.Time) {
+	p, w := &j.progress, &c.wait
+	if w.Majority == 0 {
+		return
+	}
+	start := c.waitsSince()
+	w.meter.measure(start, now, &w.Access)
+	j.watchWait(id, w, max(start, w.majoritySince), now)
+
+	since := max(start, j.boundStart(w))
+	switch {
+	case w.Bound == 0 || p.stalled: // report only the first stall
+	case now.Sub(since) >= w.Bound:
+		j.failUnserved(id, w, w.Bound, "")
+	case w.SteadyBound > 0 && now.Sub(max(since, p.steadyFrom)) >= w.SteadyBound:
+		j.failUnserved(id, w, w.SteadyBound, " and entries were committed")
+	}
+}
+
+// boundStart returns the time at which Access.Bound last started again.
+func (j *Judge) boundStart(w *clientWait) netsim.Time {
+	return max(w.majoritySince, w.From, j.progress.repairStepAt, j.progress.awaitedStepAt)
 }
 
 // failUnserved reports that a client has waited for its bound.

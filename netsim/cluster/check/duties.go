@@ -99,7 +99,7 @@ func (d *lateDuty) String() string {
 	if d.duty == "" {
 		return ""
 	}
-	return fmt.Sprintf("%s from %v to %v: %s", d.duty, d.from.Duration().Round(time.Millisecond), d.to.Duration().Round(time.Millisecond), d.cause)
+	return fmt.Sprintf("%s from %v to %v: %s", d.duty, rounded(d.from), rounded(d.to), d.cause)
 }
 
 // watchDuty records a duty that has been outstanding since a time. After the time usual, it rules out

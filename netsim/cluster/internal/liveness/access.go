@@ -34,6 +34,7 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 		if !sameAsPrevious {
 			shared = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
 			m.applyLeaderBound(o, c, reached, &shared)
+			m.setUsualBound(o, c, reached, &shared)
 			shared.Obstacle = m.withCongestion(o, shared.Obstacle)
 			previous = reached
 		}

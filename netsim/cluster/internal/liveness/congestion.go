@@ -11,9 +11,13 @@ import (
 // need more than the bandwidth. Raft promises nothing then, so the queue acts like a repeated
 // fault. It is no excuse if the sender fills it with copies of snapshot chunks.
 
-// Congested reports whether the queue of a link must restart the bounds. It does so at most eight
-// times in each Bound, because it reads all messages in flight.
+// Congested reports whether a queue must restart the bounds, after a delivery on a link. This link
+// may have a long queue, or a blocked link may have become free. It examines a long queue at most
+// eight times in each Bound, because it must read all messages in flight.
 func (m *Monitor) Congested(net Network, timeouts raft.Timing, from, to netsim.NodeID) bool {
+	if m.nextUnblockingAt != 0 && net.Now() >= m.nextUnblockingAt {
+		return true
+	}
 	backlog := net.Backlog(from, to)
 	harmless := min(timeouts.ElectionMin/2, Bound/16)
 	if backlog <= harmless || net.Now() < m.nextCongestionCheckAt {

@@ -76,9 +76,25 @@ func (m *Monitor) progressRequiredFrom(o *observation) (from netsim.Time, requir
 // commitBound returns the time within which a leader and the servers that are linked to it, the
 // group, must commit an outstanding operation.
 func (o *observation) commitBound(t timing, group Set) time.Duration {
-	// A client may try each other server before it finds the leader.
-	search := time.Duration(o.Present.minus(group).size()) * kv.DefaultClientTiming.Timeout
-	return max(t.timeoutAllowance(), roundUp(search+t.commitTime()))
+	return max(t.timeoutAllowance(), roundUp(o.leaderSearchTime(t, group)+t.commitTime()))
+}
+
+// leaderSearchTime returns the time in which a client tries all other servers before the leader.
+func (o *observation) leaderSearchTime(t timing, group Set) time.Duration {
+	// A client adds up to a quarter to each of its timers, so that clients do not retry together.
+	timeout := kv.DefaultClientTiming.Timeout * 5 / 4
+	backoff := kv.DefaultClientTiming.Backoff * 5 / 4
+	search := time.Duration(o.Present.minus(group).size()) * timeout
+
+	// The first follower names the leader, unless the service gives no hints, or the client has
+	// moved on when the hint arrives.
+	refusal := 2 * t.oneWay()
+	hintsAreLate := refusal >= kv.DefaultClientTiming.Timeout
+	if o.Unoptimized || hintsAreLate {
+		followers := max(group.size()-1, 0)
+		search += time.Duration(followers) * min(refusal+backoff, timeout)
+	}
+	return search
 }
 
 // nearLatency is the latency up to which a client counts as near in any network.

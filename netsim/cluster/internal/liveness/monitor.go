@@ -24,6 +24,7 @@ type Monitor struct {
 
 	congestedAt           netsim.Time // time of the last fault of the kind Congestion, or 0
 	nextCongestionCheckAt netsim.Time // see Congested
+	nextUnblockingAt      netsim.Time // result of nextUnblocking at the last Update
 }
 
 // Fault is the kind of an event that restarts the bounds. A later kind has all effects of the
@@ -67,6 +68,7 @@ func (m *Monitor) Update(c *Cluster, j Judge) {
 	m.disks.update(c)
 	o := observe(c, &m.disks.times)
 	obstacle := o.settingsObstacle()
+	m.nextUnblockingAt = o.nextUnblocking()
 
 	fault := m.pendingFault
 	m.pendingFault = noFault

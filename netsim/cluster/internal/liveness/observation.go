@@ -15,9 +15,13 @@ type observation struct {
 	network netsim.Network
 	links   Topology
 	disks   writeTimes
+	// ordinaryLatency is that of a link without a latency of its own.
+	ordinaryLatency time.Duration
 	// uniformLatency is the latency of all links, or 0 if some are slower. It saves a search of the
 	// links for each client.
 	uniformLatency time.Duration
+	blockedLinks   []blockedLink
+	slowPairs      []slowLink // the cache of slowServerLinks
 
 	running Set // the servers that are up and not paused
 	healthy Set // the running servers with room on their disks
@@ -42,10 +46,11 @@ func observe(c *Cluster, disks *writeTimes) *observation {
 		disks:   *disks,
 		running: runningServers(c.Net, c.Up),
 	}
-	ordinary := o.maxLatency(func(_, _ netsim.NodeID) bool { return false })
+	o.blockedLinks = o.findBlockedLinks()
+	o.ordinaryLatency = o.maxLatency(func(_, _ netsim.NodeID) bool { return false })
 	slowest := o.maxLatency(func(_, _ netsim.NodeID) bool { return true })
-	if ordinary == slowest {
-		o.uniformLatency = ordinary
+	if slowest == o.ordinaryLatency {
+		o.uniformLatency = slowest
 	}
 	o.healthy = o.running.minus(o.running.where(c.hasFullDisk))
 	o.isolatedMajority = o.findIsolatedMajority()
@@ -85,7 +90,13 @@ func (o *observation) isReliable() bool {
 // maxLatency returns the longest latency of the selected links. It is never below the latency of
 // an ordinary link.
 func (o *observation) maxLatency(selects func(from, to netsim.NodeID) bool) time.Duration {
-	return min(o.Net.MaxLatencyOf(selects), forever)
+	longest := o.Net.MaxLatencyOf(selects)
+	for _, l := range o.blockedLinks {
+		if selects(nodeOf(l.from), nodeOf(l.to)) {
+			longest = max(longest, l.latency)
+		}
+	}
+	return min(longest, forever)
 }
 
 // latencyBetween returns the longest latency between a node and some servers, in either direction.

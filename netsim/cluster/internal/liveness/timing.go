@@ -65,9 +65,14 @@ func (t timing) oneWay() time.Duration {
 	if t.network.Detour != (netsim.Range{}) {
 		return t.latency // it includes an explicit delay
 	}
-	permille := time.Duration(t.network.Reorder / (netsim.Always / 1000))
+	permille := reorderedPermille(t.network)
 	weighted := min(t.latency, time.Hour) * permille / 1000
 	return t.latency + weighted + 4*weighted*permille/1000
+}
+
+// reorderedPermille returns the number of reordered messages in 1,000, as a factor for durations.
+func reorderedPermille(n netsim.Network) time.Duration {
+	return time.Duration(n.Reorder / (netsim.Always / 1000))
 }
 
 // roundTrip returns the time of a request and its reply, with a durable write on each side. A

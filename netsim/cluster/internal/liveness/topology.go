@@ -1,6 +1,8 @@
 package liveness
 
 import (
+	"time"
+
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -21,6 +23,18 @@ func Links(net Network, up Set) Topology {
 
 // Of returns a server and those that are linked to it. The set is empty if the server does not run.
 func (t *Topology) Of(id raft.ID) Set { return t[id-1] }
+
+// cut removes the link between two servers.
+func (t *Topology) cut(a, b raft.ID) {
+	t[a-1] = t.Of(a).without(b)
+	t[b-1] = t.Of(b).without(a)
+}
+
+// slowLink is a link between servers that is slower than an ordinary one.
+type slowLink struct {
+	from, to raft.ID
+	latency  time.Duration
+}
 
 // runningServers returns the servers that are up and not paused.
 func runningServers(net Network, up Set) Set {

@@ -1,0 +1,156 @@
+package check
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+)
+
+// A wait that exceeds Access.UsualBound rules out the verdict Yes, even if it is no violation. Unlike
+// the bound of a violation, this one does not start again after a fault.
+
+// wholeBound is the value of waitMeter.used at which a wait has exceeded its usual bound.
+const wholeBound = 1_000_000
+
+// waitMeter measures the oldest wait of a client against Access.UsualBound. It counts only time in
+// which the client reaches a majority. Other time pauses the count.
+//
+// The bound changes with the majority's links and disks, so each stretch of time uses up a share of
+// the bound that applies in it. For example, 2 s under a bound of 4 s use up half, and 10 s under a
+// bound of 100 s a further tenth. So a disk that is slow for a moment excuses only that moment.
+type waitMeter struct {
+	start      netsim.Time // of the wait
+	measuredTo netsim.Time
+
+	countedFrom  netsim.Time   // the first time of the wait with a majority
+	longestBound time.Duration // that has applied; 0 if no time has counted yet
+	used         int64         // millionths of the bound
+	takeover     time.Duration // the time that Access.Takeover has excused
+}
+
+// shareOf returns the millionths of a bound that a duration uses up.
+func shareOf(d, bound time.Duration) int64 { return int64(d / max(bound/wholeBound, 1)) }
+
+// measure adds the time up to now to the wait that began at start, which is never if the client
+// does not wait. The access must have applied since the last call.
+func (m *waitMeter) measure(start, now netsim.Time, a *Access) {
+	if start != m.start && start != never {
+		m.switchTo(start)
+	}
+	from := max(m.measuredTo, start)
+	m.measuredTo = max(m.measuredTo, now)
+	if from >= now || a.Majority == 0 {
+		return
+	}
+	if m.longestBound == 0 {
+		m.countedFrom = from
+	}
+	m.longestBound = max(m.longestBound, a.UsualBound)
+	passed := now.Sub(from)
+	excused := min(passed, max(a.Takeover-m.takeover, 0))
+	m.takeover += excused
+	m.used += shareOf(passed-excused, a.UsualBound)
+}
+
+// switchTo begins to measure another wait. If a client has several operations outstanding, the next
+// wait overlaps the last one, and inherits the count for their common time.
+func (m *waitMeter) switchTo(start netsim.Time) {
+	overlap := m.measuredTo.Sub(start)
+	if overlap <= 0 {
+		*m = waitMeter{start: start, measuredTo: m.measuredTo}
+		return
+	}
+	m.start = start
+	m.countedFrom = max(m.countedFrom, start)
+	m.takeover = min(m.takeover, overlap)
+	m.used = min(m.used, shareOf(overlap-m.takeover, m.longestBound))
+}
+
+// longWait is a wait of a client that rules out the verdict Yes. The zero value is none.
+type longWait struct {
+	client   kv.ClientID
+	from     netsim.Time
+	length   time.Duration
+	obstacle string
+	meter    waitMeter
+}
+
+func (l *longWait) is(id kv.ClientID, from netsim.Time) bool { return l.client == id && l.from == from }
+
+// extend replaces l by a wait, if that is longer, and reports whether it is. A wait keeps its
+// obstacle after the obstacle has ended.
+func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, w *clientWait) bool {
+	if to.Sub(from) <= l.length {
+		return false
+	}
+	obstacle := w.Obstacle
+	if obstacle == "" && l.is(id, from) {
+		obstacle = l.obstacle
+	}
+	*l = longWait{client: id, from: from, length: to.Sub(from), obstacle: obstacle, meter: w.meter}
+	return true
+}
+
+// watchWait records the wait of a client that reaches a majority, if it rules out the verdict Yes.
+// The client has waited beside a majority without a break since the given time.
+func (j *Judge) watchWait(id kv.ClientID, w *clientWait, since, now netsim.Time) {
+	if since >= now {
+		return
+	}
+	longest := &j.progress.longestWait
+	// If nothing is promised, slow links and disks earn no time, because they may be the reason
+	// why the cluster does not work at all.
+	stallsWithoutPromise := w.Bound == 0 && now.Sub(since) >= j.cfg.Bound
+	if w.meter.used >= wholeBound || stallsWithoutPromise || longest.is(id, w.meter.countedFrom) {
+		longest.extend(id, w.meter.countedFrom, now, w)
+	}
+}
+
+// longestWait returns Verdict.Stall for the longest wait that rules out the verdict Yes, or "". A
+// wait that has not ended does so after Config.Bound.
+func (j *Judge) longestWait() string {
+	l := j.progress.longestWait
+	var unfinished *clientWait
+	for i := range j.clients {
+		c := &j.clients[i]
+		since := c.waitsSince()
+		if j.now.Sub(since) >= j.cfg.Bound && l.extend(kv.ClientID(i+1), since, j.now, &c.wait) {
+			unfinished = &c.wait
+		}
+	}
+	if l.length == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("C%d waited for a result from %v to %v", l.client, rounded(l.from), rounded(l.from.Add(l.length)))
+	switch {
+	case l.obstacle != "":
+		return text + ": " + l.obstacle
+	case l.meter.used >= wholeBound:
+		return text + ": " + l.describeUsualBound()
+	case unfinished == nil || unfinished.Bound == 0:
+		return text
+	case l.length < unfinished.Bound:
+		return text + fmt.Sprintf(": with these settings it may wait %v after the last fault", unfinished.Bound)
+	}
+	return text + fmt.Sprintf(": its bound of %v counts only from %v", unfinished.Bound, rounded(j.boundStart(unfinished)))
+}
+
+// describeUsualBound states the bound that the wait has exceeded. It gives no figure if a bound
+// longer than the wait has applied for a part of the time.
+func (l *longWait) describeUsualBound() string {
+	const majority = "a majority with these links and disks usually needs "
+	m := &l.meter
+	if m.longestBound+m.takeover > l.length {
+		return majority + "less time"
+	}
+	text := majority + "at most " + m.longestBound.String()
+	if m.takeover > 0 {
+		text += fmt.Sprintf(", and %v to replace a leader whose writes hang", m.takeover.Round(time.Millisecond))
+	}
+	return text
+}
+
+// rounded returns a time for a sentence.
+func rounded(t netsim.Time) time.Duration { return t.Duration().Round(time.Millisecond) }

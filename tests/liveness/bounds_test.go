@@ -1,0 +1,173 @@
+package liveness
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
+)
+
+func TestVerdictsNearTheBounds(t *testing.T) {
+	for name, progress := range map[string]check.Answer{
+		"outage-beside-a-slow-disk.txt":  check.Unknown,
+		"link-behind-a-slow-message.txt": check.Yes,
+		"many-dead-servers.txt":          check.Yes,
+		"takeover.txt":                   check.Yes,
+	} {
+		t.Run(name, func(t *testing.T) {
+			sc := load(t, "bounds/"+name)
+			for seed := range uint64(slow.Count(3, 20)) {
+				sc.Config.Seed = seed + 1
+				passes(t, builtin.Code(), sc, progress)
+			}
+		})
+	}
+}
+
+func TestUnjudgedWaitNamesOnlyABoundThatApplied(t *testing.T) {
+	const (
+		start  = "servers 5\nclients 1\nworkload none\nat 0s timeout s1\nat 100ms put c1 x a\n"
+		outage = "without yield-when-stalled\n" + start + "at 1s disk s2 2s\nat 1s disk s1 1h\nat 1s cut s1 s4\nat 1s cut s1 s5\nat 1s put c1 x b\n"
+	)
+	for scenario, want := range map[string]string{
+		"for 22s\n" + outage + "at 20s crash s1": "from 1s to 20s: a majority with these links and disks usually needs at most 4.5s, and 3.9s to replace a leader whose writes hang",
+		// For a moment, the majority may need over a minute.
+		"for 22s\n" + outage + "at 2s disk s3 3s\nat 2.1s disk s3 200us\nat 20s crash s1":                                             "from 1s to 20s: a majority with these links and disks usually needs less time",
+		"for 6s\nelection 2s..4s\n" + start + "at 1s crash s1\nat 1s pause s2 s3 s4 s5\nat 1s put c1 x b\nat 5.9s resume s2 s3 s4 s5": "with these settings it may wait 43s after the last fault",
+		"for 7.1s\n" + start + "at 1s crash s1 s2 s3 s4 s5\nat 1s put c1 x b\nat 7s restart all":                                      "from 1s to 7.1s: its bound of 5.5s counts only from 7.0",
+	} {
+		v := play(t, builtin.Code(), parse(t, scenario)).Final()
+		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
+			t.Errorf("%s\ngot %+v, want the stall %q", scenario, v, want)
+		}
+	}
+}
+
+// outage is a generated run in which a Put waits for a long time beside a healthy majority, and then
+// completes. The majority consists of the servers with the highest IDs.
+type outage struct {
+	servers  int
+	timeout  time.Duration // the maximum election timeout
+	from, to time.Duration
+	settings string
+	steps    []timedLine
+}
+
+type timedLine struct {
+	at     time.Duration
+	action string
+}
+
+func drawOutage(r *rand.Rand) outage {
+	o := outage{servers: pick(r, 3, 5, 5, 7), timeout: pick[time.Duration](r, 300, 300, 1000) * time.Millisecond, from: 4 * time.Second}
+	// This exceeds the bound for Yes, with a takeover.
+	o.to = o.from + 17*o.timeout + time.Duration(o.servers+4+r.IntN(20))*time.Second
+	o.settings = fmt.Sprintf("servers %d\nclients 1\nworkload none\nseed %d\nelection %v..%v\nfor %v\n",
+		o.servers, r.IntN(1e6), o.timeout/2, o.timeout, o.to+10*o.timeout)
+	o.add(0, "timeout s1")
+	o.add(200*time.Millisecond, "put c1 x a")
+	switch r.IntN(3) {
+	case 0: // the leader hangs, and has no quorum without its own disk
+		o.add(0, "without yield-when-stalled")
+		o.add(o.from, "disk s1 1h")
+		for id := raft.Quorum(o.servers) + 1; id <= o.servers; id++ {
+			o.add(o.from, "cut s1 s%d", id)
+		}
+	case 1: // the client stays with a leader that it cannot reach
+		o.add(0, "without retry-elsewhere")
+		o.add(o.from, "crash s1")
+		o.add(o.to, "with retry-elsewhere")
+	case 2: // the followers do not forward requests
+		o.add(o.from, "cut c1 s1")
+	}
+	o.add(o.from, "put c1 x b")
+	o.add(o.to-time.Millisecond, "expect c1 waits")
+	o.add(o.to, "isolate s1")
+	return o
+}
+
+func (o *outage) add(at time.Duration, format string, args ...any) {
+	o.steps = append(o.steps, timedLine{at, fmt.Sprintf(format, args...)})
+}
+
+// String returns the scenario.
+func (o *outage) String() string {
+	slices.SortStableFunc(o.steps, func(a, b timedLine) int { return cmp.Compare(a.at, b.at) })
+	text := o.settings
+	for _, step := range o.steps {
+		text += fmt.Sprintf("at %v %s\n", step.at, step.action)
+	}
+	return text
+}
+
+// addFault adds a fault that leaves the majority healthy for nearly all of the outage.
+func (o *outage) addFault(r *rand.Rand) {
+	minority := o.servers - raft.Quorum(o.servers)
+	outsider := 1 + r.IntN(minority)
+	member := minority + 1 + r.IntN(o.servers-minority)
+	long := pick(r, "100ms", "700ms", "2s", "5s", "1h")
+	at := pick(r, o.from-time.Second/2, o.from, o.from+time.Second, (o.from+o.to)/2)
+	repeat := func(fault, repair string) {
+		for next := o.from + time.Second; next < o.to-time.Second; next += 1500 * time.Millisecond {
+			o.add(next, "%s", fault)
+			o.add(next+time.Millisecond, "%s", repair)
+		}
+	}
+	switch r.IntN(9) {
+	case 0, 1:
+		o.add(at, "disk s%d %s", outsider, long)
+	case 2:
+		o.add(at, "latency s%d s%d %s", outsider, member, long)
+	case 3:
+		o.add(at, "latency c1 s%d %s", outsider, long)
+	case 4:
+		o.add(at, "clock s%d -90%%", pick(r, outsider, member))
+	case 5:
+		o.add(at, "reorder 0.001%% 10s..20s")
+	case 6:
+		repeat(fmt.Sprintf("pause s%d", member), fmt.Sprintf("resume s%d", member))
+	case 7:
+		repeat(fmt.Sprintf("disk s%d 2s", member), fmt.Sprintf("disk s%d 200us", member))
+	case 8:
+		repeat(fmt.Sprintf("cut c1 s%d", member), fmt.Sprintf("mend c1 s%d", member))
+	}
+}
+
+// run returns the verdict, and whether the client still waited just before the end of the outage.
+func (o *outage) run(t *testing.T) (v check.Verdict, waited bool) {
+	s := play(t, builtin.Code(), parse(t, o.String()))
+	return s.Final(), s.Expectations()[0].OK
+}
+
+func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
+	runs, compared := slow.Count(30, 600), 0
+	for seed := range uint64(runs) {
+		r := rand.New(rand.NewPCG(seed, 2))
+		o := drawOutage(r)
+		if v, waited := o.run(t); !waited || v.Progress == check.Yes {
+			t.Fatalf("%sis no outage: %+v", &o, v)
+		}
+		for range 1 + r.IntN(3) {
+			o.addFault(r)
+		}
+		v, waited := o.run(t)
+		if !waited {
+			continue
+		}
+		compared++
+		if v.Progress == check.Yes {
+			t.Errorf("seed %d gives Yes:\n%s", seed, &o)
+		}
+	}
+	if compared < runs*2/3 {
+		t.Errorf("the faults left only %d of %d waits as they were", compared, runs)
+	}
+}
