@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
 )
 
 func parse(t *testing.T, text string) *script.Scenario {
@@ -89,7 +90,11 @@ func TestLimitsAreNotJudged(t *testing.T) {
 	}
 	for _, f := range files {
 		t.Run(f.Name(), func(t *testing.T) {
-			passes(t, builtin.Code(), load(t, "limits/"+f.Name()), check.Unknown)
+			sc := load(t, "limits/"+f.Name())
+			for seed := range uint64(slow.Count(1, 20)) {
+				sc.Config.Seed = seed + 1
+				passes(t, builtin.Code(), sc, check.Unknown)
+			}
 		})
 	}
 }
@@ -141,6 +146,23 @@ func TestSplitVotesAreNoViolation(t *testing.T) {
 	endless := parse(t, tight+"for 15s\nwithout retry-election pre-vote\nat 0s timeout all")
 	if v := play(t, builtin.Code(), endless).Final(); v.Progress != check.No {
 		t.Errorf("an endless split vote: got %+v", v)
+	}
+}
+
+// A bare majority needs every vote, so its votes split much more often.
+func TestSplitVotesOfABareMajorityAreNoViolation(t *testing.T) {
+	for _, text := range []string{
+		"servers 5\nat 0s crash s1 s2",
+		"servers 9\nat 0s crash s1 s2 s3 s4",
+		"servers 15\nat 0s crash s1 s2 s3 s4 s5 s6 s7",
+	} {
+		sc := parse(t, "clients 1\nlatency 60ms\nfor 9s\n"+text)
+		for seed := range uint64(slow.Count(5, 50)) {
+			sc.Config.Seed = seed + 1
+			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
+				t.Errorf("%q, seed %d: %+v", text, sc.Config.Seed, v.Violations)
+			}
+		}
 	}
 }
 

@@ -17,7 +17,7 @@
 //   - A stable leader (stableleader.go): it is linked to a majority. It needs no election, so it must
 //     commit even if the timing requirement does not hold. Example: the leader after "disk 700ms".
 //
-// Each fault restarts the bounds.
+// Each fault restarts the bounds of a violation.
 //
 // # The bounds
 //
@@ -27,7 +27,7 @@
 // The commit bound (duties.go) limits the time until the next commit, and until the end of joint
 // consensus. It is the longest of [Bound], four election timeouts, four heartbeat intervals, and the
 // time in which a client finds the leader and the leader replicates an entry. It is 2 s by default,
-// and 3.7 s if each write takes 700 ms.
+// and 3.7 s if each write takes 700 ms. Without a leader, it starts later if votes split often.
 //
 // The follower bound (duties.go) limits the time until the next step of a follower that is behind.
 // It uses this follower's link and disk. After "disk s3 1s", S3 gets 5.2 s, and the others keep 2 s.
@@ -37,6 +37,12 @@
 // is 5.5 s. If a server outside the majority has a slow disk, it may be a leader whose writes hang.
 // The bound then grows by the 13 election timeouts of a takeover, to 9.4 s. While the cluster keeps
 // its leader or keeps committing, 2 s replace the ten election timeouts, which gives 4.5 s.
+//
+// The usual bound (usual.go) is the longest wait of a client that still allows the verdict Yes. The
+// bounds above decide violations, so they must be generous. This one must be tight, and a wait between
+// the two is not judged. It is the bound without elections, 4.5 s, for the quickest majority that the
+// client reaches. No fault restarts it, and no fault outside this majority extends it. Only while the
+// leader's writes hang, up to 13 election timeouts (3.9 s) of a wait do not count.
 //
 // The final bound (ending.go) applies to a stall that lasts to the end of the run, even without the
 // timing requirement. With "latency 200ms", no election succeeds, and a run of 2 s or more ends with

@@ -26,7 +26,7 @@ func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
 		e.Bound, _ = o.clientBounds(withClients.latency)
 	}
 	if electors.meetsRequirement() {
-		e.Bound = max(e.Bound, electors.electionTime())
+		e.Bound = max(e.Bound, electors.electionTime(o.electors.size(), o.Voters.size()))
 	} else {
 		e.Slow = electors.timeoutAdvice()
 	}

@@ -20,11 +20,14 @@ func TestExamplesOfThePackageComment(t *testing.T) {
 	expect("commit bound", r.duties.Commit, 2*time.Second)
 	expect("client bound", r.access.Bound, 5500*ms)
 	expect("client bound during commits", r.access.SteadyBound, 4500*ms)
-	expect("election time", r.monitor.majority.timing.electionTime(), 1200*ms)
+	expect("election time", r.monitor.majority.timing.electionTime(5, 5), 1200*ms)
+	expect("election time of a bare majority", r.monitor.majority.timing.electionTime(13, 25), 5400*ms)
+	expect("usual bound", r.access.UsualBound, 4500*ms)
 
 	r.setDisks(time.Hour, 3)
 	r.update(Degradation)
 	expect("client bound beside a hanging disk", r.access.Bound, 9400*ms)
+	expect("usual bound beside a hanging disk", r.access.UsualBound, 4500*ms)
 
 	r.setDisks(time.Second, 3)
 	r.elect(1)
@@ -155,6 +158,32 @@ func TestRepeatedChunksAreNoCongestion(t *testing.T) {
 		if got := r.monitor.Congested(r.sim, r.Config.Timing, 1, 2); got == repeated {
 			t.Errorf("repeated chunks: %t, congested: %t", repeated, got)
 		}
+	}
+}
+
+func TestLinkIsSlowUntilItsSlowMessageArrives(t *testing.T) {
+	r := newRig(3)
+	r.changeNetwork(func(n *netsim.Network) { n.Bandwidth = netsim.MaxBandwidth })
+	r.elect(1)
+	r.setLatency(1, 3, 5*time.Second)
+	r.sim.SendSized(1, 3, &raft.AppendEntries{}, 0, 0, 0)
+	r.setLatency(1, 3, ms)
+	r.update(Disruption)
+	if r.duties.KeepUp[1] != Bound || r.duties.KeepUp[2] < 5*time.Second {
+		t.Errorf("the bounds of S2 and S3 are %v", r.duties.KeepUp[1:3])
+	}
+	needsUpdate := func() bool { return r.monitor.Congested(r.sim, r.Config.Timing, 1, 2) }
+	r.wait(4 * time.Second)
+	if needsUpdate() {
+		t.Error("the link is free too early")
+	}
+	r.wait(time.Second)
+	if !needsUpdate() {
+		t.Error("the link stays blocked")
+	}
+	r.update(Congestion)
+	if r.duties.KeepUp[2] != Bound || needsUpdate() {
+		t.Errorf("after the message, the bound of S3 is %v", r.duties.KeepUp[2])
 	}
 }
 

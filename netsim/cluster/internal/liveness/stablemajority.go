@@ -46,7 +46,8 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 		m.mustElectFrom = max(o.now, staleHeartbeatsUntil)
 	}
 	if m.mustElect {
-		m.splitVoteTime = max(m.timing.electionTime()-Bound, 0)
+		election := m.timing.electionTime(o.isolatedMajority.size(), o.Voters.size())
+		m.splitVoteTime = max(election-Bound, 0)
 	}
 }
 

@@ -114,23 +114,42 @@ func (t timing) heartbeatsFit() bool {
 }
 
 // electionTime returns the time within which a correct Raft elects a leader, except in one of
-// 10,000 cases. The timing requirement must hold.
+// 10,000 cases. Of all voters, the given number can vote. The timing requirement must hold.
 //
-// Votes split if two timers expire within one round trip. The measured probability is up to 0.7
-// times the ratio of the round trip to the spread of the timeouts. Each split vote costs a timeout.
-// Example: a round trip of 20 ms and timeouts of 150 to 300 ms give 9.3 %. Four split votes in a
-// row are rare enough, so the result is 1.2 s.
-func (t timing) electionTime() time.Duration {
+// Each split vote costs a timeout. Example: with the default settings, 9.3 % of the elections split.
+// Four split votes in a row are rare enough, so the result is 1.2 s.
+func (t timing) electionTime(available, voters int) time.Duration {
 	const (
 		cases     = 10_000_000
 		tolerated = cases / 10_000
 	)
-	splitPermille := int64(t.roundTrip() / (t.timeoutSpread()/700 + 1))
+	split := t.splitVotePermille(available, voters)
 	var total time.Duration
-	for leaderless := int64(cases); leaderless > tolerated; leaderless = leaderless * splitPermille / 1000 {
+	for leaderless := int64(cases); leaderless > tolerated && total < forever; leaderless = leaderless * split / 1000 {
 		total += t.longestTimeout()
 	}
 	return total
+}
+
+// splitVotePermille estimates how many of 1,000 elections end with a split vote.
+//
+// Votes split if two timers expire within one round trip. With voters to spare, the measured
+// probability is up to 0.7 times the ratio of the round trip to the spread of the timeouts.
+//
+// A bare majority needs every vote, so one rival is enough: no other timer may expire while the
+// first candidate's request is on its way. With 13 of 25 servers and the default settings, that
+// fails in about 60 % of the elections. Each spare voter makes up for one rival.
+func (t timing) splitVotePermille(available, voters int) int64 {
+	withSpareVoters := int64(t.roundTrip() / (t.timeoutSpread()/700 + 1))
+
+	quorum := raft.Quorum(voters)
+	spare := max(available-quorum, 0)
+	rival := int64(t.roundTrip() / 2 / (t.timeoutSpread()/1000 + 1))
+	unopposed := int64(1000)
+	for range quorum - spare {
+		unopposed = unopposed * (1000 - rival) / 1000
+	}
+	return min(max(withSpareVoters, 1000-unopposed), 999)
 }
 
 // String describes the slowest link, the slowest disk and the fastest clock.

@@ -1,0 +1,36 @@
+package check
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+)
+
+func TestWaitMeter(t *testing.T) {
+	type stretch struct {
+		start, to int // the start of the client's oldest wait and the end of the stretch, in seconds
+		access    Access
+	}
+	quick := Access{Majority: 1, UsualBound: 4 * time.Second}
+	slow := Access{Majority: 1, UsualBound: 100 * time.Second}
+	hanging := Access{Majority: 1, UsualBound: 4 * time.Second, Takeover: 3 * time.Second}
+	for name, test := range map[string]struct {
+		stretches []stretch
+		percent   int64
+	}{
+		"each bound gets its share":        {[]stretch{{0, 2, quick}, {0, 12, slow}}, 60},
+		"no majority pauses the count":     {[]stretch{{0, 2, quick}, {0, 60, Access{}}, {0, 61, quick}}, 75},
+		"a wait has only one takeover":     {[]stretch{{0, 2, hanging}, {0, 3, quick}, {0, 6, hanging}}, 75},
+		"a new wait starts from nothing":   {[]stretch{{0, 6, hanging}, {7, 11, hanging}}, 25},
+		"overlapping waits share the time": {[]stretch{{0, 3, quick}, {1, 4, quick}}, 75},
+	} {
+		var m waitMeter
+		for _, s := range test.stretches {
+			m.measure(netsim.Time(s.start)*netsim.Time(time.Second), netsim.Time(s.to)*netsim.Time(time.Second), &s.access)
+		}
+		if got := m.used * 100 / wholeBound; got != test.percent {
+			t.Errorf("%s: %d %% of the bound are used, want %d %%", name, got, test.percent)
+		}
+	}
+}

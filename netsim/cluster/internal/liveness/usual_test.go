@@ -1,0 +1,88 @@
+package liveness
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+func TestFaultsOfAMinorityDoNotExtendTheUsualBound(t *testing.T) {
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 1))
+		n := 3 + random.IntN(7)
+		r := newRig(n)
+		want := r.access.UsualBound
+		for range 1 + random.IntN(6) {
+			outsider := netsim.NodeID(1 + random.IntN(n-raft.Quorum(n)))
+			other := netsim.NodeID(1 + random.IntN(n))
+			long := 20 * ms << random.IntN(12)
+			switch random.IntN(7) {
+			case 0:
+				r.setDisks(long, outsider)
+			case 1:
+				r.setLatency(other, outsider, long)
+			case 2:
+				r.setLatency(clientNode, outsider, long)
+			case 3:
+				r.sim.SetClock(outsider, -netsim.Drift(netsim.Percent(90)))
+			case 4:
+				r.cut(outsider, other)
+			case 5:
+				r.sim.SetFull(outsider, true)
+			case 6:
+				r.elect(raft.ID(other))
+			}
+			r.update(Disruption)
+			if r.access.UsualBound != want {
+				t.Fatalf("seed %d: the bound has changed from %v to %v", seed, want, r.access.UsualBound)
+			}
+		}
+	}
+}
+
+func TestUsualBoundFollowsTheQuickestMajority(t *testing.T) {
+	// With three servers, the bound is 2 s, 1.35 s, and 24 times the slowest message or write.
+	for name, test := range map[string]struct {
+		fault func(*rig)
+		want  time.Duration
+	}{
+		"no fault":       {func(*rig) {}, 3600 * ms},
+		"two slow disks": {func(r *rig) { r.setDisks(time.Second, 1); r.setDisks(time.Hour, 2) }, 28 * time.Second},
+		"slow link":      {func(r *rig) { r.crash(3); r.setLatency(2, 1, time.Second) }, 28 * time.Second},
+		"distant client": {func(r *rig) { r.crash(3); r.setLatency(clientNode, 1, time.Second) }, 28 * time.Second},
+		"rare long delay": {func(r *rig) {
+			r.changeNetwork(func(n *netsim.Network) {
+				n.Reorder = netsim.Always / 100_000
+				n.Detour = netsim.Range{Max: time.Minute}
+			})
+		}, 3600 * ms},
+	} {
+		r := newRig(3)
+		test.fault(r)
+		r.update(Disruption)
+		if r.access.UsualBound != test.want {
+			t.Errorf("%s: got %v, want %v", name, r.access.UsualBound, test.want)
+		}
+	}
+}
+
+func TestOnlyAHangingLeaderEarnsATakeover(t *testing.T) {
+	r := newRig(3)
+	r.setDisks(time.Hour, 1)
+	r.elect(1)
+	if r.access.Takeover != 0 {
+		t.Errorf("the leader can commit with S2 and S3, but gets %v", r.access.Takeover)
+	}
+	r.cut(1, 3)
+	r.update(Degradation)
+	if r.access.Takeover != 3900*ms {
+		t.Errorf("the leader needs its own disk, and gets %v", r.access.Takeover)
+	}
+	r.elect(2)
+	if r.access.Takeover != 0 {
+		t.Errorf("its successor gets %v", r.access.Takeover)
+	}
+}
