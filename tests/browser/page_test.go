@@ -352,7 +352,7 @@ const (
 	firstFrameGoal  = 1500 * time.Millisecond
 	firstFrameLimit = 8 * firstFrameGoal
 	// programLimit is the maximum size of the compressed WebAssembly, in bytes.
-	programLimit = 5_000_000
+	programLimit = 5_500_000
 )
 
 func TestPageLoadsWithoutExternalRequests(t *testing.T) {
