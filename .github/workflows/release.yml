@@ -1,4 +1,5 @@
-# Tests the branch, tags a release and attaches its archives. Start it under Actions > release.
+# Checks the version, tests the branch, tags a release and attaches its archives. Start it under
+# Actions > release.
 # A pushed tag does not start it, because the tag belongs on the commit that .ci/tag creates.
 name: release
 
@@ -13,7 +14,31 @@ permissions:
   contents: read
 
 jobs:
+  version:
+    runs-on: ubuntu-latest
+    env:
+      VERSION: ${{ inputs.version }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # with the tags of earlier releases
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+      - name: Check the version with a tag that is not pushed
+        run: .ci/tag "$VERSION" "${GITHUB_SERVER_URL#https://}/$GITHUB_REPOSITORY"
+      - name: Check that the version has no release
+        run: |
+          if gh release view "$VERSION" >/dev/null 2>&1; then
+            echo "::error::$VERSION is already released: choose a new version"
+            exit 1
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
+
   tests:
+    needs: version
     uses: ./.github/workflows/tests.yml
 
   release:
