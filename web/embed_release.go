@@ -17,7 +17,7 @@ import (
 // largest of its files. The script .ci/release writes the site and builds with this tag. The
 // folder's name begins with "_", so that the source that the program carries omits it.
 //
-//go:embed _dist/*.json _dist/*.html _dist/*.js _dist/*.br _dist/*.gz
+//go:embed _dist/*.json _dist/*.html _dist/*.js _dist/*.png _dist/*.br _dist/*.gz
 var dist embed.FS
 
 // Embedded returns the site that is built into this program, or nil. Only a release contains one.

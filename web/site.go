@@ -93,6 +93,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 	wasm := fixed("raftarium", ".wasm", p.wasm)
 	exec := fixed("wasm_exec", ".js", p.exec)
 	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, mirrorText, inputText, fieldText))
+	preview := fixed(previewStem, ".png", previewPicture)
 
 	index := func(build string) ([]byte, error) {
 		var b bytes.Buffer
@@ -100,7 +101,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 			"Policy": policy(styleText), "Style": template.CSS(styleText),
 			"Exec": exec.Name, "Loader": loader.Name,
 			"Wasm": wasm.Name, "WasmSize": len(p.wasm),
-			"Build": build, "Worker": workerName,
+			"Build": build, "Worker": workerName, "Preview": preview.Name,
 		})
 		return b.Bytes(), err
 	}
@@ -124,7 +125,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 	}
 
 	s := &Site{Build: build, Files: []*File{
-		wasm, exec, loader,
+		wasm, exec, loader, preview,
 		{Name: indexName, Data: page},
 		{Name: workerName, Data: worker.Bytes()},
 	}}
@@ -247,6 +248,8 @@ func mimeType(name string) string {
 		return "text/javascript; charset=utf-8"
 	case ".wasm":
 		return "application/wasm"
+	case ".png":
+		return "image/png"
 	case ".json":
 		return "application/json"
 	}

@@ -60,7 +60,8 @@ func TestTheServiceWorkerKnowsTheFilesOfItsBuild(t *testing.T) {
 	s := testSite(t, "x")
 	text := string(s.Find("sw.js").Data)
 	for _, f := range s.Files {
-		if f.Fixed && !strings.Contains(text, f.Name) {
+		loaded := f.Fixed && !strings.HasPrefix(f.Name, previewStem)
+		if loaded && !strings.Contains(text, f.Name) {
 			t.Errorf("sw.js does not keep %s", f.Name)
 		}
 	}

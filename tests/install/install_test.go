@@ -36,9 +36,14 @@ func (r *rig) jobs(module string) {
 func (r *rig) site() {
 	r.t.Helper()
 	dir := r.path("site")
-	r.raftarium(0, "web", "--out", dir)
-	if page, err := os.ReadFile(filepath.Join(dir, "index.html")); err != nil || !strings.Contains(string(page), `<img alt="" src="data:`) {
-		r.t.Errorf("the page has no poster (%v)", err)
+	r.raftarium(0, "web", "--out", dir, "--url", "https://example.org/raft")
+	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
+	r.ok(err)
+	if !strings.Contains(string(page), `<img alt="" src="data:`) {
+		r.t.Error("the page has no poster")
+	}
+	if !strings.Contains(string(page), `"og:image" content="https://example.org/raft/preview.`) {
+		r.t.Error("the page has no absolute address of its preview")
 	}
 	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
 		r.t.Errorf("the site has the programs %v, %v", list, err)

@@ -66,8 +66,13 @@ var sizes = map[string]browser.View{
 	"narrow": {Width: 390, Height: 664, Scale: 1, Touch: true},
 }
 
+// preview names the picture that is also the page's picture for previews of links.
+const preview = "partition-wide-dark"
+
+var docsPictures = filepath.Join("docs", "pictures")
+
 func main() {
-	out := flag.String("out", filepath.Join("docs", "pictures"), "`directory` for the pictures")
+	out := flag.String("out", docsPictures, "`directory` for the pictures")
 	flag.Parse()
 	if err := run(*out, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "pictures:", err)
@@ -111,6 +116,9 @@ func run(out string, only []string) error {
 		}
 		if err == nil {
 			err = os.WriteFile(filepath.Join(out, s.name+".png"), data, 0o644)
+		}
+		if err == nil && s.name == preview && out == docsPictures {
+			err = os.WriteFile(filepath.Join("web", "page", "preview.png"), data, 0o644)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/url"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
@@ -24,6 +25,7 @@ type webOptions struct {
 	openOptions
 	noOpen    bool
 	addr, out string
+	url       string
 }
 
 func addWeb(root *cobra.Command, p Program, s Streams) {
@@ -56,6 +58,9 @@ the order of their names, in place of the built-in scenarios.`,
 			if o.out != "" && cmd.Flags().Changed("addr") {
 				return misusef("--out writes files and --addr serves them: give one of the two")
 			}
+			if o.out == "" && o.url != "" {
+				return misusef("--url is the address of a static site: add --out, as in --out public")
+			}
 			return runWeb(cmd.Context(), p, o, s)
 		},
 	}
@@ -64,6 +69,7 @@ the order of their names, in place of the built-in scenarios.`,
 	f.BoolVar(&o.noOpen, "no-open", false, "only print the address")
 	f.StringVar(&o.addr, "addr", web.DefaultAddr, "serve at this `address`; port 0 takes any that is free, and 0.0.0.0:8777 serves other machines too")
 	f.StringVar(&o.out, "out", "", "write a static site into this `directory` instead of serving")
+	f.StringVar(&o.url, "url", "", "with --out: the `address` at which you publish the site, for the picture in previews of links")
 	root.AddCommand(cmd)
 }
 
@@ -98,10 +104,20 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 	address := cmp.Or(run.Address, start.Encode())
 
 	if o.out != "" {
+		var published *url.URL
+		if o.url != "" {
+			published, err = web.ParseURL(o.url)
+			if err != nil {
+				return misusef("--url: %w", err)
+			}
+		}
 		if err := web.CheckOut(o.out); err != nil {
 			return err
 		}
 		site, err := makeSite(ctx, p, address, course, courseName, web.Thorough, s)
+		if err == nil && published != nil {
+			site, err = site.WithURL(published)
+		}
 		if err != nil {
 			return err
 		}
@@ -125,8 +141,8 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 	if err != nil {
 		return err
 	}
-	url, others := web.Addresses(ln)
-	fmt.Fprintf(s.Out, "raftarium is at %s\n", url)
+	local, others := web.Addresses(ln)
+	fmt.Fprintf(s.Out, "raftarium is at %s\n", local)
 	for _, other := range others {
 		fmt.Fprintf(s.Out, "from other machines: %s\n", other)
 	}
@@ -134,7 +150,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		fmt.Fprintln(s.Err, "note: other machines can reach this address too")
 	}
 	if !o.noOpen {
-		if err := web.OpenBrowser(ctx, url); err != nil {
+		if err := web.OpenBrowser(ctx, local); err != nil {
 			fmt.Fprintf(s.Err, "note: %v; open that address yourself\n", err)
 		}
 	}

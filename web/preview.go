@@ -1,0 +1,48 @@
+package web
+
+import (
+	_ "embed"
+	"fmt"
+	"html/template"
+	"net/url"
+	"strings"
+)
+
+// previewPicture is the picture that chats show with a link to the page. The page itself never
+// loads it. tests/pictures renews it.
+//
+//go:embed page/preview.png
+var previewPicture []byte
+
+// previewStem is the beginning of the picture's name in a site.
+const previewStem = "preview"
+
+// ParseURL parses the address at which a site will be published. The result ends with a slash.
+func ParseURL(text string) (*url.URL, error) {
+	const example = "such as https://example.org/raftarium/"
+	u, err := url.Parse(text)
+	if err != nil {
+		return nil, fmt.Errorf("%q is not the address of a web site, %s", text, example)
+	}
+	onTheWeb := u.Scheme == "https" || u.Scheme == "http"
+	if !onTheWeb || u.Hostname() == "" {
+		return nil, fmt.Errorf("%q must begin with https:// or http:// and a host, %s", text, example)
+	}
+	if u.User != nil || strings.ContainsAny(text, "?#") {
+		return nil, fmt.Errorf("%q must have only a host and a path, %s", text, example)
+	}
+	if strings.HasSuffix(u.Path, "/"+indexName) {
+		return u.JoinPath("../"), nil
+	}
+	return u.JoinPath("/"), nil
+}
+
+// WithURL returns a copy of s whose page names its preview picture by an absolute address, as the
+// Open Graph protocol requires. site is a result of [ParseURL]. The page still works at any address.
+//
+// The page has no tag og:url. Some services replace a shared link with that address, which would
+// lose the run after the "#".
+func (s *Site) WithURL(site *url.URL) (*Site, error) {
+	const tag = `<meta property="og:image" content="`
+	return s.withText(tag, template.HTMLEscapeString(site.String()), previewStem+".", "an address")
+}

@@ -1,0 +1,80 @@
+package web
+
+import (
+	"html"
+	"image/png"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// openGraph returns the Open Graph tags of a site's page.
+func openGraph(s *Site) map[string]string {
+	tag := regexp.MustCompile(`<meta property="og:([a-z:]+)" content="([^"]*)">`)
+	tags := map[string]string{}
+	for _, m := range tag.FindAllStringSubmatch(string(s.Find(indexName).Data), -1) {
+		tags[m[1]] = html.UnescapeString(m[2])
+	}
+	return tags
+}
+
+func TestPreviewTagsDescribeAPictureOfTheSite(t *testing.T) {
+	s := testSite(t, "x")
+	tags := openGraph(s)
+	for _, name := range []string{"type", "title", "description", "image:alt"} {
+		if tags[name] == "" {
+			t.Errorf("the page has no og:%s", name)
+		}
+	}
+	w := httptest.NewRecorder()
+	s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/"+tags["image"], nil))
+	if got := w.Header().Get("Content-Type"); got != "image/png" {
+		t.Errorf("%s has the type %q", tags["image"], got)
+	}
+	picture, err := png.DecodeConfig(w.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if tags["image:width"] != strconv.Itoa(picture.Width) || tags["image:height"] != strconv.Itoa(picture.Height) {
+		t.Errorf("the picture has %d x %d pixels, but the tags are %v", picture.Width, picture.Height, tags)
+	}
+}
+
+func TestPublishedSiteNamesItsPictureAbsolutely(t *testing.T) {
+	plain := testSite(t, "x")
+	for text, folder := range map[string]string{
+		"https://example.org":                   "https://example.org/",
+		"https://example.org/raft":              "https://example.org/raft/",
+		"https://example.org/raft/":             "https://example.org/raft/",
+		"https://example.org/raft/index.html":   "https://example.org/raft/",
+		"https://example.org/index.html":        "https://example.org/",
+		`HTTP://example.org:8080/~a&b/"my" <i>`: "http://example.org:8080/~a&b/%22my%22%20%3Ci%3E/",
+	} {
+		u, err := ParseURL(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := plain.WithURL(u)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := openGraph(s)["image"], folder+openGraph(plain)["image"]; got != want {
+			t.Errorf("%s: the picture is at %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestInvalidURLShowsAnExample(t *testing.T) {
+	for _, text := range []string{
+		"", "example.org/raft", "/raft", "https://", "https://:80", "ftp://example.org", "https://exa mple.org",
+		"https://example.org/?a=1", "https://example.org/#open=lesson-1", "https://me:secret@example.org",
+	} {
+		_, err := ParseURL(text)
+		if err == nil || !strings.Contains(err.Error(), "such as https://") {
+			t.Errorf("%q: %v", text, err)
+		}
+	}
+}
