@@ -1,4 +1,6 @@
-# Publishes the page of the default branch. Under Settings > Pages, the source must be "GitHub Actions".
+# Tests the default branch, and then publishes its page. Under Settings > Pages, the source must be
+# "GitHub Actions". Until then this workflow fails. After you select the source, start the workflow
+# again under Actions > pages.
 name: pages
 
 on:
@@ -8,14 +10,34 @@ on:
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
+
+# Runs wait for each other, so that an older commit cannot replace the page of a newer one.
+concurrency: pages-${{ github.ref }}
 
 jobs:
-  pages:
+  address:
     if: github.ref_name == github.event.repository.default_branch
     runs-on: ubuntu-latest
-    concurrency: pages
+    permissions:
+      pages: read
+    outputs:
+      url: ${{ steps.pages.outputs.base_url }}
+    steps:
+      - id: pages
+        name: Read the address of the page (enable Pages if this fails, and start the workflow again)
+        uses: actions/configure-pages@v6
+
+  tests:
+    needs: address
+    uses: ./.github/workflows/tests.yml
+
+  pages:
+    needs: [address, tests]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
@@ -26,9 +48,11 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26'
-      - run: go run ./cmd/raftarium web --out site
-      - uses: actions/upload-pages-artifact@v4
+      - run: go run ./cmd/raftarium web --out site --url "$URL"
+        env:
+          URL: ${{ needs.address.outputs.url }}
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
