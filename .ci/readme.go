@@ -1,11 +1,12 @@
 //go:build ignore
 
-// Readme prints the README for the archive of a release, for .ci/release:
+// Readme prints the README of a release, for .ci/tag and .ci/release:
 //
 //	go run .ci/readme.go VERSION ADDRESS
 //
-// Of the files that the README links to, an archive has only the licence. The other links lead to the
-// tagged files at the address, in GitHub's layout. With the address "", they become plain text.
+// It replaces the marked parts of README.md, which are written for a checkout. Of the files that the
+// README links to, an archive has only the licence. The other links lead to the tagged files at the
+// address, in GitHub's layout. With the address "", they become plain text.
 package main
 
 import (
@@ -17,33 +18,25 @@ import (
 	"golang.org/x/mod/module"
 )
 
-var link = regexp.MustCompile(`(!?)\[([^\[\]]*)\]\(([^)\s]+)\)`)
-
 func main() {
 	if len(os.Args) != 3 {
 		fail("usage: go run .ci/readme.go VERSION ADDRESS")
 	}
-	version := os.Args[1]
-	repository, _, _ := module.SplitPathVersion(os.Args[2]) // without a suffix such as /v2
-	text, err := os.ReadFile("README.md")
+	r := release{version: os.Args[1], module: os.Args[2]}
+	r.repository, _, _ = module.SplitPathVersion(r.module)
+	data, err := os.ReadFile("README.md")
 	if err != nil {
 		fail(err)
 	}
-	_, err = fmt.Print(link.ReplaceAllStringFunc(string(text), func(whole string) string {
-		parts := link.FindStringSubmatch(whole)
-		image, label, target := parts[1] != "", parts[2], parts[3]
-		switch {
-		case target == "LICENSE" || strings.HasPrefix(target, "#") || strings.Contains(target, "://"):
-			return whole
-		case repository == "" && image:
-			return ""
-		case repository == "":
-			return label
-		case image:
-			return fmt.Sprintf("![%s](https://%s/raw/%s/%s)", label, repository, version, target)
-		}
-		return fmt.Sprintf("[%s](https://%s/blob/%s/%s)", label, repository, version, target)
-	}))
+	text := string(data)
+	text = replacePart(text, "page", r.pagePart())
+	text = replacePart(text, "start", r.startPart())
+	text = replacePart(text, "installation", r.installationPart())
+	text = replacePart(text, "module", r.modulePart())
+	if r.module != "" {
+		text = strings.ReplaceAll(text, `import "raftarium/`, `import "`+r.module+"/")
+	}
+	_, err = fmt.Print(link.ReplaceAllStringFunc(text, r.resolve))
 	if err != nil {
 		fail(err)
 	}
@@ -52,4 +45,93 @@ func main() {
 func fail(reason any) {
 	fmt.Fprintln(os.Stderr, "readme:", reason)
 	os.Exit(1)
+}
+
+// replacePart replaces the text between two marks. The marks stay, so that a checkout of the tag
+// gives the same README.
+func replacePart(text, name, part string) string {
+	begin := "<!-- begin " + name + " -->\n"
+	end := "<!-- end " + name + " -->\n"
+	before, rest, begins := strings.Cut(text, begin)
+	_, after, ends := strings.Cut(rest, end)
+	if !begins || !ends {
+		fail(fmt.Sprintf("README.md needs the lines %q and %q", begin, end))
+	}
+	return before + begin + part + end + after
+}
+
+// release describes a release. Without an address, module and repository are "".
+type release struct {
+	version    string
+	module     string
+	repository string // the module's path without a suffix such as /v2
+}
+
+// page returns the address at which the workflow "pages" publishes, or "" if the repository is not
+// on GitHub. If the page has its own domain, GitHub redirects this address there.
+func (r release) page() string {
+	path, onGitHub := strings.CutPrefix(r.repository, "github.com/")
+	if !onGitHub {
+		return ""
+	}
+	owner, name, _ := strings.Cut(path, "/")
+	host := strings.ToLower(owner) + ".github.io"
+	if strings.EqualFold(name, host) {
+		return "https://" + host + "/"
+	}
+	return "https://" + host + "/" + name + "/"
+}
+
+func (r release) pagePart() string {
+	if r.page() == "" {
+		return ""
+	}
+	return fmt.Sprintf("**[Open raftarium in your browser](%s).** It needs no installation.\n", r.page())
+}
+
+func (r release) startPart() string {
+	archive := "the archive for your system"
+	if r.repository != "" {
+		archive = fmt.Sprintf("[%s](https://%s/releases/tag/%s)", archive, r.repository, r.version)
+	}
+	return "To run it on your own machine, unpack " + archive + ", and run this in its folder:\n\n" +
+		"```\n" +
+		"./raftarium web      # open it in your browser\n" +
+		"```\n"
+}
+
+func (r release) installationPart() string {
+	const copyIt = "Copy the program from the archive into a folder of your `PATH`.\n"
+	if r.module == "" {
+		return copyIt
+	}
+	return copyIt + fmt.Sprintf("Or, with Go, run `go install %s/cmd/raftarium@%s`.\n", r.module, r.version)
+}
+
+func (r release) modulePart() string {
+	if r.module == "" {
+		return "To use the packages in your own module, you need raftarium's source. Its README has the steps.\n"
+	}
+	return fmt.Sprintf("To use the packages in your own module, run `go get %s/tests/sim@%s`.\n", r.module, r.version)
+}
+
+var link = regexp.MustCompile(`(!?)\[([^\[\]]*)\]\(([^)\s]+)\)`)
+
+// resolve returns a form of a Markdown link that works in an archive.
+func (r release) resolve(whole string) string {
+	parts := link.FindStringSubmatch(whole)
+	image := parts[1] != ""
+	label := parts[2]
+	target := parts[3]
+	switch {
+	case target == "LICENSE" || strings.HasPrefix(target, "#") || strings.Contains(target, "://"):
+		return whole
+	case r.repository == "" && image:
+		return ""
+	case r.repository == "":
+		return label
+	case image:
+		return fmt.Sprintf("![%s](https://%s/raw/%s/%s)", label, r.repository, r.version, target)
+	}
+	return fmt.Sprintf("[%s](https://%s/blob/%s/%s)", label, r.repository, r.version, target)
 }

@@ -69,3 +69,41 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 		t.Errorf("run:\n%s", out)
 	}
 }
+
+func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {
+	slow.Test(t, "builds the program that writes the README")
+	r := newRig(t)
+	for _, c := range []struct{ version, address, page string }{
+		{"v1.2.0", "github.com/Fish/Aquarium", "https://fish.github.io/Aquarium/"},
+		{"v2.0.0", "github.com/fish/aquarium/v2", "https://fish.github.io/aquarium/"},
+		{"v1.2.0", "github.com/Fish/fish.github.io", "https://fish.github.io/"},
+		{"v1.2.0", "example.org/fish/aquarium", ""},
+		{"v1.2.0", "", ""},
+	} {
+		readme := r.run(0, top, "go", "run", ".ci/readme.go", c.version, c.address)
+		for _, word := range []string{"ADDRESS", "checkout", "./cmd/raftarium"} {
+			if strings.Contains(readme, word) {
+				t.Errorf("%q: the README says %q", c.address, word)
+			}
+		}
+		opening, _, _ := strings.Cut(readme, "raftarium runs a")
+		if c.page == "" && strings.Contains(opening, "https:") {
+			t.Errorf("%q: the README opens with a link to an unknown page:\n%s", c.address, opening)
+		}
+		if c.page != "" && !strings.Contains(opening, "]("+c.page+")") {
+			t.Errorf("%q: the README does not open with a link to %s:\n%s", c.address, c.page, opening)
+		}
+		if c.address == "" {
+			continue
+		}
+		for _, line := range []string{
+			"go install " + c.address + "/cmd/raftarium@" + c.version,
+			"go get " + c.address + "/tests/sim@" + c.version,
+			`import "` + c.address + `/tests/sim"`,
+		} {
+			if !strings.Contains(readme, line) {
+				t.Errorf("the README lacks %q", line)
+			}
+		}
+	}
+}

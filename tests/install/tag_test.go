@@ -69,7 +69,11 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	r.run(0, r.home, "go", "install", address+"/cmd/raftarium@latest")
 
 	// The test in the README of the release has the new import path.
-	snippet := goTest.FindStringSubmatch(r.run(0, repository, "git", "show", version+":README.md"))
+	readme := r.run(0, repository, "git", "show", version+":README.md")
+	if line := "go install " + address + "/cmd/raftarium@" + version; !strings.Contains(readme, line) {
+		t.Errorf("the README of the tag lacks %q", line)
+	}
+	snippet := goTest.FindStringSubmatch(readme)
 	if snippet == nil {
 		t.Fatal("the README has no Go test")
 	}
