@@ -5,6 +5,7 @@ package web
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -202,6 +203,35 @@ func TestThePageInABrowser(t *testing.T) {
 		})`)
 		if got != "2.5 1000 750 400 300" {
 			t.Errorf("ratio, body and canvas are %s", got)
+		}
+	})
+	t.Run("the body fits into the largest texture", func(t *testing.T) {
+		// A browser's limit need not be a power of two, but Ebitengine's is.
+		eval[bool](t, ctx, `WebGL2RenderingContext.prototype.getParameter = () => 5000, true`)
+		for _, c := range []struct {
+			width, height int64
+			scale         float64
+			want          string
+		}{
+			{2047, 100, 2, "4094 200"},
+			{2048, 100, 2, "4096 200"},
+			{2049, 100, 2, "4096 200"},
+			{100, 2731, 3, "150 4096"},
+			{5120, 100, 1, "4096 80"},
+			{400, 300, 1, "400 300"},
+		} {
+			err := chromedp.Do(ctx, chromedp.EmulateViewport(c.width, c.height, chromedp.EmulateScale(c.scale)))
+			if err != nil {
+				t.Fatal(err)
+			}
+			got := eval[string](t, ctx, `new Promise(requestAnimationFrame).then(() => {
+				raftariumHost.ratio();
+				const canvas = document.querySelector('canvas').getBoundingClientRect();
+				return [document.body.clientWidth, document.body.clientHeight, Math.round(canvas.width), Math.round(canvas.height)].join(' ');
+			})`)
+			if want := fmt.Sprintf("%s %d %d", c.want, c.width, c.height); got != want {
+				t.Errorf("at the ratio %v, body and canvas are %s, want %s", c.scale, got, want)
+			}
 		}
 	})
 	t.Run("the address, settings and files", func(t *testing.T) {

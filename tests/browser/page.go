@@ -280,8 +280,8 @@ const nodes = `raftarium.mirror(), JSON.stringify([...document.querySelectorAll(
 	id: e.dataset.id, role: e.getAttribute('role') || 'text', label: e.getAttribute('aria-label') || e.textContent,
 	disabled: e.getAttribute('aria-disabled') === 'true',
 	focused: document.querySelector('canvas').getAttribute('aria-activedescendant') === e.id,
-	x: parseFloat(e.style.left) / devicePixelRatio, y: parseFloat(e.style.top) / devicePixelRatio,
-	w: parseFloat(e.style.width) / devicePixelRatio, h: parseFloat(e.style.height) / devicePixelRatio,
+	x: parseFloat(e.style.left) / raftariumHost.ratio(), y: parseFloat(e.style.top) / raftariumHost.ratio(),
+	w: parseFloat(e.style.width) / raftariumHost.ratio(), h: parseFloat(e.style.height) / raftariumHost.ratio(),
 })))`
 
 // Nodes reads the mirror of the interface.

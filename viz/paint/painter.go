@@ -42,7 +42,7 @@ func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 	if p.atlas.full {
 		// The atlas is full, because of former sizes or because it is too small. Start again with a
 		// larger one.
-		p.reset(min(2*p.atlas.size, atlasMost))
+		p.reset(min(2*p.atlas.size, atlasMost, ebiten.MaxImageSize()))
 		p.b.build(l, s, view, p.atlas)
 		p.atlas.full = false
 	}

@@ -29,8 +29,8 @@
 
   function open(mode, x, y) {
     input.inputMode = mode;
-    input.style.left = x * devicePixelRatio + 'px';
-    input.style.top = y * devicePixelRatio + 'px';
+    input.style.left = x * host.ratio() + 'px';
+    input.style.top = y * host.ratio() + 'px';
     // A keyboard that the user has closed opens again only with a new focus.
     if (document.activeElement === input) { closing = true; input.blur(); closing = false; }
     input.hidden = false;

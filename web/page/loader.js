@@ -30,6 +30,8 @@
 //                      Ebitengine reports positions of the mouse and touches in CSS
 //                      pixels, however: multiply them by ratio(). Call ratio() in each
 //                      frame, because a zoom changes it and the call also resizes the body.
+//                      If the window exceeds the largest texture, the ratio is lower, and
+//                      the browser enlarges the picture.
 //   dark()             reports whether the system prefers dark colours. Call it about once a frame.
 //   reducedMotion()    reports whether the system prefers reduced motion.
 //   hash()             returns the address after its "#", or else the initial run of the
@@ -130,10 +132,33 @@
   let width = 0;
   let height = 0;
 
+  const leastTexture = 2048; // every WebGL 2 has textures of this size
+  let largestTexture = 0;    // 0 until it is needed
+
+  // askLargestTexture returns the limit of the width and height of Ebitengine's images, in pixels.
+  function askLargestTexture() {
+    const gl = document.createElement('canvas').getContext('webgl2');
+    if (!gl) return leastTexture; // start() reports that there is no WebGL
+    const size = Math.min(gl.getParameter(gl.MAX_TEXTURE_SIZE), gl.getParameter(gl.MAX_RENDERBUFFER_SIZE));
+    const release = gl.getExtension('WEBGL_lose_context');
+    if (release) release.loseContext();
+    return Math.max(leastTexture, 2 ** Math.floor(Math.log2(size))); // Ebitengine uses a power of two
+  }
+
+  // usableRatio returns the screen's ratio, or a lower one if the picture would not fit into a texture.
+  // With privacy.resistFingerprinting, Firefox reports a ratio of 2 and the smallest limit.
+  function usableRatio() {
+    const wanted = window.devicePixelRatio || 1;
+    const side = Math.max(innerWidth, innerHeight);
+    if (side * wanted <= leastTexture) return wanted;
+    largestTexture = largestTexture || askLargestTexture();
+    return Math.min(wanted, largestTexture / side);
+  }
+
   // layout sets the size of the body to one CSS pixel per screen pixel. Ebitengine reads the ratio
   // only once, so the picture would be blurred after a zoom.
   function layout() {
-    const r = window.devicePixelRatio || 1;
+    const r = usableRatio();
     const style = document.body.style;
     // Ebitengine sets the height of the body to 100% when it starts.
     if (r === ratio && innerWidth === width && innerHeight === height && style.height.endsWith('px')) return;
