@@ -327,6 +327,9 @@ func TestPageReportsErrors(t *testing.T) {
 			if text := eval[string](t, ctx, `document.getElementById('loader').innerText`); !strings.Contains(text, tt.want) {
 				t.Errorf("the page says %q", text)
 			}
+			if tt.before != "" && !strings.Contains(msg, "desktop archive") {
+				t.Errorf("the page does not name the way without a browser: %q", msg)
+			}
 		})
 	}
 }

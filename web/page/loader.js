@@ -101,7 +101,8 @@
     }
   }
 
-  const own = 'To run raftarium without a browser: go run ./cmd/raftarium';
+  const own = 'raftarium also runs without a browser. Download the desktop archive for your system from its releases, ' +
+    'or run this in a checkout: go run ./cmd/raftarium';
 
   // These versions of Chrome and Safari are the first to compile WebAssembly under this page's
   // Content-Security-Policy ('wasm-unsafe-eval'). This version of Firefox is the first with the
