@@ -40,11 +40,11 @@ func (copyLink) apply(m *model) {
 			"Save as a file", save{})
 		return
 	}
-	if err := host.Copy(address); err != nil {
-		m.offer("The link was not copied", err.Error(), "Save the link as a file", saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"})
-		return
-	}
-	m.say("Copied the link to "+clockText(m.view.Now.Duration())+".", false)
+	m.copyText(host, address, copyReport{
+		success: "Copied the link to " + clockText(m.view.Now.Duration()) + ".",
+		failure: "The link was not copied",
+		remedy:  menuItem{Label: "Save the link as a file", Intent: saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}},
+	})
 }
 
 // OpenAddress opens the part of an address after the "#". first marks the address with which the

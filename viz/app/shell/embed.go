@@ -21,9 +21,9 @@ func (copyFrame) apply(m *model) {
 	}
 	l.Embed, l.Play, l.Present, l.View, l.About, l.Select = true, true, false, "", "", ""
 	frame := picture.Frame(&m.view, scene.Options{Theme: m.themeNow(), Asking: m.asking()}, m.name, m.slideCaption().text, host.Address(l))
-	if err := host.Copy(frame); err != nil {
-		m.offer("The frame was not copied", err.Error(), "Save it as a file", saveText{"raftarium-frame.html", frame + "\n"})
-		return
-	}
-	m.say("Copied an iframe. Paste it into the HTML of your page.", false)
+	m.copyText(host, frame, copyReport{
+		success: "Copied an iframe. Paste it into the HTML of your page.",
+		failure: "The frame was not copied",
+		remedy:  menuItem{Label: "Save it as a file", Intent: saveText{"raftarium-frame.html", frame + "\n"}},
+	})
 }

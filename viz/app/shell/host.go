@@ -23,6 +23,13 @@ type Linker interface {
 	SetAddress(s link.Start, visit bool)
 	// Address returns the complete link.
 	Address(s link.Start) string
-	// Copy puts a text on the clipboard.
+	// Copy puts a text on the clipboard. It may return [ErrCopyPending].
 	Copy(text string) error
+}
+
+// PositionKeeper is a [Linker] whose address must not change as time passes, because a browser may
+// add each address to its history.
+type PositionKeeper interface {
+	// KeepPosition is called in place of SetAddress if the run has only played on.
+	KeepPosition(s link.Start)
 }

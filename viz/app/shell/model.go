@@ -43,11 +43,12 @@ type model struct {
 	sidebar   controlsPanel
 
 	dialogs
-	menu  *menu
-	toast *toast
-	phone bool // the last layout was that of a phone
-	alarm bool // a checker reported a violation, and its card is open
-	shot  bool // a picture of the window was requested
+	menu    *menu
+	toast   *toast
+	copying *copyReport // the copy whose result is not known yet, or nil
+	phone   bool        // the last layout was that of a phone
+	alarm   bool        // a checker reported a violation, and its card is open
+	shot    bool        // a picture of the window was requested
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce

@@ -23,6 +23,15 @@ type place struct {
 	link   link.Start // without the scenario
 }
 
+// timeless returns the place without the parts that change as time passes.
+func (p place) timeless() place {
+	p.link.At = 0
+	p.link.Events = 0
+	p.link.Digest = ""
+	p.link.Until = 0
+	return p
+}
+
 // mostPlaces is the number of history entries that are kept. Browsers keep 50 to 100.
 const mostPlaces = 200
 
@@ -104,6 +113,7 @@ func (m *model) visited() { m.record(m.here(), true) }
 
 func (m *model) record(here place, visit bool) {
 	p := &m.places
+	playedOn := false
 	switch {
 	case len(p.list) == 0:
 		p.list = []place{here}
@@ -113,13 +123,20 @@ func (m *model) record(here place, visit bool) {
 		p.list = append(p.list[max(p.at+2-mostPlaces, 0):p.at+1], here)
 		p.at = len(p.list) - 1
 	default:
+		playedOn = here.link.Play && here.timeless() == p.list[p.at].timeless()
 		p.list[p.at] = here
 	}
 	p.kept = nil
 	host, ok := m.host.(Linker)
-	if l, err := m.withRun(here.link); ok && err == nil && m.recording == nil { // a recording is too long for an address
-		host.SetAddress(l, visit)
+	l, err := m.withRun(here.link)
+	if !ok || err != nil || m.recording != nil { // a recording is too long for an address
+		return
 	}
+	if keeper, ok := host.(PositionKeeper); ok && playedOn {
+		keeper.KeepPosition(l)
+		return
+	}
+	host.SetAddress(l, visit)
 }
 
 // known returns the future of an address in the history, and makes it the present entry. It

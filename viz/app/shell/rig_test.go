@@ -29,6 +29,7 @@ type memory struct {
 	fails   error
 	history []link.Start
 	copied  string
+	writes  int // the number of changes of the address
 }
 
 func (h *memory) Load(key string) string { return h.values[key] }
@@ -43,11 +44,16 @@ func (h *memory) Save(name, text string) (string, error) {
 	return "/somewhere/" + name, h.fails
 }
 func (h *memory) SetAddress(s link.Start, visit bool) {
+	h.writes++
 	h.run, h.at = s.Scenario, s.At
 	if !visit && len(h.history) > 0 {
 		h.history = h.history[:len(h.history)-1]
 	}
 	h.history = append(h.history, s)
+}
+func (h *memory) KeepPosition(s link.Start) {
+	h.at = s.At
+	h.history[len(h.history)-1] = s
 }
 func (h *memory) Address(s link.Start) string { return "http://127.0.0.1:8777/#" + s.Encode() }
 func (h *memory) Copy(text string) error      { h.copied = text; return h.fails }

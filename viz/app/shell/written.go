@@ -86,11 +86,13 @@ func (copyHistoryLink) apply(m *model) {
 	address := host.Address(m.here().link)
 	if len(address) >= link.MaxLink {
 		m.offer("The link is too long", "Chats and mail would cut it. Send the history as a file instead.", "Save as a file", file)
-	} else if err := host.Copy(address); err != nil {
-		m.offer("The link was not copied", err.Error(), "Save as a file", file)
-	} else {
-		m.say("Copied the link to the history.", false)
+		return
 	}
+	m.copyText(host, address, copyReport{
+		success: "Copied the link to the history.",
+		failure: "The link was not copied",
+		remedy:  menuItem{Label: "Save as a file", Intent: file},
+	})
 }
 
 // closeWritten returns to the histories of the run.

@@ -1,0 +1,47 @@
+package shell
+
+import (
+	"fmt"
+	"testing"
+	"time"
+)
+
+func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
+	for seed := range 4 {
+		r := open(t, wide)
+		r.Apply(Open{"busy.txt", fmt.Sprintf("servers 3\nclients 2\nseed %d\nworkload mixed\nfor 0\n", seed)})
+		r.goTo(1_000_000_000)
+		// In odd rounds the run plays in the past, and the action starts a future.
+		if seed%2 == 1 {
+			r.goTo(600_000_000)
+		}
+		writes := func(want int, cause string, ticks int) {
+			t.Helper()
+			before := r.host.writes
+			told := r.host.at
+			r.tick(ticks)
+			if got := r.host.writes - before; got != want {
+				t.Errorf("seed %d: %s changed the address %d times, want %d", seed, cause, got, want)
+			}
+			if r.playing && r.host.at <= told {
+				t.Errorf("seed %d: after %s, a reload would still open at %v", seed, cause, told)
+			}
+		}
+		r.playing = true
+		writes(1, "Play", tellEvery)
+		writes(0, "time", 4*tellEvery)
+		err := r.Do("latency 2ms")
+		if err != nil {
+			t.Fatal(err)
+		}
+		writes(1, "an action", tellEvery)
+		writes(0, "time after an action", 4*tellEvery)
+		r.playing = false
+		writes(1, "a pause", 2*tellEvery)
+		err = r.Pass(time.Millisecond)
+		if err != nil {
+			t.Fatal(err)
+		}
+		writes(1, "a step", 2*tellEvery)
+	}
+}
