@@ -65,6 +65,12 @@ var loaderText []byte
 //go:embed page/download.js
 var downloadText []byte
 
+//go:embed page/address.js
+var addressText []byte
+
+//go:embed page/gesture.js
+var gestureText []byte
+
 //go:embed page/mirror.js
 var mirrorText []byte
 
@@ -92,7 +98,7 @@ type parts struct {
 func assemble(p parts, compress compressor) (*Site, error) {
 	wasm := fixed("raftarium", ".wasm", p.wasm)
 	exec := fixed("wasm_exec", ".js", p.exec)
-	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, mirrorText, inputText, fieldText))
+	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, addressText, gestureText, mirrorText, inputText, fieldText))
 	preview := fixed(previewStem, ".png", previewPicture)
 
 	index := func(build string) ([]byte, error) {

@@ -9,6 +9,7 @@ import (
 	"github.com/hajimehoshi/ebiten/v2"
 
 	"raftarium/docs/scenarios"
+	"raftarium/viz/app/shell"
 	"raftarium/web/link"
 )
 
@@ -33,7 +34,8 @@ type pageHost struct {
 	told   string
 	typing string // the last text field that the page received
 	retell uint64 // the tick in which the field is sent again
-	ended  bool   // the page has reported the end of all presses
+	copy   pageCopy
+	ended  bool // the page has reported the end of all presses
 }
 
 func newSurroundings(o *Options) *pageHost {
@@ -118,24 +120,31 @@ func (h *pageHost) Save(name, text string) (string, error) {
 // file.
 const longestAddress = 32_000
 
-// SetAddress puts the run into the address, so that Back and reload keep it. A run that is too long
-// clears the address: a reload must not show a different run.
-func (h *pageHost) SetAddress(s link.Start, visit bool) {
-	text := s.Encode()
+// fragment returns the address after its "#", and whether it has room for the run. A run that is
+// too long clears the address: a reload must not show a different run.
+func fragment(s link.Start) (text string, whole bool) {
+	text = s.Encode()
 	if len(text) > longestAddress {
-		text, visit = link.Start{Present: s.Present, Embed: s.Embed}.Encode(), false
+		return link.Start{Present: s.Present, Embed: s.Embed}.Encode(), false
 	}
-	h.call("setHash", text, visit)
+	return text, true
 }
+
+// SetAddress puts the run into the address, so that Back and reload keep it.
+func (h *pageHost) SetAddress(s link.Start, visit bool) {
+	text, whole := fragment(s)
+	h.call("setHash", text, visit && whole)
+}
+
+// KeepPosition keeps a later position for a reload, without a change of the address.
+func (h *pageHost) KeepPosition(s link.Start) {
+	text, _ := fragment(s)
+	h.call("keepHash", text)
+}
+
+var _ shell.PositionKeeper = (*pageHost)(nil)
 
 func (h *pageHost) Address(s link.Start) string { return h.text("address") + "#" + s.Encode() }
-
-func (h *pageHost) Copy(text string) error {
-	if v, ok := h.call("copy", text); !ok || !v.Truthy() {
-		return errors.New("the browser does not allow it: pause the run, and copy the address of the page")
-	}
-	return nil
-}
 
 // scale returns the number of device pixels per point. A point is a CSS pixel.
 func (h *pageHost) scale() float64 {
@@ -149,6 +158,7 @@ func (h *pageHost) scale() float64 {
 const mirrorEvery = 15
 
 func (h *pageHost) ticked(g *game) {
+	h.copy.report(g.shell)
 	h.tellTyping(g)
 	h.tellReady(g)
 	if g.tick%mirrorEvery == 0 && g.painted {

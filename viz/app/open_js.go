@@ -29,7 +29,7 @@ func (h *pageHost) Choose() {
 		}))
 	}
 	d.input.Set("value", "") // otherwise choosing the same file again is no change
-	d.input.Call("click")
+	h.call("choose", d.input)
 }
 
 // readChosen reads a File of the browser, asynchronously.

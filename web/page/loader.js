@@ -34,24 +34,15 @@
 //                      the browser enlarges the picture.
 //   dark()             reports whether the system prefers dark colours. Call it about once a frame.
 //   reducedMotion()    reports whether the system prefers reduced motion.
-//   hash()             returns the address after its "#", or else the initial run of the
-//                      site: "s=" and a scenario (base64url of raw deflate, or
-//                      percent-encoded text), "at=" and a time, joined by "&"; "" for
-//                      neither. Package web/link encodes and decodes it.
-//   setHash(text, visit)  sets the address after the "#". With visit, it is a new entry in
-//                      the history. Other frequent calls are merged.
-//   navigated          set by the program: receives that part after Back, Forward or an
-//                      edit. Without it, the page reloads.
-//   address()          returns the address before its "#".
 //   course()           returns the files of a custom course as JSON, [{name, text}], or "".
 //   courseName()       returns the name under which the progress in that course is saved.
 //   fullscreen(on)     enters or leaves the full screen, if the browser allows it.
-//   presenting()       reports whether the address selects the presentation mode.
-//   copy(text)         puts a text on the clipboard; returns false if it cannot.
 //   mirror(json)       sends the contents of the screen for screen readers: see mirror.js.
 //   download(name, data)  saves a text or bytes as a file.
 //   store(key, value)  stores a text in this browser; returns false if the browser does not
 //                      allow it. load(key) returns the text, or null.
+//   hash, setHash, ...  the address: see address.js.
+//   copy, choose       the clipboard and the file dialog: see gesture.js.
 //   interrupted        set by the program: see input.js.
 //   field, textAt, ...  the keyboard of a phone: see field.js.
 'use strict';
@@ -181,57 +172,6 @@
     // A browser refuses unless the user has just pressed a key or clicked.
     (on ? document.documentElement.requestFullscreen() : document.exitFullscreen())
       .catch((e) => console.info('raftarium: no full screen:', e.message));
-  };
-
-  // ---- The address
-
-  let hash = null; // the pending address after the "#"
-  let resting = false; // browsers refuse more than about 100 changes in 30 s
-  host.hash = () => location.hash.slice(1) || build.start || '';
-  host.address = () => location.href.split('#')[0];
-  host.presenting = () => /(^|&)present(=1)?(&|$)/.test(hash === null ? host.hash() : hash);
-  host.setHash = (text, visit) => {
-    if (visit) writeHash();
-    hash = String(text);
-    if (visit) writeHash('pushState');
-    else if (!resting) writeAndRest();
-  };
-  function writeAndRest() {
-    resting = hash !== null;
-    if (resting) setTimeout(writeAndRest, 400);
-    writeHash();
-  }
-  function writeHash(method = 'replaceState') {
-    if (hash === null) return;
-    try {
-      history[method](null, '', hash ? '#' + hash : location.pathname + location.search);
-    } catch (e) {
-      console.warn('raftarium: the address cannot be changed:', e);
-    }
-    hash = null;
-  }
-  addEventListener('pagehide', () => writeHash());
-  // popstate comes at once, before the program can write its own address again.
-  addEventListener('popstate', () => {
-    hash = null;
-    if (host.navigated) host.navigated(host.hash());
-  });
-  addEventListener('hashchange', () => { if (!host.navigated) location.reload(); });
-
-  host.copy = (text) => {
-    // The old command also works on a page without https, as in a classroom.
-    let copied = false;
-    const fill = (event) => {
-      event.clipboardData.setData('text/plain', text);
-      event.preventDefault();
-      copied = true;
-    };
-    addEventListener('copy', fill, true);
-    document.execCommand('copy');
-    removeEventListener('copy', fill, true);
-    if (copied || !navigator.clipboard) return copied;
-    navigator.clipboard.writeText(text).catch(() => prompt('The browser did not allow the copy. Copy the link here:', text));
-    return true;
   };
 
   // ---- Files and settings
