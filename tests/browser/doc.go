@@ -3,6 +3,8 @@
 // keyboard, and reads the state through window.raftarium. The tests press the real controls.
 // tests/pictures takes the pictures of the documentation with this package.
 //
+// One short test each runs in Firefox and in WebKitGTK, with the mouse of a virtual display.
+//
 // No test waits for a fixed time. A gesture waits for some frames between its parts, because the
 // program reads the input devices once per frame. Then the test polls for the effect of the
 // gesture.

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/tests/internal/xvfb"
 	"raftarium/tests/slow"
 )
 
@@ -49,31 +49,11 @@ func canShow(t *testing.T) {
 	}
 }
 
-// display starts an Xvfb and returns its display. On the user's own display, other windows could
-// receive the mouse and keyboard events.
+// display returns a display that only this test uses.
 func display(t *testing.T) string {
 	t.Helper()
 	canShow(t)
-	// Xvfb chooses a free display and reports it through a pipe.
-	r, w, err := os.Pipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer r.Close()
-	cmd := exec.Command("Xvfb", "-displayfd", "3", "-screen", "0", "1000x760x24", "-nolisten", "tcp")
-	cmd.ExtraFiles = []*os.File{w}
-	var said bytes.Buffer
-	cmd.Stderr, cmd.WaitDelay = &said, lingering
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	w.Close()
-	t.Cleanup(func() { stop(cmd) })
-	number, err := io.ReadAll(io.LimitReader(r, 16))
-	if err != nil || len(bytes.TrimSpace(number)) == 0 {
-		t.Fatalf("Xvfb did not start: %v\n%s", err, said.String())
-	}
-	return ":" + string(bytes.TrimSpace(number))
+	return xvfb.Start(t, 1000, 760)
 }
 
 // lingering is the time for which child processes may keep the output of an ended program open. The

@@ -1,0 +1,120 @@
+//go:build slow && linux
+
+package browser
+
+import (
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/web/link"
+)
+
+// Firefox runs with privacy.resistFingerprinting, which limits the size of a texture.
+func TestFirefox(t *testing.T) {
+	program := require(t, "firefox-esr", "firefox-esr", "firefox")
+	w := newWindow(t)
+	settings, err := os.ReadFile("testdata/user.js")
+	w.ok(err)
+	proxy, err := url.Parse(w.url)
+	w.ok(err)
+	settings = append(settings, "user_pref('network.proxy.type', 1);\n"...)
+	for _, scheme := range []string{"http", "ssl"} {
+		settings = fmt.Appendf(settings, "user_pref('network.proxy.%s', %q);\n", scheme, proxy.Hostname())
+		settings = fmt.Appendf(settings, "user_pref('network.proxy.%s_port', %s);\n", scheme, proxy.Port())
+	}
+	profile := filepath.Join(w.home, "profile")
+	w.ok(os.Mkdir(profile, 0o700))
+	w.ok(os.WriteFile(filepath.Join(profile, "user.js"), settings, 0o600))
+	// Only with the first variable does Firefox obey the setting that ends its remote settings.
+	w.env = append(w.env, "MOZ_DISABLE_NONLOCAL_CONNECTIONS=1", "MOZ_CRASHREPORTER_DISABLE=1")
+	w.launch(program, "--no-remote", "--profile", profile, w.url+"/#"+pausedRun(t))
+	fireShareAndReopen(w)
+}
+
+// WebKitGTK has the engine of Safari. MiniBrowser is the browser that comes with it.
+func TestWebKit(t *testing.T) {
+	programs, err := filepath.Glob("/usr/lib/*/webkit2gtk-4.1/MiniBrowser")
+	if err != nil {
+		t.Fatal(err)
+	}
+	program := require(t, "libwebkit2gtk-4.1-0", programs...)
+	w := newWindow(t)
+	// Optimising the program takes longer than the test.
+	w.env = append(w.env, "JSC_useOMGJIT=0")
+	w.launch(program, w.url+"/#"+pausedRun(t))
+	fireShareAndReopen(w)
+
+	// WebKit also restricts the file dialog. It allows it for some seconds after a key, which a busy
+	// machine may miss, so the test repeats the key.
+	w.until("the file dialog", func(report) bool {
+		w.xdotool("key", "less")
+		return w.search("Select File") != ""
+	})
+}
+
+// pausedRun returns the address of a moment in a quiet run. The page opens it paused, and then has
+// little to draw.
+func pausedRun(t *testing.T) string {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(quiet), "the run")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(ourCode(), sc, cluster.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for range 100 {
+		s.Step()
+	}
+	return link.Start{Scenario: quiet, At: s.Now().Duration(), Events: uint64(s.Events())}.Encode()
+}
+
+func fireShareAndReopen(w *window) {
+	w.fit()
+	w.measure()
+	w.click("button/fire")
+	fired := w.until("a busy client", func(r report) bool { return r.State.Clients[0].Busy }).State
+
+	address := share(w)
+	w.navigate(strings.Replace(address, "#", "?shared#", 1))
+	reopened := w.until("the page of the link", func(r report) bool { return r.Page == "?shared" && r.Ready }).State
+	sameMoment := reopened.Time == fired.Time && reopened.Digest == fired.Digest
+	if !sameMoment || !reopened.Clients[0].Busy {
+		w.t.Errorf("the link %s opens\n%+v, want\n%+v", address, reopened, fired)
+	}
+}
+
+// shareTries is the number of clicks on Share after which a refused copy fails the test. WebKit
+// allows a copy for one second after a click, and a frame can take longer on a busy machine.
+const shareTries = 20
+
+// share clicks Share and returns the link on the clipboard.
+func share(w *window) string {
+	w.t.Helper()
+	const copied = "Copied the link"
+	refused := func(r report) bool { return r.node("dialog").Label == "The link was not copied" }
+	for range shareTries {
+		w.click("button/link")
+		r := w.until("a report of the copy", func(r report) bool { return r.announced(copied) || refused(r) })
+		if r.announced(copied) {
+			var address string
+			w.until("the link on the clipboard, as the page says", func(report) bool {
+				address = w.clipboard()
+				return strings.HasPrefix(address, w.url)
+			})
+			return address
+		}
+		w.t.Log("the browser refused the copy")
+		w.click("dialog/close")
+		w.until("the end of the dialog", func(r report) bool { return !refused(r) })
+	}
+	w.t.Fatalf("the browser refused %d copies", shareTries)
+	return ""
+}

@@ -1,0 +1,100 @@
+//go:build slow
+
+package browser
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/web/link"
+)
+
+func TestAddressAndClipboard(t *testing.T) {
+	r := open(t, desk, start("servers 3\nclients 2\nworkload mixed\nfor 0\n"))
+	r.part("time alone does not change the address, and a reload keeps it", addressOfAPlayingRun)
+	r.part("a copy is reported after its result", lateCopy)
+}
+
+// address returns the run and the moment in the address.
+func (r *rig) address() link.Start {
+	r.t.Helper()
+	l, err := link.Parse(r.js("location.hash"))
+	r.ok(err)
+	return l
+}
+
+// playOn waits until the program has given the page several later positions of the run. It returns
+// the time of the last one, in seconds.
+func (r *rig) playOn() float64 {
+	r.t.Helper()
+	seen := map[string]bool{}
+	var last string
+	r.until("several positions", func() bool {
+		last = r.js("raftariumHost.hash()")
+		seen[last] = true
+		return len(seen) > 3
+	})
+	l, err := link.Parse(last)
+	r.ok(err)
+	return l.At.Seconds()
+}
+
+func addressOfAPlayingRun(t *testing.T, r *rig) {
+	// The text of a run with two futures contains their ends, so it changes as time passes.
+	r.ok(r.Call("seek", "1s"))
+	r.ok(r.Call("seek", "500ms"))
+	r.ok(r.Call("do", "crash s3"))
+	r.press("button/play")
+	r.until("the action in the address", func() bool {
+		l := r.address()
+		return l.Play && strings.Contains(l.Scenario, "crash s3")
+	})
+	before := r.address()
+	reached := r.playOn()
+	if now := r.address(); now != before {
+		t.Errorf("the address changed from %+v to %+v", before, now)
+	}
+
+	r.ok(r.Reload())
+	s, err := r.State()
+	r.ok(err)
+	if s.Time < reached || s.Servers[2].Up || !s.Playing || len(r.futures()) != 2 {
+		t.Errorf("the run had reached %v s; after the reload it is %+v", reached, s)
+	}
+
+	reached = r.playOn()
+	r.js(`dispatchEvent(new Event('blur'))`)
+	if at := r.address().At.Seconds(); at < reached {
+		t.Errorf("a user who goes to the address bar finds %v s, want %v s", at, reached)
+	}
+
+	r.press("button/play")
+	paused := r.paused()
+	r.until("the pause in the address", func() bool {
+		l := r.address()
+		return !l.Play && l.Events == paused.Events
+	})
+}
+
+func lateCopy(t *testing.T, r *rig) {
+	saysCopied := func() bool {
+		return strings.HasPrefix(r.js(`(raftarium.mirror(), document.getElementById('status').textContent)`), "Copied")
+	}
+	ask := func() {
+		r.js(`window.asked = null, raftarium.press('button/link')`)
+		r.until("a request to the clipboard", func() bool { return r.js("window.asked") != "null" })
+		r.ok(r.Frames(settle))
+		if saysCopied() {
+			t.Error("the page reports a copy before its result")
+		}
+	}
+	r.js(`document.execCommand = () => false`)
+	r.js(`navigator.clipboard.writeText = () => new Promise((allow, refuse) => { window.asked = { allow, refuse }; })`)
+	ask()
+	r.js(`asked.refuse(new Error('not allowed'))`)
+	r.labelled("dialog", "The link was not copied")
+	r.press("dialog/close")
+	ask()
+	r.js(`asked.allow()`)
+	r.until("the report of the copy", saysCopied)
+}
