@@ -1,18 +1,24 @@
 package shell
 
 import (
+	"slices"
+	"strings"
+
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
-	"strings"
 )
 
 // tip is a card that explains the effect of the user's action, and offers a next step.
 type tip struct {
 	title, text string
 	more        string // a remark for wide screens
-	tone        tone
+	tone        widget.Tone
 	next, other menuItem // its buttons; each may be empty
 }
 
@@ -25,23 +31,28 @@ type tips struct {
 // closeTip closes the card of a tip.
 type closeTip struct{}
 
-func (closeTip) apply(m *model) { m.tips, m.alarm = tips{}, false }
+func (closeTip) apply(m *model) {
+	m.tips = tips{}
+	m.player.Alarm = false
+}
 
 // followAction opens or closes the tip after an action. The tip of a lost reply survives further
 // actions until the fate of the retry is known.
 func (m *model) followAction(a script.Action) {
-	l := m.world.LostReply()
-	pending := m.world.LosesReply() || l.Waits && l.Recognized == 0 && l.Repeated == 0
+	l := m.player.World.LostReply()
+	awaitsRetry := l.Waits && l.Recognized == 0 && l.Repeated == 0
+	pending := m.player.World.LosesReply() || awaitsRetry
 	if !pending || m.tips.timeout != nil {
 		m.tips = tips{}
 	}
 	switch a := a.(type) {
 	case script.LoseReply:
-		if m.tips = (tips{since: m.view.Events}); m.phone {
+		m.tips = (tips{since: m.view.Events})
+		if m.phone {
 			m.drawer = noDrawer // the tip refers to the logs
 		}
 	case script.Drop:
-		if msg := m.message(a.Message); msg != nil && pending {
+		if msg := m.view.Message(a.Message); msg != nil && pending {
 			if _, reply := msg.Payload.(*kv.Reply); reply {
 				m.tips = tips{since: m.view.Events}
 			}
@@ -50,15 +61,17 @@ func (m *model) followAction(a script.Action) {
 		if t := m.ignoredTip(a); t != nil && m.showsTips() {
 			m.tips = tips{m.view.Events, t}
 		} else if t != nil {
-			m.toast.Text, m.toast.silent = t.title+": they have heard from a leader recently", false
+			m.toast.Text = t.title + ": they have heard from a leader recently"
+			m.toast.silent = false
 		}
 	}
 }
 
 // showsTips reports whether no lesson, presentation or bug report needs the place of the card.
 func (m *model) showsTips() bool {
-	_, task := m.task()
-	return !task && !m.inLesson() && !m.asking() && !m.presenting && m.lesson == nil && m.view.Bug == ""
+	_, task := m.guide.Task()
+	teaches := task || m.guide.InLesson() || m.player.AtQuestion() || m.lesson != nil
+	return !teaches && !m.presenting && m.view.Bug == ""
 }
 
 // tipNow returns the tip at the playhead. Its title is empty if there is none.
@@ -73,17 +86,18 @@ func (m *model) tipNow() tip {
 }
 
 // tipCard returns the card of the tip.
-func (s *Shell) tipCard() card {
+func (s *Shell) tipCard() headline.Card {
 	t, wide := s.tipNow(), !narrow(s.size)
-	c := card{id: "tip", caption: caption{title: t.title, lead: t.title, tone: t.tone, text: strings.ReplaceAll(t.text, "\n", " ")}}
-	if c.buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}; t.next.Intent != nil {
-		c.buttons = append(c.buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
+	c := headline.Card{ID: "tip", Caption: widget.Caption{Title: t.title, Lead: t.title, Tone: t.tone, Text: strings.ReplaceAll(t.text, "\n", " ")}}
+	c.Buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}
+	if t.next.Intent != nil {
+		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
 	}
 	if t.other.Intent != nil && wide {
-		c.buttons = append(c.buttons, ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link})
+		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link})
 	}
 	if t.more != "" && wide {
-		c.more = []string{t.more}
+		c.More = []string{t.more}
 	}
 	return c
 }
@@ -92,7 +106,37 @@ func (s *Shell) tipCard() card {
 type andPlay struct{ intent }
 
 func (i andPlay) apply(m *model) {
-	if i.intent.apply(m); !m.playing && !m.alarm {
+	i.intent.apply(m)
+	if !m.player.Playing && !m.player.Alarm {
 		playPause{}.apply(m)
 	}
+}
+
+// ignoredTip explains a timeout if so many voters ignore vote requests that the other running ones
+// are no majority. Otherwise it returns nil.
+func (m *model) ignoredTip(a script.Timeout) *tip {
+	voters, asking := m.view.Config.Voters, a.Servers.IDs
+	willing, sticky := 0, 0
+	for _, id := range voters {
+		switch s := m.view.Server(id); {
+		case s == nil || !s.Up || s.Paused:
+		case !s.Raft.Sticky || slices.Contains(asking, id):
+			willing++
+		case m.view.Leader() == nil && s.Sticky.Left <= m.view.Network.Latency.Max:
+			willing++ // its stickiness may end before the request arrives
+		default:
+			sticky++
+		}
+	}
+	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
+		return nil
+	}
+	t := &tip{
+		title: "Other servers ignore " + names.Servers(asking),
+		text:  "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2 of the paper.",
+	}
+	if off := m.beyondFigure2(); off != nil {
+		t.next = menuItem{Label: "Try it with Figure 2 only", Intent: andPlay{acts{[]script.Action{script.Without{Rules: off}, a}, figure2Text}}}
+	}
+	return t
 }
