@@ -23,11 +23,11 @@ func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
 			if got := r.host.writes - before; got != want {
 				t.Errorf("seed %d: %s changed the address %d times, want %d", seed, cause, got, want)
 			}
-			if r.playing && r.host.at <= told {
+			if r.player.Playing && r.host.at <= told {
 				t.Errorf("seed %d: after %s, a reload would still open at %v", seed, cause, told)
 			}
 		}
-		r.playing = true
+		r.player.Playing = true
 		writes(1, "Play", tellEvery)
 		writes(0, "time", 4*tellEvery)
 		err := r.Do("latency 2ms")
@@ -36,7 +36,7 @@ func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
 		}
 		writes(1, "an action", tellEvery)
 		writes(0, "time after an action", 4*tellEvery)
-		r.playing = false
+		r.player.Playing = false
 		writes(1, "a pause", 2*tellEvery)
 		err = r.Pass(time.Millisecond)
 		if err != nil {
