@@ -65,6 +65,12 @@ var loaderText []byte
 //go:embed page/download.js
 var downloadText []byte
 
+//go:embed page/address.js
+var addressText []byte
+
+//go:embed page/gesture.js
+var gestureText []byte
+
 //go:embed page/mirror.js
 var mirrorText []byte
 
@@ -92,7 +98,8 @@ type parts struct {
 func assemble(p parts, compress compressor) (*Site, error) {
 	wasm := fixed("raftarium", ".wasm", p.wasm)
 	exec := fixed("wasm_exec", ".js", p.exec)
-	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, mirrorText, inputText, fieldText))
+	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, addressText, gestureText, mirrorText, inputText, fieldText))
+	preview := fixed(previewStem, ".png", previewPicture)
 
 	index := func(build string) ([]byte, error) {
 		var b bytes.Buffer
@@ -100,7 +107,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 			"Policy": policy(styleText), "Style": template.CSS(styleText),
 			"Exec": exec.Name, "Loader": loader.Name,
 			"Wasm": wasm.Name, "WasmSize": len(p.wasm),
-			"Build": build, "Worker": workerName,
+			"Build": build, "Worker": workerName, "Preview": preview.Name,
 		})
 		return b.Bytes(), err
 	}
@@ -124,7 +131,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 	}
 
 	s := &Site{Build: build, Files: []*File{
-		wasm, exec, loader,
+		wasm, exec, loader, preview,
 		{Name: indexName, Data: page},
 		{Name: workerName, Data: worker.Bytes()},
 	}}
@@ -247,6 +254,8 @@ func mimeType(name string) string {
 		return "text/javascript; charset=utf-8"
 	case ".wasm":
 		return "application/wasm"
+	case ".png":
+		return "image/png"
 	case ".json":
 		return "application/json"
 	}

@@ -60,6 +60,8 @@ type model struct {
 	phone  bool   // the last layout was that of a phone
 	saving string // the extension of a requested picture of the view
 	shot   bool   // a picture of the window was requested
+
+	copying *copyReport // the copy whose result is not known yet, or nil
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce
