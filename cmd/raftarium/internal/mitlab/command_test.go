@@ -66,7 +66,8 @@ func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
 			must(0, os.WriteFile(name, []byte(strings.ReplaceAll(string(must(os.ReadFile(name))), "s.node.Snapshot(", "println(")), 0o666))
 		}
 		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
-		if r.selectPackage(); r.skips(restoreTest) == written {
+		r.selectPackage()
+		if r.skips(restoreTest) == written {
 			t.Errorf("with snapshots %v, skips is %v", written, written)
 		}
 	}

@@ -119,7 +119,9 @@ func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) in
 	}
 	v.CheckService(whole)
 	v.Judged = slices.DeleteFunc(v.Judged, func(p string) bool { return p == job.Progress })
-	if o.Judged, o.Warnings = v.Judged, v.Warnings; v.Failure == nil {
+	o.Judged = v.Judged
+	o.Warnings = v.Warnings
+	if v.Failure == nil {
 		return shown
 	}
 	g, copies := groups[v.Group], map[*tape.Event]*tape.Event{}

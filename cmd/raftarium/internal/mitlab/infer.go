@@ -51,7 +51,8 @@ func (r *runner) infer(ctx context.Context) ([]job.Mapping, error) {
 		if err != nil {
 			return nil, err
 		}
-		if replies.Add(o.events); !o.repeatable() {
+		replies.Add(o.events)
+		if !o.repeatable() {
 			break
 		}
 	}

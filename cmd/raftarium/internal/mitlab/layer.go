@@ -75,7 +75,8 @@ func (r *runner) selectPackage() string {
 		r.serviceSelected = r.sharded || r.Tree.IsService(r.CoursePackage)
 		return r.CoursePackage
 	}
-	if r.serviceSelected = r.inServiceFolder(); slices.ContainsFunc(r.Tests, r.testsService) {
+	r.serviceSelected = r.inServiceFolder()
+	if slices.ContainsFunc(r.Tests, r.testsService) {
 		return r.service.Package
 	}
 	return r.Tree.Raft

@@ -30,7 +30,8 @@ func (r *runner) death(output, status string) *tape.Finding {
 		for _, access := range accesses[:min(2, len(accesses))] {
 			kind, _, _ := strings.Cut(access, " at ")
 			site := r.files().Site(job.Stack(access), 2)
-			if f.Lines = append(f.Lines, job.Evidence(strings.ToLower(kind), cmp.Or(site, "in the tester"))); site != "" {
+			f.Lines = append(f.Lines, job.Evidence(strings.ToLower(kind), cmp.Or(site, "in the tester")))
+			if site != "" {
 				f.Rule, f.Text = job.DataRace, "Two goroutines use the same variable without synchronization, and one of them writes it."
 			}
 		}

@@ -79,7 +79,8 @@ func (r *runner) reduce(ctx context.Context, best *outcome) (*outcome, error) {
 	var err error
 	runs, spent, latest := 0, time.Duration(0), best.Failure.At
 	try := func(s spec) bool {
-		if runs++; err != nil || runs > reduceRuns || spent > reduceTime || len(s.keep) == 0 {
+		runs++
+		if err != nil || runs > reduceRuns || spent > reduceTime || len(s.keep) == 0 {
 			return false
 		}
 		var o *outcome

@@ -69,7 +69,8 @@ func formatSteps(list []int) string {
 		for i+1 < len(list) && list[i+1] == list[i]+1 {
 			i++
 		}
-		if parts = append(parts, strconv.Itoa(list[from])); i > from {
+		parts = append(parts, strconv.Itoa(list[from]))
+		if i > from {
 			parts[len(parts)-1] += "-" + strconv.Itoa(list[i])
 		}
 	}

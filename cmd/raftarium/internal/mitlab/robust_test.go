@@ -171,7 +171,8 @@ func TestOnlyTheEndOfALongOutputIsKept(t *testing.T) {
 	for range 500 {
 		out.Write(make([]byte, 32<<10))
 	}
-	if fmt.Fprint(&out, "end"); cap(out) > 4<<20 || !strings.HasSuffix(string(out), "end") {
+	fmt.Fprint(&out, "end")
+	if cap(out) > 4<<20 || !strings.HasSuffix(string(out), "end") {
 		t.Errorf("%d bytes, ending in %q", cap(out), out[len(out)-3:])
 	}
 }

@@ -99,7 +99,8 @@ func newSearch(r *runner) *search {
 	}
 	if r.single != "" {
 		_, s.report.lock = r.Tree.Single()
-		if s.report.Layers = []string{judge.ServiceLayer}; r.single == s.report.lock {
+		s.report.Layers = []string{judge.ServiceLayer}
+		if r.single == s.report.lock {
 			s.report.Layers = append(s.report.Layers, judge.LockLayer)
 		}
 	}
@@ -185,11 +186,13 @@ func (s *search) add(test int, o *outcome) bool {
 	defer s.mu.Unlock()
 	r, t := s.report, &s.report.Tests[test]
 	s.first = cmp.Or(s.first, o)
-	if t.Runs++; o.service {
+	t.Runs++
+	if o.service {
 		r.Layers = union(r.Layers, []string{judge.ServiceLayer})
 	}
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
-	if r.Judged = union(r.Judged, o.Judged); !r.single() {
+	r.Judged = union(r.Judged, o.Judged)
+	if !r.single() {
 		r.Unread = union(r.Unread, o.Unread)
 	}
 	r.Groups = max(r.Groups, o.groups)
@@ -247,7 +250,8 @@ func (s *search) conclude(ctx context.Context) (err error) {
 				return err
 			}
 		}
-		if t.Result = Failed; status(o.rule()) == statusNotJudged {
+		t.Result = Failed
+		if status(o.rule()) == statusNotJudged {
 			t.Result = NotJudged
 		}
 		r.Status, r.Recording = cmp.Or(r.Status, status(o.rule())), cmp.Or(r.Recording, t.Failure.Recording)

@@ -196,7 +196,8 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 			if o == nil {
 				t.Fatal("the default seeds do not find it")
 			}
-			if t.Logf("seeds needed: %d. %s: %s", o.config.Seed, o.rule(), o.Failure.Finding.Text); o.rule() != c.rule {
+			t.Logf("seeds needed: %d. %s: %s", o.config.Seed, o.rule(), o.Failure.Finding.Text)
+			if o.rule() != c.rule {
 				t.Fatalf("want the rule %q", c.rule)
 			}
 			expectBlame(t, c.bug, o.Failure.Finding)
@@ -241,7 +242,9 @@ func TestAnUnstableLeaderIsAWarning(t *testing.T) {
 func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 	for bug, rule := range map[string]string{"endless": job.EndlessLoop, "memory": job.MemoryLimit} {
 		r := small(t, bug, 1, "election")
-		if r.Jobs, r.Memory = 1, leastMemory; bug == "endless" {
+		r.Jobs = 1
+		r.Memory = leastMemory
+		if bug == "endless" {
 			r.Time = 6 * time.Second
 		}
 		if _, o := searched(t, r); o.rule() != rule || !strings.Contains(fmt.Sprint(o.Failure.Finding.Lines), "raft/trouble.go") {

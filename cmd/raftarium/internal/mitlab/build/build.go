@@ -173,7 +173,8 @@ func startsProgram(d *ast.FuncDecl) bool {
 func writeOverlay(dir string, files map[string]string) (name string, backing map[string]string, err error) {
 	replace, backing := map[string]string{}, map[string]string{}
 	for original, text := range files {
-		if replace[original] = ""; text != "" {
+		replace[original] = ""
+		if text != "" {
 			name := fmt.Sprintf("overlay%d.go", len(backing))
 			replace[original], backing[name] = filepath.Join(dir, name), original
 			if err := os.WriteFile(replace[original], []byte(text), 0o600); err != nil {

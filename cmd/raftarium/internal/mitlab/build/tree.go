@@ -179,7 +179,8 @@ func (t *Tree) findRaft() error {
 	}
 	for _, pkg := range append(candidates, folders(t.Root)...) {
 		if t.function(pkg, isMake) != nil {
-			if t.Raft = pkg; t.Given == "" {
+			t.Raft = pkg
+			if t.Given == "" {
 				t.Given = pkg
 			}
 			return nil
@@ -213,7 +214,8 @@ func (t *Tree) files(pkg string) []*file {
 		f := &file{path: filepath.Join(dir, e.Name())}
 		text, err := os.ReadFile(f.path)
 		f.text = string(text)
-		if f.ast, f.err = parser.ParseFile(t.set, path.Join(pkg, e.Name()), f.text, 0); err != nil {
+		f.ast, f.err = parser.ParseFile(t.set, path.Join(pkg, e.Name()), f.text, 0)
+		if err != nil {
 			f.err = err
 		}
 		list = append(list, f)

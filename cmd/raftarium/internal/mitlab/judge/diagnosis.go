@@ -75,7 +75,8 @@ func (d *diagnosis) circumstances() {
 		if entries := d.entries(op); len(entries) > 0 {
 			first, since = entries[0], entries[0].rank()
 		}
-		if undecided = true; op.returned(tape.OK) {
+		undecided = true
+		if op.returned(tape.OK) {
 			break
 		}
 	}

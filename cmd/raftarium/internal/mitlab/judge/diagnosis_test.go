@@ -90,7 +90,8 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 		s.putIf("a", 0, 2, tape.OK)
 		c.rest(s)
 		v := Check(s.events, false)
-		if v.CheckService(s.events); v.Failure == nil {
+		v.CheckService(s.events)
+		if v.Failure == nil {
 			t.Fatalf("%s: no failure", name)
 		}
 		lines := strings.Join(v.Failure.Finding.Lines, "\n")
@@ -118,7 +119,8 @@ func TestAMissingEffectNeedsEvidence(t *testing.T) {
 		s.now += c.wait
 		s.end(get, c.value)
 		v := Check(s.events, false)
-		if v.CheckService(s.events); v.Failure == nil || v.Failure.Finding.Rule != Linearizability || v.Cause != c.cause {
+		v.CheckService(s.events)
+		if v.Failure == nil || v.Failure.Finding.Rule != Linearizability || v.Cause != c.cause {
 			t.Errorf("%s: cause %q of %+v", name, v.Cause, v.Failure)
 		}
 	}

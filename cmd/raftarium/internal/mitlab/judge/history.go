@@ -102,7 +102,8 @@ func readHistory(events []tape.Event) *history {
 			h.moved = append(h.moved, e)
 		case e.Kind == tape.Boot:
 			if c.log == nil {
-				if c.log = (&groupLog{applied: map[int]*tape.Event{}}); h.groups != nil {
+				c.log = &groupLog{applied: map[int]*tape.Event{}}
+				if h.groups != nil {
 					c.log.positions = map[int]int{}
 				}
 			}
@@ -168,12 +169,15 @@ func (h *history) follow(op *operation, e *tape.Event, l *life) {
 		l.starts++
 		t.start, t.nthStart, l.started = e, l.starts, t
 	case tape.Reply:
-		if t.reply = e; h.single {
+		t.reply = e
+		if h.single {
 			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: l.last + 1}}
 			h.apply(l, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.start.Text, N: t.index()})
 		}
 	case tape.ReplyArrives:
-		if t.delivered = true; op.result == nil && t.reply != nil && !t.aside {
+		t.delivered = true
+		answersOperation := op.result == nil && t.reply != nil && !t.aside
+		if answersOperation {
 			op.answered = t
 		}
 	}

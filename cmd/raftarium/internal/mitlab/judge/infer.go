@@ -65,7 +65,8 @@ func (r Replies) Add(events []tape.Event) {
 			meaning, values[m.Name] = m.Meaning, m.Value
 		case e.Kind == tape.Send:
 			m := e.Message
-			if sent = append(sent, m); m.Request != tape.None {
+			sent = append(sent, m)
+			if m.Request != tape.None {
 				pending[i]--
 			}
 			if len(values) > 0 {
@@ -121,7 +122,8 @@ func (r Replies) Infer() (list []job.Mapping) {
 func yesValue(samples []sample, name string) (yes string, ok bool) {
 	seen := [...]map[string]bool{unclear: {}, accepted: {}, refused: {}}
 	for _, s := range samples {
-		if seen[s.decision][s.values[name]] = true; s.decision == accepted {
+		seen[s.decision][s.values[name]] = true
+		if s.decision == accepted {
 			yes = s.values[name]
 		}
 	}

@@ -146,7 +146,8 @@ func Check(events []tape.Event, ours bool) Verdict {
 		case e.Kind == tape.Found && e.Finding.Warning:
 			v.Warnings = append(v.Warnings, *e.Finding)
 		case v.Failure == nil:
-			if j.step(e); j.failure != nil {
+			j.step(e)
+			if j.failure != nil {
 				j.addCause(j.delay(e))
 				j.addCause(j.restartCause(e))
 				v.Failure, v.Place = &tape.Event{Kind: tape.Found, At: e.At, Server: e.Server, Finding: j.failure}, i+1
@@ -179,7 +180,8 @@ func (j *judge) step(e *tape.Event) {
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
 		s.bootApplied, s.applies = 0, 0
 	case tape.Remark:
-		if j.single = j.single || e.Text == job.SingleRemark; e.Text == job.AppliedRemark {
+		j.single = j.single || e.Text == job.SingleRemark
+		if e.Text == job.AppliedRemark {
 			j.servers[e.Server].bootApplied = e.N
 		}
 	case tape.Crash:
@@ -201,7 +203,8 @@ func (j *judge) step(e *tape.Event) {
 	case tape.Stall:
 		j.stall(e)
 	case tape.Found:
-		if j.failure = e.Finding; e.Finding.Rule == job.Progress && !j.single {
+		j.failure = e.Finding
+		if e.Finding.Rule == job.Progress && !j.single {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
 		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
 			log := &j.servers[e.Server].log
@@ -277,7 +280,9 @@ func (j *judge) send(e *tape.Event) {
 	case m.RPC == tape.AppendEntries && m.Fresh && conflicts(&s.log, request):
 		s.mismatch = e
 	case m.RPC == tape.AppendEntries && request.Count() > 0 && holdsLast(&s.log, request):
-		if s.termPromise = e; s.logPromise == nil || !holdsLast(&s.log, j.request(s.logPromise)) || last(request) > last(j.request(s.logPromise)) {
+		s.termPromise = e
+		oldPromiseHolds := s.logPromise != nil && holdsLast(&s.log, j.request(s.logPromise))
+		if !oldPromiseHolds || last(request) > last(j.request(s.logPromise)) {
 			s.logPromise = e
 		}
 	}

@@ -60,7 +60,8 @@ func readLocks(events []tape.Event, h *history) *locks {
 			k.hanging = latest[e.N]
 		case job.LockReturns:
 			c := latest[e.N]
-			if c.end = e; c.method != job.AcquireLock {
+			c.end = e
+			if c.method != job.AcquireLock {
 				continue
 			}
 			if old := holders[name]; old != nil && old.begin.N != e.N {
@@ -193,7 +194,8 @@ func (k *locks) explainHang() *explanation {
 	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effects(k.hanging.name)
 	if len(effects) > 0 {
 		last := k.callOf(effects[len(effects)-1])
-		if e.lockStory(last, effects); last.end == nil {
+		e.lockStory(last, effects)
+		if last.end == nil {
 			e.cause = StillWaits
 		}
 		for _, c := range k.calls[slices.Index(k.calls, last)+1:] {

@@ -94,7 +94,8 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		s.put("b", tape.OK, attempt{1, "OK"})
 		c.rest(s)
 		v, text := Verdict{Place: len(s.events), Facts: map[string]*tape.Event{}}, ""
-		if v.CheckService(s.events); v.Failure != nil {
+		v.CheckService(s.events)
+		if v.Failure != nil {
 			text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
 		}
 		if v.Cause != c.cause || !strings.Contains(text, c.text) || (text == "") != (c.text == "") {

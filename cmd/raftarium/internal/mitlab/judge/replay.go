@@ -77,7 +77,8 @@ func replayTwice(list []execution, repeats func(execution) bool) (states [2]regi
 		for _, e := range list {
 			next, ok := r.step(&e.access)
 			if e.retry {
-				if ok = took[e.op] && repeats(e); i == 0 && e.call.Method == tape.PutIf {
+				ok = took[e.op] && repeats(e)
+				if i == 0 && e.call.Method == tape.PutIf {
 					next.version = r.version + 1
 				}
 			}

@@ -23,7 +23,9 @@ func (j *judge) restarted(e *tape.Event) {
 		s.forgot = p
 		j.warn("forgotten vote", "A server restarts without its vote. This is safe only if it never votes in a term that it already has (Figure 2).", j.promiseFact(p), restart)
 	}
-	if s.ownCommit = nil; st.Base >= 0 && s.oldLog.Base >= 0 && s.log.Last() < s.oldLog.Last() {
+	s.ownCommit = nil
+	logsKnown := st.Base >= 0 && s.oldLog.Base >= 0
+	if logsKnown && s.log.Last() < s.oldLog.Last() {
 		j.loss = j.fact(s.boot, "", "restarts with a log up to index %d, which reached index %d before its crash", s.log.Last(), s.oldLog.Last())
 		if c := s.appliedCommit; c != nil && s.log.Last() < c.State.Commit && c.State.Commit <= s.oldLog.Last() {
 			j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but as leader it has counted its own replica to commit this entry.", name(e), c.State.Commit),

@@ -68,7 +68,8 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	if len(h.operations) == 0 {
 		return
 	}
-	if v.Judged = append(v.Judged, job.Progress); decided {
+	v.Judged = append(v.Judged, job.Progress)
+	if decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
 		v.Warnings = append(v.Warnings, tape.Finding{Rule: "history not judged", Warning: true,
@@ -148,7 +149,9 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	}
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
-		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() || op.findsMissingKey() || h.needlessMaybe(op) {
+		byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op)
+		breaksInterface := op.invalid() || op.findsMissingKey() || h.needlessMaybe(op)
+		if breaksInterface {
 			consider(op)
 		}
 	}
@@ -190,7 +193,8 @@ func Overdue(events []tape.Event, end time.Duration) []string {
 		return nil
 	}
 	e, op := &explanation{history: h}, list[0]
-	if e.story(op); h.groups != nil && len(op.tries) > 0 {
+	e.story(op)
+	if h.groups != nil && len(op.tries) > 0 {
 		e.destination(op)
 	}
 	e.moves(op)
@@ -216,7 +220,9 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 	starved := h.starved(op, failure.At-recently)
 	switch t := op.tries[len(op.tries)-1]; {
 	case t.start != nil && t.reply == nil && t.life.last >= t.index() && failure.At-t.start.At > recently:
-		if e.layer, e.cause = ServiceLayer, MissedApply; t.overtaken() {
+		e.layer = ServiceLayer
+		e.cause = MissedApply
+		if t.overtaken() {
 			e.cause = LateWaiter
 		}
 		e.outcome(t)

@@ -101,7 +101,8 @@ func verify(events []tape.Event) (unread []string) {
 			s.Commit = tape.Unknown
 		case t.commit.holds() || s.Commit == 0 && t.commit.differ == 0:
 		case t.relative.holds() && s.Base >= 0:
-			if s.Commit += s.Base; s.Base > 0 {
+			s.Commit += s.Base
+			if s.Base > 0 {
 				s.Next, s.Match = nil, nil
 			}
 		default:

@@ -105,7 +105,8 @@ func (j *judge) sightFact(index int, s *sighting) string {
 func (j *judge) sight(index int, s *sighting) {
 	w, term := j.wire, s.by.Message.Term
 	own, first := w.logs[position{index, term}], w.entries[position{index, s.term}]
-	if w.logs[position{index, term}] = s; first == nil {
+	w.logs[position{index, term}] = s
+	if first == nil {
 		first, w.entries[position{index, s.term}] = s, s
 	}
 	switch c, known := w.committed[index]; {

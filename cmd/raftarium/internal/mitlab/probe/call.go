@@ -142,7 +142,8 @@ func (c *call) watch(s *Server) {
 }
 
 func (c *call) handle(s *Server, l *life) {
-	if l.enter(); l != nil && c.try != nil {
+	l.enter()
+	if l != nil && c.try != nil {
 		(&actor{labels: l.actor.labels, life: l, try: c.try}).enter()
 	}
 	began := now()
@@ -166,7 +167,8 @@ func (c *call) handle(s *Server, l *life) {
 			c.failAfter(0)
 		default:
 			c.net.bytes += int64(size)
-			if way = hop + c.upTo(hop); c.draw(100) < c.net.late {
+			way = hop + c.upTo(hop)
+			if c.draw(100) < c.net.late {
 				way += 200*time.Millisecond + c.upTo(c.upTo(2*time.Second))
 			}
 		}

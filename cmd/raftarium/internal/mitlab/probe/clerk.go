@@ -106,7 +106,8 @@ func invoke(object any, call tape.Operation) func(...any) {
 	c.seq++
 	call.Client, call.Seq = c.id, c.seq
 	op := &operation{call: call, clerk: c, began: now()}
-	if acting().lock.adopt(op); shard != tape.None {
+	acting().lock.adopt(op)
+	if shard != tape.None {
 		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: shard, Text: job.KeyRemark})
 	}
 	c.last, pending = op, append(pending, op)

@@ -37,7 +37,9 @@ type driver struct {
 func drive() {
 	n := task.Servers
 	d := &driver{net: MakeNetwork(), nodes: make([]*node, n), disks: make([]reflect.Value, n), cut: make([]int, n)}
-	if d.random, d.versions = rng(mix(task.Seed+1)), map[string]int{}; !task.Service {
+	d.random = rng(mix(task.Seed + 1))
+	d.versions = map[string]int{}
+	if !task.Service {
 		d.net.timeout = time.Second
 	}
 	for i := range n {
@@ -249,7 +251,8 @@ func (d *driver) leaders(among []*node) (list []*node) {
 			continue
 		}
 		term, leads := n.state()
-		if d.term = max(d.term, term); !leads {
+		d.term = max(d.term, term)
+		if !leads {
 			continue
 		}
 		if term == highest {
@@ -257,7 +260,8 @@ func (d *driver) leaders(among []*node) (list []*node) {
 			abort(tape.Finding{Rule: "election safety", Section: "§5.2", Text: fmt.Sprintf(
 				"GetState of both %s and %s has reported a leader of term %d.", job.Name(d.leader), job.Name(n.id), term)})
 		}
-		if list = append(list, n); term > highest {
+		list = append(list, n)
+		if term > highest {
 			highest, d.leader = term, n.id
 		}
 	}

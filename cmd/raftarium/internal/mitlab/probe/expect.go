@@ -97,7 +97,8 @@ func (d *driver) expectStableLeader(length time.Duration) {
 	d.expectProgress(false)
 	before := d.term
 	time.Sleep(length)
-	if d.leaders(group); d.term > before+1 {
+	d.leaders(group)
+	if d.term > before+1 {
 		defer locked()()
 		warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
 			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, d.term, job.Time(now()-length), job.Time(now())))

@@ -39,7 +39,8 @@ func Enter(raft any) (leave func()) {
 	}
 	l := found.(*life)
 	defer locked()()
-	if l.entered++; l.entered == 1 {
+	l.entered++
+	if l.entered == 1 {
 		l.returned = now()
 	}
 	restore := l.enter()
@@ -88,7 +89,9 @@ func Offer[T any](ch chan<- T) func(T) T {
 		l.stall(at, job.ApplySend)
 		m := readApply(reflect.ValueOf(v))
 		defer locked()()
-		if l.applySite = at; (task.Course || task.Service) && m.isCommand {
+		l.applySite = at
+		serviceReceives := task.Course || task.Service // otherwise our driver receives and records it
+		if serviceReceives && m.isCommand {
 			l.offered, highestApplied = m.index, max(highestApplied, m.index)
 			l.record(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
 		} else if task.Service && m.isSnapshot && m.index > 0 {
@@ -124,7 +127,8 @@ func (p *Loop) Turn() {
 	if t := now(); t != p.at || p.allowed == 0 {
 		*p = Loop{at: t, allowed: most}
 	}
-	if p.turns++; p.turns < p.allowed || !started.Load() {
+	p.turns++
+	if p.turns < p.allowed || !started.Load() {
 		return
 	}
 	if p.allowed == fewest+1 {

@@ -73,7 +73,8 @@ func (k *kvLock) call(method string) func(...any) {
 		return ignoreResults // the call is a part of another one
 	}
 	c := &lockCall{kvLock: k, method: method, began: now()}
-	if lockCalls = append(lockCalls, c); method == job.ReleaseLock {
+	lockCalls = append(lockCalls, c)
+	if method == job.ReleaseLock {
 		k.holds, k.used = false, now()
 	}
 	k.record(method)
@@ -81,7 +82,8 @@ func (k *kvLock) call(method string) func(...any) {
 	return func(...any) {
 		leave()
 		defer locked()()
-		if lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c }); method == job.AcquireLock {
+		lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c })
+		if method == job.AcquireLock {
 			k.holds, k.used = true, now()
 		}
 		if oneHistory() {

@@ -193,7 +193,8 @@ func crashAt(a address) {
 		emit(tape.Event{Kind: tape.Crash, Server: l.member})
 		current[l.member] = nil
 	}
-	if l.endsAt = now(); killable {
+	l.endsAt = now()
+	if killable {
 		l.endsAt += grace
 	}
 	l.lockless = len(l.reader.locks) == 0

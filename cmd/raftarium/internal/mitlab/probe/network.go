@@ -77,7 +77,9 @@ func (n *Network) Cleanup() {
 // Reliable switches loss and delays off or on.
 func (n *Network) Reliable(yes bool) {
 	defer locked()()
-	if n.loss, n.delay = 0, 0; !yes {
+	n.loss = 0
+	n.delay = 0
+	if !yes {
 		n.loss, n.delay = 1e5, SHORTDELAY*time.Millisecond
 	}
 }
@@ -88,7 +90,8 @@ func (n *Network) IsReliable() bool { defer locked()(); return n.loss == 0 }
 // LongReordering lets two thirds of the replies arrive late.
 func (n *Network) LongReordering(yes bool) {
 	defer locked()()
-	if n.late = 0; yes {
+	n.late = 0
+	if yes {
 		n.late = 67
 	}
 }
@@ -96,7 +99,8 @@ func (n *Network) LongReordering(yes bool) {
 // LongDelays lets a call to an unreachable server take seconds to fail.
 func (n *Network) LongDelays(yes bool) {
 	defer locked()()
-	if n.timeout = shortTimeout; yes {
+	n.timeout = shortTimeout
+	if yes {
 		n.timeout = LONGDELAY * time.Millisecond
 	}
 }
@@ -142,7 +146,8 @@ func (n *Network) Enable(end any, yes bool) {
 // AddServer puts a server on the network.
 func (n *Network) AddServer(name any, s *Server) {
 	defer locked()()
-	if n.servers[name] = s; task.Single {
+	n.servers[name] = s
+	if task.Single {
 		bootSingle(address{n, name})
 	}
 }

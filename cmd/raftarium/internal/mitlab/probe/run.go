@@ -139,12 +139,14 @@ func emit(e tape.Event) {
 	if finished && e.Kind != tape.Found {
 		return
 	}
-	if e.At = time.Duration(clock.Load()); !guarding {
+	e.At = time.Duration(clock.Load())
+	if !guarding {
 		e.At = now()
 	}
 	e.Server = selectGroup(e.Server)
 	unsaved = encoder.Append(unsaved, &e)
-	if events++; events == tape.MaxEvents/2 {
+	events++
+	if events == tape.MaxEvents/2 {
 		fail(tape.None, tape.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
 	}
 }
@@ -217,7 +219,8 @@ func patrol() {
 			deadlock(l.member, "A call of GetState, Start or Snapshot")
 		}
 	}
-	if patrolClerks(); now() > courseLimit {
+	patrolClerks()
+	if now() > courseLimit {
 		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter, tape.None), goroutines(false, tape.None)...)})
 	}
 }

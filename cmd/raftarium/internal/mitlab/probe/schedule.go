@@ -20,7 +20,8 @@ func Main(t *testing.T, tests map[string]func(*testing.T)) {
 		kick = make(chan struct{}, 1)
 		turn.Start(mix(task.Seed))
 		started.Store(true)
-		if after(time.Second, patrol); task.Sharded {
+		after(time.Second, patrol)
+		if task.Sharded {
 			emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.ShardedRemark})
 		}
 		go schedule()

@@ -26,7 +26,8 @@ func bootSingle(a address) {
 func (d *driver) startSingle() {
 	var args []reflect.Value
 	for t := range startServer.Type().Ins() {
-		if args = append(args, reflect.Zero(t)); t.Kind() == reflect.Pointer {
+		args = append(args, reflect.Zero(t))
+		if t.Kind() == reflect.Pointer {
 			args[len(args)-1] = reflect.New(t.Elem())
 		}
 	}

@@ -47,12 +47,16 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	if server == tape.None {
 		return nil
 	}
-	if e.clerk, e.peer = acting().clerk, server%tape.MaxServers; op == nil {
+	e.clerk = acting().clerk
+	e.peer = server % tape.MaxServers
+	if op == nil {
 		return nil
 	}
 	op.spring(job.LoseRequest)
-	if op.tries++; e.target() == nil {
-		if op.cutOff = now(); task.Single {
+	op.tries++
+	if e.target() == nil {
+		op.cutOff = now()
+		if task.Single {
 			lastFault = now()
 		}
 	}
@@ -88,7 +92,9 @@ func (t *try) backoff() time.Duration {
 
 func (t *try) arrive(l *life, method string) {
 	if t != nil && l.visible() {
-		if t.handler, handlers = l, append(handlers, t); task.Sharded {
+		t.handler = l
+		handlers = append(handlers, t)
+		if task.Sharded {
 			t.server = l.member // a new group may have got the name
 		}
 		t.record(tape.RequestArrives, "", handlerSites[method].String())

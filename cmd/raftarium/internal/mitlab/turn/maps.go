@@ -17,7 +17,8 @@ func RangeMap[M ~map[K]V, K comparable, V any](m M) (next func(*K, *V) bool, zer
 			if !ok {
 				continue
 			}
-			if keys = keys[i+1:]; key != nil {
+			keys = keys[i+1:]
+			if key != nil {
 				*key = k
 			}
 			if value != nil {

@@ -52,7 +52,8 @@ func resumeTicker(ch any) {
 func (a *alarm) arm(d time.Duration) {
 	t, version := newTicket(), a.version
 	a.pending = time.AfterFunc(d, func() {
-		if t.await(); a.expire(version) && a.f != nil {
+		t.await()
+		if a.expire(version) && a.f != nil {
 			a.f()
 		}
 	})
@@ -111,7 +112,8 @@ func (a *alarm) set(d, period time.Duration) (active bool) {
 	active = a.Stop()
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.period = period; d <= 0 && a.ch != nil {
+	a.period = period
+	if d <= 0 && a.ch != nil {
 		a.ch <- time.Now()
 	} else {
 		a.arm(d)

@@ -118,7 +118,8 @@ func Go[F any](f F) F {
 	}
 	v := reflect.ValueOf(f)
 	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) []reflect.Value {
-		if t.await(); v.Type().IsVariadic() {
+		t.await()
+		if v.Type().IsVariadic() {
 			return v.CallSlice(args)
 		}
 		return v.Call(args)

@@ -45,7 +45,8 @@ func (s *Store) Execute(r Request, result *string) {
 			*result = last.result
 		}
 	default:
-		if s.sessions[r.Clerk] = (session{r.Number, *result}); r.Method == "Put" {
+		s.sessions[r.Clerk] = session{r.Number, *result}
+		if r.Method == "Put" {
 			s.values[r.Key] = ""
 		}
 		s.values[r.Key] += r.Value
