@@ -31,6 +31,7 @@ type flags struct {
 	seeds      int
 	memory     uint64 // in MB
 	json, open bool
+	onlyRSM    bool // the folder of an rsm without a service has selected the course's tests
 }
 
 // Limits of the flags.
@@ -151,13 +152,8 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 		}
 		o.Fields = append(o.Fields, m)
 	}
-	// We have no tests of the sharded service, so its folders select those of the course.
 	if !random && !slices.ContainsFunc([]string{"run", "test", "servers", "steps"}, f.Changed) {
-		for _, pkg := range []string{o.Tree.Given, path.Dir(o.Tree.Given)} {
-			if o.Tree.IsSharded(pkg) {
-				o.Tree.Given, o.run = pkg, "^Test"
-			}
-		}
+		o.selectCourseTests()
 	}
 	switch {
 	case o.run != "":
@@ -202,6 +198,28 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 	o.Record, o.Program = o.open || o.Out != "", program(os.Args[0])
 	o.Out = cmp.Or(o.Out, exercise.Scratch("raftarium-lab", o.Tree.Root))
 	return err
+}
+
+// rsmTests matches the course's tests of rsm that need neither the service nor snapshots.
+const rsmTests = "4A"
+
+// selectCourseTests selects the course's tests in a folder that our tests do not cover: one of the
+// sharded service, or rsm as long as no service uses it.
+func (o *flags) selectCourseTests() {
+	for _, pkg := range []string{o.Tree.Given, path.Dir(o.Tree.Given)} {
+		if o.Tree.IsSharded(pkg) {
+			o.Tree.Given = pkg
+			o.run = "^Test"
+			return
+		}
+	}
+	if path.Base(o.Tree.Given) != "rsm" || o.inServiceFolder() {
+		return
+	}
+	if pkg, _, err := o.Tree.CourseTests(regexp.MustCompile(rsmTests)); err == nil && pkg == o.Tree.Given {
+		o.run = rsmTests
+		o.onlyRSM = true
+	}
 }
 
 // checkSingle checks the flags against the tests of the single server and of its lock.
@@ -269,6 +287,9 @@ func (o *flags) execute(cmd *cobra.Command) error {
 	diag := cmd.ErrOrStderr()
 	if o.CoursePackage != "" && o.CoursePackage != o.Tree.Given {
 		fmt.Fprintf(diag, "note: no test of %s matches %q; running those of %s\n", o.Tree.Given, o.run, o.CoursePackage)
+	}
+	if o.onlyRSM {
+		fmt.Fprintf(diag, "note: our tests of rsm need your key-value service, which is not written yet; running the lab's tests of %s\n", rsmTests)
 	}
 	if o.run == "" && !cmd.Flags().Changed("test") && o.Tree.Given != o.Tree.Raft && slices.Equal(o.defaultTests(), Names()) {
 		fmt.Fprintf(diag, "note: our tests do not cover the code in %s; testing only your Raft in %s\n", o.Tree.Given, o.Tree.Raft)

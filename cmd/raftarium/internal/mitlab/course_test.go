@@ -111,3 +111,12 @@ func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
 		}
 	}
 }
+
+func TestOurLatencySparesTheControllerAndIsReported(t *testing.T) {
+	r := variant(t, smallLab+"/shardkv", "shardkv", "TestDeadline")
+	r.CoursePackage = "shardkv"
+	r.selectPackage()
+	expectReport(t, r, 0)
+	t.Setenv("BUG", "hurried-clerk")
+	expectReport(t, r, 8, "the clerk is late", "latency  lab has delayed the requests of clients by up to 20ms")
+}

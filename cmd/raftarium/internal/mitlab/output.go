@@ -52,12 +52,42 @@ func (r *runner) death(output, status string) *tape.Finding {
 	case strings.Contains(message, "synctest") || strings.Contains(message, "bubble"):
 		f.Rule, f.Text = job.Unsupported, "Virtual time does not support subtests, or goroutines that start in init ("+message+")."
 	case site == "":
-		f.Rule, f.Text = job.Unsupported, "The tester panics outside your code: "+message
-		for _, frame := range job.Stack(stack) {
-			if name, ok := strings.CutPrefix(frame.File, r.files().Root+"/"); ok && len(f.Lines) < 4 {
-				f.Lines = append(f.Lines, fmt.Sprintf("%s:%d", name, frame.Line))
-			}
+		return r.testerPanic(message, job.Stack(stack))
+	}
+	return f
+}
+
+// testerPanic explains a panic whose stack has none of the student's code.
+func (r *runner) testerPanic(message string, stack []job.Frame) *tape.Finding {
+	const mostLines = 4
+	var lines, courseLines []string // courseLines omits the probe
+	inProbe := false                // the innermost line is in the probe
+	for _, frame := range stack {
+		name, ok := strings.CutPrefix(frame.File, r.files().Root+"/")
+		if frame.Function == "panic" { // the calls so far are deferred ones, which run during the panic
+			lines, courseLines, inProbe = nil, nil, false
 		}
+		if !ok {
+			continue
+		}
+		line := fmt.Sprintf("%s:%d", name, frame.Line)
+		lines = append(lines, line)
+		if !strings.HasPrefix(name, "labrpc/") {
+			courseLines = append(courseLines, line)
+		} else if len(courseLines) == 0 {
+			inProbe = true
+		}
+	}
+	usesNil := strings.Contains(message, "nil pointer dereference")
+	if !usesNil || inProbe || len(courseLines) == 0 || r.CoursePackage == "" {
+		return &tape.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: " + message, Lines: lines[:min(len(lines), mostLines)]}
+	}
+	f := &tape.Finding{Rule: job.CourseTest, Text: "The test has used a nil that your code returned. A function of the skeleton does so until you write it."}
+	for _, line := range courseLines[:min(len(courseLines), mostLines)] {
+		f.Lines = append(f.Lines, job.Evidence("in the test", line))
+	}
+	for _, site := range r.Tree.ReturnOnlyNil(r.CoursePackage) {
+		f.Lines = append(f.Lines, job.Evidence("always returns nil", site))
 	}
 	return f
 }

@@ -56,6 +56,9 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	if f.Layer == judge.ServiceLayer {
 		f.Lines = r.withoutIdleRaft(f.Lines)
 	}
+	if o.rule() == job.CourseTest { // the test's message does not show whether it has missed a deadline
+		f.AddedLatency = o.addedLatency
+	}
 	for ; o.repeatable() && f.Replays < replays; f.Replays++ {
 		again, err := r.run(ctx, o.spec)
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script/plain"
 )
@@ -81,6 +82,9 @@ type Failure struct {
 	Tester []string `json:"tester,omitempty"`
 	Output string   `json:"output,omitempty"`
 	Pages  []string `json:"pages,omitempty"`
+	// AddedLatency is the longest delay that we have added to a client's request, if only the
+	// course's test has failed.
+	AddedLatency time.Duration `json:"added_latency_ns,omitempty"`
 	// Shorter is a shorter run that fails like this run of a course test.
 	Shorter *Failure `json:"shorter,omitempty"`
 }
@@ -97,10 +101,16 @@ func status(rule string) int {
 		return cli.StatusNoProgress
 	case job.CourseTest:
 		return statusCourseTest
-	case job.TimeLimit, job.MemoryLimit, job.EventLimit, job.Unsupported:
+	}
+	if reachesLimit(rule) || rule == job.Unsupported {
 		return statusNotJudged
 	}
 	return cli.StatusUnsafe
+}
+
+// reachesLimit reports whether a rule is a limit of one run, which says nothing about other tests.
+func reachesLimit(rule string) bool {
+	return rule == job.TimeLimit || rule == job.MemoryLimit || rule == job.EventLimit
 }
 
 // enoughSeeds is the number of runs below which a report of the course's tests suggests more.
@@ -146,7 +156,7 @@ func (r *Report) text() []byte {
 	list("inferred from your replies: %s", r.Inferred)
 	if r.Status == 0 {
 		list("no violation found: %s", r.Judged)
-		list("not judged: %s (no data in these runs)", r.NotJudged)
+		r.writeNotJudged(b)
 		if r.course && !slices.ContainsFunc(r.Tests, func(t TestReport) bool { return t.Runs >= enoughSeeds }) {
 			fmt.Fprintf(b, "a rare failure needs more runs: add --seeds %d\n", enoughSeeds)
 		}
@@ -173,6 +183,23 @@ func (r *Report) text() []byte {
 		fmt.Fprintf(b, "\nrecording: %s\n", r.Recording)
 	}
 	return b.Bytes()
+}
+
+// writeNotJudged lists the properties that no run has checked, grouped by their reasons.
+func (r *Report) writeNotJudged(b *bytes.Buffer) {
+	var reasons []string
+	properties := map[string][]string{} // by reason
+	for _, p := range r.NotJudged {
+		reason := "no data in these runs"
+		if fields := judge.UnreadFields(p, r.Unread); len(fields) > 0 {
+			reason = "lab cannot read your " + strings.Join(fields, ", ")
+		}
+		reasons = union(reasons, []string{reason})
+		properties[reason] = append(properties[reason], p)
+	}
+	for _, reason := range reasons {
+		fmt.Fprintf(b, "not judged: %s (%s)\n", strings.Join(properties[reason], ", "), reason)
+	}
 }
 
 func writeFinding(b *bytes.Buffer, f *tape.Finding, most int) {
@@ -209,6 +236,9 @@ func (f *Failure) write(b *bytes.Buffer, heading string, single bool) {
 	}
 	if f.Cause != "" {
 		fmt.Fprintf(b, "  cause    %s\n", f.Cause)
+	}
+	if f.AddedLatency > 0 {
+		fmt.Fprintf(b, "  latency  lab has delayed the requests of clients by up to %v; if the test has missed a deadline, confirm it with go test\n", f.AddedLatency)
 	}
 	if f.Reduced != "" {
 		fmt.Fprintf(b, "  reduced  %s\n", f.Reduced)

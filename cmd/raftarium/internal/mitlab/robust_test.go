@@ -207,3 +207,33 @@ func TestPrintedCommandsUseTheNameOfAProgramInPATH(t *testing.T) {
 		}
 	}
 }
+
+func TestANilFromTheSkeletonFailsTheTestThatUsesIt(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := writeFiles(t, edited(t),
+		"counter/query.go", "package counter\ntype Config struct{ Num int }\nfunc Query() *Config { return nil }",
+		"counter/query_test.go", `package counter
+import "testing"
+func TestQuery(t *testing.T) { t.Log(Query().Num) }
+func TestOwnPanic(t *testing.T) { panic("of the tester") }`)
+	r := variant(t, dir, "counter", "TestQuery")
+	r.CoursePackage = "counter"
+	expectReport(t, r, cli.StatusCourseTest, "a nil that your code returned", "in the test: counter/query_test.go:3", "always returns nil: counter/query.go:3 (Query)")
+	r.Tests = []string{"TestOwnPanic"}
+	expectReport(t, r, cli.StatusFailed, "The tester panics outside your code: of the tester", "counter/query_test.go:4")
+}
+
+func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {
+	t.Setenv("PATH", "") // the note precedes the build
+	const note = "running the lab's tests of 4A"
+	dir := writeFiles(t, withVersions(t), "kvraft1/rsm/rsm_test.go", "package rsm\nimport \"testing\"\nfunc TestBasic4A(t *testing.T) {}")
+	if _, out := command(t, dir+"/kvraft1/rsm"); strings.Contains(out, note) {
+		t.Errorf("with a service:\n%s", out)
+	}
+	store := string(must(os.ReadFile(dir + "/kvraft1/store.go")))
+	writeFiles(t, dir, "kvraft1/store.go", strings.ReplaceAll(store, ".Call(", ".Omit("))
+	expectOutput(t, []string{dir + "/kvraft1/rsm"}, cli.StatusFailed, note)
+	if _, out := command(t, dir+"/kvraft1/rsm", "--test", "election"); strings.Contains(out, note) {
+		t.Errorf("with --test:\n%s", out)
+	}
+}

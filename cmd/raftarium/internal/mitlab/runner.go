@@ -45,11 +45,12 @@ type spec struct {
 type outcome struct {
 	spec
 	judge.Verdict
-	events     []tape.Event
-	virtual    time.Duration
-	cpu        time.Duration
-	groups     int        // number of Raft groups
-	transcript transcript // of a failed test of the course
+	events       []tape.Event
+	virtual      time.Duration
+	cpu          time.Duration
+	addedLatency time.Duration // the longest delay that the probe has added to a client's request
+	groups       int           // number of Raft groups
+	transcript   transcript    // of a failed test of the course
 }
 
 // rule returns the rule of the failure, or "".
@@ -161,6 +162,7 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 		o.addFailure(f, string(output))
 	}
 	all := o.events
+	o.addedLatency = addedLatency(all)
 	o.judgeGroups()
 	o.Warnings = append(o.Warnings, testerWarnings(string(output), all)...)
 	if o.Failure != nil && s.course {

@@ -90,7 +90,7 @@ func (r *runner) save(o *outcome) (string, error) {
 				}
 			}
 		}
-		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: property(f.Finding), Finding: clean.finding(f.Finding)})
+		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: r.property(f.Finding), Finding: clean.finding(f.Finding)})
 	}
 	name := filepath.Join(r.Out, fmt.Sprintf("%s-%d.rec.txt", o.test, o.config.Seed))
 	if err := cmp.Or(os.MkdirAll(r.Out, 0o777), os.WriteFile(name, recording.Encode(events), 0o666)); err != nil {
@@ -141,10 +141,18 @@ func (s *operationScrubber) cached(text string) string {
 	return s.known[text]
 }
 
+// clientProgress is the stage's name for a call that does not return. The property "progress" would
+// claim that the majority has committed nothing.
+const clientProgress = "client progress"
+
 // property returns the name of the violated property for the stage, or "" if the run was not judged.
-func property(f *tape.Finding) string {
-	if status(f.Rule) == statusNotJudged {
+func (r *runner) property(f *tape.Finding) string {
+	aboutClient := f.Section == job.ClientSection || r.single != ""
+	switch {
+	case status(f.Rule) == statusNotJudged:
 		return ""
+	case f.Rule == job.Progress && aboutClient:
+		return clientProgress
 	}
 	return f.Rule
 }

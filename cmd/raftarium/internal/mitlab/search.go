@@ -31,7 +31,7 @@ type Options struct {
 	Jobs   int           // 0 is one for each core
 	Time   time.Duration // limit of one run
 	Memory uint64        // limit of all runs together, in bytes
-	// All continues after a failure with the other tests.
+	// All continues after a failure with the other tests. After a limit, they always run.
 	All bool
 	// Record also records a run without a failure: the first.
 	Record bool
@@ -210,7 +210,7 @@ func (s *search) add(test int, o *outcome) bool {
 	if o.Failure != nil {
 		s.failed[test] = o
 	}
-	return o.Failure == nil || s.All
+	return o.Failure == nil || s.All || reachesLimit(o.rule())
 }
 
 func union(list, more []string) []string {
@@ -245,16 +245,24 @@ func (s *search) conclude(ctx context.Context) (err error) {
 		if t.Failure, err = s.examine(ctx, o); err != nil {
 			return err
 		}
-		if o.course && r.Status == 0 {
+		// A failure decides the status, also after a test that was not judged.
+		judged := status(o.rule()) != statusNotJudged
+		decides := r.Status == 0 || r.Status == statusNotJudged && judged
+		if o.course && decides {
 			if t.Failure.Shorter, err = s.shorter(ctx, o); err != nil {
 				return err
 			}
 		}
 		t.Result = Failed
-		if status(o.rule()) == statusNotJudged {
+		if !judged {
 			t.Result = NotJudged
 		}
-		r.Status, r.Recording = cmp.Or(r.Status, status(o.rule())), cmp.Or(r.Recording, t.Failure.Recording)
+		if decides {
+			r.Status = status(o.rule())
+			r.Recording = cmp.Or(t.Failure.Recording, r.Recording)
+		} else {
+			r.Recording = cmp.Or(r.Recording, t.Failure.Recording)
+		}
 	}
 	switch {
 	case s.first == nil:

@@ -74,7 +74,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 		{"kvraft", "gives-up", judge.Linearizability, judge.NoEntry, "has not reached"},
 		{"kvraft", "shared-id", judge.Linearizability, judge.NoEffect, "sends the same identifiers {Clerk: 0, Number: 2, Attempt: 0}"},
 		{"kvraft", "late-waiter", job.Progress, judge.LateWaiter, "delays the handler"},
-		{"kvraft", "one-server", job.Progress, "", "has not reached"},
+		{"kvraft", "one-server", job.Progress, judge.SameServer, "and none arrives: kvraft/client.go"},
 		{"kvraft", "blocked-applier", job.Progress, "", "sending on a channel: raft/"},
 		{"kvraft", "missing-unlock", job.Deadlock, "", "has held a lock"},
 		{"kvraft1", "never-maybe", judge.Linearizability, judge.DefiniteError, "kvraft1/rsm/rsm.go"},

@@ -70,6 +70,9 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 				strings.Contains(fmt.Sprint(f), "entry") || strings.Contains(fmt.Sprint(f), "last state") {
 				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))
 			}
+			if c.layer == judge.LockLayer && !strings.Contains(fmt.Sprint(f.Lines), lockPackage+"/lock.go:") {
+				t.Error("the finding names no line of the lock")
+			}
 			expectPlayback(t, r, o)
 		})
 	}

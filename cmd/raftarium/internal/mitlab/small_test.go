@@ -95,8 +95,12 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	s := must(cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true}))
 	for !s.AdvanceTo(rec.End.At) {
 	}
-	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && property(o.Failure.Finding) != ""; got != want || len(s.Skipped()) > 0 {
+	if got, want := len(s.Judge().Violations()) == 1, o.Failure != nil && r.property(o.Failure.Finding) != ""; got != want || len(s.Skipped()) > 0 {
 		t.Errorf("the playback has the violations %v and skips %v", s.Judge().Violations(), s.Skipped())
+	}
+	// A clerk or a lock can wait while Raft commits, but the stage explains "progress" as a lack of commits.
+	if callWaits := o.rule() == job.Progress && o.Layer != ""; callWaits && s.Judge().Violations()[0].Property != clientProgress {
+		t.Errorf("the playback has the violations %v", s.Judge().Violations())
 	}
 	if o.Failure != nil && o.rule() != job.Progress && o.Failure.Finding.Section != "" && len(s.Evidence()) == 0 {
 		t.Error("the playback has no evidence")
@@ -311,7 +315,7 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	files := func() []string { return append(must(filepath.Glob(dir+"/*")), must(filepath.Glob(dir+"/*/*"))...) }
 	before := files()
 	status, out := command(t, filepath.Dir(dir), "--test", "crashes", "--seed", "1")
-	if status != 0 || !strings.Contains(out, "not judged: persistence") || !slices.Equal(before, files()) {
+	if status != 0 || !strings.Contains(out, "not judged: persistence (lab cannot read your log)") || !slices.Equal(before, files()) {
 		t.Errorf("status %d, files %v:\n%s", status, files(), out)
 	}
 	dir = edited(t, "r.votes++", "r.vtoes++")

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -41,6 +42,16 @@ func testerMessages(output string, events []tape.Event) (lines []string) {
 		lines = slices.Replace(lines, maxMessageLines/2, maxMessageLines/2+extra, fmt.Sprintf("(the file of the output has %d more lines here)", extra))
 	}
 	return lines
+}
+
+// addedLatency returns the longest delay that the probe has added to a request of a client.
+func addedLatency(events []tape.Event) time.Duration {
+	for _, e := range slices.Backward(events) {
+		if e.Kind == tape.Remark && e.Text == job.LatencyRemark {
+			return time.Duration(e.N) * time.Millisecond
+		}
+	}
+	return 0
 }
 
 var testerWarning = regexp.MustCompile(`^(warning: term changed|labgob (warning|error)|info: linearizability check timed out)`)

@@ -83,6 +83,31 @@ func (t *Tree) IsSharded(pkg string) bool {
 	return strings.HasPrefix(path.Base(pkg), "shardkv") && t.declares(pkg, "MakeClerk", 2) && slices.Contains(t.closure(pkg), t.Raft)
 }
 
+// ReturnOnlyNil returns the sites of the student's functions in the test program of a package whose
+// result is a pointer, and whose only statement returns nil. The course's skeletons have such functions.
+func (t *Tree) ReturnOnlyNil(pkg string) (sites []string) {
+	for _, pkg := range t.closure(pkg) {
+		for _, f := range t.files(pkg) {
+			name := path.Join(pkg, filepath.Base(f.path))
+			for _, d := range f.ast.Decls {
+				if d, ok := d.(*ast.FuncDecl); ok && returnsOnlyNil(d) && !job.OfCourse(name) {
+					sites = append(sites, fmt.Sprintf("%s:%d (%s)", name, t.set.Position(d.Pos()).Line, d.Name.Name))
+				}
+			}
+		}
+	}
+	return sites
+}
+
+func returnsOnlyNil(d *ast.FuncDecl) bool {
+	if d.Body == nil || len(d.Body.List) != 1 || d.Type.Results.NumFields() != 1 {
+		return false
+	}
+	_, pointer := d.Type.Results.List[0].Type.(*ast.StarExpr)
+	r, returns := d.Body.List[0].(*ast.ReturnStmt)
+	return pointer && returns && len(r.Results) == 1 && types.ExprString(r.Results[0]) == "nil"
+}
+
 // observed returns the package whose clerks the test program of a package observes, or "".
 func (t *Tree) observed(pkg string) string {
 	switch {

@@ -127,7 +127,8 @@ const (
 	ShardedRemark  = "sharded"     // begins the tape of a sharded service
 	KeyRemark      = "key"         // the key of the next Call is in shard N
 	MoveRemark     = "move "       // the server has answered a call that moves shard N; its description follows
-	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock
+	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock, or the site of a LockOperation
+	LatencyRemark  = "latency"     // the probe has delayed a client's request by N ms, and none by more
 )
 
 // Sending describes a goroutine that is blocked in a send.

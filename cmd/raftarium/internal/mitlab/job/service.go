@@ -16,6 +16,9 @@ const (
 	OtherKey = "other" // for operations that only make the log grow
 )
 
+// ClientSection is the section of the paper for findings about the operations of clerks.
+const ClientSection = "§8"
+
 // LockName is the name of the lock in our tests.
 const LockName = "lock"
 

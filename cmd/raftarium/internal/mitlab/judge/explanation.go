@@ -157,7 +157,7 @@ func (e *explanation) result(op *operation) {
 		e.calls = append(e.calls, op.call)
 	}
 	if op.result != nil {
-		e.add(op.result, "", "%s", strings.TrimSpace(fmt.Sprintf("%v returns %s", op, op.resultText())))
+		e.add(op.result, op.lockSite, "%s", strings.TrimSpace(fmt.Sprintf("%v returns %s", op, op.resultText())))
 	}
 }
 

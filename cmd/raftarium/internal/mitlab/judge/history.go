@@ -30,10 +30,11 @@ type operation struct {
 	call, result *tape.Event // result is nil until it returns
 	from, to     int         // their positions on the tape, which also order the events of one instant
 	tries        []*try
-	answered     *try // the last one whose reply has arrived before the result
-	doubted      bool // the search ignores its result; see doubt
-	shard        int  // of its key, or None
-	returnsOld   bool // it is an Append that returns the value before it
+	answered     *try   // the last one whose reply has arrived before the result
+	doubted      bool   // the search ignores its result; see doubt
+	shard        int    // of its key, or None
+	lockSite     string // the line of the lock that has called it; only the verdict on a lock sets it
+	returnsOld   bool   // it is an Append that returns the value before it
 }
 
 // try has the events of one request. Those that have not happened are nil.

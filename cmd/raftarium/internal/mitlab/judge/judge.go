@@ -40,6 +40,18 @@ func Properties() []string {
 	return []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, Persistence, job.Progress}
 }
 
+// neededFields has the fields of the Raft that the complete check of a property reads.
+var neededFields = map[string][]string{
+	LogMatching:        {"log"},
+	LeaderCompleteness: {"log", "commitIndex", "role"},
+	Persistence:        {"log", "currentTerm", "votedFor"},
+}
+
+// UnreadFields returns those of the unread fields that the check of a property needs.
+func UnreadFields(property string, unread []string) []string {
+	return slices.DeleteFunc(slices.Clone(neededFields[property]), func(name string) bool { return !slices.Contains(unread, name) })
+}
+
 // Verdict is the result of a tape.
 type Verdict struct {
 	// Failure is the first violation or other failure, as an event of kind Found, or nil.
@@ -157,15 +169,13 @@ func Check(events []tape.Event, ours bool) Verdict {
 	if v.Failure == nil {
 		v.Warnings = append(v.Warnings, j.warnings...)
 	}
-	read := func(names ...string) bool {
-		return !slices.ContainsFunc(names, func(name string) bool { return slices.Contains(v.Unread, name) })
-	}
+	readable := func(property string) bool { return len(UnreadFields(property, v.Unread)) == 0 }
 	judged := map[string]bool{
 		ElectionSafety:     len(j.leaders) > 0,
-		LogMatching:        read("log") && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
-		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
+		LogMatching:        readable(LogMatching) && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
+		LeaderCompleteness: readable(LeaderCompleteness) && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
 		StateMachineSafety: len(j.applies) > 0,
-		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
+		Persistence:        readable(Persistence) && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
 		job.Progress:       ours,
 	}
 	v.Judged = slices.DeleteFunc(Properties(), func(p string) bool { return !judged[p] })

@@ -54,7 +54,10 @@ func readLocks(events []tape.Event, h *history) *locks {
 		switch step, name, _ := strings.Cut(text, " "); step {
 		case job.LockOperation:
 			if c := latest[e.N]; next < len(h.operations) {
-				c.operations, *c.client = append(c.operations, h.operations[next]), h.operations[next].call.Op.Client
+				op := h.operations[next]
+				op.lockSite = name // this step has a site in the place of the name
+				c.operations = append(c.operations, op)
+				*c.client = op.call.Op.Client
 			}
 		case job.LockHangs:
 			k.hanging = latest[e.N]

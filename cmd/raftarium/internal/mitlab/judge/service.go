@@ -44,6 +44,7 @@ const (
 	DefiniteError  = "a definite error where ErrMaybe is due"
 	LateWaiter     = "the entry is applied before its handler waits"
 	MissedApply    = "the index is applied, but its handler still waits"
+	SameServer     = "the clerk retries only at a server that it cannot reach"
 )
 
 // The causes that only the single server has.
@@ -83,7 +84,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 			d = cmp.Or(h.diagnoseLater(events, wrong), d)
 		}
 		wrong, v.Place = d.wrong, d.wrong.to+1
-		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: "§8", Text: d.text}}
+		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: job.ClientSection, Text: d.text}}
 		if wrong.answered != nil {
 			v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
 		}
@@ -218,7 +219,12 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 		return e
 	}
 	starved := h.starved(op, failure.At-recently)
+	unreached := op.unreachedTries()
 	switch t := op.tries[len(op.tries)-1]; {
+	case len(unreached) > 1 && failure.At-unreached[0].request.At > recently:
+		e.layer = ServiceLayer
+		e.cause = SameServer
+		e.sameServer(op, unreached)
 	case t.start != nil && t.reply == nil && t.life.last >= t.index() && failure.At-t.start.At > recently:
 		e.layer = ServiceLayer
 		e.cause = MissedApply
@@ -249,6 +255,38 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 		e.disorder(op.tries[len(op.tries)-1])
 	}
 	return e
+}
+
+// unreachedTries returns the last tries of an operation that all go to one server and have not
+// arrived there.
+func (op *operation) unreachedTries() []*try {
+	first := len(op.tries)
+	for ; first > 0; first-- {
+		t, last := op.tries[first-1], op.tries[len(op.tries)-1]
+		if t.arrival != nil || t.request.Server != last.request.Server {
+			break
+		}
+	}
+	return op.tries[first:]
+}
+
+// sameServer adds the unreached tries of an operation, and the crash of their server if it is down.
+func (e *explanation) sameServer(op *operation, tries []*try) {
+	first := tries[0].request
+	var crash *tape.Event
+	for _, l := range e.lives {
+		if l.boot.Server == first.Server {
+			crash = l.crash // a later life replaces it
+		}
+	}
+	if crash != nil {
+		e.add(crash, "", "%s crashes, and stays down", name(crash))
+	}
+	which := fmt.Sprintf("all its %d tries", len(tries))
+	if len(tries) < len(op.tries) {
+		which = fmt.Sprintf("all its tries from try %d on", first.Op.Try)
+	}
+	e.add(first, first.Site, "C%d sends %s to %s, and none arrives", first.Op.Client+1, which, name(first))
 }
 
 // starved returns a try from before a time whose entry is committed, but has not reached the applyCh

@@ -101,7 +101,7 @@ func stuck(op *operation) {
 	if task.Single {
 		reached = "its server"
 	}
-	f := tape.Finding{Rule: job.Progress, Section: "§8", Lines: heldLocks(stuckAfter/2, server),
+	f := tape.Finding{Rule: job.Progress, Section: job.ClientSection, Lines: heldLocks(stuckAfter/2, server),
 		Text: fmt.Sprintf("%s has not returned for %v, although the clerk reaches %s.", call, stuckAfter, reached)}
 	if len(f.Lines) > 0 {
 		f.Rule, f.Section = job.Deadlock, ""

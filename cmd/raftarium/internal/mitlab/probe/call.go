@@ -11,13 +11,14 @@ import (
 // call is an RPC in progress. Its methods run in the scheduler, except for handle.
 type call struct {
 	*ClientEnd
-	method  string
-	args    reflect.Value
-	request tape.Message
-	number  int // of the request on the tape, or None
-	try     *try
-	handled bool
-	done    chan reflect.Value // the reply, or the zero Value
+	method      string
+	args        reflect.Value
+	request     tape.Message
+	number      int // of the request on the tape, or None
+	try         *try
+	ofOperation bool // its goroutine works for an operation of a clerk
+	handled     bool
+	done        chan reflect.Value // the reply, or the zero Value
 }
 
 var messages int // on the tape
@@ -40,6 +41,7 @@ func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool
 		e.owner.touched.Store(true)
 	} else if task.Service {
 		c.try = e.beginTry(copied, at)
+		c.ofOperation = acting().currentOperation() != nil
 	}
 	soon(func() { c.send(at, duplicate) })
 	mu.Unlock()
@@ -83,7 +85,7 @@ func (c *call) failAfter(d time.Duration) {
 }
 
 func (c *call) send(at site, duplicate bool) {
-	switch way := c.upTo(hop+c.net.delay) + c.pace() + c.try.backoff(); {
+	switch way := c.upTo(hop+c.net.delay) + c.addedLatency(); {
 	case c.target() == nil:
 		c.failAfter(c.upTo(c.net.timeout))
 	case c.draw(1e6) < c.net.loss || c.net.hold.mutes(c.owner):

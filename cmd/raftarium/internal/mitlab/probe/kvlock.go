@@ -2,7 +2,9 @@ package probe
 
 import (
 	"fmt"
+	"path"
 	"reflect"
+	"runtime"
 	"slices"
 	"time"
 
@@ -97,8 +99,17 @@ func (c *lockCall) adopt(op *operation) {
 	if slices.Contains(lockCalls, c) {
 		c.operations++
 		op.lock = c
-		c.record(job.LockOperation)
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: c.id, Text: job.LockRemark + job.LockOperation + " " + lockSite()})
 	}
+}
+
+// lockSite returns the line of the student's lock that calls the Clerk, or "". The stack is deeper
+// than a site, because the tester wraps the Clerk.
+func lockSite() string {
+	var calls [16]uintptr
+	n := runtime.Callers(2, calls[:])
+	outsideLock := func(f job.Frame) bool { return path.Base(path.Dir(f.File)) != "lock" }
+	return task.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1)
 }
 
 // backoff returns the additional latency of a request. Many locks poll without a pause.

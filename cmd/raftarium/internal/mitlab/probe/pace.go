@@ -4,6 +4,9 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // Some tests of the course submit commands as fast as they commit, and a solution encodes its whole
@@ -11,8 +14,9 @@ import (
 // such a test would take longer than in real time. So its clients slow down as the log grows.
 
 var (
-	starts         atomic.Int64
-	highestApplied int // guarded by mu
+	starts          atomic.Int64
+	highestApplied  int // guarded by mu
+	recordedLatency int // the greatest added latency so far, in ms; guarded by mu
 )
 
 // Pace follows a call of Start.
@@ -23,12 +27,26 @@ func Pace() {
 }
 
 // pace returns the additional latency of a request. It stays below the usual timeouts of clerks.
-func (e *ClientEnd) pace() time.Duration {
-	if e.owner != nil || !task.Course || strings.Contains(task.Test, "Speed") {
+func (c *call) pace() time.Duration {
+	// A controller sends a few requests for each shard, one after the other, and the course gives it
+	// 2 s for all of them. So only the operations of clerks slow down.
+	fromController := task.Sharded && !c.ofOperation
+	if c.owner != nil || fromController || !task.Course || strings.Contains(task.Test, "Speed") {
 		return 0
 	}
 	if task.Single { // its clients make thousands of requests in a second, and the tape has each value
-		return time.Duration(min(e.net.calls, 500)) * 10 * time.Microsecond
+		return time.Duration(min(c.net.calls, 500)) * 10 * time.Microsecond
 	}
 	return time.Duration(min(highestApplied, 500)) * 100 * time.Microsecond
+}
+
+// addedLatency returns the latency by which we slow a request down. In a test of the course, it
+// records each new maximum, because that test may miss a deadline. The caller holds mu.
+func (c *call) addedLatency() time.Duration {
+	added := c.pace() + c.try.backoff()
+	if ms := int(added.Milliseconds()); task.Course && ms > recordedLatency {
+		recordedLatency = ms
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: ms, Text: job.LatencyRemark})
+	}
+	return added
 }

@@ -67,13 +67,17 @@ func (s site) String() string {
 	if name, ok := siteNames.Load(s); ok {
 		return name.(string)
 	}
-	var stack []job.Frame
-	for frames, more := runtime.CallersFrames(slices.Clone(s[:])), true; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		stack = append(stack, job.Frame{Function: f.Function, File: f.File, Line: f.Line})
-	}
-	name := task.Tree.Site(stack, 2)
+	name := task.Tree.Site(frames(slices.Clone(s[:])), 2)
 	siteNames.Store(s, name)
 	return name
+}
+
+// frames returns the stack for the result of runtime.Callers.
+func frames(calls []uintptr) (stack []job.Frame) {
+	for list, more := runtime.CallersFrames(calls), true; more; {
+		var f runtime.Frame
+		f, more = list.Next()
+		stack = append(stack, job.Frame{Function: f.Function, File: f.File, Line: f.Line})
+	}
+	return stack
 }

@@ -1,0 +1,63 @@
+package mitlab
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
+)
+
+func TestALimitEndsOnlyItsTest(t *testing.T) {
+	for _, c := range []struct {
+		rules   []string // of the run of each test; "" passes
+		results []string
+		status  int
+	}{
+		{[]string{job.TimeLimit, "", ""}, []string{NotJudged, Passed, Passed}, statusNotJudged},
+		{[]string{job.MemoryLimit, job.EventLimit, ""}, []string{NotJudged, NotJudged, Passed}, statusNotJudged},
+		{[]string{job.TimeLimit, job.EndlessLoop, ""}, []string{NotJudged, Failed, NotRun}, cli.StatusNoProgress},
+		{[]string{job.Unsupported, "", ""}, []string{NotJudged, NotRun, NotRun}, statusNotJudged},
+	} {
+		s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), Tests: Names()[:3], Config: script.DefaultConfig()}})
+		for i, rule := range c.rules {
+			o := &outcome{spec: s.spec(i, 1)}
+			if rule != "" {
+				o.Failure = &tape.Event{Kind: tape.Found, Server: tape.None, Finding: &tape.Finding{Rule: rule}}
+			}
+			if !s.add(i, o) {
+				break
+			}
+		}
+		if err := s.conclude(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		var results []string
+		for _, test := range s.report.Tests {
+			results = append(results, test.Result)
+		}
+		if !slices.Equal(results, c.results) || s.report.Status != c.status {
+			t.Errorf("%q: results %q and status %d, want %q and %d", c.rules, results, s.report.Status, c.results, c.status)
+		}
+	}
+}
+
+func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
+	r := Report{
+		Layers:    []string{judge.RaftLayer},
+		NotJudged: []string{judge.LogMatching, judge.LeaderCompleteness, judge.Persistence, job.Progress},
+		Unread:    []string{"commitIndex", "log"},
+	}
+	const want = `not judged: log matching, persistence (lab cannot read your log)
+not judged: leader completeness (lab cannot read your log, commitIndex)
+not judged: progress (no data in these runs)
+`
+	if text := string(r.text()); !strings.Contains(text, want) {
+		t.Errorf("the report is:\n%s", text)
+	}
+}
