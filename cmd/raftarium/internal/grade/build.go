@@ -28,6 +28,9 @@ const (
 	maxFiles  = 100
 )
 
+// buildSettings is the environment of each build of an exercise.
+var buildSettings = []string{"CGO_ENABLED=0"}
+
 // build builds the program of an exercise with the student's files from a folder. why describes a
 // fault in these files, "" if there is none. err means that nothing can be built.
 func (b *builder) build(ctx context.Context, folder, exercise string, headless bool) (program, why string, err error) {
@@ -57,16 +60,17 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 		return "", "", err
 	}
 	args := []string{"build", "-buildvcs=false", "-overlay", overlay, "-o", out.Name()}
+	tags := "-tags=window"
 	if headless {
 		// This program only runs tests and is never debugged. Without a server and without the
 		// tables for debuggers it links in a third of the time.
-		args = append(args, "-tags=headless,noweb"+b.tags, "-ldflags=-s -w")
-	} else {
-		args = append(args, "-tags=window")
+		tags = "-tags=headless,noweb" + b.tags
+		args = append(args, "-ldflags=-s -w")
 	}
+	b.fillCache(ctx, tags)
 	limited, cancel := context.WithTimeout(ctx, b.patience)
 	defer cancel()
-	cmd, err := gotool.Command(limited, b.root, []string{"CGO_ENABLED=0"}, append(args, "./tests/exercises/"+exercise)...)
+	cmd, err := gotool.Command(limited, b.root, buildSettings, append(args, tags, "./tests/exercises/"+exercise)...)
 	if err != nil {
 		os.Remove(out.Name())
 		return "", "", err

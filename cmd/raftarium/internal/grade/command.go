@@ -3,6 +3,7 @@ package grade
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -39,12 +40,13 @@ func Command() *cobra.Command {
 	o := commandOptions{Options: Options{Limits: lab.DefaultLimits}}
 	cmd := &cobra.Command{
 		Use:   "grade DIR...",
-		Short: "Grade submissions: folders laid out like tests/exercises",
-		Long: `grade takes the student's files of each submission, a folder laid out like
-tests/exercises, builds each exercise with them, and runs its tests in a process of
-its own, bounded in time and memory, several at once. A submission that does not
-compile, hangs, panics, exits, prints without end or eats memory loses the points of
-the tests concerned, and hurts nobody else.
+		Short: "Grade submissions: copies of the handout, or folders laid out like tests/exercises",
+		Long: `grade takes the student's files of each submission, builds each exercise with them,
+and runs its tests in a process of its own, bounded in time and memory, several at
+once. A submission is a copy of the handout, or a folder laid out like tests/exercises.
+One that does not compile, hangs, panics, exits, prints without end or eats memory
+loses the points of the tests concerned, and hurts nobody else. One without exercises
+gets a row that says "could not be graded".
 
 A submission may also be a tree of the MIT 6.5840 labs, which gets the tests of
 'raftarium lab': the exercise lab, and lab-service if it has a key-value service.
@@ -99,24 +101,21 @@ func exerciseNames() (names []string) {
 	return names
 }
 
-// checkDirs checks that the arguments are folders that contain exercises.
+// checkDirs checks that all arguments exist, and that at least one has something to grade. The
+// others get a row in the grades, so that one student cannot stop the grading of a class.
 func checkDirs(args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("grade needs the folders of submissions, each laid out like tests/exercises")
+		return fmt.Errorf("grade needs the folders of submissions, each a copy of the handout or laid out like tests/exercises")
 	}
 	for _, dir := range args {
-		info, err := os.Stat(dir)
-		if err != nil {
+		if _, err := os.Lstat(dir); err != nil {
 			return fmt.Errorf("the submission %q: %w", dir, err)
 		}
-		if !info.IsDir() {
-			return fmt.Errorf("the submission %q is not a folder", dir)
-		}
-		if !hasExercises(dir) && !isLab(dir) {
-			return fmt.Errorf("the submission %q has none of the folders %s, and no labrpc of the MIT labs", dir, strings.Join(exerciseNames(), ", "))
-		}
 	}
-	return nil
+	if slices.ContainsFunc(args, func(dir string) bool { return findLayout(dir).unusable == "" }) {
+		return nil
+	}
+	return fmt.Errorf("the submission %q %s", args[0], findLayout(args[0]).unusable)
 }
 
 func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
@@ -184,7 +183,7 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	if err := errors.Join(unwritten...); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(all, func(s Submission) bool { return s.Points < s.Of }) {
+	if slices.ContainsFunc(all, func(s Submission) bool { return s.Points < s.Of || s.Unusable != "" }) {
 		return bare.Status(1)
 	}
 	return nil
@@ -308,7 +307,8 @@ does: a scenario to look at in the window, run, hunt, or check.`,
 			if err := checkDirs(args[:1]); err != nil {
 				return bare.Misuse(err)
 			}
-			return try(cmd.Context(), args[0], args[1], args[2:])
+			dir := cmp.Or(findLayout(args[0]).exercises, args[0])
+			return try(cmd.Context(), dir, args[1], args[2:])
 		},
 	}
 }

@@ -24,21 +24,8 @@ const (
 	labPoints       = 10 // of each test
 )
 
-func hasExercises(dir string) bool {
-	return slices.ContainsFunc(exerciseNames(), func(name string) bool {
-		_, err := os.Lstat(filepath.Join(dir, name)) // a later check reports links in detail
-		return err == nil
-	})
-}
-
-// isLab reports whether a submission is a tree of the MIT labs, which may be broken.
-func isLab(dir string) bool { return !hasExercises(dir) && build.Contains(dir) }
-
-// hasService reports whether a submission is a lab whose key-value service is more than the skeleton.
+// hasService reports whether the key-value service of a lab is more than the skeleton.
 func hasService(dir string) bool {
-	if !isLab(dir) {
-		return false
-	}
 	tree, err := build.Find(dir)
 	return err == nil && tree.Service().Written
 }
@@ -72,8 +59,10 @@ func labResults(exercise, reason string) (results []lab.Result) {
 }
 
 // courseLab grades a tree of the MIT labs with our own tests, because a student can change the
-// course's. Its results and its error are as those of exercise. It appends to warnings.
-func (b *builder) courseLab(ctx context.Context, o Options, dir, name, exercise string, warnings *[]string) ([]lab.Result, error) {
+// course's. Its results and its error are as those of exercise. It adds the warnings, and the
+// tests without a verdict, to the task.
+func (b *builder) courseLab(ctx context.Context, o Options, k *task, name string) ([]lab.Result, error) {
+	dir, exercise := k.dir, k.name
 	tree, err := build.Find(dir)
 	if err != nil {
 		return labResults(exercise, err.Error()), nil
@@ -85,6 +74,7 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name, exercise 
 	for i := uint64(1); o.Seeds == nil && i <= mitlab.DefaultSeeds; i++ {
 		seeds = append(seeds, i)
 	}
+	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })
 	ctx, cancel := context.WithTimeoutCause(ctx, b.patience+o.Limits.Time, errors.New("the build and the tests take too long: see --time"))
 	defer cancel()
 	report, err := mitlab.Run(ctx, mitlab.Options{
@@ -98,10 +88,13 @@ func (b *builder) courseLab(ctx context.Context, o Options, dir, name, exercise 
 		return nil, err
 	}
 	for _, w := range report.Warnings {
-		*warnings = append(*warnings, script.Visible(w.Rule+": "+w.Text))
+		k.warnings = append(k.warnings, script.Visible(w.Rule+": "+w.Text))
 	}
 	results := labResults(exercise, "")
 	for i, t := range report.Tests {
+		if t.Result == mitlab.NotJudged {
+			k.notJudged = append(k.notJudged, t.Name)
+		}
 		switch r, f := &results[i], t.Failure; {
 		case t.Result == mitlab.Passed:
 			r.Passed, r.Points = true, r.Of

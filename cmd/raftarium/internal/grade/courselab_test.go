@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/slow"
 )
@@ -141,5 +142,17 @@ func TestDifferentExercisesAreReported(t *testing.T) {
 		if got := page.String(); !strings.Contains(got, c.want) || strings.Contains(got, "different exercises") != (c.want != "") {
 			t.Errorf("%q: want the note %q in:\n%s", c.class, c.want, got)
 		}
+	}
+}
+
+// Package grade ignores this error, so only this test notices a package that Go no longer has.
+func TestTheStandardPackagesOfALabCompile(t *testing.T) {
+	slow.Test(t, "compiles a part of the standard library")
+	tree, err := build.Find("../../../../tests/labs/testdata/small")
+	if err == nil {
+		err = tree.FillCache(t.Context(), t.TempDir())
+	}
+	if err != nil {
+		t.Error(err)
 	}
 }

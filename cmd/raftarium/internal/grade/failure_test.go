@@ -16,8 +16,14 @@ import (
 // its value and fails.
 const goSays = "RAFTARIUM_TEST_GO_SAYS"
 
+// goLog is the environment variable with a file to which that go command appends its arguments.
+const goLog = "RAFTARIUM_TEST_GO_LOG"
+
 func TestMain(m *testing.M) {
 	if text, ok := os.LookupEnv(goSays); ok {
+		if log, err := os.OpenFile(os.Getenv(goLog), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666); err == nil {
+			fmt.Fprintln(log, strings.Join(os.Args[1:], " "))
+		}
 		fmt.Fprintln(os.Stderr, text)
 		os.Exit(1)
 	}
@@ -101,6 +107,9 @@ func TestHostFailureIsNotTheStudentsFault(t *testing.T) {
 			t.Errorf("%s: %+v, want %q", all[i].Name, e, why)
 		}
 	}
+	if all[0].NotGraded != all[0].Of || all[1].NotGraded != 0 {
+		t.Errorf("%d and %d points could not be graded", all[0].NotGraded, all[1].NotGraded)
+	}
 	if len(notes) != 1 || notes[0] != "handed, "+name+": "+want {
 		t.Errorf("the notes are %q", notes)
 	}
@@ -120,6 +129,30 @@ func TestABuildThatTakesTooLongDoesNotFailToCompile(t *testing.T) {
 	_, why, err := b.build(t.Context(), filepath.Join(submit(t, "slow", map[string]int{name: 1}, nil), name), name, true)
 	if why != "" || err == nil || err.Error() != "building it took longer than 1ns" {
 		t.Errorf("%q, %v", why, err)
+	}
+}
+
+// With a limit of 1 ns, only a go command outside the limit of a submission can start.
+func TestSharedPackagesAreBuiltOnceAndOutsideTheTimeLimit(t *testing.T) {
+	const name = "01-election"
+	source, err := web.FindSource()
+	if err != nil {
+		t.Fatal(err)
+	}
+	log := filepath.Join(t.TempDir(), "log")
+	t.Setenv(goLog, log)
+	brokenGo(t, "")
+	b := newBuilder(source, t.TempDir())
+	b.patience = 1
+	folder := filepath.Join(submit(t, "alice", map[string]int{name: 1}, nil), name)
+	for range 2 {
+		if _, _, err := b.build(t.Context(), folder, name, true); err == nil {
+			t.Error("the build has no time limit")
+		}
+	}
+	const want = "build -buildvcs=false -tags=headless,noweb ./tests/exercises/course\n"
+	if calls, err := os.ReadFile(log); err != nil || string(calls) != want {
+		t.Errorf("the go command has got %q (%v), want %q", calls, err, want)
 	}
 }
 

@@ -1,5 +1,5 @@
-// Package grade grades submissions. A submission is a folder with the layout of tests/exercises, of
-// which only the student's files are used.
+// Package grade grades submissions. A submission is a folder with the layout of tests/exercises, or
+// one that contains such a folder. Only the student's files are used.
 //
 // Each exercise of a submission is built in the place of the same exercise in this checkout. It
 // runs in its own process with limits for time and memory. The points of a submission do not
@@ -56,6 +56,10 @@ type Submission struct {
 	Name   string `json:"submission"`
 	Points int    `json:"points"`
 	Of     int    `json:"of"`
+	// NotGraded is the part of Of that could not be graded, and is neither reached nor lost.
+	NotGraded int `json:"not_graded,omitempty"`
+	// Unusable is the reason why the submission has nothing to grade, or "". It then has no exercises.
+	Unusable string `json:"unusable,omitempty"`
 	// Exercises contains the points of each exercise, in the order of Tests.
 	Exercises []Exercise `json:"exercises"`
 	Tests     []Test     `json:"tests"`
@@ -68,6 +72,8 @@ type Exercise struct {
 	Name   string `json:"exercise"`
 	Points int    `json:"points"`
 	Of     int    `json:"of"`
+	// NotGraded is the part of Of that could not be graded.
+	NotGraded int `json:"not_graded,omitempty"`
 	// Reason is the common reason if all tests failed for the same one, such as a compile error.
 	Reason string `json:"reason,omitempty"`
 }
@@ -91,6 +97,8 @@ func summed(name string, tests []lab.Result) Exercise {
 type Test struct {
 	Exercise string `json:"exercise"`
 	lab.Result
+	// NotGraded equals Of if the test could not be graded, and is otherwise 0.
+	NotGraded int `json:"not_graded,omitempty"`
 }
 
 // builder builds the programs of submissions.
@@ -102,12 +110,14 @@ type builder struct {
 	// patience is the time limit of the go command for one program.
 	patience time.Duration
 	// tags has further build tags of a headless program, each after a comma.
-	tags string
+	tags  string
+	cache *buildCache
 }
 
 // newBuilder returns a builder that reads a source and writes to a folder.
 func newBuilder(source web.Source, temp string) builder {
 	b := builder{root: source.Dir, temp: temp, patience: buildTime, program: "go run ./cmd/raftarium"}
+	b.cache = &buildCache{filled: map[string]bool{}}
 	if source.Unpacked {
 		b.program = "raftarium"
 	}
@@ -136,99 +146,129 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		return nil, err
 	}
 
-	type task struct {
-		dir      int
-		name     string
-		exercise *lab.Exercise // nil for a tree of the MIT labs
-	}
+	all := make([]Submission, len(o.Dirs))
 	var tasks []task
-	for d := range o.Dirs {
-		if isLab(o.Dirs[d]) {
-			for _, name := range labExercises(o.Dirs[d], o.Exercises) {
-				tasks = append(tasks, task{d, name, nil})
+	for i, dir := range o.Dirs {
+		all[i] = Submission{Name: names[i], Exercises: []Exercise{}, Tests: []Test{}}
+		switch found := findLayout(dir); {
+		case found.unusable != "":
+			all[i].Unusable = "it " + found.unusable
+		case found.lab:
+			for _, name := range labExercises(dir, o.Exercises) {
+				tasks = append(tasks, task{submission: &all[i], dir: dir, name: name})
 			}
-			continue
-		}
-		for e := range exercises {
-			tasks = append(tasks, task{d, exercises[e].Name, &exercises[e]})
+		default:
+			for e := range exercises {
+				tasks = append(tasks, task{submission: &all[i], dir: found.exercises, name: exercises[e].Name, exercise: &exercises[e]})
+			}
 		}
 	}
-	results := make([][]lab.Result, len(tasks))
-	failures := make([]error, len(tasks))
-	warnings := make([][]string, len(tasks))
+	b.gradeAll(ctx, o, tasks)
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
+	// A failure of one exercise does not affect the other grades. If all exercises fail, or if
+	// nothing can be built, there are no useful grades.
+	anyGraded := slices.ContainsFunc(tasks, func(t task) bool { return t.failure == nil })
+	for i := range tasks {
+		t := &tasks[i]
+		if t.failure != nil && (!anyGraded || errors.Is(t.failure, gotool.ErrMissing)) {
+			return nil, t.failure
+		}
+		t.submission.add(t)
+	}
+	return all, nil
+}
+
+// task is one exercise of one submission.
+type task struct {
+	submission *Submission
+	dir        string // the folder that contains the exercises, or the lab
+	name       string
+	exercise   *lab.Exercise // nil for a tree of the MIT labs
+
+	results   []lab.Result
+	failure   error    // the fault of this machine that has prevented all tests, or nil
+	notJudged []string // the tests of a lab that have reached a limit, or use unsupported code
+	warnings  []string
+}
+
+// gradeAll grades the tasks, several at once.
+func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
 	jobs := o.Jobs
 	if jobs <= 0 {
 		jobs = runtime.GOMAXPROCS(0)
 	}
+	queue := make(chan *task, len(tasks))
+	for i := range tasks {
+		queue <- &tasks[i]
+	}
+	close(queue)
 	var wg sync.WaitGroup
 	var mu sync.Mutex
-	next, done := 0, 0
+	done := 0
 	for range min(jobs, len(tasks)) {
 		wg.Go(func() {
-			for {
-				mu.Lock()
-				i := next
-				next++
-				mu.Unlock()
-				if i >= len(tasks) || ctx.Err() != nil {
+			for t := range queue {
+				if ctx.Err() != nil {
 					return
 				}
-				t := tasks[i]
-				var res []lab.Result
-				var err error
-				unplayed := func(reason string) []lab.Result { return labResults(t.name, reason) }
-				if t.exercise == nil {
-					res, err = b.courseLab(ctx, o, o.Dirs[t.dir], names[t.dir], t.name, &warnings[i])
-				} else {
-					res, err = b.exercise(ctx, o, o.Dirs[t.dir], names[t.dir], t.exercise)
-					unplayed = t.exercise.Unplayed
-				}
-				if res == nil && err != nil {
-					err = fmt.Errorf("it could not be graded: %w", err)
-					res, failures[i] = unplayed(err.Error()), err
-				}
-				results[i] = res
+				err := b.grade(ctx, o, t)
 				mu.Lock()
 				done++
 				if err != nil && o.Noted != nil && ctx.Err() == nil {
-					o.Noted(names[t.dir], t.name, err)
+					o.Noted(t.submission.Name, t.name, err)
 				}
 				if o.Told != nil {
-					o.Told(names[t.dir], t.name, done, len(tasks))
+					o.Told(t.submission.Name, t.name, done, len(tasks))
 				}
 				mu.Unlock()
 			}
 		})
 	}
 	wg.Wait()
-	if ctx.Err() != nil {
-		return nil, context.Cause(ctx)
+}
+
+// grade sets the results of a task. The error is a problem that is not the submission's fault.
+func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
+	if t.exercise == nil {
+		t.results, err = b.courseLab(ctx, o, t, t.submission.Name)
+	} else {
+		t.results, err = b.exercise(ctx, o, t.dir, t.submission.Name, t.exercise)
 	}
-	// A failure of one exercise does not affect the other grades. If all exercises fail, or if
-	// nothing can be built, there are no useful grades.
-	for _, err := range failures {
-		if errors.Is(err, gotool.ErrMissing) || err != nil && !slices.Contains(failures, nil) {
-			return nil, errors.Unwrap(err)
+	if t.results != nil || err == nil {
+		return err
+	}
+	t.failure = err
+	err = fmt.Errorf("it %s: %w", notGraded, err)
+	if t.exercise == nil {
+		t.results = labResults(t.name, err.Error())
+	} else {
+		t.results = t.exercise.Unplayed(err.Error())
+	}
+	return err
+}
+
+// add adds the results of a task to its submission.
+func (s *Submission) add(t *task) {
+	for _, w := range t.warnings {
+		if !slices.Contains(s.Warnings, w) {
+			s.Warnings = append(s.Warnings, w)
 		}
 	}
-	all := make([]Submission, len(o.Dirs))
-	for d := range all {
-		all[d] = Submission{Name: names[d], Exercises: []Exercise{}, Tests: []Test{}}
-	}
-	for i, t := range tasks {
-		s := &all[t.dir]
-		for _, w := range warnings[i] {
-			if !slices.Contains(s.Warnings, w) {
-				s.Warnings = append(s.Warnings, w)
-			}
+	e := summed(t.name, t.results)
+	for _, res := range t.results {
+		test := Test{Exercise: t.name, Result: res}
+		if t.failure != nil || slices.Contains(t.notJudged, res.Name) {
+			test.NotGraded = res.Of
+			e.NotGraded += res.Of
 		}
-		s.Exercises = append(s.Exercises, summed(t.name, results[i]))
-		for _, res := range results[i] {
-			s.Points, s.Of = s.Points+res.Points, s.Of+res.Of
-			s.Tests = append(s.Tests, Test{Exercise: t.name, Result: res})
-		}
+		s.Tests = append(s.Tests, test)
 	}
-	return all, nil
+	s.Exercises = append(s.Exercises, e)
+	s.Points += e.Points
+	s.Of += e.Of
+	s.NotGraded += e.NotGraded
 }
 
 // Names returns the names of submissions. A name is the name of the folder. If several are equal,

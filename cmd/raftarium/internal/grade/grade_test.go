@@ -398,7 +398,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	all := []Submission{{
 		Name: "alice", Points: 1, Of: 3,
 		Exercises: []Exercise{summed("01-election", []lab.Result{one, two})},
-		Tests:     []Test{{"01-election", one}, {"01-election", two}},
+		Tests:     []Test{{Exercise: "01-election", Result: one}, {Exercise: "01-election", Result: two}},
 	}}
 	text, err := json.Marshal(all)
 	if err != nil {

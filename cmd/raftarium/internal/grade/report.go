@@ -12,20 +12,60 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// notGraded marks a result that is neither reached nor lost.
+const notGraded = "could not be graded"
+
+// score describes a number of points, and never shows those that could not be graded as lost.
+func score(points, of, ungraded int) string {
+	switch ungraded {
+	case 0:
+		return fmt.Sprintf("%d of %d points", points, of)
+	case of:
+		return notGraded
+	}
+	return fmt.Sprintf("%d of %d points; %d more %s", points, of-ungraded, ungraded, notGraded)
+}
+
+// Score describes the points of the submission.
+func (s *Submission) Score() string {
+	if s.Unusable != "" {
+		return notGraded
+	}
+	return score(s.Points, s.Of, s.NotGraded)
+}
+
+// summary returns the row of the submission in the table at the end of the text.
+func (s *Submission) summary() string {
+	switch {
+	case s.Unusable != "" || s.NotGraded > 0 && s.NotGraded == s.Of:
+		return fmt.Sprintf("%4s/%-4s %s (%s)", "-", "-", s.Name, notGraded)
+	case s.NotGraded > 0:
+		return fmt.Sprintf("%4d/%-4d %s (%d more points %s)", s.Points, s.Of-s.NotGraded, s.Name, s.NotGraded, notGraded)
+	}
+	return fmt.Sprintf("%4d/%-4d %s", s.Points, s.Of, s.Name)
+}
+
 // WriteText writes the results as text for people.
 func WriteText(w io.Writer, all []Submission) {
 	for i := range all {
 		s := &all[i]
-		fmt.Fprintf(w, "%s, %d of %d points\n\n", s.Name, s.Points, s.Of)
+		fmt.Fprintf(w, "%s, %s\n\n", s.Name, s.Score())
+		if s.Unusable != "" {
+			fmt.Fprintf(w, "      %s\n", s.Unusable)
+		}
 		for k := range s.Exercises {
 			e := &s.Exercises[k]
-			fmt.Fprintf(w, "%s: %d of %d points\n", e.Name, e.Points, e.Of)
+			fmt.Fprintf(w, "%s: %s\n", e.Name, score(e.Points, e.Of, e.NotGraded))
 			if e.Reason != "" {
 				fmt.Fprintf(w, "      %s\n", e.Reason)
 				continue
 			}
 			for k := range s.Tests {
-				if t := &s.Tests[k]; t.Exercise == e.Name && !t.Passed {
+				switch t := &s.Tests[k]; {
+				case t.Exercise != e.Name || t.Passed:
+				case t.NotGraded > 0:
+					fmt.Fprintf(w, "       -/%-2d  %s %s\n      %s\n", t.Of, t.Name, notGraded, t.Reason)
+				default:
 					lab.Print(w, &t.Result)
 				}
 			}
@@ -37,7 +77,7 @@ func WriteText(w io.Writer, all []Submission) {
 	}
 	if len(all) > 1 {
 		for i := range all {
-			fmt.Fprintf(w, "%4d/%-4d %s\n", all[i].Points, all[i].Of, all[i].Name)
+			fmt.Fprintln(w, all[i].summary())
 		}
 	}
 }
@@ -47,6 +87,9 @@ func WriteText(w io.Writer, all []Submission) {
 func differentExercises(all []Submission) string {
 	var lists, examples []string // each list of exercises, and its first submission
 	for i := range all {
+		if all[i].Unusable != "" {
+			continue
+		}
 		var names []string
 		for _, e := range all[i].Exercises {
 			names = append(names, e.Name)
@@ -74,6 +117,7 @@ type junitSuite struct {
 	Name     string      `xml:"name,attr"`
 	Tests    int         `xml:"tests,attr"`
 	Failures int         `xml:"failures,attr"`
+	Errors   int         `xml:"errors,attr,omitempty"`
 	Cases    []junitCase `xml:"testcase"`
 }
 
@@ -81,6 +125,7 @@ type junitCase struct {
 	Class   string        `xml:"classname,attr"`
 	Name    string        `xml:"name,attr"`
 	Failure *junitFailure `xml:"failure,omitempty"`
+	Error   *junitFailure `xml:"error,omitempty"` // the test could not be graded
 }
 
 type junitFailure struct {
@@ -94,9 +139,17 @@ func WriteJUnit(w io.Writer, all []Submission) error {
 	var doc junitSuites
 	for _, s := range all {
 		suite := junitSuite{Name: s.Name, Tests: len(s.Tests)}
+		if s.Unusable != "" {
+			suite.Tests = 1
+			suite.Errors = 1
+			suite.Cases = []junitCase{{Class: s.Name, Name: "submission", Error: &junitFailure{Message: s.Unusable, Text: notGraded}}}
+		}
 		for _, t := range s.Tests {
 			c := junitCase{Class: s.Name + "." + t.Exercise, Name: t.Name}
-			if !t.Passed {
+			if t.NotGraded > 0 {
+				suite.Errors++
+				c.Error = &junitFailure{Message: t.Reason, Text: notGraded}
+			} else if !t.Passed {
 				suite.Failures++
 				c.Failure = &junitFailure{Message: t.Reason, Text: fmt.Sprintf("%d of %d points\nseed %d\n%s\n%s", t.Points, t.Of, t.Seed, strings.TrimSpace(t.Replay+"\n"+t.Offer()), t.Scenario)}
 			}
@@ -130,23 +183,25 @@ td.n { text-align: right; white-space: nowrap; font-variant-numeric: tabular-num
 code, pre { font: 13px/1.4 ui-monospace, monospace; overflow-wrap: anywhere; white-space: pre-wrap }
 img { display: block; max-width: 100%; margin: .5rem 0 }
 .fail { border-left: 4px solid #c33 }
+.open { border-left: 4px solid #888 }
 .pass { border-left: 4px solid #393 }
 </style>
 <h1>Grades</h1>
 {{with different .}}<p>Note: {{.}}.
 {{end}}<table>
 <tr><th>Submission<th>Points
-{{range .}}<tr><td><a href="#{{.Name}}">{{.Name}}</a><td class="n">{{.Points}} of {{.Of}}
+{{range .}}<tr><td><a href="#{{.Name}}">{{.Name}}</a><td class="n">{{if or .NotGraded .Unusable}}<mark>{{.Score}}</mark>{{else}}{{.Points}} of {{.Of}}{{end}}
 {{end}}</table>
-{{range .}}<h2 id="{{.Name}}">{{.Name}}: {{.Points}} of {{.Of}} points</h2>
-<table>
+{{range .}}<h2 id="{{.Name}}">{{.Name}}: {{.Score}}</h2>
+{{with .Unusable}}<p>Reason: {{.}}.
+{{else}}<table>
 <tr><th>Test<th>Points<th>What was wrong
-{{range .Tests}}<tr><td class="{{if .Passed}}pass{{else}}fail{{end}}">{{.Exercise}}<br>{{.Name}}<td class="n">{{.Points}} of {{.Of}}<td>{{if .Passed}}{{.What}}{{else}}{{.Reason}}
+{{range .Tests}}<tr><td class="{{if .Passed}}pass{{else if .NotGraded}}open{{else}}fail{{end}}">{{.Exercise}}<br>{{.Name}}<td class="n">{{if .NotGraded}}<mark>` + notGraded + `</mark>{{else}}{{.Points}} of {{.Of}}{{end}}<td>{{if .Passed}}{{.What}}{{else}}{{.Reason}}
 {{if .Seed}}<br>Seed {{.Seed}}.{{end}} {{if .Replay}}<br><code>{{.Replay}}</code>{{end}}{{if .Link}}<br><a href="{{.Link}}">Open the failure</a> while <code>{{.Program}} web</code> runs.{{end}}
 {{with .Pictures.SpaceTime}}<img alt="The causes of the violation" src="{{image .}}">{{end}}{{with .Pictures.Histories}}<img alt="The operations that contradict each other" src="{{image .}}">{{end}}
 {{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}
 {{end}}</table>
-{{range .Warnings}}<p>Warning: {{.}}
+{{end}}{{range .Warnings}}<p>Warning: {{.}}
 {{end}}{{end}}</html>
 `))
 

@@ -1,0 +1,49 @@
+package grade
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"raftarium/web/gotool"
+)
+
+// fillTime is the time limit for the packages that all submissions share. It only ends a go command
+// that hangs.
+const fillTime = 30 * time.Minute
+
+// buildCache compiles the packages that all submissions share, before the time limit of the first
+// submission starts. With an empty cache of the go command, they take a hundred times as long as a
+// student's files. A nil buildCache does nothing.
+type buildCache struct {
+	mu     sync.Mutex
+	filled map[string]bool // by the kind of program
+}
+
+// fill calls compile once for each kind of program. Other callers wait for it. It drops the error,
+// because the build of a submission then fails too, and reports the cause.
+func (c *buildCache) fill(ctx context.Context, kind string, compile func(context.Context) error) {
+	if c == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.filled[kind] {
+		return
+	}
+	c.filled[kind] = true
+	ctx, cancel := context.WithTimeout(ctx, fillTime)
+	defer cancel()
+	_ = compile(ctx)
+}
+
+// fillCache compiles the packages that the programs of all exercises import, with a flag -tags.
+func (b *builder) fillCache(ctx context.Context, tags string) {
+	b.cache.fill(ctx, tags, func(ctx context.Context) error {
+		cmd, err := gotool.Command(ctx, b.root, buildSettings, "build", "-buildvcs=false", tags, "./tests/exercises/course")
+		if err != nil {
+			return err
+		}
+		return cmd.Run()
+	})
+}

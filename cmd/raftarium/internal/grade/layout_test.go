@@ -1,0 +1,73 @@
+package grade
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// tree returns a new folder with the given subfolders.
+func tree(t *testing.T, name string, folders ...string) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), name)
+	for _, folder := range append(folders, ".") {
+		if err := os.MkdirAll(filepath.Join(dir, filepath.FromSlash(folder)), 0o777); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestExercisesAreFoundInUsualLayouts(t *testing.T) {
+	for want, folders := range map[string][]string{
+		".":                                  {"01-election", "old/01-election"},
+		"tests/exercises":                    {"raft", "tests/exercises/01-election", "tests/exercises/reference/01-election"},
+		"exercises":                          {"exercises/06-service", "__MACOSX/exercises/06-service", ".trash/06-service"},
+		"upload/raft-course/tests/exercises": {"upload/raft-course/tests/exercises/02-replication"},
+	} {
+		dir := tree(t, "alice", folders...)
+		if got := findLayout(dir); got != (layout{exercises: filepath.Join(dir, filepath.FromSlash(want))}) {
+			t.Errorf("%q: %+v, want the exercises in %s", folders, got, want)
+		}
+	}
+}
+
+func TestAnUnusableSubmissionHasAReason(t *testing.T) {
+	for want, dir := range map[string]string{
+		"has none of the folders":            tree(t, "deep", "a/b/c/d/e/01-election", "election"),
+		`2 folders, such as "new" and "old"`: tree(t, "twice", "new/01-election", "old/01-election"),
+		"is not a folder":                    "layout.go",
+	} {
+		if got := findLayout(dir); !strings.Contains(got.unusable, want) {
+			t.Errorf("%s: %+v, want %q", dir, got, want)
+		}
+	}
+}
+
+func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
+	var out, diag bytes.Buffer
+	cmd := Command()
+	cmd.SetArgs([]string{
+		"--exercise", "01-election", "--scenarios", t.TempDir(),
+		tree(t, "alice", "photos"), tree(t, "bob", "tests/exercises/01-election"),
+	})
+	cmd.SetOut(&out)
+	cmd.SetErr(&diag)
+	if err := cmd.ExecuteContext(t.Context()); err == nil {
+		t.Error("the status is 0")
+	}
+	for _, want := range []string{
+		"alice, could not be graded\n\n      it has none of the folders",
+		"bob, 0 of 30 points",
+		"   -/-    alice (could not be graded)\n   0/30   bob\n",
+	} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("want %q in:\n%s", want, &out)
+		}
+	}
+	if strings.Contains(diag.String(), "different exercises") {
+		t.Errorf("the notes are %q", &diag)
+	}
+}

@@ -1,0 +1,56 @@
+package grade
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+	"testing"
+
+	"raftarium/tests/exercises/lab"
+)
+
+func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
+	passed := task{name: "00-hello", results: []lab.Result{{Name: "leads", Points: 4, Of: 4, Passed: true}}}
+	broken := task{name: "01-election", results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, failure: errors.New("full")}
+	limited := task{name: labExercise, notJudged: []string{"figure8"}, results: []lab.Result{
+		{Name: "election", Points: 10, Of: 10, Passed: true}, {Name: "figure8", Of: 10, Seed: 1, Reason: "time limit"},
+	}}
+	all := []Submission{{Name: "alice"}, {Name: "bob"}, {Name: "carol"}, {Name: "dave", Unusable: "it is <empty>"}}
+	all[0].add(&passed)
+	all[0].add(&broken)
+	all[1].add(&broken)
+	all[2].add(&limited)
+	var text, page, junit, data strings.Builder
+	WriteText(&text, all)
+	if err := errors.Join(WriteHTML(&page, all), WriteJUnit(&junit, all), json.NewEncoder(&data).Encode(all)); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		output     string
+		want, lost []string
+	}{
+		{text.String(), []string{
+			"alice, 4 of 4 points; 30 more could not be graded", "01-election: could not be graded", "figure8 could not be graded\n      time limit",
+			"   4/4    alice (30 more points could not be graded)", "   -/-    bob (could not be graded)", "   -/-    dave (could not be graded)",
+		}, []string{" 0 of ", " 0/", "FAIL"}},
+		{page.String(), []string{
+			`bob</a><td class="n"><mark>could not be graded`, `stays<td class="n"><mark>could not be graded`,
+			"carol: 10 of 10 points; 10 more could not be graded", "Reason: it is &lt;empty&gt;.",
+		}, []string{">0 of ", " 0 of ", `class="fail"`}},
+		{junit.String(), []string{
+			`name="alice" tests="2" failures="0" errors="1"`, `name="dave" tests="1" failures="0" errors="1"`, `<error message="time limit">`,
+		}, []string{"<failure"}},
+		{data.String(), []string{`"points":4,"of":34,"not_graded":30`, `"reason":"time limit","seed":1,"not_graded":10`, `"unusable":"it is `}, nil},
+	} {
+		for _, want := range c.want {
+			if !strings.Contains(c.output, want) {
+				t.Errorf("want %q in:\n%s", want, c.output)
+			}
+		}
+		for _, lost := range c.lost {
+			if strings.Contains(c.output, lost) {
+				t.Errorf("found %q in:\n%s", lost, c.output)
+			}
+		}
+	}
+}
