@@ -130,4 +130,8 @@ Start with [the exercises](tests/exercises/README.md). Your machines use the con
 ` + "```" + `
 go run ./tests/exercises/00-hello check
 ` + "```" + `
+
+The sections (§) and figures are those of the [extended Raft paper](https://raft.github.io/raft.pdf).
+
+Hand in this whole folder, or only tests/exercises. Only your own Go files in the folders of the exercises are graded.
 `
