@@ -19,6 +19,7 @@ import (
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // Main is the program of an exercise: a complete raftarium that runs the given code. The additional
@@ -43,8 +44,9 @@ func check(e *lab.Exercise, code cluster.Code) *cobra.Command {
 		Use:   "check",
 		Short: fmt.Sprintf("Run the tests of exercise %d, %s", e.Number, e.Title),
 		Long: fmt.Sprintf(`check runs the tests of exercise %d on your code, in virtual time and in a
-separate process. It prints the points of each test. For a failed test, it also prints
-the reason, the seed, and how to see the run on the stage.
+separate process. It prints the points of each test. For the first failed test, and for
+each one that --tests names, it also prints the reason, the seed, and how to see the run
+on the stage.
 
 The exit status is 0 for full points, 1 for lost points or a forbidden import, and 2 for
 invalid arguments.`, e.Number),
@@ -139,10 +141,7 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 			return err
 		}
 	} else {
-		for i := range results {
-			lab.Print(&text, &results[i])
-		}
-		fmt.Fprintf(&text, "%d of %d points\n", points, of)
+		printResults(&text, e, results, len(o.lab.Only) > 0)
 	}
 	if _, err := w.Write(text.Bytes()); err != nil {
 		return err
@@ -154,4 +153,28 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 		return bare.Status(1)
 	}
 	return nil
+}
+
+// printResults writes the results and their sum. One mistake often fails all tests, so only the first
+// failure has its details, unless the student has selected the tests. The answers about seeded bugs
+// do not depend on each other, so all of them have details.
+func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected bool) {
+	detailsOfAll := selected || syllabus.Named(e.Name).Kind == syllabus.Bugs
+	var failed []string
+	for i := range results {
+		res := &results[i]
+		if detailsOfAll || len(failed) == 0 {
+			lab.Print(w, res)
+		} else {
+			lab.PrintLine(w, res)
+		}
+		if !res.Passed {
+			failed = append(failed, res.Name)
+		}
+	}
+	if !detailsOfAll && len(failed) > 1 {
+		fmt.Fprintf(w, "Fix %s first. For the details of another failure: %s check --tests %s\n", failed[0], e.Command(), failed[1])
+	}
+	points, of := lab.Sum(results)
+	fmt.Fprintf(w, "%d of %d points\n", points, of)
 }

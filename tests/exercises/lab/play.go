@@ -121,6 +121,9 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if v, ok := errors.AsType[*violation](err); ok {
 		at = v.At.Duration()
 	}
+	if mayDependOnInspect(err) {
+		res.Reason = withMissingFields(res.Reason, code, sc)
+	}
 	if !o.Whole {
 		whole := sc
 		if sc, at = r.smaller(err, sc, at, effort); sc != whole {

@@ -8,8 +8,8 @@ import (
 	"raftarium/cmd/raftarium/failure"
 )
 
-// Print writes a result as text for people.
-func Print(w io.Writer, res *Result) {
+// PrintLine writes the first line of [Print]: the points and the requirement.
+func PrintLine(w io.Writer, res *Result) {
 	mark := "ok  "
 	if !res.Passed {
 		mark = "FAIL"
@@ -19,6 +19,11 @@ func Print(w io.Writer, res *Result) {
 		fmt.Fprintf(w, " (%s)", res.Section)
 	}
 	fmt.Fprintln(w)
+}
+
+// Print writes a result as text for people.
+func Print(w io.Writer, res *Result) {
+	PrintLine(w, res)
 	if res.Passed {
 		return
 	}

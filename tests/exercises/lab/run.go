@@ -79,10 +79,18 @@ func (r *Run) checked() error {
 // being one. Otherwise it returns "".
 func (r *Run) noLeader(v *check.Violation) string {
 	s := r.Server(v.Server)
-	if v.Property != check.ElectionSafety || !strings.Contains(v.Text, "sent AppendEntries") || !s.Up || s.Raft.Role == raft.Leader {
+	if v.Property != check.ElectionSafety || !s.Up || s.Raft.Role == raft.Leader || !r.sentAppendEntries(v.Event) {
 		return ""
 	}
 	return fmt.Sprintf(". It is a %v: does its heartbeat timer run on after it led, and does TimerFired look at the role?", s.Raft.Role)
+}
+
+// sentAppendEntries reports whether an AppendEntries that was sent during an event is in flight.
+func (r *Run) sentAppendEntries(event netsim.EventID) bool {
+	return slices.ContainsFunc(r.See().InFlight, func(m cluster.MessageView) bool {
+		_, ok := m.Payload.(*raft.AppendEntries)
+		return ok && m.Cause == event
+	})
 }
 
 // below returns an explanation for a panic with an index close to the largest number: an unsigned

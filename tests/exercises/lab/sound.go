@@ -3,7 +3,6 @@ package lab
 import (
 	"bytes"
 	"fmt"
-	"strings"
 	"time"
 
 	"raftarium/netsim/cluster"
@@ -29,15 +28,16 @@ const (
 // Error describes the difference and its usual causes.
 func (u *Unsound) Error() string { return u.text }
 
-func unsound(format string, args ...any) error {
-	u := &Unsound{text: fmt.Sprintf(format, args...), kind: StateHides}
-	switch {
-	case strings.Contains(u.text, breaksClones):
-		u.kind = ClonesPart
-	case strings.Contains(u.text, breaksRuns):
-		u.kind = RunsPart
+// unsound returns the error for a symptom, followed by its usual causes.
+func unsound(kind Symptom, format string, args ...any) error {
+	text := fmt.Sprintf(format, args...)
+	switch kind {
+	case ClonesPart:
+		text += ". " + breaksClones
+	case RunsPart:
+		text += ". " + breaksRuns
 	}
-	return u
+	return &Unsound{text: text, kind: kind}
 }
 
 // Explanations of the usual causes, for students.
@@ -103,7 +103,7 @@ func sound(r *Run, trouble []string) error {
 				clone.AdvanceTo(end)
 			}
 			if !bytes.Equal(before, r.AppendState(nil)) {
-				return unsound("what a clone did changed its original, by %v. %s", r.Now(), breaksClones)
+				return unsound(ClonesPart, "what a clone did changed its original, by %v", r.Now())
 			}
 			if clone.Digest() != r.Digest() || !bytes.Equal(clone.AppendState(nil), before) {
 				return cloneDiffers(r)
@@ -113,10 +113,10 @@ func sound(r *Run, trouble []string) error {
 			before := r.AppendState(nil)
 			clone = r.Clone()
 			if !bytes.Equal(clone.AppendState(nil), before) {
-				return unsound("a clone made at %v differs from its original: AppendState returns different bytes. %s", r.Now(), breaksClones)
+				return unsound(ClonesPart, "a clone made at %v differs from its original: AppendState returns different bytes", r.Now())
 			}
 			if !bytes.Equal(before, r.AppendState(nil)) {
-				return unsound("AppendState returns different bytes each time at %v, though nothing happened in between. %s", r.Now(), breaksRuns)
+				return unsound(RunsPart, "AppendState returns different bytes each time at %v, though nothing happened in between", r.Now())
 			}
 		}
 	}
@@ -133,9 +133,9 @@ func runsDiffer(r *Run, again *cluster.Session) error {
 	if r.Digest() == again.Digest() {
 		what = "say different things of their state (AppendState)"
 	}
-	return unsound("two runs of the same seed %s by %v. %s", what, r.Now(), breaksRuns)
+	return unsound(RunsPart, "two runs of the same seed %s by %v", what, r.Now())
 }
 
 func cloneDiffers(r *Run) error {
-	return unsound("a clone and its original, given the same input, had done different things by %v. %s", r.Now(), breaksClones)
+	return unsound(ClonesPart, "a clone and its original, given the same input, had done different things by %v", r.Now())
 }

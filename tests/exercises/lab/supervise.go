@@ -210,10 +210,13 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 	if len(left) == 0 {
 		return nil
 	}
+	prefix := "the process that ran it ended: "
 	switch {
 	case why != "":
+		prefix = "" // the worker has described its own limit
 	case errors.Is(context.Cause(ctx), errNoBeginning):
 		s.hopeless = true
+		prefix = ""
 		why = fmt.Sprintf("it did not begin with the tests within %v by the clock: does an init function, or the value of a package variable, loop or block for ever?", s.Limits.Start)
 	case errors.Is(context.Cause(ctx), errTooLong):
 		why = fmt.Sprintf("the tests of the exercise took longer than %v in all", s.Limits.Time)
@@ -230,10 +233,7 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 	if _, ok := s.results[name]; ok {
 		return nil
 	}
-	res := s.test(name).failed(begun.Seed, "the process that ran it ended: "+why)
-	if strings.HasPrefix(why, "it did") || strings.HasPrefix(why, "it took") {
-		res.Reason = why
-	}
+	res := s.test(name).failed(begun.Seed, prefix+why)
 	s.results[name] = res
 	s.tell(res)
 	return nil

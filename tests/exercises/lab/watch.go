@@ -22,9 +22,9 @@ type automaton[M, Event, Out, Status any] interface {
 // verdict contains the first fault that was found.
 type verdict struct{ err error }
 
-func (v *verdict) add(format string, args ...any) {
+func (v *verdict) add(kind Symptom, format string, args ...any) {
 	if v.err == nil {
-		v.err = unsound(format, args...)
+		v.err = unsound(kind, format, args...)
 	}
 }
 
@@ -39,14 +39,14 @@ type watched[M automaton[M, Event, Out, Status], Event, Out, Status any] struct 
 
 // blame records a fault. If the output of AppendState varies, it records that instead, because it
 // is the cause. The order of a map is sometimes the same, so blame compares many outputs.
-func (w *watched[M, Event, Out, Status]) blame(format string, args ...any) {
+func (w *watched[M, Event, Out, Status]) blame(kind Symptom, format string, args ...any) {
 	first := w.m.AppendState(nil)
 	for range 100 { // a map with two keys has the other order about once in eight times
 		if !bytes.Equal(w.m.AppendState(nil), first) {
-			w.found.add("AppendState of a %s gives other bytes each time, though nothing happened in between. %s", w.what, breaksRuns)
+			w.found.add(RunsPart, "AppendState of a %s gives other bytes each time, though nothing happened in between", w.what)
 		}
 	}
-	w.found.add(format, args...)
+	w.found.add(kind, format, args...)
 }
 
 // Step performs a step of the machine and of its clones.
@@ -58,12 +58,12 @@ func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 	before := w.m.AppendState(nil)
 	was, stranger := w.m.Clone(), w.m.Clone()
 	if !bytes.Equal(was.AppendState(nil), before) {
-		w.blame("a clone of a %s differs from its original: AppendState returns different bytes. %s", w.what, breaksClones)
+		w.blame(ClonesPart, "a clone of a %s differs from its original: AppendState returns different bytes", w.what)
 	}
 	w.m.Step(ev, out)
 	after := w.m.AppendState(nil)
 	if !bytes.Equal(was.AppendState(nil), before) {
-		w.blame("what a %s did at %T changed a clone that was made of it before. %s", w.what, ev, breaksClones)
+		w.blame(ClonesPart, "what a %s did at %T changed a clone that was made of it before", w.what, ev)
 	}
 	var first, strange Out
 	state := w.twin(was, ev, &first)
@@ -71,21 +71,21 @@ func (w *watched[M, Event, Out, Status]) Step(ev Event, out *Out) {
 		for range 16 {
 			var second Out
 			if again := w.twin(was, ev, &second); unlike(&first, state, &second, again) != "" {
-				w.blame("given the same event twice (%T), a %s does not do the same: it differs in %s, or in their order. %s", ev, w.what, field, breaksRuns)
+				w.blame(RunsPart, "given the same event twice (%T), a %s does not do the same: it differs in %s, or in their order", ev, w.what, field)
 			}
 		}
-		w.blame("a clone and its original, given the same input (%T), do not do the same: they differ in %s. %s", ev, field, breaksClones)
+		w.blame(ClonesPart, "a clone and its original, given the same input (%T), do not do the same: they differ in %s", ev, field)
 	}
 	stranger.Step(w.other(ev), &strange)
 	if !bytes.Equal(w.m.AppendState(nil), after) {
-		w.blame("what a clone of a %s did at %T changed its original. %s", w.what, ev, breaksClones)
+		w.blame(ClonesPart, "what a clone of a %s did at %T changed its original", w.what, ev)
 	}
 	if bytes.Equal(before, after) {
 		var a, b Status
 		was.Inspect(&a)
 		w.m.Inspect(&b)
 		if field := differ(&a, &b); field != "" {
-			w.blame("at %T, what Inspect says of a %s changed (%s), but AppendState gave the same bytes: it leaves out something that matters for later steps", ev, w.what, field)
+			w.blame(StateHides, "at %T, what Inspect says of a %s changed (%s), but AppendState gave the same bytes: it leaves out something that matters for later steps", ev, w.what, field)
 		}
 	}
 }

@@ -99,6 +99,9 @@ func (k *task) grade(t *testing.T, program string) {
 		if found := unreadable.FindString(res.Reason); found != "" {
 			t.Errorf("%s: %s has %q in its reason: %s", where, res.Name, found, res.Reason)
 		}
+		if strings.HasPrefix(res.Reason, "Inspect of your") { // all of them have the reference's Inspect
+			t.Errorf("%s: %s blames Inspect: %s", where, res.Name, res.Reason)
+		}
 		i := slices.IndexFunc(s.Loses, func(l Loss) bool { return l.Test == res.Name })
 		switch {
 		case i >= 0 && res.Passed:

@@ -1,0 +1,34 @@
+package course
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/tests/exercises/lab"
+)
+
+func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
+	results := []lab.Result{
+		{Name: "a", Points: 1, Of: 1, Passed: true},
+		{Name: "b", Of: 1, Reason: "first reason"},
+		{Name: "c", Of: 1, Reason: "second reason"},
+	}
+	for _, c := range []struct {
+		exercise string
+		selected bool
+		all      bool // all failures have details
+	}{
+		{"01-election", false, false},
+		{"01-election", true, true},
+		{"10-find-the-bug", false, true},
+	} {
+		var b strings.Builder
+		printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected)
+		text := b.String()
+		complete := strings.Contains(text, "first reason") && strings.Contains(text, "FAIL   0/1   c") && strings.HasSuffix(text, "1 of 3 points\n")
+		offersDetails := strings.Contains(text, "check --tests c\n")
+		if !complete || strings.Contains(text, "second reason") != c.all || offersDetails == c.all {
+			t.Errorf("%+v:\n%s", c, text)
+		}
+	}
+}

@@ -1,0 +1,82 @@
+package lab_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/reference/node"
+	"raftarium/tests/exercises/reference/service"
+	"raftarium/tests/slow"
+)
+
+// reticentServer is a correct server whose Inspect leaves out some fields.
+type reticentServer struct {
+	kv.Server
+	erase func(*kv.ServerStatus)
+}
+
+func (s reticentServer) Clone() kv.Server { return reticentServer{s.Server.Clone(), s.erase} }
+
+func (s reticentServer) Inspect(st *kv.ServerStatus) {
+	s.Server.Inspect(st)
+	s.erase(st)
+}
+
+// omission is correct code whose Inspect leaves out some fields. One of node and server is set.
+type omission struct {
+	exercise int
+	fields   string
+	node     func(*raft.Status)
+	server   func(*kv.ServerStatus)
+}
+
+// expectCause checks that the code fails a test, and that each failure names the fields.
+func (c omission) expectCause(t *testing.T) {
+	code := cluster.Code{Raft: node.Node(), Server: service.Server(), Client: service.Client()}
+	if c.node != nil {
+		code.Raft.New = func() raft.Machine { return &odd{node.Node().New(), func(raft.Event, *raft.Effects) {}, c.node} }
+	} else {
+		code.Server.New = func() kv.Server { return reticentServer{service.Server().New(), c.server} }
+	}
+	e := catalog.All()[c.exercise]
+	results := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true}, nil, nil)
+	for _, res := range results {
+		namesFields := strings.HasPrefix(res.Reason, "Inspect of your") && strings.Contains(res.Reason, "never sets "+c.fields)
+		if !res.Passed && (!namesFields || strings.Contains(res.Reason, "started an election")) {
+			t.Errorf("%s without %s, %s: %s", e.Name, c.fields, res.Name, res.Reason)
+		}
+	}
+	if points, of := lab.Sum(results); points == of {
+		t.Errorf("%s does not need %s", e.Name, c.fields)
+	}
+}
+
+func TestACorrectRaftWithTheInspectOfTheSkeletonIsToldSo(t *testing.T) {
+	skeleton := func(st *raft.Status) { *st = raft.Status{ID: st.ID, Quorum: st.Quorum} }
+	omission{exercise: 1, fields: "st.Role, st.Term", node: skeleton}.expectCause(t)
+}
+
+func TestEachFieldThatInspectLeavesOutIsNamed(t *testing.T) {
+	slow.Test(t, "runs the tests of many exercises")
+	for _, c := range []omission{
+		{exercise: 1, fields: "st.Role", node: func(st *raft.Status) { st.Role = raft.Follower }},
+		{exercise: 1, fields: "st.Term", node: func(st *raft.Status) { st.Term = 0 }},
+		{exercise: 1, fields: "st.Leader", node: func(st *raft.Status) { st.Leader = raft.None }},
+		{exercise: 2, fields: "st.Log", node: func(st *raft.Status) { st.Log = nil }},
+		{exercise: 2, fields: "st.Commit", node: func(st *raft.Status) { st.Commit = 0 }},
+		{exercise: 3, fields: "st.Log", node: func(st *raft.Status) { st.Log = nil }},
+		{exercise: 4, fields: "st.Log", node: func(st *raft.Status) { st.Log = nil }},
+		{exercise: 5, fields: "st.First", node: func(st *raft.Status) { st.First = 0 }},
+		{exercise: 5, fields: "st.Snapshot", node: func(st *raft.Status) { st.Snapshot = raft.SnapshotStatus{} }},
+		{exercise: 6, fields: "st.Keys", server: func(st *kv.ServerStatus) { st.Keys = nil }},
+		{exercise: 7, fields: "st.Keys", server: func(st *kv.ServerStatus) { st.Keys = nil }},
+		{exercise: 9, fields: "st.Config", node: func(st *raft.Status) { st.Config = raft.Config{} }},
+	} {
+		c.expectCause(t)
+	}
+}
