@@ -93,6 +93,7 @@ func (s *Sim) Backlog(from, to NodeID) time.Duration {
 // the sender of a TCP connection sees it, and a cut empties it.
 func (s *Sim) SendSized(from, to NodeID, payload any, digest uint64, bytes int, cause EventID) EventID {
 	s.messages++
+	s.remember(from, to, payload, digest)
 	s.largest = max(s.largest, bytes)
 	number, lat, fate := s.messages, s.latency(from, to), s.fate(from, to, digest)
 	leaves := s.now

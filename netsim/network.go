@@ -160,6 +160,7 @@ func (s *Sim) latency(from, to NodeID) Range {
 func (s *Sim) Send(from, to NodeID, payload any, digest uint64, cause EventID) EventID {
 	s.messages++
 	number := s.messages
+	s.remember(from, to, payload, digest)
 	lat := s.latency(from, to)
 	i, it := s.queue.place()
 	it.kind, it.why, it.copy = Delivery, NotLost, false

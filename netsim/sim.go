@@ -87,6 +87,8 @@ type node struct {
 
 	hardware hardware
 	lines    []line // queues of its links by receiver, as far as SendSized has used them
+
+	histories []history // of its links by receiver, as far as it has sent messages
 }
 
 // timer is updated lazily. Setting a running timer again usually changes only its
@@ -140,8 +142,8 @@ func (s *Sim) Messages() EventID { return s.messages }
 // It includes some that were cancelled.
 func (s *Sim) Pending() int { return s.queue.len() }
 
-// Clone returns a Sim with the same state and behavior. The two share only payloads,
-// which are immutable.
+// Clone returns a Sim with the same state and behavior. The two share only payloads and lists of
+// old messages, which are immutable. Like all other methods, it needs exclusive access to s.
 func (s *Sim) Clone() *Sim {
 	c := *s
 	c.queue = s.queue.clone()
@@ -150,6 +152,7 @@ func (s *Sim) Clone() *Sim {
 		c.nodes[i].timers = slices.Clone(c.nodes[i].timers)
 		c.nodes[i].held = slices.Clone(c.nodes[i].held)
 		c.nodes[i].lines = slices.Clone(c.nodes[i].lines)
+		c.nodes[i].histories = s.nodes[i].shareHistories()
 	}
 	c.cuts = slices.Clone(s.cuts)
 	c.cutRows = slices.Clone(s.cutRows)
@@ -458,7 +461,7 @@ func (s *Sim) Take(c Choice, ev *Event) {
 // AppendState appends a canonical encoding of the possible future events: messages in
 // flight, running timers, writes, paused nodes, full disks and cut links. It omits the
 // time, all durations and the numbers of events, and so also whether a message will be
-// lost or duplicated.
+// lost or duplicated. It also omits the old messages that only Resend uses.
 func (s *Sim) AppendState(b []byte) []byte {
 	// Events that wait for a paused node count as pending, whether they are due or not:
 	// after Resume they can happen in any order.

@@ -9,7 +9,9 @@ import (
 )
 
 // messageVerbs are the actions that delay, drop and duplicate messages.
-var messageVerbs = []verb{fault(planDrop), fault(planLoseReply), fault(planLatency), fault(planLoss), fault(planDuplicate), fault(planReorder)}
+var messageVerbs = []verb{
+	fault(planDrop), fault(planLoseReply), fault(planResend), fault(planLatency), fault(planLoss), fault(planDuplicate), fault(planReorder),
+}
 
 func planDrop(w *World, a script.Drop) (effect, error) {
 	if !w.sim.InTransit(a.Message) {

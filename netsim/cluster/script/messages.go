@@ -22,6 +22,14 @@ var messageVerbs = []VerbInfo{
 		read:     (*parser).loseReply,
 	},
 	{
+		Name: "resend", Usage: "resend FROM -> TO",
+		Help:     "Deliver the last " + strconv.Itoa(netsim.ResendLimit) + " distinct messages of a link again, in their order: also lost ones, and also through a cut.",
+		Examples: []string{"resend s2 -> s3", "resend c1 -> s1"},
+		meant:    []string{"redeliver", "repeat", "retransmit"},
+		read:     (*parser).resend,
+		standard: (*standardizer).direction,
+	},
+	{
 		Name: "latency", Usage: "latency [FROM TO] RANGE",
 		Help:     "Set how long messages travel, on every link or on one.",
 		Examples: []string{"latency 1ms..10ms", "latency s1 s2 80ms"},

@@ -181,6 +181,8 @@ func (g generator) action(verb string) Action {
 		return Promote{named, joint, g.IntN(2) == 0}
 	case "reads":
 		return Reads{kv.Reads(g.IntN(3))}
+	case "resend":
+		return Resend{from, to}
 	case "remove":
 		return Remove{named, joint, g.IntN(2) == 0}
 	case "reorder":

@@ -35,6 +35,8 @@ var actions = []struct {
 	{"cut s1 -> s2", Cut{From: server(1), To: server(2), OneWay: true}, []string{"cut s1->s2", "cut s1 ->s2", "cut s1-> s2"}},
 	{"mend s1 s2", Mend{From: server(1), To: server(2)}, nil},
 	{"mend s1 -> c2", Mend{From: server(1), To: client(2), OneWay: true}, []string{"mend s1->c2"}},
+	{"resend s2 -> s3", Resend{server(2), server(3)}, []string{"Resend S2→S3", "resend s2->s3", "resend from s2 to s3"}},
+	{"resend c1 -> s1", Resend{client(1), server(1)}, nil},
 	{"heal", Heal{}, []string{"HEAL", "heal # everything"}},
 	{"crash s1", Crash{Target{IDs: []raft.ID{1}}}, nil},
 	{"crash leader", Crash{Target{Leader: true}}, nil},

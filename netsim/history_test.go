@@ -1,0 +1,74 @@
+package netsim
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+)
+
+// resent returns the payloads of the copies that a Resend delivers, in the order of their arrival.
+func resent(s *Sim, from, to NodeID) (payloads []int) {
+	const cause = 1 << 40
+	s.Resend(from, to, cause)
+	var ev Event
+	for s.Next(horizon, &ev) {
+		if ev.Cause == cause && ev.Kind == Delivery && ev.Peer == from && ev.Node == to && ev.Flight().Copy {
+			payloads = append(payloads, ev.Payload.(int))
+		}
+	}
+	return payloads
+}
+
+// modelledLink is a network with the expected history of its link from 1 to 2.
+type modelledLink struct {
+	sim  *Sim
+	want []int
+}
+
+func (l *modelledLink) send(m int, sized bool) {
+	if sized {
+		l.sim.SendSized(1, 2, m, Mix(uint64(m), 1), 10, 0)
+	} else {
+		l.sim.Send(1, 2, m, Mix(uint64(m), 1), 0)
+	}
+	l.sim.Send(2, 1, -m, uint64(m), 0)
+	l.want = append(slices.DeleteFunc(l.want, func(old int) bool { return old == m }), m)
+	l.want = l.want[max(len(l.want)-ResendLimit, 0):]
+}
+
+func TestResendRepeatsTheLastDistinctMessagesOfEachClone(t *testing.T) {
+	for seed := range uint64(30) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		net := Network{Latency: Range{time.Millisecond, 9 * time.Millisecond}, Loss: Percent(30), Duplicate: Percent(20), Reorder: Percent(20)}
+		links := []*modelledLink{{sim: New(seed, 2, net)}}
+		kinds := 1 + r.IntN(3*ResendLimit)
+		for range 40 {
+			l := links[r.IntN(len(links))]
+			for range r.IntN(2*historyRoom) >> r.IntN(10) {
+				l.send(r.IntN(kinds), seed%2 == 0)
+			}
+			l.sim.Cut(1, 2, r.IntN(2) == 0)
+			if r.IntN(3) == 0 {
+				links = append(links, &modelledLink{l.sim.Clone(), slices.Clone(l.want)})
+			}
+			l = links[r.IntN(len(links))]
+			if got := resent(l.sim, 1, 2); !slices.Equal(got, l.want) {
+				t.Fatalf("seed %d: got %v, want %v", seed, got, l.want)
+			}
+		}
+	}
+}
+
+func TestResendLimitIsThatOfSavedRuns(t *testing.T) {
+	s := New(1, 2, Network{Latency: Exactly(time.Millisecond)})
+	for m := range 100 {
+		s.Send(1, 2, m, uint64(m)<<8, 0) // all digests compete for one slot
+	}
+	if got := resent(s, 1, 2); len(got) != 64 || got[0] != 36 || !slices.IsSorted(got) {
+		t.Errorf("got %v, want 36 to 99", got)
+	}
+	if s.HasSent(2, 1) || s.Resend(2, 1, 0) != 0 {
+		t.Error("the link back has messages")
+	}
+}
