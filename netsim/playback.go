@@ -20,7 +20,8 @@ func (s *Sim) sendRecorded(from, to NodeID, payload any, digest uint64, cause Ev
 	it.node, it.peer, it.number, it.cause = to, from, s.messages, cause
 	it.sent, it.digest, it.payload = s.now, digest, payload
 	it.due = s.now + Time(latency)
-	if it.at = it.due; lostAfter > 0 {
+	it.at = it.due
+	if lostAfter > 0 {
 		it.kind, it.why, it.at = Lost, LostRandomly, s.now+Time(lostAfter)
 		if s.IsCut(from, to) {
 			it.why = LostCut

@@ -195,7 +195,8 @@ func (a Fire) only(takesPart func(Endpoint) bool) Action {
 			n++
 		}
 	}
-	if a.N = n; n == 0 {
+	a.N = n
+	if n == 0 {
 		return nil
 	}
 	return a

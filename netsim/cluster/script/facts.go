@@ -268,7 +268,8 @@ func (s *standardizer) fact() *Error {
 	for len(s.list) > 0 && s.list[0].is("not", "value") {
 		p := s.list[0]
 		s.word(p.text, p.at)
-		if s.list = s.list[1:]; p.text == "not" {
+		s.list = s.list[1:]
+		if p.text == "not" {
 			continue
 		}
 		rest := s.from(p.end)

@@ -115,7 +115,8 @@ func (p *parser) given(g *Given) *Error {
 	if err != nil {
 		return err
 	}
-	if p.subject = e.Server; e.Server == raft.None {
+	p.subject = e.Server
+	if e.Server == raft.None {
 		return p.needs(t, "a server first")
 	}
 	if p.verb.Name == "term" {

@@ -66,7 +66,8 @@ func (g Given) origin(n int, free bool) Origin {
 		return Origin{Impossible: true, Reason: c.String(), Cells: c.Cells}
 	}
 	for _, id := range servers {
-		if p.Logs = append(p.Logs, g.Log(id)); !free {
+		p.Logs = append(p.Logs, g.Log(id))
+		if !free {
 			p.Terms = append(p.Terms, g.Term(id))
 		}
 	}

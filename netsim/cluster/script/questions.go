@@ -37,7 +37,8 @@ func (Ask) Verb() string { return "ask" }
 func (a Ask) String() string {
 	choices := make([]string, len(a.Choices))
 	for i, c := range a.Choices {
-		if choices[i] = strconv.Quote(c.Text) + " " + strconv.Quote(c.Reply); c.Right {
+		choices[i] = strconv.Quote(c.Text) + " " + strconv.Quote(c.Reply)
+		if c.Right {
 			choices[i] = "right " + choices[i]
 		}
 	}
@@ -52,7 +53,8 @@ func (a Ask) check(limits) *Error {
 	}
 	rights, empty := 0, blank(a.Question)
 	for i, c := range a.Choices {
-		if empty = empty || blank(c.Text) || blank(c.Reply); c.Right {
+		empty = empty || blank(c.Text) || blank(c.Reply)
+		if c.Right {
 			rights++
 		}
 		for _, earlier := range a.Choices[:i] {

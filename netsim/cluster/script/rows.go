@@ -67,7 +67,8 @@ func (f *file) endRows() {
 			err.Want = fmt.Sprintf("the labels leave out server %d: for an empty log, write a row like `S%[1]d: -`", id)
 		}
 	}
-	if f.Set["servers"] = true; err.Want != "" {
+	f.Set["servers"] = true
+	if err.Want != "" {
 		f.errs.add(err)
 	}
 }

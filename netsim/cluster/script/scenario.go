@@ -277,7 +277,8 @@ func (f *file) take(r *reading) *Error {
 		}
 		f.headerAt[key] = f.line
 		f.Set[r.name] = true
-		if f.Config = r.config; f.rows != "" && !f.Set["servers"] {
+		f.Config = r.config
+		if f.rows != "" && !f.Set["servers"] {
 			f.Config.Servers = len(f.Config.Given.Logs)
 		}
 	}
@@ -300,7 +301,8 @@ func (f *file) take(r *reading) *Error {
 	f.lastAt = s
 	if s.Event != 0 {
 		before = f.lastEvent
-		if f.lastEvent = s; s.At == before.At && s.Event < before.Event {
+		f.lastEvent = s
+		if s.At == before.At && s.Event < before.Event {
 			return r.fail(r.eventAt, fmt.Sprintf("line %d is at event %d already, and events never go back",
 				before.Line, before.Event))
 		}

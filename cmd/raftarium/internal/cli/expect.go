@@ -178,7 +178,9 @@ func (o *outcomes) addWhen(future int, t cluster.Trigger, task bool) {
 	if !o.isNew(x, t.Event) {
 		return
 	}
-	if x.Future, x.task = future, task; x.Triggered {
+	x.Future = future
+	x.task = task
+	if x.Triggered {
 		x.Seconds = new(t.At.Duration().Seconds())
 	}
 	o.Whens = append(o.Whens, x)

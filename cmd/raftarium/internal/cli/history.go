@@ -63,7 +63,8 @@ Exit status: 0 linearizable, 4 not linearizable, 6 the search reached its limit,
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if o.file = args[0]; o.picture.file == "" && cmd.Flags().Changed("theme") {
+			o.file = args[0]
+			if o.picture.file == "" && cmd.Flags().Changed("theme") {
 				return misusef("--theme applies to a picture: add its file, like --picture h.svg")
 			}
 			return o.run(cmd.Context(), p, s)

@@ -92,7 +92,8 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 		start, err = guarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, n) })
 		out.violation = n
 	case isAddress(o.scenario):
-		if start, err = parseAddress(o.scenario); o.at != "" {
+		start, err = parseAddress(o.scenario)
+		if o.at != "" {
 			start.At, start.Events, start.Digest, start.Step = out.At, 0, "", 0
 		}
 	default:

@@ -45,7 +45,8 @@ func recordedOpening(o Opening, violation int) (Opening, error) {
 	if violation > 1 || violation == 1 && rec.Failure == nil {
 		return o, misusef("--at: %s has no violation %d; name a time, like --at 1s", o.Argument, violation)
 	}
-	if o.violation = violation; violation == 1 || o.At > rec.End.At.Duration() {
+	o.violation = violation
+	if violation == 1 || o.At > rec.End.At.Duration() {
 		o.At = rec.End.At.Duration()
 	}
 	o.Address = link.Start{Scenario: string(text), Name: filepath.Base(o.Argument), At: o.At}.Encode()

@@ -34,7 +34,8 @@ func (o *outcomes) addStops(s *cluster.Session, future int, lines map[netsim.Eve
 	line := 0              // of the latest stop that has one: two futures can have equal stops after their fork
 	for i, stop := range stops {
 		line = max(line, lines[stop.Event])
-		if task = stop.Ask == nil && !stop.Triggered; !o.isNew([2]any{lecture.KeyOf(stop), line}, stop.Event) {
+		task = stop.Ask == nil && !stop.Triggered
+		if !o.isNew([2]any{lecture.KeyOf(stop), line}, stop.Event) {
 			continue
 		}
 		if l.stops++; stop.Ask != nil {
@@ -43,7 +44,8 @@ func (o *outcomes) addStops(s *cluster.Session, future int, lines map[netsim.Eve
 			note = &stops[i]
 		}
 	}
-	if task = task && slices.ContainsFunc(s.Waiting(), endsInStop); note == nil {
+	task = task && slices.ContainsFunc(s.Waiting(), endsInStop)
+	if note == nil {
 		return task
 	}
 	if task {

@@ -49,7 +49,8 @@ func (n *node) appendPeers(peers []raft.PeerStatus) []raft.PeerStatus {
 		case tracker.StateReplicate:
 			p.State, p.CaughtUp = raft.PeerReplicate, !p.Silent && p.Match+window >= n.applied
 		case tracker.StateSnapshot:
-			if p.State = raft.PeerSnapshot; raft.Index(pr.PendingSnapshot) == n.store.snapshot.Index {
+			p.State = raft.PeerSnapshot
+			if raft.Index(pr.PendingSnapshot) == n.store.snapshot.Index {
 				p.Snapshot = n.snapshotStatus()
 			}
 		}

@@ -97,7 +97,8 @@ func (n *node) newSave(out *raft.Effects) *raft.Save {
 func (n *node) apply(entries []raft.Entry, out *raft.Effects) {
 	out.NewApply().Entries = entries
 	for i := range entries {
-		if n.applied = entries[i].Index; entries[i].Kind == raft.EntryConfig {
+		n.applied = entries[i].Index
+		if entries[i].Kind == raft.EntryConfig {
 			n.applyConfig(out)
 		}
 	}
