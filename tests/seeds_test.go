@@ -73,10 +73,10 @@ func TestTheHuntFindsEachRuleMissingWithinItsSeeds(t *testing.T) {
 			for seed := first; seed <= last; seed++ {
 				// First try all rules: a failure with all rules on is a bug, whatever the table
 				// says.
-				if r, err := hunting.Run(ours(), hunting.Scenario(with, seed)); err != nil || r.Failed() {
+				if r, err := hunting.Try(ours(), with, seed); err != nil || r.Failed() {
 					t.Fatalf("seed %d fails with all rules, which is a bug: %v, %s", seed, err, violations(r.Verdict))
 				}
-				r, err := hunting.Run(ours(), hunting.Scenario(without, seed))
+				r, err := hunting.Try(ours(), without, seed)
 				if err != nil {
 					t.Fatal(err)
 				}

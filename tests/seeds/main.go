@@ -119,15 +119,15 @@ func names(r *hunt.Result) []string {
 	return list
 }
 
-// try runs a seed without a rule.
+// try makes the runs of a seed without a rule.
 func (s *search) try(without string, seed uint64) hunt.Result {
 	o := hunt.Default(s.code)
 	o.Without = []string{without}
-	r, err := hunt.Run(s.code, hunt.Scenario(o, seed))
+	r, err := hunt.Try(s.code, o, seed)
 	if err != nil {
 		panic(err) // the hunt makes only valid scenarios
 	}
-	return r
+	return r.Result
 }
 
 // firstFailure searches for the lowest failing seed without a rule, up to the limit. It uses all

@@ -95,6 +95,9 @@ func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation
 		m.fewerNames()
 		m.sooner()
 		m.roundTimes()
+		if before == m.size() {
+			m.dropPair()
+		}
 	}
 	m.best.Exhausted = m.left <= 0
 	return m.best, true
@@ -256,6 +259,28 @@ func (m *minimizer) dropSteps() {
 			continue
 		}
 		size /= 2
+	}
+}
+
+// pairSteps is the number of steps up to which dropPair tries all pairs.
+const pairSteps = 20
+
+// dropPair leaves out two steps that cancel each other, such as a crash and its restart, or a transfer
+// of leadership and the one back. Neither can go alone.
+func (m *minimizer) dropPair() {
+	n := len(m.best.Scenario.Steps)
+	if n > pairSteps {
+		return
+	}
+	for second := range n {
+		for first := range second {
+			if m.change(func(sc *script.Scenario) {
+				sc.Steps = slices.Delete(sc.Steps, second, second+1)
+				sc.Steps = slices.Delete(sc.Steps, first, first+1)
+			}) {
+				return
+			}
+		}
 	}
 }
 

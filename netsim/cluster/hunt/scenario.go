@@ -30,7 +30,12 @@ type Options struct {
 	Leaseless bool
 	// Upright disables crashes, for machines without persistence.
 	Upright bool
+	// ExactServers gives the short runs of [Try] exactly Servers servers. Otherwise they have three to
+	// five, and at most Servers.
+	ExactServers bool
 }
+
+func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Features, f) }
 
 // Default returns the default options for an implementation.
 func Default(code cluster.Code) Options {
@@ -71,11 +76,14 @@ func Recovery(length time.Duration) time.Duration {
 const domain = netsim.DomainUser + 3
 
 // dice is the sequence of random numbers for one seed.
-type dice struct{ seed, n uint64 }
+type dice struct {
+	seed, n uint64
+	stream  uint64 // separates sequences with equal seeds
+}
 
 func (d *dice) below(limit int) int {
 	d.n++
-	return int(netsim.Below(netsim.Draw(d.seed, domain, d.n, 0, 0), uint64(max(limit, 1))))
+	return int(netsim.Below(netsim.Draw(d.seed, domain, d.n, 0, d.stream), uint64(max(limit, 1))))
 }
 
 // once returns true with probability 1/n.
@@ -135,17 +143,16 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 		cfg.Uncommitted = 20 + 20*d.below(3)
 	}
 	cfg.Reads = pick(d, kv.ReadsByLog, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease)
-	knows := func(f raft.Feature) bool { return slices.Contains(o.Features, f) }
-	if !knows(raft.NeedsSnapshots) {
+	if !o.supports(raft.NeedsSnapshots) {
 		cfg.Snapshot = 0
 	}
-	if !knows(raft.NeedsSessions) {
+	if !o.supports(raft.NeedsSessions) {
 		cfg.Window, cfg.Sessions = 1, 0
 	}
-	if !knows(raft.NeedsLimits) {
+	if !o.supports(raft.NeedsLimits) {
 		cfg.Uncommitted = 0
 	}
-	if !knows(raft.NeedsReads) {
+	if !o.supports(raft.NeedsReads) {
 		cfg.Reads = kv.ReadsByLog
 	}
 	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
@@ -164,7 +171,7 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	if d.once(2) { // many elections, and messages that outlive terms
 		cfg.Timing = raft.Timing{Heartbeat: 20 * time.Millisecond, ElectionMin: 60 * time.Millisecond, ElectionMax: 160 * time.Millisecond}
 	}
-	s := schedule{dice: d, cfg: cfg, end: o.For - Recovery(o.For), fixed: !knows(raft.NeedsMembership)}
+	s := schedule{dice: d, cfg: cfg, end: o.For - Recovery(o.For), fixed: !o.supports(raft.NeedsMembership)}
 	for _, rule := range o.Spared {
 		if !slices.Contains(o.Without, rule) {
 			s.spareable = append(s.spareable, rule)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -39,7 +40,7 @@ func drawnBySeed(name string) bool {
 	return name != "seed" && name != "bug" && slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return h.Name == name })
 }
 
-// defaultSeeds is the default number of seeds. They take less than a minute on two cores.
+// defaultSeeds is the default number of seeds. They take about a minute on two cores.
 const defaultSeeds = 1000
 
 func newHunt(p Program, s Streams) *cobra.Command {
@@ -57,9 +58,13 @@ the end of each run a random majority is healed, and must serve within 2 s.`
 	cmd := &cobra.Command{
 		Use:   "hunt",
 		Short: "Search random runs for violations, and minimise the first failing run",
-		Long: `hunt makes one run after another, each from a seed, with ` + faults + `
+		Long: `hunt makes one long run for each seed, with ` + faults + `
 In every seventh run, the faults outside that majority last forever, and each
 client must be served.
+
+Each seed also has ` + strconv.Itoa(hunt.ShortRuns) + ` short runs of three to five servers, or of the number that
+--servers gives. They resend old messages at critical moments, for example after
+an election. They do not judge progress.
 
 It stops at the lowest seed with a violation, and minimises that run (fewer faults,
 servers and clients, less time, a simpler network). It writes the result as a
@@ -117,7 +122,7 @@ failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`
 			}
 		}
 	}
-	f.Lookup("for").Usage = "how long each run lasts; runs with lasting faults may need longer"
+	f.Lookup("for").Usage = "how long the long run of each seed lasts; runs with lasting faults may need longer"
 	f.StringVar(&o.out, "out", "", "write the small failing run to this `file`, as a scenario")
 	f.BoolVar(&o.minimise, "minimise", true, "minimise the failing run")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "try all seeds, even after one failed")
@@ -167,6 +172,7 @@ func huntPlan(p Program, o huntOptions, changed func(string) bool) (hunt.Options
 	}
 	h := hunt.Default(p.Code)
 	h.Servers, h.Clients, h.For, h.Without = cfg.Servers, cfg.Clients, cfg.For, cfg.Without
+	h.ExactServers = changed("servers")
 	if cfg.For < shortestHunt {
 		wrong = append(wrong, fmt.Errorf("--for: found %s, but the runs of a hunt last at least %s, or there is no time for faults", cfg.For, shortestHunt))
 	}

@@ -167,6 +167,7 @@ func (m *mergedHunt) add(name string, sum *huntSummary) error {
 	m.Tried += sum.Tried
 	m.Undecided += sum.Undecided
 	m.Events += sum.Events
+	m.ShortRuns += sum.ShortRuns
 	m.WallSeconds = max(m.WallSeconds, sum.WallSeconds)
 	if f := sum.Failure; f != nil && (m.Failure == nil || f.Seed < m.Failure.Seed) {
 		m.Failure, m.Status = f, sum.Status

@@ -32,6 +32,7 @@ type huntFailure struct {
 	Event      uint64           `json:"event"`
 	Text       string           `json:"text"`
 	Replay     string           `json:"replay"`
+	Short      bool             `json:"short,omitempty"` // a short run failed, not the long one
 	// The result of making the scenario smaller: the number of its steps, of the remaining steps,
 	// and of the runs that this took.
 	Steps     int      `json:"steps"`
@@ -59,10 +60,10 @@ type huntFailure struct {
 func (t *tracker) explain(ctx context.Context, p Program) error {
 	r := t.lowest
 	first, _ := r.First()
-	sc := hunt.Scenario(t.h, r.Seed)
+	sc := r.Scenario
 	f := &huntFailure{
 		Seed: r.Seed, Property: first.Property, Properties: r.Properties(), Text: first.Text, Replay: t.replay(r.Seed),
-		Steps: len(sc.Steps), name: t.name,
+		Steps: len(sc.Steps), Short: r.Short, name: t.name,
 	}
 	small := hunt.Minimal{Scenario: sc, First: first, Runs: 1}
 	if t.o.minimise {
@@ -265,6 +266,9 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 	}
 	say := func(format string, args ...any) { fmt.Fprintf(b, format+"\n", args...) }
 	say("seed %d violates %s", f.Seed, f.Property.InSentence())
+	if f.Short {
+		say("found by one of its short runs")
+	}
 	for _, rule := range without {
 		say("rule off: %s", rule)
 	}

@@ -26,7 +26,7 @@ type tracker struct {
 	shown   time.Time // time of the last progress line
 
 	summary huntSummary
-	lowest  *hunt.Result // the lowest seed that failed
+	lowest  *hunt.Trial // the lowest seed that failed
 	failure *huntFailure
 	// unwritten is the error that prevented writing the small scenario. It is reported first.
 	unwritten error
@@ -42,6 +42,7 @@ type seedLine struct {
 	Messages     uint64          `json:"messages"`
 	Digest       string          `json:"digest"`
 	Linearizable check.Answer    `json:"linearizable"`
+	Short        bool            `json:"short,omitempty"` // the line describes a short run that failed
 	Violations   []violationJSON `json:"violations,omitempty"`
 	Replay       string          `json:"replay,omitempty"`
 }
@@ -57,6 +58,7 @@ type huntSummary struct {
 	Undecided   uint64       `json:"undecided"` // linearizability unknown
 	Failed      []uint64     `json:"failed"`
 	Events      uint64       `json:"events"`
+	ShortRuns   uint64       `json:"short_runs"`
 	WallSeconds float64      `json:"wall_seconds"`
 	Status      int          `json:"status"`
 	Failure     *huntFailure `json:"failure,omitempty"`
@@ -82,7 +84,7 @@ func (t *tracker) hunt(ctx context.Context, p Program) error {
 	}
 	type outcome struct {
 		i   uint64
-		r   hunt.Result
+		r   hunt.Trial
 		err error
 	}
 	var mu sync.Mutex // guards next and end
@@ -102,7 +104,7 @@ func (t *tracker) hunt(ctx context.Context, p Program) error {
 	for range min(uint64(t.o.jobs), t.size()) { // more workers would be idle
 		workers.Go(func() {
 			for i, ok := take(); ok; i, ok = take() {
-				r, err := await(ctx, func() (hunt.Result, error) { return hunt.Run(p.Code, hunt.Scenario(t.h, t.seed(i))) })
+				r, err := await(ctx, func() (hunt.Trial, error) { return hunt.Try(p.Code, t.h, t.seed(i)) })
 				if err == errInterrupted {
 					return
 				}
@@ -179,13 +181,14 @@ func (t *tracker) hunt(ctx context.Context, p Program) error {
 }
 
 // take handles the result of the next seed.
-func (t *tracker) take(r *hunt.Result) error {
+func (t *tracker) take(r *hunt.Trial) error {
 	line := seedLine{
 		Seed: r.Seed, Status: statusOf(&r.Verdict), Events: r.Events, Messages: r.Messages,
-		Digest: fmt.Sprintf("%016x", r.Digest), Linearizable: r.Verdict.Linearizable,
+		Digest: fmt.Sprintf("%016x", r.Digest), Linearizable: r.Verdict.Linearizable, Short: r.Short,
 	}
 	t.summary.Tried++
-	t.summary.Events += r.Events
+	t.summary.ShortRuns += uint64(r.ShortRuns)
+	t.summary.Events += r.AllEvents
 	switch {
 	case r.Failed():
 		t.summary.Failed = append(t.summary.Failed, r.Seed)
@@ -197,7 +200,7 @@ func (t *tracker) take(r *hunt.Result) error {
 		line.Replay = t.replay(r.Seed)
 		if !t.o.json && t.o.keepGoing {
 			t.clear()
-			fmt.Fprintf(t.s.Out, "seed %d violates %s\n", r.Seed, propertyList(r))
+			fmt.Fprintf(t.s.Out, "seed %d violates %s\n", r.Seed, propertyList(&r.Result))
 		}
 	case r.Verdict.Linearizable == check.Unknown && r.Verdict.Judges(check.Linearizability):
 		t.summary.Undecided++

@@ -1,0 +1,229 @@
+package hunt
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// The limits of a short run.
+const (
+	maxMoves  = 40
+	maxEvents = 2500
+	// eventsPerMove ends the wait for the next move early, so that a busy cluster gets all its moves.
+	eventsPerMove = maxEvents / 25
+)
+
+// tick is the resolution of the driver's times. It is below all latencies and durable writes, so a
+// reaction to an event comes before the event's consequences.
+const tick = netsim.Time(100 * time.Microsecond)
+
+// driver makes a short run. It watches each event, and acts with ordinary actions, so that the journal
+// of the session replays the run. It knows nothing about rules or bugs: see moves.go and moments.go.
+type driver struct {
+	*dice
+	options *Options
+	session *cluster.Session
+	cfg     script.Config
+	plain   bool // the run has a perfect network, all rules, and one fault at a time
+
+	deck      []move // the moves of this run; each occurs as often as its weight says
+	reactions [moments][]reaction
+
+	agenda        []plannedMove // by time
+	nextMove      netsim.Time   // time of the next move from the deck
+	repairedAt    netsim.Time   // time of the last planned repair
+	lastMove      netsim.EventID
+	reactionsLeft int
+	resends       []netsim.EventID // their copies cause no reactions
+
+	event   netsim.Record    // the last event
+	glances []cluster.Glance // the servers before that event, by ID-1
+	leaders []raft.ID        // the winners of all elections so far
+	values  int              // number of values written
+}
+
+// plannedMove is a move with its time and its server.
+type plannedMove struct {
+	at     netsim.Time
+	move   move
+	server raft.ID
+}
+
+// driveShortRun makes the short run of a seed, up to its end or its first violation.
+func driveShortRun(code cluster.Code, o *Options, seed uint64) (*cluster.Session, error) {
+	d := &driver{dice: &dice{seed: seed, stream: 1}, options: o, reactionsLeft: maxReactions}
+	d.plain = d.once(2)
+	d.cfg = shortSettings(d.dice, o, d.plain)
+	observe := func(r *netsim.Record) { d.event = *r }
+	var err error
+	d.session, err = cluster.Open(code, &script.Scenario{Config: d.cfg}, cluster.Options{Trace: -1, Observe: observe})
+	if err != nil {
+		return nil, err
+	}
+	d.glances = make([]cluster.Glance, min(d.cfg.Servers+extraServers, script.MaxServers))
+	d.drawDeck()
+	d.drawReactions()
+	if !d.plain {
+		d.roughen()
+	}
+	d.run()
+	return d.session, nil
+}
+
+// roughen starts a run that is not plain: it may switch off rules, lose messages and add a workload.
+func (d *driver) roughen() {
+	if rules := sparedRules(d.dice, d.options, d.leases()); len(rules) > 0 {
+		d.act(script.Without{Rules: rules})
+	}
+	if d.once(4) {
+		d.act(script.Loss{Ratio: netsim.Percent(2 + d.below(20))})
+	}
+	if d.once(5) {
+		d.act(script.Load{Workload: pick(d.dice, script.Mixed, script.Appends)})
+	}
+}
+
+func (d *driver) leases() bool { return d.cfg.Reads == kv.ReadsByLease }
+
+func (d *driver) run() {
+	d.timeOut(d.anyServer())
+	d.waitForNextMove()
+	for moves := 0; d.session.Events() < maxEvents && !d.violated(); {
+		at := d.nextMove
+		planned := len(d.agenda) > 0 && d.agenda[0].at <= at
+		if planned {
+			at = d.agenda[0].at
+		}
+		if d.session.World.Step(at - 1) {
+			d.watch()
+			if d.session.Events() > d.lastMove+eventsPerMove {
+				d.nextMove = min(d.nextMove, d.nextTick())
+			}
+			continue
+		}
+		if !planned && moves == maxMoves {
+			break
+		}
+		d.session.Wait(at)
+		if planned {
+			next := d.agenda[0]
+			d.agenda = d.agenda[1:]
+			next.move(d, next.server)
+			if d.plain {
+				d.nextMove = max(d.nextMove, d.repairedAt)
+			}
+			continue
+		}
+		moves++
+		pick(d.dice, d.deck...)(d, d.target())
+		d.waitForNextMove()
+	}
+	// A file ends after all events of its last instant.
+	for !d.session.AdvanceTo(d.session.Now()) {
+	}
+}
+
+func (d *driver) violated() bool { return len(d.session.Judge().Violations()) > 0 }
+
+// act performs an action now. The session refuses one that does not fit, such as the crash of a
+// server that is down. That leaves the run unchanged, and spares the moves from checking.
+func (d *driver) act(a script.Action) {
+	if d.violated() {
+		return
+	}
+	if _, err := d.session.Act(a); err == nil {
+		d.watch()
+	}
+}
+
+func (d *driver) nextTick() netsim.Time { return (d.session.Now()/tick + 1) * tick }
+
+// ticks rounds a duration down to whole ticks.
+func ticks(d time.Duration) netsim.Time { return netsim.Time(d) / tick * tick }
+
+// after plans a move. A delay of 0 means the next tick.
+func (d *driver) after(delay time.Duration, m move, server raft.ID) {
+	at := d.nextTick() + ticks(delay)
+	i := sort.Search(len(d.agenda), func(i int) bool { return d.agenda[i].at > at })
+	d.agenda = slices.Insert(d.agenda, i, plannedMove{at, m, server})
+}
+
+func (d *driver) waitForNextMove() {
+	d.lastMove = d.session.Events()
+	from := d.nextTick()
+	if d.plain { // overlapping faults leave a small cluster without a leader for most of the run
+		from = max(from, d.repairedAt)
+	}
+	d.nextMove = from + ticks(d.delay())
+}
+
+// delay draws the time of a few messages, of some heartbeats, or of an election.
+func (d *driver) delay() time.Duration {
+	oneWay := d.cfg.Latency.Max + d.cfg.Disk
+	switch d.below(6) {
+	case 0:
+		return d.between(0, 2*oneWay)
+	case 1, 2, 3:
+		return d.between(2*oneWay, 10*oneWay)
+	case 4:
+		return d.between(d.cfg.Timing.Heartbeat, d.cfg.Timing.ElectionMin)
+	}
+	return d.between(d.cfg.Timing.ElectionMin, d.cfg.Timing.ElectionMax)
+}
+
+// target draws the server of a move. Half of the moves concern a leader.
+func (d *driver) target() raft.ID {
+	if d.once(2) {
+		return pick(d.dice, d.oldestLeader, d.newestLeader)()
+	}
+	return d.anyServer()
+}
+
+// anyServer draws a server that is on the network.
+func (d *driver) anyServer() raft.ID {
+	for range 8 {
+		if id := raft.ID(1 + d.below(len(d.glances))); !d.session.Glance(id).Away {
+			return id
+		}
+	}
+	return 1
+}
+
+// otherServer draws a server other than the given one, if there is one.
+func (d *driver) otherServer(id raft.ID) raft.ID {
+	other := d.anyServer()
+	for try := 0; other == id && try < 8; try++ {
+		other = d.anyServer()
+	}
+	return other
+}
+
+// oldestLeader returns the server that acts as leader in the lowest term, or else any server.
+func (d *driver) oldestLeader() raft.ID {
+	return d.leaderBy(func(a, b raft.Term) bool { return a < b })
+}
+
+// newestLeader returns the server that acts as leader in the highest term, or else any server.
+func (d *driver) newestLeader() raft.ID {
+	return d.leaderBy(func(a, b raft.Term) bool { return a > b })
+}
+
+func (d *driver) leaderBy(better func(a, b raft.Term) bool) raft.ID {
+	best := raft.None
+	for i, g := range d.glances {
+		if g.Up && g.Role == raft.Leader && (best == raft.None || better(g.Term, d.glances[best-1].Term)) {
+			best = raft.ID(i + 1)
+		}
+	}
+	if best == raft.None {
+		return d.anyServer()
+	}
+	return best
+}

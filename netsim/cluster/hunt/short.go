@@ -1,0 +1,142 @@
+package hunt
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// ShortRuns is the number of short runs of each seed. Together they take about as long as its long run.
+const ShortRuns = 25
+
+// Trial is the outcome of all runs of one seed.
+type Trial struct {
+	// Result is that of the run that failed, or else that of the long run. Its Seed is always the seed
+	// of the trial.
+	Result
+	// Scenario replays the run of Result.
+	Scenario *script.Scenario
+	// Short reports that Result belongs to a short run.
+	Short bool
+	// ShortRuns is the number of short runs that were made.
+	ShortRuns int
+	// AllEvents is the number of events of all runs.
+	AllEvents uint64
+}
+
+// Try makes the runs of a seed until one fails, as `raftarium hunt` does: first the long run of
+// [Scenario], and then [ShortRuns] short ones with old messages. Only the long run judges progress.
+// Try returns an error if the options or the code are invalid.
+func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
+	long := Scenario(o, seed)
+	result, err := Run(code, long)
+	if err != nil {
+		return Trial{}, err
+	}
+	t := Trial{Result: result, Scenario: long, AllEvents: result.Events}
+	for ; t.ShortRuns < ShortRuns && !t.Failed(); t.ShortRuns++ {
+		s, err := driveShortRun(code, &o, shortSeed(seed, t.ShortRuns))
+		if err != nil {
+			return t, err
+		}
+		t.AllEvents += uint64(s.Events())
+		if !violatesSafety(s) {
+			continue
+		}
+		found := scenarioOf(s)
+		// The verdict comes from a replay, so that it is the one that the file gives.
+		if t.Result, err = Run(code, found); err != nil {
+			return t, err
+		}
+		if !t.Failed() {
+			return t, fmt.Errorf("a short run of seed %d violates a property, but its replay does not: the code is not deterministic", seed)
+		}
+		t.Seed, t.Scenario, t.Short = seed, found, true
+	}
+	return t, nil
+}
+
+// shortSeed returns the seed of a short run. It is small, to be readable in a file.
+func shortSeed(seed uint64, run int) uint64 { return seed*100 + uint64(run) }
+
+// violatesSafety reports whether the first violation of a finished short run is a finding. A stall is
+// none, because the driver allows no time for a recovery.
+func violatesSafety(s *cluster.Session) bool {
+	violations := s.Final().Violations
+	if len(violations) == 0 {
+		return false
+	}
+	first := violations[0].Property
+	return first != check.Progress && first != check.ChangeEnds
+}
+
+// scenarioOf returns the scenario that replays a finished short run.
+func scenarioOf(s *cluster.Session) *script.Scenario {
+	sc := s.Scenario()
+	sc.Config.For = max(s.Now(), tick).Duration() // 0 would set no end
+	for i := range sc.Steps {
+		sc.Steps[i].Event = 0 // the driver acts before all events of an instant, as a plain step does
+	}
+	return sc
+}
+
+// shortSettings draws the configuration of a short run. A plain run has three servers and a perfect
+// network, because each further source of disorder makes an exact sequence of events less likely.
+func shortSettings(d *dice, o *Options, plain bool) script.Config {
+	const ms = time.Millisecond
+	cfg := script.DefaultConfig()
+	cfg.Seed, cfg.Clients, cfg.Without = d.seed, o.Clients, slices.Clone(o.Without)
+	cfg.Workload, cfg.Keys, cfg.For = script.NoWorkload, 1, 0
+	cfg.Servers = 3
+	cfg.Latency = netsim.Exactly(pick(d, ms, ms, 5*ms))
+	cfg.Disk = pick(d, 0, 200*time.Microsecond)
+	if !plain {
+		cfg.Servers = pick(d, 3, 3, 4, 5)
+		cfg.Latency.Max += pick(d, 0, 0, 4*ms, 20*ms)
+		cfg.Disk = pick(d, cfg.Disk, 2*ms)
+		if d.once(4) {
+			cfg.Reorder = netsim.Percent(5 + d.below(25))
+		}
+	}
+	cfg.Servers = min(cfg.Servers, o.Servers)
+	if o.ExactServers {
+		cfg.Servers = o.Servers
+	}
+	if o.supports(raft.NeedsReads) {
+		cfg.Reads = pick(d, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByIndex, kv.ReadsByLease, kv.ReadsByLease)
+	}
+	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
+		cfg.Reads = kv.ReadsByIndex
+	}
+	if o.supports(raft.NeedsSnapshots) && d.once(2) {
+		cfg.Snapshot = pick(d, script.MinSnapshot, script.MinSnapshot, 200)
+	}
+	if o.supports(raft.NeedsSessions) && d.once(3) {
+		cfg.Sessions = 1 + d.below(o.Clients)
+	}
+	if o.supports(raft.NeedsSessions) && d.once(4) {
+		cfg.Window = 2 + d.below(3)
+	}
+	return cfg
+}
+
+// sparedRules draws rules of the kind Cost that a short run switches off.
+func sparedRules(d *dice, o *Options, leases bool) (rules []string) {
+	withoutExtensions := d.once(2)
+	for _, rule := range o.Spared {
+		drawn := d.once(4) || withoutExtensions && slices.Contains(later, rule)
+		neededByLeases := leases && rule == rulename.LeaderStickiness
+		if drawn && !neededByLeases && !slices.Contains(o.Without, rule) {
+			rules = append(rules, rule)
+		}
+	}
+	return rules
+}

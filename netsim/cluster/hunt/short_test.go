@@ -1,0 +1,156 @@
+package hunt
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
+)
+
+// eachShortRun makes short runs, and passes each to a check.
+func eachShortRun(t *testing.T, o Options, runs int, check func(*cluster.Session)) {
+	t.Helper()
+	for seed := range uint64(runs) {
+		s, err := driveShortRun(builtin.Code(), &o, seed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		check(s)
+	}
+}
+
+// The stale read needs two old messages at exact moments. A seed finds it with a probability of about
+// one in three, and takes a tenth of a second. Each further kind of fault in the short runs lowers
+// that probability, so measure it before you raise these limits.
+func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
+	const mostSeeds, mostSteps = 30, 12
+	code := builtin.Code()
+	o := Default(code)
+	o.Without = []string{"refusal-omits-round"}
+	for start := range uint64(slow.Count(1, 10)) {
+		from := 1 + start*1000
+		var trial Trial
+		for seed := from; trial.Scenario == nil || !trial.Failed(); seed++ {
+			if seed == from+mostSeeds {
+				t.Fatalf("none of %d seeds from %d fails", mostSeeds, from)
+			}
+			var err error
+			if trial, err = Try(code, o, seed); err != nil {
+				t.Fatal(err)
+			}
+		}
+		small, err := Minimize(code, trial.Scenario, check.Linearizability, DefaultEffort, func(m Minimal) bool {
+			return len(m.Scenario.Steps) > mostSteps
+		})
+		if err != nil || len(small.Scenario.Steps) > mostSteps {
+			t.Fatalf("seed %d: %v, with the steps\n%s", trial.Seed, err, lines(small.Scenario))
+		}
+		small.Scenario.Config.Without = nil
+		if r, err := Run(code, small.Scenario); err != nil || r.Failed() {
+			t.Errorf("seed %d fails with all rules: %v, %+v", trial.Seed, err, r.Verdict.Violations)
+		}
+	}
+}
+
+func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(60, 1500), func(s *cluster.Session) {
+		var file strings.Builder
+		if _, err := scenarioOf(s).WriteTo(&file); err != nil {
+			t.Fatal(err)
+		}
+		r, err := Run(builtin.Code(), scenario(t, file.String()))
+		if violatesSafety(s) {
+			t.Fatalf("%+v in\n%s", s.Final().Violations, &file)
+		}
+		if err != nil || r.Digest != s.Digest() {
+			t.Fatalf("%v: the digest is %x, and %x in a replay of\n%s", err, s.Digest(), r.Digest, &file)
+		}
+	})
+}
+
+func TestShortRunsDoNotJudgeProgress(t *testing.T) {
+	o := Default(builtin.Code())
+	s, err := cluster.Open(builtin.Code(), scenario(t, "without retry-elsewhere\nat 0s crash s1\nat 0s crash s2"), cluster.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Advance(o.For)
+	if v := s.Final(); v.Progress != check.No || violatesSafety(s) {
+		t.Errorf("a stall counts as a finding, or there is none: %+v", v)
+	}
+}
+
+func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
+	used := map[string]bool{}
+	eachShortRun(t, Default(builtin.Code()), 120, func(s *cluster.Session) {
+		cfg := s.Config()
+		used["reads "+cfg.Reads.String()] = true
+		used["snapshot"] = used["snapshot"] || cfg.Snapshot > 0
+		used["sessions"] = used["sessions"] || cfg.Sessions > 0
+		for _, step := range s.Scenario().Steps {
+			used[step.Action.Verb()] = true
+			if resend, ok := step.Action.(script.Resend); ok && resend.From.Client != 0 {
+				used["resend of a client"] = true
+			}
+			line := step.Action.String()
+			breaksLeases := step.Action.Verb() == "timeout" || strings.Contains(line, "leader-stickiness")
+			if cfg.Reads == kv.ReadsByLease && breaksLeases {
+				t.Errorf("seed %d has leases and %q", cfg.Seed, line)
+			}
+		}
+	})
+	for _, want := range []string{
+		"reads log", "reads index", "reads lease", "snapshot", "sessions", "resend", "resend of a client",
+		"timeout", "transfer", "crash", "tear", "cas", "add", "promote", "remove",
+	} {
+		if !used[want] {
+			t.Errorf("no run has %s", want)
+		}
+	}
+}
+
+func TestShortRunsKeepToTheFeaturesOfTheCode(t *testing.T) {
+	o := Default(builtin.Code())
+	o.Features, o.Spared, o.Upright = nil, nil, true
+	eachShortRun(t, o, 60, func(s *cluster.Session) {
+		cfg := s.Config()
+		if cfg.Reads != kv.ReadsByLog || cfg.Snapshot != 0 || cfg.Sessions != 0 || cfg.Window > 1 {
+			t.Errorf("seed %d has the settings %+v", cfg.Seed, cfg)
+		}
+		for _, step := range s.Scenario().Steps {
+			forbidden := []string{"cas", "add", "promote", "remove", "expire", "without"}
+			if script.Crashes(step.Action) || slices.Contains(forbidden, step.Action.Verb()) {
+				t.Errorf("seed %d has %q", cfg.Seed, step.Action)
+			}
+		}
+	})
+	o.Features, o.Leaseless = []raft.Feature{raft.NeedsReads}, true
+	eachShortRun(t, o, 20, func(s *cluster.Session) {
+		if s.Config().Reads == kv.ReadsByLease {
+			t.Errorf("seed %d has leases", s.Config().Seed)
+		}
+	})
+}
+
+func TestShortRunsHaveTheGivenServersClientsAndRules(t *testing.T) {
+	for _, size := range []struct{ servers, clients int }{{1, 1}, {2, 0}, {5, 2}, {script.MaxServers, 30}} {
+		o := Default(builtin.Code())
+		o.Servers, o.Clients, o.ExactServers, o.Without = size.servers, size.clients, true, []string{"batching"}
+		eachShortRun(t, o, slow.Count(8, 100), func(s *cluster.Session) {
+			cfg := s.Config()
+			if cfg.Servers != o.Servers || cfg.Clients != o.Clients || !slices.Equal(cfg.Without, o.Without) {
+				t.Errorf("%+v: seed %d has the settings %+v", size, cfg.Seed, cfg)
+			}
+			if violatesSafety(s) {
+				t.Errorf("%+v: seed %d: %+v", size, cfg.Seed, s.Final().Violations)
+			}
+		})
+	}
+}
