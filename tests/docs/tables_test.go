@@ -98,7 +98,9 @@ func settings(t *testing.T) string {
 	b.WriteString("| line | effect | default | examples |\n|---|---|---|---|\n")
 	for _, v := range script.Headers() {
 		value := defaults[v.Name]
-		if value == "" {
+		if value == "" && v.Name == "bandwidth" {
+			value = "unlimited"
+		} else if value == "" {
 			value = "none"
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", code(v.Usage), cell(v.Help), code(value), examples(&v))
