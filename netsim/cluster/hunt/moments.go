@@ -40,7 +40,8 @@ func (m moment) frequent() bool {
 
 // rare reports whether a moment needs several moves first. Most runs resend there, so as not to waste it.
 func (m moment) rare() bool {
-	return m == reelected || m == askedWhileDeposed || m == gotKind(raft.KindInstallSnapshotReply)
+	snapshot := m == gotKind(raft.KindInstallSnapshot) || m == gotKind(raft.KindInstallSnapshotReply)
+	return m == reelected || m == askedWhileDeposed || snapshot
 }
 
 // reaction is a move that follows a moment, with a probability. It gets the server of the moment.

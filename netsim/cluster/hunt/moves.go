@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"strconv"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -47,6 +48,9 @@ func (d *driver) drawDeck() {
 	}
 	if d.options.supports(raft.NeedsCompareAndSwap) {
 		add((*driver).swap, 0, 0, 4)
+	}
+	if d.cfg.Snapshot > 0 {
+		add((*driver).leaveBehind, 0, 4, 8)
 	}
 	if d.cfg.Sessions > 0 {
 		add((*driver).expire, 0, 1)
@@ -163,6 +167,20 @@ func (d *driver) cut(id raft.ID) {
 func (d *driver) partition(id raft.ID) {
 	d.act(script.Partition{Groups: [][]script.Endpoint{{endpoint(id), endpoint(d.otherServer(id))}}})
 	d.repairLater(script.Heal{})
+}
+
+// leaveBehind isolates a follower while the log grows, so that it needs one snapshot after another.
+func (d *driver) leaveBehind(id raft.ID) {
+	if id == d.newestLeader() {
+		id = d.otherServer(id)
+	}
+	d.act(script.Isolate{Servers: only(id)})
+	var elapsed time.Duration
+	for range 1 + d.below(4) {
+		d.after(elapsed, (*driver).writeMany, id)
+		elapsed += d.between(0, 2*d.cfg.Timing.Heartbeat)
+	}
+	d.after(elapsed, func(d *driver, _ raft.ID) { d.act(script.Heal{}) }, id)
 }
 
 func (d *driver) slowLink(id raft.ID) {
