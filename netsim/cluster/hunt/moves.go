@@ -55,8 +55,9 @@ func (d *driver) drawDeck() {
 	if d.cfg.Sessions > 0 {
 		add((*driver).expire, 0, 1)
 	}
-	if d.options.supports(raft.NeedsMembership) && !d.leases() {
-		add((*driver).changeMembers, 0, 0, 0, 6)
+	if d.options.supports(raft.NeedsMembership) && !d.leases() && d.once(2) {
+		add((*driver).changeMembers, 2, 6)
+		add((*driver).changeWhileIsolated, 0, 4, 8)
 	}
 }
 
@@ -218,10 +219,12 @@ func (d *driver) slowDisk(id raft.ID) {
 	d.repairLater(script.SlowDisk{Servers: only(id), Write: d.cfg.Disk})
 }
 
+// Changes of membership.
+
 // changeMembers adds, promotes or removes servers.
 func (d *driver) changeMembers(id raft.ID) {
 	newcomer := raft.ID(d.cfg.Servers + 1 + d.below(extraServers))
-	switch d.below(4) {
+	switch d.below(7) {
 	case 0:
 		d.act(script.Add{Servers: only(newcomer)})
 	case 1:
@@ -229,9 +232,30 @@ func (d *driver) changeMembers(id raft.ID) {
 	case 2:
 		d.act(script.Add{Servers: only(newcomer)})
 		d.act(script.Promote{Servers: only(newcomer)})
+	case 3, 4:
+		d.remove(id)
 	default:
-		d.act(script.Remove{Servers: only(id), Joint: d.once(4), Force: d.once(2)})
+		d.remove(id, d.otherServer(id))
+	}
+}
+
+// remove takes servers out of the cluster for a while.
+func (d *driver) remove(ids ...raft.ID) {
+	d.act(script.Remove{Servers: only(ids...), Joint: d.once(4), Force: !d.once(4)})
+	for _, id := range ids {
 		d.repairLater(script.Add{Servers: only(id)})
+		d.after(d.repairedAt.Sub(d.session.Now()), (*driver).promote, id)
+	}
+}
+
+func (d *driver) promote(id raft.ID) { d.act(script.Promote{Servers: only(id)}) }
+
+// changeWhileIsolated asks a leader for changes that the other servers do not learn of.
+func (d *driver) changeWhileIsolated(raft.ID) {
+	leader := d.newestLeader()
+	d.isolate(leader)
+	for range 1 + d.below(3) {
+		d.changeMembers(d.otherServer(leader))
 	}
 }
 
