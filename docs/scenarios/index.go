@@ -169,9 +169,9 @@ const (
 
 // Rank returns the scenarios and questions that fit a query, the best first, and each scenario once. It
 // compares the stems of words and their synonyms, and gives rare words more weight. The result includes
-// all that [Search] finds. It is empty for a query without words, or about another subject.
+// all that [Search] finds. But it is empty for a query of only stop words, or about another subject.
 func (x *Index) Rank(text string) []Match {
-	if len(words(text)) == 0 {
+	if !hasTopic(words(text)) {
 		return nil
 	}
 	q := x.parse(text)
@@ -214,6 +214,13 @@ func (x *Index) Rank(text string) []Match {
 		}
 	}
 	return matches
+}
+
+// hasTopic reports whether a query has more than stop words. Alone, "get" is the name of an operation.
+func hasTopic(list []string) bool {
+	list = list[:min(len(list), maxQueryWords)]
+	single, phrases, _ := termsOf(list)
+	return len(single) > 0 || len(phrases) > 0 || slices.Equal(list, []string{"get"})
 }
 
 // query is a parsed text of a search.

@@ -99,8 +99,9 @@ var questions = []Question{
 		keywords: "Figure 8, previous term, current term, replicated on a majority, new leader appends an empty entry, section 5.4.2",
 	},
 	{
-		Text:     "Which state is saved, and when?",
-		Answer:   "A server saves currentTerm, votedFor and its log on stable storage before it replies to a request that has changed them.",
+		Text: "Which state is saved, and when?",
+		Answer: "A server saves currentTerm, votedFor and its log on stable storage before it sends any message that depends on them, " +
+			"such as a RequestVote, a vote or an acknowledgement of entries.",
 		Scenario: "lesson-7",
 		keywords: "persistent, volatile, write to disk, fsync, survive a crash, variables",
 	},
@@ -136,12 +137,12 @@ var questions = []Question{
 		Text:     "My write timed out. Can it still take effect?",
 		Answer:   "Yes, its entry may be committed already, be committed later, or be overwritten, and a timeout does not tell which.",
 		Scenario: "late-write",
-		keywords: "client gave up, no reply, error, failed request succeeds anyway, unknown outcome",
+		keywords: "client gave up, no reply from the leader, error, failed request succeeds anyway, unknown outcome, command lost, put returned a timeout, value is there",
 	},
 	{
 		Text: "May the leader answer a read from its own state?",
 		Answer: "Only if it has committed an entry of its own term, has applied all committed entries, " +
-			"and has confirmed with a majority or by a lease that it still leads.",
+			"and either holds a lease or has had a majority confirm its leadership in heartbeats sent after the read arrived.",
 		Scenario: "lesson-9",
 		keywords: "local read, read-only query, without the log, bypass, directly, ReadIndex, stale, linearizable, heartbeat round",
 	},
@@ -155,7 +156,7 @@ var questions = []Question{
 	{
 		Text: "Why do leases depend on clocks?",
 		Answer: "A leader with a lease answers reads alone for as long as no other can be elected, " +
-			"and with a slow clock it trusts the lease after that time has passed.",
+			"and with a slow clock it trusts the lease after that time has passed, so its reads can be stale.",
 		Scenario: "lease-broken",
 		keywords: "lease read, clock drift, synchronized time, timing assumption, pause, expire",
 	},

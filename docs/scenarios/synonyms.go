@@ -5,7 +5,7 @@ const stopWords = `a about actually after all also always am an and any anybody 
 	but by can cannot come could couldn d did didn do does doesn doing don done during each either else ever every exactly explain for from get gets
 	getting give given go goes going got had happen happened happens has hasn have having he her here his how i if in instead into is isn it its itself
 	just let like ll m make makes may me mean meaning means might much must my necessary need needed needs no nor not now of off ok okay on onto or our
-	out over please point possible purpose put re really reason s shall she should shouldn simply so some somebody someone something still such t
+	out over please point possible purpose re really reason s shall she should shouldn simply so some somebody someone something still such t
 	tell than that the their them then there these they thing things this those though through to too under until up upon us use used uses using ve
 	very want was wasn way we were what whatever when whenever where whether which while who whom whose why will with within work works would wouldn yet you your`
 
@@ -48,7 +48,7 @@ const synonyms = `
 	replay reapply re-apply re-execute rebuild
 	request rpc call message packet
 	reply response respond answer acknowledge ack acknowledgement serve
-	write wrote written update set append mutation
+	write wrote written put update set append mutation
 	read query lookup fetch read-only
 	stale outdated out-of-date obsolete lag behind
 	old previous earlier prior former past older predecessor preceding inherit leftover

@@ -73,7 +73,7 @@ func TestOtherSubjectsFindNothing(t *testing.T) {
 	for _, query := range []string{
 		"asdf qwerty", "xyzzy", "banana", "How do I bake a chocolate cake?", "How do I change a flat tyre?", "best time to visit Paris",
 		"What is the capital of France?", "why is the sky blue", "colourless green ideas sleep furiously", "cheap flights to Rome next week",
-		"my cat is stuck in a tree", "lorem ipsum dolor sit amet", "how many legs does a spider have", "who wrote Hamlet", "12345", "?!", "\xff\x00",
+		"my cat is stuck in a tree", "lorem ipsum dolor sit amet", "how many legs does a spider have", "who wrote Hamlet", "what is the", "why", "12345", "?!", "\xff\x00",
 		strings.Repeat("z", 100_000),
 	} {
 		if names := firstThree(x, query); names != nil {
@@ -87,6 +87,7 @@ func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
 	cases := map[string]string{
 		"lesson 1": "lesson-1", "Lesson 12": "lesson-12", "figure 7": "figure-7", "asymm": "one-way-partition", "odd number": "four-servers",
 		"lastApplied": "lesson-11", "lastapplied": "lesson-11", "snapshott contents": "lesson-12", "split brain": "lesson-3",
+		"put returned timeout but value is there": "late-write", "no response from leader did my command get lost": "late-write",
 		"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "InstallSnapshot": "lagging-snapshot", "torn": "torn-write",
 	}
 	for _, s := range shipped.Library() {
