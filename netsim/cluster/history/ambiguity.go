@@ -1,6 +1,7 @@
 package history
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,6 +38,9 @@ func readWithOrWithoutKeys(all []string) (*History, reading, error) {
 		return keyed, withKeys, nil
 	}
 	if keylessErr != nil {
+		if err := mixedForms(withKeys, withoutKeys, keyedErr, keylessErr); err != nil {
+			return nil, withKeys, err
+		}
 		// The reading that understands more operations is the intended one, so its error is the true cause.
 		if withoutKeys.countOperations(all) > withKeys.countOperations(all) {
 			return nil, withoutKeys, keylessErr
@@ -50,6 +54,26 @@ func readWithOrWithoutKeys(all []string) (*History, reading, error) {
 	}
 	keyless.noteReading("the operations are read without keys, so all use one value. The first is %s.", &keyless.Ops[0])
 	return keyless, withoutKeys, nil
+}
+
+// mixedForms returns an error if each reading fails at a short form that the other one understands, or nil.
+func mixedForms(withKeys, withoutKeys reading, keyedErr, keylessErr error) error {
+	keyless := withoutKeys.understoodForm(keyedErr)
+	keyed := withKeys.understoodForm(keylessErr)
+	if keyless == nil || keyed == nil {
+		return nil
+	}
+	return fmt.Errorf("line %d: %s has a key, but %s in line %d lacks a key or a value: write a key in all operations, like `Ax1` and `Rx?`, or in none, like `Ax` and `R?`",
+		keyed.op.Line, quoteStart(keyed.form.text), quoteStart(keyless.form.text), keyless.op.Line)
+}
+
+// understoodForm returns the short form in the error of another reading if this one accepts it, or nil.
+func (how reading) understoodForm(err error) *shortFormError {
+	e, ok := errors.AsType[*shortFormError](err)
+	if !ok || how.newReader().addOperation(e.op, []word{e.form}) != nil {
+		return nil
+	}
+	return e
 }
 
 // countOperations returns the number of operations that a reading understands, in lines with mistakes too.

@@ -110,22 +110,20 @@ func (r *reader) readDiagramRow(number int, line string) error {
 		outside := "" // the text between this operation and the next
 		beforeDots, afterDots, hasDots := strings.Cut(strings.ReplaceAll(inside, "…", "..."), "...")
 		isLastBar := i+1 == len(bars)
+		endsBeforeNext := !isLastBar && strings.HasSuffix(inside, " ") && noReplyEnd.MatchString(inside) && isDiagramRow("|"+texts[i+2])
 		switch {
 		case hasDots && (isLastBar || strings.HasSuffix(inside, " ")):
 			inside = beforeDots
 			outside = strings.TrimLeft(afterDots, ".-")
-		case isLastBar:
+		case isLastBar, endsBeforeNext:
 			inside = strings.TrimSuffix(strings.TrimSpace(inside), ">")
 		default:
 			i++
 			o.End = bars[i]
 			outside = texts[i+1]
 		}
-		words, closed := split(strings.TrimFunc(inside, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
-		if !closed {
-			return errQuote
-		}
-		if err := r.addOperation(o, words); err != nil {
+		outside, err = r.addDrawnOperation(o, drawing{inside, outside})
+		if err != nil {
 			return fmt.Errorf("column %v: %w", o.Start, err)
 		}
 		if err := r.skipRemark(number, strings.TrimSpace(outside), i+1 == len(bars)); err != nil {
@@ -133,6 +131,15 @@ func (r *reader) readDiagramRow(number int, line string) error {
 		}
 	}
 	return nil
+}
+
+// addBetweenBars reads the text of an operation with its strokes.
+func (r *reader) addBetweenBars(o Op, text string) error {
+	words, closed := split(strings.TrimFunc(text, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
+	if !closed {
+		return errQuote
+	}
+	return r.addOperation(o, words)
 }
 
 // skipRemark accepts text outside the bars only as a remark in parentheses at the end of a row.

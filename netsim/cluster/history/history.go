@@ -210,11 +210,12 @@ type History struct {
 	initial map[string]state
 
 	// The reader's assumptions, which become notes of the answer:
-	readingNotes  []string
-	alternatives  []alternative
-	punctuated    excerpt // the first word with punctuation at one of its ends
-	wordlikeForms []wordlikeForm
-	ignoredLines  []int // the numbers of the lines with other text
+	readingNotes   []string
+	alternatives   []alternative
+	punctuated     excerpt // the first word with punctuation at one of its ends
+	wordlikeForms  []wordlikeForm
+	ignoredLines   []int // the numbers of the lines with other text
+	lateAssignment int   // an ignored line such as "x = 0" below the operations, or 0
 }
 
 // excerpt is a part of a line.

@@ -58,11 +58,20 @@ func (r *reader) readKeylessInitial(words []word) error {
 func isValueName(name string) bool { return oneOf(name, "x v value register") }
 
 // readAssignments takes lines such as "x = 0, y = 0" above the operations for initial values. A line stays
-// ignored if it names anything but keys of the history, such as "N = 3".
+// ignored if it names anything but keys of the history, such as "N = 3". So does one below the operations,
+// which may be the final state.
 func (r *reader) readAssignments(all []string) {
 	r.ignoredLines = slices.DeleteFunc(r.ignoredLines, func(n int) bool {
 		values := r.assignments(all[n-1])
-		if n > r.Ops[0].Line || values == nil {
+		switch {
+		case values == nil:
+			if r.assignsToKey(all[n-1]) {
+				r.noteReading("line %d is not read as the initial state. If it is one, write it like `initial x 0`.", n)
+			}
+			return false
+		case n > r.Ops[0].Line && !r.assignsBelow:
+			r.noteReading("line %d is below the operations, so it is not read as the initial state. If it is one, move it above them.", n)
+			r.lateAssignment = n
 			return false
 		}
 		maps.Copy(r.initial, values)
@@ -71,21 +80,68 @@ func (r *reader) readAssignments(all []string) {
 	})
 }
 
-// assignments returns the initial states that a line assigns, or nil if it has anything else.
-func (r *reader) assignments(line string) map[string]state {
+// addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
+func (h *History) addLateAssignmentAlternative(all []string, how reading) {
+	if h.lateAssignment == 0 {
+		return
+	}
+	how.assignsBelow = true
+	if other, err := how.read(all); err == nil {
+		other = resolvePunctuation(other, all, how)
+		difference := fmt.Sprintf("with line %d as the initial state,", h.lateAssignment)
+		h.alternatives = append(h.alternatives, alternative{other, difference, "This answer does not use that line."})
+	}
+}
+
+// keyNamed returns the key that a name in an assignment stands for, and whether the history has it.
+func (r *reader) keyNamed(name string) (key string, used bool) {
+	if r.keyless && isValueName(name) {
+		return noKey, true
+	}
+	return name, slices.Contains(r.Keys, name)
+}
+
+// assignsToKey reports whether a key stands before an equals sign, as in "Let x = 0".
+func (r *reader) assignsToKey(line string) bool {
+	parts := strings.Split(line, "=")
+	return slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
+		words, _ := split(part)
+		if len(words) == 0 {
+			return false
+		}
+		_, used := r.keyNamed(words[len(words)-1].text)
+		return used
+	})
+}
+
+// assignedPairs returns each name and its value in a line such as "x = 0 and y = 1" or "x = y = 0", or nil.
+func assignedPairs(line string) (pairs []word) {
 	words, closed := split(strings.TrimSuffix(strings.TrimSpace(line), "."))
 	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") })
-	if !closed || len(words) == 0 || len(words) != 2*strings.Count(line, "=") {
+	signs := strings.Count(line, "=")
+	switch {
+	case !closed || signs == 0:
+	case len(words) == 2*signs:
+		return words
+	case len(words) == signs+1:
+		for _, name := range words[:signs] {
+			pairs = append(pairs, name, words[signs])
+		}
+	}
+	return pairs
+}
+
+// assignments returns the initial states that a line assigns, or nil if it has anything else.
+func (r *reader) assignments(line string) map[string]state {
+	words := assignedPairs(line)
+	if len(words) == 0 {
 		return nil
 	}
 	values := map[string]state{}
 	for pair := range slices.Chunk(words, 2) {
-		key := pair[0].text
-		if r.keyless && isValueName(key) {
-			key = noKey
-		}
+		key, used := r.keyNamed(pair[0].text)
 		_, stated := r.initial[key]
-		if stated || !slices.Contains(r.Keys, key) || r.versioned(key) || pair[1].is("?") {
+		if stated || !used || r.versioned(key) || pair[1].is("?") {
 			return nil
 		}
 		values[key] = state{pair[1].value(), noVersion}

@@ -87,7 +87,27 @@ func (r *reader) expand(words []word) []word {
 	return words
 }
 
+// expandSentence is like expand, but also accepts a full stop after a short form, as in "Rx1.".
+func (r *reader) expandSentence(line int, words []word) []word {
+	expanded := r.expand(words)
+	form := strings.TrimRight(words[0].text, ".!")
+	if isVerb(expanded[0]) || form == words[0].text || words[0].quoted {
+		return expanded
+	}
+	without := r.expand(append([]word{{text: form}}, words[1:]...))
+	if len(without) == len(words) {
+		return expanded
+	}
+	r.noteReading("%s in line %d is read without its punctuation.", quoteStart(words[0].text), line)
+	return without
+}
+
 func unknownVerb(text string) error {
+	end := strings.IndexFunc(text, func(r rune) bool { return !alphanumeric(r) && r != '?' })
+	if end > 0 && isUnmistakableShortForm(word{text: text[:end]}) {
+		return fmt.Errorf("found %s after %s: write a value with signs like `put x \"1.5\"`. In a diagram, an operation ends with |, or with ... if it has no reply",
+			quoteStart(text[end:]), text[:end])
+	}
 	return fmt.Errorf("found %s, but the operations are get, put, append and cas, or short forms like Wx1, Rx1 and Ax1", quoteStart(text))
 }
 
@@ -105,14 +125,38 @@ func (r *reader) example(kind Kind) string {
 	}[kind]
 }
 
+// noReplyAdvice says how this form of a history shows an operation without a reply.
+func (r *reader) noReplyAdvice() string {
+	if r.Diagram {
+		return "it ends in ... instead of a bar, like `|--Wx1--...`"
+	}
+	return "its end is -"
+}
+
 func isArrow(w word) bool { return w.is(arrow + " returns returned") }
 
-// addOperation reads the kind, the arguments and the result of an operation whose times are set.
+// shortFormError is the error for an operation of one word, which another reading may understand.
+type shortFormError struct {
+	error
+	op   Op // only its place and its times
+	form word
+}
+
+// addOperation reads an operation whose times are set.
 func (r *reader) addOperation(o Op, words []word) error {
+	err := r.readOperation(o, words)
+	if err != nil && len(words) == 1 {
+		return &shortFormError{err, o, words[0]}
+	}
+	return err
+}
+
+// readOperation reads the kind, the arguments and the result of an operation, and adds it.
+func (r *reader) readOperation(o Op, words []word) error {
 	if len(words) == 0 {
 		return errors.New("the operation is missing: write it like `put x 1` or `Wx1`")
 	}
-	words = r.expand(words)
+	words = r.expandSentence(o.Line, words)
 	kind, ok := verbs[strings.ToLower(words[0].text)]
 	if !ok {
 		return unknownVerb(words[0].text)
@@ -231,7 +275,7 @@ func (r *reader) readResult(o *Op, words []word) error {
 	case o.Kind == Put && w.is("errversion errnokey errmaybe"):
 		return fmt.Errorf("%s needs the version of the Put: write it like %s", w.text, r.example(VersionedPut))
 	default:
-		return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, its end is -", o.invocation(), quoteStart(w.text), r.example(o.Kind))
+		return fmt.Errorf("%s cannot have the result %s: write it like %s. Without a reply, %s", o.invocation(), quoteStart(w.text), r.example(o.Kind), r.noReplyAdvice())
 	}
 	if len(rest) > 0 {
 		return fmt.Errorf("found %s after %s: put a value with blanks or commas in quotes, and begin a remark with #", quoteStart(rest[0].text), o)

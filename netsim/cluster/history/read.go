@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 
 	"raftarium/netsim/cluster/script/plain"
 )
@@ -28,7 +31,23 @@ func lines(text string) []string {
 			return -1
 		}
 		return r
-	}, plain.Text([]byte(text))), "\n")
+	}, decodeWindows1252(plain.Text([]byte(text)))), "\n")
+}
+
+// decodeWindows1252 decodes the lines that are not UTF-8. The letters of another code page then look
+// wrong, but different values stay different.
+func decodeWindows1252(text string) string {
+	var b strings.Builder
+	for line := range strings.Lines(text) {
+		if utf8.ValidString(line) {
+			b.WriteString(line)
+			continue
+		}
+		for _, c := range []byte(line) {
+			b.WriteRune(charmap.Windows1252.DecodeByte(c))
+		}
+	}
+	return b.String()
 }
 
 // Is reports whether a text is meant as a history. It may still have mistakes.
@@ -58,6 +77,7 @@ func Read(text string) (*History, error) {
 		return nil, err
 	}
 	h = resolvePunctuation(h, all, how)
+	h.addLateAssignmentAlternative(all, how)
 	h.Text = strings.Join(all, "\n")
 	return h, nil
 }
@@ -68,6 +88,7 @@ type reading struct {
 	keyless          bool // all operations use one value, and name no key
 	declared         bool // the line `keys none` asks for keyless
 	dropsPunctuation bool // at the ends of unquoted keys and values
+	assignsBelow     bool // a line such as "x = 0" is the initial state even below the operations
 	widths           widths
 }
 
@@ -164,7 +185,7 @@ func (r *reader) readLine(number int, line string) error {
 	case !closed:
 		return errQuote
 	}
-	return r.readTableRow(number, words)
+	return r.readTableRow(number, line, words)
 }
 
 // listClientsAndKeys sets Clients and Keys. It names the rows of a diagram that have no label.

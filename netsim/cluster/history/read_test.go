@@ -66,6 +66,20 @@ func TestDiagramsTakeTheirTimesFromTheColumns(t *testing.T) {
 	}
 }
 
+func TestEachMarkOfAMissingReplyRemovesTheEnd(t *testing.T) {
+	for _, write := range []string{"Wx1", "put x 1", "Put(x, 1)", "Ax1"} {
+		for _, end := range []string{"--| (timed out)", "--| (No reply.)", " (no response)--|", "--X", "--?", "--| (client crashed)", "--X|"} {
+			for _, next := range []string{"", "  |--Ry?--|"} {
+				text := "C1: |--" + write + end + next + "\nC2:" + strings.Repeat(" ", 60) + "|--Rx\"\"--| |--Rx1--|"
+				got := said(answer(t, text))
+				if !strings.HasPrefix(got, "Yes") || !strings.Contains(got, "is read as no reply") {
+					t.Errorf("%s\n%s", text, got)
+				}
+			}
+		}
+	}
+}
+
 func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                                            "there is no operation",
@@ -95,6 +109,17 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"who start duration what\n" + example:         `the column "duration"`,
 		"c1 0 1 put x 1\nc1 1 2 get y nil\nc2 0 1 put y 1\nc2 1 2 get x nil": "line 4: at time 1, both c1 and c2",
 		"c1 0 4 put x 1\x00":                            "a control character",
+		"c1 10:00 10:05 put x 1":                        `"10:00" is a clock time`,
+		"c1 10:30 - put x 1":                            `"10:30" is a clock time`,
+		"c1 0,5 1,5 put x 1":                            `"0,5" has a decimal comma`,
+		"c1;0;1,5;put x 1":                              `"1,5" has a decimal comma`,
+		"c1,7,0,4,put x 1":                              "more than two numbers",
+		"c1 7 [0,4] put x 1":                            "more than two numbers",
+		"|-Ax-|\n|-Rx?-|":                               `line 2: "Rx?" has a key, but "Ax" in line 1 lacks a key or a value`,
+		"|-Wx1-| |-R?-|":                                `"Wx1" has a key, but "R?"`,
+		"|--Wx1 (gone)--|":                              "ends in ... instead of a bar",
+		"|--Wx1--*":                                     `found "--*" after Wx1`,
+		"|--Rx1--X":                                     "has no end, so it cannot have the result",
 		"c1 7 0 4 put x 1":                              "more than two numbers",
 		"c1 0 4 append x ?":                             "the value of a Put without a version",
 		"|-Wx1-| |-Abort-|":                             `found "Abort"`,
@@ -168,7 +193,15 @@ func TestAnswersGiveTheirReasons(t *testing.T) {
 		{"c1 0 2 put x 1.\nc2 3 5 get x -> 1", "No", "read with its punctuation", "the history is linearizable"},
 		{"x = 0\nc1 0 2 get x -> ?", "must be 0", "line 1 is read as the initial state"},
 		{"N = 3\nc1 0 2 get x -> ?\nx = 1", `must be ""`, "lines 1 and 3 have no operation"},
-		{"C1: |-Wx1-| (timed out)", `the remark "(timed out)" in line 1 was ignored`},
+		{"C1: |-Wx1-| (retry after a timeout)", `the remark "(retry after a timeout)" in line 1 was ignored`},
+		{"C1: |-Wx1-| |-Rx1-| (timed out)", `the remark "(timed out)" in line 1 was ignored`},
+		{"|--Wx1--| |--Rx1.--|", "Yes", `"Rx1." in line 1 is read without its punctuation`},
+		{"|--W1--| |--R?.--|", "must be 1"},
+		{"x = y = 0\n|-Rx0-| |-Ry0-|", "Yes", "line 1 is read as the initial state"},
+		{"Let x = 0\n|-Rx?-|", "line 1 is not read as the initial state"},
+		{"|-Rx0-| |-Wx0-|\nx = 0", "No", "with line 2 as the initial state, the history is linearizable", "move it above"},
+		{"Zo\xeb: |\x96\x96Wx1\x96\x96|\nC2:                   |\x96\x96Rx1\x96\x96|", "Yes", "Zoë's Put(x,1)"},
+		{"c1 0 1 put x caf\xe9\nc1 2 3 get x caf\xe8", "No"},
 		{"w1 0 9 put k a\nw2 0 9 put k b\nr1 1 2 get k a\nr1 3 4 get k b\nr2 1 2 get k b\nr2 3 4 get k a", "No", "opposite orders of the writes",
 			"r1's Get(k)=a returned before r1's Get(k)=b began, so w1's Put(k,a) must take effect before w2's Put(k,b)."},
 		{"Quiz\n" + example, "line 1 has no operation"},

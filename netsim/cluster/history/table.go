@@ -76,8 +76,33 @@ func isHalfOpen(line string) bool {
 	return mixedBrackets && strings.Trim(line[from+1:to], "0123456789.,; ") == ""
 }
 
+// checkTimeFormat refuses clock times and decimal commas. Colons and commas separate words, so such a time
+// leaves a number or the end in the place of the operation.
+func checkTimeFormat(line string, words []word) error {
+	if len(words) < 4 || !isEnd(words[3]) {
+		return nil
+	}
+	commasSeparate := strings.Contains(line, words[1].text+","+words[2].text+","+words[3].text)
+	for i := 1; i <= 2; i++ {
+		clock := words[i].text + ":" + words[i+1].text
+		decimal := words[i].text + "," + words[i+1].text
+		isInterval := strings.Contains(line, "["+decimal+"]") || strings.Contains(line, "("+decimal+")")
+		switch {
+		case !isTime(words[i]) || !isTime(words[i+1]):
+		case strings.Contains(line, clock):
+			return fmt.Errorf("%s is a clock time: write each time as one number in any unit, like `c1 0 5 put x 1`", quoteStart(clock))
+		case strings.Contains(line, decimal) && !commasSeparate && !isInterval:
+			return fmt.Errorf("%s has a decimal comma: write a point, like `c1 0.5 1.5 put x 1`", quoteStart(decimal))
+		}
+	}
+	return nil
+}
+
 // readTableRow reads CLIENT START END OPERATION.
-func (r *reader) readTableRow(number int, words []word) error {
+func (r *reader) readTableRow(number int, line string, words []word) error {
+	if err := checkTimeFormat(line, words); err != nil {
+		return err
+	}
 	if len(words) > 3 && isTime(words[3]) {
 		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
 			"remove other columns, and blanks in a name", quoteStart(words[0].text))
