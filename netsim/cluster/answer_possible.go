@@ -25,7 +25,7 @@ func Possible(code Code, sc *script.Scenario) (Answer, error) {
 		return a, err
 	}
 	a.Decision = Yes
-	story := (&origin.Result{Run: o.Run, Terms: o.Terms}).Story()
+	story := storyOf(&o)
 	for _, round := range story {
 		a.Reason += " " + strings.Join(round[:], " ")
 	}
@@ -33,6 +33,20 @@ func Possible(code Code, sc *script.Scenario) (Answer, error) {
 		a.Reason += " This run cannot be shown."
 	}
 	return a, nil
+}
+
+// storyOf returns two texts for each round: its election, and its changes of the logs. Only the round of a
+// labelled leader can be without changes.
+func storyOf(o *script.Origin) [][2]string {
+	story := (&origin.Result{Run: o.Run, Terms: o.Terms}).Story()
+	before := make([][]raft.Term, len(o.Terms))
+	for i, r := range o.Run {
+		if slices.EqualFunc(before, r.Logs, slices.Equal) {
+			story[i][1] = name(r.Leader) + " has not changed any log yet."
+		}
+		before = r.Logs
+	}
+	return story
 }
 
 // Settings of a run that produces given logs.
@@ -59,7 +73,7 @@ func produce(code Code, o *script.Origin, story [][2]string) *Demo {
 	d.note("All logs start empty. In this run, leaders append no no-op entry, and send one entry in each message.")
 	d.separate(nil)
 	for i, r := range o.Run {
-		d.playRound(r, o.Terms, story[i])
+		d.playRound(r, o, story[i])
 	}
 	for i, term := range o.Terms {
 		if server := &s.servers[i]; server.status.Term < term {
@@ -116,15 +130,15 @@ func (d *director) depose(s *server) {
 	d.do("restart %v", s.id)
 }
 
-// playRound plays a term. Before and after it, no server has a link or leads. terms has the final
-// current terms.
-func (d *director) playRound(r script.Round, terms []raft.Term, story [2]string) {
+// playRound plays a term of an origin. Before and after it, no server has a link, and only the labelled
+// leaders lead.
+func (d *director) playRound(r script.Round, o *script.Origin, story [2]string) {
 	leader := d.session.serverByID(r.Leader)
 	if leader.status.Term+1 < r.Term {
 		d.addToNote("%s times out without a majority until it is in term %d.", name(leader.id), r.Term-1)
 		d.raiseTerm(leader, r.Term-1)
 	}
-	d.separate(d.serversThat(func(s *server) bool { return terms[s.id-1] >= r.Term }))
+	d.separate(d.serversThat(func(s *server) bool { return o.Terms[s.id-1] >= r.Term }))
 	d.do("timeout %v", leader.id)
 	d.must(2*d.roundTrip(), func() bool { return leader.leading() && leader.status.Term == r.Term })
 	d.separate(nil)
@@ -152,8 +166,14 @@ func (d *director) playRound(r script.Round, terms []raft.Term, story [2]string)
 		followers = waiting()
 	}
 	d.wait(d.roundTrip())
-	d.note("%s Then it crashes and restarts.", story[1])
-	d.separate(nil)
-	d.depose(leader)
+	staysLeader := slices.Contains(o.Leaders, r.Leader) && o.Terms[r.Leader-1] == r.Term
+	if staysLeader {
+		d.note("%s It stays the leader of term %d.", story[1], r.Term)
+		d.separate(nil)
+	} else {
+		d.note("%s Then it crashes and restarts.", story[1])
+		d.separate(nil)
+		d.depose(leader)
+	}
 	d.failed = d.failed || len(waiting()) > 0
 }

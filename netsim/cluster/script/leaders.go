@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -12,7 +13,7 @@ import (
 // "leader" lead their current terms. checked is false if no such server has a stated term.
 //
 // Logs do not show who leads. But a leader can always append an entry of its term, and no other server
-// can. So the labels can be true exactly if the logs are possible with one more entry on each leader.
+// can. So the labels can be true only if the logs are possible with one more entry on each leader.
 func (g Given) leadersOrigin(n int, labelled []raft.ID) (o Origin, checked bool) {
 	leaders := slices.DeleteFunc(slices.Clone(labelled), func(id raft.ID) bool {
 		_, stated := g.Terms[id]
@@ -31,14 +32,17 @@ func (g Given) leadersOrigin(n int, labelled []raft.ID) (o Origin, checked bool)
 	}
 	claim := strings.Join(claims, " and ")
 
+	if !slices.Equal(extended.CommittedLog(), g.CommittedLog()) {
+		// The leader with the latest term now has the most up-to-date log, and its beginning differs.
+		return Origin{Impossible: true, Reason: fmt.Sprintf("It is impossible that %s. %s: the leader of term %d lacks a committed entry.",
+			claim, ruleCompleteness, latest)}, true
+	}
 	o = extended.origin(n, false)
-	// After a later term, the added entry may be the last copy of another leader's entry.
-	otherLeader := slices.ContainsFunc(o.Run, func(r Round) bool {
-		return slices.ContainsFunc(leaders, func(id raft.ID) bool { return g.Terms[id] == r.Term && id != r.Leader })
-	})
+	run, real := g.withoutLeadersEntries(o.Run, leaders)
 	switch {
-	case o.Possible && !otherLeader:
-		return Origin{Possible: true, Reason: "It is also possible that " + claim + "."}, true
+	case o.Possible && real:
+		reason := g.termsOfLeadersRun(n, latest) + " It is also possible that " + claim + "."
+		return Origin{Possible: true, Reason: reason, Terms: o.Terms, Run: run, Leaders: leaders}, true
 	case !o.Impossible:
 		return Origin{Reason: "It is not decided whether " + claim + " with these logs."}, true
 	}
@@ -80,7 +84,7 @@ func (g Given) withLeadersEntries(n int, leaders []raft.ID) (extended Given, lat
 	for _, id := range leaders {
 		latest = max(latest, g.Terms[id])
 	}
-	// Committed is left out: it refers to the most up-to-date log, which the new entries may change.
+	extended.Committed = raft.Index(len(g.CommittedLog()))
 	extended.Terms = map[raft.ID]raft.Term{}
 	for _, id := range FirstServers(n) {
 		log := slices.Clone(g.Log(id))
@@ -97,28 +101,51 @@ func (g Given) withLeadersEntries(n int, leaders []raft.ID) (extended Given, lat
 	return extended, latest
 }
 
-// withLeaders corrects an answer about the logs alone by the labels of the leaders.
-func (s *Scenario) withLeaders(o Origin) Origin {
-	g, n, leaders := s.Config.Given, s.Config.Servers, s.Source.readRows().leaders
-	labels, checked := g.leadersOrigin(n, leaders)
-	switch {
-	case !checked, o.Impossible && !labels.Possible:
-		return o
-	case !labels.Possible:
-		return labels
-	case o.Impossible:
-		// The default terms may be too low: the label says that a majority has reached the leader's term.
-		extended, latest := g.withLeadersEntries(n, leaders)
-		g.Terms = extended.Terms
-		raised := g.origin(n, false)
-		if !raised.Possible {
-			return o
+// withoutLeadersEntries removes the added entries from a run. real reports whether the rest is a run of
+// its own in which the leaders win their terms. This holds if no other server ever has an added entry.
+func (g Given) withoutLeadersEntries(extended []Round, leaders []raft.ID) (run []Round, real bool) {
+	for _, r := range extended {
+		r.Logs = slices.Clone(r.Logs)
+		for _, leader := range leaders {
+			length := len(g.Log(leader))
+			for i, log := range r.Logs {
+				hasAddedEntry := len(log) > length && log[length] == g.Terms[leader]
+				if !hasAddedEntry {
+					continue
+				}
+				if raft.ID(i+1) != leader {
+					return nil, false
+				}
+				r.Logs[i] = log[:length]
+			}
 		}
-		o = raised
-		o.Reason = fmt.Sprintf("The logs are possible if the servers without a stated term are in term %d.", latest)
+		run = append(run, r)
 	}
-	o.Reason = strings.TrimSpace(o.Reason + " " + labels.Reason)
-	return o
+	return run, true
+}
+
+// termsOfLeadersRun returns sentences on the current terms, when the servers without a stated term are
+// in the latest one.
+func (g Given) termsOfLeadersRun(n int, latest raft.Term) string {
+	raised := slices.DeleteFunc(FirstServers(n), func(id raft.ID) bool {
+		_, stated := g.Terms[id]
+		return stated || g.Term(id) == latest
+	})
+	if len(raised) == 0 {
+		return possibleAsGiven
+	}
+	return fmt.Sprintf("The logs are possible if %s %s in term %d. A majority must have reached the term of a leader.",
+		words.Names(raised), words.ByCount(len(raised), "is", "are"), latest)
+}
+
+// withLeaders corrects an answer about the logs alone by the labels of the leaders. A run for the labels
+// also counts where the default terms are too low, because the voters have adopted the leader's term.
+func (s *Scenario) withLeaders(o Origin) Origin {
+	labels, checked := s.Config.Given.leadersOrigin(s.Config.Servers, s.Source.readRows().leaders)
+	if !checked || o.Impossible && !labels.Possible {
+		return o
+	}
+	return labels
 }
 
 // leaderWarnings returns the reason why the labels of the leaders cannot be true, or nil.

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,7 +19,10 @@ type Origin struct {
 	Cells                []Cell      // the entries that the reason for impossible logs is about
 	Terms                []raft.Term // current terms that make the logs possible, by server ID-1
 	Run                  []Round     // from empty logs to the given ones
+	Leaders              []raft.ID   // the servers that still lead after Run, as their labels say
 }
+
+const possibleAsGiven = "The logs are possible with these current terms."
 
 // Round is a term of a run: its Term, its Leader, and the Logs of all servers after it.
 type Round = origin.Round
@@ -31,15 +35,16 @@ func (s *Scenario) Origin() (Origin, error) {
 	if _, err := g.checkLimits(n); err != nil || n < 1 || n > MaxServers {
 		return Origin{}, s.Check(nil)
 	}
-	if hole, _ := s.rowRemarks(); hole != "" {
-		return Origin{Impossible: true, Reason: hole}, nil
+	facts := s.Source.readRows()
+	if reason := cmp.Or(facts.hole, facts.conflict); reason != "" {
+		return Origin{Impossible: true, Reason: reason}, nil
 	}
 	o := g.origin(n, len(g.Terms) == 0)
 	switch {
 	case o.Possible && len(g.Terms) == 0 && len(o.Run) > 0:
 		o.Reason = fmt.Sprintf("The logs are possible if all current terms are %d.", o.Terms[0])
 	case o.Possible:
-		o.Reason = "The logs are possible with these current terms."
+		o.Reason = possibleAsGiven
 	case o.Impossible && len(g.Terms) > 0:
 		if free := g.origin(n, true); free.Possible {
 			o.Reason += fmt.Sprintf(" The logs are possible if all current terms are %d.", free.Terms[0])
@@ -125,6 +130,8 @@ func (s *Scenario) Warnings() []string {
 	if hole != "" {
 		warnings = append(warnings, hole+" The run closes the hole.")
 	}
+	facts := s.Source.readRows()
+	warnings = append(warnings, conflictWarnings(facts.conflict)...)
 	if o := g.origin(n, false); o.Impossible {
 		text := "Raft cannot produce these logs. " + o.Reason + g.digitsHint()
 		if free := g.origin(n, true); free.Possible && free.Terms[0] <= MaxGivenTerm {
@@ -134,7 +141,15 @@ func (s *Scenario) Warnings() []string {
 		}
 		warnings = append(warnings, text)
 	}
-	return append(warnings, g.leaderWarnings(n, s.Source.readRows().leaders)...)
+	return append(warnings, g.leaderWarnings(n, facts.leaders)...)
+}
+
+// conflictWarnings returns the warning for commands that contradict Log Matching, or nil.
+func conflictWarnings(conflict string) []string {
+	if conflict == "" {
+		return nil
+	}
+	return []string{conflict + " The run uses only the terms."}
 }
 
 // AddedServers returns a sentence if the default number of servers adds some to the given logs,

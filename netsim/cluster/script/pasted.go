@@ -45,7 +45,8 @@ func ReadLogs(text string) (PastedLogs, error) {
 	for sc.Set["servers"] && len(p.Given.Logs) < sc.Config.Servers {
 		p.Given.Logs = append(p.Given.Logs, nil)
 	}
-	p.Remarks = slices.Concat(p.Remarks, p.Given.leaderWarnings(len(p.Given.Logs), sc.Source.readRows().leaders), remarks)
+	facts := sc.Source.readRows()
+	p.Remarks = slices.Concat(p.Remarks, conflictWarnings(facts.conflict), p.Given.leaderWarnings(len(p.Given.Logs), facts.leaders), remarks)
 	return p, nil
 }
 
@@ -56,7 +57,7 @@ func readPastedPicture(text string) (PastedLogs, error) {
 		return PastedLogs{}, err
 	}
 	g := Given{Logs: p.Logs, Terms: p.Terms}
-	remarks := slices.Concat(downRemarks(p.Down), p.Remarks)
+	remarks := slices.Concat(conflictWarnings(p.Conflict), downRemarks(p.Down), p.Remarks)
 	if len(p.Logs) > 1 { // a single row is only a part of the cluster
 		remarks = slices.Concat(g.leaderWarnings(len(p.Logs), p.Leaders), remarks, g.leaderRemarks(p.Leaders))
 	}

@@ -136,21 +136,23 @@ func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }
 
 // rowFacts has the parts of a file's rows that a [Given] cannot hold.
 type rowFacts struct {
-	hole    string    // a sentence on the first hole in a log, or ""
-	leaders []raft.ID // the servers with this label
-	remarks []string  // sentences on the reading of the rows
+	hole     string    // a sentence on the first hole in a log, or ""
+	conflict string    // sentences on different commands in one entry, or ""
+	leaders  []raft.ID // the servers with this label
+	remarks  []string  // sentences on the reading of the rows
 }
 
 // readRows returns the facts of a picture, or of the rows among the header lines of a scenario.
 func (s Source) readRows() (facts rowFacts) {
 	if p, ok, _ := s.picture(); ok {
-		facts = rowFacts{leaders: p.Leaders, remarks: p.Remarks}
+		facts = rowFacts{conflict: p.Conflict, leaders: p.Leaders, remarks: p.Remarks}
 		if len(p.Down) > 0 {
 			facts.remarks = append(facts.remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 		}
 		return facts
 	}
 	var down []raft.ID
+	var rows []logrows.Row
 	for line := range strings.Lines(s.Text) {
 		if strings.HasPrefix(line, "at ") {
 			break
@@ -166,7 +168,13 @@ func (s Source) readRows() (facts rowFacts) {
 			down = append(down, row.ID)
 		}
 		facts.remarks = append(facts.remarks, row.Remarks...)
+		if row.ID != raft.None {
+			rows = append(rows, row)
+		}
 	}
+	conflict, doubts := logrows.CompareCommands(rows)
+	facts.conflict = conflict
+	facts.remarks = append(facts.remarks, doubts...)
 	// The steps of a scenario are the author's, and may have futures. So a label adds none.
 	facts.remarks = append(facts.remarks, downRemarks(down)...)
 	return facts

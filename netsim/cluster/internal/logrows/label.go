@@ -75,7 +75,7 @@ func (r *row) setTerm(text string) {
 func (r *row) cutTerm(text string) (label, rest string, ok bool) {
 	label, after, _ := strings.Cut(text, "term")
 	label = strings.TrimRight(strings.TrimSuffix(strings.TrimRight(label, " "), "current"), " ")
-	if blank := strings.LastIndex(label, " "); blank > 0 && oneOf(label[blank+1:], "for of in") {
+	if blank := strings.LastIndex(label, " "); blank > 0 && oneOf(label[blank+1:], "for of in at") {
 		label, ok = label[:blank], true
 	}
 	after = strings.TrimLeft(after, " =")
@@ -101,11 +101,11 @@ func isLeaderLabel(text string) bool {
 }
 
 // readRemark takes the name of the server, its current term and its state from a remark in parentheses.
-func (r *row) readRemark(remark string) {
-	for part := range strings.SplitSeq(strings.ReplaceAll(remark, ";", ","), ",") {
+func (r *row) readRemark(text string) {
+	for part := range strings.SplitSeq(strings.ReplaceAll(spellTerm(text), ";", ","), ",") {
 		part = strings.TrimSpace(part)
 		before, after, isTerm := strings.Cut(part, "term")
-		current := !slices.ContainsFunc(tokens(before), func(w string) bool { return !oneOf(w, "current for of in leader follower candidate") })
+		current := !slices.ContainsFunc(tokens(before), func(w string) bool { return !oneOf(w, "current for of in at leader follower candidate") })
 		switch k, n := kindOf(part); {
 		case isTerm && current && hasDigit(after):
 			r.setTerm(strings.Trim(after, " :="))
@@ -114,6 +114,9 @@ func (r *row) readRemark(remark string) {
 			r.leader = true
 		case oneOf(part, "crashed down dead failed offline stopped"):
 			r.down = true
+		case r.down && saysRestarted(part):
+			r.down = false
+			r.remarks = append(r.remarks, "("+text+")")
 		case hasDigit(part) && (isTerm || oneOf(strings.TrimRight(part, "0123456789 :="), "t ct")):
 			r.err = fmt.Errorf("%.30q may be a current term: write it %s, or remove it", part, termExample)
 		case r.kind != numbered && k == numbered && hasLetter(part), r.kind == role && k == lettered:

@@ -28,9 +28,11 @@ type Picture struct {
 	Only raft.ID
 	// Leaders and Down have the servers with the label "leader", and with one such as "(crashed)".
 	Leaders, Down []raft.ID
-	Named         bool     // the labels are arbitrary names
-	Digits        bool     // each digit was read as one entry
-	Remarks       []string // sentences on the labels, on ignored text, and on the reading of digits and terms
+	// Conflict has sentences on different commands in one entry, or is "". See [CompareCommands].
+	Conflict string
+	Named    bool     // the labels are arbitrary names
+	Digits   bool     // each digit was read as one entry
+	Remarks  []string // sentences on the labels, on ignored text, and on the reading of digits and terms
 }
 
 // Error is a mistake in one line.
@@ -60,6 +62,8 @@ type Row struct {
 	HasTerm      bool
 	Leader, Down bool // by its label
 	Remarks      []string
+
+	annotations []annotation
 }
 
 // ErrLabel is the error of [Line] for a row of a picture that has no number of a server.
@@ -86,7 +90,7 @@ func Line(line string) (Row, error) {
 	if err == nil {
 		log, err = terms(words)
 	}
-	return Row{raft.ID(r.number), log, r.term, r.hasTerm, r.leader, r.down, ignored(r.remarks)}, err
+	return Row{raft.ID(r.number), log, r.term, r.hasTerm, r.leader, r.down, ignored(nil, []row{r}), r.annotations}, err
 }
 
 // Resembles reports whether a text is meant as a picture of logs. It may still have mistakes.
@@ -116,16 +120,30 @@ func (r *row) belongsToPicture() bool {
 	return hasLabel && (r.numeric(2) || r.marked && r.numeric(1))
 }
 
-// ignored returns a sentence on text without an effect, or nil.
-func ignored(texts []string) []string {
+// ignored returns sentences on text without an effect: the lines around the rows, and the marks in them.
+func ignored(around, rows []row) (remarks []string) {
+	var texts []string
+	for _, r := range around {
+		texts = append(texts, r.typed)
+	}
+	for _, r := range rows {
+		texts = append(texts, r.remarks...)
+	}
+	if slices.ContainsFunc(rows, func(r row) bool { return r.starred }) {
+		remarks = append(remarks, "A * beside an entry is ignored. If it marks committed entries, write a line like `committed 2`.")
+	}
 	if len(texts) == 0 {
-		return nil
+		return remarks
 	}
 	quoted := fmt.Sprintf("%.40q", texts[0])
 	if len(texts) > 1 {
 		quoted += fmt.Sprintf(" and %d more", len(texts)-1)
 	}
-	return []string{"Ignored: " + quoted + "."}
+	remarks = append(remarks, "Ignored: "+quoted+".")
+	if i := slices.IndexFunc(texts, mayNameLeader); i >= 0 {
+		remarks = append(remarks, fmt.Sprintf("The answer does not check %.40q. For a present leader, write a label like `S1 (leader, term 3)`.", texts[i]))
+	}
+	return remarks
 }
 
 // Read reads a picture of logs.
@@ -150,6 +168,7 @@ func Read(text string) (p Picture, err error) {
 	} else if err := order(rows); err != nil {
 		return p, err
 	}
+	around, statements := applyStatements(around, rows)
 	if err := cmp.Or(checkSkipped(around, rows), checkColumns(rows, heading)); err != nil {
 		return p, err
 	}
@@ -158,16 +177,8 @@ func Read(text string) (p Picture, err error) {
 		return p, err
 	}
 	p.readLabels(rows)
-	p.Remarks = slices.Concat(p.Remarks, emptyRemarks, headingRemarks(rows, heading))
-
-	var skipped []string
-	for _, r := range around {
-		skipped = append(skipped, r.typed)
-	}
-	for _, r := range rows {
-		skipped = append(skipped, r.remarks...)
-	}
-	p.Remarks = append(p.Remarks, ignored(skipped)...)
+	p.Remarks = slices.Concat(p.Remarks, emptyRemarks, headingRemarks(rows, heading), statements, ignored(around, rows))
+	p.compareCommands(rows)
 	// Clusters usually have an odd size. So these rows are probably a part of one, with another majority.
 	if len(rows)%2 == 0 {
 		p.Remarks = append(p.Remarks, fmt.Sprintf("This assumes a cluster of %d servers, one for each row. If it has more, add their rows.", len(rows)))
@@ -206,6 +217,17 @@ func (p *Picture) readLogs(rows []row) error {
 	return nil
 }
 
+// compareCommands sets Conflict, or adds a remark in a doubtful case.
+func (p *Picture) compareCommands(rows []row) {
+	var annotated []Row
+	for i, r := range rows {
+		annotated = append(annotated, Row{ID: raft.ID(i + 1), Log: p.Logs[i], annotations: r.annotations})
+	}
+	conflict, doubts := CompareCommands(annotated)
+	p.Conflict = conflict
+	p.Remarks = append(p.Remarks, doubts...)
+}
+
 // splitDigits makes an entry of each digit in rows such as "112".
 func (p *Picture) splitDigits(words [][]string) {
 	for i, row := range words {
@@ -237,7 +259,12 @@ func (p *Picture) readLabels(rows []row) {
 			p.Down = append(p.Down, id)
 		}
 	}
-	if p.Terms != nil && len(p.Terms) < len(rows) {
+	if p.Terms == nil || len(p.Terms) == len(rows) {
+		return
+	}
+	if len(p.Leaders) > 0 { // the check of a leader may assume a later term
+		p.Remarks = append(p.Remarks, "In a run, a server without a stated term starts in the highest term of the logs.")
+	} else {
 		p.Remarks = append(p.Remarks, "A server without a stated term has the highest term of the logs.")
 	}
 }
@@ -318,6 +345,8 @@ func withoutText(rows []row) (logs, skipped []row, heading *row, err error) {
 	isText := func(r row) bool {
 		words := r.words()
 		switch {
+		case parseStatement(r.typed).server != "":
+			return true
 		case r.kind == numbered && len(words) > 0 && highestServer(words[0]) > 0 && !strings.Contains(r.text, ":"): // "S1 S2 S3"
 			return true
 		case r.marked && r.numeric(1) && !hasAny(r.name, "commit", "question", "points"): // "Others: 1"

@@ -35,11 +35,14 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 
 func TestLabelsNameLeadersAndCrashedServers(t *testing.T) {
 	for text, want := range map[string]string{
-		"leader for term 3: 1\n(a) 1\n(b) (crashed) 1":      "[s1] [s3] map[s1:3]",
-		"S2 (leader, term 2): 1\nS1 (down): 1\nS3: 1":       "[s2] [s1] map[s2:2]",
-		"S1: 1\nS2 (leader in term 4): 1\nLeader S3: 1":     "[s2 s3] [] map[s2:4]",
-		"S1 (former leader): 1\nS2 (not crashed): 1":        "[] [] map[]",
-		"Leader before the crash: 1\nCandidate (term 2): 1": "[] [] map[s2:2]",
+		"leader for term 3: 1\n(a) 1\n(b) (crashed) 1":               "[s1] [s3] map[s1:3]",
+		"S2 (leader, term 2): 1\nS1 (down): 1\nS3: 1":                "[s2] [s1] map[s2:2]",
+		"S1: 1\nS2 (leader in term 4): 1\nLeader S3: 1":              "[s2 s3] [] map[s2:4]",
+		"S1 (former leader): 1\nS2 (not crashed): 1":                 "[] [] map[]",
+		"Leader before the crash: 1\nCandidate (term 2): 1":          "[] [] map[s2:2]",
+		"S1 (crashed, restarted): 1\nS2 (down) (now back up): 1":     "[] [] map[]",
+		"S1 (restarted, crashed): 1\nS2 (crashed, not restarted): 1": "[] [s1 s2] map[]",
+		"S1 is the leader for term 3?\nS1: 1\nS2: 1":                 "[] [] map[]",
 		"S3 (crashed): 1": "[] [s3] map[]",
 	} {
 		p, err := Read(text)
@@ -55,6 +58,7 @@ func TestARefusalNamesTheLineAndTheCause(t *testing.T) {
 		"index 0 1\nS1: 1 1\nS2: 1":      "line 1: this heading starts at index 0",
 		"S1: 2.1 2.2\nS2: 2.2":           "line 2: the entry 2.2 at index 1 does not fit TERM.NUMBER",
 		"S1: 2.1 2\nS2: 2.1":             `line 1: "2.1" is no term`,
+		"S1: 1 1...\nS2: 1":              `line 1: "1..." is no term`,
 		"S1: 1\nS2: 1,,2":                "line 2: index 2 is empty",
 		"S1: 1\n1 1":                     "line 2: only some rows have a label",
 	} {

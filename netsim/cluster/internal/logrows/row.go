@@ -24,22 +24,24 @@ const (
 
 // row is a line, split into its label and its cells.
 type row struct {
-	line    int
-	whole   string // without its comment
-	typed   string // also without its outer blanks
-	text    string // whole in ASCII and lower case, with blanks for its remarks
-	name    string // the label
-	kind    kind
-	number  int  // of a numbered or lettered label
-	marked  bool // punctuation ends the label
-	cells   string
-	remarks []string
-	ruled   bool      // it is the head of a Markdown table
-	term    raft.Term // the current term, if hasTerm is set
-	hasTerm bool
-	leader  bool  // the label or a remark says so
-	down    bool  // a remark says that the server has crashed
-	err     error // in a remark
+	line        int
+	whole       string // without its comment
+	typed       string // also without its outer blanks
+	text        string // whole in ASCII and lower case, with blanks for its remarks
+	name        string // the label
+	kind        kind
+	number      int  // of a numbered or lettered label
+	marked      bool // punctuation ends the label
+	cells       string
+	remarks     []string
+	annotations []annotation
+	starred     bool      // a * stands beside an entry
+	ruled       bool      // it is the head of a Markdown table
+	term        raft.Term // the current term, if hasTerm is set
+	hasTerm     bool
+	leader      bool  // the label or a remark says so
+	down        bool  // a remark says that the server has crashed
+	err         error // in a remark
 }
 
 var (
@@ -79,14 +81,14 @@ func number(text string) (int, bool) {
 func newRow(line string) row {
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
 	r := row{whole: line, typed: strings.TrimSpace(line)}
-	var remarks []string
+	var remarks []remark
 	r.text, remarks = cutRemarks(bracketTerm(strings.Map(narrow, line)))
 	text := strings.TrimPrefix(strings.Trim(r.text, " "), "|")
 	label, rest := "", text
 	text = strings.TrimLeft(text, " \t")
 	end := strings.IndexAny(text, "|\t[")
 	first, after, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
-	beforeTerm, afterTerm, hasTerm := r.cutTerm(text)
+	beforeTerm, afterTerm, hasTerm := r.cutTerm(spellTerm(text))
 	switch colon := strings.IndexAny(text, ":="); {
 	case hasTerm:
 		label, rest, r.marked = beforeTerm, afterTerm, true
@@ -113,13 +115,48 @@ func newRow(line string) row {
 		r.kind, r.number = kindOf(r.name)
 		r.leader = isLeaderLabel(r.name)
 	}
-	for _, remark := range remarks {
-		r.readRemark(remark)
+	r.starred = r.hasStarredEntry()
+	r.dropFullStop()
+	for _, m := range remarks {
+		before := len(r.remarks)
+		r.readRemark(m.text)
+		if len(r.remarks) > before {
+			r.annotate(m)
+		}
 	}
 	if hasSubscript(line) {
 		r.err = errors.New("a number with a subscript can be a term or an index: write only the terms, like `S1: 1 1 2`")
 	}
 	return r
+}
+
+// hasStarredEntry reports whether a * touches a digit of the cells. One in the label is Markdown.
+func (r *row) hasStarredEntry() bool {
+	labelWidth := len([]rune(strings.TrimRight(r.text, " "))) - len([]rune(r.cells))
+	for i, c := range r.whole {
+		if c != '*' {
+			if narrow(c) >= 0 {
+				labelWidth--
+			}
+			continue
+		}
+		if labelWidth < 0 && hasDigit(r.whole[max(i-1, 0):min(i+2, len(r.whole))]) {
+			return true
+		}
+	}
+	return false
+}
+
+// dropFullStop removes the full stop after a log, as in "S1: 1, 1, 2.". Several dots stand for entries.
+func (r *row) dropFullStop() {
+	cells, hasStop := strings.CutSuffix(r.cells, ".")
+	isTitle := r.kind == other && !r.marked
+	if !hasStop || isTitle || hasLetter(cells) || strings.HasSuffix(strings.TrimSpace(cells), ".") {
+		return
+	}
+	r.cells = cells
+	stop := strings.LastIndex(r.text, ".")
+	r.text = r.text[:stop] + " " + r.text[stop+1:]
 }
 
 // hasSubscript reports whether a digit has a subscript.
@@ -142,8 +179,14 @@ func bracketTerm(text string) string {
 	return text
 }
 
+// remark is the text in a pair of parentheses.
+type remark struct {
+	text   string
+	offset int // in the line without remarks, in bytes
+}
+
 // cutRemarks replaces words in parentheses, such as "(leader)", with blanks. A first word is a label.
-func cutRemarks(text string) (without string, remarks []string) {
+func cutRemarks(text string) (without string, remarks []remark) {
 	var kept strings.Builder
 	for {
 		before, rest, _ := strings.Cut(text, "(")
@@ -156,7 +199,7 @@ func cutRemarks(text string) (without string, remarks []string) {
 		startsWithLetter := strings.IndexFunc(inside, unicode.IsLetter) == 0
 		text = after
 		if startsWithLetter && !isLabel {
-			remarks = append(remarks, inside)
+			remarks = append(remarks, remark{inside, kept.Len()})
 			kept.WriteString(strings.Repeat(" ", len([]rune(inside))+2))
 		} else {
 			kept.WriteString("(" + inside + ")")
