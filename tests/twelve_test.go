@@ -11,7 +11,8 @@ import (
 //	go test -v ./tests -twelve
 //
 // Their scenarios are in suite/play.go. A cluster has five servers, unless the test states a number.
-// Change a number or a fault here, and the test runs your scenario.
+// Change a number or a fault here, and the test runs your scenario. Only the slow run, which CI
+// uses, insists on the original ones.
 
 // One client appends to a key and reads it, without faults.
 func TestBasic(t *testing.T) {

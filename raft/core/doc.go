@@ -2,8 +2,17 @@
 // (Ongaro and Ousterhout, 2014) as a deterministic [raft.Machine].
 //
 // For a first reading, take election.go, replication.go, follower.go and commit.go, beside
-// Figure 2. These four files are the core of Raft. Skip their calls into the other files, and
-// read n.on(rule) as true. Each part has one file:
+// Figure 2. These four files are the core of Raft. They use a few helpers from the others:
+//
+//   - n.on(rule) is true, unless someone has switched that rule off.
+//   - observeTerm (node.go) adopts a higher term before a message is handled.
+//   - n.save requests a write. afterState and afterEntries name the write that a message waits for.
+//   - "from" and "to" of type int are positions in n.servers, not IDs.
+//   - n.log.base is the last index of the snapshot, and n.log.floor that before the first entry in
+//     memory. Both are 0 without snapshots.
+//   - Round numbers the heartbeats of a term. Only reads and snapshots need it.
+//
+// Each part has one file:
 //
 //	node.go         the state of a server, and the rules for all servers
 //	step.go         the dispatch of events and messages
@@ -26,6 +35,7 @@
 //	progress.go     a leader's view of a follower
 //	shared.go       memory that the servers of one process share
 //	queue.go        a first-in, first-out queue
+//	corrupt.go      wrong progress of a follower, as a fault for experiments
 //	rules.go        the rules that can be switched off
 //	inspect.go      cloning, encoding and inspecting a server
 //

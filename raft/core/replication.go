@@ -17,7 +17,7 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 	if len(proposals) == 0 {
 		return
 	}
-	taken := n.log.last()
+	lastBefore := n.log.last()
 	for i := range proposals {
 		p := &proposals[i]
 		if n.uncommittedFull() {
@@ -29,7 +29,7 @@ func (n *Node) propose(proposals []raft.Proposal, out *raft.Effects) {
 		out.Answers = append(out.Answers, raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: n.term})
 	}
 	switch {
-	case n.log.last() == taken: // all were refused
+	case n.log.last() == lastBefore: // all were refused
 	case n.allWaitForBatch(): // the entries leave, and are saved, with the next batch
 		n.disk.logDeferred = true
 	default:

@@ -89,7 +89,7 @@ func (r *reader) readLabel(text string) (client string, err error) {
 		return "", fmt.Errorf("%s already has line %d: give each client one row, and each history its own file", quoteStart(client), r.Ops[i].Line)
 	}
 	isOperation := isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":")
-	operationAfterLabel := strings.Contains(client, ":") && hasOperation(client)
+	operationAfterLabel := strings.Contains(client, ":") && looksLikeOperation(client)
 	if isOperation || operationAfterLabel || hasDrawnOperation(client) {
 		return "", fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteStart(client))
 	}
@@ -148,7 +148,7 @@ func (r *reader) skipRemark(number int, text string, endsRow bool) error {
 		return nil
 	}
 	inParentheses := strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")")
-	if !endsRow || !inParentheses || hasOperation(text) {
+	if !endsRow || !inParentheses || looksLikeOperation(text) {
 		return errors.New("found " + quoteStart(text) + " outside an operation: give each one its own two bars, like `|-Wx1-||-Rx1-|`, and begin a remark with #")
 	}
 	r.noteReading("the remark %s in line %d was ignored.", quoteStart(text), number)

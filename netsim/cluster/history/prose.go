@@ -71,8 +71,9 @@ func hasDrawnOperation(text string) bool {
 	return hasStrokes && slices.ContainsFunc(bareWords(text), isVerb)
 }
 
-// hasOperation reports whether a label or a remark has something like an operation.
-func hasOperation(text string) bool {
+// looksLikeOperation reports whether a label or a remark may contain an operation. The reader must
+// not ignore such a text.
+func looksLikeOperation(text string) bool {
 	words := bareWords(text)
 	hasCall := slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1 // a remark has its own parenthesis
 	return hasCall || hasDrawnOperation(text) || slices.ContainsFunc(words, isUnmistakableShortForm)

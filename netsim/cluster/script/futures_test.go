@@ -44,7 +44,7 @@ func TestMistakesInFutures(t *testing.T) {
 		fmt.Fprintf(&many, "future %d from 1 at 2s\n", i+2)
 	}
 	for _, c := range [][2]string{
-		{"\"needs raftarium format 7\"\nnew words", "open the file with a newer version"},
+		{"\"needs raftarium format 99\"\nnew words", "open the file with a newer version"},
 		{`"needs raftarium format "`, "a format has a number"},
 		{"future 1", "starts with the line " + formatLine},
 		{first + formatLine, "names its format once"},

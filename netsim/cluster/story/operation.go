@@ -7,6 +7,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
@@ -89,7 +90,7 @@ func (o *operation) observe(t *Teller, r *netsim.Record, tries bool) {
 // returned tells of the result of a lab's Clerk.
 func (o *operation) returned(t *Teller, r *netsim.Record, c *cluster.ClientView) {
 	o.answered = true
-	l := t.tell(r, Answered, raft.None, fmt.Sprintf("%s's %s returns", words.Upper(o.client), call(c.LastOp)))
+	l := t.tell(r, Answered, raft.None, fmt.Sprintf("%s's %s returns", words.Upper(o.client), narration.OpText(c.LastOp)))
 	if c.LastOp.Kind == kv.Get {
 		l.Text += fmt.Sprintf(" %q", tail(string(c.Last.Value)))
 	}
@@ -102,12 +103,12 @@ func (o *operation) returned(t *Teller, r *netsim.Record, c *cluster.ClientView)
 func (o *operation) invoke(t *Teller, r *netsim.Record, c *cluster.ClientView, now kv.Outstanding) {
 	o.invoked, o.since = true, r.At
 	if r.Kind != resumed || r.At == 0 {
-		if l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s starts %s", words.Upper(o.client), call(now.Op))); now.Try == 0 && c.Registration.Seq != 0 {
+		if l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s begins: %s", words.Upper(o.client), narration.OpText(now.Op))); now.Try == 0 && c.Registration.Seq != 0 {
 			l.Detail = "It must register a session first."
 		}
 		return
 	}
-	l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s waits for %s, in try %d", words.Upper(o.client), call(now.Op), now.Try))
+	l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s waits for %s, in try %d", words.Upper(o.client), narration.OpText(now.Op), now.Try))
 	l.Detail, o.since = "The story of the operation has the earlier steps.", -1
 	if c.Seq == o.seq {
 		l.Detail, o.since = "It started at "+seconds(c.Since)+". "+l.Detail, c.Since

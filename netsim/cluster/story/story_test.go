@@ -97,7 +97,7 @@ func TestStories(t *testing.T) {
 	const three = "servers 3\nclients 1\nlatency 2ms\nelection 10s..20s\nworkload none\nwithout pre-vote leader-stickiness\nat 100ms timeout s1\n"
 	for _, c := range []struct{ name, scenario, about, want string }{
 		{"an entry that a majority stores and a later leader replaces", figure8, "entry:2", `
-C1 starts Append(x, "a")
+C1 begins: append x a
 C1 asks S1, leader of term 2
 S1 proposes entry 2 in term 2
   S1 cannot reach a majority.
@@ -132,7 +132,7 @@ the network heals
 S1 replaces it by an entry of term 3
 lost, because an entry of term 3 is committed at index 2`},
 		{"an operation whose first entry is lost", figure8, "operation:c6:1", `
-C6 starts Append(x, "c")
+C6 begins: append x c
 C6 asks S1, leader of term 4
 S1 proposes entry 3 in term 4
   S1 cannot reach a majority. Down: S5.
@@ -186,7 +186,7 @@ S3 does not vote for S5: it has voted for S1
 S4 votes for S5
 S5 has not won and tries again in term 5`},
 		{"an entry without messages", one, "entry:2", `
-C1 starts Append(x, "a")
+C1 begins: append x a
 C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
 stored on S1 (1 of 1)
@@ -202,7 +202,7 @@ committed by a write to S1's disk
   Entry 1 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
 applied on S1`},
 		{"an Append that is applied only at 4 s", three + "at 1s partition s1 s2 s3 | c1\nat 1.1s append c1 x a\nat 3.9s heal\n", "entry:2", `
-C1 starts Append(x, "a")
+C1 begins: append x a
 C1's request to S1 is lost: the link is cut (6 times)
   The last time is at 3.621 s.
 C1 times out and tries again (17 times)
@@ -225,7 +225,7 @@ S1 answers C1
   It took 2.869 s and 19 tries.
 applied on all 3 servers that run`},
 		{"an entry that never leaves the leader", three + "at 1s disk s1 1s\nat 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s crash s1\nat 2s timeout s2\n", "entry:2:1", `
-C1 starts Append(x, "a")
+C1 begins: append x a
 C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
   S1 cannot reach a majority.
@@ -247,7 +247,7 @@ applied on S2
 applied on all 3 servers that run
 stored on S1 (3 of 3)`},
 		{"an entry that a later leader commits", three + "at 1s append c1 x a\nat 1003ms cut s2 -> s1\nat 1003ms cut s3 -> s1\nat 1010ms crash s1\nat 1.1s disk s3 100ms\nat 1.1s timeout s2\n", "operation:c1:1", `
-C1 starts Append(x, "a")
+C1 begins: append x a
 C1 asks S1, leader of term 1
 S1 proposes entry 2 in term 1
 stored on S1 (1 of 3)
@@ -274,7 +274,7 @@ applied on all 2 servers that run
 S2 answers C1
   It took 0.358 s and 5 tries. The operation had already taken effect. The request did not repeat it.`},
 		{"a read without an entry", three + "at 1s reads index\nat 1s get c1 x\n", "operation:c1:1", `
-C1 starts Get(x)
+C1 begins: get x
 C1 asks S1, leader of term 1
 S1 answers C1: x = ""
   The read is as of entry 1, by read index, and has no entry.`},

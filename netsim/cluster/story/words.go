@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/internal/words"
@@ -23,22 +22,6 @@ func tail(value string) string {
 func seconds(t netsim.Time) string {
 	ms := t.Duration().Round(time.Millisecond).Milliseconds()
 	return fmt.Sprintf("%d.%03d s", ms/1000, ms%1000)
-}
-
-// call formats an operation as in `Append(x, "a")`.
-func call(op kv.Op) string {
-	key := tail(script.Visible(op.Key))
-	switch op.Kind {
-	case kv.Get:
-		return fmt.Sprintf("Get(%s)", key)
-	case kv.Put:
-		return fmt.Sprintf("Put(%s, %q)", key, tail(op.Value))
-	case kv.CompareAndSwap:
-		return fmt.Sprintf("CompareAndSwap(%s, %q, %q)", key, tail(op.Old), tail(op.Value))
-	case kv.Append:
-		return fmt.Sprintf("Append(%s, %q)", key, tail(op.Value))
-	}
-	return "the registration of a session"
 }
 
 // lost returns the predicate for a lost message, with the reason.

@@ -44,7 +44,7 @@ func (s *Speaker) situation(in In) situation {
 // instant returns the input of the voice.
 func (s *Speaker) instant(in In, notes []cluster.Note) *voice.Instant {
 	p := in.Player
-	return &voice.Instant{View: &p.View, Notes: notes, Stops: p.World.Stops(), Foreign: in.Foreign, Invite: in.Invite, Waits: s.Waits(p)}
+	return &voice.Instant{View: &p.View, Notes: notes, Foreign: in.Foreign, Invite: in.Invite, Waits: s.Waits(p)}
 }
 
 // Sentence returns the sentence at the playhead.

@@ -93,7 +93,7 @@ var (
 	splitVoteTopic = topic{kind: topicSplitVote}
 )
 
-// eventTopic returns the topic of a note that is news each time.
+// eventTopic returns a topic that only this note has, so that no other fact replaces it.
 func eventTopic(n *cluster.Note) topic { return topic{kind: topicEvent, event: n.ID, server: n.Server} }
 
 // Longest is the maximum length of a sentence, in characters.

@@ -52,6 +52,7 @@ func (in *Instant) isOutstanding(client kv.ClientID, seq uint64) bool {
 	return ok
 }
 
+// redirect returns the fact of a server that sends a client to the leader.
 func (in *Instant) redirect(n *cluster.Note) fact {
 	sent, ok := in.outstanding(n.Client, n.Seq)
 	if handsOver := n.Because == cluster.BecauseLeading; !ok || handsOver {
@@ -62,6 +63,7 @@ func (in *Instant) redirect(n *cluster.Note) fact {
 	return say(minor, topic{kind: topicRedirect}, text).about(op).while(func(in *Instant) bool { return !leads(in.Server(id)) })
 }
 
+// lostReply returns the fact of a reply that does not reach its client.
 func (in *Instant) lostReply(n *cluster.Note) fact {
 	client, seq := n.Client, n.Seq
 	op := operationNoun(client, seq, n.Op)

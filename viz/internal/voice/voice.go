@@ -47,7 +47,6 @@ type Sentence struct {
 type Instant struct {
 	*cluster.View
 	Notes []cluster.Note // the newest notes up to the playhead, oldest first
-	Stops []cluster.Stop // a lesson shows their notes itself
 	// Foreign means that the machines are not raftarium's own. They may break any rule.
 	Foreign bool
 	Invite  bool // the sentence may propose the user's next action
@@ -88,7 +87,7 @@ func (v *Voice) Arrive(in *Instant) {
 	*v = Voice{told: map[topic]bool{}, uncommitted: map[raft.ID][]raft.Entry{}, pace: pace{rate: v.pace.rate}}
 	v.update(in)
 	chosen := in.state()
-	if news := v.latestNews(in); news != nil {
+	if news := v.topPriorityNews(in); news != nil {
 		current := arrivalPriority(in, news) >= in.Now
 		outranksState := chosen.display == displayAsFallback || chosen.Tone != Warning && news.rank > minor
 		if current || outranksState {
@@ -105,8 +104,8 @@ func (v *Voice) Arrive(in *Instant) {
 	v.told[in.violation().topic] = true
 }
 
-// latestNews returns the queued fact with the highest arrivalPriority, or nil.
-func (v *Voice) latestNews(in *Instant) (best *fact) {
+// topPriorityNews returns the queued fact with the highest arrivalPriority, or nil.
+func (v *Voice) topPriorityNews(in *Instant) (best *fact) {
 	for i := range v.queue {
 		if f := &v.queue[i]; best == nil || arrivalPriority(in, f) >= arrivalPriority(in, best) {
 			best = f

@@ -28,7 +28,7 @@ type diskTracker struct {
 	inSlowWrite Set
 }
 
-// update reads the present speeds.
+// update records the time of a write on each disk. A write in progress keeps its older, longer time.
 func (d *diskTracker) update(c *Cluster) {
 	d.inSlowWrite = 0
 	for id := range firstServers(c.Servers).all() {

@@ -21,19 +21,19 @@ type timing struct {
 	slowestClock, fastestClock netsim.Drift
 }
 
-// withLatency returns the timing with a further link.
+// withLatency returns the timing with a latency of at least the given one.
 func (t timing) withLatency(latency time.Duration) timing {
 	t.latency = max(t.latency, latency)
 	return t
 }
 
-// withDisk returns the timing with a further disk.
+// withDisk returns the timing with writes that take at least the given time.
 func (t timing) withDisk(write time.Duration) timing {
 	t.disk = max(t.disk, write)
 	return t
 }
 
-// withClock returns the timing with a further clock.
+// withClock returns the timing whose range of clock speeds includes the given one.
 func (t timing) withClock(drift netsim.Drift) timing {
 	t.slowestClock = min(t.slowestClock, drift)
 	t.fastestClock = max(t.fastestClock, drift)
