@@ -54,7 +54,7 @@ func wantParts(t *testing.T, text string, parts ...string) {
 func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
 	s, notes, told := playLock(t)
 	wantParts(t, notes, `C2 is done: cas lock "" client 2 failed`, `C1 is done: cas lock "" client 1 succeeded, after`)
-	wantParts(t, told, `C1 starts CompareAndSwap(lock, "", "client 1")`, "the compare-and-swap succeeded", "repeats its first result")
+	wantParts(t, told, `C1 begins: cas lock "" client 1`, "the compare-and-swap succeeded", "repeats its first result")
 	if v := s.Final(); len(v.Violations) > 0 || v.Linearizable != check.Yes || !s.Expectations()[0].OK {
 		t.Errorf("the verdict is %+v; %+v", v, s.Expectations())
 	}

@@ -302,7 +302,7 @@ Term 1 ends without a leader
 // A story that begins late in a run is found by copies, and has the same lines.
 func TestTheStoryOfALateEntryIsComplete(t *testing.T) {
 	lines := tell(t, "servers 3\nclients 2\nseed 5\nworkload append\n", "entry:2000", 1<<20)
-	if len(lines) < 6 || !strings.Contains(lines[0], " starts ") || !strings.Contains(strings.Join(lines, "\n"), "committed by ") {
+	if len(lines) < 6 || !strings.Contains(lines[0], " begins: ") || !strings.Contains(strings.Join(lines, "\n"), "committed by ") {
 		t.Errorf("%q", lines)
 	}
 }
