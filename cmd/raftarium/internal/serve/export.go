@@ -4,11 +4,14 @@ package serve
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"time"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
@@ -41,6 +44,29 @@ func fromJSON(text *string, binary []byte) (s string, ok bool) {
 	return string(binary), binary != nil
 }
 
+// writeLine writes a line in ASCII, with JSON's escapes for all other characters. Windows
+// PowerShell 5.1 decodes redirected output with the console's code page, which would corrupt UTF-8.
+func writeLine(out io.Writer, l line) error {
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(l); err != nil {
+		return err
+	}
+	ascii := make([]byte, 0, text.Len())
+	for _, r := range text.String() {
+		if r < utf8.RuneSelf {
+			ascii = append(ascii, byte(r))
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			ascii = fmt.Appendf(ascii, `\u%04x`, unit)
+		}
+	}
+	_, err := out.Write(ascii)
+	return err
+}
+
 func (o *kvOptions) exportCommand() *cobra.Command {
 	var prefix string
 	cmd := o.clientCommand("export", "Print all keys and values of one instant, as JSON Lines", func(cmd *cobra.Command, c *live.Client, _ []string) error {
@@ -49,8 +75,6 @@ func (o *kvOptions) exportCommand() *cobra.Command {
 		timeout := time.AfterFunc(o.timeout, func() { cancel(fmt.Errorf("no result within %v", o.timeout)) })
 		defer timeout.Stop()
 		out, count := bufio.NewWriter(cmd.OutOrStdout()), 0
-		lines := json.NewEncoder(out)
-		lines.SetEscapeHTML(false)
 		err := c.Export(ctx, prefix, func(key, value string) error {
 			timeout.Stop() // a slow reader does not count
 			defer timeout.Reset(o.timeout)
@@ -58,12 +82,12 @@ func (o *kvOptions) exportCommand() *cobra.Command {
 			l.Key, l.KeyBase64 = forJSON(key)
 			l.Value, l.Base64 = forJSON(value)
 			count++
-			return lines.Encode(&l)
+			return writeLine(out, l)
 		})
 		if err != nil {
 			return cmp.Or(context.Cause(ctx), err)
 		}
-		return cmp.Or(lines.Encode(line{Count: &count}), out.Flush())
+		return cmp.Or(writeLine(out, line{Count: &count}), out.Flush())
 	})
 	cmd.Flags().StringVar(&prefix, "prefix", "", "export only the keys that begin with this `text`")
 	return cmd

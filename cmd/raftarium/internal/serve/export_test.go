@@ -62,13 +62,30 @@ func TestFailedComparisonHasItsOwnExitStatus(t *testing.T) {
 	run(2, "cas", "lock", "alice")
 }
 
-// Never write the sample again: it stands for the exports of users.
-func TestSampleExportOpens(t *testing.T) {
-	const path = "testdata/export1.jsonl"
-	want, err := os.ReadFile(path)
+// Never write the samples again: they stand for the exports of users. All have the same data.
+func TestSampleExportsOpen(t *testing.T) {
+	want, err := os.ReadFile("testdata/export2.jsonl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range []string{"testdata/export1.jsonl", "testdata/export2.jsonl"} {
+		run := startServer(t)
+		run(0, "import", path)
+		if got := run(0, "export"); got != string(want) || run(0, "get", "größe") != "<1>\n2\n\n" {
+			t.Error(path, got)
+		}
+	}
+}
+
+func TestImportWarnsOfARepeatedKey(t *testing.T) {
 	run := startServer(t)
-	if run(0, "import", path); err != nil || run(0, "export") != string(want) || run(0, "get", "größe") != "<1>\n2\n\n" {
-		t.Error(err, run(0, "export"))
+	for last, warns := range map[string]bool{"z": false, "x": true} {
+		file := writeFile(t, exampleLine+"\n"+`{"key":"y","value":"b"}`+"\n"+`{"key":"`+last+`","value":"c"}`+"\n"+`{"count":3}`)
+		var errs strings.Builder
+		status := execute(t.Context(), []string{"kv", "import", file, "--timeout", "2m"}, io.Discard, &errs)
+		if status != 0 || strings.Contains(errs.String(), `the key "x" occurs again`) != warns || run(0, "get", last) != "c\n" {
+			t.Errorf("last key %s: status %d: %s", last, status, &errs)
+		}
 	}
 }
 
@@ -110,12 +127,12 @@ func TestInvalidExportsAreRefused(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		entry + entry + end:                       "line 3: the count is 1, but should be 2",
+		entry + entry + end:                       "keys were added or repeated: the export had 1 (line 3), but the file has 2",
 		entry + end + "\n" + entry:                "line 3 follows the count",
 		`{"key":"x"}`:                             "line 1 is invalid",
 		`{"key":"x","value":"a","base64":"YQ=="}`: "line 1 is invalid",
 		"{\"key\":\"x\",\"value\":\"\xff\"}":      "line 1 is invalid",
-		`{"key":"","value":"a"}`:                  "line 1: a key has",
+		`{"key":"","value":"a"}`:                  "line 1: the key is empty",
 	} {
 		if err := read(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", text, err, want)

@@ -5,17 +5,16 @@ package serve
 import (
 	"bufio"
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"unicode/utf8"
 
 	"raftarium/kv/live"
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// maxLine holds a key and a value of which JSON escapes each byte.
+// maxLine holds a key and a value with the worst expansion: a control character needs six bytes,
+// as in \u0001. A character beyond ASCII needs at most three for each of its own.
 const maxLine = 6*(live.MaxKey+live.MaxValue) + 100
 
 const exampleLine = `{"key":"x","value":"a"}`
@@ -23,17 +22,21 @@ const exampleLine = `{"key":"x","value":"a"}`
 // readExport visits the keys of an export, and returns their number. The count is the last line,
 // or in a sorted file the first one.
 func readExport(in io.Reader, visit func(key, value string) error) (keys int, err error) {
-	objects := newObjectReader(in)
+	file := bufio.NewReader(in)
+	if err := checkUncompressed(file); err != nil {
+		return 0, err
+	}
+	objects := newObjectReader(file)
 	var count *int
 	countLine := 0
 	ended := false
 	for objects.next() {
-		if ended {
-			return keys, fmt.Errorf("line %d follows the count, which must be the last line, or the first one", objects.line)
-		}
 		l, err := parseLine(objects.text)
 		if err != nil {
 			return keys, fmt.Errorf("line %d %w", objects.line, err)
+		}
+		if ended {
+			return keys, fmt.Errorf("line %d follows the count, which must be the last line, or the first one", objects.line)
 		}
 		if l.isCount() {
 			if count != nil {
@@ -46,8 +49,8 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 		}
 		key, _ := fromJSON(l.Key, l.KeyBase64)
 		value, _ := fromJSON(l.Value, l.Base64)
-		if key == "" || len(key) > live.MaxKey || len(value) > live.MaxValue {
-			return keys, fmt.Errorf("line %d: a key has 1 to %d bytes, and a value at most %d", objects.line, live.MaxKey, live.MaxValue)
+		if err := checkSizes(key, value); err != nil {
+			return keys, fmt.Errorf("line %d: %w", objects.line, err)
 		}
 		if err := visit(key, value); err != nil {
 			return keys, err
@@ -56,40 +59,36 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 	}
 	switch err := objects.lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		return keys, fmt.Errorf("line %d is too long: it may have one key of %d bytes, and one value of %d", objects.read+1, live.MaxKey, live.MaxValue)
+		return keys, fmt.Errorf("line %d is too long, with over %d bytes: it may have one key of %d bytes, and one value of %d", objects.read+1, maxLine, live.MaxKey, live.MaxValue)
 	case err != nil:
 		return keys, fmt.Errorf("line %d: %w", objects.read+1, err)
 	case count == nil:
 		return keys, fmt.Errorf(`the file is cut short: it lacks a last line such as {"count":%d}`, keys)
-	case *count != keys:
-		return keys, fmt.Errorf("line %d: the count is %d, but should be %d, the number of keys in the file", countLine, *count, keys)
+	case *count > keys:
+		return keys, fmt.Errorf("keys are missing: the export had %d (line %d), but the file has only %d; copy or export it again", *count, countLine, keys)
+	case *count < keys:
+		return keys, fmt.Errorf("keys were added or repeated: the export had %d (line %d), but the file has %d", *count, countLine, keys)
 	}
 	return keys, nil
 }
 
-func (l *line) isCount() bool { return l.Count != nil && l.Key == nil && l.KeyBase64 == nil }
+// compressions names the compressed formats by their first bytes.
+var compressions = map[string]string{
+	"\x1f\x8b":         "gzip",
+	"PK\x03\x04":       "zip",
+	"BZh":              "bzip2",
+	"\xfd7zXZ":         "xz",
+	"\x28\xb5\x2f\xfd": "zstd",
+}
 
-// parseLine decodes a count, or a key with its value. Its error continues the words "line N".
-func parseLine(text []byte) (l line, err error) {
-	if !utf8.Valid(text) { // package json would replace the bytes
-		return l, errors.New("is invalid or cut short: its text is not UTF-8; save the file as UTF-8 or UTF-16")
+func checkUncompressed(in *bufio.Reader) error {
+	for start, format := range compressions {
+		head, _ := in.Peek(len(start)) // a later read reports the error
+		if string(head) == start {
+			return fmt.Errorf("the file is compressed with %s: unpack it first", format)
+		}
 	}
-	if text[0] == '[' {
-		return l, fmt.Errorf("begins a list, but each key needs one line such as %s: convert the file with jq -c '.[]'", exampleLine)
-	}
-	err = json.Unmarshal(text, &l)
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && wrong.Field == "count" {
-		return l, errors.New(`is invalid: "count" must be a whole number without quotes, as in {"count":3}`)
-	} else if ok && wrong.Field != "" {
-		return l, fmt.Errorf("is invalid: %q must be a string in quotes, as in %s", wrong.Field, exampleLine)
-	}
-	_, hasKey := fromJSON(l.Key, l.KeyBase64)
-	_, hasValue := fromJSON(l.Value, l.Base64)
-	complete := l.isCount() || hasKey && hasValue
-	if err != nil || !complete {
-		return l, fmt.Errorf("is invalid or cut short: found %.40q, but expected one line for each key, such as %s", text, exampleLine)
-	}
-	return l, nil
+	return nil
 }
 
 // objectReader splits a file into JSON objects. Each has one line, or is indented as by jq: then
@@ -112,7 +111,8 @@ func (r *objectReader) next() bool {
 	r.text = r.text[:0]
 	for len(r.text) <= maxLine && r.lines.Scan() {
 		r.read++
-		part := bytes.TrimSpace(r.lines.Bytes())
+		// sort moves a byte order mark along with the first line.
+		part := bytes.TrimSpace(bytes.TrimPrefix(r.lines.Bytes(), []byte("\ufeff")))
 		isFirst := len(r.text) == 0
 		if isFirst {
 			r.line = r.read

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"io"
 	"os"
 	"sync"
@@ -40,9 +41,16 @@ func (o *kvOptions) importCommand() *cobra.Command {
 		if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
 			return cli.Misuse(fmt.Errorf("%q is not a regular file; import reads its file twice", args[0]))
 		}
-		total, err := readExport(file, func(string, string) error { return cmd.Context().Err() })
+		repeats := newRepeatFinder()
+		total, err := readExport(file, func(key, _ string) error {
+			repeats.add(key)
+			return cmd.Context().Err()
+		})
 		if err != nil {
 			return cmp.Or(cmd.Context().Err(), cli.Misuse(fmt.Errorf("%q: %w", args[0], err)))
+		}
+		if repeats.first != "" {
+			fmt.Fprintf(cmd.ErrOrStderr(), "warning: the key %.40q occurs again, and gets its last value. An export has each key once, so another key may be missing.\n", repeats.first)
 		}
 		im := importer{ctx: cmd.Context(), service: c, timeout: o.timeout, progress: &o.progress, messages: cmd.ErrOrStderr(), total: total}
 		if _, err = file.Seek(0, io.SeekStart); err == nil {
@@ -59,6 +67,32 @@ It is not atomic, and it is safe to repeat. It gives up after --timeout without
 progress. The file may be in UTF-8 or UTF-16, sorted, or indented by jq.`
 	cmd.ValidArgsFunction = nil
 	return cmd
+}
+
+// repeatWindow is the least number of preceding keys with which a repeatFinder compares a key.
+const repeatWindow = 1 << 16
+
+// repeatFinder finds a repeated key in constant memory, so it can miss one in a large file.
+type repeatFinder struct {
+	seed         maphash.Seed
+	newer, older map[uint64]bool // hashes of keys
+	first        string          // repeated key, or ""
+}
+
+func newRepeatFinder() *repeatFinder {
+	return &repeatFinder{seed: maphash.MakeSeed(), newer: map[uint64]bool{}}
+}
+
+func (f *repeatFinder) add(key string) {
+	hash := maphash.String(f.seed, key)
+	if f.newer[hash] || f.older[hash] {
+		f.first = cmp.Or(f.first, key)
+	}
+	f.newer[hash] = true
+	if len(f.newer) == repeatWindow {
+		f.older = f.newer
+		f.newer = map[uint64]bool{}
+	}
 }
 
 // progress is the time at which an import last advanced: a put succeeded, or a server received

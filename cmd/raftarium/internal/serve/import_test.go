@@ -10,12 +10,15 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
+	"unicode"
 	"unicode/utf16"
+	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/kv/live"
@@ -52,11 +55,12 @@ func TestExportOpensAsToolsSaveIt(t *testing.T) {
 		}
 	}
 	layouts := map[string]string{
-		"as exported":      export,
-		"sort":             strings.Join(slices.Sorted(strings.Lines(export)), ""),
-		"jq":               indented.String(),
-		"empty lines":      "\n" + strings.ReplaceAll(export, "\n", " \n\n"),
-		"no final newline": strings.TrimSpace(export),
+		"as exported":       export,
+		"sort":              strings.Join(slices.Sorted(strings.Lines(export)), ""),
+		"jq":                indented.String(),
+		"sort moved a mark": strings.Replace(export, "\n", "\n\ufeff", 1),
+		"empty lines":       "\n" + strings.ReplaceAll(export, "\n", " \n\n"),
+		"no final newline":  strings.TrimSpace(export),
 	}
 	encodings := map[string]func(string) string{
 		"UTF-8":              func(s string) string { return s },
@@ -89,7 +93,22 @@ func TestRefusalOfAnExportNamesTheCause(t *testing.T) {
 		"[\n" + exampleLine + "\n]":                 "jq -c",
 		"{\"key\":\"gr\xf6\xdfe\",\"value\":\"a\"}": "save the file as UTF-8",
 		`{"count":0}` + "\n" + `{"count":0}`:        "line 2 has a second count",
-		`{"count":2}` + "\n" + exampleLine:          "line 1: the count is 2, but should be 1",
+		`{"count":2}` + "\n" + exampleLine:          "keys are missing: the export had 2 (line 1), but the file has only 1",
+		`{"count":0}` + "\n\x00\x00":                "line 2 has a NUL byte",
+		`{"count":0}` + "\x00":                      "line 1 has a NUL byte",
+		`{"count":0}` + "\r\n\x1a":                  "line 2 has a Ctrl-Z",
+		"\x1b[1;39m{":                               "colour code",
+		"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03":  "compressed with gzip",
+		"PK\x03\x04\x14\x00":                        "compressed with zip",
+		`{"key":"x","base64":"/w!="}`:               `"base64" is not base64`,
+		`{"keyBase64":"/w","value":"a"}`:            `"keyBase64" is not base64`,
+		`{"key":"x","valeu":"a"}`:                   `the field "valeu" is unknown`,
+		`{"cuont":0}`:                               `the field "cuont" is unknown`,
+		`{"key":"x","value":null}`:                  `"value" is null`,
+		`{"count":null}`:                            "whole number",
+		`{"value":"a"}`:                             `needs either "key" or`,
+		`{"key":"x"}`:                               `needs either "value" or`,
+		`{"key":"\ud83d`:                            "cut short",
 		exampleLine + exampleLine:                   "one line for each key",
 		strings.Repeat("x", maxLine+1):              "line 1 is too long",
 	} {
@@ -99,43 +118,109 @@ func TestRefusalOfAnExportNamesTheCause(t *testing.T) {
 	}
 }
 
-// expansion returns the length of a line whose key and value repeat one byte.
-func expansion(b byte) int {
+// exportLine returns the line that an export has for a key.
+func exportLine(key, value string) string {
 	var l line
-	l.Key, l.KeyBase64 = forJSON(string([]byte{b, b, b}))
-	l.Value, l.Base64 = l.Key, l.KeyBase64
-	text, _ := json.Marshal(l) // a line always has an encoding
-	return len(text)
+	l.Key, l.KeyBase64 = forJSON(key)
+	l.Value, l.Base64 = forJSON(value)
+	var text strings.Builder
+	writeLine(&text, l) // a Builder does not fail
+	return text.String()
+}
+
+func TestExportHasEachCharacterInASCII(t *testing.T) {
+	const block = 0x10000
+	for first := rune(0); first <= unicode.MaxRune; first += block {
+		var value strings.Builder
+		for r := range rune(block) {
+			value.WriteRune(first + r)
+		}
+		key := string(first + block - 1)
+		text := exportLine(key, value.String())
+		if strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
+			t.Errorf("from %U: the line is not ASCII", first)
+		}
+		if got, err := readAll(text + `{"count":1}`); err != nil || got[key] != value.String() {
+			t.Errorf("from %U: the value differs; error %v", first, err)
+		}
+	}
+}
+
+// Package json replaces exactly the unpaired surrogates, so it is the judge.
+func TestImportRefusesExactlyTheUnpairedSurrogates(t *testing.T) {
+	parts := []string{`\ud800`, `\uDBFF`, `\udc00`, `\uDFFF`, `\ud83d\ude00`, `\ud7ff`, `\ue000`, `\\`, `\"`, `ud800`, `é`}
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 2000 {
+		quoted := `"`
+		for range 1 + random.IntN(4) {
+			quoted += parts[random.IntN(len(parts))]
+		}
+		quoted += `"`
+		var decoded string
+		if err := json.Unmarshal([]byte(quoted), &decoded); err != nil {
+			t.Fatal(err)
+		}
+		for _, format := range []string{`{"key":%s,"value":"a"}`, `{"key":"x","value":%s}`} {
+			_, err := parseLine(fmt.Appendf(nil, format, quoted))
+			refused := err != nil && strings.Contains(err.Error(), "unpaired surrogate")
+			if refused != strings.ContainsRune(decoded, utf8.RuneError) {
+				t.Fatalf("%s: %v", quoted, err)
+			}
+		}
+	}
+}
+
+func TestRepeatFinderCoversItsWindowInConstantMemory(t *testing.T) {
+	const keys = 2*repeatWindow + 1
+	f := newRepeatFinder()
+	for i := range keys {
+		f.add(fmt.Sprint(i))
+	}
+	oldest := fmt.Sprint(keys - repeatWindow)
+	f.add(oldest)
+	if held := len(f.newer) + len(f.older); f.first != oldest || held > 2*repeatWindow {
+		t.Errorf("found %q with %d hashes, want %q", f.first, held, oldest)
+	}
+}
+
+// worstExpansion returns the character that needs the most bytes in an export for each of its own.
+func worstExpansion() (worst string) {
+	candidates := []rune{0x7ff, 0x800, 0x2028, 0xffff, 0x10000, unicode.MaxRune}
+	for r := range rune(256) {
+		candidates = append(candidates, r)
+	}
+	longest := 0
+	for _, r := range candidates {
+		twelveBytes := strings.Repeat(string(r), 12/utf8.RuneLen(r))
+		if length := len(exportLine("x", twelveBytes)); length > longest {
+			longest = length
+			worst = string(r)
+		}
+	}
+	return worst
 }
 
 func TestImportAcceptsEachExportUpToTheLimits(t *testing.T) {
-	var worst byte
-	for b := range 256 {
-		if expansion(byte(b)) > expansion(worst) {
-			worst = byte(b)
-		}
-	}
 	type sizes struct{ key, value int }
-	for _, fill := range []string{string([]byte{worst}), "\xff"} {
-		for size, fits := range map[sizes]bool{
-			{1, 0}:                               true,
-			{live.MaxKey - 1, live.MaxValue - 1}: true,
-			{live.MaxKey, live.MaxValue}:         true,
-			{0, 1}:                               false,
-			{live.MaxKey + 1, 1}:                 false,
-			{1, live.MaxValue + 1}:               false,
+	for _, fill := range []string{worstExpansion(), "\xff", "é"} {
+		filled := func(size int) string {
+			return strings.Repeat(fill, size/len(fill)) + strings.Repeat("a", size%len(fill))
+		}
+		for size, refusal := range map[sizes]string{
+			{1, 0}:                               "",
+			{live.MaxKey - 1, live.MaxValue - 1}: "",
+			{live.MaxKey, live.MaxValue}:         "",
+			{0, 1}:                               "the key is empty",
+			{live.MaxKey + 1, 1}:                 "the key has 1025 bytes; the limit is 1024",
+			{1, live.MaxValue + 1}:               "has 1048577 bytes; the limit is 1048576",
 		} {
-			key, value := strings.Repeat(fill, size.key), strings.Repeat(fill, size.value)
-			var l line
-			l.Key, l.KeyBase64 = forJSON(key)
-			l.Value, l.Base64 = forJSON(value)
-			text, _ := json.Marshal(l) // a line always has an encoding
-			got, err := readAll(string(text) + "\r\n" + `{"count":1}`)
-			if fits && (err != nil || got[key] != value) {
+			key, value := filled(size.key), filled(size.value)
+			got, err := readAll(strings.TrimSpace(exportLine(key, value)) + "\r\n" + `{"count":1}`)
+			if refusal == "" && (err != nil || got[key] != value) {
 				t.Errorf("%+v of %q: %v", size, fill, err)
 			}
-			if !fits && (err == nil || !strings.Contains(err.Error(), "a key has 1 to")) {
-				t.Errorf("%+v of %q: got %v, want a refusal", size, fill, err)
+			if refusal != "" && (err == nil || !strings.Contains(err.Error(), refusal)) {
+				t.Errorf("%+v of %q: got %v, want %q", size, fill, err, refusal)
 			}
 		}
 	}
