@@ -117,7 +117,8 @@ type ServerStatus struct {
 	Snapshot raft.Index `json:"snapshot"` // last index in the snapshot
 	Store    int        `json:"store"`    // bytes of all keys and values
 	// Lag is the number of committed entries that the server has not acknowledged, by the
-	// leader's report. It is 0 if no leader replies.
+	// leader's report. It is 0 if no leader replies. It equals the leader's Commit until the
+	// server has acknowledged an entry to this leader.
 	Lag raft.Index `json:"lag"`
 	// Problem is the reason why a server that replies cannot do its work, or "".
 	Problem string `json:"problem,omitempty"`

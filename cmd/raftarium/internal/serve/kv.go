@@ -228,12 +228,9 @@ func status(ctx context.Context, c *live.Client, _ []string) (result, error) {
 	var text, problems strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "SERVER\tADDRESS\tROLE\tTERM\tCOMMIT\tSNAPSHOT\tSTORE\tLAG")
-	led := slices.ContainsFunc(servers, func(s live.ServerStatus) bool { return s.Role == "leader" })
 	for _, s := range servers {
-		name, lag := "?", "-"
-		if led && s.Role != "removed" && s.Role != "waiting" && (s.Error != "" || s.Leader != raft.None) {
-			lag = fmt.Sprint(s.Lag)
-		}
+		name := "?"
+		lag := lagText(s, servers)
 		if s.ID != raft.None {
 			name = s.ID.String()
 		}
@@ -253,6 +250,24 @@ func status(ctx context.Context, c *live.Client, _ []string) (result, error) {
 		text.WriteString("\n" + problems.String())
 	}
 	return result{Servers: servers, text: text.String()}, err
+}
+
+// lagText returns the lag of a server, or "-" if the newest leader does not know it.
+func lagText(s live.ServerStatus, servers []live.ServerStatus) string {
+	var leader live.ServerStatus
+	for _, other := range servers {
+		if other.Role == "leader" && other.Term > leader.Term {
+			leader = other
+		}
+	}
+	isMember := s.Role != "removed" && s.Role != "waiting"
+	lacksLeader := s.Error == "" && s.Leader == raft.None
+	// A new leader's match index for a follower is 0 until that follower accepts a request.
+	matchIsUnknown := s.ID != leader.ID && s.Lag == leader.Commit
+	if leader.ID == raft.None || !isMember || lacksLeader || matchIsUnknown {
+		return "-"
+	}
+	return fmt.Sprint(s.Lag)
 }
 
 func addMember(ctx context.Context, c *live.Client, args []string) (result, error) {
