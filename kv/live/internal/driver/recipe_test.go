@@ -3,6 +3,7 @@
 package driver
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -13,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,15 +22,15 @@ import (
 	"raftarium/tests/slow"
 )
 
-// lockRecipe returns the manual's script for locks, with another address.
-func lockRecipe(t *testing.T, address string) string {
+// lockRecipe returns the manual's script for locks, with other addresses.
+func lockRecipe(t *testing.T, addresses ...string) string {
 	manual, err := os.ReadFile("../../../../docs/serve.md")
 	must(t, err)
-	found := regexp.MustCompile("(?s)### Take a lock.*?```sh\nSERVER=[^\n]*\n(.*?)```").FindSubmatch(manual)
+	found := regexp.MustCompile("(?s)### Take a lock.*?```sh\nSERVERS=[^\n]*\n(.*?)```").FindSubmatch(manual)
 	if found == nil || regexp.MustCompile(`127\.0|localhost|:700`).Match(found[1]) {
-		t.Fatal("the manual needs a script whose only address is in its first line")
+		t.Fatal("the manual needs a script whose only addresses are in its first line")
 	}
-	return "SERVER=" + address + "\n" + string(found[1])
+	return "SERVERS='" + strings.Join(addresses, " ") + "'\n" + string(found[1])
 }
 
 // lockTrial is a server behind a proxy, which calls a test's hooks around each PUT of the script.
@@ -125,5 +127,46 @@ func TestLockRecipeOfTheManual(t *testing.T) {
 			}
 			l.want("lock", test.finalOwner)
 		})
+	}
+}
+
+// The first server fails for ever at one of the script's requests, before or after it has executed
+// that request. The second server is down from the start.
+func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
+	slow.Test(t, "runs a shell script with curl, which sleeps between its tries")
+	t.Parallel()
+	for before, request := range []string{"session", "put", "get", "release"} {
+		for _, executes := range []bool{false, true} {
+			t.Run(fmt.Sprintf("%s, executed %v", request, executes), func(t *testing.T) {
+				t.Parallel()
+				c := startCluster(t, 1, Config{})
+				proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: c.base.Cluster[1]})
+				var requests atomic.Int64
+				failing := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+					earlier := int(requests.Add(1)) - 1
+					if earlier < before {
+						proxy.ServeHTTP(w, r)
+						return
+					}
+					if earlier == before && executes {
+						proxy.ServeHTTP(httptest.NewRecorder(), r)
+					}
+					panic(http.ErrAbortHandler)
+				}))
+				defer failing.Close()
+				down := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
+				defer down.Close()
+
+				recipe := lockRecipe(t, failing.Listener.Addr().String(), down.Listener.Addr().String(), c.base.Cluster[1])
+				script := exec.CommandContext(c.ctx, "sh", "-c", recipe)
+				script.Env = append(os.Environ(), "no_proxy=*")
+				output, err := script.Output()
+				must(t, err)
+				if string(output) != "I hold the lock\n" || int(requests.Load()) <= before {
+					t.Errorf("the script prints %q after %d requests to the first server", output, requests.Load())
+				}
+				c.want("lock", "")
+			})
+		}
 	}
 }
