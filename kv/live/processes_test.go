@@ -123,7 +123,7 @@ func (c *cluster) replace(old raft.ID) {
 	livetest.Await(c.t, "the new member", func() bool {
 		_, err := c.AddMember(ctx, c.servers[id].Config.Cluster[id])
 		if err != nil { // it may not listen yet
-			livetest.WantError(c.t, err, "start the new server first")
+			livetest.WantError(c.t, err, "start the server first")
 		}
 		return err == nil
 	})

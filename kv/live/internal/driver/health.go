@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftarium/kv/live/internal/remote"
 	"raftarium/raft"
 )
 
@@ -36,6 +37,7 @@ type health struct {
 	reply           deadline    // a message to the leader must find a connection
 	catchUp         deadline    // a follower that is behind must advance
 	lagGrows        atomic.Bool // see lagTrend
+	removed         atomic.Bool // see watchRemoval
 
 	otherVersion atomic.Pointer[error] // the last refusal of a server's version, until a connection succeeds
 }
@@ -80,6 +82,35 @@ func (s *server) watchHealth() {
 	}
 }
 
+// removalInterval is the time between two questions of watchRemoval.
+const removalInterval = time.Second
+
+// watchRemoval asks the other servers for the members while this one knows no leader. A leader
+// does not tell a follower that it is removed: it only stops sending to it.
+func (s *server) watchRemoval(gateway *remote.Client) {
+	for tick := time.Tick(removalInterval); ; {
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-tick:
+		}
+		if s.status.Load().Leader != raft.None {
+			s.health.removed.Store(false)
+			continue
+		}
+		var leader remote.Report
+		for _, r := range gateway.Status(s.ctx) {
+			if r.Err == nil && r.Leader == r.ID && r.Term > leader.Term {
+				leader = r
+			}
+		}
+		if leader.ID != raft.None {
+			_, isMember := leader.Members[s.ID]
+			s.health.removed.Store(!isMember)
+		}
+	}
+}
+
 // watchFollower updates the deadlines of a follower at the end of a round.
 func (l *loop) watchFollower() {
 	st, h := &l.state, &l.health
@@ -109,6 +140,9 @@ func (s *server) serveHealth(w http.ResponseWriter, _ *http.Request) {
 	problem := s.problem()
 	if problem == "" && s.status.Load().Leader == raft.None {
 		problem = "no leader"
+		if s.health.removed.Load() {
+			problem = "the server is removed from its cluster: stop it, or add it again with `raftarium kv member add`"
+		}
 	}
 	if problem != "" {
 		http.Error(w, problem, http.StatusServiceUnavailable)

@@ -144,14 +144,14 @@ func (l *loop) unreachable(m identity.Member) (kv.Status, string) {
 		}
 		cluster = append(cluster, fmt.Sprintf("%d=%s", id, address))
 	}
-	return wire.Invalid, fmt.Sprintf("the others look for %v at %s: restart them, one at a time, with --cluster %s", m.ID, known, strings.Join(cluster, ","))
+	return wire.Unfinished, fmt.Sprintf("the others look for %v at %s: restart them, one at a time, with --cluster %s", m.ID, known, strings.Join(cluster, ","))
 }
 
 // reconfigure requests a configuration, and returns OK if it is already committed.
 func (l *loop) reconfigure(voters, learners []raft.ID, busy string) (kv.Status, string) {
 	next := raft.Config{Voters: voters, Learners: learners}
 	if err := next.Check(); err != nil {
-		return wire.Invalid, err.Error()
+		return wire.Unfinished, err.Error()
 	}
 	unchanged := next.Equal(&l.state.Config)
 	l.ownHandle++

@@ -12,7 +12,9 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
+	"raftarium/kv"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/remote"
@@ -120,7 +122,7 @@ func TestImpossibleMembershipChanges(t *testing.T) {
 	_, err := c.AddMember(c.ctx, startCluster(t, 1, Config{}).base.Cluster[1])
 	wantError(t, err, "another cluster")
 	_, err = c.AddMember(c.ctx, livetest.Address(t))
-	wantError(t, err, "start the new server first")
+	wantError(t, err, "start the server first")
 }
 
 func TestClientsAndFoldersFollowTheMembership(t *testing.T) {
@@ -180,4 +182,67 @@ func TestNewMembersAndFoldersLearnAMove(t *testing.T) {
 			t.Errorf("the folder of %v has the addresses %v", id, got)
 		}
 	}
+}
+
+func TestFinalRefusalOfAChangeHasNoEffectDespiteAnUnansweredTry(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{changeEffects: withoutQuorumCheck}, func(t *testing.T, c *virtualCluster) {
+		client := c.clientAt(clientHost, virtualAddress(c.depose()))
+		wantError(t, client.RemoveMember(c.ctx, 9), "s9 was never a member; the cluster has s1 s2 s3; the operation had no effect")
+	})
+}
+
+func TestRefusalAfterTheFirstStepsOfAChangeAdmitsThem(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+		id := c.followers()[0]
+		must(t, c.RemoveMember(c.ctx, id))
+		c.restart(id, func(config *Config) { config.Cluster[id] = virtualAddress(9) })
+		time.Sleep(time.Second)
+		_, err := c.AddMember(c.ctx, virtualAddress(9))
+		wantError(t, err, "the others look for")
+		if _, isLearner := c.leader().Members[id]; !isLearner || !errors.Is(err, kv.ErrMaybe) {
+			t.Errorf("learner: %v; error: %v", isLearner, err)
+		}
+	})
+}
+
+func TestHealthOfARemovedServerSaysSo(t *testing.T) {
+	t.Parallel()
+	for _, role := range []string{"leader", "follower"} {
+		runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+			id := c.awaitStatus(role, func(r remote.Report) bool { return r.Role == role }).ID
+			wantHealth := func(status int, start string) {
+				t.Helper()
+				time.Sleep(5 * time.Second)
+				if got, text := c.request(id, "GET", "/healthz", ""); got != status || !strings.HasPrefix(text, start) {
+					t.Errorf("%s: got %d %q, want %d %q", role, got, text, status, start)
+				}
+			}
+			must(t, c.RemoveMember(c.ctx, id))
+			wantHealth(503, "the server is removed")
+			c.restart(id, func(*Config) {})
+			wantHealth(503, "the server is removed")
+			_, err := c.AddMember(c.ctx, virtualAddress(id))
+			must(t, err)
+			wantHealth(200, "ok")
+			for _, other := range without([]raft.ID{1, 2, 3}, id) {
+				must(t, c.stop(other))
+			}
+			wantHealth(503, "no leader")
+		})
+	}
+}
+
+func TestAddOfAStoppedServerSaysWhetherItIsAMember(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+		id := c.followers()[0]
+		must(t, c.stop(id))
+		_, err := c.newClient().AddMember(c.ctx, virtualAddress(id))
+		wantError(t, err, id.String()+" is already a member")
+		must(t, c.RemoveMember(c.ctx, id))
+		_, err = c.newClient().AddMember(c.ctx, virtualAddress(id))
+		wantError(t, err, "start the server first")
+	})
 }

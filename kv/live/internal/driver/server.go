@@ -144,6 +144,7 @@ func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	defer gateway.Abort()
 	gateway.Local = s.connectLocally
 	s.gateway.Store(gateway)
+	s.running.Go(func() { s.watchRemoval(gateway) })
 	return newLoop(s).run(contents)
 }
 

@@ -200,7 +200,7 @@ func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error)
 	case kv.Lost:
 		k.refusal = fmt.Errorf("%s does not know the result", from.address)
 	case kv.Busy:
-		if k.request.Kind < wire.AddMember { // a membership change advances with each try
+		if !k.changesMembership() { // a membership change advances with each try
 			k.open--
 		}
 		k.refusal = fmt.Errorf("%s: %s", from.address, r.Value)
@@ -216,7 +216,11 @@ func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error)
 		}
 		c.mu.Unlock()
 	default:
-		if r.Status != wire.Superseded { // such a request may have taken effect before
+		switch {
+		case r.Status == wire.Invalid && k.changesMembership():
+			// A confirmed leader has found the change impossible, so unanswered tries did not make it.
+			k.open = 0
+		case r.Status != wire.Superseded: // such a request may have taken effect before
 			k.open--
 		}
 		reason := string(r.Value)
@@ -231,6 +235,10 @@ func (k *call) response(from *endpoint, r *wire.Response) (done bool, err error)
 	}
 	k.refuse(from, r.Status, hint)
 	return false, nil
+}
+
+func (k *call) changesMembership() bool {
+	return k.request.Kind == wire.AddMember || k.request.Kind == wire.RemoveMember
 }
 
 func (k *call) refuse(from *endpoint, status kv.Status, hint raft.ID) {

@@ -107,10 +107,14 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 		return errors.Is(err, kv.ErrMaybe)
 	}
 	for first, open := range map[kv.Status]bool{kv.NotLeader: false, kv.Busy: false, kv.Lost: true, hangUp: true} {
-		for last, unknown := range map[kv.Status]bool{wire.Invalid: false, wire.TooLarge: false, kv.Expired: false, wire.Superseded: true, giveUp: true} {
+		for last, unknown := range map[kv.Status]bool{
+			wire.Invalid: false, wire.Unfinished: false, wire.TooLarge: false, kv.Expired: false, wire.Superseded: true, giveUp: true,
+		} {
+			// A membership change advances with each try, unless it is impossible.
+			changeMayHaveBegun := last != wire.Invalid && (open || unknown || first == kv.Busy)
 			for kind, want := range map[kv.Kind]bool{
 				kv.Put: open || unknown, kv.CompareAndSwap: open || unknown, kv.Get: false, kv.Register: false,
-				wire.AddMember: open || unknown || first == kv.Busy, // it advances with each try
+				wire.AddMember: changeMayHaveBegun, wire.RemoveMember: changeMayHaveBegun,
 			} {
 				if maybe(kind, first, last) != want {
 					t.Errorf("%v with the statuses %d and %d: maybe is %v", kind, first, last, !want)

@@ -169,12 +169,25 @@ func (c *Client) AddMember(ctx context.Context, address string) (raft.ID, error)
 	var status wire.Status
 	conn, err := c.security.Dial(ctx, address, wire.ClientPath, &status)
 	if err != nil {
-		return raft.None, &Error{Status: wire.Invalid, Cause: fmt.Errorf("start the new server first: %w", err)}
+		return raft.None, &Error{Status: wire.Invalid, Cause: fmt.Errorf("%s: %w", c.adviseStart(ctx, address), err)}
 	}
 	conn.Close()
 	member := identity.Member{ID: status.ID, Disk: status.Disk, Address: address}
 	_, err = c.Call(ctx, wire.Request{Op: kv.Op{Kind: wire.AddMember, Key: status.Cluster, Value: string(wire.JSON(member))}})
 	return status.ID, err
+}
+
+// adviseStart returns the advice for a server that should be added, but does not reply.
+func (c *Client) adviseStart(ctx context.Context, address string) string {
+	c.Status(ctx) // learns the members
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for id, known := range c.newest.Members {
+		if known == address {
+			return fmt.Sprintf("%v is already a member, but does not reply; start it again with its data folder", id)
+		}
+	}
+	return "start the server first"
 }
 
 // RemoveMember removes a voter or a learner.

@@ -140,6 +140,9 @@ const (
 	Invalid    kv.Status = 64 + iota
 	TooLarge             // a value or the store would exceed its limit
 	Superseded           // the session has a request with a higher sequence number
+	// Unfinished refuses a later step of a membership change. Earlier tries may have taken the
+	// first steps. In contrast, Invalid means that no try can have begun the change.
+	Unfinished
 )
 
 // arriving is the status of an Arrival.
