@@ -23,6 +23,7 @@ func planLoseReply(w *World, a script.LoseReply) (effect, error) {
 			}
 		}
 		if first.Number != 0 {
+			w.obs.actsOnLink(first.From, first.To)
 			w.sim.DropOnTheWay(first.Payload)
 			return fmt.Sprintf("%s's reply to %s will be lost", name(raft.ID(first.From)), endpointName(endpoint(first.To)))
 		}
@@ -55,7 +56,7 @@ func (w *World) loseReply(r *kv.Reply) {
 	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return w.matchesReply(a, r) })
 	if i >= 0 && w.sim.DropOnTheWay(r) {
 		w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
-		w.liveness.Disturb(liveness.Upset)
+		w.liveness.Disturb(liveness.Disruption)
 		w.updateLiveness()
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -43,8 +42,11 @@ type View struct {
 	Reads   kv.Reads // how servers answer Gets
 	Without []string // rules that are switched off
 	Bug     string   // the seeded bug that the code has, "" for none; its rule is not in Without
-	Verdict check.Verdict
-	Stats   Stats
+	Timing  raft.Timing
+	// BrokenAssumptions means that a fault outside Raft's model has happened, such as a wiped disk.
+	BrokenAssumptions bool
+	Verdict           check.Verdict
+	Stats             Stats
 	// Ledger tells which entries are committed. It follows the world.
 	Ledger Ledger
 	// Service describes the commands that servers applied.
@@ -69,6 +71,9 @@ type ServerView struct {
 	// not durable yet.
 	Durable raft.Index
 	Writing int
+	// DiskTime is the duration of a durable write. DiskFull means that no write completes.
+	DiskTime time.Duration
+	DiskFull bool
 	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
 	// latest one for each index after the snapshot. They are kept with Options.Narrate.
 	Overwritten []raft.Entry
@@ -141,6 +146,8 @@ type NetworkView struct {
 	Loss, Duplicate, Reorder netsim.Ratio
 	Detour                   netsim.Range // extra delay of reordered messages; zero for the default
 	Disk                     time.Duration
+	// Uneven means that some links have their own latency.
+	Uneven bool
 	// Cuts are the directed links that are cut, servers first, in order.
 	Cuts []CutView
 }
@@ -165,44 +172,3 @@ type Stats struct {
 	Expired, Busy uint64
 	Committed     raft.Index // highest index applied anywhere
 }
-
-// Note is one sentence of the narration.
-type Note struct {
-	ID     netsim.EventID // the event that it describes
-	At     netsim.Time
-	Kind   NoteKind
-	Text   string
-	Server raft.ID // its subject, or None
-	Term   raft.Term
-	// Client and Seq name the operation that the note is about; 0 if there is none. Try is the
-	// number of the try in the note of a request, and 0 in all others.
-	Client kv.ClientID
-	Try    uint32
-	Seq    uint64
-	// Fault marks an action on servers, links or disks.
-	Fault bool
-}
-
-// Notable reports whether the note tells of a won election, a commit, a fault, a retry or a
-// violation.
-func (n *Note) Notable() bool {
-	return n.Kind == NoteLeader || n.Kind == NoteCommit || n.Kind == NoteViolation || n.Fault || n.Try > 1
-}
-
-// NoteKind sorts notes, for marks on the timeline and for jumping to the next
-// interesting event.
-type NoteKind uint8
-
-// The kinds of notes.
-const (
-	NoteOther     = NoteKind(narration.NoteOther)
-	NoteAction    = NoteKind(narration.NoteAction)    // an action of a user or a scenario
-	NoteElection  = NoteKind(narration.NoteElection)  // a server starts an election or a pre-vote
-	NoteLeader    = NoteKind(narration.NoteLeader)    // a server wins a term
-	NoteStepDown  = NoteKind(narration.NoteStepDown)  // a leader or candidate steps down
-	NoteCommit    = NoteKind(narration.NoteCommit)    // an index is committed
-	NoteClient    = NoteKind(narration.NoteClient)    // an operation starts, is tried again, or is answered
-	NoteDuplicate = NoteKind(narration.NoteDuplicate) // the session table skipped an entry or answered a retry
-	NoteViolation = NoteKind(narration.NoteViolation) // a checker fired
-	NoteConflict  = NoteKind(narration.NoteConflict)  // a follower refused an append or cut its log
-)

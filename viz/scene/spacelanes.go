@@ -20,7 +20,9 @@ func (d *diagram) spans(visit func(n netsim.NodeID, s span, to netsim.Time)) {
 	}
 	change := func(id int, next span) {
 		if s := open[id]; s.role != next.role || s.term != next.term {
-			if open[id] = next; s.role != laneAway && s.from <= d.end && next.from >= d.Window.From {
+			open[id] = next
+			inWindow := s.from <= d.end && next.from >= d.Window.From
+			if s.role != laneAway && inWindow {
 				visit(netsim.NodeID(id), s, min(next.from, d.Events.End.At))
 			}
 		}
@@ -249,7 +251,7 @@ func (d *diagram) operations() {
 			if c.Op.Kind == kv.Get && !b.open {
 				t.str(" → ").str(chart.Quote(c.Result.Value))
 			} else if c.Op.Kind == kv.CompareAndSwap && !b.open {
-				t.str(" ").str(swapResult(c.Result.Swapped))
+				t.str(" ").str(cluster.SwapResult(c.Result.Swapped))
 			} else if note := " · given up"; b.open && !open && d.width(t.end()+note, draw.Sans, sizeNote)+10 <= b.Intersect(d.p.Area).W {
 				t.str(note)
 			}

@@ -55,13 +55,17 @@ const (
 // noVersion stands for a version that the history does not state.
 const noVersion = -1
 
+// noKey is the key of all operations in a history without keys.
+const noKey = ""
+
 // Op is an operation of a client.
 type Op struct {
 	Line       int
 	Client     string
 	Start, End Time
 	Kind       Kind
-	Key        string
+	// Key is "" in a history without keys.
+	Key string
 	// Value is the value that a write writes, and Old the one that a CAS expects.
 	Value, Old string
 	// Version is the version that a VersionedPut expects or a Get returns, or noVersion.
@@ -70,24 +74,34 @@ type Op struct {
 	Result string
 	// Asked marks the result "?".
 	Asked bool
+
+	writesUnknown bool // a Put with the value "?"
 }
 
 // Pending reports whether the operation has no reply. It takes effect at any later time, or never.
 func (o *Op) Pending() bool { return o.End == Never }
 
 // precedes reports whether o returned before next began. Equal times of different clients overlap.
-func (o *Op) precedes(next *Op) bool { return o.End < next.Start || o.meets(next) }
+func (o *Op) precedes(next *Op) bool { return o.End < next.Start || o.touches(next) }
 
-// meets reports whether the client of o begins next at the instant at which o returns. The lines order
-// two operations without a duration.
-func (o *Op) meets(next *Op) bool {
-	return o.End == next.Start && o.Client == next.Client && (o.Start < next.End || o.Line < next.Line)
+// touches reports whether the client of o begins next at the instant at which o returns. A client waits
+// for its reply, so the two do not overlap.
+func (o *Op) touches(next *Op) bool {
+	// Two operations without a duration have the same times, so only their lines can order them.
+	comesFirst := o.Start < next.End || o.Line < next.Line
+	return o.End == next.Start && o.Client == next.Client && comesFirst
 }
 
-// constrains reports whether the operation has a result that an order must explain.
-func (o *Op) constrains() bool {
-	return !o.Pending() && !o.Asked && (o.Kind == Get || o.Kind >= CAS && o.Result != errMaybe)
+// hasStatedResult reports whether the operation has a result that an order must explain.
+func (o *Op) hasStatedResult() bool {
+	if o.Pending() || o.Asked {
+		return false
+	}
+	return o.Kind == Get || o.isConditional() && o.Result != errMaybe
 }
+
+// isConditional reports whether the operation is a write that can fail.
+func (o *Op) isConditional() bool { return o.Kind == CAS || o.Kind == VersionedPut }
 
 // state is the state of a key. Each write raises its version, which is 0 for a missing key.
 type state struct {
@@ -116,22 +130,28 @@ func (o *Op) apply(s state) (next state, reply string) {
 	return state{o.Value, s.version + 1}, reply
 }
 
-// call returns the operation without its result, such as "Put(x,1)".
-func (o *Op) call() string {
-	args := show(o.Key)
-	switch o.Kind {
-	case Put, Append:
-		args += "," + show(o.Value)
-	case CAS:
-		args += "," + show(o.Old) + "," + show(o.Value)
-	case VersionedPut:
-		args += "," + show(o.Value) + ",v" + strconv.Itoa(o.Version)
+// invocation returns the operation without its result, such as "Put(x,1)".
+func (o *Op) invocation() string {
+	var args []string
+	if o.Key != noKey {
+		args = append(args, quoteIfNeeded(o.Key))
 	}
-	return [...]string{"Get", "Put", "Append", "CAS", "Put"}[o.Kind] + "(" + args + ")"
+	if o.Kind == CAS {
+		args = append(args, quoteIfNeeded(o.Old))
+	}
+	if o.writesUnknown {
+		args = append(args, "?")
+	} else if o.Kind != Get {
+		args = append(args, quoteIfNeeded(o.Value))
+	}
+	if o.Kind == VersionedPut {
+		args = append(args, "v"+strconv.Itoa(o.Version))
+	}
+	return [...]string{"Get", "Put", "Append", "CAS", "Put"}[o.Kind] + "(" + strings.Join(args, ",") + ")"
 }
 
-// result returns the stated result, or "" if there is none.
-func (o *Op) result() string {
+// statedResult returns the result as the history states it, or "" if there is none.
+func (o *Op) statedResult() string {
 	switch {
 	case o.Asked:
 		return "?"
@@ -143,24 +163,32 @@ func (o *Op) result() string {
 
 // String returns the operation with its result, such as "Get(x)=12". [Read] accepts this form.
 func (o *Op) String() string {
-	if r := o.result(); r != "" {
-		return o.call() + "=" + r
+	if r := o.statedResult(); r != "" {
+		return o.invocation() + "=" + r
 	}
-	return o.call()
+	return o.invocation()
 }
 
+// text returns the value for a sentence, and with versioned also the version.
 func (s state) text(versioned bool) string {
 	switch {
 	case !versioned:
-		return show(s.value)
+		return quoteIfNeeded(s.value)
 	case s == state{}:
 		return errNoKey
 	}
-	return show(s.value) + " v" + strconv.Itoa(s.version)
+	return quoteIfNeeded(s.value) + " v" + strconv.Itoa(s.version)
 }
 
-// show quotes a value unless it is a plain word.
-func show(value string) string {
+// quoteIfNeeded quotes a value unless it is a plain word. A word such as nil needs quotes too, because
+// it would be read as the empty value.
+func quoteIfNeeded(value string) string {
+	if value == unknownValue {
+		return unknownText
+	}
+	if appended, ok := strings.CutPrefix(value, unknownValue); ok {
+		return unknownText + quoteIfNeeded(appended)
+	}
 	if value == "" || oneOf(value, emptyWords) || strings.ContainsFunc(value, func(r rune) bool { return !alphanumeric(r) }) {
 		return strconv.Quote(value)
 	}
@@ -180,7 +208,26 @@ type History struct {
 	Diagram bool
 
 	initial map[string]state
-	ignored []int // the numbers of the lines with other text
+
+	// The reader's assumptions, which become notes of the answer:
+	readingNotes   []string
+	alternatives   []alternative
+	punctuated     excerpt // the first word with punctuation at one of its ends
+	wordlikeForms  []wordlikeForm
+	ignoredLines   []int // the numbers of the lines with other text
+	lateAssignment int   // an ignored line such as "x = 0" below the operations, or 0
+}
+
+// excerpt is a part of a line.
+type excerpt struct {
+	line int
+	text string
+}
+
+// wordlikeForm is a short form with a value of several small letters, such as "Rxab".
+type wordlikeForm struct {
+	op   int
+	text string
 }
 
 // versioned reports whether an operation on the key states a version.
@@ -193,6 +240,14 @@ func (h *History) versioned(key string) bool {
 	return false
 }
 
+// valueName names the value of a key in a sentence.
+func valueName(key string) string {
+	if key == noKey {
+		return "the value"
+	}
+	return quoteIfNeeded(key)
+}
+
 // name identifies an operation in a sentence.
 func (h *History) name(i int) string { return h.nameAs(i, (*Op).String) }
 
@@ -202,13 +257,14 @@ func (h *History) nameAs(i int, form func(*Op) string) string {
 	name := o.Client + "'s " + form(o)
 	for k := range h.Ops {
 		if k != i && h.Ops[k].Client == o.Client && form(&h.Ops[k]) == form(o) {
-			return name + " from " + h.instant(o.Start)
+			return name + " from " + h.timeText(o.Start)
 		}
 	}
 	return name
 }
 
-func (h *History) instant(t Time) string {
+// timeText names an instant in a sentence.
+func (h *History) timeText(t Time) string {
 	if h.Diagram {
 		return "column " + t.String()
 	}

@@ -19,11 +19,16 @@ func (copyFrame) apply(m *model) {
 		m.say("The run cannot be written: "+err.Error(), true)
 		return
 	}
-	l.Embed, l.Play, l.Present, l.View, l.About, l.Select = true, true, false, "", "", ""
-	frame := picture.Frame(&m.view, scene.Options{Theme: m.themeNow(), Asking: m.asking()}, m.name, m.slideCaption().text, host.Address(l))
-	if err := host.Copy(frame); err != nil {
-		m.offer("The frame was not copied", err.Error(), "Save it as a file", saveText{"raftarium-frame.html", frame + "\n"})
-		return
-	}
-	m.say("Copied an iframe. Paste it into the HTML of your page.", false)
+	l.Embed = true
+	l.Play = true
+	l.Present = false
+	l.View = ""
+	l.About = ""
+	l.Select = ""
+	frame := picture.Frame(m.view, scene.Options{Theme: m.themeNow(), Asking: m.player.AtQuestion()}, m.name, m.slideCaption().Text, host.Address(l))
+	m.copyText(host, frame, copyReport{
+		success: "Copied an iframe. Paste it into the HTML of your page.",
+		failure: "The frame was not copied",
+		remedy:  menuItem{Label: "Save it as a file", Intent: saveText{"raftarium-frame.html", frame + "\n"}},
+	})
 }

@@ -9,6 +9,8 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
 )
 
@@ -19,7 +21,7 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 	}
 	r := &rig{Shell: s, t: t, size: wide}
 	r.tick(TicksPerSecond)
-	if got := r.view.Now.Duration(); r.speed() != auto || got < time.Second/20 || got > time.Second/10 {
+	if got := r.view.Now.Duration(); r.speed() != playback.Auto || got < time.Second/20 || got > time.Second/10 {
 		t.Errorf("after a second of ticks at %v, the virtual time is %v", r.speed(), got)
 	}
 	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 {
@@ -46,7 +48,7 @@ func TestBadSettingsAreDefaults(t *testing.T) {
 		}
 	}
 	got := parseSettings(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
-	if want := (Settings{Theme: system, Motion: system, Speed: fastest}); got != want {
+	if want := (Settings{Theme: system, Motion: system, Speed: playback.Fastest}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
@@ -119,7 +121,7 @@ func TestASavedRunHasItsLength(t *testing.T) {
 
 func TestAFileThatIsNoScenarioIsRefusedAndTheRunStays(t *testing.T) {
 	r := open(t, wide).lead()
-	world := r.world
+	world := r.player.World
 	for _, f := range []File{
 		{Name: "a.txt", Text: "servers 5\nat 1s fly s1\n"},
 		{Name: "b.txt", Text: "servers 3\nat 1s crash s5\n"},
@@ -128,7 +130,7 @@ func TestAFileThatIsNoScenarioIsRefusedAndTheRunStays(t *testing.T) {
 	} {
 		r.do(Tick{Files: []File{f}})
 		r.tick(1)
-		if r.world != world || r.dialog != dialogMessage || !strings.Contains(r.titled, f.Name) || r.text == "" {
+		if r.player.World != world || r.dialog != dialogMessage || !strings.Contains(r.titled, f.Name) || r.text == "" {
 			t.Errorf("%s: dialog %d %q says %q", f.Name, r.dialog, r.titled, r.text)
 		}
 		r.click("dialog/ok")
@@ -170,14 +172,14 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	r.Apply(setSpeed{fastest})
+	r.Apply(setSpeed{playback.Fastest})
 	r.Apply(playPause{})
-	for i := 0; r.playing && i < 600; i++ {
+	for i := 0; r.player.Playing && i < 600; i++ {
 		r.tick(1)
 	}
 	seen := len(r.view.Verdict.Violations)
-	if r.playing || seen == 0 {
-		t.Fatalf("playing %v, violations %v", r.playing, r.view.Verdict.Violations)
+	if r.player.Playing || seen == 0 {
+		t.Fatalf("playing %v, violations %v", r.player.Playing, r.view.Verdict.Violations)
 	}
 	if n := r.node("violation"); !strings.Contains(n.Label, "election safety") {
 		t.Errorf("the banner says %q", n.Label)
@@ -195,7 +197,7 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	// The user can continue after the end.
 	r.key("Space")
 	r.tick(3)
-	if !r.playing && len(r.view.Verdict.Violations) == seen {
+	if !r.player.Playing && len(r.view.Verdict.Violations) == seen {
 		t.Error("time cannot go on after a violation")
 	}
 }
@@ -206,7 +208,7 @@ func TestTheFastestSpeedKeepsToItsBudget(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Pass(time.Second)
-	r.Apply(setSpeed{fastest})
+	r.Apply(setSpeed{playback.Fastest})
 	r.Apply(playPause{})
 	for range 5 {
 		was := r.view.Events
@@ -218,12 +220,12 @@ func TestTheFastestSpeedKeepsToItsBudget(t *testing.T) {
 }
 
 func TestSpeedsMatchTheirLabels(t *testing.T) {
-	for s := slowest; s < fastest; s++ {
+	for s := playback.Slowest; s < playback.Fastest; s++ {
 		r := open(t, wide)
 		r.Apply(setSpeed{s})
 		r.Apply(playPause{})
 		r.tick(6)
-		want := 6 * s.perTick()
+		want := 6 * s.PerTick()
 		if got := r.view.Now.Duration(); got < want || got > want+time.Millisecond {
 			t.Errorf("at %v six ticks take %v, want %v", s, got, want)
 		}
@@ -234,7 +236,7 @@ func TestASearchThatFindsNothingEnds(t *testing.T) {
 	r := open(t, wide).lead()
 	r.key("Shift+ArrowRight")
 	r.tick(4000)
-	if r.seek != nil || r.view.Now.Duration() < 30*time.Second {
+	if r.player.Seeking() || r.view.Now.Duration() < 30*time.Second {
 		t.Errorf("still searching at %v", r.view.Now)
 	}
 	if !strings.Contains(r.status(), "No election") && r.toast != nil {
@@ -304,7 +306,7 @@ func TestClocksAreWrittenForPeople(t *testing.T) {
 	for d, want := range map[time.Duration]string{
 		0: "0:00.000", 1500 * time.Microsecond: "0:00.001", 12483 * time.Millisecond: "0:12.483", 61*time.Minute + 5*time.Millisecond: "61:00.005",
 	} {
-		if got := clockText(d); got != want {
+		if got := names.Clock(d); got != want {
 			t.Errorf("%v is written %s, want %s", d, got, want)
 		}
 	}
@@ -394,8 +396,8 @@ func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 		t.Errorf("it stands at %q", got)
 	}
 	r.Apply(s.set(&r.model, 500))
-	if r.view.Now != 0 || r.view.Seed != before || r.world.Config().Snapshot != 500 || s.text(500) != "at 500 B" || s.text(2000) != "at 2 kB" {
-		t.Fatalf("at %v, seed %d, limit %d", r.view.Now, r.view.Seed, r.world.Config().Snapshot)
+	if r.view.Now != 0 || r.view.Seed != before || r.player.World.Config().Snapshot != 500 || s.text(500) != "at 500 B" || s.text(2000) != "at 2 kB" {
+		t.Fatalf("at %v, seed %d, limit %d", r.view.Now, r.view.Seed, r.player.World.Config().Snapshot)
 	}
 	_ = r.Do("load append 1")
 	r.Pass(3 * time.Second)
@@ -407,7 +409,7 @@ func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 	}
 	r.Apply(undo{}) // the toast belongs to the load
 	r.Apply(s.set(&r.model, 0))
-	if r.world.Config().Snapshot != 0 {
+	if r.player.World.Config().Snapshot != 0 {
 		t.Error("it cannot be switched off")
 	}
 }

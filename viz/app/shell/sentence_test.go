@@ -17,6 +17,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/voice"
 )
 
@@ -120,7 +121,7 @@ type auditor struct {
 
 func (a *auditor) check() {
 	a.t.Helper()
-	if text := a.sentenceNow().text; text != a.text || a.matches == nil {
+	if text := a.sentenceNow().Text; text != a.text || a.matches == nil {
 		a.text, a.matches = text, a.matches[:0]
 		for _, c := range claims {
 			a.matches = append(a.matches, c.FindStringSubmatch(text))
@@ -134,7 +135,7 @@ func (a *auditor) check() {
 		if words == nil {
 			continue
 		}
-		if a.used[i]++; !claims[i].holds(&a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
+		if a.used[i]++; !claims[i].holds(a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
 			a.t.Fatalf("at %v, %q fails %v:\n%s\n%v", a.view.Now, a.text, claims[i], strings.Join(a.listener.rig.lines(), "; "), a.listener)
 		}
 	}
@@ -179,7 +180,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 			sc.Config.Without = slices.Compact(sc.Config.Without)
 		}
 		a := &auditor{listener: listen(t, sc), used: used}
-		a.Apply(setSpeed{[]speed{auto, auto, initialSpeed + 2, initialSpeed + 5}[seed%4]})
+		a.Apply(setSpeed{[]playback.Speed{playback.Auto, playback.Auto, playback.InitialSpeed + 2, playback.InitialSpeed + 5}[seed%4]})
 		for range 25 {
 			for range r.IntN(12 * TicksPerSecond >> (seed % 4 / 3 * 5)) {
 				a.play(tickTime)
@@ -187,7 +188,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 			}
 			a.disturb(r)
 			a.note()
-			if a.check(); !a.playing && a.seek == nil && r.IntN(4) > 0 {
+			if a.check(); !a.player.Playing && !a.player.Seeking() && r.IntN(4) > 0 {
 				a.Apply(playPause{})
 			}
 		}
@@ -210,8 +211,8 @@ func TestCannotCommitIsATruePrediction(t *testing.T) {
 		l.press(partition)
 		l.Apply(playPause{})
 		commit := raft.Index(0)
-		for leadsTerm(&l.view, int(id), 0) {
-			if s := l.server(id); commit == 0 && strings.Contains(l.sentenceNow().text, "cannot commit") {
+		for leadsTerm(l.view, int(id), 0) {
+			if s := l.server(id); commit == 0 && strings.Contains(l.sentenceNow().Text, "cannot commit") {
 				commit, said = s.Raft.Commit, said+1
 			} else if commit != 0 && s.Raft.Commit > commit {
 				t.Fatalf("seed %d: S%d commits entry %d:\n%v", seed, id, s.Raft.Commit, l)
@@ -288,8 +289,8 @@ func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
 func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
 	l := listenToSeed(t, 42)
 	playGoal(l, 0)
-	end, seen := l.view.Events, map[netsim.EventID]sentence{}
-	at := func(event netsim.EventID) sentence {
+	end, seen := l.view.Events, map[netsim.EventID]voice.Sentence{}
+	at := func(event netsim.EventID) voice.Sentence {
 		l.must(l.SeekEvent(float64(event)))
 		l.settle()
 		return l.sentenceNow()
@@ -320,7 +321,7 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 		"Fire":              {func(l *listener) { l.press(fire) }, false, true},
 		"Play":              {func(l *listener) { l.Apply(playPause{}) }, false, true},
 		"Play and Pause":    {func(l *listener) { l.Apply(playPause{}); l.Apply(playPause{}) }, false, false},
-		"a fixed speed":     {func(l *listener) { l.Apply(setSpeed{initialSpeed}) }, false, true},
+		"a fixed speed":     {func(l *listener) { l.Apply(setSpeed{playback.InitialSpeed}) }, false, true},
 		"a step":            {func(l *listener) { l.Apply(stepEvent{}) }, false, false},
 		"Undo":              {func(l *listener) { l.Apply(undo{}) }, false, false},
 		"a program":         {func(l *listener) { l.must(l.Do("partition s1 s4")) }, false, true},
@@ -330,16 +331,16 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 		l.press(partition)
 		c.then(l)
 		l.play(time.Second)
-		if says := strings.Contains(l.sentenceNow().text, "Time waits"); l.waits() != c.waits || says != c.waits || l.playing != c.plays {
-			t.Errorf("after %s: waits %v, plays %v, %q", name, l.waits(), l.playing, l.sentenceNow().text)
+		if says := strings.Contains(l.sentenceNow().Text, "Time waits"); l.speaker.Waits(l.player) != c.waits || says != c.waits || l.player.Playing != c.plays {
+			t.Errorf("after %s: waits %v, plays %v, %q", name, l.speaker.Waits(l.player), l.player.Playing, l.sentenceNow().Text)
 		}
 	}
 }
 
 // Earlier versions stored 1/20 even if the user never chose a speed.
 func TestStoredSpeeds(t *testing.T) {
-	for text, want := range map[string]speed{
-		`{}`: auto, `{"speed":5}`: auto, `{"speed":5,"fixedSpeed":true}`: initialSpeed, `{"speed":9}`: 9, `{"speed":0}`: slowest, `{"speed":-1}`: slowest,
+	for text, want := range map[string]playback.Speed{
+		`{}`: playback.Auto, `{"speed":5}`: playback.Auto, `{"speed":5,"fixedSpeed":true}`: playback.InitialSpeed, `{"speed":9}`: 9, `{"speed":0}`: playback.Slowest, `{"speed":-1}`: playback.Slowest,
 	} {
 		if got := parseSettings(text).Speed; got != want {
 			t.Errorf("%s has the speed %v, want %v", text, got, want)
@@ -354,7 +355,7 @@ func TestStoredSpeeds(t *testing.T) {
 func TestAutoPlaysARecording(t *testing.T) {
 	l := listenToSeed(t, 42)
 	l.Apply(Open{"a.rec.txt", recordedText()})
-	l.playing = true
+	l.player.Playing = true
 	took := l.untilSaid(`^S1 becomes leader of term 4\.$`) + l.untilSaid(`^This run violates the property .commit rule.\.$`)
 	if took > 30*time.Second {
 		t.Errorf("2 s take %v:\n%v", took, l)

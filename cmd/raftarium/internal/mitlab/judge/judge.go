@@ -40,6 +40,18 @@ func Properties() []string {
 	return []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, Persistence, job.Progress}
 }
 
+// neededFields has the fields of the Raft that the complete check of a property reads.
+var neededFields = map[string][]string{
+	LogMatching:        {"log"},
+	LeaderCompleteness: {"log", "commitIndex", "role"},
+	Persistence:        {"log", "currentTerm", "votedFor"},
+}
+
+// UnreadFields returns those of the unread fields that the check of a property needs.
+func UnreadFields(property string, unread []string) []string {
+	return slices.DeleteFunc(slices.Clone(neededFields[property]), func(name string) bool { return !slices.Contains(unread, name) })
+}
+
 // Verdict is the result of a tape.
 type Verdict struct {
 	// Failure is the first violation or other failure, as an event of kind Found, or nil.
@@ -146,7 +158,8 @@ func Check(events []tape.Event, ours bool) Verdict {
 		case e.Kind == tape.Found && e.Finding.Warning:
 			v.Warnings = append(v.Warnings, *e.Finding)
 		case v.Failure == nil:
-			if j.step(e); j.failure != nil {
+			j.step(e)
+			if j.failure != nil {
 				j.addCause(j.delay(e))
 				j.addCause(j.restartCause(e))
 				v.Failure, v.Place = &tape.Event{Kind: tape.Found, At: e.At, Server: e.Server, Finding: j.failure}, i+1
@@ -156,15 +169,13 @@ func Check(events []tape.Event, ours bool) Verdict {
 	if v.Failure == nil {
 		v.Warnings = append(v.Warnings, j.warnings...)
 	}
-	read := func(names ...string) bool {
-		return !slices.ContainsFunc(names, func(name string) bool { return slices.Contains(v.Unread, name) })
-	}
+	readable := func(property string) bool { return len(UnreadFields(property, v.Unread)) == 0 }
 	judged := map[string]bool{
 		ElectionSafety:     len(j.leaders) > 0,
-		LogMatching:        read("log") && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
-		LeaderCompleteness: read("log", "commitIndex", "role") && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
+		LogMatching:        readable(LogMatching) && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
+		LeaderCompleteness: readable(LeaderCompleteness) && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
 		StateMachineSafety: len(j.applies) > 0,
-		Persistence:        read("log", "currentTerm", "votedFor") && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
+		Persistence:        readable(Persistence) && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
 		job.Progress:       ours,
 	}
 	v.Judged = slices.DeleteFunc(Properties(), func(p string) bool { return !judged[p] })
@@ -179,7 +190,8 @@ func (j *judge) step(e *tape.Event) {
 		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
 		s.bootApplied, s.applies = 0, 0
 	case tape.Remark:
-		if j.single = j.single || e.Text == job.SingleRemark; e.Text == job.AppliedRemark {
+		j.single = j.single || e.Text == job.SingleRemark
+		if e.Text == job.AppliedRemark {
 			j.servers[e.Server].bootApplied = e.N
 		}
 	case tape.Crash:
@@ -201,7 +213,8 @@ func (j *judge) step(e *tape.Event) {
 	case tape.Stall:
 		j.stall(e)
 	case tape.Found:
-		if j.failure = e.Finding; e.Finding.Rule == job.Progress && !j.single {
+		j.failure = e.Finding
+		if e.Finding.Rule == job.Progress && !j.single {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
 		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
 			log := &j.servers[e.Server].log
@@ -277,7 +290,9 @@ func (j *judge) send(e *tape.Event) {
 	case m.RPC == tape.AppendEntries && m.Fresh && conflicts(&s.log, request):
 		s.mismatch = e
 	case m.RPC == tape.AppendEntries && request.Count() > 0 && holdsLast(&s.log, request):
-		if s.termPromise = e; s.logPromise == nil || !holdsLast(&s.log, j.request(s.logPromise)) || last(request) > last(j.request(s.logPromise)) {
+		s.termPromise = e
+		oldPromiseHolds := s.logPromise != nil && holdsLast(&s.log, j.request(s.logPromise))
+		if !oldPromiseHolds || last(request) > last(j.request(s.logPromise)) {
 			s.logPromise = e
 		}
 	}

@@ -44,6 +44,7 @@ const (
 	DefiniteError  = "a definite error where ErrMaybe is due"
 	LateWaiter     = "the entry is applied before its handler waits"
 	MissedApply    = "the index is applied, but its handler still waits"
+	SameServer     = "the clerk retries only at a server that it cannot reach"
 )
 
 // The causes that only the single server has.
@@ -68,7 +69,8 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	if len(h.operations) == 0 {
 		return
 	}
-	if v.Judged = append(v.Judged, job.Progress); decided {
+	v.Judged = append(v.Judged, job.Progress)
+	if decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
 		v.Warnings = append(v.Warnings, tape.Finding{Rule: "history not judged", Warning: true,
@@ -82,7 +84,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 			d = cmp.Or(h.diagnoseLater(events, wrong), d)
 		}
 		wrong, v.Place = d.wrong, d.wrong.to+1
-		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: "§8", Text: d.text}}
+		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: job.ClientSection, Text: d.text}}
 		if wrong.answered != nil {
 			v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
 		}
@@ -148,7 +150,9 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	}
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
-		if byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op); op.invalid() || op.findsMissingKey() || h.needlessMaybe(op) {
+		byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op)
+		breaksInterface := op.invalid() || op.findsMissingKey() || h.needlessMaybe(op)
+		if breaksInterface {
 			consider(op)
 		}
 	}
@@ -190,7 +194,8 @@ func Overdue(events []tape.Event, end time.Duration) []string {
 		return nil
 	}
 	e, op := &explanation{history: h}, list[0]
-	if e.story(op); h.groups != nil && len(op.tries) > 0 {
+	e.story(op)
+	if h.groups != nil && len(op.tries) > 0 {
 		e.destination(op)
 	}
 	e.moves(op)
@@ -214,9 +219,16 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 		return e
 	}
 	starved := h.starved(op, failure.At-recently)
+	unreached := op.unreachedTries()
 	switch t := op.tries[len(op.tries)-1]; {
+	case len(unreached) > 1 && failure.At-unreached[0].request.At > recently:
+		e.layer = ServiceLayer
+		e.cause = SameServer
+		e.sameServer(op, unreached)
 	case t.start != nil && t.reply == nil && t.life.last >= t.index() && failure.At-t.start.At > recently:
-		if e.layer, e.cause = ServiceLayer, MissedApply; t.overtaken() {
+		e.layer = ServiceLayer
+		e.cause = MissedApply
+		if t.overtaken() {
 			e.cause = LateWaiter
 		}
 		e.outcome(t)
@@ -243,6 +255,38 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 		e.disorder(op.tries[len(op.tries)-1])
 	}
 	return e
+}
+
+// unreachedTries returns the last tries of an operation that all go to one server and have not
+// arrived there.
+func (op *operation) unreachedTries() []*try {
+	first := len(op.tries)
+	for ; first > 0; first-- {
+		t, last := op.tries[first-1], op.tries[len(op.tries)-1]
+		if t.arrival != nil || t.request.Server != last.request.Server {
+			break
+		}
+	}
+	return op.tries[first:]
+}
+
+// sameServer adds the unreached tries of an operation, and the crash of their server if it is down.
+func (e *explanation) sameServer(op *operation, tries []*try) {
+	first := tries[0].request
+	var crash *tape.Event
+	for _, l := range e.lives {
+		if l.boot.Server == first.Server {
+			crash = l.crash // a later life replaces it
+		}
+	}
+	if crash != nil {
+		e.add(crash, "", "%s crashes, and stays down", name(crash))
+	}
+	which := fmt.Sprintf("all its %d tries", len(tries))
+	if len(tries) < len(op.tries) {
+		which = fmt.Sprintf("all its tries from try %d on", first.Op.Try)
+	}
+	e.add(first, first.Site, "C%d sends %s to %s, and none arrives", first.Op.Client+1, which, name(first))
 }
 
 // starved returns a try from before a time whose entry is committed, but has not reached the applyCh
