@@ -58,7 +58,7 @@ func (r *reader) readKeylessInitial(words []word) error {
 func isValueName(name string) bool { return oneOf(name, "x v value register") }
 
 // readAssignments takes lines such as "x = 0, y = 0" above the operations for initial values. A line stays
-// ignored if it names anything but keys of the history, such as "N = 3". So does one below the operations,
+// ignored if it names no key of the history, such as "N = 3". So does one below the operations,
 // which may be the final state.
 func (r *reader) readAssignments(all []string) {
 	r.ignoredLines = slices.DeleteFunc(r.ignoredLines, func(n int) bool {
@@ -117,7 +117,7 @@ func (r *reader) assignsToKey(line string) bool {
 // assignedPairs returns each name and its value in a line such as "x = 0 and y = 1" or "x = y = 0", or nil.
 func assignedPairs(line string) (pairs []word) {
 	words, closed := split(strings.TrimSuffix(strings.TrimSpace(line), "."))
-	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") })
+	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w.is(initialWords) })
 	signs := strings.Count(line, "=")
 	switch {
 	case !closed || signs == 0:
@@ -131,7 +131,13 @@ func assignedPairs(line string) (pairs []word) {
 	return pairs
 }
 
-// assignments returns the initial states that a line assigns, or nil if it has anything else.
+// isChain reports whether a line gives one value to several names, as in "Initially x = y = 0".
+func isChain(line string) bool {
+	words, _ := split(line)
+	return len(assignedPairs(line)) > 2 && len(words) == strings.Count(line, "=")+2
+}
+
+// assignments returns the initial states that a line assigns, or nil if it assigns none.
 func (r *reader) assignments(line string) map[string]state {
 	words := assignedPairs(line)
 	if len(words) == 0 {
@@ -140,11 +146,17 @@ func (r *reader) assignments(line string) map[string]state {
 	values := map[string]state{}
 	for pair := range slices.Chunk(words, 2) {
 		key, used := r.keyNamed(pair[0].text)
+		if !used {
+			continue // an exam states the same initial values for all its histories
+		}
 		_, stated := r.initial[key]
-		if stated || !used || r.versioned(key) || pair[1].is("?") {
+		if stated || r.versioned(key) || pair[1].is("?") {
 			return nil
 		}
 		values[key] = state{pair[1].value(), noVersion}
+	}
+	if len(values) == 0 {
+		return nil
 	}
 	return values
 }

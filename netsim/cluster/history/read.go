@@ -173,6 +173,9 @@ func (r *reader) readLine(number int, line string) error {
 		return fmt.Errorf("%s has a control character: save the file as plain text", quoteStart(line))
 	case tableRow && isHalfOpen(line):
 		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.9 put x 1`")
+	case len(words) > 0 && words[0].is(initialWords) && isChain(line):
+		r.ignoredLines = append(r.ignoredLines, number) // readAssignments needs the keys
+		return nil
 	case len(words) > 0 && words[0].is(initialWords) && closed:
 		return r.readInitial(words[1:])
 	case !tableRow && !isDiagramRow(line):

@@ -140,6 +140,10 @@ func ignored(around, rows []row) (remarks []string) {
 		quoted += fmt.Sprintf(" and %d more", len(texts)-1)
 	}
 	remarks = append(remarks, "Ignored: "+quoted+".")
+	hasCommands := func(r row) bool { return slices.ContainsFunc(r.annotations, func(a annotation) bool { return a.inline }) }
+	if slices.ContainsFunc(rows, hasCommands) {
+		remarks = append(remarks, "Commands are only compared between the logs, without regard to letter case.")
+	}
 	if i := slices.IndexFunc(texts, mayNameLeader); i >= 0 {
 		remarks = append(remarks, fmt.Sprintf("The answer does not check %.40q. For a present leader, write a label like `S1 (leader, term 3)`.", texts[i]))
 	}
