@@ -11,7 +11,8 @@ on:
 permissions:
   contents: read
 
-# Runs wait for each other, so that an older commit cannot replace the page of a newer one.
+# Runs wait for each other, so that the slow run of an older push cannot replace the page of a newer
+# one. "Re-run" of an old run does publish its old commit.
 concurrency: pages-${{ github.ref }}
 
 jobs:

@@ -19,6 +19,11 @@ jobs:
     env:
       VERSION: ${{ inputs.version }}
     steps:
+      - name: Check the branch
+        if: github.ref_name != github.event.repository.default_branch
+        run: |
+          echo "::error::start a release on the default branch"
+          exit 1
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # with the tags of earlier releases

@@ -25,6 +25,13 @@ var questions = []Question{
 		keywords: "quorum loss, lose the quorum, unavailable, most servers crash, two of three fail, three of five, only one left, minority, progress",
 	},
 	{
+		Text: "What happens when the leader crashes?",
+		Answer: "Its heartbeats stop, so a follower times out and starts an election, " +
+			"and a connected majority elects a new leader whose log has every committed entry.",
+		Scenario: "election",
+		keywords: "leader dies, fails, goes down, failover, who takes over, detect the failure",
+	},
+	{
 		Text:     "Why do clusters have an odd number of servers?",
 		Answer:   "An even number is safe too, but tolerates no more failures than one server fewer: four servers need three for a majority.",
 		Scenario: "four-servers",

@@ -49,6 +49,7 @@ func detect(head []byte) (e encoding, mark int) {
 	ascii := 0 // pairs
 	for i := 0; i+1 < len(head); i += 2 {
 		switch a, b := head[i], head[i+1]; {
+		case a == 0 && b == 0: // padding, in any encoding
 		case a == 0:
 			zeros[0]++
 		case b == 0:

@@ -24,6 +24,7 @@ func TestTextIsDecoded(t *testing.T) {
 		"a\x00b\x00\r\x00\n\x00c\x00": "ab\nc",
 		"\x00a\x00b":                  "ab",
 		"a b\n\x00":                   "a b\n\x00",
+		"ab\x00\x00\x00\x00\x00\x00":  "ab\x00\x00\x00\x00\x00\x00",
 		"a\x1a":                       "a",
 		"say \x93hi\x94 \x96 it\x92s": "say “hi” – it’s",
 		"200\xb5s 300\xe6s":           "200µs 300µs",
