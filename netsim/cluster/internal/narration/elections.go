@@ -32,30 +32,45 @@ func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []ra
 		}
 		n.say(note, text)
 	case st.Role == raft.Follower && role != raft.Follower:
-		switch says := stepDown(role); {
-		case st.Term != term:
-			was := "leader"
-			if role == raft.Candidate {
-				was = "candidate"
-			}
-			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseHigherTerm, Server: s.ID, Term: st.Term},
-				"%s steps down as %s of term %d: it has seen term %d", words.Name(s.ID), was, term, st.Term)
-		case role == raft.Leader && len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit:
-			n.add(Note{Kind: NoteStepDown, Says: says, Server: s.ID, Term: st.Term},
-				"%s steps down because it is no longer a voter", words.Name(s.ID))
-		case st.Leader == raft.None && n.w.DiskFull(s.ID):
-			n.add(Note{Kind: NoteStepDown, Says: says, Server: s.ID, Term: st.Term},
-				"%s steps down: its disk is full, and the servers that reply are no majority", words.Name(s.ID))
-		case st.Leader == raft.None && raft.TimerKey(n.w.Event().Key) == raft.TimerHeartbeat: // it counts heartbeats
-			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseNoQuorum, Server: s.ID, Term: st.Term},
-				"%s has not heard from a majority and steps down", words.Name(s.ID))
-		case st.Leader == raft.None:
-			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseNoQuorum, Server: s.ID, Term: st.Term},
-				"%s has not heard from a majority in the last %d ms and steps down", words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond)
-		default:
-			n.add(Note{Kind: NoteStepDown, Says: says, Because: BecauseLeaderFound, Server: s.ID, Peer: st.Leader, Term: st.Term},
-				"%s steps down and follows %s, the leader of term %d", words.Name(s.ID), words.Name(st.Leader), leadersTerm(n.received(s), st.Term))
+		n.noteStepDown(s, role, term)
+	}
+}
+
+// noteStepDown narrates that a leader or a candidate becomes a follower. role and term are those
+// before the step. It gives a reason only if the event shows it, because the machine may be anyone's.
+func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
+	st, ev, name := s.Status, n.w.Event(), words.Name(s.ID)
+	message, sender := n.received(s), raft.ID(ev.Peer)
+	key := raft.TimerKey(ev.Key)
+	sameTerm := st.Term == term
+	leaderTimer := role == raft.Leader && sameTerm && ev.Kind == netsim.Timer && ev.Node == s.node()
+	checksQuorum := leaderTimer && (key == raft.TimerQuorum || key == raft.TimerHeartbeat) // etcd counts heartbeats
+	removed := len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit
+	note := Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term}
+	switch {
+	case st.Term > term && message != nil:
+		was := "leader"
+		if role == raft.Candidate {
+			was = "candidate"
 		}
+		note.Because = BecauseHigherTerm
+		n.add(note, "%s steps down as %s of term %d: it has seen term %d", name, was, term, st.Term)
+	case role == raft.Leader && sameTerm && removed:
+		n.add(note, "%s steps down because it is no longer a voter", name)
+	case checksQuorum && n.w.DiskFull(s.ID):
+		n.add(note, "%s steps down: its disk is full, and the servers that reply are no majority", name)
+	case checksQuorum && key == raft.TimerHeartbeat:
+		note.Because = BecauseNoQuorum
+		n.add(note, "%s has not heard from a majority and steps down", name)
+	case checksQuorum:
+		note.Because = BecauseNoQuorum
+		n.add(note, "%s has not heard from a majority in the last %d ms and steps down", name, n.w.Waited(s.ID)/time.Millisecond)
+	case message != nil && st.Leader == sender:
+		note.Because = BecauseLeaderFound
+		note.Peer = sender
+		n.add(note, "%s steps down and follows %s, the leader of term %d", name, words.Name(sender), leadersTerm(message, st.Term))
+	default:
+		n.add(note, "%s steps down and is a follower in term %d", name, st.Term)
 	}
 }
 
