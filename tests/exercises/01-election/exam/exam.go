@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
@@ -72,8 +71,7 @@ func Exercise() lab.Exercise {
 			lab.Sound(2, servers(5), "isolate s1", "heal", "isolate s2 s3", "heal"),
 		},
 	})
-	// There are many reasons for a failed election. The most common one is a vote that is not reset
-	// in a new term.
+	// The common causes of a failed election can show in every test.
 	for i := range e.Tests {
 		play := e.Tests[i].Play
 		e.Tests[i].Play = func(r *lab.Run) error {
@@ -81,40 +79,10 @@ func Exercise() lab.Exercise {
 			if err == nil {
 				return nil
 			}
-			return lab.Hint(err, "%s", keptVote(r))
+			return lab.Hint(err, "%s", findCauses(r).likeliest())
 		}
 	}
 	return e
-}
-
-// keptVote returns an explanation if a server still has its vote of an earlier term. It checks the
-// present state and the next second of the run. Otherwise it returns "".
-func keptVote(r *lab.Run) string {
-	var v cluster.View
-	for on := r.Session.Clone(); on.Now().Sub(r.Now()) < time.Second; on.Advance(lab.Millis(5)) {
-		on.View(&v)
-		for i := range v.Servers {
-			if s := &v.Servers[i].Raft; s.Vote != raft.None && ofBefore(s, v.Servers) {
-				return fmt.Sprintf("%v is in term %d with a vote for %v, which was not a candidate in that term, and so refuses others: is the vote forgotten when the term changes?", v.Servers[i].ID, s.Term, s.Vote)
-			}
-		}
-	}
-	return ""
-}
-
-// ofBefore reports whether a vote must belong to an earlier term. That is the case if the chosen
-// server has not reached the present term, or has voted for another server in it. A server that has
-// voted for itself in this term is a candidate, or knows the leader of the term.
-func ofBefore(s *raft.Status, all []cluster.ServerView) bool {
-	if s.Vote == s.ID {
-		return s.Role == raft.Follower && s.Leader == raft.None
-	}
-	for i := range all {
-		if of := &all[i].Raft; of.ID == s.Vote {
-			return of.Term < s.Term || of.Term == s.Term && of.Vote != of.ID
-		}
-	}
-	return false
 }
 
 func servers(n int) func(*script.Config) { return func(c *script.Config) { c.Servers = n } }
@@ -302,7 +270,7 @@ func twoHalves(r *lab.T) {
 
 func splitVotes(r *lab.T) {
 	explain := func(err error) error {
-		if keptVote(r.Run) != "" {
+		if findCauses(r.Run).keptVote != "" {
 			return err
 		}
 		return lab.Hint(err, "Does a candidate set its timer again, and start a new election when it runs out?")

@@ -1,0 +1,75 @@
+package exam
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/exercises/lab"
+)
+
+// Limits of the continuation of a failed run.
+const (
+	continuationTime   = time.Second
+	continuationEvents = 2000
+)
+
+// causes has hints about common causes of a failure. Each states only what was observed, or is "".
+type causes struct {
+	keptVote, noHeartbeats, noLeader string
+}
+
+// likeliest returns one of the hints, or "".
+func (c causes) likeliest() string { return cmp.Or(c.keptVote, c.noHeartbeats, c.noLeader) }
+
+// ballot is a vote for a server in a term.
+type ballot struct {
+	term raft.Term
+	vote raft.ID
+}
+
+// findCauses continues a copy of a failed run, and looks at its state after each event.
+func findCauses(r *lab.Run) (c causes) {
+	var v cluster.View
+	before := map[raft.ID]ballot{}
+	requested := map[ballot]bool{}
+	var led, heartbeats bool
+	on := r.Session.Clone()
+	for range continuationEvents {
+		on.View(&v)
+		for _, flight := range v.InFlight {
+			from := flight.From.Server
+			switch m := flight.Payload.(type) {
+			case *raft.RequestVote:
+				requested[ballot{m.Term, from}] = true
+			case *raft.AppendEntries:
+				heartbeats = true
+			case *raft.AppendEntriesReply:
+				s := &v.Servers[from-1].Raft
+				if m.Success && s.Term == m.Term && s.Leader == raft.None {
+					c.noLeader = fmt.Sprintf("%v has accepted an AppendEntries in term %d, but its st.Leader is empty: does it record the sender as its leader?", from, m.Term)
+				}
+			}
+		}
+		for i := range v.Servers {
+			id, s := v.Servers[i].ID, &v.Servers[i].Raft
+			old, now := before[id], ballot{s.Term, s.Vote}
+			before[id] = now
+			sameVote := now.vote != raft.None && now.vote == old.vote
+			if now.term > old.term && sameVote && s.Role == raft.Follower && !requested[now] {
+				c.keptVote = fmt.Sprintf("%v moves from term %d to term %d and keeps its vote for %v: is the vote forgotten when the term changes?", id, old.term, now.term, now.vote)
+				return c
+			}
+			led = led || s.Role == raft.Leader
+		}
+		if on.Now().Sub(r.Now()) >= continuationTime || !on.Step() {
+			break
+		}
+	}
+	if led && !heartbeats {
+		c.noHeartbeats = "There is a leader, but no AppendEntries is on its way: does a leader send heartbeats, at once and then every Timing.Heartbeat?"
+	}
+	return c
+}
