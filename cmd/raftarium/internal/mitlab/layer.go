@@ -194,6 +194,8 @@ func (r *Report) layersText() string {
 		return "tested layers: only the single server"
 	case slices.Contains(r.Layers, judge.ServiceLayer):
 		return "tested layers: the service in " + r.Service + ", and Raft under it"
+	case r.rsm != "":
+		return "tested layers: " + r.rsm + ", which only the lab's tests judge, and Raft under it"
 	case r.Service != "":
 		return "tested layers: only Raft; for the service, run lab in " + r.Service
 	}

@@ -82,11 +82,15 @@ func (r *runner) testerPanic(message string, stack []job.Frame) *tape.Finding {
 	if !usesNil || inProbe || len(courseLines) == 0 || r.CoursePackage == "" {
 		return &tape.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: " + message, Lines: lines[:min(len(lines), mostLines)]}
 	}
-	f := &tape.Finding{Rule: job.CourseTest, Text: "The test has used a nil that your code returned. A function of the skeleton does so until you write it."}
+	f := &tape.Finding{Rule: job.CourseTest, Text: "The test panics at a nil pointer, outside your code."}
 	for _, line := range courseLines[:min(len(courseLines), mostLines)] {
 		f.Lines = append(f.Lines, job.Evidence("in the test", line))
 	}
-	for _, site := range r.Tree.ReturnOnlyNil(r.CoursePackage) {
+	sites := r.Tree.ReturnOnlyNil(r.CoursePackage)
+	if len(sites) > 0 {
+		f.Text = "The test has used a nil, probably one that your code returned. A function of the skeleton does so until you write it."
+	}
+	for _, site := range sites {
 		f.Lines = append(f.Lines, job.Evidence("always returns nil", site))
 	}
 	return f

@@ -37,6 +37,7 @@ type Report struct {
 
 	course bool   // the tests are the course's
 	lock   string // the package of the lock on a tested single server, or ""
+	rsm    string // the package rsm, if the tests are the course's tests of it, or ""
 }
 
 // Warning is a finding that does not fail a test.
@@ -154,16 +155,21 @@ func (r *Report) text() []byte {
 		fmt.Fprintf(b, "checked %d Raft groups\n", r.Groups)
 	}
 	list("inferred from your replies: %s", r.Inferred)
+	unread := r.Unread
 	if r.Status == 0 {
 		list("no violation found: %s", r.Judged)
-		r.writeNotJudged(b)
-		if r.course && !slices.ContainsFunc(r.Tests, func(t TestReport) bool { return t.Runs >= enoughSeeds }) {
-			fmt.Fprintf(b, "a rare failure needs more runs: add --seeds %d\n", enoughSeeds)
-		}
+		unread = r.writeNotJudged(b)
 	}
-	list("not judged in some or all runs: checks that need your %s (not readable, or not confirmed by messages; see --field)", r.Unread)
+	list("not judged in some or all runs: checks that need your %s (not readable, or not confirmed by messages)", unread)
 	for _, reason := range r.Reasons {
 		fmt.Fprintf(b, "not judged: %s\n", reason)
+	}
+	if len(r.Unread) > 0 {
+		fmt.Fprintln(b, fieldAdvice(r.Unread))
+	}
+	fewRuns := !slices.ContainsFunc(r.Tests, func(t TestReport) bool { return t.Runs >= enoughSeeds })
+	if r.Status == 0 && r.course && fewRuns {
+		fmt.Fprintf(b, "a rare failure needs more runs: add --seeds %d\n", enoughSeeds)
 	}
 	for _, w := range r.Warnings {
 		if w.Rule == job.Leak && r.Status != 0 {
@@ -185,14 +191,17 @@ func (r *Report) text() []byte {
 	return b.Bytes()
 }
 
-// writeNotJudged lists the properties that no run has checked, grouped by their reasons.
-func (r *Report) writeNotJudged(b *bytes.Buffer) {
+// writeNotJudged lists the properties that no run has checked, grouped by their reasons. It returns
+// the unread fields that these lines do not name.
+func (r *Report) writeNotJudged(b *bytes.Buffer) (unnamed []string) {
+	unnamed = slices.Clone(r.Unread)
 	var reasons []string
 	properties := map[string][]string{} // by reason
 	for _, p := range r.NotJudged {
 		reason := "no data in these runs"
 		if fields := judge.UnreadFields(p, r.Unread); len(fields) > 0 {
 			reason = "lab cannot read your " + strings.Join(fields, ", ")
+			unnamed = slices.DeleteFunc(unnamed, func(name string) bool { return slices.Contains(fields, name) })
 		}
 		reasons = union(reasons, []string{reason})
 		properties[reason] = append(properties[reason], p)
@@ -200,6 +209,16 @@ func (r *Report) writeNotJudged(b *bytes.Buffer) {
 	for _, reason := range reasons {
 		fmt.Fprintf(b, "not judged: %s (%s)\n", strings.Join(properties[reason], ", "), reason)
 	}
+	return unnamed
+}
+
+// fieldAdvice says when --field makes unread fields readable.
+func fieldAdvice(unread []string) string {
+	const advice = "--field helps only if a field has an unusual name"
+	if slices.Contains(unread, "log") {
+		return advice + "; lab cannot read a log that is no slice, or whose first command has index 0"
+	}
+	return advice
 }
 
 func writeFinding(b *bytes.Buffer, f *tape.Finding, most int) {

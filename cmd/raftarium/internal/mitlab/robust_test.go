@@ -17,6 +17,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 )
@@ -218,9 +219,18 @@ func TestQuery(t *testing.T) { t.Log(Query().Num) }
 func TestOwnPanic(t *testing.T) { panic("of the tester") }`)
 	r := variant(t, dir, "counter", "TestQuery")
 	r.CoursePackage = "counter"
-	expectReport(t, r, cli.StatusCourseTest, "a nil that your code returned", "in the test: counter/query_test.go:3", "always returns nil: counter/query.go:3 (Query)")
+	expectReport(t, r, cli.StatusCourseTest, "probably one that your code returned", "in the test: counter/query_test.go:3", "always returns nil: counter/query.go:3 (Query)")
 	r.Tests = []string{"TestOwnPanic"}
 	expectReport(t, r, cli.StatusFailed, "The tester panics outside your code: of the tester", "counter/query_test.go:4")
+}
+
+func TestANilOfTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
+	r := &runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: "counter"}}
+	stack := []job.Frame{{Function: "counter.TestCount", File: r.files().Root + "/counter/counter_test.go", Line: 7}}
+	f := r.testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
+	if f.Rule != job.CourseTest || f.Text != "The test panics at a nil pointer, outside your code." || len(f.Lines) != 1 {
+		t.Errorf("the finding is %+v", f)
+	}
 }
 
 func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"path"
 	"runtime"
 	"slices"
 	"sync"
@@ -96,6 +97,9 @@ func newSearch(r *runner) *search {
 	}}
 	if r.service.Written || slices.ContainsFunc(r.Tests, r.testsService) {
 		s.report.Service = r.service.Package
+	}
+	if path.Base(r.CoursePackage) == "rsm" {
+		s.report.rsm = r.CoursePackage
 	}
 	if r.single != "" {
 		_, s.report.lock = r.Tree.Single()

@@ -51,13 +51,27 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 	r := Report{
 		Layers:    []string{judge.RaftLayer},
 		NotJudged: []string{judge.LogMatching, judge.LeaderCompleteness, judge.Persistence, job.Progress},
-		Unread:    []string{"commitIndex", "log"},
+		Unread:    []string{"commitIndex", "log", "nextIndex"},
 	}
 	const want = `not judged: log matching, persistence (lab cannot read your log)
 not judged: leader completeness (lab cannot read your log, commitIndex)
 not judged: progress (no data in these runs)
+not judged in some or all runs: checks that need your nextIndex (not readable, or not confirmed by messages)
+--field helps only if a field has an unusual name; lab cannot read a log that is no slice, or whose first command has index 0
 `
 	if text := string(r.text()); !strings.Contains(text, want) {
 		t.Errorf("the report is:\n%s", text)
+	}
+}
+
+func TestTheCourseTestsOfRSMNameTheirLayer(t *testing.T) {
+	for pkg, want := range map[string]string{
+		"kvraft1/rsm": "tested layers: kvraft1/rsm, which only the lab's tests judge, and Raft under it",
+		"raft":        "tested layers: only Raft",
+	} {
+		s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), CoursePackage: pkg}})
+		if got := s.report.layersText(); got != want {
+			t.Errorf("%s: got %q, want %q", pkg, got, want)
+		}
 	}
 }
