@@ -39,7 +39,11 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	}
 	files, err := lab.StudentFiles(folder)
 	if errors.Is(err, os.ErrNotExist) || err == nil && len(files) == 0 {
-		return "", "nothing was handed in: there is no Go file in " + exercise, nil
+		why := "nothing was handed in: there is no Go file in " + exercise
+		if name := misspelled(filepath.Dir(folder), exercise); name != "" && err != nil {
+			why = fmt.Sprintf("there is no folder %s: rename %q, because letter case counts", exercise, name)
+		}
+		return "", why, nil
 	}
 	if err != nil {
 		return "", err.Error(), nil

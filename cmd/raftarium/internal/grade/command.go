@@ -46,7 +46,7 @@ and runs its tests in a process of its own, bounded in time and memory, several 
 once. A submission is a copy of the handout, or a folder laid out like tests/exercises.
 One that does not compile, hangs, panics, exits, prints without end or eats memory
 loses the points of the tests concerned, and hurts nobody else. One without exercises
-gets a row that says "could not be graded".
+gets a row that says "could not be graded", if another one can be graded.
 
 A submission may also be a tree of the MIT 6.5840 labs, which gets the tests of
 'raftarium lab': the exercise lab, and lab-service if it has a key-value service.
@@ -55,7 +55,9 @@ Submissions run with your permissions.
 For each test that failed it says what was wrong in a sentence, with which seed, and
 the command that shows it on the stage.
 
-It ends with status 0 if all submissions have all points, 1 if not, 2 for misuse.`,
+It ends with status 0 if all submissions have all points, 1 if not, 2 for misuse.
+It is also misuse if no submission has exercises or a lab: grade then prints only an
+error, and neither JSON nor files.`,
 		Example: `  raftarium grade submissions/*
   raftarium grade --exercise 01-election,02-replication alice
   raftarium grade --seeds-from hidden.txt --json submissions/* > grades.json

@@ -36,10 +36,11 @@ func findLayout(dir string) layout {
 	if build.Contains(dir) {
 		return layout{lab: true}
 	}
-	switch found := exerciseFolders(dir); len(found) {
+	switch found := findFolders(dir, hasExercises); len(found) {
 	case 0:
 		names := exerciseNames()
-		return layout{unusable: fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])}
+		reason := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
+		return layout{unusable: reason + advice(dir)}
 	case 1:
 		return layout{exercises: filepath.Join(dir, filepath.FromSlash(found[0]))}
 	default:
@@ -54,9 +55,45 @@ func hasExercises(dir string) bool {
 	})
 }
 
-// exerciseFolders returns the folders below dir that contain exercises, with slashes. It follows no
-// links. It does not look below such a folder, where a handout has the reference solutions.
-func exerciseFolders(dir string) (found []string) {
+// archiveEndings are the endings of the names of usual archives.
+var archiveEndings = []string{".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".7z", ".rar"}
+
+// advice returns the rest of a sentence that says how a submission without exercises may get some, or "".
+func advice(dir string) string {
+	for _, folder := range append([]string{"."}, findFolders(dir, hasMisspelled)...) {
+		for _, exercise := range exerciseNames() {
+			if name := misspelled(filepath.Join(dir, filepath.FromSlash(folder)), exercise); name != "" {
+				return fmt.Sprintf("; rename %q to %s", path.Join(folder, name), exercise)
+			}
+		}
+	}
+	entries, _ := os.ReadDir(dir) // a folder that cannot be read gets no advice
+	for _, e := range entries {
+		if !e.IsDir() && slices.Contains(archiveEndings, strings.ToLower(filepath.Ext(e.Name()))) {
+			return fmt.Sprintf("; unpack the archive %q", e.Name())
+		}
+	}
+	return ""
+}
+
+// misspelled returns the name in dir that differs from that of an exercise only in letter case, or "".
+func misspelled(dir, exercise string) string {
+	entries, _ := os.ReadDir(dir) // a folder that cannot be read has no such name
+	for _, e := range entries {
+		if e.Name() != exercise && strings.EqualFold(e.Name(), exercise) {
+			return e.Name()
+		}
+	}
+	return ""
+}
+
+func hasMisspelled(dir string) bool {
+	return slices.ContainsFunc(exerciseNames(), func(exercise string) bool { return misspelled(dir, exercise) != "" })
+}
+
+// findFolders returns the folders below dir that match, with slashes. It follows no links. It does
+// not look below such a folder, where a handout has the reference solutions.
+func findFolders(dir string, matches func(dir string) bool) (found []string) {
 	visited := 0
 	// The function returns no error: a folder that cannot be read has no exercises.
 	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
@@ -72,7 +109,7 @@ func exerciseFolders(dir string) (found []string) {
 		switch {
 		case visited > maxFolders:
 			return fs.SkipAll
-		case hasExercises(filepath.Join(dir, filepath.FromSlash(name))):
+		case matches(filepath.Join(dir, filepath.FromSlash(name))):
 			found = append(found, name)
 			return fs.SkipDir
 		case strings.Count(name, "/")+1 == maxDepth:

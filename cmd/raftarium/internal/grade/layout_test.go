@@ -46,6 +46,36 @@ func TestAnUnusableSubmissionHasAReason(t *testing.T) {
 	}
 }
 
+func TestAFolderWithAnArchiveGetsAdvice(t *testing.T) {
+	for name, isArchive := range map[string]bool{"work.zip": true, "work.tar.gz": true, "WORK.ZIP": true, "work.txt": false} {
+		dir := tree(t, "alice")
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if got := findLayout(dir).unusable; strings.HasSuffix(got, `; unpack the archive "`+name+`"`) != isArchive {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+func TestAFolderInOtherLetterCaseIsNamed(t *testing.T) {
+	for _, folder := range []string{"01-Election", "tests/exercises/01-ELECTION"} {
+		dir := tree(t, "alice", folder)
+		if got, want := advice(dir), `; rename "`+folder+`" to 01-election`; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	folder := filepath.Join(tree(t, "bob", "00-hello", "01-Election"), "01-election")
+	want := `rename "01-Election"`
+	if _, err := os.Stat(folder); err == nil { // this file system ignores letter case
+		want = "there is no Go file"
+	}
+	_, why, err := new(builder).build(t.Context(), folder, "01-election", true)
+	if err != nil || !strings.Contains(why, want) {
+		t.Errorf("got %q and %v, want %q", why, err, want)
+	}
+}
+
 func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 	var out, diag bytes.Buffer
 	cmd := Command()

@@ -195,8 +195,8 @@ img { display: block; max-width: 100%; margin: .5rem 0 }
 {{range .}}<h2 id="{{.Name}}">{{.Name}}: {{.Score}}</h2>
 {{with .Unusable}}<p>Reason: {{.}}.
 {{else}}<table>
-<tr><th>Test<th>Points<th>What was wrong
-{{range .Tests}}<tr><td class="{{if .Passed}}pass{{else if .NotGraded}}open{{else}}fail{{end}}">{{.Exercise}}<br>{{.Name}}<td class="n">{{if .NotGraded}}<mark>` + notGraded + `</mark>{{else}}{{.Points}} of {{.Of}}{{end}}<td>{{if .Passed}}{{.What}}{{else}}{{.Reason}}
+<tr><th>Test<th>Points<th>Result
+{{range .Tests}}<tr><td class="{{if .Passed}}pass{{else if .NotGraded}}open{{else}}fail{{end}}">{{.Exercise}}<br>{{.Name}}<td class="n">{{if .NotGraded}}<mark>` + notGraded + `</mark>{{else}}{{.Points}} of {{.Of}}{{end}}<td>{{if .Passed}}Passed: {{.What}}{{else}}{{.Reason}}
 {{if .Seed}}<br>Seed {{.Seed}}.{{end}} {{if .Replay}}<br><code>{{.Replay}}</code>{{end}}{{if .Link}}<br><a href="{{.Link}}">Open the failure</a> while <code>{{.Program}} web</code> runs.{{end}}
 {{with .Pictures.SpaceTime}}<img alt="The causes of the violation" src="{{image .}}">{{end}}{{with .Pictures.Histories}}<img alt="The operations that contradict each other" src="{{image .}}">{{end}}
 {{if .Scenario}}<details><summary>Scenario</summary><pre>{{.Scenario}}</pre></details>{{end}}{{end}}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
-	passed := task{name: "00-hello", results: []lab.Result{{Name: "leads", Points: 4, Of: 4, Passed: true}}}
+	passed := task{name: "00-hello", results: []lab.Result{{Name: "leads", What: "it leads", Points: 4, Of: 4, Passed: true}}}
 	broken := task{name: "01-election", results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, failure: errors.New("full")}
 	limited := task{name: labExercise, notJudged: []string{"figure8"}, results: []lab.Result{
 		{Name: "election", Points: 10, Of: 10, Passed: true}, {Name: "figure8", Of: 10, Seed: 1, Reason: "time limit"},
@@ -35,8 +35,8 @@ func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 		}, []string{" 0 of ", " 0/", "FAIL"}},
 		{page.String(), []string{
 			`bob</a><td class="n"><mark>could not be graded`, `stays<td class="n"><mark>could not be graded`,
-			"carol: 10 of 10 points; 10 more could not be graded", "Reason: it is &lt;empty&gt;.",
-		}, []string{">0 of ", " 0 of ", `class="fail"`}},
+			"carol: 10 of 10 points; 10 more could not be graded", "Reason: it is &lt;empty&gt;.", "<td>Passed: it leads",
+		}, []string{">0 of ", " 0 of ", `class="fail"`, "was wrong"}},
 		{junit.String(), []string{
 			`name="alice" tests="2" failures="0" errors="1"`, `name="dave" tests="1" failures="0" errors="1"`, `<error message="time limit">`,
 		}, []string{"<failure"}},
