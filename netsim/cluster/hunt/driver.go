@@ -58,6 +58,12 @@ type plannedMove struct {
 
 // driveShortRun makes the short run of a seed, up to its end or its first violation.
 func driveShortRun(code cluster.Code, o *Options, seed uint64) (*cluster.Session, error) {
+	return driveVariant(code, o, seed, 0, maxEvents)
+}
+
+// driveVariant is like driveShortRun, with a limit of events. All variants of a seed have the same
+// settings, deck and reactions, but each has its own sequence of moves.
+func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events netsim.EventID) (*cluster.Session, error) {
 	d := &driver{dice: &dice{seed: seed, stream: 1}, options: o, reactionsLeft: maxReactions}
 	d.plain = d.once(2)
 	d.cfg = shortSettings(d.dice, o, d.plain)
@@ -73,7 +79,8 @@ func driveShortRun(code cluster.Code, o *Options, seed uint64) (*cluster.Session
 	if !d.plain {
 		d.roughen()
 	}
-	d.run()
+	d.stream += variant
+	d.run(events)
 	return d.session, nil
 }
 
@@ -92,10 +99,11 @@ func (d *driver) roughen() {
 
 func (d *driver) leases() bool { return d.cfg.Reads == kv.ReadsByLease }
 
-func (d *driver) run() {
+// run makes the moves, and lets time pass between them, up to a limit of events.
+func (d *driver) run(events netsim.EventID) {
 	d.timeOut(d.anyServer())
 	d.waitForNextMove()
-	for moves := 0; d.session.Events() < maxEvents && !d.violated(); {
+	for moves := 0; d.session.Events() < events && !d.violated(); {
 		at := d.nextMove
 		planned := len(d.agenda) > 0 && d.agenda[0].at <= at
 		if planned {

@@ -51,6 +51,9 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		if !violatesSafety(s) {
 			continue
 		}
+		if s, err = shortestVariant(code, &o, s); err != nil {
+			return t, err
+		}
 		found := scenarioOf(s)
 		// The verdict comes from a replay, so that it is the one that the file gives.
 		if t.Result, err = Run(code, found); err != nil {
@@ -76,6 +79,27 @@ func violatesSafety(s *cluster.Session) bool {
 	}
 	first := violations[0].Property
 	return first != check.Progress && first != check.ChangeEnds
+}
+
+// variants is the number of variants that shortestVariant tries.
+const variants = 300
+
+// shortestVariant returns the variant of a failed short run that violates the same property after the
+// fewest events. [Minimize] alone often keeps dozens of steps: they contribute nothing but the timing
+// of a later election, and a step cannot follow an election to its new time as the driver does.
+func shortestVariant(code cluster.Code, o *Options, best *cluster.Session) (*cluster.Session, error) {
+	seed, property := best.Config().Seed, best.Final().Violations[0].Property
+	for variant := uint64(1); variant <= variants; variant++ {
+		s, err := driveVariant(code, o, seed, variant, best.Events())
+		if err != nil {
+			return nil, err
+		}
+		violations := s.Judge().Violations()
+		if len(violations) > 0 && violations[0].Property == property && s.Events() < best.Events() {
+			best = s
+		}
+	}
+	return best, nil
 }
 
 // scenarioOf returns the scenario that replays a finished short run.
