@@ -26,6 +26,7 @@ func planDo(w *World, a script.Do) (effect, error) {
 	}
 	return func() string {
 		busy := len(c.outstanding) >= w.window()
+		w.obs.invoking(c, a.Op, busy)
 		w.invoke(c, a.Op, a.Via)
 		if busy {
 			return fmt.Sprintf("C%d will %s when it is free", a.Client, narration.OpText(a.Op))
@@ -50,7 +51,9 @@ func planFire(w *World, a script.Fire) (effect, error) {
 					w.firedAppends++
 					value = strconv.FormatUint(w.firedAppends, 10) + " "
 				}
-				w.invoke(c, kv.Op{Kind: kv.Append, Key: key, Value: value}, raft.None)
+				op := kv.Op{Kind: kv.Append, Key: key, Value: value}
+				w.obs.invoking(c, op, len(c.outstanding) >= w.window())
+				w.invoke(c, op, raft.None)
 			}
 		}
 		return words.Plural(n, "client appends", "clients append") + " to " + key + byCount(n, "", " at once")
@@ -86,6 +89,7 @@ func planExpire(w *World, a script.Expire) (effect, error) {
 	return func() string {
 		leader := w.leader()
 		cmd := kv.Command{Client: a.Client, Op: kv.Op{Kind: kv.Expire}, Session: session}
+		w.obs.actsOn([]raft.ID{leader.id})
 		w.operatorRequests++
 		w.runRaft(leader, &raft.Propose{Proposals: []raft.Proposal{{Handle: expireHandle + w.operatorRequests, Data: cmd.AppendTo(nil)}}})
 		return fmt.Sprintf("%s is asked to propose that session %d, of C%d, ends", name(leader.id), session, a.Client)

@@ -30,26 +30,19 @@
 //                      Ebitengine reports positions of the mouse and touches in CSS
 //                      pixels, however: multiply them by ratio(). Call ratio() in each
 //                      frame, because a zoom changes it and the call also resizes the body.
+//                      If the window exceeds the largest texture, the ratio is lower, and
+//                      the browser enlarges the picture.
 //   dark()             reports whether the system prefers dark colours. Call it about once a frame.
 //   reducedMotion()    reports whether the system prefers reduced motion.
-//   hash()             returns the address after its "#", or else the initial run of the
-//                      site: "s=" and a scenario (base64url of raw deflate, or
-//                      percent-encoded text), "at=" and a time, joined by "&"; "" for
-//                      neither. Package web/link encodes and decodes it.
-//   setHash(text, visit)  sets the address after the "#". With visit, it is a new entry in
-//                      the history. Other frequent calls are merged.
-//   navigated          set by the program: receives that part after Back, Forward or an
-//                      edit. Without it, the page reloads.
-//   address()          returns the address before its "#".
 //   course()           returns the files of a custom course as JSON, [{name, text}], or "".
 //   courseName()       returns the name under which the progress in that course is saved.
 //   fullscreen(on)     enters or leaves the full screen, if the browser allows it.
-//   presenting()       reports whether the address selects the presentation mode.
-//   copy(text)         puts a text on the clipboard; returns false if it cannot.
 //   mirror(json)       sends the contents of the screen for screen readers: see mirror.js.
 //   download(name, data)  saves a text or bytes as a file.
 //   store(key, value)  stores a text in this browser; returns false if the browser does not
 //                      allow it. load(key) returns the text, or null.
+//   hash, setHash, ...  the address: see address.js.
+//   copy, choose       the clipboard and the file dialog: see gesture.js.
 //   interrupted        set by the program: see input.js.
 //   field, textAt, ...  the keyboard of a phone: see field.js.
 'use strict';
@@ -99,7 +92,8 @@
     }
   }
 
-  const own = 'To run raftarium without a browser: go run ./cmd/raftarium';
+  const own = 'raftarium also runs without a browser. Download the desktop archive for your system from its releases, ' +
+    'or run this in a checkout: go run ./cmd/raftarium';
 
   // These versions of Chrome and Safari are the first to compile WebAssembly under this page's
   // Content-Security-Policy ('wasm-unsafe-eval'). This version of Firefox is the first with the
@@ -130,10 +124,33 @@
   let width = 0;
   let height = 0;
 
+  const leastTexture = 2048; // every WebGL 2 has textures of this size
+  let largestTexture = 0;    // 0 until it is needed
+
+  // askLargestTexture returns the limit of the width and height of Ebitengine's images, in pixels.
+  function askLargestTexture() {
+    const gl = document.createElement('canvas').getContext('webgl2');
+    if (!gl) return leastTexture; // start() reports that there is no WebGL
+    const size = Math.min(gl.getParameter(gl.MAX_TEXTURE_SIZE), gl.getParameter(gl.MAX_RENDERBUFFER_SIZE));
+    const release = gl.getExtension('WEBGL_lose_context');
+    if (release) release.loseContext();
+    return Math.max(leastTexture, 2 ** Math.floor(Math.log2(size))); // Ebitengine uses a power of two
+  }
+
+  // usableRatio returns the screen's ratio, or a lower one if the picture would not fit into a texture.
+  // With privacy.resistFingerprinting, Firefox reports a ratio of 2 and the smallest limit.
+  function usableRatio() {
+    const wanted = window.devicePixelRatio || 1;
+    const side = Math.max(innerWidth, innerHeight);
+    if (side * wanted <= leastTexture) return wanted;
+    largestTexture = largestTexture || askLargestTexture();
+    return Math.min(wanted, largestTexture / side);
+  }
+
   // layout sets the size of the body to one CSS pixel per screen pixel. Ebitengine reads the ratio
   // only once, so the picture would be blurred after a zoom.
   function layout() {
-    const r = window.devicePixelRatio || 1;
+    const r = usableRatio();
     const style = document.body.style;
     // Ebitengine sets the height of the body to 100% when it starts.
     if (r === ratio && innerWidth === width && innerHeight === height && style.height.endsWith('px')) return;
@@ -155,57 +172,6 @@
     // A browser refuses unless the user has just pressed a key or clicked.
     (on ? document.documentElement.requestFullscreen() : document.exitFullscreen())
       .catch((e) => console.info('raftarium: no full screen:', e.message));
-  };
-
-  // ---- The address
-
-  let hash = null; // the pending address after the "#"
-  let resting = false; // browsers refuse more than about 100 changes in 30 s
-  host.hash = () => location.hash.slice(1) || build.start || '';
-  host.address = () => location.href.split('#')[0];
-  host.presenting = () => /(^|&)present(=1)?(&|$)/.test(hash === null ? host.hash() : hash);
-  host.setHash = (text, visit) => {
-    if (visit) writeHash();
-    hash = String(text);
-    if (visit) writeHash('pushState');
-    else if (!resting) writeAndRest();
-  };
-  function writeAndRest() {
-    resting = hash !== null;
-    if (resting) setTimeout(writeAndRest, 400);
-    writeHash();
-  }
-  function writeHash(method = 'replaceState') {
-    if (hash === null) return;
-    try {
-      history[method](null, '', hash ? '#' + hash : location.pathname + location.search);
-    } catch (e) {
-      console.warn('raftarium: the address cannot be changed:', e);
-    }
-    hash = null;
-  }
-  addEventListener('pagehide', () => writeHash());
-  // popstate comes at once, before the program can write its own address again.
-  addEventListener('popstate', () => {
-    hash = null;
-    if (host.navigated) host.navigated(host.hash());
-  });
-  addEventListener('hashchange', () => { if (!host.navigated) location.reload(); });
-
-  host.copy = (text) => {
-    // The old command also works on a page without https, as in a classroom.
-    let copied = false;
-    const fill = (event) => {
-      event.clipboardData.setData('text/plain', text);
-      event.preventDefault();
-      copied = true;
-    };
-    addEventListener('copy', fill, true);
-    document.execCommand('copy');
-    removeEventListener('copy', fill, true);
-    if (copied || !navigator.clipboard) return copied;
-    navigator.clipboard.writeText(text).catch(() => prompt('The browser did not allow the copy. Copy the link here:', text));
-    return true;
   };
 
   // ---- Files and settings

@@ -240,16 +240,8 @@ func Quote(value []byte) string {
 	return strconv.Quote(string(value))
 }
 
-// opText writes an operation as in a log cell: "x+=b".
+// opText returns the short form of an operation.
 func opText(op kv.Op) string {
-	key, value := script.Visible(op.Key), Quote([]byte(strings.TrimRight(op.Value, " ")))
-	switch value = value[1 : len(value)-1]; op.Kind {
-	case kv.Put:
-		return key + "=" + value
-	case kv.Append:
-		return key + "+=" + value
-	case kv.CompareAndSwap:
-		return key + ":" + Quote([]byte(op.Old)) + "→" + Quote([]byte(op.Value))
-	}
-	return strings.TrimSpace(op.Kind.String() + " " + key)
+	text, _ := words.Escape(script.Visible).AppendShortOperation(nil, &op)
+	return string(text)
 }

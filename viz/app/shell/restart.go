@@ -13,12 +13,10 @@ type rewind struct{}
 
 func (rewind) apply(m *model) {
 	l, clue := m.lesson, m.clue
-	m.restart(m.base, m.name, "The same run starts again, without your actions.", seedLine(m.base))
+	m.restart(m.player.Base, m.name, "The same run starts again, without your actions.", seedLine(m.player.Base))
 	m.clue = m.clue && clue
 	if l != nil {
-		again := *l
-		again.found = nil
-		m.lesson = &again
+		m.beginLesson(l)
 	}
 }
 
@@ -26,7 +24,7 @@ func (rewind) apply(m *model) {
 type newSeed struct{ Seed uint64 }
 
 func (i newSeed) apply(m *model) {
-	sc := clone(m.base)
+	sc := clone(m.player.Base)
 	sc.Config.Seed = i.Seed
 	mark(sc, "seed")
 	m.restart(sc, m.name, "A new run: "+seedLine(sc)+".", seedLine(sc))
@@ -42,7 +40,8 @@ func (i SetServers) apply(m *model) {
 	// Steps of a scenario may name servers that no longer exist. The new run therefore keeps only
 	// the present configuration.
 	sc := &script.Scenario{Config: m.configuration(), Set: map[string]bool{}}
-	sc.Config.Servers, sc.Config.Given = i.N, script.Given{}
+	sc.Config.Servers = i.N
+	sc.Config.Given = script.Given{}
 	mark(sc, "servers")
 	m.restart(sc, freePlay, "A new run with "+plain.Plural(i.N, "server", "servers")+".", "servers "+sc.Config.Value("servers"))
 }
@@ -56,7 +55,7 @@ type setHeader struct {
 
 func (i setHeader) apply(m *model) {
 	// The steps of the scenario are still valid, so the new run keeps them.
-	sc := clone(m.base)
+	sc := clone(m.player.Base)
 	n := i.field(&sc.Config)
 	if *n == i.N {
 		return
@@ -77,8 +76,8 @@ var headerNone = map[string]string{"snapshot": "none", "sessions": "implicit", "
 // restart starts sc and offers to return to the old run. line is the changed header line, or "" if
 // more than one line changed.
 func (m *model) restart(sc *script.Scenario, name, text, line string) {
-	if m.seek != nil {
-		m.halt()
+	if m.player.Seeking() {
+		m.player.Halt()
 	}
 	old := m.run
 	if err := m.start(sc, name); err != nil {
@@ -87,10 +86,10 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 	}
 	if name == old.name {
 		m.origin = old.origin
-		m.origin.modified = old.origin.modified || sc != old.base
+		m.origin.modified = old.origin.modified || sc != old.played.Base
 	}
 	m.toast = &toast{Text: text, Line: line, left: toastTicks}
-	if old.travel.End().At > 0 || old.acts > 0 || !old.base.Config.Given.IsZero() {
+	if old.travel.End().At > 0 || old.acts > 0 || !old.played.Base.Config.Given.IsZero() {
 		m.toast.swap = &old
 	}
 }

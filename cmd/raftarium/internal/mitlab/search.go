@@ -31,7 +31,7 @@ type Options struct {
 	Jobs   int           // 0 is one for each core
 	Time   time.Duration // limit of one run
 	Memory uint64        // limit of all runs together, in bytes
-	// All continues after a failure with the other tests.
+	// All continues after a failure with the other tests. After a limit, they always run.
 	All bool
 	// Record also records a run without a failure: the first.
 	Record bool
@@ -99,7 +99,8 @@ func newSearch(r *runner) *search {
 	}
 	if r.single != "" {
 		_, s.report.lock = r.Tree.Single()
-		if s.report.Layers = []string{judge.ServiceLayer}; r.single == s.report.lock {
+		s.report.Layers = []string{judge.ServiceLayer}
+		if r.single == s.report.lock {
 			s.report.Layers = append(s.report.Layers, judge.LockLayer)
 		}
 	}
@@ -185,11 +186,13 @@ func (s *search) add(test int, o *outcome) bool {
 	defer s.mu.Unlock()
 	r, t := s.report, &s.report.Tests[test]
 	s.first = cmp.Or(s.first, o)
-	if t.Runs++; o.service {
+	t.Runs++
+	if o.service {
 		r.Layers = union(r.Layers, []string{judge.ServiceLayer})
 	}
 	t.Result, t.Virtual, t.Processor = Passed, t.Virtual+o.virtual, t.Processor+o.cpu
-	if r.Judged = union(r.Judged, o.Judged); !r.single() {
+	r.Judged = union(r.Judged, o.Judged)
+	if !r.single() {
 		r.Unread = union(r.Unread, o.Unread)
 	}
 	r.Groups = max(r.Groups, o.groups)
@@ -207,7 +210,7 @@ func (s *search) add(test int, o *outcome) bool {
 	if o.Failure != nil {
 		s.failed[test] = o
 	}
-	return o.Failure == nil || s.All
+	return o.Failure == nil || s.All || reachesLimit(o.rule())
 }
 
 func union(list, more []string) []string {
@@ -242,15 +245,24 @@ func (s *search) conclude(ctx context.Context) (err error) {
 		if t.Failure, err = s.examine(ctx, o); err != nil {
 			return err
 		}
-		if o.course && r.Status == 0 {
+		// A failure decides the status, also after a test that was not judged.
+		judged := status(o.rule()) != statusNotJudged
+		decides := r.Status == 0 || r.Status == statusNotJudged && judged
+		if o.course && decides {
 			if t.Failure.Shorter, err = s.shorter(ctx, o); err != nil {
 				return err
 			}
 		}
-		if t.Result = Failed; status(o.rule()) == statusNotJudged {
+		t.Result = Failed
+		if !judged {
 			t.Result = NotJudged
 		}
-		r.Status, r.Recording = cmp.Or(r.Status, status(o.rule())), cmp.Or(r.Recording, t.Failure.Recording)
+		if decides {
+			r.Status = status(o.rule())
+			r.Recording = cmp.Or(t.Failure.Recording, r.Recording)
+		} else {
+			r.Recording = cmp.Or(r.Recording, t.Failure.Recording)
+		}
 	}
 	switch {
 	case s.first == nil:

@@ -33,6 +33,8 @@ var errClosed = errors.New("the client is closed")
 type Client struct {
 	// Local, if set before the first call, replaces the network for the first address.
 	Local func() (*wire.Conn, wire.Status)
+	// OnProgress may be set before the first call: see live.ClientConfig.
+	OnProgress func()
 
 	first    string // address
 	name     uint64 // random
@@ -42,6 +44,7 @@ type Client struct {
 	running  sync.WaitGroup
 	slots    chan struct{} // one element for each running operation
 	leader   atomic.Uint32 // number of the endpoint to try first
+	drivers  sync.Pool     // of *driver
 
 	mu        sync.Mutex
 	cluster   string
@@ -78,6 +81,7 @@ func New(cluster string, addresses []string, security wire.Security) (*Client, e
 		c.learn(raft.None, address)
 	}
 	c.leader.Store(1)
+	c.drivers.New = newDriver
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	return c, nil
 }
@@ -97,7 +101,7 @@ func (c *Client) DoIf(ctx context.Context, op kv.Op, condition string) (wire.Res
 	case c.slots <- struct{}{}:
 		defer func() { <-c.slots }()
 	case <-ctx.Done():
-		return wire.Response{}, &Error{Status: kv.Lost, Cause: ctx.Err()}
+		return wire.Response{}, &Error{Status: kv.Lost, Cause: contextError(ctx)}
 	}
 	if op.Kind == kv.Get {
 		return c.Call(ctx, r)
@@ -215,7 +219,8 @@ func (c *Client) Status(ctx context.Context) []Report {
 			break
 		}
 		r := <-results
-		if reports = append(reports, r); r.Err != nil {
+		reports = append(reports, r)
+		if r.Err != nil {
 			continue
 		}
 		giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network

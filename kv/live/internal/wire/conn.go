@@ -16,10 +16,11 @@ import (
 	"time"
 )
 
-// The paths at which servers and clients connect.
+// The paths at which servers and clients connect. At ProbePath, a server measures its link.
 const (
 	PeerPath   = "/peer"
 	ClientPath = "/client"
+	ProbePath  = "/probe"
 )
 
 // protocol returns the name and the version of the protocol at a path. Servers of version 1
@@ -49,12 +50,13 @@ type Conn struct {
 	// a moment for the others.
 	Shared atomic.Bool
 
-	socket net.Conn
-	source *idleReader
-	reader *bufio.Reader // of source
-	frame  []byte
-	queue  chan Payload // nil wakes the writer after Close
-	closed atomic.Bool
+	socket   net.Conn
+	source   *idleReader
+	reader   *bufio.Reader // of source
+	frame    []byte
+	received uint64       // payloads
+	queue    chan Payload // nil wakes the writer after Close
+	closed   atomic.Bool
 }
 
 // idleReader fails if no byte arrives for about idleTimeout.
@@ -62,7 +64,7 @@ type idleReader struct {
 	net.Conn
 	renewed  time.Time // the deadline, which is too costly to set for each read
 	midFrame bool
-	progress func()
+	progress func(bytes int)
 }
 
 func (r *idleReader) Read(b []byte) (int, error) {
@@ -72,7 +74,7 @@ func (r *idleReader) Read(b []byte) (int, error) {
 	}
 	n, err := r.Conn.Read(b)
 	if n > 0 && r.midFrame && r.progress != nil {
-		r.progress()
+		r.progress(n)
 	}
 	return n, err
 }
@@ -92,19 +94,14 @@ func Pipe() (*Conn, *Conn) {
 }
 
 // OnProgress makes Receive call f each time that more bytes of an incomplete frame arrive.
-func (c *Conn) OnProgress(f func()) { c.source.progress = f }
+func (c *Conn) OnProgress(f func(bytes int)) { c.source.progress = f }
 
 // Dial connects to a server and decodes its greeting. ctx limits only this call.
 func (s Security) Dial(ctx context.Context, address, path string, greeting any) (*Conn, error) {
 	if err := s.Check(address); err != nil {
 		return nil, err
 	}
-	plain := &net.Dialer{Timeout: 3 * time.Second}
-	dial := plain.DialContext
-	if s.TLS != nil {
-		dial = (&tls.Dialer{NetDialer: plain, Config: s.TLS}).DialContext
-	}
-	socket, err := dial(ctx, "tcp", address)
+	socket, err := s.dial(ctx, address)
 	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
 		return nil, fmt.Errorf("%s does not use TLS: omit --ca, --cert and --key", address)
 	} else if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
@@ -245,12 +242,19 @@ func (c *Conn) Receive(limit int) (b []byte, err error) {
 			return nil, err
 		}
 		c.source.midFrame = true
-		if c.frame, err = ReadFrame(c.reader, c.frame, limit); err != nil || len(c.frame) > 0 {
-			return c.frame, err
+		if c.frame, err = ReadFrame(c.reader, c.frame, limit); err != nil {
+			return nil, err
+		}
+		if len(c.frame) > 0 {
+			c.received++
+			return c.frame, nil
 		}
 		c.frame = nil // a ping releases a large buffer
 	}
 }
+
+// Received returns the number of payloads so far. Only the receiving goroutine may call it.
+func (c *Conn) Received() uint64 { return c.received }
 
 // ReceiveJSON decodes the next payload into v.
 func (c *Conn) ReceiveJSON(v any) error {

@@ -2,7 +2,9 @@ package probe
 
 import (
 	"fmt"
+	"path"
 	"reflect"
+	"runtime"
 	"slices"
 	"time"
 
@@ -73,7 +75,8 @@ func (k *kvLock) call(method string) func(...any) {
 		return ignoreResults // the call is a part of another one
 	}
 	c := &lockCall{kvLock: k, method: method, began: now()}
-	if lockCalls = append(lockCalls, c); method == job.ReleaseLock {
+	lockCalls = append(lockCalls, c)
+	if method == job.ReleaseLock {
 		k.holds, k.used = false, now()
 	}
 	k.record(method)
@@ -81,7 +84,8 @@ func (k *kvLock) call(method string) func(...any) {
 	return func(...any) {
 		leave()
 		defer locked()()
-		if lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c }); method == job.AcquireLock {
+		lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c })
+		if method == job.AcquireLock {
 			k.holds, k.used = true, now()
 		}
 		if oneHistory() {
@@ -95,8 +99,17 @@ func (c *lockCall) adopt(op *operation) {
 	if slices.Contains(lockCalls, c) {
 		c.operations++
 		op.lock = c
-		c.record(job.LockOperation)
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: c.id, Text: job.LockRemark + job.LockOperation + " " + lockSite()})
 	}
+}
+
+// lockSite returns the line of the student's lock that calls the Clerk, or "". The stack is deeper
+// than a site, because the tester wraps the Clerk.
+func lockSite() string {
+	var calls [16]uintptr
+	n := runtime.Callers(2, calls[:])
+	outsideLock := func(f job.Frame) bool { return path.Base(path.Dir(f.File)) != "lock" }
+	return task.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1)
 }
 
 // backoff returns the additional latency of a request. Many locks poll without a pause.
