@@ -27,8 +27,9 @@ const (
 	// checkpointBytes limits the estimated memory of all checkpoints.
 	checkpointBytes = 52 << 20
 	// pinnedBytes estimates the memory that a checkpoint keeps alive beside its own: chunks of
-	// messages, tables and executions that the original has left behind.
-	pinnedBytes = 156 << 10
+	// messages, tables and executions that the original has left behind, and the old messages
+	// that `resend` can repeat.
+	pinnedBytes = 288 << 10
 	// eventBytes estimates the growth of logs and history with each event.
 	eventBytes = 48
 )
