@@ -132,3 +132,20 @@ at 100ms append c1 x a via s1`), "test")
 		t.Errorf("%v:\n%s", err, got)
 	}
 }
+
+func TestStepsThatCancelEachOtherGoTogether(t *testing.T) {
+	sc, err := script.Parse(strings.NewReader("for 9s\nat 1s crash s1\nat 2s heal\nat 3s restart s1\nat 4s pause s2"), "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, err := hunt.MinimizeFor(sc, func(sc *script.Scenario) (netsim.Time, uint64, bool) {
+		has := map[string]bool{}
+		for _, step := range sc.Steps {
+			has[step.Action.Verb()] = true
+		}
+		return netsim.Time(sc.Config.For), 1, has["heal"] && has["pause"] && has["crash"] == has["restart"]
+	}, hunt.DefaultEffort, nil)
+	if err != nil || len(m.Scenario.Steps) != 2 {
+		t.Errorf("%v, %v; want only heal and pause", err, m.Scenario.Steps)
+	}
+}
