@@ -14,6 +14,7 @@ import (
 const (
 	continuationTime   = time.Second
 	continuationEvents = 2000
+	mostInFlight       = 500 // more messages are a flood, in which each look takes long
 )
 
 // causes has hints about common causes of a failure. Each states only what was observed, or is "".
@@ -39,6 +40,9 @@ func findCauses(r *lab.Run) (c causes) {
 	on := r.Session.Clone()
 	for range continuationEvents {
 		on.View(&v)
+		if len(v.InFlight) > mostInFlight {
+			return causes{}
+		}
 		for _, flight := range v.InFlight {
 			from := flight.From.Server
 			switch m := flight.Payload.(type) {
