@@ -216,7 +216,7 @@ func (r *Report) writeNotJudged(b *bytes.Buffer) (unnamed []string) {
 func fieldAdvice(unread []string) string {
 	const advice = "--field helps only if a field has an unusual name"
 	if slices.Contains(unread, "log") {
-		return advice + "; lab cannot read a log that is no slice, or whose first command has index 0"
+		return "without your log, lab finds fewer bugs; " + advice + ", not if the log's first command has index 0"
 	}
 	return advice
 }

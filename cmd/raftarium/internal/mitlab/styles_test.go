@@ -196,7 +196,7 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 	r := variant(t, edited(t, "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}"), "raft", Names()...)
 	for _, correct := range []string{"", "no-op", "slow-backup", "commit-if-everywhere"} {
 		t.Setenv("BUG", correct)
-		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "checks that need your log")
+		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "lab cannot read your log", "without your log, lab finds fewer bugs")
 	}
 	r.Seeds = []uint64{1, 2, 3}
 	for _, c := range []struct{ bug, test, rule string }{
