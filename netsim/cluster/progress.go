@@ -49,6 +49,7 @@ func (w *World) livenessCluster() *liveness.Cluster {
 		}
 	}
 	c.Voters &= c.Present
+	c.Nonvoters = c.Present &^ c.Voters
 	if !on(rulename.OnlyVotersStand) {
 		c.Voters = c.Present
 	}

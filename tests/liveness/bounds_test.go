@@ -38,11 +38,13 @@ func TestUnjudgedWaitNamesOnlyABoundThatApplied(t *testing.T) {
 		outage = "without yield-when-stalled\n" + start + "at 1s disk s2 2s\nat 1s disk s1 1h\nat 1s cut s1 s4\nat 1s cut s1 s5\nat 1s put c1 x b\n"
 	)
 	for scenario, want := range map[string]string{
-		"for 22s\n" + outage + "at 20s crash s1": "from 1s to 20s: a majority with these links and disks usually needs at most 4.5s, and 3.9s to replace a leader whose writes hang",
-		// For a moment, the majority may need over a minute.
-		"for 22s\n" + outage + "at 2s disk s3 3s\nat 2.1s disk s3 200us\nat 20s crash s1":                                             "from 1s to 20s: a majority with these links and disks usually needs less time",
-		"for 6s\nelection 2s..4s\n" + start + "at 1s crash s1\nat 1s pause s2 s3 s4 s5\nat 1s put c1 x b\nat 5.9s resume s2 s3 s4 s5": "with these settings it may wait 43s after the last fault",
-		"for 7.1s\n" + start + "at 1s crash s1 s2 s3 s4 s5\nat 1s put c1 x b\nat 7s restart all":                                      "from 1s to 7.1s: its bound of 5.5s counts only from 7.0",
+		"for 22s\n" + outage + "at 20s crash s1": "from 1s to 20.186s: a majority with these links and disks usually needs at most 4.5s, and 3.9s to replace a leader whose writes hang",
+		// For a moment, the majority may need hours.
+		"for 22s\n" + outage + "at 2s disk s3 s4 s5 1h\nat 2.1s disk s3 s4 s5 200us\nat 20s crash s1": "from 1s to 20.186s: a majority with these links and disks usually needs less time",
+		"for 3s\nelection 2s..4s\n" + start + "at 1s crash s1\nat 1s put c1 x b":                      "with these settings it may wait 43s after the last fault",
+		"for 7.1s\n" + start + "at 1s crash s1 s2 s3 s4 s5\nat 1s put c1 x b\nat 7s restart all":      "from 1s to 7.1s: no majority is healthy and connected",
+
+		"for 7s\nwithout retry-elsewhere\n" + start + "at 1s crash all\nat 1s put c1 x b\nat 3s restart s2 s3 s4 s5\nat 4.5s cut s1 s2\nat 6s cut s1 s3": "from 1s to 7s: its bound of 5.5s counts only from 6",
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
 		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
@@ -56,6 +58,7 @@ func TestUnjudgedWaitNamesOnlyABoundThatApplied(t *testing.T) {
 type outage struct {
 	servers  int
 	timeout  time.Duration // the maximum election timeout
+	slowness time.Duration // of the links or disks that slowMajority sets
 	from, to time.Duration
 	settings string
 	steps    []timedLine
@@ -68,10 +71,11 @@ type timedLine struct {
 
 func drawOutage(r *rand.Rand) outage {
 	o := outage{servers: pick(r, 3, 5, 5, 7), timeout: pick[time.Duration](r, 300, 300, 1000) * time.Millisecond, from: 4 * time.Second}
-	// This exceeds the bound for Yes, with a takeover.
-	o.to = o.from + 17*o.timeout + time.Duration(o.servers+4+r.IntN(20))*time.Second
+	o.slowness = pick[time.Duration](r, 100, 700, 1000, 2000) * time.Millisecond
+	// This exceeds the bound for Yes, with a takeover and two slow round trips.
+	o.to = o.from + 17*o.timeout + 4*o.slowness + time.Duration(o.servers+4+r.IntN(20))*time.Second
 	o.settings = fmt.Sprintf("servers %d\nclients 1\nworkload none\nseed %d\nelection %v..%v\nfor %v\n",
-		o.servers, r.IntN(1e6), o.timeout/2, o.timeout, o.to+10*o.timeout)
+		o.servers, r.IntN(1e6), o.timeout/2, o.timeout, o.to+10*o.timeout+2*o.slowness)
 	o.add(0, "timeout s1")
 	o.add(200*time.Millisecond, "put c1 x a")
 	switch r.IntN(3) {
@@ -141,6 +145,30 @@ func (o *outage) addFault(r *rand.Rand) {
 	}
 }
 
+// slowMajority slows down the disks of the majority, its links, or the client's links to it, until
+// the end of the outage.
+func (o *outage) slowMajority(r *rand.Rand) {
+	at := o.from + pick(r, 0, 3*o.timeout) // before or after an election
+	kind := r.IntN(3)
+	for id := 2; id <= o.servers; id++ {
+		var targets []string
+		switch kind {
+		case 0:
+			targets = append(targets, fmt.Sprintf("disk s%d", id))
+		case 1:
+			targets = append(targets, fmt.Sprintf("latency c1 s%d", id))
+		case 2:
+			for other := 2; other < id; other++ {
+				targets = append(targets, fmt.Sprintf("latency s%d s%d", other, id))
+			}
+		}
+		for _, target := range targets {
+			o.add(at, "%s %v", target, o.slowness)
+			o.add(o.to, "%s 1ms", target)
+		}
+	}
+}
+
 // run returns the verdict, and whether the client still waited just before the end of the outage.
 func (o *outage) run(t *testing.T) (v check.Verdict, waited bool) {
 	s := play(t, builtin.Code(), parse(t, o.String()))
@@ -155,7 +183,12 @@ func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
 		if v, waited := o.run(t); !waited || v.Progress == check.Yes {
 			t.Fatalf("%sis no outage: %+v", &o, v)
 		}
-		for range 1 + r.IntN(3) {
+		if seed%3 == 0 {
+			o.addFault(r)
+		} else {
+			o.slowMajority(r)
+		}
+		for range r.IntN(3) {
 			o.addFault(r)
 		}
 		v, waited := o.run(t)
@@ -169,5 +202,49 @@ func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
 	}
 	if compared < runs*2/3 {
 		t.Errorf("the faults left only %d of %d waits as they were", compared, runs)
+	}
+}
+
+// The limit for Yes must leave a correct leader enough time for slow links and disks.
+func TestSlowButWorkingClusterGetsYes(t *testing.T) {
+	for seed := range uint64(slow.Count(10, 100)) {
+		r := rand.New(rand.NewPCG(seed, 3))
+		disk := pick(r, "200us", "100ms", "700ms", "1500ms")
+		link := pick(r, "10ms", "40ms", "100ms")
+		client := pick(r, "10ms", "500ms", "2s", "5s")
+		text := fmt.Sprintf("servers 3\nclients 2\nworkload none\nseed %d\nfor 45s\nat 0s timeout s1\n", seed)
+		text += fmt.Sprintf("at 1s disk all %s\nat 1s latency s1 s2 %s\nat 1s latency s1 s3 %[2]s\n", disk, link)
+		for id := 1; id <= 3; id++ {
+			text += fmt.Sprintf("at 1s latency c1 s%d %s\n", id, client)
+		}
+		text += "at 2s put c2 x a\nat 2s put c1 x b\n"
+		if v := play(t, builtin.Code(), parse(t, text)).Final(); v.Progress != check.Yes {
+			t.Errorf("%sgot %+v", text, v)
+		}
+	}
+}
+
+func TestReasonDescribesTheWait(t *testing.T) {
+	for name, want := range map[string]string{
+		"outage-with-a-slow-majority.txt": "durable writes up to 30s",
+		"outage-of-a-distant-client.txt":  "usually needs",
+		"disks-recover-at-the-end.txt":    "durable writes up to 30s",
+		"slow-clock.txt":                  "with a clock at -90%",
+		"slow-takeover.txt":               "in the leader's fastest majority, messages take up to 10ms, and durable writes up to 5m0s",
+		"slow-election.txt":               "for S3, S4 and S5 while messages take up to 10ms, and durable writes up to 600ms",
+		"result-between-checks.txt":       "from 901ms to 4.19",
+	} {
+		v := play(t, builtin.Code(), load(t, "bounds/"+name)).Final()
+		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
+			t.Errorf("%s: got %+v, want the stall %q", name, v, want)
+		}
+	}
+}
+
+func TestMajorityInAViolationHasNoLearner(t *testing.T) {
+	sc := load(t, "bounds/outage-beside-a-learner.txt")
+	v := play(t, builtin.Code(), sc).Final()
+	if v.Progress != check.No || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
+		t.Errorf("got %+v", v)
 	}
 }

@@ -170,7 +170,7 @@ func TestUnjudgedStallNamesItsCause(t *testing.T) {
 	const served = "clients 1\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c1 x a\n"
 	const get = "\nat 1s get c1 x\n"
 	for scenario, want := range map[string]string{
-		served + "at 1s cut c1 s1" + get + "at 10s heal":     "C1 waited for a result from 1s to 10s: it does not reach S1, which may lead",
+		served + "at 1s cut c1 s1" + get + "at 10s heal":     "C1 waited for a result from 1s to 10.153s: it does not reach S1, which may lead",
 		served + "at 1s loss 100%" + get + "at 10s loss 0%":  "100% of messages are lost",
 		served + "at 1s crash s1 s2 s3" + get:                "from 1s to 20s: no majority is healthy and connected",
 		served + "at 1s partition s1 s2 s3 | s4 s5 c1" + get: "it reaches no healthy, connected majority",

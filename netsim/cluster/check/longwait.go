@@ -28,6 +28,8 @@ type waitMeter struct {
 	longestBound time.Duration // that has applied; 0 if no time has counted yet
 	used         int64         // millionths of the bound
 	takeover     time.Duration // the time that Access.Takeover has excused
+
+	sinceStart, sinceCounted obstacleTimes // the obstacles since start, and since countedFrom
 }
 
 // shareOf returns the millionths of a bound that a duration uses up.
@@ -41,14 +43,21 @@ func (m *waitMeter) measure(start, now netsim.Time, a *Access) {
 	}
 	from := max(m.measuredTo, start)
 	m.measuredTo = max(m.measuredTo, now)
-	if from >= now || a.Majority == 0 {
+	if from >= now {
+		return
+	}
+	passed := now.Sub(from)
+	m.sinceStart.add(a.Obstacle, passed)
+	if a.Majority != 0 || m.longestBound > 0 {
+		m.sinceCounted.add(a.Obstacle, passed)
+	}
+	if a.Majority == 0 {
 		return
 	}
 	if m.longestBound == 0 {
 		m.countedFrom = from
 	}
 	m.longestBound = max(m.longestBound, a.UsualBound)
-	passed := now.Sub(from)
 	excused := min(passed, max(a.Takeover-m.takeover, 0))
 	m.takeover += excused
 	m.used += shareOf(passed-excused, a.UsualBound)
@@ -62,6 +71,8 @@ func (m *waitMeter) switchTo(start netsim.Time) {
 		*m = waitMeter{start: start, measuredTo: m.measuredTo}
 		return
 	}
+	m.sinceStart.forget(max(start.Sub(m.start), 0))
+	m.sinceCounted.forget(max(start.Sub(m.countedFrom), 0))
 	m.start = start
 	m.countedFrom = max(m.countedFrom, start)
 	m.takeover = min(m.takeover, overlap)
@@ -79,18 +90,28 @@ type longWait struct {
 
 func (l *longWait) is(id kv.ClientID, from netsim.Time) bool { return l.client == id && l.from == from }
 
-// extend replaces l by a wait, if that is longer, and reports whether it is. A wait keeps its
-// obstacle after the obstacle has ended.
-func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, w *clientWait) bool {
-	if to.Sub(from) <= l.length {
+// extend replaces l by a wait, if that is longer, and reports whether it is. The wait begins at the
+// meter's start or at its countedFrom.
+func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, m *waitMeter) bool {
+	length := to.Sub(from)
+	if length <= l.length {
 		return false
 	}
-	obstacle := w.Obstacle
-	if obstacle == "" && l.is(id, from) {
-		obstacle = l.obstacle
+	obstacles := &m.sinceCounted
+	if from == m.start {
+		obstacles = &m.sinceStart
 	}
-	*l = longWait{client: id, from: from, length: to.Sub(from), obstacle: obstacle, meter: w.meter}
+	*l = longWait{client: id, from: from, length: length, obstacle: obstacles.prevailing(length), meter: *m}
 	return true
+}
+
+// endWait records the exact end of the longest wait, if an operation that ends now is its subject.
+func (j *Judge) endWait(id kv.ClientID, w *clientWait, o *operation) {
+	longest := &j.progress.longestWait
+	if longest.is(id, w.meter.countedFrom) && w.start(o) == w.meter.start {
+		w.meter.measure(w.meter.start, j.now, &w.Access)
+		longest.extend(id, w.meter.countedFrom, j.now, &w.meter)
+	}
 }
 
 // watchWait records the wait of a client that reaches a majority, if it rules out the verdict Yes.
@@ -104,7 +125,7 @@ func (j *Judge) watchWait(id kv.ClientID, w *clientWait, since, now netsim.Time)
 	// why the cluster does not work at all.
 	stallsWithoutPromise := w.Bound == 0 && now.Sub(since) >= j.cfg.Bound
 	if w.meter.used >= wholeBound || stallsWithoutPromise || longest.is(id, w.meter.countedFrom) {
-		longest.extend(id, w.meter.countedFrom, now, w)
+		longest.extend(id, w.meter.countedFrom, now, &w.meter)
 	}
 }
 
@@ -116,7 +137,9 @@ func (j *Judge) longestWait() string {
 	for i := range j.clients {
 		c := &j.clients[i]
 		since := c.waitsSince()
-		if j.now.Sub(since) >= j.cfg.Bound && l.extend(kv.ClientID(i+1), since, j.now, &c.wait) {
+		meter := c.wait.meter // a verdict must not change the judge
+		meter.measure(since, j.now, &c.wait.Access)
+		if j.now.Sub(since) >= j.cfg.Bound && l.extend(kv.ClientID(i+1), since, j.now, &meter) {
 			unfinished = &c.wait
 		}
 	}

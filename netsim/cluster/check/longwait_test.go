@@ -1,8 +1,10 @@
 package check
 
 import (
+	"strings"
 	"testing"
 	"time"
+	"unicode"
 
 	"raftarium/netsim"
 )
@@ -31,6 +33,34 @@ func TestWaitMeter(t *testing.T) {
 		}
 		if got := m.used * 100 / wholeBound; got != test.percent {
 			t.Errorf("%s: %d %% of the bound are used, want %d %%", name, got, test.percent)
+		}
+	}
+}
+
+func TestWaitNamesTheObstacleThatHeldLongest(t *testing.T) {
+	// Each letter is an obstacle for one second. A space is none, and a capital has no majority.
+	for seconds, want := range map[string]string{
+		"aaaab":      "a",
+		"baaaa":      "a",
+		"aaaa ":      "a",
+		"    a":      "",
+		"abcdef":     "",
+		"abcdeaaaaa": "a",
+		"AAAAAAbb":   "b",
+		"bAAAAb":     "A",
+	} {
+		var m waitMeter
+		for i, letter := range seconds {
+			a := Access{Majority: 1, UsualBound: time.Second, Obstacle: strings.TrimSpace(string(letter))}
+			if unicode.IsUpper(letter) {
+				a.Majority = 0
+			}
+			m.measure(0, netsim.Time(i+1)*netsim.Time(time.Second), &a)
+		}
+		var l longWait
+		l.extend(1, m.countedFrom, m.measuredTo, &m)
+		if l.obstacle != want {
+			t.Errorf("%q: got %q, want %q", seconds, l.obstacle, want)
 		}
 	}
 }

@@ -145,6 +145,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		j.fail(Contract, raft.None, "%v reported a result with no operation outstanding", id)
 		return
 	}
+	j.endWait(id, &c.wait, o)
 	if r.Expired {
 		c.wait.expired(o, j.now)
 		j.expired(id, o)

@@ -18,6 +18,8 @@ const (
 	// takeoverTimeouts is the number of election timeouts in which a leader notices that its writes
 	// hang (ten), and lets other servers elect a successor (three).
 	takeoverTimeouts = 13
+	// longestRoundTrip prevents an overflow in multiples of a round trip.
+	longestRoundTrip = 100 * time.Hour
 )
 
 // setAccess tells the judge which majority each client reaches, and how soon it must be served.
@@ -36,6 +38,7 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 			m.applyLeaderBound(o, c, reached, &shared)
 			m.setUsualBound(o, c, reached, &shared)
 			shared.Obstacle = m.withCongestion(o, shared.Obstacle)
+			shared.Majority = uint32(o.votersAmong(Set(shared.Majority)))
 			previous = reached
 		}
 		a := shared
@@ -96,7 +99,7 @@ func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *ch
 	case t.meetsRequirement():
 		a.Obstacle = ""
 	case !electedSinceLastFault: // otherwise the obstacle to the election explains the wait better
-		a.Obstacle = t.String()
+		a.Obstacle = t.leaderObstacle()
 	}
 }
 
@@ -124,13 +127,22 @@ func (o *observation) clientBounds(latency time.Duration) (bound, steady time.Du
 
 // serviceTime returns the time in which a client finds an existing leader and gets its result.
 func (c *Cluster) serviceTime(t timing) time.Duration {
-	const requestsPerServer = 3 // stale hints can lead the client to a server again
-	search := time.Duration(requestsPerServer*c.Servers) * kv.DefaultClientTiming.Timeout
+	const ownRoundTrips = 12 // the leader repairs a log or sends a snapshot, and commits
+	roundTrips := time.Duration(ownRoundTrips + c.operationsAhead())
+	return c.searchTime() + roundTrips*min(t.roundTrip(), longestRoundTrip)
+}
 
-	roundTrips := 12 // the leader repairs a log or sends a snapshot, and commits
-	if c.Unoptimized {
-		roundTrips += len(c.Clients) * max(c.Config.Window, 1) // all other operations may come first
+// searchTime returns the time in which a client finds an existing leader.
+func (c *Cluster) searchTime() time.Duration {
+	const requestsPerServer = 3 // stale hints can lead the client to a server again
+	return time.Duration(requestsPerServer*c.Servers) * kv.DefaultClientTiming.Timeout
+}
+
+// operationsAhead returns the number of operations that a leader may commit one by one before it
+// turns to a new one.
+func (c *Cluster) operationsAhead() int {
+	if !c.Unoptimized {
+		return 0
 	}
-	const longestRoundTrip = 100 * time.Hour // prevents an overflow
-	return search + time.Duration(roundTrips)*min(t.roundTrip(), longestRoundTrip)
+	return len(c.Clients) * max(c.Config.Window, 1)
 }

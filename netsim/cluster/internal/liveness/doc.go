@@ -40,9 +40,10 @@
 //
 // The usual bound (usual.go) is the longest wait of a client that still allows the verdict Yes. The
 // bounds above decide violations, so they must be generous. This one must be tight, and a wait between
-// the two is not judged. It is the bound without elections, 4.5 s, for the quickest majority that the
-// client reaches. No fault restarts it, and no fault outside this majority extends it. Only while the
-// leader's writes hang, up to 13 election timeouts (3.9 s) of a wait do not count.
+// the two is not judged. It is 4.5 s, and grows by about four times each delay of the quickest
+// majority that the client reaches, while this majority has a leader or can elect one. No fault
+// restarts it, and no fault outside this majority extends it. Only while the leader's writes hang, up
+// to 13 election timeouts (3.9 s) of a wait do not count.
 //
 // The final bound (ending.go) applies to a stall that lasts to the end of the run, even without the
 // timing requirement. With "latency 200ms", no election succeeds, and a run of 2 s or more ends with

@@ -82,6 +82,12 @@ func (o *observation) findResponsive() Set {
 // majorityAmong returns a connected majority among some servers, or the empty set.
 func (o *observation) majorityAmong(servers Set) Set { return o.connectedMajority(&o.links, servers) }
 
+// votersAmong returns the servers of a majority that count for it. The result is empty only if
+// the set is.
+func (o *observation) votersAmong(majority Set) Set {
+	return cmp.Or(majority.minus(o.Nonvoters), majority)
+}
+
 // isReliable reports whether all messages on intact links arrive.
 func (o *observation) isReliable() bool {
 	return o.network.Loss == 0 && !o.Overflowed && !o.Recorded

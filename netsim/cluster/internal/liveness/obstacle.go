@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
 )
 
 // An obstacle is a fault or a setting that can keep a correct cluster from serving its clients. The
@@ -38,13 +39,55 @@ func (o *observation) settingsObstacle() string {
 	t := o.election
 	switch {
 	case !t.electionsFitWell(o.Servers):
-		return fmt.Sprintf("election timeouts of %v..%v are too tight while %v (§5.6)", t.ElectionMin, t.ElectionMax, t)
+		return o.electionObstacle()
 	case !t.heartbeatsFit():
-		return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v (§5.6)", t.Heartbeat, t.ElectionMin)
+		return t.heartbeatObstacle()
 	case o.network.Loss > 0:
 		return o.network.Loss.String() + " of messages are lost"
 	}
 	return o.starvationObstacle()
+}
+
+// electionObstacle describes timeouts that are too tight for an election. If that holds even for the
+// majority with the quickest disks, it gives this majority's figures, because an election needs no
+// slower disk.
+func (o *observation) electionObstacle() string {
+	t := o.election
+	text := fmt.Sprintf("election timeouts of %v..%v are too tight", t.ElectionMin, t.ElectionMax)
+	majority := o.votersAmong(o.majorityWithQuickestDisks())
+	quickest := o.timingOf(majority)
+	if !majority.isEmpty() && quickest.disk < t.disk && !quickest.electionsFitWell(o.Servers) {
+		return fmt.Sprintf("%s for %v while %v (§5.6)", text, majority, quickest)
+	}
+	return fmt.Sprintf("%s while %v (§5.6)", text, t)
+}
+
+// majorityWithQuickestDisks returns the healthy, connected majority whose slowest disk is the
+// quickest, or the empty set.
+func (o *observation) majorityWithQuickestDisks() Set {
+	var quickest Set
+	for next := o.majorityAmong(o.healthy); !next.isEmpty(); {
+		quickest = next
+		limit := o.disks.slowest(quickest)
+		next = o.majorityAmong(o.healthy.where(func(id raft.ID) bool { return o.disks.of(id) < limit }))
+	}
+	return quickest
+}
+
+// heartbeatObstacle describes heartbeats that arrive too late to prevent an election.
+func (t timing) heartbeatObstacle() string {
+	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
+}
+
+// leaderObstacle names what delays or endangers a leader with this timing.
+func (t timing) leaderObstacle() string {
+	switch {
+	case t.roundTrip() > t.shortestTimeout():
+		return "in the leader's fastest majority, " + t.String()
+	case !t.heartbeatsFit():
+		return t.heartbeatObstacle()
+	}
+	return ""
 }
 
 // starvationObstacle names the setting with which one client can lose against the others every time.

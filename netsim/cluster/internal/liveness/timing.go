@@ -152,7 +152,7 @@ func (t timing) splitVotePermille(available, voters int) int64 {
 	return min(max(withSpareVoters, 1000-unopposed), 999)
 }
 
-// String describes the slowest link, the slowest disk and the fastest clock.
+// String describes the slowest link, the slowest disk and the wrong clocks.
 func (t timing) String() string {
 	text := fmt.Sprintf("messages take up to %v", t.latency)
 	if t.network.Bandwidth > 0 {
@@ -166,10 +166,20 @@ func (t timing) String() string {
 	} else {
 		text += ", and a disk is full"
 	}
-	if t.fastestClock > 0 {
-		text += fmt.Sprintf(", with a clock at %v", t.fastestClock)
+	return text + t.describeClocks()
+}
+
+// describeClocks returns a clause about the slowest and the fastest clock, or "" if all are right.
+func (t timing) describeClocks() string {
+	switch {
+	case t.slowestClock < 0 && t.fastestClock > 0:
+		return fmt.Sprintf(", with clocks at %v and %v", t.slowestClock, t.fastestClock)
+	case t.slowestClock < 0:
+		return fmt.Sprintf(", with a clock at %v", t.slowestClock)
+	case t.fastestClock > 0:
+		return fmt.Sprintf(", with a clock at %v", t.fastestClock)
 	}
-	return text
+	return ""
 }
 
 // roundUp rounds a duration up to two significant digits, because verdicts print the bounds.

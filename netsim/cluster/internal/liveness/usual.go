@@ -17,25 +17,52 @@ import (
 // so it grows with the faults of any server that may lead. Such a fault would then excuse a stall
 // that it has not caused. The usual bound depends only on the quickest majority of the client.
 
+// leastWork is the smallest part of the usual bound for messages and writes.
+const leastWork = 250 * time.Millisecond
+
 // setUsualBound adds the usual bound to the access of a client that reaches some servers.
 func (m *Monitor) setUsualBound(o *observation, c *Client, reached Set, a *check.Access) {
-	candidates := reached.intersect(o.healthy)
-	if o.majorityAmong(candidates).isEmpty() {
-		// If the client has a bound, it reaches a leader whose followers are not linked to each other.
-		a.UsualBound = a.Bound
-		return
-	}
 	// Clocks do not count. A wait that a wrong clock causes is not usual.
-	t := timing{Timing: o.Config.Timing, network: o.network, latency: o.quickestMajorityDelay(c, candidates)}
-	a.UsualBound = roundUp(t.timeoutAllowance() + o.serviceTime(t))
-	if a.Bound > 0 {
-		a.UsualBound = min(a.UsualBound, a.Bound) // the leader does not need the links between followers
+	quickest := timing{Timing: o.Config.Timing, network: o.network, latency: forever}
+	candidates := reached.intersect(o.healthy)
+	// A leader can also serve without such a majority, if its followers are not linked to each other.
+	if !o.majorityAmong(candidates).isEmpty() {
+		quickest.latency = o.quickestMajorityDelay(c, candidates)
 	}
+
 	l := &m.leader
-	leaderHangs := l.exists() && l.timing.disk > t.latency && !l.timing.meetsRequirement()
-	if leaderHangs {
-		a.Takeover = takeoverTimeouts * t.longestTimeout()
+	leader := l.timing
+	leader.latency = o.weighted(leader.latency)
+	leaderServes := l.exists() && reached.has(l.id) && max(leader.latency, leader.disk) <= quickest.latency
+	var work time.Duration
+	switch {
+	case leaderServes:
+		toLeader := quickest
+		toLeader.latency = min(o.usualLatency(c.Node, l.id), quickest.latency)
+		work = o.workOfLeader(toLeader, leader)
+	case quickest.roundTrip() <= quickest.shortestTimeout():
+		const electionRoundTrips = 3 // pre-votes, votes, and the new leader's first entry
+		work = electionRoundTrips*quickest.roundTrip() + o.workOfLeader(quickest, quickest)
+	default:
+		// The majority is too slow to elect a leader, so its delays are not what the client waits for.
 	}
+	a.UsualBound = roundUp(quickest.timeoutAllowance() + o.searchTime() + max(work, leastWork))
+	if a.Bound > 0 {
+		a.UsualBound = min(a.UsualBound, a.Bound)
+	}
+	leaderHangs := l.exists() && leader.disk > quickest.latency && !l.timing.meetsRequirement()
+	if leaderHangs {
+		a.Takeover = takeoverTimeouts * quickest.longestTimeout()
+	}
+}
+
+// workOfLeader returns the time for the messages and writes with which a leader serves a client.
+// client is the timing of the client's link, and majority that of the leader's fastest majority.
+func (c *Cluster) workOfLeader(client, majority timing) time.Duration {
+	const requests = 2 // the client may have to register a session first
+	// A commit takes a round trip and two writes, because a write may wait for an earlier one.
+	commits := time.Duration(requests + c.operationsAhead())
+	return requests*client.roundTrip() + commits*min(majority.roundTrip(), longestRoundTrip)
 }
 
 // quickestMajorityDelay returns the shortest time that no message and no write of some connected
@@ -86,11 +113,15 @@ func (o *observation) slowServerLinks() []slowLink {
 	return o.slowPairs
 }
 
-// usualLatency returns the latency between a node and a server. It weights an explicit delay of
-// reordered messages by its probability. Otherwise "reorder 0.001% 10s..20s" would excuse a wait of
-// minutes, although it hardly ever delays a message.
+// usualLatency returns the weighted latency between a node and a server.
 func (o *observation) usualLatency(n netsim.NodeID, server raft.ID) time.Duration {
-	latency := o.latencyBetween(n, SetOf(server))
+	return o.weighted(o.latencyBetween(n, SetOf(server)))
+}
+
+// weighted returns a latency in which an explicit delay of reordered messages is weighted by its
+// probability. Otherwise "reorder 0.001% 10s..20s" would excuse a wait of minutes, although it hardly
+// ever delays a message.
+func (o *observation) weighted(latency time.Duration) time.Duration {
 	if o.network.Reorder == 0 {
 		return latency
 	}

@@ -44,15 +44,20 @@ func TestFaultsOfAMinorityDoNotExtendTheUsualBound(t *testing.T) {
 }
 
 func TestUsualBoundFollowsTheQuickestMajority(t *testing.T) {
-	// With three servers, the bound is 2 s, 1.35 s, and 24 times the slowest message or write.
+	// With three servers, the bound is 2 s, 1.35 s, and at least 0.25 s for messages and writes.
+	slowDisks := func(r *rig) { r.setDisks(time.Second, 1); r.setDisks(time.Hour, 2) }
 	for name, test := range map[string]struct {
 		fault func(*rig)
 		want  time.Duration
 	}{
-		"no fault":       {func(*rig) {}, 3600 * ms},
-		"two slow disks": {func(r *rig) { r.setDisks(time.Second, 1); r.setDisks(time.Hour, 2) }, 28 * time.Second},
-		"slow link":      {func(r *rig) { r.crash(3); r.setLatency(2, 1, time.Second) }, 28 * time.Second},
-		"distant client": {func(r *rig) { r.crash(3); r.setLatency(clientNode, 1, time.Second) }, 28 * time.Second},
+		"no fault":                   {func(*rig) {}, 3600 * ms},
+		"slow disks":                 {func(r *rig) { slowDisks(r); r.elect(1) }, 7500 * ms},
+		"slow disks and no leader":   {slowDisks, 3600 * ms},
+		"slow disks, leader hangs":   {func(r *rig) { slowDisks(r); r.cut(2, 1); r.elect(2) }, 3600 * ms},
+		"slow disks, leader cut off": {func(r *rig) { r.setDisks(time.Second, 1, 2, 3); r.cut(clientNode, 1); r.elect(1) }, 3600 * ms},
+		"slow election":              {func(r *rig) { r.setDisks(50*ms, 1, 2, 3) }, 4100 * ms},
+		"slow link":                  {func(r *rig) { r.crash(3); r.setLatency(2, 1, time.Second); r.elect(1) }, 7400 * ms},
+		"distant client":             {func(r *rig) { r.crash(3); r.setLatency(clientNode, 1, time.Second); r.elect(1) }, 7400 * ms},
 		"rare long delay": {func(r *rig) {
 			r.changeNetwork(func(n *netsim.Network) {
 				n.Reorder = netsim.Always / 100_000
