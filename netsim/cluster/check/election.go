@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"raftarium/raft"
@@ -79,8 +80,24 @@ func (j *Judge) checkElected(r *leadership) {
 		}
 	}
 	if c := j.electionConfig(r); !c.isQuorum(set) {
-		j.fail(ElectionSafety, id, "%v sent AppendEntries in term %d, as only its leader may, with the votes of %s, fewer than a majority", id, term, c.countText(set))
+		own := j.servers[id-1].votes
+		if at, found := findVote(own, term); !found || own[at].to != id {
+			set &^= bit(id) // it was no candidate
+		}
+		j.fail(ElectionSafety, id, "%v sent AppendEntries in term %d, as only its leader may, with the votes of %s, fewer than a majority%s",
+			id, term, c.countText(set), j.termlessVoteText(id))
 	}
+}
+
+// termlessVoteText returns a clause about a vote for id that belongs to no term, or "" if there is none.
+func (j *Judge) termlessVoteText(id raft.ID) string {
+	for k := range j.servers {
+		votes := j.servers[k].votes
+		if at, found := findVote(votes, 0); found && votes[at].to == id {
+			return fmt.Sprintf("; %v sent its vote with Term 0", raft.ID(k+1))
+		}
+	}
+	return ""
 }
 
 func findVote(votes []vote, term raft.Term) (int, bool) {
@@ -127,7 +144,11 @@ func (j *Judge) recordVote(id raft.ID, s *server, term raft.Term, to raft.ID) {
 		}
 		var found bool
 		if at, found = findVote(s.votes, term); found {
-			if first := &s.votes[at]; first.to != to {
+			switch first := &s.votes[at]; {
+			case first.to == to:
+			case term == 0:
+				j.fail(ElectionSafety, id, "%v sent votes for %v and for %v with Term 0: a vote and a request for it must carry the sender's current term", id, first.to, to)
+			default:
 				j.fail(ElectionSafety, id, "%v voted for %v in term %d, in which it had voted for %v", id, to, term, first.to).
 					cite(first.cast, "%v voted for %v in term %d", id, first.to, term)
 			}

@@ -140,7 +140,9 @@ func ignored(around, rows []row) (remarks []string) {
 		quoted += fmt.Sprintf(" and %d more", len(texts)-1)
 	}
 	remarks = append(remarks, "Ignored: "+quoted+".")
-	hasCommands := func(r row) bool { return slices.ContainsFunc(r.annotations, func(a annotation) bool { return a.inline }) }
+	hasCommands := func(r row) bool {
+		return slices.ContainsFunc(r.annotations, func(a annotation) bool { return a.inline })
+	}
 	if slices.ContainsFunc(rows, hasCommands) {
 		remarks = append(remarks, "Commands are only compared between the logs, without regard to letter case.")
 	}

@@ -124,8 +124,7 @@ func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
 	var cause string
 	switch n.received(s).(type) {
 	case nil:
-		note.Because = timeoutReason(role)
-		cause = n.timeoutText(s, role, term)
+		cause, note.Because = n.timeout(s, role, term)
 	case *raft.TimeoutNow:
 		note.Peer = raft.ID(n.w.Event().Peer)
 		cause = words.Name(s.ID) + " gets a leadership transfer from " + words.Name(note.Peer)
@@ -135,20 +134,20 @@ func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
 	n.add(note, "%s and asks for votes in term %d", cause, note.Term)
 }
 
-// timeoutReason returns the meaning of an election timeout for a server in a role.
-func timeoutReason(role raft.Role) Reason {
-	if role == raft.Candidate {
-		return BecauseElectionFailed
+// timeout describes the election timeout of a server that had a role and a term, and returns its
+// reason. A faulty machine can time out as the leader, or without a silence of the leader.
+func (n *Narrator) timeout(s Server, role raft.Role, term raft.Term) (string, Reason) {
+	name, waited := words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond
+	heardSinceTimerWasSet := n.heardLeader[s.ID] > n.w.Event().Cause
+	switch {
+	case role == raft.Candidate:
+		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", name, term, waited), BecauseElectionFailed
+	case role == raft.Leader, heardSinceTimerWasSet && n.run.SeededBug:
+		return fmt.Sprintf("%s times out after %d ms", name, waited), BecauseUnstated
+	case heardSinceTimerWasSet:
+		return fmt.Sprintf("%s times out after %d ms, although it has heard from a leader in that time,", name, waited), BecauseUnstated
 	}
-	return BecauseNoLeader
-}
-
-// timeoutText describes a server's election timeout.
-func (n *Narrator) timeoutText(s Server, role raft.Role, term raft.Term) string {
-	if role == raft.Candidate {
-		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", words.Name(s.ID), term, n.w.Waited(s.ID)/time.Millisecond)
-	}
-	return fmt.Sprintf("%s has not heard from a leader for %d ms", words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond)
+	return fmt.Sprintf("%s has not heard from a leader for %d ms", name, waited), BecauseNoLeader
 }
 
 // notePreVote narrates the start of a pre-vote. again means that the previous one failed.
@@ -164,8 +163,9 @@ func (n *Narrator) notePreVote(s Server, again bool) {
 			words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond, st.Term+1)
 		return
 	}
-	n.add(Note{Kind: NoteElection, Says: SaysPreVote, Because: timeoutReason(st.Role), Server: s.ID, Term: st.Term},
-		"%s and starts a pre-vote for term %d", n.timeoutText(s, st.Role, st.Term), st.Term+1)
+	cause, reason := n.timeout(s, st.Role, st.Term)
+	n.add(Note{Kind: NoteElection, Says: SaysPreVote, Because: reason, Server: s.ID, Term: st.Term},
+		"%s and starts a pre-vote for term %d", cause, st.Term+1)
 }
 
 // votesText names the votes with which s wins, including its own.

@@ -23,6 +23,8 @@ type Narrator struct {
 	// told has the last sentence about each membership change, by the event of its action.
 	told    map[netsim.EventID]string
 	refused map[request]refused
+	// heardLeader has the last event in which each server got a message of a leader that it must follow.
+	heardLeader [script.MaxServers + 1]netsim.EventID
 }
 
 // before is the state of a server before its current step.
@@ -45,7 +47,7 @@ func New(w World, run Run, book Notebook) *Narrator {
 
 // Clone returns a narrator in the same state for another world.
 func (n *Narrator) Clone(w World, book Notebook) *Narrator {
-	return &Narrator{w: w, run: n.run, book: book, told: maps.Clone(n.told), refused: maps.Clone(n.refused)}
+	return &Narrator{w: w, run: n.run, book: book, told: maps.Clone(n.told), refused: maps.Clone(n.refused), heardLeader: n.heardLeader}
 }
 
 // Remark adds a given sentence. id may be None.
@@ -145,8 +147,10 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 			}
 		}
 	case *raft.InstallSnapshot:
+		n.hearLeader(s, m.Term)
 		n.noteChunk(s, from, m)
 	case *raft.AppendEntries:
+		n.hearLeader(s, m.Term)
 		if len(m.Entries) == 0 || m.Term >= s.Status.Term {
 			return
 		}
@@ -159,6 +163,13 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 				"%s, in term %d, gets a late append that %s sent as leader of term %d",
 				words.Name(s.ID), s.Status.Term, words.Name(from), m.Term)
 		}
+	}
+}
+
+// hearLeader records that a server gets a message from the leader of a term.
+func (n *Narrator) hearLeader(s Server, term raft.Term) {
+	if term >= s.Status.Term {
+		n.heardLeader[s.ID] = n.w.Events()
 	}
 }
 

@@ -63,7 +63,7 @@ func findCauses(r *lab.Run) (c causes) {
 			before[id] = now
 			sameVote := now.vote != raft.None && now.vote == old.vote
 			if now.term > old.term && sameVote && s.Role == raft.Follower && !requested[now] {
-				c.keptVote = fmt.Sprintf("%v moves from term %d to term %d and keeps its vote for %v: is the vote forgotten when the term changes?", id, old.term, now.term, now.vote)
+				c.keptVote = fmt.Sprintf("If the run continues, %v moves from term %d to term %d and keeps its vote for %v: is the vote forgotten when the term changes?", id, old.term, now.term, now.vote)
 				return c
 			}
 			led = led || s.Role == raft.Leader

@@ -209,7 +209,7 @@ func stepsDown(r *lab.T) {
 	})
 	heard := r.Server(old).Raft.Term
 	r.Do("isolate %v", old)
-	r.Hint("A leader has no TimerElection that runs. Does it set it when it steps down?").
+	r.Hint("A follower needs a running TimerElection, also one that was the leader. Does it set it when it steps down?").
 		Until(time.Second, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should start an election", old, term), func() bool {
 			return r.Server(old).Raft.Term > heard
 		})
