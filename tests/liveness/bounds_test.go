@@ -229,6 +229,7 @@ func TestReasonDescribesTheWait(t *testing.T) {
 		"outage-with-a-slow-majority.txt": "durable writes up to 30s",
 		"outage-of-a-distant-client.txt":  "usually needs",
 		"disks-recover-at-the-end.txt":    "durable writes up to 30s",
+		"all-clocks-slow.txt":             "a slow clock stretches",
 		"slow-clock.txt":                  "with a clock at -90%",
 		"slow-takeover.txt":               "in the leader's fastest majority, messages take up to 10ms, and durable writes up to 5m0s",
 		"slow-election.txt":               "for S3, S4 and S5 while messages take up to 10ms, and durable writes up to 600ms",

@@ -80,7 +80,7 @@ func wantInOrder(t *testing.T, text string, parts ...string) {
 func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 	start, end := playAll(t, sample(t, "lab"))
 	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 1}),
-		"C1 starts", "Number: 25", "proposes entry 1", "S1's reply {Done: true", "Number: 28", "proposes entry 2", "returns")
+		"C1 begins: append", "Number: 25", "proposes entry 1", "S1's reply {Done: true", "Number: 28", "proposes entry 2", "returns")
 	if h := history(end, "k"); h.Linearizable != check.No || len(h.Proof) != 2 || h.Operation(h.Proof[1]).ResultTail != "[1][1]" {
 		t.Errorf("the history is %+v", h)
 	}

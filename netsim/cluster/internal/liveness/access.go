@@ -63,7 +63,7 @@ func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleL
 	case !possibleLeaders.subsetOf(reached): // servers do not forward requests
 		a.Obstacle = "it does not reach " + possibleLeaders.minus(reached).String() + ", which may lead"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
-		a.Obstacle = "without pre-vote, leader-stickiness and check-quorum, other servers can disturb a majority"
+		a.Obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb a majority"
 	case obstacle != "":
 		a.Obstacle = obstacle
 	case o.isReliable():

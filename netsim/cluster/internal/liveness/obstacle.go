@@ -37,7 +37,10 @@ func (o *observation) majorityObstacle() string {
 // electing a lasting leader soon, or from serving every client.
 func (o *observation) settingsObstacle() string {
 	t := o.election
+	fits := t.electionsFitWell(o.Servers) && t.heartbeatsFit()
 	switch {
+	case !fits && t.slowestClock < 0:
+		return t.slowClockObstacle()
 	case !t.electionsFitWell(o.Servers):
 		return o.electionObstacle()
 	case !t.heartbeatsFit():
@@ -74,6 +77,13 @@ func (o *observation) majorityWithQuickestDisks() Set {
 	return quickest
 }
 
+// slowClockObstacle gives the figures of a timing with a slow clock, and blames none of them. Such a
+// clock can make heartbeats too rare, but it can also make timeouts long instead of tight.
+func (t timing) slowClockObstacle() string {
+	return fmt.Sprintf("a slow clock stretches heartbeats of %v and election timeouts of %v..%v, while %v (§5.6)",
+		t.Heartbeat, t.ElectionMin, t.ElectionMax, t)
+}
+
 // heartbeatObstacle describes heartbeats that arrive too late to prevent an election.
 func (t timing) heartbeatObstacle() string {
 	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
@@ -84,6 +94,8 @@ func (t timing) leaderObstacle() string {
 	switch {
 	case t.roundTrip() > t.shortestTimeout():
 		return "in the leader's fastest majority, " + t.String()
+	case !t.heartbeatsFit() && t.slowestClock < 0:
+		return t.slowClockObstacle()
 	case !t.heartbeatsFit():
 		return t.heartbeatObstacle()
 	}
