@@ -141,7 +141,7 @@ func isUnchallenged(p *player, m match) bool {
 func doesNotLead(p *player, m match) bool { return !leading(p.server(m.server(1))) }
 
 var electionClaims = []claim{
-	{name: "pre-vote", pattern: `S#'s timer runs out. In a pre-vote, it asks whether it can become the leader of term #`,
+	{name: "pre-vote", pattern: `S#'s timer runs out. To lead term #, it must win a pre-vote, and then the election`,
 		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))

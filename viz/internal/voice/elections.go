@@ -36,8 +36,8 @@ func (in *Instant) election(i int, s *cluster.ServerView) fact {
 		})
 	}
 	text := fmt.Sprintf("S%d asks the other servers for their votes in term %d.", id, term)
-	if n.Says == cluster.SaysPreVote {
-		text = fmt.Sprintf("S%d's timer runs out. In a pre-vote, it asks whether it can become the leader of term %d.", id, term)
+	if n.Says == cluster.SaysPreVote { // the sentence stays during the election, because a pre-vote is too short to read it
+		text = fmt.Sprintf("S%d's timer runs out. To lead term %d, it must win a pre-vote, and then the election.", id, term)
 	}
 	return say(major, topic{kind: topicElection, term: term}, text).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		return in.campaigns(id, term) && !in.isBlocked()
