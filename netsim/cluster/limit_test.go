@@ -70,8 +70,8 @@ func TestTheEstimateOfMemoryIsNearTheTruth(t *testing.T) {
 			}), c.opt)
 			for !s.AdvanceTo(netTime(150 * time.Second)) {
 			}
-			// The trace, the notes and the network use the same amount of memory in each run.
-			const always = 2 << 20
+			// The trace, the notes and the network with its old messages hardly grow with a run.
+			const always = 4 << 20
 			took, size := heap()-before, cluster.Size(s.World)+always
 			if size < took*3/4 || size > 2*took {
 				t.Errorf("%d MB after %d entries, estimated as %d MB", took>>20, s.Stats().Committed, size>>20)
