@@ -46,6 +46,8 @@ type Options struct {
 	Live bool
 	// Causes are the servers, clients, messages and cells that led to a violation. Each has a mark.
 	Causes []Thing
+	// Subject has the things that the sentence, or an answer, is about.
+	Subject Subject
 	// Asking omits the remarks on quorums and logs, which would answer an open question.
 	Asking bool
 	// Whole narrows the cells so that short logs show from index 1.

@@ -173,9 +173,12 @@ func (lt *logTable) legend(r draw.Rect) {
 		if at.Y+8*k > r.Y+r.H || w > r.W {
 			return draw.Rect{}, false
 		}
-		lt.text(draw.Point{X: at.X + 18*k, Y: at.Y}, label, font, sizeNote, draw.Left, ink)
 		mark := draw.Rect{X: at.X, Y: at.Y - 6*k, W: 12 * k, H: 12 * k}
 		at.X += w + 16*k
+		if lt.underBadge(draw.Rect{X: mark.X, Y: at.Y - 8*k, W: w, H: 16 * k}) {
+			return draw.Rect{}, false
+		}
+		lt.text(draw.Point{X: mark.X + 18*k, Y: at.Y}, label, font, sizeNote, draw.Left, ink)
 		return mark, true
 	}
 	if list := lt.View.Verdict.Violations; len(list) > 0 {

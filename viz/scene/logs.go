@@ -16,6 +16,7 @@ type logTable struct {
 	logLayout
 	committed raft.Index // the highest commit index of a running server
 	marks     logMarks   // in use so far
+	badge     draw.Rect  // the count of the subject's copies, or empty
 }
 
 // Logs draws the logs of all servers below each other, aligned by index. A row shows the knowledge of
@@ -33,6 +34,7 @@ func (lt *logTable) draw(area draw.Rect, scroll LogScroll) LogGrid {
 	}
 	lt.List.Clip(area)
 	defer lt.List.Clip(draw.Rect{})
+	lt.frameColumn(area)
 	lt.heading(draw.Rect{X: lt.left, Y: area.Y, W: lt.right - lt.left, H: lt.Cells.Y - area.Y})
 
 	// The leader stays visible if not all rows have room. It replaces the row nearest to its place.
@@ -91,12 +93,15 @@ func (lt *logTable) heading(r draw.Rect) {
 		}
 		w := lt.width(label, font, size)
 		x := cell.Center().X - w/2
-		if state != "" && !lt.underlined && w+tick < lt.Pitch {
+		covered := lt.underBadge(draw.Rect{X: x - tick/2, Y: y, W: w + tick, H: 1})
+		if state != "" && !lt.underlined && w+tick < lt.Pitch && !covered {
 			x -= tick / 2
 			draw.Check(lt.List, draw.Point{X: x + w + tick*0.68, Y: y}, tick*0.45, color)
 		}
 		if every == 1 || x >= lt.Cells.X && x+w <= lt.Cells.X+lt.Cells.W {
-			lt.text(draw.Point{X: x, Y: y}, label, font, size, draw.Left, color)
+			if !covered {
+				lt.text(draw.Point{X: x, Y: y}, label, font, size, draw.Left, color)
+			}
 			cell.H = r.H
 			lt.Tree.Add(ui.Node{ID: t.begin().str("index/").num(uint64(i)).end(), Role: ui.RoleColumnHeader, Label: label, Value: state, Rect: cell})
 		}
@@ -107,7 +112,7 @@ func (lt *logTable) heading(r draw.Rect) {
 		lt.List.Rect(line, 1, th.OK)
 	}
 	for c, column := range lt.columns {
-		if column.w > 0 {
+		if column.w > 0 && !lt.underBadge(draw.Rect{X: column.x, Y: y, W: column.w, H: 1}) {
 			lt.columnText(column, y, lt.columnTitle(c, column.w), draw.SansBold, size, th.Dim)
 		}
 	}
