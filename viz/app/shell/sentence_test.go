@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -299,7 +300,7 @@ func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
 		seen[e] = at(e)
 	}
 	for e := end - 1; e > 7; e -= 7 {
-		if got := at(e); got != seen[e] {
+		if got := at(e); !reflect.DeepEqual(got, seen[e]) {
 			t.Errorf("event %d has %v and %v", e, seen[e], got)
 		}
 	}

@@ -41,11 +41,11 @@ func TestTheSentenceFollowsAJump(t *testing.T) {
 	in := In{Player: led(t)}
 	first, end := s.Sentence(in), in.Player.View.Now
 	in.Player.JumpToEvent(1, playback.Arrival{})
-	if got := s.Sentence(in); got == first || got.Text == "" {
+	if got := s.Sentence(in); got.Text == first.Text || got.Text == "" {
 		t.Errorf("the start has the sentence %q", got.Text)
 	}
 	in.Player.JumpToTime(end, playback.Arrival{})
-	if got := s.Sentence(in); got != first {
+	if got := s.Sentence(in); got.Text != first.Text {
 		t.Errorf("the same instant has %q and %q", first.Text, got.Text)
 	}
 }

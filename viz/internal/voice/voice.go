@@ -20,28 +20,8 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
 )
-
-// Tone is the meaning of a sentence.
-type Tone uint8
-
-// The tones.
-const (
-	Neutral Tone = iota
-	Good
-	Warning
-	Violated
-)
-
-// Sentence is the text above the stage.
-type Sentence struct {
-	Text  string
-	Tone  Tone
-	About story.Subject // the target of the link
-	Link  string        // a label such as "Story of C", or ""
-}
 
 // Instant is a run at its playhead. A Voice does not keep it.
 type Instant struct {
