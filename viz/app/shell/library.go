@@ -81,7 +81,7 @@ func (m *model) enterAt(step int) {
 type startFreePlay struct{}
 
 func (startFreePlay) apply(m *model) {
-	m.restart(initial(), freePlay, "A new run with five servers.", "")
+	m.restart(m.newFreePlay(), freePlay, "A new run with five servers.", "")
 	m.player.Playing = true
 }
 

@@ -172,16 +172,27 @@ func (m *model) switchedOff() []string {
 	return off
 }
 
-// extensions are the rules that make elections and logs differ from Figure 2 of the paper.
-var extensions = []string{"pre-vote", "leader-stickiness", "check-quorum", "leader-noop"}
+// The rules that make elections and logs differ from Figure 2 of the paper.
+const (
+	preVote     = "pre-vote"
+	stickiness  = "leader-stickiness"
+	checkQuorum = "check-quorum"
+	leaderNoop  = "leader-noop"
+)
 
 const figure2Text = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
 
-// beyondFigure2 returns the extensions that the code can switch off.
-func (m *model) beyondFigure2() (rules []string) {
-	for _, rule := range extensions {
-		if m.hasRule(rule) {
-			rules = append(rules, rule)
+// extensions returns the rules against disruptive servers that the code can switch off.
+func (m *model) extensions() []string { return m.switchable(preVote, stickiness, checkQuorum) }
+
+// beyondFigure2 returns the extensions and the no-op, as far as the code can switch them off.
+func (m *model) beyondFigure2() []string { return append(m.extensions(), m.switchable(leaderNoop)...) }
+
+// switchable returns those of the named rules that the code can switch off.
+func (m *model) switchable(names ...string) (rules []string) {
+	for _, name := range names {
+		if m.hasRule(name) {
+			rules = append(rules, name)
 		}
 	}
 	return rules

@@ -18,8 +18,15 @@ import (
 // freePlay is the name of a run that was not opened from a file.
 const freePlay = "Free play"
 
-// initial returns the scenario of a first start: five servers and five clients. The links are so
-// slow that the eye can follow every message at the initial speed.
+// newFreePlay returns the scenario of a first start. It runs the Raft of the paper, with the no-op.
+func (m *model) newFreePlay() *script.Scenario {
+	sc := initial()
+	sc.Config.Without = m.extensions()
+	return sc
+}
+
+// initial returns the scenario of free play with all rules: five servers and five clients. The links
+// are so slow that the eye can follow every message at the initial speed.
 func initial() *script.Scenario {
 	c := script.DefaultConfig()
 	c.Seed = 42

@@ -20,7 +20,7 @@ import (
 // Options configure a [Shell].
 type Options struct {
 	Code cluster.Code
-	// Scenario is the run to open. If it is nil, the run of a first start opens: see initial.
+	// Scenario is the run to open. If it is nil, the run of a first start opens: see newFreePlay.
 	Scenario *script.Scenario
 	// Name is the name of the run. "" is the name of a run that comes from no file.
 	Name string
@@ -118,13 +118,13 @@ func New(o Options) (*Shell, error) {
 	name := titleOf(o.Name, o.Scenario)
 	sc := o.Scenario
 	if sc == nil {
-		sc = initial()
+		sc = s.newFreePlay()
 	}
 	if err := s.start(sc, name); err != nil {
 		if o.Scenario == nil {
 			return nil, err
 		}
-		if err2 := s.start(initial(), freePlay); err2 != nil {
+		if err2 := s.start(s.newFreePlay(), freePlay); err2 != nil {
 			return nil, err2
 		}
 		s.showError(cmp.Or(o.Name, "The run")+" was not opened", err.Error())

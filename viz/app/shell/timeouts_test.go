@@ -35,7 +35,7 @@ func TestPresetsSetExactlyTheirRules(t *testing.T) {
 	r := open(t, handset).lead()
 	r.must(r.Do("without pre-vote batching"))
 	r.key("M")
-	if r.click("preset/figure2"); !slices.Equal(r.view.Without, extensions) || !r.node("preset/figure2").Selected {
+	if r.click("preset/figure2"); !slices.Equal(r.view.Without, r.beyondFigure2()) || !r.node("preset/figure2").Selected {
 		t.Errorf("off: %v", r.view.Without)
 	}
 	if r.click("preset/all"); len(r.view.Without) > 0 {
@@ -45,11 +45,11 @@ func TestPresetsSetExactlyTheirRules(t *testing.T) {
 
 func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
 	r := open(t, wide)
-	r.must(r.Do("without " + strings.Join(extensions, " ")))
+	r.must(r.Do("without " + strings.Join(r.beyondFigure2(), " ")))
 	r.Apply(slider("spread").set(&r.model, 0))
 	for _, v := range slider("election").stops {
 		r.Apply(slider("election").set(&r.model, v))
-		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, extensions) {
+		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, r.beyondFigure2()) {
 			t.Errorf("%v: the timer runs for %v, without %v", time.Duration(v), got, r.view.Without)
 		}
 	}
