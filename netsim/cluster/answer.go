@@ -27,6 +27,9 @@ type Answer struct {
 	Decision Decision
 	Reason   string // whole sentences
 	Votes    []Vote // of the election that the answer rests on, if any
+	// Candidate is the server for which the present logs give Votes. It is raft.None if there are no
+	// votes, or if they hold only after the demonstration has changed a log.
+	Candidate raft.ID
 	// Demo shows a Yes. It is nil if the random faults of the run spoil every attempt.
 	Demo *Demo
 	// Down lists the servers that are down, if Decision is Yes. Decision lets them restart, and
@@ -49,14 +52,17 @@ type Demo struct {
 func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
 
 // String returns the decisions and the reason.
-func (a *Answer) String() string {
+func (a *Answer) String() string { return a.Verdict() + " " + a.Reason }
+
+// Verdict returns the decisions as sentences, such as "Yes."
+func (a *Answer) Verdict() string {
 	switch {
 	case len(a.Down) == 0:
-		return sentence(string(a.Decision)) + " " + a.Reason
+		return sentence(string(a.Decision))
 	case a.WhileDown == a.Decision:
-		return fmt.Sprintf("Yes with the servers that are up, and also after a restart of %s. %s", names(a.Down), a.Reason)
+		return fmt.Sprintf("Yes with the servers that are up, and also after a restart of %s.", names(a.Down))
 	}
-	return fmt.Sprintf("%s Yes after a restart of %s. %s", sentence(string(a.WhileDown)+" with the servers that are up"), names(a.Down), a.Reason)
+	return fmt.Sprintf("%s Yes after a restart of %s.", sentence(string(a.WhileDown)+" with the servers that are up"), names(a.Down))
 }
 
 // Answer answers the question about a fact, without an effect on the run:
@@ -82,6 +88,9 @@ func (s *Session) canWin(id raft.ID) (Answer, error) {
 	}
 	b := s.proofCluster().Ballot(id)
 	a := Answer{Question: "Can " + name(id) + " win an election with the present logs?", Decision: NotDecided, Reason: sentence(b.Text), Votes: votesIn(&b)}
+	if len(a.Votes) > 0 {
+		a.Candidate = id
+	}
 	switch doubt := s.proofCluster().BallotDoubt(id); {
 	case b.Wins:
 		down := s.proofCluster().Down()
@@ -177,9 +186,23 @@ func (s *Session) demonstrate(a *Answer, title string, play func(*director) bool
 	}
 	if d != nil {
 		a.Decision, a.Reason, a.Votes = Yes, cmp.Or(d.reason, a.Reason), d.votes
+		a.Candidate = s.presentCandidate(d)
 		if a.Demo == nil {
 			a.Reason += withoutDemo
 		}
 	}
 	return d != nil
+}
+
+// presentCandidate returns the candidate of a demonstration if the present logs give it the same
+// votes, and otherwise raft.None.
+func (s *Session) presentCandidate(d *director) raft.ID {
+	if len(d.votes) == 0 {
+		return raft.None
+	}
+	present := s.proofCluster().BallotWithout(d.candidate, d.stayDown)
+	if !slices.Equal(votesIn(&present), d.votes) {
+		return raft.None
+	}
+	return d.candidate
 }

@@ -31,7 +31,9 @@ type director struct {
 	steps    []script.Step
 	nextNote []string // sentences for the next note
 	reason   string
-	votes    []Vote
+	// candidate is the server of the last election, and votes are those that it can get.
+	candidate raft.ID
+	votes     []Vote
 	// stayDown lists the servers that must not restart.
 	stayDown []raft.ID
 }
@@ -193,6 +195,7 @@ func (d *director) elect(id raft.ID) bool {
 	if len(d.stayDown) > 0 && !b.Wins {
 		return false
 	}
+	d.candidate = id
 	d.votes = votesIn(&b)
 	if end.Index == 0 {
 		d.note("%s has an empty log. It can get the %s of %s.", name(id), byCount(len(b.Granted), "vote", "votes"), names(b.Granted))

@@ -13,6 +13,7 @@ type Vote struct {
 	Server  raft.ID
 	Granted bool
 	Reason  string // such as "its log ends in a later term (4 > 2)"
+	Brief   string // the reason for a narrow column, such as "last term 4 > 2"
 }
 
 // String returns the vote with its reason.

@@ -15,6 +15,7 @@ type Vote struct {
 	Server  raft.ID
 	Granted bool
 	Reason  string // such as "its log ends in a later term (4 > 2)"
+	Brief   string // the reason for a narrow column, such as "last term 4 > 2"
 }
 
 // String returns the vote with its reason.
@@ -70,12 +71,16 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 	}
 	own := c.Log(s.ID).End()
 	for _, id := range among(config.Members(), config.IsVoter) {
-		v := Vote{id, true, "it is the candidate"}
-		if slices.Contains(down, id) {
-			v.Granted, v.Reason = false, "it is down"
-		} else if id != s.ID {
-			v.Granted, v.Reason = CompareLogs(c.Log(id).End(), own, c.Without)
+		var v Vote
+		switch {
+		case slices.Contains(down, id):
+			v = refuse("it is down", "down")
+		case id == s.ID:
+			v = grant("it is the candidate", "the candidate")
+		default:
+			v = voteOn(c.Log(id).End(), own, c.Without)
 		}
+		v.Server = id
 		b.Votes = append(b.Votes, v)
 		if v.Granted {
 			b.Granted = append(b.Granted, id)
@@ -153,26 +158,39 @@ func (c *Cluster) BallotDoubt(id raft.ID) string {
 // CompareLogs applies the election restriction (§5.4.1) to the ends of two logs. off lists the rules
 // that are off.
 func CompareLogs(voter, candidate Position, off []string) (granted bool, reason string) {
-	reason = "its last entry has the same term"
+	v := voteOn(voter, candidate, off)
+	return v.Granted, v.Reason
+}
+
+func grant(reason, brief string) Vote  { return Vote{Granted: true, Reason: reason, Brief: brief} }
+func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brief} }
+
+// voteOn returns the result of CompareLogs as a vote without its server.
+func voteOn(voter, candidate Position, off []string) Vote {
+	tie, briefTie := "its last entry has the same term", "same term, "
 	switch {
 	case slices.Contains(off, rulename.ElectionRestriction):
-		return true, "the election restriction is off"
+		return grant("the election restriction is off", "the rule is off")
 	case voter.Index == 0:
-		return true, "its log is empty"
+		return grant("its log is empty", "empty log")
 	case candidate.Index == 0:
-		return false, "it has entries, and the candidate has none"
+		return refuse("it has entries, and the candidate has none", "it has entries")
 	case slices.Contains(off, rulename.CompareLastTerms):
-		reason = "terms are not compared"
+		tie, briefTie = "terms are not compared", ""
 	case voter.Term > candidate.Term:
-		return false, fmt.Sprintf("its log ends in a later term (%d > %d)", voter.Term, candidate.Term)
+		terms := fmt.Sprintf("%d > %d", voter.Term, candidate.Term)
+		return refuse("its log ends in a later term ("+terms+")", "last term "+terms)
 	case voter.Term < candidate.Term:
-		return true, fmt.Sprintf("its log ends in an earlier term (%d < %d)", voter.Term, candidate.Term)
+		terms := fmt.Sprintf("%d < %d", voter.Term, candidate.Term)
+		return grant("its log ends in an earlier term ("+terms+")", "last term "+terms)
 	}
 	switch {
 	case voter.Index > candidate.Index:
-		return false, fmt.Sprintf("%s, and its log is longer (%d > %d)", reason, voter.Index, candidate.Index)
+		lengths := fmt.Sprintf("%d > %d", voter.Index, candidate.Index)
+		return refuse(tie+", and its log is longer ("+lengths+")", briefTie+"longer")
 	case voter.Index < candidate.Index:
-		return true, fmt.Sprintf("%s, and its log is shorter (%d < %d)", reason, voter.Index, candidate.Index)
+		lengths := fmt.Sprintf("%d < %d", voter.Index, candidate.Index)
+		return grant(tie+", and its log is shorter ("+lengths+")", briefTie+"shorter")
 	}
-	return true, reason + ", and its log has the same length"
+	return grant(tie+", and its log has the same length", briefTie+"as long")
 }
