@@ -31,9 +31,13 @@ func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 	r := open(t, phone, start("workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"))
 	r.tap("cell/2/2")
 	r.tap("steps/outlook")
-	if answer := r.node("outlook/answer").Label; !strings.HasPrefix(answer, "Yes. S5 lacks the entry.") {
+	if answer := r.node("outlook/answer").Label; answer != "Yes, although 3 of 5 servers store it." {
 		t.Fatalf("the answer is %q", answer)
 	}
+	if vote := r.node("outlook/vote/1").Label; !strings.HasPrefix(vote, "S1 votes no") {
+		t.Errorf("the vote of S1 is %q", vote)
+	}
+	r.node("cell/5/2") // no dialog hides the logs
 	r.tap("outlook/show")
 	for i, caption := range []string{"S5 has won", "No server has entry 2 of term 2"} {
 		if i > 0 { // Show me plays to the first stop

@@ -52,6 +52,11 @@ type Options struct {
 	Asking bool
 	// Whole narrows the cells so that short logs show from index 1.
 	Whole bool
+	// LogsFirst gives the logs most of the room, because they are the subject: see [Options.Split].
+	LogsFirst bool
+	// Answer, if not nil, makes the logs those of an exam question. In place of the other columns, each
+	// row has its server's vote for the answer's candidate, if there is one.
+	Answer *cluster.Answer
 	// Progress shows the leader's matchIndex and nextIndex in the logs, as a selected leader does.
 	Progress bool
 }

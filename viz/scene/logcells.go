@@ -194,6 +194,10 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		}
 		label = short
 	}
+	if stacked && lt.decoded(e).op.client == cluster.GivenClient { // its term is all that it has
+		lt.text(c, term, draw.SansBold, lt.shrunk(term, draw.SansBold, size, r.W-lt.pt(4)), draw.Center, ink)
+		return
+	}
 	if label == "" && stacked && term == word { // the label has no room, and a bare number would read as a value
 		lt.text(c, term, draw.Sans, sizeNote, draw.Center, ink)
 		return
@@ -295,32 +299,55 @@ func rowEnd(s *cluster.ServerView) raft.Index {
 // shareCell draws an overwritten entry in a part of its successor's cell r, if both have room. It
 // returns the rest of the cell.
 func (lt *logTable) shareCell(old *raft.Entry, r draw.Rect) draw.Rect {
-	part, gap := r, lt.pt(2)
+	part := r
 	switch {
-	case r.H >= lt.pt(stackedHigh+16):
-		part.H = max(lt.pt(15), r.H*0.33)
+	case r.H >= lt.pt(twoLinesHigh):
+		part.H = max(lt.pt(14), r.H*0.33)
 		r.Y, r.H = r.Y+part.H+lt.pt(1), r.H-part.H-lt.pt(1)
-	case r.W >= lt.pt(42):
-		part.W = lt.pt(14)
+	case r.W >= lt.pt(30):
+		gap := lt.pt(2)
+		part.W = min(lt.struckWidth(old), r.W/2) - gap
 		r.W -= part.W + gap
 		part.X += r.W + gap
 	default:
 		return r
 	}
-	lt.struck(old, part)
+	lt.struckPart(old, part)
 	return r
 }
 
-// struck draws an overwritten entry: faint and struck through.
+// struckWidth returns the width that an overwritten entry takes beside its successor.
+func (lt *logTable) struckWidth(e *raft.Entry) float32 {
+	return min(max(lt.width(lt.narrowLabel(e).text, draw.SansBold, sizeNote), lt.pt(8)), lt.pt(40)) + lt.pt(8)
+}
+
+// struck draws an overwritten entry that has no successor: faint and struck through.
 func (lt *logTable) struck(e *raft.Entry, r draw.Rect) {
-	color, c := lt.ink(lt.theme.Term(e.Term)), r.Center()
-	ink, rise := lt.theme.Readable(color.Mix(lt.theme.Dim, 0.4), lt.theme.Background), min(r.H, r.W)*0.25
-	lt.List.Box(r.Inset(0.5), min(lt.radius(), r.H/4), 0, color.Fade(0.45), 1)
-	if r.H < lt.high { // a strip above its successor
-		lt.firstFit(r, draw.SansBold, ink, cmp.Or(lt.cellLabel(e), lt.termText(e.Term)), lt.termText(e.Term))
+	ink := lt.struckInk(e)
+	lt.cellTexts(r, e, lt.cellLabel(e), ink)
+	lt.strike(e, r, ink)
+}
+
+// struckPart draws an overwritten entry in a part of a cell. The part has room for one text, which is
+// the command. The term takes its place only if there is none, or if it does not fit.
+func (lt *logTable) struckPart(e *raft.Entry, r draw.Rect) {
+	ink, term := lt.struckInk(e), lt.termText(e.Term)
+	if label := lt.cellLabel(e); label == "" {
+		lt.firstFit(r, draw.SansBold, ink, term)
 	} else {
-		lt.cellTexts(r, e, lt.cellLabel(e), ink)
+		lt.firstFit(r, draw.SansBold, ink, label, lt.narrowLabel(e).text, term)
 	}
-	lt.List.Line(ink.Fade(0.8), lt.pt(1), draw.Point{X: r.X + 2, Y: c.Y + rise}, draw.Point{X: r.X + r.W - 2, Y: c.Y - rise})
+	lt.strike(e, r, ink)
+}
+
+func (lt *logTable) struckInk(e *raft.Entry) draw.Color {
+	return lt.theme.Readable(lt.ink(lt.theme.Term(e.Term)).Mix(lt.theme.Dim, 0.4), lt.theme.Background)
+}
+
+// strike draws the outline of an overwritten entry, and the line through it.
+func (lt *logTable) strike(e *raft.Entry, r draw.Rect, ink draw.Color) {
+	middle, rise := r.Center().Y, min(r.H, r.W)*0.25
+	lt.List.Box(r.Inset(0.5), min(lt.radius(), r.H/4), 0, lt.ink(lt.theme.Term(e.Term)).Fade(0.45), 1)
+	lt.List.Line(ink.Fade(0.8), lt.pt(1), draw.Point{X: r.X + 2, Y: middle + rise}, draw.Point{X: r.X + r.W - 2, Y: middle - rise})
 	lt.marks |= markStruck
 }

@@ -60,6 +60,7 @@ type logLayout struct {
 	seer    *cluster.ServerView // the leader whose matchIndex and nextIndex show, or nil
 	key     string              // the key in use, or ""
 	members bool                // columnState has the voters in place of the key's value
+	votes   voteColumn
 }
 
 // logColumn is a column to the right of the cells. It is hidden if w is 0.
@@ -76,12 +77,13 @@ const (
 )
 
 const (
-	wholeMost   = 16 // length of the longest log to which Options.Whole applies
-	lookBack    = 16 // number of entries at the end of a log that decide on the key and the cells' width
-	newest      = 5  // number of entries at the end of a log whose labels keep their room as it grows
-	pitchTerm   = 16 // of cells that show only their term
-	pitchLetter = 29 // of cells with a letter and a term
-	stackedHigh = 32 // minimum height of a cell with its term below its label
+	wholeMost    = 16 // length of the longest log to which Options.Whole applies
+	lookBack     = 16 // number of entries at the end of a log that decide on the key and the cells' width
+	newest       = 5  // number of entries at the end of a log whose labels keep their room as it grows
+	pitchTerm    = 16 // of cells that show only their term
+	pitchLetter  = 29 // of cells with a letter and a term
+	stackedHigh  = 32 // minimum height of a cell with its term below its label
+	twoLinesHigh = 28 // minimum height of a cell with an overwritten entry above its successor
 )
 
 // x returns the left edge of the cell of an index.
@@ -122,7 +124,11 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 	if n == 0 || tooSmall {
 		return
 	}
-	foot := lt.pt(legendLine) * float32(min(max(int((area.H-head-lt.pt(27)*n)/lt.pt(legendLine)), 0), 2))
+	rowBeforeLegend := lt.pt(27)
+	if lt.Options.LogsFirst && lt.Options.Answer == nil { // high enough for an overwritten entry above its successor
+		rowBeforeLegend = lt.pt(35)
+	}
+	foot := lt.pt(legendLine) * float32(min(max(int((area.H-head-rowBeforeLegend*n)/lt.pt(legendLine)), 0), 2))
 	if len(v.Verdict.Violations) > 0 && area.H-head-lt.pt(15)*n >= lt.pt(legendLine) {
 		foot = max(foot, lt.pt(legendLine))
 	}
@@ -139,6 +145,10 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 	lt.Cells = draw.Rect{X: float32(int(lt.left + names)), Y: float32(int(area.Y + head)), H: lt.row * float32(lt.Rows)}
 	lt.key = lt.keyInUse(longest)
 	base := lt.base()
+	if lt.Options.Answer != nil {
+		lt.arrangeAnswer(base, scroll)
+		return
+	}
 	lt.arrangeColumns(float32(lt.Last - base))
 	lt.arrangeCells(base, scroll)
 }
@@ -229,6 +239,10 @@ func (lt *logTable) arrangeColumns(entries float32) {
 	if o.Whole && entries <= wholeMost {
 		least = max(least, entries*lt.pt(pitchTerm))
 	}
+	leastWithState := least
+	if o.LogsFirst && !lt.members && entries <= wholeMost { // the commands matter more than the value
+		leastWithState = max(least, entries*lt.pt(pitchLetter+8))
+	}
 	room := func() float32 {
 		w := all
 		for _, column := range c {
@@ -238,7 +252,7 @@ func (lt *logTable) arrangeColumns(entries float32) {
 		}
 		return w
 	}
-	if room() < least {
+	if room() < leastWithState {
 		c[columnState].w = 0
 	}
 	if room() < least {
@@ -264,6 +278,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 			usual = min(lt.pt(38), room/6)
 		}
 	}
+	if lt.Options.LogsFirst {
+		usual = max(min(lt.high*1.3, room/5), usual)
+	}
 	commands, conflict, needed := float32(0), lt.Last+1, entries
 	for i := range v.Servers {
 		s := &v.Servers[i]
@@ -275,6 +292,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 				w := min(lt.width(lt.cellLabel(e), draw.SansBold, sizeNote), lt.pt(84))
 				if e.Term > 9 && lt.high < lt.pt(stackedHigh) {
 					w += lt.pt(7) // a second digit
+				}
+				if old := overwritten(s, k); old != nil && overwriteIsRecent(s) && lt.high < lt.pt(twoLinesHigh) {
+					w += lt.struckWidth(old) // it stands beside its successor
 				}
 				lt.label = max(lt.label, w)
 				if e.Kind != raft.EntryConfig && k+newest > s.Raft.Last() {

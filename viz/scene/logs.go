@@ -111,6 +111,7 @@ func (lt *logTable) heading(r draw.Rect) {
 		line.H = lt.pt(2)
 		lt.List.Rect(line, 1, th.OK)
 	}
+	lt.voteHeading(y)
 	for c, column := range lt.columns {
 		if column.w > 0 && !lt.underBadge(draw.Rect{X: column.x, Y: y, W: column.w, H: 1}) {
 			lt.columnText(column, y, lt.columnTitle(c, column.w), draw.SansBold, size, th.Dim)
@@ -180,6 +181,7 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 	}
 	lt.rowNodes(s, name, note, &values, y)
 	lt.logRow(s, conflict, note, y)
+	lt.vote(s, y)
 }
 
 // columnValue returns the text of a server in a column. known is false for a placeholder.
@@ -263,12 +265,8 @@ func (lt *logTable) logRow(s *cluster.ServerView, conflict raft.Index, note logN
 		}
 	}
 	free := max(from, end+1, s.Raft.Incoming.Index+1)
-	if free += lt.rowNote(note, free, y); lt.dense && free <= lt.to {
-		lt.List.Rect(lt.span(free, lt.to, y), lt.radius(), lt.slotColor())
-	}
-	for i := free; i <= lt.to && !lt.dense; i++ {
-		lt.List.Rect(lt.span(i, i, y), lt.radius(), lt.slotColor())
-	}
+	free += lt.rowNote(note, free, y)
+	lt.emptySlots(free, y)
 	if last > lt.to { // the log continues
 		draw.Chevron(lt.List, draw.Point{X: lt.x(lt.to+1) + lt.pt(2), Y: y + lt.high/2}, lt.pt(4), draw.Point{X: 1}, th.Dim)
 	}
@@ -278,7 +276,19 @@ func (lt *logTable) logRow(s *cluster.ServerView, conflict raft.Index, note logN
 	}
 }
 
-func (lt *logTable) slotColor() draw.Color { return lt.theme.Background.Mix(lt.theme.Line, 0.3) }
+// emptySlots draws the places for entries from an index on. The logs of an exam question have none.
+func (lt *logTable) emptySlots(from raft.Index, y float32) {
+	color := lt.theme.Background.Mix(lt.theme.Line, 0.3)
+	switch {
+	case from > lt.to || lt.Options.Answer != nil:
+	case lt.dense:
+		lt.List.Rect(lt.span(from, lt.to, y), lt.radius(), color)
+	default:
+		for i := from; i <= lt.to; i++ {
+			lt.List.Rect(lt.span(i, i, y), lt.radius(), color)
+		}
+	}
+}
 
 // sharedBlock draws the entries that two futures have in common as one cell.
 func (lt *logTable) sharedBlock(s *cluster.ServerView, y float32) {

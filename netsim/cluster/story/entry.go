@@ -69,7 +69,7 @@ func propose(t *Teller, r *netsim.Record, by raft.ID, made raft.Entry) *entry {
 	case made.Kind == raft.EntryConfig:
 		l.explain("It is a new configuration.")
 	case made.Kind != raft.EntryCommand:
-		l.explain("It is the no-op entry of the new leader.")
+		l.explain("It is the new leader's no-op: its commit also commits the entries of earlier terms.")
 	case c.Op.Kind == kv.Expire:
 		l.explain("It ends a session.")
 	}

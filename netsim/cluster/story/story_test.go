@@ -196,7 +196,7 @@ applied on S1: x = "a"
 S1 answers C1`},
 		{"a no-op", one, "entry:1", `
 S1 proposes entry 1 in term 1
-  It is the no-op entry of the new leader.
+  It is the new leader's no-op: its commit also commits the entries of earlier terms.
 stored on S1 (1 of 1)
 committed by a write to S1's disk
   Entry 1 commits because it is from S1's current term, and a majority (S1) has acknowledged it.
@@ -237,7 +237,7 @@ S2 wins term 2
 lost, because an entry of term 2 is committed at index 2`},
 		{"a slow disk that replaces an entry", three + "at 1s partition s1 c1 | s2 s3\nat 1.1s append c1 x a\nat 1.2s timeout s2\nat 1.2s disk s1 1s\nat 1.3s heal\nat 1.5s crash s1\nat 2s restart s1\n", "entry:2:2", `
 S2 proposes entry 2 in term 2
-  It is the no-op entry of the new leader.
+  It is the new leader's no-op: its commit also commits the entries of earlier terms.
 stored on S2 (1 of 3)
 the copy for S1 is lost: the link is cut
 stored on S3 (2 of 3)

@@ -12,6 +12,7 @@ type areas struct {
 	whole, top, bar draw.Rect
 	headline        draw.Rect // the sentence
 	stage, logs     draw.Rect // only the view of the cluster has logs
+	answer          draw.Rect // the answer to an exam question, in place of the stage
 	panel           draw.Rect // the controls under More
 	inspector, feed draw.Rect
 	timeline        draw.Rect // the lanes
@@ -54,8 +55,11 @@ type needs struct {
 	drawer     Drawer
 	presenting bool
 	inspects   bool                        // the inspector has a subject of the user's choice
+	logsFirst  bool                        // the logs are the subject
 	timeline   float32                     // the preferred height of the lanes
 	headline   func(width float32) float32 // its preferred height
+	// answer divides an area between the open answer and the logs. It is nil if there is no answer.
+	answer func(draw.Rect) (answer, logs draw.Rect)
 }
 
 // stageScale returns the scale of a window's contents. A presentation is read from a distance.
@@ -109,6 +113,10 @@ func arrange(size draw.Point, n *needs) areas {
 	default:
 		a.feed = side
 	}
+	if n.answer != nil {
+		a.answer, a.logs = n.answer(r)
+		return a
+	}
 	a.stage = r
 	if n.view == tabCluster && (side.Empty() || !upright) {
 		if !upright {
@@ -116,7 +124,7 @@ func arrange(size draw.Point, n *needs) areas {
 			r.W = r.W - 16
 			r.H = r.H - 4
 		}
-		o := scene.Options{Type: a.scale, Narrow: a.narrow}
+		o := scene.Options{Type: a.scale, Narrow: a.narrow, LogsFirst: n.logsFirst}
 		a.stage, a.logs = o.Split(r, n.servers)
 	}
 	return a

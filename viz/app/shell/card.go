@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
@@ -53,6 +54,8 @@ func (s *Shell) forDevice(text string) string {
 // cardNow returns the open card with the highest priority, or else the sentence.
 func (s *Shell) cardNow() headline.Card {
 	switch {
+	case s.showsOutlook():
+		return plainCard("Question", s.outlook.Answer.Question)
 	case s.showsWritten():
 		return s.writtenCard()
 	case s.player.Alarm && !s.explainsAlarm():
@@ -65,6 +68,8 @@ func (s *Shell) cardNow() headline.Card {
 		return s.tipCard()
 	case s.guide.Pauses() || s.guide.Active() && !narrow(s.size): // a phone has no room for the buttons
 		return s.stopCard()
+	case s.invitesQuestions():
+		return plainCard("Your logs", exam.Invitation)
 	}
 	return s.sentenceCard()
 }
@@ -119,7 +124,7 @@ func (s *Shell) links(list []ui.Button) []ui.Button {
 // notice returns the text of the headline's foot line, or the zero Node.
 func (s *Shell) notice() ui.Node {
 	_, task := s.guide.Task()
-	followsStops := s.guide.Pauses() && (!s.guide.Strayed() || task)
+	followsStops := s.guide.InLesson() || s.guide.Pauses() && (!s.guide.Strayed() || task)
 	switch {
 	case s.player.SeekIsLong():
 		return ui.Node{ID: "seek/progress", Label: "Computing: " + strconv.Itoa(int(min(s.player.Progress(), 1)*100)) + " %"}

@@ -6,7 +6,6 @@ import (
 	"raftarium/viz/internal/bugreport"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/logeditor"
-	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -31,7 +30,6 @@ const (
 	dialogFilter
 	dialogLibrary
 	dialogSearch
-	dialogOutlook
 	dialogPractice
 	dialogLogs
 )
@@ -57,7 +55,6 @@ func init() {
 		dialogOpen:     {draw: (*Shell).drawOpen},
 		dialogTime:     {form: &timeForm},
 		dialogFutures:  {draw: (*Shell).drawFutures},
-		dialogOutlook:  {draw: (*Shell).drawOutlook},
 		dialogPractice: {draw: (*Shell).drawPractice},
 		dialogRename:   {form: &renameForm},
 		dialogFilter:   {draw: (*Shell).drawFilter},
@@ -72,13 +69,11 @@ type dialogs struct {
 	dialog       Dialog
 	dialogFrame  widget.Dialog
 	field        field
-	titled, text string            // of dialogMessage
-	remedy       menuItem          // the button of dialogMessage; without an intent, it closes the dialog
-	renamed      *travel.Future    // of dialogRename
-	answer       bugreport.Answer  // kept while other dialogs are open
-	outlook      exam.Outlook      // of dialogOutlook
-	askedAt      playback.Playhead // the instant for which it holds
-	quiz         exam.Practice     // of dialogPractice; kept
+	titled, text string           // of dialogMessage
+	remedy       menuItem         // the button of dialogMessage; without an intent, it closes the dialog
+	renamed      *travel.Future   // of dialogRename
+	answer       bugreport.Answer // kept while other dialogs are open
+	quiz         exam.Practice    // of dialogPractice; kept
 	openable     openable
 	editor       logeditor.Editor
 }

@@ -6,6 +6,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -43,32 +44,76 @@ func (i askOutlook) apply(m *model) {
 		m.say(err.Error(), true)
 		return
 	}
-	m.outlook = exam.Outlook{Asked: exam.Ask(i), Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
+	Select{}.apply(m)
+	m.stage.Cancel()
+	m.tab = tabCluster
+	m.drawer = noDrawer
+	m.toast = nil
+	m.logs.Follow()
+	m.outlook = &exam.Outlook{Asked: exam.Ask(i), Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
 	m.askedAt = p.Playhead()
-	showDialog{dialogOutlook}.apply(m)
 }
 
-func (s *Shell) drawOutlook() { s.outlook.Draw(s.surface(), &s.dialogFrame) }
+// showsOutlook reports whether an answer stands in the place of the cluster. It holds only for the
+// instant of its question, and gives way to anything else that needs the stage.
+func (m *model) showsOutlook() bool {
+	if m.outlook == nil || m.player.Playing || m.player.Playhead() != m.askedAt {
+		return false
+	}
+	selects := m.selected.Kind != scene.Nothing && !m.byMenu
+	return m.tab == tabCluster && m.drawer == noDrawer && !selects && !m.story.IsOpen() && !m.armed()
+}
+
+// closeOutlook closes the answer.
+type closeOutlook struct{}
+
+func (closeOutlook) apply(m *model) { m.outlook = nil }
+
+// drawOutlook draws the answer, and the logs beside it.
+func (s *Shell) drawOutlook(f frame) {
+	a := &s.areas
+	if s.place(s.outlook, a.answer) {
+		s.outlook.Draw(s.surface(), a.answer, s.outlookIn())
+	}
+	own := *f
+	s.outlook.Mark(&own.Options)
+	s.drawLogs(&own, a.logs)
+	s.outlook.OfferServers(s.surface(), s.view)
+}
+
+func (s *Shell) outlookIn() exam.In {
+	return exam.In{View: s.view, Narrow: narrow(s.size), Scale: stageScale(s.size, s.presenting)}
+}
+
+// invitesQuestions reports whether the sentence names the questions about given logs. It does so until
+// the user acts or starts the time.
+func (m *model) invitesQuestions() bool {
+	untouched := m.view.Now == 0 && !m.player.Playing && m.acts == 0
+	return untouched && !m.player.Base.Config.Given.IsZero() && !m.guide.Active()
+}
+
+// plainCard returns a card that has a text in the place of the sentence.
+func plainCard(title, text string) headline.Card {
+	return headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: title, Text: text}}
+}
 
 // showDemo starts the future that shows the answer. Its notes replace the stops of the scenario.
 type showDemo struct{}
 
 func (showDemo) apply(m *model) {
-	demo := m.outlook.Answer.Demo
-	if m.askedAt != m.player.Playhead() {
+	if !m.showsOutlook() {
 		m.say("The run has moved on. Ask again.", true)
 		return
 	}
+	demo := m.outlook.Answer.Demo
 	if err := m.travel.Show(demo); err != nil {
 		m.say(err.Error(), true)
 		return
 	}
+	m.outlook = nil
 	m.acts++
 	m.tips = tips{}
-	m.drawer = noDrawer
-	m.selection = selection{}
 	m.toast = nil
-	m.story.Close()
 	m.guide.ReplaceStops(demo.Stops)
 	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: endDemo{m.askedAt}}})
 }
@@ -89,12 +134,11 @@ func (nextQuestion) apply(m *model) {
 		m.showError("Practice needs a complete Raft", err.Error())
 		return
 	}
+	m.outlook = nil
 	showDialog{dialogPractice}.apply(m)
 }
 
-func (s *Shell) drawPractice() {
-	s.quiz.Draw(s.surface(), &s.dialogFrame, &scene.Frame{View: s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch})
-}
+func (s *Shell) drawPractice() { s.quiz.Draw(s.surface(), &s.dialogFrame, narrow(s.size)) }
 
 // stageQuestion opens the run of the practice question.
 type stageQuestion struct{}

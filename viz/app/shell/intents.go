@@ -72,7 +72,9 @@ func translate(i widget.Intent) intent {
 	case exam.Ask:
 		return askOutlook(i)
 	case exam.ShowDemo:
-		return closing{showDemo{}}
+		return showDemo{}
+	case exam.Close:
+		return closeOutlook{}
 	case exam.NextQuestion:
 		return nextQuestion{}
 	case exam.StageQuestion:

@@ -40,12 +40,12 @@ func (s *Shell) Layout() bool {
 	f.Options.Touch = c.Touch
 	f.Options.Causes = s.story.Causes(s.view)
 	s.phone = f.Options.Narrow
+	f.Options.LogsFirst = s.logsFirst()
+	if !s.showsOutlook() {
+		s.outlook = nil // it must not return when the playhead does
+	}
 	s.fillHeadline()
-	*a = arrange(s.size, &needs{
-		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting,
-		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, &f.Options),
-		headline: func(width float32) float32 { return s.headlineIn.Height(s.surface(), width) },
-	})
+	*a = arrange(s.size, s.needs(&f.Options))
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
@@ -66,6 +66,19 @@ func (s *Shell) Layout() bool {
 	return !same(previous, s.list)
 }
 
+// needs describes the contents of this layout.
+func (s *Shell) needs(o *scene.Options) *needs {
+	n := &needs{
+		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting, logsFirst: o.LogsFirst,
+		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, o),
+		headline: func(width float32) float32 { return s.headlineIn.Height(s.surface(), width) },
+	}
+	if s.outlook != nil {
+		n.answer = func(r draw.Rect) (answer, logs draw.Rect) { return s.outlook.Split(s.surface(), r, s.outlookIn()) }
+	}
+	return n
+}
+
 // drawWindow draws the sentence, the view and the bars. Free play, lessons, presentations and embeds
 // differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame) {
@@ -79,8 +92,12 @@ func (s *Shell) drawWindow(f frame) {
 	if s.tab < tabSpace {
 		f.Options.Type = a.scale
 	}
-	s.drawView(f, a.stage)
-	s.drawLogs(f, a.logs)
+	if s.outlook != nil {
+		s.drawOutlook(f)
+	} else {
+		s.drawView(f, a.stage)
+		s.drawLogs(f, a.logs)
+	}
 	f.Options.Type = 0
 	if s.presenting {
 		s.drawSlideBar(a.bar)

@@ -48,6 +48,8 @@ var situations = []staging{
 	{"a question", func(r *rig) { r.quizAt(quizAsk) }},
 	{"a task", func(r *rig) { r.quizAt(quizTask) }},
 	{"a presented question", func(r *rig) { r.quizAt(quizAsk); r.key("F2"); r.key("PageDown") }},
+	{"an answer", func(r *rig) { r.paste(figure8Logs); r.Apply(askLost(2, 2)) }},
+	{"a practice answer", func(r *rig) { r.Apply(nextQuestion{}); r.pressNodes("practice/no") }},
 	{"all keys", func(r *rig) { r.Apply(showDialog{dialogKeys}) }},
 	{"the rules", func(r *rig) { r.Apply(showDialog{dialogRules}) }},
 	{"a field with an error", func(r *rig) {

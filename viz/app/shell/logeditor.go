@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/logeditor"
 	"raftarium/viz/internal/widget"
@@ -16,7 +17,7 @@ type editLogs struct{}
 
 func (editLogs) apply(m *model) {
 	if c := &m.player.Base.Config; m.view.Now == 0 && !c.Given.IsZero() {
-		m.openEditor(c.Given, c.Servers)
+		m.openEditor(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers)
 	} else {
 		m.openEditor(logeditor.LogsOf(m.view), len(m.view.Servers))
 	}
@@ -51,19 +52,37 @@ func (startFromLogs) apply(m *model) {
 	if !m.editor.Valid() {
 		return
 	}
-	sc := &script.Scenario{Config: m.configuration()}
+	sc := &script.Scenario{Config: m.settingsForLogs()}
 	c := &sc.Config
 	c.Servers = len(m.editor.Logs)
-	c.Given = m.editor.Given
+	c.Given = m.editor.Complete()
 	c.For = 0
 	c.Faults = nil
 	c.Workload = script.NoWorkload
 	mark(sc, "servers")
 	m.restart(sc, freePlay, "A new run from your logs.", "")
+	m.toast.silent = !m.toast.Bad // the sentence names the questions
 	m.dialog = noDialog
 	m.drawer = noDrawer
+	m.tab = tabCluster
 	m.player.Playing = false
 	m.warnOfLogs()
+}
+
+// settingsForLogs returns the configuration for a run from the draft. Free play keeps the user's
+// settings, but the answers about logs need all safety rules. The settings of a file serve only its own
+// steps: with the election timeout of Figure 8, for example, no election would start for an hour.
+func (m *model) settingsForLogs() script.Config {
+	if m.name != freePlay || m.view.Bug != "" {
+		return m.newFreePlay().Config
+	}
+	c := m.configuration()
+	for _, rule := range m.rules {
+		if rule.Kind == raft.Safety {
+			c.Without = except(c.Without, []string{rule.Name})
+		}
+	}
+	return c
 }
 
 // warnOfLogs shows the warnings on the given logs of the run.
@@ -74,6 +93,7 @@ func (m *model) warnOfLogs() {
 		}
 		m.toast.Text = strings.Join(warnings, " ")
 		m.toast.Bad = true
+		m.toast.silent = false
 	}
 }
 

@@ -2,13 +2,17 @@ package shell
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/exam"
 )
 
 var editorWindow = draw.Point{X: 1366, Y: 657}
@@ -39,7 +43,7 @@ func TestTypedLogsStartAPausedRun(t *testing.T) {
 
 func TestEditorMarksAContradictionUntilItIsRepaired(t *testing.T) {
 	r := open(t, editorWindow)
-	r.Apply(Paste{"1 1\n1 1\n1 2"})
+	r.Apply(Paste{"S1 (term 2): 1 1\nS2 (term 2): 1 1\nS3: 1 2"})
 	r.key("Enter")
 	if !r.node("dialog/ok").Disabled || !strings.Contains(r.node("editor/status").Label, "Election restriction") ||
 		!strings.Contains(r.node("editor/3/2").Value, "contradiction") || strings.Contains(r.node("editor/3/1").Value, "contradiction") {
@@ -118,7 +122,7 @@ func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 		}
 		r.Apply(editorKey(keys[random.IntN(len(keys))]))
 		c := script.DefaultConfig()
-		c.Servers, c.Given = len(r.editor.Logs), r.editor.Given
+		c.Servers, c.Given = len(r.editor.Logs), r.editor.Complete()
 		if err := c.Check(nil); (err == nil) != r.editor.Valid() {
 			t.Fatalf("%s: the editor accepts it: %v, the check finds %v", c.Given, r.editor.Valid(), err)
 		}
@@ -143,7 +147,7 @@ func TestEditorAnswersWhetherLogsArePossible(t *testing.T) {
 		{"Leader: 1 1\nFollower: 1", "Leader is S1, Follower is S2."},
 		{"S1 (term 2): 1 1\nS2 (term 2): 1 1\nS3 (term 2): 1 2", "Impossible. "},
 		{"log s1 1,1,,2", "index 3 is empty"},
-		{"1 1\n1 1\n1 2", "possible if the current terms are 3"},
+		{"1 1\n1 1\n1 2", "Raft can produce these logs, with the current term 3"},
 	} {
 		r.Apply(Paste{c[0]})
 		if r.tick(1); !strings.Contains(r.node("editor/status").Label, c[1]) {
@@ -167,5 +171,51 @@ func TestStageAndAnswersWarnOfImpossibleLogs(t *testing.T) {
 	r.click("outlook/commit")
 	if !strings.Contains(r.node("outlook/remark/1").Label, "Raft cannot produce") || !strings.HasPrefix(r.node("outlook/answer").Label, "No.") {
 		t.Errorf("the answer is %q", r.node("outlook/answer").Label)
+	}
+}
+
+func TestPastedLogsOpenInTheClusterWithAllSafetyRules(t *testing.T) {
+	for name, before := range map[string]func(*rig){
+		"each safety rule off": func(r *rig) {
+			for _, rule := range r.rules {
+				if rule.Kind == raft.Safety {
+					r.must(r.Do("without " + rule.Name))
+				}
+			}
+		},
+		"a scenario without a rule": func(r *rig) { r.OpenAddress("open=election-restriction", true) },
+		"a lesson in Service":       func(r *rig) { r.OpenAddress("open=lesson-8", true) },
+		"another view":              func(r *rig) { r.Apply(showTab{tabSpace}) },
+	} {
+		r := open(t, editorWindow)
+		before(r)
+		r.settle()
+		r.Apply(Paste{"1 1 2\n1 1\n1 3 3"})
+		r.key("Enter")
+		for _, rule := range r.rules {
+			if rule.Kind == raft.Safety && slices.Contains(r.view.Without, rule.Name) {
+				t.Errorf("after %s, %s is off", name, rule.Name)
+			}
+		}
+		if got := r.node("sentence/text").Label; got != exam.Invitation || r.tab != tabCluster || len(r.view.Servers) != 3 {
+			t.Errorf("after %s, view %d says %q", name, r.tab, got)
+		}
+		r.Apply(askOutlook{About: script.Fact{Kind: script.FactElectable, Server: 2}})
+		if got := r.outlook.Answer.Decision; got != cluster.No {
+			t.Errorf("after %s, the answer for S2 is %q: %s", name, got, r.outlook.Answer.Reason)
+		}
+	}
+}
+
+func TestInferredTermsFollowALaterEdit(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Paste{"1 1 2\n1 1\n1 3 3"})
+	r.key("Enter")
+	if term := r.server(2).Raft.Term; term != 4 {
+		t.Fatalf("S2 starts in term %d", term)
+	}
+	r.enterKeys("@//1337//")
+	if term := r.server(2).Raft.Term; r.dialog != noDialog || term != 7 {
+		t.Errorf("S2 is in term %d, and the draft is %s", term, r.editor.String())
 	}
 }

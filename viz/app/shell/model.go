@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/inspector"
@@ -54,6 +55,9 @@ type model struct {
 	about      recordingPanel
 	sidebar    controlsPanel
 
+	outlook *exam.Outlook     // the open answer to an exam question, or nil
+	askedAt playback.Playhead // the instant for which it holds
+
 	dialogs
 	menu   *menu
 	toast  *toast
@@ -80,6 +84,8 @@ func (back) apply(m *model) {
 		m.menu = nil
 	case m.dialog != noDialog:
 		m.dialog = noDialog
+	case m.showsOutlook():
+		m.outlook = nil
 	case m.stage.Cancel():
 	case m.player.Seeking():
 		cancelSeek{}.apply(m)

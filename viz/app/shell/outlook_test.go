@@ -1,12 +1,16 @@
 package shell
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/widget"
 )
 
 // toLastStop presses Next until the last stop, and returns its caption.
@@ -34,10 +38,11 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its log ends in a later term (4 > 3)" {
 		t.Errorf("the vote is %q", vote)
 	}
+	demo := r.outlook.Answer.Demo
 	if r.click("outlook/show"); !r.player.Playing {
 		t.Error("Show me does not play")
 	}
-	if text := r.toLastStop(); !strings.Contains(text, "No server has entry 2 of term 2") || r.player.World.Digest() != r.outlook.Answer.Demo.Digest {
+	if text := r.toLastStop(); !strings.Contains(text, "No server has entry 2 of term 2") || r.player.World.Digest() != demo.Digest {
 		t.Errorf("the demonstration ends with %q", text)
 	}
 	r.click("stops/next")
@@ -71,5 +76,143 @@ func TestPracticeExplainsShowsAndContinues(t *testing.T) {
 	r.quiz = exam.NewPractice(r.host) // as on a later visit
 	if r.click("stops/next"); r.dialog != dialogPractice || r.quiz.Logs.Number != 2 {
 		t.Errorf("dialog %d, want question 2", r.dialog)
+	}
+}
+
+const (
+	figure8Logs = "124\n12\n12\n1\n13"
+	figure7Logs = "1114455666\n111445566\n1114\n11144556666\n111445566677\n1114444\n11122233333"
+)
+
+// paste starts a run from logs.
+func (r *rig) paste(logs string) *rig {
+	r.Apply(Paste{logs})
+	r.key("Enter")
+	return r
+}
+
+func askLost(index int, term raft.Term) askOutlook {
+	return askOutlook{About: script.Fact{Kind: script.FactSafe, N: index, Term: term}}
+}
+
+// screens calls check with a laptop, a phone in both orientations, and a presentation. prepare runs first.
+func screens(t *testing.T, prepare, check func(*rig)) {
+	for name, size := range map[string]draw.Point{
+		"laptop": laptop, "phone": handset, "phone on its side": {X: 844, Y: 390}, "projector": {X: 1280, Y: 720},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := open(t, size)
+			prepare(r)
+			if name == "projector" {
+				r.Apply(present{true})
+			}
+			r.settle()
+			check(r)
+		})
+	}
+}
+
+func overlaps(a, b draw.Rect) bool {
+	both := a.Intersect(b)
+	return both.W > 0.5 && both.H > 0.5
+}
+
+// textsIn returns the texts that the last layout has anchored in a rectangle.
+func (r *rig) textsIn(area draw.Rect) (texts []string) {
+	for i := range r.list.Cmds {
+		if c := &r.list.Cmds[i]; c.Op == draw.OpText && area.Contains(c.Center) {
+			texts = append(texts, c.Text)
+		}
+	}
+	return texts
+}
+
+func TestAnAnswerLeavesAllCellsInViewAndPutsEachVoteInItsRow(t *testing.T) {
+	for logs, ask := range map[string]askOutlook{
+		figure8Logs: askLost(2, 2),
+		figure7Logs: {About: script.Fact{Kind: script.FactElectable, Server: 2}},
+	} {
+		screens(t, func(r *rig) { r.paste(logs).Apply(ask) }, func(r *rig) {
+			card := r.node("outlook/question").Rect
+			for i, log := range strings.Split(logs, "\n") {
+				vote, row := r.node(fmt.Sprint("outlook/vote/", i+1)), r.node(fmt.Sprint("logs/", i+1)).Rect
+				want := r.outlook.Answer.Votes[i]
+				drawn := strings.Join(r.textsIn(vote.Rect), " ")
+				hasReason := strings.HasSuffix(drawn, want.Reason) || strings.HasSuffix(drawn, want.Brief)
+				opposite := map[bool]string{true: "No", false: "Yes"}[want.Granted]
+				if !row.Contains(vote.Rect.Center()) || !hasReason || strings.HasPrefix(drawn, opposite) {
+					r.t.Errorf("the row %v of S%d has %q at %v, want %v", row, i+1, drawn, vote.Rect, want)
+				}
+				for index := range len(log) {
+					cell := r.node(fmt.Sprintf("cell/%d/%d", i+1, index+1))
+					if overlaps(cell.Rect, card) || overlaps(cell.Rect, vote.Rect) || r.tree.At(cell.Rect.Center()) != cell {
+						r.t.Errorf("%s is covered", cell.ID)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestAnAnswerClosesWhenItMayBecomeFalseOrTheStageIsNeeded(t *testing.T) {
+	for name, next := range map[string]func(*rig){
+		"Close":        func(r *rig) { r.click("outlook/close") },
+		"dialog/close": func(r *rig) { r.pressNodes("dialog/close") },
+		"Escape":       func(r *rig) { r.key("Escape") },
+		"Play":         func(r *rig) { r.Apply(playPause{}) },
+		"a step":       func(r *rig) { r.Apply(stepEvent{}) },
+		"an action":    func(r *rig) { r.must(r.Do("crash s5")) },
+		"Details":      func(r *rig) { r.Apply(showDrawer{drawerDetails}) },
+		"a new run":    func(r *rig) { r.Apply(rewind{}); r.player.Playing = false },
+	} {
+		r := open(t, laptop).paste(figure8Logs)
+		r.Apply(askLost(2, 2))
+		r.tick(1)
+		next(r)
+		r.tick(1)
+		if r.tree.Find("outlook/answer") != nil || r.tree.Find("outlook/vote/1") != nil || r.areas.stage.Empty() {
+			t.Errorf("the answer stays after %s", name)
+		}
+	}
+}
+
+func TestAClickBesideAnAnswerAsksTheNextQuestion(t *testing.T) {
+	r := open(t, laptop).paste(figure8Logs)
+	r.Apply(askLost(2, 2))
+	r.tick(1)
+	for _, step := range [][3]string{
+		{"outlook/commit", "Can entry 2 of term 2 still be committed?", "Yes."},
+		{"outlook/server/4", "Can S4 win an election with the present logs?", "No."},
+		{"cell/3/1", "Can entry 1 of term 1 still be lost?", "No."},
+		{"cell/3/2", "Can entry 2 of term 2 still be lost?", "Yes, although 3 of 5 servers store it."},
+		{"cell/5/2", "Can entry 2 of term 3 still be lost?", "Yes."},
+	} {
+		r.click(step[0])
+		if question, answer := r.node("sentence/text").Label, r.node("outlook/answer").Label; question != step[1] || answer != step[2] {
+			t.Errorf("%s gives %q and %q", step[0], question, answer)
+		}
+	}
+}
+
+func TestAnAnswerScrollsLongLogsToItsEntry(t *testing.T) {
+	r := open(t, handset).paste(strings.Repeat(strings.Repeat("1 ", 60)+"\n", 3))
+	r.Apply(askLost(7, 1))
+	r.tick(2)
+	r.node("cell/2/7")
+}
+
+func TestPracticeKeepsItsLogsBesideTheAnswer(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		r.Apply(nextQuestion{})
+		r.pressNodes("practice/no")
+		r.dialogFrame.Top = widget.ScrollEnd
+		r.tick(1)
+		for i := range r.quiz.Logs.Logs {
+			row, vote := r.node(fmt.Sprint("practice/log/", i+1)).Rect, r.node(fmt.Sprint("outlook/vote/", i+1)).Rect
+			if row.H < 20 || !row.Contains(vote.Center()) || overlaps(row, r.node("outlook/answer").Rect) {
+				t.Errorf("at %v, the log of S%d is at %v, and its vote at %v", size, i+1, row, vote)
+			}
+		}
 	}
 }

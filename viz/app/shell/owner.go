@@ -29,9 +29,10 @@ func (o owner) Jumped() {
 
 // The methods of guide.Owner.
 
-func (o owner) Departed()     { o.m.frozen = 0 }
-func (o owner) Hinted()       { o.m.headline.ScrollTo(widget.ScrollEnd) }
-func (o owner) LimitChanged() { o.m.story.Job().Invalidate() }
+func (o owner) Sentence() string { return o.m.sentenceNow().Text }
+func (o owner) Departed()        { o.m.frozen = 0 }
+func (o owner) Hinted()          { o.m.headline.ScrollTo(widget.ScrollEnd) }
+func (o owner) LimitChanged()    { o.m.story.Job().Invalidate() }
 
 func (o owner) Setting() guide.Setting {
 	m := o.m

@@ -99,7 +99,6 @@ func (m *model) slideCaption() guide.Caption {
 	if _, task := m.guide.Task(); task {
 		c.More = c.More[max(len(c.More)-1, 0):] // one hint at a time
 	} else if m.guide.Strayed() {
-		c.Text = m.sentenceNow().Text
 		c.More = []string{"Page Down returns to the lecture."}
 	}
 	return c

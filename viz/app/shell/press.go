@@ -69,6 +69,9 @@ func (s *Shell) hidden(id string) intent {
 	if c := byNode(id); c != nil && s.offers(c) {
 		return c.intent(&s.model)
 	}
+	if id == "dialog/close" && s.showsOutlook() {
+		return closeOutlook{}
+	}
 	for _, w := range workloads {
 		if id == loadNode(w) {
 			return loadIntent(w)

@@ -28,10 +28,15 @@ func (i showStory) apply(m *model) {
 	}
 }
 
-// followCell opens the story of a log cell. Time does not move.
+// followCell opens the story of a log cell. Time does not move. Beside an open answer, it asks about
+// the cell instead.
 type followCell struct{ cell scene.Thing }
 
 func (i followCell) apply(m *model) {
+	if m.showsOutlook() {
+		m.perform(m.outlook.AskAbout(m.view, i.cell))
+		return
+	}
 	Select{i.cell}.apply(m)
 	if about := storyjob.SubjectOf(m.view, i.cell); about != (story.Subject{}) {
 		showStory{about}.apply(m)

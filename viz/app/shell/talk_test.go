@@ -258,7 +258,7 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	r.must(r.Do("restart s2"))
 	r.must(r.Pass(time.Second))
 	r.tick(1)
-	r.find("caption/lead", "What if")
+	r.find("caption/lead", "Your experiment")
 	r.key("PageDown")
 	r.restsAt(quizAnswer)
 	r.key("PageUp")

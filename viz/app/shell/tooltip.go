@@ -3,6 +3,7 @@ package shell
 import (
 	"cmp"
 
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 )
@@ -16,6 +17,9 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	if sl := sliderOf(s.tree.Find(node)); sl != nil {
 		return sl.Label + ": " + sl.Help, ""
 	}
+	if s.isNoOp(s.scratch.Thing(node)) {
+		return noOpTip, ""
+	}
 	if node == scene.LanesID {
 		return "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.", ""
 	}
@@ -23,6 +27,20 @@ func (s *Shell) tooltip(node string) (text, key string) {
 		return cmd.Label, keyCap(cmd.Key)
 	}
 	return "", ""
+}
+
+// noOpTip explains the cell of a no-op, which no caption does.
+const noOpTip = "A no-op is an entry without a command. A new leader appends one at once, " +
+	"because it can commit entries of earlier terms only together with an entry of its own term (§5.4.2, §8)."
+
+// isNoOp reports whether a thing is the cell of a no-op.
+func (m *model) isNoOp(t scene.Thing) bool {
+	server := m.view.Server(t.Server)
+	if t.Kind != scene.Cell || server == nil {
+		return false
+	}
+	e := server.Raft.Entry(t.Index)
+	return e != nil && e.Kind == raft.EntryNoOp
 }
 
 // drawTooltip explains the control under the pointer. It covers no other control.

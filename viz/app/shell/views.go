@@ -120,6 +120,11 @@ func (m *model) firstTab() tab {
 	return tabCluster
 }
 
+// logsFirst reports whether the logs are the subject of the run, and get most of the room.
+func (m *model) logsFirst() bool {
+	return m.origin.file.View() == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
+}
+
 // viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
 // future, or "histories:1.5s:2s:x" with the window and the key. It omits the parts that the user has
 // not chosen.

@@ -22,7 +22,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 			t.Fatal(err)
 		}
 		titles = append(titles, q.Title())
-		s := widgettest.New(t, new(cluster.View), func(s *widgettest.Screen) { q.Draw(s.Surface, s.Dialog, s.Frame) })
+		s := widgettest.New(t, new(cluster.View), func(s *widgettest.Screen) { q.Draw(s.Surface, s.Dialog, false) })
 		if s.Has("practice/verdict") {
 			t.Fatalf("%s opens with its answer", q.Title())
 		}
@@ -49,7 +49,7 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 	if o.Answer, err = run.Session().Answer(o.Asked.About); err != nil {
 		t.Fatal(err)
 	}
-	s := widgettest.New(t, v, func(s *widgettest.Screen) { o.Draw(s.Surface, s.Dialog) })
+	s := widgettest.New(t, v, func(s *widgettest.Screen) { o.Draw(s.Surface, s.Area, In{View: v, Scale: 1}) })
 	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
 		t.Errorf("the button gives %+v, want %+v", got, questions[1].Intent)
 	}

@@ -11,6 +11,8 @@ type (
 	}
 	// ShowDemo starts the future that shows the answer of the [Outlook].
 	ShowDemo struct{}
+	// Close closes the [Outlook].
+	Close struct{}
 	// NextQuestion opens the next question of the [Practice].
 	NextQuestion struct{}
 	// StageQuestion opens the run of the present question of the [Practice].

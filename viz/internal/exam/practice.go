@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/practice"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
 )
 
 // The keys in the store for the numbers of the last questions that the user has answered, about logs
@@ -32,6 +33,9 @@ type Practice struct {
 	historyNumber   uint64           // of the last question about a history
 	chosen          cluster.Decision // "" while the question is open
 	answered, right int
+
+	view    cluster.View  // has the logs of Logs
+	scratch scene.Scratch // of the diagram
 }
 
 // NewPractice returns a practice that continues after the questions in the store.
@@ -57,6 +61,7 @@ func (q *Practice) Next(code cluster.Code) error {
 		}
 		q.Logs = next
 		q.History = nil
+		q.view = viewOf(next.Logs)
 	}
 	q.chosen = ""
 	return nil

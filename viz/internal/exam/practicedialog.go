@@ -2,13 +2,12 @@ package exam
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/history"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
@@ -17,93 +16,133 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Draw draws the dialog with the present question and, once the user has chosen, with its answer.
-func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, f *scene.Frame) {
-	p := newPage(c, d)
-	setting := q.addQuestion(p, f)
-	if q.chosen == "" {
-		p.addText("practice/setting", setting, draw.Sans, c.Theme.Dim)
-		p.draw(q.Title(),
-			ui.Button{ID: c.On("practice/no", func() { q.choose(cluster.No) }), Label: "No"},
-			ui.Button{ID: c.On("practice/yes", func() { q.choose(cluster.Yes) }), Label: "Yes"})
-		return
+// Draw draws the dialog with the present question and, once the user has chosen, with its answer. The
+// diagram has its own place, so that it stays in view while the answer scrolls.
+func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
+	size := draw.Point{X: 1120, Y: 500}
+	if !beside(d.Window) {
+		size = draw.Point{X: 640, Y: 720}
 	}
-	q.addAnswer(p)
-	buttons := []ui.Button{{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary}}
+	r := c.Dialog(d.Window, "dialog", q.Title(), size.X, size.Y)
+	k := q.card(c, narrow)
+
+	// The cells belong to no run, so their nodes must not reach the shell.
+	theme := *c.Theme
+	theme.Background = theme.Panel
+	q.scratch.Begin()
+	f := &scene.Frame{View: &q.view, List: c.List, Tree: new(ui.Tree), Scratch: &q.scratch}
+	f.Options = scene.Options{Theme: &theme, Narrow: narrow, Asking: true, Whole: true}
+
+	var diagram draw.Rect
+	switch {
+	case beside(r):
+		diagram = widget.CutRight(&r, r.W*0.58)
+		widget.CutRight(&r, 12)
+	case q.History != nil:
+		diagram = widget.CutTop(&r, min(f.WrittenHeight(r.W, q.diagram())+8, r.H*0.6))
+	default:
+		diagram = widget.CutTop(&r, logsHeight(len(q.Logs.Logs), r.H, r.H*0.6))
+		diagram.X -= 10 // the logs have their own margin
+		diagram.W += 20
+	}
+	if q.History != nil {
+		f.Tree = c.Tree
+		f.Written(diagram, q.diagram())
+	} else {
+		q.drawLogs(c, f, diagram)
+	}
+	k.draw(r, &d.Top)
+}
+
+func (q *Practice) diagram() scene.WrittenHistory {
+	return scene.WrittenHistory{Answer: q.History, Asking: q.chosen == ""}
+}
+
+// card returns the question with its setting or its answer, and the buttons.
+func (q *Practice) card(c widget.Surface, narrow bool) *card {
+	k := newCard(c, narrow, 1)
+	question, setting := history.Question, "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
+	if q.History == nil {
+		question, setting = q.Logs.Answer.Question, "A cell shows the term of its entry. "+q.Logs.Setting
+	}
+	k.addLead("practice/question", question, c.Theme.Text)
+	if q.chosen == "" {
+		k.addText("practice/setting", setting, c.Theme.Dim)
+		k.addButton(ui.Button{ID: c.On("practice/yes", func() { q.choose(cluster.Yes) }), Label: "Yes"})
+		k.addButton(ui.Button{ID: c.On("practice/no", func() { q.choose(cluster.No) }), Label: "No"})
+		return k
+	}
+	q.addAnswer(k)
+	k.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
 	if q.History == nil && q.Logs.Scenario != "" {
 		show := ui.Button{ID: c.On("practice/show", StageQuestion{}), Label: "Show me"}
 		if q.Solution() == cluster.No {
 			show.Label = "Try it"
 		}
-		buttons = append(buttons, show)
+		k.addButton(show)
 	}
-	p.draw(q.Title(), buttons...)
-}
-
-// addQuestion adds the question with its diagram, and returns the text that explains the diagram.
-func (q *Practice) addQuestion(p *page, f *scene.Frame) (setting string) {
-	if q.History == nil {
-		p.addText("practice/question", q.Logs.Answer.Question, draw.SansBold, p.c.Theme.Text)
-		p.add(cellSize*float32(len(q.Logs.Logs)+1)+8, func(r draw.Rect) { q.drawLogs(p.c, r) })
-		return "A cell shows the term of its entry. " + q.Logs.Setting
-	}
-	own := *f
-	own.Options = scene.Options{Theme: p.c.Theme}
-	diagram := scene.WrittenHistory{Answer: q.History, Asking: q.chosen == ""}
-	p.addText("practice/question", history.Question, draw.SansBold, p.c.Theme.Text)
-	p.add(own.WrittenHeight(p.textWidth, diagram)+8, func(r draw.Rect) {
-		r.W = p.textWidth
-		own.Written(r, diagram)
-	})
-	return "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
+	return k
 }
 
 // addAnswer adds the verdict on the user's choice, and the reasons.
-func (q *Practice) addAnswer(p *page) {
-	th := p.c.Theme
+func (q *Practice) addAnswer(k *card) {
+	th := k.c.Theme
 	verdict, color := "Not correct", th.Warning
 	if q.chosen == q.Solution() {
 		verdict, color = "Correct", th.OK
 	}
-	p.addText("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.right, q.answered), draw.SansBold, color)
+	k.addLead("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.right, q.answered), color)
 	if q.History == nil {
-		p.addDecision(&q.Logs.Answer)
-		p.addVotes(&q.Logs.Answer)
+		k.addText("outlook/answer", q.Logs.Answer.String(), th.Text)
+		k.addLaterVotes(&q.Logs.Answer)
 		return
 	}
 	for i, line := range append([]string{q.History.Verdict()}, q.History.Explanation(names.MaxValues)...) {
-		p.addText("practice/reason/"+strconv.Itoa(i), strings.TrimSpace(line), draw.Sans, th.Text)
+		k.addText("practice/reason/"+strconv.Itoa(i), strings.TrimSpace(line), th.Text)
 	}
 }
 
-// cellSize is the height of a log entry, in points.
-const cellSize = 26
-
-// drawLogs draws the logs of the question. Impossible logs cannot be on the stage.
-func (q *Practice) drawLogs(c widget.Surface, r draw.Rect) {
-	const labelWidth = 42
+// drawLogs draws the logs of the question. With the answer, they show its votes and its cells.
+func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	question := q.Logs
-	w := min(cellSize+6, (r.W-labelWidth-10)/float32(question.Length()))
-	row := func(label string) draw.Rect {
-		line := widget.CutTop(&r, cellSize)
-		c.Text(draw.Point{X: widget.CutLeft(&line, labelWidth).X, Y: line.Center().Y}, label, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Dim)
-		return line
+	f.Options.Answer = new(cluster.Answer)
+	if q.chosen != "" {
+		f.Options.Answer = &question.Answer
 	}
-	line := row("index")
-	for i := range question.Length() {
-		c.Text(widget.CutLeft(&line, w).Center(), strconv.Itoa(i+1), draw.Sans, ui.SizeBody, draw.Center, 0, c.Theme.Dim)
-	}
-	for k, log := range question.Logs {
-		id := raft.ID(k + 1)
-		line = row(names.Server(id))
-		c.Add(ui.Node{ID: "practice/log/" + strconv.Itoa(k+1), Role: ui.RoleText, Label: "Terms in the log of " + names.Server(id), Value: fmt.Sprint(log), Rect: line})
-		for i, term := range log {
-			cell := widget.CutLeft(&line, w)
-			if q.chosen != "" && slices.Contains(question.Marked, script.Cell{Server: id, Index: raft.Index(i + 1)}) {
-				c.List.Rect(cell, 5, c.Theme.Text)
-			}
-			c.List.Rect(cell.Inset(2), 3, c.Theme.Term(term))
-			c.Text(cell.Center(), fmt.Sprint(term), draw.SansBold, ui.SizeBody, draw.Center, 0, c.Theme.OnTerm)
+	impossible := question.Scenario == ""
+	switch {
+	case !impossible && len(question.Marked) > 0:
+		f.Options.Subject.Index = question.Marked[0].Index
+	case impossible && q.chosen != "":
+		for _, cell := range question.Marked {
+			f.Options.Causes = append(f.Options.Causes, scene.ThingCell(cell.Server, cell.Index))
 		}
 	}
+	f.Logs(r, scene.LogScroll{})
+	for i, log := range question.Logs {
+		number := strconv.Itoa(i + 1)
+		if row := f.Tree.Find("logs/" + number); row != nil {
+			label := "Terms in the log of " + names.Server(raft.ID(i+1))
+			c.Add(ui.Node{ID: "practice/log/" + number, Role: ui.RoleText, Label: label, Value: fmt.Sprint(log), Rect: row.Rect})
+		}
+		if vote := f.Tree.Find("outlook/vote/" + number); vote != nil {
+			c.Add(*vote)
+		}
+	}
+}
+
+// viewOf returns a view of followers with the given terms in their logs. Impossible logs have no run
+// that could supply it.
+func viewOf(logs [][]raft.Term) cluster.View {
+	given := kv.Command{Client: cluster.GivenClient, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x"}}
+	data := given.AppendTo(nil)
+	var v cluster.View
+	for i, log := range logs {
+		s := cluster.ServerView{ID: raft.ID(i + 1), Up: true, Durable: raft.Index(len(log))}
+		for k, term := range log {
+			s.Raft.Log = append(s.Raft.Log, raft.Entry{Term: term, Index: raft.Index(k + 1), Data: data})
+		}
+		v.Servers = append(v.Servers, s)
+	}
+	return v
 }

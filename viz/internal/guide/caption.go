@@ -36,8 +36,9 @@ func (g *Guide) Caption() Caption {
 		c.Text = g.stops[stop].Text
 		c.More = hints[:min(g.hints, len(hints))]
 	case g.Strayed():
-		c.Lead = "What if"
-		c.Text = "This is another future. The notes of the scenario do not describe it."
+		// The notes do not describe this future, and one of them may have invited the action.
+		c.Lead = "Your experiment"
+		c.Text = g.owner.Sentence()
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
 	case g.OnTheWay() && g.question(stop) == nil && !g.leadsTo(stop): // the last note is false here

@@ -33,6 +33,8 @@ type Setting struct {
 type Owner interface {
 	// Setting returns the present setting.
 	Setting() Setting
+	// Sentence returns the sentence of free play for the playhead.
+	Sentence() string
 	// Departed reports that the run begins to play to a stop.
 	Departed()
 	// Reached reports that the run has paused at a stop.

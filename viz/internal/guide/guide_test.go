@@ -41,6 +41,7 @@ type quietOwner struct {
 
 func (o *quietOwner) Setting() Setting       { return Setting{File: &o.file} }
 func (o *quietOwner) Halted()                { o.guide.Interrupt() }
+func (*quietOwner) Sentence() string         { return "" }
 func (*quietOwner) Departed()                {}
 func (*quietOwner) Reached()                 {}
 func (*quietOwner) Answered()                {}

@@ -76,13 +76,10 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 		return e.problem, th.Danger
 	case o.Impossible:
 		text, ink = "Impossible. "+o.Reason, th.Danger
-	case o.Possible && len(e.Terms) == 0 && o.Terms[0] > e.Term(1):
-		text, ink = fmt.Sprintf("Possible if the current terms are %d: set them at the left.", o.Terms[0]), th.Warning
-		if e.contradiction != nil {
-			text = "Possible, but not with these current terms. " + e.contradiction.String()
-		}
 	case e.contradiction != nil:
 		text, ink = "Impossible with these current terms. "+e.contradiction.String(), th.Danger
+	case o.Possible && e.inferred != 0:
+		text, ink = fmt.Sprintf("Raft can produce these logs, with the current term %d at the left.", e.inferred), th.Dim
 	case o.Possible:
 		return "Raft can produce these logs. " + cmp.Or(e.remark, help), th.Dim
 	default:

@@ -127,7 +127,7 @@ func (e *Editor) typeDigit(d raft.Term) {
 }
 
 // erase removes the entry under the cursor. With back, it removes the entry that was just typed, or
-// the last one if the cursor is after it. A current term returns to its default.
+// the last one if the cursor is after it. A current term is inferred again.
 func (e *Editor) erase(back bool) {
 	if e.column == termColumn {
 		delete(e.Terms, e.server())

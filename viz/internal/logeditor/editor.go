@@ -14,7 +14,7 @@ import (
 
 // Editor is a draft of given logs, with one log for each server.
 type Editor struct {
-	script.Given
+	script.Given // its Terms has only the current terms that the user gave
 	// row and column are the cursor, from 0. It can be one place after the last server or entry:
 	// typing there adds one.
 	row, column int
@@ -26,9 +26,8 @@ type Editor struct {
 	problem  string // of the last paste or request
 	remark   string // on the last paste
 
-	checked       string                // the header lines of the draft that the following fields describe
-	contradiction *script.Contradiction // nil if a run can start from the draft
-	origin        script.Origin         // says whether Raft can produce the logs
+	checked string // the header lines of the draft that verdict describes
+	verdict
 }
 
 // termColumn is the column of the current terms.
@@ -45,11 +44,10 @@ func New(g script.Given, servers int) Editor {
 	return e
 }
 
-// LogsOf returns the logs of a view. They are empty if a log is compacted or beyond the limits of
-// given logs.
+// LogsOf returns the logs of a view, without current terms. They are empty if a log is compacted or
+// beyond the limits of given logs.
 func LogsOf(v *cluster.View) script.Given {
 	g := script.Given{Logs: make([][]raft.Term, len(v.Servers))}
-	terms := map[raft.ID]raft.Term{}
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
 		if st.FirstIndex() > 1 || st.Last() > script.MaxGivenEntries || st.Term > script.MaxGivenTerm {
@@ -58,10 +56,6 @@ func LogsOf(v *cluster.View) script.Given {
 		for _, e := range st.Log {
 			g.Logs[i] = append(g.Logs[i], e.Term)
 		}
-		terms[raft.ID(i+1)] = st.Term
-	}
-	if g.Contradiction(len(v.Servers)) != nil { // otherwise the default terms are better: they follow the typing
-		g.Terms = terms
 	}
 	return g
 }
@@ -79,21 +73,18 @@ func (e *Editor) changed() {
 	e.remark = ""
 	if lines := e.String(); lines != e.checked {
 		e.checked = lines
-		e.contradiction = e.Contradiction(len(e.Logs))
-		e.origin, _ = e.Scenario().Origin() // the draft is within the limits
+		e.verdict = judge(e.Given, len(e.Logs))
 	}
 }
 
 // Valid reports whether a run can start from the draft.
 func (e *Editor) Valid() bool { return e.contradiction == nil }
 
-// Scenario returns a scenario with the draft and the default settings.
-func (e *Editor) Scenario() *script.Scenario {
-	sc := &script.Scenario{Config: script.DefaultConfig()}
-	sc.Config.Servers = len(e.Logs)
-	sc.Config.Given = e.Given
-	return sc
-}
+// Complete returns the draft with the current terms that the user has left open.
+func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs), e.inferred) }
+
+// Scenario returns a scenario with the complete draft and the default settings.
+func (e *Editor) Scenario() *script.Scenario { return scenarioOf(e.Complete(), len(e.Logs)) }
 
 // ShowProblem shows an error below the logs, until the next change.
 func (e *Editor) ShowProblem(text string) { e.problem = text }

@@ -88,7 +88,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		return
 	}
 	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, ui.SizeBody, draw.Left, th.Text)
-	current, font, ink := fmt.Sprint(e.Term(id)), draw.Sans, th.Dim
+	current, font, ink := fmt.Sprint(e.Complete().Term(id)), draw.Sans, th.Dim
 	if _, set := e.Terms[id]; set {
 		font, ink = draw.SansBold, th.Text
 	}

@@ -29,7 +29,7 @@ type In struct {
 // Draw draws the logs in r.
 func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	own := *f
-	own.Options.Whole = own.Options.Whole || in.Whole
+	own.Options.Whole = own.Options.Whole || own.Options.LogsFirst || in.Whole
 	own.Options.Progress = own.Options.Progress || in.Progress
 	p.grid = own.Logs(r, p.at)
 	p.servers = len(f.View.Servers)

@@ -1,0 +1,139 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim"
+	"raftarium/tests/slow"
+)
+
+// openAt opens a scenario of the library at a time.
+func (r *rig) openAt(name string, at time.Duration) {
+	r.OpenAddress("open="+name, true)
+	r.settle()
+	r.goTo(netsim.Time(at))
+}
+
+func TestLogsThatAreTheSubjectGetMoreRoomThanTheCluster(t *testing.T) {
+	for name, prepare := range map[string]func(*rig){
+		"Figure 7":    func(r *rig) { r.openAt("figure-7", 385*time.Millisecond) },
+		"Figure 8":    func(r *rig) { r.openAt("figure-8", time.Second) },
+		"pasted logs": func(r *rig) { r.paste(figure7Logs) },
+	} {
+		screens(t, prepare, func(r *rig) {
+			logs, stage := r.areas.logs, r.areas.stage
+			if logs.W*logs.H < 1.3*stage.W*stage.H {
+				r.t.Errorf("%s: the logs have %v, and the cluster %v", name, logs, stage)
+			}
+			for _, s := range r.view.Servers {
+				r.node(fmt.Sprintf("cell/%d/1", s.ID))
+				r.node(fmt.Sprintf("cell/%d/%d", s.ID, s.Raft.Last()))
+			}
+		})
+	}
+}
+
+func TestAnOverwrittenCellKeepsItsCommand(t *testing.T) {
+	const partitioned = `seed 42
+workload none
+election 1h..2h
+without pre-vote leader-stickiness check-quorum
+at 10ms timeout s1
+at 100ms append c1 x A via s1
+at 200ms partition s1 s2 c2 | s3 s4 s5 c1
+at 210ms append c2 x F via s1
+at 300ms timeout s3
+at 400ms heal
+at 450ms crash s1
+`
+	for _, c := range []struct {
+		prepare       func(*rig)
+		cell, command string
+	}{
+		{func(r *rig) { r.openAt("figure-7", 550*time.Millisecond) }, "cell/7/4", "d"},
+		{func(r *rig) { r.openAt("figure-8", 2*time.Second) }, "cell/2/2", "=a"},
+		{func(r *rig) { r.Apply(Open{"p.txt", partitioned}); r.goTo(600e6) }, "cell/2/3", "F"},
+	} {
+		screens(t, c.prepare, func(r *rig) {
+			cell := r.node(c.cell)
+			texts := r.textsIn(cell.Rect)
+			kept := slices.ContainsFunc(texts, func(text string) bool { return strings.HasSuffix(text, c.command) })
+			if !kept || !strings.Contains(cell.Value, "replaced") {
+				r.t.Errorf("%s (%s) shows %q, without %s", c.cell, cell.Value, texts, c.command)
+			}
+		})
+	}
+}
+
+func TestTheTipOfACellExplainsOnlyANoOp(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.must(r.Do("append c1 x a"))
+	r.Pass(time.Second)
+	r.tick(1)
+	for cell, explained := range map[string]bool{"cell/2/1": true, "cell/2/2": false} {
+		r.move(r.node(cell).Rect.Center())
+		for range tooltipDelay + 1 {
+			r.move(r.node(cell).Rect.Center())
+		}
+		if tip := strings.Join(r.textsIn(r.tip), " "); strings.HasSuffix(tip, noOpTip) != explained {
+			t.Errorf("%s has the tip %q", cell, tip)
+		}
+	}
+}
+
+// checkRepliesToActions acts at each stop of a scenario that accepts an action, because any note may
+// invite one. The reply must describe the effect, and not the bookkeeping of futures.
+func checkRepliesToActions(t *testing.T, name string) (replies int) {
+	r := open(t, laptop)
+	r.OpenAddress("open="+name, true)
+	r.settle()
+	for stop := range r.guide.Stops() {
+		for _, line := range []string{"pause s1", "partition s1"} {
+			r.Apply(toStop(stop))
+			r.settle()
+			if r.Do(line) != nil { // a question is open, or S1 is down
+				continue
+			}
+			r.settle()
+			if !r.guide.Strayed() {
+				continue
+			}
+			said := []string{r.status()}
+			for _, n := range r.tree.Nodes {
+				if strings.HasPrefix(n.ID, "caption") || n.ID == "toast" || n.ID == "past" {
+					said = append(said, n.Label)
+				}
+			}
+			if text := strings.Join(said, " "); strings.Contains(text, "future") {
+				t.Errorf("stop %d of %s answers %q with: %s", stop+1, name, line, text)
+			}
+			if _, task := r.guide.Task(); !task && r.guide.Caption().Text != r.sentenceNow().Text {
+				t.Errorf("stop %d of %s does not describe %q: %s", stop+1, name, line, r.guide.Caption().Text)
+			}
+			replies++
+		}
+	}
+	return replies
+}
+
+func TestTheFirstLessonDescribesTheActionsThatItInvites(t *testing.T) {
+	if n := checkRepliesToActions(t, "lesson-1"); n < 10 {
+		t.Errorf("only %d actions got a reply", n)
+	}
+}
+
+func TestNoStopAnswersAnActionWithAnotherFuture(t *testing.T) {
+	slow.Test(t, "acts at each stop of the library")
+	replies := 0
+	for _, s := range scenarios.Library() {
+		replies += checkRepliesToActions(t, s.Name)
+	}
+	if replies < 200 {
+		t.Errorf("only %d actions got a reply", replies)
+	}
+}

@@ -1,0 +1,86 @@
+package logeditor
+
+import (
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// randomDraft returns three logs that satisfy Log Matching, and sometimes a current term.
+func randomDraft(random *rand.Rand) script.Given {
+	g := script.Given{Logs: make([][]raft.Term, 3), Terms: map[raft.ID]raft.Term{}}
+	for term := raft.Term(1); term <= 3; term++ {
+		leader := slices.Clone(g.Logs[random.IntN(3)])
+		old := len(leader)
+		leader = append(leader, slices.Repeat([]raft.Term{term}, 1+random.IntN(2))...)
+		for i := range g.Logs {
+			if term == 1 || random.IntN(2) == 0 {
+				g.Logs[i] = leader[:old+1+random.IntN(len(leader)-old)]
+			}
+		}
+	}
+	if random.IntN(2) == 0 {
+		g.Terms[raft.ID(1+random.IntN(3))] = raft.Term(2 + random.IntN(4))
+	}
+	return g
+}
+
+// bestChoice tries all current terms up to 6 for the servers that have none, each on its own.
+func bestChoice(g script.Given) (starts, possible bool) {
+	const choices = 6
+	for choice := range choices * choices * choices {
+		try := script.Given{Logs: g.Logs, Terms: map[raft.ID]raft.Term{}}
+		for _, id := range script.FirstServers(3) {
+			try.Terms[id] = raft.Term(1 + choice%choices)
+			choice /= choices
+		}
+		maps.Copy(try.Terms, g.Terms)
+		if try.Contradiction(3) != nil {
+			continue
+		}
+		starts = true
+		if originOf(try, 3).Possible {
+			return true, true
+		}
+	}
+	return starts, false
+}
+
+func TestTermsThatTheUserLeftOpenAreNoReasonToRefuseLogs(t *testing.T) {
+	random, inferred, refused := rand.New(rand.NewPCG(5, 1)), 0, 0
+	for range 600 {
+		g := randomDraft(random)
+		e := New(g, 3)
+		complete := e.Complete()
+		starts, possible := bestChoice(g)
+		if e.Valid() != starts || e.origin.Possible != possible {
+			t.Fatalf("%sstarts: %v, want %v; possible: %v, want %v", g, e.Valid(), starts, e.origin.Possible, possible)
+		}
+		if !starts {
+			refused++
+			continue
+		}
+		sc := e.Scenario()
+		if err := sc.Config.Check(nil); err != nil || possible && len(sc.Warnings()) > 0 {
+			t.Fatalf("%sstarts as\n%swith %v and %q", g, complete, err, sc.Warnings())
+		}
+		for id, term := range g.Terms {
+			if complete.Term(id) != term {
+				t.Fatalf("%slost a term of the user:\n%s", g, complete)
+			}
+		}
+		if again := New(WithoutInferredTerms(complete, 3), 3); again.Complete().String() != complete.String() {
+			t.Fatalf("%sopens again as\n%s", complete, again.Complete())
+		}
+		if e.inferred != 0 {
+			inferred++
+		}
+	}
+	if inferred < 10 || refused < 10 {
+		t.Errorf("only %d drafts needed other terms, and %d were refused", inferred, refused)
+	}
+}
