@@ -33,9 +33,11 @@ type pageHost struct {
 	ready  bool // the page has received "ready"
 	told   string
 	typing string // the last text field that the page received
-	retell uint64 // the tick in which the field is sent again
+	retell uint64 // the tick in which the field is sent again, or 0
 	copy   pageCopy
 	ended  bool // the page has reported the end of all presses
+
+	nextMirror uint64 // the tick of the next version of the mirror, extra ticks included
 }
 
 func newSurroundings(o *Options) *pageHost {
@@ -161,7 +163,8 @@ func (h *pageHost) ticked(g *game) {
 	h.copy.report(g.shell)
 	h.tellTyping(g)
 	h.tellReady(g)
-	if g.tick%mirrorEvery == 0 && g.painted {
+	if ticks := g.tick + g.extraTicks; ticks >= h.nextMirror && g.painted {
+		h.nextMirror = ticks + mirrorEvery
 		h.mirror(g)
 	}
 }
@@ -180,6 +183,10 @@ func (h *pageHost) interrupted() bool {
 	h.ended = false
 	return ended
 }
+
+// hidden reports whether the page is in a background tab, where some browsers still run a frame a
+// second.
+func (h *pageHost) hidden() bool { return js.Global().Get("document").Get("hidden").Truthy() }
 
 // picture does nothing: the shell offers pictures only on a desktop.
 func (h *pageHost) picture(*game, *ebiten.Image) {}

@@ -36,7 +36,7 @@ type desktopHost struct {
 	dir      string // the directory for files that Save writes
 	settings string // the settings file, "" if there is none
 	fixed    bool   // the caller chose the window's size, which is not saved
-	resized  int    // ticks since the window's size changed
+	resized  int    // frames since the window's size changed
 
 	light   atomic.Bool // the system prefers light colours
 	focused bool
@@ -172,6 +172,8 @@ func (h *desktopHost) interrupted() bool {
 	return lost
 }
 
+func (h *desktopHost) hidden() bool { return ebiten.IsWindowMinimized() }
+
 // ticked updates the system's preferred colours, and saves the window's size once it has stopped
 // changing.
 func (h *desktopHost) ticked(g *game) {
@@ -181,7 +183,7 @@ func (h *desktopHost) ticked(g *game) {
 			go h.askSystem()
 		}
 	}
-	if h.fixed || ebiten.IsFullscreen() || ebiten.IsWindowMaximized() || ebiten.IsWindowMinimized() {
+	if h.fixed || ebiten.IsFullscreen() || ebiten.IsWindowMaximized() {
 		return
 	}
 	w, hi := ebiten.WindowSize()

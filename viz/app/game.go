@@ -12,23 +12,29 @@ import (
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/paint"
 )
 
-// game is the shell in a window. Ebitengine calls Layout, Update and Draw.
+// game is the shell in a window. In each frame, Ebitengine calls LayoutF, then Update for up to five
+// ticks, and then Draw.
 type game struct {
 	shell   *shell.Shell
 	around  surroundings
 	devices devices
 	painter *paint.Painter
+	pacer   *playback.Pacer
 
 	width, height int     // the size of the window in device pixels
 	zoom          float64 // the magnification of the interface; 1 is normal
 	scale         float64 // device pixels per point, zoom included
 	fresh         bool    // the screen has lost its contents
 	painted       bool    // the first frame is drawn
-	changed       bool    // there is a new picture to paint
-	tick          uint64
+	stale         bool    // the picture needs a new layout
+	ticked        bool    // the present frame has had a tick
+	wasHidden     bool    // the window was hidden after the last tick
+	tick          uint64  // the number of ticks with input
+	extraTicks    uint64  // the number of ticks that the pacer has added
 	state         stateFile
 	done          <-chan struct{} // closed when the window is to close
 }
@@ -42,8 +48,10 @@ type surroundings interface {
 	scale() float64
 	// opened is called once the first frame is on the screen.
 	opened(g *game)
-	// ticked is called after each tick.
+	// ticked is called after the ticks and the layout of a frame.
 	ticked(g *game)
+	// hidden reports whether the window is minimised, or the page is in a background tab.
+	hidden() bool
 	// picture saves a picture of the window.
 	picture(g *game, screen *ebiten.Image)
 	// interrupted reports, once, that the system has ended all presses.
@@ -55,6 +63,8 @@ func newGame(o Options) (*game, error) {
 	around := newSurroundings(&o)
 	g.around = around
 	begun := time.Now()
+	clock := func() time.Duration { return time.Since(begun) }
+	g.pacer = playback.NewPacer(clock)
 	var text string
 	if o.Scenario != nil {
 		text = o.Scenario.Source.Text
@@ -62,7 +72,7 @@ func newGame(o Options) (*game, error) {
 	s, err := shell.New(shell.Options{
 		Code: o.Code, Scenario: o.Scenario, Name: o.Name, Host: around, Desktop: desktop, Budget: budget,
 		Library: o.Library, Course: o.Course, Text: text,
-		Lesson: lesson.For, Clock: func() time.Duration { return time.Since(begun) },
+		Lesson: lesson.For, Clock: clock,
 	})
 	if err != nil {
 		return nil, err
@@ -131,17 +141,38 @@ func (g *game) Update() error {
 	if g.width == 0 {
 		return nil
 	}
+	if g.painted && g.around.hidden() {
+		g.wasHidden = true
+		return nil
+	}
 	g.tick++
 	t := g.devices.read(g)
 	t.Size = g.size()
-	if g.shell.Update(t) {
-		if g.shell.Layout() {
-			g.changed = true
-		}
+	t.Interrupted = t.Interrupted || g.wasHidden
+	g.wasHidden = false
+	// A hidden page may get no frames at all, but it reports an interruption. Before the first
+	// frame, there is nothing to see either.
+	if t.Interrupted || !g.painted {
+		g.pacer.Suspend()
 	}
+	g.pacer.Tick()
+	g.stale = g.shell.Update(t)
+	g.ticked = true
+	return nil
+}
+
+// endTicks runs the ticks that Ebitengine has dropped in this frame, and makes one layout for all
+// of its ticks. It reports whether the picture has changed.
+func (g *game) endTicks() bool {
+	g.ticked = false
+	g.pacer.CatchUp(func() {
+		g.extraTicks++
+		g.stale = g.shell.Elapse()
+	})
+	changed := g.stale && g.shell.Layout()
 	g.around.ticked(g)
 	g.state.write(g)
-	return nil
+	return changed
 }
 
 // Draw paints the picture if it differs from the one on the screen.
@@ -149,9 +180,10 @@ func (g *game) Draw(screen *ebiten.Image) {
 	if g.tick == 0 {
 		return
 	}
-	if g.changed || g.fresh {
+	changed := g.ticked && g.endTicks()
+	if changed || g.fresh {
 		g.painter.Paint(screen, g.shell.List(), g.scale)
-		g.changed, g.fresh = false, false
+		g.fresh = false
 	}
 	// A picture can be requested while nothing moves.
 	if g.shell.TakeScreenshot() {

@@ -13,15 +13,17 @@ import (
 // a part of one.
 type stateFile struct {
 	name string
+	next uint64 // the tick of the next version
 }
 
 // stateEvery is the interval between two versions, in ticks.
 const stateEvery = 6
 
 func (f *stateFile) write(g *game) {
-	if f.name == "" || g.tick%stateEvery != 0 || !g.painted || g.shell.Arriving() {
+	if f.name == "" || g.tick < f.next || !g.painted || g.shell.Arriving() {
 		return
 	}
+	f.next = g.tick - g.tick%stateEvery + stateEvery
 	text, err := json.Marshal(struct {
 		shell.State
 		Screen json.RawMessage `json:"screen"`

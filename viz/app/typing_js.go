@@ -29,7 +29,11 @@ func (h *pageHost) tellTyping(g *game) {
 			text = string(b)
 		}
 	}
-	if text != h.typing || g.tick == h.retell {
+	due := h.retell != 0 && g.tick >= h.retell
+	if due {
+		h.retell = 0
+	}
+	if text != h.typing || due {
 		h.typing = text
 		h.call("field", text)
 	}

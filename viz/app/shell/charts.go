@@ -58,8 +58,8 @@ func (s *Shell) chartsIn() charts.In {
 	return in
 }
 
-// updateCharts handles the input of a tick that no node receives: a pinch, and the pointer over a plot.
-func (s *Shell) updateCharts(fingers []ui.Finger) {
+// updateCharts tells the charts about a new tab, and about the pointer over a plot.
+func (s *Shell) updateCharts() {
 	if s.enteredTab != s.tab {
 		s.enteredTab = s.tab
 		s.charts.Enter(len(s.view.Verdict.Violations) > 0)
@@ -68,6 +68,10 @@ func (s *Shell) updateCharts(fingers []ui.Finger) {
 	if s.charts.Hover(s.under == charts.PlotID && s.gesture.Move == nil) {
 		s.dirty = true
 	}
+}
+
+// pinch passes the fingers on a plot to the charts. No node receives a pinch.
+func (s *Shell) pinch(fingers []ui.Finger) {
 	onStage := len(fingers) > 0 && s.dialog == noDialog && s.areas.stage.Contains(fingers[0].At)
 	if !onStage || !s.timed() {
 		fingers = nil

@@ -181,7 +181,6 @@ func (s *Shell) Say(text string, bad bool) { s.say(text, bad); s.dirty = true }
 // Update handles the input of a tick and advances time. It reports whether the picture needs a new
 // layout.
 func (s *Shell) Update(t Tick) bool {
-	s.tick++
 	if t.Size != s.size {
 		s.size = t.Size
 		s.dirty = true
@@ -197,12 +196,21 @@ func (s *Shell) Update(t Tick) bool {
 		s.dirty = true
 	}
 	s.sidebar.slideRest(s)
+	s.pinch(t.Fingers)
+	return s.Elapse()
+}
+
+// Elapse advances time by a tick without input, for a tick that a slow frame has dropped. A press
+// stays as it is, and does not become a long press. Elapse reports whether the picture needs a new
+// layout. One layout may follow several ticks.
+func (s *Shell) Elapse() bool {
+	s.tick++
 	s.countHover()
 	s.dirty = s.dirty || s.toast != nil && s.toast.left == toastTicks/2+1 // its text ends
 	if s.model.tick() {
 		s.dirty = true
 	}
-	s.updateCharts(t.Fingers)
+	s.updateCharts()
 	if s.stage.Tick() {
 		s.dirty = true
 	}

@@ -1,0 +1,76 @@
+package shell
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"raftarium/viz/ui"
+)
+
+// slowFrame runs a frame of n ticks as package app does: only the first has input, and one layout
+// follows them all.
+func (r *rig) slowFrame(input Tick, n int) {
+	input.Size = r.size
+	r.Update(input)
+	for range n - 1 {
+		r.Elapse()
+	}
+	r.Layout()
+}
+
+func TestSlowFramesShowTheSameRunAtTheSameTime(t *testing.T) {
+	for seed := range uint64(3) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		fast, slow := open(t, laptop), open(t, laptop)
+		fast.player.Playing = true
+		slow.player.Playing = true
+		clicks := map[int]string{24: "button/fire", 32: "button/partition", 40: "button/fire", 48: "button/heal"}
+		for frame := range 60 {
+			if id, ok := clicks[frame]; ok {
+				fast.pressNow(id)
+				slow.pressNow(id)
+			}
+			ticks := 20 + random.IntN(20)
+			fast.tick(ticks)
+			slow.slowFrame(Tick{}, ticks)
+			got, want := slow.State(), fast.State()
+			if got.Time != want.Time || got.Digest != want.Digest {
+				t.Fatalf("seed %d, frame %d: the run is at %v s with %s, want %v s with %s", seed, frame, got.Time, got.Digest, want.Time, want.Digest)
+			}
+			if got, want := slow.sentenceNow().Text, fast.sentenceNow().Text; got != want {
+				t.Fatalf("seed %d, frame %d: the sentence is %q, want %q", seed, frame, got, want)
+			}
+		}
+		if slow.leader() == 0 {
+			t.Errorf("seed %d: there is no leader", seed)
+		}
+	}
+}
+
+// pressNow presses a node without a tick.
+func (r *rig) pressNow(id string) {
+	r.t.Helper()
+	if !r.Press(id, false) {
+		r.t.Fatalf("%s cannot be pressed", id)
+	}
+}
+
+func TestExtraTicksNeitherRepeatNorLoseInput(t *testing.T) {
+	const ticks = 45 // longer than a long press
+	finger := func(f ui.Finger) Tick { return Tick{Devices: ui.Devices{Fingers: []ui.Finger{f}}} }
+	at := open(t, laptop).lead().node("button/play").Rect.Center()
+	for name, frames := range map[string][]Tick{
+		"a key":         {{Devices: ui.Devices{Keys: []ui.Key{{Name: "Space"}}}}},
+		"a quick click": {mouse(at, false, true, true)},
+		"a slow click":  {mouse(at, true, true, false), mouse(at, true, false, false), mouse(at, false, false, true)},
+		"a tap":         {finger(ui.Finger{At: at}), finger(ui.Finger{At: at}), finger(ui.Finger{At: at, End: true})},
+	} {
+		r := open(t, laptop).lead()
+		for i, input := range frames {
+			r.slowFrame(input, ticks+1)
+			if last := i == len(frames)-1; r.player.Playing != last {
+				t.Errorf("%s, frame %d: playing is %v", name, i+1, r.player.Playing)
+			}
+		}
+	}
+}

@@ -1,0 +1,125 @@
+package playback
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+)
+
+// platform runs frames as Ebitengine does, with a virtual clock.
+type platform struct {
+	pacer    *Pacer
+	now      time.Duration
+	tickCost time.Duration
+
+	lastFrame  time.Duration
+	unconsumed time.Duration
+	own, extra int // the ticks of the platform and of the pacer
+}
+
+func newPlatform() *platform {
+	p := new(platform)
+	p.pacer = NewPacer(func() time.Duration { return p.now })
+	p.frame(tickTime)
+	p.own = 0
+	return p
+}
+
+// frame waits for the display and runs a frame. It returns the time that both took.
+func (p *platform) frame(wait time.Duration) time.Duration {
+	const mostTicks = 5
+	begun := p.now
+	p.now += wait
+	p.unconsumed = min(p.unconsumed+p.now-p.lastFrame, mostTicks*tickTime)
+	p.lastFrame = p.now
+	for p.unconsumed >= tickTime/2 {
+		p.unconsumed -= tickTime
+		p.pacer.Tick()
+		p.own++
+		p.now += p.tickCost
+	}
+	p.pacer.CatchUp(func() {
+		p.extra++
+		p.now += p.tickCost
+	})
+	return p.now - begun
+}
+
+// play runs frames for a minute. Their waits differ from that of the rate by up to a half.
+func (p *platform) play(framesPerSecond int, seed uint64) {
+	random := rand.New(rand.NewPCG(seed, 0))
+	mean := time.Second / time.Duration(framesPerSecond)
+	for p.now < time.Minute {
+		p.frame(mean/2 + time.Duration(random.Int64N(int64(mean))))
+	}
+}
+
+func TestTicksFollowRealTimeAtEachFrameRate(t *testing.T) {
+	for _, rate := range []int{240, 144, 60, 30, 13, 12, 10, 5, 2} {
+		for seed := range uint64(10) {
+			p := newPlatform()
+			p.tickCost = 200 * time.Microsecond
+			p.play(rate, seed)
+			want := int(p.lastFrame / tickTime)
+			if got := p.own + p.extra; got < want-want/50 || got > want+2 {
+				t.Errorf("%d frames a second, seed %d: %d ticks, want %d", rate, seed, got, want)
+			}
+			if rate >= 30 && p.extra > 0 {
+				t.Errorf("%d frames a second, seed %d: %d extra ticks", rate, seed, p.extra)
+			}
+		}
+	}
+}
+
+func TestASuspensionGetsNoExtraTicks(t *testing.T) {
+	for _, c := range []struct {
+		name     string
+		away     time.Duration
+		reported bool
+	}{
+		{"a glance at another tab", 700 * time.Millisecond, true},
+		{"a background tab", time.Minute, true},
+		{"a short sleep", 2 * time.Second, false},
+		{"a night", 8 * time.Hour, false},
+	} {
+		for _, wait := range []time.Duration{tickTime, time.Second / 2} {
+			p := newPlatform()
+			p.frame(wait)
+			p.extra = 0
+			if c.reported {
+				p.pacer.Suspend()
+			}
+			p.frame(c.away)
+			p.frame(tickTime)
+			if p.extra > 0 {
+				t.Errorf("%s after a frame of %v: %d extra ticks", c.name, wait, p.extra)
+			}
+			p.frame(time.Second / 2)
+			if p.extra < 20 {
+				t.Errorf("%s: the next slow frame gets only %d extra ticks", c.name, p.extra)
+			}
+		}
+	}
+}
+
+func TestSlowTicksDoNotSpiral(t *testing.T) {
+	for _, cost := range []time.Duration{10 * time.Millisecond, tickTime, 40 * time.Millisecond, 150 * time.Millisecond} {
+		for _, wait := range []time.Duration{time.Millisecond, 100 * time.Millisecond, 500 * time.Millisecond} {
+			p := newPlatform()
+			p.tickCost = cost
+			limit := (wait + 6*cost) * 4 / 3
+			for range 200 {
+				if took := p.frame(wait); took > limit {
+					t.Fatalf("ticks of %v, a wait of %v: a frame takes %v, want %v at most", cost, wait, took, limit)
+				}
+			}
+			p.tickCost = 0
+			p.frame(tickTime)
+			p.extra = 0
+			p.frame(tickTime)
+			if p.extra > 0 {
+				t.Errorf("ticks of %v, a wait of %v: time jumps by %d ticks afterwards", cost, wait, p.extra)
+			}
+		}
+	}
+}
