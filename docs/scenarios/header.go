@@ -101,7 +101,8 @@ func (s *Scenario) Warning() string {
 	return "the title or a hint has letters of an unknown code page: save the file as UTF-8"
 }
 
-// View returns the view in which a lesson opens, in lower case: "service", or "" for the cluster.
+// View returns the view in which a lesson opens, in lower case: "service", "logs" for the cluster with
+// large logs, or "" for the cluster.
 func (s *Scenario) View() string { return strings.ToLower(s.first(keyView)) }
 
 // first returns the first value of a key in the header, or "".

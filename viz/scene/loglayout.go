@@ -279,7 +279,7 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 		}
 	}
 	if lt.Options.LogsFirst {
-		usual = max(min(lt.high*1.3, room/5), usual)
+		usual = max(usual, min(max(lt.high*1.3, lt.pt(58)), room/4))
 	}
 	commands, conflict, needed := float32(0), lt.Last+1, entries
 	for i := range v.Servers {
