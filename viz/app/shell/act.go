@@ -101,7 +101,7 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	m.acts++
 	m.guide.Interrupt()
-	if _, task := m.guide.Task(); m.travel.Current() != future && !task && !m.guide.InLesson() {
+	if _, task := m.guide.Task(); m.travel.Current() != future && !task && !m.guide.Pauses() {
 		text = "New future: " + text
 	}
 	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1, silent: true}

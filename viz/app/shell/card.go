@@ -124,7 +124,7 @@ func (s *Shell) links(list []ui.Button) []ui.Button {
 // notice returns the text of the headline's foot line, or the zero Node.
 func (s *Shell) notice() ui.Node {
 	_, task := s.guide.Task()
-	followsStops := s.guide.InLesson() || s.guide.Pauses() && (!s.guide.Strayed() || task)
+	followsStops := s.guide.Pauses() && (!s.guide.Strayed() || task)
 	switch {
 	case s.player.SeekIsLong():
 		return ui.Node{ID: "seek/progress", Label: "Computing: " + strconv.Itoa(int(min(s.player.Progress(), 1)*100)) + " %"}

@@ -82,7 +82,7 @@ func (s *Shell) drawOutlook(f frame) {
 }
 
 func (s *Shell) outlookIn() exam.In {
-	return exam.In{View: s.view, Narrow: narrow(s.size), Scale: stageScale(s.size, s.presenting)}
+	return exam.In{View: s.view, Window: s.size, Narrow: narrow(s.size), Scale: stageScale(s.size, s.presenting)}
 }
 
 // invitesQuestions reports whether the sentence names the questions about given logs. It does so until

@@ -105,7 +105,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 			}
 			said := []string{r.status()}
 			for _, n := range r.tree.Nodes {
-				if strings.HasPrefix(n.ID, "caption") || n.ID == "toast" || n.ID == "past" {
+				if strings.HasPrefix(n.ID, "caption/") || n.ID == "toast" || n.ID == "past" {
 					said = append(said, n.Label)
 				}
 			}

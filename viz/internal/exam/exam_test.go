@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget/widgettest"
 	"raftarium/viz/scene"
 )
@@ -49,7 +50,9 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 	if o.Answer, err = run.Session().Answer(o.Asked.About); err != nil {
 		t.Fatal(err)
 	}
-	s := widgettest.New(t, v, func(s *widgettest.Screen) { o.Draw(s.Surface, s.Area, In{View: v, Scale: 1}) })
+	s := widgettest.New(t, v, func(s *widgettest.Screen) {
+		o.Draw(s.Surface, s.Area, In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})
+	})
 	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
 		t.Errorf("the button gives %+v, want %+v", got, questions[1].Intent)
 	}

@@ -52,6 +52,7 @@ type Outlook struct {
 // In has all that the panel may read.
 type In struct {
 	View   *cluster.View // at the instant of the question
+	Window draw.Point    // its size
 	Narrow bool          // the layout of a phone
 	Scale  float32       // at least 1
 }
@@ -61,7 +62,10 @@ func (o *Outlook) Scroll(by draw.Point) { o.top += by.Y }
 
 // spacing returns the room around the panel, and between its edge and its contents.
 func (in In) spacing() (margin, padding float32) {
-	if in.Narrow {
+	switch {
+	case in.Window.X < 360: // three buttons still share a row
+		return 4, 8
+	case in.Narrow:
 		return 8, 12
 	}
 	return 24, 20
@@ -81,7 +85,8 @@ func (o *Outlook) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.
 		return panel, r
 	}
 	width := r.W - 2*margin
-	logs = widget.CutTop(&r, logsHeight(len(in.View.Servers), r.H, needed(width)))
+	least := 2*padding + c.ControlHeight() + 2*c.Size(ui.SizeTitle) // the buttons and the verdict
+	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, needed(width)), r.H-least))
 	return draw.Rect{X: r.X + margin, Y: r.Y, W: width, H: min(r.H, needed(width))}, logs
 }
 
