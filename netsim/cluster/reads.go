@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -20,6 +21,9 @@ func planReads(w *World, a script.Reads) (effect, error) {
 			if s := &w.servers[i]; s.up {
 				w.runServer(s, &kv.SetReads{Reads: a.By})
 			}
+		}
+		if a.By == kv.ReadsByLease && slices.Contains(w.without, rulename.LeaderStickiness) {
+			return readsText(kv.ReadsByIndex) + ": there are no leases without leader stickiness"
 		}
 		return readsText(a.By)
 	}, nil

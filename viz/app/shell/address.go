@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"reflect"
 	"strings"
 
 	"raftarium/netsim"
@@ -80,6 +81,9 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	if hasRun && (err == nil || first) {
 		err = errors.Join(err, s.startLink(l))
 	}
+	if first && !hasRun && err == nil {
+		err = s.startBareLink(l)
+	}
 	if err != nil {
 		title := "The run was not opened"
 		if s.travel != old.travel {
@@ -98,6 +102,16 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		f = s.guide.Future(l.Step - 1)
 	}
 	s.restore(l, f, back)
+}
+
+// startBareLink opens the run of an address that names an instant, but no run. Like a file, such an
+// address has all rules on, so that it keeps leading to the same events.
+func (m *model) startBareLink(l link.Start) error {
+	namesInstant := l.At != 0 || l.Events != 0
+	if !namesInstant || !reflect.DeepEqual(m.player.Base, m.newFreePlay()) {
+		return nil
+	}
+	return m.start(initial(), freePlay)
 }
 
 // startLink opens the scenario that an address contains or names.

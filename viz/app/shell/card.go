@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/voice"
@@ -28,8 +27,9 @@ func (s *Shell) fillHeadline() {
 	}
 	s.headlineIn = headline.In{
 		Card:   card,
-		Links:  s.links(s.headlineIn.Links[:0]),
+		Links:  s.links(s.headlineIn.Links[:0], card.ID),
 		Notice: s.notice(),
+		Note:   s.rulesNote(),
 		Narrow: narrow(s.size),
 		Low:    isLandscape(s.size),
 		Hall:   s.presenting,
@@ -89,8 +89,8 @@ func closeButton(id string) ui.Button {
 	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 }
 
-// links appends the links of the headline's foot line, from the right.
-func (s *Shell) links(list []ui.Button) []ui.Button {
+// links appends the links of the headline's foot line, from the right. card is the ID of its card.
+func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	add := func(id string, i intent, label, value string) {
 		list = append(list, ui.Button{ID: s.on(id, i), Label: label, Value: value, Kind: ui.Link})
 	}
@@ -105,15 +105,29 @@ func (s *Shell) links(list []ui.Button) []ui.Button {
 		add("answer/banner", openAnswer{}, "Answer", "")
 		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
-	if off := s.switchedOff(); len(off) == 1 {
+	name, preset := s.rulesName()
+	switch off := s.switchedOff(); {
+	case name == "":
+	case preset && (card == headline.SentenceID || card == tipID): // see rulesNote; a tip needs the room
+	case len(off) == 1 && !preset:
 		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")
-	} else if off := s.view.Without; len(off) > 0 {
-		add("rules/off", showDialog{dialogRules}, plain.Plural(len(off), "rule", "rules")+" off", "without "+strings.Join(off, ", "))
+	default:
+		add("rules/off", showDialog{dialogRules}, name, "without "+strings.Join(s.view.Without, ", "))
 	}
 	if t := s.toast; t != nil && (t.Undo > 0 || t.swap != nil) {
 		add("toast/undo", undo{}, "Undo", t.Line)
 	}
 	return list
+}
+
+// rulesNote returns the name of a preset without some rules, or the zero Node. It is no link, because
+// the first screen has enough controls.
+func (s *Shell) rulesNote() ui.Node {
+	name, preset := s.rulesName()
+	if name == "" || !preset || s.presenting {
+		return ui.Node{}
+	}
+	return ui.Node{ID: "rules/off", Label: name}
 }
 
 // notice returns the text of the headline's foot line, or the zero Node.

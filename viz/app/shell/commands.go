@@ -91,9 +91,7 @@ func init() {
 		{"get", "Get the value", "Y", groupClients, operation(kv.Get), false, ""},
 		{"key", "Key to write to", "K", groupClients, always(nextKey{}), false, ""},
 		{"load", "Continuous load", "O", groupClients, func(m *model) intent { return loadIntent(nextLoad(m.view.Load.Workload)) }, false, ""},
-		{"reads", "Get by log, index or lease", "Q", groupClients, func(m *model) intent {
-			return act{Action: script.Reads{By: m.choices().NextReads()}}
-		}, false, ""},
+		{"reads", "Get by log, index or lease", "Q", groupClients, nextReads, false, ""},
 
 		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
 		{"link", "Copy link to this moment", "=", groupRun, always(copyLink{}), false, ""},

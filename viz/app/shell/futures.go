@@ -23,7 +23,7 @@ func (i switchFuture) apply(m *model) {
 		m.say(futuresHidden, false)
 		return
 	}
-	if m.tips.timeout != nil {
+	if m.tips.write != nil {
 		m.tips = tips{} // it describes the old future
 	}
 	name := m.travel.Name(i.to)

@@ -299,7 +299,7 @@ func TestADialogKeepsTheKeyboard(t *testing.T) {
 	r.focus = "rule/one-vote-per-term"
 	r.key("Space")
 	r.did("without one-vote-per-term")
-	if len(r.view.Without) != 1 || r.Tree().Find("rules/on") == nil {
+	if !r.isOff("one-vote-per-term") || r.Tree().Find("rules/on") == nil {
 		t.Error("no link turns the rule on again")
 	}
 	r.key("C")

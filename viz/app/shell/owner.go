@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/widget"
 )
@@ -12,11 +13,15 @@ type owner struct{ m *model }
 // The methods of playback.Owner.
 
 func (o owner) Halted()                      { o.m.guide.Interrupt() }
-func (o owner) Settled()                     { o.m.forget() }
 func (o owner) Say(text string, bad bool)    { o.m.say(text, bad) }
 func (o owner) ShowError(title, text string) { o.m.showError(title, text) }
 func (o owner) ExplainsViolations() bool     { return o.m.guide.ExplainsViolations() }
 func (o owner) ShowsStory() bool             { return o.m.story.IsOpen() }
+
+func (o owner) Settled() {
+	o.m.forget()
+	o.m.offerExtensions()
+}
 
 func (o owner) Jumped() {
 	m := o.m
@@ -25,6 +30,7 @@ func (o owner) Jumped() {
 	}
 	m.frozen = 0
 	m.feed.ShowNewest()
+	m.problems.watcher = disruption.Watcher{}
 }
 
 // The methods of guide.Owner.

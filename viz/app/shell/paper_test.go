@@ -2,13 +2,202 @@ package shell
 
 import (
 	"slices"
+	"strings"
 	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/web/link"
 )
 
-func TestFreePlayRunsFigure2WithTheNoop(t *testing.T) {
-	r := open(t, laptop).lead()
+const paperName = "Figure 2, with the no-op"
+
+// wantPaper checks that exactly the extensions are off, and that the screen names this setting.
+func (r *rig) wantPaper(when string) {
+	r.t.Helper()
+	r.settle()
 	off := slices.Sorted(slices.Values(r.view.Without))
 	if want := []string{checkQuorum, stickiness, preVote}; !slices.Equal(off, want) {
-		t.Errorf("free play is without %v, want %v", off, want)
+		r.t.Errorf("%s, the run is without %v, want %v", when, off, want)
+	}
+	if got := r.node("rules/off").Label; got != paperName {
+		r.t.Errorf("%s, the rules are called %q", when, got)
 	}
 }
+
+func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.wantPaper("at the start")
+		r.perform("fire 5 x", "isolate leader", "1s")
+		r.Apply(save{})
+		r.Apply(copyLink{})
+		_, fragment, _ := strings.Cut(r.host.copied, "#")
+
+		linked := open(t, size)
+		linked.OpenAddress(fragment, true)
+		linked.wantPaper("in a link")
+		if linked.view.Digest != r.view.Digest || linked.dialog != noDialog {
+			t.Errorf("the link leads to another run")
+		}
+		reopened := openWith(t, size, Options{Scenario: initial()})
+		reopened.Apply(Open{"saved.txt", r.host.saved})
+		reopened.goTo(r.view.Now)
+		reopened.wantPaper("in a saved file")
+		if reopened.view.Digest != r.view.Digest {
+			t.Errorf("the file has another run")
+		}
+		for name, i := range map[string]intent{"a new seed": newSeed{7}, "three servers": SetServers{3}, "Free play": startFreePlay{}} {
+			r.Apply(i)
+			r.wantPaper("after " + name)
+		}
+	}
+}
+
+func TestFilesAndAddressesHaveAllRules(t *testing.T) {
+	before := openWith(t, wide, Options{Scenario: initial()})
+	before.goTo(2e9)
+	bare := open(t, wide)
+	bare.OpenAddress("at=2s&event="+names.Event(before.view.Events), true)
+	if bare.settle(); bare.view.Digest != before.view.Digest {
+		t.Errorf("an address with only an instant opens a run without %v", bare.view.Without)
+	}
+	for _, fragment := range []string{"at=1s", "s=seed%207", link.Start{Scenario: "servers 3\n"}.Encode()} {
+		r := open(t, wide)
+		r.OpenAddress(fragment, true)
+		if r.settle(); len(r.view.Without) > 0 || r.tree.Find("rules/off") != nil {
+			t.Errorf("#%s is without %v", fragment, r.view.Without)
+		}
+	}
+	r := open(t, wide)
+	if r.Apply(Open{"a.txt", "seed 7\n"}); len(r.view.Without) > 0 {
+		t.Errorf("a file is without %v", r.view.Without)
+	}
+}
+
+func TestFreePlaySwitchesOffOnlyTheRulesOfItsCode(t *testing.T) {
+	before := code
+	defer func() { code = before }()
+	for _, c := range []struct {
+		lacks, off []string
+		name       string
+	}{
+		{[]string{stickiness, checkQuorum}, []string{preVote}, paperName},
+		{[]string{preVote, stickiness, leaderNoop}, []string{checkQuorum}, "Figure 2"},
+		{[]string{preVote, stickiness, checkQuorum}, nil, ""},
+	} {
+		code.Raft.Rules = slices.DeleteFunc(slices.Clone(before.Raft.Rules), func(r raft.Rule) bool { return slices.Contains(c.lacks, r.Name) })
+		r := open(t, laptop).lead()
+		if name, _ := r.rulesName(); name != c.name || !slices.Equal(r.view.Without, c.off) {
+			t.Errorf("code without %v: %q is without %v", c.lacks, name, r.view.Without)
+		}
+	}
+}
+
+func TestRulesSwitchesTheExtensionsWithOneClick(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.key("M")
+		if !r.node("preset/paper").Selected {
+			t.Error("the preset of free play is not selected")
+		}
+		checkLayout(t, r)
+		r.click("preset/all")
+		r.click("preset/paper")
+		if got := r.lines(); len(got) != 2 || !strings.HasPrefix(got[0], "with ") || len(strings.Fields(got[0])) != 4 {
+			t.Errorf("the clicks did %q", got)
+		}
+		r.key("Escape")
+		r.wantPaper("after the preset")
+		r.perform("without leader-noop")
+		r.find("rules/off", "Figure 2 only")
+		r.perform("without batching fast-backup")
+		r.find("rules/off", "Figure 2, 2 rules off")
+	}
+}
+
+func TestOnlyTheButtonForLeasesSwitchesTheExtensionsOn(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.key("Q")
+	r.wantPaper("with Gets by index")
+	r.key("Q")
+	r.find("toast", "extensions are now on")
+	if !r.toast.speaks() {
+		t.Error("only screen readers learn of the extensions")
+	}
+	if r.perform("get c1 x", "500ms"); r.view.Reads != kv.ReadsByLease || len(r.view.Without) > 0 || !r.view.Leader().Lease.Running {
+		t.Errorf("Gets by %v without %v, and the lease is %+v", r.view.Reads, r.view.Without, r.view.Leader().Lease)
+	}
+
+	typed := open(t, laptop).lead()
+	typed.perform("reads lease")
+	if text := typed.toast.Text; !strings.Contains(text, "no leases without leader stickiness") {
+		t.Errorf("the line is described as %q", text)
+	}
+	typed.perform("get c1 x", "500ms")
+	typed.wantPaper("after the line")
+	if typed.view.Leader().Lease.Running {
+		t.Error("the toast is wrong: the leader has a lease")
+	}
+}
+
+// In both settings, an entry of a cut-off leader gets its prediction, and the exam questions get
+// answers that their demonstrations confirm.
+func TestPredictionsAndAnswersHoldInBothSettings(t *testing.T) {
+	for _, o := range []Options{{}, {Scenario: initial()}} {
+		r := openWith(t, wide, o).lead()
+		old := r.leader()
+		r.perform("isolate leader", "append c1 x A via "+serverWord(old), "2s")
+		if !slices.ContainsFunc(r.list.Cmds, func(c draw.Cmd) bool { return strings.Contains(c.Text, "will be overwritten") }) {
+			t.Errorf("without %v, the logs predict nothing", r.view.Without)
+		}
+		for i := range r.view.Servers {
+			id := r.view.Servers[i].ID
+			r.wantAnswer(script.Fact{Kind: script.FactElectable, Server: id}, id != old)
+		}
+		r.wantAnswer(script.Fact{Kind: script.FactSafe, N: 2, Term: 1}, true)
+		r.wantAnswer(script.Fact{Kind: script.FactSafe, N: 1, Term: 1}, false)
+	}
+}
+
+// wantAnswer checks an exam answer. A yes must have a demonstration.
+func (r *rig) wantAnswer(about script.Fact, yes bool) {
+	r.t.Helper()
+	answer, err := r.player.World.Answer(about)
+	r.must(err)
+	want := cluster.No
+	if yes {
+		want = cluster.Yes
+	}
+	if answer.Decision != want || yes && answer.Demo == nil {
+		r.t.Errorf("without %v: %s %s", r.view.Without, answer.Question, &answer)
+	}
+}
+
+func TestTheTermsRiseWithoutAMajority(t *testing.T) {
+	r := open(t, wide).lead()
+	r.perform("crash leader")
+	for _, id := range r.upServers()[:2] {
+		r.perform("crash " + serverWord(id))
+	}
+	r.must(r.Pass(2 * time.Second))
+	if term := r.server(r.upServers()[0]).Raft.Term; term < 5 {
+		t.Errorf("the term is %d", term)
+	}
+}
+
+func (r *rig) upServers() (ids []raft.ID) {
+	for i := range r.view.Servers {
+		if s := &r.view.Servers[i]; s.Up {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}
+
+func serverWord(id raft.ID) string { return strings.ToLower(names.Server(id)) }

@@ -47,7 +47,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 
 // One click turns a rule on again. Several rules are counted.
 func TestRulesThatAreOffHaveALink(t *testing.T) {
-	r := open(t, handset)
+	r := openWith(t, handset, Options{Scenario: initial()})
 	r.perform("without session-table")
 	r.click("rules/on")
 	r.did("without session-table", "with session-table")

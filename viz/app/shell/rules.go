@@ -81,17 +81,7 @@ func (s *Shell) drawRules() {
 		c.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	}
 	widget.CutTop(&in, helpH+8)
-	if off := s.beyondFigure2(); off != nil {
-		row := widget.CutTop(&in, c.ControlHeight())
-		for _, b := range [...]ui.Button{s.presetButton("preset/all", "All rules", "All rules are on", nil), s.presetButton("preset/figure2", "Figure 2 only", figure2Text, off)} {
-			c.Button(widget.CutLeft(&row, c.ButtonWidth(b)), b)
-			widget.CutLeft(&row, widget.Gap)
-		}
-		if about := "Figure 2 has no pre-vote, stickiness, check-quorum or no-op."; c.Width(draw.Sans, ui.SizeSmall, about) < row.W-widget.Gap {
-			c.Text(draw.Point{X: row.X + widget.Gap, Y: row.Center().Y}, about, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
-		}
-		widget.CutTop(&in, 8)
-	}
+	s.drawPresets(&in)
 	s.dialogFrame.List(s.surface(), in, "rules", "Rules", high, func(i int, r draw.Rect) {
 		if rows[i].rule == nil {
 			s.drawRuleHead(r, &rows[i], i)
@@ -127,7 +117,7 @@ func (s *Shell) drawRuleHead(r draw.Rect, row *ruleRow, i int) {
 // drawRule draws a rule's switch, its description and the button of its lesson.
 func (s *Shell) drawRule(r draw.Rect, rule *raft.Rule, about string) {
 	c := &s.ctx
-	on := !slices.Contains(s.view.Without, rule.Name)
+	on := !s.isOff(rule.Name)
 	y := r.Y + c.RowHeight()
 	c.Switch(draw.Rect{X: r.X, Y: r.Y, W: r.W - 4, H: c.RowHeight()}, ui.Switch{ID: s.on("rule/"+rule.Name, s.switchRule(rule.Name)), Label: rule.Name, On: on})
 	y += c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, about, draw.Sans, ui.SizeSmall, c.Theme.Dim) + 4
@@ -148,15 +138,19 @@ func (m *model) hasRule(name string) bool {
 	return slices.ContainsFunc(m.rules, func(r raft.Rule) bool { return r.Name == name })
 }
 
-// modified reports whether the run's code has a rule off or a seeded bug.
-func (m *model) modified() bool { return len(m.view.Without) > 0 || m.view.Bug != "" }
+// isOff reports whether a rule is switched off now.
+func (m *model) isOff(rule string) bool { return slices.Contains(m.view.Without, rule) }
+
+// modified reports whether the run's code has a seeded bug, or other rules than a preset.
+func (m *model) modified() bool {
+	_, preset := m.rulesName()
+	return !preset || m.view.Bug != ""
+}
 
 // switchRule returns the intent that switches a rule off, or on if it is off.
 func (s *Shell) switchRule(name string) intent {
-	for _, off := range s.view.Without {
-		if off == name {
-			return act{Action: script.With{Rules: []string{name}}}
-		}
+	if s.isOff(name) {
+		return act{Action: script.With{Rules: []string{name}}}
 	}
 	return act{Action: script.Without{Rules: []string{name}}}
 }
@@ -170,44 +164,6 @@ func (m *model) switchedOff() []string {
 		}
 	}
 	return off
-}
-
-// The rules that make elections and logs differ from Figure 2 of the paper.
-const (
-	preVote     = "pre-vote"
-	stickiness  = "leader-stickiness"
-	checkQuorum = "check-quorum"
-	leaderNoop  = "leader-noop"
-)
-
-const figure2Text = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
-
-// extensions returns the rules against disruptive servers that the code can switch off.
-func (m *model) extensions() []string { return m.switchable(preVote, stickiness, checkQuorum) }
-
-// beyondFigure2 returns the extensions and the no-op, as far as the code can switch them off.
-func (m *model) beyondFigure2() []string { return append(m.extensions(), m.switchable(leaderNoop)...) }
-
-// switchable returns those of the named rules that the code can switch off.
-func (m *model) switchable(names ...string) (rules []string) {
-	for _, name := range names {
-		if m.hasRule(name) {
-			rules = append(rules, name)
-		}
-	}
-	return rules
-}
-
-// presetButton returns a button that leaves exactly the given rules off.
-func (s *Shell) presetButton(id, label, text string, off []string) ui.Button {
-	var list []script.Action
-	if on := except(s.view.Without, off); len(on) > 0 {
-		list = append(list, script.With{Rules: on})
-	}
-	if more := except(off, s.view.Without); len(more) > 0 {
-		list = append(list, script.Without{Rules: more})
-	}
-	return ui.Button{ID: s.on(id, acts{list, text}), Label: label, Value: text, Selected: list == nil}
 }
 
 // except returns the names of a list that another list lacks.

@@ -27,6 +27,8 @@ type run struct {
 	origin origin
 	tips   tips
 	acts   int // the number of the user's changes to actions and futures
+	// problems leads to the tips that offer the extensions.
+	problems problems
 	// lesson is the lesson of a rule that the run belongs to, or nil.
 	lesson *ruleLesson
 	// clue reports whether the card with the report of the run's bug is open.

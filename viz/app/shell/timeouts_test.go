@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
-	r := open(t, laptop).lead()
+	r := openWith(t, laptop, Options{Scenario: initial()}).lead()
 	r.key(number(int64(r.leader())))
 	r.click(r.more("button/timeout"))
 	r.find("toast", "no election timer")

@@ -22,10 +22,11 @@ type tip struct {
 	next, other menuItem // its buttons; each may be empty
 }
 
-// tips records the action that has a tip.
+// tips records the event that has a tip.
 type tips struct {
-	since   netsim.EventID // the action; 0 if there is no tip
-	timeout *tip           // nil for a lost reply, whose tip follows the run
+	since netsim.EventID // the event; 0 if there is no tip
+	// write returns the tip at the playhead. It is nil for a lost reply, whose tip holds in all futures.
+	write func(*model) tip
 }
 
 // closeTip closes the card of a tip.
@@ -42,12 +43,12 @@ func (m *model) followAction(a script.Action) {
 	l := m.player.World.LostReply()
 	awaitsRetry := l.Waits && l.Recognized == 0 && l.Repeated == 0
 	pending := m.player.World.LosesReply() || awaitsRetry
-	if !pending || m.tips.timeout != nil {
+	if !pending || m.tips.write != nil {
 		m.tips = tips{}
 	}
 	switch a := a.(type) {
 	case script.LoseReply:
-		m.tips = (tips{since: m.view.Events})
+		m.tips = tips{since: m.view.Events}
 		if m.phone {
 			m.drawer = noDrawer // the tip refers to the logs
 		}
@@ -59,7 +60,7 @@ func (m *model) followAction(a script.Action) {
 		}
 	case script.Timeout:
 		if t := m.ignoredTip(a); t != nil && m.showsTips() {
-			m.tips = tips{m.view.Events, t}
+			m.tips = tips{since: m.view.Events, write: func(*model) tip { return *t }}
 		} else if t != nil {
 			m.toast.Text = t.title + ": they have heard from a leader recently"
 			m.toast.silent = false
@@ -79,16 +80,19 @@ func (m *model) tipNow() tip {
 	switch t := &m.tips; {
 	case t.since == 0 || m.view.Events < t.since || !m.showsTips():
 		return tip{}
-	case t.timeout != nil:
-		return *t.timeout
+	case t.write != nil:
+		return t.write(m)
 	}
 	return m.retryTip()
 }
 
+// tipID is the ID of the card of a tip.
+const tipID = "tip"
+
 // tipCard returns the card of the tip.
 func (s *Shell) tipCard() headline.Card {
 	t, wide := s.tipNow(), !narrow(s.size)
-	c := headline.Card{ID: "tip", Caption: widget.Caption{Title: t.title, Lead: t.title, Tone: t.tone, Text: strings.ReplaceAll(t.text, "\n", " ")}}
+	c := headline.Card{ID: tipID, Caption: widget.Caption{Title: t.title, Lead: t.title, Tone: t.tone, Text: strings.ReplaceAll(t.text, "\n", " ")}}
 	c.Buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}
 	if t.next.Intent != nil {
 		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
@@ -135,7 +139,7 @@ func (m *model) ignoredTip(a script.Timeout) *tip {
 		title: "Other servers ignore " + names.Servers(asking),
 		text:  "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2 of the paper.",
 	}
-	if off := m.beyondFigure2(); off != nil {
+	if off := except(m.beyondFigure2(), m.view.Without); len(off) > 0 {
 		t.next = menuItem{Label: "Try it with Figure 2 only", Intent: andPlay{acts{[]script.Action{script.Without{Rules: off}, a}, figure2Text}}}
 	}
 	return t

@@ -80,8 +80,10 @@ func (showVerdict) apply(m *model) {
 		}
 		return "no"
 	}
-	if len(m.view.Without) > 0 {
+	if name, preset := m.rulesName(); !preset {
 		b.WriteString("Rules off: " + strings.Join(m.view.Without, ", ") + "\n\n")
+	} else if name != "" {
+		b.WriteString("Rules: " + name + "\n\n")
 	}
 	b.WriteString("Safety: " + word(v.Safety) + "\n")
 	if v.Judges(check.ExactlyOnce) {

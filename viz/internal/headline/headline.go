@@ -21,6 +21,7 @@ type In struct {
 	Toast  Toast
 	Links  []ui.Button // at the right of the foot line, or of the first line of a card
 	Notice ui.Node     // at the left of the foot line; its Value is a shorter text
+	Note   ui.Node     // a quiet text at the right of the foot line, below the sentence only
 
 	Narrow bool    // the layout of a phone
 	Low    bool    // a phone in landscape orientation
@@ -83,6 +84,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		}
 	}
 	if in.onlySentence() {
+		foot.W -= in.drawNote(c, foot)
 		foot.W -= in.links(c, foot, true)
 	}
 	in.drawNotice(c, foot)
@@ -110,6 +112,18 @@ func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
 		}
 	}
 	return width
+}
+
+// drawNote draws the note at the right of a line, and returns its width. On a phone, the notice has
+// priority.
+func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
+	if in.Note.ID == "" || in.Narrow && in.Notice.ID != "" {
+		return 0
+	}
+	at := widget.CutRight(&r, c.Width(draw.Sans, ui.SizeSmall, in.Note.Label))
+	c.Text(draw.Point{X: at.X, Y: at.Center().Y}, in.Note.Label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
+	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleText, Label: in.Note.Label, Rect: at})
+	return at.W + 2*widget.Gap
 }
 
 // drawNotice draws the longest text of the notice that has room.

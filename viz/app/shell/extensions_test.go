@@ -1,0 +1,251 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/disruption"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+)
+
+// offered returns the problem whose offer is open.
+func (r *rig) offered() (disruption.Problem, bool) {
+	i, ok := r.tipNow().next.Intent.(withExtensions)
+	return disruption.Problem(i), ok
+}
+
+// passUntil lets time pass in steps of 20 ms, and reports whether done became true within a limit.
+func (r *rig) passUntil(limit time.Duration, done func() bool) bool {
+	const step = 20 * time.Millisecond
+	for passed := time.Duration(0); passed < limit && !done(); passed += step {
+		r.must(r.Pass(step))
+	}
+	return done()
+}
+
+func (r *rig) hasOffer() bool {
+	_, ok := r.offered()
+	return ok
+}
+
+// follower returns one of the servers that do not lead.
+func (r *rig) follower(n int) raft.ID {
+	ids := slices.DeleteFunc(r.upServers(), func(id raft.ID) bool { return id == r.leader() })
+	return ids[n%len(ids)]
+}
+
+// deafen returns the actions that cut all links to the leader, in that direction only.
+func (r *rig) deafen() (lines []string) {
+	for n := range len(r.upServers()) - 1 {
+		lines = append(lines, fmt.Sprintf("cut s%d -> s%d", r.follower(n), r.leader()))
+	}
+	return lines
+}
+
+// The faults of each problem. In them, L is the leader and F a follower.
+var problemFaults = []struct {
+	kind   disruption.Kind
+	faults []string
+	title  string
+}{
+	{disruption.Returning, []string{"isolate F", "1s", "fire 5 x", "4s", "heal"}, "A returning server deposed L"},
+	{disruption.Removed, []string{"isolate F", "100ms", "remove F", "1s", "heal"}, "A removed server deposed L"},
+	{disruption.CutLink, []string{"cut L F"}, "A cut link deposed L"},
+	{disruption.CutLink, []string{"cut L -> F"}, "A cut link deposed L"},
+	{disruption.DeafLeader, nil, "L blocks the cluster"},
+}
+
+func TestEachProblemOffersAReplayThatRemovesIt(t *testing.T) {
+	for seed := range 12 {
+		for _, c := range problemFaults {
+			r := open(t, []draw.Point{laptop, handset}[seed%2])
+			r.Apply(newSeed{uint64(seed)})
+			r.Apply(SetServers{[]int{5, 3, 7}[seed%3]})
+			leader := r.lead().leader()
+			term := r.server(leader).Raft.Term
+			named := strings.NewReplacer("L", names.Server(leader), "F", names.Server(r.follower(seed)))
+			for _, line := range c.faults {
+				r.perform(named.Replace(line))
+			}
+			if c.kind == disruption.DeafLeader {
+				r.perform(r.deafen()...)
+			}
+			r.passUntil(time.Second, r.hasOffer)
+			if p, _ := r.offered(); p.Kind != c.kind || r.tipNow().title != named.Replace(c.title) {
+				t.Errorf("seed %d, %q: the tip is %q, about %+v", seed, c.faults, r.tipNow().title, p)
+				continue
+			}
+			r.Layout()
+			checkLayout(t, r)
+			faults, cuts := r.lines(), len(r.view.Network.Cuts)
+
+			r.click("tip/next")
+			r.settle()
+			if !r.player.Playing || len(r.view.Without) > 0 || len(r.travel.Futures()) != 2 {
+				t.Fatalf("seed %d, %q: the replay is without %v; it plays: %v", seed, c.faults, r.view.Without, r.player.Playing)
+			}
+			if !r.passUntil(2*time.Second, func() bool { return r.tipNow().tone == widget.Right }) {
+				t.Errorf("seed %d, %q: the replay has no result", seed, c.faults)
+				continue
+			}
+			r.Layout()
+			checkLayout(t, r)
+			repeated := slices.DeleteFunc(r.lines(), func(line string) bool { return strings.HasPrefix(line, "with ") })
+			if !slices.Equal(repeated, faults) || len(r.view.Network.Cuts) != cuts {
+				t.Errorf("seed %d: the replay has the actions %q, want %q", seed, repeated, faults)
+			}
+			r.perform("put c1 y 1", "3s")
+			stays := r.leader() == leader && r.server(leader).Raft.Term == term
+			if stays == (c.kind == disruption.DeafLeader) || r.view.Stats.Puts != 1 {
+				t.Errorf("seed %d, %q: S%d leads, and %d Puts are done", seed, c.faults, r.leader(), r.view.Stats.Puts)
+			}
+		}
+	}
+}
+
+func TestAProblemIsOfferedOnce(t *testing.T) {
+	r := open(t, laptop).lead()
+	for round := range 2 {
+		leader := r.leader()
+		term := r.server(leader).Raft.Term
+		r.perform("isolate "+serverWord(r.follower(0)), "1s", "heal", "1s")
+		if r.server(leader).Raft.Term == term || r.hasOffer() != (round == 0) {
+			t.Fatalf("round %d: the tip is %q", round, r.tipNow().title)
+		}
+	}
+}
+
+func TestTheReplayCanBeComparedAndSaved(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.perform("isolate "+serverWord(r.follower(0)), "1s", "heal", "200ms")
+	r.click("tip/next")
+	r.awaitTip("still leads")
+	if r.click("tip/next"); r.tab != tabFutures || r.cardNow().ID != headline.SentenceID {
+		t.Error("the comparison does not open")
+	}
+	r.Apply(save{})
+	again := open(t, laptop)
+	again.Apply(Open{"saved.txt", r.host.saved})
+	if again.goTo(r.view.Now); again.view.Digest != r.view.Digest || len(again.travel.Futures()) != 2 {
+		t.Errorf("the file has another run:\n%s", r.host.saved)
+	}
+}
+
+func TestTheFirstVisitGetsNoOffer(t *testing.T) {
+	for seed := range uint64(30) {
+		dice := rand.New(rand.NewPCG(seed, 1))
+		r := open(t, laptop)
+		r.Apply(newSeed{seed})
+		r.lead()
+		for _, name := range []string{"fire", "partition", "fire", "heal", "lose", "fire", "crash", "restart"} {
+			if name == "restart" {
+				r.must(r.Do("restart all"))
+			} else {
+				r.Apply(command(name).intent(&r.model))
+			}
+			r.Apply(closeTip{}) // the tip of the lost reply would hide an offer
+			if r.passUntil(time.Duration(dice.Int64N(int64(2*time.Second))), r.hasOffer) {
+				t.Fatalf("seed %d: after %q, the tip says %q", seed, r.lines(), r.tipNow().text)
+			}
+		}
+	}
+}
+
+// randomFault returns the actions of a random fault or repair.
+func (r *rig) randomFault(dice *rand.Rand) []string {
+	a, b := 1+dice.IntN(5), 1+dice.IntN(5)
+	if dice.IntN(12) == 0 && r.leader() != 0 {
+		return r.deafen()
+	}
+	lines := []string{
+		"isolate sA", "isolate sA", "isolate sA sB", "cut sA sB", "cut sA -> sB", "mend sA sB", "heal", "heal", "heal", "heal",
+		"crash sA", "restart all", "pause sA", "resume all", "timeout sA", "remove sA", "transfer sA", "loss 30%", "loss 0%", "fire 5 x",
+	}
+	return []string{strings.NewReplacer("A", fmt.Sprint(a), "B", fmt.Sprint(b)).Replace(lines[dice.IntN(len(lines))])}
+}
+
+// The check replays the run event by event, and uses no notes.
+func TestEachOfferInRandomRunsHasATrueReason(t *testing.T) {
+	seen := map[disruption.Kind]int{}
+	for seed := range uint64(150) {
+		dice := rand.New(rand.NewPCG(seed, 2))
+		r := open(t, laptop)
+		r.Apply(newSeed{seed})
+		r.must(r.Pass(time.Second))
+		for range 12 {
+			for _, line := range r.randomFault(dice) {
+				_ = r.Do(line) // an impossible action changes nothing
+			}
+			if r.passUntil(time.Duration(dice.Int64N(int64(time.Second))), r.hasOffer) {
+				p, _ := r.offered()
+				seen[p.Kind]++
+				if wrong := refuteOffer(t, r.player.World.Scenario(), p); wrong != "" {
+					t.Errorf("seed %d: %s, but the tip says %q after %q", seed, wrong, r.tipNow().text, r.lines())
+				}
+				r.Apply(closeTip{})
+			}
+		}
+	}
+	if len(seen) != int(disruption.DeafLeader) {
+		t.Errorf("the runs lack some problems: %v", seen)
+	}
+	t.Log(seen)
+}
+
+// refuteOffer returns the fact of a run that contradicts an offer, or "".
+func refuteOffer(t *testing.T, sc *script.Scenario, p disruption.Problem) string {
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for s.Events() < p.Since {
+		s.Step()
+	}
+	var v cluster.View
+	s.View(&v)
+	raised := false
+	for ; v.Now <= p.At; s.View(&v) {
+		leader := v.Server(p.Leader)
+		leads := leader.Raft.Role == raft.Leader && leader.Raft.Term == p.Term
+		if p.Kind == disruption.DeafLeader {
+			if !leads || leader.Quorum || v.Leader() != leader {
+				return "the leader does not block the cluster"
+			}
+			s.Step()
+			continue
+		}
+		other := v.Server(p.Server)
+		unheard := v.IsCut(script.Endpoint{Server: p.Leader}, script.Endpoint{Server: p.Server})
+		outside := other.Standing == cluster.Outside
+		stands := other.Raft.Role == raft.Candidate && other.Raft.Term > p.Term
+		raised = raised || stands && (unheard || outside)
+		switch {
+		case !leader.Quorum:
+			return "the leader has lost its majority"
+		case leads:
+			s.Step()
+			continue
+		case leader.Raft.Term <= p.Term || v.Now != p.At:
+			return "the leader has not stepped down for a higher term"
+		case !raised:
+			return "the server has not raised its term while it was cut off"
+		case outside != (p.Kind == disruption.Removed), !outside && unheard != (p.Kind == disruption.CutLink):
+			return "the server has another problem"
+		}
+		return ""
+	}
+	if p.Kind != disruption.DeafLeader {
+		return "the leader has not stepped down"
+	}
+	return ""
+}

@@ -1,0 +1,109 @@
+package shell
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The rules that make elections and logs differ from Figure 2 of the paper.
+const (
+	preVote     = "pre-vote"
+	stickiness  = "leader-stickiness"
+	checkQuorum = "check-quorum"
+	leaderNoop  = "leader-noop"
+)
+
+const figure2Text = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
+
+// extensions returns the rules against disruptive servers that the code can switch off.
+func (m *model) extensions() []string { return m.switchable(preVote, stickiness, checkQuorum) }
+
+// beyondFigure2 returns the extensions and the no-op, as far as the code can switch them off.
+func (m *model) beyondFigure2() []string { return append(m.extensions(), m.switchable(leaderNoop)...) }
+
+// switchable returns those of the named rules that the code can switch off.
+func (m *model) switchable(names ...string) (rules []string) {
+	for _, name := range names {
+		if m.hasRule(name) {
+			rules = append(rules, name)
+		}
+	}
+	return rules
+}
+
+// presetButton returns a button that leaves exactly the given rules off.
+func (s *Shell) presetButton(id, label, text string, off []string) ui.Button {
+	var list []script.Action
+	if on := except(s.view.Without, off); len(on) > 0 {
+		list = append(list, script.With{Rules: on})
+	}
+	if more := except(off, s.view.Without); len(more) > 0 {
+		list = append(list, script.Without{Rules: more})
+	}
+	return ui.Button{ID: s.on(id, acts{list, text}), Label: label, Value: text, Selected: list == nil}
+}
+
+// lacksExtensions reports whether all three extensions are off.
+func (m *model) lacksExtensions() bool {
+	return m.isOff(preVote) && m.isOff(stickiness) && m.isOff(checkQuorum)
+}
+
+// paperName returns the name of the Raft without the extensions.
+func (m *model) paperName() string {
+	if !m.hasRule(leaderNoop) { // the code does not tell whether it appends one
+		return "Figure 2"
+	}
+	return "Figure 2, with the no-op"
+}
+
+// rulesName returns the name for the rules that are off, or "" if all are on. preset reports that they
+// are those of a preset.
+func (m *model) rulesName() (name string, preset bool) {
+	off, extensions := m.view.Without, m.extensions()
+	others := except(off, extensions)
+	switch {
+	case len(off) == 0:
+		return "", true
+	case len(extensions) == 0 || len(except(extensions, off)) > 0:
+		return plain.Plural(len(off), "rule", "rules") + " off", false
+	case len(others) == 0:
+		return m.paperName(), true
+	case slices.Equal(others, []string{leaderNoop}):
+		return "Figure 2 only", true
+	}
+	others = except(others, []string{leaderNoop}) // Figure 2 does not have it
+	return "Figure 2, " + plain.Plural(len(others), "rule", "rules") + " off", false
+}
+
+// drawPresets draws the buttons that switch several rules at once, and takes their room from in.
+func (s *Shell) drawPresets(in *draw.Rect) {
+	c := &s.ctx
+	extensions, all := s.extensions(), s.beyondFigure2()
+	if all == nil {
+		return
+	}
+	buttons := []ui.Button{s.presetButton("preset/all", "All rules", "All rules are on", nil)}
+	if extensions != nil && len(extensions) < len(all) {
+		text := s.paperName() + ": no pre-vote, stickiness or check-quorum"
+		buttons = append(buttons, s.presetButton("preset/paper", s.paperName(), text, extensions))
+	}
+	buttons = append(buttons, s.presetButton("preset/figure2", "Figure 2 only", figure2Text, all))
+	var row draw.Rect
+	for _, b := range buttons {
+		if c.ButtonWidth(b) > row.W {
+			row = widget.CutTop(in, c.ControlHeight())
+			widget.CutTop(in, widget.Gap)
+		}
+		c.Button(widget.CutLeft(&row, c.ButtonWidth(b)), b)
+		widget.CutLeft(&row, widget.Gap)
+	}
+	const about = "Figure 2 has neither the no-op nor the extensions: pre-vote, leader stickiness and check-quorum."
+	if !s.areas.narrow { // a phone needs the room for the list
+		widget.CutTop(in, c.Paragraph(*in, about, draw.Sans, ui.SizeSmall, c.Theme.Dim)+8)
+	}
+}

@@ -1,0 +1,54 @@
+package disruption
+
+import (
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// deafLeader follows a leader that blocks the cluster: see [Blocker].
+type deafLeader struct {
+	id    raft.ID // None if there is no such leader
+	term  raft.Term
+	since netsim.EventID
+	from  netsim.Time
+}
+
+// follow returns the problem once check-quorum would have ended the leadership. That takes at most two
+// election timeouts.
+func (d *deafLeader) follow(v *cluster.View) (p Problem, found bool) {
+	switch l := Blocker(v); {
+	case l == nil:
+		*d = deafLeader{}
+	case l.ID != d.id || l.Raft.Term != d.term:
+		*d = deafLeader{id: l.ID, term: l.Raft.Term, since: v.Events, from: v.Now}
+	case v.Now.Sub(d.from) >= 2*v.Timing.ElectionMax:
+		return Problem{Kind: DeafLeader, Leader: d.id, Term: d.term, Since: d.since, At: v.Now}, true
+	}
+	return Problem{}, false
+}
+
+// Blocker returns the leader if it has no majority, but its heartbeats reach all servers of a majority
+// that could work without it. Otherwise it returns nil.
+func Blocker(v *cluster.View) *cluster.ServerView {
+	l := v.Leader()
+	if !runs(l) || l.Quorum || !v.Settled {
+		return nil
+	}
+	blocked := 0
+	for _, id := range v.Config.Voters {
+		s := v.Server(id)
+		if s == nil || s == l || !s.InQuorum {
+			continue
+		}
+		follows := s.Raft.Leader == l.ID && s.Raft.Term == l.Raft.Term
+		if !follows || isCut(v, l.ID, id) {
+			return nil
+		}
+		blocked++
+	}
+	if blocked < raft.Quorum(len(v.Config.Voters)) {
+		return nil
+	}
+	return l
+}
