@@ -112,7 +112,7 @@ var (
 	gatherSmallAppends = table.Add(raft.Rule{
 		Name: "gather-small-appends", Kind: raft.Cost, Site: "raft/core/batch.go:waitsForBatch",
 		Defends: "messages per commit", Section: "dissertation §10.2.2",
-		Summary: "While an append is in flight to a follower, a few new entries wait and then share a message; without the rule, each is sent immediately if the window has room.",
+		Summary: "While an AppendEntries is in flight to a follower, a few new entries wait and then share a message; without the rule, each is sent immediately if the window has room.",
 	})
 	majorityToCommit = table.Add(raft.Rule{
 		Name: "majority-to-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",

@@ -95,7 +95,7 @@ func (ins *inspector) describeAround(m *cluster.MessageView) {
 	case *raft.PreVote:
 		ins.add("type", "PreVote")
 		ins.add("term", t.begin().num(uint64(q.Term)).end())
-		ins.add("last entry", t.begin().num(uint64(q.LastIndex)).str(" of term ").num(uint64(q.LastTerm)).end())
+		ins.candidateRows(m, q.LastIndex, q.LastTerm)
 		ins.add("asks", t.begin().str("whether ").endpoint(m.To).str(" would vote for ").endpoint(m.From).str(" in term ").num(uint64(q.Term+1)).end())
 	case *raft.PreVoteReply:
 		ins.add("type", "PreVote reply")

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"strconv"
 	"strings"
 
 	"raftarium/kv"
@@ -41,7 +42,7 @@ func (f *Frame) Inspector(area draw.Rect, top float32) (height float32) {
 	ins.List.Clip(area)
 	ins.Tree.Add(ui.Node{ID: "inspector", Role: ui.RoleGroup, Label: ins.rows[0].label, Rect: area, Focusable: true})
 	pad := ins.pt(12)
-	labels := min(ins.pt(80), area.W*0.36)
+	labels := min(ins.pt(98), area.W*0.36) // room for "prevLogIndex"
 	line := ins.pt(18)
 	wrap := func(r *row) {
 		ins.lines = text.AppendWrap(ins.lines[:0], draw.Sans, ins.pt(sizeNote), r.value, area.W-2*pad-labels)
@@ -143,6 +144,8 @@ func (cv *canvas) thumb(area draw.Rect, top, height float32) {
 
 func (ins *inspector) add(label, value string) { ins.addIn(label, value, 0) }
 
+func (ins *inspector) number(label string, n uint64) { ins.add(label, ins.texts.begin().num(n).end()) }
+
 func (ins *inspector) addIn(label, value string, c draw.Color) {
 	if value == "" {
 		value = "–"
@@ -195,13 +198,14 @@ func (ins *inspector) describeServer(s *cluster.ServerView) {
 	if s.Failed != "" {
 		ins.addIn("stopped", s.Failed, th.Danger)
 	}
-	ins.add("term", t.begin().num(uint64(r.Term)).end())
+	ins.number("currentTerm", uint64(r.Term))
 	ins.add("votedFor", t.begin().server(r.Vote).end())
 	if s.Up && r.Role != raft.Leader {
 		ins.add("leader", t.begin().server(r.Leader).end())
 	}
-	t.begin().str("last ").num(uint64(r.Last())).str(" · commit ").num(uint64(r.Commit))
-	ins.add("log", t.str(" · applied ").num(uint64(r.Applied)).end())
+	ins.add("log", t.begin().str("last index ").num(uint64(r.Last())).end())
+	ins.number("commitIndex", uint64(r.Commit))
+	ins.number("lastApplied", uint64(r.Applied))
 	ins.snapshotRows(s)
 	ins.describeMembers(s)
 	ins.reach(s)
@@ -295,7 +299,7 @@ func (ins *inspector) peer(s *cluster.ServerView, p *raft.PeerStatus, cuts *cutT
 	name := t.begin().server(p.ID).end()
 	o := ins.View.Server(p.ID)
 	at, cut := cutSince(ins.View, cuts, s.ID, p.ID)
-	t.begin().str("match ").num(uint64(p.Match)).str(" · next ").num(uint64(p.Next))
+	t.begin().str("matchIndex ").num(uint64(p.Match)).str(" · nextIndex ").num(uint64(p.Next))
 	switch {
 	case o != nil && !o.Up:
 		ins.addIn(name, t.str(" · down").end(), th.Dim)
@@ -317,30 +321,27 @@ func (ins *inspector) peer(s *cluster.ServerView, p *raft.PeerStatus, cuts *cutT
 func (ins *inspector) describeMessage(m *cluster.MessageView) {
 	t, th, v := &ins.texts, ins.theme, ins.View
 	ins.section(t.begin().str("MESSAGE ").num(uint64(m.ID)).str(" · ").endpoint(m.From).str(" TO ").endpoint(m.To).end())
-	num := func(label string, n uint64) { ins.add(label, t.begin().num(n).end()) }
 	if v.Playback != nil && ins.describeRecordedMessage(m) {
 		return
 	}
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
 		ins.add("type", "RequestVote")
-		num("term", uint64(q.Term))
-		ins.add("last entry", t.begin().num(uint64(q.LastIndex)).str(" of term ").num(uint64(q.LastTerm)).end())
+		ins.number("term", uint64(q.Term))
+		ins.candidateRows(m, q.LastIndex, q.LastTerm)
 		ins.add("asks", t.begin().str("that ").endpoint(m.To).str(" vote for ").endpoint(m.From).end())
 	case *raft.RequestVoteReply:
 		ins.add("type", "RequestVote reply")
-		num("term", uint64(q.Term))
-		if q.Granted {
-			ins.add("vote", "granted")
-		} else {
-			ins.add("vote", "refused")
-		}
+		ins.number("term", uint64(q.Term))
+		ins.add("voteGranted", strconv.FormatBool(q.Granted))
 	case *raft.PreVote, *raft.PreVoteReply, *raft.TimeoutNow:
 		ins.describeAround(m)
 	case *raft.AppendEntries:
 		ins.add("type", "AppendEntries")
-		num("term", uint64(q.Term))
-		ins.add("after", t.begin().num(uint64(q.PrevIndex)).str(" of term ").num(uint64(q.PrevTerm)).end())
+		ins.number("term", uint64(q.Term))
+		ins.add("leaderId", t.begin().endpoint(m.From).end())
+		ins.number("prevLogIndex", uint64(q.PrevIndex))
+		ins.number("prevLogTerm", uint64(q.PrevTerm))
 		if len(q.Entries) == 0 {
 			ins.add("entries", "none: a heartbeat")
 		} else {
@@ -351,24 +352,25 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 				ins.add(t.begin().str("  ").num(uint64(e.Index)).end(), t.begin().str(what).str(", term ").num(uint64(e.Term)).end())
 			}
 		}
-		num("commit", uint64(q.Commit))
+		ins.number("leaderCommit", uint64(q.Commit))
 		if v.Reads != kv.ReadsByLog {
 			ins.add("round", t.begin().num(q.Round).str(": a reply confirms that ").endpoint(m.From).str(" leads").end())
 		}
 	case *raft.AppendEntriesReply:
 		ins.add("type", "AppendEntries reply")
-		num("term", uint64(q.Term))
+		ins.number("term", uint64(q.Term))
+		ins.add("success", strconv.FormatBool(q.Success))
 		switch {
 		case q.Success:
-			ins.add("success", t.begin().str("has all up to ").num(uint64(q.Index)).end())
+			ins.add("matches", t.begin().str("up to index ").num(uint64(q.Index)).end())
 		case q.RefusesTerm():
 			ins.add("refused", "the request is of an earlier term")
 		default:
-			ins.add("refused", t.begin().str("at ").num(uint64(q.Index)).end())
+			ins.add("refused", t.begin().str("at prevLogIndex ").num(uint64(q.Index)).end())
 			ins.add("conflict", t.begin().str("from ").num(uint64(q.ConflictIndex)).str(", term ").num(uint64(q.ConflictTerm)).end())
 		}
 		if v.Reads != kv.ReadsByLog && q.Round != 0 {
-			num("round", q.Round)
+			ins.number("round", q.Round)
 		}
 	case *raft.InstallSnapshot:
 		ins.describeChunk(q)
@@ -379,7 +381,7 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 		ins.add("operation", t.begin().op(&q.Op).end())
 		ins.add("sequence", t.begin().str("#").num(q.Seq).end())
 		ins.sessionOf(&q.Command)
-		num("try", uint64(q.Try))
+		ins.number("try", uint64(q.Try))
 	case *kv.Reply:
 		ins.add("type", "reply to a client")
 		ins.add("sequence", t.begin().str("#").num(q.Seq).end())
@@ -390,7 +392,7 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 		case q.By != kv.ReadsByLog:
 			ins.add("read", readWords(t.begin(), q).end())
 		case q.Status == kv.OK && q.Index > 0:
-			num("index", uint64(q.Index))
+			ins.number("index", uint64(q.Index))
 		}
 		if len(q.Value) > 0 {
 			ins.add("value", tailBytes(q.Value, 60))
@@ -416,6 +418,13 @@ func (ins *inspector) describeMessage(m *cluster.MessageView) {
 	if m.Copy {
 		ins.addIn("copy", "a duplicate made by the network", th.Warning)
 	}
+}
+
+// candidateRows adds the arguments of a request for a vote or a pre-vote, after its term.
+func (ins *inspector) candidateRows(m *cluster.MessageView, lastIndex raft.Index, lastTerm raft.Term) {
+	ins.add("candidateId", ins.texts.begin().endpoint(m.From).end())
+	ins.number("lastLogIndex", uint64(lastIndex))
+	ins.number("lastLogTerm", uint64(lastTerm))
 }
 
 func (ins *inspector) describeLink(l Thing) {

@@ -32,10 +32,10 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 	f := jointView()
 	p := take(&f.v, 1440, 900, options(nil, ThingServer(9)), new(Scratch))
 	for id, want := range map[string]string{
-		"server/1": "C-old only, leader, term 1, commit 3, last 4",
-		"server/3": "not a member, follower, term 1, commit 3, last 4",
-		"server/7": "C-new only, follower, term 1, commit 3, last 4",
-		"server/9": "learner, follower, term 1, commit 3, last 4",
+		"server/1": "C-old only, leader, currentTerm 1, commitIndex 3, last index 4",
+		"server/3": "not a member, follower, currentTerm 1, commitIndex 3, last index 4",
+		"server/7": "C-new only, follower, currentTerm 1, commitIndex 3, last index 4",
+		"server/9": "learner, follower, currentTerm 1, commitIndex 3, last index 4",
 		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",
 		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not committed",
 	} {

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"strconv"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -67,29 +69,30 @@ func (cv *canvas) messageLabel(v *cluster.View, m *cluster.MessageView) (text st
 	return "", 0
 }
 
+// messageType returns the name of a message. Those of Raft have the names of the paper.
 func messageType(payload any) string {
 	switch q := payload.(type) {
 	case *raft.RequestVote:
-		return "Vote request"
+		return "RequestVote"
 	case *raft.RequestVoteReply:
-		return "Vote"
+		return "RequestVote reply"
 	case *raft.PreVote:
-		return "Pre-vote request"
+		return "PreVote"
 	case *raft.PreVoteReply:
-		return "Pre-vote"
+		return "PreVote reply"
 	case *raft.TimeoutNow:
-		return "Handover"
+		return "TimeoutNow"
 	case *raft.AppendEntries:
 		if len(q.Entries) == 0 {
 			return "Heartbeat"
 		}
-		return "Append"
+		return "AppendEntries"
 	case *raft.AppendEntriesReply:
-		return "Append reply"
+		return "AppendEntries reply"
 	case *raft.InstallSnapshot:
-		return "Snapshot"
+		return "InstallSnapshot"
 	case *raft.InstallSnapshotReply:
-		return "Snapshot reply"
+		return "InstallSnapshot reply"
 	case *kv.Request:
 		return "Request"
 	case *kv.Reply:
@@ -98,21 +101,17 @@ func messageType(payload any) string {
 	return "Message"
 }
 
+// messageWords lists the contents of a message, with the names of Figure 2.
 func messageWords(t *texts, m *cluster.MessageView) string {
 	t.begin()
 	switch q := m.Payload.(type) {
 	case *raft.RequestVote:
-		t.str("term ").num(uint64(q.Term)).str(", asks for a vote, last entry ").num(uint64(q.LastIndex)).str(" of term ").num(uint64(q.LastTerm))
+		t.str("term ").num(uint64(q.Term)).lastLog(q.LastIndex, q.LastTerm)
 	case *raft.RequestVoteReply:
-		t.str("term ").num(uint64(q.Term))
-		if q.Granted {
-			t.str(", grants its vote")
-		} else {
-			t.str(", refuses its vote")
-		}
+		t.str("term ").num(uint64(q.Term)).str(", voteGranted ").str(strconv.FormatBool(q.Granted))
 	case *raft.PreVote:
 		t.str("term ").num(uint64(q.Term)).str(", asks whether it could win term ").num(uint64(q.Term + 1))
-		t.str(", last entry ").num(uint64(q.LastIndex)).str(" of term ").num(uint64(q.LastTerm))
+		t.lastLog(q.LastIndex, q.LastTerm)
 	case *raft.PreVoteReply:
 		t.str("term ").num(uint64(q.Term))
 		if q.Granted {
@@ -125,21 +124,22 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		t.str("term ").num(uint64(q.Term)).str(", start an election and take over")
 	case *raft.AppendEntries:
 		t.str("term ").num(uint64(q.Term))
+		t.str(", prevLogIndex ").num(uint64(q.PrevIndex)).str(", prevLogTerm ").num(uint64(q.PrevTerm))
 		if len(q.Entries) > 0 {
 			t.str(", entries ").span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries)))
 		} else {
 			t.str(", no entries")
 		}
-		t.str(", commit ").num(uint64(q.Commit))
+		t.str(", leaderCommit ").num(uint64(q.Commit))
 	case *raft.AppendEntriesReply:
-		t.str("term ").num(uint64(q.Term))
+		t.str("term ").num(uint64(q.Term)).str(", success ").str(strconv.FormatBool(q.Success))
 		switch {
 		case q.Success:
-			t.str(", has all up to ").num(uint64(q.Index))
+			t.str(", matches up to index ").num(uint64(q.Index))
 		case q.RefusesTerm():
 			t.str(", refuses a request of an earlier term")
 		default:
-			t.str(", refuses at ").num(uint64(q.Index)).str(", suggests index ").num(uint64(q.ConflictIndex))
+			t.str(", refuses prevLogIndex ").num(uint64(q.Index)).str(", suggests index ").num(uint64(q.ConflictIndex))
 		}
 	case *raft.InstallSnapshot:
 		chunkWords(t, q)
@@ -186,6 +186,11 @@ func messageWords(t *texts, m *cluster.MessageView) string {
 		t.str(", lost: ").str(lostWords(m))
 	}
 	return t.end()
+}
+
+// lastLog writes the end of a candidate's log.
+func (t *texts) lastLog(index raft.Index, term raft.Term) *texts {
+	return t.str(", lastLogIndex ").num(uint64(index)).str(", lastLogTerm ").num(uint64(term))
 }
 
 // lostWords returns the reason for the loss of a message.

@@ -185,16 +185,16 @@ func TestWordsForScreenReaders(t *testing.T) {
 	f := partitionView()
 	p := take(&f.v, 1440, 900, options(&ui.Dark, Thing{}), new(Scratch))
 	for id, want := range map[string]string{
-		"server/2":     "leader, term 7, commit 17, last 19",
-		"server/4":     "candidate, term 8, 1 of 3 votes, commit 14, last 15, without a quorum",
-		"server/5":     "crashed, term 6, commit 11, last 12",
+		"server/2":     "leader, currentTerm 7, commitIndex 17, last index 19",
+		"server/4":     "candidate, currentTerm 8, 1 of 3 votes, commitIndex 14, last index 15, without a quorum",
+		"server/5":     "crashed, currentTerm 6, commitIndex 11, last index 12",
 		"client/3":     "get x, number 5, try 3, asks S4",
 		"client/4":     "idle, 4 done, a duplicate of the last operation was ignored",
 		"link/s1/s2":   "open",
 		"link/s1/s4":   "cut",
 		"cell/2/19":    "x+=42, term 7, not committed, not on disk",
 		"cell/1/15":    "no-op, term 7, committed",
-		"message/803":  "term 7, entries 18–19, commit 17",
+		"message/803":  "term 7, prevLogIndex 17, prevLogTerm 7, entries 18–19, leaderCommit 17",
 		"stage/side/4": "Minority: 1 of 5 up",
 		"verdict":      "safe · linearizable",
 	} {

@@ -245,7 +245,7 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 	st.Tree.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: st.texts.begin().str("Restart ").server(s.ID).end(), Rect: t.hit, Focusable: true})
 }
 
-// serverWords describes the state of a server: "leader, term 7, commit 17, last 19".
+// serverWords describes the state of a server: "leader, currentTerm 7, commitIndex 17, last index 19".
 func (st *stage) serverWords(s *cluster.ServerView) string {
 	t := st.texts.begin()
 	if t.str(role(s)); s.Up && s.Paused {
@@ -254,7 +254,7 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	if label := st.standingLabel(s); label != "" {
 		t = st.texts.begin().str(label).str(", ").str(role(s))
 	}
-	t.str(", term ").num(uint64(s.Raft.Term))
+	t.str(", currentTerm ").num(uint64(s.Raft.Term))
 	if standsJointly(s) {
 		t.str(", ").str(voteKind(s)).str(": ").jointVotes(s)
 	} else if asking(s) {
@@ -265,7 +265,7 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	if to := handingOver(s); to != raft.None {
 		t.str(", hands over to ").server(to)
 	}
-	t.str(", commit ").num(uint64(s.Raft.Commit)).str(", last ").num(uint64(s.Raft.Last()))
+	t.str(", commitIndex ").num(uint64(s.Raft.Commit)).str(", last index ").num(uint64(s.Raft.Last()))
 	if s.Up && !s.Quorum && hasVote(s) && !st.Options.Asking {
 		t.str(", without a quorum")
 	}

@@ -74,7 +74,7 @@ func TestSnapshotsAreExplained(t *testing.T) {
 		want []string
 	}{
 		{ThingServer(2), []string{"through 8 (term 4)", "320 bytes", "510 of 1000 bytes", "snapshot ≤ 8 · 40 %"}},
-		{ThingServer(4), []string{"snapshot through 8", "128 of", "last 5"}},
+		{ThingServer(4), []string{"snapshot through 8", "128 of", "last index 5"}},
 		{ThingCell(4, 5), []string{"in its snapshot"}},
 		{ThingMessage(f.v.InFlight[0].ID), []string{"InstallSnapshot", "entries 1 to 8", "128 to 192 of 320"}},
 		{ThingMessage(f.v.InFlight[1].ID), []string{"InstallSnapshot reply", "128 bytes"}},

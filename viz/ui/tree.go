@@ -61,7 +61,7 @@ type Node struct {
 	ID    string
 	Role  Role
 	Label string
-	Value string // its present value: "5 %", "leader, term 7, commit 17"
+	Value string // its present value: "5 %", "leader, currentTerm 7"
 	Rect  draw.Rect
 	// Focusable reports whether Tab and the arrows can reach the node.
 	Focusable bool

@@ -103,7 +103,7 @@ func TestTheInspectorSaysWithWhichEventAnEntryCame(t *testing.T) {
 		r.Apply(Select{scene.ThingCell(s.ID, last)})
 		r.tick(1)
 		rec, ok := r.player.World.Trace(r.numbered("added in"))
-		want := "Append from S" + strconv.Itoa(int(leader))
+		want := "AppendEntries from S" + strconv.Itoa(int(leader))
 		if s.ID == leader {
 			want = "Request from C1"
 		}

@@ -43,13 +43,13 @@ func (m *model) offerExtensions() {
 func (m *model) offerTip(p disruption.Problem) tip {
 	leader, server := names.Server(p.Leader), names.Server(p.Server)
 	deposed := fmt.Sprintf(" %s then saw a higher term and stepped down, although it had a majority.", leader)
-	const ignoring = "With pre-vote and leader stickiness, a server asks first, and those that hear a leader ignore it."
+	const ignoring = "With the extensions pre-vote and leader stickiness, a server asks first, and those that hear a leader ignore it."
 	t := tip{tone: widget.Wrong, next: menuItem{Label: "Replay with the extensions", Intent: withExtensions(p)}}
 	switch p.Kind {
 	case disruption.Returning:
 		t.title = "A returning server deposed " + leader
 		t.text = fmt.Sprintf("While it was cut off from %s, %s timed out and raised its term.", leader, server) + deposed
-		t.more = "With pre-vote, a server raises its term only if a majority would vote for it."
+		t.more = "With the extension pre-vote, a server raises its term only if a majority would vote for it."
 	case disruption.Removed:
 		t.title = "A removed server deposed " + leader
 		t.text = server + " got no heartbeats, so it timed out and raised its term." + deposed
@@ -64,7 +64,7 @@ func (m *model) offerTip(p disruption.Problem) tip {
 		}
 		t.title = leader + " blocks the cluster"
 		t.text = leader + " gets replies from no majority, so it cannot commit. But its heartbeats still arrive, so the others elect no new leader."
-		t.more = "With check-quorum, a leader steps down if it hears from no majority."
+		t.more = "With the extension check-quorum, a leader steps down if it hears from no majority."
 	}
 	return t
 }

@@ -60,6 +60,7 @@ var problemFaults = []struct {
 }{
 	{disruption.Returning, []string{"isolate F", "1s", "fire 5 x", "4s", "heal"}, "A returning server deposed L"},
 	{disruption.Removed, []string{"isolate F", "100ms", "remove F", "1s", "heal"}, "A removed server deposed L"},
+	{disruption.Removed, []string{"remove F"}, "A removed server deposed L"},
 	{disruption.CutLink, []string{"cut L F"}, "A cut link deposed L"},
 	{disruption.CutLink, []string{"cut L -> F"}, "A cut link deposed L"},
 	{disruption.DeafLeader, nil, "L blocks the cluster"},

@@ -127,7 +127,7 @@ func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
 	check([]string{"client/1", "piece/1/3", "piece/3/3", "session/2/1", "cell/2/3"}, "client/2", "piece/1/2", "cell/2/2", "cell/2/1")
 	r.Apply(showTab{tabCluster})
 	r.perform("append c1 x B", "15ms")
-	check([]string{"client/1", "cell/1/4", r.find("message/", "Append from S1").ID}, "client/2", "cell/1/3")
+	check([]string{"client/1", "cell/1/4", r.find("message/", "AppendEntries from S1").ID}, "client/2", "cell/1/3")
 }
 
 func TestEachViewShowsADuplicate(t *testing.T) {

@@ -35,8 +35,8 @@ func foldKeyOf(n *cluster.Note) foldKey {
 	return foldKey{}
 }
 
-// votesLine is the text of the line that folds the votes of a term.
-const votesLine = "Votes and pre-votes"
+// votesLine is the text of the line that folds the votes and pre-votes of a term.
+const votesLine = "Votes"
 
 // isVote reports whether a note tells of a single vote, or of a repeated pre-vote.
 func isVote(n *cluster.Note) bool {
