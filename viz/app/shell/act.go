@@ -18,6 +18,17 @@ type act struct {
 
 func (i act) apply(m *model) { _ = m.act(i.Action, i.Group) } // the toast reports an error
 
+// operate starts operations of clients. After a rewind it also lets time run, because the user sees
+// no effect until the requests travel.
+type operate struct{ Action script.Action }
+
+func (i operate) apply(m *model) {
+	err := m.act(i.Action, "") // the toast reports an error
+	if err == nil {
+		m.resumeAfterRewind()
+	}
+}
+
 // acts performs several actions as one.
 type acts struct {
 	Actions []script.Action
@@ -51,6 +62,7 @@ func (undo) apply(m *model) {
 	if t := m.toast; t != nil && t.swap != nil {
 		m.player.Halt()
 		m.replace(*t.swap)
+		m.pause.rewound = m.played
 		m.say("The run from before is back.", false)
 		return
 	} else if t != nil {
@@ -109,6 +121,7 @@ func (m *model) act(a script.Action, key string) error {
 		t.Undo += m.toast.Undo
 	}
 	m.toast = t
+	m.pause.acted = m.player.Playhead()
 	m.followAction(a)
 	m.speaker.CancelWait()
 	if waited && !m.player.Alarm {

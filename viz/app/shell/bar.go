@@ -68,6 +68,7 @@ func (s *Shell) drawBar(f frame) {
 		if b.ID == command("fire").node && c.ButtonWidth(b.Button) > at.W {
 			b.Label = "Fire " + strconv.Itoa(s.choices().Firing())
 		}
+		s.yieldHighlight(&b.Button)
 		c.Button(at, b.Button)
 	}
 	s.drawTransport(f, r)

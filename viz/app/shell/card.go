@@ -22,6 +22,9 @@ func (s *Shell) fillHeadline() {
 	for i := range card.More {
 		card.More[i] = s.forDevice(card.More[i])
 	}
+	for i := range card.Buttons {
+		s.yieldHighlight(&card.Buttons[i])
+	}
 	if s.presenting {
 		card.Buttons = nil
 		card.Inline = ui.Button{}

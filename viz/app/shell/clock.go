@@ -24,6 +24,7 @@ type playPause struct{}
 func (playPause) apply(m *model) {
 	if m.player.Toggle() {
 		m.frozen = 0
+		m.pause = pause{chosen: !m.player.Playing}
 		m.speaker.CancelWait()
 	}
 }
@@ -31,7 +32,10 @@ func (playPause) apply(m *model) {
 // stepEvent executes one event.
 type stepEvent struct{}
 
-func (stepEvent) apply(m *model) { m.player.Step() }
+func (stepEvent) apply(m *model) {
+	m.pause.chosen = true
+	m.player.Step()
+}
 
 // setSpeed sets the speed of virtual time.
 type setSpeed struct{ Speed playback.Speed }
@@ -69,6 +73,7 @@ func (m *model) tick() bool {
 	if !p.Playing || m.blank {
 		return changed
 	}
+	m.pause = pause{}
 	m.speaker.Follow(m.sentenceIn())
 	m.pass()
 	m.speaker.Played(m.sentenceIn())

@@ -68,7 +68,10 @@ func (m *model) item(id, label string) menuItem {
 
 // lineOf returns the action line that an intent performs, or "" if it performs none.
 func lineOf(i intent) string {
-	if i, ok := i.(act); ok {
+	switch i := i.(type) {
+	case act:
+		return i.Action.String()
+	case operate:
 		return i.Action.String()
 	}
 	return ""

@@ -30,6 +30,7 @@ type model struct {
 
 	player  *playback.Player
 	speaker sentence.Speaker
+	pause   pause
 	run
 	selection
 	operations

@@ -40,7 +40,7 @@ func operation(kind kv.Kind) func(*model) intent {
 		if kind != kv.Get {
 			op.Value = m.freeTokens(1)
 		}
-		return act{Action: script.Do{Client: c, Op: op}}
+		return operate{script.Do{Client: c, Op: op}}
 	}
 }
 
@@ -49,7 +49,8 @@ func fire(m *model) intent {
 	if m.view.Active == 0 {
 		return Say{noClients}
 	}
-	return act{Action: script.Fire{N: m.choices().Firing(), Key: m.keyName(), From: m.freeTokens(m.choices().Firing())}}
+	n := m.choices().Firing()
+	return operate{script.Fire{N: n, Key: m.keyName(), From: m.freeTokens(n)}}
 }
 
 // freeTokens returns the first of n successive tokens that no action of the current future writes.

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
 )
 
@@ -24,6 +25,8 @@ func (o owner) Jumped() {
 		m.toast = nil // it belongs to another instant
 	}
 	m.frozen = 0
+	m.pause.rewound = m.played
+	m.pause.acted = playback.Playhead{}
 	m.feed.ShowNewest()
 }
 
@@ -39,6 +42,7 @@ func (o owner) Setting() guide.Setting {
 }
 
 func (o owner) Reached() {
+	o.m.pause = pause{} // the stop holds time now
 	o.m.headline.ScrollTo(0)
 	o.m.saveProgress()
 }

@@ -116,6 +116,9 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 		play.Label = "Pause"
 		play.Icon = draw.IconPause
 	}
+	if s.awaitsPlay() {
+		play.Kind = ui.Primary
+	}
 	end := s.iconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
 	buttons := []ui.Button{end, s.iconButton("theme", draw.IconTheme), s.iconButton("later", draw.IconStep), play, s.iconButton("earlier", draw.IconStepBack)}

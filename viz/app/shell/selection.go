@@ -39,6 +39,7 @@ func (i freeze) apply(m *model) {
 	m.selected = i.Thing
 	m.byMenu = false
 	m.player.Halt()
+	m.pause.chosen = true
 	m.frozen = i.Thing.Message
 	m.story.Close()
 }

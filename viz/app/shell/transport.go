@@ -58,12 +58,17 @@ func (s *Shell) drawPlay(r draw.Rect) {
 		icon = draw.IconPause
 	}
 	c.Button(r, b)
-	fill := c.Theme.Text
-	if b.Disabled {
+	fill, ink := c.Theme.Text, c.Theme.Panel
+	switch {
+	case b.Disabled:
 		fill = c.Theme.Down
+	case s.awaitsPlay():
+		fill = c.Theme.Accent
+		ink = c.Theme.OnAccent
+		c.List.Circle(r.Center(), r.H/2+2, 0, fill, 2) // colour alone is no mark
 	}
 	c.List.Circle(r.Center(), r.H/2-2, fill, 0, 0)
-	icon.Draw(c.List, r.Center(), 16, c.Theme.Panel)
+	icon.Draw(c.List, r.Center(), 16, ink)
 }
 
 // menuSpeeds are the speeds in the menu. The keys also reach those in between.
