@@ -1,12 +1,6 @@
 package shell
 
 import (
-	"iter"
-	"slices"
-	"strconv"
-
-	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
@@ -33,6 +27,7 @@ type slot struct {
 func (s *Shell) drawBar(f frame) {
 	c, r := &s.ctx, s.areas.bar
 	c.List.Rect(r, 0, c.Theme.Panel)
+	s.shownBar = shownBar{short: r.W < fullBar}
 	list, want := s.actions(r.W >= fullBar), float32(-widget.Gap)
 	for _, b := range list {
 		want += b.width + widget.Gap
@@ -66,7 +61,8 @@ func (s *Shell) drawBar(f frame) {
 			continue
 		}
 		if b.ID == command("fire").node && c.ButtonWidth(b.Button) > at.W {
-			b.Label = "Fire " + strconv.Itoa(s.choices().Firing())
+			s.shownBar.shortFire = true
+			b.Label = s.fireLabel()
 		}
 		s.yieldHighlight(&b.Button)
 		c.Button(at, b.Button)
@@ -109,11 +105,8 @@ func (s *Shell) actions(long bool) []slot {
 	if long {
 		list = []slot{{fire, 150}, {cut, 108}, {crash, 130}, {lose, 128}, more}
 	}
-	_, task := s.guide.Task()
-	if !task && !slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary }) {
-		if next := nextAction(s.view, s.player.World.Performed()); next != "" {
-			list[slices.IndexFunc(list, func(b slot) bool { return b.ID == command(next).node })].Kind = ui.Primary
-		}
+	for i := range list {
+		s.highlight(&list[i].Button)
 	}
 	return list
 }
@@ -139,62 +132,4 @@ func (s *Shell) crashButton(long bool) ui.Button {
 		b.Value = ""
 	}
 	return b
-}
-
-// recentActions summarises the last actions of a run.
-type recentActions struct {
-	justFired bool // the last one fired Appends
-	healed    bool // one healed the network
-	stranded  bool // Appends were fired after the last partition
-}
-
-func summarise(newestFirst iter.Seq2[int, script.Step]) (r recentActions) {
-	const most = 16
-	count, fired, partitioned := 0, false, false
-	for _, st := range newestFirst {
-		switch st.Action.(type) {
-		case script.Fire:
-			fired = true
-			r.justFired = r.justFired || count == 0
-		case script.Heal:
-			r.healed = true
-		case script.Partition:
-			if !partitioned {
-				r.stranded = fired
-			}
-			partitioned = true
-		}
-		count++
-		if count == most {
-			break
-		}
-	}
-	return r
-}
-
-// nextAction returns the command that the bar recommends: Fire, Partition, Fire, Heal. It returns ""
-// while the effect of the last action is still to come.
-func nextAction(v *cluster.View, performed iter.Seq2[int, script.Step]) string {
-	busy := 0
-	for i := range v.Clients {
-		if v.Clients[i].Busy {
-			busy++
-		}
-	}
-	recent, cut := summarise(performed), len(v.Network.Cuts) > 0
-	majority := slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.InQuorum })
-	appendsInFlight := recent.justFired && busy > 1 && majority
-	firingIsDone := recent.justFired || recent.stranded
-	firingIsUseless := !majority || v.Active == 0
-	switch {
-	case appendsInFlight:
-		return ""
-	case !cut && !majority: // crashed servers have their own buttons
-		return ""
-	case cut && (firingIsDone || firingIsUseless):
-		return "heal"
-	case !cut && recent.justFired && !recent.healed && len(v.Servers) > 1:
-		return "partition"
-	}
-	return "fire"
 }

@@ -107,9 +107,12 @@ func (m *model) sentenceIn() sentence.In {
 	p, c := m.player, &m.code
 	scripted := m.guide.Active() || m.lesson != nil || p.Recording != nil || len(p.Base.Steps) > 0
 	return sentence.In{
-		Player:  p,
-		Foreign: c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
-		Invite:  !scripted && !m.presenting,
+		Player:     p,
+		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
+		Invite:     !scripted && !m.presenting,
+		AwaitsPlay: m.awaitsPlay() && !m.presenting,
+		Hidden:     m.guide.Active() && !m.guide.Strayed() || m.lesson != nil || m.tipNow().title != "",
+		Controls:   m.proposedControls(),
 	}
 }
 

@@ -160,7 +160,9 @@ func (s *Shell) faultControls(col *column) {
 func (s *Shell) clientControls(col *column) {
 	row := []ui.Button{s.button("append", "Append"), s.button("put", "Put"), s.button("get", "Get")}
 	if s.areas.bar.W < fullBar {
-		row = append(row, s.button("lose", "Lose a reply"))
+		lose := s.button("lose", "Lose a reply")
+		s.highlight(&lose)
+		row = append(row, lose)
 	}
 	for i := range row {
 		row[i].Disabled = s.view.Active == 0

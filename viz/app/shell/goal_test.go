@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/voice"
 )
 
 // listener plays a run without layouts, and records its sentences with their real times.
@@ -21,6 +22,9 @@ type listener struct {
 type spoken struct {
 	at, virtual time.Duration
 	text        string
+	unproposed  string // the text when it appeared; a proposal may follow later
+	next        voice.Step
+	byAction    bool // an action has brought it
 }
 
 func listen(t testing.TB, sc *script.Scenario) *listener {
@@ -36,12 +40,21 @@ func listenToSeed(t testing.TB, seed uint64) *listener {
 	return listen(t, sc)
 }
 
-// note records the sentence if it is new.
+// note records the sentence if it is new. A later proposal or a new count of copies continues a caption.
 func (l *listener) note() {
-	if text := l.sentenceNow().Text; len(l.lines) == 0 || text != l.lines[len(l.lines)-1].text {
-		l.lines = append(l.lines, spoken{l.now, l.view.Now.Duration(), text})
+	now := l.sentenceNow()
+	if len(l.lines) > 0 {
+		last := &l.lines[len(l.lines)-1]
+		isSame := now.Text == last.text || strings.HasPrefix(copies.ReplaceAllString(now.Text, ""), copies.ReplaceAllString(last.unproposed, ""))
+		if isSame {
+			last.text, last.next = now.Text, now.Next
+			return
+		}
 	}
+	l.lines = append(l.lines, spoken{at: l.now, virtual: l.view.Now.Duration(), text: now.Text, unproposed: now.Text, next: now.Next})
 }
+
+var copies = regexp.MustCompile(`\d+ of \d+ servers store`)
 
 func (l *listener) play(d time.Duration) {
 	for end := l.now + d; l.now < end; {
@@ -73,6 +86,7 @@ func (l *listener) untilSaid(pattern string) time.Duration {
 func (l *listener) press(button func(*model) intent) {
 	l.Apply(button(&l.model))
 	l.note()
+	l.lines[len(l.lines)-1].byAction = true
 }
 
 func heal(*model) intent { return act{Action: script.Heal{}} }
@@ -233,7 +247,7 @@ func TestTheHighlightedButtonHelps(t *testing.T) {
 			l.must(l.Do(line))
 			l.play(tickTime)
 		}
-		if got := nextAction(l.view, l.player.World.Performed()); got != want {
+		if got := l.proposedNode(); got != want {
 			t.Errorf("after %s, the bar recommends %q, want %q", actions, got, want)
 		}
 	}

@@ -62,6 +62,8 @@ type model struct {
 	saving string // the extension of a requested picture of the view
 	shot   bool   // a picture of the window was requested
 
+	shownBar shownBar
+
 	copying *copyReport // the copy whose result is not known yet, or nil
 }
 

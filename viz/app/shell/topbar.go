@@ -19,11 +19,14 @@ func (s *Shell) drawTop(f frame) {
 		c.Type = barType
 		r.W += 8
 	}
-	c.Button(widget.CutRight(&r, r.H), ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet})
+	menu := ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet}
+	s.highlight(&menu)
+	c.Button(widget.CutRight(&r, r.H), menu)
 	if !s.areas.narrow {
 		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
 		share.Kind = ui.Quiet
 		lessons.Kind = ui.Link
+		s.highlight(&lessons)
 		for _, b := range [...]ui.Button{share, lessons} {
 			b.Key = ""
 			b.Strong = true

@@ -19,6 +19,10 @@ type In struct {
 	// Foreign means that the machines are not raftarium's own. They may break any rule.
 	Foreign bool
 	Invite  bool // the sentence may propose the user's next action
+	// AwaitsPlay means that the user has acted in a pause, and sees no effect before time runs.
+	AwaitsPlay bool
+	Hidden     bool // a card has the place of the sentence
+	Controls   voice.Controls
 }
 
 // Speaker has the state of the sentence and of the speed Auto. The zero value is ready for use.
@@ -31,20 +35,24 @@ type Speaker struct {
 
 // situation has the inputs of the sentence. A change that playing did not cause needs a new one.
 type situation struct {
-	playhead      playback.Playhead
-	waits, invite bool
-	violations    int // the judge finds some of them later
+	playhead                  playback.Playhead
+	waits, invite, awaitsPlay bool
+	controls                  voice.Controls
+	violations                int // the judge finds some of them later
 }
 
 func (s *Speaker) situation(in In) situation {
 	p := in.Player
-	return situation{p.Playhead(), s.Waits(p), in.Invite, len(p.View.Verdict.Violations)}
+	return situation{p.Playhead(), s.Waits(p), in.Invite, in.AwaitsPlay, in.Controls, len(p.View.Verdict.Violations)}
 }
 
 // instant returns the input of the voice.
 func (s *Speaker) instant(in In, notes []cluster.Note) *voice.Instant {
 	p := in.Player
-	return &voice.Instant{View: &p.View, Notes: notes, Foreign: in.Foreign, Invite: in.Invite, Waits: s.Waits(p)}
+	return &voice.Instant{
+		View: &p.View, Notes: notes, Foreign: in.Foreign, Invite: in.Invite, Waits: s.Waits(p),
+		AwaitsPlay: in.AwaitsPlay, LosesReply: p.World.LosesReply(), Hidden: in.Hidden, History: voice.Summarise(p.World.Performed()), Controls: in.Controls,
+	}
 }
 
 // Sentence returns the sentence at the playhead.

@@ -3,6 +3,7 @@ package sentence
 import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/voice"
 )
 
 // Waits reports whether Auto holds time until the user acts or presses Play. The run is then paused.
@@ -10,12 +11,13 @@ func (s *Speaker) Waits(p *playback.Player) bool {
 	return !p.Playing && !p.Seeking() && s.waitsAt == p.Playhead()
 }
 
-// WaitAfter lets a playing run wait if an action has partitioned the network. Otherwise the check of
-// its quorum would depose the old leader before the user can send it a request.
+// WaitAfter lets a playing run wait if an action has partitioned the network. Otherwise check-quorum
+// would depose the old leader before the user can send it a request. Without that rule, time runs on.
 func (s *Speaker) WaitAfter(p *playback.Player, a script.Action) {
 	switch a.(type) {
 	case script.Partition, script.Isolate:
-		if p.Playing && !p.Seeking() && len(p.View.Network.Cuts) > 0 {
+		checksQuorum := voice.ChecksQuorum(&p.View, p.View.Leader())
+		if p.Playing && !p.Seeking() && len(p.View.Network.Cuts) > 0 && checksQuorum {
 			p.Playing = false
 			s.waitsAt = p.Playhead()
 		}

@@ -1,12 +1,12 @@
 package voice
 
 import (
-	"fmt"
 	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // action returns the fact of a user's or a scenario's action.
@@ -20,16 +20,24 @@ func (in *Instant) action(n *cluster.Note) fact {
 	plain := quote(major, actionTopic, n)
 	servers := n.Named.Servers()
 	single := len(servers) == 1
+	if single {
+		plain = plain.by(servers[0])
+	}
 	switch n.Action {
 	case script.Fire{}.Verb():
 		return in.fire(n, plain)
+	case script.Partition{}.Verb(), script.Isolate{}.Verb():
+		if l := in.Leader(); in.isCutOff(l) && !in.isBlocked() {
+			return in.cutOffLeader(l)
+		}
 	case script.Crash{}.Verb():
 		if single && in.followsRaft() {
-			return say(major, actionTopic, n.Text+". It keeps only its disk: its term, its vote and its log.")
+			crashes := compose("%v crashes.", servers[0])
+			return say(major, actionTopic, compose("%v It keeps only its disk: its term, its vote and its log.", crashes), crashes).by(servers[0])
 		}
 	case script.Restart{}.Verb():
-		if single && in.followsRaft() {
-			return restart(n)
+		if single && n.Says == cluster.SaysRestart && in.followsRaft() {
+			return restart(n, servers[0])
 		}
 	case script.Pause{}.Verb():
 		if single {
@@ -43,7 +51,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 		return plain.while(func(in *Instant) bool { return !in.droppedSince(at) })
 	case script.Heal{}.Verb():
 		if len(servers) > 0 {
-			return say(major, actionTopic, "The network heals: no link is cut any more.")
+			return say(major, actionTopic, compose("The network heals."))
 		}
 	default:
 		if n.Says == cluster.SaysOperationBegins || n.Says == cluster.SaysOperationWaits {
@@ -53,23 +61,43 @@ func (in *Instant) action(n *cluster.Note) fact {
 	return plain
 }
 
+// isCutOff reports whether a leader, which may be nil, runs and has links to no majority.
+func (in *Instant) isCutOff(l *cluster.ServerView) bool {
+	return isRunning(l) && !l.Quorum && !in.losesEverything() && in.Playback == nil
+}
+
+// cutOffLeader tells the effect of a partition on the leader. It stays until another server leads.
+func (in *Instant) cutOffLeader(l *cluster.ServerView) fact {
+	id, r := l.ID, in.reach(l)
+	reaches := compose("%v now %v only %v of %v servers.", id, r.verb(), r.twoWay, r.voters)
+	wordings := []phrase{reaches}
+	if r.outgoing == r.twoWay {
+		wordings = slices.Insert(wordings, 0, compose("%v The others will miss its heartbeats.", reaches))
+	}
+	return say(major, actionTopic, wordings...).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
+		l := in.Leader()
+		return in.isCutOff(l) && l.ID == id && in.reach(l) == r
+	})
+}
+
 // waitAfterPartition tells the user why time stands still.
 func (in *Instant) waitAfterPartition() fact {
-	text := "The network is partitioned."
-	if l := in.Leader(); l != nil && !l.Quorum && !l.Paused && !in.losesEverything() {
-		r := in.reach(l)
-		text = fmt.Sprintf("S%d, the leader, now %s only %d of %d servers.", l.ID, r.verb(), r.twoWay, r.voters)
+	const waits = "Time waits."
+	f := say(major, actionTopic, compose("The network is partitioned. %v", waits))
+	if l := in.Leader(); in.isCutOff(l) {
+		cutOff := in.cutOffLeader(l).wordings
+		f = say(major, actionTopic, compose("%v %v", cutOff[len(cutOff)-1], waits)).by(l.ID)
 	}
-	return say(major, actionTopic, text+" Time waits: fire Appends now, or press Play.", text+" Time waits.").
-		while(func(in *Instant) bool { return in.Waits })
+	return f.while(func(in *Instant) bool { return in.Waits })
 }
 
 // restart names the state with which a single server starts.
-func restart(n *cluster.Note) fact {
+func restart(n *cluster.Note, id raft.ID) fact {
+	text := compose("%v restarts as a follower, with the term, the vote and the log from its disk.", id)
 	if emptyDisk := n.Term == 0 && n.Index == 0; emptyDisk {
-		return say(major, actionTopic, n.Text+" as a follower. Its disk is empty, so it has no term, no vote and no log.")
+		text = compose("%v restarts as a follower. Its disk is empty, so it has no term, no vote and no log.", id)
 	}
-	return say(major, actionTopic, n.Text+" as a follower, with the term, the vote and the log from its disk.")
+	return say(major, actionTopic, text, compose("%v restarts.", id)).by(id)
 }
 
 // droppedSince reports whether an action has dropped a message after a time.
@@ -82,9 +110,9 @@ func (in *Instant) droppedSince(at netsim.Time) bool {
 // fire names the Appends of several clients. It returns plain if it cannot name all.
 func (in *Instant) fire(n *cluster.Note, plain fact) fact {
 	if n.Says == cluster.SaysOperationWaits {
-		return say(major, actionTopic, "The clients get new Appends. A busy client finishes its present operation first.")
+		return say(major, actionTopic, compose("The clients get new Appends. A busy client finishes its present operation first."))
 	}
-	var letters []string
+	var letters []noun
 	for _, id := range n.Named.Clients() {
 		c := in.Client(id)
 		if c == nil || !c.Busy || c.Since != n.At {
@@ -94,16 +122,18 @@ func (in *Instant) fire(n *cluster.Note, plain fact) fact {
 		if op.name != c.Op.Value { // a list of quoted values would be hard to read
 			return plain
 		}
-		letters = append(letters, op.name)
+		letters = append(letters, op)
 	}
-	key := script.Visible(n.Op.Key)
+	key := keyText(n.Op.Key)
 	switch len(letters) {
 	case 0:
 		return plain
 	case 1:
-		return say(major, actionTopic, fmt.Sprintf("1 client appends %s to %s.", letters[0], key), plain.Text)
+		return say(major, actionTopic, compose("1 client appends %v to %v.", letters[0], key)).about(letters[0])
 	}
-	return say(major, actionTopic, fmt.Sprintf("%d clients append %s to %s at the same time.", len(letters), list(letters), key), plain.Text)
+	return say(major, actionTopic,
+		compose("%v clients append %v to %v.", len(letters), list(letters), key),
+		compose("%v clients each append a letter to %v.", len(letters), key))
 }
 
 // invocation names the operation that an action has given to a client.
@@ -114,7 +144,7 @@ func (in *Instant) invocation(n *cluster.Note) fact {
 		return fact{topic: actionTopic}
 	}
 	if n.Says == cluster.SaysOperationWaits {
-		return say(major, actionTopic, fmt.Sprintf("C%d is busy, so its new operation waits.", id)).while(func(in *Instant) bool {
+		return say(major, actionTopic, compose("%v is busy, so its new operation waits.", id)).while(func(in *Instant) bool {
 			c := in.Client(id)
 			return c != nil && c.Queued > 0
 		})
@@ -122,15 +152,13 @@ func (in *Instant) invocation(n *cluster.Note) fact {
 	// The note has no sequence number, because the client chooses it later.
 	isOnlyOperation := c.Busy && c.Since == n.At && len(c.Outstanding) <= 1
 	if !isOnlyOperation {
-		return say(major, actionTopic, fmt.Sprintf("C%d begins an operation.", id))
+		return say(major, actionTopic, compose("%v begins an operation.", id))
 	}
-	seq, key := c.Seq, script.Visible(n.Op.Key)
+	seq, key := c.Seq, keyText(n.Op.Key)
 	op := operationNoun(id, seq, n.Op)
-	short := fmt.Sprintf("C%d begins %s", id, op.own)
-	long := short + " on the key " + key
-	if op.isLetter {
-		short = fmt.Sprintf("C%d asks to append %v", id, op)
-		long = short + " to " + key
+	text := compose("%v begins %v on the key %v.", id, op.owned(), key)
+	if op.letter != "" {
+		text = compose("%v asks to append %v to %v.", id, op, key)
 	}
-	return say(major, actionTopic, long+".", short+".").about(op).while(func(in *Instant) bool { return in.isOutstanding(id, seq) })
+	return say(major, actionTopic, text).about(op).while(func(in *Instant) bool { return in.isOutstanding(id, seq) })
 }

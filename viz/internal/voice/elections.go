@@ -1,7 +1,6 @@
 package voice
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -21,7 +20,11 @@ func (in *Instant) election(i int, s *cluster.ServerView) fact {
 		term++
 	}
 	if r := in.reach(s); !s.Quorum && !isMajority(r.twoWay, r.voters) && in.Playback == nil {
-		return say(minor, topic{kind: topicMinority}, fmt.Sprintf("S%d tries to become leader, but %v.", id, r)).while(func(in *Instant) bool {
+		rank := minor
+		if l := in.Leader(); (l == nil || in.isCutOff(l)) && !in.isBlocked() { // the election of the majority matters more
+			rank = silent
+		}
+		return say(rank, topic{kind: topicMinority}, compose("%v tries to become leader, but %v.", id, r)).by(id).while(func(in *Instant) bool {
 			return in.campaigns(id, term) && in.reach(in.Server(id)) == r && !in.losesEverything()
 		})
 	}
@@ -29,17 +32,24 @@ func (in *Instant) election(i int, s *cluster.ServerView) fact {
 	// hide the obstacle for ever.
 	if n.Because == cluster.BecauseElectionFailed && !in.timeoutWasForced(i) {
 		failed := term - 1
-		text := fmt.Sprintf("S%d got no majority of the votes in term %d, so it tries again after its random timeout.", id, failed)
-		return say(major, splitVoteTopic, text).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
+		text := compose("%v got no majority of the votes in term %v, so it tries again after its random timeout.", id, failed)
+		return say(major, splitVoteTopic, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 			s := in.Server(id)
 			return s != nil && s.Up && s.Quorum && !in.hasLeaderSince(failed) && !in.isBlocked()
 		})
 	}
-	text := fmt.Sprintf("S%d asks the other servers for their votes in term %d.", id, term)
-	if n.Says == cluster.SaysPreVote { // the sentence stays during the election, because a pre-vote is too short to read it
-		text = fmt.Sprintf("S%d's timer runs out. To lead term %d, it must win a pre-vote, and then the election.", id, term)
+	text := compose("%v asks the other servers for their votes in term %v.", id, term)
+	switch {
+	case n.Says == cluster.SaysPreVote: // the sentence stays during the election, because a pre-vote is too short to read it
+		text = compose("%v's timer runs out. To lead term %v, it must win a pre-vote, and then the election.", id, term)
+	case n.Because == cluster.BecauseNoLeader:
+		text = compose("%v's timer runs out, so it asks the others for votes in term %v.", id, term)
 	}
-	return say(major, topic{kind: topicElection, term: term}, text).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
+	r := major
+	if in.isCutOff(in.Leader()) { // the sentence about that leader has announced this election
+		r = silent
+	}
+	return say(r, topic{kind: topicElection, term: term}, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		return in.campaigns(id, term) && !in.isBlocked()
 	})
 }
@@ -78,25 +88,38 @@ func (in *Instant) win(i int) fact {
 	n := &in.Notes[i]
 	id, term := n.Server, n.Term
 	unchallenged := func(in *Instant) bool { return in.leadsUnchallenged(id, term) }
-	wins := fmt.Sprintf("S%d wins term %d", id, term)
+	wins := compose("%v wins term %v", id, term)
 	if old := in.oldLeader(); old != nil && old.Raft.Term < term {
 		oldID, oldTerm := old.ID, old.Raft.Term
 		// A faulty leader may have heard of the new term and ignored it.
-		text := fmt.Sprintf("Two leaders: %s, but S%d still leads term %d.", wins, oldID, oldTerm)
+		text := compose("Two leaders: %v, but %v still leads term %v.", wins, oldID, oldTerm)
 		if in.followsRaft() {
-			text = fmt.Sprintf("Two leaders: %s, but S%d has not heard of it and still leads term %d.", wins, oldID, oldTerm)
+			text = compose("Two leaders: %v, and %v does not know it.", wins, oldID)
 		}
-		return say(major, eventTopic(n), text).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
+		return say(major, eventTopic(n), text).by(id).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
 			return unchallenged(in) && leadsTerm(in.Server(oldID), oldTerm)
 		})
 	}
-	text := n.Text + "."
+	text := compose("%v.", wins)
 	if down := in.stepDownJustAfter(i); down != nil {
-		text = fmt.Sprintf("Two leaders for a moment: %s, just before S%d gives up term %d.", wins, down.Server, down.Term)
+		text = compose("Two leaders for a moment: %v, just before %v gives up term %v.", wins, down.Server, down.Term)
 	} else if down := in.predecessorsStepDown(i); down != nil {
-		text = fmt.Sprintf("%s. The leaders did not overlap: S%d heard from no majority, and stepped down first.", wins, down.Server)
+		text = compose("%v. The leaders did not overlap: %v heard from no majority, and stepped down first.", wins, down.Server)
+	} else if votes, voters := in.votes(n); votes > 0 {
+		text = compose("%v with %v of %v votes.", wins, votes, voters)
 	}
-	return say(major, eventTopic(n), text, wins+".").aboutTerm(term).while(unchallenged)
+	return say(major, eventTopic(n), text, compose("%v.", wins)).by(id).aboutTerm(term).while(unchallenged)
+}
+
+// votes returns the votes with which a server has won, and the number of all voters. votes is 0 if
+// the note does not have them, or if one count does not describe the election.
+func (in *Instant) votes(win *cluster.Note) (votes, voters int) {
+	s := in.Server(win.Server)
+	if len(s.Raft.Config.Outgoing) > 0 || len(in.Changes) > 0 {
+		return 0, 0
+	}
+	all := in.voters(s)
+	return count(all, func(id raft.ID) bool { return win.Named.Has(script.Endpoint{Server: id}) }), len(all)
 }
 
 // leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
@@ -156,17 +179,29 @@ func (in *Instant) predecessorsStepDown(i int) *cluster.Note {
 
 // stepDown returns the fact of a leader that steps down.
 func stepDown(n *cluster.Note) fact {
-	if n.Because == cluster.BecauseLeaderFound {
+	id, t := n.Server, eventTopic(n)
+	f := quote(major, t, n)
+	switch n.Because {
+	case cluster.BecauseLeaderFound:
 		return fact{} // two leaders in one term are a violation, which has its own sentence
+	case cluster.BecauseHigherTerm:
+		f = say(major, t, compose("%v hears of term %v, so it steps down.", id, n.Term))
+	case cluster.BecauseNoQuorum:
+		f = say(major, t, compose("%v has not heard from a majority in time, so it steps down.", id))
 	}
-	id := n.Server
-	return quote(major, eventTopic(n), n).while(func(in *Instant) bool { return !leads(in.Server(id)) })
+	return f.by(id).while(func(in *Instant) bool { return !leads(in.Server(id)) })
 }
 
 // ignoredVote returns the fact of a vote request that a server ignores because of leader stickiness.
 func ignoredVote(n *cluster.Note) fact {
 	id, term, wasLeader := n.Server, n.Term, n.Because == cluster.BecauseLeading
-	return quote(minor, topic{kind: topicStickiness}, n).while(func(in *Instant) bool {
+	text := compose("%v may have heard from a leader recently, and ignores the vote request of %v.", id, n.Peer)
+	if leader := n.Named.Servers(); len(leader) == 1 {
+		text = compose("%v recently got a message from %v as leader, and ignores the vote request of %v.", id, leader[0], n.Peer)
+	} else if wasLeader {
+		text = compose("%v leads term %v, and ignores the vote request of %v.", id, term, n.Peer)
+	}
+	return say(minor, topic{kind: topicStickiness}, text).by(id).while(func(in *Instant) bool {
 		s := in.Server(id)
 		return s != nil && s.Up && s.Raft.Term == term && leads(s) == wasLeader
 	})

@@ -14,11 +14,14 @@ import (
 // fact is a sentence with a test of its truth. The zero value means that there is nothing to say.
 type fact struct {
 	Sentence
-	rank    rank
-	topic   topic
-	display display
-	at      netsim.Time         // of its event
-	holds   func(*Instant) bool // nil if the sentence cannot become false
+	wordings []phrase // those that fit, the longest first; Sentence has the first
+	rank     rank
+	topic    topic
+	display  display
+	at       netsim.Time         // of its event
+	holds    func(*Instant) bool // nil if the sentence cannot become false
+	// renew returns the fact with its present numbers. It is nil if they cannot change.
+	renew func(*Instant) fact
 }
 
 // rank is the importance of a fact.
@@ -26,6 +29,7 @@ type rank uint8
 
 const (
 	background rank = iota // it describes the state, and shows only for lack of news
+	silent                 // it repeats an earlier event of its kind: a step or a jump shows it, and playing does not
 	minor                  // it shows if there is time, and its topic is not repeated
 	routine                // like minor, but its topic is repeated
 	major                  // Auto slows down until it has been shown
@@ -66,9 +70,8 @@ const (
 	topicStickiness
 
 	topicCommit
-	topicNoOp
+	topicSilentCommit
 	topicCannotCommit
-	topicConflict
 	topicAppendRefused
 	topicOverwrite
 	topicCompaction
@@ -80,6 +83,7 @@ const (
 	topicAnswer
 	topicResult
 	topicExactlyOnce
+	topicSummary
 	topicWorkload
 )
 
@@ -91,6 +95,8 @@ var (
 	membershipTopic = topic{kind: topicMembership}
 	// After a split vote, further elections are repetitions until one has a winner.
 	splitVoteTopic = topic{kind: topicSplitVote}
+	// The summary of a burst is told once, and not after a sentence with a result.
+	summaryTopic = topic{kind: topicSummary}
 )
 
 // eventTopic returns a topic that only this note has, so that no other fact replaces it.
@@ -99,35 +105,34 @@ func eventTopic(n *cluster.Note) topic { return topic{kind: topicEvent, event: n
 // Longest is the maximum length of a sentence, in characters.
 const Longest = 104
 
-// say returns a fact with the first of the texts that fits. It shortens the last one if necessary.
-func say(r rank, t topic, texts ...string) fact {
-	f := fact{rank: r, topic: t}
-	for _, f.Text = range texts {
-		if utf8.RuneCountInString(f.Text) <= Longest {
-			return f
-		}
+// say returns a fact with the first of the wordings that fits. It shortens the last one if necessary.
+func say(r rank, t topic, wordings ...phrase) fact {
+	for len(wordings) > 1 && wordings[0].length() > Longest {
+		wordings = wordings[1:]
 	}
-	f.Text = string([]rune(f.Text)[:Longest-1]) + "\u2026"
-	return f
+	first := wordings[0].shortened(Longest)
+	return fact{Sentence: Sentence{Text: first.text, Marks: first.marks}, wordings: wordings, rank: r, topic: t}
 }
 
 // describe is say for a fact about the state.
-func describe(texts ...string) fact { return say(background, topic{}, texts...) }
+func describe(wordings ...phrase) fact { return say(background, topic{}, wordings...) }
 
-// quote returns a fact with the text of a note, or with its short form if that is too long.
+// quote returns a fact with the text of a note, or with its short form if that is too long. It has no
+// marks, so it serves only for rare events.
 func quote(r rank, t topic, n *cluster.Note) fact {
-	if n.Brief == "" {
-		return say(r, t, n.Text+".")
+	wordings := []phrase{{text: n.Text + "."}}
+	if n.Brief != "" {
+		wordings = append(wordings, phrase{text: n.Brief + "."})
 	}
-	return say(r, t, n.Text+".", n.Brief+".")
+	return say(r, t, wordings...).by(n.Server)
 }
 
 func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
 
-// readingTime returns the real time for which a true fact stays.
-func (f *fact) readingTime() time.Duration {
-	const perCharacter, shortest = time.Second / 32, 2 * time.Second
-	return max(time.Duration(len(f.Text))*perCharacter, shortest)
+// readingTime returns the real time in which a user reads a text.
+func readingTime(text string) time.Duration {
+	const charactersPerSecond = 20
+	return time.Duration(utf8.RuneCountInString(text)) * time.Second / charactersPerSecond
 }
 
 // while sets the test of a fact's truth. The test must not keep pointers into a view, whose memory
@@ -147,11 +152,33 @@ func (f fact) withTone(t Tone) fact {
 	return f
 }
 
-// about links a fact to the story of an operation or an entry.
+// by makes a server the subject of a fact.
+func (f fact) by(id raft.ID) fact {
+	f.Subject.Server = id
+	return f
+}
+
+// about makes an operation or an entry the subject of a fact, and links the fact to its story.
 func (f fact) about(n noun) fact {
 	if n.subject != (story.Subject{}) {
 		f.About, f.Link = n.subject, n.link
 	}
+	f.Subject.Operation = n.operation()
+	if n.index != 0 {
+		f = f.inColumn(n)
+	}
+	return f
+}
+
+// inColumn makes the column of an entry the subject of a fact.
+func (f fact) inColumn(entry noun) fact {
+	f.Subject.Index, f.Subject.Term = entry.index, entry.term
+	return f
+}
+
+// counting lets the column of a fact count the copies of its entry.
+func (f fact) counting(copies, voters int) fact {
+	f.Subject.Copies, f.Subject.Voters = copies, voters
 	return f
 }
 

@@ -1,42 +1,81 @@
 package voice
 
 import (
-	"fmt"
 	"slices"
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
-// commit returns the fact of the entry at a leader's commit index.
-func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView) fact {
-	id, term := s.ID, n.Term
+// commit returns the fact of the entry at a leader's commit index. Playing tells only the first commit
+// of a term after an action.
+func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier) fact {
 	e := s.Raft.Entry(n.Index)
-	if e == nil || !leadsTerm(s, term) || s.Raft.Commit != n.Index {
+	if e == nil || !leadsTerm(s, n.Term) || s.Raft.Commit < n.Index {
 		return fact{} // the view has moved on
 	}
-	entry := entryNoun(e)
-	if e.Kind == raft.EntryNoOp && e.Term == term {
-		entry.name = "its no-op"
-	}
-	commits := fmt.Sprintf("S%d commits %v at index %d", id, entry, e.Index)
-	f := say(routine, topic{kind: topicCommit}, commits+".")
+	c := commitment{leader: s.ID, term: n.Term, entry: *e}
 	// The commit of a configuration can change the voters, so the view must confirm the note's majority.
 	voters := in.voters(s)
-	stored := count(voters, func(voter raft.ID) bool {
-		at := in.Server(voter)
-		return hasAcknowledged(s, voter, e) && stores(at, e) && at.Durable >= e.Index
-	})
-	if n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && isMajority(stored, len(voters)) {
-		f = say(routine, f.topic,
-			fmt.Sprintf("%s: a majority (at least %d of %d) has stored it, and it is from S%d's term.", commits, raft.Quorum(len(voters)), len(voters), id),
-			commits+": a majority has stored it, and it is from this term.",
-			commits+".")
+	acknowledged := count(voters, func(id raft.ID) bool { return hasAcknowledged(s, id, e) && storesDurably(in.Server(id), e) })
+	c.byMajority = n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && isMajority(acknowledged, len(voters))
+	for _, older := range before.uncommitted {
+		isNewlyCommitted := older.Index > before.committed && stores(s, &older)
+		if isNewlyCommitted && older.Kind == raft.EntryCommand && older.Term < e.Term {
+			c.older = entryNoun(&older)
+		}
 	}
-	if e.Kind == raft.EntryNoOp {
-		f.rank, f.topic = minor, topic{kind: topicNoOp, term: term}
+	f := c.fact(in)
+	f.rank, f.topic = major, topic{kind: topicCommit, term: n.Term}
+	switch isRetried := in.hasLostCopy(entryNoun(e)); {
+	case e.Kind == raft.EntryNoOp && c.older.name == "", isRetried: // the sentence of its result tells a retry
+		f.rank, f.topic = silent, topic{kind: topicSilentCommit}
+	case in.hasWorkload() || in.Playback != nil:
+		f.rank = routine
 	}
-	return f.about(entry).while(func(in *Instant) bool { return leadsTerm(in.Server(id), term) })
+	f.renew = c.fact
+	return f.while(func(in *Instant) bool { return leadsTerm(in.Server(c.leader), c.term) })
+}
+
+// commitment is the commit of an entry.
+type commitment struct {
+	leader     raft.ID
+	term       raft.Term // of the leader
+	entry      raft.Entry
+	byMajority bool // the rule of Figure 2 explains it: the entry is from this term, and a majority stores it
+	older      noun // a command of an earlier term that commits with it, or zero
+}
+
+// fact describes a commit with the present number of copies, which grows while the user reads.
+func (c commitment) fact(in *Instant) fact {
+	entry := entryNoun(&c.entry)
+	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
+		entry.name = "its no-op"
+	}
+	commits := compose("%v commits %v", c.leader, entry)
+	voters := in.voters(in.Server(c.leader))
+	copies := count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
+	if !c.byMajority || !isMajority(copies, len(voters)) {
+		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
+	}
+	stored := compose("%v: %v of %v servers store it", commits, copies, len(voters))
+	reason := compose("%v, and %v make a majority.", stored, raft.Quorum(len(voters)))
+	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
+		reason = compose("%v. %v, from the earlier term %v, commits with it.", stored, c.older.capitalized(), c.older.term)
+	}
+	return describe(reason, compose("%v.", stored)).by(c.leader).about(entry).counting(copies, len(voters))
+}
+
+// refusedEntries returns the fact of a follower that has refused an AppendEntries. It is in the past
+// tense, because the leader repairs the follower's log within a round trip.
+func (in *Instant) refusedEntries(n *cluster.Note) fact {
+	leader, r := n.Server, minor
+	if in.hasBusyClient() && !in.hasWorkload() { // their commits matter more
+		r = silent
+	}
+	text := compose("%v has refused an AppendEntries, so %v went back to index %v for it.", n.Peer, leader, n.Index)
+	return say(r, topic{kind: topicAppendRefused}, text).by(n.Peer).inColumn(noun{index: n.Index}).
+		while(func(in *Instant) bool { return leads(in.Server(leader)) })
 }
 
 // overwrite returns the fact of the entries that a follower removes. before has its uncommitted
@@ -49,26 +88,42 @@ func (in *Instant) overwrite(n *cluster.Note, s *cluster.ServerView, before []ra
 	i := slices.IndexFunc(before, func(e raft.Entry) bool { return e.Index == n.Index })
 	replaced := i >= 0 && !stores(s, &before[i]) && s.Raft.Entry(n.Index) != nil
 	if !replaced {
-		return quote(major, t, n).withTone(Warning)
+		text := compose("%v removes the entries of its log from index %v on.", s.ID, n.Index)
+		return say(major, t, text).by(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
 	}
 	old := entryNoun(&before[i])
-	text := fmt.Sprintf("S%d overwrites %v at index %d with the leader's entry", s.ID, old, n.Index)
+	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
+	plain := compose("%v.", overwrites)
+	f := say(major, t, compose("%v. %v was never committed there.", overwrites, old.capitalized()), plain).withTone(Warning)
 	switch committed := in.committedTerm(n.Index); {
 	case committed == before[i].Term:
-		return say(major, t, text+", although it was committed.").withTone(Violated).about(old)
+		f = say(major, t, compose("%v, although it was committed.", overwrites)).withTone(Violated)
 	case committed == 0 || !in.Verdict.Safety: // another server's copy may yet commit, or may have
-		return say(major, t, text+".").withTone(Warning).about(old)
+		f = say(major, t, plain).withTone(Warning)
 	}
-	return say(major, t, fmt.Sprintf("%s. %s was never committed there.", text, capitalized(old.name)), text+".").withTone(Warning).about(old)
+	return f.by(s.ID).about(old)
+}
+
+// compaction returns the fact of a server that compacts its log.
+func compaction(n *cluster.Note) fact {
+	text := compose("%v compacts its log up to index %v into a snapshot.", n.Server, n.Index)
+	return say(minor, topic{kind: topicCompaction}, text).by(n.Server)
 }
 
 // snapshotTransfer returns the fact of a follower that begins to receive a snapshot.
 func snapshotTransfer(n *cluster.Note) fact {
-	id := n.Server
-	return quote(major, topic{kind: topicSnapshot, server: id}, n).while(func(in *Instant) bool {
+	id, index := n.Server, n.Index
+	text := compose("%v is too far behind, so %v sends it a snapshot up to index %v.", id, n.Peer, index)
+	return say(major, topic{kind: topicSnapshot, server: id}, text).by(id).while(func(in *Instant) bool {
 		s := in.Server(id)
-		return s != nil && s.Up && s.Raft.Incoming.Index != 0
+		return s != nil && s.Up && s.Raft.Incoming.Index == index
 	})
+}
+
+// installedSnapshot returns the fact of a follower that has received a snapshot.
+func installedSnapshot(n *cluster.Note) fact {
+	text := compose("%v installs a snapshot up to index %v.", n.Server, n.Index)
+	return say(major, topic{kind: topicSnapshot, server: n.Server, index: n.Index}, text).by(n.Server)
 }
 
 // conflict describes an entry that conflicts with a committed one.
@@ -78,8 +133,8 @@ func (in *Instant) conflict() fact {
 		return fact{}
 	}
 	id, held, entry := s.ID, *e, entryNoun(e)
-	text := fmt.Sprintf("S%d has %v at index %d, but the cluster has committed another entry there.", id, entry, e.Index)
-	return say(major, topic{kind: topicConflict, index: e.Index, term: e.Term}, text).withTone(Warning).about(entry).
+	text := compose("%v has %v at index %v, but the cluster has committed another entry there.", id, entry, e.Index)
+	return describe(text).by(id).withTone(Warning).about(entry).
 		while(func(in *Instant) bool { return stores(in.Server(id), &held) })
 }
 
@@ -112,6 +167,11 @@ func stores(s *cluster.ServerView, e *raft.Entry) bool {
 	}
 	held := s.Raft.Entry(e.Index)
 	return held != nil && held.Term == e.Term
+}
+
+// storesDurably is stores for the disk of a server. A snapshot counts, because e is committed.
+func storesDurably(s *cluster.ServerView, e *raft.Entry) bool {
+	return s != nil && (stores(s, e) && s.Durable >= e.Index || s.Raft.Snapshot.Index >= e.Index)
 }
 
 // matchIndex returns a leader's match index for a follower, or 0.

@@ -5,9 +5,15 @@ import (
 	"raftarium/raft"
 )
 
+// earlier is the state before a note. It is zero at an arrival.
+type earlier struct {
+	uncommitted []raft.Entry // of the note's server
+	committed   raft.Index   // by the cluster
+}
+
 // news returns the fact of the note at an index, or the zero fact. The view may be later than the
-// note. before has the uncommitted entries that the note's server had before it.
-func (in *Instant) news(i int, before []raft.Entry) fact {
+// note.
+func (in *Instant) news(i int, before earlier) fact {
 	n := &in.Notes[i]
 	var f fact
 	switch s := in.Server(n.Server); {
@@ -16,7 +22,7 @@ func (in *Instant) news(i int, before []raft.Entry) fact {
 	case n.Client != 0:
 		f = in.operationNews(i)
 		// Auto cannot slow down for each of the many operations of a workload or a recording.
-		if f.rank == major && (in.hasWorkload() || in.Playback != nil) {
+		if f.rank == major && (in.hasWorkload() || in.Playback != nil) && !in.isSingle(n.Client, n.Op) {
 			f.rank, f.topic = routine, topic{kind: topicWorkload}
 		}
 	case n.Says == cluster.SaysMembershipChange:
@@ -31,7 +37,7 @@ func (in *Instant) news(i int, before []raft.Entry) fact {
 }
 
 // serverNews is news for a note about the elections or the log of a server.
-func (in *Instant) serverNews(i int, s *cluster.ServerView, before []raft.Entry) fact {
+func (in *Instant) serverNews(i int, s *cluster.ServerView, before earlier) fact {
 	switch n := &in.Notes[i]; n.Says {
 	case cluster.SaysPreVote, cluster.SaysCandidacy:
 		return in.election(i, s)
@@ -42,17 +48,17 @@ func (in *Instant) serverNews(i int, s *cluster.ServerView, before []raft.Entry)
 	case cluster.SaysLeaderStepsDown:
 		return stepDown(n)
 	case cluster.SaysCommit:
-		return in.commit(n, s)
+		return in.commit(n, s, before)
 	case cluster.SaysAppendRefused:
-		return quote(minor, topic{kind: topicAppendRefused}, n)
+		return in.refusedEntries(n)
 	case cluster.SaysEntriesRemoved:
-		return in.overwrite(n, s, before)
+		return in.overwrite(n, s, before.uncommitted)
 	case cluster.SaysCompaction:
-		return quote(minor, topic{kind: topicCompaction}, n)
+		return compaction(n)
 	case cluster.SaysSnapshotBegins:
 		return snapshotTransfer(n)
 	case cluster.SaysSnapshotInstalled:
-		return quote(major, topic{kind: topicSnapshot, server: n.Server, index: n.Index}, n)
+		return installedSnapshot(n)
 	}
 	return fact{}
 }

@@ -2,7 +2,10 @@ package voice
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -14,14 +17,39 @@ import (
 // noun refers to an operation or a log entry in a sentence. It does not spell the operation, because
 // the stage shows it.
 type noun struct {
-	name     string // "A" or "C1's Put"
-	own      string // the name in a sentence about its client: "A" or "its Put"
-	isLetter bool   // the name is the value of an Append, as on the stage
-	subject  story.Subject
-	link     string // the label of the link to its story
+	name    string // "A" or "C1's Put"
+	kind    string // of an operation: "Put"
+	letter  string // the value of an Append that serves as its name, as on the stage; or ""
+	index   raft.Index
+	term    raft.Term // index and term are 0 for an operation outside the logs
+	subject story.Subject
+	link    string // the label of the link to its story
 }
 
-func (n noun) String() string { return n.name }
+func (n noun) operation() Operation { return Operation{n.subject.Client, n.subject.Seq} }
+
+// phrase returns the name, with a mark on its letter.
+func (n noun) phrase() phrase {
+	if n.letter == "" {
+		return phrase{text: n.name}
+	}
+	quote := (len(n.name) - len(n.letter)) / 2
+	return phrase{n.name, []Mark{{From: quote, To: quote + len(n.letter), Operation: n.operation(), Term: n.term}}}
+}
+
+// owned returns the noun for a sentence about its client: "A" or "its Put".
+func (n noun) owned() noun {
+	if n.letter == "" {
+		n.name = "its " + n.kind
+	}
+	return n
+}
+
+// capitalized returns the noun for the start of a sentence.
+func (n noun) capitalized() noun {
+	n.name = strings.ToUpper(n.name[:1]) + n.name[1:]
+	return n
+}
 
 // longestLetter is the length of the longest value that serves as the name of its Append.
 const longestLetter = 6
@@ -32,23 +60,30 @@ var kindNames = map[kv.Kind]string{
 
 // operationNoun names an Append by its letter, and any other operation by its client.
 func operationNoun(client kv.ClientID, seq uint64, op kv.Op) noun {
-	subject := story.Subject{Client: client, Seq: seq}
-	letter := strings.TrimSpace(op.Value)
-	if op.Kind == kv.Append && isShortWord(letter) {
-		if letter[0] < 'A' || letter[0] > 'Z' {
-			letter = `"` + letter + `"` // it would read as an index or a word
+	n := noun{kind: "request", subject: story.Subject{Client: client, Seq: seq}, link: "Its story"}
+	if kind, known := kindNames[op.Kind]; known {
+		n.kind = kind
+	}
+	n.name = fmt.Sprintf("C%d's %s", client, n.kind)
+	if letter := strings.TrimSpace(op.Value); op.Kind == kv.Append && isShortWord(letter) {
+		n.letter, n.name = letter, letter
+		if !isToken(letter) {
+			n.name = `"` + letter + `"` // it would read as an index, a server or a word
 		}
-		return noun{name: letter, own: letter, isLetter: true, subject: subject, link: "Story of " + letter}
+		n.link = "Story of " + n.name
 	}
-	kind, known := kindNames[op.Kind]
-	if !known {
-		kind = "request"
-	}
-	return noun{name: fmt.Sprintf("C%d's %s", client, kind), own: "its " + kind, subject: subject, link: "Its story"}
+	return n
 }
 
-// isShortWord reports whether a key or a value can stand in a sentence as it is.
-func isShortWord(s string) bool { return s != "" && len(s) <= longestLetter && script.Visible(s) == s }
+// isShortWord reports whether a value can stand in a sentence without an escape sequence.
+func isShortWord(s string) bool {
+	return s != "" && len(s) <= longestLetter && script.Visible(s) == s && !strings.ContainsAny(s, `"\`)
+}
+
+// isToken reports whether a value has the form of those of Fire: "A" or "Ab".
+func isToken(s string) bool {
+	return len(s) <= 2 && s[0] >= 'A' && s[0] <= 'Z' && (len(s) == 1 || s[1] >= 'a' && s[1] <= 'z')
+}
 
 // entryNoun names a log entry.
 func entryNoun(e *raft.Entry) noun {
@@ -61,18 +96,46 @@ func entryNoun(e *raft.Entry) noun {
 	case e.Kind == raft.EntryConfig:
 		n.name = "a configuration"
 	case fromClient:
-		return operationNoun(c.Client, c.Seq, c.Op)
+		n = operationNoun(c.Client, c.Seq, c.Op)
 	}
+	n.index, n.term = e.Index, e.Term
 	return n
 }
 
-// list joins words: "A, B and C".
-func list(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
+// The most characters that a key and a value take in a sentence, with their quotes.
+const (
+	longestKey   = 16
+	longestValue = 30
+)
+
+// keyText returns a key for a sentence. Only a short word stands without quotes.
+func keyText(key string) string {
+	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	if key == "" || utf8.RuneCountInString(key) > longestKey || strings.ContainsFunc(key, isSign) {
+		return quoted(key, longestKey)
 	}
-	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
+	return key
 }
 
-// capitalized returns a name for the start of a sentence.
-func capitalized(name string) string { return strings.ToUpper(name[:1]) + name[1:] }
+// valueText returns a value for a sentence.
+func valueText(value string) string { return quoted(value, longestValue) }
+
+// quoted returns a text in quotes, in at most some characters. An ellipsis stands for the middle of a
+// long text, because its end has the newest Appends.
+func quoted(s string, most int) string {
+	fits := func(q string) bool { return utf8.RuneCountInString(q) <= most }
+	if len(s) <= utf8.UTFMax*most && fits(strconv.Quote(s)) {
+		return strconv.Quote(s)
+	}
+	for half := min(most/2, utf8.RuneCountInString(s)/2); ; half-- {
+		head, tail := 0, len(s)
+		for range half {
+			_, first := utf8.DecodeRuneInString(s[head:])
+			_, last := utf8.DecodeLastRuneInString(s[:tail])
+			head, tail = head+first, tail-last
+		}
+		if q := strconv.Quote(s[:head] + "\u2026" + s[tail:]); fits(q) {
+			return q
+		}
+	}
+}

@@ -3,7 +3,6 @@ package voice
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -66,11 +65,16 @@ func (in *Instant) leaderObstacle(l *cluster.ServerView) string {
 	return in.diskObstacle(l)
 }
 
-// electionObstacle returns the sentence for a cluster without a leader in which no server can expect
-// to win an election, or "".
-func (in *Instant) electionObstacle() string {
+// latencyExceedsTimeout reports whether a typical round trip takes longer than any election.
+func (in *Instant) latencyExceedsTimeout() bool {
+	return in.Network.Latency.Min+in.Network.Latency.Max > in.Timing.ElectionMax && !in.Network.Uneven
+}
+
+// electionObstacle returns the wordings for a cluster without a leader in which no server can expect
+// to win an election, or nil.
+func (in *Instant) electionObstacle() []phrase {
 	if in.Playback != nil {
-		return ""
+		return nil
 	}
 	var candidates []*cluster.ServerView
 	for i := range in.Servers {
@@ -83,22 +87,25 @@ func (in *Instant) electionObstacle() string {
 		return in.noQuorum()
 	}
 	if len(in.voters(candidates[0])) == 1 && in.diskObstacle(candidates[0]) == "" {
-		return "" // its own vote needs no message
+		return nil // its own vote needs no message
 	}
 	if loss := in.lossObstacle(); loss != "" {
-		return "No server leads, and " + loss + "."
+		return []phrase{compose("No server leads, and %v.", loss)}
 	}
-	if roundTrip := in.Network.Latency.Min + in.Network.Latency.Max; roundTrip > in.Timing.ElectionMax && !in.Network.Uneven {
-		return fmt.Sprintf("No server leads. A vote needs a round trip of about %d ms, but an election times out within %d ms.",
-			roundTrip/time.Millisecond, in.Timing.ElectionMax/time.Millisecond)
+	if in.latencyExceedsTimeout() {
+		roundTrip, timeout := (in.Network.Latency.Min + in.Network.Latency.Max).Milliseconds(), in.Timing.ElectionMax.Milliseconds()
+		return []phrase{
+			compose("No server leads. A vote needs a round trip of about %v ms, but an election times out within %v ms.", roundTrip, timeout),
+			compose("No server leads: a vote takes about %v ms, and an election at most %v ms.", roundTrip, timeout),
+		}
 	}
 	if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return in.diskObstacle(s) == "" }) {
-		return "No server leads, and " + in.diskObstacle(candidates[0]) + "."
+		return []phrase{compose("No server leads, and %v.", in.diskObstacle(candidates[0]))}
 	}
 	if in.followsRaft() && !slices.ContainsFunc(candidates, in.hasElectableLog) {
-		return "No server leads. Each server that reaches a majority has a log that is too far behind to win."
+		return []phrase{compose("No server leads. Each one that reaches a majority is too far behind to win.")}
 	}
-	return ""
+	return nil
 }
 
 // hasElectableLog reports whether the election restriction lets a connected majority vote for a
@@ -118,13 +125,22 @@ func lastTerm(s *cluster.ServerView) raft.Term {
 	return s.Raft.Snapshot.Term
 }
 
-// noQuorum is electionObstacle if no voter is connected to a majority. It proposes the remedy.
-func (in *Instant) noQuorum() string {
-	voters := in.Config.Voters
-	up := count(voters, func(id raft.ID) bool { return in.Server(id) != nil && in.Server(id).Up })
-	running := count(voters, func(id raft.ID) bool { return isRunning(in.Server(id)) })
+// availableVoters counts the voters that are up, and those of them that are not paused.
+func (in *Instant) availableVoters() (up, running int) {
+	up = count(in.Config.Voters, func(id raft.ID) bool { return in.Server(id) != nil && in.Server(id).Up })
+	running = count(in.Config.Voters, func(id raft.ID) bool { return isRunning(in.Server(id)) })
+	return up, running
+}
+
+// noQuorum is electionObstacle if no voter is connected to a majority.
+func (in *Instant) noQuorum() []phrase {
 	if !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return s.Up }) {
-		return "All servers are down."
+		return []phrase{compose("All servers are down.")}
+	}
+	voters := in.Config.Voters
+	up, running := in.availableVoters()
+	if !isMajority(up, len(voters)) && in.campaignsInVain() {
+		return []phrase{compose("With %v of %v servers up, no candidate gets a majority. Each timeout raises the term.", up, len(voters))}
 	}
 	verb := "reaches"
 	for _, id := range voters {
@@ -132,44 +148,60 @@ func (in *Instant) noQuorum() string {
 			verb = "has two-way links to"
 		}
 	}
-	tally, remedy := fmt.Sprintf("Servers that are up: %d of %d.", up, len(voters)), ""
-	switch {
-	case !isMajority(up, len(voters)):
-		remedy = " Restart a server."
-	case !isMajority(running, len(voters)):
-		tally, remedy = fmt.Sprintf("Servers that are paused: %d of %d.", up-running, len(voters)), " Resume a server."
-	case len(in.Network.Cuts) > 0:
-		remedy = " Press Heal."
+	tally := compose("Servers that are up: %v of %v.", up, len(voters))
+	if isMajority(up, len(voters)) && !isMajority(running, len(voters)) {
+		tally = compose("Servers that are paused: %v of %v.", up-running, len(voters))
 	}
-	if !in.Invite {
-		remedy = ""
+	noLeader := compose("No server leads, and none %v a majority.", verb)
+	return []phrase{compose("%v %v", noLeader, tally), noLeader}
+}
+
+// campaignsInVain reports whether a voter starts a new term with each timeout, and no vote of a
+// crashed server can still help a candidate. With pre-vote, the terms would stay.
+func (in *Instant) campaignsInVain() bool {
+	isDown := func(id raft.ID) bool { return in.Server(id) == nil || !in.Server(id).Up }
+	campaigns := false
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		if s.Up && slices.ContainsFunc(s.Raft.Votes, isDown) {
+			return false
+		}
+		campaigns = campaigns || isRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
 	}
-	return fmt.Sprintf("No server leads, and none %s a majority. %s%s", verb, tally, remedy)
+	voteOnItsWay := slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
+		_, isVote := m.Payload.(*raft.RequestVoteReply)
+		return isVote && isDown(m.From.Server)
+	})
+	return campaigns && !voteOnItsWay && in.followsRaft() && slices.Contains(in.Without, preVote)
 }
 
 // isBlocked reports whether neither the leader nor an election can be expected to commit an entry.
 func (in *Instant) isBlocked() bool {
 	l := in.Leader()
-	return (l == nil || in.leaderObstacle(l) != "") && in.electionObstacle() != ""
+	return (l == nil || in.leaderObstacle(l) != "") && in.electionObstacle() != nil
 }
 
 // obstacle describes a leader that does not commit, or a cluster that does not elect one.
 func (in *Instant) obstacle() fact {
 	l := in.Leader()
 	if l == nil {
-		return describe(in.electionObstacle())
+		if wordings := in.electionObstacle(); wordings != nil {
+			return describe(wordings...)
+		}
+		return fact{}
 	}
 	switch clause := in.leaderObstacle(l); {
 	case clause == "":
 		return fact{}
 	case l.Paused:
-		return describe(fmt.Sprintf("S%d leads term %d, but %s.", l.ID, l.Raft.Term, clause))
+		return describe(compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, clause)).by(l.ID)
 	default:
-		return describe(fmt.Sprintf("S%d still leads term %d, but %s.", l.ID, l.Raft.Term, clause))
+		return describe(compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, clause)).by(l.ID)
 	}
 }
 
-// cannotCommit describes a leader that cannot reach a majority for an operation in its log.
+// cannotCommit describes a leader that cannot reach a majority for an operation in its log. It waits
+// until the entry has arrived at the followers that the leader reaches.
 func (in *Instant) cannotCommit() fact {
 	for i := range in.Servers {
 		s := &in.Servers[i]
@@ -177,23 +209,46 @@ func (in *Instant) cannotCommit() fact {
 			continue
 		}
 		e := firstUncommittedCommand(s)
-		if e == nil || !in.lacksMajority(s, e) {
+		if e == nil || !in.lacksMajority(s, e) || in.isOnItsWay(s, e) {
 			continue
 		}
-		id, held, entry, r, certain := s.ID, *e, entryNoun(e), in.reach(s), in.followsRaft()
-		texts := []string{fmt.Sprintf("S%d has %v in its log, but %v.", id, entry, r)}
-		if certain {
-			text := fmt.Sprintf("S%d cannot commit %v: %v", id, entry, r)
-			texts = []string{text + ", which is no majority.", text + "."}
-		}
+		id, held, entry, r, copies, certain := s.ID, *e, entryNoun(e), in.reach(s), in.copies(s, e), in.followsRaft()
 		t := topic{kind: topicCannotCommit, server: id, term: s.Raft.Term}
-		return say(major, t, texts...).withTone(Warning).about(entry).while(func(in *Instant) bool {
+		f := say(major, t, compose("%v has %v in its log, but %v.", id, entry, r))
+		switch {
+		case certain && copies == r.twoWay:
+			text := compose("%v cannot commit %v: %v", id, entry, r)
+			f = say(major, t, compose("%v, which is no majority.", text), compose("%v.", text)).counting(copies, r.voters)
+		case certain:
+			f = say(major, t, compose("%v cannot commit %v, which is in %v of %v logs: %v.", id, entry, copies, r.voters, r),
+				compose("%v cannot commit %v, which is in %v of %v logs.", id, entry, copies, r.voters)).counting(copies, r.voters)
+		}
+		return f.by(id).withTone(Warning).about(entry).while(func(in *Instant) bool {
 			s := in.Server(id)
 			pending := leads(s) && stores(s, &held) && s.Raft.Commit < held.Index
-			return pending && certain == in.followsRaft() && in.reach(s) == r && in.lacksMajority(s, &held)
+			sameCounts := pending && in.reach(s) == r && in.copies(s, &held) == copies
+			return sameCounts && certain == in.followsRaft() && in.lacksMajority(s, &held)
 		})
 	}
 	return fact{}
+}
+
+// copies counts the voters of a leader that have an entry in their log.
+func (in *Instant) copies(leader *cluster.ServerView, e *raft.Entry) int {
+	return count(in.voters(leader), func(id raft.ID) bool { return stores(in.Server(id), e) })
+}
+
+// isOnItsWay reports whether a leader's entry is in flight to a running follower that lacks it.
+func (in *Instant) isOnItsWay(leader *cluster.ServerView, e *raft.Entry) bool {
+	return slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
+		a, ok := m.Payload.(*raft.AppendEntries)
+		carries := ok && m.From.Server == leader.ID && a.PrevIndex < e.Index && e.Index <= a.PrevIndex+raft.Index(len(a.Entries))
+		if !carries {
+			return false
+		}
+		to := in.Server(m.To.Server)
+		return isRunning(to) && in.linkWorks(leader.ID, to.ID) && !stores(to, e)
+	})
 }
 
 // lacksMajority reports whether the voters that are connected to a leader are no majority, even with
@@ -232,9 +287,6 @@ func (in *Instant) cutOffClient() fact {
 	}
 	c := &in.Clients[i]
 	op := operationNoun(c.ID, c.Seq, c.Op)
-	text := fmt.Sprintf("C%d still waits for the result of %s: it is cut off from the leader, S%d.", c.ID, op.own, l.ID)
-	if in.Invite {
-		return describe(text+" Press Heal.", text).about(op)
-	}
-	return describe(text).about(op)
+	text := compose("%v still waits for the result of %v: it is cut off from the leader, %v.", c.ID, op.owned(), l.ID)
+	return describe(text).by(l.ID).about(op)
 }

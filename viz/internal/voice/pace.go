@@ -24,7 +24,8 @@ const (
 	operationHops = 0.95 // slow enough to read the letter in a message
 	retryHops     = 1.4  // the user has seen these letters before
 	electionHops  = 1.9
-	queuedHops    = 0.75 // while a major fact waits for its turn
+	resumingHops  = 0.75 // the speed from which Auto accelerates
+	holdingHops   = 0.15 // while a major fact waits for the reader, the picture must not run ahead
 )
 
 // followTime is the real time after the last major fact for which Auto follows messages and hurries
@@ -50,7 +51,7 @@ func (v *Voice) Pace(in *Instant, real, step, note time.Duration) time.Duration 
 	rate := min(v.activityRate(in, hop, hops, untilNext), v.readingRate(in, hop, step))
 	// It brakes at once, and accelerates by a factor of about 20 in a second.
 	if p.rate > 0 {
-		rate = min(rate, max(p.rate, hop.Seconds()*queuedHops)*(1+3*real.Seconds()))
+		rate = min(rate, max(p.rate, hop.Seconds()*resumingHops)*(1+3*real.Seconds()))
 	}
 	p.rate = rate
 	return max(time.Duration(rate*float64(real)), 1)
@@ -78,15 +79,22 @@ func (v *Voice) activityRate(in *Instant, hop time.Duration, hops float64, until
 
 // readingRate returns the highest rate at which the user can read the facts before they become false.
 func (v *Voice) readingRate(in *Instant, hop, step time.Duration) float64 {
-	rate := highestRate
-	unread := v.shownFor < v.shown.readingTime()
-	majorQueued := slices.ContainsFunc(v.queue, func(f fact) bool { return f.rank >= major })
+	rate, holding := highestRate, hop.Seconds()*holdingHops
+	if in.Hidden {
+		holding = hop.Seconds() * resumingHops
+	}
+	unread, majorQueued := v.unread > 0, v.hasMajorNews()
 	if majorQueued {
-		rate = min(rate, hop.Seconds()*queuedHops)
+		rate = holding
+	}
+	// An election is over within two hops. It must not begin or end before the user has read its reason.
+	worthReading := v.shown.rank >= major || in.Stats.Messages == 0
+	if left, ok := in.untilElectionNews(); ok && unread && worthReading && !in.Hidden {
+		rate = min(rate, max(left.Seconds()/v.unread.Seconds(), holding/4))
 	}
 	// The check of its quorum deposes an old leader. The user must see both leaders before that.
 	majorPending := majorQueued || v.shown.rank == major && unread
-	if old := in.oldLeader(); old != nil && old.CheckQuorum.Running && majorPending {
+	if old := in.oldLeader(); old != nil && ChecksQuorum(in.View, old) && majorPending {
 		rate = min(rate, old.CheckQuorum.Left.Seconds()/2)
 	}
 	// The next step of a scenario would end the sentence about the last one.
@@ -95,6 +103,43 @@ func (v *Voice) readingRate(in *Instant, hop, step time.Duration) float64 {
 		rate = min(rate, step.Seconds()/2)
 	}
 	return rate
+}
+
+// untilElectionNews returns the least virtual time until a running election ends, or else until the
+// next one begins. ok is false if no election with a chance is in sight.
+func (in *Instant) untilElectionNews() (left time.Duration, ok bool) {
+	lower := func(d time.Duration) {
+		if !ok || d < left {
+			left, ok = d, true
+		}
+	}
+	for i := range in.InFlight {
+		m := &in.InFlight[i]
+		var hopsAfter time.Duration // until a vote arrives
+		switch m.Payload.(type) {
+		case *raft.RequestVoteReply:
+		case *raft.RequestVote:
+			hopsAfter = 1
+		case *raft.PreVoteReply:
+			hopsAfter = 2
+		case *raft.PreVote:
+			hopsAfter = 3
+		default:
+			continue
+		}
+		if in.hopsFor(m) > 0 {
+			lower(m.Due.Sub(in.Now) + hopsAfter*in.Network.Latency.Min)
+		}
+	}
+	if ok {
+		return left, true
+	}
+	for i := range in.Servers {
+		if s := &in.Servers[i]; in.awaitsElection(s) {
+			lower(s.Election.Left)
+		}
+	}
+	return left, ok
 }
 
 // traffic returns the typical latency, and the hops per second for the messages in flight. The
@@ -106,8 +151,7 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 			hops = h
 		}
 	}
-	justInvoked := func(c cluster.ClientView) bool { return c.Busy && in.Now.Sub(c.Since) < newsLifetime }
-	if hops == operationHops && in.hasBusyClient() && !slices.ContainsFunc(in.Clients, justInvoked) {
+	if hops == operationHops && in.hasBusyClient() && !slices.ContainsFunc(in.Clients, in.hasJustBegun) {
 		hops = retryHops
 	}
 	const shortest = 2 * time.Millisecond // slower than this, a recording would hardly move
@@ -152,5 +196,9 @@ func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 // awaitsTimer reports whether a timer is about to change the cluster.
 func (in *Instant) awaitsTimer() bool {
 	l := in.Leader()
-	return l == nil || !l.Quorum || in.oldLeader() != nil || in.hasWaitingClient(l)
+	if l == nil || !l.Quorum || in.hasWaitingClient(l) {
+		return true
+	}
+	old := in.oldLeader()
+	return old != nil && (ChecksQuorum(in.View, old) || in.connected(l, old))
 }

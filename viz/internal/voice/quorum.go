@@ -32,6 +32,11 @@ func leads(s *cluster.ServerView) bool { return s != nil && s.Up && s.Raft.Role 
 
 func leadsTerm(s *cluster.ServerView, term raft.Term) bool { return leads(s) && s.Raft.Term == term }
 
+// ChecksQuorum reports whether a server is a leader that steps down if it hears from no majority.
+func ChecksQuorum(v *cluster.View, s *cluster.ServerView) bool {
+	return leads(s) && s.CheckQuorum.Running && !slices.Contains(v.Without, checkQuorum)
+}
+
 // oldLeader returns a leader beside the one of the highest term, or nil.
 func (in *Instant) oldLeader() *cluster.ServerView {
 	l := in.Leader()

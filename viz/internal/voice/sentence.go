@@ -25,6 +25,8 @@ type Sentence struct {
 	Subject Subject       // the things that the stage marks
 	About   story.Subject // the target of the link
 	Link    string        // a label such as "Story of C", or ""
+	// Next is the step that the stage highlights. If the Instant invites the user, Text ends with it.
+	Next Step
 }
 
 // Mark is a part of a sentence that names a server, or an Append by its letter.

@@ -1,7 +1,6 @@
 package voice
 
 import (
-	"fmt"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -14,9 +13,9 @@ import (
 // the facts that would hide them, such as "S1 leads term 2, and S4 still leads term 1."
 func (in *Instant) state() fact {
 	for _, source := range [...]func(*Instant) fact{
-		(*Instant).violation, (*Instant).proposeHeal, (*Instant).oldLeaderCannotCommit, (*Instant).cannotCommit,
+		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
 		(*Instant).obstacle, (*Instant).unexplainedWait, (*Instant).twoLeaders, (*Instant).noLeader,
-		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).workingLeader,
+		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).summary, (*Instant).workingLeader,
 	} {
 		f := source(in)
 		if f.Text == "" {
@@ -56,10 +55,10 @@ func (in *Instant) violation() fact {
 			continue
 		}
 		subject := story.Subject{Violation: i + 1}
-		text := fmt.Sprintf("This run violates the property \u201c%s\u201d", v.Property)
-		texts := []string{text + "."}
+		text := compose("This run violates the property \u201c%v\u201d", string(v.Property))
+		texts := []phrase{compose("%v.", text)}
 		if must := requirements[v.Property]; must != "" {
-			texts = []string{text + ": " + must + ".", text + "."}
+			texts = slices.Insert(texts, 0, compose("%v: %v.", text, must))
 		}
 		f := say(urgent, topic{kind: topicViolation, subject: subject}, texts...)
 		f.at = v.At
@@ -68,11 +67,11 @@ func (in *Instant) violation() fact {
 	return fact{}
 }
 
-// proposeHeal proposes to heal a partition when only the minority has work left.
-func (in *Instant) proposeHeal() fact {
+// neverCommits describes the entry of a minority when the majority has no work left.
+func (in *Instant) neverCommits() fact {
 	l := in.Leader()
 	// After a wipe, a leader can lack a committed entry, and commit another one at its index.
-	if !in.Invite || !in.followsRaft() || in.BrokenAssumptions || l == nil || in.leaderObstacle(l) != "" {
+	if !in.followsRaft() || in.BrokenAssumptions || l == nil || in.leaderObstacle(l) != "" {
 		return fact{}
 	}
 	s, e := in.conflictingEntry()
@@ -82,23 +81,8 @@ func (in *Instant) proposeHeal() fact {
 		return fact{}
 	}
 	entry := entryNoun(e)
-	text := fmt.Sprintf("%s can never commit at index %d: the majority has committed another entry there.", capitalized(entry.name), e.Index)
-	return describe(text+" Press Heal.", text).about(entry)
-}
-
-// oldLeaderCannotCommit contrasts an old leader in a minority with the leader of the majority.
-func (in *Instant) oldLeaderCannotCommit() fact {
-	l, old := in.Leader(), in.oldLeader()
-	if old == nil || !in.followsRaft() || in.leaderObstacle(l) != "" {
-		return fact{}
-	}
-	e := firstUncommittedCommand(old)
-	if e == nil || !in.lacksMajority(old, e) {
-		return fact{}
-	}
-	entry := entryNoun(e)
-	text := fmt.Sprintf("S%d cannot commit %v: %v.", old.ID, entry, in.reach(old))
-	return describe(fmt.Sprintf("%s S%d leads the majority in term %d.", text, l.ID, l.Raft.Term), text).withTone(Warning).about(entry)
+	text := compose("%v can never commit at index %v: the majority has committed another entry there.", entry.capitalized(), e.Index)
+	return describe(text).by(s.ID).about(entry)
 }
 
 // unexplainedWait is cutOffClient, unless twoLeaders or conflict is about this client's operation.
@@ -122,7 +106,7 @@ func (in *Instant) twoLeaders() fact {
 	if old == nil {
 		return fact{}
 	}
-	return describe(fmt.Sprintf("S%d leads term %d, and S%d still leads term %d.", l.ID, l.Raft.Term, old.ID, old.Raft.Term)).withTone(Warning)
+	return describe(compose("%v leads term %v, and %v still leads term %v.", l.ID, l.Raft.Term, old.ID, old.Raft.Term)).by(old.ID).withTone(Warning)
 }
 
 // noLeader describes a cluster that waits for an election.
@@ -131,11 +115,19 @@ func (in *Instant) noLeader() fact {
 	case in.Leader() != nil:
 		return fact{}
 	case in.Playback != nil:
-		return describe("No server leads.")
+		return describe(compose("No server leads."))
 	case in.Stats.Messages == 0 && in.beforeFirstElection():
-		return describe("All servers start as followers. Each waits for a leader until its election timer runs out.").while((*Instant).beforeFirstElection)
+		return in.opening().while((*Instant).beforeFirstElection)
 	}
-	return describe("No server leads. A server that hears no heartbeat until its timer runs out starts an election.")
+	return describe(compose("No server leads. A server that hears no heartbeat until its timer runs out starts an election."))
+}
+
+// opening introduces the cluster.
+func (in *Instant) opening() fact {
+	if len(in.Servers) == 1 {
+		return describe(compose("One server keeps a key-value store. It must first elect itself."))
+	}
+	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", len(in.Servers)))
 }
 
 func (in *Instant) beforeFirstElection() bool {
@@ -153,56 +145,46 @@ func (in *Instant) replicating() fact {
 		return fact{}
 	}
 	id, held, entry := l.ID, *e, entryNoun(e)
-	text := fmt.Sprintf("S%d appends %v to its log at index %d. To commit it, a majority must store it.", id, entry, e.Index)
-	return describe(text).about(entry).while(func(in *Instant) bool {
+	text := compose("%v appends %v to its log at index %v. To commit it, a majority must store it.", id, entry, e.Index)
+	return describe(text).by(id).about(entry).while(func(in *Instant) bool {
 		s := in.Server(id)
 		return leads(s) && stores(s, &held)
 	})
 }
 
-// workingLeader describes a leader without an obstacle, and proposes the next step.
+// workingLeader describes a leader without an obstacle.
 func (in *Instant) workingLeader() fact {
 	l := in.Leader()
 	if l == nil || in.leaderObstacle(l) != "" {
 		return fact{}
 	}
 	id, term := l.ID, l.Raft.Term
-	text := fmt.Sprintf("S%d leads term %d.", id, term)
+	text := compose("%v leads term %v.", id, term)
 	intact := len(in.Network.Cuts) == 0 && !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return !isRunning(&s) })
 	switch {
 	case in.hasWorkload() || in.hasBusyClient() || in.Playback != nil:
-		return describe(text).withDisplay(displayAsFallback).while(func(in *Instant) bool {
+		return describe(text).by(id).withDisplay(displayAsFallback).while(func(in *Instant) bool {
 			s := in.Server(id)
 			return s == in.Leader() && leadsTerm(s, term)
 		})
-	case len(l.KV.Keys) == 0 && in.Invite && in.Active > 0:
-		text += " Fire Appends, and follow their letters into the logs and back."
-	case in.valueShowsLogOrder(l):
-		done := fmt.Sprintf("The clients are done: %s is %q, in the order of the log.", l.KV.Keys[0].Key, l.KV.Keys[0].Value)
-		if hasSeenNoFault := intact && in.Stats.Lost == 0; in.Invite && hasSeenNoFault {
-			return describe(done+" Now try Partition.", done, text).withTone(Good)
-		}
-		return describe(done, text).withTone(Good)
 	case !intact && len(l.Raft.Config.Outgoing) == 0:
 		r := in.reach(l)
-		text += fmt.Sprintf(" It %s %d of %d servers, which is a majority.", r.verb(), r.twoWay, r.voters)
+		return describe(compose("%v It %v %v of %v servers, which is a majority.", text, r.verb(), r.twoWay, r.voters), text).by(id)
 	case intact && in.Network.Loss == 0 && len(in.Servers) > 1 && in.followsRaft():
-		text += " Each of its heartbeats restarts the election timer of a follower."
+		return describe(compose("%v Its heartbeats restart the timers of the others.", text), text).by(id)
 	}
-	return describe(text)
+	return describe(text).by(id)
 }
 
-// valueShowsLogOrder reports whether a leader has applied its whole log, and several Appends alone
-// have made the value of its only key.
-func (in *Instant) valueShowsLogOrder(l *cluster.ServerView) bool {
-	onlyAppends := in.Stats.Appends > 1 && in.Stats.Puts+in.Stats.CompareAndSwaps == 0
-	oneKey := len(l.KV.Keys) == 1 && isShortWord(l.KV.Keys[0].Key)
-	return onlyAppends && oneKey && in.followsRaft() && l.Raft.Applied == l.Raft.Last()
-}
+// The names of two rules.
+const (
+	preVote     = "pre-vote"
+	checkQuorum = "check-quorum"
+)
 
 // extensions are the rules that the dissertation adds to Figure 2 for availability. No reason or
 // prediction of a sentence depends on them.
-var extensions = []string{"pre-vote", "leader-stickiness", "check-quorum"}
+var extensions = []string{preVote, "leader-stickiness", checkQuorum}
 
 // followsRaft reports whether the run follows the rules of Raft, so that a sentence may predict.
 func (in *Instant) followsRaft() bool {

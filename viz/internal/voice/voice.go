@@ -3,12 +3,14 @@
 // A fact is a sentence with a test of its truth. There are two sources of facts:
 //
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
-//     files for actions, elections, logs and operations.
+//     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
 //     states.go and obstacles.go.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
+//
+// When the story rests, the sentence ends with a proposal for the user's next step: see proposals.go.
 //
 // A sentence must be true, including its reason. If the reason is not certain, it states only the
 // event. Each sentence needs a claim in claims_test.go.
@@ -30,7 +32,13 @@ type Instant struct {
 	// Foreign means that the machines are not raftarium's own. They may break any rule.
 	Foreign bool
 	Invite  bool // the sentence may propose the user's next action
-	Waits   bool // time waits for the user
+	Waits   bool // time waits for the user after a partition
+	// AwaitsPlay means that the user has acted in a pause, and sees no effect before time runs.
+	AwaitsPlay bool
+	LosesReply bool // the network will lose the next reply
+	Hidden     bool // a card has the place of the sentence, so Auto need not wait for a reader
+	History    History
+	Controls   Controls
 }
 
 const (
@@ -41,6 +49,10 @@ const (
 	maxNotesPerUpdate = 64
 	// extraDisplayTime is the extra real time of a major fact with a tone, if no news follows.
 	extraDisplayTime = 1500 * time.Millisecond
+	// shortestDisplayTime is the least real time for which a true fact stays.
+	shortestDisplayTime = 2 * time.Second
+	// proposalTime is the extra real time of news with a proposal, so that the user can follow that.
+	proposalTime = 8 * time.Second
 	// maxToldTopics limits the memory of a Voice in a long run.
 	maxToldTopics = 256
 )
@@ -48,23 +60,27 @@ const (
 // Voice chooses the sentence. The zero value is ready for a call of Arrive.
 type Voice struct {
 	shown     fact
+	sentence  Sentence       // that of shown, with the proposal
 	shownFor  time.Duration  // real time
+	unread    time.Duration  // the real time that the user still needs for the sentence
 	queue     []fact         // news that waits, oldest first
 	told      map[topic]bool // topics that are not repeated
 	lastEvent netsim.EventID // at the last update; 0 during an arrival
 	// uncommitted has the uncommitted entries of each server at the last update. The view reports an
 	// overwritten entry only after the disk has written its replacement.
 	uncommitted map[raft.ID][]raft.Entry
+	committed   raft.Index // by the cluster, at the last update
+	appends     uint64     // the completed Appends at the arrival; the summary of those is no news
 	pace        pace
 }
 
 // Sentence returns the present sentence.
-func (v *Voice) Sentence() Sentence { return v.shown.Sentence }
+func (v *Voice) Sentence() Sentence { return v.sentence }
 
 // Arrive chooses the sentence for an instant that playing did not lead to: after an action, a step
 // or a jump. The sentence depends on the instant only.
 func (v *Voice) Arrive(in *Instant) {
-	*v = Voice{told: map[topic]bool{}, uncommitted: map[raft.ID][]raft.Entry{}, pace: pace{rate: v.pace.rate}}
+	*v = Voice{told: map[topic]bool{}, uncommitted: map[raft.ID][]raft.Entry{}, appends: in.Stats.Appends, pace: pace{rate: v.pace.rate}}
 	v.update(in)
 	chosen := in.state()
 	if news := v.topPriorityNews(in); news != nil {
@@ -77,11 +93,12 @@ func (v *Voice) Arrive(in *Instant) {
 	v.show(chosen)
 	// The other news is in the past of this instant, so playing on must not tell it.
 	for _, f := range v.queue {
-		v.told[f.topic] = f.rank >= major
+		standsForLaterEvents := f.topic.kind == topicCommit
+		v.told[f.topic] = f.rank >= major && !standsForLaterEvents
 	}
 	v.queue = nil
-	v.told[in.conflict().topic] = true
 	v.told[in.violation().topic] = true
+	v.propose(in)
 }
 
 // topPriorityNews returns the queued fact with the highest arrivalPriority, or nil.
@@ -112,43 +129,101 @@ func arrivalPriority(in *Instant, f *fact) netsim.Time {
 // Play updates the sentence after the run has played for a real time.
 func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.shownFor += real
+	v.unread -= real
 	v.update(in)
-	serving := in.isServing()
+	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.rank == silent })
+	// The next event is near, and a fact about the state would only flicker between two sentences.
+	eventIsNear := in.isServing() || in.overwriteIsNear() || slices.ContainsFunc(in.Clients, in.hasJustBegun)
 	next := v.nextNews()
 	if next != nil && next.rank < major {
 		// A small fact must not delay the sentence about an overwrite, or the summary of a burst.
-		burstIsOver := next.topic == v.shown.topic && !serving
+		burstIsOver := next.topic == v.shown.topic && !eventIsNear
 		if in.overwriteIsNear() || burstIsOver {
 			v.queue, next = v.queue[:0], nil
 		}
 	}
 	outdated := !v.shown.isTrue(in)
-	wasRead := v.shownFor >= v.shown.readingTime()
 	switch {
-	case next != nil && (outdated || wasRead || next.rank == urgent):
+	case next != nil && (outdated || v.unread <= 0 || next.rank == urgent):
 		v.showNews(*next)
 	case outdated:
 		v.show(in.state())
-	case v.yieldsToState(serving):
+	case v.yieldsToState(in, eventIsNear):
 		state := in.state()
 		mayReplace := state.display != displayAsFallback || v.shown.rank == background
 		if mayReplace && state.Text != v.shown.Text {
 			v.show(state)
 		}
 	}
+	v.propose(in)
 }
 
 // yieldsToState reports whether a fact about the state may replace the shown fact, which is true.
-// While the leader is serving, the next commit is near, and the state would only flicker between two.
-func (v *Voice) yieldsToState(serving bool) bool {
+func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
 	f := &v.shown
-	if f.display == displayUntilFalse || f.rank == routine && serving {
+	isNews := f.rank != background
+	if f.display == displayUntilFalse || isNews && eventIsNear {
 		return false
 	}
-	if f.rank >= major && f.Tone != Neutral {
-		return v.shownFor >= f.readingTime()+extraDisplayTime
+	var extra time.Duration
+	switch {
+	case f.rank < major:
+	case in.Invite && f.topic != actionTopic && !in.isBlocked() && v.withProposal(in).Next != NoStep:
+		if v.sentence.Next == NoStep { // the proposal is new
+			return false
+		}
+		extra = proposalTime
+	case f.Tone != Neutral:
+		extra = extraDisplayTime
 	}
-	return v.shownFor >= f.readingTime()
+	return v.unread+extra <= 0
+}
+
+// propose completes the shown fact with the next step, and gives the user the time to read that.
+func (v *Voice) propose(in *Instant) {
+	if f := &v.shown; f.renew != nil {
+		now := f.renew(in)
+		f.Sentence, f.wordings = now.Sentence, now.wordings
+	}
+	before := v.sentence
+	v.sentence = v.withProposal(in)
+	if v.sentence.Next != before.Next {
+		added := readingTime(v.sentence.Text) - readingTime(v.shown.Text)
+		v.unread = max(v.unread, 0) + added
+	}
+}
+
+// withProposal returns the sentence of the shown fact. It proposes a step unless news is still to come.
+func (v *Voice) withProposal(in *Instant) Sentence {
+	f, step := &v.shown, in.nextStep()
+	if step == Play {
+		proposals := in.proposal(Play)
+		s, fits := f.proposing(proposals)
+		if !fits {
+			proposal := proposals[len(proposals)-1]
+			whole := compose("%v %v", f.wordings[len(f.wordings)-1].shortened(Longest-len(proposal)-1), proposal)
+			s.Text, s.Marks = whole.text, whole.marks
+		}
+		s.Next = Play
+		return s
+	}
+	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
+	reasonComesFirst := f.topic == actionTopic && f.display != displayUntilFalse && !in.Waits && in.isBlocked()
+	if step == NoStep || newsWaits || reasonComesFirst || f.Tone == Violated {
+		return f.Sentence
+	}
+	s, fits := f.Sentence, true
+	if (in.Invite || in.Waits) && f.rank != routine { // the routine of a workload would repeat it for ever
+		s, fits = f.proposing(in.proposal(step))
+	}
+	if fits {
+		s.Next = step
+	}
+	return s
+}
+
+func (v *Voice) hasMajorNews() bool {
+	return slices.ContainsFunc(v.queue, func(f fact) bool { return f.rank >= major })
 }
 
 // nextNews returns the oldest queued fact of the highest rank, or nil.
@@ -173,8 +248,13 @@ func (v *Voice) showNews(news fact) {
 
 func (v *Voice) show(f fact) {
 	v.shown = f
+	v.sentence = Sentence{}
 	v.shownFor = 0
-	v.told[f.topic] = true
+	v.unread = max(readingTime(f.Text), shortestDisplayTime)
+	v.told[f.topic] = f.rank != silent
+	if f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce {
+		v.told[summaryTopic] = true
+	}
 }
 
 // update queues the new facts, and drops those that are false or old.
@@ -185,7 +265,11 @@ func (v *Voice) update(in *Instant) {
 	arriving := v.lastEvent == 0
 	v.readNotes(in)
 	// These states have no note, but their beginning is news.
-	for _, f := range [...]fact{in.cannotCommit(), in.conflict(), in.violation()} {
+	states := []fact{in.cannotCommit(), in.violation()}
+	if in.Stats.Appends > v.appends {
+		states = append(states, in.summary())
+	}
+	for _, f := range states {
 		if f.Text == "" || v.told[f.topic] || v.isQueued(f.topic) {
 			continue
 		}
@@ -199,9 +283,10 @@ func (v *Voice) update(in *Instant) {
 		if f.rank == minor && !arriving {
 			lifetime /= 4
 		}
-		return in.Now.Sub(f.at) > lifetime || !f.isTrue(in)
+		isRepeated := f.topic == summaryTopic && v.told[summaryTopic]
+		return in.Now.Sub(f.at) > lifetime || isRepeated || !f.isTrue(in)
 	})
-	v.lastEvent = in.Events
+	v.lastEvent, v.committed = in.Events, in.Stats.Committed
 	for i := range in.Servers {
 		s := &in.Servers[i]
 		v.uncommitted[s.ID] = append(v.uncommitted[s.ID][:0], uncommitted(s)...)
@@ -221,8 +306,10 @@ func (v *Voice) readNotes(in *Instant) {
 		switch {
 		case skipped && n.Kind == cluster.NoteAction:
 			v.enqueue(fact{topic: actionTopic}) // it may have undone the previous action
+		case skipped && n.Says == cluster.SaysMembershipChange:
+			v.enqueue(fact{topic: membershipTopic})
 		case !skipped && !repeatedElection:
-			v.enqueue(in.news(i, v.uncommitted[n.Server]))
+			v.enqueue(in.news(i, earlier{v.uncommitted[n.Server], v.committed}))
 		}
 		if n.Says == cluster.SaysWin {
 			delete(v.told, splitVoteTopic)
@@ -234,10 +321,13 @@ func (v *Voice) isQueued(t topic) bool {
 	return slices.ContainsFunc(v.queue, func(f fact) bool { return f.topic == t })
 }
 
-// enqueue queues a fact in place of the earlier ones of its topic. A fact without a text only removes
-// those.
+// enqueue queues a fact in place of the earlier ones of its topic, but playing keeps the first commit of
+// a burst. A fact without a text only removes the earlier ones.
 func (v *Voice) enqueue(news fact) {
 	if news.topic == (topic{}) {
+		return
+	}
+	if keepsFirst := news.topic.kind == topicCommit && news.rank == major && v.lastEvent != 0; keepsFirst && v.isQueued(news.topic) {
 		return
 	}
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.topic == news.topic })

@@ -1,0 +1,261 @@
+package shell
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/voice"
+)
+
+// listenToFreePlay starts free play as a new user gets it, with another seed.
+func listenToFreePlay(t testing.TB, seed uint64) *listener {
+	sc := (&model{code: code, rules: code.Rules()}).newFreePlay()
+	sc.Config.Seed = seed
+	return listen(t, sc)
+}
+
+// timeToRead returns the time for a text at 20 characters a second.
+func timeToRead(text string) time.Duration {
+	return time.Duration(utf8.RuneCountInString(text)) * time.Second / 20
+}
+
+// awaitProposal plays until a caption proposes a step, and the user has read it.
+func (l *listener) awaitProposal(want voice.Step) {
+	l.t.Helper()
+	l.until("a proposal", func() bool {
+		last := l.lines[len(l.lines)-1]
+		return last.next != voice.NoStep && l.now-last.at >= timeToRead(last.text)
+	})
+	if got := l.sentenceNow().Next; got != want {
+		l.t.Fatalf("the caption proposes step %d, want %d:\n%v", got, want, l)
+	}
+}
+
+// firstVisit is a first visit up to the end of the four clicks.
+type firstVisit struct {
+	*listener
+	leaderAfter, burst time.Duration
+}
+
+// visitPatiently reads each caption, and takes some more time before each proposed click.
+func visitPatiently(l *listener, hesitation time.Duration) firstVisit {
+	l.t.Helper()
+	v := firstVisit{listener: l}
+	follow := func(step voice.Step, button func(*model) intent) {
+		l.t.Helper()
+		l.awaitProposal(step)
+		l.play(hesitation)
+		l.press(button)
+	}
+	v.leaderAfter = l.until("a leader", func() bool { return l.leader() != 0 })
+	follow(voice.Fire, fire)
+	v.burst = l.until("results", l.idle)
+	follow(voice.Partition, partition)
+	follow(voice.Fire, fire)
+	follow(voice.Heal, heal)
+	l.awaitProposal(voice.LoseReply)
+	return v
+}
+
+func (l *listener) words() (n int) {
+	for _, s := range l.lines {
+		n += len(strings.Fields(s.text))
+	}
+	return n
+}
+
+// cutShort returns the captions that have gone before they could be read, without an action.
+func (l *listener) cutShort() (texts []string) {
+	for i, next := range l.lines[1:] {
+		if s := l.lines[i]; !next.byAction && next.at-s.at < timeToRead(s.text)-2*tickTime {
+			texts = append(texts, s.text)
+		}
+	}
+	return texts
+}
+
+// expectInOrder checks that captions have matched some patterns, one after the other.
+func (l *listener) expectInOrder(patterns ...string) {
+	l.t.Helper()
+	for _, s := range l.lines {
+		if len(patterns) > 0 && regexp.MustCompile(patterns[0]).MatchString(s.text) {
+			patterns = patterns[1:]
+		}
+	}
+	if len(patterns) > 0 {
+		l.t.Errorf("%q is missing, or out of order:\n%v", patterns[0], l)
+	}
+}
+
+// With -v, the test prints the captions with their real and virtual times.
+func TestTheFirstVisit(t *testing.T) {
+	v := visitPatiently(listenToFreePlay(t, 42), time.Second)
+	t.Logf("%d captions, %d words, a leader after %v, a burst of %v:\n%v", len(v.lines), v.words(), v.leaderAfter.Round(time.Second/10), v.burst.Round(time.Second/10), v.listener)
+	if len(v.lines) > 15 || v.words() > 210 || v.leaderAfter > 8*time.Second || v.burst > 15*time.Second {
+		t.Error("want at most 15 captions and 210 words, a leader within 8 s, and a burst of at most 15 s")
+	}
+	if short := v.cutShort(); short != nil {
+		t.Errorf("the user cannot read %q", short)
+	}
+	v.expectInOrder("^5 servers keep copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
+		"^5 clients append A", "^S4 commits [A-E]", `in the order of the log. Press Partition\.$`,
+		"^S4 now reaches only 2 of 5", `^Two leaders: .* Press Fire 5 Appends\.$`,
+		"^5 clients append F", "^S4 cannot commit F", `commits [G-J]: 3 of 5 .* Press Heal\.$`,
+		"^The network heals", "^S4 hears of term 2", "^S4 overwrites F", `F takes effect once.* Press Lose a reply\.$`)
+}
+
+// Other seeds and other delays lead to other elections. A split vote has its own caption.
+func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
+	seeds := slow.Count(6, 60)
+	var captions, words, short int
+	for seed := range seeds {
+		v := visitPatiently(listenToFreePlay(t, uint64(seed+1)), time.Duration(seed%6)*time.Second)
+		if len(v.lines) > 19 || v.burst > 15*time.Second {
+			t.Errorf("seed %d has %d captions, and a burst of %v:\n%v", seed+1, len(v.lines), v.burst, v.listener)
+		}
+		for _, text := range v.cutShort() {
+			t.Logf("seed %d: %q becomes false early", seed+1, text)
+			short++
+		}
+		stuck := v.read(`cannot commit (\w+):`)
+		if stuck == nil {
+			t.Fatalf("seed %d has no entry that cannot commit:\n%v", seed+1, v.listener)
+		}
+		v.expectInOrder("wins term", "commits", "order of the log", "now reaches", "Two leaders", "cannot commit", "commits", "steps down", "overwrites "+stuck[1])
+		v.expectInOrder("heals", stuck[1]+" takes effect once")
+		captions, words = captions+len(v.lines), words+v.words()
+	}
+	t.Logf("%d visits have %.1f captions and %d words on average", seeds, float64(captions)/float64(seeds), words/seeds)
+	if captions > 16*seeds || short > seeds/3 {
+		t.Errorf("%d visits have %d captions, and %d are cut short", seeds, captions, short)
+	}
+}
+
+// expectProposal plays until the story rests. The caption must then propose the highlighted control,
+// and name its label. It returns the ID of that control.
+func (l *listener) expectProposal() string {
+	l.t.Helper()
+	l.until("a proposal", func() bool { return l.sentenceNow().Next != voice.NoStep })
+	l.move(draw.Point{}) // a button under the pointer has another colour
+	text, lit := l.node("sentence/text").Label, l.highlighted()
+	if len(lit) != 1 || !strings.Contains(strings.ToLower(text), strings.ToLower(l.node(lit[0]).Label)) {
+		l.t.Fatalf("%q comes with the highlighted controls %v:\n%v", text, lit, l)
+	}
+	return lit[0]
+}
+
+// A hasty user clicks every 2 s, and stops after some clicks.
+func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
+	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/lose"}
+	for seed := range uint64(slow.Count(2, 20)) {
+		for clicks := range tour {
+			t.Run(fmt.Sprint("seed ", 42+seed, " clicks ", clicks), func(t *testing.T) {
+				l := listenToFreePlay(t, 42+seed)
+				for _, id := range tour[:clicks] {
+					l.play(2 * time.Second)
+					l.Layout()
+					l.click(id)
+				}
+				l.note()
+				got := l.expectProposal()
+				// After a partition, the Appends of the first click may still wait in the minority.
+				if got != tour[clicks] && (clicks != 2 || got != "button/heal" || l.idle()) {
+					t.Fatalf("the caption proposes %s, want %s:\n%v", got, tour[clicks], l)
+				}
+				for range 10 {
+					l.play(2 * time.Second)
+					if l.sentenceNow().Next == voice.NoStep || l.expectProposal() != got {
+						t.Fatalf("the caption withdraws its proposal:\n%v", l)
+					}
+				}
+			})
+		}
+	}
+}
+
+func TestTheProposalsLeadToTheFirstLesson(t *testing.T) {
+	for size, want := range map[draw.Point]string{
+		laptop:            "fire partition fire heal lose tour",
+		{X: 1000, Y: 700}: "fire partition fire heal more tour",
+		{X: 390, Y: 664}:  "fire partition fire heal more menu/program",
+		{X: 320, Y: 568}:  "fire partition fire heal more menu/program",
+	} {
+		l := &listener{rig: open(t, size)}
+		l.player.Playing = true
+		l.note()
+		var got []string
+		for range 5 {
+			id := l.expectProposal()
+			got = append(got, strings.TrimPrefix(id, "button/"))
+			l.click(id)
+			if id == "button/more" {
+				l.click("button/lose")
+				l.Apply(showDrawer{noDrawer})
+			}
+			l.note()
+		}
+		l.Layout()
+		l.click("tip/next") // it fires the Appends whose reply is lost
+		l.until("results", l.idle)
+		l.Layout()
+		l.click("tip/close")
+		last := l.expectProposal()
+		got = append(got, strings.TrimPrefix(last, "button/"))
+		if strings.Join(got, " ") != want {
+			t.Errorf("at %v, the proposals are %v, want %s:\n%v", size, got, want, l)
+		}
+		if last == "button/tour" {
+			l.click(last)
+			if title := l.stopsTitle(); !strings.HasPrefix(title, "Lesson 1 of") {
+				t.Errorf("the last proposal opens %q", title)
+			}
+		}
+	}
+}
+
+func TestAnActionInAPauseProposesPlay(t *testing.T) {
+	for _, line := range []string{"crash s2", "partition s1 | s2 | s3", "fire 5 x", "put c1 greeting hello", "add s6", "loss 100%"} {
+		l := &listener{rig: open(t, laptop).lead()}
+		l.must(l.actLine(line))
+		l.note()
+		if id := l.expectProposal(); id != "button/play" {
+			t.Errorf("after %q, the highlighted control is %s", line, id)
+		}
+		l.click("button/play")
+		if text := l.sentenceNow().Text; strings.Contains(text, "Press Play") {
+			t.Errorf("time runs, and the sentence is %q", text)
+		}
+	}
+}
+
+// Each result must stay long enough to be read, also while other clients are busy.
+func TestTheSentenceGivesTheResultOfAnOwnOperation(t *testing.T) {
+	l := listenToFreePlay(t, 42)
+	l.awaitProposal(voice.Fire)
+	for _, c := range []struct{ lines, want string }{
+		{"get c1 greeting", `C1's Get of greeting returns "".`},
+		{"put c1 greeting hello", `C1's Put has set greeting to "hello".`},
+		{`append c1 greeting ", world"`, `C1 has appended ", world" to greeting, which is now "hello, world".`},
+		{"get c2 greeting", `C2's Get of greeting returns "hello, world".`},
+		{`put c3 "my key" "a | \"b\" %v\n"`, `C3's Put has set "my key" to "a | \"b\" %v\n".`},
+		{"put c3 größe " + strings.Repeat("äb", 200) + "END", `C3's Put has set größe to "äbäbäbäbäbäbä…äbäbäbäbäbEND".`},
+		{"put c4 y 1; fire 3 x", `C4's Put has set y to "1".`},
+		{"load append; put c4 name S1", `C4's Put has set name to "S1".`},
+	} {
+		for line := range strings.SplitSeq(c.lines, "; ") {
+			l.must(l.Do(line))
+		}
+		l.untilSaid("^" + regexp.QuoteMeta(c.want))
+		l.play(timeToRead(c.want) - tickTime)
+		if !strings.HasPrefix(l.sentenceNow().Text, c.want) {
+			t.Errorf("the user cannot read the result of %q:\n%v", c.lines, l)
+		}
+	}
+	t.Logf("\n%v", l)
+}

@@ -1,0 +1,75 @@
+package shell
+
+import (
+	"slices"
+	"strconv"
+
+	"raftarium/viz/internal/voice"
+	"raftarium/viz/ui"
+)
+
+// This file connects the step that the sentence proposes with the controls on the screen.
+
+// shownBar describes the bar of the last layout. The zero value is that of a wide window.
+type shownBar struct {
+	short     bool // More has the button Lose a reply
+	shortFire bool // the button Fire has no room for its whole label
+}
+
+// fireLabel returns the label of the button Fire.
+func (m *model) fireLabel() string {
+	if m.shownBar.shortFire {
+		return "Fire " + strconv.Itoa(m.choices().Firing())
+	}
+	return m.choices().FireLabel()
+}
+
+// proposedControls returns the words with which the sentence names the controls.
+func (m *model) proposedControls() voice.Controls {
+	c := voice.Controls{Fire: m.fireLabel(), LoseReply: "Lose a reply"}
+	if m.shownBar.short {
+		c.LoseReply = "More, then Lose a reply"
+	}
+	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
+		c.Lesson = "Lessons for lesson " + strconv.Itoa(m.library.LessonNumber(due.Name))
+		if m.phone {
+			c.Lesson = "the menu at the top, then Lessons"
+		}
+	}
+	return c
+}
+
+// proposedNode returns the ID of the control for the step that the sentence proposes, or "". Play
+// highlights itself, and the card of a server has its own buttons.
+func (m *model) proposedNode() string {
+	switch m.sentenceNow().Next {
+	case voice.Fire:
+		return command("fire").node
+	case voice.Partition:
+		return command("partition").node
+	case voice.Heal:
+		return command("heal").node
+	case voice.LoseReply:
+		if m.shownBar.short && m.drawer != drawerMore {
+			return command("more").node
+		}
+		return command("lose").node
+	case voice.Lesson:
+		if m.phone {
+			return "menu/program"
+		}
+		return command("tour").node
+	case voice.RepairNetwork:
+		return command("more").node
+	}
+	return ""
+}
+
+// highlight highlights a button if the sentence proposes it, and no task or card has its own step.
+func (s *Shell) highlight(b *ui.Button) {
+	_, task := s.guide.Task()
+	cardHasStep := slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
+	if !task && !cardHasStep && b.ID == s.proposedNode() {
+		b.Kind = ui.Primary
+	}
+}

@@ -1,0 +1,213 @@
+package voice
+
+import (
+	"iter"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Step is an action that the sentence proposes to the user.
+type Step uint8
+
+// The steps. The first five are the tour of a first visit: Fire, Partition, Fire, Heal, Lose a reply,
+// and a lesson. The others remove an obstacle.
+const (
+	NoStep Step = iota
+	Fire
+	Partition
+	Heal
+	LoseReply
+	Lesson
+	Play
+	Restart
+	Resume
+	RepairNetwork // lower its loss or its latency
+)
+
+// Controls has the words for the controls whose label or place depends on the screen.
+type Controls struct {
+	Fire      string // "Fire 5 Appends"
+	LoseReply string // "Lose a reply" or "More, then Lose a reply"
+	Lesson    string // "Lessons for lesson 1", or "" if no lesson is due
+}
+
+// History summarises the last actions of a run.
+type History struct {
+	fired       bool
+	firedInCut  bool // Appends were fired after the last cut
+	healed      bool
+	lostReply   bool
+	singleOps   []script.Do // operations that an action gave to one client
+	hasFoundCut bool
+}
+
+// Summarise returns the history of a run from its actions, newest first.
+func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
+	const most = 256 // each move of a slider is an action
+	n := 0
+	for _, step := range actions {
+		h.addEarlier(script.Final(step.Action))
+		n++
+		if n == most {
+			break
+		}
+	}
+	return h
+}
+
+func (h *History) addEarlier(a script.Action) {
+	switch a := a.(type) {
+	case script.Fire:
+		h.fired = true
+	case script.Do:
+		h.singleOps = append(h.singleOps, a)
+	case script.Heal:
+		h.healed = true
+	case script.LoseReply:
+		h.lostReply = true
+	case script.Partition, script.Isolate, script.Bridge, script.Cut:
+		if !h.hasFoundCut {
+			h.firedInCut = h.fired
+		}
+		h.hasFoundCut = true
+	}
+}
+
+// rests reports whether the effects of the last action are over, so that the run has nothing new to
+// show until the user acts.
+func (in *Instant) rests() bool {
+	l := in.Leader()
+	switch {
+	case in.Waits || in.isBlocked():
+		return true
+	case l == nil:
+		return false
+	case in.hasWorkload(): // it never ends
+		return in.leaderObstacle(l) == "" || !in.isAboutToBeReplaced(l)
+	case slices.ContainsFunc(in.Clients, in.hasJustBegun):
+		return false
+	case in.leaderObstacle(l) != "":
+		return !in.isAboutToBeReplaced(l)
+	}
+	old := in.oldLeader()
+	aboutToStepDown := old != nil && in.connected(l, old)
+	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && len(in.Changes) == 0
+}
+
+// hasJustBegun reports whether the operation of a client is still news.
+func (in *Instant) hasJustBegun(c cluster.ClientView) bool {
+	return c.Busy && in.Now.Sub(c.Since) < newsLifetime
+}
+
+// isAboutToBeReplaced reports whether a timer will end the leadership of a server that has an obstacle.
+func (in *Instant) isAboutToBeReplaced(l *cluster.ServerView) bool {
+	checksQuorum := ChecksQuorum(in.View, l) && !l.Quorum
+	return checksQuorum || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.awaitsElection(&s) })
+}
+
+// awaitsElection reports whether a server gets no heartbeats, and reaches a majority for an election.
+func (in *Instant) awaitsElection(s *cluster.ServerView) bool {
+	l := in.Leader()
+	getsHeartbeats := isRunning(l) && in.linkWorks(l.ID, s.ID)
+	return s.Quorum && s.Election.Running && !getsHeartbeats
+}
+
+// nextStep returns the step that helps the user most, or NoStep while the story goes on.
+func (in *Instant) nextStep() Step {
+	switch {
+	case in.AwaitsPlay:
+		return Play
+	case in.Playback != nil || !in.rests():
+		return NoStep
+	}
+	h, l := &in.History, in.Leader()
+	stuck := l == nil || in.leaderObstacle(l) != ""
+	switch cut := len(in.Network.Cuts) > 0; {
+	case in.Waits && in.Active > 0:
+		return Fire
+	case stuck:
+		return in.remedy()
+	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0):
+		return Heal
+	case in.Active == 0:
+		return NoStep
+	case cut || in.LosesReply:
+		return Fire
+	case in.Invite && h.healed && !h.lostReply:
+		return LoseReply
+	case in.Invite && h.healed && in.Controls.Lesson != "":
+		return Lesson
+	case h.fired && !h.healed && len(in.Servers) > 1:
+		return Partition
+	}
+	return Fire
+}
+
+// remedy returns the step against the obstacle of a cluster that commits nothing.
+func (in *Instant) remedy() Step {
+	voters := in.Config.Voters
+	up, running := in.availableVoters()
+	switch {
+	case !isMajority(up, len(voters)):
+		return Restart
+	case !isMajority(running, len(voters)):
+		return Resume
+	case in.lossObstacle() != "" || in.latencyExceedsTimeout():
+		return RepairNetwork
+	case len(in.Network.Cuts) > 0:
+		return Heal
+	case up < len(voters):
+		return Restart
+	case running < len(voters):
+		return Resume
+	}
+	return NoStep
+}
+
+// proposal returns the sentences that propose a step, the longest first.
+func (in *Instant) proposal(step Step) []string {
+	switch step {
+	case Fire:
+		if in.Waits {
+			return []string{"Press " + in.Controls.Fire + ", or Play."}
+		}
+		return []string{"Press " + in.Controls.Fire + "."}
+	case Partition:
+		return []string{"Press Partition."}
+	case Heal:
+		return []string{"Press Heal."}
+	case LoseReply:
+		return []string{"Press " + in.Controls.LoseReply + "."}
+	case Lesson:
+		press := "Press " + in.Controls.Lesson
+		if len(in.History.singleOps) == 0 {
+			return []string{press + ", or select a client to write your own key.", press + "."}
+		}
+		return []string{press + "."}
+	case Play:
+		return []string{"Press Play to see the effect.", "Press Play."}
+	case Restart:
+		return []string{"Restart a server."}
+	case Resume:
+		return []string{"Resume a server."}
+	case RepairNetwork:
+		return []string{"Press More to repair the network.", "Press More to change that."}
+	}
+	return nil
+}
+
+// proposing returns the sentence of a fact with a proposal at its end, if they fit together.
+func (f *fact) proposing(proposals []string) (s Sentence, fits bool) {
+	s = f.Sentence
+	for _, wording := range f.wordings {
+		for _, proposal := range proposals {
+			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
+				s.Text, s.Marks = whole.text, whole.marks
+				return s, true
+			}
+		}
+	}
+	return s, false
+}

@@ -1,0 +1,121 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// isSingle reports whether an action has given an operation to its client alone. The user follows
+// such an operation. Those of Fire and of a workload are too many for that.
+func (in *Instant) isSingle(client kv.ClientID, op kv.Op) bool {
+	return slices.ContainsFunc(in.History.singleOps, func(a script.Do) bool { return a.Client == client && a.Op == op })
+}
+
+// result returns the fact of a completed operation, if the user waits for it or it teaches something.
+func (in *Instant) result(n *cluster.Note) fact {
+	c := in.Client(n.Client)
+	if c == nil || c.Last.Seq != n.Seq {
+		return fact{}
+	}
+	op := operationNoun(n.Client, n.Seq, c.LastOp)
+	t := topic{kind: topicResult, subject: op.subject}
+	switch {
+	case c.Last.Expired:
+		text := compose("%v's session has expired, so it does not learn whether %v took effect.", c.ID, op.owned())
+		return say(major, t, text).withTone(Warning).about(op)
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		return say(major, t, compose("%v is told that %v has %v.", c.ID, op.owned(), cluster.SwapResult(c.Last.Swapped))).about(op)
+	case in.isSingle(c.ID, c.LastOp):
+		return in.singleResult(c, op, t).about(op)
+	case c.LastOp.Kind == kv.Get || c.Last.Tries < 2 || !in.Verdict.Safety:
+		return fact{}
+	}
+	return in.successfulRetry(op)
+}
+
+// singleResult spells the result of a client's last operation, with its key and its value.
+func (in *Instant) singleResult(c *cluster.ClientView, op noun, t topic) fact {
+	key, value := keyText(c.LastOp.Key), compose("%v", valueText(c.LastOp.Value))
+	if c.LastOp.Kind == kv.Get {
+		return say(major, t, compose("%v's Get of %v returns %v.", c.ID, key, valueText(string(c.Last.Value))))
+	}
+	done := in.Service.Find(c.ID, c.Last.Seq)
+	if done == nil || !in.followsRaft() { // the reply may be wrong
+		return say(major, t, compose("%v is told that its %v of %v is done.", c.ID, op.kind, key))
+	}
+	op.index, op.term = done.Index, done.Term
+	if c.LastOp.Kind == kv.Put {
+		return say(major, t, compose("%v's Put has set %v to %v.", c.ID, key, value)).withTone(Good).inColumn(op)
+	}
+	if op.letter != "" && op.letter == c.LastOp.Value {
+		value = op.phrase()
+	}
+	appended := compose("%v has appended %v to %v", c.ID, value, key)
+	f := say(major, t, compose("%v.", appended))
+	name := c.LastOp.Key
+	if now, ok := in.valueAfter(name, done.Index); ok && !in.hasWorkload() && !in.hasBusyClient() {
+		f = say(major, t, compose("%v, which is now %v.", appended, valueText(now)), compose("%v.", appended)).while(func(in *Instant) bool {
+			still, ok := in.valueAfter(name, done.Index)
+			return ok && still == now
+		})
+	}
+	return f.withTone(Good).inColumn(op)
+}
+
+// valueAfter returns the value of a key on the leader, if that has applied an index.
+func (in *Instant) valueAfter(key string, index raft.Index) (value string, ok bool) {
+	l := in.Leader()
+	if l == nil || l.KV.Applied < index {
+		return "", false
+	}
+	i := slices.IndexFunc(l.KV.Keys, func(k kv.KeyValue) bool { return k.Key == key })
+	if i < 0 {
+		return "", false
+	}
+	return string(l.KV.Keys[i].Value), true
+}
+
+// successfulRetry returns the fact of a write whose first entry has lost against another leader's.
+func (in *Instant) successfulRetry(op noun) fact {
+	client := op.subject.Client
+	done := in.Service.Find(client, op.subject.Seq)
+	if done == nil || !in.hasLostCopy(op) {
+		return fact{}
+	}
+	op.index, op.term = done.Index, done.Term
+	retried := compose("%v has retried, and %v takes effect once", client, op)
+	return say(major, topic{kind: topicExactlyOnce, subject: op.subject}, compose("%v, at index %v.", retried, done.Index), compose("%v.", retried)).
+		withTone(Good).about(op).while((*Instant).keptExactlyOnce)
+}
+
+// hasLostCopy reports whether an operation has an entry at whose index another one is committed.
+func (in *Instant) hasLostCopy(op noun) bool {
+	isLostCopy := func(e raft.Entry) bool { return in.conflicts(&e) && entryNoun(&e).subject == op.subject }
+	return slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool {
+		return slices.ContainsFunc(lastEntries(s.Overwritten), isLostCopy) || slices.ContainsFunc(uncommitted(&s), isLostCopy)
+	})
+}
+
+// summary describes the value that concurrent Appends have made, when all clients are done.
+func (in *Instant) summary() fact {
+	l := in.Leader()
+	if l == nil || in.hasWorkload() || in.hasBusyClient() || in.leaderObstacle(l) != "" || !in.valueShowsLogOrder(l) {
+		return fact{}
+	}
+	key, value := keyText(l.KV.Keys[0].Key), valueText(string(l.KV.Keys[0].Value))
+	f := say(major, summaryTopic,
+		compose("The clients are done: %v is %v, in the order of the log.", key, value),
+		compose("The clients are done: %v is %v.", key, value))
+	return f.withTone(Good).while(func(in *Instant) bool { return in.summary().Text == f.Text })
+}
+
+// valueShowsLogOrder reports whether a leader has applied its whole log, and several Appends alone
+// have made the value of its only key.
+func (in *Instant) valueShowsLogOrder(l *cluster.ServerView) bool {
+	onlyAppends := in.Stats.Appends > 1 && in.Stats.Puts+in.Stats.CompareAndSwaps == 0
+	return onlyAppends && len(l.KV.Keys) == 1 && in.followsRaft() && l.Raft.Applied == l.Raft.Last()
+}
