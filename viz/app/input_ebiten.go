@@ -3,6 +3,7 @@ package app
 import (
 	"errors"
 	"io/fs"
+	"strings"
 
 	"github.com/hajimehoshi/ebiten/v2"
 	"github.com/hajimehoshi/ebiten/v2/inpututil"
@@ -91,13 +92,13 @@ func (d *devices) readKeys(shift bool) {
 		if held != 1 && !repeat {
 			continue
 		}
-		if name := keyName(k); name != "" {
+		if name := keyName(k, ctrl); name != "" {
 			d.named = append(d.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt, Repeat: held != 1})
 		}
 	}
 	// A key can go down and up within one tick. It is then no longer pressed.
 	for _, k := range inpututil.AppendJustReleasedKeys(d.keys[:0]) {
-		if name := keyName(k); name != "" && inpututil.KeyPressDuration(k) == 0 && quick(k) {
+		if name := keyName(k, ctrl); name != "" && inpututil.KeyPressDuration(k) == 0 && quick(k) {
 			d.named = append(d.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt})
 		}
 	}
@@ -108,8 +109,9 @@ func (d *devices) readKeys(shift bool) {
 func quick(k ebiten.Key) bool { return inpututil.IsKeyJustPressed(k) }
 
 // keyName returns the browser's code of a key without "Key" or "Digit". It returns "" for modifier
-// keys.
-func keyName(k ebiten.Key) string {
+// keys. With Ctrl, a letter has the name that the keyboard's layout gives it, because no character
+// reports it: the Z of a German keyboard has the code Y.
+func keyName(k ebiten.Key, ctrl bool) string {
 	switch k {
 	case ebiten.KeyShift, ebiten.KeyShiftLeft, ebiten.KeyShiftRight, ebiten.KeyControl, ebiten.KeyControlLeft,
 		ebiten.KeyControlRight, ebiten.KeyAlt, ebiten.KeyAltLeft, ebiten.KeyAltRight, ebiten.KeyMeta,
@@ -117,6 +119,12 @@ func keyName(k ebiten.Key) string {
 		return ""
 	case ebiten.KeyNumpadEnter:
 		return "Enter"
+	}
+	if ctrl {
+		letter := strings.ToUpper(ebiten.KeyName(k))
+		if len(letter) == 1 && letter >= "A" && letter <= "Z" {
+			return letter
+		}
 	}
 	name := k.String()
 	if len(name) == 6 && name[:5] == "Digit" {

@@ -22,7 +22,7 @@ func (h *pageHost) tellTyping(g *game) {
 	if t, ok := g.shell.Typing(); ok {
 		k := float32(g.scale)
 		b, err := json.Marshal(map[string]any{
-			"label": t.Label, "mode": t.Mode, "before": t.Before, "after": t.After,
+			"label": t.Label, "mode": t.Mode, "before": t.Before, "after": t.After, "selected": t.Selected,
 			"rect": [4]float32{t.Rect.X * k, t.Rect.Y * k, t.Rect.W * k, t.Rect.H * k},
 		})
 		if err == nil { // always: every field can be encoded
@@ -35,7 +35,8 @@ func (h *pageHost) tellTyping(g *game) {
 	}
 }
 
-// takeTyping installs the functions that the page calls for text fields.
+// takeTyping installs the functions that the page calls for text fields and for the keys that it
+// handles itself.
 func (h *pageHost) takeTyping(g *game) {
 	if h.host.Type() != js.TypeObject {
 		return
@@ -65,6 +66,15 @@ func (h *pageHost) takeTyping(g *game) {
 	}))
 	h.host.Set("enter", js.FuncOf(func(js.Value, []js.Value) any {
 		g.shell.Enter()
+		return nil
+	}))
+	h.host.Set("shortcut", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		letter, ok := argument(args)
+		return ok && g.shell.Shortcut(letter)
+	}))
+	h.host.Set("tabbedIn", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		g.shell.TabInto(len(args) > 0 && args[0].Truthy())
+		h.mirror(g) // the next Tab depends on it
 		return nil
 	}))
 	h.host.Set("leave", js.FuncOf(func(js.Value, []js.Value) any {

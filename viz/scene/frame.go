@@ -52,6 +52,10 @@ type Options struct {
 	Whole bool
 	// Progress shows the leader's matchIndex and nextIndex in the logs, as a selected leader does.
 	Progress bool
+	// Key is the key whose value the logs show. If it is "", they choose one.
+	Key string
+	// Still keeps the columns of the logs as they are if the leader is selected.
+	Still bool
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.

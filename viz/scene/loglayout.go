@@ -159,6 +159,9 @@ func (lt *logTable) base() raft.Index {
 // keyInUse returns the key of the latest command, or "" if there is none to show. Under load it returns
 // a key that does not change.
 func (lt *logTable) keyInUse(longest *cluster.ServerView) string {
+	if lt.Options.Key != "" {
+		return lt.Options.Key
+	}
 	v, r := lt.View, &longest.Raft
 	if d := &v.Service.Duplicate; d.Of != nil && !loaded(v) && // a retry that needed no entry
 		!slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Since > d.At }) && d.Of.Op.Key != "" {
@@ -202,7 +205,7 @@ func votersDiffer(v *cluster.View) bool {
 func (lt *logTable) arrangeColumns(entries float32) {
 	v, o, c := lt.View, &lt.Options, &lt.columns
 	all := lt.right - lt.Cells.X
-	if s := v.Server(o.Selected.Server); o.Selected.Kind == Server && s != nil && starred(s) {
+	if s := v.Server(o.Selected.Server); o.Selected.Kind == Server && !o.Still && s != nil && starred(s) {
 		lt.seer = s
 	} else if o.Progress {
 		lt.seer = v.Leader()

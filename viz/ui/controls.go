@@ -169,6 +169,7 @@ type TextField struct {
 	Error       string // the error message, "" if there is none
 	Mono        bool
 	Disabled    bool
+	Selected    bool // the whole text is selected
 }
 
 // TextField draws a text field and adds its node. A long text is shifted so that the caret is
@@ -197,6 +198,9 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 	ink := t.Text
 	if f.Disabled {
 		ink = t.Dim
+	}
+	if focused && f.Selected {
+		c.List.Rect(draw.Rect{X: x - 1, Y: y - size*0.7, W: text.Width(font, size, f.Text) + 2, H: size * 1.4}, 2, t.Accent.Fade(0.3))
 	}
 	if f.Text == "" {
 		c.List.Text(draw.Point{X: inner.X, Y: y}, f.Placeholder, font, size, draw.Left, t.Dim)

@@ -22,7 +22,7 @@ const (
 )
 
 // NextFocus returns the ID of the node that gets the focus after current. If current is "" or does
-// not exist, that is the first node, or for FocusPrev the first node of the last panel. It returns
+// not exist, that is the first node, or for FocusPrev the last one. It returns
 // "" if no node can get the focus. The last dialog or menu in the tree keeps the focus.
 func NextFocus(t *Tree, current string, dir Dir) string {
 	id, _ := nextFocus(t, current, dir)
@@ -63,9 +63,9 @@ func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
 	case first < 0:
 		return "", false
 	case cur < 0 && dir == FocusPrev:
-		return s.enter(last), false
+		return t.Nodes[s.order[last]].ID, false
 	case cur < 0:
-		return s.enter(first), false
+		return t.Nodes[s.order[first]].ID, false
 	}
 	if dir == FocusNext || dir == FocusPrev {
 		return s.tabFrom(cur, dir)

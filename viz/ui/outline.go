@@ -15,12 +15,10 @@ type outline struct {
 // panelOrder is the reading order of the parts of the window, by ID. Other parts, such as the cards
 // of a lesson or of a violation, have the position of "".
 var panelOrder = [...]string{
-	"transport", "bar", "", "top", "stage", "keys", "tools", "logs", "drawer", "panel", "inspector", "inspector/story", "story", "recording", "narration", "time",
+	"top", "", "stage", "keys", "tools", "logs",
+	"panel", "inspector", "inspector/outlook", "inspector/story", "story", "recording", "narration",
+	"time", "bar", "transport", "drawer",
 }
-
-// firstControl is the first node in reading order, because the run does not start before it is
-// pressed.
-const firstControl = "button/play"
 
 // outline returns the nesting and the reading order of the nodes.
 func (t *Tree) outline() outline {
@@ -78,8 +76,6 @@ func (t *Tree) holder(holders []int, i int) int {
 func (t *Tree) place(parent, i int) float32 {
 	n := &t.Nodes[i]
 	switch {
-	case n.ID == firstControl:
-		return -1
 	case parent < 0:
 		return float32(panelPlace(n))
 	case t.Nodes[parent].ID == "top" || t.Nodes[parent].ID == "transport":

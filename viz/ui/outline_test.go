@@ -40,11 +40,11 @@ func TestTheMirrorIsNestedAndInReadingOrder(t *testing.T) {
 		nodes[n.ID] = n
 	}
 	if want := []string{
-		"transport", "transport/heading", "button/play", "button/rewind", "button/help",
-		"bar", "bar/heading", "heading/Faults", "fold/faults", "button/crash", "button/heal",
 		"views", "views/heading", "tabs", "tab/a", "tab/b",
 		"stage", "stage/heading", "server/1", "link/s1/s2",
 		"logs", "logs/heading", "row", "cell/1/1",
+		"bar", "bar/heading", "heading/Faults", "fold/faults", "button/crash", "button/heal",
+		"transport", "transport/heading", "button/rewind", "button/play", "button/help",
 	}; !slices.Equal(order, want) {
 		t.Errorf("the order is %q, want %q", order, want)
 	}
@@ -78,21 +78,22 @@ func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
 			t.Fatalf("the focus is on %q, want %q", at, want)
 		}
 	}
-	step(false, "button/play")
-	step(false, "fold/faults")
+	for _, want := range []string{"tab/a", "server/1", "cell/1/1", "fold/faults"} {
+		step(false, want)
+	}
 	at = NextFocus(tree, at, FocusDown)
 	at = NextFocus(tree, at, FocusDown)
 	tree.visit(at)
-	step(false, "tab/a")
+	step(false, "button/rewind")
 	step(true, "button/heal")
-	step(false, "tab/a")
-	step(false, "server/1")
-	step(false, "cell/1/1")
+	step(false, "button/rewind")
 	step(false, "") // the stage itself; the next Tab leaves the window
-	step(true, "cell/1/1")
-	for _, want := range []string{"server/1", "tab/a", "button/heal", "button/play", ""} {
+	// From there, Shift+Tab leads to the last control, whichever had the focus before.
+	for _, want := range []string{"button/help", "button/heal", "cell/1/1", "server/1", "tab/a", ""} {
 		step(true, want)
 	}
+	tree.visit("tab/b")
+	step(false, "tab/a")
 }
 
 func TestFocusIsVisibleOutsideWidgets(t *testing.T) {
@@ -138,29 +139,6 @@ func TestTheWheelTurnsInOneDirection(t *testing.T) {
 	for wheel, want := range map[draw.Point]draw.Point{pt(2, -9): pt(0, -9), pt(-9, 2): pt(-9, 0), {}: {}} {
 		if got := tr.Step(Devices{Wheel: wheel}).Wheel; got != want {
 			t.Errorf("%v scrolls by %v, want %v", wheel, got, want)
-		}
-	}
-}
-
-// On a phone, the buttons that control time are in a bar below the stage.
-func TestPlayComesFirstOnAPhone(t *testing.T) {
-	c, _, tree := newContext()
-	tree.Add(Node{ID: "stage", Role: RoleGroup, Label: "Cluster", Rect: draw.Rect{Y: 50, W: 390, H: 300}})
-	tree.Add(Node{ID: "server/1", Role: RoleImage, Label: "Server S1", Focusable: true, Rect: draw.Rect{X: 100, Y: 100, W: 44, H: 44}})
-	c.Panel(draw.Rect{Y: 350, W: 390, H: 50}, "transport", "Time")
-	c.Button(draw.Rect{X: 10, Y: 353, W: 44, H: 44}, Button{ID: "button/rewind", Label: "Rewind"})
-	c.Button(draw.Rect{X: 60, Y: 353, W: 70, H: 44}, Button{ID: "button/play", Label: "Play"})
-	c.Panel(draw.Rect{W: 390, H: 50}, "transport", "Time and verdict")
-	c.Button(draw.Rect{X: 340, W: 44, H: 44}, Button{ID: "button/keys", Label: "All actions"})
-	if got := NextStop(tree, "", false); got != "button/play" {
-		t.Errorf("Tab leads to %s first", got)
-	}
-	for _, n := range tree.Mirror(1, func(*Node) string { return "" }) {
-		if n.Role == RoleButton {
-			if n.ID != "button/play" {
-				t.Errorf("the first button is %s", n.ID)
-			}
-			break
 		}
 	}
 }

@@ -92,6 +92,38 @@ func (c *Context) float(r draw.Rect, radius float32) {
 	c.List.Box(r, radius, c.Theme.Panel, c.Theme.Line, 1)
 }
 
+// Popover draws the surface of a small dialog that leaves the window visible, and adds its node. A tip
+// on its edge points at anchor, if that is beside it.
+func (c *Context) Popover(r, anchor draw.Rect, id, title string) {
+	const radius, tip = 10, 8
+	c.float(r, radius)
+	c.Add(Node{ID: id, Role: RoleDialog, Label: title, Rect: r})
+	if anchor.Empty() || !r.Intersect(anchor).Empty() {
+		return
+	}
+	// base is the point of the edge that is nearest to the anchor, and out leads away from the edge.
+	to, straight := anchor.Center(), r.Inset(radius+tip)
+	base := draw.Point{X: min(max(to.X, straight.X), straight.X+straight.W), Y: min(max(to.Y, straight.Y), straight.Y+straight.H)}
+	var out draw.Point
+	switch {
+	case anchor.X >= r.X+r.W:
+		base.X = r.X + r.W - 1
+		out.X = tip
+	case anchor.X+anchor.W <= r.X:
+		base.X = r.X + 1
+		out.X = -tip
+	case anchor.Y >= r.Y+r.H:
+		base.Y = r.Y + r.H - 1
+		out.Y = tip
+	default:
+		base.Y = r.Y + 1
+		out.Y = -tip
+	}
+	corners := []draw.Point{{X: base.X - out.Y, Y: base.Y - out.X}, {X: base.X + out.X, Y: base.Y + out.Y}, {X: base.X + out.Y, Y: base.Y + out.X}}
+	c.List.Polygon(c.Theme.Panel, corners...)
+	c.List.Line(c.Theme.Line, 1, corners...)
+}
+
 // Menu draws a menu inside bounds, with its top left corner as close as possible to p. It adds the
 // nodes of the menu and its items and returns the menu's rectangle. A menu that is too high, as on
 // a phone in landscape orientation, has two columns.

@@ -7,9 +7,9 @@
 //
 // window.raftariumHost provides, in addition to the functions in loader.js:
 //   field(json)        describes the open field as JSON text: {label, mode, before, after,
-//                      rect: [x, y, w, h] in screen pixels}; "" for none. before and after
-//                      are the texts before and after the caret. mode is the inputmode of
-//                      HTML.
+//                      selected, rect: [x, y, w, h] in screen pixels}; "" for none. before and after
+//                      are the texts before and after the caret. selected means that the whole
+//                      text is selected. mode is the inputmode of HTML.
 // The program sets:
 //   textAt(x, y)       returns the mode of the field that is at this place or that a tap
 //                      there opens, or "". The place is in CSS pixels. After a mode, the
@@ -51,20 +51,24 @@
       close();
       return;
     }
-    const { label, mode, before, after, rect } = JSON.parse(json);
+    const { label, mode, before, after, selected, rect } = JSON.parse(json);
     const style = input.style;
     [style.left, style.top, style.width, style.height] = rect.map((n) => n + 'px');
     input.setAttribute('aria-label', label);
     input.inputMode = mode;
-    if (input.value === before + after) return; // the page knows the position of the caret better
-    input.value = before + after;
-    input.setSelectionRange(before.length, before.length);
+    // While the text is the same, the page knows the position of the caret better.
+    if (input.value !== before + after) {
+      input.value = before + after;
+      input.setSelectionRange(before.length, before.length);
+    }
+    if (selected) input.setSelectionRange(0, input.value.length);
   };
 
   function tell() {
     if (input.hidden || !host.typed) return;
     const at = input.selectionEnd;
     host.typed(input.value.slice(0, at), input.value.slice(at));
+    if (input.selectionStart === 0 && at > 0 && at === input.value.length) host.shortcut?.('A');
   }
   input.addEventListener('input', tell);
   document.addEventListener('selectionchange', () => { if (document.activeElement === input) tell(); });

@@ -16,6 +16,11 @@
 //                      reports whether there is another stop in each direction.
 //   press              set by the program if it does not set raftarium.press: called with
 //                      the id of a node that assistive technology pressed.
+// The program also sets:
+//   shortcut(letter)   receives a capital letter that was typed with Control or Command,
+//                      and reports whether it had an effect.
+//   tabbedIn(back)     called when Tab, or Shift+Tab if back is set, has moved the focus to
+//                      the canvas.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -180,14 +185,39 @@
 
   let escapes = 0; // number of successive presses of Escape
 
+  const isTab = (event) => event.key === 'Tab' && !event.ctrlKey && !event.altKey && !event.metaKey;
+  let heldTab = null; // the Tab that is down, if this page saw its press: {back, inProgram}
+
+  // The press of a Tab that enters the canvas goes to another element, or to the browser. Only its
+  // release arrives here.
+  addEventListener('keyup', (event) => {
+    if (!isTab(event)) return;
+    const { back = event.shiftKey, inProgram = false } = heldTab || {};
+    heldTab = null;
+    if (event.target === canvas() && !inProgram) host.tabbedIn?.(back);
+  }, true);
+  addEventListener('blur', (event) => { if (event.target === window) heldTab = null; });
+
+  // shortcutLetter returns the letter of a key with Control or Command, or ''. The layout of the
+  // keyboard decides, unless it has no Latin letters.
+  function shortcutLetter(event) {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.repeat) return '';
+    if (/^[a-z]$/i.test(event.key)) return event.key.toUpperCase();
+    return /^\p{L}$/u.test(event.key) ? event.code.replace('Key', '') : '';
+  }
+
   addEventListener('keydown', (event) => {
+    if (isTab(event)) heldTab = { back: event.shiftKey, inProgram: false };
     if (event.target !== canvas()) return;
-    if (event.key === 'Tab' && !event.ctrlKey && !event.altKey && !event.metaKey) {
+    if (isTab(event)) {
       const leave = escapes >= 2 || !stops[event.shiftKey ? 0 : 1];
       escapes = 0;
+      heldTab.inProgram = !leave;
       if (leave) event.stopImmediatePropagation();
       return;
     }
+    const letter = shortcutLetter(event);
+    if (letter && host.shortcut?.(letter)) event.preventDefault();
     if (event.key !== 'Shift') escapes = event.key === 'Escape' ? escapes + 1 : 0;
     if (isBrowsers(event)) event.stopImmediatePropagation();
   }, true);

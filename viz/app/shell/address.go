@@ -194,7 +194,7 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 
 // show restores the view, the selection and the story of a link.
 func (m *model) show(l link.Start) {
-	m.selected = scene.ParseThing(l.Select)
+	m.setSelected(scene.ParseThing(l.Select))
 	m.story.Close()
 	m.openView(l.View)
 	m.forget()

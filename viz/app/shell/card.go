@@ -43,11 +43,14 @@ func (s *Shell) fillHeadline() {
 	}
 }
 
-var touchWords = strings.NewReplacer("right-click", "long-press", "Right-click", "Long-press", "double-click", "double-tap", "Double-click", "Double-tap")
+var touchWords = strings.NewReplacer(
+	"right-click", "long-press", "Right-click", "Long-press", "double-click", "double-tap", "Double-click", "Double-tap",
+	"Click ", "Tap ", " click ", " tap ",
+)
 
 // forDevice replaces the gestures of a mouse in a caption with those of a finger, on a touch screen.
 func (s *Shell) forDevice(text string) string {
-	if s.ctx.Touch && strings.Contains(text, "-click") {
+	if s.ctx.Touch {
 		return touchWords.Replace(text)
 	}
 	return text

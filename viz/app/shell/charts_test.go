@@ -66,6 +66,7 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 	r := charted(t, wide, "figure8-futures", "1.755s", "#")
 	r.click("server/2")
+	r.click("card/details")
 	r.Apply(showDialog{dialogFilter})
 	r.pressNodes("filter/kind/elections", "dialog/ok")
 	r.tick(1)

@@ -173,12 +173,12 @@ func cutOneWay(m *model) intent {
 	return setTool{stage.OneWay}
 }
 
-// enter performs the armed tool. Without one, it opens the menu of the selection.
+// enter performs the armed tool. Without one, it opens the card or the menu of the selection.
 func enter(m *model) intent {
 	if m.armed() {
 		return finish{}
 	}
-	return showMenu{menu{Of: m.selected, Centered: true}}
+	return actionsOf("", menu{Of: m.selected, Centered: true})
 }
 
 // afterSeed returns the next seed of a pseudo-random sequence, so that successive seeds are

@@ -7,9 +7,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/ui"
 )
@@ -130,42 +128,25 @@ func (s *Shell) fileControls(col *column) {
 }
 
 func (s *Shell) faultControls(col *column) {
-	if id := s.choices().Server(); id != raft.None {
-		col.note("acts on " + names.Server(id))
-	} else {
-		col.note("select a server")
-	}
+	col.note("select a server for more")
 	slice, lasso, oneway := s.button("slice", "Cut"), s.button("lasso", "Lasso"), s.button("oneway", "One way")
 	slice.Armed = s.stage.Tool() == stage.Slice
 	lasso.Armed = s.stage.Tool() == stage.Lasso
 	oneway.Armed = s.stage.Tool() == stage.OneWay
-	pause, isolate, bridge := s.button("pause", "Pause"), s.button("isolate", "Isolate"), s.button("bridge", "Bridge")
-	v, n := s.view.Server(s.choices().Server()), len(s.view.Servers)
-	pause.Disabled = v == nil || !v.Up
-	isolate.Disabled = v == nil || n < 2
-	bridge.Disabled = v == nil || n < 3
-	if v != nil && v.Paused {
-		pause.Label = "Resume"
-	}
-	restart, transfer := s.button("restart", "Restart all"), s.button("transfer", "Transfer")
+	restart := s.button("restart", "Restart all")
 	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
-	transfer.Disabled = !s.choices().MayLead(s.choices().Server())
 	col.choices(s.button("command", ""), s.button("undo", ""))
 	col.choices(slice, lasso, oneway)
-	col.choices(pause, isolate, bridge)
-	col.choices(s.button("timeout", s.choices().TimeoutLabel()), restart, s.button("drop", "Drop"))
-	col.choices(transfer, s.button("add", s.choices().AddLabel()))
+	col.choices(restart, s.button("drop", "Drop"), s.button("add", s.choices().AddLabel()))
 }
 
 func (s *Shell) clientControls(col *column) {
-	row := []ui.Button{s.button("append", "Append"), s.button("put", "Put"), s.button("get", "Get")}
+	col.note("select a client for more")
 	if s.areas.bar.W < fullBar {
-		row = append(row, s.button("lose", "Lose a reply"))
+		lose := s.button("lose", "Lose a reply")
+		lose.Disabled = s.view.Active == 0
+		col.choices(lose)
 	}
-	for i := range row {
-		row[i].Disabled = s.view.Active == 0
-	}
-	col.choices(row...)
 	reads := s.button("reads", readsLabel(s.view.Reads))
 	reads.Selected = s.view.Reads != kv.ReadsByLog
 	reads.Value = "the way of a Get"

@@ -71,7 +71,7 @@ func init() {
 type dialogs struct {
 	dialog       Dialog
 	dialogFrame  widget.Dialog
-	field        field
+	field        widget.Field
 	titled, text string            // of dialogMessage
 	remedy       menuItem          // the button of dialogMessage; without an intent, it closes the dialog
 	renamed      *travel.Future    // of dialogRename
@@ -105,7 +105,7 @@ func (i showDialog) apply(m *model) {
 	m.menu = nil
 	m.dialog = i.Dialog
 	m.dialogFrame.Top = 0
-	m.field = field{}
+	m.field = widget.Field{}
 	if f := dialogKinds[i.Dialog].form; f != nil && f.initial != nil {
 		m.field.Text = f.initial(m)
 	}

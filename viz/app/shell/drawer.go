@@ -5,7 +5,6 @@ import (
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/inspector"
 	"raftarium/viz/internal/storypanel"
-	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -22,7 +21,7 @@ const (
 
 // inspects reports whether the user has chosen a subject for Details.
 func (m *model) inspects() bool {
-	return m.story.IsOpen() || m.selected.Kind != scene.Nothing && !m.byMenu
+	return m.story.IsOpen() || m.selectionOpensDetails()
 }
 
 // showsDetails reports whether Details is open in a layout. A selection opens it.

@@ -1,8 +1,10 @@
 package shell
 
 import (
+	"raftarium/kv"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -17,6 +19,8 @@ type Typing struct {
 	// Before and After are the text before and after the caret.
 	Before, After string
 	Rect          draw.Rect
+	// Selected reports that the whole text is selected.
+	Selected bool
 }
 
 // modeOf returns the keyboard for the field of a dialog, or "" if the dialog has no field.
@@ -27,14 +31,48 @@ func modeOf(d Dialog) string {
 	return ""
 }
 
+// openField returns the field that receives typed text: that of a dialog, or the focused one of a card.
+// It returns nil if there is none.
+func (m *model) openField() *widget.Field {
+	switch {
+	case m.dialogHasField():
+		return &m.field
+	case m.cardHasFields() && !m.modal():
+		return m.cards.Field(m.focus)
+	}
+	return nil
+}
+
+// fieldMode returns the keyboard for the fields on the screen.
+func (m *model) fieldMode() string {
+	if m.dialogHasField() {
+		return modeOf(m.dialog)
+	}
+	return "text"
+}
+
+// setFocus moves the focus to a node. In a field of a card it also selects the text, which is usually
+// replaced as a whole.
+func (s *Shell) setFocus(node string) {
+	f := s.cards.Field(node)
+	if f != nil && s.focus != node {
+		f.SelectAll()
+	}
+	s.focus = node
+	s.dirty = true
+}
+
 // Typing returns the text field of the last layout. ok is false if there is none.
 func (s *Shell) Typing() (t Typing, ok bool) {
-	n := s.tree.Find(fieldID)
-	if n == nil || !s.dialogHasField() {
+	f, n := s.openField(), s.tree.Find(s.focus)
+	if s.dialogHasField() {
+		n = s.tree.Find(fieldID)
+	}
+	if f == nil || n == nil {
 		return t, false
 	}
-	at := s.field.caret()
-	return Typing{n.Label, modeOf(s.dialog), s.field.Text[:at], s.field.Text[at:], n.Rect}, true
+	at := f.Caret()
+	return Typing{Label: n.Label, Mode: s.fieldMode(), Before: f.Text[:at], After: f.Text[at:], Rect: n.Rect, Selected: f.Selected}, true
 }
 
 // TextAt returns the keyboard for the field that is at p or that a tap at p opens. It returns "" if
@@ -48,7 +86,7 @@ func (s *Shell) TextAt(p draw.Point) string {
 		return ""
 	}
 	if n.Role == ui.RoleTextBox {
-		return modeOf(s.dialog)
+		return s.fieldMode()
 	}
 	i := s.intentOf(n.ID)
 	if m, ok := i.(fromMenu); ok {
@@ -69,30 +107,70 @@ func (s *Shell) TextAt(p draw.Point) string {
 // Type replaces the text of the open field. before and after are the parts before and after the
 // caret.
 func (s *Shell) Type(before, after string) {
-	if !s.dialogHasField() {
-		return
-	}
-	before, after = names.Printable(before, maxField), names.Printable(after, maxField-len(before))
-	if text := before + after; text != s.field.Text || len(after) != s.field.after {
-		if text != s.field.Text {
-			s.Apply(edit{text})
-		}
-		s.field.after = len(after)
+	if f := s.openField(); f != nil {
+		f.Set(before, after)
 		s.dirty = true
 	}
 }
 
-// Enter submits the text of the open field.
+// Enter submits the text of the open field. On a card, it leads from the key to the value, and
+// then appends.
 func (s *Shell) Enter() {
-	if s.dialogHasField() {
+	switch {
+	case s.openField() == nil:
+	case s.dialogHasField():
 		s.Apply(submit{})
+	case s.focus == cards.KeyID:
+		s.setFocus(cards.ValueID)
+	default:
+		s.Apply(sendFromCard{kv.Append})
+		if s.card != nil { // a field has an error
+			s.focus = s.cards.NextField()
+		}
 	}
 }
 
 // Leave closes the open field without submitting it.
 func (s *Shell) Leave() {
+	if s.openField() == nil {
+		return
+	}
 	if s.dialogHasField() {
 		s.focus = ""
-		s.Apply(back{})
+	}
+	s.Apply(back{})
+}
+
+// typing handles the keyboard while a text field is open.
+func (s *Shell) typing(f *widget.Field, in *ui.Input) {
+	onButton := s.dialogHasField() && s.focus != "" && s.focus != fieldID
+	if onButton && in.KeyPressed("Space") {
+		s.Press(s.focus, false)
+		return
+	}
+	if len(in.Runes) > 0 {
+		f.Insert(string(in.Runes))
+		s.dirty = true
+	}
+	for _, k := range in.Keys {
+		s.dirty = true
+		switch k.Name {
+		case "Enter":
+			// A held Enter has opened the field, and must not submit it.
+			pressed := k.Repeat || onButton && s.browsing() && s.Press(s.focus, false)
+			if !pressed {
+				s.Enter()
+			}
+			return
+		case "Escape":
+			s.Leave()
+			return
+		case "Tab":
+			s.visible = true
+			s.moveFocus(k.Shift)
+			return
+		default:
+			f.Key(k.Name)
+		}
 	}
 }

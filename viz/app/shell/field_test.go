@@ -71,10 +71,10 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	if n := len(r.field.Text); n > maxField {
 		t.Errorf("the field takes %d bytes, more than %d", n, maxField)
 	}
-	// The keyboard still types at the end of the text.
+	// The keyboard types at the caret.
 	r.Type("he", "l")
 	r.typeText("x")
-	if r.field.Text != "helx" || r.field.caret() != 4 {
-		t.Errorf("the field holds %q with the caret at %d", r.field.Text, r.field.caret())
+	if r.field.Text != "hexl" || r.field.Caret() != 3 {
+		t.Errorf("the field holds %q with the caret at %d", r.field.Text, r.field.Caret())
 	}
 }

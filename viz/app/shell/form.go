@@ -2,8 +2,6 @@ package shell
 
 import (
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
@@ -20,26 +18,11 @@ type form struct {
 	submit func(m *model, text string) (problem string)
 }
 
-// field is the text field of a dialog.
-type field struct {
-	Text  string
-	Error string // the error of the last submission
-	after int    // bytes of Text after the caret
-}
-
-// caret returns the position of the caret, in bytes from the start of the text.
-func (f *field) caret() int { return max(len(f.Text)-f.after, 0) }
-
 // maxField is the size limit of the text in a field, in bytes.
-const maxField = 400
+const maxField = widget.FieldBytes
 
-// fieldID is the node of the open text field.
+// fieldID is the node of the text field of a dialog.
 const fieldID = "field"
-
-// edit changes the text of the open field.
-type edit struct{ Text string }
-
-func (i edit) apply(m *model) { m.field = field{Text: i.Text} }
 
 // submit submits the text of the open field.
 type submit struct{}
@@ -81,9 +64,10 @@ func (s *Shell) drawField(f *form) {
 	if s.focus == "" {
 		c.Focus = fieldID
 	}
-	c.TextField(draw.Rect{X: in.X, Y: y, W: in.W, H: c.ControlHeight()}, ui.TextField{
-		ID: fieldID, Label: title, Text: s.field.Text, Caret: s.field.caret(), Mono: true, Error: s.field.Error,
-	})
+	field := s.field.View(fieldID)
+	field.Label = title
+	field.Mono = true
+	c.TextField(draw.Rect{X: in.X, Y: y, W: in.W, H: c.ControlHeight()}, field)
 	y += c.ControlHeight() + 8
 	if s.field.Error != "" {
 		h := c.Paragraph(draw.Rect{X: in.X, Y: y, W: in.W}, s.field.Error, draw.Sans, ui.SizeBody, c.Theme.Danger)
@@ -99,48 +83,6 @@ func (s *Shell) drawField(f *form) {
 		}
 	}
 	s.surface().SubmitButton(widget.CutBottom(&in, c.ControlHeight()), ok)
-}
-
-// typing handles the keyboard while a text field is open.
-func (s *Shell) typing(in *ui.Input) {
-	text := s.field.Text
-	for _, r := range in.Runes {
-		if unicode.IsPrint(r) && len(text) < maxField {
-			text += string(r)
-		}
-	}
-	for _, k := range in.Keys {
-		s.dirty = true
-		switch k.Name {
-		case "Backspace":
-			_, n := utf8.DecodeLastRuneInString(text)
-			text = text[:len(text)-n]
-		case "Enter":
-			if s.browsing() && s.focus != fieldID && s.Press(s.focus, false) {
-				return
-			}
-			if text != s.field.Text {
-				s.Apply(edit{text})
-			}
-			s.Apply(submit{})
-			return
-		case "Escape":
-			s.focus = ""
-			s.Apply(back{})
-			return
-		case "Tab":
-			s.visible = true
-			s.moveFocus(k.Shift)
-		case "Space":
-			if s.focus != "" && s.focus != fieldID && len(in.Runes) > 0 {
-				text = s.field.Text
-				s.Press(s.focus, false)
-			}
-		}
-	}
-	if text != s.field.Text {
-		s.Apply(edit{text})
-	}
 }
 
 // problem returns the text of an error, or "" for nil.

@@ -106,11 +106,12 @@ func TestTheStageIsSlicedByKeyboardToo(t *testing.T) {
 func TestMenuOffersValidActionsWithTheirLines(t *testing.T) {
 	r := open(t, wide).lead()
 	r.rightClick(r.position(2))
+	r.click("card/other")
 	if r.menu == nil || r.menu.Of != server2() {
 		t.Fatalf("the menu is %+v", r.menu)
 	}
 	var labels []string
-	for _, it := range r.items(r.menu.Of) {
+	for _, it := range r.menu.list(r.Shell) {
 		labels = append(labels, it.Label+"="+it.Line)
 		if it.Line != "" {
 			if _, err := script.ParseAction(it.Line); err != nil {
@@ -118,16 +119,17 @@ func TestMenuOffersValidActionsWithTheirLines(t *testing.T) {
 			}
 		}
 	}
-	want := "Crash S2=crash s2 Pause S2=pause s2 Let it time out=timeout s2 Transfer leadership here=transfer s2 Isolate S2=isolate s2 Leave it as the only bridge=bridge s2 Cut one way from S2= Remove S2 from the cluster=remove s2 Can it win an election?= Other actions…="
+	want := "Transfer leadership here=transfer s2 Leave it as the only bridge=bridge s2 Cut one way from S2= Remove S2 from the cluster=remove s2 Can it win an election?= More actions…="
 	if got := strings.Join(labels, " "); got != want {
 		t.Errorf("the menu offers\n%s, want\n%s", got, want)
 	}
 	r.click("menu/1")
-	r.did("pause s2")
+	r.did("bridge s2")
 	if r.menu != nil {
 		t.Error("the menu stays open")
 	}
 	r.rightClick(r.position(2))
+	r.click("card/other")
 	r.key("Escape")
 	if r.menu != nil {
 		t.Error("Escape does not close the menu")
@@ -200,17 +202,18 @@ func TestTouchTapDragAndLongPress(t *testing.T) {
 	if r.selected != server2() {
 		t.Errorf("a tap selects %+v", r.selected)
 	}
-	// A long press opens the menu.
+	r.tapOn("card/close")
+	// A long press opens the card too.
 	p := r.position(3)
 	for range 40 {
 		r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 1, At: p}}}})
 	}
-	if r.menu == nil || r.menu.Of != scene.ThingServer(3) {
-		t.Fatalf("the menu is %+v", r.menu)
+	if r.card == nil || r.selected != scene.ThingServer(3) {
+		t.Fatalf("the card is %+v, of %+v", r.card, r.selected)
 	}
 	r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 1, At: p, End: true}}}})
 	r.tick(ticksBetweenClicks)
-	r.tapOn("menu/0")
+	r.tapOn("card/crash")
 	r.did("crash s3")
 	// A moving finger cuts links.
 	a, b := r.position(1), r.position(2)

@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/choices"
 	"raftarium/viz/internal/exam"
@@ -49,6 +50,17 @@ func translate(i widget.Intent) intent {
 	case bugreport.OpenAnswer:
 		return openAnswer{}
 
+	case cards.Perform:
+		return fromCard{translate(i.Intent)}
+	case cards.Send:
+		return sendFromCard(i)
+	case cards.OpenOtherActions:
+		return cardMenu{}
+	case cards.OpenDetails:
+		return cardDetails{}
+	case cards.Close:
+		return closeCard{}
+
 	case charts.SetWindow:
 		return setWindow(i)
 	case charts.Scrub:
@@ -66,8 +78,8 @@ func translate(i widget.Intent) intent {
 
 	case choices.Freeze:
 		return freeze{i.Message}
-	case choices.OpenOtherActions:
-		return otherActionsMenu(i.Server)
+	case choices.OpenActionLines:
+		return actionLinesMenu(i.Server)
 
 	case exam.Ask:
 		return askOutlook(i)

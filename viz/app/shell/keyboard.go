@@ -8,6 +8,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -19,7 +20,7 @@ func (s *Shell) keys(in *ui.Input) {
 		s.editorKeys(in)
 		return
 	}
-	if s.remoteKeys(in) {
+	if s.shortcutKeys(in) || s.openField() == nil && s.remoteKeys(in) {
 		return
 	}
 	if s.dialog == dialogLibrary && len(in.Runes) > 0 && in.Runes[0] != ' ' { // typing searches
@@ -29,8 +30,8 @@ func (s *Shell) keys(in *ui.Input) {
 			in.Runes = in.Runes[1:]
 		}
 	}
-	if s.dialogHasField() {
-		s.typing(in)
+	if f := s.openField(); f != nil {
+		s.typing(f, in)
 		return
 	}
 	if s.dialog == dialogAnswer {
@@ -56,6 +57,34 @@ func (s *Shell) keys(in *ui.Input) {
 		}
 		s.key(k)
 	}
+}
+
+// shortcutKeys handles the keys that are pressed with Ctrl or Command. It reports whether one of them
+// has a meaning.
+func (s *Shell) shortcutKeys(in *ui.Input) (used bool) {
+	for _, k := range in.Keys {
+		// Windows reports AltGr as Ctrl and Alt.
+		if k.Ctrl && !k.Alt && !k.Shift && !k.Repeat && s.Shortcut(k.Name) {
+			used = true
+		}
+	}
+	return used
+}
+
+// Shortcut handles a capital letter that is typed with Ctrl or Command: A selects the text of the open
+// field, and Z undoes the last action. It reports whether the letter has an effect now.
+func (s *Shell) Shortcut(letter string) bool {
+	f := s.openField()
+	switch {
+	case letter == "A" && f != nil:
+		f.SelectAll()
+		s.dirty = true
+	case letter == "Z" && f == nil && !s.modal() && !s.blank:
+		s.Apply(undo{})
+	default:
+		return false
+	}
+	return true
 }
 
 // typedKey handles a typed character. It reports whether the character has a meaning.
@@ -88,6 +117,10 @@ func (s *Shell) key(k ui.Key) {
 		}
 		return
 	case "Escape":
+		if s.card != nil {
+			s.Apply(closeCard{})
+			return
+		}
 		if !modal && s.focus != "" {
 			s.focus = ""
 			return
@@ -107,6 +140,10 @@ func (s *Shell) key(k ui.Key) {
 	}
 	navigates := strings.HasPrefix(k.Name, "Arrow") || k.Name == "Space"
 	if s.menu != nil && !k.Repeat && !navigates && s.menuKey(k.Name) {
+		return
+	}
+	if s.card != nil && s.focus == "" && k.Name == "Enter" {
+		s.focusCard()
 		return
 	}
 	if modal || s.focus != "" {
@@ -129,7 +166,8 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 	if s.menu != nil || s.dialog == dialogKeys {
 		return !repeat && s.menuKey(name)
 	}
-	if s.focus != "" || s.dialog != noDialog {
+	onServerCard := cards.Has(s.focus) && !s.cardHasFields()
+	if s.focus != "" && !onServerCard || s.dialog != noDialog {
 		return false
 	}
 	if len(name) == 1 && name[0] >= '1' && name[0] <= '9' {
@@ -162,15 +200,23 @@ func (s *Shell) menuKey(name string) bool {
 
 // moveFocus moves the focus to the next panel. The stage counts as a panel.
 func (s *Shell) moveFocus(back bool) {
-	s.focus = s.nextStop(back)
+	s.setFocus(s.nextStop(back))
 	s.follow()
+}
+
+// TabInto handles a Tab that moves the focus from the page into the program. The first control gets
+// it, or the last one if back is set.
+func (s *Shell) TabInto(back bool) {
+	s.focus = ""
+	s.visible = true
+	s.moveFocus(back)
 }
 
 // follow scrolls a dialog or the controls until the focused node and the node after it are in view.
 // The focus can only move to visible nodes.
 func (s *Shell) follow() {
 	n := s.tree.Find(s.focus)
-	if n == nil || s.menu != nil {
+	if n == nil || s.menu != nil || s.card != nil {
 		return
 	}
 	if s.dialog == noDialog {
@@ -235,7 +281,7 @@ func (s *Shell) panelKey(k ui.Key) {
 			return
 		}
 		if t := s.scratch.Thing(n.ID); t.Kind != scene.Nothing && k.Name == "Enter" {
-			s.Apply(showMenu{menu{Of: t, Centered: true}})
+			s.Apply(actionsOf(n.ID, menu{Of: t, Centered: true}))
 			return
 		}
 		s.Press(n.ID, false)

@@ -82,7 +82,7 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"}", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:650ms" }},
 		{"0", zoomed, func(r *rig) bool { return r.charts.Window().From == 0 && r.charts.Window().Contains(r.view.Now) }},
 		{"V", nil, func(r *rig) bool { return r.tab == tabKeys }},
-		{"Enter", nil, func(r *rig) bool { return r.menu != nil && r.menu.Of == server2() }},
+		{"Enter", nil, func(r *rig) bool { return r.card != nil && r.selected == server2() }},
 		{"End", func(r *rig) { r.key("Home") }, func(r *rig) bool { return r.view.Now == 1e9 }},
 		{"PageUp", longLogs, func(r *rig) bool { return !r.logs.Position().Follow }},
 		{"PageDown", func(r *rig) { longLogs(r); r.key("PageUp"); r.key("PageUp") }, func(r *rig) bool { return r.logs.Grid().First == new(r.logs.Grid()).MaxFirst()-8 }},

@@ -50,7 +50,7 @@ func (s *Shell) drawKeys() {
 			y += row
 			n++
 		}
-		c.Paragraph(draw.Rect{X: x + 4, Y: y + 8, W: w - 4}, "1\u20139 select a server. Tab moves to the panels; there arrows move and Space presses.", draw.Sans, ui.SizeSmall, c.Theme.Dim)
+		c.Paragraph(draw.Rect{X: x + 4, Y: y + 8, W: w - 4}, "1\u20139 select a server. Ctrl+Z undoes. Tab moves to the panels; there arrows move and Space presses.", draw.Sans, ui.SizeSmall, c.Theme.Dim)
 	})
 }
 

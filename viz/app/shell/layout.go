@@ -38,6 +38,8 @@ func (s *Shell) Layout() bool {
 	c.Touch = narrow(s.size) || s.touch
 	f.Options.Narrow = narrow(s.size)
 	f.Options.Touch = c.Touch
+	f.Options.Key = s.ownKey()
+	f.Options.Still = !s.selectionOpensDetails()
 	f.Options.Causes = s.story.Causes(s.view)
 	s.phone = f.Options.Narrow
 	s.fillHeadline()
@@ -90,6 +92,7 @@ func (s *Shell) drawWindow(f frame) {
 		s.drawTop(f)
 		s.drawLines()
 	}
+	s.drawCard()
 	s.ctx.Ring()
 	s.drawTooltip()
 }

@@ -34,6 +34,8 @@ var aBug = cluster.Bug{Name: "perch", Rule: "majority-to-win", Noticed: "Two lea
 var situations = []staging{
 	{"at rest", func(*rig) {}},
 	{"selected, with a toast", func(r *rig) { r.Apply(Select{server2()}); r.key("I") }},
+	{"the card of a server", func(r *rig) { r.Apply(openCard{Of: server2()}) }},
+	{"the card of a client", func(r *rig) { r.Apply(openCard{Of: scene.ThingClient(2)}) }},
 	{"a client retries", func(r *rig) { _ = r.Do("isolate leader"); _ = r.Do("fire 5"); r.Pass(500 * time.Millisecond) }},
 	{"the keys", func(r *rig) { longLogs(r); r.Apply(showTab{tabKeys}) }},
 	{"modified, with a violation", violated},
@@ -44,7 +46,7 @@ var situations = []staging{
 	{"the futures", func(r *rig) { threeFutures(r); r.Apply(showDialog{dialogFutures}) }},
 	{"the filter", func(r *rig) { r.Apply(showDialog{dialogFilter}) }},
 	{"the scenarios", func(r *rig) { r.Apply(showDialog{dialogLibrary}) }},
-	{"a search", func(r *rig) { r.Apply(showDialog{dialogSearch}); r.Apply(edit{"vote"}) }},
+	{"a search", func(r *rig) { r.Apply(showDialog{dialogSearch}); r.Type("vote", "") }},
 	{"a question", func(r *rig) { r.quizAt(quizAsk) }},
 	{"a task", func(r *rig) { r.quizAt(quizTask) }},
 	{"a presented question", func(r *rig) { r.quizAt(quizAsk); r.key("F2"); r.key("PageDown") }},
@@ -52,7 +54,7 @@ var situations = []staging{
 	{"the rules", func(r *rig) { r.Apply(showDialog{dialogRules}) }},
 	{"a field with an error", func(r *rig) {
 		r.Apply(showDialog{dialogCommand})
-		r.Apply(edit{"partition s1 s1 | s2"})
+		r.Type("partition s1 s1 | s2", "")
 		r.Apply(submit{})
 	}},
 	{"a message", func(r *rig) { r.showError("Not opened", "line 3, column 9: nothing fits") }},
@@ -331,7 +333,7 @@ func TestMoreBeginsWithTheRun(t *testing.T) {
 	}
 }
 
-// A selection opens Details and a menu does not. Details closes with its selection.
+// A selection opens Details and a card does not. Details closes with its selection.
 func TestDetailsFollowTheSelection(t *testing.T) {
 	r := open(t, laptop).lead()
 	shows := func(when string, want bool) {
@@ -342,11 +344,12 @@ func TestDetailsFollowTheSelection(t *testing.T) {
 	}
 	shows("at first", false)
 	r.rightClick(r.position(2))
-	shows("with a menu", false)
+	shows("with a card", false)
 	r.key("Escape")
-	shows("after the menu", false)
+	shows("after the card", false)
 	r.click("server/2")
-	shows("after a click on a server", true)
+	r.click("card/details")
+	shows("after a click on the link of the card", true)
 	r.click("button/details")
 	shows("after a click on Details", false)
 	r.click("button/details")

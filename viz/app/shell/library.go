@@ -118,7 +118,7 @@ func (s *Shell) drawLibrary() {
 		in.Open = s.origin.file.Name
 	}
 	if s.dialog == dialogSearch {
-		in.Field = ui.TextField{ID: fieldID, Text: s.field.Text, Caret: s.field.caret(), Error: s.field.Error}
+		in.Field = s.field.View(fieldID)
 	}
 	for _, run := range s.shelf {
 		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)

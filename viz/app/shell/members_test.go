@@ -139,7 +139,8 @@ func TestALearnerIsNotOfferedToLead(t *testing.T) {
 func TestTheTableOfVerbsFillsTheMenuAndTheHints(t *testing.T) {
 	r := open(t, wide).lead()
 	r.rightClick(r.position(2))
-	r.click(r.find("menu/", "Other actions").ID)
+	r.click("card/other")
+	r.click(r.find("menu/", "More actions").ID)
 	r.click(r.find("menu/", "demote").ID)
 	r.did("demote s2")
 	r.key("/")

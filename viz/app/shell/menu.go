@@ -55,9 +55,9 @@ func (m *model) menuItems(entries []widget.Item) (items []menuItem) {
 	return items
 }
 
-// otherActionsMenu returns the intent that opens the second menu of a server.
-func otherActionsMenu(id raft.ID) intent {
-	list := func(s *Shell) []menuItem { return s.menuItems(s.choices().OtherActions(id)) }
+// actionLinesMenu returns the intent that opens the menu with the rarest actions on a server.
+func actionLinesMenu(id raft.ID) intent {
+	list := func(s *Shell) []menuItem { return s.menuItems(s.choices().ActionLines(id)) }
 	return showMenu{menu{Of: scene.ThingServer(id), Centered: true, list: list}}
 }
 
@@ -82,15 +82,27 @@ func buttonMenu(button, title string, list func(*Shell) []menuItem) intent {
 	return showMenu{menu{Centered: true, list: list, title: title, button: button}}
 }
 
+// actionsOf returns the intent that opens the card of a thing, or else its menu. node may be "".
+func actionsOf(node string, m menu) intent {
+	if hasCard(m.Of) {
+		return openCard{Of: m.Of, Node: node}
+	}
+	return showMenu{m}
+}
+
 // showMenu opens the menu of a thing.
 type showMenu struct{ Menu menu }
 
 func (i showMenu) apply(m *model) {
 	menu := i.Menu
+	if m.card != nil {
+		closeCard{}.apply(m)
+	}
 	m.menu = &menu
 	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
-		m.byMenu = !m.inspects() // before the selection changes
-		m.selected = menu.Of
+		inDetails := m.inspects()
+		m.setSelected(menu.Of)
+		m.byMenu = !inDetails
 	}
 }
 
@@ -124,7 +136,10 @@ func (s *Shell) drawMenu() {
 		m.Items = append(m.Items, ui.MenuItem{ID: s.on("menu/"+strconv.Itoa(i), fromMenu{items[i].Intent}), Label: items[i].Label, Key: key, Selected: items[i].Chosen})
 	}
 	at := s.menu.At
-	if s.menu.Centered {
+	if s.menu.Centered && hasCard(s.menu.Of) {
+		r := s.cardRoom(s.menu.Of.ID()).Place(c.MenuSize(m))
+		at = draw.Point{X: r.X, Y: r.Y}
+	} else if s.menu.Centered {
 		at = s.areas.stage.Center()
 		if n := s.tree.Find(s.menu.Of.ID()); n != nil && s.menu.Of.Kind != scene.Nothing {
 			at = draw.Point{X: n.Rect.X + n.Rect.W, Y: n.Rect.Y}

@@ -27,7 +27,7 @@ func (s *Shell) Mirror(scale float64) string {
 	})}
 	// Tab moves from the stage to the first panel, and from the last panel back to the stage. The
 	// next Tab leaves the canvas.
-	modal := s.modal()
+	modal := s.modal() || s.card != nil
 	m.Tab = [2]bool{modal || s.focus != "", modal || s.nextStop(false) != ""}
 	return jsonText(m, nil)
 }

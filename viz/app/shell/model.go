@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/headline"
@@ -54,8 +55,10 @@ type model struct {
 	feed       feed.Panel
 	about      recordingPanel
 	sidebar    controlsPanel
+	cards      cards.Panel
 
 	dialogs
+	focus  string // the node with the keyboard's focus; "" is the stage
 	menu   *menu
 	toast  *toast
 	phone  bool   // the last layout was that of a phone
@@ -81,6 +84,8 @@ func (back) apply(m *model) {
 		m.menu = nil
 	case m.dialog != noDialog:
 		m.dialog = noDialog
+	case m.card != nil:
+		closeCard{}.apply(m)
 	case m.stage.Cancel():
 	case m.player.Seeking():
 		cancelSeek{}.apply(m)
@@ -95,7 +100,7 @@ func (back) apply(m *model) {
 	case m.story.IsOpen():
 		m.story.Close()
 	case m.selected.Kind != scene.Nothing:
-		m.selected = scene.Thing{}
+		m.setSelected(scene.Thing{})
 		m.frozen = 0
 	default:
 		m.drawer = noDrawer

@@ -6,7 +6,6 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/ui"
 )
 
@@ -14,8 +13,8 @@ import (
 type Paste struct{ Text string }
 
 func (i Paste) apply(m *model) {
-	if m.dialogHasField() {
-		edit{names.Printable(m.field.Text+i.Text[:min(len(i.Text), maxPaste)], maxField)}.apply(m)
+	if f := m.openField(); f != nil {
+		f.Insert(i.Text[:min(len(i.Text), maxPaste)])
 		return
 	}
 	editing := m.dialog == dialogLogs

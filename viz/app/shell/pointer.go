@@ -39,6 +39,9 @@ func (s *Shell) pointer(in *ui.Input) {
 		s.pressed = ""
 		s.dirty = true
 		if g.Move != nil {
+			if s.card != nil { // it would hide the effect of the drag
+				s.Apply(closeCard{})
+			}
 			s.request(g.Move(s.input(in)))
 		}
 	case in.Click:
@@ -129,6 +132,8 @@ func (s *Shell) click(in *ui.Input) {
 	s.dirty = true
 	n := s.tree.At(in.Start)
 	switch {
+	case s.card != nil:
+		s.clickWithCard(n)
 	case n == nil && s.menu != nil:
 		s.menu = nil
 	case n == nil:
@@ -142,23 +147,34 @@ func (s *Shell) click(in *ui.Input) {
 			s.menu = nil
 			return
 		}
-		s.focus = ""
-		if n.Role == ui.RoleTextBox {
-			s.focus = n.ID
-		}
-		s.Press(n.ID, false)
+		s.clickNode(n)
 	}
 }
 
-// openMenu opens the menu of the thing under the pointer.
+// clickNode presses the node under the pointer.
+func (s *Shell) clickNode(n *ui.Node) {
+	s.focus = ""
+	s.Press(n.ID, false)
+	s.notePointer()
+}
+
+// notePointer records that the pointer has opened a card, if one is open.
+func (s *Shell) notePointer() {
+	if s.card != nil {
+		s.card.byPointer = true
+	}
+}
+
+// openMenu opens the card or the menu of the thing under the pointer.
 func (s *Shell) openMenu(in *ui.Input) {
 	s.drop()
 	if s.dialog != noDialog {
 		return
 	}
-	t := scene.Thing{}
+	t, node := scene.Thing{}, ""
 	if n := s.tree.At(in.Pointer); n != nil {
-		t = s.scratch.Thing(n.ID)
+		node = n.ID
+		t = s.scratch.Thing(node)
 		if t.Kind == scene.Nothing && widget.IsControl(n) {
 			return
 		}
@@ -166,5 +182,7 @@ func (s *Shell) openMenu(in *ui.Input) {
 	if t.Kind == scene.Nothing && !s.areas.stage.Contains(in.Pointer) {
 		return
 	}
-	s.Apply(showMenu{menu{Of: t, At: in.Pointer}})
+	s.focus = ""
+	s.Apply(actionsOf(node, menu{Of: t, At: in.Pointer}))
+	s.notePointer()
 }

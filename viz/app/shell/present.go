@@ -157,7 +157,7 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	if broken := s.view.Verdict.Violations; len(broken) > 0 {
 		text, color = "Violated: "+string(broken[0].Property), c.Theme.Danger
 	} else if task && praise == "" {
-		text = "Right-click or hold a server for its actions."
+		text = s.forDevice("Click a server for its actions.")
 	}
 	if text != "" && c.Width(draw.Sans, size, text) < r.W {
 		c.Label(r.Center(), "present/note", text, draw.Sans, size, draw.Center, color, false)

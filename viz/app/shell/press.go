@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // Press presses the node with the given ID. It reports whether there is such a node and whether it
@@ -12,6 +13,9 @@ func (s *Shell) Press(id string, _ bool) bool {
 	switch n := s.tree.Find(id); {
 	case n == nil:
 		i = s.hidden(id)
+	case n.Role == ui.RoleTextBox:
+		s.setFocus(id)
+		return true
 	case !n.Disabled:
 		i = s.intentOf(id)
 	}
@@ -34,7 +38,7 @@ func (s *Shell) onFor(id string, i intent, c *Command) string {
 // intentOf returns the intent for a press on a node, or nil.
 func (s *Shell) intentOf(id string) intent {
 	if t := s.scratch.Thing(id); t.Kind != scene.Nothing {
-		return s.pressThing(t)
+		return s.pressThing(t, id)
 	}
 	if event, at, ok := s.scratch.Instant(id); ok {
 		return visit{event, at}
@@ -47,12 +51,15 @@ func (s *Shell) intentOf(id string) intent {
 
 // pressThing returns the intent for a click on a thing on the stage or in the logs. It
 // never injects a fault.
-func (s *Shell) pressThing(t scene.Thing) intent {
+func (s *Shell) pressThing(t scene.Thing, node string) intent {
 	switch t.Kind {
 	case scene.Server:
 		if s.armed() {
 			return choose{t.Server}
 		}
+		return openCard{Of: t, Node: node}
+	case scene.Client:
+		return openCard{Of: t, Node: node}
 	case scene.Cell:
 		return followCell{t}
 	case scene.Operation:
@@ -63,7 +70,7 @@ func (s *Shell) pressThing(t scene.Thing) intent {
 	return Select{t}
 }
 
-// hidden returns the intent of a button that is in a menu or a folded section, or nil. Programs press
+// hidden returns the intent of a button that is in a menu, a card or a folded section, or nil. Programs press
 // such buttons by their IDs.
 func (s *Shell) hidden(id string) intent {
 	if c := byNode(id); c != nil && s.offers(c) {

@@ -69,26 +69,12 @@ func TestTheSpeedIsTheOneThatWasSetWhileTimeStandsStill(t *testing.T) {
 
 // A disabled control shows the reason.
 func TestDisabledControlsGiveAReason(t *testing.T) {
-	for _, c := range []struct {
-		size draw.Point
-		want string
-	}{{wide, "select a server"}, {phone, "select a server"}} {
-		r := open(t, c.size).lead()
-		r.Apply(fold{"run"})
-		r.Apply(showDrawer{drawerMore})
-		r.tick(1)
-		if r.drawn(c.want) || !r.drawn("acts on "+names.Server(r.leader())) {
-			t.Errorf("%v: who leads is not what crashes", c.size)
-		}
-		_ = r.Do("crash leader")
-		r.tick(1)
-		if !r.drawn(c.want) {
-			t.Errorf("%v: nobody leads, and nothing says %q", c.size, c.want)
-		}
+	for _, size := range []draw.Point{wide, phone} {
+		r := open(t, size).lead()
 		_ = r.Do("clients 0")
 		r.tick(1)
 		if n := r.node("button/fire"); !n.Disabled || n.Value == "" || !r.drawn("No clients") {
-			t.Errorf("%v: without clients: %+v", c.size, n)
+			t.Errorf("%v: without clients: %+v", size, n)
 		}
 	}
 }

@@ -35,9 +35,9 @@ func (m *model) awaitsPlay() bool {
 	return !blocked && !m.speaker.Waits(p)
 }
 
-// yieldHighlight takes the highlight from a button while Play has it.
+// yieldHighlight takes the highlight from a button while Play or the card of a client has it.
 func (m *model) yieldHighlight(b *ui.Button) {
-	if b.Kind == ui.Primary && m.awaitsPlay() {
+	if b.Kind == ui.Primary && (m.awaitsPlay() || m.cardHasFields()) {
 		b.Kind = ui.Button{}.Kind
 	}
 }

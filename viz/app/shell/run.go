@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/guide"
@@ -55,6 +56,7 @@ func (m *model) replace(r run) {
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}
 	m.feed = feed.Panel{}
+	m.cards = cards.Panel{}
 	m.charts = charts.Panel{}
 	m.enteredTab = tabCluster
 	m.story.Close()

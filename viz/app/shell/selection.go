@@ -12,6 +12,29 @@ type selection struct {
 	hover    scene.Thing
 	frozen   netsim.EventID // the message on which the run was paused, 0 if none
 	byMenu   bool           // the thing is selected only while its menu is open
+	quiet    bool           // a card has selected the thing, so it does not open Details
+	card     *thingCard     // the open card of the selected thing, or nil
+}
+
+// setSelected selects a thing, and closes the card of the one before.
+func (s *selection) setSelected(t scene.Thing) {
+	s.selected = t
+	s.byMenu = false
+	s.quiet = false
+	s.card = nil
+}
+
+// selectionOpensDetails reports whether Details is to show the selected thing.
+func (s *selection) selectionOpensDetails() bool {
+	return s.selected.Kind != scene.Nothing && !s.byMenu && !s.quiet
+}
+
+// inspected returns the thing that Details is to show, or the zero value.
+func (s *selection) inspected() scene.Thing {
+	if s.selectionOpensDetails() {
+		return s.selected
+	}
+	return scene.Thing{}
 }
 
 // choices returns the input for the targets of commands and the entries of menus.
@@ -23,8 +46,7 @@ func (m *model) choices() choices.In {
 type Select struct{ Thing scene.Thing }
 
 func (i Select) apply(m *model) {
-	m.selected = i.Thing
-	m.byMenu = false
+	m.setSelected(i.Thing)
 	m.menu = nil
 	m.story.Close()
 	if i.Thing.Kind != scene.Message {
@@ -36,8 +58,7 @@ func (i Select) apply(m *model) {
 type freeze struct{ Thing scene.Thing }
 
 func (i freeze) apply(m *model) {
-	m.selected = i.Thing
-	m.byMenu = false
+	m.setSelected(i.Thing)
 	m.player.Halt()
 	m.pause.chosen = true
 	m.frozen = i.Thing.Message
@@ -47,7 +68,7 @@ func (i freeze) apply(m *model) {
 // forget clears references to things that no longer exist.
 func (m *model) forget() {
 	if !m.choices().Exists(m.selected) {
-		m.selected = scene.Thing{}
+		m.setSelected(scene.Thing{})
 	}
 	if m.frozen != 0 && m.view.Message(m.frozen) == nil {
 		m.frozen = 0

@@ -65,7 +65,6 @@ type Shell struct {
 
 	headlineIn headline.In // of the last layout
 
-	focus   string    // the node with the keyboard's focus; "" is the stage
 	visible bool      // the focus ring is shown
 	under   string    // the node under the pointer
 	used    bool      // it was pressed since the pointer reached it, so it needs no tooltip
@@ -74,6 +73,8 @@ type Shell struct {
 	pressed string    // the node that is held down
 	gesture widget.Gesture
 	shift   bool // the Shift key is held
+
+	beforeCard string // the node that gets the focus back when the card closes
 }
 
 // Tick is the input of one tick.
@@ -206,7 +207,7 @@ func (s *Shell) Update(t Tick) bool {
 	if s.stage.Tick() {
 		s.dirty = true
 	}
-	if s.dialogHasField() && s.tick%30 == 0 {
+	if s.openField() != nil && s.tick%30 == 0 {
 		s.dirty = true // the caret blinks
 	}
 	if theme := s.themeNow(); s.ctx.Theme != theme {

@@ -42,6 +42,7 @@ func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
 	r := open(t, wide).lead()
 	r.key("L")
 	r.click("client/1")
+	r.click("card/details")
 	r.click("inspector/story")
 	answered := func() bool {
 		r.tick(TicksPerSecond / 2)

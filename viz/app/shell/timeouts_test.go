@@ -12,14 +12,14 @@ import (
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.key(number(int64(r.leader())))
-	r.click(r.more("button/timeout"))
+	r.key("T")
 	r.find("toast", "no election timer")
 	r.perform("crash s2")
 	r.key("2")
-	r.click(r.more("button/timeout"))
+	r.key("T")
 	r.find("toast", "S2 does not run")
-	r.key("3")
-	r.click(r.find("button/timeout", "S3").ID)
+	r.click("server/3")
+	r.click("card/timeout")
 	r.did("crash s2", "timeout s3")
 	r.find("tip", "ignore S3")
 	if r.lead(); r.server(3).Raft.Term != 1 {

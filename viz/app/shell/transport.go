@@ -62,7 +62,7 @@ func (s *Shell) drawPlay(r draw.Rect) {
 	switch {
 	case b.Disabled:
 		fill = c.Theme.Down
-	case s.awaitsPlay():
+	case s.awaitsPlay() && !s.cardHasFields():
 		fill = c.Theme.Accent
 		ink = c.Theme.OnAccent
 		c.List.Circle(r.Center(), r.H/2+2, 0, fill, 2) // colour alone is no mark

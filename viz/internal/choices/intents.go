@@ -9,6 +9,6 @@ import (
 type (
 	// Freeze pauses the run and selects a message.
 	Freeze struct{ Message scene.Thing }
-	// OpenOtherActions opens the menu of [In.OtherActions].
-	OpenOtherActions struct{ Server raft.ID }
+	// OpenActionLines opens the menu of [In.ActionLines].
+	OpenActionLines struct{ Server raft.ID }
 )

@@ -40,9 +40,9 @@ func do(label, command string, a script.Action) widget.Item {
 	return widget.Item{Label: label, Command: command, Intent: a}
 }
 
-// OtherActions lists the verbs of the action language that need only a server, and that the menu of
+// ActionLines lists the verbs of the action language that need only a server, and that the menu of
 // the server does not have.
-func (in In) OtherActions(id raft.ID) (items []widget.Item) {
+func (in In) ActionLines(id raft.ID) (items []widget.Item) {
 	listed := map[string]bool{}
 	for _, item := range in.serverItems(id) {
 		if a, ok := item.Intent.(script.Action); ok {
@@ -111,7 +111,7 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		items = append(items, widget.Item{Command: "oneway", Label: "Cut one way from " + names.Server(id)})
 	}
 	items = append(items, in.memberItems(s)...)
-	return append(items, widget.Item{Label: "Other actions…", Intent: OpenOtherActions{id}})
+	return append(items, widget.Item{Label: "More actions…", Intent: OpenActionLines{id}})
 }
 
 func (in In) clientItems(id kv.ClientID) []widget.Item {

@@ -32,6 +32,16 @@ func (l *Library) results(query string) Topic {
 	return t
 }
 
+// noMatchRow returns the row that takes the place of the results if there are none.
+func (p *page) noMatchRow(width float32) widget.Row {
+	const hint = "No scenario fits. Try fewer words, or one word such as vote, partition or snapshot."
+	c := p.c
+	return widget.Row{Height: c.ParagraphHeight(width, hint, draw.Sans, ui.SizeBody), Draw: func(r draw.Rect) {
+		c.Add(ui.Node{ID: "library/none", Role: ui.RoleStatus, Label: hint, Rect: r})
+		c.Paragraph(r, hint, draw.Sans, ui.SizeBody, c.Theme.Dim)
+	}}
+}
+
 // answerRows returns a row for each answer, with its question and the name of its tile.
 func (p *page) answerRows(answers []scenarios.Match, width float32) (rows []widget.Row) {
 	const longestLine = 760 // in points

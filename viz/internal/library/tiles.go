@@ -26,6 +26,9 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	columns := max(int((width+tileGap)/(minTileWidth+tileGap)), 1)
 	w := (width+tileGap)/float32(columns) - tileGap
 	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
+	if len(t.Scenarios) == 0 && len(t.Answers) == 0 {
+		return append(rows, p.noMatchRow(width))
+	}
 	rows = append(rows, p.answerRows(t.Answers, width)...)
 	for list := range slices.Chunk(t.Scenarios, columns) {
 		summary := float32(0)

@@ -1,0 +1,233 @@
+package shell
+
+import (
+	"cmp"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// thingCard is the open card of the selected server or client.
+type thingCard struct {
+	// node is the node beside which the card stands. A server may have several.
+	node string
+	// byPointer reports that a click or a tap opened the card. The keys then stay with the stage.
+	byPointer bool
+	drawn     bool
+}
+
+// hasCard reports whether a thing has a card in place of a menu.
+func hasCard(t scene.Thing) bool { return t.Kind == scene.Server || t.Kind == scene.Client }
+
+// openCard selects a server or a client, and opens its card. Node may be "".
+type openCard struct {
+	Of   scene.Thing
+	Node string
+}
+
+func (i openCard) apply(m *model) {
+	m.stage.Cancel()
+	m.menu = nil
+	inDetails := m.selectionOpensDetails() // closing Details would move the layout too
+	m.setSelected(i.Of)
+	m.quiet = !inDetails
+	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
+	m.cards.Fill(i.Of.Client, m.keyName(), m.freeTokens(1))
+}
+
+// closeCard closes the card. The selection ends with it, unless Details shows it.
+type closeCard struct{}
+
+func (closeCard) apply(m *model) {
+	m.card = nil
+	if m.quiet {
+		m.setSelected(scene.Thing{})
+	}
+}
+
+// fromCard is the intent of a button of a card. It also closes the card.
+type fromCard struct{ intent }
+
+func (i fromCard) apply(m *model) {
+	closeCard{}.apply(m)
+	i.intent.apply(m)
+}
+
+// sendFromCard starts the operation of a client's card. After an error in a field, the card stays.
+type sendFromCard struct{ Kind kv.Kind }
+
+func (i sendFromCard) apply(m *model) {
+	if action, ok := m.cards.Submit(i.Kind); ok {
+		fromCard{operate{action}}.apply(m)
+	}
+}
+
+// cardDetails replaces the card with Details.
+type cardDetails struct{}
+
+func (cardDetails) apply(m *model) {
+	if m.drawer == drawerMore {
+		m.drawer = noDrawer
+	}
+	Select{m.selected}.apply(m)
+}
+
+// cardMenu replaces the card with the menu of the other actions.
+type cardMenu struct{}
+
+func (cardMenu) apply(m *model) {
+	t := m.selected
+	list := func(s *Shell) []menuItem { return s.menuItems(s.otherActions(t)) }
+	fromCard{showMenu{menu{Of: t, Centered: true, list: list}}}.apply(m)
+}
+
+// otherActions returns the actions on a server or a client that its card has no button for.
+func (m *model) otherActions(t scene.Thing) []widget.Item {
+	if m.player.Recording != nil {
+		return nil
+	}
+	return m.choices().OtherActions(t, m.questions(t))
+}
+
+// cardHasFields reports whether the card of a client is open, with its key and its value.
+func (m *model) cardHasFields() bool {
+	return m.card != nil && m.selected.Kind == scene.Client && cards.Sends(m.view, m.selected.Client)
+}
+
+// ownKey returns the key of the last operation from a card, until an action uses another key. It
+// returns "" otherwise.
+func (m *model) ownKey() string {
+	key := m.cards.SentKey()
+	if key == "" {
+		return ""
+	}
+	for _, step := range m.player.World.Performed() {
+		switch a := step.Action.(type) {
+		case script.Do:
+			if a.Op.Key == key {
+				return key
+			}
+			return ""
+		case script.Fire, script.Load:
+			return ""
+		}
+	}
+	return ""
+}
+
+// largestCard is the maximum scale of a card. A larger one would hide the cluster on a projector.
+const largestCard = 1.8
+
+// drawCard draws the card of the selection, and moves the focus into it and back.
+func (s *Shell) drawCard() {
+	if s.modal() || s.armed() {
+		s.card = nil
+	}
+	if s.card == nil {
+		if cards.Has(s.focus) {
+			s.focus = s.beforeCard
+		}
+		return
+	}
+	opens := !s.card.drawn
+	s.card.drawn = true
+	if opens && !cards.Has(s.focus) {
+		s.beforeCard = s.focus
+	}
+	// Without the focus in a field, the letters of a value would be the keys of faults.
+	if s.cardHasFields() && !s.touch && (opens || s.focus == "") {
+		s.focus = s.cards.NextField()
+	}
+	c := &s.ctx
+	c.Focus = s.focus
+	if !s.areas.narrow {
+		c.Type = min(barType*s.areas.scale, largestCard)
+	}
+	s.place(&s.cards, s.cards.Draw(s.surface(), s.view, s.cardIn()))
+	c.Type = 0
+	if opens && !s.card.byPointer && s.focus != s.cards.NextField() {
+		s.focusCard()
+	}
+}
+
+// focusCard moves the focus to the first control of the card.
+func (s *Shell) focusCard() {
+	switch {
+	case s.cardHasFields():
+		s.focus = s.cards.NextField()
+	case s.visible:
+		s.focus = s.cards.FirstControl()
+	default: // a program has opened it, and Space must not press a fault whose focus ring is hidden
+		s.focus = cards.CloseID
+	}
+	s.dirty = true
+}
+
+// cardIn returns the contents of the open card.
+func (s *Shell) cardIn() cards.In {
+	in := cards.In{
+		Of:           s.selected,
+		OtherActions: len(s.otherActions(s.selected)) > 0,
+		Details:      !s.presenting,
+		Compact:      s.areas.narrow,
+		Room:         s.cardRoom(s.card.node),
+	}
+	if s.player.Recording == nil {
+		in.Actions = s.choices().CardActions(s.selected.Server)
+	}
+	if !s.player.Base.Config.Given.IsZero() { // such logs usually come from an exam
+		in.Question = s.firstQuestion()
+	}
+	return in
+}
+
+// cardRoom returns the places for the card of the selection, beside a node. They leave the logs visible.
+func (s *Shell) cardRoom(node string) cards.Room {
+	const margin = 6
+	a := &s.areas
+	widest := a.whole
+	if !isLandscape(s.size) { // such a phone is too low
+		widest.H -= a.bar.H
+	}
+	if logs := s.tree.Find("logs"); logs != nil { // the view of the service has logs too
+		if logs.Rect.X > a.stage.X+a.stage.W/4 {
+			widest.W = logs.Rect.X
+		} else {
+			widest.H = logs.Rect.Y
+		}
+	}
+	centre := a.stage.Center()
+	room := cards.Room{
+		Subject: draw.Rect{X: centre.X, Y: centre.Y},
+		Stage:   a.stage.Intersect(widest).Inset(margin),
+		Widest:  widest.Inset(margin),
+	}
+	if n := cmp.Or(s.tree.Find(node), s.tree.Find(s.selected.ID())); n != nil {
+		room.Subject = n.Rect
+	}
+	return room
+}
+
+// clickWithCard presses a node, which may be nil, while a card is open. A click beside the card closes
+// it, and has its usual effect too.
+func (s *Shell) clickWithCard(n *ui.Node) {
+	card := s.card
+	inside := n != nil && (n.ID == cards.ID || cards.Has(n.ID))
+	switch {
+	case n == nil || n.ID == card.node:
+		s.focus = ""
+	case n.Disabled || n.ID == cards.ID:
+	case n.Role == ui.RoleTextBox:
+		s.setFocus(n.ID)
+	default:
+		s.clickNode(n)
+	}
+	if !inside && s.card == card {
+		s.Apply(closeCard{})
+	}
+}

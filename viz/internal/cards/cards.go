@@ -1,0 +1,167 @@
+// Package cards has the cards that a click on a server or a client opens.
+//
+// A card shows the state of its subject and its common actions. It floats beside the subject, so that
+// it never moves the layout. At most one card is open.
+package cards
+
+import (
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// ID is the node of the open card. The IDs of its parts begin with "card/".
+const ID = "card"
+
+// CloseID is the node of the button that closes the card.
+const CloseID = ID + "/close"
+
+// Has reports whether a node is a part of a card.
+func Has(node string) bool { return strings.HasPrefix(node, ID+"/") }
+
+// Panel has the fields of a client's card, and the keys that the clients remember.
+type Panel struct {
+	client     kv.ClientID // the owner of the fields
+	key, value widget.Field
+	keys       map[kv.ClientID]string
+	sentKey    string // of the last operation from any card
+
+	firstControl string // of the last layout
+}
+
+// In has all that a card may read beside the view.
+type In struct {
+	Of scene.Thing // a server or a client of the view
+	// Actions are the buttons of a server. One without an intent is disabled.
+	Actions []widget.Item
+	// Question is a further button of a server, unless its Intent is nil.
+	Question widget.Item
+	// OtherActions and Details show the links of these names.
+	OtherActions, Details bool
+	// Compact selects the low layout of a phone.
+	Compact bool
+	Room    Room
+}
+
+// The sizes of a card, in points before scaling.
+const (
+	wideWidth    = 300
+	compactWidth = 400
+	padding      = 14
+	lineHeight   = 22
+)
+
+// layout has the values of one layout.
+type layout struct {
+	In
+	c    widget.Surface
+	view *cluster.View
+}
+
+// Draw draws the card, and returns its rectangle.
+func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
+	l := &layout{In: in, c: c, view: v}
+	var title string
+	var rows []widget.Row
+	if in.Of.Kind == scene.Server {
+		title, rows = l.server(v.Server(in.Of.Server))
+	} else {
+		title, rows = l.client(p, v.Client(in.Of.Client))
+	}
+	rows = append([]widget.Row{l.headRow(title)}, rows...)
+	if in.OtherActions && !in.Compact {
+		rows = append(rows, l.footRow())
+	}
+	width, margin := c.Size(wideWidth), c.Size(widget.Gap)
+	if in.Compact {
+		width = compactWidth
+		margin = 4
+	}
+	_, height := widget.Heights(rows)
+	r := in.Room.Place(width, height+2*margin)
+	c.Popover(r, in.Room.Subject, ID, title)
+	first := len(c.Tree.Nodes)
+	inner := draw.Rect{X: r.X + c.Size(padding), Y: r.Y + margin, W: r.W - 2*c.Size(padding), H: height}
+	for _, row := range rows {
+		row.Draw(widget.CutTop(&inner, row.Height))
+	}
+	p.firstControl = firstAction(c.Tree.Nodes[first:], c.Bindings)
+	return r
+}
+
+// FirstControl returns the node of the last layout that gets the focus when a key opens the card.
+func (p *Panel) FirstControl() string { return p.firstControl }
+
+// firstAction returns the first button that performs an action, or else the one that closes the card.
+func firstAction(nodes []ui.Node, bound widget.Bindings) string {
+	for _, n := range nodes {
+		if _, acts := bound[n.ID].Intent.(Perform); acts && !n.Disabled {
+			return n.ID
+		}
+	}
+	return CloseID
+}
+
+// headRow returns the row with the title and the links.
+func (l *layout) headRow(title string) widget.Row {
+	c := l.c
+	var links []ui.Button
+	if l.OtherActions && l.Compact {
+		links = append(links, l.otherActions())
+	}
+	if l.Details {
+		links = append(links, ui.Button{ID: c.On(ID+"/details", OpenDetails{}), Label: "Details", Kind: ui.Link})
+	}
+	links = append(links, ui.Button{ID: c.On(CloseID, Close{}), Label: "Close", Key: "Escape", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
+	return widget.Row{Height: c.ControlHeight(), Draw: func(r draw.Rect) {
+		r.W += c.Size(padding - widget.Gap) // the cross has its own margin
+		width := float32(0)
+		for _, b := range links {
+			width += c.ButtonWidth(b)
+		}
+		right := widget.CutRight(&r, width)
+		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, title, draw.SansBold, ui.SizeBody+1, draw.Left, max(r.W, 1), c.Theme.Text)
+		for _, b := range links {
+			c.Button(widget.CutLeft(&right, c.ButtonWidth(b)), b)
+		}
+	}}
+}
+
+func (l *layout) otherActions() ui.Button {
+	return ui.Button{ID: l.c.On(ID+"/other", OpenOtherActions{}), Label: "Other actions", Kind: ui.Link}
+}
+
+// footRow returns the row with the link to the other actions.
+func (l *layout) footRow() widget.Row {
+	const labelInset = 11 // a button's label begins here
+	c, b := l.c, l.otherActions()
+	b.Icon = draw.IconChevronRight
+	b.IconAfter = true
+	return widget.Row{Height: c.ControlHeight(), Draw: func(r draw.Rect) {
+		r.X -= labelInset
+		c.Button(widget.CutLeft(&r, c.ButtonWidth(b)+1), b)
+	}}
+}
+
+// buttonRow returns a row of buttons of equal width, with a gap below it.
+func (l *layout) buttonRow(buttons ...ui.Button) widget.Row {
+	c := l.c
+	return widget.Row{Height: c.ControlHeight() + widget.Gap, Draw: func(r draw.Rect) {
+		r.H -= widget.Gap
+		width := (r.W+widget.Gap)/float32(len(buttons)) - widget.Gap
+		for _, b := range buttons {
+			b.Centered = true
+			b.Strong = true
+			c.Button(widget.CutLeft(&r, width), b)
+			widget.CutLeft(&r, widget.Gap)
+		}
+	}}
+}
+
+// gapRow returns an empty row.
+func gapRow() widget.Row { return widget.Row{Height: widget.Gap, Draw: func(draw.Rect) {}} }

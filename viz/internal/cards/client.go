@@ -1,0 +1,183 @@
+package cards
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The nodes of the fields of a client's card.
+const (
+	KeyID   = ID + "/key"
+	ValueID = ID + "/value"
+)
+
+// The size limits of the fields, in bytes. They are below [widget.FieldBytes], so that a text which
+// the field has cut is always refused.
+const (
+	maxKey   = 64
+	maxValue = 256
+)
+
+// Fill prepares the fields for a client. The key is the client's own last one, else that of the last
+// operation from any card, else the given one. Typing replaces the proposed value.
+func (p *Panel) Fill(client kv.ClientID, key, value string) {
+	p.client = client
+	p.key = widget.Field{Text: cmp.Or(p.keys[client], p.sentKey, key)}
+	p.value = widget.Field{Text: value}
+	p.value.SelectAll()
+}
+
+// Field returns the field with the ID of a node, or nil.
+func (p *Panel) Field(node string) *widget.Field {
+	switch node {
+	case KeyID:
+		return &p.key
+	case ValueID:
+		return &p.value
+	}
+	return nil
+}
+
+// NextField returns the node of the field in which the user should type: the one with an error, or
+// else the value.
+func (p *Panel) NextField() string {
+	if p.key.Error != "" {
+		return KeyID
+	}
+	return ValueID
+}
+
+// SentKey returns the key of the last operation from any card, or "".
+func (p *Panel) SentKey() string { return p.sentKey }
+
+// Submit returns the operation that the fields describe, and remembers its key. If a field is invalid,
+// ok is false and the card shows the error.
+func (p *Panel) Submit(kind kv.Kind) (action script.Do, ok bool) {
+	op := kv.Op{Kind: kind, Key: p.key.Text}
+	if kind != kv.Get {
+		op.Value = p.value.Text
+	}
+	p.key.Error = tooLong("key", op.Key, maxKey)
+	p.value.Error = tooLong("value", op.Value, maxValue)
+	if op.Key == "" {
+		p.key.Error = "The key is empty. Type one, such as x."
+	}
+	if p.problem() != "" {
+		return script.Do{}, false
+	}
+	if p.keys == nil {
+		p.keys = map[kv.ClientID]string{}
+	}
+	p.keys[p.client] = op.Key
+	p.sentKey = op.Key
+	return script.Do{Client: p.client, Op: op}, true
+}
+
+// problem returns the first error of the fields, or "".
+func (p *Panel) problem() string { return cmp.Or(p.key.Error, p.value.Error) }
+
+// tooLong returns the error for a text above its limit, or "".
+func tooLong(field, text string, limit int) string {
+	if len(text) <= limit {
+		return ""
+	}
+	return fmt.Sprintf("The %s is too long: at most %d bytes.", field, limit)
+}
+
+// Sends reports whether a client can start operations. One that has left cannot, and a recording has
+// no actions.
+func Sends(v *cluster.View, client kv.ClientID) bool {
+	return v.Playback == nil && int(client) <= v.Active
+}
+
+// client returns the title and the rows of a client's card.
+func (l *layout) client(p *Panel, client *cluster.ClientView) (title string, rows []widget.Row) {
+	if Sends(l.view, client.ID) {
+		appendButton := l.sendButton(kv.Append)
+		appendButton.Kind = ui.Primary
+		rows = append(rows, l.fieldRow(p), gapRow(), l.buttonRow(appendButton, l.sendButton(kv.Put), l.sendButton(kv.Get)))
+	}
+	return "Client " + names.Client(client.ID), append(rows, l.statusRow(p, client))
+}
+
+// kindNames has the names of the operations, as the interface writes them.
+var kindNames = map[kv.Kind]string{kv.Append: "Append", kv.Put: "Put", kv.Get: "Get", kv.CompareAndSwap: "Compare-and-swap"}
+
+func (l *layout) sendButton(kind kv.Kind) ui.Button {
+	return ui.Button{ID: l.c.On(ID+"/"+kind.String(), Send{kind}), Label: kindNames[kind]}
+}
+
+// fieldRow returns the row with the key and the value, below their labels.
+func (l *layout) fieldRow(p *Panel) widget.Row {
+	c := l.c
+	labelHeight := c.Size(16)
+	drawField := func(r draw.Rect, id, label string) {
+		top := widget.CutTop(&r, labelHeight)
+		c.Text(draw.Point{X: top.X, Y: top.Center().Y - 2}, label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
+		field := p.Field(id).View(id)
+		field.Label = label
+		c.TextField(r, field)
+	}
+	return widget.Row{Height: labelHeight + c.ControlHeight(), Draw: func(r draw.Rect) {
+		drawField(widget.CutLeft(&r, (r.W-2*widget.Gap)/3), KeyID, "key")
+		widget.CutLeft(&r, widget.Gap)
+		drawField(r, ValueID, "value")
+	}}
+}
+
+// statusRow returns the line with the error of a field, or else with the state of the client.
+func (l *layout) statusRow(p *Panel, client *cluster.ClientView) widget.Row {
+	c := l.c
+	text, color := status(client, l.view.Playback, c.Theme)
+	if p.problem() != "" {
+		text = p.problem()
+		color = c.Theme.Danger
+	}
+	return widget.Row{Height: c.Size(lineHeight), Draw: func(r draw.Rect) {
+		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, draw.Sans, ui.SizeBody, draw.Left, r.W, color)
+		c.Add(ui.Node{ID: ID + "/result", Role: ui.RoleStatus, Label: text, Rect: r})
+	}}
+}
+
+// status describes the outstanding operation of a client, or else its last result. recorded is nil
+// unless the run is a recording.
+func status(c *cluster.ClientView, recorded *cluster.Playback, theme *ui.Theme) (text string, color draw.Color) {
+	switch {
+	case c.Busy:
+		return "Waiting: " + operationText(c.Op), theme.Text
+	case c.GaveUp:
+		return "No result: " + operationText(c.Op), theme.Warning
+	case c.Completed == 0:
+		return "No result yet", theme.Dim
+	case c.Last.Expired:
+		return "Session expired: " + operationText(c.LastOp), theme.Warning
+	}
+	text = "Last result: " + operationText(c.LastOp)
+	outcome := recorded.Outcome(c.ID, c.Last.Seq)
+	switch {
+	case c.LastOp.Kind == kv.Get:
+		return text + " → " + names.Quoted(string(c.Last.Value)) + outcome, theme.OK
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		return text + " → " + cluster.SwapResult(c.Last.Swapped), theme.Text
+	case outcome != "":
+		return text + outcome, theme.Text
+	}
+	return text + " → ok", theme.OK
+}
+
+// operationText returns an operation in words: `Put x "a"`.
+func operationText(op kv.Op) string {
+	text := kindNames[op.Kind] + " " + script.Visible(op.Key)
+	if op.Kind == kv.Append || op.Kind == kv.Put {
+		text += " " + names.Quoted(op.Value)
+	}
+	return text
+}

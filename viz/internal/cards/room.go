@@ -1,0 +1,58 @@
+package cards
+
+import "raftarium/viz/draw"
+
+// Room describes the places that a card may take.
+type Room struct {
+	Subject draw.Rect // the server or the client
+	// Stage is the preferred area. Widest contains it, and also has the parts of the window that a card
+	// may cover if the stage has no room.
+	Stage, Widest draw.Rect
+}
+
+// subjectGap is the distance between a card and its subject, in points.
+const subjectGap = 12
+
+// Place returns the rectangle of a card, or of a menu that replaces it.
+// It is beside the subject, within the stage if possible. If no
+// side has room, it covers as little of the subject as it can.
+func (room Room) Place(width, height float32) draw.Rect {
+	width = min(width, room.Widest.W)
+	var best draw.Rect
+	leastCovered := float32(-1)
+	for _, area := range [...]draw.Rect{room.Stage, room.Widest} {
+		fits := width <= area.W && height <= area.H
+		if !fits && area != room.Widest {
+			continue
+		}
+		for _, r := range room.sides(width, height) {
+			r = moveInto(r, area)
+			common := r.Intersect(room.Subject.Inset(-subjectGap / 2))
+			covered := common.W * common.H
+			if leastCovered < 0 || covered < leastCovered {
+				best = r
+				leastCovered = covered
+			}
+		}
+	}
+	return best
+}
+
+// sides returns the rectangles to the right of the subject, to its left, below it and above it.
+func (room Room) sides(width, height float32) [4]draw.Rect {
+	s := room.Subject
+	x, y := s.Center().X-width/2, s.Center().Y-height/2
+	return [...]draw.Rect{
+		{X: s.X + s.W + subjectGap, Y: y, W: width, H: height},
+		{X: s.X - subjectGap - width, Y: y, W: width, H: height},
+		{X: x, Y: s.Y + s.H + subjectGap, W: width, H: height},
+		{X: x, Y: s.Y - subjectGap - height, W: width, H: height},
+	}
+}
+
+// moveInto moves r into an area by the shortest way. If it is too large, its top left corner is inside.
+func moveInto(r, area draw.Rect) draw.Rect {
+	r.X = max(min(r.X, area.X+area.W-r.W), area.X)
+	r.Y = max(min(r.Y, area.Y+area.H-r.H), area.Y)
+	return r
+}

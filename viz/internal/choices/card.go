@@ -1,0 +1,44 @@
+package choices
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+)
+
+// CardActions returns the buttons of a server's card. A running server always has the same four, so
+// that none moves when its role changes. Those that are impossible now have no intent.
+func (in In) CardActions(id raft.ID) []widget.Item {
+	s := in.View.Server(id)
+	if s == nil {
+		return nil
+	}
+	if !s.Up {
+		return []widget.Item{do("Restart", "crash", script.Restart{Servers: Only(id)})}
+	}
+	crash := do("Crash", "crash", script.Crash{Servers: Only(id)})
+	timeout := widget.Item{Label: "Time out", Command: "timeout"}
+	if s.Election.Running && !s.Paused { // a leader has no election timer
+		timeout.Intent = script.Timeout{Servers: Only(id)}
+	}
+	isolate := widget.Item{Label: "Isolate", Command: "isolate"}
+	if len(in.View.Servers) > 1 {
+		isolate.Intent = script.Isolate{Servers: Only(id)}
+	}
+	pause := do("Pause", "pause", script.Pause{Servers: Only(id)})
+	if s.Paused {
+		pause = do("Resume", "pause", script.Resume{Servers: Only(id)})
+	}
+	return []widget.Item{crash, timeout, isolate, pause}
+}
+
+// cardCommands are the commands that the cards of servers and clients have as buttons.
+var cardCommands = []string{"crash", "timeout", "isolate", "pause", "append", "put", "get"}
+
+// OtherActions is [In.Menu] for a server or a client, without the buttons of its card.
+func (in In) OtherActions(t scene.Thing, further []widget.Item) []widget.Item {
+	return slices.DeleteFunc(in.Menu(t, further), func(item widget.Item) bool { return slices.Contains(cardCommands, item.Command) })
+}
