@@ -20,7 +20,7 @@ import (
 // Options configure a [Shell].
 type Options struct {
 	Code cluster.Code
-	// Scenario is the run to open. If it is nil, the run of a first start opens: see initial.
+	// Scenario is the run to open. If it is nil, the run of a first start opens: see newFreePlay.
 	Scenario *script.Scenario
 	// Name is the name of the run. "" is the name of a run that comes from no file.
 	Name string
@@ -119,13 +119,13 @@ func New(o Options) (*Shell, error) {
 	name := titleOf(o.Name, o.Scenario)
 	sc := o.Scenario
 	if sc == nil {
-		sc = initial()
+		sc = s.newFreePlay()
 	}
 	if err := s.start(sc, name); err != nil {
 		if o.Scenario == nil {
 			return nil, err
 		}
-		if err2 := s.start(initial(), freePlay); err2 != nil {
+		if err2 := s.start(s.newFreePlay(), freePlay); err2 != nil {
 			return nil, err2
 		}
 		s.showError(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
@@ -182,7 +182,6 @@ func (s *Shell) Say(text string, bad bool) { s.say(text, bad); s.dirty = true }
 // Update handles the input of a tick and advances time. It reports whether the picture needs a new
 // layout.
 func (s *Shell) Update(t Tick) bool {
-	s.tick++
 	if t.Size != s.size {
 		s.size = t.Size
 		s.dirty = true
@@ -198,12 +197,21 @@ func (s *Shell) Update(t Tick) bool {
 		s.dirty = true
 	}
 	s.sidebar.slideRest(s)
+	s.pinch(t.Fingers)
+	return s.Elapse()
+}
+
+// Elapse advances time by a tick without input, for a tick that a slow frame has dropped. A press
+// stays as it is, and does not become a long press. Elapse reports whether the picture needs a new
+// layout. One layout may follow several ticks.
+func (s *Shell) Elapse() bool {
+	s.tick++
 	s.countHover()
 	s.dirty = s.dirty || s.toast != nil && s.toast.left == toastTicks/2+1 // its text ends
 	if s.model.tick() {
 		s.dirty = true
 	}
-	s.updateCharts(t.Fingers)
+	s.updateCharts()
 	if s.stage.Tick() {
 		s.dirty = true
 	}
