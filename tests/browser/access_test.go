@@ -49,8 +49,15 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.axe("a wide window")
 	x, y := r.node("server/1").center()
 	r.ok(r.RightClick(x, y))
+	r.node("card/other")
+	r.axe("the card of a server")
+	r.click("card/other")
 	r.labelled("menu", "")
 	r.axe("a menu")
+	r.ok(r.Key(kb.Escape))
+	r.click("client/1")
+	r.node("card/value")
+	r.axe("the card of a client")
 	r.ok(r.Key("\x1b", "m"))
 	r.labelled("dialog", "")
 	r.axe("a dialog")
@@ -126,8 +133,8 @@ func accessibilityTree(t *testing.T, r *rig) {
 			first = own
 		}
 	}
-	if first != "button Play" {
-		t.Errorf("the first control is %q, want Play", first)
+	if !strings.HasPrefix(first, "button Free play") {
+		t.Errorf("the first control is %q, want the title", first)
 	}
 	for _, want := range []string{
 		"/tablist Views/tab Cluster",
@@ -174,8 +181,9 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 	}
 	r.drawer("button/details", "narration")
 	r.ok(r.Key(kb.Tab))
-	if got := focus(); got != "button/play" {
-		t.Errorf("Tab leads to %q first, want Play", got)
+	const first, last = "button/library", "button/details"
+	if got := focus(); got != first {
+		t.Errorf("Tab leads to %q first, want the title", got)
 	}
 	r.ok(r.Key(kb.Tab, kb.ArrowRight, kb.ArrowRight))
 	left := focus()
@@ -206,5 +214,20 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 		if got := focus(); got != stops[i] {
 			t.Errorf("Shift+Tab leads to %q, want %q", got, stops[i])
 		}
+	}
+
+	// The canvas is between two links, as in a teacher's page.
+	r.js(`document.querySelector('canvas').insertAdjacentHTML('beforebegin', '<a href="#" id="before">link</a>')`)
+	r.js(`document.querySelector('canvas').insertAdjacentHTML('afterend', '<a href="#" id="after">link</a>')`)
+	defer r.js(`document.querySelector('canvas').focus(), document.querySelectorAll('#before, #after').forEach((a) => a.remove())`)
+	r.js(`document.getElementById('after').focus()`)
+	r.ok(r.do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift))))
+	if got := focus(); got != last {
+		t.Errorf("Shift+Tab enters the canvas at %q, want %q", got, last)
+	}
+	r.js(`document.getElementById('before').focus()`)
+	r.ok(r.Key(kb.Tab))
+	if got := focus(); got != first {
+		t.Errorf("Tab enters the canvas at %q, want %q", got, first)
 	}
 }

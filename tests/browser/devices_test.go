@@ -145,29 +145,21 @@ func controlClick(t *testing.T, r *rig) {
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
 	_, err := Eval[bool](r.Page, `document.querySelector('canvas').dispatchEvent(new MouseEvent('contextmenu', {ctrlKey: true, cancelable: true})), true`)
 	r.ok(err)
-	r.labelled("menuitem", "Pause S2")
+	r.labelled("dialog", "S2, ")
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))))
-	r.labelled("menuitem", "Pause S2") // releasing the button does not click the item
+	r.labelled("dialog", "S2, ") // releasing the button is no click, which would close the card
 	r.ok(r.Key("\x1b"))
 }
 
 func cancelledTouch(t *testing.T, r *rig) {
-	r.drawer("button/details", "inspector")
 	x, y := r.node("server/1").center()
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, y))
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchCancel))
-	r.ok(r.Frames(60)) // a long press of half a second opens the menu
-	list, err := r.Nodes()
-	r.ok(err)
-	for _, n := range list {
-		if n.Role == "menu" {
-			t.Errorf("the touch goes on, and has opened the menu %q", n.Label)
-		}
+	r.ok(r.Frames(60)) // a long press of half a second opens the card
+	if r.has("card") {
+		t.Error("the touch goes on, and has opened the card")
 	}
 	r.ok(r.Tap(x, y))
-	r.until("the next touch counts", func() bool {
-		title, err := Eval[string](r.Page, `raftarium.mirror(), document.querySelector('[data-id="inspector"]').getAttribute('aria-label')`)
-		r.ok(err)
-		return strings.Contains(title, "S1")
-	})
+	r.labelled("dialog", "S1, ") // the next touch counts
+	r.tap("card/close")
 }

@@ -99,12 +99,11 @@ func mouse(t *testing.T, r *rig) {
 			t.Errorf("3 s later nothing is committed: %+v", s)
 		}
 	})
-	t.Run("the entry of a menu", func(t *testing.T) {
+	t.Run("the button of a card", func(t *testing.T) {
 		r := r.of(t)
 		x, y := r.node("server/2").center()
 		r.ok(r.RightClick(x, y))
-		x, y = r.labelled("menuitem", "Pause S2").center()
-		r.ok(r.Click(x, y))
+		r.click("card/pause")
 		r.state("server 2 is paused", func(s State) bool { return s.Servers[1].Paused })
 	})
 }
@@ -195,10 +194,9 @@ func touch(t *testing.T, r *rig) {
 
 	x, y := r.node(fmt.Sprintf("server/%d", leader)).center()
 	r.ok(r.Touch("touchStart", x, y))
-	r.labelled("menuitem", "Crash S") // the menu opens while the finger is still down
+	r.node("card/crash") // the card opens while the finger is still down
 	r.ok(r.Touch("touchEnd"))
-	x, y = r.labelled("menuitem", fmt.Sprintf("Crash S%d", leader)).center()
-	r.ok(r.Tap(x, y))
+	r.tap("card/crash")
 	r.state("the leader is down", func(s State) bool { return !s.Servers[leader-1].Up })
 
 	one, three := r.node("server/1"), r.node("server/3")

@@ -112,12 +112,21 @@ func TestTheWindow(t *testing.T) {
 		w.click(x, y, "1", 1)
 		w.until("clients ask", func(s state) bool { return s.Clients[0].Busy && s.Clients[1].Busy })
 	})
-	part("the entry of a menu", func(w *window) {
+	part("the button of a card", func(w *window) {
 		x, y := w.byID(server(2)).center()
 		w.click(x, y, "3", 1)
-		x, y = w.node("the entry", func(n node) bool { return n.Role == "menuitem" && strings.HasPrefix(n.Label, "Pause S2") }).center()
-		w.click(x, y, "1", 1)
+		w.press("card/pause")
 		w.until("server 2 is paused", func(s state) bool { return s.Servers[1].Paused })
+	})
+	part("the card of a client takes text, Ctrl+A selects it, and Ctrl+Z undoes", func(w *window) {
+		w.press("client/9")
+		w.byID("card/value")
+		for _, key := range []string{"n", "o", "ctrl+a", "h", "i", "Return"} {
+			w.key(key)
+		}
+		w.until("C9 appends", func(s state) bool { return s.Clients[8].Op == "append x hi" })
+		w.key("ctrl+z")
+		w.until("C9 is idle", func(s state) bool { return !s.Clients[8].Busy })
 	})
 	part("digits select, C crashes, question mark lists the keys, Escape closes, Tab goes to the controls", func(w *window) {
 		w.key("3")

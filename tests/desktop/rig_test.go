@@ -102,6 +102,7 @@ type state struct {
 	Servers []machine
 	Clients []struct {
 		Busy      bool
+		Op        string
 		Completed int
 	}
 	Cuts   []struct{ From, To string }

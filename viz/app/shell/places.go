@@ -50,7 +50,7 @@ func (m *model) here() place {
 func (m *model) inRun() place {
 	l := link.Start{
 		At: min(m.view.Now.Duration(), link.MaxAt), Events: uint64(m.view.Events), Digest: m.shortDigest(),
-		Select: m.inspected().ID(), Play: m.player.Playing,
+		Select: m.inDetails().ID(), Play: m.player.Playing,
 	}
 	if m.travel.Past() {
 		l.Until = min(m.travel.Current().Until().Duration(), link.MaxAt)

@@ -29,8 +29,8 @@ func (s *selection) selectionOpensDetails() bool {
 	return s.selected.Kind != scene.Nothing && !s.byMenu && !s.quiet
 }
 
-// inspected returns the thing that Details is to show, or the zero value.
-func (s *selection) inspected() scene.Thing {
+// inDetails returns the thing that Details is to show, or the zero value.
+func (s *selection) inDetails() scene.Thing {
 	if s.selectionOpensDetails() {
 		return s.selected
 	}

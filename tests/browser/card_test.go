@@ -1,0 +1,67 @@
+//go:build slow
+
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// control presses a letter with the Control key.
+func (r *rig) control(letter string) {
+	r.t.Helper()
+	r.ok(r.do(chromedp.KeyEvent(letter, chromedp.KeyModifiers(chromedp.ModifierCtrl))))
+}
+
+// completes lets time pass until a client has so many results.
+func (r *rig) completes(client, results int) {
+	r.t.Helper()
+	r.state("the client is busy", func(s State) bool { return s.Clients[client-1].Busy })
+	r.ok(r.Call("advance", "1s"))
+	r.state("the client has its result", func(s State) bool { return s.Clients[client-1].Completed == results })
+}
+
+func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
+	r := open(t, wide, start(quiet))
+	r.leader()
+	r.click("client/2")
+	r.click("card/key")
+	r.ok(r.Key("c", "i", "t", "y", kb.Tab, "n", "o"))
+	r.control("a")
+	r.ok(r.Key("a", " ", "|", " ", "b"))
+	r.click("card/put")
+	r.completes(2, 1)
+	r.click("client/2")
+	r.click("card/get")
+	r.completes(2, 2)
+	r.click("client/2")
+	r.labelled("status", `Last result: Get city → "a | b"`)
+	if r.has("inspector") {
+		t.Error("the card has opened Details")
+	}
+
+	r.ok(r.Key(kb.Escape))
+	r.control("z")
+	r.state("Ctrl+Z has undone the Get", func(s State) bool { return s.Clients[1].Completed == 1 })
+}
+
+func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
+	r := open(t, phone, start(quiet))
+	r.leader()
+	r.tap("client/3")
+	r.node("card/key")
+	if v := r.typed(); v.Active {
+		t.Errorf("the keyboard opens before a tap on a field: %+v", v)
+	}
+	r.tap("card/key")
+	r.until("the input holds the key", func() bool { v := r.typed(); return v.Active && v.Label == "key" && v.Value == "x" })
+	r.ok(r.Key("k"))
+	r.tap("card/value")
+	r.until("the input holds the value", func() bool { v := r.typed(); return v.Active && v.Label == "value" })
+	r.ok(r.Key("h", "i"))
+	r.tap("card/put")
+	r.state("the client sends the Put", func(s State) bool { return s.Clients[2].Op == "put k hi" })
+	r.until("the keyboard is gone", func() bool { return r.typed().Hidden })
+}

@@ -1,0 +1,113 @@
+package shell
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/viz/ui"
+)
+
+// instruction is a sentence of a hint that names labels: `Click S4, and choose "Other actions" and ...`.
+type instruction struct {
+	subject string // the node to click first, or ""
+	labels  []string
+}
+
+var (
+	clickedName = regexp.MustCompile(`[Cc]lick (?:([SC])(\d)|\w+)`)
+	quotedLabel = regexp.MustCompile(`"([^"]+)"`)
+)
+
+// instructions returns the instructions of a lesson's hints.
+func instructions(hints []string) (list []instruction) {
+	for sentence := range strings.SplitSeq(strings.Join(hints, " "), ". ") {
+		var in instruction
+		for _, m := range quotedLabel.FindAllStringSubmatch(sentence, -1) {
+			in.labels = append(in.labels, m[1])
+		}
+		if m := clickedName.FindStringSubmatch(sentence); m != nil {
+			in.subject = map[string]string{"S": "server/" + m[2], "C": "client/" + m[2], "": anyServer}[m[1]]
+		}
+		if len(in.labels) > 0 {
+			list = append(list, in)
+		}
+	}
+	return list
+}
+
+// anyServer is the subject of "Click a server".
+const anyServer = "server/any"
+
+// canFollow reports whether each label of an instruction is on an enabled control in its turn. It
+// does not press the last one.
+func (r *rig) canFollow(in instruction) bool {
+	if in.subject == anyServer {
+		for _, s := range r.view.Servers {
+			if r.canFollow(instruction{fmt.Sprintf("server/%d", s.ID), in.labels}) {
+				return true
+			}
+		}
+		return false
+	}
+	r.Apply(Select{})
+	r.tick(1)
+	if in.subject != "" {
+		r.pressNodes(in.subject)
+	}
+	for i, label := range in.labels {
+		r.tick(1)
+		at := slices.IndexFunc(r.tree.Nodes, func(n ui.Node) bool { return n.Label == label && n.Focusable })
+		if at < 0 {
+			return false
+		}
+		if i < len(in.labels)-1 {
+			r.pressNodes(r.tree.Nodes[at].ID)
+		}
+	}
+	return true
+}
+
+// Some labels exist only after earlier steps, so the test looks for them along a solution of the task.
+func TestEachLabelThatAHintNamesExists(t *testing.T) {
+	checked := 0
+	for _, sc := range scenarios.Library() {
+		missing := instructions(sc.Hints())
+		if len(missing) == 0 {
+			continue
+		}
+		checked += len(missing)
+		r := open(t, laptop)
+		r.Apply(openListed{Scenario: &sc})
+		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+		r.settle()
+		text, err := os.ReadFile(filepath.Join("..", "..", "..", "tests", "scenarios", "testdata", sc.Name+".solution"))
+		r.must(err)
+		solution, _, _ := strings.Cut(strings.TrimSpace(string(text)), "\n\n")
+		for line := range strings.Lines(solution) {
+			if strings.HasPrefix(line, "#") {
+				continue
+			}
+			wait, action, _ := strings.Cut(strings.TrimSpace(line), " ")
+			d, err := time.ParseDuration(wait)
+			r.must(err)
+			r.must(r.Pass(d))
+			missing = slices.DeleteFunc(missing, r.canFollow)
+			r.must(r.Do(action))
+			missing = slices.DeleteFunc(missing, r.canFollow)
+		}
+		for _, in := range missing {
+			t.Errorf("%s: a click on %q does not lead to %q", sc.Name, in.subject, in.labels)
+		}
+	}
+	if checked < 20 {
+		t.Errorf("the test found only %d instructions", checked)
+	}
+}

@@ -1,0 +1,323 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/cards"
+	"raftarium/viz/ui"
+)
+
+// shortcut presses a letter with Ctrl.
+func (r *rig) shortcut(letter string) {
+	r.do(Tick{Devices: ui.Devices{Keys: []ui.Key{{Name: letter, Ctrl: true}}}})
+	r.tick(1)
+}
+
+// fill opens the card of a client with the mouse, and types a key and a value.
+func (r *rig) fill(client, key, value string) {
+	r.t.Helper()
+	r.click(client)
+	for _, field := range [][2]string{{cards.KeyID, key}, {cards.ValueID, value}} {
+		r.click(field[0])
+		r.key("Backspace")
+		r.typeText(field[1])
+	}
+}
+
+func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.fill("client/2", "city", "a | b")
+	r.click("card/put")
+	r.did(`put c2 city "a | b"`)
+	if r.tree.Find(cards.ID) != nil || r.shownDrawer() != noDrawer {
+		t.Error("the card is still open, or Details is")
+	}
+	r.lead().click("client/2")
+	r.typeText("c!")
+	r.key("Enter")
+	r.lead().click("client/2")
+	r.click("card/get")
+	r.did(`put c2 city "a | b"`, "append c2 city c!", "get c2 city")
+	r.lead().click("client/2")
+	r.find("card/result", `Get city → "a | bc!"`)
+	r.find("log", "city is a | bc!")
+}
+
+func TestEachClientRemembersItsKey(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.fill("client/1", "one", "1")
+	r.click("card/put")
+	r.fill("client/2", "two", "2")
+	r.click("card/put")
+	for client, want := range map[string]string{"client/1": "one", "client/2": "two", "client/3": "two"} {
+		r.click(client)
+		if got := r.node(cards.KeyID).Value; got != want {
+			t.Errorf("%s has the key %q, want %q", client, got, want)
+		}
+		r.key("Escape")
+	}
+}
+
+func TestTheLogsShowTheUsersKeyUnderLoad(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.must(r.Do("load append 3"))
+	r.fill("client/1", "mine", "42")
+	r.click("card/put")
+	r.lead().find("log", "mine is 42")
+}
+
+// The operation has exactly the typed text, and its line reads back as the same operation.
+func TestAnyTextIsAKeyAndAValue(t *testing.T) {
+	pieces := []string{" ", `"`, "'", "|", "->", "#", `\`, "via s1", "é", "世界", "👩\u200d🔬", "\u00a0", "c", "“", ";"}
+	random := rand.New(rand.NewPCG(1, 2))
+	text := func(least int) (s string) {
+		for range least + random.IntN(4) {
+			s += pieces[random.IntN(len(pieces))]
+		}
+		return s
+	}
+	r := open(t, laptop).lead()
+	for range 40 {
+		want := script.Do{Client: 1, Op: kv.Op{Kind: kv.Put, Key: text(1), Value: text(0)}}
+		r.fill("client/1", want.Op.Key, want.Op.Value)
+		r.click("card/put")
+		if got, err := script.ParseAction(r.last()); err != nil || got != script.Action(want) {
+			t.Fatalf("the card did %s (%v), want %s", r.last(), err, want)
+		}
+	}
+}
+
+func TestAnInvalidFieldKeepsTheCardOpenWithTheReason(t *testing.T) {
+	for _, c := range []struct{ key, value, want, focus string }{
+		{"", "v", "The key is empty", cards.KeyID},
+		{strings.Repeat("k", 65), "v", "The key is too long: at most 64 bytes", cards.KeyID},
+		{"k", strings.Repeat("é", 129), "The value is too long: at most 256 bytes", cards.ValueID},
+	} {
+		r := open(t, laptop).lead()
+		r.fill("client/1", c.key, c.value)
+		r.click("card/append")
+		r.did()
+		if message := r.find("card/result", c.want).Label; !r.drawn(message) || r.focus != c.focus {
+			t.Errorf("%q is cut off, or the focus is on %q", message, r.focus)
+		}
+		r.shortcut("A")
+		r.Apply(Paste{"ok\n"})
+		r.click("card/append")
+		if !strings.Contains(r.last(), "ok") {
+			t.Errorf("after the correction, the card did %q", r.last())
+		}
+	}
+}
+
+func TestAPhonesKeyboardTypesIntoTheCard(t *testing.T) {
+	r := open(t, handset).lead()
+	r.tapOn("client/3")
+	if _, open := r.Typing(); open {
+		t.Error("the keyboard would cover the logs before a tap on a field")
+	}
+	if mode := r.TextAt(r.node(cards.KeyID).Rect.Center()); mode != "text" {
+		t.Errorf("a tap on the key opens the keyboard %q", mode)
+	}
+	r.tapOn(cards.KeyID)
+	if f, _ := r.Typing(); f.Label != "key" || f.Before != "x" || !f.Selected {
+		t.Errorf("the field is %+v", f)
+	}
+	r.Type("na", "me")
+	r.Enter()
+	r.Type("Ada", "")
+	r.Enter()
+	r.did("append c3 name Ada")
+}
+
+func TestTheCardOfAServerFitsItsState(t *testing.T) {
+	r := open(t, laptop).lead()
+	shows := func(server, want string) {
+		t.Helper()
+		r.click(server)
+		got := r.node(cards.ID).Label + ":"
+		for _, n := range r.tree.Nodes {
+			isAction := n.Focusable && r.bound[n.ID].Command != ""
+			if cards.Has(n.ID) && (isAction || n.Role == ui.RoleText) {
+				got += strings.TrimRight(" "+n.Label+" "+n.Value, " ")
+			}
+		}
+		if got != want {
+			t.Errorf("the card shows\n%s, want\n%s", got, want)
+		}
+	}
+	const state = " currentTerm 1 votedFor S4 commitIndex 1 lastApplied 1"
+	shows("server/4", "S4, leader:"+state+" Crash Isolate Pause")
+	r.key("Escape")
+	shows("server/2", "S2, follower:"+state+" Crash Time out Isolate Pause")
+	r.click("card/pause")
+	shows("server/2", "S2, paused:"+state+" Crash Isolate Resume")
+	r.click("card/crash")
+	shows("server/2", "S2, crashed: currentTerm 1 votedFor S4 commitIndex lost lastApplied lost Restart")
+	r.click("card/crash")
+	r.did("pause s2", "crash s2", "restart s2")
+	r.find("button/crash", "leader")
+}
+
+func TestCardsMoveNothingAndCoverNeitherTheirSubjectNorTheLogs(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}, {X: 844, Y: 390}} {
+		for _, view := range []tab{tabCluster, tabKeys} {
+			r := open(t, size).lead()
+			r.Apply(showTab{view})
+			r.tick(1)
+			before := slices.Clone(r.tree.Nodes)
+			for _, subject := range before {
+				if !hasCard(r.scratch.Thing(subject.ID)) {
+					continue
+				}
+				where := fmt.Sprintf("%v, %s, %s", size, views[view].label, subject.ID)
+				r.clickAt(subject.Rect.Center())
+				card := r.node(cards.ID).Rect
+				for _, was := range before {
+					if now := r.tree.Find(was.ID); now == nil || now.Rect != was.Rect {
+						t.Fatalf("%s: the card has moved %s", where, was.ID)
+					}
+					if (was.ID == subject.ID || was.ID == "logs") && !card.Intersect(was.Rect).Empty() {
+						t.Errorf("%s: the card covers %s", where, was.ID)
+					}
+				}
+				r.key("Escape")
+			}
+		}
+	}
+}
+
+func TestTheKeyboardOpensUsesAndLeavesACard(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.focus = "server/2"
+	r.key("Enter")
+	r.key("Tab")
+	r.key("Enter")
+	r.did("timeout s2")
+	if r.focus != "server/2" {
+		t.Errorf("after the card, the focus is on %q", r.focus)
+	}
+	r.focus = "client/1"
+	r.key("Enter")
+	r.typeText("hi")
+	for _, key := range []string{"Tab", "Tab", "Space"} {
+		r.key(key)
+	}
+	r.did("timeout s2", "put c1 x hi")
+	r.key("Enter")
+	r.key("Escape")
+	if r.card != nil || r.focus != "client/1" {
+		t.Errorf("after Escape, the card is %v and the focus is on %q", r.card, r.focus)
+	}
+}
+
+func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.click("server/2")
+	r.key("C")
+	if r.card != nil || r.shownDrawer() != noDrawer {
+		t.Error("after the key, the card is open, or Details is")
+	}
+	r.key("C")
+	r.pressNodes("server/3", "button/transfer", "button/timeout", "button/pause", "button/bridge", "button/isolate")
+	r.pressNodes("client/2", "button/append", "button/put", "button/get")
+	r.did("crash s2", "restart s2", "transfer s3", "timeout s3", "pause s3", "bridge s3", "isolate s3", "append c2 x A", "put c2 x B", "get c2 x")
+	r.unfold()
+	for _, id := range []string{"transfer", "timeout", "pause", "bridge", "isolate", "append", "put", "get"} {
+		if r.tree.Find("button/"+id) != nil {
+			t.Errorf("More still has %s", id)
+		}
+	}
+}
+
+func TestTheCardsOfARecordingHaveNoActions(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Open{"a.rec.txt", recordedText()})
+	r.must(r.Pass(1500 * time.Millisecond))
+	r.tick(1)
+	r.click("server/1")
+	var got []string
+	for _, n := range r.tree.Nodes {
+		if cards.Has(n.ID) {
+			got = append(got, n.Label)
+		}
+	}
+	if want := []string{"Details", "Close", "currentTerm", "commitIndex"}; !slices.Equal(got, want) {
+		t.Errorf("the card has %q, want %q", got, want)
+	}
+}
+
+func TestOnlyTheCardOfAClientResumesTimeAfterUndo(t *testing.T) {
+	r := playing(t)
+	r.shortcut("Z")
+	r.settle()
+	r.did()
+	r.click("server/2")
+	r.click("card/crash")
+	if got := r.highlighted(); r.player.Playing || !slices.Equal(got, []string{"button/play"}) {
+		t.Errorf("after a crash, playing is %v, and the highlighted controls are %q", r.player.Playing, got)
+	}
+	r.click("client/1")
+	if got := r.highlighted(); !slices.Equal(got, []string{"card/append"}) {
+		t.Errorf("with a card, the highlighted controls are %q", got)
+	}
+	r.click("card/get")
+	if !r.player.Playing {
+		t.Error("time stands still after a Get")
+	}
+}
+
+func TestShortcutsInAFieldLeaveTheRunAlone(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.key("C")
+	r.key("/")
+	r.typeText("wrong")
+	r.shortcut("Z")
+	r.shortcut("A")
+	r.typeText("heal")
+	r.key("Enter")
+	r.did("crash s4", "heal")
+}
+
+// Each stop of Tab is in a panel below the one before, or to its right.
+func TestTabMovesInReadingOrder(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, d := range []Drawer{noDrawer, drawerDetails, drawerMore} {
+			r := open(t, size).lead()
+			r.Apply(showDrawer{d})
+			r.key("C")
+			var stops []string
+			for r.key("Tab"); r.focus != ""; r.key("Tab") {
+				stops = append(stops, r.focus)
+			}
+			for i := 1; i < len(stops); i++ {
+				from, to := r.node(stops[i-1]).Rect, r.node(stops[i]).Rect
+				if to.Y <= from.Y && to.X <= from.X {
+					t.Errorf("%v: Tab leads back from %s to %s", size, stops[i-1], stops[i])
+				}
+			}
+			r.TabInto(false)
+			if first := r.node(r.focus); r.focus != stops[0] || !r.areas.top.Contains(first.Rect.Center()) {
+				t.Errorf("%v: Tab enters at %s", size, r.focus)
+			}
+			r.TabInto(true)
+			if r.focus != "button/details" {
+				t.Errorf("%v: Shift+Tab enters at %s", size, r.focus)
+			}
+		}
+	}
+}
+
+func TestASearchWithoutAMatchGivesAHint(t *testing.T) {
+	r := open(t, handset)
+	r.key(">")
+	r.typeText("qqqq")
+	r.find("library/none", "Try fewer words")
+}
