@@ -212,7 +212,7 @@ func (st *stage) placeTag(g *Geometry, i int) (t tag) {
 func RestartID(id raft.ID) string { return "restart/" + id.String()[1:] }
 
 // drawTag draws the tag of the i-th server. It omits a button whose hit area would overlap that of an
-// earlier one; the server's menu still restarts it.
+// earlier one; the server's card still restarts it.
 func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 	th, s, t := st.theme, &st.View.Servers[i], &tags[i]
 	size := st.discText(discRadius(g, s))
@@ -223,7 +223,7 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 		}
 		return
 	}
-	// The hit area grows away from the disc, so that a click on the server still selects it.
+	// The hit area grows away from the disc, so that a click on the server still opens its card.
 	hit := t.rect
 	hit.W, hit.H = max(hit.W, st.Options.hit()), max(hit.H, st.Options.hit())
 	hit.X -= (hit.W - t.rect.W) / 2
@@ -234,13 +234,14 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 		return
 	}
 	t.hit = hit
-	id, fill := RestartID(s.ID), th.Accent
+	id, fill := RestartID(s.ID), th.Panel // a filled button would compete with the highlighted control
 	if st.Options.HoverID == id {
-		fill = fill.Mix(th.Text, 0.2)
+		fill = th.Raised
 	}
-	st.List.Rect(t.rect, t.rect.H/2, fill)
-	if st.text(t.rect.Center(), t.text, draw.SansBold, size, draw.Center, th.OnAccent); t.text == "" {
-		draw.IconPower.Draw(st.List, t.rect.Center(), t.rect.H*0.7, th.OnAccent)
+	st.List.Box(t.rect, t.rect.H/2, fill, th.Accent, 1.5)
+	st.text(t.rect.Center(), t.text, draw.SansBold, size, draw.Center, th.Accent)
+	if t.text == "" {
+		draw.IconPower.Draw(st.List, t.rect.Center(), t.rect.H*0.7, th.Accent)
 	}
 	st.Tree.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: st.texts.begin().str("Restart ").server(s.ID).end(), Rect: t.hit, Focusable: true})
 }
