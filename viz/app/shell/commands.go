@@ -91,9 +91,7 @@ func init() {
 		{"get", "Get the value", "Y", groupClients, operation(kv.Get), false, ""},
 		{"key", "Key to write to", "K", groupClients, always(nextKey{}), false, ""},
 		{"load", "Continuous load", "O", groupClients, func(m *model) intent { return loadIntent(nextLoad(m.view.Load.Workload)) }, false, ""},
-		{"reads", "Get by log, index or lease", "Q", groupClients, func(m *model) intent {
-			return act{Action: script.Reads{By: m.choices().NextReads()}}
-		}, false, ""},
+		{"reads", "Get by log, index or lease", "Q", groupClients, nextReads, false, ""},
 
 		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
 		{"link", "Copy link to this moment", "=", groupRun, always(copyLink{}), false, ""},
@@ -173,12 +171,12 @@ func cutOneWay(m *model) intent {
 	return setTool{stage.OneWay}
 }
 
-// enter performs the armed tool. Without one, it opens the menu of the selection.
+// enter performs the armed tool. Without one, it opens the card or the menu of the selection.
 func enter(m *model) intent {
 	if m.armed() {
 		return finish{}
 	}
-	return showMenu{menu{Of: m.selected, Centered: true}}
+	return actionsOf("", menu{Of: m.selected, Centered: true})
 }
 
 // afterSeed returns the next seed of a pseudo-random sequence, so that successive seeds are
