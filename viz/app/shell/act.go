@@ -16,7 +16,22 @@ type act struct {
 	Group  string
 }
 
-func (i act) apply(m *model) { _ = m.act(i.Action, i.Group) } // the toast reports an error
+func (i act) apply(m *model) {
+	m.card = nil                 // the selection stays, so that a second key acts on the same server
+	_ = m.act(i.Action, i.Group) // the toast reports an error
+}
+
+// operate starts operations of clients. After a rewind it also lets time run, because the user sees
+// no effect until the requests travel.
+type operate struct{ Action script.Action }
+
+func (i operate) apply(m *model) {
+	m.card = nil
+	err := m.act(i.Action, "") // the toast reports an error
+	if err == nil {
+		m.resumeAfterRewind()
+	}
+}
 
 // acts performs several actions as one.
 type acts struct {
@@ -51,6 +66,7 @@ func (undo) apply(m *model) {
 	if t := m.toast; t != nil && t.swap != nil {
 		m.player.Halt()
 		m.replace(*t.swap)
+		m.pause.rewound = m.played
 		m.say("The run from before is back.", false)
 		return
 	} else if t != nil {
@@ -109,6 +125,7 @@ func (m *model) act(a script.Action, key string) error {
 		t.Undo += m.toast.Undo
 	}
 	m.toast = t
+	m.pause.acted = m.player.Playhead()
 	m.followAction(a)
 	m.speaker.CancelWait()
 	if waited && !m.player.Alarm {

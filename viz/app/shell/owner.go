@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
 )
 
@@ -29,6 +30,8 @@ func (o owner) Jumped() {
 		m.toast = nil // it belongs to another instant
 	}
 	m.frozen = 0
+	m.pause.rewound = m.played
+	m.pause.acted = playback.Playhead{}
 	m.feed.ShowNewest()
 	m.problems.watcher = disruption.Watcher{}
 }
@@ -45,6 +48,7 @@ func (o owner) Setting() guide.Setting {
 }
 
 func (o owner) Reached() {
+	o.m.pause = pause{} // the stop holds time now
 	o.m.headline.ScrollTo(0)
 	o.m.saveProgress()
 }
