@@ -43,6 +43,17 @@ type builder struct {
 	spare []uint32
 }
 
+// A builder starts with room for a crowded frame. Growing to that size would take a dozen steps in
+// one frame, and in WebAssembly each step may enlarge the memory or start the garbage collector.
+const (
+	firstVertices = 48 << 10
+	firstIndices  = 128 << 10
+)
+
+func newBuilder() builder {
+	return builder{v: make([]ebiten.Vertex, 0, firstVertices), i: make([]uint32, 0, firstIndices)}
+}
+
 // build replaces the triangles with those of l. The list's origin is the view's top left corner.
 func (b *builder) build(l *draw.List, scale float32, view device, a *atlas) {
 	b.v, b.i = b.v[:0], b.i[:0]

@@ -22,7 +22,7 @@ type Painter struct {
 
 // NewPainter returns a Painter. Its images are created at the first call of Paint.
 func NewPainter() *Painter {
-	return &Painter{opts: ebiten.DrawTrianglesOptions{ColorScaleMode: ebiten.ColorScaleModePremultipliedAlpha}}
+	return &Painter{b: newBuilder(), opts: ebiten.DrawTrianglesOptions{ColorScaleMode: ebiten.ColorScaleModePremultipliedAlpha}}
 }
 
 // Paint paints the list onto dst without clearing dst. The list's origin is the top left corner of

@@ -40,7 +40,7 @@ func newLongRun(b *testing.B, keys int) *longRun {
 			b.Fatal(err)
 		}
 	}
-	r := &longRun{Shell: s, atlas: newAtlas(atlasStart, &noTexture{})}
+	r := &longRun{Shell: s, builder: newBuilder(), atlas: newAtlas(atlasStart, &noTexture{})}
 	r.rest()
 	runtime.GC()
 	return r
@@ -109,7 +109,7 @@ func BenchmarkService(b *testing.B) {
 		if err := errors.Join(s.Do("load append 3"), s.Do("loss 2%"), s.Pass(3*time.Second)); err != nil {
 			b.Fatal(err)
 		}
-		r := &longRun{Shell: s, atlas: newAtlas(atlasStart, &noTexture{})}
+		r := &longRun{Shell: s, builder: newBuilder(), atlas: newAtlas(atlasStart, &noTexture{})}
 		r.measure(b, "cluster", func(int) draw.Point { return draw.Point{} })
 		if !r.Press("tab/keys", false) || !r.State().Playing {
 			b.Fatal("the view of the service does not play")

@@ -195,7 +195,7 @@ func (cv *canvas) decoded(e *raft.Entry) decodedEntry {
 		return d
 	}
 	if cv.cells == nil || len(cv.cells) >= cellsKept {
-		cv.cells = make(map[*byte]decodedEntry, cellsKept)
+		cv.cells = map[*byte]decodedEntry{} // room for cellsKept would take 900 KB
 	}
 	d := decodedEntry{cellText: cellText{text: "?"}} // not a command of this service
 	if e.Kind == raft.EntryConfig {

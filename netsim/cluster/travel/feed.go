@@ -58,7 +58,11 @@ func (r *Run) NotesInto(old []cluster.Note, before, after int) (notes []cluster.
 	for e := f.following(now, markNoted); e != 0 && after > 0 && add(e); e = f.following(e, markNoted) {
 		after--
 	}
-	notes = old[:0]
+	total := 0
+	for _, list := range lists {
+		total += len(list)
+	}
+	notes = slices.Grow(old[:0], total)
 	for _, list := range lists {
 		notes = append(notes, list...)
 	}

@@ -70,9 +70,13 @@ func load(ttf []byte, bold bool) *Face {
 	for r := range m.latin {
 		m.latin[r] = m.measure(rune(r))
 	}
+	boxAdvance := float32(f.advance(0)) / em
 	for r := range m.symbol {
-		m.symbol[r] = m.measure(rune(symbolStart + r))
 		m.absent[r] = m.Glyph(rune(symbolStart+r)) == 0
+		m.symbol[r] = boxAdvance
+		if !m.absent[r] { // few symbols have a glyph
+			m.symbol[r] = m.measure(rune(symbolStart + r))
+		}
 	}
 	return m
 }
