@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/feed"
@@ -31,6 +32,7 @@ type model struct {
 
 	player  *playback.Player
 	speaker sentence.Speaker
+	pause   pause
 	run
 	selection
 	operations
@@ -54,16 +56,20 @@ type model struct {
 	feed       feed.Panel
 	about      recordingPanel
 	sidebar    controlsPanel
+	cards      cards.Panel
 
 	outlook *exam.Outlook     // the open answer to an exam question, or nil
 	askedAt playback.Playhead // the instant for which it holds
 
 	dialogs
+	focus  string // the node with the keyboard's focus; "" is the stage
 	menu   *menu
 	toast  *toast
 	phone  bool   // the last layout was that of a phone
 	saving string // the extension of a requested picture of the view
 	shot   bool   // a picture of the window was requested
+
+	shownBar shownBar
 
 	copying *copyReport // the copy whose result is not known yet, or nil
 }
@@ -86,6 +92,8 @@ func (back) apply(m *model) {
 		m.dialog = noDialog
 	case m.showsOutlook():
 		m.outlook = nil
+	case m.card != nil:
+		closeCard{}.apply(m)
 	case m.stage.Cancel():
 	case m.player.Seeking():
 		cancelSeek{}.apply(m)
@@ -100,7 +108,7 @@ func (back) apply(m *model) {
 	case m.story.IsOpen():
 		m.story.Close()
 	case m.selected.Kind != scene.Nothing:
-		m.selected = scene.Thing{}
+		m.setSelected(scene.Thing{})
 		m.frozen = 0
 	default:
 		m.drawer = noDrawer
