@@ -47,7 +47,7 @@ func (s *Shell) Layout() bool {
 		s.outlook = nil // it must not return when the playhead does
 	}
 	s.fillHeadline()
-	*a = arrange(s.size, s.needs(&f.Options))
+	*a = s.divideWindow(&f.Options)
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
@@ -68,8 +68,8 @@ func (s *Shell) Layout() bool {
 	return !same(previous, s.list)
 }
 
-// needs describes the contents of this layout.
-func (s *Shell) needs(o *scene.Options) *needs {
+// divideWindow returns the areas for the contents of this layout.
+func (s *Shell) divideWindow(o *scene.Options) areas {
 	n := &needs{
 		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting, logsFirst: o.LogsFirst,
 		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, o),
@@ -78,7 +78,7 @@ func (s *Shell) needs(o *scene.Options) *needs {
 	if s.outlook != nil {
 		n.answer = func(r draw.Rect) (answer, logs draw.Rect) { return s.outlook.Split(s.surface(), r, s.outlookIn()) }
 	}
-	return n
+	return arrange(s.size, n)
 }
 
 // drawWindow draws the sentence, the view and the bars. Free play, lessons, presentations and embeds

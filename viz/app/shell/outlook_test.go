@@ -11,6 +11,7 @@ import (
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
 )
 
 // toLastStop presses Next until the last stop, and returns its caption.
@@ -215,4 +216,19 @@ func TestPracticeKeepsItsLogsBesideTheAnswer(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTheInvitationLeadsToAnAnswerWithOneHighlightedButton(t *testing.T) {
+	screens(t, func(r *rig) { r.paste(figure8Logs) }, func(r *rig) {
+		r.click("server/5")
+		r.click("card/question")
+		if got := r.node("outlook/reason").Label; got != "S5 gets 4 of 5 votes and needs 3." || r.card != nil {
+			r.t.Errorf("the answer is %q", got)
+		}
+		for _, b := range r.actions(true) {
+			if b.Kind == ui.Primary {
+				r.t.Errorf("%s competes with Show me", b.ID)
+			}
+		}
+	})
 }

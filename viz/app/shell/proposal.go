@@ -69,7 +69,8 @@ func (m *model) proposedNode() string {
 func (s *Shell) highlight(b *ui.Button) {
 	_, task := s.guide.Task()
 	cardHasStep := slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
-	if !task && !cardHasStep && b.ID == s.proposedNode() {
+	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
+	if !task && !cardHasStep && !examHidesSentence && b.ID == s.proposedNode() {
 		b.Kind = ui.Primary
 	}
 }
