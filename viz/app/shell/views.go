@@ -122,7 +122,8 @@ func (m *model) firstTab() tab {
 
 // logsFirst reports whether the logs are the subject of the run, and get most of the room.
 func (m *model) logsFirst() bool {
-	return m.origin.file.View() == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
+	aboutLogs := m.origin.file.View() == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
+	return aboutLogs && m.tab == tabCluster
 }
 
 // viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
