@@ -54,11 +54,21 @@ func panicText(with any) string {
 			return text // the panic is not in a machine
 		}
 		if inside && OfMachine(f.Function) {
-			return fmt.Sprintf("%s (%s)", text, Place(f.Function, f.File, f.Line))
+			return fmt.Sprintf("%s (%s)%s", text, Place(f.Function, f.File, f.Line), belowZeroHint(with))
 		}
 		inside = inside || f.Function == "runtime.gopanic"
 		if !more {
 			return text
 		}
 	}
+}
+
+// belowZeroHint explains a panic with an index close to the largest number: an unsigned index fell
+// below 0. For other panics it returns "". The runtime has the index only in its message.
+func belowZeroHint(with any) string {
+	err, ok := with.(runtime.Error)
+	if !ok || !strings.Contains(err.Error(), "out of range") || !strings.Contains(err.Error(), "18446744073709551") {
+		return ""
+	}
+	return ". That is an index below 0, shown as an unsigned number: has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"
 }

@@ -62,7 +62,7 @@ func TestNarrationDescribesEvents(t *testing.T) {
 	do(t, s, "heal")
 	hear(2500, "The network heals", "S4 removes ", " from its log and stores ", " instead")
 	do(t, s, "crash s1 s2", "restart s1", "timeout s3")
-	hear(3000, "S1 and S2 crash", "S1 restarts", "The election timer of S3 is made to run out", "S3 has not heard from a leader for ", " and starts a pre-vote for term 3")
+	hear(3000, "S1 and S2 crash", "S1 restarts", "The election timer of S3 is made to run out", "S3 times out early", " and starts a pre-vote for term 3")
 	do(t, s, "get c2 y")
 	hear(3500, "C2 is done: get y is \"b\"")
 }
@@ -148,7 +148,7 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 		want  string
 	}{
 		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4}, "refused: I have no entry 9 (try from 4), my term is 7"},
-		{raft.AppendEntriesReply{Term: 7, Index: 9}, "refused the append after 9, my term is 7"},
+		{raft.AppendEntriesReply{Term: 7, Index: 9}, "refused the AppendEntries after 9, my term is 7"},
 		{raft.AppendEntriesReply{Term: 7}, "refused: the request is of an earlier term, my term is 7"},
 		{raft.AppendEntriesReply{Term: 7, Round: 3}, "refused: the request of round 3 is of an earlier term, my term is 7"},
 		{raft.AppendEntriesReply{Term: 7, Index: 9, ConflictIndex: 4, ConflictTerm: 2}, "refused: my entry 9 is of term 2 (try from 4), my term is 7"},

@@ -24,12 +24,12 @@ var claims = []struct {
 	// holds gets the numbers in the sentence.
 	holds func(before, after *cluster.View, n []int) bool
 }{
-	{"a leader goes back", regexp.MustCompile(`^S(\d+) refuses an append of S(\d+).* goes back to (\d+)$`),
+	{"a leader goes back", regexp.MustCompile(`^S(\d+) has refused an AppendEntries of S(\d+).* goes back to (\d+)$`),
 		func(before, after *cluster.View, n []int) bool {
 			now := nextFor(after, n[1], n[0])
 			return now == raft.Index(n[2]) && now < nextFor(before, n[1], n[0])
 		}},
-	{"the leader has another entry there", regexp.MustCompile(`refuses an append of S(\d+): its entry (\d+) is of term (\d+), which conflicts with the leader's`),
+	{"the leader has another entry there", regexp.MustCompile(`has refused an AppendEntries of S(\d+): its entry (\d+) was of term (\d+), which conflicts with the leader's`),
 		func(before, _ *cluster.View, n []int) bool {
 			log := before.Servers[n[0]-1].Raft.Log
 			return n[1] > len(log) || log[n[1]-1].Term != raft.Term(n[2])

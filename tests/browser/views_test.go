@@ -66,6 +66,6 @@ func TestViewsByTouch(t *testing.T) {
 		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, x-50, y))
 		return r.Touch(input.DispatchTouchEventTypeTouchEnd)
 	})
-	r.tap(r.saying("space/event/", "append entry 2"))
+	r.tap(r.saying("space/event/", "AppendEntries with entry 2"))
 	r.node("story/close")
 }

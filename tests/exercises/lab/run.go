@@ -3,7 +3,6 @@ package lab
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftarium/netsim"
@@ -69,7 +68,7 @@ func (r *Run) checked() error {
 	for ; r.seen < len(list); r.seen++ {
 		if slices.Contains(r.judged, list[r.seen].Property) {
 			v := &list[r.seen]
-			return &violation{*v, r.noLeader(v) + below(v)}
+			return &violation{*v, r.noLeader(v)}
 		}
 	}
 	return nil
@@ -91,15 +90,6 @@ func (r *Run) sentAppendEntries(event netsim.EventID) bool {
 		_, ok := m.Payload.(*raft.AppendEntries)
 		return ok && m.Cause == event
 	})
-}
-
-// below returns an explanation for a panic with an index close to the largest number: an unsigned
-// index fell below 0. For other violations it returns "".
-func below(v *check.Violation) string {
-	if v.Property != check.Contract || !strings.Contains(v.Text, "out of range") || !strings.Contains(v.Text, "18446744073709551") {
-		return ""
-	}
-	return ". That is an index below 0, shown as an unsigned number: has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"
 }
 
 // Counts reports whether the exercise checks a property.

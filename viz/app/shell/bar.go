@@ -90,12 +90,11 @@ func (s *Shell) actions(long bool) []slot {
 		way, count := s.stopButtons(&now), ui.Button{ID: stopCounter, Label: s.stopCount(now.Stop)}
 		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 60}}
 	}
-	fire, cut, crash, lose := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long), s.button("lose", "Lose a reply")
+	fire, cut, crash := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long)
 	if s.view.Active == 0 {
 		fire.Label = "No clients"
 		fire.Value = noClients
 		fire.Disabled = true
-		lose.Disabled = true
 	}
 	cut.Disabled = len(s.view.Servers) < 2
 	if len(s.view.Network.Cuts) > 0 {
@@ -103,12 +102,35 @@ func (s *Shell) actions(long bool) []slot {
 	}
 	list := []slot{{fire, 150}, {cut, 96}, {crash, 88}, more}
 	if long {
-		list = []slot{{fire, 150}, {cut, 108}, {crash, 130}, {lose, 128}, more}
+		list = []slot{{fire, 150}, {cut, 108}, {crash, 130}, {s.loseButton(), 128}, more}
 	}
 	for i := range list {
 		s.highlight(&list[i].Button)
 	}
 	return list
+}
+
+// loseLabel is the label of the button that loses the next reply.
+const loseLabel = "Lose a reply"
+
+func (s *Shell) loseButton() ui.Button {
+	b := s.button("lose", loseLabel)
+	b.Disabled = s.view.Active == 0
+	return b
+}
+
+// addLoseButton adds the button for which a short bar has no room to More. While the sentence proposes
+// it, it is at the top, where the user finds it without scrolling.
+func (s *Shell) addLoseButton(col *column, atTop bool) {
+	lose := s.loseButton()
+	if s.areas.bar.W >= fullBar || atTop != (s.proposed == lose.ID) {
+		return
+	}
+	if atTop {
+		col.y += widget.Gap
+		s.highlight(&lose)
+	}
+	col.choices(lose)
 }
 
 // crashButton returns the button that crashes or restarts the selected server, or crashes the leader.

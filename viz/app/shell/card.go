@@ -15,6 +15,7 @@ import (
 
 // fillHeadline collects the contents of the area above the stage for this layout.
 func (s *Shell) fillHeadline() {
+	s.proposed = s.proposedNode()
 	card := s.cardNow()
 	card.Text = s.forDevice(card.Text)
 	card.More = slices.Clone(card.More)

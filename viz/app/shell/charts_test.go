@@ -57,7 +57,7 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 	r.settle()
 	r.find("story/", "This event: lost on the way from S1 to S4")
 	r.find("story/", "wins its pre-vote")
-	stored := r.find("space/event/", "S3 gets from S1: append entry 4").Rect.Center()
+	stored := r.find("space/event/", "S3 gets from S1: AppendEntries with entry 4").Rect.Center()
 	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.story.About() != (story.Subject{Index: 4, Term: 2}) {
 		t.Errorf("the stored entry opens %v", r.story.About())
 	}
@@ -231,7 +231,7 @@ func TestTheDetailFollowsTheZoom(t *testing.T) {
 	}
 	r.find("history/finding", "keeps only its first 200")
 	r.find("history/operation/", "in the order")
-	r.shows("#").find("space/event/", "append entr")
+	r.shows("#").find("space/event/", "AppendEntries with entr")
 }
 
 // A jump to a stop leaves checkpoints within a page of the chart.

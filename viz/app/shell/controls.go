@@ -28,6 +28,7 @@ func (p *controlsPanel) draw(s *Shell, r draw.Rect) {
 	}
 	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
 		col := column{s: s, x: r.X + 14, y: top + 4, w: r.W - 28}
+		s.addLoseButton(&col, true)
 		for i := range shown {
 			sec, from := &shown[i], col.y
 			if col.heading(sec) {
@@ -142,11 +143,7 @@ func (s *Shell) faultControls(col *column) {
 
 func (s *Shell) clientControls(col *column) {
 	col.note("select a client for more")
-	if s.areas.bar.W < fullBar {
-		lose := s.button("lose", "Lose a reply")
-		lose.Disabled = s.view.Active == 0
-		col.choices(lose)
-	}
+	s.addLoseButton(col, false)
 	reads := s.button("reads", readsLabel(s.view.Reads))
 	reads.Selected = s.view.Reads != kv.ReadsByLog
 	reads.Value = "the way of a Get"

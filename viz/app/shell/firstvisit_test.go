@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -143,7 +144,9 @@ func (l *listener) expectProposal() string {
 	l.t.Helper()
 	l.until("a proposal", func() bool { return l.sentenceNow().Next != voice.NoStep })
 	l.move(draw.Point{}) // a button under the pointer has another colour
-	text, lit := l.node("sentence/text").Label, l.highlighted()
+	l.Layout()
+	isOnTheStage := func(id string) bool { return strings.HasPrefix(id, "restart/") } // a crashed server always has it
+	text, lit := l.node("sentence/text").Label, slices.DeleteFunc(l.highlighted(), isOnTheStage)
 	if len(lit) != 1 || !strings.Contains(strings.ToLower(text), strings.ToLower(l.node(lit[0]).Label)) {
 		l.t.Fatalf("%q comes with the highlighted controls %v:\n%v", text, lit, l)
 	}

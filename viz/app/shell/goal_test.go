@@ -132,14 +132,14 @@ func (l *listener) String() string {
 // the sentence, and then pauses. It returns the playing time without the pauses.
 func playGoal(l *listener, pause time.Duration) (playing time.Duration) {
 	l.t.Helper()
-	playing += l.untilSaid("Fire Appends")
+	playing += l.untilSaid("Press Fire")
 	l.play(pause)
 	l.press(fire)
 	burst := l.until("results", l.idle)
-	if burst < 6*time.Second || burst > 10*time.Second {
+	if burst < 6*time.Second || burst > 15*time.Second {
 		l.t.Errorf("the first burst takes %v", burst)
 	}
-	playing += burst + l.untilSaid("try Partition")
+	playing += burst + l.untilSaid("Press Partition")
 	l.play(pause)
 	l.press(partition)
 	before := l.view.Now
@@ -167,13 +167,13 @@ func checkGoal(l *listener, playing time.Duration) (overlap bool) {
 		l.t.Fatalf("seed %d has neither two leaders nor the explanation:\n%v", l.view.Seed, l)
 	case stuck == nil || l.read("overwrites "+stuck[1]) == nil || l.read(stuck[1]+" takes effect once") == nil:
 		l.t.Fatalf("seed %d does not follow one entry from the partition to its retry:\n%v", l.view.Seed, l)
-	case strings.Count(value, stuck[1]) != 1 || playing >= time.Minute:
+	case strings.Count(value, stuck[1]) != 1 || playing >= 80*time.Second:
 		l.t.Fatalf("seed %d plays for %v, and ends with %q:\n%v", l.view.Seed, playing, value, l)
 	}
 	return overlap
 }
 
-// With -v, the test prints the sentences of the first seed.
+// The tests of the goal play with all rules. With -v, this one prints the sentences of the first seed.
 func TestTheGoal(t *testing.T) {
 	pauses := []time.Duration{0, 700 * time.Millisecond, 3 * time.Second, 11 * time.Second, 2 * time.Second, 5 * time.Second, 3 * time.Minute}
 	seeds, apart := uint64(slow.Count(7, 70)), 0
@@ -195,7 +195,7 @@ func TestTheGoal(t *testing.T) {
 func TestTheGoalWithTheButtons(t *testing.T) {
 	for seed := range uint64(slow.Count(2, 20)) {
 		l := listenToSeed(t, 42+seed)
-		l.untilSaid("Fire Appends")
+		l.untilSaid("Press Fire")
 		for _, id := range []string{"button/fire", "button/partition", "button/fire"} {
 			l.Layout()
 			l.click(id)
@@ -215,7 +215,7 @@ func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
 		wait := time.Duration(1+seed%6) * time.Second
 		t.Run(fmt.Sprint(42+seed, " ", wait), func(t *testing.T) {
 			l := listenToSeed(t, 42+seed)
-			l.untilSaid("Fire Appends")
+			l.untilSaid("Press Fire")
 			l.press(fire)
 			l.play(wait)
 			l.press(partition)
@@ -237,16 +237,17 @@ func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
 func TestTheHighlightedButtonHelps(t *testing.T) {
 	for actions, want := range map[string]string{
 		"crash s1 s2 s3; fire 5 x":                                   "",
-		"partition s1 s2 | s3 s4 s5":                                 "fire",
-		"partition s1 s2 | s3 s4 s5; crash s3":                       "heal",
-		"partition s1 s2 | s3 s4 s5; fire 5 x; crash s3; restart s3": "heal",
+		"partition s1 s2 | s3 s4 s5":                                 "button/fire",
+		"partition s1 s2 | s3 s4 s5; crash s3":                       "button/heal",
+		"partition s1 s2 | s3 s4 s5; fire 5 x; crash s3; restart s3": "button/heal",
 	} {
 		l := listenToSeed(t, 42)
-		l.untilSaid("Fire Appends")
+		l.untilSaid("Press Fire")
 		for line := range strings.SplitSeq(actions, "; ") {
 			l.must(l.Do(line))
 			l.play(tickTime)
 		}
+		l.until("a proposal", func() bool { return l.sentenceNow().Next != voice.NoStep })
 		if got := l.proposedNode(); got != want {
 			t.Errorf("after %s, the bar recommends %q, want %q", actions, got, want)
 		}

@@ -66,6 +66,7 @@ type model struct {
 	shot   bool   // a picture of the window was requested
 
 	shownBar shownBar
+	proposed string // the result of proposedNode for this layout
 
 	copying *copyReport // the copy whose result is not known yet, or nil
 }

@@ -26,9 +26,9 @@ func (m *model) fireLabel() string {
 
 // proposedControls returns the words with which the sentence names the controls.
 func (m *model) proposedControls() voice.Controls {
-	c := voice.Controls{Fire: m.fireLabel(), LoseReply: "Lose a reply"}
+	c := voice.Controls{Fire: m.fireLabel(), LoseReply: loseLabel}
 	if m.shownBar.short {
-		c.LoseReply = "More, then Lose a reply"
+		c.LoseReply = "More, then " + loseLabel
 	}
 	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
 		c.Lesson = "Lessons for lesson " + strconv.Itoa(m.library.LessonNumber(due.Name))
@@ -69,7 +69,7 @@ func (m *model) proposedNode() string {
 func (s *Shell) highlight(b *ui.Button) {
 	_, task := s.guide.Task()
 	cardHasStep := slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
-	if !task && !cardHasStep && b.ID == s.proposedNode() {
+	if !task && !cardHasStep && b.ID == s.proposed {
 		b.Kind = ui.Primary
 	}
 }

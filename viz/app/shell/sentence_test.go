@@ -62,26 +62,29 @@ var claims = func() (all []claim) {
 	add(`S(\d+) wins term (\d+)`, func(v view, n []int, _ []string) bool {
 		return leadsTerm(v, n[1], n[2]) && v.Server(raft.ID(n[1])).Quorum && !slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.Up && int(s.Raft.Term) > n[2] })
 	})
-	add(`S(\d+) (?:has not heard of it and )?(?:still )?leads (?:the majority in )?term (\d+)`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], n[2]) })
+	add(`S(\d+) (?:still )?leads (?:the majority in )?term (\d+)`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], n[2]) })
+	add(`and S(\d+) does not know it`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], 0) })
 	add(`^S(\d+) (?:is not the leader|.*steps down)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
 	add(`did not overlap: S(\d+)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
-	add(`^No server leads|^All servers (start|are down)`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
+	add(`^No server leads|^All servers are down|They need a leader`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
 	add(`^S(\d+).* reaches (?:only )?(\d+) of`, func(v view, n []int, _ []string) bool { return reachOf(v, n[1]) == n[2] })
-	add(`^S(\d+).* (?:leader of|votes in) term (\d+)\.$`, func(v view, n []int, _ []string) bool {
+	add(`^S(\d+).* votes in term (\d+)\.$`, func(v view, n []int, _ []string) bool {
 		return v.Server(raft.ID(n[1])).Up && (v.Leader() == nil || int(v.Leader().Raft.Term) < n[2])
 	})
 	add(`got no majority of the votes in term (\d+)`, func(v view, n []int, _ []string) bool { return v.Leader() == nil || int(v.Leader().Raft.Term) < n[1] })
-	add(`^S(\d+) commits ([A-Z][a-z]*) at index (\d+)`, func(v view, n []int, w []string) bool {
-		return letterAt(v, n[1], n[3]) == w[2] && int(v.Server(raft.ID(n[1])).Raft.Commit) >= n[3]
-	})
-	add(`commits ([A-Z][a-z]*) at index (\d+): a majority`, func(v view, n []int, w []string) bool {
-		stored := 0
-		for i := range v.Servers {
-			if letterAt(v, int(v.Servers[i].ID), n[2]) == w[1] {
-				stored++
+	add(`^S(\d+) commits ([A-Z][a-z]*): (\d+) of \d+ servers store it`, func(v view, n []int, w []string) bool {
+		for index := range int(v.Server(raft.ID(n[1])).Raft.Commit) {
+			stored := 0
+			for i := range v.Servers {
+				if letterAt(v, int(v.Servers[i].ID), index+1) == w[2] {
+					stored++
+				}
+			}
+			if letterAt(v, n[1], index+1) == w[2] && stored >= n[3] && 2*n[3] > len(v.Servers) {
+				return true
 			}
 		}
-		return 2*stored > len(v.Servers) || len(v.Without) > 0
+		return false
 	})
 	add(`^S(\d+) (?:has|appends) ([A-Z][a-z]*) (?:to its log )?at index (\d+)`, func(v view, n []int, w []string) bool { return letterAt(v, n[1], n[3]) == w[2] })
 	add(`^S(\d+) has \w+ at index (\d+), but the cluster has committed another`, func(v view, n []int, _ []string) bool {
@@ -89,7 +92,7 @@ var claims = func() (all []claim) {
 		return committed != 0 && committed != v.Server(raft.ID(n[1])).Raft.Entry(raft.Index(n[2])).Term
 	})
 	add(`^S(\d+) cannot commit`, func(v view, n []int, _ []string) bool {
-		return leadsTerm(v, n[1], 0) && !v.Server(raft.ID(n[1])).Quorum && len(v.Without) == 0
+		return leadsTerm(v, n[1], 0) && !v.Server(raft.ID(n[1])).Quorum && !slices.Contains(v.Without, "majority-to-commit")
 	})
 	add(`([A-Z][a-z]*) takes effect once`, func(v view, _ []int, w []string) bool {
 		n := 0
@@ -230,7 +233,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 	for _, c := range []struct{ header, actions, want string }{
 		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
 		{"", "append c1 x A", `^S1 is not the leader, so it redirects C1 with A to S4\.$`},
-		{"", "put c1 y 7", `^S4 commits C1's Put at index 2: a majority \(at least 3 of 5\) has stored it`},
+		{"", "put c1 y 7", `^S4 commits C1's Put: [345] of 5 servers store it, and 3 make a majority`},
 		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
 		{"", "lose reply; append c4 x A", `session table.* A takes effect once\.$`},
 		{"without session-table", "lose reply; append c4 x A", `^This run violates the property .exactly once.: each operation`},
@@ -240,6 +243,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 		{"", "partition s4 s5 c4 | s1 s2 s3; append c4 x A; 15s; crash leader", `^No server leads, and none reaches a majority.* Press Heal\.$`},
 		{"", "partition s1 c1; append c1 x A", `^C1 still waits for the result of A: it is cut off from the leader, S4`},
 		{"", "partition s1 s2 | s3 s4 | s5; fire 5 x", `^No server leads, and none reaches a majority`},
+		{"without pre-vote leader-stickiness check-quorum", "crash s4 s1 s2", `^With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server\.$`},
 		{"", "add s6", `^Adding S6 is done`},
 		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},
 	} {
@@ -252,7 +256,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 			sc.Config.Without, sc.Config.Snapshot = parsed.Config.Without, parsed.Config.Snapshot
 		}
 		l := listen(t, sc)
-		l.untilSaid("Fire Appends")
+		l.untilSaid("Press Fire")
 		for line := range strings.SplitSeq(c.actions, "; ") {
 			if d, err := time.ParseDuration(line); err == nil {
 				l.play(d)
@@ -267,7 +271,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 
 func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
 	l := listenToSeed(t, 42)
-	l.untilSaid("Fire Appends")
+	l.untilSaid("Press Fire")
 	l.play(2 * time.Second)
 	l.must(l.Do("load mixed"))
 	l.note()
@@ -328,13 +332,25 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 		"a program":         {func(l *listener) { l.must(l.Do("partition s1 s4")) }, false, true},
 	} {
 		l := listenToSeed(t, 42)
-		l.untilSaid("Fire Appends")
+		l.untilSaid("Press Fire")
 		l.press(partition)
 		c.then(l)
 		l.play(time.Second)
 		if says := strings.Contains(l.sentenceNow().Text, "Time waits"); l.speaker.Waits(l.player) != c.waits || says != c.waits || l.player.Playing != c.plays {
 			t.Errorf("after %s: waits %v, plays %v, %q", name, l.speaker.Waits(l.player), l.player.Playing, l.sentenceNow().Text)
 		}
+	}
+}
+
+// Without check-quorum, the old leader stays until the network heals, so the user is in no hurry.
+func TestAutoPlaysOnAfterAPartitionUnderFigure2(t *testing.T) {
+	l := listenToFreePlay(t, 42)
+	l.untilSaid("Press Fire")
+	old := l.leader()
+	l.press(partition)
+	l.play(time.Minute)
+	if !l.player.Playing || l.leader() == old || !leadsTerm(l.view, int(old), 1) {
+		t.Errorf("playing is %v, and S%d leads:\n%v", l.player.Playing, l.leader(), l)
 	}
 }
 
@@ -357,7 +373,7 @@ func TestAutoPlaysARecording(t *testing.T) {
 	l := listenToSeed(t, 42)
 	l.Apply(Open{"a.rec.txt", recordedText()})
 	l.player.Playing = true
-	took := l.untilSaid(`^S1 becomes leader of term 4\.$`) + l.untilSaid(`^This run violates the property .commit rule.\.$`)
+	took := l.untilSaid(`^S1 wins term 4\.$`) + l.untilSaid(`^This run violates the property .commit rule.\.$`)
 	if took > 30*time.Second {
 		t.Errorf("2 s take %v:\n%v", took, l)
 	}

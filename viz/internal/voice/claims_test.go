@@ -21,13 +21,18 @@ type claim struct {
 	// happened checks the events when the sentence appears, and holds checks the state as long as it stays.
 	happened, holds func(*player, match) bool
 	obstacle        bool // it explains why an operation does not commit
+	quoted          bool // it has the words of the simulation, and so no marks
+	// count is the submatch with the number of copies, which the column must show; 0 if there is none.
+	count int
 }
 
 // placeholders turns the pattern of a claim into a regular expression. Each placeholder is a submatch,
 // but LINKS has three: a verb, a count and a total.
 var placeholders = strings.NewReplacer(
 	"#", `(\d+)`,
-	"NOUN", `([A-Z][a-z]*|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op)`,
+	"NOUN", `([A-Z][a-z]?|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op|[Aa] configuration)`,
+	"KEY", `([\pL\pN]+|"(?:[^"\\]|\\.)*")`,
+	"VALUE", `([A-Z][a-z]?|"(?:[^"\\]|\\.)*")`,
 	"LINKS", `(reaches|hears from|has two-way links to)(?: only)? (\d+) of (\d+) servers`,
 	"LOSS", `the network loses (every message|\d+% of all messages)`,
 	"DISKS", `too many disks (are full|take longer than an election timeout for a write)`,
@@ -55,7 +60,7 @@ func (m match) term(i int) raft.Term     { return raft.Term(m.number(i)) }
 func (m match) index(i int) raft.Index   { return raft.Index(m.number(i)) }
 
 // quotedAction is the claim of a sentence that repeats the result of the last action.
-var quotedAction = claim{name: "quoted action", holds: func(p *player, _ match) bool { return p.text == p.action.text+"." }}
+var quotedAction = claim{name: "quoted action", quoted: true, holds: func(p *player, _ match) bool { return p.statement == p.action.text+"." }}
 
 // claimOf returns the claim of a sentence, or nil.
 func claimOf(p *player, text string) (*claim, match) {
@@ -76,7 +81,7 @@ func did[A script.Action](p *player) (A, bool) {
 	return a, ok
 }
 
-var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, stateClaims, obstacleClaims)
+var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, snapshotClaims, membershipClaims)
 
 var actionClaims = []claim{
 	{name: "crash", pattern: `S# crashes. It keeps only its disk: its term, its vote and its log`,
@@ -94,19 +99,25 @@ var actionClaims = []claim{
 			was := p.action.before[m.server(1)]
 			return !was.Up && was.Term == 0 && was.Stored == 0 && p.server(m.server(1)).Up
 		}},
+	{name: "cut-off leader", pattern: `S# now LINKS(. The others will miss its heartbeats)?`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			id := m.server(1)
+			othersMissIt := m[5] == "" || p.links(id, "reaches") == m.number(3)
+			return leading(p.server(id)) && running(p.server(id)) && p.isMinority(id, m, 2) && othersMissIt
+		}},
 	{name: "pause", pattern: `S# is paused`,
 		holds: func(p *player, m match) bool { return p.server(m.server(1)).Paused }},
-	{name: "partition", pattern: `A partition (?:divides the network|cuts .*)`,
+	{name: "partition", pattern: `A partition (?:divides the network|cuts .*)`, quoted: true,
 		holds: func(p *player, _ match) bool {
 			_, ok := did[script.Partition](p)
 			return ok && len(p.view.Network.Cuts) > 0
 		}},
-	{name: "heal", pattern: `The network heals: no link is cut any more`,
+	{name: "heal", pattern: `The network heals`,
 		holds: func(p *player, _ match) bool {
 			_, ok := did[script.Heal](p)
 			return ok && len(p.view.Network.Cuts) == 0
 		}},
-	{name: "fire", pattern: `# clients? appends? ([A-Z].*) to (\w+)(?: at the same time)?`,
+	{name: "fire", pattern: `# clients? appends? ([A-Z].*) to (\w+)`,
 		holds: func(p *player, m match) bool {
 			a, ok := did[script.Fire](p)
 			letters := strings.Fields(strings.NewReplacer(",", "", " and", "").Replace(m[2]))
@@ -120,10 +131,10 @@ var actionClaims = []claim{
 			a, ok := did[script.Fire](p)
 			return ok && slices.Contains(p.action.busy[:a.N], true)
 		}},
-	{name: "operation begins", pattern: `C# (?:asks to append|begins) NOUN (?:to|on the key) (\w+)`,
+	{name: "operation begins", pattern: `C# (?:asks to append|begins) NOUN (?:to|on the key) KEY`,
 		holds: func(p *player, m match) bool {
 			a, ok := did[script.Do](p)
-			return ok && a.Client == m.client(1) && a.Op.Key == m[3] && p.isWaiting(a.Client, m[2])
+			return ok && a.Client == m.client(1) && spells(m[3], a.Op.Key) && p.isWaiting(a.Client, m[2])
 		}},
 	{name: "operation waits", pattern: `C# is busy, so its new operation waits`,
 		holds: func(p *player, m match) bool {
@@ -152,6 +163,12 @@ var electionClaims = []claim{
 			s := p.server(m.server(1))
 			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
 		}},
+	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks the others for votes in term #`,
+		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
+		}},
 	{name: "failed election", pattern: `S# got no majority of the votes in term #, so it tries again after its random timeout`,
 		happened: func(p *player, m match) bool {
 			id, timeout := m.server(1), p.electionTimeout(m.server(1))
@@ -165,21 +182,24 @@ var electionClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return running(p.server(m.server(1))) && p.isMinority(m.server(1), m, 2)
 		}},
-	{name: "win", pattern: `S# wins term #(?: with its own vote(?: and th(?:at|ose) of (.*))?)?`, holds: isUnchallenged,
+	{name: "win", pattern: `S# wins term #(?: with # of # votes)?`, holds: isUnchallenged,
 		happened: func(p *player, m match) bool {
-			voters := regexp.MustCompile(`\d+`).FindAllString(m[3], -1)
-			for i := range voters {
-				if !p.hasVote(m.server(1), match(voters).server(i), m.term(2)) {
-					return false
-				}
-			}
-			return p.hasJustWon(m.server(1), m.term(2)) && (m[3] == "" || p.isMajority(len(voters)+1))
+			id, won := m.server(1), p.lastLeadership(m.server(1)).won
+			votes := p.count(func(s *cluster.ServerView) bool {
+				return s.ID == id || p.hasVote(id, s.ID, m.term(2), won.ID)
+			})
+			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && p.isMajority(votes)
+			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue)
 		}},
-	{name: "win beside an old leader", pattern: `Two leaders: S# wins term #, but S# (has not heard of it and )?still leads term #`,
+	{name: "win beside an old leader", pattern: `Two leaders: S# wins term #, (?:and S# does not know it|but S# still leads term #)`,
 		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(1), m.term(2)) },
 		holds: func(p *player, m match) bool {
-			heard := delivered(p, m.server(1), m.server(3), func(a *raft.AppendEntries) bool { return a.Term == m.term(2) })
-			return isUnchallenged(p, m) && p.leads(m.server(3), m.term(5)) && (m[4] == "" || heard.ID < p.lastLeadership(m.server(3)).won.ID)
+			if m[3] == "" {
+				return isUnchallenged(p, m) && p.leads(m.server(4), m.term(5))
+			}
+			old := p.server(m.server(3))
+			heard := delivered(p, m.server(1), old.ID, func(a *raft.AppendEntries) bool { return a.Term == m.term(2) })
+			return isUnchallenged(p, m) && leading(old) && old.Raft.Term < m.term(2) && heard.ID < p.lastLeadership(old.ID).won.ID
 		}},
 	{name: "win just before a step-down", pattern: `Two leaders for a moment: S# wins term #, just before S# gives up term #`, holds: isUnchallenged,
 		happened: func(p *player, m match) bool {
@@ -195,18 +215,18 @@ var electionClaims = []claim{
 			previous := p.leaderships[i-1]
 			return previous.server == m.server(3) && previous.lostQuorum() && previous.ended.ID < p.leaderships[i].won.ID
 		}},
-	{name: "step-down without a quorum", pattern: `S# has not heard from a majority(?: in the last # ms)? and steps down`, holds: doesNotLead, obstacle: true,
+	{name: "step-down without a quorum", pattern: `S# has not heard from a majority in time, so it steps down`, holds: doesNotLead, obstacle: true,
 		happened: func(p *player, m match) bool {
 			l := p.lastLeadership(m.server(1))
-			return p.isRecent(l.ended) && l.lostQuorum() && !p.isMajority(p.heardFrom(l, time.Duration(m.number(2))*time.Millisecond))
+			return p.isRecent(l.ended) && l.lostQuorum() && !p.isMajority(p.heardFrom(l, p.view.Timing.ElectionMin))
 		}},
-	{name: "step-down for a later term", pattern: `S# steps down as leader of term #: it has seen term #`, holds: doesNotLead,
+	{name: "step-down for a later term", pattern: `S# hears of term #, so it steps down`, holds: doesNotLead,
 		happened: func(p *player, m match) bool {
 			l := p.lastLeadership(m.server(1))
 			message, ok := l.ended.Payload.(raft.Message)
-			return ok && p.isRecent(l.ended) && l.term == m.term(2) && message.MessageTerm() == m.term(3)
+			return ok && p.isRecent(l.ended) && l.term < m.term(2) && message.MessageTerm() == m.term(2)
 		}},
-	{name: "ignored vote request", pattern: `S# (?:leads term # and|recently got a message from S# as leader, and|may have heard from a leader recently and) ignores the vote request of S#`,
+	{name: "ignored vote request", pattern: `S# (?:leads term #|recently got a message from S# as leader|may have heard from a leader recently), and ignores the vote request of S#`,
 		happened: func(p *player, m match) bool {
 			id, from := m.server(1), m.server(4)
 			vote := delivered(p, from, id, func(*raft.RequestVote) bool { return true })
@@ -218,45 +238,53 @@ var electionClaims = []claim{
 }
 
 var logClaims = []claim{
-	{name: "commit", pattern: `S# commits NOUN at index #(: a majority(?: \(at least # of #\))? has stored it, and it is from (?:S\d+'s|this) term)?`,
+	{name: "commit", pattern: `S# commits NOUN: # of # servers store it(?:, and # make a majority|. NOUN, from the earlier term #, commits with it)?`, count: 3,
 		happened: func(p *player, m match) bool {
-			leader, index := p.server(m.server(1)), m.index(3)
-			if e := leader.Raft.Entry(index); !namesEntry(m[2], e) || leader.Raft.Commit < index || m[4] != "" && e.Term != leader.Raft.Term {
+			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
+			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
 				return false
 			}
-			stored := p.count(func(s *cluster.ServerView) bool {
-				acknowledges := func(r *raft.AppendEntriesReply) bool {
-					return r.Success && r.Term == leader.Raft.Term && r.Index >= index
-				}
+			acknowledged := p.count(func(s *cluster.ServerView) bool {
+				acknowledges := func(r *raft.AppendEntriesReply) bool { return r.Success && r.Term == e.Term && r.Index >= e.Index }
 				return s == leader || delivered(p, s.ID, leader.ID, acknowledges).ID != 0
 			})
-			smallestMajority := m[5] == "" || m.number(6) == p.size() && p.isMajority(m.number(5)) && !p.isMajority(m.number(5)-1)
-			return p.isMajority(stored) && smallestMajority
+			isSmallestMajority := m[5] == "" || p.isMajority(m.number(5)) && !p.isMajority(m.number(5)-1)
+			olderCommitsToo := m[6] == "" || slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
+				return namesEntry(m[6], &older) && older.Term == m.term(7) && older.Term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
+			})
+			return p.isMajority(acknowledged) && isSmallestMajority && olderCommitsToo
 		},
-		holds: func(p *player, m match) bool { return leading(p.server(m.server(1))) }},
-	{name: "refused append", pattern: `S# refuses an append of S#(?:: (?:it has no entry #|its entry # is of term #, which conflicts with the leader's); S\d+ goes back to \d+)?`,
-		happened: func(p *player, m match) bool {
-			return p.isRecent(delivered(p, m.server(1), m.server(2), func(r *raft.AppendEntriesReply) bool {
-				lacks := r.Index == m.index(3) && r.ConflictTerm == 0
-				conflicts := r.Index == m.index(4) && r.ConflictTerm == m.term(5)
-				return !r.Success && (lacks || conflicts || m[3]+m[4] == "")
-			}))
+		holds: func(p *player, m match) bool {
+			e := p.subjectEntry(m[2])
+			stored := p.count(func(s *cluster.ServerView) bool {
+				return has(s, e) && s.Durable >= e.Index || s.Raft.Snapshot.Index >= e.Index
+			})
+			return leading(p.server(m.server(1))) && stored == m.number(3) && p.isMajority(stored) && m.number(4) == p.size()
 		}},
-	{name: "overwrite", pattern: `S# overwrites NOUN at index # with the leader's entry(. .* was never committed there)?`,
+	{name: "commit without a reason", pattern: `S# commits NOUN at index #`,
+		holds: func(p *player, m match) bool {
+			s, e := p.server(m.server(1)), p.subjectEntry(m[2])
+			return leading(s) && e != nil && e.Index == m.index(3) && s.Raft.Commit >= e.Index
+		}},
+	{name: "refused AppendEntries", pattern: `S# has refused an AppendEntries, so S# went back to index # for it`,
 		happened: func(p *player, m match) bool {
-			index := m.index(3)
-			carries := func(a *raft.AppendEntries) bool {
-				return a.PrevIndex < index && index <= a.PrevIndex+raft.Index(len(a.Entries))
-			}
-			// The disk may not have the new entry yet, so the old one may be in neither list.
-			old := p.server(m.server(1)).Overwritten
-			i := slices.IndexFunc(old, func(e raft.Entry) bool { return e.Index == index })
-			if i >= 0 && p.server(m.server(1)).Writing == 0 && (!namesEntry(m[2], &old[i]) || m[4] != "" && !p.isSuperseded(&old[i])) {
+			return p.isRecent(delivered(p, m.server(1), m.server(2), func(r *raft.AppendEntriesReply) bool { return !r.Success && m.index(3) <= r.Index }))
+		},
+		holds: func(p *player, m match) bool { return leading(p.server(m.server(2))) }},
+	{name: "overwrite", pattern: `S# overwrites NOUN with the leader's entry(. .* was never committed there)?`,
+		happened: func(p *player, m match) bool {
+			s, old := p.server(m.server(1)), p.subjectEntry(m[2])
+			if old == nil || has(s, old) || s.Raft.Last() < old.Index || m[3] != "" && !p.isSuperseded(old) {
 				return false
 			}
-			return p.isRecent(delivered(p, 0, m.server(1), carries))
+			isOld := func(e raft.Entry) bool { return e.Index == old.Index && e.Term == old.Term }
+			// The disk may not have the new entry yet, or may never have had the old one.
+			hadIt := slices.ContainsFunc(s.Overwritten, isOld) || slices.ContainsFunc(p.held[s.ID], isOld)
+			return hadIt && p.isRecent(delivered(p, 0, s.ID, func(a *raft.AppendEntries) bool {
+				return a.PrevIndex < old.Index && old.Index <= a.PrevIndex+raft.Index(len(a.Entries))
+			}))
 		}},
-	{name: "removal", pattern: `S# removes entr(?:y|ies) #(?:-\d+)? from its log and stores the leader's .* instead`,
+	{name: "removal", pattern: `S# removes the entries of its log from index # on`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool { return a.PrevIndex < m.index(2) && len(a.Entries) > 0 }))
 		}},
@@ -265,7 +293,7 @@ var logClaims = []claim{
 			e := p.server(m.server(1)).Raft.Entry(m.index(3))
 			return namesEntry(m[2], e) && p.isSuperseded(e)
 		}},
-	{name: "never commits", pattern: `NOUN can never commit at index #: the majority has committed another entry there(?:. Press Heal)?`, obstacle: true,
+	{name: "never commits", pattern: `NOUN can never commit at index #: the majority has committed another entry there`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			has := func(s *cluster.ServerView) bool {
 				e := s.Raft.Entry(m.index(2))
@@ -325,23 +353,106 @@ var operationClaims = []claim{
 			})
 			return p.isRecent(request) && (m[4] == "" || p.wroteOnce(p.lastExecution(m[3])))
 		}},
-	{name: "successful retry", pattern: `After C#'s retry, NOUN is at index #. The copy (?:at index #|from term #) never committed, so .* takes effect once`,
+	{name: "successful retry", pattern: `C# has retried, and NOUN takes effect once(?:, at index #)?`,
 		happened: func(p *player, m match) bool {
-			hasLostCopy := func(s *cluster.ServerView) bool {
-				return slices.ContainsFunc(slices.Concat(s.Overwritten, s.Raft.Log), func(e raft.Entry) bool {
-					return (e.Index == m.index(4) || e.Term == m.term(5)) && namesEntry(m[2], &e) && p.isSuperseded(&e)
-				})
+			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == p.sentence.Subject.Index })
+			if i < 0 {
+				return false
 			}
-			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == m.index(3) })
-			return i >= 0 && p.wroteOnce(p.view.Service.Executions[i]) && p.count(hasLostCopy) > 0
+			e := p.view.Service.Executions[i]
+			retry := delivered(p, 0, 0, func(r *kv.Request) bool { return r.Client == e.Client && r.Seq == e.Seq && r.Try > 1 })
+			return e.Client == m.client(1) && names(m[2], e.Client, e.Op) && p.wroteOnce(e) && retry.ID != 0
 		}},
-	{name: "brief successful retry", pattern: `C# has retried, and NOUN takes effect once, at index #`,
-		happened: func(p *player, m match) bool { return p.wroteOnce(p.lastExecution(m[2])) }},
 	{name: "swap", pattern: `C# is told that its compare-and-swap has (succeeded|failed)`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, 0, 0, func(r *kv.Reply) bool {
 				return r.Client == m.client(1) && r.Status == kv.OK && r.Swapped == (m[2] == "succeeded")
 			}))
+		}},
+}
+
+// resultClaims cover the results of single operations. The subject tells which one is meant.
+var resultClaims = []claim{
+	{name: "result of a Get", pattern: `C#'s Get of KEY returns VALUE`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.Get && spells(m[2], op.Key) && spells(m[3], string(reply.Value))
+		}},
+	{name: "result of a Put", pattern: `C#'s Put has set KEY to VALUE`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.Put && spells(m[2], op.Key) && spells(m[3], op.Value) && p.wroteOnce(p.view.Service.Find(reply.Client, reply.Seq))
+		}},
+	{name: "result of an Append", pattern: `C# has appended VALUE to KEY(?:, which is now VALUE)?`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.Append && spells(m[2], op.Value) && spells(m[3], op.Key) && p.wroteOnce(p.view.Service.Find(reply.Client, reply.Seq))
+		},
+		holds: func(p *player, m match) bool {
+			return m[4] == "" || spells(m[4], p.valueOf(p.operation(p.sentence.Subject.Operation).Key))
+		}},
+	{name: "unconfirmed result", pattern: `C# is told that its (Put|Append) of KEY is done`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && names("its "+m[2], m.client(1), op) && spells(m[3], op.Key)
+		}},
+}
+
+var snapshotClaims = []claim{
+	{name: "compaction", pattern: `S# compacts its log up to index # into a snapshot`,
+		happened: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return s.Raft.Applied >= m.index(2) && (s.Raft.Snapshot.Index >= m.index(2) || s.Writing > 0)
+		}},
+	{name: "snapshot transfer", pattern: `S# is too far behind, so S# sends it a snapshot up to index #`,
+		happened: func(p *player, m match) bool {
+			return p.isRecent(delivered(p, m.server(2), m.server(1), func(s *raft.InstallSnapshot) bool { return s.LastIndex == m.index(3) }))
+		},
+		holds: func(p *player, m match) bool { return p.server(m.server(1)).Raft.Commit < m.index(3) }},
+	{name: "installed snapshot", pattern: `S# installs a snapshot up to index #`,
+		happened: func(p *player, m match) bool {
+			received := delivered(p, 0, m.server(1), func(s *raft.InstallSnapshot) bool { return s.LastIndex == m.index(2) })
+			return received.ID != 0 && p.server(m.server(1)).Raft.Snapshot.Index >= m.index(2)
+		}},
+}
+
+// change is the start of a sentence about a membership change. It has two submatches.
+const change = `(Adding|Promoting|Demoting|Removing) S# `
+
+// isPending reports whether the change in the first two submatches has not ended.
+func isPending(p *player, m match) bool {
+	return slices.ContainsFunc(p.view.Changes, func(c cluster.ChangeView) bool { return slices.Contains(c.Servers, m.server(2)) })
+}
+
+// makes reports whether a configuration has the effect of the change in the first two submatches.
+func makes(c *raft.Config, m match) bool {
+	votes, learns := slices.Contains(c.Voters, m.server(2)), slices.Contains(c.Learners, m.server(2))
+	return map[string]bool{"Adding": votes || learns, "Promoting": votes, "Demoting": learns, "Removing": !votes && !learns}[m[1]]
+}
+
+var membershipClaims = []claim{
+	{name: "change without a leader", pattern: change + `waits for a leader`, quoted: true,
+		holds: func(p *player, m match) bool { return p.hasNoLeader() && isPending(p, m) }},
+	{name: "change that waits", pattern: change + `has to wait(?:: .*)?`, quoted: true, holds: isPending},
+	{name: "change in the log", pattern: change + `is in the log of S# as entry #`, quoted: true,
+		holds: func(p *player, m match) bool {
+			e := p.server(m.server(3)).Raft.Entry(m.index(4))
+			return e != nil && e.Kind == raft.EntryConfig
+		}},
+	{name: "uncertain change", pattern: change + `is uncertain(?: because S# is no longer the leader; the operator will retry)?`, quoted: true,
+		happened: func(p *player, m match) bool { return m[3] == "" || !leading(p.server(m.server(3))) }, holds: isPending},
+	{name: "completed change", pattern: change + `is done(?:: (.*?) votes?(?:, and .* learners?)?)?`, quoted: true,
+		holds: func(p *player, m match) bool {
+			var voters []raft.ID
+			for _, name := range regexp.MustCompile(`S(\d+)`).FindAllStringSubmatch(m[3], -1) {
+				voters = append(voters, match(name).server(1))
+			}
+			return makes(&p.view.Config, m) && (m[3] == "" || slices.Equal(voters, p.view.Config.Voters))
+		}},
+	{name: "removed leader", pattern: `S# steps down because it is no longer a voter`, quoted: true,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return !leading(s) && !s.Raft.Config.IsVoter(s.ID)
 		}},
 }
 
@@ -352,14 +463,12 @@ func isIdle(p *player) bool {
 }
 
 var stateClaims = []claim{
-	{name: "start", pattern: `All servers start as followers. Each waits for a leader until its election timer runs out`,
-		holds: func(p *player, _ match) bool {
-			return p.count(func(s *cluster.ServerView) bool { return s.Raft.Term > 0 }) == 0
-		}},
+	{name: "start", pattern: `# servers keep copies of one key-value store. They need a leader`,
+		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
 	{name: "no leader", pattern: `No server leads. A server that hears no heartbeat until its timer runs out starts an election`,
 		holds: func(p *player, _ match) bool { return p.hasNoLeader() && p.count(p.hasQuorum) > 0 }},
-	{name: "leader", pattern: `S# leads term #(?:. Fire Appends, and follow their letters into the logs and back)?`, holds: leadsItsTerm},
-	{name: "heartbeats", pattern: `S# leads term #. Each of its heartbeats restarts the election timer of a follower`,
+	{name: "leader", pattern: `S# leads term #`, holds: leadsItsTerm},
+	{name: "heartbeats", pattern: `S# leads term #. Its heartbeats restart the timers of the others`,
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.links(m.server(1), "reaches") == p.size() && p.view.Network.Loss == 0
 		}},
@@ -369,15 +478,9 @@ var stateClaims = []claim{
 		}},
 	{name: "two leaders", pattern: `S# leads term #, and S# still leads term #`,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.leads(m.server(3), m.term(4)) }},
-	{name: "done", pattern: `The clients are done: (\w+) is "(.*)", in the order of the log(?:. Now try Partition)?`,
+	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in the order of the log)?`,
 		holds: func(p *player, m match) bool {
-			value, applied := "", map[kv.Command]bool{}
-			for _, e := range p.view.Leader().Raft.Log {
-				if c, err := kv.DecodeCommand(e.Data); err == nil && c.Op.Key == m[1] && !applied[c] {
-					value, applied[c] = value+c.Op.Value, true
-				}
-			}
-			return isIdle(p) && value == m[2]
+			return isIdle(p) && spells(m[2], p.valueOf(p.view.Leader().KV.Keys[0].Key)) && spells(m[1], p.view.Leader().KV.Keys[0].Key)
 		}},
 	// A wipe breaks Raft's assumptions. No sentence is as important as the violation that can follow.
 	{name: "violation", pattern: `This run violates the property .(.*?).(?:: .*)?`, obstacle: true,
@@ -391,23 +494,26 @@ var stateClaims = []claim{
 		}},
 }
 
-// isStuck checks the first five submatches of a leader that cannot commit. The player verifies the
-// prediction.
-func isStuck(p *player, m match) bool {
-	id := m.server(1)
-	e := p.uncommitted(id, m[2])
+// isStuck checks a leader that cannot commit an entry, and the number of its copies. The player verifies
+// the prediction.
+func isStuck(p *player, id raft.ID, noun string, copies int) bool {
+	e := p.uncommitted(id, noun)
 	if e == nil {
 		return false
 	}
 	p.stuck[id] = *e
-	return leading(p.server(id)) && p.isMinority(id, m, 3)
+	return leading(p.server(id)) && copies == p.count(func(s *cluster.ServerView) bool { return has(s, e) })
 }
 
 var obstacleClaims = []claim{
-	{name: "cannot commit", pattern: `S# cannot commit NOUN: it LINKS(?:, which is no majority)?`, obstacle: true, holds: isStuck},
-	{name: "old leader cannot commit", pattern: `S# cannot commit NOUN: it LINKS. S# leads the majority in term #`, obstacle: true,
+	{name: "cannot commit", pattern: `S# cannot commit NOUN: it LINKS(?:, which is no majority)?`, obstacle: true, count: 4,
 		holds: func(p *player, m match) bool {
-			return isStuck(p, m) && p.leads(m.server(6), m.term(7)) && p.hasQuorum(p.server(m.server(6)))
+			return isStuck(p, m.server(1), m[2], m.number(4)) && p.isMinority(m.server(1), m, 3)
+		}},
+	{name: "cannot commit despite copies", obstacle: true, count: 3,
+		pattern: `S# cannot commit NOUN, which is in # of # logs: it (reaches|hears from|has two-way links to) only #(?: of \d+ servers)?`,
+		holds: func(p *player, m match) bool {
+			return isStuck(p, m.server(1), m[2], m.number(3)) && p.isMinority(m.server(1), match{m[5], m[6], m[4]}, 0)
 		}},
 	{name: "minority entry", pattern: `S# has NOUN in its log, but it LINKS`, obstacle: true,
 		holds: func(p *player, m match) bool {
@@ -431,29 +537,27 @@ var obstacleClaims = []claim{
 			})
 			return leadsItsTerm(p, m) && !p.isMajority(intact)
 		}},
-	{name: "cut-off client", pattern: `C# still waits for the result of NOUN: it is cut off from the leader, S#(?:. Press Heal)?`, obstacle: true,
+	{name: "cut-off client", pattern: `C# still waits for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			cut := p.view.IsCut(script.Endpoint{Client: m.client(1)}, script.Endpoint{Server: m.server(3)})
 			return cut && p.isWaiting(m.client(1), m[2]) && leading(p.server(m.server(3)))
 		}},
 	{name: "all down", pattern: `All servers are down`, obstacle: true,
 		holds: func(p *player, _ match) bool { return p.count(up) == 0 }},
-	{name: "no quorum", obstacle: true,
-		pattern: `No server leads, and none (reaches|has two-way links to) a majority. Servers that are (up|paused): # of #(?:. (Restart a server|Resume a server|Press Heal))?`,
+	{name: "no quorum", pattern: `No server leads, and none (reaches|has two-way links to) a majority(?:. Servers that are (up|paused): # of #)?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			reaches := func(s *cluster.ServerView) bool { return running(s) && p.isMajority(p.links(s.ID, m[1])) }
 			counts := map[string]int{"up": p.count(up), "paused": p.count(up) - p.count(running)}
-			needed := map[string]bool{
-				"":                 !p.invite,
-				"Restart a server": !p.isMajority(p.count(up)),
-				"Resume a server":  p.isMajority(p.count(up)) && !p.isMajority(p.count(running)),
-				"Press Heal":       p.isMajority(p.count(running)),
-			}
-			return p.hasNoLeader() && p.count(reaches) == 0 && counts[m[2]] == m.number(3) && m.number(4) == p.size() && needed[m[5]]
+			return p.hasNoLeader() && p.count(reaches) == 0 && (m[2] == "" || counts[m[2]] == m.number(3) && m.number(4) == p.size())
+		}},
+	{name: "rising terms", pattern: `With # of # servers up, no candidate gets a majority. Each timeout raises the term`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			p.termsRise = true // the player verifies both predictions
+			return p.hasNoLeader() && p.count(up) == m.number(1) && m.number(2) == p.size() && !p.isMajority(m.number(1))
 		}},
 	{name: "loss", pattern: `No server leads, and LOSS`, obstacle: true,
 		holds: func(p *player, m match) bool { return p.hasNoLeader() && p.lossIs(m[1]) }},
-	{name: "latency", pattern: `No server leads. A vote needs a round trip of about # ms, but an election times out within # ms`, obstacle: true,
+	{name: "latency", pattern: `No server leads(?:. A vote needs a round trip of|: a vote takes) about # ms, (?:but an election times out within|and an election at most) # ms`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			roundTrip, timeout := time.Duration(m.number(1))*time.Millisecond, time.Duration(m.number(2))*time.Millisecond
 			latency := p.view.Network.Latency
@@ -464,7 +568,7 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, m[1]) }) == 0
 		}},
-	{name: "logs behind", pattern: `No server leads. Each server that reaches a majority has a log that is too far behind to win`, obstacle: true,
+	{name: "logs behind", pattern: `No server leads. Each one that reaches a majority is too far behind to win`, obstacle: true,
 		holds: func(p *player, _ match) bool {
 			canWin := func(s *cluster.ServerView) bool {
 				return running(s) && p.isMajority(p.count(func(voter *cluster.ServerView) bool { return p.connected(s.ID, voter) && !isBehind(s, voter) }))

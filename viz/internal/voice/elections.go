@@ -9,9 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// election returns the fact of the pre-vote or the candidacy in the note at an index.
-func (in *Instant) election(i int, s *cluster.ServerView) fact {
-	n := &in.Notes[i]
+// election returns the fact of the pre-vote or the candidacy in a note.
+func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 	if n.Because == cluster.BecausePreVoteFailed {
 		return fact{} // it repeats the first one
 	}
@@ -30,7 +29,7 @@ func (in *Instant) election(i int, s *cluster.ServerView) fact {
 	}
 	// The next two facts stay until an election has a winner. If no election can have one, they would
 	// hide the obstacle for ever.
-	if n.Because == cluster.BecauseElectionFailed && !in.timeoutWasForced(i) {
+	if n.Because == cluster.BecauseElectionFailed {
 		failed := term - 1
 		text := compose("%v got no majority of the votes in term %v, so it tries again after its random timeout.", id, failed)
 		return say(major, splitVoteTopic, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
@@ -52,18 +51,6 @@ func (in *Instant) election(i int, s *cluster.ServerView) fact {
 	return say(r, topic{kind: topicElection, term: term}, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		return in.campaigns(id, term) && !in.isBlocked()
 	})
-}
-
-// timeoutWasForced reports whether the action "timeout" caused the election in the note at an index.
-func (in *Instant) timeoutWasForced(i int) bool {
-	election := &in.Notes[i]
-	for k := i - 1; k >= 0 && in.Notes[k].At == election.At; k-- {
-		n := &in.Notes[k]
-		if n.Action == (script.Timeout{}).Verb() && n.Involves(script.Endpoint{Server: election.Server}) {
-			return true
-		}
-	}
-	return false
 }
 
 // campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.

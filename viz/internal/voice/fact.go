@@ -129,6 +129,12 @@ func quote(r rank, t topic, n *cluster.Note) fact {
 
 func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
 
+// namesObstacle reports whether a piece of news explains why nothing commits.
+func (f *fact) namesObstacle() bool {
+	isCutOffLeader := f.topic == actionTopic && f.display == displayUntilFalse
+	return isCutOffLeader || f.topic.kind == topicMinority || f.topic.kind == topicCannotCommit
+}
+
 // readingTime returns the real time in which a user reads a text.
 func readingTime(text string) time.Duration {
 	const charactersPerSecond = 20

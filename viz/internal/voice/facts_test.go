@@ -3,6 +3,7 @@ package voice_test
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/voice"
 )
 
 // This file answers the questions of the claims, from the events and the view. It shares no code with
@@ -19,16 +21,16 @@ import (
 // newsAge is the longest virtual time between an event and the appearance of its sentence.
 const newsAge = 150 * time.Millisecond
 
-func (p *player) size() int { return len(p.view.Servers) }
+func (p *player) size() int { return len(p.view.Config.Voters) }
 
 func (p *player) isMajority(n int) bool { return 2*n > p.size() }
 
 func (p *player) server(id raft.ID) *cluster.ServerView { return p.view.Server(id) }
 
-// count returns the number of the servers that pass a test.
+// count returns the number of the voters that pass a test.
 func (p *player) count(passes func(*cluster.ServerView) bool) (n int) {
 	for i := range p.view.Servers {
-		if passes(&p.view.Servers[i]) {
+		if s := &p.view.Servers[i]; slices.Contains(p.view.Config.Voters, s.ID) && passes(s) {
 			n++
 		}
 	}
@@ -110,9 +112,13 @@ func (p *player) electionTimeout(id raft.ID) netsim.Record {
 	})
 }
 
-// hasVote reports whether a server has received the vote of another one in a term.
-func (p *player) hasVote(id, voter raft.ID, term raft.Term) bool {
-	return delivered(p, voter, id, func(m *raft.RequestVoteReply) bool { return m.Granted && m.Term == term }).ID != 0
+// hasVote reports whether a server has received the vote of another one in a term, up to an event.
+func (p *player) hasVote(id, voter raft.ID, term raft.Term, until netsim.EventID) bool {
+	return p.find(func(r *netsim.Record) bool {
+		m, ok := r.Payload.(*raft.RequestVoteReply)
+		arrived := r.Kind == netsim.Delivery && r.ID <= until && r.Peer == netsim.NodeID(voter) && r.Node == netsim.NodeID(id)
+		return ok && arrived && m.Granted && m.Term == term
+	}).ID != 0
 }
 
 // hasJustWon reports whether a server has recently won a term.
@@ -152,8 +158,87 @@ func namesEntry(noun string, e *raft.Entry) bool {
 	if e.Kind == raft.EntryNoOp {
 		return strings.HasSuffix(noun, " no-op")
 	}
+	if e.Kind == raft.EntryConfig {
+		return strings.HasSuffix(noun, " configuration")
+	}
 	c, err := kv.DecodeCommand(e.Data)
 	return err == nil && names(noun, c.Client, c.Op)
+}
+
+// has reports whether the log of a server has an entry.
+func has(s *cluster.ServerView, e *raft.Entry) bool {
+	own := s.Raft.Entry(e.Index)
+	return own != nil && own.Term == e.Term
+}
+
+// subjectEntry returns the entry in the subject's column if a noun names it, or nil.
+func (p *player) subjectEntry(noun string) *raft.Entry {
+	subject := p.sentence.Subject
+	i := slices.IndexFunc(p.entries, func(e raft.Entry) bool { return e.Index == subject.Index && e.Term == subject.Term })
+	if i < 0 || !namesEntry(noun, &p.entries[i]) {
+		return nil
+	}
+	return &p.entries[i]
+}
+
+// spells reports whether a word of a sentence stands for a key or a value. It may lack the middle.
+func spells(word, value string) bool {
+	text, err := strconv.Unquote(word)
+	if err != nil {
+		return word == value
+	}
+	head, tail, isShortened := strings.Cut(text, "\u2026")
+	return text == value || isShortened && len(value) > len(head+tail) && strings.HasPrefix(value, head) && strings.HasSuffix(value, tail)
+}
+
+// operation returns an operation that a client has begun.
+func (p *player) operation(op voice.Operation) kv.Op {
+	if c := p.view.Client(op.Client); c != nil && c.Seq == op.Seq {
+		return c.Op
+	}
+	request := p.find(func(r *netsim.Record) bool {
+		m, ok := r.Payload.(*kv.Request)
+		return ok && m.Client == op.Client && m.Seq == op.Seq
+	})
+	if request.ID == 0 {
+		p.fail("there is no operation %+v", op)
+	}
+	return request.Payload.(*kv.Request).Op
+}
+
+// completed returns the subject's operation, and the reply that has completed it for a client. The reply
+// is nil if it has not arrived, or long before the last action.
+func (p *player) completed(client kv.ClientID) (kv.Op, *kv.Reply) {
+	op := p.sentence.Subject.Operation
+	i := slices.IndexFunc(p.records, func(r netsim.Record) bool {
+		m, ok := r.Payload.(*kv.Reply)
+		return ok && r.Kind == netsim.Delivery && m.Client == client && m.Seq == op.Seq && m.Status == kv.OK
+	})
+	if i < 0 || op.Client != client || p.action.at.Sub(p.records[i].At) > newsAge {
+		return kv.Op{}, nil
+	}
+	return p.operation(op), p.records[i].Payload.(*kv.Reply)
+}
+
+// valueOf computes the value of a key from the committed entries that the leader has applied.
+func (p *player) valueOf(key string) (value string) {
+	applied := map[voice.Operation]bool{}
+	for index := raft.Index(1); index <= p.view.Leader().KV.Applied; index++ {
+		i := slices.IndexFunc(p.entries, func(e raft.Entry) bool { return e.Index == index && e.Term == p.view.Ledger.CommittedTerm(index) })
+		c, err := kv.DecodeCommand(p.entries[i].Data)
+		op := voice.Operation{Client: c.Client, Seq: c.Seq}
+		if err != nil || c.Op.Key != key || applied[op] {
+			continue
+		}
+		applied[op] = true
+		switch c.Op.Kind {
+		case kv.Append:
+			value += c.Op.Value
+		case kv.Put:
+			value = c.Op.Value
+		}
+	}
+	return value
 }
 
 // uncommitted returns the first entry after a server's commit index that a noun names, or nil.

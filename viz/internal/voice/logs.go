@@ -85,9 +85,13 @@ func (in *Instant) overwrite(n *cluster.Note, s *cluster.ServerView, before []ra
 		before = s.Overwritten
 	}
 	t := topic{kind: topicOverwrite, index: n.Index, term: n.Term}
-	i := slices.IndexFunc(before, func(e raft.Entry) bool { return e.Index == n.Index })
-	replaced := i >= 0 && !stores(s, &before[i]) && s.Raft.Entry(n.Index) != nil
-	if !replaced {
+	isReplaced := func(e raft.Entry) bool { return e.Index >= n.Index && !stores(s, &e) && s.Raft.Entry(e.Index) != nil }
+	// The user knows the operations, so one of them says more than the no-op before it.
+	i := slices.IndexFunc(before, func(e raft.Entry) bool { return isReplaced(e) && e.Kind == raft.EntryCommand })
+	if i < 0 {
+		i = slices.IndexFunc(before, isReplaced)
+	}
+	if i < 0 {
 		text := compose("%v removes the entries of its log from index %v on.", s.ID, n.Index)
 		return say(major, t, text).by(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
 	}
@@ -95,7 +99,7 @@ func (in *Instant) overwrite(n *cluster.Note, s *cluster.ServerView, before []ra
 	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
 	plain := compose("%v.", overwrites)
 	f := say(major, t, compose("%v. %v was never committed there.", overwrites, old.capitalized()), plain).withTone(Warning)
-	switch committed := in.committedTerm(n.Index); {
+	switch committed := in.committedTerm(before[i].Index); {
 	case committed == before[i].Term:
 		f = say(major, t, compose("%v, although it was committed.", overwrites)).withTone(Violated)
 	case committed == 0 || !in.Verdict.Safety: // another server's copy may yet commit, or may have

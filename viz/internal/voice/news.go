@@ -1,6 +1,8 @@
 package voice
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -26,7 +28,7 @@ func (in *Instant) news(i int, before earlier) fact {
 			f.rank, f.topic = routine, topic{kind: topicWorkload}
 		}
 	case n.Says == cluster.SaysMembershipChange:
-		f = quote(major, membershipTopic, n)
+		f = in.membershipChange(n)
 	case n.Says == cluster.SaysMachineStopped, n.Says == cluster.SaysTornWrite, n.Says == cluster.SaysTransferRefused:
 		f = quote(major, eventTopic(n), n)
 	case s != nil:
@@ -40,7 +42,7 @@ func (in *Instant) news(i int, before earlier) fact {
 func (in *Instant) serverNews(i int, s *cluster.ServerView, before earlier) fact {
 	switch n := &in.Notes[i]; n.Says {
 	case cluster.SaysPreVote, cluster.SaysCandidacy:
-		return in.election(i, s)
+		return in.election(n, s)
 	case cluster.SaysVoteIgnored:
 		return ignoredVote(n)
 	case cluster.SaysWin:
@@ -61,4 +63,20 @@ func (in *Instant) serverNews(i int, s *cluster.ServerView, before earlier) fact
 		return installedSnapshot(n)
 	}
 	return fact{}
+}
+
+// membershipChange returns the fact of a stage of a membership change. The note of the next stage can
+// come much later than the end of this one: the operator notices a new leader only when it asks again.
+func (in *Instant) membershipChange(n *cluster.Note) fact {
+	servers, lacksLeader := n.Named.Servers(), n.Server == raft.None
+	isPending := func(in *Instant) bool {
+		return slices.ContainsFunc(in.Changes, func(c cluster.ChangeView) bool {
+			return slices.ContainsFunc(c.Servers, func(id raft.ID) bool { return slices.Contains(servers, id) })
+		})
+	}
+	f := quote(major, membershipTopic, n)
+	if !isPending(in) {
+		return f
+	}
+	return f.while(func(in *Instant) bool { return isPending(in) && !(lacksLeader && in.Leader() != nil) })
 }

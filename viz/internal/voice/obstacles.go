@@ -221,7 +221,7 @@ func (in *Instant) cannotCommit() fact {
 			f = say(major, t, compose("%v, which is no majority.", text), compose("%v.", text)).counting(copies, r.voters)
 		case certain:
 			f = say(major, t, compose("%v cannot commit %v, which is in %v of %v logs: %v.", id, entry, copies, r.voters, r),
-				compose("%v cannot commit %v, which is in %v of %v logs.", id, entry, copies, r.voters)).counting(copies, r.voters)
+				compose("%v cannot commit %v, which is in %v of %v logs: it %v only %v.", id, entry, copies, r.voters, r.verb(), r.twoWay)).counting(copies, r.voters)
 		}
 		return f.by(id).withTone(Warning).about(entry).while(func(in *Instant) bool {
 			s := in.Server(id)
@@ -238,16 +238,10 @@ func (in *Instant) copies(leader *cluster.ServerView, e *raft.Entry) int {
 	return count(in.voters(leader), func(id raft.ID) bool { return stores(in.Server(id), e) })
 }
 
-// isOnItsWay reports whether a leader's entry is in flight to a running follower that lacks it.
+// isOnItsWay reports whether a follower that is connected to a leader still lacks an entry.
 func (in *Instant) isOnItsWay(leader *cluster.ServerView, e *raft.Entry) bool {
-	return slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
-		a, ok := m.Payload.(*raft.AppendEntries)
-		carries := ok && m.From.Server == leader.ID && a.PrevIndex < e.Index && e.Index <= a.PrevIndex+raft.Index(len(a.Entries))
-		if !carries {
-			return false
-		}
-		to := in.Server(m.To.Server)
-		return isRunning(to) && in.linkWorks(leader.ID, to.ID) && !stores(to, e)
+	return slices.ContainsFunc(in.voters(leader), func(id raft.ID) bool {
+		return in.connected(leader, in.Server(id)) && !stores(in.Server(id), e)
 	})
 }
 

@@ -1,6 +1,7 @@
 package voice_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,6 +22,9 @@ const figure2 = "without pre-vote leader-stickiness check-quorum\n"
 // tickTime is the real time of a tick. It is longer than on the stage, to keep the tests quick.
 const tickTime = 100 * time.Millisecond
 
+// mostServers is the highest ID of a server in these tests.
+const mostServers = 7
+
 // player plays a run as the stage does, and checks the sentence after every tick. It keeps its own
 // history of the events for this, and never reads a note.
 type player struct {
@@ -38,13 +42,19 @@ type player struct {
 	lastCommit  netsim.Time
 	// stuck has the entries that a sentence has declared unable to commit, until the next action.
 	stuck map[raft.ID]raft.Entry
+	// termsRise means that a sentence has said that elections fail and raise the term, until the next action.
+	termsRise   bool
+	entries     []raft.Entry                  // all that an AppendEntries has carried, or a log has had after a tick
+	held        map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
+	committedIn map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
 
-	text     string      // the sentence
-	shownAt  netsim.Time // when it appeared
-	claim    *claim
-	match    match
-	used     map[string]int // the number of sentences, by claim
-	protocol []string       // actions and sentences
+	sentence  voice.Sentence
+	statement string      // the text of the sentence, without its proposal
+	shownAt   netsim.Time // when it appeared
+	claim     *claim
+	match     match
+	used      map[string]int // the number of sentences, by claim
+	protocol  []string       // actions and sentences
 }
 
 // leadership is the time in which a server has led a term.
@@ -68,6 +78,7 @@ type action struct {
 func newPlayer(t *testing.T, header string) *player {
 	t.Helper()
 	p := &player{t: t, header: header, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
+	p.held, p.committedIn = map[raft.ID][]raft.Entry{}, map[raft.Index]netsim.EventID{}
 	sc, err := script.Parse(strings.NewReader("workload none\n"+header), "header")
 	if err != nil {
 		t.Fatal(err)
@@ -86,13 +97,29 @@ func newPlayer(t *testing.T, header string) *player {
 func (p *player) instant() *voice.Instant {
 	p.session.View(&p.view)
 	notes, _ := p.session.Notes(0)
-	return &voice.Instant{View: &p.view, Notes: notes, Invite: p.invite}
+	return &voice.Instant{
+		View: &p.view, Notes: notes, Invite: p.invite, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
+		Controls: voice.Controls{Fire: "Fire 3 Appends", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1"},
+	}
+}
+
+// withEntries adds the entries that a list lacks.
+func withEntries(list, more []raft.Entry) []raft.Entry {
+	for _, e := range more {
+		if !slices.ContainsFunc(list, func(known raft.Entry) bool { return known.Index == e.Index && known.Term == e.Term }) {
+			list = append(list, e)
+		}
+	}
+	return list
 }
 
 // observe records the changes of the servers in the last event.
 func (p *player) observe() {
 	event := p.records[len(p.records)-1]
-	for id := raft.ID(1); !p.session.Glance(id).Away; id++ {
+	if a, ok := event.Payload.(*raft.AppendEntries); ok {
+		p.entries = withEntries(p.entries, a.Entries)
+	}
+	for id := raft.ID(1); id <= mostServers; id++ {
 		was, now := p.servers[id], p.session.Glance(id)
 		led, leads := was.Up && was.Role == raft.Leader, now.Up && now.Role == raft.Leader
 		if led && (!leads || now.Term != was.Term) {
@@ -104,6 +131,13 @@ func (p *player) observe() {
 		}
 		if leads && now.Commit > was.Commit {
 			p.lastCommit = event.At
+			for index := was.Commit + 1; index <= now.Commit; index++ {
+				p.committedIn[index] = cmp.Or(p.committedIn[index], event.ID)
+			}
+		}
+		timesOut := event.Kind == netsim.Timer && event.Node == netsim.NodeID(id) && raft.TimerKey(event.Key) == raft.TimerElection
+		if p.termsRise && (leads || timesOut && now.Term <= was.Term) {
+			p.fail("S%d leads or keeps its term, although a sentence has said that the terms rise", id)
 		}
 		if e, ok := p.stuck[id]; ok && leads && now.Term == was.Term && now.Commit >= e.Index {
 			p.fail("S%d commits entry %d, although a sentence has said that it cannot", id, e.Index)
@@ -142,7 +176,7 @@ func (p *player) try(line string) bool {
 	if err != nil {
 		return false
 	}
-	p.action, p.text = done, ""
+	p.action, p.statement, p.termsRise = done, "", false
 	p.protocol = append(p.protocol, fmt.Sprintf("at %v %s", done.at, line))
 	clear(p.stuck)
 	p.observe()
@@ -185,27 +219,49 @@ func (p *player) play(d, tick time.Duration) {
 
 // jump chooses the sentence as after a seek to the present instant.
 func (p *player) jump() {
-	p.text = ""
+	p.statement = ""
 	p.voice.Arrive(p.instant())
 	p.check()
 }
 
-// check checks the sentence against its claim.
+// check checks the sentence against its claim, and then its proposal, its marks and its subject.
 func (p *player) check() {
-	if text := p.voice.Sentence().Text; text != p.text || text == "" {
-		p.text, p.shownAt = text, p.view.Now
-		p.protocol = append(p.protocol, fmt.Sprintf("    %v %s", p.view.Now, text))
-		p.claim, p.match = claimOf(p, text)
-		if p.claim == nil || len([]rune(text)) > voice.Longest {
+	for i := range p.view.Servers {
+		s := &p.view.Servers[i]
+		tail := s.Raft.Log[max(len(s.Raft.Log)-8, 0):]
+		p.entries, p.held[s.ID] = withEntries(p.entries, tail), withEntries(p.held[s.ID], tail)
+	}
+	before := p.sentence
+	p.sentence = p.voice.Sentence()
+	statement, proposal := splitProposal(p.sentence.Text)
+	isNew := statement != p.statement || statement == ""
+	if isNew || p.sentence.Text != before.Text {
+		p.protocol = append(p.protocol, fmt.Sprintf("    %v %s", p.view.Now, p.sentence.Text))
+	}
+	if isNew {
+		earlier := p.claim
+		p.claim, p.match = claimOf(p, statement)
+		if p.claim == nil || len([]rune(p.sentence.Text)) > voice.Longest {
 			p.fail("the sentence is too long, or no claim covers it")
 		}
-		p.used[p.claim.name]++
-		if p.claim.happened != nil && !p.claim.happened(p, p.match) {
-			p.fail("the events contradict the claim %q", p.claim.name)
+		// A proposal can need a shorter wording, and the number of copies can grow.
+		continues := p.claim == earlier && p.statement != "" && p.sentence.Subject.Operation == before.Subject.Operation && p.sentence.Next != before.Next
+		p.statement = statement
+		if !continues {
+			p.shownAt = p.view.Now
+			p.used[p.claim.name]++
+			if p.claim.happened != nil && !p.claim.happened(p, p.match) {
+				p.fail("the events contradict the claim %q", p.claim.name)
+			}
 		}
 	}
 	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
 		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
+	}
+	p.checkProposal(proposal)
+	if isNew || p.sentence.Subject != before.Subject {
+		p.checkMarks()
+		p.checkSubject()
 	}
 }
 

@@ -198,10 +198,9 @@ func (in *Instant) proposal(step Step) []string {
 	return nil
 }
 
-// proposing returns the sentence of a fact with a proposal at its end, if they fit together.
-func (f *fact) proposing(proposals []string) (s Sentence, fits bool) {
-	s = f.Sentence
-	for _, wording := range f.wordings {
+// withProposal returns a sentence with the first wording and the first proposal that fit together.
+func (s Sentence) withProposal(wordings []phrase, proposals []string) (_ Sentence, fits bool) {
+	for _, wording := range wordings {
 		for _, proposal := range proposals {
 			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
 				s.Text, s.Marks = whole.text, whole.marks
@@ -210,4 +209,15 @@ func (f *fact) proposing(proposals []string) (s Sentence, fits bool) {
 		}
 	}
 	return s, false
+}
+
+// proposingPlay returns the sentence of a fact with the proposal to press Play. No other sentence
+// follows in a pause, so it shortens the fact if necessary.
+func (in *Instant) proposingPlay(f *fact) Sentence {
+	proposals := in.proposal(Play)
+	room := Longest - len(proposals[len(proposals)-1]) - 1
+	shortest := f.wordings[len(f.wordings)-1].shortened(room)
+	s, _ := f.Sentence.withProposal(append(slices.Clip(f.wordings), shortest), proposals)
+	s.Next = Play
+	return s
 }

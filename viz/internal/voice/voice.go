@@ -136,9 +136,10 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	eventIsNear := in.isServing() || in.overwriteIsNear() || slices.ContainsFunc(in.Clients, in.hasJustBegun)
 	next := v.nextNews()
 	if next != nil && next.rank < major {
-		// A small fact must not delay the sentence about an overwrite, or the summary of a burst.
+		// A small fact must not delay the sentence about an overwrite, an obstacle or the end of a burst.
 		burstIsOver := next.topic == v.shown.topic && !eventIsNear
-		if in.overwriteIsNear() || burstIsOver {
+		hidesObstacle := !next.namesObstacle() && in.isBlocked()
+		if in.overwriteIsNear() || burstIsOver || hidesObstacle {
 			v.queue, next = v.queue[:0], nil
 		}
 	}
@@ -151,7 +152,8 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	case v.yieldsToState(in, eventIsNear):
 		state := in.state()
 		mayReplace := state.display != displayAsFallback || v.shown.rank == background
-		if mayReplace && state.Text != v.shown.Text {
+		isSame := state.Text == v.shown.Text && v.shown.rank == background
+		if mayReplace && !isSame {
 			v.show(state)
 		}
 	}
@@ -168,7 +170,7 @@ func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
 	var extra time.Duration
 	switch {
 	case f.rank < major:
-	case in.Invite && f.topic != actionTopic && !in.isBlocked() && v.withProposal(in).Next != NoStep:
+	case in.Invite && f.topic != actionTopic && !in.isBlocked() && v.completed(in).Next != NoStep:
 		if v.sentence.Next == NoStep { // the proposal is new
 			return false
 		}
@@ -186,35 +188,31 @@ func (v *Voice) propose(in *Instant) {
 		f.Sentence, f.wordings = now.Sentence, now.wordings
 	}
 	before := v.sentence
-	v.sentence = v.withProposal(in)
+	v.sentence = v.completed(in)
 	if v.sentence.Next != before.Next {
 		added := readingTime(v.sentence.Text) - readingTime(v.shown.Text)
 		v.unread = max(v.unread, 0) + added
 	}
 }
 
-// withProposal returns the sentence of the shown fact. It proposes a step unless news is still to come.
-func (v *Voice) withProposal(in *Instant) Sentence {
+// completed returns the sentence of the shown fact. It proposes a step unless news is still to come.
+func (v *Voice) completed(in *Instant) Sentence {
 	f, step := &v.shown, in.nextStep()
 	if step == Play {
-		proposals := in.proposal(Play)
-		s, fits := f.proposing(proposals)
-		if !fits {
-			proposal := proposals[len(proposals)-1]
-			whole := compose("%v %v", f.wordings[len(f.wordings)-1].shortened(Longest-len(proposal)-1), proposal)
-			s.Text, s.Marks = whole.text, whole.marks
-		}
-		s.Next = Play
-		return s
+		return in.proposingPlay(f)
 	}
 	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
-	reasonComesFirst := f.topic == actionTopic && f.display != displayUntilFalse && !in.Waits && in.isBlocked()
+	reasonComesFirst := f.rank != background && !f.namesObstacle() && !in.Waits && in.isBlocked()
 	if step == NoStep || newsWaits || reasonComesFirst || f.Tone == Violated {
 		return f.Sentence
 	}
 	s, fits := f.Sentence, true
 	if (in.Invite || in.Waits) && f.rank != routine { // the routine of a workload would repeat it for ever
-		s, fits = f.proposing(in.proposal(step))
+		wordings := f.wordings
+		if f.rank != background { // news keeps its reason, and leaves the proposal to the state after it
+			wordings = wordings[:1]
+		}
+		s, fits = s.withProposal(wordings, in.proposal(step))
 	}
 	if fits {
 		s.Next = step
@@ -278,19 +276,32 @@ func (v *Voice) update(in *Instant) {
 		}
 		v.enqueue(f)
 	}
+	v.dropOutdated(in, arriving)
+	v.lastEvent, v.committed = in.Events, in.Stats.Committed
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		v.uncommitted[s.ID] = append(v.uncommitted[s.ID][:0], uncommitted(s)...)
+	}
+}
+
+// dropOutdated drops the queued facts that are false or old.
+func (v *Voice) dropOutdated(in *Instant, arriving bool) {
+	// The user waits for a result, so the last one stays news also at a high speed.
+	var lastResult topic
+	for _, f := range v.queue {
+		if f.topic.kind == topicResult && !arriving {
+			lastResult = f.topic
+		}
+	}
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool {
 		lifetime := newsLifetime
 		if f.rank == minor && !arriving {
 			lifetime /= 4
 		}
 		isRepeated := f.topic == summaryTopic && v.told[summaryTopic]
-		return in.Now.Sub(f.at) > lifetime || isRepeated || !f.isTrue(in)
+		isOld := in.Now.Sub(f.at) > lifetime && f.topic != lastResult
+		return isOld || isRepeated || !f.isTrue(in)
 	})
-	v.lastEvent, v.committed = in.Events, in.Stats.Committed
-	for i := range in.Servers {
-		s := &in.Servers[i]
-		v.uncommitted[s.ID] = append(v.uncommitted[s.ID][:0], uncommitted(s)...)
-	}
 }
 
 // readNotes queues the news of the notes since the last update.

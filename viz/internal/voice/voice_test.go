@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/voice"
 )
 
 // settings has the header lines for the default rules and for Figure 2.
@@ -36,7 +37,8 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 	}
 	choices := [][]string{
 		{"append " + client + " x " + letter}, {"append " + client + " x " + letter}, {"fire 3 x"}, {fmt.Sprintf("fire 3 x from %c", 'A'+step)},
-		{"put " + client + ` x "a | b"`}, {"get " + client + " x"}, {"cas " + client + ` y "" ` + letter},
+		{"put " + client + ` x "a | b"`}, {"get " + client + " x"}, {"append " + client + ` "my key" "a long \"value\" of S1, at index 3"`}, {"get " + client + ` "my key"`},
+		{"cas " + client + ` y "" ` + letter},
 		{"lose reply", "append " + client + " x " + letter}, {"lose reply", "cas " + client + " y other new"},
 		{"partition" + group(0, servers/2) + " " + client + " |" + group(servers/2, servers), "fire 3 x"},
 		{"partition" + group(0, servers/2) + " |" + group(servers/2, servers)},
@@ -60,22 +62,30 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 func (p *player) expectObstacle() (stalled bool) {
 	const tick, ticks = 20 * time.Millisecond, 50
 	p.play(4*time.Second, tick)
-	named := 0
+	named, proposed := 0, 0
 	for range ticks {
 		p.play(tick, tick)
 		if p.claim.obstacle {
 			named++
+		}
+		if p.sentence.Next != voice.NoStep {
+			proposed++
 		}
 	}
 	stalled = !isIdle(p) && p.view.Now.Sub(p.lastCommit) >= 4*time.Second
 	if stalled && 2*named < ticks {
 		p.fail("nothing has committed since %v, and the sentence names no obstacle", p.lastCommit)
 	}
+	// Only a change of the disks helps against some obstacles, and no control makes it.
+	hasRemedy := !stalled || len(p.view.Network.Cuts) > 0 || p.count(running) < p.size()
+	if hasRemedy && len(p.view.Verdict.Violations) == 0 && proposed == 0 && p.view.Network.Loss == 0 {
+		p.fail("the story rests, and no sentence proposes a step")
+	}
 	return stalled
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "brief successful retry", "minority entry", "leader without disks", "no disks", "logs behind"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "minority entry", "leader without disks", "no disks", "logs behind"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls := map[string]int{}, 0
@@ -83,7 +93,7 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
-			p := newPlayer(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\n%s", seed, servers, []string{"", figure2}[seed%2]))
+			p := newPlayer(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\n%s", seed, servers, []string{"", figure2}[seed%2]+[]string{"", "", "snapshot 100\n"}[seed%3]))
 			p.invite, p.used = r.IntN(4) > 0, used
 			p.jump()
 			p.play(500*time.Millisecond, 10*time.Millisecond)
@@ -109,10 +119,76 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 		})
 	}
 	t.Logf("%d stalls, sentences by claim: %v", stalls, used)
-	for _, c := range claims {
+	for _, c := range claims[:len(claims)-len(membershipClaims)] {
 		if used[c.name] == 0 && slow.On() && !slices.Contains(rareClaims, c.name) {
 			t.Errorf("no sentence has the claim %q", c.name)
 		}
+	}
+}
+
+func TestSentencesOfMembershipChanges(t *testing.T) {
+	used := map[string]int{}
+	for seed := range slow.Count(2, 40) {
+		for _, steps := range []string{
+			"add s6; 1s; promote s6", "add s6; 1s; promote s6 joint", "demote s2", "remove s2", "remove s1", "add s6; remove s3",
+			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
+			"latency 30ms; timeout s3; 1ms; remove s2", "crash s1; remove s2; remove s3",
+		} {
+			p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, []string{"", figure2}[seed%2]))
+			p.used = used
+			p.do("timeout s1; 1s; append c1 x A; 1s; " + steps)
+			p.play(2*time.Second, []time.Duration{0, 2 * time.Millisecond}[(seed+1)/2%2])
+		}
+	}
+	for _, c := range membershipClaims {
+		if used[c.name] == 0 {
+			t.Errorf("no sentence has the claim %q", c.name)
+		}
+	}
+}
+
+func TestSentencesOfSnapshots(t *testing.T) {
+	p := newPlayer(t, "snapshot 3000\nbandwidth 50Mbit\n"+figure2)
+	p.do("timeout s1; 1s; crash s2")
+	for range 4 {
+		p.do("append c1 x " + strings.Repeat("a", 30000))
+		p.play(time.Second, 0)
+	}
+	p.do("restart s2")
+	p.play(2*time.Second, 0)
+	if p.used["snapshot transfer"] == 0 || p.used["installed snapshot"] == 0 {
+		p.fail("no sentence tells the snapshot")
+	}
+}
+
+func TestAResultIsToldAtAHighSpeed(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("1s; put c1 greeting hello")
+	p.play(10*time.Second, 30*time.Millisecond)
+	if !p.said(`C1's Put has set greeting to "hello".`) {
+		p.fail("no sentence tells the result")
+	}
+}
+
+// With three of five servers down, Figure 2 lets the terms rise, and pre-vote keeps them.
+func TestTermsRiseOnlyWithoutPreVote(t *testing.T) {
+	for name, setting := range settings {
+		p := newPlayer(t, setting)
+		p.do("timeout s1; 1s; crash s1 s2 s3; 3s")
+		rises, says := p.server(4).Raft.Term > 5, p.claim.name == "rising terms"
+		if rises != (setting == figure2) || says != rises {
+			p.fail("%s: S4 has term %d", name, p.server(4).Raft.Term)
+		}
+	}
+}
+
+// An entry of an earlier term does not commit by its own copies (§5.4.2).
+func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
+	p := newPlayer(t, "latency 10ms\n"+figure2)
+	p.do("timeout s1; 1s; append c1 x A; 25ms; crash s1; timeout s2")
+	p.play(100*time.Millisecond, 0)
+	if !p.said("S2 commits its no-op: 4 of 5 servers store it. A, from the earlier term 1, commits with it.") {
+		p.fail("no sentence tells the commit of A")
 	}
 }
 
@@ -135,17 +211,17 @@ func TestSentencesOfActions(t *testing.T) {
 		"put c1 x `":                     "C1 begins its Put on the key x.",
 		"wipe s2; 100ms; restart s2":     "S2 restarts as a follower. Its disk is empty, so it has no term, no vote and no log.",
 		"crash s2; 100ms; restart s2":    "S2 restarts as a follower, with the term, the vote and the log from its disk.",
-		"fire 3 x from A":                "3 clients append A, B and C to x at the same time.",
+		"fire 3 x from A":                "3 clients append A, B and C to x.",
 		"fire 1 x from A":                "1 client appends A to x.",
 		"heal":                           "No link is cut.",
 		"partition s1 | s2 | s3":         "A partition cuts the network into 4 parts: S1; S2; S3; S4 and S5.",
-		"cut s1 s2; heal":                "The network heals: no link is cut any more.",
+		"cut s1 s2; heal":                "The network heals.",
 		"append c1 x A; append c1 x B":   "C1 is busy, so its new operation waits.",
 		"append c1 x A; fire 2 x from B": "The clients get new Appends. A busy client finishes its present operation first.",
 	} {
 		p := newPlayer(t, "")
 		p.do("1s; " + steps)
-		if p.text != want {
+		if p.statement != want {
 			p.fail("want %q", want)
 		}
 	}
@@ -172,16 +248,17 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{"", "loss 100%", "No server leads, and the network loses every message."},
 		{figure2, "loss 100%", "S1 still leads term 1, but the network loses every message."},
 		{"", "crash s1; loss 95%", "No server leads, and the network loses 95% of all messages."},
-		{"", "crash s1; latency 400ms", "No server leads. A vote needs a round trip of about 800 ms, but an election times out within 300 ms."},
-		{figure2, "latency 400ms", "No server leads. A vote needs a round trip of about 800 ms, but an election times out within 300 ms."},
-		{figure2, deaf, "S1 cannot commit A: it hears from only 1 of 5 servers, which is no majority."},
+		{"", "crash s1; latency 400ms", "No server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More to"},
+		{figure2, "latency 400ms", "No server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More to"},
+		{figure2, deaf, "S1 cannot commit A, which is in 5 of 5 logs: it hears from only 1 of 5 servers. Press Heal."},
 		{"", "pause s2 s3 s4", "No server leads, and none reaches a majority. Servers that are paused: 3 of 5. Resume a server."},
-		{figure2, "crash s1 s2 s3", "No server leads, and none reaches a majority. Servers that are up: 2 of 5. Restart a server."},
+		{figure2, "crash s1 s2 s3", "With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server."},
+		{"", "crash s1 s2 s3", "No server leads, and none reaches a majority. Servers that are up: 2 of 5. Restart a server."},
 		{figure2, "crash s4 s5; wipe s3; restart s3", "S1 still leads term 1, but it needs a follower that has lost acknowledged entries."},
 		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
 		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full."},
 		{"", "crash all", "All servers are down."},
-		{figure2, "isolate s5; put c2 y 1; 1s; crash s1 s2; heal; cut s3 s4", "No server leads. Each server that reaches a majority has a log that is too far behind to win."},
+		{figure2, "isolate s5; put c2 y 1; 1s; crash s1 s2; heal; cut s3 s4", "No server leads. Each one that reaches a majority is too far behind to win."},
 	} {
 		p := newPlayer(t, c.header)
 		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
@@ -206,10 +283,10 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 					p.play(200*time.Millisecond, 0)
 					p.do("crash " + strings.Join(others, " ") + "; append c1 x B")
 					p.play(time.Second, 0)
-					want := []string{fmt.Sprintf("S1 commits A at index 2: a majority (at least %d of %d)", servers/2+1, servers)}
+					want := []string{fmt.Sprintf("of %d servers store it, and %d make a majority", servers, servers/2+1)}
 					switch {
 					case 2*side > servers:
-						want = append(want, "S1 commits B at index 3: a majority")
+						want = append(want, fmt.Sprintf("S1 commits B: %d of %d", side, servers))
 					case setting == figure2:
 						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
 					default:

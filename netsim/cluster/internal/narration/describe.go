@@ -84,7 +84,7 @@ func DescribeMessage(payload any) string {
 		return fmt.Sprintf("I lead term %d: start an election now", m.Term)
 	case *raft.AppendEntries:
 		if n := len(m.Entries); n > 0 {
-			return fmt.Sprintf("append %s after %d (term %d), commit %d, term %d",
+			return fmt.Sprintf("AppendEntries with %s after %d (term %d), commit %d, term %d",
 				words.Span(m.Entries[0].Index, m.Entries[n-1].Index), m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
 		}
 		return fmt.Sprintf("heartbeat after %d (term %d), commit %d, term %d", m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
@@ -93,7 +93,7 @@ func DescribeMessage(payload any) string {
 			return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
 		}
 		if m.Round == mark.Recorded {
-			return fmt.Sprintf("refused the append after %d, my term is %d", m.Index, m.Term)
+			return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
 		}
 		if m.RefusesTerm() && m.Round != 0 { // the round is the cause of a stale read
 			return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
@@ -102,7 +102,7 @@ func DescribeMessage(payload any) string {
 			return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)
 		}
 		if m.ConflictIndex == 0 && m.ConflictTerm == 0 { // without a hint, the reply gives no reason
-			return fmt.Sprintf("refused the append after %d, my term is %d", m.Index, m.Term)
+			return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
 		}
 		from := ""
 		if m.ConflictIndex != 0 {

@@ -138,8 +138,11 @@ func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
 // reason. A faulty machine can time out as the leader, or without a silence of the leader.
 func (n *Narrator) timeout(s Server, role raft.Role, term raft.Term) (string, Reason) {
 	name, waited := words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond
-	heardSinceTimerWasSet := n.heardLeader[s.ID] > n.w.Event().Cause
+	heard, forced := n.heardLeader[s.ID], n.forced[s.ID]
+	heardSinceTimerWasSet := heard.event > n.w.Event().Cause
 	switch {
+	case forced.event != 0 && forced.at == n.w.Now():
+		return name + " times out early", BecauseUnstated
 	case role == raft.Candidate:
 		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", name, term, waited), BecauseElectionFailed
 	case role == raft.Leader, heardSinceTimerWasSet && n.run.SeededBug:
@@ -147,7 +150,9 @@ func (n *Narrator) timeout(s Server, role raft.Role, term raft.Term) (string, Re
 	case heardSinceTimerWasSet:
 		return fmt.Sprintf("%s times out after %d ms, although it has heard from a leader in that time,", name, waited), BecauseUnstated
 	}
-	return fmt.Sprintf("%s has not heard from a leader for %d ms", name, waited), BecauseNoLeader
+	// The silence can be longer than the timer: a vote or a restart sets that anew, and a pause delays it.
+	silence := n.w.Now().Sub(heard.at) / time.Millisecond
+	return fmt.Sprintf("%s has not heard from a leader for %d ms", name, silence), BecauseNoLeader
 }
 
 // notePreVote narrates the start of a pre-vote. again means that the previous one failed.
@@ -188,13 +193,17 @@ func votesText(s Server, voters []raft.ID) string {
 	return " with the votes of " + words.Names(others)
 }
 
-// votersFor returns the servers that voted for s, before this event or in it.
+// votersFor returns the voters that voted for s, before this event or in it. A candidate that is no
+// voter in its own configuration votes for itself too, but this vote does not count.
 func (n *Narrator) votersFor(s Server, before []raft.ID) []raft.ID {
 	ids := slices.Clone(before)
 	if ev := n.w.Event(); ev.Kind == netsim.Delivery && ev.Node == s.node() {
 		if m, ok := ev.Payload.(*raft.RequestVoteReply); ok && m.Granted && m.Term == s.Status.Term {
 			ids = append(ids, raft.ID(ev.Peer))
 		}
+	}
+	if config := &s.Status.Config; len(config.Voters) > 0 {
+		ids = slices.DeleteFunc(ids, func(id raft.ID) bool { return !config.IsVoter(id) })
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids)

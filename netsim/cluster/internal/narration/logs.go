@@ -35,7 +35,7 @@ func nextFor(s Server, follower raft.ID) raft.Index {
 	return 0
 }
 
-// Delivered follows Delivery when the server has handled the message. It narrates a refused append
+// Delivered follows Delivery when the server has handled the message. It narrates a refused AppendEntries
 // if it lowered the leader's next index. Other refusals are stale.
 func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 	if s.Up {
@@ -46,14 +46,15 @@ func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 		return
 	}
 	if now := nextFor(s, from); now != 0 && now < n.was.next {
-		brief := words.Name(from) + " refuses an append of " + words.Name(s.ID)
+		brief := words.Name(from) + " has refused an AppendEntries of " + words.Name(s.ID)
 		n.add(Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: now, Brief: brief},
-			"%s refuses an append of %s: %s; %s goes back to %d",
+			"%s has refused an AppendEntries of %s: %s; %s goes back to %d",
 			words.Name(from), words.Name(s.ID), refusal(r, n.w.TermAt(s.ID, r.Index)), words.Name(s.ID), now)
 	}
 }
 
-// refusal says why a follower refused an append. term is that of the leader's entry at the
+// refusal says why a follower refused an AppendEntries. It is in the past tense, because the follower's
+// log may have changed while the reply was in flight. term is that of the leader's entry at the
 // same index, 0 if it has none.
 func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
 	if m.Round == mark.Recorded {
@@ -65,9 +66,9 @@ func refusal(m *raft.AppendEntriesReply, term raft.Term) string {
 		return "the request was from an earlier term"
 	}
 	if m.ConflictTerm == 0 {
-		return fmt.Sprintf("it has no entry %d", m.Index)
+		return fmt.Sprintf("it had no entry %d", m.Index)
 	}
-	return fmt.Sprintf("its entry %d is of term %d, which conflicts with the leader's", m.Index, m.ConflictTerm)
+	return fmt.Sprintf("its entry %d was of term %d, which conflicts with the leader's", m.Index, m.ConflictTerm)
 }
 
 // Tear narrates a crash during a write of asked records, of which written are complete.

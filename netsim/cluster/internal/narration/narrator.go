@@ -24,8 +24,18 @@ type Narrator struct {
 	told    map[netsim.EventID]string
 	refused map[request]refused
 	// heardLeader has the last event in which each server got a message of a leader that it must follow.
-	heardLeader [script.MaxServers + 1]netsim.EventID
+	heardLeader [script.MaxServers + 1]moment
+	// forced has the last action that made the election timer of each server run out.
+	forced [script.MaxServers + 1]moment
 }
+
+// moment is an event with its time. The zero value is the start of the run.
+type moment struct {
+	event netsim.EventID
+	at    netsim.Time
+}
+
+func (n *Narrator) now() moment { return moment{n.w.Events(), n.w.Now()} }
 
 // before is the state of a server before its current step.
 type before struct {
@@ -47,7 +57,7 @@ func New(w World, run Run, book Notebook) *Narrator {
 
 // Clone returns a narrator in the same state for another world.
 func (n *Narrator) Clone(w World, book Notebook) *Narrator {
-	return &Narrator{w: w, run: n.run, book: book, told: maps.Clone(n.told), refused: maps.Clone(n.refused), heardLeader: n.heardLeader}
+	return &Narrator{w: w, run: n.run, book: book, told: maps.Clone(n.told), refused: maps.Clone(n.refused), heardLeader: n.heardLeader, forced: n.forced}
 }
 
 // Remark adds a given sentence. id may be None.
@@ -92,6 +102,11 @@ func (n *Narrator) ReleaseAction() {
 func (n *Narrator) Action(note Note) {
 	note.ID, note.At, note.Kind = n.w.Events(), n.w.Now(), NoteAction
 	n.book.Replace(n.action, note)
+	if note.Action == (script.Timeout{}).Verb() {
+		for _, id := range note.Named.Servers() {
+			n.forced[id] = n.now()
+		}
+	}
 }
 
 // Remember keeps a server's status before the world reads the new one.
@@ -116,7 +131,7 @@ func (n *Narrator) Status(s Server) {
 	n.noteCommit(s, was.role, was.commit)
 }
 
-// Delivery narrates votes, snapshot chunks and stale appends on their arrival.
+// Delivery narrates votes, snapshot chunks and stale AppendEntries on their arrival.
 func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 	n.was.next = nextFor(s, from)
 	switch m := m.(type) {
@@ -160,7 +175,7 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 				"%s hears from %s, which still believes it leads term %d", words.Name(s.ID), words.Name(from), m.Term)
 		} else {
 			n.add(Note{Server: s.ID, Peer: from, Term: m.Term},
-				"%s, in term %d, gets a late append that %s sent as leader of term %d",
+				"%s, in term %d, gets a late AppendEntries that %s sent as leader of term %d",
 				words.Name(s.ID), s.Status.Term, words.Name(from), m.Term)
 		}
 	}
@@ -169,7 +184,7 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 // hearLeader records that a server gets a message from the leader of a term.
 func (n *Narrator) hearLeader(s Server, term raft.Term) {
 	if term >= s.Status.Term {
-		n.heardLeader[s.ID] = n.w.Events()
+		n.heardLeader[s.ID] = n.now()
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -50,7 +51,7 @@ var statements = map[cluster.Statement]string{
 	cluster.SaysLeaderStepsDown:    `^SERVER (steps down as leader .* term TERM$|has not heard from a majority|steps down[: ][^a])`,
 	cluster.SaysCandidateStepsDown: `^SERVER steps down (as candidate .*|and follows PEER, the leader of) term TERM$`,
 	cluster.SaysCommit:             `^SERVER commits entry INDEX\b`,
-	cluster.SaysAppendRefused:      `^PEER refuses an append of SERVER: .* goes back to INDEX$`,
+	cluster.SaysAppendRefused:      `^PEER has refused an AppendEntries of SERVER: .* goes back to INDEX$`,
 	cluster.SaysEntriesRemoved:     `^SERVER removes entr(y|ies) INDEX\b`,
 	cluster.SaysCompaction:         `^SERVER compacts entr.*\bINDEX into`,
 	cluster.SaysSnapshotBegins:     `^SERVER is too far behind: PEER sends it a snapshot up to entry INDEX,`,
@@ -166,6 +167,66 @@ func TestRetryOfASwapStatesItsResult(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", action, retry, want)
 		}
 	}
+}
+
+// electionOf returns the text of the first election of a server after a time.
+func electionOf(notes []cluster.Note, id raft.ID, after time.Duration) string {
+	for _, n := range notes {
+		if n.Says == cluster.SaysCandidacy && n.Server == id && n.At.Duration() >= after {
+			return n.Text
+		}
+	}
+	return ""
+}
+
+// A pause, a restart and a granted vote make the silence longer than the timer.
+func TestATimeoutStatesTheWholeSilence(t *testing.T) {
+	const start = "servers 3\nlatency 10ms\nelection 200ms..201ms\nworkload none\nfor 3s\nwithout pre-vote leader-stickiness check-quorum\nat 0s timeout s1\n"
+	silence := regexp.MustCompile(`^S2 has not heard from a leader for (\d+) ms`)
+	for steps, least := range map[string]int{
+		"at 1s crash s1 s3\n": 200,
+		"at 1s crash s1 s3\nat 1100ms pause s2\nat 2s resume s2\n":                       950,
+		"at 1s crash s1 s2 s3\nat 2s restart s2\n":                                       1200,
+		"at 1s crash s1\nat 1s cut s2 -> s3\nat 1100ms timeout s3\nat 1150ms crash s3\n": 300,
+	} {
+		text := electionOf(narrate(t, start+steps), 2, time.Second)
+		m := silence.FindStringSubmatch(text)
+		if m == nil {
+			t.Fatalf("%s: got %q", steps, text)
+		}
+		if ms, _ := strconv.Atoi(m[1]); ms < least || ms > least+110 {
+			t.Errorf("%s: got %q, want about %d ms", steps, text, least)
+		}
+	}
+	if got, want := electionOf(narrate(t, start), 1, 0), "S1 times out early and asks for votes in term 1"; got != want {
+		t.Errorf("a forced timeout has %q, want %q", got, want)
+	}
+}
+
+// S1 has removed itself, but does not know that this is committed. It may campaign (dissertation 4.2.2).
+func TestAWinNamesOnlyTheVotesOfVoters(t *testing.T) {
+	const scenario = `servers 2
+latency 1ms
+workload none
+for 1s
+without pre-vote leader-stickiness check-quorum
+at 0s timeout s1
+at 100ms cut s1 -> s2
+at 100ms remove s1 force
+at 120ms crash s1
+at 121ms restart s1
+at 121ms heal
+at 122ms timeout s1
+`
+	for _, n := range narrate(t, scenario) {
+		if n.Says == cluster.SaysWin && n.Term == 2 {
+			if n.Text != "S1 wins term 2 with the vote of S2" || fmt.Sprint(n.Named.Servers()) != "[s2]" {
+				t.Errorf("got %q with the voters %v", n.Text, n.Named.Servers())
+			}
+			return
+		}
+	}
+	t.Error("no server wins term 2")
 }
 
 func TestActionNamesTheServerThatLeaderStandsFor(t *testing.T) {

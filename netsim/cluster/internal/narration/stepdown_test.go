@@ -13,9 +13,10 @@ type oneEvent struct {
 	World
 	event    netsim.Event
 	diskFull bool
+	now      netsim.Time
 }
 
-func (w *oneEvent) Now() netsim.Time             { return 0 }
+func (w *oneEvent) Now() netsim.Time             { return w.now }
 func (w *oneEvent) Events() netsim.EventID       { return 1 }
 func (w *oneEvent) Event() *netsim.Event         { return &w.event }
 func (w *oneEvent) Waited(raft.ID) time.Duration { return 300 * time.Millisecond }

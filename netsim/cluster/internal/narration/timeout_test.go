@@ -3,6 +3,7 @@ package narration
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -28,8 +29,10 @@ func TestATimeoutClaimsSilenceOnlyIfNoLeaderWasHeard(t *testing.T) {
 	} {
 		book := new(lastNote)
 		timer := netsim.Event{Kind: netsim.Timer, Node: 1, Key: uint64(raft.TimerElection), Cause: c.timerSet}
-		n := New(&oneEvent{event: timer}, Run{SeededBug: c.seededBug}, book)
+		world := &oneEvent{event: timer}
+		n := New(world, Run{SeededBug: c.seededBug}, book)
 		n.Delivery(Server{ID: 1, Up: true, Status: &raft.Status{Role: c.role, Term: 2}}, 2, c.message)
+		world.now = netsim.Time(300 * time.Millisecond)
 		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Candidate, Term: 3}}, c.role, 2, nil)
 		if !strings.HasPrefix(book.note.Text, c.want) {
 			t.Errorf("%s: got %q, want %q", name, book.note.Text, c.want)
