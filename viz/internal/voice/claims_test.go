@@ -365,9 +365,8 @@ var operationClaims = []claim{
 		}},
 	{name: "swap", pattern: `C# is told that its compare-and-swap has (succeeded|failed)`,
 		happened: func(p *player, m match) bool {
-			return p.isRecent(delivered(p, 0, 0, func(r *kv.Reply) bool {
-				return r.Client == m.client(1) && r.Status == kv.OK && r.Swapped == (m[2] == "succeeded")
-			}))
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.CompareAndSwap && reply.Swapped == (m[2] == "succeeded")
 		}},
 }
 
