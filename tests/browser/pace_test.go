@@ -1,0 +1,61 @@
+//go:build slow
+
+package browser
+
+import (
+	"math"
+	"testing"
+)
+
+// virtualClock replaces the clock of the page, from which Go reads its time. The clock then moves
+// only between frames. play runs n frames of a duration each, and returns the virtual seconds that
+// the run has advanced.
+const virtualClock = `(() => {
+	let now = performance.now();
+	performance.now = () => now;
+	const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+	const time = () => JSON.parse(raftarium.state()).time;
+	window.play = async (n, milliseconds) => {
+		await frame();
+		const before = time();
+		for (let i = 0; i < n; i++) {
+			now += milliseconds;
+			await frame();
+		}
+		await frame();
+		return time() - before;
+	};
+	window.hide = (hidden) => {
+		Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
+		document.dispatchEvent(new Event('visibilitychange'));
+	};
+	return true;
+})()`
+
+func TestSlowFramesKeepThePaceAndAHiddenPagePauses(t *testing.T) {
+	const speed = 1.0 / 20
+	view := desk
+	view.Settings = `{"tourDone":true,"speed":5,"fixedSpeed":true}`
+	r := open(t, view, "")
+	_, err := Eval[bool](r.Page, virtualClock)
+	r.ok(err)
+	for _, c := range []struct {
+		name, script string
+		seconds      float64 // of real time that the run shows
+	}{
+		{"2 frames a second", `play(2, 100).then(() => play(8, 500))`, 4},
+		{"10 frames a second", `play(10, 100)`, 1},
+		{"a suspended laptop", `play(1, 3600e3)`, 0},
+		{"a background tab that gets frames", `hide(true), play(4, 1000)`, 0},
+		{"its return", `hide(false), play(1, 1000)`, 0},
+		{"a short absence", `hide(true), hide(false), play(1, 1000)`, 0},
+		{"2 frames a second again", `play(4, 500)`, 2},
+	} {
+		virtual, err := Eval[float64](r.Page, c.script)
+		r.ok(err)
+		const tolerance = 0.15 // Ebitengine runs five ticks after any long frame
+		if got := virtual / speed; math.Abs(got-c.seconds) > tolerance {
+			t.Errorf("%s: the run shows %.2f s of real time, want %v s", c.name, got, c.seconds)
+		}
+	}
+}
