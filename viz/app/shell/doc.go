@@ -2,9 +2,10 @@
 // commands. It imports neither Ebitengine nor syscall/js, so that all of it is tested without a
 // display.
 //
-// In each frame, a [Shell] receives the input of a tick and finds the target in the tree of the
-// last layout. It turns the input into intents and applies them. Then it advances virtual time and
-// lays itself out again. The window paints the draw list only if it differs from the last one.
+// In each tick, a [Shell] receives the input and finds the target in the tree of the last layout.
+// It turns the input into intents and applies them. Then it advances virtual time. After the ticks
+// of a frame, it lays itself out again. The window paints the draw list only if it differs from the
+// last one.
 //
 // The panels are packages in viz/internal, and know nothing of the shell: see package widget there.
 // The shell's own parts are:

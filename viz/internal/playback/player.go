@@ -5,7 +5,8 @@ import (
 	"raftarium/netsim/cluster/travel"
 )
 
-// TicksPerSecond is the rate of the ticks. Ticks drive time, not the clock.
+// TicksPerSecond is the rate of the ticks. Only ticks advance time. The clock decides how many of
+// them a frame gets: see [Pacer].
 const TicksPerSecond = 60
 
 // MaxEvents is the maximum number of events of one request. Each event of a busy cluster takes about
