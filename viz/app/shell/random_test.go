@@ -26,6 +26,10 @@ func TestRandomInputCausesNoPanic(t *testing.T) {
 			for range slow.Count(40, 150) {
 				u.act()
 			}
+			u.slowFrames = true
+			for range slow.Count(10, 50) {
+				u.act()
+			}
 		})
 	}
 }
@@ -74,6 +78,8 @@ type randomUser struct {
 	host   *memory
 	random *rand.Rand
 	size   draw.Point
+	// slowFrames puts several ticks into a frame, so that a tick may meet an outdated layout.
+	slowFrames bool
 }
 
 func newRandomUser(t *testing.T, seed int) *randomUser {
@@ -94,7 +100,16 @@ func oneOf[T any](u *randomUser, list []T) T { return list[u.random.IntN(len(lis
 
 func (u *randomUser) tick(t Tick) {
 	t.Size = u.size
-	if u.shell.Update(t) {
+	stale := u.shell.Update(t)
+	if u.slowFrames {
+		if u.random.IntN(4) != 0 {
+			return
+		}
+		for range u.random.IntN(8) {
+			stale = u.shell.Elapse()
+		}
+	}
+	if stale {
 		u.shell.Layout()
 	}
 }
