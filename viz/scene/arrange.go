@@ -6,20 +6,31 @@ import (
 	"raftarium/viz/draw"
 )
 
-// arrange places the servers and clients of v in g.Area, above a margin of foot.
-func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options, foot float32) {
+// footMargin is the room below the ring or the islands, at scale 1. With their padding, it holds the
+// foot line. It is there without a foot line too, so that a hint does not move the servers.
+const footMargin = 10
+
+// arrange places the servers and clients of v in g.Area. The clients get the room of the largest cards,
+// so that a further client does not move the servers.
+func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 	shared := g.findSides(v, cuts, o.Glide)
 	box := g.Area
-	box.H = max(box.H-foot, 0)
-	g.shared, g.foot = deck{}, foot
-	if shared > 0 && (o.Narrow || box.W < o.pt(420)) {
-		g.shared = o.deal(shared, draw.Rect{X: box.X + o.pt(8), Y: box.Y + 3, W: box.W - o.pt(16), H: max(box.H*0.15, o.pt(24))}, true)
-		box.Y, box.H = box.Y+g.shared.rect.H+o.pt(8), max(box.H-g.shared.rect.H-o.pt(8), 0)
-	} else if shared > 0 {
+	if box.H >= o.pt(roomForFoot) {
+		box.H -= o.pt(footMargin)
+	}
+	g.shared = deck{}
+	largest := cardForms[0].most
+	clientsHaveRoom := shared > 0 || len(g.sides) == 1 && o.Glide != nil && o.Glide.KeepClientRoom
+	if clientsHaveRoom && (o.Narrow || box.W < o.pt(420)) {
+		row := draw.Rect{X: box.X + o.pt(8), Y: box.Y + 3, W: box.W - o.pt(16), H: max(box.H*0.15, o.pt(24))}
+		g.shared = o.deal(shared, row, true)
+		taken := max(g.shared.rect.H, min(row.H, o.pt(largest.Y))) + o.pt(8)
+		box.Y, box.H = box.Y+taken, max(box.H-taken, 0)
+	} else if clientsHaveRoom {
 		head := o.pt(54)
 		cutLeft(&box, o.pt(15))
 		g.shared = o.deal(shared, draw.Rect{X: box.X, Y: box.Y + head, W: box.W * 0.3, H: box.H - head - o.pt(6)}, false)
-		cutLeft(&box, g.shared.rect.W+max(box.W*0.045, o.pt(12)))
+		cutLeft(&box, max(g.shared.rect.W, min(box.W*0.3, o.pt(largest.X)))+max(box.W*0.045, o.pt(12)))
 	} else {
 		cutLeft(&box, o.pt(4))
 		box.W = max(box.W-o.pt(4), 0)
@@ -31,12 +42,16 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options, foot flo
 	} else {
 		g.arrangeIslands(o, box.Inset(1), most)
 	}
-	var servers, clients [raft.MaxServers + 1]int // placed so far, by side
+	var servers, clients [raft.MaxServers + 1]int // the next place, by side
+	for i := range g.sides {
+		servers[i] = g.firstPlace(i)
+	}
 	for i := range g.servers {
 		p := &g.servers[i]
 		d := &g.sides[p.side]
-		unit, span := formations[d.servers][d.formation][servers[p.side]], spanOf(d.servers, d.ring, g.Radius)
+		unit, span := formations[d.servers][d.formation][servers[p.side]%d.servers], spanOf(d.servers, d.ring, g.Radius)
 		p.at = draw.Point{X: d.ring.Center().X + unit.X*span.X, Y: d.ring.Center().Y + unit.Y*span.Y}
+		p.home = p.at
 		servers[p.side]++
 	}
 	for i := range g.clients {
@@ -47,6 +62,33 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options, foot flo
 		c.rect, c.counted = d.card(clients[c.side+1])
 		clients[c.side+1]++
 	}
+}
+
+// firstPlace returns the place of a side's first server in its formation. It turns an island so that
+// its servers lie as they do on the ring, and their ways there do not cross. Two servers stay in the
+// order of their names.
+func (g *Geometry) firstPlace(side int) (best int) {
+	d := &g.sides[side]
+	if len(g.sides) == 1 || d.servers < 3 {
+		return 0
+	}
+	ring, island := formations[len(g.servers)][0], formations[d.servers][d.formation]
+	var leastWay float32
+	for first := range island {
+		place, way := first, float32(0)
+		for i := range g.servers {
+			if g.servers[i].side == side {
+				step := distance(ring[i], island[place%len(island)])
+				way += step * step
+				place++
+			}
+		}
+		const rounding = 1e-4 // of two equal ways, the first wins on every machine
+		if first == 0 || way < leastWay-rounding {
+			best, leastWay = first, way
+		}
+	}
+	return best
 }
 
 // arrangeIslands divides box among the sides. The first island takes the top or the left, and the
@@ -124,7 +166,8 @@ func (g *Geometry) furnish(o *Options, most float32) float32 {
 }
 
 // formations has two ways to place each number of servers in a square of side 1 around the origin:
-// a ring, clockwise from the top, and a zigzag for flat islands. Two servers form a row or a column.
+// a ring, and two staggered rows for flat islands. Both run clockwise from the top, so that each
+// server keeps its neighbours. Two servers form a row or a column.
 var formations = func() (all [raft.MaxServers + 1][2][]draw.Point) {
 	all[1] = [2][]draw.Point{{{}}, {{}}}
 	all[2] = [2][]draw.Point{{{X: -0.5}, {X: 0.5}}, {{Y: -0.5}, {Y: 0.5}}}
@@ -137,7 +180,11 @@ var formations = func() (all [raft.MaxServers + 1][2][]draw.Point) {
 		for i := range n {
 			p := polar(draw.Point{}, 1, float64(i)/float64(n))
 			all[n][0] = append(all[n][0], draw.Point{X: p.X / right / 2, Y: (p.Y+1)/(bottom+1) - 0.5})
-			all[n][1] = append(all[n][1], draw.Point{X: float32(i)/float32(n-1) - 0.5, Y: float32(i%2) - 0.5})
+			column := 2 * i // the upper row has the even columns, and the lower row returns on the odd ones
+			if column >= n {
+				column = 2*(n-i) - 1
+			}
+			all[n][1] = append(all[n][1], draw.Point{X: float32(column)/float32(n-1) - 0.5, Y: float32(column%2) - 0.5})
 		}
 	}
 	return all
@@ -156,8 +203,12 @@ func (g *Geometry) fit(o *Options, formation []draw.Point, box draw.Rect, most f
 	fits := func(r float32) bool {
 		span, apart := spanOf(n, box, r), r*(2.1+gap*min(0.3+r/o.pt(64), 1))
 		for i, p := range formation {
-			for _, q := range formation[i+1 : min(i+3, n)] {
-				if x, y := (p.X-q.X)*span.X, (p.Y-q.Y)*span.Y; x*x+y*y < apart*apart {
+			// The nearest servers are the next two, and the one opposite in the other row.
+			for _, k := range [...]int{i + 1, i + 2, n - 1 - i, n - i} {
+				if k <= i || k >= n {
+					continue
+				}
+				if x, y := (p.X-formation[k].X)*span.X, (p.Y-formation[k].Y)*span.Y; x*x+y*y < apart*apart {
 					return false
 				}
 			}
@@ -202,6 +253,9 @@ var cardForms = [...]struct {
 // deal arranges n cards of the largest possible form in box: in few rows, or else in few columns. If
 // some clients have no room, the last place has their number.
 func (o *Options) deal(n int, box draw.Rect, row bool) (d deck) {
+	if n == 0 {
+		return d
+	}
 	for i, form := range cardForms {
 		gap := o.pt(form.gap)
 		columns, rows := int((box.W+gap)/(o.pt(form.least.X)+gap)), int((box.H+gap)/(o.pt(form.least.Y)+gap))

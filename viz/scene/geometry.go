@@ -17,15 +17,15 @@ type Geometry struct {
 	Radius  float32 // of a server's disc
 	servers []serverPlace
 	clients []clientPlace
-	sides   []side  // one, unless the network is partitioned
-	foot    float32 // the height of the line below them
-	shared  deck    // the clients that belong to no island
+	sides   []side // one, unless the network is partitioned
+	shared  deck   // the clients that belong to no island
 }
 
 type serverPlace struct {
 	id   raft.ID
 	at   draw.Point
-	side int // its position in Geometry.sides
+	home draw.Point // its resting place, which differs from at during a glide or a drag
+	side int        // its position in Geometry.sides
 }
 
 type clientPlace struct {

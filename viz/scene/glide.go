@@ -6,12 +6,14 @@ import (
 	"raftarium/viz/draw"
 )
 
-// Glide moves servers and clients to their new places when the sides, the members or the foot
+// Glide moves servers and clients to their new places when the sides or the members
 // change. It belongs to the caller, which passes it to each Stage in Options.
 // The zero Glide is ready for use.
 type Glide struct {
 	// Instant omits the transitions, for reduced motion.
 	Instant bool
+	// KeepClientRoom leaves the room of the clients free while there are none, so that the ring stays still.
+	KeepClientRoom bool
 
 	from, shown Geometry // the places at the start of the transition, and in the last frame
 	left        int      // ticks until the transition ends
@@ -44,7 +46,7 @@ func (gl *Glide) begin() {
 
 // copy takes the places of servers and clients from another geometry.
 func (g *Geometry) copy(of *Geometry) {
-	g.Area, g.Radius, g.foot = of.Area, of.Radius, of.foot
+	g.Area, g.Radius = of.Area, of.Radius
 	g.servers, g.clients = append(g.servers[:0], of.servers...), append(g.clients[:0], of.clients...)
 }
 
@@ -54,8 +56,7 @@ func (gl *Glide) move(g *Geometry) (done float32, rests bool) {
 	if gl == nil {
 		return 1, true
 	}
-	if g.foot != gl.shown.foot ||
-		!slices.EqualFunc(g.servers, gl.shown.servers, func(a, b serverPlace) bool { return a.id == b.id && a.side == b.side }) ||
+	if !slices.EqualFunc(g.servers, gl.shown.servers, func(a, b serverPlace) bool { return a.id == b.id && a.side == b.side }) ||
 		!slices.EqualFunc(g.clients, gl.shown.clients, func(a, b clientPlace) bool { return a.side == b.side }) {
 		gl.begin()
 	}

@@ -121,8 +121,10 @@ func (t *texts) tally(c tally) *texts {
 
 // sideWords returns the heading of an island, "Minority: 2 of 5", its count alone, and whether the
 // side can commit. A side counts by the configuration in its most up-to-date log: during a membership
-// change, the sides may know different ones (section 6).
-func (st *stage) sideWords(d *side) (heading, count string, ok bool) {
+// change, the sides may know different ones (section 6). The view knows nothing about the links of
+// a side in a preview, so only its count decides.
+func (st *stage) sideWords(d *side, preview bool) (heading, count string, ok bool) {
+	ok = preview
 	var newest *raft.Status
 	for i := range st.View.Servers {
 		if s := &st.View.Servers[i]; d.set>>s.ID&1 != 0 {
@@ -155,30 +157,44 @@ func (st *stage) sideWords(d *side) (heading, count string, ok bool) {
 	return t.begin().str(verdict).str(count).end(), count, ok
 }
 
+// islandColors returns the colours of the heading and of the ground of a side. ok means that it can commit.
+func (st *stage) islandColors(ok bool) (heading, tint draw.Color) {
+	switch th := st.theme; {
+	case st.Options.Asking:
+		return th.Dim, th.Dim
+	case ok:
+		return th.OK, th.OK.Mix(draw.RGB(0x3fb68b), 0.7)
+	default:
+		return th.Warning, th.Warning.Mix(draw.RGB(0xf2b84b), 0.7)
+	}
+}
+
 // island draws the ground of a side and returns the colour of its heading.
 func (st *stage) island(d *side, ok bool, opacity float32) draw.Color {
-	th, color := st.theme, st.theme.Warning
-	tint := color.Mix(draw.RGB(0xf2b84b), 0.7)
-	if st.Options.Asking {
-		color, tint = th.Dim, th.Dim
-	} else if ok {
-		color, tint = th.OK, th.OK.Mix(draw.RGB(0x3fb68b), 0.7)
-	}
-	st.List.Box(d.rect, min(st.pt(18), d.rect.H/5), tint.Fade(0.09*opacity), tint.Fade(0.45*opacity), 1.25)
+	color, tint := st.islandColors(ok)
+	st.List.Box(d.rect, st.islandRadius(d), tint.Fade(0.09*opacity), tint.Fade(0.45*opacity), 1.25)
 	return color
 }
 
-// islands draws the sides of a partition, and the cut between the first one and the others.
+func (st *stage) islandRadius(d *side) float32 { return min(st.pt(18), d.rect.H/5) }
+
+// islands draws the sides of a partition, and the cut between the first one and the others. While
+// a server is held above another island, the headings count the servers after the drop.
 func (st *stage) islands(g *Geometry, opacity float32) {
 	if len(g.sides) < 2 {
 		return
 	}
 	for i := range g.sides {
-		d := &g.sides[i]
-		heading, count, ok := st.sideWords(d)
-		color := st.island(d, ok, opacity)
+		d, preview := st.afterDrop(g, i)
+		radius := st.islandRadius(&d)
+		if d.set == 0 { // its last server leaves
+			st.List.DashedBox(d.rect, radius, 0, st.theme.Dim, 1.25, 6, 5)
+			continue
+		}
+		heading, count, ok := st.sideWords(&d, preview)
+		color := st.island(&d, ok, opacity)
 		if gl := st.Options.Glide; gl != nil && gl.held.Kind != Nothing && d.rect.Contains(gl.at) {
-			st.List.Box(d.rect, min(st.pt(18), d.rect.H/5), 0, st.theme.Accent, 2)
+			st.List.Box(d.rect, radius, 0, st.theme.Accent, 2)
 		}
 		if st.Options.Asking {
 			continue
@@ -187,10 +203,7 @@ func (st *stage) islands(g *Geometry, opacity float32) {
 		if !d.head.Empty() {
 			st.caption(d.head, draw.SansBold, size, color, heading, count)
 		}
-		st.Tree.Add(ui.Node{
-			ID:   st.texts.begin().str("stage/side/").num(uint64(bits.TrailingZeros32(d.set))).end(),
-			Role: ui.RoleText, Label: st.sideName(g, i), Value: heading, Rect: d.rect,
-		})
+		st.sideNode(g, &d, heading, d.rect)
 	}
 	first, next, red := g.sides[0].rect, g.sides[1].rect, st.theme.Danger.Fade(opacity)
 	if x := (first.X + first.W + next.X) / 2; next.X > first.X {
@@ -209,18 +222,20 @@ func (st *stage) islands(g *Geometry, opacity float32) {
 	}
 }
 
-// sideName returns "Side of S4 S5 C1".
-func (st *stage) sideName(g *Geometry, side int) string {
+// sideNode adds the node of a side, with a label such as "Side of S4 S5 C1".
+func (st *stage) sideNode(g *Geometry, d *side, heading string, r draw.Rect) {
 	t := st.texts.begin().str("Side of")
 	for _, s := range g.servers {
-		if s.side == side {
+		if d.set>>s.id&1 != 0 {
 			t.str(" ").server(s.id)
 		}
 	}
 	for _, c := range g.clients {
-		if c.side == side {
+		if c.side != noSide && g.sides[c.side].rect == d.rect {
 			t.str(" ").client(c.id)
 		}
 	}
-	return t.end()
+	label := t.end()
+	id := t.begin().str("stage/side/").num(uint64(bits.TrailingZeros32(d.set))).end()
+	st.Tree.Add(ui.Node{ID: id, Role: ui.RoleText, Label: label, Value: heading, Rect: r})
 }

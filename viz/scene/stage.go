@@ -43,10 +43,13 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 	st.List.Clip(area)
 	first, cuts := len(st.List.Cmds), st.cutTable(st.View)
 	g.Area = area
-	g.arrange(st.View, cuts, &st.Options, st.foot(area))
+	g.arrange(st.View, cuts, &st.Options)
 	done, rests := st.Options.Glide.move(g)
+	held, preview := st.heldServer(g), st.previewSides(g, cuts)
 
 	st.islands(g, done)
+	st.previewGround(g, preview)
+	st.foot(area)
 	st.clientHeading(g)
 	for i := range g.clients {
 		st.take(g.clients[i].rect)
@@ -60,13 +63,17 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 	st.messageNodes(g, true)
 	st.clients(g)
 	for i := range g.servers {
-		st.server(g, &st.View.Servers[i], g.servers[i].at)
+		if s := &g.servers[i]; s != held {
+			st.server(g, &st.View.Servers[i], s.at)
+		}
 	}
+	st.previewHeld(g, preview)
 	st.messageNodes(g, false)
 	for i := range g.servers {
 		st.drawTag(g, i, tags[:])
 	}
 	st.placeLabels(g)
+	st.previewHeadings(g, preview)
 	if !rests {
 		uncover(st.List.Cmds[first:], func(c *draw.Cmd) draw.Rect {
 			return st.textRect(c.Center, text.Width(c.Font, c.Size, c.Text), c.Size/st.pt(1.25), c.Align)
@@ -93,15 +100,18 @@ func role(s *cluster.ServerView) string {
 	return s.Raft.Role.String()
 }
 
-// foot draws the hint, a recent duplicate, or the configurations of joint consensus. It returns the
-// height of its line.
-func (st *stage) foot(area draw.Rect) float32 {
+// roomForFoot is the height, at scale 1, from which the stage has a margin for its foot line.
+const roomForFoot = 160
+
+// foot draws the hint, a recent duplicate, or the configurations of joint consensus.
+func (st *stage) foot(area draw.Rect) {
 	row := draw.Rect{X: area.X + st.pt(6), Y: area.Y + area.H - st.pt(18), W: area.W - st.pt(12), H: st.pt(18)}
-	if d := recentDuplicate(st.View, &st.Options); d != nil && st.Options.Hint == "" && !loaded(st.View) && area.H >= st.pt(160) && row.W >= st.pt(300) {
-		row.Y, row.H = row.Y-st.pt(9), st.pt(26)
+	hasRoom := area.H >= st.pt(roomForFoot) && row.W >= st.pt(300)
+	if d := recentDuplicate(st.View, &st.Options); d != nil && st.Options.Hint == "" && !loaded(st.View) && hasRoom {
+		row.Y, row.H = row.Y-st.pt(8), st.pt(25)
 		st.service(row, sizeBody, sizeNote).duplicate(d, row)
 		st.take(row)
-		return row.H + st.pt(4)
+		return
 	}
 	line, short, color := st.Options.Hint, "", st.theme.Dim
 	if c := &st.View.Config; line == "" && inJoint(st.View) {
@@ -109,11 +119,13 @@ func (st *stage) foot(area draw.Rect) float32 {
 		line, color = st.texts.begin().str("Joint consensus: ").str(short).end(), st.theme.Text
 	}
 	if line == "" || area.H < 4*row.H {
-		return 0
+		return
 	}
-	st.caption(row, draw.Sans, sizeNote, color, line, short, st.fit(line, draw.Sans, sizeNote, row.W))
+	shown := st.fitting(row.W, draw.Sans, sizeNote, line, short, st.fit(line, draw.Sans, sizeNote, row.W))
+	ground := draw.Rect{X: area.X, Y: row.Y, W: st.width(shown, draw.Sans, sizeNote) + st.pt(12), H: row.H}
+	st.List.Rect(ground, st.pt(4), st.theme.Background) // it hides the shore of an island
+	st.caption(row, draw.Sans, sizeNote, color, shown)
 	st.Tree.Add(ui.Node{ID: "stage/foot", Role: ui.RoleText, Label: "Note", Value: line, Rect: row})
-	return row.H
 }
 
 // fitting returns the first of the texts that is at most w wide, or "".

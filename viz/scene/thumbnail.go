@@ -39,9 +39,9 @@ func Thumbnail(list *draw.List, theme *ui.Theme, v *cluster.View, r draw.Rect) {
 		tn.thumbnailLogs(draw.Rect{X: g.Area.X + g.Area.W + gap, Y: r.Y, W: w, H: r.H}, first, last)
 	}
 	cuts := tn.cutTable(v)
-	g.arrange(&servers, cuts, &tn.Options, 0)
+	g.arrange(&servers, cuts, &tn.Options)
 	for i := 0; i < len(g.sides) && len(g.sides) > 1; i++ {
-		_, _, ok := tn.sideWords(&g.sides[i])
+		_, _, ok := tn.sideWords(&g.sides[i], false)
 		tn.island(&g.sides[i], ok, 1)
 	}
 	tn.thumbnailLinks(g, cuts)

@@ -19,6 +19,7 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 		return
 	}
 	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
+	in.Clients = s.player.Base.Config.Clients > 0
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}

@@ -2,7 +2,9 @@ package stage
 
 import (
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -11,21 +13,40 @@ import (
 // strokeStep is the minimum distance between two points of a stroke, in points.
 const strokeStep = 3
 
-// Grab starts a line, a lasso, or the move of a server or a client.
+// messageReach is the distance from the middle of a message within which a press is on the message, in
+// points. Its hit area is much larger than its shape.
+const messageReach = 14
+
+// Grab starts a lasso, the move of a server or a client, or a line that cuts links. Only empty ground
+// starts such a line.
 func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	if widget.IsControl(n) || p.geometry == nil {
 		return widget.Gesture{}
 	}
 	p.lasso = in.Shift || p.tool == Lasso
-	p.stroke = append(p.stroke[:0], in.Start)
-	draws := p.lasso || p.tool != NoTool
-	hasSides := p.view.Playback == nil && p.geometry.Sides() != nil
-	if n != nil && hasSides && !draws {
-		if t := p.scratch.Thing(n.ID); t.Kind == scene.Server || t.Kind == scene.Client {
-			return p.carry(t, n.Rect.Center())
-		}
+	switch t := p.thingAt(in.Start, n); {
+	case p.lasso || t.Kind == scene.Nothing:
+		p.stroke = append(p.stroke[:0], in.Start)
+		return widget.Gesture{Move: p.extendStroke, End: func() { p.stroke = nil }}
+	case t.Kind == scene.Message || p.view.Playback != nil:
+		return widget.Gesture{}
+	default:
+		return p.carry(t, p.tree.Find(t.ID()).Rect.Center())
 	}
-	return widget.Gesture{Move: p.extendStroke, End: func() { p.stroke = nil }}
+}
+
+// thingAt returns the server, client or message at a point, whose topmost node is n. It returns the
+// zero Thing for empty ground.
+func (p *Panel) thingAt(at draw.Point, n *ui.Node) scene.Thing {
+	if t := p.geometry.ThingAt(at); t.Kind != scene.Nothing || n == nil {
+		return t
+	}
+	t := p.scratch.Thing(n.ID)
+	onMessage := t.Kind == scene.Message && widget.Distance(at, n.Rect.Center()) <= messageReach
+	if t.Kind == scene.Server || t.Kind == scene.Client || onMessage {
+		return t
+	}
+	return scene.Thing{}
 }
 
 func (p *Panel) extendStroke(in widget.Input) widget.Intent {
@@ -61,23 +82,63 @@ func (p *Panel) endStroke() widget.Intent {
 	return widget.Say{Text: "All servers are inside: there is nobody to isolate them from."}
 }
 
-// carry returns the gesture that moves a server or a client, whose middle is at from, to another side.
+// carry returns the gesture that moves a server or a client, whose middle is at from.
 func (p *Panel) carry(t scene.Thing, from draw.Point) widget.Gesture {
-	release := func() {
-		p.stroke = nil
-		p.glide.Hold(scene.Thing{}, draw.Point{})
-	}
+	p.pressed = t
 	move := func(in widget.Input) widget.Intent {
-		if len(p.stroke) == 0 { // a key ended the drag
-			release()
+		if p.pressed != t { // a key ended the drag
 			return nil
 		}
-		at := draw.Point{X: from.X + in.Pointer.X - in.Start.X, Y: from.Y + in.Pointer.Y - in.Start.Y}
+		at := heldAt(from, in.Start, in.Pointer, p.geometry.Radius)
+		p.carrying = true
+		p.heldAt = at
 		p.glide.Hold(t, at)
 		if !in.Released {
 			return nil
 		}
-		return moving(p.geometry.Sides(), script.Endpoint{Server: t.Server, Client: t.Client}, p.geometry.SideAt(at))
+		action := p.dropping(t, at)
+		if action != nil {
+			p.disarm()
+		}
+		return action
 	}
-	return widget.Gesture{Move: move, End: release}
+	return widget.Gesture{Move: move, End: p.putDown}
+}
+
+// heldAt returns the middle of a thing that was at from when the press began at start. The middle
+// approaches the pointer as that moves away. So the thing does not jump, and the drop is at the pointer.
+func heldAt(from, start, pointer draw.Point, radius float32) draw.Point {
+	reach := 2 * max(radius, widget.Distance(from, start))
+	lag := max(1-widget.Distance(start, pointer)/reach, 0)
+	return draw.Point{X: pointer.X + (from.X-start.X)*lag, Y: pointer.Y + (from.Y-start.Y)*lag}
+}
+
+// dropping returns the effect of a drop of a server or a client at a point. It returns nil if the
+// thing returns to its place.
+func (p *Panel) dropping(t scene.Thing, at draw.Point) script.Action {
+	if t.Kind == scene.Server && p.geometry.OutsideRing(at) {
+		return isolating([]raft.ID{t.Server}, len(p.view.Servers))
+	}
+	return moving(p.geometry.Sides(), script.Endpoint{Server: t.Server, Client: t.Client}, p.geometry.SideAt(at))
+}
+
+// putDown ends the drag of a server or a client.
+func (p *Panel) putDown() {
+	p.pressed = scene.Thing{}
+	p.carrying = false
+	p.glide.Hold(scene.Thing{}, draw.Point{})
+}
+
+// carryHint describes the drop of the thing that the user drags. Islands need no hint.
+func (p *Panel) carryHint() string {
+	name := names.Servers([]raft.ID{p.pressed.Server})
+	switch {
+	case p.geometry.Sides() != nil || len(p.view.Servers) < 2:
+		return ""
+	case p.pressed.Kind == scene.Client:
+		return "A client moves only between the islands of a partition"
+	case p.geometry.OutsideRing(p.heldAt):
+		return "Drop " + name + " here to isolate it"
+	}
+	return "Drop " + name + " outside the ring to isolate it"
 }

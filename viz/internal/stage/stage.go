@@ -1,7 +1,8 @@
 // Package stage is the view of the cluster, with the gestures that cut its network.
 //
-// A line across links cuts them, a lasso isolates the servers in it, and a drag moves a server or a
-// client to another side of a partition. A [Tool] offers the same cuts for the keyboard.
+// A line from empty ground cuts the links that it crosses, and a lasso isolates the servers in it. A drag
+// moves a server out of the ring, or a server or a client to another side of a partition. A [Tool]
+// offers the same cuts for the keyboard.
 package stage
 
 import (
@@ -14,6 +15,7 @@ import (
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // Panel has the armed tool and the drag in progress.
@@ -24,10 +26,15 @@ type Panel struct {
 	lasso  bool         // the drag in progress is a lasso
 	glide  scene.Glide
 
+	pressed  scene.Thing // the server or client on which the press in progress began
+	carrying bool        // that press has become a drag
+	heldAt   draw.Point  // the middle of the dragged thing
+
 	// Input refers to the last layout.
 	geometry *scene.Geometry
 	view     *cluster.View
 	scratch  *scene.Scratch
+	tree     *ui.Tree
 }
 
 // In has all that the panel may read beside the frame.
@@ -35,13 +42,16 @@ type In struct {
 	Labels   bool          // time is so slow that the labels of messages are readable
 	Fade     time.Duration // the virtual time for which a lost message stays visible
 	Recorded bool          // the run is a recording
+	Clients  bool          // the run starts with clients, so their room stays free without them
 }
 
 // Draw draws the cluster in r.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	p.view = f.View
 	p.scratch = f.Scratch
+	p.tree = f.Tree
 	p.glide.Instant = c.ReducedMotion
+	p.glide.KeepClientRoom = in.Clients
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
 	f.Options.Live = f.View.Playback == nil && !f.Options.Asking
@@ -69,9 +79,11 @@ func (p *Panel) Tick() bool { return p.glide.Tick() }
 // Geometry returns the places of the last layout, or nil before the first.
 func (p *Panel) Geometry() *scene.Geometry { return p.geometry }
 
-// hint describes the use of the armed tool, or the source of a recording. It is "" otherwise.
+// hint describes a drag, the use of the armed tool, or the source of a recording. It is "" otherwise.
 func (p *Panel) hint(in In) string {
 	switch chosen := names.Servers(p.chosen); {
+	case p.carrying:
+		return p.carryHint()
 	case p.tool == OneWay && len(p.chosen) > 0:
 		return "Choose the server that " + chosen + " will not reach"
 	case p.tool == OneWay:
@@ -79,7 +91,7 @@ func (p *Panel) hint(in In) string {
 	case p.tool != NoTool && len(p.chosen) > 0:
 		return "Enter isolates " + chosen
 	case p.tool == Slice:
-		return "Drag across the stage, or choose servers and press Enter"
+		return "Drag from empty ground, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
 	case p.view.Playback.Real():

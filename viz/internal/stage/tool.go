@@ -13,7 +13,7 @@ import (
 // Tool selects the effect of a drag on the stage, and of a click on a server.
 type Tool uint8
 
-// The tools. Without a tool, a drag cuts links and a drag with Shift draws a lasso.
+// The tools. Without a tool, a drag from empty ground cuts links, and a drag with Shift draws a lasso.
 const (
 	NoTool Tool = iota
 	Slice
@@ -32,6 +32,7 @@ func (p *Panel) Chosen() []raft.ID { return p.chosen }
 func (p *Panel) Toggle(t Tool, selected scene.Thing) {
 	p.chosen = nil
 	p.stroke = nil
+	p.putDown()
 	if p.tool == t {
 		p.tool = NoTool
 		return
@@ -52,6 +53,8 @@ func (p *Panel) Cancel() bool {
 	switch {
 	case len(p.stroke) > 0:
 		p.stroke = nil
+	case p.pressed.Kind != scene.Nothing:
+		p.putDown()
 	case p.tool != NoTool:
 		p.disarm()
 	default:

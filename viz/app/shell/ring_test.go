@@ -1,0 +1,114 @@
+package shell
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+// serverPlaces returns the middle of each server.
+func (r *rig) serverPlaces() map[raft.ID]draw.Point {
+	places := map[raft.ID]draw.Point{}
+	for i := range r.view.Servers {
+		places[r.view.Servers[i].ID] = r.position(i + 1)
+	}
+	return places
+}
+
+// division describes the islands, the clients beside them, and the area that a card above the stage leaves.
+func (r *rig) division() string {
+	sides := r.stage.Geometry().Sides()
+	return fmt.Sprint(sides, sides != nil && len(slices.Concat(sides...)) < len(r.view.Servers)+len(r.view.Clients), r.areas.stage)
+}
+
+// checkClockwise checks that the servers of each island follow each other clockwise, as on the ring.
+func (r *rig) checkClockwise(name string) {
+	r.t.Helper()
+	islands := map[int][]draw.Point{}
+	for i := range r.view.Servers {
+		at := r.position(i + 1)
+		side := r.stage.Geometry().SideAt(at)
+		islands[side] = append(islands[side], at)
+	}
+	for _, places := range islands {
+		var middle draw.Point
+		for i, at := range places {
+			middle = between(middle, at, 1/float32(i+1))
+		}
+		angle := func(i int) float64 {
+			at := places[i%len(places)]
+			return math.Atan2(float64(at.Y-middle.Y), float64(at.X-middle.X))
+		}
+		var turns float64
+		for i := range places {
+			turns += math.Mod(angle(i+1)-angle(i)+2*math.Pi, 2*math.Pi) / (2 * math.Pi)
+		}
+		if turns > 1.01 {
+			r.t.Errorf("%s: the servers at %v are not in the order of the ring", name, places)
+		}
+	}
+}
+
+func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
+	for seed := range uint64(12) {
+		rng := rand.New(rand.NewPCG(seed, 6))
+		sc := initial()
+		sc.Config.Servers = 3 + rng.IntN(7)
+		r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead()
+		server := func() int { return 1 + rng.IntN(sc.Config.Servers) }
+		for range 25 {
+			division, places := r.division(), r.serverPlaces()
+			lines := []string{
+				fmt.Sprintf("crash s%d", server()), "restart all", fmt.Sprintf("pause s%d", server()), "resume all",
+				fmt.Sprintf("cut s%d s%d", server(), server()), fmt.Sprintf("cut s%d -> s%d", server(), server()),
+				fmt.Sprintf("cut c1 s%d", server()), fmt.Sprintf("bridge s%d", server()),
+				fmt.Sprintf("isolate s%d", server()), fmt.Sprintf("partition s%d s%d c2", server(), server()), "heal", "heal",
+				"lose reply", "fire 5", fmt.Sprintf("clients %d", rng.IntN(8)),
+			}
+			line := lines[rng.IntN(len(lines))]
+			_ = r.Do(line) // a line that names a server twice is refused
+			if rng.IntN(6) == 0 {
+				r.key("G") // the lasso has a hint below the servers
+			}
+			r.must(r.Pass(time.Duration(rng.IntN(400)) * time.Millisecond))
+			r.dirty = true
+			r.endGlide()
+			name := fmt.Sprintf("seed %d, after %q", seed, line)
+			r.checkClockwise(name)
+			if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
+				t.Errorf("%s: the servers move from %v to %v", name, places, now)
+			}
+		}
+	}
+}
+
+func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
+	for _, name := range []string{"figure-7", "figure-8"} {
+		for _, size := range []draw.Point{laptop, handset} {
+			file, _ := scenarios.Find(name)
+			r := open(t, size)
+			r.Apply(openListed{&file, 1})
+			r.settle()
+			r.endGlide()
+			for stop := range r.guide.Stops() {
+				division, places := r.division(), r.serverPlaces()
+				r.guide.JumpTo(stop)
+				r.settle()
+				r.endGlide()
+				name := fmt.Sprintf("%s in %v, stop %d", name, size, stop+1)
+				r.checkClockwise(name)
+				if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
+					t.Errorf("%s: the servers move from %v to %v", name, places, now)
+				}
+			}
+		}
+	}
+}
