@@ -61,6 +61,7 @@ func (st *stage) clients(g *Geometry) {
 			continue
 		}
 		me, radius := ThingClient(c.ID), min(st.pt(10), p.rect.H/4)
+		op, _ := operationOf(c)
 		stroke, width := th.Line, float32(1.25)
 		switch {
 		case st.Options.Selected == me:
@@ -69,10 +70,11 @@ func (st *stage) clients(g *Geometry) {
 			stroke = th.Warning
 		case st.Options.Hover == me:
 			stroke = th.Dim
+		case st.weightOf(op) == letterStressed:
+			stroke, width = th.Accent, 2
 		}
 		st.List.Box(p.rect, radius, th.Panel, stroke, width)
 		st.card(c, p)
-		op, _ := operationOf(c)
 		st.highlight(op, p.rect, radius)
 		st.causeBox(me, p.rect, radius)
 		st.clientNode(c, p.rect)
@@ -93,7 +95,7 @@ func (st *stage) clients(g *Geometry) {
 // have room. Without room for the state, the name has its colour.
 func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 	th, t, r := st.theme, &st.texts, p.rect
-	_, op := operationOf(c)
+	id, op := operationOf(c)
 	name, letter := t.begin().client(c.ID).end(), letterOf(op)
 	state, short, color := st.clientState(c, p)
 	tall, wide := r.H >= st.pt(39), r.W >= st.pt(100)
@@ -103,8 +105,12 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 	}
 	r.X, r.W = r.X+pad, r.W-pad-st.pt(4)
 	if size := min(r.H*0.4, st.pt(14), r.W*0.2); letter != "" && size >= st.pt(8) {
-		b := bead{draw.Point{X: r.X + size, Y: mid}, letter, th.Text, th.Background, 0}
-		if !c.Busy {
+		b := bead{at: draw.Point{X: r.X + size, Y: mid}, letter: letter, fill: th.Text, ink: th.Background}
+		switch e := st.weightOf(id); {
+		case e == letterStressed: // the card has the mark
+		case c.Busy:
+			st.emphasize(&b, e)
+		default:
 			b.fill, b.ink = th.Raised, th.Dim
 		}
 		st.drawBead(&b, size)

@@ -44,9 +44,13 @@ type bead struct {
 	at                draw.Point
 	letter            string
 	fill, ink, stroke draw.Color
+	halo              bool // it is the letter of the subject
 }
 
 func (st *stage) drawBead(b *bead, r float32) {
+	if b.halo {
+		st.List.Circle(b.at, r+st.pt(2.5), st.theme.Background, st.theme.Accent, st.pt(2))
+	}
 	st.List.Circle(b.at, r, b.fill, b.stroke, st.pt(1.5))
 	st.text(b.at, b.letter, draw.SansBold, st.letterSize(b, r), draw.Center, b.ink)
 }
@@ -71,8 +75,12 @@ func (st *stage) messages(g *Geometry) {
 	for i := range v.InFlight {
 		st.inFlight(g, &v.InFlight[i])
 	}
-	for i := range st.mem.beads {
-		st.drawBead(&st.mem.beads[i], st.beadRadius(g))
+	for _, halo := range [...]bool{false, true} { // the subject lies above its neighbours
+		for i := range st.mem.beads {
+			if b := &st.mem.beads[i]; b.halo == halo {
+				st.drawBead(b, st.beadRadius(g))
+			}
+		}
 	}
 }
 
@@ -231,6 +239,13 @@ func (st *stage) selfEvident(at *spot) bool {
 
 // beads places the beads of a message behind its tip. A bead that would cover a text has no letter.
 func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) {
+	st.inMessage = st.inMessage[:0]
+	if at.lettered && (len(st.pointed) > 0 || st.Options.Subject.Operation.Kind == Operation) {
+		st.inMessage = st.carried(st.inMessage, at.m)
+	}
+	for i := range min(len(beads), len(st.inMessage)) {
+		st.emphasize(&beads[i], st.weightOf(st.inMessage[i]))
+	}
 	if at.head >= 0 {
 		tip := beads[0].fill
 		if beads[0].stroke != 0 {
@@ -238,17 +253,13 @@ func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) 
 		}
 		st.arrow(shifted(at.p, at.d, r*1.2, 0), at.d, r*1.3, r*1.5, tip)
 	}
-	st.inMessage = st.inMessage[:0]
-	if len(st.pointed) > 0 {
-		st.inMessage = st.carried(st.inMessage, at.m)
-	}
 	for i, b := range beads {
 		s := at.head - r*1.7*float32(i)
 		if s < -r { // it has not left the sender yet
 			return
 		}
 		b.at = w.at(s)
-		if at.lettered && i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
+		if i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
 			st.List.Circle(b.at, r+3.5, 0, st.theme.Text, 2)
 		}
 		room := draw.Rect{W: max(st.width(b.letter, draw.SansBold, st.letterSize(&b, r)), r*1.15), H: max(st.pt(sizeNote), r*1.15)}

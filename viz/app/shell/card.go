@@ -78,6 +78,7 @@ var sentenceTones = [...]widget.Tone{
 func (s *Shell) sentenceCard() headline.Card {
 	now := s.sentenceNow()
 	c := headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: sentenceTones[now.Tone]}}
+	s.pointAt(&c, now)
 	if now.Link != "" && !narrow(s.size) && s.acts > 0 {
 		c.Inline = ui.Button{ID: s.on("sentence/story", showStory{now.About}), Label: now.Link, Kind: ui.Link}
 	}

@@ -41,6 +41,7 @@ func (s *Shell) Layout() bool {
 	f.Options.Causes = s.story.Causes(s.view)
 	s.phone = f.Options.Narrow
 	s.fillHeadline()
+	f.Options.Subject = s.subject()
 	*a = arrange(s.size, &needs{
 		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting,
 		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, &f.Options),

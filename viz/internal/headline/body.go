@@ -34,12 +34,13 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 		r.W = width
 	}
 
-	id, text, ink := in.ID+"/text", in.Text, in.ink(c.Theme)
+	id, ink := in.ID+"/text", in.ink(c.Theme)
+	sentence := chipText{text: in.Text, chips: in.Chips}
 	hasToast := in.Toast.Text != ""
 	switch {
 	case hasToast && in.onlySentence():
 		id = "toast"
-		text = in.Toast.Text
+		sentence = chipText{text: in.Toast.Text}
 		ink = in.Toast.ink(c.Theme)
 	case hasToast:
 		firstLine("toast", in.Toast.Text, draw.SansBold, in.Toast.ink(c.Theme))
@@ -53,16 +54,23 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 	}
 
 	size, from := k.big, r.Y
-	for size > k.small && c.ParagraphHeight(r.W, text, draw.SansBold, size) > k.room {
+	sentence.size = c.Size(size)
+	for size > k.small && sentence.height(r.W) > k.room {
 		size = max(size-1, k.small)
+		sentence.size = c.Size(size)
 	}
+	r.H = sentence.height(r.W)
 	if in.onlySentence() && !in.Hall {
-		r.Y += max(k.room-c.ParagraphHeight(r.W, text, draw.SansBold, size), 0) * 0.8
+		r.Y += max(k.room-r.H, 0) * 0.8
+	}
+	if paint {
+		sentence.draw(c.Context, r, ink)
+		c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: sentence.text, Rect: r})
 	}
 	textTop := r.Y
-	paragraph(id, text, draw.SansBold, size, ink)
+	r.Y += r.H
 	if paint && in.Inline.ID != "" && !hasToast {
-		textWidth, linkWidth := c.Width(draw.SansBold, size, text), c.ButtonWidth(in.Inline)
+		textWidth, linkWidth := sentence.width(span{0, len(sentence.text)}), c.ButtonWidth(in.Inline)
 		if textWidth+linkWidth < r.W-in.links(c, r, false) {
 			c.Button(draw.Rect{X: r.X + textWidth + 4, Y: textTop, W: linkWidth, H: r.H}, in.Inline)
 		}

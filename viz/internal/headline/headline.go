@@ -6,6 +6,7 @@ package headline
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -32,9 +33,11 @@ type In struct {
 type Card struct {
 	ID string // of its node, and the prefix of the nodes of its texts
 	widget.Caption
-	Options []ui.Button // the choices of a question
-	Buttons []ui.Button // from the right
-	Inline  ui.Button   // a link after the text, if it has room
+	Options []ui.Button   // the choices of a question
+	Buttons []ui.Button   // from the right
+	Inline  ui.Button     // a link after the text, if it has room
+	Chips   []Chip        // in the order of Text, without overlaps
+	Subject scene.Subject // the things that the stage marks while the text shows
 }
 
 // SentenceID is the ID of the card that has only the sentence.

@@ -1,0 +1,57 @@
+package shell
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/voice"
+	"raftarium/viz/scene"
+)
+
+// pointAt gives the card of a sentence its chips and its subject. Only the first mention of a server or
+// a letter is a chip.
+func (s *Shell) pointAt(c *headline.Card, now voice.Sentence) {
+	of := now.Subject
+	c.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
+	if of.Operation.Client != 0 {
+		c.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
+	}
+	if s.forDevice(now.Text) != now.Text { // the marks have the positions of another text
+		return
+	}
+	for i, mark := range now.Marks {
+		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
+		server := s.view.Server(mark.Server)
+		switch {
+		case slices.ContainsFunc(now.Marks[:i], same):
+		case mark.Server == raft.None:
+			c.Chips = append(c.Chips, headline.Chip{From: mark.From, To: mark.To, Shape: headline.Letter, Term: mark.Term})
+		case server != nil:
+			c.Chips = append(c.Chips, headline.Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
+		}
+	}
+}
+
+// shapeOf returns the shape that a server has on the stage.
+func shapeOf(s *cluster.ServerView) headline.Shape {
+	switch {
+	case !s.Up || s.Standing == cluster.Outside && s.Raft.Role == raft.Follower:
+		return headline.Crashed
+	case s.Raft.Role == raft.Leader:
+		return headline.Leader
+	case s.Raft.Role == raft.Candidate:
+		return headline.Candidate
+	}
+	return headline.Follower
+}
+
+// subject returns the things that the view of the cluster marks. A toast hides the sentence, and its
+// marks with it.
+func (s *Shell) subject() scene.Subject {
+	if s.tab != tabCluster || s.headlineIn.Toast.Text != "" {
+		return scene.Subject{}
+	}
+	return s.headlineIn.Subject
+}

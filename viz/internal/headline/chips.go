@@ -1,0 +1,179 @@
+package headline
+
+import (
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// Chip is a part of a card's text that looks like its server or its letter on the stage.
+type Chip struct {
+	From, To int // the part is Text[From:To]
+	Shape    Shape
+	Term     raft.Term // of the server, or of the letter's entry; 0 for a letter at its client
+}
+
+// Shape is the look of a chip.
+type Shape uint8
+
+// The shapes are those of the stage.
+const (
+	Letter Shape = iota
+	Leader
+	Follower
+	Candidate
+	Crashed
+)
+
+// The measures of a chip, in font sizes of the text around it.
+const (
+	chipHeight    = 1.32
+	chipType      = 0.86
+	chipMargin    = 0.06
+	letterPadding = 0.45
+	serverPadding = 0.95
+)
+
+// leastType is the smallest font size of a chip, in points.
+const leastType = 12
+
+// chipText is a bold paragraph with chips.
+type chipText struct {
+	text  string
+	chips []Chip  // in the order of the text
+	size  float32 // the font size, in points
+}
+
+// span is the part text[from:to] of a chipText.
+type span struct{ from, to int }
+
+func (p chipText) chipType() float32 { return max(p.size*chipType, leastType) }
+
+// chipWidth returns the width of a chip with its margins.
+func (p chipText) chipWidth(c Chip) float32 {
+	padding := float32(serverPadding)
+	if c.Shape == Letter {
+		padding = letterPadding
+	}
+	label := text.Width(draw.SansBold, p.chipType(), p.text[c.From:c.To])
+	return max(label+padding*p.size, chipHeight*p.size) + 2*chipMargin*p.size
+}
+
+// width returns the width of a span, which must not divide a chip.
+func (p chipText) width(s span) (w float32) {
+	for _, c := range p.chips {
+		if c.From >= s.from && c.To <= s.to {
+			w += text.Width(draw.SansBold, p.size, p.text[s.from:c.From]) + p.chipWidth(c)
+			s.from = c.To
+		}
+	}
+	return w + text.Width(draw.SansBold, p.size, p.text[s.from:s.to])
+}
+
+// wordEnd returns the position of the next space outside a chip, or the end of the text.
+func (p chipText) wordEnd(from int) int {
+	for i := from; i < len(p.text); i++ {
+		if p.text[i] == ' ' && !slices.ContainsFunc(p.chips, func(c Chip) bool { return c.From <= i && i < c.To }) {
+			return i
+		}
+	}
+	return len(p.text)
+}
+
+// wrap appends the lines at a width. It breaks only at spaces, so a chip keeps its comma. It returns no
+// lines for a text that must be drawn without chips: one with a word that is longer than a line, or with
+// a script that needs shaping.
+func (p chipText) wrap(lines []span, width float32) []span {
+	if len(p.chips) == 0 || len(text.Missing(p.text)) > 0 {
+		return nil
+	}
+	space := text.Advance(draw.SansBold, p.size, ' ')
+	var used float32
+	for from := 0; from < len(p.text); {
+		word := span{from, p.wordEnd(from)}
+		switch w := p.width(word); {
+		case w > width:
+			return nil
+		case len(lines) == 0 || used+space+w > width:
+			lines = append(lines, word)
+			used = w
+		default:
+			lines[len(lines)-1].to = word.to
+			used += space + w
+		}
+		from = word.to + 1
+	}
+	return lines
+}
+
+// height returns the height of the paragraph at a width.
+func (p chipText) height(width float32) float32 {
+	var spans [8]span
+	var plain [16]string
+	lines := len(p.wrap(spans[:0], width))
+	if lines == 0 {
+		lines = len(text.AppendWrap(plain[:0], draw.SansBold, p.size, p.text, width))
+	}
+	return float32(lines) * text.LineHeight(p.size)
+}
+
+// draw draws the paragraph from the top of r.
+func (p chipText) draw(c *ui.Context, r draw.Rect, ink draw.Color) {
+	var spans [8]span
+	lines := p.wrap(spans[:0], r.W)
+	if len(lines) == 0 {
+		text.Paragraph(c.List, draw.Rect{X: r.X, Y: r.Y, W: r.W}, p.text, draw.SansBold, p.size, ink)
+		return
+	}
+	for i, line := range lines {
+		at := draw.Point{X: r.X, Y: r.Y + (float32(i)+0.5)*text.LineHeight(p.size)}
+		write := func(s string) {
+			if s != "" {
+				c.List.Text(at, s, draw.SansBold, p.size, draw.Left, ink)
+				at.X += text.Width(draw.SansBold, p.size, s)
+			}
+		}
+		for _, chip := range p.chips {
+			if chip.From >= line.from && chip.To <= line.to {
+				write(p.text[line.from:chip.From])
+				p.drawChip(c, chip, at)
+				at.X += p.chipWidth(chip)
+				line.from = chip.To
+			}
+		}
+		write(p.text[line.from:line.to])
+	}
+}
+
+// drawChip draws a chip whose left margin begins at a point in the middle of a line.
+func (p chipText) drawChip(c *ui.Context, chip Chip, at draw.Point) {
+	margin, height := chipMargin*p.size, chipHeight*p.size
+	r := draw.Rect{X: at.X + margin, Y: at.Y - height/2, W: p.chipWidth(chip) - 2*margin, H: height}
+	fill, rim, ink := chip.colors(c.Theme)
+	width := max(p.size*0.115, 2)
+	switch inner := r.Inset(width / 2); chip.Shape {
+	case Letter, Leader:
+		c.List.Rect(r, height/2, fill)
+	case Follower:
+		c.List.Box(inner, inner.H/2, fill, rim, width)
+	case Candidate, Crashed:
+		c.List.DashedBox(inner, inner.H/2, fill, rim, width, 2*width, 1.4*width)
+	}
+	c.List.Text(r.Center(), p.text[chip.From:chip.To], draw.SansBold, p.chipType(), draw.Center, ink)
+}
+
+// colors returns the colours of a chip's inside, its rim and its text.
+func (c Chip) colors(th *ui.Theme) (fill, rim, ink draw.Color) {
+	switch {
+	case c.Shape == Crashed:
+		return th.Background, th.Down, th.Dim
+	case c.Shape == Follower || c.Shape == Candidate:
+		return th.Panel, th.Term(c.Term).Mix(th.Text, 0.12), th.Text // a yellow rim needs more contrast on white
+	case c.Term == 0:
+		return th.Text, 0, th.Background
+	}
+	return th.Term(c.Term), 0, th.OnTerm
+}

@@ -1,0 +1,115 @@
+package headline
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// randomSentence returns a card with chips of all shapes, some of them with a comma or a suffix.
+func randomSentence(rng *rand.Rand) Card {
+	c := Card{ID: SentenceID}
+	for i := range 3 + rng.IntN(22) {
+		if i > 0 {
+			c.Text += " "
+		}
+		if rng.IntN(3) > 0 {
+			c.Text += []string{"commits", "at", "index", "3:", "AppendEntries", "three", "of"}[rng.IntN(7)]
+			continue
+		}
+		chip := Chip{From: len(c.Text), Shape: Shape(rng.IntN(5)), Term: raft.Term(rng.IntN(10))}
+		c.Text += []string{"S4", "S12", "C", "a b", "WWWWWW"}[rng.IntN(5)]
+		chip.To = len(c.Text)
+		c.Chips = append(c.Chips, chip)
+		c.Text += []string{"", "", ",", "'s"}[rng.IntN(4)]
+	}
+	return c
+}
+
+// A sentence with chips has all its words, in order, inside its node and without overlaps. Its node has
+// the plain text.
+func TestChipsWrapWithTheirSentence(t *testing.T) {
+	for seed := range uint64(300) {
+		rng := rand.New(rand.NewPCG(seed, 1))
+		in, width := In{Card: randomSentence(rng), Scale: 1}, float32(1366)
+		switch seed % 3 {
+		case 1:
+			in.Narrow = true
+			width = 320 + 100*rng.Float32()
+		case 2:
+			in.Hall = true
+			in.Scale = 1.5
+		}
+		s := widgettest.New(t, nil, func(s *widgettest.Screen) {
+			new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
+		})
+		node := s.Node("sentence/text")
+		if node.Label != in.Text {
+			t.Errorf("seed %d: a screen reader gets %q for %q", seed, node.Label, in.Text)
+		}
+		var drawn string
+		var last draw.Rect
+		chips := 0
+		for _, c := range s.Frame.List.Cmds {
+			if c.Op != draw.OpText {
+				continue
+			}
+			r := draw.Rect{X: c.Center.X, Y: c.Center.Y, W: text.Width(c.Font, c.Size, c.Text)}
+			if c.Align == draw.Center {
+				r.X -= r.W / 2
+				chips++
+			}
+			inOrder := r.Y > last.Y
+			inside := node.Rect.Inset(-0.1).Contains(draw.Point{X: r.X + r.W, Y: r.Y + c.Size/2})
+			if sameLine := max(r.Y-last.Y, last.Y-r.Y) < 0.01; sameLine {
+				inOrder = r.X >= last.X+last.W
+			}
+			if !inOrder || !inside || c.Size < leastType {
+				t.Errorf("seed %d: %q of size %v is at %v, after %v, in %v", seed, c.Text, c.Size, r, last, node.Rect)
+			}
+			drawn += c.Text
+			last = r
+		}
+		if strings.ReplaceAll(drawn, " ", "") != strings.ReplaceAll(in.Text, " ", "") || chips != len(in.Chips) {
+			t.Errorf("seed %d: %q is drawn as %q, with %d of %d chips", seed, in.Text, drawn, chips, len(in.Chips))
+		}
+	}
+}
+
+func TestAWordThatIsLongerThanALineTakesTheChipsAway(t *testing.T) {
+	caption := widget.Caption{Text: "S1 stores " + strings.Repeat("x", 90)}
+	in := In{Card: Card{ID: SentenceID, Caption: caption, Chips: []Chip{{To: 2, Shape: Leader, Term: 1}}}, Narrow: true, Scale: 1}
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) {
+		new(Panel).Draw(s.Surface, draw.Rect{W: 390, H: in.Height(s.Surface, 390)}, in)
+	})
+	var drawn string
+	for _, c := range s.Frame.List.Cmds {
+		if c.Op == draw.OpText && c.Center.X+text.Width(c.Font, c.Size, c.Text) <= 390 {
+			drawn += c.Text
+		}
+	}
+	if !strings.HasPrefix(drawn, "S1 stores") || strings.Count(drawn, "x") != 90 {
+		t.Errorf("the window shows %q", drawn)
+	}
+}
+
+func TestChipsAreReadableInBothThemes(t *testing.T) {
+	for _, th := range []*ui.Theme{&ui.Dark, &ui.Light} {
+		for shape := Letter; shape <= Crashed; shape++ {
+			for term := range raft.Term(10) {
+				// Readable changes a colour that has too little contrast, except the colour of text.
+				fill, _, ink := Chip{Shape: shape, Term: term}.colors(th)
+				if th.Readable(ink, fill) != ink || th.Readable(fill, ink) != fill {
+					t.Errorf("%s, shape %d, term %d: %08x on %08x", th.Name, shape, term, ink, fill)
+				}
+			}
+		}
+	}
+}
