@@ -7,6 +7,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -17,7 +18,9 @@ type label struct {
 	at, dir  draw.Point
 	text     string
 	color    draw.Color
-	priority uint8 // a lower number is placed first
+	priority uint8           // a lower number is placed first
+	from     script.Endpoint // the sender of the message
+	placed   bool
 }
 
 // labelsMost is the maximum number of message labels. More would be illegible.
@@ -220,7 +223,7 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 			if !at.lettered {
 				text = st.withOperation(m, text)
 			}
-			st.mem.labels = append(st.mem.labels, label{at.p, at.d, text, st.theme.Text, priority})
+			st.mem.labels = append(st.mem.labels, label{at: at.p, dir: at.d, text: text, color: st.theme.Text, priority: priority, from: m.From})
 		}
 	}
 }
@@ -311,9 +314,9 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		if _, reply := m.Payload.(*kv.Reply); reply {
 			word = st.withOperation(m, "reply dropped")
 		}
-		st.mem.labels = append(st.mem.labels, label{at.p, at.d, word, mark.Fade(fade), 0})
+		st.mem.labels = append(st.mem.labels, label{at: at.p, dir: at.d, text: word, color: mark.Fade(fade), from: m.From})
 	case m.Why == "loss" && len(st.mem.spots) <= wordsMost:
-		st.mem.labels = append(st.mem.labels, label{at.p, at.d, "lost", st.theme.Dim.Fade(fade), 3})
+		st.mem.labels = append(st.mem.labels, label{at: at.p, dir: at.d, text: "lost", color: st.theme.Dim.Fade(fade), priority: 3, from: m.From})
 	}
 }
 
@@ -403,20 +406,22 @@ func (cv *canvas) sign(p draw.Point, r float32, plus bool, c draw.Color) {
 }
 
 // placeLabels draws labels beside their messages, in order of priority. A label that would cover
-// something is omitted.
+// something is omitted. On a phone, the equal messages of one sender share a label.
 func (st *stage) placeLabels(g *Geometry) {
 	placed := 0
 	area := g.Area.Inset(3)
 	for priority := range uint8(4) {
 		for i := range st.mem.labels {
 			l := &st.mem.labels[i]
-			if l.priority != priority {
+			repeats := func(o label) bool { return o.placed && o.from == l.from && o.text == l.text }
+			if l.priority != priority || st.Options.Narrow && slices.ContainsFunc(st.mem.labels, repeats) {
 				continue
 			}
 			if placed == labelsMost {
 				return
 			}
-			if st.placeLabel(g, l, area) {
+			l.placed = st.placeLabel(g, l, area)
+			if l.placed {
 				placed++
 			}
 		}

@@ -112,3 +112,59 @@ func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
 		}
 	}
 }
+
+// On a phone, the labels of the first election cover no server and no other label, and a request to all
+// servers has one label.
+func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
+	labelled := 0
+	for seed := range uint64(5) {
+		r := open(t, handset)
+		sc := r.newFreePlay()
+		sc.Config.Seed += seed
+		r.must(r.start(sc, freePlay))
+		r.player.Playing = false
+		for r.leader() == raft.None {
+			r.must(r.Pass(2 * time.Millisecond))
+			r.tick(1)
+			labels := r.messageLabels()
+			labelled += len(labels)
+			if messages := r.differentMessages(); len(labels) > messages {
+				t.Errorf("seed %d at %v: %d labels for %d different messages", seed, r.view.Now, len(labels), messages)
+			}
+			for i, label := range labels {
+				for id, at := range r.serverPlaces() {
+					x, y := max(label.X-at.X, at.X-label.X-label.W, 0), max(label.Y-at.Y, at.Y-label.Y-label.H, 0)
+					if math.Hypot(float64(x), float64(y)) < float64(r.stage.Geometry().Radius)-2 {
+						t.Errorf("seed %d at %v: a label at %v covers %v", seed, r.view.Now, label, id)
+					}
+				}
+				if slices.ContainsFunc(labels[:i], func(o draw.Rect) bool { return !o.Intersect(label).Empty() }) {
+					t.Errorf("seed %d at %v: labels overlap at %v", seed, r.view.Now, label)
+				}
+			}
+		}
+	}
+	if labelled == 0 {
+		t.Error("no message has a label")
+	}
+}
+
+// messageLabels returns the rectangles of the labels of messages. Each has a translucent ground.
+func (r *rig) messageLabels() (labels []draw.Rect) {
+	for i, c := range r.list.Cmds[1:] {
+		ground := r.list.Cmds[i]
+		if c.Op == draw.OpText && ground.Op == draw.OpRect && ground.Fill == r.ctx.Theme.Background.Fade(0.65) {
+			labels = append(labels, ground.Rect)
+		}
+	}
+	return labels
+}
+
+// differentMessages returns the number of messages in flight that differ in more than their receiver.
+func (r *rig) differentMessages() int {
+	different := map[string]bool{}
+	for _, m := range r.view.InFlight {
+		different[fmt.Sprintf("%v %T %+v", m.From, m.Payload, m.Payload)] = true
+	}
+	return len(different)
+}
