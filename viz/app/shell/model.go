@@ -30,6 +30,7 @@ type model struct {
 
 	player  *playback.Player
 	speaker sentence.Speaker
+	pause   pause
 	run
 	selection
 	operations
@@ -60,6 +61,8 @@ type model struct {
 	phone  bool   // the last layout was that of a phone
 	saving string // the extension of a requested picture of the view
 	shot   bool   // a picture of the window was requested
+
+	shownBar shownBar
 
 	copying *copyReport // the copy whose result is not known yet, or nil
 }
