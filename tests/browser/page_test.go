@@ -52,7 +52,7 @@ func mouse(t *testing.T, r *rig) {
 		// Server 1 is at the top. Draw a line from side to side just below it.
 		n := r.node("server/1")
 		x, _ := n.center()
-		r.ok(r.Drag(x-n.W*2, n.Y+n.H+4, x+n.W*2, n.Y+n.H+4))
+		r.ok(r.Drag(x-n.W, n.Y+n.H+4, x+n.W, n.Y+n.H+4))
 		s := r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
 		for _, c := range s.Cuts {
 			if c.From != "s1" && c.To != "s1" {
@@ -65,6 +65,15 @@ func mouse(t *testing.T, r *rig) {
 	})
 	t.Run("a button heals", func(t *testing.T) {
 		r := r.of(t)
+		r.click("button/heal")
+		r.state("no cut", func(s State) bool { return len(s.Cuts) == 0 })
+	})
+	t.Run("a server dragged out of the ring is isolated", func(t *testing.T) {
+		r := r.of(t)
+		n := r.node("server/1")
+		x, y := n.center()
+		r.ok(r.Drag(x, y, x+n.W*1.5, y))
+		r.state("S1 is cut from four servers", func(s State) bool { return len(s.Cuts) == 8 })
 		r.click("button/heal")
 		r.state("no cut", func(s State) bool { return len(s.Cuts) == 0 })
 	})
@@ -201,13 +210,12 @@ func touch(t *testing.T, r *rig) {
 	r.ok(r.Tap(x, y))
 	r.state("the leader is down", func(s State) bool { return !s.Servers[leader-1].Up })
 
-	one, three := r.node("server/1"), r.node("server/3")
-	x, _ = one.center()
-	y = (one.Y + one.H + three.Y) / 2
-	r.ok(r.Touch("touchStart", x-one.W*2.2, y))
-	for _, f := range []float64{-1, 0, 1, 2.2} {
-		r.ok(r.Touch("touchMove", x+one.W*f, y))
-	}
+	// The finger starts on empty ground beside S1, and passes below it.
+	one := r.node("server/1")
+	x, y = one.center()
+	r.ok(r.Touch("touchStart", x-one.W*1.3, y))
+	r.ok(r.Touch("touchMove", x-one.W*0.7, y+one.H))
+	r.ok(r.Touch("touchMove", x, y+one.H))
 	r.ok(r.Touch("touchEnd"))
 	r.state("a finger cuts", func(s State) bool { return len(s.Cuts) > 0 })
 }

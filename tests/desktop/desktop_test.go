@@ -81,7 +81,7 @@ func TestTheWindow(t *testing.T) {
 		n := w.byID(server(1))
 		x, _ := n.center()
 		y := n.Rect[1] + n.Rect[3] + 4
-		w.drag(x-2*n.Rect[2], y, x+2*n.Rect[2], y)
+		w.drag(x-n.Rect[2], y, x+n.Rect[2], y)
 		s := w.until("links are cut", func(s state) bool { return len(s.Cuts) > 0 })
 		for _, c := range s.Cuts {
 			if c.From != "s1" && c.To != "s1" {
@@ -92,6 +92,16 @@ func TestTheWindow(t *testing.T) {
 	part("a key heals", func(w *window) {
 		w.key("h")
 		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
+	})
+	part("a server dragged out of the ring is isolated", func(w *window) {
+		w.endGlide()
+		n := w.byID(server(1))
+		x, y := n.center()
+		w.drag(x, y, x+1.5*n.Rect[2], y)
+		w.until("S1 is cut from four servers", func(s state) bool { return len(s.Cuts) == 8 })
+		w.key("h")
+		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
+		w.endGlide()
 	})
 	part("a button crashes the leader, and its own button restarts it", func(w *window) {
 		w.press("button/crash")

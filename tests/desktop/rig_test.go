@@ -263,6 +263,15 @@ func (w *window) seen() {
 	w.until("the next tick", func(s state) bool { return s.Tick > now.Tick+1 })
 }
 
+// endGlide waits until the servers have reached their places after a change of the partition.
+func (w *window) endGlide() {
+	w.t.Helper()
+	const glideTicks = 30
+	now, err := w.read()
+	w.ok(err)
+	w.until("the end of the glide", func(s state) bool { return s.Tick > now.Tick+glideTicks })
+}
+
 // click clicks n times with a button of the mouse.
 func (w *window) click(x, y float64, button string, n int) {
 	w.t.Helper()

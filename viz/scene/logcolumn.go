@@ -18,18 +18,30 @@ func (lt *logTable) frameColumn(area draw.Rect) {
 	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap
 	frame := draw.Rect{X: lt.x(subject.Index) - lt.gap/2, Y: area.Y + width/2, W: lt.Pitch}
 	frame.H = min(cellsEnd+min(rowGap, lt.pt(9))+width/2, area.Y+area.H-width/2) - frame.Y
-	lt.List.Box(frame, lt.radius()+lt.gap/2, lt.theme.Accent.Fade(0.12), lt.theme.Accent, width)
-	if subject.Voters > 0 {
-		lt.countCopies(area, frame.Center().X, cellsEnd)
+	count, size := lt.placeBadge(area, frame.Center().X, cellsEnd)
+	if lt.badge.Y > cellsEnd { // the frame ends behind the badge
+		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
 	}
+	lt.List.Box(frame, lt.radius()+lt.gap/2, lt.theme.Accent.Fade(0.09), lt.theme.Accent, width)
+	if count == "" {
+		return
+	}
+	lt.List.Rect(lt.badge, lt.badge.H/2, lt.theme.Accent)
+	lt.text(lt.badge.Center(), count, draw.SansBold, size, draw.Center, lt.theme.OnAccent)
+	label := lt.texts.begin().str("Copies of entry ").num(uint64(subject.Index)).end()
+	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.badge})
 }
 
-// countCopies draws the badge of the column whose middle is at x. The badge is below the cells, which
-// end at cellsEnd. Without room there, it takes the place of the index in the heading.
-func (lt *logTable) countCopies(area draw.Rect, x, cellsEnd float32) {
+// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "", and its font
+// size. The badge is below the cells, which end at cellsEnd. Without room there, it takes the place of the
+// index in the heading.
+func (lt *logTable) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, size float32) {
 	subject := &lt.Options.Subject
-	count := lt.texts.begin().num(uint64(subject.Copies)).str(" of ").num(uint64(subject.Voters)).end()
-	top := cellsEnd + lt.pt(3)
+	if subject.Voters == 0 {
+		return "", 0
+	}
+	count = lt.texts.begin().num(uint64(subject.Copies)).str(" of ").num(uint64(subject.Voters)).end()
+	top := cellsEnd + min(lt.pt(7), max(lt.row-lt.high, lt.pt(4))/2)
 	room := area.Y + area.H - top
 	legendHasViolation := len(lt.View.Verdict.Violations) > 0
 	if room < lt.pt(17) || legendHasViolation {
@@ -39,15 +51,12 @@ func (lt *logTable) countCopies(area draw.Rect, x, cellsEnd float32) {
 	size, padding := float32(sizeNote), lt.pt(8)
 	height := min(room, lt.pt(18))
 	if lt.high >= lt.pt(stackedHigh) && room >= lt.pt(24) {
-		size, padding = 15, lt.pt(24)
+		size, padding = 15, lt.pt(32)
 		height = lt.pt(24)
 	}
-	badge := draw.Rect{W: max(lt.width(count, draw.SansBold, size)+padding, lt.Pitch+lt.pt(4)), H: height}
+	badge := draw.Rect{W: max(lt.width(count, draw.SansBold, size)+padding, lt.Pitch+padding/2), H: height}
 	lt.badge = centred(badge, draw.Point{X: x, Y: top + height/2}, area)
-	lt.List.Rect(lt.badge, height/2, lt.theme.Accent)
-	lt.text(lt.badge.Center(), count, draw.SansBold, size, draw.Center, lt.theme.OnAccent)
-	label := lt.texts.begin().str("Copies of entry ").num(uint64(subject.Index)).end()
-	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.badge})
+	return count, size
 }
 
 // underBadge reports whether the badge covers a part of r. A text there is left out, so that no other

@@ -65,7 +65,7 @@ func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
 	if v := st.View.Verdict.Violations; len(v) > 0 && v[0].Server == s.ID {
 		st.List.Circle(c, out, 0, th.Danger, 3)
 	} else if !st.isCause(me) {
-		st.subjectRing(s.ID, c, r)
+		st.subjectRing(g, s.ID, c, r)
 	}
 	st.causeRing(me, c, out)
 	st.addThing(me, ui.Node{

@@ -21,10 +21,13 @@ type Subject struct {
 }
 
 // subjectRing draws the ring of the subject around a server, unless it has the ring of the user.
-func (st *stage) subjectRing(id raft.ID, c draw.Point, r float32) {
-	if st.Options.Subject.Server == id && !st.picked(ThingServer(id)) {
-		st.List.Circle(c, r+max(r*0.14, st.pt(4)), 0, st.theme.Accent, max(r*0.05, 2))
+func (st *stage) subjectRing(g *Geometry, id raft.ID, c draw.Point, r float32) {
+	if st.Options.Subject.Server != id || st.picked(ThingServer(id)) {
+		return
 	}
+	st.List.Clip(draw.Rect{}) // the highest server has no room for the ring
+	st.List.Circle(c, r+max(r*0.14, st.pt(4)), 0, st.theme.Accent, max(r*0.05, 2))
+	st.List.Clip(g.Area)
 }
 
 // letterWeight is the weight of a letter, given the subject.

@@ -1,0 +1,99 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/scene"
+)
+
+// During the four clicks, each chip has the name and the term of its thing, and the badge counts the cells
+// of its column.
+func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		r.player.Playing = true
+		shapes, badges := map[headline.Shape]bool{}, map[string]bool{}
+		watch := func(seconds int) {
+			for i := range seconds * TicksPerSecond {
+				r.Update(Tick{Size: size})
+				if i%20 == 0 {
+					r.Layout()
+					r.checkChips(shapes)
+					badges[r.checkBadge()] = true
+				}
+			}
+		}
+		watch(10)
+		r.Apply(fire(&r.model))
+		watch(16)
+		r.Apply(partition(&r.model))
+		watch(12)
+		r.Apply(fire(&r.model))
+		watch(16)
+		r.Apply(act{Action: script.Heal{}})
+		watch(10)
+		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["2 of 5"] || len(badges) < 3 {
+			t.Errorf("%v: the chips have the shapes %v, and the badges are %v", size, shapes, badges)
+		}
+	}
+}
+
+// checkChips checks the chips of the sentence, and notes their shapes.
+func (r *rig) checkChips(shapes map[headline.Shape]bool) {
+	r.t.Helper()
+	card := &r.headlineIn.Card
+	for _, chip := range card.Chips {
+		shapes[chip.Shape] = true
+		name := card.Text[chip.From:chip.To]
+		right := chip.Shape == headline.Letter && len(name) == 1 && strings.Contains("ABCDEFGHIJ", name)
+		for i := range r.view.Servers {
+			s := &r.view.Servers[i]
+			right = right || name == fmt.Sprintf("S%d", s.ID) && chip.Term == s.Raft.Term
+		}
+		if !right {
+			r.t.Errorf("%q has the chip %+v", card.Text, chip)
+		}
+	}
+}
+
+// checkBadge compares the badge with the logs. It returns the text of the badge, or "".
+func (r *rig) checkBadge() string {
+	r.t.Helper()
+	badge, subject := r.tree.Find("logs/copies"), r.sentenceNow().Subject
+	if badge == nil {
+		return ""
+	}
+	copies := 0
+	for i := range r.view.Servers {
+		e := r.view.Servers[i].Raft.Entry(subject.Index)
+		if e != nil && e.Term == subject.Term && subject.Index <= r.view.Servers[i].Durable {
+			copies++
+		}
+	}
+	column := r.node(fmt.Sprintf("index/%d", subject.Index)).Rect
+	if badge.Value != fmt.Sprintf("%d of 5", copies) || !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
+		r.t.Errorf("%q: the badge %q is at %v, for %d copies at %v", r.headlineIn.Text, badge.Value, badge.Rect, copies, column)
+	}
+	return badge.Value
+}
+
+func TestAToastHidesTheMarksWithTheSentence(t *testing.T) {
+	r := open(t, laptop)
+	r.player.Playing = true
+	for i := 0; r.subject().Server == 0; i++ {
+		if i == 10*TicksPerSecond {
+			t.Fatal("no sentence about the first election marks a server")
+		}
+		r.tick(1)
+	}
+	r.Apply(Say{Text: "The line crosses no link between servers."})
+	r.tick(1)
+	if got := r.subject(); got != (scene.Subject{}) {
+		t.Errorf("the stage marks %+v", got)
+	}
+}
