@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/guide"
@@ -27,6 +28,8 @@ type run struct {
 	origin origin
 	tips   tips
 	acts   int // the number of the user's changes to actions and futures
+	// problems leads to the tips that offer the extensions.
+	problems problems
 	// lesson is the lesson of a rule that the run belongs to, or nil.
 	lesson *ruleLesson
 	// clue reports whether the card with the report of the run's bug is open.
@@ -55,6 +58,7 @@ func (m *model) replace(r run) {
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}
 	m.feed = feed.Panel{}
+	m.cards = cards.Panel{}
 	m.charts = charts.Panel{}
 	m.enteredTab = tabCluster
 	m.story.Close()
