@@ -22,6 +22,7 @@ func (lt *logTable) frameColumn(area draw.Rect) {
 	if lt.badge.Y > cellsEnd { // the frame ends behind the badge
 		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
 	}
+	lt.frame = frame
 	lt.List.Box(frame, lt.radius()+lt.gap/2, lt.theme.Accent.Fade(0.09), lt.theme.Accent, width)
 	if count == "" {
 		return
@@ -62,3 +63,10 @@ func (lt *logTable) placeBadge(area draw.Rect, x, cellsEnd float32) (count strin
 // underBadge reports whether the badge covers a part of r. A text there is left out, so that no other
 // text moves.
 func (lt *logTable) underBadge(r draw.Rect) bool { return !lt.badge.Intersect(r).Empty() }
+
+// interruptFrame removes the frame of the column behind a note in r, so that it strikes no word through.
+func (lt *logTable) interruptFrame(r draw.Rect) {
+	if !lt.frame.Intersect(r).Empty() {
+		lt.List.Rect(r, 0, lt.theme.Background)
+	}
+}

@@ -129,6 +129,12 @@ func (lt *logTable) rowNote(n logNote, from raft.Index, y float32) raft.Index {
 		if lt.high >= lt.pt(40) {
 			size = max(min(float32(int(size*(r.W-indent)/w)), 14), size)
 		}
+		ground := lt.textRect(at, w*size/sizeNote, size, draw.Left)
+		if lines[1] != "" {
+			ground.Y -= ground.H / 2
+			ground.H *= 2
+		}
+		lt.interruptFrame(ground)
 		if lines[1] != "" {
 			at.Y -= lt.pt(size * 0.65)
 			lt.text(draw.Point{X: at.X, Y: at.Y + lt.pt(size*1.3)}, lines[1], font, size, draw.Left, color)
@@ -175,7 +181,7 @@ func (lt *logTable) legend(r draw.Rect) {
 		}
 		mark := draw.Rect{X: at.X, Y: at.Y - 6*k, W: 12 * k, H: 12 * k}
 		at.X += w + 16*k
-		if lt.underBadge(draw.Rect{X: mark.X, Y: at.Y - 8*k, W: w, H: 16 * k}) {
+		if lt.underBadge(draw.Rect{X: r.X, Y: at.Y - 6*k, W: r.W, H: 12 * k}) { // a part of a line would make no sense
 			return draw.Rect{}, false
 		}
 		lt.text(draw.Point{X: mark.X + 18*k, Y: at.Y}, label, font, sizeNote, draw.Left, ink)

@@ -16,6 +16,7 @@ type logTable struct {
 	logLayout
 	committed raft.Index // the highest commit index of a running server
 	marks     logMarks   // in use so far
+	frame     draw.Rect  // of the subject's column, or empty
 	badge     draw.Rect  // the count of the subject's copies, or empty
 }
 
