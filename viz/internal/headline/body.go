@@ -71,7 +71,7 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 	r.Y += r.H
 	if paint && in.Inline.ID != "" && !hasToast {
 		textWidth, linkWidth := sentence.width(span{0, len(sentence.text)}), c.ButtonWidth(in.Inline)
-		if textWidth+linkWidth < r.W-in.links(c, r, false) {
+		if textWidth+linkWidth < r.W-in.links(c, r, false)-in.noteWidth(c) {
 			c.Button(draw.Rect{X: r.X + textWidth + 4, Y: textTop, W: linkWidth, H: r.H}, in.Inline)
 		}
 	}

@@ -126,7 +126,15 @@ func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
 	at := widget.CutRight(&r, c.Width(draw.Sans, ui.SizeSmall, in.Note.Label))
 	c.Text(draw.Point{X: at.X, Y: at.Center().Y}, in.Note.Label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleText, Label: in.Note.Label, Rect: at})
-	return at.W + 2*widget.Gap
+	return in.noteWidth(c)
+}
+
+// noteWidth returns the room that the note takes from the foot line.
+func (in *In) noteWidth(c widget.Surface) float32 {
+	if in.Note.ID == "" {
+		return 0
+	}
+	return c.Width(draw.Sans, ui.SizeSmall, in.Note.Label) + 2*widget.Gap
 }
 
 // drawNotice draws the longest text of the notice that has room.
