@@ -180,6 +180,7 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 		return ""
 	}
 	r.drawer("button/details", "narration")
+	r.until("the link Undo is gone, so that the stops stay the same", func() bool { return !r.has("toast/undo") })
 	r.ok(r.Key(kb.Tab))
 	const first, last = "button/library", "button/details"
 	if got := focus(); got != first {

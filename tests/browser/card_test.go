@@ -50,6 +50,8 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
 	r := open(t, phone, start(quiet))
 	r.leader()
+	_, err := Eval[bool](r.Page, watchFocus)
+	r.ok(err)
 	r.tap("client/3")
 	r.node("card/key")
 	if v := r.typed(); v.Active {

@@ -246,6 +246,7 @@ type State struct {
 	Clients []struct {
 		ID        int
 		Busy      bool
+		Op        string
 		Completed int
 	}
 	Cuts    []struct{ From, To string }

@@ -71,8 +71,9 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 			s.Apply(present{true})
 		case k.Name != "Escape":
 			s.menu = nil
+			s.Apply(closeCard{})
 			s.Apply(pageKey(k.Name == "PageDown")(&s.model))
-		case s.menu != nil || s.armed():
+		case s.menu != nil || s.card != nil || s.armed():
 			s.Apply(back{})
 		case !s.embedded:
 			s.say("F2 ends the presentation.", false)

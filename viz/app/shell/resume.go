@@ -17,12 +17,15 @@ type pause struct {
 
 // resumeAfterRewind lets time run again if it stopped only as a side effect of a jump or of Undo.
 func (m *model) resumeAfterRewind() {
-	p := m.player
 	rewound := m.pause.rewound == m.played && !m.pause.chosen
-	blocked := p.Alarm || p.AtQuestion() || p.Full()
-	if rewound && !blocked {
-		p.Playing = true
+	if rewound && !m.timeIsBlocked() {
+		m.player.Playing = true
 	}
+}
+
+// timeIsBlocked reports whether a violation, an open question or the limit of memory holds time.
+func (m *model) timeIsBlocked() bool {
+	return m.player.Alarm || m.player.AtQuestion() || m.player.Full()
 }
 
 // awaitsPlay reports whether the last action shows its effect only when the user presses Play.
@@ -31,8 +34,8 @@ func (m *model) awaitsPlay() bool {
 	if p.Playing || p.Seeking() || m.pause.acted != p.Playhead() {
 		return false
 	}
-	blocked := p.Alarm || p.AtQuestion() || p.Full()
-	return !blocked && !m.speaker.Waits(p)
+	praise, _ := m.guide.Task() // after a solved task, the next step is the next stop
+	return !m.timeIsBlocked() && !m.speaker.Waits(p) && praise == ""
 }
 
 // yieldHighlight takes the highlight from a button while Play or the card of a client has it.

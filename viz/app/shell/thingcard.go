@@ -125,7 +125,9 @@ const largestCard = 1.8
 
 // drawCard draws the card of the selection, and moves the focus into it and back.
 func (s *Shell) drawCard() {
-	if s.modal() || s.armed() {
+	// On the way of a jump, the selection may be a server that does not exist yet.
+	hasSubject := hasCard(s.selected) && s.choices().Exists(s.selected)
+	if s.modal() || s.armed() || !hasSubject {
 		s.card = nil
 	}
 	if s.card == nil {

@@ -237,6 +237,21 @@ func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
 	}
 }
 
+func TestACardClosesInAPresentationAndWithItsServer(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.must(r.Do("add s6"))
+	r.lead().key("F2")
+	r.settle()
+	for _, key := range []string{"Escape", "PageDown", "Home"} {
+		r.click("server/6")
+		r.node("card/crash")
+		r.key(key)
+		if r.tree.Find(cards.ID) != nil {
+			t.Errorf("the card is open after %s", key)
+		}
+	}
+}
+
 func TestTheCardsOfARecordingHaveNoActions(t *testing.T) {
 	r := open(t, laptop)
 	r.Apply(Open{"a.rec.txt", recordedText()})
