@@ -7,6 +7,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
@@ -17,7 +18,9 @@ type label struct {
 	at, dir  draw.Point
 	text     string
 	color    draw.Color
-	priority uint8 // a lower number is placed first
+	priority uint8           // a lower number is placed first
+	from     script.Endpoint // the sender of the message
+	placed   bool
 }
 
 // labelsMost is the maximum number of message labels. More would be illegible.
@@ -44,9 +47,13 @@ type bead struct {
 	at                draw.Point
 	letter            string
 	fill, ink, stroke draw.Color
+	halo              bool // it is the letter of the subject
 }
 
 func (st *stage) drawBead(b *bead, r float32) {
+	if b.halo {
+		st.List.Circle(b.at, r+st.pt(2.5), st.theme.Background, st.theme.Accent, st.pt(2))
+	}
 	st.List.Circle(b.at, r, b.fill, b.stroke, st.pt(1.5))
 	st.text(b.at, b.letter, draw.SansBold, st.letterSize(b, r), draw.Center, b.ink)
 }
@@ -71,8 +78,12 @@ func (st *stage) messages(g *Geometry) {
 	for i := range v.InFlight {
 		st.inFlight(g, &v.InFlight[i])
 	}
-	for i := range st.mem.beads {
-		st.drawBead(&st.mem.beads[i], st.beadRadius(g))
+	for _, halo := range [...]bool{false, true} { // the subject lies above its neighbours
+		for i := range st.mem.beads {
+			if b := &st.mem.beads[i]; b.halo == halo {
+				st.drawBead(b, st.beadRadius(g))
+			}
+		}
 	}
 }
 
@@ -212,7 +223,7 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 			if !at.lettered {
 				text = st.withOperation(m, text)
 			}
-			st.mem.labels = append(st.mem.labels, label{at.p, at.d, text, st.theme.Text, priority})
+			st.mem.labels = append(st.mem.labels, label{at: at.p, dir: at.d, text: text, color: st.theme.Text, priority: priority, from: m.From})
 		}
 	}
 }
@@ -231,6 +242,13 @@ func (st *stage) selfEvident(at *spot) bool {
 
 // beads places the beads of a message behind its tip. A bead that would cover a text has no letter.
 func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) {
+	st.inMessage = st.inMessage[:0]
+	if at.lettered && (len(st.pointed) > 0 || st.Options.Subject.Operation.Kind == Operation) {
+		st.inMessage = st.carried(st.inMessage, at.m)
+	}
+	for i := range min(len(beads), len(st.inMessage)) {
+		st.emphasize(&beads[i], st.weightOf(st.inMessage[i]))
+	}
 	if at.head >= 0 {
 		tip := beads[0].fill
 		if beads[0].stroke != 0 {
@@ -238,17 +256,13 @@ func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) 
 		}
 		st.arrow(shifted(at.p, at.d, r*1.2, 0), at.d, r*1.3, r*1.5, tip)
 	}
-	st.inMessage = st.inMessage[:0]
-	if len(st.pointed) > 0 {
-		st.inMessage = st.carried(st.inMessage, at.m)
-	}
 	for i, b := range beads {
 		s := at.head - r*1.7*float32(i)
 		if s < -r { // it has not left the sender yet
 			return
 		}
 		b.at = w.at(s)
-		if at.lettered && i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
+		if i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
 			st.List.Circle(b.at, r+3.5, 0, st.theme.Text, 2)
 		}
 		room := draw.Rect{W: max(st.width(b.letter, draw.SansBold, st.letterSize(&b, r)), r*1.15), H: max(st.pt(sizeNote), r*1.15)}
@@ -300,9 +314,9 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		if _, reply := m.Payload.(*kv.Reply); reply {
 			word = st.withOperation(m, "reply dropped")
 		}
-		st.mem.labels = append(st.mem.labels, label{at.p, at.d, word, mark.Fade(fade), 0})
+		st.mem.labels = append(st.mem.labels, label{at: at.p, dir: at.d, text: word, color: mark.Fade(fade), from: m.From})
 	case m.Why == "loss" && len(st.mem.spots) <= wordsMost:
-		st.mem.labels = append(st.mem.labels, label{at.p, at.d, "lost", st.theme.Dim.Fade(fade), 3})
+		st.mem.labels = append(st.mem.labels, label{at: at.p, dir: at.d, text: "lost", color: st.theme.Dim.Fade(fade), priority: 3, from: m.From})
 	}
 }
 
@@ -392,20 +406,22 @@ func (cv *canvas) sign(p draw.Point, r float32, plus bool, c draw.Color) {
 }
 
 // placeLabels draws labels beside their messages, in order of priority. A label that would cover
-// something is omitted.
+// something is omitted. On a phone, the equal messages of one sender share a label.
 func (st *stage) placeLabels(g *Geometry) {
 	placed := 0
 	area := g.Area.Inset(3)
 	for priority := range uint8(4) {
 		for i := range st.mem.labels {
 			l := &st.mem.labels[i]
-			if l.priority != priority {
+			repeats := func(o label) bool { return o.placed && o.from == l.from && o.text == l.text }
+			if l.priority != priority || st.Options.Narrow && slices.ContainsFunc(st.mem.labels, repeats) {
 				continue
 			}
 			if placed == labelsMost {
 				return
 			}
-			if st.placeLabel(g, l, area) {
+			l.placed = st.placeLabel(g, l, area)
+			if l.placed {
 				placed++
 			}
 		}

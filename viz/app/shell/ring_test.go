@@ -1,0 +1,170 @@
+package shell
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+// serverPlaces returns the middle of each server.
+func (r *rig) serverPlaces() map[raft.ID]draw.Point {
+	places := map[raft.ID]draw.Point{}
+	for i := range r.view.Servers {
+		places[r.view.Servers[i].ID] = r.position(i + 1)
+	}
+	return places
+}
+
+// division describes the islands, the clients beside them, and the area that a card above the stage leaves.
+func (r *rig) division() string {
+	sides := r.stage.Geometry().Sides()
+	return fmt.Sprint(sides, sides != nil && len(slices.Concat(sides...)) < len(r.view.Servers)+len(r.view.Clients), r.areas.stage)
+}
+
+// checkClockwise checks that the servers of each island follow each other clockwise, as on the ring.
+func (r *rig) checkClockwise(name string) {
+	r.t.Helper()
+	islands := map[int][]draw.Point{}
+	for i := range r.view.Servers {
+		at := r.position(i + 1)
+		side := r.stage.Geometry().SideAt(at)
+		islands[side] = append(islands[side], at)
+	}
+	for _, places := range islands {
+		var middle draw.Point
+		for i, at := range places {
+			middle = between(middle, at, 1/float32(i+1))
+		}
+		angle := func(i int) float64 {
+			at := places[i%len(places)]
+			return math.Atan2(float64(at.Y-middle.Y), float64(at.X-middle.X))
+		}
+		var turns float64
+		for i := range places {
+			turns += math.Mod(angle(i+1)-angle(i)+2*math.Pi, 2*math.Pi) / (2 * math.Pi)
+		}
+		if turns > 1.01 {
+			r.t.Errorf("%s: the servers at %v are not in the order of the ring", name, places)
+		}
+	}
+}
+
+func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
+	for seed := range uint64(12) {
+		rng := rand.New(rand.NewPCG(seed, 6))
+		sc := initial()
+		sc.Config.Servers = 3 + rng.IntN(7)
+		r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead()
+		server := func() int { return 1 + rng.IntN(sc.Config.Servers) }
+		for range 25 {
+			division, places := r.division(), r.serverPlaces()
+			lines := []string{
+				fmt.Sprintf("crash s%d", server()), "restart all", fmt.Sprintf("pause s%d", server()), "resume all",
+				fmt.Sprintf("cut s%d s%d", server(), server()), fmt.Sprintf("cut s%d -> s%d", server(), server()),
+				fmt.Sprintf("cut c1 s%d", server()), fmt.Sprintf("bridge s%d", server()),
+				fmt.Sprintf("isolate s%d", server()), fmt.Sprintf("partition s%d s%d c2", server(), server()), "heal", "heal",
+				"lose reply", "fire 5", fmt.Sprintf("clients %d", rng.IntN(8)),
+			}
+			line := lines[rng.IntN(len(lines))]
+			_ = r.Do(line) // a line that names a server twice is refused
+			if rng.IntN(6) == 0 {
+				r.key("G") // the lasso has a hint below the servers
+			}
+			r.must(r.Pass(time.Duration(rng.IntN(400)) * time.Millisecond))
+			r.dirty = true
+			r.endGlide()
+			name := fmt.Sprintf("seed %d, after %q", seed, line)
+			r.checkClockwise(name)
+			if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
+				t.Errorf("%s: the servers move from %v to %v", name, places, now)
+			}
+		}
+	}
+}
+
+func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
+	for _, name := range []string{"figure-7", "figure-8"} {
+		for _, size := range []draw.Point{laptop, handset} {
+			file, _ := scenarios.Find(name)
+			r := open(t, size)
+			r.Apply(openListed{&file, 1})
+			r.settle()
+			r.endGlide()
+			for stop := range r.guide.Stops() {
+				division, places := r.division(), r.serverPlaces()
+				r.guide.JumpTo(stop)
+				r.settle()
+				r.endGlide()
+				name := fmt.Sprintf("%s in %v, stop %d", name, size, stop+1)
+				r.checkClockwise(name)
+				if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
+					t.Errorf("%s: the servers move from %v to %v", name, places, now)
+				}
+			}
+		}
+	}
+}
+
+// On a phone, the labels of the first election cover no server and no other label, and a request to all
+// servers has one label.
+func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
+	labelled := 0
+	for seed := range uint64(5) {
+		r := open(t, handset)
+		sc := r.newFreePlay()
+		sc.Config.Seed += seed
+		r.must(r.start(sc, freePlay))
+		r.player.Playing = false
+		for r.leader() == raft.None {
+			r.must(r.Pass(2 * time.Millisecond))
+			r.tick(1)
+			labels := r.messageLabels()
+			labelled += len(labels)
+			if messages := r.differentMessages(); len(labels) > messages {
+				t.Errorf("seed %d at %v: %d labels for %d different messages", seed, r.view.Now, len(labels), messages)
+			}
+			for i, label := range labels {
+				for id, at := range r.serverPlaces() {
+					x, y := max(label.X-at.X, at.X-label.X-label.W, 0), max(label.Y-at.Y, at.Y-label.Y-label.H, 0)
+					if math.Hypot(float64(x), float64(y)) < float64(r.stage.Geometry().Radius)-2 {
+						t.Errorf("seed %d at %v: a label at %v covers %v", seed, r.view.Now, label, id)
+					}
+				}
+				if slices.ContainsFunc(labels[:i], func(o draw.Rect) bool { return !o.Intersect(label).Empty() }) {
+					t.Errorf("seed %d at %v: labels overlap at %v", seed, r.view.Now, label)
+				}
+			}
+		}
+	}
+	if labelled == 0 {
+		t.Error("no message has a label")
+	}
+}
+
+// messageLabels returns the rectangles of the labels of messages. Each has a translucent ground.
+func (r *rig) messageLabels() (labels []draw.Rect) {
+	for i, c := range r.list.Cmds[1:] {
+		ground := r.list.Cmds[i]
+		if c.Op == draw.OpText && ground.Op == draw.OpRect && ground.Fill == r.ctx.Theme.Background.Fade(0.65) {
+			labels = append(labels, ground.Rect)
+		}
+	}
+	return labels
+}
+
+// differentMessages returns the number of messages in flight that differ in more than their receiver.
+func (r *rig) differentMessages() int {
+	different := map[string]bool{}
+	for _, m := range r.view.InFlight {
+		different[fmt.Sprintf("%v %T %+v", m.From, m.Payload, m.Payload)] = true
+	}
+	return len(different)
+}
