@@ -16,6 +16,7 @@ import (
 
 // fillHeadline collects the contents of the area above the stage for this layout.
 func (s *Shell) fillHeadline() {
+	s.proposed = s.proposedNode()
 	card := s.cardNow()
 	card.Text = s.forDevice(card.Text)
 	card.More = slices.Clone(card.More)
@@ -89,6 +90,7 @@ var sentenceTones = [...]widget.Tone{
 func (s *Shell) sentenceCard() headline.Card {
 	now := s.sentenceNow()
 	c := headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: sentenceTones[now.Tone]}}
+	s.pointAt(&c, now)
 	if now.Link != "" && !narrow(s.size) && s.acts > 0 {
 		c.Inline = ui.Button{ID: s.on("sentence/story", showStory{now.About}), Label: now.Link, Kind: ui.Link}
 	}

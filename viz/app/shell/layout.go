@@ -47,6 +47,7 @@ func (s *Shell) Layout() bool {
 		s.outlook = nil // it must not return when the playhead does
 	}
 	s.fillHeadline()
+	f.Options.Subject = s.subject()
 	*a = s.divideWindow(&f.Options)
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
