@@ -18,6 +18,9 @@ func (s *Shell) stopCard() headline.Card {
 		now = s.slideCaption()
 	}
 	c := headline.Card{ID: "caption", Caption: now.Caption}
+	if _, task := s.guide.Task(); s.guide.Strayed() && !task { // the caption has the sentence
+		s.pointAt(&c, s.sentenceNow())
+	}
 	c.Title = s.stopsTitle()
 	if now.Stop != guide.NoStop && !s.reading() && !s.presenting {
 		c.Title += " · " + s.stopCount(now.Stop)
