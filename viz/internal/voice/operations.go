@@ -23,7 +23,8 @@ func (in *Instant) operationNews(i int) fact {
 	case cluster.SaysResult:
 		return in.result(n)
 	case cluster.SaysRead:
-		return quote(routine, topic{kind: topicAnswer}, n)
+		id := n.Server
+		return quote(routine, topic{kind: topicAnswer}, n).while(func(in *Instant) bool { return isRunning(in.Server(id)) })
 	case cluster.SaysGivenUp:
 		text := compose("%v gets no result from %v, and does not retry.", n.Client, n.Server)
 		return say(routine, topic{kind: topicAnswer}, text).by(n.Server).withTone(Warning)
