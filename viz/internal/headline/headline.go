@@ -6,6 +6,7 @@ package headline
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -33,9 +34,11 @@ type In struct {
 type Card struct {
 	ID string // of its node, and the prefix of the nodes of its texts
 	widget.Caption
-	Options []ui.Button // the choices of a question
-	Buttons []ui.Button // from the right
-	Inline  ui.Button   // a link after the text, if it has room
+	Options []ui.Button   // the choices of a question
+	Buttons []ui.Button   // from the right
+	Inline  ui.Button     // a link after the text, if it has room
+	Chips   []Chip        // in the order of Text, without overlaps
+	Subject scene.Subject // the things that the stage marks while the text shows
 }
 
 // SentenceID is the ID of the card that has only the sentence.
@@ -123,7 +126,15 @@ func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
 	at := widget.CutRight(&r, c.Width(draw.Sans, ui.SizeSmall, in.Note.Label))
 	c.Text(draw.Point{X: at.X, Y: at.Center().Y}, in.Note.Label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleText, Label: in.Note.Label, Rect: at})
-	return at.W + 2*widget.Gap
+	return in.noteWidth(c)
+}
+
+// noteWidth returns the room that the note takes from the foot line.
+func (in *In) noteWidth(c widget.Surface) float32 {
+	if in.Note.ID == "" {
+		return 0
+	}
+	return c.Width(draw.Sans, ui.SizeSmall, in.Note.Label) + 2*widget.Gap
 }
 
 // drawNotice draws the longest text of the notice that has room.
