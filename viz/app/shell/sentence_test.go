@@ -3,6 +3,8 @@ package shell
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"reflect"
 	"regexp"
 	"slices"
@@ -118,6 +120,7 @@ var claims = func() (all []claim) {
 // auditor checks the sentence of a run. It counts the uses of each claim.
 type auditor struct {
 	*listener
+	claims  []claim
 	used    []int
 	text    string
 	matches [][]string // of text, by claim
@@ -127,7 +130,7 @@ func (a *auditor) check() {
 	a.t.Helper()
 	if text := a.sentenceNow().Text; text != a.text || a.matches == nil {
 		a.text, a.matches = text, a.matches[:0]
-		for _, c := range claims {
+		for _, c := range a.claims {
 			a.matches = append(a.matches, c.FindStringSubmatch(text))
 		}
 	}
@@ -139,8 +142,8 @@ func (a *auditor) check() {
 		if words == nil {
 			continue
 		}
-		if a.used[i]++; !claims[i].holds(a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
-			a.t.Fatalf("at %v, %q fails %v:\n%s\n%v", a.view.Now, a.text, claims[i], strings.Join(a.listener.rig.lines(), "; "), a.listener)
+		if a.used[i]++; !a.claims[i].holds(a.view, numbers, words) || utf8.RuneCountInString(a.text) > voice.Longest {
+			a.t.Fatalf("at %v, %q fails %v:\n%s\n%v", a.view.Now, a.text, a.claims[i], strings.Join(a.listener.rig.lines(), "; "), a.listener)
 		}
 	}
 }
@@ -183,7 +186,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 			sc.Config.Without = []string{rules[r.IntN(len(rules))].Name, "majority-to-commit"}[:1+seed%2]
 			sc.Config.Without = slices.Compact(sc.Config.Without)
 		}
-		a := &auditor{listener: listen(t, sc), used: used}
+		a := &auditor{listener: listen(t, sc), claims: claims, used: used}
 		a.Apply(setSpeed{[]playback.Speed{playback.Auto, playback.Auto, playback.InitialSpeed + 2, playback.InitialSpeed + 5}[seed%4]})
 		for range 25 {
 			for range r.IntN(12 * TicksPerSecond >> (seed % 4 / 3 * 5)) {
@@ -376,5 +379,60 @@ func TestAutoPlaysARecording(t *testing.T) {
 	took := l.untilSaid(`^S1 wins term 4\.$`) + l.untilSaid(`^This run violates the property .commit rule.\.$`)
 	if took > 30*time.Second {
 		t.Errorf("2 s take %v:\n%v", took, l)
+	}
+}
+
+// recordedClaims cover the further sentences of recordings. A recording has no simulated events, so
+// they check the recorded states.
+var recordedClaims = func() (all []claim) {
+	type view = *cluster.View
+	add := func(pattern string, holds func(v view, s *cluster.ServerView, n []int) bool) {
+		onServer := func(v view, n []int, _ []string) bool { return holds(v, v.Server(raft.ID(n[1])), n) }
+		all = append(all, claim{regexp.MustCompile(pattern), onServer})
+	}
+	add(`^S(\d+) starts\.$`, func(_ view, s *cluster.ServerView, _ []int) bool { return s.Up })
+	add(`^S(\d+) is stopped from here on\.$`, func(_ view, s *cluster.ServerView, _ []int) bool { return s == nil || !s.Up })
+	add(`^S(\d+)'s timer runs out\. To lead term (\d+)`, func(_ view, s *cluster.ServerView, n []int) bool {
+		campaigns := len(s.Raft.PreVotes) > 0 || s.Raft.Role == raft.Candidate
+		return s.Up && campaigns && int(s.Raft.Term) <= n[2]
+	})
+	add(`^S(\d+) commits .* at index (\d+)\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+		return s.Raft.Role == raft.Leader && int(s.Raft.Commit) >= n[2]
+	})
+	add(`^S(\d+) commits .*: (\d+) of (\d+) servers store it, and (\d+) make a majority\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+		return s.Raft.Role == raft.Leader && n[3] == len(s.Raft.Config.Voters) && n[4] == n[3]/2+1 && n[4] <= n[2] && n[2] <= n[3]
+	})
+	add(`so S(\d+) went back to index (\d+) for it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+		return s.Raft.Role == raft.Leader && n[2] <= int(s.Raft.Last())
+	})
+	add(`^S(\d+) answers C\d+'s Get as of entry (\d+)`, func(_ view, s *cluster.ServerView, n []int) bool { return int(s.Raft.Commit) >= n[2] })
+	add(`^S(\d+) answers the retry of .* from its session table`, func(v view, s *cluster.ServerView, _ []int) bool {
+		return v.Service.Duplicate.Server == s.ID && v.Service.Duplicate.Answered && v.Verdict.ExactlyOnce
+	})
+	return all
+}()
+
+func TestEachSentenceOfARecordingHasATrueClaim(t *testing.T) {
+	files, _ := filepath.Glob("../../../netsim/cluster/recording/testdata/version[12]*.rec.txt")
+	if len(files) == 0 {
+		t.Fatal("there are no recordings")
+	}
+	all := slices.Concat(claims, recordedClaims)
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		a := &auditor{listener: listenToSeed(t, 42), claims: all, used: make([]int, len(all))}
+		a.Apply(Open{"a.rec.txt", string(text)})
+		a.player.Playing = true
+		for a.player.Playing {
+			a.play(tickTime)
+			a.check()
+			hasClaim := slices.ContainsFunc(a.matches, func(words []string) bool { return words != nil })
+			if !hasClaim || a.sentenceNow().Next != voice.NoStep {
+				t.Fatalf("%s: %q has no claim, or proposes a step", file, a.text)
+			}
+		}
 	}
 }

@@ -14,9 +14,9 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier
 	if e == nil || !leadsTerm(s, n.Term) || s.Raft.Commit < n.Index {
 		return fact{} // the view has moved on
 	}
-	c := commitment{leader: s.ID, term: n.Term, entry: *e}
 	// The commit of a configuration can change the voters, so the view must confirm the note's majority.
-	voters := in.voters(s)
+	voters := slices.Clone(in.voters(s))
+	c := commitment{leader: s.ID, term: n.Term, entry: *e, voters: voters}
 	acknowledged := count(voters, func(id raft.ID) bool { return hasAcknowledged(s, id, e) && storesDurably(in.Server(id), e) })
 	c.byMajority = n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && isMajority(acknowledged, len(voters))
 	for _, older := range before.uncommitted {
@@ -34,7 +34,10 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier
 		f.rank = routine
 	}
 	f.renew = c.fact
-	return f.while(func(in *Instant) bool { return leadsTerm(in.Server(c.leader), c.term) })
+	return f.while(func(in *Instant) bool {
+		s := in.Server(c.leader)
+		return leadsTerm(s, c.term) && slices.Equal(in.voters(s), c.voters)
+	})
 }
 
 // commitment is the commit of an entry.
@@ -42,8 +45,9 @@ type commitment struct {
 	leader     raft.ID
 	term       raft.Term // of the leader
 	entry      raft.Entry
-	byMajority bool // the rule of Figure 2 explains it: the entry is from this term, and a majority stores it
-	older      noun // a command of an earlier term that commits with it, or zero
+	voters     []raft.ID // at the commit
+	byMajority bool      // the rule of Figure 2 explains it: the entry is from this term, and a majority stores it
+	older      noun      // a command of an earlier term that commits with it, or zero
 }
 
 // fact describes a commit with the present number of copies, which grows while the user reads.
@@ -53,7 +57,7 @@ func (c commitment) fact(in *Instant) fact {
 		entry.name = "its no-op"
 	}
 	commits := compose("%v commits %v", c.leader, entry)
-	voters := in.voters(in.Server(c.leader))
+	voters := c.voters
 	copies := count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
 	if !c.byMajority || !isMajority(copies, len(voters)) {
 		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
