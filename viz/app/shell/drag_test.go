@@ -218,3 +218,17 @@ func TestADropInsideTheRingHasNoEffect(t *testing.T) {
 	}
 	r.did()
 }
+
+func TestAServerWithAnOpenCardCanBeDragged(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.click("server/1")
+	r.node("card")
+	r.tick(ticksBetweenClicks)
+	h := r.grip(r.position(1), false)
+	h.moveTo(r.beyond(1, 100))
+	if r.tree.Find("card") != nil {
+		t.Error("the card covers the preview")
+	}
+	h.release()
+	r.did("isolate s1")
+}
