@@ -11,8 +11,8 @@ import (
 // Step is an action that the sentence proposes to the user.
 type Step uint8
 
-// The steps. The first five are the tour of a first visit: Fire, Partition, Fire, Heal, Lose a reply,
-// and a lesson. The others remove an obstacle.
+// The steps. A first visit takes Fire, Partition, Fire, Heal, LoseReply and Lesson. The last three
+// remove an obstacle.
 const (
 	NoStep Step = iota
 	Fire
@@ -166,7 +166,7 @@ func (in *Instant) remedy() Step {
 	return NoStep
 }
 
-// proposal returns the sentences that propose a step, the longest first.
+// proposal returns the sentences that propose a step other than Play, the longest first.
 func (in *Instant) proposal(step Step) []string {
 	switch step {
 	case Fire:
@@ -183,11 +183,9 @@ func (in *Instant) proposal(step Step) []string {
 	case Lesson:
 		press := "Press " + in.Controls.Lesson
 		if len(in.History.singleOps) == 0 {
-			return []string{press + ", or select a client to write your own key.", press + "."}
+			return []string{press + ", or select a client to write your own key.", press + ", or select a client.", press + "."}
 		}
 		return []string{press + "."}
-	case Play:
-		return []string{"Press Play to see the effect.", "Press Play."}
 	case Restart:
 		return []string{"Restart a server."}
 	case Resume:
@@ -198,10 +196,10 @@ func (in *Instant) proposal(step Step) []string {
 	return nil
 }
 
-// withProposal returns a sentence with the first wording and the first proposal that fit together.
+// withProposal returns a sentence with the first proposal and the first wording that fit together.
 func (s Sentence) withProposal(wordings []phrase, proposals []string) (_ Sentence, fits bool) {
-	for _, wording := range wordings {
-		for _, proposal := range proposals {
+	for _, proposal := range proposals {
+		for _, wording := range wordings {
 			if whole := compose("%v %v", wording, proposal); whole.length() <= Longest {
 				s.Text, s.Marks = whole.text, whole.marks
 				return s, true
@@ -213,11 +211,13 @@ func (s Sentence) withProposal(wordings []phrase, proposals []string) (_ Sentenc
 
 // proposingPlay returns the sentence of a fact with the proposal to press Play. No other sentence
 // follows in a pause, so it shortens the fact if necessary.
-func (in *Instant) proposingPlay(f *fact) Sentence {
-	proposals := in.proposal(Play)
-	room := Longest - len(proposals[len(proposals)-1]) - 1
-	shortest := f.wordings[len(f.wordings)-1].shortened(room)
-	s, _ := f.Sentence.withProposal(append(slices.Clip(f.wordings), shortest), proposals)
+func (f *fact) proposingPlay() Sentence {
+	const brief = "Press Play."
+	s, fits := f.Sentence.withProposal(f.wordings[:1], []string{"Press Play to see the effect."})
+	if !fits {
+		shortest := f.wordings[len(f.wordings)-1].shortened(Longest - len(brief) - 1)
+		s, _ = s.withProposal(append(slices.Clip(f.wordings), shortest), []string{brief})
+	}
 	s.Next = Play
 	return s
 }

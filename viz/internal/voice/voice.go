@@ -199,7 +199,7 @@ func (v *Voice) propose(in *Instant) {
 func (v *Voice) completed(in *Instant) Sentence {
 	f, step := &v.shown, in.nextStep()
 	if step == Play {
-		return in.proposingPlay(f)
+		return f.proposingPlay()
 	}
 	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
 	reasonComesFirst := f.rank != background && !f.namesObstacle() && !in.Waits && in.isBlocked()
