@@ -52,7 +52,7 @@ var shots = []shot{
 	{name: "burst-wide-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
 	{name: "burst-narrow-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
 	{name: "partition-wide-dark", steps: burst + partition, until: 1500 * time.Millisecond, press: "tab/cluster"},
-	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "server/4"},
+	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "button/details"},
 }
 
 // The run of a first start with the effects of its buttons.
