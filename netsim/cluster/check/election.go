@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"raftarium/raft"
@@ -15,7 +14,8 @@ import (
 // have received the votes of a majority, its own included, by the configuration in its
 // log.
 //
-// A sole voter wins without any message. It counts as the leader from its first commit.
+// A sole voter wins without any message. It counts as the leader from its first commit, or
+// from its status.
 //
 // Not detected: a leader that sends nothing and does not report its role, and a vote that
 // is counted although it has not arrived.
@@ -34,30 +34,50 @@ type vote struct {
 	term raft.Term
 	to   raft.ID
 	cast Moment
+	also uint32 // the servers that got a further vote in this term, with bit 0 for s1
 }
 
 // recordLeader records that id sent AppendEntries in another term than before.
 func (j *Judge) recordLeader(id raft.ID, s *server, term raft.Term) {
-	if s.leaderTerm < term {
+	begins := s.leaderTerm < term // otherwise it is a delayed message that waited for the disk
+	if begins {
 		s.leaderTerm, s.sentUpTo = term, 0
-	} // a delayed message that waited for the disk
+	}
 	j.recordNewLeader()
 	if term == 0 {
 		j.fail(ElectionSafety, id, "%v sent AppendEntries in term 0, in which there is no leader", id)
 		return
 	}
 	r := j.leadershipOf(id, term, "sent AppendEntries")
-	if !r.sentAsLeader || r.leader != id {
+	switch {
+	case !r.sentAsLeader || r.leader != id:
 		r.sentAsLeader = true
 		if r.leader == id {
 			j.checkElected(r)
 		}
 		j.checkLeaderComplete(id, s, r)
+	case begins:
+		// It led this term before its restart, so it also needs the entries that it committed then.
+		j.checkLeaderComplete(id, s, &leadership{term: term, committedBefore: j.committedUpToTerm(term)})
 	}
 }
 
-// recordSoleVoter records the leadership of a server that commits before it has sent anything
-// in its term. Its own vote, which is on its disk, must be a majority.
+// committedUpToTerm returns the number of entries that were committed before a leader of a later term
+// appeared.
+func (j *Judge) committedUpToTerm(term raft.Term) int {
+	later, _ := j.findLeadership(term + 1)
+	if later < len(j.leaderships) {
+		return j.leaderships[later].committedBefore
+	}
+	return j.committed.n
+}
+
+func (j *Judge) findLeadership(term raft.Term) (int, bool) {
+	return slices.BinarySearchFunc(j.leaderships, term, func(r leadership, t raft.Term) int { return cmp.Compare(r.term, t) })
+}
+
+// recordSoleVoter records the leadership of a server that commits, or reports its role, before it has
+// sent anything in its term. Its own vote, which is on its disk, must be a majority.
 func (j *Judge) recordSoleVoter(id raft.ID, s *server) {
 	votedForItself := s.state.Vote == id && s.state.Term == s.term
 	if !votedForItself || s.leaderTerm == s.term {
@@ -85,7 +105,7 @@ func (j *Judge) checkElected(r *leadership) {
 			set &^= bit(id) // it was no candidate
 		}
 		j.fail(ElectionSafety, id, "%v sent AppendEntries in term %d, as only its leader may, with the votes of %s, fewer than a majority%s",
-			id, term, c.countText(set), j.termlessVoteText(id))
+			id, term, c.countText(set), cmp.Or(j.termlessVoteText(id), j.secondVoteText(id, term)))
 	}
 }
 
@@ -94,7 +114,21 @@ func (j *Judge) termlessVoteText(id raft.ID) string {
 	for k := range j.servers {
 		votes := j.servers[k].votes
 		if at, found := findVote(votes, 0); found && votes[at].to == id {
-			return fmt.Sprintf("; %v sent its vote with Term 0", raft.ID(k+1))
+			return sentence("; %v sent its vote with Term 0", []any{raft.ID(k + 1)})
+		}
+	}
+	return ""
+}
+
+// secondVoteText returns a clause about another server's vote for id that was not its first one in
+// the term, or "" if there is none.
+func (j *Judge) secondVoteText(id raft.ID, term raft.Term) string {
+	for k := range j.servers {
+		voter := raft.ID(k + 1)
+		votes := j.servers[k].votes
+		at, found := findVote(votes, term)
+		if found && voter != id && votes[at].also&bit(id) != 0 {
+			return sentence("; the vote of %v does not count, because it had voted for %v", []any{voter, votes[at].to})
 		}
 	}
 	return ""
@@ -109,6 +143,7 @@ func (j *Judge) recordLeaderStatus(id raft.ID, s *server, term raft.Term) {
 	s.statusLeaderTerm = term
 	clear(s.checkedMatch)
 	j.leadershipOf(id, term, "says that it is leader")
+	j.recordSoleVoter(id, s)
 }
 
 // leadershipOf returns the leadership of a term. If there is none, it adds one with id as leader. did
@@ -117,7 +152,7 @@ func (j *Judge) leadershipOf(id raft.ID, term raft.Term, did string) *leadership
 	at := len(j.leaderships)
 	if at > 0 && j.leaderships[at-1].term >= term {
 		var found bool
-		at, found = slices.BinarySearchFunc(j.leaderships, term, func(r leadership, t raft.Term) int { return cmp.Compare(r.term, t) })
+		at, found = j.findLeadership(term)
 		if found {
 			r := &j.leaderships[at]
 			if r.leader != id {
@@ -143,17 +178,26 @@ func (j *Judge) recordVote(id raft.ID, s *server, term raft.Term, to raft.ID) {
 			return
 		}
 		var found bool
-		if at, found = findVote(s.votes, term); found {
-			switch first := &s.votes[at]; {
-			case first.to == to:
-			case term == 0:
-				j.fail(ElectionSafety, id, "%v sent votes for %v and for %v with Term 0: a vote and a request for it must carry the sender's current term", id, first.to, to)
-			default:
-				j.fail(ElectionSafety, id, "%v voted for %v in term %d, in which it had voted for %v", id, to, term, first.to).
-					cite(first.cast, "%v voted for %v in term %d", id, first.to, term)
-			}
+		at, found = findVote(s.votes, term)
+		if found {
+			j.recordFurtherVote(id, &s.votes[at], to)
 			return
 		}
 	}
-	s.votes = slices.Insert(s.votes, at, vote{term, to, j.moment()})
+	s.votes = slices.Insert(s.votes, at, vote{term: term, to: to, cast: j.moment()})
+}
+
+// recordFurtherVote records a vote of id in the term of its vote first. Each further candidate is one
+// violation, although a candidate shows its own vote in a message to each server.
+func (j *Judge) recordFurtherVote(id raft.ID, first *vote, to raft.ID) {
+	if first.to == to || first.also&bit(to) != 0 {
+		return
+	}
+	first.also |= bit(to)
+	if first.term == 0 {
+		j.fail(ElectionSafety, id, "%v sent votes for %v and for %v with Term 0: a vote and a request for it must carry the sender's current term", id, first.to, to)
+		return
+	}
+	j.fail(ElectionSafety, id, "%v voted for %v in term %d, in which it had voted for %v", id, to, first.term, first.to).
+		cite(first.cast, "%v voted for %v in term %d", id, first.to, first.term)
 }
