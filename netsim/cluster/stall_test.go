@@ -83,6 +83,17 @@ func TestTimeoutsThatCannotWorkAreNotTheRaftsFault(t *testing.T) {
 	}
 }
 
+func TestTheAdviceOnTimeoutsGivesTheFiguresThatApply(t *testing.T) {
+	for scenario, want := range map[string]string{
+		"servers 1\nfor 20s\ndisk 400ms\n": "A sole voter waits up to 400ms for the write of its vote",
+		"servers 3\nclients 1\nfor 20s\nat 0s timeout s1\nat 1s clock s1 +900%\nat 1s latency 30ms\n": "which last 15ms..30ms on the fastest clock",
+	} {
+		if _, v := play(t, scenario); len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, want) {
+			t.Errorf("%sgot %+v, want %q", scenario, v, want)
+		}
+	}
+}
+
 // A violation that blames the timeouts suggests timeouts that work.
 func TestTheTimeoutsThatHelpDo(t *testing.T) {
 	slow := "disk 500ms\nfor 20s\n"

@@ -110,9 +110,12 @@ func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, fo
 		return
 	}
 	late := lateDuty{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
-	if now.Sub(max(since, p.shortenedAt)) > bound {
+	switch {
+	case now.Sub(max(since, p.shortenedAt)) > bound:
 		p.recordOverdue(late)
-	} else if !p.Judged || p.Obstacle == "" {
+	case now.Sub(since) > bound:
+		// The bound became shorter during the wait, so it does not describe all of it.
+	case !p.Judged || p.Obstacle == "":
 		late.cause = fmt.Sprintf("it may take %v after the last change of links and disks", bound)
 	}
 	p.pending = late

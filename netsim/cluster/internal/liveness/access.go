@@ -37,7 +37,7 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 			shared = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
 			m.applyLeaderBound(o, c, reached, &shared)
 			m.setUsualBound(o, c, reached, &shared)
-			shared.Obstacle = m.withCongestion(o, shared.Obstacle)
+			shared.Obstacle = m.withCongestion(o, cmp.Or(shared.Obstacle, o.slowLinkObstacle(c)))
 			shared.Majority = uint32(o.votersAmong(Set(shared.Majority)))
 			previous = reached
 		}
@@ -63,7 +63,7 @@ func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleL
 	case !possibleLeaders.subsetOf(reached): // servers do not forward requests
 		a.Obstacle = "it does not reach " + possibleLeaders.minus(reached).String() + ", which may lead"
 	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
-		a.Obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb a majority"
+		a.Obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disturb or block a majority"
 	case obstacle != "":
 		a.Obstacle = obstacle
 	case o.isReliable():

@@ -28,7 +28,7 @@ func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
 	if electors.meetsRequirement() {
 		e.Bound = max(e.Bound, electors.electionTime(o.electors.size(), o.Voters.size()))
 	} else {
-		e.Slow = electors.timeoutAdvice()
+		e.Slow = electors.timeoutAdvice(o.Voters.size())
 	}
 	for i := range c.Clients {
 		client := &c.Clients[i]

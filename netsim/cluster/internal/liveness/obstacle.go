@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
@@ -37,9 +38,8 @@ func (o *observation) majorityObstacle() string {
 // electing a lasting leader soon, or from serving every client.
 func (o *observation) settingsObstacle() string {
 	t := o.election
-	fits := t.electionsFitWell(o.Servers) && t.heartbeatsFit()
 	switch {
-	case !fits && t.slowestClock < 0:
+	case !t.electionsFitWell(o.Servers) && t.stretched().electionsFitWell(o.Servers):
 		return t.slowClockObstacle()
 	case !t.electionsFitWell(o.Servers):
 		return o.electionObstacle()
@@ -77,8 +77,17 @@ func (o *observation) majorityWithQuickestDisks() Set {
 	return quickest
 }
 
-// slowClockObstacle gives the figures of a timing with a slow clock, and blames none of them. Such a
-// clock can make heartbeats too rare, but it can also make timeouts long instead of tight.
+// stretched returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
+// cannot tell whether any clock is right.
+func (t timing) stretched() timing {
+	if t.fastestClock == 0 {
+		t.fastestClock = t.slowestClock
+	}
+	return t
+}
+
+// slowClockObstacle gives the figures of a timing that fits if all clocks are slow, and blames none of
+// them. Slow clocks make heartbeats rare, but they also make timeouts long instead of tight.
 func (t timing) slowClockObstacle() string {
 	return fmt.Sprintf("a slow clock stretches heartbeats of %v and election timeouts of %v..%v, while %v (§5.6)",
 		t.Heartbeat, t.ElectionMin, t.ElectionMax, t)
@@ -86,6 +95,9 @@ func (t timing) slowClockObstacle() string {
 
 // heartbeatObstacle describes heartbeats that arrive too late to prevent an election.
 func (t timing) heartbeatObstacle() string {
+	if t.stretched().heartbeatsFit() {
+		return t.slowClockObstacle()
+	}
 	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())
 }
 
@@ -94,8 +106,6 @@ func (t timing) leaderObstacle() string {
 	switch {
 	case t.roundTrip() > t.shortestTimeout():
 		return "in the leader's fastest majority, " + t.String()
-	case !t.heartbeatsFit() && t.slowestClock < 0:
-		return t.slowClockObstacle()
 	case !t.heartbeatsFit():
 		return t.heartbeatObstacle()
 	}
@@ -113,18 +123,43 @@ func (c *Cluster) starvationObstacle() string {
 	return ""
 }
 
-// timeoutAdvice explains why the timing requirement does not hold, and suggests election timeouts.
-func (t timing) timeoutAdvice() string {
+// slowLinkObstacle names a client's link to the leader, if the client's requests time out on it but
+// not on its links to a majority. The usual bound does not allow for such a link.
+func (o *observation) slowLinkObstacle(c *Client) string {
+	if o.Leader == raft.None || o.uniformLatency > 0 {
+		return ""
+	}
+	near := o.healthy.where(func(id raft.ID) bool { return o.usualLatency(c.Node, id) <= kv.DefaultClientTiming.Timeout })
+	if near.has(o.Leader) || !o.healthy.has(o.Leader) || !o.isMajority(near) {
+		return ""
+	}
+	leader := SetOf(o.Leader)
+	return fmt.Sprintf("its link to the leader %v takes up to %v", leader, o.latencyBetween(c.Node, leader))
+}
+
+// timeoutAdvice explains why the timing requirement does not hold for a number of voters, and suggests
+// election timeouts.
+func (t timing) timeoutAdvice(voters int) string {
 	voteTime := t.roundTrip()
 	needed := max(2*voteTime, t.onSlowestClock(t.Heartbeat)+voteTime)
 	percentFast := time.Duration(t.fastestClock / netsim.Drift(netsim.Percent(1)))
 	needed += needed / 100 * percentFast // as the fastest clock counts it
 	suggested := max(t.ElectionMin, roundUp(needed))
 
-	cause := fmt.Sprintf("An election takes two durable writes and a round trip, here up to %v. Election timeouts of %v..%v are too short, or too much alike, for that",
-		voteTime, t.ElectionMin, t.ElectionMax)
-	if t.electionsFit(voteTime) {
-		cause = fmt.Sprintf("Election timeouts of %v..%v are too short for heartbeats every %v", t.ElectionMin, t.ElectionMax, t.Heartbeat)
+	timeouts := fmt.Sprintf("Election timeouts of %v..%v", t.ElectionMin, t.ElectionMax)
+	if t.fastestClock > 0 {
+		timeouts += fmt.Sprintf(", which last %v..%v on the fastest clock,",
+			t.shortestTimeout().Round(time.Microsecond), t.onFastestClock(t.ElectionMax).Round(time.Microsecond))
+	}
+	var cause string
+	switch {
+	case t.electionsFit(voteTime):
+		cause = fmt.Sprintf("%s are too short for heartbeats every %v", timeouts, t.Heartbeat)
+	case voters == 1:
+		cause = fmt.Sprintf("A sole voter waits up to %v for the write of its vote. %s are too short for that", t.disk, timeouts)
+	default:
+		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short, or too much alike, for that",
+			voteTime, timeouts)
 	}
 	return fmt.Sprintf("%v. %s (section 5.6); longer ones help: election %v..%v", t, cause, suggested, 2*suggested)
 }
