@@ -89,10 +89,6 @@ var claims = func() (all []claim) {
 		return false
 	})
 	add(`^S(\d+) (?:has|appends) ([A-Z][a-z]*) (?:to its log )?at index (\d+)`, func(v view, n []int, w []string) bool { return letterAt(v, n[1], n[3]) == w[2] })
-	add(`^S(\d+) has \w+ at index (\d+), but the cluster has committed another`, func(v view, n []int, _ []string) bool {
-		committed := v.Ledger.CommittedTerm(raft.Index(n[2]))
-		return committed != 0 && committed != v.Server(raft.ID(n[1])).Raft.Entry(raft.Index(n[2])).Term
-	})
 	add(`^S(\d+) cannot commit`, func(v view, n []int, _ []string) bool {
 		return leadsTerm(v, n[1], 0) && !v.Server(raft.ID(n[1])).Quorum && !slices.Contains(v.Without, "majority-to-commit")
 	})

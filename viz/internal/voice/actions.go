@@ -41,7 +41,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 		}
 	case script.Pause{}.Verb():
 		if single {
-			return plain.while(func(in *Instant) bool {
+			return say(major, actionTopic, compose("%v is paused.", servers[0])).by(servers[0]).while(func(in *Instant) bool {
 				s := in.Server(servers[0])
 				return s != nil && s.Paused
 			})

@@ -126,6 +126,11 @@ var actionClaims = []claim{
 			}
 			return ok && a.N == m.number(1) && a.N == len(letters) && a.Key == m[3]
 		}},
+	{name: "fire of many", pattern: `# clients each append a letter to (\w+)`,
+		holds: func(p *player, m match) bool {
+			a, ok := did[script.Fire](p)
+			return ok && a.N == m.number(1) && a.Key == m[2] && !slices.Contains(p.action.busy, true)
+		}},
 	{name: "fire while busy", pattern: `The clients get new Appends. A busy client finishes its present operation first`,
 		holds: func(p *player, _ match) bool {
 			a, ok := did[script.Fire](p)
@@ -464,6 +469,8 @@ func isIdle(p *player) bool {
 var stateClaims = []claim{
 	{name: "start", pattern: `# servers keep copies of one key-value store. They need a leader`,
 		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
+	{name: "start alone", pattern: `One server keeps a key-value store. It must first elect itself`,
+		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},
 	{name: "no leader", pattern: `No server leads. A server that hears no heartbeat until its timer runs out starts an election`,
 		holds: func(p *player, _ match) bool { return p.hasNoLeader() && p.count(p.hasQuorum) > 0 }},
 	{name: "leader", pattern: `S# leads term #`, holds: leadsItsTerm},

@@ -85,7 +85,7 @@ func (p *player) expectObstacle() (stalled bool) {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "minority entry", "leader without disks", "no disks", "logs behind"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "leader without disks", "no disks", "logs behind"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls := map[string]int{}, 0
@@ -161,6 +161,14 @@ func TestSentencesOfSnapshots(t *testing.T) {
 	}
 }
 
+func TestOneServerWithManyClients(t *testing.T) {
+	p := newPlayer(t, "servers 1\nclients 25\n")
+	p.do("1s; fire 25 x from Aa; 1s")
+	if p.used["start alone"] != 1 || p.used["fire of many"] != 1 {
+		p.fail("a sentence is missing")
+	}
+}
+
 func TestAResultIsToldAtAHighSpeed(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; put c1 greeting hello")
@@ -179,6 +187,16 @@ func TestTermsRiseOnlyWithoutPreVote(t *testing.T) {
 		if rises != (setting == figure2) || says != rises {
 			p.fail("%s: S4 has term %d", name, p.server(4).Raft.Term)
 		}
+	}
+}
+
+// The log of a crashed server keeps its conflict.
+func TestSentenceOfAConflict(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("timeout s1; 1s; partition s1 c1 | s2 s3 s4 s5; append c1 x A; 2s; crash s1; 500ms")
+	p.jump()
+	if !p.said("S1 has A at index 2, but the cluster has committed another entry there.") {
+		p.fail("no sentence tells the conflict")
 	}
 }
 
