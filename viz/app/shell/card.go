@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
@@ -60,6 +61,8 @@ func (s *Shell) forDevice(text string) string {
 // cardNow returns the open card with the highest priority, or else the sentence.
 func (s *Shell) cardNow() headline.Card {
 	switch {
+	case s.showsOutlook():
+		return plainCard("Question", s.outlook.Answer.Question)
 	case s.showsWritten():
 		return s.writtenCard()
 	case s.player.Alarm && !s.explainsAlarm():
@@ -72,6 +75,8 @@ func (s *Shell) cardNow() headline.Card {
 		return s.tipCard()
 	case s.guide.Pauses() || s.guide.Active() && !narrow(s.size): // a phone has no room for the buttons
 		return s.stopCard()
+	case s.invitesQuestions():
+		return plainCard("Your logs", exam.Invitation)
 	}
 	return s.sentenceCard()
 }

@@ -7,6 +7,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/inspector"
@@ -57,6 +58,9 @@ type model struct {
 	sidebar    controlsPanel
 	cards      cards.Panel
 
+	outlook *exam.Outlook     // the open answer to an exam question, or nil
+	askedAt playback.Playhead // the instant for which it holds
+
 	dialogs
 	focus  string // the node with the keyboard's focus; "" is the stage
 	menu   *menu
@@ -87,6 +91,8 @@ func (back) apply(m *model) {
 		m.menu = nil
 	case m.dialog != noDialog:
 		m.dialog = noDialog
+	case m.showsOutlook():
+		m.outlook = nil
 	case m.card != nil:
 		closeCard{}.apply(m)
 	case m.stage.Cancel():
