@@ -228,7 +228,7 @@ func (p *player) jump() {
 func (p *player) check() {
 	for i := range p.view.Servers {
 		s := &p.view.Servers[i]
-		tail := s.Raft.Log[max(len(s.Raft.Log)-8, 0):]
+		tail := s.Raft.Log[max(len(s.Raft.Log)-max(8, len(p.view.Clients)), 0):] // a tick adds few entries
 		p.entries, p.held[s.ID] = withEntries(p.entries, tail), withEntries(p.held[s.ID], tail)
 	}
 	before := p.sentence
