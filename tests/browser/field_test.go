@@ -51,6 +51,11 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	_, err := Eval[bool](r.Page, watchFocus)
 	r.ok(err)
 	follower := leader%5 + 1
+	before, err := r.State()
+	r.ok(err)
+	if !before.Servers[follower-1].Up { // an earlier part has crashed one server
+		follower = follower%5 + 1
+	}
 	gone := func() {
 		t.Helper()
 		r.until("the input is gone and the canvas has the focus", func() bool { v := r.typed(); return v.Hidden && v.Canvas })
