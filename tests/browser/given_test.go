@@ -27,6 +27,23 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 	r.state("the pasted logs", func(s State) bool { return len(s.Servers) == 3 && s.Servers[0].Last == 3 })
 }
 
+func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
+	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
+	// No frame can run during a script. Control and Z takes the 9 back.
+	_, err := Eval[bool](r.Page, `[...'@--12/1/139z//'].every((c) => {
+		const key = c === '/' ? 'Enter' : c;
+		const code = {'@': 'Digit2', '-': 'Minus', '/': 'Enter', z: 'KeyZ'}[c] || 'Digit' + c;
+		for (const type of ['keydown', 'keyup']) {
+			document.querySelector('canvas').dispatchEvent(new KeyboardEvent(type, {key, code, ctrlKey: c === 'z', bubbles: true}));
+		}
+		return true;
+	})`)
+	r.ok(err)
+	r.state("the typed logs", func(s State) bool {
+		return len(s.Servers) == 3 && s.Servers[0].Last == 2 && s.Servers[1].Last == 1 && s.Servers[2].Last == 2
+	})
+}
+
 func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 	r := open(t, phone, start("workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"))
 	r.tap("cell/2/2")

@@ -14,6 +14,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/paint"
+	"raftarium/viz/ui"
 )
 
 // game is the shell in a window. In each frame, Ebitengine calls LayoutF, then Update for up to five
@@ -28,7 +29,7 @@ type game struct {
 	width, height int     // the size of the window in device pixels
 	zoom          float64 // the magnification of the interface; 1 is normal
 	scale         float64 // device pixels per point, zoom included
-	fresh         bool    // the screen has lost its contents
+	fresh         bool    // the screen has lost its contents, or lacks the last layout
 	painted       bool    // the first frame is drawn
 	stale         bool    // the picture needs a new layout
 	ticked        bool    // the present frame has had a tick
@@ -157,8 +158,27 @@ func (g *game) Update() error {
 	}
 	g.pacer.Tick()
 	g.stale = g.shell.Update(t)
+	g.pressKeys()
 	g.ticked = true
 	return nil
+}
+
+// stroke is a press of a key, with the characters that it types.
+type stroke struct {
+	keys  []ui.Key
+	typed []rune
+}
+
+// pressKeys handles the waiting strokes, one after another.
+func (g *game) pressKeys() {
+	strokes := g.devices.keys.strokes
+	g.devices.keys.strokes = nil
+	for _, s := range strokes {
+		if g.shell.Stroke(s.keys, s.typed) {
+			g.fresh = true
+		}
+		g.stale = true
+	}
 }
 
 // endTicks runs the ticks that Ebitengine has dropped in this frame, and makes one layout for all

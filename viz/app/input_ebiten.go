@@ -18,17 +18,9 @@ type devices struct {
 	touches []ebiten.TouchID
 	gone    []ebiten.TouchID
 	fingers []ui.Finger
-	keys    []ebiten.Key
-	named   []ui.Key
-	runes   []rune
 	quick   quickTaps
+	keys    keyboard
 }
-
-// A held key repeats after repeatDelay ticks, then every repeatInterval ticks.
-const (
-	repeatDelay    = 24
-	repeatInterval = 4
-)
 
 // wheelStep is the distance, in points, that one notch of the wheel scrolls. The page also counts
 // in notches: see web/page/input.js.
@@ -51,8 +43,7 @@ func (d *devices) read(g *game) shell.Tick {
 	t.Wheel = draw.Point{X: float32(-x) * wheelStep, Y: float32(-y) * wheelStep}
 	d.readTouches(g)
 	t.Fingers = d.fingers
-	d.readKeys(t.Shift)
-	t.Keys, t.Runes = d.named, d.runes
+	d.keys.read()
 	t.Files = droppedFiles()
 	return t
 }
@@ -80,33 +71,6 @@ func (d *devices) readTouches(g *game) {
 	}
 	d.fingers = d.quick.fingers(d.fingers, float32(g.zoom))
 }
-
-func (d *devices) readKeys(shift bool) {
-	ctrl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
-	alt := ebiten.IsKeyPressed(ebiten.KeyAlt)
-	d.named = d.named[:0]
-	d.keys = inpututil.AppendPressedKeys(d.keys[:0])
-	for _, k := range d.keys {
-		held := inpututil.KeyPressDuration(k)
-		repeat := held >= repeatDelay && (held-repeatDelay)%repeatInterval == 0
-		if held != 1 && !repeat {
-			continue
-		}
-		if name := keyName(k, ctrl); name != "" {
-			d.named = append(d.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt, Repeat: held != 1})
-		}
-	}
-	// A key can go down and up within one tick. It is then no longer pressed.
-	for _, k := range inpututil.AppendJustReleasedKeys(d.keys[:0]) {
-		if name := keyName(k, ctrl); name != "" && inpututil.KeyPressDuration(k) == 0 && quick(k) {
-			d.named = append(d.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt})
-		}
-	}
-	d.runes = ebiten.AppendInputChars(d.runes[:0])
-}
-
-// quick reports whether a key that was just released was also pressed in this tick.
-func quick(k ebiten.Key) bool { return inpututil.IsKeyJustPressed(k) }
 
 // keyName returns the browser's code of a key without "Key" or "Digit". It returns "" for modifier
 // keys. With Ctrl, a letter has the name that the keyboard's layout gives it, because no character

@@ -14,6 +14,17 @@ import (
 	"raftarium/viz/ui"
 )
 
+// Stroke handles one press of a key and the characters that it types, without advancing time. Unlike
+// the keys of a [Tick], several strokes act in their order, each on the result of the one before.
+// Stroke may need a layout for that, and reports whether this has changed the draw list.
+func (s *Shell) Stroke(keys []ui.Key, typed []rune) (changed bool) {
+	changed = s.dirty && s.Layout()
+	in := ui.Input{Keys: keys, Runes: typed}
+	s.pasteKey(&in)
+	s.keys(&in)
+	return changed
+}
+
 // keys handles the keyboard.
 func (s *Shell) keys(in *ui.Input) {
 	if s.dialog == dialogLogs {

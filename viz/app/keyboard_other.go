@@ -1,0 +1,86 @@
+//go:build !js
+
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hajimehoshi/ebiten/v2"
+	"github.com/hajimehoshi/ebiten/v2/inpututil"
+
+	"raftarium/viz/ui"
+)
+
+// keyboard reads the keys of a window. Ebitengine reports the order of the characters of a tick, but
+// only the set of its keys.
+type keyboard struct {
+	strokes []stroke // not yet handled
+	keys    []ebiten.Key
+	named   []ui.Key
+	runes   []rune
+}
+
+// A held key repeats after repeatDelay ticks, then every repeatInterval ticks.
+const (
+	repeatDelay    = 24
+	repeatInterval = 4
+)
+
+// read collects the keys and the characters of this tick.
+func (b *keyboard) read() {
+	shift := ebiten.IsKeyPressed(ebiten.KeyShift)
+	ctrl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
+	alt := ebiten.IsKeyPressed(ebiten.KeyAlt)
+	b.named = b.named[:0]
+	b.keys = inpututil.AppendPressedKeys(b.keys[:0])
+	for _, k := range b.keys {
+		held := inpututil.KeyPressDuration(k)
+		repeat := held >= repeatDelay && (held-repeatDelay)%repeatInterval == 0
+		if held != 1 && !repeat {
+			continue
+		}
+		if name := keyName(k, ctrl); name != "" {
+			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt, Repeat: held != 1})
+		}
+	}
+	// A key can go down and up within one tick. It is then no longer pressed.
+	for _, k := range inpututil.AppendJustReleasedKeys(b.keys[:0]) {
+		if name := keyName(k, ctrl); name != "" && inpututil.KeyPressDuration(k) == 0 && quick(k) {
+			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt})
+		}
+	}
+	b.runes = ebiten.AppendInputChars(b.runes[:0])
+	b.strokes = splitStrokes(b.named, b.runes)
+}
+
+// quick reports whether a key that was just released was also pressed in this tick.
+func quick(k ebiten.Key) bool { return inpututil.IsKeyJustPressed(k) }
+
+// splitStrokes returns a stroke for each character, in order. Keys that belong to no character are in
+// the last one.
+func splitStrokes(keys []ui.Key, typed []rune) (strokes []stroke) {
+	keys = slices.Clone(keys)
+	for i, r := range typed {
+		name := strings.ToUpper(string(r))
+		if r == ' ' {
+			name = "Space"
+		}
+		s := stroke{typed: typed[i : i+1]}
+		at := slices.IndexFunc(keys, func(k ui.Key) bool { return k.Name == name })
+		if at >= 0 {
+			s.keys = []ui.Key{keys[at]}
+			keys = slices.Delete(keys, at, at+1)
+		}
+		strokes = append(strokes, s)
+	}
+	if len(keys) == 0 {
+		return strokes
+	}
+	if len(strokes) == 0 {
+		return []stroke{{keys: keys}}
+	}
+	last := &strokes[len(strokes)-1]
+	last.keys = append(last.keys, keys...)
+	return strokes
+}

@@ -1,0 +1,23 @@
+//go:build !js
+
+package app
+
+import (
+	"reflect"
+	"testing"
+
+	"raftarium/viz/ui"
+)
+
+func TestEachCharacterOfATickIsAStroke(t *testing.T) {
+	keys := []ui.Key{{Name: "A"}, {Name: "1"}, {Name: "Enter"}, {Name: "Space"}}
+	want := []stroke{
+		{[]ui.Key{{Name: "1"}}, []rune("1")},
+		{[]ui.Key{{Name: "Space"}}, []rune(" ")},
+		{nil, []rune("1")},
+		{[]ui.Key{{Name: "A"}, {Name: "Enter"}}, []rune("a")},
+	}
+	if got := splitStrokes(keys, []rune("1 1a")); !reflect.DeepEqual(got, want) {
+		t.Errorf("the strokes are %v, want %v", got, want)
+	}
+}

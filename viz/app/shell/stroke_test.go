@@ -1,0 +1,42 @@
+package shell
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/viz/ui"
+)
+
+// stroke presses a key without a tick: a character, or a name.
+func (r *rig) stroke(name string) {
+	var typed []rune
+	if len(name) == 1 {
+		typed = []rune(strings.ToLower(name))
+	}
+	r.Stroke([]ui.Key{{Name: name}}, typed)
+}
+
+func TestStrokesOfOneFrameActAsInSeparateFrames(t *testing.T) {
+	keys := strings.Fields("1 1 2 3 Enter Enter Backspace ArrowLeft ArrowUp ArrowDown Tab Escape @ C")
+	for seed := range uint64(12) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		slow, fast := open(t, laptop), open(t, laptop)
+		pressed := []string{"@"}
+		for range 14 {
+			pressed = append(pressed, keys[random.IntN(len(keys))])
+		}
+		for _, key := range pressed {
+			slow.stroke(key)
+			fast.stroke(key)
+			fast.tick(1)
+		}
+		slow.tick(1)
+		sameDraft := slow.editor.String() == fast.editor.String()
+		if !sameDraft || slow.dialog != fast.dialog || slow.focus != fast.focus || !slices.Equal(slow.lines(), fast.lines()) {
+			t.Errorf("%q in one frame gives the draft %q, the focus %q and the actions %q; want %q, %q and %q",
+				pressed, slow.editor.String(), slow.focus, slow.lines(), fast.editor.String(), fast.focus, fast.lines())
+		}
+	}
+}
