@@ -30,7 +30,7 @@ func (lt *logTable) cellLabel(e *raft.Entry) string {
 
 // writesKeyInUse reports whether an entry has an operation of a kind on the key that the table shows.
 func (lt *logTable) writesKeyInUse(d *decodedEntry, kind kv.Kind) bool {
-	return lt.key != "" && d.command.Kind == kind && d.command.Key == lt.key
+	return lt.Key != "" && d.command.Kind == kind && d.command.Key == lt.Key
 }
 
 // narrowLabel returns the label of a cell that has no room for cellLabel. A Put to the key in use

@@ -28,6 +28,7 @@ type LogGrid struct {
 	Pitch   float32    // distance from one cell to the next
 	Last    raft.Index // the last index of the longest log
 	Rows    int        // number of visible servers
+	Key     string     // the key whose value the logs show, or ""
 }
 
 // MaxFirst returns the largest useful value of LogScroll.First.
@@ -58,7 +59,6 @@ type logLayout struct {
 
 	columns [columnState + 1]logColumn
 	seer    *cluster.ServerView // the leader whose matchIndex and nextIndex show, or nil
-	key     string              // the key in use, or ""
 	members bool                // columnState has the voters in place of the key's value
 	votes   voteColumn
 }
@@ -143,7 +143,7 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 		names = lt.pt(44)
 	}
 	lt.Cells = draw.Rect{X: float32(int(lt.left + names)), Y: float32(int(area.Y + head)), H: lt.row * float32(lt.Rows)}
-	lt.key = lt.keyInUse(longest)
+	lt.Key = lt.keyInUse(longest)
 	base := lt.base()
 	if lt.Options.Answer != nil {
 		lt.arrangeAnswer(base, scroll)
@@ -229,13 +229,13 @@ func (lt *logTable) arrangeColumns(entries float32) {
 		c[columnMatch] = logColumn{w: commit * 0.85, align: draw.Center}
 		c[columnNext] = logColumn{w: max(commit*0.6, lt.width(lt.texts.begin().num(uint64(lt.Last+1)).end(), draw.SansBold, sizeNote)), align: draw.Center}
 	}
-	lt.members = votersDiffer(v) || lt.key == "" && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return !hasVote(&s) })
+	lt.members = votersDiffer(v) || lt.Key == "" && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return !hasVote(&s) })
 	switch state := &c[columnState].w; {
 	case lt.members:
 		for i := range v.Servers {
 			*state = max(*state, commit, min(lt.width(lt.voters(&v.Servers[i]), draw.SansBold, 14), all*0.3))
 		}
-	case lt.key != "" && !lt.paired && !v.Playback.Lab() && (c[columnMatch].w == 0 || all >= lt.pt(520)):
+	case lt.Key != "" && !lt.paired && !v.Playback.Lab() && (c[columnMatch].w == 0 || all >= lt.pt(520)):
 		*state = min(max(all*0.165, lt.pt(46)), lt.pt(140))
 	}
 	least := lt.pt(4 * pitchLetter)

@@ -127,10 +127,10 @@ func (lt *logTable) columnTitle(c int, w float32) string {
 	if lt.members {
 		return "voters"
 	}
-	if long := lt.texts.begin().str("value of ").str(lt.key).end(); lt.width(long, draw.SansBold, lt.headSize()) <= w {
+	if long := lt.texts.begin().str("value of ").str(lt.Key).end(); lt.width(long, draw.SansBold, lt.headSize()) <= w {
 		return long
 	}
-	return lt.fitEnds(lt.key, draw.SansBold, lt.headSize(), w)
+	return lt.fitEnds(lt.Key, draw.SansBold, lt.headSize(), w)
 }
 
 func (lt *logTable) columnText(c logColumn, y float32, s string, font draw.Font, size float32, ink draw.Color) {
@@ -207,7 +207,7 @@ func (lt *logTable) columnValue(c int, s *cluster.ServerView) (text string, know
 	case c == columnCommit:
 		return t.num(uint64(s.Raft.Commit)).end(), true
 	}
-	if value, _ := valueAt(s, lt.key); len(value) > 0 {
+	if value, _ := valueAt(s, lt.Key); len(value) > 0 {
 		return lt.valueEnd(value, draw.SansBold, lt.columns[c].w), true
 	}
 	return `""`, false
@@ -234,7 +234,7 @@ func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, v
 	if state := values[columnState]; state != "" && lt.members {
 		t.str(", voters ").str(state)
 	} else if state != "" {
-		t.str(", ").str(lt.key).str(" is ").str(state)
+		t.str(", ").str(lt.Key).str(" is ").str(state)
 	}
 	if note.long != "" {
 		t.str(", ").str(note.long)

@@ -37,7 +37,20 @@ func (i openCard) apply(m *model) {
 	m.setSelected(i.Of)
 	m.quiet = !inDetails
 	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
-	m.cards.Fill(i.Of.Client, m.keyName(), m.freeTokens(1))
+	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), m.freeTokens(1))
+}
+
+// proposedKey returns the key for the card of a client: that of its outstanding or last operation, or
+// else the one that the logs show. A workload does not replace the key that the user has just sent.
+func (m *model) proposedKey(id kv.ClientID) string {
+	own, last := m.ownKey(), ""
+	if own != "" && m.cards.Sent().Client == id {
+		return own
+	}
+	if client := m.view.Client(id); client != nil {
+		last = client.Op.Key
+	}
+	return cmp.Or(last, own, m.logs.Grid().Key, m.keyName())
 }
 
 // closeCard closes the card. The selection ends with it, unless Details shows it.
@@ -102,7 +115,7 @@ func (m *model) cardHasFields() bool {
 // ownKey returns the key of the last operation from a card, until an action uses another key. It
 // returns "" otherwise.
 func (m *model) ownKey() string {
-	key := m.cards.SentKey()
+	key := m.cards.Sent().Op.Key
 	if key == "" {
 		return ""
 	}

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -335,4 +336,57 @@ func TestASearchWithoutAMatchGivesAHint(t *testing.T) {
 	r.key(">")
 	r.typeText("qqqq")
 	r.find("library/none", "Try fewer words")
+}
+
+func TestACardProposesTheKeyOfItsClientOrElseOfTheLogs(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.fill("client/1", "old", "1")
+	r.click("card/put")
+	r.lead().must(r.Do("put c1 v a"))
+	r.lead().must(r.Do("put c2 w b"))
+	r.lead()
+	for client, want := range map[string]string{"client/1": "v", "client/2": "w", "client/3": "w"} {
+		r.click(client)
+		if got := r.node(cards.KeyID).Value; got != want {
+			t.Errorf("%s has the key %q, want %q", client, got, want)
+		}
+		r.key("Escape")
+	}
+}
+
+func TestACardKeepsTheUsersKeyUnderLoad(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.must(r.Do("load append 3"))
+	r.fill("client/1", "mine", "42")
+	r.click("card/put")
+	r.lead().click("client/1")
+	r.find(cards.KeyID, "mine")
+}
+
+func TestNoCardCutsItsState(t *testing.T) {
+	log := strings.Repeat(" 120", 100)
+	r := open(t, laptop)
+	r.Apply(Open{"c.txt", "servers 3\nworkload none\nlog s1" + log + "\nlog s2" + log + "\nlog s3" + log + "\ncommitted 100\n"})
+	r.player.Playing = false
+	r.must(r.Do("crash s3"))
+	for _, size := range []draw.Point{
+		{X: 320, Y: 568}, handset, {X: 667, Y: 375}, {X: 844, Y: 390}, {X: 768, Y: 1024}, {X: 800, Y: 600},
+		{X: 1024, Y: 768}, {X: 1280, Y: 720}, laptop, {X: 1920, Y: 1080},
+	} {
+		for _, presenting := range []bool{false, true} {
+			for _, subject := range []scene.Thing{scene.ThingServer(1), scene.ThingServer(3), scene.ThingClient(1)} {
+				r.size = size
+				r.Apply(present{presenting})
+				r.Apply(openCard{Of: subject})
+				r.tick(2)
+				card := r.node(cards.ID)
+				// The card is drawn over the stage, and begins with its title.
+				texts := r.textsIn(card.Rect)
+				title := slices.Index(texts, card.Label)
+				if title < 0 || strings.Contains(strings.Join(texts[title:], " "), "…") {
+					t.Errorf("at %v, presenting %v, the card %q has %q", size, presenting, card.Label, texts)
+				}
+			}
+		}
+	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -24,12 +25,11 @@ const CloseID = ID + "/close"
 // Has reports whether a node is a part of a card.
 func Has(node string) bool { return strings.HasPrefix(node, ID+"/") }
 
-// Panel has the fields of a client's card, and the keys that the clients remember.
+// Panel has the fields of a client's card, and the last operation from one.
 type Panel struct {
 	client     kv.ClientID // the owner of the fields
 	key, value widget.Field
-	keys       map[kv.ClientID]string
-	sentKey    string // of the last operation from any card
+	sent       script.Do // the last operation from any card
 
 	firstControl string // of the last layout
 }
@@ -59,13 +59,19 @@ const (
 // layout has the values of one layout.
 type layout struct {
 	In
-	c    widget.Surface
-	view *cluster.View
+	c     widget.Surface
+	view  *cluster.View
+	width float32 // of the rows
 }
 
 // Draw draws the card, and returns its rectangle.
 func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
-	l := &layout{In: in, c: c, view: v}
+	width, margin := c.Size(wideWidth), c.Size(widget.Gap)
+	if in.Compact {
+		width = compactWidth
+		margin = 4
+	}
+	l := &layout{In: in, c: c, view: v, width: min(width, in.Room.Widest.W) - 2*c.Size(padding)}
 	var title string
 	var rows []widget.Row
 	if in.Of.Kind == scene.Server {
@@ -73,14 +79,14 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	} else {
 		title, rows = l.client(p, v.Client(in.Of.Client))
 	}
-	rows = append([]widget.Row{l.headRow(title)}, rows...)
-	if in.OtherActions && !in.Compact {
-		rows = append(rows, l.footRow())
+	links := l.headLinks()
+	inHead := in.OtherActions && in.Compact && l.fitsInHead(title, append(links, l.otherActions()))
+	if inHead {
+		links = append([]ui.Button{l.otherActions()}, links...)
 	}
-	width, margin := c.Size(wideWidth), c.Size(widget.Gap)
-	if in.Compact {
-		width = compactWidth
-		margin = 4
+	rows = append([]widget.Row{l.headRow(title, links)}, rows...)
+	if in.OtherActions && !inHead {
+		rows = append(rows, l.footRow())
 	}
 	_, height := widget.Heights(rows)
 	r := in.Room.Place(width, height+2*margin)
@@ -107,25 +113,39 @@ func firstAction(nodes []ui.Node, bound widget.Bindings) string {
 	return CloseID
 }
 
-// headRow returns the row with the title and the links.
-func (l *layout) headRow(title string) widget.Row {
+// titleSize is the size of a card's title, in points before scaling.
+const titleSize = ui.SizeBody + 1
+
+// headLinks returns the links that are always beside the title.
+func (l *layout) headLinks() (links []ui.Button) {
 	c := l.c
-	var links []ui.Button
-	if l.OtherActions && l.Compact {
-		links = append(links, l.otherActions())
-	}
 	if l.Details {
 		links = append(links, ui.Button{ID: c.On(ID+"/details", OpenDetails{}), Label: "Details", Kind: ui.Link})
 	}
-	links = append(links, ui.Button{ID: c.On(CloseID, Close{}), Label: "Close", Key: "Escape", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
+	return append(links, ui.Button{ID: c.On(CloseID, Close{}), Label: "Close", Key: "Escape", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
+}
+
+// linksWidth returns the width that links take from the title. The cross has its own margin.
+func (l *layout) linksWidth(links []ui.Button) float32 {
+	width := -l.c.Size(padding - widget.Gap)
+	for _, b := range links {
+		width += l.c.ButtonWidth(b)
+	}
+	return width
+}
+
+// fitsInHead reports whether the title is whole beside the links.
+func (l *layout) fitsInHead(title string, links []ui.Button) bool {
+	return l.c.Width(draw.SansBold, titleSize, title)+l.linksWidth(links) <= l.width
+}
+
+// headRow returns the row with the title and the links.
+func (l *layout) headRow(title string, links []ui.Button) widget.Row {
+	c := l.c
 	return widget.Row{Height: c.ControlHeight(), Draw: func(r draw.Rect) {
-		r.W += c.Size(padding - widget.Gap) // the cross has its own margin
-		width := float32(0)
-		for _, b := range links {
-			width += c.ButtonWidth(b)
-		}
-		right := widget.CutRight(&r, width)
-		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, title, draw.SansBold, ui.SizeBody+1, draw.Left, max(r.W, 1), c.Theme.Text)
+		right := widget.CutRight(&r, l.linksWidth(links))
+		right.W += c.Size(padding - widget.Gap)
+		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, title, draw.SansBold, titleSize, draw.Left, max(r.W, 1), c.Theme.Text)
 		for _, b := range links {
 			c.Button(widget.CutLeft(&right, c.ButtonWidth(b)), b)
 		}

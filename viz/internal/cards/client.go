@@ -26,11 +26,10 @@ const (
 	maxValue = 256
 )
 
-// Fill prepares the fields for a client. The key is the client's own last one, else that of the last
-// operation from any card, else the given one. Typing replaces the proposed value.
+// Fill prepares the fields for a client. Typing replaces the proposed value.
 func (p *Panel) Fill(client kv.ClientID, key, value string) {
 	p.client = client
-	p.key = widget.Field{Text: cmp.Or(p.keys[client], p.sentKey, key)}
+	p.key = widget.Field{Text: key}
 	p.value = widget.Field{Text: value}
 	p.value.SelectAll()
 }
@@ -55,10 +54,10 @@ func (p *Panel) NextField() string {
 	return ValueID
 }
 
-// SentKey returns the key of the last operation from any card, or "".
-func (p *Panel) SentKey() string { return p.sentKey }
+// Sent returns the last operation from any card, or the zero value.
+func (p *Panel) Sent() script.Do { return p.sent }
 
-// Submit returns the operation that the fields describe, and remembers its key. If a field is invalid,
+// Submit returns the operation that the fields describe, and remembers it. If a field is invalid,
 // ok is false and the card shows the error.
 func (p *Panel) Submit(kind kv.Kind) (action script.Do, ok bool) {
 	op := kv.Op{Kind: kind, Key: p.key.Text}
@@ -73,12 +72,8 @@ func (p *Panel) Submit(kind kv.Kind) (action script.Do, ok bool) {
 	if p.problem() != "" {
 		return script.Do{}, false
 	}
-	if p.keys == nil {
-		p.keys = map[kv.ClientID]string{}
-	}
-	p.keys[p.client] = op.Key
-	p.sentKey = op.Key
-	return script.Do{Client: p.client, Op: op}, true
+	p.sent = script.Do{Client: p.client, Op: op}
+	return p.sent, true
 }
 
 // problem returns the first error of the fields, or "".

@@ -17,12 +17,10 @@ type variable struct{ name, value string }
 
 // server returns the title and the rows of a server's card.
 func (l *layout) server(s *cluster.ServerView) (title string, rows []widget.Row) {
-	for pair := range slices.Chunk(variables(s, l.view.Playback), 2) {
-		rows = append(rows, l.variableRow(pair))
-	}
+	rows = l.variableRows(variables(s, l.view.Playback))
 	rows = append(rows, gapRow())
 	perRow := 2
-	if l.Compact {
+	if l.Compact && l.fitInRow(l.Actions, 4) {
 		perRow = 4
 	}
 	for items := range slices.Chunk(l.Actions, perRow) {
@@ -36,6 +34,14 @@ func (l *layout) server(s *cluster.ServerView) (title string, rows []widget.Row)
 		rows = append(rows, l.buttonRow(l.actionButton(ID+"/question", l.Question)))
 	}
 	return names.Server(s.ID) + ", " + role(s), rows
+}
+
+// fitInRow reports whether the labels of all items are whole in a row of n buttons.
+func (l *layout) fitInRow(items []widget.Item, n int) bool {
+	width := (l.width+widget.Gap)/float32(n) - widget.Gap
+	return !slices.ContainsFunc(items, func(item widget.Item) bool {
+		return l.c.ButtonWidth(ui.Button{Label: item.Label, Strong: true}) > width
+	})
 }
 
 func (l *layout) actionButton(id string, item widget.Item) ui.Button {
@@ -84,18 +90,31 @@ func variables(s *cluster.ServerView, recorded *cluster.Playback) []variable {
 	return slices.DeleteFunc(known, func(v variable) bool { return recorded.Lacks(v.name) })
 }
 
-// variableRow returns a row with up to two variables.
-func (l *layout) variableRow(pair []variable) widget.Row {
+// variableRows returns rows of two variables each. The columns are equal if their texts allow it. In a
+// narrow card, the type shrinks until all texts are whole.
+func (l *layout) variableRows(all []variable) (rows []widget.Row) {
 	c := l.c
-	return widget.Row{Height: c.Size(lineHeight), Draw: func(r draw.Rect) {
-		half := (r.W + widget.Gap) / 2
-		nameWidth := c.Width(draw.Sans, ui.SizeBody, "commitIndex") + c.Size(8)
-		for _, v := range pair {
-			cell := widget.CutLeft(&r, half)
-			c.Add(ui.Node{ID: ID + "/" + v.name, Role: ui.RoleText, Label: v.name, Value: v.value, Rect: cell})
-			y := cell.Center().Y
-			c.Text(draw.Point{X: cell.X, Y: y}, v.name, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Dim)
-			c.Text(draw.Point{X: cell.X + nameWidth, Y: y}, v.value, draw.SansBold, ui.SizeBody, draw.Left, max(cell.W-nameWidth, 1), c.Theme.Text)
-		}
-	}}
+	gap := c.Size(widget.Gap)
+	var nameWidth, valueWidth [2]float32
+	for i, v := range all {
+		nameWidth[i%2] = max(nameWidth[i%2], c.Width(draw.Sans, ui.SizeBody, v.name)+gap)
+		valueWidth[i%2] = max(valueWidth[i%2], c.Width(draw.SansBold, ui.SizeBody, v.value))
+	}
+	left, right := nameWidth[0]+valueWidth[0]+gap, nameWidth[1]+valueWidth[1]
+	scale := min(l.width/(left+right), 1)
+	split := min(max((l.width+widget.Gap)/2, left*scale), l.width-right*scale)
+	cellWidth := [2]float32{split, l.width - split}
+	for pair := range slices.Chunk(all, 2) {
+		rows = append(rows, widget.Row{Height: c.Size(lineHeight), Draw: func(r draw.Rect) {
+			for i, v := range pair {
+				cell := widget.CutLeft(&r, cellWidth[i])
+				c.Add(ui.Node{ID: ID + "/" + v.name, Role: ui.RoleText, Label: v.name, Value: v.value, Rect: cell})
+				at := draw.Point{X: cell.X, Y: cell.Center().Y}
+				c.Text(at, v.name, draw.Sans, ui.SizeBody*scale, draw.Left, 0, c.Theme.Dim)
+				at.X += nameWidth[i] * scale
+				c.Text(at, v.value, draw.SansBold, ui.SizeBody*scale, draw.Left, 0, c.Theme.Text)
+			}
+		}})
+	}
+	return rows
 }
