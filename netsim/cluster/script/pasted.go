@@ -47,6 +47,9 @@ func ReadLogs(text string) (PastedLogs, error) {
 	}
 	facts := sc.Source.readRows()
 	p.Remarks = slices.Concat(p.Remarks, conflictWarnings(facts.conflict), p.Given.leaderWarnings(len(p.Given.Logs), facts.leaders), remarks)
+	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
+		p.Remarks = append(p.Remarks, "Only the logs are taken. To keep the rules and the actions, open the text as a file.")
+	}
 	return p, nil
 }
 

@@ -64,6 +64,11 @@ func (m *model) showsOutlook() bool {
 	return m.tab == tabCluster && m.drawer == noDrawer && !selects && !m.story.IsOpen() && !m.armed()
 }
 
+// askNext replaces the open answer with that about another server or cell, if it has a question.
+type askNext struct{ about scene.Thing }
+
+func (i askNext) apply(m *model) { m.perform(m.outlook.AskAbout(m.view, i.about)) }
+
 // closeOutlook closes the answer.
 type closeOutlook struct{}
 

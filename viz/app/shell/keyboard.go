@@ -27,11 +27,14 @@ func (s *Shell) Stroke(keys []ui.Key, typed []rune) (changed bool) {
 
 // keys handles the keyboard.
 func (s *Shell) keys(in *ui.Input) {
+	if s.shortcutKeys(in) {
+		return
+	}
 	if s.dialog == dialogLogs {
 		s.editorKeys(in)
 		return
 	}
-	if s.shortcutKeys(in) || s.openField() == nil && s.remoteKeys(in) {
+	if s.openField() == nil && s.remoteKeys(in) {
 		return
 	}
 	if s.dialog == dialogLibrary && len(in.Runes) > 0 && in.Runes[0] != ' ' { // typing searches
@@ -83,12 +86,16 @@ func (s *Shell) shortcutKeys(in *ui.Input) (used bool) {
 }
 
 // Shortcut handles a capital letter that is typed with Ctrl or Command: A selects the text of the open
-// field, and Z undoes the last action. It reports whether the letter has an effect now.
+// field, and Z undoes the last action, or the last change in the log editor. It reports whether the
+// letter has an effect now.
 func (s *Shell) Shortcut(letter string) bool {
 	f := s.openField()
 	switch {
 	case letter == "A" && f != nil:
 		f.SelectAll()
+		s.dirty = true
+	case letter == "Z" && s.dialog == dialogLogs:
+		s.editor.Undo()
 		s.dirty = true
 	case letter == "Z" && f == nil && !s.modal() && !s.blank:
 		s.Apply(undo{})
@@ -132,7 +139,7 @@ func (s *Shell) key(k ui.Key) {
 			s.Apply(closeCard{})
 			return
 		}
-		if !modal && s.focus != "" {
+		if !modal && s.focus != "" && !s.showsOutlook() {
 			s.focus = ""
 			return
 		}
@@ -177,11 +184,18 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 	if s.menu != nil || s.dialog == dialogKeys {
 		return !repeat && s.menuKey(name)
 	}
+	isDigit := len(name) == 1 && name[0] >= '1' && name[0] <= '9'
+	if isDigit && s.dialog == noDialog && s.showsOutlook() {
+		if !repeat {
+			s.Apply(askNext{scene.ThingServer(raft.ID(name[0] - '0'))})
+		}
+		return true
+	}
 	onServerCard := cards.Has(s.focus) && !s.cardHasFields()
 	if s.focus != "" && !onServerCard || s.dialog != noDialog {
 		return false
 	}
-	if len(name) == 1 && name[0] >= '1' && name[0] <= '9' {
+	if isDigit {
 		if id := raft.ID(name[0] - '0'); s.player.AtQuestion() && s.guide.ChoicesShown() {
 			s.Apply(predict(id - 1))
 		} else if s.view.Server(id) != nil && !repeat {

@@ -46,7 +46,10 @@ type (
 
 func (k editorKey) apply(m *model) { m.perform(m.editor.Press(logeditor.Key(k))) }
 
-func (clearLogs) apply(m *model) { m.openEditor(script.Given{}, len(m.editor.Logs)) }
+func (clearLogs) apply(m *model) {
+	m.editor.Empty()
+	m.dialogFrame.Top = 0
+}
 
 func (startFromLogs) apply(m *model) {
 	if !m.editor.Valid() {

@@ -219,3 +219,47 @@ func TestInferredTermsFollowALaterEdit(t *testing.T) {
 		t.Errorf("S2 is in term %d, and the draft is %s", term, r.editor.String())
 	}
 }
+
+func TestCtrlZTakesBackEachChangeOfTheDraft(t *testing.T) {
+	changes := []func(*rig){
+		func(r *rig) { r.enterKeys("1") },
+		func(r *rig) { r.enterKeys("/2") },
+		func(r *rig) { r.enterKeys("<") },
+		func(r *rig) { r.enterKeys("C") },
+		func(r *rig) { r.click("editor/fewer") },
+		func(r *rig) { r.click("editor/more") },
+		func(r *rig) { r.click("editor/clear") },
+		func(r *rig) { r.Apply(Paste{"1 1 2\n1 1\n1"}) },
+		func(r *rig) { r.Apply(Paste{"1 3"}) },
+	}
+	for seed := range uint64(8) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := open(t, editorWindow)
+		r.key("@")
+		drafts := []string{r.editor.String()}
+		for range 12 {
+			r.editor.Press("ArrowUp") // Enter below the last log would start
+			changes[random.IntN(len(changes))](r)
+			r.tick(1)
+			drafts = append(drafts, r.editor.String())
+		}
+		for _, want := range slices.Backward(slices.Compact(drafts)) {
+			if got := r.editor.String(); got != want || r.dialog != dialogLogs {
+				t.Fatalf("seed %d: the draft is %q, want %q", seed, got, want)
+			}
+			r.shortcut("Z")
+		}
+	}
+}
+
+func TestTheEditorSaysWhatItLeavesOutOfAPastedRun(t *testing.T) {
+	const logs = "log s1 1 1\nlog s2 1\nlog s3 1\n"
+	for rest, want := range map[string]bool{"": false, "without pre-vote\n": true, "at 5ms crash s1\n": true} {
+		r := open(t, editorWindow)
+		r.Apply(Paste{logs + rest})
+		r.tick(1)
+		if text := r.node("editor/status").Label; strings.Contains(text, "Only the logs") != want {
+			t.Errorf("with %q, the editor says %q", rest, text)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -231,4 +232,37 @@ func TestTheInvitationLeadsToAnAnswerWithOneHighlightedButton(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestAClickOnAGivenEntryAsksInAPresentation(t *testing.T) {
+	r := open(t, laptop).paste(figure8Logs)
+	r.key("F2")
+	r.click("cell/2/2")
+	r.find("outlook/answer", "Yes, although 3 of 5 servers store it.")
+}
+
+func TestADigitAsksAboutAServerAndEscapeClosesTheAnswer(t *testing.T) {
+	for _, focus := range []string{"", "outlook/close"} {
+		screens(t, func(r *rig) { r.paste(figure8Logs).Apply(askLost(2, 2)) }, func(r *rig) {
+			r.focus = focus
+			r.key("9") // there is no such server
+			r.key("4")
+			r.find("sentence/text", "Can S4 win an election")
+			presenting := r.presenting
+			r.key("Escape")
+			if r.outlook != nil || r.toast.speaks() || r.presenting != presenting {
+				r.t.Errorf("with the focus on %q, Escape leaves the answer %v and the toast %v", focus, r.outlook, r.toast)
+			}
+		})
+	}
+}
+
+func TestThePracticeHistoryIsExplainedWithTimes(t *testing.T) {
+	r := open(t, laptop)
+	for r.quiz.History == nil || r.quiz.History.Linearizable != check.Yes {
+		r.Apply(nextQuestion{})
+		r.pressNodes("practice/no")
+	}
+	r.tick(1)
+	r.find("", "1. At time ")
 }

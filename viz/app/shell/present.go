@@ -73,7 +73,7 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 			s.menu = nil
 			s.Apply(closeCard{})
 			s.Apply(pageKey(k.Name == "PageDown")(&s.model))
-		case s.menu != nil || s.card != nil || s.armed():
+		case s.menu != nil || s.card != nil || s.armed() || s.showsOutlook():
 			s.Apply(back{})
 		case !s.embedded:
 			s.say("F2 ends the presentation.", false)

@@ -29,12 +29,17 @@ func (i showStory) apply(m *model) {
 }
 
 // followCell opens the story of a log cell. Time does not move. Beside an open answer, it asks about
-// the cell instead.
+// the cell instead. So it does in a presentation of given logs, which has no room for a story.
 type followCell struct{ cell scene.Thing }
 
 func (i followCell) apply(m *model) {
 	if m.showsOutlook() {
-		m.perform(m.outlook.AskAbout(m.view, i.cell))
+		askNext{i.cell}.apply(m)
+		return
+	}
+	questions := m.questions(i.cell)
+	if m.presenting && !m.player.Base.Config.Given.IsZero() && len(questions) > 0 {
+		m.perform(questions[0].Intent)
 		return
 	}
 	Select{i.cell}.apply(m)

@@ -54,6 +54,7 @@ func (q *Practice) Next(code cluster.Code) error {
 	case q.Logs != nil && q.History == nil && last%logsPerHistory == 0:
 		q.historyNumber = max(q.historyNumber, q.storedNumber(historyKey)) + 1
 		q.History = history.Generate(q.historyNumber)
+		q.History.Diagram = false // the picture has an axis of times, not the columns of a text
 	default:
 		next, err := practice.New(code, last+1)
 		if err != nil {

@@ -94,9 +94,15 @@ func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
 
 // PasteLogs replaces all logs. remark appears below them.
 func (e *Editor) PasteLogs(g script.Given, remark string) {
-	*e = New(g, len(g.Logs))
+	e.replace(g, len(g.Logs))
 	e.moveCursor(len(g.Logs), 0)
 	e.remark = remark
+}
+
+// Empty removes all entries and current terms.
+func (e *Editor) Empty() {
+	e.replace(script.Given{}, len(e.Logs))
+	e.changed()
 }
 
 // typeDigit continues the last number, or replaces the cell under the cursor.

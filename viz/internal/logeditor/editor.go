@@ -26,6 +26,8 @@ type Editor struct {
 	problem  string // of the last paste or request
 	remark   string // on the last paste
 
+	versions []version // for Undo; the last one is the present draft
+
 	checked string // the header lines of the draft that verdict describes
 	verdict
 }
@@ -35,13 +37,20 @@ const termColumn = -1
 
 // New returns an editor with a copy of the given logs of a number of servers.
 func New(g script.Given, servers int) Editor {
-	e := Editor{Given: script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}}
+	var e Editor
+	e.replace(g, servers)
+	e.changed()
+	return e
+}
+
+// replace begins a new draft with a copy of g. Undo can still return to the earlier ones.
+func (e *Editor) replace(g script.Given, servers int) {
+	*e = Editor{versions: e.versions, checked: e.checked, verdict: e.verdict}
+	e.Given = script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}
 	maps.Copy(e.Terms, g.Terms)
 	for _, id := range script.FirstServers(servers) {
 		e.Logs = append(e.Logs, slices.Clone(g.Log(id)))
 	}
-	e.changed()
-	return e
 }
 
 // LogsOf returns the logs of a view, without current terms. They are empty if a log is compacted or
@@ -60,7 +69,7 @@ func LogsOf(v *cluster.View) script.Given {
 	return g
 }
 
-// changed keeps the cursor within the logs, and checks them.
+// changed keeps the cursor within the logs, records them for Undo, and checks them.
 func (e *Editor) changed() {
 	maps.DeleteFunc(e.Terms, func(id raft.ID, _ raft.Term) bool { return int(id) > len(e.Logs) })
 	e.row = min(max(e.row, 0), len(e.Logs), script.MaxServers-1)
@@ -71,7 +80,9 @@ func (e *Editor) changed() {
 	e.moved = true
 	e.problem = ""
 	e.remark = ""
-	if lines := e.String(); lines != e.checked {
+	lines := e.String()
+	e.record(lines != e.checked)
+	if lines != e.checked {
 		e.checked = lines
 		e.verdict = judge(e.Given, len(e.Logs))
 	}

@@ -4,7 +4,7 @@ package logeditor
 type (
 	// Key is a typed character or the name of a key, for [Editor.Press].
 	Key string
-	// Clear opens the editor again with empty logs.
+	// Clear empties the draft: see [Editor.Empty].
 	Clear struct{}
 	// Start starts a paused run from the draft.
 	Start struct{}
