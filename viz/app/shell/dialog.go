@@ -38,6 +38,8 @@ const (
 type dialogKind struct {
 	draw func(*Shell)
 	form *form
+	// grows reports that the dialog follows the scale of a presentation.
+	grows bool
 }
 
 // dialogKinds is the table of dialogs, by Dialog. init fills it, because its functions refer to it.
@@ -46,7 +48,7 @@ var dialogKinds []dialogKind
 func init() {
 	dialogKinds = []dialogKind{
 		dialogKeys:     {draw: (*Shell).drawKeys},
-		dialogRules:    {draw: (*Shell).drawRules},
+		dialogRules:    {draw: (*Shell).drawRules, grows: true},
 		dialogSeed:     {form: &seedForm},
 		dialogCommand:  {form: &actionForm},
 		dialogMessage:  {draw: (*Shell).drawMessage},
@@ -60,7 +62,7 @@ func init() {
 		dialogFilter:   {draw: (*Shell).drawFilter},
 		dialogLibrary:  {draw: (*Shell).drawLibrary},
 		dialogSearch:   {draw: (*Shell).drawLibrary, form: &searchForm},
-		dialogLogs:     {draw: (*Shell).drawEditor},
+		dialogLogs:     {draw: (*Shell).drawEditor, grows: true},
 	}
 }
 
@@ -86,11 +88,16 @@ func (s *Shell) drawDialog() {
 	s.dialogFrame.Window = s.areas.whole
 	s.on("dialog/close", showDialog{})
 	s.on("dialog/backdrop", showDialog{})
-	if k := &dialogKinds[s.dialog]; k.draw == nil {
+	k := &dialogKinds[s.dialog]
+	if k.grows && s.presenting && !s.areas.narrow {
+		s.ctx.Type = s.areas.scale
+	}
+	if k.draw == nil {
 		s.drawField(k.form)
 	} else {
 		k.draw(s)
 	}
+	s.ctx.Type = 0
 }
 
 // showDialog opens a dialog; noDialog closes it.

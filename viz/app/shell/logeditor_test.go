@@ -263,3 +263,21 @@ func TestTheEditorSaysWhatItLeavesOutOfAPastedRun(t *testing.T) {
 		}
 	}
 }
+
+func TestTheEditorAndTheRulesGrowInAPresentation(t *testing.T) {
+	for _, size := range []draw.Point{{X: 1024, Y: 768}, {X: 1280, Y: 720}, laptop, {X: 1920, Y: 1080}} {
+		r := open(t, size).paste(figure7Logs)
+		r.Apply(present{true})
+		for _, show := range []intent{showDialog{dialogRules}, editLogs{}} {
+			r.Apply(show)
+			r.tick(1)
+			title := slices.IndexFunc(r.list.Cmds, func(c draw.Cmd) bool { return c.Text == r.node("dialog").Label })
+			for _, c := range r.list.Cmds[title:] {
+				if c.Op == draw.OpText && (c.Size < 15 || strings.HasSuffix(c.Text, "…")) {
+					t.Fatalf("at %v, %q has the size %v", size, c.Text, c.Size)
+				}
+			}
+		}
+		r.node("editor/7/11")
+	}
+}

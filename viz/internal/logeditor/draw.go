@@ -14,13 +14,16 @@ import (
 // CursorID is the node of the cursor.
 const CursorID = "editor/cursor"
 
+// buttonWidth is the width of Start and Show me, in points before scaling.
+const buttonWidth = 96
+
 // Draw draws the dialog over the logs. Its height leaves room for seven servers and an explanation,
 // so that cells do not move during typing.
 func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
-	width, button := min(860, d.Window.W-16), c.ControlHeight()
+	width, button := min(c.Size(860), d.Window.W-16), c.ControlHeight()
 	narrow := width < 600
 	text, ink := e.status(c)
-	textRoom, keyRows := float32(56), 0
+	textRoom, keyRows := c.Size(56), 0
 	if c.Touch {
 		keyRows = 1
 	}
@@ -29,18 +32,18 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 		keyRows *= 2
 	}
 	keypad := float32(keyRows) * (button + 4)
-	height := rowHeight*float32(max(len(e.Logs), 7)+2) + textRoom + keypad + 2*button + 58
+	height := c.Size(rowHeight)*float32(max(len(e.Logs), 7)+2) + textRoom + keypad + 2*button + c.Size(58)
 	in := c.DialogAt(d.Window, 0.98, "dialog", "Edit the logs", width, height)
 	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
 	foot := widget.CutBottom(&in, button)
 	keys := widget.CutBottom(&in, keypad+4)
 	status := widget.CutBottom(&in, c.ParagraphHeight(in.W, text, draw.Sans, ui.SizeBody)+4)
 	if e.origin.Possible && len(e.origin.Run) > 0 {
-		at := draw.Rect{X: foot.X + foot.W - 2*96 - 4, Y: foot.Y}
+		at := draw.Rect{X: foot.X + foot.W - 2*c.Size(buttonWidth) - 4, Y: foot.Y}
 		if narrow { // the foot is full
 			at = widget.CutBottom(&in, button+4)
 		}
-		c.Button(draw.Rect{X: at.X, Y: at.Y, W: 96, H: button}, ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true})
+		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: button}, ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true})
 	}
 	e.drawGrid(c, d, in)
 	c.Paragraph(status, text, draw.Sans, ui.SizeBody, ink)
@@ -60,7 +63,7 @@ func (e *Editor) drawButtons(c widget.Surface, foot draw.Rect) {
 		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
 		widget.CutLeft(&foot, 4)
 	}
-	widget.CutLeft(&foot, max(foot.W-96, 0))
+	widget.CutLeft(&foot, max(foot.W-c.Size(buttonWidth), 0))
 	c.Button(foot, ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: !e.Valid()})
 }
 

@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Sizes of the editor's grid, in points.
+// Sizes of the editor's grid, in points before scaling.
 const (
 	rowHeight  = 28
 	namesWidth = 30 // the width of the servers' names
@@ -22,38 +22,40 @@ const (
 
 // grid is the layout of the editor's columns.
 type grid struct {
-	pitch      float32
-	first, end int // the visible columns
+	names, terms float32 // the widths of the first two columns
+	pitch        float32
+	first, end   int // the visible columns
 }
 
 // cell returns the place of a column in a row.
 func (g grid) cell(row draw.Rect, column int) draw.Rect {
 	if column == termColumn {
-		return draw.Rect{X: row.X + namesWidth, Y: row.Y, W: termsWidth - 6, H: row.H}
+		return draw.Rect{X: row.X + g.names, Y: row.Y, W: g.terms - 6, H: row.H}
 	}
-	return draw.Rect{X: row.X + namesWidth + termsWidth + g.pitch*float32(column-g.first), Y: row.Y, W: g.pitch, H: row.H}
+	return draw.Rect{X: row.X + g.names + g.terms + g.pitch*float32(column-g.first), Y: row.Y, W: g.pitch, H: row.H}
 }
 
 // drawGrid draws the indexes and the logs, scrolled to the cursor.
 func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
-	head, longest, room := widget.CutTop(&r, rowHeight), 0, r.W-namesWidth-termsWidth-6
+	g, high := grid{names: c.Size(namesWidth), terms: c.Size(termsWidth)}, c.Size(rowHeight)
+	head, longest, room := widget.CutTop(&r, high), 0, r.W-g.names-g.terms-6
 	for _, log := range e.Logs {
 		longest = max(longest, len(log))
 	}
-	g := grid{pitch: float32(int(min(max(room/float32(longest+1), 20), 44)))}
+	g.pitch = float32(int(min(max(room/float32(longest+1), c.Size(20)), c.Size(44))))
 	columns := max(int(room/g.pitch), 3)
 	if e.moved {
 		e.first = min(max(e.first, e.column+2-columns), e.column-1)
-		d.Top = min(max(d.Top, float32(e.row+2)*rowHeight-r.H), float32(e.row-1)*rowHeight)
+		d.Top = min(max(d.Top, float32(e.row+2)*high-r.H), float32(e.row-1)*high)
 	}
 	e.first = max(min(e.first, longest+1-columns), 0)
 	e.moved = false
 	g.first = e.first
 	g.end = e.first + columns
-	c.List.Text(g.cell(head, termColumn).Center(), "term", draw.Sans, ui.SizeSmall, draw.Center, c.Theme.Dim)
+	c.List.Text(g.cell(head, termColumn).Center(), "term", draw.Sans, c.Size(ui.SizeSmall), draw.Center, c.Theme.Dim)
 	for column := g.first; column < min(g.end, max(longest+1, int(e.Committed))); column++ {
 		cell, index, label := g.cell(head, column), raft.Index(column+1), strconv.Itoa(column+1)
-		c.List.Text(cell.Center(), label, draw.Sans, ui.SizeSmall, draw.Center, c.Theme.Dim)
+		c.List.Text(cell.Center(), label, draw.Sans, c.Size(ui.SizeSmall), draw.Center, c.Theme.Dim)
 		if index <= e.Committed {
 			c.List.Rect(draw.Rect{X: cell.X, Y: cell.Y + cell.H - 4, W: cell.W, H: 2}, 0, c.Theme.Text)
 		}
@@ -61,7 +63,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 		c.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: "Committed up to index " + label, Rect: cell, Selected: index == e.Committed})
 	}
 	committed := e.CommittedLog()
-	heights := slices.Repeat([]float32{rowHeight}, min(len(e.Logs)+1, script.MaxServers))
+	heights := slices.Repeat([]float32{high}, min(len(e.Logs)+1, script.MaxServers))
 	d.List(c, r, "editor/logs", "Logs", heights, func(row int, r draw.Rect) { e.drawRow(c, g, row, r, committed) })
 }
 
@@ -87,12 +89,12 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		}
 		return
 	}
-	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, ui.SizeBody, draw.Left, th.Text)
+	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, c.Size(ui.SizeBody), draw.Left, th.Text)
 	current, font, ink := fmt.Sprint(e.Complete().Term(id)), draw.Sans, th.Dim
 	if _, set := e.Terms[id]; set {
 		font, ink = draw.SansBold, th.Text
 	}
-	c.List.Text(g.cell(r, termColumn).Center(), current, font, ui.SizeBody, draw.Center, ink)
+	c.List.Text(g.cell(r, termColumn).Center(), current, font, c.Size(ui.SizeBody), draw.Center, ink)
 	node(termColumn, g.cell(r, termColumn), "Current term", current)
 	for column := g.first; column < min(g.end, len(log)); column++ {
 		cell, color, term := g.cell(r, column), th.Term(log[column]), fmt.Sprint(log[column])
