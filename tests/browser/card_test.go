@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -45,6 +46,31 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 	r.ok(r.Key(kb.Escape))
 	r.control("z")
 	r.state("Ctrl+Z has undone the Get", func(s State) bool { return s.Clients[1].Completed == 1 })
+}
+
+func TestKeysAndAClickOfOneFrameActInTheirOrder(t *testing.T) {
+	r := open(t, wide, start(quiet))
+	r.leader()
+	r.click("client/1")
+	x, y := r.node("card/key").center()
+	// No frame can run during a script.
+	_, err := Eval[bool](r.Page, fmt.Sprintf(`(() => {
+		const canvas = document.querySelector('canvas');
+		const type = (text) => [...text].forEach((key) => ['keydown', 'keyup'].forEach((name) =>
+			canvas.dispatchEvent(new KeyboardEvent(name, {key, code: 'Key' + key.toUpperCase(), bubbles: true}))));
+		type('hello');
+		for (const name of ['mousemove', 'mousedown', 'mouseup']) {
+			canvas.dispatchEvent(new MouseEvent(name, {clientX: %v, clientY: %v, bubbles: true}));
+		}
+		type('name');
+		return true;
+	})()`, x, y))
+	r.ok(err)
+	r.ok(r.Frames(3))
+	r.click("card/put")
+	r.completes(1, 1)
+	r.click("client/1")
+	r.labelled("status", `Last result: Put name "hello" → ok`)
 }
 
 func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {

@@ -157,8 +157,13 @@ func (g *game) Update() error {
 		g.pacer.Suspend()
 	}
 	g.pacer.Tick()
+	early := g.devices.keys.takeEarly()
+	g.pressKeys(early)
+	if len(early) > 0 && g.shell.Layout() { // the click must find what these keys have left
+		g.fresh = true
+	}
 	g.stale = g.shell.Update(t)
-	g.pressKeys()
+	g.pressKeys(g.devices.keys.take())
 	g.ticked = true
 	return nil
 }
@@ -169,10 +174,8 @@ type stroke struct {
 	typed []rune
 }
 
-// pressKeys handles the waiting strokes, one after another.
-func (g *game) pressKeys() {
-	strokes := g.devices.keys.strokes
-	g.devices.keys.strokes = nil
+// pressKeys handles strokes, one after another.
+func (g *game) pressKeys(strokes []stroke) {
 	for _, s := range strokes {
 		if g.shell.Stroke(s.keys, s.typed) {
 			g.fresh = true

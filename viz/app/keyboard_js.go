@@ -16,6 +16,8 @@ import (
 type keyboard struct {
 	strokes   []stroke // not yet handled
 	listening bool
+	clicked   bool // a button or a finger has gone down or up since the last tick
+	early     int  // the number of strokes before that
 }
 
 // read starts the recording in the first tick.
@@ -29,6 +31,33 @@ func (b *keyboard) read() {
 		b.record(args[0])
 		return nil
 	}))
+	click := js.FuncOf(func(js.Value, []js.Value) any {
+		if !b.clicked {
+			b.clicked = true
+			b.early = len(b.strokes)
+		}
+		return nil
+	})
+	for _, name := range []string{"mousedown", "mouseup", "touchstart", "touchend"} {
+		canvas.Call("addEventListener", name, click, map[string]any{"passive": true})
+	}
+}
+
+// take removes and returns all strokes.
+func (b *keyboard) take() []stroke {
+	all := b.strokes
+	b.strokes = nil
+	b.early = 0
+	return all
+}
+
+// takeEarly removes and returns the strokes that came before the click of this tick.
+func (b *keyboard) takeEarly() []stroke {
+	early := b.strokes[:b.early]
+	b.strokes = b.strokes[b.early:]
+	b.early = 0
+	b.clicked = false
+	return early
 }
 
 func (b *keyboard) record(event js.Value) {

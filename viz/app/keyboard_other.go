@@ -54,6 +54,16 @@ func (b *keyboard) read() {
 	b.strokes = splitStrokes(b.named, b.runes)
 }
 
+// take removes and returns all strokes.
+func (b *keyboard) take() []stroke {
+	all := b.strokes
+	b.strokes = nil
+	return all
+}
+
+// takeEarly returns no strokes: Ebitengine does not report whether a key came before a click.
+func (*keyboard) takeEarly() []stroke { return nil }
+
 // quick reports whether a key that was just released was also pressed in this tick.
 func quick(k ebiten.Key) bool { return inpututil.IsKeyJustPressed(k) }
 

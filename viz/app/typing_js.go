@@ -64,7 +64,7 @@ func (h *pageHost) takeTyping(g *game) {
 	}))
 	h.host.Set("pasted", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		if text, ok := argument(args); ok {
-			g.pressKeys() // they came first
+			g.pressKeys(g.devices.keys.take()) // they came first
 			g.shell.Apply(shell.Paste{Text: text})
 		}
 		return nil
@@ -74,7 +74,7 @@ func (h *pageHost) takeTyping(g *game) {
 		return nil
 	}))
 	h.host.Set("shortcut", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		g.pressKeys() // they came first
+		g.pressKeys(g.devices.keys.take()) // they came first
 		letter, ok := argument(args)
 		return ok && g.shell.Shortcut(letter)
 	}))
