@@ -25,7 +25,7 @@ func (o *observer) view(v *View) {
 	v.Ledger, v.Service = w.judge, o.service
 	v.Network = NetworkView{
 		Latency: net.Latency, Loss: net.Loss, Duplicate: net.Duplicate, Reorder: net.Reorder, Detour: net.Detour, Disk: net.Disk,
-		Uneven: o.unevenLatency, Cuts: v.Network.Cuts[:0],
+		Uneven: o.unevenLatency, MaxLatency: w.sim.MaxLatency(), Cuts: v.Network.Cuts[:0],
 	}
 	for _, c := range w.sim.Cuts() {
 		v.Network.Cuts = append(v.Network.Cuts, CutView{From: endpoint(c.From), To: endpoint(c.To), Since: c.Since})
@@ -80,6 +80,7 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	v.ID, v.Up, v.Paused, v.Failed = s.id, s.up, w.sim.Paused(s.node), s.failed
 	v.Durable, v.Writing = s.disk.last(), len(s.saves)
 	v.DiskTime, v.DiskFull = w.sim.DiskTime(s.node), w.sim.Full(s.node)
+	v.Clock = w.sim.Clock(s.node)
 	v.Absence = w.code.Playback.Absence(s.id, w.Now())
 	if w.code.Playback.Lab() && s.up { // its recording says nothing about disks
 		v.Durable, v.Writing = s.lastLog, 0

@@ -125,7 +125,7 @@ func planClock(w *World, a script.Clock) (effect, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })
-		clocks := "The clocks of " + names(ids) + " run"
+		clocks := byCount(len(ids), "The clock of ", "The clocks of ") + names(ids) + byCount(len(ids), " runs", " run")
 		switch {
 		case a.Drift == 0:
 			return clocks + " at normal speed"

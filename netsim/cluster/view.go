@@ -74,6 +74,7 @@ type ServerView struct {
 	// DiskTime is the duration of a durable write. DiskFull means that no write completes.
 	DiskTime time.Duration
 	DiskFull bool
+	Clock    netsim.Drift // of its timers
 	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
 	// latest one for each index after the snapshot. They are kept with Options.Narrate.
 	Overwritten []raft.Entry
@@ -148,6 +149,8 @@ type NetworkView struct {
 	Disk                     time.Duration
 	// Uneven means that some links have their own latency.
 	Uneven bool
+	// MaxLatency is the longest latency of any link: see netsim.Sim.MaxLatency.
+	MaxLatency time.Duration
 	// Cuts are the directed links that are cut, servers first, in order.
 	Cuts []CutView
 }

@@ -104,10 +104,17 @@ func TestTheFirstVisit(t *testing.T) {
 	if short := v.cutShort(); short != nil {
 		t.Errorf("the user cannot read %q", short)
 	}
-	v.expectInOrder("^5 servers keep copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
-		"^5 clients append A", "^S4 commits [A-E]", `in the order of the log. Press Partition\.$`,
-		"^S4 now reaches only 2 of 5", `^Two leaders: .* Press Fire 5 Appends\.$`,
-		"^5 clients append F", "^S4 cannot commit F", `commits [G-J]: 3 of 5 .* Press Heal\.$`,
+	for i, next := range v.lines[1:] {
+		s := v.lines[i]
+		needsCell := strings.Contains(s.text, "overwrites") || strings.Contains(s.text, "hears of term")
+		if shown := next.at - s.at; needsCell && shown < timeToRead(s.text)+1400*time.Millisecond {
+			t.Errorf("%q stays for %v, which is too short to find the cell", s.text, shown)
+		}
+	}
+	v.expectInOrder("^Five servers keep copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
+		"^Five clients append A", "^S4 commits [A-E]", `in the order of the log. Press Partition\.$`,
+		"^S4 now reaches only S5", `^Two leaders: .* Press Fire 5 Appends\.$`,
+		"^Five clients append F", "^S4 cannot commit F", `commits [G-J]: 3 of 5 .* Press Heal\.$`,
 		"^The network heals", "^S4 hears of term 2", "^S4 overwrites F", `F takes effect once.* Press Lose a reply\.$`)
 }
 

@@ -59,7 +59,7 @@ func (m *model) proposedNode() string {
 			return "menu/program"
 		}
 		return command("tour").node
-	case voice.RepairNetwork:
+	case voice.RepairNetwork, voice.SpeedUpDisks:
 		return command("more").node
 	}
 	return ""

@@ -68,16 +68,31 @@ func (in *Instant) isCutOff(l *cluster.ServerView) bool {
 
 // cutOffLeader tells the effect of a partition on the leader. It stays until another server leads.
 func (in *Instant) cutOffLeader(l *cluster.ServerView) fact {
-	id, r := l.ID, in.reach(l)
-	reaches := compose("%v now %v only %v of %v servers.", id, r.verb(), r.twoWay, r.voters)
+	id, r, reached := l.ID, in.reach(l), in.reachedServers(l)
+	reaches := compose("%v now %v %v.", id, r.verb(), reached)
 	wordings := []phrase{reaches}
 	if r.outgoing == r.twoWay {
 		wordings = slices.Insert(wordings, 0, compose("%v The others will miss its heartbeats.", reaches))
 	}
-	return say(major, actionTopic, wordings...).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
+	return say(major, actionTopic, wordings...).byMinority(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		l := in.Leader()
-		return in.isCutOff(l) && l.ID == id && in.reach(l) == r
+		return in.isCutOff(l) && l.ID == id && in.reach(l) == r && in.reachedServers(l).text == reached.text
 	})
+}
+
+// reachedServers names the other servers to which a leader without a quorum is connected. It counts the
+// voters instead if they are many, or if there are other servers too.
+func (in *Instant) reachedServers(l *cluster.ServerView) phrase {
+	const mostNames = 3
+	voters := in.voters(l)
+	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == l.ID || !in.connected(l, in.Server(id)) })
+	switch {
+	case len(others) > mostNames || len(voters) != len(in.Servers):
+		return compose("only %v of %v servers", in.reach(l).twoWay, len(voters))
+	case len(others) == 0:
+		return compose("no other server")
+	}
+	return compose("only %v", list(others))
 }
 
 // waitAfterPartition tells the user why time stands still.
@@ -107,33 +122,37 @@ func (in *Instant) droppedSince(at netsim.Time) bool {
 	})
 }
 
-// fire names the Appends of several clients. It returns plain if it cannot name all.
+// fire names the Appends of several clients. It returns plain if there are none.
 func (in *Instant) fire(n *cluster.Note, plain fact) fact {
 	if n.Says == cluster.SaysOperationWaits {
 		return say(major, actionTopic, compose("The clients get new Appends. A busy client finishes its present operation first."))
 	}
+	key, clients := keyText(n.Op.Key), n.Named.Clients()
+	unnamed := say(major, actionTopic, compose("%v clients append to %v at once.", openingNumber(len(clients)), key))
+	if len(clients) == 1 {
+		unnamed = say(major, actionTopic, compose("One client appends to %v.", key))
+	}
 	var letters []noun
-	for _, id := range n.Named.Clients() {
+	for _, id := range clients {
 		c := in.Client(id)
 		if c == nil || !c.Busy || c.Since != n.At {
-			return plain
+			return unnamed
 		}
 		op := operationNoun(id, c.Seq, c.Op)
 		if op.name != c.Op.Value { // a list of quoted values would be hard to read
-			return plain
+			return unnamed
 		}
 		letters = append(letters, op)
 	}
-	key := keyText(n.Op.Key)
 	switch len(letters) {
 	case 0:
 		return plain
 	case 1:
-		return say(major, actionTopic, compose("1 client appends %v to %v.", letters[0], key)).about(letters[0])
+		return say(major, actionTopic, compose("One client appends %v to %v.", letters[0], key)).about(letters[0])
 	}
 	return say(major, actionTopic,
-		compose("%v clients append %v to %v.", len(letters), list(letters), key),
-		compose("%v clients each append a letter to %v.", len(letters), key))
+		compose("%v clients append %v to %v.", openingNumber(len(letters)), list(letters), key),
+		compose("%v clients each append a letter to %v.", openingNumber(len(letters)), key))
 }
 
 // invocation names the operation that an action has given to a client.

@@ -30,14 +30,17 @@ type claim struct {
 // but LINKS has three: a verb, a count and a total.
 var placeholders = strings.NewReplacer(
 	"#", `(\d+)`,
+	"COUNT", `(`+strings.Join(numberWords[1:], "|")+`|1[3-9]|[2-9]\d)`,
 	"NOUN", `([A-Z][a-z]?|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op|[Aa] configuration)`,
 	"KEY", `([\pL\pN]+|"(?:[^"\\]|\\.)*")`,
 	"VALUE", `([A-Z][a-z]?|"(?:[^"\\]|\\.)*")`,
 	"LINKS", `(reaches|hears from|has two-way links to)(?: only)? (\d+) of (\d+) servers`,
 	"LOSS", `the network loses (every message|\d+% of all messages)`,
-	"DISKS", `too many disks (are full|take longer than an election timeout for a write)`,
+	"DISKS", `too many disks (are full|take longer than an election timeout for a write|are too slow for an election)`,
 	". ", `\. `,
 )
+
+var numberWords = strings.Fields("Zero One Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve")
 
 var expressions = func() (list []*regexp.Regexp) {
 	for _, c := range claims {
@@ -51,13 +54,23 @@ type match []string
 
 func (m match) number(i int) int {
 	n, _ := strconv.Atoi(m[i])
-	return n
+	return max(n, slices.Index(numberWords, m[i]))
 }
 
 func (m match) server(i int) raft.ID     { return raft.ID(m.number(i)) }
 func (m match) client(i int) kv.ClientID { return kv.ClientID(m.number(i)) }
 func (m match) term(i int) raft.Term     { return raft.Term(m.number(i)) }
 func (m match) index(i int) raft.Index   { return raft.Index(m.number(i)) }
+
+var serverPattern = regexp.MustCompile(`S(\d+)`)
+
+// serversIn returns the servers that a text names.
+func serversIn(text string) (ids []raft.ID) {
+	for _, name := range serverPattern.FindAllStringSubmatch(text, -1) {
+		ids = append(ids, match(name).server(1))
+	}
+	return ids
+}
 
 // quotedAction is the claim of a sentence that repeats the result of the last action.
 var quotedAction = claim{name: "quoted action", quoted: true, holds: func(p *player, _ match) bool { return p.statement == p.action.text+"." }}
@@ -105,6 +118,15 @@ var actionClaims = []claim{
 			othersMissIt := m[5] == "" || p.links(id, "reaches") == m.number(3)
 			return leading(p.server(id)) && running(p.server(id)) && p.isMinority(id, m, 2) && othersMissIt
 		}},
+	{name: "cut-off leader with names", obstacle: true,
+		pattern: `S# now (reaches|hears from|has two-way links to) (no other server|only S\d[S\d, and]*)(. The others will miss its heartbeats)?`,
+		holds: func(p *player, m match) bool {
+			id, named := m.server(1), append(serversIn(m[3]), m.server(1))
+			isRight := func(s *cluster.ServerView) bool { return p.connected(id, s) == slices.Contains(named, s.ID) }
+			othersMissIt := m[4] == "" || p.links(id, "reaches") == len(named)
+			counts := match{m[2], strconv.Itoa(len(named)), strconv.Itoa(len(p.view.Servers))}
+			return leading(p.server(id)) && p.count(isRight) == p.size() && p.isMinority(id, counts, 0) && othersMissIt
+		}},
 	{name: "pause", pattern: `S# is paused`,
 		holds: func(p *player, m match) bool { return p.server(m.server(1)).Paused }},
 	{name: "partition", pattern: `A partition (?:divides the network|cuts .*)`, quoted: true,
@@ -117,7 +139,7 @@ var actionClaims = []claim{
 			_, ok := did[script.Heal](p)
 			return ok && len(p.view.Network.Cuts) == 0
 		}},
-	{name: "fire", pattern: `# clients? appends? ([A-Z].*) to (\w+)`,
+	{name: "fire", pattern: `COUNT clients? appends? ([A-Z].*) to (\w+)`,
 		holds: func(p *player, m match) bool {
 			a, ok := did[script.Fire](p)
 			letters := strings.Fields(strings.NewReplacer(",", "", " and", "").Replace(m[2]))
@@ -126,10 +148,15 @@ var actionClaims = []claim{
 			}
 			return ok && a.N == m.number(1) && a.N == len(letters) && a.Key == m[3]
 		}},
-	{name: "fire of many", pattern: `# clients each append a letter to (\w+)`,
+	{name: "fire of many", pattern: `COUNT clients each append a letter to (\w+)`,
 		holds: func(p *player, m match) bool {
 			a, ok := did[script.Fire](p)
 			return ok && a.N == m.number(1) && a.Key == m[2] && !slices.Contains(p.action.busy, true)
+		}},
+	{name: "fire of numbers", pattern: `COUNT clients? appends? to (\w+)(?: at once)?`,
+		holds: func(p *player, m match) bool {
+			a, ok := did[script.Fire](p)
+			return ok && a.N == m.number(1) && a.Key == m[2]
 		}},
 	{name: "fire while busy", pattern: `The clients get new Appends. A busy client finishes its present operation first`,
 		holds: func(p *player, _ match) bool {
@@ -182,6 +209,14 @@ var electionClaims = []claim{
 			return p.isRecent(timeout) && !forced && p.lastLeadership(id).term != m.term(2)
 		},
 		holds: func(p *player, m match) bool { return p.server(m.server(1)).Up }},
+	{name: "split vote", pattern: `COUNT candidates split the votes of term #, so none can win it. Random timeouts break the tie`,
+		happened: func(p *player, m match) bool {
+			p.splitTerm = m.term(2) // the player verifies the prediction
+			return m.number(1) > 1 && m.number(1) <= len(p.candidates[m.term(2)])
+		},
+		holds: func(p *player, m match) bool {
+			return !slices.ContainsFunc(p.leaderships, func(l *leadership) bool { return l.term == m.term(2) })
+		}},
 	{name: "minority candidate", pattern: `S# tries to become leader, but it LINKS`, obstacle: true,
 		happened: func(p *player, m match) bool { return !leading(p.server(m.server(1))) },
 		holds: func(p *player, m match) bool {
@@ -223,8 +258,14 @@ var electionClaims = []claim{
 	{name: "step-down without a quorum", pattern: `S# has not heard from a majority in time, so it steps down`, holds: doesNotLead, obstacle: true,
 		happened: func(p *player, m match) bool {
 			l := p.lastLeadership(m.server(1))
-			return p.isRecent(l.ended) && l.lostQuorum() && !p.isMajority(p.heardFrom(l, p.view.Timing.ElectionMin))
+			timeout := p.view.Timing.ElectionMin
+			if p.hadFastClock[l.server] {
+				timeout = netsim.MaxDrift.True(timeout)
+			}
+			return p.isRecent(l.ended) && l.lostQuorum() && !p.isMajority(p.heardFrom(l, timeout))
 		}},
+	{name: "step-down with a full disk", pattern: `S# steps down: its disk is full, and the servers that reply are no majority`, quoted: true, holds: doesNotLead,
+		happened: func(p *player, m match) bool { return p.lastLeadership(m.server(1)).lostQuorum() }},
 	{name: "step-down for a later term", pattern: `S# hears of term #, so it steps down`, holds: doesNotLead,
 		happened: func(p *player, m match) bool {
 			l := p.lastLeadership(m.server(1))
@@ -334,6 +375,13 @@ var operationClaims = []claim{
 			})
 			return p.isRecent(timer) && replied.ID == 0
 		}},
+	{name: "given up", pattern: `C# gets no result for NOUN from S#, and does not retry`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply == nil && names(m[2], m.client(1), p.operation(p.sentence.Subject.Operation)) && op == kv.Op{}
+		}},
+	{name: "read", pattern: `S# answers C#'s Get as of entry # .*`, quoted: true,
+		holds: func(p *player, m match) bool { return p.server(m.server(1)).Raft.Commit >= m.index(3) }},
 	{name: "lost reply", pattern: `S#'s reply for NOUN is lost, so C# does not know the outcome`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(p.find(func(r *netsim.Record) bool {
@@ -438,6 +486,11 @@ var membershipClaims = []claim{
 	{name: "change without a leader", pattern: change + `waits for a leader`, quoted: true,
 		holds: func(p *player, m match) bool { return p.hasNoLeader() && isPending(p, m) }},
 	{name: "change that waits", pattern: change + `has to wait(?:: .*)?`, quoted: true, holds: isPending},
+	{name: "cut-off learner", pattern: `S# is not promoted yet: it is cut off from the leader, S#`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return isPending(p, match{2: m[1]}) && leading(p.server(m.server(2))) && running(s) && !p.connected(m.server(2), s)
+		}},
 	{name: "change in the log", pattern: change + `is in the log of S# as entry #`, quoted: true,
 		holds: func(p *player, m match) bool {
 			e := p.server(m.server(3)).Raft.Entry(m.index(4))
@@ -447,11 +500,7 @@ var membershipClaims = []claim{
 		happened: func(p *player, m match) bool { return m[3] == "" || !leading(p.server(m.server(3))) }, holds: isPending},
 	{name: "completed change", pattern: change + `is done(?:: (.*?) votes?(?:, and .* learners?)?)?`, quoted: true,
 		holds: func(p *player, m match) bool {
-			var voters []raft.ID
-			for _, name := range regexp.MustCompile(`S(\d+)`).FindAllStringSubmatch(m[3], -1) {
-				voters = append(voters, match(name).server(1))
-			}
-			return makes(&p.view.Config, m) && (m[3] == "" || slices.Equal(voters, p.view.Config.Voters))
+			return makes(&p.view.Config, m) && (m[3] == "" || slices.Equal(serversIn(m[3]), p.view.Config.Voters))
 		}},
 	{name: "removed leader", pattern: `S# steps down because it is no longer a voter`, quoted: true,
 		holds: func(p *player, m match) bool {
@@ -467,7 +516,7 @@ func isIdle(p *player) bool {
 }
 
 var stateClaims = []claim{
-	{name: "start", pattern: `# servers keep copies of one key-value store. They need a leader`,
+	{name: "start", pattern: `COUNT servers keep copies of one key-value store. They need a leader`,
 		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
 	{name: "start alone", pattern: `One server keeps a key-value store. It must first elect itself`,
 		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},
@@ -476,7 +525,9 @@ var stateClaims = []claim{
 	{name: "leader", pattern: `S# leads term #`, holds: leadsItsTerm},
 	{name: "heartbeats", pattern: `S# leads term #. Its heartbeats restart the timers of the others`,
 		holds: func(p *player, m match) bool {
-			return leadsItsTerm(p, m) && p.links(m.server(1), "reaches") == p.size() && p.view.Network.Loss == 0
+			p.timersRestart = true // the player verifies that no timer runs out
+			dissents := func(s *cluster.ServerView) bool { return s.Raft.Role == raft.Candidate || s.Raft.Term > m.term(2) }
+			return leadsItsTerm(p, m) && p.links(m.server(1), "reaches") == p.size() && p.view.Network.Loss == 0 && p.count(dissents) == 0
 		}},
 	{name: "leader of a majority", pattern: `S# leads term #. It LINKS, which is a majority`,
 		holds: func(p *player, m match) bool {
@@ -531,8 +582,31 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.server(m.server(1)).Paused }},
 	{name: "leader under loss", pattern: `S# still leads term #, but LOSS`, obstacle: true,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.lossIs(m[3]) }},
-	{name: "leader without disks", pattern: `S# still leads term #, but DISKS`, obstacle: true,
-		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), m[3]) }},
+	{name: "leader without disks", pattern: `S# still leads term #, but too many disks are full`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
+		}},
+	{name: "slow disks", pattern: `S#'s commit of NOUN waits for slow disks: a majority must write it first`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			e := p.subjectEntry(m[2])
+			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
+			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && p.lacksWorkingDisks(m.server(1), "are slow")
+		}},
+	{name: "late heartbeats", pattern: `S# still leads term #, but its heartbeats come too late for S#`, obstacle: true,
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.missesHeartbeats(p.server(m.server(3))) }},
+	{name: "slow clock", pattern: `S# still leads term #, but its clock is slow: its heartbeats are # ms apart`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			interval := p.server(m.server(1)).Clock.True(p.view.Timing.Heartbeat)
+			return leadsItsTerm(p, m) && interval.Milliseconds() == int64(m.number(3)) && interval > p.view.Timing.ElectionMin
+		}},
+	{name: "slow heartbeats", pattern: `S# still leads term #, but its heartbeats take at least # ms to arrive`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.view.Network.Latency.Min.Milliseconds() == int64(m.number(3)) && p.count(p.missesHeartbeats) > 0
+		}},
+	{name: "later term", pattern: `S# still leads term #, but S# is already in term #`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.server(m.server(3)).Raft.Term == m.term(4) && m.term(4) > m.term(2)
+		}},
 	{name: "wiped follower", pattern: `S# still leads term #, but it needs a follower that has lost acknowledged entries`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			intact := p.count(func(s *cluster.ServerView) bool {

@@ -23,7 +23,7 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 		if l := in.Leader(); (l == nil || in.isCutOff(l)) && !in.isBlocked() { // the election of the majority matters more
 			rank = silent
 		}
-		return say(rank, topic{kind: topicMinority}, compose("%v tries to become leader, but %v.", id, r)).by(id).while(func(in *Instant) bool {
+		return say(rank, topic{kind: topicMinority}, compose("%v tries to become leader, but %v.", id, r)).byMinority(id).while(func(in *Instant) bool {
 			return in.campaigns(id, term) && in.reach(in.Server(id)) == r && !in.losesEverything()
 		})
 	}
@@ -51,6 +51,48 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 	return say(r, topic{kind: topicElection, term: term}, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		return in.campaigns(id, term) && !in.isBlocked()
 	})
+}
+
+// splitVote describes an election whose candidates have divided the votes, so that none can win. It
+// stays until a later election has a winner.
+func (in *Instant) splitVote() fact {
+	var term raft.Term
+	candidates := 0
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		if s.Quorum && s.Raft.Term > term {
+			term, candidates = s.Raft.Term, 0
+		}
+		if s.Quorum && s.Raft.Term == term && s.Raft.Role == raft.Candidate {
+			candidates++
+		}
+	}
+	if candidates < 2 || !in.followsRaft() || in.BrokenAssumptions || !in.Settled && len(in.Changes) > 0 {
+		return fact{}
+	}
+	isOpen := func(in *Instant) bool { return !in.hasLeaderSince(term) && !in.electionObstacle().exists() }
+	if !isOpen(in) || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term) }) {
+		return fact{}
+	}
+	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts break the tie.", openingNumber(candidates), term)
+	return say(major, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term).while(isOpen)
+}
+
+// mayWin reports whether a majority has voted for a server in a term, or may yet do so. A voter in a
+// later term counts, because its vote in this one is unknown.
+func (in *Instant) mayWin(s *cluster.ServerView, term raft.Term) bool {
+	voters := in.voters(s)
+	votes := count(voters, func(id raft.ID) bool {
+		voter := in.Server(id)
+		switch {
+		case voter == nil || voter.Raft.Term > term:
+			return true
+		case voter.Raft.Term == term && voter.Raft.Vote != raft.None:
+			return voter.Raft.Vote == s.ID
+		}
+		return in.connected(s, voter)
+	})
+	return isMajority(votes, len(voters))
 }
 
 // campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.
@@ -165,7 +207,7 @@ func (in *Instant) predecessorsStepDown(i int) *cluster.Note {
 }
 
 // stepDown returns the fact of a leader that steps down.
-func stepDown(n *cluster.Note) fact {
+func (in *Instant) stepDown(n *cluster.Note) fact {
 	id, t := n.Server, eventTopic(n)
 	f := quote(major, t, n)
 	switch n.Because {
@@ -173,6 +215,8 @@ func stepDown(n *cluster.Note) fact {
 		return fact{} // two leaders in one term are a violation, which has its own sentence
 	case cluster.BecauseHigherTerm:
 		f = say(major, t, compose("%v hears of term %v, so it steps down.", id, n.Term))
+		s, _ := in.conflictingEntry()
+		f.precedesOverwrite = s != nil && s.ID == id
 	case cluster.BecauseNoQuorum:
 		f = say(major, t, compose("%v has not heard from a majority in time, so it steps down.", id))
 	}

@@ -18,8 +18,12 @@ type fact struct {
 	rank     rank
 	topic    topic
 	display  display
-	at       netsim.Time         // of its event
-	holds    func(*Instant) bool // nil if the sentence cannot become false
+	// lacksQuorum means that it says that its server reaches no majority.
+	lacksQuorum bool
+	// precedesOverwrite means that the log of its server is about to change, which the user should watch.
+	precedesOverwrite bool
+	at                netsim.Time         // of its event
+	holds             func(*Instant) bool // nil if the sentence cannot become false
 	// renew returns the fact with its present numbers. It is nil if they cannot change.
 	renew func(*Instant) fact
 }
@@ -72,6 +76,7 @@ const (
 	topicCommit
 	topicSilentCommit
 	topicCannotCommit
+	topicSlowCommit
 	topicAppendRefused
 	topicOverwrite
 	topicCompaction
@@ -129,10 +134,9 @@ func quote(r rank, t topic, n *cluster.Note) fact {
 
 func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
 
-// namesObstacle reports whether a piece of news explains why nothing commits.
-func (f *fact) namesObstacle() bool {
-	isCutOffLeader := f.topic == actionTopic && f.display == displayUntilFalse
-	return isCutOffLeader || f.topic.kind == topicMinority || f.topic.kind == topicCannotCommit
+// pointsAtLogs reports whether the user must find a cell of the logs to understand a piece of news.
+func (f *fact) pointsAtLogs() bool {
+	return f.rank >= major && (f.Subject.Index != 0 || f.precedesOverwrite)
 }
 
 // readingTime returns the real time in which a user reads a text.
@@ -162,6 +166,12 @@ func (f fact) withTone(t Tone) fact {
 func (f fact) by(id raft.ID) fact {
 	f.Subject.Server = id
 	return f
+}
+
+// byMinority is by for a fact that says that the server reaches no majority.
+func (f fact) byMinority(id raft.ID) fact {
+	f.lacksQuorum = true
+	return f.by(id)
 }
 
 // about makes an operation or an entry the subject of a fact, and links the fact to its story.

@@ -308,3 +308,11 @@ func (p *player) lossIs(share string) bool {
 	loss := p.view.Network.Loss
 	return share == "every message" && loss == netsim.Always || share == loss.String()+" of all messages"
 }
+
+// missesHeartbeats reports whether a server is in a later term than the leader, or a gap between the
+// heartbeats can exceed its election timeout.
+func (p *player) missesHeartbeats(s *cluster.ServerView) bool {
+	l := p.view.Leader()
+	gap := l.Clock.True(p.view.Timing.Heartbeat) + p.view.Network.MaxLatency
+	return s != l && (s.Raft.Term > l.Raft.Term || gap > min(s.Election.Left, s.Clock.True(p.view.Timing.ElectionMin)))
+}

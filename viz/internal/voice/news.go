@@ -48,7 +48,7 @@ func (in *Instant) serverNews(i int, s *cluster.ServerView, before earlier) fact
 	case cluster.SaysWin:
 		return in.win(i)
 	case cluster.SaysLeaderStepsDown:
-		return stepDown(n)
+		return in.stepDown(n)
 	case cluster.SaysCommit:
 		return in.commit(n, s, before)
 	case cluster.SaysAppendRefused:
@@ -77,6 +77,9 @@ func (in *Instant) membershipChange(n *cluster.Note) fact {
 	f := quote(major, membershipTopic, n)
 	if !isPending(in) {
 		return f
+	}
+	if cutOff := in.cutOffLearner(); slices.Contains(servers, cutOff.Subject.Server) { // the leader knows only that it lags
+		return cutOff
 	}
 	return f.while(func(in *Instant) bool { return isPending(in) && !(lacksLeader && in.Leader() != nil) })
 }

@@ -1,11 +1,12 @@
 package voice
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -18,51 +19,78 @@ const heavyLoss = netsim.Always / 2
 
 func (in *Instant) losesEverything() bool { return in.Network.Loss >= netsim.Always }
 
-// lossObstacle returns a clause about a heavy loss of messages, or "".
-func (in *Instant) lossObstacle() string {
+// obstacle is a reason why nothing commits, with the step that removes it. The zero value is none.
+type obstacle struct {
+	// wordings has a clause for the sentence about a leader, or whole sentences, the longest first.
+	wordings []phrase
+	remedy   Step // NoStep if no control helps
+}
+
+func newObstacle(remedy Step, format string, args ...any) obstacle {
+	return obstacle{[]phrase{compose(format, args...)}, remedy}
+}
+
+func (o obstacle) exists() bool { return o.wordings != nil }
+
+// withoutLeader turns a clause into the sentence for a cluster without a leader.
+func (o obstacle) withoutLeader() obstacle {
+	return newObstacle(o.remedy, "No server leads, and %v.", o.wordings[0])
+}
+
+// lossObstacle returns a heavy loss of messages.
+func (in *Instant) lossObstacle() obstacle {
 	switch {
 	case in.losesEverything():
-		return "the network loses every message"
+		return newObstacle(RepairNetwork, "the network loses every message")
 	case in.Network.Loss >= heavyLoss:
-		return fmt.Sprintf("the network loses %v of all messages", in.Network.Loss)
+		return newObstacle(RepairNetwork, "the network loses %v of all messages", in.Network.Loss)
 	}
-	return ""
+	return obstacle{}
 }
 
-// diskObstacle returns a clause if a server with a quorum lacks a majority of working disks, or "".
-func (in *Instant) diskObstacle(s *cluster.ServerView) string {
-	hasRoom := func(voter *cluster.ServerView) bool { return !voter.DiskFull }
-	isQuick := func(voter *cluster.ServerView) bool { return hasRoom(voter) && voter.DiskTime <= in.Timing.ElectionMax }
-	switch {
-	case in.connectedMajority(s, isQuick):
-		return ""
-	case in.connectedMajority(s, hasRoom):
-		return "too many disks take longer than an election timeout for a write"
+// fullDisks returns the obstacle of a server with a quorum that lacks a majority of disks with room.
+func (in *Instant) fullDisks(s *cluster.ServerView) obstacle {
+	if in.connectedMajority(s, func(voter *cluster.ServerView) bool { return !voter.DiskFull }) {
+		return obstacle{}
 	}
-	return "too many disks are full"
+	return newObstacle(FreeDisks, "too many disks are full")
 }
 
-// leaderObstacle returns a clause with the reason why a leader does not commit, or "".
-func (in *Instant) leaderObstacle(l *cluster.ServerView) string {
+// hasQuickDisks reports whether a connected majority completes a write within an election timeout.
+func (in *Instant) hasQuickDisks(s *cluster.ServerView) bool {
+	return in.connectedMajority(s, func(voter *cluster.ServerView) bool {
+		return !voter.DiskFull && voter.DiskTime <= in.Timing.ElectionMax
+	})
+}
+
+// hasObstacle reports whether a leader cannot be expected to commit.
+func (in *Instant) hasObstacle(l *cluster.ServerView) bool { return in.leaderObstacle(l).exists() }
+
+// leaderObstacle returns the reason why a leader does not commit. Slow disks are none, because they
+// only delay its commits.
+func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
 	switch {
 	case in.Playback != nil: // a recording does not show its links and disks
-		return ""
+		return obstacle{}
 	case l.Paused:
-		return "it is paused and sends no heartbeats"
+		return newObstacle(Resume, "it is paused and sends no heartbeats")
 	case !l.Quorum && !in.losesEverything():
-		return in.reach(l).String()
-	case in.lossObstacle() != "":
+		return newObstacle(in.quorumRemedy(in.voters(l)), "%v", in.reach(l))
+	case in.Network.Loss >= heavyLoss:
 		return in.lossObstacle()
 	}
 	// A leader never sends an entry again that the follower has acknowledged. After a wipe, that
 	// follower refuses all later entries until a new leader starts afresh.
 	keepsItsEntries := func(voter *cluster.ServerView) bool {
-		return voter == l || voter.Raft.Last() >= matchIndex(l, voter.ID)
+		return voter == l || voter != nil && voter.Raft.Last() >= matchIndex(l, voter.ID)
 	}
 	if in.BrokenAssumptions && !in.connectedMajority(l, keepsItsEntries) {
-		return "it needs a follower that has lost acknowledged entries"
+		return newObstacle(in.remedyAmong(in.voters(l), keepsItsEntries), "it needs a follower that has lost acknowledged entries")
 	}
-	return in.diskObstacle(l)
+	if full := in.fullDisks(l); full.exists() {
+		return full
+	}
+	return in.heartbeatObstacle(l)
 }
 
 // latencyExceedsTimeout reports whether a typical round trip takes longer than any election.
@@ -70,11 +98,10 @@ func (in *Instant) latencyExceedsTimeout() bool {
 	return in.Network.Latency.Min+in.Network.Latency.Max > in.Timing.ElectionMax && !in.Network.Uneven
 }
 
-// electionObstacle returns the wordings for a cluster without a leader in which no server can expect
-// to win an election, or nil.
-func (in *Instant) electionObstacle() []phrase {
+// electionObstacle returns the reason why no server can expect to win an election, as a sentence.
+func (in *Instant) electionObstacle() obstacle {
 	if in.Playback != nil {
-		return nil
+		return obstacle{}
 	}
 	var candidates []*cluster.ServerView
 	for i := range in.Servers {
@@ -84,28 +111,34 @@ func (in *Instant) electionObstacle() []phrase {
 		}
 	}
 	if len(candidates) == 0 {
-		return in.noQuorum()
+		return obstacle{in.noQuorum(), cmp.Or(in.quorumRemedy(in.Config.Voters), in.quorumRemedy(in.Config.Outgoing))}
 	}
-	if len(in.voters(candidates[0])) == 1 && in.diskObstacle(candidates[0]) == "" {
-		return nil // its own vote needs no message
+	if len(in.voters(candidates[0])) == 1 && in.hasQuickDisks(candidates[0]) {
+		return obstacle{} // its own vote needs no message
 	}
-	if loss := in.lossObstacle(); loss != "" {
-		return []phrase{compose("No server leads, and %v.", loss)}
+	if loss := in.lossObstacle(); loss.exists() {
+		return loss.withoutLeader()
 	}
 	if in.latencyExceedsTimeout() {
 		roundTrip, timeout := (in.Network.Latency.Min + in.Network.Latency.Max).Milliseconds(), in.Timing.ElectionMax.Milliseconds()
-		return []phrase{
+		return obstacle{[]phrase{
 			compose("No server leads. A vote needs a round trip of about %v ms, but an election times out within %v ms.", roundTrip, timeout),
 			compose("No server leads: a vote takes about %v ms, and an election at most %v ms.", roundTrip, timeout),
-		}
+		}, RepairNetwork}
 	}
-	if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return in.diskObstacle(s) == "" }) {
-		return []phrase{compose("No server leads, and %v.", in.diskObstacle(candidates[0]))}
+	if !slices.ContainsFunc(candidates, in.hasQuickDisks) {
+		if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return !in.fullDisks(s).exists() }) {
+			return in.fullDisks(candidates[0]).withoutLeader()
+		}
+		return obstacle{[]phrase{
+			compose("No server leads, and too many disks take longer than an election timeout for a write."),
+			compose("No server leads, and too many disks are too slow for an election."),
+		}, SpeedUpDisks}
 	}
 	if in.followsRaft() && !slices.ContainsFunc(candidates, in.hasElectableLog) {
-		return []phrase{compose("No server leads. Each one that reaches a majority is too far behind to win.")}
+		return newObstacle(in.quorumRemedy(in.Config.Voters), "No server leads. Each one that reaches a majority is too far behind to win.")
 	}
-	return nil
+	return obstacle{}
 }
 
 // hasElectableLog reports whether the election restriction lets a connected majority vote for a
@@ -178,26 +211,56 @@ func (in *Instant) campaignsInVain() bool {
 // isBlocked reports whether neither the leader nor an election can be expected to commit an entry.
 func (in *Instant) isBlocked() bool {
 	l := in.Leader()
-	return (l == nil || in.leaderObstacle(l) != "") && in.electionObstacle() != nil
+	return (l == nil || in.hasObstacle(l)) && in.electionObstacle().exists()
 }
 
-// obstacle describes a leader that does not commit, or a cluster that does not elect one.
-func (in *Instant) obstacle() fact {
+// presentObstacle returns the obstacle of the leader, or else that of the elections.
+func (in *Instant) presentObstacle() obstacle {
+	if l := in.Leader(); l != nil {
+		return in.leaderObstacle(l)
+	}
+	return in.electionObstacle()
+}
+
+// stall describes a leader that does not commit, or a cluster that does not elect one.
+func (in *Instant) stall() fact {
+	switch l, o := in.Leader(), in.presentObstacle(); {
+	case !o.exists():
+		return fact{}
+	case l == nil:
+		return describe(o.wordings...)
+	case l.Paused:
+		return describe(compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])).by(l.ID)
+	default:
+		return describe(compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])).by(l.ID)
+	}
+}
+
+// slowCommit describes an operation that the leader cannot commit before slow disks have written it.
+func (in *Instant) slowCommit() fact {
 	l := in.Leader()
 	if l == nil {
-		if wordings := in.electionObstacle(); wordings != nil {
-			return describe(wordings...)
-		}
 		return fact{}
 	}
-	switch clause := in.leaderObstacle(l); {
-	case clause == "":
+	e := firstUncommittedCommand(l)
+	if e == nil || !in.awaitsSlowDisks(l, e) {
 		return fact{}
-	case l.Paused:
-		return describe(compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, clause)).by(l.ID)
-	default:
-		return describe(compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, clause)).by(l.ID)
 	}
+	id, held, entry := l.ID, *e, entryNoun(e)
+	text := compose("%v's commit of %v waits for slow disks: a majority must write it first.", id, entry)
+	return say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, text).by(id).about(entry).while(func(in *Instant) bool {
+		s := in.Server(id)
+		return leads(s) && stores(s, &held) && in.awaitsSlowDisks(s, &held)
+	})
+}
+
+// awaitsSlowDisks reports whether no majority has written an entry, and each one has a slow disk.
+func (in *Instant) awaitsSlowDisks(l *cluster.ServerView, e *raft.Entry) bool {
+	if in.hasQuickDisks(l) || !in.followsRaft() || in.hasObstacle(l) || l.Raft.Commit >= e.Index {
+		return false
+	}
+	voters := in.voters(l)
+	return !isMajority(count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), e) }), len(voters))
 }
 
 // cannotCommit describes a leader that cannot reach a majority for an operation in its log. It waits
@@ -223,7 +286,7 @@ func (in *Instant) cannotCommit() fact {
 			f = say(major, t, compose("%v cannot commit %v, which is in %v of %v logs: %v.", id, entry, copies, r.voters, r),
 				compose("%v cannot commit %v, which is in %v of %v logs: it %v only %v.", id, entry, copies, r.voters, r.verb(), r.twoWay)).counting(copies, r.voters)
 		}
-		return f.by(id).withTone(Warning).about(entry).while(func(in *Instant) bool {
+		return f.byMinority(id).withTone(Warning).about(entry).while(func(in *Instant) bool {
 			s := in.Server(id)
 			pending := leads(s) && stores(s, &held) && s.Raft.Commit < held.Index
 			sameCounts := pending && in.reach(s) == r && in.copies(s, &held) == copies
@@ -283,4 +346,23 @@ func (in *Instant) cutOffClient() fact {
 	op := operationNoun(c.ID, c.Seq, c.Op)
 	text := compose("%v still waits for the result of %v: it is cut off from the leader, %v.", c.ID, op.owned(), l.ID)
 	return describe(text).by(l.ID).about(op)
+}
+
+// cutOffLearner describes a promotion that waits for a server which the leader does not reach.
+func (in *Instant) cutOffLearner() fact {
+	l := in.Leader()
+	if l == nil || len(in.Changes) == 0 || in.hasObstacle(l) {
+		return fact{}
+	}
+	c := &in.Changes[0] // a later change waits for this one
+	if c.Taken || c.Verb != (script.Promote{}).Verb() {
+		return fact{}
+	}
+	for _, id := range c.Servers {
+		if s := in.Server(id); isRunning(s) && !in.connected(l, s) {
+			f := say(major, membershipTopic, compose("%v is not promoted yet: it is cut off from the leader, %v.", id, l.ID))
+			return f.by(id).while(func(in *Instant) bool { return in.cutOffLearner().Text == f.Text })
+		}
+	}
+	return fact{}
 }

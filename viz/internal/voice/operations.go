@@ -26,8 +26,9 @@ func (in *Instant) operationNews(i int) fact {
 		id := n.Server
 		return quote(routine, topic{kind: topicAnswer}, n).while(func(in *Instant) bool { return isRunning(in.Server(id)) })
 	case cluster.SaysGivenUp:
-		text := compose("%v gets no result from %v, and does not retry.", n.Client, n.Server)
-		return say(routine, topic{kind: topicAnswer}, text).by(n.Server).withTone(Warning)
+		op := operationNoun(n.Client, n.Seq, n.Op)
+		text := compose("%v gets no result for %v from %v, and does not retry.", n.Client, op.owned(), n.Server)
+		return say(major, topic{kind: topicResult, subject: op.subject}, text).by(n.Server).withTone(Warning).about(op)
 	}
 	return fact{}
 }

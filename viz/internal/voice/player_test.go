@@ -35,18 +35,23 @@ type player struct {
 	voice   voice.Voice
 	invite  bool
 
-	records     []netsim.Record
-	servers     map[raft.ID]cluster.Glance // after the last event
-	leaderships []*leadership              // in the order of the elections
-	action      action                     // the last one
-	lastCommit  netsim.Time
+	records      []netsim.Record
+	servers      map[raft.ID]cluster.Glance // after the last event
+	leaderships  []*leadership              // in the order of the elections
+	action       action                     // the last one
+	hadFastClock map[raft.ID]bool
+	lastCommit   netsim.Time
 	// stuck has the entries that a sentence has declared unable to commit, until the next action.
 	stuck map[raft.ID]raft.Entry
 	// termsRise means that a sentence has said that elections fail and raise the term, until the next action.
-	termsRise   bool
-	entries     []raft.Entry                  // all that an AppendEntries has carried, or a log has had after a tick
-	held        map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
-	committedIn map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
+	termsRise bool
+	// timersRestart and splitTerm are likewise: no election timer runs out, and nobody wins that term.
+	timersRestart bool
+	splitTerm     raft.Term
+	candidates    map[raft.Term][]raft.ID
+	entries       []raft.Entry                  // all that an AppendEntries has carried, or a log has had after a tick
+	held          map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
+	committedIn   map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
 
 	sentence  voice.Sentence
 	statement string      // the text of the sentence, without its proposal
@@ -79,6 +84,7 @@ func newPlayer(t *testing.T, header string) *player {
 	t.Helper()
 	p := &player{t: t, header: header, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
 	p.held, p.committedIn = map[raft.ID][]raft.Entry{}, map[raft.Index]netsim.EventID{}
+	p.candidates, p.hadFastClock = map[raft.Term][]raft.ID{}, map[raft.ID]bool{}
 	sc, err := script.Parse(strings.NewReader("workload none\n"+header), "header")
 	if err != nil {
 		t.Fatal(err)
@@ -139,6 +145,15 @@ func (p *player) observe() {
 		if p.termsRise && (leads || timesOut && now.Term <= was.Term) {
 			p.fail("S%d leads or keeps its term, although a sentence has said that the terms rise", id)
 		}
+		if p.timersRestart && timesOut && now.Up {
+			p.fail("the timer of S%d runs out, although a sentence has said that heartbeats restart it", id)
+		}
+		if leads && now.Term == p.splitTerm {
+			p.fail("S%d wins, although a sentence has said that the votes are split", id)
+		}
+		if now.Role == raft.Candidate && !slices.Contains(p.candidates[now.Term], id) {
+			p.candidates[now.Term] = append(p.candidates[now.Term], id)
+		}
 		if e, ok := p.stuck[id]; ok && leads && now.Term == was.Term && now.Commit >= e.Index {
 			p.fail("S%d commits entry %d, although a sentence has said that it cannot", id, e.Index)
 		}
@@ -177,6 +192,7 @@ func (p *player) try(line string) bool {
 		return false
 	}
 	p.action, p.statement, p.termsRise = done, "", false
+	p.timersRestart, p.splitTerm = false, 0
 	p.protocol = append(p.protocol, fmt.Sprintf("at %v %s", done.at, line))
 	clear(p.stuck)
 	p.observe()
@@ -228,6 +244,7 @@ func (p *player) jump() {
 func (p *player) check() {
 	for i := range p.view.Servers {
 		s := &p.view.Servers[i]
+		p.hadFastClock[s.ID] = p.hadFastClock[s.ID] || s.Clock > 0
 		tail := s.Raft.Log[max(len(s.Raft.Log)-max(8, len(p.view.Clients)), 0):] // a tick adds few entries
 		p.entries, p.held[s.ID] = withEntries(p.entries, tail), withEntries(p.held[s.ID], tail)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -110,6 +111,35 @@ var proposals = map[voice.Step]struct {
 	voice.RepairNetwork: {"Press More to", func(p *player) bool {
 		return p.view.Network.Loss >= netsim.Always/2 || 2*p.view.Network.Latency.Max > p.view.Timing.ElectionMax
 	}},
+	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.DiskFull }) > 0 }},
+	voice.SpeedUpDisks: {"Press More to", func(p *player) bool {
+		return p.count(func(s *cluster.ServerView) bool { return s.DiskTime > p.view.Timing.ElectionMax }) > 0
+	}},
+}
+
+// remedies has the actions of the steps against an obstacle.
+var remedies = map[voice.Step]string{
+	voice.Heal: "heal", voice.Restart: "restart all", voice.Resume: "resume all",
+	voice.RepairNetwork: "loss 0%; latency 10ms", voice.FreeDisks: "free all", voice.SpeedUpDisks: "disk 1ms",
+}
+
+// followRemedy follows the proposals as long as the sentence names the same obstacle. One step must
+// remove it, but a lack of links can need Restart, Resume and Heal.
+func (p *player) followRemedy() (followed bool) {
+	obstacle := p.claim
+	for steps := 0; p.claim == obstacle && obstacle.obstacle && remedies[p.sentence.Next] != ""; steps++ {
+		lacksLinks := strings.Contains(obstacle.pattern, "LINKS") || strings.Contains(obstacle.pattern, "two-way") || strings.Contains(obstacle.pattern, "servers up")
+		mayNeedMore := (lacksLinks || obstacle.name == "wiped follower") && steps < 3
+		statement := p.statement
+		p.do(remedies[p.sentence.Next])
+		p.play(time.Second, 20*time.Millisecond)
+		p.jump()
+		followed = true
+		if p.statement == statement && !(mayNeedMore && remedies[p.sentence.Next] != "") {
+			p.fail("the proposal has not removed the obstacle")
+		}
+	}
+	return followed
 }
 
 var proposalPattern = regexp.MustCompile(` (?:Press [^."]*|Restart a server|Resume a server)\.$`)
@@ -130,6 +160,8 @@ func (p *player) checkProposal(words string) {
 		if words != "" {
 			p.fail("the sentence must not propose a step")
 		}
+	case p.sentence.Next == voice.Fire && strings.Contains(p.statement, "still leads term") && strings.Contains(p.statement, ", but "):
+		p.fail("the sentence proposes Fire despite an obstacle")
 	case !strings.HasPrefix(words, step.words):
 		p.fail("the sentence does not propose %q", step.words)
 	}

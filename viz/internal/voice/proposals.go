@@ -6,12 +6,13 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // Step is an action that the sentence proposes to the user.
 type Step uint8
 
-// The steps. A first visit takes Fire, Partition, Fire, Heal, LoseReply and Lesson. The last three
+// The steps. A first visit takes Fire, Partition, Fire, Heal, LoseReply and Lesson. The last five
 // remove an obstacle.
 const (
 	NoStep Step = iota
@@ -24,6 +25,8 @@ const (
 	Restart
 	Resume
 	RepairNetwork // lower its loss or its latency
+	FreeDisks
+	SpeedUpDisks
 )
 
 // Controls has the words for the controls whose label or place depends on the screen.
@@ -85,15 +88,16 @@ func (in *Instant) rests() bool {
 	case l == nil:
 		return false
 	case in.hasWorkload(): // it never ends
-		return in.leaderObstacle(l) == "" || !in.isAboutToBeReplaced(l)
+		return !in.hasObstacle(l) || !in.isAboutToBeReplaced(l)
 	case slices.ContainsFunc(in.Clients, in.hasJustBegun):
 		return false
-	case in.leaderObstacle(l) != "":
+	case in.hasObstacle(l):
 		return !in.isAboutToBeReplaced(l)
 	}
 	old := in.oldLeader()
 	aboutToStepDown := old != nil && in.connected(l, old)
-	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && len(in.Changes) == 0
+	changes := len(in.Changes) > 0 && in.cutOffLearner().Text == ""
+	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && !changes
 }
 
 // hasJustBegun reports whether the operation of a client is still news.
@@ -104,7 +108,7 @@ func (in *Instant) hasJustBegun(c cluster.ClientView) bool {
 // isAboutToBeReplaced reports whether a timer will end the leadership of a server that has an obstacle.
 func (in *Instant) isAboutToBeReplaced(l *cluster.ServerView) bool {
 	checksQuorum := ChecksQuorum(in.View, l) && !l.Quorum
-	return checksQuorum || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.awaitsElection(&s) })
+	return checksQuorum || l.Quorum && in.challenger(l) != nil || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.awaitsElection(&s) })
 }
 
 // awaitsElection reports whether a server gets no heartbeats, and reaches a majority for an election.
@@ -114,8 +118,8 @@ func (in *Instant) awaitsElection(s *cluster.ServerView) bool {
 	return s.Quorum && s.Election.Running && !getsHeartbeats
 }
 
-// nextStep returns the step that helps the user most, or NoStep while the story goes on.
-func (in *Instant) nextStep() Step {
+// nextStep returns the step that helps the reader of a fact most, or NoStep while the story goes on.
+func (in *Instant) nextStep(f *fact) Step {
 	switch {
 	case in.AwaitsPlay:
 		return Play
@@ -123,13 +127,13 @@ func (in *Instant) nextStep() Step {
 		return NoStep
 	}
 	h, l := &in.History, in.Leader()
-	stuck := l == nil || in.leaderObstacle(l) != ""
+	stuck := l == nil || in.hasObstacle(l)
 	switch cut := len(in.Network.Cuts) > 0; {
 	case in.Waits && in.Active > 0:
 		return Fire
 	case stuck:
-		return in.remedy()
-	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0):
+		return in.remedy(f)
+	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0 || in.cutOffLearner().Text != ""):
 		return Heal
 	case in.Active == 0:
 		return NoStep
@@ -145,23 +149,33 @@ func (in *Instant) nextStep() Step {
 	return Fire
 }
 
-// remedy returns the step against the obstacle of a cluster that commits nothing.
-func (in *Instant) remedy() Step {
-	voters := in.Config.Voters
-	up, running := in.availableVoters()
+// remedy returns the step against the obstacle that a fact names, or else against that of the cluster.
+func (in *Instant) remedy(f *fact) Step {
+	if s := in.Server(f.Subject.Server); f.lacksQuorum && s != nil {
+		return in.quorumRemedy(in.voters(s))
+	}
+	return in.presentObstacle().remedy
+}
+
+// quorumRemedy returns a step without which some voters cannot have a connected majority.
+func (in *Instant) quorumRemedy(voters []raft.ID) Step {
+	return in.remedyAmong(voters, func(s *cluster.ServerView) bool { return s != nil })
+}
+
+// remedyAmong is quorumRemedy for a majority that must consist of usable servers.
+func (in *Instant) remedyAmong(voters []raft.ID, isUsable func(*cluster.ServerView) bool) Step {
+	lacksMajority := func(passes func(*cluster.ServerView) bool) bool {
+		return !isMajority(count(voters, func(id raft.ID) bool { return isUsable(in.Server(id)) && passes(in.Server(id)) }), len(voters))
+	}
 	switch {
-	case !isMajority(up, len(voters)):
+	case lacksMajority(isUsable):
+		return NoStep
+	case lacksMajority(func(s *cluster.ServerView) bool { return s.Up }):
 		return Restart
-	case !isMajority(running, len(voters)):
+	case lacksMajority(isRunning):
 		return Resume
-	case in.lossObstacle() != "" || in.latencyExceedsTimeout():
-		return RepairNetwork
 	case len(in.Network.Cuts) > 0:
 		return Heal
-	case up < len(voters):
-		return Restart
-	case running < len(voters):
-		return Resume
 	}
 	return NoStep
 }
@@ -192,6 +206,10 @@ func (in *Instant) proposal(step Step) []string {
 		return []string{"Resume a server."}
 	case RepairNetwork:
 		return []string{"Press More to repair the network.", "Press More to change that."}
+	case FreeDisks: // only the action line has it
+		return []string{"Press / and enter free all."}
+	case SpeedUpDisks:
+		return []string{"Press More to speed up the disks."}
 	}
 	return nil
 }

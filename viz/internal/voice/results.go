@@ -103,7 +103,7 @@ func (in *Instant) hasLostCopy(op noun) bool {
 // summary describes the value that concurrent Appends have made, when all clients are done.
 func (in *Instant) summary() fact {
 	l := in.Leader()
-	if l == nil || in.hasWorkload() || in.hasBusyClient() || in.leaderObstacle(l) != "" || !in.valueShowsLogOrder(l) {
+	if l == nil || in.hasWorkload() || in.hasBusyClient() || in.hasObstacle(l) || !in.valueShowsLogOrder(l) {
 		return fact{}
 	}
 	key, value := keyText(l.KV.Keys[0].Key), valueText(string(l.KV.Keys[0].Value))

@@ -14,7 +14,8 @@ import (
 func (in *Instant) state() fact {
 	for _, source := range [...]func(*Instant) fact{
 		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
-		(*Instant).obstacle, (*Instant).unexplainedWait, (*Instant).twoLeaders, (*Instant).noLeader,
+		(*Instant).splitVote, (*Instant).stall, (*Instant).cutOffLearner, (*Instant).slowCommit,
+		(*Instant).unexplainedWait, (*Instant).twoLeaders, (*Instant).noLeader,
 		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).summary, (*Instant).workingLeader,
 	} {
 		f := source(in)
@@ -71,7 +72,7 @@ func (in *Instant) violation() fact {
 func (in *Instant) neverCommits() fact {
 	l := in.Leader()
 	// After a wipe, a leader can lack a committed entry, and commit another one at its index.
-	if !in.followsRaft() || in.BrokenAssumptions || l == nil || in.leaderObstacle(l) != "" {
+	if !in.followsRaft() || in.BrokenAssumptions || l == nil || in.hasObstacle(l) {
 		return fact{}
 	}
 	s, e := in.conflictingEntry()
@@ -127,7 +128,7 @@ func (in *Instant) opening() fact {
 	if len(in.Servers) == 1 {
 		return describe(compose("One server keeps a key-value store. It must first elect itself."))
 	}
-	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", len(in.Servers)))
+	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", openingNumber(len(in.Servers))))
 }
 
 func (in *Instant) beforeFirstElection() bool {
@@ -155,7 +156,7 @@ func (in *Instant) replicating() fact {
 // workingLeader describes a leader without an obstacle.
 func (in *Instant) workingLeader() fact {
 	l := in.Leader()
-	if l == nil || in.leaderObstacle(l) != "" {
+	if l == nil || in.hasObstacle(l) {
 		return fact{}
 	}
 	id, term := l.ID, l.Raft.Term
@@ -170,7 +171,7 @@ func (in *Instant) workingLeader() fact {
 	case !intact && len(l.Raft.Config.Outgoing) == 0:
 		r := in.reach(l)
 		return describe(compose("%v It %v %v of %v servers, which is a majority.", text, r.verb(), r.twoWay, r.voters), text).by(id)
-	case intact && in.Network.Loss == 0 && len(in.Servers) > 1 && in.followsRaft():
+	case intact && in.Network.Loss == 0 && len(in.Servers) > 1 && in.followsRaft() && in.heartbeatsAreInTime(l):
 		return describe(compose("%v Its heartbeats restart the timers of the others.", text), text).by(id)
 	}
 	return describe(text).by(id)
@@ -209,5 +210,5 @@ func (in *Instant) hasWaitingClient(s *cluster.ServerView) bool {
 // isServing reports whether the leader has clients and can commit their operations.
 func (in *Instant) isServing() bool {
 	l := in.Leader()
-	return l != nil && in.hasWaitingClient(l) && in.leaderObstacle(l) == ""
+	return l != nil && in.hasWaitingClient(l) && !in.hasObstacle(l)
 }

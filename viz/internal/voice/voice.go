@@ -5,7 +5,7 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go and obstacles.go.
+//     states.go, obstacles.go and heartbeats.go.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
@@ -51,6 +51,8 @@ const (
 	extraDisplayTime = 1500 * time.Millisecond
 	// shortestDisplayTime is the least real time for which a true fact stays.
 	shortestDisplayTime = 2 * time.Second
+	// searchTime is the extra real time in which the user finds the cell that a sentence is about.
+	searchTime = 1500 * time.Millisecond
 	// proposalTime is the extra real time of news with a proposal, so that the user can follow that.
 	proposalTime = 8 * time.Second
 	// maxToldTopics limits the memory of a Voice in a long run.
@@ -138,7 +140,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	if next != nil && next.rank < major {
 		// A small fact must not delay the sentence about an overwrite, an obstacle or the end of a burst.
 		burstIsOver := next.topic == v.shown.topic && !eventIsNear
-		hidesObstacle := !next.namesObstacle() && in.isBlocked()
+		hidesObstacle := !next.lacksQuorum && in.isBlocked()
 		if in.overwriteIsNear() || burstIsOver || hidesObstacle {
 			v.queue, next = v.queue[:0], nil
 		}
@@ -197,12 +199,13 @@ func (v *Voice) propose(in *Instant) {
 
 // completed returns the sentence of the shown fact. It proposes a step unless news is still to come.
 func (v *Voice) completed(in *Instant) Sentence {
-	f, step := &v.shown, in.nextStep()
+	f := &v.shown
+	step := in.nextStep(f)
 	if step == Play {
 		return f.proposingPlay()
 	}
 	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
-	reasonComesFirst := f.rank != background && !f.namesObstacle() && !in.Waits && in.isBlocked()
+	reasonComesFirst := f.rank != background && !f.lacksQuorum && !in.Waits && in.isBlocked()
 	if step == NoStep || newsWaits || reasonComesFirst || f.Tone == Violated {
 		return f.Sentence
 	}
@@ -249,6 +252,9 @@ func (v *Voice) show(f fact) {
 	v.sentence = Sentence{}
 	v.shownFor = 0
 	v.unread = max(readingTime(f.Text), shortestDisplayTime)
+	if f.pointsAtLogs() {
+		v.unread += searchTime
+	}
 	v.told[f.topic] = f.rank != silent
 	if f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce {
 		v.told[summaryTopic] = true
@@ -263,7 +269,7 @@ func (v *Voice) update(in *Instant) {
 	arriving := v.lastEvent == 0
 	v.readNotes(in)
 	// These states have no note, but their beginning is news.
-	states := []fact{in.cannotCommit(), in.violation()}
+	states := []fact{in.cannotCommit(), in.slowCommit(), in.splitVote(), in.violation()}
 	if in.Stats.Appends > v.appends {
 		states = append(states, in.summary())
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/netsim/cluster"
 	"raftarium/tests/slow"
 	"raftarium/viz/internal/voice"
 )
@@ -48,11 +49,13 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 		{"crash leader"}, {"crash " + name(0)}, {"crash" + group(0, (servers+1)/2)}, {"restart " + name(0)},
 		{"pause leader"}, {"pause" + group(0, (servers+1)/2)}, {"timeout " + name(0)},
 		{"wipe " + name(0), "restart " + name(0)},
-		{"loss 100%"}, {"loss 10%"}, {"latency 400ms"},
+		{"loss 100%"}, {"loss 10%"}, {"latency 400ms"}, {"latency 400ms..500ms"}, {"latency " + name(0) + " " + name(1) + " 400ms"},
+		{"clock leader -90%"}, {"clock " + name(0) + " +900%"}, {"timeout" + group(0, servers-1)}, {"get " + client + " x via " + name(0)},
+		{"fill" + group(0, (servers+1)/2)}, {"fill" + group(0, (servers+1)/2), "cut " + client + " " + name(0)}, {"disk 400ms"}, {"disk 400ms", "crash leader"},
 		{"heal"}, {"heal"}, {"heal"}, {"restart all"}, {"resume all"}, {"loss 0%"}, {"latency 10ms"},
 	}
 	if r.IntN(4) == 0 {
-		return []string{"loss 0%", "latency 10ms", "resume all", "restart all", "heal"}
+		return []string{"loss 0%", "latency 9ms", "latency 10ms", "clock all 0%", "free all", "disk 1ms", "resume all", "restart all", "heal"}
 	}
 	return choices[r.IntN(len(choices))]
 }
@@ -73,22 +76,28 @@ func (p *player) expectObstacle() (stalled bool) {
 		}
 	}
 	stalled = !isIdle(p) && p.view.Now.Sub(p.lastCommit) >= 4*time.Second
-	if stalled && 2*named < ticks {
+	if stalled && 2*named < ticks && !p.hasOddTiming() {
 		p.fail("nothing has committed since %v, and the sentence names no obstacle", p.lastCommit)
 	}
-	// Only a change of the disks helps against some obstacles, and no control makes it.
-	hasRemedy := !stalled || len(p.view.Network.Cuts) > 0 || p.count(running) < p.size()
-	if hasRemedy && len(p.view.Verdict.Violations) == 0 && proposed == 0 && p.view.Network.Loss == 0 {
+	// No control helps against a wiped disk, a wrong clock or a slow link.
+	hasRemedy := !(stalled && p.view.BrokenAssumptions) && !p.hasOddTiming()
+	isServingSlowly := !isIdle(p) && !p.hasNoLeader() && p.view.Network.Disk > p.view.Timing.ElectionMax
+	if hasRemedy && !isServingSlowly && len(p.view.Verdict.Violations) == 0 && proposed == 0 && p.view.Network.Loss == 0 {
 		p.fail("the story rests, and no sentence proposes a step")
 	}
 	return stalled
 }
 
+// hasOddTiming reports whether a clock or a single link can disturb the elections for ever.
+func (p *player) hasOddTiming() bool {
+	return p.view.Network.Uneven || p.count(func(s *cluster.ServerView) bool { return s.Clock != 0 }) > 0
+}
+
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "leader without disks", "no disks", "logs behind"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
-	used, stalls := map[string]int{}, 0
+	used, stalls, followed := map[string]int{}, 0, 0
 	for seed := range uint64(slow.Count(40, 300)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
@@ -114,11 +123,14 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 					if p.expectObstacle() {
 						stalls++
 					}
+					if p.followRemedy() {
+						followed++
+					}
 				}
 			}
 		})
 	}
-	t.Logf("%d stalls, sentences by claim: %v", stalls, used)
+	t.Logf("%d stalls, %d remedies, sentences by claim: %v", stalls, followed, used)
 	for _, c := range claims[:len(claims)-len(membershipClaims)] {
 		if used[c.name] == 0 && slow.On() && !slices.Contains(rareClaims, c.name) {
 			t.Errorf("no sentence has the claim %q", c.name)
@@ -133,6 +145,7 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 			"add s6; 1s; promote s6", "add s6; 1s; promote s6 joint", "demote s2", "remove s2", "remove s1", "add s6; remove s3",
 			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
 			"latency 30ms; timeout s3; 1ms; remove s2", "crash s1; remove s2; remove s3",
+			"add s6; 1s; isolate s6; 1s; promote s6",
 		} {
 			p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, []string{"", figure2}[seed%2]))
 			p.used = used
@@ -229,8 +242,8 @@ func TestSentencesOfActions(t *testing.T) {
 		"put c1 x `":                     "C1 begins its Put on the key x.",
 		"wipe s2; 100ms; restart s2":     "S2 restarts as a follower. Its disk is empty, so it has no term, no vote and no log.",
 		"crash s2; 100ms; restart s2":    "S2 restarts as a follower, with the term, the vote and the log from its disk.",
-		"fire 3 x from A":                "3 clients append A, B and C to x.",
-		"fire 1 x from A":                "1 client appends A to x.",
+		"fire 3 x from A":                "Three clients append A, B and C to x.",
+		"fire 1 x from A":                "One client appends A to x.",
 		"heal":                           "No link is cut.",
 		"partition s1 | s2 | s3":         "A partition cuts the network into 4 parts: S1; S2; S3; S4 and S5.",
 		"cut s1 s2; heal":                "The network heals.",
@@ -274,7 +287,9 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{"", "crash s1 s2 s3", "No server leads, and none reaches a majority. Servers that are up: 2 of 5. Restart a server."},
 		{figure2, "crash s4 s5; wipe s3; restart s3", "S1 still leads term 1, but it needs a follower that has lost acknowledged entries."},
 		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
-		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full."},
+		{figure2, "fill s2 s3 s4; cut c1 s2", "S1 still leads term 1, but too many disks are full. Press / and enter free all."},
+		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full. Press / and enter free all."},
+		{figure2, "disk 400ms; crash s1", "too many disks are too slow for an election. Press More to speed up the disks."},
 		{"", "crash all", "All servers are down."},
 		{figure2, "isolate s5; put c2 y 1; 1s; crash s1 s2; heal; cut s3 s4", "No server leads. Each one that reaches a majority is too far behind to win."},
 	} {
@@ -283,6 +298,67 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		if !p.expectObstacle() || !p.said(c.want) {
 			p.fail("want a stall with %q", c.want)
 		}
+	}
+}
+
+// S4 leads term 1 in each case, before the steps. No sentence may propose Fire before the wanted one.
+func TestSentencesOfADisturbedLeader(t *testing.T) {
+	const partition = "reads lease; get c2 y; 40ms; partition s4 c1 | s1 s2 s3 s5; "
+	for _, c := range []struct{ header, steps, want string }{
+		{figure2, "latency 400ms..500ms", "S4 still leads term 1, but its heartbeats take at least 400 ms to arrive. Press More to"},
+		{figure2, "clock s4 -90%", "S4 still leads term 1, but its clock is slow: its heartbeats are 500 ms apart."},
+		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts break the tie."},
+		{figure2, "disk 400ms; append c1 x A", "S4's commit of A waits for slow disks: a majority must write it first."},
+		{figure2, "partition s4 s5 | s1 s2 s3", "S4 now reaches only S5. The others will miss its heartbeats."},
+		{figure2, "add s6 s7; 1s; partition s6 s7; 1s; promote s6 s7 joint", "S6 is not promoted yet: it is cut off from the leader, S4. Press Heal."},
+		{"", partition + "get c1 x via s4", `C1's Get of x returns "".`},
+		{"", partition + "140ms; get c1 x via s4", "C1 gets no result for its Get from S4, and does not retry."},
+		{"", partition + "1s; get c1 x via s4", "C1 gets no result for its Get from S4, and does not retry."},
+	} {
+		t.Run(c.steps, func(t *testing.T) {
+			p := newPlayer(t, "seed 42\n"+c.header)
+			p.do("1010ms; " + c.steps)
+			for range 1000 {
+				if p.said(c.want) {
+					return
+				}
+				if p.sentence.Next == voice.Fire && c.header == figure2 && !strings.Contains(c.steps, "timeout") {
+					p.fail("the sentence proposes Fire")
+				}
+				p.play(time.Millisecond, 0)
+			}
+			p.fail("no sentence says %q", c.want)
+		})
+	}
+}
+
+// After a jump, the voice does not know the entry that a slow disk is still replacing.
+func TestSentenceOfARemoval(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("timeout s1; 1s; partition s1 c1 | s2 s3 s4 s5; append c1 x A; 2s; disk s1 100ms; heal")
+	for range 100 {
+		p.play(5*time.Millisecond, 5*time.Millisecond)
+		p.jump()
+	}
+	if p.used["removal"] == 0 {
+		p.fail("no sentence tells the removal")
+	}
+}
+
+func TestAResultIsUnconfirmedWithoutARule(t *testing.T) {
+	p := newPlayer(t, "without session-table\n")
+	p.do("1s; put c1 x 1")
+	p.play(time.Second, 0)
+	if p.used["unconfirmed result"] == 0 {
+		p.fail("no sentence tells the result")
+	}
+}
+
+func TestSlowDisksAreNoObstacleForAnIdleLeader(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("1s; disk 400ms; 1s; append c1 x A; 5s")
+	if p.claim.obstacle || p.sentence.Next != voice.Fire {
+		p.fail("the sentence names an obstacle, or does not propose Fire")
 	}
 }
 
