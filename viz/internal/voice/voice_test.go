@@ -66,6 +66,7 @@ func (p *player) expectObstacle() (stalled bool) {
 	const tick, ticks = 20 * time.Millisecond, 50
 	p.play(4*time.Second, tick)
 	named, proposed := 0, 0
+	isServingSlowly := !isIdle(p) && !p.hasNoLeader() && p.view.Network.Disk > p.view.Timing.ElectionMax
 	for range ticks {
 		p.play(tick, tick)
 		if p.claim.obstacle {
@@ -81,7 +82,6 @@ func (p *player) expectObstacle() (stalled bool) {
 	}
 	// No control helps against a wiped disk, a wrong clock or a slow link.
 	hasRemedy := !(stalled && p.view.BrokenAssumptions) && !p.hasOddTiming()
-	isServingSlowly := !isIdle(p) && !p.hasNoLeader() && p.view.Network.Disk > p.view.Timing.ElectionMax
 	if hasRemedy && !isServingSlowly && len(p.view.Verdict.Violations) == 0 && proposed == 0 && p.view.Network.Loss == 0 {
 		p.fail("the story rests, and no sentence proposes a step")
 	}
