@@ -102,14 +102,18 @@ func (m *model) pass() {
 	}
 }
 
+// scripted reports whether the run is more than free play.
+func (m *model) scripted() bool {
+	return m.guide.Active() || m.lesson != nil || m.player.Recording != nil || len(m.player.Base.Steps) > 0
+}
+
 // sentenceIn returns the input of the sentence. Only free play proposes the next action.
 func (m *model) sentenceIn() sentence.In {
 	p, c := m.player, &m.code
-	scripted := m.guide.Active() || m.lesson != nil || p.Recording != nil || len(p.Base.Steps) > 0
 	return sentence.In{
 		Player:     p,
 		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
-		Invite:     !scripted && !m.presenting,
+		Invite:     !m.scripted() && !m.presenting,
 		AwaitsPlay: m.awaitsPlay() && !m.presenting,
 		Hidden:     m.guide.Active() && !m.guide.Strayed() || m.lesson != nil || m.tipNow().title != "",
 		Controls:   m.proposedControls(),

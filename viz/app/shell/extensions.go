@@ -32,7 +32,7 @@ func (m *model) offerExtensions() {
 	}
 	// A scenario with stops tells its own story, and a replay cannot repeat random faults.
 	scripted := m.acts == 0 || m.guide.Active() || len(m.player.Base.Config.Faults) > 0
-	if scripted || !m.showsTips() || m.tipNow().title != "" {
+	if scripted || !m.showsTips() || m.tipNow().title != "" || m.tipYields() {
 		return
 	}
 	m.problems.offered[p.Kind] = true

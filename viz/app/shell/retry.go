@@ -32,7 +32,7 @@ func loseReply(m *model) intent {
 // retryTip follows a lost reply from the action to the result of the retry.
 func (m *model) retryTip() (t tip) {
 	l := m.player.World.LostReply()
-	client, op := names.Client(l.Client), script.Visible(string(cluster.AppendOperation(nil, &l.Op)))
+	client, op := names.Client(l.Client), operationName(&l.Op)
 	if !m.player.Playing {
 		t.next = menuItem{Label: "Play", Intent: playPause{}}
 	}
@@ -41,8 +41,8 @@ func (m *model) retryTip() (t tip) {
 		t.title = "The next reply will be lost"
 		t.text = "The servers will carry out the operation, but its client will not hear of it."
 		if !slices.ContainsFunc(m.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
-			t.text = "No client waits for a reply now. Send some Appends, and watch the replies."
 			t.next = menuItem{Label: m.choices().FireLabel(), Intent: andPlay{pressCommand("fire")}}
+			t.text = "The servers will carry out an operation, but its client will not hear of it. Press " + t.next.Label + "."
 		}
 	case l.Event < m.tips.since:
 		return tip{}
@@ -54,9 +54,11 @@ func (m *model) retryTip() (t tip) {
 	case off && l.Repeated != 0:
 		t.title = "The retry took effect again"
 		t.tone = widget.Violated
+		t.lesson = m.lessonOffer()
 		t.text = fmt.Sprintf("Without the session table, %s's %s was applied twice. This violates exactly once.%s", client, op, m.valueText(l.Op.Key))
 		if len(m.travel.Futures()) > 1 {
 			t.next = menuItem{Label: "Compare the two futures", Intent: compareFutures{}}
+			t.shortNext = "Compare futures"
 		}
 		if m.tab != tabKeys {
 			t.other = menuItem{Label: "Show the values", Intent: showTab{tabKeys}}
@@ -75,6 +77,22 @@ func (m *model) retryTip() (t tip) {
 	return t
 }
 
+// operationName names a write within a sentence: "Append of M".
+func operationName(op *kv.Op) string {
+	switch op.Kind {
+	case kv.Append:
+		if value := valueEnd([]byte(op.Value)); value == "" || strings.Contains(value, " ") {
+			return `Append of "` + value + `"`
+		}
+		return "Append of " + valueEnd([]byte(op.Value))
+	case kv.Put:
+		return "Put to " + valueEnd([]byte(op.Key))
+	case kv.CompareAndSwap:
+		return "compare-and-swap on " + valueEnd([]byte(op.Key))
+	}
+	return "operation"
+}
+
 // harmlessTip explains a retry that a session table has recognized.
 func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 	did := "sent the saved reply"
@@ -89,7 +107,7 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 		}
 	}
 	t := tip{
-		title: "The retry did no harm", tone: widget.Right,
+		title: "The retry did no harm", tone: widget.Right, lesson: m.lessonOffer(),
 		text: fmt.Sprintf("%s found %s's request #%d in its session table, and %s. The %s %s.%s",
 			names.Server(l.By), client, l.Seq, did, op, outcome, m.valueText(l.Op.Key)),
 	}
@@ -98,6 +116,7 @@ func (m *model) harmlessTip(l *cluster.LostReply, client, op string) tip {
 	}
 	if m.hasRule(sessionTable) && !slices.Contains(m.view.Without, sessionTable) {
 		t.next = menuItem{Label: "Replay without the table", Intent: withoutSessions{l.Recognized}}
+		t.shortNext = "Without the table"
 	}
 	if m.tab != tabKeys {
 		t.other = menuItem{Label: "Show the session tables", Intent: showTab{tabKeys}}

@@ -40,7 +40,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			r.click("tip/next")
 			r.awaitTip("reply is lost")
 			token := r.player.World.LostReply().Op.Value
-			if text := r.awaitTip("no harm"); !strings.Contains(text, "append x "+token+" took effect once") || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
+			if text := r.awaitTip("no harm"); !strings.Contains(text, "The Append of "+token+" took effect once") || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
 				t.Fatalf("seed %d: x is %s, and the tip says %q", seed, r.x(), text)
 			}
 			checkLayout(t, r)
@@ -58,6 +58,42 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 				t.Errorf("seed %d: x is %s in the first future", seed, r.x())
 			}
 		}
+	}
+}
+
+func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
+	for _, size := range []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}} {
+		for _, replays := range []bool{false, true} {
+			r := open(t, size).lead()
+			r.perform("lose reply")
+			r.click("tip/next")
+			r.awaitTip("no harm")
+			if replays {
+				r.click("tip/next")
+				r.awaitTip("again")
+			}
+			checkLayout(t, r)
+			r.node("tip/next")
+			r.click("tip/lesson")
+			if title := r.stopsTitle(); !strings.HasPrefix(title, "Lesson 1 of") || r.tipNow().title != "" {
+				t.Errorf("at %v, the tip opens %q", size, title)
+			}
+		}
+	}
+}
+
+func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.click("button/lose")
+	r.find("tip/text", "Press "+r.node("tip/next").Label+".")
+	r.click("button/crash")
+	if r.cardNow().ID != headline.SentenceID {
+		t.Fatalf("the tip %q hides the crash", r.tipNow().title)
+	}
+	r.perform("1s", "append c1 x A")
+	r.player.Playing = true
+	if text := r.awaitTip("reply is lost"); !strings.Contains(text, "its Append of A took effect") {
+		t.Errorf("the tip says %q", text)
 	}
 }
 

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftarium/kv"
@@ -20,6 +21,8 @@ type tip struct {
 	more        string // a remark for wide screens
 	tone        widget.Tone
 	next, other menuItem // its buttons; each may be empty
+	lesson      menuItem // the way to the course, at the end of a story
+	shortNext   string   // the label of next where the lesson needs its room
 }
 
 // tips records the event that has a tip.
@@ -27,6 +30,8 @@ type tips struct {
 	since netsim.EventID // the event; 0 if there is no tip
 	// write returns the tip at the playhead. It is nil for a lost reply, whose tip holds in all futures.
 	write func(*model) tip
+	// yields leaves the place to the sentence until the reply is lost.
+	yields bool
 }
 
 // closeTip closes the card of a tip.
@@ -38,7 +43,7 @@ func (closeTip) apply(m *model) {
 }
 
 // followAction opens or closes the tip after an action. The tip of a lost reply survives further
-// actions until the fate of the retry is known.
+// actions until the fate of the retry is known, but they hide it until the reply is lost.
 func (m *model) followAction(a script.Action) {
 	l := m.player.World.LostReply()
 	awaitsRetry := l.Waits && l.Recognized == 0 && l.Repeated == 0
@@ -46,6 +51,7 @@ func (m *model) followAction(a script.Action) {
 	if !pending || m.tips.write != nil {
 		m.tips = tips{}
 	}
+	m.tips.yields = m.tips.since != 0 && m.player.World.LosesReply()
 	switch a := a.(type) {
 	case script.LoseReply:
 		m.tips = tips{since: m.view.Events}
@@ -82,22 +88,49 @@ func (m *model) tipNow() tip {
 		return tip{}
 	case t.write != nil:
 		return t.write(m)
+	case m.tipYields():
+		return tip{}
 	}
 	return m.retryTip()
 }
 
+// tipYields reports whether the tip of a lost reply is hidden, and will return.
+func (m *model) tipYields() bool { return m.tips.yields && m.player.World.LosesReply() }
+
+// lessonOffer returns the button that opens the due lesson from free play, or the zero menuItem.
+func (m *model) lessonOffer() menuItem {
+	due := m.library.DueLesson(&m.course)
+	if due == nil || m.embedded || m.scripted() {
+		return menuItem{}
+	}
+	return menuItem{Label: "Lesson " + strconv.Itoa(m.library.LessonNumber(due.Name)), Intent: openListed{due, savedStep}}
+}
+
 // tipID is the ID of the card of a tip.
 const tipID = "tip"
+
+// roomForLessonOffer is the width from which the buttons of a tip with a lesson have their long labels.
+const roomForLessonOffer = 388
 
 // tipCard returns the card of the tip.
 func (s *Shell) tipCard() headline.Card {
 	t, wide := s.tipNow(), !narrow(s.size)
 	c := headline.Card{ID: tipID, Caption: widget.Caption{Title: t.title, Lead: t.title, Tone: t.tone, Text: strings.ReplaceAll(t.text, "\n", " ")}}
 	c.Buttons = []ui.Button{closeButton(s.on("tip/close", closeTip{}))}
+	if t.lesson.Intent != nil && s.size.X < roomForLessonOffer {
+		t.next.Label = t.shortNext
+	} else {
+		t.lesson.Label = "Go to " + strings.ToLower(t.lesson.Label)
+	}
 	if t.next.Intent != nil {
 		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/next", t.next.Intent), Label: t.next.Label, Kind: ui.Primary})
 	}
-	if t.other.Intent != nil && wide {
+	hasRoom := wide
+	if t.lesson.Intent != nil {
+		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/lesson", t.lesson.Intent), Label: t.lesson.Label})
+		hasRoom = s.size.X >= fullBar
+	}
+	if t.other.Intent != nil && hasRoom {
 		c.Buttons = append(c.Buttons, ui.Button{ID: s.on("tip/other", t.other.Intent), Label: t.other.Label, Kind: ui.Link})
 	}
 	if t.more != "" && wide {
