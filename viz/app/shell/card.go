@@ -125,13 +125,16 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	case len(off) == 1 && !preset:
 		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")
 	default:
-		add("rules/off", showDialog{dialogRules}, name, "without "+strings.Join(s.view.Without, ", "))
+		add(rulesID, showDialog{dialogRules}, name, "without "+strings.Join(s.view.Without, ", "))
 	}
 	if t := s.toast; t != nil && (t.Undo > 0 || t.swap != nil) {
 		add("toast/undo", undo{}, "Undo", t.Line)
 	}
 	return list
 }
+
+// rulesID is the ID of the note or link that names the rules.
+const rulesID = "rules/off"
 
 // rulesNote returns the name of a preset without some rules, or the zero Node. It is no link, because
 // the first screen has enough controls.
@@ -140,7 +143,7 @@ func (s *Shell) rulesNote() ui.Node {
 	if name == "" || !preset || s.presenting {
 		return ui.Node{}
 	}
-	return ui.Node{ID: "rules/off", Label: name}
+	return ui.Node{ID: rulesID, Label: "Rules: " + name}
 }
 
 // notice returns the text of the headline's foot line, or the zero Node.

@@ -25,7 +25,7 @@ func (r *rig) wantPaper(when string) {
 	if want := []string{checkQuorum, stickiness, preVote}; !slices.Equal(off, want) {
 		r.t.Errorf("%s, the run is without %v, want %v", when, off, want)
 	}
-	if got := r.node("rules/off").Label; got != paperName {
+	if got := r.node("rules/off").Label; got != "Rules: "+paperName {
 		r.t.Errorf("%s, the rules are called %q", when, got)
 	}
 }
@@ -57,6 +57,19 @@ func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 			r.wantPaper("after " + name)
 		}
 	}
+}
+
+func TestTheNameOfTheRulesHasATooltip(t *testing.T) {
+	r := open(t, laptop)
+	at := r.node("rules/off").Rect.Center()
+	for range tooltipDelay + 2 {
+		r.move(at)
+	}
+	if text := strings.Join(r.textsIn(r.tip), " "); !strings.Contains(text, "Figure 2 of the Raft paper") {
+		t.Errorf("the tooltip says %q", text)
+	}
+	r.clickAt(at)
+	r.did()
 }
 
 func TestFilesAndAddressesHaveAllRules(t *testing.T) {

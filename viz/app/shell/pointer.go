@@ -70,6 +70,8 @@ func (s *Shell) point(in *ui.Input) {
 		if n := s.tree.At(in.Pointer); n != nil {
 			id = n.ID
 			over = s.scratch.Thing(id)
+		} else if note := s.tree.Find(rulesID); note != nil && note.Rect.Contains(in.Pointer) && !in.Touch {
+			id = rulesID // it is no control, but has a tooltip
 		}
 	}
 	if in.Touch {
