@@ -7,8 +7,8 @@ import (
 )
 
 // footMargin is the room below the ring or the islands, at scale 1. With their padding, it holds the
-// foot line. It is there without a foot line too, so that a hint does not move the servers.
-const footMargin = 10
+// foot line or a duplicate. It is there without them too, so that they do not move the servers.
+const footMargin = 16
 
 // arrange places the servers and clients of v in g.Area. The clients get the room of the largest cards,
 // so that a further client does not move the servers.

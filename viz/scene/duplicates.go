@@ -42,11 +42,11 @@ func (t *texts) repeat(x *cluster.Execution) *texts {
 // duplicateShown is the virtual time for which a duplicate stays on the stage.
 const duplicateShown = time.Second
 
-// recentDuplicate returns the duplicate to show, or nil. It is gone once its client's next operation
-// has begun or, under load, has taken effect.
+// recentDuplicate returns the duplicate to show, or nil. It is gone after the next action, and once its
+// client's next operation has begun or, under load, has taken effect.
 func recentDuplicate(v *cluster.View, o *Options) *cluster.DuplicateView {
 	d := &v.Service.Duplicate
-	if d.Of == nil || o.Asking || v.Now.Sub(d.At) > duplicateShown || loaded(v) && !o.Labels {
+	if d.Of == nil || o.Asking || o.Acted > d.At || v.Now.Sub(d.At) > duplicateShown || loaded(v) && !o.Labels {
 		return nil
 	}
 	s := v.Server(d.Server)
@@ -97,7 +97,7 @@ func (sv *service) duplicate(d *cluster.DuplicateView, r draw.Rect) {
 	case room < 700:
 		outcome = brief
 	}
-	r = r.Inset(sv.pt(3))
+	r = r.Inset(min(sv.pt(3), (r.H-sv.pt(17))/2))
 	write := func(text string, font draw.Font, fill, ink draw.Color) {
 		if text != "" {
 			box := cutLeft(&r, sv.width(text, font, sv.size)+sv.pt(10))

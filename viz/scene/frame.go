@@ -48,6 +48,8 @@ type Options struct {
 	Causes []Thing
 	// Subject has the things that the sentence, or an answer, is about.
 	Subject Subject
+	// Acted is the time of the last action. It ends the story of an earlier duplicate.
+	Acted netsim.Time
 	// Asking omits the remarks on quorums and logs, which would answer an open question.
 	Asking bool
 	// Whole narrows the cells so that short logs show from index 1.

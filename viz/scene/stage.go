@@ -108,7 +108,7 @@ func (st *stage) foot(area draw.Rect) {
 	row := draw.Rect{X: area.X + st.pt(6), Y: area.Y + area.H - st.pt(18), W: area.W - st.pt(12), H: st.pt(18)}
 	hasRoom := area.H >= st.pt(roomForFoot) && row.W >= st.pt(300)
 	if d := recentDuplicate(st.View, &st.Options); d != nil && st.Options.Hint == "" && !loaded(st.View) && hasRoom {
-		row.Y, row.H = row.Y-st.pt(8), st.pt(25)
+		row.Y, row.H = row.Y-st.pt(4), st.pt(21)
 		st.service(row, sizeBody, sizeNote).duplicate(d, row)
 		st.take(row)
 		return

@@ -39,6 +39,7 @@ func (s *Shell) Layout() bool {
 	f.Options.Narrow = narrow(s.size)
 	f.Options.Touch = c.Touch
 	f.Options.Key = s.ownKey()
+	f.Options.Acted = s.lastActionTime()
 	f.Options.Still = !s.selectionOpensDetails()
 	f.Options.Causes = s.story.Causes(s.view)
 	s.phone = f.Options.Narrow

@@ -1,8 +1,11 @@
 package shell
 
 import (
+	"iter"
 	"time"
 
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/logs"
@@ -24,6 +27,25 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}
 	s.stage.Draw(s.surface(), f, r, in)
+}
+
+// lastActionTime returns the time of the last action apart from commentary, or 0. Only a duplicate
+// needs it, so it is 0 in a run without one.
+func (m *model) lastActionTime() netsim.Time {
+	if m.view.Service.Duplicate.Of == nil {
+		return 0
+	}
+	return lastAction(m.player.World.Performed()).At
+}
+
+// lastAction returns the first of the steps, newest first, that is no commentary, or the zero Step.
+func lastAction(steps iter.Seq2[int, script.Step]) script.Step {
+	for _, st := range steps {
+		if !script.Commentary(script.Final(st.Action)) {
+			return st
+		}
+	}
+	return script.Step{}
 }
 
 // labels reports whether message labels are readable at the present speed.

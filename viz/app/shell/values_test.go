@@ -145,6 +145,29 @@ func TestEachViewShowsADuplicate(t *testing.T) {
 	}
 }
 
+func TestADuplicateCoversNoServerAndLeavesWithTheNextAction(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, wide} {
+		r := open(t, size).lead()
+		r.perform("lose reply", "append c1 x A")
+		r.player.Playing = true
+		r.awaitTip("no harm")
+		for _, i := range []intent{Say{}, closeTip{}} {
+			r.Apply(i)
+			r.Layout()
+			foot, radius := r.node("stage/duplicate").Rect, r.stage.Geometry().Radius
+			for id := range r.view.Servers {
+				if ring := r.position(id+1).Y + radius*1.17; ring > foot.Y {
+					t.Errorf("at %v, the ring of S%d ends at %v, below %v", size, id+1, ring, foot.Y)
+				}
+			}
+		}
+		r.perform("1ms", "crash leader")
+		if r.tree.Find("stage/duplicate") != nil {
+			t.Errorf("at %v, the duplicate outlasts a crash", size)
+		}
+	}
+}
+
 func TestADoubledPieceIsRed(t *testing.T) {
 	for _, rule := range []string{"session-table", "one-sequence-number"} {
 		r := openService(t, pageSizes[0], "without "+rule)
