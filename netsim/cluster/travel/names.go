@@ -78,9 +78,9 @@ func (r *Run) difference(f, other *Future) string {
 	added, missing := r.firstExtra(theirs, ours), r.firstExtra(ours, theirs)
 	switch {
 	case added != nil && (missing == nil || added.At <= missing.At):
-		return whatIf(added.Action, "had")
+		return whatIf(added, f.steps, "had")
 	case missing != nil:
-		name, line := whatIf(missing.Action, "had not"), missing.Action.String()
+		name, line := whatIf(missing, other.steps, "had not"), missing.Action.String()
 		if slices.ContainsFunc(theirs, func(st script.Step) bool { return st.Action.String() == line }) { // it happens at another time
 			name += " at " + missing.At.Duration().Truncate(time.Millisecond).String()
 		}
@@ -100,9 +100,14 @@ func (r *Run) firstExtra(steps, others []script.Step) *script.Step {
 	return nil
 }
 
-// whatIf returns the name for an action that "had" or "had not" happened.
-func whatIf(a script.Action, had string) string {
-	subject, participle := clause(a)
+// whatIf returns the name for a step that "had" or "had not" happened. It points into steps.
+func whatIf(st *script.Step, steps []script.Step, had string) string {
+	subject, participle := clause(st.Action)
+	if p, ok := st.Action.(script.Partition); ok {
+		if before := partitionBefore(st, steps); before != nil {
+			subject, participle = changeOfSides(before, p)
+		}
+	}
 	name := []rune("what if " + subject + " " + had + " " + participle)
 	if len(name) > script.MaxName {
 		name = append(name[:script.MaxName-1], '…')

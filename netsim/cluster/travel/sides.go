@@ -1,0 +1,64 @@
+package travel
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/netsim/cluster/script"
+)
+
+// This file names a partition that replaces another one.
+
+// partitionBefore returns the last action before a step that has divided the network, unless the
+// network has healed since. Otherwise it returns nil. st points into steps.
+func partitionBefore(st *script.Step, steps []script.Step) (last script.Action) {
+	for i := 0; i < len(steps) && &steps[i] != st; i++ {
+		switch a := steps[i].Action.(type) {
+		case script.Partition, script.Isolate:
+			last = a
+		case script.Heal:
+			last = nil
+		}
+	}
+	return last
+}
+
+// changeOfSides returns the subject and the past participle for a partition that follows another one.
+func changeOfSides(before script.Action, after script.Partition) (subject, participle string) {
+	var movers []script.Endpoint
+	if old, ok := before.(script.Partition); ok {
+		all := slices.Concat(after.Groups...)
+		for _, e := range all {
+			if agreeWithout(old, after, all, e) {
+				movers = append(movers, e)
+			}
+		}
+	}
+	if len(movers) != 1 {
+		return "the partition", "changed"
+	}
+	return words.Upper(movers[0]), "changed sides"
+}
+
+// agreeWithout reports whether two partitions group the endpoints alike, apart from one.
+func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, but script.Endpoint) bool {
+	forth, back := map[int]int{}, map[int]int{}
+	for _, e := range endpoints {
+		if e == but {
+			continue
+		}
+		i, k := groupOf(p, e), groupOf(q, e)
+		to, hasTo := forth[i]
+		from, hasFrom := back[k]
+		if hasTo && to != k || hasFrom && from != i {
+			return false
+		}
+		forth[i], back[k] = k, i
+	}
+	return true
+}
+
+// groupOf returns the position of an endpoint's group, or -1 if the partition does not name it.
+func groupOf(p script.Partition, e script.Endpoint) int {
+	return slices.IndexFunc(p.Groups, func(g []script.Endpoint) bool { return slices.Contains(g, e) })
+}
