@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"slices"
 	"strings"
 
 	"raftarium/kv"
@@ -181,6 +182,10 @@ func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) (long, short
 		return "", "expired", th.Warning
 	case c.Completed == 0:
 		return "", "idle", th.Dim
+	case c.LastOp.Kind == kv.Get && len(c.Last.Value) > 0 && wasReplaced(st.View, c.LastOp.Key, c.Last.Index):
+		long = t.str("reads ").str(headBytes(c.Last.Value)).end()
+		long = st.fit(long, draw.Sans, sizeBody, max(p.rect.W*0.93-st.pt(8), st.pt(80)))
+		return long, strings.TrimPrefix(long, "reads "), th.OK
 	case c.LastOp.Kind == kv.Get:
 		long = t.str("reads ").str(tailBytes(c.Last.Value, 7)).end()
 		return long, long[len("reads "):], th.OK
@@ -203,6 +208,33 @@ func (st *stage) requests(c *cluster.ClientView) bool {
 		}
 	}
 	return false
+}
+
+// wasReplaced reports whether the last known write to a key, up to an index, replaced its value. Such a
+// value is shortened at its end. Otherwise the end has the newest Appends. An index of 0 is no limit.
+func wasReplaced(v *cluster.View, key string, index raft.Index) bool {
+	list := v.Service.Executions
+	if index > 0 {
+		list = upTo(list, index)
+	}
+	for _, x := range slices.Backward(list) {
+		replaces := x.Op.Kind == kv.Put || x.Swapped
+		if x.Op.Key == key && !x.Skipped && (replaces || x.Op.Kind == kv.Append) {
+			return replaces && !loaded(v) // the values of a load differ at the end
+		}
+	}
+	return false
+}
+
+// headMost is more bytes of a value than a card or a column has room for.
+const headMost = 64
+
+// headBytes returns the start of a value.
+func headBytes[V string | []byte](v V) string {
+	if len(v) <= headMost {
+		return script.Visible(string(v))
+	}
+	return script.Visible(strings.ToValidUTF8(string(v[:headMost]), "")) + text.Ellipsis
 }
 
 // tailBytes returns the last n bytes of a value, from the start of a word if possible.

@@ -91,6 +91,18 @@ func (g *Geometry) port(e script.Endpoint) (p draw.Point, clear float32, side in
 	return p, 0, noSide, false
 }
 
+// besideCards moves a bead of radius r out of the cards in a column of clients, to their right.
+func (g *Geometry) besideCards(p draw.Point, r float32) draw.Point {
+	for i := range g.clients {
+		c := &g.clients[i]
+		inRow := c.side == noSide && g.shared.row
+		if right := c.rect.X + c.rect.W; !inRow && p.X > right-r && c.rect.Inset(-r).Contains(p) {
+			p.X = right + r
+		}
+	}
+	return p
+}
+
 // path is the way of the messages from one endpoint to another. It runs slightly to the right of the
 // link, so that the two directions are side by side, and bends around other servers.
 type path struct {

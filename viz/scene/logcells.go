@@ -85,8 +85,8 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 	th, t, e := lt.theme, &lt.texts, s.Raft.Entry(i)
 	whole, old, repeat := lt.span(i, i, y), overwritten(s, i), repeatAt(lt.View, s, i)
 	r, label, ink := whole, lt.cellLabel(e), th.Text
-	if old != nil && overwriteIsRecent(s) {
-		r = lt.shareCell(old, whole)
+	if old != nil && (overwriteIsRecent(s) || i == lt.Options.Subject.Index) {
+		r = lt.shareCell(old, e, whole)
 	}
 	switch {
 	case repeat == nil:
@@ -187,6 +187,10 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 	default:
 		font, size = draw.Sans, sizeNote
 		narrow := lt.narrowLabel(e)
+		if start := lt.startOfPut(e, narrow, room); start != "" {
+			label = start
+			break
+		}
 		// A label without its end, or with only a few letters, would tell nothing.
 		short := lt.fitCell(narrow, font, sizeNote, room)
 		if short != narrow.text && (room < lt.pt(34) || strings.HasSuffix(short, text.Ellipsis)) {
@@ -218,6 +222,21 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + lt.pt(3)}, draw.Point{X: x, Y: r.Y + r.H - lt.pt(3)})
 	}
 	lt.text(draw.Point{X: r.X + r.W - lt.pt(3), Y: c.Y}, term, draw.Sans, sizeNote, draw.Right, ink)
+}
+
+// startOfPut shortens the label of a Put at its end. It returns "" for another entry, if too little of
+// the value remains, and under load, whose values differ at the end.
+func (lt *logTable) startOfPut(e *raft.Entry, label cellText, w float32) string {
+	op := lt.decoded(e).command
+	if op.Kind != kv.Put || loaded(lt.View) {
+		return ""
+	}
+	value := headBytes(op.Value)
+	start := lt.fit(lt.texts.begin().str(label.text[:label.value]).str(value).end(), draw.Sans, sizeNote, w)
+	if len(start) < label.value+2+len(text.Ellipsis) {
+		return ""
+	}
+	return start
 }
 
 func (cv *canvas) termText(term raft.Term) string {
@@ -296,17 +315,21 @@ func rowEnd(s *cluster.ServerView) raft.Index {
 	return s.Raft.Last()
 }
 
-// shareCell draws an overwritten entry in a part of its successor's cell r, if both have room. It
-// returns the rest of the cell.
-func (lt *logTable) shareCell(old *raft.Entry, r draw.Rect) draw.Rect {
-	part := r
+// shareCell draws an overwritten entry in a part of its successor's cell r, if both have room. In the
+// subject's column, or beside a no-op, the successor needs room only for its term. It returns the rest of
+// the cell.
+func (lt *logTable) shareCell(old, successor *raft.Entry, r draw.Rect) draw.Rect {
+	part, least := r, lt.pt(30)
+	if old.Index == lt.Options.Subject.Index || successor.Kind == raft.EntryNoOp {
+		least = lt.pt(24)
+	}
 	switch {
 	case r.H >= lt.pt(twoLinesHigh):
 		part.H = max(lt.pt(14), r.H*0.33)
 		r.Y, r.H = r.Y+part.H+lt.pt(1), r.H-part.H-lt.pt(1)
-	case r.W >= lt.pt(30):
+	case r.W >= least:
 		gap := lt.pt(2)
-		part.W = min(lt.struckWidth(old), r.W/2) - gap
+		part.W = min(lt.struckWidth(old), max(r.W/2, lt.pt(16))) - gap
 		r.W -= part.W + gap
 		part.X += r.W + gap
 	default:

@@ -271,6 +271,13 @@ func (lt *logTable) arrangeColumns(entries float32) {
 	}
 }
 
+// subjectIsOverwritten reports whether the subject is an entry that its server has overwritten.
+func (lt *logTable) subjectIsOverwritten() bool {
+	subject := &lt.Options.Subject
+	s := lt.View.Server(subject.Server)
+	return s != nil && subject.Voters == 0 && overwritten(s, subject.Index) != nil
+}
+
 // arrangeCells chooses the width of the cells and the visible indexes. Cells narrow in a few steps as
 // the logs grow, and the logs scroll when the labels would lose their room.
 func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
@@ -293,6 +300,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 		for k := max(s.Raft.FirstIndex(), max(lt.Last, lookBack)-lookBack+1); k <= s.Raft.Last() && !loaded(v); k++ {
 			if e := s.Raft.Entry(k); e.Kind != raft.EntryNoOp {
 				w := min(lt.width(lt.cellLabel(e), draw.SansBold, sizeNote), lt.pt(84))
+				if kind := lt.decoded(e).command.Kind; (kind == kv.Put || kind == kv.Append) && 3*(w+around) > room {
+					w = min(w, max(room/4-around-1, lt.pt(24))) // one long value must not hide the other entries
+				}
 				if e.Term > 9 && lt.high < lt.pt(stackedHigh) {
 					w += lt.pt(7) // a second digit
 				}
@@ -335,6 +345,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	lt.First = lt.MaxFirst()
 	if !scroll.Follow {
 		lt.First = min(float32(int(max(scroll.First, 0)+0.5)), lt.First)
+	}
+	if scroll.Follow && lt.subjectIsOverwritten() {
+		lt.First = min(lt.First, float32(lt.Options.Subject.Index-1))
 	}
 	if scroll.Follow || lt.shared > 0 {
 		lt.First = max(lt.First, float32(base))

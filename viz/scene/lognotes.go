@@ -134,7 +134,9 @@ func (lt *logTable) rowNote(n logNote, from raft.Index, y float32) raft.Index {
 			ground.Y -= ground.H / 2
 			ground.H *= 2
 		}
-		lt.interruptFrame(ground)
+		ground.X, ground.W = r.X-lt.gap/2-1, ground.W+2*indent+lt.gap
+		ground.Y, ground.H = ground.Y-indent, ground.H+2*indent
+		lt.interruptFrame(ground.Intersect(draw.Rect{X: ground.X, Y: y, W: ground.W, H: lt.high}))
 		if lines[1] != "" {
 			at.Y -= lt.pt(size * 0.65)
 			lt.text(draw.Point{X: at.X, Y: at.Y + lt.pt(size*1.3)}, lines[1], font, size, draw.Left, color)

@@ -207,10 +207,14 @@ func (lt *logTable) columnValue(c int, s *cluster.ServerView) (text string, know
 	case c == columnCommit:
 		return t.num(uint64(s.Raft.Commit)).end(), true
 	}
-	if value, _ := valueAt(s, lt.key); len(value) > 0 {
+	switch value, _ := valueAt(s, lt.key); {
+	case len(value) == 0:
+		return `""`, false
+	case slices.Contains(value[:min(len(value), headMost)], ' ') && wasReplaced(lt.View, lt.key, s.KV.Applied): // its last word would pass for the value
+		return lt.fit(headBytes(value), draw.SansBold, sizeNote, lt.columns[c].w), true
+	default:
 		return lt.valueEnd(value, draw.SansBold, lt.columns[c].w), true
 	}
-	return `""`, false
 }
 
 // voters returns the voters of a server's configuration: "1–3", or "1–3 & 1–5" in joint consensus.

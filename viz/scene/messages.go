@@ -192,6 +192,9 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	at.tail = at.head - pitch*float32(max(len(beads)-1, 0))
 	at.p = w.at(max(at.head, 0))
 	at.d, at.near = direction(at.p, w.at(max(at.head, 0)+1)), g.nearest(at.p)
+	if at.lettered && (m.From.Client != 0 || m.To.Client != 0) {
+		at.p = g.besideCards(at.p, r)
+	}
 	st.mem.spots = append(st.mem.spots, at)
 
 	me := ThingMessage(m.ID)
@@ -262,6 +265,9 @@ func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) 
 			return
 		}
 		b.at = w.at(s)
+		if i == 0 && s >= 0 {
+			b.at = at.p
+		}
 		if i < len(st.inMessage) && st.highlighted(st.inMessage[i]) {
 			st.List.Circle(b.at, r+3.5, 0, st.theme.Text, 2)
 		}

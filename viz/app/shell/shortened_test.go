@@ -1,0 +1,89 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/voice"
+)
+
+func TestAPhoneShowsTheEntryThatTheSentenceCallsOverwritten(t *testing.T) {
+	for _, size := range []draw.Point{handset, {X: 360, Y: 640}, {X: 320, Y: 568}} {
+		l := &listener{rig: open(t, size)}
+		l.player.Playing = true
+		l.note()
+		for _, step := range []struct {
+			proposal voice.Step
+			button   func(*model) intent
+		}{{voice.Fire, fire}, {voice.Partition, partition}, {voice.Fire, fire}, {voice.Heal, heal}} {
+			l.awaitProposal(step.proposal)
+			l.press(step.button)
+		}
+		l.untilSaid("overwrites F")
+		l.play(time.Second / 2) // the server writes its disk
+		if text := l.sentenceNow().Text; !strings.Contains(text, "overwrites F") {
+			t.Fatalf("the sentence is %q already", text)
+		}
+		for strings.Contains(l.sentenceNow().Text, "overwrites F") {
+			l.Layout()
+			subject := l.sentenceNow().Subject
+			cell := l.node("cell/" + number(int64(subject.Server)) + "/" + number(int64(subject.Index)))
+			if texts := l.textsIn(cell.Rect); !slices.Contains(texts, "F") {
+				t.Fatalf("at %v, %s shows %q", size, cell.Label, texts)
+			}
+			l.play(20 * tickTime)
+		}
+	}
+}
+
+func TestAValueKeepsItsStartUnlessItGrowsByAppends(t *testing.T) {
+	r := open(t, laptop).lead()
+	for _, c := range []struct{ line, want string }{
+		{`put c1 x "hello world, and all the rest"`, "reads hello"},
+		{"append c1 x ABCDEFGH", "…BCDEFGH"},
+	} {
+		r.perform(c.line, "300ms", "get c2 x", "300ms")
+		texts := r.textsIn(r.node("client/2").Rect)
+		if !slices.ContainsFunc(texts, func(s string) bool { return strings.HasPrefix(s, c.want) }) {
+			t.Errorf("after %s, the client shows %q, want %q", c.line, texts, c.want)
+		}
+	}
+}
+
+func TestALongPutLeavesRoomForOtherEntriesOnAPhone(t *testing.T) {
+	r := open(t, handset).lead()
+	r.perform("fire 5 x", "500ms", `put c1 x "hello world, and all the rest"`, "300ms")
+	last := r.server(1).Raft.Last()
+	for i := range raft.Index(4) {
+		r.node("cell/1/" + number(int64(last-i)))
+	}
+	texts := r.textsIn(r.node("cell/1/" + number(int64(last))).Rect)
+	if !slices.ContainsFunc(texts, func(s string) bool { return strings.HasPrefix(s, "=he") }) {
+		t.Errorf("the cell of the Put shows %q", texts)
+	}
+	if texts := r.textsIn(r.node("logs/1").Rect); !slices.Contains(texts, "hello…") {
+		t.Errorf("the row lacks the start of the value: %q", texts)
+	}
+}
+
+func TestARequestAlongTheCardsKeepsItsLetter(t *testing.T) {
+	r := open(t, laptop)
+	r.perform("partition s3 s4 c2 c3 c4 c5 | s1 s2 s5 c1")
+	r.endGlide()
+	r.perform("fire 5 x from A")
+	for _, letter := range strings.Split("ABCDE", "") {
+		n := 0
+		for _, text := range r.textsIn(r.areas.stage) {
+			if text == letter {
+				n++
+			}
+		}
+		if n != 2 {
+			t.Errorf("%s is drawn %d times, want it on a card and on a request", letter, n)
+		}
+	}
+}
