@@ -80,13 +80,15 @@ func fireShareAndReopen(w *window) {
 	w.fit()
 	w.measure()
 	w.click("button/fire")
-	fired := w.until("a busy client", func(r report) bool { return r.State.Clients[0].Busy }).State
+	w.until("a busy client", func(r report) bool { return r.State.Clients[0].Busy && r.State.Playing })
+	w.click("button/play") // Fire has resumed time
+	fired := w.until("the pause", func(r report) bool { return !r.State.Playing }).State
 
 	address := share(w)
 	w.navigate(strings.Replace(address, "#", "?shared#", 1))
 	reopened := w.until("the page of the link", func(r report) bool { return r.Page == "?shared" && r.Ready }).State
 	sameMoment := reopened.Time == fired.Time && reopened.Digest == fired.Digest
-	if !sameMoment || !reopened.Clients[0].Busy {
+	if !sameMoment || reopened.Clients[0].Busy != fired.Clients[0].Busy {
 		w.t.Errorf("the link %s opens\n%+v, want\n%+v", address, reopened, fired)
 	}
 }
