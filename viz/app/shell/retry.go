@@ -157,7 +157,7 @@ func valueEnd(value []byte) string {
 type withoutSessions struct{ event netsim.EventID }
 
 func (i withoutSessions) apply(m *model) {
-	tips := m.tips
+	tips := tips{since: m.tips.since}
 	m.leave()
 	m.player.JumpToEvent(i.event-1, playback.Arrival{Arrived: func() {
 		if m.act(script.Without{Rules: []string{sessionTable}}, "") == nil {

@@ -97,6 +97,21 @@ func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
 	}
 }
 
+func TestAnActionAfterTheLossBringsTheSentenceBack(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.perform("lose reply", "append c2 x A")
+	r.player.Playing = true
+	r.awaitTip("reply is lost")
+	r.click("button/crash")
+	if r.cardNow().ID != headline.SentenceID {
+		t.Fatalf("the tip %q hides the crash", r.tipNow().title)
+	}
+	r.perform("2s")
+	r.awaitTip("no harm")
+	r.click("tip/next")
+	r.awaitTip("Without the session table")
+}
+
 func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	r := open(t, wide).lead().details()
 	r.key("L")

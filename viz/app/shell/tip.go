@@ -30,8 +30,27 @@ type tips struct {
 	since netsim.EventID // the event; 0 if there is no tip
 	// write returns the tip at the playhead. It is nil for a lost reply, whose tip holds in all futures.
 	write func(*model) tip
-	// yields leaves the place to the sentence until the reply is lost.
-	yields bool
+	// hiddenIn is the phase of a lost reply in which a later action has left the place to the sentence.
+	hiddenIn lossPhase
+}
+
+// lossPhase is the progress of the story of a lost reply.
+type lossPhase uint8
+
+const (
+	noLossPending lossPhase = iota // there is no loss, or the fate of its retry is known
+	lossArmed
+	retryAwaited
+)
+
+func (m *model) lossPhase() lossPhase {
+	switch l := m.player.World.LostReply(); {
+	case m.player.World.LosesReply():
+		return lossArmed
+	case l.Waits && l.Recognized == 0 && l.Repeated == 0:
+		return retryAwaited
+	}
+	return noLossPending
 }
 
 // closeTip closes the card of a tip.
@@ -43,15 +62,17 @@ func (closeTip) apply(m *model) {
 }
 
 // followAction opens or closes the tip after an action. The tip of a lost reply survives further
-// actions until the fate of the retry is known, but they hide it until the reply is lost.
+// actions until the fate of the retry is known, but they hide it until its next phase.
 func (m *model) followAction(a script.Action) {
-	l := m.player.World.LostReply()
-	awaitsRetry := l.Waits && l.Recognized == 0 && l.Repeated == 0
-	pending := m.player.World.LosesReply() || awaitsRetry
-	if !pending || m.tips.write != nil {
+	phase := m.lossPhase()
+	pending := phase != noLossPending
+	hasNoSequel := phase == retryAwaited && m.player.World.LostReply().Op.Kind == kv.Get
+	if !pending || hasNoSequel || m.tips.write != nil {
 		m.tips = tips{}
 	}
-	m.tips.yields = m.tips.since != 0 && m.player.World.LosesReply()
+	if m.tips.since != 0 {
+		m.tips.hiddenIn = phase
+	}
 	switch a := a.(type) {
 	case script.LoseReply:
 		m.tips = tips{since: m.view.Events}
@@ -95,7 +116,9 @@ func (m *model) tipNow() tip {
 }
 
 // tipYields reports whether the tip of a lost reply is hidden, and will return.
-func (m *model) tipYields() bool { return m.tips.yields && m.player.World.LosesReply() }
+func (m *model) tipYields() bool {
+	return m.tips.hiddenIn != noLossPending && m.tips.hiddenIn == m.lossPhase()
+}
 
 // lessonOffer returns the button that opens the due lesson from free play, or the zero menuItem.
 func (m *model) lessonOffer() menuItem {

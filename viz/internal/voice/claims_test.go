@@ -533,6 +533,11 @@ var stateClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.linksAre(m.server(1), m, 3) && p.isMajority(m.number(4))
 		}},
+	{name: "cut-off server in a later term", pattern: `S# leads term #, but S# is cut off from it, and is already in a later term`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(3))
+			return leadsItsTerm(p, m) && running(s) && !p.connected(m.server(1), s) && s.Raft.Term > m.term(2)
+		}},
 	{name: "two leaders", pattern: `S# leads term #, and S# still leads term #`,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.leads(m.server(3), m.term(4)) }},
 	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in the order of the log)?`,

@@ -22,8 +22,10 @@ type fact struct {
 	lacksQuorum bool
 	// precedesOverwrite means that the log of its server is about to change, which the user should watch.
 	precedesOverwrite bool
-	at                netsim.Time         // of its event
-	holds             func(*Instant) bool // nil if the sentence cannot become false
+	// followsOverwrite means that it ends the story of an entry that has lost against another one.
+	followsOverwrite bool
+	at               netsim.Time         // of its event
+	holds            func(*Instant) bool // nil if the sentence cannot become false
 	// renew returns the fact with its present numbers. It is nil if they cannot change.
 	renew func(*Instant) fact
 }
@@ -133,6 +135,11 @@ func quote(r rank, t topic, n *cluster.Note) fact {
 }
 
 func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
+
+// endsStoryOf reports whether a fact tells the outcome of the operation that another one is about.
+func (f *fact) endsStoryOf(other *fact) bool {
+	return (f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce) && f.About == other.About
+}
 
 // pointsAtLogs reports whether the user must find a cell of the logs to understand a piece of news.
 func (f *fact) pointsAtLogs() bool {

@@ -135,6 +135,8 @@ func (in *Instant) nextStep(f *fact) Step {
 		return in.remedy(f)
 	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0 || in.cutOffLearner().Text != ""):
 		return Heal
+	case in.cutOffCandidate().Text != "":
+		return Heal
 	case in.Active == 0:
 		return NoStep
 	case cut || in.LosesReply:

@@ -88,8 +88,9 @@ func (in *Instant) successfulRetry(op noun) fact {
 	}
 	op.index, op.term = done.Index, done.Term
 	retried := compose("%v has retried, and %v takes effect once", client, op)
-	return say(major, topic{kind: topicExactlyOnce, subject: op.subject}, compose("%v, at index %v.", retried, done.Index), compose("%v.", retried)).
-		withTone(Good).about(op).while((*Instant).keptExactlyOnce)
+	f := say(major, topic{kind: topicExactlyOnce, subject: op.subject}, compose("%v, at index %v.", retried, done.Index), compose("%v.", retried))
+	f.followsOverwrite = true
+	return f.withTone(Good).about(op).while((*Instant).keptExactlyOnce)
 }
 
 // hasLostCopy reports whether an operation has an entry at whose index another one is committed.

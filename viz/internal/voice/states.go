@@ -16,7 +16,8 @@ func (in *Instant) state() fact {
 		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
 		(*Instant).splitVote, (*Instant).stall, (*Instant).cutOffLearner, (*Instant).slowCommit,
 		(*Instant).unexplainedWait, (*Instant).twoLeaders, (*Instant).noLeader,
-		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).summary, (*Instant).workingLeader,
+		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).cutOffCandidate,
+		(*Instant).summary, (*Instant).workingLeader,
 	} {
 		f := source(in)
 		if f.Text == "" {
@@ -108,6 +109,23 @@ func (in *Instant) twoLeaders() fact {
 		return fact{}
 	}
 	return describe(compose("%v leads term %v, and %v still leads term %v.", l.ID, l.Raft.Term, old.ID, old.Raft.Term)).by(old.ID).withTone(Warning)
+}
+
+// cutOffCandidate describes a server of a minority whose term has passed that of an idle, working leader.
+func (in *Instant) cutOffCandidate() fact {
+	l := in.Leader()
+	if l == nil || in.Playback != nil || in.hasWorkload() || in.hasBusyClient() {
+		return fact{}
+	}
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		isAhead := isRunning(s) && !s.Quorum && s.Raft.Term > l.Raft.Term
+		if isAhead && !in.linkWorks(l.ID, s.ID) && !in.linkWorks(s.ID, l.ID) && !in.hasObstacle(l) {
+			text := compose("%v leads term %v, but %v is cut off from it, and is already in a later term.", l.ID, l.Raft.Term, s.ID)
+			return describe(text).by(s.ID)
+		}
+	}
+	return fact{}
 }
 
 // noLeader describes a cluster that waits for an election.

@@ -66,6 +66,7 @@ type Voice struct {
 	shownFor  time.Duration  // real time
 	unread    time.Duration  // the real time that the user still needs for the sentence
 	queue     []fact         // news that waits, oldest first
+	postponed []fact         // news that waits for an overwrite; Auto does not slow down for it
 	told      map[topic]bool // topics that are not repeated
 	lastEvent netsim.EventID // at the last update; 0 during an arrival
 	// uncommitted has the uncommitted entries of each server at the last update. The view reports an
@@ -134,6 +135,8 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.unread -= real
 	v.update(in)
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.rank == silent })
+	v.postponeSuccesses(in)
+	v.dropOvertakenSteps()
 	// The next event is near, and a fact about the state would only flicker between two sentences.
 	eventIsNear := in.isServing() || in.overwriteIsNear() || slices.ContainsFunc(in.Clients, in.hasJustBegun)
 	next := v.nextNews()
@@ -227,10 +230,51 @@ func (v *Voice) hasMajorNews() bool {
 	return slices.ContainsFunc(v.queue, func(f fact) bool { return f.rank >= major })
 }
 
-// nextNews returns the oldest queued fact of the highest rank, or nil.
+// postponeSuccesses keeps the success of a retry out of the queue while an overwrite is near. The retry
+// can commit before the leader has repaired the log with the first entry.
+func (v *Voice) postponeSuccesses(in *Instant) {
+	if !in.overwriteIsNear() {
+		for _, f := range v.postponed {
+			f.at = in.Now
+			if f.isTrue(in) {
+				v.enqueue(f)
+			}
+		}
+		v.postponed = nil
+		return
+	}
+	for _, f := range v.queue {
+		if f.followsOverwrite {
+			v.postponed = append(v.postponed, f)
+		}
+	}
+	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.followsOverwrite })
+}
+
+// dropOvertakenSteps drops the queued steps of an operation that would delay its result, and an
+// overwrite that would follow the sentence of its success.
+func (v *Voice) dropOvertakenSteps() {
+	for i := len(v.queue) - 1; i >= 0; i-- {
+		f := &v.queue[i]
+		result := topic{kind: topicResult, subject: f.About}
+		overtaken := false
+		switch f.topic.kind {
+		case topicRedirect, topicTimeout, topicCommit:
+			overtaken = v.isQueued(result)
+		case topicOverwrite:
+			overtaken = f.Tone != Violated && (v.told[result] || v.told[topic{kind: topicExactlyOnce, subject: f.About}])
+		}
+		if overtaken {
+			v.queue = slices.Delete(v.queue, i, i+1)
+		}
+	}
+}
+
+// nextNews returns the oldest queued fact of the highest rank, or nil. The overwrite of an operation's
+// first entry comes before the success of its retry, so that its story does not end with a loss.
 func (v *Voice) nextNews() (next *fact) {
 	for i := range v.queue {
-		if f := &v.queue[i]; next == nil || f.rank > next.rank {
+		if f := &v.queue[i]; next == nil || f.rank > next.rank || f.topic.kind == topicOverwrite && next.endsStoryOf(f) {
 			next = f
 		}
 	}
