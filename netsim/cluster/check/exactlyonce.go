@@ -447,7 +447,7 @@ func (j *Judge) Store(id raft.ID, st *kv.ServerStatus) {
 		}
 	}
 	if filled < 0 {
-		j.fail(ExactlyOnce, id, "%v lacks %s at index %d that the operations of its log wrote", id, words.Count(-filled, "key"), st.Applied)
+		j.fail(ExactlyOnce, id, "%v lacks %s at index %d that the committed operations wrote", id, words.Count(-filled, "key"), st.Applied)
 	}
 }
 

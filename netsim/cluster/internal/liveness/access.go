@@ -99,7 +99,7 @@ func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *ch
 	case t.meetsRequirement():
 		a.Obstacle = ""
 	case !electedSinceLastFault: // otherwise the obstacle to the election explains the wait better
-		a.Obstacle = t.leaderObstacle()
+		a.Obstacle = l.timing.leaderObstacle()
 	}
 }
 

@@ -37,6 +37,19 @@ func (o *observation) majorityObstacle() string {
 // settingsObstacle names the property of the network or the setting that keeps a majority from
 // electing a lasting leader soon, or from serving every client.
 func (o *observation) settingsObstacle() string {
+	tight := o.timingObstacle()
+	if o.network.Loss == 0 {
+		return cmp.Or(tight, o.starvationObstacle())
+	}
+	loss := o.network.Loss.String() + " of messages are lost"
+	if tight == "" {
+		return loss
+	}
+	return loss + ", and " + tight // either one may be the reason
+}
+
+// timingObstacle describes timeouts that do not fit the links, disks and clocks.
+func (o *observation) timingObstacle() string {
 	t := o.election
 	switch {
 	case !t.electionsFitWell(o.Servers) && t.stretched().electionsFitWell(o.Servers):
@@ -45,10 +58,8 @@ func (o *observation) settingsObstacle() string {
 		return o.electionObstacle()
 	case !t.heartbeatsFit():
 		return t.heartbeatObstacle()
-	case o.network.Loss > 0:
-		return o.network.Loss.String() + " of messages are lost"
 	}
-	return o.starvationObstacle()
+	return ""
 }
 
 // electionObstacle describes timeouts that are too tight for an election. If that holds even for the
