@@ -590,14 +590,16 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			e := p.subjectEntry(m[2])
 			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
-			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && p.lacksWorkingDisks(m.server(1), "are slow")
+			slow := p.lacksWorkingDisks(m.server(1), "are slow") || p.lacksIdleDisks(m.server(1))
+			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && slow
 		}},
 	{name: "late heartbeats", pattern: `S# still leads term #, but its heartbeats come too late for S#`, obstacle: true,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.missesHeartbeats(p.server(m.server(3))) }},
 	{name: "slow clock", pattern: `S# still leads term #, but its clock is slow: its heartbeats are # ms apart`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			interval := p.server(m.server(1)).Clock.True(p.view.Timing.Heartbeat)
-			return leadsItsTerm(p, m) && interval.Milliseconds() == int64(m.number(3)) && interval > p.view.Timing.ElectionMin
+			waitsLess := func(s *cluster.ServerView) bool { return interval > s.Clock.True(p.view.Timing.ElectionMin) }
+			return leadsItsTerm(p, m) && interval.Milliseconds() == int64(m.number(3)) && p.count(waitsLess) > 0
 		}},
 	{name: "slow heartbeats", pattern: `S# still leads term #, but its heartbeats take at least # ms to arrive`, obstacle: true,
 		holds: func(p *player, m match) bool {
@@ -642,7 +644,17 @@ var obstacleClaims = []claim{
 			roundTrip, timeout := time.Duration(m.number(1))*time.Millisecond, time.Duration(m.number(2))*time.Millisecond
 			latency := p.view.Network.Latency
 			typical := 2*latency.Min <= roundTrip && roundTrip <= 2*latency.Max
-			return p.hasNoLeader() && typical && timeout == script.DefaultConfig().Timing.ElectionMax && roundTrip > timeout
+			var longest time.Duration
+			for i := range p.view.Servers {
+				if s := &p.view.Servers[i]; p.hasQuorum(s) {
+					longest = max(longest, p.longestTimeout(s))
+				}
+			}
+			return p.hasNoLeader() && typical && timeout == longest.Truncate(time.Millisecond) && roundTrip > timeout
+		}},
+	{name: "earlier writes", pattern: `No server leads, and too many disks are still busy with earlier writes`, obstacle: true,
+		holds: func(p *player, _ match) bool {
+			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksIdleDisks(s.ID) }) == 0
 		}},
 	{name: "no disks", pattern: `No server leads, and DISKS`, obstacle: true,
 		holds: func(p *player, m match) bool {

@@ -298,7 +298,7 @@ func isBehind(s, other *cluster.ServerView) bool {
 // lacksWorkingDisks reports whether a server is connected to no majority of disks of a sentence.
 func (p *player) lacksWorkingDisks(id raft.ID, problem string) bool {
 	return !p.isMajority(p.count(func(s *cluster.ServerView) bool {
-		slow := problem != "are full" && s.DiskTime > p.view.Timing.ElectionMax
+		slow := problem != "are full" && s.DiskTime > p.longestTimeout(p.server(id))
 		return p.connected(id, s) && !s.DiskFull && !slow
 	}))
 }

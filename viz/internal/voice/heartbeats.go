@@ -67,7 +67,7 @@ func (in *Instant) heartbeatsAreLate(l, s *cluster.ServerView) bool {
 	if !in.Network.Uneven {
 		next = in.Network.Latency.Min
 	}
-	longest := s.Clock.True(in.Timing.ElectionMax)
+	longest := in.longestTimeout(s)
 	if !in.hasBusyClient() && !in.hasWorkload() { // an AppendEntries with an entry does not wait for the timer
 		if in.heartbeatInterval(l) > longest {
 			return true
@@ -115,9 +115,9 @@ func (in *Instant) heartbeatObstacle(l *cluster.ServerView) obstacle {
 	switch {
 	case s == nil:
 		return obstacle{}
-	case in.latencyExceedsTimeout() && in.Network.Latency.Min >= in.Timing.ElectionMin:
+	case in.latencyExceedsTimeout(s) && in.Network.Latency.Min >= s.Clock.True(in.Timing.ElectionMin):
 		return newObstacle(RepairNetwork, "its heartbeats take at least %v ms to arrive", in.Network.Latency.Min.Milliseconds())
-	case l.Clock < 0 && in.heartbeatInterval(l) > in.Timing.ElectionMin:
+	case l.Clock < 0 && in.heartbeatInterval(l) > s.Clock.True(in.Timing.ElectionMin):
 		return newObstacle(NoStep, "its clock is slow: its heartbeats are %v ms apart", in.heartbeatInterval(l).Milliseconds())
 	case s.Raft.Term > l.Raft.Term:
 		return newObstacle(NoStep, "%v is already in term %v", s.ID, s.Raft.Term)

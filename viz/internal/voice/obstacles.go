@@ -3,6 +3,7 @@ package voice
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -56,11 +57,31 @@ func (in *Instant) fullDisks(s *cluster.ServerView) obstacle {
 	return newObstacle(FreeDisks, "too many disks are full")
 }
 
-// hasQuickDisks reports whether a connected majority completes a write within an election timeout.
+// longestTimeout returns the true length of the longest election timeout on the clock of a server.
+func (in *Instant) longestTimeout(s *cluster.ServerView) time.Duration {
+	return s.Clock.True(in.Timing.ElectionMax)
+}
+
+// hasQuickDisks reports whether a connected majority completes a new write within an election timeout
+// of a server.
 func (in *Instant) hasQuickDisks(s *cluster.ServerView) bool {
 	return in.connectedMajority(s, func(voter *cluster.ServerView) bool {
-		return !voter.DiskFull && voter.DiskTime <= in.Timing.ElectionMax
+		return !voter.DiskFull && voter.DiskTime <= in.longestTimeout(s)
 	})
+}
+
+// hasOverdueWrite reports whether a server still waits for a write that its disk would have completed at
+// its present speed. A write keeps the duration with which it began.
+func hasOverdueWrite(s *cluster.ServerView) bool {
+	// New entries and a candidacy restart the election timer, so their write is at least as old as it.
+	predatesTimer := s.Writing > 0 && (s.Durable < s.Raft.Last() || s.Raft.Role == raft.Candidate)
+	age := s.Election.Total - s.Election.Left
+	return predatesTimer && s.Election.Running && age > 2*s.DiskTime // a write can wait for one other
+}
+
+// awaitsOverdueWrites reports whether each connected majority has a disk that is full or has an overdue write.
+func (in *Instant) awaitsOverdueWrites(s *cluster.ServerView) bool {
+	return !in.connectedMajority(s, func(voter *cluster.ServerView) bool { return !voter.DiskFull && !hasOverdueWrite(voter) })
 }
 
 // hasObstacle reports whether a leader cannot be expected to commit.
@@ -93,9 +114,9 @@ func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
 	return in.heartbeatObstacle(l)
 }
 
-// latencyExceedsTimeout reports whether a typical round trip takes longer than any election.
-func (in *Instant) latencyExceedsTimeout() bool {
-	return in.Network.Latency.Min+in.Network.Latency.Max > in.Timing.ElectionMax && !in.Network.Uneven
+// latencyExceedsTimeout reports whether a typical round trip takes longer than any election of a server.
+func (in *Instant) latencyExceedsTimeout(s *cluster.ServerView) bool {
+	return in.Network.Latency.Min+in.Network.Latency.Max > in.longestTimeout(s) && !in.Network.Uneven
 }
 
 // electionObstacle returns the reason why no server can expect to win an election, as a sentence.
@@ -119,8 +140,9 @@ func (in *Instant) electionObstacle() obstacle {
 	if loss := in.lossObstacle(); loss.exists() {
 		return loss.withoutLeader()
 	}
-	if in.latencyExceedsTimeout() {
-		roundTrip, timeout := (in.Network.Latency.Min + in.Network.Latency.Max).Milliseconds(), in.Timing.ElectionMax.Milliseconds()
+	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
+	if in.latencyExceedsTimeout(slowest) {
+		roundTrip, timeout := (in.Network.Latency.Min + in.Network.Latency.Max).Milliseconds(), in.longestTimeout(slowest).Milliseconds()
 		return obstacle{[]phrase{
 			compose("No server leads. A vote needs a round trip of about %v ms, but an election times out within %v ms.", roundTrip, timeout),
 			compose("No server leads: a vote takes about %v ms, and an election at most %v ms.", roundTrip, timeout),
@@ -137,6 +159,9 @@ func (in *Instant) electionObstacle() obstacle {
 	}
 	if in.followsRaft() && !slices.ContainsFunc(candidates, in.hasElectableLog) {
 		return newObstacle(in.quorumRemedy(in.Config.Voters), "No server leads. Each one that reaches a majority is too far behind to win.")
+	}
+	if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return !in.awaitsOverdueWrites(s) }) {
+		return newObstacle(NoStep, "too many disks are still busy with earlier writes").withoutLeader()
 	}
 	return obstacle{}
 }
@@ -243,20 +268,22 @@ func (in *Instant) slowCommit() fact {
 		return fact{}
 	}
 	e := firstUncommittedCommand(l)
-	if e == nil || !in.awaitsSlowDisks(l, e) {
+	if e == nil || in.hasQuickDisks(l) && !in.awaitsOverdueWrites(l) || !in.awaitsDisks(l, e) {
 		return fact{}
 	}
 	id, held, entry := l.ID, *e, entryNoun(e)
 	text := compose("%v's commit of %v waits for slow disks: a majority must write it first.", id, entry)
 	return say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, text).by(id).about(entry).while(func(in *Instant) bool {
 		s := in.Server(id)
-		return leads(s) && stores(s, &held) && in.awaitsSlowDisks(s, &held)
+		return leads(s) && stores(s, &held) && in.awaitsDisks(s, &held)
 	})
 }
 
-// awaitsSlowDisks reports whether no majority has written an entry, and each one has a slow disk.
-func (in *Instant) awaitsSlowDisks(l *cluster.ServerView, e *raft.Entry) bool {
-	if in.hasQuickDisks(l) || !in.followsRaft() || in.hasObstacle(l) || l.Raft.Commit >= e.Index {
+// awaitsDisks reports whether no majority has written an entry, and each one has a slow or busy disk.
+func (in *Instant) awaitsDisks(l *cluster.ServerView, e *raft.Entry) bool {
+	isIdle := func(voter *cluster.ServerView) bool { return voter.Writing == 0 && !voter.DiskFull }
+	canWrite := in.hasQuickDisks(l) && in.connectedMajority(l, isIdle)
+	if canWrite || !in.followsRaft() || in.hasObstacle(l) || l.Raft.Commit >= e.Index {
 		return false
 	}
 	voters := in.voters(l)

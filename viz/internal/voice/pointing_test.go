@@ -109,11 +109,11 @@ var proposals = map[voice.Step]struct {
 	voice.Restart:   {"Restart a server", func(p *player) bool { return p.count(up) < p.size() }},
 	voice.Resume:    {"Resume a server", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.Paused }) > 0 }},
 	voice.RepairNetwork: {"Press More to", func(p *player) bool {
-		return p.view.Network.Loss >= netsim.Always/2 || 2*p.view.Network.Latency.Max > p.view.Timing.ElectionMax
+		return p.view.Network.Loss >= netsim.Always/2 || p.outlastsATimeout(2*p.view.Network.Latency.Max)
 	}},
 	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.DiskFull }) > 0 }},
 	voice.SpeedUpDisks: {"Press More to", func(p *player) bool {
-		return p.count(func(s *cluster.ServerView) bool { return s.DiskTime > p.view.Timing.ElectionMax }) > 0
+		return p.count(func(s *cluster.ServerView) bool { return p.outlastsATimeout(s.DiskTime) }) > 0
 	}},
 }
 
