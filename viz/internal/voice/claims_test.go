@@ -209,7 +209,7 @@ var electionClaims = []claim{
 			return p.isRecent(timeout) && !forced && p.lastLeadership(id).term != m.term(2)
 		},
 		holds: func(p *player, m match) bool { return p.server(m.server(1)).Up }},
-	{name: "split vote", pattern: `COUNT candidates split the votes of term #, so none can win it. Random timeouts break the tie`,
+	{name: "split vote", pattern: `COUNT candidates split the votes of term #, so none can win it. Random timeouts make ties rare`,
 		happened: func(p *player, m match) bool {
 			p.splitTerm = m.term(2) // the player verifies the prediction
 			return m.number(1) > 1 && m.number(1) <= len(p.candidates[m.term(2)])

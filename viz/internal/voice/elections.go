@@ -19,6 +19,9 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 		term++
 	}
 	if r := in.reach(s); !s.Quorum && !isMajority(r.twoWay, r.voters) && in.Playback == nil {
+		if s.Standing == cluster.Outside {
+			return fact{} // it counts the voters of a configuration that has ended
+		}
 		rank := minor
 		if l := in.Leader(); (l == nil || in.isCutOff(l)) && !in.isBlocked() { // the election of the majority matters more
 			rank = silent
@@ -74,7 +77,7 @@ func (in *Instant) splitVote() fact {
 	if !isOpen(in) || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term) }) {
 		return fact{}
 	}
-	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts break the tie.", openingNumber(candidates), term)
+	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts make ties rare.", openingNumber(candidates), term)
 	return say(major, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term).while(isOpen)
 }
 

@@ -55,3 +55,11 @@ func TestACutOffServerInALaterTermLeadsToHeal(t *testing.T) {
 		}
 	}
 }
+
+func TestACutOffServerThatWasRemovedDoesNotLeadToHeal(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("timeout s1; 1s; isolate s2; 1s; remove s2; 3s")
+	if p.claim.name == "cut-off server in a later term" || p.sentence.Next == voice.Heal {
+		p.fail("S2 is no member")
+	}
+}

@@ -119,7 +119,7 @@ func (in *Instant) cutOffCandidate() fact {
 	}
 	for i := range in.Servers {
 		s := &in.Servers[i]
-		isAhead := isRunning(s) && !s.Quorum && s.Raft.Term > l.Raft.Term
+		isAhead := isRunning(s) && l.Raft.Config.IsVoter(s.ID) && !s.Quorum && s.Raft.Term > l.Raft.Term
 		if isAhead && !in.linkWorks(l.ID, s.ID) && !in.linkWorks(s.ID, l.ID) && !in.hasObstacle(l) {
 			text := compose("%v leads term %v, but %v is cut off from it, and is already in a later term.", l.ID, l.Raft.Term, s.ID)
 			return describe(text).by(s.ID)

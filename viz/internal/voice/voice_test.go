@@ -307,7 +307,7 @@ func TestSentencesOfADisturbedLeader(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "latency 400ms..500ms", "S4 still leads term 1, but its heartbeats take at least 400 ms to arrive. Press More to"},
 		{figure2, "clock s4 -90%", "S4 still leads term 1, but its clock is slow: its heartbeats are 500 ms apart."},
-		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts break the tie."},
+		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts make ties rare."},
 		{figure2, "disk 400ms; append c1 x A", "S4's commit of A waits for slow disks: a majority must write it first."},
 		{figure2, "partition s4 s5 | s1 s2 s3", "S4 now reaches only S5. The others will miss its heartbeats."},
 		{figure2, "add s6 s7; 1s; partition s6 s7; 1s; promote s6 s7 joint", "S6 is not promoted yet: it is cut off from the leader, S4. Press Heal."},
