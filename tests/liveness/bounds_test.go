@@ -236,6 +236,7 @@ func TestReasonDescribesTheWait(t *testing.T) {
 		"total-loss-beside-a-clock.txt":   "100% of messages are lost",
 		"loss-beside-a-slow-link.txt":     "60% of messages are lost, and ",
 		"slow-client-beside-a-clock.txt":  "its link to the leader S1 takes up to 3s",
+		"slow-client-beside-loss.txt":     "its link to the leader S1 takes up to 3s, and 0.0001%",
 		"slow-clock.txt":                  "with a clock at -90%",
 		"slow-takeover.txt":               "in the leader's fastest majority, messages take up to 10ms, and durable writes up to 5m0s",
 		"slow-election.txt":               "for S3, S4 and S5 while messages take up to 10ms, and durable writes up to 600ms",

@@ -37,7 +37,7 @@ func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 			shared = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
 			m.applyLeaderBound(o, c, reached, &shared)
 			m.setUsualBound(o, c, reached, &shared)
-			shared.Obstacle = m.withCongestion(o, cmp.Or(shared.Obstacle, o.slowLinkObstacle(c)))
+			shared.Obstacle = m.withCongestion(o, both(o.slowLinkObstacle(c), shared.Obstacle))
 			shared.Majority = uint32(o.votersAmong(Set(shared.Majority)))
 			previous = reached
 		}

@@ -41,11 +41,15 @@ func (o *observation) settingsObstacle() string {
 	if o.network.Loss == 0 {
 		return cmp.Or(tight, o.starvationObstacle())
 	}
-	loss := o.network.Loss.String() + " of messages are lost"
-	if tight == "" {
-		return loss
+	return both(o.network.Loss.String()+" of messages are lost", tight)
+}
+
+// both joins two obstacles, of which either may be the reason for a wait. Each may be "".
+func both(first, second string) string {
+	if first == "" || second == "" {
+		return first + second
 	}
-	return loss + ", and " + tight // either one may be the reason
+	return first + ", and " + second
 }
 
 // timingObstacle describes timeouts that do not fit the links, disks and clocks.
