@@ -12,9 +12,6 @@ func actionNote(a script.Action) narration.Note {
 	if _, trigger := a.(script.When); trigger || script.Commentary(a) {
 		note.Says = narration.SaysCommentary
 	}
-	if _, ok := a.(script.Partition); ok {
-		note.Brief = "A partition divides the network"
-	}
 	for _, e := range operands(a) {
 		note.Named.Add(e)
 	}

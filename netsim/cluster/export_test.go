@@ -1,5 +1,7 @@
 package cluster
 
+import "raftarium/netsim/cluster/internal/narration"
+
 // Size is the estimate of a run's memory.
 func Size(w *World) int { return w.size() }
 
@@ -12,3 +14,34 @@ func Work(w *World) (applied uint64, copied int) {
 // Copied returns the number of records and notes that a world copied, of those that it had or
 // shares with another world.
 func Copied(w *World) (records, notes int) { return w.obs.trace.copied, w.obs.notebook.copied }
+
+// FactsBook passes notes on to a world's notebook, and keeps the facts that this one drops.
+type FactsBook struct {
+	narration.Notebook
+	Facts map[int]narration.Note // by the number that a note had when it was written
+}
+
+// KeepFacts returns the book that gets a world's further notes.
+func KeepFacts(w *World) *FactsBook {
+	b := &FactsBook{&w.obs.notebook, map[int]narration.Note{}}
+	w.obs.narrator = w.obs.narrator.Clone(narratedWorld{w}, b)
+	return b
+}
+
+func (b *FactsBook) Write(n *narration.Note) {
+	b.Facts[b.Next()] = *n
+	b.Notebook.Write(n)
+}
+
+func (b *FactsBook) DropLast() {
+	b.Notebook.DropLast()
+	delete(b.Facts, b.Next())
+}
+
+func (b *FactsBook) Replace(number int, n *narration.Note) {
+	b.Facts[number] = *n
+	b.Notebook.Replace(number, n)
+}
+
+// PublicNote words the facts of a note.
+var PublicNote = publicNote

@@ -9,7 +9,8 @@ import (
 )
 
 // Note is one sentence of the narration. Text and Brief are for people, and their words may
-// change: programs read the other fields. Notes can be compared with ==.
+// change: programs read the other fields. The words are made from these fields, and from details that
+// the note does not keep, such as a waited time. Notes can be compared with ==.
 type Note struct {
 	ID      netsim.EventID // the event that it describes
 	At      netsim.Time
@@ -146,11 +147,11 @@ func (s Endpoints) Servers() []raft.ID { return s.set.Servers() }
 // Clients returns the clients of the set, by increasing ID.
 func (s Endpoints) Clients() []kv.ClientID { return s.set.Clients() }
 
-// publicNote converts a note of the narrator.
+// publicNote words a note of the narrator. It is the only source of a Text or a Brief.
 func publicNote(n *narration.Note) Note {
 	return Note{
-		ID: n.ID, At: n.At, Kind: NoteKind(n.Kind), Says: Statement(n.Says), Because: Reason(n.Because), Fault: n.Fault,
-		Text: n.Text, Brief: n.Brief,
+		ID: n.ID, At: n.At, Kind: NoteKind(n.Kind), Says: Statement(n.Says.Public()), Because: Reason(n.Because.Public()), Fault: n.Fault,
+		Text: n.Text(), Brief: n.Brief(),
 		Server: n.Server, Peer: n.Peer, Term: n.Term, Index: n.Index, Named: Endpoints{n.Named},
 		Client: n.Client, Try: n.Try, Seq: n.Seq, Op: n.Op,
 		Action: n.Action,

@@ -41,7 +41,7 @@ func (n *notebook) Keep(from netsim.EventID) {
 }
 
 // Write adds a note.
-func (n *notebook) Write(note narration.Note) {
+func (n *notebook) Write(note *narration.Note) {
 	if len(n.list) == notesKept {
 		n.dropOldest()
 	}
@@ -49,7 +49,7 @@ func (n *notebook) Write(note narration.Note) {
 		n.copied += len(n.list)
 		n.shared = false
 	}
-	n.list = append(n.list, publicNote(&note))
+	n.list = append(n.list, publicNote(note))
 }
 
 // dropOldest drops a quarter of the notes.
@@ -90,8 +90,8 @@ func (n *notebook) PrecedeEffects(event netsim.EventID, id raft.ID) {
 func (n *notebook) DropLast() { n.list = n.list[:len(n.list)-1] }
 
 // Replace replaces the note with a number, if it is kept.
-func (n *notebook) Replace(number int, note narration.Note) {
+func (n *notebook) Replace(number int, note *narration.Note) {
 	if i := number - n.dropped; i >= 0 {
-		n.list[i] = publicNote(&note)
+		n.list[i] = publicNote(note)
 	}
 }

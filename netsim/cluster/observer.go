@@ -168,7 +168,7 @@ func (o *observer) omitNarration() {
 // acted reports the result of the current action.
 func (o *observer) acted(text string, fault bool) {
 	if o.narrator != nil {
-		o.action.Text, o.action.Fault = text, fault
+		o.action.Line, o.action.Fault = text, fault
 		o.narrator.Action(o.action)
 	}
 }

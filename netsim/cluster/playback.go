@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/raft"
 )
 
@@ -155,7 +156,8 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 		w.sendRecordedReply(s, t)
 	}
 	for _, text := range r.Evidence {
-		w.evidence = append(slices.Clip(w.evidence), Note{ID: w.event, At: w.sim.Now(), Server: s.id, Text: text})
+		note := narration.Note{ID: w.event, At: w.sim.Now(), Server: s.id, Line: text}
+		w.evidence = append(slices.Clip(w.evidence), publicNote(&note))
 	}
 	if n := w.obs.narrator; n != nil {
 		for _, text := range slices.Concat(r.Notes, r.Evidence) {

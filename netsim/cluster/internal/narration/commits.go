@@ -3,7 +3,6 @@ package narration
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -14,48 +13,36 @@ func (n *Narrator) noteCommit(s Server, role raft.Role, commit raft.Index) {
 	if st.Role != raft.Leader || role != raft.Leader || st.Commit <= commit {
 		return
 	}
-	earlier := ""
-	if k := int(st.Commit - commit - 1); k > 0 {
-		earlier = ". The earlier " + words.Span(commit+1, st.Commit-1) + words.ByCount(k, " commits", " commit") + " with it"
-	}
 	note := Note{Kind: NoteCommit, Says: SaysCommit, Server: s.ID, Term: st.Term, Index: st.Commit}
-	note.Brief = words.Name(note.Server) + " commits entry " + words.Digits(note.Index)
-	clause := n.explainCommit(s, &note)
-	n.say(note, note.Brief+clause+earlier)
+	note.otherIndex = commit + 1
+	n.explainCommit(s, &note)
+	n.add(note)
 	n.book.PrecedeEffects(n.w.Events(), s.ID)
 }
 
-// explainCommit returns a clause with the reason for a commit, and records the reason in its note.
-// If the commit rule does not explain it, the clause has only facts.
-func (n *Narrator) explainCommit(s Server, note *Note) string {
+// explainCommit adds the reason for a commit to its note. If the commit rule does not explain it, the
+// note only lists the disks that have the entry.
+func (n *Narrator) explainCommit(s Server, note *Note) {
 	w, st := n.w, s.Status
 	if n.run.Volatile {
-		return "" // these machines need not use their disks
+		return // these machines need not use their disks
 	}
 	if st.ConfigIndex > n.was.applied && w.ConfigOnApply(s.ID) {
-		return " under the previous configuration"
+		note.Because = becausePreviousConfig
+		return
 	}
 	config := &st.Config
 	if len(n.was.joint.Outgoing) > 0 { // the commit may have ended joint consensus
 		config = &n.was.joint
 	}
 	if m := findMajority(w, s, config); m.voters != nil && !n.run.SeededBug {
-		note.Because, note.Named = BecauseMajorityStored, serverSet(m.voters, m.outgoing)
-		if m.outgoing != nil {
-			note.Because = BecauseJointMajorities
-		}
-		return ": " + m.clause(s.ID)
+		m.explain(note)
+		return
 	}
-	term := w.TermAt(s.ID, st.Commit)
-	if term == 0 {
-		return ""
+	if term := w.TermAt(s.ID, st.Commit); term != 0 {
+		note.Because, note.otherTerm = becauseOnDisks, term
+		note.count(slices.DeleteFunc(w.Servers(), func(id raft.ID) bool { return !w.Stores(id, st.Commit, term) }))
 	}
-	disks := "no disk"
-	if ids := slices.DeleteFunc(w.Servers(), func(id raft.ID) bool { return !w.Stores(id, st.Commit, term) }); len(ids) > 0 {
-		disks = words.ByCount(len(ids), "the disk of ", "the disks of ") + words.Names(ids)
-		note.Named = serverSet(ids)
-	}
-	return " of term " + words.Digits(term) + " as leader of term " + words.Digits(st.Term) + ". It is on " + disks
 }
 
 // CommitReason returns a clause that explains the entry at a leader's commit index, right after
@@ -64,7 +51,13 @@ func CommitReason(w World, s Server) string {
 	if st := s.Status; st.Role != raft.Leader || st.ConfigIndex > st.Commit || st.ConfigIndex > 0 && w.ConfigOnApply(s.ID) {
 		return "" // another configuration may have decided
 	}
-	return findMajority(w, s, &s.Status.Config).clause(s.ID)
+	m := findMajority(w, s, &s.Status.Config)
+	if m.voters == nil {
+		return ""
+	}
+	note := Note{Server: s.ID}
+	m.explain(&note)
+	return majorityClause(&note)
 }
 
 // majority has the servers whose acknowledgements commit an entry. outgoing has those of the old
@@ -88,16 +81,14 @@ func findMajority(w World, s Server, c *raft.Config) majority {
 	return m
 }
 
-// clause returns the reason for a leader's commit, or "" for the zero majority.
-func (m majority) clause(leader raft.ID) string {
-	switch {
-	case m.voters == nil:
-		return ""
-	case m.outgoing == nil:
-		return "it is from " + words.Name(leader) + "'s current term, and a majority (" + words.Names(m.voters) + ") has acknowledged it"
+// explain makes the majority the reason in the note of a commit.
+func (m majority) explain(note *Note) {
+	note.Because = BecauseMajorityStored
+	note.count(m.voters)
+	if m.outgoing != nil {
+		note.Because, note.outgoing = BecauseJointMajorities, m.outgoing
+		note.Named.addServers(m.outgoing)
 	}
-	return "it is from " + words.Name(leader) + "'s current term, and majorities of the old voters (" + words.Names(m.outgoing) +
-		") and the new (" + words.Names(m.voters) + ") have acknowledged it"
 }
 
 // acknowledgers returns the voters of which a leader knows that they store the entry at its commit

@@ -117,7 +117,7 @@ func DescribeMessage(payload any) string {
 			return fmt.Sprintf("the snapshot up to %d (term %d), term %d", m.LastIndex, m.LastTerm, m.Term)
 		}
 		return fmt.Sprintf("%s of the snapshot up to %d (term %d), bytes %d-%d of %d, term %d",
-			chunkText(m), m.LastIndex, m.LastTerm, m.Offset, m.Offset+uint64(len(m.Data)), m.Size, m.Term)
+			chunkText(chunkOf(m)), m.LastIndex, m.LastTerm, m.Offset, m.Offset+uint64(len(m.Data)), m.Size, m.Term)
 	case *raft.InstallSnapshotReply:
 		if m.Offset == mark.Recorded {
 			return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)

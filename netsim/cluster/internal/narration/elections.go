@@ -1,13 +1,11 @@
 package narration
 
 import (
-	"fmt"
 	"slices"
-	"time"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
-	"raftarium/netsim/cluster/internal/words"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -19,27 +17,30 @@ func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []ra
 	case n.run.Recorded:
 		n.noteRecordedRole(s, role, term)
 	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
-		n.add(Note{Server: s.ID, Term: st.Term}, "%s sees term %d but does not step down", words.Name(s.ID), st.Term)
+		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
 		n.noteCandidacy(s, role, term)
 	case st.Role == raft.Leader && role != raft.Leader:
-		voters := n.votersFor(s, votes)
-		note := Note{Kind: NoteLeader, Says: SaysWin, Server: s.ID, Term: st.Term, Named: serverSet(voters)}
-		note.Brief = fmt.Sprintf("%s wins term %d", words.Name(note.Server), note.Term)
-		text := note.Brief + votesText(s, voters)
-		if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != st.Term && !n.run.SeededBug {
-			text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(raft.ID(n.w.Event().Peer)), m.Term)
-		}
-		n.say(note, text)
+		n.noteWin(s, votes)
 	case st.Role == raft.Follower && role != raft.Follower:
 		n.noteStepDown(s, role, term)
 	}
 }
 
+// noteWin narrates a won election. votes are those of the candidacy before this event.
+func (n *Narrator) noteWin(s Server, votes []raft.ID) {
+	note := Note{Kind: NoteLeader, Says: SaysWin, Because: becauseVotesReceived, Server: s.ID, Term: s.Status.Term}
+	note.count(n.votersFor(s, votes))
+	if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != note.Term && !n.run.SeededBug {
+		note.third, note.otherTerm = raft.ID(n.w.Event().Peer), m.Term
+	}
+	n.add(note)
+}
+
 // noteStepDown narrates that a leader or a candidate becomes a follower. role and term are those
 // before the step. It gives a reason only if the event shows it, because the machine may be anyone's.
 func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
-	st, ev, name := s.Status, n.w.Event(), words.Name(s.ID)
+	st, ev := s.Status, n.w.Event()
 	message, sender := n.received(s), raft.ID(ev.Peer)
 	key := raft.TimerKey(ev.Key)
 	sameTerm := st.Term == term
@@ -49,29 +50,19 @@ func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
 	note := Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term}
 	switch {
 	case st.Term > term && message != nil:
-		was := "leader"
-		if role == raft.Candidate {
-			was = "candidate"
-		}
-		note.Because = BecauseHigherTerm
-		n.add(note, "%s steps down as %s of term %d: it has seen term %d", name, was, term, st.Term)
+		note.Because, note.otherTerm = BecauseHigherTerm, term
 	case role == raft.Leader && sameTerm && removed:
-		n.add(note, "%s steps down because it is no longer a voter", name)
+		note.Because = becauseRemoved
 	case checksQuorum && n.w.DiskFull(s.ID):
-		n.add(note, "%s steps down: its disk is full, and the servers that reply are no majority", name)
+		note.Because = becauseDiskFull
 	case checksQuorum && key == raft.TimerHeartbeat:
 		note.Because = BecauseNoQuorum
-		n.add(note, "%s has not heard from a majority and steps down", name)
 	case checksQuorum:
-		note.Because = BecauseNoQuorum
-		n.add(note, "%s has not heard from a majority in the last %d ms and steps down", name, n.w.Waited(s.ID)/time.Millisecond)
+		note.Because, note.waited = BecauseNoQuorum, n.w.Waited(s.ID)
 	case message != nil && st.Leader == sender:
-		note.Because = BecauseLeaderFound
-		note.Peer = sender
-		n.add(note, "%s steps down and follows %s, the leader of term %d", name, words.Name(sender), leadersTerm(message, st.Term))
-	default:
-		n.add(note, "%s steps down and is a follower in term %d", name, st.Term)
+		note.Because, note.Peer, note.otherTerm = BecauseLeaderFound, sender, leadersTerm(message, st.Term)
 	}
+	n.add(note)
 }
 
 // stepDown returns the statement for a server that gives up a role.
@@ -86,10 +77,9 @@ func stepDown(role raft.Role) Statement {
 func (n *Narrator) noteYield(s Server, yielded bool) {
 	switch st := s.Status; {
 	case st.Yielding && !yielded:
-		n.add(Note{Server: s.ID, Term: st.Term},
-			"%s stops its heartbeats: it cannot commit while disks hang, and another leader might", words.Name(s.ID))
+		n.add(Note{Says: saysYield, Server: s.ID, Term: st.Term})
 	case yielded && !st.Yielding && st.Role == raft.Leader:
-		n.add(Note{Server: s.ID, Term: st.Term}, "%s sends heartbeats again", words.Name(s.ID))
+		n.add(Note{Says: saysYieldEnds, Server: s.ID, Term: st.Term})
 	}
 }
 
@@ -121,38 +111,36 @@ func startsElection(message any) bool {
 // the step.
 func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
 	note := Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: s.Status.Term}
-	var cause string
 	switch n.received(s).(type) {
 	case nil:
-		cause, note.Because = n.timeout(s, role, term)
+		n.explainTimeout(&note, role, term)
 	case *raft.TimeoutNow:
-		note.Peer = raft.ID(n.w.Event().Peer)
-		cause = words.Name(s.ID) + " gets a leadership transfer from " + words.Name(note.Peer)
+		note.Because, note.Peer = becauseTransfer, raft.ID(n.w.Event().Peer)
 	default:
-		cause = words.Name(s.ID) + " wins its pre-vote"
+		note.Because = becausePreVoteWon
 	}
-	n.add(note, "%s and asks for votes in term %d", cause, note.Term)
+	n.add(note)
 }
 
-// timeout describes the election timeout of a server that had a role and a term, and returns its
-// reason. A faulty machine can time out as the leader, or without a silence of the leader.
-func (n *Narrator) timeout(s Server, role raft.Role, term raft.Term) (string, Reason) {
-	name, waited := words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond
-	heard, forced := n.heardLeader[s.ID], n.forced[s.ID]
+// explainTimeout adds the reason for the election timeout of a note's server, which had a role and a
+// term. A faulty machine can time out as the leader, or without a silence of the leader.
+func (n *Narrator) explainTimeout(note *Note, role raft.Role, term raft.Term) {
+	heard, forced := n.heardLeader[note.Server], n.forced[note.Server]
 	heardSinceTimerWasSet := heard.event > n.w.Event().Cause
+	note.waited = n.w.Waited(note.Server)
 	switch {
 	case forced.event != 0 && forced.at == n.w.Now():
-		return name + " times out early", BecauseUnstated
+		note.Because = becauseForcedTimeout
 	case role == raft.Candidate:
-		return fmt.Sprintf("%s did not get a majority in term %d within %d ms", name, term, waited), BecauseElectionFailed
+		note.Because, note.otherTerm = BecauseElectionFailed, term
 	case role == raft.Leader, heardSinceTimerWasSet && n.run.SeededBug:
-		return fmt.Sprintf("%s times out after %d ms", name, waited), BecauseUnstated
+		note.Because = becauseTimeout
 	case heardSinceTimerWasSet:
-		return fmt.Sprintf("%s times out after %d ms, although it has heard from a leader in that time,", name, waited), BecauseUnstated
+		note.Because = becauseTimeoutDespiteLeader
+	default:
+		// The silence can be longer than the timer: a vote or a restart sets that anew, and a pause delays it.
+		note.Because, note.waited = BecauseNoLeader, n.w.Now().Sub(heard.at)
 	}
-	// The silence can be longer than the timer: a vote or a restart sets that anew, and a pause delays it.
-	silence := n.w.Now().Sub(heard.at) / time.Millisecond
-	return fmt.Sprintf("%s has not heard from a leader for %d ms", name, silence), BecauseNoLeader
 }
 
 // notePreVote narrates the start of a pre-vote. again means that the previous one failed.
@@ -162,35 +150,14 @@ func (n *Narrator) notePreVote(s Server, again bool) {
 		ev.Kind != netsim.Timer || ev.Node != s.node() || raft.TimerKey(ev.Key) != raft.TimerElection {
 		return
 	}
+	note := Note{Says: SaysPreVote, Server: s.ID, Term: st.Term}
 	if again {
-		n.add(Note{Says: SaysPreVote, Because: BecausePreVoteFailed, Server: s.ID, Term: st.Term},
-			"%s did not get a majority within %d ms and starts another pre-vote for term %d",
-			words.Name(s.ID), n.w.Waited(s.ID)/time.Millisecond, st.Term+1)
-		return
+		note.Because, note.waited = BecausePreVoteFailed, n.w.Waited(s.ID)
+	} else {
+		note.Kind = NoteElection
+		n.explainTimeout(&note, st.Role, st.Term)
 	}
-	cause, reason := n.timeout(s, st.Role, st.Term)
-	n.add(Note{Kind: NoteElection, Says: SaysPreVote, Because: reason, Server: s.ID, Term: st.Term},
-		"%s and starts a pre-vote for term %d", cause, st.Term+1)
-}
-
-// votesText names the votes with which s wins, including its own.
-func votesText(s Server, voters []raft.ID) string {
-	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == s.ID })
-	those := "those of "
-	if len(others) == 1 {
-		those = "that of "
-	}
-	switch own := len(others) < len(voters); {
-	case len(voters) == 0:
-		return ""
-	case len(others) == 0:
-		return " with its own vote"
-	case own:
-		return " with its own vote and " + those + words.Names(others)
-	case len(others) == 1:
-		return " with the vote of " + words.Names(others)
-	}
-	return " with the votes of " + words.Names(others)
+	n.add(note)
 }
 
 // votersFor returns the voters that voted for s, before this event or in it. A candidate that is no
@@ -212,55 +179,48 @@ func (n *Narrator) votersFor(s Server, before []raft.ID) []raft.ID {
 // noteSticky narrates that a server ignores a vote request because of leader stickiness.
 func (n *Narrator) noteSticky(s Server, from raft.ID) {
 	st := s.Status
-	switch {
-	case !st.Sticky:
-	case st.Role == raft.Leader:
-		n.add(Note{Says: SaysVoteIgnored, Because: BecauseLeading, Server: s.ID, Peer: from, Term: st.Term},
-			"%s leads term %d and ignores the vote request of %s", words.Name(s.ID), st.Term, words.Name(from))
-	case st.Leader != raft.None:
-		n.add(Note{Says: SaysVoteIgnored, Server: s.ID, Peer: from, Term: st.Term, Named: serverSet([]raft.ID{st.Leader})},
-			"%s recently got a message from %s as leader, and ignores the vote request of %s", words.Name(s.ID), words.Name(st.Leader), words.Name(from))
-	default: // after a restart or a forced timeout
-		n.add(Note{Says: SaysVoteIgnored, Server: s.ID, Peer: from, Term: st.Term},
-			"%s may have heard from a leader recently and ignores the vote request of %s", words.Name(s.ID), words.Name(from))
+	if !st.Sticky {
+		return
 	}
+	note := Note{Says: SaysVoteIgnored, Server: s.ID, Peer: from, Term: st.Term}
+	switch {
+	case st.Role == raft.Leader:
+		note.Because = BecauseLeading
+	case st.Leader != raft.None: // it knows none after a restart or a forced timeout
+		note.Because, note.third = becauseLeaderHeard, st.Leader
+		note.Named.Add(script.Endpoint{Server: st.Leader})
+	}
+	n.add(note)
 }
 
 // Transfer narrates the outcome of a leadership transfer.
 func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 	// The status is still that before this event.
-	heir := s.Status.Transferee
+	note := Note{Server: s.ID, Term: s.Status.Term}
 	switch a.Outcome {
 	case raft.Done:
-		n.add(Note{Server: s.ID, Peer: a.Leader, Term: s.Status.Term},
-			"%s has handed over: %s has started an election", words.Name(s.ID), words.Name(a.Leader))
+		note.Says, note.Peer = saysTransferDone, a.Leader
 	case raft.Aborted:
-		n.add(Note{Server: s.ID, Peer: heir, Term: s.Status.Term},
-			"%s aborts the transfer to %s and stays leader", words.Name(s.ID), words.Name(heir))
+		note.Says, note.Peer = saysTransferAborted, s.Status.Transferee
 	case raft.Lost:
-		n.add(Note{Server: s.ID, Peer: heir, Term: s.Status.Term},
-			"The transfer to %s fails: %s is no longer the leader", words.Name(heir), words.Name(s.ID))
+		note.Says, note.Peer = saysTransferLost, s.Status.Transferee
 	default: // s is not the leader or is busy, or the target is not a voter
-		n.add(Note{Says: SaysTransferRefused, Server: s.ID, Term: s.Status.Term},
-			"%s refuses the leadership transfer: %s", words.Name(s.ID), a.Outcome)
+		note.Says, note.outcome = SaysTransferRefused, a.Outcome
 	}
+	n.add(note)
 }
 
 // noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
 func (n *Narrator) noteRecordedRole(s Server, role raft.Role, term raft.Term) {
 	switch st, ev := s.Status, n.w.Event(); {
 	case len(st.PreVotes) > 0 && ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection:
-		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term},
-			"%s times out and starts a pre-vote for term %d", words.Name(s.ID), st.Term+1)
+		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
 	case st.Role == role && (st.Term == term || role == raft.Follower):
 	case st.Role == raft.Candidate:
-		n.add(Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: st.Term},
-			"%s is a candidate in term %d", words.Name(s.ID), st.Term)
+		n.add(Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: st.Term})
 	case st.Role == raft.Leader:
-		n.add(Note{Kind: NoteLeader, Says: SaysWin, Server: s.ID, Term: st.Term},
-			"%s becomes leader of term %d", words.Name(s.ID), st.Term)
+		n.add(Note{Kind: NoteLeader, Says: SaysWin, Server: s.ID, Term: st.Term})
 	default:
-		n.add(Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term},
-			"%s steps down and is a follower in term %d", words.Name(s.ID), st.Term)
+		n.add(Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term})
 	}
 }

@@ -1,12 +1,11 @@
 package narration
 
 import (
-	"fmt"
 	"maps"
+	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/rulename"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -39,80 +38,57 @@ type Change struct {
 	Term   raft.Term    // of Leader
 }
 
+// changeDetails has the facts of a membership change that only the wording needs.
+type changeDetails struct {
+	noun  string
+	stage Stage
+	entry raft.Index // for Appended
+}
+
+// configDetails is a copy of a configuration.
+type configDetails struct {
+	raft.Config
+	// bothMajorities means that the sentence may state the rule of joint consensus.
+	bothMajorities bool
+}
+
 // Change narrates the stage of a membership change, unless the sentence would repeat the last one.
 // open reports whether the change of an action is still pending.
 func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
-	text := n.stageText(c)
+	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
+	note.count(c.IDs)
+	note.change = changeDetails{c.Noun, c.Stage, c.Index}
+	if c.Stage == Completed {
+		note.config = n.copyConfig(c.Config)
+	}
+	text := stageText(&note)
 	if n.told[c.Event] == text {
 		return
 	}
 	maps.DeleteFunc(n.told, func(event netsim.EventID, _ string) bool { return !open(event) })
 	n.told[c.Event] = text
-	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Named: serverSet(c.IDs)}
-	subject := c.Noun + " " + words.Names(c.IDs) + " "
-	if brief := briefStages[c.Stage]; brief != "" {
-		note.Brief = subject + brief
-	}
-	n.say(note, subject+text)
-}
-
-// briefStages has the short forms of the stages whose sentence can be long.
-var briefStages = map[Stage]string{
-	Blocked: "has to wait", Uncertain: "is uncertain", Impossible: "fails", TimedOut: "has timed out", Completed: "is done",
-}
-
-func (n *Narrator) stageText(c *Change) string {
-	switch c.Stage {
-	case AwaitsLeader:
-		return "waits for a leader"
-	case AwaitsJoin:
-		return "waits until the servers are added"
-	case Blocked:
-		return "has to wait: " + c.Reason
-	case Appended:
-		return fmt.Sprintf("is in the log of %s as entry %d", words.Name(c.Leader), c.Index)
-	case Uncertain:
-		return "is uncertain because " + words.Name(c.Leader) + " is no longer the leader; the operator will retry"
-	case Impossible:
-		return "fails: " + c.Reason
-	case Rejected:
-		return "is refused by " + words.Name(c.Leader) + " as impossible"
-	case TimedOut:
-		return c.Reason
-	}
-	return "is done: " + n.configText(c.Config)
+	n.add(note)
 }
 
 // noteConfig narrates a leader's switch to a new configuration (§6).
 func (n *Narrator) noteConfig(s Server, before raft.Index) {
 	if st := s.Status; st.Role == raft.Leader && st.ConfigIndex > before {
-		n.add(Note{Server: s.ID, Term: st.Term, Index: st.ConfigIndex, Named: members(&st.Config)},
-			"%s uses the configuration of entry %d from now on: %s", words.Name(s.ID), st.ConfigIndex, n.configText(&st.Config))
+		note := Note{Says: saysConfigUsed, Server: s.ID, Term: st.Term, Index: st.ConfigIndex, Named: members(&st.Config)}
+		note.config = n.copyConfig(&st.Config)
+		n.add(note)
 	}
 }
 
 // members returns the servers of a configuration.
 func members(c *raft.Config) Endpoints { return serverSet(c.Voters, c.Outgoing, c.Learners) }
 
-// configText lists the members of a configuration.
-func (n *Narrator) configText(c *raft.Config) string {
-	text := words.Names(c.Voters) + " vote"
-	if len(c.Voters) == 1 {
-		text += "s"
+func (n *Narrator) copyConfig(c *raft.Config) *configDetails {
+	ruleOff := n.lacks(rulename.BothMajorities) || n.lacks(rulename.MajorityToCommit) || n.lacks(rulename.MajorityToWin)
+	return &configDetails{
+		Config:         raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)},
+		bothMajorities: !ruleOff && !n.run.SeededBug,
 	}
-	if len(c.Outgoing) > 0 {
-		text = "decisions need a majority of " + words.Names(c.Outgoing) + " and one of " + words.Names(c.Voters)
-		if n.lacks(rulename.BothMajorities) || n.lacks(rulename.MajorityToCommit) || n.lacks(rulename.MajorityToWin) || n.run.SeededBug {
-			text = "the old voters are " + words.Names(c.Outgoing) + ", and the new ones " + words.Names(c.Voters)
-		}
-	}
-	if n := len(c.Learners); n > 0 {
-		text += ", and " + words.Names(c.Learners) + words.ByCount(n, " is a learner", " are learners")
-	}
-	return text
 }
 
 // Left narrates that a removed server leaves the network.
-func (n *Narrator) Left(s Server) {
-	n.add(Note{Server: s.ID}, "%s is down and belongs to no configuration: it leaves", words.Name(s.ID))
-}
+func (n *Narrator) Left(s Server) { n.add(Note{Says: saysServerLeaves, Server: s.ID}) }

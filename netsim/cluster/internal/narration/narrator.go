@@ -1,18 +1,16 @@
 package narration
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// Narrator writes the narration of a run. Each of its methods for an event adds the sentences about
+// Narrator writes the narration of a run. Each of its methods for an event adds the notes about
 // this event, if there are any.
 type Narrator struct {
 	w      World
@@ -20,6 +18,8 @@ type Narrator struct {
 	book   Notebook
 	was    before
 	action int // number of the note of the current action
+	// newest is the last note. A local variable would cost an allocation for each note.
+	newest Note
 	// told has the last sentence about each membership change, by the event of its action.
 	told    map[netsim.EventID]string
 	refused map[request]refused
@@ -61,18 +61,13 @@ func (n *Narrator) Clone(w World, book Notebook) *Narrator {
 }
 
 // Remark adds a given sentence. id may be None.
-func (n *Narrator) Remark(id raft.ID, text string) { n.say(Note{Server: id}, text) }
+func (n *Narrator) Remark(id raft.ID, text string) { n.add(Note{Server: id, Line: text}) }
 
-// add writes a note about the current event, with its sentence.
-func (n *Narrator) add(note Note, format string, args ...any) {
-	n.say(note, fmt.Sprintf(format, args...))
-}
-
-// say is add for a complete text. The sentences of each operation and each commit use it, because
-// formatting them would take a seventh of a narrated run.
-func (n *Narrator) say(note Note, text string) {
-	note.ID, note.At, note.Text = n.w.Events(), n.w.Now(), text
-	n.book.Write(note)
+// add writes a note about the current event.
+func (n *Narrator) add(note Note) {
+	n.newest = note
+	n.newest.ID, n.newest.At = n.w.Events(), n.w.Now()
+	n.book.Write(&n.newest)
 }
 
 // lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
@@ -89,7 +84,7 @@ func (n *Narrator) received(s Server) any {
 // ReserveAction reserves the note of an action, so that it precedes the notes of its effects.
 func (n *Narrator) ReserveAction() {
 	n.action = n.book.Next()
-	n.say(Note{Kind: NoteAction}, "")
+	n.add(Note{Kind: NoteAction})
 }
 
 // ReleaseAction removes the reserved note, which must be the last one.
@@ -101,7 +96,8 @@ func (n *Narrator) ReleaseAction() {
 // Action fills in the reserved note.
 func (n *Narrator) Action(note Note) {
 	note.ID, note.At, note.Kind = n.w.Events(), n.w.Now(), NoteAction
-	n.book.Replace(n.action, note)
+	n.newest = note
+	n.book.Replace(n.action, &n.newest)
 	if note.Action == (script.Timeout{}).Verb() {
 		for _, id := range note.Named.Servers() {
 			n.forced[id] = n.now()
@@ -142,24 +138,12 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 	case *raft.PreVote:
 		n.noteSticky(s, from)
 	case *raft.PreVoteReply:
-		if len(s.Status.PreVotes) == 0 || m.Asked != s.Status.Term {
-			return
+		if len(s.Status.PreVotes) > 0 && m.Asked == s.Status.Term {
+			n.noteVote(request{from, s.ID, true}, m.Asked, m.Granted)
 		}
-		says, would, why := SaysVote, "would", ""
-		if !m.Granted {
-			says, would, why = SaysVoteRefused, "would not", n.whyRefused(request{from, s.ID, true}, m.Asked)
-		}
-		n.add(Note{Says: says, Server: s.ID, Peer: from, Term: m.Asked},
-			"%s %s vote for %s in term %d%s", words.Name(from), would, words.Name(s.ID), m.Asked+1, why)
 	case *raft.RequestVoteReply:
 		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
-			if m.Granted {
-				n.add(Note{Says: SaysVote, Server: s.ID, Peer: from, Term: m.Term},
-					"%s receives the vote of %s in term %d", words.Name(s.ID), words.Name(from), m.Term)
-			} else {
-				n.add(Note{Says: SaysVoteRefused, Server: s.ID, Peer: from, Term: m.Term},
-					"%s has refused %s its vote in term %d%s", words.Name(from), words.Name(s.ID), m.Term, n.whyRefused(request{from, s.ID, false}, m.Term))
-			}
+			n.noteVote(request{from, s.ID, false}, m.Term, m.Granted)
 		}
 	case *raft.InstallSnapshot:
 		n.hearLeader(s, m.Term)
@@ -169,15 +153,13 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 		if len(m.Entries) == 0 || m.Term >= s.Status.Term {
 			return
 		}
+		note := Note{Says: saysLateAppend, Server: s.ID, Peer: from, Term: m.Term}
+		note.otherTerm = s.Status.Term
 		// The sender may have stepped down since it sent the message.
 		if l := n.w.Server(from); l.Up && l.Status.Role == raft.Leader && l.Status.Term == m.Term {
-			n.add(Note{Server: s.ID, Peer: from, Term: m.Term},
-				"%s hears from %s, which still believes it leads term %d", words.Name(s.ID), words.Name(from), m.Term)
-		} else {
-			n.add(Note{Server: s.ID, Peer: from, Term: m.Term},
-				"%s, in term %d, gets a late AppendEntries that %s sent as leader of term %d",
-				words.Name(s.ID), s.Status.Term, words.Name(from), m.Term)
+			note.Says = saysStaleLeader
 		}
+		n.add(note)
 	}
 }
 
@@ -190,23 +172,25 @@ func (n *Narrator) hearLeader(s Server, term raft.Term) {
 
 // Stop narrates that the world stopped a faulty machine.
 func (n *Narrator) Stop(e script.Endpoint, reason string) {
-	n.add(Note{Says: SaysMachineStopped, Server: e.Server, Named: clientSet(e.Client), Brief: words.Upper(e) + " stops"},
-		"%s stops: %s", words.Upper(e), reason)
+	n.add(Note{Says: SaysMachineStopped, Server: e.Server, Named: clientSet(e.Client), Line: reason})
 }
 
 // Overflow narrates that the network has reached its capacity.
 func (n *Narrator) Overflow(capacity int) {
-	n.add(Note{}, "The network is full: %d messages are in flight, and further ones are lost", capacity)
+	note := Note{Says: saysNetworkFull}
+	note.amount = capacity
+	n.add(note)
 }
 
 // Violations narrates new violations.
 func (n *Narrator) Violations(list []check.Violation) {
 	for i := range list {
 		v := &list[i]
+		note := Note{Kind: NoteViolation, Says: saysViolation, Server: v.Server, Line: v.Text}
+		note.property = v.Property
 		if n.run.Recorded {
-			n.add(Note{Kind: NoteViolation, Server: v.Server}, "Failed (%s): %s", v.Property, v.Text)
-			continue
+			note.Says = saysRecordedFailure
 		}
-		n.add(Note{Kind: NoteViolation, Server: v.Server}, "Violation of %s: %s", v.Property.InSentence(), v.Text)
+		n.add(note)
 	}
 }

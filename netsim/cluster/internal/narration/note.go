@@ -1,14 +1,16 @@
 package narration
 
 import (
+	"time"
+
 	"raftarium/kv"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
-// Note is a sentence about an event, with its facts as fields. Package cluster describes the fields
-// and the constants of this file.
+// Note has the facts of a sentence about an event. [Note.Text] and [Note.Brief] make the sentence
+// from them. Package cluster describes the kinds, and the fields up to Action.
 type Note struct {
 	ID      netsim.EventID
 	At      netsim.Time
@@ -16,8 +18,6 @@ type Note struct {
 	Says    Statement
 	Because Reason
 	Fault   bool
-	Text    string
-	Brief   string
 
 	Server raft.ID
 	Peer   raft.ID
@@ -31,6 +31,56 @@ type Note struct {
 	Op     kv.Op
 
 	Action string
+
+	// Line is a text from another part of the program, which the wording passes on: the sentence of an
+	// action, a remark of a recording, the message of a violation or of a panic.
+	Line string
+
+	details
+}
+
+// details has the facts that only the wording needs. Package cluster does not keep them. No slice
+// or pointer refers to memory that the world changes later.
+type details struct {
+	// servers lists the servers that the sentence counts, as a machine reports them: see Note.count.
+	servers []raft.ID
+	// third is a server beside Server and Peer: the leader that Server has heard from, or the voter
+	// whose vote of otherTerm a winner counts.
+	third raft.ID
+	// otherTerm is the term that the sentence compares with Term, such as the one before a step-down.
+	otherTerm raft.Term
+	// otherIndex is the other end of a range of entries that begins or ends at Index. For a refused
+	// AppendEntries it is prevLogIndex, and for a duplicate the skipped entry, or 0.
+	otherIndex raft.Index
+	amount     int            // messages in flight, bytes of a snapshot, records of a write, or tries
+	outcome    raft.Outcome   // of a refused request of the operator
+	property   check.Property // of a violation
+
+	preVote bool          // the vote is a pre-vote
+	waited  time.Duration // before a timeout or a step-down; 0 if the latter has no timer of its own
+	voter   *voterState   // of a refused vote
+
+	outgoing    []raft.ID  // the old voters that have acknowledged a commit in joint consensus
+	replacement raft.Index // the last entry that replaces removed ones, or 0
+	intact      int        // records of a torn write
+	chunk       chunk
+
+	change changeDetails
+	config *configDetails
+
+	role      raft.Role // of a server that answers from its session table
+	effect    effect    // of a result, or of the first try of a duplicate
+	value     []byte    // the result of a Get
+	leaseEnds netsim.Time
+	reply     *kv.Reply
+	reader    *kv.Reader // nil if the service does not report its reads
+	session   sessionDetails
+}
+
+// count sets the servers that the sentence lists, and adds them to Named.
+func (n *Note) count(ids []raft.ID) {
+	n.servers = ids
+	n.Named.addServers(ids)
 }
 
 // NoteKind sorts notes.
@@ -49,127 +99,3 @@ const (
 	NoteViolation
 	NoteConflict
 )
-
-// Statement is the content of a note.
-type Statement uint8
-
-// The statements.
-const (
-	SaysOther Statement = iota
-	SaysCommentary
-	SaysOperationBegins
-	SaysOperationWaits
-	SaysRestart
-
-	SaysPreVote
-	SaysCandidacy
-	SaysVote
-	SaysVoteRefused
-	SaysVoteIgnored
-	SaysWin
-	SaysLeaderStepsDown
-	SaysCandidateStepsDown
-	SaysTransferRefused
-
-	SaysCommit
-	SaysAppendRefused
-	SaysEntriesRemoved
-	SaysCompaction
-	SaysSnapshotBegins
-	SaysSnapshotInstalled
-	SaysTornWrite
-	SaysMachineStopped
-	SaysMembershipChange
-
-	SaysRequest
-	SaysRedirect
-	SaysRequestRefused
-	SaysReplyLost
-	SaysRead
-	SaysDuplicate
-	SaysResult
-	SaysGivenUp
-)
-
-// Reason is the reason that a note gives.
-type Reason uint8
-
-// The reasons.
-const (
-	BecauseUnstated Reason = iota
-	BecauseNoLeader
-	BecauseElectionFailed
-	BecausePreVoteFailed
-	BecauseHigherTerm
-	BecauseLeaderFound
-	BecauseNoQuorum
-	BecauseLeading
-	BecauseMajorityStored
-	BecauseJointMajorities
-	BecauseDropped
-	BecauseRetry
-)
-
-// Endpoints is a set of servers and clients. It is no slice, so that notes can be compared.
-type Endpoints struct {
-	servers uint32                                // bit 0 stands for S1
-	clients [(script.MaxClients + 31) / 32]uint32 // bit 0 of the first element stands for C1
-}
-
-// serverSet returns the set of the servers in some lists.
-func serverSet(lists ...[]raft.ID) (s Endpoints) {
-	for _, ids := range lists {
-		for _, id := range ids {
-			s.Add(script.Endpoint{Server: id})
-		}
-	}
-	return s
-}
-
-// clientSet returns a set of clients.
-func clientSet(ids ...kv.ClientID) (s Endpoints) {
-	for _, id := range ids {
-		s.Add(script.Endpoint{Client: id})
-	}
-	return s
-}
-
-// Add adds a server or a client. It ignores an invalid ID, which a faulty machine may report.
-func (s *Endpoints) Add(e script.Endpoint) {
-	switch {
-	case e.Server >= 1 && e.Server <= script.MaxServers:
-		s.servers |= 1 << (e.Server - 1)
-	case e.Client >= 1 && e.Client <= script.MaxClients:
-		s.clients[(e.Client-1)/32] |= 1 << ((e.Client - 1) % 32)
-	}
-}
-
-// Has reports whether the set contains a server or a client.
-func (s Endpoints) Has(e script.Endpoint) bool {
-	with := s
-	with.Add(e)
-	var alone Endpoints
-	alone.Add(e)
-	valid := alone != Endpoints{}
-	return valid && with == s
-}
-
-// Servers returns the servers of the set, by increasing ID.
-func (s Endpoints) Servers() (ids []raft.ID) {
-	for id := raft.ID(1); id <= script.MaxServers; id++ {
-		if s.Has(script.Endpoint{Server: id}) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
-
-// Clients returns the clients of the set, by increasing ID.
-func (s Endpoints) Clients() (ids []kv.ClientID) {
-	for id := kv.ClientID(1); id <= script.MaxClients; id++ {
-		if s.Has(script.Endpoint{Client: id}) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}

@@ -1,12 +1,10 @@
 package narration
 
 import (
-	"fmt"
 	"slices"
 
 	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/internal/rulename"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -14,30 +12,44 @@ import (
 // shows none. voter is its status directly after the request, and end the end of its log. off lists
 // the rules that are openly off.
 func Refusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) string {
+	return refusalClause(explainRefusal(voter, end, m, off))
+}
+
+// voterState has the facts behind a refused vote.
+type voterState struct {
+	term         raft.Term
+	vote         raft.ID
+	end          proof.Position // of the voter's log
+	candidateEnd proof.Position
+}
+
+// explainRefusal is Refusal without the wording.
+func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) (Reason, *voterState) {
+	state := &voterState{voter.Term, voter.Vote, end, proof.Position{Index: m.LastIndex, Term: m.LastTerm}}
 	voted := voter.Term == m.Term && voter.Vote != raft.None && !slices.Contains(off, rulename.OneVotePerTerm)
 	switch {
 	case voter.Term > m.Term:
-		return fmt.Sprintf(": it is in term %d", voter.Term)
+		return becauseLaterTerm, state
 	case voted && voter.Vote == voter.ID:
-		return ": it has voted for itself"
+		return becauseVotedForItself, state
 	case voted:
-		return ": it has voted for " + words.Name(voter.Vote)
+		return becauseVotedForOther, state
 	case voter.Sticky && !m.Transfer:
-		return ": it assumes that a leader is active"
+		return becauseSticky, state
 	}
-	return behind(end, proof.Position{Index: m.LastIndex, Term: m.LastTerm}, off)
+	return state.compareLogs(off), state
 }
 
-// behind returns a clause that says that the voter's log is more up to date, or "" if it is not, or
-// if the servers do not compare logs.
-func behind(voter, candidate proof.Position, off []string) string {
-	switch granted, _ := proof.CompareLogs(voter, candidate, off); {
+// compareLogs returns the way in which the voter's log is more up to date. It returns BecauseUnstated
+// if it is not, or if the servers do not compare logs.
+func (v *voterState) compareLogs(off []string) Reason {
+	switch granted, _ := proof.CompareLogs(v.end, v.candidateEnd, off); {
 	case granted:
-		return ""
+		return BecauseUnstated
 	case slices.Contains(off, rulename.CompareLastTerms):
-		return fmt.Sprintf(": its log is longer and ends at %d, not %d", voter.Index, candidate.Index)
+		return becauseLongerLog
 	}
-	return fmt.Sprintf(": its log is more up to date and ends at %d, term %d, not %d, term %d", voter.Index, voter.Term, candidate.Index, candidate.Term)
+	return becauseNewerLog
 }
 
 // request identifies the vote requests or the pre-votes of a candidate to a voter.
@@ -49,8 +61,9 @@ type request struct {
 // refused is the reason for the refusal of the last such request. The narrator keeps it until the
 // reply arrives, because the voter's state may have changed by then.
 type refused struct {
-	term   raft.Term
-	reason string
+	term    raft.Term
+	because Reason
+	voter   *voterState // immutable
 }
 
 // keepRefusal keeps the reason against a request that a server has just handled.
@@ -59,17 +72,24 @@ func (n *Narrator) keepRefusal(s Server, from raft.ID, m raft.Message) {
 	case *raft.RequestVote:
 		// The reply to a stale request has a later term, so it must not replace an earlier reason.
 		if s.Status.Term == m.Term && s.Status.Vote != from {
-			n.refused[request{s.ID, from, false}] = refused{m.Term, Refusal(s.Status, n.w.LogEnd(s.ID), m, n.w.Without())}
+			because, voter := explainRefusal(s.Status, n.w.LogEnd(s.ID), m, n.w.Without())
+			n.refused[request{s.ID, from, false}] = refused{m.Term, because, voter}
 		}
 	case *raft.PreVote:
-		n.refused[request{s.ID, from, true}] = refused{m.Term, behind(n.w.LogEnd(s.ID), proof.Position{Index: m.LastIndex, Term: m.LastTerm}, n.w.Without())}
+		voter := &voterState{end: n.w.LogEnd(s.ID), candidateEnd: proof.Position{Index: m.LastIndex, Term: m.LastTerm}}
+		n.refused[request{s.ID, from, true}] = refused{m.Term, voter.compareLogs(n.w.Without()), voter}
 	}
 }
 
-// whyRefused returns the kept reason for a request of a term, or "".
-func (n *Narrator) whyRefused(r request, term raft.Term) string {
-	if kept := n.refused[r]; kept.term == term {
-		return kept.reason
+// noteVote narrates the reply to a request of a term. A refusal gets the kept reason.
+func (n *Narrator) noteVote(r request, term raft.Term, granted bool) {
+	note := Note{Says: SaysVote, Server: r.candidate, Peer: r.voter, Term: term}
+	note.preVote = r.preVote
+	if !granted {
+		note.Says = SaysVoteRefused
+		if kept := n.refused[r]; kept.term == term {
+			note.Because, note.voter = kept.because, kept.voter
+		}
 	}
-	return ""
+	n.add(note)
 }

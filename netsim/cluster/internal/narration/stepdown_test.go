@@ -28,7 +28,7 @@ type lastNote struct {
 	note Note
 }
 
-func (b *lastNote) Write(n Note) { b.note = n }
+func (b *lastNote) Write(n *Note) { b.note = *n }
 
 func TestAStepDownHasOnlyAnObservedReason(t *testing.T) {
 	timer := func(key raft.TimerKey) netsim.Event {
@@ -65,8 +65,8 @@ func TestAStepDownHasOnlyAnObservedReason(t *testing.T) {
 		book := new(lastNote)
 		n := New(&oneEvent{event: c.event, diskFull: c.diskFull}, Run{}, book)
 		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Follower, Term: c.term, Leader: c.leader}}, c.role, 1, nil)
-		if book.note.Text != c.want {
-			t.Errorf("%s: got %q, want %q", name, book.note.Text, c.want)
+		if book.note.Text() != c.want {
+			t.Errorf("%s: got %q, want %q", name, book.note.Text(), c.want)
 		}
 	}
 }

@@ -34,8 +34,8 @@ func TestATimeoutClaimsSilenceOnlyIfNoLeaderWasHeard(t *testing.T) {
 		n.Delivery(Server{ID: 1, Up: true, Status: &raft.Status{Role: c.role, Term: 2}}, 2, c.message)
 		world.now = netsim.Time(300 * time.Millisecond)
 		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Candidate, Term: 3}}, c.role, 2, nil)
-		if !strings.HasPrefix(book.note.Text, c.want) {
-			t.Errorf("%s: got %q, want %q", name, book.note.Text, c.want)
+		if !strings.HasPrefix(book.note.Text(), c.want) {
+			t.Errorf("%s: got %q, want %q", name, book.note.Text(), c.want)
 		}
 		if claims := book.note.Because == BecauseNoLeader; claims != (c.want == silent) {
 			t.Errorf("%s: the reason is %v", name, book.note.Because)

@@ -1,6 +1,9 @@
 // Package narration turns the events of a run into sentences. It reads the run through [World], and
 // has no effect on it. A sentence states only facts that the narrator can observe, never the
 // expected effect of a rule, because the rule may be off.
+//
+// The work has two steps. The [Narrator] observes an event and fills the fields of a [Note]. The files
+// wording*.go make the text from these fields alone, so that the two cannot disagree.
 package narration
 
 import (

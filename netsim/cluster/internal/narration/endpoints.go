@@ -1,0 +1,75 @@
+package narration
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Endpoints is a set of servers and clients. It is no slice, so that notes can be compared.
+type Endpoints struct {
+	servers uint32                                // bit 0 stands for S1
+	clients [(script.MaxClients + 31) / 32]uint32 // bit 0 of the first element stands for C1
+}
+
+// serverSet returns the set of the servers in some lists.
+func serverSet(lists ...[]raft.ID) (s Endpoints) {
+	for _, ids := range lists {
+		s.addServers(ids)
+	}
+	return s
+}
+
+func (s *Endpoints) addServers(ids []raft.ID) {
+	for _, id := range ids {
+		s.Add(script.Endpoint{Server: id})
+	}
+}
+
+// clientSet returns a set of clients.
+func clientSet(ids ...kv.ClientID) (s Endpoints) {
+	for _, id := range ids {
+		s.Add(script.Endpoint{Client: id})
+	}
+	return s
+}
+
+// Add adds a server or a client. It ignores an invalid ID, which a faulty machine may report.
+func (s *Endpoints) Add(e script.Endpoint) {
+	switch {
+	case e.Server >= 1 && e.Server <= script.MaxServers:
+		s.servers |= 1 << (e.Server - 1)
+	case e.Client >= 1 && e.Client <= script.MaxClients:
+		s.clients[(e.Client-1)/32] |= 1 << ((e.Client - 1) % 32)
+	}
+}
+
+// Has reports whether the set contains a server or a client.
+func (s Endpoints) Has(e script.Endpoint) bool {
+	with := s
+	with.Add(e)
+	var alone Endpoints
+	alone.Add(e)
+	valid := alone != Endpoints{}
+	return valid && with == s
+}
+
+// Servers returns the servers of the set, by increasing ID.
+func (s Endpoints) Servers() (ids []raft.ID) {
+	for id := raft.ID(1); id <= script.MaxServers; id++ {
+		if s.Has(script.Endpoint{Server: id}) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// Clients returns the clients of the set, by increasing ID.
+func (s Endpoints) Clients() (ids []kv.ClientID) {
+	for id := kv.ClientID(1); id <= script.MaxClients; id++ {
+		if s.Has(script.Endpoint{Client: id}) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}

@@ -1,0 +1,186 @@
+package narration
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+func preVoteText(n *Note) string {
+	if n.Because == BecausePreVoteFailed {
+		return fmt.Sprintf("%s did not get a majority within %d ms and starts another pre-vote for term %d",
+			n.server(), n.waited.Milliseconds(), n.Term+1)
+	}
+	return fmt.Sprintf("%s %s and starts a pre-vote for term %d", n.server(), cmp.Or(electionCause(n), "times out"), n.Term+1)
+}
+
+func candidacyText(n *Note) string {
+	cause := electionCause(n)
+	if cause == "" {
+		return fmt.Sprintf("%s is a candidate in term %d", n.server(), n.Term)
+	}
+	return fmt.Sprintf("%s %s and asks for votes in term %d", n.server(), cause, n.Term)
+}
+
+// electionCause returns the predicate for the event that starts an election or a pre-vote, or ""
+// if it is unknown.
+func electionCause(n *Note) string {
+	waited := n.waited.Milliseconds()
+	switch n.Because {
+	case becauseTransfer:
+		return "gets a leadership transfer from " + n.peer()
+	case becausePreVoteWon:
+		return "wins its pre-vote"
+	case becauseForcedTimeout:
+		return "times out early"
+	case BecauseElectionFailed:
+		return fmt.Sprintf("did not get a majority in term %d within %d ms", n.otherTerm, waited)
+	case becauseTimeout:
+		return fmt.Sprintf("times out after %d ms", waited)
+	case becauseTimeoutDespiteLeader:
+		return fmt.Sprintf("times out after %d ms, although it has heard from a leader in that time,", waited)
+	case BecauseNoLeader:
+		return fmt.Sprintf("has not heard from a leader for %d ms", waited)
+	}
+	return ""
+}
+
+func voteText(n *Note) string {
+	if n.preVote {
+		return fmt.Sprintf("%s would vote for %s in term %d", n.peer(), n.server(), n.Term+1)
+	}
+	return fmt.Sprintf("%s receives the vote of %s in term %d", n.server(), n.peer(), n.Term)
+}
+
+func voteRefusedText(n *Note) string {
+	why := refusalClause(n.Because, n.voter)
+	if n.preVote {
+		return fmt.Sprintf("%s would not vote for %s in term %d%s", n.peer(), n.server(), n.Term+1, why)
+	}
+	return fmt.Sprintf("%s has refused %s its vote in term %d%s", n.peer(), n.server(), n.Term, why)
+}
+
+// refusalClause returns the reason for a refused vote with a leading colon, or "". Without a reason,
+// voter may be nil.
+func refusalClause(because Reason, voter *voterState) string {
+	switch because {
+	case becauseLaterTerm:
+		return fmt.Sprintf(": it is in term %d", voter.term)
+	case becauseVotedForItself:
+		return ": it has voted for itself"
+	case becauseVotedForOther:
+		return ": it has voted for " + words.Name(voter.vote)
+	case becauseSticky:
+		return ": it assumes that a leader is active"
+	case becauseLongerLog:
+		return fmt.Sprintf(": its log is longer and ends at %d, not %d", voter.end.Index, voter.candidateEnd.Index)
+	case becauseNewerLog:
+		return fmt.Sprintf(": its log is more up to date and ends at %d, term %d, not %d, term %d",
+			voter.end.Index, voter.end.Term, voter.candidateEnd.Index, voter.candidateEnd.Term)
+	}
+	return ""
+}
+
+func voteIgnoredText(n *Note) string {
+	switch n.Because {
+	case BecauseLeading:
+		return fmt.Sprintf("%s leads term %d and ignores the vote request of %s", n.server(), n.Term, n.peer())
+	case becauseLeaderHeard:
+		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores the vote request of %s",
+			n.server(), words.Name(n.third), n.peer())
+	}
+	return fmt.Sprintf("%s may have heard from a leader recently and ignores the vote request of %s", n.server(), n.peer())
+}
+
+func winBrief(n *Note) string { return n.server() + " wins term " + words.Digits(n.Term) }
+
+func winText(n *Note) string {
+	if n.Because != becauseVotesReceived {
+		return fmt.Sprintf("%s becomes leader of term %d", n.server(), n.Term)
+	}
+	text := winBrief(n) + votesText(n.Server, n.servers)
+	if n.third != raft.None {
+		text += fmt.Sprintf("; it also counts the vote that %s gave in term %d", words.Name(n.third), n.otherTerm)
+	}
+	return text
+}
+
+// votesText names the votes with which a server wins, including its own.
+func votesText(winner raft.ID, voters []raft.ID) string {
+	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == winner })
+	those := "those of "
+	if len(others) == 1 {
+		those = "that of "
+	}
+	switch own := len(others) < len(voters); {
+	case len(voters) == 0:
+		return ""
+	case len(others) == 0:
+		return " with its own vote"
+	case own:
+		return " with its own vote and " + those + words.Names(others)
+	case len(others) == 1:
+		return " with the vote of " + words.Names(others)
+	}
+	return " with the votes of " + words.Names(others)
+}
+
+func stepDownText(n *Note) string {
+	switch n.Because {
+	case BecauseHigherTerm:
+		was := "leader"
+		if n.Says == SaysCandidateStepsDown {
+			was = "candidate"
+		}
+		return fmt.Sprintf("%s steps down as %s of term %d: it has seen term %d", n.server(), was, n.otherTerm, n.Term)
+	case becauseRemoved:
+		return n.server() + " steps down because it is no longer a voter"
+	case becauseDiskFull:
+		return n.server() + " steps down: its disk is full, and the servers that reply are no majority"
+	case BecauseNoQuorum:
+		if n.waited == 0 {
+			return n.server() + " has not heard from a majority and steps down"
+		}
+		return fmt.Sprintf("%s has not heard from a majority in the last %d ms and steps down", n.server(), n.waited.Milliseconds())
+	case BecauseLeaderFound:
+		return fmt.Sprintf("%s steps down and follows %s, the leader of term %d", n.server(), n.peer(), n.otherTerm)
+	}
+	return fmt.Sprintf("%s steps down and is a follower in term %d", n.server(), n.Term)
+}
+
+func termIgnoredText(n *Note) string {
+	return fmt.Sprintf("%s sees term %d but does not step down", n.server(), n.Term)
+}
+
+func yieldText(n *Note) string {
+	return n.server() + " stops its heartbeats: it cannot commit while disks hang, and another leader might"
+}
+
+func yieldEndsText(n *Note) string { return n.server() + " sends heartbeats again" }
+
+func transferDoneText(n *Note) string {
+	return fmt.Sprintf("%s has handed over: %s has started an election", n.server(), n.peer())
+}
+
+func transferAbortedText(n *Note) string {
+	return fmt.Sprintf("%s aborts the transfer to %s and stays leader", n.server(), n.peer())
+}
+
+func transferLostText(n *Note) string {
+	return fmt.Sprintf("The transfer to %s fails: %s is no longer the leader", n.peer(), n.server())
+}
+
+func transferRefusedText(n *Note) string {
+	return fmt.Sprintf("%s refuses the leadership transfer: %s", n.server(), n.outcome)
+}
+
+func staleLeaderText(n *Note) string {
+	return fmt.Sprintf("%s hears from %s, which still believes it leads term %d", n.server(), n.peer(), n.Term)
+}
+
+func lateAppendText(n *Note) string {
+	return fmt.Sprintf("%s, in term %d, gets a late AppendEntries that %s sent as leader of term %d", n.server(), n.otherTerm, n.peer(), n.Term)
+}

@@ -1,0 +1,63 @@
+package narration
+
+import (
+	"fmt"
+
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+func duplicateText(n *Note) string {
+	switch skipped := n.otherIndex; {
+	case n.Because == becauseNotNewer:
+		return fmt.Sprintf("The session table skips entry %d: it has %s's request (number %d) or a later one", skipped, n.client(), n.Seq)
+	case skipped != 0:
+		return fmt.Sprintf("The session table skips duplicate entry %d: %s's request (number %d) %s", skipped, n.client(), n.Seq, firstExecution(n))
+	}
+	who := n.server()
+	if n.role != raft.Leader {
+		who += ", a " + n.role.String() + ","
+	}
+	return fmt.Sprintf("%s answers %s from its session table: request number %d %s, and gets no new entry", who, n.client(), n.Seq, firstExecution(n))
+}
+
+// firstExecution returns the predicate for the first try of a duplicate: "took effect in entry 2".
+func firstExecution(n *Note) string {
+	if n.Index == 0 {
+		return effectText(n.effect) + " before"
+	}
+	return effectText(n.effect) + " in entry " + words.Digits(n.Index)
+}
+
+func sessionGivenText(n *Note) string {
+	return fmt.Sprintf("%s has a session now: %s gave it the number %d", n.client(), n.server(), n.session.id)
+}
+
+func sessionRegisteredText(n *Note) string {
+	return fmt.Sprintf("%s has a session now: entry %d registered it", n.client(), n.Index)
+}
+
+func sessionEndedText(n *Note) string {
+	return fmt.Sprintf("Entry %d ends session %d of C%d", n.Index, n.session.id, n.session.owner)
+}
+
+func sessionEvictedText(n *Note) string {
+	s := &n.session
+	if n.Because == becauseLeastRecentlyUsed {
+		return fmt.Sprintf("Entry %d opens a session for C%d and evicts the least recently used one: session %d of C%d", n.Index, s.client, s.id, s.owner)
+	}
+	return fmt.Sprintf("Entry %d opens a session for C%d, and %s evicts session %d of C%d", n.Index, s.client, n.server(), s.id, s.owner)
+}
+
+func sessionMissingText(n *Note) string {
+	return fmt.Sprintf("Entry %d changes nothing: the session of C%d's request (number %d) has ended on %s",
+		n.Index, n.session.client, n.session.seq, n.server())
+}
+
+func expiryLostText(n *Note) string {
+	return n.server() + " cannot commit the entry that ends the session: repeat the action"
+}
+
+func expiryRefusedText(n *Note) string {
+	return fmt.Sprintf("%s refuses to end the session: %s", n.server(), n.outcome)
+}

@@ -1,0 +1,63 @@
+package narration
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// sample returns a note with the facts that any statement needs.
+func sample(says Statement, because Reason) *Note {
+	return &Note{
+		Says: says, Because: because, Server: 1, Peer: 2, Term: 5, Index: 9, Client: 3, Seq: 4, Line: "a line",
+		Op: kv.Op{Kind: kv.Put, Key: "x", Value: "1"},
+		details: details{
+			servers: []raft.ID{1, 2}, outgoing: []raft.ID{1, 3}, third: 3, otherTerm: 4, otherIndex: 7, waited: time.Second,
+			voter: &voterState{term: 6, vote: 3}, config: &configDetails{Config: raft.Config{Voters: []raft.ID{1, 2}}},
+			change: changeDetails{noun: "Adding", stage: Completed}, reply: &kv.Reply{Status: kv.Busy},
+		},
+	}
+}
+
+func TestEveryStatementHasAWording(t *testing.T) {
+	for says := range statementCount {
+		if wordings[says] == nil {
+			t.Fatalf("statement %d has no wording", says)
+		}
+		for because := range reasonCount {
+			n := sample(says, because)
+			text := n.Text()
+			if text == "" || strings.Contains(text, "%!") {
+				t.Errorf("statement %d with reason %d has the text %q", says, because, text)
+			}
+			if !strings.HasPrefix(text, n.Brief()) {
+				t.Errorf("%q is no short form of %q", n.Brief(), text)
+			}
+		}
+	}
+}
+
+func TestEveryReasonHasAWording(t *testing.T) {
+	for because := BecauseUnstated + 1; because < reasonCount; because++ {
+		worded := false
+		for says := range statementCount {
+			worded = worded || sample(says, because).Text() != sample(says, BecauseUnstated).Text()
+		}
+		onlyForPrograms := because == BecauseDropped || because == BecauseRetry
+		if worded == onlyForPrograms {
+			t.Errorf("reason %d changes a text: %v", because, worded)
+		}
+	}
+}
+
+func TestOnlyExportedConstantsArePublic(t *testing.T) {
+	if SaysGivenUp.Public() != SaysGivenUp || saysNetworkFull.Public() != SaysOther {
+		t.Error("the public statements do not end with SaysGivenUp")
+	}
+	if BecauseRetry.Public() != BecauseRetry || becauseForcedTimeout.Public() != BecauseUnstated {
+		t.Error("the public reasons do not end with BecauseRetry")
+	}
+}
