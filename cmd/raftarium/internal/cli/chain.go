@@ -38,7 +38,7 @@ func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) 
 // lines of a chain. It searches the run of a scenario up to an event. It returns nothing if the run
 // is too long. It is for violations whose chains have no mark: if an event is missing, no chain
 // leads to it.
-func firstMarks(code cluster.Code, sc *script.Scenario, until netsim.EventID) (lines []string) {
+func firstMarks(code cluster.Code, sc *script.Scenario, until netsim.EventID) (lines []chainLine) {
 	if !disablesRule(sc) || until > story.MarkReach {
 		return nil
 	}
@@ -51,7 +51,9 @@ func firstMarks(code cluster.Code, sc *script.Scenario, until netsim.EventID) (l
 		if len(m[r.ID]) > 0 {
 			r := *r
 			r.Cause = 0 // its causes are not needed
-			lines = append(lines, chainLines([]netsim.Record{r}, m)[0]+", the first time that it mattered")
+			line := chainLines([]netsim.Record{r}, m)[0]
+			line.text += ", the first time that it mattered"
+			lines = append(lines, line)
 		}
 	}})
 	if err != nil {
@@ -62,12 +64,9 @@ func firstMarks(code cluster.Code, sc *script.Scenario, until netsim.EventID) (l
 	return lines
 }
 
-// marked reports whether a line of the chains has a mark. A client's value may look like a mark,
-// but it is before the event's number.
-func marked(chains ...[]string) bool {
-	return slices.ContainsFunc(slices.Concat(chains...), func(line string) bool {
-		return strings.HasPrefix(line[strings.LastIndexByte(line, ')')+1:], markBegins)
-	})
+// marked reports whether a line of the chains has a mark.
+func marked(chains ...[]chainLine) bool {
+	return slices.ContainsFunc(slices.Concat(chains...), func(line chainLine) bool { return line.marked })
 }
 
 // whatMarksSay explains the marks to the user.
@@ -81,14 +80,29 @@ func disablesRule(sc *script.Scenario) bool {
 	})
 }
 
-// markBegins is the beginning of a mark.
-const markBegins = " <- without "
+// chainLine is a line of a chain of causes. In JSON, it is its text.
+type chainLine struct {
+	text   string
+	at     netsim.Time // of its first event
+	marked bool        // it names a rule that would have changed the event
+}
+
+func (l chainLine) String() string { return l.text }
+
+// MarshalText returns the text.
+func (l chainLine) MarshalText() ([]byte, error) { return []byte(l.text), nil }
+
+// UnmarshalText reads a line that is only passed on, such as that of a shard.
+func (l *chainLine) UnmarshalText(text []byte) error {
+	*l = chainLine{text: string(text)}
+	return nil
+}
 
 // chainLines formats a chain of causes.
-func chainLines(records []netsim.Record, m story.Marks) (lines []string) {
+func chainLines(records []netsim.Record, m story.Marks) (lines []chainLine) {
 	causes, cut := story.Chain(records, m)
 	if cut {
-		lines = append(lines, "(earlier events are omitted)")
+		lines = append(lines, chainLine{text: "(earlier events are omitted)"})
 	}
 	for _, c := range causes {
 		first, last := &c.Records[0], &c.Records[len(c.Records)-1]
@@ -100,9 +114,9 @@ func chainLines(records []netsim.Record, m story.Marks) (lines []string) {
 			line += " (" + numbers(first) + ")"
 		}
 		if len(c.Without) > 0 {
-			line += markBegins + strings.Join(c.Without, ", ")
+			line += " <- without " + strings.Join(c.Without, ", ")
 		}
-		lines = append(lines, line)
+		lines = append(lines, chainLine{line, first.At, len(c.Without) > 0})
 	}
 	return lines
 }
@@ -116,7 +130,7 @@ func numbers(r *netsim.Record) string {
 }
 
 // sharedLines returns the length of the common beginning of two chains.
-func sharedLines(a, b []string) int {
+func sharedLines(a, b []chainLine) int {
 	n := 0
 	for n < len(a) && n < len(b) && a[n] == b[n] {
 		n++

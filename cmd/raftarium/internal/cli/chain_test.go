@@ -31,8 +31,15 @@ func beats(n, rounds int) []netsim.Record {
 	return list
 }
 
+func texts(lines []chainLine) (list []string) {
+	for _, line := range lines {
+		list = append(list, line.text)
+	}
+	return list
+}
+
 func TestAChainTellsARepetitionInOneLine(t *testing.T) {
-	got := chainLines(beats(3, 2), nil)
+	got := texts(chainLines(beats(3, 2), nil))
 	want := []string{
 		"   0.000000s  the run starts (event 1)",
 		"   1.000000s  S1's heartbeat timer runs out, 3 times until 3.000000s (events 2 to 4)",
@@ -44,7 +51,7 @@ func TestAChainTellsARepetitionInOneLine(t *testing.T) {
 }
 
 func TestALongChainKeepsItsEnd(t *testing.T) {
-	got := chainLines(beats(2, 2*story.ChainLength), nil)
+	got := texts(chainLines(beats(2, 2*story.ChainLength), nil))
 	if len(got) != story.ChainLength+1 || !strings.Contains(got[0], "omitted") || !strings.HasSuffix(got[story.ChainLength], "2 times until 100.000000s (events 100 to 101)") {
 		t.Errorf("the chain has %d lines:\n%s", len(got), strings.Join(got, "\n"))
 	}
@@ -54,13 +61,14 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	var b strings.Builder
 	r := &report{}
 	for _, end := range []string{"d1", "d2"} {
-		r.Verdict.Violations = append(r.Verdict.Violations, violationJSON{Text: end, Causes: []string{" 1s  a", " 2s  b", " 3s  c", " 4s  " + end}})
+		causes := []chainLine{{text: " 1s  a"}, {text: " 2s  b"}, {text: " 3s  c", at: 3e9}, {text: " 4s  " + end}}
+		r.Verdict.Violations = append(r.Verdict.Violations, violationJSON{Text: end, Causes: causes})
 		r.verdict.Violations = append(r.verdict.Violations, check.Violation{})
 	}
 	if err := r.print(&b); err != nil {
 		t.Fatal(err)
 	}
-	if text := b.String(); strings.Count(text, "2s  b") != 1 || !strings.Contains(text, "(as above up to 3s)\n") || !strings.Contains(text, "4s  d2") {
+	if text := b.String(); strings.Count(text, "2s  b") != 1 || !strings.Contains(text, "(as above up to 3.000000s)\n") || !strings.Contains(text, "4s  d2") {
 		t.Error(text)
 	}
 }
@@ -115,14 +123,17 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			at := slices.IndexFunc(causes, func(line string) bool {
+			at := slices.IndexFunc(texts(causes), func(line string) bool {
 				return !slices.ContainsFunc(c.want, func(part string) bool { return !strings.Contains(line, part) })
 			})
 			if at < 0 {
-				t.Errorf("no line has %q:\n%s", c.want, strings.Join(causes, "\n"))
+				t.Errorf("no line has %q:\n%s", c.want, strings.Join(texts(causes), "\n"))
 			}
 			for _, line := range causes {
-				if strings.Contains(line, "could I win term") && marked([]string{line}) {
+				if line.marked != strings.Contains(line.text, " <- without ") {
+					t.Errorf("marked is %v: %s", line.marked, line)
+				}
+				if strings.Contains(line.text, "could I win term") && line.marked {
 					t.Errorf("the rule has nothing to do with this: %s", line)
 				}
 			}
@@ -130,18 +141,12 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 	}
 }
 
-// A client's value that looks like a mark does not count as one.
+// A user's text that looks like a mark does not count as one.
 func TestAValueThatLooksLikeAMarkIsNone(t *testing.T) {
-	for line, want := range map[string]bool{
-		"0.1s  S1 gets from C1: append x \"a <- without pre-vote\" (number 1, try 1) (event 9)":    false,
-		"0.1s  S1 gets from C1: append x \") <- without pre-vote\" (number 1, try 1) (event 9)":    false,
-		"0.1s  S1's election timer runs out (event 9) <- without pre-vote":                         true,
-		"0.1s  S1's timer runs out (event 9) <- without pre-vote, the first time that it mattered": true,
-		"(earlier events are omitted)": false,
-	} {
-		if got := marked([]string{line}); got != want {
-			t.Errorf("%s: marked %v, want %v", line, got, want)
-		}
+	action := script.Note{Text: "(event 9) <- without pre-vote"}
+	lines := chainLines([]netsim.Record{{ID: 1, Kind: cluster.KindAction, Payload: action}}, nil)
+	if len(lines) != 1 || !strings.Contains(lines[0].text, action.Text) || marked(lines) {
+		t.Errorf("the chain is %q, and marked is %v", lines, marked(lines))
 	}
 }
 

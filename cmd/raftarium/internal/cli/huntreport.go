@@ -35,13 +35,13 @@ type huntFailure struct {
 	Short      bool             `json:"short,omitempty"` // a short run failed, not the long one
 	// The result of making the scenario smaller: the number of its steps, of the remaining steps,
 	// and of the runs that this took.
-	Steps     int      `json:"steps"`
-	StepsLeft int      `json:"steps_left"`
-	Tried     int      `json:"runs"`
-	Exhausted bool     `json:"exhausted"` // the search ended early, so a smaller scenario may exist
-	Scenario  string   `json:"scenario"`
-	File      string   `json:"file"` // the file with the scenario, "" if none could be written
-	Causes    []string `json:"causes"`
+	Steps     int         `json:"steps"`
+	StepsLeft int         `json:"steps_left"`
+	Tried     int         `json:"runs"`
+	Exhausted bool        `json:"exhausted"` // the search ended early, so a smaller scenario may exist
+	Scenario  string      `json:"scenario"`
+	File      string      `json:"file"` // the file with the scenario, "" if none could be written
+	Causes    []chainLine `json:"causes"`
 	// Against is the event that the violation contradicts, or nil.
 	Against *againstJSON `json:"against,omitempty"`
 	Open    string       `json:"open"` // the command that shows it in the visualizer
@@ -90,7 +90,7 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 		t.interrupted = cmp.Or(t.interrupted, fmt.Errorf("stopped the analysis of seed %d: %w", r.Seed, err))
 	}
 	if err == errInterrupted || outOfMemory(err) {
-		found, err = diagnosis{causes: []string{}, against: newAgainst(&small.First.Against)}, nil
+		found, err = diagnosis{causes: []chainLine{}, against: newAgainst(&small.First.Against)}, nil
 		f.interrupted = true
 	}
 	f.Link, f.Causes, f.Against = found.link, found.causes, found.against
@@ -137,7 +137,7 @@ func (t *tracker) minimize(ctx context.Context, code cluster.Code, whole hunt.Mi
 // diagnosis contains the parts of a huntFailure that need replays of its run.
 type diagnosis struct {
 	link       string
-	causes     []string
+	causes     []chainLine
 	against    *againstJSON
 	pictures   failure.Pictures
 	pictureErr error
@@ -204,7 +204,7 @@ func temporaryScenario(base string, text []byte) string {
 
 // causesOf repeats a run up to its first violation. It returns the causes of the violation and the
 // event that it contradicts.
-func causesOf(code cluster.Code, sc *script.Scenario) ([]string, *againstJSON, error) {
+func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
 		return nil, nil, err

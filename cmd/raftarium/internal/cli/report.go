@@ -98,16 +98,16 @@ type violationJSON struct {
 	// Expected reports that the scenario expects the violation, or one that precedes it.
 	Expected bool `json:"expected,omitempty"`
 	// Causes is the chain of causes of the violation, the first cause first (--explain).
-	Causes  []string     `json:"causes,omitempty"`
+	Causes  []chainLine  `json:"causes,omitempty"`
 	Against *againstJSON `json:"against,omitempty"`
 }
 
 // againstJSON is the event that a violation contradicts.
 type againstJSON struct {
-	Seconds float64  `json:"at_seconds"`
-	Event   uint64   `json:"event"`
-	Text    string   `json:"text"`
-	Causes  []string `json:"causes,omitempty"`
+	Seconds float64     `json:"at_seconds"`
+	Event   uint64      `json:"event"`
+	Text    string      `json:"text"`
+	Causes  []chainLine `json:"causes,omitempty"`
 
 	at netsim.Time
 }
@@ -121,7 +121,7 @@ func newAgainst(a *check.Against) *againstJSON {
 
 // tell writes the event and its chain of causes. It omits the beginning that the chain has in
 // common with causes. If the violation before contradicts the same event, tell only refers to it.
-func (a *againstJSON) tell(say func(format string, args ...any), causes []string, before *againstJSON) {
+func (a *againstJSON) tell(say func(format string, args ...any), causes []chainLine, before *againstJSON) {
 	if a == nil {
 		return
 	}
@@ -135,11 +135,10 @@ func (a *againstJSON) tell(say func(format string, args ...any), causes []string
 
 // tellChain writes a chain of causes. It omits the beginning that the chain has in common with the
 // one before.
-func tellChain(say func(format string, args ...any), causes, before []string) {
+func tellChain(say func(format string, args ...any), causes, before []chainLine) {
 	told := sharedLines(causes, before)
 	if told > 2 {
-		at, _, _ := strings.Cut(strings.TrimSpace(causes[told-1]), " ")
-		say("    (as above up to %s)", at)
+		say("    (as above up to %s)", strings.TrimSpace(clock(causes[told-1].at)))
 	} else {
 		told = 0
 	}
@@ -194,8 +193,8 @@ func (r *runner) addCauses(ctx context.Context, rep *report) (err error) {
 			line.Against.Causes = chainLines(other, marks)
 		}
 		if i == 0 && r.o.explain && !r.interrupted && err == nil && !marked(line.Causes, chainLines(other, marks)) {
-			var first []string
-			first, err = guarded(ctx, func(context.Context) ([]string, error) { return firstMarks(r.code, r.sc, x.Event), nil })
+			var first []chainLine
+			first, err = guarded(ctx, func(context.Context) ([]chainLine, error) { return firstMarks(r.code, r.sc, x.Event), nil })
 			line.Causes = append(first, line.Causes...)
 		}
 	}
