@@ -87,7 +87,15 @@ func (a *Answer) Check(rules []raft.Rule) error {
 	for _, r := range rules {
 		names = append(names, r.Name)
 	}
-	return errors.Join(checkProperty(a.Property), checkRule(a.Rule, names))
+	return errors.Join(inPart("property", checkProperty(a.Property)), inPart("rule", checkRule(a.Rule, names)))
+}
+
+// inPart adds the part of an answer to an error, which may be nil.
+func inPart(part string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", part, err)
 }
 
 func checkProperty(p check.Property) error {
@@ -100,9 +108,9 @@ func checkProperty(p check.Property) error {
 		names[i] = string(q)
 	}
 	if near := script.Nearest(string(p), names); near != "" {
-		return fmt.Errorf("property: found %q, but no property has that name; did you mean %q?", p, near)
+		return fmt.Errorf("found %q, but no property has that name; did you mean %q?", p, near)
 	}
-	return fmt.Errorf("property: found %q, but no property has that name; there are %s", p, strings.Join(names, ", "))
+	return fmt.Errorf("found %q, but no property has that name; there are %s", p, strings.Join(names, ", "))
 }
 
 func checkRule(rule string, names []string) error {
@@ -110,9 +118,9 @@ func checkRule(rule string, names []string) error {
 		return nil
 	}
 	if near := script.Nearest(rule, names); near != "" {
-		return fmt.Errorf("rule: found %q, but no rule has that name; did you mean %q?", rule, near)
+		return fmt.Errorf("found %q, but no rule has that name; did you mean %q?", rule, near)
 	}
-	return fmt.Errorf("rule: found %q, but no rule has that name; the command `rules` lists them", rule)
+	return fmt.Errorf("found %q, but no rule has that name; the command `rules` lists them", rule)
 }
 
 // Grade grades each part of an answer; an invalid part does not affect the others. code must be
@@ -134,7 +142,7 @@ func (s *Solution) gradeProperty(p *Part, given check.Property) {
 		p.Hint = "no property was named: run the scenario, and look at the first violation"
 	default:
 		if err := checkProperty(given); err != nil {
-			p.Hint = strings.TrimPrefix(err.Error(), "property: ")
+			p.Hint = err.Error()
 			return
 		}
 		p.Hint = fmt.Sprintf("%s is not the first property that this run violates: run the scenario, and look at the first violation", given)
@@ -179,7 +187,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		return nil
 	}
 	if err := checkRule(given, code.RuleNames()); err != nil {
-		p.Hint = strings.TrimPrefix(err.Error(), "rule: ")
+		p.Hint = err.Error()
 		return nil
 	}
 	sc, err := Scenario(code, s.bug)
