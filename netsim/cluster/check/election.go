@@ -198,6 +198,9 @@ func (j *Judge) recordFurtherVote(id raft.ID, first *vote, to raft.ID) {
 		j.fail(ElectionSafety, id, "%v sent votes for %v and for %v with Term 0: a vote and a request for it must carry the sender's current term", id, first.to, to)
 		return
 	}
-	j.fail(ElectionSafety, id, "%v voted for %v in term %d, in which it had voted for %v", id, to, first.term, first.to).
-		cite(first.cast, "%v voted for %v in term %d", id, first.to, first.term)
+	v := j.fail(ElectionSafety, id, "%v voted for %v in term %d, in which it had voted for %v", id, to, first.term, first.to)
+	if v != nil {
+		v.cite(first.cast, "%v voted for %v in term %d", id, first.to, first.term)
+		v.afterOwnVote = first.to == id
+	}
 }

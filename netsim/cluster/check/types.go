@@ -58,7 +58,13 @@ type Violation struct {
 	// Against is the earlier event that contradicts this one. Its Event is 0 if there is
 	// none, or if the judge has no record of it.
 	Against Against
+
+	afterOwnVote bool
 }
+
+// AfterOwnVote reports whether the violation is a vote for another server, in a term in which Server
+// had voted for itself.
+func (v *Violation) AfterOwnVote() bool { return v.afterOwnVote }
 
 // Against is the earlier one of two contradictory events. Either of them may be the
 // fault.

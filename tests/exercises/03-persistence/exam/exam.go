@@ -2,8 +2,8 @@
 package exam
 
 import (
+	"errors"
 	"fmt"
-	"regexp"
 	"time"
 
 	"raftarium/netsim/cluster/script"
@@ -121,14 +121,16 @@ func oneVote(r *lab.T) {
 	r.Elected(soon)
 }
 
-// votedForItself matches the violation of a server that votes for another server after it has voted
-// for itself.
-var votedForItself = regexp.MustCompile(`(S\d+) voted for S\d+ in term \d+, in which it had voted for (S\d+)$`)
+// violation is an error of the lab that has a check.Violation.
+type violation interface {
+	error
+	AfterOwnVote() bool
+}
 
 // stoodBefore adds an explanation if a server voted for itself and for another server in the same
 // term. It does not change other errors.
 func stoodBefore(err error) error {
-	if m := votedForItself.FindStringSubmatch(err.Error()); m == nil || m[1] != m[2] {
+	if v, ok := errors.AsType[violation](err); !ok || !v.AfterOwnVote() {
 		return err
 	}
 	return fmt.Errorf("%w. It was a candidate in that term, and crashed: its RequestVote went out before its own vote was durable", err)
