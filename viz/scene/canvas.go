@@ -113,10 +113,18 @@ func (cv *canvas) fitEnds(s string, font draw.Font, size, w float32) string {
 	if cv.width(s, font, size) <= w {
 		return s
 	}
+	if short := cv.cutMiddle(s, font, size, w); short != "" {
+		return short
+	}
+	return cv.fit(s, font, size, w)
+}
+
+// cutMiddle shortens a text that is wider than w. It returns "" if there is no room for both ends.
+func (cv *canvas) cutMiddle(s string, font draw.Font, size, w float32) string {
 	end := tail(s, 4)
 	begin, _ := text.Fit(font, cv.pt(size), s, w-cv.width(end, font, size)-text.Advance(font, cv.pt(size), '…'))
 	if begin == 0 || begin+len(end) >= len(s) {
-		return cv.fit(s, font, size, w)
+		return ""
 	}
 	return cv.texts.begin().str(s[:begin]).str(text.Ellipsis).str(end).end()
 }

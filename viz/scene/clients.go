@@ -183,9 +183,9 @@ func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) (long, short
 	case c.Completed == 0:
 		return "", "idle", th.Dim
 	case c.LastOp.Kind == kv.Get && len(c.Last.Value) > 0 && wasReplaced(st.View, c.LastOp.Key, c.Last.Index):
-		long = t.str("reads ").str(headBytes(c.Last.Value)).end()
-		long = st.fit(long, draw.Sans, sizeBody, max(p.rect.W*0.93-st.pt(8), st.pt(80)))
-		return long, strings.TrimPrefix(long, "reads "), th.OK
+		room := max(p.rect.W*0.93-st.pt(8), st.pt(80)) - st.width("reads ", draw.Sans, sizeBody)
+		short = st.fit(headBytes(c.Last.Value), draw.Sans, sizeBody, room)
+		return st.texts.begin().str("reads ").str(short).end(), short, th.OK
 	case c.LastOp.Kind == kv.Get:
 		long = t.str("reads ").str(tailBytes(c.Last.Value, 7)).end()
 		return long, long[len("reads "):], th.OK

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"unicode/utf8"
 
 	"raftarium/kv"
@@ -193,7 +192,7 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		}
 		// A label without its end, or with only a few letters, would tell nothing.
 		short := lt.fitCell(narrow, font, sizeNote, room)
-		if short != narrow.text && (room < lt.pt(34) || strings.HasSuffix(short, text.Ellipsis)) {
+		if short != narrow.text && room < lt.pt(34) {
 			short = ""
 		}
 		label = short
@@ -247,7 +246,7 @@ func (cv *canvas) termText(term raft.Term) string {
 }
 
 // fitCell shortens the text of a cell to the width w. It cuts the start of an operation's value,
-// because successive appended values differ at the end.
+// because successive appended values differ at the end. It returns "" if the end does not fit.
 func (cv *canvas) fitCell(label cellText, font draw.Font, size, w float32) string {
 	s := label.text
 	if cv.width(s, font, size) <= w {
@@ -267,7 +266,7 @@ func (cv *canvas) fitCell(label cellText, font draw.Font, size, w float32) strin
 			return cv.texts.begin().str(s[:op]).str(text.Ellipsis).str(s[at:]).end()
 		}
 	}
-	return cv.fitEnds(s, font, size, w)
+	return cv.cutMiddle(s, font, size, w)
 }
 
 // hatch marks an entry that is not on disk yet.
