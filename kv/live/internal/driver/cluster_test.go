@@ -73,7 +73,14 @@ func (c *cluster) start(id raft.ID) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done, config := make(chan error, 1), *c.configs[id]
 	go func() { done <- Run(ctx, config) }()
-	c.stops[id] = func() error { cancel(); return <-done }
+	c.stops[id] = func() error {
+		cancel()
+		err := <-done
+		if err == nil && config.Security.Network == nil {
+			livetest.AwaitRelease(c.t, cmp.Or(config.Listen, config.Cluster[id]))
+		}
+		return err
+	}
 }
 
 func (c *cluster) stop(id raft.ID) error {

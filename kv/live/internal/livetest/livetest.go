@@ -3,42 +3,14 @@ package livetest
 
 import (
 	"context"
-	"fmt"
-	"math/rand/v2"
-	"net"
-	"os"
-	"runtime"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 )
 
 // Timeout ends a test that hangs. No test depends on speed.
 const Timeout = 2 * time.Minute
-
-var ports atomic.Uint32
-
-func init() { ports.Store(rand.Uint32N(20000)) }
-
-// Address returns a free loopback address. Its port is below the ephemeral range, so no
-// outgoing connection takes it while its server is down. On Linux, each test process has
-// its own IP address.
-func Address(t testing.TB) string {
-	host := "127.0.0.1"
-	if pid := os.Getpid(); runtime.GOOS == "linux" {
-		host = net.IPv4(127, byte(pid>>16+1), byte(pid>>8), byte(pid)).String()
-	}
-	for range 100 {
-		if l, err := net.Listen("tcp", fmt.Sprintf("%s:%d", host, 10000+ports.Add(1)%20000)); err == nil {
-			l.Close()
-			return l.Addr().String()
-		}
-	}
-	t.Fatal("no free port on", host)
-	return ""
-}
 
 // Context ends with the test, or after Timeout.
 func Context(t testing.TB) context.Context {

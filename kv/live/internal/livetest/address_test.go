@@ -1,0 +1,38 @@
+//go:build unix
+
+package livetest
+
+import (
+	"net"
+	"os/exec"
+	"sync"
+	"testing"
+)
+
+func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
+	var starter sync.WaitGroup
+	done := make(chan struct{})
+	starter.Go(func() {
+		defer close(done)
+		for range 100 {
+			if err := exec.Command("true").Run(); err != nil {
+				t.Error(err)
+			}
+		}
+	})
+	defer starter.Wait()
+	for {
+		address := Address(t)
+		for range 2 { // a start and a restart
+			l, err := net.Listen("tcp", address)
+			Must(t, err)
+			l.Close()
+			AwaitRelease(t, address)
+		}
+		select {
+		case <-done:
+			return
+		default:
+		}
+	}
+}
