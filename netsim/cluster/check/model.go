@@ -27,9 +27,11 @@ type model struct {
 	// digest covers all keys and values, independent of their order.
 	digest uint64
 	// versions is a ring of the values that were replaced last. The oldest is at position
-	// oldest. It is nil if all Gets have a log entry.
+	// oldest. It is nil as long as no Get needs it.
 	versions []version
 	oldest   int
+	// readsWithoutLog is set once a Get may have no log entry.
+	readsWithoutLog bool
 }
 
 // version is a former value of a key.
@@ -39,7 +41,7 @@ type version struct {
 	until uint64 // tick of the write that replaced it
 }
 
-// For a Get without a log entry, the witness also accepts recently replaced values. It
+// For a Get with no log entry or with many, the witness also accepts replaced values. It
 // keeps those of the last versionsKept writes. While an older Get is outstanding, it
 // keeps more, up to maxVersions.
 const (
@@ -184,7 +186,7 @@ func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, tex
 	}
 	if kind == kv.Get {
 		if o != nil && o.open {
-			o.recordValueAtApply(k.val.digest())
+			j.recordValueAtApply(o, k.val.digest())
 		}
 		return
 	}

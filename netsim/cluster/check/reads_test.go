@@ -1,6 +1,7 @@
 package check
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -109,5 +110,35 @@ func TestTheWitnessRemembersAsLongAsAGetIsOutstanding(t *testing.T) {
 	}
 	if n := len(p.j.model.versions); n != kept {
 		t.Errorf("without a Get they grow from %d to %d", kept, n)
+	}
+}
+
+// Each retry of a Get is another log entry, and the reply to any of them may be the first to arrive.
+func TestWitnessAcceptsTheValueAtAnyEntryOfAGet(t *testing.T) {
+	const entries = 8
+	for answered := range entries + 1 {
+		p := led()
+		commit := func(c kv.ClientID, kind kv.Kind, data []byte) {
+			p.propose(1, 1, raft.EntryCommand, data)
+			p.replicate(1, 1, 2)
+			p.apply(len(p.logs[1]), 1)
+			p.performed(1, c, p.client[c], kind, false)
+		}
+		write := func(value int) {
+			commit(1, kv.Put, p.invoke(1, put("x", strconv.Itoa(value))))
+			p.result(1, "")
+		}
+		write(entries) // this value is stale
+		write(-1)
+		read := p.invoke(2, get("x"))
+		for i := range entries {
+			write(i)
+			commit(2, kv.Get, read)
+		}
+		write(-1)
+		p.result(2, strconv.Itoa(answered))
+		if accepted := p.j.Quick().Linearizable == Yes; accepted != (answered < entries) {
+			t.Errorf("the witness accepts the value %d: %v", answered, accepted)
+		}
 	}
 }

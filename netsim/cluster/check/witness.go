@@ -119,15 +119,22 @@ func (j *Judge) operationOfResult(c *client, r *kv.Result) *operation {
 // ReadsWithoutLog records that Gets may have no log entry from now on. The server that
 // answers them may have applied fewer or more entries than others.
 func (j *Judge) ReadsWithoutLog() {
-	if j.model.versions == nil {
-		j.model.versions = make([]version, versionsKept)
+	j.model.readsWithoutLog = true
+	j.model.keepVersions()
+}
+
+// keepVersions starts to keep the values that writes replace.
+func (m *model) keepVersions() {
+	if m.versions == nil {
+		m.versions = make([]version, versionsKept)
 	}
 }
 
-// recordValueAtApply records the value of a read's key when a command of the read was applied.
-func (o *operation) recordValueAtApply(d digest) {
+// recordValueAtApply records the value of a read's key when a command of the read was applied. A read
+// with many retries has more commands than places, so the versions cover its later values.
+func (j *Judge) recordValueAtApply(o *operation, d digest) {
 	if int(o.applyCount) == len(o.valuesAtApply) {
-		o.valuesAtApply[o.applyCount-1] = d
+		j.model.keepVersions()
 		return
 	}
 	o.valuesAtApply[o.applyCount] = d
@@ -162,7 +169,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 			ok = out == o.valuesAtApply[k]
 		}
 		ok = ok || j.model.hadValue(o.key, out, o.callTick)
-		suspect = !ok && j.model.versions != nil
+		suspect = !ok && j.model.readsWithoutLog
 		if !ok {
 			j.rejectKey(o.key)
 			j.keepRejectedResult(o, r.Value)
