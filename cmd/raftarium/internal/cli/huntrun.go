@@ -204,6 +204,11 @@ func (t *tracker) take(r *hunt.Trial) error {
 		}
 	case r.Verdict.Linearizable == check.Unknown && r.Verdict.Judges(check.Linearizability):
 		t.summary.Undecided++
+		line.Replay = t.replay(r.Seed)
+		if !t.o.json {
+			t.clear()
+			fmt.Fprintf(t.s.Out, "seed %d leaves linearizability undecided: %s\n", r.Seed, line.Replay)
+		}
 	}
 	if t.o.json {
 		return t.line(line)

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
 )
 
 func TestASlowHuntCountsSecondsForEachSeed(t *testing.T) {
@@ -45,6 +46,22 @@ func TestTheHelpOfAHuntPromisesCrashesWhereThereAreSome(t *testing.T) {
 		p.Code.Judged = judged
 		if has := strings.Contains(newHunt(p, Streams{}).Long, "partitions, crashes"); has != (judged == nil) {
 			t.Errorf("judged by %v: the help of hunt has crashes: %v", judged, has)
+		}
+	}
+}
+
+func TestHuntNamesAnUndecidedSeed(t *testing.T) {
+	for _, json := range []bool{false, true} {
+		var out strings.Builder
+		tr := tracker{o: huntOptions{json: json}, command: "raftarium hunt", s: Streams{Out: &out, Err: &out}}
+		var trial hunt.Trial
+		trial.Seed = 13
+		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}
+		if err := tr.take(&trial); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(out.String(), "raftarium hunt --from 13 --seeds 1") || tr.summary.Undecided != 1 {
+			t.Errorf("with JSON %v, %d seeds are undecided, and the output is %q", json, tr.summary.Undecided, &out)
 		}
 	}
 }
