@@ -161,12 +161,7 @@ func (q *inquiry) finish(t *Teller) {
 	causes = append(causes, others...)
 	// If the missing rule prevents an event, no chain leads through its effect.
 	if v.Event <= MarkReach && !slices.ContainsFunc(causes, func(c Cause) bool { return len(c.Without) > 0 }) {
-		for i := range q.recent {
-			if len(first[q.recent[i].ID]) > 0 {
-				one, _ := Chain(q.recent[i:i+1], first)
-				causes = append(causes, one...)
-			}
-		}
+		causes = append(causes, q.marksOutsideChains(marks, first)...)
 	}
 	for _, c := range causes {
 		t.lines = append(t.lines, c.line())
@@ -192,6 +187,25 @@ func (q *inquiry) finish(t *Teller) {
 	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,
 		Text: fmt.Sprintf(title, v.Property.InSentence()), Detail: v.Text})
 	*q = inquiry{violation: *v}
+}
+
+// marksOutsideChains returns the first event that each disabled rule would have changed, and the last
+// such event at the server of the violation.
+func (q *inquiry) marksOutsideChains(all, first Marks) (causes []Cause) {
+	var last netsim.EventID
+	for i := range q.recent {
+		r := &q.recent[i]
+		if len(all[r.ID]) > 0 && actor(r) == q.violation.Server {
+			last = max(last, r.ID)
+		}
+	}
+	for i := range q.recent {
+		if id := q.recent[i].ID; len(first[id]) > 0 || id == last && last != 0 {
+			one, _ := Chain(q.recent[i:i+1], all)
+			causes = append(causes, one...)
+		}
+	}
+	return causes
 }
 
 // line returns the cause as a line of a story.

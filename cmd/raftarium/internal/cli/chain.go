@@ -7,8 +7,10 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
 )
 
 // marksOf returns the marks for the events of chains in the run of a scenario.
@@ -34,32 +36,44 @@ func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) 
 	return m
 }
 
-// firstMarks returns, for each disabled rule, the first event that the rule would have changed, as
-// lines of a chain. It searches the run of a scenario up to an event. It returns nothing if the run
-// is too long. It is for violations whose chains have no mark: if an event is missing, no chain
-// leads to it.
-func firstMarks(code cluster.Code, sc *script.Scenario, until netsim.EventID) (lines []string) {
-	if !disablesRule(sc) || until > story.MarkReach {
+// marksOutsideChains returns, as lines of a chain, the first event that each disabled rule would have
+// changed, and the last such event at the server of a violation. It returns nothing if the run is too
+// long. It is for violations whose chains have no mark: if an event is missing, no chain leads to it.
+func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violation) (lines []string) {
+	if !disablesRule(sc) || v.Event > story.MarkReach {
 		return nil
 	}
-	all, err := cluster.FindDifferences(code, sc, until, func(netsim.EventID) bool { return true })
+	found, err := cluster.FindDifferences(code, sc, v.Event, func(netsim.EventID) bool { return true })
 	if err != nil {
 		return nil // cannot happen: the same run has already been made
 	}
-	_, m := story.Mark(sc.Config, all)
-	s, err := cluster.Open(code, sc, cluster.Options{NoHistory: true, Trace: -1, Observe: func(r *netsim.Record) {
-		if len(m[r.ID]) > 0 {
-			r := *r
-			r.Cause = 0 // its causes are not needed
-			lines = append(lines, chainLines([]netsim.Record{r}, m)[0]+", the first time that it mattered")
+	all, first := story.Mark(sc.Config, found)
+	var lastAtServer []string
+	observe := func(record *netsim.Record) {
+		if len(all[record.ID]) == 0 {
+			return
 		}
-	}})
+		r := *record
+		r.Cause = 0 // its causes are not needed
+		line := chainLines([]netsim.Record{r}, all)[0]
+		atServer := v.Server != raft.None && r.Node == netsim.NodeID(v.Server)
+		if atServer {
+			lastAtServer = nil
+		}
+		switch {
+		case len(first[r.ID]) > 0:
+			lines = append(lines, line+", the first difference in this run")
+		case atServer:
+			lastAtServer = []string{fmt.Sprintf("%s, the last difference at S%d", line, v.Server)}
+		}
+	}
+	s, err := cluster.Open(code, sc, cluster.Options{NoHistory: true, Trace: -1, Observe: observe})
 	if err != nil {
 		return nil
 	}
-	for s.Events() < until && s.Step() {
+	for s.Events() < v.Event && s.Step() {
 	}
-	return lines
+	return append(lines, lastAtServer...)
 }
 
 // marked reports whether a line of the chains has a mark. A client's value may look like a mark,

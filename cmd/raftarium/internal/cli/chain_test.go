@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -103,7 +105,7 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 		},
 		"where nothing leads to": {
 			"servers 2\nclients 1\nseed 1\nlatency 1ms\nfor 3s\nwithout retry-election pre-vote\nat 0s timeout s1\nat 0s timeout s2\n",
-			[]string{"'s election timer runs out (event ", " <- without retry-election, the first time that it mattered"},
+			[]string{"'s election timer runs out (event ", " <- without retry-election, the first difference in this run"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -130,13 +132,54 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 	}
 }
 
+// Every follower forgets its vote in term 1, without harm. S2 does so again in term 3, and votes twice.
+const forgottenVote = `servers 4
+clients 1
+seed 3
+latency 5ms
+disk 2ms
+workload none
+without keep-vote-within-term
+for 310ms
+at 0s    without next-above-match pre-vote leader-stickiness check-quorum
+at 0s    timeout s2
+at 10ms  append c1 x v1
+at 10ms  resend s2 -> s1
+at 10ms  crash s1
+at 10ms  restart s1
+at 38ms  crash s2
+at 40ms  restart s2
+at 200ms isolate s4
+at 290ms heal
+at 290ms isolate s1
+at 300ms timeout s4
+`
+
+func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "forgotten-vote.txt")
+	if err := os.WriteFile(file, []byte(forgottenVote), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	Main(t.Context(), program(), []string{"run", file, "--explain", "--about", "violation:1"}, Streams{Out: &out, Err: &out})
+	const event = `S2 gets from S1: AppendEntries .* term 3 \(event .*\)`
+	for _, want := range []string{
+		event + `\s+With keep-vote-within-term on, this event would have had another result`,
+		event + ` <- without keep-vote-within-term, the last difference at S2`,
+	} {
+		if !regexp.MustCompile(want).MatchString(out.String()) {
+			t.Errorf("the output lacks %q:\n%s", want, &out)
+		}
+	}
+}
+
 // A client's value that looks like a mark does not count as one.
 func TestAValueThatLooksLikeAMarkIsNone(t *testing.T) {
 	for line, want := range map[string]bool{
-		"0.1s  S1 gets from C1: append x \"a <- without pre-vote\" (number 1, try 1) (event 9)":    false,
-		"0.1s  S1 gets from C1: append x \") <- without pre-vote\" (number 1, try 1) (event 9)":    false,
-		"0.1s  S1's election timer runs out (event 9) <- without pre-vote":                         true,
-		"0.1s  S1's timer runs out (event 9) <- without pre-vote, the first time that it mattered": true,
+		"0.1s  S1 gets from C1: append x \"a <- without pre-vote\" (number 1, try 1) (event 9)":     false,
+		"0.1s  S1 gets from C1: append x \") <- without pre-vote\" (number 1, try 1) (event 9)":     false,
+		"0.1s  S1's election timer runs out (event 9) <- without pre-vote":                          true,
+		"0.1s  S1's timer runs out (event 9) <- without pre-vote, the first difference in this run": true,
 		"(earlier events are omitted)": false,
 	} {
 		if got := marked([]string{line}); got != want {

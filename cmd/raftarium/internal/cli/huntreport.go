@@ -223,7 +223,7 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]string, *againstJSON, e
 		against.Causes = others
 	}
 	if !marked(causes, others) {
-		causes = append(firstMarks(code, sc, list[0].Event), causes...)
+		causes = append(marksOutsideChains(code, sc, &list[0]), causes...)
 	}
 	return causes, against, nil
 }

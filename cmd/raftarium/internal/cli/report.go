@@ -165,7 +165,11 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		Digest: fmt.Sprintf("%016x", r.session.Digest()), Interrupted: r.interrupted,
 		Bug:     cfg.Bug,
 		virtual: r.session.Now().Duration(), wall: wall, lost: st.Lost,
-		without: cfg.Without, obstacle: r.session.Obstacle(), replay: r.o.replay, verdict: v, results: r.session.Expectations(),
+		without: cfg.Without, replay: r.o.replay, verdict: v, results: r.session.Expectations(),
+	}
+	ended := st.Puts + st.Appends + st.Gets + st.CompareAndSwaps + st.Expired
+	if ended > 0 || len(r.session.Outstanding(nil)) > 0 { // nothing obstructs a run without operations
+		rep.obstacle = r.session.Obstacle()
 	}
 	if v.Progress == check.Unknown && v.Judges(check.Progress) {
 		rep.Verdict.Unjudged = []check.Property{check.Progress}
@@ -195,7 +199,7 @@ func (r *runner) addCauses(ctx context.Context, rep *report) (err error) {
 		}
 		if i == 0 && r.o.explain && !r.interrupted && err == nil && !marked(line.Causes, chainLines(other, marks)) {
 			var first []string
-			first, err = guarded(ctx, func(context.Context) ([]string, error) { return firstMarks(r.code, r.sc, x.Event), nil })
+			first, err = guarded(ctx, func(context.Context) ([]string, error) { return marksOutsideChains(r.code, r.sc, &x), nil })
 			line.Causes = append(first, line.Causes...)
 		}
 	}
