@@ -125,7 +125,7 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 	case led == 0 || int(s.applied) >= j.committed.n || s.applied != k.applied || s.lastSeq != k.save || s.catchUpSteps != k.steps:
 		k.since, k.applied, k.save, k.steps = now, s.applied, s.lastSeq, s.catchUpSteps
 	case expired(k.since):
-		j.fail(Progress, id, "for %v, while a majority was up and connected and %v with it, %v got no further than to entry %d, though those up to %d are committed",
+		j.fail(Progress, id, "for %v, while a majority was up and connected and %v with it, %v applied nothing beyond index %d, though the entries up to %d are committed",
 			bound, id, id, s.applied, j.committed.n)
 		k.since = now
 	}

@@ -131,9 +131,9 @@ func (t timing) leaderObstacle() string {
 func (c *Cluster) starvationObstacle() string {
 	switch {
 	case c.Config.Sessions != 0 && c.Config.Sessions < len(c.Clients):
-		return "there are more clients than sessions, so that they evict each other"
+		return "there are more clients than sessions, so that they can evict each other"
 	case c.Config.Uncommitted != 0:
-		return "clients compete for the leader's limit of uncommitted bytes"
+		return "the leader has a limit of uncommitted bytes, and keeps no queue"
 	}
 	return ""
 }
