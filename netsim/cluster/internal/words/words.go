@@ -28,8 +28,14 @@ func Name(id raft.ID) string {
 	if id == raft.None {
 		return Upper(id)
 	}
+	if int(id) < len(serverNames) {
+		return serverNames[id]
+	}
 	return "S" + Digits(id)
 }
+
+// serverNames has the usual names by ID, because the narration of each commit needs several.
+var serverNames = [...]string{1: "S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"}
 
 // Upper returns the name of a server, a client or an endpoint in a sentence: "C1".
 func Upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
