@@ -13,7 +13,7 @@
 // When the story rests, the sentence ends with a proposal for the user's next step: see proposals.go.
 //
 // A sentence must be true, including its reason. If the reason is not certain, it states only the
-// event. Each sentence needs a claim in claims_test.go.
+// event. Each sentence needs a claim: see claims_test.go.
 package voice
 
 import (

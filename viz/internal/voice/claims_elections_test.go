@@ -1,0 +1,119 @@
+package voice_test
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// isUnchallenged checks a winner and its term in the first two submatches.
+func isUnchallenged(p *player, m match) bool {
+	later := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Term > m.term(2) }
+	return p.leads(m.server(1), m.term(2)) && p.count(later) == 0
+}
+
+func doesNotLead(p *player, m match) bool { return !leading(p.server(m.server(1))) }
+
+var electionClaims = []claim{
+	{name: "pre-vote", pattern: `S#'s timer runs out. To lead term #, it must win a pre-vote, and then the election`,
+		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return running(s) && !leading(s) && s.Raft.Term <= m.term(2) && !slices.Contains(p.view.Without, "pre-vote")
+		}},
+	{name: "candidacy", pattern: `S# asks the other servers for their votes in term #`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
+		}},
+	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks the others for votes in term #`,
+		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
+		}},
+	{name: "failed election", pattern: `S# got no majority of the votes in term #, so it tries again after its random timeout`,
+		happened: func(p *player, m match) bool {
+			id, timeout := m.server(1), p.electionTimeout(m.server(1))
+			_, forcing := did[script.Timeout](p)
+			forced := forcing && p.action.at == timeout.At && strings.Contains(p.action.text, "S"+m[1])
+			return p.isRecent(timeout) && !forced && p.lastLeadership(id).term != m.term(2)
+		},
+		holds: func(p *player, m match) bool { return p.server(m.server(1)).Up }},
+	{name: "split vote", pattern: `COUNT candidates split the votes of term #, so none can win it. Random timeouts make ties rare`,
+		happened: func(p *player, m match) bool {
+			p.splitTerm = m.term(2) // the player verifies the prediction
+			return m.number(1) > 1 && m.number(1) <= len(p.candidates[m.term(2)])
+		},
+		holds: func(p *player, m match) bool {
+			return !slices.ContainsFunc(p.leaderships, func(l *leadership) bool { return l.term == m.term(2) })
+		}},
+	{name: "minority candidate", pattern: `S# tries to become leader, but it LINKS`, obstacle: true,
+		happened: func(p *player, m match) bool { return !leading(p.server(m.server(1))) },
+		holds: func(p *player, m match) bool {
+			return running(p.server(m.server(1))) && p.isMinority(m.server(1), m, 2)
+		}},
+	{name: "win", pattern: `S# wins term #(?: with # of # votes)?`, holds: isUnchallenged,
+		happened: func(p *player, m match) bool {
+			id, won := m.server(1), p.lastLeadership(m.server(1)).won
+			votes := p.count(func(s *cluster.ServerView) bool {
+				return s.ID == id || p.hasVote(id, s.ID, m.term(2), won.ID)
+			})
+			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && p.isMajority(votes)
+			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue)
+		}},
+	{name: "win beside an old leader", pattern: `Two leaders: S# wins term #, (?:and S# does not know it|but S# still leads term #)`,
+		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(1), m.term(2)) },
+		holds: func(p *player, m match) bool {
+			if m[3] == "" {
+				return isUnchallenged(p, m) && p.leads(m.server(4), m.term(5))
+			}
+			old := p.server(m.server(3))
+			heard := delivered(p, m.server(1), old.ID, func(a *raft.AppendEntries) bool { return a.Term == m.term(2) })
+			return isUnchallenged(p, m) && leading(old) && old.Raft.Term < m.term(2) && heard.ID < p.lastLeadership(old.ID).won.ID
+		}},
+	{name: "win just before a step-down", pattern: `Two leaders for a moment: S# wins term #, just before S# gives up term #`, holds: isUnchallenged,
+		happened: func(p *player, m match) bool {
+			winner, old := p.lastLeadership(m.server(1)), p.lastLeadership(m.server(3))
+			return p.hasJustWon(m.server(1), m.term(2)) && old.term == m.term(4) && old.ended.ID > winner.won.ID
+		}},
+	{name: "win after a step-down", pattern: `S# wins term #. The leaders did not overlap: S# heard from no majority, and stepped down first`, holds: isUnchallenged,
+		happened: func(p *player, m match) bool {
+			i := slices.Index(p.leaderships, p.lastLeadership(m.server(1)))
+			if i < 1 || !p.hasJustWon(m.server(1), m.term(2)) {
+				return false
+			}
+			previous := p.leaderships[i-1]
+			return previous.server == m.server(3) && previous.lostQuorum() && previous.ended.ID < p.leaderships[i].won.ID
+		}},
+	{name: "step-down without a quorum", pattern: `S# has not heard from a majority in time, so it steps down`, holds: doesNotLead, obstacle: true,
+		happened: func(p *player, m match) bool {
+			l := p.lastLeadership(m.server(1))
+			timeout := p.view.Timing.ElectionMin
+			if p.hadFastClock[l.server] {
+				timeout = netsim.MaxDrift.True(timeout)
+			}
+			return p.isRecent(l.ended) && l.lostQuorum() && !p.isMajority(p.heardFrom(l, timeout))
+		}},
+	{name: "step-down with a full disk", pattern: `S# steps down: its disk is full, and the servers that reply are no majority`, quoted: true, holds: doesNotLead,
+		happened: func(p *player, m match) bool { return p.lastLeadership(m.server(1)).lostQuorum() }},
+	{name: "step-down for a later term", pattern: `S# hears of term #, so it steps down`, holds: doesNotLead,
+		happened: func(p *player, m match) bool {
+			l := p.lastLeadership(m.server(1))
+			message, ok := l.ended.Payload.(raft.Message)
+			return ok && p.isRecent(l.ended) && l.term < m.term(2) && message.MessageTerm() == m.term(2)
+		}},
+	{name: "ignored vote request", pattern: `S# (?:leads term #|recently got a message from S# as leader|may have heard from a leader recently), and ignores the vote request of S#`,
+		happened: func(p *player, m match) bool {
+			id, from := m.server(1), m.server(4)
+			vote := delivered(p, from, id, func(*raft.RequestVote) bool { return true })
+			preVote := delivered(p, from, id, func(*raft.PreVote) bool { return true })
+			heard := m[3] == "" || delivered(p, m.server(3), id, func(*raft.AppendEntries) bool { return true }).ID != 0
+			return (p.isRecent(vote) || p.isRecent(preVote)) && heard && !slices.Contains(p.view.Without, "leader-stickiness")
+		},
+		holds: func(p *player, m match) bool { return m[2] == "" || p.leads(m.server(1), m.term(2)) }},
+}

@@ -1,0 +1,98 @@
+package voice_test
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+var logClaims = []claim{
+	{name: "commit", pattern: `S# commits NOUN: # of # servers store it(?:, and # make a majority|. NOUN, from the earlier term #, commits with it)?`, count: 3,
+		happened: func(p *player, m match) bool {
+			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
+			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
+				return false
+			}
+			acknowledged := p.count(func(s *cluster.ServerView) bool {
+				acknowledges := func(r *raft.AppendEntriesReply) bool { return r.Success && r.Term == e.Term && r.Index >= e.Index }
+				return s == leader || delivered(p, s.ID, leader.ID, acknowledges).ID != 0
+			})
+			isSmallestMajority := m[5] == "" || p.isMajority(m.number(5)) && !p.isMajority(m.number(5)-1)
+			olderCommitsToo := m[6] == "" || slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
+				return namesEntry(m[6], &older) && older.Term == m.term(7) && older.Term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
+			})
+			return p.isMajority(acknowledged) && isSmallestMajority && olderCommitsToo
+		},
+		holds: func(p *player, m match) bool {
+			e := p.subjectEntry(m[2])
+			stored := p.count(func(s *cluster.ServerView) bool {
+				return has(s, e) && s.Durable >= e.Index || s.Raft.Snapshot.Index >= e.Index
+			})
+			return leading(p.server(m.server(1))) && stored == m.number(3) && p.isMajority(stored) && m.number(4) == p.size()
+		}},
+	{name: "commit without a reason", pattern: `S# commits NOUN at index #`,
+		holds: func(p *player, m match) bool {
+			s, e := p.server(m.server(1)), p.subjectEntry(m[2])
+			return leading(s) && e != nil && e.Index == m.index(3) && s.Raft.Commit >= e.Index
+		}},
+	{name: "refused AppendEntries", pattern: `S# has refused an AppendEntries, so S# went back to index # for it`,
+		happened: func(p *player, m match) bool {
+			return p.isRecent(delivered(p, m.server(1), m.server(2), func(r *raft.AppendEntriesReply) bool { return !r.Success && m.index(3) <= r.Index }))
+		},
+		holds: func(p *player, m match) bool { return leading(p.server(m.server(2))) }},
+	{name: "overwrite", pattern: `S# overwrites NOUN with the leader's entry(. .* was never committed there)?`,
+		happened: func(p *player, m match) bool {
+			s, old := p.server(m.server(1)), p.subjectEntry(m[2])
+			if old == nil || has(s, old) || s.Raft.Last() < old.Index || m[3] != "" && !p.isSuperseded(old) {
+				return false
+			}
+			isOld := func(e raft.Entry) bool { return e.Index == old.Index && e.Term == old.Term }
+			// The disk may not have the new entry yet, or may never have had the old one.
+			hadIt := slices.ContainsFunc(s.Overwritten, isOld) || slices.ContainsFunc(p.held[s.ID], isOld)
+			return hadIt && p.isRecent(delivered(p, 0, s.ID, func(a *raft.AppendEntries) bool {
+				return a.PrevIndex < old.Index && old.Index <= a.PrevIndex+raft.Index(len(a.Entries))
+			}))
+		}},
+	{name: "removal", pattern: `S# removes the entries of its log from index # on`,
+		happened: func(p *player, m match) bool {
+			return p.isRecent(delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool { return a.PrevIndex < m.index(2) && len(a.Entries) > 0 }))
+		}},
+	{name: "conflict", pattern: `S# has NOUN at index #, but the cluster has committed another entry there`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			e := p.server(m.server(1)).Raft.Entry(m.index(3))
+			return namesEntry(m[2], e) && p.isSuperseded(e)
+		}},
+	{name: "never commits", pattern: `NOUN can never commit at index #: the majority has committed another entry there`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			has := func(s *cluster.ServerView) bool {
+				e := s.Raft.Entry(m.index(2))
+				return namesEntry(m[1], e) && p.isSuperseded(e)
+			}
+			return p.count(has) > 0 && len(p.view.Network.Cuts) > 0
+		}},
+	{name: "append", pattern: `S# appends NOUN to its log at index #. To commit it, a majority must store it`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			e := s.Raft.Entry(m.index(3))
+			return namesEntry(m[2], e) && p.leads(s.ID, e.Term)
+		}},
+}
+
+var snapshotClaims = []claim{
+	{name: "compaction", pattern: `S# compacts its log up to index # into a snapshot`,
+		happened: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return s.Raft.Applied >= m.index(2) && (s.Raft.Snapshot.Index >= m.index(2) || s.Writing > 0)
+		}},
+	{name: "snapshot transfer", pattern: `S# is too far behind, so S# sends it a snapshot up to index #`,
+		happened: func(p *player, m match) bool {
+			return p.isRecent(delivered(p, m.server(2), m.server(1), func(s *raft.InstallSnapshot) bool { return s.LastIndex == m.index(3) }))
+		},
+		holds: func(p *player, m match) bool { return p.server(m.server(1)).Raft.Commit < m.index(3) }},
+	{name: "installed snapshot", pattern: `S# installs a snapshot up to index #`,
+		happened: func(p *player, m match) bool {
+			received := delivered(p, 0, m.server(1), func(s *raft.InstallSnapshot) bool { return s.LastIndex == m.index(2) })
+			return received.ID != 0 && p.server(m.server(1)).Raft.Snapshot.Index >= m.index(2)
+		}},
+}

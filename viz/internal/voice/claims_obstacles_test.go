@@ -1,0 +1,127 @@
+package voice_test
+
+import (
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// isStuck checks a leader that cannot commit an entry, and the number of its copies. The player verifies
+// the prediction.
+func isStuck(p *player, id raft.ID, noun string, copies int) bool {
+	e := p.uncommitted(id, noun)
+	if e == nil {
+		return false
+	}
+	p.stuck[id] = *e
+	return leading(p.server(id)) && copies == p.count(func(s *cluster.ServerView) bool { return has(s, e) })
+}
+
+var obstacleClaims = []claim{
+	{name: "cannot commit", pattern: `S# cannot commit NOUN: it LINKS(?:, which is no majority)?`, obstacle: true, count: 4,
+		holds: func(p *player, m match) bool {
+			return isStuck(p, m.server(1), m[2], m.number(4)) && p.isMinority(m.server(1), m, 3)
+		}},
+	{name: "cannot commit despite copies", obstacle: true, count: 3,
+		pattern: `S# cannot commit NOUN, which is in # of # logs: it (reaches|hears from|has two-way links to) only #(?: of \d+ servers)?`,
+		holds: func(p *player, m match) bool {
+			return isStuck(p, m.server(1), m[2], m.number(3)) && p.isMinority(m.server(1), match{m[5], m[6], m[4]}, 0)
+		}},
+	{name: "minority entry", pattern: `S# has NOUN in its log, but it LINKS`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return p.uncommitted(m.server(1), m[2]) != nil && p.isMinority(m.server(1), m, 3)
+		}},
+	{name: "minority leader", pattern: `S# still leads term #, but it LINKS`, obstacle: true,
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.isMinority(m.server(1), m, 3) }},
+	{name: "paused leader", pattern: `S# leads term #, but it is paused and sends no heartbeats`, obstacle: true,
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.server(m.server(1)).Paused }},
+	{name: "leader under loss", pattern: `S# still leads term #, but LOSS`, obstacle: true,
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.lossIs(m[3]) }},
+	{name: "leader without disks", pattern: `S# still leads term #, but too many disks are full`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
+		}},
+	{name: "slow disks", pattern: `S#'s commit of NOUN waits for slow disks: a majority must write it first`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			e := p.subjectEntry(m[2])
+			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
+			slow := p.lacksWorkingDisks(m.server(1), "are slow") || p.lacksIdleDisks(m.server(1))
+			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && slow
+		}},
+	{name: "late heartbeats", pattern: `S# still leads term #, but its heartbeats come too late for S#`, obstacle: true,
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.missesHeartbeats(p.server(m.server(3))) }},
+	{name: "slow clock", pattern: `S# still leads term #, but its clock is slow: its heartbeats are # ms apart`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			interval := p.server(m.server(1)).Clock.True(p.view.Timing.Heartbeat)
+			waitsLess := func(s *cluster.ServerView) bool { return interval > s.Clock.True(p.view.Timing.ElectionMin) }
+			return leadsItsTerm(p, m) && interval.Milliseconds() == int64(m.number(3)) && p.count(waitsLess) > 0
+		}},
+	{name: "slow heartbeats", pattern: `S# still leads term #, but its heartbeats take at least # ms to arrive`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.view.Network.Latency.Min.Milliseconds() == int64(m.number(3)) && p.count(p.missesHeartbeats) > 0
+		}},
+	{name: "later term", pattern: `S# still leads term #, but S# is already in term #`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.server(m.server(3)).Raft.Term == m.term(4) && m.term(4) > m.term(2)
+		}},
+	{name: "wiped follower", pattern: `S# still leads term #, but it needs a follower that has lost acknowledged entries`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			intact := p.count(func(s *cluster.ServerView) bool {
+				beyondItsLog := func(r *raft.AppendEntriesReply) bool {
+					return r.Success && r.Term == m.term(2) && r.Index > s.Raft.Last()
+				}
+				return p.connected(m.server(1), s) && delivered(p, s.ID, m.server(1), beyondItsLog).ID == 0
+			})
+			return leadsItsTerm(p, m) && !p.isMajority(intact)
+		}},
+	{name: "cut-off client", pattern: `C# still waits for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			cut := p.view.IsCut(script.Endpoint{Client: m.client(1)}, script.Endpoint{Server: m.server(3)})
+			return cut && p.isWaiting(m.client(1), m[2]) && leading(p.server(m.server(3)))
+		}},
+	{name: "all down", pattern: `All servers are down`, obstacle: true,
+		holds: func(p *player, _ match) bool { return p.count(up) == 0 }},
+	{name: "no quorum", pattern: `No server leads, and none (reaches|has two-way links to) a majority(?:. Servers that are (up|paused): # of #)?`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			reaches := func(s *cluster.ServerView) bool { return running(s) && p.isMajority(p.links(s.ID, m[1])) }
+			counts := map[string]int{"up": p.count(up), "paused": p.count(up) - p.count(running)}
+			return p.hasNoLeader() && p.count(reaches) == 0 && (m[2] == "" || counts[m[2]] == m.number(3) && m.number(4) == p.size())
+		}},
+	{name: "rising terms", pattern: `With # of # servers up, no candidate gets a majority. Each timeout raises the term`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			p.termsRise = true // the player verifies both predictions
+			return p.hasNoLeader() && p.count(up) == m.number(1) && m.number(2) == p.size() && !p.isMajority(m.number(1))
+		}},
+	{name: "loss", pattern: `No server leads, and LOSS`, obstacle: true,
+		holds: func(p *player, m match) bool { return p.hasNoLeader() && p.lossIs(m[1]) }},
+	{name: "latency", pattern: `No server leads(?:. A vote needs a round trip of|: a vote takes) about # ms, (?:but an election times out within|and an election at most) # ms`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			roundTrip, timeout := time.Duration(m.number(1))*time.Millisecond, time.Duration(m.number(2))*time.Millisecond
+			latency := p.view.Network.Latency
+			typical := 2*latency.Min <= roundTrip && roundTrip <= 2*latency.Max
+			var longest time.Duration
+			for i := range p.view.Servers {
+				if s := &p.view.Servers[i]; p.hasQuorum(s) {
+					longest = max(longest, p.longestTimeout(s))
+				}
+			}
+			return p.hasNoLeader() && typical && timeout == longest.Truncate(time.Millisecond) && roundTrip > timeout
+		}},
+	{name: "earlier writes", pattern: `No server leads, and too many disks are still busy with earlier writes`, obstacle: true,
+		holds: func(p *player, _ match) bool {
+			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksIdleDisks(s.ID) }) == 0
+		}},
+	{name: "no disks", pattern: `No server leads, and DISKS`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, m[1]) }) == 0
+		}},
+	{name: "logs behind", pattern: `No server leads. Each one that reaches a majority is too far behind to win`, obstacle: true,
+		holds: func(p *player, _ match) bool {
+			canWin := func(s *cluster.ServerView) bool {
+				return running(s) && p.isMajority(p.count(func(voter *cluster.ServerView) bool { return p.connected(s.ID, voter) && !isBehind(s, voter) }))
+			}
+			return p.hasNoLeader() && p.count(p.hasQuorum) > 0 && p.count(canWin) == 0
+		}},
+}

@@ -1,0 +1,104 @@
+package voice_test
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+)
+
+var operationClaims = []claim{
+	{name: "redirect", pattern: `S# is not the leader, so it redirects C# with NOUN to S#`, holds: doesNotLead,
+		happened: func(p *player, m match) bool {
+			return p.isRecent(delivered(p, m.server(1), 0, func(r *kv.Reply) bool {
+				return r.Client == m.client(2) && r.Status == kv.NotLeader && r.Leader == m.server(4)
+			}))
+		}},
+	{name: "timeout", pattern: `C# gets no reply from S# in time, so it sends NOUN again, to S#`,
+		happened: func(p *player, m match) bool {
+			timer := p.find(func(r *netsim.Record) bool {
+				return r.Kind == netsim.Timer && cluster.Describe(r) == "C"+m[1]+"'s request times out"
+			})
+			// The request that has timed out was sent in the event that set the timer.
+			replied := p.find(func(r *netsim.Record) bool {
+				reply, ok := r.Payload.(*kv.Reply)
+				inTime := r.ID > timer.Cause && r.ID < timer.ID
+				return ok && inTime && r.Kind == netsim.Delivery && r.Node == timer.Node && r.Peer == netsim.NodeID(m.server(2)) && reply.Seq == p.view.Client(m.client(1)).Seq
+			})
+			return p.isRecent(timer) && replied.ID == 0
+		}},
+	{name: "given up", pattern: `C# gets no result for NOUN from S#, and does not retry`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply == nil && names(m[2], m.client(1), p.operation(p.sentence.Subject.Operation)) && op == kv.Op{}
+		}},
+	{name: "read", pattern: `S# answers C#'s Get as of entry # .*`, quoted: true,
+		holds: func(p *player, m match) bool { return p.server(m.server(1)).Raft.Commit >= m.index(3) }},
+	{name: "lost reply", pattern: `S#'s reply for NOUN is lost, so C# does not know the outcome`,
+		happened: func(p *player, m match) bool {
+			return p.isRecent(p.find(func(r *netsim.Record) bool {
+				reply, ok := r.Payload.(*kv.Reply)
+				return ok && r.Kind == netsim.Lost && r.Peer == netsim.NodeID(m.server(1)) && reply.Client == m.client(3) && reply.Status == kv.OK
+			}))
+		},
+		holds: func(p *player, m match) bool { return p.isWaiting(m.client(3), m[2]) }},
+	{name: "skipped copy", pattern: `The session table skips the second copy of NOUN, at index #(: .* takes effect once)?`,
+		happened: func(p *player, m match) bool {
+			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == m.index(2) })
+			if i < 0 {
+				return false
+			}
+			e := p.view.Service.Executions[i]
+			return e.Skipped && names(m[1], e.Client, e.Op) && (m[3] == "" || p.wroteOnce(e))
+		}},
+	{name: "answered retry", pattern: `S# answers (the retry|a late copy) of NOUN from its session table, without a new entry(: .* takes effect once)?`,
+		happened: func(p *player, m match) bool {
+			request := delivered(p, 0, m.server(1), func(r *kv.Request) bool {
+				return r.Try > 1 == (m[2] == "the retry") && names(m[3], r.Client, r.Op)
+			})
+			return p.isRecent(request) && (m[4] == "" || p.wroteOnce(p.lastExecution(m[3])))
+		}},
+	{name: "successful retry", pattern: `C# has retried, and NOUN takes effect once(?:, at index #)?`,
+		happened: func(p *player, m match) bool {
+			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == p.sentence.Subject.Index })
+			if i < 0 {
+				return false
+			}
+			e := p.view.Service.Executions[i]
+			retry := delivered(p, 0, 0, func(r *kv.Request) bool { return r.Client == e.Client && r.Seq == e.Seq && r.Try > 1 })
+			return e.Client == m.client(1) && names(m[2], e.Client, e.Op) && p.wroteOnce(e) && retry.ID != 0
+		}},
+	{name: "swap", pattern: `C# is told that its compare-and-swap has (succeeded|failed)`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.CompareAndSwap && reply.Swapped == (m[2] == "succeeded")
+		}},
+}
+
+// resultClaims cover the results of single operations. The subject tells which one is meant.
+var resultClaims = []claim{
+	{name: "result of a Get", pattern: `C#'s Get of KEY returns VALUE`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.Get && spells(m[2], op.Key) && spells(m[3], string(reply.Value))
+		}},
+	{name: "result of a Put", pattern: `C#'s Put has set KEY to VALUE`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.Put && spells(m[2], op.Key) && spells(m[3], op.Value) && p.wroteOnce(p.view.Service.Find(reply.Client, reply.Seq))
+		}},
+	{name: "result of an Append", pattern: `C# has appended VALUE to KEY(?:, which is now VALUE)?`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && op.Kind == kv.Append && spells(m[2], op.Value) && spells(m[3], op.Key) && p.wroteOnce(p.view.Service.Find(reply.Client, reply.Seq))
+		},
+		holds: func(p *player, m match) bool {
+			return m[4] == "" || spells(m[4], p.valueOf(p.operation(p.sentence.Subject.Operation).Key))
+		}},
+	{name: "unconfirmed result", pattern: `C# is told that its (Put|Append) of KEY is done`,
+		happened: func(p *player, m match) bool {
+			op, reply := p.completed(m.client(1))
+			return reply != nil && names("its "+m[2], m.client(1), op) && spells(m[3], op.Key)
+		}},
+}

@@ -1,0 +1,55 @@
+package voice_test
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+func leadsItsTerm(p *player, m match) bool { return p.leads(m.server(1), m.term(2)) }
+
+func isIdle(p *player) bool {
+	return !slices.ContainsFunc(p.view.Clients, func(c cluster.ClientView) bool { return c.Busy })
+}
+
+var stateClaims = []claim{
+	{name: "start", pattern: `COUNT servers keep copies of one key-value store. They need a leader`,
+		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
+	{name: "start alone", pattern: `One server keeps a key-value store. It must first elect itself`,
+		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},
+	{name: "no leader", pattern: `No server leads. A server that hears no heartbeat until its timer runs out starts an election`,
+		holds: func(p *player, _ match) bool { return p.hasNoLeader() && p.count(p.hasQuorum) > 0 }},
+	{name: "leader", pattern: `S# leads term #`, holds: leadsItsTerm},
+	{name: "heartbeats", pattern: `S# leads term #. Its heartbeats restart the timers of the others`,
+		holds: func(p *player, m match) bool {
+			p.timersRestart = true // the player verifies that no timer runs out
+			dissents := func(s *cluster.ServerView) bool { return s.Raft.Role == raft.Candidate || s.Raft.Term > m.term(2) }
+			return leadsItsTerm(p, m) && p.links(m.server(1), "reaches") == p.size() && p.view.Network.Loss == 0 && p.count(dissents) == 0
+		}},
+	{name: "leader of a majority", pattern: `S# leads term #. It LINKS, which is a majority`,
+		holds: func(p *player, m match) bool {
+			return leadsItsTerm(p, m) && p.linksAre(m.server(1), m, 3) && p.isMajority(m.number(4))
+		}},
+	{name: "cut-off server in a later term", pattern: `S# leads term #, but S# is cut off from it, and is already in a later term`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(3))
+			return leadsItsTerm(p, m) && running(s) && !p.connected(m.server(1), s) && s.Raft.Term > m.term(2)
+		}},
+	{name: "two leaders", pattern: `S# leads term #, and S# still leads term #`,
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.leads(m.server(3), m.term(4)) }},
+	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in the order of the log)?`,
+		holds: func(p *player, m match) bool {
+			return isIdle(p) && spells(m[2], p.valueOf(p.view.Leader().KV.Keys[0].Key)) && spells(m[1], p.view.Leader().KV.Keys[0].Key)
+		}},
+	// A wipe breaks Raft's assumptions. No sentence is as important as the violation that can follow.
+	{name: "violation", pattern: `This run violates the property .(.*?).(?:: .*)?`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			for _, v := range p.view.Verdict.Violations {
+				if string(v.Property) == m[1] {
+					return true
+				}
+			}
+			return false
+		}},
+}
