@@ -95,7 +95,7 @@ func (s *Sim) SendSized(from, to NodeID, payload any, digest uint64, bytes int, 
 	s.messages++
 	s.remember(from, to, payload, digest)
 	s.largest = max(s.largest, bytes)
-	number, lat, fate := s.messages, s.latency(from, to), s.fate(from, to, digest)
+	number, lat, fate := s.messages, s.Latency(from, to), s.fate(from, to, digest)
 	leaves := s.now
 	if !s.IsCut(from, to) {
 		l, way := s.line(from, to), Time(lat.at(fate))

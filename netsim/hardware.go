@@ -183,3 +183,6 @@ func (s *Sim) WriteLasts(n NodeID, d time.Duration) bool {
 	disk := &s.nodes[n].disk
 	return disk.busy && s.now.Sub(disk.began) >= d
 }
+
+// WriteLeft returns the time until the write in progress ends, or 0.
+func (s *Sim) WriteLeft(n NodeID) time.Duration { return max(s.nodes[n].disk.ends.Sub(s.now), 0) }

@@ -98,7 +98,7 @@ func (s *Sim) Resend(from, to NodeID, cause EventID) int {
 	}
 	var buf [ResendLimit]sentMessage
 	old := s.nodes[from].histories[to].distinct(&buf)
-	latency := s.latency(from, to)
+	latency := s.Latency(from, to)
 	gap := Time(max(latency.Max-latency.Min, 0)) / Time(len(old))
 	for i, m := range old {
 		s.messages++

@@ -142,7 +142,8 @@ func (s *Sim) MaxLatencyOf(selects func(from, to NodeID) bool) time.Duration {
 	return most + s.net.Bandwidth.Time(s.largest)
 }
 
-func (s *Sim) latency(from, to NodeID) Range {
+// Latency returns the latency of a directed link.
+func (s *Sim) Latency(from, to NodeID) Range {
 	for i := range s.slow {
 		if l := &s.slow[i]; l.from == from && l.to == to {
 			return l.latency
@@ -161,7 +162,7 @@ func (s *Sim) Send(from, to NodeID, payload any, digest uint64, cause EventID) E
 	s.messages++
 	number := s.messages
 	s.remember(from, to, payload, digest)
-	lat := s.latency(from, to)
+	lat := s.Latency(from, to)
 	i, it := s.queue.place()
 	it.kind, it.why, it.copy = Delivery, NotLost, false
 	it.node, it.peer, it.number, it.cause = to, from, number, cause

@@ -108,7 +108,7 @@ type timer struct {
 type disk struct {
 	busy             bool
 	writing, pending uint64 // last sequence numbers
-	began            Time   // start of the write in progress
+	began, ends      Time   // of the write in progress
 	cause            EventID
 }
 
@@ -246,9 +246,10 @@ func (s *Sim) Write(n NodeID, seq uint64, cause EventID) {
 func (s *Sim) startWrite(n NodeID) {
 	nd := &s.nodes[n]
 	nd.disk.busy, nd.disk.writing, nd.disk.began = true, nd.disk.pending, s.now
+	nd.disk.ends = s.now + Time(s.DiskTime(n))
 	i, it := s.queue.place()
 	it.kind, it.node, it.number, it.epoch = Written, n, EventID(nd.disk.writing), nd.epoch
-	it.at, it.cause = s.now+Time(s.DiskTime(n)), nd.disk.cause
+	it.at, it.cause = nd.disk.ends, nd.disk.cause
 	s.queue.enter(i, it)
 }
 

@@ -25,7 +25,8 @@ func (o *observer) view(v *View) {
 	v.Ledger, v.Service = w.judge, o.service
 	v.Network = NetworkView{
 		Latency: net.Latency, Loss: net.Loss, Duplicate: net.Duplicate, Reorder: net.Reorder, Detour: net.Detour, Disk: net.Disk,
-		Uneven: o.unevenLatency, MaxLatency: w.sim.MaxLatency(), Cuts: v.Network.Cuts[:0],
+		Bandwidth: net.Bandwidth, Uneven: o.unevenLatency, MaxLatency: w.sim.MaxLatency(),
+		Cuts: v.Network.Cuts[:0], Links: v.Network.Links[:0],
 	}
 	for _, c := range w.sim.Cuts() {
 		v.Network.Cuts = append(v.Network.Cuts, CutView{From: endpoint(c.From), To: endpoint(c.To), Since: c.Since})
@@ -52,6 +53,7 @@ func (o *observer) view(v *View) {
 			o.viewClient(c, &v.Clients[len(v.Clients)-1])
 		}
 	}
+	o.viewLinks(v)
 	o.flights = w.sim.InFlight(o.flights[:0])
 	v.InFlight, v.Lost = v.InFlight[:0], v.Lost[:0]
 	for i := range o.lost {
@@ -64,6 +66,35 @@ func (o *observer) view(v *View) {
 		} else {
 			v.InFlight = append(v.InFlight, messageView(f, false))
 		}
+	}
+}
+
+// viewLinks fills in the links of the servers and clients of a view.
+func (o *observer) viewLinks(v *View) {
+	net, sim := &v.Network, o.w.sim
+	if !net.Uneven && net.Bandwidth == 0 {
+		return
+	}
+	add := func(from, to script.Endpoint) {
+		l := LinkView{from, to, sim.Latency(nodeOf(from), nodeOf(to)), sim.Backlog(nodeOf(from), nodeOf(to))}
+		if l.Latency != net.Latency || l.Backlog > 0 {
+			net.Links = append(net.Links, l)
+		}
+	}
+	addToServers := func(from script.Endpoint) {
+		for i := range v.Servers {
+			add(from, script.Endpoint{Server: v.Servers[i].ID})
+		}
+	}
+	for i := range v.Servers {
+		from := script.Endpoint{Server: v.Servers[i].ID}
+		addToServers(from)
+		for k := range v.Clients {
+			add(from, script.Endpoint{Client: v.Clients[k].ID})
+		}
+	}
+	for i := range v.Clients {
+		addToServers(script.Endpoint{Client: v.Clients[i].ID})
 	}
 }
 
@@ -80,6 +111,7 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	v.ID, v.Up, v.Paused, v.Failed = s.id, s.up, w.sim.Paused(s.node), s.failed
 	v.Durable, v.Writing = s.disk.last(), len(s.saves)
 	v.DiskTime, v.DiskFull = w.sim.DiskTime(s.node), w.sim.Full(s.node)
+	v.WriteLeft = w.sim.WriteLeft(s.node)
 	v.Clock = w.sim.Clock(s.node)
 	v.Absence = w.code.Playback.Absence(s.id, w.Now())
 	if w.code.Playback.Lab() && s.up { // its recording says nothing about disks

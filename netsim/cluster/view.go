@@ -71,6 +71,9 @@ type ServerView struct {
 	// not durable yet.
 	Durable raft.Index
 	Writing int
+	// WriteLeft is the time until the write in progress ends, or 0. A write keeps the duration with
+	// which it began.
+	WriteLeft time.Duration
 	// DiskTime is the duration of a durable write. DiskFull means that no write completes.
 	DiskTime time.Duration
 	DiskFull bool
@@ -147,12 +150,22 @@ type NetworkView struct {
 	Loss, Duplicate, Reorder netsim.Ratio
 	Detour                   netsim.Range // extra delay of reordered messages; zero for the default
 	Disk                     time.Duration
+	Bandwidth                netsim.Bandwidth // of each link between servers
 	// Uneven means that some links have their own latency.
 	Uneven bool
 	// MaxLatency is the longest latency of any link: see netsim.Sim.MaxLatency.
 	MaxLatency time.Duration
 	// Cuts are the directed links that are cut, servers first, in order.
 	Cuts []CutView
+	// Links are the directed links that have their own latency or a queue, in the order of Cuts.
+	Links []LinkView
+}
+
+// LinkView is the speed of a directed link.
+type LinkView struct {
+	From, To script.Endpoint
+	Latency  netsim.Range
+	Backlog  time.Duration // the time to transmit the messages in its queue
 }
 
 // CutView is a directed link that is cut, and since when.

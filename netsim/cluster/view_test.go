@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -177,5 +178,27 @@ func TestMessagesAreShownFromTheirSendingToTheirEnd(t *testing.T) {
 	}
 	if !dropped {
 		t.Errorf("%+v", v.Lost)
+	}
+}
+
+func TestAViewShowsSlowLinksAndTheRestOfAWrite(t *testing.T) {
+	s := open(t, config(func(c *script.Config) { c.Workload, c.Bandwidth = script.NoWorkload, netsim.MinBandwidth }), cluster.Options{})
+	for _, line := range []string{"latency c1 s2 1s", "disk 30ms", "without pre-vote", "timeout s1"} {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var v cluster.View
+	s.Advance(10 * time.Millisecond)
+	s.View(&v)
+	c1, s2, second := script.Endpoint{Client: 1}, script.Endpoint{Server: 2}, netsim.Range{Min: time.Second, Max: time.Second}
+	want := []cluster.LinkView{{From: s2, To: c1, Latency: second}, {From: c1, To: s2, Latency: second}}
+	if left := v.Server(1).WriteLeft; left != 20*time.Millisecond || !slices.Equal(v.Network.Links, want) {
+		t.Errorf("during the write, %v are left, and the links are %v", left, v.Network.Links)
+	}
+	s.Advance(21 * time.Millisecond)
+	s.View(&v)
+	if left := v.Server(1).WriteLeft; left != 0 || v.Network.Links[0].To != s2 || v.Network.Links[0].Backlog <= 0 {
+		t.Errorf("after the write, %v are left, and the links are %v", left, v.Network.Links)
 	}
 }
