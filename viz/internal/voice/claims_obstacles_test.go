@@ -1,7 +1,7 @@
 package voice_test
 
 import (
-	"time"
+	"slices"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -37,8 +37,6 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.isMinority(m.server(1), m, 3) }},
 	{name: "paused leader", pattern: `S# leads term #, but it is paused and sends no heartbeats`, obstacle: true,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.server(m.server(1)).Paused }},
-	{name: "leader under loss", pattern: `S# still leads term #, but LOSS`, obstacle: true,
-		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.lossIs(m[3]) }},
 	{name: "leader without disks", pattern: `S# still leads term #, but too many disks are full`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
@@ -57,10 +55,6 @@ var obstacleClaims = []claim{
 			interval := p.server(m.server(1)).Clock.True(p.view.Timing.Heartbeat)
 			waitsLess := func(s *cluster.ServerView) bool { return interval > s.Clock.True(p.view.Timing.ElectionMin) }
 			return leadsItsTerm(p, m) && interval.Milliseconds() == int64(m.number(3)) && p.count(waitsLess) > 0
-		}},
-	{name: "slow heartbeats", pattern: `S# still leads term #, but its heartbeats take at least # ms to arrive`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			return leadsItsTerm(p, m) && p.view.Network.Latency.Min.Milliseconds() == int64(m.number(3)) && p.count(p.missesHeartbeats) > 0
 		}},
 	{name: "later term", pattern: `S# still leads term #, but S# is already in term #`, obstacle: true,
 		holds: func(p *player, m match) bool {
@@ -89,6 +83,15 @@ var obstacleClaims = []claim{
 			counts := map[string]int{"up": p.count(up), "paused": p.count(up) - p.count(running)}
 			return p.hasNoLeader() && p.count(reaches) == 0 && (m[2] == "" || counts[m[2]] == m.number(3) && m.number(4) == p.size())
 		}},
+	{name: "no joint quorum", pattern: `No server leads, and none has a majority of both the old and the new voters`, obstacle: true,
+		holds: func(p *player, _ match) bool {
+			hasBoth := func(s *cluster.ServerView) bool {
+				old := p.view.Config.Outgoing
+				reached := slices.DeleteFunc(slices.Clone(old), func(id raft.ID) bool { return !p.connected(s.ID, p.server(id)) })
+				return p.hasQuorum(s) && 2*len(reached) > len(old)
+			}
+			return p.hasNoLeader() && len(p.view.Config.Outgoing) > 0 && p.count(hasBoth) == 0
+		}},
 	{name: "rising terms", pattern: `With # of # servers up, no candidate gets a majority. Each timeout raises the term`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			p.termsRise = true // the player verifies both predictions
@@ -96,23 +99,6 @@ var obstacleClaims = []claim{
 		}},
 	{name: "loss", pattern: `No server leads, and LOSS`, obstacle: true,
 		holds: func(p *player, m match) bool { return p.hasNoLeader() && p.lossIs(m[1]) }},
-	{name: "latency", pattern: `No server leads(?:. A vote needs a round trip of|: a vote takes) about # ms, (?:but an election times out within|and an election at most) # ms`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			roundTrip, timeout := time.Duration(m.number(1))*time.Millisecond, time.Duration(m.number(2))*time.Millisecond
-			latency := p.view.Network.Latency
-			typical := 2*latency.Min <= roundTrip && roundTrip <= 2*latency.Max
-			var longest time.Duration
-			for i := range p.view.Servers {
-				if s := &p.view.Servers[i]; p.hasQuorum(s) {
-					longest = max(longest, p.longestTimeout(s))
-				}
-			}
-			return p.hasNoLeader() && typical && timeout == longest.Truncate(time.Millisecond) && roundTrip > timeout
-		}},
-	{name: "earlier writes", pattern: `No server leads, and too many disks are still busy with earlier writes`, obstacle: true,
-		holds: func(p *player, _ match) bool {
-			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksIdleDisks(s.ID) }) == 0
-		}},
 	{name: "no disks", pattern: `No server leads, and DISKS`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, m[1]) }) == 0

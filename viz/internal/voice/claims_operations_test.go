@@ -30,8 +30,10 @@ var operationClaims = []claim{
 		}},
 	{name: "given up", pattern: `C# gets no result for NOUN from S#, and does not retry`,
 		happened: func(p *player, m match) bool {
-			op, reply := p.completed(m.client(1))
-			return reply == nil && names(m[2], m.client(1), p.operation(p.sentence.Subject.Operation)) && op == kv.Op{}
+			op := p.sentence.Subject.Operation
+			_, reply := p.completed(m.client(1))
+			cameTooLate := reply != nil && p.view.Client(op.Client).Last.Seq != op.Seq
+			return (reply == nil || cameTooLate) && names(m[2], m.client(1), p.operation(op))
 		}},
 	{name: "read", pattern: `S# answers C#'s Get as of entry # .*`, quoted: true,
 		holds: func(p *player, m match) bool { return p.server(m.server(1)).Raft.Commit >= m.index(3) }},

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
@@ -20,6 +21,7 @@ type claim struct {
 	// happened checks the events when the sentence appears, and holds checks the state as long as it stays.
 	happened, holds func(*player, match) bool
 	obstacle        bool // it explains why an operation does not commit
+	wait            bool // it states the facts of a stall, without a reason
 	quoted          bool // it has the words of the simulation, and so no marks
 	// count is the submatch with the number of copies, which the column must show; 0 if there is none.
 	count int
@@ -29,6 +31,9 @@ type claim struct {
 // but LINKS has three: a verb, a count and a total.
 var placeholders = strings.NewReplacer(
 	"#", `(\d+)`,
+	"MS", `([\d.]+) ms`,
+	"TIMEOUTS", `((?:[\d.]+ to )?[\d.]+) ms`,
+	"RATE", `(\d[\d.]*[kMG]?bit)`,
 	"COUNT", `(`+strings.Join(numberWords[1:], "|")+`|1[3-9]|[2-9]\d)`,
 	"NOUN", `([A-Z][a-z]?|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op|[Aa] configuration)`,
 	"KEY", `([\pL\pN]+|"(?:[^"\\]|\\.)*")`,
@@ -54,6 +59,12 @@ type match []string
 func (m match) number(i int) int {
 	n, _ := strconv.Atoi(m[i])
 	return max(n, slices.Index(numberWords, m[i]))
+}
+
+// duration reads a number of milliseconds.
+func (m match) duration(i int) time.Duration {
+	d, _ := time.ParseDuration(m[i] + "ms")
+	return d
 }
 
 func (m match) server(i int) raft.ID     { return raft.ID(m.number(i)) }
@@ -93,4 +104,4 @@ func did[A script.Action](p *player) (A, bool) {
 	return a, ok
 }
 
-var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, snapshotClaims, membershipClaims)
+var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims)

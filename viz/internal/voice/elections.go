@@ -70,7 +70,7 @@ func (in *Instant) splitVote() fact {
 			candidates++
 		}
 	}
-	if candidates < 2 || !in.followsRaft() || in.BrokenAssumptions || !in.Settled && len(in.Changes) > 0 {
+	if candidates < 2 || !in.followsRaft() || in.BrokenAssumptions || !in.Settled && len(in.Changes) > 0 || in.isStalled() {
 		return fact{}
 	}
 	isOpen := func(in *Instant) bool { return !in.hasLeaderSince(term) && !in.electionObstacle().exists() }
@@ -211,7 +211,7 @@ func (in *Instant) predecessorsStepDown(i int) *cluster.Note {
 
 // stepDown returns the fact of a leader that steps down.
 func (in *Instant) stepDown(n *cluster.Note) fact {
-	id, t := n.Server, eventTopic(n)
+	id, t := n.Server, topic{kind: topicStepDown, event: n.ID, server: n.Server}
 	f := quote(major, t, n)
 	switch n.Because {
 	case cluster.BecauseLeaderFound:

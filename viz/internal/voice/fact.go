@@ -2,6 +2,7 @@ package voice
 
 import (
 	"fmt"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -72,6 +73,7 @@ const (
 
 	topicElection
 	topicSplitVote
+	topicStepDown
 	topicMinority
 	topicStickiness
 
@@ -139,6 +141,11 @@ func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil
 // endsStoryOf reports whether a fact tells the outcome of the operation that another one is about.
 func (f *fact) endsStoryOf(other *fact) bool {
 	return (f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce) && f.About == other.About
+}
+
+// repeatsInAStall reports whether a piece of news is one of the attempts that go on while nothing commits.
+func (f fact) repeatsInAStall() bool {
+	return f.rank < major || slices.Contains([]topicKind{topicElection, topicSplitVote, topicStepDown}, f.topic.kind)
 }
 
 // pointsAtLogs reports whether the user must find a cell of the logs to understand a piece of news.

@@ -79,8 +79,15 @@ func (p *player) linksAre(id raft.ID, m match, from int) bool {
 	return p.links(id, m[from]) == n && p.links(id, "") == n && m.number(from+2) == p.size() && p.view.Network.Loss < netsim.Always
 }
 
-// isMinority is linksAre for a count that is no majority.
+// isMinority is linksAre for a count that is no majority. In joint consensus, it may count the old voters.
 func (p *player) isMinority(id raft.ID, m match, from int) bool {
+	if old := p.view.Config.Outgoing; len(old) > 0 {
+		before := *p
+		before.view.Config = raft.Config{Voters: old}
+		if before.isMinority(id, m, from) {
+			return true
+		}
+	}
 	return p.linksAre(id, m, from) && !p.isMajority(m.number(from+1))
 }
 
@@ -145,7 +152,7 @@ func (p *player) heardFrom(l *leadership, last time.Duration) int {
 
 // names reports whether the noun of a sentence refers to a client's operation.
 func names(noun string, client kv.ClientID, op kv.Op) bool {
-	kind := map[kv.Kind]string{kv.Get: "Get", kv.Put: "Put", kv.Append: "Append", kv.CompareAndSwap: "compare-and-swap"}[op.Kind]
+	kind := map[kv.Kind]string{kv.Get: "Get", kv.Put: "Put", kv.Append: "Append", kv.CompareAndSwap: "compare-and-swap", kv.Register: "registration"}[op.Kind]
 	byValue := op.Kind == kv.Append && strings.Trim(noun, `"`) == strings.TrimSpace(op.Value)
 	return byValue || noun == "its "+kind || noun == fmt.Sprintf("C%d's %s", client, kind)
 }
@@ -195,6 +202,11 @@ func spells(word, value string) bool {
 func (p *player) operation(op voice.Operation) kv.Op {
 	if c := p.view.Client(op.Client); c != nil && c.Seq == op.Seq {
 		return c.Op
+	}
+	for _, flight := range p.view.InFlight {
+		if m, ok := flight.Payload.(*kv.Request); ok && m.Client == op.Client && m.Seq == op.Seq {
+			return m.Op
+		}
 	}
 	request := p.find(func(r *netsim.Record) bool {
 		m, ok := r.Payload.(*kv.Request)

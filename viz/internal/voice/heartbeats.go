@@ -50,7 +50,7 @@ func (in *Instant) heartbeatsAreInTime(l *cluster.ServerView) bool {
 			next, latency = arrivals[0], max(latency, arrivals[len(arrivals)-1]) // a link can have a queue
 		}
 		missesNext := s.Election.Running && next >= s.Election.Left
-		if missesNext || in.heartbeatInterval(l)+latency >= s.Clock.True(in.Timing.ElectionMin) {
+		if missesNext || in.heartbeatInterval(l)+latency >= in.shortestTimeout(s) {
 			return false
 		}
 	}
@@ -63,10 +63,8 @@ func (in *Instant) heartbeatsAreLate(l, s *cluster.ServerView) bool {
 	if !s.Election.Running {
 		return false
 	}
-	var next time.Duration // until a message arrives that is not sent yet
-	if !in.Network.Uneven {
-		next = in.Network.Latency.Min
-	}
+	link := in.link(endpoint(l), endpoint(s))
+	next := link.Latency.Min // until a message arrives that is not sent yet
 	longest := in.longestTimeout(s)
 	if !in.hasBusyClient() && !in.hasWorkload() { // an AppendEntries with an entry does not wait for the timer
 		if in.heartbeatInterval(l) > longest {
@@ -74,6 +72,7 @@ func (in *Instant) heartbeatsAreLate(l, s *cluster.ServerView) bool {
 		}
 		next += l.Heartbeat.Left
 	}
+	next = max(next, link.Backlog+link.Latency.Min)
 	deadline := s.Election.Left
 	if next <= deadline {
 		return false
@@ -112,13 +111,22 @@ func (in *Instant) challenger(l *cluster.ServerView) *cluster.ServerView {
 // heartbeatObstacle returns the obstacle of a leader that has a challenger.
 func (in *Instant) heartbeatObstacle(l *cluster.ServerView) obstacle {
 	s := in.challenger(l)
-	switch {
-	case s == nil:
+	if s == nil {
 		return obstacle{}
-	case in.latencyExceedsTimeout(s) && in.Network.Latency.Min >= s.Clock.True(in.Timing.ElectionMin):
-		return newObstacle(RepairNetwork, "its heartbeats take at least %v ms to arrive", in.Network.Latency.Min.Milliseconds())
-	case l.Clock < 0 && in.heartbeatInterval(l) > s.Clock.True(in.Timing.ElectionMin):
+	}
+	link := in.link(endpoint(l), endpoint(s))
+	isDistant := link.Latency.Min+link.Latency.Max > in.longestTimeout(s) && link.Latency.Min >= in.shortestTimeout(s)
+	switch {
+	case isDistant && in.Network.Uneven:
+		return newObstacle(RepairNetwork, "its heartbeats take at least %v ms to reach %v", milliseconds(link.Latency.Min), s.ID)
+	case isDistant:
+		return newObstacle(RepairNetwork, "its heartbeats take at least %v ms to arrive", milliseconds(link.Latency.Min))
+	case link.Backlog > in.shortestTimeout(s):
+		return newObstacle(NoStep, "the bandwidth of %v delays its messages", in.Network.Bandwidth)
+	case l.Clock < 0 && in.heartbeatInterval(l) > in.shortestTimeout(s):
 		return newObstacle(NoStep, "its clock is slow: its heartbeats are %v ms apart", in.heartbeatInterval(l).Milliseconds())
+	case in.Timing.Heartbeat > in.Timing.ElectionMin && in.heartbeatInterval(l) > in.shortestTimeout(s):
+		return newObstacle(NoStep, "its heartbeats are %v ms apart, and %v waits %v", milliseconds(in.heartbeatInterval(l)), s.ID, in.timeouts(s))
 	case s.Raft.Term > l.Raft.Term:
 		return newObstacle(NoStep, "%v is already in term %v", s.ID, s.Raft.Term)
 	}

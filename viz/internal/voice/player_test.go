@@ -23,7 +23,7 @@ const figure2 = "without pre-vote leader-stickiness check-quorum\n"
 const tickTime = 100 * time.Millisecond
 
 // mostServers is the highest ID of a server in these tests.
-const mostServers = 7
+const mostServers = 10
 
 // player plays a run as the stage does, and checks the sentence after every tick. It keeps its own
 // history of the events for this, and never reads a note.
@@ -34,6 +34,7 @@ type player struct {
 	view    cluster.View
 	voice   voice.Voice
 	invite  bool
+	scope   scope
 
 	records      []netsim.Record
 	servers      map[raft.ID]cluster.Glance // after the last event
@@ -41,6 +42,7 @@ type player struct {
 	action       action                     // the last one
 	hadFastClock map[raft.ID]bool
 	lastCommit   netsim.Time
+	ownLatencies []script.Latency // the actions for single links that are in force
 	// stuck has the entries that a sentence has declared unable to commit, until the next action.
 	stuck map[raft.ID]raft.Entry
 	// termsRise means that a sentence has said that elections fail and raise the term, until the next action.
@@ -62,6 +64,15 @@ type player struct {
 	protocol  []string       // actions and sentences
 }
 
+// scope selects the sentences that a player checks.
+type scope uint8
+
+const (
+	checksAll scope = iota
+	// checksStalls is for runs with any action and any rule. The claims of other events do not cover those.
+	checksStalls
+)
+
 // leadership is the time in which a server has led a term.
 type leadership struct {
 	server  raft.ID
@@ -82,10 +93,18 @@ type action struct {
 
 func newPlayer(t *testing.T, header string) *player {
 	t.Helper()
-	p := &player{t: t, header: header, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
+	return newPlayerOf(t, header, checksAll)
+}
+
+func newPlayerOf(t *testing.T, header string, checks scope) *player {
+	t.Helper()
+	p := &player{t: t, header: header, scope: checks, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
 	p.held, p.committedIn = map[raft.ID][]raft.Entry{}, map[raft.Index]netsim.EventID{}
 	p.candidates, p.hadFastClock = map[raft.Term][]raft.ID{}, map[raft.ID]bool{}
-	sc, err := script.Parse(strings.NewReader("workload none\n"+header), "header")
+	if !strings.Contains(header, "workload") {
+		header = "workload none\n" + header
+	}
+	sc, err := script.Parse(strings.NewReader(header), "header")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -191,6 +210,11 @@ func (p *player) try(line string) bool {
 	if err != nil {
 		return false
 	}
+	if l, ok := a.(script.Latency); ok && l.From != l.To {
+		p.ownLatencies = append(p.ownLatencies, l)
+	} else if ok && l.Range != p.view.Network.Latency {
+		p.ownLatencies = nil
+	}
 	p.action, p.statement, p.termsRise = done, "", false
 	p.timersRestart, p.splitTerm = false, 0
 	p.protocol = append(p.protocol, fmt.Sprintf("at %v %s", done.at, line))
@@ -258,6 +282,9 @@ func (p *player) check() {
 	if isNew {
 		earlier := p.claim
 		p.claim, p.match = claimOf(p, statement)
+		if p.claim == nil && p.scope == checksStalls {
+			p.claim = &claim{}
+		}
 		if p.claim == nil || len([]rune(p.sentence.Text)) > voice.Longest {
 			p.fail("the sentence is too long, or no claim covers it")
 		}
@@ -267,10 +294,13 @@ func (p *player) check() {
 		if !continues {
 			p.shownAt = p.view.Now
 			p.used[p.claim.name]++
-			if p.claim.happened != nil && !p.claim.happened(p, p.match) {
+			if p.scope == checksAll && p.claim.happened != nil && !p.claim.happened(p, p.match) {
 				p.fail("the events contradict the claim %q", p.claim.name)
 			}
 		}
+	}
+	if p.scope == checksStalls && !p.claim.obstacle && !p.claim.wait {
+		return
 	}
 	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
 		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
@@ -289,11 +319,16 @@ func (p *player) said(text string) bool {
 
 func (p *player) fail(format string, args ...any) {
 	p.t.Helper()
+	p.t.Fatalf("%s:\n%s", fmt.Sprintf(format, args...), p.report())
+}
+
+// report returns the header, the actions and the last sentences.
+func (p *player) report() string {
 	var lines []string
 	for i, line := range p.protocol {
 		if recent := i >= len(p.protocol)-8; recent || !strings.HasPrefix(line, " ") {
-			lines = append(lines, line)
+			lines = append(lines, fmt.Sprintf("%.140s", line))
 		}
 	}
-	p.t.Fatalf("%s:\n%s%s", fmt.Sprintf(format, args...), p.header, strings.Join(lines, "\n"))
+	return p.header + strings.Join(lines, "\n")
 }

@@ -109,18 +109,18 @@ var proposals = map[voice.Step]struct {
 	voice.Restart:   {"Restart a server", func(p *player) bool { return p.count(up) < p.size() }},
 	voice.Resume:    {"Resume a server", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.Paused }) > 0 }},
 	voice.RepairNetwork: {"Press More to", func(p *player) bool {
-		return p.view.Network.Loss >= netsim.Always/2 || p.outlastsATimeout(2*p.view.Network.Latency.Max)
+		return p.view.Network.Loss >= netsim.Always/4 || p.view.Network.Reorder >= netsim.Always/2 || p.slowsDown(2*p.view.Network.MaxLatency)
 	}},
 	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.DiskFull }) > 0 }},
 	voice.SpeedUpDisks: {"Press More to", func(p *player) bool {
-		return p.count(func(s *cluster.ServerView) bool { return p.outlastsATimeout(s.DiskTime) }) > 0
+		return p.count(func(s *cluster.ServerView) bool { return p.slowsDown(s.DiskTime) }) > 0
 	}},
 }
 
 // remedies has the actions of the steps against an obstacle.
 var remedies = map[voice.Step]string{
 	voice.Heal: "heal", voice.Restart: "restart all", voice.Resume: "resume all",
-	voice.RepairNetwork: "loss 0%; latency 10ms", voice.FreeDisks: "free all", voice.SpeedUpDisks: "disk 1ms",
+	voice.RepairNetwork: "loss 0%; latency 9ms; latency 10ms", voice.FreeDisks: "free all", voice.SpeedUpDisks: "disk 1ms",
 }
 
 // followRemedy follows the proposals as long as the sentence names the same obstacle. One step must

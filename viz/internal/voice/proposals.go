@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -38,12 +39,13 @@ type Controls struct {
 
 // History summarises the last actions of a run.
 type History struct {
-	fired       bool
-	firedInCut  bool // Appends were fired after the last cut
-	healed      bool
-	lostReply   bool
-	singleOps   []script.Do // operations that an action gave to one client
-	hasFoundCut bool
+	fired        bool
+	firedInCut   bool // Appends were fired after the last cut
+	healed       bool
+	lostReply    bool
+	singleOps    []script.Do // operations that an action gave to one client
+	hasFoundCut  bool
+	lastActionAt netsim.Time
 }
 
 // Summarise returns the history of a run from its actions, newest first.
@@ -52,6 +54,9 @@ func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 	n := 0
 	for _, step := range actions {
 		h.addEarlier(script.Final(step.Action))
+		if !script.Commentary(step.Action) {
+			h.lastActionAt = max(h.lastActionAt, step.At)
+		}
 		n++
 		if n == most {
 			break
@@ -83,7 +88,7 @@ func (h *History) addEarlier(a script.Action) {
 func (in *Instant) rests() bool {
 	l := in.Leader()
 	switch {
-	case in.Waits || in.isBlocked():
+	case in.Waits || in.isBlocked() || in.isStalled():
 		return true
 	case l == nil:
 		return false
@@ -133,6 +138,8 @@ func (in *Instant) nextStep(f *fact) Step {
 		return Fire
 	case stuck:
 		return in.remedy(f)
+	case in.isStalled() && in.hasWaitingClient(l):
+		return in.waitObstacle(l, in.waitingClient(l)).remedy
 	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0 || in.cutOffLearner().Text != ""):
 		return Heal
 	case in.cutOffCandidate().Text != "":
@@ -211,7 +218,7 @@ func (in *Instant) proposal(step Step) []string {
 	case FreeDisks: // only the action line has it
 		return []string{"Press / and enter free all."}
 	case SpeedUpDisks:
-		return []string{"Press More to speed up the disks."}
+		return []string{"Press More to speed up the disks.", "Press More to change that."}
 	}
 	return nil
 }

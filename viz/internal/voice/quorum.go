@@ -73,13 +73,15 @@ func (in *Instant) connectedMajority(s *cluster.ServerView, passes func(*cluster
 	return isMajority(n, len(voters))
 }
 
+// compareEndpoints is the order of the links in a view.
+func compareEndpoints(a, b script.Endpoint) int {
+	return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
+}
+
 // isCut is View.IsCut with a binary search: a partition of a large run cuts thousands of links.
 func (in *Instant) isCut(from, to script.Endpoint) bool {
-	order := func(a, b script.Endpoint) int {
-		return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
-	}
 	_, found := slices.BinarySearchFunc(in.Network.Cuts, from, func(c cluster.CutView, from script.Endpoint) int {
-		return cmp.Or(order(c.From, from), order(c.To, to))
+		return cmp.Or(compareEndpoints(c.From, from), compareEndpoints(c.To, to))
 	})
 	return found
 }

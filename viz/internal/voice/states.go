@@ -15,7 +15,7 @@ func (in *Instant) state() fact {
 	for _, source := range [...]func(*Instant) fact{
 		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
 		(*Instant).splitVote, (*Instant).stall, (*Instant).cutOffLearner, (*Instant).slowCommit,
-		(*Instant).unexplainedWait, (*Instant).twoLeaders, (*Instant).noLeader,
+		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).twoLeaders, (*Instant).noLeader,
 		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).cutOffCandidate,
 		(*Instant).summary, (*Instant).workingLeader,
 	} {

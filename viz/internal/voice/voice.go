@@ -5,7 +5,7 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go, obstacles.go and heartbeats.go.
+//     states.go, and the files for obstacles, heartbeats, leaderless times, uncommitted entries and waits.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
@@ -89,7 +89,8 @@ func (v *Voice) Arrive(in *Instant) {
 	if news := v.topPriorityNews(in); news != nil {
 		current := arrivalPriority(in, news) >= in.Now
 		outranksState := chosen.display == displayAsFallback || chosen.Tone != Warning && news.rank > minor
-		if current || outranksState {
+		hidesStall := in.isStalled() && news.repeatsInAStall()
+		if current || outranksState && !hidesStall {
 			chosen = *news
 		}
 	}
@@ -135,6 +136,9 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.unread -= real
 	v.update(in)
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.rank == silent })
+	if in.isStalled() {
+		v.queue = slices.DeleteFunc(v.queue, fact.repeatsInAStall)
+	}
 	v.postponeSuccesses(in)
 	v.dropOvertakenSteps()
 	// The next event is near, and a fact about the state would only flicker between two sentences.
@@ -167,6 +171,9 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 
 // yieldsToState reports whether a fact about the state may replace the shown fact, which is true.
 func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
+	if in.isStalled() { // no event is near, and no fact explains the wait better than the state
+		return v.unread <= 0
+	}
 	f := &v.shown
 	isNews := f.rank != background
 	if f.display == displayUntilFalse || isNews && eventIsNear {
@@ -208,7 +215,7 @@ func (v *Voice) completed(in *Instant) Sentence {
 		return f.proposingPlay()
 	}
 	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
-	reasonComesFirst := f.rank != background && !f.lacksQuorum && !in.Waits && in.isBlocked()
+	reasonComesFirst := f.rank != background && !f.lacksQuorum && !in.Waits && (in.isBlocked() || in.isStalled())
 	if step == NoStep || newsWaits || reasonComesFirst || f.Tone == Violated {
 		return f.Sentence
 	}

@@ -52,6 +52,7 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 		{"loss 100%"}, {"loss 10%"}, {"latency 400ms"}, {"latency 400ms..500ms"}, {"latency " + name(0) + " " + name(1) + " 400ms"},
 		{"clock leader -90%"}, {"clock " + name(0) + " +900%"}, {"timeout" + group(0, servers-1)}, {"get " + client + " x via " + name(0)},
 		{"fill" + group(0, (servers+1)/2)}, {"fill" + group(0, (servers+1)/2), "cut " + client + " " + name(0)}, {"disk 400ms"}, {"disk 400ms", "crash leader"},
+		{"disk 250ms", "crash leader"}, {"disk 70ms", "latency 100ms"}, {"clock " + name(0) + " -90%", "latency 400ms"},
 		{"heal"}, {"heal"}, {"heal"}, {"restart all"}, {"resume all"}, {"loss 0%"}, {"latency 10ms"},
 	}
 	if r.IntN(4) == 0 {
@@ -77,24 +78,23 @@ func (p *player) expectObstacle() (stalled bool) {
 		}
 	}
 	stalled = !isIdle(p) && p.view.Now.Sub(p.lastCommit) >= 4*time.Second
-	if stalled && 2*named < ticks && !p.hasOddTiming() {
+	if stalled && 2*named < ticks {
 		p.fail("nothing has committed since %v, and the sentence names no obstacle", p.lastCommit)
 	}
-	// No control helps against a wiped disk, a wrong clock or a slow link.
-	hasRemedy := !(stalled && p.view.BrokenAssumptions) && !p.hasOddTiming()
+	// No control helps against a wiped disk, a wrong clock or a low bandwidth.
+	hasRemedy := !(stalled && p.view.BrokenAssumptions) && !p.hasWrongClock() && p.view.Network.Bandwidth == 0
 	if hasRemedy && !isServingSlowly && len(p.view.Verdict.Violations) == 0 && proposed == 0 && p.view.Network.Loss == 0 {
 		p.fail("the story rests, and no sentence proposes a step")
 	}
 	return stalled
 }
 
-// hasOddTiming reports whether a clock or a single link can disturb the elections for ever.
-func (p *player) hasOddTiming() bool {
-	return p.view.Network.Uneven || p.count(func(s *cluster.ServerView) bool { return s.Clock != 0 }) > 0
+func (p *player) hasWrongClock() bool {
+	return p.count(func(s *cluster.ServerView) bool { return s.Clock != 0 }) > 0
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "earlier writes"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
@@ -102,7 +102,11 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
-			p := newPlayer(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\n%s", seed, servers, []string{"", figure2}[seed%2]+[]string{"", "", "snapshot 100\n"}[seed%3]))
+			header := []string{"", figure2}[seed%2] + []string{"", "", "snapshot 100\n"}[seed%3]
+			if seed%7 == 6 {
+				header += "bandwidth 2kbit\n"
+			}
+			p := newPlayer(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\n%s", seed, servers, header))
 			p.invite, p.used = r.IntN(4) > 0, used
 			p.jump()
 			p.play(500*time.Millisecond, 10*time.Millisecond)
@@ -131,7 +135,7 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 		})
 	}
 	t.Logf("%d stalls, %d remedies, sentences by claim: %v", stalls, followed, used)
-	for _, c := range claims[:len(claims)-len(membershipClaims)] {
+	for _, c := range slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, snapshotClaims) {
 		if used[c.name] == 0 && slow.On() && !slices.Contains(rareClaims, c.name) {
 			t.Errorf("no sentence has the claim %q", c.name)
 		}
@@ -306,6 +310,7 @@ func TestSentencesOfADisturbedLeader(t *testing.T) {
 	const partition = "reads lease; get c2 y; 40ms; partition s4 c1 | s1 s2 s3 s5; "
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "latency 400ms..500ms", "S4 still leads term 1, but its heartbeats take at least 400 ms to arrive. Press More to"},
+		{figure2 + "heartbeat 200ms\nelection 180ms..190ms\n", "timeout s4", "but its heartbeats are 200 ms apart, and S"},
 		{figure2, "clock s4 -90%", "S4 still leads term 1, but its clock is slow: its heartbeats are 500 ms apart."},
 		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts make ties rare."},
 		{figure2, "disk 400ms; append c1 x A", "S4's commit of A waits for slow disks: a majority must write it first."},

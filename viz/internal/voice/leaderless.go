@@ -1,0 +1,253 @@
+package voice
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// This file finds the reason why no election has a winner.
+
+// failedTerms is the number of terms without a leader's entry after which elections keep failing.
+const failedTerms = 5
+
+// electionObstacle returns the reason why no server can expect to win an election, as a sentence.
+func (in *Instant) electionObstacle() obstacle {
+	if in.Playback != nil {
+		return obstacle{}
+	}
+	var candidates []*cluster.ServerView
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		if mayLead := s.Standing == cluster.Voter || s.Standing == cluster.Leaving; mayLead && s.Quorum {
+			candidates = append(candidates, s)
+		}
+	}
+	if len(candidates) == 0 {
+		return obstacle{in.noQuorum(), cmp.Or(in.quorumRemedy(in.Config.Voters), in.quorumRemedy(in.Config.Outgoing))}
+	}
+	if len(in.voters(candidates[0])) == 1 && in.hasQuickDisks(candidates[0]) {
+		return obstacle{} // its own vote needs no message
+	}
+	if loss := in.lossObstacle(heavyLoss); loss.exists() {
+		return loss.withoutLeader()
+	}
+	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
+	if roundTrip, timeout := in.Network.Latency.Min+in.Network.Latency.Max, in.longestTimeout(slowest); roundTrip > timeout && !in.Network.Uneven {
+		takes, within := milliseconds(roundTrip), milliseconds(timeout)
+		return obstacle{[]phrase{
+			compose("No server leads. A vote needs a round trip of about %v ms, but an election times out within %v ms.", takes, within),
+			compose("No server leads: a vote takes about %v ms, and an election at most %v ms.", takes, within),
+		}, RepairNetwork}
+	}
+	if !slices.ContainsFunc(candidates, in.hasQuickDisks) {
+		if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return !in.fullDisks(s).exists() }) {
+			return in.fullDisks(candidates[0]).withoutLeader()
+		}
+		return obstacle{[]phrase{
+			compose("No server leads, and too many disks take longer than an election timeout for a write."),
+			compose("No server leads, and too many disks are too slow for an election."),
+		}, SpeedUpDisks}
+	}
+	if in.followsRaft() && !slices.ContainsFunc(candidates, in.hasElectableLog) {
+		return newObstacle(in.quorumRemedy(in.Config.Voters), "No server leads. Each one that reaches a majority is too far behind to win.")
+	}
+	if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return !in.awaitsEarlierWrites(s) }) {
+		return earlierWrites().withoutLeader()
+	}
+	return in.timingObstacle(candidates)
+}
+
+// campaign compares the votes of a possible candidate with its timer.
+type campaign struct {
+	server            *cluster.ServerView
+	vote              delay
+	shortest, longest time.Duration // of its timeouts
+}
+
+// timingObstacle returns the obstacle of votes that race against the election timers. If some votes can
+// be in time, it waits until the elections have failed for a while.
+func (in *Instant) timingObstacle(candidates []*cluster.ServerView) obstacle {
+	var all, late []campaign
+	for _, s := range candidates {
+		c := campaign{s, in.voteDelay(s), in.shortestTimeout(s), in.longestTimeout(s)}
+		if s.DiskFull || c.vote.disks >= endless.disks || !in.hasElectableLog(s) {
+			continue
+		}
+		all = append(all, c)
+		if c.vote.total() > c.shortest {
+			late = append(late, c)
+		}
+	}
+	hasChance := slices.ContainsFunc(all, func(c campaign) bool { return c.vote.total() <= c.longest })
+	switch {
+	case len(all) == 0 || hasChance && !in.electionsKeepFailing(candidates):
+		return obstacle{}
+	case 2*len(late) >= len(all):
+		return in.lateVotes(late, len(late) == len(all))
+	}
+	if slices.ContainsFunc(candidates, in.hasLongQueue) {
+		return in.queuedVotes()
+	}
+	if restless := in.restlessCandidate(candidates); restless.exists() {
+		return restless
+	}
+	if loss := in.lossObstacle(notableLoss); loss.exists() {
+		return loss.withoutLeader()
+	}
+	return in.likelyTies(all)
+}
+
+// likelyTies returns the obstacle of timeouts that are too close for one candidate to reach the others first.
+func (in *Instant) likelyTies(all []campaign) obstacle {
+	spread := in.Timing.ElectionMax - in.Timing.ElectionMin
+	hasWrongClock := slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return s.Clock != 0 })
+	switch {
+	case hasWrongClock || len(all) < 2 || spread >= all[0].vote.steady()/2:
+		return obstacle{}
+	case spread == 0:
+		return newObstacle(NoStep, "all election timeouts are equal, so ties are likely").withoutLeader()
+	}
+	return newObstacle(NoStep, "the election timeouts differ by only %v ms, so ties are likely", milliseconds(spread)).withoutLeader()
+}
+
+// electionsKeepFailing reports whether there is no leader, although there was time for several elections.
+func (in *Instant) electionsKeepFailing(candidates []*cluster.ServerView) bool {
+	var term, led raft.Term
+	for _, s := range candidates {
+		term, led = max(term, s.Raft.Term), max(led, lastTerm(s))
+	}
+	return in.Leader() == nil && (in.isStalled() || term >= led+failedTerms && in.isQuietFor(in.Timing.ElectionMax))
+}
+
+// lateVotes describes the quickest of some campaigns whose votes can come after the timeout. It names the
+// server, unless the numbers are those of every candidate.
+func (in *Instant) lateVotes(late []campaign, areAll bool) obstacle {
+	c := slices.MinFunc(late, func(a, b campaign) int { return cmp.Compare(a.vote.steady(), b.vote.steady()) })
+	takes := milliseconds(c.vote.steady())
+	switch {
+	case c.vote.steady() <= c.shortest || c.vote.queues > c.vote.steady():
+		return in.queuedVotes()
+	case c.vote.steady() <= in.Timing.ElectionMin:
+		return in.fastClock(c.server)
+	}
+	who, vote := compose("a candidate"), compose("a vote")
+	differs := func(other campaign) bool { return other.vote.steady() != c.vote.steady() || other.longest != c.longest }
+	if !areAll || slices.ContainsFunc(late, differs) {
+		who, vote = compose("%v", c.server.ID), compose("a vote for %v", c.server.ID)
+	}
+	waits := compose("%v waits %v", who, in.timeouts(c.server))
+	if c.vote.needsDisks() {
+		return obstacle{[]phrase{
+			compose("No server leads. With two disk writes, a vote takes about %v ms, but %v.", takes, waits),
+			compose("No server leads: with two disk writes, %v takes about %v ms.", vote, takes),
+		}, c.vote.remedy()}
+	}
+	return obstacle{[]phrase{
+		compose("No server leads. A vote needs about %v ms for its round trip, but %v.", takes, waits),
+		compose("No server leads: %v needs about %v ms for its round trip.", vote, takes),
+	}, RepairNetwork}
+}
+
+func (in *Instant) queuedVotes() obstacle {
+	return newObstacle(NoStep, "the bandwidth of %v delays the votes", in.Network.Bandwidth).withoutLeader()
+}
+
+// timeouts returns the range of a server's election timeouts, in true time.
+func (in *Instant) timeouts(s *cluster.ServerView) phrase {
+	shortest, longest := milliseconds(in.shortestTimeout(s)), milliseconds(in.longestTimeout(s))
+	if shortest == longest {
+		return compose("%v ms", longest)
+	}
+	return compose("%v to %v ms", shortest, longest)
+}
+
+// restlessCandidate returns the obstacle of a server whose fast clock ends each term before another
+// server can use it. Pre-vote would stop that server.
+func (in *Instant) restlessCandidate(candidates []*cluster.ServerView) obstacle {
+	for _, s := range candidates {
+		timesOutFirst := in.longestTimeout(s) < in.Timing.ElectionMin
+		if timesOutFirst && !s.DiskFull && slices.Contains(in.Without, preVote) {
+			return in.fastClock(s)
+		}
+	}
+	return obstacle{}
+}
+
+func (in *Instant) fastClock(s *cluster.ServerView) obstacle {
+	return newObstacle(NoStep, "No server leads, and %v's clock is fast: its timer runs out after only %v.", s.ID, in.timeouts(s))
+}
+
+// hasElectableLog reports whether the election restriction lets a connected majority vote for a
+// server (§5.4.1).
+func (in *Instant) hasElectableLog(s *cluster.ServerView) bool {
+	term := lastTerm(s)
+	return in.connectedMajority(s, func(voter *cluster.ServerView) bool {
+		return lastTerm(voter) < term || lastTerm(voter) == term && voter.Raft.Last() <= s.Raft.Last()
+	})
+}
+
+// lastTerm returns the term of the last entry of a log, or that of its snapshot.
+func lastTerm(s *cluster.ServerView) raft.Term {
+	if log := s.Raft.Log; len(log) > 0 {
+		return log[len(log)-1].Term
+	}
+	return s.Raft.Snapshot.Term
+}
+
+// availableVoters counts the voters that are up, and those of them that are not paused.
+func (in *Instant) availableVoters() (up, running int) {
+	up = count(in.Config.Voters, func(id raft.ID) bool { return in.Server(id) != nil && in.Server(id).Up })
+	running = count(in.Config.Voters, func(id raft.ID) bool { return isRunning(in.Server(id)) })
+	return up, running
+}
+
+// noQuorum is electionObstacle if no voter is connected to a majority.
+func (in *Instant) noQuorum() []phrase {
+	if !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return s.Up }) {
+		return []phrase{compose("All servers are down.")}
+	}
+	if len(in.Config.Outgoing) > 0 {
+		return []phrase{compose("No server leads, and none has a majority of both the old and the new voters.")}
+	}
+	voters := in.Config.Voters
+	up, running := in.availableVoters()
+	if !isMajority(up, len(voters)) && in.campaignsInVain() {
+		return []phrase{compose("With %v of %v servers up, no candidate gets a majority. Each timeout raises the term.", up, len(voters))}
+	}
+	verb := "reaches"
+	for _, id := range voters {
+		if s := in.Server(id); isRunning(s) && isMajority(in.reach(s).outgoing, len(voters)) {
+			verb = "has two-way links to"
+		}
+	}
+	tally := compose("Servers that are up: %v of %v.", up, len(voters))
+	if isMajority(up, len(voters)) && !isMajority(running, len(voters)) {
+		tally = compose("Servers that are paused: %v of %v.", up-running, len(voters))
+	}
+	noLeader := compose("No server leads, and none %v a majority.", verb)
+	return []phrase{compose("%v %v", noLeader, tally), noLeader}
+}
+
+// campaignsInVain reports whether a voter starts a new term with each timeout, and no vote of a
+// crashed server can still help a candidate. With pre-vote, the terms would stay.
+func (in *Instant) campaignsInVain() bool {
+	isDown := func(id raft.ID) bool { return in.Server(id) == nil || !in.Server(id).Up }
+	campaigns := false
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		keepsItsTerm := isRunning(s) && s.Standing != cluster.Voter && s.Election.Running
+		if keepsItsTerm || s.Up && slices.ContainsFunc(s.Raft.Votes, isDown) {
+			return false
+		}
+		campaigns = campaigns || isRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
+	}
+	voteOnItsWay := slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
+		_, isVote := m.Payload.(*raft.RequestVoteReply)
+		return isVote && isDown(m.From.Server)
+	})
+	return campaigns && !voteOnItsWay && in.followsRaft() && slices.Contains(in.Without, preVote)
+}

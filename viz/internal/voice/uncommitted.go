@@ -1,0 +1,111 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// This file describes an entry that its leader does not commit.
+
+// slowCommit describes an operation that the leader cannot commit before slow disks have written it.
+func (in *Instant) slowCommit() fact {
+	l := in.Leader()
+	if l == nil {
+		return fact{}
+	}
+	e := firstUncommittedCommand(l)
+	if e == nil || in.hasQuickDisks(l) && !in.awaitsEarlierWrites(l) || !in.awaitsDisks(l, e) {
+		return fact{}
+	}
+	id, held, entry := l.ID, *e, entryNoun(e)
+	text := compose("%v's commit of %v waits for slow disks: a majority must write it first.", id, entry)
+	return say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, text).by(id).about(entry).while(func(in *Instant) bool {
+		s := in.Server(id)
+		return leads(s) && stores(s, &held) && in.awaitsDisks(s, &held)
+	})
+}
+
+// awaitsDisks reports whether no majority has written an entry, and each one has a slow or busy disk.
+func (in *Instant) awaitsDisks(l *cluster.ServerView, e *raft.Entry) bool {
+	isIdle := func(voter *cluster.ServerView) bool { return voter.Writing == 0 && !voter.DiskFull }
+	canWrite := in.hasQuickDisks(l) && in.connectedMajority(l, isIdle)
+	if canWrite || !in.followsRaft() || in.hasObstacle(l) || l.Raft.Commit >= e.Index {
+		return false
+	}
+	voters := in.voters(l)
+	return !isMajority(count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), e) }), len(voters))
+}
+
+// cannotCommit describes a leader that cannot reach a majority for an operation in its log. It waits
+// until the entry has arrived at the followers that the leader reaches.
+func (in *Instant) cannotCommit() fact {
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		if !leads(s) {
+			continue
+		}
+		e := firstUncommittedCommand(s)
+		if e == nil || !in.lacksMajority(s, e) || in.isOnItsWay(s, e) {
+			continue
+		}
+		id, held, entry, r, copies, certain := s.ID, *e, entryNoun(e), in.reach(s), in.copies(s, e), in.followsRaft()
+		t := topic{kind: topicCannotCommit, server: id, term: s.Raft.Term}
+		f := say(major, t, compose("%v has %v in its log, but %v.", id, entry, r))
+		switch {
+		case certain && copies == r.twoWay:
+			text := compose("%v cannot commit %v: %v", id, entry, r)
+			f = say(major, t, compose("%v, which is no majority.", text), compose("%v.", text)).counting(copies, r.voters)
+		case certain:
+			f = say(major, t, compose("%v cannot commit %v, which is in %v of %v logs: %v.", id, entry, copies, r.voters, r),
+				compose("%v cannot commit %v, which is in %v of %v logs: it %v only %v.", id, entry, copies, r.voters, r.verb(), r.twoWay)).counting(copies, r.voters)
+		}
+		return f.byMinority(id).withTone(Warning).about(entry).while(func(in *Instant) bool {
+			s := in.Server(id)
+			pending := leads(s) && stores(s, &held) && s.Raft.Commit < held.Index
+			sameCounts := pending && in.reach(s) == r && in.copies(s, &held) == copies
+			return sameCounts && certain == in.followsRaft() && in.lacksMajority(s, &held)
+		})
+	}
+	return fact{}
+}
+
+// copies counts the voters of a leader that have an entry in their log.
+func (in *Instant) copies(leader *cluster.ServerView, e *raft.Entry) int {
+	return count(in.voters(leader), func(id raft.ID) bool { return stores(in.Server(id), e) })
+}
+
+// isOnItsWay reports whether a follower that is connected to a leader still lacks an entry.
+func (in *Instant) isOnItsWay(leader *cluster.ServerView, e *raft.Entry) bool {
+	return slices.ContainsFunc(in.voters(leader), func(id raft.ID) bool {
+		return in.connected(leader, in.Server(id)) && !stores(in.Server(id), e)
+	})
+}
+
+// lacksMajority reports whether the voters that are connected to a leader are no majority, even with
+// those whose acknowledgement of an entry has arrived or may still arrive.
+func (in *Instant) lacksMajority(leader *cluster.ServerView, e *raft.Entry) bool {
+	changesVoters := leader.Raft.ConfigIndex > leader.Raft.Commit
+	if leader.Quorum || leader.Paused || changesVoters || in.Playback != nil || in.losesEverything() {
+		return false
+	}
+	voters := in.voters(leader)
+	possible := count(voters, func(id raft.ID) bool {
+		return hasAcknowledged(leader, id, e) || in.connected(leader, in.Server(id)) || in.mayAcknowledge(leader, id, e)
+	})
+	return !isMajority(possible, len(voters))
+}
+
+// mayAcknowledge reports whether the acknowledgement of a follower that is not connected to a leader
+// can still arrive. A follower that stores the entry may have sent it before its crash, or may yet
+// send it over a link that works in one direction.
+func (in *Instant) mayAcknowledge(leader *cluster.ServerView, id raft.ID, e *raft.Entry) bool {
+	if !in.linkWorks(id, leader.ID) {
+		return false
+	}
+	return stores(in.Server(id), e) || slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
+		reply, ok := m.Payload.(*raft.AppendEntriesReply)
+		return ok && m.From.Server == id && m.To.Server == leader.ID && reply.Success && reply.Index >= e.Index
+	})
+}
