@@ -231,8 +231,7 @@ func TestCannotCommitIsATruePrediction(t *testing.T) {
 func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 	for _, c := range []struct{ header, actions, want string }{
 		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
-		{"", "append c1 x A", `^S1 is not the leader, so it redirects C1 with A to S4\.$`},
-		{"", "put c1 y 7", `^S4 commits C1's Put: [345] of 5 servers store it, and 3 make a majority`},
+		{"", "fire 1 x from A", `^S4 commits A: [345] of 5 servers store it, and 3 make a majority`},
 		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
 		{"", "lose reply; append c4 x A", `session table.* A takes effect once\.$`},
 		{"without session-table", "lose reply; append c4 x A", `^This run violates the property .exactly once.: each operation`},
@@ -266,6 +265,21 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 		}
 		l.untilSaid(c.want)
 	}
+}
+
+// Nobody waits for the result of a scenario's operation, so its steps are told.
+func TestAScenarioTellsTheStepsOfAnOperation(t *testing.T) {
+	sc := initial()
+	for _, line := range []string{"at 500ms append c1 x A", "at 2s heal"} {
+		step, err := script.ParseStep(line)
+		if err != nil {
+			t.Fatal(err)
+		}
+		sc.Steps = append(sc.Steps, step)
+	}
+	l := listen(t, sc)
+	l.untilSaid(`^S1 is not the leader, so it redirects C1 with A to S4\.$`)
+	l.untilSaid(`^S4 commits A: [345] of 5 servers store it, and 3 make a majority`)
 }
 
 func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
@@ -430,5 +444,43 @@ func TestEachSentenceOfARecordingHasATrueClaim(t *testing.T) {
 				t.Fatalf("%s: %q has no claim, or proposes a step", file, a.text)
 			}
 		}
+	}
+}
+
+// The clients differ in whether they know the leader, so some operations need a redirect.
+func TestAnOwnOperationShowsItsResultSoon(t *testing.T) {
+	starts := map[string]func(*listener){
+		"at the first proposal": func(l *listener) { l.awaitProposal(voice.Fire) },
+		"after the first visit": func(l *listener) { visitPatiently(l, time.Second) },
+		"under load":            func(l *listener) { l.awaitProposal(voice.Fire); l.must(l.Do("load mixed")); l.play(5 * time.Second) },
+	}
+	results := map[string]string{"get": `'s Get of own returns`, "put": `'s Put has set own to`, "append": ` has appended .* to own`}
+	for name, start := range starts {
+		t.Run(name, func(t *testing.T) {
+			var longest time.Duration
+			for seed := range slow.Count(1, 12) {
+				l := listenToFreePlay(t, uint64(42+seed))
+				start(l)
+				for i := range 6 {
+					client, kind := 1+i%5, []string{"get", "put", "append"}[(i+seed)%3]
+					l.lines = nil
+					l.Layout()
+					l.fill(fmt.Sprint("client/", client), "own", "v")
+					l.click("card/" + kind)
+					l.note()
+					took := l.untilSaid(fmt.Sprint("^C", client, results[kind]))
+					longest = max(longest, took)
+					if took > 4200*time.Millisecond {
+						t.Errorf("seed %d: the result takes %v:\n%v", 42+seed, took, l)
+					}
+					// Under load, the caption about a busy client becomes false early.
+					if short := l.cutShort(); short != nil && name != "under load" {
+						t.Errorf("seed %d: the user cannot read %q:\n%v", 42+seed, short, l)
+					}
+					l.play(time.Duration(i) * time.Second)
+				}
+			}
+			t.Logf("a result takes at most %v", longest)
+		})
 	}
 }

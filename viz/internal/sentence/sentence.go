@@ -50,7 +50,7 @@ func (s *Speaker) situation(in In) situation {
 func (s *Speaker) instant(in In, notes []cluster.Note) *voice.Instant {
 	p := in.Player
 	return &voice.Instant{
-		View: &p.View, Notes: notes, Foreign: in.Foreign, Invite: in.Invite, Waits: s.Waits(p),
+		View: &p.View, Notes: notes, Foreign: in.Foreign, Invite: in.Invite, Live: len(p.World.Ahead()) == 0, Waits: s.Waits(p),
 		AwaitsPlay: in.AwaitsPlay, LosesReply: p.World.LosesReply(), Hidden: in.Hidden, History: voice.Summarise(p.World.Performed()), Controls: in.Controls,
 	}
 }

@@ -173,8 +173,13 @@ func (in *Instant) invocation(n *cluster.Note) fact {
 	if !isOnlyOperation {
 		return say(major, actionTopic, compose("%v begins an operation.", id))
 	}
-	seq, key := c.Seq, keyText(n.Op.Key)
-	op := operationNoun(id, seq, n.Op)
+	return beginning(c)
+}
+
+// beginning names the present operation of a client.
+func beginning(c *cluster.ClientView) fact {
+	id, seq, key := c.ID, c.Seq, keyText(c.Op.Key)
+	op := operationNoun(id, seq, c.Op)
 	text := compose("%v begins %v on the key %v.", id, op.owned(), key)
 	if op.letter != "" {
 		text = compose("%v asks to append %v to %v.", id, op, key)

@@ -148,6 +148,9 @@ func (f fact) repeatsInAStall() bool {
 	return f.rank < major || slices.Contains([]topicKind{topicElection, topicSplitVote, topicStepDown}, f.topic.kind)
 }
 
+// delaysAResult reports whether a piece of news is less important than a result that is about to arrive.
+func (f fact) delaysAResult() bool { return f.rank < major || f.topic.kind == topicCommit }
+
 // pointsAtLogs reports whether the user must find a cell of the logs to understand a piece of news.
 func (f *fact) pointsAtLogs() bool {
 	return f.rank >= major && (f.Subject.Index != 0 || f.precedesOverwrite)

@@ -23,6 +23,7 @@ const (
 const (
 	operationHops = 0.95 // slow enough to read the letter in a message
 	retryHops     = 1.4  // the user has seen these letters before
+	ownHops       = 1.8  // the six hops of an operation with a redirect take less than 4 s
 	electionHops  = 1.9
 	resumingHops  = 0.75 // the speed from which Auto accelerates
 	holdingHops   = 0.15 // while a major fact waits for the reader, the picture must not run ahead
@@ -88,7 +89,8 @@ func (v *Voice) readingRate(in *Instant, hop, step time.Duration) float64 {
 		rate = holding
 	}
 	// An election is over within two hops. It must not begin or end before the user has read its reason.
-	worthReading := v.shown.rank >= major || in.Stats.Messages == 0
+	// The user's operation is no such reason, and must not wait for the last votes of a won election.
+	worthReading := v.shown.rank >= major && in.ownClient() == nil || in.Stats.Messages == 0
 	if left, ok := in.untilElectionNews(); ok && unread && worthReading && !in.Hidden {
 		rate = min(rate, max(left.Seconds()/v.unread.Seconds(), holding/4))
 	}
@@ -151,7 +153,11 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 			hops = h
 		}
 	}
-	if hops == operationHops && in.hasBusyClient() && !slices.ContainsFunc(in.Clients, in.hasJustBegun) {
+	switch {
+	case hops != operationHops:
+	case in.ownClient() != nil:
+		hops = ownHops
+	case in.hasBusyClient() && !slices.ContainsFunc(in.Clients, in.hasJustBegun):
 		hops = retryHops
 	}
 	const shortest = 2 * time.Millisecond // slower than this, a recording would hardly move

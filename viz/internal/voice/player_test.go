@@ -34,6 +34,7 @@ type player struct {
 	view    cluster.View
 	voice   voice.Voice
 	invite  bool
+	live    bool
 	scope   scope
 
 	records      []netsim.Record
@@ -123,7 +124,7 @@ func (p *player) instant() *voice.Instant {
 	p.session.View(&p.view)
 	notes, _ := p.session.Notes(0)
 	return &voice.Instant{
-		View: &p.view, Notes: notes, Invite: p.invite, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
+		View: &p.view, Notes: notes, Invite: p.invite, Live: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
 		Controls: voice.Controls{Fire: "Fire 3 Appends", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1"},
 	}
 }

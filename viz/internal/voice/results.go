@@ -15,6 +15,23 @@ func (in *Instant) isSingle(client kv.ClientID, op kv.Op) bool {
 	return slices.ContainsFunc(in.History.singleOps, func(a script.Do) bool { return a.Client == client && a.Op == op })
 }
 
+// ownClient returns the client that has just begun an operation of the user's, or nil.
+func (in *Instant) ownClient() *cluster.ClientView {
+	i := slices.IndexFunc(in.Clients, func(c cluster.ClientView) bool { return in.hasJustBegun(c) && in.isSingle(c.ID, c.Op) })
+	if i < 0 || !in.Live {
+		return nil
+	}
+	return &in.Clients[i]
+}
+
+// ownOperation describes the user's operation among those of a workload.
+func (in *Instant) ownOperation() fact {
+	if c := in.ownClient(); c != nil && in.hasWorkload() {
+		return beginning(c)
+	}
+	return fact{}
+}
+
 // result returns the fact of a completed operation, if the user waits for it or it teaches something.
 func (in *Instant) result(n *cluster.Note) fact {
 	c := in.Client(n.Client)

@@ -174,13 +174,12 @@ func (p *player) watchStall() (s stall, stalled bool) {
 }
 
 func TestEachStallHasATrueSentence(t *testing.T) {
-	stalls, named, used := 0, 0, map[string]int{}
+	stalls, named := 0, 0
 	for seed := range uint64(slow.Count(40, 600)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 7))
 			g := generator{r, []int{5, 3, 5, 4, 2, 5, 1, 9}[seed%8]}
 			p := newPlayerOf(t, g.header(seed), checksStalls)
-			p.used = used
 			p.play(600*time.Millisecond, 20*time.Millisecond)
 			for range 3 {
 				for range 1 + r.IntN(3) {
@@ -191,6 +190,9 @@ func TestEachStallHasATrueSentence(t *testing.T) {
 				}
 				p.try("fire 3 x")
 				s, stalled := p.watchStall()
+				if len(p.view.Verdict.Violations) > 0 {
+					return // it is the sentence from now on
+				}
 				if !stalled {
 					continue
 				}

@@ -16,7 +16,8 @@ func (in *Instant) state() fact {
 		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
 		(*Instant).splitVote, (*Instant).stall, (*Instant).cutOffLearner, (*Instant).slowCommit,
 		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).twoLeaders, (*Instant).noLeader,
-		(*Instant).conflict, (*Instant).replicating, (*Instant).cutOffClient, (*Instant).cutOffCandidate,
+		(*Instant).conflict, (*Instant).ownOperation, (*Instant).replicating,
+		(*Instant).cutOffClient, (*Instant).cutOffCandidate,
 		(*Instant).summary, (*Instant).workingLeader,
 	} {
 		f := source(in)

@@ -32,7 +32,9 @@ type Instant struct {
 	// Foreign means that the machines are not raftarium's own. They may break any rule.
 	Foreign bool
 	Invite  bool // the sentence may propose the user's next action
-	Waits   bool // time waits for the user after a partition
+	// Live means that no step of a scenario is ahead. The user then waits for the result of an action.
+	Live  bool
+	Waits bool // time waits for the user after a partition
 	// AwaitsPlay means that the user has acted in a pause, and sees no effect before time runs.
 	AwaitsPlay bool
 	LosesReply bool // the network will lose the next reply
@@ -138,6 +140,9 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.rank == silent })
 	if in.isStalled() {
 		v.queue = slices.DeleteFunc(v.queue, fact.repeatsInAStall)
+	}
+	if in.ownClient() != nil {
+		v.queue = slices.DeleteFunc(v.queue, fact.delaysAResult)
 	}
 	v.postponeSuccesses(in)
 	v.dropOvertakenSteps()

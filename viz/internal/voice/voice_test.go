@@ -94,7 +94,7 @@ func (p *player) hasWrongClock() bool {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
@@ -108,6 +108,7 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 			}
 			p := newPlayer(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\n%s", seed, servers, header))
 			p.invite, p.used = r.IntN(4) > 0, used
+			p.live = seed%4 < 2
 			p.jump()
 			p.play(500*time.Millisecond, 10*time.Millisecond)
 			for step := range 20 {
@@ -180,8 +181,9 @@ func TestSentencesOfSnapshots(t *testing.T) {
 
 func TestOneServerWithManyClients(t *testing.T) {
 	p := newPlayer(t, "servers 1\nclients 25\n")
-	p.do("1s; fire 25 x from Aa; 1s")
-	if p.used["start alone"] != 1 || p.used["fire of many"] != 1 {
+	p.do("1s; fire 25 x from Aa")
+	p.play(time.Second, 0)
+	if p.used["start alone"] != 1 || p.used["fire of many"] != 1 || p.used["commit without a reason"] == 0 {
 		p.fail("a sentence is missing")
 	}
 }
