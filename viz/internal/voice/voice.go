@@ -5,7 +5,7 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go, and the files for obstacles, heartbeats, leaderless times, uncommitted entries and waits.
+//     states.go, obstacles.go, heartbeats.go, leaderless.go, uncommitted.go and waits.go.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
