@@ -5,7 +5,7 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go, obstacles.go and heartbeats.go.
+//     states.go, obstacles.go, heartbeats.go, leaderless.go, uncommitted.go and waits.go.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
@@ -13,7 +13,7 @@
 // When the story rests, the sentence ends with a proposal for the user's next step: see proposals.go.
 //
 // A sentence must be true, including its reason. If the reason is not certain, it states only the
-// event. Each sentence needs a claim in claims_test.go.
+// event. Each sentence needs a claim: see claims_test.go.
 package voice
 
 import (
@@ -32,7 +32,9 @@ type Instant struct {
 	// Foreign means that the machines are not raftarium's own. They may break any rule.
 	Foreign bool
 	Invite  bool // the sentence may propose the user's next action
-	Waits   bool // time waits for the user after a partition
+	// Live means that no step of a scenario is ahead. The user then waits for the result of an action.
+	Live  bool
+	Waits bool // time waits for the user after a partition
 	// AwaitsPlay means that the user has acted in a pause, and sees no effect before time runs.
 	AwaitsPlay bool
 	LosesReply bool // the network will lose the next reply
@@ -89,7 +91,8 @@ func (v *Voice) Arrive(in *Instant) {
 	if news := v.topPriorityNews(in); news != nil {
 		current := arrivalPriority(in, news) >= in.Now
 		outranksState := chosen.display == displayAsFallback || chosen.Tone != Warning && news.rank > minor
-		if current || outranksState {
+		hidesStall := in.isStalled() && news.repeatsInAStall()
+		if current || outranksState && !hidesStall {
 			chosen = *news
 		}
 	}
@@ -135,6 +138,12 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.unread -= real
 	v.update(in)
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.rank == silent })
+	if in.isStalled() {
+		v.queue = slices.DeleteFunc(v.queue, fact.repeatsInAStall)
+	}
+	if in.ownClient() != nil {
+		v.queue = slices.DeleteFunc(v.queue, fact.delaysAResult)
+	}
 	v.postponeSuccesses(in)
 	v.dropOvertakenSteps()
 	// The next event is near, and a fact about the state would only flicker between two sentences.
@@ -167,6 +176,9 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 
 // yieldsToState reports whether a fact about the state may replace the shown fact, which is true.
 func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
+	if in.isStalled() { // no event is near, and no fact explains the wait better than the state
+		return v.unread <= 0
+	}
 	f := &v.shown
 	isNews := f.rank != background
 	if f.display == displayUntilFalse || isNews && eventIsNear {
@@ -208,7 +220,7 @@ func (v *Voice) completed(in *Instant) Sentence {
 		return f.proposingPlay()
 	}
 	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
-	reasonComesFirst := f.rank != background && !f.lacksQuorum && !in.Waits && in.isBlocked()
+	reasonComesFirst := f.rank != background && !f.lacksQuorum && !in.Waits && (in.isBlocked() || in.isStalled())
 	if step == NoStep || newsWaits || reasonComesFirst || f.Tone == Violated {
 		return f.Sentence
 	}
